@@ -39,20 +39,21 @@ func benchMillion(b *testing.B, p testDatabase) {
 		}
 		users = append(users, u.ID)
 	}
-	began := time.Now()
+	began, raw := time.Now(), p.openRaw(b)
+	createIndexes := dropFileIndexes(b, p)
 	fillLibrary(b, p, users[0], 5000, 1, 1_000_000, shuffled)
 	for i, user := range users[1:] {
 		fillLibrary(b, p, user, 0, 1_000_001+i*500_000/19, 1_000_000+(i+1)*500_000/19, shuffled)
 	}
-	raw := p.openRaw(b)
+	if err := db.RefreshKeys(ctx); err != nil {
+		b.Fatal(err)
+	}
+	createIndexes()
 	execute(b, raw, `INSERT INTO watch_progress SELECT id, user_id, id, 5, 100, false, created_at, created_at FROM files WHERE channel_message_id % 200 = 0`)
 	execute(b, raw, `UPDATE files SET document_id = document_id - 1 WHERE channel_message_id % 100 = 0`)
 	execute(b, raw, `INSERT INTO doubles SELECT user_id, document_id FROM files GROUP BY 1, 2 HAVING count(*) > 1`)
 	if strings.HasPrefix(p.url, "postgres:") {
 		execute(b, raw, `VACUUM ANALYZE`) // otherwise PostgreSQL updates its statistics only after about a minute
-	}
-	if err := db.RefreshKeys(ctx); err != nil {
-		b.Fatal(err)
 	}
 	b.Logf("%s: writing the test library took %v", p.name, time.Since(began).Round(time.Second))
 
@@ -110,6 +111,8 @@ func benchMillion(b *testing.B, p testDatabase) {
 		{"search-8-letters-20-hits", 20, list(teleplay.FileQuery{Search: "თბილისის"}, 20)},
 		{"search-8-letters-100000-hits", 20, list(teleplay.FileQuery{Search: "ØSTERBRO"}, 100_000)},
 		{"search-1-letter-all-hits", 20, list(teleplay.FileQuery{Search: "e"}, 1_000_000)},
+		{"search-by-name-all-hits", 20, list(teleplay.FileQuery{Search: "e", Sort: "name", Asc: true}, 1_000_000)},
+		{"search-2-digits", 20, func() error { _, err := db.Files(ctx, u, teleplay.FileQuery{Search: "11"}); return err }},
 		{"search-2-words-0-hits", 20, list(teleplay.FileQuery{Search: "berlin wire"}, 0)},
 		{"search-4-words-100000-hits", 20, list(teleplay.FileQuery{Search: "rings lord two towers"}, 100_000)},
 		{"search-name-and-folder", 20, list(teleplay.FileQuery{Search: "folder amelie"}, 100_000)},
@@ -195,6 +198,36 @@ func benchMillion(b *testing.B, p testDatabase) {
 	}
 	if len(missed) > 0 { // missed time limits are reported only after all benchmarks, because a benchmark that fails prints no figures
 		b.Errorf("calls of the catalog were too slow:\n%s", strings.Join(missed, "\n"))
+	}
+}
+
+// dropFileIndexes removes the indexes of the table of files that enforce nothing, and returns a function
+// that creates them again. Restoring a backup does the same, because it saves most of the time.
+func dropFileIndexes(b *testing.B, p testDatabase) (create func()) {
+	raw, query := p.openRaw(b), `SELECT name, sql FROM sqlite_master WHERE tbl_name = 'files' AND sql LIKE 'CREATE INDEX%'`
+	if strings.HasPrefix(p.url, "postgres:") {
+		query = `SELECT indexname, indexdef FROM pg_indexes WHERE tablename = 'files' AND indexdef LIKE 'CREATE INDEX%'`
+	}
+	rows, err := raw.Query(query)
+	if err != nil {
+		b.Fatal(err)
+	}
+	defer rows.Close()
+	definitions := map[string]string{}
+	for rows.Next() {
+		var name, definition string
+		if err := rows.Scan(&name, &definition); err != nil {
+			b.Fatal(err)
+		}
+		definitions[name] = definition
+	}
+	for name := range definitions {
+		execute(b, raw, `DROP INDEX `+name)
+	}
+	return func() {
+		for _, definition := range definitions {
+			execute(b, raw, definition)
+		}
 	}
 }
 

@@ -1,12 +1,17 @@
 package catalog
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
 
+	"github.com/bits-and-blooms/bitset"
 	"github.com/teleplay/teleplay"
 )
+
+// maxSearchWords is how many words of a search text are compared. Later ones are ignored.
+const maxSearchWords = 16
 
 // search finds the user's files for which each word of q.Search is in the name of the file or of a
 // folder above it, and that have the folder and the kind of q. It returns the number of these files and
@@ -23,7 +28,7 @@ func (t *tx) search(user int32, q teleplay.FileQuery, from *cursor) (ids []int32
 	// the transaction.
 	if n.changed > rev {
 		for _, at := range n.found {
-			ids = append(ids, n.files[at].id)
+			ids = append(ids, n.ids[at])
 		}
 		return ids, len(ids), false, nil
 	}
@@ -36,53 +41,51 @@ func (t *tx) search(user int32, q teleplay.FileQuery, from *cursor) (ids []int32
 	return n.page(q, from, watched), len(n.found), true, nil
 }
 
-// find sets n.found to the files that match all words, the folder and the kind of q. Without words it
-// finds nothing.
+// find sets n.found to the files that have the folder and the kind of q and match its search words. It
+// ignores all words after the first maxSearchWords. Without words it finds nothing.
 func (n *searchIndex) find(q teleplay.FileQuery) {
 	n.found = n.found[:0]
 	words := searchWords(q.Search)
-	words = words[:min(len(words), maxSearchWords)]
-	folder, known := int32(0), true
-	if q.Folder != nil {
-		folder, known = n.folderAt[*q.Folder]
-	}
-	if len(words) == 0 || !known {
+	if len(words) == 0 {
 		return
 	}
-	n.matches = append(n.matches[:0], make([]wordSet, len(n.files))...)
-	n.words.mark(words, n.matches)
-	all, inFolders, kind := wordSet(1<<len(words)-1), n.findInFolders(words), kindNumber(q.Kind)
-	var inAnyFolder wordSet
-	for _, words := range inFolders {
-		inAnyFolder |= words
+	n.matches.ClearAll().InPlaceUnion(&n.current)
+	for _, word := range words[:min(len(words), maxSearchWords)] {
+		n.words.find(word, n.filter.ClearAll())
+		n.findInFolders(word, &n.filter)
+		n.matches.InPlaceIntersection(&n.filter)
 	}
-	for i, matches := range n.matches {
-		if matches|inAnyFolder != all { // most files are skipped here, without reading their entries
-			continue
-		}
-		if f := n.files[i]; matches|inFolders[f.folder] == all && !f.removed && (q.Folder == nil || f.folder == folder) && (q.Kind == "" || f.kind == kind) {
-			n.found = append(n.found, int32(i))
-		}
+	if q.Kind != "" {
+		n.matches.InPlaceIntersection(cmp.Or(n.ofKind[q.Kind], &bitset.BitSet{}))
 	}
+	if q.Folder != nil {
+		n.filter.ClearAll()
+		if at, known := n.folderAt[*q.Folder]; known {
+			n.folders[at].addFilesTo(&n.filter)
+		}
+		n.matches.InPlaceIntersection(&n.filter)
+	}
+	n.found = n.matches.AppendTo(n.found)
 }
 
-// findInFolders returns, for each folder in the search index, the words that its name or the name of a
-// folder above it contains.
-func (n *searchIndex) findInFolders(words []string) []wordSet {
-	found := make([]wordSet, len(n.folders))
+// findInFolders adds to files those for which the name of their folder, or of a folder above it,
+// contains the word.
+func (n *searchIndex) findInFolders(word string, files *bitset.BitSet) {
+	has := make([]bool, len(n.folders))
 	for i, folder := range n.folders {
-		for w, word := range words {
-			if strings.Contains(folder.text, word) {
-				found[i] |= 1 << w
-			}
-		}
+		has[i] = strings.Contains(folder.text, word)
+	}
+	if !slices.Contains(has, true) {
+		return
 	}
 	for i := range n.folders {
-		for at, depth := n.folders[i].parent, 0; at != 0 && depth < maxDepth; at, depth = n.folders[at].parent, depth+1 {
-			found[i] |= found[at]
+		for at, depth := n.folders[i].parent, 0; !has[i] && at != 0 && depth < maxDepth; at, depth = n.folders[at].parent, depth+1 {
+			has[i] = has[at]
+		}
+		if has[i] {
+			n.folders[i].addFilesTo(files)
 		}
 	}
-	return found
 }
 
 // FindFolders returns the user's folders whose names contain all words of a search text, sorted by

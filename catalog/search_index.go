@@ -5,6 +5,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/bits-and-blooms/bitset"
 	"github.com/teleplay/teleplay"
 )
 
@@ -27,47 +28,44 @@ const (
 // Before each search the index is updated from the user's events, so it includes all changes that
 // the transaction can see.
 type searchIndex struct {
-	mu       sync.Mutex
-	rev      int64           // number of the newest event that the search index includes
-	changed  int64           // the files and folders in the search index are the same since the event with this number
-	words    wordIndex       // the words in the names of the files
-	files    []indexedFile   // all files of the user outside the trash, and removed entries; those that load has read come first, oldest first
-	values   []sortValues    // for each entry of files, what it is sorted by
-	byName   []int32         // the entries of files that load has read, sorted by name
-	removed  int             // how many entries of files are removed
-	folders  []searchFolder  // the user's folders, also some that were deleted since; the first one is the root folder
-	folderAt map[int32]int32 // for the id of each folder, its index in folders
-	matches  []wordSet       // for each entry of files, the words of the last search that its name contains; kept only to reuse its memory
-	found    []int32         // results of the last search, as indexes into files; kept only to reuse its memory
-}
+	mu      sync.Mutex
+	rev     int64     // number of the newest event that the search index includes
+	changed int64     // the files and folders in the search index are the same since the event with this number
+	words   wordIndex // the words in the names of the files
 
-// indexedFile has what a search reads about every file. It is small, because that makes searches fast.
-// When a file changes, its entry is removed and it gets a new one.
-type indexedFile struct {
-	id      int32
-	folder  int32 // index of the file's folder in searchIndex.folders
-	kind    int8  // see kindNumber
-	removed bool
-}
+	// Each of these slices has one entry for each file. Everywhere else in the search index, a file is
+	// given as the index of its entry. When a file changes, it gets a new entry.
+	ids       []int32   // the entries that load has read come first, oldest first
+	created   []float64 // when the file was added, in ms since 1970
+	sizes     []float64
+	durations []float64
+	nameRanks []float64 // see searchIndex.nameRank
+	names     []string  // the file's sort key
 
-// sortValues has what a search reads only about the files that it has found.
-type sortValues struct {
-	created  int64 // when the file was added, in ms since 1970
-	size     int64
-	duration float64
-	nameRank float64 // see searchIndex.nameRank
-	name     string  // the file's sort key
-}
+	current  bitset.BitSet                        // the newest entry of each file outside the trash
+	ofKind   map[teleplay.FileKind]*bitset.BitSet // the entries of each kind of files
+	byName   []int32                              // the entries that load has read, sorted by name
+	folders  []searchFolder                       // the user's folders, also some that were deleted since; the first one is the root folder
+	folderAt map[int32]int32                      // for the id of each folder, its index in folders
 
-// kindNumber returns a number that stands for a kind of files, or -1 for an unknown kind.
-func kindNumber(kind teleplay.FileKind) int8 {
-	return int8(slices.Index([]teleplay.FileKind{teleplay.Video, teleplay.Audio, teleplay.Image, teleplay.Document}, kind))
+	// These are kept from one search to the next only to reuse their memory.
+	filter  bitset.BitSet // the files that meet one condition of the search
+	matches bitset.BitSet // the files that meet all conditions
+	found   []uint        // matches as a list
+	watched []float64     // see sortNumbers
 }
 
 // searchFolder is a folder in the search index. A file is also found by the names of its folders.
 type searchFolder struct {
-	parent int32  // index of the parent folder in searchIndex.folders
-	text   string // the indexed text of the folder's name
+	parent int32   // index of the parent folder in searchIndex.folders
+	text   string  // the indexed text of the folder's name
+	files  []int32 // the files directly in this folder
+}
+
+func (f *searchFolder) addFilesTo(set *bitset.BitSet) {
+	for _, file := range f.files {
+		set.Set(uint(file))
+	}
 }
 
 // lockSearchIndex returns the user's search index, and the number of the newest event that the
@@ -81,9 +79,9 @@ func (t *tx) lockSearchIndex(user int32) (n *searchIndex, rev int64, err error) 
 		n = &searchIndex{} // a write transaction may be undone, so its names must not get into the shared index
 	}
 	n.mu.Lock()
-	if n.files == nil || n.rev < rev {
+	if n.ids == nil || n.rev < rev {
 		if err := n.update(t, user, rev); err != nil {
-			n.files = nil // load the search index again next time, because this update may be incomplete
+			n.ids = nil // load the search index again next time, because this update may be incomplete
 			n.mu.Unlock()
 			return nil, 0, err
 		}
@@ -94,7 +92,7 @@ func (t *tx) lockSearchIndex(user int32) (n *searchIndex, rev int64, err error) 
 // update brings the search index up to date with the user's events up to number rev, the newest
 // event that the transaction sees.
 func (n *searchIndex) update(t *tx, user int32, rev int64) error {
-	if n.files == nil || rev-n.rev > maxEvents || n.removed > len(n.files)/2+maxNameUpdates {
+	if outdated := len(n.ids) - int(n.current.Count()); n.ids == nil || rev-n.rev > maxEvents || outdated > len(n.ids)/2+maxNameUpdates {
 		return n.load(t, user, rev)
 	}
 	changed, err := list(t, scanID, `SELECT DISTINCT object_id FROM events WHERE user_id = $1 AND rev > $2 AND kind = 'file' LIMIT $3`, user, n.rev, maxNameUpdates+1)
@@ -117,9 +115,10 @@ func (n *searchIndex) update(t *tx, user int32, rev int64) error {
 		}
 	}
 	for _, id := range changed {
-		if at := slices.IndexFunc(n.files, func(f indexedFile) bool { return f.id == id && !f.removed }); at >= 0 {
-			n.files[at].removed = true
-			n.removed++
+		for at, other := range n.ids {
+			if other == id {
+				n.current.Clear(uint(at))
+			}
 		}
 	}
 	if err := t.inBatches(changed, func(in string, args []any) error {
@@ -140,7 +139,7 @@ func (n *searchIndex) update(t *tx, user int32, rev int64) error {
 	if err != nil {
 		return err
 	}
-	if total != len(n.files)-n.removed || slices.Contains(actions, "removed") && slices.Contains(actions, "added") {
+	if total != int(n.current.Count()) || slices.Contains(actions, "removed") && slices.Contains(actions, "added") {
 		return n.load(t, user, rev)
 	}
 	return nil
@@ -148,19 +147,19 @@ func (n *searchIndex) update(t *tx, user int32, rev int64) error {
 
 // nameRow has the columns of a file that the search index needs.
 type nameRow struct {
-	sortValues
 	id, folder int32
+	created    time.Time
+	size       int64
+	duration   float64
 	kind       teleplay.FileKind
-	text       string
+	text, name string // the stored keys for searching and for sorting
 }
 
 const selectNameRow = `SELECT id, coalesce(folder_id, 0), created_at, name_key, name_sort, file_size, duration, file_type
 	FROM files WHERE user_id = $1 AND deleted_at IS NULL `
 
 func scanNameRow(s scanner) (k nameRow, err error) {
-	var created dbTime
-	err = s.Scan(&k.id, &k.folder, &created, &k.text, &k.name, &k.size, &k.duration, &k.kind)
-	k.created = time.Time(created).UnixMilli()
+	err = s.Scan(&k.id, &k.folder, (*dbTime)(&k.created), &k.text, &k.name, &k.size, &k.duration, &k.kind)
 	return k, err
 }
 
@@ -168,10 +167,14 @@ func (n *searchIndex) load(t *tx, user int32, rev int64) error {
 	if err := n.loadFolders(t, user); err != nil {
 		return err
 	}
-	n.words, n.files, n.values, n.byName, n.removed = wordIndex{}, []indexedFile{}, nil, nil, 0
-	last := nameRow{sortValues: sortValues{created: -1 << 40}}
+	n.ids, n.created, n.sizes, n.durations, n.nameRanks, n.names = []int32{}, nil, nil, nil, nil, nil
+	n.words, n.current, n.ofKind, n.byName = wordIndex{}, bitset.BitSet{}, map[teleplay.FileKind]*bitset.BitSet{}, nil
+	for i := range n.folders {
+		n.folders[i].files = nil
+	}
+	last := nameRow{created: time.UnixMilli(-1 << 40)}
 	for {
-		rows, err := list(t, scanNameRow, selectNameRow+`AND (created_at, id) > ($2, $3) ORDER BY created_at, id LIMIT $4`, user, dbTime(time.UnixMilli(last.created)), last.id, namesPerQuery)
+		rows, err := list(t, scanNameRow, selectNameRow+`AND (created_at, id) > ($2, $3) ORDER BY created_at, id LIMIT $4`, user, dbTime(last.created), last.id, namesPerQuery)
 		if err != nil {
 			return err
 		}
@@ -204,14 +207,22 @@ func (n *searchIndex) loadFolders(t *tx, user int32) error {
 		}
 	}
 	for _, f := range folders {
-		n.folders[n.folderAt[f.ID]] = searchFolder{n.folderAt[f.Parent], indexText(f.Name)}
+		folder := &n.folders[n.folderAt[f.ID]]
+		folder.parent, folder.text = n.folderAt[f.Parent], indexText(f.Name)
 	}
 	return nil
 }
 
 func (n *searchIndex) add(k nameRow) {
-	n.words.add(k.text, int32(len(n.files)))
-	n.files = append(n.files, indexedFile{k.id, n.folderAt[k.folder], kindNumber(k.kind), false})
-	k.nameRank = n.nameRank(k.name, k.id)
-	n.values = append(n.values, k.sortValues)
+	at, folder := int32(len(n.ids)), &n.folders[n.folderAt[k.folder]]
+	n.ids, n.created = append(n.ids, k.id), append(n.created, float64(k.created.UnixMilli()))
+	n.sizes, n.durations = append(n.sizes, float64(k.size)), append(n.durations, k.duration)
+	n.nameRanks, n.names = append(n.nameRanks, n.nameRank(k.name, k.id)), append(n.names, k.name)
+	n.words.add(k.text, at)
+	folder.files = append(folder.files, at)
+	n.current.Set(uint(at))
+	if n.ofKind[k.kind] == nil {
+		n.ofKind[k.kind] = &bitset.BitSet{}
+	}
+	n.ofKind[k.kind].Set(uint(at))
 }

@@ -2,6 +2,7 @@ package catalog
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -24,24 +25,24 @@ func (a resultKey) compare(b resultKey) int {
 	return cmp.Or(strings.Compare(a.name, b.name), cmp.Compare(a.id, b.id))
 }
 
-// resultKeys returns a function that gives the key of an entry of n.files for a sort order. For the
+// sortNumbers returns, for each file in n.found, the number in its key for a sort order. For the
 // parameter watched, see watchedAt.
-func (n *searchIndex) resultKeys(sort string, watched map[int32]int64) func(at int32) resultKey {
+func (n *searchIndex) sortNumbers(sort string, watched map[int32]int64) []float64 {
 	switch sort {
 	case "name":
-		return func(at int32) resultKey {
-			return resultKey{n.values[at].nameRank, n.values[at].name, n.files[at].id}
-		}
+		return n.nameRanks
 	case "size":
-		return func(at int32) resultKey { return resultKey{number: float64(n.values[at].size), id: n.files[at].id} }
+		return n.sizes
 	case "duration":
-		return func(at int32) resultKey { return resultKey{number: n.values[at].duration, id: n.files[at].id} }
+		return n.durations
 	case "watched_at":
-		return func(at int32) resultKey {
-			return resultKey{number: float64(watched[n.files[at].id]), id: n.files[at].id}
+		n.watched = slices.Grow(n.watched[:0], len(n.ids))[:len(n.ids)]
+		for _, at := range n.found {
+			n.watched[at] = float64(watched[n.ids[at]])
 		}
+		return n.watched
 	}
-	return func(at int32) resultKey { return resultKey{number: float64(n.values[at].created), id: n.files[at].id} }
+	return n.created
 }
 
 // cursorKey returns the key of the last file of the previous page.
@@ -60,14 +61,14 @@ func (n *searchIndex) cursorKey(c cursor) resultKey {
 // rankNames sorts all files by name, and stores the rank of each. Searches then compare ranks, which is
 // several times faster than comparing names.
 func (n *searchIndex) rankNames() {
-	keys := make([]resultKey, len(n.files))
-	n.byName = make([]int32, len(n.files))
+	keys := make([]resultKey, len(n.ids))
+	n.byName = make([]int32, len(n.ids))
 	for at := range keys {
-		keys[at], n.byName[at] = resultKey{name: n.values[at].name, id: n.files[at].id}, int32(at)
+		keys[at], n.byName[at] = resultKey{name: n.names[at], id: n.ids[at]}, int32(at)
 	}
 	slices.SortFunc(n.byName, func(a, b int32) int { return keys[a].compare(keys[b]) })
 	for rank, at := range n.byName {
-		n.values[at].nameRank = float64(rank)
+		n.nameRanks[at] = float64(rank)
 	}
 }
 
@@ -75,7 +76,7 @@ func (n *searchIndex) rankNames() {
 // between the places of its neighbours.
 func (n *searchIndex) nameRank(name string, id int32) float64 {
 	rank, found := slices.BinarySearchFunc(n.byName, resultKey{name: name, id: id}, func(at int32, key resultKey) int {
-		return resultKey{name: n.values[at].name, id: n.files[at].id}.compare(key)
+		return resultKey{name: n.names[at], id: n.ids[at]}.compare(key)
 	})
 	if found {
 		return float64(rank)
@@ -118,27 +119,34 @@ func (n *searchIndex) page(q teleplay.FileQuery, from *cursor, watched map[int32
 // nil, they are those that follow it. It is faster than sorting all results: whenever it has collected
 // twice as many as needed, it drops the later half, and then skips all results that would be in that half.
 func (n *searchIndex) firstResults(q teleplay.FileQuery, last *resultKey, count int, watched map[int32]int64) (first []resultKey) {
-	compare := resultKey.compare
+	compare, sign := resultKey.compare, 1.0
 	if !q.Asc {
-		compare = func(a, b resultKey) int { return b.compare(a) }
+		compare, sign = func(a, b resultKey) int { return b.compare(a) }, -1
 	}
-	keyOf, dropped := n.resultKeys(q.Sort, watched), false
+	numbers, byName, newestFirst := n.sortNumbers(q.Sort, watched), q.Sort == "name", q.Sort == "created_at" && !q.Asc
+	dropped, limit := false, math.Inf(1) // limit is sign times the number of the last result that was not dropped
 	for i := range n.found {
 		if !q.Asc {
 			i = len(n.found) - 1 - i
 		}
-		key := keyOf(n.found[i])
-		late := dropped && compare(key, first[count-1]) > 0
-		if late && q.Sort == "created_at" && !q.Asc && int(n.found[i]) < len(n.byName) {
-			break // load has read the remaining results in the order of their age, so they are even older
+		at := n.found[i]
+		if sign*numbers[at] > limit { // most results are skipped here
+			if newestFirst && int(at) < len(n.byName) {
+				break // load has read the remaining results in the order of their age, so they are even older
+			}
+			continue
 		}
-		if late || last != nil && compare(key, *last) <= 0 {
+		key := resultKey{number: numbers[at], id: n.ids[at]}
+		if byName {
+			key.name = n.names[at]
+		}
+		if dropped && compare(key, first[count-1]) > 0 || last != nil && compare(key, *last) <= 0 {
 			continue
 		}
 		first = append(first, key)
 		if len(first) == 2*count {
 			slices.SortFunc(first, compare)
-			first, dropped = first[:count], true
+			first, dropped, limit = first[:count], true, sign*first[count-1].number
 		}
 	}
 	slices.SortFunc(first, compare)

@@ -2,7 +2,9 @@ package catalog_test
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -116,6 +118,27 @@ func testSearchOrder(t *testing.T, tc *testCatalog) {
 					next.Cursor = same(next).NextCursor
 				}
 			}
+		}
+	}
+}
+
+// testSearchPartsOfWords compares the results of random searches with those of strings.Contains.
+func testSearchPartsOfWords(t *testing.T, tc *testCatalog) {
+	random := rand.New(rand.NewPCG(1, 2))
+	word := func(length int) (word string) {
+		for range length {
+			word += string([]rune("bcz019ж千")[random.IntN(8)])
+		}
+		return word
+	}
+	var names []string
+	for range 150 {
+		names = append(names, "x"+word(2+random.IntN(5)))
+		tc.file(t, tc.a, names[len(names)-1], 0)
+		first, second := word(1+random.IntN(3)), word(1)
+		want := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return !strings.Contains(name, first) || !strings.Contains(name, second) })
+		if got := must(tc.Files(t.Context(), tc.a, teleplay.FileQuery{Search: first + " " + second}))(t); got.Total != len(want) {
+			t.Fatalf("the search for %s %s found %q, want %q", first, second, fileNames(got.Files), want)
 		}
 	}
 }

@@ -3,50 +3,41 @@ package catalog
 import (
 	"bytes"
 	"strings"
+	"unicode/utf8"
+
+	"github.com/bits-and-blooms/bitset"
 )
-
-// maxSearchWords is how many words of a search text are compared. Later ones are ignored.
-const maxSearchWords = 16
-
-// wordSet has one bit for each word of a search text.
-type wordSet uint16
 
 // wordIndex has each word of all file names once, with the files whose names have it. So a search
 // compares a common word once, and not once for each file. Most words belong to one file. All about
 // them lies side by side in a few slices, because following a pointer for each word made searches three
 // times slower.
 type wordIndex struct {
-	text    []byte // all words without a gap, in the order of words
-	words   []indexedWord
-	letters []letterSet      // for each entry of words, its letters
-	others  [][]int32        // for each word that several files have, these files except the first one
-	at      map[string]int32 // for each word, its index in words
+	text      []byte // all words without a gap, in the order of words
+	words     []indexedWord
+	others    [][]int32                    // for each word that several files have, these files except the first one
+	at        map[string]int32             // for each word, its index in words
+	wordsWith [pairGroups]bitset.BitSet    // for each value of pairGroup, the words that have such a pair of bytes
+	filesWith [utf8.RuneSelf]bitset.BitSet // for each ASCII character, the files whose names have it
+	compared  bitset.BitSet                // the words that the last search compared; kept only to reuse its memory
 }
 
-// indexedWord is a word in a wordIndex. Files are given as indexes into searchIndex.files.
+// indexedWord is a word in a wordIndex.
 type indexedWord struct {
 	start, end int32 // where the word is in wordIndex.text
 	first      int32 // the first file that has the word
 	others     int32 // index of the word's other files in wordIndex.others; -1 = there are none
 }
 
-// letterSet tells quickly that a word does not contain another one: then the other one has a bit that
-// the word lacks. Each of the letters a to z and each digit has a bit of its own; all other bytes share
-// the remaining bits.
-type letterSet uint64
+const pairGroups = 160
 
-func lettersOf(word string) (set letterSet) {
-	for i := range len(word) {
-		switch c := word[i]; {
-		case 'a' <= c && c <= 'z':
-			set |= 1 << (c - 'a')
-		case '0' <= c && c <= '9':
-			set |= 1 << (26 + c - '0')
-		default:
-			set |= 1 << (36 + c%28)
-		}
+// pairGroup returns a number below pairGroups for the first two bytes of s. Each pair of digits has a
+// number of its own, because most words that belong to one file are numbers.
+func pairGroup(s string) int {
+	if first, second := s[0]-'0', s[1]-'0'; first < 10 && second < 10 {
+		return int(10*first + second)
 	}
-	return set
+	return 100 + (31*int(s[0])+int(s[1]))%(pairGroups-100)
 }
 
 // add adds the words of a file's name, in the form that indexText returns.
@@ -58,9 +49,13 @@ func (x *wordIndex) add(text string, file int32) {
 		at, known := x.at[word]
 		switch {
 		case !known:
-			x.at[strings.Clone(word)] = int32(len(x.words)) // without the copy, the whole text would stay in memory
+			at = int32(len(x.words))
+			x.at[strings.Clone(word)] = at // without the copy, the whole text would stay in memory
 			x.words = append(x.words, indexedWord{int32(len(x.text)), int32(len(x.text) + len(word)), file, -1})
-			x.text, x.letters = append(x.text, word...), append(x.letters, lettersOf(word))
+			x.text = append(x.text, word...)
+			for i := range len(word) - 1 {
+				x.wordsWith[pairGroup(word[i:])].Set(uint(at))
+			}
 		case x.words[at].others < 0:
 			x.words[at].others, x.others = int32(len(x.others)), append(x.others, []int32{file})
 		default:
@@ -68,26 +63,34 @@ func (x *wordIndex) add(text string, file int32) {
 			*others = append(*others, file)
 		}
 	}
+	for _, r := range text {
+		if r < utf8.RuneSelf {
+			x.filesWith[r].Set(uint(file))
+		}
+	}
 }
 
-// mark adds to each file's entry in matches the search words that are a word of its name or a part of
-// one. A search word of one byte is a letter from a to z or a digit, for which a letterSet suffices.
-func (x *wordIndex) mark(search []string, matches []wordSet) {
-	for w, text := range search {
-		part, needed, bit := []byte(text), lettersOf(text), wordSet(1)<<w
-		for i, letters := range x.letters {
-			if letters&needed != needed {
-				continue
-			}
-			word := &x.words[i]
-			if len(part) > 1 && !bytes.Contains(x.text[word.start:word.end], part) {
-				continue
-			}
-			matches[word.first] |= bit
-			if word.others >= 0 {
-				for _, file := range x.others[word.others] {
-					matches[file] |= bit
-				}
+// find adds to files those whose names have the search word, as a word or as a part of one. It compares
+// only the words that may have all pairs of bytes of the search word.
+func (x *wordIndex) find(search string, files *bitset.BitSet) {
+	if len(search) == 1 {
+		files.InPlaceUnion(&x.filesWith[search[0]])
+		return
+	}
+	x.compared.ClearAll().InPlaceUnion(&x.wordsWith[pairGroup(search)])
+	for i := 1; i < len(search)-1; i++ {
+		x.compared.InPlaceIntersection(&x.wordsWith[pairGroup(search[i:])])
+	}
+	part := []byte(search)
+	for at := range x.compared.EachSet() {
+		word := &x.words[at]
+		if !bytes.Contains(x.text[word.start:word.end], part) {
+			continue
+		}
+		files.Set(uint(word.first))
+		if word.others >= 0 {
+			for _, file := range x.others[word.others] {
+				files.Set(uint(file))
 			}
 		}
 	}

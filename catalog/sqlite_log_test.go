@@ -100,6 +100,31 @@ func TestSQLiteRestoredCopy(t *testing.T) {
 	}
 }
 
+// TestSQLiteRestoredCopyAfterFewChanges is like TestSQLiteRestoredCopy, but the crashed run has written
+// so little that all its changes are only in the log.
+func TestSQLiteRestoredCopyAfterFewChanges(t *testing.T) {
+	path := closedDatabase(t)
+	saved := must(os.ReadFile(path))(t)
+	db := must(catalog.Open(t.Context(), catalog.Options{URL: "sqlite:///" + path}))(t)
+	user := must(db.UserByTelegram(t.Context(), 1001))(t).ID
+	for _, name := range []string{"One", "Two", "Three"} {
+		must(db.AddFolder(t.Context(), user, name, 0))(t)
+	}
+	log, lock := must(os.ReadFile(path+"-wal"))(t), must(os.ReadFile(path+".lock"))(t)
+	ok(t, db.Close())
+	ok(t, os.WriteFile(path+".lock", lock, 0o600)) // a crash leaves these two files as they were
+	ok(t, os.WriteFile(path+"-wal", log, 0o600))
+	crashed := must(os.Stat(path + "-wal"))(t).ModTime()
+	eventually(t, "the copy is newer than the log", func() bool {
+		ok(t, os.WriteFile(path, saved, 0o600))
+		return must(os.Stat(path))(t).ModTime().After(crashed)
+	})
+	wantRefusal(t, "sqlite:///"+path, path, "remove the old log "+path+"-wal")
+	if !bytes.Equal(must(os.ReadFile(path))(t), saved) {
+		t.Error("the catalog has changed a copy that it refused")
+	}
+}
+
 // TestSQLiteLogBehindLink checks that the log stays small if the database file is a symbolic link.
 // SQLite then keeps the log next to the file that the link leads to.
 func TestSQLiteLogBehindLink(t *testing.T) {

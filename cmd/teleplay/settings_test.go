@@ -6,6 +6,8 @@ import (
 	"crypto/x509"
 	"encoding/json"
 	"encoding/pem"
+	"fmt"
+	"net"
 	"os"
 	"path/filepath"
 	"strings"
@@ -103,6 +105,31 @@ func TestAddresses(t *testing.T) {
 		s, _, problems := readSettings(envList(m), t.TempDir())
 		if len(problems) != 0 || s.address() != c.want {
 			t.Errorf("with %+v the node's address is %s; problems %q", c, s.address(), problems)
+		}
+	}
+}
+
+func TestDefaultHostHasBothIPVersions(t *testing.T) {
+	probe, err := net.Listen("tcp", "[::1]:0")
+	if err != nil {
+		t.Skip("this machine has no IPv6")
+	}
+	probe.Close()
+	for _, host := range []string{"", "::"} {
+		m := validSettings()
+		m["SERVER_HOST"], m["SERVER_PORT"] = host, fmt.Sprint(freePort(t))
+		s, _, _ := readSettings(envList(m), t.TempDir())
+		ln, err := listen(s.address())
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer ln.Close()
+		for _, client := range []string{"127.0.0.1", "::1"} {
+			c, err := net.Dial("tcp", net.JoinHostPort(client, m["SERVER_PORT"]))
+			if err != nil {
+				t.Fatalf("with SERVER_HOST=%s: %v", host, err)
+			}
+			c.Close()
 		}
 	}
 }

@@ -94,7 +94,7 @@ func TestFilesFoldersAndProgress(t *testing.T) {
 	due, err := srv.db.ChannelDeletes(t.Context(), 10)
 	must(t, err)
 	if len(due) != 1 || due[0] != g.Message {
-		t.Errorf("messages to delete from the storage channel are %v, want %d", due, g.Message)
+		t.Errorf("messages to delete from the storage channel are %v, want the message with the id %d", due, g.Message)
 	}
 }
 

@@ -9,7 +9,7 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
-// typeByStart has the types of files that Detect recognizes by their first bytes and whose length it
+// typeByStart has the types of files that Detect recognizes by their first bytes and whose duration it
 // does not find.
 var typeByStart = []struct{ start, mime string }{
 	{"\x00\x00\x01\xba", "video/mpeg"}, {"\x00\x00\x01\xb3", "video/mpeg"}, {"FLV\x01", "video/x-flv"},
@@ -17,7 +17,7 @@ var typeByStart = []struct{ start, mime string }{
 	{"\xff\xd8\xff", "image/jpeg"}, {"\x89PNG\r\n\x1a\n", "image/png"}, {"GIF8", "image/gif"},
 }
 
-// Detect returns the type and the length of a video, audio or image file, as its own bytes say them.
+// Detect returns the type and the duration of a video, audio or image file, as its own bytes say them.
 // What they do not say stays empty. It makes at most MaxReads reads, like Index, and returns an error
 // only if a read fails.
 func Detect(r io.ReaderAt, size int64) (d teleplay.Detected, err error) {
@@ -27,16 +27,16 @@ func Detect(r io.ReaderAt, size int64) (d teleplay.Detected, err error) {
 	box, _ := s.box(0)
 	switch riff := string(head[:4]) == "RIFF"; {
 	case string(head[:4]) == ebmlHeader:
-		d = teleplay.Detected{MIME: "video/x-matroska", Duration: s.matroskaLength()}
+		d = teleplay.Detected{MIME: "video/x-matroska", Duration: s.matroskaDuration()}
 		if bytes.Contains(head[:64], []byte("webm")) {
 			d.MIME = "video/webm"
 		}
 	case isMP4(box):
-		d = teleplay.Detected{MIME: mp4Type(string(head[4:12])), Duration: s.mp4Length()}
+		d = teleplay.Detected{MIME: mp4Type(string(head[4:12])), Duration: s.mp4Duration()}
 	case riff && string(head[8:12]) == "AVI ":
-		d = teleplay.Detected{MIME: "video/x-msvideo", Duration: s.aviLength()}
+		d = teleplay.Detected{MIME: "video/x-msvideo", Duration: s.aviDuration()}
 	case riff && string(head[8:12]) == "WAVE":
-		d = teleplay.Detected{MIME: "audio/wav", Duration: s.wavLength()}
+		d = teleplay.Detected{MIME: "audio/wav", Duration: s.wavDuration()}
 	case riff && string(head[8:12]) == "WEBP":
 		d.MIME = "image/webp"
 	case string(head[:4]) == "fLaC":
@@ -54,7 +54,7 @@ func Detect(r io.ReaderAt, size int64) (d teleplay.Detected, err error) {
 				return teleplay.Detected{MIME: t.mime}, s.err
 			}
 		}
-		if d.Duration = s.mp3Length(); d.Duration > 0 {
+		if d.Duration = s.mp3Duration(); d.Duration > 0 {
 			d.MIME = "audio/mpeg"
 		}
 	}
@@ -64,7 +64,7 @@ func Detect(r io.ReaderAt, size int64) (d teleplay.Detected, err error) {
 	return d, nil
 }
 
-// quotient returns x / y, or 0 if the result is not a possible length of a film or song.
+// quotient returns x / y, or 0 if the result is not a possible duration of a film or song.
 func quotient(x, y float64) float64 {
 	if q := x / y; q > 0 && q < 1e7 {
 		return q

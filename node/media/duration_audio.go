@@ -7,7 +7,7 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
-func (s *scanner) wavLength() float64 {
+func (s *scanner) wavDuration() float64 {
 	var perSecond uint32 // how many bytes of the file one second of sound takes
 	for at := int64(12); at < s.size; {
 		var b [20]byte
@@ -52,9 +52,9 @@ var (
 	mp3SampleRates = [4]float64{44100, 48000, 32000}
 )
 
-// mp3Length returns the length of an MP3 file in seconds, or 0 if the file is no MP3. The first frame
+// mp3Duration returns the duration of an MP3 file in seconds, or 0 if the file is no MP3. The first frame
 // has the number of all frames if their sizes differ. Otherwise the length follows from the bit rate.
-func (s *scanner) mp3Length() float64 {
+func (s *scanner) mp3Duration() float64 {
 	var b [64]byte
 	s.readFull(b[:10], 0)
 	at := int64(0)

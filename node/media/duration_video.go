@@ -14,9 +14,9 @@ const (
 	idDuration       = 0x4489
 )
 
-// mp4Length returns the length of an MP4 film in seconds. It is in the box mvhd. If the film consists
+// mp4Duration returns the duration of an MP4 film in seconds. It is in the box mvhd. If the film consists
 // of fragments, mvhd has only the length of the first one, and the box mehd may have that of all.
-func (s *scanner) mp4Length() (seconds float64) {
+func (s *scanner) mp4Duration() (seconds float64) {
 	perSecond := 0.0
 	for at, moov := int64(0), s.size; at < moov; {
 		kind, end := s.box(at)
@@ -51,9 +51,9 @@ func (s *scanner) mp4Length() (seconds float64) {
 	return seconds
 }
 
-// matroskaLength returns the length of a Matroska film in seconds. It is in the element Info before
+// matroskaDuration returns the duration of a Matroska film in seconds. It is in the element Info before
 // the first Cluster.
-func (s *scanner) matroskaLength() float64 {
+func (s *scanner) matroskaDuration() float64 {
 	scale, length := 1e6, 0.0 // a Matroska file has its length in units of scale nanoseconds
 	for at, info := int64(0), int64(math.MaxInt64); at < info; {
 		e := s.element(at)
@@ -81,10 +81,10 @@ func (s *scanner) matroskaLength() float64 {
 	return quotient(length*scale, 1e9)
 }
 
-// aviLength returns the length of an AVI film in seconds. The header avih has the number of pictures.
+// aviDuration returns the duration of an AVI film in seconds. The header avih has the number of pictures.
 // In a film of more than 1 GB, avih counts only the pictures of its first part, and the header dmlh
 // has the number of all.
-func (s *scanner) aviLength() float64 {
+func (s *scanner) aviDuration() float64 {
 	b := make([]byte, teleplay.PartSize)
 	s.readFull(b, 0) // behind the end of a short file, b has zeros
 	pictures := binary.LittleEndian.Uint32(b[48:])

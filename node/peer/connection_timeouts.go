@@ -25,7 +25,8 @@ const (
 // shorter limit.
 const requestTimeout = 30 * time.Second
 
-// deadlineConn is a connection between two nodes that sets a new deadline for each read and write.
+// deadlineConn is a connection between two nodes that sets a new deadline for each write, and
+// also for each read if readTimeout is set.
 // It wraps the TCP connection and not the TLS connection, so that each TLS record has its own
 // deadline. A slow node then has enough time to receive a large response.
 type deadlineConn struct {
