@@ -21,12 +21,15 @@ type Checkup struct {
 	// never, or not known. Only the functions and methods named Check ask for this period, and only
 	// for the main bot.
 	AutoDelete time.Duration `json:"auto_delete_ns,omitempty"`
+	// PublicChannel is true if everybody can find and read the storage channel. It is set where
+	// AutoDelete is.
+	PublicChannel bool `json:"public_channel,omitempty"`
 }
 
 // Check logs a bot in and asks Telegram for its rights in the storage channel. o.Keys must be the
 // node's own key store, so that the node can later use the auth keys that Check makes. The node
 // must not run at the same time, because Telegram can invalidate an auth key that two programs use
-// at once. main says whether the bot is the main bot.
+// at once. main says whether the bot is the main bot. If o.Channel is 0, Check only logs the bot in.
 func Check(ctx context.Context, o Options, botToken string, main bool) Checkup {
 	o.LoginBackoff = time.Second // if a dead auth key must be replaced, wait only 1 s before that, because a person is waiting for the result
 	c, err := newConnector(o)
@@ -80,6 +83,9 @@ func (b *botClient) check(ctx context.Context, main bool) Checkup {
 	if !ready {
 		return b.explain(why)
 	}
+	if b.connector.Channel == 0 {
+		return b.names()
+	}
 	ctx, cancel := context.WithTimeoutCause(ctx, urgentTimeout, errTimeout)
 	defer cancel()
 	channel, err := findChannel(ctx, b.api(), b.connector.apiChannelID())
@@ -88,6 +94,7 @@ func (b *botClient) check(ctx context.Context, main bool) Checkup {
 	}
 	c := b.checkRights(channel, main)
 	if main {
+		c.PublicChannel = channel.Username != "" || len(channel.Usernames) > 0
 		if c.AutoDelete, err = readAutoDelete(ctx, b.api(), channel.AsInput()); err != nil {
 			return b.explain(err)
 		}

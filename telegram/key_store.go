@@ -223,6 +223,17 @@ func (s *KeyStore) Delete(bot int64, dc int, value [256]byte) error {
 	})
 }
 
+// Forget deletes all auth keys of a bot, so that its next login sends its token to Telegram. No
+// connection may use the keys meanwhile.
+func (s *KeyStore) Forget(bot int64) error {
+	return s.change(func(keys map[keyID]Key) bool {
+		before := len(keys)
+		maps.DeleteFunc(keys, func(id keyID, _ Key) bool { return id.bot == bot && id.dc != floodDC })
+		maps.DeleteFunc(s.noNewKeyBefore, func(id keyID, _ time.Time) bool { return id.bot == bot })
+		return len(keys) < before
+	})
+}
+
 // floodDC is the number 0, which no data centre has. For each bot, the key store's record with this
 // number holds the time before which the bot must not log in. Deleting auth keys does not delete
 // this record.

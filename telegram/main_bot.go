@@ -54,6 +54,7 @@ type MainBot struct {
 	presses   chan teleplay.Press
 	feed      *feed
 	users     userCache
+	channels  seenChannels
 
 	other otherProgram
 
@@ -104,7 +105,9 @@ func (b *MainBot) Run(ctx context.Context) error {
 	}
 	var checking sync.WaitGroup
 	checking.Go(func() { b.checkState(ctx) })
-	checking.Go(func() { b.watchChannel(ctx) })
+	if b.connector.Channel != 0 {
+		checking.Go(func() { b.watchChannel(ctx) })
+	}
 	b.client.run(ctx, b.feed.run)
 	checking.Wait()
 	return nil

@@ -22,7 +22,8 @@ type Options struct {
 	// APIID and APIHash identify the application to Telegram. They come from my.telegram.org.
 	APIID   int
 	APIHash string
-	// Channel is the id of the storage channel as the Bot API writes it, beginning with −100.
+	// Channel is the id of the storage channel as the Bot API writes it, beginning with −100. It
+	// is 0 while the operator has not chosen a channel; a MainBot can then only receive updates.
 	Channel int64
 	// DC is the number and the address of one Telegram data centre, as "2=host:port". This data
 	// centre then sends the addresses of all others. An empty DC means Telegram's own servers.

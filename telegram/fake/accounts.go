@@ -194,14 +194,14 @@ func (w *world) changeBot(id int64, patch []byte) (bot, error) {
 		if err != nil {
 			return err
 		}
-		oldRole := b.ChannelRole
+		before := b
 		b.ChannelRole, b.Rights, b.Revoked = p.ChannelRole, p.Rights, p.Revoked
 		if err := b.check(); err != nil {
 			return err
 		}
 		w.db.bots.put(id, b)
-		if oldRole != b.ChannelRole {
-			w.queueRoleUpdate(id)
+		if before.ChannelRole != b.ChannelRole || b.ChannelRole == roleAdmin && rightsOf(before) != rightsOf(b) {
+			w.addRoleChange(before, b)
 		}
 		if b.Revoked {
 			w.revokeLogins(id)

@@ -12,13 +12,14 @@ type channel struct {
 	Title     string `json:"title"`
 	Protected bool   `json:"protected"` // messages of the storage channel cannot be forwarded
 	Date      int64  `json:"date"`
+	Username  string `json:"username,omitempty"` // the name by which everybody finds a public channel; "" = the channel is private
 	// AutoDelete is how long a new message stays in the channel; 0 = forever. A change does not
 	// affect messages that were posted before.
 	AutoDelete jsonDuration `json:"auto_delete,omitempty"`
 }
 
 func (c channel) view(id int64) channelView {
-	return channelView{ID: id, Peer: -1000000000000 - id, Title: c.Title, Protected: c.Protected, AutoDelete: c.AutoDelete}
+	return channelView{ID: id, Peer: -1000000000000 - id, Title: c.Title, Username: c.Username, Protected: c.Protected, AutoDelete: c.AutoDelete}
 }
 
 func (w *world) channels() []channelView {
@@ -36,6 +37,7 @@ type channelPatch struct {
 	Title      string       `json:"title"`
 	Protected  bool         `json:"protected"`
 	AutoDelete jsonDuration `json:"auto_delete"`
+	Username   string       `json:"username"`
 }
 
 // changeChannel changes the channel's settings by a JSON object, in which null stands for the
@@ -47,7 +49,7 @@ func (w *world) changeChannel(id int64, patch []byte) (channelView, error) {
 		if c, ok = w.db.channels.rows[id]; !ok {
 			return notFound("channel")
 		}
-		p, err := merge(channelPatch{c.Title, c.Protected, c.AutoDelete}, channelPatch{Title: channelTitle}, patch)
+		p, err := merge(channelPatch{c.Title, c.Protected, c.AutoDelete, c.Username}, channelPatch{Title: channelTitle}, patch)
 		if err != nil {
 			return err
 		}
@@ -57,7 +59,7 @@ func (w *world) changeChannel(id int64, patch []byte) (channelView, error) {
 		if p.AutoDelete < 0 || time.Duration(p.AutoDelete)%time.Second != 0 {
 			return invalid("the channel's auto_delete must be 0s or a positive duration of whole seconds")
 		}
-		c.Title, c.Protected, c.AutoDelete = p.Title, p.Protected, p.AutoDelete
+		c.Title, c.Protected, c.AutoDelete, c.Username = p.Title, p.Protected, p.AutoDelete, p.Username
 		w.db.channels.put(id, c)
 		return nil
 	})
@@ -85,7 +87,7 @@ func (w *world) postView(m chatMessage) postView {
 	return postView{messageView: w.view(m), PostedBy: m.From, Random: m.Random, ForwardHeader: m.Origin != nil}
 }
 
-// post sends files to the channel as the channel's owner. If one of them is invalid, none is sent.
+// post sends files or texts to the channel as the channel's owner. If one of them is invalid, none is sent.
 func (w *world) post(id int64, items []item) ([]postView, error) {
 	if len(items) == 0 || len(items) > 1000 {
 		return nil, invalid("one call can post 1 to 1000 items, not %d", len(items))
@@ -96,7 +98,7 @@ func (w *world) post(id int64, items []item) ([]postView, error) {
 		}
 		return nil
 	}
-	drafts, err := w.prepareDrafts(check, func() ([]draft, error) { return w.itemDrafts(items) })
+	drafts, err := w.prepareDrafts(check, func() ([]draft, error) { return w.postDrafts(items) })
 	if err != nil {
 		return nil, err
 	}

@@ -214,6 +214,7 @@ type channelView struct {
 	ID        int64  `json:"id"`
 	Peer      int64  `json:"peer_id"` // the channel's id as the Bot API writes it: -100 followed by ID
 	Title     string `json:"title"`
+	Username  string `json:"username,omitempty"`
 	Protected bool   `json:"protected"`
 	// AutoDelete is how long new messages stay in the channel; 0 = forever.
 	AutoDelete jsonDuration `json:"auto_delete,omitempty"`

@@ -15,6 +15,10 @@ type messageBox struct {
 	// Floor is the oldest pts from which getDifference can list all later events. POST /reset
 	// raises it.
 	Floor int `json:"floor,omitempty"`
+	// QTS is how often the role or the rights of the box's bot have changed. Telegram numbers these
+	// events separately from messages.
+	QTS        int         `json:"qts,omitempty"`
+	RoleChange *roleChange `json:"role_change,omitempty"` // the newest of these changes; nil = there is none
 }
 
 // messageKey identifies a message. Box is the id of the bot or channel whose message box has the

@@ -31,6 +31,22 @@ func (w *world) prepareDrafts(check func() error, prepare func() ([]draft, error
 	return prepare()
 }
 
+// postDrafts prepares new posts of the channel, each with a file or only with a text. The caller must
+// not hold w.mu.
+func (w *world) postDrafts(items []item) (list []draft, err error) {
+	for i, it := range items {
+		if it.Media == nil && it.Text == "" {
+			return nil, invalid("item %d (counted from 0) has neither media nor a text", i)
+		}
+		drafts, err := w.messageDrafts(userMessage{Text: it.Text, Media: it.Media})
+		if err != nil {
+			return nil, err
+		}
+		list = append(list, drafts...)
+	}
+	return list, nil
+}
+
 // itemDrafts prepares new messages, each with a file and its caption. The caller must not hold w.mu,
 // because prepareDocument locks it.
 func (w *world) itemDrafts(items []item) ([]draft, error) {

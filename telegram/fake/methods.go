@@ -15,6 +15,7 @@ import (
 func (w *world) methods() map[uint32]handler {
 	return map[uint32]handler{
 		tg.AuthImportBotAuthorizationRequestTypeID: withoutLogin(w.importBot),
+		tg.AuthExportLoginTokenRequestTypeID:       withoutLogin(w.exportLoginToken),
 		tg.AuthImportAuthorizationRequestTypeID:    withoutLogin(w.importAuthorization),
 		tg.HelpGetConfigRequestTypeID:              withoutLogin(w.getConfig),
 		tg.HelpGetNearestDCRequestTypeID:           withoutLogin(w.getNearestDC),

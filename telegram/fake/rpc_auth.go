@@ -20,9 +20,28 @@ type exportedLogin struct {
 // exportedLoginLife is how long a bot can import an exported login at another DC.
 const exportedLoginLife = time.Minute
 
+// checkApp returns Telegram's error for a wrong API id or API hash.
+func (w *world) checkApp(id int, hash string) error {
+	if only := w.currentSettings().APIHash; id <= 0 || hash == "" || only != "" && hash != only {
+		return refuse(400, "API_ID_INVALID")
+	}
+	return nil
+}
+
+// exportLoginToken returns the token for a login by QR code. No user can confirm it here.
+func (w *world) exportLoginToken(c *call, r *tg.AuthExportLoginTokenRequest) (bin.Encoder, error) {
+	if err := w.checkApp(r.APIID, r.APIHash); err != nil {
+		return nil, err
+	}
+	if c.account != 0 {
+		return nil, refuse(400, "BOT_METHOD_INVALID")
+	}
+	return &tg.AuthLoginToken{Expires: int(w.now().Add(30 * time.Second).Unix()), Token: w.secret("login token", c.msgID)}, nil
+}
+
 func (w *world) importBot(c *call, r *tg.AuthImportBotAuthorizationRequest) (bin.Encoder, error) {
-	if r.APIID <= 0 || r.APIHash == "" {
-		return nil, refuse(400, "API_ID_INVALID")
+	if err := w.checkApp(r.APIID, r.APIHash); err != nil {
+		return nil, err
 	}
 	// Hold the lock until the key is logged in. Otherwise the login could stay valid although a
 	// test revokes the bot's token at the same time.

@@ -9,14 +9,15 @@ import (
 // most.
 const channelDifferenceMax = 100
 
-func (w *world) state(pts int) tg.UpdatesState {
-	return tg.UpdatesState{Pts: pts, Date: int(w.now().Unix()), Seq: 1}
+func (w *world) state(pts, qts int) tg.UpdatesState {
+	return tg.UpdatesState{Pts: pts, Qts: qts, Date: int(w.now().Unix()), Seq: 1}
 }
 
 func (w *world) getState(c *call, _ *tg.UpdatesGetStateRequest) (bin.Encoder, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	s := w.state(w.db.boxes.rows[c.account].PTS)
+	b := w.db.boxes.rows[c.account]
+	s := w.state(b.PTS, b.QTS)
 	return &s, nil
 }
 
@@ -24,7 +25,7 @@ func (w *world) getDifference(c *call, r *tg.UpdatesGetDifferenceRequest) (bin.E
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	b := w.db.boxes.rows[c.account]
-	now := b.PTS
+	now, roleChanged := b.PTS, b.RoleChange != nil && 0 <= r.Qts && r.Qts < b.QTS
 	switch {
 	case r.Pts <= 0:
 		return nil, refuse(400, "PERSISTENT_TIMESTAMP_EMPTY")
@@ -32,7 +33,7 @@ func (w *world) getDifference(c *call, r *tg.UpdatesGetDifferenceRequest) (bin.E
 		return nil, refuse(400, "DATE_EMPTY")
 	case r.Pts > now:
 		return nil, refuse(400, "PERSISTENT_TIMESTAMP_INVALID")
-	case r.Pts == now:
+	case r.Pts == now && !roleChanged:
 		return &tg.UpdatesDifferenceEmpty{Date: int(w.now().Unix()), Seq: 1}, nil
 	}
 	if limit, ok := r.GetPtsTotalLimit(); w.settings().DifferenceTooLong || r.Pts < b.Floor || (ok && now-r.Pts > limit) {
@@ -43,8 +44,13 @@ func (w *world) getDifference(c *call, r *tg.UpdatesGetDifferenceRequest) (bin.E
 		limit = min(limit, l)
 	}
 	fresh, other, n, end := w.eventsSince(c.account, c.account, r.Pts, limit)
+	if roleChanged {
+		u := w.roleUpdate(c.account, b)
+		other = append(other, u)
+		n.roleChange(u)
+	}
 	users, chats := n.tlPeers(w, c.account)
-	state := w.state(end)
+	state := w.state(end, b.QTS)
 	if end < now {
 		return &tg.UpdatesDifferenceSlice{NewMessages: fresh, OtherUpdates: other, Users: users, Chats: chats, IntermediateState: state}, nil
 	}

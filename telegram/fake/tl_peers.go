@@ -45,7 +45,7 @@ func (w *world) tlChannel(viewer, id int64) tg.ChatClass {
 	if b.ChannelRole == roleNone {
 		return &tg.ChannelForbidden{Broadcast: true, ID: id, AccessHash: w.accessHash(viewer, "channel", id), Title: c.Title}
 	}
-	t := &tg.Channel{ID: id, Title: c.Title, Broadcast: true, Noforwards: c.Protected, Photo: &tg.ChatPhotoEmpty{}, Date: int(c.Date)}
+	t := &tg.Channel{ID: id, Title: c.Title, Username: c.Username, Broadcast: true, Noforwards: c.Protected, Photo: &tg.ChatPhotoEmpty{}, Date: int(c.Date)}
 	t.SetAccessHash(w.accessHash(viewer, "channel", id))
 	if b.ChannelRole == roleAdmin {
 		t.SetAdminRights(rightsOf(b))

@@ -54,6 +54,8 @@ func (w *world) updates(viewer int64, list ...tg.UpdateClass) *tg.Updates {
 			n.channel(u.ChannelID)
 		case *tg.UpdateChannel:
 			n.channel(u.ChannelID)
+		case *tg.UpdateChannelParticipant:
+			n.roleChange(u)
 		case *tg.UpdateBotCallbackQuery:
 			n.user(u.UserID)
 		}
@@ -67,11 +69,4 @@ func (w *world) addUsersAndChannels(n *peerSet, boxID int64, m tg.MessageClass) 
 	if found, ok := w.find(boxID, int32(m.GetID())); ok {
 		n.message(w, boxID, found)
 	}
-}
-
-// queueRoleUpdate queues an updateChannel for a bot whose role in the channel has changed.
-func (w *world) queueRoleUpdate(account int64) {
-	w.outbox = append(w.outbox, queuedUpdate{accounts: w.updateRecipients(account), make: func(account int64) tg.UpdatesClass {
-		return w.updates(account, &tg.UpdateChannel{ChannelID: channelID})
-	}})
 }

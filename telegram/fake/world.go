@@ -258,7 +258,7 @@ func (w *world) reset() error {
 	w.db.counters.put("reset", resets)
 	for id, now := range w.db.boxes.rows {
 		now.Last, now.PTS = boxes[id].Last, max(boxes[id].PTS, now.PTS)+1
-		now.Floor = now.PTS
+		now.Floor, now.QTS = now.PTS, boxes[id].QTS
 		w.db.boxes.put(id, now)
 	}
 	for _, b := range bots {

@@ -1,0 +1,39 @@
+package telegram
+
+import (
+	"context"
+	"errors"
+
+	"github.com/gotd/td/tg"
+	"github.com/gotd/td/tgerr"
+
+	"github.com/teleplay/teleplay"
+)
+
+// CheckApp asks Telegram whether o.APIID and o.APIHash belong together. It needs no bot: it requests
+// the token for a login by QR code, and does not use it. It fails with ErrDenied if Telegram refuses the
+// values, and with another error if Telegram has not responded when ctx ends.
+func CheckApp(ctx context.Context, o Options) error {
+	c, err := newConnector(o)
+	if err != nil {
+		return err
+	}
+	const noBot = 0
+	l := newLane(c, noBot, c.firstDC)
+	ended := make(chan error, 1)
+	go func() {
+		defer l.close()
+		ended <- l.run(ctx)
+	}()
+	_, err = tg.NewClient(l).AuthExportLoginToken(ctx, &tg.AuthExportLoginTokenRequest{APIID: o.APIID, APIHash: o.APIHash})
+	l.close()
+	if laneErr := <-ended; laneErr != nil {
+		err = laneErr
+	}
+	if isWrongApp(err) {
+		err = teleplay.Fail(teleplay.ErrDenied, "wrong_app", "Telegram does not accept this API id with this API hash.")
+	} else if _, responded := tgerr.As(err); responded {
+		err = nil // other errors say nothing about the values; the first login of a bot checks them again
+	}
+	return errors.Join(err, o.Keys.Forget(noBot))
+}
