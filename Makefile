@@ -12,8 +12,8 @@ DEBIAN := chromium ffmpeg python3-venv nginx apache2-bin postgresql pgbouncer ip
 # without it: those in files that begin with "//go:build !race", and those in SLOW, which would take minutes with it. The race
 # detector does not check the packages in COMPUTES, because they start no goroutines and would take most of the time.
 RACE := ./telegram ./catalog/... ./node ./node/api ./node/nodetest ./node/peer ./ring/... ./bot ./cache
-RACE_PROGRAM := TestDemoKeepsItsData|TestKilledNodeLosesNothing|TestNodesJoinBySecret|TestStreamedBytes|TestLeaderStops
-SLOW := TestSQLite|TestPostgres|TestAFloodOfOneBot|TestTooManyConnections|TestAFilmIsFetchedOnce|TestAFloodHalvesTheLanes|TestLaneRefusedOnceAnHour|TestANodeJoinsUnderLoad|TestARollingRestart|TestScenarios|TestGrowth|TestPermissions|TestAllNodesRespondAlike|TestHeaders|TestParseRandomRanges|TestForeignObjectsNeedSameQueries
+RACE_PROGRAM := TestDemoKeepsItsData|TestNodesJoinBySecret|TestLeaderStops|TestSetupInTerminal
+SLOW := TestSQLite|TestPostgres|TestAFloodOfOneBot|TestTooManyConnections|TestAFilmIsFetchedOnce|TestAFloodHalvesTheLanes|TestLaneRefusedOnceAnHour|TestANodeJoinsUnderLoad|TestARollingRestart|TestScenarios|TestSplit|TestOneWayConnection|TestNodesWithDifferentRings|TestDistantNode|TestCopiedDataDirectory|TestGrowth|TestPermissions|TestAllNodesRespondAlike|TestHeaders|TestParseRandomRanges|TestForeignObjectsNeedSameQueries
 COMPUTES := modernc.org/sqlite/lib github.com/gotd/td/tg github.com/gotd/td/bin github.com/gotd/td/crypto \
 	github.com/gotd/td/proto/... github.com/gotd/ige github.com/go-faster/xor math/big crypto/internal/fips140/... \
 	github.com/teleplay/teleplay/telegram/ige
@@ -117,6 +117,8 @@ fuzz: ## fuzzes each parser of untrusted input for FUZZTIME (30s)
 
 soak: toolchain deps web/dist/index.html ## runs the long variants of the tests, and SOAK_CASES (100000) generated requests
 	TELEPLAY_SOAK=1 $(GO) test -count=1 -timeout 60m -v -run 'Killed|OwnerLost|Partition|ClusterFaults|StreamedBytes|ReferenceServers|Ranges|IdleConnections|Replacement' ./cmd/teleplay ./node/api
+	$(GO_TEST_RACE) -run 'TestKilledNodeLosesNothing|TestStreamedBytes' ./cmd/teleplay
+	$(GO_TEST_RACE) -run 'TestSplit|TestOneWayConnection|TestNodesWithDifferentRings|TestDistantNode|TestCopiedDataDirectory' ./node/nodetest
 	TELEPLAY_SOAK=1 $(GO) test -count=1 -timeout 60m ./ring
 	TELEPLAY_SOAK=1 $(GO) test -count=1 -timeout 60m ./node/nodetest
 	TELEPLAY_SOAK=1 $(GO) test -count=1 -timeout 60m ./catalog ./telegram ./telegram/fake

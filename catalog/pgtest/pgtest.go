@@ -39,7 +39,14 @@ crash() { kill -QUIT $!; wait $!; }
 trap 'rm -rf "$2"' EXIT
 icu=
 case $("$1/initdb" --help) in *--icu-locale*) icu="--locale-provider=icu --icu-locale=en" ;; esac
-"$1/initdb" -D data -U postgres -A trust -E UTF8 --locale=C $icu --wal-segsize=1 --no-sync >log 2>&1 || { tail -n 5 log; exit 1; }
+options="-U postgres -A trust -E UTF8 --locale=C $icu --wal-segsize=1 --no-sync"
+# A copy of an earlier result of initdb is several times faster than initdb.
+saved=${TMPDIR:-/tmp}/pgtest-initdb-$({ id -u; "$1/initdb" --version; echo "$options"; } | cksum | tr -dc 0-9)
+if ! { [ -O "$saved" ] && [ -e "$saved/complete" ] && cp -a "$saved" data; }; then
+	rm -rf data
+	"$1/initdb" -D data $options >log 2>&1 || { tail -n 5 log; exit 1; }
+	mkdir "$saved" 2>/dev/null && cp -a data/. "$saved" && touch "$saved/complete"
+fi
 cat >>data/postgresql.conf <<END
 listen_addresses = ''
 unix_socket_directories = '$2'

@@ -229,11 +229,11 @@ func eventually(t *testing.T, what string, ok func() bool) {
 func within(t *testing.T, d time.Duration, what string, ok func() bool) {
 	t.Helper()
 	deadline := time.Now().Add(d)
-	for !ok() {
+	for wait := 5 * time.Millisecond; !ok(); wait = min(wait+time.Millisecond, 50*time.Millisecond) { // most checks are requests, which would use much CPU time in a long wait
 		if time.Now().After(deadline) {
 			t.Fatalf("%q has not become true in time", what)
 		}
-		time.Sleep(5 * time.Millisecond)
+		time.Sleep(wait)
 	}
 }
 

@@ -49,6 +49,9 @@ func TestOwnerLost(t *testing.T) {
 		if gap-usualGap > limit {
 			t.Errorf("when the node that sends chunks to the viewer's node %s, the viewer waits %v longer for data, which is too long", what, gap-usualGap)
 		}
+		if !isSoak() { // only the long variant plays the film while the node comes back
+			film.stop(t)
+		}
 	}
 	for range times {
 		causeFault("is cut off", time.Second, func() {

@@ -1,9 +1,10 @@
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process'
+import { createHash } from 'node:crypto'
 import { once } from 'node:events'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { copyFileSync, existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs'
 import { createServer } from 'node:net'
-import { tmpdir } from 'node:os'
-import { basename, join } from 'node:path'
+import { homedir, tmpdir } from 'node:os'
+import { basename, extname, join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { expect } from '@playwright/test'
 
@@ -159,6 +160,20 @@ export function freePort(): Promise<number> {
   })
 }
 
+/** Runs ffmpeg. Its result is kept for later runs, because encoding takes longer than most tests. */
+function encode(file: string, args: string[]): void {
+  const cache = join(process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache'), 'teleplay-tests')
+  const kept = join(
+    cache,
+    createHash('sha256').update(args.join(' ')).digest('hex') + extname(file),
+  )
+  if (existsSync(kept)) return copyFileSync(kept, file)
+  execFileSync('ffmpeg', [...args, file])
+  mkdirSync(cache, { recursive: true })
+  copyFileSync(file, `${kept}.${process.pid}`)
+  renameSync(`${kept}.${process.pid}`, kept)
+}
+
 /** Real films for the test, made by ffmpeg. */
 export class Films {
   private made?: string
@@ -198,7 +213,7 @@ export class Films {
   daybreak(): string[] {
     const last = join(this.dir, 'Daybreak, index last.mp4')
     const picture = 'color=white:size=640x360:rate=10,fade=in:duration=120,noise=alls=24:allf=t'
-    execFileSync('ffmpeg', [
+    encode(last, [
       ...['-v', 'error', '-f', 'lavfi', '-i', picture, '-f', 'lavfi', '-i', 'sine=frequency=220'],
       ...[
         '-t',
@@ -212,19 +227,7 @@ export class Films {
         '-g',
         '20',
       ],
-      ...[
-        '-b:v',
-        '2M',
-        '-minrate',
-        '2M',
-        '-maxrate',
-        '2M',
-        '-bufsize',
-        '500k',
-        '-c:a',
-        'aac',
-        last,
-      ],
+      ...['-b:v', '2M', '-minrate', '2M', '-maxrate', '2M', '-bufsize', '500k', '-c:a', 'aac'],
     ])
     const again = (name: string, ...how: string[]) => {
       const file = join(this.dir, name)
@@ -269,7 +272,7 @@ export class Films {
   ): string {
     const file = join(this.dir, name)
     const picture = `${source}:size=${size}:rate=${pictures},noise=alls=24:allf=t`
-    execFileSync('ffmpeg', [
+    encode(file, [
       ...[
         '-v',
         'error',
@@ -296,7 +299,7 @@ export class Films {
         '50',
         ...rate,
       ],
-      ...['-c:a', 'aac', '-b:a', '96k', file],
+      ...['-c:a', 'aac', '-b:a', '96k'],
     ])
     return file
   }
