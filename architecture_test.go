@@ -38,10 +38,11 @@ var allowedImports = map[string][]string{
 	"bot":           {""},
 	"node/api":      {"", "atomicfile", "node"},
 	"web":           {},
-	"cmd/teleplay":  {"", "cmd/teleplay/envfile", "atomicfile", "ring", "node/peer", "cache", "catalog", "ring", "telegram", "telegram/fake", "node", "node/api", "bot", "web"},
+	"cmd/teleplay":  {"", "cmd/teleplay/envfile", "cmd/teleplay/setup", "atomicfile", "ring", "node/peer", "cache", "catalog", "ring", "telegram", "telegram/fake", "node", "node/api", "bot", "web"},
 	"cmd/tpbench":   {"", "cache", "cache/rival", "telegram", "telegram/fake", "node"},
 
 	"cmd/teleplay/envfile": {},
+	"cmd/teleplay/setup":   {""},
 
 	// The following packages are only for tests.
 	"privilege":      {},

@@ -11,6 +11,13 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
+// These are names of files in the data directory.
+const (
+	defaultDatabase = "teleplay.db"
+	keyStoreFile    = "telegram.keys"
+	leaseFile       = "lease" // a node that leads with PostgreSQL notes its lease there
+)
+
 // lockDataDir creates the data directory and locks it until unlock is called or the process ends.
 // Two nodes with one data directory would use the same auth keys, and Telegram may delete a key
 // that is used from two places.

@@ -71,6 +71,9 @@ func (c *doctorCommand) Run(ctx context.Context, p *program) error {
 	for _, f := range problems {
 		d.fault("settings", f, "")
 	}
+	if s.needsSetup(problems) {
+		d.report(finding{"settings", stateWarning, "TelePlay is not set up yet", "open the link that teleplay serve prints, or run teleplay setup"})
+	}
 	if len(problems) == 0 {
 		d.ok("settings", "the settings are valid")
 	}

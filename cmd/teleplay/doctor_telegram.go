@@ -90,6 +90,9 @@ func (d *doctor) reportBot(b botCheck) {
 	if b.AutoDelete > 0 {
 		d.fault("channel", autoDeleteProblem(b.AutoDelete), autoDeleteCure)
 	}
+	if b.PublicChannel {
+		d.report(finding{"channel", stateWarning, "the storage channel is public, so everybody can see its files", "change its type to private in the channel's settings"})
+	}
 	name := "@" + b.Username
 	if b.Username == "" {
 		name = fmt.Sprintf("%d", b.Bot)

@@ -1,5 +1,5 @@
-// Command teleplay is the program of TelePlay. Its command serve runs a node, status shows all
-// nodes, doctor finds problems in the settings and on the machine, import copies the library of an
+// Command teleplay is the program of TelePlay. Its command serve runs a node, setup asks for its settings,
+// status shows all nodes, doctor finds problems in the settings and on the machine, import copies the library of an
 // older TelePlay, and demo starts a sample library. fake-telegram runs the fake Telegram server
 // that the demo and the tests use.
 //
@@ -31,7 +31,8 @@ type program struct {
 }
 
 type commands struct {
-	Serve        serveCommand   `cmd:"" help:"Run a node. Settings come from the environment and from the file .env in the working directory."`
+	Serve        serveCommand   `cmd:"" help:"Run a node. Settings come from the environment, the file .env in the working directory, and the set-up. Without any, it opens the set-up page."`
+	Setup        setupCommand   `cmd:"" help:"Ask for the settings in this terminal, test each one, and save them in the data directory, while no node runs."`
 	Doctor       doctorCommand  `cmd:"" help:"Check everything that a node needs, with the settings of serve, and say how to fix each problem. A running node is not disturbed."`
 	Status       statusCommand  `cmd:"" help:"Show all nodes: which one leads, which ones are gone, and where files were read from."`
 	Cluster      clusterCommand `cmd:"" help:"Commands for a library with several nodes."`

@@ -45,6 +45,15 @@ func (c *serveCommand) Run(ctx context.Context, p *program) error {
 		defer stop()
 	}
 	s, warnings, problems := readSettings(p.env, ".")
+	if s.needsSetup(problems) {
+		for _, w := range warnings { // the name of a setting may be misspelled
+			fmt.Fprintln(p.stderr, "teleplay:", w)
+		}
+		if err := serveSetup(ctx, p, s); err != nil || ctx.Err() != nil {
+			return err
+		}
+		s, warnings, problems = readSettings(p.env, ".")
+	}
 	if len(problems) > 0 {
 		return settingsError(problems)
 	}
@@ -207,12 +216,16 @@ func runNode(ctx context.Context, s settings, c *cluster, ln net.Listener, noLim
 // telegram returns the options for the connections to Telegram. They include the bots' auth keys
 // from the data directory.
 func (s *settings) telegram(log *slog.Logger) (telegram.Options, error) {
-	keys, err := telegram.OpenKeys(filepath.Join(string(s.DataDir), "telegram.keys"), s.sealingKeys(), keyStoreName)
+	keys, err := telegram.OpenKeys(filepath.Join(string(s.DataDir), keyStoreFile), s.sealingKeys(), keyStoreName)
+	return s.telegramOptions(keys, log), err
+}
+
+func (s *settings) telegramOptions(keys *telegram.KeyStore, log *slog.Logger) telegram.Options {
 	return telegram.Options{
 		APIID: int(s.APIID), APIHash: string(s.APIHash), Channel: int64(s.Channel),
 		DC: string(s.DC), PublicKeys: s.PublicKey, Proxy: s.ProxyLink.Proxy, Keys: keys, Log: log,
 		Lanes: min(2, int(s.Concurrency)), MaxLanes: int(s.Concurrency),
-	}, err
+	}
 }
 
 // botTokens returns the tokens of all bots of this node: first the main bot, if this node has

@@ -92,8 +92,8 @@ type settings struct {
 // the leader sends it the content of this file, with the name TELEGRAM_PUBLIC_KEYS.
 const publicKeyFile, sharedPublicKeys = "TELEGRAM_PUBLIC_KEY_FILE", "TELEGRAM_PUBLIC_KEYS"
 
-// readSettings reads the settings from the environment variables and from the file .env in dir.
-// Environment variables have priority. It returns all problems at once. A node does not start if
+// readSettings reads the settings from the environment variables, the file .env in dir and the file
+// DATA_DIR/settings.env, with priority in this order. It returns all problems at once. A node does not start if
 // its settings have problems, but it starts if they only have warnings. The texts of problems and
 // warnings do not contain the values of settings, which may be secrets.
 func readSettings(environ []string, dir string) (s settings, warnings, problems []string) {
@@ -264,7 +264,7 @@ func (s *settings) databaseURL() string {
 	if s.DatabaseURL != "" {
 		return string(s.DatabaseURL)
 	}
-	return "sqlite:///" + filepath.Join(string(s.DataDir), "teleplay.db")
+	return "sqlite:///" + filepath.Join(string(s.DataDir), defaultDatabase)
 }
 
 // usesSQLite reports whether the library is an SQLite file, which only one process at a time can

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -16,14 +17,20 @@ import (
 // This file reads the texts of all settings: from the environment, from the file .env, and from the
 // files of secrets.
 
-// readEnvironment returns the environment variables together with the variables in the file .env in
+// readEnvironment returns the variables from readOperatorVars, and the saved settings that these lack.
+func readEnvironment(environ []string, dir string) (vars map[string]string, problems []string) {
+	vars, problems = readOperatorVars(environ, dir)
+	return vars, append(problems, addSavedSettings(vars, dir)...)
+}
+
+// readOperatorVars returns the environment variables together with the variables in the file .env in
 // dir. Environment variables have priority. An empty one counts as not set, because Docker Compose
 // passes on missing variables as empty ones: an empty AUTH_USERS there must not replace the list in
 // .env and so open the library to everybody.
 //
 // If a line of .env cannot be read, its variable is in vars with an empty value, so that
 // parseSettings does not also report it as missing.
-func readEnvironment(environ []string, dir string) (vars map[string]string, problems []string) {
+func readOperatorVars(environ []string, dir string) (vars map[string]string, problems []string) {
 	texts, unread, problems := readEnvFile(filepath.Join(dir, ".env"))
 	older := readAsFirstRelease(filepath.Join(dir, ".env"))
 	for _, e := range environ {
@@ -35,6 +42,15 @@ func readEnvironment(environ []string, dir string) (vars map[string]string, prob
 			older[name] = text
 		}
 	}
+	vars = valuesOf(texts, unread)
+	for name := range secondSecret {
+		keepOlderForm(vars, name, older[name])
+	}
+	return vars, append(problems, checkOlderPaths(vars, older)...)
+}
+
+// valuesOf returns the values that are not empty, and an empty one for each unread setting without a value.
+func valuesOf(texts map[string]string, unread []string) (vars map[string]string) {
 	vars = map[string]string{}
 	for name, text := range texts {
 		if value := envfile.Value(text); value != "" {
@@ -46,10 +62,7 @@ func readEnvironment(environ []string, dir string) (vars map[string]string, prob
 			vars[name] = ""
 		}
 	}
-	for name := range secondSecret {
-		keepOlderForm(vars, name, older[name])
-	}
-	return vars, append(problems, checkOlderPaths(vars, older)...)
+	return vars
 }
 
 // readEnvFile reads the file .env at path. If it does not exist, readEnvFile reads the file
@@ -71,12 +84,7 @@ func readEnvFile(path string) (vars map[string]string, unread, problems []string
 		text, err = envfile.Text(b)
 	}
 	if err != nil {
-		for f := range reflect.TypeFor[settings]().Fields() {
-			if name, required := strings.CutSuffix(f.Tag.Get("env"), ",required"); required {
-				unread = append(unread, name)
-			}
-		}
-		return map[string]string{}, unread, []string{"the file " + filepath.Base(path) + " " + err.Error()}
+		return map[string]string{}, requiredSettings(), []string{"the file " + filepath.Base(path) + " " + err.Error()}
 	}
 	vars, wrong := envfile.Parse(text)
 	for _, p := range wrong {
@@ -87,6 +95,27 @@ func readEnvFile(path string) (vars map[string]string, unread, problems []string
 		problems = append(problems, fmt.Sprintf("line %d of the file %s %s", p.Line, filepath.Base(path), p.Text))
 	}
 	return vars, unread, problems
+}
+
+// requiredSettings returns the names of the settings that a node needs in order to lead.
+func requiredSettings() (names []string) {
+	for f := range reflect.TypeFor[settings]().Fields() {
+		if name, required := strings.CutSuffix(f.Tag.Get("env"), ",required"); required {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// setRequired returns the required settings that vars has.
+func setRequired(vars map[string]string) []string {
+	return slices.DeleteFunc(requiredSettings(), func(name string) bool { return !isSet(vars, name) })
+}
+
+// isMissingRequired reports whether a problem from parseSettings says that a required setting is missing.
+func isMissingRequired(problem string) bool {
+	name, _, missing := strings.Cut(problem, " is missing: ")
+	return missing && slices.Contains(requiredSettings(), name)
 }
 
 // isSetting reports whether TelePlay has a setting with this name, in capital or small letters.

@@ -6,6 +6,7 @@ import (
 	"crypto/x509"
 	"encoding/pem"
 	"errors"
+	"fmt"
 	"log/slog"
 	"os"
 	"regexp"
@@ -22,10 +23,12 @@ import (
 // because somebody may have put a secret into the wrong setting.
 
 // reason is an error that says why the value of a setting is invalid, like "is not a number above
-// 0".
+// 0". In the guided set-up it has whole sentences.
 type reason string
 
 func (r reason) Error() string { return string(r) }
+
+func reasonf(format string, args ...any) error { return reason(fmt.Sprintf(format, args...)) }
 
 func reasonOf(err error) string {
 	var r reason

@@ -43,7 +43,7 @@ func (s *settings) warnings(vars map[string]string, allowed map[string]bool) (wa
 	if s.TLSCert != "" && !s.https() {
 		warnings = append(warnings, "WEB_BASE_URL begins with http://, but the node uses HTTPS, so links from the bot do not work")
 	}
-	if _, set := vars["AUTH_USERS"]; !set && !s.joinsCluster() {
+	if _, set := vars["AUTH_USERS"]; !set && s.BotToken != "" {
 		warnings = append(warnings, "AUTH_USERS is empty: everybody who finds the bot may use this library")
 	}
 	return warnings

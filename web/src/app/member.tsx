@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import { Outlet, useMatchRoute } from '@tanstack/react-router'
+import { Navigate, Outlet, useMatchRoute } from '@tanstack/react-router'
 import { useEffect } from 'react'
 import { ErrorNotice } from '@/components/ui/notice'
 import { paths } from '@/config/paths'
@@ -21,6 +21,8 @@ export function Member() {
   const me = useQuery(meQuery)
   const slow = useDelayed(me.isPending, 150)
   if (me.data) return <Live />
+  if (me.error instanceof ApiError && me.error.code === 'setup_needed')
+    return <Navigate to={paths.setup} replace />
   if (me.isError)
     return isSignedOut(me.error) ? null : (
       <main>

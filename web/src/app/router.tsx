@@ -37,6 +37,12 @@ const link = createRoute({
   ),
 })
 
+const setup = createRoute({
+  getParentRoute: () => root,
+  path: paths.setup,
+  component: lazyRouteComponent(() => import('./screens/setup-screen').catch(away), 'SetupScreen'),
+})
+
 const member = createRoute({
   getParentRoute: () => root,
   id: 'member',
@@ -83,6 +89,7 @@ const watch = createRoute({
 const tree = root.addChildren([
   login,
   link,
+  setup,
   member.addChildren([shell.addChildren([library, folder]), watch]),
 ])
 

@@ -5,6 +5,7 @@ export const paths = {
   watch: '/watch/$fileId',
   login: '/login',
   link: '/auth',
+  setup: '/setup',
 } as const
 
 /** The root of a library: the id that a folder never has. */

@@ -1,10 +1,10 @@
 import { Send } from 'lucide-react'
 import { ButtonLink } from '@/components/ui/button'
+import { QrCode } from '@/components/ui/qr-code'
 import { Skeleton } from '@/components/ui/skeleton'
 import type { Schemas } from '@/lib/api.gen'
 import { Countdown } from './countdown'
 import styles from './code-panel.module.css'
-import { QrCode } from './qr-code'
 
 interface CodePanelProps {
   code: Schemas['Code']

@@ -1,0 +1,173 @@
+package setup
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+	"unicode"
+)
+
+// choicesInterval is how often a terminal looks for new choices.
+const choicesInterval = 200 * time.Millisecond
+
+// ErrInputEnded means that the input of a Terminal has ended.
+var ErrInputEnded = errors.New("the input has ended")
+
+var errBack = errors.New("the operator wants the previous step")
+
+// Terminal shows a Wizard as lines of text.
+type Terminal struct {
+	lines chan string
+	out   io.Writer
+}
+
+// NewTerminal reads lines from in until it ends or ctx ends. A read that has begun cannot be
+// interrupted, so the goroutine for it ends with the next line or with the process.
+func NewTerminal(ctx context.Context, in io.Reader, out io.Writer) *Terminal {
+	t := &Terminal{make(chan string), out}
+	go func() {
+		defer close(t.lines)
+		for s := bufio.NewScanner(in); s.Scan(); {
+			select {
+			case t.lines <- strings.TrimSpace(s.Text()):
+			case <-ctx.Done():
+				return
+			}
+		}
+	}()
+	return t
+}
+
+// Run asks all questions of w. It fails if the input or ctx ends before the last step has succeeded.
+func (t *Terminal) Run(ctx context.Context, w *Wizard) error {
+	t.print(`Type "back" to return to the previous step.`)
+	for shown := 0; ; {
+		v := w.view("")
+		if v.Saved {
+			return nil
+		}
+		if v.Step != shown {
+			shown = v.Step
+			t.print("", fmt.Sprintf("Step %d of %d: %s", v.Step, v.Steps, v.Title))
+			t.print(v.Text...)
+			if v.Link != nil {
+				t.print(v.Link.Label + ": " + v.Link.URL)
+			}
+		}
+		a, err := t.ask(ctx, w, v)
+		switch {
+		case errors.Is(err, errBack):
+			_ = w.back(v.Step) // fails only for another step
+		case err != nil:
+			return err
+		default:
+			if err := w.answer(ctx, a); err != nil {
+				t.print(errorText(err))
+			} else {
+				t.print(w.view("").Results[v.Step-1])
+			}
+		}
+	}
+}
+
+// ask reads the answer to one question.
+func (t *Terminal) ask(ctx context.Context, w *Wizard, v view) (a Answer, err error) {
+	a = Answer{Step: v.Step, Values: map[string]string{}}
+	if v.Waiting != "" {
+		a.Choice, err = t.choose(ctx, w)
+		return a, err
+	}
+	if len(v.Fields) == 0 {
+		_, err = t.Prompt(ctx, v.Button+": press Enter")
+	}
+	for _, f := range v.Fields {
+		label := f.Label
+		switch {
+		case f.Value != "" && f.Secret:
+			label += " (Enter keeps the present value, - removes it)"
+		case f.Value != "":
+			label += " (Enter takes " + f.Value + ")"
+		}
+		line, err := t.Prompt(ctx, label)
+		if err != nil {
+			return a, err
+		}
+		switch line {
+		case "":
+			a.Values[f.Name] = f.Value
+		case "-":
+		default:
+			a.Values[f.Name] = line
+		}
+	}
+	return a, err
+}
+
+// choose prints the choices as they appear, and returns the value of the one whose number is typed. A
+// choice keeps its number, even if others disappear.
+func (t *Terminal) choose(ctx context.Context, w *Wizard) (value string, err error) {
+	var values []string
+	tick := time.NewTicker(choicesInterval)
+	defer tick.Stop()
+	t.print(w.view("").Waiting + " …")
+	for {
+		for _, c := range w.view("").Choices {
+			if !slices.Contains(values, c.Value) {
+				values = append(values, c.Value)
+				t.print(fmt.Sprintf("Type %d for: %s", len(values), c.Label))
+			}
+		}
+		line, typed, err := t.read(ctx, tick.C)
+		if err != nil {
+			return "", err
+		}
+		if n, _ := strconv.Atoi(digits(line)); 1 <= n && n <= len(values) {
+			return values[n-1], nil
+		} else if typed {
+			t.print("Follow the instructions above. Then a number appears here: type it.")
+		}
+	}
+}
+
+// Prompt prints a label and returns the next line.
+func (t *Terminal) Prompt(ctx context.Context, label string) (string, error) {
+	fmt.Fprint(t.out, label+": ")
+	line, _, err := t.read(ctx, nil)
+	return line, err
+}
+
+// read waits for a line or a tick.
+func (t *Terminal) read(ctx context.Context, tick <-chan time.Time) (line string, typed bool, err error) {
+	select {
+	case line, typed = <-t.lines:
+	case <-tick:
+		return "", false, nil
+	case <-ctx.Done():
+		return "", false, ctx.Err()
+	}
+	switch {
+	case !typed:
+		err = ErrInputEnded
+	case strings.EqualFold(line, "back"):
+		err = errBack
+	}
+	return line, typed, err
+}
+
+// print prints lines without control characters, with which a stranger's name could change the screen.
+func (t *Terminal) print(lines ...string) {
+	for _, line := range lines {
+		fmt.Fprintln(t.out, strings.Map(func(r rune) rune {
+			if unicode.In(r, unicode.Cc, unicode.Bidi_Control) {
+				return ' '
+			}
+			return r
+		}, line))
+	}
+}

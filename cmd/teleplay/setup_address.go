@@ -1,0 +1,76 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"net/url"
+	"strings"
+	"time"
+
+	"github.com/teleplay/teleplay/cmd/teleplay/setup"
+	api "github.com/teleplay/teleplay/node/api"
+)
+
+// setupIDHeader is the response header in which /health sends guide.id during the set-up.
+const setupIDHeader = "X-TelePlay-Setup"
+
+// askAddress is the question of the guided set-up for WEB_BASE_URL.
+func (g *guide) askAddress(pageOrigin string) setup.Question {
+	own := g.settings.ownAddresses()[0]
+	suggested := cmp.Or(g.settings.vars["WEB_BASE_URL"], pageOrigin, own)
+	text := []string{"The links that the bot sends lead to this address, so your phone and your television must reach it. At home, the address of this machine in your network is enough."}
+	if isLocal(suggested) && !isLocal(own) {
+		text = append(text, fmt.Sprintf("%s works only on this machine. Unless TelePlay runs in a container, other devices at home can use %s.", suggested, own))
+	}
+	return setup.Question{Title: "The address of your library", Text: text, Fields: []setup.Field{{Name: "address", Label: "Address", Value: suggested}}, Button: "Continue"}
+}
+
+// isLocal reports whether a URL leads to the machine on which it is opened.
+func isLocal(address string) bool {
+	u, err := url.Parse(address)
+	return err == nil && loopback(net.JoinHostPort(u.Hostname(), "0"))
+}
+
+// takeAddress accepts an address that leads to this process. It accepts another one at the second try,
+// because a proxy may not exist yet, and many routers let only machines outside use their public address.
+func (g *guide) takeAddress(ctx context.Context, a setup.Answer) (string, error) {
+	address := strings.TrimSpace(a.Values["address"])
+	if !strings.Contains(address, "://") {
+		address = g.settings.scheme() + "://" + address
+	}
+	s, err := g.with("WEB_BASE_URL", address)
+	if err != nil {
+		return "", reason("This is not an address without a path, such as http://192.168.1.20:8000 or https://films.example.org.")
+	}
+	if api.BrowserOrigin(string(s.WebBase)) != a.Origin && s.WebBase != g.triedAddress {
+		if err := g.reach(ctx, s.WebBase); err != nil {
+			g.triedAddress = s.WebBase
+			return "", reasonf("TelePlay does not answer at %s: %v. Correct the address. If it is right but works only later or from outside, send it again.", s.WebBase, err)
+		}
+	}
+	g.choose(s, "WEB_BASE_URL")
+	return "Address: " + string(s.WebBase), nil
+}
+
+// reach returns an error unless this process responds at the address.
+func (g *guide) reach(ctx context.Context, address origin) error {
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, string(address)+"/health", nil)
+	if err != nil {
+		return err
+	}
+	client := &http.Client{Timeout: 5 * time.Second, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
+	defer client.CloseIdleConnections()
+	resp, err := client.Do(req)
+	if err != nil {
+		return errors.Unwrap(err) // without the URL
+	}
+	resp.Body.Close()
+	if resp.Header.Get(setupIDHeader) != g.id {
+		return errors.New("another server responds there")
+	}
+	return nil
+}

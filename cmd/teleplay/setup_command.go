@@ -1,0 +1,151 @@
+package main
+
+import (
+	"context"
+	"crypto/tls"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"net"
+	"net/http"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/teleplay/teleplay/cmd/teleplay/setup"
+	"github.com/teleplay/teleplay/ring"
+	"github.com/teleplay/teleplay/web"
+)
+
+// The guided set-up asks for the settings that a node needs, and saves them in DATA_DIR/settings.env.
+// "teleplay serve" shows it in a browser if nothing is set yet, "teleplay setup" in a terminal.
+
+type setupCommand struct{}
+
+func (setupCommand) Run(ctx context.Context, p *program) error {
+	s, _, problems := readSettings(p.env, ".")
+	if problems = slices.DeleteFunc(problems, isMissingRequired); len(problems) > 0 {
+		return settingsError(problems)
+	}
+	fixed, _ := readOperatorVars(p.env, ".")
+	if names := setRequired(fixed); len(names) > 0 {
+		return &exitError{2, fmt.Sprintf("teleplay: the environment or the file .env sets %s, and has priority over the set-up. Remove it there, or set all settings there and check them with: teleplay doctor", strings.Join(names, ", "))}
+	}
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	terminal, g := setup.NewTerminal(ctx, p.stdin, p.stdout), newGuide(s, fixed)
+	err := g.run(ctx, p, http.NotFoundHandler(), func() error { return terminal.Run(ctx, g.wizard) })
+	switch {
+	case errors.Is(err, setup.ErrInputEnded), err != nil && ctx.Err() != nil:
+		return &exitError{1, "\nteleplay: the set-up was stopped, and no setting was changed."}
+	case errors.As(err, new(dirInUseError)):
+		return &exitError{1, "teleplay: a node is running with this data directory. Stop it, and run teleplay setup again."}
+	case err != nil:
+		return err
+	}
+	if g.loginKey != "" {
+		fmt.Fprintf(p.stdout, "\nWhen the node runs, this link logs you in. It works once, within %.0f minutes:\n  %s/auth#k=%s\n\n", loginKeyLife.Minutes(), g.settings.WebBase, g.loginKey)
+	}
+	if line, err := terminal.Prompt(ctx, "Start the node in this terminal? Type n if it runs as a service (Y/n)"); err != nil || line != "" && !strings.HasPrefix(strings.ToLower(line), "y") {
+		fmt.Fprintln(p.stdout, "\nStart the service, or run: teleplay serve")
+		return nil
+	}
+	return new(serveCommand).Run(ctx, p)
+}
+
+// needsSetup reports whether all required settings are missing, nothing else is wrong, and there is no
+// library. If there is one, the operator has probably forgotten to pass the settings.
+func (s *settings) needsSetup(problems []string) bool {
+	if len(setRequired(s.vars)) > 0 || len(problems) == 0 || slices.ContainsFunc(problems, func(p string) bool { return !isMissingRequired(p) }) {
+		return false
+	}
+	dir := string(s.DataDir)
+	database, isFile := strings.CutPrefix(s.databaseURL(), "sqlite:///")
+	return !(isFile && exists(database)) && !exists(filepath.Join(dir, defaultDatabase)) && !exists(filepath.Join(dir, leaseFile))
+}
+
+// serveSetup serves the set-up page until it has saved the settings or ctx ends.
+func serveSetup(ctx context.Context, p *program, s settings) error {
+	g := newGuide(s, s.vars)
+	page := setup.Page{Wizard: g.wizard, Access: setup.NewAccess(), Web: web.Files(), LoginKey: func() string { return g.loginKey }}
+	return g.run(ctx, p, page.Handler(), func() error {
+		s.printInvitation(p.stdout, page.Access)
+		select {
+		case <-g.wizard.Done():
+			fmt.Fprintf(p.stdout, "The set-up has saved the settings in %s.\n", g.file())
+		case <-ctx.Done():
+		}
+		return nil
+	})
+}
+
+func (s *settings) printInvitation(w io.Writer, a *setup.Access) {
+	addresses := s.ownAddresses()
+	if s.vars["WEB_BASE_URL"] != "" {
+		addresses = slices.Compact(append([]string{string(s.WebBase)}, addresses...))
+	}
+	fmt.Fprintln(w, "TelePlay is not set up yet. Open this link in a browser:")
+	for i, address := range addresses {
+		fmt.Fprintf(w, "  %-2s %s/setup#k=%s\n", strings.Repeat("or", min(i, 1)), address, a.Key)
+	}
+	fmt.Fprintf(w, "Or open the address of this machine in a browser, and type this code: %s %s\n", a.Code[:3], a.Code[3:])
+}
+
+// ownAddresses returns the URLs at which this node listens, the one for other machines first.
+func (s *settings) ownAddresses() (urls []string) {
+	hosts := []string{string(s.Host)}
+	if ip := net.ParseIP(string(s.Host)); ip != nil && ip.IsUnspecified() {
+		hosts = []string{"localhost"}
+		if own, ok := ring.OwnAddress(); ok {
+			hosts = []string{own.String(), "localhost"}
+		}
+	}
+	for _, host := range hosts {
+		urls = append(urls, s.scheme()+"://"+net.JoinHostPort(host, strconv.Itoa(int(s.serverPort()))))
+	}
+	return urls
+}
+
+// run calls ask while it has the data directory and the port of the node. On the port it serves page,
+// and /health for hosting platforms and for the test of the address.
+func (g *guide) run(ctx context.Context, p *program, page http.Handler, ask func() error) error {
+	s := g.settings
+	unlock, err := lockDataDir(string(s.DataDir))
+	if err != nil {
+		return err
+	}
+	defer unlock()
+	ln, err := listen(s.address())
+	if err != nil {
+		return err
+	}
+	if config := s.tlsConfig(newLog(p.stderr, slog.LevelWarn, string(s.LogFormat))); config != nil {
+		ln = tls.NewListener(ln, config)
+	}
+	mux := http.NewServeMux()
+	mux.Handle("/", page)
+	mux.HandleFunc("GET /health", func(w http.ResponseWriter, _ *http.Request) {
+		w.Header().Set(setupIDHeader, g.id)
+		w.Header().Set("Content-Type", "application/json")
+		fmt.Fprintln(w, `{"status":"healthy"}`)
+	})
+	server := &http.Server{
+		Handler: mux, ReadHeaderTimeout: 10 * time.Second, WriteTimeout: 2 * time.Minute, IdleTimeout: time.Minute,
+		BaseContext: func(net.Listener) context.Context { return ctx }, ErrorLog: slog.NewLogLogger(slog.DiscardHandler, slog.LevelError),
+	}
+	served := make(chan error, 1)
+	go func() { served <- server.Serve(ln) }()
+	err = ask()
+	last, cancel := context.WithTimeout(context.Background(), 2*time.Second) // the response to the last step must still be sent
+	defer cancel()
+	if server.Shutdown(last) != nil {
+		server.Close()
+	}
+	<-served
+	g.wizard.Close()
+	g.close()
+	return err
+}

@@ -1,0 +1,218 @@
+package main
+
+import (
+	"context"
+	"crypto/rand"
+	"crypto/sha256"
+	"errors"
+	"log/slog"
+	"maps"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/cmd/teleplay/envfile"
+	"github.com/teleplay/teleplay/cmd/teleplay/setup"
+	"github.com/teleplay/teleplay/telegram"
+)
+
+const (
+	// setupKeysFile has the bots' auth keys during a first set-up. The secret that encrypts them is lost if
+	// the set-up is stopped, and a node would refuse to start with such a key store.
+	setupKeysFile = "setup.keys"
+	loginKeyLife  = 10 * time.Minute // how long the operator's first login link works
+)
+
+// guide has the values that the guided set-up has collected. Its steps are in setup_steps.go.
+type guide struct {
+	wizard   *setup.Wizard
+	id       string            // tells this process from other servers in the test of the address
+	fixed    map[string]string // the variables from the environment and from .env, which the set-up cannot change
+	chosen   map[string]string // the settings that the set-up will save
+	settings settings          // all settings, including the chosen ones
+
+	newSecret bool               // true if JWT_SECRET is from this set-up
+	keys      *telegram.KeyStore // nil before the first connection to Telegram
+	loggedIn  map[int64]botToken // for each bot in keys, the token that Telegram has accepted
+	bot       *listeningBot      // nil before the token of the main bot is known
+	admin     teleplay.Person
+
+	needsProxy   bool   // true if Telegram has not responded
+	triedAddress origin // the address whose test has failed last
+	loginKey     string // the key of the administrator's login link; "" = the settings are not saved yet, or the link could not be stored
+}
+
+func newGuide(s settings, fixed map[string]string) *guide {
+	g := &guide{id: rand.Text(), fixed: fixed, chosen: map[string]string{}, settings: s, loggedIn: map[int64]botToken{}}
+	if g.newSecret = s.JWTSecret == ""; g.newSecret {
+		g.settings, _ = g.with("JWT_SECRET", newSecret()) // a new secret is always valid
+		g.chosen["JWT_SECRET"] = string(g.settings.JWTSecret)
+	} else {
+		for _, token := range s.botTokens() {
+			g.loggedIn[botToken(token).bot()] = botToken(token)
+		}
+	}
+	steps := []setup.Step{{Ask: g.askApp, Take: g.takeApp}, {Ask: g.askBot, Take: g.takeBot}, {Ask: g.askChannel, Take: g.takeChannel}, {Ask: g.askAccount, Take: g.takeAccount}}
+	if !g.isFixed("TELEGRAM_HELPER_BOT_TOKENS") {
+		steps = append(steps, setup.Step{Ask: g.askHelpers, Take: g.takeHelpers})
+	}
+	if !g.isFixed("WEB_BASE_URL") {
+		steps = append(steps, setup.Step{Ask: g.askAddress, Take: g.takeAddress})
+	}
+	g.wizard = setup.New(append(steps, setup.Step{Ask: g.askSave, Take: g.save})...)
+	return g
+}
+
+func (g *guide) isFixed(name string) bool { return isSet(g.fixed, name) }
+
+func (g *guide) file() string { return filepath.Join(realPath(g.settings.DataDir), savedSettingsFile) }
+
+// with returns the settings with other values, which are given as pairs of a name and a value. It fails
+// if a value has the wrong form. An empty value removes the setting.
+func (g *guide) with(pairs ...string) (settings, error) {
+	vars := maps.Clone(g.settings.vars)
+	for i := 0; i < len(pairs); i += 2 {
+		name, value := pairs[i], envfile.Value(pairs[i+1])
+		if strings.ContainsAny(value, "'\r\n") {
+			return settings{}, reason(name + " contains a quotation mark or a line break. Paste only the value.")
+		}
+		if vars[name] = value; value == "" {
+			delete(vars, name)
+		}
+	}
+	s, _, problems := parseSettings(vars, nil, nil)
+	for _, problem := range problems {
+		if !isMissingRequired(problem) {
+			return s, reason(problem + ".")
+		}
+	}
+	return s, nil
+}
+
+// choose makes s the present settings, and notes that the named ones must be saved.
+func (g *guide) choose(s settings, names ...string) {
+	g.settings = s
+	for _, name := range names {
+		if !g.isFixed(name) {
+			g.chosen[name] = s.vars[name]
+		}
+	}
+}
+
+func (g *guide) keysPath() string {
+	if g.newSecret {
+		return filepath.Join(string(g.settings.DataDir), setupKeysFile)
+	}
+	return filepath.Join(string(g.settings.DataDir), keyStoreFile)
+}
+
+// telegram returns the options for connections to Telegram with the settings s.
+func (g *guide) telegram(s settings) (_ telegram.Options, err error) {
+	if g.keys == nil {
+		if g.newSecret {
+			os.Remove(g.keysPath()) // an earlier set-up may have been killed
+		}
+		if g.keys, err = telegram.OpenKeys(g.keysPath(), s.sealingKeys(), keyStoreName); err != nil {
+			return telegram.Options{}, err
+		}
+	}
+	return s.telegramOptions(g.keys, slog.New(slog.DiscardHandler)), nil
+}
+
+// checkBot logs a bot in and checks its rights in the channel of o, if o has one.
+func (g *guide) checkBot(ctx context.Context, o telegram.Options, token botToken, main bool) (telegram.Checkup, error) {
+	if known := g.loggedIn[token.bot()]; known != token && o.Keys.Home(token.bot()) != 0 { // with a key that is logged in, Telegram would not see the token
+		delete(g.loggedIn, token.bot())
+		if err := o.Keys.Forget(token.bot()); err != nil {
+			return telegram.Checkup{}, err
+		}
+	}
+	ctx, cancel := context.WithTimeout(ctx, loginTimeout)
+	defer cancel()
+	c := telegram.Check(ctx, o, string(token), main)
+	if c.Username != "" {
+		g.loggedIn[token.bot()] = token
+	}
+	return c, nil
+}
+
+// library returns the bot and the channel that the library belongs to, if there is one.
+func (g *guide) library(ctx context.Context) (catalog.Checkup, error) {
+	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
+	defer cancel()
+	c, err := catalog.Check(ctx, g.settings.databaseURL())
+	if err != nil {
+		return c, reasonf("The library's database cannot be used: %v. Check DATABASE_URL, and that the database is running.", err)
+	}
+	return c, nil
+}
+
+func (g *guide) askSave(string) setup.Question {
+	return setup.Question{Title: "Save", Button: "Save and start", Text: []string{
+		"TelePlay saves your answers in " + g.file() + ", together with a new secret for logins. Keep this file private.",
+		"To change an answer later, stop TelePlay and run “teleplay setup”. The channel can be changed until the first file is stored.",
+	}}
+}
+
+// save writes the settings. The library is created after them, because a library without settings would
+// keep the set-up from opening again.
+func (g *guide) save(ctx context.Context, _ setup.Answer) (string, error) {
+	if err := saveSettings(g.file(), g.chosen); err != nil {
+		return "", reasonf("The settings cannot be saved: %v. Check that the disk has free space.", err)
+	}
+	g.bot.stop()
+	if g.newSecret && os.Rename(g.keysPath(), filepath.Join(string(g.settings.DataDir), keyStoreFile)) != nil {
+		os.Remove(filepath.Join(string(g.settings.DataDir), keyStoreFile)) // it has another secret; the bots log in again
+	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), time.Minute)
+	defer cancel()
+	if err := g.prepareLibrary(ctx); err != nil {
+		return "The settings are saved, but the library cannot be opened: " + err.Error(), nil
+	}
+	return "The settings are saved.", nil
+}
+
+// prepareLibrary stores a login link for the administrator. In a new library it also stores the position
+// in Telegram's updates at which the set-up began, so that the bot answers all messages since then.
+func (g *guide) prepareLibrary(ctx context.Context) (err error) {
+	s := g.settings
+	db, err := catalog.Open(ctx, catalog.Options{URL: s.databaseURL(), LeaseFile: filepath.Join(string(s.DataDir), leaseFile)})
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, db.Close()) }()
+	if err := db.Bind(ctx, s.BotToken.bot(), int64(s.Channel)); err != nil {
+		return err
+	}
+	if _, known, err := db.Mark(ctx); err != nil {
+		return err
+	} else if !known {
+		if err := db.Advance(ctx, g.bot.start); err != nil {
+			return err
+		}
+	}
+	user, err := db.UserByTelegram(ctx, g.admin.ID)
+	if errors.Is(err, teleplay.ErrNotFound) {
+		user, err = db.SaveUser(ctx, g.admin)
+	}
+	if err != nil {
+		return err
+	}
+	key := newSecret()
+	hash := sha256.Sum256([]byte(key))
+	if err = db.AddKey(ctx, hash[:], user.ID, time.Now().Add(loginKeyLife)); err == nil {
+		g.loginKey = key
+	}
+	return err
+}
+
+// close ends the connection to Telegram. Call it when no step runs any more.
+func (g *guide) close() {
+	g.bot.stop()
+	if g.newSecret {
+		os.Remove(g.keysPath())
+	}
+}

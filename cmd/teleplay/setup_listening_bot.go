@@ -1,0 +1,82 @@
+package main
+
+import (
+	"context"
+	"slices"
+	"sync"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/telegram"
+)
+
+// maxSenders is how many people who wrote to the bot the set-up offers as the administrator.
+const maxSenders = 20
+
+// listeningBot is the main bot during the set-up. It sends nothing. It learns who writes to it and which
+// channels it is in.
+type listeningBot struct {
+	*telegram.MainBot
+	username string
+	start    teleplay.Mark // the position in Telegram's updates from which it listens
+	cancel   context.CancelFunc
+	running  sync.WaitGroup
+
+	mu      sync.Mutex
+	senders []teleplay.Person
+}
+
+// listenAsBot returns when the bot receives updates. The caller must call stop.
+func listenAsBot(ctx context.Context, o telegram.Options, token botToken, username string) (*listeningBot, error) {
+	life, cancel := context.WithCancel(context.Background())
+	b := &listeningBot{MainBot: telegram.NewMainBot(o, string(token), noState{}), username: username, cancel: cancel}
+	b.running.Go(func() { _ = b.Run(life) }) // Run fails only for wrong options, and telegram.Check has accepted them
+	ctx, giveUp := context.WithTimeout(ctx, loginTimeout)
+	defer giveUp()
+	select {
+	case first := <-b.Updates():
+		b.start = first.Mark
+	case <-ctx.Done():
+		b.stop()
+		return nil, reason("The bot gets no answer from Telegram. Try again.")
+	}
+	b.running.Go(func() {
+		for {
+			select {
+			case u := <-b.Updates():
+				b.addSender(u.From)
+			case <-life.Done():
+				return
+			}
+		}
+	})
+	return b, nil
+}
+
+func (b *listeningBot) addSender(p teleplay.Person) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if p.ID != 0 && !slices.ContainsFunc(b.senders, func(s teleplay.Person) bool { return s.ID == p.ID }) {
+		b.senders = append(b.senders[max(0, len(b.senders)+1-maxSenders):], p)
+	}
+}
+
+// people returns who has written to the bot.
+func (b *listeningBot) people() []teleplay.Person {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return slices.Clone(b.senders)
+}
+
+// stop disconnects the bot. b may be nil.
+func (b *listeningBot) stop() {
+	if b != nil {
+		b.cancel()
+		b.running.Wait()
+	}
+}
+
+// noState makes a main bot get only new updates.
+type noState struct{}
+
+func (noState) Mark(context.Context) (teleplay.Mark, bool, error)      { return teleplay.Mark{}, false, nil }
+func (noState) Newest(context.Context) (box, storage int32, err error) { return 0, 0, nil }

@@ -1,0 +1,300 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/cmd/teleplay/setup"
+	"github.com/teleplay/teleplay/telegram"
+)
+
+// This file has the steps of the guided set-up that concern Telegram: each question, and the test of its
+// answer. The texts of their errors are whole sentences for the operator.
+
+func (g *guide) askApp(string) setup.Question {
+	q := setup.Question{
+		Title: "API id and API hash",
+		Text: []string{
+			"Telegram gives each program an id and a hash. They are free, and you get yours in a minute.",
+			"Log in at my.telegram.org with your phone number. The confirmation code arrives in your Telegram app.",
+			"Open “API development tools”. Type any title and short name, such as TelePlay, and press “Create application”.",
+			"Copy “App api_id” and “App api_hash” from the next page.",
+		},
+		Link: &setup.Link{Label: "Open my.telegram.org", URL: "https://my.telegram.org/apps"},
+		Fields: []setup.Field{
+			{Name: "id", Label: "API id", Value: g.settings.vars["TELEGRAM_API_ID"]},
+			{Name: "hash", Label: "API hash", Value: string(g.settings.APIHash), Secret: true},
+		},
+		Button: "Continue",
+	}
+	if proxy := g.settings.vars["TELEGRAM_PROXY"]; (g.needsProxy || proxy != "") && !g.isFixed("TELEGRAM_PROXY") {
+		q.Fields = append(q.Fields, setup.Field{Name: "proxy", Label: "Link of a proxy, only if Telegram is blocked", Value: proxy, Secret: true})
+	}
+	return q
+}
+
+func (g *guide) takeApp(ctx context.Context, a setup.Answer) (string, error) {
+	values := []string{"TELEGRAM_API_ID", strings.Map(teleplay.PlainDigit, a.Values["id"]), "TELEGRAM_API_HASH", a.Values["hash"]}
+	if !g.isFixed("TELEGRAM_PROXY") {
+		values = append(values, "TELEGRAM_PROXY", a.Values["proxy"])
+	}
+	s, err := g.with(values...)
+	switch {
+	case s.APIID == 0 && s.vars != nil:
+		return "", reason("The API id is a number, such as 1234567. Copy it from “App api_id”.")
+	case err != nil:
+		return "", err
+	case s.APIHash == "":
+		return "", reason("The API hash is missing. Copy it from “App api_hash”.")
+	}
+	o, err := g.telegram(s)
+	if err != nil {
+		return "", err
+	}
+	if err := telegram.CheckApp(ctx, o); errors.Is(err, teleplay.ErrDenied) {
+		return "", reason("Telegram does not accept this API id with this API hash. Copy both again from my.telegram.org.")
+	} else if err != nil {
+		g.needsProxy = true
+		return "", reasonf("Telegram does not respond (%v). Check the internet connection of the machine that runs TelePlay. If your provider blocks Telegram, enter the link of a proxy that works in your Telegram app.", err)
+	}
+	g.choose(s, "TELEGRAM_API_ID", "TELEGRAM_API_HASH", "TELEGRAM_PROXY")
+	return fmt.Sprintf("API id: %d", s.APIID), nil
+}
+
+// tokenInText finds the token of a bot, also in a whole message of @BotFather.
+var tokenInText = regexp.MustCompile(`[0-9]+:[A-Za-z0-9_-]{10,}`)
+
+var botFather = &setup.Link{Label: "Open @BotFather", URL: "https://t.me/BotFather"}
+
+const errNoToken = reason("This is not the token of a bot. A token has digits, a colon and about 35 more characters, such as 123456789:AAE…")
+
+func (g *guide) askBot(string) setup.Question {
+	return setup.Question{
+		Title: "Your bot",
+		Text: []string{
+			"You add films to TelePlay by sending them to a bot. It must be a bot that no other program uses.",
+			"In Telegram, send /newbot to @BotFather.",
+			"Choose a name, and a username that ends in “bot”.",
+			"Copy the token from the answer of @BotFather.",
+		},
+		Link:   botFather,
+		Fields: []setup.Field{{Name: "token", Label: "Token of the bot", Value: string(g.settings.BotToken), Secret: true}},
+		Button: "Continue",
+	}
+}
+
+func (g *guide) takeBot(ctx context.Context, a setup.Answer) (string, error) {
+	token := botToken(tokenInText.FindString(a.Values["token"]))
+	if token.bot() == 0 {
+		return "", errNoToken
+	}
+	if g.bot != nil && token == g.settings.BotToken {
+		return "Bot: @" + g.bot.username, nil // the bot keeps what it has learned
+	}
+	s, err := g.with("TELEGRAM_BOT_TOKEN", string(token))
+	if err != nil {
+		return "", reason("This bot is one of your helper bots. Use another bot here.")
+	}
+	if library, err := g.library(ctx); err != nil {
+		return "", err
+	} else if library.Bot != 0 && library.Bot != token.bot() {
+		return "", reasonf("The library belongs to another bot. Use the token that begins with %d, or start a new library in another DATA_DIR.", library.Bot)
+	}
+	o, err := g.telegram(s)
+	if err != nil {
+		return "", err
+	}
+	g.bot.stop()
+	g.bot, o.Channel = nil, 0
+	c, err := g.checkBot(ctx, o, token, true)
+	if err != nil {
+		return "", err
+	} else if c.Problem != "" {
+		return "", reasonf("The bot %s. What to do: %s.", c.Problem, cmp.Or(c.Hint, "try again later"))
+	}
+	if g.bot, err = listenAsBot(ctx, o, token, c.Username); err != nil {
+		return "", err
+	}
+	g.choose(s, "TELEGRAM_BOT_TOKEN")
+	return "Bot: @" + c.Username, nil
+}
+
+const aboutAdministrators = "tap the channel's name, then Administrators and Add Admin"
+
+func (g *guide) askChannel(string) setup.Question {
+	q := setup.Question{
+		Title: "Your channel",
+		Text: []string{
+			"TelePlay stores your files in a private Telegram channel.",
+			"In Telegram, create a new channel, not a group, and make it private.",
+			fmt.Sprintf("Make @%s an administrator of your channel: %s. Leave the rights to post, edit and delete messages on.", g.bot.username, aboutAdministrators),
+			"The channel then appears below: choose it. If the bot is an administrator already, post any message in the channel.",
+		},
+		Link:    &setup.Link{Label: "Add the bot to a channel", URL: "https://t.me/" + g.bot.username + "?startchannel&admin=post_messages+edit_messages+delete_messages"},
+		Waiting: "Waiting for the bot to be added to a channel",
+	}
+	for _, c := range g.channels() {
+		q.Choices = append(q.Choices, setup.Choice{Value: fmt.Sprint(c.ID), Label: fmt.Sprintf("%s (%d)", c.Title, c.ID)})
+	}
+	return q
+}
+
+// channels returns the channels that the operator can choose.
+func (g *guide) channels() []telegram.SeenChannel {
+	list, present := g.bot.SeenChannels(), int64(g.settings.Channel)
+	if present != 0 && !slices.ContainsFunc(list, func(c telegram.SeenChannel) bool { return c.ID == present }) {
+		list = slices.Insert(list, 0, telegram.SeenChannel{ID: present, Title: "The present channel"})
+	}
+	return list
+}
+
+func (g *guide) takeChannel(ctx context.Context, a setup.Answer) (string, error) {
+	s, err := g.with("TELEGRAM_STORAGE_CHANNEL_ID", a.Choice)
+	if err != nil {
+		return "", err
+	}
+	library, err := g.library(ctx)
+	if err != nil {
+		return "", err
+	} else if library.Channel != 0 && library.Channel != int64(s.Channel) {
+		return "", reasonf("The files of the library are in the channel %d, so the channel cannot be changed any more. Choose that one.", library.Channel)
+	}
+	o, err := g.telegram(s)
+	if err != nil {
+		return "", err
+	}
+	switch c, err := g.checkBot(ctx, o, s.BotToken, true); {
+	case err != nil:
+		return "", err
+	case c.Problem != "":
+		return "", reasonf("The bot %s. In the channel's list of administrators, give @%s the rights to post, edit and delete messages. Then choose the channel again.", c.Problem, g.bot.username)
+	case c.PublicChannel && library.Channel == 0:
+		return "", reason("This channel is public, so everybody could see your files. Change its type to private in the channel's settings. Then choose it again.")
+	case c.AutoDelete > 0:
+		return "", reason(autoDeleteProblem(c.AutoDelete) + ". Turn off Auto-Delete in the channel's menu. Then choose the channel again.")
+	}
+	result := "Channel: " + a.Choice
+	for _, c := range g.bot.SeenChannels() {
+		if c.ID == int64(s.Channel) {
+			result = "Channel: " + c.Title
+		}
+	}
+	g.choose(s, "TELEGRAM_STORAGE_CHANNEL_ID")
+	return result, nil
+}
+
+func (g *guide) askAccount(string) setup.Question {
+	q := setup.Question{
+		Title: "Your account",
+		Text: []string{
+			"You become the administrator. Other people can use the library only after you have allowed them in the chat.",
+			fmt.Sprintf("In Telegram, open @%s and press Start. If there is no such button, send any message. The bot answers when the set-up is finished.", g.bot.username),
+			"Your name then appears below: choose it.",
+		},
+		Link:    &setup.Link{Label: "Open @" + g.bot.username, URL: "https://t.me/" + g.bot.username},
+		Waiting: "Waiting for your message to the bot",
+	}
+	for _, p := range g.people() {
+		q.Choices = append(q.Choices, setup.Choice{Value: fmt.Sprint(p.ID), Label: describePerson(p)})
+	}
+	return q
+}
+
+// people returns who can be chosen as the administrator.
+func (g *guide) people() []teleplay.Person {
+	list, users := g.bot.people(), g.settings.AuthUsers
+	if len(users) > 0 && !slices.ContainsFunc(list, func(p teleplay.Person) bool { return p.ID == users[0] }) {
+		list = slices.Insert(list, 0, teleplay.Person{ID: users[0]})
+	}
+	return list
+}
+
+func describePerson(p teleplay.Person) string {
+	name := cmp.Or(strings.TrimSpace(p.FirstName+" "+p.LastName), "The present administrator")
+	if p.Username != "" {
+		return fmt.Sprintf("%s (@%s, id %d)", name, p.Username, p.ID)
+	}
+	return fmt.Sprintf("%s (id %d)", name, p.ID)
+}
+
+// takeAccount makes the chosen person the first of AUTH_USERS. The former first one is removed, because
+// the operator is correcting a mistake, unless the chosen person was in the list already.
+func (g *guide) takeAccount(_ context.Context, a setup.Answer) (string, error) {
+	id, _ := strconv.ParseInt(a.Choice, 10, 64) // the wizard accepts only the values of choices
+	users := g.settings.AuthUsers
+	known := slices.Contains(users, id)
+	if g.isFixed("AUTH_USERS") && !known {
+		return "", reasonf("AUTH_USERS is set in the environment or in the file .env, and lacks this account. Add %d there, or remove the setting, and start TelePlay again.", id)
+	}
+	list := []string{a.Choice}
+	for i, other := range users {
+		if other != id && (i > 0 || known) {
+			list = append(list, fmt.Sprint(other))
+		}
+	}
+	s, err := g.with("AUTH_USERS", strings.Join(list, ","))
+	if err != nil {
+		return "", err
+	}
+	g.admin = teleplay.Person{ID: id}
+	for _, p := range g.bot.people() {
+		if p.ID == id {
+			g.admin = p
+		}
+	}
+	g.choose(s, "AUTH_USERS")
+	return "Administrator: " + describePerson(g.admin), nil
+}
+
+func (g *guide) askHelpers(string) setup.Question {
+	return setup.Question{
+		Title: "Helper bots",
+		Text: []string{
+			"You can skip this step. Telegram limits how fast each bot downloads, so more bots help with 4K films and several viewers.",
+			"Create one to three more bots with /newbot at @BotFather.",
+			"Make each one an administrator of your channel: " + aboutAdministrators + ".",
+			"Paste their tokens, separated by commas.",
+		},
+		Link:   botFather,
+		Fields: []setup.Field{{Name: "tokens", Label: "Tokens of helper bots, or nothing", Value: g.settings.vars["TELEGRAM_HELPER_BOT_TOKENS"], Secret: true}},
+		Button: "Continue",
+	}
+}
+
+func (g *guide) takeHelpers(ctx context.Context, a setup.Answer) (string, error) {
+	text := a.Values["tokens"]
+	tokens := tokenInText.FindAllString(text, -1)
+	if len(tokens) == 0 && strings.TrimSpace(text) != "" {
+		return "", errNoToken
+	}
+	s, err := g.with("TELEGRAM_HELPER_BOT_TOKENS", strings.Join(tokens, ","))
+	if err != nil {
+		return "", err
+	}
+	o, err := g.telegram(s)
+	if err != nil {
+		return "", err
+	}
+	var names []string
+	for i, token := range s.HelperTokens {
+		switch c, err := g.checkBot(ctx, o, token, false); {
+		case err != nil:
+			return "", err
+		case c.Username == "":
+			return "", reasonf("Helper bot number %d %s. What to do: %s.", i+1, c.Problem, cmp.Or(c.Hint, "try again later"))
+		case c.Problem != "":
+			return "", reasonf("@%s %s. Make it an administrator of your channel, and try again.", c.Username, c.Problem)
+		default:
+			names = append(names, "@"+c.Username)
+		}
+	}
+	g.choose(s, "TELEGRAM_HELPER_BOT_TOKENS")
+	return "Helper bots: " + cmp.Or(strings.Join(names, ", "), "none"), nil
+}

@@ -1,0 +1,189 @@
+package main
+
+import (
+	"fmt"
+	"io"
+	"net/http"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+func TestWhenTheSetupOpens(t *testing.T) {
+	for _, c := range []struct {
+		env  string
+		file string // a file that exists, in the working directory
+		want bool
+	}{
+		{"", "", true},
+		{"TELEGRAM_BOT_TOKEN= JWT_SECRET= PORT=9000 AUTH_USERS=1", "", true},
+		{"DATABASE_URL=postgres://db/films", "", true},
+		{"", "data/lock", true},
+		{"TELEGRAM_API_ID=1", "", false},
+		{"JWT_SECRET_FILE=/missing", "", false},
+		{"AUTH_USERS=me", "", false},
+		{"CLUSTER_SECRET=" + testClusterSecret, "", false},
+		{"", "data/teleplay.db", false},
+		{"", "data/lease", false},
+		{"DATABASE_URL=sqlite:///films.db", "films.db", false},
+	} {
+		t.Chdir(t.TempDir())
+		if c.file != "" {
+			writeTestFile(t, c.file, "")
+		}
+		if s, _, problems := readSettings(strings.Fields(c.env), "."); s.needsSetup(problems) != c.want {
+			t.Errorf("with %+v the set-up opens: %v; problems %q", c, !c.want, problems)
+		}
+	}
+}
+
+func writeTestFile(t *testing.T, path, text string) {
+	t.Helper()
+	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestSavedSettings(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const path, proxy = "films/settings.env", `socks5://me:pa$SITE%5C@proxy.test:1080`
+	writeTestFile(t, path, "\ufeff# my note\r\nSITE=saved\r\nNODE_NAME=saved\r\nexport TRASH_DAYS=1\r\nLINK_DAYS=1\r\nJWT_SECRET=short")
+	if err := saveSettings(path, map[string]string{"TRASH_DAYS": "2", "LINK_DAYS": "", "TELEGRAM_PROXY": proxy, "LOG_LEVEL": "warn"}); err != nil {
+		t.Fatal(err)
+	}
+	writeTestFile(t, ".env", "DATA_DIR=films\nSITE=file\nLOG_LEVEL=\nJWT_SECRET_FILE=secret")
+	writeTestFile(t, "secret", testSecret)
+	s, _, problems := readSettings([]string{"NODE_NAME=environment"}, ".")
+	for name, want := range map[string]string{"NODE_NAME": "environment", "SITE": "file", "JWT_SECRET": testSecret, "TRASH_DAYS": "2", "LINK_DAYS": "", "TELEGRAM_PROXY": proxy, "LOG_LEVEL": "warn"} {
+		if s.vars[name] != want {
+			t.Errorf("%s is %q, want %q; problems %q", name, s.vars[name], want, problems)
+		}
+	}
+	if b, _ := os.ReadFile(path); !strings.HasPrefix(string(b), "# my note\n") {
+		t.Errorf("the operator's comment is gone:\n%s", b)
+	}
+}
+
+// setupTerminal is a running "teleplay setup".
+type setupTerminal struct {
+	*process
+	printed string // all output so far
+}
+
+func startSetup(t *testing.T, env []string) *setupTerminal {
+	return &setupTerminal{process: startProcess(t, env, "setup")}
+}
+
+// want reads lines until one contains the text.
+func (s *setupTerminal) want(text string) {
+	s.t.Helper()
+	defer func() {
+		if s.t.Failed() {
+			s.t.Log(s.printed)
+		}
+	}()
+	eventually(s.t, "the set-up prints "+text, func() bool {
+		for len(s.lines) > 0 {
+			line := string(<-s.lines)
+			if s.printed += line + "\n"; strings.Contains(line, text) {
+				return true
+			}
+		}
+		return false
+	})
+}
+
+// answer types lines, and waits for a text.
+func (s *setupTerminal) answer(lines, text string) {
+	s.t.Helper()
+	fmt.Fprintln(s.stdin.(io.Writer), lines)
+	s.want(text)
+}
+
+// TestSetupInTerminal sets a node up with a channel that the bot was in before. Then it runs the set-up
+// again on the same library.
+func TestSetupInTerminal(t *testing.T) {
+	t.Parallel()
+	tg, dir, port := startTelegram(t, "--dcs=2"), t.TempDir(), freePort(t)
+	env := []string{
+		"TELEGRAM_DC_ADDR=" + tg.DCAddrs[0], "TELEGRAM_PUBLIC_KEY_FILE=" + tg.PublicKeyFile, "DATA_DIR=" + dir,
+		"SERVER_HOST=127.0.0.1", fmt.Sprintf("SERVER_PORT=%d", port), "PRIVATE_BIND=127.0.0.1:0", "CACHE_DISK_SIZE=0",
+	}
+	inTelegram := func(method, path string, body map[string]any) {
+		t.Helper()
+		if err := tg.control.do(t.Context(), method, path, body, nil); err != nil {
+			t.Fatal(err)
+		}
+	}
+	const channel = "/channels/1700000001"
+	token, chat := tg.Bots[0].Token, fmt.Sprintf("/users/%d/chats/%d/messages", tg.Users[0].ID, tg.Bots[0].ID)
+	writeTestFile(t, filepath.Join(dir, setupKeysFile), "from a set-up that was killed")
+
+	s := startSetup(t, env)
+	s.answer("my id\nhash", "The API id is a number")
+	s.answer("1\nhash", "Step 2 of 7")
+	s.answer("@teleplay_bot", "This is not the token of a bot")
+	s.answer(token, "Waiting for the bot to be added")
+	inTelegram("PATCH", channel, map[string]any{"username": "films", "auto_delete": "24h"})
+	inTelegram("POST", channel+"/messages", map[string]any{"items": []any{map[string]any{"text": "hello"}}})
+	s.want("Type 1 for")
+	s.answer("1", "This channel is public")
+	inTelegram("PATCH", channel, map[string]any{"username": nil})
+	s.answer("1", "Turn off Auto-Delete")
+	inTelegram("PATCH", channel, map[string]any{"auto_delete": nil})
+	s.answer("1", "Waiting for your message")
+	inTelegram("POST", chat, map[string]any{"text": "/start"})
+	s.want("Type 1 for: User 1 (@user1")
+	s.answer("1\n"+token, "contains the main bot")
+	s.answer("\n\n\ny", "/auth#k=")
+	waitNode(t, s.process, port)
+	url, key := fmt.Sprintf("http://127.0.0.1:%d", port), regexp.MustCompile(`#k=(\w+)`).FindStringSubmatch(s.printed)[1]
+	if err := callJSON(t.Context(), http.MethodPost, url+"/api/auth/web-link", "", map[string]any{"key": key, "peek": true}, nil); err != nil {
+		t.Fatalf("the login link does not work: %v", err)
+	}
+	var stats struct{ Totals struct{ Logins int } }
+	if tg.getJSON(t, "/stats", &stats); stats.Totals.Logins != 1 {
+		t.Errorf("the bot has logged in %d times, want once, because Telegram limits logins", stats.Totals.Logins)
+	}
+	if busy := startSetup(t, env); busy.waitExit() != 1 || !strings.Contains(busy.log(), "a node is running") {
+		t.Errorf("the set-up beside a running node said: %s", busy.log())
+	}
+	s.kill()
+
+	// While the library is empty, a wrong channel can be replaced. A wrong token is noticed, although the
+	// bot is logged in.
+	file := filepath.Join(dir, savedSettingsFile)
+	before, _, _ := readSettings(env, t.TempDir())
+	if err := saveSettings(file, map[string]string{"TELEGRAM_STORAGE_CHANNEL_ID": "-1001700000002"}); err != nil {
+		t.Fatal(err)
+	}
+	s = startSetup(t, env)
+	s.answer("\n\n"+tg.Bots[1].Token, "The library belongs to another bot")
+	s.answer(token+"x", "does not know its token")
+	s.answer("", "Type 1 for: The present channel (-1001700000002)")
+	s.answer("1", "is not in the storage channel")
+	inTelegram("PATCH", fmt.Sprintf("/bots/%d", tg.Bots[0].ID), map[string]any{"rights": []string{"post"}})
+	inTelegram("PATCH", fmt.Sprintf("/bots/%d", tg.Bots[0].ID), map[string]any{"rights": nil})
+	s.want("Type 2 for")
+	s.answer("2\n1\n\n\n\nn", "Start the service")
+	after, _, problems := readSettings(env, t.TempDir())
+	if s.waitExit() != 0 || len(problems) > 0 || int64(after.Channel) != tg.ChannelID || after.JWTSecret != before.JWTSecret || fmt.Sprint(after.AuthUsers) != fmt.Sprint([]int64{tg.Users[0].ID}) {
+		t.Errorf("after the second set-up the channel is %d and the users are %v, or the secret has changed; problems %q\n%s", after.Channel, after.AuthUsers, problems, s.log())
+	}
+}
+
+func TestSetupWithoutInputSavesNothing(t *testing.T) {
+	dir := t.TempDir()
+	env := []string{"DATA_DIR=" + dir, "SERVER_HOST=127.0.0.1", fmt.Sprintf("SERVER_PORT=%d", freePort(t))}
+	if status, _, stderr := runCommand(t, env, "setup"); status != 1 || !strings.Contains(stderr, "no setting was changed") || exists(filepath.Join(dir, savedSettingsFile)) {
+		t.Errorf("the set-up without input ended with %d: %s", status, stderr)
+	}
+	if status, _, stderr := runCommand(t, append(env, "TELEGRAM_API_ID=1"), "setup"); status != 2 || !strings.Contains(stderr, "TELEGRAM_API_ID") {
+		t.Errorf("the set-up with a required setting in the environment ended with %d: %s", status, stderr)
+	}
+}

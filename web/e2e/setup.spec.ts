@@ -1,0 +1,176 @@
+import { type ChildProcess, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdtempSync, rmSync, statSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { createInterface } from 'node:readline'
+import { expect, test } from '@playwright/test'
+import { Films, freePort } from './demo'
+import { plays } from './screen'
+
+interface Telegram {
+  control_url: string
+  dc_addrs: [string]
+  bots: Record<0 | 1, { id: number; token: string }>
+  users: Record<0 | 1, { id: number }>
+}
+
+const API_HASH = '0123456789abcdef0123456789abcdef'
+const films = new Films()
+const running: ChildProcess[] = []
+let dir: string
+
+test.beforeEach(() => {
+  dir = mkdtempSync(join(tmpdir(), 'teleplay-setup-'))
+})
+
+test.afterEach(async () => {
+  for (const child of running.reverse()) {
+    if (child.kill('SIGKILL')) await once(child, 'exit')
+  }
+  rmSync(dir, { recursive: true })
+  films.remove()
+})
+
+/** Starts the program in the empty folder, and returns what it prints up to a certain line. */
+async function start(args: string[], last: RegExp, env: Record<string, string> = {}) {
+  const program = join(import.meta.dirname, '../../bin/teleplay')
+  const child = spawn(program, args, { cwd: dir, env, stdio: ['ignore', 'pipe', 'inherit'] })
+  running.push(child)
+  let text = ''
+  for await (const line of createInterface(child.stdout)) {
+    text += `${line}\n`
+    if (last.test(line)) return text
+  }
+  throw new Error(`teleplay ended after: ${text}`)
+}
+
+test('from an empty folder to a playing film, with a mistake at each step', async ({
+  page,
+  browser,
+}) => {
+  const ports = ['--listen=127.0.0.1:0', '--control=127.0.0.1:0']
+  const fake = ['fake-telegram', '--json', '--users=2', '--public-key-out=key.pem', ...ports]
+  const telegram = JSON.parse(await start(fake, /^\{/)) as Telegram
+  const { bots, users } = telegram
+  const inTelegram = async (method: string, path: string, body: object) => {
+    const response = await fetch(telegram.control_url + path, {
+      method,
+      body: JSON.stringify(body),
+    })
+    expect(response.ok, await response.text()).toBe(true)
+  }
+  const setRole = (bot: 0 | 1, role: object) => inTelegram('PATCH', `/bots/${bots[bot].id}`, role)
+  const write = (user: 0 | 1, message: object) =>
+    inTelegram('POST', `/users/${users[user].id}/chats/${bots[0].id}/messages`, message)
+  await inTelegram('PATCH', '/settings', { api_hash: API_HASH })
+  await inTelegram('PATCH', '/channels/1700000001', { title: '<b>Our films</b>' })
+  await setRole(0, { channel_role: 'none' })
+  await setRole(1, { channel_role: 'none' })
+
+  const port = await freePort()
+  const address = `http://127.0.0.1:${port}`
+  const printed = await start(['serve'], /type this code/, {
+    TELEGRAM_DC_ADDR: telegram.dc_addrs[0],
+    TELEGRAM_PUBLIC_KEY_FILE: 'key.pem',
+    SERVER_HOST: '127.0.0.1',
+    SERVER_PORT: String(port),
+    PRIVATE_BIND: '127.0.0.1:0',
+    LOG_LEVEL: 'error',
+  })
+  const link = /http\S+#k=[0-9a-f]{32}$/m.exec(printed)?.[0] ?? ''
+  const code = /code: (\d{3} \d{3})/.exec(printed)?.[1] ?? ''
+
+  const faults: string[] = []
+  page.on('pageerror', (error) => faults.push(error.message))
+  const slow = { timeout: 30_000 }
+  const press = (name: string | RegExp) => page.getByRole('button', { name }).click()
+  const fill = async (label: string, text: string, button = 'Continue') => {
+    await page.getByLabel(label).fill(text)
+    await press(button)
+  }
+  const at = (name: string) => expect(page.getByRole('heading', { name })).toBeVisible(slow)
+  const refused = async (text: string, picture: string) => {
+    await expect(page.getByRole('alert')).toContainText(text, slow)
+    await page.screenshot({ path: test.info().outputPath(`${picture}.png`), fullPage: true })
+  }
+
+  await test.step('the link and the code', async () => {
+    await page.goto(link.slice(0, -1))
+    await refused('This link is incomplete', '0-code')
+    await page.goto(address)
+    await fill('Code', '1234567', 'Begin')
+    await refused('Tries left: 4', '0-code')
+    await fill('Code', code, 'Begin')
+    await at('API id and API hash')
+    const other = await browser.newPage()
+    await other.goto(link)
+    await expect(other.getByText('Another browser has opened the set-up')).toBeVisible()
+    await other.close()
+  })
+
+  await test.step('API id and hash', async () => {
+    await page.getByLabel('API id').fill(' 1234567')
+    await fill('API hash', API_HASH.slice(1))
+    await refused('Telegram does not accept this API id with this API hash', '1-api')
+    await fill('API hash', API_HASH)
+  })
+
+  await test.step('the bot', async () => {
+    await fill('Token of the bot', bots[0].token.slice(0, -1))
+    await refused('Telegram does not know its token', '2-bot')
+    await fill('Token of the bot', `Use this token: ${bots[0].token} Keep it secure`)
+    await at('Your channel')
+    await page.goto(link) // the first browser may come back
+    await expect(page.getByText('Bot: @teleplay_bot')).toBeVisible()
+  })
+
+  await test.step('the channel', async () => {
+    await setRole(0, { channel_role: 'admin', rights: ['post', 'edit'] })
+    await press('<b>Our films</b>')
+    await refused('may not delete messages', '3-channel')
+    await setRole(0, { rights: ['post', 'edit', 'delete'] })
+    await press('<b>Our films</b>')
+    await at('Your account')
+  })
+
+  await test.step('the account', async () => {
+    await write(1, { text: 'hello' })
+    await press(/^User 2/)
+    await expect(page.getByText('Administrator: User 2')).toBeVisible()
+    await press('Back')
+    await write(0, { text: '/start' })
+    await expect(page.getByRole('button', { name: /^User 1/ })).toBeVisible()
+    await page.screenshot({ path: test.info().outputPath('4-account.png'), fullPage: true })
+    await press(/^User 1/)
+    await write(0, { media: films.describe(films.indexLast()) }) // too early, but it is not lost
+  })
+
+  await test.step('helper bots', async () => {
+    await fill('Tokens of helper bots', bots[1].token)
+    await refused('@teleplay_helper1_bot is not in the storage channel', '5-helpers')
+    await setRole(1, { channel_role: 'admin' })
+    await press('Continue')
+  })
+
+  await test.step('the address', async () => {
+    await expect(page.getByLabel('Address')).toHaveValue(address, slow)
+    await fill('Address', new URL(telegram.control_url).host)
+    await refused('another server responds there', '6-address')
+    await fill('Address', address)
+    await at('Save')
+    await page.setViewportSize({ width: 390, height: 800 })
+    await page.screenshot({ path: test.info().outputPath('7-save.png'), fullPage: true })
+    await press('Save and start')
+  })
+
+  await test.step('the film plays, and the page has ended', async () => {
+    await at('Library')
+    await page.getByRole('link', { name: 'Harbour at night' }).click()
+    await plays(page)
+    expect(statSync(join(dir, 'data/settings.env')).mode & 0o777).toBe(0o600)
+    await page.goto(link)
+    await at('TelePlay is set up')
+  })
+  expect(faults).toEqual([])
+})

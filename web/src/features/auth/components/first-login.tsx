@@ -1,0 +1,48 @@
+import { useQuery } from '@tanstack/react-query'
+import { CircleCheck } from 'lucide-react'
+import { useEffect } from 'react'
+import { ButtonLink } from '@/components/ui/button'
+import { Notice } from '@/components/ui/notice'
+import { paths } from '@/config/paths'
+import { isTransient } from '@/lib/api-error'
+import { linkQuery, useLinkLogin } from '../api/web-link'
+import { useEnter } from './use-enter'
+
+/** The node has a minute to start. */
+const TRIES = 60
+const PAUSE = 1_000
+
+/** Waits for a node that has just been set up, and logs its administrator in. */
+export function FirstLogin({ loginKey }: { loginKey?: string }) {
+  const link = useQuery({
+    ...linkQuery(loginKey ?? ''),
+    enabled: loginKey !== undefined,
+    retry: (failures, error) => failures < TRIES && isTransient(error),
+    retryDelay: PAUSE,
+  })
+  const { mutate, isError } = useLinkLogin(useEnter())
+  useEffect(() => {
+    if (link.isSuccess && loginKey !== undefined) mutate(loginKey)
+  }, [link.isSuccess, loginKey, mutate])
+
+  const failed = loginKey === undefined || link.isError || isError
+  return (
+    <Notice
+      heading="h1"
+      role="status"
+      icon={<CircleCheck size={30} />}
+      title="The settings are saved"
+      actions={
+        failed && (
+          <ButtonLink look="primary" href={paths.login}>
+            Log in with a code
+          </ButtonLink>
+        )
+      }
+    >
+      {failed
+        ? 'The automatic login has failed. If TelePlay has not started, its log says why.'
+        : 'TelePlay is starting …'}
+    </Notice>
+  )
+}

@@ -1,0 +1,102 @@
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { CircleCheck, Lock } from 'lucide-react'
+import { type ReactNode, useEffect } from 'react'
+import { ButtonLink } from '@/components/ui/button'
+import { Notice } from '@/components/ui/notice'
+import { paths } from '@/config/paths'
+import { ApiError, isNotFound } from '@/lib/api-error'
+import { open, readStep, type Step } from '../api/setup'
+import { CodeForm } from './code-form'
+import { Problem } from './problem'
+import { StepForm } from './step-form'
+
+/** How often the page looks for new choices. */
+const POLL = 1_000
+const queryKey = ['setup']
+
+interface SetupPageProps {
+  /** The key from the link in the node's log. */
+  linkKey?: string
+  /** What follows the last step. */
+  afterSave: (loginKey: string | undefined) => ReactNode
+}
+
+/** The guided set-up of a node that has no settings yet. */
+export function SetupPage({ linkKey, afterSave }: SetupPageProps) {
+  const client = useQueryClient()
+  const opening = useMutation({
+    mutationFn: open,
+    onSettled: () => client.invalidateQueries({ queryKey }),
+  })
+  const { mutate } = opening
+  useEffect(() => {
+    if (linkKey !== undefined) mutate({ key: linkKey })
+  }, [linkKey, mutate])
+
+  const {
+    data: step,
+    error,
+    isFetched,
+  } = useQuery({
+    queryKey,
+    queryFn: readStep,
+    retry: false,
+    enabled: ({ state }) => !state.data?.saved && !(linkKey !== undefined && opening.isIdle),
+    refetchInterval: ({ state }) => (state.data?.waiting && !isRefusal(state.error) ? POLL : false),
+  })
+  const showStep = async (next: Step) => {
+    await client.cancelQueries({ queryKey }) // an older response must not replace this step
+    client.setQueryData(queryKey, next)
+  }
+
+  if (step?.saved) return afterSave(step.login_key)
+  if (isNotFound(error)) return <Finished />
+  if (hasCode(error, 'setup_taken')) {
+    return (
+      <Notice heading="h1" icon={<Lock size={30} />} title="The set-up is open elsewhere">
+        {error.detail}
+      </Notice>
+    )
+  }
+  // A query without data has no error while it is read again; the form must keep its text then.
+  if (hasCode(error, 'code_needed') || (!step && !error && isFetched)) {
+    return (
+      <CodeForm
+        error={opening.error}
+        busy={opening.isPending}
+        onCode={(code) => mutate({ code })}
+      />
+    )
+  }
+  return (
+    <>
+      {step && <StepForm key={step.step} step={step} onStep={showStep} />}
+      <Problem error={error} />
+    </>
+  )
+}
+
+function Finished() {
+  return (
+    <Notice
+      heading="h1"
+      icon={<CircleCheck size={30} />}
+      title="TelePlay is set up"
+      actions={
+        <ButtonLink look="primary" href={paths.library}>
+          Open the library
+        </ButtonLink>
+      }
+    >
+      To change a setting, stop TelePlay and run <b>teleplay setup</b>.
+    </Notice>
+  )
+}
+
+function hasCode(error: unknown, code: string): error is ApiError {
+  return error instanceof ApiError && error.code === code
+}
+
+function isRefusal(error: unknown): boolean {
+  return error instanceof ApiError && error.status >= 400 && error.status < 500
+}

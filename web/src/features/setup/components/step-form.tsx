@@ -1,0 +1,123 @@
+import { useMutation } from '@tanstack/react-query'
+import { Check, ExternalLink } from 'lucide-react'
+import { useEffect, useRef, useState } from 'react'
+import { Button, ButtonLink } from '@/components/ui/button'
+import { Field } from '@/components/ui/field'
+import { QrCode } from '@/components/ui/qr-code'
+import { type Answer, answer, goBack, type Step } from '../api/setup'
+import { Problem } from './problem'
+import styles from './setup.module.css'
+
+/** One step: its instructions, and fields to fill in or choices to press. */
+export function StepForm({ step, onStep }: { step: Step; onStep: (next: Step) => unknown }) {
+  const [typed, setTyped] = useState<Record<string, string>>({})
+  const send = useMutation({
+    mutationFn: (given: Answer | 'back') =>
+      given === 'back' ? goBack(step.step) : answer(step.step, given),
+    onSuccess: onStep,
+  })
+  const heading = useRef<HTMLHeadingElement>(null)
+  useEffect(() => heading.current?.focus(), [])
+
+  const values: Record<string, string> = {}
+  for (const { name, value } of step.fields ?? []) values[name] = typed[name] ?? value
+  return (
+    <form
+      className={styles.page}
+      aria-busy={send.isPending}
+      onSubmit={(event) => {
+        event.preventDefault()
+        send.mutate({ values })
+      }}
+    >
+      <Progress step={step} />
+      <h1 ref={heading} tabIndex={-1} className={styles.title}>
+        {step.title}
+      </h1>
+      <Instructions step={step} />
+      {step.fields?.map(({ name, label }) => (
+        <Field
+          key={name}
+          label={label}
+          spellCheck={false}
+          autoCapitalize="off"
+          value={values[name]}
+          onChange={(event) => setTyped({ ...typed, [name]: event.target.value })}
+        />
+      ))}
+      {step.waiting && (
+        <div className={styles.choices} aria-live="polite">
+          {step.choices?.map(({ value, label }) => (
+            <Button
+              key={value}
+              look="primary"
+              className={styles.choice}
+              disabled={send.isPending}
+              onClick={() => send.mutate({ choice: value })}
+            >
+              <bdi>{label}</bdi>
+            </Button>
+          )) ?? <p className={styles.waiting}>{step.waiting} …</p>}
+        </div>
+      )}
+      <Problem error={send.error} />
+      <div className={styles.buttons}>
+        {step.button && (
+          <Button type="submit" look="primary" disabled={send.isPending}>
+            {send.isPending ? 'Testing …' : step.button}
+          </Button>
+        )}
+        {step.step > 1 && (
+          <Button disabled={send.isPending} onClick={() => send.mutate('back')}>
+            Back
+          </Button>
+        )}
+      </div>
+    </form>
+  )
+}
+
+function Progress({ step }: { step: Step }) {
+  return (
+    <div className={styles.progress}>
+      <ul className={styles.results} aria-label="Finished steps">
+        {step.results.map((result) => (
+          <li key={result}>
+            <Check size={16} aria-hidden="true" />
+            <bdi>{result}</bdi>
+          </li>
+        ))}
+      </ul>
+      Step {step.step} of {step.steps}
+    </div>
+  )
+}
+
+function Instructions({ step: { text, link } }: { step: Step }) {
+  const [first, ...rest] = text ?? []
+  if (!link) return text?.map((line) => <p key={line}>{line}</p>)
+  return (
+    <div className={styles.columns}>
+      <div className={styles.page}>
+        <p>{first}</p>
+        <ol className={styles.instructions}>
+          {rest.map((line) => (
+            <li key={line}>{line}</li>
+          ))}
+        </ol>
+        <div>
+          <ButtonLink href={link.url} target="_blank" rel="noreferrer">
+            <ExternalLink size={18} aria-hidden="true" />
+            <span>{link.label}</span>
+          </ButtonLink>
+        </div>
+      </div>
+      {link.url.startsWith('https://t.me/') && (
+        <div className={styles.qr}>
+          <QrCode text={link.url} label={`QR code: ${link.label}`} />
+          Or scan this with your phone.
+        </div>
+      )}
+    </div>
+  )
+}
