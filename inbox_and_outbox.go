@@ -59,7 +59,10 @@ type Owed struct {
 	// If Stolen is set, the reply tells the user that TelePlay has ended this login, because two
 	// clients used its refresh token.
 	Stolen *Session
-	Reply  Outgoing // text and buttons of the bot's reply; ignored if File, Files or Stolen is set, because the bot then writes the text itself
+	// If Join is set, the reply tells the person who asks to join, or an administrator, the current
+	// state of this request.
+	Join  *JoinRequest
+	Reply Outgoing // text and buttons of the bot's reply; ignored if File, Files, Stolen or Join is set, because the bot then writes the text itself
 }
 
 // Jobs counts the tasks that the bot still has to do.

@@ -15,6 +15,7 @@ type storedReply struct {
 	Files  []int32            `json:"files,omitempty"`  // ids of several new files that the reply is about; see MergeReplies
 	Reply  *teleplay.Outgoing `json:"reply,omitempty"`  // text and buttons of any other reply
 	Stolen int32              `json:"stolen,omitempty"` // id of a login session that was ended because two clients used its refresh token
+	Join   int32              `json:"join,omitempty"`   // id of the join request that the reply is about
 }
 
 // Received reports whether the bot has already handled a message. The catalog never forgets a
@@ -76,6 +77,10 @@ func (d *DB) UnsentReplies(ctx context.Context, limit int) (replies []teleplay.O
 					return err
 				}
 				r.Owed.Stolen = &s
+			case r.storedReply.Join != 0:
+				if r.Owed.Join, err = t.joinRequestOfReply(r.storedReply.Join); err != nil {
+					return err
+				}
 			case r.storedReply.Files != nil:
 				for _, id := range r.storedReply.Files {
 					f, err := scanFile(t.row(selectFile+`WHERE f.id = $1`, id))

@@ -33,6 +33,7 @@ var suite = map[string]func(*testing.T, *testCatalog){
 	"codes": testCodes, "code answers": testCodeAnswers, "code limits": testCodeLimits, "refused code": testCodeRefused, "code flood": testCodeFlood,
 	"keys": testKeys, "sessions": testSessions, "session list": testSessionList, "stolen session": testStolenSession, "merged cards": testMergedCards, "questions": testDialogs, "app passwords": testAppPasswords, "Telegram login": testTelegramLogin, "duplicate upload": testDuplicateUpload,
 	"inbox": testInbox, "replaced copy": testReplacedCopy, "stored reply": testStoredReply, "jobs": testJobs, "mark": testMark, "newest": testNewest, "deletes": testDeletes,
+	"join request": testJoinRequest, "join request fails": testJoinRequestFails, "join decisions": testJoinDecisions, "join request list": testJoinRequestList,
 	"events": testEvents, "revision": testRevision, "duplicates": testDuplicates,
 	"next": testNext, "next season": testNextSeason, "next quality": testNextQuality, "next up": testNextUp, "search": testSearch, "search by folder": testSearchByFolder, "search order": testSearchOrder, "name order": testNameOrder, "playlist": testPlaylist,
 	"once": testOnce, "answers kept": testAnswersKept, "once after a crash": testOnceKilled, "events kept": testEventsKept, "changed": testChanged,

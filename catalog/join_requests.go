@@ -1,0 +1,121 @@
+package catalog
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"slices"
+
+	"github.com/teleplay/teleplay"
+)
+
+const selectJoinRequest = `SELECT id, telegram_id, username, first_name, last_name, state, decided_by FROM join_requests `
+
+func scanJoinRequest(s scanner) (r teleplay.JoinRequest, err error) {
+	err = s.Scan(&r.ID, &r.Person.ID, &r.Person.Username, &r.Person.FirstName, &r.Person.LastName, &r.State, &r.DecidedBy)
+	return r, err
+}
+
+// JoinRequests returns all requests to use the library: first the waiting ones, then the allowed
+// ones, then the refused ones. In each group the newest comes first.
+func (d *DB) JoinRequests(ctx context.Context) (all []teleplay.JoinRequest, err error) {
+	err = d.read(ctx, "list join requests", func(t *tx) error {
+		all, err = list(t, scanJoinRequest, selectJoinRequest+`ORDER BY state <> 'waiting', state, created_at DESC, id`)
+		return err
+	})
+	return all, err
+}
+
+func (t *tx) joinRequest(id int32) (teleplay.JoinRequest, error) {
+	return scanJoinRequest(t.row(selectJoinRequest+`WHERE id = $1`, id))
+}
+
+// AddJoinRequest stores that the sender of a message asks to use the library. The request, the
+// reply to the sender, a notice to each administrator and the position in Telegram's updates are
+// stored in one commit. If the sender already has a request, or the message was handled before,
+// only the position is stored.
+func (d *DB) AddJoinRequest(ctx context.Context, u teleplay.Update, admins []int64) error {
+	return d.write(ctx, "add join request", func(t *tx) error {
+		if err := t.advanceMark(u.Mark); err != nil {
+			return err
+		}
+		if known, err := t.exists(`SELECT 1 FROM join_requests WHERE telegram_id = $1`, u.From.ID); known || err != nil {
+			return err
+		}
+		id, err := t.newID("join_requests")
+		if err != nil {
+			return err
+		}
+		if first, err := t.addInboxRow(u.From.ID, u.Message, 0, nil, storedReply{Join: id}); !first || err != nil {
+			return err
+		}
+		if _, err := t.exec(`INSERT INTO join_requests (id, telegram_id, username, first_name, last_name, state, decided_by, created_at)
+			VALUES ($1, $2, $3, $4, $5, 'waiting', '', $6)`, id, u.From.ID, u.From.Username, u.From.FirstName, u.From.LastName, dbTime(t.now)); err != nil {
+			return err
+		}
+		return t.addJoinNotices(id, admins)
+	})
+}
+
+// DecideJoinRequest changes the state of a request, and stores notices to the person and to the
+// other administrators in the same commit. If the request no longer has the state c.From, it
+// changes nothing and returns changed = false, so the first of two answers counts. It returns the
+// request as it is afterwards, and fails with ErrNotFound if there is no such request.
+func (d *DB) DecideJoinRequest(ctx context.Context, c teleplay.JoinDecision) (r teleplay.JoinRequest, changed bool, err error) {
+	err = d.write(ctx, "decide join request", func(t *tx) error {
+		n, err := t.exec(`UPDATE join_requests SET state = $3, decided_by = $4 WHERE id = $1 AND state = $2`, c.Request, string(c.From), string(c.To), c.By)
+		if err != nil {
+			return err
+		}
+		r, err = t.joinRequest(c.Request)
+		if changed = n > 0; err != nil || !changed {
+			return mapNoRows(err, "There is no such request.")
+		}
+		return t.addJoinNotices(r.ID, append([]int64{r.Person.ID}, c.Notify...))
+	})
+	return r, changed && err == nil, err
+}
+
+// DropJoinRequests deletes the requests of the people with these Telegram ids. The leader calls it
+// with AUTH_USERS. Otherwise a person who was first allowed in the chat and then added to AUTH_USERS
+// would keep access after the operator has removed the person there.
+func (d *DB) DropJoinRequests(ctx context.Context, people []int64) error {
+	return d.write(ctx, "delete join requests", func(t *tx) error {
+		for _, id := range people {
+			if _, err := t.exec(`DELETE FROM join_requests WHERE telegram_id = $1`, id); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+// addJoinNotices stores one notice about a request for each of the chats. A notice replies to no
+// message, so it gets a negative message id. The id is random, because the bot computes the random
+// id for Telegram from it, and that must not repeat after a backup was restored. It is closer to 0
+// than the ids of notices about stolen logins, which are negative session ids.
+func (t *tx) addJoinNotices(request int32, chats []int64) error {
+	lowestSession, _ := idRange(0)
+	for _, chat := range slices.Compact(slices.Sorted(slices.Values(chats))) {
+		for added := false; !added; {
+			n, err := t.randomBelow(uint64(lowestSession - 1))
+			if err != nil {
+				return err
+			}
+			if added, err = t.addInboxRow(chat, -1-int32(n), 0, nil, storedReply{Join: request}); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// joinRequestOfReply returns the request that an unsent reply is about, or nil if the request was
+// deleted in the meantime.
+func (t *tx) joinRequestOfReply(id int32) (*teleplay.JoinRequest, error) {
+	r, err := t.joinRequest(id)
+	if errors.Is(err, sql.ErrNoRows) {
+		return nil, nil
+	}
+	return &r, err
+}
