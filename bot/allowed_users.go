@@ -2,28 +2,48 @@ package bot
 
 import (
 	"context"
-	"fmt"
-	"strings"
+	"slices"
+	"sync"
+	"sync/atomic"
 
 	"github.com/teleplay/teleplay"
 )
 
+// joinedPeople has the Telegram ids of the people whom administrators have allowed. It is a copy of
+// what the catalog stores, so the bot knows these people also while the catalog is unavailable.
+type joinedPeople struct {
+	reading sync.Mutex // only one goroutine reads the catalog at a time, so that an older list never replaces a newer one
+	ids     atomic.Pointer[[]int64]
+}
+
 // isAllowed reports whether a person may use the bot. If Options.Allowed is empty, everybody may.
 func (b *Bot) isAllowed(p teleplay.Person) bool {
-	return len(b.allowed) == 0 || b.allowed[p.ID]
+	joined := b.joined.ids.Load()
+	return len(b.o.Allowed) == 0 || slices.Contains(b.o.Allowed, p.ID) || joined != nil && slices.Contains(*joined, p.ID)
 }
 
-// answerStranger handles a message from a person who may not use the bot. It answers /start with
-// the person's Telegram id, which the operator needs to allow the person, and ignores everything
-// else.
-func (b *Bot) answerStranger(ctx context.Context, u teleplay.Update) error {
-	word, _, _ := strings.Cut(u.Text, " ")
-	if word == "/start" && b.strangerAnswers.add(u.From.ID) {
-		return b.saveReply(ctx, u, teleplay.Outgoing{Text: strangerText(u.From.ID)})
+func (b *Bot) isAdmin(user teleplay.User) bool { return slices.Contains(b.o.Admins, user.TelegramID) }
+
+// readJoinRequests returns all join requests in the catalog, and updates whom isAllowed accepts.
+func (b *Bot) readJoinRequests(ctx context.Context) ([]teleplay.JoinRequest, error) {
+	b.joined.reading.Lock()
+	defer b.joined.reading.Unlock()
+	requests, err := b.o.Library.JoinRequests(ctx)
+	if err != nil {
+		return nil, err
 	}
-	return b.o.Library.Advance(ctx, u.Mark)
+	ids := teleplay.JoinedPeople(requests)
+	b.joined.ids.Store(&ids)
+	return requests, nil
 }
 
-func strangerText(user int64) string {
-	return fmt.Sprintf("This library is private. To get access, send its owner your Telegram id: %d", user)
+// watchJoinRequests reads the join requests after each commit of the catalog, until ctx ends.
+func (b *Bot) watchJoinRequests(ctx context.Context) error {
+	if len(b.o.Allowed) == 0 {
+		return nil
+	}
+	return b.processOutbox(ctx, "read join requests", func(ctx context.Context) (bool, error) {
+		_, err := b.readJoinRequests(ctx)
+		return false, err
+	})
 }

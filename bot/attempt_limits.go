@@ -13,8 +13,16 @@ const (
 	wrongCodeWindow = 10 * time.Minute
 )
 
-// A person who may not use the bot gets at most one answer to /start in strangerAnswerInterval.
-const strangerAnswerInterval = 10 * time.Minute
+const (
+	// While maxWaitingRequests people wait for an answer to their request to join, the bot accepts
+	// no further request. So a flood of strangers sends an administrator at most so many messages.
+	maxWaitingRequests = 10
+	// If a stranger's /start makes no new request, the stranger gets at most one answer in
+	// strangerAnswerInterval, and all strangers together get at most maxStrangerAnswers. So a flood
+	// of strangers does not delay the replies to users.
+	strangerAnswerInterval = 10 * time.Minute
+	maxStrangerAnswers     = 10
+)
 
 // limiterKeys is how many keys, such as users, a limiter remembers at most.
 const limiterKeys = 10_000

@@ -1,5 +1,6 @@
 // Package bot answers people in their private chats with the bot: it handles commands, stores the
-// files that people send, and asks them to confirm logins.
+// files that people send, asks them to confirm logins, and asks administrators whether a stranger
+// may join.
 //
 // The bot finishes messages one after the other, in the order in which Telegram delivers them. So
 // the stored position in Telegram's updates (teleplay.Mark) never passes an unfinished message.
@@ -134,6 +135,14 @@ type People interface {
 	AddKey(ctx context.Context, hash []byte, user int32, expires time.Time) error
 }
 
+// JoinRequests stores the requests of strangers to use the library, and the decisions of
+// administrators. Each change is stored in one commit with the replies that report it.
+type JoinRequests interface {
+	JoinRequests(ctx context.Context) ([]teleplay.JoinRequest, error)
+	AddJoinRequest(ctx context.Context, u teleplay.Update, admins []int64) error
+	DecideJoinRequest(ctx context.Context, d teleplay.JoinDecision) (r teleplay.JoinRequest, changed bool, err error)
+}
+
 // Codes handles login codes that the bot makes and that a user types on a device.
 type Codes interface {
 	AddBotCode(ctx context.Context, user int32) (teleplay.LoginCode, error)
@@ -158,6 +167,7 @@ type Library interface {
 	Duplicates
 	Dialogs
 	People
+	JoinRequests
 	Sessions
 	Codes
 	ThumbStore
@@ -166,7 +176,7 @@ type Library interface {
 // Bot handles the private chats with the bot. Make one with New.
 type Bot struct {
 	o           Options
-	allowed     map[int64]bool
+	joined      joinedPeople
 	buttonLinks bool // whether the bot's messages may have buttons that open the web app; Telegram refuses them for some addresses, such as localhost
 
 	duplicates   chan duplicateToKeep
@@ -179,8 +189,9 @@ type Bot struct {
 	// uses this map.
 	stored map[int64]teleplay.Stored
 
-	strangerAnswers limiter
-	wrongCodes      limiter
+	strangerAnswers    limiter // counts the answers to each stranger
+	allStrangerAnswers limiter // counts the answers to all strangers together, under the key 0
+	wrongCodes         limiter
 	// otherProgramNotices limits how often a person is told that another program uses the same bot.
 	otherProgramNotices limiter
 }
@@ -189,14 +200,12 @@ type Bot struct {
 func New(o Options) *Bot {
 	o.setDefaults()
 	b := &Bot{
-		o: o, allowed: make(map[int64]bool), buttonLinks: buttonCanOpen(o.WebBase),
+		o: o, buttonLinks: buttonCanOpen(o.WebBase),
 		duplicates: make(chan duplicateToKeep, maxParallelPresses), chatLimits: chatLimits{},
 		earlyAnswers: map[messageKey]teleplay.Outgoing{}, stored: map[int64]teleplay.Stored{},
 	}
-	for _, id := range o.Allowed {
-		b.allowed[id] = true
-	}
 	b.strangerAnswers = limiter{limit: 1, length: strangerAnswerInterval, now: o.Now}
+	b.allStrangerAnswers = limiter{limit: maxStrangerAnswers, length: strangerAnswerInterval, now: o.Now}
 	b.otherProgramNotices = limiter{limit: 1, length: otherProgramInterval, now: o.Now}
 	b.wrongCodes = limiter{limit: maxWrongCodes, length: wrongCodeWindow, now: o.Now}
 	return b
@@ -212,6 +221,7 @@ func (b *Bot) Run(ctx context.Context) error {
 	g.Go(func() error { return b.processOutbox(ctx, "ask about logins", b.askAboutTypedCodes) })
 	g.Go(func() error { return b.processOutbox(ctx, "delete from the channel", b.deleteFromChannel) })
 	g.Go(func() error { return b.processOutbox(ctx, "fetch thumbnails", b.fetchThumbnails) })
+	g.Go(func() error { return b.watchJoinRequests(ctx) })
 	g.Go(func() error { return b.setCommands(ctx) })
 	return g.Wait()
 }

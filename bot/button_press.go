@@ -46,7 +46,7 @@ func (b *Bot) handlePress(ctx context.Context, p teleplay.Press) {
 		b.answerPress(ctx, p, "", false)
 	})
 	m, err := b.runPress(ctx, p)
-	text := loginOutcome(m)
+	text := loginOutcome(p, m)
 	if e := (*teleplay.Error)(nil); errors.As(err, &e) && !errors.Is(err, teleplay.ErrUnavailable) && e.Detail != "" {
 		text = e.Detail
 	} else if err != nil {
@@ -81,7 +81,10 @@ func (b *Bot) answerPress(ctx context.Context, p teleplay.Press, text string, al
 // loginOutcome returns "Logged in" or "Refused" if m tells the result of a login, and "" for other
 // messages. The bot shows these words at once in its answer to the press, because changing the
 // message may take longer.
-func loginOutcome(m teleplay.Outgoing) string {
+func loginOutcome(p teleplay.Press, m teleplay.Outgoing) string {
+	if !strings.HasPrefix(p.Data, "login") { // other messages may begin with the name of a person or a file, which can be any text
+		return ""
+	}
 	for _, word := range []string{loggedIn, refused} {
 		if strings.HasPrefix(m.Text, word+": ") {
 			return word

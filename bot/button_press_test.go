@@ -137,7 +137,7 @@ func TestOnlyTheOwnerCanUseButtons(t *testing.T) {
 			}
 			return s
 		}
-		words := slices.Sorted(maps.Keys(bot.Buttons()))
+		words := slices.DeleteFunc(slices.Sorted(maps.Keys(bot.Buttons())), func(word string) bool { return slices.Contains(adminButtons, word) })
 		before := h.snapshot(ann)
 		for _, word := range words {
 			for i, kind := range bot.Buttons()[word] {

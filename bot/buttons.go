@@ -44,6 +44,14 @@ var buttons = map[string][]string{
 	"endsession":         {"id"},
 	"logout_all_confirm": nil,
 	"logout_all_cancel":  nil,
+
+	// Only administrators can use these buttons.
+	"people":       {"page"},
+	"person":       {"request"},
+	"joinyes":      {"request"},
+	"joinno":       {"request"},
+	"allowperson":  {"request"},
+	"removeperson": {"request"},
 }
 
 // runButton does what a pressed button is for. It returns the message that replaces the message
@@ -101,6 +109,8 @@ func (b *Bot) runButton(ctx context.Context, user teleplay.User, word string, n 
 		return b.logOutAll(ctx, user)
 	case "logout_all_cancel":
 		return say("You are still logged in."), nil
+	case "people", "person", "joinyes", "joinno", "allowperson", "removeperson":
+		return b.runPeopleButton(ctx, user, word, n[0])
 	}
 	return teleplay.Outgoing{}, unknownButton
 }

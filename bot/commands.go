@@ -23,6 +23,7 @@ var menu = []teleplay.Command{
 	{Name: "web", Description: "get a link that logs you in to the web app"},
 	{Name: "sessions", Description: "see where you are logged in"},
 	{Name: "logout_all", Description: "log out on all devices"},
+	{Name: "people", Description: "for administrators: allow and remove people"},
 	{Name: "cancel", Description: "cancel what I asked you"},
 	{Name: "help", Description: "what I can do"},
 }
@@ -78,7 +79,7 @@ func (b *Bot) runCommand(ctx context.Context, user teleplay.User, word, rest str
 	case "/start":
 		switch {
 		case rest == "":
-			return b.welcome(user), nil
+			return b.withWaitingNote(ctx, user, b.welcome(user.FirstName))
 		case rest == "web":
 			return teleplay.Outgoing{WebLink: true}, nil
 		}
@@ -118,6 +119,8 @@ func (b *Bot) runCommand(ctx context.Context, user teleplay.User, word, rest str
 		return b.showSessions(ctx, user, 1)
 	case "/logout_all":
 		return askLogOutAll(), nil
+	case "/people":
+		return b.peopleCommand(ctx, user)
 	case "/cancel":
 		if asked {
 			return say("Cancelled. Nothing was changed."), nil
@@ -133,8 +136,8 @@ func (b *Bot) runCommand(ctx context.Context, user teleplay.User, word, rest str
 // say returns a message that has only text.
 func say(text string) teleplay.Outgoing { return teleplay.Outgoing{Text: text} }
 
-func (b *Bot) welcome(user teleplay.User) teleplay.Outgoing {
-	name := safeText(user.FirstName)
+func (b *Bot) welcome(firstName string) teleplay.Outgoing {
+	name := safeText(firstName)
 	if name == "" {
 		name = "there"
 	}

@@ -6,6 +6,8 @@ import (
 	"log/slog"
 	"strings"
 	"time"
+
+	"github.com/teleplay/teleplay"
 )
 
 // Options configures a bot. Feed, Talk, Storage, Thumbs, Library, Share and WebBase are required.
@@ -20,7 +22,8 @@ type Options struct {
 
 	Node    string
 	WebBase string  // scheme and host of the web app, without a slash at the end
-	Allowed []int64 // Telegram ids of the people who may use the bot; empty = everybody
+	Allowed []int64 // Telegram ids of the people who may use the bot without asking an administrator; empty = everybody
+	Admins  []int64 // Telegram ids of the administrators, who decide whether other people may join; default: the first of Allowed
 	// ReplyInterval is the shortest time between two replies to one chat. If files arrive faster,
 	// one reply can report several of them. 0 = no limit. Messages that the catalog does not store,
 	// such as notices about delays, do not wait.
@@ -42,5 +45,6 @@ func (o *Options) setDefaults() {
 	if o.Log == nil {
 		o.Log = slog.New(slog.DiscardHandler)
 	}
+	o.Admins = teleplay.Administrators(o.Admins, o.Allowed)
 	o.WebBase = strings.TrimSuffix(o.WebBase, "/")
 }

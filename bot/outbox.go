@@ -142,8 +142,8 @@ func (b *Bot) sendGroup(ctx context.Context, group []teleplay.Owed) error {
 	return nil
 }
 
-// sendReply sends one reply of the bot. The text of a reply about files, a stolen login or a login
-// link is not stored, so sendReply writes it first.
+// sendReply sends one reply of the bot. The text of a reply about files, a stolen login, a join
+// request or a login link is not stored, so sendReply writes it first.
 func (b *Bot) sendReply(ctx context.Context, o teleplay.Owed) error {
 	if err := b.floodWaits.check(o.Chat, b.o.Now()); err != nil { // the bot creates no login link while Telegram accepts no message to this chat
 		return err
@@ -156,6 +156,11 @@ func (b *Bot) sendReply(ctx context.Context, o teleplay.Owed) error {
 		m, purpose = savedCards(o.Files, o.Message), "cards"
 	case o.Stolen != nil:
 		m, purpose = stolenLoginNotice(*o.Stolen), "stolen"
+	case o.Join != nil:
+		var err error
+		if m, err = b.joinNotice(ctx, o.Chat, *o.Join); err != nil {
+			return err
+		}
 	}
 	if m.WebLink {
 		user, err := b.o.Library.UserByTelegram(ctx, o.Chat)
@@ -166,7 +171,7 @@ func (b *Bot) sendReply(ctx context.Context, o teleplay.Owed) error {
 			return err
 		}
 	}
-	if m.Text == "" { // all files that the reply is about have been deleted for good
+	if m.Text == "" { // the files or the join request that the reply is about have been deleted
 		return nil
 	}
 	return b.sendMessage(ctx, o.Chat, m, randomID(purpose, o.Chat, o.Message))

@@ -115,7 +115,7 @@ func (h *testBot) run() {
 }
 
 func person(id int64) teleplay.Person {
-	return teleplay.Person{ID: id, FirstName: map[int64]string{ann: "Ann", bob: "Bob"}[id]}
+	return teleplay.Person{ID: id, FirstName: map[int64]string{ann: "Ann", bob: "Bob", carol: "Carol"}[id]}
 }
 
 // receive delivers an update to the bot and gives the bot time to handle the update. It returns the

@@ -81,3 +81,10 @@ func withCode(m teleplay.Outgoing, from int, words string) teleplay.Outgoing {
 	}
 	return m
 }
+
+// appendCode adds words to the end of a message's text, formatted as withCode does.
+func appendCode(m teleplay.Outgoing, words string) teleplay.Outgoing {
+	from := len(m.Text)
+	m.Text += words
+	return withCode(m, from, words)
+}

@@ -102,7 +102,13 @@ func (b *Bot) handleUpdate(ctx context.Context, u teleplay.Update) error {
 		return b.o.Library.Advance(ctx, u.Mark)
 	}
 	if !b.isAllowed(u.From) {
-		return b.answerStranger(ctx, u)
+		requests, err := b.readJoinRequests(ctx) // an administrator may have allowed the person a moment ago
+		if err != nil {
+			return err
+		}
+		if !b.isAllowed(u.From) {
+			return b.answerStranger(ctx, u, requests)
+		}
 	}
 	seen, err := b.o.Library.Received(ctx, u.From.ID, u.Message)
 	if err != nil {

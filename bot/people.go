@@ -1,0 +1,191 @@
+package bot
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/teleplay/teleplay"
+)
+
+const everybodyAllowed = "AUTH_USERS is empty, so everybody who finds me may use this library. To decide who may join, put your Telegram id into AUTH_USERS and restart TelePlay."
+
+var noSuchRequest = teleplay.Fail(teleplay.ErrNotFound, "", "This request no longer exists. Send /people to see the current list.")
+
+// peopleCommand answers /people.
+func (b *Bot) peopleCommand(ctx context.Context, user teleplay.User) (teleplay.Outgoing, error) {
+	switch {
+	case len(b.o.Allowed) == 0:
+		return say(everybodyAllowed), nil
+	case !b.isAdmin(user):
+		return say("Only administrators can allow and remove people. To invite somebody, ask the person to send me /start."), nil
+	}
+	return b.showPeople(ctx, 1)
+}
+
+// runPeopleButton does what a button about people is for, if an administrator has pressed it. The
+// parameter n is the id of a join request, or the number of a page for the button "people".
+func (b *Bot) runPeopleButton(ctx context.Context, user teleplay.User, word string, n int32) (teleplay.Outgoing, error) {
+	switch {
+	case !b.isAdmin(user):
+		return teleplay.Outgoing{}, unknownButton
+	case len(b.o.Allowed) == 0:
+		return say(everybodyAllowed), nil
+	}
+	switch word {
+	case "person":
+		return b.showPerson(ctx, n)
+	case "joinyes":
+		return b.decide(ctx, user, n, teleplay.JoinWaiting, teleplay.JoinAllowed)
+	case "joinno":
+		return b.decide(ctx, user, n, teleplay.JoinWaiting, teleplay.JoinRefused)
+	case "allowperson":
+		return b.decide(ctx, user, n, teleplay.JoinRefused, teleplay.JoinAllowed)
+	case "removeperson":
+		return b.decide(ctx, user, n, teleplay.JoinAllowed, teleplay.JoinRefused)
+	}
+	return b.showPeople(ctx, int(n))
+}
+
+// showPeople returns a message that lists the waiting, allowed and refused people. Each person has
+// a button that opens the person's request.
+func (b *Bot) showPeople(ctx context.Context, page int) (teleplay.Outgoing, error) {
+	requests, err := b.readJoinRequests(ctx)
+	if err != nil {
+		return teleplay.Outgoing{}, err
+	}
+	m := say("These people have asked to join. Tap one to allow or remove the person.\n")
+	if len(requests) == 0 {
+		m = say("Nobody has asked to join. To invite somebody, ask the person to send me /start.")
+	}
+	from, to, more := pageBounds(len(requests), page)
+	for i, r := range requests[from:to] {
+		m.Text += fmt.Sprintf("\n%d. %s: ", from+i+1, r.State)
+		m = appendAccount(appendCode(m, personName(r.Person)), r.Person, ", ")
+		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: fmt.Sprintf("%d. %s", from+i+1, personName(r.Person)), Data: "person:" + id(r.ID)}})
+	}
+	m.Buttons = append(m.Buttons, pageButtons("people", page, more)...)
+	m.Text += fullNote(requests) + "\n\nAlways allowed, because they are in AUTH_USERS: " + strings.ReplaceAll(strings.Trim(fmt.Sprint(b.o.Allowed), "[]"), " ", ", ")
+	return m, nil
+}
+
+func (b *Bot) showPerson(ctx context.Context, request int32) (teleplay.Outgoing, error) {
+	requests, err := b.readJoinRequests(ctx)
+	if err != nil {
+		return teleplay.Outgoing{}, err
+	}
+	i := slices.IndexFunc(requests, func(r teleplay.JoinRequest) bool { return r.ID == request })
+	if i < 0 {
+		return teleplay.Outgoing{}, noSuchRequest
+	}
+	m := personMessage(requests[i])
+	m.Buttons = append(m.Buttons, allPeopleButton())
+	return m, nil
+}
+
+// decide changes the state of a join request, unless somebody has changed it since the bot showed
+// the button. In both cases the returned message says what counts now.
+func (b *Bot) decide(ctx context.Context, admin teleplay.User, request int32, from, to teleplay.JoinState) (teleplay.Outgoing, error) {
+	r, changed, err := b.o.Library.DecideJoinRequest(ctx, teleplay.JoinDecision{
+		Request: request, From: from, To: to,
+		By:     personName(teleplay.Person{FirstName: admin.FirstName, LastName: admin.LastName}),
+		Notify: slices.DeleteFunc(slices.Clone(b.o.Admins), func(id int64) bool { return id == admin.TelegramID }),
+	})
+	switch {
+	case errors.Is(err, teleplay.ErrNotFound):
+		return teleplay.Outgoing{}, noSuchRequest
+	case err != nil:
+		return teleplay.Outgoing{}, err
+	case !changed:
+		return withHeading("Nothing was changed, because this was already decided:", decisionMessage(r)), nil
+	}
+	b.o.Log.Info("an administrator decided whether a person may use the library", "administrator", admin.TelegramID, "user", r.Person.ID, "state", r.State)
+	return decisionMessage(r), nil
+}
+
+// withWaitingNote adds to a message for an administrator how many people wait for an answer. The
+// bot cannot write to an administrator who has never written to it, so the administrator may have
+// missed their requests.
+func (b *Bot) withWaitingNote(ctx context.Context, user teleplay.User, m teleplay.Outgoing) (teleplay.Outgoing, error) {
+	if !b.isAdmin(user) || len(b.o.Allowed) == 0 {
+		return m, nil
+	}
+	requests, err := b.readJoinRequests(ctx)
+	if n := countWaiting(requests); n > 0 {
+		m.Text += "\n\nYou have " + countOf(n, "request") + " to join. Send /people to answer."
+	}
+	return m, err
+}
+
+// fullNote returns a paragraph for administrators if the bot accepts no further join requests, and
+// otherwise "".
+func fullNote(requests []teleplay.JoinRequest) string {
+	if n := countWaiting(requests); n >= maxWaitingRequests {
+		return fmt.Sprintf("\n\n%d people are waiting. I accept no further requests until you answer one of them.", n)
+	}
+	return ""
+}
+
+// personMessage returns a message that shows a join request to an administrator, with the buttons
+// that change its state.
+func personMessage(r teleplay.JoinRequest) teleplay.Outgoing {
+	m := describeRequest(r)
+	switch r.State {
+	case teleplay.JoinWaiting:
+		m.Text += "\n\nEverybody can choose any name in Telegram. Allow only people whom you expect."
+		m.Buttons = [][]teleplay.Button{{{Text: "Allow", Data: "joinyes:" + id(r.ID)}, {Text: "No", Data: "joinno:" + id(r.ID)}}}
+	case teleplay.JoinAllowed:
+		m.Text += "\n\nRemove ends this person's access within a minute. It deletes no files."
+		m.Buttons = [][]teleplay.Button{{{Text: "Remove", Data: "removeperson:" + id(r.ID)}}}
+	case teleplay.JoinRefused:
+		m.Buttons = [][]teleplay.Button{{{Text: "Allow", Data: "allowperson:" + id(r.ID)}}}
+	}
+	return m
+}
+
+// decisionMessage returns a message that tells an administrator what was decided. It has no button
+// that changes the decision, because a double tap would press it.
+func decisionMessage(r teleplay.JoinRequest) teleplay.Outgoing {
+	m := describeRequest(r)
+	m.Buttons = [][]teleplay.Button{allPeopleButton()}
+	return m
+}
+
+func allPeopleButton() []teleplay.Button {
+	return []teleplay.Button{{Text: "All people", Data: "people:1"}}
+}
+
+// describeRequest returns a message that says who has asked to join and what was decided.
+func describeRequest(r teleplay.JoinRequest) teleplay.Outgoing {
+	m := appendCode(teleplay.Outgoing{}, personName(r.Person))
+	m.Text += map[teleplay.JoinState]string{
+		teleplay.JoinWaiting: " wants to join.",
+		teleplay.JoinAllowed: " may use the library.",
+		teleplay.JoinRefused: " may not use the library.",
+	}[r.State]
+	if m = appendAccount(m, r.Person, "\n"); r.DecidedBy != "" {
+		m.Text += "\nDecided by "
+		m = appendCode(m, r.DecidedBy)
+	}
+	return m
+}
+
+// personName returns the name of a person as one short line. The person has chosen this text.
+func personName(p teleplay.Person) string {
+	return cmp.Or(shortName(oneLine(p.FirstName+" "+p.LastName)), "A person without a name")
+}
+
+// appendAccount adds the username and the Telegram id of a person to a message, each after the
+// separator. Unlike the name, they belong to only one account.
+func appendAccount(m teleplay.Outgoing, p teleplay.Person, separator string) teleplay.Outgoing {
+	if m.Text += separator; p.Username == "" {
+		m.Text += "no username"
+	} else {
+		m = appendCode(m, "@"+shortName(oneLine(p.Username)))
+	}
+	m.Text += fmt.Sprintf("%sTelegram id %d", separator, p.ID)
+	return m
+}

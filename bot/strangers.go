@@ -1,0 +1,70 @@
+package bot
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/teleplay/teleplay"
+)
+
+// answerStranger handles a message from a person who may not use the bot. The person's first /start
+// becomes a join request, about which the bot asks the administrators. A later /start gets the
+// state of this request. The bot ignores everything else. requests has all stored join requests.
+func (b *Bot) answerStranger(ctx context.Context, u teleplay.Update, requests []teleplay.JoinRequest) error {
+	if word, _, _ := parseCommand(u.Text); word != "/start" {
+		return b.o.Library.Advance(ctx, u.Mark)
+	}
+	own := slices.IndexFunc(requests, func(r teleplay.JoinRequest) bool { return r.Person.ID == u.From.ID })
+	if own < 0 && countWaiting(requests) < maxWaitingRequests {
+		err := b.o.Library.AddJoinRequest(ctx, u, b.o.Admins)
+		if err == nil {
+			b.strangerAnswers.add(u.From.ID)
+		}
+		return err
+	}
+	if _, full := b.allStrangerAnswers.full(0); full || !b.strangerAnswers.add(u.From.ID) {
+		return b.o.Library.Advance(ctx, u.Mark)
+	}
+	b.allStrangerAnswers.add(0)
+	if own < 0 {
+		return b.saveReply(ctx, u, say(fmt.Sprintf("This library is private, and too many people are waiting to join. Ask its owner to answer them, and then send /start again. Your Telegram id is %d.", u.From.ID)))
+	}
+	return b.saveReply(ctx, u, b.ownRequest(requests[own]))
+}
+
+func countWaiting(requests []teleplay.JoinRequest) (n int) {
+	for _, r := range requests {
+		if r.State == teleplay.JoinWaiting {
+			n++
+		}
+	}
+	return n
+}
+
+// ownRequest returns a message that tells a person the state of the person's own join request. It
+// does not name the administrators.
+func (b *Bot) ownRequest(r teleplay.JoinRequest) teleplay.Outgoing {
+	switch r.State {
+	case teleplay.JoinAllowed:
+		return withHeading("You may now use this library.\n", b.welcome(r.Person.FirstName))
+	case teleplay.JoinRefused:
+		return say("An administrator has decided that you may not use this library. If this is a mistake, ask the owner of the library.")
+	}
+	return say(fmt.Sprintf("This library is private. I have passed on your request to join, and I'll tell you the answer here. Your Telegram id is %d.", r.Person.ID))
+}
+
+// joinNotice returns the message about a join request for a chat: that of the person who has asked,
+// or that of an administrator.
+func (b *Bot) joinNotice(ctx context.Context, chat int64, r teleplay.JoinRequest) (teleplay.Outgoing, error) {
+	if chat == r.Person.ID {
+		return b.ownRequest(r), nil
+	}
+	if r.State != teleplay.JoinWaiting {
+		return decisionMessage(r), nil
+	}
+	requests, err := b.readJoinRequests(ctx)
+	m := personMessage(r)
+	m.Text += fullNote(requests)
+	return m, err
+}
