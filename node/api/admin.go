@@ -84,8 +84,8 @@ func (a *API) logoutUser(ctx context.Context, q *request) error {
 	if err := q.library.EndSessions(ctx, id); err != nil {
 		return err
 	}
-	if err := a.refreshEndedSessions(ctx); err != nil { // the request succeeds in spite of this error: the login sessions have ended, and watchEndedSessions soon reads the list of ended sessions again
-		a.o.Log.Warn("reading the list of ended login sessions failed, retrying", slog.Any("err", err))
+	if err := a.refreshAccessLists(ctx); err != nil { // the request succeeds in spite of this error: the login sessions have ended, and watchAccessLists soon reads the list of ended sessions again
+		a.o.Log.Warn(accessListsFailed, slog.Any("err", err))
 	}
 	q.writeJSON(200, messageJSON{"All login sessions of the user have ended."})
 	return nil

@@ -121,7 +121,7 @@ func TestStatusWithoutALeader(t *testing.T) {
 	var disconnected atomic.Bool
 	other := srv.anotherNode(func(o *options) {
 		o.Library, o.Name, o.AuthUsers = nil, "attic", []int64{700000001, 700000002}
-		o.Peers = &api.Peers{Leader: func() (string, bool) { return "leader", !disconnected.Load() }, Call: srv.callEnded}
+		o.Peers = &api.Peers{Leader: func() (string, bool) { return "leader", !disconnected.Load() }, Call: srv.callLeader}
 	})
 	for other.do(call{method: "GET", path: "/ready"}).StatusCode != 200 { // wait until the node knows which login sessions have ended
 	}

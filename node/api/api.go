@@ -49,6 +49,7 @@ type API struct {
 	handle      fasthttp.RequestHandler
 	limits      rateLimiters
 	endedSessions
+	joined        joinedPeople
 	leader        atomic.Pointer[leaderState] // the library and everything else that only the leader has; nil = this node does not lead
 	leaderChanged chan struct{}               // receives a value when this node has become the leader
 	disconnects

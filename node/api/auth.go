@@ -3,7 +3,6 @@ package api
 import (
 	"context"
 	"errors"
-	"log/slog"
 	"slices"
 	"strings"
 
@@ -161,8 +160,7 @@ func (a *API) isBareCodeSession(ctx context.Context, q *request, session int32) 
 }
 
 // userOfSession returns the user of an access token. It fails if the login session of the token has
-// ended, if AUTH_USERS does not allow the user, or if this node does not know yet which sessions
-// have ended.
+// ended, if the user is not allowed, or if this node does not know yet which sessions have ended.
 func (a *API) userOfSession(ctx context.Context, q *request, id int32, c accessClaims) (teleplay.User, error) {
 	if err := a.checkSessionsLoaded(ctx); err != nil {
 		return teleplay.User{}, err
@@ -187,14 +185,10 @@ func (a *API) userOfSession(ctx context.Context, q *request, id int32, c accessC
 }
 
 // userFromToken returns the user whom an access token names, without reading the user from the
-// library. It first updates the list of ended login sessions. If that fails or takes more than a
-// second, it uses the last known list.
+// library. It first updates the access lists. If that fails or takes more than a second, it uses
+// the last known lists.
 func (a *API) userFromToken(ctx context.Context, id int32, c accessClaims) (teleplay.User, error) {
-	ctx, cancel := context.WithTimeout(ctx, endedTimeout)
-	defer cancel()
-	if err := a.refreshEndedSessions(ctx); err != nil {
-		a.o.Log.Debug("reading the list of ended login sessions failed, using the last known list", slog.Any("err", err))
-	}
+	a.refreshForRequest(ctx)
 	user := teleplay.User{ID: id, TelegramID: c.TelegramID, Version: c.LoginVersion}
 	switch {
 	case a.hasEnded(c.Session):
@@ -207,8 +201,9 @@ func (a *API) userFromToken(ctx context.Context, id int32, c accessClaims) (tele
 	return user, nil
 }
 
-// isAllowedUser reports whether AUTH_USERS contains the user or is empty.
+// isAllowedUser reports whether AUTH_USERS contains the user or is empty, or an administrator has
+// allowed the user.
 func (a *API) isAllowedUser(u teleplay.User) bool {
 	allowed := a.sharedState.Load().AuthUsers
-	return len(allowed) == 0 || slices.Contains(allowed, u.TelegramID)
+	return len(allowed) == 0 || slices.Contains(allowed, u.TelegramID) || slices.Contains(a.joined.list(), u.TelegramID)
 }

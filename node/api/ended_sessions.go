@@ -3,7 +3,6 @@ package api
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"log/slog"
 	"sync"
@@ -12,18 +11,9 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
-const (
-	// endedRefresh is how often each node reads the list of ended login sessions. The leader also
-	// reads it after each commit of the library. If reading fails, the node tries again after
-	// endedRetry.
-	endedRefresh, endedRetry = 20 * time.Second, time.Second
-	// endedTimeout is how long a request waits while its node updates the list of ended login
-	// sessions. Then the request continues with the last known list.
-	endedTimeout = time.Second
-	// An ended login session stays in the list for endedRetention. After that time, all its access
-	// tokens and tickets have expired.
-	endedRetention = maxAccessLife + 2*clockLeeway
-)
+// An ended login session stays in the list for endedRetention. After that time, all its access
+// tokens and tickets have expired.
+const endedRetention = maxAccessLife + 2*clockLeeway
 
 var errSessionsNotLoaded = teleplay.Fail(teleplay.ErrUnavailable, "catalog_down", "This node is still starting. Try again in a few seconds.")
 
@@ -130,66 +120,12 @@ func (a *API) EndedSessions(ctx context.Context) ([]byte, error) {
 
 // endedAtLeader asks the leader which login sessions have ended in the last day.
 func (a *API) endedAtLeader(ctx context.Context, _ time.Time) (ended []teleplay.Session, err error) {
-	node, ok := a.currentLeader()
-	if !ok {
-		return nil, errNoLeader
-	}
-	ctx, cancel := context.WithTimeout(ctx, leaderWait) // the wait for the leader must be short, because a starting node accepts no requests in the meantime
-	defer cancel()
-	b, err := a.o.Peers.Call(ctx, node, "ended", nil)
-	if err != nil {
-		return nil, err
-	}
 	var list map[int32]time.Time
-	if err := json.Unmarshal(b, &list); err != nil {
+	if err := a.callLeader(ctx, "ended", &list); err != nil {
 		return nil, err
 	}
 	for id, at := range list {
 		ended = append(ended, teleplay.Session{ID: id, Revoked: at})
 	}
 	return ended, nil
-}
-
-// watchEndedSessions updates the list of ended login sessions until ctx ends: every 20 s, when this
-// node becomes the leader and, while it leads, at each commit of the library.
-func (a *API) watchEndedSessions(ctx context.Context) {
-	level := slog.LevelWarn // the first of several failures in a row is logged as a warning, the others at debug level
-	for {
-		var changed <-chan struct{}
-		if l := a.leader.Load(); l != nil {
-			changed = l.Changed()
-		}
-		next := endedRefresh
-		if err := a.refreshEndedSessions(ctx); err == nil {
-			level = slog.LevelWarn
-		} else if ctx.Err() == nil {
-			if !errors.Is(err, errNoLeader) {
-				a.o.Log.Log(ctx, level, "reading the list of ended login sessions failed, retrying", slog.Any("err", err))
-				level = slog.LevelDebug
-			}
-			next = endedRetry
-		}
-		timer := time.NewTimer(next)
-		select {
-		case <-changed:
-		case <-a.leaderChanged:
-		case <-timer.C:
-		case <-ctx.Done():
-		}
-		timer.Stop()
-		if ctx.Err() != nil {
-			return
-		}
-	}
-}
-
-// refreshEndedSessions updates the list of ended login sessions from this node's library if this
-// node leads, and otherwise from the leader.
-func (a *API) refreshEndedSessions(ctx context.Context) error {
-	l := a.leader.Load()
-	if l == nil {
-		return a.addEndedSessions(ctx, a.endedAtLeader)
-	}
-	defer l.clearUsers()
-	return a.addEndedSessions(ctx, l.Revoked)
 }

@@ -1,16 +1,11 @@
 package api
 
 import (
-	"encoding/json"
 	"errors"
-	"fmt"
 	"io/fs"
 	"log/slog"
 	"maps"
-	"os"
 	"time"
-
-	"github.com/teleplay/teleplay/atomicfile"
 )
 
 // The list of ended login sessions is also stored in a file, so that a node that starts while no
@@ -37,18 +32,10 @@ func (s *endedSessions) saveEndedSessions() {
 	if saved || s.filePath == "" || len(s.keys()) == 0 {
 		return
 	}
-	if err := s.writeEndedSessions(ended); err != nil {
+	if err := s.keys().writeFile(s.filePath, endedAAD, ended); err != nil {
 		s.log.Warn("saving the list of ended login sessions failed, retrying", slog.Any("err", err))
 		s.markUnsaved()
 	}
-}
-
-func (s *endedSessions) writeEndedSessions(ended map[int32]time.Time) error {
-	b, err := json.Marshal(ended)
-	if err != nil {
-		return err
-	}
-	return atomicfile.Write(s.filePath, s.keys()[0].ended.Seal(nil, nil, b, []byte(endedAAD)))
 }
 
 // loadEndedSessions reads the list of ended login sessions from its file. It ignores a file that is
@@ -57,7 +44,8 @@ func (s *endedSessions) loadEndedSessions() {
 	if s.filePath == "" {
 		return
 	}
-	ended, err := s.readEndedSessions()
+	ended := map[int32]time.Time{}
+	err := s.keys().readFile(s.filePath, endedAAD, &ended)
 	if errors.Is(err, fs.ErrNotExist) {
 		return
 	}
@@ -68,18 +56,4 @@ func (s *endedSessions) loadEndedSessions() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.endedAt, s.loaded = ended, true
-}
-
-func (s *endedSessions) readEndedSessions() (ended map[int32]time.Time, err error) {
-	b, err := os.ReadFile(s.filePath)
-	if err != nil {
-		return nil, err
-	}
-	for _, k := range s.keys() {
-		if plain, err := k.ended.Open(nil, nil, b, []byte(endedAAD)); err == nil {
-			ended = map[int32]time.Time{}
-			return ended, json.Unmarshal(plain, &ended)
-		}
-	}
-	return nil, fmt.Errorf("the list of ended login sessions in %s is damaged or was encrypted with another JWT_SECRET", s.filePath)
 }

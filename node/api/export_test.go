@@ -101,5 +101,11 @@ func RefreshWithoutCatalog(lib Library) error {
 // ShortenWaits makes the requests to a node wait only 300 ms for a leader.
 func ShortenWaits(a *API) { a.leaderWait, a.refreshWait = 300*time.Millisecond, 300*time.Millisecond }
 
+// RefreshAccessLists makes a node update its access lists now, as it does every 20 s.
+func RefreshAccessLists(ctx context.Context, a *API) error { return a.refreshAccessLists(ctx) }
+
+// UpdateJoinedPeople replaces a node's list of allowed people by the result of read.
+var UpdateJoinedPeople = (*API).updateJoinedPeople
+
 // Ticket has the fields of a ticket before the API encrypts them.
 type Ticket = ticket

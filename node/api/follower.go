@@ -93,6 +93,9 @@ func (a *API) serveAsFollower(ctx context.Context, q *request, rule authRule) er
 			return errUnreadableGrant
 		}
 		a.grants.store(q, g, a.o.Now())
+		if a.hasLostAccess(teleplay.User{TelegramID: g.TelegramID}) { // the leader accepts the user, so an administrator may have allowed the user a moment ago
+			a.refreshForRequest(ctx)
+		}
 	}
 	if a.hasEnded(g.Session) {
 		return errSessionEnded

@@ -52,7 +52,7 @@ func TestNoLeader(t *testing.T) {
 		o.Library = nil
 		o.Peers = &api.Peers{
 			Leader: func() (string, bool) { return "leader", hasLeader.Load() },
-			Call:   srv.callEnded,
+			Call:   srv.callLeader,
 			Forward: func(_ context.Context, _, _ string, _ *fasthttp.Request, resp *fasthttp.Response) error {
 				resp.SetStatusCode(200)
 				resp.SetBodyString("the leader's word")
@@ -89,8 +89,12 @@ func TestNoLeader(t *testing.T) {
 	}
 }
 
-// callEnded returns the leader's list of ended login sessions when a follower asks for it.
-func (srv *testServer) callEnded(ctx context.Context, _, _ string, _ []byte) ([]byte, error) {
+// callLeader returns the leader's list of ended login sessions or of allowed people when a follower
+// asks for it.
+func (srv *testServer) callLeader(ctx context.Context, _, name string, _ []byte) ([]byte, error) {
+	if name == "people" {
+		return srv.leader.JoinedPeople(ctx)
+	}
 	return srv.leader.EndedSessions(ctx)
 }
 
@@ -108,7 +112,7 @@ func (srv *testServer) followerWith(forward func(n int, ask fasthttp.RequestHand
 		o.Library = nil
 		o.Peers = &api.Peers{
 			Leader: func() (string, bool) { return "leader", true },
-			Call:   srv.callEnded,
+			Call:   srv.callLeader,
 			Forward: func(_ context.Context, _, client string, req *fasthttp.Request, resp *fasthttp.Response) error {
 				n++
 				return forward(n, func(rc *fasthttp.RequestCtx) {
@@ -192,7 +196,7 @@ func TestFrozenLeaderIsReplaced(t *testing.T) {
 			o.Library = nil
 			o.Peers = &api.Peers{
 				Leader: func() (string, bool) { return fmt.Sprint(leader.Load()), true },
-				Call:   func(context.Context, string, string, []byte) ([]byte, error) { return []byte("{}"), nil },
+				Call:   func(context.Context, string, string, []byte) ([]byte, error) { return []byte("null"), nil },
 				Forward: func(ctx context.Context, node, _ string, _ *fasthttp.Request, resp *fasthttp.Response) error {
 					if node == "0" {
 						leader.Store(1)
@@ -223,8 +227,8 @@ func TestSilentLeader(t *testing.T) {
 		o.Peers = &api.Peers{
 			Leader: func() (string, bool) { return "leader", true },
 			Call: func(ctx context.Context, _, name string, _ []byte) ([]byte, error) {
-				if name == "ended" { // the leader answers only the call for the ended login sessions, because a follower accepts no requests without this list
-					return []byte("{}"), nil
+				if name == "ended" || name == "people" { // the leader answers only the calls for the access lists, for which a starting follower waits
+					return []byte("null"), nil
 				}
 				<-ctx.Done()
 				return nil, ctx.Err()

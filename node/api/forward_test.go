@@ -31,7 +31,10 @@ func connectToLeader(t *testing.T, leaderAPI *api.API) *api.Peers {
 	from := peer.New(peer.Options{Certificate: follower.Certificate(), Trusted: trusted, Find: find})
 	to := peer.New(peer.Options{
 		Certificate: leader.Certificate(), Trusted: trusted, Find: find, API: api.ForwardedHandler(func() *api.API { return leaderAPI }), Grace: time.Second,
-		Calls: map[string]peer.CallHandler{"ended": func(ctx context.Context, _ [32]byte, _ []byte) ([]byte, error) { return leaderAPI.EndedSessions(ctx) }},
+		Calls: map[string]peer.CallHandler{
+			"ended":  func(ctx context.Context, _ [32]byte, _ []byte) ([]byte, error) { return leaderAPI.EndedSessions(ctx) },
+			"people": func(ctx context.Context, _ [32]byte, _ []byte) ([]byte, error) { return leaderAPI.JoinedPeople(ctx) },
+		},
 	})
 	ctx, stop := context.WithCancel(context.Background())
 	done := make(chan error, 1)

@@ -16,7 +16,7 @@ type keySet struct {
 	refresh  []byte
 	ticket   cipher.AEAD
 	response cipher.AEAD // cipher for the stored responses to requests with an Idempotency-Key
-	ended    cipher.AEAD // cipher for the file with the list of ended login sessions
+	ended    cipher.AEAD // cipher for the files with the ended login sessions and the allowed people
 	link     []byte      // key from which the tokens of public links are computed
 	unlock   []byte      // key that signs the proof that a client has sent the password of a public link
 }

@@ -44,8 +44,8 @@ type leaderState struct {
 }
 
 // Lead makes this node handle all requests itself, with the library of l, until end is called. Lead
-// fails if it cannot read the list of ended login sessions from l: without this list, the API could
-// not refuse their tokens.
+// fails if it cannot read the access lists from l: without them, the API could not refuse the
+// tokens of ended login sessions and of removed people.
 func (a *API) Lead(ctx context.Context, l Leader) (end func(), err error) {
 	if l.Bot == nil {
 		l.Bot = func() (teleplay.Person, bool) { return teleplay.Person{}, false }
@@ -59,12 +59,15 @@ func (a *API) Lead(ctx context.Context, l Leader) (end func(), err error) {
 	if err := a.addEndedSessions(ctx, l.Revoked); err != nil {
 		return nil, err
 	}
+	if err := a.updateJoinedPeople(ctx, l.joinedPeople); err != nil {
+		return nil, err
+	}
 	life, cancel := context.WithCancel(a.whileRunning)
 	state := &leaderState{Leader: l, whileLeading: life, users: map[int32]teleplay.User{}}
 	a.leader.Store(state)
 	select {
 	case a.leaderChanged <- struct{}{}:
-	default: // if the channel is full, watchEndedSessions will soon read it and then also see this change
+	default: // if the channel is full, watchAccessLists will soon read it and then also see this change
 	}
 	return func() {
 		a.leader.CompareAndSwap(state, nil)

@@ -37,8 +37,10 @@ type Library interface {
 	Once(ctx context.Context, user int32, key string, request []byte, f func(context.Context) ([]byte, error)) (response []byte, err error)
 }
 
-// Users reads and saves users, and returns how much storage the files of a user need.
+// Users reads and saves users, and returns how much storage the files of a user need, and who has
+// asked to become a user.
 type Users interface {
+	JoinRequests(ctx context.Context) ([]teleplay.JoinRequest, error)
 	User(ctx context.Context, id int32) (teleplay.User, error)
 	SaveUser(ctx context.Context, p teleplay.Person) (teleplay.User, error)
 	Usage(ctx context.Context, user int32) ([]teleplay.Usage, error)

@@ -37,7 +37,7 @@ func (a *API) authByLink(ctx context.Context, q *request, rule authRule) error {
 }
 
 // findLink returns the public link with this token, and its owner. It fails if the link does not
-// exist or has expired, or if AUTH_USERS no longer allows the owner.
+// exist or has expired, or if its owner is no longer allowed.
 func (a *API) findLink(ctx context.Context, q *request, token string) (l teleplay.Link, owner teleplay.User, err error) {
 	if len(token) != 32 {
 		return l, owner, errNotFound

@@ -6,7 +6,7 @@ var (
 	errUnauthenticated       = teleplay.Fail(teleplay.ErrDenied, "unauthenticated", "Log in first.")
 	errTokenExpired          = teleplay.Fail(teleplay.ErrDenied, "token_expired", "The access token or ticket has expired.")
 	errSessionEnded          = teleplay.Fail(teleplay.ErrDenied, "session_revoked", "This login session has ended. Log in again.")
-	errUserNotAllowed        = teleplay.Fail(teleplay.ErrDenied, "forbidden", "This Telegram account may not use this library. Ask the operator of the server.")
+	errUserNotAllowed        = teleplay.Fail(teleplay.ErrDenied, "forbidden", "This Telegram account may not use this library. Send /start to the bot to ask for access.")
 	errSessionEndedForbidden = teleplay.Fail(teleplay.ErrDenied, "forbidden", "This login session has ended. Log in again.")
 	errForeignOrigin         = teleplay.Fail(teleplay.ErrDenied, "forbidden", "Only web pages of this server may send this request with a login cookie.")
 )

@@ -42,7 +42,7 @@ type Options struct {
 
 	// EndedSessionsFile is the path of a file in which the API stores the list of ended login
 	// sessions, encrypted. With this file, a node that starts while no node leads can check tickets
-	// for files. "" = no file.
+	// for files. The API stores the list of allowed people in the same directory. "" = no files.
 	EndedSessionsFile string
 
 	TLS            *tls.Config    // certificate for HTTPS on the port of the API; nil = the port uses plain HTTP
@@ -118,7 +118,7 @@ type SharedOptions struct {
 	JWTSecretPrevious []byte   // the previous JWTSecret; tokens that were made with it are still accepted; nil = there is none
 	WebBase           string   // address of the web app, for example https://films.example
 	CORSOrigins       []string // origins of other web pages that may send requests with cookies to the API (CORS)
-	AuthUsers         []int64  // Telegram IDs of the users who may log in; empty = everybody may
+	AuthUsers         []int64  // Telegram IDs of the users who may log in, besides the people whom administrators have allowed; empty = everybody may
 	AdminUsers        []int64  // Telegram IDs of the administrators; default: only the first of AuthUsers
 }
 
@@ -131,9 +131,7 @@ type sharedState struct {
 }
 
 func newSharedState(o SharedOptions) *sharedState {
-	if len(o.AdminUsers) == 0 && len(o.AuthUsers) > 0 {
-		o.AdminUsers = o.AuthUsers[:1]
-	}
+	o.AdminUsers = teleplay.Administrators(o.AdminUsers, o.AuthUsers)
 	o.WebBase = BrowserOrigin(o.WebBase)
 	s := &sharedState{SharedOptions: o, keys: newKeyring(o.JWTSecret, o.JWTSecretPrevious), corsOrigins: map[string]bool{}}
 	for _, origin := range append([]string{o.WebBase}, o.CORSOrigins...) {
@@ -147,7 +145,7 @@ func newSharedState(o SharedOptions) *sharedState {
 func (a *API) keys() keyring { return a.sharedState.Load().keys }
 
 // ChangeOptions replaces the SharedOptions while the API runs. It closes the connections of open
-// streams whose users are no longer in AUTH_USERS. Call it only on a node that never leads: a
+// streams whose users are no longer allowed. Call it only on a node that never leads: a
 // leader must finish each login with the JWT_SECRET with which the login began.
 func (a *API) ChangeOptions(o SharedOptions) {
 	a.sharedState.Store(newSharedState(o))
@@ -155,7 +153,7 @@ func (a *API) ChangeOptions(o SharedOptions) {
 	a.disconnectUsers(a.hasLostAccess)
 }
 
-// hasLostAccess reports whether the user of an open request is no longer in AUTH_USERS. It returns
+// hasLostAccess reports whether the user of an open request is no longer allowed. It returns
 // false if this node does not know the Telegram account. This is so for forwarded requests, whose
 // login the leader checks, and for public links that a leader with an older version has checked.
 func (a *API) hasLostAccess(u teleplay.User) bool { return u.TelegramID != 0 && !a.isAllowedUser(u) }

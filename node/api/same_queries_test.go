@@ -60,12 +60,12 @@ func TestForeignObjectsNeedSameQueries(t *testing.T) {
 
 var logStatement = regexp.MustCompile(`(?m)^\S+ \S+ \S+ \[\d+\] LOG:  (?:execute [^:]*|statement): (.*(?:\n\t.*)*)`)
 
-// parseQueries returns the queries in a log of PostgreSQL. It leaves out queries for the user and
-// the login session, whose results are cached for a while, and statements for transactions and
-// connections.
+// parseQueries returns the queries in a log of PostgreSQL. It leaves out queries for the user, the
+// login session and the allowed people, whose results are cached for a while, and statements for
+// transactions and connections.
 func parseQueries(log string) (list []string) {
 	for _, m := range logStatement.FindAllStringSubmatch(log, -1) {
-		if q := m[1]; strings.Contains(q, " ") && q != "-- ping" && !strings.Contains(q, "FROM sessions") && !strings.Contains(q, "revoked_at >=") && !strings.Contains(q, "FROM users") {
+		if q := m[1]; strings.Contains(q, " ") && q != "-- ping" && !strings.Contains(q, "FROM sessions") && !strings.Contains(q, "revoked_at >=") && !strings.Contains(q, "FROM users") && !strings.Contains(q, "FROM join_requests") {
 			list = append(list, q)
 		}
 	}

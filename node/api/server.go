@@ -52,7 +52,7 @@ func (a *API) Run(ctx context.Context, ln net.Listener) error {
 	group, inner := errgroup.WithContext(ctx)
 	work, stop := context.WithCancel(context.Background())
 	defer stop()
-	a.initEndedSessions(ctx)
+	a.initAccessLists(ctx)
 	var background sync.WaitGroup
 	background.Go(func() { a.runBackground(work) })
 	group.Go(func() error {
@@ -88,20 +88,11 @@ func (a *API) Run(ctx context.Context, ln net.Listener) error {
 	return err
 }
 
-// initEndedSessions reads the list of ended login sessions. Until this list is known, the API
-// refuses all requests with an access token, an app password or a ticket.
-func (a *API) initEndedSessions(ctx context.Context) {
-	a.loadEndedSessions()
-	if err := a.refreshEndedSessions(ctx); err != nil && ctx.Err() == nil && !errors.Is(err, errNoLeader) {
-		a.o.Log.Warn("reading the list of ended login sessions failed, retrying", slog.Any("err", err))
-	}
-}
-
-// runBackground keeps the list of ended login sessions up to date and watches for disconnected
-// clients, until ctx ends.
+// runBackground keeps the access lists up to date and watches for disconnected clients, until ctx
+// ends.
 func (a *API) runBackground(ctx context.Context) {
 	var tasks sync.WaitGroup
-	tasks.Go(func() { a.watchEndedSessions(ctx) })
+	tasks.Go(func() { a.watchAccessLists(ctx) })
 	tasks.Go(func() { a.watchDisconnects(ctx) })
 	tasks.Wait()
 }

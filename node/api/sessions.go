@@ -63,8 +63,8 @@ func (a *API) logoutAll(ctx context.Context, q *request) error {
 		return err
 	}
 	a.markEnded(q.session)
-	if err := a.refreshEndedSessions(ctx); err != nil { // the request succeeds in spite of this error: the login sessions have ended, and watchEndedSessions soon reads the list of ended sessions again
-		a.o.Log.Warn("reading the list of ended login sessions failed, retrying", slog.Any("err", err))
+	if err := a.refreshAccessLists(ctx); err != nil { // the request succeeds in spite of this error: the login sessions have ended, and watchAccessLists soon reads the list of ended sessions again
+		a.o.Log.Warn(accessListsFailed, slog.Any("err", err))
 	}
 	clearCookies(q)
 	q.writeJSON(200, messageJSON{"All your login sessions have ended."})

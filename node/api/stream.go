@@ -157,7 +157,7 @@ func (a *API) openStream(q *request, f teleplay.File, part teleplay.Range) (io.R
 		cancel()
 		_ = b.Stream.Close()
 	}))
-	if a.hasLostAccess(q.user) { // onDisconnect must be called before this check, because ChangeOptions only closes the connections of requests that onDisconnect has registered
+	if a.hasLostAccess(q.user) { // onDisconnect must be called before this check, because disconnectUsers only closes the connections of requests that onDisconnect has registered
 		return nil, errUserNotAllowed
 	}
 	if err := b.Ready(ctx); err != nil {

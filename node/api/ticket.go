@@ -35,7 +35,7 @@ const (
 // is part of a URL.
 type ticket struct {
 	User       int32   `json:"u"`
-	TelegramID int64   `json:"p"`           // ID of the user's Telegram account; the ticket is refused if AUTH_USERS does not allow this account
+	TelegramID int64   `json:"p"`           // ID of the user's Telegram account; the ticket is refused if this account is not allowed
 	Session    int32   `json:"s"`           // ID of the login session that created the ticket, or the negative of the ID of an app password
 	Link       int32   `json:"k,omitempty"` // ID of the public link that the client used; only in tickets that the leader gives another node
 	Expires    int64   `json:"e"`           // when the ticket expires, in seconds since 1970
