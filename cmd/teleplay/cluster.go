@@ -86,7 +86,7 @@ func openCluster(s *settings, log *slog.Logger) (*cluster, error) {
 			p := c.ring.Snapshot().Owners(id)
 			return string(p.Owner) == c.self || string(p.Successor) == c.self
 		},
-		Calls: map[string]peer.CallHandler{"ended": c.handleEnded, "setup": c.handleSetup, "status": c.handleStatus, "offer": c.handleOffer, "holds": c.handleHolds, "drain": c.handleDrain},
+		Calls: map[string]peer.CallHandler{"ended": c.handleEnded, "people": c.handlePeople, "setup": c.handleSetup, "status": c.handleStatus, "offer": c.handleOffer, "holds": c.handleHolds, "drain": c.handleDrain},
 		API:   api.ForwardedHandler(c.api), Grace: requestGrace, Log: log,
 	})
 	return c, nil
@@ -167,6 +167,14 @@ func (c *cluster) api() *api.API {
 func (c *cluster) handleEnded(ctx context.Context, _ [32]byte, _ []byte) ([]byte, error) {
 	if apiServer := c.api(); apiServer != nil {
 		return apiServer.EndedSessions(ctx)
+	}
+	return nil, errStarting
+}
+
+// handlePeople answers another node that asks whom administrators have allowed to use the library.
+func (c *cluster) handlePeople(ctx context.Context, _ [32]byte, _ []byte) ([]byte, error) {
+	if apiServer := c.api(); apiServer != nil {
+		return apiServer.JoinedPeople(ctx)
 	}
 	return nil, errStarting
 }

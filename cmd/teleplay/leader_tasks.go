@@ -49,6 +49,9 @@ func openLeader(ctx context.Context, s *settings, c *cluster, tg telegram.Option
 	if err := l.db.Bind(ctx, s.BotToken.bot(), int64(s.Channel)); err != nil {
 		return nil, err
 	}
+	if err := l.db.DropJoinRequests(ctx, s.AuthUsers); err != nil {
+		return nil, err
+	}
 	l.bot = telegram.NewMainBot(tg, string(s.BotToken), l.db)
 	replyInterval := time.Second // Telegram allows about one message a second in each chat
 	if s.DC != "" {
@@ -57,7 +60,7 @@ func openLeader(ctx context.Context, s *settings, c *cluster, tg telegram.Option
 	prepare := filePreparer(l.db, engine, log)
 	l.chatBot = bot.New(bot.Options{
 		Feed: l.bot, Talk: l.bot, Storage: l.bot, Thumbs: pool, Library: preparingCatalog{l.db, prepare}, Share: apiServer.Share,
-		Node: s.nodeName(), WebBase: string(s.WebBase), Allowed: s.AuthUsers, NoCodes: s.LegacyApps&allowBareCode == 0, ReplyInterval: replyInterval, Log: log,
+		Node: s.nodeName(), WebBase: string(s.WebBase), Allowed: s.AuthUsers, Admins: s.AdminUsers, NoCodes: s.LegacyApps&allowBareCode == 0, ReplyInterval: replyInterval, Log: log,
 	})
 	resign, err := apiServer.Lead(ctx, api.Leader{
 		Library: l.db, TrashLife: time.Duration(s.TrashDays), Prepare: prepare, PrepareNext: pool.PrefetchReferences, AddImportDetails: detailsLoader(l.db, pool, log), Bot: l.bot.LastAccount,

@@ -17,7 +17,8 @@ import (
 // testUpgradeOfACluster runs a node of the released version and a node of the current version in
 // one cluster. Both must play films, whichever of them leads. The current version migrates the
 // library only when it leads. After that the released version follows, but never leads. A node that has
-// only the cluster secret must be able to join a leader of the other version.
+// only the cluster secret must be able to join a leader of the other version. Followers of the
+// released version must play the films of a person who was allowed in the chat.
 func testUpgradeOfACluster(t *testing.T, old string) {
 	server, err := pgtest.Start()
 	if err != nil {
@@ -26,7 +27,7 @@ func testUpgradeOfACluster(t *testing.T, old string) {
 	t.Cleanup(func() { _ = server.Close() })
 	seed := fmt.Sprintf("127.0.0.1:%d", freePort(t))
 	settings := func(more ...string) []string {
-		return append(more, "DATABASE_URL="+server.URL("postgres"), "ADMIN_USERS=777000001")
+		return append(more, "DATABASE_URL="+server.URL("postgres"), "AUTH_USERS=777000001", "ADMIN_USERS=777000001")
 	}
 	first := settings("NODE_NAME=released", "CLUSTER_SECRET="+testClusterSecret, "CLUSTER_BIND="+seed, "CLUSTER_ADVERTISE=127.0.0.1")
 	second := settings("NODE_NAME=today", "CLUSTER_SEEDS="+seed)
@@ -52,7 +53,19 @@ func testUpgradeOfACluster(t *testing.T, old string) {
 	f.node.stop()
 	f.waitLeader("today", url)
 	f.start(first...)
-	f.playAt(f.joinWithSecret(f.before, seed), f.playAtBoth("today", url, syntheticFilm{seed: 2, size: 5<<20 + 77}))
+	joined := f.joinWithSecret(f.before, seed)
+	f.playAt(joined, f.playAtBoth("today", url, syntheticFilm{seed: 2, size: 5<<20 + 77}))
+	carol := f.allowStranger("Carol")
+	carolsFilm := carol.ticketPath(carol.sendSynthetic(4, 1000, 0))
+	checkCarolPlays := func(nodes ...string) {
+		t.Helper()
+		for _, node := range nodes {
+			if status := openURL(t, node+carolsFilm).StatusCode; status != http.StatusOK {
+				t.Errorf("%s answers the ticket of a person who was allowed in the chat with HTTP status %d", node, status)
+			}
+		}
+	}
+	checkCarolPlays(f.url, joined)
 
 	if schema := schemaOf(t, server); schema <= releasedSchema {
 		t.Errorf("the library still has schema %d although the current version leads", schema)
@@ -64,6 +77,7 @@ func testUpgradeOfACluster(t *testing.T, old string) {
 	(&userData{fixture: f, want: sha256Of(&syntheticReader{seed: shared.seed, end: shared.size}).Sum(nil)}).checkPlays(ticket)
 	_, url = f.addCandidate(dir, second...)
 	f.playAtBoth("today", url, syntheticFilm{seed: 3, size: 5<<20 + 77})
+	checkCarolPlays(url)
 }
 
 // releasedSchema is the version of the database schema that the released program uses. That program
