@@ -3,6 +3,7 @@ package catalog_test
 import (
 	"maps"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -62,8 +63,8 @@ func testJoinRequestFails(t *testing.T, tc *testCatalog) {
 	ctx := t.Context()
 	execute(t, tc.openRaw(t), `CREATE UNIQUE INDEX one_notice ON bot_inbox (owed) WHERE source_message < 0`)
 	err := tc.AddJoinRequest(ctx, teleplay.Update{From: teleplay.Person{ID: 9}, Message: 1, Mark: teleplay.Mark{PTS: 7}}, []int64{1001, 1002})
-	if err == nil {
-		t.Fatal("the second notice was stored although an index forbids it")
+	if err == nil || !strings.Contains(err.Error(), "no free id") {
+		t.Fatalf("an index forbids the second notice, but the error is %v", err)
 	}
 	_, marked, err := tc.Mark(ctx)
 	ok(t, err)
