@@ -85,3 +85,6 @@ type CodeClaim struct {
 	DeviceHash               []byte // SHA-256 of the secret device_code that the device got with the login code
 	Code, Address, UserAgent string
 }
+
+// SetupStart is how the parameter of /start begins in the link that the guided set-up shows.
+const SetupStart = "setup_"

@@ -78,7 +78,7 @@ func (b *Bot) runCommand(ctx context.Context, user teleplay.User, word, rest str
 	switch word {
 	case "/start":
 		switch {
-		case rest == "":
+		case rest == "", strings.HasPrefix(rest, teleplay.SetupStart):
 			return b.withWaitingNote(ctx, user, b.welcome(user.FirstName))
 		case rest == "web":
 			return teleplay.Outgoing{WebLink: true}, nil

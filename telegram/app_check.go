@@ -3,6 +3,7 @@ package telegram
 import (
 	"context"
 	"errors"
+	"time"
 
 	"github.com/gotd/td/tg"
 	"github.com/gotd/td/tgerr"
@@ -10,9 +11,13 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
+// appCheckTimeout is long, because CheckApp makes an auth key, which takes many seconds on a small machine.
+const appCheckTimeout = 30 * time.Second
+
 // CheckApp asks Telegram whether o.APIID and o.APIHash belong together. It needs no bot: it requests
 // the token for a login by QR code, and does not use it. It fails with ErrDenied if Telegram refuses the
-// values, and with another error if Telegram has not responded when ctx ends.
+// values, with ErrInvalid if the options or the key store do not work, and with another error if
+// Telegram does not respond.
 func CheckApp(ctx context.Context, o Options) error {
 	c, err := newConnector(o)
 	if err != nil {
@@ -25,7 +30,7 @@ func CheckApp(ctx context.Context, o Options) error {
 		defer l.close()
 		ended <- l.run(ctx)
 	}()
-	_, err = tg.NewClient(l).AuthExportLoginToken(ctx, &tg.AuthExportLoginTokenRequest{APIID: o.APIID, APIHash: o.APIHash})
+	err = l.call(ctx, appCheckTimeout, &tg.AuthExportLoginTokenRequest{APIID: o.APIID, APIHash: o.APIHash}, &tg.AuthLoginTokenBox{})
 	l.close()
 	if laneErr := <-ended; laneErr != nil {
 		err = laneErr
@@ -34,6 +39,9 @@ func CheckApp(ctx context.Context, o Options) error {
 		err = teleplay.Fail(teleplay.ErrDenied, "wrong_app", "Telegram does not accept this API id with this API hash.")
 	} else if _, responded := tgerr.As(err); responded {
 		err = nil // other errors say nothing about the values; the first login of a bot checks them again
+	} else if hint := operatorHint(err); hint != "" {
+		failed := teleplay.Fail(teleplay.ErrInvalid, "", "No auth key can be made: "+err.Error())
+		failed.Hint, err = hint, failed
 	}
 	return errors.Join(err, o.Keys.Forget(noBot))
 }

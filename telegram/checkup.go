@@ -17,6 +17,8 @@ type Checkup struct {
 	// empty if all is well.
 	Problem string `json:"trouble"`
 	Hint    string `json:"cure"` // what the operator can do about the problem; may be empty
+	// LacksRights is true if the problem is the role or the rights of the bot in the storage channel.
+	LacksRights bool `json:"-"`
 	// AutoDelete is after how long Telegram deletes each new message of the storage channel; 0 =
 	// never, or not known. Only the functions and methods named Check ask for this period, and only
 	// for the main bot.
@@ -124,7 +126,7 @@ func (b *botClient) explain(err error) Checkup {
 	c.Hint = operatorHint(err)
 	switch decide(err).kind {
 	case kindNotInChannel:
-		c.Problem = "is not in the storage channel"
+		c.Problem, c.LacksRights = "is not in the storage channel", true
 	case kindBadToken:
 		c.Problem = "cannot log in: Telegram does not know its token"
 		if isWrongApp(err) {

@@ -5,6 +5,8 @@ import (
 	"sync"
 
 	"github.com/gotd/td/tg"
+
+	"github.com/teleplay/teleplay"
 )
 
 // maxSeenChannels is how many channels the main bot remembers. Everybody can add a bot to a channel.
@@ -12,8 +14,9 @@ const maxSeenChannels = 20
 
 // SeenChannel is a channel that the main bot is in.
 type SeenChannel struct {
-	ID    int64 // in the form of Options.Channel
-	Title string
+	ID      int64 // in the form of Options.Channel
+	Title   string
+	AddedBy teleplay.Person // who has last changed the rights of the bot; ID 0 = not known
 }
 
 // SeenChannels returns the channels that have had a post or new rights for the bot since Run began.
@@ -31,7 +34,7 @@ type seenChannels struct {
 
 // note remembers the channels to which updates refer. chats are the descriptions that Telegram has sent
 // with the updates. Groups do not count, although Telegram calls large ones channels too.
-func (s *seenChannels) note(updates []tg.UpdateClass, chats []tg.ChatClass) {
+func (s *seenChannels) note(updates []tg.UpdateClass, chats []tg.ChatClass, users []tg.UserClass) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, chat := range chats {
@@ -41,13 +44,21 @@ func (s *seenChannels) note(updates []tg.UpdateClass, chats []tg.ChatClass) {
 		id := -1_000_000_000_000 - chat.GetID()
 		at := slices.IndexFunc(s.list, func(c SeenChannel) bool { return c.ID == id })
 		channel, ok := chat.(*tg.Channel)
-		switch member := ok && channel.Broadcast && !channel.Left; {
-		case member && at >= 0:
-			s.list[at].Title = channel.Title
-		case member:
-			s.list = append(s.list[max(0, len(s.list)+1-maxSeenChannels):], SeenChannel{id, channel.Title})
-		case at >= 0:
-			s.list = slices.Delete(s.list, at, at+1)
+		if !ok || !channel.Broadcast || channel.Left {
+			s.list = slices.DeleteFunc(s.list, func(c SeenChannel) bool { return c.ID == id })
+			continue
+		}
+		if at < 0 {
+			s.list = append(s.list[max(0, len(s.list)+1-maxSeenChannels):], SeenChannel{ID: id})
+			at = len(s.list) - 1
+		}
+		s.list[at].Title = channel.Title
+		for _, u := range updates {
+			if change, ok := u.(*tg.UpdateChannelParticipant); ok && change.ChannelID == channel.ID {
+				if actor, ok := tg.UserClassArray(users).UserToMap()[change.ActorID]; ok {
+					s.list[at].AddedBy = personOf(actor)
+				}
+			}
 		}
 	}
 }

@@ -29,5 +29,6 @@ func (b *botClient) checkRights(channel *tg.Channel, main bool) Checkup {
 		c.Problem = "may not " + strings.Join(lacks, " or ") + " messages in the storage channel"
 		c.Hint = "give the bot the missing rights in the channel's list of administrators"
 	}
+	c.LacksRights = c.Problem != ""
 	return c
 }

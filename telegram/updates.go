@@ -159,11 +159,11 @@ func (f *feed) receive(b *bin.Buffer) error {
 	switch u := u.(type) {
 	case *tg.Updates:
 		f.bot.users.add(u.Users)
-		f.bot.channels.note(u.Updates, u.Chats)
+		f.bot.channels.note(u.Updates, u.Chats, u.Users)
 		u.Updates = f.filter(u.Updates)
 	case *tg.UpdatesCombined:
 		f.bot.users.add(u.Users)
-		f.bot.channels.note(u.Updates, u.Chats)
+		f.bot.channels.note(u.Updates, u.Chats, u.Users)
 		u.Updates = f.filter(u.Updates)
 	case *tg.UpdateShort:
 		if len(f.filter([]tg.UpdateClass{u.Update})) == 0 {

@@ -83,12 +83,12 @@ func (f *feed) emitDifference(ctx context.Context, d tg.UpdatesDifferenceClass) 
 	case *tg.UpdatesDifference:
 		messages, others := d.NewMessages, d.OtherUpdates
 		d.NewMessages, d.OtherUpdates = nil, nil
-		f.bot.channels.note(others, d.Chats)
+		f.bot.channels.note(others, d.Chats, d.Users)
 		return f.emitMessages(ctx, d.Users, messages, others, d.State)
 	case *tg.UpdatesDifferenceSlice:
 		messages, others := d.NewMessages, d.OtherUpdates
 		d.NewMessages, d.OtherUpdates = nil, nil
-		f.bot.channels.note(others, d.Chats)
+		f.bot.channels.note(others, d.Chats, d.Users)
 		return f.emitMessages(ctx, d.Users, messages, others, d.IntermediateState)
 	case *tg.UpdatesDifferenceTooLong:
 		return f.readMissedMessages(ctx, d.Pts)

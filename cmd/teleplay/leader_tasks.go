@@ -35,7 +35,7 @@ func openLeader(ctx context.Context, s *settings, c *cluster, tg telegram.Option
 	l := &leaderTasks{stopServing: func() {}}
 	l.db, err = catalog.Lead(ctx, catalog.Options{
 		URL: s.databaseURL(), TrashLife: time.Duration(s.TrashDays), TrustedTime: func() time.Time { return l.bot.ServerTime() },
-		Holder: cmp.Or(c.self, s.nodeName()), LeaseFile: filepath.Join(string(s.DataDir), "lease"), KnownEpoch: c.knownEpoch, Log: log,
+		Holder: cmp.Or(c.self, s.nodeName()), LeaseFile: filepath.Join(string(s.DataDir), leaseFile), KnownEpoch: c.knownEpoch, Log: log,
 	})
 	if err != nil {
 		return nil, err

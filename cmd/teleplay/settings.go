@@ -35,7 +35,7 @@ type settings struct {
 
 	_ struct{} `part:"Common settings"`
 
-	AuthUsers    userIDs    `env:"AUTH_USERS" shared:"yes" about:"Telegram ids of the allowed users, separated by commas; empty = everybody who finds the bot"`
+	AuthUsers    userIDs    `env:"AUTH_USERS" shared:"yes" about:"Telegram ids of the people who are always allowed, separated by commas; others can ask with /start; empty = everybody who finds the bot"`
 	WebBase      origin     `env:"WEB_BASE_URL" shared:"yes" envDefault:"http://localhost:8000" about:"the URL of the node in browsers, for links and cookies"`
 	HelperTokens botTokens  `env:"TELEGRAM_HELPER_BOT_TOKENS" shared:"restart" file:"yes" about:"tokens of helper bots, separated by commas; all bots download in parallel"`
 	ProxyLink    proxyLink  `env:"TELEGRAM_PROXY" shared:"restart" file:"yes" about:"the proxy for all connections to Telegram: the link of an MTProxy or SOCKS5 proxy, like tg://proxy?server=… or https://t.me/socks?server=…, or socks5://USER:PASSWORD@HOST:PORT; off = none"`

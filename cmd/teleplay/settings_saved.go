@@ -26,7 +26,9 @@ func addSavedSettings(vars map[string]string, dir string) (problems []string) {
 		dataDir = filepath.Join(dir, dataDir)
 	}
 	path := filepath.Join(dataDir, savedSettingsFile)
-	if _, err := os.Stat(path); err != nil {
+	if _, err := os.Stat(path); errors.Is(err, fs.ErrPermission) && len(setRequired(vars)) == 0 && !isSet(vars, "CLUSTER_SECRET") {
+		return []string{"this user may not open DATA_DIR, which may have the settings: run the command as the user who owns that directory"}
+	} else if err != nil {
 		return nil // lockDataDir explains what is wrong with the directory
 	}
 	texts, unread, problems := readEnvFile(path)

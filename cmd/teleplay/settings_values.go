@@ -6,7 +6,6 @@ import (
 	"crypto/x509"
 	"encoding/pem"
 	"errors"
-	"fmt"
 	"log/slog"
 	"os"
 	"regexp"
@@ -23,12 +22,10 @@ import (
 // because somebody may have put a secret into the wrong setting.
 
 // reason is an error that says why the value of a setting is invalid, like "is not a number above
-// 0". In the guided set-up it has whole sentences.
+// 0".
 type reason string
 
 func (r reason) Error() string { return string(r) }
-
-func reasonf(format string, args ...any) error { return reason(fmt.Sprintf(format, args...)) }
 
 func reasonOf(err error) string {
 	var r reason

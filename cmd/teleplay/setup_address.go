@@ -21,7 +21,7 @@ const setupIDHeader = "X-TelePlay-Setup"
 // askAddress is the question of the guided set-up for WEB_BASE_URL.
 func (g *guide) askAddress(pageOrigin string) setup.Question {
 	own := g.settings.ownAddresses()[0]
-	suggested := cmp.Or(g.settings.vars["WEB_BASE_URL"], pageOrigin, own)
+	suggested := cmp.Or(string(g.triedAddress), g.settings.vars["WEB_BASE_URL"], pageOrigin, own)
 	text := []string{"The links that the bot sends lead to this address, so your phone and your television must reach it. At home, the address of this machine in your network is enough."}
 	if isLocal(suggested) && !isLocal(own) {
 		text = append(text, fmt.Sprintf("%s works only on this machine. Unless TelePlay runs in a container, other devices at home can use %s.", suggested, own))
@@ -40,18 +40,23 @@ func isLocal(address string) bool {
 func (g *guide) takeAddress(ctx context.Context, a setup.Answer) (string, error) {
 	address := strings.TrimSpace(a.Values["address"])
 	if !strings.Contains(address, "://") {
-		address = g.settings.scheme() + "://" + address
+		scheme, _, _ := strings.Cut(cmp.Or(a.Origin, g.settings.scheme()), ":")
+		address = scheme + "://" + address
 	}
 	s, err := g.with("WEB_BASE_URL", address)
 	if err != nil {
-		return "", reason("This is not an address without a path, such as http://192.168.1.20:8000 or https://films.example.org.")
+		return "", setup.Refusal("This is not an address without a path, such as http://192.168.1.20:8000 or https://films.example.org.")
+	}
+	if host, plain := strings.CutPrefix(api.BrowserOrigin(string(s.WebBase)), "http://"); plain && a.Origin == "https://"+host {
+		return "", setup.Refusef("You have opened this page with HTTPS, so logins would not work with this address. Use %s.", a.Origin)
 	}
 	if api.BrowserOrigin(string(s.WebBase)) != a.Origin && s.WebBase != g.triedAddress {
 		if err := g.reach(ctx, s.WebBase); err != nil {
 			g.triedAddress = s.WebBase
-			return "", reasonf("TelePlay does not answer at %s: %v. Correct the address. If it is right but works only later or from outside, send it again.", s.WebBase, err)
+			return "", setup.Refusef("TelePlay does not answer at %s: %v. Correct the address. If it is right but works only later or from outside, continue without changing it.", s.WebBase, err)
 		}
 	}
+	g.triedAddress = ""
 	g.choose(s, "WEB_BASE_URL")
 	return "Address: " + string(s.WebBase), nil
 }

@@ -9,10 +9,12 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
+	"syscall"
 	"time"
 
 	"github.com/teleplay/teleplay/cmd/teleplay/setup"
@@ -34,6 +36,15 @@ func (setupCommand) Run(ctx context.Context, p *program) error {
 	if names := setRequired(fixed); len(names) > 0 {
 		return &exitError{2, fmt.Sprintf("teleplay: the environment or the file .env sets %s, and has priority over the set-up. Remove it there, or set all settings there and check them with: teleplay doctor", strings.Join(names, ", "))}
 	}
+	if s.joinsCluster() {
+		return &exitError{2, "teleplay: this node has CLUSTER_SECRET and no bot, so it gets its settings from the leader and needs no set-up. For a first node, set CLUSTER_SECRET after the set-up."}
+	}
+	if info, err := os.Stat(string(s.DataDir)); err == nil && os.Geteuid() == 0 {
+		if owner := info.Sys().(*syscall.Stat_t).Uid; owner != 0 {
+			return &exitError{1, fmt.Sprintf("teleplay: the data directory belongs to another user, who could not read files that root saves. Run: sudo -u '#%d' env DATA_DIR=%q teleplay setup", owner, realPath(s.DataDir))}
+		}
+	}
+	fmt.Fprintf(p.stdout, "This is the set-up of the node with the data directory %s.\n", realPath(s.DataDir))
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	terminal, g := setup.NewTerminal(ctx, p.stdin, p.stdout), newGuide(s, fixed)
@@ -75,7 +86,7 @@ func serveSetup(ctx context.Context, p *program, s settings) error {
 		s.printInvitation(p.stdout, page.Access)
 		select {
 		case <-g.wizard.Done():
-			fmt.Fprintf(p.stdout, "The set-up has saved the settings in %s.\n", g.file())
+			fmt.Fprintf(p.stdout, "%s\n", g.outcome)
 		case <-ctx.Done():
 		}
 		return nil
@@ -91,7 +102,7 @@ func (s *settings) printInvitation(w io.Writer, a *setup.Access) {
 	for i, address := range addresses {
 		fmt.Fprintf(w, "  %-2s %s/setup#k=%s\n", strings.Repeat("or", min(i, 1)), address, a.Key)
 	}
-	fmt.Fprintf(w, "Or open the address of this machine in a browser, and type this code: %s %s\n", a.Code[:3], a.Code[3:])
+	fmt.Fprintf(w, "Or open this node (port %d) by another address, and type this code: %s %s\n", s.serverPort(), a.Code[:3], a.Code[3:])
 }
 
 // ownAddresses returns the URLs at which this node listens, the one for other machines first.

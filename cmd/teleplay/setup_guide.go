@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"crypto/sha256"
 	"errors"
+	"fmt"
 	"log/slog"
 	"maps"
 	"os"
@@ -26,7 +27,8 @@ const (
 	loginKeyLife  = 10 * time.Minute // how long the operator's first login link works
 )
 
-// guide has the values that the guided set-up has collected. Its steps are in setup_steps.go.
+// guide has the values that the guided set-up has collected. Its steps are in setup_steps.go and
+// setup_address.go; the last one, which saves the values, is in this file.
 type guide struct {
 	wizard   *setup.Wizard
 	id       string            // tells this process from other servers in the test of the address
@@ -42,6 +44,7 @@ type guide struct {
 
 	needsProxy   bool   // true if Telegram has not responded
 	triedAddress origin // the address whose test has failed last
+	outcome      string // what the last step has done, for the operator
 	loginKey     string // the key of the administrator's login link; "" = the settings are not saved yet, or the link could not be stored
 }
 
@@ -77,7 +80,7 @@ func (g *guide) with(pairs ...string) (settings, error) {
 	for i := 0; i < len(pairs); i += 2 {
 		name, value := pairs[i], envfile.Value(pairs[i+1])
 		if strings.ContainsAny(value, "'\r\n") {
-			return settings{}, reason(name + " contains a quotation mark or a line break. Paste only the value.")
+			return settings{}, setup.Refusal(name + " contains a quotation mark or a line break. Paste only the value.")
 		}
 		if vars[name] = value; value == "" {
 			delete(vars, name)
@@ -86,7 +89,7 @@ func (g *guide) with(pairs ...string) (settings, error) {
 	s, _, problems := parseSettings(vars, nil, nil)
 	for _, problem := range problems {
 		if !isMissingRequired(problem) {
-			return s, reason(problem + ".")
+			return s, setup.Refusal(problem + ".")
 		}
 	}
 	return s, nil
@@ -145,15 +148,18 @@ func (g *guide) library(ctx context.Context) (catalog.Checkup, error) {
 	defer cancel()
 	c, err := catalog.Check(ctx, g.settings.databaseURL())
 	if err != nil {
-		return c, reasonf("The library's database cannot be used: %v. Check DATABASE_URL, and that the database is running.", err)
+		return c, setup.Refusef("The library's database cannot be used: %v. Check DATABASE_URL, and that the database is running.", err)
+	}
+	if c.InUse {
+		return c, setup.Refusal("Another node leads the library in DATABASE_URL. Stop it and try again. To add this node to it instead, give both the same CLUSTER_SECRET; then this node needs no set-up.")
 	}
 	return c, nil
 }
 
 func (g *guide) askSave(string) setup.Question {
 	return setup.Question{Title: "Save", Button: "Save and start", Text: []string{
-		"TelePlay saves your answers in " + g.file() + ", together with a new secret for logins. Keep this file private.",
-		"To change an answer later, stop TelePlay and run “teleplay setup”. The channel can be changed until the first file is stored.",
+		"TelePlay saves your answers in " + g.file() + ". Keep this file private: it also has the secret that protects all logins.",
+		"To change an answer later, stop TelePlay and run “teleplay setup”. The library keeps its main bot for good, and its channel as soon as the first file is stored.",
 	}}
 }
 
@@ -161,7 +167,7 @@ func (g *guide) askSave(string) setup.Question {
 // keep the set-up from opening again.
 func (g *guide) save(ctx context.Context, _ setup.Answer) (string, error) {
 	if err := saveSettings(g.file(), g.chosen); err != nil {
-		return "", reasonf("The settings cannot be saved: %v. Check that the disk has free space.", err)
+		return "", setup.Refusef("The settings cannot be saved: %v. Check that the disk has free space.", err)
 	}
 	g.bot.stop()
 	if g.newSecret && os.Rename(g.keysPath(), filepath.Join(string(g.settings.DataDir), keyStoreFile)) != nil {
@@ -169,10 +175,11 @@ func (g *guide) save(ctx context.Context, _ setup.Answer) (string, error) {
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), time.Minute)
 	defer cancel()
+	g.outcome = "The settings are saved in " + g.file() + "."
 	if err := g.prepareLibrary(ctx); err != nil {
-		return "The settings are saved, but the library cannot be opened: " + err.Error(), nil
+		g.outcome += fmt.Sprintf(" But the library cannot be opened: %v. If you have sent files to the bot already, send them again when the node runs.", err)
 	}
-	return "The settings are saved.", nil
+	return g.outcome, nil
 }
 
 // prepareLibrary stores a login link for the administrator. In a new library it also stores the position

@@ -2,10 +2,12 @@ package main
 
 import (
 	"context"
+	"crypto/rand"
 	"slices"
 	"sync"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/cmd/teleplay/setup"
 	"github.com/teleplay/teleplay/telegram"
 )
 
@@ -17,18 +19,20 @@ const maxSenders = 20
 type listeningBot struct {
 	*telegram.MainBot
 	username string
+	password string        // the parameter of /start in the link that only the operator sees
 	start    teleplay.Mark // the position in Telegram's updates from which it listens
 	cancel   context.CancelFunc
 	running  sync.WaitGroup
 
-	mu      sync.Mutex
-	senders []teleplay.Person
+	mu       sync.Mutex
+	senders  []teleplay.Person
+	usedLink bool // whether the only entry of senders has sent the password
 }
 
 // listenAsBot returns when the bot receives updates. The caller must call stop.
 func listenAsBot(ctx context.Context, o telegram.Options, token botToken, username string) (*listeningBot, error) {
 	life, cancel := context.WithCancel(context.Background())
-	b := &listeningBot{MainBot: telegram.NewMainBot(o, string(token), noState{}), username: username, cancel: cancel}
+	b := &listeningBot{MainBot: telegram.NewMainBot(o, string(token), noState{}), username: username, password: teleplay.SetupStart + rand.Text(), cancel: cancel}
 	b.running.Go(func() { _ = b.Run(life) }) // Run fails only for wrong options, and telegram.Check has accepted them
 	ctx, giveUp := context.WithTimeout(ctx, loginTimeout)
 	defer giveUp()
@@ -37,13 +41,13 @@ func listenAsBot(ctx context.Context, o telegram.Options, token botToken, userna
 		b.start = first.Mark
 	case <-ctx.Done():
 		b.stop()
-		return nil, reason("The bot gets no answer from Telegram. Try again.")
+		return nil, setup.Refusal("The bot gets no answer from Telegram. Try again.")
 	}
 	b.running.Go(func() {
 		for {
 			select {
 			case u := <-b.Updates():
-				b.addSender(u.From)
+				b.addSender(u)
 			case <-life.Done():
 				return
 			}
@@ -52,11 +56,16 @@ func listenAsBot(ctx context.Context, o telegram.Options, token botToken, userna
 	return b, nil
 }
 
-func (b *listeningBot) addSender(p teleplay.Person) {
+// addSender notes who has written. A stranger can have the operator's name, so the sender of the password
+// replaces all others.
+func (b *listeningBot) addSender(u teleplay.Update) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if p.ID != 0 && !slices.ContainsFunc(b.senders, func(s teleplay.Person) bool { return s.ID == p.ID }) {
-		b.senders = append(b.senders[max(0, len(b.senders)+1-maxSenders):], p)
+	switch {
+	case u.Text == "/start "+b.password:
+		b.senders, b.usedLink = []teleplay.Person{u.From}, true
+	case u.From.ID != 0 && !b.usedLink && !slices.ContainsFunc(b.senders, func(s teleplay.Person) bool { return s.ID == u.From.ID }):
+		b.senders = append(b.senders[max(0, len(b.senders)+1-maxSenders):], u.From)
 	}
 }
 

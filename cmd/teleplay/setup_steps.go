@@ -48,21 +48,27 @@ func (g *guide) takeApp(ctx context.Context, a setup.Answer) (string, error) {
 	s, err := g.with(values...)
 	switch {
 	case s.APIID == 0 && s.vars != nil:
-		return "", reason("The API id is a number, such as 1234567. Copy it from “App api_id”.")
+		return "", setup.Refusal("The API id is a number, such as 1234567. Copy it from “App api_id”.")
 	case err != nil:
 		return "", err
 	case s.APIHash == "":
-		return "", reason("The API hash is missing. Copy it from “App api_hash”.")
+		return "", setup.Refusal("The API hash is missing. Copy it from “App api_hash”.")
 	}
 	o, err := g.telegram(s)
 	if err != nil {
 		return "", err
 	}
 	if err := telegram.CheckApp(ctx, o); errors.Is(err, teleplay.ErrDenied) {
-		return "", reason("Telegram does not accept this API id with this API hash. Copy both again from my.telegram.org.")
+		return "", setup.Refusal("Telegram does not accept this API id with this API hash. Copy both again from my.telegram.org.")
+	} else if errors.Is(err, teleplay.ErrInvalid) {
+		return "", err
 	} else if err != nil {
 		g.needsProxy = true
-		return "", reasonf("Telegram does not respond (%v). Check the internet connection of the machine that runs TelePlay. If your provider blocks Telegram, enter the link of a proxy that works in your Telegram app.", err)
+		return "", setup.Refusef("Telegram does not respond (%v). Check the internet connection of the machine that runs TelePlay. If your provider blocks Telegram, enter the link of a proxy that works in your Telegram app.", err)
+	}
+	if s.ProxyLink != g.settings.ProxyLink { // the next step connects the bot through the new proxy
+		g.bot.stop()
+		g.bot = nil
 	}
 	g.choose(s, "TELEGRAM_API_ID", "TELEGRAM_API_HASH", "TELEGRAM_PROXY")
 	return fmt.Sprintf("API id: %d", s.APIID), nil
@@ -73,7 +79,7 @@ var tokenInText = regexp.MustCompile(`[0-9]+:[A-Za-z0-9_-]{10,}`)
 
 var botFather = &setup.Link{Label: "Open @BotFather", URL: "https://t.me/BotFather"}
 
-const errNoToken = reason("This is not the token of a bot. A token has digits, a colon and about 35 more characters, such as 123456789:AAE…")
+const errNoToken = setup.Refusal("This is not the token of a bot. A token has digits, a colon and about 35 more characters, such as 123456789:AAE…")
 
 func (g *guide) askBot(string) setup.Question {
 	return setup.Question{
@@ -100,12 +106,12 @@ func (g *guide) takeBot(ctx context.Context, a setup.Answer) (string, error) {
 	}
 	s, err := g.with("TELEGRAM_BOT_TOKEN", string(token))
 	if err != nil {
-		return "", reason("This bot is one of your helper bots. Use another bot here.")
+		return "", setup.Refusal("This bot is one of your helper bots. Use another bot here.")
 	}
 	if library, err := g.library(ctx); err != nil {
 		return "", err
 	} else if library.Bot != 0 && library.Bot != token.bot() {
-		return "", reasonf("The library belongs to another bot. Use the token that begins with %d, or start a new library in another DATA_DIR.", library.Bot)
+		return "", setup.Refusef("The library belongs to another bot. Use the token that begins with %d, or start a new library in another DATA_DIR.", library.Bot)
 	}
 	o, err := g.telegram(s)
 	if err != nil {
@@ -117,7 +123,7 @@ func (g *guide) takeBot(ctx context.Context, a setup.Answer) (string, error) {
 	if err != nil {
 		return "", err
 	} else if c.Problem != "" {
-		return "", reasonf("The bot %s. What to do: %s.", c.Problem, cmp.Or(c.Hint, "try again later"))
+		return "", botRefusal("The bot", c)
 	}
 	if g.bot, err = listenAsBot(ctx, o, token, c.Username); err != nil {
 		return "", err
@@ -126,7 +132,12 @@ func (g *guide) takeBot(ctx context.Context, a setup.Answer) (string, error) {
 	return "Bot: @" + c.Username, nil
 }
 
-const aboutAdministrators = "tap the channel's name, then Administrators and Add Admin"
+// botRefusal tells the operator why a bot does not work.
+func botRefusal(name string, c telegram.Checkup) error {
+	return setup.Refusef("%s %s. What to do: %s.", name, c.Problem, cmp.Or(c.Hint, "try again later"))
+}
+
+const aboutAdministrators = "tap the channel's name, then Administrators and Add Admin, and search for the bot's username"
 
 func (g *guide) askChannel(string) setup.Question {
 	q := setup.Question{
@@ -141,7 +152,11 @@ func (g *guide) askChannel(string) setup.Question {
 		Waiting: "Waiting for the bot to be added to a channel",
 	}
 	for _, c := range g.channels() {
-		q.Choices = append(q.Choices, setup.Choice{Value: fmt.Sprint(c.ID), Label: fmt.Sprintf("%s (%d)", c.Title, c.ID)})
+		label := fmt.Sprintf("%s (%d)", c.Title, c.ID)
+		if c.AddedBy.ID != 0 {
+			label = c.Title + ", added by " + describePerson(c.AddedBy)
+		}
+		q.Choices = append(q.Choices, setup.Choice{Value: fmt.Sprint(c.ID), Label: label})
 	}
 	return q
 }
@@ -164,7 +179,7 @@ func (g *guide) takeChannel(ctx context.Context, a setup.Answer) (string, error)
 	if err != nil {
 		return "", err
 	} else if library.Channel != 0 && library.Channel != int64(s.Channel) {
-		return "", reasonf("The files of the library are in the channel %d, so the channel cannot be changed any more. Choose that one.", library.Channel)
+		return "", setup.Refusef("The files of the library are in the channel %d, so the channel cannot be changed any more. Choose that one.", library.Channel)
 	}
 	o, err := g.telegram(s)
 	if err != nil {
@@ -173,12 +188,14 @@ func (g *guide) takeChannel(ctx context.Context, a setup.Answer) (string, error)
 	switch c, err := g.checkBot(ctx, o, s.BotToken, true); {
 	case err != nil:
 		return "", err
+	case c.Problem != "" && !c.LacksRights:
+		return "", botRefusal("The bot", c)
 	case c.Problem != "":
-		return "", reasonf("The bot %s. In the channel's list of administrators, give @%s the rights to post, edit and delete messages. Then choose the channel again.", c.Problem, g.bot.username)
+		return "", setup.Refusef("The bot %s. In the channel's list of administrators, give @%s the rights to post, edit and delete messages. Then choose the channel again.", c.Problem, g.bot.username)
 	case c.PublicChannel && library.Channel == 0:
-		return "", reason("This channel is public, so everybody could see your files. Change its type to private in the channel's settings. Then choose it again.")
+		return "", setup.Refusal("This channel is public, so everybody could see your files. Change its type to private in the channel's settings. Then choose it again.")
 	case c.AutoDelete > 0:
-		return "", reason(autoDeleteProblem(c.AutoDelete) + ". Turn off Auto-Delete in the channel's menu. Then choose the channel again.")
+		return "", setup.Refusal(autoDeleteProblem(c.AutoDelete) + ". Turn off Auto-Delete in the channel's menu. Then choose the channel again.")
 	}
 	result := "Channel: " + a.Choice
 	for _, c := range g.bot.SeenChannels() {
@@ -195,10 +212,10 @@ func (g *guide) askAccount(string) setup.Question {
 		Title: "Your account",
 		Text: []string{
 			"You become the administrator. Other people can use the library only after you have allowed them in the chat.",
-			fmt.Sprintf("In Telegram, open @%s and press Start. If there is no such button, send any message. The bot answers when the set-up is finished.", g.bot.username),
-			"Your name then appears below: choose it.",
+			fmt.Sprintf("Open @%s with the link below, and press Start. Without the link, send it any message in Telegram. The bot answers when the set-up is finished.", g.bot.username),
+			"Your name then appears below: choose it. If you do not know which entry is yours, use the link, which removes the other people.",
 		},
-		Link:    &setup.Link{Label: "Open @" + g.bot.username, URL: "https://t.me/" + g.bot.username},
+		Link:    &setup.Link{Label: "Open @" + g.bot.username, URL: "https://t.me/" + g.bot.username + "?start=" + g.bot.password},
 		Waiting: "Waiting for your message to the bot",
 	}
 	for _, p := range g.people() {
@@ -228,14 +245,17 @@ func describePerson(p teleplay.Person) string {
 // the operator is correcting a mistake, unless the chosen person was in the list already.
 func (g *guide) takeAccount(_ context.Context, a setup.Answer) (string, error) {
 	id, _ := strconv.ParseInt(a.Choice, 10, 64) // the wizard accepts only the values of choices
-	users := g.settings.AuthUsers
+	users, admins := g.settings.AuthUsers, g.settings.AdminUsers
 	known := slices.Contains(users, id)
-	if g.isFixed("AUTH_USERS") && !known {
-		return "", reasonf("AUTH_USERS is set in the environment or in the file .env, and lacks this account. Add %d there, or remove the setting, and start TelePlay again.", id)
+	switch {
+	case len(admins) > 0 && !slices.Contains(admins, id):
+		return "", setup.Refusef("The setting ADMIN_USERS lacks this account. Add %d there, or remove the setting, and start TelePlay again.", id)
+	case g.isFixed("AUTH_USERS") && (!known || len(admins) == 0 && users[0] != id):
+		return "", setup.Refusef("AUTH_USERS is set in the environment or in the file .env, and its first id is the administrator. Put %d first there, or remove the setting, and start TelePlay again.", id)
 	}
 	list := []string{a.Choice}
-	for i, other := range users {
-		if other != id && (i > 0 || known) {
+	for i, other := range slices.Concat(users, admins) {
+		if other != id && (i > 0 || known || len(admins) > 0) && !slices.Contains(list, fmt.Sprint(other)) {
 			list = append(list, fmt.Sprint(other))
 		}
 	}
@@ -276,7 +296,7 @@ func (g *guide) takeHelpers(ctx context.Context, a setup.Answer) (string, error)
 	}
 	s, err := g.with("TELEGRAM_HELPER_BOT_TOKENS", strings.Join(tokens, ","))
 	if err != nil {
-		return "", err
+		return "", setup.Refusal("The list has the token of your main bot, or one bot twice. Remove that token.")
 	}
 	o, err := g.telegram(s)
 	if err != nil {
@@ -287,10 +307,10 @@ func (g *guide) takeHelpers(ctx context.Context, a setup.Answer) (string, error)
 		switch c, err := g.checkBot(ctx, o, token, false); {
 		case err != nil:
 			return "", err
-		case c.Username == "":
-			return "", reasonf("Helper bot number %d %s. What to do: %s.", i+1, c.Problem, cmp.Or(c.Hint, "try again later"))
+		case c.Problem != "" && !c.LacksRights:
+			return "", botRefusal(fmt.Sprintf("Helper bot number %d", i+1), c)
 		case c.Problem != "":
-			return "", reasonf("@%s %s. Make it an administrator of your channel, and try again.", c.Username, c.Problem)
+			return "", setup.Refusef("@%s %s. Make it an administrator of your channel, and try again.", c.Username, c.Problem)
 		default:
 			names = append(names, "@"+c.Username)
 		}

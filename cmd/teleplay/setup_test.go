@@ -9,6 +9,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/teleplay/teleplay/cmd/teleplay/setup"
 )
 
 func TestWhenTheSetupOpens(t *testing.T) {
@@ -109,7 +111,7 @@ func (s *setupTerminal) answer(lines, text string) {
 // again on the same library.
 func TestSetupInTerminal(t *testing.T) {
 	t.Parallel()
-	tg, dir, port := startTelegram(t, "--dcs=2"), t.TempDir(), freePort(t)
+	tg, dir, port := startTelegram(t, "--dcs=2", "--users=2"), t.TempDir(), freePort(t)
 	env := []string{
 		"TELEGRAM_DC_ADDR=" + tg.DCAddrs[0], "TELEGRAM_PUBLIC_KEY_FILE=" + tg.PublicKeyFile, "DATA_DIR=" + dir,
 		"SERVER_HOST=127.0.0.1", fmt.Sprintf("SERVER_PORT=%d", port), "PRIVATE_BIND=127.0.0.1:0", "CACHE_DISK_SIZE=0",
@@ -137,14 +139,24 @@ func TestSetupInTerminal(t *testing.T) {
 	s.answer("1", "Turn off Auto-Delete")
 	inTelegram("PATCH", channel, map[string]any{"auto_delete": nil})
 	s.answer("1", "Waiting for your message")
-	inTelegram("POST", chat, map[string]any{"text": "/start"})
-	s.want("Type 1 for: User 1 (@user1")
-	s.answer("1\n"+token, "contains the main bot")
+	inTelegram("POST", fmt.Sprintf("/users/%d/chats/%d/messages", tg.Users[1].ID, tg.Bots[0].ID), map[string]any{"text": "/start"})
+	s.want("Type 1 for: User 2 (@user2")
+	inTelegram("POST", chat, map[string]any{"text": "/start " + regexp.MustCompile(`\?start=(\w+)`).FindStringSubmatch(s.printed)[1]})
+	s.want("Type 2 for: User 1 (@user1")
+	s.answer("1", "This is not in the list") // the sender who has used the link replaces all others
+	s.answer("1\n"+token, "has the token of your main bot")
 	s.answer("\n\n\ny", "/auth#k=")
 	waitNode(t, s.process, port)
 	url, key := fmt.Sprintf("http://127.0.0.1:%d", port), regexp.MustCompile(`#k=(\w+)`).FindStringSubmatch(s.printed)[1]
 	if err := callJSON(t.Context(), http.MethodPost, url+"/api/auth/web-link", "", map[string]any{"key": key, "peek": true}, nil); err != nil {
 		t.Fatalf("the login link does not work: %v", err)
+	}
+	for _, want := range []string{"wants to join", "Hello"} { // the bot answers the messages from the time of the set-up
+		eventually(t, "the bot says "+want, func() bool {
+			var seen struct{ Messages []struct{ Text string } }
+			tg.getJSON(t, strings.TrimSuffix(chat, "/messages")+"?after_rev=0", &seen)
+			return strings.Contains(fmt.Sprint(seen), want)
+		})
 	}
 	var stats struct{ Totals struct{ Logins int } }
 	if tg.getJSON(t, "/stats", &stats); stats.Totals.Logins != 1 {
@@ -183,7 +195,48 @@ func TestSetupWithoutInputSavesNothing(t *testing.T) {
 	if status, _, stderr := runCommand(t, env, "setup"); status != 1 || !strings.Contains(stderr, "no setting was changed") || exists(filepath.Join(dir, savedSettingsFile)) {
 		t.Errorf("the set-up without input ended with %d: %s", status, stderr)
 	}
-	if status, _, stderr := runCommand(t, append(env, "TELEGRAM_API_ID=1"), "setup"); status != 2 || !strings.Contains(stderr, "TELEGRAM_API_ID") {
-		t.Errorf("the set-up with a required setting in the environment ended with %d: %s", status, stderr)
+	for name, value := range map[string]string{"TELEGRAM_API_ID": "1", "CLUSTER_SECRET": testClusterSecret} {
+		if status, _, stderr := runCommand(t, append(env, name+"="+value), "setup"); status != 2 || !strings.Contains(stderr, name) {
+			t.Errorf("the set-up with %s in the environment ended with %d: %s", name, status, stderr)
+		}
+	}
+	if os.Chown(dir, 65534, 65534) == nil { // only root may do this
+		if status, _, stderr := runCommand(t, env, "setup"); status != 1 || !strings.Contains(stderr, "sudo -u '#65534'") {
+			t.Errorf("root's set-up in the directory of another user ended with %d: %s", status, stderr)
+		}
+	}
+}
+
+func TestSetupAddressBehindHTTPS(t *testing.T) {
+	s, _, _ := readSettings(nil, t.TempDir())
+	for typed, want := range map[string]string{
+		" films.test/ ":         "Address: https://films.test",
+		"HTTPS://Films.test":    "Address: https://Films.test",
+		"http://films.test":     "Use https://films.test",
+		"https://films.test/tv": "not an address without a path",
+		"":                      "not an address without a path",
+	} {
+		result, err := newGuide(s, nil).takeAddress(t.Context(), setup.Answer{Origin: "https://films.test", Values: map[string]string{"address": typed}})
+		if got := fmt.Sprint(result, err); !strings.Contains(got, want) {
+			t.Errorf("the address %q gave %q, want %q", typed, got, want)
+		}
+	}
+}
+
+func TestSetupAdministrator(t *testing.T) {
+	for _, c := range []struct{ env, saved, want string }{
+		{"", "", "[2]"}, {"", "1,3", "[2 3]"}, {"", "1,2", "[2 1]"}, {"ADMIN_USERS=1,2", "", "[2 1]"}, {"AUTH_USERS=2,1", "", "[2 1]"},
+		{"AUTH_USERS=1,2", "", "Put 2 first"}, {"AUTH_USERS=1", "", "Put 2 first"}, {"ADMIN_USERS=1", "", "Add 2 there"},
+	} {
+		dir := t.TempDir()
+		writeTestFile(t, filepath.Join(dir, "data", savedSettingsFile), "AUTH_USERS="+c.saved)
+		s, _, _ := readSettings(strings.Fields(c.env), dir)
+		fixed, _ := readOperatorVars(strings.Fields(c.env), dir)
+		g := newGuide(s, fixed)
+		g.bot = &listeningBot{}
+		_, err := g.takeAccount(t.Context(), setup.Answer{Choice: "2"})
+		if got := fmt.Sprint(g.settings.AuthUsers, err); !strings.Contains(got, c.want) {
+			t.Errorf("with %+v, choosing the user 2 gave %s", c, got)
+		}
 	}
 }

@@ -39,7 +39,7 @@ func NewAccess() *Access {
 var (
 	errTaken = teleplay.Fail(teleplay.ErrDenied, "setup_taken", "Another browser has opened the set-up. Continue there, or restart TelePlay to get a new link and code.")
 	errKey   = teleplay.Fail(teleplay.ErrDenied, "wrong_key", "This link is incomplete, or from an earlier start of TelePlay. Use the newest link or code in its log.")
-	errTries = teleplay.Fail(teleplay.ErrDenied, "no_more_tries", "Too many wrong codes were typed. Use the link in the log of TelePlay, or restart TelePlay to get a new code.")
+	errTries = teleplay.Fail(teleplay.ErrDenied, "no_more_tries", "Too many wrong codes were typed. Copy the whole link from the log of TelePlay and paste it here, or restart TelePlay to get a new code.")
 )
 
 // open returns the secret for the cookie of a browser that sends the key or, without a key, the code.
@@ -51,7 +51,7 @@ func (a *Access) open(key, code, origin string) (session string, err error) {
 		return "", errTaken
 	case key != "" && !equal(key, a.Key):
 		return "", errKey
-	case key != "":
+	case key != "", len(code) >= len(a.Key) && equal(code[len(code)-len(a.Key):], a.Key): // the link may have an address that works only inside a container
 	case a.wrongCodes == codeTries:
 		return "", errTries
 	case !equal(digits(code), a.Code):

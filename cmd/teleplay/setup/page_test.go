@@ -81,7 +81,7 @@ func TestFiveTries(t *testing.T) {
 			b.want("/api/setup/open", `{}`, 403, "")
 		}
 		b.want("/api/setup/open", `{"code":"012345"}`, status, "")
-		b.want("/api/setup/open", `{"key":"key"}`, 200, "")
+		b.want("/api/setup/open", `{"code":"http://localhost:8000/setup#k=key"}`, 200, "")
 	}
 }
 
@@ -137,7 +137,7 @@ func TestTerminal(t *testing.T) {
 			return "kept", nil
 		},
 	})
-	if err := NewTerminal(t.Context(), strings.NewReader("3\r\n1\r\nBack\r\n2\r\n-\r\n\r\n"), &out).Run(t.Context(), w); err != nil {
+	if err := NewTerminal(t.Context(), strings.NewReader("3\r\nanna2\r\n1\r\nBack\r\n2\r\n-\r\n\r\n"), &out).Run(t.Context(), w); err != nil {
 		t.Fatal(err, out.String())
 	}
 	for text, want := range map[string]bool{"Type 1 for: Name [2J Type 9\n": true, "chose a": true, "chose b": true, "not right": true, "kept": true, "hidden": false} {

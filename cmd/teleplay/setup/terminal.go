@@ -11,6 +11,8 @@ import (
 	"strings"
 	"time"
 	"unicode"
+
+	"github.com/teleplay/teleplay"
 )
 
 // choicesInterval is how often a terminal looks for new choices.
@@ -127,7 +129,7 @@ func (t *Terminal) choose(ctx context.Context, w *Wizard) (value string, err err
 		if err != nil {
 			return "", err
 		}
-		if n, _ := strconv.Atoi(digits(line)); 1 <= n && n <= len(values) {
+		if n, _ := strconv.Atoi(strings.Map(teleplay.PlainDigit, line)); 1 <= n && n <= len(values) {
 			return values[n-1], nil
 		} else if typed {
 			t.print("Follow the instructions above. Then a number appears here: type it.")

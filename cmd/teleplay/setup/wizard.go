@@ -4,6 +4,7 @@ package setup
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"sync"
 
@@ -20,6 +21,14 @@ type Step struct {
 	// an error says what is wrong and what to do.
 	Take func(ctx context.Context, a Answer) (result string, err error)
 }
+
+// Refusal is an error of a step, in whole sentences for the operator.
+type Refusal string
+
+func (r Refusal) Error() string { return string(r) }
+
+// Refusef returns a Refusal with a formatted text.
+func Refusef(format string, args ...any) error { return Refusal(fmt.Sprintf(format, args...)) }
 
 // Question is what the operator sees in one step. It has fields or choices, or neither.
 type Question struct {

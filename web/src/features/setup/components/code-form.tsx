@@ -35,7 +35,6 @@ export function CodeForm({ error, busy, onCode }: CodeFormProps) {
       </ul>
       <Field
         label="Code"
-        inputMode="numeric"
         required
         autoFocus
         value={code}
