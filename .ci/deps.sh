@@ -10,6 +10,7 @@ there() {
     apache2-bin) command -v apache2 ;;
     aria2) command -v aria2c ;;
     iproute2) command -v ip ;;
+    prometheus) command -v promtool ;;
     postgresql) command -v initdb || compgen -G '/usr/lib/postgresql/*/bin/initdb' ;;
     gstreamer1.0-tools) command -v gst-launch-1.0 ;;
     gstreamer1.0-plugins-good) gst-inspect-1.0 souphttpsrc ;;
@@ -31,8 +32,8 @@ if [ "$(id -u)" -ne 0 ] || ! command -v apt-get >/dev/null 2>&1; then
 fi
 export DEBIAN_FRONTEND=noninteractive
 
-# nginx, postgresql and pgbouncer bring services, and the tests want the programs
-# alone: they start neither now nor with the machine.
+# nginx, caddy, postgresql, pgbouncer and prometheus bring services, and the tests want
+# the programs alone: they start neither now nor with the machine.
 policy=/usr/sbin/policy-rc.d
 if [ ! -e $policy ]; then
   trap 'rm -f $policy' EXIT
@@ -42,5 +43,8 @@ fi
 apt-get update -qq
 apt-get install -y -qq --no-install-recommends "${missing[@]}" >/dev/null
 for p in "${missing[@]}"; do
-  case $p in nginx | postgresql | pgbouncer) update-rc.d "$p" disable >/dev/null ;; esac
+  case $p in
+    nginx | postgresql | pgbouncer | prometheus) update-rc.d "$p" disable >/dev/null ;;
+    caddy) DPKG_MAINTSCRIPT_PACKAGE=caddy deb-systemd-helper disable caddy.service ;; # it has no script for update-rc.d
+  esac
 done
