@@ -46,6 +46,7 @@ var allowedImports = map[string][]string{
 
 	// The following packages are only for tests.
 	"privilege":      {},
+	"deploy":         {},
 	"catalog/pgtest": {},
 	"ring/ringtest":  {},
 	"node/nodetest":  {},

@@ -1,0 +1,24 @@
+# One image with all of TelePlay: the program, with the web app inside. The build needs about 5 GB of memory.
+
+FROM golang:1.26 AS build
+WORKDIR /src
+COPY go.mod go.sum ./
+RUN go mod download
+COPY . .
+RUN CGO_ENABLED=0 go build -trimpath -ldflags="-s -w" -o /out/teleplay ./cmd/teleplay
+RUN mkdir /out/data && cp /etc/ssl/certs/ca-certificates.crt /out/
+
+FROM scratch
+# The certificates are for TLS to PostgreSQL, and for the check of WEB_BASE_URL by teleplay doctor.
+COPY --from=build /out/ca-certificates.crt /etc/ssl/certs/
+COPY --from=build /out/teleplay /usr/local/bin/
+# A new Docker volume at /data gets this owner. There is no VOLUME line, because Railway refuses it.
+COPY --from=build --chown=65532:65532 /out/data /data
+ENV PATH=/usr/local/bin DATA_DIR=/data
+# RUN_AS=0:0 is for hosts that give the volume to root and offer no other way to choose the user.
+ARG RUN_AS=65532:65532
+USER $RUN_AS
+EXPOSE 8000
+HEALTHCHECK --interval=30s --timeout=15s --start-period=2m CMD ["teleplay", "status"]
+ENTRYPOINT ["teleplay"]
+CMD ["serve"]

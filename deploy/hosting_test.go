@@ -1,0 +1,99 @@
+package deploy_test
+
+import (
+	"encoding/json"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"go.yaml.in/yaml/v4"
+)
+
+// In the image, dataDir is the value of DATA_DIR. Platforms must check healthPath: /ready fails
+// during the guided set-up, and they send no requests to a node that fails its check.
+const dataDir, healthPath = "/data", "/health"
+
+func decode(t *testing.T, path string, unmarshal func([]byte, any) error, out any) {
+	t.Helper()
+	if err := unmarshal([]byte(readFile(t, path)), out); err != nil {
+		t.Fatalf("%s: %v", path, err)
+	}
+}
+
+func TestDockerfile(t *testing.T) {
+	text := readFile(t, "../Dockerfile")
+	version := regexp.MustCompile(`(?m)^go (\d+\.\d+)`).FindStringSubmatch(readFile(t, "../go.mod"))[1]
+	for _, want := range []string{"\nFROM golang:" + version + " ", " DATA_DIR=" + dataDir + "\n", "\nARG RUN_AS=65532:65532\nUSER $RUN_AS\n", "\nHEALTHCHECK "} {
+		if !strings.Contains(text, want) {
+			t.Errorf("the Dockerfile does not contain %q", want)
+		}
+	}
+	if regexp.MustCompile(`(?m)^VOLUME `).MatchString(text) {
+		t.Error("the Dockerfile has a VOLUME line, which Railway refuses")
+	}
+}
+
+// TestWebImageFitsNginxFile checks that nginx.conf has the texts that the web image replaces.
+func TestWebImageFitsNginxFile(t *testing.T) {
+	const address = "127.0.0.1:8000"
+	if !strings.Contains(readFile(t, "web.Dockerfile"), "s/"+address+"/$NODE_ADDRESS/") || !strings.Contains(readFile(t, "nginx.conf"), "proxy_pass http://"+address+";") {
+		t.Errorf("web.Dockerfile must replace the address %s of proxy_pass in nginx.conf", address)
+	}
+}
+
+func TestCapRover(t *testing.T) {
+	var c struct {
+		SchemaVersion  int
+		DockerfilePath string
+	}
+	decode(t, "../captain-definition", json.Unmarshal, &c)
+	if c.SchemaVersion != 2 || filepath.Clean(c.DockerfilePath) != "Dockerfile" {
+		t.Errorf("captain-definition has %+v, want version 2 and the Dockerfile", c)
+	}
+}
+
+func TestRailway(t *testing.T) {
+	var c struct {
+		Build  struct{ Builder, DockerfilePath string }
+		Deploy struct {
+			NumReplicas                        int
+			RequiredMountPath, HealthcheckPath string
+		}
+	}
+	decode(t, "../railway.json", json.Unmarshal, &c)
+	if c.Build.Builder != "DOCKERFILE" || filepath.Clean(c.Build.DockerfilePath) != "Dockerfile" ||
+		c.Deploy.NumReplicas != 1 || c.Deploy.RequiredMountPath != dataDir || c.Deploy.HealthcheckPath != healthPath {
+		t.Errorf("railway.json has %+v, want the Dockerfile, one node, a volume at %s and a check of %s", c, dataDir, healthPath)
+	}
+}
+
+func TestRender(t *testing.T) {
+	var c struct {
+		Services []struct {
+			Type, Runtime   string
+			DockerfilePath  string `yaml:"dockerfilePath"`
+			NumInstances    int    `yaml:"numInstances"`
+			HealthCheckPath string `yaml:"healthCheckPath"`
+			Disk            struct {
+				MountPath string `yaml:"mountPath"`
+			}
+			EnvVars []struct{ Key, Value string } `yaml:"envVars"`
+		}
+	}
+	decode(t, "../render.yaml", yaml.Unmarshal, &c)
+	if len(c.Services) != 1 {
+		t.Fatalf("render.yaml has %d services, want 1", len(c.Services))
+	}
+	s := c.Services[0]
+	if s.Type != "web" || s.Runtime != "docker" || filepath.Clean(s.DockerfilePath) != "Dockerfile" ||
+		s.NumInstances != 1 || s.Disk.MountPath != dataDir || s.HealthCheckPath != healthPath {
+		t.Errorf("render.yaml has %+v, want the Dockerfile, one node, a disk at %s and a check of %s", s, dataDir, healthPath)
+	}
+	for _, v := range s.EnvVars {
+		if !slices.Contains(settingNames(t), v.Key) && !strings.Contains(readFile(t, "../Dockerfile"), "\nARG "+v.Key+"=") {
+			t.Errorf("render.yaml sets %s, which is neither a setting nor an argument of the Dockerfile", v.Key)
+		}
+	}
+}
