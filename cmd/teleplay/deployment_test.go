@@ -1,0 +1,82 @@
+package main
+
+import (
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// readRepoFile returns a file of the repository. The path begins at the repository's root.
+func readRepoFile(t *testing.T, path string) string {
+	t.Helper()
+	b, err := os.ReadFile(filepath.Join("../..", path))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(b)
+}
+
+// TestOneRequiredSettingMissing checks that teleplay serve names exactly the missing setting, and
+// ends with exit code 2.
+func TestOneRequiredSettingMissing(t *testing.T) {
+	for _, name := range []string{"TELEGRAM_API_ID", "TELEGRAM_API_HASH", "TELEGRAM_BOT_TOKEN", "TELEGRAM_STORAGE_CHANNEL_ID", "JWT_SECRET"} {
+		m := validSettings()
+		delete(m, name)
+		m["DATA_DIR"] = os.DevNull // if the check of the settings failed, no node could start and connect to Telegram
+		status, _, stderr := runCommand(t, envList(m), "serve")
+		if status != 2 || !strings.Contains(stderr, name+" is missing") || strings.Count(stderr, "is missing") != 1 {
+			t.Errorf("without %s, teleplay serve ended with exit code %d and the message %q", name, status, stderr)
+		}
+	}
+}
+
+// TestNodeOnHostingPlatform starts a node as platforms do: with PORT, and with secrets in files. The
+// node has a URL for SQLite and no helper bots, and its links must lead to WEB_BASE_URL.
+func TestNodeOnHostingPlatform(t *testing.T) {
+	t.Parallel()
+	const base = "https://films.example.org"
+	f := &fixture{t: t, tg: startTelegram(t, "--bots=1"), data: t.TempDir(), port: freePort(t), before: ":"}
+	if err := storeAuthKeys(t.Context(), f.tg.control, f.tg.fakeReady, f.data, testSecret); err != nil {
+		t.Fatal(err)
+	}
+	dir := t.TempDir()
+	database := filepath.Join(dir, "films.db")
+	env := []string{"SERVER_PORT=", fmt.Sprintf("PORT=%d", f.port), "WEB_BASE_URL=" + base, "DATABASE_URL=sqlite:///" + database, "TELEGRAM_HELPER_BOT_TOKENS="}
+	for name, value := range map[string]string{"TELEGRAM_API_HASH": f.tg.APIHash, "TELEGRAM_BOT_TOKEN": f.tg.Bots[0].Token} {
+		file := filepath.Join(dir, name)
+		if err := os.WriteFile(file, []byte(value+"\n"), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		env = append(env, name+"=", name+"_FILE="+file)
+	}
+	f.startAndLogIn(env...)
+	id := f.sendSynthetic(1, 1000, 0)
+	if !exists(database) {
+		t.Error("the node has not created the database in DATABASE_URL")
+	}
+
+	var chat struct{ Messages []chatMessage }
+	f.tg.getJSON(t, fmt.Sprintf("/users/%d/chats/%d?after_rev=0", f.user, f.bot), &chat)
+	if !strings.Contains(fmt.Sprint(chat), base+"/watch/"+id) {
+		t.Errorf("the bot's reply has no button that leads to WEB_BASE_URL: %+v", chat)
+	}
+	var shared struct{ URL string }
+	if err := f.api(t.Context(), http.MethodPost, "/api/links", map[string]any{"file_id": json.Number(id)}, &shared); err != nil || !strings.HasPrefix(shared.URL, base+"/") {
+		t.Errorf("the public link is %q (error %v), want one to WEB_BASE_URL", shared.URL, err)
+	}
+}
+
+// TestDoctorWithWrongMainBot checks that teleplay doctor names TELEGRAM_BOT_TOKEN if Telegram does not
+// know this token.
+func TestDoctorWithWrongMainBot(t *testing.T) {
+	f := newDoctorFixture(t)
+	if err := f.control.do(t.Context(), http.MethodPatch, fmt.Sprintf("/bots/%d", f.Bots[0].ID), map[string]any{"revoked": true}, nil); err != nil {
+		t.Fatal(err)
+	}
+	_, findings := f.runDoctor(t, "TELEGRAM_HELPER_BOT_TOKENS=")
+	checkOneFault(t, findings, "(TELEGRAM_BOT_TOKEN) cannot log in: Telegram does not know its token", "@BotFather")
+}
