@@ -1,11 +1,11 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect } from '@playwright/test'
 
-/** nginx in front of a node, with its default settings. */
+/** nginx in front of a node, with the file from deploy/. Only the addresses are others. */
 export class Nginx {
   private constructor(
     private readonly dir: string,
@@ -16,12 +16,20 @@ export class Nginx {
     const dir = mkdtempSync(join(tmpdir(), 'teleplay-nginx-'))
     const file = join(dir, 'conf')
     const bodies = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi']
+    const server = readFileSync(join(import.meta.dirname, '../../deploy/nginx.conf'), 'utf8')
+      .replace('listen 80;', `listen 127.0.0.1:${port};`)
+      .replace('listen [::]:80;', '')
+      .replace('http://127.0.0.1:8000', node)
+    expect(server.match(/listen .*|proxy_pass .*/g)).toEqual([
+      `listen 127.0.0.1:${port};`,
+      `proxy_pass ${node};`,
+    ])
     writeFileSync(
       file,
       `daemon off; master_process off; pid ${dir}/pid; events {}
        http {
          access_log off; ${bodies.map((name) => `${name}_temp_path ${dir};`).join(' ')}
-         server { listen 127.0.0.1:${port}; location / { proxy_pass ${node}; } }
+         ${server}
        }`,
     )
     const PATH = `${process.env.PATH}:/usr/sbin`
