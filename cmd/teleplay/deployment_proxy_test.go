@@ -10,14 +10,12 @@ import (
 	"net"
 	"net/http"
 	"net/http/cookiejar"
+	"net/http/httptest"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
-
-	api "github.com/teleplay/teleplay/node/api"
 )
 
 // TestBehindProxies uses a node as a browser does, through nginx and Caddy with their files from
@@ -25,26 +23,47 @@ import (
 func TestBehindProxies(t *testing.T) {
 	t.Parallel()
 	f := newFixtureUnder(t, ":", []string{"TRUSTED_PROXIES=127.0.0.1/32", "WEB_BASE_URL=http://" + publicHost}, "--bots=1")
-	node := strings.TrimPrefix(f.url, "http://")
-	for i, c := range []struct {
-		name     string
-		command  func(t *testing.T, dir, address, node string) *exec.Cmd
-		forwards bool // whether the proxy tells the node about the client
-	}{{"nginx", nginxWithOurFile, true}, {"Caddy", caddyWithOurFile, true}, {"nginx with its defaults", nginxWithDefaults, false}} {
+	for i, c := range append(ourProxies(), reverseProxy{"nginx with its defaults", nginxWithDefaults}) {
 		t.Run(c.name, func(t *testing.T) {
-			address := fmt.Sprintf("127.0.0.1:%d", freePort(t))
-			startProxy(t, c.command(t, t.TempDir(), address, node), address)
-			b := newProxyClient(t, address)
+			b := newProxyClient(t, c.start(t, f.url))
 			b.logIn(f)
 			seed := uint32(i + 1)
 			id := b.seeNewFile(f, seed)
 			b.seek(id, seed)
 			b.checkPages(f.url)
-			if c.forwards {
-				b.checkForwardedHeaders()
+		})
+	}
+}
+
+// TestProxiesForwardHeaders checks that the proxies keep the Host header, which the guided set-up
+// needs, and that a client cannot choose the headers that a node believes.
+func TestProxiesForwardHeaders(t *testing.T) {
+	t.Parallel()
+	for _, c := range ourProxies() {
+		t.Run(c.name, func(t *testing.T) {
+			echo := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+				hops := strings.Split(r.Header.Get("X-Forwarded-For"), ", ") // a node reads them from the right
+				fmt.Fprintln(w, r.Host, r.Header.Get("X-Forwarded-Host"), r.Header.Get("X-Forwarded-Proto"), hops[len(hops)-1])
+			}))
+			defer echo.Close()
+			b := newProxyClient(t, c.start(t, echo.URL))
+			got := b.text(b.send("POST", "/api/setup/", "{}", 200, "X-Forwarded-Host", "other.example.org", "X-Forwarded-Proto", "https", "X-Forwarded-For", "192.0.2.1"))
+			if want := fmt.Sprintln(publicHost, publicHost, "http", clientAddress); got != want {
+				t.Errorf("the proxy sent the Host and the forwarded host, protocol and address %q, want %q", got, want)
 			}
 		})
 	}
+}
+
+// reverseProxy is nginx or Caddy. Its command listens at address, asks the server at the address node, and
+// writes only to dir.
+type reverseProxy struct {
+	name    string
+	command func(t *testing.T, dir, address, node string) *exec.Cmd
+}
+
+func ourProxies() []reverseProxy {
+	return []reverseProxy{{"nginx", nginxWithOurFile}, {"Caddy", caddyWithOurFile}}
 }
 
 // The client of a proxy asks for publicHost, and connects from clientAddress.
@@ -94,8 +113,11 @@ func writeProxyFile(t *testing.T, dir, text string) string {
 	return file
 }
 
-// startProxy runs a proxy until the test ends, and waits until it accepts connections.
-func startProxy(t *testing.T, cmd *exec.Cmd, address string) {
+// start runs the proxy in front of the server at url until the test ends. It returns the proxy's
+// address when the proxy accepts connections.
+func (p reverseProxy) start(t *testing.T, url string) (address string) {
+	address = fmt.Sprintf("127.0.0.1:%d", freePort(t))
+	cmd := p.command(t, t.TempDir(), address, strings.TrimPrefix(url, "http://"))
 	var output bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &output, &output
 	if err := cmd.Start(); err != nil {
@@ -119,6 +141,7 @@ func startProxy(t *testing.T, cmd *exec.Cmd, address string) {
 		c, err := net.Dial("tcp", address)
 		return err == nil && c.Close() == nil
 	})
+	return address
 }
 
 // proxyClient sends requests as the web app does, with cookies and an Origin header. All its
@@ -169,8 +192,7 @@ func (b proxyClient) text(resp *http.Response) string {
 	return string(body)
 }
 
-// logIn logs in with a link from the bot. The client also invents an address for itself, which the
-// node must not believe.
+// logIn logs in with a link from the bot.
 func (b proxyClient) logIn(f *fixture) {
 	client := http.Client{Timeout: testTimeout, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
 	resp, err := client.Get(strings.TrimSuffix(f.tg.ControlURL, "/v1") + "/login")
@@ -183,7 +205,7 @@ func (b proxyClient) logIn(f *fixture) {
 		b.t.Fatalf("the bot's link is %q, want one to WEB_BASE_URL", resp.Header.Get("Location"))
 	}
 	b.send("GET", "/api/auth/me", "", 401)
-	b.send("POST", "/api/auth/web-link", fmt.Sprintf(`{"key":%q}`, key), 200, "X-Forwarded-For", "192.0.2.1")
+	b.send("POST", "/api/auth/web-link", fmt.Sprintf(`{"key":%q}`, key), 200)
 	b.send("GET", "/api/auth/me", "", 200)
 }
 
@@ -239,31 +261,5 @@ func (b proxyClient) checkPages(node string) {
 				b.t.Errorf("%s has the header %s: %q behind the proxy, and %q without it", path, name, got, want)
 			}
 		}
-	}
-}
-
-// checkForwardedHeaders checks that the node knows the client's real address and protocol, also if
-// the client sends other ones.
-func (b proxyClient) checkForwardedHeaders() {
-	resp := b.send("GET", "/health", "", 200, api.ProxyCheckHeader, api.ProxyCheck([]byte(testSecret), time.Now()), "X-Forwarded-Proto", "https")
-	var seen api.ProxyReport
-	if err := json.Unmarshal([]byte(resp.Header.Get(api.ProxyReportHeader)), &seen); err != nil || !seen.Trusted || !seen.Forwarded || seen.HTTPS {
-		b.t.Errorf("the node reports %+v (error %v), want a trusted proxy with X-Forwarded-For and without HTTPS", seen, err)
-	}
-	var sessions []struct {
-		Current bool
-		Address string
-	}
-	if err := json.NewDecoder(b.send("GET", "/api/auth/sessions", "", 200).Body).Decode(&sessions); err != nil {
-		b.t.Fatal(err)
-	}
-	current := ""
-	for _, s := range sessions {
-		if s.Current {
-			current = s.Address
-		}
-	}
-	if current != clientAddress {
-		b.t.Errorf("the login has the address %q, want %s", current, clientAddress)
 	}
 }
