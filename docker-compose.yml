@@ -11,7 +11,7 @@ services:
     extends: { file: deploy/node.yml, service: node }
     environment:
       DATABASE_URL: ${DATABASE_URL:-postgres://${POSTGRES_USER:-postgres}@db/${POSTGRES_DB:-teleplay}?sslmode=disable}
-      PGPASSWORD: ${POSTGRES_PASSWORD} # not in the URL, where some characters would need escaping
+      PGPASSWORD: ${POSTGRES_PASSWORD:-} # not in the URL, where some characters would need escaping
       # Only nginx is trusted, not its network: Docker passes some clients of port 8000 on from the network's gateway.
       TRUSTED_PROXIES: ${DOCKER_NETWORK:-172.16.80}.2/32${TRUSTED_PROXIES:+,${TRUSTED_PROXIES}}
     ports:

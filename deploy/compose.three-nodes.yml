@@ -9,10 +9,10 @@ x-node: &node
 
 x-settings: &settings
   DATABASE_URL: ${DATABASE_URL:-postgres://${POSTGRES_USER:-postgres}@db/${POSTGRES_DB:-teleplay}?sslmode=disable}
-  PGPASSWORD: ${POSTGRES_PASSWORD}
+  PGPASSWORD: ${POSTGRES_PASSWORD:-}
   CLUSTER_SEEDS: node1,node2,node3
   SERVER_PORT: "8000"
-  WEB_BASE_URL: ${WEB_BASE_URL:-http://${HOST_ADDRESS}:8000}
+  WEB_BASE_URL: ${WEB_BASE_URL:-http://${HOST_ADDRESS:-}:8000}
 
 services:
   node1:
@@ -29,7 +29,7 @@ services:
     environment:
       <<: *settings
       NODE_NAME: node2
-      NODE_URL: http://${HOST_ADDRESS}:8010
+      NODE_URL: http://${HOST_ADDRESS:-}:8010
     ports: ["8010:8000"]
     volumes: ["data2:/data"]
 
@@ -38,7 +38,7 @@ services:
     environment:
       <<: *settings
       NODE_NAME: node3
-      NODE_URL: http://${HOST_ADDRESS}:8020
+      NODE_URL: http://${HOST_ADDRESS:-}:8020
     ports: ["8020:8000"]
     volumes: ["data3:/data"]
 
