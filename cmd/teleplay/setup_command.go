@@ -60,7 +60,7 @@ func (setupCommand) Run(ctx context.Context, p *program) error {
 	if g.loginKey != "" {
 		fmt.Fprintf(p.stdout, "\nWhen the node runs, this link logs you in. It works once, within %.0f minutes:\n  %s/auth#k=%s\n\n", loginKeyLife.Minutes(), g.settings.WebBase, g.loginKey)
 	}
-	if line, err := terminal.Prompt(ctx, "Start the node in this terminal? Type n if it runs as a service (Y/n)"); err != nil || line != "" && !strings.HasPrefix(strings.ToLower(line), "y") {
+	if line, err := terminal.Prompt(ctx, "Start the node in this terminal? Not if it runs as a service (y/N)"); err != nil || !strings.HasPrefix(strings.ToLower(line), "y") {
 		fmt.Fprintln(p.stdout, "\nStart the service, or run: teleplay serve")
 		return nil
 	}

@@ -114,7 +114,7 @@ func TestSetupInTerminal(t *testing.T) {
 	tg, dir, port := startTelegram(t, "--dcs=2", "--users=2"), t.TempDir(), freePort(t)
 	env := []string{
 		"TELEGRAM_DC_ADDR=" + tg.DCAddrs[0], "TELEGRAM_PUBLIC_KEY_FILE=" + tg.PublicKeyFile, "DATA_DIR=" + dir,
-		"SERVER_HOST=127.0.0.1", fmt.Sprintf("SERVER_PORT=%d", port), "PRIVATE_BIND=127.0.0.1:0", "CACHE_DISK_SIZE=0",
+		"SERVER_HOST=127.0.0.1", fmt.Sprintf("SERVER_PORT=%d", port), fmt.Sprintf("PRIVATE_BIND=127.0.0.1:%d", freePort(t)), "CACHE_DISK_SIZE=0",
 	}
 	inTelegram := func(method, path string, body map[string]any) {
 		t.Helper()
@@ -162,8 +162,12 @@ func TestSetupInTerminal(t *testing.T) {
 	if tg.getJSON(t, "/stats", &stats); stats.Totals.Logins != 1 {
 		t.Errorf("the bot has logged in %d times, want once, because Telegram limits logins", stats.Totals.Logins)
 	}
-	if busy := startSetup(t, env); busy.waitExit() != 1 || !strings.Contains(busy.log(), "a node is running") {
-		t.Errorf("the set-up beside a running node said: %s", busy.log())
+	for _, command := range findAll(t, `(?m)^    teleplay (.*)`, readRepoFile(t, "docs/SETUP.md"), 4) {
+		refusal := map[string]string{"serve": "another process uses the data directory", "setup": "a node is running"}[command]
+		p := startProcess(t, env, strings.Fields(command)...)
+		if status := p.waitExit(); (status == 0) != (refusal == "") || !strings.Contains(p.log(), refusal) {
+			t.Errorf("beside the running node, the command teleplay %s of SETUP.md ended with %d: %s", command, status, p.log())
+		}
 	}
 	s.kill()
 
