@@ -18,7 +18,7 @@ const maxFolderPage = 200
 // index to - 1. The first page has the number 1. The result more reports whether another page
 // follows.
 func pageBounds(n, page int) (from, to int, more bool) {
-	from = min(n, (max(page, 1)-1)*itemsPerPage)
+	from = min(n, min(max(page, 1)-1, n)*itemsPerPage) // the inner min keeps the product within 32 bits
 	to = min(n, from+itemsPerPage)
 	return from, to, to < n
 }

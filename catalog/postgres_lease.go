@@ -18,7 +18,7 @@ import (
 // write transaction and each migration holds this lock. So a process that lost a connection and
 // opened another one cannot run two write transactions at once, and nothing else is written during
 // a migration.
-const pgWriterLock = 0x54454c45504c4159
+const pgWriterLock int64 = 0x54454c45504c4159
 
 // fence locks the row of the lease, so that the leader's epoch cannot change until the transaction
 // ends. Without the fence, a process that was suspended could still write after another process has

@@ -22,7 +22,7 @@ func (p postgres) openMigrator(epoch uint64) (*sql.DB, error) {
 }
 
 func lockMigration(ctx context.Context, c *pgx.Conn, epoch uint64) error {
-	_, err := c.Exec(ctx, `SELECT pg_advisory_lock($1), (SELECT set_config(name, '3000', false) FROM pg_settings WHERE name = 'idle_session_timeout')`, int64(pgWriterLock))
+	_, err := c.Exec(ctx, `SELECT pg_advisory_lock($1), (SELECT set_config(name, '3000', false) FROM pg_settings WHERE name = 'idle_session_timeout')`, pgWriterLock)
 	if timedOut(err) {
 		err = errInUse
 	}
