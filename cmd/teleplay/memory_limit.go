@@ -3,6 +3,7 @@ package main
 import (
 	"bytes"
 	"io/fs"
+	"math"
 	"os"
 	"path"
 	"runtime/debug"
@@ -16,7 +17,8 @@ const noLimit = 1 << 50
 
 // memoryLimit returns how much memory this process may use, in bytes. This is the value of
 // GOMEMLIMIT, if it is set. Otherwise it is the lowest limit of the process's cgroups, or the
-// machine's memory if that is smaller.
+// machine's memory if that is smaller. A 32-bit program uses at most 2 GiB, because it has no
+// addresses for much more.
 func memoryLimit() int64 {
 	if os.Getenv("GOMEMLIMIT") != "" {
 		if n := debug.SetMemoryLimit(-1); n < noLimit {
@@ -24,8 +26,8 @@ func memoryLimit() int64 {
 		}
 	}
 	root := os.DirFS("/")
-	if n := min(cgroupLimit(root), machineMemory(root)); n < noLimit {
-		return n
+	if n := min(cgroupLimit(root), machineMemory(root), macMemory()); n < noLimit {
+		return min(n, math.MaxInt)
 	}
 	return 1 << 30 // the system reports neither a memory limit nor the size of the memory: assume 1 GiB
 }
