@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"strconv"
 	"sync"
 	"time"
@@ -101,7 +102,11 @@ func (a *API) writeStream(ctx context.Context, q *request, f teleplay.File, e va
 		return err
 	}
 	// From here on, fasthttp closes the body of the response, also after an error.
-	q.Response.SetBodyStream(body, int(part.Length))
+	if part.Length <= math.MaxInt {
+		q.Response.SetBodyStream(body, int(part.Length))
+	} else {
+		q.setLargeBody(body, part.Length)
+	}
 	mime, inline := mediaType(f)
 	h := &q.Response.Header
 	q.SetStatusCode(status)

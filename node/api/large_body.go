@@ -1,0 +1,39 @@
+package api
+
+import (
+	"fmt"
+	"io"
+	"net"
+	"strconv"
+	"strings"
+)
+
+// setLargeBody sets a response body whose length does not fit into an int. On a 32-bit machine,
+// that is a body of 2 GiB or more.
+//
+// fasthttp cannot send such a body, and refuses its Content-Length. So setLargeBody tells fasthttp
+// that the body is empty, with as many zeros as the real length has digits, and then writes the
+// real digits over these zeros. largeBody writes the bytes directly to the connection.
+func (q *request) setLargeBody(body io.ReadCloser, length int64) {
+	q.Response.SetBodyStream(largeBody{body, length, q.Conn()}, 0)
+	q.Response.ImmediateHeaderFlush = true
+	digits := strconv.FormatInt(length, 10)
+	q.Response.Header.Set("Content-Length", strings.Repeat("0", len(digits)))
+	copy(q.Response.Header.Peek("Content-Length"), digits)
+}
+
+type largeBody struct {
+	io.ReadCloser
+	length int64
+	conn   net.Conn
+}
+
+// WriteTo sends the body to the client. fasthttp calls it after it has sent the headers, and closes
+// the connection after an error.
+func (b largeBody) WriteTo(io.Writer) (int64, error) {
+	n, err := io.Copy(b.conn, b.ReadCloser)
+	if err == nil && n != b.length {
+		err = fmt.Errorf("sent %d bytes of a body of %d bytes", n, b.length)
+	}
+	return 0, err
+}
