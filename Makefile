@@ -6,7 +6,7 @@ MAKEFLAGS += --no-print-directory
 GO ?= go
 NPM ?= npm
 DEBIAN := chromium ffmpeg python3-venv nginx apache2-bin postgresql pgbouncer iproute2 iptables \
-	curl wget aria2 rclone mpv vlc-bin vlc-plugin-base gstreamer1.0-tools gstreamer1.0-plugins-good httpdirfs
+	curl wget aria2 rclone mpv vlc-bin vlc-plugin-base gstreamer1.0-tools gstreamer1.0-plugins-good httpdirfs caddy
 
 # RACE lists the packages whose tests run with the race detector; the others start no goroutines. Two kinds of their tests run
 # without it: those in files that begin with "//go:build !race", and those in SLOW, which would take minutes with it. The race
@@ -25,6 +25,8 @@ GO_TEST_RACE := GORACE=clear_shadow_mmap_threshold=67108864 $(GO_TEST) -race -cp
 
 FUZZTIME ?= 30s
 SOAK_CASES ?= 100000
+
+PLATFORMS ?= linux/amd64 linux/arm64 linux/armv7 darwin/arm64 darwin/amd64
 
 BENCHES := fake cold sustained cpu trouble storm memory cluster policy
 
@@ -46,7 +48,7 @@ web/node_modules/.package-lock.json: web/package.json web/package-lock.json
 	@cd web && $(NPM) ci --no-audit --no-fund --loglevel=error
 	@touch $@
 
-web/dist/index.html: web/node_modules/.package-lock.json $(shell find web/src web/index.html web/vite.config.ts -type f 2>/dev/null)
+web/dist/index.html: web/node_modules/.package-lock.json $(shell find web/src web/*.html web/vite.config.ts -type f 2>/dev/null)
 	@cd web && $(NPM) run --silent build
 
 build: toolchain web/dist/index.html ## builds the program with the web app into bin/
@@ -58,6 +60,20 @@ demo: build ## starts a sample library with a fake Telegram; stop it with ctrl-c
 gen: web/node_modules/.package-lock.json ## writes all generated files
 	@cd web && $(NPM) run --silent gen
 	@TELEPLAY_GEN=1 $(GO) test -count=1 -run '^TestGenerated$$' ./cmd/teleplay
+
+web-archive: toolchain web/node_modules/.package-lock.json ## renews web/dist.zip, the built web app for "go install"
+	@cd web && $(NPM) run --silent build
+	@TELEPLAY_GEN=1 $(GO) test -count=1 -run '^TestArchiveIsCurrent$$' ./web
+
+package: toolchain web/dist/index.html ## builds packages and archives for PLATFORMS (all) into bin/package/
+	@rm -rf bin/package && deploy/package/build.sh . bin/package "$$(deploy/package/version.sh)" $(PLATFORMS)
+
+package-test: package ## installs, upgrades and removes the package, and tries "go install"; needs root
+	@deploy/package/test.sh bin/package
+	@deploy/package/test-go-install.sh
+
+image-test: toolchain ## builds the container image with buildah and runs it; needs root
+	@deploy/check-image.sh
 
 test: export TELEPLAY_SKIPPED := $(CURDIR)/bin/skipped.txt
 test: toolchain programs ## runs all tests that a change must pass
@@ -135,4 +151,5 @@ bench: ## runs the benchmarks and checks their limits; needs an idle machine
 clean: ## removes all build output
 	@rm -rf bin .venv web/node_modules && find web/dist -mindepth 1 ! -name .gitkeep -delete
 
+.PHONY: web-archive package package-test image-test
 .PHONY: help toolchain deps programs venvs build demo gen test check check-go check-web lint-go test-go test-plain test-slow test-race test-race-program honesty contract e2e fuzz soak bench clean

@@ -13,9 +13,17 @@ func (versionCommand) Run(p *program) error {
 	return err
 }
 
-// version returns the version of TelePlay, or the commit from which the program was built. If
-// neither is known, it returns "development" or "unknown".
+// packageVersion is the version in the names of the packages. "make package" sets it with the
+// linker's flag -X.
+var packageVersion = ""
+
+// version returns the version of TelePlay, or the commit from which the program was built. After
+// "go install", it is the module's version: a tag, or the time and the hash of the commit. If
+// nothing is known, version returns "development" or "unknown".
 func version() string {
+	if packageVersion != "" {
+		return packageVersion
+	}
 	info, ok := debug.ReadBuildInfo()
 	if !ok {
 		return "unknown"

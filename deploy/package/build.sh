@@ -1,0 +1,48 @@
+#!/usr/bin/env bash
+# Builds the files of a release: for each platform an archive, for Linux also a .deb and an .rpm,
+# and for all of them an SBOM and checksums. "make package" runs it in the root of the repository.
+#
+#   build.sh SOURCE OUT VERSION PLATFORM...
+set -euo pipefail
+umask 022
+
+source=$1 out=$(realpath -m "$2") version=$3
+shift 3
+known='linux/amd64 linux/arm64 linux/armv7 darwin/arm64 darwin/amd64'
+for platform in "${@:-none}"; do
+  [[ " $known " == *" $platform "* ]] || { echo "There is no platform $platform. Choose from: $known" >&2; exit 2; }
+done
+
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+mkdir -p "$out"
+SOURCE_DATE_EPOCH=$(git log -1 --format=%ct) # the time of all files, so that a commit always gives the same bytes
+export SOURCE_DATE_EPOCH
+
+for platform; do
+  echo "building $platform"
+  os=${platform%/*} arch=${platform#*/}
+  name=teleplay_${version}_${os}_$arch
+  files=$work/$name
+  target=(env CGO_ENABLED=0 GOOS="$os" GOARCH="${arch%v7}" GOARM=7)
+
+  # The linker drops the debug information, so the compiler need not write it.
+  "${target[@]}" go build -C "$source" -trimpath -buildvcs=false -gcflags=all=-dwarf=false \
+    -ldflags="-s -w -X main.packageVersion=v$version" -o "$files/teleplay" ./cmd/teleplay
+  "${target[@]}" node deploy/package/licenses.mjs "$source" >"$files/THIRD-PARTY-LICENSES.txt"
+  install -m 0644 LICENSE README.md "$files"
+  install -m 0644 .env.example "$files/env.example"
+  tar -C "$work" --sort=name --owner=0 --group=0 --numeric-owner --mtime="@$SOURCE_DATE_EPOCH" -c "$name" |
+    gzip -n >"$out/$name.tar.gz"
+
+  [ "$os" = linux ] || continue
+  for format in deb rpm; do
+    FILES=$files VERSION=$version ARCH=${arch/armv7/arm7} go run github.com/goreleaser/nfpm/v2/cmd/nfpm@v2.48.0 \
+      package --config deploy/package/nfpm.yaml --packager $format --target "$out/$name.$format" >/dev/null
+  done
+done
+
+node deploy/package/sbom.mjs "$version" "$work"/*/teleplay >"$out/teleplay_$version.cdx.json"
+cd "$out"
+sha256sum teleplay_* >SHA256SUMS
+ls -1 "$out"/*

@@ -1,0 +1,46 @@
+# The .deb and the .rpm. build.sh sets the variables; FILES is the directory with the files of the archive.
+name: teleplay
+version: ${VERSION}
+arch: ${ARCH}
+section: video
+maintainer: The TelePlay authors
+homepage: https://github.com/teleplay/teleplay
+license: MIT
+description: |-
+  Streams a household's films from a private Telegram channel
+  Send a file to your bot, and play it in a browser or on a television,
+  as if it lay on a local disk.
+
+contents:
+  - { src: "${FILES}/teleplay", dst: /usr/lib/teleplay/teleplay, expand: true, file_info: { mode: 0755 } }
+  - { src: deploy/package/teleplay.sh, dst: /usr/bin/teleplay, file_info: { mode: 0755 } }
+  - { src: deploy/package/teleplay.service, dst: /usr/lib/systemd/system/teleplay.service, file_info: { mode: 0644 } }
+
+  - { dst: /etc/teleplay, type: dir, file_info: { mode: 0750, group: teleplay } }
+  - src: deploy/package/teleplay.env
+    dst: /etc/teleplay/teleplay.env
+    type: config|noreplace
+    file_info: { mode: 0640, group: teleplay }
+  - { src: teleplay.env, dst: /etc/teleplay/.env, type: symlink }
+
+  - { src: "${FILES}/env.example", dst: /usr/share/doc/teleplay/env.example, expand: true }
+  - { src: "${FILES}/LICENSE", dst: /usr/share/doc/teleplay/copyright, expand: true }
+  - { src: "${FILES}/THIRD-PARTY-LICENSES.txt", dst: /usr/share/doc/teleplay/THIRD-PARTY-LICENSES.txt, expand: true }
+
+  # rpm removes only directories that the package names.
+  - { dst: /usr/lib/teleplay, type: dir, packager: rpm }
+  - { dst: /usr/share/doc/teleplay, type: dir, packager: rpm }
+
+scripts:
+  preinstall: deploy/package/preinstall.sh
+  postinstall: deploy/package/postinstall.sh
+  preremove: deploy/package/preremove.sh
+  postremove: deploy/package/postremove.sh
+
+deb:
+  predepends: [passwd] # useradd
+rpm:
+  buildhost: teleplay # otherwise the package would have the name of the machine that built it
+overrides:
+  rpm:
+    depends: [/usr/sbin/useradd, /usr/bin/setpriv]

@@ -1,0 +1,30 @@
+#!/bin/sh
+# Enables and starts the service after the first installation, and restarts it after an upgrade.
+# dpkg passes "configure" and the previous version, if there is one. rpm passes 1 the first time.
+set -e
+
+case $1:${2-} in
+  configure: | 1:) first=yes ;;
+  *) first= ;;
+esac
+
+# The data directory is no part of the package, so that no removal deletes it.
+[ -d /var/lib/teleplay ] || install -d -m 0700 -o teleplay -g teleplay /var/lib/teleplay
+
+if [ "$first" ] && command -v systemctl >/dev/null; then
+  systemctl --quiet enable teleplay.service || true # the operator may have masked the service
+fi
+if [ ! -d /run/systemd/system ]; then
+  [ -z "$first" ] || echo "TelePlay is installed. systemd is not running here, so start it with: sudo teleplay serve"
+  exit 0
+fi
+
+systemctl daemon-reload
+if systemctl --quiet is-enabled teleplay.service || systemctl --quiet is-active teleplay.service; then
+  if ! systemctl restart teleplay.service; then
+    echo "TelePlay did not start. This command shows why: sudo journalctl -u teleplay -e" >&2
+  elif [ "$first" ]; then
+    echo "TelePlay is started. This command shows the link to its set-up page:"
+    echo "  sudo journalctl -u teleplay -n 20 -o cat"
+  fi
+fi

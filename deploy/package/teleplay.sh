@@ -1,0 +1,34 @@
+#!/bin/sh
+# The package installs this script as /usr/bin/teleplay. It runs each command that reads settings
+# like the service: with the settings in /etc/teleplay, and as the user teleplay, so that all files
+# in the data directory belong to that user.
+program=/usr/lib/teleplay/teleplay
+
+for argument; do
+  case $argument in -h | --help) exec $program "$@" ;; esac
+done
+case ${1-} in
+  serve | setup | doctor | status | cluster | import) ;;
+  *) exec $program "$@" ;;
+esac
+
+if ! cd /etc/teleplay 2>/dev/null; then
+  echo "teleplay: this user cannot read the settings of the service. Run: sudo teleplay $*" >&2
+  echo "For a node of your own, with the file .env in this directory, run: $program $*" >&2
+  exit 1
+fi
+case $1 in
+  serve | setup | import)
+    if [ -d /run/systemd/system ] && systemctl --quiet is-active teleplay.service; then
+      echo "teleplay: the service is running, and $1 needs its data directory. Run:" >&2
+      echo "  sudo systemctl stop teleplay; sudo teleplay $*; sudo systemctl start teleplay" >&2
+      exit 1
+    fi
+    ;;
+esac
+if [ "$(id -un)" = teleplay ]; then
+  exec $program "$@"
+fi
+umask 077
+HOME=/var/lib/teleplay exec setpriv --reuid=teleplay --regid=teleplay --init-groups --no-new-privs \
+  --inh-caps=+net_bind_service --ambient-caps=+net_bind_service $program "$@"

@@ -1,0 +1,62 @@
+#!/usr/bin/env bash
+# Tests the files that build.sh has written to a directory. It needs root and Debian or Ubuntu, and
+# leaves the machine as it is: test-installed.sh installs the package in a copy-on-write view of the
+# root directory, with its own processes and without a network.
+#
+#   test.sh DIRECTORY
+set -euo pipefail
+. deploy/package/test-helpers.sh
+
+released=22dfa01 # the commit from which an upgrade must keep everything
+packages=$(realpath "$1")
+arch=$(go env GOHOSTARCH)
+[ "$(id -u)" -eq 0 ] || fail "this test needs root"
+compgen -G "$packages/*_linux_$arch.deb" >/dev/null || fail "$packages has no package for this machine: add linux/$arch to PLATFORMS"
+[ ! -e /etc/teleplay ] && [ ! -e /var/lib/teleplay ] || fail "TelePlay was installed on this machine: run the test on another one"
+for need in rpm:rpm jq:jq curl:curl ip:iproute2 systemd-analyze:systemd qemu-arm:qemu-user; do
+  command -v "${need%:*}" >/dev/null || .ci/deps.sh "${need#*:}"
+done
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+
+cd "$packages"
+sha256sum --check --quiet SHA256SUMS
+expect "each file has a checksum" "$(printf '%s\n' teleplay_*)" "$(cut -c67- SHA256SUMS)"
+expect "the SBOM has Go modules and npm packages" '*pkg:golang/github.com/gotd/td@*pkg:npm/react@*' "$(jq -r '.components[].purl' ./*.cdx.json)"
+for archive in *.tar.gz; do
+  expect "$archive has the licences" '*Go module github.com/hashicorp/memberlist@*Mozilla Public License*SIL OPEN FONT LICENSE*' \
+    "$(tar -xOf "$archive" --wildcards '*/THIRD-PARTY-LICENSES.txt' | grep -E 'memberlist@|^Mozilla Public License|^SIL OPEN FONT LICENSE')"
+done
+for rpm in *.rpm; do
+  query=(rpm --dbpath "$work/rpm" --query --package "$rpm")
+  rpm --dbpath "$work/rpm" --checksig --quiet "$rpm" || fail "$rpm has wrong digests"
+  case $rpm in *_amd64.rpm) want='x86_64 amd64' ;; *_arm64.rpm) want='aarch64 arm64' ;; *) want='armv7hl armhf' ;; esac
+  expect "$rpm and its .deb name their architecture" "$want" "$("${query[@]}" --qf '%{ARCH}') $(dpkg-deb --field "${rpm%.rpm}.deb" Architecture)"
+  expect "  both have the same files" "$(dpkg-deb --fsys-tarfile "${rpm%.rpm}.deb" | tar -t | grep -v '/$' | cut -c2- | sort)" \
+    "$("${query[@]}" --qf '[%{FILEMODES:perms} %{FILENAMES}\n]' | grep -v '^d' | cut -c12- | sort)"
+  expect "  rpm keeps the settings private and does not replace them" '*-rw-r----- root teleplay cn /etc/teleplay/teleplay.env*' \
+    "$("${query[@]}" --qf '[%{FILEMODES:perms} %{FILEUSERNAME} %{FILEGROUPNAME} %{FILEFLAGS:fflags} %{FILENAMES}\n]')"
+  expect "  rpm has the four scripts" 4 "$("${query[@]}" --scripts | grep -c ' scriptlet ')"
+done
+cd - >/dev/null
+
+mkdir "$work/source" "$work/layers"
+git archive $released | tar -x -C "$work/source"
+deploy/package/build.sh "$work/source" "$work/old" 0.0.0 "linux/$arch" >/dev/null
+
+# shellcheck disable=SC2016
+unshare --mount --net --pid --fork --kill-child bash -euc '
+  work=$1 packages=$2 root=$1/layers/root
+  mount -t tmpfs layers "$work/layers"
+  mkdir "$work"/layers/{root,changes,work}
+  mount -t overlay root -o "lowerdir=/,upperdir=$work/layers/changes,workdir=$work/layers/work" "$root"
+  mount -t proc proc "$root/proc"
+  mount -t tmpfs -o mode=755 run "$root/run"
+  mount --rbind /dev "$root/dev"
+  mkdir "$root/test"
+  cp -r "$work/old" deploy/package/test-*.sh "$root/test"
+  cp -r "$packages" "$root/test/new"
+  cp "cmd/teleplay/sample/Films/Into the Set (2024).mp4" "$root/test/film.mp4"
+  ip link set lo up
+  exec env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin "$(command -v chroot)" "$root" bash /test/test-installed.sh "$3"
+' - "$work" "$packages" "$arch"
