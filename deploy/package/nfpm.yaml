@@ -12,7 +12,7 @@ description: |-
   as if it lay on a local disk.
 
 contents:
-  - { src: "${FILES}/teleplay", dst: /usr/lib/teleplay/teleplay, expand: true, file_info: { mode: 0755 } }
+  - { src: "${FILES}/teleplay", dst: /usr/libexec/teleplay/teleplay, expand: true, file_info: { mode: 0755 } }
   - { src: deploy/package/teleplay.sh, dst: /usr/bin/teleplay, file_info: { mode: 0755 } }
   - { src: deploy/package/teleplay.service, dst: /usr/lib/systemd/system/teleplay.service, file_info: { mode: 0644 } }
 
@@ -28,7 +28,7 @@ contents:
   - { src: "${FILES}/THIRD-PARTY-LICENSES.txt", dst: /usr/share/doc/teleplay/THIRD-PARTY-LICENSES.txt, expand: true }
 
   # rpm removes only directories that the package names.
-  - { dst: /usr/lib/teleplay, type: dir, packager: rpm }
+  - { dst: /usr/libexec/teleplay, type: dir, packager: rpm }
   - { dst: /usr/share/doc/teleplay, type: dir, packager: rpm }
 
 scripts:

@@ -2,7 +2,7 @@
 # The package installs this script as /usr/bin/teleplay. It runs each command that reads settings
 # like the service: with the settings in /etc/teleplay, and as the user teleplay, so that all files
 # in the data directory belong to that user.
-program=/usr/lib/teleplay/teleplay
+program=/usr/libexec/teleplay/teleplay
 
 for argument; do
   case $argument in -h | --help) exec $program "$@" ;; esac

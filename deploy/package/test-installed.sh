@@ -89,7 +89,7 @@ tar -xf "${new%.deb}.tar.gz"
 wait_for test -s fake.json
 jq -r '"TELEGRAM_API_ID=\(.api_id)", "TELEGRAM_API_HASH=\(.api_hash)", "TELEGRAM_BOT_TOKEN=\(.bots[0].token)",
   "TELEGRAM_STORAGE_CHANNEL_ID=\(.channel_id)", "AUTH_USERS=\(.users[0].id)", "TELEGRAM_DC_ADDR=\(.dc_addrs[0])",
-  "TELEGRAM_PUBLIC_KEY_FILE=\(.public_key_file)", "SERVER_PORT=80", "WEB_BASE_URL=http://127.0.0.1"' fake.json >>$settings
+  "TELEGRAM_PUBLIC_KEY_FILE=\(.public_key_file)", "SERVER_PORT=80", "PRIVATE_BIND=127.0.0.1:8081", "WEB_BASE_URL=http://127.0.0.1"' fake.json >>$settings
 echo "JWT_SECRET=$(od -An -N32 -tx1 /dev/urandom | tr -d ' \n')" >>$settings
 cp $settings settings.before
 control=$(jq -r .control_url fake.json)
@@ -109,7 +109,7 @@ echo "-- upgrade while the node runs"
 output=$(with_systemd dpkg --install "$new")
 expect "the service is restarted, and not stopped before" $'systemctl daemon-reload\nsystemctl restart teleplay.service' "$(grep ^systemctl <<<"$output")"
 expect "the program has the package's version" "teleplay $version linux/$arch *" "$(teleplay version)"
-expect "the program is static" '*not a dynamic executable*' "$(ldd /usr/lib/teleplay/teleplay 2>&1)"
+expect "the program is static" '*not a dynamic executable*' "$(ldd /usr/libexec/teleplay/teleplay 2>&1)"
 expect "systemd-analyze verify finds nothing" '' "$(systemd-analyze verify $unit 2>&1 || echo failed)"
 systemd-analyze security --offline=true --threshold=20 $unit | tail -n 1
 stop_node
@@ -145,7 +145,7 @@ echo "-- remove, install again, purge"
 before=$(data)
 expect "the library is in the data directory" '*teleplay.db*' "$before"
 expect "removal stops the service" '*systemctl stop teleplay.service*' "$(with_systemd dpkg --remove teleplay)"
-expect "removal deletes the program" '' "$(ls -d /usr/bin/teleplay /usr/lib/teleplay 2>/dev/null)"
+expect "removal deletes the program" '' "$(ls -d /usr/bin/teleplay /usr/libexec/teleplay 2>/dev/null)"
 expect "removal keeps the data and the settings" "$before$(sha256sum <settings.before)" "$(data)$(sha256sum <$settings)"
 expect "a new installation starts the service again" '*systemctl restart teleplay.service*' "$(with_systemd dpkg --install "$new")"
 start_node
