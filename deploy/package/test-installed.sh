@@ -18,7 +18,8 @@ touch node.log
 unit_value() { sed -n "s/^$1=//p" $unit; }
 
 # start_node [COMMAND] runs the unit's command with its user, directory and capability. Only the data
-# directory is writable, and the directory in the variable also_writable.
+# directory is writable, and the directory in the variable also_writable. It waits until the path in
+# the variable ready responds, by default /ready.
 start_node() {
   local capability
   capability=$(unit_value AmbientCapabilities | sed 's/^CAP_//' | tr '[:upper:]' '[:lower:]')
@@ -32,7 +33,7 @@ start_node() {
     --bounding-set="-all,+$capability" --inh-caps="+$capability" --ambient-caps="+$capability" \
     ${1:-$(unit_value ExecStart)} >>node.log 2>&1 &
   node=$!
-  wait_for http $url/ready
+  wait_for http "$url${ready-/ready}"
 }
 
 stop_node() {
@@ -156,3 +157,14 @@ dpkg --purge teleplay >/dev/null
 expect "purge keeps the data" "$before" "$(data)"
 expect "purge deletes the settings and the service" '' "$(ls -d /etc/teleplay /etc/systemd/system/*/teleplay.service 2>/dev/null)"
 expect "without systemd, the installation says how to start" '*sudo teleplay serve*' "$(dpkg --install "$new")"
+
+echo "-- the first start, with untouched settings"
+find /var/lib/teleplay -mindepth 1 -delete
+url=http://127.0.0.1:8000
+ready=/health start_node
+expect "the node shows the set-up page" "$url/setup" "$(http -o /dev/null -w '%{redirect_url}' $url/)"
+wait_for grep '/setup#k=' node.log
+expect "the last 20 lines of the log have its link" '*:8000/setup#k=*' "$(tail -n 20 node.log)"
+stop_node
+expect "setup in a terminal asks for the first value" '*API id*' "$(teleplay setup </dev/null 2>&1)"
+expect "and leaves no file of root" '' "$(find /var/lib/teleplay ! -user teleplay)"
