@@ -221,6 +221,7 @@ func dropFileIndexes(b *testing.B, p testDatabase) (create func()) {
 		}
 		definitions[name] = definition
 	}
+	delete(definitions, "files_shelf") // the triggers of the table need this index
 	for name := range definitions {
 		execute(b, raw, `DROP INDEX `+name)
 	}

@@ -167,11 +167,13 @@ function encode(file: string, args: string[]): void {
     cache,
     createHash('sha256').update(args.join(' ')).digest('hex') + extname(file),
   )
-  if (existsSync(kept)) return copyFileSync(kept, file)
-  execFileSync('ffmpeg', [...args, file])
-  mkdirSync(cache, { recursive: true })
-  copyFileSync(file, `${kept}.${process.pid}`)
-  renameSync(`${kept}.${process.pid}`, kept)
+  if (!existsSync(kept)) {
+    const unfinished = join(cache, `${process.pid}${extname(file)}`)
+    mkdirSync(cache, { recursive: true })
+    execFileSync('ffmpeg', [...args, unfinished])
+    renameSync(unfinished, kept)
+  }
+  copyFileSync(kept, file)
 }
 
 /** Real films for the test, made by ffmpeg. */
