@@ -3,6 +3,7 @@ package catalog_test
 import (
 	"cmp"
 	"fmt"
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -174,6 +175,7 @@ func benchMillion(b *testing.B, p testDatabase) {
 			if err := c.call(); err != nil { // the first call is not measured, because it fills the caches
 				b.Fatal(err)
 			}
+			runtime.GC() // filling the caches leaves much garbage
 			var took []float64
 			measure := func() {
 				began := time.Now()

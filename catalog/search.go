@@ -32,13 +32,7 @@ func (t *tx) search(user int32, q teleplay.FileQuery, from *cursor) (ids []int32
 		}
 		return ids, len(ids), false, nil
 	}
-	var watched map[int32]int64
-	if q.Sort == "watched_at" {
-		if watched, err = t.watchedAt(user); err != nil {
-			return nil, 0, false, err
-		}
-	}
-	return n.page(q, from, watched), len(n.found), true, nil
+	return n.page(q, from), len(n.found), true, nil
 }
 
 // find sets n.found to the files that have the folder and the kind of q and match its search words. It
@@ -61,7 +55,9 @@ func (n *searchIndex) find(q teleplay.FileQuery) {
 	if q.Folder != nil {
 		n.filter.ClearAll()
 		if at, known := n.folderAt[*q.Folder]; known {
-			n.folders[at].addFilesTo(&n.filter)
+			chosen := make([]uint64, len(n.folders))
+			chosen[at] = 1
+			n.addFilesIn(chosen, &n.filter)
 		}
 		n.matches.InPlaceIntersection(&n.filter)
 	}
@@ -71,21 +67,35 @@ func (n *searchIndex) find(q teleplay.FileQuery) {
 // findInFolders adds to files those for which the name of their folder, or of a folder above it,
 // contains the word.
 func (n *searchIndex) findInFolders(word string, files *bitset.BitSet) {
-	has := make([]bool, len(n.folders))
+	has := make([]uint64, len(n.folders))
 	for i, folder := range n.folders {
-		has[i] = strings.Contains(folder.text, word)
+		if strings.Contains(folder.text, word) {
+			has[i] = 1
+		}
 	}
-	if !slices.Contains(has, true) {
+	if !slices.Contains(has, 1) {
 		return
 	}
 	for i := range n.folders {
-		for at, depth := n.folders[i].parent, 0; !has[i] && at != 0 && depth < maxDepth; at, depth = n.folders[at].parent, depth+1 {
+		for at, depth := n.folders[i].parent, 0; has[i] == 0 && at != 0 && depth < maxDepth; at, depth = n.folders[at].parent, depth+1 {
 			has[i] = has[at]
 		}
-		if has[i] {
-			n.folders[i].addFilesTo(files)
-		}
 	}
+	n.addFilesIn(has, files)
+}
+
+// addFilesIn adds the files that are directly in some folders to a set. chosen has 1 for each of these
+// folders, and 0 for the others. Computing 64 bits at a time is several times faster than setting each.
+func (n *searchIndex) addFilesIn(chosen []uint64, files *bitset.BitSet) {
+	n.bits = n.bits[:0]
+	for folders := range slices.Chunk(n.inFolder, 64) {
+		var bits uint64
+		for i, folder := range folders {
+			bits |= chosen[folder] << (i & 63)
+		}
+		n.bits = append(n.bits, bits)
+	}
+	files.InPlaceUnion(bitset.From(n.bits))
 }
 
 // FindFolders returns the user's folders whose names contain all words of a search text, sorted by

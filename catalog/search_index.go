@@ -37,6 +37,8 @@ type searchIndex struct {
 	// given as the index of its entry. When a file changes, it gets a new entry.
 	ids       []int32   // the entries that load has read come first, oldest first
 	created   []float64 // when the file was added, in ms since 1970
+	watched   []float64 // when the user last watched the file, in ms since 1970; 0 = never
+	inFolder  []int32   // the index of the file's folder in folders
 	sizes     []float64
 	durations []float64
 	nameRanks []float64 // see searchIndex.nameRank
@@ -52,20 +54,13 @@ type searchIndex struct {
 	filter  bitset.BitSet // the files that meet one condition of the search
 	matches bitset.BitSet // the files that meet all conditions
 	found   []uint        // matches as a list
-	watched []float64     // see sortNumbers
+	bits    []uint64      // see addFilesIn
 }
 
 // searchFolder is a folder in the search index. A file is also found by the names of its folders.
 type searchFolder struct {
-	parent int32   // index of the parent folder in searchIndex.folders
-	text   string  // the indexed text of the folder's name
-	files  []int32 // the files directly in this folder
-}
-
-func (f *searchFolder) addFilesTo(set *bitset.BitSet) {
-	for _, file := range f.files {
-		set.Set(uint(file))
-	}
+	parent int32  // index of the parent folder in searchIndex.folders
+	text   string // the indexed text of the folder's name
 }
 
 // lockSearchIndex returns the user's search index, and the number of the newest event that the
@@ -95,7 +90,7 @@ func (n *searchIndex) update(t *tx, user int32, rev int64) error {
 	if outdated := len(n.ids) - int(n.current.Count()); n.ids == nil || rev-n.rev > maxEvents || outdated > len(n.ids)/2+maxNameUpdates {
 		return n.load(t, user, rev)
 	}
-	changed, err := list(t, scanID, `SELECT DISTINCT object_id FROM events WHERE user_id = $1 AND rev > $2 AND kind = 'file' LIMIT $3`, user, n.rev, maxNameUpdates+1)
+	changed, err := list(t, scanID, `SELECT DISTINCT object_id FROM events WHERE user_id = $1 AND rev > $2 AND kind IN ('file', 'progress') LIMIT $3`, user, n.rev, maxNameUpdates+1)
 	if err != nil {
 		return err
 	}
@@ -147,19 +142,20 @@ func (n *searchIndex) update(t *tx, user int32, rev int64) error {
 
 // nameRow has the columns of a file that the search index needs.
 type nameRow struct {
-	id, folder int32
-	created    time.Time
-	size       int64
-	duration   float64
-	kind       teleplay.FileKind
-	text, name string // the stored keys for searching and for sorting
+	id, folder       int32
+	created, watched time.Time
+	size             int64
+	duration         float64
+	kind             teleplay.FileKind
+	text, name       string // the stored keys for searching and for sorting
 }
 
-const selectNameRow = `SELECT id, coalesce(folder_id, 0), created_at, name_key, name_sort, file_size, duration, file_type
+const selectNameRow = `SELECT id, coalesce(folder_id, 0), created_at, name_key, name_sort, file_size, duration, file_type,
+	(SELECT p.updated_at FROM watch_progress p WHERE p.user_id = files.user_id AND p.file_id = files.id)
 	FROM files WHERE user_id = $1 AND deleted_at IS NULL `
 
 func scanNameRow(s scanner) (k nameRow, err error) {
-	err = s.Scan(&k.id, &k.folder, (*dbTime)(&k.created), &k.text, &k.name, &k.size, &k.duration, &k.kind)
+	err = s.Scan(&k.id, &k.folder, (*dbTime)(&k.created), &k.text, &k.name, &k.size, &k.duration, &k.kind, (*dbTime)(&k.watched))
 	return k, err
 }
 
@@ -167,11 +163,8 @@ func (n *searchIndex) load(t *tx, user int32, rev int64) error {
 	if err := n.loadFolders(t, user); err != nil {
 		return err
 	}
-	n.ids, n.created, n.sizes, n.durations, n.nameRanks, n.names = []int32{}, nil, nil, nil, nil, nil
+	n.ids, n.created, n.watched, n.inFolder, n.sizes, n.durations, n.nameRanks, n.names = []int32{}, nil, nil, nil, nil, nil, nil, nil
 	n.words, n.current, n.ofKind, n.byName = wordIndex{}, bitset.BitSet{}, map[teleplay.FileKind]*bitset.BitSet{}, nil
-	for i := range n.folders {
-		n.folders[i].files = nil
-	}
 	last := nameRow{created: time.UnixMilli(-1 << 40)}
 	for {
 		rows, err := list(t, scanNameRow, selectNameRow+`AND (created_at, id) > ($2, $3) ORDER BY created_at, id LIMIT $4`, user, dbTime(last.created), last.id, namesPerQuery)
@@ -214,12 +207,12 @@ func (n *searchIndex) loadFolders(t *tx, user int32) error {
 }
 
 func (n *searchIndex) add(k nameRow) {
-	at, folder := int32(len(n.ids)), &n.folders[n.folderAt[k.folder]]
+	at := int32(len(n.ids))
 	n.ids, n.created = append(n.ids, k.id), append(n.created, float64(k.created.UnixMilli()))
+	n.watched, n.inFolder = append(n.watched, float64(max(0, k.watched.UnixMilli()))), append(n.inFolder, n.folderAt[k.folder])
 	n.sizes, n.durations = append(n.sizes, float64(k.size)), append(n.durations, k.duration)
 	n.nameRanks, n.names = append(n.nameRanks, n.nameRank(k.name, k.id)), append(n.names, k.name)
 	n.words.add(k.text, at)
-	folder.files = append(folder.files, at)
 	n.current.Set(uint(at))
 	if n.ofKind[k.kind] == nil {
 		n.ofKind[k.kind] = &bitset.BitSet{}

@@ -25,9 +25,8 @@ func (a resultKey) compare(b resultKey) int {
 	return cmp.Or(strings.Compare(a.name, b.name), cmp.Compare(a.id, b.id))
 }
 
-// sortNumbers returns, for each file in n.found, the number in its key for a sort order. For the
-// parameter watched, see watchedAt.
-func (n *searchIndex) sortNumbers(sort string, watched map[int32]int64) []float64 {
+// sortNumbers returns, for each file, the number in its key for a sort order.
+func (n *searchIndex) sortNumbers(sort string) []float64 {
 	switch sort {
 	case "name":
 		return n.nameRanks
@@ -36,10 +35,6 @@ func (n *searchIndex) sortNumbers(sort string, watched map[int32]int64) []float6
 	case "duration":
 		return n.durations
 	case "watched_at":
-		n.watched = slices.Grow(n.watched[:0], len(n.ids))[:len(n.ids)]
-		for _, at := range n.found {
-			n.watched[at] = float64(watched[n.ids[at]])
-		}
 		return n.watched
 	}
 	return n.created
@@ -84,22 +79,9 @@ func (n *searchIndex) nameRank(name string, id int32) float64 {
 	return float64(rank) - 0.5
 }
 
-// watchedAt returns, for the id of each file that the user has begun, when the user last watched it,
-// in ms since 1970.
-func (t *tx) watchedAt(user int32) (map[int32]int64, error) {
-	watched := map[int32]int64{}
-	_, err := list(t, func(s scanner) (id int32, err error) {
-		var updated dbTime
-		err = s.Scan(&id, &updated)
-		watched[id] = time.Time(updated).UnixMilli()
-		return id, err
-	}, `SELECT file_id, updated_at FROM watch_progress WHERE user_id = $1`, user)
-	return watched, err
-}
-
 // page returns the ids of the search results on the page that q or the cursor selects. It returns one
 // result more than the page has, to show whether another page follows.
-func (n *searchIndex) page(q teleplay.FileQuery, from *cursor, watched map[int32]int64) (ids []int32) {
+func (n *searchIndex) page(q teleplay.FileQuery, from *cursor) (ids []int32) {
 	skip, take := (q.Page-1)*q.PerPage, q.PerPage+1
 	var last *resultKey
 	switch {
@@ -108,7 +90,7 @@ func (n *searchIndex) page(q teleplay.FileQuery, from *cursor, watched map[int32
 	case from != nil:
 		skip, last = 0, new(n.cursorKey(*from))
 	}
-	first := n.firstResults(q, last, skip+take, watched)
+	first := n.firstResults(q, last, skip+take)
 	for _, key := range first[min(skip, len(first)):] {
 		ids = append(ids, key.id)
 	}
@@ -118,12 +100,12 @@ func (n *searchIndex) page(q teleplay.FileQuery, from *cursor, watched map[int32
 // firstResults returns the first search results in the order of q, at most count. If last is not
 // nil, they are those that follow it. It is faster than sorting all results: whenever it has collected
 // twice as many as needed, it drops the later half, and then skips all results that would be in that half.
-func (n *searchIndex) firstResults(q teleplay.FileQuery, last *resultKey, count int, watched map[int32]int64) (first []resultKey) {
+func (n *searchIndex) firstResults(q teleplay.FileQuery, last *resultKey, count int) (first []resultKey) {
 	compare, sign := resultKey.compare, 1.0
 	if !q.Asc {
 		compare, sign = func(a, b resultKey) int { return b.compare(a) }, -1
 	}
-	numbers, byName, newestFirst := n.sortNumbers(q.Sort, watched), q.Sort == "name", q.Sort == "created_at" && !q.Asc
+	numbers, byName, newestFirst := n.sortNumbers(q.Sort), q.Sort == "name", q.Sort == "created_at" && !q.Asc
 	dropped, limit := false, math.Inf(1) // limit is sign times the number of the last result that was not dropped
 	for i := range n.found {
 		if !q.Asc {

@@ -97,6 +97,9 @@ func testSearchOrder(t *testing.T, tc *testCatalog) {
 			must(tc.SaveProgress(ctx, tc.a, f.ID, teleplay.ProgressUpdate{Position: 1, Duration: 9}))(t) // changes the length of the file
 		}
 	}
+	begun := must(tc.Files(ctx, tc.a, teleplay.FileQuery{Search: "film", Sort: "watched_at"}))(t).Files
+	ok(t, tc.ForgetProgress(ctx, tc.a, begun[1].ID)) // these two calls change only playback positions
+	must(tc.SaveProgress(ctx, tc.a, begun[3].ID, teleplay.ProgressUpdate{Position: 2}))(t)
 	same := func(q teleplay.FileQuery) teleplay.FileList {
 		t.Helper()
 		want := must(tc.Files(ctx, tc.a, q))(t)

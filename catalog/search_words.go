@@ -29,15 +29,20 @@ type indexedWord struct {
 	others     int32 // index of the word's other files in wordIndex.others; -1 = there are none
 }
 
-const pairGroups = 160
+const pairGroups = 180
 
-// pairGroup returns a number below pairGroups for the first two bytes of s. Each pair of digits has a
-// number of its own, because most words that belong to one file are numbers.
+// pairGroup returns a number below pairGroups for the first two bytes of s. Most words that belong to
+// one file contain a number. So each pair of digits has a group of its own, and no pair with a digit
+// shares a group with a pair of letters.
 func pairGroup(s string) int {
-	if first, second := s[0]-'0', s[1]-'0'; first < 10 && second < 10 {
+	first, second, hash := s[0]-'0', s[1]-'0', 31*int(s[0])+int(s[1])
+	switch {
+	case first < 10 && second < 10:
 		return int(10*first + second)
+	case first < 10 || second < 10:
+		return 100 + hash%19
 	}
-	return 100 + (31*int(s[0])+int(s[1]))%(pairGroups-100)
+	return 119 + hash%(pairGroups-119)
 }
 
 // add adds the words of a file's name, in the form that indexText returns.
