@@ -57,8 +57,9 @@ func (a *API) updateJoinedPeople(ctx context.Context, read func(context.Context)
 		return fmt.Errorf("read the list of allowed people: %w", err)
 	}
 	j.mu.Lock()
+	changed := false
 	if number > j.lastRead {
-		if !slices.Equal(ids, j.list()) {
+		if changed = !slices.Equal(ids, j.list()); changed {
 			j.ids.Store(&ids)
 			j.savedWith = ""
 		}
@@ -66,7 +67,9 @@ func (a *API) updateJoinedPeople(ctx context.Context, read func(context.Context)
 		a.saveJoinedPeople()
 	}
 	j.mu.Unlock()
-	a.disconnectUsers(a.hasLostAccess)
+	if changed {
+		a.disconnectUsers(a.hasLostAccess)
+	}
 	return nil
 }
 
