@@ -27,8 +27,8 @@ services:
 
   web:
     build:
-      context: deploy
-      dockerfile: web.Dockerfile
+      context: .
+      dockerfile: deploy/web.Dockerfile
       args:
         NODE_ADDRESS: backend:${SERVER_PORT:-${PORT:-8000}}
     restart: unless-stopped

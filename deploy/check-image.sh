@@ -20,7 +20,7 @@ wait_for() {
   local what=$1 end=$((SECONDS + 60))
   shift
   until "$@" >/dev/null 2>&1; do
-    ((SECONDS < end)) || fail "waited in vain for $what. The logs:"$'\n'"$(cat "$work"/*.log)"
+    ((SECONDS < end)) || fail "timed out waiting for $what. The logs:"$'\n'"$(cat "$work"/*.log)"
     sleep 0.2
   done
 }

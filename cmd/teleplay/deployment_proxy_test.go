@@ -16,6 +16,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/teleplay/teleplay/web"
 )
 
 // TestBehindProxies uses a node as a browser does, through nginx and Caddy with their files from
@@ -55,6 +57,19 @@ func TestProxiesForwardHeaders(t *testing.T) {
 	}
 }
 
+func TestNginxServesTheAppWithoutTheNode(t *testing.T) {
+	t.Parallel()
+	b := newProxyClient(t, ourProxies()[0].start(t, fmt.Sprintf("http://127.0.0.1:%d", freePort(t))))
+	page := b.text(b.send("GET", "/folder/7", "", 200))
+	if script := findAll(t, `src="(/assets/[^"]+)"`, page, 1)[0]; b.text(b.send("GET", script, "", 200)) == page {
+		t.Errorf("nginx sent index.html instead of %s", script)
+	}
+	for _, path := range []string{"/api/files", "/health", "/ready"} {
+		b.send("GET", path, "", 502)
+	}
+	b.send("POST", "/api/auth/refresh", "{}", 502)
+}
+
 // reverseProxy is nginx or Caddy. Its command listens at address, asks the server at the address node, and
 // writes only to dir.
 type reverseProxy struct {
@@ -72,7 +87,11 @@ const publicHost, clientAddress = "films.example.org", "127.0.0.7"
 const proxiedFileSize = 3 << 20
 
 func nginxWithOurFile(t *testing.T, dir, address, node string) *exec.Cmd {
-	server := strings.NewReplacer("listen 80;", "listen "+address+";", "listen [::]:80;", "", "127.0.0.1:8000", node).Replace(readRepoFile(t, "deploy/nginx.conf"))
+	app := filepath.Join(dir, "app")
+	if err := os.CopyFS(app, web.Files()); err != nil {
+		t.Fatal(err)
+	}
+	server := strings.NewReplacer("listen 80;", "listen "+address+";", "listen [::]:80;", "", "127.0.0.1:8000", node, "root /usr/share/teleplay;", "root "+app+";").Replace(readRepoFile(t, "deploy/nginx.conf"))
 	if strings.Count(server, "listen ") != 1 || !strings.Contains(server, address) || !strings.Contains(server, node) {
 		t.Fatalf("this test cannot replace the addresses in nginx.conf:\n%s", server)
 	}

@@ -9,7 +9,7 @@ license: MIT
 description: |-
   Streams a household's films from a private Telegram channel
   Send a file to your bot, and play it in a browser or on a television,
-  as if it lay on a local disk.
+  as if it were on a local disk.
 
 contents:
   - { src: "${FILES}/teleplay", dst: /usr/libexec/teleplay/teleplay, expand: true, file_info: { mode: 0755 } }

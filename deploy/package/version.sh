@@ -4,6 +4,8 @@
 set -euo pipefail
 
 tag=$(git describe --tags --match 'v[0-9]*' --abbrev=0 2>/dev/null) || tag=v0.0.0
+# If a commit is both a pre-release and a release, the release counts.
+tag=$(git -c versionsort.suffix=- tag --points-at "$tag^{commit}" --sort=-v:refname --list 'v[0-9]*' 2>/dev/null | sed -n 1p | grep .) || tag=v0.0.0
 modified=
 git diff --quiet HEAD || modified=.modified
 if [ -z "$modified" ] && git tag --points-at HEAD | grep -qxF "$tag"; then

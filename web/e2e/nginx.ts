@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect } from '@playwright/test'
 
-/** nginx in front of a node, with the file from deploy/. Only the addresses are others. */
+/** nginx in front of a node, with the file from deploy/. Only the addresses differ. */
 export class Nginx {
   private constructor(
     private readonly dir: string,
