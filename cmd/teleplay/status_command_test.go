@@ -36,14 +36,14 @@ func TestAdminStatusShowsRateLimit(t *testing.T) {
 		Checks map[string]struct{ OK bool }
 		Jobs   *struct{ Replies int }
 	}
-	eventually(t, "the status shows the rate limit", func() bool {
+	eventually(t, "the status shows the rate limit and the cached film", func() bool {
 		if err := f.api(t.Context(), http.MethodGet, "/api/admin/status", nil, &got); err != nil {
 			t.Fatal(err)
 		}
-		return got.Nodes[0].Bots[1].State == "resting"
+		return got.Nodes[0].Bots[1].State == "resting" && got.Nodes[0].Memory.Bytes >= 8<<20 // the node caches a chunk after it has sent its bytes
 	})
 	n := got.Nodes[0]
-	if n.Memory.Bytes < 8<<20 || n.Memory.Size != 64<<20 || len(n.Bots) != 3 || len(got.Checks) != 6 || got.Jobs == nil {
+	if n.Memory.Size != 64<<20 || len(n.Bots) != 3 || len(got.Checks) != 6 || got.Jobs == nil {
 		t.Errorf("the status for administrators has wrong values: %+v", got)
 	}
 	for i, b := range n.Bots {

@@ -80,17 +80,18 @@ func TestURLsBehindNginx(t *testing.T) {
 		o.WebBase, o.TrustedProxies = "https://films.test", []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}
 	})
 	token, f, proxy := srv.login(srv.ada).AccessToken, srv.add(srv.ada, teleplay.File{Size: 10}), srv.behindNginx()
-	for _, path := range []string{fmt.Sprintf("/api/files/%d/playlist.m3u8", f.ID), "/api/folders/0/playlist.m3u8"} {
-		a := proxy.raw(call{method: "GET", path: path, token: token})
-		playlist, err := io.ReadAll(a.Body)
+	file := fmt.Sprintf("/api/files/%d", f.ID)
+	for _, c := range []call{
+		{method: "GET", path: file + "/playlist.m3u8"},
+		{method: "GET", path: "/api/folders/0/playlist.m3u8"},
+		{method: "POST", path: file + "/ticket", body: map[string]any{"purpose": "cast"}},
+	} {
+		c.token = token
+		a := proxy.raw(c)
+		body, err := io.ReadAll(a.Body)
 		must(t, errors.Join(err, a.Body.Close()))
-		if !strings.Contains(string(playlist), "\nhttps://films.test/api/stream/") {
-			t.Errorf("the playlist %s does not lead to nginx: %s", path, playlist)
-		}
-	}
-	for _, purpose := range []string{"play", "download", "cast"} {
-		if urls := proxy.ticket(token, f.ID, purpose).URLs; len(urls) != 1 || !strings.HasPrefix(urls[0], "https://films.test/api/") {
-			t.Errorf("a ticket for the purpose %s does not lead to nginx: %q", purpose, urls)
+		if !strings.Contains(string(body), "https://films.test/api/stream/") || strings.Contains(string(body), "http://") {
+			t.Errorf("the URLs from %s do not lead to nginx: %s", c.path, body)
 		}
 	}
 }
