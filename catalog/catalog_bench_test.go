@@ -172,9 +172,11 @@ func benchMillion(b *testing.B, p testDatabase) {
 		}},
 	} {
 		b.Run(c.name, func(b *testing.B) {
-			if err := c.call(); err != nil { // the first call is not measured, because it fills the caches
+			first := time.Now()
+			if err := c.call(); err != nil { // the first call has no limit, because it fills the caches
 				b.Fatal(err)
 			}
+			firstTook := time.Since(first)
 			runtime.GC() // filling the caches leaves much garbage
 			var took []float64
 			measure := func() {
@@ -193,6 +195,7 @@ func benchMillion(b *testing.B, p testDatabase) {
 			slices.Sort(took)
 			p99 := took[(len(took)*99+99)/100-1]
 			b.ReportMetric(p99, "p99-ms")
+			b.ReportMetric(firstTook.Seconds(), "first-s")
 			if p99 >= c.limit {
 				missed = append(missed, fmt.Sprintf("%s: 99 %% of the calls took up to %.1f ms, must be less than %v ms", c.name, p99, c.limit))
 			}

@@ -42,7 +42,7 @@ var suite = map[string]func(*testing.T, *testCatalog){
 	"links": testLinks, "share": testShare, "bot codes": testBotCodes, "trash": testTrash, "trash expires": testTrashExpires, "purge keeps earlier trash": testPurgeKeepsEarlierTrash, "purge fails": testPurgeFails, "purge inside once": testPurgeInsideOnce, "wrong clock": testWrongClock, "restore together": testRestoreTogether,
 	"invalid text":  testInvalidText,
 	"import SQLite": testImportSQLite, "import PostgreSQL": testImportPostgres, "import repairs": testImportRepairs, "import nested too deep": testImportDeep, "import continues": testImportContinues, "import known files": testImportKnownFiles, "complete": testComplete,
-	"caches match tables": testCachesMatchTables, "search parts of words": testSearchPartsOfWords, "search after folder swap": testSearchAfterFolderSwap, "search after many changes": testSearchAfterManyChanges,
+	"caches match tables": testCachesMatchTables, "search after changes while loading": testSearchAfterChangesWhileLoading, "search parts of words": testSearchPartsOfWords, "search after folder swap": testSearchAfterFolderSwap, "search after many changes": testSearchAfterManyChanges,
 }
 
 // TestConcurrency runs the tests in which several goroutines use the catalog, on both databases. Only

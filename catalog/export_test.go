@@ -99,3 +99,12 @@ func (d *DB) CheckMigrator(ctx context.Context, epoch uint64) error {
 	}
 	return errors.Join(db.PingContext(ctx), db.Close())
 }
+
+// LoadSearchIndex loads a user's search index two names at a time, and calls between after each of its
+// transactions.
+func LoadSearchIndex(ctx context.Context, d *DB, user int32, between func()) error {
+	return d.cacheOf(user).index.load(user, 2, func(f func(*tx) error) error {
+		defer between()
+		return d.read(ctx, "load the search index", f)
+	})
+}

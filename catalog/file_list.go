@@ -108,10 +108,15 @@ func (d *DB) Files(ctx context.Context, user int32, q teleplay.FileQuery) (l tel
 	case len(q.Search) > maxName:
 		return l, teleplay.Fail(teleplay.ErrInvalid, "", "This search text is too long. Search for a part of the name.")
 	}
-	err = d.read(ctx, "list files", func(t *tx) error {
+	read := func(t *tx) error {
 		l, err = t.files(user, q, from)
 		return err
-	})
+	}
+	if q.Search != "" {
+		err = d.readWithIndex(ctx, "list files", user, read)
+	} else {
+		err = d.read(ctx, "list files", read)
+	}
 	return l, err
 }
 

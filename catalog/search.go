@@ -101,7 +101,7 @@ func (n *searchIndex) addFilesIn(chosen []uint64, files *bitset.BitSet) {
 // FindFolders returns the user's folders whose names contain all words of a search text, sorted by
 // name. The parameter most is the maximum number of folders.
 func (d *DB) FindFolders(ctx context.Context, user int32, search string, most int) (folders []teleplay.Folder, err error) {
-	err = d.read(ctx, "find folders", func(t *tx) error {
+	err = d.readWithIndex(ctx, "find folders", user, func(t *tx) error {
 		n, _, err := t.lockSearchIndex(user)
 		if err != nil {
 			return err

@@ -1,9 +1,10 @@
 package catalog
 
 import (
+	"context"
+	"errors"
 	"slices"
 	"sync"
-	"time"
 
 	"github.com/bits-and-blooms/bitset"
 	"github.com/teleplay/teleplay"
@@ -12,11 +13,13 @@ import (
 const (
 	// namesPerQuery is how many file names one query reads into the search index at most, so that
 	// the query ends within the time limit of the database.
-	namesPerQuery = 50_000
+	namesPerQuery = 10_000
 	// maxNameUpdates is how many changed files are updated one by one in the search index. After
 	// more changes the index reads all file names again, because each single update looks through
 	// all files.
 	maxNameUpdates = 200
+	// maxIndexLoads is how often one search loads the search index, if large changes keep outdating it.
+	maxIndexLoads = 3
 )
 
 // searchIndex is the search index of one user. It has the words of the names of the user's files
@@ -63,6 +66,44 @@ type searchFolder struct {
 	text   string // the indexed text of the folder's name
 }
 
+// errIndexOutdated means that a search index must read all file names again.
+var errIndexOutdated = errors.New("the search index is outdated")
+
+// readWithIndex is read for a function f that calls lockSearchIndex. It loads the search index before
+// the transaction, because a million names take longer than one transaction may. Loading continues if
+// ctx ends, so that the next search finds the index.
+func (d *DB) readWithIndex(ctx context.Context, what string, user int32, f func(*tx) error) error {
+	if d.outerTx(ctx) != nil {
+		return d.read(ctx, what, f)
+	}
+	for range maxIndexLoads {
+		if err := d.cacheOf(user).index.loadIfMissing(user, func(f func(*tx) error) error { return d.read(context.WithoutCancel(ctx), what, f) }); err != nil {
+			return err
+		}
+		outdated := false
+		err := d.read(ctx, what, func(t *tx) error {
+			err := f(t)
+			if outdated = errors.Is(err, errIndexOutdated); outdated {
+				return nil
+			}
+			return err
+		})
+		if !outdated {
+			return err
+		}
+	}
+	return unavailable("large changes of the library keep outdating the search index")
+}
+
+func (n *searchIndex) loadIfMissing(user int32, read func(func(*tx) error) error) error {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if n.ids != nil {
+		return nil
+	}
+	return n.load(user, namesPerQuery, read)
+}
+
 // lockSearchIndex returns the user's search index, and the number of the newest event that the
 // transaction sees. The index includes this event. The caller must unlock its mu.
 func (t *tx) lockSearchIndex(user int32) (n *searchIndex, rev int64, err error) {
@@ -70,8 +111,11 @@ func (t *tx) lockSearchIndex(user int32) (n *searchIndex, rev int64, err error) 
 		return nil, 0, err
 	}
 	n = &t.db.cacheOf(user).index
-	if t.writes {
-		n = &searchIndex{} // a write transaction may be undone, so its names must not get into the shared index
+	if t.writes { // a write transaction may be undone, so its names must not get into the shared index
+		n = &searchIndex{}
+		if err := n.loadIfMissing(user, func(f func(*tx) error) error { return f(t) }); err != nil {
+			return nil, 0, err
+		}
 	}
 	n.mu.Lock()
 	if n.ids == nil || n.rev < rev {
@@ -85,10 +129,10 @@ func (t *tx) lockSearchIndex(user int32) (n *searchIndex, rev int64, err error) 
 }
 
 // update brings the search index up to date with the user's events up to number rev, the newest
-// event that the transaction sees.
+// event that the transaction sees. It fails with errIndexOutdated if that is not possible.
 func (n *searchIndex) update(t *tx, user int32, rev int64) error {
 	if outdated := len(n.ids) - int(n.current.Count()); n.ids == nil || rev-n.rev > maxEvents || outdated > len(n.ids)/2+maxNameUpdates {
-		return n.load(t, user, rev)
+		return errIndexOutdated
 	}
 	changed, err := list(t, scanID, `SELECT DISTINCT object_id FROM events WHERE user_id = $1 AND rev > $2 AND kind IN ('file', 'progress') LIMIT $3`, user, n.rev, maxNameUpdates+1)
 	if err != nil {
@@ -99,10 +143,10 @@ func (n *searchIndex) update(t *tx, user int32, rev int64) error {
 		return err
 	}
 	if len(changed) > maxNameUpdates {
-		return n.load(t, user, rev)
+		return errIndexOutdated
 	}
 	if len(changed)+len(actions) > 0 {
-		n.changed = rev
+		n.changed = max(n.changed, rev)
 	}
 	if len(actions) > 0 {
 		if err := n.loadFolders(t, user); err != nil {
@@ -135,73 +179,7 @@ func (n *searchIndex) update(t *tx, user int32, rev int64) error {
 		return err
 	}
 	if total != int(n.current.Count()) || slices.Contains(actions, "removed") && slices.Contains(actions, "added") {
-		return n.load(t, user, rev)
-	}
-	return nil
-}
-
-// nameRow has the columns of a file that the search index needs.
-type nameRow struct {
-	id, folder       int32
-	created, watched time.Time
-	size             int64
-	duration         float64
-	kind             teleplay.FileKind
-	text, name       string // the stored keys for searching and for sorting
-}
-
-const selectNameRow = `SELECT id, coalesce(folder_id, 0), created_at, name_key, name_sort, file_size, duration, file_type,
-	(SELECT p.updated_at FROM watch_progress p WHERE p.user_id = files.user_id AND p.file_id = files.id)
-	FROM files WHERE user_id = $1 AND deleted_at IS NULL `
-
-func scanNameRow(s scanner) (k nameRow, err error) {
-	err = s.Scan(&k.id, &k.folder, (*dbTime)(&k.created), &k.text, &k.name, &k.size, &k.duration, &k.kind, (*dbTime)(&k.watched))
-	return k, err
-}
-
-func (n *searchIndex) load(t *tx, user int32, rev int64) error {
-	if err := n.loadFolders(t, user); err != nil {
-		return err
-	}
-	n.ids, n.created, n.watched, n.inFolder, n.sizes, n.durations, n.nameRanks, n.names = []int32{}, nil, nil, nil, nil, nil, nil, nil
-	n.words, n.current, n.ofKind, n.byName = wordIndex{}, bitset.BitSet{}, map[teleplay.FileKind]*bitset.BitSet{}, nil
-	last := nameRow{created: time.UnixMilli(-1 << 40)}
-	for {
-		rows, err := list(t, scanNameRow, selectNameRow+`AND (created_at, id) > ($2, $3) ORDER BY created_at, id LIMIT $4`, user, dbTime(last.created), last.id, namesPerQuery)
-		if err != nil {
-			return err
-		}
-		for _, k := range rows {
-			n.add(k)
-		}
-		if len(rows) < namesPerQuery {
-			n.rev, n.changed = rev, rev
-			n.rankNames()
-			return nil
-		}
-		last = rows[len(rows)-1]
-	}
-}
-
-// loadFolders reads the names of the user's folders. A folder that is already in the search index
-// keeps its place in n.folders, because the files refer to it.
-func (n *searchIndex) loadFolders(t *tx, user int32) error {
-	folders, err := list(t, scanFolder, selectFolder+`WHERE user_id = $1 AND deleted_at IS NULL`, user)
-	if err != nil {
-		return err
-	}
-	if n.folderAt == nil {
-		n.folderAt, n.folders = map[int32]int32{0: 0}, []searchFolder{{}}
-	}
-	for _, f := range folders {
-		if _, known := n.folderAt[f.ID]; !known {
-			n.folderAt[f.ID] = int32(len(n.folders))
-			n.folders = append(n.folders, searchFolder{})
-		}
-	}
-	for _, f := range folders {
-		folder := &n.folders[n.folderAt[f.ID]]
-		folder.parent, folder.text = n.folderAt[f.Parent], indexText(f.Name)
+		return errIndexOutdated
 	}
 	return nil
 }
@@ -209,7 +187,7 @@ func (n *searchIndex) loadFolders(t *tx, user int32) error {
 func (n *searchIndex) add(k nameRow) {
 	at := int32(len(n.ids))
 	n.ids, n.created = append(n.ids, k.id), append(n.created, float64(k.created.UnixMilli()))
-	n.watched, n.inFolder = append(n.watched, float64(max(0, k.watched.UnixMilli()))), append(n.inFolder, n.folderAt[k.folder])
+	n.watched, n.inFolder = append(n.watched, float64(max(0, k.watched.UnixMilli()))), append(n.inFolder, n.folderIndex(k.folder))
 	n.sizes, n.durations = append(n.sizes, float64(k.size)), append(n.durations, k.duration)
 	n.nameRanks, n.names = append(n.nameRanks, n.nameRank(k.name, k.id)), append(n.names, k.name)
 	n.words.add(k.text, at)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog"
 )
 
 // testSearch searches for what people type. Upper and lower case, accents, punctuation, the width of
@@ -143,6 +144,27 @@ func testSearchPartsOfWords(t *testing.T, tc *testCatalog) {
 		if got := must(tc.Files(t.Context(), tc.a, teleplay.FileQuery{Search: first + " " + second}))(t); got.Total != len(want) {
 			t.Fatalf("the search for %s %s found %q, want %q", first, second, fileNames(got.Files), want)
 		}
+	}
+}
+
+// testSearchAfterChangesWhileLoading changes the library between the transactions that load the search
+// index, at each possible moment.
+func testSearchAfterChangesWhileLoading(t *testing.T, tc *testCatalog) {
+	ctx := t.Context()
+	var files []int32
+	for i := range 5 {
+		files = append(files, tc.file(t, tc.a, fmt.Sprintf("film %d.mkv", i), 0).ID)
+	}
+	for moment := range 4 {
+		transactions, word := 0, "new"+strings.Repeat("x", moment+1)+"y"
+		ok(t, catalog.LoadSearchIndex(ctx, tc.DB, tc.a, func() {
+			if transactions++; transactions == moment+1 {
+				tc.file(t, tc.a, "film.mkv", tc.folder(t, tc.a, word, 0))
+				must(tc.ChangeFile(ctx, tc.a, files[moment], teleplay.FileChange{Name: ptr("film " + word)}))(t)
+			}
+		}))
+		equal(t, must(tc.Files(ctx, tc.a, teleplay.FileQuery{Search: word}))(t).Total, 2)
+		equal(t, must(tc.Files(ctx, tc.a, teleplay.FileQuery{Search: "film", Sort: "name"}))(t), must(tc.Files(ctx, tc.a, teleplay.FileQuery{Sort: "name"}))(t))
 	}
 }
 

@@ -1,0 +1,91 @@
+package catalog
+
+import (
+	"time"
+
+	"github.com/bits-and-blooms/bitset"
+	"github.com/teleplay/teleplay"
+)
+
+// nameRow has the columns of a file that the search index needs.
+type nameRow struct {
+	id, folder       int32
+	created, watched time.Time
+	size             int64
+	duration         float64
+	kind             teleplay.FileKind
+	text, name       string // the stored keys for searching and for sorting
+}
+
+const selectNameRow = `SELECT id, coalesce(folder_id, 0), created_at, name_key, name_sort, file_size, duration, file_type,
+	(SELECT p.updated_at FROM watch_progress p WHERE p.user_id = files.user_id AND p.file_id = files.id)
+	FROM files WHERE user_id = $1 AND deleted_at IS NULL `
+
+func scanNameRow(s scanner) (k nameRow, err error) {
+	err = s.Scan(&k.id, &k.folder, (*dbTime)(&k.created), &k.text, &k.name, &k.size, &k.duration, &k.kind, (*dbTime)(&k.watched))
+	return k, err
+}
+
+// load reads all names of a user, perQuery at a time. It calls read for each query, which may use another
+// transaction each time. The next update then repeats the changes from the time of loading.
+func (n *searchIndex) load(user int32, perQuery int, read func(func(*tx) error) error) error {
+	if err := read(func(t *tx) (err error) {
+		if n.rev, err = t.rev(user); err != nil {
+			return err
+		}
+		return n.loadFolders(t, user)
+	}); err != nil {
+		return err
+	}
+	n.ids, n.created, n.watched, n.inFolder, n.sizes, n.durations, n.nameRanks, n.names = []int32{}, nil, nil, nil, nil, nil, nil, nil
+	n.words, n.current, n.ofKind, n.byName = wordIndex{}, bitset.BitSet{}, map[teleplay.FileKind]*bitset.BitSet{}, nil
+	last := nameRow{created: time.UnixMilli(-1 << 40)}
+	for {
+		var rows []nameRow
+		if err := read(func(t *tx) (err error) {
+			if n.changed, err = t.rev(user); err != nil {
+				return err
+			}
+			rows, err = list(t, scanNameRow, selectNameRow+`AND (created_at, id) > ($2, $3) ORDER BY created_at, id LIMIT $4`, user, dbTime(last.created), last.id, perQuery)
+			return err
+		}); err != nil {
+			n.ids = nil
+			return err
+		}
+		for _, k := range rows {
+			n.add(k)
+		}
+		if len(rows) < perQuery {
+			n.rankNames()
+			return nil
+		}
+		last = rows[len(rows)-1]
+	}
+}
+
+// loadFolders reads the names of the user's folders. A folder that is already in the search index
+// keeps its place in n.folders, because the files refer to it.
+func (n *searchIndex) loadFolders(t *tx, user int32) error {
+	folders, err := list(t, scanFolder, selectFolder+`WHERE user_id = $1 AND deleted_at IS NULL`, user)
+	if err != nil {
+		return err
+	}
+	if n.folderAt == nil {
+		n.folderAt, n.folders = map[int32]int32{0: 0}, []searchFolder{{}}
+	}
+	for _, f := range folders {
+		at, parent := n.folderIndex(f.ID), n.folderIndex(f.Parent)
+		n.folders[at] = searchFolder{parent, indexText(f.Name)}
+	}
+	return nil
+}
+
+// folderIndex returns the index of a folder in n.folders. It adds a folder that is not there, without a
+// name.
+func (n *searchIndex) folderIndex(id int32) int32 {
+	if _, known := n.folderAt[id]; !known {
+		n.folderAt[id] = int32(len(n.folders))
+		n.folders = append(n.folders, searchFolder{})
+	}
+	return n.folderAt[id]
+}
