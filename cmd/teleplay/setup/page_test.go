@@ -1,8 +1,10 @@
 package setup
 
 import (
+	"archive/zip"
 	"context"
 	"errors"
+	"io/fs"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -117,6 +119,21 @@ func TestSteps(t *testing.T) {
 	<-b.page.Wizard.Done()
 	b.want("/api/setup/back", `{"step":3}`, 409, "other_step")
 	b.want("/api/setup/answer", `{"step":3}`, 409, "other_step")
+}
+
+// A program from "go install" and the container image have the web app only as an archive.
+func TestWebAppFromArchive(t *testing.T) {
+	archive, err := zip.OpenReader("../../../web/dist.zip")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer archive.Close()
+	b := newBrowser(t, newTestPage())
+	b.page.Web = archive
+	b.want("/setup", "", 200, "<title>TelePlay</title>")
+	scripts, _ := fs.Glob(archive, "assets/setup-screen-*.js")
+	b.want("/"+scripts[0], "", 200, "/api/setup/")
+	b.want("/assets/missing.js", "", 404, "")
 }
 
 func TestTerminal(t *testing.T) {
