@@ -143,10 +143,7 @@ func (g *guide) run(ctx context.Context, p *program, page http.Handler, ask func
 		w.Header().Set("Content-Type", "application/json")
 		fmt.Fprintln(w, `{"status":"healthy"}`)
 	})
-	server := &http.Server{
-		Handler: mux, ReadHeaderTimeout: 10 * time.Second, WriteTimeout: 2 * time.Minute, IdleTimeout: time.Minute,
-		BaseContext: func(net.Listener) context.Context { return ctx }, ErrorLog: slog.NewLogLogger(slog.DiscardHandler, slog.LevelError),
-	}
+	server := newSetupServer(ctx, mux)
 	served := make(chan error, 1)
 	go func() { served <- server.Serve(ln) }()
 	err = ask()
@@ -159,4 +156,13 @@ func (g *guide) run(ctx context.Context, p *program, page http.Handler, ask func
 	g.wizard.Close()
 	g.close()
 	return err
+}
+
+// newSetupServer returns a server whose requests end with ctx. Everybody can connect to it, so the time
+// limit for reading includes the body. A response may take longer, because a step waits for Telegram.
+func newSetupServer(ctx context.Context, h http.Handler) *http.Server {
+	return &http.Server{
+		Handler: h, ReadTimeout: 10 * time.Second, WriteTimeout: 2 * time.Minute, IdleTimeout: time.Minute,
+		BaseContext: func(net.Listener) context.Context { return ctx }, ErrorLog: slog.NewLogLogger(slog.DiscardHandler, slog.LevelError),
+	}
 }

@@ -3,12 +3,15 @@ package main
 import (
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/teleplay/teleplay/cmd/teleplay/setup"
 )
@@ -242,5 +245,47 @@ func TestSetupAdministrator(t *testing.T) {
 		if got := fmt.Sprint(g.settings.AuthUsers, err); !strings.Contains(got, c.want) {
 			t.Errorf("with %+v, choosing the user 2 gave %s", c, got)
 		}
+	}
+}
+
+// channelListener is a listener that accepts the connections in a channel until the channel is closed.
+type channelListener chan net.Conn
+
+func (l channelListener) Accept() (net.Conn, error) {
+	if c, ok := <-l; ok {
+		return c, nil
+	}
+	return nil, net.ErrClosed
+}
+func (l channelListener) Close() error   { close(l); return nil }
+func (l channelListener) Addr() net.Addr { return &net.TCPAddr{} }
+
+// The set-up must not wait forever for the body of a request, but a step may take longer than that wait.
+func TestSetupServerTimeLimits(t *testing.T) {
+	for body, want := range map[string]string{"{": "no body", "{}": "tested"} {
+		synctest.Test(t, func(t *testing.T) {
+			server := newSetupServer(t.Context(), http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+				if _, err := io.ReadAll(r.Body); err != nil {
+					fmt.Fprint(w, "no body")
+					return
+				}
+				select {
+				case <-time.After(loginTimeout):
+					fmt.Fprint(w, "tested")
+				case <-r.Context().Done():
+				}
+			}))
+			client, accepted := net.Pipe()
+			ln := make(channelListener, 1)
+			ln <- accepted
+			go server.Serve(ln)
+			defer server.Close()
+			defer client.Close()
+			client.SetDeadline(time.Now().Add(time.Minute))
+			fmt.Fprint(client, "POST / HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: 2\r\n\r\n"+body)
+			if got, err := io.ReadAll(client); !strings.HasSuffix(string(got), want) {
+				t.Errorf("the body %s got the response %q (%v), want %q", body, got, err, want)
+			}
+		})
 	}
 }
