@@ -13,6 +13,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/teleplay/teleplay/privilege"
 )
 
 // validSettings returns settings without a problem.
@@ -112,7 +114,7 @@ func TestAddresses(t *testing.T) {
 func TestDefaultHostHasBothIPVersions(t *testing.T) {
 	probe, err := net.Listen("tcp", "[::1]:0")
 	if err != nil {
-		t.Skip("this machine has no IPv6")
+		privilege.Missing(t, "IPv6 on the loopback interface")
 	}
 	probe.Close()
 	for _, host := range []string{"", "::"} {
