@@ -9,7 +9,7 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
-// joinedPeople has the Telegram ids of the people whom administrators have allowed. It is a copy of
+// joinedPeople has the Telegram ids of the people that administrators have allowed. It is a copy of
 // what the catalog stores, so the bot knows these people also while the catalog is unavailable.
 type joinedPeople struct {
 	reading sync.Mutex // only one goroutine reads the catalog at a time, so that an older list never replaces a newer one
@@ -24,7 +24,7 @@ func (b *Bot) isAllowed(p teleplay.Person) bool {
 
 func (b *Bot) isAdmin(user teleplay.User) bool { return slices.Contains(b.o.Admins, user.TelegramID) }
 
-// readJoinRequests returns all join requests in the catalog, and updates whom isAllowed accepts.
+// readJoinRequests returns all join requests in the catalog, and updates the list that isAllowed uses.
 func (b *Bot) readJoinRequests(ctx context.Context) ([]teleplay.JoinRequest, error) {
 	b.joined.reading.Lock()
 	defer b.joined.reading.Unlock()

@@ -135,7 +135,7 @@ func personMessage(r teleplay.JoinRequest) teleplay.Outgoing {
 	m := describeRequest(r)
 	switch r.State {
 	case teleplay.JoinWaiting:
-		m.Text += "\n\nEverybody can choose any name in Telegram. Allow only people whom you expect."
+		m.Text += "\n\nEverybody can choose any name in Telegram. Press Allow only if you expect this request."
 		m.Buttons = [][]teleplay.Button{{{Text: "Allow", Data: "joinyes:" + id(r.ID)}, {Text: "No", Data: "joinno:" + id(r.ID)}}}
 	case teleplay.JoinAllowed:
 		m.Text += "\n\nRemove ends this person's access within a minute. It deletes no files."
@@ -158,7 +158,7 @@ func allPeopleButton() []teleplay.Button {
 	return []teleplay.Button{{Text: "All people", Data: "people:1"}}
 }
 
-// describeRequest returns a message that says who has asked to join and what was decided.
+// describeRequest returns a message with the person and the state of a join request.
 func describeRequest(r teleplay.JoinRequest) teleplay.Outgoing {
 	m := appendCode(teleplay.Outgoing{}, personName(r.Person))
 	m.Text += map[teleplay.JoinState]string{

@@ -54,8 +54,8 @@ func (b *Bot) ownRequest(r teleplay.JoinRequest) teleplay.Outgoing {
 	return say(fmt.Sprintf("This library is private. I have passed on your request to join, and I'll tell you the answer here. Your Telegram id is %d.", r.Person.ID))
 }
 
-// joinNotice returns the message about a join request for a chat: that of the person who has asked,
-// or that of an administrator.
+// joinNotice returns the message about a join request for a chat. The chat belongs to the person
+// in the request, or to an administrator.
 func (b *Bot) joinNotice(ctx context.Context, chat int64, r teleplay.JoinRequest) (teleplay.Outgoing, error) {
 	if chat == r.Person.ID {
 		return b.ownRequest(r), nil

@@ -69,7 +69,7 @@ type searchFolder struct {
 // errIndexOutdated means that a search index must read all file names again.
 var errIndexOutdated = errors.New("the search index is outdated")
 
-// readWithIndex is read for a function f that calls lockSearchIndex. It loads the search index before
+// readWithIndex runs f as read does. f may call lockSearchIndex. The search index is loaded before
 // the transaction, because a million names take longer than one transaction may. Loading continues if
 // ctx ends, so that the next search finds the index.
 func (d *DB) readWithIndex(ctx context.Context, what string, user int32, f func(*tx) error) error {

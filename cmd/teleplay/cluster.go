@@ -171,7 +171,7 @@ func (c *cluster) handleEnded(ctx context.Context, _ [32]byte, _ []byte) ([]byte
 	return nil, errStarting
 }
 
-// handlePeople answers another node that asks whom administrators have allowed to use the library.
+// handlePeople sends another node the list of people that administrators have allowed.
 func (c *cluster) handlePeople(ctx context.Context, _ [32]byte, _ []byte) ([]byte, error) {
 	if apiServer := c.api(); apiServer != nil {
 		return apiServer.JoinedPeople(ctx)

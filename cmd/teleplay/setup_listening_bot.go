@@ -56,7 +56,7 @@ func listenAsBot(ctx context.Context, o telegram.Options, token botToken, userna
 	return b, nil
 }
 
-// addSender notes who has written. A stranger can have the operator's name, so the sender of the password
+// addSender notes the sender of a message. A stranger can have the operator's name, so the sender of the password
 // replaces all others.
 func (b *listeningBot) addSender(u teleplay.Update) {
 	b.mu.Lock()
@@ -69,7 +69,7 @@ func (b *listeningBot) addSender(u teleplay.Update) {
 	}
 }
 
-// people returns who has written to the bot.
+// people returns the senders of the messages to the bot.
 func (b *listeningBot) people() []teleplay.Person {
 	b.mu.Lock()
 	defer b.mu.Unlock()
