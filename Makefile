@@ -140,12 +140,13 @@ soak: toolchain deps web/dist/index.html ## runs the long variants of the tests,
 	TELEPLAY_SOAK=1 $(GO) test -count=1 -timeout 60m ./catalog ./telegram ./telegram/fake
 	TELEPLAY_CASES=$(SOAK_CASES) $(GO) test -count=1 -timeout 60m -v -run '^TestSchemathesis$$' ./node/api
 
-bench: ## runs the benchmarks and checks their limits; needs an idle machine
+bench: web/dist/index.html ## runs the benchmarks and checks their limits; needs an idle machine
 	@rm -rf bin/bench && mkdir -p bin/bench
 	@$(GO) build -buildvcs=auto -o bin/ ./cmd/tpbench ./cmd/teleplay
 	@failed=; \
 	for b in $(BENCHES); do bin/tpbench $$b --json bin/bench/$$b.json | tee -a bin/bench/tables.txt || failed+=" $$b"; done; \
 	$(GO) test -run '^$$' -bench . -benchmem $$(grep -rl --include='*_test.go' --exclude-dir=node_modules '^func Benchmark' . | xargs -n1 dirname | sort -u) || failed+=" go-benchmarks"; \
+	(cd web && TELEPLAY_BENCH=1 $(NPM) run --silent e2e -- --workers=1 --grep @bench) | tee -a bin/bench/tables.txt || failed+=" browser"; \
 	test -z "$$failed" || { echo "failed:$$failed"; exit 1; }
 
 clean: ## removes all build output

@@ -1,6 +1,7 @@
 import { basename } from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
 import { Demo, Films } from './demo'
+import { limit } from './limits'
 import { pictures, plays, video } from './screen'
 
 let demo: Demo
@@ -45,7 +46,7 @@ for (const { name, index, signal } of [
   { name: 'frozen', index: 2, signal: 'SIGSTOP' },
   { name: 'killed, and has the library', index: 0, signal: 'SIGKILL' },
 ] as const)
-  test(`the page’s node is ${name}: the film plays on at another one`, async ({ page }) => {
+  test(`the page’s node is ${name}: the film plays on at another one @bench`, async ({ page }) => {
     const node = demo.ready.nodes[index]
     if (!node) throw new Error('no such node')
     const answer = await demo.say('/web')
@@ -78,8 +79,9 @@ for (const { name, index, signal } of [
         .toBeGreaterThan(ahead + 5)
       const { stood, jumped } = await measured(page)
       await shot('after')
-      test.info().annotations.push({ type: 'the picture stood', description: `${stood} ms` })
-      expect(stood).toBeLessThan(2_000)
+      limit(`standing picture when the node is ${name}`, stood, 2_000)
+      // The app has changed the node by itself: the player's own patience ends after 8 s.
+      expect(stood).toBeLessThan(8_000)
       expect(jumped).toBeLessThan(1)
       const [first, last] = [parts[0], parts.at(-1)]
       expect(first?.origin).toBe(node.url)
