@@ -4,8 +4,10 @@ import { QueryClientProvider } from '@tanstack/react-query'
 import { RouterProvider } from '@tanstack/react-router'
 import { StrictMode } from 'react'
 import { createRoot } from 'react-dom/client'
+import { startFocusKeeper } from './focus-keeper'
 import { leadToLogin } from './lead-to-login'
 import { makeQueryClient } from './query-client'
+import { startRemoteControl } from './remote-control'
 import { makeRouter } from './router'
 
 // AbortSignal.any is the newest function that the app needs: a browser that has it lacks nothing.
@@ -20,6 +22,8 @@ function start() {
   const client = makeQueryClient()
   const router = makeRouter()
   leadToLogin(router, client)
+  startFocusKeeper(() => router.history.location.state.__TSR_key ?? '')
+  startRemoteControl(() => router.history.back())
 
   createRoot(document.getElementById('root') ?? document.body).render(
     <StrictMode>

@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useId, useRef, useState } from 'react'
-import { keepFocus } from '@/lib/keep-focus'
+import { keepFocus } from '@/lib/focus'
 import styles from './dialog.module.css'
 
 interface DialogProps {
