@@ -27,6 +27,10 @@ export interface Schemas {
     last_active: string
     admin: boolean
   }
+  Person: {
+    id: number
+    name: string
+  }
   File: {
     id: number
     user_id: number
@@ -96,6 +100,12 @@ export interface Schemas {
     total_count: number
     /** The newest files. Fewer if a response has more than 1,000 folders. */
     preview_files: Array<Schemas['File']>
+    /** What the user may do in the folder: everything; view and add files and folders; only view. */
+    access: 'owner' | 'add' | 'view'
+    /** The name of the owner; null = the folder belongs to the user. */
+    owner_name: string | null
+    /** For the owner: this very folder has shares. For a member: this is the top folder of a share; its parent_id is null. */
+    shared: boolean
   }
   Tree: {
     id: number
@@ -112,6 +122,12 @@ export interface Schemas {
     /** The newest files. Fewer if a response has more than 1,000 folders. */
     preview_files: Array<Schemas['File']>
     children: Array<Schemas['Tree']>
+    /** What the user may do in the folder: everything; view and add files and folders; only view. */
+    access: 'owner' | 'add' | 'view'
+    /** The name of the owner; null = the folder belongs to the user. */
+    owner_name: string | null
+    /** For the owner: this very folder has shares. For a member: this is the top folder of a share; its parent_id is null. */
+    shared: boolean
   }
   FolderView: {
     /** 0 = the root folder; only in a FolderView. */
@@ -137,6 +153,18 @@ export interface Schemas {
     parent_path: Array<Schemas['Folder']>
     /** null = this is the last page. */
     next_cursor: string | null
+    /** What the user may do in the folder: everything; view and add files and folders; only view. */
+    access: 'owner' | 'add' | 'view'
+    /** The name of the owner; null = the folder belongs to the user. */
+    owner_name: string | null
+    /** For the owner: this very folder has shares. For a member: this is the top folder of a share; its parent_id is null. */
+    shared: boolean
+  }
+  FolderShare: {
+    /** null = everybody who may use this library. */
+    user_id: number | null
+    /** true = the member may add files and folders. They then belong to the owner of the folder. */
+    can_add: boolean
   }
   FileList: {
     files: Array<Schemas['File']>
@@ -147,6 +175,25 @@ export interface Schemas {
     next_cursor: string | null
     /** Only with fields=id: up to 10,000 IDs; `files` is then empty. */
     ids?: Array<number>
+  }
+  /** Two or more episodes whose names have the same series. The cover is the first episode with a thumbnail, or else the first episode. */
+  Series: {
+    /** Identifies the series; safe in the path of a URL. */
+    key: string
+    name: string
+    episodes: number
+    seasons: number
+    /** Number of episodes that the user has watched to the end. */
+    watched: number
+    cover: Schemas['File']
+    /** The episode to continue or start with; null = all are watched. */
+    next: Schemas['File'] | null
+    file_ids: Array<number>
+  }
+  SeriesView: {
+    series: Schemas['Series']
+    /** The episodes in their order. */
+    files: Array<Schemas['File']>
   }
   Duplicate: {
     /** Sorted by age, oldest first. */
@@ -301,6 +348,8 @@ export interface Schemas {
     deleted: number
     /** IDs of files that do not exist or belong to another user. */
     missing: Array<number>
+    /** All files that were deleted, with their subtitles. */
+    ids: Array<number>
   }
   Moved: {
     message: string
@@ -308,6 +357,8 @@ export interface Schemas {
     moved: number
     /** IDs of files that do not exist or belong to another user. */
     missing: Array<number>
+    /** All files that were moved, with their subtitles. Files that were in the folder already are left out. */
+    ids: Array<number>
   }
   Storage: {
     /** Total size in bytes, without the trash. */
@@ -624,17 +675,32 @@ export interface Schemas {
     file_name?: string | null
     /** 0 = the root folder. */
     folder_id?: number | null
+    /** Each person has their own favourites, also among shared files. */
+    favorite?: boolean | null
+    /** true = the subtitle files of a video are changed with it. */
+    with_subtitles?: boolean
   }
   /** The IDs, as an array or in the field ids. */
   BatchIDs:
     | Array<number>
     | {
         ids?: Array<number>
+        /** true = the subtitle files of a video are changed with it. */
+        with_subtitles?: boolean
       }
   BatchMove: {
     ids?: Array<number>
     /** null or 0 = the root folder. */
     folder_id?: number | null
+    /** true = the subtitle files of a video are changed with it. */
+    with_subtitles?: boolean
+  }
+  /** Missing marks stay unchanged. IDs of files that the user cannot see are ignored. */
+  BatchMark: {
+    ids: Array<number>
+    favorite?: boolean
+    /** true = watched to the end; false = the playback position is deleted. */
+    watched?: boolean
   }
   AddFolder: {
     name: string
@@ -646,6 +712,13 @@ export interface Schemas {
     name?: string | null
     /** 0 = the root folder. */
     parent_id?: number | null
+  }
+  SetShares: {
+    shares: Array<Schemas['FolderShare']>
+  }
+  SetThumbnail: {
+    /** A JPEG in base64, at most 1920 pixels wide and high. */
+    jpeg: string
   }
   Prepare: {
     /** The position in seconds from which the file will be played. Default: where the user has stopped. */
@@ -846,13 +919,20 @@ export interface Operations {
     body: undefined
     answer: undefined
   }
-  /** List files: those in the root folder by default, or those in all folders with search or file_type. */
+  /** List files: those in the root folder by default, or those in all folders with search, file_type, favorite or watched. */
   'GET /api/files': {
     path: undefined
     query: {
       folder_id?: number
       file_type?: string
       search?: string
+      favorite?: '0' | '1'
+      watched?: '0' | '1'
+      min_size?: number
+      max_size?: number
+      recursive?: '0' | '1'
+      hide_subtitles?: '0' | '1'
+      hide_episodes?: '0' | '1'
       sort?: 'created_at' | 'name' | 'size' | 'duration' | 'watched_at'
       order?: 'asc' | 'desc'
       page?: number
@@ -905,6 +985,13 @@ export interface Operations {
     body: Schemas['BatchMove']
     answer: Schemas['Moved']
   }
+  /** Mark several files as favourites or as watched, for this user only. */
+  'POST /api/files/batch-mark': {
+    path: undefined
+    query: undefined
+    body: Schemas['BatchMark']
+    answer: Schemas['Message']
+  }
   /** Get one file. */
   'GET /api/files/{id}': {
     path: { id: number }
@@ -912,7 +999,7 @@ export interface Operations {
     body: undefined
     answer: Schemas['File']
   }
-  /** Rename or move a file. */
+  /** Rename or move a file, or mark it as a favourite. */
   'PATCH /api/files/{id}': {
     path: { id: number }
     query: undefined
@@ -1031,6 +1118,20 @@ export interface Operations {
     body: undefined
     answer: Schemas['Found']
   }
+  /** List the series that the files directly in a folder form, or all files that the user may see. */
+  'GET /api/series': {
+    path: undefined
+    query: { folder_id?: number }
+    body: undefined
+    answer: Array<Schemas['Series']>
+  }
+  /** Get a series with its episodes in all folders that the user may see. */
+  'GET /api/series/{key}': {
+    path: { key: string }
+    query: undefined
+    body: undefined
+    answer: Schemas['SeriesView']
+  }
   /** List folders by name: those in the root folder, those in parent_id, or all. */
   'GET /api/folders': {
     path: undefined
@@ -1094,12 +1195,33 @@ export interface Operations {
     body: Schemas['ChangeFolder']
     answer: Schemas['Folder']
   }
-  /** Move a folder with its contents to the trash, or delete it permanently. */
+  /** Move a folder with its contents to the trash, or delete it permanently. A member only takes the top folder of a share off their own list; /api/trash/restore puts it back. */
   'DELETE /api/folders/{id}': {
     path: { id: number }
     query: { move_files_to?: number; permanent?: '0' | '1' }
     body: undefined
     answer: Schemas['Message']
+  }
+  /** List with whom a folder is shared. Only for its owner. */
+  'GET /api/folders/{id}/shares': {
+    path: { id: number }
+    query: undefined
+    body: undefined
+    answer: Array<Schemas['FolderShare']>
+  }
+  /** Replace the shares of a folder. Only for its owner. The streams of a share that ends stop within a minute. */
+  'PUT /api/folders/{id}/shares': {
+    path: { id: number }
+    query: undefined
+    body: Schemas['SetShares']
+    answer: Array<Schemas['FolderShare']>
+  }
+  /** List the other people who may use this library. */
+  'GET /api/people': {
+    path: undefined
+    query: undefined
+    body: undefined
+    answer: Array<Schemas['Person']>
   }
   /** Get a folder with its contents and the path to it. */
   'GET /api/tv/folder/{id}': {
@@ -1142,6 +1264,13 @@ export interface Operations {
     query: { w?: 160 | 320 | 640 }
     body: undefined
     answer: undefined
+  }
+  /** Send a picture as the thumbnail of a video or image that has none. An existing thumbnail stays. */
+  'PUT /api/thumbnail/{id}': {
+    path: { id: number }
+    query: undefined
+    body: Schemas['SetThumbnail']
+    answer: Schemas['File']
   }
   /** Get a thumbnail of the file. */
   'GET /api/stream/{id}/thumbnail': {
