@@ -1,6 +1,10 @@
 package teleplay
 
-import "time"
+import (
+	"cmp"
+	"strings"
+	"time"
+)
 
 // FileKind says whether apps show a file as a video, as audio, as a document or as an image.
 type FileKind string
@@ -16,7 +20,7 @@ const (
 // and Size are enough to read them.
 type File struct {
 	ID      int32
-	User    int32
+	User    int32 // id of the owner
 	Folder  int32 // id of the folder that contains the file; 0 = the root folder
 	Message int32 // id of the file's message in the storage channel
 	Size    int64
@@ -37,9 +41,13 @@ type File struct {
 	Placeholder []byte    // tiny JPEG that apps show while the file's thumbnail loads; nil = none
 	ThumbETag   string    // ETag of the file's thumbnail; "" = the catalog has no thumbnail, perhaps because the bot has not downloaded it yet
 	Progress    *Progress // how far the user has watched the file; nil = the user has not begun it
+	Favorite    bool      // true = the file is one of the user's favourites
 	// Link is the public link that apps show with this file, even if the link has expired; nil =
-	// none. Its field Created is not set.
+	// none, or the user is not the owner. Its field Created is not set.
 	Link *Link
+	// Share is the id of the share through which the user sees the file; 0 = the user is the owner.
+	// It is set only for single files and in playlists, from which tickets are made.
+	Share int32
 }
 
 // Detected is what the bytes of a file say about it.
@@ -51,8 +59,8 @@ type Detected struct {
 // Folder is a folder in a user's library.
 type Folder struct {
 	ID      int32
-	User    int32
-	Parent  int32 // id of the parent folder; 0 = the root folder
+	User    int32 // id of the owner
+	Parent  int32 // id of the parent folder; 0 = the root folder, where a member also finds the top folder of a share
 	Name    string
 	Created time.Time
 	Updated time.Time
@@ -60,6 +68,10 @@ type Folder struct {
 	Files   int    // number of files in the folder, without those in its subfolders
 	Total   int    // number of files in the folder and all its subfolders
 	Preview []File // the newest files in the folder and its subfolders, newest first, at most 4
+
+	Access    Access // what the user may do in the folder
+	OwnerName string // "" = the user is the owner
+	Shared    bool   // for the owner: this very folder has shares; for a member: this is the top folder of a share
 }
 
 // Trashed is one entry in the list of a user's trash: a file, or a folder together with everything
@@ -72,6 +84,9 @@ type Trashed struct {
 	Size    int64     // total size of the trashed file, or of all files in the trashed folder, in bytes
 	Deleted time.Time // when the file or folder was moved to the trash
 	Purge   time.Time // when the file or folder will be deleted for good
+	// OwnerName is set for a shared folder that the user has left. At the time Purge, such a folder
+	// only disappears from the user's trash.
+	OwnerName string
 }
 
 // User is a person with a Telegram account who uses TelePlay.
@@ -84,6 +99,11 @@ type User struct {
 	Version    int // number that is also in the user's access tokens; when it becomes higher, all earlier access tokens are invalid
 	Created    time.Time
 	LastActive time.Time
+}
+
+// Name returns what other people of the library call the user.
+func (u User) Name() string {
+	return cmp.Or(strings.TrimSpace(u.FirstName+" "+u.LastName), u.Username, "A person without a name")
 }
 
 // Event tells a user's apps that a file, a folder, a playback position or a login session of the
@@ -111,12 +131,30 @@ type Revision struct {
 type Thumb struct {
 	ETag  string
 	Bytes []byte
+	// Placeholder is stored with a new thumbnail as File.Placeholder; nil = the file keeps its own.
+	Placeholder []byte
 }
 
 // FileChange has what a user may change about a file. A nil field leaves the value unchanged.
 type FileChange struct {
-	Name   *string
-	Folder *int32 // id of the folder to move the file to; 0 = the root folder
+	Name     *string
+	Folder   *int32 // id of the folder to move the file to; 0 = the root folder
+	Favorite *bool
+	// WithSubtitles says that the subtitle files of a video are renamed and moved with it.
+	WithSubtitles bool
+}
+
+// Marks has what each person notes about a file for themselves. A nil field leaves the mark
+// unchanged.
+type Marks struct {
+	Favorite *bool
+	Watched  *bool // true = watched to the end; false = never begun
+}
+
+// BatchResult says what a change of many files has done.
+type BatchResult struct {
+	Changed []int32 // ids of the files that were changed, with their subtitles
+	Missing []int32 // those of the requested ids for which the user has no file outside the trash
 }
 
 // FolderChange has what a user may change about a folder. A nil field leaves the value unchanged.

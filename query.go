@@ -1,7 +1,7 @@
 package teleplay
 
-// FileQuery selects one page of a user's files, without those in the trash. The zero value selects
-// the 20 files that were added last, newest first.
+// FileQuery selects one page of the files that a user may see, without those in the trash. The zero
+// value selects the 20 files that were added last, newest first.
 type FileQuery struct {
 	Folder *int32   // select only files directly in the folder with this id; 0 = the root folder, nil = files in all folders
 	Kind   FileKind // select only files of this kind, for example Video; "" = all kinds
@@ -16,6 +16,13 @@ type FileQuery struct {
 	// are added or removed between two pages.
 	Cursor  string
 	IDsOnly bool // true = the FileList contains only the ids of the selected files, at most 10,000, instead of one page of Files
+
+	Recursive     bool   // true = also select the files in all folders below Folder
+	Marks                // select only files with these marks of the user; nil = with and without the mark
+	MinSize       int64  // in bytes
+	MaxSize       *int64 // in bytes; nil = any size
+	HideSubtitles bool   // true = leave out subtitle files that belong to a video in their folder
+	HideEpisodes  bool   // true = leave out the series that the files directly in Folder form, or all files if Folder is nil
 }
 
 // FileList is the page of files that a FileQuery selects.

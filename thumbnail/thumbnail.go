@@ -1,0 +1,129 @@
+// Package thumbnail makes thumbnails of pictures that anybody may have sent: photos, and frames of films.
+// It reads the size of a picture before it decodes it, and the result contains only new pixels, so
+// nothing else of the original, such as the place where a photo was taken, gets into it.
+package thumbnail
+
+import (
+	"bytes"
+	"context"
+	"image"
+	"image/color"
+	_ "image/gif" // lets image.Decode read this format
+	"image/jpeg"
+	_ "image/png" // lets image.Decode read this format
+	"io"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/teleplay/teleplay"
+	"golang.org/x/image/draw"
+	_ "golang.org/x/image/webp" // lets image.Decode read this format
+)
+
+const (
+	maxPhotoBytes = 32 << 20
+	// maxMemory is how many bytes decoding one picture may need. That is enough for a usual JPEG of 40
+	// megapixels.
+	maxMemory = 160 << 20
+	// maxFrameSide is the largest width and height of a frame of a film.
+	maxFrameSide = 1920
+
+	maxSide, maxBytes = 640, 64 << 10 // limits of a teleplay.Thumb
+	placeholderSide   = 24
+)
+
+var (
+	errUnreadable = teleplay.Fail(teleplay.ErrInvalid, "", "This picture is damaged, or has an unknown format.")
+	errTooLarge   = teleplay.Fail(teleplay.ErrInvalid, "", "This picture has too many pixels for a thumbnail.")
+	errNoFrame    = teleplay.Fail(teleplay.ErrInvalid, "", "The picture must be a JPEG that is at most 1920 pixels wide and high.")
+)
+
+// IsPhoto reports whether the type and the size of a file promise that FromPhoto can read it.
+func IsPhoto(f teleplay.File) bool {
+	formats := []string{"jpeg", "jpg", "png", "gif", "webp"}
+	return f.Kind == teleplay.Image && f.Size > 0 && f.Size <= maxPhotoBytes &&
+		(slices.Contains(formats, strings.TrimPrefix(f.MIME, "image/")) || slices.Contains(formats, strings.ToLower(strings.TrimPrefix(path.Ext(f.Name), "."))))
+}
+
+// FromFrame does what FromPhoto does, for a JPEG that is at most maxFrameSide pixels wide and high.
+func FromFrame(ctx context.Context, data []byte) (teleplay.Thumb, error) {
+	if c, err := jpeg.DecodeConfig(bytes.NewReader(data)); err != nil || max(c.Width, c.Height) > maxFrameSide {
+		return teleplay.Thumb{}, errNoFrame
+	}
+	return FromPhoto(ctx, data)
+}
+
+// FromPhoto returns the thumbnail and the placeholder for a JPEG, PNG, GIF or WebP. A JPEG is turned as
+// its EXIF data says. FromPhoto fails with ErrInvalid if the picture is damaged or too large, or if ctx
+// ends before it is decoded.
+func FromPhoto(ctx context.Context, data []byte) (th teleplay.Thumb, err error) {
+	c, format, err := image.DecodeConfig(bytes.NewReader(data))
+	if err != nil || c.Width < 1 || c.Height < 1 {
+		return th, errUnreadable
+	}
+	var header jpegHeader
+	if format == "jpeg" {
+		header = readJPEGHeader(data)
+	}
+	if int64(c.Width)*int64(c.Height) > maxMemory/bytesPerPixel(format, c.ColorModel, header.baseline) {
+		return th, errTooLarge
+	}
+	photo, _, err := image.Decode(contextReader{ctx, bytes.NewReader(data)})
+	if err != nil || photo.Bounds().Empty() {
+		return th, errUnreadable
+	}
+	// Each step mixes 2 × 2 pixels. Better filters would need more memory than the photo itself.
+	small := turn(shrink(shrink(photo, 2*maxSide, draw.ApproxBiLinear), maxSide, draw.ApproxBiLinear), header.orientation)
+	if th.Placeholder, err = encode(shrink(small, placeholderSide, draw.BiLinear), 50); err != nil {
+		return th, err
+	}
+	for side := maxSide; err == nil && (th.Bytes == nil || len(th.Bytes) > maxBytes); side = side * 3 / 4 {
+		th.Bytes, err = encode(shrink(small, side, draw.ApproxBiLinear), 70)
+	}
+	return th, err
+}
+
+// bytesPerPixel returns how much memory the decoder of a format needs at most for each pixel.
+func bytesPerPixel(format string, colors color.Model, baseline bool) int64 {
+	switch {
+	case format == "jpeg" && !baseline: // the decoder keeps all coefficients of a progressive JPEG
+		return 24
+	case colors == color.RGBA64Model, colors == color.NRGBA64Model, colors == color.Gray16Model:
+		return 16
+	case format == "jpeg" && colors == color.YCbCrModel, format == "gif":
+		return 4
+	}
+	return 8
+}
+
+// shrink returns a picture on a white background, at most side pixels wide and high.
+func shrink(from image.Image, side int, filter draw.Scaler) *image.RGBA {
+	size := from.Bounds().Size()
+	if longest := int64(max(size.X, size.Y)); longest > int64(side) {
+		size = image.Pt(max(1, int(int64(size.X)*int64(side)/longest)), max(1, int(int64(size.Y)*int64(side)/longest)))
+	}
+	to := image.NewRGBA(image.Rectangle{Max: size})
+	draw.Draw(to, to.Rect, image.White, image.Point{}, draw.Src)
+	filter.Scale(to, to.Rect, from, from.Bounds(), draw.Over, nil)
+	return to
+}
+
+func encode(picture image.Image, quality int) ([]byte, error) {
+	var b bytes.Buffer
+	err := jpeg.Encode(&b, picture, &jpeg.Options{Quality: quality})
+	return b.Bytes(), err
+}
+
+// contextReader fails when its context has ended. That stops a decoder, which takes no context.
+type contextReader struct {
+	ctx  context.Context
+	from io.Reader
+}
+
+func (r contextReader) Read(p []byte) (int, error) {
+	if err := r.ctx.Err(); err != nil {
+		return 0, err
+	}
+	return r.from.Read(p)
+}
