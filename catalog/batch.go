@@ -28,73 +28,83 @@ func (t *tx) updateRows(user int32, ids []int32, statement string, args ...any) 
 	return nil
 }
 
-// MoveFiles moves files into a folder; 0 is the root folder. It returns the ids for which the user
-// has no file outside the trash (missing).
-func (d *DB) MoveFiles(ctx context.Context, user int32, ids []int32, folder int32) (missing []int32, err error) {
+// MoveFiles moves files of the user into a folder; 0 is the root folder. If subtitles is true, their
+// subtitle files move with them.
+func (d *DB) MoveFiles(ctx context.Context, user int32, ids []int32, folder int32, subtitles bool) (r teleplay.BatchResult, err error) {
 	err = d.write(ctx, "move files to a folder", func(t *tx) error {
-		if err := t.requireFolder(user, folder); err != nil {
-			return err
-		}
-		existing, err := t.existing(user, "files", ids)
+		owner, err := t.targetOwner(user, folder)
 		if err != nil {
 			return err
 		}
-		missing = without(ids, existing)
-		moved, err := list(t, scanID, `SELECT id FROM files WHERE user_id = $1 AND coalesce(folder_id, 0) <> $3 AND `+t.db.dialect.inList("id", "$2")+` ORDER BY id`, user, jsonList(existing...), folder)
-		if err != nil {
+		if r, err = t.batchOf(user, ids, subtitles); err != nil {
 			return err
 		}
-		return t.moveFiles(user, moved, folder)
+		if r.Changed, err = list(t, scanID, `SELECT id FROM files WHERE user_id = $1 AND coalesce(folder_id, 0) <> $3 AND `+t.db.dialect.inList("id", "$2")+` ORDER BY id`, user, jsonList(r.Changed...), folder); err != nil {
+			return err
+		}
+		return t.moveFiles(user, owner, r.Changed, folder)
 	})
-	return missing, err
+	return r, err
 }
 
-func (t *tx) moveFiles(user int32, ids []int32, folder int32) error {
-	if err := t.updateRows(user, ids, `UPDATE files SET folder_id = $3, updated_at = $4`, nullID(folder), dbTime(t.now)); err != nil {
-		return err
-	}
-	return t.addEvents(user, "file", "changed", ids...)
+// moveFiles moves files of the user into a folder that belongs to owner.
+func (t *tx) moveFiles(user, owner int32, ids []int32, folder int32) error {
+	return t.move(user, owner, "file", ids, func() error {
+		return t.updateRows(user, ids, `UPDATE files SET folder_id = $3, updated_at = $4`, nullID(folder), dbTime(t.now))
+	})
 }
 
-// TrashFiles moves files to the trash. It returns the ids for which the user has no file outside
-// the trash (missing).
-func (d *DB) TrashFiles(ctx context.Context, user int32, ids []int32) (missing []int32, err error) {
+// TrashFiles moves files of the user to the trash. If subtitles is true, their subtitle files move with
+// them.
+func (d *DB) TrashFiles(ctx context.Context, user int32, ids []int32, subtitles bool) (r teleplay.BatchResult, err error) {
 	err = d.write(ctx, "move files to the trash", func(t *tx) error {
-		existing, err := t.existing(user, "files", ids)
-		if err != nil {
+		if r, err = t.batchOf(user, ids, subtitles); err != nil {
 			return err
 		}
-		missing = without(ids, existing)
-		if err := t.updateRows(user, existing, `UPDATE files SET deleted_at = $3`, dbTime(t.now)); err != nil {
+		if err := t.updateRows(user, r.Changed, `UPDATE files SET deleted_at = $3`, dbTime(t.now)); err != nil {
 			return err
 		}
-		return t.addEvents(user, "file", "removed", existing...)
+		return t.announce(user, "file", "removed", r.Changed...)
 	})
-	return missing, err
+	return r, err
+}
+
+// batchOf finds the files that a request with these ids changes. It fails with ErrOwnerOnly if one of the
+// files is only shared with the user.
+func (t *tx) batchOf(user int32, ids []int32, subtitles bool) (r teleplay.BatchResult, err error) {
+	if r.Changed, err = t.existing(user, "files", ids); err != nil {
+		return r, err
+	}
+	r.Missing = without(ids, r.Changed)
+	if err = t.refuseSharedFiles(user, r.Missing...); err == nil && subtitles {
+		r.Changed, err = t.withSubtitles(r.Changed)
+	}
+	return r, err
 }
 
 // MoveFolders moves folders into the folder with the id parent; 0 is the root folder. If one of
 // them cannot move, none does, and MoveFolders fails with the same errors as ChangeFolder.
 func (d *DB) MoveFolders(ctx context.Context, user int32, ids []int32, parent int32) error {
 	return d.write(ctx, "move folders", func(t *tx) error {
-		if err := t.requireFolder(user, parent); err != nil {
+		owner, err := t.targetOwner(user, parent)
+		if err != nil {
 			return err
 		}
 		existing, err := t.existing(user, "folders", ids)
 		if err != nil {
 			return err
 		}
-		if len(without(ids, existing)) > 0 {
-			return teleplay.Fail(teleplay.ErrNotFound, "", noFolder)
+		if others := without(ids, existing); len(others) > 0 {
+			return t.requireOwnFolder(user, others[0])
 		}
-		if err := t.checkParent(user, parent, existing...); err != nil {
+		if err := t.checkParent(user, owner, parent, existing...); err != nil {
 			return err
 		}
 		these := t.db.dialect.inList("id", "$2")
 		// The folders cannot move if the target folder would then have two subfolders with the same
 		// name.
-		taken, err := t.exists(`SELECT 1 FROM folders WHERE user_id = $1 AND deleted_at IS NULL AND (coalesce(parent_id, 0) = $3 OR `+these+`)
-			GROUP BY name_key HAVING count(*) > 1 LIMIT 1`, user, jsonList(existing...), parent)
+		taken, err := t.exists(`SELECT 1 FROM folders WHERE user_id IN ($1, $4) AND deleted_at IS NULL AND (coalesce(parent_id, 0) = $3 OR `+these+`)
+			GROUP BY name_key HAVING count(*) > 1 LIMIT 1`, user, jsonList(existing...), parent, owner)
 		if err != nil {
 			return err
 		}
@@ -105,25 +115,27 @@ func (d *DB) MoveFolders(ctx context.Context, user int32, ids []int32, parent in
 		if err != nil {
 			return err
 		}
-		if err := t.updateRows(user, moved, `UPDATE folders SET parent_id = $3, updated_at = $4`, nullID(parent), dbTime(t.now)); err != nil {
-			return err
-		}
-		return t.addEvents(user, "folder", "changed", moved...)
+		return t.move(user, owner, "folder", moved, func() error {
+			return t.updateRows(user, moved, `UPDATE folders SET parent_id = $3, updated_at = $4`, nullID(parent), dbTime(t.now))
+		})
 	})
 }
 
-// TrashFolders moves folders and everything in them to the trash. It ignores ids for which the user
-// has no folder outside the trash.
+// TrashFolders moves folders and everything in them to the trash. For the top folder of a share, the
+// user only leaves the share. TrashFolders ignores ids of folders that the user does not see.
 func (d *DB) TrashFolders(ctx context.Context, user int32, ids []int32) error {
 	return d.write(ctx, "move folders to the trash", func(t *tx) error {
 		existing, err := t.existing(user, "folders", ids)
 		if err != nil {
 			return err
 		}
+		if _, err := t.leaveShares(user, without(ids, existing), t.now); err != nil {
+			return err
+		}
 		if err := t.setDeleted(user, existing, t.now); err != nil {
 			return err
 		}
-		return t.addEvents(user, "folder", "removed", existing...)
+		return t.announce(user, "folder", "removed", existing...)
 	})
 }
 

@@ -14,14 +14,14 @@ func testBatch(t *testing.T, tc *testCatalog) {
 	missing := []int32{foreign, 77}
 
 	rev := tc.rev(t, tc.a)
-	equal(t, must(tc.MoveFiles(ctx, tc.a, []int32{one, foreign, two, 77}, films))(t), missing)
+	equal(t, must(tc.MoveFiles(ctx, tc.a, []int32{one, foreign, two, 77}, films, false))(t).Missing, missing)
 	equal(t, tc.eventsSince(t, tc.a, rev), []teleplay.Event{{Kind: "file", Action: "changed", ID: one}}) // moving a file to the folder that it is already in adds no event
 	equal(t, must(tc.File(ctx, tc.a, one))(t).Folder, films)
-	_, err := tc.MoveFiles(ctx, tc.a, []int32{one}, 77)
+	_, err := tc.MoveFiles(ctx, tc.a, []int32{one}, 77, false)
 	wantErr(t, err, teleplay.ErrNotFound, "")
-	equal(t, must(tc.MoveFiles(ctx, tc.a, []int32{one}, 0))(t), []int32(nil))
+	equal(t, must(tc.MoveFiles(ctx, tc.a, []int32{one}, 0, false))(t).Missing, []int32(nil))
 
-	equal(t, must(tc.TrashFiles(ctx, tc.a, []int32{foreign, one, 77, one}))(t), missing)
+	equal(t, must(tc.TrashFiles(ctx, tc.a, []int32{foreign, one, 77, one}, false))(t).Missing, missing)
 	_, err = tc.File(ctx, tc.a, one)
 	wantErr(t, err, teleplay.ErrNotFound, "")
 	must(tc.File(ctx, tc.b, foreign))(t)

@@ -83,7 +83,7 @@ func (d *DB) UnsentReplies(ctx context.Context, limit int) (replies []teleplay.O
 				}
 			case r.storedReply.Files != nil:
 				for _, id := range r.storedReply.Files {
-					f, err := scanFile(t.row(selectFile+`WHERE f.id = $1`, id))
+					f, err := scanFile(t.row(selectFileAsOwner+`WHERE f.id = $1`, id))
 					if errors.Is(err, sql.ErrNoRows) {
 						continue // the bot's reply does not mention a file that was deleted for good
 					}
@@ -95,7 +95,7 @@ func (d *DB) UnsentReplies(ctx context.Context, limit int) (replies []teleplay.O
 			default:
 				// The bot sends its reply about a new file even if the file is in the trash by now.
 				// Only deleting the file for good cancels the reply.
-				f, err := scanFile(t.row(selectFile+`WHERE f.id = $1`, r.storedReply.File))
+				f, err := scanFile(t.row(selectFileAsOwner+`WHERE f.id = $1`, r.storedReply.File))
 				if err != nil {
 					return err
 				}

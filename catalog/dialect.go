@@ -71,6 +71,16 @@ type dialect interface {
 	// inList returns an SQL condition that is true if the column's value is in a JSON list of
 	// numbers. The parameter param is the placeholder of this list in the query, for example $2.
 	inList(column, param string) string
+	// notInList is the opposite of inList. It is fast also for a long list.
+	notInList(column, param string) string
+	// position returns an SQL expression for the place of a part in a text, counted from 1.
+	position(text, part string) string
+	// indexedBy returns SQL that follows a table in the FROM clause and makes SQLite use this index.
+	// SQLite has no statistics, so it cannot know that a partial index is much smaller than others.
+	indexedBy(index string) string
+	// deferForeignKeys returns an SQL statement after which the transaction checks only at its commit
+	// that files and folders have the same owner as their parent folders.
+	deferForeignKeys() string
 	// jsonRows returns SQL for the FROM clause: a table with the name j, whose column value has each
 	// element of a JSON list. The parameter param is the placeholder of this list.
 	jsonRows(param string) string

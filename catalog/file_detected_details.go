@@ -25,11 +25,10 @@ func (d *DB) AddDetected(ctx context.Context, f teleplay.File, found teleplay.De
 			return nil
 		}
 		f, k := sanitize(f), keysOf(f.Name, f.Kind)
-		if _, err := t.exec(`UPDATE files SET duration = $2, mime_type = $3, file_type = $4, name_key = $5, name_sort = $6, series = $7, episode = $8 WHERE id = $1`,
-			f.ID, f.Duration, f.MIME, f.Kind, k.text, k.sort, k.series, k.order); err != nil {
+		if _, err := t.exec(`UPDATE files SET `+setKeys+`, duration = $9, mime_type = $10, file_type = $11 WHERE id = $1`, k.values(f.ID, f.Duration, f.MIME, f.Kind)...); err != nil {
 			return err
 		}
-		return t.addEvents(f.User, "file", "changed", f.ID)
+		return t.announce(f.User, "file", "changed", f.ID)
 	})
 }
 

@@ -86,7 +86,7 @@ func parseCursor(s string) (c cursor, err error) {
 	return c, nil
 }
 
-// Files returns the page of the user's files that q selects.
+// Files returns the page that q selects from the files that the user sees.
 func (d *DB) Files(ctx context.Context, user int32, q teleplay.FileQuery) (l teleplay.FileList, err error) {
 	q.Sort = cmp.Or(q.Sort, "created_at")
 	q.Page, q.PerPage = cmp.Or(q.Page, 1), cmp.Or(q.PerPage, defaultPageSize)
@@ -122,77 +122,48 @@ func (d *DB) Files(ctx context.Context, user int32, q teleplay.FileQuery) (l tel
 
 func (t *tx) files(user int32, q teleplay.FileQuery, from *cursor) (l teleplay.FileList, err error) {
 	l.Page, l.PerPage = q.Page, q.PerPage
-	where, args := `WHERE f.user_id = $1 AND f.deleted_at IS NULL`, []any{user}
-	if q.Search != "" {
-		where = whereUserUnindexed + ` AND f.deleted_at IS NULL`
-	}
-	add := func(condition string, values ...any) {
-		n := make([]any, len(values))
-		for i, v := range values {
-			args = append(args, v)
-			n[i] = len(args)
-		}
-		where += " AND " + fmt.Sprintf(condition, n...)
-	}
-	if q.Folder != nil {
-		if err := t.requireFolder(user, *q.Folder); err != nil {
-			return l, err
-		}
-		add(`coalesce(f.folder_id, 0) = $%d`, *q.Folder)
-	}
-	if q.Kind != "" {
-		add(`f.file_type = $%d`, string(q.Kind))
-	}
-	offset := (int64(q.Page) - 1) * int64(q.PerPage)
-	if q.Search != "" {
-		ids, total, paged, err := t.search(user, q, from)
-		if err != nil {
-			return l, err
-		}
-		if l.Total = total; paged {
-			offset = 0
-		}
-		add(t.db.dialect.inList("f.id", "$%d"), jsonList(ids...))
-	} else if l.Total, err = t.countFiles(q, where, args); err != nil {
+	v, err := t.view(user)
+	if err != nil {
 		return l, err
 	}
-	key, before, direction := sortColumns[q.Sort], "<", "DESC"
-	if q.Asc {
-		before, direction = ">", "ASC"
-	}
-	if q.Sort == "watched_at" {
-		key = "coalesce(" + key + ", " + t.db.dialect.zeroTime() + ")"
-	}
-	order := fmt.Sprintf(" ORDER BY %s %s, f.id %s", key, direction, direction)
-	if q.IDsOnly {
-		if q.Sort == "watched_at" && q.Search == "" {
-			where = t.whereWatched(where, direction, maxIDs)
-		}
-		l.IDs, err = list(t, scanID, `SELECT f.id FROM files f LEFT JOIN watch_progress p ON p.user_id = f.user_id AND p.file_id = f.id `+
-			where+order+fmt.Sprintf(" LIMIT %d", maxIDs), args...)
+	parts, err := t.parts(v, q.Folder, q.Recursive)
+	if err != nil {
 		return l, err
-	}
-	if from != nil {
-		var value any = from.key()
-		if from.Num != nil {
-			value = from.Num
-		}
-		add("("+key+", f.id) "+before+" ($%d, $%d)", value, from.ID)
-		offset = 0
 	}
 	// The query reads one file more than fits on the page. If it finds this file, another page
 	// follows.
-	page := fmt.Sprintf(" LIMIT %d OFFSET %d", q.PerPage+1, offset)
-	switch {
-	case q.Search != "": // the search has already selected the files by their ids
-	case q.Sort == "watched_at":
-		where = t.whereWatched(where, direction, offset+int64(q.PerPage)+1)
-	default:
-		// The inner query finds the ids of the files on this page. The outer query reads the other
-		// columns only for these files.
-		where, page = whereUserUnindexed+` AND f.id IN (SELECT f.id FROM files f `+where+order+page+`)`, ""
+	r := fileRequest{FileQuery: q, view: v, from: from, skip: (q.Page - 1) * q.PerPage, take: q.PerPage + 1}
+	if q.IDsOnly {
+		r.from, r.skip, r.take = nil, 0, maxIDs
+	} else if from != nil {
+		r.skip = 0
 	}
-	l.Files, err = list(t, scanFile, selectFile+where+order+page, args...)
+	if r.ids, err = t.idFilter(v, parts, q); err != nil {
+		return l, err
+	}
+	var s selection
+	if len(parts) == 1 && q.Search == "" {
+		s = t.matching(r, parts[0], false)
+		l.Total, err = t.countFiles(r, parts[0], s)
+	} else {
+		var ids []int32
+		ids, l.Total, err = t.candidates(r, parts)
+		s = selection{`WHERE f.deleted_at IS NULL`, []any{user}, true}.and(t.db.dialect.inList("f.id", "$%d"), jsonList(ids...))
+		if len(parts) == 1 {
+			r.skip = 0
+		}
+	}
+	if err != nil {
+		return l, err
+	}
+	ids, args := t.selectIDs(r, s)
+	if q.IDsOnly {
+		l.IDs, err = list(t, scanID, ids, args...)
+		return l, err
+	}
+	// The inner query finds the ids of the files on this page. The outer query reads the other columns
+	// only for these files.
+	l.Files, err = list(t, scanFile, selectFile+`WHERE f.id IN (`+ids+`)`+t.orderBy(q), args...)
 	if err == nil && len(l.Files) > q.PerPage {
 		l.Files = l.Files[:q.PerPage]
 		l.NextCursor = cursorOf(l.Files[q.PerPage-1], q).String()
@@ -200,37 +171,52 @@ func (t *tx) files(user int32, q teleplay.FileQuery, from *cursor) (l teleplay.F
 	return l, err
 }
 
-// whereUserUnindexed begins the conditions of a query that selects files by id. No index matches
-// the sum f.user_id + 0, so the database cannot decide to read all files of the user instead.
-const whereUserUnindexed = `WHERE f.user_id + 0 = $1`
-
-// whereWatched returns conditions that leave only the files that can be among the first n in the
-// order of watched_at: the first n files that the user has begun, and the first n files that the
-// user has not begun. It selects both groups separately, because no index has both. The second
-// query joins p ON false, because the conditions in where may name columns of p.
-func (t *tx) whereWatched(where, direction string, n int64) string {
-	return whereUserUnindexed + fmt.Sprintf(` AND f.id IN (
-		SELECT id FROM (SELECT f.id FROM watch_progress p CROSS JOIN files f %[1]s AND p.user_id = $1 AND p.file_id = f.id
-			ORDER BY p.updated_at %[2]s, p.file_id %[2]s LIMIT %[3]d) begun
-		UNION ALL
-		SELECT id FROM (SELECT f.id FROM files f LEFT JOIN watch_progress p ON false %[1]s
-			AND NOT EXISTS (SELECT 1 FROM watch_progress b WHERE b.user_id = $1 AND b.file_id = f.id)
-			ORDER BY f.id %[2]s LIMIT %[3]d) others)`, where, direction, n)
+// candidates returns the ids of the files that can be on the page, and the number of matching files on
+// all pages. For a single part, these are the files of the page. For several parts, they are the files
+// of each part up to the end of the page, which the caller must merge.
+func (t *tx) candidates(r fileRequest, parts []part) (ids []int32, total int, err error) {
+	if len(parts) > 1 {
+		r.skip, r.take = 0, r.skip+r.take
+	}
+	for _, p := range parts {
+		var found []int32
+		var n int
+		if r.Search != "" {
+			found, n, err = t.search(r, p)
+		} else {
+			s := t.matching(r, p, false)
+			if n, err = t.countFiles(r, p, s); err == nil {
+				found, err = t.listIDs(r, s)
+			}
+		}
+		if err != nil {
+			return nil, 0, err
+		}
+		ids, total = append(ids, found...), total+n
+	}
+	return ids, total, nil
 }
 
-// countFiles returns the number of files that match a query without a search. It counts rows only for
-// one kind of files within a folder. Otherwise it reads stored counts.
-func (t *tx) countFiles(q teleplay.FileQuery, where string, args []any) (n int, err error) {
-	count := `SELECT count(*) FROM files f ` + where
-	if q.Kind == "" {
-		count = `SELECT coalesce(sum(files), 0) FROM shelves WHERE user_id = $1`
-		if q.Folder != nil {
-			count += ` AND folder_id = $2`
-		}
-	} else if q.Folder == nil {
-		count = `SELECT coalesce(sum(files), 0) FROM kinds WHERE user_id = $1 AND file_type = $2 AND NOT trashed`
+// countFiles returns the number of files in the selection s of a part. It reads stored counts if there
+// are any for the filters of the request.
+func (t *tx) countFiles(r fileRequest, p part, s selection) (n int, err error) {
+	count, args := `SELECT count(*) FROM files f `+s.where, s.args
+	switch {
+	case r.hasFilters():
+	case r.Kind == "" && p.folders == nil:
+		return t.countAllFiles(p.owner)
+	case r.Kind == "":
+		count, args = `SELECT coalesce(sum(files), 0) FROM shelves WHERE user_id = $1 AND `+t.db.dialect.inList("folder_id", "$2"), []any{p.owner, jsonList(p.folders...)}
+	case p.folders == nil:
+		count, args = `SELECT coalesce(sum(files), 0) FROM kinds WHERE user_id = $1 AND file_type = $2 AND NOT trashed`, []any{p.owner, string(r.Kind)}
 	}
 	err = t.row(count, args...).Scan(&n)
+	return n, err
+}
+
+// countAllFiles returns how many own files a user has outside the trash.
+func (t *tx) countAllFiles(user int32) (n int, err error) {
+	err = t.row(`SELECT coalesce(sum(files), 0) FROM shelves WHERE user_id = $1`, user).Scan(&n)
 	return n, err
 }
 

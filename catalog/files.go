@@ -1,7 +1,11 @@
 package catalog
 
 import (
+	"cmp"
 	"context"
+	"database/sql"
+	"errors"
+	"strings"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -12,17 +16,24 @@ const (
 	noFolder = "There is no such folder."
 )
 
-// selectFile selects the columns that scanFile reads. The table files has the alias f. selectFile
-// does not read the pictures of the thumbnails.
+// selectFile selects the columns that scanFile reads, with the playback position, the favourite mark and
+// the public link of user $1. The table files has the alias f. selectFile does not read the pictures of
+// the thumbnails.
 const selectFile = `SELECT f.id, f.user_id, f.folder_id, f.channel_message_id, f.file_size, f.message_date,
 	f.file_name, f.mime_type, f.file_type, f.duration, f.width, f.height,
 	f.created_at, f.updated_at, f.deleted_at, f.missing_at, f.placeholder, t.etag,
-	p.id, p.position, p.duration, p.completed, p.updated_at,
-	l.id, l.salt, l.token_hash, l.expires_at
+	p.id, p.user_id, p.position, p.duration, p.completed, p.updated_at,
+	l.id, l.salt, l.token_hash, l.expires_at,
+	EXISTS (SELECT 1 FROM favorites v WHERE v.user_id = $1 AND v.file_id = f.id)
 	FROM files f
 	LEFT JOIN thumbs t ON t.file_id = f.id AND t.kind = 'thumbnail'
-	LEFT JOIN watch_progress p ON p.user_id = f.user_id AND p.file_id = f.id
-	LEFT JOIN links l ON l.file_id = f.id AND l.shared `
+	LEFT JOIN links l ON l.file_id = f.id AND l.shared AND l.user_id = $1 ` + joinProgress
+
+// joinProgress joins the files f with the playback positions p of user $1.
+const joinProgress = `LEFT JOIN watch_progress p ON p.user_id = $1 AND p.file_id = f.id `
+
+// selectFileAsOwner is selectFile for the bot's tasks, which have no user.
+var selectFileAsOwner = strings.ReplaceAll(selectFile, "$1", "f.user_id")
 
 // selectUserFile selects the file $2 of user $1, unless the file is in the trash.
 const selectUserFile = selectFile + `WHERE f.user_id = $1 AND f.id = $2 AND f.deleted_at IS NULL`
@@ -36,7 +47,7 @@ func fileScan() func(scanner) (teleplay.File, error) {
 		f        teleplay.File
 		link     teleplay.Link
 		progress struct {
-			id                 nullID
+			id, user           nullID
 			position, duration *float64
 			completed          *bool
 			updated            dbTime
@@ -46,13 +57,13 @@ func fileScan() func(scanner) (teleplay.File, error) {
 	into := []any{&f.ID, &f.User, (*nullID)(&f.Folder), &f.Message, &f.Size, (*dbTime)(&f.Date),
 		&f.Name, &f.MIME, &f.Kind, &f.Duration, &f.Width, &f.Height,
 		(*dbTime)(&f.Created), (*dbTime)(&f.Updated), (*dbTime)(&f.Deleted), (*dbTime)(&f.Missing), &f.Placeholder, (*nullText)(&f.ThumbETag),
-		&p.id, &p.position, &p.duration, &p.completed, &p.updated,
-		(*nullID)(&link.ID), &link.Salt, &link.Hash, (*dbTime)(&link.Expires)}
+		&p.id, &p.user, &p.position, &p.duration, &p.completed, &p.updated,
+		(*nullID)(&link.ID), &link.Salt, &link.Hash, (*dbTime)(&link.Expires), &f.Favorite}
 	return func(s scanner) (teleplay.File, error) {
 		f.Progress, f.Link = nil, nil
 		err := s.Scan(into...)
 		if err == nil && p.id != 0 {
-			f.Progress = &teleplay.Progress{ID: int32(p.id), User: f.User, File: f.ID,
+			f.Progress = &teleplay.Progress{ID: int32(p.id), User: int32(p.user), File: f.ID,
 				Position: *p.position, Duration: *p.duration, Completed: *p.completed, Updated: time.Time(p.updated)}
 			f.Progress.Start = startPosition(f.Kind, f.Duration, *f.Progress)
 		}
@@ -65,8 +76,8 @@ func fileScan() func(scanner) (teleplay.File, error) {
 	}
 }
 
-// File returns a file of the user that is not in the trash. It must be fast, because many requests
-// for a part of a film call it.
+// File returns a file that the user sees. It must be fast, because many requests for a part of a film
+// call it.
 func (d *DB) File(ctx context.Context, user, id int32) (f teleplay.File, err error) {
 	err = d.read(ctx, "read file", func(t *tx) error {
 		f, err = t.file(user, id)
@@ -76,54 +87,99 @@ func (d *DB) File(ctx context.Context, user, id int32) (f teleplay.File, err err
 }
 
 func (t *tx) file(user, id int32) (teleplay.File, error) {
-	f, err := scanFile(t.row(selectUserFile, user, id))
-	return f, mapNoRows(err, noFile)
+	if f, err := scanFile(t.row(selectUserFile, user, id)); !errors.Is(err, sql.ErrNoRows) {
+		return f, err
+	}
+	shared, err := t.visibleFiles(user, []int32{id})
+	if err != nil || len(shared) == 0 {
+		return teleplay.File{}, cmp.Or[error](err, teleplay.Fail(teleplay.ErrNotFound, "", noFile))
+	}
+	return shared[0], nil
 }
 
-// ChangeFile renames a file, moves it into another folder, or both. It fails with ErrNotFound if
-// the user has no such file or folder outside the trash.
+// ownFile does what file does, but fails with ErrOwnerOnly for a shared file.
+func (t *tx) ownFile(user, id int32) (teleplay.File, error) {
+	f, err := t.file(user, id)
+	if err == nil && f.User != user {
+		return teleplay.File{}, teleplay.ErrOwnerOnly
+	}
+	return f, err
+}
+
+// ChangeFile renames a file, moves it into another folder, or marks it as a favourite. Only the last is
+// possible for a shared file. It fails with ErrNotFound if the user does not see the file or the folder.
 func (d *DB) ChangeFile(ctx context.Context, user, id int32, c teleplay.FileChange) (f teleplay.File, err error) {
 	err = d.write(ctx, "change file", func(t *tx) error {
-		f, err = t.changeFile(user, id, c)
+		if f, err = t.file(user, id); err != nil {
+			return err
+		}
+		if c.Favorite != nil {
+			if err := t.setFavorite(user, []teleplay.File{f}, *c.Favorite); err != nil {
+				return err
+			}
+		}
+		if c.Name != nil || c.Folder != nil {
+			if err := t.changeFile(user, f, c); err != nil {
+				return err
+			}
+		}
+		f, err = t.file(user, id)
 		return err
 	})
 	return f, err
 }
 
-func (t *tx) changeFile(user, id int32, c teleplay.FileChange) (f teleplay.File, err error) {
-	if f, err = t.file(user, id); err != nil {
-		return f, err
+func (t *tx) changeFile(user int32, f teleplay.File, c teleplay.FileChange) (err error) {
+	if f.User != user {
+		return teleplay.ErrOwnerOnly
 	}
-	before := f
+	name, folder, owner := f.Name, f.Folder, user
 	if c.Name != nil {
-		if f.Name, err = validName(*c.Name); err != nil {
-			return f, err
+		if name, err = validName(*c.Name); err != nil {
+			return err
 		}
 	}
 	if c.Folder != nil {
-		f.Folder = *c.Folder
-		if err := t.requireFolder(user, f.Folder); err != nil {
-			return f, err
+		folder = *c.Folder
+		if owner, err = t.targetOwner(user, folder); err != nil {
+			return err
 		}
 	}
-	if f.Name == before.Name && f.Folder == before.Folder {
-		return f, nil
+	if name == f.Name && folder == f.Folder {
+		return nil
 	}
-	f.Updated = t.now
-	k := keysOf(f.Name, f.Kind)
-	if _, err := t.exec(`UPDATE files SET file_name = $3, name_key = $4, name_sort = $5, series = $6, episode = $7, folder_id = $8, updated_at = $9 WHERE user_id = $1 AND id = $2`,
-		user, id, f.Name, k.text, k.sort, k.series, k.order, nullID(f.Folder), dbTime(f.Updated)); err != nil {
-		return f, err
+	ids := []int32{f.ID}
+	if c.WithSubtitles {
+		if ids, err = t.withSubtitles(ids); err != nil {
+			return err
+		}
 	}
-	return f, t.addEvents(user, "file", "changed", id)
+	files, err := t.filesByID(user, ids)
+	if err != nil {
+		return err
+	}
+	return t.move(user, owner, "file", ids, func() error {
+		for _, g := range files {
+			if g.ID == f.ID {
+				g.Name = name
+			} else if name != f.Name {
+				g.Name = renamedSubtitle(g.Name, f.Name, name)
+			}
+			if _, err := t.exec(`UPDATE files SET `+setKeys+`, file_name = $9, folder_id = $10, updated_at = $11 WHERE id = $1`,
+				keysOf(g.Name, g.Kind).values(g.ID, g.Name, nullID(folder), dbTime(t.now))...); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
 }
 
-// filesByID returns the user's files with these ids, including files in the trash. The key of the
-// map is the id.
+// filesByID returns the files with these ids, including files in the trash. The key of the map is the
+// id. The caller must have checked that the user may see them.
 func (t *tx) filesByID(user int32, ids []int32) (map[int32]teleplay.File, error) {
 	files := map[int32]teleplay.File{}
 	err := t.inBatches(ids, func(in string, args []any) error {
-		found, err := list(t, scanFile, selectFile+`WHERE f.user_id = $1 AND f.id IN `+in, args...)
+		found, err := list(t, scanFile, selectFile+`WHERE f.id IN `+in, args...)
 		for _, f := range found {
 			files[f.ID] = f
 		}

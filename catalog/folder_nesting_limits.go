@@ -13,12 +13,12 @@ const maxDepth = 100
 
 var errCycle = teleplay.Fail(teleplay.ErrConflict, "folder_cycle", "A folder cannot be moved into itself or into one of its subfolders. Choose another folder.")
 
-// checkParent checks whether folders can move into the target folder, which has the id parent; 0 is
-// the root folder. It fails if the target folder is one of these folders or below one of them, or
+// checkParent checks whether folders of the user can move into the target folder, which has the id parent
+// and belongs to owner; 0 is the root folder. It fails if the target folder is one of these folders or below one of them, or
 // if folders would be nested deeper than maxDepth. If there are no folders to move, it checks
 // whether the target folder can get a new subfolder.
-func (t *tx) checkParent(user, parent int32, folders ...int32) error {
-	ancestors, err := t.ancestors(user, parent)
+func (t *tx) checkParent(user, owner, parent int32, folders ...int32) error {
+	ancestors, err := t.ancestors(owner, parent)
 	if err != nil {
 		return err
 	}

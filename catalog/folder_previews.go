@@ -24,10 +24,47 @@ type previewFile struct {
 	created    time.Time
 }
 
-// fillFolders sets the numbers of files and the previews of these folders.
-func (t *tx) fillFolders(tr *folderTree, folders []teleplay.Folder) error {
-	each := min(maxPreviews, maxPreviewsTotal/max(1, len(folders)))
-	topOf := func(f teleplay.Folder) []int32 {
+// fillFolders completes rows of folders that the user sees: it sets their numbers of files, their
+// previews and what the user may do there. It hides the parent of the top folder of a share.
+func (t *tx) fillFolders(v *view, folders []teleplay.Folder) error {
+	byOwner := map[int32][]*teleplay.Folder{}
+	for i := range folders {
+		f := &folders[i]
+		byOwner[f.User] = append(byOwner[f.User], f)
+		f.Access, f.Shared = teleplay.AccessOwner, v.ownShared[f.ID]
+		if p, shared := v.shared(f.ID); shared {
+			if f.Access, f.Shared = p.access, p.top == f.ID; f.Shared {
+				f.Parent = 0
+			}
+		}
+	}
+	for _, owner := range slices.Sorted(maps.Keys(byOwner)) {
+		tr, err := t.tree(owner)
+		if err != nil {
+			return err
+		}
+		name, err := t.ownerName(v.user, owner)
+		if err != nil {
+			return err
+		}
+		for _, f := range byOwner[owner] {
+			f.OwnerName, f.Files, f.Total = name, tr.folders[f.ID].files, tr.folders[f.ID].total
+			if f.ID == 0 {
+				for _, top := range v.tops() {
+					f.Total += v.trees[v.shares[top].owner].folders[top].total
+				}
+			}
+		}
+		if err := t.addPreviews(v.user, tr, byOwner[owner], min(maxPreviews, maxPreviewsTotal/len(folders))); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// addPreviews sets the previews of folders in the tree tr. Each folder gets at most each previews.
+func (t *tx) addPreviews(user int32, tr *folderTree, folders []*teleplay.Folder, each int) error {
+	topOf := func(f *teleplay.Folder) []int32 {
 		top := tr.folders[f.ID].top
 		return top[:min(len(top), each)]
 	}
@@ -64,13 +101,11 @@ func (t *tx) fillFolders(tr *folderTree, folders []teleplay.Folder) error {
 			want = append(want, p.id)
 		}
 	}
-	files, err := t.filesByID(tr.user, want)
+	files, err := t.filesByID(user, want)
 	if err != nil {
 		return err
 	}
-	for i := range folders {
-		f := &folders[i]
-		f.Files, f.Total = tr.folders[f.ID].files, tr.folders[f.ID].total
+	for i, f := range folders {
 		for _, p := range shown[i] {
 			f.Preview = append(f.Preview, files[p.id])
 		}

@@ -79,6 +79,15 @@ func (tr *folderTree) parentsOf(id int32) []int32 {
 	return parents
 }
 
+// subtree returns the id of a folder and those of all folders below it.
+func (tr *folderTree) subtree(id int32) []int32 {
+	all := []int32{id}
+	for i := 0; i < len(all); i++ {
+		all = append(all, tr.folders[all[i]].children...)
+	}
+	return all
+}
+
 // tree returns the tree of the user's folders as this transaction sees it.
 func (t *tx) tree(user int32) (*folderTree, error) {
 	rev, err := t.rev(user)

@@ -35,28 +35,35 @@ func (d *DB) FolderView(ctx context.Context, user, id int32, q teleplay.FolderQu
 		q.PerPage = maxViewSize
 	}
 	err = d.read(ctx, "read folder", func(t *tx) error {
-		tr, err := t.tree(user)
+		seen, err := t.view(user)
 		if err != nil {
 			return err
 		}
-		if tr.folders[id] == nil {
-			return teleplay.Fail(teleplay.ErrNotFound, "", noFolder)
-		}
-		v, err = t.folderView(tr, id, from, q.PerPage)
+		v, err = t.folderView(seen, id, from, q.PerPage)
 		return err
 	})
 	return v, err
 }
 
-func (t *tx) folderView(tr *folderTree, id int32, from cursor, most int) (v teleplay.FolderView, err error) {
-	v.Folders = len(tr.folders[id].children)
-	all, err := t.foldersTo(tr, id)
+func (t *tx) folderView(seen *view, id int32, from cursor, most int) (v teleplay.FolderView, err error) {
+	p, err := t.place(seen, id)
+	if err != nil {
+		return v, err
+	}
+	tr, err := t.tree(p.owner)
+	if err != nil {
+		return v, err
+	}
+	if v.Folders = len(tr.folders[id].children); id == 0 {
+		v.Folders += len(seen.tops())
+	}
+	all, err := t.foldersTo(tr, p.top, id)
 	if err != nil {
 		return v, err
 	}
 	self := len(all) - 1
 	if from.Sort == sortFolders {
-		subfolders, err := list(t, scanFolder, selectFolder+whereParent+` AND (name_sort, id) > ($3, $4) ORDER BY name_sort, id LIMIT $5`, tr.user, id, from.key(), from.ID, most+1)
+		subfolders, err := list(t, scanFolder, selectFolder+seen.whereSubfolders(id)+` AND (name_sort, id) > ($3, $4) ORDER BY name_sort, id LIMIT $5`, tr.user, id, from.key(), from.ID, most+1)
 		if err != nil {
 			return v, err
 		}
@@ -67,15 +74,15 @@ func (t *tx) folderView(tr *folderTree, id int32, from cursor, most int) (v tele
 		}
 		all, most, from = append(all, subfolders...), most-len(subfolders), cursor{Sort: "name", Asc: true}
 	}
-	if err := t.fillFolders(tr, all); err != nil {
+	if err := t.fillFolders(seen, all); err != nil {
 		return v, err
 	}
 	v.Path, v.Folder, v.Subfolders = all[:self:self], all[self], all[self+1:]
 	if v.NextCursor != "" {
 		return v, nil
 	}
-	v.Files, err = listSized(t, min(most, tr.folders[id].files)+1, fileScan(), selectFile+`WHERE f.user_id = $1 AND coalesce(f.folder_id, 0) = $2 AND f.deleted_at IS NULL
-		AND (f.name_sort, f.id) > ($3, $4) ORDER BY f.name_sort, f.id LIMIT $5`, tr.user, id, from.key(), from.ID, most+1)
+	v.Files, err = listSized(t, min(most, tr.folders[id].files)+1, fileScan(), selectFile+`WHERE f.user_id = $6 AND coalesce(f.folder_id, 0) = $2 AND f.deleted_at IS NULL
+		AND (f.name_sort, f.id) > ($3, $4) ORDER BY f.name_sort, f.id LIMIT $5`, seen.user, id, from.key(), from.ID, most+1, tr.user)
 	if err == nil && len(v.Files) > most {
 		if v.Files = v.Files[:most]; most > 0 {
 			from = cursorOf(v.Files[most-1], teleplay.FileQuery{Sort: "name", Asc: true})
@@ -85,13 +92,14 @@ func (t *tx) folderView(tr *folderTree, id int32, from cursor, most int) (v tele
 	return v, err
 }
 
-// foldersTo returns all folders on the path from the top level down to the folder id, which comes
-// last. For the root folder it returns a single folder without a name.
-func (t *tx) foldersTo(tr *folderTree, id int32) ([]teleplay.Folder, error) {
+// foldersTo returns all folders on the path from the folder top down to the folder id, which comes
+// last; top 0 = from the top level. For the root folder it returns a single folder without a name.
+func (t *tx) foldersTo(tr *folderTree, top, id int32) ([]teleplay.Folder, error) {
 	if id == 0 {
 		return []teleplay.Folder{{User: tr.user}}, nil
 	}
 	path := append(tr.parentsOf(id), id)
+	path = path[max(0, slices.Index(path, top)):]
 	all := make([]teleplay.Folder, len(path))
 	err := t.inBatches(path, func(in string, args []any) error {
 		found, err := list(t, scanFolder, selectFolder+`WHERE user_id = $1 AND id IN `+in, args...)

@@ -2,14 +2,12 @@ package catalog
 
 import (
 	"context"
+	"strings"
 
 	"github.com/teleplay/teleplay"
 )
 
 const selectFolder = `SELECT id, user_id, parent_id, name, created_at, updated_at FROM folders `
-
-// whereParent selects the subfolders directly in folder $2 of user $1, without those in the trash.
-const whereParent = `WHERE user_id = $1 AND coalesce(parent_id, 0) = $2 AND deleted_at IS NULL`
 
 func scanFolder(s scanner) (f teleplay.Folder, err error) {
 	err = s.Scan(&f.ID, &f.User, (*nullID)(&f.Parent), &f.Name, (*dbTime)(&f.Created), (*dbTime)(&f.Updated))
@@ -17,26 +15,47 @@ func scanFolder(s scanner) (f teleplay.Folder, err error) {
 }
 
 // Folders returns the subfolders directly in the folder with the id parent, sorted by name. If
-// parent is nil, it returns all folders of the user. Folders in the trash are left out.
+// parent is nil, it returns all folders that the user sees. Folders in the trash are left out.
 func (d *DB) Folders(ctx context.Context, user int32, parent *int32) (folders []teleplay.Folder, err error) {
 	err = d.read(ctx, "list folders", func(t *tx) error {
-		tr, err := t.tree(user)
+		v, err := t.view(user)
 		if err != nil {
 			return err
 		}
 		if parent == nil {
-			folders, err = list(t, scanFolder, selectFolder+`WHERE user_id = $1 AND deleted_at IS NULL ORDER BY name_sort, id`, user)
-		} else if tr.folders[*parent] == nil {
-			return teleplay.Fail(teleplay.ErrNotFound, "", noFolder)
+			folders, err = t.allFolders(v)
 		} else {
-			folders, err = list(t, scanFolder, selectFolder+whereParent+` ORDER BY name_sort, id`, user, *parent)
+			var p place
+			if p, err = t.place(v, *parent); err != nil {
+				return err
+			}
+			folders, err = list(t, scanFolder, selectFolder+v.whereSubfolders(*parent)+` ORDER BY name_sort, id`, p.owner, *parent)
 		}
 		if err != nil {
 			return err
 		}
-		return t.fillFolders(tr, folders)
+		return t.fillFolders(v, folders)
 	})
 	return folders, err
+}
+
+// allFolders returns the rows of all folders that the user sees, sorted by name.
+func (t *tx) allFolders(v *view) ([]teleplay.Folder, error) {
+	var shared []int32
+	for _, p := range v.sharedParts() {
+		shared = append(shared, p.folders...)
+	}
+	return list(t, scanFolder, selectFolder+`WHERE user_id = $1 AND deleted_at IS NULL OR `+t.db.dialect.inList("id", "$2")+` ORDER BY name_sort, id`, v.user, jsonList(shared...))
+}
+
+// whereSubfolders selects the folders that the user finds directly in a folder. $1 is the owner of this
+// folder, and $2 its id.
+func (v *view) whereSubfolders(parent int32) string {
+	own := `user_id = $1 AND coalesce(parent_id, 0) = $2 AND deleted_at IS NULL`
+	if tops := v.tops(); parent == 0 && len(tops) > 0 {
+		return `WHERE (` + own + ` OR id IN (` + strings.Trim(jsonList(tops...), "[]") + `))`
+	}
+	return `WHERE ` + own
 }
 
 func (d *DB) Folder(ctx context.Context, user, id int32) (f teleplay.Folder, err error) {
@@ -48,19 +67,29 @@ func (d *DB) Folder(ctx context.Context, user, id int32) (f teleplay.Folder, err
 }
 
 func (t *tx) folder(user, id int32) (f teleplay.Folder, err error) {
-	one := make([]teleplay.Folder, 1)
-	if one[0], err = scanFolder(t.row(selectFolder+`WHERE user_id = $1 AND id = $2 AND deleted_at IS NULL`, user, id)); err != nil {
-		return f, mapNoRows(err, noFolder)
+	v, err := t.view(user)
+	if err != nil {
+		return f, err
 	}
-	tr, err := t.tree(user)
-	if err == nil {
-		err = t.fillFolders(tr, one)
+	if p, shared := v.shared(id); shared {
+		user = p.owner
+	}
+	one := make([]teleplay.Folder, 1)
+	if one[0], err = t.folderRow(user, id); err == nil {
+		err = t.fillFolders(v, one)
 	}
 	return one[0], err
 }
 
+// folderRow returns a folder of its owner outside the trash, without what fillFolders adds.
+func (t *tx) folderRow(owner, id int32) (teleplay.Folder, error) {
+	f, err := scanFolder(t.row(selectFolder+`WHERE user_id = $1 AND id = $2 AND deleted_at IS NULL`, owner, id))
+	return f, mapNoRows(err, noFolder)
+}
+
 // AddFolder creates a folder in the folder with the id parent; 0 is the root folder. It fails with
-// ErrConflict name_taken if that folder already has a subfolder with this name.
+// ErrConflict name_taken if that folder already has a subfolder with this name. A new folder in a
+// shared folder belongs to the owner of that folder.
 func (d *DB) AddFolder(ctx context.Context, user int32, name string, parent int32) (f teleplay.Folder, err error) {
 	if name, err = validName(name); err != nil {
 		return f, err
@@ -69,23 +98,28 @@ func (d *DB) AddFolder(ctx context.Context, user int32, name string, parent int3
 		if err := t.requireUser(user); err != nil {
 			return err
 		}
-		if err := t.requireFolder(user, parent); err != nil {
+		owner, err := t.targetOwner(user, parent)
+		if err != nil {
 			return err
 		}
-		if err := t.checkParent(user, parent); err != nil {
+		if err := t.checkParent(owner, owner, parent); err != nil {
 			return err
 		}
-		if err := t.requireFreeName(user, parent, 0, name); err != nil {
+		if err := t.requireFreeName(owner, parent, 0, name); err != nil {
 			return err
 		}
-		f = teleplay.Folder{User: user, Parent: parent, Name: name, Created: t.now, Updated: t.now}
+		f = teleplay.Folder{User: owner, Parent: parent, Name: name, Created: t.now, Updated: t.now, Access: teleplay.AccessOwner}
 		if f.ID, err = t.newID("folders"); err != nil {
 			return err
 		}
 		if err := t.insertFolder(f); err != nil {
 			return err
 		}
-		return t.addEvents(user, "folder", "added", f.ID)
+		if err := t.announce(owner, "folder", "added", f.ID); err != nil || owner == user {
+			return err
+		}
+		f, err = t.folder(user, f.ID)
+		return err
 	})
 	return f, err
 }
@@ -114,11 +148,14 @@ func (d *DB) ChangeFolder(ctx context.Context, user, id int32, c teleplay.Folder
 }
 
 func (t *tx) changeFolder(user, id int32, c teleplay.FolderChange) error {
-	f, err := scanFolder(t.row(selectFolder+`WHERE user_id = $1 AND id = $2 AND deleted_at IS NULL`, user, id))
-	if err != nil {
-		return mapNoRows(err, noFolder)
+	if err := t.requireOwnFolder(user, id); err != nil {
+		return err
 	}
-	before := f
+	f, err := t.folderRow(user, id)
+	if err != nil {
+		return err
+	}
+	before, owner := f, user
 	if c.Name != nil {
 		if f.Name, err = validName(*c.Name); err != nil {
 			return err
@@ -126,11 +163,11 @@ func (t *tx) changeFolder(user, id int32, c teleplay.FolderChange) error {
 	}
 	if c.Parent != nil {
 		f.Parent = *c.Parent
-		if err := t.requireFolder(user, f.Parent); err != nil {
+		if owner, err = t.targetOwner(user, f.Parent); err != nil {
 			return err
 		}
 		if f.Parent != before.Parent {
-			if err := t.checkParent(user, f.Parent, id); err != nil {
+			if err := t.checkParent(user, owner, f.Parent, id); err != nil {
 				return err
 			}
 		}
@@ -138,14 +175,14 @@ func (t *tx) changeFolder(user, id int32, c teleplay.FolderChange) error {
 	if f.Name == before.Name && f.Parent == before.Parent {
 		return nil
 	}
-	if err := t.requireFreeName(user, f.Parent, id, f.Name); err != nil {
+	if err := t.requireFreeName(owner, f.Parent, id, f.Name); err != nil {
 		return err
 	}
-	if _, err := t.exec(`UPDATE folders SET parent_id = $3, name = $4, name_key = $5, name_sort = $6, updated_at = $7 WHERE user_id = $1 AND id = $2`,
-		user, id, nullID(f.Parent), f.Name, nameKey(f.Name), sortKey(f.Name), dbTime(t.now)); err != nil {
+	return t.move(user, owner, "folder", []int32{id}, func() error {
+		_, err := t.exec(`UPDATE folders SET parent_id = $3, name = $4, name_key = $5, name_sort = $6, updated_at = $7 WHERE user_id = $1 AND id = $2`,
+			user, id, nullID(f.Parent), f.Name, nameKey(f.Name), sortKey(f.Name), dbTime(t.now))
 		return err
-	}
-	return t.addEvents(user, "folder", "changed", id)
+	})
 }
 
 // requireFolder fails unless the user has this folder outside the trash. The root folder, which has

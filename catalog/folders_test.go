@@ -18,7 +18,7 @@ func testFolders(t *testing.T, tc *testCatalog) {
 	ctx := t.Context()
 	rev := tc.rev(t, tc.a)
 	f := must(tc.AddFolder(ctx, tc.a, " Süßes ", 0))(t)
-	equal(t, f, teleplay.Folder{ID: f.ID, User: tc.a, Name: "Süßes", Created: tc.clock.Now(), Updated: tc.clock.Now()})
+	equal(t, f, teleplay.Folder{ID: f.ID, User: tc.a, Name: "Süßes", Created: tc.clock.Now(), Updated: tc.clock.Now(), Access: teleplay.AccessOwner})
 	for _, same := range []string{"Süßes", "SÜSSES", "su\u0308sses"} {
 		_, err := tc.AddFolder(ctx, tc.a, same, 0)
 		wantErr(t, err, teleplay.ErrConflict, "name_taken")

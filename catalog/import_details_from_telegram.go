@@ -11,7 +11,7 @@ import (
 // its media details. It does nothing if the date is already known.
 func (d *DB) Complete(ctx context.Context, user, file int32, m teleplay.Media, date time.Time) (f teleplay.File, err error) {
 	err = d.write(ctx, "add details from Telegram to an imported file", func(t *tx) error {
-		if f, err = t.file(user, file); err != nil || !f.Date.IsZero() {
+		if f, err = t.ownFile(user, file); err != nil || !f.Date.IsZero() {
 			return err
 		}
 		f.Date, f.Size = date.UTC(), m.Size
@@ -33,12 +33,12 @@ func (d *DB) Complete(ctx context.Context, user, file int32, m teleplay.Media, d
 		if err := t.noteDuplicate(user, m.Document); err != nil {
 			return err
 		}
-		if m.Thumb {
+		if m.Thumb || f.Kind == teleplay.Image {
 			if _, err := t.exec(`INSERT INTO thumbs (file_id, kind) VALUES ($1, 'thumbnail') ON CONFLICT DO NOTHING`, file); err != nil {
 				return err
 			}
 		}
-		return t.addEvents(user, "file", "changed", file)
+		return t.announce(user, "file", "changed", file)
 	})
 	return f, err
 }

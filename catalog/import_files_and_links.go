@@ -69,7 +69,7 @@ func (i *importer) importFileBatch(t *tx, rows []*oldRow) error {
 		delete(i.progress, r.rowID())
 	}
 	for _, user := range slices.Sorted(maps.Keys(added)) {
-		if err := t.addEvents(user, "file", "added", added[user]...); err != nil {
+		if err := t.announce(user, "file", "added", added[user]...); err != nil {
 			return err
 		}
 	}

@@ -99,7 +99,7 @@ func (i *importer) importFolder(t *tx, f *oldFolder) error {
 	if f.parent != 0 && parent == 0 {
 		f.moveReason = parentMissing // the parent folder was deleted or moved to the trash since an earlier import
 	}
-	switch err := t.checkParent(f.user, parent); {
+	switch err := t.checkParent(f.user, f.user, parent); {
 	case errors.Is(err, teleplay.ErrConflict):
 		parent, f.moveReason = 0, fmt.Sprintf("a folder can be inside at most %d other folders", maxDepth-1)
 	case err != nil:
@@ -129,5 +129,5 @@ func (i *importer) importFolder(t *tx, f *oldFolder) error {
 	if err := t.noteImported("folder", f.id, created, here.ID); err != nil {
 		return err
 	}
-	return t.addEvents(f.user, "folder", "added", here.ID)
+	return t.announce(f.user, "folder", "added", here.ID)
 }

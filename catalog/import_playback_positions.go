@@ -36,7 +36,7 @@ func (i *importer) importProgress(t *tx, r *oldRow, f teleplay.File) (bool, erro
 	}
 	// A playback position is not imported if the file was deleted for good, or if this library
 	// already has a position for the file, older or newer.
-	canImport, err := t.exists(`SELECT 1 FROM files f WHERE f.id = $1 AND f.user_id = $2 AND NOT EXISTS (SELECT 1 FROM watch_progress p WHERE p.file_id = f.id)`, f.ID, f.User)
+	canImport, err := t.exists(`SELECT 1 FROM files f WHERE f.id = $1 AND f.user_id = $2 AND NOT EXISTS (SELECT 1 FROM watch_progress p WHERE p.user_id = f.user_id AND p.file_id = f.id)`, f.ID, f.User)
 	if err != nil {
 		return false, err
 	}

@@ -59,6 +59,13 @@ func testIsolation(t *testing.T, tc *testCatalog) {
 				return err
 			}},
 		},
+		"AddThumb": {{"file", func(id int32) error {
+			_, err := tc.AddThumb(ctx, tc.b, id, teleplay.Thumb{Bytes: []byte("x")})
+			return err
+		}}},
+		"Series":     {{"folder", func(id int32) error { _, err := tc.Series(ctx, tc.b, &id); return err }}},
+		"Shares":     {{"folder", func(id int32) error { _, err := tc.Shares(ctx, tc.b, id); return err }}},
+		"SetShares":  {{"folder", func(id int32) error { return tc.SetShares(ctx, tc.b, id, []teleplay.Share{{}}) }}},
 		"Files":      {{"folder", func(id int32) error { _, err := tc.Files(ctx, tc.b, teleplay.FileQuery{Folder: &id}); return err }}},
 		"Folders":    {{"folder", func(id int32) error { _, err := tc.Folders(ctx, tc.b, &id); return err }}},
 		"Folder":     {{"folder", func(id int32) error { _, err := tc.Folder(ctx, tc.b, id); return err }}},
@@ -107,10 +114,11 @@ func testIsolation(t *testing.T, tc *testCatalog) {
 		// The following methods take no id except that of the user.
 		"Events": nil, "Rev": nil, "User": nil, "AddKey": nil, "FindFolders": nil, "Usage": nil, "EndSessions": nil, "Links": nil, "AddBotCode": nil, "Sessions": nil, "AppPasswords": nil, "AddAppPassword": nil,
 		"Duplicates": nil, "NextUp": nil, "Revision": nil, "Once": nil,
-		"Trash": nil, "EmptyTrash": nil,
+		"Trash": nil, "EmptyTrash": nil, "OtherUsers": nil, "SeriesFiles": nil,
 		// MoveFiles, TrashFiles, MoveFolders and TrashFolders take lists of ids. testBatch calls
 		// them with ids of another user.
 		"MoveFiles": nil, "TrashFiles": nil, "MoveFolders": nil, "TrashFolders": nil,
+		"MarkFiles": nil,                         // testMarks checks that MarkFiles ignores ids of other users
 		"Restore":   nil,                         // testTrash checks that Restore ignores ids of other users
 		"Duplicate": nil, "DuplicateUpload": nil, // Duplicate and DuplicateUpload take no ids of files or folders; testDuplicateUpload checks them
 		// SetThumb, Session, RotateSession, EndStolen and SpendCode get no ids from users: their

@@ -2,6 +2,7 @@ package catalog
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"math"
 
@@ -25,7 +26,7 @@ func (d *DB) Next(ctx context.Context, user, id int32) (next *teleplay.File, err
 	err = d.read(ctx, "find the file to play next", func(t *tx) error {
 		f, err := t.file(user, id)
 		if err == nil {
-			next, err = t.next(f)
+			next, err = t.next(user, f)
 		}
 		return err
 	})
@@ -37,7 +38,11 @@ func (d *DB) Next(ctx context.Context, user, id int32) (next *teleplay.File, err
 // maximum number of series to consider, beginning with the one that was played last.
 func (d *DB) NextUp(ctx context.Context, user int32, most int) (files []teleplay.File, err error) {
 	err = d.read(ctx, "find the episodes to play next", func(t *tx) error {
-		watched, err := list(t, scanFile, selectFile+whereUserUnindexed+` AND f.deleted_at IS NULL AND f.id IN (
+		v, err := t.view(user)
+		if err != nil {
+			return err
+		}
+		watched, err := list(t, scanFile, selectFile+`WHERE f.deleted_at IS NULL AND f.id IN (
 			SELECT file_id FROM watch_progress WHERE user_id = $1 ORDER BY updated_at DESC, file_id DESC LIMIT $2) ORDER BY p.updated_at DESC, f.id DESC`, user, recentFiles)
 		if err != nil {
 			return err
@@ -46,7 +51,7 @@ func (d *DB) NextUp(ctx context.Context, user int32, most int) (files []teleplay
 		for _, f := range watched {
 			title := teleplay.ParseTitle(f.Name)
 			series, _, ok := episodeOf(title)
-			if !ok || f.Kind != teleplay.Video {
+			if !ok || f.Kind != teleplay.Video || !v.sees(f) {
 				continue
 			}
 			if title.Series == "" { // as in "S01E02.mkv" and "Part 2.mp4": only their folders tell such series apart
@@ -58,7 +63,7 @@ func (d *DB) NextUp(ctx context.Context, user int32, most int) (files []teleplay
 			if known[series] = true; !f.Progress.Completed {
 				continue
 			}
-			next, err := t.next(f)
+			next, err := t.next(user, f)
 			if err != nil {
 				return err
 			}
@@ -71,7 +76,7 @@ func (d *DB) NextUp(ctx context.Context, user int32, most int) (files []teleplay
 	return files, err
 }
 
-func (t *tx) next(f teleplay.File) (*teleplay.File, error) {
+func (t *tx) next(user int32, f teleplay.File) (*teleplay.File, error) {
 	var id int32
 	var err error
 	title := teleplay.ParseTitle(f.Name)
@@ -89,7 +94,10 @@ func (t *tx) next(f teleplay.File) (*teleplay.File, error) {
 	if err != nil || id == 0 {
 		return nil, err
 	}
-	next, err := t.file(f.User, id)
+	next, err := t.file(user, id)
+	if errors.Is(err, teleplay.ErrNotFound) { // the folder of the next season is not shared with the user
+		return nil, nil
+	}
 	return &next, err
 }
 

@@ -4,8 +4,9 @@
 //
 // Rules for the whole package:
 //
-//   - A method that takes a user finds only objects of this user. An object of another user gives
-//     the same error as an object that does not exist.
+//   - A method that takes a user finds only objects of this user, and files and folders that are
+//     shared with the user (view.go). Any other object gives the same error as an object that does
+//     not exist. A change of a shared file or folder fails with teleplay.ErrOwnerOnly.
 //   - Import, PurgeFolder, EmptyTrash and SweepTrash make their changes in several transactions. If
 //     one of them is interrupted, a part of its work may be done.
 //   - Every other method makes its changes in one transaction, so after an error nothing has

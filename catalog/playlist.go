@@ -1,6 +1,7 @@
 package catalog
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -17,31 +18,36 @@ const playlistNames = 5000
 // of files, and also of folders to read.
 func (d *DB) Playlist(ctx context.Context, user, folder int32, deep bool, most int) (name string, files []teleplay.File, err error) {
 	err = d.read(ctx, "read playlist", func(t *tx) error {
-		tr, err := t.tree(user)
+		v, err := t.view(user)
 		if err != nil {
 			return err
 		}
-		if tr.folders[folder] == nil {
-			return teleplay.Fail(teleplay.ErrNotFound, "", noFolder)
+		p, err := t.place(v, folder)
+		if err != nil {
+			return err
 		}
 		if folder != 0 {
-			if err := t.row(`SELECT name FROM folders WHERE user_id = $1 AND id = $2`, user, folder).Scan(&name); err != nil {
+			if err := t.row(`SELECT name FROM folders WHERE user_id = $1 AND id = $2`, p.owner, folder).Scan(&name); err != nil {
 				return err
 			}
 		}
 		from := []int32{folder}
 		if deep {
-			if from, err = t.foldersInOrder(tr, folder); err != nil {
+			if from, err = t.foldersInOrder(v, folder); err != nil {
 				return err
 			}
 		}
 		for _, id := range from[:min(len(from), most)] {
-			more, err := list(t, scanFile, selectFile+whereUserUnindexed+` AND f.id IN (
-				SELECT id FROM (SELECT id, file_type FROM files WHERE user_id = $1 AND coalesce(folder_id, 0) = $2 AND deleted_at IS NULL ORDER BY name_sort, id LIMIT $3) names
+			p, _ := v.shared(id)
+			more, err := list(t, scanFile, selectFile+`WHERE f.id IN (
+				SELECT id FROM (SELECT id, file_type FROM files WHERE user_id = $5 AND coalesce(folder_id, 0) = $2 AND deleted_at IS NULL ORDER BY name_sort, id LIMIT $3) names
 				WHERE file_type IN ('video', 'audio'))
-				ORDER BY f.name_sort, f.id LIMIT $4`, user, id, playlistNames, most-len(files))
+				ORDER BY f.name_sort, f.id LIMIT $4`, user, id, playlistNames, most-len(files), cmp.Or(p.owner, user))
 			if err != nil {
 				return err
+			}
+			for i := range more {
+				more[i].Share = p.share
 			}
 			if files = append(files, more...); len(files) == most {
 				break
@@ -54,19 +60,26 @@ func (d *DB) Playlist(ctx context.Context, user, folder int32, deep bool, most i
 
 // foldersInOrder returns those folders that contain files, among a folder and all folders below it.
 // Each folder is followed by its subfolders, sorted by name.
-func (t *tx) foldersInOrder(tr *folderTree, folder int32) (all []int32, err error) {
-	byName, err := list(t, scanID, `SELECT id FROM folders WHERE user_id = $1 AND deleted_at IS NULL ORDER BY name_sort, id`, tr.user)
+func (t *tx) foldersInOrder(v *view, folder int32) (all []int32, err error) {
+	own, err := t.tree(v.user)
 	if err != nil {
 		return nil, err
 	}
-	children := map[int32][]int32{}
-	for _, id := range byName {
-		children[tr.folders[id].parent] = append(children[tr.folders[id].parent], id)
+	byName, err := t.allFolders(v)
+	if err != nil {
+		return nil, err
+	}
+	children, files := map[int32][]int32{}, map[int32]int{0: own.folders[0].files}
+	for _, f := range byName {
+		if p, _ := v.shared(f.ID); p.top == f.ID {
+			f.Parent = 0
+		}
+		children[f.Parent], files[f.ID] = append(children[f.Parent], f.ID), cmp.Or(v.trees[f.User], own).folders[f.ID].files
 	}
 	for next := []int32{folder}; len(next) > 0; {
 		id := next[len(next)-1]
 		next = next[:len(next)-1]
-		if tr.folders[id].files > 0 {
+		if files[id] > 0 {
 			all = append(all, id)
 		}
 		slices.Reverse(children[id]) // the folder that is added to the stack last is read first

@@ -44,6 +44,16 @@ func (postgres) inList(column, param string) string {
 	return column + " = ANY (ARRAY(SELECT value::integer FROM json_array_elements_text(" + param + "::text::json)))"
 }
 
+func (postgres) notInList(column, param string) string {
+	return column + " NOT IN (SELECT value::integer FROM json_array_elements_text(" + param + "::text::json))"
+}
+
+func (postgres) position(text, part string) string { return "strpos(" + text + ", " + part + ")" }
+
+func (postgres) indexedBy(string) string { return " " }
+
+func (postgres) deferForeignKeys() string { return "SET CONSTRAINTS ALL DEFERRED" }
+
 func (postgres) jsonRows(param string) string {
 	return "json_array_elements(" + param + "::text::json) j (value)"
 }

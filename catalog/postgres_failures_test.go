@@ -210,8 +210,8 @@ func TestPostgresRoundTrips(t *testing.T) {
 		most int32
 		call func() error
 	}{
-		{"move files to a folder", 20, func() error { _, err := tc.MoveFiles(ctx, tc.a, files, into); return err }},
-		{"move files to the trash", 20, func() error { _, err := tc.TrashFiles(ctx, tc.a, files); return err }},
+		{"move files to a folder", 20, func() error { _, err := tc.MoveFiles(ctx, tc.a, files, into, false); return err }},
+		{"move files to the trash", 20, func() error { _, err := tc.TrashFiles(ctx, tc.a, files, false); return err }},
 		{"restore files", 20, func() error { _, _, err := tc.Restore(ctx, tc.a, files, nil); return err }},
 		{"move folders", 30, func() error { return tc.MoveFolders(ctx, tc.a, folders[:20], into) }}, // the first 20 folders contain the other 980
 		{"move a folder with its subtree to the trash", 30, func() error { return tc.TrashFolder(ctx, tc.a, into, nil) }},

@@ -34,28 +34,35 @@ func startPosition(kind teleplay.FileKind, length float64, p teleplay.Progress) 
 // seconds.
 const maxSeconds = 1e9
 
+// insertProgress and orUpdateProgress are the SQL before and after the rows of playback positions to store.
+const (
+	insertProgress   = `INSERT INTO watch_progress (id, user_id, file_id, position, duration, completed, client_at, updated_at) VALUES `
+	orUpdateProgress = ` ON CONFLICT (user_id, file_id) DO UPDATE SET position = excluded.position, duration = excluded.duration,
+		completed = excluded.completed, client_at = excluded.client_at, updated_at = excluded.updated_at`
+)
+
 // Progress returns the user's playback position in a file. If the user has not begun the file, only
 // User and File are set.
 func (d *DB) Progress(ctx context.Context, user, file int32) (p teleplay.Progress, err error) {
 	err = d.read(ctx, "read playback position", func(t *tx) error {
 		f, err := t.file(user, file)
 		if err == nil {
-			p = progressOf(f)
+			p = progressOf(user, f)
 		}
 		return err
 	})
 	return p, err
 }
 
-func progressOf(f teleplay.File) teleplay.Progress {
+func progressOf(user int32, f teleplay.File) teleplay.Progress {
 	if f.Progress != nil {
 		return *f.Progress
 	}
-	return teleplay.Progress{User: f.User, File: f.ID}
+	return teleplay.Progress{User: user, File: f.ID}
 }
 
 // SaveProgress stores the playback position that a player reports, and returns what is stored then.
-// If the length of the file is unknown or has grown, it also stores the length that the player reports.
+// If the length of the file is unknown or has grown, it also stores the length that the owner's player reports.
 // The file counts as watched to its end if the player says so, or if the position is at least 90 %
 // of the duration. The next report for which neither is true makes the file unwatched again. If the
 // duration is unknown, it does so only if the position has gone back. SaveProgress ignores a report
@@ -71,7 +78,7 @@ func (d *DB) SaveProgress(ctx context.Context, user, file int32, u teleplay.Prog
 		if err != nil {
 			return err
 		}
-		p = progressOf(f)
+		p = progressOf(user, f)
 		at := u.At.Truncate(time.Millisecond)
 		if u.At.IsZero() || at.After(t.now) { // use this node's time if the client's clock is ahead, so that later reports still count
 			at = t.now
@@ -92,18 +99,15 @@ func (d *DB) SaveProgress(ctx context.Context, user, file int32, u teleplay.Prog
 		grown := f.Duration == p.Duration && u.Duration > f.Duration
 		p = applyUpdate(p, u, f.Duration)
 		p.Updated, p.Start = t.now, startPosition(f.Kind, f.Duration, p)
-		if grown || f.Duration == 0 && u.Duration > 0 {
+		if f.User == user && (grown || f.Duration == 0 && u.Duration > 0) {
 			if _, err := t.exec(`UPDATE files SET duration = $2 WHERE id = $1`, f.ID, u.Duration); err != nil {
 				return err
 			}
-			if err := t.addEvents(user, "file", "changed", file); err != nil {
+			if err := t.announce(user, "file", "changed", file); err != nil {
 				return err
 			}
 		}
-		if _, err := t.exec(`INSERT INTO watch_progress (id, user_id, file_id, position, duration, completed, client_at, updated_at)
-			VALUES ($1, $2, $3, $4, $5, $6, $7, $8)
-			ON CONFLICT (user_id, file_id) DO UPDATE SET position = excluded.position, duration = excluded.duration,
-				completed = excluded.completed, client_at = excluded.client_at, updated_at = excluded.updated_at`,
+		if _, err := t.exec(insertProgress+`($1, $2, $3, $4, $5, $6, $7, $8)`+orUpdateProgress,
 			p.ID, user, file, p.Position, p.Duration, p.Completed, dbTime(at), dbTime(p.Updated)); err != nil {
 			return err
 		}
@@ -131,13 +135,18 @@ func applyUpdate(p teleplay.Progress, u teleplay.ProgressUpdate, length float64)
 // file.
 func (d *DB) ForgetProgress(ctx context.Context, user, file int32) error {
 	return d.write(ctx, "delete playback position", func(t *tx) error {
-		if _, err := t.file(user, file); err != nil {
+		f, err := t.file(user, file)
+		if err != nil {
 			return err
 		}
-		n, err := t.exec(`DELETE FROM watch_progress WHERE user_id = $1 AND file_id = $2`, user, file)
-		if err != nil || n == 0 {
-			return err
-		}
-		return t.addEvents(user, "progress", "removed", file)
+		return t.forgetProgress(user, []teleplay.File{f})
 	})
+}
+
+func (t *tx) forgetProgress(user int32, files []teleplay.File) error {
+	ids := idsWhere(files, func(f teleplay.File) bool { return f.Progress != nil })
+	if _, err := t.exec(`DELETE FROM watch_progress WHERE user_id = $1 AND `+t.db.dialect.inList("file_id", "$2"), user, jsonList(ids...)); err != nil {
+		return err
+	}
+	return t.addEvents(user, "progress", "removed", ids...)
 }

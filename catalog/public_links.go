@@ -26,10 +26,14 @@ func scanLink(s scanner) (l teleplay.Link, err error) {
 // the link. It fails with ErrNotFound if the file or folder does not exist or is in the trash.
 func (d *DB) AddLink(ctx context.Context, l teleplay.Link) (teleplay.Link, error) {
 	err := d.write(ctx, "add public link", func(t *tx) (err error) {
-		if err := t.requireLinked(l); err != nil {
-			return err
+		if l.File == 0 && l.Folder != 0 {
+			err = t.requireOwnFolder(l.User, l.Folder)
+		} else {
+			_, err = t.ownFile(l.User, l.File)
 		}
-		l, err = t.addLink(l)
+		if err == nil {
+			l, err = t.addLink(l)
+		}
 		return err
 	})
 	if err != nil {
@@ -43,7 +47,7 @@ func (d *DB) AddLink(ctx context.Context, l teleplay.Link) (teleplay.Link, error
 // to that of l. Otherwise l replaces the old link.
 func (d *DB) ShareFile(ctx context.Context, l teleplay.Link, replace bool) (f teleplay.File, err error) {
 	err = d.write(ctx, "share file", func(t *tx) error {
-		if f, err = t.file(l.User, l.File); err != nil {
+		if f, err = t.ownFile(l.User, l.File); err != nil {
 			return err
 		}
 		if f.Link != nil && !replace && f.Link.Expires.After(t.now) {
@@ -152,7 +156,7 @@ func (d *DB) FileIn(ctx context.Context, user, folder, id int32) (f teleplay.Fil
 		if f, err = t.file(user, id); err != nil {
 			return err
 		}
-		ancestors, err := t.ancestors(user, f.Folder)
+		ancestors, err := t.ancestors(user, f.Folder) // a shared file has none among the folders of the user
 		if err == nil && !slices.Contains(ancestors, folder) {
 			return teleplay.Fail(teleplay.ErrNotFound, "", noFile)
 		}

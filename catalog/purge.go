@@ -4,8 +4,6 @@ import (
 	"context"
 	"fmt"
 	"time"
-
-	"github.com/teleplay/teleplay"
 )
 
 // purgeBatchSize is how many files or folders in the trash one commit deletes for good at most, so
@@ -21,7 +19,10 @@ var purgeAtOnce = time.UnixMilli(0)
 // deletion is in the future because the clock was wrong.
 func (d *DB) EmptyTrash(ctx context.Context, user int32) error {
 	var newest dbTime
-	if err := d.read(ctx, "read trash", func(t *tx) error {
+	if err := d.write(ctx, "empty trash", func(t *tx) error {
+		if _, err := t.exec(`UPDATE left_shares SET deleted_at = $2 WHERE user_id = $1`, user, dbTime(purgeAtOnce)); err != nil {
+			return err
+		}
 		return t.row(`SELECT max(deleted_at) FROM (SELECT max(deleted_at) AS deleted_at FROM files WHERE user_id = $1 AND deleted_at IS NOT NULL
 			UNION ALL SELECT max(deleted_at) FROM folders WHERE user_id = $1) newest`, user).Scan(&newest)
 	}); err != nil || time.Time(newest).IsZero() {
@@ -90,9 +91,8 @@ func (t *tx) deleteFiles(user int32, ids []int32) error {
 	for _, query := range []string{
 		`UPDATE bot_inbox SET owed = NULL WHERE owed IN (SELECT '{"file":' || id || '}'` + fromFiles + `)`, // the condition matches the JSON that storedReply has for a single file
 		`DELETE FROM links WHERE user_id = $1 AND file_id IN (SELECT id` + fromFiles + `)`,
-		`DELETE FROM watch_progress WHERE user_id = $1 AND file_id IN (SELECT id` + fromFiles + `)`,
 		`DELETE FROM thumbs WHERE file_id IN (SELECT id` + fromFiles + `)`,
-		`DELETE` + fromFiles,
+		`DELETE` + fromFiles, // the database also deletes the playback positions and favourites of all users
 	} {
 		if _, err := t.exec(query, user, idList); err != nil {
 			return err
@@ -110,15 +110,16 @@ func (d *DB) PurgeFile(ctx context.Context, user, id int32) error {
 			return err
 		}
 		if !exists {
-			return teleplay.Fail(teleplay.ErrNotFound, "", noFile)
+			_, err := t.ownFile(user, id) // this returns why the user cannot delete the file
+			return err
+		}
+		if err := t.announce(user, "file", "removed", id); err != nil {
+			return err
 		}
 		if err := t.deleteFiles(user, []int32{id}); err != nil {
 			return err
 		}
-		if err := t.pruneDuplicates(user); err != nil {
-			return err
-		}
-		return t.addEvents(user, "file", "removed", id)
+		return t.pruneDuplicates(user)
 	})
 }
 
@@ -126,7 +127,8 @@ func (d *DB) PurgeFile(ctx context.Context, user, id int32) error {
 // not. It also schedules the deletion of the files' messages in the storage channel. But files and
 // folders that were moved from it to the trash earlier stay in the trash. If moveFilesTo is not
 // nil, all files in the folder and its subfolders first move to the folder moveFilesTo and stay in
-// the library, as with TrashFolder. But no files move if the folder is already in the trash.
+// the library, as with TrashFolder. But no files move if the folder is already in the trash. For the
+// top folder of a share, the user only leaves the share.
 //
 // After the first commit, the user no longer sees the folder. Further commits delete its rows step
 // by step, so that other writers do not wait long. If one of these fails, the next call of
@@ -142,7 +144,7 @@ func (d *DB) PurgeFolder(ctx context.Context, user, id int32, moveFilesTo *int32
 			return err
 		}
 		if !exists {
-			return teleplay.Fail(teleplay.ErrNotFound, "", noFolder)
+			return t.leaveShare(user, id, moveFilesTo, purgeAtOnce)
 		}
 		return t.removeFolder(user, id, moveFilesTo, purgeAtOnce)
 	})

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"math"
+	"slices"
 )
 
 // newID returns a random id that no row of the table has. Random ids do not show how many rows
@@ -27,6 +28,31 @@ func (t *tx) newID(table string) (int32, error) {
 			return id, err
 		}
 	}
+}
+
+// newIDs returns n different ids, as newID would, but with a few queries for all of them.
+func (t *tx) newIDs(table string, n int) (ids []int32, err error) {
+	var used int64
+	if err := t.row(`INSERT INTO given_ids AS g VALUES ($1, $2) ON CONFLICT (kind) DO UPDATE SET given = g.given + excluded.given RETURNING given`, table, n).Scan(&used); err != nil {
+		return nil, err
+	}
+	low, high := idRange(used)
+	for len(ids) < n {
+		for len(ids) < n {
+			offset, err := t.randomBelow(uint64(high - low))
+			if err != nil {
+				return nil, err
+			}
+			ids = append(ids, int32(low+int64(offset)))
+		}
+		taken, err := list(t, scanID, `SELECT id FROM `+table+` WHERE `+t.db.dialect.inList("id", "$1")+` ORDER BY id`, jsonList(ids...))
+		if err != nil {
+			return nil, err
+		}
+		slices.Sort(ids)
+		ids = without(slices.Compact(ids), taken)
+	}
+	return ids, nil
 }
 
 // idRange returns the range for the next random id of a table: from low up to high - 1. The

@@ -13,63 +13,83 @@ import (
 // maxSearchWords is how many words of a search text are compared. Later ones are ignored.
 const maxSearchWords = 16
 
-// search finds the user's files for which each word of q.Search is in the name of the file or of a
-// folder above it, and that have the folder and the kind of q. It returns the number of these files and
-// their ids. If paged is true, ids has only the files that the page needs, and one more if another
-// page follows.
-func (t *tx) search(user int32, q teleplay.FileQuery, from *cursor) (ids []int32, total int, paged bool, err error) {
-	n, rev, err := t.lockSearchIndex(user)
+// search finds the files of a part that meet the conditions of a request, and for which each search word
+// is in the name of the file or of a folder above it that the user sees. It returns the ids of those on
+// the page of the request, and the number of all. It uses the search index of the owner.
+func (t *tx) search(r fileRequest, p part) (ids []int32, total int, err error) {
+	n, rev, err := t.lockSearchIndex(p.owner)
 	if err != nil {
-		return nil, 0, false, err
+		return nil, 0, err
 	}
-	defer n.mu.Unlock()
-	n.find(q)
+	n.find(r, p)
 	// The search index can choose the files of a page only if it has no changes that are newer than
-	// the transaction.
-	if n.changed > rev {
-		for _, at := range n.found {
-			ids = append(ids, n.ids[at])
-		}
-		return ids, len(ids), false, nil
+	// the transaction. It knows only when the owner has watched a file.
+	if n.changed <= rev && (r.Sort != "watched_at" || p.owner == r.view.user) {
+		defer n.mu.Unlock()
+		return n.page(r), len(n.found), nil
 	}
-	return n.page(q, from), len(n.found), true, nil
+	for _, at := range n.found {
+		ids = append(ids, n.ids[at])
+	}
+	n.mu.Unlock()
+	total = len(ids)
+	ids, err = t.listIDs(r, t.matching(r, p, true).and(t.db.dialect.inList("f.id", "$%d"), jsonList(ids...)))
+	return ids, total, err
 }
 
-// find sets n.found to the files that have the folder and the kind of q and match its search words. It
-// ignores all words after the first maxSearchWords. Without words it finds nothing.
-func (n *searchIndex) find(q teleplay.FileQuery) {
+// find sets n.found to the files that search counts. It ignores all words after the first
+// maxSearchWords. Without words it finds nothing.
+func (n *searchIndex) find(q fileRequest, p part) {
 	n.found = n.found[:0]
 	words := searchWords(q.Search)
 	if len(words) == 0 {
 		return
 	}
+	var visible []uint64
+	for _, shared := range q.view.sharedParts() {
+		if shared.owner == p.owner {
+			visible = n.chosen(shared.folders)
+		}
+	}
 	n.matches.ClearAll().InPlaceUnion(&n.current)
 	for _, word := range words[:min(len(words), maxSearchWords)] {
 		n.words.find(word, n.filter.ClearAll())
-		n.findInFolders(word, &n.filter)
+		n.findInFolders(word, visible, &n.filter)
 		n.matches.InPlaceIntersection(&n.filter)
 	}
 	if q.Kind != "" {
 		n.matches.InPlaceIntersection(cmp.Or(n.ofKind[q.Kind], &bitset.BitSet{}))
 	}
-	if q.Folder != nil {
-		n.filter.ClearAll()
-		if at, known := n.folderAt[*q.Folder]; known {
-			chosen := make([]uint64, len(n.folders))
-			chosen[at] = 1
-			n.addFilesIn(chosen, &n.filter)
-		}
+	if p.folders != nil {
+		n.addFilesIn(n.chosen(p.folders), n.filter.ClearAll())
 		n.matches.InPlaceIntersection(&n.filter)
 	}
 	n.found = n.matches.AppendTo(n.found)
+	if q.hasFilters() {
+		n.found = slices.DeleteFunc(n.found, func(at uint) bool {
+			size := int64(n.sizes[at])
+			return size < q.MinSize || q.MaxSize != nil && size > *q.MaxSize || !q.ids.matches(n.ids[at])
+		})
+	}
+}
+
+// chosen returns, for each entry of n.folders, 1 if it is one of these folders and otherwise 0.
+func (n *searchIndex) chosen(folders []int32) []uint64 {
+	chosen := make([]uint64, len(n.folders))
+	for _, id := range folders {
+		if at, known := n.folderAt[id]; known {
+			chosen[at] = 1
+		}
+	}
+	return chosen
 }
 
 // findInFolders adds to files those for which the name of their folder, or of a folder above it,
-// contains the word.
-func (n *searchIndex) findInFolders(word string, files *bitset.BitSet) {
+// contains the word. If visible is not nil, only the names of the folders that have 1 there count.
+func (n *searchIndex) findInFolders(word string, visible []uint64, files *bitset.BitSet) {
 	has := make([]uint64, len(n.folders))
 	for i, folder := range n.folders {
-		if strings.Contains(folder.text, word) {
+		if strings.Contains(folder.text, word) && (visible == nil || visible[i] == 1) {
 			has[i] = 1
 		}
 	}
@@ -98,25 +118,34 @@ func (n *searchIndex) addFilesIn(chosen []uint64, files *bitset.BitSet) {
 	files.InPlaceUnion(bitset.From(n.bits))
 }
 
-// FindFolders returns the user's folders whose names contain all words of a search text, sorted by
-// name. The parameter most is the maximum number of folders.
+// FindFolders returns the folders that the user sees and whose names contain all words of a search text,
+// sorted by name. The parameter most is the maximum number of folders.
 func (d *DB) FindFolders(ctx context.Context, user int32, search string, most int) (folders []teleplay.Folder, err error) {
 	err = d.readWithIndex(ctx, "find folders", user, func(t *tx) error {
-		n, _, err := t.lockSearchIndex(user)
+		v, err := t.view(user)
 		if err != nil {
 			return err
 		}
-		ids := n.findFolders(searchWords(search))
-		n.mu.Unlock()
-		folders, err = list(t, scanFolder, selectFolder+`WHERE user_id = $1 AND deleted_at IS NULL AND `+d.dialect.inList("id", "$2")+` ORDER BY name_sort, id LIMIT $3`, user, jsonList(ids...), most)
-		if err != nil || len(folders) == 0 {
-			return err
+		var own, shared []int32
+		for _, p := range append([]part{{owner: user}}, v.sharedParts()...) {
+			n, _, err := t.lockSearchIndex(p.owner)
+			if err != nil {
+				return err
+			}
+			ids := n.findFolders(searchWords(search))
+			n.mu.Unlock()
+			if p.owner == user {
+				own = ids
+			} else {
+				shared = append(shared, slices.DeleteFunc(ids, func(id int32) bool { _, ok := v.shared(id); return !ok })...)
+			}
 		}
-		tr, err := t.tree(user)
+		folders, err = list(t, scanFolder, selectFolder+`WHERE deleted_at IS NULL AND `+d.dialect.inList("id", "$2")+` AND (user_id = $1 OR `+d.dialect.inList("id", "$3")+`)
+			ORDER BY name_sort, id LIMIT $4`, user, jsonList(append(own, shared...)...), jsonList(shared...), most)
 		if err != nil {
 			return err
 		}
-		return t.fillFolders(tr, folders)
+		return t.fillFolders(v, folders)
 	})
 	return folders, err
 }

@@ -15,10 +15,10 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// keysVersion is the version of the functions in this file and in series_grouping.go, whose results
-// are stored with each file and folder. After a change of one of them, or of teleplay.ParseTitle, it
-// must be raised. The next start then computes all stored keys again.
-const keysVersion = 1
+// keysVersion is the version of the functions in this file and in series_grouping.go, and of
+// subtitleKeys, whose results are stored with each file and folder. After a change of one of them, or of
+// teleplay.ParseTitle, it must be raised. The next start then computes all stored keys again.
+const keysVersion = 2
 
 // fileKeys are the columns of a file that are computed from its name.
 type fileKeys struct {
@@ -26,6 +26,19 @@ type fileKeys struct {
 	sort   []byte
 	series *string // the series to which a video belongs; nil = none
 	order  int64   // the place of the video in this series
+	// isEpisode is true if the name of a video has a series and an episode number. It is false for
+	// "Toy Story 2" and for dated clips, which have a series only to find the next video.
+	isEpisode      bool
+	film, subtitle *string // see subtitleKeys
+}
+
+// setKeys is the part of an UPDATE statement that stores the values of fileKeys.values as $2 to $8.
+const setKeys = `name_key = $2, name_sort = $3, series = $4, episode = $5, is_episode = $6, film_key = $7, subtitle_key = $8`
+
+// values returns the arguments for setKeys, with the id of the file as $1. The arguments in more follow
+// from $9 on.
+func (k fileKeys) values(id int32, more ...any) []any {
+	return append([]any{id, k.text, k.sort, k.series, k.order, k.isEpisode, k.film, k.subtitle}, more...)
 }
 
 func keysOf(name string, kind teleplay.FileKind) (k fileKeys) {
@@ -35,8 +48,9 @@ func keysOf(name string, kind teleplay.FileKind) (k fileKeys) {
 		k.text += fmt.Sprintf(" s%[1]de%[2]d s%02[1]de%02[2]d %[1]dx%02[2]d", title.Season, title.Episode)
 	}
 	if series, episode, ok := episodeOf(title); ok && kind == teleplay.Video {
-		k.series, k.order = &series, episode
+		k.series, k.order, k.isEpisode = &series, episode, title.IsEpisode() && series != ""
 	}
+	k.film, k.subtitle = subtitleKeys(name, kind)
 	return k
 }
 

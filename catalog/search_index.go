@@ -66,29 +66,31 @@ type searchFolder struct {
 	text   string // the indexed text of the folder's name
 }
 
-// errIndexOutdated means that a search index must read all file names again.
-var errIndexOutdated = errors.New("the search index is outdated")
+// outdatedIndex is the error which means that the search index of a user must read all file names again.
+type outdatedIndex struct{ user int32 }
 
-// readWithIndex runs f as read does. f may call lockSearchIndex. The search index is loaded before
-// the transaction, because a million names take longer than one transaction may. Loading continues if
-// ctx ends, so that the next search finds the index.
+func (outdatedIndex) Error() string { return "the search index is outdated" }
+
+// readWithIndex runs f as read does. f may call lockSearchIndex, for this user and for others. A search
+// index is loaded before the transaction, because a million names take longer than one transaction may.
+// Loading continues if ctx ends, so that the next search finds the index.
 func (d *DB) readWithIndex(ctx context.Context, what string, user int32, f func(*tx) error) error {
 	if d.outerTx(ctx) != nil {
 		return d.read(ctx, what, f)
 	}
-	for range maxIndexLoads {
+	for loads := map[int32]int{}; loads[user] < maxIndexLoads; {
+		loads[user]++
 		if err := d.cacheOf(user).index.loadIfMissing(user, func(f func(*tx) error) error { return d.read(context.WithoutCancel(ctx), what, f) }); err != nil {
 			return err
 		}
-		outdated := false
+		var outdated outdatedIndex
 		err := d.read(ctx, what, func(t *tx) error {
-			err := f(t)
-			if outdated = errors.Is(err, errIndexOutdated); outdated {
-				return nil
+			if err := f(t); !errors.As(err, &outdated) {
+				return err
 			}
-			return err
+			return nil
 		})
-		if !outdated {
+		if user = outdated.user; user == 0 {
 			return err
 		}
 	}
@@ -129,10 +131,10 @@ func (t *tx) lockSearchIndex(user int32) (n *searchIndex, rev int64, err error) 
 }
 
 // update brings the search index up to date with the user's events up to number rev, the newest
-// event that the transaction sees. It fails with errIndexOutdated if that is not possible.
+// event that the transaction sees. It fails with outdatedIndex if that is not possible.
 func (n *searchIndex) update(t *tx, user int32, rev int64) error {
 	if outdated := len(n.ids) - int(n.current.Count()); n.ids == nil || rev-n.rev > maxEvents || outdated > len(n.ids)/2+maxNameUpdates {
-		return errIndexOutdated
+		return outdatedIndex{user}
 	}
 	changed, err := list(t, scanID, `SELECT DISTINCT object_id FROM events WHERE user_id = $1 AND rev > $2 AND kind IN ('file', 'progress') LIMIT $3`, user, n.rev, maxNameUpdates+1)
 	if err != nil {
@@ -143,7 +145,7 @@ func (n *searchIndex) update(t *tx, user int32, rev int64) error {
 		return err
 	}
 	if len(changed) > maxNameUpdates {
-		return errIndexOutdated
+		return outdatedIndex{user}
 	}
 	if len(changed)+len(actions) > 0 {
 		n.changed = max(n.changed, rev)
@@ -174,12 +176,12 @@ func (n *searchIndex) update(t *tx, user int32, rev int64) error {
 	// Then the number of files no longer matches, or, by chance, as many files were removed as
 	// added. So the search index is loaded again if the numbers differ, or if folders were both
 	// removed and added.
-	total, err := t.countFiles(teleplay.FileQuery{}, "", []any{user})
+	total, err := t.countAllFiles(user)
 	if err != nil {
 		return err
 	}
 	if total != int(n.current.Count()) || slices.Contains(actions, "removed") && slices.Contains(actions, "added") {
-		return errIndexOutdated
+		return outdatedIndex{user}
 	}
 	return nil
 }

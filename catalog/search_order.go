@@ -79,19 +79,14 @@ func (n *searchIndex) nameRank(name string, id int32) float64 {
 	return float64(rank) - 0.5
 }
 
-// page returns the ids of the search results on the page that q or the cursor selects. It returns one
-// result more than the page has, to show whether another page follows.
-func (n *searchIndex) page(q teleplay.FileQuery, from *cursor) (ids []int32) {
-	skip, take := (q.Page-1)*q.PerPage, q.PerPage+1
+// page returns the ids of the search results on the page of a request.
+func (n *searchIndex) page(r fileRequest) (ids []int32) {
 	var last *resultKey
-	switch {
-	case q.IDsOnly:
-		skip, take = 0, maxIDs
-	case from != nil:
-		skip, last = 0, new(n.cursorKey(*from))
+	if r.from != nil {
+		last = new(n.cursorKey(*r.from))
 	}
-	first := n.firstResults(q, last, skip+take)
-	for _, key := range first[min(skip, len(first)):] {
+	first := n.firstResults(r.FileQuery, last, r.skip+r.take)
+	for _, key := range first[min(r.skip, len(first)):] {
 		ids = append(ids, key.id)
 	}
 	return ids

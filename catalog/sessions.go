@@ -151,8 +151,8 @@ func (t *tx) revokeSession(s teleplay.Session) error {
 }
 
 // Revoked returns the login sessions that were ended at the time since or later, oldest first. Then
-// follow the app passwords that were deleted at that time or later, as sessions with negative ids.
-// So callers can refuse the tickets of both in the same way.
+// follow the app passwords that were deleted and the shares that ended at that time or later, as
+// sessions with negative ids. So callers can refuse the tickets of all three in the same way.
 func (d *DB) Revoked(ctx context.Context, since time.Time) (sessions []teleplay.Session, err error) {
 	if since.IsZero() {
 		since = time.Unix(0, 0) // the zero time would be stored as NULL, and no time compares as later than NULL
@@ -164,7 +164,8 @@ func (d *DB) Revoked(ctx context.Context, since time.Time) (sessions []teleplay.
 		passwords, err := list(t, func(s scanner) (v teleplay.Session, err error) {
 			err = s.Scan(&v.ID, &v.User, (*dbTime)(&v.Revoked))
 			return v, err
-		}, `SELECT -id, user_id, revoked_at FROM app_passwords WHERE revoked_at >= $1 ORDER BY revoked_at, id`, dbTime(since))
+		}, `SELECT -id, user_id, revoked_at FROM app_passwords WHERE revoked_at >= $1
+			UNION ALL SELECT -id, 0, revoked_at FROM ended_shares WHERE revoked_at >= $1 ORDER BY 3, 1 DESC`, dbTime(since))
 		sessions = append(sessions, passwords...)
 		return err
 	})

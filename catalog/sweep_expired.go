@@ -37,7 +37,7 @@ func (d *DB) Run(ctx context.Context) error {
 // SweepCodes marks login codes whose time has passed as expired. It deletes login codes, login
 // links, hashes of used Telegram login data, questions of the bot and public links that expired at
 // least 10 minutes ago, responses to requests with an Idempotency-Key after a day, and app
-// passwords 48 hours after the user has deleted them. Run calls SweepCodes once a minute.
+// passwords and the ids of shares 48 hours after their end. Run calls SweepCodes once a minute.
 func (d *DB) SweepCodes(ctx context.Context) error {
 	return d.write(ctx, "delete expired login codes and links", func(t *tx) error {
 		if err := t.expireCodes(); err != nil {
@@ -50,6 +50,9 @@ func (d *DB) SweepCodes(ctx context.Context) error {
 			}
 		}
 		if _, err := t.exec(`DELETE FROM app_passwords WHERE revoked_at <= $1`, dbTime(t.now.Add(-revokedPasswordKept))); err != nil {
+			return err
+		}
+		if _, err := t.exec(`DELETE FROM ended_shares WHERE revoked_at <= $1`, dbTime(t.now.Add(-endedShareKept))); err != nil {
 			return err
 		}
 		_, err := t.exec(`DELETE FROM answers WHERE created_at <= $1`, dbTime(t.now.Add(-answerLifetime)))

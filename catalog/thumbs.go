@@ -3,7 +3,9 @@ package catalog
 import (
 	"context"
 	"crypto/sha256"
+	"database/sql"
 	"encoding/hex"
+	"errors"
 
 	"github.com/teleplay/teleplay"
 )
@@ -13,17 +15,55 @@ const maxThumbBytes = 64 << 10
 // Thumb returns the thumbnail of a file. It fails with ErrNotFound if the file has none.
 func (d *DB) Thumb(ctx context.Context, user, file int32) (th teleplay.Thumb, err error) {
 	err = d.read(ctx, "read thumbnail", func(t *tx) error {
-		return mapNoRows(t.row(`SELECT t.etag, t.bytes FROM thumbs t JOIN files f ON f.id = t.file_id
-			WHERE f.user_id = $1 AND f.id = $2 AND f.deleted_at IS NULL AND t.kind = 'thumbnail' AND t.bytes IS NOT NULL`,
-			user, file).Scan(&th.ETag, &th.Bytes), "This file has no thumbnail.")
+		read := func(owner int32) error {
+			return t.row(`SELECT t.etag, t.bytes FROM thumbs t JOIN files f ON f.id = t.file_id
+				WHERE f.user_id = $1 AND f.id = $2 AND f.deleted_at IS NULL AND t.kind = 'thumbnail' AND t.bytes IS NOT NULL`,
+				owner, file).Scan(&th.ETag, &th.Bytes)
+		}
+		err := read(user)
+		if errors.Is(err, sql.ErrNoRows) {
+			shared, failed := t.visibleFiles(user, []int32{file})
+			if failed != nil {
+				return failed
+			}
+			if len(shared) > 0 {
+				err = read(shared[0].User)
+			}
+		}
+		return mapNoRows(err, "This file has no thumbnail.")
 	})
 	return th, err
 }
 
-// SetThumb stores the thumbnail that the bot has downloaded for a file. A thumbnail without bytes
-// records that Telegram has none for the file; it does not replace a stored one. If the ETag is
+// SetThumb stores the thumbnail that the bot has downloaded or made for a file. A thumbnail without bytes
+// records that the bot has none for the file; it does not replace a stored one. If the ETag is
 // empty, it is computed from the bytes.
 func (d *DB) SetThumb(ctx context.Context, file int32, th teleplay.Thumb) error {
+	return d.write(ctx, "store thumbnail", func(t *tx) error {
+		var owner int32
+		if err := t.row(`SELECT user_id FROM files WHERE id = $1`, file).Scan(&owner); err != nil {
+			return mapNoRows(err, noFile)
+		}
+		return t.setThumb(owner, file, th)
+	})
+}
+
+// AddThumb stores a thumbnail for a file that the user sees, unless the file has one. It returns the file.
+func (d *DB) AddThumb(ctx context.Context, user, file int32, th teleplay.Thumb) (f teleplay.File, err error) {
+	err = d.write(ctx, "add thumbnail", func(t *tx) error {
+		if f, err = t.file(user, file); err != nil || f.ThumbETag != "" {
+			return err
+		}
+		if err := t.setThumb(f.User, file, th); err != nil {
+			return err
+		}
+		f, err = t.file(user, file)
+		return err
+	})
+	return f, err
+}
+
+func (t *tx) setThumb(owner, file int32, th teleplay.Thumb) error {
 	if len(th.Bytes) > maxThumbBytes {
 		return teleplay.Fail(teleplay.ErrInvalid, "too_large", "The thumbnail is too large. It can have at most 64 KiB.")
 	}
@@ -31,29 +71,28 @@ func (d *DB) SetThumb(ctx context.Context, file int32, th teleplay.Thumb) error 
 		sum := sha256.Sum256(th.Bytes)
 		th.ETag = hex.EncodeToString(sum[:8])
 	}
-	return d.write(ctx, "store thumbnail", func(t *tx) error {
-		var user int32
-		if err := t.row(`SELECT user_id FROM files WHERE id = $1`, file).Scan(&user); err != nil {
-			return mapNoRows(err, noFile)
-		}
-		if len(th.Bytes) == 0 {
-			n, err := t.exec(`DELETE FROM thumbs WHERE file_id = $1 AND kind = 'thumbnail' AND bytes IS NULL`, file)
-			if err != nil || n == 0 {
-				return err
-			}
-		} else if _, err := t.exec(`INSERT INTO thumbs (file_id, kind, etag, bytes) VALUES ($1, 'thumbnail', $2, $3)
-			ON CONFLICT (file_id, kind) DO UPDATE SET etag = excluded.etag, bytes = excluded.bytes`, file, th.ETag, th.Bytes); err != nil {
+	if len(th.Bytes) == 0 {
+		n, err := t.exec(`DELETE FROM thumbs WHERE file_id = $1 AND kind = 'thumbnail' AND bytes IS NULL`, file)
+		if err != nil || n == 0 {
 			return err
 		}
-		return t.addEvents(user, "file", "changed", file)
-	})
+	} else if _, err := t.exec(`INSERT INTO thumbs (file_id, kind, etag, bytes) VALUES ($1, 'thumbnail', $2, $3)
+		ON CONFLICT (file_id, kind) DO UPDATE SET etag = excluded.etag, bytes = excluded.bytes`, file, th.ETag, th.Bytes); err != nil {
+		return err
+	}
+	if len(th.Placeholder) > 0 && len(th.Placeholder) <= maxPlaceholder {
+		if _, err := t.exec(`UPDATE files SET placeholder = $2 WHERE id = $1`, file, th.Placeholder); err != nil {
+			return err
+		}
+	}
+	return t.announce(owner, "file", "changed", file)
 }
 
-// ThumbsDue returns files of all users whose thumbnails the bot must still download, the oldest
-// file first.
+// ThumbsDue returns files of all users whose thumbnails the bot must still download or make, the oldest
+// file first. Images come last, because the bot may have to download all of each one.
 func (d *DB) ThumbsDue(ctx context.Context, limit int) (files []teleplay.File, err error) {
 	err = d.read(ctx, "list missing thumbnails", func(t *tx) error {
-		files, err = list(t, scanFile, selectFile+`WHERE f.id IN (SELECT file_id FROM thumbs WHERE bytes IS NULL) ORDER BY f.created_at, f.id LIMIT $1`, limit)
+		files, err = list(t, scanFile, selectFileAsOwner+`WHERE f.id IN (SELECT file_id FROM thumbs WHERE bytes IS NULL) ORDER BY f.file_type = 'image', f.created_at, f.id LIMIT $1`, limit)
 		return err
 	})
 	return files, err

@@ -2,6 +2,7 @@ package catalog
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"time"
 
@@ -22,24 +23,31 @@ const (
 // all items.
 func (d *DB) Trash(ctx context.Context, user int32, page, perPage int) (items []teleplay.Trashed, total int, err error) {
 	err = d.read(ctx, "list trash", func(t *tx) error {
-		if err := t.row(`SELECT (SELECT count(*) `+trashedFile+`) + (SELECT count(*) `+trashedFolder+`)`, user, dbTime(purgeAtOnce)).Scan(&total); err != nil {
+		args := []any{user, dbTime(purgeAtOnce), dbTime(t.now.Add(-d.trashLife))}
+		if err := t.row(`SELECT (SELECT count(*) `+trashedFile+`) + (SELECT count(*) `+trashedFolder+`) + (SELECT count(*) `+leftFolder+`)`, args...).Scan(&total); err != nil {
 			return err
 		}
+		var owners []int32
 		items, err = list(t, func(s scanner) (i teleplay.Trashed, err error) {
-			err = s.Scan(&i.Folder, &i.ID, &i.Name, &i.Files, &i.Size, (*dbTime)(&i.Deleted))
+			owners = append(owners, 0)
+			err = s.Scan(&i.Folder, &i.ID, &owners[len(owners)-1], &i.Name, &i.Files, &i.Size, (*dbTime)(&i.Deleted))
 			i.Purge = i.Deleted.Add(d.trashLife)
 			return i, err
 		}, `SELECT * FROM (
-				SELECT false AS folder, f.id AS id, f.file_name, 1, f.file_size, f.deleted_at AS deleted_at `+trashedFile+`
-				UNION ALL SELECT true, f.id, f.name, 0, 0, f.deleted_at `+trashedFolder+`) items
-			ORDER BY deleted_at DESC, folder DESC, id LIMIT $3 OFFSET $4`, user, dbTime(purgeAtOnce), perPage, int64(page-1)*int64(perPage))
+				SELECT false AS folder, f.id AS id, f.user_id, f.file_name, 1, f.file_size, f.deleted_at AS deleted_at `+trashedFile+`
+				UNION ALL SELECT true, f.id, f.user_id, f.name, 0, 0, f.deleted_at `+trashedFolder+`
+				UNION ALL SELECT true, f.id, f.user_id, f.name, 0, 0, l.deleted_at `+leftFolder+`) items
+			ORDER BY deleted_at DESC, folder DESC, id LIMIT $4 OFFSET $5`, append(args, perPage, int64(page-1)*int64(perPage))...)
 		if err != nil {
 			return err
 		}
 		for i := range items {
 			if it := &items[i]; it.Folder {
-				if err := t.row(t.subtree()+`SELECT count(*), CAST(coalesce(sum(file_size), 0) AS BIGINT) FROM files
-					WHERE user_id = $1 AND deleted_at = $3 AND folder_id IN (SELECT id FROM subtree)`, user, jsonList(it.ID), dbTime(it.Deleted)).Scan(&it.Files, &it.Size); err != nil {
+				if err := t.row(t.subtree()+`SELECT count(*), CAST(coalesce(sum(f.file_size), 0) AS BIGINT) FROM subtree b CROSS JOIN files f
+					WHERE f.user_id = $1 AND f.folder_id = b.id AND f.deleted_at IS NOT DISTINCT FROM b.deleted_at`, owners[i], jsonList(it.ID)).Scan(&it.Files, &it.Size); err != nil {
+					return err
+				}
+				if it.OwnerName, err = t.ownerName(user, owners[i]); err != nil {
 					return err
 				}
 			}
@@ -61,15 +69,17 @@ func (t *tx) trashFile(user, id int32) error {
 		return err
 	}
 	if n == 0 {
-		return teleplay.Fail(teleplay.ErrNotFound, "", noFile)
+		_, err := t.ownFile(user, id) // this returns why the user cannot delete the file
+		return err
 	}
-	return t.addEvents(user, "file", "removed", id)
+	return t.announce(user, "file", "removed", id)
 }
 
 // TrashFolder moves a folder and everything in it to the trash as one item. If moveFilesTo is not
 // nil, all files in the folder and its subfolders first move to the folder moveFilesTo (0 = the
 // root folder) and stay in the library. TrashFolder fails with ErrConflict folder_cycle if
-// moveFilesTo is the folder itself or one of its subfolders.
+// moveFilesTo is the folder itself or one of its subfolders. For the top folder of a share, the user only
+// leaves the share.
 func (d *DB) TrashFolder(ctx context.Context, user, id int32, moveFilesTo *int32) error {
 	return d.write(ctx, "move folder to the trash", func(t *tx) error {
 		if err := t.requireUser(user); err != nil {
@@ -78,7 +88,9 @@ func (d *DB) TrashFolder(ctx context.Context, user, id int32, moveFilesTo *int32
 		if id == 0 {
 			return teleplay.Fail(teleplay.ErrNotFound, "", noFolder)
 		}
-		if err := t.requireFolder(user, id); err != nil {
+		if err := t.requireFolder(user, id); errors.Is(err, teleplay.ErrNotFound) {
+			return t.leaveShare(user, id, moveFilesTo, t.now)
+		} else if err != nil {
 			return err
 		}
 		return t.removeFolder(user, id, moveFilesTo, t.now)
@@ -87,7 +99,8 @@ func (d *DB) TrashFolder(ctx context.Context, user, id int32, moveFilesTo *int32
 
 func (t *tx) removeFolder(user, id int32, moveFilesTo *int32, when time.Time) error {
 	if moveFilesTo != nil {
-		if err := t.requireFolder(user, *moveFilesTo); err != nil {
+		owner, err := t.targetOwner(user, *moveFilesTo)
+		if err != nil {
 			return err
 		}
 		ancestors, err := t.ancestors(user, *moveFilesTo)
@@ -101,14 +114,14 @@ func (t *tx) removeFolder(user, id int32, moveFilesTo *int32, when time.Time) er
 		if err != nil {
 			return err
 		}
-		if err := t.moveFiles(user, files, *moveFilesTo); err != nil {
+		if err := t.moveFiles(user, owner, files, *moveFilesTo); err != nil {
 			return err
 		}
 	}
 	if err := t.setDeleted(user, []int32{id}, when); err != nil {
 		return err
 	}
-	return t.addEvents(user, "folder", "removed", id)
+	return t.announce(user, "folder", "removed", id)
 }
 
 // setDeleted moves folders and everything in them to the trash. The parameter when is the time of
@@ -125,5 +138,8 @@ func (t *tx) setDeleted(user int32, folders []int32, when time.Time) error {
 	if err := t.updateRows(user, files, `UPDATE files SET deleted_at = $3`, dbTime(when)); err != nil {
 		return err
 	}
-	return t.updateRows(user, subfolders, `UPDATE folders SET deleted_at = $3`, dbTime(when))
+	if err := t.updateRows(user, subfolders, `UPDATE folders SET deleted_at = $3`, dbTime(when)); err != nil {
+		return err
+	}
+	return t.shareTrashed(user, subfolders, !when.IsZero())
 }

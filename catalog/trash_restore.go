@@ -12,7 +12,7 @@ import (
 // folder. It moves to the root folder if the old folder was deleted for good or is still in the
 // trash, or if folders would be nested too deep there. A folder gets another name if its own is
 // taken. Restore ignores ids that are not in the user's trash, and returns the ids of what it has
-// restored.
+// restored. It also brings back shared folders that the user has left.
 func (d *DB) Restore(ctx context.Context, user int32, files, folders []int32) (gotFiles, gotFolders []int32, err error) {
 	err = d.write(ctx, "restore from trash", func(t *tx) error {
 		if err := t.requireUser(user); err != nil {
@@ -24,7 +24,9 @@ func (d *DB) Restore(ctx context.Context, user int32, files, folders []int32) (g
 		if err != nil {
 			return err
 		}
-		gotFolders = nil
+		if gotFolders, err = t.rejoinShares(user, folders); err != nil {
+			return err
+		}
 		for _, id := range trashed {
 			switch err := t.restoreFolder(user, id); {
 			case err == nil:
@@ -40,7 +42,7 @@ func (d *DB) Restore(ctx context.Context, user int32, files, folders []int32) (g
 			WHERE d.user_id = files.user_id AND d.id = files.folder_id AND d.deleted_at IS NULL)`, dbTime(t.now)); err != nil {
 			return err
 		}
-		return t.addEvents(user, "file", "added", gotFiles...)
+		return t.announce(user, "file", "added", gotFiles...)
 	})
 	return gotFiles, gotFolders, err
 }
@@ -59,7 +61,7 @@ func (t *tx) restoreFolder(user, id int32) error {
 	if !exists {
 		parent = 0
 	}
-	switch err := t.checkParent(user, int32(parent), id); {
+	switch err := t.checkParent(user, user, int32(parent), id); {
 	case errors.Is(err, teleplay.ErrConflict): // folders would be nested too deep if the restored folder returned to its old parent folder
 		parent = 0
 	case err != nil:
@@ -75,5 +77,5 @@ func (t *tx) restoreFolder(user, id int32) error {
 	if err := t.setDeleted(user, []int32{id}, time.Time{}); err != nil {
 		return err
 	}
-	return t.addEvents(user, "folder", "added", id)
+	return t.announce(user, "folder", "added", id)
 }

@@ -129,6 +129,6 @@ func testSearchAfterManyChanges(t *testing.T, tc *testCatalog) {
 	}
 	found := func() int { return must(tc.Files(ctx, tc.a, teleplay.FileQuery{Search: "film"}))(t).Total }
 	equal(t, found(), 220)
-	must(tc.TrashFiles(ctx, tc.a, ids[:201]))(t)
+	must(tc.TrashFiles(ctx, tc.a, ids[:201], false))(t)
 	equal(t, found(), 19)
 }

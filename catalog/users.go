@@ -1,9 +1,12 @@
 package catalog
 
 import (
+	"bytes"
+	"cmp"
 	"context"
 	"database/sql"
 	"errors"
+	"slices"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -85,6 +88,26 @@ func (d *DB) Users(ctx context.Context, page, perPage int) (users []teleplay.Use
 	return users, total, err
 }
 
+// maxOtherUsers is how many users OtherUsers returns. A library that is open to everybody can have more.
+const maxOtherUsers = 1000
+
+// OtherUsers returns the users with whom a user can share a folder, sorted by name. If there are more than
+// maxOtherUsers, it returns those who were active last. It also returns users who are no longer allowed.
+func (d *DB) OtherUsers(ctx context.Context, user int32) (users []teleplay.User, err error) {
+	err = d.read(ctx, "list other users", func(t *tx) error {
+		users, err = list(t, scanUser, selectUser+`WHERE id <> $1 ORDER BY last_active DESC, id LIMIT $2`, user, maxOtherUsers)
+		return err
+	})
+	keys := map[int32][]byte{}
+	for _, u := range users {
+		keys[u.ID] = sortKey(u.Name())
+	}
+	slices.SortFunc(users, func(a, b teleplay.User) int {
+		return cmp.Or(bytes.Compare(keys[a.ID], keys[b.ID]), cmp.Compare(a.ID, b.ID))
+	})
+	return users, err
+}
+
 func (d *DB) user(ctx context.Context, where string, arg any) (u teleplay.User, err error) {
 	err = d.read(ctx, "read user", func(t *tx) error {
 		u, err = scanUser(t.row(selectUser+where, arg))
@@ -97,4 +120,13 @@ func (d *DB) user(ctx context.Context, where string, arg any) (u teleplay.User, 
 func (t *tx) requireUser(user int32) error {
 	var id int32
 	return mapNoRows(t.row(`SELECT id FROM users WHERE id = $1`, user).Scan(&id), "There is no such user.")
+}
+
+// ownerName returns the name of the owner of something that the user sees, or "" if both are the same.
+func (t *tx) ownerName(user, owner int32) (string, error) {
+	if owner == user {
+		return "", nil
+	}
+	u, err := scanUser(t.row(selectUser+`WHERE id = $1`, owner))
+	return u.Name(), err
 }

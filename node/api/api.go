@@ -61,6 +61,7 @@ type API struct {
 	startDrain   context.CancelFunc
 
 	hashSlots chan struct{} // channel whose capacity limits how many password hashes are computed at the same time
+	frameSlot chan struct{} // channel that is full while a frame of a film is decoded
 
 	// pauseAfter, leaderWait and refreshWait have the values of the constants with the same names,
 	// or shorter times in tests.

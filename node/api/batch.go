@@ -5,6 +5,8 @@ import (
 	"context"
 	"fmt"
 	"slices"
+
+	"github.com/teleplay/teleplay"
 )
 
 // maxBatch is the maximum number of IDs in a list of files or folders that a client sends. With a
@@ -15,52 +17,78 @@ type deletedJSON struct {
 	Message string  `json:"message"`
 	Deleted int     `json:"deleted"`
 	Missing []int32 `json:"missing"`
+	IDs     []int32 `json:"ids"`
 }
 
 type movedJSON struct {
 	Message string  `json:"message"`
 	Moved   int     `json:"moved"`
 	Missing []int32 `json:"missing"`
+	IDs     []int32 `json:"ids"`
 }
 
 // deleteFiles handles POST /api/files/batch-delete: it moves several files to the trash.
 func (a *API) deleteFiles(ctx context.Context, q *request) error {
-	ids, err := q.idsBody()
+	in, err := q.idsBody()
 	if err != nil {
 		return err
 	}
-	missing, err := q.library.TrashFiles(ctx, q.user.ID, ids)
+	r, err := q.library.TrashFiles(ctx, q.user.ID, in.IDs, in.WithSubtitles)
 	if err != nil {
 		return err
 	}
-	n := len(ids) - len(missing)
-	q.writeJSON(200, deletedJSON{fmt.Sprintf("Files moved to the trash: %d.", n), n, append([]int32{}, missing...)})
+	n := len(in.IDs) - len(r.Missing)
+	q.writeJSON(200, deletedJSON{fmt.Sprintf("Files moved to the trash: %d.", n), n, append([]int32{}, r.Missing...), append([]int32{}, r.Changed...)})
 	return nil
 }
 
 // moveFiles handles POST /api/files/batch-move: it moves several files to another folder.
 func (a *API) moveFiles(ctx context.Context, q *request) error {
-	ids, folder, err := q.batchBody()
+	in, err := q.batchBody()
 	if err != nil {
 		return err
 	}
-	missing, err := q.library.MoveFiles(ctx, q.user.ID, ids, folder)
+	r, err := q.library.MoveFiles(ctx, q.user.ID, in.IDs, in.Folder, in.WithSubtitles)
 	if err != nil {
 		return err
 	}
-	n := len(ids) - len(missing)
-	q.writeJSON(200, movedJSON{fmt.Sprintf("Files moved: %d.", n), n, append([]int32{}, missing...)})
+	n := len(in.IDs) - len(r.Missing)
+	q.writeJSON(200, movedJSON{fmt.Sprintf("Files moved: %d.", n), n, append([]int32{}, r.Missing...), append([]int32{}, r.Changed...)})
+	return nil
+}
+
+// markFiles handles POST /api/files/batch-mark: it sets the user's own marks on several files.
+func (a *API) markFiles(ctx context.Context, q *request) error {
+	var in struct {
+		IDs      []int32 `json:"ids"`
+		Favorite *bool   `json:"favorite"`
+		Watched  *bool   `json:"watched"`
+	}
+	if err := q.readBody(&in); err != nil {
+		return err
+	}
+	if in.IDs == nil {
+		return invalidField("ids", "the list of file IDs is required")
+	}
+	ids, err := uniqueIDs(in.IDs)
+	if err != nil {
+		return err
+	}
+	if err := q.library.MarkFiles(ctx, q.user.ID, ids, teleplay.Marks{Favorite: in.Favorite, Watched: in.Watched}); err != nil {
+		return err
+	}
+	q.writeJSON(200, messageJSON{"The marks are saved."})
 	return nil
 }
 
 // deleteFolders handles POST /api/folders/batch-delete: it moves several folders with their
 // contents to the trash.
 func (a *API) deleteFolders(ctx context.Context, q *request) error {
-	ids, err := q.idsBody()
+	in, err := q.idsBody()
 	if err != nil {
 		return err
 	}
-	if err := q.library.TrashFolders(ctx, q.user.ID, ids); err != nil {
+	if err := q.library.TrashFolders(ctx, q.user.ID, in.IDs); err != nil {
 		return err
 	}
 	q.writeJSON(200, messageJSON{"The folders are in the trash."})
@@ -69,48 +97,46 @@ func (a *API) deleteFolders(ctx context.Context, q *request) error {
 
 // moveFolders handles POST /api/folders/batch-move: it moves several folders into another folder.
 func (a *API) moveFolders(ctx context.Context, q *request) error {
-	ids, folder, err := q.batchBody()
+	in, err := q.batchBody()
 	if err != nil {
 		return err
 	}
-	if err := q.library.MoveFolders(ctx, q.user.ID, ids, folder); err != nil {
+	if err := q.library.MoveFolders(ctx, q.user.ID, in.IDs, in.Folder); err != nil {
 		return err
 	}
 	q.writeJSON(200, messageJSON{"The folders are in their new folder."})
 	return nil
 }
 
-// batchBody reads a request body with the fields ids and folder_id: IDs of files or folders, and
-// the folder to which they move. Without folder_id, folder is 0, the root folder. Repeated IDs are
-// removed.
-func (q *request) batchBody() (ids []int32, folder int32, err error) {
-	var in struct {
-		IDs    []int32 `json:"ids"`
-		Folder *int32  `json:"folder_id"`
-	}
-	if err := q.readBody(&in); err != nil {
-		return nil, 0, err
-	}
-	if in.Folder != nil {
-		folder = *in.Folder
-	}
-	if folder < 0 {
-		return nil, 0, invalidField("folder_id", "a folder ID must be an integer from 0 to 2147483647; 0 is the root folder")
-	}
-	ids, err = uniqueIDs(in.IDs)
-	return ids, folder, err
+// batch is the body of a request that moves or deletes several files or folders.
+type batch struct {
+	IDs           []int32 `json:"ids"`
+	Folder        int32   `json:"folder_id"` // the folder to which they move; missing or null = 0, the root folder
+	WithSubtitles bool    `json:"with_subtitles"`
 }
 
-// idsBody reads the IDs of files or folders to delete. The request body is an object with the field
-// ids or, from old apps, only an array of IDs.
-func (q *request) idsBody() (ids []int32, err error) {
-	if b := bytes.TrimSpace(q.PostBody()); len(b) == 0 || b[0] != '[' {
-		ids, _, err = q.batchBody()
-		return ids, err
-	} else if err := decodeJSON(b, &ids); err != nil {
-		return nil, err
+// batchBody reads a batch from the request body. Repeated IDs are removed.
+func (q *request) batchBody() (in batch, err error) {
+	if err := q.readBody(&in); err != nil {
+		return in, err
 	}
-	return uniqueIDs(ids)
+	if in.Folder < 0 {
+		return in, invalidField("folder_id", "a folder ID must be an integer from 0 to 2147483647; 0 is the root folder")
+	}
+	in.IDs, err = uniqueIDs(in.IDs)
+	return in, err
+}
+
+// idsBody reads the IDs of files or folders to delete. The request body is a batch or, from old apps,
+// only an array of IDs.
+func (q *request) idsBody() (in batch, err error) {
+	if b := bytes.TrimSpace(q.PostBody()); len(b) == 0 || b[0] != '[' {
+		return q.batchBody()
+	} else if err := decodeJSON(b, &in.IDs); err != nil {
+		return in, err
+	}
+	in.IDs, err = uniqueIDs(in.IDs)
+	return in, err
 }
 
 func uniqueIDs(ids []int32) ([]int32, error) {

@@ -24,6 +24,7 @@ type disconnects struct {
 // openRequest is a request during which the API checks whether its client has disconnected.
 type openRequest struct {
 	user     teleplay.User
+	share    int32
 	callback func()
 }
 
@@ -33,7 +34,7 @@ func (w *disconnects) onDisconnect(q *request, callback func()) (remove func()) 
 	c := q.Conn()
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.open[c] = openRequest{q.user, callback}
+	w.open[c] = openRequest{q.user, q.share, callback}
 	return func() {
 		w.mu.Lock()
 		defer w.mu.Unlock()
@@ -70,18 +71,17 @@ func (w *disconnects) takeDisconnected() (list []func()) {
 	return list
 }
 
-// disconnectUsers calls refused for the user of each watched request. If the result is true, it
-// closes the connection of the request. On Linux, watchDisconnects then calls the callback of the
-// request.
-func (w *disconnects) disconnectUsers(refused func(teleplay.User) bool) {
-	w.mu.Lock()
+// disconnectRefused closes the connection of each watched request whose user is no longer allowed, or
+// whose share has ended. On Linux, watchDisconnects then calls the callback of the request.
+func (a *API) disconnectRefused() {
+	a.disconnects.mu.Lock()
 	var list []net.Conn
-	for c, r := range w.open {
-		if refused(r.user) {
+	for c, r := range a.open {
+		if a.hasLostAccess(r.user) || a.hasShareEnded(r.share) {
 			list = append(list, c)
 		}
 	}
-	w.mu.Unlock()
+	a.disconnects.mu.Unlock()
 	for _, c := range list { // the connections are closed without the lock, because closing a TLS connection may wait for the client
 		_ = c.Close()
 	}

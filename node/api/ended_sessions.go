@@ -17,8 +17,8 @@ const endedRetention = maxAccessLife + 2*clockLeeway
 
 var errSessionsNotLoaded = teleplay.Fail(teleplay.ErrUnavailable, "catalog_down", "This node is still starting. Try again in a few seconds.")
 
-// endedSessions is this node's list of the login sessions and app passwords that have ended in the
-// last day. So the node can refuse their tokens and tickets without a query to the library.
+// endedSessions is this node's list of the login sessions, app passwords and shares that have ended in
+// the last day. So the node can refuse their tokens and tickets without a query to the library.
 type endedSessions struct {
 	now      func() time.Time
 	log      *slog.Logger
@@ -29,7 +29,7 @@ type endedSessions struct {
 
 	mu      sync.Mutex
 	loaded  bool                // true = this node has read the list of ended login sessions at least once, from its file, its library or the leader; guarded by mu
-	endedAt map[int32]time.Time // when each ended login session ended, by the ID of the session; the key for an app password is the negative of its ID; guarded by mu
+	endedAt map[int32]time.Time // when each ended login session ended, by the ID of the session; the key for an app password or a share is the negative of its ID; guarded by mu
 	saved   bool
 }
 
@@ -39,8 +39,10 @@ func (s *endedSessions) init(o Options, keys func() keyring) {
 }
 
 // addEndedSessions adds the login sessions that listEnded returns to the list of ended sessions. It
-// removes sessions that ended so long ago that all their access tokens and tickets have expired.
-func (s *endedSessions) addEndedSessions(ctx context.Context, listEnded func(context.Context, time.Time) ([]teleplay.Session, error)) error {
+// removes sessions that ended so long ago that all their access tokens and tickets have expired. It
+// closes the streams of shares that have ended.
+func (a *API) addEndedSessions(ctx context.Context, listEnded func(context.Context, time.Time) ([]teleplay.Session, error)) error {
+	s, added := &a.endedSessions, false
 	since := s.now().Add(-endedRetention)
 	ended, err := listEnded(ctx, since)
 	if err != nil {
@@ -55,12 +57,15 @@ func (s *endedSessions) addEndedSessions(ctx context.Context, listEnded func(con
 	}
 	for _, e := range ended {
 		if _, known := s.endedAt[e.ID]; !known {
-			s.saved = false
+			s.saved, added = false, true
 		}
 		s.endedAt[e.ID] = e.Revoked
 	}
 	s.loaded = true
 	s.mu.Unlock()
+	if added {
+		a.disconnectRefused()
+	}
 	s.saveEndedSessions()
 	return nil
 }
@@ -87,6 +92,9 @@ func (s *endedSessions) hasEnded(session int32) bool {
 	_, dead := s.endedAt[session]
 	return dead
 }
+
+// hasShareEnded reports whether a share is in this node's list of ended sessions; 0 = no share.
+func (s *endedSessions) hasShareEnded(share int32) bool { return share != 0 && s.hasEnded(-share) }
 
 // checkSessionsLoaded returns an error until this node has read the list of ended login sessions
 // for the first time.

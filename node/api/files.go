@@ -7,7 +7,7 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
-// listFiles handles GET /api/files: it lists files of the user.
+// listFiles handles GET /api/files: it lists files that the user may see.
 func (a *API) listFiles(ctx context.Context, q *request) error {
 	query, err := fileQuery(q)
 	if err != nil {
@@ -32,8 +32,8 @@ func (a *API) listFiles(ctx context.Context, q *request) error {
 }
 
 // fileQuery reads which files the client wants to list, and in which order. Without folder_id,
-// these are the files in the root folder or, if the client searches or chooses a file type, those
-// in all folders.
+// these are the files in the root folder or, if the client searches or chooses a file type or a
+// mark, those in all folders.
 func fileQuery(q *request) (teleplay.FileQuery, error) {
 	var out teleplay.FileQuery
 	var err error
@@ -46,7 +46,10 @@ func fileQuery(q *request) (teleplay.FileQuery, error) {
 	if s := q.queryParam("file_type"); s != nil {
 		out.Kind = teleplay.FileKind(*s)
 	}
-	if out.Folder == nil && out.Search == "" && out.Kind == "" {
+	if err := readFilters(q, &out); err != nil {
+		return out, err
+	}
+	if out.Folder == nil && out.Search == "" && out.Kind == "" && out.Marks == (teleplay.Marks{}) {
 		out.Folder = new(int32)
 	}
 	if out.Sort, err = q.queryEnum("sort", "created_at", "name", "size", "duration", "watched_at"); err != nil {
@@ -71,6 +74,33 @@ func fileQuery(q *request) (teleplay.FileQuery, error) {
 	return out, err
 }
 
+// readFilters reads the parameters that select files by marks and size, and that add or leave out files.
+func readFilters(q *request, out *teleplay.FileQuery) (err error) {
+	if out.Favorite, err = q.queryOptionalFlag("favorite"); err != nil {
+		return err
+	}
+	if out.Watched, err = q.queryOptionalFlag("watched"); err != nil {
+		return err
+	}
+	if out.Recursive, err = q.queryFlag("recursive"); err != nil {
+		return err
+	}
+	if out.HideSubtitles, err = q.queryFlag("hide_subtitles"); err != nil {
+		return err
+	}
+	if out.HideEpisodes, err = q.queryFlag("hide_episodes"); err != nil {
+		return err
+	}
+	if out.MaxSize, err = q.querySize("max_size"); err != nil {
+		return err
+	}
+	smallest, err := q.querySize("min_size")
+	if smallest != nil {
+		out.MinSize = *smallest
+	}
+	return err
+}
+
 // getFile handles GET /api/files/{id}: it returns the data about a file, such as its name and
 // length.
 func (a *API) getFile(ctx context.Context, q *request) error {
@@ -87,15 +117,18 @@ func (a *API) getFile(ctx context.Context, q *request) error {
 	return nil
 }
 
-// changeFile handles PATCH /api/files/{id}: it renames a file or moves it to another folder.
+// changeFile handles PATCH /api/files/{id}: it renames a file, moves it to another folder or marks it
+// as a favourite.
 func (a *API) changeFile(ctx context.Context, q *request) error {
 	id, err := q.pathID()
 	if err != nil {
 		return err
 	}
 	var in struct {
-		Name   *string `json:"file_name"`
-		Folder *int32  `json:"folder_id"`
+		Name          *string `json:"file_name"`
+		Folder        *int32  `json:"folder_id"`
+		Favorite      *bool   `json:"favorite"`
+		WithSubtitles bool    `json:"with_subtitles"`
 	}
 	if err := q.readBody(&in); err != nil {
 		return err
@@ -103,7 +136,7 @@ func (a *API) changeFile(ctx context.Context, q *request) error {
 	if in.Folder != nil && *in.Folder < 0 {
 		return invalidField("folder_id", "a folder ID must be an integer from 0 to 2147483647; 0 is the root folder")
 	}
-	f, err := q.library.ChangeFile(ctx, q.user.ID, id, teleplay.FileChange{Name: in.Name, Folder: in.Folder})
+	f, err := q.library.ChangeFile(ctx, q.user.ID, id, teleplay.FileChange{Name: in.Name, Folder: in.Folder, Favorite: in.Favorite, WithSubtitles: in.WithSubtitles})
 	if err != nil {
 		return err
 	}

@@ -74,12 +74,12 @@ func (a *API) serveAsFollower(ctx context.Context, q *request, rule authRule) er
 				return err
 			}
 			return a.serveFile(ctx, q, download || strings.HasPrefix(string(q.Path()), "/api/download/"))
-		case (errors.Is(err, errSessionEnded) || errors.Is(err, errTokenExpired)) && !q.hasLogin():
+		case (errors.Is(err, errSessionEnded) || errors.Is(err, errTokenExpired) || errors.Is(err, errNotShared)) && !q.hasLogin():
 			return err
 		}
 	}
 	g, ok := a.grants.find(q, a.o.Now())
-	if !ok {
+	if !ok || a.hasShareEnded(g.Share) { // the user may still see the file through another share
 		q.Request.Header.Set(headerGrant, a.keys()[0].id)
 		err := a.forwardToLeader(ctx, q, rule)
 		q.Request.Header.Del(headerGrant)
@@ -113,7 +113,7 @@ func (a *API) serveAsFollower(ctx context.Context, q *request, rule authRule) er
 // ticket.
 func (q *request) hasLogin() bool {
 	token := q.queryParam("token")
-	return bearerToken(q) != "" || len(q.Request.Header.Cookie(accessCookieName(q.https))) > 0 || token != nil && !strings.HasPrefix(*token, ticketPrefix+".")
+	return bearerToken(q) != "" || len(q.Request.Header.Cookie(accessCookieName(q.https))) > 0 || token != nil && !isTicket(*token)
 }
 
 // forwardToLeader sends a request to the leader, and waits for a leader if the request may wait. It

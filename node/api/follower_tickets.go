@@ -22,7 +22,7 @@ func (a *API) writeGrant(q *request, f teleplay.File, key string, download bool)
 	if !known {
 		k = a.keys()[0]
 	}
-	sealed, err := k.sealTicket(t)
+	sealed, err := k.sealTicket(ticketPrefix, t)
 	if err != nil {
 		return err
 	}

@@ -16,8 +16,8 @@ const (
 	maxTVFiles = 50
 	// minStartedLength is how many seconds a file must last to be in the list of started files.
 	minStartedLength = 300
-	// maxStartedFiles is how many of the last watched files are checked for the list of started
-	// files.
+	// maxStartedFiles is how many of the last watched files that are not finished are checked for the
+	// list of started files.
 	maxStartedFiles = 100
 )
 
@@ -127,7 +127,7 @@ func recentFiles(ctx context.Context, q *request, limit int) ([]teleplay.File, e
 // startedFiles returns the files that the user has begun to watch but not finished, the last
 // watched first.
 func startedFiles(ctx context.Context, q *request, limit int) ([]teleplay.File, error) {
-	list, err := q.library.Files(ctx, q.user.ID, teleplay.FileQuery{Sort: "watched_at", PerPage: maxStartedFiles})
+	list, err := q.library.Files(ctx, q.user.ID, teleplay.FileQuery{Marks: teleplay.Marks{Watched: new(false)}, Sort: "watched_at", PerPage: maxStartedFiles})
 	var files []teleplay.File
 	for _, f := range list.Files {
 		if isStarted(f) && len(files) < limit {

@@ -1,6 +1,7 @@
 package api_test
 
 import (
+	"encoding/base64"
 	"fmt"
 	"slices"
 	"strings"
@@ -87,6 +88,16 @@ func (srv *testServer) newObject(user teleplay.User, kind string) int32 {
 	return 0
 }
 
+// newSeries adds two episodes of a new series to a user's root folder, and returns the key of the series.
+func (srv *testServer) newSeries(user teleplay.User) string {
+	srv.t.Helper()
+	srv.objects++
+	name := fmt.Sprintf("Show%d", srv.objects)
+	srv.add(user, teleplay.File{Name: name + " S01E01.mkv"})
+	srv.add(user, teleplay.File{Name: name + " S01E02.mkv"})
+	return base64.RawURLEncoding.EncodeToString([]byte(strings.ToLower(name)))
+}
+
 // idSlots lists the places for IDs in the requests of one API operation: each place once without
 // flags, and once with each flag set to 1. A flag is a query parameter that can be 0 or 1.
 func (srv *testServer) idSlots(user teleplay.User, method, path string, op *openapi3.Operation) (list []idSlot) {
@@ -97,6 +108,8 @@ func (srv *testServer) idSlots(user teleplay.User, method, path string, op *open
 		switch s := p.Value.Schema.Value; {
 		case isID(s):
 			ids = append(ids, p.Value.In+" "+p.Value.Name)
+		case p.Value.Name == "key":
+			path = strings.ReplaceAll(path, "{key}", srv.newSeries(user))
 		case p.Value.In == "path":
 			path = strings.ReplaceAll(path, "{"+p.Value.Name+"}", "film.mp4")
 		case p.Value.Required:
@@ -192,6 +205,8 @@ func (srv *testServer) requestBody(shape *openapi3.Schema, ids map[string]string
 			v = "[" + v + "]"
 		case v == "" && !slices.Contains(shape.Required, name):
 			continue
+		case v == "" && s.Value.Items != nil:
+			v = "[]"
 		case v == "":
 			if v = srv.sampleValue(s.Value); s.Value.Type.Includes("string") {
 				v = `"` + v + `"`

@@ -68,7 +68,7 @@ func (a *API) updateJoinedPeople(ctx context.Context, read func(context.Context)
 	}
 	j.mu.Unlock()
 	if changed {
-		a.disconnectUsers(a.hasLostAccess)
+		a.disconnectRefused()
 	}
 	return nil
 }

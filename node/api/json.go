@@ -142,7 +142,7 @@ func (a *API) fileJSON(f teleplay.File) fileJSON {
 		FileName: f.Name, FileSize: f.Size, MIMEType: nullIfEmpty(shownType(f)), FileType: string(f.Kind),
 		Width: nullIfZero(f.Width), Height: nullIfZero(f.Height), CreatedAt: timestamp(f.Created), UpdatedAt: timestamp(f.Updated),
 		StreamURL: "/api/stream/" + id, DownloadURL: "/api/download/" + id,
-		ETag: a.etag(f, ""), Missing: !f.Missing.IsZero(),
+		ETag: a.etag(f, ""), Favorite: f.Favorite, Missing: !f.Missing.IsZero(),
 	}
 	if d := f.Duration; d > 0 && !math.IsInf(d, 0) {
 		out.Duration = &d
@@ -195,19 +195,23 @@ type fileListJSON struct {
 }
 
 type folderJSON struct {
-	ID           int32      `json:"id"`
-	UserID       int32      `json:"user_id"`
-	Name         string     `json:"name"`
-	ParentID     *int32     `json:"parent_id"`
-	CreatedAt    string     `json:"created_at"`
-	UpdatedAt    string     `json:"updated_at"`
-	FileCount    int        `json:"file_count"`
-	TotalCount   int        `json:"total_count"`
-	PreviewFiles []fileJSON `json:"preview_files"`
+	ID           int32           `json:"id"`
+	UserID       int32           `json:"user_id"`
+	Name         string          `json:"name"`
+	ParentID     *int32          `json:"parent_id"`
+	CreatedAt    string          `json:"created_at"`
+	UpdatedAt    string          `json:"updated_at"`
+	FileCount    int             `json:"file_count"`
+	TotalCount   int             `json:"total_count"`
+	PreviewFiles []fileJSON      `json:"preview_files"`
+	Access       teleplay.Access `json:"access"`
+	OwnerName    *string         `json:"owner_name"`
+	Shared       bool            `json:"shared"`
 }
 
 func (a *API) folderJSON(f teleplay.Folder) folderJSON {
-	return folderJSON{f.ID, f.User, f.Name, nullIfZero(f.Parent), timestamp(f.Created), timestamp(f.Updated), f.Files, f.Total, a.filesJSON(f.Preview)}
+	return folderJSON{f.ID, f.User, f.Name, nullIfZero(f.Parent), timestamp(f.Created), timestamp(f.Updated), f.Files, f.Total, a.filesJSON(f.Preview),
+		f.Access, nullIfEmpty(f.OwnerName), f.Shared}
 }
 
 func (a *API) foldersJSON(folders []teleplay.Folder) []folderJSON {

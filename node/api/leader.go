@@ -82,7 +82,9 @@ func (l *leaderState) hasStopped() bool { return l.whileLeading.Err() != nil }
 // date.
 func (l *leaderState) withDate(ctx context.Context, f teleplay.File) teleplay.File {
 	if f.Date.IsZero() && l.AddImportDetails != nil {
-		return l.AddImportDetails(ctx, f)
+		dated := l.AddImportDetails(ctx, f) // this is the file as its owner sees it
+		dated.Share, dated.Progress, dated.Favorite, dated.Link = f.Share, f.Progress, f.Favorite, f.Link
+		return dated
 	}
 	return f
 }

@@ -9,7 +9,8 @@ import (
 
 // Library contains the methods of the catalog that the API uses. Most methods take the ID of the
 // user who sent the request. They return the same error, teleplay.ErrNotFound, for an object that
-// does not exist and for an object of another user.
+// does not exist and for an object of another user that is not shared with this user. A change of a
+// shared object fails with teleplay.ErrOwnerOnly.
 type Library interface {
 	Users
 	Files
@@ -18,6 +19,7 @@ type Library interface {
 	Thumbs
 	Folders
 	FolderTrash
+	Shares
 	Trash
 	ProgressStore
 	Links
@@ -62,18 +64,27 @@ type Files interface {
 	Duplicates(ctx context.Context, user int32, page, perPage int) ([][]teleplay.File, error)
 }
 
-// Batches moves or deletes many files or folders of a user at once. missing contains the IDs for
-// which the user has no file outside the trash. If one of the folders does not exist, MoveFolders
-// moves none and returns an error, but TrashFolders ignores this.
+// Batches changes many files or folders of a user at once. If one of the folders does not exist,
+// MoveFolders moves none and returns an error, but TrashFolders ignores this.
 type Batches interface {
-	MoveFiles(ctx context.Context, user int32, ids []int32, folder int32) (missing []int32, err error)
-	TrashFiles(ctx context.Context, user int32, ids []int32) (missing []int32, err error)
+	MoveFiles(ctx context.Context, user int32, ids []int32, folder int32, subtitles bool) (teleplay.BatchResult, error)
+	TrashFiles(ctx context.Context, user int32, ids []int32, subtitles bool) (teleplay.BatchResult, error)
+	MarkFiles(ctx context.Context, user int32, ids []int32, m teleplay.Marks) error
 	MoveFolders(ctx context.Context, user int32, ids []int32, parent int32) error
 	TrashFolders(ctx context.Context, user int32, ids []int32) error
 }
 
 type Thumbs interface {
 	Thumb(ctx context.Context, user, file int32) (teleplay.Thumb, error)
+	// AddThumb stores a thumbnail unless the file has one, and returns the file.
+	AddThumb(ctx context.Context, user, file int32, t teleplay.Thumb) (teleplay.File, error)
+}
+
+// Shares reads and replaces the shares of a folder, for its owner.
+type Shares interface {
+	OtherUsers(ctx context.Context, user int32) ([]teleplay.User, error) // OtherUsers sorts them by name
+	Shares(ctx context.Context, user, folder int32) ([]teleplay.Share, error)
+	SetShares(ctx context.Context, user, folder int32, shares []teleplay.Share) error
 }
 
 // Folders reads and changes the folders of one user. The folder ID 0 is the root folder.
@@ -96,11 +107,14 @@ type FolderTrash interface {
 	PurgeFolder(ctx context.Context, user, id int32, moveFilesTo *int32) error
 }
 
-// Series finds the episode or music track that comes after a file, and the next episodes of the
-// series that a user watches.
+// Series lists series, and finds the episode or music track that comes after a file, and the next
+// episodes of the series that a user watches.
 type Series interface {
 	Next(ctx context.Context, user, id int32) (*teleplay.File, error) // Next returns nil if no episode or music track comes after the file
 	NextUp(ctx context.Context, user int32, limit int) ([]teleplay.File, error)
+	// Series returns the series that the files directly in a folder form; nil = all files.
+	Series(ctx context.Context, user int32, folder *int32) ([]teleplay.Series, error)
+	SeriesFiles(ctx context.Context, user int32, key string) (teleplay.Series, []teleplay.File, error)
 }
 
 // Trash lists and restores the deleted files and folders of one user, or deletes them permanently.

@@ -117,6 +117,9 @@ func (a *API) unshareFile(ctx context.Context, q *request) error {
 	if err != nil {
 		return err
 	}
+	if f.User != q.user.ID {
+		return teleplay.ErrOwnerOnly
+	}
 	if f.Link != nil {
 		if err := q.library.DropLink(ctx, q.user.ID, f.Link.ID); err != nil {
 			return err

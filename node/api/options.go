@@ -99,7 +99,7 @@ func New(o Options) *API {
 	if o.Log == nil {
 		o.Log = slog.New(slog.DiscardHandler)
 	}
-	a := &API{o: o, leaderChanged: make(chan struct{}, 1), csp: appCSP(o.StyleHashes, nil, "'none'"), pauseAfter: pauseAfter, leaderWait: leaderWait, refreshWait: refreshWait, hashSlots: make(chan struct{}, maxHashes)}
+	a := &API{o: o, leaderChanged: make(chan struct{}, 1), csp: appCSP(o.StyleHashes, nil, "'none'"), pauseAfter: pauseAfter, leaderWait: leaderWait, refreshWait: refreshWait, hashSlots: make(chan struct{}, maxHashes), frameSlot: make(chan struct{}, 1)}
 	a.sharedState.Store(newSharedState(o.SharedOptions))
 	a.limits = newLimiters(o.Limits, o.Now)
 	a.endedSessions.init(o, a.keys)
@@ -150,7 +150,7 @@ func (a *API) keys() keyring { return a.sharedState.Load().keys }
 func (a *API) ChangeOptions(o SharedOptions) {
 	a.sharedState.Store(newSharedState(o))
 	a.markUnsaved() // the list of ended sessions must be saved again, encrypted with the new JWT_SECRET, because this node may not know the old one after a restart
-	a.disconnectUsers(a.hasLostAccess)
+	a.disconnectRefused()
 }
 
 // hasLostAccess reports whether the user of an open request is no longer allowed. It returns

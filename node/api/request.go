@@ -37,6 +37,7 @@ type request struct {
 	// leader has sent it to this node for the request. nil = no ticket was used.
 	ticketFile *teleplay.File
 	link       *teleplay.Link
+	share      int32 // ID of the share through which the user reads a file; 0 = none
 }
 
 // viewer returns a name for the person who watches a file. It is the same for all requests with the
@@ -145,6 +146,29 @@ func (q *request) queryFlag(name string) (bool, error) {
 		return true, nil
 	}
 	return false, invalidField(name, name+" must be 0, 1, false or true")
+}
+
+// queryOptionalFlag does what queryFlag does, but returns nil if the URL does not have the parameter.
+func (q *request) queryOptionalFlag(name string) (*bool, error) {
+	if q.queryParam(name) == nil {
+		return nil, nil
+	}
+	flag, err := q.queryFlag(name)
+	return &flag, err
+}
+
+// querySize returns the number of bytes in a parameter of the request's URL, or nil if the URL does not
+// have the parameter.
+func (q *request) querySize(name string) (*int64, error) {
+	s := q.queryParam(name)
+	if s == nil {
+		return nil, nil
+	}
+	size, err := strconv.ParseUint(*s, 10, 63)
+	if err != nil {
+		return nil, invalidField(name, name+" must be a whole number of bytes, 0 or more")
+	}
+	return new(int64(size)), nil
 }
 
 // queryEnum returns the value of a parameter in the request's URL, or "" if the parameter is

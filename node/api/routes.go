@@ -45,6 +45,7 @@ func (a *API) routes() []route {
 		{"GET", p("/api/files/duplicates"), authUser, a.duplicates},
 		{"POST", p("/api/files/batch-delete"), authUser, a.idempotent(a.deleteFiles)},
 		{"POST", p("/api/files/batch-move"), authUser, a.idempotent(a.moveFiles)},
+		{"POST", p("/api/files/batch-mark"), authUser, a.idempotent(a.markFiles)},
 		{"GET", p("/api/files/{id}"), authUser, a.getFile},
 		{"PATCH", p("/api/files/{id}"), authUser, a.idempotent(a.changeFile)},
 		{"DELETE", p("/api/files/{id}"), authUser, a.idempotent(a.deleteFile)},
@@ -60,6 +61,9 @@ func (a *API) routes() []route {
 		{"GET", p("/api/files/{id}/playlist.m3u8", "/api/files/{id}/playlist.m3u"), authAppPassword, a.filePlaylist},
 		{"GET", p("/api/folders/{id}/playlist.m3u8", "/api/folders/{id}/playlist.m3u"), authAppPassword, a.folderPlaylist},
 
+		{"GET", p("/api/series"), authUser, a.listSeries},
+		{"GET", p("/api/series/{key}"), authUser, a.getSeries},
+
 		{"GET", p("/api/tv/browse"), authUser, a.homeScreen},
 		{"GET", p("/api/tv/continue"), authUser, a.listPickedForTV(startedFiles)},
 		{"GET", p("/api/tv/recent"), authUser, a.listPickedForTV(recentFiles)},
@@ -74,6 +78,9 @@ func (a *API) routes() []route {
 		{"GET", p("/api/folders/{id}", "/api/tv/folder/{id}"), authUser, a.getFolder},
 		{"PATCH", p("/api/folders/{id}"), authUser, a.idempotent(a.changeFolder)},
 		{"DELETE", p("/api/folders/{id}"), authUser, a.idempotent(a.deleteFolder)},
+		{"GET", p("/api/folders/{id}/shares"), authUser, a.listShares},
+		{"PUT", p("/api/folders/{id}/shares"), authUser, a.idempotent(a.setShares)},
+		{"GET", p("/api/people"), authUser, a.listPeople},
 
 		{"GET", p("/api/stream/{id}", "/api/stream/{id}/{name}"), authStream, a.streamFile},
 		{"HEAD", p("/api/stream/{id}", "/api/stream/{id}/{name}"), authStream, a.streamFile},
@@ -81,6 +88,7 @@ func (a *API) routes() []route {
 		{"HEAD", p("/api/download/{id}"), authStream, a.downloadFile},
 		{"GET", p("/api/thumbnail/{id}", "/api/stream/{id}/thumbnail"), authThumbnail, a.serveThumbnail},
 		{"HEAD", p("/api/thumbnail/{id}", "/api/stream/{id}/thumbnail"), authThumbnail, a.serveThumbnail},
+		{"PUT", p("/api/thumbnail/{id}"), authUser, a.setThumbnail},
 
 		{"POST", p("/api/files/{id}/share"), authUser, a.idempotent(a.shareFile)},
 		{"DELETE", p("/api/files/{id}/share"), authUser, a.idempotent(a.unshareFile)},

@@ -104,6 +104,8 @@ func (srv *testServer) newHints(path string) schemaHints {
 			_, link := srv.addLink(srv.login(srv.ada).AccessToken, map[string]any{field: known[field[:len(field)-3]][0]})
 			known["token"] = append(known["token"], link[strings.LastIndex(link, "/")+1:])
 		}
+	case strings.Contains(path, "{key}"):
+		known["key"] = []any{srv.newSeries(srv.ada)}
 	case strings.Contains(path, "refresh"):
 		known["refresh_token"] = []any{srv.login(srv.ada).RefreshToken}
 	}

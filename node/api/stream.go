@@ -144,6 +144,7 @@ func (a *API) openStream(q *request, f teleplay.File, part teleplay.Range) (io.R
 	if err != nil {
 		return nil, err
 	}
+	q.share = f.Share
 	b := &streamBody{releaseSlot: release, stopWatching: func() {}}
 	ready := false
 	defer func() {
@@ -162,8 +163,11 @@ func (a *API) openStream(q *request, f teleplay.File, part teleplay.Range) (io.R
 		cancel()
 		_ = b.Stream.Close()
 	}))
-	if a.hasLostAccess(q.user) { // onDisconnect must be called before this check, because disconnectUsers only closes the connections of requests that onDisconnect has registered
+	if a.hasLostAccess(q.user) { // onDisconnect must be called before these checks, because disconnectRefused only closes the connections of requests that onDisconnect has registered
 		return nil, errUserNotAllowed
+	}
+	if a.hasShareEnded(f.Share) {
+		return nil, errNotShared
 	}
 	if err := b.Ready(ctx); err != nil {
 		select {

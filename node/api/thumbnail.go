@@ -2,9 +2,12 @@ package api
 
 import (
 	"context"
+	"encoding/base64"
 	"errors"
+	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/thumbnail"
 )
 
 // errNoThumbnail is the error for a file without a thumbnail. Clients get the same error for a file
@@ -41,4 +44,65 @@ func (a *API) serveThumbnail(ctx context.Context, q *request) error {
 	h.SetContentType("image/jpeg")
 	q.Response.SetBodyRaw(t.Bytes)
 	return nil
+}
+
+// frameTimeout is how long a frame of a film may wait for its turn and be decoded.
+const frameTimeout = 5 * time.Second
+
+// setThumbnail handles PUT /api/thumbnail/{id}: it makes a thumbnail from a picture that an app has taken
+// of a video or an image. If the file already has a thumbnail, it does not look at the picture.
+func (a *API) setThumbnail(ctx context.Context, q *request) error {
+	id, err := q.pathID()
+	if err != nil {
+		return err
+	}
+	var in struct {
+		JPEG *string `json:"jpeg"`
+	}
+	if err := q.readBody(&in); err != nil {
+		return err
+	}
+	if in.JPEG == nil {
+		return invalidField("jpeg", "the picture is required")
+	}
+	f, err := q.library.File(ctx, q.user.ID, id)
+	if err != nil {
+		return err
+	}
+	if f.ThumbETag == "" {
+		if f.Kind != teleplay.Video && f.Kind != teleplay.Image {
+			return invalidField("id", "only a video or an image can get a thumbnail")
+		}
+		th, err := a.thumbnailOf(ctx, *in.JPEG)
+		if err != nil {
+			return err
+		}
+		if f, err = q.library.AddThumb(ctx, q.user.ID, id, th); err != nil {
+			return err
+		}
+	}
+	q.writeJSON(200, a.fileJSON(f))
+	return nil
+}
+
+// thumbnailOf makes a thumbnail from a JPEG in base64. It decodes only one picture at a time, so that
+// pictures cannot take the memory and the processors away from streams.
+func (a *API) thumbnailOf(ctx context.Context, encoded string) (teleplay.Thumb, error) {
+	frame, err := base64.StdEncoding.DecodeString(encoded)
+	if err != nil {
+		return teleplay.Thumb{}, invalidField("jpeg", "the picture must be in base64, without a prefix such as data:")
+	}
+	ctx, cancel := context.WithTimeout(ctx, frameTimeout)
+	defer cancel()
+	select {
+	case a.frameSlot <- struct{}{}:
+		defer func() { <-a.frameSlot }()
+	case <-ctx.Done():
+		return teleplay.Thumb{}, errRateLimited
+	}
+	th, err := thumbnail.FromFrame(ctx, frame)
+	if errors.Is(err, teleplay.ErrInvalid) {
+		err = invalidField("jpeg", err.Error())
+	}
+	return th, err
 }

@@ -20,7 +20,9 @@ import (
 // the catalog is unavailable.
 
 const (
-	ticketPrefix = "tpt1"
+	// A client's ticket for a shared file begins with sharedTicketPrefix. Nodes of the first release
+	// would not notice the end of its share. They do not know this prefix, so they ask the leader.
+	ticketPrefix, sharedTicketPrefix = "tpt1", "tpt2"
 	// minTicketLife is how long a ticket that a client gets is valid at least. The ticket for a
 	// long film is valid for twice the length of the film, but at most for maxTicketLife. If the
 	// length is unknown, it is valid for maxTicketLife.
@@ -38,6 +40,7 @@ type ticket struct {
 	TelegramID int64   `json:"p"`           // ID of the user's Telegram account; the ticket is refused if this account is not allowed
 	Session    int32   `json:"s"`           // ID of the login session that created the ticket, or the negative of the ID of an app password
 	Link       int32   `json:"k,omitempty"` // ID of the public link that the client used; only in tickets that the leader gives another node
+	Share      int32   `json:"h,omitempty"` // ID of the share through which the user sees the file; 0 = the user is the owner
 	Expires    int64   `json:"e"`           // when the ticket expires, in seconds since 1970
 	File       int32   `json:"f"`
 	Message    int32   `json:"m"` // ID of the file's message in the storage channel
@@ -49,24 +52,29 @@ type ticket struct {
 }
 
 func (t ticket) file() teleplay.File {
-	return teleplay.File{ID: t.File, User: t.User, Message: t.Message, Size: t.Size, Date: time.Unix(t.Date, 0), Duration: t.Duration, Name: t.Name, MIME: t.MIME}
+	return teleplay.File{ID: t.File, User: t.User, Message: t.Message, Size: t.Size, Date: time.Unix(t.Date, 0), Duration: t.Duration, Name: t.Name, MIME: t.MIME, Share: t.Share}
 }
 
-// sealTicket encrypts a ticket and returns "tpt1.kid.ciphertext". kid is the ID of the keys in k.
-func (k keySet) sealTicket(t ticket) (string, error) {
+// sealTicket encrypts a ticket and returns "prefix.kid.ciphertext". kid is the ID of the keys in k.
+func (k keySet) sealTicket(prefix string, t ticket) (string, error) {
 	b, err := json.Marshal(t)
 	if err != nil {
 		return "", err
 	}
-	head := ticketPrefix + "." + k.id
+	head := prefix + "." + k.id
 	return head + "." + base64.RawURLEncoding.EncodeToString(k.ticket.Seal(nil, nil, b, []byte(head))), nil
+}
+
+// isTicket reports whether a text begins like a ticket.
+func isTicket(s string) bool {
+	return strings.HasPrefix(s, ticketPrefix+".") || strings.HasPrefix(s, sharedTicketPrefix+".")
 }
 
 // openTicket decrypts a ticket. ok is false if the ticket was not made with the current or the
 // previous JWT_SECRET.
 func (r keyring) openTicket(s string) (t ticket, ok bool) {
 	part := strings.Split(s, ".")
-	if len(part) != 3 || part[0] != ticketPrefix {
+	if len(part) != 3 || !isTicket(s) {
 		return t, false
 	}
 	k, known := r.byID(part[1])
@@ -153,7 +161,11 @@ func (a *API) makeTicket(q *request, f teleplay.File, until float64) (sealed str
 	}
 	life := min(max(minTicketLife, time.Duration(2*min(until, maxPosition)*float64(time.Second))), maxTicketLife)
 	expires = a.o.Now().Add(life)
-	sealed, err = a.keys()[0].sealTicket(newTicket(q, f, expires))
+	prefix := ticketPrefix
+	if f.Share != 0 {
+		prefix = sharedTicketPrefix
+	}
+	sealed, err = a.keys()[0].sealTicket(prefix, newTicket(q, f, expires))
 	return sealed, expires, err
 }
 
@@ -168,16 +180,31 @@ func playingTime(f teleplay.File) float64 {
 
 func newTicket(q *request, f teleplay.File, expires time.Time) ticket {
 	return ticket{
-		User: q.user.ID, TelegramID: q.user.TelegramID, Session: q.session, Expires: expires.Unix(),
+		User: q.user.ID, TelegramID: q.user.TelegramID, Session: q.session, Share: f.Share, Expires: expires.Unix(),
 		File: f.ID, Message: f.Message, Size: f.Size, Date: f.Date.Unix(), Duration: f.Duration, Name: f.Name, MIME: f.MIME,
 	}
+}
+
+var errNotShared = teleplay.Fail(teleplay.ErrNotFound, "not_found", "This file is no longer shared with you.")
+
+// hides reports whether the library says that a user cannot see a file. The list of ended shares does not
+// show that a single file has left a share. If this node does not lead, or the library does not respond in
+// time, the result is false, because tickets must also work then.
+func (l *leaderState) hides(ctx context.Context, user, file int32) bool {
+	if l == nil {
+		return false
+	}
+	ctx, cancel := context.WithTimeout(ctx, accessTimeout)
+	defer cancel()
+	_, err := l.File(ctx, user, file)
+	return errors.Is(err, teleplay.ErrNotFound)
 }
 
 // authByTicket accepts a ticket for the requested file, which the URL contains as ?ticket= or
 // ?token=.
 func (a *API) authByTicket(ctx context.Context, q *request, _ authRule) error {
 	for _, name := range []string{"ticket", "token"} {
-		if s := q.queryParam(name); s != nil && strings.HasPrefix(*s, ticketPrefix+".") {
+		if s := q.queryParam(name); s != nil && isTicket(*s) {
 			return a.checkTicket(ctx, q, *s)
 		}
 	}
@@ -201,6 +228,9 @@ func (a *API) checkTicket(ctx context.Context, q *request, sealed string) error 
 	user := teleplay.User{ID: t.User, TelegramID: t.TelegramID}
 	if !a.isAllowedUser(user) {
 		return errUserNotAllowed
+	}
+	if a.hasShareEnded(t.Share) || t.Share != 0 && q.library.hides(ctx, t.User, t.File) {
+		return errNotShared
 	}
 	file := t.file()
 	q.user, q.session, q.ticketFile = user, t.Session, &file

@@ -8,13 +8,14 @@ import (
 )
 
 type trashedJSON struct {
-	FileID    *int32 `json:"file_id"`
-	FolderID  *int32 `json:"folder_id"`
-	Name      string `json:"name"`
-	Files     int    `json:"files"`
-	Size      int64  `json:"size"`
-	TrashedAt string `json:"trashed_at"`
-	PurgeAt   string `json:"purge_at"`
+	FileID    *int32  `json:"file_id"`
+	FolderID  *int32  `json:"folder_id"`
+	Name      string  `json:"name"`
+	Files     int     `json:"files"`
+	Size      int64   `json:"size"`
+	TrashedAt string  `json:"trashed_at"`
+	PurgeAt   string  `json:"purge_at"`
+	OwnerName *string `json:"owner_name"`
 }
 
 type trashJSON struct {
@@ -49,7 +50,7 @@ func (a *API) listTrash(ctx context.Context, q *request) error {
 }
 
 func newTrashedJSON(i teleplay.Trashed) trashedJSON {
-	out := trashedJSON{Name: i.Name, Files: i.Files, Size: i.Size, TrashedAt: timestamp(i.Deleted), PurgeAt: timestamp(i.Purge)}
+	out := trashedJSON{Name: i.Name, Files: i.Files, Size: i.Size, TrashedAt: timestamp(i.Deleted), PurgeAt: timestamp(i.Purge), OwnerName: nullIfEmpty(i.OwnerName)}
 	if i.Folder {
 		out.FolderID = &i.ID
 	} else {

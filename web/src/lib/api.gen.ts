@@ -265,6 +265,8 @@ export interface Schemas {
     trashed_at: string
     /** When it will be deleted permanently. */
     purge_at: string
+    /** Only for a shared folder that the user has taken off their own list: the name of its owner. Such a folder is never deleted; at purge_at it only disappears from the trash. */
+    owner_name: string | null
   }
   /** The IDs from the request that were in the trash. */
   Restored: {

@@ -1,0 +1,95 @@
+package catalog
+
+import (
+	"maps"
+	"slices"
+)
+
+// announce stores events about files or folders for their owner, and for each member who sees them.
+// The parameter kind is "file" or "folder".
+func (t *tx) announce(owner int32, kind, action string, ids ...int32) error {
+	people, err := t.audience(owner, kind, ids)
+	if err != nil {
+		return err
+	}
+	return t.addEventsFor(people, kind, action)
+}
+
+// announceChange calls change, which may alter who sees these files or folders. They belong to the
+// user from before the change, and to the user to after it. Each person gets the event "added",
+// "changed" or "removed", depending on what the person saw before and sees afterwards.
+func (t *tx) announceChange(from, to int32, kind string, ids []int32, change func() error) error {
+	if len(ids) == 0 {
+		return nil
+	}
+	ids = slices.Sorted(slices.Values(ids))
+	before, err := t.audience(from, kind, ids)
+	if err != nil {
+		return err
+	}
+	if err := change(); err != nil {
+		return err
+	}
+	after, err := t.audience(to, kind, ids)
+	if err != nil {
+		return err
+	}
+	removed, added, changed := map[int32][]int32{}, map[int32][]int32{}, map[int32][]int32{}
+	for user, saw := range before {
+		removed[user] = without(saw, after[user])
+	}
+	for user, sees := range after {
+		added[user] = without(sees, before[user])
+		changed[user] = without(sees, added[user])
+	}
+	if err := t.addEventsFor(removed, kind, "removed"); err != nil {
+		return err
+	}
+	if err := t.addEventsFor(added, kind, "added"); err != nil {
+		return err
+	}
+	return t.addEventsFor(changed, kind, "changed")
+}
+
+func (t *tx) addEventsFor(people map[int32][]int32, kind, action string) error {
+	for _, user := range slices.Sorted(maps.Keys(people)) {
+		if err := t.addEvents(user, kind, action, people[user]...); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// audience returns, for the owner and for each member, which of these files or folders the person
+// sees, or would see if they were not in the trash. If ids is in ascending order, so is each list. The
+// result only decides who gets an event: apps read the object of the event through a view.
+func (t *tx) audience(owner int32, kind string, ids []int32) (map[int32][]int32, error) {
+	people := map[int32][]int32{owner: ids}
+	if len(ids) == 0 {
+		return people, nil
+	}
+	if shares, err := t.exists(`SELECT 1 FROM shares WHERE user_id = $1 LIMIT 1`, owner); err != nil || !shares {
+		return people, err
+	}
+	start := `SELECT id, folder_id FROM files`
+	if kind == "folder" {
+		start = `SELECT id, id FROM folders`
+	}
+	for batch := range slices.Chunk(ids, batchSize) {
+		pairs, err := list(t, func(s scanner) (pair [2]int32, err error) {
+			err = s.Scan(&pair[0], &pair[1])
+			return pair, err
+		}, `WITH RECURSIVE above (item, folder) AS (`+start+` WHERE `+t.db.dialect.inList("id", "$2")+`
+				UNION SELECT a.item, d.parent_id FROM above a JOIN folders d ON d.id = a.folder)
+			SELECT DISTINCT u.id, a.item FROM above a JOIN shares s ON s.folder_id = a.folder JOIN users u ON u.id = coalesce(s.member_id, u.id)
+			WHERE u.id <> $1 AND NOT EXISTS (SELECT 1 FROM left_shares l WHERE l.folder_id = s.folder_id AND l.user_id = u.id) ORDER BY 2`, owner, jsonList(batch...))
+		if err != nil {
+			return nil, err
+		}
+		for _, pair := range pairs {
+			people[pair[0]] = append(people[pair[0]], pair[1])
+		}
+		t.resetTimeout()
+	}
+	return people, nil
+}

@@ -1,0 +1,199 @@
+package catalog
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/teleplay/teleplay"
+)
+
+// fileRequest is a valid FileQuery with what is needed to run it.
+type fileRequest struct {
+	teleplay.FileQuery
+	view       *view
+	ids        idFilter
+	from       *cursor // the page begins after this file; nil = skip says where it begins
+	skip, take int     // how many files to leave out at the start, and how many to read then
+}
+
+// hasFilters reports whether the request selects files by more than their folder, kind and name.
+func (r fileRequest) hasFilters() bool {
+	return r.ids.restricted || len(r.ids.except) > 0 || r.MinSize > 0 || r.MaxSize != nil
+}
+
+// idFilter has the filters of a FileQuery that do not depend on the row of the file alone. They are read
+// first, as ids, so that the database and the search index can use the same filter. Both lists are in
+// ascending order.
+type idFilter struct {
+	restricted bool // true = only the files in only match
+	only       []int32
+	except     []int32 // files that do not match
+}
+
+func (f idFilter) matches(id int32) bool {
+	_, listed := slices.BinarySearch(f.only, id)
+	_, excepted := slices.BinarySearch(f.except, id)
+	return (listed || !f.restricted) && !excepted
+}
+
+func (t *tx) idFilter(v *view, parts []part, q teleplay.FileQuery) (f idFilter, err error) {
+	for _, mark := range []struct {
+		wanted *bool
+		query  string
+	}{
+		{q.Favorite, `SELECT file_id FROM favorites WHERE user_id = $1 ORDER BY 1`},
+		{q.Watched, `SELECT file_id FROM watch_progress WHERE user_id = $1 AND completed ORDER BY 1`},
+	} {
+		if mark.wanted == nil {
+			continue
+		}
+		marked, err := list(t, scanID, mark.query, v.user)
+		switch {
+		case err != nil:
+			return f, err
+		case *mark.wanted:
+			f.only, f.restricted = slices.DeleteFunc(marked, func(id int32) bool { return !idFilter{f.restricted, f.only, nil}.matches(id) }), true
+		default:
+			f.except = append(f.except, marked...)
+		}
+	}
+	if q.HideSubtitles {
+		for _, p := range parts {
+			subtitles, err := t.subtitlesIn(v.user, p)
+			if err != nil {
+				return f, err
+			}
+			f.except = append(f.except, subtitles...)
+		}
+	}
+	if q.HideEpisodes {
+		series, err := t.episodes(v, q.Folder, "")
+		if err != nil {
+			return f, err
+		}
+		f.except = append(f.except, episodeIDs(series...)...)
+	}
+	slices.Sort(f.except)
+	return f, nil
+}
+
+// selection is the WHERE clause of a query for files, which have the alias f. $1 is the user who asks.
+type selection struct {
+	where string
+	args  []any
+	byID  bool // true = the clause has a list of ids, by which the database finds the files
+}
+
+// and returns s with a further condition, in which each $%d stands for one of the values.
+func (s selection) and(condition string, values ...any) selection {
+	numbers := make([]any, len(values))
+	for i := range values {
+		numbers[i] = len(s.args) + i + 1
+	}
+	return selection{s.where + " AND " + fmt.Sprintf(condition, numbers...), slices.Concat(s.args, values), s.byID}
+}
+
+// filesIn selects the files of a part outside the trash. If byID is true, the caller adds a list of ids.
+func (t *tx) filesIn(user int32, p part, byID bool) selection {
+	s, owner := selection{`WHERE f.deleted_at IS NULL`, []any{user}, byID}, `f.user_id`
+	if byID {
+		owner += ` + 0` // no index matches this sum, so the database cannot decide to read all files of the owner
+	}
+	if p.owner == user {
+		s = s.and(owner + ` = $1`)
+	} else {
+		s = s.and(owner+` = $%d AND f.user_id <> $1`, p.owner) // PostgreSQL refuses a query that does not use $1
+	}
+	switch len(p.folders) {
+	case 0:
+		return s
+	case 1:
+		return s.and(`coalesce(f.folder_id, 0) = $%d`, p.folders[0])
+	}
+	return s.and(t.db.dialect.inList("f.folder_id", "$%d"), jsonList(p.folders...))
+}
+
+// matching selects the files of a part that meet all conditions of a request, except its search.
+func (t *tx) matching(r fileRequest, p part, byID bool) selection {
+	s := t.filesIn(r.view.user, p, byID || r.ids.restricted)
+	if r.Kind != "" {
+		s = s.and(`f.file_type = $%d`, string(r.Kind))
+	}
+	if r.MinSize > 0 {
+		s = s.and(`f.file_size >= $%d`, r.MinSize)
+	}
+	if r.MaxSize != nil {
+		s = s.and(`f.file_size <= $%d`, *r.MaxSize)
+	}
+	if r.ids.restricted {
+		s = s.and(t.db.dialect.inList("f.id", "$%d"), jsonList(r.ids.only...))
+	}
+	if len(r.ids.except) > 0 {
+		s = s.and(t.db.dialect.notInList("f.id", "$%d"), jsonList(r.ids.except...))
+	}
+	return s
+}
+
+func (t *tx) listIDs(r fileRequest, s selection) ([]int32, error) {
+	query, args := t.selectIDs(r, s)
+	return list(t, scanID, query, args...)
+}
+
+// selectIDs returns a query for the ids of those files of a selection that are on the page of a request.
+func (t *tx) selectIDs(r fileRequest, s selection) (query string, args []any) {
+	if r.from != nil {
+		var value any = r.from.key()
+		if r.from.Num != nil {
+			value = r.from.Num
+		}
+		comparison := "<"
+		if r.Asc {
+			comparison = ">"
+		}
+		s = s.and("("+t.sortColumn(r.Sort)+", f.id) "+comparison+" ($%d, $%d)", value, r.from.ID)
+	}
+	query = `SELECT f.id FROM files f `
+	switch {
+	case s.byID:
+		query += joinProgress + s.where
+	case r.Sort == "watched_at":
+		query += joinProgress + whereWatched(s.where, direction(r.Asc), r.skip+r.take)
+	default:
+		query += s.where
+	}
+	return query + t.orderBy(r.FileQuery) + limit(r.skip, r.take), s.args
+}
+
+// whereWatched returns conditions that leave only the files that can be among the first n in the
+// order of watched_at: the first n files that the user has begun, and the first n files that the
+// user has not begun. It selects both groups separately, because no index has both. The second
+// query joins p ON false, because the conditions in where may name columns of p.
+func whereWatched(where, direction string, n int) string {
+	return fmt.Sprintf(`WHERE f.id IN (
+		SELECT id FROM (SELECT f.id FROM watch_progress p CROSS JOIN files f %[1]s AND p.user_id = $1 AND p.file_id = f.id
+			ORDER BY p.updated_at %[2]s, p.file_id %[2]s LIMIT %[3]d) begun
+		UNION ALL
+		SELECT id FROM (SELECT f.id FROM files f LEFT JOIN watch_progress p ON false %[1]s
+			AND NOT EXISTS (SELECT 1 FROM watch_progress b WHERE b.user_id = $1 AND b.file_id = f.id)
+			ORDER BY f.id %[2]s LIMIT %[3]d) others)`, where, direction, n)
+}
+
+func (t *tx) sortColumn(sort string) string {
+	if sort == "watched_at" {
+		return "coalesce(" + sortColumns[sort] + ", " + t.db.dialect.zeroTime() + ")"
+	}
+	return sortColumns[sort]
+}
+
+func (t *tx) orderBy(q teleplay.FileQuery) string {
+	return fmt.Sprintf(" ORDER BY %s %s, f.id %[2]s", t.sortColumn(q.Sort), direction(q.Asc))
+}
+
+func direction(ascending bool) string {
+	if ascending {
+		return "ASC"
+	}
+	return "DESC"
+}
+
+func limit(skip, take int) string { return fmt.Sprintf(" LIMIT %d OFFSET %d", take, skip) }

@@ -1,0 +1,179 @@
+package catalog
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/teleplay/teleplay"
+)
+
+const (
+	// maxShares is how many shares one folder can have.
+	maxShares = 100
+	// maxShareID is the highest id of a share. The ids of app passwords are higher, so the negatives
+	// of both can be in the list that Revoked returns.
+	maxShareID = 999_999
+	// endedShareKept is how long the id of an ended share is remembered. No ticket is valid as long.
+	endedShareKept = 48 * time.Hour
+)
+
+// Shares returns the shares of a folder of the user. A share for everybody comes first.
+func (d *DB) Shares(ctx context.Context, user, folder int32) (shares []teleplay.Share, err error) {
+	err = d.read(ctx, "list shares", func(t *tx) error {
+		if err := t.requireOwnFolder(user, folder); err != nil {
+			return err
+		}
+		shares, err = list(t, func(s scanner) (v teleplay.Share, err error) {
+			err = s.Scan(&v.Member, &v.CanAdd)
+			return v, err
+		}, `SELECT coalesce(member_id, 0), can_add FROM shares WHERE folder_id = $1 ORDER BY 1`, folder)
+		return err
+	})
+	return shares, err
+}
+
+// SetShares replaces the shares of a folder of the user. A share whose member stays keeps its id, so
+// its tickets stay valid. The ids of the other shares get into the list that Revoked returns.
+func (d *DB) SetShares(ctx context.Context, user, folder int32, shares []teleplay.Share) error {
+	return d.write(ctx, "share folder", func(t *tx) error {
+		if err := t.requireOwnFolder(user, folder); err != nil {
+			return err
+		}
+		if err := t.checkShares(user, shares); err != nil {
+			return err
+		}
+		return t.setShares(user, folder, shares)
+	})
+}
+
+// checkShares fails unless each share is for everybody or for another user, and no two are for the same.
+func (t *tx) checkShares(user int32, shares []teleplay.Share) error {
+	if len(shares) > maxShares {
+		return teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf("A folder can be shared with at most %d people. Share it with everybody instead.", maxShares))
+	}
+	members := membersOf(shares)
+	others, err := list(t, scanID, `SELECT id FROM users WHERE id <> $1 AND `+t.db.dialect.inList("id", "$2"), user, jsonList(members...))
+	if err != nil {
+		return err
+	}
+	for i, member := range members {
+		switch {
+		case member != 0 && !slices.Contains(others, member):
+			return teleplay.Fail(teleplay.ErrInvalid, "", "A folder can be shared only with other people of this library.")
+		case slices.Contains(members[:i], member):
+			return teleplay.Fail(teleplay.ErrInvalid, "", "A folder can have only one share for each person, and one for everybody.")
+		}
+	}
+	return nil
+}
+
+func membersOf(shares []teleplay.Share) (members []int32) {
+	for _, s := range shares {
+		members = append(members, s.Member)
+	}
+	return members
+}
+
+func (t *tx) setShares(user, folder int32, shares []teleplay.Share) error {
+	return t.announceChange(user, user, "folder", []int32{folder}, func() error {
+		ended := ` FROM shares WHERE folder_id = $1 AND ` + t.db.dialect.notInList("coalesce(member_id, 0)", "$2")
+		members := jsonList(membersOf(shares)...)
+		if _, err := t.exec(`INSERT INTO ended_shares (id, revoked_at) SELECT id, $3`+ended, folder, members, dbTime(t.now)); err != nil {
+			return err
+		}
+		if _, err := t.exec(`DELETE`+ended, folder, members); err != nil {
+			return err
+		}
+		for _, s := range shares {
+			if err := t.saveShare(user, folder, s); err != nil {
+				return err
+			}
+		}
+		// A person who has left the folder sees it again if it is shared again later.
+		_, err := t.exec(`DELETE FROM left_shares WHERE folder_id = $1
+			AND NOT EXISTS (SELECT 1 FROM shares s WHERE s.folder_id = $1 AND coalesce(s.member_id, left_shares.user_id) = left_shares.user_id)`, folder)
+		return err
+	})
+}
+
+// saveShare changes the share of a folder for the same member, or adds one.
+func (t *tx) saveShare(user, folder int32, s teleplay.Share) error {
+	n, err := t.exec(`UPDATE shares SET can_add = $3 WHERE folder_id = $1 AND coalesce(member_id, 0) = $2`, folder, s.Member, s.CanAdd)
+	if err != nil || n > 0 {
+		return err
+	}
+	id, err := t.newShareID()
+	if err == nil {
+		_, err = t.exec(`INSERT INTO shares (id, user_id, folder_id, member_id, can_add) VALUES ($1, $2, $3, $4, $5)`, id, user, folder, nullID(s.Member), s.CanAdd)
+	}
+	return err
+}
+
+// newShareID returns a random id that no share has or recently had. A counter could repeat an id after
+// a backup was restored, while nodes still refuse its tickets.
+func (t *tx) newShareID() (int32, error) {
+	for range 100 {
+		n, err := t.randomBelow(maxShareID)
+		if err != nil {
+			return 0, err
+		}
+		id := int32(n) + 1
+		taken, err := t.exists(`SELECT 1 FROM shares WHERE id = $1 UNION ALL SELECT 1 FROM ended_shares WHERE id = $1`, id)
+		if err != nil || !taken {
+			return id, err
+		}
+	}
+	return 0, unavailable("nearly all ids for shares were used in the last two days")
+}
+
+// endTickets ends the tickets of the shares that the SQL condition selects. The shares stay, with new
+// ids.
+func (t *tx) endTickets(condition string, args ...any) error {
+	ids, err := list(t, scanID, `SELECT id FROM shares WHERE `+condition+` ORDER BY id`, args...)
+	if err != nil {
+		return err
+	}
+	for _, old := range ids {
+		id, err := t.newShareID()
+		if err != nil {
+			return err
+		}
+		if _, err := t.exec(`INSERT INTO ended_shares (id, revoked_at) VALUES ($1, $2)`, old, dbTime(t.now)); err != nil {
+			return err
+		}
+		if _, err := t.exec(`UPDATE shares SET id = $2 WHERE id = $1`, old, id); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// sharedAmong returns those of the user's folders that have shares, in ascending order.
+func (t *tx) sharedAmong(user int32, folders []int32) ([]int32, error) {
+	return list(t, scanID, `SELECT DISTINCT folder_id FROM shares WHERE user_id = $1 AND `+t.db.dialect.inList("folder_id", "$2")+` ORDER BY 1`, user, jsonList(folders...))
+}
+
+// shareTrashed is for folders that were moved to the trash or, if trashed is false, restored. If some of
+// them have shares, it tells their members, who may not see the folder that the owner has chosen. Moving
+// to the trash also ends the tickets of these shares.
+func (t *tx) shareTrashed(user int32, folders []int32, trashed bool) error {
+	shared, err := t.sharedAmong(user, folders)
+	if err != nil || len(shared) == 0 {
+		return err
+	}
+	action := "added"
+	if trashed {
+		action = "removed"
+		if err := t.endTickets(t.db.dialect.inList("folder_id", "$1"), jsonList(shared...)); err != nil {
+			return err
+		}
+	}
+	members, err := t.audience(user, "folder", shared)
+	if err != nil {
+		return err
+	}
+	delete(members, user)
+	return t.addEventsFor(members, "folder", action)
+}

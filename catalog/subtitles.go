@@ -1,0 +1,80 @@
+package catalog
+
+import (
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/teleplay/teleplay"
+)
+
+// A subtitle file belongs to a video in the same folder if its name begins with the video's name
+// without the extension, and a dot: "Film.srt" and "film.de.forced.srt" belong to "Film.mkv", but
+// "Film 2.srt" does not. If several videos fit, the one with the longest name wins.
+
+var subtitleExtensions = []string{".srt", ".vtt", ".ass", ".ssa", ".sub", ".idx"}
+
+// subtitleKeys returns the value of the column film_key for a video, or of subtitle_key for a subtitle
+// file. The other result is nil. The key of a video is the start of the keys of its subtitles.
+func subtitleKeys(name string, kind teleplay.FileKind) (film, subtitle *string) {
+	switch {
+	case kind == teleplay.Video:
+		return new(nameKey(stem(name))), nil
+	case slices.Contains(subtitleExtensions, strings.ToLower(path.Ext(name))):
+		return nil, new(nameKey(stem(name)))
+	}
+	return nil, nil
+}
+
+// stem returns a file name without its extension, but with a dot at the end.
+func stem(name string) string {
+	if ext := path.Ext(name); !strings.Contains(ext, " ") { // "Mr. Bean" has no extension
+		name = strings.TrimSuffix(name, ext)
+	}
+	return name + "."
+}
+
+// filmKeyOfSubtitle returns an SQL expression for the film_key of the video to which the subtitle file f
+// belongs, or NULL. It reads the index backwards from the subtitle's key, where the first entry
+// usually fits.
+func (t *tx) filmKeyOfSubtitle() string {
+	return `(SELECT v.film_key FROM files v` + t.db.dialect.indexedBy("files_films") + `WHERE ` + inFolderOf("v", "f") + `
+		AND v.film_key BETWEEN substr(f.subtitle_key, 1, ` + t.db.dialect.position("f.subtitle_key", "'.'") + `) AND f.subtitle_key
+		AND substr(f.subtitle_key, 1, length(v.film_key)) = v.film_key ORDER BY v.film_key DESC LIMIT 1)`
+}
+
+// inFolderOf returns an SQL condition: the file with the alias a is outside the trash, and in the same
+// folder as the file b.
+func inFolderOf(a, b string) string {
+	return a + `.user_id = ` + b + `.user_id AND coalesce(` + a + `.folder_id, 0) = coalesce(` + b + `.folder_id, 0) AND ` + a + `.deleted_at IS NULL`
+}
+
+// subtitlesIn returns the ids of the subtitle files in a part that belong to a video.
+func (t *tx) subtitlesIn(user int32, p part) ([]int32, error) {
+	s := t.filesIn(user, p, false)
+	return list(t, scanID, `SELECT f.id FROM files f`+t.db.dialect.indexedBy("files_subtitles")+s.where+` AND f.subtitle_key IS NOT NULL AND `+t.filmKeyOfSubtitle()+` IS NOT NULL`, s.args...)
+}
+
+// subtitlesOf returns the ids of the subtitle files that belong to these files. It leaves out those that
+// another video still needs, as when "Film.mp4" is deleted and "Film.mkv" stays.
+func (t *tx) subtitlesOf(ids []int32) ([]int32, error) {
+	d := t.db.dialect
+	// In the order of the keys, the slash is the character after the dot.
+	return list(t, scanID, `SELECT DISTINCT f.id FROM files film CROSS JOIN files f`+d.indexedBy("files_subtitles")+`WHERE `+d.inList("film.id", "$1")+` AND `+inFolderOf("f", "film")+`
+		AND f.subtitle_key >= film.film_key AND f.subtitle_key < substr(film.film_key, 1, length(film.film_key) - 1) || '/' AND `+t.filmKeyOfSubtitle()+` = film.film_key
+		AND NOT EXISTS (SELECT 1 FROM files other`+d.indexedBy("files_films")+`WHERE `+inFolderOf("other", "film")+` AND other.film_key = film.film_key AND `+d.notInList("other.id", "$1")+`)
+		ORDER BY 1`, jsonList(ids...))
+}
+
+// withSubtitles returns the ids of files together with those of their subtitles, in ascending order.
+func (t *tx) withSubtitles(ids []int32) ([]int32, error) {
+	subtitles, err := t.subtitlesOf(ids)
+	return slices.Compact(slices.Sorted(slices.Values(append(subtitles, ids...)))), err
+}
+
+// renamedSubtitle returns the name for a subtitle file whose video gets a new name. It keeps the end of
+// the name, such as "en.srt".
+func renamedSubtitle(subtitle, oldFilm, newFilm string) string {
+	parts := strings.SplitN(subtitle, ".", strings.Count(stem(oldFilm), ".")+1)
+	return sanitizeName(stem(newFilm) + parts[len(parts)-1])
+}

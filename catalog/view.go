@@ -1,0 +1,204 @@
+package catalog
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/teleplay/teleplay"
+)
+
+// view says what a user may see: all own files and folders, and the folders that others share with
+// the user, with everything below them. Every method that reads files or folders of other users asks a
+// view. The user learns nothing about the folders above a share: its top folder seems to be in the
+// user's root folder.
+type view struct {
+	user      int32
+	ownShared map[int32]bool        // the user's own folders that have shares
+	shares    map[int32]place       // for each folder that is shared with the user, what its own shares allow
+	trees     map[int32]*folderTree // the folders of each owner who shares something with the user
+}
+
+// place says how a user sees a folder.
+type place struct {
+	owner  int32
+	access teleplay.Access
+	top    int32 // the highest shared folder among this folder and those above it; 0 = the user is the owner
+	share  int32 // id of the nearest share that lets the user see the folder; 0 = the user is the owner
+}
+
+// view returns what a user may see in this transaction. For a user without shares it needs one query.
+func (t *tx) view(user int32) (*view, error) {
+	shares, err := list(t, func(s scanner) (p place, err error) {
+		err = s.Scan(&p.share, &p.owner, &p.top, &p.access)
+		return p, err
+	}, `SELECT id, user_id, folder_id, CASE WHEN can_add THEN 'add' ELSE 'view' END FROM shares s WHERE user_id = $1
+		OR coalesce(member_id, $1) = $1 AND NOT EXISTS (SELECT 1 FROM left_shares l WHERE l.folder_id = s.folder_id AND l.user_id = $1)
+		ORDER BY member_id IS NULL`, user)
+	if err != nil {
+		return nil, err
+	}
+	v := &view{user, map[int32]bool{}, map[int32]place{}, map[int32]*folderTree{}}
+	for _, s := range shares {
+		if s.owner == user {
+			v.ownShared[s.top] = true
+			continue
+		}
+		if v.trees[s.owner] == nil {
+			if v.trees[s.owner], err = t.tree(s.owner); err != nil {
+				return nil, err
+			}
+		}
+		if v.trees[s.owner].folders[s.top] != nil { // a folder in the trash keeps its shares, but members do not see it
+			v.shares[s.top] = v.shares[s.top].with(s)
+		}
+	}
+	return v, nil
+}
+
+// with returns the place p with a further share, of the same folder or of one above it. The share that
+// allows more counts.
+func (p place) with(s place) place {
+	if p.share == 0 {
+		return s
+	}
+	if p.top = s.top; s.access == teleplay.AccessAdd {
+		p.access = s.access
+	}
+	return p
+}
+
+// shared returns how the user sees a folder of another user. ok is false if the user does not see it,
+// or is its owner.
+func (v *view) shared(folder int32) (p place, ok bool) {
+	for _, tr := range v.trees {
+		for id := folder; id != 0 && tr.folders[id] != nil; id = tr.folders[id].parent {
+			if s, has := v.shares[id]; has {
+				p = p.with(s)
+			}
+		}
+	}
+	return p, p.share != 0
+}
+
+// sees reports whether the user may see a file that is not in the trash.
+func (v *view) sees(f teleplay.File) bool {
+	_, shared := v.shared(f.Folder)
+	return shared || f.User == v.user
+}
+
+// tops returns the shared folders that the user finds in the root folder, in ascending order.
+func (v *view) tops() (ids []int32) {
+	for _, id := range slices.Sorted(maps.Keys(v.shares)) {
+		if p, _ := v.shared(id); p.top == id {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
+// part is a set of folders that have the same owner. Each query for files reads one part, because the
+// indexes of the database begin with the owner.
+type part struct {
+	owner   int32
+	folders []int32 // nil = all folders of the owner, with the root folder
+}
+
+// sharedParts returns all folders of other users that the user sees, with one part for each owner.
+func (v *view) sharedParts() (parts []part) {
+	byOwner := map[int32][]int32{}
+	for _, top := range v.tops() {
+		owner := v.shares[top].owner
+		byOwner[owner] = append(byOwner[owner], v.trees[owner].subtree(top)...)
+	}
+	for _, owner := range slices.Sorted(maps.Keys(byOwner)) {
+		parts = append(parts, part{owner, byOwner[owner]})
+	}
+	return parts
+}
+
+// parts returns the parts that consist of a folder and, if recursive is true, all folders below it.
+// If folder is nil, they consist of everything that the user sees.
+func (t *tx) parts(v *view, folder *int32, recursive bool) ([]part, error) {
+	if folder == nil || *folder == 0 && recursive {
+		return append([]part{{owner: v.user}}, v.sharedParts()...), nil
+	}
+	p, err := t.place(v, *folder)
+	if err != nil || !recursive {
+		return []part{{p.owner, []int32{*folder}}}, err
+	}
+	tr, err := t.tree(p.owner)
+	if err != nil {
+		return nil, err
+	}
+	return []part{{p.owner, tr.subtree(*folder)}}, nil
+}
+
+// place returns how the user sees a folder; 0 is the user's root folder. It fails with ErrNotFound if
+// the user does not see the folder.
+func (t *tx) place(v *view, folder int32) (place, error) {
+	if p, ok := v.shared(folder); ok {
+		return p, nil
+	}
+	return place{owner: v.user, access: teleplay.AccessOwner}, t.requireFolder(v.user, folder)
+}
+
+// placeOf does what place does, for callers that need no view.
+func (t *tx) placeOf(user, folder int32) (place, error) {
+	v, err := t.view(user)
+	if err != nil {
+		return place{}, err
+	}
+	return t.place(v, folder)
+}
+
+// requireOwnFolder fails unless a folder belongs to the user, is not in the trash, and is not the root
+// folder.
+func (t *tx) requireOwnFolder(user, folder int32) error {
+	if folder == 0 {
+		return teleplay.Fail(teleplay.ErrNotFound, "", noFolder)
+	}
+	p, err := t.placeOf(user, folder)
+	if err == nil && p.owner != user {
+		return teleplay.ErrOwnerOnly
+	}
+	return err
+}
+
+// targetOwner returns the owner of a folder to which the user wants to add something. It fails if the
+// user may not add to the folder.
+func (t *tx) targetOwner(user, folder int32) (int32, error) {
+	p, err := t.placeOf(user, folder)
+	if err == nil && p.access == teleplay.AccessView {
+		err = teleplay.ErrViewOnly
+	}
+	return p.owner, err
+}
+
+// visibleFiles returns those of the files with these ids that the user sees, in the order of their
+// series, episodes and names.
+func (t *tx) visibleFiles(user int32, ids []int32) ([]teleplay.File, error) {
+	v, err := t.view(user)
+	if err != nil {
+		return nil, err
+	}
+	files, err := list(t, fileScan(), selectFile+`WHERE f.deleted_at IS NULL AND `+t.db.dialect.inList("f.id", "$2")+` ORDER BY coalesce(f.series, ''), f.episode, f.name_sort, f.id`, user, jsonList(ids...))
+	files = slices.DeleteFunc(files, func(f teleplay.File) bool { return !v.sees(f) })
+	for i, f := range files {
+		p, _ := v.shared(f.Folder)
+		files[i].Share = p.share
+	}
+	return files, err
+}
+
+// refuseSharedFiles is for ids that belong to no file of the user. It fails with ErrOwnerOnly if one of
+// them belongs to a file that is shared with the user.
+func (t *tx) refuseSharedFiles(user int32, ids ...int32) error {
+	if len(ids) == 0 {
+		return nil
+	}
+	files, err := t.visibleFiles(user, ids)
+	if len(files) > 0 {
+		return teleplay.ErrOwnerOnly
+	}
+	return err
+}
