@@ -14,6 +14,7 @@ package bot
 
 import (
 	"context"
+	"sync"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -100,6 +101,13 @@ type Folders interface {
 	TrashFolder(ctx context.Context, user, id int32, moveFilesTo *int32) error
 }
 
+// Shares reads and replaces the shares of a user's folder, and lists the users who can be members.
+type Shares interface {
+	Shares(ctx context.Context, user, folder int32) ([]teleplay.Share, error)
+	SetShares(ctx context.Context, user, folder int32, shares []teleplay.Share) error
+	OtherUsers(ctx context.Context, user int32) ([]teleplay.User, error)
+}
+
 // Trash lists and restores a user's deleted files and folders.
 type Trash interface {
 	Trash(ctx context.Context, user int32, page, perPage int) (items []teleplay.Trashed, total int, err error)
@@ -163,6 +171,7 @@ type Library interface {
 	Outbox
 	Files
 	Folders
+	Shares
 	Trash
 	Duplicates
 	Dialogs
@@ -179,6 +188,8 @@ type Bot struct {
 	joined      joinedPeople
 	buttonLinks bool // whether the bot's messages may have buttons that open the web app; Telegram refuses them for some addresses, such as localhost
 
+	sharing sync.Mutex // held while the shares of a folder are read and replaced, because presses are handled in parallel
+
 	duplicates   chan duplicateToKeep
 	groups       cardGroups
 	chatLimits   chatLimits
@@ -188,6 +199,9 @@ type Bot struct {
 	// library. The key is the random id with which the bot forwarded the file. Only handleUpdates
 	// uses this map.
 	stored map[int64]teleplay.Stored
+	// photoTries counts, by the id of the file, the failed downloads of photos for their thumbnails.
+	// Only fetchThumbnails uses this map.
+	photoTries map[int32]int
 
 	strangerAnswers    limiter // counts the answers to each stranger
 	allStrangerAnswers limiter // counts the answers to all strangers together, under the key 0
@@ -202,7 +216,7 @@ func New(o Options) *Bot {
 	b := &Bot{
 		o: o, buttonLinks: buttonCanOpen(o.WebBase),
 		duplicates: make(chan duplicateToKeep, maxParallelPresses), chatLimits: chatLimits{},
-		earlyAnswers: map[messageKey]teleplay.Outgoing{}, stored: map[int64]teleplay.Stored{},
+		earlyAnswers: map[messageKey]teleplay.Outgoing{}, stored: map[int64]teleplay.Stored{}, photoTries: map[int32]int{},
 	}
 	b.strangerAnswers = limiter{limit: 1, length: strangerAnswerInterval, now: o.Now}
 	b.allStrangerAnswers = limiter{limit: maxStrangerAnswers, length: strangerAnswerInterval, now: o.Now}

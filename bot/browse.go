@@ -86,8 +86,30 @@ func (b *Bot) showFolder(ctx context.Context, user teleplay.User, folder int32, 
 	if v.Folder.Parent != 0 {
 		up.Data = "folder:" + id(v.Folder.Parent)
 	}
-	m.Buttons = append(m.Buttons,
-		[]teleplay.Button{{Text: "New folder", Data: "create_folder:" + id(folder)}, {Text: "Rename", Data: "renamefolder:" + id(folder)}, {Text: "Delete", Data: "delfolder:" + id(folder)}},
-		[]teleplay.Button{up})
+	if v.Folder.OwnerName != "" {
+		m.Text += " " + oneLine(v.Folder.OwnerName) + " shares this folder with you."
+	} else if v.Folder.Shared {
+		m.Text += " You share this folder."
+	}
+	m.Buttons = append(m.Buttons, folderActions(v.Folder)...)
+	m.Buttons = append(m.Buttons, []teleplay.Button{up})
 	return b.withLink(m, "Open the library", "/folder/"+id(folder)), nil
+}
+
+// folderActions returns the rows of buttons for what the user may do with a folder.
+func folderActions(f teleplay.Folder) (rows [][]teleplay.Button) {
+	create := teleplay.Button{Text: "New folder", Data: "create_folder:" + id(f.ID)}
+	switch f.Access {
+	case teleplay.AccessOwner:
+		return [][]teleplay.Button{
+			{create, {Text: "Share", Data: "sharefolder:" + id(f.ID)}},
+			{{Text: "Rename", Data: "renamefolder:" + id(f.ID)}, {Text: "Delete", Data: "delfolder:" + id(f.ID)}},
+		}
+	case teleplay.AccessAdd:
+		rows = append(rows, []teleplay.Button{create})
+	}
+	if f.Shared {
+		rows = append(rows, []teleplay.Button{{Text: "Remove from my list", Data: "delfolder:" + id(f.ID)}})
+	}
+	return rows
 }

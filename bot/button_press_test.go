@@ -33,7 +33,7 @@ func (o ownedObjects) idFor(t *testing.T, word string) int32 {
 	switch word {
 	case "file", "renamefile", "move", "moveto", "sharefile", "unsharefile", "delfile", "confirmdelfile":
 		return o.file
-	case "folder", "create_folder", "renamefolder", "delfolder", "confirmdelfolder", "page":
+	case "folder", "create_folder", "renamefolder", "delfolder", "confirmdelfolder", "page", "sharefolder", "sharewith", "shareview", "shareadd", "shareend":
 		return o.folder
 	case "undo":
 		return o.trashedFile
@@ -128,6 +128,8 @@ func TestOnlyTheOwnerCanUseButtons(t *testing.T) {
 					n = fmt.Sprint(id)
 				case strings.HasPrefix(kind, "page"):
 					n = "1"
+				case kind == "member":
+					n = "0"
 				case kind == "match":
 					n = "47"
 				case kind == "folder" && i > 0:

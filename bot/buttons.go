@@ -39,6 +39,12 @@ var buttons = map[string][]string{
 	"undofolder":       {"id"},
 	"page":             {"list", "page"},
 
+	"sharefolder": {"id", "page?"},
+	"sharewith":   {"id", "member"},
+	"shareview":   {"id", "member"},
+	"shareadd":    {"id", "member"},
+	"shareend":    {"id", "member"},
+
 	"login":              {"id", "match"},
 	"loginno":            {"id"},
 	"endsession":         {"id"},
@@ -97,6 +103,14 @@ func (b *Bot) runButton(ctx context.Context, user teleplay.User, word string, n 
 		return b.deleteFolder(ctx, user, n[0])
 	case "undofolder":
 		return b.restoreFolder(ctx, user, n[0])
+	case "sharefolder":
+		return b.showShares(ctx, user, n[0], int(n[1]))
+	case "sharewith":
+		return b.askAccess(ctx, user, n[0], n[1])
+	case "shareview", "shareadd":
+		return b.changeShare(ctx, user, n[0], n[1], &teleplay.Share{Member: n[1], CanAdd: word == "shareadd"})
+	case "shareend":
+		return b.changeShare(ctx, user, n[0], n[1], nil)
 	case "page":
 		return b.showPage(ctx, user, n[0], int(n[1]))
 	case "login":
@@ -155,7 +169,7 @@ func parseArgument(kind, s string) (int32, bool) {
 	switch kind {
 	case "match": // the two-digit number that the user chooses to confirm a login
 		return int32(n), n >= 10 && n <= 99
-	case "list", "folder": // 0 is the id of the root folder
+	case "list", "folder", "member": // 0 is the id of the root folder; the member 0 is everybody
 		return int32(n), true
 	}
 	return int32(n), n > 0

@@ -13,7 +13,7 @@ import (
 var menu = []teleplay.Command{
 	{Name: "start", Description: "welcome message and a link to the web app"},
 	{Name: "myfiles", Description: "your ten newest files"},
-	{Name: "folders", Description: "browse your folders"},
+	{Name: "folders", Description: "browse and share your folders"},
 	{Name: "search", Description: "find files by name: /search night"},
 	{Name: "file", Description: "show the file with this id: /file 4821903"},
 	{Name: "newfolder", Description: "create a folder: /newfolder Films"},

@@ -16,12 +16,18 @@ func (b *Bot) showFile(ctx context.Context, user teleplay.User, n int32) (telepl
 		return teleplay.Outgoing{}, err
 	}
 	m := b.card(f)
+	if f.User != user.ID {
+		m = b.describe(f)
+	}
 	if f.Folder != 0 {
 		d, err := b.o.Library.Folder(ctx, user.ID, f.Folder)
 		if err != nil {
 			return teleplay.Outgoing{}, err
 		}
 		m.Text += "\nin " + safeText(d.Name)
+		if d.OwnerName != "" {
+			m.Text += ", shared by " + oneLine(d.OwnerName)
+		}
 	}
 	m.Buttons = append(m.Buttons, []teleplay.Button{{Text: "My files", Data: "show_files"}})
 	return m, nil
@@ -58,9 +64,9 @@ func withHeading(line string, m teleplay.Outgoing) teleplay.Outgoing {
 	return m
 }
 
-// card returns a message that describes a file: its name in bold, its kind, size, duration and id.
-// The message also has a link to open the file, and buttons to rename, move, share and delete it.
-func (b *Bot) card(f teleplay.File) teleplay.Outgoing {
+// describe returns a message that describes a file: its name in bold, its kind, size, duration and id.
+// The message also has a link to open the file.
+func (b *Bot) describe(f teleplay.File) teleplay.Outgoing {
 	name := safeText(f.Name)
 	text := name + "\n" + string(f.Kind) + ", " + teleplay.FormatSize(f.Size)
 	if f.Duration > 0 {
@@ -70,10 +76,16 @@ func (b *Bot) card(f teleplay.File) teleplay.Outgoing {
 	if teleplay.IsSplitFile(f.Name) {
 		text += "\n" + splitFileNotice
 	}
-	m := b.withLink(teleplay.Outgoing{
+	return b.withLink(teleplay.Outgoing{
 		Text:     text,
 		Entities: []teleplay.Entity{{Kind: "bold", Offset: 0, Length: utf16Len(name)}},
 	}, "Open", "/watch/"+id(f.ID))
+}
+
+// card returns a message that describes a file to its owner, with buttons to rename, move, share and
+// delete it.
+func (b *Bot) card(f teleplay.File) teleplay.Outgoing {
+	m := b.describe(f)
 	share := teleplay.Button{Text: "Share", Data: "sharefile:" + id(f.ID)}
 	if f.Link != nil && f.Link.Expires.After(b.o.Now()) {
 		share = teleplay.Button{Text: "Stop sharing", Data: "unsharefile:" + id(f.ID)}
@@ -100,7 +112,7 @@ func (b *Bot) shareFile(ctx context.Context, user teleplay.User, file int32) (te
 }
 
 func (b *Bot) unshareFile(ctx context.Context, user teleplay.User, file int32) (teleplay.Outgoing, error) {
-	f, err := b.o.Library.File(ctx, user.ID, file)
+	f, err := b.ownFile(ctx, user, file)
 	if err == nil && f.Link != nil {
 		err = b.o.Library.DropLink(ctx, user.ID, f.Link.ID)
 	}

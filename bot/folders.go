@@ -61,7 +61,11 @@ func (b *Bot) deleteFolderCommand(ctx context.Context, user teleplay.User, name 
 	case 0:
 		return say("There is no folder " + safeText(name) + ". Send /folders to see your folders."), nil
 	case 1:
-		return b.askDeleteFolder(ctx, user, found[0].ID)
+		m, err := b.askDeleteFolder(ctx, user, found[0].ID)
+		if errors.Is(err, teleplay.ErrOwnerOnly) {
+			return say(teleplay.ErrOwnerOnly.Detail), nil
+		}
+		return m, err
 	}
 	m := say("Which folder do you want to delete?")
 	if len(found) > itemsPerPage {
@@ -81,9 +85,16 @@ func (b *Bot) askDeleteFolder(ctx context.Context, user teleplay.User, folder in
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
+	text, action := "Delete the folder "+safeText(f.Name)+" and everything in it ("+countOf(f.Total, "file")+")?", "Delete"
+	if f.Access != teleplay.AccessOwner {
+		if !f.Shared {
+			return teleplay.Outgoing{}, teleplay.ErrOwnerOnly
+		}
+		text, action = "Remove the folder "+folderName(f)+" from your list? Its owner and the other people keep it.", "Remove"
+	}
 	return teleplay.Outgoing{
-		Text:    "Delete the folder " + safeText(f.Name) + " and everything in it (" + countOf(f.Total, "file") + ")?",
-		Buttons: [][]teleplay.Button{{{Text: "Delete", Data: "confirmdelfolder:" + id(folder)}, {Text: "Cancel", Data: "folder:" + id(folder)}}},
+		Text:    text,
+		Buttons: [][]teleplay.Button{{{Text: action, Data: "confirmdelfolder:" + id(folder)}, {Text: "Cancel", Data: "folder:" + id(folder)}}},
 	}, nil
 }
 
@@ -95,5 +106,9 @@ func (b *Bot) deleteFolder(ctx context.Context, user teleplay.User, folder int32
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
-	return b.deletedMessage(ctx, user, teleplay.Trashed{ID: folder, Folder: true, Name: f.Name})
+	deleted := teleplay.Trashed{ID: folder, Folder: true, Name: f.Name}
+	if f.Access != teleplay.AccessOwner {
+		return teleplay.Outgoing{Text: folderName(f) + " is no longer on your list.", Buttons: [][]teleplay.Button{{{Text: "Undo", Data: undoData(deleted)}}}}, nil
+	}
+	return b.deletedMessage(ctx, user, deleted)
 }

@@ -7,7 +7,7 @@ import (
 func folderButtons(folders []teleplay.Folder) [][]teleplay.Button {
 	var rows [][]teleplay.Button
 	for _, f := range folders {
-		rows = append(rows, []teleplay.Button{{Text: "📁 " + shortName(safeText(f.Name)), Data: "folder:" + id(f.ID)}})
+		rows = append(rows, []teleplay.Button{{Text: "📁 " + shortName(folderName(f)), Data: "folder:" + id(f.ID)}})
 	}
 	return rows
 }

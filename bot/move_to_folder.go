@@ -2,6 +2,7 @@ package bot
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"github.com/teleplay/teleplay"
@@ -10,7 +11,7 @@ import (
 // askTargetFolder returns a message that asks the user to which folder a file should move. It has a
 // button for each folder on one page of the list of folders.
 func (b *Bot) askTargetFolder(ctx context.Context, user teleplay.User, file, page int32) (teleplay.Outgoing, error) {
-	f, err := b.o.Library.File(ctx, user.ID, file)
+	f, err := b.ownFile(ctx, user, file)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
@@ -18,8 +19,15 @@ func (b *Bot) askTargetFolder(ctx context.Context, user teleplay.User, file, pag
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
-	paths := folderPaths(all)
+	access := map[int32]teleplay.Access{}
+	for _, d := range all {
+		access[d.ID] = d.Access
+	}
+	paths := slices.DeleteFunc(folderPaths(all), func(p folderPath) bool { return access[p.folder] == teleplay.AccessView })
 	m := say("Move " + safeText(f.Name) + " to which folder?")
+	if slices.ContainsFunc(all, func(d teleplay.Folder) bool { return d.Access == teleplay.AccessAdd }) {
+		m.Text += "\n\nIn a folder of somebody else, the file will belong to that person. You can then no longer move or delete it."
+	}
 	from, to, more := pageBounds(len(paths), int(page))
 	for _, p := range paths[from:to] {
 		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: p.path, Data: "moveto:" + id(file) + ":" + id(p.folder)}})
@@ -50,9 +58,9 @@ func folderPaths(all []teleplay.Folder) []folderPath {
 	}
 	list := []folderPath{{"Library (no folder)", 0}}
 	for _, f := range all {
-		names := []string{safeText(f.Name)}
+		names := []string{folderName(f)}
 		for up, ok := byID[f.Parent]; ok && len(names) < 100; up, ok = byID[up.Parent] {
-			names = append([]string{safeText(up.Name)}, names...)
+			names = append([]string{folderName(up)}, names...)
 		}
 		list = append(list, folderPath{"📁 " + shortName(strings.Join(names, " / ")), f.ID})
 	}

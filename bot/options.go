@@ -19,6 +19,9 @@ type Options struct {
 	Library Library
 	// Share returns the public link of a user's file. It makes the link if the file has none.
 	Share func(ctx context.Context, user, file int32) (url string, err error)
+	// ReadFile returns all bytes of a small file. The bot makes a thumbnail from them if the file is a
+	// photo for which Telegram has none; nil = the bot makes no thumbnails.
+	ReadFile func(ctx context.Context, f teleplay.File) ([]byte, error)
 
 	Node    string
 	WebBase string  // scheme and host of the web app, without a slash at the end

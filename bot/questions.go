@@ -31,7 +31,7 @@ func (b *Bot) askForName(ctx context.Context, user teleplay.User, kind string, t
 }
 
 func (b *Bot) askFileName(ctx context.Context, user teleplay.User, file int32) (teleplay.Outgoing, error) {
-	f, err := b.o.Library.File(ctx, user.ID, file)
+	f, err := b.ownFile(ctx, user, file)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
@@ -43,6 +43,9 @@ func (b *Bot) askFolderName(ctx context.Context, user teleplay.User, folder int3
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
+	if f.Access != teleplay.AccessOwner {
+		return teleplay.Outgoing{}, teleplay.ErrOwnerOnly
+	}
 	return b.askForName(ctx, user, folderNameQuestion, folder, "Send me the new name for the folder "+safeText(f.Name)+".", "folder:"+id(folder))
 }
 
@@ -52,6 +55,9 @@ func (b *Bot) askNewFolder(ctx context.Context, user teleplay.User, parent int32
 		f, err := b.o.Library.Folder(ctx, user.ID, parent)
 		if err != nil {
 			return teleplay.Outgoing{}, err
+		}
+		if f.Access == teleplay.AccessView {
+			return teleplay.Outgoing{}, teleplay.ErrViewOnly
 		}
 		where, back = " in "+safeText(f.Name), "folder:"+id(parent)
 	}
@@ -75,7 +81,7 @@ func (b *Bot) answerQuestion(ctx context.Context, user teleplay.User, q teleplay
 		m, err = b.createFolder(ctx, user, name, q.Target)
 	}
 	if e := (*teleplay.Error)(nil); errors.As(err, &e) && !errors.Is(err, teleplay.ErrUnavailable) {
-		if errors.Is(err, teleplay.ErrNotFound) {
+		if errors.Is(err, teleplay.ErrNotFound) || errors.Is(err, teleplay.ErrDenied) {
 			return say(e.Detail), question, nil
 		}
 		q.Expires = b.o.Now().Add(questionLifetime)

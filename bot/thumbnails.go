@@ -8,10 +8,19 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/thumbnail"
 )
 
-// fetchThumbnails downloads the missing thumbnails of files. If Telegram has no usable thumbnail,
-// the file is shown without one. A failed download does not delay the others.
+const (
+	// photoTimeout is how long the download of a photo may take, and also how long decoding it may take.
+	photoTimeout = time.Minute
+	// maxPhotoTries is how often the bot tries to download a photo. Then the photo gets no thumbnail.
+	maxPhotoTries = 5
+)
+
+// fetchThumbnails downloads the missing thumbnails of files. If Telegram has no usable thumbnail, the
+// bot makes one of a photo, and other files are shown without one. A failed download does not delay the
+// others.
 func (b *Bot) fetchThumbnails(ctx context.Context) (bool, error) {
 	due, err := b.o.Library.ThumbsDue(ctx, outboxBatch)
 	if err != nil {
@@ -20,6 +29,9 @@ func (b *Bot) fetchThumbnails(ctx context.Context) (bool, error) {
 	var failed error
 	for _, f := range due {
 		t, err := b.fetchThumbnail(ctx, f)
+		if err == nil && t.Bytes == nil && b.canMakeThumbnail(f) {
+			t, err = b.makeThumbnail(ctx, f)
+		}
 		if err == nil {
 			err = b.o.Library.SetThumb(ctx, f.ID, t)
 			if errors.Is(err, teleplay.ErrInvalid) { // SetThumb returns ErrInvalid if the thumbnail is too large
@@ -51,4 +63,29 @@ func (b *Bot) fetchThumbnail(ctx context.Context, f teleplay.File) (teleplay.Thu
 	}
 	sum := sha256.Sum256(body)
 	return teleplay.Thumb{ETag: hex.EncodeToString(sum[:8]), Bytes: body}, nil
+}
+
+func (b *Bot) canMakeThumbnail(f teleplay.File) bool {
+	return b.o.ReadFile != nil && thumbnail.IsPhoto(f)
+}
+
+// makeThumbnail downloads a photo and makes its thumbnail. It returns an empty Thumb if that is not
+// possible, and an error only if the bot should try again later.
+func (b *Bot) makeThumbnail(ctx context.Context, f teleplay.File) (t teleplay.Thumb, err error) {
+	download, cancel := context.WithTimeout(ctx, photoTimeout)
+	defer cancel()
+	photo, err := b.o.ReadFile(download, f)
+	if b.photoTries[f.ID]++; err != nil && isTemporary(err) && b.photoTries[f.ID] < maxPhotoTries {
+		return t, err
+	}
+	delete(b.photoTries, f.ID)
+	if err == nil {
+		decode, cancel := context.WithTimeout(ctx, photoTimeout)
+		defer cancel()
+		t, err = thumbnail.FromPhoto(decode, photo)
+	}
+	if err != nil && ctx.Err() == nil {
+		b.o.Log.Info("thumbnail of a photo cannot be made", "file", f.ID, "err", err)
+	}
+	return t, ctx.Err()
 }

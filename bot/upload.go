@@ -32,13 +32,13 @@ func (b *Bot) handleUpload(ctx context.Context, user teleplay.User, u teleplay.U
 		return err
 	}
 	b.groups.add(u, b.o.Now())
-	f, err := b.o.Library.AddFile(ctx, teleplay.Upload{
-		File: teleplay.File{
-			User: user.ID, Message: stored.Message, Size: m.Size, Date: stored.Date,
-			Name: fileName(u), MIME: m.MIME, Kind: fileKind(m),
-			Duration: m.Duration, Width: m.Width, Height: m.Height, Placeholder: m.Placeholder,
-		},
-		Document: m.Document, DC: m.DC, Thumb: m.Thumb,
+	f := teleplay.File{
+		User: user.ID, Message: stored.Message, Size: m.Size, Date: stored.Date,
+		Name: fileName(u), MIME: m.MIME, Kind: fileKind(m),
+		Duration: m.Duration, Width: m.Width, Height: m.Height, Placeholder: m.Placeholder,
+	}
+	f, err = b.o.Library.AddFile(ctx, teleplay.Upload{
+		File: f, Document: m.Document, DC: m.DC, Thumb: m.Thumb || b.canMakeThumbnail(f),
 		Chat: u.From.ID, Source: u.Message, Random: random, Mark: u.Mark, Replaces: old.ID,
 	})
 	if err != nil {

@@ -39,6 +39,7 @@ type demoReady struct {
 	Nodes      []demoNode   `json:"nodes"`
 	Telegram   demoTelegram `json:"telegram"`
 	User       int64        `json:"user"`
+	Users      []int64      `json:"users"` // Telegram ids of all people; the first is User, who has the sample files
 	Bot        int64        `json:"bot"`
 	ChannelID  int64        `json:"channel_id"`
 	Data       string       `json:"data"`
@@ -181,6 +182,9 @@ func (d *demo) start(ctx context.Context) (demoReady, error) {
 		User:     tg.Users[0].ID, Bot: tg.Bots[0].ID, ChannelID: tg.ChannelID,
 		Data: d.data, PID: os.Getpid(),
 	}
+	for _, u := range tg.Users {
+		r.Users = append(r.Users, u.ID)
+	}
 	for _, n := range d.nodes {
 		r.Nodes = append(r.Nodes, n.demoNode)
 	}
@@ -195,7 +199,7 @@ func (d *demo) startTelegram(ctx context.Context) (fakeReady, error) {
 		case ready <- line:
 		default:
 		}
-	}, append([]string{"fake-telegram", "--json", "--until-eof", "--listen=127.0.0.1:0", "--control=" + d.command.Control,
+	}, append([]string{"fake-telegram", "--json", "--until-eof", "--users=2", "--listen=127.0.0.1:0", "--control=" + d.command.Control,
 		"--data=" + filepath.Join(d.data, "telegram"), fmt.Sprintf("--bots=%d", d.command.Bots),
 		"--public-key-out=" + filepath.Join(d.data, "telegram.pem")}, d.command.networkFlags.args()...)...)
 	if err != nil {

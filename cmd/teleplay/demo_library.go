@@ -68,6 +68,11 @@ func (d *demo) fillLibrary(ctx context.Context, control controlAPI, tg fakeReady
 	if err != nil {
 		return err
 	}
+	for _, other := range tg.Users[1:] { // a login makes the person known to the library, so that folders can be shared with them
+		if err := (&demoClient{control: control, node: node, user: other.ID, bot: tg.Bots[0].ID}).login(ctx); err != nil {
+			return err
+		}
+	}
 	l := demoClient{control: control, node: node, user: tg.Users[0].ID, bot: tg.Bots[0].ID}
 	if err := l.login(ctx); err != nil {
 		return err

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"io"
 	"log/slog"
 	"path/filepath"
 	"time"
@@ -59,7 +60,7 @@ func openLeader(ctx context.Context, s *settings, c *cluster, tg telegram.Option
 	}
 	prepare := filePreparer(l.db, engine, log)
 	l.chatBot = bot.New(bot.Options{
-		Feed: l.bot, Talk: l.bot, Storage: l.bot, Thumbs: pool, Library: preparingCatalog{l.db, prepare}, Share: apiServer.Share,
+		Feed: l.bot, Talk: l.bot, Storage: l.bot, Thumbs: pool, Library: preparingCatalog{l.db, prepare}, Share: apiServer.Share, ReadFile: fileReader(engine),
 		Node: s.nodeName(), WebBase: string(s.WebBase), Allowed: s.AuthUsers, Admins: s.AdminUsers, NoCodes: s.LegacyApps&allowBareCode == 0, ReplyInterval: replyInterval, Log: log,
 	})
 	resign, err := apiServer.Lead(ctx, api.Leader{
@@ -135,6 +136,18 @@ func filePreparer(db *catalog.DB, engine *node.Engine, log *slog.Logger) func(f 
 				log.Info("cannot store the type and the length of a file, trying again when the file is prepared next", "file", f.ID, "err", err)
 			}
 		})
+	}
+}
+
+// fileReader returns a function that reads a whole file into memory.
+func fileReader(engine *node.Engine) func(context.Context, teleplay.File) ([]byte, error) {
+	return func(ctx context.Context, f teleplay.File) ([]byte, error) {
+		r := engine.Open(f, teleplay.Range{Length: f.Size})
+		defer r.Close()
+		defer context.AfterFunc(ctx, func() { r.Close() })()
+		b := make([]byte, f.Size)
+		_, err := io.ReadFull(r, b)
+		return b, cmp.Or(ctx.Err(), err)
 	}
 }
 

@@ -1,0 +1,142 @@
+package bot
+
+import (
+	"context"
+	"slices"
+
+	"github.com/teleplay/teleplay"
+)
+
+// member is somebody with whom a folder can be shared.
+type member struct {
+	id    int32 // id of the user; 0 = everybody
+	name  string
+	share *teleplay.Share // nil = the folder is not shared with this member
+}
+
+// members returns a folder of the user, and with whom it is shared or can be shared: first everybody,
+// then the other people by name. A person who is no longer allowed is listed while a share remains.
+func (b *Bot) members(ctx context.Context, user teleplay.User, folder int32) (f teleplay.Folder, list []member, err error) {
+	shares, err := b.o.Library.Shares(ctx, user.ID, folder)
+	if err != nil {
+		return f, nil, err
+	}
+	others, err := b.o.Library.OtherUsers(ctx, user.ID)
+	if err != nil {
+		return f, nil, err
+	}
+	byMember := map[int32]*teleplay.Share{}
+	for _, s := range shares {
+		byMember[s.Member] = &s
+	}
+	list = []member{{0, "Everybody", byMember[0]}}
+	for _, u := range others {
+		if byMember[u.ID] != nil || b.isAllowed(teleplay.Person{ID: u.TelegramID}) {
+			list = append(list, member{u.ID, shortName(oneLine(u.Name())), byMember[u.ID]})
+		}
+	}
+	f, err = b.o.Library.Folder(ctx, user.ID, folder)
+	return f, list, err
+}
+
+func (m member) String() string {
+	switch {
+	case m.share == nil:
+		return m.name
+	case m.share.CanAdd:
+		return "✅ " + m.name + ": may view and add"
+	}
+	return "✅ " + m.name + ": may view"
+}
+
+// showShares returns a message that shows with whom a folder is shared, with a button for each possible
+// member.
+func (b *Bot) showShares(ctx context.Context, user teleplay.User, folder int32, page int) (teleplay.Outgoing, error) {
+	f, members, err := b.members(ctx, user, folder)
+	if err != nil {
+		return teleplay.Outgoing{}, err
+	}
+	m := say("Who may see the folder " + safeText(f.Name) + " and everything in it? Tap a name to change this.")
+	if len(members) == 1 {
+		m.Text += "\n\nOther people appear here after they have sent me /start and may use this library."
+	}
+	from, to, more := pageBounds(len(members), page)
+	for _, who := range members[from:to] {
+		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: who.String(), Data: "sharewith:" + id(folder) + ":" + id(who.id)}})
+	}
+	m.Buttons = append(m.Buttons, pageButtons("sharefolder:"+id(folder), page, more)...)
+	m.Buttons = append(m.Buttons, []teleplay.Button{{Text: "Done", Data: "folder:" + id(folder)}})
+	return m, nil
+}
+
+// findMember returns a folder of the user and one of the results of members, with its index there.
+func (b *Bot) findMember(ctx context.Context, user teleplay.User, folder, who int32) (f teleplay.Folder, m member, at int, err error) {
+	f, members, err := b.members(ctx, user, folder)
+	if err != nil {
+		return f, m, 0, err
+	}
+	if at = slices.IndexFunc(members, func(m member) bool { return m.id == who }); at < 0 {
+		return f, m, 0, teleplay.Fail(teleplay.ErrNotFound, "", "This person does not use the library.")
+	}
+	return f, members[at], at, nil
+}
+
+// askAccess returns a message that asks the owner what one member may do in a folder.
+func (b *Bot) askAccess(ctx context.Context, user teleplay.User, folder, who int32) (teleplay.Outgoing, error) {
+	f, member, _, err := b.findMember(ctx, user, folder, who)
+	if err != nil {
+		return teleplay.Outgoing{}, err
+	}
+	m := say("What may " + member.name + " do in the folder " + safeText(f.Name) + "? What others add will belong to you. Only you can rename, move or delete anything there.")
+	if who == 0 && len(b.o.Allowed) == 0 {
+		m.Text += "\n\nThis library is open: everybody who finds this bot will see the folder."
+	}
+	target := ":" + id(folder) + ":" + id(who)
+	m.Buttons = [][]teleplay.Button{{{Text: "View", Data: "shareview" + target}, {Text: "View and add", Data: "shareadd" + target}}}
+	if member.share != nil {
+		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: "Stop sharing", Data: "shareend" + target}})
+	}
+	m.Buttons = append(m.Buttons, []teleplay.Button{{Text: "Cancel", Data: "sharefolder:" + id(folder)}})
+	return m, nil
+}
+
+// changeShare replaces the share of a folder for one member; nil ends it.
+func (b *Bot) changeShare(ctx context.Context, user teleplay.User, folder, who int32, share *teleplay.Share) (teleplay.Outgoing, error) {
+	_, _, at, err := b.findMember(ctx, user, folder, who)
+	if err != nil {
+		return teleplay.Outgoing{}, err
+	}
+	b.sharing.Lock()
+	defer b.sharing.Unlock()
+	shares, err := b.o.Library.Shares(ctx, user.ID, folder)
+	if err != nil {
+		return teleplay.Outgoing{}, err
+	}
+	shares = slices.DeleteFunc(shares, func(s teleplay.Share) bool { return s.Member == who })
+	if share != nil {
+		shares = append(shares, *share)
+	}
+	if err := b.o.Library.SetShares(ctx, user.ID, folder, shares); err != nil {
+		return teleplay.Outgoing{}, err
+	}
+	return b.showShares(ctx, user, folder, at/itemsPerPage+1)
+}
+
+// folderName returns the name of a folder for a list. The top folder of a share also has the name of its
+// owner, because the user may have an own folder with the same name.
+func folderName(f teleplay.Folder) string {
+	if f.Shared && f.OwnerName != "" {
+		return safeText(f.Name) + " (" + oneLine(f.OwnerName) + ")"
+	}
+	return safeText(f.Name)
+}
+
+// ownFile returns a file that the user may change. Old messages still have buttons for a file that the
+// user has since moved into a shared folder.
+func (b *Bot) ownFile(ctx context.Context, user teleplay.User, file int32) (teleplay.File, error) {
+	f, err := b.o.Library.File(ctx, user.ID, file)
+	if err == nil && f.User != user.ID {
+		err = teleplay.ErrOwnerOnly
+	}
+	return f, err
+}
