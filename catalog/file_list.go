@@ -144,7 +144,7 @@ func (t *tx) files(user int32, q teleplay.FileQuery, from *cursor) (l teleplay.F
 	var s selection
 	if len(parts) == 1 && q.Search == "" {
 		s = t.matching(r, parts[0], false)
-		l.Total, err = t.countFiles(r, parts[0], s)
+		l.Total, err = t.countFiles(r, parts[0])
 	} else {
 		var ids []int32
 		ids, l.Total, err = t.candidates(r, parts)
@@ -183,11 +183,8 @@ func (t *tx) candidates(r fileRequest, parts []part) (ids []int32, total int, er
 		var n int
 		if r.Search != "" {
 			found, n, err = t.search(r, p)
-		} else {
-			s := t.matching(r, p, false)
-			if n, err = t.countFiles(r, p, s); err == nil {
-				found, err = t.listIDs(r, s)
-			}
+		} else if n, err = t.countFiles(r, p); err == nil {
+			found, err = t.listIDs(r, t.matching(r, p, false))
 		}
 		if err != nil {
 			return nil, 0, err
@@ -197,9 +194,19 @@ func (t *tx) candidates(r fileRequest, parts []part) (ids []int32, total int, er
 	return ids, total, nil
 }
 
-// countFiles returns the number of files in the selection s of a part. It reads stored counts if there
-// are any for the filters of the request.
-func (t *tx) countFiles(r fileRequest, p part, s selection) (n int, err error) {
+// countFiles returns how many files of a part match a request without a search. It reads stored counts
+// where that is possible, because counting the rows of a large library takes long.
+func (t *tx) countFiles(r fileRequest, p part) (n int, err error) {
+	if !r.ids.restricted && len(r.ids.except) > 0 {
+		excepted := r
+		r.ids, excepted.ids = idFilter{}, idFilter{restricted: true, only: r.ids.except}
+		if n, err = t.countFiles(r, p); err != nil {
+			return 0, err
+		}
+		hidden, err := t.countFiles(excepted, p)
+		return n - hidden, err
+	}
+	s := t.matching(r, p, false)
 	count, args := `SELECT count(*) FROM files f `+s.where, s.args
 	switch {
 	case r.hasFilters():

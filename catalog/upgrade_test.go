@@ -31,6 +31,7 @@ func TestUpgrade(t *testing.T) {
 			execute(t, raw, `INSERT INTO watch_progress SELECT id, user_id, id, 5, 100, false, created_at, created_at FROM files WHERE id = 2000003`)
 			execute(t, raw, `UPDATE files SET duration = 0, file_name = 'Ärger S01E01.mkv' WHERE id = 2000003`)
 			execute(t, raw, `UPDATE files SET file_type = 'document', file_name = 'Ärger S01E02.ts' WHERE id = 2000005`)
+			execute(t, raw, `UPDATE files SET file_type = 'image' WHERE id = 2000010`)
 
 			tc := newTestCatalog(t, p)
 			equal(t, tc.a, int32(7))
@@ -52,6 +53,13 @@ func TestUpgrade(t *testing.T) {
 			var given int
 			ok(t, raw.QueryRow(`SELECT given FROM given_ids WHERE kind = 'files'`).Scan(&given))
 			equal(t, given, 11)
+
+			equal(t, must(tc.ThumbsDue(ctx, 9))(t)[0].ID, int32(2000010))
+			equal(t, must(tc.Progress(ctx, tc.a, 2000003))(t).Position, 5.0)
+			equal(t, must(tc.Series(ctx, tc.a, nil))(t)[0].Files, []int32{2000003, 2000005})
+			tc.share(t, tc.a, root.Subfolders[1].ID, teleplay.Share{})
+			must(tc.SaveProgress(ctx, tc.b, 2000003, teleplay.ProgressUpdate{Position: 9}))(t)
+			equal(t, must(tc.Progress(ctx, tc.a, 2000003))(t).Position, 5.0)
 		})
 	}
 }

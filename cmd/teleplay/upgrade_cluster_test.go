@@ -18,7 +18,8 @@ import (
 // one cluster. Both must play films, whichever of them leads. The current version migrates the
 // library only when it leads. After that the released version follows, but never leads. A node that has
 // only the cluster secret must be able to join a leader of the other version. Followers of the
-// released version must play the films of a person who was allowed in the chat.
+// released version must play the films of a person who was allowed in the chat, and those of a
+// share until it ends.
 func testUpgradeOfACluster(t *testing.T, old string) {
 	server, err := pgtest.Start()
 	if err != nil {
@@ -66,6 +67,7 @@ func testUpgradeOfACluster(t *testing.T, old string) {
 		}
 	}
 	checkCarolPlays(f.url, joined)
+	checkSharedTicket(carol, f, joined)
 
 	if schema := schemaOf(t, server); schema <= releasedSchema {
 		t.Errorf("the library still has schema %d although the current version leads", schema)
@@ -78,6 +80,28 @@ func testUpgradeOfACluster(t *testing.T, old string) {
 	_, url = f.addCandidate(dir, second...)
 	f.playAtBoth("today", url, syntheticFilm{seed: 3, size: 5<<20 + 77})
 	checkCarolPlays(url)
+}
+
+// checkSharedTicket checks that a node accepts a member's ticket for a shared film, and refuses one after the
+// share has ended. That is another ticket, because the node remembers the leader's answer for a minute.
+func checkSharedTicket(owner, member *fixture, node string) {
+	t := owner.t
+	call := func(method, path string, in, out any) {
+		if err := owner.api(t.Context(), method, path, in, out); err != nil {
+			t.Fatal(err)
+		}
+	}
+	var folder struct{ ID int32 }
+	call(http.MethodPost, "/api/folders", map[string]any{"name": "Family"}, &folder)
+	film, shares := owner.sendSynthetic(5, 1000, 0), fmt.Sprintf("/api/folders/%d/shares", folder.ID)
+	call(http.MethodPatch, "/api/files/"+film, map[string]any{"folder_id": folder.ID}, nil)
+	call(http.MethodPut, shares, map[string]any{"shares": []any{map[string]any{"user_id": nil, "can_add": false}}}, nil)
+	first, second := member.ticketPath(film), member.ticketPath(film)
+	before := openURL(t, node+first).StatusCode
+	call(http.MethodPut, shares, map[string]any{"shares": []any{}}, nil)
+	if after := openURL(t, node+second).StatusCode; before != http.StatusOK || after != http.StatusNotFound {
+		t.Errorf("%s answers a member's ticket with HTTP status %d, and with %d after the end of the share; want 200 and 404", node, before, after)
+	}
 }
 
 // releasedSchema is the version of the database schema that the released program uses. That program

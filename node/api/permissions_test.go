@@ -91,7 +91,7 @@ func (srv *testServer) checkForeignObject(p idSlot, owner teleplay.User, token s
 	if strings.HasPrefix(p.name, "path") && !strings.HasPrefix(existing, "404") {
 		srv.t.Errorf("%s: a request for another user's object must get status 404, but got %s", p.name, existing)
 	}
-	if strings.Contains(existing, owner.FirstName) {
+	if strings.Contains(existing, owner.FirstName) && !strings.HasPrefix(p.path, "/api/people") {
 		srv.t.Errorf("%s: the response contains another user's data: %s", p.name, existing)
 	}
 	if diff := cmp.Diff(before, srv.readObject(owner, p.kind, id)); diff != "" {

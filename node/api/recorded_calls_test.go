@@ -42,8 +42,10 @@ type callDifference struct{ call, field, ours, theirs string }
 // Apps for the old TelePlay may read every field of the old server's responses. So our responses
 // must have each recorded field with the same JSON type, and lists must name the same files and
 // folders. recorded_differences_test.go contains the intended differences.
-func TestRecordedCalls(t *testing.T) {
-	r := newReplay(t)
+func TestRecordedCalls(t *testing.T) { newReplay(t, false).replayAll(expectedDifferences) }
+
+func (r *replayer) replayAll(expectedDifferences []expectedDifference) {
+	t := r.t
 	seen := map[int]map[string]bool{}
 	for _, file := range []string{"auth", "files", "stream", "tv", "folders", "changes", "misc"} {
 		for _, x := range readRecorded[[]recordedCall](t, file) {
@@ -107,7 +109,9 @@ type replayer struct {
 	differences []callDifference
 }
 
-func newReplay(t *testing.T) *replayer {
+// newReplay starts a server with the library of the recorded calls. If shared is true, its folders and
+// their files belong to Bob, who shares them with Ada.
+func newReplay(t *testing.T, shared bool) *replayer {
 	srv := newTestServer(t, func(o *options) {
 		o.Limits.Off = true
 		o.URLTokens = true // old apps send their access token in the URL
@@ -129,11 +133,16 @@ func newReplay(t *testing.T) *replayer {
 	for _, x := range append(readRecorded[[]recordedCall](t, "files"), readRecorded[[]recordedCall](t, "tv")...) {
 		collectSizes(x.Body, sizes)
 	}
-	folders := map[string]int32{}
+	folders, owner := map[string]int32{}, srv.ada
+	if shared {
+		owner = srv.bob
+	}
 	for _, f := range library.Folders {
-		made, err := srv.db.AddFolder(t.Context(), srv.ada.ID, f.Name, folders[f.Parent])
+		made, err := srv.db.AddFolder(t.Context(), owner.ID, f.Name, folders[f.Parent])
 		must(t, err)
-		folders[f.Key] = made.ID
+		if folders[f.Key] = made.ID; shared && f.Parent == "" {
+			must(t, srv.db.SetShares(t.Context(), owner.ID, made.ID, []teleplay.Share{{Member: srv.ada.ID}}))
+		}
 	}
 	for _, f := range library.Files {
 		srv.clock.advance(time.Minute) // each file gets a later date, because lists show the newest file first
@@ -141,7 +150,7 @@ func newReplay(t *testing.T) *replayer {
 		if f.Type == "video" {
 			file.Width, file.Height = 640, 360
 		}
-		made := srv.add(srv.ada, file)
+		made := srv.add(map[bool]teleplay.User{true: srv.ada, false: owner}[f.Folder == ""], file)
 		if f.Thumb {
 			must(t, srv.db.SetThumb(t.Context(), made.ID, teleplay.Thumb{ETag: "a", Bytes: []byte("jpeg")}))
 		}

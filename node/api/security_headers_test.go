@@ -43,7 +43,7 @@ func checkHeaders(t *testing.T, a response) {
 		!strings.HasSuffix(csp, "; object-src 'none'; base-uri 'none'; frame-ancestors "+frames), strings.Contains(csp, "unsafe-inline"):
 		t.Errorf("%s %s, status %d: wrong Content-Security-Policy %q", a.Request.Method, path, a.StatusCode, csp)
 	}
-	if !link && !strings.Contains(a.Request.URL.RawQuery, "tpt1.") { // web pages of other nodes may load files by tickets and public links
+	if !link && !strings.Contains(a.Request.URL.RawQuery, "tpt") { // web pages of other nodes may load files by tickets and public links
 		want["Cross-Origin-Resource-Policy"] = "same-origin"
 	}
 	if h.Get("Content-Type") == "application/json" && path != "/openapi.json" {

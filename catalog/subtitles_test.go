@@ -1,0 +1,33 @@
+package catalog_test
+
+import (
+	"path"
+	"testing"
+
+	"github.com/teleplay/teleplay"
+)
+
+func testSubtitles(t *testing.T, tc *testCatalog) {
+	ctx := t.Context()
+	folder, ids := tc.folder(t, tc.a, "Films", 0), map[string]int32{}
+	for _, name := range []string{"Öl.mkv", "Öl.srt", "öL.de.forced.ASS", "Öl 2.srt", "Öl.txt", "Öl.2.mkv", "Öl.2.en.srt", "Two.mkv", "Two.mp4", "Two.idx"} {
+		u := tc.upload(tc.a, name)
+		if ext := path.Ext(name); ext != ".mkv" && ext != ".mp4" {
+			u.File.Kind = teleplay.Document
+		}
+		ids[name] = must(tc.AddFile(ctx, u))(t).ID
+	}
+	shown := teleplay.FileQuery{Kind: teleplay.Document, HideSubtitles: true}
+	equal(t, tc.listed(t, tc.a, shown), []string{"Öl.txt", "Öl 2.srt"})
+	ok(t, tc.RefreshKeys(ctx))
+	equal(t, tc.listed(t, tc.a, shown), []string{"Öl.txt", "Öl 2.srt"})
+
+	must(tc.ChangeFile(ctx, tc.a, ids["Öl.mkv"], teleplay.FileChange{Name: ptr("Oil v1.0.mkv"), Folder: &folder, WithSubtitles: true}))(t)
+	equal(t, tc.listed(t, tc.a, teleplay.FileQuery{Folder: &folder}), []string{"Oil v1.0.mkv", "Oil v1.0.srt", "Oil v1.0.de.forced.ASS"})
+	equal(t, len(must(tc.MoveFiles(ctx, tc.a, []int32{ids["Öl.mkv"]}, 0, true))(t).Changed), 3)
+
+	equal(t, must(tc.TrashFiles(ctx, tc.a, []int32{ids["Two.mkv"]}, true))(t).Changed, []int32{ids["Two.mkv"]}) // Two.mp4 still needs the subtitles
+	equal(t, len(must(tc.TrashFiles(ctx, tc.a, []int32{ids["Two.mp4"]}, true))(t).Changed), 2)
+	must(tc.MoveFiles(ctx, tc.a, []int32{ids["Öl.2.mkv"]}, folder, false))(t)
+	equal(t, tc.listed(t, tc.a, shown), []string{"Öl.txt", "Öl 2.srt", "Öl.2.en.srt"})
+}

@@ -1,0 +1,144 @@
+//go:build !race
+
+package api_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	"github.com/teleplay/teleplay"
+)
+
+// Members may make these requests with the ID of a shared file or folder, besides most with GET and HEAD.
+// All requests that are in neither list must fail with status 403, so a new route is closed until it is
+// listed here.
+var (
+	forMembers = []string{
+		"PUT /api/files/{id}/progress", "POST /api/files/{id}/progress", "DELETE /api/files/{id}/progress", "POST /api/tv/progress",
+		"POST /api/files/{id}/prepare", "POST /api/stream/prefetch", "POST /api/files/{id}/ticket", "POST /api/files/batch-mark",
+		"PUT /api/thumbnail/{id}", "POST /api/trash/restore",
+	}
+	// In these requests, the shared folder is the one to which something is added.
+	forMembersWhoMayAdd = []string{
+		"PATCH /api/files/{id} body folder_id", "POST /api/files/batch-move body folder_id", "DELETE /api/folders/{id} query move_files_to",
+		"POST /api/folders body parent_id", "PATCH /api/folders/{id} body parent_id", "POST /api/folders/batch-move body folder_id",
+	}
+)
+
+// sharedLibrary is Ada's library. All that she does not share has "Secret" in its name.
+type sharedLibrary struct {
+	top            int32
+	shared, hidden map[string]int32 // a file and a folder inside the share, and outside; the hidden folder contains the share
+	secrets        []string
+}
+
+func (srv *testServer) newSharedLibrary() (l sharedLibrary) {
+	folder := func(name string, parent int32) int32 {
+		f, err := srv.db.AddFolder(srv.t.Context(), srv.ada.ID, name, parent)
+		must(srv.t, err)
+		return f.ID
+	}
+	file := func(name string, folder int32) int32 {
+		f := srv.add(srv.ada, teleplay.File{Name: name, Folder: folder, Size: 1000, Duration: 600})
+		must(srv.t, srv.db.SetThumb(srv.t.Context(), f.ID, teleplay.Thumb{ETag: "a", Bytes: []byte("x")}))
+		return f.ID
+	}
+	above := folder("Secret above", 0)
+	l.top = folder("Shared top", above)
+	inside, beside := folder("Shared inside", l.top), folder("Secret beside", above)
+	file("Kite S01E01 Shared.mkv", inside)
+	l.shared = map[string]int32{"folder": inside, "file": file("Kite S01E02 Shared.mkv", inside)}
+	l.hidden = map[string]int32{"folder": above, "file": file("Kite S01E03 Secret.mkv", beside)}
+	link, err := srv.leader.Share(srv.t.Context(), srv.ada.ID, l.shared["file"])
+	must(srv.t, err)
+	l.secrets = []string{"Secret", itoa(above), itoa(beside), itoa(l.hidden["file"]), link[len(link)-32:]}
+	return l
+}
+
+// Tests every operation of openapi.json that needs a login with a shared folder. For each ID in its
+// requests, it sends the request as a member who may view, a member who may add, a former member and a
+// stranger. TestPermissions sends the same requests as the owner.
+func TestPermissionsInSharedFolders(t *testing.T) {
+	srv := newTestServer(t, func(o *options) { o.Limits.Off = true })
+	l, people := srv.newSharedLibrary(), map[string]teleplay.User{}
+	for _, role := range []string{"viewer", "adder", "former member", "stranger"} {
+		people[role] = teleplay.User{ID: srv.newObject(srv.ada, "user"), TelegramID: 800000000 + int64(srv.objects), FirstName: "U"}
+	}
+	shares := []teleplay.Share{{Member: people["viewer"].ID}, {Member: people["adder"].ID, CanAdd: true}, {Member: people["former member"].ID, CanAdd: true}}
+	must(t, srv.db.SetShares(t.Context(), srv.ada.ID, l.top, shares))
+	for _, s := range shares { // marks and positions must not keep a file in the lists of a former member
+		must(t, srv.db.MarkFiles(t.Context(), s.Member, []int32{l.shared["file"]}, teleplay.Marks{Favorite: new(true)}))
+		_, err := srv.db.SaveProgress(t.Context(), s.Member, l.shared["file"], teleplay.ProgressUpdate{Position: 100})
+		must(t, err)
+	}
+	must(t, srv.db.SetShares(t.Context(), srv.ada.ID, l.top, shares[:2]))
+	doc, err := openAPISpec()
+	must(t, err)
+	for role, user := range people {
+		member, secrets := role == "viewer" || role == "adder", l.secrets
+		if !member {
+			secrets = append(slices.Clone(secrets), "Shared", itoa(l.top), itoa(l.shared["file"]))
+		}
+		token := srv.login(user).AccessToken
+		ask := func(p idSlot, id int32) string {
+			t.Helper()
+			text := srv.responseText(p, id, token)
+			for _, secret := range secrets {
+				if strings.Contains(text, secret) {
+					t.Errorf("%s: %s %s %s reveals %q: %s", role, p.method, p.path, p.body, secret, text)
+				}
+			}
+			return text
+		}
+		for _, path := range []string{"/api/tv/search?q=kite", "/api/tv/search?q=shared", "/api/series", "/api/series/a2l0ZQ", "/api/files?favorite=1", "/api/files/continue-watching",
+			"/api/folders/0", "/api/folders/0/playlist.m3u8?recursive=1", "/api/folders/" + itoa(l.top), "/api/folders/tree", "/api/tv/browse"} {
+			if text := ask(idSlot{method: "GET", path: path}, unknownID); member && !strings.Contains(text, "Shared") {
+				t.Errorf("%s: GET %s shows nothing that is shared: %s", role, path, text)
+			}
+		}
+		if total := decode[struct{ Total int }](t, srv.wantStatus(200, call{method: "GET", path: "/api/files?search=secret", token: token})).Total; total != 0 {
+			t.Errorf("%s finds %d files by the name of a folder above the share", role, total)
+		}
+		for path, item := range doc.Paths.Map() {
+			for method, op := range item.Operations() {
+				if len(*op.Security) == 0 || strings.HasPrefix(path, "/api/auth/logout") {
+					continue
+				}
+				for _, p := range srv.idSlots(user, method, path, op) {
+					missing := ask(p, unknownID)
+					if l.shared[p.kind] == 0 {
+						continue
+					}
+					before := srv.ownersState()
+					if hidden := ask(p, l.hidden[p.kind]); hidden != missing {
+						t.Errorf("%s: %s %s, %s: the responses for a hidden object and for a missing one differ:\n%s\n%s", role, method, path, p.name, hidden, missing)
+					}
+					got, want := ask(p, l.shared[p.kind]), missing
+					adds := role == "adder" && slices.Contains(forMembersWhoMayAdd, fmt.Sprint(method, " ", path, " ", p.name))
+					if reads := (method == "GET" || method == "HEAD") && !strings.HasSuffix(path, "/shares"); member && (adds || reads || slices.Contains(forMembers, method+" "+path)) {
+						want = "20"
+					} else if member {
+						want = "403"
+					}
+					if !strings.HasPrefix(got, want) {
+						t.Errorf("%s: %s %s, %s: the response for a shared object is\n%s\nwant\n%s", role, method, path, p.name, got, want)
+					}
+					if after := srv.ownersState(); !adds && !cmp.Equal(before, after) {
+						t.Fatalf("%s: %s %s, %s changed the owner's library:\n%s", role, method, path, p.name, cmp.Diff(before, after))
+					}
+				}
+			}
+		}
+	}
+}
+
+// ownersState returns the number of the owner's newest event, which shows each change of her files and
+// folders, and her public links.
+func (srv *testServer) ownersState() []any {
+	rev, err := srv.db.Rev(srv.t.Context(), srv.ada.ID)
+	must(srv.t, err)
+	return []any{rev, srv.readObject(srv.ada, "link", 0)}
+}
