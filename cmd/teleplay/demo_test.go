@@ -27,7 +27,7 @@ func TestDemoKeepsItsData(t *testing.T) {
 		return p, r
 	}
 	first, r := start()
-	if r.PID != first.cmd.Process.Pid || r.Data != data || len(r.Nodes) != 1 || r.Bot == 0 || r.User == 0 {
+	if r.PID != first.cmd.Process.Pid || r.Data != data || len(r.Nodes) != 1 || r.Bot == 0 || r.User == 0 || len(r.Users) != 2 || r.Users[0] != r.User {
 		t.Errorf("the demo reported wrong values when it was ready: %+v", r)
 	}
 	before := demoFiles(t, r)
@@ -199,6 +199,10 @@ func TestDemoWithOwnFiles(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+	photo, _ := sampleFiles.ReadFile("sample/Pictures/Dusk.jpg")
+	if err := os.WriteFile(filepath.Join(dir, "top.jpg"), photo, 0o644); err != nil {
+		t.Fatal(err)
+	}
 	for i := range 150 { // more files than the API returns in one response
 		if err := os.WriteFile(filepath.Join(dir, "Films", fmt.Sprintf("many %d.mp3", i)), []byte{byte(i)}, 0o644); err != nil {
 			t.Fatal(err)
@@ -223,6 +227,17 @@ func TestDemoWithOwnFiles(t *testing.T) {
 	}
 	if found["...And Justice"] != 1 || found["S.H.I.E.L.D."] != 1 || found["Films"]+found["films"] != 152 || found[""] != 1 || len(found) != 4 {
 		t.Errorf("the library has wrong numbers of files in its folders: %v", found)
+	}
+	client := loginToDemo(t, r)
+	eventually(t, "the photo has a thumbnail, although Telegram has none", func() bool {
+		var list struct {
+			Files []struct{ Placeholder string }
+		}
+		return client.api(t.Context(), "GET", "/api/files", nil, &list) == nil && list.Files[0].Placeholder != ""
+	})
+	var people []any
+	if err := client.api(t.Context(), "GET", "/api/people", nil, &people); err != nil || len(people) != 1 {
+		t.Errorf("the demo has the other people %v (error %v), want one", people, err)
 	}
 	for _, name := range []string{"broken.mp4", "pipe.mp3", "empty.mkv"} {
 		if !strings.Contains(p.log(), name) {

@@ -67,7 +67,7 @@ func testUpgradeOfACluster(t *testing.T, old string) {
 		}
 	}
 	checkCarolPlays(f.url, joined)
-	checkSharedTicket(carol, f, joined)
+	checkSharedTicket(carol, f, url, joined)
 
 	if schema := schemaOf(t, server); schema <= releasedSchema {
 		t.Errorf("the library still has schema %d although the current version leads", schema)
@@ -84,10 +84,10 @@ func testUpgradeOfACluster(t *testing.T, old string) {
 
 // checkSharedTicket checks that a node accepts a member's ticket for a shared film, and refuses one after the
 // share has ended. That is another ticket, because the node remembers the leader's answer for a minute.
-func checkSharedTicket(owner, member *fixture, node string) {
+func checkSharedTicket(owner, member *fixture, leader, node string) {
 	t := owner.t
 	call := func(method, path string, in, out any) {
-		if err := owner.api(t.Context(), method, path, in, out); err != nil {
+		if err := callJSON(t.Context(), method, leader+path, owner.token, in, out); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -27,6 +27,7 @@ var withoutIdempotencyKey = map[string]string{
 	"POST /api/files/{id}/ticket":         "it changes nothing in the library",
 	"POST /api/files/{id}/prepare":        "it changes nothing in the library",
 	"POST /api/stream/prefetch":           "it changes nothing in the library",
+	"PUT /api/thumbnail/{id}":             "a file keeps its first thumbnail",
 	"DELETE /api/trash":                   "emptying a full trash takes many transactions, and a file cannot be deleted twice",
 }
 

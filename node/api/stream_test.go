@@ -217,6 +217,9 @@ func TestOtherMethodsOnStream(t *testing.T) {
 	f := srv.add(srv.ada, teleplay.File{Size: 10})
 	for _, path := range []string{"/api/stream/%d", "/api/download/%d", "/api/thumbnail/%d", "/api/stream/%d/x.mp4"} {
 		for _, method := range []string{"POST", "PUT", "DELETE", "TRACE", "PATCH"} {
+			if method+path == "PUT/api/thumbnail/%d" {
+				continue
+			}
 			a := srv.wantError(405, "method_not_allowed", call{method: method, path: fmt.Sprintf(path, f.ID), token: token})
 			for _, allowed := range []string{"GET", "HEAD"} {
 				if !bytes.Contains([]byte(a.Header.Get("Allow")), []byte(allowed)) {
