@@ -42,7 +42,7 @@ func (s *endedSessions) init(o Options, keys func() keyring) {
 // removes sessions that ended so long ago that all their access tokens and tickets have expired. It
 // closes the streams of shares that have ended.
 func (a *API) addEndedSessions(ctx context.Context, listEnded func(context.Context, time.Time) ([]teleplay.Session, error)) error {
-	s, added := &a.endedSessions, false
+	s := &a.endedSessions
 	since := s.now().Add(-endedRetention)
 	ended, err := listEnded(ctx, since)
 	if err != nil {
@@ -57,15 +57,13 @@ func (a *API) addEndedSessions(ctx context.Context, listEnded func(context.Conte
 	}
 	for _, e := range ended {
 		if _, known := s.endedAt[e.ID]; !known {
-			s.saved, added = false, true
+			s.saved = false
 		}
 		s.endedAt[e.ID] = e.Revoked
 	}
 	s.loaded = true
 	s.mu.Unlock()
-	if added {
-		a.disconnectRefused()
-	}
+	a.disconnectRefused()
 	s.saveEndedSessions()
 	return nil
 }
