@@ -34,7 +34,9 @@ func (d *DB) Complete(ctx context.Context, user, file int32, m teleplay.Media, d
 			return err
 		}
 		if m.Thumb || f.Kind == teleplay.Image {
-			if _, err := t.exec(`INSERT INTO thumbs (file_id, kind) VALUES ($1, 'thumbnail') ON CONFLICT DO NOTHING`, file); err != nil {
+			// The bot's thumbnail replaces a picture that an app has sent since the import.
+			if _, err := t.exec(`INSERT INTO thumbs (file_id, kind) VALUES ($1, 'thumbnail')
+				ON CONFLICT (file_id, kind) DO UPDATE SET etag = NULL, bytes = NULL WHERE thumbs.etag LIKE $2`, file, teleplay.FrameETagPrefix+"%"); err != nil {
 				return err
 			}
 		}

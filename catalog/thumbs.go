@@ -48,12 +48,17 @@ func (d *DB) SetThumb(ctx context.Context, file int32, th teleplay.Thumb) error 
 	})
 }
 
-// AddThumb stores a thumbnail for a file that the user sees, unless the file has one. It returns the file.
+// AddThumb stores a thumbnail from an app for a file that the user sees, and returns the file. It stores
+// nothing if File.AcceptsFrameFrom is false, or while the bot must still download or make a thumbnail.
 func (d *DB) AddThumb(ctx context.Context, user, file int32, th teleplay.Thumb) (f teleplay.File, err error) {
 	err = d.write(ctx, "add thumbnail", func(t *tx) error {
-		if f, err = t.file(user, file); err != nil || f.ThumbETag != "" {
+		if f, err = t.file(user, file); err != nil || !f.AcceptsFrameFrom(user) {
 			return err
 		}
+		if due, err := t.exists(`SELECT 1 FROM thumbs WHERE file_id = $1 AND bytes IS NULL`, file); err != nil || due {
+			return err
+		}
+		th.ETag = teleplay.FrameETagPrefix + etagOf(th.Bytes)
 		if err := t.setThumb(f.User, file, th); err != nil {
 			return err
 		}
@@ -63,13 +68,17 @@ func (d *DB) AddThumb(ctx context.Context, user, file int32, th teleplay.Thumb) 
 	return f, err
 }
 
+func etagOf(picture []byte) string {
+	sum := sha256.Sum256(picture)
+	return hex.EncodeToString(sum[:8])
+}
+
 func (t *tx) setThumb(owner, file int32, th teleplay.Thumb) error {
 	if len(th.Bytes) > maxThumbBytes {
 		return teleplay.Fail(teleplay.ErrInvalid, "too_large", "The thumbnail is too large. It can have at most 64 KiB.")
 	}
 	if th.ETag == "" {
-		sum := sha256.Sum256(th.Bytes)
-		th.ETag = hex.EncodeToString(sum[:8])
+		th.ETag = etagOf(th.Bytes)
 	}
 	if len(th.Bytes) == 0 {
 		n, err := t.exec(`DELETE FROM thumbs WHERE file_id = $1 AND kind = 'thumbnail' AND bytes IS NULL`, file)

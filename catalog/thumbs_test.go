@@ -50,3 +50,23 @@ func testThumbs(t *testing.T, tc *testCatalog) {
 	_, err = tc.Thumb(ctx, tc.a, files[0].ID)
 	wantErr(t, err, teleplay.ErrNotFound, "")
 }
+
+// A picture from an app never takes the place of the bot's thumbnail, and only the owner can replace it.
+func testFrames(t *testing.T, tc *testCatalog) {
+	ctx := t.Context()
+	u := tc.upload(tc.a, "x")
+	u.Thumb, u.File.Folder = true, tc.folder(t, tc.a, "Films", 0)
+	tc.share(t, tc.a, u.File.Folder, teleplay.Share{})
+	due, without := must(tc.AddFile(ctx, u))(t).ID, tc.file(t, tc.a, "y", u.File.Folder).ID
+	send := func(user, file int32, picture string) (stored string) {
+		if must(tc.AddThumb(ctx, user, file, teleplay.Thumb{Bytes: []byte(picture)}))(t).ThumbETag == "" {
+			return ""
+		}
+		return string(must(tc.Thumb(ctx, user, file))(t).Bytes)
+	}
+	equal(t, send(tc.b, due, "early"), "")
+	equal(t, len(must(tc.ThumbsDue(ctx, 9))(t)), 1)
+	ok(t, tc.SetThumb(ctx, due, teleplay.Thumb{Bytes: []byte("Telegram's")}))
+	equal(t, send(tc.a, due, "late"), "Telegram's")
+	equal(t, []string{send(tc.b, without, "first"), send(tc.b, without, "second"), send(tc.a, without, "owner's")}, []string{"first", "first", "owner's"})
+}

@@ -76,7 +76,7 @@ type Batches interface {
 
 type Thumbs interface {
 	Thumb(ctx context.Context, user, file int32) (teleplay.Thumb, error)
-	// AddThumb stores a thumbnail unless the file has one, and returns the file.
+	// AddThumb stores a thumbnail from an app unless the file has or will get a better one, and returns the file.
 	AddThumb(ctx context.Context, user, file int32, t teleplay.Thumb) (teleplay.File, error)
 }
 

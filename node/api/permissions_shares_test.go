@@ -102,6 +102,14 @@ func TestPermissionsInSharedFolders(t *testing.T) {
 		if total := decode[struct{ Total int }](t, srv.wantStatus(200, call{method: "GET", path: "/api/files?search=secret", token: token})).Total; total != 0 {
 			t.Errorf("%s finds %d files by the name of a folder above the share", role, total)
 		}
+		// The requests below change no thumbnail, because their files have one.
+		for folder, allowed := range map[int32]bool{l.shared["folder"]: member, l.hidden["folder"]: false} {
+			id := srv.add(srv.ada, teleplay.File{Name: "Shared clip", Folder: folder}).ID
+			srv.wantStatus(map[bool]int{true: 200, false: 404}[allowed], call{method: "PUT", path: "/api/thumbnail/" + itoa(id), token: token, body: frameBody(t, 8)})
+			if _, err := srv.db.Thumb(t.Context(), srv.ada.ID, id); (err == nil) != allowed {
+				t.Errorf("%s: reading the sent thumbnail returns the error %v, want a thumbnail: %v", role, err, allowed)
+			}
+		}
 		for path, item := range doc.Paths.Map() {
 			for method, op := range item.Operations() {
 				if len(*op.Security) == 0 || strings.HasPrefix(path, "/api/auth/logout") {

@@ -50,7 +50,7 @@ func (a *API) serveThumbnail(ctx context.Context, q *request) error {
 const frameTimeout = 5 * time.Second
 
 // setThumbnail handles PUT /api/thumbnail/{id}: it makes a thumbnail from a picture that an app has taken
-// of a video or an image. If the file already has a thumbnail, it does not look at the picture.
+// of a video or an image. If the file keeps its thumbnail, it does not look at the picture.
 func (a *API) setThumbnail(ctx context.Context, q *request) error {
 	id, err := q.pathID()
 	if err != nil {
@@ -69,7 +69,7 @@ func (a *API) setThumbnail(ctx context.Context, q *request) error {
 	if err != nil {
 		return err
 	}
-	if f.ThumbETag == "" {
+	if f.AcceptsFrameFrom(q.user.ID) {
 		if f.Kind != teleplay.Video && f.Kind != teleplay.Image {
 			return invalidField("id", "only a video or an image can get a thumbnail")
 		}

@@ -38,29 +38,35 @@ func TestThumbnails(t *testing.T) {
 	}
 }
 
+// frameBody returns the body of a request that sends a picture of this width.
+func frameBody(t *testing.T, width int) map[string][]byte {
+	var b bytes.Buffer
+	must(t, jpeg.Encode(&b, image.NewGray(image.Rect(0, 0, width, 8)), nil))
+	return map[string][]byte{"jpeg": append(b.Bytes(), make([]byte, 200<<10)...)} // as large as a detailed frame
+}
+
 // The first frame that somebody sends becomes the thumbnail, also from a member and through a follower.
 func TestFrameBecomesThumbnail(t *testing.T) {
 	leader := newTestServer(t)
 	srv := leader.anotherNode(func(o *options) { o.Library, o.Peers = nil, connectToLeader(t, leader.api) })
 	folder, token := srv.shareWithBob(), srv.login(srv.bob).AccessToken
-	frame := func(width int) map[string][]byte {
-		var b bytes.Buffer
-		must(t, jpeg.Encode(&b, image.NewGray(image.Rect(0, 0, width, 8)), nil))
-		return map[string][]byte{"jpeg": append(b.Bytes(), make([]byte, 200<<10)...)} // as large as a detailed frame
-	}
 	film := "/api/thumbnail/" + itoa(srv.add(srv.ada, teleplay.File{Folder: folder}).ID)
 	song := "/api/thumbnail/" + itoa(srv.add(srv.ada, teleplay.File{Folder: folder, Kind: teleplay.Audio}).ID)
-	srv.wantError(422, "invalid", call{method: "PUT", path: song, token: token, body: frame(64)})
-	for _, bad := range []any{`{}`, `{"jpeg":"data:,"}`, `{"jpeg":"AAAA"}`, frame(1921)} {
+	srv.wantError(422, "invalid", call{method: "PUT", path: song, token: token, body: frameBody(t, 64)})
+	for _, bad := range []any{`{}`, `{"jpeg":"data:,"}`, `{"jpeg":"AAAA"}`, frameBody(t, 1921)} {
 		srv.wantError(422, "invalid", call{method: "PUT", path: film, token: token, body: bad})
 	}
 	for _, width := range []int{64, 32} {
-		if f := srv.wantStatus(200, call{method: "PUT", path: film, token: token, body: frame(width)}).body; !strings.Contains(string(f), `"placeholder":"data:image/jpeg`) {
+		if f := srv.wantStatus(200, call{method: "PUT", path: film, token: token, body: frameBody(t, width)}).body; !strings.Contains(string(f), `"placeholder":"data:image/jpeg`) {
 			t.Errorf("the file has no placeholder: %s", f)
 		}
 		stored := srv.wantStatus(200, call{method: "GET", path: film, token: token}).body
 		if c, err := jpeg.DecodeConfig(bytes.NewReader(stored)); err != nil || c.Width != 64 || len(stored) > 2000 {
 			t.Errorf("the thumbnail is %d pixels wide and has %d bytes (error %v), want the first frame, encoded again", c.Width, len(stored), err)
 		}
+	}
+	srv.wantStatus(200, call{method: "PUT", path: film, token: srv.login(srv.ada).AccessToken, body: frameBody(t, 16)})
+	if c, err := jpeg.DecodeConfig(bytes.NewReader(srv.wantStatus(200, call{method: "GET", path: film, token: token}).body)); err != nil || c.Width != 16 {
+		t.Errorf("the thumbnail is %d pixels wide (error %v), want the owner's frame", c.Width, err)
 	}
 }
