@@ -41,7 +41,7 @@ var suite = map[string]func(*testing.T, *testCatalog){
 	"bind": testBind, "checkup": testCheckup, "epochs": testEpochs, "second opener": testSecondOpener, "newer schema": testNewerSchema, "killed": testKilled,
 	"links": testLinks, "share": testShare, "bot codes": testBotCodes, "trash": testTrash, "trash expires": testTrashExpires, "purge keeps earlier trash": testPurgeKeepsEarlierTrash, "purge fails": testPurgeFails, "purge inside once": testPurgeInsideOnce, "wrong clock": testWrongClock, "restore together": testRestoreTogether,
 	"member's view": testMembersView, "nested shares": testNestedShares, "invalid shares": testInvalidShares, "ended shares": testEndedShares, "leave share": testLeaveShare, "members' events": testMembersEvents,
-	"give files": testGiveFiles, "give folders": testGiveFolders, "marks": testMarks, "filters": testFilters, "subtitles": testSubtitles, "series": testSeries, "frames": testFrames,
+	"give files": testGiveFiles, "give folders": testGiveFolders, "marks": testMarks, "filters": testFilters, "subtitles": testSubtitles, "series": testSeries, "frames": testFrames, "subtitle tags": testSubtitleTags,
 	"invalid text":  testInvalidText,
 	"import SQLite": testImportSQLite, "import PostgreSQL": testImportPostgres, "import repairs": testImportRepairs, "import nested too deep": testImportDeep, "import continues": testImportContinues, "import known files": testImportKnownFiles, "complete": testComplete,
 	"caches match tables": testCachesMatchTables, "search after changes while loading": testSearchAfterChangesWhileLoading, "search parts of words": testSearchPartsOfWords, "search after folder swap": testSearchAfterFolderSwap, "search after many changes": testSearchAfterManyChanges,

@@ -73,8 +73,6 @@ type dialect interface {
 	inList(column, param string) string
 	// notInList is the opposite of inList. It is fast also for a long list.
 	notInList(column, param string) string
-	// position returns an SQL expression for the place of a part in a text, counted from 1.
-	position(text, part string) string
 	// indexedBy returns SQL that follows a table in the FROM clause and makes SQLite use this index.
 	// SQLite has no statistics, so it cannot know that a partial index is much smaller than others.
 	indexedBy(index string) string

@@ -100,11 +100,11 @@ func (t *tx) insertFile(f teleplay.File, u teleplay.Upload) (bool, error) {
 	k := keysOf(f.Name, f.Kind)
 	n, err := t.exec(`INSERT INTO files (id, user_id, folder_id, channel_message_id, source_chat, source_message, document_id, dc, message_date,
 			file_name, name_key, name_sort, series, episode, file_size, mime_type, file_type, duration, width, height, placeholder, created_at, updated_at,
-			is_episode, film_key, subtitle_key)
-		VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24, $25, $26) ON CONFLICT DO NOTHING`,
+			is_episode, film_key, subtitle_key, subtitle_base)
+		VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24, $25, $26, $27) ON CONFLICT DO NOTHING`,
 		f.ID, f.User, nullID(f.Folder), f.Message, nullIfZero(u.Chat), nullIfZero(u.Source), nullIfZero(u.Document), nullIfZero(u.DC), dbTime(f.Date),
 		f.Name, k.text, k.sort, k.series, k.order, f.Size, f.MIME, f.Kind, f.Duration, f.Width, f.Height, f.Placeholder, dbTime(f.Created), dbTime(f.Updated),
-		k.isEpisode, k.film, k.subtitle)
+		k.isEpisode, k.film, k.subtitle, k.base)
 	if err == nil && n > 0 {
 		err = t.noteDuplicate(f.User, u.Document)
 	}

@@ -25,7 +25,7 @@ func (d *DB) AddDetected(ctx context.Context, f teleplay.File, found teleplay.De
 			return nil
 		}
 		f, k := sanitize(f), keysOf(f.Name, f.Kind)
-		if _, err := t.exec(`UPDATE files SET `+setKeys+`, duration = $9, mime_type = $10, file_type = $11 WHERE id = $1`, k.values(f.ID, f.Duration, f.MIME, f.Kind)...); err != nil {
+		if _, err := t.exec(`UPDATE files SET `+setKeys+`, duration = $10, mime_type = $11, file_type = $12 WHERE id = $1`, k.values(f.ID, f.Duration, f.MIME, f.Kind)...); err != nil {
 			return err
 		}
 		return t.announce(f.User, "file", "changed", f.ID)

@@ -165,7 +165,7 @@ func (t *tx) changeFile(user int32, f teleplay.File, c teleplay.FileChange) (err
 			} else if name != f.Name {
 				g.Name = renamedSubtitle(g.Name, f.Name, name)
 			}
-			if _, err := t.exec(`UPDATE files SET `+setKeys+`, file_name = $9, folder_id = $10, updated_at = $11 WHERE id = $1`,
+			if _, err := t.exec(`UPDATE files SET `+setKeys+`, file_name = $10, folder_id = $11, updated_at = $12 WHERE id = $1`,
 				keysOf(g.Name, g.Kind).values(g.ID, g.Name, nullID(folder), dbTime(t.now))...); err != nil {
 				return err
 			}

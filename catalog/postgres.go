@@ -48,8 +48,6 @@ func (postgres) notInList(column, param string) string {
 	return column + " NOT IN (SELECT value::integer FROM json_array_elements_text(" + param + "::text::json))"
 }
 
-func (postgres) position(text, part string) string { return "strpos(" + text + ", " + part + ")" }
-
 func (postgres) indexedBy(string) string { return " " }
 
 func (postgres) deferForeignKeys() string { return "SET CONSTRAINTS ALL DEFERRED" }

@@ -28,17 +28,17 @@ type fileKeys struct {
 	order  int64   // the place of the video in this series
 	// isEpisode is true if the name of a video has a series and an episode number. It is false for
 	// "Toy Story 2" and for dated clips, which have a series only to find the next video.
-	isEpisode      bool
-	film, subtitle *string // see subtitleKeys
+	isEpisode            bool
+	film, subtitle, base *string // see subtitleKeys
 }
 
-// setKeys is the part of an UPDATE statement that stores the values of fileKeys.values as $2 to $8.
-const setKeys = `name_key = $2, name_sort = $3, series = $4, episode = $5, is_episode = $6, film_key = $7, subtitle_key = $8`
+// setKeys is the part of an UPDATE statement that stores the values of fileKeys.values as $2 to $9.
+const setKeys = `name_key = $2, name_sort = $3, series = $4, episode = $5, is_episode = $6, film_key = $7, subtitle_key = $8, subtitle_base = $9`
 
 // values returns the arguments for setKeys, with the id of the file as $1. The arguments in more follow
-// from $9 on.
+// from $10 on.
 func (k fileKeys) values(id int32, more ...any) []any {
-	return append([]any{id, k.text, k.sort, k.series, k.order, k.isEpisode, k.film, k.subtitle}, more...)
+	return append([]any{id, k.text, k.sort, k.series, k.order, k.isEpisode, k.film, k.subtitle, k.base}, more...)
 }
 
 func keysOf(name string, kind teleplay.FileKind) (k fileKeys) {
@@ -50,7 +50,7 @@ func keysOf(name string, kind teleplay.FileKind) (k fileKeys) {
 	if series, episode, ok := episodeOf(title); ok && kind == teleplay.Video {
 		k.series, k.order, k.isEpisode = &series, episode, title.IsEpisode() && series != ""
 	}
-	k.film, k.subtitle = subtitleKeys(name, kind)
+	k.film, k.subtitle, k.base = subtitleKeys(name, kind)
 	return k
 }
 

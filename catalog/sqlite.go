@@ -39,8 +39,6 @@ func (sqlite) notInList(column, param string) string {
 	return column + " NOT IN (SELECT value FROM json_each(" + param + "))"
 }
 
-func (sqlite) position(text, part string) string { return "instr(" + text + ", " + part + ")" }
-
 func (sqlite) indexedBy(index string) string { return " INDEXED BY " + index + " " }
 
 func (sqlite) deferForeignKeys() string { return "PRAGMA defer_foreign_keys = ON" }

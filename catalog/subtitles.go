@@ -8,23 +8,28 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
-// A subtitle file belongs to a video in the same folder if its name begins with the video's name
-// without the extension, and a dot: "Film.srt" and "film.de.forced.srt" belong to "Film.mkv", but
-// "Film 2.srt" does not. If several videos fit, the one with the longest name wins.
+// A subtitle file belongs to a video in the same folder if both have the same name before the extension.
+// The subtitle's name may have a few tags at the end: "Film.srt" and "film.de.forced.srt" belong to
+// "Film.mkv", but "Film 2.srt" and "Film.Returns.de.srt" do not. If several videos fit, the one with the
+// longest name wins.
 
 var subtitleExtensions = []string{".srt", ".vtt", ".ass", ".ssa", ".sub", ".idx"}
 
-// subtitleKeys returns the value of the column film_key for a video, or of subtitle_key for a subtitle
-// file. The other result is nil. The key of a video is the start of the keys of its subtitles.
-func subtitleKeys(name string, kind teleplay.FileKind) (film, subtitle *string) {
+// subtitleKeys returns the value of the column film_key for a video, or of subtitle_key and subtitle_base
+// for a subtitle file. The other results are nil. The base is the subtitle's key without its tags.
+func subtitleKeys(name string, kind teleplay.FileKind) (film, subtitle, base *string) {
 	switch {
 	case kind == teleplay.Video:
-		return new(nameKey(stem(name))), nil
+		return new(nameKey(stem(name))), nil, nil
 	case slices.Contains(subtitleExtensions, strings.ToLower(path.Ext(name))):
-		return nil, new(nameKey(stem(name)))
+		key := nameKey(stem(name))
+		return nil, &key, new(withoutSubtitleTags(key))
 	}
-	return nil, nil
+	return nil, nil, nil
 }
+
+// fitsFilm is an SQL condition: the name of the subtitle file f fits that of the video v.
+const fitsFilm = `v.film_key BETWEEN f.subtitle_base AND f.subtitle_key AND substr(f.subtitle_key, 1, length(v.film_key)) = v.film_key`
 
 // stem returns a file name without its extension, but with a dot at the end.
 func stem(name string) string {
@@ -35,12 +40,9 @@ func stem(name string) string {
 }
 
 // filmKeyOfSubtitle returns an SQL expression for the film_key of the video to which the subtitle file f
-// belongs, or NULL. It reads the index backwards from the subtitle's key, where the first entry
-// usually fits.
+// belongs, or NULL.
 func (t *tx) filmKeyOfSubtitle() string {
-	return `(SELECT v.film_key FROM files v` + t.db.dialect.indexedBy("files_films") + `WHERE ` + inFolderOf("v", "f") + `
-		AND v.film_key BETWEEN substr(f.subtitle_key, 1, ` + t.db.dialect.position("f.subtitle_key", "'.'") + `) AND f.subtitle_key
-		AND substr(f.subtitle_key, 1, length(v.film_key)) = v.film_key ORDER BY v.film_key DESC LIMIT 1)`
+	return `(SELECT v.film_key FROM files v` + t.db.dialect.indexedBy("files_films") + `WHERE ` + inFolderOf("v", "f") + ` AND ` + fitsFilm + ` ORDER BY v.film_key DESC LIMIT 1)`
 }
 
 // inFolderOf returns an SQL condition: the file with the alias a is outside the trash, and in the same

@@ -31,3 +31,22 @@ func testSubtitles(t *testing.T, tc *testCatalog) {
 	must(tc.MoveFiles(ctx, tc.a, []int32{ids["Öl.2.mkv"]}, folder, false))(t)
 	equal(t, tc.listed(t, tc.a, shown), []string{"Öl.txt", "Öl 2.srt", "Öl.2.en.srt"})
 }
+
+// addByName adds a file of user a, which is a document if its name ends with ".srt".
+func (tc *testCatalog) addByName(t *testing.T, name string) int32 {
+	u := tc.upload(tc.a, name)
+	if path.Ext(name) == ".srt" {
+		u.File.Kind = teleplay.Document
+	}
+	return must(tc.AddFile(t.Context(), u))(t).ID
+}
+
+// Only languages, flags and small numbers may follow the name of the video.
+func testSubtitleTags(t *testing.T, tc *testCatalog) {
+	others := []string{"Alien.1992.srt", "Alien.Covenant.2017.en.srt", "Alien.II.srt", "Alien.War.srt"}
+	for _, name := range append([]string{"Alien.mkv", "Alien.Covenant.2017.1080p.mkv", "Alien.eng.sdh.2.srt", "Alien.pt-BR.default.srt", "Alien.Deutsch.srt",
+		"Alien.2_English (CC).srt", "Alien.Français.srt", "Johnny.English.mkv", "Johnny.English.en.srt", "It.mkv", "It.it.srt"}, others...) {
+		tc.addByName(t, name)
+	}
+	equal(t, tc.listed(t, tc.a, teleplay.FileQuery{Kind: teleplay.Document, HideSubtitles: true}), others)
+}

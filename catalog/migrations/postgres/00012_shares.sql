@@ -44,10 +44,11 @@ ALTER TABLE files ALTER CONSTRAINT files_user_id_folder_id_fkey DEFERRABLE;
 ALTER TABLE folders ALTER CONSTRAINT folders_user_id_parent_id_fkey DEFERRABLE;
 
 -- Go computes these columns from the names (stored_keys.go). is_episode says that the name has a series
--- and an episode number. film_key and subtitle_key match subtitle files with their videos (subtitles.go).
+-- and an episode number. The other three match subtitle files with their videos (subtitles.go).
 ALTER TABLE files ADD COLUMN is_episode BOOLEAN NOT NULL DEFAULT false;
 ALTER TABLE files ADD COLUMN film_key TEXT COLLATE "C";
 ALTER TABLE files ADD COLUMN subtitle_key TEXT COLLATE "C";
+ALTER TABLE files ADD COLUMN subtitle_base TEXT COLLATE "C";
 CREATE INDEX files_episodes ON files (user_id, coalesce(folder_id, 0), series, episode) WHERE is_episode AND deleted_at IS NULL;
 CREATE INDEX files_films ON files (user_id, coalesce(folder_id, 0), film_key) WHERE film_key IS NOT NULL AND deleted_at IS NULL;
 CREATE INDEX files_subtitles ON files (user_id, coalesce(folder_id, 0), subtitle_key) WHERE subtitle_key IS NOT NULL AND deleted_at IS NULL;
