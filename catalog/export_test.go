@@ -108,3 +108,6 @@ func LoadSearchIndex(ctx context.Context, d *DB, user int32, between func()) err
 		return d.read(ctx, "load the search index", f)
 	})
 }
+
+// SearchEntries returns the ids of all entries of a user's search index, with the outdated ones.
+func (d *DB) SearchEntries(user int32) []int32 { return d.cacheOf(user).index.ids }

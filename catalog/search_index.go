@@ -14,10 +14,9 @@ const (
 	// namesPerQuery is how many file names one query reads into the search index at most, so that
 	// the query ends within the time limit of the database.
 	namesPerQuery = 10_000
-	// maxNameUpdates is how many changed files are updated one by one in the search index. After
-	// more changes the index reads all file names again, because each single update looks through
-	// all files.
-	maxNameUpdates = 200
+	// spareEntries is how many outdated entries the search index may have, in addition to half of all
+	// entries. With more, it reads all file names again.
+	spareEntries = 200
 	// maxIndexLoads is how often one search loads the search index, if large changes keep outdating it.
 	maxIndexLoads = 3
 )
@@ -46,6 +45,7 @@ type searchIndex struct {
 	durations []float64
 	nameRanks []float64 // see searchIndex.nameRank
 	names     []string  // the file's sort key
+	hashes    []uint64  // see nameRow.hash
 
 	current  bitset.BitSet                        // the newest entry of each file outside the trash
 	ofKind   map[teleplay.FileKind]*bitset.BitSet // the entries of each kind of files
@@ -133,19 +133,16 @@ func (t *tx) lockSearchIndex(user int32) (n *searchIndex, rev int64, err error) 
 // update brings the search index up to date with the user's events up to number rev, the newest
 // event that the transaction sees. It fails with outdatedIndex if that is not possible.
 func (n *searchIndex) update(t *tx, user int32, rev int64) error {
-	if outdated := len(n.ids) - int(n.current.Count()); n.ids == nil || rev-n.rev > maxEvents || outdated > len(n.ids)/2+maxNameUpdates {
+	if outdated := len(n.ids) - int(n.current.Count()); n.ids == nil || rev-n.rev > maxEvents || outdated > len(n.ids)/2+spareEntries {
 		return outdatedIndex{user}
 	}
-	changed, err := list(t, scanID, `SELECT DISTINCT object_id FROM events WHERE user_id = $1 AND rev > $2 AND kind IN ('file', 'progress') LIMIT $3`, user, n.rev, maxNameUpdates+1)
+	changed, err := list(t, scanID, `SELECT DISTINCT object_id FROM events WHERE user_id = $1 AND rev > $2 AND kind IN ('file', 'progress')`, user, n.rev)
 	if err != nil {
 		return err
 	}
 	actions, err := list(t, scanText, `SELECT DISTINCT action FROM events WHERE user_id = $1 AND rev > $2 AND kind = 'folder'`, user, n.rev)
 	if err != nil {
 		return err
-	}
-	if len(changed) > maxNameUpdates {
-		return outdatedIndex{user}
 	}
 	if len(changed)+len(actions) > 0 {
 		n.changed = max(n.changed, rev)
@@ -155,20 +152,7 @@ func (n *searchIndex) update(t *tx, user int32, rev int64) error {
 			return err
 		}
 	}
-	for _, id := range changed {
-		for at, other := range n.ids {
-			if other == id {
-				n.current.Clear(uint(at))
-			}
-		}
-	}
-	if err := t.inBatches(changed, func(in string, args []any) error {
-		rows, err := list(t, scanNameRow, selectNameRow+`AND id IN `+in, args...)
-		for _, k := range rows {
-			n.add(k)
-		}
-		return err
-	}, user); err != nil {
+	if err := n.updateFiles(t, user, changed); err != nil {
 		return err
 	}
 	n.rev = rev
@@ -186,12 +170,55 @@ func (n *searchIndex) update(t *tx, user int32, rev int64) error {
 	return nil
 }
 
+// updateFiles reads these files again. A file keeps its entry if it has only got a mark, a playback
+// position or a thumbnail.
+func (n *searchIndex) updateFiles(t *tx, user int32, ids []int32) error {
+	outdated := n.entriesOf(ids)
+	err := t.inBatches(ids, func(in string, args []any) error {
+		rows, err := list(t, scanNameRow, selectNameRow+`AND id IN `+in, args...)
+		for _, k := range rows {
+			if at, known := outdated[k.id]; known && n.hashes[at] == k.hash() {
+				n.watched[at] = float64(max(0, k.watched.UnixMilli()))
+				delete(outdated, k.id)
+			} else {
+				n.add(k)
+			}
+		}
+		return err
+	}, user)
+	for _, at := range outdated {
+		n.current.Clear(at)
+	}
+	return err
+}
+
+// entriesOf returns, by id, the current entries of those of the files that have one. It looks through all
+// entries once, and skips most of them because of the last bits of their ids.
+func (n *searchIndex) entriesOf(ids []int32) map[int32]uint {
+	if len(ids) == 0 {
+		return nil
+	}
+	const lastBits = 1<<20 - 1
+	possible, wanted, entries := bitset.New(lastBits+1), make(map[int32]bool, len(ids)), map[int32]uint{}
+	for _, id := range ids {
+		possible.Set(uint(id & lastBits))
+		wanted[id] = true
+	}
+	for at, id := range n.ids {
+		if possible.Test(uint(id&lastBits)) && wanted[id] && n.current.Test(uint(at)) {
+			entries[id] = uint(at)
+		}
+	}
+	return entries
+}
+
 func (n *searchIndex) add(k nameRow) {
 	at := int32(len(n.ids))
 	n.ids, n.created = append(n.ids, k.id), append(n.created, float64(k.created.UnixMilli()))
 	n.watched, n.inFolder = append(n.watched, float64(max(0, k.watched.UnixMilli()))), append(n.inFolder, n.folderIndex(k.folder))
 	n.sizes, n.durations = append(n.sizes, float64(k.size)), append(n.durations, k.duration)
 	n.nameRanks, n.names = append(n.nameRanks, n.nameRank(k.name, k.id)), append(n.names, k.name)
+	n.hashes = append(n.hashes, k.hash())
 	n.words.add(k.text, at)
 	n.current.Set(uint(at))
 	if n.ofKind[k.kind] == nil {

@@ -1,6 +1,7 @@
 package catalog
 
 import (
+	"hash/maphash"
 	"time"
 
 	"github.com/bits-and-blooms/bitset"
@@ -15,14 +16,24 @@ type nameRow struct {
 	duration         float64
 	kind             teleplay.FileKind
 	text, name       string // the stored keys for searching and for sorting
+	fileName         string
 }
 
-const selectNameRow = `SELECT id, coalesce(folder_id, 0), created_at, name_key, name_sort, file_size, duration, file_type,
+var hashSeed = maphash.MakeSeed()
+
+// hash returns a number that changes when a column changes, except for the times. The search index
+// does not keep all columns, so it compares this number.
+func (k nameRow) hash() uint64 {
+	k.created, k.watched = time.Time{}, time.Time{}
+	return maphash.Comparable(hashSeed, k)
+}
+
+const selectNameRow = `SELECT id, coalesce(folder_id, 0), created_at, name_key, name_sort, file_name, file_size, duration, file_type,
 	(SELECT p.updated_at FROM watch_progress p WHERE p.user_id = files.user_id AND p.file_id = files.id)
 	FROM files WHERE user_id = $1 AND deleted_at IS NULL `
 
 func scanNameRow(s scanner) (k nameRow, err error) {
-	err = s.Scan(&k.id, &k.folder, (*dbTime)(&k.created), &k.text, &k.name, &k.size, &k.duration, &k.kind, (*dbTime)(&k.watched))
+	err = s.Scan(&k.id, &k.folder, (*dbTime)(&k.created), &k.text, &k.name, &k.fileName, &k.size, &k.duration, &k.kind, (*dbTime)(&k.watched))
 	return k, err
 }
 
@@ -38,7 +49,7 @@ func (n *searchIndex) load(user int32, perQuery int, read func(func(*tx) error) 
 		return err
 	}
 	n.ids, n.created, n.watched, n.inFolder, n.sizes, n.durations, n.nameRanks, n.names = []int32{}, nil, nil, nil, nil, nil, nil, nil
-	n.words, n.current, n.ofKind, n.byName = wordIndex{}, bitset.BitSet{}, map[teleplay.FileKind]*bitset.BitSet{}, nil
+	n.words, n.current, n.ofKind, n.byName, n.hashes = wordIndex{}, bitset.BitSet{}, map[teleplay.FileKind]*bitset.BitSet{}, nil, nil
 	last := nameRow{created: time.UnixMilli(-1 << 40)}
 	for {
 		var rows []nameRow

@@ -119,8 +119,8 @@ func testSearchAfterFolderSwap(t *testing.T, tc *testCatalog) {
 	search("new film")
 }
 
-// testSearchAfterManyChanges checks that a search is correct after so many changes that the search
-// index reads the names of all files again.
+// testSearchAfterManyChanges checks that a search is correct after many changes, and that marks and
+// thumbnails neither add entries to the search index nor make it read all names again.
 func testSearchAfterManyChanges(t *testing.T, tc *testCatalog) {
 	ctx := t.Context()
 	var ids []int32
@@ -129,6 +129,11 @@ func testSearchAfterManyChanges(t *testing.T, tc *testCatalog) {
 	}
 	found := func() int { return must(tc.Files(ctx, tc.a, teleplay.FileQuery{Search: "film"}))(t).Total }
 	equal(t, found(), 220)
+	must(tc.ChangeFile(ctx, tc.a, ids[0], teleplay.FileChange{Name: ptr("film")}))(t) // this leaves an outdated entry until the index is loaded again
+	ok(t, tc.MarkFiles(ctx, tc.a, ids, teleplay.Marks{Favorite: ptr(true), Watched: ptr(true)}))
+	ok(t, tc.SetThumb(ctx, ids[1], teleplay.Thumb{Bytes: []byte("x")}))
+	equal(t, found(), 220)
+	equal(t, len(tc.SearchEntries(tc.a)), 221)
 	must(tc.TrashFiles(ctx, tc.a, ids[:201], false))(t)
 	equal(t, found(), 19)
 }
