@@ -57,7 +57,7 @@ func (t *tx) idFilter(v *view, parts []part, q teleplay.FileQuery) (f idFilter, 
 			f.except = append(f.except, marked...)
 		}
 	}
-	if q.HideSubtitles {
+	if q.HideSubtitles && q.Search == "" { // the search index knows the subtitles itself
 		for _, p := range parts {
 			subtitles, err := t.subtitlesIn(v.user, p)
 			if err != nil {

@@ -21,7 +21,14 @@ func (t *tx) search(r fileRequest, p part) (ids []int32, total int, err error) {
 	if err != nil {
 		return nil, 0, err
 	}
-	n.find(r, p)
+	hidden := &bitset.BitSet{}
+	if r.HideSubtitles {
+		if hidden, err = n.subtitleEntries(t, p.owner, rev); err != nil {
+			n.mu.Unlock()
+			return nil, 0, err
+		}
+	}
+	n.find(r, p, hidden)
 	// The search index can choose the files of a page only if it has no changes that are newer than
 	// the transaction. It knows only when the owner has watched a file.
 	if n.changed <= rev && (r.Sort != "watched_at" || p.owner == r.view.user) {
@@ -37,9 +44,9 @@ func (t *tx) search(r fileRequest, p part) (ids []int32, total int, err error) {
 	return ids, total, err
 }
 
-// find sets n.found to the files that search counts. It ignores all words after the first
-// maxSearchWords. Without words it finds nothing.
-func (n *searchIndex) find(q fileRequest, p part) {
+// find sets n.found to the files that search counts, without the entries in hidden. It ignores all words
+// after the first maxSearchWords. Without words it finds nothing.
+func (n *searchIndex) find(q fileRequest, p part, hidden *bitset.BitSet) {
 	n.found = n.found[:0]
 	words := searchWords(q.Search)
 	if len(words) == 0 {
@@ -52,6 +59,7 @@ func (n *searchIndex) find(q fileRequest, p part) {
 		}
 	}
 	n.matches.ClearAll().InPlaceUnion(&n.current)
+	n.matches.InPlaceDifference(hidden)
 	for _, word := range words[:min(len(words), maxSearchWords)] {
 		n.words.find(word, n.filter.ClearAll())
 		n.findInFolders(word, visible, &n.filter)

@@ -53,6 +53,10 @@ type searchIndex struct {
 	folders  []searchFolder                       // the user's folders, also some that were deleted since; the first one is the root folder
 	folderAt map[int32]int32                      // for the id of each folder, its index in folders
 
+	// subtitles has the entries of the subtitle files that belong to a video. It is nil until a search needs
+	// it, and again after an entry was added or became outdated.
+	subtitles *bitset.BitSet
+
 	// These are kept from one search to the next only to reuse their memory.
 	filter  bitset.BitSet // the files that meet one condition of the search
 	matches bitset.BitSet // the files that meet all conditions
@@ -188,6 +192,7 @@ func (n *searchIndex) updateFiles(t *tx, user int32, ids []int32) error {
 	}, user)
 	for _, at := range outdated {
 		n.current.Clear(at)
+		n.subtitles = nil
 	}
 	return err
 }
@@ -212,13 +217,33 @@ func (n *searchIndex) entriesOf(ids []int32) map[int32]uint {
 	return entries
 }
 
+// subtitleEntries returns the entries of the user's subtitle files that belong to a video. The parameter
+// rev is the number of the newest event that the transaction sees.
+func (n *searchIndex) subtitleEntries(t *tx, user int32, rev int64) (*bitset.BitSet, error) {
+	if n.subtitles != nil {
+		return n.subtitles, nil
+	}
+	ids, err := t.subtitlesIn(user, part{owner: user})
+	if err != nil {
+		return nil, err
+	}
+	entries := &bitset.BitSet{}
+	for _, at := range n.entriesOf(ids) {
+		entries.Set(at)
+	}
+	if n.changed <= rev { // the result of a transaction that is older than the index is not kept
+		n.subtitles = entries
+	}
+	return entries, nil
+}
+
 func (n *searchIndex) add(k nameRow) {
 	at := int32(len(n.ids))
 	n.ids, n.created = append(n.ids, k.id), append(n.created, float64(k.created.UnixMilli()))
 	n.watched, n.inFolder = append(n.watched, float64(max(0, k.watched.UnixMilli()))), append(n.inFolder, n.folderIndex(k.folder))
 	n.sizes, n.durations = append(n.sizes, float64(k.size)), append(n.durations, k.duration)
 	n.nameRanks, n.names = append(n.nameRanks, n.nameRank(k.name, k.id)), append(n.names, k.name)
-	n.hashes = append(n.hashes, k.hash())
+	n.hashes, n.subtitles = append(n.hashes, k.hash()), nil
 	n.words.add(k.text, at)
 	n.current.Set(uint(at))
 	if n.ofKind[k.kind] == nil {

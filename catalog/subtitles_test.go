@@ -50,3 +50,27 @@ func testSubtitleTags(t *testing.T, tc *testCatalog) {
 	}
 	equal(t, tc.listed(t, tc.a, teleplay.FileQuery{Kind: teleplay.Document, HideSubtitles: true}), others)
 }
+
+// A search hides a subtitle only while it has a video. It asks the database for the subtitles again only
+// after files have changed.
+func testSearchHidesSubtitles(t *testing.T, tc *testCatalog) {
+	ctx := t.Context()
+	want := func(names ...string) {
+		t.Helper()
+		equal(t, tc.listed(t, tc.a, teleplay.FileQuery{Search: "kite", HideSubtitles: true}), names)
+	}
+	tc.addByName(t, "Kite.Day.en.srt")
+	want("Kite.Day.en.srt")
+	film := tc.addByName(t, "Kite.Day.mkv")
+	want("Kite.Day.mkv")
+	equal(t, len(tc.listed(t, tc.a, teleplay.FileQuery{Search: "kite"})), 2)
+	must(tc.ChangeFile(ctx, tc.a, film, teleplay.FileChange{Name: ptr("Kite Day.mkv")}))(t) // the keys for searching and sorting stay the same
+	want("Kite Day.mkv", "Kite.Day.en.srt")
+	must(tc.ChangeFile(ctx, tc.a, film, teleplay.FileChange{Name: ptr("Kite.Day.mkv")}))(t)
+	want("Kite.Day.mkv")
+	execute(t, tc.openRaw(t), `UPDATE files SET film_key = NULL`) // only a search that asks the database notices this
+	must(tc.SaveProgress(ctx, tc.a, film, teleplay.ProgressUpdate{Position: 20}))(t)
+	want("Kite.Day.mkv")
+	ok(t, tc.TrashFile(ctx, tc.a, film))
+	want("Kite.Day.en.srt")
+}
