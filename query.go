@@ -14,8 +14,9 @@ type FileQuery struct {
 	// Cursor is the FileList.NextCursor of the previous page; "" = Page selects the page. With a
 	// Cursor, Page, Sort and Asc are ignored, and no file is repeated or left out when other files
 	// are added or removed between two pages.
-	Cursor  string
-	IDsOnly bool // true = the FileList contains only the ids of the selected files, at most 10,000, instead of one page of Files
+	Cursor       string
+	IDsOnly      bool // true = the FileList contains only the ids of the selected files, at most 10,000, instead of one page of Files
+	WithoutTotal bool // true = the caller ignores FileList.Total, so the files need not be counted
 
 	Recursive     bool   // true = also select the files in all folders below Folder
 	Marks                // select only files with these marks of the user; nil = with and without the mark

@@ -138,6 +138,9 @@ func (t *tx) files(user int32, q teleplay.FileQuery, from *cursor) (l teleplay.F
 	} else if from != nil {
 		r.skip = 0
 	}
+	if r.unwatched = q.Watched != nil && !*q.Watched && q.Search == ""; r.unwatched {
+		q.Watched = nil // only a search needs the ids of all finished files
+	}
 	if r.ids, err = t.idFilter(v, parts, q); err != nil {
 		return l, err
 	}
@@ -197,6 +200,18 @@ func (t *tx) candidates(r fileRequest, parts []part) (ids []int32, total int, er
 // countFiles returns how many files of a part match a request without a search. It reads stored counts
 // where that is possible, because counting the rows of a large library takes long.
 func (t *tx) countFiles(r fileRequest, p part) (n int, err error) {
+	if r.WithoutTotal {
+		return 0, nil
+	}
+	if !r.ids.restricted && r.unwatched {
+		r.unwatched = false
+		if n, err = t.countFiles(r, p); err != nil {
+			return 0, err
+		}
+		s, finished := t.matching(r, p, true), 0
+		err = t.row(`SELECT count(*) FROM watch_progress p CROSS JOIN files f `+s.where+` AND p.user_id = $1 AND p.file_id = f.id AND p.completed`, s.args...).Scan(&finished)
+		return n - finished, err
+	}
 	if !r.ids.restricted && len(r.ids.except) > 0 {
 		excepted := r
 		r.ids, excepted.ids = idFilter{}, idFilter{restricted: true, only: r.ids.except}

@@ -12,13 +12,14 @@ type fileRequest struct {
 	teleplay.FileQuery
 	view       *view
 	ids        idFilter
+	unwatched  bool    // true = the database leaves out the files that the user has watched to the end
 	from       *cursor // the page begins after this file; nil = skip says where it begins
 	skip, take int     // how many files to leave out at the start, and how many to read then
 }
 
 // hasFilters reports whether the request selects files by more than their folder, kind and name.
 func (r fileRequest) hasFilters() bool {
-	return r.ids.restricted || len(r.ids.except) > 0 || r.MinSize > 0 || r.MaxSize != nil
+	return r.ids.restricted || len(r.ids.except) > 0 || r.unwatched || r.MinSize > 0 || r.MaxSize != nil
 }
 
 // idFilter has the filters of a FileQuery that do not depend on the row of the file alone. They are read
@@ -125,6 +126,9 @@ func (t *tx) matching(r fileRequest, p part, byID bool) selection {
 	if r.MaxSize != nil {
 		s = s.and(`f.file_size <= $%d`, *r.MaxSize)
 	}
+	if r.unwatched {
+		s = s.and(`NOT EXISTS (SELECT 1 FROM watch_progress w WHERE w.user_id = $1 AND w.file_id = f.id AND w.completed)`)
+	}
 	if r.ids.restricted {
 		s = s.and(t.db.dialect.inList("f.id", "$%d"), jsonList(r.ids.only...))
 	}
@@ -157,6 +161,9 @@ func (t *tx) selectIDs(r fileRequest, s selection) (query string, args []any) {
 	case s.byID:
 		query += joinProgress + s.where
 	case r.Sort == "watched_at":
+		if r.unwatched {
+			s = s.and(`p.completed IS NOT TRUE`) // the database can then skip a finished file without reading its row
+		}
 		query += joinProgress + whereWatched(s.where, direction(r.Asc), r.skip+r.take)
 	default:
 		query += s.where

@@ -26,6 +26,8 @@ func testMarks(t *testing.T, tc *testCatalog) {
 		equal(t, len(tc.eventsSince(t, tc.b, rev)), 8)
 	}
 	equal(t, len(tc.listed(t, tc.b, teleplay.FileQuery{Marks: both})), 4)
+	open := must(tc.Files(ctx, tc.b, teleplay.FileQuery{Marks: teleplay.Marks{Watched: ptr(false)}, Sort: "watched_at", WithoutTotal: true}))(t)
+	equal(t, []any{fileNames(open.Files), open.Total}, []any{[]string{"Kite S01E05.mkv"}, 0})
 	equal(t, fileNames(must(tc.NextUp(ctx, tc.b, 9))(t)), []string{"Kite S01E05.mkv"})
 	owners := must(tc.File(ctx, tc.a, ids[0]))(t)
 	equal(t, []bool{owners.Favorite, owners.Progress != nil}, []bool{false, false})
@@ -64,6 +66,7 @@ func testFilters(t *testing.T, tc *testCatalog) {
 		{teleplay.FileQuery{Folder: &top, Recursive: true, Kind: teleplay.Video}, func(f teleplay.File) bool { return f.User == tc.a && f.Kind == teleplay.Video }},
 		{teleplay.FileQuery{Marks: teleplay.Marks{Favorite: ptr(true), Watched: ptr(true)}}, func(f teleplay.File) bool { return f.Favorite && f.Progress != nil }},
 		{teleplay.FileQuery{Marks: teleplay.Marks{Favorite: ptr(false), Watched: ptr(false)}}, func(f teleplay.File) bool { return !f.Favorite && f.Progress == nil }},
+		{teleplay.FileQuery{Folder: &top, Marks: teleplay.Marks{Watched: ptr(false)}}, func(f teleplay.File) bool { return f.Folder == top && f.Progress == nil }},
 		{teleplay.FileQuery{MinSize: 1, MaxSize: ptr[int64](3), HideSubtitles: true}, func(f teleplay.File) bool { return f.Size >= 1 && f.Size <= 3 && f.Name != "x a.srt" }},
 		{teleplay.FileQuery{HideEpisodes: true}, func(f teleplay.File) bool { return !isEpisode(f) }},
 		{teleplay.FileQuery{Folder: &top, HideEpisodes: true, HideSubtitles: true}, func(f teleplay.File) bool { return f.Name == "x b.mkv" }},

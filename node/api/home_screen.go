@@ -127,7 +127,7 @@ func recentFiles(ctx context.Context, q *request, limit int) ([]teleplay.File, e
 // startedFiles returns the files that the user has begun to watch but not finished, the last
 // watched first.
 func startedFiles(ctx context.Context, q *request, limit int) ([]teleplay.File, error) {
-	list, err := q.library.Files(ctx, q.user.ID, teleplay.FileQuery{Marks: teleplay.Marks{Watched: new(false)}, Sort: "watched_at", PerPage: maxStartedFiles})
+	list, err := q.library.Files(ctx, q.user.ID, teleplay.FileQuery{Marks: teleplay.Marks{Watched: new(false)}, Sort: "watched_at", PerPage: maxStartedFiles, WithoutTotal: true})
 	var files []teleplay.File
 	for _, f := range list.Files {
 		if isStarted(f) && len(files) < limit {
