@@ -71,6 +71,11 @@ func (d *DB) DecideJoinRequest(ctx context.Context, c teleplay.JoinDecision) (r 
 		if changed = n > 0; err != nil || !changed {
 			return mapNoRows(err, "There is no such request.")
 		}
+		if c.To == teleplay.JoinRefused {
+			if err := t.endAdding(r.Person.ID); err != nil {
+				return err
+			}
+		}
 		return t.addJoinNotices(r.ID, append([]int64{r.Person.ID}, c.Notify...))
 	})
 	return r, changed && err == nil, err

@@ -150,6 +150,20 @@ func (t *tx) endTickets(condition string, args ...any) error {
 	return nil
 }
 
+// endAdding lets members only view the shared folders of a person whom an administrator has removed.
+// Nobody could move or delete what they add there.
+func (t *tx) endAdding(telegramID int64) error {
+	var owner int32
+	folders, err := list(t, func(s scanner) (folder int32, err error) {
+		err = s.Scan(&owner, &folder)
+		return folder, err
+	}, `UPDATE shares SET can_add = false WHERE can_add AND user_id = (SELECT id FROM users WHERE telegram_id = $1) RETURNING user_id, folder_id`, telegramID)
+	if err != nil {
+		return err
+	}
+	return t.announce(owner, "folder", "changed", slices.Compact(slices.Sorted(slices.Values(folders)))...)
+}
+
 // sharedAmong returns those of the user's folders that have shares, in ascending order.
 func (t *tx) sharedAmong(user int32, folders []int32) ([]int32, error) {
 	return list(t, scanID, `SELECT DISTINCT folder_id FROM shares WHERE user_id = $1 AND `+t.db.dialect.inList("folder_id", "$2")+` ORDER BY 1`, user, jsonList(folders...))

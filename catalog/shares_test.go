@@ -218,3 +218,23 @@ func testMembersEvents(t *testing.T, tc *testCatalog) {
 	tc.share(t, tc.a, top)
 	want(event("folder", "removed", top), event("folder", "added", top), event("folder", "removed", top))
 }
+
+// Members can no longer give files to an owner whom an administrator has removed.
+func testSharesOfRemovedOwner(t *testing.T, tc *testCatalog) {
+	ctx := t.Context()
+	films, other, file := tc.folder(t, tc.a, "Films", 0), tc.folder(t, tc.b, "Other", 0), tc.file(t, tc.b, "film", 0).ID
+	tc.share(t, tc.a, films, teleplay.Share{CanAdd: true})
+	tc.share(t, tc.b, other, teleplay.Share{CanAdd: true})
+	request, rev := tc.askToJoin(t, 1001).ID, tc.rev(t, tc.b)
+	decide := func(from, to teleplay.JoinState) teleplay.Access {
+		_, _, err := tc.DecideJoinRequest(ctx, teleplay.JoinDecision{Request: request, From: from, To: to})
+		ok(t, err)
+		return must(tc.Folder(ctx, tc.b, films))(t).Access
+	}
+	equal(t, decide(teleplay.JoinWaiting, teleplay.JoinAllowed), teleplay.AccessAdd)
+	equal(t, decide(teleplay.JoinAllowed, teleplay.JoinRefused), teleplay.AccessView)
+	_, err := tc.MoveFiles(ctx, tc.b, []int32{file}, films, false)
+	wantErr(t, err, teleplay.ErrDenied, "")
+	equal(t, tc.eventsSince(t, tc.b, rev), []teleplay.Event{{Kind: "folder", Action: "changed", ID: films}})
+	equal(t, must(tc.Shares(ctx, tc.b, other))(t), []teleplay.Share{{CanAdd: true}})
+}
