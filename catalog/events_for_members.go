@@ -5,10 +5,15 @@ import (
 	"slices"
 )
 
+// maxMemberEvents is for how many files or folders of one change a member gets an event each. For more,
+// the member gets the event "changed" for each shared folder that contains some of them. Otherwise the
+// change would keep other writes waiting for the number of files times the number of members.
+const maxMemberEvents = 200
+
 // announce stores events about files or folders for their owner, and for each member who sees them.
 // The parameter kind is "file" or "folder".
 func (t *tx) announce(owner int32, kind, action string, ids ...int32) error {
-	people, err := t.audience(owner, kind, ids)
+	people, err := t.recipients(owner, kind, ids)
 	if err != nil {
 		return err
 	}
@@ -23,17 +28,18 @@ func (t *tx) announceChange(from, to int32, kind string, ids []int32, change fun
 		return nil
 	}
 	ids = slices.Sorted(slices.Values(ids))
-	before, err := t.audience(from, kind, ids)
+	before, err := t.recipients(from, kind, ids)
 	if err != nil {
 		return err
 	}
 	if err := change(); err != nil {
 		return err
 	}
-	after, err := t.audience(to, kind, ids)
+	after, err := t.recipients(to, kind, ids)
 	if err != nil {
 		return err
 	}
+	after[from] = ids // a member who gives something to the owner of a shared folder still sees it
 	removed, added, changed := map[int32][]int32{}, map[int32][]int32{}, map[int32][]int32{}
 	for user, saw := range before {
 		removed[user] = without(saw, after[user])
@@ -56,8 +62,43 @@ func (t *tx) addEventsFor(people map[int32][]int32, kind, action string) error {
 		if err := t.addEvents(user, kind, action, people[user]...); err != nil {
 			return err
 		}
+		t.resetTimeout()
 	}
 	return nil
+}
+
+// recipients returns who gets an event for which of these files or folders. For more than maxMemberEvents,
+// that is only the owner, and recipients itself stores the events of the members.
+func (t *tx) recipients(owner int32, kind string, ids []int32) (map[int32][]int32, error) {
+	if len(ids) <= maxMemberEvents {
+		return t.audience(owner, kind, ids)
+	}
+	var shared []int32
+	for batch := range slices.Chunk(ids, batchSize) {
+		found, err := list(t, scanID, t.foldersAbove(kind, "0")+`SELECT s.folder_id FROM above a JOIN shares s ON s.folder_id = a.folder WHERE s.user_id = $1`, owner, jsonList(batch...))
+		if err != nil {
+			return nil, err
+		}
+		shared = append(shared, found...)
+		t.resetTimeout()
+	}
+	members, err := t.audience(owner, "folder", slices.Compact(slices.Sorted(slices.Values(shared))))
+	if err != nil {
+		return nil, err
+	}
+	delete(members, owner)
+	return map[int32][]int32{owner: ids}, t.addEventsFor(members, "folder", "changed")
+}
+
+// foldersAbove returns the start of a query with the table above. For each file or folder in the list $2,
+// this table has the SQL expression item with each folder above it. A folder also counts as above itself.
+func (t *tx) foldersAbove(kind, item string) string {
+	start := `folder_id FROM files`
+	if kind == "folder" {
+		start = `id FROM folders`
+	}
+	return `WITH RECURSIVE above (item, folder) AS (SELECT ` + item + `, ` + start + ` WHERE ` + t.db.dialect.inList("id", "$2") + `
+		UNION SELECT a.item, d.parent_id FROM above a JOIN folders d ON d.id = a.folder) `
 }
 
 // audience returns, for the owner and for each member, which of these files or folders the person
@@ -71,17 +112,11 @@ func (t *tx) audience(owner int32, kind string, ids []int32) (map[int32][]int32,
 	if shares, err := t.exists(`SELECT 1 FROM shares WHERE user_id = $1 LIMIT 1`, owner); err != nil || !shares {
 		return people, err
 	}
-	start := `SELECT id, folder_id FROM files`
-	if kind == "folder" {
-		start = `SELECT id, id FROM folders`
-	}
 	for batch := range slices.Chunk(ids, batchSize) {
 		pairs, err := list(t, func(s scanner) (pair [2]int32, err error) {
 			err = s.Scan(&pair[0], &pair[1])
 			return pair, err
-		}, `WITH RECURSIVE above (item, folder) AS (`+start+` WHERE `+t.db.dialect.inList("id", "$2")+`
-				UNION SELECT a.item, d.parent_id FROM above a JOIN folders d ON d.id = a.folder)
-			SELECT DISTINCT u.id, a.item FROM above a JOIN shares s ON s.folder_id = a.folder JOIN users u ON u.id = coalesce(s.member_id, u.id)
+		}, t.foldersAbove(kind, "id")+`SELECT DISTINCT u.id, a.item FROM above a JOIN shares s ON s.folder_id = a.folder JOIN users u ON u.id = coalesce(s.member_id, u.id)
 			WHERE u.id <> $1 AND NOT EXISTS (SELECT 1 FROM left_shares l WHERE l.folder_id = s.folder_id AND l.user_id = u.id) ORDER BY 2`, owner, jsonList(batch...))
 		if err != nil {
 			return nil, err

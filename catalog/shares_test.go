@@ -238,3 +238,19 @@ func testSharesOfRemovedOwner(t *testing.T, tc *testCatalog) {
 	equal(t, tc.eventsSince(t, tc.b, rev), []teleplay.Event{{Kind: "folder", Action: "changed", ID: films}})
 	equal(t, must(tc.Shares(ctx, tc.b, other))(t), []teleplay.Share{{CanAdd: true}})
 }
+
+// When many files change at once, a member gets an event for the shared folder instead of one for each file.
+func testMembersEventsForManyFiles(t *testing.T, tc *testCatalog) {
+	ctx := t.Context()
+	top, carol := tc.folder(t, tc.a, "Films", 0), tc.user(t, 1003)
+	below := tc.folder(t, tc.a, "Below", top)
+	fillLibrary(t, tc.testDatabase, tc.a, 0, 1, 201, 1)
+	ids := must(tc.Files(ctx, tc.a, teleplay.FileQuery{IDsOnly: true}))(t).IDs
+	tc.share(t, tc.a, top, teleplay.Share{Member: tc.b})
+	for _, folder := range []int32{below, 0} {
+		owners, members := tc.rev(t, tc.a), tc.rev(t, tc.b)
+		must(tc.MoveFiles(ctx, tc.a, ids, folder, false))(t)
+		equal(t, tc.eventsSince(t, tc.b, members), []teleplay.Event{{Kind: "folder", Action: "changed", ID: top}})
+		equal(t, []int64{tc.rev(t, tc.a) - owners, tc.rev(t, carol)}, []int64{201, 0})
+	}
+}
