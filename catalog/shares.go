@@ -98,10 +98,14 @@ func (t *tx) setShares(user, folder int32, shares []teleplay.Share) error {
 	})
 }
 
-// saveShare changes the share of a folder for the same member, or adds one.
+// saveShare changes the share of a folder for the same member, or adds one. A new share brings the folder
+// back for its members who have left it.
 func (t *tx) saveShare(user, folder int32, s teleplay.Share) error {
 	n, err := t.exec(`UPDATE shares SET can_add = $3 WHERE folder_id = $1 AND coalesce(member_id, 0) = $2`, folder, s.Member, s.CanAdd)
 	if err != nil || n > 0 {
+		return err
+	}
+	if _, err := t.exec(`DELETE FROM left_shares WHERE folder_id = $1 AND user_id = coalesce($2, user_id)`, folder, nullID(s.Member)); err != nil {
 		return err
 	}
 	id, err := t.newShareID()

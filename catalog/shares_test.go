@@ -181,6 +181,13 @@ func testLeaveShare(t *testing.T, tc *testCatalog) {
 	equal(t, count(tc.b), 2)
 	ok(t, tc.PurgeFolder(ctx, tc.b, top, nil))
 	equal(t, []int{count(tc.a), count(tc.b), len(trash())}, []int{2, 0, 0})
+
+	tc.share(t, tc.a, top, teleplay.Share{})
+	for _, user := range []int32{tc.b, carol} {
+		ok(t, tc.PurgeFolder(ctx, user, top, nil))
+	}
+	tc.share(t, tc.a, top, teleplay.Share{CanAdd: true}, teleplay.Share{Member: tc.b}) // only the second share is new
+	equal(t, []int{count(tc.b), count(carol)}, []int{2, 0})
 }
 
 // A member gets an event for each change of what the member sees, and none for other changes.
