@@ -86,7 +86,7 @@ type Files interface {
 	Files(ctx context.Context, user int32, q teleplay.FileQuery) (teleplay.FileList, error)
 	File(ctx context.Context, user, id int32) (teleplay.File, error)
 	ChangeFile(ctx context.Context, user, id int32, c teleplay.FileChange) (teleplay.File, error)
-	TrashFile(ctx context.Context, user, id int32) error
+	TrashFiles(ctx context.Context, user int32, ids []int32, subtitles bool) (teleplay.BatchResult, error)
 	DropLink(ctx context.Context, user, id int32) error
 }
 
@@ -111,6 +111,7 @@ type Shares interface {
 // Trash lists and restores a user's deleted files and folders.
 type Trash interface {
 	Trash(ctx context.Context, user int32, page, perPage int) (items []teleplay.Trashed, total int, err error)
+	TrashedSubtitles(ctx context.Context, user, video int32) ([]int32, error)
 	Restore(ctx context.Context, user int32, files, folders []int32) (gotFiles, gotFolders []int32, err error)
 }
 

@@ -28,7 +28,7 @@ func (b *Bot) findDuplicate(ctx context.Context, user int32, document int64) (f 
 func (b *Bot) answerDuplicate(ctx context.Context, user teleplay.User, u teleplay.Update, f teleplay.File) error {
 	line := "You already have this file:"
 	if !f.Deleted.IsZero() {
-		if _, _, err := b.o.Library.Restore(ctx, user.ID, []int32{f.ID}, nil); err != nil {
+		if err := b.restoreWithSubtitles(ctx, user, f.ID); err != nil {
 			return err
 		}
 		line = "This file was in your trash. I restored it:"

@@ -125,7 +125,7 @@ func (b *Bot) unshareFile(ctx context.Context, user teleplay.User, file int32) (
 func (b *Bot) deleteFile(ctx context.Context, user teleplay.User, file int32) (teleplay.Outgoing, error) {
 	f, err := b.o.Library.File(ctx, user.ID, file)
 	if err == nil {
-		err = b.o.Library.TrashFile(ctx, user.ID, file)
+		_, err = b.o.Library.TrashFiles(ctx, user.ID, []int32{file}, true)
 	}
 	if err != nil {
 		return teleplay.Outgoing{}, err

@@ -38,7 +38,7 @@ func (b *Bot) askTargetFolder(ctx context.Context, user teleplay.User, file, pag
 }
 
 func (b *Bot) moveFile(ctx context.Context, user teleplay.User, file, folder int32) (teleplay.Outgoing, error) {
-	if _, err := b.o.Library.ChangeFile(ctx, user.ID, file, teleplay.FileChange{Folder: &folder}); err != nil {
+	if _, err := b.o.Library.ChangeFile(ctx, user.ID, file, teleplay.FileChange{Folder: &folder, WithSubtitles: true}); err != nil {
 		return teleplay.Outgoing{}, err
 	}
 	return b.showFile(ctx, user, file)

@@ -3,6 +3,7 @@ package bot_test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/teleplay/teleplay"
 )
@@ -31,6 +32,28 @@ func TestMoveFileBetweenFolders(t *testing.T) {
 		}
 		if _, m = h.press(ann, "moveto:"+id(f.ID)+":0"); strings.Contains(m.Text, "\nin ") || h.files(ann)[0].Folder != 0 {
 			t.Errorf("after the file was moved out of its folder, the message about the file still mentions a folder: %q", m.Text)
+		}
+	})
+}
+
+func TestSubtitlesFollowTheirFilm(t *testing.T) {
+	withBot(t, func(t *testing.T, h *testBot) {
+		h.idleTime = time.Second // the question for the name must not expire
+		h.receive(teleplay.Update{From: person(ann), Message: 1000, Media: film()})
+		f := h.files(ann)[0]
+		h.receive(teleplay.Update{From: person(ann), Message: 1001, Media: &teleplay.Media{Kind: teleplay.MediaDocument, Document: 56, DC: 4, Size: 9, FileName: "film.en.srt"}})
+		subtitle := h.files(ann)[0]
+		d, err := h.db.AddFolder(t.Context(), f.User, "Films", 0)
+		h.noError(err)
+		h.press(ann, "moveto:"+id(f.ID)+":"+id(d.ID))
+		h.press(ann, "renamefile:"+id(f.ID))
+		h.say(ann, "Kite")
+		if h.press(ann, "delfile:"+id(f.ID)); len(h.files(ann)) != 0 {
+			t.Errorf("after the film was deleted, the library still has %v", h.files(ann))
+		}
+		h.press(ann, "undo:"+id(f.ID))
+		if got, err := h.db.File(t.Context(), f.User, subtitle.ID); err != nil || got.Name != "Kite.en.srt" || got.Folder != d.ID {
+			t.Errorf("the subtitle is %q in the folder %d (error %v), want Kite.en.srt in %d", got.Name, got.Folder, err, d.ID)
 		}
 	})
 }

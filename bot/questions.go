@@ -102,7 +102,7 @@ func (b *Bot) renameFile(ctx context.Context, user teleplay.User, file int32, na
 	if name != "" && !isVideoAudioOrImage(name) && !strings.EqualFold(path.Ext(name), ext) && (isVideoAudioOrImage(f.Name) || !documentExtension.MatchString(name)) {
 		name = truncateName(name+ext, ext)
 	}
-	if _, err = b.o.Library.ChangeFile(ctx, user.ID, file, teleplay.FileChange{Name: &name}); err != nil {
+	if _, err = b.o.Library.ChangeFile(ctx, user.ID, file, teleplay.FileChange{Name: &name, WithSubtitles: true}); err != nil {
 		return teleplay.Outgoing{}, err
 	}
 	return b.showFile(ctx, user, file)

@@ -57,10 +57,19 @@ func undoData(what teleplay.Trashed) string {
 // restoreFile takes a file out of the trash and returns a message that describes the file. If the
 // file is not in the trash, it only returns the message.
 func (b *Bot) restoreFile(ctx context.Context, user teleplay.User, file int32) (teleplay.Outgoing, error) {
-	if _, _, err := b.o.Library.Restore(ctx, user.ID, []int32{file}, nil); err != nil {
+	if err := b.restoreWithSubtitles(ctx, user, file); err != nil {
 		return teleplay.Outgoing{}, err
 	}
 	return b.showFile(ctx, user, file)
+}
+
+// restoreWithSubtitles takes a file out of the trash, and the subtitles that were deleted with it.
+func (b *Bot) restoreWithSubtitles(ctx context.Context, user teleplay.User, file int32) error {
+	subtitles, err := b.o.Library.TrashedSubtitles(ctx, user.ID, file)
+	if err == nil {
+		_, _, err = b.o.Library.Restore(ctx, user.ID, append(subtitles, file), nil)
+	}
+	return err
 }
 
 func (b *Bot) restoreFolder(ctx context.Context, user teleplay.User, folder int32) (teleplay.Outgoing, error) {

@@ -1,6 +1,7 @@
 package catalog
 
 import (
+	"context"
 	"path"
 	"slices"
 	"strings"
@@ -72,6 +73,17 @@ func (t *tx) subtitlesOf(ids []int32) ([]int32, error) {
 func (t *tx) withSubtitles(ids []int32) ([]int32, error) {
 	subtitles, err := t.subtitlesOf(ids)
 	return slices.Compact(slices.Sorted(slices.Values(append(subtitles, ids...)))), err
+}
+
+// TrashedSubtitles returns the ids of the subtitle files that went to the trash together with a video of
+// the user.
+func (d *DB) TrashedSubtitles(ctx context.Context, user, video int32) (ids []int32, err error) {
+	err = d.read(ctx, "list subtitles in the trash", func(t *tx) error {
+		ids, err = list(t, scanID, `SELECT f.id FROM files v CROSS JOIN files f`+d.dialect.indexedBy("files_trash")+`WHERE v.user_id = $1 AND v.id = $2
+			AND f.user_id = $1 AND f.deleted_at = v.deleted_at AND f.folder_id IS NOT DISTINCT FROM v.folder_id AND `+fitsFilm+` ORDER BY 1`, user, video)
+		return err
+	})
+	return ids, err
 }
 
 // renamedSubtitle returns the name for a subtitle file whose video gets a new name. It keeps the end of

@@ -28,6 +28,8 @@ func testSubtitles(t *testing.T, tc *testCatalog) {
 
 	equal(t, must(tc.TrashFiles(ctx, tc.a, []int32{ids["Two.mkv"]}, true))(t).Changed, []int32{ids["Two.mkv"]}) // Two.mp4 still needs the subtitles
 	equal(t, len(must(tc.TrashFiles(ctx, tc.a, []int32{ids["Two.mp4"]}, true))(t).Changed), 2)
+	equal(t, must(tc.TrashedSubtitles(ctx, tc.a, ids["Two.mp4"]))(t), []int32{ids["Two.idx"]})
+	equal(t, len(must(tc.TrashedSubtitles(ctx, tc.b, ids["Two.mp4"]))(t)), 0)
 	must(tc.MoveFiles(ctx, tc.a, []int32{ids["Öl.2.mkv"]}, folder, false))(t)
 	equal(t, tc.listed(t, tc.a, shown), []string{"Öl.txt", "Öl 2.srt", "Öl.2.en.srt"})
 }
