@@ -17,6 +17,9 @@ const (
 	maxPageSize     = 100
 	maxPage         = 1 << 20 // highest page number that a client may request, so that the position in the list cannot overflow
 	maxIDs          = 10_000
+	// maxMergedSkip is how many files may come before a requested page if the list has files of several
+	// owners. The ids of that many files of each owner are read and merged. A cursor has no such limit.
+	maxMergedSkip = 100_000
 )
 
 // sortColumns maps each sort order of a list of files to its SQL expression. Files with equal values
@@ -137,6 +140,9 @@ func (t *tx) files(user int32, q teleplay.FileQuery, from *cursor) (l teleplay.F
 		r.from, r.skip, r.take = nil, 0, maxIDs
 	} else if from != nil {
 		r.skip = 0
+	}
+	if len(parts) > 1 && r.skip >= maxMergedSkip {
+		return l, teleplay.Fail(teleplay.ErrInvalid, "", "With shared folders, page numbers reach only the first 100,000 files. Open a folder, search, or use the cursor.")
 	}
 	if r.unwatched = q.Watched != nil && !*q.Watched && q.Search == ""; r.unwatched {
 		q.Watched = nil // only a search needs the ids of all finished files

@@ -49,6 +49,11 @@ func testMembersView(t *testing.T, tc *testCatalog) {
 
 	all := []string{"extra.mkv", "Kite S01E01.mkv", "Kite S01E02.mkv", "own.mkv"}
 	equal(t, tc.listed(t, tc.b, teleplay.FileQuery{}), all)
+	equal(t, must(tc.Files(ctx, tc.b, teleplay.FileQuery{Page: 1000, PerPage: 100}))(t).Total, 4)
+	tooDeep := teleplay.FileQuery{Page: 1001, PerPage: 100}
+	_, refused := tc.Files(ctx, tc.b, tooDeep)
+	wantErr(t, refused, teleplay.ErrInvalid, "")
+	must(tc.Files(ctx, tc.a, tooDeep))(t) // the files of this list have one owner
 	equal(t, tc.listed(t, tc.b, teleplay.FileQuery{Search: "season"}), all[:3])
 	equal(t, len(tc.listed(t, tc.b, teleplay.FileQuery{Search: "secret"})), 0)
 	equal(t, len(tc.listed(t, tc.a, teleplay.FileQuery{Search: "secret"})), 4)
