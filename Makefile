@@ -5,8 +5,11 @@ MAKEFLAGS += --no-print-directory
 
 GO ?= go
 NPM ?= npm
+# Chromium 77 comes from PyPI, and needs these libraries besides those of today's Chromium.
+OLD_BROWSER := libgl1 libx11-xcb1 libxcursor1 libxi6 libxrender1 libxtst6 libgssapi-krb5-2
 DEBIAN := chromium ffmpeg python3-venv nginx apache2-bin postgresql pgbouncer iproute2 iptables \
-	curl wget aria2 rclone mpv vlc-bin vlc-plugin-base gstreamer1.0-tools gstreamer1.0-plugins-good httpdirfs caddy
+	curl wget aria2 rclone mpv vlc-bin vlc-plugin-base gstreamer1.0-tools gstreamer1.0-plugins-good httpdirfs caddy \
+	$(OLD_BROWSER)
 
 # RACE lists the packages whose tests run with the race detector; the others start no goroutines. Two kinds of their tests run
 # without it: those in files that begin with "//go:build !race", and those in SLOW, which would take minutes with it. The race
@@ -36,7 +39,7 @@ help: ## prints this list
 toolchain:
 	@.ci/toolchain.sh
 
-deps: venvs ## installs what the tests need: a browser, ffmpeg, PostgreSQL, Telegram clients
+deps: venvs ## installs what the tests need: two browsers, ffmpeg, PostgreSQL, Telegram clients
 
 programs:
 	@.ci/deps.sh $(DEBIAN)
@@ -123,7 +126,7 @@ honesty: toolchain deps ## other projects' Telegram clients against the fake Tel
 contract: toolchain deps ## 3,000 generated requests against the API, checked by openapi.json
 	TELEPLAY_CASES=3000 $(GO) test -count=1 -v -run '^TestSchemathesis$$' ./node/api | awk '{print} /^--- PASS: TestSchemathesis /{ok=1} END{exit !ok}'
 
-e2e: build web/node_modules/.package-lock.json ## the program in Chromium
+e2e: build deps web/node_modules/.package-lock.json ## the program in Chromium
 	cd web && $(NPM) run --silent e2e
 
 fuzz: ## fuzzes each parser of untrusted input for FUZZTIME (30s)

@@ -4,6 +4,8 @@
 set -euo pipefail
 PATH=$PATH:/usr/sbin # where nginx and apache2 lie, and not everybody looks
 
+has_library() { ldconfig -p | grep -F "$1"; }
+
 there() {
   case $1 in
     python3-venv) python3 -c 'import ensurepip, venv' ;;
@@ -16,6 +18,13 @@ there() {
     gstreamer1.0-plugins-good) gst-inspect-1.0 souphttpsrc ;;
     vlc-bin) command -v cvlc ;;
     vlc-plugin-base) compgen -G '/usr/lib/*/vlc/plugins/access/libhttp_plugin.so' ;;
+    libgl1) has_library libGL.so.1 ;;
+    libx11-xcb1) has_library libX11-xcb.so.1 ;;
+    libxcursor1) has_library libXcursor.so.1 ;;
+    libxi6) has_library libXi.so.6 ;;
+    libxrender1) has_library libXrender.so.1 ;;
+    libxtst6) has_library libXtst.so.6 ;;
+    libgssapi-krb5-2) has_library libgssapi_krb5.so.2 ;;
     *) command -v "$1" ;;
   esac >/dev/null 2>&1
 }

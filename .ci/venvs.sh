@@ -1,13 +1,14 @@
 #!/usr/bin/env bash
 # Makes .venv/NAME of each venvs/NAME.txt: other people's Telegram clients, each
-# alone, as two of them are one module, and schemathesis. What is there already
-# costs an import: made of the same list by the same Python, and whole.
+# alone, as two of them are one module, schemathesis and Chromium 77. What is there
+# already costs an import: made of the same list by the same Python, and whole.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
 module() {
   case $1 in
     telethon | schemathesis) echo "$1" ;;
+    chromium77) echo PyQt5.QtWebEngineWidgets ;;
     tdlib) echo tdjson ;;
     pyrotgfork | kurigram) echo pyrogram ;;
     *)
@@ -19,8 +20,9 @@ module() {
 
 made_of() { cat "$1" && echo "# $(python3 --version)"; }
 
-for list in telegram/fake/honesty/venvs/*.txt node/api/venvs/*.txt; do
+for list in telegram/fake/honesty/venvs/*.txt node/api/venvs/*.txt web/e2e/venvs/*.txt; do
   name=$(basename "$list" .txt)
+  [ "$name" = chromium77 ] && [ "$(uname -sm)" != "Linux x86_64" ] && continue # there is no other build
   venv=.venv/$name
   module=$(module "$name")
   made_of "$list" | cmp -s - "$venv/made-of.txt" && "$venv/bin/python" -c "import $module" >/dev/null 2>&1 && continue

@@ -18,8 +18,8 @@ export default defineConfig({
   server: { proxy },
   preview: { proxy },
   build: {
-    // Chrome 79 is in LG televisions from 2021. `npm run check-build` checks the build for it.
-    target: ['chrome79', 'firefox114', 'safari16.4'],
+    // Chrome 76 is in Samsung televisions from 2021. `npm run check-build` checks the build for it.
+    target: ['chrome76', 'firefox114', 'safari16.4'],
     // The Content-Security-Policy has no font-src data:, so nothing is inlined.
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },

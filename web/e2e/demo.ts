@@ -243,6 +243,22 @@ export class Films {
     ]
   }
 
+  /** 40 seconds of VP8, which Chromium 77 can decode. The first 7 seconds are black. */
+  webm(): string {
+    const file = join(this.dir, 'Sunrise.webm')
+    const picture = 'smptebars=size=960x540:rate=2,fade=in:start_time=7:duration=0.1'
+    encode(file, [
+      ...['-v', 'error', '-f', 'lavfi', '-i', picture, '-f', 'lavfi', '-i', 'sine=frequency=220'],
+      ...['-t', '40', '-c:v', 'libvpx', '-deadline', 'realtime', '-g', '4', '-c:a', 'libvorbis'],
+    ])
+    return file
+  }
+
+  /** A film that is sent as a file: Telegram knows neither its length nor a thumbnail. */
+  withoutThumbnail(file: string): object {
+    return { kind: 'document', source: { path: file }, file_name: basename(file) }
+  }
+
   /** What a person's app would tell Telegram about the film. */
   describe(file: string): object {
     const thumb = `${file}.jpg`

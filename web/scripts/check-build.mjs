@@ -7,7 +7,7 @@ import compat from 'eslint-plugin-compat'
 import es from 'eslint-plugin-es-x'
 import postcss from 'postcss'
 
-const OLDEST = 'chrome 79'
+const OLDEST = 'chrome 76'
 
 const cwd = join(import.meta.dirname, '../dist/assets')
 const faults = [...(await checkScripts()), ...(await checkStyles())]
@@ -64,7 +64,9 @@ async function checkStyles() {
       'css-has',
       'css-not-sel-list',
     ],
-    onFeatureUsage({ featureData, usage, message }) {
+    onFeatureUsage({ feature, featureData, usage, message }) {
+      // doiuse mistakes the minmax() of grids for max().
+      if (feature === 'css-math-functions' && !/\b(min|max|clamp)\(/.test(usage.value)) return
       if (featureData.missing && !inSupports(usage)) faults.push(message)
     },
   })

@@ -3,8 +3,11 @@ import { addMissing } from './older-browsers'
 
 // eslint-disable-next-line @typescript-eslint/unbound-method -- it is called with its object
 const listen = EventTarget.prototype.addEventListener
+const sent = vi.fn()
 
 beforeAll(() => {
+  vi.stubGlobal('navigator', { userAgent: 'Mozilla/5.0 Chrome/76.0.3809.146 TV Safari/537.36' })
+  vi.stubGlobal('fetch', sent)
   vi.useFakeTimers()
   for (const [from, name] of [
     [Array.prototype, 'at'],
@@ -25,6 +28,11 @@ beforeAll(() => {
 })
 
 afterAll(() => vi.useRealTimers())
+
+test('requests go without keepalive', () => {
+  void fetch('/progress', { method: 'PUT', keepalive: true })
+  expect(sent.mock.calls).toEqual([['/progress', { method: 'PUT', keepalive: false }]])
+})
 
 test('at, replaceAll', () => {
   expect([[1, 2].at(0), [1, 2].at(-1), [1].at(1), 'ab'.at(-1)]).toEqual([1, 2, undefined, 'b'])

@@ -1,5 +1,5 @@
 /**
- * Adds the functions that older browsers lack, down to Chrome 79. `npm run check-build` reports
+ * Adds the functions that older browsers lack, down to Chrome 76. `npm run check-build` reports
  * what is missing here.
  */
 export function addMissing(): void {
@@ -43,6 +43,13 @@ export function addMissing(): void {
   })
 
   if (!knowsSignal()) addSignal()
+
+  // Chromium 77 refuses JSON requests with keepalive, and no test tells which versions do so.
+  // Without the option, only a request is lost that is sent while the page closes.
+  if (/Chrome\/[78]\d\./.test(navigator.userAgent)) {
+    const send = fetch
+    globalThis.fetch = (url, init) => send(url, { ...init, keepalive: false })
+  }
 }
 
 function add(to: object, name: string, value: unknown): void {

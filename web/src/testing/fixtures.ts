@@ -107,6 +107,9 @@ export function aFolder(id: number, name: string, more: Partial<Folder> = {}): F
     updated_at: then,
     file_count: 0,
     total_count: 0,
+    access: 'owner',
+    owner_name: null,
+    shared: false,
     preview_files: [],
     ...more,
   }
