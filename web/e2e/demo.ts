@@ -104,14 +104,17 @@ export class Demo {
       `${this.chat}/messages`,
       what,
     )
-    let rev = sent.rev
-    const own = sent.messages[0]?.id ?? 0
+    return this.after({ id: sent.messages[0]?.id ?? 0 }, sent.rev)
+  }
+
+  /** Waits for the message that follows this one in the chat. */
+  async after({ id }: { id: number }, rev = 0): Promise<Message> {
     const until = Date.now() + 30_000
     while (Date.now() < until) {
       const news = await this.control<{ rev: number; messages: Message[] }>(
         `${this.chat}?after_rev=${rev}&wait=10s`,
       )
-      const answer = news.messages.find((m) => m.id > own)
+      const answer = news.messages.find((m) => m.id > id)
       if (answer) return answer
       rev = news.rev
     }

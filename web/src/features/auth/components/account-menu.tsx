@@ -6,6 +6,7 @@ import { Menu } from '@/components/ui/menu'
 import { paths } from '@/config/paths'
 import type { Schemas } from '@/lib/api.gen'
 import { forgetSession } from '@/lib/session'
+import { authTexts } from '@/lib/texts/auth'
 import { useLogout } from '../api/logout'
 import { nameOf } from '../core/name-of'
 import { Avatar } from './avatar'
@@ -22,7 +23,7 @@ export function AccountMenu({ user }: { user: Schemas['User'] }) {
   return (
     <>
       <Menu
-        label={`Account, ${nameOf(user)}`}
+        label={authTexts.account(nameOf(user))}
         header={
           <>
             <p className={styles.name} dir="auto">
@@ -31,7 +32,9 @@ export function AccountMenu({ user }: { user: Schemas['User'] }) {
             {user.username && <p>@{user.username}</p>}
           </>
         }
-        items={[{ label: 'Log out', icon: <LogOut size={18} />, onSelect: () => logout.mutate() }]}
+        items={[
+          { label: authTexts.logOut, icon: <LogOut size={18} />, onSelect: () => logout.mutate() },
+        ]}
       >
         <Avatar user={user} />
       </Menu>

@@ -2,9 +2,13 @@ import { Send } from 'lucide-react'
 import { ButtonLink } from '@/components/ui/button'
 import { QrCode } from '@/components/ui/qr-code'
 import { Skeleton } from '@/components/ui/skeleton'
+import { WithCode } from '@/components/ui/with-code'
 import type { Schemas } from '@/lib/api.gen'
+import { authTexts } from '@/lib/texts/auth'
 import { Countdown } from './countdown'
 import styles from './code-panel.module.css'
+
+const texts = authTexts.shownCode
 
 interface CodePanelProps {
   code: Schemas['Code']
@@ -14,45 +18,46 @@ interface CodePanelProps {
 
 /** The code, the ways to the bot, and the number that the bot will ask for. */
 export function CodePanel({ code, until, away }: CodePanelProps) {
-  const bot = code.bot_username ? `@${code.bot_username}` : 'the bot'
+  const bot = code.bot_username ? `@${code.bot_username}` : texts.theBot
   return (
     <div className={styles.panel}>
       <div className={styles.words}>
-        <h1 className={styles.title}>Log in with Telegram</h1>
+        <h1 className={styles.title}>{texts.title}</h1>
         <ol className={styles.steps}>
           <li>
             <p>
-              Scan the QR code, open Telegram here, or send {bot}{' '}
-              <span className={styles.command}>/login {code.code}</span>
+              <WithCode text={texts.send(bot, code.code)} />
             </p>
-            <p className={styles.code} aria-label={`Code ${code.code.split('').join(' ')}`}>
+            <p className={styles.code} dir="ltr" role="img" aria-label={texts.spoken(code.code)}>
               <span>{code.code.slice(0, 3)}</span>
               <span>{code.code.slice(3)}</span>
             </p>
           </li>
           {code.match && (
             <li className={styles.matching}>
-              <p>When the bot asks, tap</p>
+              <p>{texts.match}</p>
               <strong className={styles.match} data-testid="match">
                 {code.match}
               </strong>
             </li>
           )}
         </ol>
-        <p className={styles.state} role="status">
-          <span className={away ? styles.lost : styles.pulse} aria-hidden="true" />
-          {away ? 'Can’t reach TelePlay. Reconnecting…' : 'Waiting for you in Telegram'}
-        </p>
-        <p className={styles.time}>
-          New code in <Countdown until={until} />
-        </p>
+        <div className={styles.progress}>
+          <p className={styles.state} role="status">
+            <span className={away ? styles.lost : styles.pulse} aria-hidden="true" />
+            <span>{away ? texts.reconnecting : texts.waiting}</span>
+          </p>
+          <p className={styles.time}>
+            {texts.newCodeIn} <Countdown until={until} />
+          </p>
+        </div>
       </div>
       {code.link && (
         <div className={styles.side}>
-          <QrCode text={code.link} label={`QR code that opens ${bot}`} />
+          <QrCode text={code.link} label={texts.qrCode(bot)} />
           <ButtonLink look="primary" large href={code.link} target="_blank" rel="noreferrer">
             <Send size={18} aria-hidden="true" />
-            Open Telegram
+            {texts.openTelegram}
           </ButtonLink>
         </div>
       )}
@@ -63,9 +68,9 @@ export function CodePanel({ code, until, away }: CodePanelProps) {
 /** The panel's shape until the code is there. */
 export function CodeSkeleton() {
   return (
-    <div className={styles.panel} aria-busy="true" aria-label="Getting a code">
+    <div className={styles.panel} role="group" aria-busy="true" aria-label={texts.loading}>
       <div className={styles.words}>
-        <h1 className={styles.title}>Log in with Telegram</h1>
+        <h1 className={styles.title}>{texts.title}</h1>
         <Skeleton className={styles.blankCode} />
         <Skeleton className={styles.blankLine} />
       </div>

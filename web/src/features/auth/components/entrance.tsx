@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { Logo } from '@/components/ui/logo'
+import { authTexts } from '@/lib/texts/auth'
 import styles from './entrance.module.css'
 
 /** The page before the library: light on a dark stage. */
@@ -10,7 +11,7 @@ export function Entrance({ children }: { children: ReactNode }) {
         <Logo />
       </div>
       <div className={styles.card}>{children}</div>
-      <p className={styles.foot}>Your films and music, from your own Telegram channel.</p>
+      <p className={styles.foot}>{authTexts.motto}</p>
     </main>
   )
 }

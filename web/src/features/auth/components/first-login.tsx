@@ -5,8 +5,11 @@ import { ButtonLink } from '@/components/ui/button'
 import { Notice } from '@/components/ui/notice'
 import { paths } from '@/config/paths'
 import { isTransient } from '@/lib/api-error'
+import { authTexts } from '@/lib/texts/auth'
 import { linkQuery, useLinkLogin } from '../api/web-link'
 import { useEnter } from './use-enter'
+
+const texts = authTexts.afterSetup
 
 /** The node has a minute to start. */
 const TRIES = 60
@@ -31,18 +34,16 @@ export function FirstLogin({ loginKey }: { loginKey?: string }) {
       heading="h1"
       role="status"
       icon={<CircleCheck size={30} />}
-      title="The settings are saved"
+      title={texts.title}
       actions={
         failed && (
           <ButtonLink look="primary" href={paths.login}>
-            Log in with a code
+            {authTexts.logInWithCode}
           </ButtonLink>
         )
       }
     >
-      {failed
-        ? 'The automatic login has failed. If TelePlay has not started, its log says why.'
-        : 'TelePlay is starting …'}
+      {failed ? texts.failed : texts.starting}
     </Notice>
   )
 }

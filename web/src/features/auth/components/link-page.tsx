@@ -4,10 +4,12 @@ import { Link2Off } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { Button, buttonClass } from '@/components/ui/button'
 import { ErrorNotice, Notice } from '@/components/ui/notice'
+import { WithCode } from '@/components/ui/with-code'
 import { paths } from '@/config/paths'
 import { ApiError } from '@/lib/api-error'
 import { errorWords } from '@/lib/error-words'
 import type { Schemas } from '@/lib/api.gen'
+import { authTexts } from '@/lib/texts/auth'
 import { linkQuery, useLinkLogin } from '../api/web-link'
 import { initData } from '../core/init-data'
 import { linkKey } from '../core/link-key'
@@ -18,6 +20,8 @@ import styles from './link-page.module.css'
 import { MiniApp } from './mini-app'
 import { NewTab } from './new-tab'
 import { useEnter } from './use-enter'
+
+const texts = authTexts.link
 
 /**
  * Login by the bot: its one-time link, which is spent by a press only, or its button that opens
@@ -54,17 +58,21 @@ function LinkLogin({ linkKey }: { linkKey: string }) {
   const link = useQuery(linkQuery(linkKey))
   const login = useLinkLogin(useEnter())
   if (isDead(link.error) || isDead(login.error)) return <DeadLink />
-  if (link.isError) return <ErrorNotice error={link.error} onRetry={() => void link.refetch()} />
+  if (link.isError)
+    return <ErrorNotice heading="h1" error={link.error} onRetry={() => void link.refetch()} />
   return (
     <div className={styles.welcome} aria-busy={link.isPending}>
       {link.data && <Welcome user={link.data} />}
       <Button
         look="primary"
         large
-        disabled={link.isPending || login.isPending || login.isSuccess}
-        onClick={() => login.mutate(linkKey)}
+        disabled={link.isPending}
+        // It stays enabled during the login, because a disabled button would lose the focus.
+        onClick={() => {
+          if (login.isIdle || login.isError) login.mutate(linkKey)
+        }}
       >
-        {link.data ? `Log in as ${nameOf(link.data)}` : 'Looking at the link …'}
+        {link.data ? texts.logInAs(nameOf(link.data)) : texts.loading}
       </Button>
       {login.isError && (
         <p role="alert" className={styles.error}>
@@ -79,9 +87,14 @@ function Welcome({ user }: { user: Schemas['User'] }) {
   return (
     <>
       <Avatar user={user} large />
-      <h1 className={styles.title}>Welcome to TelePlay</h1>
+      <h1 className={styles.title}>{texts.title}</h1>
       <p className={styles.text}>
-        {user.username ? `@${user.username} · ` : ''}You’ll stay logged in on this browser.
+        {user.username && (
+          <>
+            <bdi>@{user.username}</bdi> ·{' '}
+          </>
+        )}
+        {texts.stays}
       </p>
     </>
   )
@@ -92,14 +105,14 @@ function DeadLink() {
     <Notice
       heading="h1"
       icon={<Link2Off size={30} />}
-      title="This link does not work any more"
+      title={texts.dead.title}
       actions={
         <Link to={paths.login} className={buttonClass({ look: 'primary' })}>
-          Log in with a code
+          {authTexts.logInWithCode}
         </Link>
       }
     >
-      A link works once and for a minute. Send <b>/web</b> to the bot for a new one.
+      <WithCode text={texts.dead.text} />
     </Notice>
   )
 }

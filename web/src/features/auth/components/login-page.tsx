@@ -1,50 +1,95 @@
 import { Smartphone, ShieldX, TimerReset, Unplug } from 'lucide-react'
+import { useState } from 'react'
 import { Button } from '@/components/ui/button'
 import { Notice } from '@/components/ui/notice'
+import { WithCode } from '@/components/ui/with-code'
+import { authTexts } from '@/lib/texts/auth'
+import type { LoginState } from '../core/login-by-code'
 import { CodePanel, CodeSkeleton } from './code-panel'
 import { Countdown } from './countdown'
 import { Entrance } from './entrance'
+import styles from './login-page.module.css'
+import { TypedCodeForm } from './typed-code-form'
 import { useEnter } from './use-enter'
 import { useLoginByCode } from './use-login-by-code'
 
-/** Login by a code that the bot confirms. `next` is the screen to come back to. */
+const texts = authTexts.shownCode
+
+/** Login by a code that this page shows, or by one from the bot. `next` is the screen to come back to. */
 export function LoginPage({ next }: { next?: string }) {
-  const { state, again } = useLoginByCode(useEnter(next))
+  const enter = useEnter(next)
+  const { state, again } = useLoginByCode(enter)
+  const [typing, setTyping] = useState(false)
   return (
     <Entrance>
-      {state.step === 'starting' && <CodeSkeleton />}
-      {state.step === 'waiting' && <CodePanel {...state} />}
-      {state.step === 'refused' && (
-        <Notice
-          role="alert"
-          icon={<ShieldX size={30} />}
-          title="The login was refused"
-          actions={
-            <Button look="primary" onClick={again}>
-              Show a new code
+      {typing ? (
+        <TypedCodeForm onLogin={enter} onBack={() => setTyping(false)} />
+      ) : (
+        <>
+          <ShownCode state={state} onAgain={again} />
+          <div className={styles.others}>
+            <Button data-first-focus onClick={() => setTyping(true)}>
+              {texts.typeInstead}
             </Button>
-          }
-        >
-          Somebody tapped “Not me” or another number in Telegram. If that was a slip, take a new
-          code.
-        </Notice>
-      )}
-      {state.step === 'expired' && (
-        <Notice role="status" icon={<TimerReset size={30} />} title="This code has expired">
-          A new one is on its way.
-        </Notice>
-      )}
-      {state.step === 'limited' && (
-        <Notice role="status" icon={<Smartphone size={30} />} title="Too many codes from here">
-          The next one comes by itself in <Countdown until={state.until} />. To log in now, send{' '}
-          <b>/web</b> to the bot in Telegram and open its link on this device.
-        </Notice>
-      )}
-      {state.step === 'away' && (
-        <Notice role="alert" icon={<Unplug size={30} />} title="Can’t reach TelePlay">
-          Is the server running, and are you on its network? The code appears as soon as it is back.
-        </Notice>
+            <p>
+              <WithCode text={texts.linkInstead} />
+            </p>
+          </div>
+        </>
       )}
     </Entrance>
   )
+}
+
+function ShownCode({ state, onAgain }: { state: LoginState; onAgain: () => void }) {
+  switch (state.step) {
+    case 'starting':
+      return <CodeSkeleton />
+    case 'waiting':
+      return <CodePanel {...state} />
+    case 'refused':
+      return (
+        <Notice
+          heading="h1"
+          role="alert"
+          icon={<ShieldX size={30} />}
+          title={texts.refused.title}
+          actions={
+            <Button look="primary" autoFocus onClick={onAgain}>
+              {texts.newCode}
+            </Button>
+          }
+        >
+          {texts.refused.text}
+        </Notice>
+      )
+    case 'expired':
+      return (
+        <Notice
+          heading="h1"
+          role="status"
+          icon={<TimerReset size={30} />}
+          title={texts.expired.title}
+        >
+          {texts.expired.text}
+        </Notice>
+      )
+    case 'limited':
+      return (
+        <Notice
+          heading="h1"
+          role="status"
+          icon={<Smartphone size={30} />}
+          title={texts.limited.title}
+        >
+          {texts.limited.text} <Countdown until={state.until} />
+        </Notice>
+      )
+    case 'away':
+      return (
+        <Notice heading="h1" role="alert" icon={<Unplug size={30} />} title={texts.away.title}>
+          {texts.away.text}
+        </Notice>
+      )
+  }
 }

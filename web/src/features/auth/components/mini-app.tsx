@@ -5,8 +5,11 @@ import { buttonClass } from '@/components/ui/button'
 import { ErrorNotice, Notice } from '@/components/ui/notice'
 import { paths } from '@/config/paths'
 import { ApiError } from '@/lib/api-error'
+import { authTexts } from '@/lib/texts/auth'
 import { useMiniAppLogin } from '../api/mini-app'
 import { useEnter } from './use-enter'
+
+const texts = authTexts.inTelegram
 
 /** Login inside Telegram: who opens the app there has said enough. */
 export function MiniApp({ words }: { words: string }) {
@@ -23,17 +26,17 @@ export function MiniApp({ words }: { words: string }) {
       <Notice
         heading="h1"
         icon={<Link2Off size={30} />}
-        title="Telegram could not log you in"
+        title={texts.failed.title}
         actions={
           <Link to={paths.login} className={buttonClass({ look: 'primary' })}>
-            Log in with a code
+            {authTexts.logInWithCode}
           </Link>
         }
       >
-        Close this window and open it from the chat again.
+        {texts.failed.text}
       </Notice>
     )
   }
-  if (error) return <ErrorNotice error={error} onRetry={() => mutate(words)} />
-  return <p role="status">Logging in …</p>
+  if (error) return <ErrorNotice heading="h1" error={error} onRetry={() => mutate(words)} />
+  return <p role="status">{texts.loading}</p>
 }

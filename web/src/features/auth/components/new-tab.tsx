@@ -2,6 +2,9 @@ import { SquareArrowOutUpRight } from 'lucide-react'
 import { Button } from '@/components/ui/button'
 import { Notice } from '@/components/ui/notice'
 import { paths } from '@/config/paths'
+import { authTexts } from '@/lib/texts/auth'
+
+const texts = authTexts.inTelegram
 
 /** The only site that may show this page in a frame. */
 const TELEGRAM = 'https://web.telegram.org'
@@ -21,14 +24,14 @@ export function NewTab({ words }: { words: string }) {
     <Notice
       heading="h1"
       icon={<SquareArrowOutUpRight size={30} />}
-      title="TelePlay needs its own tab"
+      title={texts.needsTab.title}
       actions={
         <Button look="primary" onClick={open}>
-          Open TelePlay
+          {texts.openTab}
         </Button>
       }
     >
-      Telegram’s website shows apps in a small window, where TelePlay cannot log you in.
+      {texts.needsTab.text}
     </Notice>
   )
 }

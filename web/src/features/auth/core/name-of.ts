@@ -1,11 +1,12 @@
 import type { Schemas } from '@/lib/api.gen'
+import { authTexts } from '@/lib/texts/auth'
 
 type Named = Pick<Schemas['User'], 'first_name' | 'last_name' | 'username'>
 
 /** What to call a person: the name, else the Telegram name. */
 export function nameOf(user: Named): string {
   const name = [user.first_name, user.last_name].filter(Boolean).join(' ')
-  return name === '' ? (user.username ?? 'you') : name
+  return name === '' ? (user.username ?? authTexts.nameless) : name
 }
 
 /** One or two letters for a picture that we do not have. */
