@@ -257,7 +257,19 @@ export class Films {
     return file
   }
 
-  /** A film that is sent as a file: Telegram knows neither its length nor a thumbnail. */
+  song(): string {
+    const file = join(this.dir, 'Tone.ogg')
+    encode(file, ['-v', 'error', '-f', 'lavfi', '-i', 'sine=frequency=220', '-t', '40'])
+    return file
+  }
+
+  picture(): string {
+    const file = join(this.dir, 'Bars.png')
+    encode(file, ['-v', 'error', '-f', 'lavfi', '-i', 'smptebars', '-frames:v', '1'])
+    return file
+  }
+
+  /** What is sent as a file: Telegram knows neither its length nor a thumbnail. */
   withoutThumbnail(file: string): object {
     return { kind: 'document', source: { path: file }, file_name: basename(file) }
   }

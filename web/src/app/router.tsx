@@ -82,6 +82,9 @@ const folder = createRoute({
 const watch = createRoute({
   getParentRoute: () => member,
   path: paths.watch,
+  validateSearch: ({ t }): { t?: number } => ({
+    t: typeof t === 'number' && t >= 0 ? t : undefined,
+  }),
   params: { parse: ({ fileId }) => ({ fileId: parseId(fileId) }) },
   component: lazyRouteComponent(() => loadWatchScreen().catch(away), 'WatchScreen'),
 })

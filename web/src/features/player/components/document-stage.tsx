@@ -3,6 +3,7 @@ import { KindIcon } from '@/components/ui/kind-icon'
 import { Notice } from '@/components/ui/notice'
 import { formatSize } from '@/lib/format'
 import type { MediaFile } from '@/lib/media-file'
+import { playerTexts } from '@/lib/texts/player'
 import { DownloadLink } from './download-link'
 import { Stage } from './stage'
 
@@ -14,13 +15,13 @@ export function DocumentStage({ file }: { file: MediaFile }) {
         icon={<KindIcon kind="document" size={30} />}
         title={file.file_name}
         actions={
-          <DownloadLink look="primary" large file={file}>
+          <DownloadLink look="primary" large data-first-focus file={file}>
             <Download size={20} aria-hidden="true" />
-            Download {formatSize(file.file_size)}
+            {playerTexts.downloadSize(formatSize(file.file_size))}
           </DownloadLink>
         }
       >
-        No preview for this file. Download it to open it.
+        {playerTexts.noPreview}
       </Notice>
     </Stage>
   )

@@ -5,6 +5,7 @@ import { Poster } from '@/components/ui/poster'
 import { unreachable } from '@/lib/api-error'
 import type { MediaFile } from '@/lib/media-file'
 import { useAway } from '@/lib/nodes'
+import { playerTexts } from '@/lib/texts/player'
 import { useDelayed } from '@/lib/use-delayed'
 import type { Command } from '../core/keymap'
 import type { Verdict } from '../core/verdict'
@@ -19,9 +20,12 @@ import { Stage } from './stage'
 import { TroubleNotice } from './trouble-notice'
 
 /** A film, or a song. */
-export function MediaStage({ file }: { file: MediaFile }) {
+export function MediaStage({ file, startAt }: { file: MediaFile; startAt?: number }) {
   const ref = useRef<HTMLVideoElement & HTMLAudioElement>(null)
-  const [start] = useState(file.start_at)
+  const playButton = useRef<HTMLButtonElement>(null)
+  const [start] = useState(
+    startAt !== undefined && startAt < (file.duration ?? Infinity) ? startAt : file.start_at,
+  )
   const { state, engine } = usePlayback(ref, file, start)
   const { step, playing, trouble } = state
   const away = useAway()
@@ -30,7 +34,10 @@ export function MediaStage({ file }: { file: MediaFile }) {
   const [read, setRead] = useState<Verdict>()
   const verdict = state.verdict === read ? undefined : state.verdict
   const calm = step === 'here' && playing && !verdict && why === undefined
-  const { idle, waking } = useIdle(video && calm, 3_000)
+  // The focus returns to the play button when the controls hide, and after each click. There, OK and
+  // the space bar pause, and Left and Right seek.
+  const focusPlay = () => playButton.current?.focus({ preventScroll: true })
+  const { idle, waking } = useIdle(video && calm, 5_000, focusPlay)
   const slow = useDelayed(state.waiting, 250)
 
   const onCommand = (command: Command) => {
@@ -43,7 +50,14 @@ export function MediaStage({ file }: { file: MediaFile }) {
   useKeys(onCommand)
 
   return (
-    <Stage file={file} bare={idle} {...waking}>
+    <Stage
+      file={file}
+      bare={idle}
+      {...waking}
+      onClick={(event) => {
+        if (event.detail > 0) focusPlay()
+      }}
+    >
       {video ? (
         <video
           ref={ref}
@@ -80,7 +94,8 @@ export function MediaStage({ file }: { file: MediaFile }) {
               size={56}
               strokeWidth={1.5}
               className={styles.spinner}
-              aria-label="Loading"
+              role="img"
+              aria-label={playerTexts.loading}
             />
           ) : (
             !playing &&
@@ -105,6 +120,7 @@ export function MediaStage({ file }: { file: MediaFile }) {
         <Controls
           state={state}
           video={video}
+          playButton={playButton}
           onCommand={onCommand}
           onSeek={seek}
           onVolume={(volume) =>

@@ -4,8 +4,8 @@ import { Button, IconButton } from '@/components/ui/button'
 import { errorWords } from '@/lib/error-words'
 import { formatTime } from '@/lib/format'
 import type { MediaFile } from '@/lib/media-file'
+import { playerTexts } from '@/lib/texts/player'
 import type { Verdict } from '../core/verdict'
-import { verdictWords } from '../core/words'
 import { DownloadLink } from './download-link'
 import styles from './notes.module.css'
 
@@ -19,14 +19,14 @@ export function ResumeNote({ from, onRestart }: { from: number; onRestart: () =>
   if (!shown) return null
   return (
     <Note>
-      <span>Resumed at {formatTime(from)}</span>
+      <span>{playerTexts.resumedAt(formatTime(from))}</span>
       <Button
         onClick={() => {
           onRestart()
           setShown(false)
         }}
       >
-        Start over
+        {playerTexts.startOver}
       </Button>
     </Note>
   )
@@ -34,7 +34,11 @@ export function ResumeNote({ from, onRestart }: { from: number; onRestart: () =>
 
 /** Says what keeps the film, and that trying goes on. */
 export function RetryNote({ why }: { why: unknown }) {
-  return <Note>{errorWords(why).title}. Your film will resume automatically.</Note>
+  return (
+    <Note>
+      <p className={styles.alone}>{playerTexts.willResume(errorWords(why).title)}</p>
+    </Note>
+  )
 }
 
 /** Says what is missing of a film that plays by half. */
@@ -47,14 +51,14 @@ export function VerdictNote({
   file: MediaFile
   onClose: () => void
 }) {
-  const { title, text } = verdictWords[verdict]
+  const { title, text } = playerTexts.verdict[verdict]
   return (
     <Note>
       <p className={styles.text}>
         <b>{title}.</b> {text}
       </p>
-      <DownloadLink file={file}>Download</DownloadLink>
-      <IconButton label="Close" onClick={onClose}>
+      <DownloadLink file={file}>{playerTexts.download}</DownloadLink>
+      <IconButton label={playerTexts.close} onClick={onClose}>
         <X size={18} />
       </IconButton>
     </Note>

@@ -1,16 +1,16 @@
-import { Link, useRouter } from '@tanstack/react-router'
-import { ArrowLeft, Download } from 'lucide-react'
-import type { ComponentProps, MouseEvent, ReactNode } from 'react'
-import { buttonClass } from '@/components/ui/button'
-import { paths, ROOT } from '@/config/paths'
+import { Download } from 'lucide-react'
+import type { ComponentProps, ReactNode } from 'react'
+import { ROOT } from '@/config/paths'
 import { formatSize, formatTime } from '@/lib/format'
 import type { MediaFile } from '@/lib/media-file'
+import { playerTexts } from '@/lib/texts/player'
+import { BackLink } from './back-link'
 import { DownloadLink } from './download-link'
 import styles from './stage.module.css'
 
 interface StageProps extends Pick<
   ComponentProps<'main'>,
-  'onPointerDownCapture' | 'onClickCapture'
+  'onPointerDownCapture' | 'onClickCapture' | 'onClick'
 > {
   file: MediaFile
   children: ReactNode
@@ -22,45 +22,24 @@ interface StageProps extends Pick<
 export function Stage({ file, children, bare, ...handlers }: StageProps) {
   return (
     <main className={styles.stage} data-cinema data-bare={bare} {...handlers}>
-      <title>{`${file.label} · TelePlay`}</title>
+      <title>{playerTexts.pageTitle(file.label)}</title>
       <header className={styles.top}>
         <BackLink folder={file.folder_id ?? ROOT} />
         <div className={styles.name}>
           <h1 className={styles.title} dir="auto">
             {file.label}
           </h1>
-          <p className={styles.facts}>{factsOf(file).join(' · ')}</p>
+          <p className={styles.facts}>
+            <bdi>{factsOf(file).join(' · ')}</bdi>
+          </p>
         </div>
-        <DownloadLink file={file} className={styles.download}>
+        <DownloadLink file={file} className={styles.download} aria-label={playerTexts.download}>
           <Download size={18} aria-hidden="true" />
-          <span>Download</span>
+          <span>{playerTexts.download}</span>
         </DownloadLink>
       </header>
       {children}
     </main>
-  )
-}
-
-/** Back to where we came from, as it was left; from elsewhere to the file's folder, 0 = the root. */
-export function BackLink({ folder }: { folder: number }) {
-  const router = useRouter()
-  const look = {
-    className: buttonClass({}, styles.back),
-    onClick: (event: MouseEvent) => {
-      if (!router.history.canGoBack() || event.ctrlKey || event.metaKey || event.shiftKey) return
-      event.preventDefault()
-      router.history.back()
-    },
-  }
-  const inside = <ArrowLeft size={20} aria-label="Back to the library" />
-  return folder === ROOT ? (
-    <Link to={paths.library} {...look}>
-      {inside}
-    </Link>
-  ) : (
-    <Link to={paths.folder} params={{ folderId: folder }} {...look}>
-      {inside}
-    </Link>
   )
 }
 

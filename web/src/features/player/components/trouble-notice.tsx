@@ -1,9 +1,11 @@
 import { Download, FilmIcon, RotateCw } from 'lucide-react'
+import { useEffect, useRef } from 'react'
 import { Button } from '@/components/ui/button'
 import { Notice } from '@/components/ui/notice'
+import { focusables } from '@/lib/focus'
 import type { MediaFile } from '@/lib/media-file'
+import { playerTexts } from '@/lib/texts/player'
 import type { Trouble } from '../core/recovery'
-import { troubleWords } from '../core/words'
 import { DownloadLink } from './download-link'
 import styles from './trouble-notice.module.css'
 
@@ -15,9 +17,13 @@ interface TroubleNoticeProps {
 
 /** Why a file cannot be shown, and what to do. The player stays. */
 export function TroubleNotice({ trouble, file, onRetry }: TroubleNoticeProps) {
-  const { title, text } = troubleWords[trouble]
+  const { title, text } = playerTexts.trouble[trouble]
+  const ref = useRef<HTMLDivElement>(null)
+  useEffect(() => {
+    if (ref.current) focusables(ref.current)[0]?.focus()
+  }, [])
   return (
-    <div className={styles.cover}>
+    <div ref={ref} className={styles.cover}>
       <Notice
         role="alert"
         icon={<FilmIcon size={30} />}
@@ -27,13 +33,13 @@ export function TroubleNotice({ trouble, file, onRetry }: TroubleNoticeProps) {
             {trouble === 'cannot-decode' && (
               <DownloadLink look="primary" file={file}>
                 <Download size={18} aria-hidden="true" />
-                Download
+                {playerTexts.download}
               </DownloadLink>
             )}
             {onRetry && (
               <Button onClick={onRetry}>
                 <RotateCw size={18} aria-hidden="true" />
-                Try again
+                {playerTexts.tryAgain}
               </Button>
             )}
           </>

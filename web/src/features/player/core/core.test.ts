@@ -110,6 +110,9 @@ test.each([
   ['m', { do: 'mute' }],
   ['3', { do: 'jump', to: 0.3 }],
   ['>', { do: 'speed', by: 1 }],
+  ['+', { do: 'volume', by: 0.1 }],
+  ['-', { do: 'volume', by: -0.1 }],
+  ['ArrowUp', undefined],
   ['x', undefined],
   ['Escape', undefined],
 ])('key %s', (key, command) => expect(commandOf(key)).toEqual(command))

@@ -9,10 +9,11 @@ import {
   Volume2,
   VolumeX,
 } from 'lucide-react'
-import { type CSSProperties } from 'react'
+import type { CSSProperties, Ref } from 'react'
 import { IconButton } from '@/components/ui/button'
 import { Menu } from '@/components/ui/menu'
 import { formatTime } from '@/lib/format'
+import { playerTexts } from '@/lib/texts/player'
 import { type Command, speeds } from '../core/keymap'
 import type { Playback } from '../core/playback'
 import styles from './controls.module.css'
@@ -22,21 +23,34 @@ interface ControlsProps {
   state: Playback
   /** Only a picture can fill the screen. */
   video: boolean
+  playButton: Ref<HTMLButtonElement>
   onCommand: (command: Command) => void
   onSeek: (time: number) => void
   onVolume: (volume: number) => void
   onSpeed: (speed: number) => void
 }
 
-/** The row of controls under a film. */
-export function Controls({ state, video, onCommand, onSeek, onVolume, onSpeed }: ControlsProps) {
+/**
+ * The controls under a film. Left and Right seek in the upper row, and move the focus in the lower
+ * one. The volume is last, because its slider needs these keys too.
+ */
+export function Controls({
+  state,
+  video,
+  playButton,
+  onCommand,
+  onSeek,
+  onVolume,
+  onSpeed,
+}: ControlsProps) {
   const playing = state.playing && state.step !== 'failed'
   return (
-    <div className={styles.controls} role="group" aria-label="Player controls">
-      <SeekBar {...state} onSeek={onSeek} />
-      <div className={styles.row}>
+    <div className={styles.controls} dir="ltr" role="group" aria-label={playerTexts.controls}>
+      <div className={styles.row} data-arrows-seek>
         <IconButton
-          label={playing ? 'Pause' : 'Play'}
+          ref={playButton}
+          label={playing ? playerTexts.pause : playerTexts.play}
+          data-first-focus
           aria-keyshortcuts="k Space"
           className={styles.main}
           onClick={() => onCommand({ do: 'toggle' })}
@@ -47,30 +61,33 @@ export function Controls({ state, video, onCommand, onSeek, onVolume, onSpeed }:
             <Play size={26} fill="currentColor" strokeWidth={0} />
           )}
         </IconButton>
+        <SeekBar {...state} onSeek={onSeek} />
+      </div>
+      <div className={styles.row}>
         <IconButton
-          label="Back 10 seconds"
+          className={styles.first}
+          label={playerTexts.skipBack(10)}
           aria-keyshortcuts="j"
           onClick={() => onCommand({ do: 'skip', by: -10 })}
         >
           <RotateCcw size={21} />
         </IconButton>
         <IconButton
-          label="Forward 10 seconds"
+          label={playerTexts.skipForward(10)}
           aria-keyshortcuts="l"
           onClick={() => onCommand({ do: 'skip', by: 10 })}
         >
           <RotateCw size={21} />
         </IconButton>
-        <Volume {...state} onCommand={onCommand} onVolume={onVolume} />
         <p className={styles.time}>
           <span>{formatTime(state.time)}</span>
           <span className={styles.total}> / {formatTime(state.duration)}</span>
         </p>
         <div className={styles.gap} />
         <Menu
-          label={`Speed, now ${state.speed}×`}
+          label={playerTexts.speedMenu(state.speed)}
           items={speeds.map((speed) => ({
-            label: `${speed}×`,
+            label: playerTexts.speed(speed),
             checked: speed === state.speed,
             onSelect: () => onSpeed(speed),
           }))}
@@ -78,18 +95,19 @@ export function Controls({ state, video, onCommand, onSeek, onVolume, onSpeed }:
           {state.speed === 1 ? (
             <Gauge size={21} />
           ) : (
-            <span className={styles.speed}>{state.speed}×</span>
+            <span className={styles.speed}>{playerTexts.speed(state.speed)}</span>
           )}
         </Menu>
         {video && (
           <IconButton
-            label="Full screen"
+            label={playerTexts.fullScreen}
             aria-keyshortcuts="f"
             onClick={() => onCommand({ do: 'fullscreen' })}
           >
             <Maximize size={21} />
           </IconButton>
         )}
+        <Volume {...state} onCommand={onCommand} onVolume={onVolume} />
       </div>
     </div>
   )
@@ -104,7 +122,7 @@ function Volume({ volume, muted, onCommand, onVolume }: VolumeProps) {
   return (
     <div className={styles.volume}>
       <IconButton
-        label={muted ? 'Sound on' : 'Mute'}
+        label={muted ? playerTexts.unmute : playerTexts.mute}
         aria-keyshortcuts="m"
         onClick={() => onCommand({ do: 'mute' })}
       >
@@ -114,13 +132,16 @@ function Volume({ volume, muted, onCommand, onVolume }: VolumeProps) {
         type="range"
         className={styles.slider}
         style={{ '--played': `${loud * 100}%` } as CSSProperties}
-        aria-label="Volume"
-        aria-valuetext={`${Math.round(loud * 100)} %`}
-        data-own-arrows
+        aria-label={playerTexts.volume}
+        aria-valuetext={playerTexts.percent(Math.round(loud * 100))}
         min={0}
         max={1}
         step={0.05}
         value={loud}
+        onKeyDown={(event) => {
+          // Down would turn the sound down when there is no control below.
+          if (event.key === 'ArrowDown') event.preventDefault()
+        }}
         onChange={(event) => onVolume(Number(event.target.value))}
       />
     </div>

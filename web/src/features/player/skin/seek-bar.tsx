@@ -7,6 +7,7 @@ import {
   useState,
 } from 'react'
 import { formatTime, spokenTime } from '@/lib/format'
+import { playerTexts } from '@/lib/texts/player'
 import styles from './seek-bar.module.css'
 
 interface SeekBarProps {
@@ -50,6 +51,7 @@ export function SeekBar({ time, duration, buffered, onSeek }: SeekBarProps) {
     <div
       className={styles.bar}
       style={bars}
+      data-no-arrows
       onPointerMove={(event) => setHover(timeUnder(event, duration))}
       onPointerLeave={() => setHover(undefined)}
     >
@@ -57,8 +59,8 @@ export function SeekBar({ time, duration, buffered, onSeek }: SeekBarProps) {
         ref={ref}
         type="range"
         className={styles.input}
-        aria-label="Seek"
-        aria-valuetext={`${spokenTime(shown)} of ${spokenTime(duration)}`}
+        aria-label={playerTexts.seek}
+        aria-valuetext={playerTexts.position(spokenTime(shown), spokenTime(duration))}
         min={0}
         max={duration || 1}
         step="any"

@@ -1,26 +1,36 @@
-import { type SyntheticEvent, useEffect, useRef, useState } from 'react'
+import { type SyntheticEvent, useEffect, useEffectEvent, useRef, useState } from 'react'
 
 /**
- * Idle when nobody has moved, pressed or typed for `ms`, while `on`. The touch that wakes
- * does nothing else: `waking` are the handlers that keep it from what lies under the finger.
+ * Idle when nobody has moved, pressed or typed for `ms`, while `on`; `onIdle` is called then. The
+ * touch that wakes does nothing else: `waking` are the handlers that keep it from what lies under
+ * the finger.
  */
-export function useIdle(on: boolean, ms: number) {
+export function useIdle(on: boolean, ms: number, onIdle: () => void) {
   const [still, setStill] = useState(false)
   const woke = useRef(false)
+  const tabbing = useRef(false)
   const idle = on && still
+  const rest = useEffectEvent(() => {
+    // An open menu stays, and so does the place of somebody who moves with the Tab key.
+    if (tabbing.current || document.querySelector('[role=menu], dialog[open]')) return
+    onIdle()
+    setStill(true)
+  })
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout>
-    const wake = () => {
+    const wake = (event: Event) => {
+      if (event.type !== 'focusin')
+        tabbing.current = event instanceof KeyboardEvent && event.key === 'Tab'
       setStill(false)
       clearTimeout(timer)
-      if (on) timer = setTimeout(() => setStill(true), ms)
+      if (on) timer = setTimeout(() => rest(), ms)
     }
     const events = ['pointermove', 'pointerdown', 'keydown', 'focusin'] as const
-    for (const type of events) document.addEventListener(type, wake)
-    if (on) timer = setTimeout(() => setStill(true), ms)
+    for (const type of events) document.addEventListener(type, wake, true)
+    if (on) timer = setTimeout(() => rest(), ms)
     return () => {
       clearTimeout(timer)
-      for (const type of events) document.removeEventListener(type, wake)
+      for (const type of events) document.removeEventListener(type, wake, true)
     }
   }, [on, ms])
 

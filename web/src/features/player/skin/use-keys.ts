@@ -21,6 +21,6 @@ export function useKeys(onCommand: (command: Command) => void) {
 /** True where a key has a meaning of its own. */
 function takes(target: Element, key: string): boolean {
   if (target.closest('[role=menu], dialog, input:not([type=range]), textarea, select')) return true
-  if (target.closest('[data-own-arrows]') && key.startsWith('Arrow')) return true
+  if (key.startsWith('Arrow')) return !target.matches('body, [data-arrows-seek] *')
   return key === ' ' && target.closest('button, a, summary') !== null
 }

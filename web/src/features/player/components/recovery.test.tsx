@@ -1,0 +1,180 @@
+import { act, screen, waitFor } from '@testing-library/react'
+import { http, HttpResponse } from 'msw'
+import { expect, test, vi } from 'vitest'
+import { nodes } from '@/lib/nodes'
+import { aFile, tokens } from '@/testing/fixtures'
+import { open, progressKept, saved, stream } from '@/testing/player'
+import { answer, hanging, server, unreachable } from '@/testing/server'
+
+vi.mock('../api/ticket', () => ({
+  keepTicket: async (_id: number, _signal: AbortSignal, keep: (ticket: string) => void) => {
+    await Promise.resolve()
+    keep('tpt1.a.b')
+  },
+}))
+
+const heading = (name: string) => screen.findByRole('heading', { name })
+
+test('a place that could not be told is told when the server is back', async () => {
+  const { media, play, pause } = await open(aFile(1))
+  server.use(unreachable('PUT /api/files/{id}/progress'))
+  play()
+  media.currentTime = 33
+  pause()
+  await new Promise((resolve) => setTimeout(resolve, 100))
+  expect(saved).toEqual([])
+  server.use(progressKept())
+  await waitFor(() => expect(saved).toHaveLength(1))
+  expect(saved[0]).toMatchObject({ position: 33 })
+})
+
+test('cannot decode: says so, offers the download, and stays', async () => {
+  server.use(stream(206))
+  const { load, breaks } = await open(aFile(1))
+  breaks(4)
+  await waitFor(() => expect(load).toHaveBeenCalledTimes(1))
+  breaks(4)
+  await heading('This browser cannot play this file')
+  expect(screen.getAllByRole('link', { name: 'Download' })).toHaveLength(2)
+  expect(screen.getByRole('button', { name: 'Try again' })).toBeInTheDocument()
+})
+
+test('stored copy gone', async () => {
+  server.use(stream(410))
+  const { breaks } = await open(aFile(1))
+  breaks(4)
+  await heading('The stored copy of this file is gone')
+})
+
+test('a server that is away and comes back: plays on at the same place by itself', async () => {
+  const { media, load, started, play, at, breaks, opens } = await open(aFile(1))
+  play()
+  at(77)
+  server.use(http.get('/api/stream/:id', () => HttpResponse.error()))
+  breaks(2)
+  expect(
+    await screen.findByText('Can’t reach TelePlay. Your film will resume automatically.'),
+  ).toBeInTheDocument()
+  expect(screen.getByRole('button', { name: 'Pause' })).toBeInTheDocument()
+  expect(load).not.toHaveBeenCalled()
+  started.mockClear()
+  server.use(stream(206))
+  await waitFor(() => expect(load).toHaveBeenCalledTimes(1))
+  expect(started).toHaveBeenCalledTimes(1)
+  opens()
+  expect(media.currentTime).toBe(77)
+  expect(screen.queryByText(/Can’t reach TelePlay/)).toBeNull()
+})
+
+test('a film that was paused stays so', async () => {
+  const { load, started, play, pause, breaks } = await open(aFile(1))
+  play()
+  pause()
+  started.mockClear()
+  server.use(stream(206))
+  breaks(2)
+  await waitFor(() => expect(load).toHaveBeenCalledTimes(1))
+  expect(started).not.toHaveBeenCalled()
+})
+
+test('asks where it failed, and not the cache', async () => {
+  const asked: (string | null)[] = []
+  server.use(
+    http.get('/api/stream/:id', ({ request }) => {
+      asked.push(request.headers.get('Range'), request.cache)
+      return new HttpResponse(null, { status: 206 })
+    }),
+  )
+  const { play, at, load, breaks } = await open(aFile(1, { file_size: 1_000 }))
+  play()
+  at(300)
+  breaks(2)
+  await waitFor(() => expect(load).toHaveBeenCalledTimes(1))
+  expect(asked).toEqual(['bytes=500-500', 'no-store'])
+})
+
+test('a busy Telegram has its own words', async () => {
+  server.use(stream(503, { 'Retry-After': '60' }, 'upstream_busy'))
+  const { play, breaks } = await open(aFile(1))
+  play()
+  breaks(2)
+  expect(await screen.findByText(/^Telegram asks us to slow down/)).toBeInTheDocument()
+})
+
+test('a seek and a pause while the film is away hold', async () => {
+  const { media, load, started, play, at, breaks, opens, user } = await open(aFile(1))
+  play()
+  at(77)
+  server.use(stream(503))
+  breaks(2)
+  await screen.findByText(/TelePlay has a problem/)
+  await user.keyboard('5k')
+  expect(screen.getByRole('slider', { name: 'Seek' })).toHaveValue('300')
+  started.mockClear()
+  server.use(stream(206))
+  await waitFor(() => expect(load).toHaveBeenCalledTimes(1))
+  expect(started).not.toHaveBeenCalled()
+  opens()
+  expect(media.currentTime).toBe(300)
+})
+
+test('leaving while the film is away keeps the place', async () => {
+  const { load, play, at, breaks, user } = await open(aFile(1))
+  server.use(hanging('GET /api/folders'), hanging('GET /api/files'))
+  play()
+  at(77)
+  server.use(stream(206))
+  breaks(2)
+  await waitFor(() => expect(load).toHaveBeenCalledTimes(1))
+  await user.click(screen.getByRole('link', { name: 'Back to the library' }))
+  await waitFor(() => expect(saved).toHaveLength(1))
+  expect(saved[0]).toMatchObject({ position: 77 })
+})
+
+test('the login ended under a film: it is renewed, and the film plays on', async () => {
+  const { load, started, play, breaks } = await open(aFile(1))
+  play()
+  let fresh = false
+  const refresh = vi.fn(() => {
+    fresh = true
+    return tokens
+  })
+  server.use(
+    http.get('/api/stream/:id', () => new HttpResponse(null, { status: fresh ? 206 : 401 })),
+    answer('POST /api/auth/refresh', refresh),
+  )
+  started.mockClear()
+  breaks(2)
+  await waitFor(() => expect(load).toHaveBeenCalledTimes(1))
+  expect(refresh).toHaveBeenCalledTimes(1)
+  expect(started).toHaveBeenCalledTimes(1)
+})
+
+test('another node gets the film’s ticket, for it gets no cookies', async () => {
+  const other = 'http://10.0.0.2:8000'
+  server.use(http.all(`${other}/*`, () => new Promise(() => undefined)))
+  const { media, fire, opens, play, at } = await open(aFile(1))
+  play()
+  opens()
+  at(77)
+  act(() => nodes.be(other))
+  expect(media).toHaveAttribute('src', '/api/stream/1')
+  fire('waiting')
+  expect(media).toHaveAttribute('src', `${other}/api/stream/1?ticket=tpt1.a.b`)
+  opens()
+  expect(media.currentTime).toBe(77)
+})
+
+test('no node answers: says so, though the film plays on with what it has', async () => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'], shouldAdvanceTime: true })
+  const { play, at } = await open(aFile(1))
+  play()
+  at(77)
+  server.use(unreachable('GET /health'))
+  act(() => void vi.advanceTimersByTime(1_000))
+  expect(await screen.findByText(/^Can’t reach TelePlay\. Your film/)).toBeInTheDocument()
+  server.use(answer('GET /health', { status: 'healthy' }))
+  act(() => void vi.advanceTimersByTime(1_000))
+  await waitFor(() => expect(screen.queryByText(/Can’t reach TelePlay/)).toBeNull())
+  vi.useRealTimers()
+})

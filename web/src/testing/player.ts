@@ -1,0 +1,76 @@
+import { fireEvent, screen } from '@testing-library/react'
+import { http, HttpResponse } from 'msw'
+import { vi } from 'vitest'
+import type { Schemas } from '@/lib/api.gen'
+import type { MediaFile } from '@/lib/media-file'
+import { renderApp } from './render-app'
+import { answer, server } from './server'
+
+/** The positions that the server has got since the file was opened. */
+export const saved: Schemas['SaveProgress'][] = []
+
+export function progressKept() {
+  return answer('PUT /api/files/{id}/progress', ({ body }) => {
+    saved.push(body)
+    return {
+      id: 1,
+      user_id: 7,
+      file_id: 1,
+      duration: null,
+      completed: false,
+      updated_at: '',
+      position: 0,
+    }
+  })
+}
+
+/** Opens a file; its media element is in the test's hands, and does what Chromium's does. */
+export async function open(file: MediaFile, search = '') {
+  saved.length = 0
+  server.use(progressKept(), answer('GET /api/files/{id}', file))
+  const app = renderApp(`/watch/${file.id}${search}`)
+  const media = await screen.findByLabelText<HTMLMediaElement>(file.file_name)
+  const put = (values: Record<string, unknown>) => {
+    for (const [name, value] of Object.entries(values))
+      Object.defineProperty(media, name, { value, configurable: true })
+  }
+  put({ readyState: 4, duration: file.duration, paused: true, error: null })
+  const fire = (...types: string[]) => types.forEach((type) => fireEvent(media, new Event(type)))
+  const load = vi.fn(() => {
+    put({ readyState: 0, paused: true, error: null })
+    media.currentTime = 0
+  })
+  const started = vi.fn(() => {
+    put({ paused: false })
+    return Promise.resolve()
+  })
+  put({ load, play: started })
+  const play = () => {
+    put({ paused: false })
+    fire('play', 'canplay', 'playing', 'timeupdate')
+  }
+  const pause = () => {
+    put({ paused: true })
+    fire('pause')
+  }
+  const at = (time: number) => {
+    media.currentTime = time
+    fire('timeupdate')
+  }
+  /** An error, and the pause that Chromium makes of it. */
+  const breaks = (code: number) => {
+    put({ error: { code }, paused: true })
+    fire('error', 'pause')
+  }
+  /** A load that gets its bytes. */
+  const opens = () => {
+    put({ readyState: 4 })
+    fire('durationchange', 'loadedmetadata', 'seeking', 'seeked', 'canplay', 'playing')
+  }
+  return { ...app, media, fire, load, started, play, pause, at, breaks, opens }
+}
+
+/** What the stream answers to a question for one byte. */
+export function stream(status: number, headers?: Record<string, string>, code = 'x') {
+  return http.get('/api/stream/:id', () => HttpResponse.json({ code }, { status, headers }))
+}
