@@ -78,6 +78,38 @@ async function backLeaves() {
   await expect(page.getByRole('button', { name: /account/i })).toBeVisible()
 }
 
+test('a film without a thumbnail gets one frame from its first viewer, and no black one', async () => {
+  expect(film).toMatchObject({ file_type: 'video', thumbnail_url: null })
+  const sent: string[] = []
+  page.on('request', (request) => {
+    if (request.method() === 'PUT' && request.url().includes('/api/thumbnail/'))
+      sent.push((request.postDataJSON() as { jpeg: string }).jpeg)
+  })
+  const playUntil = async (start: number, end: number) => {
+    await openPaused(film, `?t=${start}`)
+    await press('Enter', 'Pause')
+    await expect.poll(time, { timeout: 15_000, intervals: [100] }).toBeGreaterThan(end)
+  }
+  await playUntil(6, 10)
+  expect(sent).toHaveLength(1)
+
+  const look = (url: string) =>
+    page.evaluate(async (src) => {
+      const image = Object.assign(new Image(), { src })
+      await image.decode()
+      const context = new OffscreenCanvas(1, 1).getContext('2d')
+      context?.drawImage(image, 0, 0)
+      return { width: image.width, corner: context?.getImageData(0, 0, 1, 1).data[0] ?? 0 }
+    }, url)
+  expect((await look(`data:image/jpeg;base64,${sent[0]}`)).width).toBe(640)
+  const url = `/api/thumbnail/${film.id}`
+  await expect.poll(async () => (await page.request.get(demo.ready.url + url)).status()).toBe(200)
+  expect((await look(url)).corner).toBeGreaterThan(150)
+
+  await playUntil(20, 21)
+  expect(sent).toHaveLength(1)
+})
+
 test('W2: the address holds the start position, which wins over the saved one', async () => {
   for (const start of [20, 2]) {
     await openPaused(film, `?t=${start}`)

@@ -10,6 +10,7 @@ import { useDelayed } from '@/lib/use-delayed'
 import type { Command } from '../core/keymap'
 import type { Verdict } from '../core/verdict'
 import { usePlayback } from '../engine/use-playback'
+import { useThumbnail } from '../engine/use-thumbnail'
 import { run, setSpeed } from '../skin/commands'
 import { Controls } from '../skin/controls'
 import { useIdle } from '../skin/use-idle'
@@ -48,6 +49,7 @@ export function MediaStage({ file, startAt }: { file: MediaFile; startAt?: numbe
   }
   const seek = (to: number) => engine.current?.send({ type: 'seek', to })
   useKeys(onCommand)
+  useThumbnail(ref, file)
 
   return (
     <Stage

@@ -206,6 +206,23 @@ test('a picture without sound: says so', async () => {
   expect(await screen.findByText('No sound.')).toBeInTheDocument()
 })
 
+test('a film whose pixels the browser hides plays on, and is not read again', async () => {
+  const getImageData = vi.fn(() => {
+    throw new DOMException('The canvas has been tainted', 'SecurityError')
+  })
+  const context = { drawImage: () => undefined, getImageData }
+  vi.spyOn(HTMLCanvasElement.prototype, 'getContext').mockReturnValue(context as never)
+  const { media, play, at } = await open(aFile(1))
+  Object.defineProperty(media, 'videoWidth', { value: 1280 })
+  play()
+  at(4)
+  expect(getImageData).not.toHaveBeenCalled()
+  at(6)
+  at(8)
+  expect(getImageData).toHaveBeenCalledTimes(1)
+  expect(screen.getByRole('slider', { name: 'Seek' })).toHaveValue('8')
+})
+
 test('a song has no full screen', async () => {
   await open(aFile(1, { file_type: 'audio', file_name: 'Song.flac' }))
   expect(screen.getByRole('button', { name: 'Pause' })).toBeInTheDocument()
