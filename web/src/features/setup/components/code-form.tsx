@@ -1,6 +1,8 @@
 import { useState } from 'react'
 import { Button } from '@/components/ui/button'
 import { Field } from '@/components/ui/field'
+import { WithCode } from '@/components/ui/with-code'
+import { setupTexts } from '@/lib/texts/setup'
 import { Problem } from './problem'
 import styles from './setup.module.css'
 
@@ -21,20 +23,17 @@ export function CodeForm({ error, busy, onCode }: CodeFormProps) {
         onCode(code)
       }}
     >
-      <h1 className={styles.title}>Set up TelePlay</h1>
-      <p>TelePlay printed a code of six digits when it started. You find it:</p>
+      <h1 className={styles.title}>{setupTexts.title}</h1>
+      <p>{setupTexts.codeIs}</p>
       <ul className={styles.instructions}>
-        <li>in the terminal in which you started TelePlay,</li>
-        <li>
-          after installing the package, with <code>sudo journalctl -u teleplay</code>,
-        </li>
-        <li>
-          with Docker, with <code>docker compose logs</code>,
-        </li>
-        <li>on a hosting platform, on the page with the logs.</li>
+        {setupTexts.codePlaces.map((place) => (
+          <li key={place}>
+            <WithCode text={place} />
+          </li>
+        ))}
       </ul>
       <Field
-        label="Code"
+        label={setupTexts.code}
         required
         autoFocus
         value={code}
@@ -43,7 +42,7 @@ export function CodeForm({ error, busy, onCode }: CodeFormProps) {
       <Problem error={error} />
       <div className={styles.buttons}>
         <Button type="submit" look="primary" disabled={busy}>
-          Begin
+          {setupTexts.begin}
         </Button>
       </div>
     </form>

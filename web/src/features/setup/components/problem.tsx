@@ -1,4 +1,5 @@
 import { ApiError } from '@/lib/api-error'
+import { setupTexts } from '@/lib/texts/setup'
 import styles from './setup.module.css'
 
 /** What is wrong with an answer, in the server's words. */
@@ -8,7 +9,7 @@ export function Problem({ error }: { error: unknown }) {
     <p role="alert" className={styles.problem}>
       {error instanceof ApiError && !['unreachable', 'unknown'].includes(error.code)
         ? error.detail
-        : 'TelePlay does not answer. Check that it is running, and try again.'}
+        : setupTexts.unreachable}
     </p>
   )
 }

@@ -3,8 +3,10 @@ import { CircleCheck, Lock } from 'lucide-react'
 import { type ReactNode, useEffect } from 'react'
 import { ButtonLink } from '@/components/ui/button'
 import { Notice } from '@/components/ui/notice'
+import { WithCode } from '@/components/ui/with-code'
 import { paths } from '@/config/paths'
 import { ApiError, isNotFound } from '@/lib/api-error'
+import { setupTexts } from '@/lib/texts/setup'
 import { open, readStep, type Step } from '../api/setup'
 import { CodeForm } from './code-form'
 import { Problem } from './problem'
@@ -53,7 +55,7 @@ export function SetupPage({ linkKey, afterSave }: SetupPageProps) {
   if (isNotFound(error)) return <Finished />
   if (hasCode(error, 'setup_taken')) {
     return (
-      <Notice heading="h1" icon={<Lock size={30} />} title="The set-up is open elsewhere">
+      <Notice heading="h1" icon={<Lock size={30} />} title={setupTexts.taken}>
         {error.detail}
       </Notice>
     )
@@ -81,14 +83,14 @@ function Finished() {
     <Notice
       heading="h1"
       icon={<CircleCheck size={30} />}
-      title="TelePlay is set up"
+      title={setupTexts.finished.title}
       actions={
         <ButtonLink look="primary" href={paths.library}>
-          Open the library
+          {setupTexts.openLibrary}
         </ButtonLink>
       }
     >
-      To change a setting, stop TelePlay and run <b>teleplay setup</b>.
+      <WithCode text={setupTexts.finished.text} />
     </Notice>
   )
 }

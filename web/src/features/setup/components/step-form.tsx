@@ -4,6 +4,7 @@ import { useEffect, useRef, useState } from 'react'
 import { Button, ButtonLink } from '@/components/ui/button'
 import { Field } from '@/components/ui/field'
 import { QrCode } from '@/components/ui/qr-code'
+import { setupTexts } from '@/lib/texts/setup'
 import { type Answer, answer, goBack, type Step } from '../api/setup'
 import { Problem } from './problem'
 import styles from './setup.module.css'
@@ -64,12 +65,12 @@ export function StepForm({ step, onStep }: { step: Step; onStep: (next: Step) =>
       <div className={styles.buttons}>
         {step.button && (
           <Button type="submit" look="primary" disabled={send.isPending}>
-            {send.isPending ? 'Testing …' : step.button}
+            {send.isPending ? setupTexts.testing : step.button}
           </Button>
         )}
         {step.step > 1 && (
           <Button disabled={send.isPending} onClick={() => send.mutate('back')}>
-            Back
+            {setupTexts.back}
           </Button>
         )}
       </div>
@@ -80,7 +81,7 @@ export function StepForm({ step, onStep }: { step: Step; onStep: (next: Step) =>
 function Progress({ step }: { step: Step }) {
   return (
     <div className={styles.progress}>
-      <ul className={styles.results} aria-label="Finished steps">
+      <ul className={styles.results} aria-label={setupTexts.finishedSteps}>
         {step.results.map((result) => (
           <li key={result}>
             <Check size={16} aria-hidden="true" />
@@ -88,7 +89,7 @@ function Progress({ step }: { step: Step }) {
           </li>
         ))}
       </ul>
-      Step {step.step} of {step.steps}
+      {setupTexts.progress(step.step, step.steps)}
     </div>
   )
 }
@@ -114,8 +115,8 @@ function Instructions({ step: { text, link } }: { step: Step }) {
       </div>
       {link.url.startsWith('https://t.me/') && (
         <div className={styles.qr}>
-          <QrCode text={link.url} label={`QR code: ${link.label}`} />
-          Or scan this with your phone.
+          <QrCode text={link.url} label={setupTexts.qrCode(link.label)} />
+          {setupTexts.scan}
         </div>
       )}
     </div>
