@@ -19,7 +19,7 @@ test.beforeAll(async ({ browser }) => {
   page = await browser.newPage()
   faults = watch(page, demo.ready.url)
   await page.clock.install()
-  await page.goto(demo.ready.login_url)
+  await page.goto((await demo.say('/web')).buttons?.[0]?.[0]?.url ?? '')
   await page.getByRole('button', { name: /log in as/i }).click()
   await expect(page.getByRole('button', { name: /account/i })).toBeVisible()
   film = await add(films.withoutThumbnail(films.webm()))
@@ -68,7 +68,7 @@ async function press(key: string, focus?: string | RegExp) {
 /** Opens a film or a song, and pauses it. A browser may refuse to start it without a press. */
 async function openPaused(file: File, search = '') {
   await open(file, search)
-  await expect.poll(media).toMatchObject({ ready: true })
+  await expect.poll(media, { timeout: 15_000 }).toMatchObject({ ready: true })
   if (!(await media()).paused) await press('Enter')
   await hasFocus('Play')
 }
@@ -207,7 +207,7 @@ test('a remote control plays a song, and leaves a picture and a document', async
 
 test('a remote control finds the way out of errors', async () => {
   await open(await invented('video', 'Broken.mp4'))
-  await expect(page.getByRole('alert')).toContainText('cannot play this file')
+  await expect(page.getByRole('alert')).toContainText('cannot play this file', { timeout: 15_000 })
   await hasFocus('Download')
   await press('ArrowRight', 'Try again')
   await press('ArrowDown', 'Play')

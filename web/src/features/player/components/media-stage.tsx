@@ -117,7 +117,7 @@ export function MediaStage({ file, startAt }: { file: MediaFile; startAt?: numbe
           {verdict && (
             <VerdictNote verdict={verdict} file={file} onClose={() => setRead(verdict)} />
           )}
-          {start > 0 && <ResumeNote from={start} onRestart={() => seek(0)} />}
+          {start > 0 && !trouble && <ResumeNote from={start} onRestart={() => seek(0)} />}
         </div>
         <Controls
           state={state}

@@ -26,8 +26,8 @@ export function Stage({ file, children, bare, ...handlers }: StageProps) {
       <header className={styles.top}>
         <BackLink folder={file.folder_id ?? ROOT} />
         <div className={styles.name}>
-          <h1 className={styles.title} dir="auto">
-            {file.label}
+          <h1 className={styles.title}>
+            <bdi>{file.label}</bdi>
           </h1>
           <p className={styles.facts}>
             <bdi>{factsOf(file).join(' · ')}</bdi>

@@ -1,0 +1,116 @@
+import { expect, test } from '@playwright/test'
+import { Demo, Films } from './demo'
+import { HAS_OLD_BROWSER, OldBrowser } from './old-browser'
+
+test.skip(!HAS_OLD_BROWSER, 'Chromium 77 needs Linux on x86-64')
+
+let demo: Demo
+let tv: OldBrowser
+const films = new Films()
+const patiently = expect.configure({ timeout: 15_000 })
+
+test.beforeAll(async () => {
+  demo = await Demo.start()
+  tv = await OldBrowser.start()
+})
+
+test.afterEach(() => expect(tv.faults).toEqual([]))
+
+test.afterAll(async () => {
+  await demo.stop()
+  await tv.stop()
+  films.remove()
+})
+
+const picture = (name: string) => tv.screenshot(test.info().outputPath(`${name}.png`))
+const hasFocus = (name: string | RegExp) => patiently.poll(() => tv.focused()).toMatch(name)
+const shows = (text: string) => patiently.poll(() => tv.text()).toContain(text)
+
+const video = () =>
+  tv.evaluate(() => {
+    const media = document.querySelector('video')
+    if (media === null) return { time: 0, width: 0, paused: true }
+    return { time: media.currentTime, width: media.videoWidth, paused: media.paused }
+  })
+
+const cards = () => tv.evaluate(() => document.querySelectorAll('[data-card]').length)
+/** The index of the card that has the focus, or -1. */
+const focusedCard = () =>
+  tv.evaluate(() =>
+    [...document.querySelectorAll('[data-card]')].findIndex((card) =>
+      (card.closest('li') as HTMLElement).contains(document.activeElement),
+    ),
+  )
+
+const newestFile = () =>
+  tv.evaluate(async () => {
+    const response = await fetch('/api/files?file_type=video&sort=created_at&order=desc')
+    const { files } = (await response.json()) as {
+      files: [{ id: number; last_pos: number | null; thumbnail_url: string | null }]
+    }
+    return files[0]
+  })
+
+test('Chromium 77 with a remote control: log in, find a film and play it', async () => {
+  await test.step('log in by the code on the screen, after a look at the keypad', async () => {
+    await tv.goto(demo.ready.url)
+    expect(await tv.evaluate(() => navigator.userAgent)).toContain('Chrome/77.')
+    await shows('When the bot asks, tap')
+    await picture('login')
+    await hasFocus('Type a code from the bot')
+    await tv.press('Enter', 'ArrowDown', 'Enter')
+    await tv.type('47')
+    await hasFocus('2')
+    expect(
+      await tv.evaluate(() => [...document.querySelectorAll('input')].map((i) => i.value)),
+    ).toEqual(['247'])
+    await picture('keypad')
+    await tv.press('Back')
+    await shows('When the bot asks, tap')
+    const text = await tv.text()
+    const question = await demo.say(/\/login \d{6}/.exec(text)?.[0] ?? '')
+    await demo.press(question, /asks, tap\s+(\d+)/.exec(text)?.[1] ?? '')
+  })
+
+  await test.step('arrow keys lead from card to card', async () => {
+    await patiently.poll(cards).toBeGreaterThan(1)
+    await hasFocus(/./)
+    const visited = new Set([await focusedCard()])
+    for (const key of ['ArrowRight', 'ArrowDown', 'ArrowLeft', 'ArrowDown'] as const) {
+      await tv.press(key)
+      visited.add(await focusedCard())
+    }
+    visited.delete(-1)
+    expect(visited.size).toBeGreaterThan(1)
+    await picture('cards')
+  })
+
+  await test.step('a new film appears without a reload', async () => {
+    await demo.send({ media: films.withoutThumbnail(films.webm()) })
+    await shows('Sunrise')
+  })
+
+  await test.step('the film plays', async () => {
+    await tv.goto(`${demo.ready.url}/watch/${(await newestFile()).id}`)
+    await patiently.poll(async () => (await video()).time).toBeGreaterThan(0.5)
+    expect(await video()).toMatchObject({ width: 960, paused: false })
+    await hasFocus('Pause')
+    await tv.press('Enter')
+    await hasFocus('Play')
+    const { time } = await video()
+    await tv.press('ArrowRight', 'ArrowRight')
+    await patiently.poll(async () => (await video()).time).toBeGreaterThan(time + 9)
+    await patiently.poll(async () => (await newestFile()).last_pos).toBeGreaterThan(9)
+    await picture('player')
+  })
+
+  await test.step('the film gets a thumbnail', async () => {
+    await tv.press('Enter')
+    await patiently.poll(async () => (await newestFile()).thumbnail_url).not.toBeNull()
+  })
+
+  await test.step('Back leaves the player', async () => {
+    await tv.press('Back')
+    await patiently.poll(cards).toBeGreaterThan(0)
+  })
+})
