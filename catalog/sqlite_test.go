@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -139,6 +140,15 @@ func TestSQLiteFull(t *testing.T) {
 // test does not run in parallel with others, because they also use SQLite without the catalog,
 // which may create temporary files.
 func TestSQLiteNeedsNoTemporaryFile(t *testing.T) {
+	openAndDeleted := func() (names []string) { // SQLite deletes a temporary file as soon as it has opened it
+		for _, f := range must(filepath.Glob("/proc/self/fd/*"))(t) {
+			if name, err := os.Readlink(f); err == nil && strings.HasSuffix(name, " (deleted)") {
+				names = append(names, name)
+			}
+		}
+		return names
+	}
+	inherited := openAndDeleted()
 	tc := newTestCatalog(t, sqlite(t))
 	rows := must(tc.Reader().Query(`WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 20000)
 		SELECT hex(randomblob(500)) AS text FROM n ORDER BY text`))(t)
@@ -146,9 +156,8 @@ func TestSQLiteNeedsNoTemporaryFile(t *testing.T) {
 	if !rows.Next() { // SQLite has sorted all rows when it returns the first one
 		t.Fatal(rows.Err())
 	}
-	files := must(filepath.Glob("/proc/self/fd/*"))(t)
-	for _, f := range files {
-		if name, err := os.Readlink(f); err == nil && strings.HasSuffix(name, " (deleted)") { // SQLite deletes a temporary file as soon as it has opened it
+	for _, name := range openAndDeleted() {
+		if !slices.Contains(inherited, name) {
 			t.Errorf("SQLite has opened the temporary file %s", name)
 		}
 	}
