@@ -72,7 +72,11 @@ async function checkStyles() {
   })
   for (const name of (await readdir(cwd)).filter((name) => name.endsWith('.css'))) {
     const from = join(cwd, name)
-    await postcss([check]).process(await readFile(from), { from })
+    const { root } = await postcss([check]).process(await readFile(from), { from })
+    // The build replaces these by older properties, but not if their value has a variable.
+    root.walkDecls(/^(inset|(margin|padding|border)-(inline|block)$)/, (style) => {
+      if (!inSupports(style)) faults.push(`${from}: ${OLDEST} does not know "${style}"`)
+    })
   }
   return faults
 }

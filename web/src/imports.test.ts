@@ -49,9 +49,9 @@ test('no barrel files', () => {
   expect(passing).toEqual([])
 })
 
-test('nothing is kept where scripts can read it', () => {
+test('only preferences are kept where scripts can read them, and no login', () => {
   const kept = files.filter((file) =>
     /(local|session)Storage/.test(readFileSync(join(src, file), 'utf8')),
   )
-  expect(kept).toEqual([])
+  expect(kept).toEqual(['lib/preferences.ts'])
 })

@@ -5,7 +5,8 @@ import { aList } from '@/testing/fixtures'
 import { renderApp } from '@/testing/render-app'
 import { answer, server, unreachable } from '@/testing/server'
 
-vi.mock('./screens/load-watch-screen', () => ({
+vi.mock('./screens/load', async (original) => ({
+  ...(await original()),
   loadWatchScreen: () =>
     Promise.reject(new TypeError('Failed to fetch dynamically imported module: /x.js')),
 }))

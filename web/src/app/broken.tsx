@@ -6,6 +6,7 @@ import { ErrorNotice, Notice } from '@/components/ui/notice'
 import { paths } from '@/config/paths'
 import { isTransient } from '@/lib/api-error'
 import { send } from '@/lib/request'
+import { appTexts } from '@/lib/texts/common'
 
 /** A screen that broke; the others still work. */
 export function BrokenScreen({ error, reset }: ErrorComponentProps) {
@@ -32,10 +33,10 @@ export function NoScreen() {
       <Notice
         heading="h1"
         icon={<Compass size={30} />}
-        title="There is nothing at this address"
+        title={appTexts.noScreen}
         actions={
           <Link to={paths.library} className={buttonClass({ look: 'primary' })}>
-            Go to the library
+            {appTexts.toLibrary}
           </Link>
         }
       />

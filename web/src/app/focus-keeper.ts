@@ -10,12 +10,17 @@ const REMEMBERED = 100
  */
 export function startFocusKeeper(entry: () => string): () => void {
   const cards = new Map<string, string>()
+  let holder: HTMLElement | undefined
   let giveBack = () => false
 
   function onFocus({ target }: FocusEvent) {
+    if (!(target instanceof HTMLElement)) return
+    holder = target
     giveBack = keepFocus()
-    const card = target instanceof HTMLElement ? target.dataset.card : undefined
+    const { card } = target.dataset
     if (card === undefined) return
+    document.querySelector('[data-active]')?.removeAttribute('data-active')
+    target.setAttribute('data-active', '')
     cards.delete(entry())
     cards.set(entry(), card)
     for (const old of [...cards.keys()].slice(0, -REMEMBERED)) cards.delete(old)
@@ -23,10 +28,12 @@ export function startFocusKeeper(entry: () => string): () => void {
 
   function onChange() {
     if (document.activeElement !== document.body) return
+    // A person who has pressed on an empty place wants the focus nowhere, or the keyboard hidden.
+    if (holder?.isConnected && !holder.matches(':disabled')) return
     if (document.querySelector('main[aria-busy=true]') || giveBack()) return
     const all = [...document.querySelectorAll<HTMLElement>('[data-card]')]
     const remembered = all.find((one) => one.dataset.card === cards.get(entry()))
-    ;(remembered ?? firstFocus())?.focus({ preventScroll: true })
+    ;(remembered ?? firstFocus() ?? outsideScreen())?.focus({ preventScroll: true })
   }
 
   const observer = new MutationObserver(onChange)
@@ -41,4 +48,9 @@ export function startFocusKeeper(entry: () => string): () => void {
     observer.disconnect()
     document.removeEventListener('focusin', onFocus)
   }
+}
+
+/** On a screen without buttons, the focus is in the navigation, or else in the search field. */
+function outsideScreen(): HTMLElement | null {
+  return document.querySelector('[data-region=rail] [aria-current], [role=search] input')
 }

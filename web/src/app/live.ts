@@ -15,9 +15,9 @@ export function useLive() {
   useEffect(() => {
     const library = new LiveLibrary(client)
     const news: { [K in keyof LiveEvents]: (data: LiveEvents[K]) => void } = {
-      file: (event) => library.onFile(event),
-      folder: () => library.onFolder(),
-      progress: (progress) => library.onProgress(progress),
+      file: () => library.onChange(),
+      folder: () => library.onChange(),
+      progress: () => library.onChange(),
       session: () => void client.invalidateQueries({ queryKey: ['me'] }),
       resync: () => void client.invalidateQueries(),
     }

@@ -4,22 +4,26 @@ import { QueryClientProvider } from '@tanstack/react-query'
 import { RouterProvider } from '@tanstack/react-router'
 import { StrictMode } from 'react'
 import { createRoot } from 'react-dom/client'
+import { applyPreferences } from '@/lib/preferences'
 import { startFocusKeeper } from './focus-keeper'
 import { leadToLogin } from './lead-to-login'
 import { makeQueryClient } from './query-client'
 import { startRemoteControl } from './remote-control'
 import { makeRouter } from './router'
+import { keepStoredCopy } from './stored-copy'
 
 // AbortSignal.any is the newest function that the app needs: a browser that has it lacks nothing.
-if ('any' in AbortSignal) start()
+if ('any' in AbortSignal) void start()
 else
   void import('./older-browsers').then(({ addMissing }) => {
     addMissing()
-    start()
+    return start()
   })
 
-function start() {
+async function start() {
+  applyPreferences()
   const client = makeQueryClient()
+  await keepStoredCopy(client)
   const router = makeRouter()
   leadToLogin(router, client)
   startFocusKeeper(() => router.history.location.state.__TSR_key ?? '')

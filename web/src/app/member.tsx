@@ -4,12 +4,13 @@ import { useEffect } from 'react'
 import { ErrorNotice } from '@/components/ui/notice'
 import { paths } from '@/config/paths'
 import { meQuery } from '@/features/auth/api/me'
-import { LibrarySkeleton } from '@/features/library/components/library-skeleton'
+import { LibrarySkeleton } from '@/features/library/components/lists/library-skeleton'
 import { ApiError, isSignedOut } from '@/lib/api-error'
+import { appTexts } from '@/lib/texts/common'
 import { useDelayed } from '@/lib/use-delayed'
 import { useLive } from './live'
 import styles from './member.module.css'
-import { loadWatchScreen } from './screens/load-watch-screen'
+import { loadLibraryScreens, loadWatchScreen } from './screens/load'
 import { ShellFrame } from './shell'
 import { useFreshPage } from './use-fresh-page'
 
@@ -20,9 +21,9 @@ const AT_LEISURE = 1_000
 export function Member() {
   const me = useQuery(meQuery)
   const slow = useDelayed(me.isPending, 150)
-  if (me.data) return <Live />
   if (me.error instanceof ApiError && me.error.code === 'setup_needed')
     return <Navigate to={paths.setup} replace />
+  if (me.data) return <Live />
   if (me.isError)
     return isSignedOut(me.error) ? null : (
       <main>
@@ -38,7 +39,7 @@ function Waiting() {
   if (watching) return <main data-cinema />
   return (
     <ShellFrame>
-      <main className={styles.waiting}>
+      <main className={styles.waiting} aria-busy>
         <LibrarySkeleton />
       </main>
     </ShellFrame>
@@ -52,8 +53,9 @@ function Live() {
   const watching = useMatchRoute()({ to: paths.watch })
   const lost = useDelayed(!connected && !watching, 3_000)
   useEffect(() => {
-    // A film must open though the server went away after the library came.
-    const timer = setTimeout(() => void loadWatchScreen().catch(() => undefined), AT_LEISURE)
+    // The player and the library must open even if the page's node is gone by then.
+    const load = () => void Promise.allSettled([loadWatchScreen(), loadLibraryScreens()])
+    const timer = setTimeout(load, AT_LEISURE)
     return () => clearTimeout(timer)
   }, [])
   return (
@@ -62,8 +64,8 @@ function Live() {
       {lost && (
         <p role="status" className={styles.lost}>
           {refused instanceof ApiError && refused.status === 429
-            ? 'TelePlay is open in many tabs. This one shows what is new once another is closed.'
-            : 'Can’t reach TelePlay. Reconnecting…'}
+            ? appTexts.manyTabs
+            : appTexts.reconnecting}
         </p>
       )}
     </>

@@ -2,8 +2,11 @@ import { QueryClient } from '@tanstack/react-query'
 import { libraryKey } from '@/features/library/api/keys'
 import { isTransient, restOf } from '@/lib/api-error'
 
-/** A server that wants a longer rest than this is asked again when somebody presses. */
+/** A server that wants a longer rest than this is not asked again at once. */
 const PATIENCE = 5_000
+/** Events say when the library has changed, so what was read a moment ago is not read again. */
+const FRESH_FOR = 10_000
+const RETRY_EVERY = 10_000
 const AN_EVENING = 6 * 3_600_000
 
 /** Server state. Nothing waits for navigator.onLine, which knows nothing of a node on this machine. */
@@ -19,6 +22,13 @@ export function makeQueryClient(): QueryClient {
     },
   })
   // Back after a film shows the library as it was left, down to the row.
-  client.setQueryDefaults(libraryKey, { gcTime: AN_EVENING })
+  client.setQueryDefaults(libraryKey, {
+    gcTime: AN_EVENING,
+    staleTime: FRESH_FOR,
+    // A screen that could not be read recovers by itself.
+    refetchOnReconnect: true,
+    refetchInterval: ({ state }) =>
+      isTransient(state.error) && Math.max(RETRY_EVERY, restOf(state.error)),
+  })
   return client
 }

@@ -4,20 +4,28 @@ import {
   createRouter,
   lazyRouteComponent,
   notFound,
+  Outlet,
   redirect,
   type RouterHistory,
 } from '@tanstack/react-router'
-import { paths, ROOT } from '@/config/paths'
-import { parseSort, type Sort } from '@/features/library/core/sort'
-import { LibraryPage } from '@/features/library/components/library-page'
+import { Toasts } from '@/components/ui/toast'
+import { paths } from '@/config/paths'
+import { parseView } from '@/features/library/core/view'
 import { unreachable } from '@/lib/api-error'
 import { nodes } from '@/lib/nodes'
 import { BrokenScreen, NoScreen } from './broken'
 import { Member } from './member'
-import { loadWatchScreen } from './screens/load-watch-screen'
-import { Shell } from './shell'
+import { loadLibraryScreens, loadWatchScreen } from './screens/load'
 
-const root = createRootRoute({ notFoundComponent: NoScreen })
+const root = createRootRoute({
+  notFoundComponent: NoScreen,
+  component: () => (
+    <>
+      <Outlet />
+      <Toasts />
+    </>
+  ),
+})
 
 const login = createRoute({
   getParentRoute: () => root,
@@ -53,30 +61,28 @@ const member = createRoute({
   },
   component: Member,
 })
-const shell = createRoute({ getParentRoute: () => member, id: 'shell', component: Shell })
-const sorted = (search: Record<string, unknown>): { sort?: Sort } => ({
-  sort: parseSort(search.sort),
+
+type LibraryScreen = keyof Awaited<ReturnType<typeof loadLibraryScreens>>
+const libraryScreen = (name: LibraryScreen) =>
+  lazyRouteComponent(() => loadLibraryScreens().catch(away), name)
+
+const shell = createRoute({
+  getParentRoute: () => member,
+  id: 'shell',
+  validateSearch: parseView,
+  component: libraryScreen('Shell'),
 })
 
-const library = createRoute({
-  getParentRoute: () => shell,
-  path: paths.library,
-  validateSearch: sorted,
-  component: function Library() {
-    const { sort } = library.useSearch()
-    return <LibraryPage folder={ROOT} sort={sort} />
-  },
-})
+/** A screen beside the navigation. */
+function screen<Path extends string>(path: Path, name: LibraryScreen) {
+  return createRoute({ getParentRoute: () => shell, path, component: libraryScreen(name) })
+}
 
 const folder = createRoute({
   getParentRoute: () => shell,
   path: paths.folder,
-  validateSearch: sorted,
   params: { parse: ({ folderId }) => ({ folderId: parseId(folderId) }) },
-  component: function Folder() {
-    const { sort } = folder.useSearch()
-    return <LibraryPage folder={folder.useParams().folderId} sort={sort} />
-  },
+  component: libraryScreen('Folder'),
 })
 
 const watch = createRoute({
@@ -93,12 +99,26 @@ const tree = root.addChildren([
   login,
   link,
   setup,
-  member.addChildren([shell.addChildren([library, folder]), watch]),
+  member.addChildren([
+    shell.addChildren([
+      screen(paths.home, 'Home'),
+      screen(paths.library, 'Folder'),
+      screen(paths.series, 'Series'),
+      screen(paths.recent, 'Recent'),
+      screen(paths.favourites, 'Favourites'),
+      screen(paths.search, 'Search'),
+      screen(paths.trash, 'Trash'),
+      screen(paths.duplicates, 'Duplicates'),
+      screen(paths.settings, 'Settings'),
+      folder,
+    ]),
+    watch,
+  ]),
 ])
 
-/** The screens, by address. The address holds the folder, its order and the open file. */
+/** The screens, by address. The address holds the folder or the file, and how a list is shown. */
 export function makeRouter(history?: RouterHistory) {
-  const router = createRouter({
+  return createRouter({
     routeTree: tree,
     history,
     scrollRestoration: true,
@@ -106,15 +126,6 @@ export function makeRouter(history?: RouterHistory) {
     defaultErrorComponent: BrokenScreen,
     defaultNotFoundComponent: NoScreen,
   })
-  router.subscribe('onRendered', ({ fromLocation }) => focusCard(fromLocation?.pathname))
-  return router
-}
-
-/** Back from a film or a folder the focus is on its card, where it was before. */
-function focusCard(pathname = ''): void {
-  const cards = document.querySelectorAll<HTMLElement>('[data-card]')
-  const card = [...cards].find((one) => one.getAttribute('href') === pathname)
-  card?.focus({ preventScroll: true })
 }
 
 /** A part of the app that did not come: the server is away. */

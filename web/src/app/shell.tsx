@@ -1,32 +1,67 @@
-import { useQuery } from '@tanstack/react-query'
-import { Link, Outlet } from '@tanstack/react-router'
+import { Link, useMatchRoute } from '@tanstack/react-router'
+import { Clock, Heart, House, Library, Settings, Trash2 } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { Logo } from '@/components/ui/logo'
-import { paths } from '@/config/paths'
-import { meQuery } from '@/features/auth/api/me'
-import { AccountMenu } from '@/features/auth/components/account-menu'
+import { paths, ROOT } from '@/config/paths'
+import { firstFocus } from '@/lib/focus'
+import { appTexts, screenNames } from '@/lib/texts/common'
 import styles from './shell.module.css'
 
-/** The library with the bar above it. */
-export function Shell() {
-  return (
-    <ShellFrame>
-      <Outlet />
-    </ShellFrame>
-  )
+const screens = [
+  ['home', House],
+  ['library', Library],
+  ['recent', Clock],
+  ['favourites', Heart],
+  ['trash', Trash2],
+  ['settings', Settings],
+] as const
+
+interface ShellFrameProps {
+  tree?: ReactNode
+  bar?: ReactNode
+  children: ReactNode
 }
 
-export function ShellFrame({ children }: { children: ReactNode }) {
-  const me = useQuery(meQuery)
+/** The navigation at the side and the bar at the top. */
+export function ShellFrame({ tree, bar, children }: ShellFrameProps) {
+  const inFolder = useMatchRoute()({ to: paths.folder }) !== false
   return (
     <div className={styles.shell}>
-      <header className={styles.bar}>
-        <Link to={paths.library} aria-label="TelePlay, to the library" className={styles.home}>
+      <aside className={styles.rail} data-region="rail">
+        <button
+          type="button"
+          className={styles.skip}
+          data-no-arrows
+          onClick={() => firstFocus()?.focus()}
+        >
+          {appTexts.skip}
+        </button>
+        <div className={styles.logo}>
           <Logo />
-        </Link>
-        {me.data && <AccountMenu user={me.data} />}
-      </header>
-      {children}
+        </div>
+        <nav aria-label={appTexts.navigation} className={styles.screens}>
+          {screens.map(([screen, Icon]) => (
+            <Link
+              key={screen}
+              to={paths[screen]}
+              activeOptions={{ exact: true, includeSearch: false }}
+              draggable={false}
+              data-drop={screen === 'library' ? ROOT : undefined}
+              {...(screen === 'library' && inFolder && { 'aria-current': true })}
+            >
+              <Icon size={20} aria-hidden="true" />
+              <span>{screenNames[screen]}</span>
+            </Link>
+          ))}
+        </nav>
+        {tree}
+      </aside>
+      <div className={styles.content}>
+        <header className={styles.bar} data-region="bar">
+          {bar}
+        </header>
+        {children}
+      </div>
     </div>
   )
 }

@@ -1,7 +1,15 @@
 /** Where the screens are. Features link to each other by these words alone. */
 export const paths = {
-  library: '/',
+  home: '/',
+  library: '/library',
   folder: '/folder/$folderId',
+  series: '/series/$key',
+  recent: '/recent',
+  favourites: '/favourites',
+  search: '/search',
+  trash: '/trash',
+  duplicates: '/duplicates',
+  settings: '/settings',
   watch: '/watch/$fileId',
   login: '/login',
   link: '/auth',
@@ -10,3 +18,8 @@ export const paths = {
 
 /** The root of a library: the id that a folder never has. */
 export const ROOT = 0
+
+/** Returns the address of a folder. */
+export function folderPath(id: number): string {
+  return id === ROOT ? paths.library : paths.folder.replace('$folderId', String(id))
+}

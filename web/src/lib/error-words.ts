@@ -1,4 +1,5 @@
 import { ApiError } from './api-error'
+import { errorTexts } from './texts/common'
 
 /** What a person reads: what happened, what comes next, and the id that finds it in the log. */
 export interface ErrorWords {
@@ -9,41 +10,35 @@ export interface ErrorWords {
 
 /** Plain words for any failure of a call. */
 export function errorWords(error: unknown): ErrorWords {
-  if (!(error instanceof ApiError))
-    return { title: 'Something went wrong', next: 'Try again; if it stays, reload the page.' }
+  if (!(error instanceof ApiError)) return errorTexts.unknown
   return { ...words(error), requestId: error.requestId }
+}
+
+/** The same words on one line. */
+export function errorLine(error: unknown): string {
+  const { title, next } = errorWords(error)
+  return `${title}. ${next}`
 }
 
 function words(error: ApiError): ErrorWords {
   switch (error.code) {
     case 'unreachable':
-      return { title: 'Can’t reach TelePlay', next: 'Check your connection, then try again.' }
+      return errorTexts.unreachable
     case 'upstream_busy':
-      return {
-        title: 'Telegram asks us to slow down',
-        next: `Try again in ${error.retryAfter ?? 10} seconds.`,
-      }
+      return errorTexts.telegramBusy(error.retryAfter ?? 10)
     case 'upstream_timeout':
-      return { title: 'Telegram does not answer', next: 'Try again in a moment.' }
+      return errorTexts.telegramSilent
     case 'rate_limited':
     case 'slow_down':
-      return {
-        title: 'Too many requests',
-        next: `Try again in ${error.retryAfter ?? 60} seconds.`,
-      }
+      return errorTexts.tooManyRequests(error.retryAfter ?? 60)
     case 'name_taken':
-      return { title: 'There is a folder with this name already', next: 'Choose another name.' }
+      return errorTexts.nameTaken
     case 'folder_cycle':
-      return { title: 'A folder cannot go into itself', next: 'Choose another place.' }
+      return errorTexts.folderCycle
     case 'file_missing':
-      return {
-        title: 'The stored copy of this file is gone',
-        next: 'It was deleted in Telegram. Send the file to the bot again.',
-      }
+      return errorTexts.fileMissing
     case 'not_found':
-      return { title: 'It is not here any more', next: 'It may have been moved or deleted.' }
+      return errorTexts.notFound
   }
-  if (error.status >= 500)
-    return { title: 'TelePlay has a problem', next: 'Try again in a moment.' }
-  return { title: 'That did not work', next: error.detail }
+  return error.status >= 500 ? errorTexts.server : errorTexts.refused(error.detail)
 }

@@ -1,5 +1,7 @@
 // Attributes with which screens direct the focus:
 // - data-card: the link of a card. Its value names the card on its screen.
+// - data-item: the main button of a row, which gets the focus when the row beside it is gone.
+// - data-active: the card that had the focus last.
 // - data-first-focus: gets the focus when the screen opens; by default the first card does.
 // - data-no-arrows: arrow keys skip this element and everything in it.
 // - aria-busy on <main>: the screen is loading, and its first focus waits.
@@ -51,8 +53,8 @@ export function firstFocus(): HTMLElement | undefined {
  */
 export function keepFocus(): () => boolean {
   const holder = document.activeElement
-  const cards = [...document.querySelectorAll<HTMLElement>('[data-card]')]
-  const at = cards.findIndex((card) => boxOf(card).contains(holder))
+  const cards = [...document.querySelectorAll<HTMLElement>('[data-card], [data-item]')]
+  const at = cards.findIndex((card) => card.closest('li')?.contains(holder))
   const near = at < 0 ? [] : [...cards.slice(at), ...cards.slice(0, at).reverse()]
   return () =>
     [holder, ...near].some((one) => {

@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest'
-import { formatDay, formatSize, formatTime, plural, spokenTime } from './format'
+import { formatDay, formatSize, formatTime, spokenTime } from './format'
+import { count } from './texts/count'
+
+const files = { one: '# file', other: '# files' }
 
 test.each([
   [0, '0 bytes'],
@@ -27,8 +30,8 @@ test.each([
 ])('%d seconds are spoken as %s', (seconds, said) => expect(spokenTime(seconds)).toBe(said))
 
 test('counts', () => {
-  expect(plural(1, 'file')).toBe('1 file')
-  expect(plural(1200, 'file')).toBe('1,200 files')
+  expect(count(1, files)).toBe('1 file')
+  expect(count(1200, files)).toBe('1,200 files')
 })
 
 test('days', () => {

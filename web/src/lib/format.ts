@@ -1,6 +1,8 @@
+import { commonTexts } from './texts/common'
+
 /** 1_572_864 → "1.5 MB": counted in 1024s as in Telegram, and as `FormatSize` does for the bot. */
 export function formatSize(bytes: number): string {
-  if (bytes < 1024) return `${bytes} ${bytes === 1 ? 'byte' : 'bytes'}`
+  if (bytes < 1024) return commonTexts.bytes(bytes)
   const units = ['KB', 'MB', 'GB', 'TB']
   let value = bytes / 1024
   while (value >= 1023.5 && units.length > 1) {
@@ -23,27 +25,28 @@ export function formatTime(seconds: number): string {
 export function spokenTime(seconds: number): string {
   const whole = Math.max(0, Math.floor(seconds))
   const parts = [
-    [Math.floor(whole / 3600), 'hour'],
-    [Math.floor((whole % 3600) / 60), 'minute'],
-    [whole % 60, 'second'],
+    [Math.floor(whole / 3600), commonTexts.hours],
+    [Math.floor((whole % 3600) / 60), commonTexts.minutes],
+    [whole % 60, commonTexts.seconds],
   ] as const
-  const said = parts.filter(([n]) => n > 0).map(([n, word]) => plural(n, word))
-  return said.length > 0 ? said.join(' ') : '0 seconds'
+  const said = parts.filter(([n]) => n > 0).map(([n, text]) => text(n))
+  return said.length > 0 ? said.join(' ') : commonTexts.seconds(0)
 }
 
-/** "1 file", "3 files". */
-export function plural(count: number, word: string): string {
-  return `${count.toLocaleString('en')} ${word}${count === 1 ? '' : 's'}`
-}
+const dayFormat = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short' })
+const dateFormat = new Intl.DateTimeFormat('en-GB', {
+  day: 'numeric',
+  month: 'short',
+  year: 'numeric',
+})
 
 /** When it was, as people say it: "today", "yesterday", "3 May", "3 May 2024". */
 export function formatDay(time: string, now: Date): string {
   const then = new Date(time)
   const days = Math.round((midnight(now) - midnight(then)) / 86_400_000)
-  if (days === 0) return 'today'
-  if (days === 1) return 'yesterday'
-  const year = then.getFullYear() === now.getFullYear() ? undefined : 'numeric'
-  return then.toLocaleDateString('en-GB', { day: 'numeric', month: 'short', year })
+  if (days === 0) return commonTexts.today
+  if (days === 1) return commonTexts.yesterday
+  return (then.getFullYear() === now.getFullYear() ? dayFormat : dateFormat).format(then)
 }
 
 function midnight(time: Date): number {

@@ -107,10 +107,10 @@ export function aFolder(id: number, name: string, more: Partial<Folder> = {}): F
     updated_at: then,
     file_count: 0,
     total_count: 0,
+    preview_files: [],
     access: 'owner',
     owner_name: null,
     shared: false,
-    preview_files: [],
     ...more,
   }
 }

@@ -3,7 +3,7 @@ import { setupServer } from 'msw/node'
 import type { Operations } from '@/lib/api.gen'
 import type { Answer, Operation } from '@/lib/request'
 import { FakeNews } from './fake-news'
-import { aBot, aNode, aTicket, aUser, tokens } from './fixtures'
+import { aBot, aList, aNode, aTicket, aUser, tokens } from './fixtures'
 
 export const server = setupServer(
   answer('GET /api/auth/me', aUser),
@@ -11,6 +11,17 @@ export const server = setupServer(
   answer('GET /api/auth/bot-info', aBot),
   answer('GET /api/cluster', [aNode]),
   answer('GET /api/trash', { items: [], total: 0, page: 1, per_page: 1, days: 30 }),
+  answer('GET /api/folders', []),
+  answer('GET /api/files', aList([])),
+  answer('GET /api/series', []),
+  answer('GET /api/tv/browse', {
+    continue_watching: [],
+    next_up: [],
+    recent: [],
+    folders: [],
+    rev: 1,
+  }),
+  answer('POST /api/files/{id}/prepare', { message: 'Preparing.' }),
   answer('POST /api/files/{id}/ticket', aTicket),
   answer('GET /health', { status: 'healthy' }),
   http.get('/api/events', () => new FakeNews().answer),

@@ -1,6 +1,7 @@
 import '@testing-library/jest-dom/vitest'
 import { cleanup, configure } from '@testing-library/react'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, vi } from 'vitest'
+import { toasts } from '@/components/ui/toast'
 import { forgetSession, onSessionEnd } from '@/lib/session'
 import { FakeNews } from './fake-news'
 import { server } from './server'
@@ -22,13 +23,15 @@ beforeEach(() => {
   FakeNews.opened = []
   // What jsdom leaves out.
   vi.stubGlobal(
-    'IntersectionObserver',
+    'ResizeObserver',
     class {
       observe = () => undefined
       disconnect = () => undefined
     },
   )
   vi.spyOn(window, 'scrollTo').mockReturnValue()
+  Element.prototype.scrollIntoView = () => undefined
+  toasts.set([])
   const dialog = HTMLDialogElement.prototype
   dialog.showModal = function () {
     this.open = true

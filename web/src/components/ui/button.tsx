@@ -1,8 +1,9 @@
 import type { ComponentProps } from 'react'
+import { classes } from '@/lib/classes'
 import styles from './button.module.css'
 
 interface Look {
-  look?: 'primary' | 'quiet' | 'danger'
+  look?: 'primary' | 'quiet' | 'danger' | 'chosen'
   large?: boolean
 }
 
@@ -28,12 +29,12 @@ export function IconButton({
       title={label}
       {...rest}
       aria-label={label}
-      className={[styles.icon, className].filter(Boolean).join(' ')}
+      className={classes(styles.icon, className)}
     />
   )
 }
 
 /** The class of a button, for links that the router makes. */
 export function buttonClass({ look = 'quiet', large }: Look, more?: string): string {
-  return [styles.button, styles[look], large && styles.large, more].filter(Boolean).join(' ')
+  return classes(styles.button, styles[look], large && styles.large, more)
 }

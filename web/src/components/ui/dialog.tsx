@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect, useId, useRef, useState } from 'react'
+import { classes } from '@/lib/classes'
 import { keepFocus } from '@/lib/focus'
 import styles from './dialog.module.css'
 
@@ -10,13 +11,14 @@ interface DialogProps {
   children?: ReactNode
   /** Given: the content is a form, and Enter submits it. */
   onSubmit?: () => void
+  wide?: boolean
 }
 
 /**
  * A modal dialog while it is mounted. The browser's own dialog keeps the focus inside
  * and closes on Esc; afterwards the focus is where it was.
  */
-export function Dialog({ title, onClose, actions, children, onSubmit }: DialogProps) {
+export function Dialog({ title, onClose, actions, children, onSubmit, wide }: DialogProps) {
   const ref = useRef<HTMLDialogElement>(null)
   const id = useId()
   const [giveBack] = useState(keepFocus)
@@ -43,7 +45,7 @@ export function Dialog({ title, onClose, actions, children, onSubmit }: DialogPr
   return (
     <dialog
       ref={ref}
-      className={styles.dialog}
+      className={classes(styles.dialog, wide && styles.wide)}
       aria-labelledby={id}
       onCancel={(event) => {
         event.preventDefault()

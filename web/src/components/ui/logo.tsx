@@ -1,3 +1,4 @@
+import { commonTexts } from '@/lib/texts/common'
 import styles from './logo.module.css'
 import mark from './mark.svg?inline'
 
@@ -6,7 +7,7 @@ export function Logo() {
   return (
     <span className={styles.logo}>
       <img src={mark} alt="" width={30} height={30} />
-      TelePlay
+      <span>{commonTexts.product}</span>
     </span>
   )
 }

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { CircleAlert } from 'lucide-react'
 import { errorWords } from '@/lib/error-words'
+import { commonTexts } from '@/lib/texts/common'
 import { useRested } from '@/lib/use-rested'
 import { Button } from './button'
 import styles from './notice.module.css'
@@ -55,8 +56,8 @@ export function ErrorNotice({ error, heading, onRetry }: ErrorNoticeProps) {
       title={title}
       actions={
         onRetry && (
-          <Button look="primary" disabled={!rested} onClick={onRetry}>
-            Try again
+          <Button look="primary" disabled={!rested} data-first-focus onClick={onRetry}>
+            {commonTexts.tryAgain}
           </Button>
         )
       }
@@ -64,8 +65,8 @@ export function ErrorNotice({ error, heading, onRetry }: ErrorNoticeProps) {
       <p>{next}</p>
       {requestId && (
         <details className={styles.details}>
-          <summary>Details</summary>
-          Request <code>{requestId}</code>
+          <summary>{commonTexts.details}</summary>
+          {commonTexts.request} <code>{requestId}</code>
         </details>
       )}
     </Notice>

@@ -1,4 +1,5 @@
 import type { CSSProperties, ReactNode } from 'react'
+import { classes } from '@/lib/classes'
 import { usePicture } from '@/lib/use-picture'
 import styles from './poster.module.css'
 
@@ -15,7 +16,7 @@ interface PosterProps {
   sizes: string
 }
 
-/** A picture that fades in over its blurred placeholder, or over a colour of its own. */
+/** A picture that replaces its blurred placeholder, or a colour of its own. */
 export function Poster({ src, placeholder, icon, seed, sizes }: PosterProps) {
   const { url, there, failed, key, onLoad, onError } = usePicture(src)
   const sized = (url: string, width: number) => (url === src ? `${url}?w=${width}` : url)
@@ -23,15 +24,18 @@ export function Poster({ src, placeholder, icon, seed, sizes }: PosterProps) {
   return (
     <div className={styles.poster} style={hue}>
       {(src === null || failed) && <div className={styles.icon}>{icon}</div>}
-      {placeholder !== null && <img className={styles.placeholder} src={placeholder} alt="" />}
+      {placeholder !== null && !there && (
+        <img className={styles.placeholder} src={placeholder} alt="" />
+      )}
       {url !== null && !failed && (
         <img
           key={key}
-          className={there ? `${styles.picture ?? ''} ${styles.there ?? ''}` : styles.picture}
+          className={classes(styles.picture, there && styles.there)}
           src={sized(url, 640)}
           srcSet={[160, 320, 640].map((w) => `${sized(url, w)} ${w}w`).join(', ')}
           sizes={sizes}
           alt=""
+          draggable={false}
           loading="lazy"
           decoding="async"
           onLoad={onLoad}

@@ -1,4 +1,5 @@
 import { useMutation } from '@tanstack/react-query'
+import { toastError } from '@/components/ui/toast'
 import { isSignedOut } from '@/lib/api-error'
 import { call } from '@/lib/http'
 
@@ -13,5 +14,6 @@ export function useLogout(onDone: () => void) {
       }
     },
     onSuccess: onDone,
+    onError: toastError,
   })
 }

@@ -121,7 +121,7 @@ test('the bot’s link: a name, one press, in', async () => {
   expect(keys).toEqual([{ key: 'KEY', peek: true }])
   letIn()
   await user.click(button)
-  await heading('Library')
+  await heading('Home')
   expect(keys).toEqual([{ key: 'KEY', peek: true }, { key: 'KEY' }])
 })
 
@@ -143,7 +143,7 @@ test('opened inside Telegram: in, without a press', async () => {
     }),
   )
   renderApp('/auth#tgWebAppData=user%3D7%26hash%3Dab&tgWebAppVersion=8.0')
-  await heading('Library')
+  await heading('Home')
   expect(body).toEqual({ init_data: 'user=7&hash=ab' })
 })
 

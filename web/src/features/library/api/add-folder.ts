@@ -3,13 +3,13 @@ import { call } from '@/lib/http'
 import { refreshLibrary } from './keys'
 
 /** Makes a folder in another one; 0 = the root. */
-export function useAddFolder(parent: number, onDone: () => void) {
+export function useAddFolder(parent: number) {
   const client = useQueryClient()
   return useMutation({
     mutationFn: async (name: string) => {
-      await call('POST /api/folders', { body: { name, parent_id: parent } })
+      const folder = await call('POST /api/folders', { body: { name, parent_id: parent } })
       await refreshLibrary(client)
+      return folder
     },
-    onSuccess: onDone,
   })
 }

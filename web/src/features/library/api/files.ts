@@ -1,25 +1,27 @@
-import { infiniteQueryOptions } from '@tanstack/react-query'
+import { queryOptions } from '@tanstack/react-query'
 import { call } from '@/lib/http'
-import type { Sort } from '../core/sort'
-import { filesKey } from './keys'
+import type { FileQuery } from '../core/view'
+import { libraryKey } from './keys'
 
-const PAGE = 60
+export const PAGE_SIZE = 100
 
-/** The files directly in a folder, page after page; the cursor stays put while files are added. */
-export const filesQuery = (folder: number, sort: Sort) =>
-  infiniteQueryOptions({
-    queryKey: [...filesKey, folder, sort],
-    queryFn: ({ pageParam, signal }) =>
-      call('GET /api/files', {
-        query: {
-          folder_id: folder,
-          per_page: PAGE,
-          cursor: pageParam,
-          sort: sort === 'name' ? 'name' : 'created_at',
-          order: sort === 'name' ? 'asc' : 'desc',
-        },
-        signal,
-      }),
-    initialPageParam: undefined as string | undefined,
-    getNextPageParam: (page) => page.next_cursor ?? undefined,
+/** One page of a list of files; the first is 1. */
+export const filesQuery = (query: FileQuery, page = 1) =>
+  queryOptions({
+    queryKey: [...libraryKey, 'files', query, page],
+    queryFn: ({ signal }) =>
+      call('GET /api/files', { query: { per_page: PAGE_SIZE, ...query, page }, signal }),
+    // Later pages are read again, so that scrolling through a large folder does not fill the memory.
+    ...(page > 1 && { gcTime: 5 * 60_000, meta: { stored: false } }),
+    ...(query.search !== undefined && { gcTime: 30 * 60_000, meta: { stored: false } }),
+  })
+
+/** The ids of a list of files in its order: the first 10,000. */
+export const fileIdsQuery = (query: FileQuery) =>
+  queryOptions({
+    queryKey: [...libraryKey, 'ids', query],
+    queryFn: async ({ signal }) =>
+      (await call('GET /api/files', { query: { ...query, fields: 'id' }, signal })).ids ?? [],
+    gcTime: 60_000,
+    meta: { stored: false },
   })

@@ -1,9 +1,20 @@
-import { queryOptions } from '@tanstack/react-query'
+import { queryOptions, useQuery } from '@tanstack/react-query'
+import { useMemo } from 'react'
 import { call } from '@/lib/http'
+import { foldersAfter } from '../core/change'
+import { usePendingChanges } from './changes'
 import { libraryKey } from './keys'
 
-/** All folders, flat and by name: grid, breadcrumb and "Move to" are made from this one list. */
+/** All folders, flat and by name: grid, tree, breadcrumb and "Move to" are made from this one list. */
 export const foldersQuery = queryOptions({
   queryKey: [...libraryKey, 'folders'],
   queryFn: ({ signal }) => call('GET /api/folders', { query: { all: '1' }, signal }),
 })
+
+/** All folders, with the changes that are on their way. */
+export function useFolders() {
+  const query = useQuery(foldersQuery)
+  const changes = usePendingChanges()
+  const folders = useMemo(() => foldersAfter(query.data ?? [], changes), [query.data, changes])
+  return { query, folders }
+}

@@ -2,9 +2,8 @@ import type { QueryClient } from '@tanstack/react-query'
 
 /** All that the library shows starts with this key. */
 export const libraryKey = ['library'] as const
-export const filesKey = [...libraryKey, 'files'] as const
 
-/** Reads anew whatever of the library is on screen. */
+/** Reads again whatever of the library is on screen; the rest is read when it is shown next. */
 export function refreshLibrary(client: QueryClient) {
   return client.invalidateQueries({ queryKey: libraryKey })
 }

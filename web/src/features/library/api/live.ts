@@ -1,68 +1,38 @@
-import { hashKey, type QueryClient } from '@tanstack/react-query'
-import type { Schemas } from '@/lib/api.gen'
-import { type FilePages, patched, watched } from '../core/patch'
-import type { Sort } from '../core/sort'
-import { foldersQuery } from './folders'
-import { filesKey } from './keys'
+import type { QueryClient } from '@tanstack/react-query'
+import { refreshLibrary } from './keys'
 
-/** News that comes together costs one reading … */
+/** Events that come together cause one reading, and events that keep coming one a second. */
 const TOGETHER = 150
-/** … and news that goes on and on one a second. */
-const GOING_ON = 1_000
+const KEEP_COMING = 1_000
 
-/** Keeps what the library shows true by the news: patches what it can, reads again what it must. */
+/** Reads what the screen shows again when the library has changed. That is a few pages at most. */
 export class LiveLibrary {
-  private readonly old = new Set<string>()
+  private changed = false
   private timer?: ReturnType<typeof setTimeout>
-  private reading = false
 
   constructor(private readonly client: QueryClient) {}
 
-  onFile(event: Schemas['FileEvent']): void {
-    for (const [key, list] of this.lists()) {
-      const [folder, sort] = key.slice(filesKey.length) as [number, Sort]
-      const next = list && patched(list, event, folder, sort)
-      if (next) this.client.setQueryData(key, next)
-      // What is being read may have been read before this.
-      if (!next || this.client.isFetching({ queryKey: key, exact: true }))
-        this.old.add(hashKey(key))
-    }
-    // Folders show how many files they hold, and the newest.
-    this.onFolder()
-  }
-
-  onFolder(): void {
-    this.old.add(hashKey(foldersQuery.queryKey))
-    this.readSoon(TOGETHER)
-  }
-
-  onProgress(progress: Schemas['Progress']): void {
-    for (const [key, list] of this.lists())
-      if (list) this.client.setQueryData(key, watched(list, progress))
+  onChange(): void {
+    this.changed = true
+    this.timer ??= setTimeout(() => void this.read(), TOGETHER)
   }
 
   stop(): void {
     clearTimeout(this.timer)
-    this.old.clear()
+    this.changed = false
   }
 
-  private lists() {
-    return this.client.getQueriesData<FilePages>({ queryKey: filesKey })
-  }
-
-  private readSoon(ms: number): void {
-    if (this.reading || this.old.size === 0) return
-    this.timer ??= setTimeout(() => void this.read(), ms)
-  }
-
-  /** One reading after the other, so that none is broken off by the next. */
+  /** One reading after the other, so that none is cancelled by the next. */
   private async read(): Promise<void> {
-    const old = new Set(this.old)
-    this.old.clear()
-    this.reading = true
-    await this.client.invalidateQueries({ predicate: (query) => old.has(query.queryHash) })
-    this.reading = false
+    this.changed = false
+    // A first request that is under way is not repeated by this, and may be older than the change.
+    const underWay = this.client.isFetching({ predicate: ({ state }) => state.data === undefined })
+    await refreshLibrary(this.client)
     this.timer = undefined
-    this.readSoon(GOING_ON)
+    if (this.isBehind(underWay)) this.timer = setTimeout(() => void this.read(), KEEP_COMING)
+  }
+
+  private isBehind(underWay: number): boolean {
+    return this.changed || underWay > 0
   }
 }

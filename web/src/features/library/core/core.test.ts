@@ -1,53 +1,74 @@
 import { expect, test } from 'vitest'
-import { nextCard } from './grid-keys'
-import { parseSort, sortOf } from './sort'
-import { childrenOf, flatTree, pathTo } from './tree'
+import { aFile, aFolder } from '@/testing/fixtures'
+import { type Change, filesAfter, foldersAfter } from './change'
+import { recentEntries } from './home-rows'
+import { keepEnding } from './item'
+import { mayMoveTo } from './target'
+import { flatTree, pathTo } from './tree'
+import { parseView } from './view'
 
-const all = [
-  { id: 1, parent_id: null },
-  { id: 2, parent_id: 1 },
-  { id: 3, parent_id: 2 },
-  { id: 4, parent_id: null },
+const films = aFolder(1, 'Films')
+const folders = [
+  films,
+  aFolder(2, 'Old', { parent_id: 1 }),
+  aFolder(3, 'Theirs', { access: 'view' }),
+  aFolder(4, 'Ours', { access: 'add' }),
 ]
-const ids = (list?: { id: number }[]) => list?.map((folder) => folder.id)
 
-test('tree', () => {
-  expect(ids(childrenOf(all, 0))).toEqual([1, 4])
-  expect(ids(childrenOf(all, 2))).toEqual([3])
-  expect(ids(pathTo(all, 0))).toEqual([])
-  expect(ids(pathTo(all, 3))).toEqual([1, 2, 3])
-  expect(pathTo(all, 9)).toBeUndefined()
-  expect(pathTo([{ id: 1, parent_id: 1 }], 1)).toBeUndefined()
-  expect(flatTree(all).map(({ folder, depth }) => [folder.id, depth])).toEqual([
-    [1, 0],
-    [2, 1],
-    [3, 2],
-    [4, 0],
-  ])
-  expect(flatTree(all, 2).map(({ folder }) => folder.id)).toEqual([1, 4])
+test('the tree', () => {
+  expect(pathTo(folders, 2)?.map((one) => one.name)).toEqual(['Films', 'Old'])
+  expect(pathTo(folders, 9)).toBeUndefined()
+  expect(pathTo([aFolder(1, 'Loop', { parent_id: 1 })], 1)).toBeUndefined()
+  expect(flatTree(folders).map((one) => one.depth)).toEqual([0, 1, 0, 0])
 })
 
-test('sort', () => {
-  expect(sortOf(undefined, 0)).toBe('new')
-  expect(sortOf(undefined, 5)).toBe('name')
-  expect(sortOf('new', 5)).toBe('new')
-  expect(parseSort('name')).toBe('name')
-  expect(parseSort('evil')).toBeUndefined()
+test('a folder cannot move to where it is, into itself, or where nothing may be added', () => {
+  const may = mayMoveTo({ items: [{ type: 'folder', folder: films }], unloaded: [] }, folders)
+  expect([0, 1, 2, 3, 4, 9].filter(may)).toEqual([4])
 })
 
-// 0 1 2
-// 3 4
 test.each([
-  ['ArrowRight', 0, 1],
-  ['ArrowLeft', 0, undefined],
-  ['ArrowLeft', 3, 2],
-  ['ArrowDown', 1, 4],
-  ['ArrowDown', 2, 4],
-  ['ArrowDown', 3, undefined],
-  ['ArrowUp', 4, 1],
-  ['ArrowUp', 1, undefined],
-  ['Home', 4, 0],
-  ['End', 0, 4],
-  ['End', 4, undefined],
-  ['x', 0, undefined],
-])('%s from %d leads to %s', (key, from, to) => expect(nextCard(key, from, 3, 5)).toBe(to))
+  ['Film.mkv', 'Other', 'Other.mkv'],
+  ['Film.mkv', 'Other.MKV', 'Other.MKV'],
+  ['Film.mkv', 'Other.mp4', 'Other.mp4'],
+  ['Film.mkv', 'Mr.Robot', 'Mr.Robot.mkv'],
+  ['Film.mkv', 'Web 2.0', 'Web 2.0.mkv'],
+  ['Plan.dwg', 'House.dwg', 'House.dwg'],
+  ['README', 'Notes', 'Notes'],
+])('%s renamed to %s is %s', (old, typed, want) => expect(keepEnding(old, typed)).toBe(want))
+
+test('changes that are on their way apply in their order', () => {
+  const changes: Change[] = [
+    { do: 'rename', name: 'New.mp4', files: [1], folders: [] },
+    { do: 'move', to: 4, files: [1], folders: [2] },
+    { do: 'delete', files: [2], folders: [1] },
+  ]
+  expect(filesAfter([aFile(1), aFile(2), aFile(3)], changes)).toMatchObject([
+    { label: 'New', folder_id: 4 },
+    { id: 3, folder_id: null },
+  ])
+  expect(foldersAfter(folders, changes).map((one) => one.parent_id)).toEqual([4, null, null])
+})
+
+test('several new episodes are one card, and a single one stays itself', () => {
+  const series = (key: string, file_ids: number[]) => ({
+    ...{
+      key,
+      name: key,
+      episodes: 2,
+      seasons: 1,
+      watched: 0,
+      cover: aFile(1),
+      next: null,
+      file_ids,
+    },
+  })
+  const files = [1, 2, 3, 4].map((id) => aFile(id))
+  const entries = recentEntries(files, [series('A', [2, 4]), series('B', [3, 9])])
+  expect(entries.map((one) => one.title)).toEqual(['Film 1', 'A', 'Film 3'])
+})
+
+test('an address keeps what is valid', () => {
+  const view = parseView({ sort: 'toString', view: 'list', q: 1917, in: 1.5, favourite: 'no' })
+  expect(view).toEqual({ view: 'list', q: '1917' })
+})

@@ -1,25 +1,73 @@
-import { type Folder, type MediaFile } from '@/lib/media-file'
+import { folderPath, paths, ROOT } from '@/config/paths'
+import type { Schemas } from '@/lib/api.gen'
+import type { Folder, MediaFile } from '@/lib/media-file'
+
+export type Series = Schemas['Series']
 
 /** What a card stands for. */
-export type Item = { type: 'file'; file: MediaFile } | { type: 'folder'; folder: Folder }
+export type Item =
+  | { type: 'file'; file: MediaFile }
+  | { type: 'folder'; folder: Folder }
+  | { type: 'series'; series: Series }
 
-export function idOf(item: Item): number {
-  return item.type === 'file' ? item.file.id : item.folder.id
+/** An item with the title that its card shows. */
+export interface Entry {
+  key: string
+  item: Item
+  title: string
 }
 
-/** The whole name, as it is stored. */
+export const fileKey = (id: number) => `file:${id}`
+
+export function fileEntry(file: MediaFile, title = file.label): Entry {
+  return { key: fileKey(file.id), item: { type: 'file', file }, title }
+}
+
+export function folderEntry(folder: Folder): Entry {
+  return { key: `folder:${folder.id}`, item: { type: 'folder', folder }, title: folder.name }
+}
+
+export function seriesEntry(series: Series): Entry {
+  return { key: `series:${series.key}`, item: { type: 'series', series }, title: series.name }
+}
+
+/** Returns the whole name, as it is stored. */
 export function nameOf(item: Item): string {
-  return item.type === 'file' ? item.file.file_name : item.folder.name
+  if (item.type === 'file') return item.file.file_name
+  return item.type === 'folder' ? item.folder.name : item.series.name
 }
 
-/** The folder that it lies in; 0 = the root. */
-export function placeOf(item: Item): number {
-  return (item.type === 'file' ? item.file.folder_id : item.folder.parent_id) ?? 0
+/** Returns the address of the screen that shows the item. */
+export function addressOf(item: Item): string {
+  if (item.type === 'file') return paths.watch.replace('$fileId', String(item.file.id))
+  if (item.type === 'folder') return folderPath(item.folder.id)
+  return paths.series.replace('$key', encodeURIComponent(item.series.key))
+}
+
+/** Returns the folder that has the item; undefined for a series, which may be in several. */
+export function parentOf(item: Item): number | undefined {
+  if (item.type === 'series') return undefined
+  return (item.type === 'file' ? item.file.folder_id : item.folder.parent_id) ?? ROOT
+}
+
+export function isOwn(item: Item, me: number): boolean {
+  if (item.type === 'folder') return item.folder.access === 'owner'
+  return (item.type === 'file' ? item.file : item.series.cover).user_id === me
+}
+
+/** Reports whether this is a folder that somebody has shared with the person. */
+export function isReceived(item: Item): boolean {
+  return item.type === 'folder' && item.folder.access !== 'owner' && item.folder.shared
 }
 
 /** A file's new name: without an ending it keeps the old one, by which other programs know its format. */
 export function keepEnding(old: string, name: string): string {
   const endingOf = (text: string) => /.\.(?=.{1,5}$)(\d*[a-z][a-z\d]*)$/i.exec(text)?.[1]
   const ending = endingOf(old)
-  return ending === undefined || endingOf(name) !== undefined ? name : `${name}.${ending}`
+  if (ending === undefined || endingOf(name)?.toLowerCase() === ending.toLowerCase()) return name
+  return ENDINGS.test(name) ? name : `${name}.${ending}`
 }
+
+/** Endings that a person means as such. "Mr.Robot" and "Vol.II" end in words. */
+const ENDINGS =
+  /.\.(mkv|mp4|m4v|mov|webm|avi|ts|mpg|wmv|mp3|m4a|m4b|flac|ogg|opus|wav|aac|jpe?g|png|gif|webp|heic|srt|vtt|ass|txt|pdf|epub|zip|iso|bin)$/i

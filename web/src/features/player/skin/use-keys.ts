@@ -1,4 +1,5 @@
 import { useEffect, useEffectEvent } from 'react'
+import { preferences } from '@/lib/preferences'
 import { type Command, commandOf } from '../core/keymap'
 
 /** Listens for the player's keys, wherever the focus is; they rest in menus, dialogs and text. */
@@ -6,6 +7,7 @@ export function useKeys(onCommand: (command: Command) => void) {
   const onKey = useEffectEvent((event: KeyboardEvent) => {
     if (event.altKey || event.ctrlKey || event.metaKey || event.defaultPrevented) return
     if (event.target instanceof Element && takes(event.target, event.key)) return
+    if (/^\S$/.test(event.key) && preferences.get().singleKeys === 'off') return
     const command = commandOf(event.key)
     if (command === undefined) return
     event.preventDefault()

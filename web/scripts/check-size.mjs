@@ -1,0 +1,43 @@
+// Checks the size of the build in dist, as it is sent: compressed with gzip.
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { gzipSync } from 'node:zlib'
+
+const dist = join(import.meta.dirname, '../dist')
+const assets = readdirSync(join(dist, 'assets'))
+const page = readFileSync(join(dist, 'index.html'), 'utf8')
+const read = (name) => readFileSync(join(dist, 'assets', name))
+const kB = (names) => names.reduce((sum, name) => sum + gzipSync(read(name)).length, 0) / 1000
+
+const scripts = assets.filter((name) => name.endsWith('.js'))
+const entry = scripts.filter((name) => page.includes(name))
+
+/** Returns a script with all that it imports at once. */
+function withImports(name, found = new Set()) {
+  if (found.has(name)) return found
+  found.add(name)
+  for (const [, other] of String(read(name)).matchAll(
+    /(?:from|import)\s*["']\.\/([^"']+\.js)["']/g,
+  ))
+    withImports(other, found)
+  return found
+}
+
+/** Returns the scripts that a screen needs in addition to the entry. */
+function addedBy(screen) {
+  const all = withImports(scripts.find((name) => name.startsWith(screen)))
+  return [...all].filter((name) => !entry.includes(name))
+}
+
+const sizes = [
+  ['the entry', kB(entry), 150, 'kB'],
+  ['the first view of the library', kB([...entry, ...addedBy('library-screens')]), 260, 'kB'],
+  ['the player', kB(addedBy('watch-screen')), 40, 'kB'],
+  ['all styles', kB(assets.filter((name) => name.endsWith('.css'))), 20, 'kB'],
+  ['fonts', assets.filter((name) => /\.(woff2?|ttf|otf)$/.test(name)).length, 1, 'file'],
+]
+for (const [what, size, limit, unit] of sizes) {
+  const tooLarge = size > limit
+  console.log(`${what}: ${Math.ceil(size)} of ${limit} ${unit}${tooLarge ? ', too large' : ''}`)
+  if (tooLarge) process.exitCode = 1
+}

@@ -1,0 +1,148 @@
+import { Check } from 'lucide-react'
+import {
+  type KeyboardEvent,
+  type ReactNode,
+  useEffect,
+  useEffectEvent,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react'
+import { createPortal } from 'react-dom'
+import { classes } from '@/lib/classes'
+import { keepFocus } from '@/lib/focus'
+import styles from './menu.module.css'
+import { Shortcut } from './shortcut'
+
+export interface MenuItem {
+  label: string
+  icon?: ReactNode
+  danger?: boolean
+  /** Given: the items are a choice, and this one is taken or not. */
+  checked?: boolean
+  /** A line stands above this item. */
+  separated?: boolean
+  shortcut?: string
+  onSelect: () => void
+}
+
+/** The element below which a menu opens, or the point at which it opens. */
+export type Anchor = HTMLElement | { x: number; y: number }
+
+interface MenuPanelProps {
+  label: string
+  items: MenuItem[]
+  header?: ReactNode
+  anchor: Anchor
+  onClose: () => void
+}
+
+/** An open menu. Up, Down, Home and End move in it; Escape, Tab, Left and Right close it. */
+export function MenuPanel({ label, items, header, anchor, onClose }: MenuPanelProps) {
+  const panel = useRef<HTMLDivElement>(null)
+  const [giveBack] = useState(keepFocus)
+  const close = () => {
+    giveBack()
+    onClose()
+  }
+  const onPress = useEffectEvent(({ target }: Event) => {
+    const inside = [panel.current, anchor instanceof HTMLElement ? anchor : null]
+    if (!inside.some((one) => one?.contains(target as Node))) close()
+  })
+
+  useLayoutEffect(() => {
+    const element = panel.current
+    if (element === null) return
+    const follow = () => place(element, anchor)
+    follow()
+    const checked = element.querySelector<HTMLElement>('[aria-checked=true]')
+    ;(checked ?? rowsOf(element)[0])?.focus({ preventScroll: true })
+    window.addEventListener('scroll', follow, { passive: true })
+    window.addEventListener('resize', follow)
+    return () => {
+      window.removeEventListener('scroll', follow)
+      window.removeEventListener('resize', follow)
+    }
+  }, [anchor])
+
+  useEffect(() => {
+    const listener = (event: Event) => onPress(event)
+    document.addEventListener('pointerdown', listener)
+    return () => document.removeEventListener('pointerdown', listener)
+  }, [])
+
+  return createPortal(
+    <div
+      ref={panel}
+      className={styles.menu}
+      onKeyDown={(event) => onKey(event, close)}
+      onContextMenu={(event) => event.preventDefault()}
+    >
+      {header && <div className={styles.header}>{header}</div>}
+      <div role="menu" aria-label={label}>
+        {items.map((item, i) => (
+          <button
+            key={item.label}
+            type="button"
+            role={item.checked === undefined ? 'menuitem' : 'menuitemradio'}
+            aria-checked={item.checked}
+            aria-keyshortcuts={item.shortcut?.includes(' ') ? undefined : item.shortcut}
+            tabIndex={i === 0 ? 0 : -1}
+            className={classes(
+              styles.item,
+              item.danger && styles.danger,
+              item.separated && styles.separated,
+            )}
+            onClick={() => {
+              close()
+              item.onSelect()
+            }}
+          >
+            {item.icon}
+            <span className={styles.label}>{item.label}</span>
+            {item.checked && <Check size={18} />}
+            {item.shortcut !== undefined && <Shortcut keys={item.shortcut} decorative />}
+          </button>
+        ))}
+      </div>
+    </div>,
+    document.querySelector('main') ?? document.body,
+  )
+}
+
+const MARGIN = 8
+
+/** Puts the panel below its anchor, or above it if there is no room, and inside the window. */
+function place(panel: HTMLElement, anchor: Anchor): void {
+  const { offsetWidth: width, offsetHeight: height } = panel
+  const { clientWidth } = document.documentElement
+  const box =
+    anchor instanceof HTMLElement
+      ? anchor.getBoundingClientRect()
+      : { left: anchor.x, right: anchor.x, top: anchor.y, bottom: anchor.y }
+  const left = box.left + width + MARGIN > clientWidth ? box.right - width : box.left
+  const below = box.bottom + height + MARGIN <= innerHeight
+  const top = below ? box.bottom + 4 : box.top - height - 4
+  panel.style.left = `${Math.max(MARGIN, left)}px`
+  panel.style.top = `${Math.max(MARGIN, Math.min(top, innerHeight - height - MARGIN))}px`
+}
+
+function rowsOf(panel: HTMLElement): HTMLElement[] {
+  return [...panel.querySelectorAll<HTMLElement>('[role^=menuitem]')]
+}
+
+function onKey(event: KeyboardEvent<HTMLElement>, close: () => void): void {
+  const rows = rowsOf(event.currentTarget)
+  const at = rows.indexOf(document.activeElement as HTMLElement)
+  const targets: Partial<Record<string, number>> = {
+    ArrowDown: (at + 1) % rows.length,
+    ArrowUp: at - 1,
+    Home: 0,
+    End: -1,
+  }
+  const target = targets[event.key]
+  if (target !== undefined) rows.at(target)?.focus()
+  else if (/^(Escape|Tab|ArrowLeft|ArrowRight)$/.test(event.key)) close()
+  else return
+  event.preventDefault()
+}

@@ -1,0 +1,48 @@
+import type { ComponentProps, ReactNode } from 'react'
+import { commonTexts } from '@/lib/texts/common'
+import styles from './page.module.css'
+
+interface PageProps extends ComponentProps<'main'> {
+  /** The name of the screen, for the browser's tab. */
+  name: string
+  /** The content is still loading. */
+  busy?: boolean
+}
+
+/** The content of a screen beside the navigation. */
+export function Page({ name, busy = false, children, ...rest }: PageProps) {
+  return (
+    <main className={styles.page} aria-busy={busy} {...rest}>
+      <title>{commonTexts.pageTitle(name)}</title>
+      {children}
+    </main>
+  )
+}
+
+interface PageHeaderProps {
+  title: string
+  above?: ReactNode
+  below?: ReactNode
+  /** The buttons beside the title. */
+  children?: ReactNode
+}
+
+export function PageHeader({ title, above, below, children }: PageHeaderProps) {
+  return (
+    <div className={styles.header}>
+      <div className={styles.name}>
+        {above}
+        <h1 className={styles.title}>
+          <bdi>{title}</bdi>
+        </h1>
+        {below !== undefined && <div className={styles.below}>{below}</div>}
+      </div>
+      {children && <Buttons>{children}</Buttons>}
+    </div>
+  )
+}
+
+/** A row of buttons that wraps. */
+export function Buttons(props: ComponentProps<'div'>) {
+  return <div {...props} className={styles.buttons} />
+}

@@ -1,0 +1,13 @@
+import { keyCaps } from '@/lib/keys'
+import styles from './shortcut.module.css'
+
+/** The keys of a shortcut. `decorative` hides them from screen readers. */
+export function Shortcut({ keys, decorative }: { keys: string; decorative?: boolean }) {
+  return (
+    <span className={styles.keys} aria-hidden={decorative} dir="ltr">
+      {keyCaps(keys).map((cap, i) => (
+        <kbd key={i}>{cap}</kbd>
+      ))}
+    </span>
+  )
+}

@@ -1,0 +1,107 @@
+import { type QueryClient, useMutationState } from '@tanstack/react-query'
+import { isNotFound } from '@/lib/api-error'
+import { call } from '@/lib/http'
+import type { Change } from '../core/change'
+import type { Ids } from '../core/target'
+import { refreshLibrary } from './keys'
+
+const mutationKey = ['library-change']
+
+/** The server takes so many ids in one request. */
+const BATCH = 1_000
+
+/**
+ * Makes a change, and returns what it has changed, with the subtitles of the films. Screens show
+ * the change until they have read its result. If it fails, they show the earlier state at once.
+ */
+export function applyChange(client: QueryClient, change: Change): Promise<Ids> {
+  const mutationFn = async () => {
+    try {
+      const changed = await send(change)
+      await refreshLibrary(client)
+      return changed
+    } catch (error) {
+      // A part of the change may have been made.
+      void refreshLibrary(client)
+      throw error
+    }
+  }
+  return client.getMutationCache().build(client, { mutationKey, mutationFn }).execute(change)
+}
+
+/** The changes that are on their way, oldest first. */
+export function usePendingChanges(): Change[] {
+  return useMutationState({
+    filters: { mutationKey, status: 'pending' },
+    select: (mutation) => mutation.state.variables as Change,
+  })
+}
+
+async function send(change: Change): Promise<Ids> {
+  const files: number[] = []
+  // Folders go first: a name that is taken stops the change before any file has moved.
+  for (const ids of batches(change.folders)) await changeFolders(change, ids)
+  for (const ids of batches(change.files)) files.push(...(await changeFiles(change, ids)))
+  return { files, folders: change.folders }
+}
+
+async function changeFiles(change: Change, ids: number[]): Promise<number[]> {
+  const path = { id: ids[0] ?? 0 }
+  const with_subtitles = !(change.do === 'delete' && change.keepSubtitles)
+  switch (change.do) {
+    case 'move': {
+      const body = { ids, folder_id: change.to, with_subtitles }
+      return (await call('POST /api/files/batch-move', { body })).ids
+    }
+    case 'delete':
+      return (await call('POST /api/files/batch-delete', { body: { ids, with_subtitles } })).ids
+    case 'rename':
+      await call('PATCH /api/files/{id}', {
+        path,
+        body: { file_name: change.name, with_subtitles },
+      })
+      break
+    case 'mark': {
+      const { favorite, watched } = change
+      await call('POST /api/files/batch-mark', { body: { ids, favorite, watched } })
+      break
+    }
+    case 'set-position':
+      await call('PUT /api/files/{id}/progress', { path, body: { position: change.position } })
+      break
+    case 'restore':
+      await call('POST /api/trash/restore', { body: { file_ids: ids } })
+      break
+    case 'purge':
+      await call('DELETE /api/files/{id}', { path, query: { permanent: '1' } }).catch(unlessGone)
+  }
+  return ids
+}
+
+async function changeFolders(change: Change, ids: number[]): Promise<unknown> {
+  const path = { id: ids[0] ?? 0 }
+  switch (change.do) {
+    case 'move':
+      return call('POST /api/folders/batch-move', { body: { ids, folder_id: change.to } })
+    case 'delete':
+      return call('POST /api/folders/batch-delete', { body: { ids } })
+    case 'rename':
+      return call('PATCH /api/folders/{id}', { path, body: { name: change.name } })
+    case 'restore':
+      return call('POST /api/trash/restore', { body: { folder_ids: ids } })
+    case 'purge':
+      return call('DELETE /api/folders/{id}', { path, query: { permanent: '1' } }).catch(unlessGone)
+    default:
+      return undefined
+  }
+}
+
+function unlessGone(error: unknown): void {
+  if (!isNotFound(error)) throw error
+}
+
+function batches(ids: number[]): number[][] {
+  return Array.from({ length: Math.ceil(ids.length / BATCH) }, (_, i) =>
+    ids.slice(i * BATCH, (i + 1) * BATCH),
+  )
+}

@@ -1,0 +1,30 @@
+import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
+import type { Schemas } from '@/lib/api.gen'
+import { call } from '@/lib/http'
+import { refreshLibrary } from './keys'
+
+export type Share = Schemas['FolderShare']
+
+/** With whom a folder is shared, and with whom it could be. Each dialog reads it again. */
+export const sharesQuery = (id: number) =>
+  queryOptions({
+    queryKey: ['shares', id],
+    queryFn: async ({ signal }) => {
+      const [people, shares] = await Promise.all([
+        call('GET /api/people', { signal }),
+        call('GET /api/folders/{id}/shares', { path: { id }, signal }),
+      ])
+      return { people, shares }
+    },
+    gcTime: 0,
+  })
+
+export function useSetShares(id: number) {
+  const client = useQueryClient()
+  return useMutation({
+    mutationFn: async (shares: Share[]) => {
+      await call('PUT /api/folders/{id}/shares', { path: { id }, body: { shares } })
+      await refreshLibrary(client)
+    },
+  })
+}

@@ -1,0 +1,23 @@
+import { formatDay, formatSize, formatTime } from '@/lib/format'
+import { cardTexts } from '@/lib/texts/library'
+import type { Item } from '../../core/item'
+
+/** Returns what a card says below its title. A row of a list has room for more. */
+export function factsOf(item: Item, row = false): string[] {
+  if (item.type === 'folder') {
+    const { total_count, owner_name, shared } = item.folder
+    const size = total_count === 0 ? cardTexts.emptyFolder : cardTexts.files(total_count)
+    if (!shared) return [size]
+    return [size, owner_name === null ? cardTexts.shared : cardTexts.from(owner_name)]
+  }
+  if (item.type === 'series') {
+    const { seasons, episodes } = item.series
+    return [...(seasons > 1 ? [cardTexts.seasons(seasons)] : []), cardTexts.episodes(episodes)]
+  }
+  const { duration, start_at, last_pos, file_size, created_at } = item.file
+  const usual = [formatSize(file_size), formatDay(created_at, new Date())]
+  if (duration === null) return usual
+  if (start_at === 0 || last_pos === null) return row ? [formatTime(duration), ...usual] : usual
+  const left = cardTexts.left(Math.max(1, Math.round((duration - last_pos) / 60)))
+  return row ? [left, ...usual] : [left]
+}

@@ -1,0 +1,108 @@
+import { Check, Folder as FolderIcon, Heart, Tv, Users } from 'lucide-react'
+import { KindIcon } from '@/components/ui/kind-icon'
+import { Poster } from '@/components/ui/poster'
+import { classes } from '@/lib/classes'
+import { formatTime, spokenTime } from '@/lib/format'
+import { type Folder, type MediaFile, watchedPart } from '@/lib/media-file'
+import { cardTexts } from '@/lib/texts/library'
+import type { Item } from '../../core/item'
+import styles from './card.module.css'
+
+/** The picture of a card with its marks. `small` is the one in a row of a list. */
+export function CardPicture({ item, small = false }: { item: Item; small?: boolean }) {
+  if (item.type === 'folder') {
+    const Icon = item.folder.shared ? Users : FolderIcon
+    return (
+      <div className={styles.frame}>
+        <Mosaic folder={item.folder} small={small} />
+        <span className={classes(styles.badge, styles.kind)}>
+          <Icon size={15} aria-hidden="true" />
+        </span>
+      </div>
+    )
+  }
+  if (item.type === 'series') {
+    const { cover, watched, episodes } = item.series
+    return (
+      <div className={styles.frame}>
+        <FilePoster file={cover} small={small} />
+        <span className={classes(styles.badge, styles.kind)}>
+          <Tv size={15} aria-hidden="true" />
+        </span>
+        <Marks watched={watched / episodes} />
+      </div>
+    )
+  }
+  const { file } = item
+  return (
+    <div className={styles.frame}>
+      <FilePoster file={file} small={small} />
+      {file.duration !== null && !small && (
+        <span className={styles.badge}>
+          <span aria-hidden="true">{formatTime(file.duration)}</span>
+          <span className="visually-hidden">{spokenTime(file.duration)}</span>
+        </span>
+      )}
+      <Marks watched={watchedPart(file)} favourite={file.favorite} />
+    </div>
+  )
+}
+
+export function FilePoster({ file, small = false }: { file: MediaFile; small?: boolean }) {
+  return (
+    <Poster
+      src={file.thumbnail_url}
+      placeholder={file.placeholder}
+      seed={file.id}
+      icon={<KindIcon kind={file.file_type} size={small ? 20 : 34} />}
+      sizes={small ? '160px' : '(max-width: 640px) 45vw, 320px'}
+    />
+  )
+}
+
+function Mosaic({ folder, small }: { folder: Folder; small: boolean }) {
+  const pictured = folder.preview_files.filter((file) => file.thumbnail_url !== null)
+  const shown = pictured.slice(0, small ? 1 : 4)
+  if (shown.length === 0) {
+    const icon = <FolderIcon size={small ? 20 : 36} strokeWidth={1.5} aria-hidden="true" />
+    return <Poster src={null} placeholder={null} seed={folder.id} icon={icon} sizes="320px" />
+  }
+  return (
+    <div className={styles.mosaic}>
+      {shown.map((file) => (
+        <FilePoster key={file.id} file={file} small={small || shown.length > 2} />
+      ))}
+    </div>
+  )
+}
+
+/** `watched` is from 0 to 1. */
+function Marks({ watched = 0, favourite }: { watched?: number; favourite?: boolean }) {
+  const percent = Math.round(watched * 100)
+  return (
+    <>
+      <span className={styles.marks}>
+        {favourite && (
+          <span role="img" aria-label={cardTexts.favourite}>
+            <Heart size={14} fill="currentColor" aria-hidden="true" />
+          </span>
+        )}
+        {watched === 1 && (
+          <span role="img" aria-label={cardTexts.watched}>
+            <Check size={14} strokeWidth={3} aria-hidden="true" />
+          </span>
+        )}
+      </span>
+      {watched > 0 && watched < 1 && (
+        <div
+          role="progressbar"
+          aria-label={cardTexts.watched}
+          aria-valuenow={percent}
+          className={styles.progress}
+        >
+          <span style={{ width: `${percent}%` }} />
+        </div>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,66 @@
+import { Link } from '@tanstack/react-router'
+import { ChevronLeft, ChevronRight } from 'lucide-react'
+import { useId, useRef, useState } from 'react'
+import { buttonClass, IconButton } from '@/components/ui/button'
+import type { paths } from '@/config/paths'
+import { homeTexts } from '@/lib/texts/library'
+import type { Entry } from '../../core/item'
+import { Card } from './card'
+import styles from './card-row.module.css'
+
+interface CardRowProps {
+  title: string
+  entries: Entry[]
+  /** The screen that shows all of them. */
+  all?: (typeof paths)['recent' | 'library' | 'favourites']
+}
+
+/** A row of cards that scrolls sideways. An empty one is not shown. */
+export function CardRow({ title, entries, all }: CardRowProps) {
+  const id = useId()
+  const list = useRef<HTMLUListElement>(null)
+  const [active, setActive] = useState(0)
+  if (entries.length === 0) return null
+  const scroll = (pages: number) =>
+    list.current?.scrollBy({ left: pages * 0.8 * list.current.clientWidth, behavior: 'smooth' })
+
+  return (
+    <section aria-labelledby={id}>
+      {/* Up and Down lead from row to row. The navigation leads to the same screens. */}
+      <div className={styles.header} data-no-arrows>
+        <h2 id={id}>{title}</h2>
+        {entries.length > 4 && (
+          <span className={styles.scrollers} dir="ltr">
+            <IconButton label={homeTexts.scrollLeft} tabIndex={-1} onClick={() => scroll(-1)}>
+              <ChevronLeft size={20} aria-hidden="true" />
+            </IconButton>
+            <IconButton label={homeTexts.scrollRight} tabIndex={-1} onClick={() => scroll(1)}>
+              <ChevronRight size={20} aria-hidden="true" />
+            </IconButton>
+          </span>
+        )}
+        {all && (
+          <Link to={all} aria-label={homeTexts.allOf(title)} className={buttonClass({})}>
+            {homeTexts.all}
+          </Link>
+        )}
+      </div>
+      <ul
+        ref={list}
+        className={styles.cards}
+        onFocus={({ target }) => setActive(Number(target.closest('li')?.dataset.index ?? 0))}
+      >
+        {entries.map((entry, i) => (
+          <Card
+            key={entry.key}
+            name={`${title} ${entry.key}`}
+            entry={entry}
+            index={i}
+            count={entries.length}
+            active={i === Math.min(active, entries.length - 1)}
+          />
+        ))}
+      </ul>
+    </section>
+  )
+}

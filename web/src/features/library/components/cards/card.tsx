@@ -1,0 +1,176 @@
+import { Check, Ellipsis, GripVertical } from 'lucide-react'
+import { type CSSProperties, memo, type MouseEvent } from 'react'
+import { IconButton } from '@/components/ui/button'
+import { classes } from '@/lib/classes'
+import { cardTexts } from '@/lib/texts/library'
+import { markWords } from '@/lib/words'
+import { prepareSoon } from '../../api/prepare'
+import { addressOf, type Entry, isOwn, nameOf } from '../../core/item'
+import { dragByKeys } from '../tools/drag-and-drop'
+import { useTools } from '../tools/tools'
+import { factsOf } from './card-facts'
+import { CardPicture } from './card-picture'
+import styles from './card.module.css'
+import { useLongPress } from './use-long-press'
+
+interface CardProps {
+  entry: Entry
+  /** Names the card on its screen, if the same item is in several rows. */
+  name?: string
+  /** Its place in its list, from 0, and the length of the list. */
+  index: number
+  count: number
+  /** Tab stops at one card of a list. */
+  active: boolean
+  /** The card is a row of a list. */
+  row?: boolean
+  /** The words of a search, which are marked in the title. */
+  words?: string[]
+  x?: number
+  y?: number
+  /** Given: the card can be selected. While anything is selected, a press selects and does not open. */
+  onSelect?: (index: number, range: boolean) => void
+  selected?: boolean
+  selecting?: boolean
+}
+
+/** A file, a folder or a series. */
+export const Card = memo(function Card(props: CardProps) {
+  const { entry, index, count, active, row, words, x, y, onSelect, selected, selecting } = props
+  const { item, title } = entry
+  const tools = useTools()
+  const name = nameOf(item)
+  const movable = onSelect !== undefined && isOwn(item, tools.me)
+  const tabIndex = active ? 0 : -1
+  const file = item.type === 'file' ? item.file : undefined
+
+  const openMenu = (anchor: HTMLElement | { x: number; y: number }) =>
+    tools.menu.set({ situation: tools.situationAt(entry), anchor })
+  const longPress = useLongPress({
+    byTouch: (card) => (onSelect ? onSelect(index, false) : openMenu(card)),
+    byKey: openMenu,
+  })
+
+  function onClick(event: MouseEvent) {
+    const withKey = event.ctrlKey || event.metaKey || event.shiftKey
+    // Where nothing can be selected, the browser opens a new tab or window.
+    if (withKey && !onSelect) return
+    event.preventDefault()
+    if (onSelect && (withKey || selecting)) onSelect(index, event.shiftKey)
+    else tools.go(addressOf(item))
+  }
+
+  const place: CSSProperties | undefined = y === undefined ? y : { top: y, marginInlineStart: x }
+  return (
+    <li
+      ref={(element) => {
+        if (element) tools.cards.set(element, entry)
+      }}
+      className={classes(styles.card, row ? styles.row : styles.tile)}
+      style={place}
+      aria-posinset={index + 1}
+      aria-setsize={count}
+      data-index={index}
+      data-selected={selected === true || undefined}
+      data-selecting={selecting === true || undefined}
+      data-drop={item.type === 'folder' ? item.folder.id : undefined}
+      draggable={movable}
+      onDragStart={(event) => {
+        // A finger that stays on a card selects it.
+        if (longPress.isTouch()) {
+          event.preventDefault()
+          return
+        }
+        event.dataTransfer.setData('text/plain', name)
+        event.dataTransfer.effectAllowed = 'move'
+        tools.dragged.set({ target: tools.situationAt(entry).target, byKeys: false })
+      }}
+      onContextMenu={(event) => {
+        event.preventDefault()
+        if (longPress.isTouch()) return
+        event.currentTarget.querySelector('a')?.focus({ preventScroll: true })
+        openMenu({ x: event.clientX, y: event.clientY })
+      }}
+      onMouseEnter={() => prepareSoon(file)}
+      onMouseLeave={() => prepareSoon(undefined)}
+    >
+      <CardPicture item={item} small={row} />
+      <div className={styles.text}>
+        <a
+          href={addressOf(item)}
+          className={styles.link}
+          title={name}
+          tabIndex={tabIndex}
+          draggable={false}
+          data-card={props.name ?? entry.key}
+          onClick={onClick}
+          onFocus={() => prepareSoon(file)}
+          onBlur={() => prepareSoon(undefined)}
+          {...longPress.handlers}
+        >
+          <bdi>
+            {words
+              ? markWords(title, words).map(({ text, marked }, i) =>
+                  marked ? <mark key={i}>{text}</mark> : text,
+                )
+              : title}
+          </bdi>
+        </a>
+        <p className={styles.facts}>{factsOf(item, row).join(' · ')}</p>
+      </div>
+      <div className={styles.buttons} data-no-arrows>
+        {onSelect && (
+          <button
+            type="button"
+            role="checkbox"
+            aria-checked={selected === true}
+            aria-label={cardTexts.select(name)}
+            className={styles.select}
+            tabIndex={tabIndex}
+            onClick={(event) => onSelect(index, event.shiftKey)}
+          >
+            {selected && <Check size={16} strokeWidth={3} aria-hidden="true" />}
+          </button>
+        )}
+        {movable && active && (
+          <IconButton
+            label={cardTexts.drag(name)}
+            className={styles.grip}
+            onClick={() => dragByKeys(tools, tools.situationAt(entry).target)}
+          >
+            <GripVertical size={18} aria-hidden="true" />
+          </IconButton>
+        )}
+        <IconButton
+          label={cardTexts.actions(name)}
+          className={styles.menu}
+          aria-haspopup="menu"
+          tabIndex={tabIndex}
+          onClick={({ currentTarget }) =>
+            tools.menu.get()?.anchor === currentTarget
+              ? tools.menu.set(undefined)
+              : openMenu(currentTarget)
+          }
+        >
+          <Ellipsis size={20} aria-hidden="true" />
+        </IconButton>
+      </div>
+    </li>
+  )
+})
+
+/** The place of a card whose page is still loading. It can have the focus. */
+export function LoadingCard({ index, row, x, y }: Pick<CardProps, 'index' | 'row' | 'x' | 'y'>) {
+  return (
+    <li
+      className={classes(styles.card, row ? styles.row : styles.tile)}
+      style={{ top: y, marginInlineStart: x }}
+      data-index={index}
+    >
+      <div className={classes(styles.frame, styles.loading)} />
+      <span className={styles.link} tabIndex={-1} data-card="">
+        <span className="visually-hidden">{cardTexts.loading}</span>
+      </span>
+    </li>
+  )
+}

@@ -1,0 +1,35 @@
+import { Button } from '@/components/ui/button'
+import { Dialog } from '@/components/ui/dialog'
+import { commonTexts } from '@/lib/texts/common'
+import styles from './dialogs.module.css'
+
+interface ConfirmDialogProps {
+  title: string
+  text: string
+  confirm: string
+  danger?: boolean
+  /** Missing while it is not known yet what would be confirmed. */
+  onConfirm?: () => void
+  onClose: () => void
+}
+
+/** Asks before something is done. Cancel has the first focus. */
+export function ConfirmDialog(props: ConfirmDialogProps) {
+  const { title, text, confirm, danger, onConfirm, onClose } = props
+  return (
+    <Dialog
+      title={title}
+      onClose={onClose}
+      actions={
+        <>
+          <Button onClick={onClose}>{commonTexts.cancel}</Button>
+          <Button look={danger ? 'danger' : 'primary'} disabled={!onConfirm} onClick={onConfirm}>
+            {confirm}
+          </Button>
+        </>
+      }
+    >
+      <p className={styles.text}>{text}</p>
+    </Dialog>
+  )
+}

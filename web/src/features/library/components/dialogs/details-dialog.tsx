@@ -1,0 +1,45 @@
+import { Button } from '@/components/ui/button'
+import { Dialog } from '@/components/ui/dialog'
+import { ROOT } from '@/config/paths'
+import { formatDay, formatSize, formatTime } from '@/lib/format'
+import type { MediaFile } from '@/lib/media-file'
+import { commonTexts } from '@/lib/texts/common'
+import { dialogTexts } from '@/lib/texts/library'
+import { useFolders } from '../../api/folders'
+import { fullName } from '../../core/folder-name'
+import styles from './dialogs.module.css'
+
+export function DetailsDialog({ file, onClose }: { file: MediaFile; onClose: () => void }) {
+  const { folders } = useFolders()
+  const texts = dialogTexts.facts
+  const facts = [
+    [texts.name, file.file_name],
+    [texts.folder, fullName(folders, file.folder_id ?? ROOT)],
+    [texts.size, formatSize(file.file_size)],
+    [texts.length, file.duration === null ? null : formatTime(file.duration)],
+    [texts.picture, file.width && file.height ? `${file.width} × ${file.height}` : null],
+    [texts.type, file.mime_type],
+    [texts.added, formatDay(file.created_at, new Date())],
+  ] as const
+  return (
+    <Dialog
+      title={file.label}
+      onClose={onClose}
+      actions={<Button onClick={onClose}>{commonTexts.close}</Button>}
+    >
+      <dl className={styles.facts}>
+        {facts.map(
+          ([name, value]) =>
+            value !== null && (
+              <div key={name}>
+                <dt>{name}</dt>
+                <dd>
+                  <bdi>{value}</bdi>
+                </dd>
+              </div>
+            ),
+        )}
+      </dl>
+    </Dialog>
+  )
+}

@@ -1,0 +1,78 @@
+import { Folder, FolderPlus, Library, Users } from 'lucide-react'
+import { type ReactNode, useState } from 'react'
+import { ROOT } from '@/config/paths'
+import { dialogTexts as texts } from '@/lib/texts/library'
+import { fold, hasWords, wordsOf } from '@/lib/words'
+import { useFolders } from '../../api/folders'
+import { fullName } from '../../core/folder-name'
+import { flatTree } from '../../core/tree'
+import { type Pick, PickDialog } from './pick-dialog'
+
+interface FolderPickerProps {
+  title: string
+  rootName: string
+  /** Reports whether a folder can be chosen; by default all can. */
+  allowed?: (id: number) => boolean
+  current?: number
+  error?: string
+  actions?: ReactNode
+  onPick: (id: number) => void
+  /** Given: a folder with the typed name can be created. */
+  onCreate?: (name: string) => void
+  onClose: () => void
+}
+
+const MOST = 100
+
+/** Chooses a folder from the tree, or by typing words of its name. */
+export function FolderPicker(props: FolderPickerProps) {
+  const { rootName, allowed = () => true, current, onPick, onCreate, ...rest } = props
+  const { folders } = useFolders()
+  const [typed, setTyped] = useState('')
+  const name = typed.trim()
+  const words = wordsOf(name)
+
+  const pickOf = (id: number, text: string, icon: ReactNode, depth = 0): Pick => ({
+    key: String(id),
+    text,
+    icon,
+    depth,
+    note: id === current && texts.currentFolder,
+    onPick: allowed(id) ? () => onPick(id) : undefined,
+  })
+  const tree = flatTree(folders).filter(({ folder }) => hasWords(folder.name, words))
+  const picks = tree.slice(0, MOST).map(({ folder, depth }) => {
+    const Icon = folder.access === 'owner' ? Folder : Users
+    const icon = <Icon size={18} aria-hidden="true" />
+    return name === ''
+      ? pickOf(folder.id, folder.name, icon, depth + 1)
+      : pickOf(folder.id, fullName(folders, folder.id), icon)
+  })
+  // A folder with exactly the typed name comes first, so that Enter chooses it.
+  const exact = tree.findIndex(({ folder }) => fold(folder.name) === fold(name))
+  if (exact > 0) picks.unshift(...picks.splice(exact, 1))
+  if (hasWords(rootName, words))
+    picks.splice(
+      exact < 0 ? 0 : 1,
+      0,
+      pickOf(ROOT, rootName, <Library size={18} aria-hidden="true" />),
+    )
+  if (onCreate && name !== '')
+    picks.push({
+      key: 'new',
+      text: texts.createNamed(name),
+      icon: <FolderPlus size={18} aria-hidden="true" />,
+      onPick: () => onCreate(name),
+    })
+
+  return (
+    <PickDialog
+      {...rest}
+      label={texts.findFolder}
+      typed={typed}
+      onType={setTyped}
+      picks={picks}
+      footnote={tree.length > MOST ? texts.moreFolders(tree.length - MOST) : undefined}
+    />
+  )
+}

@@ -1,0 +1,45 @@
+import { Button } from '@/components/ui/button'
+import { optionsOf } from '@/components/ui/choice'
+import { Dialog } from '@/components/ui/dialog'
+import { Shortcut } from '@/components/ui/shortcut'
+import { commonTexts } from '@/lib/texts/common'
+import { commandTexts as texts } from '@/lib/texts/library'
+import { commands } from '../../core/commands'
+import styles from './dialogs.module.css'
+
+/** Lists all commands that have keys. */
+export function HelpDialog({ onClose }: { onClose: () => void }) {
+  return (
+    <Dialog
+      wide
+      title={texts.help}
+      onClose={onClose}
+      actions={<Button onClick={onClose}>{commonTexts.close}</Button>}
+    >
+      <p className={styles.text}>{texts.listKeys}</p>
+      <div className={styles.help}>
+        {optionsOf(texts.groups).map(({ value: group, text }) => (
+          // A remote scrolls by moving the focus from group to group.
+          <section key={group} aria-label={text} tabIndex={0}>
+            <h3>{text}</h3>
+            <dl>
+              {commands
+                .filter((command) => command.group === group && command.keys)
+                .map(({ id, label, keys = [] }) => (
+                  <div key={id}>
+                    <dt>{label}</dt>
+                    {keys.map((one, i) => (
+                      <dd key={one}>
+                        {i > 0 && <span className={styles.or}>{texts.or}</span>}
+                        <Shortcut keys={one} />
+                      </dd>
+                    ))}
+                  </div>
+                ))}
+            </dl>
+          </section>
+        ))}
+      </div>
+    </Dialog>
+  )
+}

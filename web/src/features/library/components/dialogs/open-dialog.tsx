@@ -1,0 +1,81 @@
+import { useStore } from '@/lib/store'
+import { commandTexts, dialogTexts as texts } from '@/lib/texts/library'
+import { useAddFolder } from '../../api/add-folder'
+import { nameOf } from '../../core/item'
+import { describe } from '../../core/target'
+import { useTools } from '../tools/tools'
+import { CommandPalette } from './command-palette'
+import { ConfirmDialog } from './confirm-dialog'
+import { DeleteDialog } from './delete-dialog'
+import { DetailsDialog } from './details-dialog'
+import { HelpDialog } from './help-dialog'
+import { MoveDialog } from './move-dialog'
+import { NameDialog } from './name-dialog'
+import { ShareDialog } from './share-dialog'
+
+/** The dialog that is open, if any. */
+export function OpenDialog() {
+  const tools = useTools()
+  const question = useStore(tools.question)
+  const onClose = () => tools.ask(undefined)
+  switch (question?.ask) {
+    case undefined:
+      return null
+    case 'rename':
+      return (
+        <NameDialog
+          title={question.item.type === 'file' ? texts.renameFile : texts.renameFolder}
+          submit={texts.rename}
+          name={nameOf(question.item)}
+          hasEnding={question.item.type === 'file'}
+          onClose={onClose}
+          onSubmit={(name) => {
+            onClose()
+            tools.rename(question.item, name)
+          }}
+        />
+      )
+    case 'give': {
+      const { target, to } = question
+      const owner = to.owner_name ?? ''
+      return (
+        <ConfirmDialog
+          title={texts.giveTitle(describe(target), owner)}
+          text={texts.giveText(to.name, owner)}
+          confirm={texts.move}
+          onClose={onClose}
+          onConfirm={() => tools.move(target, to.id, true)}
+        />
+      )
+    }
+    case 'move':
+      return <MoveDialog target={question.target} onClose={onClose} />
+    case 'delete':
+      return <DeleteDialog target={question.target} onClose={onClose} />
+    case 'new-folder':
+      return <NewFolderDialog parent={question.parent} onClose={onClose} />
+    case 'share':
+      return <ShareDialog folder={question.folder} onClose={onClose} />
+    case 'details':
+      return <DetailsDialog file={question.file} onClose={onClose} />
+    case 'palette':
+      return <CommandPalette situation={question.situation} onClose={onClose} />
+    case 'help':
+      return <HelpDialog onClose={onClose} />
+  }
+}
+
+function NewFolderDialog({ parent, onClose }: { parent: number; onClose: () => void }) {
+  const add = useAddFolder(parent)
+  return (
+    <NameDialog
+      title={commandTexts.newFolder}
+      submit={texts.create}
+      name=""
+      busy={add.isPending}
+      error={add.error}
+      onSubmit={(name) => add.mutate(name, { onSuccess: onClose })}
+      onClose={onClose}
+    />
+  )
+}

@@ -1,0 +1,127 @@
+import {
+  type CSSProperties,
+  type KeyboardEvent,
+  useCallback,
+  useEffect,
+  useLayoutEffect,
+  useRef,
+} from 'react'
+import type { Preferences } from '@/lib/preferences'
+import { listTexts } from '@/lib/texts/library'
+import type { Entry } from '../../core/item'
+import { nextCard, placeOf } from '../../core/layout'
+import { Card, LoadingCard } from '../cards/card'
+import styles from './card-list.module.css'
+import { useActiveCard } from './use-active-card'
+import { useLayout } from './use-layout'
+import { useMarquee } from './use-marquee'
+import type { Selection } from './use-selection'
+import { useTypeAhead } from './use-type-ahead'
+
+interface CardListProps {
+  /** undefined = this card is not loaded. */
+  entries: (Entry | undefined)[]
+  look: Pick<Preferences, 'view' | 'density'>
+  words?: string[]
+  selection: Selection
+  /** Says which places are needed: the first and the last drawn card, and the active one. */
+  onWanted: (places: number[]) => void
+  /** Returns the place of the first card whose folded title starts like this. */
+  find: (start: string) => Promise<number | undefined>
+}
+
+const mirrored: Partial<Record<string, string>> = {
+  ArrowLeft: 'ArrowRight',
+  ArrowRight: 'ArrowLeft',
+}
+
+/** A grid or a list of any length. Only the cards in and near the window are in the page. */
+export function CardList({ entries, look, words, selection, onWanted, find }: CardListProps) {
+  const list = useRef<HTMLUListElement>(null)
+  const count = entries.length
+  const { layout, first, end } = useLayout(list, look)
+  const active = useActiveCard(list, entries)
+  const marquee = useMarquee(list, layout, count, selection)
+  const typeAhead = useTypeAhead(find, active.focus)
+  const last = Math.min(end, count) - 1
+  useEffect(() => onWanted([first, last, active.index]), [onWanted, first, last, active.index])
+
+  // Cards are drawn again only when their own properties change, so this function stays the same.
+  const latest = useRef({ selection, from: active.index })
+  useLayoutEffect(() => {
+    latest.current = { selection, from: active.index }
+  })
+  const onSelect = useCallback((index: number, range: boolean) => {
+    if (range) latest.current.selection.extend(index, latest.current.from)
+    else latest.current.selection.toggle(index)
+  }, [])
+
+  function onKeyDown(event: KeyboardEvent) {
+    if (event.defaultPrevented) return
+    if (typeAhead(event)) {
+      event.preventDefault()
+      return
+    }
+    if (event.altKey || event.ctrlKey || event.metaKey) return
+    const key = document.dir === 'rtl' ? (mirrored[event.key] ?? event.key) : event.key
+    const pageRows = Math.max(1, Math.floor(innerHeight / layout.stepY) - 1)
+    const next = nextCard(key, active.index, { columns: layout.columns, count, pageRows })
+    if (next === undefined) return
+    event.preventDefault()
+    if (event.shiftKey) selection.extend(next, active.index)
+    else selection.dropAnchor()
+    active.focus(next)
+  }
+
+  const places = Array.from({ length: Math.max(0, last + 1 - first) }, (_, i) => first + i)
+  if (active.index < first) places.unshift(active.index)
+  else if (active.index > last) places.push(active.index)
+  const size = {
+    height: Math.ceil(count / layout.columns) * layout.stepY,
+    '--card-width': `${layout.width}px`,
+    '--card-height': `${layout.height}px`,
+  } as CSSProperties
+
+  return (
+    <div className={styles.area}>
+      <ul
+        ref={list}
+        aria-label={listTexts.items}
+        className={styles.list}
+        style={size}
+        onKeyDown={onKeyDown}
+        onFocus={({ target }) => active.activate(Number(target.closest('li')?.dataset.index))}
+        onBlur={({ relatedTarget, currentTarget }) => {
+          if (relatedTarget && !currentTarget.contains(relatedTarget)) active.release()
+        }}
+      >
+        {places.map((index) => {
+          const entry = entries[index]
+          const place = { index, row: look.view === 'list', ...placeOf(layout, index) }
+          return entry ? (
+            <Card
+              key={entry.key}
+              {...{ entry, count, words, onSelect, ...place }}
+              active={index === active.index}
+              selected={selection.selected.has(entry.key)}
+              selecting={selection.selected.size > 0}
+            />
+          ) : (
+            <LoadingCard key={index} {...place} />
+          )
+        })}
+      </ul>
+      {marquee && (
+        <div
+          className={styles.marquee}
+          style={{
+            left: marquee.left,
+            top: marquee.top,
+            width: marquee.right - marquee.left,
+            height: marquee.bottom - marquee.top,
+          }}
+        />
+      )}
+    </div>
+  )
+}

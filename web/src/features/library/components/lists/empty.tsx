@@ -1,0 +1,68 @@
+import { useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
+import { FolderOpen, FolderX, ListFilter, Popcorn, Send } from 'lucide-react'
+import { buttonClass, ButtonLink } from '@/components/ui/button'
+import { Notice } from '@/components/ui/notice'
+import { Page } from '@/components/ui/page'
+import { paths } from '@/config/paths'
+import type { Folder } from '@/lib/media-file'
+import { appTexts } from '@/lib/texts/common'
+import { emptyTexts as texts } from '@/lib/texts/library'
+import { botInfoQuery } from '../../api/bot-info'
+
+/** Says that a folder is empty, and how something gets there. Without a folder: the whole library. */
+export function EmptyFolder({ folder }: { folder?: Folder }) {
+  const bot = useQuery(botInfoQuery).data
+  const name = bot ? `@${bot.username}` : texts.theBot
+  if (folder?.access === 'view')
+    return (
+      <Notice icon={<FolderOpen size={30} />} title={texts.folder}>
+        {texts.ownerAdds(folder.owner_name ?? '')}
+      </Notice>
+    )
+  return (
+    <Notice
+      icon={folder ? <FolderOpen size={30} /> : <Popcorn size={30} />}
+      title={folder ? texts.folder : texts.library}
+      actions={
+        bot && (
+          <ButtonLink
+            look="primary"
+            href={`https://t.me/${bot.username}`}
+            target="_blank"
+            rel="noreferrer"
+          >
+            <Send size={18} aria-hidden="true" />
+            <span>{texts.openBot(name)}</span>
+          </ButtonLink>
+        )
+      }
+    >
+      {folder ? texts.sendAndMove(name) : texts.sendFirst(name)}
+    </Notice>
+  )
+}
+
+export function NothingMatches() {
+  return <Notice icon={<ListFilter size={30} />} title={texts.filtered} />
+}
+
+/** The screen of a folder or a series that is no longer there. */
+export function GonePage({ title, hint }: { title: string; hint: string }) {
+  return (
+    <Page name={title}>
+      <Notice
+        heading="h1"
+        icon={<FolderX size={30} />}
+        title={title}
+        actions={
+          <Link to={paths.library} className={buttonClass({ look: 'primary' })}>
+            {appTexts.toLibrary}
+          </Link>
+        }
+      >
+        {hint}
+      </Notice>
+    </Page>
+  )
+}

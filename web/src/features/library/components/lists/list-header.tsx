@@ -1,0 +1,149 @@
+import { ArrowDownUp, Heart, LayoutGrid, List, ListFilter } from 'lucide-react'
+import { type ReactNode, useState } from 'react'
+import { Button } from '@/components/ui/button'
+import { optionsOf } from '@/components/ui/choice'
+import { Menu } from '@/components/ui/menu'
+import type { MenuItem } from '@/components/ui/menu-panel'
+import { Buttons, PageHeader } from '@/components/ui/page'
+import { listTexts as texts } from '@/lib/texts/library'
+import { isFiltered, noFilters, type Sort } from '../../core/view'
+import { useView } from './use-view'
+
+function choiceItems<T extends string>(
+  names: Record<T, string>,
+  chosen: T | undefined,
+  choose: (value: T) => void,
+): MenuItem[] {
+  return optionsOf(names).map(({ value, text }) => ({
+    label: text,
+    checked: value === chosen,
+    onSelect: () => choose(value),
+  }))
+}
+
+interface ListHeaderProps {
+  title: string
+  above?: ReactNode
+  below: ReactNode
+  usualSort: Sort
+  /** More buttons, after those for the view. */
+  children?: ReactNode
+  /** Given: the filters are always shown, with this one among them. */
+  moreFilters?: ReactNode
+  withoutFavourites?: boolean
+}
+
+/** The title of a list, with the buttons for its order, its filters and its look. */
+export function ListHeader(props: ListHeaderProps) {
+  const { title, above, below, usualSort, children, moreFilters, withoutFavourites } = props
+  const { view, changeView } = useView()
+  const [opened, setOpened] = useState(false)
+  const filtering = opened || isFiltered(view)
+  const sort = view.sort ?? usualSort
+  return (
+    <>
+      <PageHeader {...{ title, above, below }}>
+        <Menu
+          look="quiet"
+          label={texts.sort(texts.sorts[sort])}
+          items={choiceItems(texts.sorts, sort, (next) => changeView({ sort: next }))}
+        >
+          <ArrowDownUp size={16} aria-hidden="true" />
+          <span>{texts.sorts[sort]}</span>
+        </Menu>
+        {moreFilters === undefined && (
+          <Button
+            aria-label={texts.filter}
+            aria-expanded={filtering}
+            onClick={() => {
+              if (filtering) changeView(noFilters)
+              setOpened(!filtering)
+            }}
+          >
+            <ListFilter size={16} aria-hidden="true" />
+            <span className="not-on-phones">{texts.filter}</span>
+          </Button>
+        )}
+        <LookMenu />
+        {children}
+      </PageHeader>
+      {(filtering || moreFilters !== undefined) && (
+        <Filters withoutFavourites={withoutFavourites} onUse={() => setOpened(true)}>
+          {moreFilters}
+        </Filters>
+      )}
+    </>
+  )
+}
+
+/** Chooses between grid and list, and their density. */
+export function LookMenu() {
+  const { look, changeView } = useView()
+  const densities = choiceItems(texts.densities, look.density, (density) => changeView({ density }))
+  const Icon = look.view === 'grid' ? LayoutGrid : List
+  return (
+    <Menu
+      look="quiet"
+      label={texts.view}
+      items={[
+        ...choiceItems(texts.views, look.view, (view) => changeView({ view })),
+        ...densities.map((item, i) => ({ ...item, separated: i === 0 })),
+      ]}
+    >
+      <Icon size={18} aria-hidden="true" />
+    </Menu>
+  )
+}
+
+interface FiltersProps {
+  withoutFavourites?: boolean
+  onUse: () => void
+  children: ReactNode
+}
+
+function Filters({ withoutFavourites, onUse, children }: FiltersProps) {
+  const { view, changeView } = useView()
+
+  function filter<T extends string>(
+    key: 'type' | 'watched' | 'size',
+    any: string,
+    names: Record<T, string>,
+    chosen: T | undefined,
+  ) {
+    const choose = (value: T | undefined) => changeView({ [key]: value })
+    return (
+      <Menu
+        look={chosen ? 'chosen' : 'quiet'}
+        label={chosen ? texts.chosen(texts[key], names[chosen]) : texts[key]}
+        items={[
+          { label: any, checked: chosen === undefined, onSelect: () => choose(undefined) },
+          ...choiceItems(names, chosen, choose),
+        ]}
+      >
+        <span>{chosen ? names[chosen] : texts[key]}</span>
+      </Menu>
+    )
+  }
+
+  return (
+    <Buttons role="group" aria-label={texts.filters} onFocus={onUse}>
+      {filter('type', texts.anyType, texts.types, view.type)}
+      {children}
+      {filter('watched', texts.anyWatched, texts.watchedStates, view.watched)}
+      {filter('size', texts.anySize, texts.sizes, view.size)}
+      {!withoutFavourites && (
+        <Button
+          look={view.favourite ? 'chosen' : 'quiet'}
+          aria-pressed={view.favourite === true}
+          onClick={() => changeView({ favourite: view.favourite ? undefined : true })}
+        >
+          <Heart size={16} aria-hidden="true" />
+          <span>{texts.favourites}</span>
+        </Button>
+      )}
+      {isFiltered(view) && (
+        <Button onClick={() => changeView(noFilters)}>{texts.clearFilters}</Button>
+      )}
+    </Buttons>
+  )
+}

@@ -1,0 +1,126 @@
+import { hashKey, useQueryClient } from '@tanstack/react-query'
+import { type ComponentProps, type ReactNode, useEffect, useMemo, useState } from 'react'
+import { Page } from '@/components/ui/page'
+import { listTexts } from '@/lib/texts/library'
+import { fold } from '@/lib/words'
+import { fileIdsQuery, filesQuery } from '../../api/files'
+import type { Entry } from '../../core/item'
+import type { FileQuery } from '../../core/view'
+import { useTools } from '../tools/tools'
+import { CardList } from './card-list'
+import { Loaded, type Source } from './loaded'
+import { SelectionBar } from './selection-bar'
+import { useFileEntries } from './use-file-entries'
+import { useSelection } from './use-selection'
+import { useView } from './use-view'
+
+interface ListPageProps extends Pick<ComponentProps<'main'>, 'onClickCapture'> {
+  name: string
+  /** Draws what stands above the list. `count` is the number of items in words, once it is known. */
+  header: (count: string) => ReactNode
+  /** The queries that `leading` and `query` are made from. */
+  sources: Source[]
+  /** The cards before the files. Like `query`, it must stay the same object while it is unchanged. */
+  leading: Entry[]
+  query?: FileQuery
+  /** The folder whose content this is. */
+  folder?: number
+  /** Names the part of `leading` that is shown. Another part starts without a selection. */
+  part?: number
+  words?: string[]
+  /** Stands in the place of a list without items. */
+  empty: ReactNode
+}
+
+/** A screen with one list: first the `leading` cards, then the files of a query. */
+export function ListPage(props: ListPageProps) {
+  const { name, header, sources, leading, query, folder, part, words, empty, onClickCapture } =
+    props
+  const { look } = useView()
+  const queryKey = hashKey([query, part])
+  const [wanted, setWanted] = useState<number[]>([])
+  const places = wanted.map((place) => place - leading.length)
+  const files = useFileEntries(query, places, look.view === 'list')
+
+  const ready = sources.every((source) => source.data !== undefined)
+  const fresh = useMemo(
+    () => (ready && files.entries ? [...leading, ...files.entries] : undefined),
+    [ready, leading, files.entries],
+  )
+  // While another order or search is loading, the last list stays on the screen.
+  const [last, setLast] = useState({ entries: fresh, queryKey })
+  if (fresh && fresh !== last.entries) setLast({ entries: fresh, queryKey })
+  const entries = fresh ?? (files.error || last.entries?.length === 0 ? undefined : last.entries)
+  const all = [...sources, { data: entries, error: files.error }]
+
+  return (
+    <Page
+      name={name}
+      busy={fresh === undefined && all.every((source) => source.error === null)}
+      onClickCapture={onClickCapture}
+    >
+      {header(entries?.length ? listTexts.count(entries.length) : '')}
+      <Loaded sources={all}>
+        <Items
+          key={last.queryKey}
+          {...{ query, folder, words, empty }}
+          entries={entries ?? leading}
+          leading={leading.length}
+          onWanted={setWanted}
+        />
+      </Loaded>
+    </Page>
+  )
+}
+
+interface ItemsProps extends Pick<ListPageProps, 'query' | 'folder' | 'words' | 'empty'> {
+  entries: (Entry | undefined)[]
+  leading: number
+  onWanted: (places: number[]) => void
+}
+
+function Items({ entries, leading, query, folder, words, empty, onWanted }: ItemsProps) {
+  const client = useQueryClient()
+  const tools = useTools()
+  const { look, changeView } = useView()
+
+  async function idsByPlace(): Promise<(number | undefined)[]> {
+    const ids = query ? await client.query(fileIdsQuery(query)) : []
+    return [...Array<undefined>(leading).fill(undefined), ...ids]
+  }
+
+  /** Looks in the pages from the first on, and then asks the server. */
+  async function find(start: string): Promise<number | undefined> {
+    const starts = (title: string) => fold(title).startsWith(start)
+    const place = entries.findIndex((entry) => entry === undefined || starts(entry.title))
+    if (place < 0 || query === undefined || entries[place]) return place < 0 ? undefined : place
+    const search = [query.search, start].join(' ')
+    const { files } = await client.query(filesQuery({ ...query, search }))
+    const file = files.find((one) => starts(one.label) || starts(one.file_name))
+    const found = file ? (await idsByPlace()).indexOf(file.id) : -1
+    return found < 0 ? undefined : found
+  }
+
+  const selection = useSelection(entries, idsByPlace, folder)
+  useEffect(() => {
+    tools.list.set({
+      folder,
+      selection: selection.target,
+      selecting: selection.waiting,
+      isSelected: (entry) => selection.selected.has(entry.key),
+      toggle: (entry) => selection.toggle(entries.findIndex((one) => one?.key === entry.key)),
+      selectAll: selection.all,
+      selectNone: selection.none,
+      show: (view) => changeView({ view }),
+    })
+  })
+  useEffect(() => () => tools.list.set(undefined), [tools])
+
+  if (entries.length === 0) return empty
+  return (
+    <>
+      <CardList {...{ entries, look, words, selection, onWanted, find }} />
+      <SelectionBar />
+    </>
+  )
+}

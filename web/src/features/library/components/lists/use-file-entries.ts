@@ -1,0 +1,70 @@
+import { useQueries, type UseQueryResult } from '@tanstack/react-query'
+import { useMemo } from 'react'
+import type { Schemas } from '@/lib/api.gen'
+import { cardTitles } from '@/lib/media-file'
+import { useDebounced } from '@/lib/use-debounced'
+import { usePendingChanges } from '../../api/changes'
+import { filesQuery, PAGE_SIZE } from '../../api/files'
+import { fileAfter } from '../../core/change'
+import { type Entry, fileEntry } from '../../core/item'
+import { type FileQuery, stillMatches } from '../../core/view'
+
+/** Pages that are scrolled past in less than so many ms are not read. */
+const PASSING = 80
+
+type Page = Schemas['FileList']
+
+const combine = (results: UseQueryResult<Page>[]) => ({
+  pages: results.map((result) => result.data),
+  error: results.find((result) => result.isError)?.error ?? null,
+})
+
+/**
+ * A list of files with an entry for each place. Only the first page and those with the `wanted`
+ * places are read; the other entries are undefined. `entries` is undefined until the first page is
+ * there. With `byFileName` the titles are the file names.
+ */
+export function useFileEntries(
+  query: FileQuery | undefined,
+  wanted: number[],
+  byFileName: boolean,
+) {
+  const pageOf = (place: number) => Math.floor(Math.max(0, place) / PAGE_SIZE) + 1
+  const numbers = [...new Set([1, ...wanted.map(pageOf)])].sort((a, b) => a - b)
+  const settled = useDebounced(numbers.join(), PASSING).split(',').map(Number)
+  const { pages, error } = useQueries({
+    queries: query
+      ? numbers.map((page) => ({ ...filesQuery(query, page), enabled: settled.includes(page) }))
+      : [],
+    combine,
+  })
+  const changes = usePendingChanges()
+
+  const entries = useMemo(() => {
+    if (query === undefined) return []
+    if (pages[0] === undefined) return undefined
+    const places = new Map<number, number>()
+    const leaving = new Set<number>()
+    const files = pages.flatMap((page) =>
+      (page?.files ?? []).flatMap((stored, i) => {
+        // Two pages that were read at different times may have the same file.
+        if (page === undefined || places.has(stored.id)) return []
+        const place = (page.page - 1) * PAGE_SIZE + i
+        places.set(stored.id, place)
+        const file = fileAfter(stored, changes)
+        if (file === stored || (file && stillMatches(file, query))) return file
+        leaving.add(place)
+        return []
+      }),
+    )
+    const titles = byFileName ? files.map((file) => file.file_name) : cardTitles(files)
+    const all = Array<Entry | undefined>(pages[0].total).fill(undefined)
+    files.forEach((file, i) => {
+      const place = places.get(file.id) ?? 0
+      if (place < all.length) all[place] = fileEntry(file, titles[i])
+    })
+    return leaving.size > 0 ? all.filter((_, place) => !leaving.has(place)) : all
+  }, [query, pages, changes, byFileName])
+
+  return { entries, error }
+}

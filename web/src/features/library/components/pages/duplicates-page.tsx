@@ -1,0 +1,86 @@
+import { useQuery } from '@tanstack/react-query'
+import { CopyCheck, File } from 'lucide-react'
+import { Button } from '@/components/ui/button'
+import { Notice } from '@/components/ui/notice'
+import { Page, PageHeader } from '@/components/ui/page'
+import { ROOT } from '@/config/paths'
+import { formatDay, formatSize } from '@/lib/format'
+import type { MediaFile } from '@/lib/media-file'
+import { screenNames } from '@/lib/texts/common'
+import { duplicateTexts as texts } from '@/lib/texts/library'
+import { usePendingChanges } from '../../api/changes'
+import { duplicatesQuery } from '../../api/duplicates'
+import { useFolders } from '../../api/folders'
+import { filesAfter } from '../../core/change'
+import { fullName } from '../../core/folder-name'
+import { isLoading, Loaded } from '../lists/loaded'
+import { useTools } from '../tools/tools'
+import styles from './rows.module.css'
+
+/** Groups of files that are the same document in Telegram. One of each can be kept. */
+export function DuplicatesPage() {
+  const tools = useTools()
+  const duplicates = useQuery(duplicatesQuery)
+  const { query: allFolders, folders } = useFolders()
+  const changes = usePendingChanges()
+  const sources = [duplicates, allFolders]
+  const groups = (duplicates.data ?? [])
+    .map(({ files }) => filesAfter(files, changes))
+    .filter((files) => files.length > 1)
+
+  const remove = (files: MediaFile[]) =>
+    tools.remove({
+      items: files.map((file) => ({ type: 'file', file })),
+      unloaded: [],
+      keepSubtitles: true,
+    })
+
+  return (
+    <Page name={screenNames.duplicates} busy={isLoading(sources)}>
+      <PageHeader title={screenNames.duplicates} below={groups.length > 0 ? texts.explained : ''}>
+        {groups.length > 1 && (
+          <Button onClick={() => remove(groups.flatMap((files) => files.slice(1)))}>
+            {texts.keepOldest}
+          </Button>
+        )}
+      </PageHeader>
+      <Loaded sources={sources}>
+        {groups.length === 0 && (
+          <Notice icon={<CopyCheck size={30} />} title={texts.none}>
+            {texts.noneHint}
+          </Notice>
+        )}
+        {groups.map((files) => (
+          <section key={files[0]?.id} className={styles.group}>
+            <h2>
+              <bdi>{files[0]?.label}</bdi>
+              <small>{`${texts.copies(files.length)} · ${formatSize(files[0]?.file_size ?? 0)}`}</small>
+            </h2>
+            <ul className={styles.rows}>
+              {files.map((file) => {
+                const folder = fullName(folders, file.folder_id ?? ROOT)
+                return (
+                  <li key={file.id} className={styles.row}>
+                    <File size={22} strokeWidth={1.6} aria-hidden="true" />
+                    <div className={styles.text}>
+                      <bdi>{file.file_name}</bdi>
+                      <p>{`${folder} · ${formatDay(file.created_at, new Date())}`}</p>
+                    </div>
+                    <Button
+                      data-item
+                      data-first-focus
+                      aria-label={texts.keepNamed(file.file_name, folder)}
+                      onClick={() => remove(files.filter((other) => other !== file))}
+                    >
+                      {texts.keep}
+                    </Button>
+                  </li>
+                )
+              })}
+            </ul>
+          </section>
+        ))}
+      </Loaded>
+    </Page>
+  )
+}

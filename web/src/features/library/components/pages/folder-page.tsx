@@ -1,0 +1,122 @@
+import { useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
+import { ChevronRight, FolderPlus, Tv, Users } from 'lucide-react'
+import { useMemo } from 'react'
+import { Button, buttonClass } from '@/components/ui/button'
+import { paths, ROOT } from '@/config/paths'
+import type { Folder } from '@/lib/media-file'
+import { screenNames } from '@/lib/texts/common'
+import { cardTexts, commandTexts, emptyTexts, listTexts, seriesTexts } from '@/lib/texts/library'
+import { usePendingChanges } from '../../api/changes'
+import { useFolders } from '../../api/folders'
+import { seriesListQuery } from '../../api/series'
+import { seriesAfter } from '../../core/change'
+import { folderEntry, seriesEntry } from '../../core/item'
+import { childrenOf, pathTo } from '../../core/tree'
+import { type FileQuery, isFiltered, queryOf } from '../../core/view'
+import { EmptyFolder, GonePage, NothingMatches } from '../lists/empty'
+import { ListHeader } from '../lists/list-header'
+import { ListPage } from '../lists/list-page'
+import { useStable } from '../lists/use-stable'
+import { useView } from '../lists/use-view'
+import { useTools } from '../tools/tools'
+import styles from './folder-page.module.css'
+
+/** What a folder has: its folders, its series and its files. 0 = the root. */
+export function FolderPage({ id }: { id: number }) {
+  const tools = useTools()
+  const { view, look } = useView()
+  const { query: foldersQuery, folders } = useFolders()
+  const series = useQuery(seriesListQuery(id))
+  const changes = usePendingChanges()
+  const path = pathTo(folders, id)
+  const folder = path?.at(-1)
+  const filtered = isFiltered(view)
+  // New files arrive in the root. A folder is usually in the order of its names.
+  const usualSort = id === ROOT ? 'new' : 'name'
+
+  // The folder of one series shows its episodes. A list shows files, to sort them out.
+  const onlySeries = id !== ROOT && series.data?.length === 1 ? series.data[0] : undefined
+  const grouped = !filtered && look.view === 'grid' && onlySeries === undefined
+  const query = useStable<FileQuery>({
+    ...queryOf(view, usualSort),
+    folder_id: id,
+    hide_episodes: grouped ? '1' : undefined,
+  })
+  const leading = useMemo(
+    () => [
+      ...(filtered ? [] : childrenOf(folders, id).map(folderEntry)),
+      ...(grouped ? seriesAfter(series.data ?? [], changes, id).map(seriesEntry) : []),
+    ],
+    [filtered, folders, id, grouped, series.data, changes],
+  )
+
+  // A folder that was made a moment ago may not be in the list yet.
+  if (foldersQuery.data && path === undefined && !foldersQuery.isFetching)
+    return <GonePage title={emptyTexts.folderGone} hint={emptyTexts.folderGoneHint} />
+
+  const name = folder?.name ?? screenNames.library
+  const share = folder?.shared ? cardTexts.shared : commandTexts.share
+  const owner = folder?.owner_name ? cardTexts.from(folder.owner_name) : ''
+  return (
+    <ListPage
+      {...{ name, leading, query }}
+      folder={id}
+      sources={[foldersQuery, series]}
+      empty={filtered ? <NothingMatches /> : <EmptyFolder folder={folder} />}
+      header={(count) => (
+        <ListHeader
+          title={name}
+          above={path && folder && <Breadcrumb above={path.slice(0, -1)} />}
+          below={[count, owner].filter(Boolean).join(' · ')}
+          usualSort={usualSort}
+        >
+          {onlySeries && (
+            <Link to={paths.series} params={{ key: onlySeries.key }} className={buttonClass({})}>
+              <Tv size={18} aria-hidden="true" />
+              <span>{seriesTexts.open}</span>
+            </Link>
+          )}
+          {folder?.access === 'owner' && (
+            <Button aria-label={share} onClick={() => tools.ask({ ask: 'share', folder })}>
+              <Users size={18} aria-hidden="true" />
+              <span className="not-on-phones">{share}</span>
+            </Button>
+          )}
+          {folder?.access !== 'view' && (
+            <Button
+              aria-label={commandTexts.newFolder}
+              onClick={() => tools.ask({ ask: 'new-folder', parent: id })}
+            >
+              <FolderPlus size={18} aria-hidden="true" />
+              <span className="not-on-phones">{commandTexts.newFolder}</span>
+            </Button>
+          )}
+        </ListHeader>
+      )}
+    />
+  )
+}
+
+/** The way back up. Each part takes what is dropped on it. */
+function Breadcrumb({ above }: { above: Folder[] }) {
+  return (
+    <nav aria-label={listTexts.breadcrumb}>
+      <ol className={styles.crumbs}>
+        <li>
+          <Link to={paths.library} data-drop={ROOT}>
+            {screenNames.library}
+          </Link>
+        </li>
+        {above.map((folder) => (
+          <li key={folder.id}>
+            <ChevronRight size={15} aria-hidden="true" />
+            <Link to={paths.folder} params={{ folderId: folder.id }} data-drop={folder.id}>
+              <bdi>{folder.name}</bdi>
+            </Link>
+          </li>
+        ))}
+      </ol>
+    </nav>
+  )
+}

@@ -1,0 +1,137 @@
+import { keepPreviousData, useQuery, useQueryClient } from '@tanstack/react-query'
+import { File, Folder, RotateCcw, Trash2 } from 'lucide-react'
+import { useState } from 'react'
+import { Button, IconButton } from '@/components/ui/button'
+import { Notice } from '@/components/ui/notice'
+import { Buttons, Page, PageHeader } from '@/components/ui/page'
+import { toastError } from '@/components/ui/toast'
+import type { Schemas } from '@/lib/api.gen'
+import { formatDay, formatSize } from '@/lib/format'
+import { screenNames } from '@/lib/texts/common'
+import { cardTexts, dialogTexts, toastTexts, trashTexts as texts } from '@/lib/texts/library'
+import { usePendingChanges } from '../../api/changes'
+import { emptyTrash, trashQuery } from '../../api/trash'
+import type { Ids } from '../../core/target'
+import { ConfirmDialog } from '../dialogs/confirm-dialog'
+import { isLoading, Loaded } from '../lists/loaded'
+import { useTools } from '../tools/tools'
+import styles from './rows.module.css'
+
+type Trashed = Schemas['Trashed']
+
+const idsOf = ({ file_id, folder_id }: Trashed): Ids =>
+  file_id === null ? { files: [], folders: [folder_id ?? 0] } : { files: [file_id], folders: [] }
+
+/** Deleted files and folders, which can be restored or deleted for good. */
+export function TrashPage() {
+  const client = useQueryClient()
+  const tools = useTools()
+  const [page, setPage] = useState(1)
+  const trash = useQuery({ ...trashQuery(page), placeholderData: keepPreviousData })
+  const [asked, setAsked] = useState<Trashed | 'all'>()
+  const leaving = usePendingChanges().filter((one) => one.do === 'restore' || one.do === 'purge')
+  const { items: all = [], total = 0, per_page = 1, days } = trash.data ?? {}
+  const pages = Math.max(1, Math.ceil(total / per_page))
+  if (trash.data && page > pages) setPage(pages)
+  const items = all.filter(({ file_id, folder_id }) =>
+    leaving.every(({ files, folders }) =>
+      file_id === null ? !folders.includes(folder_id ?? 0) : !files.includes(file_id),
+    ),
+  )
+
+  const restore = (one: Trashed) =>
+    tools.change(
+      { do: 'restore', ...idsOf(one) },
+      toastTexts.restored(dialogTexts.quoted(one.name)),
+    )
+  const close = () => setAsked(undefined)
+
+  return (
+    <Page name={screenNames.trash} busy={isLoading([trash])}>
+      <PageHeader
+        title={screenNames.trash}
+        below={days === undefined ? '' : days > 0 ? texts.kept(days) : texts.off}
+      >
+        {total > 0 && (
+          <Button look="danger" onClick={() => setAsked('all')}>
+            {texts.emptyIt}
+          </Button>
+        )}
+      </PageHeader>
+      <Loaded sources={[trash]}>
+        {items.length === 0 ? (
+          <Notice icon={<Trash2 size={30} />} title={texts.empty} />
+        ) : (
+          <ul className={styles.rows}>
+            {items.map((one) => (
+              <Row
+                key={`${one.file_id ?? ''}:${one.folder_id ?? ''}`}
+                trashed={one}
+                onRestore={() => restore(one)}
+                onDelete={() => setAsked(one)}
+              />
+            ))}
+          </ul>
+        )}
+        <Buttons>
+          {page > 1 && <Button onClick={() => setPage(page - 1)}>{texts.previous}</Button>}
+          {page < pages && <Button onClick={() => setPage(page + 1)}>{texts.next}</Button>}
+        </Buttons>
+      </Loaded>
+      {asked && (
+        <ConfirmDialog
+          title={
+            asked === 'all'
+              ? texts.emptyTitle
+              : dialogTexts.deleteTitle(dialogTexts.quoted(asked.name))
+          }
+          text={asked === 'all' ? texts.emptyText : dialogTexts.goesForGood(asked.files)}
+          confirm={dialogTexts.forGood}
+          danger
+          onClose={close}
+          onConfirm={() => {
+            close()
+            if (asked === 'all') emptyTrash(client).catch(toastError)
+            else tools.change({ do: 'purge', ...idsOf(asked) })
+          }}
+        />
+      )}
+    </Page>
+  )
+}
+
+interface RowProps {
+  trashed: Trashed
+  onRestore: () => void
+  onDelete: () => void
+}
+
+function Row({ trashed, onRestore, onDelete }: RowProps) {
+  const { name, file_id, files, size, trashed_at, owner_name } = trashed
+  const Icon = file_id === null ? Folder : File
+  const day = formatDay(trashed_at, new Date())
+  // A folder of another person was only taken off this person's list.
+  const facts =
+    owner_name === null
+      ? [formatSize(size), texts.deletedOn(day)]
+      : [cardTexts.from(owner_name), texts.removedOn(day)]
+  if (file_id === null) facts.unshift(cardTexts.files(files))
+  return (
+    <li className={styles.row}>
+      <Icon size={22} strokeWidth={1.6} aria-hidden="true" />
+      <div className={styles.text}>
+        <bdi>{name}</bdi>
+        <p>{facts.join(' · ')}</p>
+      </div>
+      <Button aria-label={texts.restoreNamed(name)} data-item data-first-focus onClick={onRestore}>
+        <RotateCcw size={16} aria-hidden="true" />
+        <span>{texts.restore}</span>
+      </Button>
+      {owner_name === null && (
+        <IconButton label={texts.deleteNamed(name)} onClick={onDelete}>
+          <Trash2 size={18} aria-hidden="true" />
+        </IconButton>
+      )}
+    </li>
+  )
+}

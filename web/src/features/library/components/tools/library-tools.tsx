@@ -1,0 +1,78 @@
+import { useQuery, useQueryClient } from '@tanstack/react-query'
+import { useRouter } from '@tanstack/react-router'
+import { type ReactNode, useEffect, useMemo } from 'react'
+import { MenuPanel } from '@/components/ui/menu-panel'
+import { useStore } from '@/lib/store'
+import { cardTexts, listTexts } from '@/lib/texts/library'
+import { foldersQuery } from '../../api/folders'
+import { trashDaysQuery } from '../../api/trash'
+import { available } from '../../core/commands'
+import { nameOf } from '../../core/item'
+import { describe, onlyItem } from '../../core/target'
+import { OpenDialog } from '../dialogs/open-dialog'
+import { listenForDrops } from './drag-and-drop'
+import styles from './library-tools.module.css'
+import { menuItemsOf } from './menu-items'
+import { listenForShortcuts } from './shortcuts'
+import { Tools, ToolsContext, useTools } from './tools'
+
+/** Gives the screens inside their commands, with shortcuts, menus, dialogs and dragging. */
+export function LibraryTools({ me, children }: { me: number; children: ReactNode }) {
+  const client = useQueryClient()
+  const { history } = useRouter()
+  const tools = useMemo(
+    () => new Tools(client, me, (address) => history.push(address)),
+    [client, me, history],
+  )
+  // Commands read these from the cache.
+  useQuery({ ...foldersQuery, notifyOnChangeProps: [] })
+  useQuery({ ...trashDaysQuery, notifyOnChangeProps: [] })
+
+  useEffect(() => {
+    const left = new AbortController()
+    listenForShortcuts(tools, left.signal)
+    listenForDrops(tools, left.signal)
+    const unsubscribe = history.subscribe(() => {
+      for (const open of [tools.question, tools.menu, tools.dragged]) open.set(undefined)
+    })
+    return () => {
+      left.abort()
+      unsubscribe()
+    }
+  }, [tools, history])
+
+  return (
+    <ToolsContext value={tools}>
+      {children}
+      <OpenMenu />
+      <OpenDialog />
+      <DragHint />
+    </ToolsContext>
+  )
+}
+
+function OpenMenu() {
+  const { menu } = useTools()
+  const open = useStore(menu)
+  if (open?.situation.target === undefined) return null
+  const item = onlyItem(open.situation.target)
+  return (
+    <MenuPanel
+      label={cardTexts.actions(item ? nameOf(item) : describe(open.situation.target))}
+      items={menuItemsOf(available(open.situation).filter((one) => one.group === 'item'))}
+      anchor={open.anchor}
+      onClose={() => menu.set(undefined)}
+    />
+  )
+}
+
+function DragHint() {
+  const dragged = useStore(useTools().dragged)
+  return (
+    <div aria-live="assertive">
+      {dragged?.byKeys && (
+        <p className={styles.hint}>{listTexts.dragging(describe(dragged.target))}</p>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,169 @@
+import type { QueryClient } from '@tanstack/react-query'
+import { createContext, use } from 'react'
+import type { Anchor } from '@/components/ui/menu-panel'
+import { runToast, toast, toastError, toasts } from '@/components/ui/toast'
+import { copyText } from '@/lib/copy-text'
+import { download } from '@/lib/download'
+import type { Folder, MediaFile } from '@/lib/media-file'
+import { Store } from '@/lib/store'
+import { screenNames } from '@/lib/texts/common'
+import { dialogTexts, toastTexts } from '@/lib/texts/library'
+import { applyChange } from '../../api/changes'
+import { foldersQuery } from '../../api/folders'
+import { trashDaysQuery } from '../../api/trash'
+import type { Change } from '../../core/change'
+import type { Actions, List, Situation } from '../../core/command'
+import { type Entry, isReceived, type Item, keepEnding } from '../../core/item'
+import type { Question } from '../../core/question'
+import { describe, type Ids, idsOf, onlyFile, originOf, type Target } from '../../core/target'
+import { folderById } from '../../core/tree'
+
+/** Does what people ask for on any screen of the library, and knows which dialog or menu is open. */
+export class Tools implements Actions {
+  readonly question = new Store<Question | undefined>(undefined)
+  readonly menu = new Store<{ situation: Situation; anchor: Anchor } | undefined>(undefined)
+  readonly dragged = new Store<{ target: Target; byKeys: boolean } | undefined>(undefined)
+  readonly list = new Store<List | undefined>(undefined)
+  /** The entries of the cards that are on the screen. */
+  readonly cards = new WeakMap<Element, Entry>()
+  /** The newest change that can be undone, while it is on its way; and whether it is to be undone. */
+  private unanswered?: { undo: boolean }
+
+  constructor(
+    private readonly client: QueryClient,
+    readonly me: number,
+    readonly go: (address: string) => void,
+  ) {}
+
+  get folders(): Folder[] {
+    return this.client.getQueryData(foldersQuery.queryKey) ?? []
+  }
+
+  /** Returns the situation of a press on a card: it counts for the selection if the card is in it. */
+  situationAt(entry: Entry): Situation & { target: Target } {
+    const list = this.list.get()
+    const selection = list?.isSelected(entry) ? list.selection : undefined
+    return { ...this.situation(), entry, target: selection ?? this.targetOf(entry) }
+  }
+
+  /** Returns the situation of a key: it counts for the selection, or else for the focused card. */
+  situation(): Situation {
+    const list = this.list.get()
+    const card = document.activeElement?.closest('li')
+    const entry = card ? this.cards.get(card) : undefined
+    const undoable = toasts.get().filter((one) => one.action)
+    const last = undoable.at(-1)
+    const { unanswered } = this
+    return {
+      actions: this,
+      me: this.me,
+      entry,
+      target: list?.selecting ? undefined : (list?.selection ?? (entry && this.targetOf(entry))),
+      list,
+      folder: folderById(this.folders, list?.folder),
+      undo: unanswered ? () => (unanswered.undo = true) : last && (() => runToast(last)),
+    }
+  }
+
+  private targetOf(entry: Entry): Target {
+    return { items: [entry.item], unloaded: [], folder: this.list.get()?.folder }
+  }
+
+  readonly ask = (question: Question | undefined): void => this.question.set(question)
+
+  readonly focusSearch = (): void => {
+    const field = document.querySelector<HTMLInputElement>('[role=search] input')
+    field?.focus()
+    field?.select()
+  }
+
+  /** Makes a change. Then it says so if `done` is given, or it says why the change has failed. */
+  change(change: Change, done?: string, undo?: (changed: Ids) => Change): void {
+    const asked = { undo: false }
+    if (undo) this.unanswered = asked
+    applyChange(this.client, change)
+      .finally(() => {
+        if (this.unanswered === asked) this.unanswered = undefined
+      })
+      .then((changed) => {
+        const action = undo && { label: toastTexts.undo, run: () => this.change(undo(changed)) }
+        if (asked.undo) action?.run()
+        else if (done !== undefined) toast({ text: done, action })
+      }, toastError)
+  }
+
+  rename(item: Item, typed: string): void {
+    const name = item.type === 'file' ? keepEnding(item.file.file_name, typed) : typed
+    this.change({ do: 'rename', name, ...idsOf({ items: [item], unloaded: [] }) })
+  }
+
+  /** Moves the target. It asks first if the folder is another person's, because that is final. */
+  move(target: Target, to: number, confirmed = false): void {
+    const folder = folderById(this.folders, to)
+    const foreign = folder !== undefined && folder.access !== 'owner'
+    this.ask(foreign && !confirmed ? { ask: 'give', target, to: folder } : undefined)
+    if (foreign && !confirmed) return
+    const origin = foreign ? undefined : originOf(target)
+    this.list.get()?.selectNone()
+    this.change(
+      { do: 'move', to, ...idsOf(target) },
+      toastTexts.moved(describe(target), folder?.name ?? screenNames.library),
+      origin === undefined ? undefined : (moved) => ({ do: 'move', to: origin, ...moved }),
+    )
+  }
+
+  /** Deletes one file at once if it can be restored. For anything else it asks first. */
+  remove(target: Target): void {
+    const days = this.client.getQueryData(trashDaysQuery.queryKey) ?? 0
+    if (target.unloaded.length === 0 && target.items.every(isReceived))
+      this.trash(target, toastTexts.left, true)
+    else if (onlyFile(target) && days > 0) this.removeConfirmed(target, days)
+    else this.ask({ ask: 'delete', target })
+  }
+
+  removeConfirmed(target: Target, trashDays: number): void {
+    this.trash(target, trashDays > 0 ? toastTexts.trashed : toastTexts.deleted, trashDays > 0)
+  }
+
+  private trash(target: Target, done: (what: string) => string, restorable: boolean): void {
+    this.list.get()?.selectNone()
+    this.change(
+      { do: 'delete', keepSubtitles: target.keepSubtitles, ...idsOf(target) },
+      done(describe(target)),
+      restorable ? (deleted) => ({ do: 'restore', ...deleted }) : undefined,
+    )
+  }
+
+  mark(target: Target, marks: { favorite?: boolean; watched?: boolean }): void {
+    // A mark may take the files out of a filtered list.
+    this.list.get()?.selectNone()
+    this.change({ do: 'mark', ...marks, ...idsOf(target) })
+  }
+
+  forgetPosition({ id, label, last_pos }: MediaFile): void {
+    this.change(
+      { do: 'mark', watched: false, files: [id], folders: [] },
+      toastTexts.positionForgotten(dialogTexts.quoted(label)),
+      (ids) => ({ do: 'set-position', position: last_pos ?? 0, ...ids }),
+    )
+  }
+
+  copyLink(address: string): void {
+    const link = location.origin + address
+    void copyText(link).then((copied) =>
+      toast({ text: copied ? toastTexts.copied : toastTexts.notCopied(link) }),
+    )
+  }
+
+  download(file: MediaFile): void {
+    download(file).catch(toastError)
+  }
+}
+
+export const ToolsContext = createContext<Tools | undefined>(undefined)
+
+export function useTools(): Tools {
+  const tools = use(ToolsContext)
+  if (tools === undefined) throw new Error('this screen is outside LibraryTools')
+  return tools
+}

@@ -1,0 +1,62 @@
+import { ROOT } from '@/config/paths'
+import type { Folder, MediaFile } from '@/lib/media-file'
+import type { Series } from './item'
+import type { Ids } from './target'
+
+/** A change of the library. Screens show it while the server is still being asked. */
+export type Change = Ids &
+  (
+    | { do: 'rename'; name: string }
+    | { do: 'move'; to: number }
+    | { do: 'mark'; favorite?: boolean; watched?: boolean }
+    | { do: 'set-position'; position: number }
+    | { do: 'delete'; keepSubtitles?: boolean }
+    | { do: 'purge' | 'restore' }
+  )
+
+/** Returns the file as it is after the changes; undefined if it is deleted. */
+export function fileAfter(file: MediaFile, changes: Change[]): MediaFile | undefined {
+  let after = file
+  for (const change of changes.filter((one) => one.files.includes(file.id))) {
+    if (change.do === 'delete' || change.do === 'purge') return undefined
+    if (change.do === 'move') after = { ...after, folder_id: orNull(change.to) }
+    if (change.do === 'rename')
+      after = { ...after, file_name: change.name, label: change.name.replace(/(.)\.\w+$/, '$1') }
+    if (change.do === 'mark') {
+      const { favorite = after.favorite, watched } = change
+      after = { ...after, favorite }
+      if (watched !== undefined) after = { ...after, completed: watched, last_pos: null }
+    }
+  }
+  return after
+}
+
+export function filesAfter(files: MediaFile[], changes: Change[]): MediaFile[] {
+  return files.flatMap((file) => fileAfter(file, changes) ?? [])
+}
+
+export function foldersAfter(folders: Folder[], changes: Change[]): Folder[] {
+  return changes.reduce((all, change) => {
+    if (change.folders.length === 0) return all
+    return all.flatMap((folder) => {
+      if (!change.folders.includes(folder.id)) return folder
+      if (change.do === 'move') return { ...folder, parent_id: orNull(change.to) }
+      if (change.do === 'rename') return { ...folder, name: change.name }
+      return change.do === 'delete' || change.do === 'purge' ? [] : folder
+    })
+  }, folders)
+}
+
+/** Leaves out the series whose episodes are all deleted, or all moved out of `folder`. */
+export function seriesAfter(all: Series[], changes: Change[], folder?: number): Series[] {
+  const leaving = changes.filter(
+    (one) => one.do === 'delete' || (one.do === 'move' && (folder ?? one.to) !== one.to),
+  )
+  if (leaving.length === 0) return all
+  const gone = new Set(leaving.flatMap((one) => one.files))
+  return all.filter((series) => !series.file_ids.every((id) => gone.has(id)))
+}
+
+function orNull(folder: number): number | null {
+  return folder === ROOT ? null : folder
+}

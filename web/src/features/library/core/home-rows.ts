@@ -1,0 +1,25 @@
+import { cardTitles, type MediaFile } from '@/lib/media-file'
+import { type Entry, fileEntry, type Series, seriesEntry } from './item'
+
+/** A row of Home has so many cards at most. */
+export const ROW_LENGTH = 20
+
+export function fileEntries(files: MediaFile[]): Entry[] {
+  const titles = cardTitles(files)
+  return files.map((file, i) => fileEntry(file, titles[i]))
+}
+
+/** Returns the cards of new files. Several new episodes of one series are one card. */
+export function recentEntries(files: MediaFile[], all: Series[]): Entry[] {
+  const listed = new Set(files.map((file) => file.id))
+  const seriesOf = new Map<number, Series>()
+  for (const series of all) {
+    const episodes = series.file_ids.filter((id) => listed.has(id))
+    if (episodes.length > 1) for (const id of episodes) seriesOf.set(id, series)
+  }
+  const entries = fileEntries(files).map((entry, i) => {
+    const series = seriesOf.get(files[i]?.id ?? 0)
+    return series ? seriesEntry(series) : entry
+  })
+  return [...new Map(entries.map((entry) => [entry.key, entry])).values()]
+}

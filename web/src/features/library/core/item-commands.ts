@@ -1,0 +1,224 @@
+import {
+  Check,
+  CircleCheck,
+  CircleOff,
+  Download,
+  FolderInput,
+  FolderOpen,
+  Heart,
+  HeartOff,
+  Info,
+  Link2,
+  ListX,
+  PencilLine,
+  Play,
+  Trash2,
+  UserMinus,
+  Users,
+} from 'lucide-react'
+import { folderPath, ROOT } from '@/config/paths'
+import { commandTexts as texts } from '@/lib/texts/library'
+import type { Actions, Command, InGroup, Situation } from './command'
+import { addressOf, isOwn, isReceived, type Item, parentOf } from './item'
+import { idsOf, onlyFile, onlyItem, type Target } from './target'
+
+const filesOf = (target: Target) =>
+  target.items.flatMap((item) => (item.type === 'file' ? [item.file] : []))
+const allOwn = (target: Target, me: number) => target.items.every((item) => isOwn(item, me))
+const hasOnlyFiles = (target: Target) => filesOf(target).length === target.items.length
+const allFavourites = (target: Target) =>
+  target.unloaded.length === 0 && filesOf(target).every((file) => file.favorite)
+
+const plays = (item: Item) =>
+  item.type === 'series' || (item.type === 'file' && /video|audio/.test(item.file.file_type))
+const isWatched = (item: Item) =>
+  item.type === 'series'
+    ? item.series.watched === item.series.episodes
+    : item.type === 'file' && item.file.completed
+const canBeWatched = (target: Target) =>
+  idsOf(target).folders.length === 0 && target.items.some(plays)
+
+/** Builds `when` of a command that acts on a target. */
+const onTarget =
+  (
+    available: (target: Target, situation: Situation) => boolean,
+    run: (target: Target, actions: Actions) => void,
+  ): Command['when'] =>
+  (situation) => {
+    const { target, actions } = situation
+    return target && available(target, situation) ? () => run(target, actions) : undefined
+  }
+
+/** Builds `when` of a command that acts on exactly one item. */
+const onItem =
+  (when: (item: Item, situation: Situation) => (() => void) | false): Command['when'] =>
+  (situation) => {
+    const item = onlyItem(situation.target)
+    const run = item && when(item, situation)
+    return run === false ? undefined : run
+  }
+
+/** The commands for files, folders and series, in the order of their menu. */
+export const itemCommands: InGroup[] = [
+  {
+    id: 'open',
+    label: texts.open,
+    keys: ['Enter'],
+    icon: Play,
+    when: onItem(
+      (item, { actions }) =>
+        () =>
+          actions.go(addressOf(item)),
+    ),
+  },
+  {
+    id: 'select',
+    label: texts.select,
+    keys: ['Space'],
+    icon: Check,
+    when: ({ entry, list }) => entry && list && (() => list.toggle(entry)),
+  },
+  {
+    id: 'favourite',
+    label: texts.favourite,
+    keys: ['f'],
+    icon: Heart,
+    when: onTarget(
+      (target) => hasOnlyFiles(target) && !allFavourites(target),
+      (target, actions) => actions.mark(target, { favorite: true }),
+    ),
+  },
+  {
+    id: 'unfavourite',
+    label: texts.unfavourite,
+    keys: ['f'],
+    icon: HeartOff,
+    when: onTarget(
+      (target) => hasOnlyFiles(target) && allFavourites(target),
+      (target, actions) => actions.mark(target, { favorite: false }),
+    ),
+  },
+  {
+    id: 'watched',
+    label: texts.watched,
+    keys: ['w'],
+    icon: CircleCheck,
+    when: onTarget(
+      (target) => canBeWatched(target) && !target.items.every(isWatched),
+      (target, actions) => actions.mark(target, { watched: true }),
+    ),
+  },
+  {
+    id: 'unwatched',
+    label: texts.unwatched,
+    keys: ['w'],
+    icon: CircleOff,
+    when: onTarget(
+      (target) => canBeWatched(target) && target.items.every(isWatched),
+      (target, actions) => actions.mark(target, { watched: false }),
+    ),
+  },
+  {
+    id: 'forget-position',
+    label: texts.forgetPosition,
+    icon: ListX,
+    when: ({ target, actions }) => {
+      const file = onlyFile(target)
+      return file && file.start_at > 0 ? () => actions.forgetPosition(file) : undefined
+    },
+  },
+  {
+    id: 'rename',
+    label: texts.rename,
+    keys: ['F2'],
+    icon: PencilLine,
+    when: onItem(
+      (item, { actions, me }) =>
+        item.type !== 'series' && isOwn(item, me) && (() => actions.ask({ ask: 'rename', item })),
+    ),
+  },
+  {
+    id: 'move',
+    label: texts.move,
+    keys: ['m'],
+    icon: FolderInput,
+    when: onTarget(
+      (target, { me }) => allOwn(target, me),
+      (target, actions) => actions.ask({ ask: 'move', target }),
+    ),
+  },
+  {
+    id: 'share',
+    label: texts.share,
+    icon: Users,
+    when: onItem(
+      (item, { actions, me }) =>
+        item.type === 'folder' &&
+        isOwn(item, me) &&
+        (() => actions.ask({ ask: 'share', folder: item.folder })),
+    ),
+  },
+  {
+    id: 'show-folder',
+    label: texts.showFolder,
+    icon: FolderOpen,
+    when: onItem(
+      (item, { actions, list }) =>
+        item.type === 'file' &&
+        list?.folder === undefined &&
+        (() => actions.go(folderPath(parentOf(item) ?? ROOT))),
+    ),
+  },
+  {
+    id: 'copy-link',
+    label: texts.copyLink,
+    icon: Link2,
+    when: onItem(
+      (item, { actions }) =>
+        () =>
+          actions.copyLink(addressOf(item)),
+    ),
+  },
+  {
+    id: 'download',
+    label: texts.download,
+    icon: Download,
+    when: onItem(
+      (item, { actions }) => item.type === 'file' && (() => actions.download(item.file)),
+    ),
+  },
+  {
+    id: 'details',
+    label: texts.details,
+    keys: ['i'],
+    icon: Info,
+    when: onItem(
+      (item, { actions }) =>
+        item.type === 'file' && (() => actions.ask({ ask: 'details', file: item.file })),
+    ),
+  },
+  {
+    id: 'delete',
+    label: texts.delete,
+    keys: ['Delete'],
+    icon: Trash2,
+    danger: true,
+    when: onTarget(
+      ({ items, unloaded }, { me }) =>
+        items.every((item) => isOwn(item, me) || isReceived(item)) &&
+        (unloaded.length > 0 || !items.every(isReceived)),
+      (target, actions) => actions.remove(target),
+    ),
+  },
+  {
+    id: 'leave',
+    label: texts.leave,
+    keys: ['Delete'],
+    icon: UserMinus,
+    danger: true,
+    when: onTarget(
+      ({ items, unloaded }) => unloaded.length === 0 && items.every(isReceived),
+      (target, actions) => actions.remove(target),
+    ),
+  },
+]

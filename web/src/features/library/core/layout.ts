@@ -1,0 +1,91 @@
+import type { Box } from '@/lib/nearest'
+import type { Preferences } from '@/lib/preferences'
+
+/** Where the cards of a list are. All cards have one size, in pixels. */
+export interface Layout {
+  columns: number
+  width: number
+  height: number
+  /** From one card to the next, with the gap. */
+  stepX: number
+  stepY: number
+}
+
+/** In rem: the least width of a card, the height of a row of a list, and the text below a picture. */
+const CARD_WIDTH = { small: 9.5, medium: 13.5, large: 19 }
+const ROW_HEIGHT = { small: 3, medium: 4, large: 5.5 }
+const TEXT_HEIGHT = 4.5
+const PHONE_COLUMNS = { small: 3, medium: 2, large: 1 }
+
+/** No more cards than this are in the page, however large the window is. */
+const MOST_CARDS = 190
+const MOST_COLUMNS = 10
+const EXTRA_ROWS = 2
+
+export function layoutOf(
+  listWidth: number,
+  rem: number,
+  { view, density }: Pick<Preferences, 'view' | 'density'>,
+): Layout {
+  if (view === 'list') {
+    const height = ROW_HEIGHT[density] * rem
+    return { columns: 1, width: listWidth, height, stepX: listWidth, stepY: height + 0.25 * rem }
+  }
+  const narrow = listWidth < 32 * rem
+  const gap = (narrow ? 0.75 : 1.25) * rem
+  const fitting = Math.floor((listWidth + gap) / (CARD_WIDTH[density] * rem + gap))
+  const columns = narrow ? PHONE_COLUMNS[density] : Math.min(fitting, MOST_COLUMNS)
+  const stepX = (listWidth + gap) / columns
+  const height = ((stepX - gap) * 9) / 16 + TEXT_HEIGHT * rem
+  return { columns, width: stepX - gap, height, stepX, stepY: height + 0.5 * rem }
+}
+
+/** Returns the first card to draw and the one after the last. `scrolled` counts from the list's top. */
+export function rangeOf(layout: Layout, scrolled: number, windowHeight: number): [number, number] {
+  const firstRow = Math.max(0, Math.floor(scrolled / layout.stepY) - EXTRA_ROWS)
+  const rows = Math.ceil(windowHeight / layout.stepY) + 1 + 2 * EXTRA_ROWS
+  const first = firstRow * layout.columns
+  return [first, first + Math.min(rows * layout.columns, MOST_CARDS)]
+}
+
+export function placeOf(layout: Layout, index: number): { x: number; y: number } {
+  return {
+    x: (index % layout.columns) * layout.stepX,
+    y: Math.floor(index / layout.columns) * layout.stepY,
+  }
+}
+
+/** Returns the cards that a box touches. The box counts from the corner at which the list begins. */
+export function cardsIn(layout: Layout, count: number, box: Box): number[] {
+  const touched = []
+  const firstRow = Math.max(0, Math.floor(box.top / layout.stepY))
+  for (let index = firstRow * layout.columns; index < count; index++) {
+    const { x, y } = placeOf(layout, index)
+    if (y > box.bottom) break
+    if (y + layout.height >= box.top && x <= box.right && x + layout.width >= box.left)
+      touched.push(index)
+  }
+  return touched
+}
+
+/** Returns the card that a key leads to; undefined if it leads out of the list. */
+export function nextCard(
+  key: string,
+  index: number,
+  { columns, count, pageRows }: { columns: number; count: number; pageRows: number },
+): number | undefined {
+  const column = index % columns
+  const inLastRow = index - column + columns >= count
+  const target = {
+    ArrowLeft: column === 0 ? -1 : index - 1,
+    ArrowRight: column === columns - 1 ? -1 : index + 1,
+    ArrowUp: index - columns,
+    // From above a short last row, down leads to its end.
+    ArrowDown: inLastRow ? -1 : Math.min(index + columns, count - 1),
+    PageUp: Math.max(index - pageRows * columns, column),
+    PageDown: Math.min(index + pageRows * columns, count - 1),
+    Home: 0,
+    End: count - 1,
+  }[key]
+  return target === undefined || target < 0 || target >= count ? undefined : target
+}

@@ -1,0 +1,16 @@
+import type { Folder, MediaFile } from '@/lib/media-file'
+import type { Situation } from './command'
+import type { Item } from './item'
+import type { Target } from './target'
+
+/** A dialog that is open. */
+export type Question =
+  | { ask: 'rename'; item: Item }
+  | { ask: 'move' | 'delete'; target: Target }
+  /** Files that move into another person's folder become theirs. */
+  | { ask: 'give'; target: Target; to: Folder }
+  | { ask: 'new-folder'; parent: number }
+  | { ask: 'share'; folder: Folder }
+  | { ask: 'details'; file: MediaFile }
+  | { ask: 'palette'; situation: Situation }
+  | { ask: 'help' }

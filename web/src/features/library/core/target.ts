@@ -1,0 +1,73 @@
+import { ROOT } from '@/config/paths'
+import type { Folder, MediaFile } from '@/lib/media-file'
+import { dialogTexts } from '@/lib/texts/library'
+import { type Item, nameOf, parentOf } from './item'
+import { pathTo } from './tree'
+
+/** What a command acts on: one card, or a selection. */
+export interface Target {
+  items: Item[]
+  /** Selected files whose page has not been loaded. */
+  unloaded: number[]
+  /** The folder that has all of them, if the list knows it. */
+  folder?: number
+  /** The subtitles of these films stay when the films are deleted. */
+  keepSubtitles?: boolean
+}
+
+/** The ids that the server needs. A series stands for its episodes. */
+export interface Ids {
+  files: number[]
+  folders: number[]
+}
+
+export function idsOf({ items, unloaded }: Target): Ids {
+  const files = items.flatMap((item) => {
+    if (item.type === 'series') return item.series.file_ids
+    return item.type === 'file' ? [item.file.id] : []
+  })
+  return {
+    files: [...new Set([...files, ...unloaded])],
+    folders: items.flatMap((item) => (item.type === 'folder' ? [item.folder.id] : [])),
+  }
+}
+
+export function sizeOf(target: Target): number {
+  return target.items.length + target.unloaded.length
+}
+
+/** Returns the item, if the target is exactly one. */
+export function onlyItem(target: Target | undefined): Item | undefined {
+  return target && sizeOf(target) === 1 ? target.items[0] : undefined
+}
+
+export function onlyFile(target: Target | undefined): MediaFile | undefined {
+  const item = onlyItem(target)
+  return item?.type === 'file' ? item.file : undefined
+}
+
+/** Returns the words for a target in a sentence: its name in quotes, or "3 items". */
+export function describe(target: Target): string {
+  const item = onlyItem(target)
+  return item ? dialogTexts.quoted(nameOf(item)) : dialogTexts.items(sizeOf(target))
+}
+
+/** Returns the one folder that has all of the target; undefined if there are several. */
+export function originOf(target: Target): number | undefined {
+  if (target.folder !== undefined || target.unloaded.length > 0) return target.folder
+  const parents = new Set(target.items.map(parentOf))
+  return parents.size === 1 ? [...parents][0] : undefined
+}
+
+/** Returns a function that reports whether the target may be moved into a folder. */
+export function mayMoveTo(target: Target, folders: Folder[]): (id: number) => boolean {
+  const origin = originOf(target)
+  const moved = new Set(idsOf(target).folders)
+  return (id) => {
+    if (id === origin) return false
+    if (id === ROOT) return true
+    const path = pathTo(folders, id)
+    if (path === undefined || path.at(-1)?.access === 'view') return false
+    return !path.some((folder) => moved.has(folder.id))
+  }
+}

@@ -1,0 +1,101 @@
+import type { Operations } from '@/lib/api.gen'
+import { ROOT } from '@/config/paths'
+import type { MediaFile } from '@/lib/media-file'
+import { oneOf } from '@/lib/one-of'
+import { choices, type Preferences } from '@/lib/preferences'
+
+export type FileQuery = NonNullable<Operations['GET /api/files']['query']>
+
+const orders = {
+  new: { sort: 'created_at', order: 'desc' },
+  old: { sort: 'created_at', order: 'asc' },
+  name: { sort: 'name', order: 'asc' },
+  size: { sort: 'size', order: 'desc' },
+  length: { sort: 'duration', order: 'desc' },
+  watched: { sort: 'watched_at', order: 'desc' },
+} satisfies Record<string, FileQuery>
+
+const MB = 1024 * 1024
+const sizes = {
+  small: { max_size: 100 * MB - 1 },
+  medium: { min_size: 100 * MB, max_size: 1024 * MB },
+  large: { min_size: 1024 * MB + 1 },
+} satisfies Record<string, FileQuery>
+
+export type Sort = keyof typeof orders
+
+/** How a list is shown. All of it is in the address. */
+export interface View {
+  sort?: Sort
+  view?: Preferences['view']
+  density?: Preferences['density']
+  type?: MediaFile['file_type']
+  watched?: 'yes' | 'no'
+  size?: keyof typeof sizes
+  favourite?: true
+  /** The words of a search, and the folder that it is limited to. */
+  q?: string
+  in?: number
+  season?: number
+}
+
+/** The server takes no longer search. */
+export const LONGEST_SEARCH = 256
+
+/** Reads a view from an address that anybody may have typed. What is not valid is left out. */
+export function parseView(search: Record<string, unknown>): View {
+  const keysOf = <T extends object>(table: T) => Object.keys(table) as (keyof T)[]
+  const whole = (n: unknown) =>
+    typeof n === 'number' && Number.isInteger(n) && n >= 0 && n <= 0x7fffffff ? n : undefined
+  const { q } = search
+  return {
+    sort: oneOf(keysOf(orders), search.sort),
+    view: oneOf(choices.view, search.view),
+    density: oneOf(choices.density, search.density),
+    type: oneOf(['video', 'audio', 'image', 'document'] as const, search.type),
+    watched: oneOf(['yes', 'no'] as const, search.watched),
+    size: oneOf(keysOf(sizes), search.size),
+    favourite: oneOf([true] as const, search.favourite),
+    q:
+      typeof q === 'string' || typeof q === 'number' || typeof q === 'boolean'
+        ? String(q).slice(0, LONGEST_SEARCH)
+        : undefined,
+    in: whole(search.in),
+    season: whole(search.season),
+  }
+}
+
+export const noFilters: View = {
+  type: undefined,
+  watched: undefined,
+  size: undefined,
+  favourite: undefined,
+  in: undefined,
+}
+
+export function isFiltered(view: View): boolean {
+  return Object.keys(noFilters).some((name) => view[name as keyof View] !== undefined)
+}
+
+/** Returns the order and the filters of a view as the server takes them. */
+export function queryOf(view: View, usualSort: Sort): FileQuery {
+  return {
+    ...orders[view.sort ?? usualSort],
+    ...(view.size && sizes[view.size]),
+    file_type: view.type,
+    watched: view.watched && (view.watched === 'yes' ? '1' : '0'),
+    favorite: view.favourite && '1',
+    hide_subtitles: '1',
+  }
+}
+
+/** Reports whether a listed file still belongs to its list after a change. */
+export function stillMatches(file: MediaFile, query: FileQuery): boolean {
+  const fits = (flag: string | undefined, is: boolean) =>
+    flag === undefined || (flag === '1') === is
+  return (
+    (query.recursive === '1' || (file.folder_id ?? ROOT) === query.folder_id) &&
+    fits(query.favorite, file.favorite) &&
+    fits(query.watched, file.completed)
+  )
+}

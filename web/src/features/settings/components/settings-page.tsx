@@ -1,0 +1,61 @@
+import { Link } from '@tanstack/react-router'
+import { Copy, Keyboard } from 'lucide-react'
+import { Button, buttonClass } from '@/components/ui/button'
+import { Choice, optionsOf } from '@/components/ui/choice'
+import { Buttons, Page, PageHeader } from '@/components/ui/page'
+import { paths } from '@/config/paths'
+import { prefer, type Preferences, preferences } from '@/lib/preferences'
+import { useStore } from '@/lib/store'
+import { screenNames } from '@/lib/texts/common'
+import { settingsTexts as texts } from '@/lib/texts/settings'
+import styles from './settings-page.module.css'
+
+/** The preferences of this browser. */
+export function SettingsPage({ onHelp }: { onHelp: () => void }) {
+  const chosen = useStore(preferences)
+
+  function setting<K extends 'theme' | 'textSize' | 'singleKeys'>(
+    key: K,
+    names: Record<Preferences[K], string>,
+    hint?: string,
+  ) {
+    return (
+      <section className={styles.setting}>
+        <div>
+          <h2>{texts[key]}</h2>
+          {hint !== undefined && <p>{hint}</p>}
+        </div>
+        <Choice
+          label={texts[key]}
+          options={optionsOf(names)}
+          value={chosen[key]}
+          onChange={(value) => prefer({ [key]: value })}
+        />
+      </section>
+    )
+  }
+
+  return (
+    <Page name={screenNames.settings}>
+      <PageHeader title={screenNames.settings} below={texts.thisDevice} />
+      <div className={styles.settings}>
+        {setting('theme', texts.themes)}
+        {setting('textSize', texts.textSizes, texts.textSizeHint)}
+        {setting('singleKeys', texts.switched, texts.singleKeysHint)}
+        <section className={styles.setting}>
+          <h2>{texts.tools}</h2>
+          <Buttons>
+            <Link to={paths.duplicates} className={buttonClass({})}>
+              <Copy size={18} aria-hidden="true" />
+              <span>{texts.duplicates}</span>
+            </Link>
+            <Button onClick={onHelp}>
+              <Keyboard size={18} aria-hidden="true" />
+              <span>{texts.shortcuts}</span>
+            </Button>
+          </Buttons>
+        </section>
+      </div>
+    </Page>
+  )
+}

@@ -1,0 +1,74 @@
+import { oneOf } from './one-of'
+import { Store } from './store'
+
+export const choices = {
+  theme: ['system', 'dark', 'light'],
+  textSize: ['normal', 'large'],
+  singleKeys: ['on', 'off'],
+  view: ['grid', 'list'],
+  density: ['small', 'medium', 'large'],
+} as const
+
+/** What a person has chosen in this browser. */
+export type Preferences = {
+  -readonly [K in keyof typeof choices]: (typeof choices)[K][number]
+} & {
+  /** The recent searches, and the person who made them. */
+  searches: string[]
+  searcher?: number
+}
+
+const KEY = 'teleplay-preferences'
+const TELEVISION = /smart-?tv|web0s|tizen|hbbtv|bravia|vidaa|\bAFT|android tv|google ?tv|crkey/i
+
+/** Returns the preferences in a stored text. What is missing or unknown gets its default. */
+export function parsePreferences(text: string | null, userAgent: string): Preferences {
+  let stored: Record<string, unknown> = {}
+  try {
+    stored = { ...(JSON.parse(text ?? '{}') as object) }
+  } catch {
+    // The defaults apply.
+  }
+  const searches: unknown[] = Array.isArray(stored.searches) ? stored.searches : []
+  return {
+    theme: oneOf(choices.theme, stored.theme) ?? 'system',
+    textSize:
+      oneOf(choices.textSize, stored.textSize) ?? (TELEVISION.test(userAgent) ? 'large' : 'normal'),
+    singleKeys: oneOf(choices.singleKeys, stored.singleKeys) ?? 'on',
+    view: oneOf(choices.view, stored.view) ?? 'grid',
+    density: oneOf(choices.density, stored.density) ?? 'medium',
+    searches: searches.filter((one) => typeof one === 'string'),
+    searcher: typeof stored.searcher === 'number' ? stored.searcher : undefined,
+  }
+}
+
+export const preferences = new Store(parsePreferences(null, ''))
+
+/** Reads the stored preferences, and keeps the page's theme and text size as they say. */
+export function applyPreferences(): void {
+  preferences.subscribe(() => {
+    const { theme, textSize } = preferences.get()
+    Object.assign(document.documentElement.dataset, { theme, textSize })
+  })
+  const read = () => {
+    const text = withStorage((storage) => storage.getItem(KEY)) ?? null
+    preferences.set(parsePreferences(text, navigator.userAgent))
+  }
+  // Another tab has changed them.
+  window.addEventListener('storage', read)
+  read()
+}
+
+export function prefer(change: Partial<Preferences>): void {
+  preferences.set({ ...preferences.get(), ...change })
+  withStorage((storage) => storage.setItem(KEY, JSON.stringify(preferences.get())))
+}
+
+/** A browser may forbid storage. Then the preferences last until the page is closed. */
+function withStorage<T>(action: (storage: Storage) => T): T | undefined {
+  try {
+    return action(localStorage)
+  } catch {
+    return undefined
+  }
+}

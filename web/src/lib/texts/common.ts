@@ -1,0 +1,65 @@
+import { count } from './count'
+
+/** Texts that several screens share. */
+export const commonTexts = {
+  product: 'TelePlay',
+  pageTitle: (name: string) => `${name} · TelePlay`,
+  cancel: 'Cancel',
+  close: 'Close',
+  tryAgain: 'Try again',
+  details: 'Details',
+  request: 'Request',
+  messages: 'Messages',
+  today: 'today',
+  yesterday: 'yesterday',
+  bytes: (n: number) => `${n} ${n === 1 ? 'byte' : 'bytes'}`,
+  hours: (n: number) => count(n, { one: '# hour', other: '# hours' }),
+  minutes: (n: number) => count(n, { one: '# minute', other: '# minutes' }),
+  seconds: (n: number) => count(n, { one: '# second', other: '# seconds' }),
+}
+
+/** Texts of the navigation, and of screens that cannot be shown. */
+export const appTexts = {
+  navigation: 'Main',
+  skip: 'Skip to the content',
+  noScreen: 'There is nothing at this address',
+  toLibrary: 'Go to the library',
+  reconnecting: 'Can’t reach TelePlay. Reconnecting…',
+  manyTabs: 'TelePlay is open in many tabs. This one shows what is new once another is closed.',
+}
+
+/** The names of the main screens. */
+export const screenNames = {
+  home: 'Home',
+  library: 'Library',
+  recent: 'Recent',
+  favourites: 'Favourites',
+  trash: 'Trash',
+  settings: 'Settings',
+  search: 'Search',
+  duplicates: 'Duplicates',
+}
+
+/** What happened, and what to do next. */
+export const errorTexts = {
+  unknown: { title: 'Something went wrong', next: 'Try again; if it stays, reload the page.' },
+  unreachable: { title: 'Can’t reach TelePlay', next: 'Check your connection, then try again.' },
+  telegramBusy: (seconds: number) => ({
+    title: 'Telegram asks us to slow down',
+    next: `Try again in ${commonTexts.seconds(seconds)}.`,
+  }),
+  telegramSilent: { title: 'Telegram does not answer', next: 'Try again in a moment.' },
+  tooManyRequests: (seconds: number) => ({
+    title: 'Too many requests',
+    next: `Try again in ${commonTexts.seconds(seconds)}.`,
+  }),
+  nameTaken: { title: 'There is a folder with this name already', next: 'Choose another name.' },
+  folderCycle: { title: 'A folder cannot go into itself', next: 'Choose another place.' },
+  fileMissing: {
+    title: 'The stored copy of this file is gone',
+    next: 'It was deleted in Telegram. Send the file to the bot again.',
+  },
+  notFound: { title: 'It is not here any more', next: 'It may have been moved or deleted.' },
+  server: { title: 'TelePlay has a problem', next: 'Try again in a moment.' },
+  refused: (reason: string) => ({ title: 'That did not work', next: reason }),
+}

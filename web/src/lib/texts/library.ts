@@ -1,0 +1,245 @@
+import { count } from './count'
+
+const files = (n: number) => count(n, { one: '# file', other: '# files' })
+const items = (n: number) => count(n, { one: '# item', other: '# items' })
+
+export const cardTexts = {
+  files,
+  emptyFolder: 'Empty',
+  from: (owner: string) => `from ${owner}`,
+  shared: 'Shared',
+  seasons: (n: number) => count(n, { one: '# season', other: '# seasons' }),
+  episodes: (n: number) => count(n, { one: '# episode', other: '# episodes' }),
+  left: (minutes: number) =>
+    minutes < 60 ? `${minutes} min left` : `${Math.floor(minutes / 60)} h ${minutes % 60} min left`,
+  watched: 'Watched',
+  favourite: 'Favourite',
+  select: (name: string) => `Select ${name}`,
+  actions: (name: string) => `Actions for ${name}`,
+  drag: (name: string) => `Drag ${name}`,
+  loading: 'Loading',
+}
+
+export const listTexts = {
+  items: 'Items',
+  count: items,
+  loading: 'Loading the library',
+  stale: 'This list may be out of date.',
+  breadcrumb: 'Breadcrumb',
+  folders: 'Folders',
+  moreFolders: (n: number) => count(n, { other: '# more' }),
+  sort: (order: string) => `Sort: ${order}`,
+  sorts: {
+    new: 'Newest',
+    old: 'Oldest',
+    name: 'Name',
+    size: 'Largest',
+    length: 'Longest',
+    watched: 'Last watched',
+  },
+  view: 'View',
+  views: { grid: 'Grid', list: 'List' },
+  densities: { small: 'Small', medium: 'Medium', large: 'Large' },
+  filter: 'Filter',
+  filters: 'Filters',
+  type: 'Type',
+  anyType: 'Any type',
+  types: { video: 'Videos', audio: 'Music', image: 'Photos', document: 'Documents' },
+  watched: 'Watched',
+  anyWatched: 'Watched or not',
+  watchedStates: { yes: 'Already watched', no: 'Not watched' },
+  size: 'Size',
+  anySize: 'Any size',
+  sizes: { small: 'Under 100 MB', medium: '100 MB to 1 GB', large: 'Over 1 GB' },
+  folder: 'Folder',
+  anyFolder: 'All folders',
+  searchIn: 'Search in which folder?',
+  favourites: 'Favourites',
+  chosen: (filter: string, value: string) => `${filter}: ${value}`,
+  clearFilters: 'Clear filters',
+  selection: 'Selection',
+  selected: (n: number) => count(n, { other: '# selected' }),
+  selectionLimit: (n: number) => count(n, { other: 'Only the first # files can be selected.' }),
+  dragging: (what: string) =>
+    `Moving ${what}. Choose a folder with Tab and press Enter. Escape cancels.`,
+  noDropTarget: 'There is no folder on the screen to move this to.',
+}
+
+export const emptyTexts = {
+  library: 'Your library is empty',
+  folder: 'Nothing in this folder yet',
+  theBot: 'the bot',
+  openBot: (bot: string) => `Open ${bot}`,
+  sendFirst: (bot: string) =>
+    `Send a film, a song or any file to ${bot} in Telegram. It appears here by itself.`,
+  sendAndMove: (bot: string) => `Send a file to ${bot}, then move it here from the library.`,
+  ownerAdds: (owner: string) => `Files that ${owner} adds appear here.`,
+  filtered: 'No file matches these filters',
+  favourites: 'No favourites yet',
+  favouritesHint: 'Open the menu of a file and choose “Add to favourites”.',
+  folderGone: 'This folder is not here any more',
+  folderGoneHint: 'It may be in the trash, or no longer shared with you.',
+  seriesGone: 'This series is not here any more',
+  seriesGoneHint: 'Its episodes may have been renamed or deleted.',
+}
+
+export const homeTexts = {
+  continueWatching: 'Continue watching',
+  nextUp: 'Next up',
+  recent: 'Recently added',
+  shared: 'Shared with me',
+  folders: 'Folders',
+  favourites: 'Favourites',
+  series: 'Series',
+  scrollLeft: 'Scroll left',
+  scrollRight: 'Scroll right',
+  all: 'See all',
+  allOf: (row: string) => `See all: ${row}`,
+}
+
+export const seriesTexts = {
+  open: 'All seasons',
+  seasons: 'Seasons',
+  season: (n: number) => (n === 0 ? 'Specials' : `Season ${n}`),
+  watched: (n: number) => count(n, { other: '# watched' }),
+  code: (season: number | null, episode: number) =>
+    season === null ? `E${episode}` : `S${season} E${episode}`,
+  play: (episode: string) => `Play ${episode}`,
+  resume: (episode: string) => `Continue ${episode}`,
+}
+
+export const searchTexts = {
+  field: 'Search the library',
+  start: 'What are you looking for?',
+  startHint: 'Type words from the name of a film, a series or a folder, in any order.',
+  recent: 'Recent searches',
+  forget: 'Clear',
+  resultsFor: (words: string) => `Results for “${words}”`,
+  none: (words: string) => `No results for “${words}”`,
+  noneHint: 'Check the spelling, or try fewer words.',
+  noneFilteredHint: 'Check the spelling, try fewer words, or clear the filters.',
+}
+
+export const commandTexts = {
+  open: 'Open',
+  select: 'Select',
+  favourite: 'Add to favourites',
+  unfavourite: 'Remove from favourites',
+  watched: 'Mark as watched',
+  unwatched: 'Mark as not watched',
+  forgetPosition: 'Remove from Continue watching',
+  rename: 'Rename',
+  move: 'Move to…',
+  share: 'Share…',
+  showFolder: 'Show in its folder',
+  copyLink: 'Copy link',
+  download: 'Download',
+  details: 'Details',
+  delete: 'Delete',
+  leave: 'Remove from my library',
+  newFolder: 'New folder',
+  shareFolder: 'Share this folder…',
+  selectAll: 'Select all',
+  selectNone: 'Clear the selection',
+  grid: 'Show as a grid',
+  list: 'Show as a list',
+  undo: 'Undo',
+  search: 'Search',
+  goTo: (screen: string) => `Go to ${screen}`,
+  palette: 'All commands',
+  help: 'Keyboard shortcuts',
+  groups: { item: 'Files and folders', list: 'Lists', app: 'Everywhere' },
+  findCommand: 'Command or folder',
+  noCommand: 'No command or folder has this name.',
+  or: 'or',
+  listKeys:
+    'Arrows, Home and End move through a list; with Shift they select. A capital letter jumps to a name. On a remote, hold OK for the menu.',
+}
+
+export const dialogTexts = {
+  quoted: (name: string) => `“${name}”`,
+  items,
+  name: 'Name',
+  create: 'Create',
+  createAndMove: 'Create and move',
+  renameFile: 'Rename file',
+  renameFolder: 'Rename folder',
+  rename: 'Rename',
+  moveTitle: (what: string) => `Move ${what} to which folder?`,
+  findFolder: 'Find a folder',
+  currentFolder: 'current folder',
+  createNamed: (name: string) => `New folder “${name}”`,
+  moreFolders: (n: number) => count(n, { other: '# more. Type a name to find them.' }),
+  giveTitle: (what: string, owner: string) => `Give ${what} to ${owner}?`,
+  giveText: (folder: string, owner: string) =>
+    `Everything in “${folder}” belongs to ${owner}. After the move, only ${owner} can rename, move or delete it.`,
+  move: 'Move',
+  deleteTitle: (what: string) => `Delete ${what}?`,
+  toTrash: 'Move to trash',
+  forGood: 'Delete for good',
+  goesToTrash: (n: number, days: number) =>
+    `${n === 0 ? 'It goes' : count(n, { one: '# file goes', other: '# files go' })} to the trash for ${count(days, { one: '# day', other: '# days' })}.`,
+  goesForGood: (n: number) =>
+    `${n === 0 ? 'It is' : count(n, { one: '# file is', other: '# files are' })} deleted for good. This cannot be undone.`,
+  shareTitle: (name: string) => `Share “${name}”`,
+  shareText:
+    'The folder appears in their library. Everybody has their own progress and favourites.',
+  everybody: 'Everybody',
+  nobodyElse:
+    'Nobody else uses this library yet. People appear here once they have written to the bot.',
+  rights: { none: 'No access', view: 'Can watch', add: 'Can add' },
+  likeAll: 'Like everybody',
+  save: 'Save',
+  facts: {
+    name: 'File name',
+    folder: 'Folder',
+    size: 'Size',
+    length: 'Length',
+    picture: 'Picture',
+    type: 'Type',
+    added: 'Added',
+  },
+}
+
+export const toastTexts = {
+  undo: 'Undo',
+  trashed: (what: string) => `Moved ${what} to the trash.`,
+  deleted: (what: string) => `Deleted ${what} for good.`,
+  left: (what: string) => `Removed ${what} from your library.`,
+  moved: (what: string, folder: string) => `Moved ${what} to ${folder}.`,
+  restored: (what: string) => `Restored ${what}.`,
+  positionForgotten: (what: string) => `Removed ${what} from Continue watching.`,
+  shared: (name: string) => `Saved who can see “${name}”.`,
+  copied: 'Copied the link. It opens for people who can see this in their library.',
+  notCopied: (link: string) => `This browser does not allow copying. The link is ${link}`,
+}
+
+export const trashTexts = {
+  kept: (days: number) =>
+    count(days, {
+      one: 'Deleted files stay here for # day.',
+      other: 'Deleted files stay here for # days.',
+    }),
+  off: 'This library has no trash: deleted files are gone at once.',
+  empty: 'The trash is empty',
+  emptyIt: 'Empty the trash',
+  emptyTitle: 'Empty the trash?',
+  emptyText: 'Everything in it is deleted for good. This cannot be undone.',
+  deletedOn: (day: string) => `deleted ${day}`,
+  removedOn: (day: string) => `removed from your library ${day}`,
+  restore: 'Restore',
+  restoreNamed: (name: string) => `Restore ${name}`,
+  deleteNamed: (name: string) => `Delete ${name} for good`,
+  previous: 'Previous page',
+  next: 'Next page',
+}
+
+export const duplicateTexts = {
+  explained: 'These files were sent to the bot more than once.',
+  none: 'No duplicates',
+  noneHint: 'Each file is in your library only once.',
+  copies: (n: number) => count(n, { other: '# copies' }),
+  keep: 'Keep only this',
+  keepNamed: (name: string, folder: string) => `Keep only this: ${name} in ${folder}`,
+  keepOldest: 'Keep the oldest of each',
+}
