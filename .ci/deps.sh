@@ -8,6 +8,7 @@ has_library() { ldconfig -p | grep -F "$1"; }
 
 there() {
   case $1 in
+    chromium-headless-shell) command -v "$1" || ! grep -qx ID=debian /etc/os-release ;; # only Debian has it
     python3-venv) python3 -c 'import ensurepip, venv' ;;
     apache2-bin) command -v apache2 ;;
     aria2) command -v aria2c ;;

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import { defineConfig } from '@playwright/test'
 
 // The browser is the system's: nothing is downloaded. Its services stay off, so that
@@ -14,18 +15,24 @@ const flags = [
   '--autoplay-policy=document-user-activation-required',
 ]
 
+// The same Chromium without its own user interface needs a third less CPU.
+const shell = '/usr/bin/chromium-headless-shell'
+
 export default defineConfig({
   testDir: 'e2e',
   outputDir: 'test-results',
   fullyParallel: false,
   workers: 2,
   timeout: 120_000,
+  // Other tests use the machine at the same time. Limits for times are in e2e/limits.ts.
+  expect: { timeout: 15_000 },
   forbidOnly: process.env.CI !== undefined,
   reporter: 'list',
   use: {
     viewport: { width: 1280, height: 800 },
+    actionTimeout: 30_000,
     launchOptions: {
-      executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
+      executablePath: process.env.CHROMIUM ?? (existsSync(shell) ? shell : '/usr/bin/chromium'),
       args: flags,
     },
     screenshot: 'only-on-failure',

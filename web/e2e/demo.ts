@@ -21,6 +21,7 @@ interface Ready {
   login_url: string
   control_url: string
   user: number
+  users: number[]
   bot: number
   nodes: { pid: number; url: string }[]
 }
@@ -34,10 +35,11 @@ export class Demo {
   private constructor(
     private readonly ports: [node: number, control: number],
     private readonly nodes: number,
+    private readonly flags: string[],
   ) {}
 
-  static async start(nodes = 1): Promise<Demo> {
-    const demo = new Demo(await Promise.all([freePort(), freePort()]), nodes)
+  static async start(nodes = 1, flags: string[] = []): Promise<Demo> {
+    const demo = new Demo(await Promise.all([freePort(), freePort()]), nodes, flags)
     await demo.run()
     return demo
   }
@@ -50,6 +52,7 @@ export class Demo {
       [
         ...['demo', '--json', `--data=${this.data}`, `--nodes=${this.nodes}`],
         ...[`--listen=127.0.0.1:${node}`, `--control=127.0.0.1:${control}`],
+        ...this.flags,
       ],
       { stdio: ['ignore', 'pipe', 'inherit'] },
     )

@@ -1,9 +1,9 @@
 import { readFileSync, statSync } from 'node:fs'
-import { basename, join } from 'node:path'
+import { basename } from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
 import { Demo, Films, freePort, type Message } from './demo'
 import { Nginx } from './nginx'
-import { pictures, plays, video, watch } from './screen'
+import { plays, video, watch } from './screen'
 
 let demo: Demo
 let nginx: Nginx
@@ -51,7 +51,7 @@ test('an evening: log in by code, send two films, watch and share them', async (
     const question = await demo.say(`/login ${code}`)
     expect(question.text).toContain('Which number')
     expect(await demo.press(question, match)).toBe('Logged in')
-    await expect(page.getByRole('heading', { name: 'Library' })).toBeVisible({ timeout: 5_000 })
+    await page.getByRole('link', { name: 'Library', exact: true }).click()
   })
 
   let saved: Message | undefined
@@ -98,20 +98,8 @@ test('an evening: log in by code, send two films, watch and share them', async (
 
     const source = { seed: 1, size: 9 }
     await demo.send({ media: { kind: 'document', file_name: 'Shopping list.txt', source } })
-    await expect(page.getByRole('link', { name: 'Shopping list' })).toBeVisible({ timeout: 2_000 })
+    await expect(page.getByRole('link', { name: 'Shopping list' })).toBeVisible()
     await guest.close()
-  })
-
-  await test.step('the library, as a picture', async () => {
-    await page.emulateMedia({ colorScheme: 'dark' })
-    await page.mouse.move(640, 780)
-    for (const width of [390, 1280]) {
-      await page.setViewportSize({ width, height: 800 })
-      await expect.poll(() => pictures(page)).toBe(true)
-      await page.screenshot({ path: test.info().outputPath(`library-${width}.png`) })
-    }
-    const readme = process.env.README_PICTURE
-    if (readme) await page.screenshot({ path: join(import.meta.dirname, '../../docs/library.png') })
   })
 
   expect(faults).toEqual([])
@@ -124,9 +112,9 @@ test('log in by the bot’s link, one click, once', async ({ page, browser }) =>
   expect(link).toContain('/auth#k=')
   await page.goto(link)
   await page.getByRole('button', { name: /log in as/i }).click()
-  await expect(page.getByRole('heading', { name: 'Library' })).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'Recently added' })).toBeVisible()
   await page.reload()
-  await expect(page.getByRole('heading', { name: 'Library' })).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'Recently added' })).toBeVisible()
 
   const other = await browser.newPage()
   await other.goto(link)

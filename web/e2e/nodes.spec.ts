@@ -52,7 +52,7 @@ for (const { name, index, signal } of [
     const answer = await demo.say('/web')
     await page.goto(answer.buttons?.[0]?.[0]?.url ?? '')
     await page.getByRole('button', { name: /log in as/i }).click()
-    await expect(page.getByRole('link', { name: title })).toBeVisible()
+    await expect(page.getByRole('link', { name: title }).first()).toBeVisible()
 
     const ready = [/\/auth\/pass$/, /\/ticket$/].map((url) => page.waitForResponse(url))
     const parts: { origin: string; ticket: string | null; etag?: string }[] = []
@@ -62,7 +62,7 @@ for (const { name, index, signal } of [
       if (pathname.startsWith('/api/stream/') && r.request().resourceType() === 'media')
         parts.push({ origin, ticket: searchParams.get('ticket'), etag: r.headers().etag })
     })
-    await page.goto(node.url)
+    await page.goto(`${node.url}/library`)
     await page.getByRole('link', { name: title }).click()
     await plays(page)
     const { ticket } = (await (await ready[1])?.json()) as { ticket: string }
@@ -93,13 +93,15 @@ for (const { name, index, signal } of [
       await expect(page.getByRole('link', { name: title })).toBeVisible()
       if (index === 0) return
       await test.step('and so does the library', async () => {
-        await page.getByRole('link', { name: /^Films/ }).click()
+        await page.getByRole('main').getByRole('link', { name: 'Films' }).click()
         await expect(page.getByRole('link', { name: /Four Gigabytes/ })).toBeVisible()
         await expect.poll(() => pictures(page)).toBe(true)
         await page.getByRole('button', { name: 'New folder' }).click()
         await page.getByRole('textbox', { name: 'Name' }).fill(`New, ${name}`)
         await page.keyboard.press('Enter')
-        await expect(page.getByRole('link', { name: `New, ${name}` })).toBeVisible()
+        await expect(
+          page.getByRole('main').getByRole('link', { name: `New, ${name}` }),
+        ).toBeVisible()
         await page.goBack()
         const source = { seed: 1, size: 9 }
         await demo.send({ media: { kind: 'document', file_name: `Sent, ${name}.txt`, source } })

@@ -25,6 +25,8 @@ async function logIn(page: Page) {
   const answer = await demo.say('/web')
   await page.goto(answer.buttons?.[0]?.[0]?.url ?? '')
   await page.getByRole('button', { name: /log in as/i }).click()
+  await page.getByRole('link', { name: 'Library', exact: true }).click()
+  await expect(page.getByRole('heading', { name: 'Library' })).toBeVisible()
   await expect(page.getByRole('link', { name: title })).toBeVisible()
 }
 

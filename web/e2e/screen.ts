@@ -22,6 +22,7 @@ export const pictures = (page: Page) =>
   page.evaluate(() =>
     [...document.images]
       .filter((image) => image.getBoundingClientRect().top < innerHeight)
+      .filter((image) => image.getBoundingClientRect().left < innerWidth)
       .every((image) => image.complete && image.naturalWidth > 0),
   )
 

@@ -165,7 +165,7 @@ test('from an empty folder to a playing film, with a mistake at each step', asyn
   })
 
   await test.step('the film plays, and the page has ended', async () => {
-    await at('Library')
+    await at('Recently added')
     await page.getByRole('link', { name: 'Harbour at night' }).click()
     await plays(page)
     expect(statSync(join(dir, 'data/settings.env')).mode & 0o777).toBe(0o600)

@@ -1,0 +1,237 @@
+import { expect, type Page } from '@playwright/test'
+import {
+  button,
+  card,
+  forgiveFailedRequests,
+  heading,
+  household,
+  press,
+  rail,
+  row,
+  test,
+  titles,
+  toasts,
+} from './app'
+import { note } from './household'
+import { HAS_OLD_BROWSER, OldBrowser } from './old-browser'
+import { fillLibrary, type SampleLibrary } from './sample-library'
+
+let sample: SampleLibrary
+const home = household(async ({ owner }, browser) => {
+  sample = await fillLibrary(owner, browser)
+  await owner.sendTwice(note('Twice.txt'), sample.papers)
+  const [deleted] = await owner.send([note('Old.txt')])
+  await owner.call(`DELETE /api/files/${deleted ?? 0}`)
+})
+test.afterAll(() => sample.remove())
+
+test.use({
+  viewport: { width: 1920, height: 1080 },
+  userAgent: 'Mozilla/5.0 (Web0S; Linux/SmartTV) AppleWebKit/537.36 Chrome/79.0.3945.79',
+})
+
+/** Presses the Back key of an LG remote, which has no name. */
+async function back(page: Page) {
+  const remote = await page.context().newCDPSession(page)
+  for (const type of ['rawKeyDown', 'keyUp'] as const)
+    await remote.send('Input.dispatchKeyEvent', { type, windowsVirtualKeyCode: 461 })
+}
+
+async function holdOk(page: Page) {
+  for (let n = 0; n < 3; n++) await page.keyboard.down('Enter')
+  await page.keyboard.up('Enter')
+}
+
+/**
+ * Tries each arrow key on each element that arrows reach from the first focus. Returns the names of
+ * the controls that are not reached, and of those from which no way leads back.
+ */
+const explore = (page: Page) =>
+  page.evaluate(async () => {
+    const start = document.activeElement as HTMLElement
+    const ways = new Map<Element, Element[]>([[start, []]])
+    for (const [from, targets] of ways)
+      for (const key of ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown']) {
+        ;(from as HTMLElement).focus()
+        const caret = key === 'ArrowLeft' ? 0 : 999
+        if (from instanceof HTMLInputElement) from.setSelectionRange(caret, caret)
+        await Promise.resolve()
+        from.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }))
+        await Promise.resolve()
+        const to = document.activeElement ?? document.body
+        targets.push(to)
+        if (!ways.has(to)) ways.set(to, [])
+      }
+    const leadBack = new Set<Element>([start])
+    for (const to of leadBack)
+      for (const [from, targets] of ways) if (targets.includes(to)) leadBack.add(from)
+    start.focus()
+
+    // The buttons on cards and above the rows of Home do what the menu and the navigation do.
+    const root = document.querySelector('dialog') ?? document
+    const controls = [...root.querySelectorAll('a, button:enabled, input')].filter(
+      (one) => one.closest('[data-no-arrows]') === null && one.getClientRects().length > 0,
+    )
+    const nameOf = (one: Element) => one.getAttribute('aria-label') ?? one.textContent
+    return {
+      unreached: controls.filter((one) => !ways.has(one)).map(nameOf),
+      deadEnds: [...ways.keys()].filter((one) => !leadBack.has(one)).map(nameOf),
+    }
+  })
+
+const WELL = { unreached: [], deadEnds: [] }
+
+test('TV browser, arrow keys: each screen has a first focus, and arrows reach all and lead back', async ({
+  page,
+  faults,
+}) => {
+  const { owner } = home()
+  const [series] = await owner.call<{ key: string }[]>('GET /api/series')
+  await owner.open(page, '/')
+  for (const path of [
+    ...['/', '/library', `/folder/${sample.classics}?view=list&type=video`, '/favourites'],
+    ...[`/series/${series?.key ?? ''}`, '/search?q=salt', '/search', '/trash', '/duplicates'],
+    ...['/settings', '/folder/999', '/nowhere'],
+  ])
+    await test.step(path, async () => {
+      await owner.open(page, path)
+      await expect(page.locator('main:not([aria-busy=true]) h1')).toBeAttached()
+      await expect(page.locator(':focus')).toBeInViewport()
+      expect(await explore(page)).toEqual(WELL)
+    })
+  forgiveFailedRequests(faults)
+
+  await owner.open(page, `/folder/${sample.films}`)
+  await expect(card(page, 'Classics')).toBeFocused()
+  for (const open of [
+    ['m'],
+    ['F2'],
+    ['Delete'],
+    ['?'],
+    ['Control+k', ...'share this'.split(''), 'Enter'],
+  ])
+    await test.step(`the dialog of ${open.join('')}`, async () => {
+      await press(page, ...open)
+      await expect(page.getByRole('dialog')).toBeVisible()
+      if (open.length > 1)
+        await expect(page.getByRole('group', { name: 'Everybody' })).toBeVisible()
+      expect(await explore(page)).toEqual(WELL)
+      await back(page)
+      await expect(card(page, 'Classics')).toBeFocused()
+    })
+})
+
+test('TV browser, arrow keys: from folders down to files, a menu by holding OK, Back', async ({
+  page,
+}) => {
+  await home().owner.open(page, '/')
+  await expect(titles(row(page, 'Continue watching')).first()).toBeFocused()
+  // The text is large enough for a sofa.
+  const size = await titles(page)
+    .first()
+    .evaluate((one) => parseFloat(getComputedStyle(one).fontSize))
+  expect(size).toBeGreaterThanOrEqual(27)
+
+  await press(page, 'ArrowDown')
+  await expect(page.locator(':focus')).toHaveText(/Harbour Lights · S1 E2|Twice/)
+  await press(page, 'ArrowLeft')
+  await expect(rail(page).getByRole('link', { name: 'Home' })).toBeFocused()
+  await press(page, 'ArrowDown', 'Enter')
+  await expect(heading(page, 'Library')).toBeVisible()
+  await expect(card(page, 'Harbour Lights')).toBeVisible()
+  await press(page, 'ArrowRight')
+  await expect(card(page, 'Films')).toBeFocused()
+  await press(page, 'ArrowDown')
+  await expect(card(page, 'Harbour Lights')).toBeFocused()
+  await press(page, 'ArrowRight', 'ArrowRight')
+  const film = card(page, 'Winter Garden (2022)')
+  await expect(film).toBeFocused()
+
+  await test.step('hold OK, delete, and undo in the toast', async () => {
+    await holdOk(page)
+    await expect(page.getByRole('menuitem', { name: 'Open' })).toBeFocused()
+    await back(page)
+    await expect(film).toBeFocused()
+    await holdOk(page)
+    await press(page, 'ArrowUp', 'Enter')
+    await expect(card(page, 'First Steps')).toBeFocused()
+    await expect(button(toasts(page), 'Undo')).toBeVisible()
+    await press(page, 'ArrowDown', 'Enter')
+    await expect(film).toBeVisible()
+  })
+
+  await test.step('select two, and Back clears the selection', async () => {
+    await film.focus()
+    await holdOk(page)
+    await press(page, 'ArrowDown', 'Enter', 'ArrowLeft', 'Enter')
+    await expect(page.getByRole('group', { name: 'Selection' })).toContainText('2 selected')
+    expect(await explore(page)).toEqual(WELL)
+    await back(page)
+    await expect(page.getByRole('group', { name: 'Selection' })).toBeHidden()
+  })
+
+  await test.step('Back returns to the very card', async () => {
+    await press(page, 'ArrowUp', 'Enter')
+    await expect(heading(page, 'Holidays')).toBeVisible()
+    await expect(card(page, 'Dunes')).toBeFocused()
+    await back(page)
+    await expect(card(page, 'Holidays')).toBeFocused()
+  })
+})
+
+test('Chromium 77 has every screen, and searches, selects, moves and undoes', async () => {
+  test.skip(!HAS_OLD_BROWSER, 'Chromium 77 needs Linux on x86-64')
+  const { owner, demo } = home()
+  const tv = await OldBrowser.start()
+  const shows = (text: string) => expect.poll(() => tv.text()).toContain(text)
+  const hasFocus = (name: string) => expect.poll(() => tv.focused()).toContain(name)
+  const picture = (name: string) => tv.screenshot(test.info().outputPath(`${name}.png`))
+  try {
+    await tv.goto(await owner.loginLink())
+    await hasFocus('Log in as')
+    await tv.press('Enter')
+    await hasFocus('The Lighthouse Keeper')
+    await picture('home')
+    for (const [key, text] of Object.entries({
+      r: 'Twice',
+      f: '2 items',
+      t: 'Old.txt',
+      d: '2 copies',
+      s: 'Text size',
+    })) {
+      await tv.type(`g${key}`)
+      await shows(text)
+      await picture(key)
+    }
+
+    await tv.type('/harb')
+    await shows('7 items')
+    await tv.press('ArrowDown', 'ArrowDown', 'ArrowDown')
+    await hasFocus('Harbour Lights')
+    await picture('search')
+
+    await tv.goto(`${demo.ready.url}/folder/${sample.holidays}`)
+    await hasFocus('Dunes')
+    await tv.type(' ')
+    await tv.press('ArrowRight', 'Enter')
+    await shows('2 selected')
+    await picture('selection')
+    await tv.type('mpapers')
+    await shows('New folder “papers”')
+    await picture('move')
+    await tv.press('Enter')
+    await shows('Moved 2 items to Papers.')
+    await hasFocus('Lake')
+    await tv.press('ArrowRight', 'Enter')
+    await shows('3 items')
+    await hasFocus('Lake')
+    await tv.type('?')
+    await shows('Keyboard shortcuts')
+    await picture('help')
+    await tv.press('Back')
+    await hasFocus('Lake')
+    expect(tv.faults).toEqual([])
+  } finally {
+    await tv.stop()
+  }
+})
