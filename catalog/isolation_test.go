@@ -114,7 +114,8 @@ func testIsolation(t *testing.T, tc *testCatalog) {
 		// The following methods take no id except that of the user.
 		"Events": nil, "Rev": nil, "User": nil, "AddKey": nil, "FindFolders": nil, "Usage": nil, "EndSessions": nil, "Links": nil, "AddBotCode": nil, "Sessions": nil, "AppPasswords": nil, "AddAppPassword": nil,
 		"Duplicates": nil, "NextUp": nil, "Revision": nil, "Once": nil,
-		"Trash": nil, "EmptyTrash": nil, "OtherUsers": nil, "SeriesFiles": nil,
+		"Trash": nil, "EmptyTrash": nil, "OtherUsers": nil, "SeriesFiles": nil, "SearchEntries": nil,
+		"TrashedSubtitles": nil, // testSubtitles checks that it returns nothing for the video of another user
 		// MoveFiles, TrashFiles, MoveFolders and TrashFolders take lists of ids. testBatch calls
 		// them with ids of another user.
 		"MoveFiles": nil, "TrashFiles": nil, "MoveFolders": nil, "TrashFolders": nil,
