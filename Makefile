@@ -25,6 +25,7 @@ GO_TEST := $(GO) test -vet=off -timeout 20m -shuffle=on
 # With GORACE, the race detector reuses its memory for large buffers instead of asking the kernel for new pages. That almost halves
 # the time of tests that move chunks.
 GO_TEST_RACE := GORACE=clear_shadow_mmap_threshold=67108864 $(GO_TEST) -race -cpu 1 $(COMPUTES:%=-gcflags=%=-race=false)
+GO_TESTS := test-plain test-race test-slow test-race-program
 
 FUZZTIME ?= 30s
 SOAK_CASES ?= 100000
@@ -82,8 +83,8 @@ test: export TELEPLAY_SKIPPED := $(CURDIR)/bin/skipped.txt
 test: toolchain programs ## runs all tests that a change must pass
 	@mkdir -p bin && rm -f $(TELEPLAY_SKIPPED)
 	@$(MAKE) -j3 -O lint-go check-web venvs
-	@$(MAKE) test-go
-	@$(MAKE) -j3 -O honesty contract e2e
+	@$(MAKE) -j2 -O $(GO_TESTS) honesty
+	@$(MAKE) -j2 -O contract e2e
 	@if [ -s $(TELEPLAY_SKIPPED) ]; then echo "skipped because this user lacks a right: $$(paste -sd, $(TELEPLAY_SKIPPED))"; \
 	else echo "all tests ran, none was skipped"; fi
 
@@ -100,7 +101,7 @@ lint-go: toolchain web/dist/index.html
 	$(GO) tool staticcheck ./...
 
 test-go: web/dist/index.html
-	@$(MAKE) -j2 -O test-plain test-race test-slow test-race-program
+	@$(MAKE) -j2 -O $(GO_TESTS)
 
 test-plain: # the tests of cmd/teleplay start real processes, which mostly wait, so they run beside test-race
 	$(GO_TEST) -parallel 6 $$($(GO) list ./cmd/... ./... | grep -vxF "$$($(GO) list $(RACE))")
