@@ -23,8 +23,8 @@ COMPUTES := modernc.org/sqlite/lib github.com/gotd/td/tg github.com/gotd/td/bin 
 GO_TEST := $(GO) test -vet=off -timeout 20m -shuffle=on
 # -cpu 1, because the race detector of Go 1.26 sometimes crashes if two timers of a testing/synctest clock run on two CPUs.
 # With GORACE, the race detector reuses its memory for large buffers instead of asking the kernel for new pages. That almost halves
-# the time of tests that move chunks.
-GO_TEST_RACE := GORACE=clear_shadow_mmap_threshold=67108864 $(GO_TEST) -race -cpu 1 $(COMPUTES:%=-gcflags=%=-race=false)
+# the time of tests that move chunks. With GODEBUG, Go's heap reuses its pages too.
+GO_TEST_RACE := GODEBUG=madvdontneed=0 GORACE=clear_shadow_mmap_threshold=67108864 $(GO_TEST) -race -cpu 1 $(COMPUTES:%=-gcflags=%=-race=false)
 GO_TESTS := test-plain test-race test-slow test-race-program
 
 FUZZTIME ?= 30s
