@@ -174,13 +174,14 @@ func (t *tx) selectIDs(r fileRequest, s selection) (query string, args []any) {
 // whereWatched returns conditions that leave only the files that can be among the first n in the
 // order of watched_at: the first n files that the user has begun, and the first n files that the
 // user has not begun. It selects both groups separately, because no index has both. The second
-// query joins p ON false, because the conditions in where may name columns of p.
+// query joins an empty p, because the conditions in where may name columns of p. Without LIMIT 0, SQLite
+// would read all of watch_progress for each file.
 func whereWatched(where, direction string, n int) string {
 	return fmt.Sprintf(`WHERE f.id IN (
 		SELECT id FROM (SELECT f.id FROM watch_progress p CROSS JOIN files f %[1]s AND p.user_id = $1 AND p.file_id = f.id
 			ORDER BY p.updated_at %[2]s, p.file_id %[2]s LIMIT %[3]d) begun
 		UNION ALL
-		SELECT id FROM (SELECT f.id FROM files f LEFT JOIN watch_progress p ON false %[1]s
+		SELECT id FROM (SELECT f.id FROM files f LEFT JOIN (SELECT * FROM watch_progress LIMIT 0) p ON false %[1]s
 			AND NOT EXISTS (SELECT 1 FROM watch_progress b WHERE b.user_id = $1 AND b.file_id = f.id)
 			ORDER BY f.id %[2]s LIMIT %[3]d) others)`, where, direction, n)
 }
