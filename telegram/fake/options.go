@@ -58,7 +58,7 @@ type Options struct {
 func (o Options) withDefaults() Options {
 	o.Listen = cmp.Or(o.Listen, "127.0.0.1:24430")
 	o.Control = cmp.Or(o.Control, "127.0.0.1:24429")
-	o.Seed = cmp.Or(o.Seed, 1)
+	o.Seed = cmp.Or(o.Seed, defaultSeed)
 	o.Bots = cmp.Or(o.Bots, 4)
 	o.Users = cmp.Or(o.Users, 1)
 	o.Limits = o.Limits.withDefaults()

@@ -6,12 +6,25 @@ import (
 	"encoding/binary"
 	"math/big"
 	"math/rand/v2"
+	"sync"
 )
 
 // rsaKey returns the server's 2048-bit RSA key. The same seed gives the same key on every machine,
 // so clients still trust a restarted server. crypto/rsa does not promise that for a seeded source
 // of random bytes, so this file searches the primes itself.
 func rsaKey(seed uint64) *rsa.PrivateKey {
+	if seed == defaultSeed {
+		return defaultRSAKey()
+	}
+	return searchRSAKey(seed)
+}
+
+// defaultRSAKey is searched only once, because tests start hundreds of servers with it.
+var defaultRSAKey = sync.OnceValue(func() *rsa.PrivateKey { return searchRSAKey(defaultSeed) })
+
+const defaultSeed = 1
+
+func searchRSAKey(seed uint64) *rsa.PrivateKey {
 	source := rand.NewChaCha8(sha256.Sum256(binary.BigEndian.AppendUint64([]byte("teleplay fake rsa "), seed)))
 	e := big.NewInt(65537)
 	one := big.NewInt(1)
