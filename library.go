@@ -38,6 +38,10 @@ type File struct {
 	Deleted time.Time // when the file was moved to the trash; zero = the file is not in the trash
 	Missing time.Time // when the file's message was deleted from the storage channel; always zero, because TelePlay does not store this yet
 
+	Tags Tags // tags of a song; zero = it has none, or they have not been read yet
+	// Taken is the time that the camera showed when a photo was taken, as if it were UTC; zero = unknown.
+	Taken time.Time
+
 	Placeholder []byte    // tiny JPEG that apps show while the file's thumbnail loads; nil = none
 	ThumbETag   string    // ETag of the file's thumbnail; "" = the catalog has no thumbnail, perhaps because the bot has not downloaded it yet
 	Progress    *Progress // how far the user has watched the file; nil = the user has not begun it

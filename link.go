@@ -17,6 +17,7 @@ type Link struct {
 	Hash     []byte // SHA-256 of the link's token
 	Password string // hash of the password that opens the link; "" = the link has no password
 	Shared   bool   // true if apps show this link with its file; such a link never has a password
+	Name     string // name of the file or folder; set only in a list of links
 	Created  time.Time
 	Expires  time.Time
 }

@@ -1,0 +1,62 @@
+package teleplay
+
+import (
+	"fmt"
+	"time"
+)
+
+const (
+	// UploadPartSize is the size of the parts in which a ResumableUpload goes to Telegram.
+	UploadPartSize = 512 << 10
+	// MaxUploadSize is the size of the largest file that Telegram accepts from a bot.
+	MaxUploadSize = 4000 * UploadPartSize
+)
+
+// ResumableUpload is a file that a client sends to the node piece by piece. The node keeps none of its
+// bytes: it passes each piece on to Telegram.
+type ResumableUpload struct {
+	ID     int32
+	User   int32
+	Sender int64 // the user's Telegram id
+	Folder int32
+	Name   string
+	MIME   string
+	Size   int64
+	// Fingerprint is a text by which the client recognizes the file; "" = none.
+	Fingerprint string
+	// Received is how many bytes Telegram has. It reaches Size only together with File.
+	Received int64
+	Random   int64            // names the file's parts in Telegram, and is the random id of its post
+	Document UploadedDocument // its ID is 0 until Telegram has joined the parts
+	File     int32            // id of the file in the library; 0 = the upload is not finished
+	Expires  time.Time
+}
+
+// UploadedDocument is a file that Telegram has joined from its parts, and that the bot can post. The
+// catalog stores it as JSON.
+type UploadedDocument struct {
+	ID         int64  `json:"id"`
+	AccessHash int64  `json:"access_hash"`
+	Reference  []byte `json:"reference"`
+	DC         int    `json:"dc"`
+	Thumb      bool   `json:"thumb"` // true = Telegram has made a thumbnail
+	After      int32  `json:"after"` // the post of the document has a higher id than this
+}
+
+// ErrPartsLost means that Telegram no longer has all parts of an upload. It keeps them only for some time.
+var ErrPartsLost = Fail(ErrConflict, "wrong_offset", "Telegram no longer has the beginning of this file. Ask for the offset of the upload, and send the file again from there.")
+
+// uploadCaption has the id of the document, so that a caption which was copied to another file says nothing.
+const uploadCaption = "Uploaded to TelePlay by %d, document %d"
+
+// Caption returns the text of the upload's post. From it, a restore knows who has uploaded the file.
+func (u ResumableUpload) Caption() string { return fmt.Sprintf(uploadCaption, u.Sender, u.Document.ID) }
+
+// Uploader returns the Telegram id of the person who has uploaded the file of a post, or 0 if it is not from an upload.
+func (p Post) Uploader() int64 {
+	var person, document int64
+	if _, err := fmt.Sscanf(p.Text, uploadCaption, &person, &document); err != nil || p.Media == nil || p.Media.Document != document {
+		return 0
+	}
+	return person
+}
