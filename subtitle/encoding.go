@@ -1,0 +1,108 @@
+package subtitle
+
+import (
+	"bytes"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/gogs/chardet"
+	"golang.org/x/text/encoding/htmlindex"
+	"golang.org/x/text/encoding/unicode/utf32"
+)
+
+// oldEncodings lists the encodings that subtitles in some languages had before Unicode, the most usual one first.
+var oldEncodings = []struct{ languages, encodings string }{
+	{"en de fr es it pt nl sv da no nb nn fi is ca id", "windows-1252"},
+	{"cs hr hu pl ro sk sl bs sq", "windows-1250"},
+	{"sr", "windows-1250 windows-1251"},
+	{"ru uk bg mk be", "windows-1251 koi8-r iso-8859-5"},
+	{"el", "windows-1253"},
+	{"tr", "windows-1254"},
+	{"he", "windows-1255"},
+	{"ar fa ur", "windows-1256"},
+	{"et lt lv", "windows-1257"},
+	{"vi", "windows-1258"},
+	{"th", "windows-874"},
+	{"ja", "shift_jis euc-jp"},
+	{"ko", "euc-kr"},
+	{"zh", "gb18030 big5"},
+}
+
+// windowsEncodings replaces what the detector names by the encoding that subtitles have far more often.
+var windowsEncodings = map[string]string{
+	"iso-8859-1": "windows-1252", "iso-8859-2": "windows-1250", "iso-8859-7": "windows-1253", "iso-8859-9": "windows-1254",
+	"iso-8859-8": "windows-1255", "iso-8859-8-i": "windows-1255", "gb-18030": "gb18030",
+}
+
+// decode returns the text of a file in this language; "" = the language is unknown.
+func decode(data []byte, language string) string {
+	// In UTF-16 and UTF-32, each colon of a time has zero bytes beside it.
+	switch zeros := func(colon string) bool { return bytes.Count(data, []byte(colon)) > bytes.Count(data, []byte(":"))/2 }; {
+	case zeros(":\x00\x00\x00") || zeros("\x00\x00\x00:"):
+		order := utf32.LittleEndian
+		if data[0] == 0 {
+			order = utf32.BigEndian
+		}
+		text, _ := utf32.UTF32(order, utf32.IgnoreBOM).NewDecoder().Bytes(data)
+		return string(text)
+	case zeros("\x00:\x00") && (data[0] == 0 || data[0] == 0xfe):
+		return decodeAs("utf-16be", data)
+	case zeros("\x00:\x00"):
+		return decodeAs("utf-16le", data)
+	case isMostlyUTF8(data):
+		return strings.ToValidUTF8(string(data), "\ufffd")
+	}
+	return decodeAs(guessEncoding(data, language), data)
+}
+
+func decodeAs(name string, data []byte) string {
+	if e, err := htmlindex.Get(name); err == nil {
+		data, _ = e.NewDecoder().Bytes(data) // these decoders replace what they cannot read
+	}
+	return strings.ToValidUTF8(string(data), "\ufffd")
+}
+
+// isMostlyUTF8 also accepts a file with a few bytes in another encoding, as in an added advertisement.
+func isMostlyUTF8(data []byte) bool {
+	valid, invalid := 0, 0
+	for len(data) > 0 {
+		r, n := utf8.DecodeRune(data)
+		if data = data[n:]; n > 1 {
+			valid++
+		} else if r == utf8.RuneError {
+			invalid++
+		}
+	}
+	return invalid*4 <= valid
+}
+
+// guessEncoding returns the most probable old encoding of a file.
+func guessEncoding(data []byte, language string) string {
+	var usual []string
+	base, _, _ := strings.Cut(language, "-")
+	for _, row := range oldEncodings {
+		if slices.Contains(strings.Fields(row.languages), base) {
+			usual = strings.Fields(row.encodings)
+		}
+	}
+	// The detector gets only lines with letters outside ASCII, because times and names of styles mislead it.
+	var sample []byte
+	for line := range bytes.Lines(data) {
+		if len(sample) < 32<<10 && !utf8.Valid(line) {
+			sample = append(sample, line[:min(len(line), 4<<10)]...)
+		}
+	}
+	guesses, _ := chardet.NewTextDetector().DetectAll(sample)
+	for _, guess := range guesses {
+		name := strings.ToLower(guess.Charset)
+		if windows, ok := windowsEncodings[name]; ok {
+			name = windows
+		}
+		_, err := htmlindex.Get(name)
+		if guess.Confidence > 10 && err == nil && !strings.HasPrefix(name, "utf") && (usual == nil || slices.Contains(usual, name)) {
+			return name
+		}
+	}
+	return append(usual, "windows-1252")[0]
+}

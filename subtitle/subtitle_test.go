@@ -1,0 +1,93 @@
+package subtitle
+
+import (
+	"strings"
+	"testing"
+	"unicode/utf8"
+
+	"golang.org/x/text/encoding/htmlindex"
+	"golang.org/x/text/encoding/unicode/utf32"
+)
+
+const two = "WEBVTT\n\n00:00:01.000 --> 00:00:02.500\nOne\nline\n\n01:00:03.000 --> 01:00:04.000\n42\n"
+
+var conversions = map[string][2]string{
+	"SubRip":               {"1\n00:00:01,000 --> 00:00:02,500\nOne\nline\n\n2\n01:00:03,000 --> 01:00:04,000\n42\n", two},
+	"BOM and CRLF":         {"\ufeff1\r\n00:00:01,000 --> 00:00:02,500\r\nOne\r\nline\r\n\r\n2\r\n01:00:03,000 --> 01:00:04,000\r\n42", two},
+	"CR, no empty lines":   {"1\r00:00:01,000 --> 00:00:02,500\rOne\rline\r2\r01:00:03,000 --> 01:00:04,000\r42\r", two},
+	"loose times":          {"1\n0:0:1-->0:00:02.5  X1:40 X2:600\n\nOne\n\nline\n\n\n2\n1:00:03:000 -> 1:00:04,000 \n42\n", two},
+	"no numbers":           {"00:00:01,000 --> 00:00:02,500\nOne\nline\n7\n\n01:00:03,000 --> 01:00:04,000\n42\n", strings.Replace(two, "line", "line\n7", 1)},
+	"unsorted and damaged": {"2\n01:00:03,000 --> 01:00:04,000\n42\n\n3\n00:00:xx --> 00:00:09,000\nlost\n\n1\n00:00:01,000 --> 00:00:02,500\nOne\nline\n", two},
+	"WebVTT":               {"WEBVTT - a title\n\nSTYLE\n::cue { color: red }\n\nfirst\n00:01.000 --> 00:02.500 align:left\n<v Ann>One\n<c.x>line</c>\n\nNOTE why\n\n01:00:03.000 --> 01:00:04.000\n42\n", two},
+	"ASS": {"[V4+ Styles]\nFormat: Name, Fontname\n[Events]\nFormat: Layer, Start, End, Style, Text\nComment: 0,0:00:00.00,0:00:09.00,A,no\n" +
+		"Dialogue: 0,0:00:01.00,0:00:02.50,A,{\\pos(1,2)}One{a note}\\N\\Nline\nDialogue: 0,0:00:01.00,0:00:02.00,A,{\\p1}m 0 0 l 9 9\nDialogue: 0,1:00:03.00,1:00:04.00,A,42\nDialogue: 1,1:00:03.00,1:00:04.00,A,42\n", two},
+	"markup": {"1\n00:00:01,000 --> 00:00:02,000\n{\\an8}{\\b1}A{\\b0} <I>b</I> <font color=red>c</font> & d &amp; <script>e --> f\n",
+		"WEBVTT\n\n00:00:01.000 --> 00:00:02.000 line:0\n<b>A</b> <i>b</i> c &amp; d &amp; &lt;script&gt;e --&gt; f\n"},
+	"empty":        {"", "WEBVTT\n"},
+	"no subtitles": {"\x00\x01\xff<html>", "WEBVTT\n"},
+}
+
+func TestToVTT(t *testing.T) {
+	for name, c := range conversions {
+		if got := string(ToVTT("a.srt", []byte(c[0]))); got != c[1] {
+			t.Errorf("%s: got %q, want %q", name, got, c[1])
+		}
+	}
+}
+
+func TestEncodings(t *testing.T) {
+	const (
+		german  = "Schöne Grüße aus der Stadt, wir sehen uns später und gehen dann über die Brücke."
+		russian = "Сегодня вечером мы пойдем в кино, а потом вернемся домой и будем пить чай."
+		polish  = "Dziękuję, że przyszedłeś. Nie wiem, co się stało, ale wszystko będzie dobrze."
+		chinese = "我们今天晚上去看电影，然后回家喝茶。你说的这个问题我也不知道。"
+	)
+	for _, c := range [][3]string{
+		{"a.srt", "windows-1252", german}, {"a.srt", "windows-1252", "Café"}, {"a.de.srt", "windows-1252", "Grüße"}, {"a.srt", "utf-8", russian},
+		{"a.srt", "utf-16le", "\ufeff" + russian}, {"a.srt", "utf-16le", german}, {"a.srt", "utf-16be", chinese}, {"a.srt", "utf-32", german},
+		{"a.srt", "windows-1251", russian}, {"a.srt", "koi8-r", russian}, {"a.ru.srt", "koi8-r", russian}, {"a.2019.rus.srt", "windows-1251", "Да"},
+		{"a.srt", "windows-1250", polish}, {"a.Polish.srt", "windows-1250", "Dzięki"}, {"a.srt", "gb18030", chinese}, {"a.th.srt", "windows-874", "สวัสดี"},
+		{"a.srt", "shift_jis", "今日はとてもいい天気ですね。いっしょに映画を見に行きませんか。"}, {"a.srt", "windows-1253", "Καλημέρα, τι κάνεις; Θα πάμε στον κινηματογράφο το απόγευμα και μετά στο σπίτι."},
+	} {
+		e, err := htmlindex.Get(c[1])
+		if err != nil {
+			e = utf32.UTF32(utf32.LittleEndian, utf32.UseBOM)
+		}
+		data, err := e.NewEncoder().String("1\r\n00:00:01,000 --> 00:00:02,000\r\n" + c[2] + "\r\n")
+		if got := string(ToVTT(c[0], []byte(data))); err != nil || !strings.HasSuffix(got, "\n"+strings.TrimPrefix(c[2], "\ufeff")+"\n") {
+			t.Errorf("%s in %s: got %q (%v)", c[0], c[1], got, err)
+		}
+	}
+}
+
+func TestDescribe(t *testing.T) {
+	for name, want := range map[string]Description{
+		"Dr.No.srt":               {},
+		"Dr.No.en.srt":            {"en", "English", false},
+		"dr.no.GER.forced.srt":    {"de", "German (forced)", true},
+		"Dr.No.pt-BR.ass":         {"pt-BR", "Brazilian Portuguese", false},
+		"Dr.No.2_English.srt":     {"en", "English (2)", false},
+		"Dr.No.en.hi.srt":         {"en", "English (hi)", false},
+		"Dr.No.hi.srt":            {"hi", "Hindi", false},
+		"Dr.No.eng-sdh.srt":       {"en", "English (sdh)", false},
+		"Dr.No.Deutsch.srt":       {"", "Deutsch", false},
+		"Dr.No.en-forced.vtt":     {"en", "English (forced)", true},
+		"Dr.No.commentary.fr.srt": {"fr", "French (commentary)", false},
+	} {
+		if got := Describe("Dr.No.mkv", name); got != want {
+			t.Errorf("%s: got %+v, want %+v", name, got, want)
+		}
+	}
+}
+
+func FuzzToVTT(f *testing.F) {
+	for _, c := range conversions {
+		f.Add("a.ru.srt", []byte(c[0]))
+	}
+	f.Fuzz(func(t *testing.T, name string, data []byte) {
+		got := string(ToVTT(name, data))
+		if !utf8.ValidString(got) || strings.Count(got, "-->") != strings.Count(got, "\n\n") {
+			t.Errorf("the result is not UTF-8, or a text ends its cue: %q", got)
+		}
+	})
+}
