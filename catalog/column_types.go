@@ -88,7 +88,8 @@ func (w *nullText) Scan(v any) error {
 	return nil
 }
 
-// asJSON writes a Go value to a column of the database as JSON text, and reads it back.
+// asJSON writes a Go value to a column of the database as JSON text, and reads it back. NULL leaves the
+// value unchanged.
 type asJSON[T any] struct{ v *T }
 
 func (j asJSON[T]) Value() (driver.Value, error) {
@@ -97,6 +98,9 @@ func (j asJSON[T]) Value() (driver.Value, error) {
 }
 
 func (j asJSON[T]) Scan(v any) error {
+	if v == nil {
+		return nil
+	}
 	s, ok := v.(string)
 	if !ok {
 		return fmt.Errorf("a JSON column of the database contains a value of type %T", v)

@@ -22,12 +22,12 @@ var ownTables = []string{"goose_db_version", "lease", "shelves", "kinds"}
 
 // notInCopy lists the other tables that a copy leaves out. Logins are among them: a restored login could
 // be one that has been ended since.
-var notInCopy = []string{"sessions", "login_codes", "one_time_keys", "used_words", "answers", "dialogs", "events", "bot_state"}
+var notInCopy = []string{"sessions", "login_codes", "one_time_keys", "used_words", "answers", "dialogs", "events", "bot_state", "uploads", "newest_upload"}
 
 // columnsInCopy has the columns that a copy does not take as they are. The value is the SQL for what the copy
-// has instead; "" = the copy has no such column. Thumbnails are fetched again, and keys are computed again.
+// has instead; "" = the copy has no such column. Thumbnails and tags are fetched again, and keys are computed again.
 var columnsInCopy = map[string]map[string]string{
-	"files":       {"name_key": "''", "name_sort": "''", "series": "", "episode": "", "is_episode": "", "film_key": "", "subtitle_key": "", "subtitle_base": "", "placeholder": ""},
+	"files":       {"name_key": "''", "name_sort": "''", "series": "", "episode": "", "is_episode": "", "film_key": "", "subtitle_key": "", "subtitle_base": "", "placeholder": "", "tags": "", "taken_at": ""},
 	"thumbs":      {"etag": "", "bytes": ""},
 	"stored_keys": {"version": "0"},
 }

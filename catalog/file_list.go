@@ -30,6 +30,7 @@ var sortColumns = map[string]string{
 	"size":       "f.file_size",
 	"duration":   "f.duration",
 	"watched_at": "p.updated_at", // a file that was never watched is sorted as if it had been watched in 1970
+	"taken_at":   "coalesce(f.taken_at, f.created_at)",
 }
 
 // maxMillis is the latest time that a cursor may contain, in milliseconds since 1970. PostgreSQL
@@ -80,7 +81,7 @@ func parseCursor(s string) (c cursor, err error) {
 			whole, err = n.Int64()
 			c.Num = dbTime(time.UnixMilli(whole))
 		}
-		if err != nil || whole < 0 || whole > maxMillis {
+		if err != nil || whole < 0 && c.Sort != "taken_at" || whole < -maxMillis/100 || whole > maxMillis {
 			return c, bad
 		}
 	default:
@@ -101,9 +102,12 @@ func (d *DB) Files(ctx context.Context, user int32, q teleplay.FileQuery) (l tel
 		}
 		from, q.Sort, q.Asc = &c, c.Sort, c.Asc
 	}
+	if q.Sort == "taken_at" && q.Search != "" { // the search index does not know when photos were taken
+		q.Sort = "created_at"
+	}
 	switch {
 	case sortColumns[q.Sort] == "":
-		return l, teleplay.Fail(teleplay.ErrInvalid, "", "Files can be sorted by created_at, name, size, duration or watched_at.")
+		return l, teleplay.Fail(teleplay.ErrInvalid, "", "Files can be sorted by created_at, name, size, duration, watched_at or taken_at.")
 	case q.Page < 1 || q.Page > maxPage:
 		return l, teleplay.Fail(teleplay.ErrInvalid, "", "This page does not exist. The first page has the number 1.")
 	case q.PerPage < 1 || q.PerPage > maxPageSize:
@@ -262,6 +266,8 @@ func cursorOf(f teleplay.File, q teleplay.FileQuery) cursor {
 		if f.Progress != nil {
 			c.Num = f.Progress.Updated.UnixMilli()
 		}
+	case "taken_at":
+		c.Num = cmp.Or(f.Taken, f.Created).UnixMilli()
 	default:
 		c.Num = f.Created.UnixMilli()
 	}

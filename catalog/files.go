@@ -21,7 +21,7 @@ const (
 // the thumbnails.
 const selectFile = `SELECT f.id, f.user_id, f.folder_id, f.channel_message_id, f.file_size, f.message_date,
 	f.file_name, f.mime_type, f.file_type, f.duration, f.width, f.height,
-	f.created_at, f.updated_at, f.deleted_at, f.missing_at, f.placeholder, t.etag,
+	f.created_at, f.updated_at, f.deleted_at, f.missing_at, f.placeholder, t.etag, f.tags, f.taken_at,
 	p.id, p.user_id, p.position, p.duration, p.completed, p.updated_at,
 	l.id, l.salt, l.token_hash, l.expires_at,
 	EXISTS (SELECT 1 FROM favorites v WHERE v.user_id = $1 AND v.file_id = f.id)
@@ -56,11 +56,11 @@ func fileScan() func(scanner) (teleplay.File, error) {
 	p := &progress
 	into := []any{&f.ID, &f.User, (*nullID)(&f.Folder), &f.Message, &f.Size, (*dbTime)(&f.Date),
 		&f.Name, &f.MIME, &f.Kind, &f.Duration, &f.Width, &f.Height,
-		(*dbTime)(&f.Created), (*dbTime)(&f.Updated), (*dbTime)(&f.Deleted), (*dbTime)(&f.Missing), &f.Placeholder, (*nullText)(&f.ThumbETag),
+		(*dbTime)(&f.Created), (*dbTime)(&f.Updated), (*dbTime)(&f.Deleted), (*dbTime)(&f.Missing), &f.Placeholder, (*nullText)(&f.ThumbETag), asJSON[teleplay.Tags]{&f.Tags}, (*dbTime)(&f.Taken),
 		&p.id, &p.user, &p.position, &p.duration, &p.completed, &p.updated,
 		(*nullID)(&link.ID), &link.Salt, &link.Hash, (*dbTime)(&link.Expires), &f.Favorite}
 	return func(s scanner) (teleplay.File, error) {
-		f.Progress, f.Link = nil, nil
+		f.Progress, f.Link, f.Tags = nil, nil, teleplay.Tags{}
 		err := s.Scan(into...)
 		if err == nil && p.id != 0 {
 			f.Progress = &teleplay.Progress{ID: int32(p.id), User: int32(p.user), File: f.ID,

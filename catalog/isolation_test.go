@@ -24,6 +24,7 @@ func testIsolation(t *testing.T, tc *testCatalog) {
 	must(tc.ClaimCode(ctx, code.Code, tc.a))(t)
 	link := must(tc.AddLink(ctx, tc.link("private", tc.a, file.ID, 0)))(t)
 	session, password := tc.login(t, tc.a), must(tc.AddAppPassword(ctx, tc.a, "x", []byte("x")))(t)
+	upload := must(tc.AddUpload(ctx, teleplay.ResumableUpload{User: tc.a, Name: "x", Size: 1}))(t)
 	own, ownFolder := tc.file(t, tc.b, "own", 0), tc.folder(t, tc.b, "own", 0)
 	deletedFile, deletedFolder := tc.file(t, tc.b, "deleted", 0).ID, tc.folder(t, tc.b, "deleted", 0)
 	ok(t, tc.PurgeFile(ctx, tc.b, deletedFile))
@@ -38,6 +39,9 @@ func testIsolation(t *testing.T, tc *testCatalog) {
 	}
 	calls := map[string][]call{
 		"File":           {{"file", func(id int32) error { _, err := tc.File(ctx, tc.b, id); return err }}},
+		"Subtitles":      {{"file", func(id int32) error { _, err := tc.Subtitles(ctx, tc.b, id); return err }}},
+		"Upload":         {{"upload", func(id int32) error { _, err := tc.Upload(ctx, tc.b, id); return err }}},
+		"DropUpload":     {{"upload", func(id int32) error { return tc.DropUpload(ctx, tc.b, id) }}},
 		"Next":           {{"file", func(id int32) error { _, err := tc.Next(ctx, tc.b, id); return err }}},
 		"Thumb":          {{"thumb", func(id int32) error { _, err := tc.Thumb(ctx, tc.b, id); return err }}},
 		"TrashFile":      {{"file", func(id int32) error { return tc.TrashFile(ctx, tc.b, id) }}},
@@ -113,7 +117,7 @@ func testIsolation(t *testing.T, tc *testCatalog) {
 		"ClaimCode":       {{"", func(int32) error { _, err := tc.ClaimCode(ctx, code.Code, tc.b); return err }}},
 		// The following methods take no id except that of the user.
 		"Events": nil, "Rev": nil, "User": nil, "AddKey": nil, "FindFolders": nil, "Usage": nil, "EndSessions": nil, "Links": nil, "AddBotCode": nil, "Sessions": nil, "AppPasswords": nil, "AddAppPassword": nil,
-		"Duplicates": nil, "NextUp": nil, "Revision": nil, "Once": nil,
+		"Duplicates": nil, "NextUp": nil, "Revision": nil, "Once": nil, "Albums": nil, "AlbumSongs": nil, "UnfinishedUploads": nil,
 		"Trash": nil, "EmptyTrash": nil, "OtherUsers": nil, "SeriesFiles": nil, "SearchEntries": nil,
 		"TrashedSubtitles": nil, // testSubtitles checks that it returns nothing for the video of another user
 		// MoveFiles, TrashFiles, MoveFolders and TrashFolders take lists of ids. testBatch calls
@@ -122,10 +126,10 @@ func testIsolation(t *testing.T, tc *testCatalog) {
 		"MarkFiles": nil,                         // testMarks checks that MarkFiles ignores ids of other users
 		"Restore":   nil,                         // testTrash checks that Restore ignores ids of other users
 		"Duplicate": nil, "DuplicateUpload": nil, // Duplicate and DuplicateUpload take no ids of files or folders; testDuplicateUpload checks them
-		// SetThumb, Session, RotateSession, EndStolen and SpendCode get no ids from users: their
+		// SetThumb, SetTags, TagsDue, Session, RotateSession, EndStolen and SpendCode get no ids from users: their
 		// callers take the id from a job of the bot, or from a token or login code that they have
 		// checked.
-		"SetThumb": nil, "Session": nil, "RotateSession": nil, "EndStolen": nil, "SpendCode": nil,
+		"SetThumb": nil, "SetTags": nil, "TagsDue": nil, "Session": nil, "RotateSession": nil, "EndStolen": nil, "SpendCode": nil,
 		"ComparePosts": nil, "SetRebuiltTo": nil, // these take ids of posts, from the commands restore and rebuild
 	}
 	for m := range reflect.TypeFor[*catalog.DB]().Methods() {
@@ -151,6 +155,8 @@ func testIsolation(t *testing.T, tc *testCatalog) {
 				ids = append(ids, folder, deletedFolder)
 			case "link":
 				ids = append(ids, link.ID)
+			case "upload":
+				ids = append(ids, upload.ID)
 			case "session":
 				ids = append(ids, session.ID)
 			case "password":

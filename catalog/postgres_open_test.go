@@ -122,7 +122,7 @@ func TestPostgresMigrationKilled(t *testing.T) {
 	child := startChild(t, p.url+"&statement_timeout=0")
 	eventually(t, "the migration is halfway", func() bool {
 		var n int
-		ok(t, raw.QueryRow(`SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock' AND query LIKE '%CREATE TABLE sessions%'`).Scan(&n))
+		ok(t, raw.QueryRow(`SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock' AND query LIKE '%CREATE TABLE users%'`).Scan(&n))
 		return n == 1
 	})
 	ok(t, child.Process.Kill())

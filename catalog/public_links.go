@@ -96,7 +96,19 @@ func (t *tx) requireLinked(l teleplay.Link) error {
 // Links returns the user's public links that have not expired, newest first.
 func (d *DB) Links(ctx context.Context, user int32) (links []teleplay.Link, err error) {
 	err = d.read(ctx, "list public links", func(t *tx) error {
-		links, err = list(t, scanLink, selectLink+`WHERE user_id = $1 AND expires_at > $2 ORDER BY created_at DESC, id DESC`, user, dbTime(t.now))
+		if links, err = list(t, scanLink, selectLink+`WHERE user_id = $1 AND expires_at > $2 ORDER BY created_at DESC, id DESC`, user, dbTime(t.now)); err != nil {
+			return err
+		}
+		names := map[int32]string{}
+		_, err = list(t, func(s scanner) (id int32, err error) {
+			var name string
+			err = s.Scan(&id, &name)
+			names[id] = name
+			return id, err
+		}, `SELECT l.id, coalesce(f.file_name, d.name) FROM links l LEFT JOIN files f ON f.id = l.file_id LEFT JOIN folders d ON d.id = l.folder_id WHERE l.user_id = $1`, user)
+		for i := range links {
+			links[i].Name = names[links[i].ID]
+		}
 		return err
 	})
 	return links, err

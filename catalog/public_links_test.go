@@ -22,7 +22,9 @@ func testLinks(t *testing.T, tc *testCatalog) {
 	toFile := must(tc.AddLink(ctx, tc.link("file", tc.a, file.ID, 0)))(t)
 	tc.clock.advance(time.Second)
 	toFolder := must(tc.AddLink(ctx, tc.link("folder", tc.a, 0, folder)))(t)
-	equal(t, must(tc.Links(ctx, tc.a))(t), []teleplay.Link{toFolder, toFile})
+	listed := []teleplay.Link{toFolder, toFile}
+	listed[0].Name, listed[1].Name = "Series", "1.mp4"
+	equal(t, must(tc.Links(ctx, tc.a))(t), listed)
 	equal(t, must(tc.Link(ctx, []byte("file")))(t), toFile)
 	equal(t, must(tc.FileIn(ctx, tc.a, folder, file.ID))(t).Name, "1.mp4")
 	_, err := tc.FileIn(ctx, tc.a, folder, outside.ID)

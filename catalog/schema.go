@@ -6,9 +6,9 @@ import (
 	"embed"
 	"errors"
 	"fmt"
-	"io/fs"
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/pressly/goose/v3"
 	"github.com/teleplay/teleplay"
@@ -98,11 +98,29 @@ func schemaOf(ctx context.Context, sqlDialect dialect, db *sql.DB) (have int64, 
 // number in its file name, so it would not run the changed one. Comments inside a CREATE statement
 // must not change either, because SQLite stores the text of the statement.
 func migrationProvider(sqlDialect dialect, db *sql.DB) (*goose.Provider, error) {
-	files, err := fs.Sub(migrations, "migrations/"+string(sqlDialect.goose()))
+	dir := "migrations/" + string(sqlDialect.goose()) + "/"
+	files, err := migrations.ReadDir(strings.TrimSuffix(dir, "/"))
 	if err != nil {
 		return nil, err
 	}
-	return goose.NewProvider(sqlDialect.goose(), db, files, goose.WithLogger(goose.NopLogger()), goose.WithDisableGlobalRegistry(true), goose.WithAllowOutofOrder(true))
+	// The database gets each file as one script. Goose's own parser takes a buffer of 4 MB for each line,
+	// which doubled the time of the API's tests with the race detector.
+	var steps []*goose.Migration
+	for _, f := range files {
+		version, err := goose.NumericComponent(f.Name())
+		if err != nil {
+			return nil, err
+		}
+		steps = append(steps, goose.NewGoMigration(version, &goose.GoFunc{RunTx: func(ctx context.Context, t *sql.Tx) error {
+			script, err := migrations.ReadFile(dir + f.Name())
+			if err == nil {
+				_, err = t.ExecContext(ctx, string(script))
+			}
+			return err
+		}}, nil))
+	}
+	return goose.NewProvider(sqlDialect.goose(), db, nil, goose.WithGoMigrations(steps...),
+		goose.WithLogger(goose.NopLogger()), goose.WithDisableGlobalRegistry(true), goose.WithAllowOutofOrder(true))
 }
 
 func newerSchema(have, want int64) error {

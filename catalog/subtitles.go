@@ -58,15 +58,35 @@ func (t *tx) subtitlesIn(user int32, p part) ([]int32, error) {
 	return list(t, scanID, `SELECT f.id FROM files f`+t.db.dialect.indexedBy("files_subtitles")+s.where+` AND f.subtitle_key IS NOT NULL AND `+t.filmKeyOfSubtitle()+` IS NOT NULL`, s.args...)
 }
 
+// selectSubtitles returns a query for the ids of the subtitle files that belong to the videos in the list $1.
+func (t *tx) selectSubtitles() string {
+	// In the order of the keys, the slash is the character after the dot.
+	return `SELECT DISTINCT f.id FROM files film CROSS JOIN files f` + t.db.dialect.indexedBy("files_subtitles") + `WHERE ` + t.db.dialect.inList("film.id", "$1") + ` AND ` + inFolderOf("f", "film") + `
+		AND f.subtitle_key >= film.film_key AND f.subtitle_key < substr(film.film_key, 1, length(film.film_key) - 1) || '/' AND ` + t.filmKeyOfSubtitle() + ` = film.film_key`
+}
+
 // subtitlesOf returns the ids of the subtitle files that belong to these files. It leaves out those that
 // another video still needs, as when "Film.mp4" is deleted and "Film.mkv" stays.
 func (t *tx) subtitlesOf(ids []int32) ([]int32, error) {
 	d := t.db.dialect
-	// In the order of the keys, the slash is the character after the dot.
-	return list(t, scanID, `SELECT DISTINCT f.id FROM files film CROSS JOIN files f`+d.indexedBy("files_subtitles")+`WHERE `+d.inList("film.id", "$1")+` AND `+inFolderOf("f", "film")+`
-		AND f.subtitle_key >= film.film_key AND f.subtitle_key < substr(film.film_key, 1, length(film.film_key) - 1) || '/' AND `+t.filmKeyOfSubtitle()+` = film.film_key
+	return list(t, scanID, t.selectSubtitles()+`
 		AND NOT EXISTS (SELECT 1 FROM files other`+d.indexedBy("files_films")+`WHERE `+inFolderOf("other", "film")+` AND other.film_key = film.film_key AND `+d.notInList("other.id", "$1")+`)
 		ORDER BY 1`, jsonList(ids...))
+}
+
+// Subtitles returns the subtitle files that belong to a file that the user sees, sorted by name.
+func (d *DB) Subtitles(ctx context.Context, user, id int32) (files []teleplay.File, err error) {
+	err = d.read(ctx, "list subtitles", func(t *tx) error {
+		if f, err := t.file(user, id); err != nil || f.Kind != teleplay.Video {
+			return err
+		}
+		ids, err := list(t, scanID, t.selectSubtitles()+` ORDER BY 1`, jsonList(id))
+		if err == nil && len(ids) > 0 {
+			files, err = t.visibleFiles(user, ids)
+		}
+		return err
+	})
+	return files, err
 }
 
 // withSubtitles returns the ids of files together with those of their subtitles, in ascending order.

@@ -35,7 +35,7 @@ func (d *DB) Run(ctx context.Context) error {
 }
 
 // SweepCodes marks login codes whose time has passed as expired. It deletes login codes, login
-// links, hashes of used Telegram login data, questions of the bot and public links that expired at
+// links, hashes of used Telegram login data, questions of the bot, uploads and public links that expired at
 // least 10 minutes ago, responses to requests with an Idempotency-Key after a day, and app
 // passwords and the ids of shares 48 hours after their end. Run calls SweepCodes once a minute.
 func (d *DB) SweepCodes(ctx context.Context) error {
@@ -44,7 +44,7 @@ func (d *DB) SweepCodes(ctx context.Context) error {
 			return err
 		}
 		dead := dbTime(t.now.Add(-endedCodeKept))
-		for _, table := range []string{"login_codes", "one_time_keys", "used_words", "dialogs", "links"} {
+		for _, table := range []string{"login_codes", "one_time_keys", "used_words", "dialogs", "links", "uploads"} {
 			if _, err := t.exec(`DELETE FROM `+table+` WHERE expires_at <= $1`, dead); err != nil {
 				return err
 			}

@@ -20,18 +20,28 @@ func (d *DB) Mark(ctx context.Context) (m teleplay.Mark, ok bool, err error) {
 	return m, ok, err
 }
 
+// maxOvertaking is how many files from clients may be posted and added while the bot is between
+// forwarding a file and adding it.
+const maxOvertaking = 500
+
 // Newest returns two message ids. The result chat is the highest id of a message that the bot has
 // handled in its private chats. The result storage is the highest id of a message in the storage
 // channel that belongs to a file of the library, or belonged to one that was deleted. 0 = there is
-// no such message.
+// no such message. The last maxOvertaking posts count only if they did not come from clients: the bot
+// searches after storage for a file that it has forwarded, and that may come before them.
 func (d *DB) Newest(ctx context.Context) (chat, storage int32, err error) {
 	err = d.read(ctx, "find newest messages", func(t *tx) error {
-		var imported, files int32
-		if err := t.row(`SELECT (SELECT coalesce(max(number), 0) FROM imported WHERE kind = 'file'), (SELECT coalesce(max(channel_message_id), 0) FROM files)`).Scan(&imported, &files); err != nil {
+		var imported, files, uploaded, forwarded int32
+		if err := t.row(`SELECT (SELECT coalesce(max(number), 0) FROM imported WHERE kind = 'file'), (SELECT coalesce(max(channel_message_id), 0) FROM files),
+			(SELECT coalesce(max(message), 0) FROM newest_upload)`).Scan(&imported, &files, &uploaded); err != nil {
+			return err
+		}
+		if err := t.row(`SELECT coalesce(max(channel_message_id), $1) FROM files WHERE channel_message_id > $1 AND (source_chat IS NULL OR source_message IS NOT NULL)`,
+			max(0, files-maxOvertaking, uploaded-maxOvertaking)).Scan(&forwarded); err != nil {
 			return err
 		}
 		err := t.row(`SELECT coalesce(max(source_message), 0), coalesce(max(channel_message_id), 0) FROM bot_inbox WHERE source_message > 0`).Scan(&chat, &storage)
-		storage = max(storage, imported, files)
+		storage = max(storage, imported, forwarded)
 		return err
 	})
 	return chat, storage, err

@@ -1,0 +1,152 @@
+package catalog
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"math"
+	"time"
+
+	"github.com/teleplay/teleplay"
+)
+
+const (
+	// uploadLife is how long an upload is kept after its last piece.
+	uploadLife = 24 * time.Hour
+	// maxUnfinished is how many unfinished uploads a user can have. A further one replaces the oldest.
+	maxUnfinished = 100
+)
+
+const noUpload = "There is no such upload. It may have expired."
+
+// selectUpload selects the uploads of user $1 that have not expired at the time $2.
+const selectUpload = `SELECT id, user_id, (SELECT telegram_id FROM users WHERE users.id = u.user_id), folder_id, file_name, mime_type, file_size, fingerprint, received, random_id, document, file_id, expires_at
+	FROM uploads u WHERE user_id = $1 AND expires_at > $2 `
+
+func scanUpload(s scanner) (u teleplay.ResumableUpload, err error) {
+	err = s.Scan(&u.ID, &u.User, &u.Sender, &u.Folder, &u.Name, &u.MIME, &u.Size, &u.Fingerprint, &u.Received, &u.Random,
+		asJSON[teleplay.UploadedDocument]{&u.Document}, (*nullID)(&u.File), (*dbTime)(&u.Expires))
+	return u, err
+}
+
+// AddUpload begins an upload into a folder to which the user may add files. If the user has an upload
+// with the same folder, name, size and fingerprint, it returns that one instead, also if it is finished
+// and its file is still in that folder.
+func (d *DB) AddUpload(ctx context.Context, wanted teleplay.ResumableUpload) (u teleplay.ResumableUpload, err error) {
+	f := sanitize(teleplay.File{Name: wanted.Name, MIME: wanted.MIME})
+	err = d.write(ctx, "begin upload", func(t *tx) error {
+		if _, err := t.targetOwner(wanted.User, wanted.Folder); err != nil {
+			return err
+		}
+		u, err = scanUpload(t.row(selectUpload+`AND folder_id = $3 AND file_name = $4 AND file_size = $5 AND fingerprint = $6 AND fingerprint <> ''
+			AND (file_id IS NULL OR EXISTS (SELECT 1 FROM files f WHERE f.id = u.file_id AND f.deleted_at IS NULL AND coalesce(f.folder_id, 0) = u.folder_id)) LIMIT 1`,
+			wanted.User, dbTime(t.now), wanted.Folder, f.Name, wanted.Size, wanted.Fingerprint))
+		if !errors.Is(err, sql.ErrNoRows) {
+			return err
+		}
+		id, err := t.newID("uploads")
+		if err != nil {
+			return err
+		}
+		random, err := t.randomBelow(math.MaxInt64)
+		if err != nil {
+			return err
+		}
+		if _, err := t.exec(`DELETE FROM uploads WHERE id IN (SELECT id FROM uploads WHERE user_id = $1 AND file_id IS NULL ORDER BY expires_at DESC, id`+
+			limit(maxUnfinished-1, maxUnfinished)+`)`, wanted.User); err != nil {
+			return err
+		}
+		if _, err := t.exec(`INSERT INTO uploads (id, user_id, folder_id, file_name, mime_type, file_size, fingerprint, received, random_id, document, expires_at)
+			VALUES ($1, $2, $3, $4, $5, $6, $7, 0, $8, '{}', $9)`,
+			id, wanted.User, wanted.Folder, f.Name, f.MIME, wanted.Size, wanted.Fingerprint, int64(random|1), dbTime(t.now.Add(uploadLife))); err != nil {
+			return err
+		}
+		u, err = t.upload(wanted.User, id)
+		return err
+	})
+	return u, err
+}
+
+func (t *tx) upload(user, id int32) (teleplay.ResumableUpload, error) {
+	u, err := scanUpload(t.row(selectUpload+`AND id = $3`, user, dbTime(t.now), id))
+	return u, mapNoRows(err, noUpload)
+}
+
+// Upload returns an upload of the user.
+func (d *DB) Upload(ctx context.Context, user, id int32) (u teleplay.ResumableUpload, err error) {
+	err = d.read(ctx, "read upload", func(t *tx) error {
+		u, err = t.upload(user, id)
+		return err
+	})
+	return u, err
+}
+
+// UnfinishedUploads returns the uploads that the user can continue, the most recent one first.
+func (d *DB) UnfinishedUploads(ctx context.Context, user int32) (uploads []teleplay.ResumableUpload, err error) {
+	err = d.read(ctx, "list uploads", func(t *tx) error {
+		uploads, err = list(t, scanUpload, selectUpload+`AND file_id IS NULL ORDER BY expires_at DESC, id`, user, dbTime(t.now))
+		return err
+	})
+	return uploads, err
+}
+
+// SaveUpload stores Received, Random and Document of an unfinished upload, and extends its life.
+func (d *DB) SaveUpload(ctx context.Context, u teleplay.ResumableUpload) (saved teleplay.ResumableUpload, err error) {
+	err = d.write(ctx, "store the state of an upload", func(t *tx) error {
+		if _, err := t.exec(`UPDATE uploads SET received = $3, document = $4, expires_at = $5, random_id = $6 WHERE user_id = $1 AND id = $2 AND file_id IS NULL`,
+			u.User, u.ID, u.Received, asJSON[teleplay.UploadedDocument]{&u.Document}, dbTime(t.now.Add(uploadLife)), u.Random); err != nil {
+			return err
+		}
+		saved, err = t.upload(u.User, u.ID)
+		return err
+	})
+	return saved, err
+}
+
+// DropUpload forgets an upload. The file of a finished upload stays in the library.
+func (d *DB) DropUpload(ctx context.Context, user, id int32) error {
+	return d.write(ctx, "delete upload", func(t *tx) error {
+		if _, err := t.upload(user, id); err != nil {
+			return err
+		}
+		_, err := t.exec(`DELETE FROM uploads WHERE id = $1`, id)
+		return err
+	})
+}
+
+// FinishUpload adds the file of an upload that is in the storage channel now. The file belongs to the
+// owner of its folder. If the user can no longer add to that folder, it goes into the user's root folder.
+// The file is also added if the upload was dropped meanwhile, because its post exists.
+func (d *DB) FinishUpload(ctx context.Context, u teleplay.ResumableUpload, posted teleplay.Upload) (f teleplay.File, err error) {
+	err = d.write(ctx, "finish upload", func(t *tx) error {
+		f = sanitize(posted.File)
+		f.Folder, f.Created, f.Updated = u.Folder, t.now, t.now
+		if f.User, err = t.targetOwner(u.User, u.Folder); errors.Is(err, teleplay.ErrNotFound) || errors.Is(err, teleplay.ErrDenied) {
+			f.User, f.Folder = u.User, 0
+		} else if err != nil {
+			return err
+		}
+		posted.Chat = u.Sender
+		if _, err := t.exec(`UPDATE newest_upload SET message = $1 WHERE message < $1`, f.Message); err != nil {
+			return err
+		}
+		if f.ID, err = t.newID("files"); err != nil {
+			return err
+		}
+		if added, err := t.insertFile(f, posted); err != nil {
+			return err
+		} else if !added {
+			return teleplay.Fail(teleplay.ErrConflict, "already_stored", "This file is already in the library.")
+		}
+		if posted.Thumb {
+			if _, err := t.exec(`INSERT INTO thumbs (file_id, kind) VALUES ($1, 'thumbnail')`, f.ID); err != nil {
+				return err
+			}
+		}
+		if _, err := t.exec(`UPDATE uploads SET received = file_size, file_id = $2 WHERE id = $1`, u.ID, f.ID); err != nil {
+			return err
+		}
+		return t.announce(f.User, "file", "added", f.ID)
+	})
+	return f, err
+}
