@@ -11,9 +11,13 @@ import (
 	"github.com/gotd/td/tg"
 )
 
-// Invoke sends a request on the lane and waits up to callTimeout (10 s) for the response. It
-// implements tg.Invoker.
+// Invoke sends a request on the lane and waits up to callTimeout (10 s) for the response, or
+// up to uploadTimeout for a step of an upload. It implements tg.Invoker.
 func (l *lane) Invoke(ctx context.Context, request bin.Encoder, response bin.Decoder) error {
+	switch request.(type) {
+	case *tg.UploadSaveFilePartRequest, *tg.UploadSaveBigFilePartRequest, *tg.MessagesUploadMediaRequest:
+		return l.call(ctx, uploadTimeout, request, response)
+	}
 	return l.call(ctx, callTimeout, request, response)
 }
 

@@ -278,6 +278,14 @@ func isClockError(err error) bool {
 // isReferenceExpired reports whether Telegram refused a file reference because it has expired.
 func isReferenceExpired(err error) bool { return tgerr.Is(err, "FILE_REFERENCE_EXPIRED") }
 
+// isPartMissing reports whether Telegram lacks a part of an uploaded file.
+func isPartMissing(err error) bool { return tgerr.Is(err, "FILE_PART_MISSING") }
+
+// isDocumentOutdated reports whether the bot can no longer post a document that it has uploaded.
+func isDocumentOutdated(err error) bool {
+	return err != nil && (decide(err).kind == kindReference || tgerr.Is(err, "MEDIA_EMPTY"))
+}
+
 // isWrongApp reports whether Telegram refuses the API id of the application, and not the bot.
 func isWrongApp(err error) bool {
 	e, ok := tgerr.As(err)

@@ -56,7 +56,8 @@ type MainBot struct {
 	users     userCache
 	channels  seenChannels
 
-	other otherProgram
+	other         otherProgram
+	partsInFlight chan struct{} // has a value for each part of an upload that is on its way
 
 	selfOnce  sync.Once
 	selfKnown chan struct{} // this channel is closed after the bot's first login
@@ -72,7 +73,7 @@ type MainBot struct {
 // NewMainBot creates the main bot. The bot is connected to Telegram only while Run is running.
 func NewMainBot(o Options, mainToken string, state StateStore) *MainBot {
 	b := &MainBot{state: state, selfKnown: make(chan struct{}), loggedIn: make(chan struct{}),
-		updates: make(chan teleplay.Update, updatesBuffer), presses: make(chan teleplay.Press, pressesBuffer)}
+		updates: make(chan teleplay.Update, updatesBuffer), presses: make(chan teleplay.Press, pressesBuffer), partsInFlight: make(chan struct{}, maxPartsInFlight)}
 	b.connector, b.err = newConnector(o)
 	b.feed = newFeed(b)
 	var err error

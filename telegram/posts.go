@@ -3,7 +3,6 @@ package telegram
 import (
 	"context"
 	"errors"
-	"fmt"
 	"io"
 	"math/rand/v2"
 	"slices"
@@ -88,9 +87,7 @@ func (b *MainBot) WriteFile(ctx context.Context, id int32, caption, name string,
 	if err != nil {
 		return 0, err
 	}
-	return b.writePost(ctx, id, caption, &tg.InputMediaUploadedDocument{
-		File: file, ForceFile: true, MimeType: "application/octet-stream", Attributes: []tg.DocumentAttributeClass{&tg.DocumentAttributeFilename{FileName: name}},
-	})
+	return b.writePost(ctx, id, caption, asDocument(file, name, ""))
 }
 
 var errPostUnknown = errors.New("the response to a new post of the storage channel was lost, so its id is not known")
@@ -115,44 +112,4 @@ func (b *MainBot) writePost(ctx context.Context, id int32, text string, media tg
 		}
 	}
 	return id, err
-}
-
-const (
-	// The parts of an upload are small and sent one after the other, because they share a connection with
-	// the bot's messages. Only a file with more than maxUploadParts gets larger ones.
-	minUploadPart, maxUploadPart = 64 << 10, 512 << 10
-	maxUploadParts               = 4000
-	maxSmallUpload               = 10 << 20 // Telegram has other methods for larger files
-)
-
-// upload sends the bytes of a new file to Telegram.
-func (b *MainBot) upload(ctx context.Context, name string, content *io.SectionReader) (tg.InputFileClass, error) {
-	size, partSize := content.Size(), int64(minUploadPart)
-	for size > partSize*maxUploadParts {
-		if partSize *= 2; partSize > maxUploadPart {
-			return nil, fmt.Errorf("upload %s: %d bytes are more than Telegram accepts from a bot", name, size)
-		}
-	}
-	id, parts, big := rand.Int64(), int((size+partSize-1)/partSize), size > maxSmallUpload
-	for i := range parts {
-		offset := int64(i) * partSize
-		part := make([]byte, min(partSize, size-offset))
-		if _, err := io.ReadFull(io.NewSectionReader(content, offset, partSize), part); err != nil {
-			return nil, fmt.Errorf("upload %s: %w", name, err)
-		}
-		if err := b.callUntilDone(ctx, "upload a part of "+name, func(ctx context.Context, api *tg.Client) (err error) {
-			if big {
-				_, err = api.UploadSaveBigFilePart(ctx, &tg.UploadSaveBigFilePartRequest{FileID: id, FilePart: i, FileTotalParts: parts, Bytes: part})
-			} else {
-				_, err = api.UploadSaveFilePart(ctx, &tg.UploadSaveFilePartRequest{FileID: id, FilePart: i, Bytes: part})
-			}
-			return err
-		}); err != nil {
-			return nil, err
-		}
-	}
-	if big {
-		return &tg.InputFileBig{ID: id, Parts: parts, Name: name}, nil
-	}
-	return &tg.InputFile{ID: id, Parts: parts, Name: name}, nil
 }

@@ -133,6 +133,11 @@ func (b *MainBot) findCopy(ctx context.Context, api *tg.Client, channel *tg.Inpu
 	if err != nil {
 		return teleplay.Stored{}, err
 	}
+	return findCopyAfter(ctx, api, channel, document, newest)
+}
+
+// findCopyAfter finds the first post with a document among those with ids above newest.
+func findCopyAfter(ctx context.Context, api *tg.Client, channel *tg.InputChannel, document int64, newest int32) (teleplay.Stored, error) {
 	seen := newest
 	for low := newest + 1; low-seen <= searchMaxGap && low-newest <= searchMax; low += searchStep {
 		list, err := readChannelMessages(ctx, api, channel, idRange(low, low+searchStep-1)...)
