@@ -92,7 +92,7 @@ func (r Recovery) step(ctx context.Context, first, last int32, senders *senders,
 			case err != nil:
 			case !isNew[i]:
 				result.Repaired++
-			case f.Source != 0:
+			case f.Sender.ID != 0:
 				result.WithSender++
 			default:
 				result.WithoutSender++
@@ -117,6 +117,9 @@ func (r Recovery) step(ctx context.Context, first, last int32, senders *senders,
 		u := p.Update
 		if sent.Message != 0 {
 			u.Message, u.Date = sent.Message, sent.Date // both are in the name of a file that has no name of its own
+		}
+		if uploader := p.Uploader(); uploader != 0 && sent.Message == 0 {
+			u.Text, sent.From.ID = "", uploader
 		}
 		file := teleplay.Recovered{Upload: bot.UploadOf(u, teleplay.Stored{Message: p.Message, Date: p.Date}, nearby), Sender: sent.From}
 		file.Chat, file.Source = sent.From.ID, sent.Message

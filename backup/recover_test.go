@@ -57,3 +57,21 @@ func TestWhoGetsARecoveredFile(t *testing.T) {
 		})
 	}
 }
+
+func TestUploadGoesToItsUploader(t *testing.T) {
+	const uploader, admin = 5, 9
+	l := newLibrary(t, &memoryChannel{posts: map[int32]teleplay.Post{}})
+	caption := teleplay.ResumableUpload{Sender: uploader, Document: teleplay.UploadedDocument{ID: 7}}.Caption()
+	for _, document := range []int64{7, 8} { // somebody has copied the caption to the second file
+		l.channel.change(0, func(p *teleplay.Post) {
+			p.Text, p.Date, p.Media = caption, time.Unix(1e9, 0), &teleplay.Media{Kind: teleplay.MediaDocument, Document: document, FileName: "a.zip"}
+		})
+	}
+	_, err := Recovery{Channel: l.channel, Library: l, Admin: admin, Progress: func(_, _ int32) error { return nil }}.Run(t.Context())
+	check(t, err)
+	for person, document := range map[int64]int64{uploader: 7, admin: 8} {
+		if _, has, err := l.HasDocument(t.Context(), person, document); err != nil || !has {
+			t.Errorf("person %d lacks document %d: %v", person, document, err)
+		}
+	}
+}
