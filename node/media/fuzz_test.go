@@ -31,6 +31,12 @@ func FuzzIndex(f *testing.F) {
 		if file.reads > media.MaxReads || file.bytes > media.MaxReads*teleplay.PartSize || len(file.chunks) > media.MaxReads {
 			t.Fatalf("Index made %d reads with %d bytes in total from %d chunks, which is more than allowed", file.reads, file.bytes, len(file.chunks))
 		}
+		patches, _ := media.ChooseAudio(file, file.size, 0)
+		for _, p := range patches {
+			if p.At < 0 || p.At+int64(len(p.Bytes)) > file.size {
+				t.Fatalf("ChooseAudio changes %d bytes at %d in a file of %d bytes", len(p.Bytes), p.At, file.size)
+			}
+		}
 		end, sum := int64(-1), int64(0)
 		for _, r := range ranges {
 			if r.Start <= end || r.Length < 1 || r.Length > file.size-r.Start {
