@@ -18,6 +18,7 @@ const (
 	authRefresh                     // the route needs no access token, but a refresh token, which its handler checks
 	authUser                        // the route needs an access token; the leader handles the request
 	authUserAnyNode                 // the route needs an access token; every node responds itself, also while no node leads
+	authUpload                      // like authUser, but instead of the rate limit there is a limit for requests at the same time
 	authAppPassword                 // the route needs an access token or an app password; it only reads from the library
 	authStream                      // the route sends the bytes of a file and needs an access token or a ticket
 	authThumbnail                   // the route sends a thumbnail and needs an access token or a ticket
@@ -35,7 +36,7 @@ func (a *API) authenticate(ctx context.Context, q *request, rule authRule) error
 		}
 		rule = authUser
 	}
-	if rule == authUser || rule == authUserAnyNode {
+	if rule == authUser || rule == authUserAnyNode || rule == authUpload {
 		return a.authByHeader(ctx, q, authUser)
 	}
 	err := error(errUnauthenticated)

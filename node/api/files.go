@@ -52,7 +52,7 @@ func fileQuery(q *request) (teleplay.FileQuery, error) {
 	if out.Folder == nil && out.Search == "" && out.Kind == "" && out.Marks == (teleplay.Marks{}) {
 		out.Folder = new(int32)
 	}
-	if out.Sort, err = q.queryEnum("sort", "created_at", "name", "size", "duration", "watched_at"); err != nil {
+	if out.Sort, err = q.queryEnum("sort", "created_at", "name", "size", "duration", "watched_at", "taken_at"); err != nil {
 		return out, err
 	}
 	order, err := q.queryEnum("order", "asc", "desc")

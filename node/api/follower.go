@@ -59,7 +59,7 @@ type Peers struct {
 // itself and forwards everything else to the leader. It returns errThisNodeLeads if this node has
 // become the leader.
 func (a *API) serveAsFollower(ctx context.Context, q *request, rule authRule) error {
-	if rule != authStream && rule != authLink {
+	if rule != authStream && (rule != authLink || wantsPage(q)) {
 		err := a.forwardToLeader(ctx, q, rule)
 		if err != nil && rule == authRefresh && !errors.Is(err, errThisNodeLeads) {
 			return errClientGone // old apps log out at any error response to a token refresh, so the API closes the connection without a response

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"io"
@@ -76,7 +77,9 @@ func (a *API) forward(ctx context.Context, node, client string, q *request) erro
 		q.Response.SetBodyStream(r, size)
 		return nil
 	}
-	r.closed, stop = a.whileServing, context.AfterFunc(a.whileServing, cancel)
+	if bytes.HasPrefix(response.Header.ContentType(), []byte("text/event-stream")) { // any other body is broken if it ends early
+		r.closed, stop = a.whileServing, context.AfterFunc(a.whileServing, cancel)
+	}
 	q.setEndlessBody(r)
 	return nil
 }

@@ -3,6 +3,7 @@ package api_test
 import (
 	"encoding/base64"
 	"fmt"
+	"net/http"
 	"slices"
 	"strings"
 	"testing"
@@ -17,6 +18,7 @@ import (
 type idSlot struct {
 	name, kind         string
 	method, path, body string // parts of the request; the test replaces the text slotID in them by an ID
+	header             http.Header
 }
 
 const slotID = "@id@"
@@ -26,7 +28,7 @@ const slotID = "@id@"
 const unknownID = 9_999_999
 
 func (p idSlot) with(id int32, token string) call {
-	c := call{method: p.method, path: strings.ReplaceAll(p.path, slotID, itoa(id)), token: token}
+	c := call{method: p.method, path: strings.ReplaceAll(p.path, slotID, itoa(id)), token: token, header: p.header.Clone()}
 	if p.body != "" {
 		c.body = strings.ReplaceAll(p.body, slotID, itoa(id))
 	}
@@ -38,7 +40,7 @@ func (p idSlot) with(id int32, token string) call {
 var objectKinds = []struct{ word, thing string }{
 	{"parent_id", "folder"}, {"folder_id", "folder"}, {"folder_ids", "folder"}, {"move_files_to", "folder"},
 	{"file_id", "file"}, {"file_ids", "file"},
-	{"/admin/users", "user"}, {"/sessions", "session"}, {"/app-passwords", "app password"}, {"/links", "link"}, {"/folder", "folder"}, {"/files", "file"}, {"/stream", "file"}, {"/download", "file"}, {"/thumbnail", "file"},
+	{"/uploads", "upload"}, {"/subtitles", "file"}, {"/admin/users", "user"}, {"/sessions", "session"}, {"/app-passwords", "app password"}, {"/links", "link"}, {"/folder", "folder"}, {"/files", "file"}, {"/stream", "file"}, {"/download", "file"}, {"/thumbnail", "file"},
 }
 
 func objectKind(t *testing.T, path, field string) string {
@@ -73,6 +75,10 @@ func (srv *testServer) newObject(user teleplay.User, kind string) int32 {
 		p, err := srv.db.AddAppPassword(srv.t.Context(), user.ID, name, []byte(name))
 		must(srv.t, err)
 		return p.ID
+	case "upload":
+		u, err := srv.db.AddUpload(srv.t.Context(), teleplay.ResumableUpload{User: user.ID, Name: name, Size: 4})
+		must(srv.t, err)
+		return u.ID
 	case "session":
 		return srv.login(user).SessionID
 	case "user":
@@ -103,13 +109,17 @@ func (srv *testServer) newSeries(user teleplay.User) string {
 func (srv *testServer) idSlots(user teleplay.User, method, path string, op *openapi3.Operation) (list []idSlot) {
 	srv.t.Helper()
 	var ids, query []string // ids lists where the request has IDs, such as "path id"; query lists other parameters, such as "q=1"
-	flags := []string{""}
+	flags, header := []string{""}, http.Header{}
 	for _, p := range op.Parameters {
 		switch s := p.Value.Schema.Value; {
 		case isID(s):
 			ids = append(ids, p.Value.In+" "+p.Value.Name)
 		case p.Value.Name == "key":
 			path = strings.ReplaceAll(path, "{key}", srv.newSeries(user))
+		case p.Value.Name == "album":
+			path = strings.ReplaceAll(path, "{album}", srv.newAlbum(user))
+		case p.Value.In == "header" && p.Value.Required:
+			header.Set(p.Value.Name, fmt.Sprint(p.Value.Example))
 		case p.Value.In == "path":
 			path = strings.ReplaceAll(path, "{"+p.Value.Name+"}", "film.mp4")
 		case p.Value.Required:
@@ -134,7 +144,10 @@ func (srv *testServer) idSlots(user teleplay.User, method, path string, op *open
 		for _, at := range all {
 			for _, flag := range flags {
 				p := srv.fillSlots(user, at, all, path, append(slices.Clone(query), flag), body)
-				p.method = method
+				if p.method, p.header = method, header; header.Get("Upload-Offset") != "" {
+					p.body = "four"
+					header.Set("Content-Type", pieceType)
+				}
 				list = append(list, p)
 			}
 		}
@@ -179,7 +192,7 @@ func isID(s *openapi3.Schema) bool {
 // requestBodies returns the JSON schemas that an API operation accepts for the request body, or an
 // empty schema if the operation has no body.
 func requestBodies(op *openapi3.Operation) (list []*openapi3.Schema) {
-	if op.RequestBody == nil {
+	if op.RequestBody == nil || op.RequestBody.Value.Content.Get("application/json") == nil {
 		return []*openapi3.Schema{{}}
 	}
 	s := op.RequestBody.Value.Content.Get("application/json").Schema.Value

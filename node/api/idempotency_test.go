@@ -29,6 +29,9 @@ var withoutIdempotencyKey = map[string]string{
 	"POST /api/files/{id}/prepare":        "it changes nothing in the library",
 	"POST /api/stream/prefetch":           "it changes nothing in the library",
 	"PUT /api/thumbnail/{id}":             "a file keeps its first thumbnail",
+	"POST /api/uploads":                   "a repeated request with a fingerprint returns the same upload",
+	"PATCH /api/uploads/{id}":             "a repeated piece has the wrong offset",
+	"DELETE /api/uploads/{id}":            "an upload cannot be cancelled twice",
 	"DELETE /api/trash":                   "emptying a full trash takes many transactions, and a file cannot be deleted twice",
 }
 

@@ -95,43 +95,45 @@ func (a *API) progressJSON(p teleplay.Progress) progressJSON {
 }
 
 type fileJSON struct {
-	ID                int32    `json:"id"`
-	UserID            int32    `json:"user_id"`
-	FolderID          *int32   `json:"folder_id"`
-	FileID            string   `json:"file_id"`
-	FileUniqueID      string   `json:"file_unique_id"`
-	FileName          string   `json:"file_name"`
-	FileSize          int64    `json:"file_size"`
-	MIMEType          *string  `json:"mime_type"`
-	FileType          string   `json:"file_type"`
-	Duration          *float64 `json:"duration"`
-	Width             *int     `json:"width"`
-	Height            *int     `json:"height"`
-	CreatedAt         string   `json:"created_at"`
-	UpdatedAt         string   `json:"updated_at"`
-	ThumbnailURL      *string  `json:"thumbnail_url"`
-	StreamURL         string   `json:"stream_url"`
-	DownloadURL       string   `json:"download_url"`
-	PublicHash        *string  `json:"public_hash"`
-	PublicStreamURL   *string  `json:"public_stream_url"`
-	LastPos           *int     `json:"last_pos"`
-	ChannelMessageID  int      `json:"channel_message_id"` // always 0: the real ID of the storage message would show how many files other users have uploaded
-	ThumbnailFileID   *string  `json:"thumbnail_file_id"`
-	Progress          *int     `json:"progress"`
-	ProgressUpdatedAt *string  `json:"progress_updated"`
-	Completed         bool     `json:"completed"`
-	StartAt           int      `json:"start_at"`
-	Title             *string  `json:"title"`
-	Series            *string  `json:"series"`
-	Season            *int     `json:"season"`
-	Episode           *int     `json:"episode"`
-	Year              *int     `json:"year"`
-	Label             string   `json:"label"`
-	ETag              string   `json:"etag"`        // ETag of the file's content, as in the response with its bytes
-	Placeholder       *string  `json:"placeholder"` // data URL of a tiny preview picture that apps show until the thumbnail has loaded
-	Favorite          bool     `json:"favorite"`
-	Missing           bool     `json:"missing"` // always false, because TelePlay does not store yet that a file's message was deleted from the storage channel
-	TrashedAt         *string  `json:"trashed_at"`
+	ID                int32     `json:"id"`
+	UserID            int32     `json:"user_id"`
+	FolderID          *int32    `json:"folder_id"`
+	FileID            string    `json:"file_id"`
+	FileUniqueID      string    `json:"file_unique_id"`
+	FileName          string    `json:"file_name"`
+	FileSize          int64     `json:"file_size"`
+	MIMEType          *string   `json:"mime_type"`
+	FileType          string    `json:"file_type"`
+	Duration          *float64  `json:"duration"`
+	Width             *int      `json:"width"`
+	Height            *int      `json:"height"`
+	CreatedAt         string    `json:"created_at"`
+	UpdatedAt         string    `json:"updated_at"`
+	ThumbnailURL      *string   `json:"thumbnail_url"`
+	StreamURL         string    `json:"stream_url"`
+	DownloadURL       string    `json:"download_url"`
+	PublicHash        *string   `json:"public_hash"`
+	PublicStreamURL   *string   `json:"public_stream_url"`
+	LastPos           *int      `json:"last_pos"`
+	ChannelMessageID  int       `json:"channel_message_id"` // always 0: the real ID of the storage message would show how many files other users have uploaded
+	ThumbnailFileID   *string   `json:"thumbnail_file_id"`
+	Progress          *int      `json:"progress"`
+	ProgressUpdatedAt *string   `json:"progress_updated"`
+	Completed         bool      `json:"completed"`
+	StartAt           int       `json:"start_at"`
+	Title             *string   `json:"title"`
+	Series            *string   `json:"series"`
+	Season            *int      `json:"season"`
+	Episode           *int      `json:"episode"`
+	Year              *int      `json:"year"`
+	Label             string    `json:"label"`
+	ETag              string    `json:"etag"`        // ETag of the file's content, as in the response with its bytes
+	Placeholder       *string   `json:"placeholder"` // data URL of a tiny preview picture that apps show until the thumbnail has loaded
+	Favorite          bool      `json:"favorite"`
+	Missing           bool      `json:"missing"` // true = a restore has found that the file's post is gone
+	TrashedAt         *string   `json:"trashed_at"`
+	TakenAt           *string   `json:"taken_at"`
+	Song              *songJSON `json:"song"`
 }
 
 func (a *API) fileJSON(f teleplay.File) fileJSON {
@@ -142,7 +144,10 @@ func (a *API) fileJSON(f teleplay.File) fileJSON {
 		FileName: f.Name, FileSize: f.Size, MIMEType: nullIfEmpty(shownType(f)), FileType: string(f.Kind),
 		Width: nullIfZero(f.Width), Height: nullIfZero(f.Height), CreatedAt: timestamp(f.Created), UpdatedAt: timestamp(f.Updated),
 		StreamURL: "/api/stream/" + id, DownloadURL: "/api/download/" + id,
-		ETag: a.etag(f, ""), Favorite: f.Favorite, Missing: !f.Missing.IsZero(),
+		ETag: a.etag(f, ""), Favorite: f.Favorite, Missing: !f.Missing.IsZero(), Song: newSongJSON(f.Tags),
+	}
+	if !f.Taken.IsZero() {
+		out.TakenAt = new(timestamp(f.Taken))
 	}
 	if d := f.Duration; d > 0 && !math.IsInf(d, 0) {
 		out.Duration = &d

@@ -16,6 +16,8 @@ type Library interface {
 	Files
 	Batches
 	Series
+	Albums
+	Uploads
 	Thumbs
 	Folders
 	FolderTrash
@@ -59,6 +61,7 @@ type AllUsers interface {
 type Files interface {
 	Files(ctx context.Context, user int32, q teleplay.FileQuery) (teleplay.FileList, error)
 	File(ctx context.Context, user, id int32) (teleplay.File, error)
+	Subtitles(ctx context.Context, user, id int32) ([]teleplay.File, error)
 	ChangeFile(ctx context.Context, user, id int32, c teleplay.FileChange) (teleplay.File, error)
 	TrashFile(ctx context.Context, user, id int32) error
 	PurgeFile(ctx context.Context, user, id int32) error
@@ -117,6 +120,20 @@ type Series interface {
 	// Series returns the series that the files directly in a folder form; nil = all files.
 	Series(ctx context.Context, user int32, folder *int32) ([]teleplay.Series, error)
 	SeriesFiles(ctx context.Context, user int32, key string) (teleplay.Series, []teleplay.File, error)
+}
+
+// Albums groups the songs that a user sees by their tags.
+type Albums interface {
+	Albums(ctx context.Context, user int32) ([]teleplay.Album, error)
+	AlbumSongs(ctx context.Context, user int32, key string) (teleplay.Album, []teleplay.File, error)
+}
+
+// Uploads stores the state of the files that one user sends to the node.
+type Uploads interface {
+	AddUpload(ctx context.Context, u teleplay.ResumableUpload) (teleplay.ResumableUpload, error)
+	Upload(ctx context.Context, user, id int32) (teleplay.ResumableUpload, error)
+	UnfinishedUploads(ctx context.Context, user int32) ([]teleplay.ResumableUpload, error)
+	DropUpload(ctx context.Context, user, id int32) error
 }
 
 // Trash lists and restores the deleted files and folders of one user, or deletes them permanently.

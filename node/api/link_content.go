@@ -28,7 +28,7 @@ func (a *API) authByLink(ctx context.Context, q *request, rule authRule) error {
 	if err := a.limits.linkCalls.take(fmt.Sprint(l.ID, "@", q.address)); err != nil {
 		return err
 	}
-	if rule != authLinkUnlock && l.Password != "" && !a.hasUnlockToken(q, l) {
+	if rule != authLinkUnlock && l.Password != "" && a.unlockedUntil(q, l) == 0 {
 		return errLinkLocked
 	}
 	q.user, q.link = owner, &l
@@ -75,7 +75,7 @@ func (a *API) linkedFile(ctx context.Context, q *request) (teleplay.File, error)
 // the contents of its folder.
 func (a *API) serveLink(ctx context.Context, q *request) error {
 	if q.link.Folder == 0 {
-		return a.streamFile(ctx, q)
+		return a.serveLinkedFile(ctx, q)
 	}
 	id, err := q.queryFolder("folder_id")
 	if err != nil {
@@ -100,7 +100,7 @@ func (a *API) serveLink(ctx context.Context, q *request) error {
 		return errNotFound
 	}
 	out := publicFolderJSON{Name: v.Folder.Name, Folders: []publicSubfolderJSON{}, Files: []publicFileJSON{}}
-	base := "/api/public/" + q.UserValue("token").(string)
+	base := linkPath(q)
 	for _, f := range v.Subfolders {
 		out.Folders = append(out.Folders, publicSubfolderJSON{f.ID, f.Name, fmt.Sprintf("%s?folder_id=%d", base, f.ID)})
 	}

@@ -83,9 +83,9 @@ func (k keySet) unlockToken(l teleplay.Link, end int64) string {
 	return fmt.Sprintf("%s.%s.%d.%s", unlockPrefix, k.id, end, base64.RawURLEncoding.EncodeToString(m.Sum(nil)))
 }
 
-// hasUnlockToken reports whether the request proves that the client has sent the password of the
-// public link. The proof is in ?ticket= or in a cookie.
-func (a *API) hasUnlockToken(q *request, l teleplay.Link) bool {
+// unlockedUntil returns when the request's proof ends that the client has sent the password of the
+// public link, in seconds since 1970; 0 = it has no valid proof. The proof is in ?ticket= or in a cookie.
+func (a *API) unlockedUntil(q *request, l teleplay.Link) int64 {
 	for _, s := range []string{string(q.QueryArgs().Peek("ticket")), string(q.Request.Header.Cookie(unlockCookie))} {
 		part := strings.Split(s, ".")
 		if len(part) != 4 {
@@ -94,10 +94,10 @@ func (a *API) hasUnlockToken(q *request, l teleplay.Link) bool {
 		k, known := a.keys().byID(part[1])
 		end, err := strconv.ParseInt(part[2], 10, 64)
 		if known && err == nil && a.o.Now().Before(time.Unix(end, 0)) && hmac.Equal([]byte(k.unlockToken(l, end)), []byte(s)) {
-			return true
+			return end
 		}
 	}
-	return false
+	return 0
 }
 
 type unlockJSON struct {
@@ -140,7 +140,7 @@ func (a *API) unlockLink(ctx context.Context, q *request) error {
 		}
 	}
 	end := a.o.Now().Add(unlockLife)
-	proof, path := a.keys()[0].unlockToken(l, end.Unix()), "/api/public/"+q.UserValue("token").(string)
+	proof, path := a.keys()[0].unlockToken(l, end.Unix()), linkPath(q)
 	c := fasthttp.AcquireCookie()
 	defer fasthttp.ReleaseCookie(c)
 	c.SetKey(unlockCookie)

@@ -138,10 +138,11 @@ type linkJSON struct {
 	CreatedAt   string  `json:"created_at"`
 	ExpiresAt   string  `json:"expires_at"`
 	HasPassword bool    `json:"has_password"`
+	Name        string  `json:"name,omitempty"`
 }
 
 func (a *API) linkJSON(l teleplay.Link) linkJSON {
-	out := linkJSON{l.ID, nil, nullIfZero(l.File), nullIfZero(l.Folder), timestamp(l.Created), timestamp(l.Expires), l.Password != ""}
+	out := linkJSON{l.ID, nil, nullIfZero(l.File), nullIfZero(l.Folder), timestamp(l.Created), timestamp(l.Expires), l.Password != "", l.Name}
 	if token := a.keys().linkToken(l); token != "" {
 		out.URL = nullIfEmpty(a.linkURL(token))
 	}

@@ -176,7 +176,7 @@ func TestFolderLink(t *testing.T) {
 	// The next page of a public folder shows the files that did not fit on the first page.
 	second := srv.add(srv.ada, teleplay.File{Name: "2.mp4", Size: 100, Folder: season.ID})
 	page = srv.wantStatus(200, call{method: "GET", path: top.Folders[0].URL + "&per_page=1", header: http.Header{"Accept": {"text/html"}}})
-	more := regexp.MustCompile(`<a href="([^"]*)" rel="next">`).FindSubmatch(page.body)
+	more := regexp.MustCompile(`href="([^"]*)" rel="next">`).FindSubmatch(page.body)
 	if more == nil || strings.Contains(string(page.body), "2.mp4") {
 		t.Fatalf("wrong first page of a publicly linked folder: %s", page.body)
 	}

@@ -47,7 +47,11 @@ func (a *API) handleRequest(rule authRule, h handler) fasthttp.RequestHandler {
 			rc.SetConnectionClose()
 			rc.SetStatusCode(statusClientGone)
 		case err != nil:
-			a.writeError(q, a.countFailedAuth(q, rule, err))
+			err = a.countFailedAuth(q, rule, err)
+			a.writeError(q, err)
+			if (rule == authLink || rule == authLinkUnlock) && wantsPage(q) {
+				writeLinkError(q, err)
+			}
 			if rule == authAppPassword && q.Response.StatusCode() == 401 {
 				q.Response.Header.Add("WWW-Authenticate", `Basic realm="TelePlay", charset="UTF-8"`) // players ask the user for a password only if the response has this header
 			}
@@ -128,7 +132,7 @@ func (a *API) authorize(ctx context.Context, q *request, rule authRule, h handle
 		err := a.authByLink(ctx, q, rule)
 		if errors.Is(err, errLinkLocked) && acceptsHTML(q) {
 			q.Response.Header.Set("WWW-Authenticate", "Bearer") // RFC 9110 §15.5.2 requires the header WWW-Authenticate in every response with status 401
-			return writeLinkPage(q, 401, "password", "/api/public/"+q.UserValue("token").(string)+"/unlock")
+			return writeLinkPage(q, 401, "password", passwordPage{Action: linkPath(q) + "/unlock"})
 		}
 		if err != nil {
 			return err
@@ -146,6 +150,12 @@ func (a *API) authorize(ctx context.Context, q *request, rule authRule, h handle
 		err = a.limits.calls.take(q.user.ID)
 	case authThumbnail:
 		err = a.limits.thumbnails.take(q.user.ID)
+	case authUpload:
+		release, err := a.limits.uploads.take(q.user.ID)
+		if err != nil {
+			return err
+		}
+		defer release()
 	}
 	if err != nil {
 		return err

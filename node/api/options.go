@@ -21,7 +21,7 @@ type Options struct {
 
 	// Open returns a Stream of the range r of the file f. The range must be inside the file. client
 	// identifies the viewer: it is the same for all requests with the same login session or public
-	// link from the same address.
+	// link from the same address, and "" if the node reads the file for itself.
 	Open func(client string, f teleplay.File, r teleplay.Range) Stream
 	// Peers gives access to the other nodes of the cluster; nil = this node runs alone.
 	Peers *Peers
@@ -99,7 +99,7 @@ func New(o Options) *API {
 	if o.Log == nil {
 		o.Log = slog.New(slog.DiscardHandler)
 	}
-	a := &API{o: o, leaderChanged: make(chan struct{}, 1), csp: appCSP(o.StyleHashes, nil, "'none'"), pauseAfter: pauseAfter, leaderWait: leaderWait, refreshWait: refreshWait, hashSlots: make(chan struct{}, maxHashes), frameSlot: make(chan struct{}, 1)}
+	a := &API{o: o, leaderChanged: make(chan struct{}, 1), csp: appCSP(o.StyleHashes, nil, "'none'"), pauseAfter: pauseAfter, leaderWait: leaderWait, refreshWait: refreshWait, hashSlots: make(chan struct{}, maxHashes), frameSlot: make(chan struct{}, 1), subtitleSlots: make(chan struct{}, maxConversions)}
 	a.sharedState.Store(newSharedState(o.SharedOptions))
 	a.limits = newLimiters(o.Limits, o.Now)
 	a.endedSessions.init(o, a.keys)

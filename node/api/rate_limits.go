@@ -34,6 +34,7 @@ type Limits struct {
 
 	Streams      int // maximum number of open streams of files for one user on each node; default 32
 	EventStreams int // maximum number of open event streams for one user; default 8
+	Uploads      int // maximum number of requests at the same time that begin or continue uploads of one user; default 3
 }
 
 // maxTrackedKeys is how many addresses, users or login sessions one rate limit remembers, so that
@@ -48,6 +49,7 @@ type rateLimiters struct {
 	codeGuesses                          *codeGuesses
 	codePolls                            *pollLimiter
 	streams, eventStreams, linkStreams   *streamSlots
+	uploads                              *streamSlots
 }
 
 func newLimiters(l Limits, now func() time.Time) rateLimiters {
@@ -76,6 +78,7 @@ func newLimiters(l Limits, now func() time.Time) rateLimiters {
 
 		streams:      &streamSlots{off: l.Off, max: or(l.Streams, 32), open: map[int32]int{}},
 		eventStreams: &streamSlots{off: l.Off, max: or(l.EventStreams, 8), open: map[int32]int{}},
+		uploads:      &streamSlots{off: l.Off, max: or(l.Uploads, 3), open: map[int32]int{}},
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/node/media"
 	"github.com/valyala/fasthttp"
 )
 
@@ -37,7 +38,8 @@ type request struct {
 	// leader has sent it to this node for the request. nil = no ticket was used.
 	ticketFile *teleplay.File
 	link       *teleplay.Link
-	share      int32 // ID of the share through which the user reads a file; 0 = none
+	share      int32         // ID of the share through which the user reads a file; 0 = none
+	patches    []media.Patch // changes to the bytes of the requested file
 }
 
 // viewer returns a name for the person who watches a file. It is the same for all requests with the

@@ -50,6 +50,9 @@ func (a *API) routes() []route {
 		{"PATCH", p("/api/files/{id}"), authUser, a.idempotent(a.changeFile)},
 		{"DELETE", p("/api/files/{id}"), authUser, a.idempotent(a.deleteFile)},
 		{"GET", p("/api/files/{id}/next"), authUser, a.nextFile},
+		{"GET", p("/api/files/{id}/tracks"), authUser, a.listTracks},
+		{"GET", p("/api/files/{id}/subtitles"), authUser, a.listSubtitles},
+		{"GET", p("/api/subtitles/{id}"), authUser, a.serveSubtitle},
 		{"GET", p("/api/files/{id}/progress"), authUser, a.getProgress},
 		{"PUT", p("/api/files/{id}/progress"), authUser, a.idempotent(a.saveProgress)},
 		{"POST", p("/api/files/{id}/progress"), authUser, a.idempotent(a.saveProgress)},
@@ -63,6 +66,15 @@ func (a *API) routes() []route {
 
 		{"GET", p("/api/series"), authUser, a.listSeries},
 		{"GET", p("/api/series/{key}"), authUser, a.getSeries},
+		{"GET", p("/api/albums"), authUser, a.listAlbums},
+		{"GET", p("/api/albums/{album}"), authUser, a.getAlbum},
+
+		{"OPTIONS", p("/api/uploads"), authUnlimited, describeUploads},
+		{"GET", p("/api/uploads"), authUser, a.listUploads},
+		{"POST", p("/api/uploads"), authUpload, tus(a.addUpload)},
+		{"HEAD", p("/api/uploads/{id}"), authUser, tus(a.getUpload)},
+		{"PATCH", p("/api/uploads/{id}"), authUpload, tus(a.writeUpload)},
+		{"DELETE", p("/api/uploads/{id}"), authUser, tus(a.deleteUpload)},
 
 		{"GET", p("/api/tv/browse"), authUser, a.homeScreen},
 		{"GET", p("/api/tv/continue"), authUser, a.listPickedForTV(startedFiles)},
@@ -86,6 +98,7 @@ func (a *API) routes() []route {
 		{"HEAD", p("/api/stream/{id}", "/api/stream/{id}/{name}"), authStream, a.streamFile},
 		{"GET", p("/api/download/{id}"), authStream, a.downloadFile},
 		{"HEAD", p("/api/download/{id}"), authStream, a.downloadFile},
+		{"GET", p("/api/archive"), authUser, a.downloadArchive},
 		{"GET", p("/api/thumbnail/{id}", "/api/stream/{id}/thumbnail"), authThumbnail, a.serveThumbnail},
 		{"HEAD", p("/api/thumbnail/{id}", "/api/stream/{id}/thumbnail"), authThumbnail, a.serveThumbnail},
 		{"PUT", p("/api/thumbnail/{id}"), authUser, a.setThumbnail},
@@ -103,7 +116,9 @@ func (a *API) routes() []route {
 
 		{"GET", p("/api/public/{token}", "/api/public/{token}/{name}", "/api/stream/s/{token}", "/api/stream/s/{token}/{name}"), authLink, a.serveLink},
 		{"HEAD", p("/api/public/{token}", "/api/public/{token}/{name}", "/api/stream/s/{token}", "/api/stream/s/{token}/{name}"), authLink, a.serveLink},
-		{"GET", p("/api/public/{token}/files/{id}"), authLink, a.streamFile},
+		{"GET", p("/api/public/{token}/subtitles/{id}"), authLink, a.serveSubtitle},
+		{"GET", p("/api/public/{token}/thumbnail/{id}"), authLink, a.serveLinkedThumbnail},
+		{"GET", p("/api/public/{token}/files/{id}"), authLink, a.serveLinkedFile},
 		{"HEAD", p("/api/public/{token}/files/{id}"), authLink, a.streamFile},
 		{"POST", p("/api/public/{token}/unlock"), authLinkUnlock, a.unlockLink},
 

@@ -54,7 +54,7 @@ func (srv *testServer) specWithHints() []byte {
 // returns their IDs and values.
 func (srv *testServer) newHints(path string) schemaHints {
 	srv.t.Helper()
-	known := map[string][]any{"Range": {"bytes=0-0", "bytes=-5"}, "at": {"2026-07-01T12:00:00Z"}}
+	known := map[string][]any{"Range": {"bytes=0-0", "bytes=-5"}, "at": {"2026-07-01T12:00:00Z"}, "Upload-Length": {4}, "Upload-Metadata": {"filename YS50eHQ="}, "Upload-Offset": {0}}
 	kinds := []string{"file", "folder"}
 	if strings.Contains(path, "{id}") {
 		if own := objectKind(srv.t, path, ""); !slices.Contains(kinds, own) {
@@ -104,6 +104,8 @@ func (srv *testServer) newHints(path string) schemaHints {
 			_, link := srv.addLink(srv.login(srv.ada).AccessToken, map[string]any{field: known[field[:len(field)-3]][0]})
 			known["token"] = append(known["token"], link[strings.LastIndex(link, "/")+1:])
 		}
+	case strings.Contains(path, "{album}"):
+		known["album"] = []any{srv.newAlbum(srv.ada)}
 	case strings.Contains(path, "{key}"):
 		known["key"] = []any{srv.newSeries(srv.ada)}
 	case strings.Contains(path, "refresh"):

@@ -27,7 +27,7 @@ func checkHeaders(t *testing.T, a response) {
 	link := strings.HasPrefix(path, "/api/public/") || strings.HasPrefix(path, "/api/stream/s/")
 	page := link && strings.HasPrefix(h.Get("Content-Type"), "text/html") // true for the server's own web page of a public link, which lists the files of a folder or asks for the password
 	bytes := !page && slices.Contains([]int{200, 206, 304}, a.StatusCode) && !strings.HasPrefix(h.Get("Content-Type"), "application/json") &&
-		(link && a.Request.Method != "POST" || strings.HasPrefix(path, "/api/stream/") || strings.HasPrefix(path, "/api/download/") || strings.HasPrefix(path, "/api/thumbnail/"))
+		(link && a.Request.Method != "POST" || strings.HasPrefix(path, "/api/stream/") || strings.HasPrefix(path, "/api/download/") || strings.HasPrefix(path, "/api/thumbnail/") || strings.HasPrefix(path, "/api/subtitles/"))
 	frames := "'none'"
 	if path == "/auth" && strings.HasPrefix(h.Get("Content-Type"), "text/html") {
 		frames = "https://web.telegram.org"
@@ -39,6 +39,10 @@ func checkHeaders(t *testing.T, a response) {
 		want["Content-Security-Policy"] = "sandbox allow-same-origin; default-src 'none'; media-src 'self'"
 	case bytes:
 		want["Content-Security-Policy"] = "sandbox; default-src 'none'"
+	case page:
+		if !strings.HasPrefix(csp, "default-src 'none';") || !strings.HasSuffix(csp, "frame-ancestors 'none'") || strings.Contains(csp, "script-src") {
+			t.Errorf("%s: the page of a public link may run scripts or be framed: %q", path, csp)
+		}
 	case !strings.HasPrefix(csp, "default-src 'self'; script-src 'self' 'wasm-unsafe-eval';"),
 		!strings.HasSuffix(csp, "; object-src 'none'; base-uri 'none'; frame-ancestors "+frames), strings.Contains(csp, "unsafe-inline"):
 		t.Errorf("%s %s, status %d: wrong Content-Security-Policy %q", a.Request.Method, path, a.StatusCode, csp)

@@ -37,6 +37,7 @@ func (a *API) Run(ctx context.Context, ln net.Listener) error {
 		Handler:               a.handle,
 		ErrorHandler:          a.writeUnreadableRequest,
 		ReadTimeout:           readTimeout,
+		HeaderReceived:        requestTimeouts,
 		IdleTimeout:           idleTimeout,
 		MaxIdleWorkerDuration: workerIdleTimeout,
 		ReduceMemoryUsage:     true,

@@ -45,6 +45,7 @@ type testServer struct {
 	keys     int
 	objects  int // number of objects and values that the test has created so far, for unique names
 	password string
+	posts    *memoryChannel
 }
 
 func newTestServer(t *testing.T, change ...func(*options)) *testServer {
@@ -56,7 +57,7 @@ func newTestServer(t *testing.T, change ...func(*options)) *testServer {
 // has the users Ada and Bob.
 func newTestServerWithDB(t *testing.T, database string, change ...func(*options)) *testServer {
 	t.Helper()
-	srv := &testServer{t: t, clock: &clock{}}
+	srv := &testServer{t: t, clock: &clock{}, posts: &memoryChannel{files: map[int64][]byte{}}}
 	ctx := t.Context()
 	var err error
 	srv.db, err = catalog.Open(ctx, catalog.Options{URL: database, Now: srv.clock.now, Rand: rand.NewChaCha8([32]byte{1})})
@@ -67,7 +68,7 @@ func newTestServerWithDB(t *testing.T, database string, change ...func(*options)
 	must(t, err)
 
 	srv.chunks = cache.Open(cache.Options{Memory: 32 << 20})
-	srv.engine = node.New(node.Options{Source: generatedSource{}, Cache: srv.chunks})
+	srv.engine = node.New(node.Options{Source: srv.posts, Cache: srv.chunks})
 	t.Cleanup(func() {
 		srv.engine.Close()
 		srv.chunks.Close()
@@ -113,7 +114,7 @@ func (srv *testServer) start(change []func(*options)) {
 			Grace:   2 * time.Second,
 			Drain:   func(context.Context, string) error { return nil },
 		},
-		api.Leader{Library: srv.db, Backup: backupStatus, BackUpNow: func() {}, TrashLife: 30 * 24 * time.Hour, Bot: func() (teleplay.Person, bool) {
+		api.Leader{Library: srv.db, WriteUpload: srv.receiver().Write, Backup: backupStatus, BackUpNow: func() {}, TrashLife: 30 * 24 * time.Hour, Bot: func() (teleplay.Person, bool) {
 			return teleplay.Person{Username: "judge_bot", FirstName: "Judge"}, true
 		}},
 	}

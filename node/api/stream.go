@@ -22,8 +22,7 @@ const firstByteTimeout = 10 * time.Second
 
 const mediaCacheControl = "private, max-age=86400, immutable, no-transform"
 
-// streamFile handles GET and HEAD /api/stream/{id} and /api/public/{token}/files/{id}: it sends the
-// bytes of a file to a player.
+// streamFile handles GET and HEAD /api/stream/{id}: it sends the bytes of a file to a player.
 func (a *API) streamFile(ctx context.Context, q *request) error {
 	download, err := q.queryFlag("download")
 	if err != nil {
@@ -46,11 +45,15 @@ func (a *API) serveFile(ctx context.Context, q *request, download bool) error {
 	if c, ok := q.forwardedClient(); ok && c.grantKey != "" {
 		return a.writeGrant(q, f, c.grantKey, download)
 	}
-	e := validators{etag: a.etag(f, ""), modified: f.Date.UTC().Truncate(time.Second)}
+	if q.patches, err = a.audioPatches(ctx, q, f); err != nil {
+		return err
+	}
+	variant := string(q.QueryArgs().Peek("audio"))
 	if q.link != nil {
 		mime, _ := mediaType(f)
-		e.etag = a.etag(f, mediaCSP(mime))
+		variant += mediaCSP(mime)
 	}
+	e := validators{etag: a.etag(f, variant), modified: f.Date.UTC().Truncate(time.Second)}
 	switch e.evaluate(q) {
 	case preconditionFailed:
 		return errPreconditionFailed
@@ -152,7 +155,9 @@ func (a *API) openStream(q *request, f teleplay.File, part teleplay.Range) (io.R
 			_ = b.Close()
 		}
 	}()
-	b.Stream = a.o.Open(q.viewer(), f, part)
+	if b.Stream = a.o.Open(q.viewer(), f, part); q.patches != nil {
+		b.Stream = &patchedStream{b.Stream, part, q.patches}
+	}
 	ctx, cancel := context.WithTimeout(a.whileRunning, firstByteTimeout) // the context of the request is not used here: it ends when this node stops leading, but the stream can still start then
 	defer cancel()
 	gone := make(chan struct{})
