@@ -122,6 +122,7 @@ func (d *demo) startNode(ctx context.Context, tg fakeReady, listen, secret strin
 	env = append(slices.Concat(d.env, env),
 		"TELEGRAM_DC_ADDR="+tg.DCAddrs[0], "TELEGRAM_PUBLIC_KEY_FILE="+tg.PublicKeyFile,
 		"JWT_SECRET="+secret, // every node needs JWT_SECRET to decrypt the bots' auth keys: CLUSTER_SECRET, which can also do that, is new at each start of the demo
+		fmt.Sprint("ADMIN_USERS=", tg.Users[0].ID),
 		"NODE_NAME="+name, "NODE_URL="+url, "DATA_DIR="+dir, "SERVER_HOST="+host, "SERVER_PORT="+port, "PRIVATE_BIND="+metrics)
 	if !slices.ContainsFunc(env, func(e string) bool { return strings.HasPrefix(e, "LOG_LEVEL=") }) {
 		env = append(env, "LOG_LEVEL=error") // hide the nodes' warnings about settings that the demo needs

@@ -8,6 +8,7 @@ import (
 	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/bot"
 	api "github.com/teleplay/teleplay/node/api"
+	"github.com/teleplay/teleplay/upload"
 )
 
 const backupFailed = "The last backup of the library has failed, and the node tries again every 15 minutes. The log has the cause. Check the free space in DATA_DIR, and the bot's rights in the storage channel."
@@ -57,4 +58,17 @@ func (s soleStorage) Delete(ctx context.Context, messages []int32) ([]int32, err
 		}
 	}
 	return s.Storage.Delete(ctx, messages)
+}
+
+// soleUploads is the storage channel as uploads use it. Like soleStorage, it posts no files on the later of two leaders.
+type soleUploads struct {
+	upload.Channel
+	backups *backup.Scheduler
+}
+
+func (s soleUploads) PostDocument(ctx context.Context, u teleplay.ResumableUpload) (teleplay.Stored, error) {
+	if s.backups.Status().Yielding {
+		return teleplay.Stored{}, errYielding
+	}
+	return s.Channel.PostDocument(ctx, u)
 }

@@ -17,16 +17,19 @@ import (
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/node"
 	api "github.com/teleplay/teleplay/node/api"
+	"github.com/teleplay/teleplay/tags"
 	"github.com/teleplay/teleplay/telegram"
+	"github.com/teleplay/teleplay/upload"
 )
 
 // leaderTasks has the parts of a node that run only while the node leads: the catalog, the main bot's
-// connection for messages, the bot's chats with users, and the backups.
+// connection for messages, the bot's chats with users, the backups, and reading tags.
 type leaderTasks struct {
 	db          *catalog.DB
 	bot         *telegram.MainBot
 	chatBot     *bot.Bot
 	backups     *backup.Scheduler
+	tags        tags.Job
 	database    string // name of the database that people see in the status; it contains no password
 	stopServing func() // makes the API stop using the catalog of this node; the API then forwards requests to the new leader
 }
@@ -69,9 +72,14 @@ func openLeader(ctx context.Context, s *settings, c *cluster, tg telegram.Option
 		Feed: l.bot, Talk: l.bot, Storage: soleStorage{l.bot, l.backups}, Thumbs: pool, Library: preparingCatalog{l.db, prepare}, Share: apiServer.Share, ReadFile: fileReader(engine),
 		Node: s.nodeName(), WebBase: string(s.WebBase), Allowed: s.AuthUsers, Admins: s.AdminUsers, NoCodes: s.LegacyApps&allowBareCode == 0, ReplyInterval: replyInterval, Log: log,
 	})
+	l.tags = tags.Job{Catalog: l.db, Source: pool, Log: log}
+	uploads := &upload.Receiver{Channel: soleUploads{l.bot, l.backups}, Catalog: l.db, Added: func(f teleplay.File) {
+		log.Info("file added to the library", "user", f.User, "file", f.ID)
+		prepare(f, 0)
+	}}
 	resign, err := apiServer.Lead(ctx, api.Leader{
 		Library: l.db, TrashLife: time.Duration(s.TrashDays), Prepare: prepare, PrepareNext: pool.PrefetchReferences, AddImportDetails: detailsLoader(l.db, pool, log), Bot: l.bot.LastAccount,
-		Backup: l.backupStatus, BackUpNow: l.backups.CopyNow,
+		Backup: l.backupStatus, BackUpNow: l.backups.CopyNow, WriteUpload: uploads.Write,
 		Checks: map[string]func(context.Context) error{
 			"catalog": func(ctx context.Context) error { _, _, err := l.db.Mark(ctx); return err },
 			"bot": func(context.Context) error {
@@ -125,6 +133,7 @@ func (l *leaderTasks) run(ctx context.Context) error {
 	g.Go(func() error { return withName("main bot", l.bot.Run(ctx)) })
 	g.Go(func() error { return withName("bot", l.chatBot.Run(ctx)) })
 	g.Go(func() error { return withName("backups", l.backups.Run(ctx)) })
+	g.Go(func() error { return l.tags.Run(ctx) })
 	return g.Wait()
 }
 
