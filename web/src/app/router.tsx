@@ -13,6 +13,7 @@ import { paths } from '@/config/paths'
 import { parseView } from '@/features/library/core/view'
 import { unreachable } from '@/lib/api-error'
 import { nodes } from '@/lib/nodes'
+import { running } from '@/lib/running'
 import { BrokenScreen, NoScreen } from './broken'
 import { Member } from './member'
 import { loadLibraryScreens, loadWatchScreen } from './screens/load'
@@ -56,6 +57,7 @@ const member = createRoute({
   id: 'member',
   // The next screen is to work at every node that there is now.
   beforeLoad: async ({ location }) => {
+    if (running.size > 0) return
     if (nodes.outdated) await nodes.look()
     if (nodes.outdated && !nodes.away) throw redirect({ href: location.href, reloadDocument: true })
   },
@@ -104,12 +106,19 @@ const tree = root.addChildren([
       screen(paths.home, 'Home'),
       screen(paths.library, 'Folder'),
       screen(paths.series, 'Series'),
+      screen(paths.music, 'Music'),
+      screen(paths.album, 'Album'),
+      screen(paths.photos, 'Photos'),
       screen(paths.recent, 'Recent'),
       screen(paths.favourites, 'Favourites'),
       screen(paths.search, 'Search'),
       screen(paths.trash, 'Trash'),
       screen(paths.duplicates, 'Duplicates'),
       screen(paths.settings, 'Settings'),
+      screen(paths.account, 'Account'),
+      screen(paths.links, 'Links'),
+      screen(paths.people, 'People'),
+      screen(paths.server, 'Server'),
       folder,
     ]),
     watch,

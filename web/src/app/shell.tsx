@@ -1,5 +1,5 @@
 import { Link, useMatchRoute } from '@tanstack/react-router'
-import { Clock, Heart, House, Library, Settings, Trash2 } from 'lucide-react'
+import { Clock, Heart, House, Images, Library, Music, Settings, Trash2 } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { Logo } from '@/components/ui/logo'
 import { paths, ROOT } from '@/config/paths'
@@ -10,6 +10,8 @@ import styles from './shell.module.css'
 const screens = [
   ['home', House],
   ['library', Library],
+  ['music', Music],
+  ['photos', Images],
   ['recent', Clock],
   ['favourites', Heart],
   ['trash', Trash2],
@@ -44,7 +46,7 @@ export function ShellFrame({ tree, bar, children }: ShellFrameProps) {
             <Link
               key={screen}
               to={paths[screen]}
-              activeOptions={{ exact: true, includeSearch: false }}
+              activeOptions={{ exact: screen === 'home', includeSearch: false }}
               draggable={false}
               data-drop={screen === 'library' ? ROOT : undefined}
               {...(screen === 'library' && inFolder && { 'aria-current': true })}

@@ -1,15 +1,16 @@
-import { cleanup, fireEvent, render, screen } from '@testing-library/react'
+import { cleanup, fireEvent, render } from '@testing-library/react'
 import { http, HttpResponse } from 'msw'
 import { beforeEach, expect, test, vi } from 'vitest'
 import { nodes } from '@/lib/nodes'
+import { running } from '@/lib/running'
 import { answer, server, unreachable } from '@/testing/server'
 import { useFreshPage } from './use-fresh-page'
 
 const reload = vi.fn()
 
-function Page({ video }: { video?: boolean }) {
+function Page() {
   useFreshPage()
-  return video ? <video data-testid="film" /> : null
+  return null
 }
 
 /** Hides the page, and waits until it has decided. */
@@ -37,9 +38,10 @@ test('a hidden page is loaded again when a node has joined', async () => {
 
 test('but not while it plays a film, nor while its own node is away', async () => {
   nodes.know(['http://10.0.0.9:8000'])
-  render(<Page video />)
-  expect(screen.getByTestId('film')).toBeInTheDocument()
+  running.add('player')
+  render(<Page />)
   await hide()
+  running.delete('player')
   cleanup()
   const other = http.all('http://10.0.0.9:8000/health', () => HttpResponse.error())
   server.use(unreachable('GET /health'), other)

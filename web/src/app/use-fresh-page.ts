@@ -1,14 +1,15 @@
 import { useEffect } from 'react'
 import { nodes } from '@/lib/nodes'
+import { running } from '@/lib/running'
 
 /**
  * Loads the page again when a node has joined that it may not ask yet. That happens while nobody
- * sees the page, and never while it plays something or has a dialog open.
+ * sees the page, and never while it plays or uploads something, or has a dialog open.
  */
 export function useFreshPage() {
   useEffect(() => {
     const refresh = async () => {
-      if (!document.hidden || document.querySelector('video, audio, dialog[open]')) return
+      if (!document.hidden || running.size > 0 || document.querySelector('dialog[open]')) return
       if (nodes.outdated) await nodes.look()
       if (nodes.outdated && !nodes.away) location.reload()
     }

@@ -85,6 +85,10 @@ export interface Schemas {
     favorite: boolean
     /** The stored file was missing at the last access. */
     missing: boolean
+    /** When a photo was taken: the time that the camera showed, written as if it were UTC. */
+    taken_at: string | null
+    /** The tags of a song; null = it has none, or they have not been read yet. */
+    song: Schemas['Song'] | null
     trashed_at: string | null
   }
   Folder: {
@@ -309,8 +313,73 @@ export interface Schemas {
     /** true for the session of this request. */
     current: boolean
   }
+  Song: {
+    title: string | null
+    artist: string | null
+    album: string | null
+    disc: number | null
+    track: number | null
+  }
+  Album: {
+    key: string
+    /** null = these songs name no album. */
+    name: string | null
+    artist: string | null
+    year: number | null
+    songs: number
+    duration: number
+    thumbnail_url: string | null
+  }
+  AlbumView: {
+    album: Schemas['Album']
+    files: Array<Schemas['File']>
+  }
+  Track: {
+    /** Such as h264, hevc, aac, ac3 or dts. */
+    codec: string
+    /** A code such as de or pt-BR. */
+    language: string | null
+    /** In English. */
+    language_name: string | null
+    title: string | null
+  }
+  Chapter: {
+    start: number
+    title: string | null
+  }
+  Tracks: {
+    video: Array<Schemas['Track']>
+    audio: Array<Schemas['Track']>
+    chapters: Array<Schemas['Chapter']>
+  }
+  Subtitle: {
+    id: number
+    /** No two subtitles of a film have the same label. */
+    label: string
+    /** A code such as de or pt-BR. */
+    language: string | null
+    forced: boolean
+    /** The path of the WebVTT. */
+    url: string
+  }
+  Upload: {
+    id: number
+    folder_id: number
+    file_name: string
+    file_size: number
+    fingerprint: string
+    offset: number
+    expires_at: string
+  }
+  Uploads: {
+    /** The size of the largest file, in bytes. */
+    max_size: number
+    uploads: Array<Schemas['Upload']>
+  }
   Link: {
     id: number
+    /** The name of the file or folder. Only the list of links has it. */
+    name?: string
     /** The URL to share. null = the secret that made it has changed; the link still works. */
     url: string | null
     file_id: number | null
@@ -948,7 +1017,7 @@ export interface Operations {
       recursive?: '0' | '1'
       hide_subtitles?: '0' | '1'
       hide_episodes?: '0' | '1'
-      sort?: 'created_at' | 'name' | 'size' | 'duration' | 'watched_at'
+      sort?: 'created_at' | 'name' | 'size' | 'duration' | 'watched_at' | 'taken_at'
       order?: 'asc' | 'desc'
       page?: number
       per_page?: number
@@ -1049,6 +1118,27 @@ export interface Operations {
     body: undefined
     answer: Schemas['File'] | null
   }
+  /** Get the tracks and chapters of an MP4, Matroska or WebM film. Other files have none. */
+  'GET /api/files/{id}/tracks': {
+    path: { id: number }
+    query: undefined
+    body: undefined
+    answer: Schemas['Tracks']
+  }
+  /** List the subtitle files (srt, vtt, ass, ssa) beside a film, sorted by label. */
+  'GET /api/files/{id}/subtitles': {
+    path: { id: number }
+    query: undefined
+    body: undefined
+    answer: Array<Schemas['Subtitle']>
+  }
+  /** Get a subtitle file of at most 8 MB as WebVTT, whichever format and encoding it has. */
+  'GET /api/subtitles/{id}': {
+    path: { id: number }
+    query: undefined
+    body: undefined
+    answer: undefined
+  }
   /** Get how far the user has watched a file. */
   'GET /api/files/{id}/progress': {
     path: { id: number }
@@ -1146,6 +1236,48 @@ export interface Operations {
     query: undefined
     body: undefined
     answer: Schemas['SeriesView']
+  }
+  /** List the albums that the tags of the songs form, sorted by artist, year and name. */
+  'GET /api/albums': {
+    path: undefined
+    query: undefined
+    body: undefined
+    answer: Array<Schemas['Album']>
+  }
+  /** Get an album with its first 1000 songs in their order. */
+  'GET /api/albums/{album}': {
+    path: { album: string }
+    query: undefined
+    body: undefined
+    answer: Schemas['AlbumView']
+  }
+  /** List the user's unfinished uploads. */
+  'GET /api/uploads': {
+    path: undefined
+    query: undefined
+    body: undefined
+    answer: Schemas['Uploads']
+  }
+  /** Begin an upload (tus 1.0.0). */
+  'POST /api/uploads': {
+    path: undefined
+    query: undefined
+    body: undefined
+    answer: Schemas['Upload']
+  }
+  /** Send the next piece of an upload: 1 MiB or 512 KiB, or the rest of the file. */
+  'PATCH /api/uploads/{id}': {
+    path: { id: number }
+    query: undefined
+    body: undefined
+    answer: undefined
+  }
+  /** Cancel an upload. */
+  'DELETE /api/uploads/{id}': {
+    path: { id: number }
+    query: undefined
+    body: undefined
+    answer: undefined
   }
   /** List folders by name: those in the root folder, those in parent_id, or all. */
   'GET /api/folders': {
@@ -1255,14 +1387,14 @@ export interface Operations {
   /** Read the bytes of a file, for a player. */
   'GET /api/stream/{id}': {
     path: { id: number }
-    query: { download?: '0' | '1' }
+    query: { download?: '0' | '1'; audio?: number }
     body: undefined
     answer: undefined
   }
   /** Read the bytes of a file, for a player. */
   'GET /api/stream/{id}/{name}': {
     path: { id: number; name: string }
-    query: { download?: '0' | '1' }
+    query: { download?: '0' | '1'; audio?: number }
     body: undefined
     answer: undefined
   }
@@ -1270,6 +1402,13 @@ export interface Operations {
   'GET /api/download/{id}': {
     path: { id: number }
     query: undefined
+    body: undefined
+    answer: undefined
+  }
+  /** Download files and their subtitles as one ZIP file. An interrupted download cannot be continued. */
+  'GET /api/archive': {
+    path: undefined
+    query: { file_ids: Array<number>; name?: string }
     body: undefined
     answer: undefined
   }
@@ -1413,6 +1552,20 @@ export interface Operations {
   'GET /api/public/{token}/files/{id}': {
     path: { token: string; id: number }
     query: { download?: '0' | '1'; ticket?: string }
+    body: undefined
+    answer: undefined
+  }
+  /** Get a subtitle of a film behind a public link as WebVTT. */
+  'GET /api/public/{token}/subtitles/{id}': {
+    path: { token: string; id: number }
+    query: { ticket?: string }
+    body: undefined
+    answer: undefined
+  }
+  /** Get the thumbnail of a file behind a public link. */
+  'GET /api/public/{token}/thumbnail/{id}': {
+    path: { token: string; id: number }
+    query: { ticket?: string }
     body: undefined
     answer: undefined
   }

@@ -1,6 +1,7 @@
 import { call, probe } from './http'
 import type { MediaFile } from './media-file'
 import { nodes } from './nodes'
+import { search } from './request'
 
 /**
  * Downloads a file after the server has sent its first byte, because an error would replace the
@@ -12,8 +13,20 @@ export async function download({ id, download_url }: MediaFile): Promise<void> {
   const { ticket } = await call('POST /api/files/{id}/ticket', { path: { id }, body })
   const path = `${download_url}?ticket=${ticket}`
   await probe(path)
-  const link = document.createElement('a')
-  link.href = nodes.here + path
-  link.download = ''
-  link.click()
+  saveFrom(nodes.here + path)
+}
+
+/** The server puts at most so many files into one archive. */
+export const MOST_IN_ARCHIVE = 500
+
+/** Downloads files and their subtitles as one ZIP file. */
+export async function downloadArchive(ids: number[], name: string): Promise<void> {
+  const path = `/api/archive${search({ file_ids: ids.join(), name })}`
+  await probe(path)
+  saveFrom(path) // only the page's own node gets its cookies
+}
+
+/** Lets the browser save what is at an address. Without a name, the server chooses it. */
+export function saveFrom(href: string, name = ''): void {
+  Object.assign(document.createElement('a'), { href, download: name }).click()
 }

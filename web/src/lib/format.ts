@@ -49,6 +49,24 @@ export function formatDay(time: string, now: Date): string {
   return (then.getFullYear() === now.getFullYear() ? dayFormat : dateFormat).format(then)
 }
 
+const clockFormat = new Intl.DateTimeFormat(undefined, { hour: 'numeric', minute: '2-digit' })
+
+/** A day with its time: "today, 14:05". */
+export function formatMoment(time: string, now: Date): string {
+  return `${formatDay(time, now)}, ${clockFormat.format(new Date(time))}`
+}
+
 function midnight(time: Date): number {
   return new Date(time.getFullYear(), time.getMonth(), time.getDate()).getTime()
+}
+
+const takenDay = { day: 'numeric', month: 'short', year: 'numeric', timeZone: 'UTC' } as const
+const takenFormats = {
+  day: new Intl.DateTimeFormat('en-GB', takenDay),
+  time: new Intl.DateTimeFormat('en-GB', { ...takenDay, hour: '2-digit', minute: '2-digit' }),
+}
+
+/** When a photo was taken, by the clock of its camera. */
+export function formatTaken(time: string, withTime = false): string {
+  return takenFormats[withTime ? 'time' : 'day'].format(new Date(time))
 }

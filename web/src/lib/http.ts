@@ -1,5 +1,5 @@
 import { isSignedOut } from './api-error'
-import { type Answer, ask, type Input, type Operation, send } from './request'
+import { type Answer, ask, type Asked, type Input, type Operation, send } from './request'
 import { renewSession } from './session'
 
 /** Any longer and a server counts as one that does not answer; a stream's first byte may take 10 s. */
@@ -30,6 +30,11 @@ export async function probe(path: string, signal?: AbortSignal, byte = 0): Promi
 /** Asks for what is no JSON, as `call` does: a picture, or the news. */
 export function read(path: string, signal: AbortSignal): Promise<Response> {
   return renewing(() => ask(path, { signal }))
+}
+
+/** Sends a request with headers or a body of its own, as `call` does. */
+export function request(path: string, init: Asked, within: number): Promise<Response> {
+  return renewing(() => ask(path, init, { within }))
 }
 
 async function renewing<T>(send: () => Promise<T>): Promise<T> {

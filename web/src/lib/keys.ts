@@ -17,7 +17,7 @@ export function keyCaps(shortcut: string): string[] {
   const short: Partial<Record<string, string>> = { Control: 'Ctrl', Delete: 'Del', Escape: 'Esc' }
   return shortcut.split(' ').map((press) =>
     press
-      .split('+')
+      .split(/\+(?=.)/)
       .map((key) => short[key] ?? (key.length === 1 ? key.toUpperCase() : key))
       .join(' '),
   )

@@ -3,6 +3,9 @@ import type { Schemas } from './api.gen'
 export type MediaFile = Schemas['File']
 export type Folder = Schemas['Folder']
 
+/** The title in the tags of a song, or else the label of the file. */
+export const titleOf = (file: MediaFile) => file.song?.title ?? file.label
+
 type Named = Pick<MediaFile, 'label' | 'file_name'>
 
 /**

@@ -7,7 +7,21 @@ export const choices = {
   singleKeys: ['on', 'off'],
   view: ['grid', 'list'],
   density: ['small', 'medium', 'large'],
+  subtitleSize: ['small', 'normal', 'large'],
+  subtitleColour: ['white', 'yellow'],
 } as const
+
+/** Names an audio track or subtitles, so that the same ones are found in the next episode. */
+export interface TrackName {
+  label: string
+  language: string | null
+}
+
+export interface FolderTracks {
+  folder: number
+  audio?: TrackName
+  subtitle?: TrackName
+}
 
 /** What a person has chosen in this browser. */
 export type Preferences = {
@@ -16,6 +30,8 @@ export type Preferences = {
   /** The recent searches, and the person who made them. */
   searches: string[]
   searcher?: number
+  /** The tracks that were chosen for films, the latest folder first. */
+  tracks: FolderTracks[]
 }
 
 const KEY = 'teleplay-preferences'
@@ -30,6 +46,7 @@ export function parsePreferences(text: string | null, userAgent: string): Prefer
     // The defaults apply.
   }
   const searches: unknown[] = Array.isArray(stored.searches) ? stored.searches : []
+  const tracks: unknown[] = Array.isArray(stored.tracks) ? stored.tracks : []
   return {
     theme: oneOf(choices.theme, stored.theme) ?? 'system',
     textSize:
@@ -37,6 +54,9 @@ export function parsePreferences(text: string | null, userAgent: string): Prefer
     singleKeys: oneOf(choices.singleKeys, stored.singleKeys) ?? 'on',
     view: oneOf(choices.view, stored.view) ?? 'grid',
     density: oneOf(choices.density, stored.density) ?? 'medium',
+    subtitleSize: oneOf(choices.subtitleSize, stored.subtitleSize) ?? 'normal',
+    subtitleColour: oneOf(choices.subtitleColour, stored.subtitleColour) ?? 'white',
+    tracks: tracks.filter((one): one is FolderTracks => one instanceof Object && 'folder' in one),
     searches: searches.filter((one) => typeof one === 'string'),
     searcher: typeof stored.searcher === 'number' ? stored.searcher : undefined,
   }

@@ -42,7 +42,7 @@ export async function send<K extends Operation>(operation: K, input: Input<K>): 
   return (await parsed(response)) as Answer<K>
 }
 
-interface Asked extends RequestInit {
+export interface Asked extends RequestInit {
   headers?: Record<string, string>
 }
 
@@ -90,7 +90,8 @@ function fill(template: string, values: object | undefined): string {
   )
 }
 
-function search(query: object | undefined): string {
+/** Returns the query of an address, without the values that are undefined. */
+export function search(query: object | undefined): string {
   const pairs = Object.entries(query ?? {}).filter(([, value]) => value !== undefined)
   return pairs.length === 0 ? '' : `?${new URLSearchParams(pairs as [string, string][]).toString()}`
 }

@@ -16,6 +16,13 @@ export function onSessionEnd(listener: () => void): void {
   ended = listener
 }
 
+const logoutListeners: (() => void)[] = []
+
+/** Calls a function each time that nobody is logged in any more. */
+export function onLogout(listener: () => void): void {
+  logoutListeners.push(listener)
+}
+
 /** Renews the access cookie. Callers at the same time share one request. */
 export function renewSession(): Promise<void> {
   renewing ??= send('POST /api/auth/refresh', { home: true })
@@ -44,6 +51,7 @@ export function keepSession(expiresIn: number): void {
 export function forgetSession(): void {
   clearTimeout(timer)
   timer = undefined
+  logoutListeners.forEach((listener) => listener())
   nodes.forget()
   nodes.be(HOME)
 }

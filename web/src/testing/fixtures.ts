@@ -71,6 +71,8 @@ export function aFile(id: number, more: Partial<MediaFile> = {}): MediaFile {
     created_at: then,
     updated_at: then,
     thumbnail_url: null,
+    taken_at: null,
+    song: null,
     stream_url: `/api/stream/${id}`,
     download_url: `/api/download/${id}`,
     public_hash: null,

@@ -1,8 +1,15 @@
-import { useQuery } from '@tanstack/react-query'
+import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { Outlet, useParams } from '@tanstack/react-router'
+import type { ReactNode } from 'react'
 import { ROOT } from '@/config/paths'
 import { meQuery } from '@/features/auth/api/me'
 import { AccountMenu } from '@/features/auth/components/account-menu'
+import { useLoggedOut } from '@/features/auth/components/use-logged-out'
+import { botInfoQuery } from '@/features/library/api/bot-info'
+import { foldersQuery } from '@/features/library/api/folders'
+import { LinkList } from '@/features/library/components/links/link-list'
+import { AlbumPage } from '@/features/library/components/music/album-page'
+import { MusicPage } from '@/features/library/components/music/music-page'
 import { AllFilesPage } from '@/features/library/components/pages/all-files-page'
 import { DuplicatesPage } from '@/features/library/components/pages/duplicates-page'
 import { FolderPage } from '@/features/library/components/pages/folder-page'
@@ -14,28 +21,56 @@ import { FolderTree } from '@/features/library/components/tools/folder-tree'
 import { LibraryTools } from '@/features/library/components/tools/library-tools'
 import { SearchField } from '@/features/library/components/tools/search-field'
 import { useTools } from '@/features/library/components/tools/tools'
+import { folderById } from '@/features/library/core/tree'
+import { MiniPlayer } from '@/features/player/components/mini-player'
+import { player } from '@/features/player/engine/player'
+import { Account as AccountSettings } from '@/features/settings/components/account'
+import { People as PeopleSettings } from '@/features/settings/components/people'
+import { Server as ServerSettings } from '@/features/settings/components/server'
+import { SettingsFrame, type SettingsTab } from '@/features/settings/components/settings-frame'
 import { SettingsPage } from '@/features/settings/components/settings-page'
+import { DropZone } from '@/features/upload/components/drop-zone'
+import { UploadMenu } from '@/features/upload/components/upload-menu'
+import { UploadPanel } from '@/features/upload/components/upload-panel'
+import { useStore } from '@/lib/store'
+import { screenNames } from '@/lib/texts/common'
 import { NewBot } from '../new-bot'
 import { ShellFrame } from '../shell'
+import styles from '../shell.module.css'
 
 /** The screens of the library, with the navigation beside them and the search above. */
 export function Shell() {
   const me = useQuery(meQuery).data
+  const bot = useQuery(botInfoQuery).data
+  const client = useQueryClient()
+  const { folderId = ROOT } = useParams({ strict: false })
   if (me === undefined) return null
   return (
-    <LibraryTools me={me.id}>
+    <LibraryTools me={me.id} music={player}>
       <ShellFrame
         tree={<FolderTree />}
         bar={
           <>
             <SearchField />
-            <AccountMenu user={me} />
+            <div className={styles.barButtons}>
+              <UploadMenu folder={folderId} bot={bot?.username} />
+              <AccountMenu user={me} />
+            </div>
           </>
         }
       >
         <NewBot />
         <Outlet />
       </ShellFrame>
+      <UploadPanel folder={folderId} />
+      <DropZone
+        folder={folderId}
+        nameOf={(id) =>
+          folderById(client.getQueryData(foldersQuery.queryKey) ?? [], id)?.name ??
+          screenNames.library
+        }
+      />
+      <MiniPlayer />
     </LibraryTools>
   )
 }
@@ -50,15 +85,55 @@ export function Series() {
   return <SeriesPage key={key} seriesKey={key} />
 }
 
+export function Album() {
+  const { key = '' } = useParams({ strict: false })
+  return <AlbumPage key={key} albumKey={key} playing={useStore(player.current)?.file.id} />
+}
+
+function Tab({ tab, children }: { tab: SettingsTab; children: ReactNode }) {
+  return (
+    <SettingsFrame tab={tab} admin={useQuery(meQuery).data?.admin === true}>
+      {children}
+    </SettingsFrame>
+  )
+}
+
 export function Settings() {
   const tools = useTools()
   const admin = useQuery(meQuery).data?.admin === true
-  return <SettingsPage admin={admin} onHelp={() => tools.ask({ ask: 'help' })} />
+  return (
+    <Tab tab="settings">
+      <SettingsPage admin={admin} onHelp={() => tools.ask({ ask: 'help' })} />
+    </Tab>
+  )
 }
 
+export const Account = () => (
+  <Tab tab="account">
+    <AccountSettings onLoggedOut={useLoggedOut()} />
+  </Tab>
+)
+export const Links = () => (
+  <Tab tab="links">
+    <LinkList />
+  </Tab>
+)
+export const People = () => (
+  <Tab tab="people">
+    <PeopleSettings me={useQuery(meQuery).data?.id ?? 0} />
+  </Tab>
+)
+export const Server = () => (
+  <Tab tab="server">
+    <ServerSettings />
+  </Tab>
+)
+
 export const Home = () => <HomePage />
-export const Recent = () => <AllFilesPage />
-export const Favourites = () => <AllFilesPage favourites />
+export const Music = () => <MusicPage />
+export const Photos = () => <AllFilesPage list="photos" />
+export const Recent = () => <AllFilesPage list="recent" />
+export const Favourites = () => <AllFilesPage list="favourites" />
 export const Search = () => <SearchPage />
 export const Trash = () => <TrashPage />
 export const Duplicates = () => <DuplicatesPage />

@@ -82,7 +82,7 @@ export function MenuPanel({ label, items, header, anchor, onClose }: MenuPanelPr
       <div role="menu" aria-label={label}>
         {items.map((item, i) => (
           <button
-            key={item.label}
+            key={i}
             type="button"
             role={item.checked === undefined ? 'menuitem' : 'menuitemradio'}
             aria-checked={item.checked}

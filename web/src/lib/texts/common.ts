@@ -8,6 +8,9 @@ export const commonTexts = {
   close: 'Close',
   tryAgain: 'Try again',
   details: 'Details',
+  loading: 'Loading…',
+  or: 'or',
+  notCopied: (text: string) => `This browser does not allow copying. Select and copy this: ${text}`,
   request: 'Request',
   messages: 'Messages',
   today: 'today',
@@ -35,6 +38,8 @@ export const appTexts = {
 export const screenNames = {
   home: 'Home',
   library: 'Library',
+  music: 'Music',
+  photos: 'Photos',
   recent: 'Recent',
   favourites: 'Favourites',
   trash: 'Trash',

@@ -32,6 +32,7 @@ export const listTexts = {
   sorts: {
     new: 'Newest',
     old: 'Oldest',
+    taken: 'Date taken',
     name: 'Name',
     size: 'Largest',
     length: 'Longest',
@@ -71,12 +72,15 @@ export const emptyTexts = {
   theBot: 'the bot',
   openBot: (bot: string) => `Open ${bot}`,
   sendFirst: (bot: string) =>
-    `Send a film, a song or any file to ${bot} in Telegram. It appears here by itself.`,
-  sendAndMove: (bot: string) => `Send a file to ${bot}, then move it here from the library.`,
+    `Send a film, a song or any file to ${bot} in Telegram, or drop files on this page.`,
+  sendAndMove: (bot: string) =>
+    `Drop files on this page, or send them to ${bot} and move them here.`,
   ownerAdds: (owner: string) => `Files that ${owner} adds appear here.`,
   filtered: 'No file matches these filters',
   favourites: 'No favourites yet',
   favouritesHint: 'Open the menu of a file and choose “Add to favourites”.',
+  photos: 'No photos yet',
+  photosHint: 'Drop photos on this page, or send them to the bot.',
   folderGone: 'This folder is not here any more',
   folderGoneHint: 'It may be in the trash, or no longer shared with you.',
   seriesGone: 'This series is not here any more',
@@ -131,6 +135,9 @@ export const commandTexts = {
   rename: 'Rename',
   move: 'Move to…',
   share: 'Share…',
+  publicLink: 'Public link…',
+  playNext: 'Play next',
+  addToQueue: 'Add to the queue',
   showFolder: 'Show in its folder',
   copyLink: 'Copy link',
   download: 'Download',
@@ -151,7 +158,6 @@ export const commandTexts = {
   groups: { item: 'Files and folders', list: 'Lists', app: 'Everywhere' },
   findCommand: 'Command or folder',
   noCommand: 'No command or folder has this name.',
-  or: 'or',
   listKeys:
     'Arrows, Home and End move through a list; with Shift they select. A capital letter jumps to a name. On a remote, hold OK for the menu.',
 }
@@ -197,6 +203,9 @@ export const dialogTexts = {
     length: 'Length',
     picture: 'Picture',
     type: 'Type',
+    taken: 'Taken',
+    artist: 'Artist',
+    album: 'Album',
     added: 'Added',
   },
 }
@@ -211,7 +220,10 @@ export const toastTexts = {
   positionForgotten: (what: string) => `Removed ${what} from Continue watching.`,
   shared: (name: string) => `Saved who can see “${name}”.`,
   copied: 'Copied the link. It opens for people who can see this in their library.',
-  notCopied: (link: string) => `This browser does not allow copying. The link is ${link}`,
+  queued: (n: number) =>
+    count(n, { one: 'Added # song to the queue.', other: 'Added # songs to the queue.' }),
+  nothingToDownload: 'There are no files to download in this folder.',
+  tooManyToDownload: (n: number) => `One download can have at most ${n} files. Select fewer.`,
 }
 
 export const trashTexts = {
@@ -242,4 +254,49 @@ export const duplicateTexts = {
   keep: 'Keep only this',
   keepNamed: (name: string, folder: string) => `Keep only this: ${name} in ${folder}`,
   keepOldest: 'Keep the oldest of each',
+}
+
+export const musicTexts = {
+  show: 'Show',
+  lists: { albums: 'Albums', artists: 'Artists' },
+  albums: (n: number) => count(n, { one: '# album', other: '# albums' }),
+  artists: (n: number) => count(n, { one: '# artist', other: '# artists' }),
+  songs: (n: number) => count(n, { one: '# song', other: '# songs' }),
+  find: 'Find an album or an artist',
+  more: 'Show more',
+  otherSongs: 'Other songs',
+  unknownArtist: 'Unknown artist',
+  songList: 'Songs',
+  play: 'Play',
+  shuffle: 'Shuffle',
+  none: 'No music yet',
+  noneHint: 'Drop songs on this page, or send them to the bot. Their tags sort them into albums.',
+  gone: 'This album is not here any more',
+  goneHint: 'Its songs may have been moved or deleted.',
+}
+
+export const linkTexts = {
+  title: (name: string) => `Public link to “${name}”`,
+  fileHint:
+    'Anybody with the link can open and download this file and its subtitles, without a login.',
+  folderHint:
+    'Anybody with the link can open and download everything in this folder, without a login.',
+  life: 'The link works for',
+  days: (n: number) => (n === 365 ? '1 year' : count(n, { one: '# day', other: '# days' })),
+  password: 'Password (optional)',
+  newPassword: 'New password (leave empty for no change)',
+  create: 'Create link',
+  changeHint: 'The address stays the same. The time counts from now.',
+  hidden: 'The address cannot be shown any more, but it still works',
+  until: (day: string) => `Works until ${day}`,
+  hasPassword: 'with password',
+  copy: (name: string) => `Copy the link to ${name}`,
+  change: (name: string) => `Change the link to ${name}`,
+  revoke: (name: string) => `Revoke the link to ${name}`,
+  copied: 'Copied the link.',
+  revoked: 'Revoked the link. It no longer opens.',
+  list: 'Your public links',
+  listHint: 'Anybody who has one of these links can open it without a login.',
+  none: 'No public links',
+  noneHint: 'Open the menu of a file or a folder and choose “Public link…”.',
 }

@@ -29,6 +29,30 @@ export const playerTexts = {
   volume: 'Volume',
   percent: (percent: number) => `${percent} %`,
 
+  previous: 'Previous',
+  nextEpisode: 'Next episode',
+  nextSong: 'Next song',
+  more: 'More',
+  pictureInPicture: 'Picture in picture',
+  airPlay: 'AirPlay',
+  skippedBy: (n: number) => `${n > 0 ? '+' : '−'}${Math.abs(n)} s`,
+  skip: { intro: 'Skip intro', credits: 'Skip credits' },
+
+  startsIn: (n: number) => `The next episode starts in ${seconds(n)}`,
+  playNow: 'Play now',
+  finished: 'The end',
+  done: 'Done',
+  watchAgain: 'Watch again',
+
+  queue: 'Queue',
+  shuffle: 'Shuffle',
+  repeat: { off: 'Repeat: off', all: 'Repeat: all songs', one: 'Repeat: this song' },
+  removeFromQueue: (song: string) => `Remove ${song} from the queue`,
+  skipped: (song: string) => `Skipped “${song}”, because it cannot be played.`,
+  nowPlaying: 'Now playing',
+  openPlayer: 'Open the player',
+  stop: 'Stop and close',
+
   resumedAt: (time: string) => `Resumed at ${time}`,
   startOver: 'Start over',
   willResume: (reason: string) => `${reason}. Your film will resume automatically.`,
@@ -37,7 +61,7 @@ export const playerTexts = {
   trouble: {
     'cannot-decode': {
       title: 'This browser cannot play this file',
-      text: 'It has no decoder for its format. Download it and open it in a player such as VLC.',
+      text: 'It has no decoder for its format. Open it in another program, such as VLC.',
     },
     gone: {
       title: 'This file is not here any more',
@@ -53,11 +77,114 @@ export const playerTexts = {
   verdict: {
     'no-picture': {
       title: 'No picture',
-      text: 'This browser has no decoder for the picture of this film. Download it and open it in a player such as VLC.',
+      text: 'This browser has no decoder for the picture of this film. A player such as VLC has one.',
     },
     'no-sound': {
       title: 'No sound',
       text: 'This file has no sound, or a sound format such as AC-3 or DTS that this browser cannot decode. A player such as VLC can.',
     },
   },
+}
+
+/** The commands of the player that have keys. */
+export const keyTexts = {
+  toggle: 'Play or pause',
+  back: playerTexts.skipBack,
+  forward: playerTexts.skipForward,
+  frameBack: 'One frame back',
+  frameForward: 'One frame forward',
+  tenths: 'Jump to a tenth of the film',
+  louder: 'Louder',
+  quieter: 'Quieter',
+  mute: 'Mute',
+  slower: 'Slower',
+  faster: 'Faster',
+  next: 'Next episode or song',
+  previous: 'To the start, or the previous song',
+  subtitles: 'Other subtitles',
+  earlier: 'Subtitles earlier',
+  later: 'Subtitles later',
+  audio: 'Other audio track',
+  fullScreen: 'Full screen',
+  mini: 'Mini player',
+  stats: 'Stats',
+  help: 'Keyboard shortcuts',
+}
+
+export const trackTexts = {
+  audio: 'Audio',
+  subtitles: 'Subtitles',
+  off: 'Off',
+  numbered: (words: string, n: number) => (words === '' ? `Track ${n}` : `${words} (track ${n})`),
+  onlyInVLC: (label: string) => `${label} (only in VLC)`,
+  noDecoder: 'This browser cannot decode this audio track. Open the film in VLC to hear it.',
+  audioNow: (label: string) => `Audio: ${label}`,
+  subtitlesNow: (label: string) => `Subtitles: ${label}`,
+  unreadable: 'This subtitle file has no readable text. Choose other subtitles.',
+  settings: 'Size and delay…',
+  size: 'Size',
+  sizes: { small: 'Small', normal: 'Normal', large: 'Large' },
+  colour: 'Colour',
+  colours: { white: 'White', yellow: 'Yellow' },
+  delay: 'Delay',
+  delayed: (n: number) => `${n > 0 ? '+' : ''}${n.toFixed(2)} s`,
+  second: playerTexts.skippedBy,
+  secondEarlier: '−1 s: subtitles earlier',
+  secondLater: '+1 s: subtitles later',
+  chapters: 'Chapters',
+  chapter: (n: number) => `Chapter ${n}`,
+  choose: 'Audio and subtitles…',
+  keptForFolder: 'This browser uses your choice for all films in this folder.',
+  noSubtitles:
+    'No subtitles lie beside this film. Add a file with the film’s name and the ending .srt.',
+}
+
+export const externalTexts = {
+  vlc: 'Open in VLC',
+  copyLink: 'Copy stream link',
+  linkCopied: 'Copied the link. Any player can open it without a login, for at least four hours.',
+  playlistSaved: 'Saved a playlist. Open it in VLC: a browser cannot start VLC on a computer.',
+}
+
+export const statsTexts = {
+  method: 'Method',
+  direct: 'Direct',
+  otherAudio: 'Direct, with another audio track first',
+  reason: 'Reason',
+  reasons: {
+    fine: 'The browser decodes the file itself',
+    'no-picture': 'The browser cannot decode the picture; use VLC',
+    'no-sound': 'The browser decodes no sound; use VLC',
+    'cannot-decode': 'The browser cannot decode the file; use VLC',
+    gone: playerTexts.trouble.gone.title,
+    missing: playerTexts.trouble.missing.title,
+  },
+  format: 'Format',
+  picture: 'Picture',
+  node: 'Node',
+  nodeAt: (name: string, site: string) => `${name}, site ${site}`,
+  bitrate: 'Bitrate',
+  throughput: 'Throughput',
+  rate: (bits: number) => `${(bits / 1e6).toFixed(2)} Mbit/s`,
+  notLoading: 'not loading now',
+  estimated: (rate: string) => `about ${rate}`,
+  buffer: 'Buffer',
+  seconds: (n: number) => `${n.toFixed(1)} s`,
+  dropped: 'Dropped frames',
+  of: (n: number, all: number) => `${n} of ${all}`,
+  moves: 'Node changes',
+  copy: 'Copy',
+  copied: 'Copied the stats.',
+  loadAgain: 'Play direct',
+}
+
+export const photoTexts = {
+  controls: 'Photo controls',
+  previous: 'Previous photo',
+  next: 'Next photo',
+  zoomIn: 'Zoom in',
+  zoomOut: 'Zoom out',
+  slideShow: 'Slide show',
+  stopShow: 'Stop the slide show',
+  place: (n: number, all: number) => `${n} of ${all}`,
 }

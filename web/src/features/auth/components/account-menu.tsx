@@ -1,24 +1,16 @@
-import { useQueryClient } from '@tanstack/react-query'
-import { useNavigate } from '@tanstack/react-router'
 import { LogOut } from 'lucide-react'
 import { Menu } from '@/components/ui/menu'
-import { paths } from '@/config/paths'
 import type { Schemas } from '@/lib/api.gen'
-import { forgetSession } from '@/lib/session'
 import { authTexts } from '@/lib/texts/auth'
 import { useLogout } from '../api/logout'
-import { nameOf } from '../core/name-of'
+import { nameOf } from '@/lib/name-of'
 import { Avatar } from './avatar'
 import styles from './account-menu.module.css'
+import { useLoggedOut } from './use-logged-out'
 
 /** Who is logged in, and the way out. */
 export function AccountMenu({ user }: { user: Schemas['User'] }) {
-  const client = useQueryClient()
-  const navigate = useNavigate()
-  const logout = useLogout(() => {
-    forgetSession()
-    void navigate({ to: paths.login }).then(() => client.clear())
-  })
+  const logout = useLogout(useLoggedOut())
   return (
     <Menu
       label={authTexts.account(nameOf(user))}

@@ -1,5 +1,5 @@
 import type { Schemas } from '@/lib/api.gen'
-import { initialsOf } from '../core/name-of'
+import { initialsOf } from '@/lib/name-of'
 import styles from './avatar.module.css'
 
 /** A person's initials on a round of light. */

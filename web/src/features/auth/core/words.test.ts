@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { initData } from './init-data'
 import { linkKey } from './link-key'
-import { initialsOf, nameOf } from './name-of'
+import { initialsOf, nameOf } from '@/lib/name-of'
 import { safeReturn } from './return-to'
 
 test.each([

@@ -1,6 +1,6 @@
 import { queryOptions } from '@tanstack/react-query'
 import { call } from '@/lib/http'
-import type { FileQuery } from '../core/view'
+import type { FileQuery } from '@/lib/neighbours'
 import { libraryKey } from './keys'
 
 export const PAGE_SIZE = 100

@@ -1,7 +1,7 @@
 import type { LucideIcon } from 'lucide-react'
 import type { Folder, MediaFile } from '@/lib/media-file'
 import type { Preferences } from '@/lib/preferences'
-import type { Entry } from './item'
+import type { Entry, Item } from './item'
 import type { Question } from './question'
 import type { Target } from './target'
 
@@ -27,7 +27,10 @@ export interface Actions {
   mark: (target: Target, marks: { favorite?: boolean; watched?: boolean }) => void
   forgetPosition: (file: MediaFile) => void
   copyLink: (address: string) => void
-  download: (file: MediaFile) => void
+  download: (target: Target) => void
+  queue: (songs: MediaFile[], where: 'next' | 'last') => void
+  openInVLC: (item: Item) => void
+  copyStreamLink: (file: MediaFile) => void
   focusSearch: () => void
 }
 

@@ -25,12 +25,18 @@ function situationOf(items: Item[]): Situation {
 }
 
 test.each([
-  ['an own film', 'open favourite watched rename move copy-link download details delete'],
-  ['a film of another person', 'open favourite watched copy-link download details'],
-  ['an own folder', 'open rename move share copy-link delete'],
-  ['a folder that was shared with me', 'open copy-link leave'],
-  ['a folder inside that one', 'open copy-link'],
-  ['an own film and a shared folder', 'delete'],
+  [
+    'an own film',
+    'open tracks favourite watched rename move public-link copy-link vlc stream-link download details delete',
+  ],
+  [
+    'a film of another person',
+    'open tracks favourite watched copy-link vlc stream-link download details',
+  ],
+  ['an own folder', 'open rename move share public-link copy-link vlc download delete'],
+  ['a folder that was shared with me', 'open copy-link vlc download leave'],
+  ['a folder inside that one', 'open copy-link vlc download'],
+  ['an own film and a shared folder', 'download delete'],
 ])('the menu of %s has: %s', (name, ids) => {
   const menu = available(situationOf(targets[name] ?? [])).filter((one) => one.group === 'item')
   expect(menu.map((one) => one.id).join(' ')).toBe(ids)

@@ -53,6 +53,8 @@ const listCommands: InGroup[] = [
 const screenKeys = {
   home: ['g h'],
   library: ['g l'],
+  music: ['g m'],
+  photos: ['g p'],
   recent: ['g r'],
   favourites: ['g f'],
   trash: ['g t'],

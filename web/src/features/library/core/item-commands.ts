@@ -1,14 +1,20 @@
 import {
+  Captions,
+  Cast,
   Check,
   CircleCheck,
   CircleOff,
   Download,
   FolderInput,
   FolderOpen,
+  ExternalLink,
+  Globe,
   Heart,
   HeartOff,
   Info,
   Link2,
+  ListEnd,
+  ListStart,
   ListX,
   PencilLine,
   Play,
@@ -18,6 +24,7 @@ import {
 } from 'lucide-react'
 import { folderPath, ROOT } from '@/config/paths'
 import { commandTexts as texts } from '@/lib/texts/library'
+import { externalTexts, trackTexts } from '@/lib/texts/player'
 import type { Actions, Command, InGroup, Situation } from './command'
 import { addressOf, isOwn, isReceived, type Item, parentOf } from './item'
 import { idsOf, onlyFile, onlyItem, type Target } from './target'
@@ -28,6 +35,11 @@ const allOwn = (target: Target, me: number) => target.items.every((item) => isOw
 const hasOnlyFiles = (target: Target) => filesOf(target).length === target.items.length
 const allFavourites = (target: Target) =>
   target.unloaded.length === 0 && filesOf(target).every((file) => file.favorite)
+
+const hasOnlySongs = (target: Target) =>
+  target.unloaded.length === 0 &&
+  hasOnlyFiles(target) &&
+  filesOf(target).every((file) => file.file_type === 'audio')
 
 const plays = (item: Item) =>
   item.type === 'series' || (item.type === 'file' && /video|audio/.test(item.file.file_type))
@@ -70,6 +82,28 @@ export const itemCommands: InGroup[] = [
         () =>
           actions.go(addressOf(item)),
     ),
+  },
+  {
+    id: 'tracks',
+    label: trackTexts.choose,
+    icon: Captions,
+    when: ({ target, actions }) => {
+      const file = onlyFile(target)
+      return file?.file_type === 'video' ? () => actions.ask({ ask: 'tracks', file }) : undefined
+    },
+  },
+  {
+    id: 'play-next',
+    label: texts.playNext,
+    icon: ListStart,
+    when: onTarget(hasOnlySongs, (target, actions) => actions.queue(filesOf(target), 'next')),
+  },
+  {
+    id: 'queue',
+    label: texts.addToQueue,
+    keys: ['q'],
+    icon: ListEnd,
+    when: onTarget(hasOnlySongs, (target, actions) => actions.queue(filesOf(target), 'last')),
   },
   {
     id: 'select',
@@ -159,6 +193,15 @@ export const itemCommands: InGroup[] = [
     ),
   },
   {
+    id: 'public-link',
+    label: texts.publicLink,
+    icon: Globe,
+    when: onItem(
+      (item, { actions, me }) =>
+        item.type !== 'series' && isOwn(item, me) && (() => actions.ask({ ask: 'link', item })),
+    ),
+  },
+  {
     id: 'show-folder',
     label: texts.showFolder,
     icon: FolderOpen,
@@ -180,11 +223,31 @@ export const itemCommands: InGroup[] = [
     ),
   },
   {
+    id: 'vlc',
+    label: externalTexts.vlc,
+    icon: ExternalLink,
+    when: onItem(
+      (item, { actions }) =>
+        (item.type === 'folder' || (item.type === 'file' && plays(item))) &&
+        (() => actions.openInVLC(item)),
+    ),
+  },
+  {
+    id: 'stream-link',
+    label: externalTexts.copyLink,
+    icon: Cast,
+    when: onItem(
+      (item, { actions }) =>
+        item.type === 'file' && plays(item) && (() => actions.copyStreamLink(item.file)),
+    ),
+  },
+  {
     id: 'download',
     label: texts.download,
     icon: Download,
-    when: onItem(
-      (item, { actions }) => item.type === 'file' && (() => actions.download(item.file)),
+    when: onTarget(
+      () => true,
+      (target, actions) => actions.download(target),
     ),
   },
   {

@@ -11,6 +11,7 @@ export type Question =
   | { ask: 'give'; target: Target; to: Folder }
   | { ask: 'new-folder'; parent: number }
   | { ask: 'share'; folder: Folder }
-  | { ask: 'details'; file: MediaFile }
+  | { ask: 'link'; item: Item }
+  | { ask: 'details' | 'tracks'; file: MediaFile }
   | { ask: 'palette'; situation: Situation }
   | { ask: 'help' }

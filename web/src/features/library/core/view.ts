@@ -1,14 +1,13 @@
-import type { Operations } from '@/lib/api.gen'
 import { ROOT } from '@/config/paths'
 import type { MediaFile } from '@/lib/media-file'
+import type { FileQuery } from '@/lib/neighbours'
 import { oneOf } from '@/lib/one-of'
 import { choices, type Preferences } from '@/lib/preferences'
-
-export type FileQuery = NonNullable<Operations['GET /api/files']['query']>
 
 const orders = {
   new: { sort: 'created_at', order: 'desc' },
   old: { sort: 'created_at', order: 'asc' },
+  taken: { sort: 'taken_at', order: 'desc' },
   name: { sort: 'name', order: 'asc' },
   size: { sort: 'size', order: 'desc' },
   length: { sort: 'duration', order: 'desc' },
@@ -37,6 +36,9 @@ export interface View {
   q?: string
   in?: number
   season?: number
+  /** What the music shows: a list, or the albums of one artist. */
+  show?: 'albums' | 'artists'
+  artist?: string
 }
 
 /** The server takes no longer search. */
@@ -47,7 +49,10 @@ export function parseView(search: Record<string, unknown>): View {
   const keysOf = <T extends object>(table: T) => Object.keys(table) as (keyof T)[]
   const whole = (n: unknown) =>
     typeof n === 'number' && Number.isInteger(n) && n >= 0 && n <= 0x7fffffff ? n : undefined
-  const { q } = search
+  const text = (value: unknown) =>
+    typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean'
+      ? String(value).slice(0, LONGEST_SEARCH)
+      : undefined
   return {
     sort: oneOf(keysOf(orders), search.sort),
     view: oneOf(choices.view, search.view),
@@ -56,12 +61,11 @@ export function parseView(search: Record<string, unknown>): View {
     watched: oneOf(['yes', 'no'] as const, search.watched),
     size: oneOf(keysOf(sizes), search.size),
     favourite: oneOf([true] as const, search.favourite),
-    q:
-      typeof q === 'string' || typeof q === 'number' || typeof q === 'boolean'
-        ? String(q).slice(0, LONGEST_SEARCH)
-        : undefined,
+    q: text(search.q),
     in: whole(search.in),
     season: whole(search.season),
+    show: oneOf(['albums', 'artists'] as const, search.show),
+    artist: text(search.artist),
   }
 }
 

@@ -1,31 +1,146 @@
+import { useQuery, useQueryClient } from '@tanstack/react-query'
+import { useNavigate } from '@tanstack/react-router'
+import { ChevronLeft, ChevronRight, Pause, Play, ZoomIn, ZoomOut } from 'lucide-react'
+import { useEffect, useEffectEvent, useRef, useState } from 'react'
+import { IconButton } from '@/components/ui/button'
 import { ErrorNotice } from '@/components/ui/notice'
+import { paths } from '@/config/paths'
 import type { MediaFile } from '@/lib/media-file'
+import { listAround } from '@/lib/neighbours'
+import { HOME, nodes } from '@/lib/nodes'
+import { photoTexts as texts } from '@/lib/texts/player'
 import { usePicture } from '@/lib/use-picture'
+import { fileQuery } from '../api/file'
 import { troubleOf } from '../core/recovery'
+import { useIdle } from '../skin/use-idle'
+import { useKeys } from '../skin/use-keys'
+import { useZoom } from '../skin/use-zoom'
 import styles from './image-stage.module.css'
 import { Stage } from './stage'
 import { TroubleNotice } from './trouble-notice'
 
-/** A picture, as large as the window. */
-export function ImageStage({ file }: { file: MediaFile }) {
-  const { url, failed, why, key, onLoad, onError, again } = usePicture(file.stream_url)
+/** A slide show shows each photo for so many ms. */
+const SLIDE = 5_000
+
+/** A photo as large as the window, with the way to its neighbours. `id` is ahead of `file` while the next one loads, or if it is `gone`. */
+export function ImageStage({ id, file, gone }: { id: number; file: MediaFile; gone: boolean }) {
+  const navigate = useNavigate()
+  const { url, there, failed, why, key, onLoad, onError, again } = usePicture(file.stream_url)
   const trouble = why === undefined ? 'cannot-decode' : troubleOf(why)
+  const { ids, at } = useNeighbours(id, file, there)
+  const direction = useRef(1)
+  const [showing, setShowing] = useState(false)
+  const nextButton = useRef<HTMLButtonElement>(null)
+  const { idle, waking } = useIdle(showing, 2_000, () => nextButton.current?.focus())
+
+  function go(by: number) {
+    direction.current = by
+    const fileId = showing ? ids.at((at + by) % ids.length) : ids[at + by]
+    if (fileId !== undefined) void navigate({ to: paths.watch, params: { fileId }, replace: true })
+  }
+  const { zoom, zoomBy, handlers } = useZoom(file.id, go)
+  useKeys((command) => {
+    if (command.do === 'skip') go(Math.sign(command.by))
+    else if (command.do === 'next' || command.do === 'previous') go(command.do === 'next' ? 1 : -1)
+    else if (command.do === 'toggle') setShowing(!showing)
+    else if (command.do === 'volume') zoomBy(command.by > 0 ? 1.5 : 1 / 1.5) // the keys + and -
+  })
+  const skip = useEffectEvent(() => {
+    const fileId = ids[at + direction.current] ?? file.id
+    void navigate({ to: paths.watch, params: { fileId }, replace: true })
+  })
+  useEffect(() => {
+    if (gone) skip()
+  }, [gone, id])
+  const nextSlide = useEffectEvent(() => go(1))
+  useEffect(() => {
+    if (!showing || !(there || failed) || zoom.scale > 1) return
+    const timer = setTimeout(() => nextSlide(), SLIDE)
+    return () => clearTimeout(timer)
+  }, [showing, there, failed, file.id, zoom.scale])
+
   return (
-    <Stage file={file}>
+    <Stage file={file} bare={idle} {...waking}>
       {!failed ? (
-        <img
-          key={key}
-          className={styles.image}
-          src={url ?? undefined}
-          alt={file.file_name}
-          onLoad={onLoad}
-          onError={onError}
-        />
+        <div className={styles.frame} {...handlers}>
+          {!there && file.thumbnail_url !== null && nodes.here === HOME && (
+            <img
+              key={file.id}
+              className={styles.preview}
+              src={`${file.thumbnail_url}?w=640`}
+              alt=""
+            />
+          )}
+          <img
+            key={`${file.id} ${key}`}
+            style={{ transform: `translate(${zoom.x}px, ${zoom.y}px) scale(${zoom.scale})` }}
+            src={url ?? undefined}
+            alt={file.file_name}
+            draggable={false}
+            onLoad={onLoad}
+            onError={onError}
+          />
+        </div>
       ) : trouble ? (
-        <TroubleNotice trouble={trouble} file={file} onRetry={again} />
+        <TroubleNotice key={file.id} trouble={trouble} file={file} onRetry={again} />
       ) : (
         <ErrorNotice error={why} onRetry={again} />
       )}
+      <div className={styles.controls} dir="ltr" data-bare={idle}>
+        <div className={styles.sides} data-arrows-seek>
+          <IconButton label={texts.previous} aria-disabled={at <= 0} onClick={() => go(-1)}>
+            <ChevronLeft size={26} />
+          </IconButton>
+          <IconButton
+            ref={nextButton}
+            label={texts.next}
+            aria-disabled={at === ids.length - 1}
+            data-first-focus
+            onClick={() => go(1)}
+          >
+            <ChevronRight size={26} />
+          </IconButton>
+        </div>
+        <div className={styles.tools} role="group" aria-label={texts.controls}>
+          <IconButton label={texts.zoomOut} onClick={() => zoomBy(1 / 1.5)}>
+            <ZoomOut size={20} />
+          </IconButton>
+          <IconButton label={texts.zoomIn} onClick={() => zoomBy(1.5)}>
+            <ZoomIn size={20} />
+          </IconButton>
+          <span>{texts.place(at + 1, ids.length)}</span>
+          <IconButton
+            label={showing ? texts.stopShow : texts.slideShow}
+            onClick={() => setShowing(!showing)}
+          >
+            {showing ? <Pause size={20} /> : <Play size={20} />}
+          </IconButton>
+        </div>
+      </div>
     </Stage>
   )
+}
+
+/** Returns the ids of the photos of the list, and the place of this one. Loads the next photo once this one is there. */
+function useNeighbours(id: number, file: MediaFile, there: boolean) {
+  const client = useQueryClient()
+  const [first, setFirst] = useState(file)
+  const list = useQuery({
+    queryKey: ['photos-around', first],
+    queryFn: async ({ signal }) => (await listAround(first, signal)).ids,
+    gcTime: 0,
+    staleTime: Infinity,
+  }).data
+  if (list && !list.includes(file.id) && file.id !== first.id) setFirst(file)
+  const ids = list?.includes(id) ? list : [id]
+  const at = ids.indexOf(id)
+  const next = ids[at + 1]
+  useEffect(() => {
+    if (next === undefined || !there || nodes.here !== HOME) return
+    client.query(fileQuery(next)).then(
+      ({ stream_url }) => (new Image().src = stream_url),
+      () => undefined, // the error is shown when the photo is opened
+    )
+  }, [client, next, there])
+  return { ids, at }
 }

@@ -1,97 +1,113 @@
 import { LoaderCircle, Play } from 'lucide-react'
 import { useRef, useState } from 'react'
-import { KindIcon } from '@/components/ui/kind-icon'
-import { Poster } from '@/components/ui/poster'
 import { unreachable } from '@/lib/api-error'
-import type { MediaFile } from '@/lib/media-file'
 import { useAway } from '@/lib/nodes'
+import { useStore } from '@/lib/store'
 import { playerTexts } from '@/lib/texts/player'
 import { useDelayed } from '@/lib/use-delayed'
 import type { Command } from '../core/keymap'
 import type { Verdict } from '../core/verdict'
-import { usePlayback } from '../engine/use-playback'
+import { type Loaded, player } from '../engine/player'
 import { useThumbnail } from '../engine/use-thumbnail'
-import { run, setSpeed } from '../skin/commands'
+import { run } from '../skin/commands'
 import { Controls } from '../skin/controls'
 import { useIdle } from '../skin/use-idle'
 import { useKeys } from '../skin/use-keys'
+import { sideOf, useTaps } from '../skin/use-taps'
+import { FilmEnd } from './film-end'
 import styles from './media-stage.module.css'
-import { ResumeNote, RetryNote, VerdictNote } from './notes'
+import { ResumeNote, RetryNote, SkipNote, VerdictNote } from './notes'
+import { HelpPanel, SubtitlePanel } from './panels'
+import { Picture } from './picture'
+import { SongView } from './song-view'
 import { Stage } from './stage'
+import { StatsPanel } from './stats-panel'
 import { TroubleNotice } from './trouble-notice'
+import { useLeave } from './use-leave'
 
-/** A film, or a song. */
-export function MediaStage({ file, startAt }: { file: MediaFile; startAt?: number }) {
-  const ref = useRef<HTMLVideoElement & HTMLAudioElement>(null)
+/** The film or the song that the player has. */
+export function MediaStage({ loaded }: { loaded: Loaded }) {
+  const { file, media, engine, film, start } = loaded
   const playButton = useRef<HTMLButtonElement>(null)
-  const [start] = useState(
-    startAt !== undefined && startAt < (file.duration ?? Infinity) ? startAt : file.start_at,
-  )
-  const { state, engine } = usePlayback(ref, file, start)
-  const { step, playing, trouble } = state
+  const byTouch = useRef(false)
+  const state = useStore(player.state)
+  const { step, playing, trouble, ended } = state
   const away = useAway()
   const why = state.why ?? (away ? unreachable() : undefined)
-  const video = file.file_type === 'video'
-  const [read, setRead] = useState<Verdict>()
-  const verdict = state.verdict === read ? undefined : state.verdict
-  const calm = step === 'here' && playing && !verdict && why === undefined
+  const [read, setRead] = useState<[Loaded, Verdict]>()
+  const verdict = read?.[0] === loaded && read[1] === state.verdict ? undefined : state.verdict
+  const [panel, setPanel] = useState<'stats' | 'help' | 'subtitles'>()
+  const calm = step === 'here' && playing && !verdict && why === undefined && panel === undefined
   // The focus returns to the play button when the controls hide, and after each click. There, OK and
   // the space bar pause, and Left and Right seek.
   const focusPlay = () => playButton.current?.focus({ preventScroll: true })
-  const { idle, waking } = useIdle(video && calm, 5_000, focusPlay)
+  const { idle, waking } = useIdle(film !== undefined && calm, 5_000, focusPlay)
   const slow = useDelayed(state.waiting, 250)
+  const taps = useTaps((seconds) => player.skip(seconds))
+  const leave = useLeave(file.folder_id)
 
-  const onCommand = (command: Command) => {
-    if (engine.current && ref.current) run(command, engine.current, ref.current)
+  const closePanel = () => {
+    setPanel(undefined)
+    focusPlay()
   }
-  const withMedia = (act: (media: HTMLMediaElement) => void) => {
-    if (ref.current) act(ref.current)
+  function onCommand(command: Command) {
+    if (command.do === 'mini') {
+      player.keepPlaying = true
+      leave()
+    } else if (command.do === 'stats' || command.do === 'help') {
+      if (panel === command.do) closePanel()
+      else setPanel(command.do)
+    } else {
+      if (command.do === 'delay' && player.film.get().subtitle) setPanel('subtitles')
+      run(command)
+    }
   }
-  const seek = (to: number) => engine.current?.send({ type: 'seek', to })
   useKeys(onCommand)
-  useThumbnail(ref, file)
+  useThumbnail(media, file)
 
   return (
     <Stage
       file={file}
       bare={idle}
       {...waking}
-      onClick={(event) => {
-        if (event.detail > 0) focusPlay()
+      onClick={({ detail, target }) => {
+        if (detail > 0 && target instanceof Element && !target.closest('[aria-haspopup], aside'))
+          focusPlay()
       }}
     >
-      {video ? (
-        <video
-          ref={ref}
+      {film ? (
+        <Picture
+          media={media}
           className={styles.video}
-          playsInline
-          preload="auto"
-          aria-label={file.file_name}
-          onClick={() => onCommand({ do: 'toggle' })}
-          onDoubleClick={() => onCommand({ do: 'fullscreen' })}
+          data-controls={!idle}
+          onPointerDown={(event) => {
+            byTouch.current = event.pointerType === 'touch'
+            taps.onPointerDown(event)
+          }}
+          onClick={(event) => {
+            if (!byTouch.current || sideOf(event) === 0) player.toggle()
+          }}
+          onDoubleClick={() => {
+            if (!byTouch.current) run({ do: 'fullscreen' })
+          }}
         />
       ) : (
-        <div className={styles.cover}>
-          <audio ref={ref} preload="auto" aria-label={file.file_name} />
-          <Poster
-            src={file.thumbnail_url}
-            placeholder={file.placeholder}
-            seed={file.id}
-            icon={<KindIcon kind="audio" size={72} />}
-            sizes="360px"
-          />
-        </div>
+        <SongView file={file} />
       )}
 
       {trouble ? (
         <TroubleNotice
           trouble={trouble}
           file={file}
-          onRetry={() => engine.current?.send({ type: 'again' })}
+          onRetry={() => engine.send({ type: 'again' })}
         />
+      ) : film && ended ? (
+        <FilmEnd key={file.id} onLeave={leave} />
       ) : (
         <div className={styles.middle} role="status">
-          {slow ? (
+          {taps.skipped !== 0 ? (
+            <span className={styles.big}>{playerTexts.skippedBy(taps.skipped)}</span>
+          ) : slow ? (
             <LoaderCircle
               size={56}
               strokeWidth={1.5}
@@ -100,9 +116,9 @@ export function MediaStage({ file, startAt }: { file: MediaFile; startAt?: numbe
               aria-label={playerTexts.loading}
             />
           ) : (
+            film &&
             !playing &&
-            !state.waiting &&
-            !state.ended && (
+            !state.waiting && (
               <span className={styles.big} aria-hidden="true">
                 <Play size={40} fill="currentColor" strokeWidth={0} />
               </span>
@@ -111,27 +127,28 @@ export function MediaStage({ file, startAt }: { file: MediaFile; startAt?: numbe
         </div>
       )}
 
+      {panel === 'stats' && <StatsPanel key={file.id} loaded={loaded} onClose={closePanel} />}
+      {panel === 'help' && <HelpPanel onClose={closePanel} />}
+      {panel === 'subtitles' && film && <SubtitlePanel film={film} onClose={closePanel} />}
+      {!ended && !trouble && <SkipNote />}
+
       <div className={styles.bottom} data-bare={idle}>
         <div className={styles.notes}>
           {why !== undefined && <RetryNote why={why} />}
           {verdict && (
-            <VerdictNote verdict={verdict} file={file} onClose={() => setRead(verdict)} />
+            <VerdictNote
+              verdict={verdict}
+              loaded={loaded}
+              onClose={() => setRead([loaded, verdict])}
+            />
           )}
-          {start > 0 && !trouble && <ResumeNote from={start} onRestart={() => seek(0)} />}
+          {start > 0 && !trouble && (
+            <ResumeNote key={file.id} from={start} onRestart={() => player.seek(0)} />
+          )}
         </div>
         <Controls
-          state={state}
-          video={video}
-          playButton={playButton}
-          onCommand={onCommand}
-          onSeek={seek}
-          onVolume={(volume) =>
-            withMedia((media) => {
-              media.volume = volume
-              media.muted = volume === 0
-            })
-          }
-          onSpeed={(speed) => withMedia((media) => setSpeed(media, speed))}
+          {...{ loaded, playButton, onCommand }}
+          onSubtitleSettings={() => setPanel('subtitles')}
         />
       </div>
     </Stage>

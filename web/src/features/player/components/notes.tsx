@@ -3,10 +3,12 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { Button, IconButton } from '@/components/ui/button'
 import { errorWords } from '@/lib/error-words'
 import { formatTime } from '@/lib/format'
-import type { MediaFile } from '@/lib/media-file'
-import { playerTexts } from '@/lib/texts/player'
+import { useStore } from '@/lib/store'
+import { externalTexts, playerTexts } from '@/lib/texts/player'
+import { skippable } from '../core/chapters'
 import type { Verdict } from '../core/verdict'
-import { DownloadLink } from './download-link'
+import { type Loaded, player } from '../engine/player'
+import { leaveToVLC } from '../skin/menus'
 import styles from './notes.module.css'
 
 /** Says that the film goes on where it was left. Goes away by itself. */
@@ -44,11 +46,11 @@ export function RetryNote({ why }: { why: unknown }) {
 /** Says what is missing of a film that plays by half. */
 export function VerdictNote({
   verdict,
-  file,
+  loaded,
   onClose,
 }: {
   verdict: Verdict
-  file: MediaFile
+  loaded: Loaded
   onClose: () => void
 }) {
   const { title, text } = playerTexts.verdict[verdict]
@@ -57,11 +59,25 @@ export function VerdictNote({
       <p className={styles.text}>
         <b>{title}.</b> {text}
       </p>
-      <DownloadLink file={file}>{playerTexts.download}</DownloadLink>
+      <Button onClick={() => leaveToVLC(loaded)}>{externalTexts.vlc}</Button>
       <IconButton label={playerTexts.close} onClick={onClose}>
         <X size={18} />
       </IconButton>
     </Note>
+  )
+}
+
+/** Offers to skip the intro or the credits while they play. */
+export function SkipNote() {
+  const { time, duration } = useStore(player.state)
+  const { tracks } = useStore(player.film)
+  const skip = skippable(tracks?.chapters ?? [], time, duration)
+  return (
+    skip && (
+      <Button look="chosen" className={styles.skip} onClick={() => player.seek(skip.end)}>
+        {playerTexts.skip[skip.kind]}
+      </Button>
+    )
   )
 }
 

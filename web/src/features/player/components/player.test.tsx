@@ -176,8 +176,8 @@ test('the touch that wakes the controls does nothing else', async () => {
   const pause = vi.spyOn(media, 'pause')
   act(() => void vi.advanceTimersByTime(6_000))
   const tap = () => {
-    fireEvent.pointerDown(media, { pointerType: 'touch' })
-    fireEvent.click(media)
+    fireEvent.pointerDown(media, { pointerType: 'touch', clientX: innerWidth / 2 })
+    fireEvent.click(media, { clientX: innerWidth / 2 })
   }
   tap()
   expect(pause).not.toHaveBeenCalled()

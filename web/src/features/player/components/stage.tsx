@@ -1,8 +1,8 @@
 import { Download } from 'lucide-react'
 import type { ComponentProps, ReactNode } from 'react'
 import { ROOT } from '@/config/paths'
-import { formatSize, formatTime } from '@/lib/format'
-import type { MediaFile } from '@/lib/media-file'
+import { formatSize, formatTaken, formatTime } from '@/lib/format'
+import { type MediaFile, titleOf } from '@/lib/media-file'
 import { playerTexts } from '@/lib/texts/player'
 import { BackLink } from './back-link'
 import { DownloadLink } from './download-link'
@@ -22,12 +22,12 @@ interface StageProps extends Pick<
 export function Stage({ file, children, bare, ...handlers }: StageProps) {
   return (
     <main className={styles.stage} data-cinema data-bare={bare} {...handlers}>
-      <title>{playerTexts.pageTitle(file.label)}</title>
+      <title>{playerTexts.pageTitle(titleOf(file))}</title>
       <header className={styles.top}>
         <BackLink folder={file.folder_id ?? ROOT} />
         <div className={styles.name}>
           <h1 className={styles.title}>
-            <bdi>{file.label}</bdi>
+            <bdi>{titleOf(file)}</bdi>
           </h1>
           <p className={styles.facts}>
             <bdi>{factsOf(file).join(' · ')}</bdi>
@@ -44,7 +44,10 @@ export function Stage({ file, children, bare, ...handlers }: StageProps) {
 }
 
 function factsOf(file: MediaFile): string[] {
+  const tags = [file.song?.artist, file.song?.album].filter((tag) => typeof tag === 'string')
+  if (tags.length > 0) return tags
   const facts = [formatSize(file.file_size)]
+  if (file.taken_at !== null) facts.unshift(formatTaken(file.taken_at, true))
   if (file.duration !== null) facts.push(formatTime(file.duration))
   if (file.width !== null && file.height !== null) facts.push(`${file.width} × ${file.height}`)
   const ending = /\.([A-Za-z0-9]{1,5})$/.exec(file.file_name)?.[1]

@@ -1,10 +1,11 @@
 import { Download, FilmIcon, RotateCw } from 'lucide-react'
 import { useEffect, useRef } from 'react'
 import { Button } from '@/components/ui/button'
+import { playInVLC } from '@/components/ui/external-player'
 import { Notice } from '@/components/ui/notice'
 import { focusables } from '@/lib/focus'
 import type { MediaFile } from '@/lib/media-file'
-import { playerTexts } from '@/lib/texts/player'
+import { externalTexts, playerTexts } from '@/lib/texts/player'
 import type { Trouble } from '../core/recovery'
 import { DownloadLink } from './download-link'
 import styles from './trouble-notice.module.css'
@@ -30,8 +31,13 @@ export function TroubleNotice({ trouble, file, onRetry }: TroubleNoticeProps) {
         title={title}
         actions={
           <>
+            {trouble === 'cannot-decode' && file.file_type !== 'image' && (
+              <Button look="primary" onClick={() => playInVLC(file)}>
+                {externalTexts.vlc}
+              </Button>
+            )}
             {trouble === 'cannot-decode' && (
-              <DownloadLink look="primary" file={file}>
+              <DownloadLink file={file}>
                 <Download size={18} aria-hidden="true" />
                 {playerTexts.download}
               </DownloadLink>

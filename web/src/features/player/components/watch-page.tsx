@@ -1,14 +1,17 @@
-import { useQuery } from '@tanstack/react-query'
-import { Link } from '@tanstack/react-router'
+import { keepPreviousData, useQuery } from '@tanstack/react-query'
+import { Link, useNavigate } from '@tanstack/react-router'
 import { FileX, LoaderCircle } from 'lucide-react'
-import type { ReactNode } from 'react'
+import { type ReactNode, useEffect, useEffectEvent, useLayoutEffect, useState } from 'react'
 import { buttonClass } from '@/components/ui/button'
 import { ErrorNotice, Notice } from '@/components/ui/notice'
 import { paths, ROOT } from '@/config/paths'
 import { isNotFound } from '@/lib/api-error'
+import type { MediaFile } from '@/lib/media-file'
+import { useStore } from '@/lib/store'
 import { playerTexts } from '@/lib/texts/player'
 import { useDelayed } from '@/lib/use-delayed'
 import { fileQuery } from '../api/file'
+import { player } from '../engine/player'
 import { BackLink } from './back-link'
 import { DocumentStage } from './document-stage'
 import { ImageStage } from './image-stage'
@@ -23,12 +26,33 @@ interface WatchPageProps {
 
 /** One file, shown as its kind is shown. */
 export function WatchPage({ id, startAt }: WatchPageProps) {
-  const file = useQuery(fileQuery(id))
-  // An older answer would resume at an older place.
-  const fresh = file.isFetchedAfterMount ? file.data : undefined
+  const loaded = useStore(player.current)
+  /** The files to which the player has gone on by itself since a person has opened one. */
+  const [advanced, setAdvanced] = useState<number[]>([])
+  const [seen, setSeen] = useState(id)
+  if (id !== seen) {
+    setSeen(id)
+    setAdvanced(advanced.slice(advanced.includes(id) ? advanced.indexOf(id) : advanced.length))
+  }
+  const follows = advanced.includes(id)
+  const file = useQuery({ ...fileQuery(id), enabled: !follows, placeholderData: keepPreviousData })
+  // An older answer would resume at an older place. A photo stays until the next one is known.
+  const fresh =
+    (file.isFetchedAfterMount && !file.isPlaceholderData) || file.data?.file_type === 'image'
+      ? file.data
+      : undefined
   const slow = useDelayed(fresh === undefined && !file.isError, 150)
+  const plays = fresh?.file_type === 'video' || fresh?.file_type === 'audio'
+  usePlayerScreen(follows ? undefined : fresh, startAt, (to) => setAdvanced((ids) => [...ids, to]))
+  // A photo that was deleted meanwhile does not end the viewer.
+  const [photo, setPhoto] = useState<MediaFile>()
+  if (fresh && fresh !== photo && (photo || fresh.file_type === 'image'))
+    setPhoto(fresh.file_type === 'image' ? fresh : undefined)
 
-  if (fresh === undefined)
+  if (loaded && (follows || plays || loaded.file.id === id)) return <MediaStage loaded={loaded} />
+  if (photo && (fresh?.file_type === 'image' || (isNotFound(file.error) && photo.id !== id)))
+    return <ImageStage id={id} file={photo} gone={isNotFound(file.error)} />
+  if (fresh === undefined || plays)
     return (
       // With its own key, the screen of an error gets its own first focus.
       <Waiting key={file.status} busy={!slow && !file.isError}>
@@ -66,14 +90,40 @@ export function WatchPage({ id, startAt }: WatchPageProps) {
         )}
       </Waiting>
     )
-  switch (fresh.file_type) {
-    case 'image':
-      return <ImageStage key={id} file={fresh} />
-    case 'document':
-      return <DocumentStage key={id} file={fresh} />
-    default:
-      return <MediaStage key={`${id} ${startAt}`} file={fresh} startAt={startAt} />
-  }
+  return <DocumentStage key={id} file={fresh} />
+}
+
+/** Gives a film or a song to the player, and keeps the address at what the player has. */
+function usePlayerScreen(
+  file: MediaFile | undefined,
+  startAt: number | undefined,
+  onAdvance: (id: number) => void,
+) {
+  const navigate = useNavigate()
+  const open = useEffectEvent(() => {
+    if (file?.file_type === 'video' || file?.file_type === 'audio') player.open(file, startAt)
+    else if (file) player.leaveScreen()
+  })
+  useLayoutEffect(() => open(), [file?.id, startAt])
+
+  // Music plays on behind a photo or a document, and must not change their address.
+  const shown = file?.file_type !== 'image' && file?.file_type !== 'document'
+  const follow = useEffectEvent((fileId: number) => {
+    onAdvance(fileId)
+    void navigate({ to: paths.watch, params: { fileId }, replace: true })
+  })
+  useLayoutEffect(() => {
+    if (!shown) return
+    player.onAdvance = ({ id }) => follow(id)
+    return () => {
+      player.onAdvance = undefined
+    }
+  }, [shown])
+
+  useEffect(() => {
+    player.keepPlaying = false
+    return () => player.leaveScreen()
+  }, [])
 }
 
 function Waiting({ busy, children }: { busy: boolean; children: ReactNode }) {

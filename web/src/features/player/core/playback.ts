@@ -50,6 +50,8 @@ export interface Playback extends Reading {
 export type PlaybackEvent =
   // The person.
   | { type: 'toggle' | 'again' }
+  /** Another audio track is chosen. */
+  | { type: 'reload' }
   | { type: 'seek'; to: number }
   // The element.
   | { type: 'reading'; reading: Partial<Reading> }
@@ -133,6 +135,8 @@ function change(state: Playback, event: PlaybackEvent): [Playback, ...Act[]] {
       ]
     case 'again':
       return load({ ...state, playing: true, tries: 0, trouble: undefined })
+    case 'reload':
+      return load({ ...state, tries: 0, trouble: undefined, verdict: undefined })
 
     case 'reading':
       return [read(state, event.reading)]

@@ -3,21 +3,32 @@ import { probe } from '@/lib/http'
 import type { MediaFile } from '@/lib/media-file'
 import { nodes } from '@/lib/nodes'
 import { pause } from '@/lib/pause'
+import { search } from '@/lib/request'
 import { saveProgress } from '../api/save-progress'
 import { keepTicket } from '../api/ticket'
 import { type Act, type Playback, type PlaybackEvent, step } from '../core/playback'
 import { byteAt } from '../core/recovery'
 import { Reporter } from '../core/reporter'
 import { verdictOf } from '../core/verdict'
+import { hasAirPlay } from './elements'
+import type { Film } from './film'
 import { readingOf } from './reading'
 import { signsOf } from './signs'
 
 export interface Engine {
   /** As it is now; a screen may be one drawing behind. */
   readonly state: Playback
+  /** How often it has changed to another node. */
+  readonly moves: number
   send: (event: PlaybackEvent) => void
   /** Ends it and empties the element, which would go on reading if it were only forgotten. */
   leave: () => void
+}
+
+interface Options {
+  /** In a tab behind others, it starts when somebody sees it. */
+  whenSeen: boolean
+  film?: Pick<Film, 'ready' | 'tracks' | 'audioNumber'>
 }
 
 /**
@@ -29,6 +40,7 @@ export function playNative(
   file: Pick<MediaFile, 'id' | 'stream_url' | 'file_size'>,
   start: Playback,
   show: (state: Playback) => void,
+  { whenSeen, film }: Options,
 ): Engine {
   const left = new AbortController()
   const { signal } = left
@@ -38,8 +50,12 @@ export function playNative(
   let judged = false
   /** The node that the element reads from. */
   let node = nodes.here
-  /** With a ticket, once there is one: then any node serves it, also while none has the library. */
-  let path = file.stream_url
+  let moves = 0
+  /** The audio track that the element has got. */
+  let audio: number | undefined
+  /** With a ticket, any node serves the file, also while none has the library. */
+  let ticket: string | undefined
+  const path = () => file.stream_url + search({ ticket, audio: film?.audioNumber })
 
   const reporter = new Reporter((place) => saveProgress(file.id, place), serverNow)
   const look = () => {
@@ -62,8 +78,10 @@ export function playNative(
     switch (what.do) {
       case 'load':
         judged = false
+        if (node !== nodes.here) moves++
         node = nodes.here
-        media.src = node + path
+        audio = film?.audioNumber
+        media.src = node + path()
         media.load()
         if (state.playing) play()
         return
@@ -85,6 +103,8 @@ export function playNative(
   }
 
   function play() {
+    // The file is not loaded yet; it starts then.
+    if (!media.hasAttribute('src')) return
     media.play().catch((reason: unknown) => {
       // A browser may want a press first. Any other reason comes as an event too.
       if (reason instanceof DOMException && reason.name === 'NotAllowedError')
@@ -98,7 +118,7 @@ export function playNative(
     const failure = await pause(after, asked.signal)
       .then(() => {
         const byte = byteAt(state.time, state.duration, file.file_size)
-        return probe(path, asked.signal, byte)
+        return probe(path(), asked.signal, byte)
       })
       .catch((error: unknown) => error)
     if (!asked.signal.aborted) send({ type: 'answered', failure })
@@ -148,13 +168,16 @@ export function playNative(
   window.addEventListener('pagehide', leaving, { signal })
 
   const begin = async () => {
-    const kept = keepTicket(file.id, signal, (ticket) => {
-      path = `${file.stream_url}?ticket=${ticket}`
-    })
-    // With AirPlay the television requests the film, and it has no cookies.
-    if ('WebKitPlaybackTargetAvailabilityEvent' in window) await kept
+    const kept = keepTicket(file.id, signal, (next) => (ticket = next))
+    // With AirPlay the television requests the film, and it has no cookies. Songs go to it from this device.
+    if (hasAirPlay() && film) await kept
+    if (film?.ready) await film.ready
     if (signal.aborted) return
     act({ do: 'load' })
+    // The tracks have come late, and another one than the first is wanted.
+    void film?.tracks.then(() => {
+      if (!signal.aborted && film.audioNumber !== audio) send({ type: 'reload' })
+    })
     signal.addEventListener('abort', nodes.subscribe(follow))
     clock = setInterval(() => {
       send({ type: 'tick' })
@@ -162,14 +185,16 @@ export function playNative(
       if (state.playing) void nodes.look()
     }, 1_000)
   }
-  // A film opened in a tab behind others starts when somebody sees it.
-  if (document.hidden)
+  if (whenSeen && document.hidden)
     document.addEventListener('visibilitychange', () => void begin(), { once: true, signal })
   else void begin()
 
   return {
     get state() {
       return state
+    },
+    get moves() {
+      return moves
     },
     send,
     leave() {

@@ -1,4 +1,4 @@
-import { type RefObject, useEffect } from 'react'
+import { useEffect } from 'react'
 import { call } from '@/lib/http'
 import type { MediaFile } from '@/lib/media-file'
 import { hasContent } from '../core/frame'
@@ -14,12 +14,11 @@ const OPENING = 5
 const MOST_FRAMES = 180
 
 /** Sends one frame of a film without a thumbnail to the server, while it plays. Failures are silent. */
-export function useThumbnail(ref: RefObject<HTMLVideoElement | null>, file: MediaFile): void {
+export function useThumbnail(video: HTMLMediaElement, file: MediaFile): void {
   const { id } = file
   const wanted = file.file_type === 'video' && file.thumbnail_url === null
   useEffect(() => {
-    const video = ref.current
-    if (!wanted || video === null) return
+    if (!wanted || !(video instanceof HTMLVideoElement)) return
     let checkedAt = -Infinity
     let frames = 0
     const stop = () => video.removeEventListener('timeupdate', check)
@@ -40,7 +39,7 @@ export function useThumbnail(ref: RefObject<HTMLVideoElement | null>, file: Medi
     }
     video.addEventListener('timeupdate', check)
     return stop
-  }, [ref, id, wanted])
+  }, [video, id, wanted])
 }
 
 /** Returns the present frame as a JPEG in base64, or undefined if it shows nothing. */

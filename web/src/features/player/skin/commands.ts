@@ -1,37 +1,57 @@
-import type { Engine } from '../engine/native'
+import { toast } from '@/components/ui/toast'
+import { trackTexts } from '@/lib/texts/player'
 import { type Command, nextSpeed } from '../core/keymap'
+import { toggleFullscreen, togglePictureInPicture } from '../engine/elements'
+import { player } from '../engine/player'
 
-/**
- * Carries out a command. What the machine must know of goes by the engine, so that it holds
- * while the film is away too; the rest is the element's alone.
- */
-export function run(command: Command, engine: Engine, media: HTMLMediaElement): void {
-  const { time, duration } = engine.state
-  const seek = (to: number) => {
-    engine.send({ type: 'seek', to })
-  }
+/** A browser does not tell how long a frame is. This fits most films. */
+const FRAME = 1 / 24
+
+/** Carries out a command, except those that change the screen. */
+export function run(command: Command): void {
+  const { media, film } = player.current.get() ?? {}
+  if (media === undefined) return
+  const { playing, duration } = player.state.get()
   switch (command.do) {
     case 'toggle':
-      engine.send({ type: 'toggle' })
+    case 'next':
+    case 'previous':
+      player[command.do]()
       return
     case 'skip':
-      seek(clamp(time + command.by, 0, duration || Infinity))
+      player.skip(command.by)
+      return
+    case 'frame':
+      if (playing) player.toggle()
+      player.skip(command.by * FRAME)
       return
     case 'jump':
-      if (duration > 0) seek(duration * command.to)
+      if (duration > 0) player.seek(duration * command.to)
       return
     case 'mute':
       media.muted = !media.muted
       return
     case 'volume':
       media.muted = false
-      media.volume = clamp(media.volume + command.by, 0, 1)
+      media.volume = Math.min(1, Math.max(0, media.volume + command.by))
       return
     case 'speed':
       setSpeed(media, nextSpeed(media.playbackRate, command.by))
       return
     case 'fullscreen':
       toggleFullscreen(media)
+      return
+    case 'pip':
+      togglePictureInPicture(media)
+      return
+    case 'delay':
+      film?.delayBy(command.by)
+      return
+    case 'subtitles':
+      nextSubtitle()
+      return
+    case 'audio':
+      nextAudio()
   }
 }
 
@@ -41,14 +61,18 @@ export function setSpeed(media: HTMLMediaElement, speed: number): void {
   media.playbackRate = speed
 }
 
-/** The whole page goes full screen, so that menus stay on top; an iPhone can do it with the film alone. */
-function toggleFullscreen(media: HTMLMediaElement & { webkitEnterFullscreen?: () => void }) {
-  if (document.fullscreenElement) void document.exitFullscreen()
-  else if (document.fullscreenEnabled)
-    document.documentElement.requestFullscreen().catch(() => undefined)
-  else media.webkitEnterFullscreen?.()
+function nextSubtitle(): void {
+  const { subtitles, subtitle } = player.film.get()
+  const next = subtitles[subtitle ? subtitles.indexOf(subtitle) + 1 : 0]
+  if (subtitles.length > 0) player.current.get()?.film?.chooseSubtitle(next)
+  toast({ text: trackTexts.subtitlesNow(next?.label ?? trackTexts.off) })
 }
 
-function clamp(value: number, low: number, high: number): number {
-  return Math.min(high, Math.max(low, value))
+function nextAudio(): void {
+  const { audioTracks, audio } = player.film.get()
+  const playable = audioTracks.filter((track) => track.playable)
+  const next = audio && playable[(playable.indexOf(audio) + 1) % playable.length]
+  if (next === undefined) return
+  if (next !== audio) player.chooseAudio(next)
+  toast({ text: trackTexts.audioNow(next.label) })
 }

@@ -3,128 +3,184 @@ import {
   Maximize,
   Pause,
   Play,
+  Repeat,
+  Repeat1,
   RotateCcw,
   RotateCw,
+  Shuffle,
+  SkipBack,
+  SkipForward,
   Volume1,
   Volume2,
   VolumeX,
 } from 'lucide-react'
-import type { CSSProperties, Ref } from 'react'
+import type { ComponentProps, CSSProperties, Ref } from 'react'
 import { IconButton } from '@/components/ui/button'
 import { Menu } from '@/components/ui/menu'
 import { formatTime } from '@/lib/format'
-import { playerTexts } from '@/lib/texts/player'
+import { useStore } from '@/lib/store'
+import { playerTexts as texts } from '@/lib/texts/player'
 import { type Command, speeds } from '../core/keymap'
-import type { Playback } from '../core/playback'
+import { nextRepeat, placeAfter, toggleShuffle } from '../core/queue'
+import { type Loaded, player } from '../engine/player'
+import { setSpeed } from './commands'
 import styles from './controls.module.css'
+import { FilmMenus, MoreMenu } from './menus'
 import { SeekBar } from './seek-bar'
 
 interface ControlsProps {
-  state: Playback
-  /** Only a picture can fill the screen. */
-  video: boolean
+  loaded: Loaded
   playButton: Ref<HTMLButtonElement>
   onCommand: (command: Command) => void
-  onSeek: (time: number) => void
-  onVolume: (volume: number) => void
-  onSpeed: (speed: number) => void
+  onSubtitleSettings: () => void
 }
 
 /**
- * The controls under a film. Left and Right seek in the upper row, and move the focus in the lower
- * one. The volume is last, because its slider needs these keys too.
+ * The controls under a film or a song. Left and Right seek in the upper row, and move the focus in the
+ * lower one. The volume is last, because its slider needs these keys too.
  */
-export function Controls({
-  state,
-  video,
-  playButton,
-  onCommand,
-  onSeek,
-  onVolume,
-  onSpeed,
-}: ControlsProps) {
-  const playing = state.playing && state.step !== 'failed'
+export function Controls({ loaded, playButton, onCommand, onSubtitleSettings }: ControlsProps) {
+  const state = useStore(player.state)
+  const { tracks } = useStore(player.film)
+  const { media, film } = loaded
   return (
-    <div className={styles.controls} dir="ltr" role="group" aria-label={playerTexts.controls}>
+    <div className={styles.controls} dir="ltr" role="group" aria-label={texts.controls}>
       <div className={styles.row} data-arrows-seek>
-        <IconButton
+        <PlayButton
           ref={playButton}
-          label={playing ? playerTexts.pause : playerTexts.play}
           data-first-focus
           aria-keyshortcuts="k Space"
           className={styles.main}
-          onClick={() => onCommand({ do: 'toggle' })}
-        >
-          {playing ? (
-            <Pause size={26} fill="currentColor" strokeWidth={0} />
-          ) : (
-            <Play size={26} fill="currentColor" strokeWidth={0} />
-          )}
-        </IconButton>
-        <SeekBar {...state} onSeek={onSeek} />
+        />
+        <SeekBar {...state} chapters={tracks?.chapters} onSeek={(to) => player.seek(to)} />
       </div>
-      <div className={styles.row}>
+      <div className={styles.lower}>
+        {!film && <PreviousButton />}
         <IconButton
-          className={styles.first}
-          label={playerTexts.skipBack(10)}
+          className={styles.notByTouch}
+          label={texts.skipBack(10)}
           aria-keyshortcuts="j"
-          onClick={() => onCommand({ do: 'skip', by: -10 })}
+          onClick={() => player.skip(-10)}
         >
           <RotateCcw size={21} />
         </IconButton>
         <IconButton
-          label={playerTexts.skipForward(10)}
+          className={styles.notByTouch}
+          label={texts.skipForward(10)}
           aria-keyshortcuts="l"
-          onClick={() => onCommand({ do: 'skip', by: 10 })}
+          onClick={() => player.skip(10)}
         >
           <RotateCw size={21} />
         </IconButton>
+        <NextButton />
         <p className={styles.time}>
           <span>{formatTime(state.time)}</span>
           <span className={styles.total}> / {formatTime(state.duration)}</span>
         </p>
-        <div className={styles.gap} />
+        {film ? (
+          <FilmMenus film={film} onSubtitleSettings={onSubtitleSettings} />
+        ) : (
+          <QueueButtons />
+        )}
         <Menu
-          label={playerTexts.speedMenu(state.speed)}
+          label={texts.speedMenu(state.speed)}
           items={speeds.map((speed) => ({
-            label: playerTexts.speed(speed),
+            label: texts.speed(speed),
             checked: speed === state.speed,
-            onSelect: () => onSpeed(speed),
+            onSelect: () => setSpeed(media, speed),
           }))}
         >
           {state.speed === 1 ? (
             <Gauge size={21} />
           ) : (
-            <span className={styles.speed}>{playerTexts.speed(state.speed)}</span>
+            <span className={styles.speed}>{texts.speed(state.speed)}</span>
           )}
         </Menu>
-        {video && (
+        <MoreMenu loaded={loaded} onCommand={onCommand} />
+        {film && (
           <IconButton
-            label={playerTexts.fullScreen}
+            label={texts.fullScreen}
             aria-keyshortcuts="f"
             onClick={() => onCommand({ do: 'fullscreen' })}
           >
             <Maximize size={21} />
           </IconButton>
         )}
-        <Volume {...state} onCommand={onCommand} onVolume={onVolume} />
+        <Volume media={media} />
       </div>
     </div>
   )
 }
 
-type VolumeProps = Pick<Playback, 'volume' | 'muted'> &
-  Pick<ControlsProps, 'onCommand' | 'onVolume'>
+export function PlayButton(props: ComponentProps<'button'>) {
+  const { playing, step } = useStore(player.state)
+  const Icon = playing && step !== 'failed' ? Pause : Play
+  return (
+    <IconButton
+      {...props}
+      label={Icon === Pause ? texts.pause : texts.play}
+      onClick={() => player.toggle()}
+    >
+      <Icon size={26} fill="currentColor" strokeWidth={0} />
+    </IconButton>
+  )
+}
 
-function Volume({ volume, muted, onCommand, onVolume }: VolumeProps) {
+export function PreviousButton() {
+  return (
+    <IconButton label={texts.previous} onClick={() => player.previous()}>
+      <SkipBack size={21} />
+    </IconButton>
+  )
+}
+
+/** It is missing if nothing follows. */
+export function NextButton() {
+  const { next } = useStore(player.film)
+  const queue = useStore(player.queue)
+  if (next === undefined && placeAfter(queue, 1) === undefined) return null
+  return (
+    <IconButton label={next ? texts.nextEpisode : texts.nextSong} onClick={() => player.next()}>
+      <SkipForward size={21} />
+    </IconButton>
+  )
+}
+
+function QueueButtons() {
+  const { unshuffled, repeat } = useStore(player.queue)
+  const Icon = repeat === 'one' ? Repeat1 : Repeat
+  return (
+    <>
+      <IconButton
+        label={texts.shuffle}
+        aria-pressed={unshuffled !== undefined}
+        data-on={unshuffled !== undefined}
+        onClick={() => player.changeQueue((queue) => toggleShuffle(queue, Math.random))}
+      >
+        <Shuffle size={21} />
+      </IconButton>
+      <IconButton
+        label={texts.repeat[repeat]}
+        data-on={repeat !== 'off'}
+        onClick={() => player.changeQueue(nextRepeat)}
+      >
+        <Icon size={21} />
+      </IconButton>
+    </>
+  )
+}
+
+function Volume({ media }: { media: HTMLMediaElement }) {
+  const { volume, muted } = useStore(player.state)
   const loud = muted ? 0 : volume
   const Icon = loud === 0 ? VolumeX : loud < 0.5 ? Volume1 : Volume2
   return (
     <div className={styles.volume}>
       <IconButton
-        label={muted ? playerTexts.unmute : playerTexts.mute}
+        className={styles.notByTouch}
+        label={muted ? texts.unmute : texts.mute}
         aria-keyshortcuts="m"
-        onClick={() => onCommand({ do: 'mute' })}
+        onClick={() => Object.assign(media, { muted: !media.muted })}
       >
         <Icon size={21} />
       </IconButton>
@@ -132,8 +188,8 @@ function Volume({ volume, muted, onCommand, onVolume }: VolumeProps) {
         type="range"
         className={styles.slider}
         style={{ '--played': `${loud * 100}%` } as CSSProperties}
-        aria-label={playerTexts.volume}
-        aria-valuetext={playerTexts.percent(Math.round(loud * 100))}
+        aria-label={texts.volume}
+        aria-valuetext={texts.percent(Math.round(loud * 100))}
         min={0}
         max={1}
         step={0.05}
@@ -142,7 +198,9 @@ function Volume({ volume, muted, onCommand, onVolume }: VolumeProps) {
           // Down would turn the sound down when there is no control below.
           if (event.key === 'ArrowDown') event.preventDefault()
         }}
-        onChange={(event) => onVolume(Number(event.target.value))}
+        onChange={({ target }) =>
+          Object.assign(media, { volume: Number(target.value), muted: Number(target.value) === 0 })
+        }
       />
     </div>
   )

@@ -8,17 +8,19 @@ import {
 } from 'react'
 import { formatTime, spokenTime } from '@/lib/format'
 import { playerTexts } from '@/lib/texts/player'
+import { type Chapter, chapterAt } from '../core/chapters'
 import styles from './seek-bar.module.css'
 
 interface SeekBarProps {
   time: number
   duration: number
   buffered: number
+  chapters?: Chapter[]
   onSeek: (time: number) => void
 }
 
 /** Where we are in the film. A drag shows the time and seeks when it ends, so that it costs one request. */
-export function SeekBar({ time, duration, buffered, onSeek }: SeekBarProps) {
+export function SeekBar({ time, duration, buffered, chapters = [], onSeek }: SeekBarProps) {
   const ref = useRef<HTMLInputElement>(null)
   const [dragged, setDragged] = useState<number>()
   const [hover, setHover] = useState<number>()
@@ -71,9 +73,18 @@ export function SeekBar({ time, duration, buffered, onSeek }: SeekBarProps) {
         onPointerCancel={released}
         onBlur={released}
       />
+      {chapters.map(
+        ({ start }, i) =>
+          start > 0 &&
+          start < duration && (
+            <span key={i} className={styles.tick} style={{ left: `${part(start)}%` }} />
+          ),
+      )}
       {hover !== undefined && duration > 0 && (
         <output className={styles.hover} aria-hidden="true">
-          {formatTime(dragged ?? hover)}
+          {[formatTime(dragged ?? hover), chapters[chapterAt(chapters, dragged ?? hover)]?.title]
+            .filter(Boolean)
+            .join(' · ')}
         </output>
       )}
     </div>

@@ -5,12 +5,10 @@ import { Buttons } from '@/components/ui/page'
 import { toast, toastError } from '@/components/ui/toast'
 import { copyText } from '@/lib/copy-text'
 import { errorLine } from '@/lib/error-words'
-import { formatDay } from '@/lib/format'
+import { formatMoment } from '@/lib/format'
 import { backupTexts as texts } from '@/lib/texts/settings'
 import { backupQuery, useBackUpNow } from '../api/backup'
 import styles from './settings-page.module.css'
-
-const clock = new Intl.DateTimeFormat(undefined, { hour: 'numeric', minute: '2-digit' })
 
 /** For administrators: the newest backup of the library, and the key that restores it. */
 export function Backup() {
@@ -23,8 +21,7 @@ export function Backup() {
     if (data.busy) return texts.busy
     if (data.problem !== null) return data.problem
     if (data.made_at === null) return texts.due
-    const day = formatDay(data.made_at, new Date(dataUpdatedAt))
-    return texts.made(day, clock.format(new Date(data.made_at)))
+    return texts.made(formatMoment(data.made_at, new Date(dataUpdatedAt)))
   }
 
   async function copy(key: string) {

@@ -2,11 +2,10 @@ import { Link } from '@tanstack/react-router'
 import { Copy, Keyboard } from 'lucide-react'
 import { Button, buttonClass } from '@/components/ui/button'
 import { Choice, optionsOf } from '@/components/ui/choice'
-import { Buttons, Page, PageHeader } from '@/components/ui/page'
+import { Buttons } from '@/components/ui/page'
 import { paths } from '@/config/paths'
 import { prefer, type Preferences, preferences } from '@/lib/preferences'
 import { useStore } from '@/lib/store'
-import { screenNames } from '@/lib/texts/common'
 import { settingsTexts as texts } from '@/lib/texts/settings'
 import { AndroidApp } from './android-app'
 import { Backup } from './backup'
@@ -38,28 +37,25 @@ export function SettingsPage({ admin, onHelp }: { admin: boolean; onHelp: () => 
   }
 
   return (
-    <Page name={screenNames.settings}>
-      <PageHeader title={screenNames.settings} below={texts.thisDevice} />
-      <div className={styles.settings}>
-        {setting('theme', texts.themes)}
-        {setting('textSize', texts.textSizes, texts.textSizeHint)}
-        {setting('singleKeys', texts.switched, texts.singleKeysHint)}
-        <AndroidApp />
-        {admin && <Backup />}
-        <section className={styles.setting}>
-          <h2>{texts.tools}</h2>
-          <Buttons>
-            <Link to={paths.duplicates} className={buttonClass({})}>
-              <Copy size={18} aria-hidden="true" />
-              <span>{texts.duplicates}</span>
-            </Link>
-            <Button onClick={onHelp}>
-              <Keyboard size={18} aria-hidden="true" />
-              <span>{texts.shortcuts}</span>
-            </Button>
-          </Buttons>
-        </section>
-      </div>
-    </Page>
+    <div className={styles.settings}>
+      {setting('theme', texts.themes, texts.thisDevice)}
+      {setting('textSize', texts.textSizes, texts.textSizeHint)}
+      {setting('singleKeys', texts.switched, texts.singleKeysHint)}
+      <AndroidApp />
+      {admin && <Backup />}
+      <section className={styles.setting}>
+        <h2>{texts.tools}</h2>
+        <Buttons>
+          <Link to={paths.duplicates} className={buttonClass({})}>
+            <Copy size={18} aria-hidden="true" />
+            <span>{texts.duplicates}</span>
+          </Link>
+          <Button onClick={onHelp}>
+            <Keyboard size={18} aria-hidden="true" />
+            <span>{texts.shortcuts}</span>
+          </Button>
+        </Buttons>
+      </section>
+    </div>
   )
 }

@@ -1,4 +1,4 @@
-import { formatDay, formatSize, formatTime } from '@/lib/format'
+import { formatDay, formatSize, formatTaken, formatTime } from '@/lib/format'
 import { cardTexts } from '@/lib/texts/library'
 import type { Item } from '../../core/item'
 
@@ -14,8 +14,11 @@ export function factsOf(item: Item, row = false): string[] {
     const { seasons, episodes } = item.series
     return [...(seasons > 1 ? [cardTexts.seasons(seasons)] : []), cardTexts.episodes(episodes)]
   }
-  const { duration, start_at, last_pos, file_size, created_at } = item.file
-  const usual = [formatSize(file_size), formatDay(created_at, new Date())]
+  const { duration, start_at, last_pos, file_size, created_at, taken_at } = item.file
+  const usual = [
+    formatSize(file_size),
+    taken_at === null ? formatDay(created_at, new Date()) : formatTaken(taken_at),
+  ]
   if (duration === null) return usual
   if (start_at === 0 || last_pos === null) return row ? [formatTime(duration), ...usual] : usual
   const left = cardTexts.left(Math.max(1, Math.round((duration - last_pos) / 60)))

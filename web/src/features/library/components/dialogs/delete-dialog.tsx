@@ -5,7 +5,7 @@ import { trashDaysQuery } from '../../api/trash'
 import { isReceived } from '../../core/item'
 import { describe, idsOf, type Target } from '../../core/target'
 import { useTools } from '../tools/tools'
-import { ConfirmDialog } from './confirm-dialog'
+import { ConfirmDialog } from '@/components/ui/confirm-dialog'
 
 /** Says how many files would go, and whether they could be restored. */
 export function DeleteDialog({ target, onClose }: { target: Target; onClose: () => void }) {

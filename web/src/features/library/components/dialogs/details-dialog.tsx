@@ -1,7 +1,7 @@
 import { Button } from '@/components/ui/button'
 import { Dialog } from '@/components/ui/dialog'
 import { ROOT } from '@/config/paths'
-import { formatDay, formatSize, formatTime } from '@/lib/format'
+import { formatDay, formatSize, formatTaken, formatTime } from '@/lib/format'
 import type { MediaFile } from '@/lib/media-file'
 import { commonTexts } from '@/lib/texts/common'
 import { dialogTexts } from '@/lib/texts/library'
@@ -19,6 +19,9 @@ export function DetailsDialog({ file, onClose }: { file: MediaFile; onClose: () 
     [texts.length, file.duration === null ? null : formatTime(file.duration)],
     [texts.picture, file.width && file.height ? `${file.width} × ${file.height}` : null],
     [texts.type, file.mime_type],
+    [texts.taken, file.taken_at && formatTaken(file.taken_at, true)],
+    [texts.artist, file.song?.artist ?? null],
+    [texts.album, file.song?.album ?? null],
     [texts.added, formatDay(file.created_at, new Date())],
   ] as const
   return (

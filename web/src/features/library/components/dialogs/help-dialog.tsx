@@ -1,7 +1,7 @@
 import { Button } from '@/components/ui/button'
 import { optionsOf } from '@/components/ui/choice'
 import { Dialog } from '@/components/ui/dialog'
-import { Shortcut } from '@/components/ui/shortcut'
+import { KeyList } from '@/components/ui/key-list'
 import { commonTexts } from '@/lib/texts/common'
 import { commandTexts as texts } from '@/lib/texts/library'
 import { commands } from '../../core/commands'
@@ -22,21 +22,7 @@ export function HelpDialog({ onClose }: { onClose: () => void }) {
           // A remote scrolls by moving the focus from group to group.
           <section key={group} aria-label={text} tabIndex={0}>
             <h3>{text}</h3>
-            <dl>
-              {commands
-                .filter((command) => command.group === group && command.keys)
-                .map(({ id, label, keys = [] }) => (
-                  <div key={id}>
-                    <dt>{label}</dt>
-                    {keys.map((one, i) => (
-                      <dd key={one}>
-                        {i > 0 && <span className={styles.or}>{texts.or}</span>}
-                        <Shortcut keys={one} />
-                      </dd>
-                    ))}
-                  </div>
-                ))}
-            </dl>
+            <KeyList rows={commands.filter((command) => command.group === group && command.keys)} />
           </section>
         ))}
       </div>

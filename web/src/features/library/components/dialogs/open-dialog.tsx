@@ -3,15 +3,17 @@ import { commandTexts, dialogTexts as texts } from '@/lib/texts/library'
 import { useAddFolder } from '../../api/add-folder'
 import { nameOf } from '../../core/item'
 import { describe } from '../../core/target'
+import { AddLinkDialog } from '../links/link-dialogs'
 import { useTools } from '../tools/tools'
 import { CommandPalette } from './command-palette'
-import { ConfirmDialog } from './confirm-dialog'
+import { ConfirmDialog } from '@/components/ui/confirm-dialog'
 import { DeleteDialog } from './delete-dialog'
 import { DetailsDialog } from './details-dialog'
 import { HelpDialog } from './help-dialog'
 import { MoveDialog } from './move-dialog'
 import { NameDialog } from './name-dialog'
 import { ShareDialog } from './share-dialog'
+import { TracksDialog } from './tracks-dialog'
 
 /** The dialog that is open, if any. */
 export function OpenDialog() {
@@ -56,6 +58,10 @@ export function OpenDialog() {
       return <NewFolderDialog parent={question.parent} onClose={onClose} />
     case 'share':
       return <ShareDialog folder={question.folder} onClose={onClose} />
+    case 'link':
+      return <AddLinkDialog item={question.item} onClose={onClose} />
+    case 'tracks':
+      return <TracksDialog file={question.file} onClose={onClose} />
     case 'details':
       return <DetailsDialog file={question.file} onClose={onClose} />
     case 'palette':

@@ -6,7 +6,7 @@ import { Menu } from '@/components/ui/menu'
 import type { MenuItem } from '@/components/ui/menu-panel'
 import { Buttons, PageHeader } from '@/components/ui/page'
 import { listTexts as texts } from '@/lib/texts/library'
-import { isFiltered, noFilters, type Sort } from '../../core/view'
+import { isFiltered, noFilters, type Sort, type View } from '../../core/view'
 import { useView } from './use-view'
 
 function choiceItems<T extends string>(
@@ -30,12 +30,13 @@ interface ListHeaderProps {
   children?: ReactNode
   /** Given: the filters are always shown, with this one among them. */
   moreFilters?: ReactNode
-  withoutFavourites?: boolean
+  /** The filters that the screen itself sets. They are not offered. */
+  fixed?: View
 }
 
 /** The title of a list, with the buttons for its order, its filters and its look. */
 export function ListHeader(props: ListHeaderProps) {
-  const { title, above, below, usualSort, children, moreFilters, withoutFavourites } = props
+  const { title, above, below, usualSort, children, moreFilters, fixed } = props
   const { view, changeView } = useView()
   const [opened, setOpened] = useState(false)
   const filtering = opened || isFiltered(view)
@@ -68,7 +69,7 @@ export function ListHeader(props: ListHeaderProps) {
         {children}
       </PageHeader>
       {(filtering || moreFilters !== undefined) && (
-        <Filters withoutFavourites={withoutFavourites} onUse={() => setOpened(true)}>
+        <Filters fixed={fixed} onUse={() => setOpened(true)}>
           {moreFilters}
         </Filters>
       )}
@@ -96,12 +97,12 @@ export function LookMenu() {
 }
 
 interface FiltersProps {
-  withoutFavourites?: boolean
+  fixed?: View
   onUse: () => void
   children: ReactNode
 }
 
-function Filters({ withoutFavourites, onUse, children }: FiltersProps) {
+function Filters({ fixed, onUse, children }: FiltersProps) {
   const { view, changeView } = useView()
 
   function filter<T extends string>(
@@ -127,11 +128,11 @@ function Filters({ withoutFavourites, onUse, children }: FiltersProps) {
 
   return (
     <Buttons role="group" aria-label={texts.filters} onFocus={onUse}>
-      {filter('type', texts.anyType, texts.types, view.type)}
+      {!fixed?.type && filter('type', texts.anyType, texts.types, view.type)}
       {children}
       {filter('watched', texts.anyWatched, texts.watchedStates, view.watched)}
       {filter('size', texts.anySize, texts.sizes, view.size)}
-      {!withoutFavourites && (
+      {!fixed?.favourite && (
         <Button
           look={view.favourite ? 'chosen' : 'quiet'}
           aria-pressed={view.favourite === true}

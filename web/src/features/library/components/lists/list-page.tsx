@@ -1,11 +1,11 @@
 import { hashKey, useQueryClient } from '@tanstack/react-query'
 import { type ComponentProps, type ReactNode, useEffect, useMemo, useState } from 'react'
 import { Page } from '@/components/ui/page'
+import { type FileQuery, shownList } from '@/lib/neighbours'
 import { listTexts } from '@/lib/texts/library'
 import { fold } from '@/lib/words'
 import { fileIdsQuery, filesQuery } from '../../api/files'
 import type { Entry } from '../../core/item'
-import type { FileQuery } from '../../core/view'
 import { useTools } from '../tools/tools'
 import { CardList } from './card-list'
 import { Loaded, type Source } from './loaded'
@@ -41,6 +41,10 @@ export function ListPage(props: ListPageProps) {
   const [wanted, setWanted] = useState<number[]>([])
   const places = wanted.map((place) => place - leading.length)
   const files = useFileEntries(query, places, look.view === 'list')
+
+  useEffect(() => {
+    shownList.query = query
+  }, [query])
 
   const ready = sources.every((source) => source.data !== undefined)
   const fresh = useMemo(

@@ -7,7 +7,17 @@ import { sizeOf } from '../../core/target'
 import { useTools } from '../tools/tools'
 import styles from './selection-bar.module.css'
 
-const SHOWN = ['favourite', 'unfavourite', 'watched', 'unwatched', 'move', 'delete', 'leave']
+const SHOWN = [
+  'queue',
+  'favourite',
+  'unfavourite',
+  'watched',
+  'unwatched',
+  'move',
+  'download',
+  'delete',
+  'leave',
+]
 
 /** Says how many items are selected, and offers the commands for them. */
 export function SelectionBar() {

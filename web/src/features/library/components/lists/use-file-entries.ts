@@ -7,7 +7,8 @@ import { usePendingChanges } from '../../api/changes'
 import { filesQuery, PAGE_SIZE } from '../../api/files'
 import { fileAfter } from '../../core/change'
 import { type Entry, fileEntry } from '../../core/item'
-import { type FileQuery, stillMatches } from '../../core/view'
+import type { FileQuery } from '@/lib/neighbours'
+import { stillMatches } from '../../core/view'
 
 /** Pages that are scrolled past in less than so many ms are not read. */
 const PASSING = 80

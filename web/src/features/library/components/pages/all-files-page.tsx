@@ -1,10 +1,11 @@
-import { Heart } from 'lucide-react'
+import { Heart, Images } from 'lucide-react'
 import { Notice } from '@/components/ui/notice'
 import { ROOT } from '@/config/paths'
 import { screenNames } from '@/lib/texts/common'
 import { emptyTexts } from '@/lib/texts/library'
 import type { Entry } from '../../core/item'
-import { type FileQuery, isFiltered, queryOf } from '../../core/view'
+import type { FileQuery } from '@/lib/neighbours'
+import { isFiltered, queryOf } from '../../core/view'
 import { EmptyFolder, NothingMatches } from '../lists/empty'
 import { ListHeader } from '../lists/list-header'
 import { ListPage } from '../lists/list-page'
@@ -13,22 +14,38 @@ import { useView } from '../lists/use-view'
 
 const NONE: Entry[] = []
 
-/** The files of all folders: the newest first, or only the favourites. */
-export function AllFilesPage({ favourites = false }: { favourites?: boolean }) {
+const LISTS = {
+  recent: { only: {}, usualSort: 'new', empty: <EmptyFolder /> },
+  favourites: {
+    only: { favourite: true },
+    usualSort: 'new',
+    empty: (
+      <Notice icon={<Heart size={30} />} title={emptyTexts.favourites}>
+        {emptyTexts.favouritesHint}
+      </Notice>
+    ),
+  },
+  photos: {
+    only: { type: 'image' },
+    usualSort: 'taken',
+    empty: (
+      <Notice icon={<Images size={30} />} title={emptyTexts.photos}>
+        {emptyTexts.photosHint}
+      </Notice>
+    ),
+  },
+} as const
+
+/** The files of all folders: all of them, the favourites or the photos. */
+export function AllFilesPage({ list }: { list: keyof typeof LISTS }) {
   const { view } = useView()
-  const name = favourites ? screenNames.favourites : screenNames.recent
+  const { only, usualSort, empty } = LISTS[list]
+  const name = screenNames[list]
   const query = useStable<FileQuery>({
-    ...queryOf(favourites ? { ...view, favourite: true } : view, 'new'),
+    ...queryOf({ ...view, ...only }, usualSort),
     folder_id: ROOT,
     recursive: '1',
   })
-  const empty = favourites ? (
-    <Notice icon={<Heart size={30} />} title={emptyTexts.favourites}>
-      {emptyTexts.favouritesHint}
-    </Notice>
-  ) : (
-    <EmptyFolder />
-  )
   return (
     <ListPage
       {...{ name, query }}
@@ -36,7 +53,7 @@ export function AllFilesPage({ favourites = false }: { favourites?: boolean }) {
       leading={NONE}
       empty={isFiltered(view) ? <NothingMatches /> : empty}
       header={(count) => (
-        <ListHeader title={name} below={count} usualSort="new" withoutFavourites={favourites} />
+        <ListHeader title={name} below={count} usualSort={usualSort} fixed={only} />
       )}
     />
   )

@@ -3,6 +3,8 @@ import { CopyCheck, File } from 'lucide-react'
 import { Button } from '@/components/ui/button'
 import { Notice } from '@/components/ui/notice'
 import { Page, PageHeader } from '@/components/ui/page'
+import { Row, Rows } from '@/components/ui/rows'
+import styles from '@/components/ui/rows.module.css'
 import { ROOT } from '@/config/paths'
 import { formatDay, formatSize } from '@/lib/format'
 import type { MediaFile } from '@/lib/media-file'
@@ -15,7 +17,6 @@ import { filesAfter } from '../../core/change'
 import { fullName } from '../../core/folder-name'
 import { isLoading, Loaded } from '../lists/loaded'
 import { useTools } from '../tools/tools'
-import styles from './rows.module.css'
 
 /** Groups of files that are the same document in Telegram. One of each can be kept. */
 export function DuplicatesPage() {
@@ -56,16 +57,16 @@ export function DuplicatesPage() {
               <bdi>{files[0]?.label}</bdi>
               <small>{`${texts.copies(files.length)} · ${formatSize(files[0]?.file_size ?? 0)}`}</small>
             </h2>
-            <ul className={styles.rows}>
+            <Rows>
               {files.map((file) => {
                 const folder = fullName(folders, file.folder_id ?? ROOT)
                 return (
-                  <li key={file.id} className={styles.row}>
-                    <File size={22} strokeWidth={1.6} aria-hidden="true" />
-                    <div className={styles.text}>
-                      <bdi>{file.file_name}</bdi>
-                      <p>{`${folder} · ${formatDay(file.created_at, new Date())}`}</p>
-                    </div>
+                  <Row
+                    key={file.id}
+                    icon={File}
+                    name={file.file_name}
+                    facts={[folder, formatDay(file.created_at, new Date())]}
+                  >
                     <Button
                       data-item
                       data-first-focus
@@ -74,10 +75,10 @@ export function DuplicatesPage() {
                     >
                       {texts.keep}
                     </Button>
-                  </li>
+                  </Row>
                 )
               })}
-            </ul>
+            </Rows>
           </section>
         ))}
       </Loaded>

@@ -4,6 +4,7 @@ import { useState } from 'react'
 import { Button, IconButton } from '@/components/ui/button'
 import { Notice } from '@/components/ui/notice'
 import { Buttons, Page, PageHeader } from '@/components/ui/page'
+import { Row, Rows } from '@/components/ui/rows'
 import { toastError } from '@/components/ui/toast'
 import type { Schemas } from '@/lib/api.gen'
 import { formatDay, formatSize } from '@/lib/format'
@@ -12,10 +13,9 @@ import { cardTexts, dialogTexts, toastTexts, trashTexts as texts } from '@/lib/t
 import { usePendingChanges } from '../../api/changes'
 import { emptyTrash, trashQuery } from '../../api/trash'
 import type { Ids } from '../../core/target'
-import { ConfirmDialog } from '../dialogs/confirm-dialog'
+import { ConfirmDialog } from '@/components/ui/confirm-dialog'
 import { isLoading, Loaded } from '../lists/loaded'
 import { useTools } from '../tools/tools'
-import styles from './rows.module.css'
 
 type Trashed = Schemas['Trashed']
 
@@ -62,16 +62,16 @@ export function TrashPage() {
         {items.length === 0 ? (
           <Notice icon={<Trash2 size={30} />} title={texts.empty} />
         ) : (
-          <ul className={styles.rows}>
+          <Rows>
             {items.map((one) => (
-              <Row
+              <TrashRow
                 key={`${one.file_id ?? ''}:${one.folder_id ?? ''}`}
                 trashed={one}
                 onRestore={() => restore(one)}
                 onDelete={() => setAsked(one)}
               />
             ))}
-          </ul>
+          </Rows>
         )}
         <Buttons>
           {page > 1 && <Button onClick={() => setPage(page - 1)}>{texts.previous}</Button>}
@@ -106,7 +106,7 @@ interface RowProps {
   onDelete: () => void
 }
 
-function Row({ trashed, onRestore, onDelete }: RowProps) {
+function TrashRow({ trashed, onRestore, onDelete }: RowProps) {
   const { name, file_id, files, size, trashed_at, owner_name } = trashed
   const Icon = file_id === null ? Folder : File
   const day = formatDay(trashed_at, new Date())
@@ -117,12 +117,7 @@ function Row({ trashed, onRestore, onDelete }: RowProps) {
       : [cardTexts.from(owner_name), texts.removedOn(day)]
   if (file_id === null) facts.unshift(cardTexts.files(files))
   return (
-    <li className={styles.row}>
-      <Icon size={22} strokeWidth={1.6} aria-hidden="true" />
-      <div className={styles.text}>
-        <bdi>{name}</bdi>
-        <p>{facts.join(' · ')}</p>
-      </div>
+    <Row icon={Icon} name={name} facts={facts}>
       <Button aria-label={texts.restoreNamed(name)} data-item data-first-focus onClick={onRestore}>
         <RotateCcw size={16} aria-hidden="true" />
         <span>{texts.restore}</span>
@@ -132,6 +127,6 @@ function Row({ trashed, onRestore, onDelete }: RowProps) {
           <Trash2 size={18} aria-hidden="true" />
         </IconButton>
       )}
-    </li>
+    </Row>
   )
 }

@@ -14,15 +14,21 @@ import { listenForDrops } from './drag-and-drop'
 import styles from './library-tools.module.css'
 import { menuItemsOf } from './menu-items'
 import { listenForShortcuts } from './shortcuts'
-import { Tools, ToolsContext, useTools } from './tools'
+import { type MusicPlayer, Tools, ToolsContext, useTools } from './tools'
+
+interface LibraryToolsProps {
+  me: number
+  music: MusicPlayer
+  children: ReactNode
+}
 
 /** Gives the screens inside their commands, with shortcuts, menus, dialogs and dragging. */
-export function LibraryTools({ me, children }: { me: number; children: ReactNode }) {
+export function LibraryTools({ me, music, children }: LibraryToolsProps) {
   const client = useQueryClient()
   const { history } = useRouter()
   const tools = useMemo(
-    () => new Tools(client, me, (address) => history.push(address)),
-    [client, me, history],
+    () => new Tools(client, me, (address) => history.push(address), music),
+    [client, me, history, music],
   )
   // Commands read these from the cache.
   useQuery({ ...foldersQuery, notifyOnChangeProps: [] })

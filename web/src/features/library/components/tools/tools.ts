@@ -1,14 +1,18 @@
 import type { QueryClient } from '@tanstack/react-query'
 import { createContext, use } from 'react'
+import { copyAndSay } from '@/components/ui/copy'
+import { copyStreamLink, playInVLC } from '@/components/ui/external-player'
 import type { Anchor } from '@/components/ui/menu-panel'
 import { runToast, toast, toastError, toasts } from '@/components/ui/toast'
-import { copyText } from '@/lib/copy-text'
 import { download } from '@/lib/download'
+import { savePlaylist } from '@/lib/external-player'
 import type { Folder, MediaFile } from '@/lib/media-file'
 import { Store } from '@/lib/store'
 import { screenNames } from '@/lib/texts/common'
 import { dialogTexts, toastTexts } from '@/lib/texts/library'
+import { externalTexts } from '@/lib/texts/player'
 import { applyChange } from '../../api/changes'
+import { downloadAll } from '../../api/download-all'
 import { foldersQuery } from '../../api/folders'
 import { trashDaysQuery } from '../../api/trash'
 import type { Change } from '../../core/change'
@@ -17,6 +21,13 @@ import { type Entry, isReceived, type Item, keepEnding } from '../../core/item'
 import type { Question } from '../../core/question'
 import { describe, type Ids, idsOf, onlyFile, originOf, type Target } from '../../core/target'
 import { folderById } from '../../core/tree'
+
+/** What the library needs of the player. */
+export interface MusicPlayer {
+  /** Replaces the queue. Without `at`, the songs are shuffled. */
+  playSongs: (songs: MediaFile[], at?: number) => void
+  addSongs: (songs: MediaFile[], where: 'next' | 'last') => void
+}
 
 /** Does what people ask for on any screen of the library, and knows which dialog or menu is open. */
 export class Tools implements Actions {
@@ -33,6 +44,7 @@ export class Tools implements Actions {
     private readonly client: QueryClient,
     readonly me: number,
     readonly go: (address: string) => void,
+    readonly music: MusicPlayer,
   ) {}
 
   get folders(): Folder[] {
@@ -149,15 +161,31 @@ export class Tools implements Actions {
   }
 
   copyLink(address: string): void {
-    const link = location.origin + address
-    void copyText(link).then((copied) =>
-      toast({ text: copied ? toastTexts.copied : toastTexts.notCopied(link) }),
-    )
+    void copyAndSay(location.origin + address, toastTexts.copied)
   }
 
-  download(file: MediaFile): void {
-    download(file).catch(toastError)
+  download(target: Target): void {
+    const file = onlyFile(target)
+    ;(file ? download(file) : downloadAll(target, this.folders)).catch(toastError)
   }
+
+  queue(songs: MediaFile[], where: 'next' | 'last'): void {
+    this.list.get()?.selectNone()
+    this.music.addSongs(songs, where)
+    toast({ text: toastTexts.queued(songs.length) })
+  }
+
+  /** A folder becomes a playlist with its films and songs. */
+  openInVLC(item: Item): void {
+    if (item.type === 'file') playInVLC(item.file)
+    else if (item.type === 'folder')
+      savePlaylist(
+        `/api/folders/${item.folder.id}/playlist.m3u?recursive=1`,
+        item.folder.name,
+      ).then(() => toast({ text: externalTexts.playlistSaved }), toastError)
+  }
+
+  readonly copyStreamLink = copyStreamLink
 }
 
 export const ToolsContext = createContext<Tools | undefined>(undefined)

@@ -1,5 +1,5 @@
-import type { Schemas } from '@/lib/api.gen'
-import { authTexts } from '@/lib/texts/auth'
+import type { Schemas } from './api.gen'
+import { authTexts } from './texts/auth'
 
 type Named = Pick<Schemas['User'], 'first_name' | 'last_name' | 'username'>
 

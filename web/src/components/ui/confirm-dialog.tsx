@@ -1,7 +1,7 @@
-import { Button } from '@/components/ui/button'
-import { Dialog } from '@/components/ui/dialog'
+import { Button } from './button'
+import { Dialog } from './dialog'
 import { commonTexts } from '@/lib/texts/common'
-import styles from './dialogs.module.css'
+import styles from './dialog.module.css'
 
 interface ConfirmDialogProps {
   title: string

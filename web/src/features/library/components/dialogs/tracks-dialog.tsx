@@ -1,0 +1,89 @@
+import { useQuery } from '@tanstack/react-query'
+import { Answered } from '@/components/ui/answered'
+import { Button } from '@/components/ui/button'
+import { Choice } from '@/components/ui/choice'
+import { Dialog } from '@/components/ui/dialog'
+import type { MediaFile } from '@/lib/media-file'
+import { preferences } from '@/lib/preferences'
+import { useStore } from '@/lib/store'
+import { commonTexts } from '@/lib/texts/common'
+import { playerTexts, trackTexts as texts } from '@/lib/texts/player'
+import {
+  audioTracksOf,
+  choiceFor,
+  choose,
+  chosenAudio,
+  findTrack,
+  readSubtitles,
+  readTracks,
+} from '@/lib/tracks'
+import { addressOf } from '../../core/item'
+import { useTools } from '../tools/tools'
+import styles from './dialogs.module.css'
+
+/** Chooses the audio track and the subtitles before a film plays. */
+export function TracksDialog({ file, onClose }: { file: MediaFile; onClose: () => void }) {
+  const tools = useTools()
+  useStore(preferences)
+  const query = useQuery({
+    queryKey: ['tracks', file],
+    queryFn: async ({ signal }) => {
+      const [tracks, subtitles] = await Promise.all([
+        readTracks(file, signal),
+        readSubtitles(file, signal),
+      ])
+      return { audio: audioTracksOf(tracks).filter((track) => track.playable), subtitles }
+    },
+    gcTime: 0,
+  })
+  return (
+    <Dialog
+      title={file.label}
+      onClose={onClose}
+      onSubmit={() => tools.go(addressOf({ type: 'file', file }))}
+      actions={
+        <>
+          <Button onClick={onClose}>{commonTexts.close}</Button>
+          <Button look="primary" type="submit">
+            {playerTexts.play}
+          </Button>
+        </>
+      }
+    >
+      <Answered query={query}>
+        {({ audio, subtitles }) => (
+          <div className={styles.form}>
+            <p className={styles.text}>{texts.keptForFolder}</p>
+            {audio.length > 0 && (
+              <div>
+                <p className={styles.label}>{texts.audio}</p>
+                <Choice
+                  label={texts.audio}
+                  options={audio.map((value) => ({ value, text: value.label }))}
+                  value={chosenAudio(file, audio)}
+                  onChange={(track) => choose(file, 'audio', track)}
+                />
+              </div>
+            )}
+            <div>
+              <p className={styles.label}>{texts.subtitles}</p>
+              {subtitles.length === 0 ? (
+                <p>{texts.noSubtitles}</p>
+              ) : (
+                <Choice
+                  label={texts.subtitles}
+                  options={[undefined, ...subtitles].map((value) => ({
+                    value,
+                    text: value?.label ?? texts.off,
+                  }))}
+                  value={findTrack(subtitles, choiceFor(file).subtitle)}
+                  onChange={(track) => choose(file, 'subtitle', track)}
+                />
+              )}
+            </div>
+          </div>
+        )}
+      </Answered>
+    </Dialog>
+  )
+}

@@ -1,0 +1,48 @@
+import { Copy, File, Folder, PencilLine, Trash2 } from 'lucide-react'
+import { IconButton } from '@/components/ui/button'
+import { copyAndSay } from '@/components/ui/copy'
+import { Row } from '@/components/ui/rows'
+import { toast, toastError } from '@/components/ui/toast'
+import type { Schemas } from '@/lib/api.gen'
+import { formatDay } from '@/lib/format'
+import { call } from '@/lib/http'
+import { linkTexts as texts } from '@/lib/texts/library'
+import { useLinkChange } from '../../api/links'
+
+interface LinkRowProps {
+  link: Schemas['Link']
+  /** What the row shows first. */
+  title: string
+  onChange?: () => void
+}
+
+/** A public link, which can be copied and revoked. */
+export function LinkRow({ link, title, onChange }: LinkRowProps) {
+  const { id, url, name = '', file_id, has_password, expires_at } = link
+  const change = useLinkChange()
+  const revoke = () =>
+    change
+      .mutateAsync(() => call('DELETE /api/links/{id}', { path: { id } }))
+      .then(() => toast({ text: texts.revoked }), toastError)
+  return (
+    <Row
+      icon={file_id === null ? Folder : File}
+      name={title}
+      facts={[texts.until(formatDay(expires_at, new Date())), has_password && texts.hasPassword]}
+    >
+      {url !== null && (
+        <IconButton label={texts.copy(name)} onClick={() => void copyAndSay(url, texts.copied)}>
+          <Copy size={18} />
+        </IconButton>
+      )}
+      {onChange && (
+        <IconButton label={texts.change(name)} onClick={onChange}>
+          <PencilLine size={18} />
+        </IconButton>
+      )}
+      <IconButton label={texts.revoke(name)} data-item onClick={() => void revoke()}>
+        <Trash2 size={18} />
+      </IconButton>
+    </Row>
+  )
+}

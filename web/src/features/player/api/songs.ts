@@ -1,0 +1,21 @@
+import { call } from '@/lib/http'
+import type { MediaFile } from '@/lib/media-file'
+import { listAround } from '@/lib/neighbours'
+
+const PAGE_SIZE = 100
+const PAGES = 3
+
+/** Returns the songs of the list that a song was opened from: its page and the following ones. */
+export async function songsAround(song: MediaFile, signal: AbortSignal): Promise<MediaFile[]> {
+  const { query, ids } = await listAround(song, signal)
+  if (ids.length === 1) return [song]
+  const first = Math.floor(ids.indexOf(song.id) / PAGE_SIZE)
+  const count = Math.min(PAGES, Math.ceil(ids.length / PAGE_SIZE) - first)
+  const pages = Array.from({ length: count }, (_, i) =>
+    call('GET /api/files', {
+      query: { ...query, per_page: PAGE_SIZE, page: first + i + 1 },
+      signal,
+    }),
+  )
+  return (await Promise.all(pages)).flatMap((page) => page.files)
+}

@@ -1,0 +1,75 @@
+import { Link } from '@tanstack/react-router'
+import { X } from 'lucide-react'
+import { useEffect } from 'react'
+import { IconButton } from '@/components/ui/button'
+import { SongCover } from '@/components/ui/song'
+import { paths } from '@/config/paths'
+import { errorWords } from '@/lib/error-words'
+import { formatTime } from '@/lib/format'
+import { titleOf } from '@/lib/media-file'
+import { useStore } from '@/lib/store'
+import { playerTexts as texts } from '@/lib/texts/player'
+import { type Loaded, player } from '../engine/player'
+import { NextButton, PlayButton, PreviousButton } from '../skin/controls'
+import styles from './mini-player.module.css'
+import { Picture } from './picture'
+import { useCountdown } from './use-countdown'
+
+/** The bar at the bottom of the library while something plays. A film has a small picture above it. */
+export function MiniPlayer() {
+  const loaded = useStore(player.current)
+  return loaded && <Bar loaded={loaded} />
+}
+
+function Bar({ loaded: { file, media, film } }: { loaded: Loaded }) {
+  const { time, duration, ended, trouble, why } = useStore(player.state)
+  const { next } = useStore(player.film)
+  const left = useCountdown(ended && next !== undefined)
+  useEffect(() => {
+    const { dataset } = document.documentElement
+    dataset.miniPlayer = ''
+    return () => {
+      delete dataset.miniPlayer
+    }
+  }, [])
+
+  function state(): string {
+    if (trouble) return texts.trouble[trouble].title
+    if (why !== undefined) return errorWords(why).title
+    if (ended && next) return texts.startsIn(left)
+    return [file.song?.artist, `${formatTime(time)} / ${formatTime(duration)}`]
+      .filter(Boolean)
+      .join(' · ')
+  }
+
+  const link = { to: paths.watch, params: { fileId: file.id } }
+  return (
+    <section className={styles.bar} aria-label={texts.nowPlaying} data-region="overlay">
+      <div
+        className={styles.played}
+        style={{ width: `${duration > 0 ? (100 * time) / duration : 0}%` }}
+      />
+      <Link
+        {...link}
+        className={film ? styles.film : styles.cover}
+        tabIndex={-1}
+        aria-hidden
+        data-no-arrows
+      >
+        {film ? <Picture media={media} /> : <SongCover file={file} size={20} />}
+      </Link>
+      <Link {...link} className={styles.name} title={texts.openPlayer}>
+        <bdi>{titleOf(file)}</bdi>
+        <span>{state()}</span>
+      </Link>
+      <div className={styles.buttons} dir="ltr">
+        {!film && <PreviousButton />}
+        <PlayButton />
+        <NextButton />
+        <IconButton label={texts.stop} onClick={() => player.stop()}>
+          <X size={20} />
+        </IconButton>
+      </div>
+    </section>
+  )
+}

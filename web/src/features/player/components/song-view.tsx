@@ -1,0 +1,55 @@
+import { X } from 'lucide-react'
+import { memo, useEffect, useRef } from 'react'
+import { IconButton } from '@/components/ui/button'
+import { SongCover, SongRow } from '@/components/ui/song'
+import { type MediaFile, titleOf } from '@/lib/media-file'
+import { useStore } from '@/lib/store'
+import { playerTexts as texts } from '@/lib/texts/player'
+import { withoutSong } from '../core/queue'
+import { player } from '../engine/player'
+import styles from './song-view.module.css'
+
+/** The queue shows so many songs before the present one, and after it. */
+const BEFORE = 20
+const AFTER = 100
+
+/** The cover of a song, and the queue. */
+export const SongView = memo(function SongView({ file }: { file: MediaFile }) {
+  const { songs, at } = useStore(player.queue)
+  const list = useRef<HTMLOListElement>(null)
+  useEffect(() => {
+    list.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' })
+  }, [at, songs])
+  const first = Math.max(0, at - BEFORE)
+  return (
+    <div className={styles.view}>
+      <div className={styles.cover}>
+        <SongCover file={file} size={72} />
+      </div>
+      {songs.length > 1 && (
+        <ol ref={list} className={styles.queue} aria-label={texts.queue}>
+          {songs.slice(first, at + AFTER).map((song, i) => {
+            const place = first + i
+            return (
+              <SongRow
+                key={place}
+                file={song.file}
+                number={place + 1}
+                current={place === at}
+                onPlay={() => player.jumpTo(place)}
+              >
+                <IconButton
+                  label={texts.removeFromQueue(titleOf(song.file))}
+                  disabled={place === at}
+                  onClick={() => player.changeQueue((queue) => withoutSong(queue, place))}
+                >
+                  <X size={16} />
+                </IconButton>
+              </SongRow>
+            )
+          })}
+        </ol>
+      )}
+    </div>
+  )
+})

@@ -1,0 +1,35 @@
+import { type MediaFile, titleOf } from '@/lib/media-file'
+import type { Playback } from '../core/playback'
+
+// The media session is what the lock screen, headphones and the media keys of a keyboard control.
+
+export type SessionHandlers = Partial<Record<MediaSessionAction, MediaSessionActionHandler | null>>
+
+const session = () => ('mediaSession' in navigator ? navigator.mediaSession : undefined)
+
+export function setHandlers(handlers: SessionHandlers): void {
+  for (const [action, handler] of Object.entries(handlers))
+    try {
+      session()?.setActionHandler(action as MediaSessionAction, handler)
+    } catch {
+      // This browser does not know the action.
+    }
+}
+
+export function showFile(file: MediaFile | undefined): void {
+  const shown = session()
+  if (shown === undefined) return
+  shown.metadata = file
+    ? new MediaMetadata({
+        title: titleOf(file),
+        artist: file.song?.artist ?? file.series ?? '',
+        album: file.song?.album ?? '',
+        artwork: file.thumbnail_url === null ? [] : [{ src: file.thumbnail_url }],
+      })
+    : null
+}
+
+export function showState(state: Playback | undefined): void {
+  const shown = session()
+  if (shown) shown.playbackState = state ? (state.playing ? 'playing' : 'paused') : 'none'
+}

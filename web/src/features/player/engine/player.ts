@@ -1,0 +1,304 @@
+import { toast } from '@/components/ui/toast'
+import { type MediaFile, titleOf } from '@/lib/media-file'
+import { running } from '@/lib/running'
+import { onLogout } from '@/lib/session'
+import { Store } from '@/lib/store'
+import { playerTexts } from '@/lib/texts/player'
+import type { AudioTrack } from '@/lib/tracks'
+import { songsAround } from '../api/songs'
+import { type Playback, startOf } from '../core/playback'
+import {
+  following,
+  NO_QUEUE,
+  placeAfter,
+  type Queue,
+  queueOf,
+  toggleShuffle,
+  withSongs,
+} from '../core/queue'
+import { hasAirPlay, makeElement } from './elements'
+import { Film, NO_FILM } from './film'
+import { setHandlers, showFile, showState } from './media-session'
+import { type Engine, playNative } from './native'
+
+/** A file in its element. */
+export interface Loaded {
+  file: MediaFile
+  media: HTMLMediaElement
+  engine: Engine
+  /** The second at which it has started. */
+  start: number
+  film?: Film
+}
+
+/** The next song is loaded so many seconds before it is needed. */
+const LOAD_AHEAD = 30
+/** The next song is started so many ms early, because a browser needs at least that long to make a sound. */
+const START_EARLY = 50
+/** Audio of so many seconds continues where it was left, like a film. */
+const LONG_AUDIO = 600
+/** "Previous" goes to the start of what has played for so many seconds. */
+const RESTART_AFTER = 3
+/** The next episode is prepared when this part of a film has played. */
+const PREPARE_AT = 0.85
+
+/** Plays one film or one queue of songs, whichever screen is open. */
+class Player {
+  readonly current = new Store<Loaded | undefined>(undefined)
+  readonly state = new Store(startOf(null, 0))
+  readonly film = new Store(NO_FILM)
+  readonly queue = new Store(NO_QUEUE)
+  /** The film continues in the mini player when its screen is left. */
+  keepPlaying = false
+  /** Called when the player has gone on to another file. */
+  onAdvance?: (file: MediaFile) => void
+
+  /** The next song, paused in an element of its own, so that it follows without a gap. */
+  private ahead?: Loaded
+  private startTimer?: ReturnType<typeof setTimeout>
+  /** Songs in a row that could not be played. */
+  private failures = 0
+  /** Where long audio files were left, by their ids. The queue has only the places from when it was made. */
+  private readonly places = new Map<number, number>()
+
+  /** Plays a file that a person has opened. Without `startAt`, one that plays already just continues. */
+  open(file: MediaFile, startAt?: number): void {
+    if (this.current.get()?.file.id === file.id && startAt === undefined && !this.isOver()) return
+    const valid = startAt !== undefined && startAt < (file.duration ?? Infinity)
+    const queue =
+      file.file_type === 'audio' ? queueOf([file], 0, this.queue.get().repeat) : NO_QUEUE
+    this.queue.set(queue)
+    this.play(file, valid ? startAt : file.start_at, true)
+    if (queue === NO_QUEUE) return
+    songsAround(file, AbortSignal.timeout(30_000)).then(
+      (songs) => {
+        const at = songs.findIndex(({ id }) => id === file.id)
+        const { songs: now, repeat } = this.queue.get()
+        if (at >= 0 && now === queue.songs) this.queue.set(queueOf(songs, at, repeat))
+      },
+      () => undefined, // the song plays alone
+    )
+  }
+
+  /** Replaces the queue. Without `at`, the songs are shuffled. */
+  playSongs(songs: MediaFile[], at?: number): void {
+    const queue = queueOf(
+      songs,
+      at ?? Math.floor(Math.random() * songs.length),
+      this.queue.get().repeat,
+    )
+    this.queue.set(at === undefined ? toggleShuffle(queue, Math.random) : queue)
+    this.jumpTo(this.queue.get().at)
+  }
+
+  addSongs(songs: MediaFile[], where: 'next' | 'last'): void {
+    if (this.queue.get().songs.length === 0) this.playSongs(songs, 0)
+    else {
+      this.changeQueue((queue) => withSongs(queue, songs, where))
+      if (this.isOver()) this.next()
+    }
+  }
+
+  changeQueue(change: (queue: Queue) => Queue): void {
+    this.queue.set(change(this.queue.get()))
+  }
+
+  /** Plays the song at a place of the queue. */
+  jumpTo(at: number | undefined): void {
+    const queue = this.queue.get()
+    const file = queue.songs[at ?? -1]?.file
+    if (file === undefined || at === undefined) return
+    this.queue.set({ ...queue, at })
+    this.play(file, this.placeIn(file))
+    this.onAdvance?.(file)
+  }
+
+  next(): void {
+    const { next } = this.film.get()
+    if (next === undefined) this.jumpTo(placeAfter(this.queue.get(), 1))
+    else {
+      this.play(next, next.start_at)
+      this.onAdvance?.(next)
+    }
+  }
+
+  previous(): void {
+    const before = placeAfter(this.queue.get(), -1)
+    if (before === undefined || this.state.get().time > RESTART_AFTER) this.seek(0)
+    else this.jumpTo(before)
+  }
+
+  toggle(): void {
+    this.current.get()?.engine.send({ type: 'toggle' })
+  }
+
+  seek(to: number): void {
+    const { duration } = this.state.get()
+    this.current.get()?.engine.send({ type: 'seek', to: Math.max(0, Math.min(to, duration || to)) })
+  }
+
+  skip(seconds: number): void {
+    this.seek(this.state.get().time + seconds)
+  }
+
+  chooseAudio(track: AudioTrack): void {
+    const { film, engine } = this.current.get() ?? {}
+    film?.chooseAudio(track)
+    engine?.send({ type: 'reload' })
+  }
+
+  /** Ends a film whose screen was left, unless it is to continue in a small window. */
+  leaveScreen(): void {
+    const { film, media } = this.current.get() ?? {}
+    if (film && !this.keepPlaying && document.pictureInPictureElement !== media) this.stop()
+  }
+
+  stop(): void {
+    for (const loaded of [this.current.get(), this.ahead]) unload(loaded)
+    clearTimeout(this.startTimer)
+    this.ahead = undefined
+    this.keepPlaying = false
+    this.places.clear()
+    this.current.set(undefined)
+    this.queue.set(NO_QUEUE)
+    this.film.set(NO_FILM)
+    running.delete('player')
+    showFile(undefined)
+    showState(undefined)
+  }
+
+  private isOver(): boolean {
+    const { ended, trouble } = this.state.get()
+    return ended || trouble !== undefined
+  }
+
+  /** The second at which a file of the queue starts. */
+  private placeIn(file: MediaFile): number {
+    return this.current.get()?.file.id === file.id ? 0 : (this.places.get(file.id) ?? file.start_at)
+  }
+
+  private play(file: MediaFile, start: number, whenSeen = false): void {
+    const [before, ahead] = [this.current.get(), this.ahead]
+    const isLoaded =
+      ahead?.file.id === file.id && ahead.start === start && !ahead.engine.state.trouble
+    // The same element keeps its volume, its speed, its small window and the browser's permission to play.
+    const kept = !isLoaded && before?.file.file_type === file.file_type ? before.media : undefined
+    this.ahead = undefined
+    clearTimeout(this.startTimer)
+    if (isLoaded && before) startAfter(before, ahead)
+    else unload(ahead)
+    unload(before, kept)
+    this.film.set(NO_FILM)
+    const loaded = isLoaded ? ahead : this.load(file, startOf(file.duration, start), kept, whenSeen)
+    this.state.set(loaded.engine.state)
+    this.current.set(loaded)
+    running.add('player')
+    showFile(file)
+    this.listenToMediaKeys(loaded)
+  }
+
+  private load(
+    file: MediaFile,
+    start: Playback,
+    kept?: HTMLMediaElement,
+    whenSeen = false,
+  ): Loaded {
+    const video = file.file_type === 'video'
+    const media = kept ?? makeElement(video ? 'video' : 'audio')
+    media.setAttribute('aria-label', file.file_name)
+    const film = video ? new Film(file, media, this.film) : undefined
+    const onState = (state: Playback) => {
+      if (this.current.get()?.engine === engine) this.onState(state, file, film)
+    }
+    const engine = playNative(media, file, start, onState, { whenSeen, film })
+    return { file, media, engine, film, start: start.time }
+  }
+
+  private onState(state: Playback, file: MediaFile, film: Film | undefined): void {
+    const before = this.state.get()
+    this.state.set(state)
+    showState(state)
+    if (film) {
+      if (state.time > state.duration * PREPARE_AT && state.duration > 0) film.prepareNext()
+      return
+    }
+    if (state.time > 0) this.failures = 0
+    this.planStart(state)
+    if (state.duration >= LONG_AUDIO) this.places.set(file.id, state.ended ? 0 : state.time)
+    // The engine first finishes its own step.
+    if (state.ended && !before.ended) queueMicrotask(() => this.jumpTo(following(this.queue.get())))
+    else if (state.trouble && !before.trouble) queueMicrotask(() => this.skipBrokenSong())
+    else if (state.playing && state.step === 'here' && state.duration - state.time < LOAD_AHEAD)
+      this.loadAhead()
+  }
+
+  /** Starts the next song just before the present one ends. Takes that back after a pause or a seek. */
+  private planStart({ playing, ended, step }: Playback): void {
+    clearTimeout(this.startTimer)
+    const [now, ahead, queue] = [this.current.get(), this.ahead, this.queue.get()]
+    if (!now || !ahead || ended || now.media.ended) return
+    const left = (1_000 * (now.media.duration - now.media.currentTime)) / now.media.playbackRate
+    if (playing && step === 'here' && left < 1_000) {
+      if (queue.songs[following(queue) ?? -1]?.file.id === ahead.file.id)
+        this.startTimer = setTimeout(() => startAfter(now, ahead), left - START_EARLY)
+    } else if (ahead.engine.state.playing) {
+      unload(ahead)
+      this.ahead = undefined
+    }
+  }
+
+  private skipBrokenSong(): void {
+    const queue = this.queue.get()
+    const [song, next] = [queue.songs[queue.at], placeAfter(queue, 1)]
+    if (song === undefined || next === undefined || ++this.failures >= queue.songs.length) return
+    toast({ text: playerTexts.skipped(titleOf(song.file)), failure: true })
+    this.jumpTo(next)
+  }
+
+  private loadAhead(): void {
+    const queue = this.queue.get()
+    const file = queue.songs[following(queue) ?? -1]?.file
+    // Safari lets only the element play by itself that a person has started.
+    if (file === undefined || this.ahead?.file.id === file.id || hasAirPlay()) return
+    unload(this.ahead)
+    this.ahead = this.load(file, { ...startOf(file.duration, this.placeIn(file)), playing: false })
+  }
+
+  private listenToMediaKeys({ engine, film }: Loaded): void {
+    const want = (playing: boolean) => () => {
+      if (engine.state.playing !== playing) this.toggle()
+    }
+    // A lock screen shows either the buttons that skip seconds or those that change the song.
+    const skip: (by: number) => MediaSessionActionHandler | null = (by) =>
+      film ? ({ seekOffset }) => this.skip(by * (seekOffset ?? 10)) : null
+    setHandlers({
+      play: want(true),
+      pause: want(false),
+      stop: want(false),
+      seekto: ({ seekTime }) => this.seek(seekTime ?? 0),
+      seekbackward: skip(-1),
+      seekforward: skip(1),
+      nexttrack: () => this.next(),
+      previoustrack: () => this.previous(),
+    })
+  }
+}
+
+/** Plays a song that was loaded ahead, with the volume and the speed of the one before it. */
+function startAfter(before: Loaded, song: Loaded): void {
+  const { volume, muted, playbackRate } = before.media
+  Object.assign(song.media, { volume, muted, playbackRate, defaultPlaybackRate: playbackRate })
+  if (!song.engine.state.playing) song.engine.send({ type: 'toggle' })
+}
+
+/** Stops a file, and removes its element unless it is the one to keep. */
+function unload(loaded: Loaded | undefined, keep?: HTMLMediaElement): void {
+  loaded?.film?.leave()
+  loaded?.engine.leave()
+  if (loaded === undefined || loaded.media === keep) return
+  if (document.pictureInPictureElement === loaded.media) void document.exitPictureInPicture()
+  loaded.media.remove()
+}
+
+export const player = new Player()
+onLogout(() => player.stop())

@@ -1,0 +1,112 @@
+import { AudioLines, Captions, CaptionsOff, EllipsisVertical, ListOrdered } from 'lucide-react'
+import { copyStreamLink, playInVLC } from '@/components/ui/external-player'
+import { Menu } from '@/components/ui/menu'
+import type { MenuItem } from '@/components/ui/menu-panel'
+import { toast } from '@/components/ui/toast'
+import { formatTime } from '@/lib/format'
+import { useStore } from '@/lib/store'
+import { externalTexts, keyTexts, playerTexts, trackTexts as texts } from '@/lib/texts/player'
+import { chapterAt } from '../core/chapters'
+import type { Command } from '../core/keymap'
+import type { WebKitMedia } from '../engine/elements'
+import type { Film } from '../engine/film'
+import { type Loaded, player } from '../engine/player'
+
+/** The menus for what a film has: subtitles, several audio tracks, chapters. */
+export function FilmMenus({
+  film,
+  onSubtitleSettings,
+}: {
+  film: Film
+  onSubtitleSettings: () => void
+}) {
+  const { subtitles, subtitle, audioTracks, audio, tracks } = useStore(player.film)
+  const { time } = useStore(player.state)
+  const chapters = tracks?.chapters ?? []
+  const chapter = chapterAt(chapters, time)
+  return (
+    <>
+      {subtitles.length > 0 && (
+        <Menu
+          label={texts.subtitles}
+          items={[
+            ...[undefined, ...subtitles].map((one) => ({
+              label: one?.label ?? texts.off,
+              checked: one === subtitle,
+              onSelect: () => film.chooseSubtitle(one),
+            })),
+            { label: texts.settings, separated: true, onSelect: onSubtitleSettings },
+          ]}
+        >
+          {subtitle ? <Captions size={21} /> : <CaptionsOff size={21} />}
+        </Menu>
+      )}
+      {audioTracks.length > 1 && (
+        <Menu
+          label={texts.audio}
+          items={audioTracks.map((track) => ({
+            label: track.playable ? track.label : texts.onlyInVLC(track.label),
+            checked: track === audio,
+            onSelect: () => {
+              if (!track.playable) toast({ text: texts.noDecoder, failure: true })
+              else if (track !== audio) player.chooseAudio(track)
+            },
+          }))}
+        >
+          <AudioLines size={21} />
+        </Menu>
+      )}
+      {chapters.length > 1 && (
+        <Menu
+          label={texts.chapters}
+          items={chapters.map(({ start, title }, i) => ({
+            label: `${formatTime(start)} · ${title ?? texts.chapter(i + 1)}`,
+            checked: i === chapter,
+            onSelect: () => player.seek(start),
+          }))}
+        >
+          <ListOrdered size={21} />
+        </Menu>
+      )}
+    </>
+  )
+}
+
+export function MoreMenu({
+  loaded,
+  onCommand,
+}: {
+  loaded: Loaded
+  onCommand: (command: Command) => void
+}) {
+  const { file, film } = loaded
+  const media: WebKitMedia = loaded.media
+  const item = (label: string, command: Command, shortcut?: string): MenuItem => ({
+    label,
+    shortcut,
+    onSelect: () => onCommand(command),
+  })
+  const items: (MenuItem | false | undefined)[] = [
+    film && item(keyTexts.mini, { do: 'mini' }, 'b'),
+    film && document.pictureInPictureEnabled && item(playerTexts.pictureInPicture, { do: 'pip' }),
+    media.webkitShowPlaybackTargetPicker && {
+      label: playerTexts.airPlay,
+      onSelect: () => media.webkitShowPlaybackTargetPicker?.(),
+    },
+    { label: externalTexts.vlc, onSelect: () => leaveToVLC(loaded) },
+    { label: externalTexts.copyLink, onSelect: () => copyStreamLink(file) },
+    { ...item(keyTexts.stats, { do: 'stats' }, 'i'), separated: true },
+    item(keyTexts.help, { do: 'help' }, '?'),
+  ]
+  return (
+    <Menu label={playerTexts.more} items={items.filter((one) => typeof one === 'object')}>
+      <EllipsisVertical size={21} />
+    </Menu>
+  )
+}
+
+/** Pauses a file, and passes it to VLC. */
+export function leaveToVLC({ file, engine }: Loaded): void {
+  if (engine.state.playing && !engine.state.trouble) player.toggle()
+  playInVLC(file)
+}

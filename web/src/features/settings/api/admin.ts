@@ -1,0 +1,37 @@
+import { queryOptions } from '@tanstack/react-query'
+import type { Schemas } from '@/lib/api.gen'
+import { call } from '@/lib/http'
+import { type Sample, withSample } from '../core/history'
+
+const PEOPLE_PER_PAGE = 100
+
+export const peopleQuery = queryOptions({
+  queryKey: ['settings', 'people'],
+  queryFn: async ({ signal }) => {
+    const people: Schemas['Account'][] = []
+    for (let page = 1; ; page++) {
+      const { users } = await call('GET /api/admin/users', {
+        query: { page, per_page: PEOPLE_PER_PAGE },
+        signal,
+      })
+      people.push(...users)
+      if (users.length < PEOPLE_PER_PAGE) return people
+    }
+  },
+  gcTime: 0,
+})
+
+const statusKey = ['settings', 'status']
+
+/** The status of the cluster, read every two seconds, with the figures of the earlier readings. */
+export const statusQuery = queryOptions({
+  queryKey: statusKey,
+  queryFn: async ({ client, signal }) => {
+    const status = await call('GET /api/admin/status', { signal })
+    const before = client.getQueryData<{ history: Sample[] }>(statusKey)?.history ?? []
+    return { status, history: withSample(before, status, performance.now()) }
+  },
+  refetchInterval: 2_000,
+  retry: false,
+  gcTime: 0,
+})

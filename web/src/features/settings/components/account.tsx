@@ -1,0 +1,121 @@
+import { useQuery } from '@tanstack/react-query'
+import { HardDrive, KeyRound, MonitorSmartphone, Trash2 } from 'lucide-react'
+import { useState } from 'react'
+import { Answered } from '@/components/ui/answered'
+import { Button, IconButton } from '@/components/ui/button'
+import { ConfirmDialog } from '@/components/ui/confirm-dialog'
+import { Buttons } from '@/components/ui/page'
+import { Group, Row, Rows } from '@/components/ui/rows'
+import { formatDay, formatSize } from '@/lib/format'
+import { call } from '@/lib/http'
+import { accountTexts as texts } from '@/lib/texts/settings'
+import { appPasswordsQuery, sessionsQuery, storageQuery, useChange } from '../api/account'
+import { AppPasswordDialog } from './app-password-dialog'
+import { storageFacts } from './storage-facts'
+
+const day = (time: string) => formatDay(time, new Date())
+
+/** The person's logins, app passwords and space. */
+export function Account({ onLoggedOut }: { onLoggedOut: () => void }) {
+  const change = useChange()
+  const [dialog, setDialog] = useState<'log-out' | 'password'>()
+  const close = () => setDialog(undefined)
+  return (
+    <>
+      <Group title={texts.logins} hint={texts.loginsHint}>
+        <Answered query={useQuery(sessionsQuery)}>
+          {(sessions) => (
+            <Rows>
+              {sessions.map(({ id, device_name, address, created_at, last_seen, current }) => {
+                const name = device_name || texts.unknownDevice
+                return (
+                  <Row
+                    key={id}
+                    icon={MonitorSmartphone}
+                    name={name}
+                    facts={[
+                      current ? texts.thisBrowser : texts.lastSeen(day(last_seen)),
+                      texts.loggedIn(day(created_at)),
+                      address,
+                    ]}
+                  >
+                    {!current && (
+                      <Button
+                        aria-label={texts.logOutNamed(name)}
+                        data-item
+                        onClick={() =>
+                          change(() => call('DELETE /api/auth/sessions/{id}', { path: { id } }))
+                        }
+                      >
+                        {texts.logOut}
+                      </Button>
+                    )}
+                  </Row>
+                )
+              })}
+            </Rows>
+          )}
+        </Answered>
+        <Buttons>
+          <Button look="danger" onClick={() => setDialog('log-out')}>
+            {texts.logOutAll}
+          </Button>
+        </Buttons>
+      </Group>
+
+      <Group title={texts.passwords} hint={texts.passwordsHint}>
+        <Answered query={useQuery(appPasswordsQuery)}>
+          {(passwords) => (
+            <Rows>
+              {passwords.map(({ id, name, created_at }) => (
+                <Row key={id} icon={KeyRound} name={name} facts={[texts.created(day(created_at))]}>
+                  <IconButton
+                    label={texts.deletePassword(name)}
+                    data-item
+                    onClick={() =>
+                      change(() => call('DELETE /api/auth/app-passwords/{id}', { path: { id } }))
+                    }
+                  >
+                    <Trash2 size={18} />
+                  </IconButton>
+                </Row>
+              ))}
+            </Rows>
+          )}
+        </Answered>
+        <Buttons>
+          <Button onClick={() => setDialog('password')}>{texts.newPassword}</Button>
+        </Buttons>
+      </Group>
+
+      <Group title={texts.space}>
+        <Answered query={useQuery(storageQuery)}>
+          {(storage) => (
+            <Rows>
+              <Row
+                icon={HardDrive}
+                name={formatSize(storage.total_size)}
+                facts={storageFacts(storage)}
+              />
+            </Rows>
+          )}
+        </Answered>
+      </Group>
+
+      {dialog === 'password' && <AppPasswordDialog onClose={close} />}
+      {dialog === 'log-out' && (
+        <ConfirmDialog
+          title={texts.logOutAllTitle}
+          text={texts.logOutAllText}
+          confirm={texts.logOut}
+          danger
+          onClose={close}
+          onConfirm={() => {
+            close()
+            change(() => call('POST /api/auth/logout-all', {}).then(onLoggedOut))
+          }}
+        />
+      )}
+    </>
+  )
+}

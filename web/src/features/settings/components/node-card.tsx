@@ -1,0 +1,87 @@
+import { useState } from 'react'
+import { Button } from '@/components/ui/button'
+import { ConfirmDialog } from '@/components/ui/confirm-dialog'
+import { Meter } from '@/components/ui/meter'
+import { toast } from '@/components/ui/toast'
+import type { Schemas } from '@/lib/api.gen'
+import { serverNow } from '@/lib/clock'
+import { formatSize, formatTime } from '@/lib/format'
+import { call } from '@/lib/http'
+import { serverTexts as texts } from '@/lib/texts/settings'
+import { useChange } from '../api/account'
+import styles from './server.module.css'
+
+/** A node with its caches and its bots. */
+export function NodeCard({ node, alone }: { node: Schemas['NodeStatus']; alone: boolean }) {
+  const { id, name, state, leads, site, version, streams, memory, disk, bots = [] } = node
+  const change = useChange()
+  const [asking, setAsking] = useState(false)
+  const facts = [
+    texts.states[state],
+    leads && texts.leader,
+    streams !== undefined && texts.openStreams(streams),
+    texts.site(site),
+    version,
+  ]
+  return (
+    <article className={styles.card} aria-label={name}>
+      <div className={styles.head}>
+        <div>
+          <h3>{name}</h3>
+          <p>{facts.filter(Boolean).join(' · ')}</p>
+        </div>
+        {!alone && state !== 'gone' && state !== 'draining' && (
+          <Button aria-label={texts.drainNamed(name)} onClick={() => setAsking(true)}>
+            {texts.drain}
+          </Button>
+        )}
+      </div>
+      {memory && <Cache name={texts.memory} tier={memory} />}
+      {disk && <Cache name={texts.disk} tier={disk} />}
+      <ul>
+        {bots.map((bot) => (
+          <li key={bot.id} className={styles.line} data-state={bot.state}>
+            <span>{texts.bot(bot.username ?? String(bot.id), bot.main)}</span>
+            <span>{stateOf(bot)}</span>
+          </li>
+        ))}
+      </ul>
+      {asking && (
+        <ConfirmDialog
+          title={texts.drainTitle(name)}
+          text={leads ? `${texts.drainText} ${texts.drainLeader}` : texts.drainText}
+          confirm={texts.drain}
+          danger
+          onClose={() => setAsking(false)}
+          onConfirm={() => {
+            setAsking(false)
+            change(async () =>
+              toast({
+                text: (await call('POST /api/admin/nodes/{node}/drain', { path: { node: id } }))
+                  .message,
+              }),
+            )
+          }}
+        />
+      )}
+    </article>
+  )
+}
+
+function stateOf({ state, resting_until, lanes }: Schemas['Bot']): string {
+  if (state === 'resting')
+    return texts.waits(formatTime((Date.parse(resting_until ?? '') - serverNow()) / 1_000 || 0))
+  return state === 'ready' ? texts.connections(lanes) : texts.botStates[state]
+}
+
+function Cache({ name, tier: { bytes, size, paused } }: { name: string; tier: Schemas['Tier'] }) {
+  return (
+    <div>
+      <div className={styles.line}>
+        <span>{name}</span>
+        <span>{paused ? texts.diskPaused : texts.used(formatSize(bytes), formatSize(size))}</span>
+      </div>
+      <Meter label={name} part={bytes / size} />
+    </div>
+  )
+}

@@ -1,0 +1,71 @@
+import { useQuery } from '@tanstack/react-query'
+import { ShieldCheck, User } from 'lucide-react'
+import { useState } from 'react'
+import { Answered } from '@/components/ui/answered'
+import { Button } from '@/components/ui/button'
+import { ConfirmDialog } from '@/components/ui/confirm-dialog'
+import { Group, Row, Rows } from '@/components/ui/rows'
+import { toast } from '@/components/ui/toast'
+import type { Schemas } from '@/lib/api.gen'
+import { formatDay, formatSize } from '@/lib/format'
+import { call } from '@/lib/http'
+import { nameOf } from '@/lib/name-of'
+import { accountTexts, peopleTexts as texts } from '@/lib/texts/settings'
+import { useChange } from '../api/account'
+import { peopleQuery } from '../api/admin'
+import { storageFacts } from './storage-facts'
+
+/** For administrators: everybody who uses the library, with the space that they take. */
+export function People({ me }: { me: number }) {
+  const change = useChange()
+  const [asked, setAsked] = useState<Schemas['Account']>()
+  return (
+    <Group title={texts.people} hint={texts.hint}>
+      <Answered query={useQuery(peopleQuery)}>
+        {(people) => (
+          <Rows>
+            {[...people]
+              .sort((a, b) => b.storage.total_size - a.storage.total_size)
+              .map((person) => (
+                <Row
+                  key={person.id}
+                  icon={person.admin ? ShieldCheck : User}
+                  name={`${nameOf(person)} · ${formatSize(person.storage.total_size)}`}
+                  facts={[
+                    person.admin && texts.admin,
+                    texts.active(formatDay(person.last_active, new Date())),
+                    ...storageFacts(person.storage),
+                  ]}
+                >
+                  {person.id !== me && (
+                    <Button
+                      aria-label={accountTexts.logOutNamed(nameOf(person))}
+                      onClick={() => setAsked(person)}
+                    >
+                      {accountTexts.logOut}
+                    </Button>
+                  )}
+                </Row>
+              ))}
+          </Rows>
+        )}
+      </Answered>
+      {asked && (
+        <ConfirmDialog
+          title={texts.logOutTitle(nameOf(asked))}
+          text={texts.logOutText}
+          confirm={accountTexts.logOut}
+          danger
+          onClose={() => setAsked(undefined)}
+          onConfirm={() => {
+            setAsked(undefined)
+            change(async () => {
+              await call('POST /api/admin/users/{id}/logout', { path: { id: asked.id } })
+              toast({ text: texts.loggedOut(nameOf(asked)) })
+            })
+          }}
+        />
+      )}
+    </Group>
+  )
+}

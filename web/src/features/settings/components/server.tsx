@@ -1,0 +1,141 @@
+import { useQuery } from '@tanstack/react-query'
+import { CircleAlert, CircleCheck, History, ListTodo } from 'lucide-react'
+import { Answered } from '@/components/ui/answered'
+import { Group, Row, Rows } from '@/components/ui/rows'
+import type { Schemas } from '@/lib/api.gen'
+import { errorLine } from '@/lib/error-words'
+import { formatMoment } from '@/lib/format'
+import { serverTexts as texts } from '@/lib/texts/settings'
+import { statusQuery } from '../api/admin'
+import { SAMPLES } from '../core/history'
+import { NodeCard } from './node-card'
+import styles from './server.module.css'
+
+const SHOWN_EVENTS = 10
+
+/** For administrators: what is wrong, what the nodes do now, and what has happened. */
+export function Server() {
+  const query = useQuery(statusQuery)
+  return (
+    <Answered query={query}>
+      {({ status, history }) => {
+        const { nodes, cluster, jobs, database } = status
+        const problems = query.error ? [errorLine(query.error)] : problemsOf(status)
+        return (
+          <>
+            <div role="status">
+              <Rows>
+                {problems.length === 0 && (
+                  <Row
+                    icon={CircleCheck}
+                    name={texts.fine}
+                    facts={[texts.nodes(cluster.here), database]}
+                  />
+                )}
+                {problems.map((problem, i) => (
+                  <Row key={i} icon={CircleAlert} name={problem} facts={[]} />
+                ))}
+              </Rows>
+            </div>
+            <div className={styles.cards}>
+              <Chart
+                name={texts.streams}
+                values={history.map(({ streams }) => streams)}
+                words={String}
+              />
+              <Chart
+                name={texts.fromCache}
+                values={history.map(({ cache }) => cache)}
+                words={texts.rate}
+              />
+              <Chart
+                name={texts.fromTelegram}
+                values={history.map(({ telegram }) => telegram)}
+                words={texts.rate}
+              />
+            </div>
+            <Group title={texts.nodeList}>
+              <div className={styles.nodes}>
+                {nodes.map((node) => (
+                  <NodeCard key={node.id} node={node} alone={cluster.here === 1} />
+                ))}
+              </div>
+            </Group>
+            <Group title={texts.jobs}>
+              <Rows>
+                <Row
+                  icon={ListTodo}
+                  name={
+                    jobs
+                      ? texts.waitingJobs(jobs.replies + jobs.deletions + jobs.thumbnails)
+                      : texts.jobsUnknown
+                  }
+                  facts={jobs ? texts.jobKinds(jobs.replies, jobs.deletions, jobs.thumbnails) : []}
+                />
+              </Rows>
+            </Group>
+            {cluster.events.length > 0 && (
+              <Group title={texts.events}>
+                <Rows>
+                  {cluster.events.slice(0, SHOWN_EVENTS).map(({ at, text }, i) => (
+                    <Row
+                      key={i}
+                      icon={History}
+                      name={text}
+                      facts={[formatMoment(at, new Date())]}
+                    />
+                  ))}
+                </Rows>
+              </Group>
+            )}
+          </>
+        )
+      }}
+    </Answered>
+  )
+}
+
+function problemsOf({ checks, nodes, cluster }: Schemas['Status']): string[] {
+  return [
+    ...Object.values(checks).flatMap(({ ok, detail }) => (ok ? [] : [detail])),
+    ...nodes.flatMap(({ name, alarms = [] }) => alarms.map(({ text }) => `${name}: ${text}`)),
+    ...nodes.flatMap(({ name, state }) =>
+      state === 'suspect' || state === 'gone' ? [`${name}: ${texts.states[state]}`] : [],
+    ),
+    ...cluster.missing.map(({ address, why }) => texts.missing(address, why)),
+  ]
+}
+
+/** A figure with its course over the last two minutes. */
+function Chart({
+  name,
+  values,
+  words,
+}: {
+  name: string
+  values: number[]
+  words: (value: number) => string
+}) {
+  const highest = Math.max(...values)
+  const points = values.map(
+    (value, i) => `${SAMPLES - values.length + i},${19 - (18 * value) / Math.max(1, highest)}`,
+  )
+  return (
+    <figure className={styles.card} aria-label={name}>
+      <figcaption>
+        <p>{name}</p>
+        <b className={styles.figure}>{words(values.at(-1) ?? 0)}</b>
+      </figcaption>
+      <svg
+        className={styles.chart}
+        role="img"
+        aria-label={texts.highest(words(highest))}
+        viewBox={`0 0 ${SAMPLES - 1} 20`}
+        preserveAspectRatio="none"
+      >
+        <line x1="0" x2={SAMPLES} y1="19" y2="19" />
+        <polyline points={points.join(' ')} />
+      </svg>
+    </figure>
+  )
+}

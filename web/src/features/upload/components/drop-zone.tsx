@@ -1,0 +1,43 @@
+import { useEffect, useEffectEvent, useState } from 'react'
+import { toast } from '@/components/ui/toast'
+import { uploadTexts as texts } from '@/lib/texts/upload'
+import { uploads } from '../api/uploads'
+import { fromDrop } from '../core/chosen-files'
+import styles from './uploads.module.css'
+
+interface DropZoneProps {
+  /** Files go here unless they are dropped on another folder. */
+  folder: number
+  nameOf: (folder: number) => string
+}
+
+/** Takes files and folders that are dropped anywhere on the page. */
+export function DropZone({ folder, nameOf }: DropZoneProps) {
+  const [over, setOver] = useState<number>()
+  const onDrag = useEffectEvent((event: DragEvent) => {
+    const { dataTransfer, target, type } = event
+    if (!dataTransfer?.types.includes('Files')) return
+    event.preventDefault()
+    const place = target instanceof Element ? target.closest<HTMLElement>('[data-drop]') : null
+    const into = Number(place?.dataset.drop ?? folder)
+    setOver(type === 'dragover' ? into : undefined)
+    if (type === 'drop')
+      fromDrop(dataTransfer).then(
+        (chosen) => uploads.add(chosen, into),
+        () => toast({ text: texts.unreadable, failure: true }),
+      )
+  })
+  useEffect(() => {
+    const left = new AbortController()
+    for (const type of ['dragover', 'dragleave', 'drop'] as const)
+      document.addEventListener(type, (event) => onDrag(event), { signal: left.signal })
+    return () => left.abort()
+  }, [])
+  return (
+    over !== undefined && (
+      <div className={styles.drop}>
+        <p role="status">{texts.dropInto(nameOf(over))}</p>
+      </div>
+    )
+  )
+}

@@ -1,0 +1,37 @@
+import { saveFrom } from './download'
+import { call, read } from './http'
+import type { MediaFile } from './media-file'
+
+/** Returns an address at which any player can read a file for some hours, without a login. */
+export async function streamLink({ id }: MediaFile): Promise<string> {
+  const body = { purpose: 'cast' as const }
+  return (await call('POST /api/files/{id}/ticket', { path: { id }, body })).urls[0] ?? ''
+}
+
+/** Returns a function that makes the address which starts VLC. Only phones and tablets have one. */
+export function vlcAddress(userAgent: string, touchPoints: number) {
+  if (/iPhone|iPad/.test(userAgent) || (userAgent.includes('Macintosh') && touchPoints > 1))
+    return (link: string) =>
+      `vlc-x-callback://x-callback-url/stream?url=${encodeURIComponent(link)}`
+  if (userAgent.includes('Android'))
+    return (link: string) => {
+      const [scheme = '', rest = ''] = link.split('://')
+      return `intent://${rest}#Intent;scheme=${scheme};type=video/*;package=org.videolan.vlc;end`
+    }
+  return undefined
+}
+
+/** Starts VLC with a file. On a computer it saves a playlist instead, and returns false. */
+export async function openInVLC(file: MediaFile): Promise<boolean> {
+  const address = vlcAddress(navigator.userAgent, navigator.maxTouchPoints)
+  if (address) location.assign(address(await streamLink(file)))
+  else await savePlaylist(`/api/files/${file.id}/playlist.m3u`, file.label)
+  return address !== undefined
+}
+
+/** Saves the playlist at a path of the API as a file. */
+export async function savePlaylist(path: string, name: string): Promise<void> {
+  const url = URL.createObjectURL(await (await read(path, AbortSignal.timeout(30_000))).blob())
+  saveFrom(url, `${name}.m3u`)
+  setTimeout(() => URL.revokeObjectURL(url), 60_000)
+}
