@@ -87,11 +87,7 @@ export class Demo {
     return `/users/${this.ready.user}/chats/${this.ready.bot}`
   }
 
-  private async control<T>(
-    path: string,
-    body?: object,
-    method = body ? 'POST' : 'GET',
-  ): Promise<T> {
+  async control<T>(path: string, body?: object, method = body ? 'POST' : 'GET'): Promise<T> {
     const answer = await fetch(this.ready.control_url + path, {
       method,
       headers: { 'Content-Type': 'application/json' },
@@ -181,7 +177,7 @@ export async function freePort(): Promise<number> {
 }
 
 /** Runs ffmpeg. Its result is kept for later runs, because encoding takes longer than most tests. */
-function encode(file: string, args: string[]): void {
+export function encode(file: string, args: string[]): void {
   const cache = join(process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache'), 'teleplay-tests')
   const kept = join(
     cache,

@@ -35,7 +35,7 @@ test('W1: the navigation is a rail, on a phone a bottom bar; a breadcrumb leads 
   await crumbs.last().click()
   await expect(heading(page, 'Films')).toBeVisible()
 
-  const names = ['Home', 'Library', 'Recent', 'Favourites', 'Trash', 'Settings']
+  const names = ['Home', 'Library', 'Music', 'Photos', 'Recent', 'Favourites', 'Trash', 'Settings']
   await expect(rail(page).getByRole('link')).toHaveText(names)
   expect(await rail(page).boundingBox()).toMatchObject({ x: 12 })
   await page.setViewportSize({ width: 639, height: 800 })

@@ -1,6 +1,6 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { type APIRequestContext, expect, type Page, request } from '@playwright/test'
 import type { Schemas } from '../src/lib/api.gen'
 import { Demo, type Message } from './demo'
@@ -18,9 +18,13 @@ export class Household {
   ) {}
 
   /** Tests press faster than people, so the rate limits are off unless `limited` is set. */
-  static async start({ limited = false } = {}): Promise<Household> {
+  static async start({ limited = false, nodes = 1, profile = 'none' } = {}): Promise<Household> {
     const nothing = mkdtempSync(join(tmpdir(), 'teleplay-empty-'))
-    const demo = await Demo.start(1, [`--library=${nothing}`, ...(limited ? [] : ['--no-limits'])])
+    const demo = await Demo.start(nodes, [
+      `--library=${nothing}`,
+      `--profile=${profile}`,
+      ...(limited ? [] : ['--no-limits']),
+    ])
     rmSync(nothing, { recursive: true })
     return new Household(demo, await Person.logIn(demo, demo.ready.user))
   }
@@ -47,7 +51,10 @@ export class Person {
     readonly api: APIRequestContext,
   ) {}
 
-  static async logIn(demo: Demo, id: number): Promise<Person> {
+  static async logIn(
+    demo: { ready: Pick<Demo['ready'], 'url' | 'control_url' | 'bot'> },
+    id: number,
+  ): Promise<Person> {
     const { url, control_url, bot } = demo.ready
     const api = await request.newContext({ baseURL: url, extraHTTPHeaders: { Origin: url } })
     const person = new Person(url, `${control_url}/users/${id}/chats/${bot}`, api)
@@ -163,6 +170,11 @@ export class Person {
 }
 
 let seed = 1_000
+
+/** A file on this machine, sent as a file: Telegram knows nothing about its content. */
+export function sentFile(path: string, file_name = basename(path)): object {
+  return { kind: 'document', file_name, source: { path } }
+}
 
 /** A small file of its own. */
 export function note(file_name: string): object {

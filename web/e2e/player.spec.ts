@@ -151,6 +151,7 @@ test('a remote control reaches and presses every control of a film', async () =>
   await press('Enter', 'Speed, now 0.75×')
 
   const fullScreen = () => page.evaluate(() => document.fullscreenElement !== null)
+  await press('ArrowRight', 'More')
   await press('ArrowRight', 'Full screen')
   await press('Enter')
   await expect.poll(fullScreen).toBe(true)
@@ -188,13 +189,15 @@ test('a remote control starts a resumed film over', async () => {
 test('a remote control plays a song, and leaves a picture and a document', async () => {
   await openPaused(await add({ ...films.withoutThumbnail(films.song()), kind: 'audio' }))
   await press('Enter', 'Pause')
-  await press('ArrowDown', 'Back 10 seconds')
+  await press('ArrowDown', 'Previous')
   await backLeaves()
 
   await open(await add(films.withoutThumbnail(films.picture())))
   await expect(page.getByRole('img', { name: 'Bars.png' })).toBeVisible()
-  await hasFocus('Back to the library')
-  await press('ArrowRight', 'Download')
+  await hasFocus('Next photo')
+  await press('ArrowDown', 'Slide show')
+  await press('ArrowUp', 'Next photo')
+  await press('ArrowUp', 'Download')
   await backLeaves()
 
   await open(await invented('document', 'Notes.txt'))
@@ -208,10 +211,11 @@ test('a remote control plays a song, and leaves a picture and a document', async
 test('a remote control finds the way out of errors', async () => {
   await open(await invented('video', 'Broken.mp4'))
   await expect(page.getByRole('alert')).toContainText('cannot play this file', { timeout: 15_000 })
-  await hasFocus('Download')
+  await hasFocus('Open in VLC')
+  await press('ArrowRight', 'Download')
   await press('ArrowRight', 'Try again')
   await press('ArrowDown', 'Play')
-  await press('ArrowUp', 'Download')
+  await press('ArrowUp', 'Open in VLC')
   await backLeaves()
 
   await open({ id: 999_999 })

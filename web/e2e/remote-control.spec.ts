@@ -149,7 +149,7 @@ test('TV browser, arrow keys: from folders down to files, a menu by holding OK, 
 
   await test.step('hold OK, delete, and undo in the toast', async () => {
     await holdOk(page)
-    await expect(page.getByRole('menuitem', { name: 'Open' })).toBeFocused()
+    await expect(page.getByRole('menuitem', { name: 'Open', exact: true })).toBeFocused()
     await back(page)
     await expect(film).toBeFocused()
     await holdOk(page)
@@ -163,7 +163,7 @@ test('TV browser, arrow keys: from folders down to files, a menu by holding OK, 
   await test.step('select two, and Back clears the selection', async () => {
     await film.focus()
     await holdOk(page)
-    await press(page, 'ArrowDown', 'Enter', 'ArrowLeft', 'Enter')
+    await press(page, 'ArrowDown', 'ArrowDown', 'Enter', 'ArrowLeft', 'Enter')
     await expect(page.getByRole('group', { name: 'Selection' })).toContainText('2 selected')
     expect(await explore(page)).toEqual(WELL)
     await back(page)

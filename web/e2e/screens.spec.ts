@@ -1,6 +1,5 @@
 import { join } from 'node:path'
 import { expect, type Page } from '@playwright/test'
-import axe from 'axe-core'
 import {
   button,
   card,
@@ -12,13 +11,10 @@ import {
   test,
   toasts,
 } from './app'
+import { check, SCREENSHOTS } from './axe'
 import { Films } from './demo'
 import { note } from './household'
 import { fillLibrary, type SampleLibrary } from './sample-library'
-import { pictures } from './screen'
-
-// With SCREENSHOTS=DIR, these tests save a picture of each screen, in three widths and both themes.
-const SCREENSHOTS = process.env.SCREENSHOTS
 
 // The first test needs an empty library, and the second one fills it for the others.
 test.describe.configure({ mode: 'serial' })
@@ -32,44 +28,6 @@ test.afterAll(() => {
 })
 
 const LISTS = ['/', '/library', '/recent', '/favourites', '/search?q=the', '/trash', '/duplicates']
-
-/** Runs axe on what is on the screen, dark and light. */
-async function check(page: Page, name: string) {
-  await expect(page.locator('main:not([aria-busy=true]) h1')).toBeAttached()
-  // The CSP refuses a script tag.
-  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source)
-  for (const colorScheme of ['dark', 'light'] as const) {
-    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
-    const found = await page.evaluate(async (colorScheme) => {
-      // The themes differ only in their colours.
-      const runOnly = colorScheme === 'light' ? ['color-contrast', 'link-in-text-block'] : undefined
-      const rules = { 'target-size': { enabled: runOnly === undefined } }
-      const options = { runOnly, rules, resultTypes: ['violations' as const] }
-      const { violations } = await (window as unknown as { axe: typeof axe }).axe.run(options)
-      return violations.flatMap(({ id, nodes }) =>
-        nodes.map((one) => `${id}: ${one.html} ${one.failureSummary ?? ''}`),
-      )
-    }, colorScheme)
-    expect.soft(found, `${name}, ${colorScheme}`).toEqual([])
-    if (SCREENSHOTS)
-      await savePictures(page, join(SCREENSHOTS, `${name.replace(/\W+/g, '-')}-${colorScheme}`))
-  }
-}
-
-async function savePictures(page: Page, name: string) {
-  for (const [width, height] of [
-    [390, 844],
-    [1920, 1080],
-    [1280, 800],
-  ] as const) {
-    await page.setViewportSize({ width, height })
-    await page.evaluate(
-      () => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))),
-    )
-    await expect.poll(() => pictures(page)).toBe(true)
-    await page.screenshot({ path: `${name}-${width}.png` })
-  }
-}
 
 /** Goes to an address as a link does, without loading the app again. */
 async function go(page: Page, path: string) {
@@ -89,16 +47,27 @@ test('W17: axe finds nothing on empty screens, on errors and on the logins', asy
   await owner.open(page, folder)
   await check(page, 'empty folder')
   await owner.call(`DELETE /api/folders${folder.slice(7)}?permanent=1`)
-  for (const path of [...LISTS, '/search', '/folder/999', '/series/x', '/watch/999', '/nowhere']) {
+  for (const path of [
+    ...LISTS,
+    '/music',
+    '/music/x',
+    '/photos',
+    '/settings/links',
+    '/search',
+    '/folder/999',
+    '/series/x',
+    '/watch/999',
+    '/nowhere',
+  ]) {
     await go(page, path)
     await check(page, `empty ${path}`)
   }
 
   const failure = { status: 500, json: { code: 'internal', detail: 'x', request_id: 'r-7' } }
-  await page.route(/\/api\/(files|series|trash|tv)/, (route) => route.fulfill(failure))
+  await page.route(/\/api\/(files|series|trash|tv|albums|links)/, (route) => route.fulfill(failure))
   await page.evaluate(() => void indexedDB.deleteDatabase('keyval-store'))
   await owner.open(page, '/settings')
-  for (const path of [...LISTS, '/series/x', '/watch/1']) {
+  for (const path of [...LISTS, '/series/x', '/music', '/settings/links', '/watch/1']) {
     await go(page, path)
     await expect(button(page, 'Try again')).toBeVisible()
     await check(page, `error ${path}`)
@@ -201,7 +170,15 @@ test('W17: the focus is visible, nothing overflows at 200 % zoom, motion can be 
     { width: 320, height: 600 },
   ]) {
     await page.setViewportSize(viewport)
-    for (const path of [...LISTS, '/settings', `/folder/${sample?.classics ?? 0}`]) {
+    for (const path of [
+      ...LISTS,
+      '/music',
+      '/settings',
+      '/settings/account',
+      '/settings/people',
+      '/settings/server',
+      `/folder/${sample?.classics ?? 0}`,
+    ]) {
       await go(page, path)
       await expect(page.locator('main:not([aria-busy=true]) h1')).toBeAttached()
       await expect

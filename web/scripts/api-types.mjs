@@ -38,7 +38,8 @@ function here(path) {
 function operation(item, call) {
   const parameters = [...(item.parameters ?? []), ...(call.parameters ?? [])].map(resolve)
   const body = call.requestBody && resolve(call.requestBody)
-  const bodyType = body ? type(json(body)) + (body.required ? '' : ' | undefined') : 'undefined'
+  const schema = body && json(body)
+  const bodyType = schema ? type(schema) + (body.required ? '' : ' | undefined') : 'undefined'
   const answers = Object.entries(call.responses)
     .filter(([status]) => status.startsWith('2'))
     .map(([, response]) => json(resolve(response)))

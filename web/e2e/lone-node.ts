@@ -1,0 +1,113 @@
+import { type ChildProcess, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { join } from 'node:path'
+import { createInterface } from 'node:readline'
+import { expect } from '@playwright/test'
+import { freePort } from './demo'
+import { Person } from './household'
+
+interface Bot {
+  id: number
+  token: string
+}
+
+interface Telegram {
+  control_url: string
+  dc_addrs: [string]
+  api_id: number
+  api_hash: string
+  channel_id: number
+  bots: [Bot, Bot]
+  users: [{ id: number }]
+}
+
+/** A node that can be restarted while its fake Telegram keeps running. The demo cannot do that. */
+export class LoneNode {
+  owner!: Person
+  private telegram!: ChildProcess
+  private node?: ChildProcess
+  private url = ''
+  private fake!: Telegram
+  private settings: Record<string, string> = {}
+
+  constructor(private readonly dir: string) {}
+
+  async start(): Promise<void> {
+    const child = this.launch([
+      'fake-telegram',
+      '--json',
+      '--data=telegram',
+      '--public-key-out=key.pem',
+      '--listen=127.0.0.1:0',
+      '--control=127.0.0.1:0',
+    ])
+    this.telegram = child
+    const [line] = (await once(createInterface(child.stdout), 'line')) as [string]
+    this.fake = JSON.parse(line) as Telegram
+    const { dc_addrs, api_id, api_hash, channel_id, bots, users } = this.fake
+    const port = await freePort()
+    this.url = `http://127.0.0.1:${port}`
+    this.settings = {
+      TELEGRAM_DC_ADDR: dc_addrs[0],
+      TELEGRAM_PUBLIC_KEY_FILE: 'key.pem',
+      TELEGRAM_API_ID: String(api_id),
+      TELEGRAM_API_HASH: api_hash,
+      TELEGRAM_BOT_TOKEN: bots[0].token,
+      TELEGRAM_STORAGE_CHANNEL_ID: String(channel_id),
+      AUTH_USERS: String(users[0].id),
+      JWT_SECRET: 'e3b0c44298fc1c149afbf4c8996fb92427ae41e4',
+      WEB_BASE_URL: this.url,
+      SERVER_HOST: '127.0.0.1',
+      SERVER_PORT: String(port),
+      PRIVATE_BIND: `127.0.0.1:${port + 1}`,
+      DATA_DIR: 'node',
+      LOG_LEVEL: 'error',
+    }
+    await this.serve()
+    this.owner = await this.logIn(bots[0])
+  }
+
+  /** Restarts the node with another main bot. Returns a function that lets the owner write to that bot. */
+  async changeBot(): Promise<() => Promise<Person>> {
+    const [, bot] = this.fake.bots
+    await this.kill()
+    this.settings.TELEGRAM_BOT_TOKEN = bot.token
+    await this.serve()
+    return () => this.logIn(bot)
+  }
+
+  private logIn(bot: Bot): Promise<Person> {
+    const { control_url, users } = this.fake
+    return Person.logIn({ ready: { url: this.url, control_url, bot: bot.id } }, users[0].id)
+  }
+
+  async serve(): Promise<void> {
+    const child = this.launch(['serve'])
+    child.stdout.resume()
+    this.node = child
+    const ready = () =>
+      fetch(`${this.url}/ready`).then(
+        ({ ok }) => ok,
+        () => false,
+      )
+    await expect.poll(ready, { intervals: [100], timeout: 60_000 }).toBe(true)
+  }
+
+  async kill(child = this.node): Promise<void> {
+    if (child?.kill('SIGKILL')) await once(child, 'exit')
+  }
+
+  async stop(): Promise<void> {
+    await this.kill()
+    await this.kill(this.telegram)
+  }
+
+  private launch(args: string[]) {
+    const program = join(import.meta.dirname, '../../bin/teleplay')
+    return spawn(program, args, {
+      cwd: this.dir,
+      env: this.settings,
+      stdio: ['ignore', 'pipe', 'inherit'],
+    })
+  }
+}

@@ -1,0 +1,147 @@
+import { expect, type Page, test } from '@playwright/test'
+import { button, card, household } from './app'
+import { Films } from './demo'
+import { sentFile } from './household'
+import { BENCH, limit } from './limits'
+import { Media } from './media'
+
+const SAMPLES = BENCH ? 20 : 1
+/** In seconds of the film. A minute has 15 MB, so that nothing has read ahead to the next place. */
+const PLACES = Array.from({ length: SAMPLES }, (_, i) => 90 + 60 * ((i * 7) % SAMPLES))
+
+const [films, media] = [new Films(), new Media()]
+let ids: number[]
+const home = household(
+  async ({ owner }) => {
+    const film = media.remux('film.mp4', [
+      '-stream_loop',
+      String(SAMPLES >> 1),
+      '-i',
+      films.daybreak()[1] ?? '',
+      '-movflags',
+      '+faststart',
+    ])
+    ids = await owner.send(['In the app.mp4', 'Bare.mp4'].map((name) => sentFile(film, name)))
+  },
+  { profile: 'bench' },
+)
+test.afterAll(() => {
+  films.remove()
+  media.remove()
+})
+
+/** A page with nothing but a button and a video element. */
+const barePage = (id = 0) =>
+  `<button onclick="film.src='/api/stream/${id}';film.play()">Play</button><video id="film" width="1280"></video>`
+
+/** Returns the ms from a press to the first picture of the film. */
+async function pressToPicture(page: Page, press: () => Promise<void>): Promise<number> {
+  const measured = await page.evaluateHandle(() => ({
+    ms: new Promise<number>((resolve) => {
+      let pressed = 0
+      addEventListener('pointerdown', ({ timeStamp }) => (pressed = timeStamp), true)
+      document.addEventListener(
+        'loadstart',
+        ({ target }) =>
+          (target as HTMLVideoElement).requestVideoFrameCallback(() =>
+            resolve(performance.now() - pressed),
+          ),
+        true,
+      )
+    }),
+  }))
+  await press()
+  return measured.evaluate(({ ms }) => ms)
+}
+
+/** Seeks with the seek bar, if the page has one. Returns the ms until the picture of that place is shown. */
+const seek = (page: Page, to: number) =>
+  page.locator('video').evaluate(
+    (film: HTMLVideoElement, to) =>
+      new Promise<number>((resolve) => {
+        const start = performance.now()
+        const shown: VideoFrameRequestCallback = (_, { mediaTime }) => {
+          if (Math.abs(mediaTime - to) < 5) resolve(performance.now() - start)
+          else film.requestVideoFrameCallback(shown)
+        }
+        film.requestVideoFrameCallback(shown)
+        const bar = document.querySelector<HTMLInputElement>('[aria-label=Seek]')
+        if (bar) Object.assign(bar, { value: String(to) }).dispatchEvent(new Event('change'))
+        else film.currentTime = to
+      }),
+    to,
+  )
+
+const p95 = (times: number[]) =>
+  [...times].sort((a, b) => a - b)[Math.ceil(0.95 * times.length) - 1] ?? NaN
+
+test('W20: press to picture and seeks, beside a bare video element @bench', async ({ browser }) => {
+  test.setTimeout(600_000)
+  const { owner, demo } = home()
+  const fromTelegram = async () => {
+    interface Stats {
+      accounts: Record<string, { methods: Partial<Record<string, { bytes: number }>> }>
+    }
+    const { accounts } = await demo.control<Stats>('/stats')
+    return Object.values(accounts).reduce(
+      (sum, { methods }) => sum + (methods['upload.getFile']?.bytes ?? 0),
+      0,
+    )
+  }
+
+  /** Starts the film in a new browser, which has nothing in its caches. */
+  async function start(bare: boolean) {
+    await owner.call('POST /api/files/batch-mark', { ids, watched: false })
+    const page = await browser.newPage()
+    if (bare)
+      await page.route(
+        '**/bare',
+        (route) => route.fulfill({ contentType: 'text/html', body: barePage(ids[1]) }),
+        { times: 1 },
+      )
+    await owner.open(page, bare ? '/bare' : '/library')
+    const target = bare ? button(page, 'Play') : card(page, 'In the app')
+    await expect(target).toBeVisible()
+    return { page, ms: await pressToPicture(page, () => target.click()) }
+  }
+
+  async function seeks(bare: boolean, cold: boolean) {
+    const { page } = await start(bare)
+    const times = []
+    for (const place of PLACES) {
+      const before = await fromTelegram()
+      times.push(await seek(page, place))
+      if (BENCH)
+        expect((await fromTelegram()) > before, `the seek to ${place} s needs Telegram`).toBe(cold)
+    }
+    await page.context().close()
+    return p95(times)
+  }
+
+  async function measure(bare: boolean) {
+    const cold = await seeks(bare, true)
+    if (BENCH)
+      await owner.api
+        .get(`/api/stream/${ids[Number(bare)]}`, { timeout: 300_000 })
+        .then((whole) => whole.dispose())
+    const presses = []
+    for (let n = 0; n < SAMPLES; n++) {
+      const { page, ms } = await start(bare)
+      presses.push(ms)
+      await page.context().close()
+    }
+    return { press: p95(presses), cached: await seeks(bare, false), cold }
+  }
+
+  const [app, bare] = [await measure(false), await measure(true)]
+  for (const [what, key, most] of [
+    ['press to picture, cached', 'press', 700],
+    ['seek, cached', 'cached', 300],
+    ['seek, cold', 'cold', 800],
+  ] as const)
+    limit(
+      `${what}, p95 (bare page: ${bare[key].toFixed(0)} ms, ratio ${(app[key] / bare[key]).toFixed(2)})`,
+      app[key],
+      most,
+    )
+})
