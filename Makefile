@@ -89,8 +89,7 @@ test: export TELEPLAY_SKIPPED := $(CURDIR)/bin/skipped.txt
 test: toolchain programs ## runs all tests that a change must pass
 	@mkdir -p bin && rm -f $(TELEPLAY_SKIPPED)
 	@$(MAKE) -j3 -O lint-go check-web venvs
-	@$(MAKE) -j2 -O $(GO_TESTS) honesty
-	@$(MAKE) -j2 -O contract e2e
+	@$(MAKE) -j2 -O $(GO_TESTS) e2e contract honesty
 	@if [ "$$(uname -sm)" = "Linux x86_64" ]; then $(MAKE) check-android; else printf '%s\n' check-android old-browser.spec.ts >>$(TELEPLAY_SKIPPED); fi
 	@if [ -s $(TELEPLAY_SKIPPED) ]; then echo "skipped because this user lacks a right, or this machine is not x86-64: $$(paste -sd, $(TELEPLAY_SKIPPED))"; \
 	else echo "all tests ran, none was skipped"; fi
@@ -112,6 +111,8 @@ test-go: web/dist/index.html
 
 test-plain: # the tests of cmd/teleplay start real processes, which mostly wait, so they run beside test-race
 	$(GO_TEST) -parallel 6 $$($(GO) list ./cmd/... ./... | grep -vxF "$$($(GO) list $(RACE))")
+
+test-slow test-race: export GOGC := 300
 
 test-slow:
 	$(GO_TEST) -run "^($(SLOW)|$$(git grep -l '^//go:build !race' '*_test.go' | xargs grep -ohP '^func \KTest\w+' | paste -sd'|'))$$" $(RACE)
@@ -156,7 +157,7 @@ e2e: build deps web/node_modules/.package-lock.json ## the program in Chromium
 	cd web && $(NPM) run --silent e2e
 
 fuzz: ## fuzzes each parser of untrusted input for FUZZTIME (30s)
-	@for p in $$($(GO) list . ./cache ./cmd/teleplay/envfile ./node/... ./ring ./telegram/...); do \
+	@for p in $$($(GO) list . ./cache ./cmd/teleplay/envfile ./node/... ./ring ./subtitle ./tags ./telegram/...); do \
 	  for f in $$($(GO) test -list '^Fuzz' $$p | grep '^Fuzz' || true); do \
 	    echo "$$p $$f"; $(GO) test -run '^$$' -fuzz "^$$f\$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 10x $$p; done; done
 
