@@ -1,0 +1,50 @@
+package teleplay_test
+
+import (
+	"encoding/json"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// Each route has a screen in the web app, or docs/API.md says who calls it.
+func TestEachRouteHasACaller(t *testing.T) {
+	read := func(path string) string {
+		b, err := os.ReadFile(path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return string(b)
+	}
+	var app strings.Builder
+	err := filepath.WalkDir("web/src", func(path string, entry fs.DirEntry, err error) error {
+		if err == nil && !entry.IsDir() && !strings.Contains(path, ".test.") && !strings.Contains(path, ".gen.") && !strings.Contains(path, "testing") {
+			app.WriteString(read(path))
+		}
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	var description struct {
+		Paths map[string]map[string]json.RawMessage
+	}
+	if err := json.Unmarshal([]byte(read("node/api/openapi.json")), &description); err != nil || len(description.Paths) == 0 {
+		t.Fatalf("the description of the API has no routes: %v", err)
+	}
+	docs := read("docs/API.md")
+	for path, methods := range description.Paths {
+		delete(methods, "parameters")
+		for method := range methods {
+			route, inDocs := strings.ToUpper(method)+" "+path, path
+			if method != "get" && method != "head" {
+				inDocs = route
+			}
+			if !strings.Contains(app.String(), "'"+route+"'") && !strings.Contains(docs, "`"+inDocs+"`") {
+				t.Errorf("the web app does not call %s, and docs/API.md does not say who does", route)
+			}
+		}
+	}
+}
