@@ -22,6 +22,8 @@ type schemaHints struct {
 	t     *testing.T
 	path  string
 	known map[string][]any
+
+	withAudio bool
 }
 
 // specWithHints returns openapi.json with examples of valid values, such as the IDs of existing
@@ -38,6 +40,7 @@ func (srv *testServer) specWithHints() []byte {
 		item := paths[path].(map[string]any)
 		for _, method := range slices.Sorted(maps.Keys(item)) {
 			op, h := item[method].(map[string]any), srv.newHints(path)
+			h.withAudio = method == "head" && path == "/api/stream/{id}"
 			for _, part := range []string{"parameters", "requestBody"} {
 				if op[part] != nil {
 					op[part] = h.addTo(doc, "", op[part])
@@ -111,7 +114,7 @@ func (srv *testServer) newHints(path string) schemaHints {
 	case strings.Contains(path, "refresh"):
 		known["refresh_token"] = []any{srv.login(srv.ada).RefreshToken}
 	}
-	return schemaHints{srv.t, path, known}
+	return schemaHints{t: srv.t, path: path, known: known}
 }
 
 // addTo returns a part v of openapi.json with the valid values of h added, and with references
@@ -123,7 +126,11 @@ func (h schemaHints) addTo(doc map[string]any, name string, v any) any {
 		for i := range v {
 			out[i] = h.addTo(doc, name, v[i])
 		}
-		return out
+		// The files here have no audio tracks, so that this parameter makes a request fail. Only HEAD /api/stream/{id} keeps it.
+		return slices.DeleteFunc(out, func(item any) bool {
+			parameter, _ := item.(map[string]any)
+			return parameter["name"] == "audio" && !h.withAudio
+		})
 	case map[string]any:
 		if ref, ok := v["$ref"].(string); ok {
 			at := any(doc)

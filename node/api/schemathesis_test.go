@@ -99,12 +99,13 @@ func runSchemathesis(t *testing.T, seed int) (cases int) {
 	write := func(name string, b []byte) { must(t, os.WriteFile(filepath.Join(dir, name), b, 0o600)) }
 	write("schemathesis.toml", fmt.Appendf(nil, schemathesisConf, seed, srv.login(srv.ada).AccessToken, srv.login(srv.bob).AccessToken, srv.login(eve).AccessToken,
 		"http://"+srv.addr, srv.login(srv.ada).RefreshToken, strings.Join(skippedPaths, `", "`)))
+	write("hooks.py", []byte("import schemathesis\nschemathesis.serializer.alias('application/offset+octet-stream', 'application/octet-stream')\n"))
 	write("openapi.json", srv.specWithHints())
 
 	tool, err := filepath.Abs("../../.venv/schemathesis/bin/schemathesis")
 	must(t, err)
 	c := exec.CommandContext(t.Context(), tool, "run", "openapi.json", "--url", "http://"+srv.addr, "--no-color", "--report", "ndjson", "--report-ndjson-path", "said")
-	c.Dir = dir
+	c.Dir, c.Env = dir, append(os.Environ(), "SCHEMATHESIS_HOOKS=hooks.py")
 	out, err := c.CombinedOutput()
 	if err != nil {
 		t.Errorf("%v (\"make deps\" installs it):\n%s", err, out)
