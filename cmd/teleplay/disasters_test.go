@@ -262,6 +262,9 @@ func TestTwoMachinesWithOneLibrary(t *testing.T) {
 	if older.tg.copies(t)[size] != 0 {
 		t.Error("the younger leader has stored a file")
 	}
+	if status := younger.upload("a.txt", []byte("text")); status != http.StatusServiceUnavailable {
+		t.Errorf("the younger leader responds to an upload with status %d", status)
+	}
 	older.node.kill()
 	younger.node.kill()
 	younger.serve()

@@ -3,10 +3,14 @@ package api_test
 import (
 	"archive/zip"
 	"bytes"
+	"context"
 	"fmt"
+	"io"
 	"io/fs"
 	"strings"
 	"testing"
+
+	"golang.org/x/sync/errgroup"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/node/api"
@@ -47,4 +51,42 @@ func TestArchive(t *testing.T) {
 	for _, ids := range []string{"", "0", ",2", strings.Repeat(itoa(want["Empty.txt"].ID)+",", 500) + "1"} {
 		srv.wantError(422, "invalid", call{method: "GET", token: token, path: "/api/archive?file_ids=" + ids})
 	}
+}
+
+// pipedStream sends what the test writes into a pipe.
+type pipedStream struct {
+	*io.PipeReader
+	io.WriterTo // not used for archives
+}
+
+func (pipedStream) Ready(context.Context) error { return nil }
+
+// A follower that shuts down ends event streams at once, but lets an archive finish.
+func TestForwardedArchiveSurvivesDrain(t *testing.T) {
+	const half = 256 << 10
+	source, feed := io.Pipe()
+	srv := newTestServer(t)
+	other := srv.followerOverNetwork(func(o *options) {
+		o.Open = func(string, teleplay.File, teleplay.Range) api.Stream { return pipedStream{PipeReader: source} }
+	})
+	token := srv.login(srv.ada).AccessToken
+	f := srv.add(srv.ada, teleplay.File{Name: "Film.mp4", Size: 2 * half})
+	events := other.raw(call{method: "GET", path: "/api/events", token: token})
+	defer events.Body.Close()
+	var g errgroup.Group
+	g.Go(func() error {
+		defer feed.Close()
+		_, _ = feed.Write(make([]byte, half))
+		_, _ = io.Copy(io.Discard, events.Body) // ends when the follower begins to shut down
+		_, err := feed.Write(make([]byte, half))
+		return err
+	})
+	a := other.raw(call{method: "GET", path: "/api/archive?file_ids=" + itoa(f.ID), token: token})
+	defer a.Body.Close()
+	g.Go(other.stop)
+	body, err := io.ReadAll(a.Body)
+	must(t, err)
+	_, err = zip.NewReader(bytes.NewReader(body), int64(len(body)))
+	must(t, err)
+	must(t, g.Wait())
 }
