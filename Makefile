@@ -112,8 +112,6 @@ test-go: web/dist/index.html
 test-plain: # the tests of cmd/teleplay start real processes, which mostly wait, so they run beside test-race
 	$(GO_TEST) -parallel 6 $$($(GO) list ./cmd/... ./... | grep -vxF "$$($(GO) list $(RACE))")
 
-test-slow test-race: export GOGC := 300
-
 test-slow:
 	$(GO_TEST) -run "^($(SLOW)|$$(git grep -l '^//go:build !race' '*_test.go' | xargs grep -ohP '^func \KTest\w+' | paste -sd'|'))$$" $(RACE)
 

@@ -205,6 +205,8 @@ func TestPostgresRoundTrips(t *testing.T) {
 		folders = append(folders, 1000001+i)
 	}
 	into := tc.folder(t, tc.a, "into", 0)
+	// This prepares the statements of a move. The limits leave room for renewals of the lease, which also count.
+	must(tc.MoveFiles(ctx, tc.a, all[many:many+1], into, false))(t)
 	for _, c := range []struct {
 		name string
 		most int32

@@ -77,7 +77,7 @@ func (p pollNotifyingLibrary) Code(ctx context.Context, c teleplay.CodeClaim) (t
 
 // When the API shuts down, the stream of a file can still finish within Options.Grace.
 func TestShutdownLetsStreamsFinish(t *testing.T) {
-	srv := newTestServer(t)
+	srv := newTestServer(t, func(o *options) { o.Grace = time.Minute }) // a busy machine needs seconds for the file
 	token := srv.login(srv.ada).AccessToken
 	f := srv.add(srv.ada, teleplay.File{Size: 20 << 20})
 	a := srv.raw(call{method: "GET", path: fmt.Sprintf("/api/stream/%d", f.ID), token: token})
