@@ -49,10 +49,10 @@ var ErrPartsLost = Fail(ErrConflict, "wrong_offset", "Telegram no longer has the
 // uploadCaption has the id of the document, so that a caption which was copied to another file says nothing.
 const uploadCaption = "Uploaded to TelePlay by %d, document %d"
 
-// Caption returns the text of the upload's post. From it, a restore knows who has uploaded the file.
+// Caption returns the text of the upload's post. A restore reads the uploader from this text.
 func (u ResumableUpload) Caption() string { return fmt.Sprintf(uploadCaption, u.Sender, u.Document.ID) }
 
-// Uploader returns the Telegram id of the person who has uploaded the file of a post, or 0 if it is not from an upload.
+// Uploader returns the uploader's Telegram id from the caption of a post, or 0 if no upload has made the post.
 func (p Post) Uploader() int64 {
 	var person, document int64
 	if _, err := fmt.Sscanf(p.Text, uploadCaption, &person, &document); err != nil || p.Media == nil || p.Media.Document != document {

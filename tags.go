@@ -2,7 +2,7 @@ package teleplay
 
 import "time"
 
-// Tags is what a song says about itself. The catalog stores it as JSON.
+// Tags has the title, artist and album of a song. The catalog stores it as JSON.
 type Tags struct {
 	Title       string `json:"title,omitempty"`
 	Artist      string `json:"artist,omitempty"`
@@ -14,7 +14,7 @@ type Tags struct {
 	Track       int    `json:"track,omitempty"`
 }
 
-// FileTags is what the node has read from a song or a photo.
+// FileTags has the tags and the cover of a song, or the time at which a photo was taken.
 type FileTags struct {
 	Song  Tags
 	Taken time.Time // see File.Taken

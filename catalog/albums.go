@@ -20,7 +20,7 @@ const (
 	maxAlbumSongs = 1000
 )
 
-// song is what is needed of a file to find its album.
+// song has the fields of a file that decide its album.
 type song struct {
 	teleplay.Tags
 	id, folder int32

@@ -10,7 +10,7 @@ import (
 	"golang.org/x/text/language/display"
 )
 
-// Description is what the name of a subtitle file says about it.
+// Description has the details from the name of a subtitle file, such as its language.
 type Description struct {
 	Language string // as in "pt-BR"; "" = unknown
 	Label    string // as in "English (forced)"; "" = the name says nothing

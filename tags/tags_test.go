@@ -136,7 +136,7 @@ func TestJobContinuesAfterFailures(t *testing.T) {
 		go Job{l, l, slog.New(slog.DiscardHandler)}.Run(t.Context())
 		after := func(d time.Duration, want ...string) {
 			t.Helper()
-			time.Sleep(d)
+			time.Sleep(d) // simulated time, in synctest
 			synctest.Wait()
 			l.mu.Lock()
 			defer l.mu.Unlock()

@@ -1,7 +1,7 @@
 import { type MediaFile, titleOf } from '@/lib/media-file'
 import type { Playback } from '../core/playback'
 
-// The media session is what the lock screen, headphones and the media keys of a keyboard control.
+// Lock screens, headphones and media keys control the player through the media session.
 
 export type SessionHandlers = Partial<Record<MediaSessionAction, MediaSessionActionHandler | null>>
 
