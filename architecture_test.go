@@ -51,11 +51,12 @@ var allowedImports = map[string][]string{
 	"cmd/teleplay/setup":   {""},
 
 	// The following packages are only for tests.
-	"privilege":      {},
-	"deploy":         {},
-	"catalog/pgtest": {},
-	"ring/ringtest":  {},
-	"node/nodetest":  {},
+	"privilege":          {},
+	"deploy":             {},
+	"catalog/pgtest":     {},
+	"catalog/sqlitetest": {"catalog"},
+	"ring/ringtest":      {},
+	"node/nodetest":      {},
 }
 
 // For each large dependency, dependencyUsers lists the packages of this module that may import it.

@@ -4,9 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"os"
-	"path/filepath"
-	"sync"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
@@ -15,6 +12,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/bot"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/catalog/sqlitetest"
 	"go.uber.org/goleak"
 )
 
@@ -38,39 +36,16 @@ type testBot struct {
 	idleTime time.Duration // how much time of the fake clock waitIdle lets pass; 0 = 10 minutes
 }
 
-// emptyCatalog returns the content of the SQLite file of an empty catalog. The file is created only
-// once, because creating it takes longer than most tests.
-var emptyCatalog = sync.OnceValue(func() []byte {
-	dir, err := os.MkdirTemp("", "teleplay")
-	if err != nil {
-		panic(err)
-	}
-	defer os.RemoveAll(dir)
-	path := filepath.Join(dir, "teleplay.db")
-	db, err := catalog.Open(context.Background(), catalog.Options{URL: "sqlite:///" + path})
-	if err == nil {
-		err = db.Close()
-	}
-	if err != nil {
-		panic(err)
-	}
-	b, err := os.ReadFile(path)
-	if err != nil {
-		panic(err)
-	}
-	return b
-})
-
 // withBot runs a test function with a running bot and an empty catalog. The change functions can
 // change the bot's options before the bot starts.
 func withBot(t *testing.T, test func(*testing.T, *testBot), change ...func(*bot.Options)) {
 	t.Helper()
-	path := filepath.Join(t.TempDir(), "teleplay.db")
-	if err := os.WriteFile(path, emptyCatalog(), 0o600); err != nil {
+	database, err := sqlitetest.Create(t.TempDir())
+	if err != nil {
 		t.Fatal(err)
 	}
 	synctest.Test(t, func(t *testing.T) {
-		db, err := catalog.Open(t.Context(), catalog.Options{URL: "sqlite:///" + path})
+		db, err := catalog.Open(t.Context(), catalog.Options{URL: database})
 		if err != nil {
 			t.Fatal(err)
 		}

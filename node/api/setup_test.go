@@ -11,7 +11,6 @@ import (
 	"math/rand/v2"
 	"net"
 	"net/http"
-	"path/filepath"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -21,6 +20,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/catalog/sqlitetest"
 	"github.com/teleplay/teleplay/node"
 	"github.com/teleplay/teleplay/node/api"
 )
@@ -50,7 +50,9 @@ type testServer struct {
 
 func newTestServer(t *testing.T, change ...func(*options)) *testServer {
 	t.Helper()
-	return newTestServerWithDB(t, "sqlite:///"+filepath.Join(t.TempDir(), "teleplay.db"), change...)
+	database, err := sqlitetest.Create(t.TempDir())
+	must(t, err)
+	return newTestServerWithDB(t, database, change...)
 }
 
 // newTestServerWithDB starts a server whose catalog uses the database with this URL. The catalog
