@@ -122,7 +122,6 @@ func (srv *testServer) followerWith(forward func(n int, ask fasthttp.RequestHand
 			},
 		}
 	})
-	api.ShortenWaits(other.api)
 	return other
 }
 

@@ -43,7 +43,7 @@ test('an evening in the chat: drop files, press buttons, see edits and answers',
     await line.fill(text)
     await line.press('Enter')
   }
-  const own = (text: string) => page.locator('.msg.mine').filter({ hasText: text })
+  const own = (text: string) => page.locator('article.msg.mine').filter({ hasText: text })
   const newest = page.locator('.msg:not(.mine)').last()
   await page.goto(origin)
   await expect(newest).toBeVisible()
