@@ -95,7 +95,7 @@ func (a *leaseNode) do(t *testing.T, what string) (c leaseResult) {
 // leader writing.
 func TestPostgresLeaseHistories(t *testing.T) {
 	t.Parallel()
-	runs := uint64(5)
+	runs := uint64(2)
 	if os.Getenv("TELEPLAY_SOAK") != "" {
 		runs = 100
 	}

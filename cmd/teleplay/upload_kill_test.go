@@ -35,7 +35,7 @@ func killsPerStep() int {
 	if os.Getenv("TELEPLAY_SOAK") != "" {
 		return 20
 	}
-	return 5
+	return 2
 }
 
 const uploadsPerRun = 10

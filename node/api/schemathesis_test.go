@@ -88,6 +88,13 @@ include-path = ["%s"]
 enabled = false
 `
 
+// schemathesisHooks lets schemathesis send the bodies of uploads. It also makes Python collect garbage less often, which is faster.
+const schemathesisHooks = `
+import gc, schemathesis
+schemathesis.serializer.alias('application/offset+octet-stream', 'application/octet-stream')
+gc.set_threshold(200_000, 50, 50)
+`
+
 // runSchemathesis runs schemathesis once and returns the number of test cases.
 func runSchemathesis(t *testing.T, seed int) (cases int) {
 	srv := newTestServer(t, func(o *options) {
@@ -99,7 +106,7 @@ func runSchemathesis(t *testing.T, seed int) (cases int) {
 	write := func(name string, b []byte) { must(t, os.WriteFile(filepath.Join(dir, name), b, 0o600)) }
 	write("schemathesis.toml", fmt.Appendf(nil, schemathesisConf, seed, srv.login(srv.ada).AccessToken, srv.login(srv.bob).AccessToken, srv.login(eve).AccessToken,
 		"http://"+srv.addr, srv.login(srv.ada).RefreshToken, strings.Join(skippedPaths, `", "`)))
-	write("hooks.py", []byte("import schemathesis\nschemathesis.serializer.alias('application/offset+octet-stream', 'application/octet-stream')\n"))
+	write("hooks.py", []byte(schemathesisHooks))
 	write("openapi.json", srv.specWithHints())
 
 	tool, err := filepath.Abs("../../.venv/schemathesis/bin/schemathesis")

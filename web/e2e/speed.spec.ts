@@ -133,7 +133,9 @@ test('W20: press to picture and seeks, beside a bare video element @bench', asyn
     return { press: p95(presses), cached: await seeks(bare, false), cold }
   }
 
-  const [app, bare] = [await measure(false), await measure(true)]
+  const app = await measure(false)
+  if (!BENCH) return // the bare page is only for comparing times
+  const bare = await measure(true)
   for (const [what, key, most] of [
     ['press to picture, cached', 'press', 700],
     ['seek, cached', 'cached', 300],
