@@ -12,20 +12,34 @@ DEBIAN := chromium chromium-headless-shell ffmpeg python3-venv nginx apache2-bin
 	curl wget aria2 rclone mpv vlc-bin vlc-plugin-base gstreamer1.0-tools gstreamer1.0-plugins-good httpdirfs caddy \
 	$(OLD_BROWSER) $(ANDROID)
 
-# RACE lists the packages whose tests run with the race detector; the others start no goroutines. Two kinds of their tests run
-# without it: those in files that begin with "//go:build !race", and those in SLOW, which would take minutes with it. The race
-# detector does not check the packages in COMPUTES, because they start no goroutines and would take most of the time.
+# RACE lists the packages whose tests run with the race detector; the others start no goroutines. RACE_PROGRAM lists such tests of
+# cmd/teleplay. Three kinds of tests in RACE run without it: those in files that begin with "//go:build !race", those in SLOW,
+# which would take minutes with it, and those in RACE_IN_SOAK, which take several times as long and get it in "make soak".
+# The race detector does not check the packages in COMPUTES, because it would spend most of its time on their computations.
 RACE := ./telegram ./catalog/... ./node ./node/api ./node/nodetest ./node/peer ./ring/... ./bot ./cache
-RACE_PROGRAM := TestDemoKeepsItsData|TestNodesJoinBySecret|TestLeaderStops|TestSetupInTerminal
-SLOW := TestSQLite|TestPostgres|TestAFloodOfOneBot|TestTooManyConnections|TestAFilmIsFetchedOnce|TestAFloodHalvesTheLanes|TestLaneRefusedOnceAnHour|TestANodeJoinsUnderLoad|TestARollingRestart|TestScenarios|TestSplit|TestOneWayConnection|TestNodesWithDifferentRings|TestDistantNode|TestCopiedDataDirectory|TestGrowth|TestPermissions|TestAllNodesRespondAlike|TestHeaders|TestParseRandomRanges|TestForeignObjectsNeedSameQueries
-COMPUTES := modernc.org/sqlite/lib github.com/gotd/td/tg github.com/gotd/td/bin github.com/gotd/td/crypto \
+RACE_PROGRAM := TestDemoKeepsItsData TestNodesJoinBySecret TestLeaderStops TestSetupInTerminal
+SLOW := TestSQLite TestPostgres TestPermissions TestAllNodesRespondAlike TestHeaders TestParseRandomRanges \
+	TestForeignObjectsNeedSameQueries TestAFilmIsFetchedOnce TestANodeJoinsUnderLoad TestARollingRestart TestScenarios TestGrowth \
+	TestAFloodOfOneBot TestTooManyConnections TestAFloodHalvesTheLanes TestLaneRefusedOnceAnHour
+RACE_IN_SOAK := TestOneMessageBlocksNoOtherDeletion TestPolicyFetchesNoMoreThanOthers TestPostgresRoundTrips TestRunSweeps \
+	TestStalledReadersHoldNoMemory TestSlowNodeGetsFewerRequests TestWindowBudget TestLargestFileByRandomRanges TestOldWebAppPlaysLongFilm \
+	TestRandomRangesOverHTTP TestEventsAfterManyOutdatedOnes TestOldLoginPagePollsForever TestSplit TestOneWayConnection \
+	TestNodesWithDifferentRings TestDistantNode TestCopiedDataDirectory TestOwnerFails TestNodeThatSendsWrongBytes TestOwnerWithFloodedBots \
+	TestWrongSecret TestChunksOfALeavingNodeAreHandedOver TestAddressChangesAfterSilence TestRejoinWait TestMainBotConnectsFirst \
+	TestRepeatedLoginFailure TestRenewedReferenceExpires
+COMPUTES := modernc.org/sqlite/lib modernc.org/libc/... modernc.org/memory go.yaml.in/... github.com/getkin/kin-openapi/... \
+	github.com/gotd/td/bin github.com/gotd/td/crypto \
 	github.com/gotd/td/proto/... github.com/gotd/ige github.com/go-faster/xor math/big crypto/internal/fips140/... \
 	github.com/teleplay/teleplay/telegram/ige
+# Telegram's generated types in the package tg compile faster without optimisation.
+RACE_FLAGS := -race $(COMPUTES:%=-gcflags=%=-race=false) -gcflags='github.com/gotd/td/tg=-race=false -N -l -dwarf=false'
 GO_TEST := $(GO) test -vet=off -timeout 20m -shuffle=on
 # -cpu 1, because the race detector of Go 1.26 sometimes crashes if two timers of a testing/synctest clock run on two CPUs.
 # With GORACE, the race detector reuses its memory for large buffers instead of asking the kernel for new pages. That almost halves
 # the time of tests that move chunks. With GODEBUG, Go's heap reuses its pages too.
-GO_TEST_RACE := GODEBUG=madvdontneed=0 GORACE=clear_shadow_mmap_threshold=67108864 $(GO_TEST) -race -cpu 1 $(COMPUTES:%=-gcflags=%=-race=false)
+GO_TEST_RACE := GODEBUG=madvdontneed=0 GORACE=clear_shadow_mmap_threshold=67108864 $(GO_TEST) $(RACE_FLAGS) -cpu 1
+# any turns a list of tests into a pattern for -run and -skip.
+any = '^($(subst $() ,|,$(strip $1)))$$'
 GO_TESTS := test-plain test-race test-slow test-race-program
 
 # The compiler's daemon would keep running after the build. Java's second JIT compiler takes more time than it saves in such short runs.
@@ -110,16 +124,16 @@ test-go: web/dist/index.html
 	@$(MAKE) -j2 -O $(GO_TESTS)
 
 test-plain: # the tests of cmd/teleplay start real processes, which mostly wait, so they run beside test-race
-	$(GO_TEST) -parallel 6 $$($(GO) list ./cmd/... ./... | grep -vxF "$$($(GO) list $(RACE))")
+	$(GO_TEST) -parallel 6 -skip $(call any,$(RACE_PROGRAM)) $$($(GO) list ./cmd/... ./... | grep -vxF "$$($(GO) list $(RACE))")
 
 test-slow:
-	$(GO_TEST) -run "^($(SLOW)|$$(git grep -l '^//go:build !race' '*_test.go' | xargs grep -ohP '^func \KTest\w+' | paste -sd'|'))$$" $(RACE)
+	$(GO_TEST) -run $(call any,$(SLOW) $(RACE_IN_SOAK) $(shell git grep -l '^//go:build !race' '*_test.go' | xargs grep -ohP '^func \KTest\w+')) $(RACE)
 
 test-race-program:
-	$(GO_TEST_RACE) -run '^($(RACE_PROGRAM))$$' ./cmd/teleplay
+	$(GO_TEST_RACE) -run $(call any,$(RACE_PROGRAM)) ./cmd/teleplay
 
 test-race:
-	$(GO_TEST_RACE) -skip '^($(SLOW))$$' $(RACE)
+	$(GO_TEST_RACE) -skip $(call any,$(SLOW) $(RACE_IN_SOAK)) $(RACE)
 
 check-web: toolchain web/dist/index.html
 	cd web && $(NPM) run --silent lint
@@ -146,10 +160,10 @@ android-preview: ## shows the Android app's screens in a window, for a running "
 	@java -cp "android/desktop/target/classes:$$(cat android/desktop/target/classpath)" app.teleplay.desktop.MainKt $(DEVICE)
 
 honesty: toolchain deps ## other projects' Telegram clients against the fake Telegram; a missing client is a failure
-	TELEPLAY_HONESTY=1 $(GO) test -count=1 -v -run '^TestHonesty$$' ./telegram/fake | awk '{print} /^--- PASS: TestHonesty /{ok=1} END{exit !ok}'
+	TELEPLAY_HONESTY=1 $(GO) test -vet=off -count=1 -v -run '^TestHonesty$$' ./telegram/fake | awk '{print} /^--- PASS: TestHonesty /{ok=1} END{exit !ok}'
 
 contract: toolchain deps ## 3,000 generated requests against the API, checked by openapi.json
-	TELEPLAY_CASES=3000 $(GO) test -count=1 -v -run '^TestSchemathesis$$' ./node/api | awk '{print} /^--- PASS: TestSchemathesis /{ok=1} END{exit !ok}'
+	TELEPLAY_CASES=3000 $(GO) test -vet=off -count=1 -v -run '^TestSchemathesis$$' ./node/api | awk '{print} /^--- PASS: TestSchemathesis /{ok=1} END{exit !ok}'
 
 e2e: build deps web/node_modules/.package-lock.json ## the program in Chromium
 	cd web && $(NPM) run --silent e2e
@@ -160,9 +174,9 @@ fuzz: ## fuzzes each parser of untrusted input for FUZZTIME (30s)
 	    echo "$$p $$f"; $(GO) test -run '^$$' -fuzz "^$$f\$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 10x $$p; done; done
 
 soak: toolchain deps web/dist/index.html ## runs the long variants of the tests, and SOAK_CASES (100000) generated requests
-	TELEPLAY_SOAK=1 $(GO) test -count=1 -timeout 60m -v -run 'Disasters|Killed|OwnerLost|Partition|ClusterFaults|StreamedBytes|ReferenceServers|Ranges|IdleConnections|Replacement' ./cmd/teleplay ./node/api
+	TELEPLAY_SOAK=1 $(GO) test -count=1 -timeout 60m -v -run 'Disasters|CrashDuringBackup|Killed|OwnerLost|Partition|ClusterFaults|StreamedBytes|ReferenceServers|Ranges|IdleConnections|Replacement' ./cmd/teleplay ./node/api
 	$(GO_TEST_RACE) -run 'TestKilledNodeLosesNothing|TestStreamedBytes' ./cmd/teleplay
-	$(GO_TEST_RACE) -run 'TestSplit|TestOneWayConnection|TestNodesWithDifferentRings|TestDistantNode|TestCopiedDataDirectory' ./node/nodetest
+	$(GO_TEST_RACE) -run $(call any,$(RACE_IN_SOAK)) $(RACE)
 	TELEPLAY_SOAK=1 $(GO) test -count=1 -timeout 60m ./ring
 	TELEPLAY_SOAK=1 $(GO) test -count=1 -timeout 60m ./node/nodetest
 	TELEPLAY_SOAK=1 $(GO) test -count=1 -timeout 60m ./catalog ./telegram ./telegram/fake

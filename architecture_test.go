@@ -381,12 +381,12 @@ func TestMakefileTestsExist(t *testing.T) {
 			}
 		}
 	}
-	lists := regexp.MustCompile(`(?m)^(?:SLOW|RACE_PROGRAM) := (.+)$`).FindAllStringSubmatch(string(b), -1)
-	if len(lists) != 2 {
-		t.Fatalf("found %d lists of tests in the Makefile, want SLOW and RACE_PROGRAM", len(lists))
+	lists := regexp.MustCompile(`(?m)^(?:SLOW|RACE_PROGRAM|RACE_IN_SOAK) := (.+)$`).FindAllStringSubmatch(strings.ReplaceAll(string(b), "\\\n", ""), -1)
+	if len(lists) != 3 {
+		t.Fatalf("found %d lists of tests in the Makefile, want SLOW, RACE_PROGRAM and RACE_IN_SOAK", len(lists))
 	}
 	for _, list := range lists {
-		for name := range strings.SplitSeq(list[1], "|") {
+		for name := range strings.FieldsSeq(list[1]) {
 			if !tests[name] {
 				t.Errorf("the Makefile names the test %s, which does not exist: correct the name", name)
 			}
