@@ -51,6 +51,7 @@ func TestLargeFolder(t *testing.T) {
 	owned := fmt.Sprintf("/api/folders/%d", folder.ID)
 
 	defer debug.SetGCPercent(debug.SetGCPercent(-1)) // a garbage collection discards the JSON encoder's buffer, and the next request then allocates it again
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))  // each CPU keeps its own buffers, so a request on another CPU would allocate them again
 	for _, c := range []struct {
 		path  string
 		files int
@@ -72,6 +73,7 @@ func TestLargeFolder(t *testing.T) {
 				t.Fatalf("%s: got %d files, want %d", c.path, len(p.Files), c.files)
 			}
 		}
+		t.Logf("the response to %s allocates %d bytes", c.path, least)
 		if least > c.bytes {
 			t.Errorf("the response to %s allocates %d bytes of memory, want at most %d", c.path, least, c.bytes)
 		}
