@@ -160,7 +160,7 @@ test('another node gets the film’s ticket, for it gets no cookies', async () =
   act(() => nodes.be(other))
   expect(media).toHaveAttribute('src', '/api/stream/1')
   fire('waiting')
-  expect(media).toHaveAttribute('src', `${other}/api/stream/1?ticket=tpt1.a.b`)
+  expect(media).toHaveAttribute('src', `${other}/api/stream/1?ticket=tpt1.a.b#t=77`)
   opens()
   expect(media.currentTime).toBe(77)
 })

@@ -81,7 +81,8 @@ export function playNative(
         if (node !== nodes.here) moves++
         node = nodes.here
         audio = film?.audioNumber
-        media.src = node + path()
+        // Without the fragment, a busy browser plays the film's first moment before the seek.
+        media.src = node + path() + (state.time > 0 ? `#t=${state.time}` : '')
         media.load()
         if (state.playing) play()
         return
