@@ -15,6 +15,7 @@ DEBIAN := chromium chromium-headless-shell ffmpeg python3-venv nginx apache2-bin
 # RACE lists the packages whose tests run with the race detector; the others start no goroutines. RACE_PROGRAM lists such tests of
 # cmd/teleplay. Three kinds of tests in RACE run without it: those in files that begin with "//go:build !race", those in SLOW,
 # which would take minutes with it, and those in RACE_IN_SOAK, which take several times as long and get it in "make soak".
+# The tests in SOAK_ONLY are long variants, with real processes, of tests in node/nodetest.
 # The race detector does not check the packages in COMPUTES, because it would spend most of its time on their computations.
 RACE := ./telegram ./catalog/... ./node ./node/api ./node/nodetest ./node/peer ./ring/... ./bot ./cache
 RACE_PROGRAM := TestDemoKeepsItsData TestNodesJoinBySecret TestLeaderStops TestSetupInTerminal
@@ -27,6 +28,7 @@ RACE_IN_SOAK := TestOneMessageBlocksNoOtherDeletion TestPolicyFetchesNoMoreThanO
 	TestNodesWithDifferentRings TestDistantNode TestCopiedDataDirectory TestOwnerFails TestNodeThatSendsWrongBytes TestOwnerWithFloodedBots \
 	TestWrongSecret TestChunksOfALeavingNodeAreHandedOver TestAddressChangesAfterSilence TestRejoinWait TestMainBotConnectsFirst \
 	TestRepeatedLoginFailure TestRenewedReferenceExpires
+SOAK_ONLY := TestOwnerLost
 COMPUTES := modernc.org/sqlite/lib modernc.org/libc/... modernc.org/memory go.yaml.in/... github.com/getkin/kin-openapi/... \
 	github.com/gotd/td/bin github.com/gotd/td/crypto \
 	github.com/gotd/td/proto/... github.com/gotd/ige github.com/go-faster/xor math/big crypto/internal/fips140/... \
@@ -124,7 +126,7 @@ test-go: web/dist/index.html
 	@$(MAKE) -j2 -O $(GO_TESTS)
 
 test-plain: # the tests of cmd/teleplay start real processes, which mostly wait, so they run beside test-race
-	$(GO_TEST) -parallel 6 -skip $(call any,$(RACE_PROGRAM)) $$($(GO) list ./cmd/... ./... | grep -vxF "$$($(GO) list $(RACE))")
+	$(GO_TEST) -parallel 6 -skip $(call any,$(RACE_PROGRAM) $(SOAK_ONLY)) $$($(GO) list ./cmd/... ./... | grep -vxF "$$($(GO) list $(RACE))")
 
 test-slow:
 	$(GO_TEST) -run $(call any,$(SLOW) $(RACE_IN_SOAK) $(shell git grep -l '^//go:build !race' '*_test.go' | xargs grep -ohP '^func \KTest\w+')) $(RACE)
@@ -180,6 +182,7 @@ soak: toolchain deps web/dist/index.html ## runs the long variants of the tests,
 	TELEPLAY_SOAK=1 $(GO) test -count=1 -timeout 60m ./ring
 	TELEPLAY_SOAK=1 $(GO) test -count=1 -timeout 60m ./node/nodetest
 	TELEPLAY_SOAK=1 $(GO) test -count=1 -timeout 60m ./catalog ./telegram ./telegram/fake
+	TELEPLAY_SOAK=1 $(MAKE) e2e
 	TELEPLAY_CASES=$(SOAK_CASES) $(GO) test -count=1 -timeout 60m -v -run '^TestSchemathesis$$' ./node/api
 
 bench: web/dist/index.html ## runs the benchmarks and checks their limits; needs an idle machine

@@ -381,9 +381,9 @@ func TestMakefileTestsExist(t *testing.T) {
 			}
 		}
 	}
-	lists := regexp.MustCompile(`(?m)^(?:SLOW|RACE_PROGRAM|RACE_IN_SOAK) := (.+)$`).FindAllStringSubmatch(strings.ReplaceAll(string(b), "\\\n", ""), -1)
-	if len(lists) != 3 {
-		t.Fatalf("found %d lists of tests in the Makefile, want SLOW, RACE_PROGRAM and RACE_IN_SOAK", len(lists))
+	lists := regexp.MustCompile(`(?m)^(?:SLOW|RACE_PROGRAM|RACE_IN_SOAK|SOAK_ONLY) := (.+)$`).FindAllStringSubmatch(strings.ReplaceAll(string(b), "\\\n", ""), -1)
+	if len(lists) != 4 {
+		t.Fatalf("found %d lists of tests in the Makefile, want SLOW, RACE_PROGRAM, RACE_IN_SOAK and SOAK_ONLY", len(lists))
 	}
 	for _, list := range lists {
 		for name := range strings.FieldsSeq(list[1]) {

@@ -45,7 +45,6 @@ func newBackupFixture(t *testing.T, seed uint64, database string) *backupFixture
 		}
 	}
 	f.must(saveSettings(filepath.Join(f.data, savedSettingsFile), saved))
-	f.must(storeAuthKeys(t.Context(), tg.control, tg.fakeReady, f.data, testSecret))
 	for _, u := range tg.Users {
 		f.people = append(f.people, &demoClient{control: tg.control, node: f.url, user: u.ID, bot: tg.Bots[0].ID})
 	}
@@ -70,6 +69,13 @@ func (f *backupFixture) machine() []string {
 
 func (f *backupFixture) serve() {
 	f.t.Helper()
+	// The node gets its auth keys from the test, because creating them takes most of the test's
+	// time. It creates those of a new bot itself.
+	working := f.tg.fakeReady
+	if f.botToken != working.Bots[0].Token {
+		working.Bots = working.Bots[1:]
+	}
+	f.must(storeAuthKeys(f.t.Context(), f.tg.control, working, f.data, testSecret))
 	f.node = startProcess(f.t, f.machine(), "serve", "--no-limits")
 	waitNode(f.t, f.node, f.port)
 }

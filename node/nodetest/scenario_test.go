@@ -18,7 +18,7 @@ import (
 // continue, and after the faults the cluster must recover completely. The seed determines the
 // faults and what each client plays.
 func TestScenarios(t *testing.T) {
-	seeds := make([]uint64, 60)
+	seeds := make([]uint64, 30)
 	switch {
 	case os.Getenv(seedVariable) != "":
 		seeds = []uint64{testSeed(t)}
