@@ -12,13 +12,13 @@ DEBIAN := chromium chromium-headless-shell ffmpeg python3-venv nginx apache2-bin
 	curl wget aria2 rclone mpv vlc-bin vlc-plugin-base gstreamer1.0-tools gstreamer1.0-plugins-good httpdirfs caddy \
 	$(OLD_BROWSER) $(ANDROID)
 
-# RACE lists the packages whose tests run with the race detector; the others start no goroutines. RACE_PROGRAM lists such tests of
-# cmd/teleplay. Three kinds of tests in RACE run without it: those in files that begin with "//go:build !race", those in SLOW,
-# which would take minutes with it, and those in RACE_IN_SOAK, which take several times as long and get it in "make soak".
-# The tests in SOAK_ONLY are long variants, with real processes, of tests in node/nodetest.
+# RACE lists the packages whose tests run with the race detector; the others start no goroutines, or real processes.
+# Three kinds of tests in RACE run without it: those in files that begin with "//go:build !race", those in SLOW, which would take
+# minutes with it, and those in RACE_IN_SOAK, which take several times as long. "make soak" runs RACE_IN_SOAK with the race
+# detector, and this list also has some tests of cmd/teleplay.
+# The tests in SOAK_ONLY are long variants, with real processes, of tests in node/nodetest and node/api.
 # The race detector does not check the packages in COMPUTES, because it would spend most of its time on their computations.
 RACE := ./telegram ./catalog/... ./node ./node/api ./node/nodetest ./node/peer ./ring/... ./bot ./cache
-RACE_PROGRAM := TestDemoKeepsItsData TestNodesJoinBySecret TestLeaderStops TestSetupInTerminal
 SLOW := TestSQLite TestPostgres TestPermissions TestAllNodesRespondAlike TestHeaders TestParseRandomRanges \
 	TestForeignObjectsNeedSameQueries TestAFilmIsFetchedOnce TestANodeJoinsUnderLoad TestARollingRestart TestScenarios TestGrowth \
 	TestAFloodOfOneBot TestTooManyConnections TestAFloodHalvesTheLanes TestLaneRefusedOnceAnHour
@@ -27,8 +27,9 @@ RACE_IN_SOAK := TestOneMessageBlocksNoOtherDeletion TestPolicyFetchesNoMoreThanO
 	TestRandomRangesOverHTTP TestEventsAfterManyOutdatedOnes TestOldLoginPagePollsForever TestSplit TestOneWayConnection \
 	TestNodesWithDifferentRings TestDistantNode TestCopiedDataDirectory TestOwnerFails TestNodeThatSendsWrongBytes TestOwnerWithFloodedBots \
 	TestWrongSecret TestChunksOfALeavingNodeAreHandedOver TestAddressChangesAfterSilence TestRejoinWait TestMainBotConnectsFirst \
-	TestRepeatedLoginFailure TestRenewedReferenceExpires
-SOAK_ONLY := TestOwnerLost
+	TestRepeatedLoginFailure TestRenewedReferenceExpires TestDemoKeepsItsData TestNodesJoinBySecret TestLeaderStops TestSetupInTerminal \
+	TestKilledNodeLosesNothing TestStreamedBytes
+SOAK_ONLY := TestOwnerLost TestClusterFaults TestMemoryLimitWith200Viewers
 COMPUTES := modernc.org/sqlite/lib modernc.org/libc/... modernc.org/memory go.yaml.in/... github.com/getkin/kin-openapi/... \
 	github.com/gotd/td/bin github.com/gotd/td/crypto \
 	github.com/gotd/td/proto/... github.com/gotd/ige github.com/go-faster/xor math/big crypto/internal/fips140/... \
@@ -42,7 +43,7 @@ GO_TEST := $(GO) test -vet=off -timeout 20m -shuffle=on
 GO_TEST_RACE := GODEBUG=madvdontneed=0 GORACE=clear_shadow_mmap_threshold=67108864 $(GO_TEST) $(RACE_FLAGS) -cpu 1
 # any turns a list of tests into a pattern for -run and -skip.
 any = '^($(subst $() ,|,$(strip $1)))$$'
-GO_TESTS := test-plain test-race test-slow test-race-program
+GO_TESTS := test-plain test-race test-slow
 
 # The compiler's daemon would keep running after the build. Java's second JIT compiler takes more time than it saves in such short runs.
 MAVEN := cd android && MAVEN_OPTS="-Xmx3g -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UseParallelGC" mvn --batch-mode --no-transfer-progress -Dkotlin.compiler.daemon=false
@@ -105,7 +106,7 @@ test: export TELEPLAY_SKIPPED := $(CURDIR)/bin/skipped.txt
 test: toolchain programs ## runs all tests that a change must pass
 	@mkdir -p bin && rm -f $(TELEPLAY_SKIPPED)
 	@$(MAKE) -j3 -O lint-go check-web venvs
-	@$(MAKE) -j2 -O $(GO_TESTS) e2e contract honesty
+	@$(MAKE) -j2 -O --old-file=deps $(GO_TESTS) e2e contract honesty
 	@if [ "$$(uname -sm)" = "Linux x86_64" ]; then $(MAKE) check-android; else printf '%s\n' check-android old-browser.spec.ts >>$(TELEPLAY_SKIPPED); fi
 	@if [ -s $(TELEPLAY_SKIPPED) ]; then echo "skipped because this user lacks a right, or this machine is not x86-64: $$(paste -sd, $(TELEPLAY_SKIPPED))"; \
 	else echo "all tests ran, none was skipped"; fi
@@ -126,15 +127,13 @@ test-go: web/dist/index.html
 	@$(MAKE) -j2 -O $(GO_TESTS)
 
 test-plain: # the tests of cmd/teleplay start real processes, which mostly wait, so they run beside test-race
-	$(GO_TEST) -parallel 6 -skip $(call any,$(RACE_PROGRAM) $(SOAK_ONLY)) $$($(GO) list ./cmd/... ./... | grep -vxF "$$($(GO) list $(RACE))")
+	$(GO_TEST) -parallel 6 -skip $(call any,$(SOAK_ONLY)) $$($(GO) list ./cmd/... ./... | grep -vxF "$$($(GO) list $(RACE))")
 
 test-slow:
 	$(GO_TEST) -run $(call any,$(SLOW) $(RACE_IN_SOAK) $(shell git grep -l '^//go:build !race' '*_test.go' | xargs grep -ohP '^func \KTest\w+')) $(RACE)
 
-test-race-program:
-	$(GO_TEST_RACE) -run $(call any,$(RACE_PROGRAM)) ./cmd/teleplay
-
-test-race:
+test-race: # the compiler is faster if it collects garbage less often; the tests keep Go's default
+	GOGC=400 $(GO) build $(RACE_FLAGS) $(RACE)
 	$(GO_TEST_RACE) -skip $(call any,$(SLOW) $(RACE_IN_SOAK)) $(RACE)
 
 check-web: toolchain web/dist/index.html
@@ -176,9 +175,8 @@ fuzz: ## fuzzes each parser of untrusted input for FUZZTIME (30s)
 	    echo "$$p $$f"; $(GO) test -run '^$$' -fuzz "^$$f\$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 10x $$p; done; done
 
 soak: toolchain deps web/dist/index.html ## runs the long variants of the tests, and SOAK_CASES (100000) generated requests
-	TELEPLAY_SOAK=1 $(GO) test -count=1 -timeout 60m -v -run 'Disasters|CrashDuringBackup|Killed|OwnerLost|Partition|ClusterFaults|StreamedBytes|ReferenceServers|Ranges|IdleConnections|Replacement' ./cmd/teleplay ./node/api
-	$(GO_TEST_RACE) -run 'TestKilledNodeLosesNothing|TestStreamedBytes' ./cmd/teleplay
-	$(GO_TEST_RACE) -run $(call any,$(RACE_IN_SOAK)) $(RACE)
+	TELEPLAY_SOAK=1 $(GO) test -count=1 -timeout 60m -v -run 'Disasters|CrashDuringBackup|Killed|Partition|StreamedBytes|ReferenceServers|Ranges|IdleConnections|Replacement|'$(call any,$(SOAK_ONLY)) ./cmd/teleplay ./node/api
+	$(GO_TEST_RACE) -run $(call any,$(RACE_IN_SOAK)) $(RACE) ./cmd/teleplay
 	TELEPLAY_SOAK=1 $(GO) test -count=1 -timeout 60m ./ring
 	TELEPLAY_SOAK=1 $(GO) test -count=1 -timeout 60m ./node/nodetest
 	TELEPLAY_SOAK=1 $(GO) test -count=1 -timeout 60m ./catalog ./telegram ./telegram/fake
@@ -199,4 +197,4 @@ clean: ## removes all build output
 	@rm -rf bin .venv web/node_modules android/*/target && find web/dist -mindepth 1 ! -name .gitkeep -delete
 
 .PHONY: check-android format-android apk android-preview web-archive package package-test image-test
-.PHONY: help toolchain deps programs venvs build demo gen test check check-go check-web lint-go test-go test-plain test-slow test-race test-race-program honesty contract e2e fuzz soak bench clean
+.PHONY: help toolchain deps programs venvs build demo gen test check check-go check-web lint-go test-go test-plain test-slow test-race honesty contract e2e fuzz soak bench clean

@@ -365,9 +365,8 @@ func TestLockFileHasNoRegistryAddress(t *testing.T) {
 	}
 }
 
-// TestMakefileTestsExist checks that each test in the Makefile's lists SLOW and RACE_PROGRAM
-// exists. SLOW has tests that run only without the race detector, because they would take minutes
-// with it. RACE_PROGRAM has the tests of cmd/teleplay that also run with the race detector.
+// TestMakefileTestsExist checks that each test in the Makefile's lists exists. A renamed test would
+// otherwise run in the wrong pass, and nobody would notice.
 func TestMakefileTestsExist(t *testing.T) {
 	b, err := os.ReadFile("Makefile")
 	if err != nil {
@@ -381,9 +380,9 @@ func TestMakefileTestsExist(t *testing.T) {
 			}
 		}
 	}
-	lists := regexp.MustCompile(`(?m)^(?:SLOW|RACE_PROGRAM|RACE_IN_SOAK|SOAK_ONLY) := (.+)$`).FindAllStringSubmatch(strings.ReplaceAll(string(b), "\\\n", ""), -1)
-	if len(lists) != 4 {
-		t.Fatalf("found %d lists of tests in the Makefile, want SLOW, RACE_PROGRAM, RACE_IN_SOAK and SOAK_ONLY", len(lists))
+	lists := regexp.MustCompile(`(?m)^(?:SLOW|RACE_IN_SOAK|SOAK_ONLY) := (.+)$`).FindAllStringSubmatch(strings.ReplaceAll(string(b), "\\\n", ""), -1)
+	if len(lists) != 3 {
+		t.Fatalf("found %d lists of tests in the Makefile, want SLOW, RACE_IN_SOAK and SOAK_ONLY", len(lists))
 	}
 	for _, list := range lists {
 		for name := range strings.FieldsSeq(list[1]) {

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs'
 import { defineConfig } from '@playwright/test'
+import { LONG } from './e2e/limits'
 
 // The browser is the system's: nothing is downloaded. Its services stay off, so that
 // a request to a foreign host is always the app's own fault.
@@ -30,6 +31,8 @@ export default defineConfig({
   reporter: 'list',
   use: {
     viewport: { width: 1280, height: 800 },
+    // Without a graphics card, animations take a sixth of the browser's time.
+    contextOptions: { reducedMotion: LONG ? 'no-preference' : 'reduce' },
     actionTimeout: 30_000,
     launchOptions: {
       executablePath: process.env.CHROMIUM ?? (existsSync(shell) ? shell : '/usr/bin/chromium'),

@@ -209,6 +209,7 @@ export class Films {
       'gradients=seed=7:n=4:c0=0x0b1d3a:c1=0xf59e0b:c2=0x7c3aed:c3=0x0ea5e9:speed=0.02',
       40,
       ['-b:v', '4600k', '-minrate', '4600k', '-maxrate', '4600k', '-bufsize', '1M'],
+      '640x360',
     )
   }
 
@@ -313,7 +314,7 @@ export class Films {
     source: string,
     seconds: number,
     rate: string[],
-    size = '1280x720',
+    size: string,
     pictures = 25,
   ): string {
     const file = join(this.dir, name)
