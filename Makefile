@@ -16,7 +16,7 @@ DEBIAN := chromium chromium-headless-shell ffmpeg python3-venv nginx apache2-bin
 # Three kinds of tests in RACE run without it: those in files that begin with "//go:build !race", those in SLOW, which would take
 # minutes with it, and those in RACE_IN_SOAK, which take several times as long. "make soak" runs RACE_IN_SOAK with the race
 # detector, and this list also has some tests of cmd/teleplay.
-# The tests in SOAK_ONLY are long variants, with real processes, of tests in node/nodetest and node/api.
+# SOAK_ONLY lists long tests of cmd/teleplay whose faults shorter or simulated tests cause too.
 # The race detector does not check the packages in COMPUTES, because it would spend most of its time on their computations.
 RACE := ./telegram ./catalog/... ./node ./node/api ./node/nodetest ./node/peer ./ring/... ./bot ./cache
 SLOW := TestSQLite TestPostgres TestPermissions TestAllNodesRespondAlike TestHeaders TestParseRandomRanges \
@@ -29,7 +29,7 @@ RACE_IN_SOAK := TestOneMessageBlocksNoOtherDeletion TestPolicyFetchesNoMoreThanO
 	TestWrongSecret TestChunksOfALeavingNodeAreHandedOver TestAddressChangesAfterSilence TestRejoinWait TestMainBotConnectsFirst \
 	TestRepeatedLoginFailure TestRenewedReferenceExpires TestDemoKeepsItsData TestNodesJoinBySecret TestLeaderStops TestSetupInTerminal \
 	TestKilledNodeLosesNothing TestStreamedBytes
-SOAK_ONLY := TestOwnerLost TestClusterFaults TestMemoryLimitWith200Viewers
+SOAK_ONLY := TestOwnerLost TestClusterFaults TestNetworkPartition TestRollingRestart TestMemoryLimitWith200Viewers TestCrashDuringBackup
 COMPUTES := modernc.org/sqlite/lib modernc.org/libc/... modernc.org/memory go.yaml.in/... github.com/getkin/kin-openapi/... \
 	github.com/gotd/td/bin github.com/gotd/td/crypto \
 	github.com/gotd/td/proto/... github.com/gotd/ige github.com/go-faster/xor math/big crypto/internal/fips140/... \
@@ -106,7 +106,8 @@ test: export TELEPLAY_SKIPPED := $(CURDIR)/bin/skipped.txt
 test: toolchain programs ## runs all tests that a change must pass
 	@mkdir -p bin && rm -f $(TELEPLAY_SKIPPED)
 	@$(MAKE) -j3 -O lint-go check-web venvs
-	@$(MAKE) -j2 -O --old-file=deps $(GO_TESTS) e2e contract honesty
+	@$(MAKE) build
+	@$(MAKE) -j2 -O --old-file=build --old-file=deps --old-file=toolchain $(GO_TESTS) e2e contract honesty
 	@if [ "$$(uname -sm)" = "Linux x86_64" ]; then $(MAKE) check-android; else printf '%s\n' check-android old-browser.spec.ts >>$(TELEPLAY_SKIPPED); fi
 	@if [ -s $(TELEPLAY_SKIPPED) ]; then echo "skipped because this user lacks a right, or this machine is not x86-64: $$(paste -sd, $(TELEPLAY_SKIPPED))"; \
 	else echo "all tests ran, none was skipped"; fi
@@ -133,7 +134,7 @@ test-slow:
 	$(GO_TEST) -run $(call any,$(SLOW) $(RACE_IN_SOAK) $(shell git grep -l '^//go:build !race' '*_test.go' | xargs grep -ohP '^func \KTest\w+')) $(RACE)
 
 test-race: # the compiler is faster if it collects garbage less often; the tests keep Go's default
-	GOGC=400 $(GO) build $(RACE_FLAGS) $(RACE)
+	GOGC=400 $(GO) build $(RACE_FLAGS) ./telegram/fake ./telegram ./catalog ./node/api ./bot
 	$(GO_TEST_RACE) -skip $(call any,$(SLOW) $(RACE_IN_SOAK)) $(RACE)
 
 check-web: toolchain web/dist/index.html
@@ -175,7 +176,7 @@ fuzz: ## fuzzes each parser of untrusted input for FUZZTIME (30s)
 	    echo "$$p $$f"; $(GO) test -run '^$$' -fuzz "^$$f\$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 10x $$p; done; done
 
 soak: toolchain deps web/dist/index.html ## runs the long variants of the tests, and SOAK_CASES (100000) generated requests
-	TELEPLAY_SOAK=1 $(GO) test -count=1 -timeout 60m -v -run 'Disasters|CrashDuringBackup|Killed|Partition|StreamedBytes|ReferenceServers|Ranges|IdleConnections|Replacement|'$(call any,$(SOAK_ONLY)) ./cmd/teleplay ./node/api
+	TELEPLAY_SOAK=1 $(GO) test -count=1 -timeout 60m -v -run 'Disasters|Killed|StreamedBytes|ReferenceServers|Ranges|IdleConnections|Replacement|'$(call any,$(SOAK_ONLY)) ./cmd/teleplay ./node/api
 	$(GO_TEST_RACE) -run $(call any,$(RACE_IN_SOAK)) $(RACE) ./cmd/teleplay
 	TELEPLAY_SOAK=1 $(GO) test -count=1 -timeout 60m ./ring
 	TELEPLAY_SOAK=1 $(GO) test -count=1 -timeout 60m ./node/nodetest

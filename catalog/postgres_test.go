@@ -42,7 +42,7 @@ func (m tests) Run() int {
 
 func TestMain(m *testing.M) {
 	if os.Getenv("TELEPLAY_SOAK") == "" {
-		_ = flag.Set("rapid.checks", "30") // to save time, each test with random steps runs 30 times instead of 100 times
+		_ = flag.Set("rapid.checks", "15") // to save time, each test with random steps runs 15 times instead of 100 times
 	}
 	goleak.VerifyTestMain(tests{m})
 }

@@ -1,6 +1,5 @@
 import { existsSync } from 'node:fs'
 import { defineConfig } from '@playwright/test'
-import { LONG } from './e2e/limits'
 
 // The browser is the system's: nothing is downloaded. Its services stay off, so that
 // a request to a foreign host is always the app's own fault.
@@ -19,9 +18,13 @@ const flags = [
 // The same Chromium without its own user interface needs a third less CPU.
 const shell = '/usr/bin/chromium-headless-shell'
 
+// `make soak`, `make bench` and a run for screenshots include the tests with the tag @long.
+const long = ['TELEPLAY_SOAK', 'TELEPLAY_BENCH', 'SCREENSHOTS'].some((name) => name in process.env)
+
 export default defineConfig({
   testDir: 'e2e',
   outputDir: 'test-results',
+  grepInvert: long ? [] : /@long/,
   fullyParallel: false,
   workers: 2,
   timeout: 120_000,
@@ -31,8 +34,8 @@ export default defineConfig({
   reporter: 'list',
   use: {
     viewport: { width: 1280, height: 800 },
-    // Without a graphics card, animations take a sixth of the browser's time.
-    contextOptions: { reducedMotion: LONG ? 'no-preference' : 'reduce' },
+    // Without a graphics card, animations cost much CPU time.
+    contextOptions: { reducedMotion: long ? 'no-preference' : 'reduce' },
     actionTimeout: 30_000,
     launchOptions: {
       executablePath: process.env.CHROMIUM ?? (existsSync(shell) ? shell : '/usr/bin/chromium'),

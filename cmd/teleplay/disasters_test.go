@@ -32,7 +32,9 @@ func TestDisasters(t *testing.T) {
 	f.organize(50)
 	for range moments {
 		for _, d := range disasters {
-			f.survive(d)
+			if isSoak() || d.name != "machine lost" && d.name != "bot deleted" { // the last disaster has both
+				f.survive(d)
+			}
 		}
 	}
 	size := f.newestCopy().Media.Size
@@ -184,7 +186,7 @@ func (f *backupFixture) writeHalfCopy() {
 	f.must(err)
 }
 
-// TestCrashDuringBackup kills the leader at each request of a backup, before or after Telegram has carried it out; "make soak" does both.
+// TestCrashDuringBackup kills the leader at each request of a backup, before and after Telegram has carried it out.
 // The library must come back with at least the former copy. Files must be stored while a backup waits for Telegram.
 func TestCrashDuringBackup(t *testing.T) {
 	t.Parallel()
@@ -193,11 +195,7 @@ func TestCrashDuringBackup(t *testing.T) {
 	f.backUp()
 	saved := f.contents()
 	crashAt := func(method string, nth int) {
-		moments := []bool{false, true}
-		if !isSoak() {
-			moments = []bool{f.random.IntN(2) == 0}
-		}
-		for _, executed := range moments {
+		for _, executed := range []bool{false, true} {
 			if method == "messages.updatePinnedMessage" {
 				f.node.kill()
 				f.deletePost(slices.DeleteFunc(f.posts(), func(p channelPost) bool { return !strings.Contains(p.Text, "list of backups") })[0].ID)

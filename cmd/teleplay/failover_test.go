@@ -23,7 +23,7 @@ func TestKilledLeaders(t *testing.T) {
 	}
 	c := newTestCluster(t, "--bots=3")
 	c.recordLeaders()
-	kills := 2
+	kills := 1
 	if isSoak() {
 		kills = 20
 	}

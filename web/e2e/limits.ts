@@ -3,9 +3,6 @@ import { expect, test } from '@playwright/test'
 /** True in `make bench`, which runs the tests with the tag @bench on an idle machine. */
 export const BENCH = process.env.TELEPLAY_BENCH !== undefined
 
-/** True in `make soak` and `make bench`, which run the long variants of the tests. */
-export const LONG = BENCH || process.env.TELEPLAY_SOAK !== undefined
-
 /**
  * Notes a measured time in ms, and checks its limit in `make bench`. `make test` runs several
  * programs at once, so a time says nothing there.

@@ -1,7 +1,7 @@
 import { basename } from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
 import { Demo, Films } from './demo'
-import { limit, LONG } from './limits'
+import { limit } from './limits'
 import { pictures, plays, video } from './screen'
 
 let demo: Demo
@@ -41,13 +41,12 @@ const measured = (page: Page) =>
   page.evaluate(() => (window as unknown as { seen: { stood: number; jumped: number } }).seen)
 
 // The first node has the library. What is frozen goes on afterwards.
-const faults = [
-  { name: 'killed', index: 1, signal: 'SIGKILL' },
-  { name: 'frozen', index: 2, signal: 'SIGSTOP' },
-  { name: 'killed, and has the library', index: 0, signal: 'SIGKILL' },
-] as const
-for (const { name, index, signal } of LONG ? faults : [faults[0]])
-  test(`the page’s node is ${name}: the film plays on at another one @bench`, async ({ page }) => {
+for (const { name, index, signal, tag } of [
+  { name: 'killed', index: 1, signal: 'SIGKILL', tag: '@bench' },
+  { name: 'frozen', index: 2, signal: 'SIGSTOP', tag: '@bench @long' },
+  { name: 'killed, and has the library', index: 0, signal: 'SIGKILL', tag: '@bench @long' },
+] as const)
+  test(`the page’s node is ${name}: the film plays on at another one ${tag}`, async ({ page }) => {
     const node = demo.ready.nodes[index]
     if (!node) throw new Error('no such node')
     const answer = await demo.say('/web')

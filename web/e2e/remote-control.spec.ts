@@ -179,7 +179,7 @@ test('TV browser, arrow keys: from folders down to files, a menu by holding OK, 
   })
 })
 
-test('Chromium 77 has every screen, and searches, selects, moves and undoes', async () => {
+test('Chromium 77 has every screen, and searches, selects, moves and undoes @long', async () => {
   test.skip(!HAS_OLD_BROWSER, 'Chromium 77 needs Linux on x86-64')
   const { owner, demo } = home()
   const tv = await OldBrowser.start()

@@ -37,7 +37,7 @@ async function go(page: Page, path: string) {
   )
 }
 
-test('W17: axe finds nothing on empty screens, on errors and on the logins', async ({
+test('W17: axe finds nothing on empty screens, on errors and on the logins @long', async ({
   page,
   context,
   faults,

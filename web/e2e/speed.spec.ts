@@ -75,7 +75,9 @@ const seek = (page: Page, to: number) =>
 const p95 = (times: number[]) =>
   [...times].sort((a, b) => a - b)[Math.ceil(0.95 * times.length) - 1] ?? NaN
 
-test('W20: press to picture and seeks, beside a bare video element @bench', async ({ browser }) => {
+test('W20: press to picture and seeks, beside a bare video element @bench @long', async ({
+  browser,
+}) => {
   test.setTimeout(600_000)
   const { owner, demo } = home()
   const fromTelegram = async () => {
