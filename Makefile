@@ -18,6 +18,7 @@ DEBIAN := chromium chromium-headless-shell ffmpeg python3-venv nginx apache2-bin
 # detector, and this list also has some tests of cmd/teleplay.
 # SOAK_ONLY lists long tests of cmd/teleplay whose faults shorter or simulated tests cause too.
 # The race detector does not check the packages in COMPUTES, because it would spend most of its time on their computations.
+# None of them may use sync.Map: the linker would take their unchecked copy of it, and the detector would report false races.
 RACE := ./telegram ./catalog/... ./node ./node/api ./node/nodetest ./node/peer ./ring/... ./bot ./cache
 SLOW := TestSQLite TestPostgres TestPermissions TestAllNodesRespondAlike TestHeaders TestParseRandomRanges \
 	TestForeignObjectsNeedSameQueries TestAFilmIsFetchedOnce TestANodeJoinsUnderLoad TestARollingRestart TestScenarios TestGrowth \
@@ -30,8 +31,7 @@ RACE_IN_SOAK := TestOneMessageBlocksNoOtherDeletion TestPolicyFetchesNoMoreThanO
 	TestRepeatedLoginFailure TestRenewedReferenceExpires TestDemoKeepsItsData TestNodesJoinBySecret TestLeaderStops TestSetupInTerminal \
 	TestKilledNodeLosesNothing TestStreamedBytes
 SOAK_ONLY := TestOwnerLost TestClusterFaults TestNetworkPartition TestRollingRestart TestMemoryLimitWith200Viewers TestCrashDuringBackup
-COMPUTES := modernc.org/sqlite/lib modernc.org/libc/... modernc.org/memory go.yaml.in/... github.com/getkin/kin-openapi/... \
-	github.com/gotd/td/bin github.com/gotd/td/crypto \
+COMPUTES := modernc.org/sqlite/lib modernc.org/libc/... modernc.org/memory github.com/gotd/td/bin github.com/gotd/td/crypto \
 	github.com/gotd/td/proto/... github.com/gotd/ige github.com/go-faster/xor math/big crypto/internal/fips140/... \
 	github.com/teleplay/teleplay/telegram/ige
 # Telegram's generated types in the package tg compile faster without optimisation.
@@ -103,6 +103,9 @@ image-test: toolchain ## builds the container image with buildah and runs it; ne
 	@deploy/check-image.sh
 
 test: export TELEPLAY_SKIPPED := $(CURDIR)/bin/skipped.txt
+# The tests write several GB of temporary files, which is faster in memory. The package tg compiles faster without inlining.
+test: export TMPDIR := $(or $(shell findmnt -nbo AVAIL,OPTIONS /dev/shm 2>/dev/null | awk '$$1 > 12e9 && !/noexec/ {print "/dev/shm"; exit}'),$(TMPDIR),/tmp)
+test: export GOFLAGS := $(shell $(GO) env GOFLAGS 2>/dev/null) -gcflags=github.com/gotd/td/tg=-l
 test: toolchain programs ## runs all tests that a change must pass
 	@mkdir -p bin && rm -f $(TELEPLAY_SKIPPED)
 	@$(MAKE) -j3 -O lint-go check-web venvs

@@ -81,7 +81,7 @@ const explore = (page: Page) =>
 
 const WELL = { unreached: [], deadEnds: [] }
 
-test('TV browser, arrow keys: each screen has a first focus, and arrows reach all and lead back', async ({
+test('TV browser, arrow keys: each screen has a first focus, and arrows reach all and lead back @long', async ({
   page,
   faults,
 }) => {
