@@ -25,6 +25,8 @@ export default defineConfig({
     modulePreload: { polyfill: false },
   },
   test: {
+    // The first test of a file loads the app, while a compiler may use the machine too.
+    testTimeout: 30_000,
     restoreMocks: true,
     pool: 'threads',
     maxWorkers: 2,
