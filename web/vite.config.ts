@@ -25,7 +25,7 @@ export default defineConfig({
     modulePreload: { polyfill: false },
   },
   test: {
-    // The first test of a file loads the app, while a compiler may use the machine too.
+    // A test has several steps, each with a limit of its own, and a compiler may use the machine too.
     testTimeout: 30_000,
     restoreMocks: true,
     pool: 'threads',

@@ -146,10 +146,6 @@ func (c *chaosTest) injectFault(number int, random *rand.Rand) {
 
 // seekUntilOver reads random ranges of films at random nodes until c.over is set.
 func (c *chaosTest) seekUntilOver(random *rand.Rand) {
-	pause := 100 * time.Millisecond
-	if isSoak() {
-		pause = 20 * time.Millisecond
-	}
 	for !c.over.Load() {
 		i, film, from := random.IntN(3), random.IntN(len(c.tickets)), random.Int64N(chaosFilmSize-1)
 		end := min(chaosFilmSize, from+1+random.Int64N(2<<20))
@@ -165,7 +161,7 @@ func (c *chaosTest) seekUntilOver(random *rand.Rand) {
 		default:
 			c.retried.Add(1)
 		}
-		time.Sleep(pause)
+		time.Sleep(20 * time.Millisecond)
 	}
 }
 

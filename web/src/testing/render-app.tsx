@@ -5,6 +5,11 @@ import userEvent from '@testing-library/user-event'
 import { leadToLogin } from '@/app/lead-to-login'
 import { makeQueryClient } from '@/app/query-client'
 import { makeRouter } from '@/app/router'
+// The app loads these screens on demand. On a busy machine that would take longer than a test waits.
+import '@/app/screens/library-screens'
+import '@/app/screens/login-screen'
+import '@/app/screens/watch-screen'
+import '@/features/auth/components/link-page'
 
 /** The whole app at an address, without the pauses between tries. */
 export function renderApp(address: string) {
