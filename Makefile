@@ -12,7 +12,7 @@ DEBIAN := chromium chromium-headless-shell ffmpeg python3-venv nginx apache2-bin
 	curl wget aria2 rclone mpv vlc-bin vlc-plugin-base gstreamer1.0-tools gstreamer1.0-plugins-good httpdirfs caddy \
 	$(OLD_BROWSER) $(ANDROID)
 
-# RACE lists the packages whose tests run with the race detector; the others start no goroutines, or real processes.
+# RACE lists the packages whose tests run with the race detector; the others either start no goroutines or test real processes.
 # Three kinds of tests in RACE run without it: those in files that begin with "//go:build !race", those in SLOW, which would take
 # minutes with it, and those in RACE_IN_SOAK, which take several times as long. "make soak" runs RACE_IN_SOAK with the race
 # detector, and this list also has some tests of cmd/teleplay.
@@ -103,7 +103,7 @@ image-test: toolchain ## builds the container image with buildah and runs it; ne
 	@deploy/check-image.sh
 
 test: export TELEPLAY_SKIPPED := $(CURDIR)/bin/skipped.txt
-# The tests write several GB of temporary files, which is faster in memory. The package tg compiles faster without inlining.
+# The tests write many large temporary files, which is faster in memory. The package tg compiles faster without inlining.
 test: export TMPDIR := $(or $(shell findmnt -nbo AVAIL,OPTIONS /dev/shm 2>/dev/null | awk '$$1 > 12e9 && !/noexec/ {print "/dev/shm"; exit}'),$(TMPDIR),/tmp)
 test: export GOFLAGS := $(shell $(GO) env GOFLAGS 2>/dev/null) -gcflags=github.com/gotd/td/tg=-l
 test: toolchain programs ## runs all tests that a change must pass

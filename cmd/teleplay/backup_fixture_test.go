@@ -69,13 +69,15 @@ func (f *backupFixture) machine() []string {
 
 func (f *backupFixture) serve() {
 	f.t.Helper()
-	// The node gets its auth keys from the test, because creating them takes most of the test's
-	// time. It creates those of a new bot itself.
-	working := f.tg.fakeReady
-	if f.botToken != working.Bots[0].Token {
-		working.Bots = working.Bots[1:]
+	// Key exchanges would take most of the test's time, so the node gets its auth keys from the test.
+	// It creates those of a new bot itself, and in "make soak" all of them.
+	if !isSoak() {
+		working := f.tg.fakeReady
+		if f.botToken != working.Bots[0].Token {
+			working.Bots = working.Bots[1:]
+		}
+		f.must(storeAuthKeys(f.t.Context(), f.tg.control, working, f.data, testSecret))
 	}
-	f.must(storeAuthKeys(f.t.Context(), f.tg.control, working, f.data, testSecret))
 	f.node = startProcess(f.t, f.machine(), "serve", "--no-limits")
 	waitNode(f.t, f.node, f.port)
 }

@@ -32,7 +32,7 @@ func TestDisasters(t *testing.T) {
 	f.organize(50)
 	for range moments {
 		for _, d := range disasters {
-			if isSoak() || d.name != "machine lost" && d.name != "bot deleted" { // the last disaster has both
+			if isSoak() || d.name != "machine lost" && d.name != "bot deleted" { // the short variant has these two only together, in the last disaster
 				f.survive(d)
 			}
 		}
