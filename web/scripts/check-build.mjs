@@ -18,6 +18,9 @@ async function checkScripts() {
   const off = (...names) => Object.fromEntries(names.map((name) => [`es-x/no-${name}`, 'off']))
   const eslint = new ESLint({
     cwd,
+    cache: true,
+    cacheStrategy: 'content',
+    cacheLocation: join(import.meta.dirname, '../node_modules/.cache/eslint-build'),
     overrideConfigFile: true,
     overrideConfig: {
       plugins: { compat, 'es-x': es },
