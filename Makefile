@@ -165,7 +165,7 @@ android-preview: ## shows the Android app's screens in a window, for a running "
 	@java -cp "android/desktop/target/classes:$$(cat android/desktop/target/classpath)" app.teleplay.desktop.MainKt $(DEVICE)
 
 honesty: toolchain deps ## other projects' Telegram clients against the fake Telegram; a missing client is a failure
-	TELEPLAY_HONESTY=1 $(GO) test -vet=off -count=1 -v -run '^TestHonesty$$' ./telegram/fake | awk '{print} /^--- PASS: TestHonesty /{ok=1} END{exit !ok}'
+	TELEPLAY_HONESTY=1 $(GO) test -vet=off -count=1 -v -parallel 5 -run '^TestHonesty$$' ./telegram/fake | awk '{print} /^--- PASS: TestHonesty /{ok=1} END{exit !ok}'
 
 contract: toolchain deps ## 3,000 generated requests against the API, checked by openapi.json
 	TELEPLAY_CASES=3000 $(GO) test -vet=off -count=1 -v -run '^TestSchemathesis$$' ./node/api | awk '{print} /^--- PASS: TestSchemathesis /{ok=1} END{exit !ok}'

@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -39,8 +40,10 @@ func TestHonesty(t *testing.T) {
 	if os.Getenv("TELEPLAY_HONESTY") == "" {
 		t.Skip("TestHonesty runs only in make honesty")
 	}
+	var port443 sync.Mutex // only one run of TDLib can use this port at a time
 	for _, j := range judges {
 		t.Run(j.name, func(t *testing.T) {
+			t.Parallel()
 			python, err := filepath.Abs(filepath.Join("../../.venv", j.venv, "bin/python"))
 			if err != nil {
 				t.Fatal(err)
@@ -49,6 +52,8 @@ func TestHonesty(t *testing.T) {
 				t.Fatalf("the Python of this Telegram client is not installed (%v): run make deps", err)
 			}
 			if j.venv == "tdlib" {
+				port443.Lock()
+				t.Cleanup(port443.Unlock)
 				dialable(t)
 			}
 			s, _ := serve(t, fake.Options{DCs: j.dcs})
