@@ -24,8 +24,8 @@ func (d *DB) Reader() *sql.DB { return d.reader }
 // BreakPrepared replaces the prepared queries of the catalog, so that every call that uses one of
 // them fails.
 func (d *DB) BreakPrepared(ctx context.Context) (err error) {
-	for query := range d.prepared {
-		if d.prepared[query], err = d.writer.PrepareContext(ctx, query); err != nil { // a statement of the pool for writing cannot run in a transaction of the pool for reading
+	for query := range d.preparedReads {
+		if d.preparedReads[query], err = d.writer.PrepareContext(ctx, query); err != nil { // a statement of the pool for writing cannot run in a transaction of the pool for reading
 			return err
 		}
 	}

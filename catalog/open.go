@@ -87,7 +87,8 @@ type DB struct {
 	lease           *lease.Lease
 	writer          *sql.DB // pool with the only connection for writing, so that writers wait for each other in Go and not in the database
 	reader          *sql.DB
-	prepared        map[string]*sql.Stmt // for each of the streamQueries its prepared form, which is nil if the driver prepares queries by itself
+	preparedReads   preparedQueries
+	preparedWrites  preparedQueries
 
 	mu         sync.Mutex
 	changed    chan struct{}        // this channel is closed and replaced after each commit of a write transaction; guarded by mu
@@ -161,18 +162,14 @@ func (d *DB) open(ctx context.Context, o Options) (err error) {
 	if err := d.reader.PingContext(ctx); err != nil {
 		return err
 	}
-	d.prepared = map[string]*sql.Stmt{}
-	for _, query := range streamQueries {
-		if d.prepared[query], err = d.dialect.prepare(ctx, d.reader, query); err != nil {
-			return err
-		}
+	if d.preparedReads, err = d.prepare(ctx, d.reader, streamQueries); err != nil {
+		return err
+	}
+	if d.preparedWrites, err = d.prepare(ctx, d.writer, uploadQueries); err != nil {
+		return err
 	}
 	return d.refreshKeys(ctx)
 }
-
-// streamQueries are the queries that may run for each request for a part of a film. SQLite prepares
-// them when the catalog is opened, so that it does not parse them each time.
-var streamQueries = []string{selectUserFile, selectLinkByHash, selectLinkedFile, selectSessionByID}
 
 // Name returns what messages to people call the database. The name contains no password.
 func (d *DB) Name() string { return d.dialect.name() }

@@ -146,8 +146,13 @@ func begin(wait, ctx context.Context, pool *sql.DB) (*sql.Conn, *sql.Tx, error) 
 
 // exec runs an SQL statement and returns the number of rows that it has inserted, changed or
 // deleted.
-func (t *tx) exec(query string, args ...any) (int64, error) {
-	r, err := t.ExecContext(t.ctx, query, validTexts(args)...)
+func (t *tx) exec(query string, args ...any) (_ int64, err error) {
+	var r sql.Result
+	if prepared := t.prepared(query); prepared != nil {
+		r, err = prepared.ExecContext(t.ctx, validTexts(args)...)
+	} else {
+		r, err = t.ExecContext(t.ctx, query, validTexts(args)...)
+	}
 	if err != nil {
 		return 0, err
 	}
@@ -155,8 +160,8 @@ func (t *tx) exec(query string, args ...any) (int64, error) {
 }
 
 func (t *tx) row(query string, args ...any) *sql.Row {
-	if prepared := t.db.prepared[query]; prepared != nil && !t.writes {
-		return t.StmtContext(t.ctx, prepared).QueryRowContext(t.ctx, validTexts(args)...)
+	if prepared := t.prepared(query); prepared != nil {
+		return prepared.QueryRowContext(t.ctx, validTexts(args)...)
 	}
 	return t.QueryRowContext(t.ctx, query, validTexts(args)...)
 }
