@@ -89,3 +89,11 @@ test('W3, 2,000 small files: the end is one key away, and a change reads only th
   await expect(focused).toBeFocused()
   await expect(focused).toBeInViewport()
 })
+
+test('W3: a tall screen loads all its cards, also if they are on three pages', async ({ page }) => {
+  await page.setViewportSize({ width: 1920, height: 2160 })
+  await home().owner.open(page, '/library?sort=name&view=grid&density=small')
+  await card(page, 'Note 110').evaluate((title) => title.scrollIntoView())
+  for (const name of ['Note 201', 'Note 100', 'Note 150'])
+    await expect(card(page, name)).toBeAttached()
+})

@@ -68,7 +68,7 @@ function Mosaic({ folder, small }: { folder: Folder; small: boolean }) {
     return <Poster src={null} placeholder={null} seed={folder.id} icon={icon} sizes="320px" />
   }
   return (
-    <div className={styles.mosaic}>
+    <div className={styles.mosaic} data-count={shown.length}>
       {shown.map((file) => (
         <FilePoster key={file.id} file={file} small={small || shown.length > 2} />
       ))}

@@ -4,6 +4,7 @@ import {
   useCallback,
   useEffect,
   useLayoutEffect,
+  useMemo,
   useRef,
 } from 'react'
 import type { Preferences } from '@/lib/preferences'
@@ -24,7 +25,7 @@ interface CardListProps {
   look: Pick<Preferences, 'view' | 'density'>
   words?: string[]
   selection: Selection
-  /** Says which places are needed: the first and the last drawn card, and the active one. */
+  /** Says which places are needed: those of the drawn cards and of the active one. */
   onWanted: (places: number[]) => void
   /** Returns the place of the first card whose folded title starts like this. */
   find: (start: string) => Promise<number | undefined>
@@ -44,7 +45,13 @@ export function CardList({ entries, look, words, selection, onWanted, find }: Ca
   const marquee = useMarquee(list, layout, count, selection)
   const typeAhead = useTypeAhead(find, active.focus)
   const last = Math.min(end, count) - 1
-  useEffect(() => onWanted([first, last, active.index]), [onWanted, first, last, active.index])
+  const places = useMemo(() => {
+    const drawn = Array.from({ length: Math.max(0, last + 1 - first) }, (_, i) => first + i)
+    if (active.index < first) drawn.unshift(active.index)
+    else if (active.index > last) drawn.push(active.index)
+    return drawn
+  }, [first, last, active.index])
+  useEffect(() => onWanted(places), [onWanted, places])
 
   // Cards are drawn again only when their own properties change, so this function stays the same.
   const latest = useRef({ selection, from: active.index })
@@ -73,9 +80,6 @@ export function CardList({ entries, look, words, selection, onWanted, find }: Ca
     active.focus(next)
   }
 
-  const places = Array.from({ length: Math.max(0, last + 1 - first) }, (_, i) => first + i)
-  if (active.index < first) places.unshift(active.index)
-  else if (active.index > last) places.push(active.index)
   const size = {
     height: Math.ceil(count / layout.columns) * layout.stepY,
     '--card-width': `${layout.width}px`,
