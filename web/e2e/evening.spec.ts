@@ -90,9 +90,12 @@ test('an evening: log in by code, send two films, watch and share them', async (
   await test.step('the bot shares a film: its link plays without a login', async () => {
     if (!saved) throw new Error('no film')
     await demo.press(saved, 'Share')
-    const { text } = await demo.again(saved)
+    // The bot answers the press first, and then edits the message.
+    const message = saved
+    const link = async () => /http\S+$/.exec((await demo.again(message)).text)?.[0] ?? ''
+    await expect.poll(link).not.toBe('')
     const guest = await browser.newPage()
-    await guest.goto(/http\S+$/.exec(text)?.[0] ?? '')
+    await guest.goto(await link())
     await guest.locator('video').click()
     await plays(guest)
 
