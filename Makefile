@@ -35,7 +35,7 @@ COMPUTES := modernc.org/sqlite/lib modernc.org/libc/... modernc.org/memory githu
 	github.com/gotd/td/proto/... github.com/gotd/ige github.com/go-faster/xor math/big crypto/internal/fips140/... \
 	github.com/teleplay/teleplay/telegram/ige
 # Telegram's generated types in the package tg compile faster without optimisation.
-RACE_FLAGS := -race $(COMPUTES:%=-gcflags=%=-race=false) -gcflags='github.com/gotd/td/tg=-race=false -N -l -dwarf=false'
+RACE_FLAGS := -race $(COMPUTES:%=-gcflags='%=-race=false -dwarf=false') -gcflags='github.com/gotd/td/tg=-race=false -N -l -dwarf=false'
 GO_TEST := $(GO) test -vet=off -timeout 20m -shuffle=on
 # -cpu 1, because the race detector of Go 1.26 sometimes crashes if two timers of a testing/synctest clock run on two CPUs.
 # With GORACE, the race detector reuses its memory for large buffers instead of asking the kernel for new pages. That almost halves
@@ -103,9 +103,10 @@ image-test: toolchain ## builds the container image with buildah and runs it; ne
 	@deploy/check-image.sh
 
 test: export TELEPLAY_SKIPPED := $(CURDIR)/bin/skipped.txt
-# The tests write many large temporary files, which is faster in memory. The package tg compiles faster without inlining.
+# The tests write many large temporary files, which is faster in memory. Go compiles faster without
+# information for debuggers, and the package tg without inlining.
 test: export TMPDIR := $(or $(shell findmnt -nbo AVAIL,OPTIONS /dev/shm 2>/dev/null | awk '$$1 > 12e9 && !/noexec/ {print "/dev/shm"; exit}'),$(TMPDIR),/tmp)
-test: export GOFLAGS := $(shell $(GO) env GOFLAGS 2>/dev/null) -gcflags=github.com/gotd/td/tg=-l
+test: export GOFLAGS := $(shell $(GO) env GOFLAGS 2>/dev/null) -gcflags=all=-dwarf=false '-gcflags=github.com/gotd/td/tg=-l -dwarf=false'
 test: toolchain programs ## runs all tests that a change must pass
 	@mkdir -p bin && rm -f $(TELEPLAY_SKIPPED)
 	@$(MAKE) -j3 -O lint-go check-web venvs
