@@ -32,6 +32,15 @@ func (d *DB) BreakPrepared(ctx context.Context) (err error) {
 	return nil
 }
 
+// UploadQueries are the queries that SQLite prepares for storing a file.
+var UploadQueries = uploadQueries
+
+// BreakPreparedWrite does what BreakPrepared does, for one query of write transactions.
+func (d *DB) BreakPreparedWrite(ctx context.Context, query string) (err error) {
+	d.preparedWrites[query], err = d.reader.PrepareContext(ctx, query)
+	return err
+}
+
 // ParseFile reads a file like DB.File, but the database parses and plans the query at each call.
 func ParseFile(ctx context.Context, d *DB, user, id int32) (f teleplay.File, err error) {
 	args := []any{user, id}

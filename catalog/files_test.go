@@ -120,6 +120,18 @@ func TestStreamQueriesArePrepared(t *testing.T) {
 	}
 }
 
+// TestUploadQueriesArePrepared breaks each prepared query of an upload, which must then fail.
+func TestUploadQueriesArePrepared(t *testing.T) {
+	for _, query := range catalog.UploadQueries {
+		tc := newTestCatalog(t, sqlite(t))
+		tc.file(t, tc.a, "x", 0)
+		ok(t, tc.BreakPreparedWrite(t.Context(), query))
+		if _, err := tc.AddFile(t.Context(), tc.upload(tc.a, "y")); err == nil {
+			t.Errorf("an upload does not use the prepared form of this query: %s", query)
+		}
+	}
+}
+
 // BenchmarkFile compares how long DB.File takes with how long it takes if the database parses and
 // plans the query at each call.
 func BenchmarkFile(b *testing.B) {

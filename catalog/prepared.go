@@ -9,7 +9,7 @@ import (
 var (
 	// streamQueries may run for each request for a part of a film.
 	streamQueries = []string{selectUserFile, selectLinkByHash, selectLinkedFile, selectSessionByID}
-	// uploadQueries run for each new file, and take longer to parse than to run.
+	// uploadQueries are the longest queries that run for each new file.
 	uploadQueries = []string{insertFileRow, selectUserFile}
 )
 
