@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -63,11 +64,15 @@ func (c *clusterConfig) sharedFilm(r *nodeRun, ctx context.Context) error {
 // seeksOnSecondNode compares seeks on the node that has a film in its cache with seeks on a node
 // that must read the film from the first one.
 func (c *clusterConfig) seeksOnSecondNode(r *nodeRun, ctx context.Context) error {
-	const (
-		bytesPerSeek = 64 << 10
-		step         = 32 // number of chunks that the first node caches before a viewer seeks in them; they all fit into its cache
-	)
+	// The first node must have the whole film in memory. Otherwise some seeks would wait for Telegram.
+	defer func(settings []string) { r.nodeSettings = settings }(r.nodeSettings)
+	r.nodeSettings = slices.Concat(r.nodeSettings, []string{"CACHE_MEMORY=1GiB"}, c.extraSettings)
 	return c.withNodes(ctx, r, 1, 1, func(nodes []*nodeProcess) error {
+		// A new node makes an auth key for each of its bots. That keeps a core busy for seconds, and
+		// happens only once in the life of a node.
+		if err := waitUntil(ctx, "the bots of the nodes did not log in in time", func() bool { return c.botsAreReady(ctx) }); err != nil {
+			return err
+		}
 		f, err := r.uploadNewFile(ctx, largeFileSize)
 		if err != nil {
 			return err
@@ -75,41 +80,21 @@ func (c *clusterConfig) seeksOnSecondNode(r *nodeRun, ctx context.Context) error
 		if f, err = r.withTicket(ctx, f); err != nil {
 			return err
 		}
-		var conns [2]*viewerConn
-		for i, node := range nodes {
-			if conns[i], err = node.openViewer(ctx, 0, f, 0, 1); err != nil {
-				return err
-			}
-			defer conns[i].Close()
-			if err := conns[i].readAndCompare(1); err != nil {
-				return err
-			}
+		chunks := r.fullOrQuick(512, 2)
+		cached := int64(1+chunks) * teleplay.ChunkSize
+		if _, err := r.readRange(ctx, 1, f, 0, cached, cached); err != nil {
+			return err
 		}
 		var first [2]sample
-		random := rand.New(rand.NewPCG(uint64(r.seed), 0))
-		for i := range r.fullOrQuick(16, 1) {
-			start := int64(i+1) * step * teleplay.ChunkSize
-			if _, err := r.readRange(ctx, 1, f, start, start+step*teleplay.ChunkSize, step*teleplay.ChunkSize); err != nil {
-				return err
-			}
-			for j, chunk := range random.Perm(step)[:r.fullOrQuick(step, 2)] {
-				offset := start + int64(chunk)*teleplay.ChunkSize + random.Int64N(teleplay.ChunkSize-bytesPerSeek)
-				for k := range conns {
-					node := (j + k) % 2
-					// Wait 5 to 10 ms, so that both nodes can finish their work for the previous
-					// read.
-					if err := sleep(ctx, 5*time.Millisecond+rand.N(5*time.Millisecond)); err != nil {
-						return err
-					}
-					if err := conns[node].seek(offset, offset+bytesPerSeek); err != nil {
-						return err
-					}
-					first[node] = append(first[node], ms(conns[node].firstByteAfter))
-					if err := conns[node].readAndCompare(bytesPerSeek); err != nil {
-						return err
-					}
-				}
-			}
+		fetched, err := r.fetchedDuring(ctx, func() (err error) {
+			first, err = seekInTurn(ctx, nodes, f, chunks, rand.New(rand.NewPCG(uint64(r.seed), 0)))
+			return err
+		})
+		if err != nil {
+			return err
+		}
+		if fetched > 0 {
+			return fmt.Errorf("the nodes fetched %d bytes from Telegram during seeks in a cached film", fetched)
 		}
 		const notes = "time from the request to the first byte, over an open connection; one seek to a random offset in each chunk, on both nodes in turn"
 		r.addMeasurement("first byte of a seek", "on the node that has the film", notes, "ms", first[0])
@@ -117,6 +102,40 @@ func (c *clusterConfig) seeksOnSecondNode(r *nodeRun, ctx context.Context) error
 		r.checkLimit("cluster_second_node", first[1].median()-first[0].median())
 		return nil
 	})
+}
+
+// seekInTurn seeks into the chunks 1 to chunks of a file, once on each of two nodes. It returns the
+// times to the first byte for each node, in milliseconds.
+func seekInTurn(ctx context.Context, nodes []*nodeProcess, f *libraryFile, chunks int, random *rand.Rand) (first [2]sample, err error) {
+	const bytesPerSeek = 64 << 10
+	var conns [2]*viewerConn
+	for i, node := range nodes {
+		if conns[i], err = node.openViewer(ctx, 0, f, 0, 1); err != nil {
+			return first, err
+		}
+		defer conns[i].Close()
+		if err := conns[i].readAndCompare(1); err != nil {
+			return first, err
+		}
+	}
+	for i, chunk := range random.Perm(chunks) {
+		offset := int64(1+chunk)*teleplay.ChunkSize + random.Int64N(teleplay.ChunkSize-bytesPerSeek)
+		for k := range conns {
+			node := (i + k) % 2
+			// Wait 5 to 10 ms, so that both nodes can finish their work for the previous read.
+			if err := sleep(ctx, 5*time.Millisecond+rand.N(5*time.Millisecond)); err != nil {
+				return first, err
+			}
+			if err := conns[node].seek(offset, offset+bytesPerSeek); err != nil {
+				return first, err
+			}
+			first[node] = append(first[node], ms(conns[node].firstByteAfter))
+			if err := conns[node].readAndCompare(bytesPerSeek); err != nil {
+				return first, err
+			}
+		}
+	}
+	return first, nil
 }
 
 // combinedCache measures what share of the bytes of the same film views comes from the nodes'

@@ -107,24 +107,50 @@ func (c *clusterConfig) newNode(first *nodeProcess, number int) (*nodeProcess, e
 	return node, nil
 }
 
+// clusterStatus is the part of the response to GET /status that the benchmark reads.
+type clusterStatus struct {
+	Cluster struct {
+		Here  int  `json:"here"`
+		Agree bool `json:"agree"`
+	} `json:"cluster"`
+	Nodes []struct {
+		Share float64 `json:"share"`
+		Bots  []struct {
+			State string `json:"state"`
+		} `json:"bots"`
+	} `json:"nodes"`
+}
+
+func (c *clusterConfig) status(ctx context.Context) (s clusterStatus, err error) {
+	err = callJSON(ctx, http.MethodGet, "http://"+c.statusAddress+"/status", "", nil, &s)
+	return s, err
+}
+
 // hasFormed reports whether the cluster has the expected number of nodes, its nodes agree on their
 // tasks, and the expected number of them (owners) stores chunks for the cluster.
 func (c *clusterConfig) hasFormed(ctx context.Context, nodes, owners int) bool {
-	var out struct {
-		Cluster struct {
-			Here  int  `json:"here"`
-			Agree bool `json:"agree"`
-		} `json:"cluster"`
-		Nodes []struct {
-			Share float64 `json:"share"`
-		} `json:"nodes"`
-	}
-	err := callJSON(ctx, http.MethodGet, "http://"+c.statusAddress+"/status", "", nil, &out)
+	s, err := c.status(ctx)
 	count := 0
-	for _, n := range out.Nodes {
+	for _, n := range s.Nodes {
 		if n.Share > 0 {
 			count++
 		}
 	}
-	return err == nil && out.Cluster.Agree && out.Cluster.Here == nodes && count == owners
+	return err == nil && s.Cluster.Agree && s.Cluster.Here == nodes && count == owners
+}
+
+// botsAreReady reports whether each node has bots, and all of them have logged in.
+func (c *clusterConfig) botsAreReady(ctx context.Context) bool {
+	s, err := c.status(ctx)
+	for _, n := range s.Nodes {
+		if len(n.Bots) == 0 {
+			return false
+		}
+		for _, bot := range n.Bots {
+			if bot.State != "ready" {
+				return false
+			}
+		}
+	}
+	return err == nil
 }
