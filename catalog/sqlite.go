@@ -112,7 +112,9 @@ func (s sqlite) open(write bool) (*sql.DB, error) {
 		"busy_timeout(5000)",    // ms to wait while another program, such as the sqlite3 shell, locks the database file
 		"journal_mode(WAL)",     // with a write-ahead log, readers of the SQLite database never wait for the writer
 		"wal_autocheckpoint(0)", // SQLite does not copy the log into the database file after a commit, because afterWrite does it
-		"journal_size_limit(0)", // SQLite truncates the log when it begins the log again, so the size of the log file shows how much the log contains
+		// When SQLite begins the log again, it cuts the file to just below logLimit. So the file
+		// reaches logLimit only when the log does. Overwriting a file is faster than extending it.
+		fmt.Sprintf("journal_size_limit(%d)", logLimit-1),
 		// With synchronous(FULL), SQLite writes its log to the disk at each commit. With NORMAL, a
 		// power cut could lose a file after the bot has confirmed that it is saved.
 		"synchronous(FULL)",
