@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test'
-import { card, choose, household, press, test, titles } from './app'
+import { card, choose, household, press, test, tile, titles } from './app'
 import { note, notes } from './household'
 import { BENCH, limit } from './limits'
 
@@ -33,7 +33,7 @@ const scrollThrough = (page: Page, ms: number) =>
       // A person reads for two thirds of the time, and then drags the scroll bar to the end.
       const reading = Math.min(part, 2 / 3) * ms * 3
       scrollTo(0, Math.max(reading, (part * 3 - 2) * document.body.scrollHeight))
-      seen.cards = Math.max(seen.cards, document.querySelectorAll('[data-card]').length)
+      seen.cards = Math.max(seen.cards, document.querySelectorAll('li[data-index]').length)
     }
     await new Promise(requestAnimationFrame)
     tasks.disconnect()
@@ -88,6 +88,33 @@ test('W3, 2,000 small files: the end is one key away, and a change reads only th
   await page.goBack()
   await expect(focused).toBeFocused()
   await expect(focused).toBeInViewport()
+})
+
+test('W3: a new card does not make the browser compute the styles of the others', async ({
+  page,
+}) => {
+  await home().owner.open(page, '/library?sort=name&view=grid&density=small')
+  await expect(card(page, 'Note 80')).toBeAttached()
+  // The rules of the player count, too. The app loads them a little later.
+  await page.waitForFunction(() =>
+    [...document.styleSheets].some((sheet) => sheet.href?.includes('watch-screen')),
+  )
+  await page.evaluate(() => document.body.offsetHeight)
+  const browser = page.context().browser()
+  await browser?.startTracing(page, { categories: ['devtools.timeline'] })
+  const added = await tile(page, 'Note 40').evaluate((card) => {
+    const copy = card.cloneNode(true) as HTMLElement
+    card.after(copy)
+    return copy.offsetHeight > 0 ? 1 + copy.querySelectorAll('*').length : 0
+  })
+  const trace = JSON.parse(String(await browser?.stopTracing())) as {
+    traceEvents: { name: string; args: { elementCount?: number } }[]
+  }
+  const styled = trace.traceEvents
+    .filter((event) => event.name === 'UpdateLayoutTree')
+    .map((event) => event.args.elementCount ?? 0)
+  expect(Math.max(...styled)).toBeGreaterThanOrEqual(added)
+  expect(Math.max(...styled)).toBeLessThan(2 * added)
 })
 
 test('W3: a tall screen loads all its cards, also if they are on three pages', async ({ page }) => {

@@ -179,6 +179,11 @@ test('the controls hide while a film plays, and OK then pauses it', async () => 
   await expect(page.getByRole('main')).toHaveAttribute('data-bare', 'false')
 })
 
+test('the whole page is dark around a film, also in the light theme', async () => {
+  await openPaused(film, '?t=0')
+  await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark')
+})
+
 test('a remote control starts a resumed film over', async () => {
   await openPaused(film, '?t=20')
   await press('ArrowUp', 'Start over')

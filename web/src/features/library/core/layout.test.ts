@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { choices } from '@/lib/preferences'
-import { cardsIn, layoutOf, nextCard, rangeOf } from './layout'
+import { cardsIn, cardsToDraw, layoutOf, nextCard, rangeOf } from './layout'
 
 // 0 1 2
 // 3 4 5
@@ -52,4 +52,16 @@ test('a rectangle selects what it touches, and nothing in a gap', () => {
   const layout = { columns: 3, width: 90, height: 40, stepX: 100, stepY: 50 }
   expect(cardsIn(layout, 8, { left: 95, right: 210, top: -30, bottom: 60 })).toEqual([1, 2, 4, 5])
   expect(cardsIn(layout, 8, { left: 92, right: 98, top: 0, bottom: 500 })).toEqual([])
+})
+
+test('a window full of new cards is drawn from its middle, a few cards in each frame', () => {
+  const loaded = 'abcdefghijklmnopqrstu'.split('')
+  let drawn = cardsToDraw(loaded, new Set(['a', 'gone']))
+  expect([...drawn].sort().join('')).toBe('aijklmn')
+  for (const size of [13, 19, 21]) {
+    drawn = cardsToDraw(loaded, drawn)
+    expect(drawn.size).toBe(size)
+  }
+  expect(cardsToDraw(loaded, drawn)).toBe(drawn)
+  expect(cardsToDraw(['b'], drawn)).toEqual(new Set(['b']))
 })

@@ -21,6 +21,7 @@ const PHONE_COLUMNS = { small: 3, medium: 2, large: 1 }
 const MOST_CARDS = 190
 const MOST_COLUMNS = 10
 const EXTRA_ROWS = 2
+const NEW_CARDS_PER_FRAME = 6
 
 export function layoutOf(
   listWidth: number,
@@ -46,6 +47,20 @@ export function rangeOf(layout: Layout, scrolled: number, windowHeight: number):
   const rows = Math.ceil(windowHeight / layout.stepY) + 1 + 2 * EXTRA_ROWS
   const first = firstRow * layout.columns
   return [first, first + Math.min(rows * layout.columns, MOST_CARDS)]
+}
+
+/**
+ * Returns the keys of the `loaded` cards that were drawn `before`, and of a few more from the
+ * middle of the window. If nothing changes, it returns `before` itself.
+ */
+export function cardsToDraw(loaded: string[], before: ReadonlySet<string>): ReadonlySet<string> {
+  const kept = loaded.filter((key) => before.has(key))
+  if (kept.length === loaded.length && kept.length === before.size) return before
+  const added = loaded
+    .flatMap((key, i) => (before.has(key) ? [] : { key, away: Math.abs(i - loaded.length / 2) }))
+    .sort((a, b) => a.away - b.away)
+    .slice(0, NEW_CARDS_PER_FRAME)
+  return new Set([...kept, ...added.map(({ key }) => key)])
 }
 
 export function placeOf(layout: Layout, index: number): { x: number; y: number } {

@@ -93,6 +93,7 @@ export function ImageStage({ id, file, gone }: { id: number; file: MediaFile; go
           </IconButton>
           <IconButton
             ref={nextButton}
+            className={styles.next}
             label={texts.next}
             aria-disabled={at === ids.length - 1}
             data-first-focus

@@ -78,6 +78,7 @@ function Mosaic({ folder, small }: { folder: Folder; small: boolean }) {
 
 /** `watched` is from 0 to 1. */
 function Marks({ watched = 0, favourite }: { watched?: number; favourite?: boolean }) {
+  if (watched === 0 && !favourite) return null
   const percent = Math.round(watched * 100)
   return (
     <>

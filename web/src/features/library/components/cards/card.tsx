@@ -1,4 +1,4 @@
-import { Check, Ellipsis, GripVertical } from 'lucide-react'
+import { Check, GripVertical } from 'lucide-react'
 import { type CSSProperties, memo, type MouseEvent } from 'react'
 import { IconButton } from '@/components/ui/button'
 import { classes } from '@/lib/classes'
@@ -151,26 +151,28 @@ export const Card = memo(function Card(props: CardProps) {
               ? tools.menu.set(undefined)
               : openMenu(currentTarget)
           }
-        >
-          <Ellipsis size={20} aria-hidden="true" />
-        </IconButton>
+        />
       </div>
     </li>
   )
 })
 
-/** The place of a card whose page is still loading. It can have the focus. */
-export function LoadingCard({ index, row, x, y }: Pick<CardProps, 'index' | 'row' | 'x' | 'y'>) {
+/** The place of a card that is not loaded or drawn yet. The active one can have the focus. */
+export function LoadingCard(props: Pick<CardProps, 'index' | 'active' | 'row' | 'x' | 'y'>) {
+  const { index, active, row, x, y } = props
   return (
     <li
       className={classes(styles.card, row ? styles.row : styles.tile)}
       style={{ top: y, marginInlineStart: x }}
       data-index={index}
+      aria-hidden={!active}
     >
       <div className={classes(styles.frame, styles.loading)} />
-      <span className={styles.link} tabIndex={-1} data-card="">
-        <span className="visually-hidden">{cardTexts.loading}</span>
-      </span>
+      {active && (
+        <span className={styles.link} tabIndex={-1} data-card="">
+          <span className="visually-hidden">{cardTexts.loading}</span>
+        </span>
+      )}
     </li>
   )
 }

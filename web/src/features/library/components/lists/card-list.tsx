@@ -14,6 +14,7 @@ import { nextCard, placeOf } from '../../core/layout'
 import { Card, LoadingCard } from '../cards/card'
 import styles from './card-list.module.css'
 import { useActiveCard } from './use-active-card'
+import { useDrawnCards } from './use-drawn-cards'
 import { useLayout } from './use-layout'
 import { useMarquee } from './use-marquee'
 import type { Selection } from './use-selection'
@@ -46,12 +47,13 @@ export function CardList({ entries, look, words, selection, onWanted, find }: Ca
   const typeAhead = useTypeAhead(find, active.focus)
   const last = Math.min(end, count) - 1
   const places = useMemo(() => {
-    const drawn = Array.from({ length: Math.max(0, last + 1 - first) }, (_, i) => first + i)
-    if (active.index < first) drawn.unshift(active.index)
-    else if (active.index > last) drawn.push(active.index)
-    return drawn
+    const near = Array.from({ length: Math.max(0, last + 1 - first) }, (_, i) => first + i)
+    if (active.index < first) near.unshift(active.index)
+    else if (active.index > last) near.push(active.index)
+    return near
   }, [first, last, active.index])
   useEffect(() => onWanted(places), [onWanted, places])
+  const drawn = useDrawnCards(entries, places)
 
   // Cards are drawn again only when their own properties change, so this function stays the same.
   const latest = useRef({ selection, from: active.index })
@@ -99,19 +101,24 @@ export function CardList({ entries, look, words, selection, onWanted, find }: Ca
           if (relatedTarget && !currentTarget.contains(relatedTarget)) active.release()
         }}
       >
-        {places.map((index) => {
+        {places.map((index, position) => {
           const entry = entries[index]
-          const place = { index, row: look.view === 'list', ...placeOf(layout, index) }
-          return entry ? (
+          const place = {
+            index,
+            row: look.view === 'list',
+            active: index === active.index,
+            ...placeOf(layout, index),
+          }
+          return entry && (drawn.has(entry.key) || place.active) ? (
             <Card
               key={entry.key}
               {...{ entry, count, words, onSelect, ...place }}
-              active={index === active.index}
               selected={selection.selected.has(entry.key)}
               selecting={selection.selected.size > 0}
             />
           ) : (
-            <LoadingCard key={index} {...place} />
+            // With these keys, a drag of the scroll bar moves the loading cards and makes no new ones.
+            <LoadingCard key={place.active ? 'active' : position} {...place} />
           )
         })}
       </ul>

@@ -1,5 +1,12 @@
 import { hashKey, useQueryClient } from '@tanstack/react-query'
-import { type ComponentProps, type ReactNode, useEffect, useMemo, useState } from 'react'
+import {
+  type ComponentProps,
+  type ReactNode,
+  useCallback,
+  useEffect,
+  useMemo,
+  useState,
+} from 'react'
 import { Page } from '@/components/ui/page'
 import { type FileQuery, shownList } from '@/lib/neighbours'
 import { listTexts } from '@/lib/texts/library'
@@ -10,7 +17,7 @@ import { useTools } from '../tools/tools'
 import { CardList } from './card-list'
 import { Loaded, type Source } from './loaded'
 import { SelectionBar } from './selection-bar'
-import { useFileEntries } from './use-file-entries'
+import { pagesWith, useFileEntries } from './use-file-entries'
 import { useSelection } from './use-selection'
 import { useView } from './use-view'
 
@@ -38,9 +45,12 @@ export function ListPage(props: ListPageProps) {
     props
   const { look } = useView()
   const queryKey = hashKey([query, part])
-  const [wanted, setWanted] = useState<number[]>([])
-  const places = wanted.map((place) => place - leading.length)
-  const files = useFileEntries(query, places, look.view === 'list')
+  const [wanted, setWanted] = useState(pagesWith([]))
+  const onWanted = useCallback(
+    (places: number[]) => setWanted(pagesWith(places.map((place) => place - leading.length))),
+    [leading.length],
+  )
+  const files = useFileEntries(query, wanted, look.view === 'list')
 
   useEffect(() => {
     shownList.query = query
@@ -67,10 +77,9 @@ export function ListPage(props: ListPageProps) {
       <Loaded sources={all}>
         <Items
           key={last.queryKey}
-          {...{ query, folder, words, empty }}
+          {...{ query, folder, words, empty, onWanted }}
           entries={entries ?? leading}
           leading={leading.length}
-          onWanted={setWanted}
         />
       </Loaded>
     </Page>

@@ -1,7 +1,7 @@
 import { useQueries, type UseQueryResult } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import type { Schemas } from '@/lib/api.gen'
-import { cardTitles } from '@/lib/media-file'
+import { cardTitles, type MediaFile } from '@/lib/media-file'
 import { useDebounced } from '@/lib/use-debounced'
 import { usePendingChanges } from '../../api/changes'
 import { filesQuery, PAGE_SIZE } from '../../api/files'
@@ -20,19 +20,31 @@ const combine = (results: UseQueryResult<Page>[]) => ({
   error: results.find((result) => result.isError)?.error ?? null,
 })
 
-/**
- * A list of files with an entry for each place. Only the first page and those with the `wanted`
- * places are read; the other entries are undefined. `entries` is undefined until the first page is
- * there. With `byFileName` the titles are the file names.
- */
-export function useFileEntries(
-  query: FileQuery | undefined,
-  wanted: number[],
-  byFileName: boolean,
-) {
+const lastEntries = new WeakMap<MediaFile, Entry>()
+
+/** Returns the same entry as last time if nothing has changed, so that its card is not drawn again. */
+function entryOf(file: MediaFile, title: string | undefined): Entry {
+  const last = lastEntries.get(file)
+  if (last && last.title === title) return last
+  const entry = fileEntry(file, title)
+  lastEntries.set(file, entry)
+  return entry
+}
+
+/** Returns the numbers of the pages with these places, and of the first page, separated by commas. */
+export function pagesWith(places: number[]): string {
   const pageOf = (place: number) => Math.floor(Math.max(0, place) / PAGE_SIZE) + 1
-  const numbers = [...new Set([1, ...wanted.map(pageOf)])].sort((a, b) => a - b)
-  const settled = useDebounced(numbers.join(), PASSING).split(',').map(Number)
+  return [...new Set([1, ...places.map(pageOf)])].sort((a, b) => a - b).join()
+}
+
+/**
+ * A list of files with an entry for each place. Only the `wanted` pages, as `pagesWith` names them,
+ * are read; the other entries are undefined. `entries` is undefined until the first page is there.
+ * With `byFileName` the titles are the file names.
+ */
+export function useFileEntries(query: FileQuery | undefined, wanted: string, byFileName: boolean) {
+  const numbers = wanted.split(',').map(Number)
+  const settled = useDebounced(wanted, PASSING).split(',').map(Number)
   const { pages, error } = useQueries({
     queries: query
       ? numbers.map((page) => ({ ...filesQuery(query, page), enabled: settled.includes(page) }))
@@ -62,7 +74,7 @@ export function useFileEntries(
     const all = Array<Entry | undefined>(pages[0].total).fill(undefined)
     files.forEach((file, i) => {
       const place = places.get(file.id) ?? 0
-      if (place < all.length) all[place] = fileEntry(file, titles[i])
+      if (place < all.length) all[place] = entryOf(file, titles[i])
     })
     return leaving.size > 0 ? all.filter((_, place) => !leaving.has(place)) : all
   }, [query, pages, changes, byFileName])
