@@ -20,18 +20,24 @@ test.afterAll(async () => {
   films.remove()
 })
 
-/** Notes from now on how long the picture stands at most, in ms, and how far it jumps, in seconds. */
+/**
+ * Notes from now on how long the picture stands at most, in ms, and how far it jumps, in seconds.
+ * The film plays on while a busy page delays the timer, so only what exceeds that delay is a jump.
+ */
 const measure = (page: Page) =>
   page.evaluate(() => {
     const seen = { stood: 0, jumped: 0 }
+    let checked = performance.now()
     let time = document.querySelector('video')?.currentTime ?? 0
     let moved = performance.now()
     setInterval(() => {
+      const since = checked
+      checked = performance.now()
       const now = document.querySelector('video')?.currentTime ?? 0
       // An element that is loaded anew begins at 0.
       if (now <= time) return
       seen.stood = Math.max(seen.stood, performance.now() - moved)
-      seen.jumped = Math.max(seen.jumped, now - time)
+      seen.jumped = Math.max(seen.jumped, now - time - (performance.now() - since) / 1_000)
       time = now
       moved = performance.now()
     }, 20)
