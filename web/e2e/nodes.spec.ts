@@ -22,29 +22,30 @@ test.afterAll(async () => {
 
 /**
  * Notes from now on how long the picture stands at most, in ms, and how far it jumps, in seconds.
- * The film plays on while a busy page delays the timer, so only what exceeds that delay is a jump.
+ * The film keeps playing while a busy page delays the timer, so that delay is not a jump.
  */
 const measure = (page: Page) =>
   page.evaluate(() => {
-    const seen = { stood: 0, jumped: 0 }
     let checked = performance.now()
-    let time = document.querySelector('video')?.currentTime ?? 0
+    const seen = { stood: 0, jumped: 0, time: document.querySelector('video')?.currentTime ?? 0 }
     let moved = performance.now()
     setInterval(() => {
       const since = checked
       checked = performance.now()
       const now = document.querySelector('video')?.currentTime ?? 0
       // An element that is loaded anew begins at 0.
-      if (now <= time) return
+      if (now <= seen.time) return
       seen.stood = Math.max(seen.stood, performance.now() - moved)
-      seen.jumped = Math.max(seen.jumped, now - time - (performance.now() - since) / 1_000)
-      time = now
+      seen.jumped = Math.max(seen.jumped, now - seen.time - (performance.now() - since) / 1_000)
+      seen.time = now
       moved = performance.now()
     }, 20)
     Object.assign(window, { seen })
   })
 const measured = (page: Page) =>
-  page.evaluate(() => (window as unknown as { seen: { stood: number; jumped: number } }).seen)
+  page.evaluate(
+    () => (window as unknown as { seen: Record<'stood' | 'jumped' | 'time', number> }).seen,
+  )
 
 // The first node has the library. What is frozen goes on afterwards.
 for (const { name, index, signal, tag } of [
@@ -80,9 +81,12 @@ for (const { name, index, signal, tag } of [
     process.kill(node.pid, signal)
     try {
       const ahead = (await video(page))?.ahead ?? 0
+      // The buffers of the old connection can hold several more seconds of the film.
+      await expect.poll(() => parts.at(-1)?.origin, { timeout: 40_000 }).not.toBe(node.url)
+      const changedAt = (await measured(page)).time
       await expect
         .poll(async () => (await video(page))?.time, { timeout: 40_000 })
-        .toBeGreaterThan(ahead + 5)
+        .toBeGreaterThan(Math.max(ahead + 5, changedAt + 2))
       const { stood, jumped } = await measured(page)
       await shot('after')
       limit(`standing picture when the node is ${name}`, stood, 2_000)
