@@ -16,6 +16,8 @@ const home = household(
 )
 test.use({ viewport: { width: 1920, height: 1080 } })
 
+const loadingCards = (page: Page) => page.locator('li[data-index][aria-hidden=true]')
+
 /** Scrolls to the end within `ms`. Returns the most cards that were in the page, and the longest task. */
 const scrollThrough = (page: Page, ms: number) =>
   page.evaluate(async (ms) => {
@@ -95,6 +97,7 @@ test('W3: a new card does not make the browser compute the styles of the others'
 }) => {
   await home().owner.open(page, '/library?sort=name&view=grid&density=small')
   await expect(card(page, 'Note 80')).toBeAttached()
+  await expect(loadingCards(page)).toHaveCount(0)
   // The rules of the player count, too. The app loads them a little later.
   await page.waitForFunction(() =>
     [...document.styleSheets].some((sheet) => sheet.href?.includes('watch-screen')),
@@ -115,6 +118,39 @@ test('W3: a new card does not make the browser compute the styles of the others'
     .map((event) => event.args.elementCount ?? 0)
   expect(Math.max(...styled)).toBeGreaterThanOrEqual(added)
   expect(Math.max(...styled)).toBeLessThan(2 * added)
+})
+
+test('W3: Back shows all cards of a scrolled list at once', async ({ page }) => {
+  await home().owner.open(page, '/library?sort=name&view=list')
+  await expect(card(page, 'Note 1.txt')).toBeFocused()
+  await page
+    .getByRole('list', { name: 'Items' })
+    .evaluate((list, part) => scrollTo(0, part * list.clientHeight), 130 / COUNT)
+  await card(page, 'Note 135.txt').click()
+  await expect(page.getByText('No preview for this file')).toBeVisible()
+  const counts = await page.evaluateHandle(() => {
+    const counts: number[] = []
+    new MutationObserver(() => {
+      const rows = [...document.querySelectorAll<HTMLElement>('li[aria-posinset]')]
+      counts.push(rows.filter((row) => Number(row.dataset.index) >= 100).length)
+    }).observe(document.body, { subtree: true, childList: true })
+    return counts
+  })
+  await page.goBack()
+  await expect(card(page, 'Note 135.txt')).toBeInViewport()
+  await expect(loadingCards(page)).toHaveCount(0)
+  // The card with the focus may come before the others.
+  expect(new Set((await counts.jsonValue()).filter((count) => count > 1)).size).toBe(1)
+})
+
+test('the menu button of a card has its three dots with forced colours, too', async ({ page }) => {
+  await page.emulateMedia({ forcedColors: 'active' })
+  await home().owner.open(page, '/library?sort=name&view=grid')
+  const shadows = await tile(page, 'Note 1')
+    .getByRole('button', { name: /^Actions/ })
+    .evaluate((button) => getComputedStyle(button, '::before').boxShadow)
+  expect(shadows).not.toBe('none')
+  await page.screenshot({ path: test.info().outputPath('forced-colours.png') })
 })
 
 test('W3: a tall screen loads all its cards, also if they are on three pages', async ({ page }) => {

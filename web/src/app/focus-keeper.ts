@@ -26,6 +26,11 @@ export function startFocusKeeper(entry: () => string): () => void {
     for (const old of [...cards.keys()].slice(0, -REMEMBERED)) cards.delete(old)
   }
 
+  // Cards can be drawn after their neighbour has got the focus.
+  function onKeyDown({ target }: KeyboardEvent) {
+    if (target === holder) giveBack = keepFocus()
+  }
+
   function onChange() {
     if (document.activeElement !== document.body) return
     // A person who has pressed on an empty place wants the focus nowhere, or the keyboard hidden.
@@ -44,9 +49,11 @@ export function startFocusKeeper(entry: () => string): () => void {
     attributeFilter: ['aria-busy'],
   })
   document.addEventListener('focusin', onFocus)
+  document.addEventListener('keydown', onKeyDown, true)
   return () => {
     observer.disconnect()
     document.removeEventListener('focusin', onFocus)
+    document.removeEventListener('keydown', onKeyDown, true)
   }
 }
 

@@ -41,7 +41,7 @@ export function layoutOf(
   return { columns, width: stepX - gap, height, stepX, stepY: height + 0.5 * rem }
 }
 
-/** Returns the first card to draw and the one after the last. `scrolled` counts from the list's top. */
+/** Returns the first place in the page and the one after the last. `scrolled` counts from the list's top. */
 export function rangeOf(layout: Layout, scrolled: number, windowHeight: number): [number, number] {
   const firstRow = Math.max(0, Math.floor(scrolled / layout.stepY) - EXTRA_ROWS)
   const rows = Math.ceil(windowHeight / layout.stepY) + 1 + 2 * EXTRA_ROWS

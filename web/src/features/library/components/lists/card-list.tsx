@@ -26,7 +26,7 @@ interface CardListProps {
   look: Pick<Preferences, 'view' | 'density'>
   words?: string[]
   selection: Selection
-  /** Says which places are needed: those of the drawn cards and of the active one. */
+  /** Says which places are needed: those in or near the window, and the active one. */
   onWanted: (places: number[]) => void
   /** Returns the place of the first card whose folded title starts like this. */
   find: (start: string) => Promise<number | undefined>
