@@ -43,24 +43,16 @@ func TestLockedTable(t *testing.T) {
 			}
 		})
 	}
-	// If requests for the locked table occupied all database connections, another request would wait
-	// 2 s for one.
-	wantNoWait := func(what string, send func()) {
-		sent := time.Now()
-		send()
-		if took := time.Since(sent); took > 1900*time.Millisecond {
-			t.Errorf("while a table is locked, %s took %v", what, took)
-		}
-	}
+	slowest := time.Duration(0)
 	for start := time.Now(); time.Since(start) < 4*time.Second; <-time.After(20 * time.Millisecond) {
-		var refreshToken string
-		wantNoWait("a login", func() { refreshToken = srv.login(srv.ada).RefreshToken })
-		wantNoWait("a token refresh", func() {
-			srv.wantStatus(200, call{method: "POST", path: "/api/auth/refresh", body: map[string]any{"refresh_token": refreshToken}})
-		})
-		wantNoWait("a stream", func() {
-			srv.wantStatus(200, call{method: "GET", path: "/api/stream/" + itoa(f.ID) + "?ticket=" + ticket})
-		})
+		sent := time.Now()
+		login := srv.login(srv.ada)
+		srv.wantStatus(200, call{method: "POST", path: "/api/auth/refresh", body: map[string]any{"refresh_token": login.RefreshToken}})
+		srv.wantStatus(200, call{method: "GET", path: "/api/stream/" + itoa(f.ID) + "?ticket=" + ticket})
+		slowest = max(slowest, time.Since(sent))
+	}
+	if slowest > 1900*time.Millisecond { // if requests for the locked table occupied all database connections, the other requests would take 2 s
+		t.Errorf("while a table is locked, a login, a token refresh and a stream took %v together", slowest)
 	}
 	all.Wait()
 	must(t, lock.Rollback())
