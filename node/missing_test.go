@@ -37,6 +37,7 @@ func TestDeletedFileWithCachedBeginning(t *testing.T) {
 		if _, err := play(f, teleplay.Range{Length: mib}); err != nil {
 			t.Fatal(err)
 		}
+		synctest.Wait()
 		deleted = true
 		if n, err := play(f, whole(f)); n == 0 || !errors.Is(err, missing) {
 			t.Errorf("the first stream of the deleted file had %d bytes and error %v, want the cached beginning and then file_missing", n, err)

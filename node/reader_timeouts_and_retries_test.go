@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 	"os"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -59,16 +60,11 @@ func TestErrorBeforeTheFirstByte(t *testing.T) {
 // one, is requested for the first time. It fails for the time d: it delivers only the first parts
 // of such chunks and returns err.
 func failingFrom(index uint16, parts int, err error, d time.Duration) *source {
-	var since time.Time
+	failsSince := sync.OnceValue(time.Now) // several chunks are fetched at the same time
 	return &source{fetch: func(_ context.Context, c call) error {
-		if c.id.Index >= index {
-			if since.IsZero() {
-				since = time.Now()
-			}
-			if time.Since(since) < d {
-				c.put(0, parts)
-				return err
-			}
+		if c.id.Index >= index && time.Since(failsSince()) < d {
+			c.put(0, parts)
+			return err
 		}
 		c.putAll()
 		return nil

@@ -196,6 +196,7 @@ func TestNodeWithoutTelegramIsSkipped(t *testing.T) {
 			s := newTestCluster(t, 3, func(h *testNode) { h.cluster.CanFetch = func(name string) bool { return online || name != offline } })
 			here, f, old := s.nodes[0], file(12*mib), teleplay.File{Message: 8, Size: 12 * mib}
 			play(t, s.nodes[1].Engine, old, 100*mib)
+			synctest.Wait()
 			online = false
 			// The source blocks, as if Telegram had told the bots to wait.
 			s.node(offline).source.fetch = func(ctx context.Context, _ call) error {
