@@ -54,6 +54,17 @@ func ParseFile(ctx context.Context, d *DB, user, id int32) (f teleplay.File, err
 	return f, err
 }
 
+// ReadFilesTable reads the table of files. It calls around for each attempt, and around must call
+// read.
+func (d *DB) ReadFilesTable(ctx context.Context, around func(read func() error) error) error {
+	return d.read(ctx, "read files", func(t *tx) error {
+		return around(func() error {
+			_, err := t.exists(`SELECT 1 FROM files`)
+			return err
+		})
+	})
+}
+
 // IDRange returns the range for the next random id of a table: from low up to high - 1. The
 // parameter used is how many ids were given out for the table.
 func IDRange(used int64) (low, high int64) { return idRange(used) }

@@ -35,6 +35,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/catalog/lease"
+	"golang.org/x/sync/semaphore"
 )
 
 // Options configures Open and Lead. Only URL is required.
@@ -87,6 +88,7 @@ type DB struct {
 	lease           *lease.Lease
 	writer          *sql.DB // pool with the only connection for writing, so that writers wait for each other in Go and not in the database
 	reader          *sql.DB
+	lockRetries     *semaphore.Weighted // limits the transactions that try a locked table again
 	preparedReads   preparedQueries
 	preparedWrites  preparedQueries
 
@@ -130,6 +132,7 @@ func Open(ctx context.Context, o Options) (*DB, error) {
 	}
 	o.defaults()
 	d := &DB{dialect: sqlDialect, now: o.Now, trustedNow: o.TrustedTime, rand: o.Rand, log: o.Log, trashLife: o.TrashLife, changed: make(chan struct{}), userCaches: map[int32]*userCache{}}
+	d.lockRetries = semaphore.NewWeighted(maxLockRetries)
 	if err := d.open(ctx, o); err != nil {
 		d.Close()
 		return nil, fmt.Errorf("open database %s: %w", sqlDialect.name(), oneLine{err})

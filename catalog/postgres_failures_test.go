@@ -151,6 +151,49 @@ func TestPostgresLocked(t *testing.T) {
 	must(tc.AddFile(t.Context(), u))(t)
 }
 
+// However many calls wait for a locked table, their repeated attempts use only two connections.
+// Each call gets its turn, and succeeds once the table is free.
+func TestRetriesForLockedTableUseTwoConnections(t *testing.T) {
+	t.Parallel()
+	tc := newTestCatalog(t, postgres(t, true))
+	tc.SetTimeouts(time.Minute, time.Minute)
+	holder := must(tc.openRaw(t).BeginTx(t.Context(), nil))(t)
+	defer holder.Rollback()
+	_, err := holder.Exec(`LOCK TABLE files`)
+	ok(t, err)
+	var calls, retried sync.WaitGroup
+	var retrying atomic.Int32
+	var tooMany atomic.Bool
+	for range 30 {
+		retried.Add(1)
+		calls.Go(func() {
+			hasRetried, first := sync.OnceFunc(retried.Done), true
+			defer hasRetried()
+			err := tc.ReadFilesTable(t.Context(), func(read func() error) error {
+				if first {
+					first = false
+					return read()
+				}
+				defer hasRetried()
+				defer retrying.Add(-1)
+				if retrying.Add(1) > 2 {
+					tooMany.Store(true)
+				}
+				return read()
+			})
+			if err != nil {
+				t.Errorf("a call that waited for the locked table failed: %v", err)
+			}
+		})
+	}
+	retried.Wait()
+	ok(t, holder.Rollback())
+	calls.Wait()
+	if tooMany.Load() {
+		t.Error("more than 2 calls tried the locked table again at the same time")
+	}
+}
+
 // When the PostgreSQL server does not respond at all, as with a broken network cable, a call of the
 // catalog fails after its timeout.
 func TestPostgresSilent(t *testing.T) {

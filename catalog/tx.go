@@ -78,8 +78,9 @@ func (d *DB) read(ctx context.Context, what string, f func(*tx) error) error {
 // runTx runs the function f in a transaction. It waits for a free connection until the context
 // named wait ends, and it cancels the transaction when ctx ends. dialect.timeouts returns time
 // limits for both. If the transaction needs a locked table, runTx tries again until the time limit
-// for waiting is over. Between two attempts runTx holds no connection, so that transactions that do
-// not need the locked table, such as logins, find a free connection.
+// for waiting is over. Between two attempts runTx holds no connection, and only maxLockRetries
+// transactions try again at the same time. So transactions that do not need the locked table, such
+// as logins, find a free connection.
 func (d *DB) runTx(wait, ctx context.Context, pool *sql.DB, f func(*tx) error) error {
 	waitLimit, totalLimit := d.dialect.timeouts()
 	wait, cancel := context.WithTimeout(wait, waitLimit)
@@ -88,23 +89,38 @@ func (d *DB) runTx(wait, ctx context.Context, pool *sql.DB, f func(*tx) error) e
 	defer stop(nil)
 	end := time.AfterFunc(totalLimit, func() { stop(context.DeadlineExceeded) })
 	defer end.Stop()
-	for {
-		err := d.tryTx(wait, ctx, pool, f, func() { end.Reset(totalLimit) })
-		if !d.dialect.tableLocked(err) {
-			return err
-		}
-		timer := time.NewTimer(lockPause)
-		select {
-		case <-timer.C:
-		case <-wait.Done():
-			timer.Stop()
-			return err
-		}
+	try := func() error { return d.tryTx(wait, ctx, pool, f, func() { end.Reset(totalLimit) }) }
+	retry := func() error {
+		defer d.lockRetries.Release(1)
+		return try()
 	}
+	err := try()
+	for d.dialect.tableLocked(err) && d.waitForRetry(wait) {
+		err = retry()
+	}
+	return err
 }
 
-// lockPause is the time between two attempts to run a transaction that needs a locked table.
-const lockPause = 200 * time.Millisecond
+const (
+	// lockPause is the shortest time between two attempts to run a transaction that needs a locked
+	// table.
+	lockPause = 200 * time.Millisecond
+	// maxLockRetries is how many transactions may try a locked table again at the same time. Each
+	// attempt uses a connection for 20 ms, so without a limit about 100 waiting transactions would
+	// use all connections.
+	maxLockRetries = 2
+)
+
+// waitForRetry waits until a transaction may try a locked table again, and returns false if ctx
+// ends first. If it returns true, the caller must release lockRetries after the attempt.
+func (d *DB) waitForRetry(ctx context.Context) bool {
+	select {
+	case <-time.After(lockPause):
+		return d.lockRetries.Acquire(ctx, 1) == nil
+	case <-ctx.Done():
+		return false
+	}
+}
 
 func (d *DB) tryTx(wait, ctx context.Context, pool *sql.DB, f func(*tx) error, resetTimeout func()) (err error) {
 	defer func() {
