@@ -94,7 +94,11 @@ func (c *childProcess) pid() int { return c.cmd.Process.Pid }
 func (c *childProcess) failure() error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return &exitError{1, fmt.Sprintf("teleplay: the process %s has ended (%v). Its last messages:\n  %s", c.name, c.cmd.ProcessState, strings.Join(c.lastLines, "\n  "))}
+	text := fmt.Sprintf("teleplay: the process %s has ended (%v).", c.name, c.cmd.ProcessState)
+	if len(c.lastLines) > 0 {
+		text += " Its last messages:\n  " + strings.Join(c.lastLines, "\n  ")
+	}
+	return &exitError{1, text}
 }
 
 // stop sends SIGTERM to the child process, and kills it if it has not ended after the time wait.
