@@ -49,6 +49,13 @@ func (c *serverClock) Now() time.Time {
 	return now
 }
 
+// newMessageIDs returns a generator for the message ids of one connection. A message id contains
+// the time in steps of 4 ns. If the time were not rounded to these steps, gotd would give the same
+// id to two messages within one step, and Telegram would ignore the second message.
+func (c *serverClock) newMessageIDs() *proto.MessageIDGen {
+	return proto.NewMessageIDGen(func() time.Time { return c.Now().Truncate(4 * time.Nanosecond) })
+}
+
 // ServerTime returns the current time of Telegram's servers. It is zero until a connection has
 // measured that time.
 func (b *MainBot) ServerTime() time.Time {

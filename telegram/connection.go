@@ -218,7 +218,7 @@ func (l *lane) connect(ctx context.Context) (up bool, err error) {
 	options := mtproto.Options{
 		DC: l.dc, PublicKeys: connector.serverKeys, Random: connector.Rand, Clock: connector.clock, Cipher: cipher,
 		Handler: mtprotoHandler{l}, CompressThreshold: -1, PingInterval: pingInterval, PingTimeout: pingTimeout,
-		ExchangeTimeout: exchangeTimeout,
+		ExchangeTimeout: exchangeTimeout, MessageID: connector.clock.newMessageIDs(),
 	}
 	if known {
 		l.setKey(key)
