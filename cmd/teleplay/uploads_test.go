@@ -9,6 +9,11 @@ import (
 	"time"
 )
 
+// postsAfter returns the path of the control API that lists the next posts of the storage channel.
+func (f *telegramProcess) postsAfter(post int64) string {
+	return fmt.Sprintf("/channels/%d/messages?after=%d&limit=1000", -f.ChannelID-1000000000000, post)
+}
+
 // copies returns, for each file size, how many messages in the storage channel have a file of this
 // size.
 func (f *telegramProcess) copies(t *testing.T) map[int]int {
@@ -24,7 +29,7 @@ func (f *telegramProcess) copies(t *testing.T) map[int]int {
 				} `json:"media"`
 			} `json:"messages"`
 		}
-		f.getJSON(t, fmt.Sprintf("/channels/%d/messages?after=%d&limit=1000", -f.ChannelID-1000000000000, after), &out)
+		f.getJSON(t, f.postsAfter(after), &out)
 		if len(out.Messages) == 0 {
 			return list
 		}
@@ -82,6 +87,10 @@ func (u *uploads) trySendUpload(size int) (message int64, err error) {
 	return message, nil
 }
 
+// maxUnsavedFiles is the number of waiting files at which sendContinuously pauses. A busy machine
+// saves fewer files than a test sends, so the bot's replies would come later and later.
+const maxUnsavedFiles = 100
+
 // sendContinuously sends this number of files per second to the bot until stop is called. Until
 // then, the test must not call sendUpload.
 func (u *uploads) sendContinuously(perSecond int) (stop func()) {
@@ -90,8 +99,17 @@ func (u *uploads) sendContinuously(perSecond int) (stop func()) {
 		defer close(ended)
 		next := time.NewTicker(time.Second / time.Duration(perSecond))
 		defer next.Stop()
+		saved, newest := 0, int64(0)
 		for {
-			if _, err := u.trySendUpload(10_000 + len(u.sent)); err != nil {
+			var news struct{ Messages []chatMessage }
+			err := u.control.do(u.t.Context(), http.MethodGet, u.tg.postsAfter(newest), nil, &news)
+			for _, m := range news.Messages {
+				saved, newest = saved+1, m.ID
+			}
+			if err == nil && len(u.sent)-saved < maxUnsavedFiles {
+				_, err = u.trySendUpload(10_000 + len(u.sent))
+			}
+			if err != nil {
 				u.t.Error(err)
 				return
 			}
