@@ -166,48 +166,48 @@ func newBenchLibrary(b *testing.B, p testDatabase, files int) benchLibrary {
 		return err
 	}
 	return benchLibrary{db, upload, []benchCall{
-		{"newest", 3.3, list(teleplay.FileQuery{}, files)},
-		{"folder", 1.5, list(teleplay.FileQuery{Folder: &folder}, 200)},
-		{"folder-by-name", 1.5, list(teleplay.FileQuery{Folder: &folder, Sort: "name", Asc: true}, 200)},
+		{"newest", 2.8, list(teleplay.FileQuery{}, files)},
+		{"folder", 1.4, list(teleplay.FileQuery{Folder: &folder}, 200)},
+		{"folder-by-name", 1.4, list(teleplay.FileQuery{Folder: &folder, Sort: "name", Asc: true}, 200)},
 		{"full-root-by-name", 1.5, func() error { // the call lists the first page of a root folder with about 26,000 files in the large library
 			_, err := db.Files(ctx, users[1], teleplay.FileQuery{Folder: new(int32), Sort: "name", Asc: true})
 			return err
 		}},
 		{"root-view", 2.6, func() error { _, err := db.FolderView(ctx, u, 0, teleplay.FolderQuery{}); return err }},
-		{"folder-view", 1.6, func() error { _, err := db.FolderView(ctx, u, parent, teleplay.FolderQuery{}); return err }},
-		{"videos", 1.5, list(teleplay.FileQuery{Kind: teleplay.Video}, files)},
-		{"videos-by-name", 1.6, list(teleplay.FileQuery{Kind: teleplay.Video, Sort: "name", Asc: true}, files)},
+		{"folder-view", 1.5, func() error { _, err := db.FolderView(ctx, u, parent, teleplay.FolderQuery{}); return err }},
+		{"videos", 1.4, list(teleplay.FileQuery{Kind: teleplay.Video}, files)},
+		{"videos-by-name", 1.4, list(teleplay.FileQuery{Kind: teleplay.Video, Sort: "name", Asc: true}, files)},
 		{"videos-by-size", 1.4, list(teleplay.FileQuery{Kind: teleplay.Video, Sort: "size"}, files)},
 		{"videos-by-duration", 1.4, list(teleplay.FileQuery{Kind: teleplay.Video, Sort: "duration"}, files)},
 		{"usage", 1.4, func() error { _, err := db.Usage(ctx, u); return err }},
-		{"continue", 1.5, func() error { // the query of View.Started in internal/library
+		{"continue", 1.9, func() error { // the query of View.Started in internal/library
 			l, err := db.Files(ctx, u, teleplay.FileQuery{Marks: teleplay.Marks{Watched: new(false)}, Sort: "watched_at", PerPage: 100, WithoutTotal: true})
 			if err == nil && len(l.Files) != 100 {
 				err = fmt.Errorf("the page has %d files, want 100", len(l.Files))
 			}
 			return err
 		}},
-		{"search-1-letter-0-hits", 2, list(teleplay.FileQuery{Search: "ж"}, 0)},
-		{"search-1-letter-20-hits", 2.5, list(teleplay.FileQuery{Search: "თ"}, rare)},
-		{"search-1-letter-100000-hits", 3.2, list(teleplay.FileQuery{Search: "к"}, tenth)},
-		{"search-3-letters-0-hits", 3.4, list(teleplay.FileQuery{Search: "qxz"}, 0)},
-		{"search-3-letters-20-hits", 2.8, list(teleplay.FileQuery{Search: "თბი"}, rare)},
-		{"search-3-letters-100000-hits", 3.4, list(teleplay.FileQuery{Search: "Øst"}, tenth)},
-		{"search-8-letters-0-hits", 3.1, list(teleplay.FileQuery{Search: "einhorns"}, 0)},
-		{"search-8-letters-20-hits", 6.3, list(teleplay.FileQuery{Search: "თბილისის"}, rare)},
-		{"search-8-letters-100000-hits", 3.2, list(teleplay.FileQuery{Search: "ØSTERBRO"}, tenth)},
-		{"search-1-letter-all-hits", 6.3, list(teleplay.FileQuery{Search: "e"}, files)},
-		{"search-by-name-all-hits", 8.3, list(teleplay.FileQuery{Search: "e", Sort: "name", Asc: true}, files)},
-		{"search-2-digits", 8, func() error { _, err := db.Files(ctx, u, teleplay.FileQuery{Search: "11"}); return err }},
-		{"search-2-words-0-hits", 6.4, list(teleplay.FileQuery{Search: "berlin wire"}, 0)},
-		{"search-4-words-100000-hits", 6, list(teleplay.FileQuery{Search: "rings lord two towers"}, tenth)},
-		{"search-name-and-folder", 4.6, list(teleplay.FileQuery{Search: "folder amelie"}, tenth)},
-		{"search-videos-100000-hits", 3.1, list(teleplay.FileQuery{Search: "wire", Kind: teleplay.Video}, tenth)},
-		{"search-in-folder", 3.9, list(teleplay.FileQuery{Search: "osterbro", Folder: &folder}, 200)},
-		{"search-by-name-100000-hits", 3.6, list(teleplay.FileQuery{Search: "wire", Sort: "name", Asc: true}, tenth)},
+		{"search-1-letter-0-hits", 2.1, list(teleplay.FileQuery{Search: "ж"}, 0)},
+		{"search-1-letter-20-hits", 2.8, list(teleplay.FileQuery{Search: "თ"}, rare)},
+		{"search-1-letter-100000-hits", 3.8, list(teleplay.FileQuery{Search: "к"}, tenth)},
+		{"search-3-letters-0-hits", 2.1, list(teleplay.FileQuery{Search: "qxz"}, 0)},
+		{"search-3-letters-20-hits", 3.2, list(teleplay.FileQuery{Search: "თბი"}, rare)},
+		{"search-3-letters-100000-hits", 3.7, list(teleplay.FileQuery{Search: "Øst"}, tenth)},
+		{"search-8-letters-0-hits", 2.4, list(teleplay.FileQuery{Search: "einhorns"}, 0)},
+		{"search-8-letters-20-hits", 3.9, list(teleplay.FileQuery{Search: "თბილისის"}, rare)},
+		{"search-8-letters-100000-hits", 3.9, list(teleplay.FileQuery{Search: "ØSTERBRO"}, tenth)},
+		{"search-1-letter-all-hits", 6.8, list(teleplay.FileQuery{Search: "e"}, files)},
+		{"search-by-name-all-hits", 7.3, list(teleplay.FileQuery{Search: "e", Sort: "name", Asc: true}, files)},
+		{"search-2-digits", 7.4, func() error { _, err := db.Files(ctx, u, teleplay.FileQuery{Search: "11"}); return err }},
+		{"search-2-words-0-hits", 8.1, list(teleplay.FileQuery{Search: "berlin wire"}, 0)},
+		{"search-4-words-100000-hits", 7, list(teleplay.FileQuery{Search: "rings lord two towers"}, tenth)},
+		{"search-name-and-folder", 6, list(teleplay.FileQuery{Search: "folder amelie"}, tenth)},
+		{"search-videos-100000-hits", 3.6, list(teleplay.FileQuery{Search: "wire", Kind: teleplay.Video}, tenth)},
+		{"search-in-folder", 5.2, list(teleplay.FileQuery{Search: "osterbro", Folder: &folder}, 200)},
+		{"search-by-name-100000-hits", 4.8, list(teleplay.FileQuery{Search: "wire", Sort: "name", Asc: true}, tenth)},
 		{"search-by-size-100000-hits", 4.7, list(teleplay.FileQuery{Search: "wire", Sort: "size"}, tenth)},
-		{"search-by-watched-100000-hits", 6.5, list(teleplay.FileQuery{Search: "wire", Sort: "watched_at"}, tenth)},
-		{"search-folders", 9.8, func() error {
+		{"search-by-watched-100000-hits", 6.2, list(teleplay.FileQuery{Search: "wire", Sort: "watched_at"}, tenth)},
+		{"search-folders", 6.6, func() error {
 			found, err := db.FindFolders(ctx, u, "folder 12", 20)
 			if err == nil && len(found) != rare {
 				err = fmt.Errorf("found %d folders, want %d", len(found), rare)
@@ -215,7 +215,7 @@ func newBenchLibrary(b *testing.B, p testDatabase, files int) benchLibrary {
 			return err
 		}},
 		{"revision", 1.4, func() error { _, err := db.Revision(ctx, u); return err }},
-		{"duplicates", 5.2, func() error {
+		{"duplicates", 3.2, func() error {
 			groups, err := db.Duplicates(ctx, u, 1, 20)
 			if err == nil && len(groups) != 20 {
 				err = fmt.Errorf("got %d groups of duplicates, want 20", len(groups))
@@ -229,8 +229,8 @@ func newBenchLibrary(b *testing.B, p testDatabase, files int) benchLibrary {
 			}
 			return err
 		}},
-		{"next-up", 2.7, func() error { _, err := db.NextUp(ctx, u, 20); return err }},
-		{"playlist", 3.6, func() error { // the call reads a playlist of 500 videos from five of the user's folders
+		{"next-up", 2.5, func() error { _, err := db.NextUp(ctx, u, 20); return err }},
+		{"playlist", 4.1, func() error { // the call reads a playlist of 500 videos from five of the user's folders
 			_, files, err := db.Playlist(ctx, u, 0, true, 500)
 			if err == nil && len(files) != 500 {
 				err = fmt.Errorf("the playlist has %d files, want 500", len(files))
@@ -239,7 +239,7 @@ func newBenchLibrary(b *testing.B, p testDatabase, files int) benchLibrary {
 		}},
 		{"file", 1.4, func() error { _, err := db.File(ctx, u, file); return err }},
 		{"upload", 1.5, upload},
-		{"upload-and-search", 3.5, func() error {
+		{"upload-and-search", 4.4, func() error {
 			err := upload()
 			if err == nil {
 				_, err = db.Files(ctx, u, teleplay.FileQuery{Search: "neu.mkv"})

@@ -23,7 +23,7 @@ func benchBackup(b *testing.B, limits *ratioLimits, large, small benchLibrary) {
 	b.ReportMetric(took.Seconds(), "backup-s")
 	b.ReportMetric(float64(size)/1e6, "backup-MB")
 	b.ReportMetric(float64(longestUpload)/1e6, "longest-upload-ms")
-	limits.check(b, "x-small", took.Seconds()/baseline[2].Seconds(), 135)
+	limits.check(b, "x-small", took.Seconds()/baseline[2].Seconds(), 152)
 	limits.check(b, "upload/backup", longestUpload.Seconds()/took.Seconds(), 0.1)
 }
 

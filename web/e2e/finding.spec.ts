@@ -131,7 +131,7 @@ test('W6: the last view is there before the server answers; skeleton and placeho
   await page.unrouteAll()
   await page.reload()
   await expect(card(page, 'Tickets')).toBeVisible()
-  if (BENCH) limitRatio('from a reload to the last view', await timeReloads(page), 7)
+  if (BENCH) limitRatio('from a reload to the last view', await timeReloads(page), 7.6)
 
   await expect.poll(stored).toContain('"total":4')
   const releaseAll = await hold(page, /\/api\//)

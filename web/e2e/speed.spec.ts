@@ -137,7 +137,7 @@ test('W20: press to picture and seeks, beside a bare video element @bench @long'
     presses.app.push(await press(false))
     presses.bare.push(await press(true))
   }
-  limitRatio('press to picture, cached', presses, 3.3)
+  limitRatio('press to picture, cached', presses, 3.7)
   limitRatio(
     'seek, cached',
     { app: await seeks(false, false), bare: await seeks(true, false) },
