@@ -16,8 +16,8 @@ const (
 	Image    FileKind = "image"
 )
 
-// File describes a file in a user's library. The file's bytes are in the storage channel; Message
-// and Size are enough to read them.
+// File describes a file in a user's library. The file's bytes are in the storage channel; Message,
+// Size and Segments are enough to read them.
 type File struct {
 	ID      int32
 	User    int32 // id of the owner
@@ -28,6 +28,9 @@ type File struct {
 	// Document is Telegram's id of the file's content; 0 = unknown. If the message has another document,
 	// somebody has replaced its file.
 	Document int64
+	// Segments lists all posts of a file that has several, in order; nil = the file has one post. Message and Document
+	// are then those of the first segment, and Size is the sum.
+	Segments []Segment
 
 	Name     string
 	MIME     string // media type of the file, such as video/mp4; "" = unknown

@@ -16,7 +16,8 @@ import (
 //	Folder 1234567: Films
 //	Folder 7654321: Alien
 //	Shared: yes
-//	Name: Alien (1979).mkv
+//	Segment 2 of 17, set 8431
+//	Name: Alien (1979).mkv.002
 //
 // Later versions must read this text, so its words must not change. Unknown lines are ignored.
 type PostNote struct {
@@ -29,6 +30,9 @@ type PostNote struct {
 	Folders []FolderName
 	Shared  bool   // true if a share or a public link opened the folder
 	Name    string // the whole name, because Telegram shortens long names; "" = not known
+	// Segment is set if the post has only a segment of the file. Name then ends with the segment's number, as in
+	// "Alien.mkv.002", so that an earlier version does not take the segment for the whole file.
+	Segment SegmentPlace
 }
 
 // FolderName is the id and the name of a folder.
@@ -39,12 +43,13 @@ type FolderName struct {
 
 const (
 	// Earlier versions wrote only uploadLine, and only for uploads.
-	noteStart  = "Uploaded to TelePlay by "
-	uploadLine = noteStart + "%d, document %d"
-	noteLine   = uploadLine + ", owner %d, message %d"
-	folderLine = "Folder %d"
-	sharedLine = "Shared: yes"
-	nameLine   = "Name"
+	noteStart   = "Uploaded to TelePlay by "
+	uploadLine  = noteStart + "%d, document %d"
+	noteLine    = uploadLine + ", owner %d, message %d"
+	folderLine  = "Folder %d"
+	sharedLine  = "Shared: yes"
+	nameLine    = "Name"
+	segmentLine = "Segment %d of %d, set %d"
 	// maxCaption is the length of the longest caption that Telegram accepts from a bot, in UTF-16 code units.
 	maxCaption = 1024
 )
@@ -86,6 +91,9 @@ func (n PostNote) text() string {
 	}
 	if n.Shared {
 		lines = append(lines, sharedLine)
+	}
+	if s := n.Segment; s.Count > 0 {
+		lines = append(lines, fmt.Sprintf(segmentLine, s.Number, s.Count, s.Set))
 	}
 	if n.Name != "" {
 		lines = append(lines, nameLine+": "+n.Name)
@@ -139,11 +147,18 @@ func cutNote(caption string, document int64) (sendersCaption string, n PostNote)
 				n.Name = value
 			} else if line == sharedLine {
 				n.Shared = true
+			} else if place, ok := parseSegmentLine(line); ok {
+				n.Segment = place
 			}
 		}
 		return strings.Join(lines[:first], "\n"), n
 	}
 	return caption, PostNote{}
+}
+
+func parseSegmentLine(line string) (s SegmentPlace, ok bool) {
+	_, err := fmt.Sscanf(line, segmentLine, &s.Number, &s.Count, &s.Set)
+	return s, err == nil && s.Number >= 1 && s.Number <= s.Count && s.Count >= 2 && s.Count <= MaxSegments && s.Set > 0
 }
 
 func utf16Length(s string) int { return len(utf16.Encode([]rune(s))) }

@@ -34,6 +34,9 @@ type ResumableUpload struct {
 	Owner   int64
 	Folders []FolderName
 	Shared  bool
+	// Segment is set if this value describes one segment of a larger upload. Name, Size, Received, Random and
+	// Document are then those of the segment.
+	Segment SegmentPlace
 }
 
 // UploadedDocument is a file that Telegram has joined from its parts, and that the bot can post. The
@@ -50,8 +53,17 @@ type UploadedDocument struct {
 // ErrPartsLost means that Telegram no longer has all parts of an upload. It keeps them only for some time.
 var ErrPartsLost = Fail(ErrConflict, "wrong_offset", "Telegram no longer has the beginning of this file. Ask for the offset of the upload, and send the file again from there.")
 
+// PartMissingError is an ErrPartsLost for which Telegram has named the part. The other parts are still there.
+type PartMissingError struct {
+	Part int // 0 = the first part of the segment
+}
+
+func (e PartMissingError) Error() string { return ErrPartsLost.Error() }
+
+func (e PartMissingError) Unwrap() error { return ErrPartsLost }
+
 // Caption returns the text of the upload's post, which is a PostNote.
 func (u ResumableUpload) Caption() string {
-	caption, _ := PostNote{Sender: u.Sender, Document: u.Document.ID, Owner: cmp.Or(u.Owner, u.Sender), Folders: u.Folders, Shared: u.Shared, Name: u.Name}.Caption("")
+	caption, _ := PostNote{Sender: u.Sender, Document: u.Document.ID, Owner: cmp.Or(u.Owner, u.Sender), Folders: u.Folders, Shared: u.Shared, Name: u.Name, Segment: u.Segment}.Caption("")
 	return caption
 }
