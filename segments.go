@@ -23,3 +23,40 @@ type SegmentPlace struct {
 	Count  int   // number of the file's segments
 	Set    int64 // random and above 0; the same for all segments of the file
 }
+
+// Posts returns the segments of the file. A file with one post has one.
+func (f File) Posts() []Segment {
+	if len(f.Segments) > 0 {
+		return f.Segments
+	}
+	return []Segment{{f.Message, f.Document, f.Size}}
+}
+
+// WithSegments returns the file with these segments, of which there must be at least one. It sets Message,
+// Document, Size and Segments.
+func (f File) WithSegments(segments []Segment) File {
+	f.Message, f.Document, f.Size, f.Segments = segments[0].Message, segments[0].Document, 0, nil
+	for _, s := range segments {
+		f.Size += s.Size
+	}
+	if len(segments) > 1 {
+		f.Segments = segments
+	}
+	return f
+}
+
+// CheckSegments fails with ErrInvalid if no file can consist of these segments.
+func CheckSegments(segments []Segment) error {
+	var size int64
+	seen := map[int32]bool{}
+	for _, s := range segments {
+		if s.Message <= 0 || seen[s.Message] || s.Size <= 0 || s.Size > MaxFileSize {
+			return Fail(ErrInvalid, "", "Each segment of a file needs a post of its own, with 1 byte to 4 GiB.")
+		}
+		seen[s.Message], size = true, size+s.Size
+	}
+	if len(segments) == 0 || len(segments) > MaxSegments || size > MaxSegmentedSize {
+		return Fail(ErrInvalid, "", "A file can have 1 to 256 segments, with at most 128 GiB together.")
+	}
+	return nil
+}

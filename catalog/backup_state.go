@@ -70,7 +70,7 @@ func (d *DB) SetOtherList(ctx context.Context, post int32, chats []int64, notice
 // NewestFilePost returns the highest id of a post with a file of the library; 0 = there is none.
 func (d *DB) NewestFilePost(ctx context.Context) (post int32, err error) {
 	err = d.read(ctx, "find the newest post", func(t *tx) error {
-		return t.row(`SELECT coalesce(max(channel_message_id), 0) FROM files`).Scan(&post)
+		return t.row(`SELECT ` + newestPost).Scan(&post)
 	})
 	return post, err
 }

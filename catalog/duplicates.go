@@ -12,7 +12,7 @@ import (
 const maxDuplicates = 20
 
 // Duplicates returns one page of groups of the user's duplicates outside the trash. The files in a
-// group belong to the same Telegram document, so they have the same content. A group begins with
+// group belong to the same Telegram documents, so they have the same content. A group begins with
 // the oldest file and has at most maxDuplicates files.
 func (d *DB) Duplicates(ctx context.Context, user int32, page, perPage int) (groups [][]teleplay.File, err error) {
 	type copy struct {
@@ -91,7 +91,7 @@ func (d *DB) Duplicate(ctx context.Context, user int32, document int64) (f telep
 func (d *DB) DuplicateUpload(ctx context.Context, user int32, chat int64, message int32) (u teleplay.Upload, err error) {
 	err = d.read(ctx, "read older file with the same content", func(t *tx) error {
 		f, err := scanFile(t.row(selectFile+`JOIN bot_inbox i ON i.channel_message_id = f.channel_message_id
-			WHERE i.source_chat = $1 AND i.source_message = $2 AND i.random_id IS NULL AND f.user_id = $3`, chat, message, user))
+			WHERE i.source_chat = $1 AND i.source_message = $2 AND i.random_id IS NULL AND f.user_id = $3 AND NOT f.segmented`, chat, message, user))
 		if err != nil {
 			return mapNoRows(err, noFile)
 		}

@@ -79,14 +79,14 @@ func (d *DB) AddFile(ctx context.Context, u teleplay.Upload) (f teleplay.File, e
 
 // replaceCopy gives the file with this id another message in the storage channel, which has a new
 // copy of its content. The parameter f has the user and the new message. replaceCopy changes
-// nothing and returns false if the user has no file with this id outside the trash, or if the new
-// message already belongs to a file.
+// nothing and returns false if the user has no file with this id outside the trash, if that file has
+// several segments, or if the new message already belongs to a file.
 func (t *tx) replaceCopy(f teleplay.File, id int32) (bool, error) {
 	if id == 0 {
 		return false, nil
 	}
 	n, err := t.exec(`UPDATE files SET channel_message_id = $3, message_date = $4, updated_at = $5, missing_at = NULL
-		WHERE user_id = $1 AND id = $2 AND deleted_at IS NULL AND NOT EXISTS (SELECT 1 FROM files o WHERE o.channel_message_id = $3)`,
+		WHERE user_id = $1 AND id = $2 AND deleted_at IS NULL AND NOT segmented AND NOT EXISTS (`+postsWhere(`channel_message_id = $3`)+`)`,
 		f.User, id, f.Message, dbTime(f.Date), dbTime(f.Updated))
 	if err == nil && n > 0 {
 		err = t.repeatTasks(id)
@@ -96,19 +96,32 @@ func (t *tx) replaceCopy(f teleplay.File, id int32) (bool, error) {
 
 const insertFileRow = `INSERT INTO files (id, user_id, folder_id, channel_message_id, source_chat, source_message, document_id, dc, message_date,
 		file_name, name_key, name_sort, series, episode, file_size, mime_type, file_type, duration, width, height, placeholder, created_at, updated_at,
-		is_episode, film_key, subtitle_key, subtitle_base)
-	VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24, $25, $26, $27) ON CONFLICT DO NOTHING`
+		is_episode, film_key, subtitle_key, subtitle_base, segmented)
+	VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24, $25, $26, $27, $28) ON CONFLICT DO NOTHING`
 
 // insertFile inserts the file f and its ingest tasks. The upload u tells in which message to the bot the file
 // came, if that is known. insertFile returns false if the library already has a file from the same
-// message to the bot, or with the same message in the storage channel.
+// message to the bot, or with one of the same messages in the storage channel. If f has Segments, they
+// determine its Message and Size.
 func (t *tx) insertFile(f teleplay.File, u teleplay.Upload) (bool, error) {
+	if len(f.Segments) > 0 {
+		if err := teleplay.CheckSegments(f.Segments); err != nil {
+			return false, err
+		}
+		f, u.Document = f.WithSegments(f.Segments), contentID(f.Segments)
+	}
+	if used, err := (filePosts{t}).usedByOther(f.ID, f.Posts()); err != nil || used {
+		return false, err
+	}
 	k := keysOf(f.Name, f.Kind)
 	n, err := t.exec(insertFileRow,
 		f.ID, f.User, nullID(f.Folder), f.Message, nullIfZero(u.Chat), nullIfZero(u.Source), nullIfZero(u.Document), nullIfZero(u.DC), dbTime(f.Date),
 		f.Name, k.text, k.sort, k.series, k.order, f.Size, f.MIME, f.Kind, f.Duration, f.Width, f.Height, f.Placeholder, dbTime(f.Created), dbTime(f.Updated),
-		k.isEpisode, k.film, k.subtitle, k.base)
+		k.isEpisode, k.film, k.subtitle, k.base, len(f.Segments) > 0)
 	if err != nil || n == 0 {
+		return false, err
+	}
+	if err := (filePosts{t}).insertSegments(f); err != nil {
 		return false, err
 	}
 	if err = t.noteDuplicate(f.User, u.Document); err == nil && u.Thumb {

@@ -111,9 +111,12 @@ func (i *importer) importFile(t *tx, r *oldRow) (f teleplay.File, isNew bool, er
 		i.result.Files.Known++
 		return f, false, err
 	}
-	here := teleplay.File{Message: f.Message}
-	if err = t.row(`SELECT id, user_id FROM files WHERE channel_message_id = $1`, f.Message).Scan(&here.ID, &here.User); !errors.Is(err, sql.ErrNoRows) {
+	here, segmented := teleplay.File{Message: f.Message}, false
+	if err = t.row(`SELECT id, user_id, segmented FROM files WHERE id IN (SELECT file_id`+fromPost+`)`, f.Message).Scan(&here.ID, &here.User, &segmented); !errors.Is(err, sql.ErrNoRows) {
 		i.result.Files.Known++
+		if segmented { // a position in one segment is no position in the whole file
+			here.ID = 0
+		}
 		return here, false, err
 	}
 	if folder.user == f.User {

@@ -12,13 +12,13 @@ import (
 // not known. It fails with ErrNotFound if no file has this post, also in the trash.
 func (d *DB) DocumentIn(ctx context.Context, post int32) (document int64, err error) {
 	err = d.read(ctx, "read the document of a post", func(t *tx) error {
-		return mapNoRows(t.row(`SELECT coalesce(document_id, 0) FROM files WHERE channel_message_id = $1`, post).Scan(&document), noFile)
+		return mapNoRows(t.row(`SELECT document_id`+fromPost, post).Scan(&document), noFile)
 	})
 	return document, err
 }
 
 // MarkMissing compares the files that are stored in the posts with these ids with the posts that
-// Telegram has returned for them. A file is missing if its post is gone, has no document or has another
+// Telegram has returned for them. A file is missing if one of its posts is gone, has no document or has another
 // one. The other files are no longer missing. Nothing but the mark changes.
 func (d *DB) MarkMissing(ctx context.Context, ids []int32, posts []teleplay.Post) error {
 	return d.write(ctx, "mark missing files", func(t *tx) error {
@@ -26,7 +26,7 @@ func (d *DB) MarkMissing(ctx context.Context, ids []int32, posts []teleplay.Post
 	})
 }
 
-// markMissing does what MarkMissing does, for the files that the condition selects.
+// markMissing does what MarkMissing does, for the posts that a condition for postsWhere selects.
 func (t *tx) markMissing(posts []teleplay.Post, condition string, args ...any) error {
 	documents := map[int32]int64{}
 	for _, p := range posts {
@@ -34,17 +34,35 @@ func (t *tx) markMissing(posts []teleplay.Post, condition string, args ...any) e
 			documents[p.Message] = p.Media.Document
 		}
 	}
-	files, err := list(t, func(s scanner) (f teleplay.File, err error) {
-		err = s.Scan(&f.ID, &f.User, &f.Message, &f.Document, (*dbTime)(&f.Missing), (*dbTime)(&f.Deleted))
-		return f, err
-	}, `SELECT id, user_id, channel_message_id, coalesce(document_id, 0), missing_at, deleted_at FROM files WHERE `+condition, args...)
+	type storedPost struct {
+		teleplay.File
+		segmented, missing bool // missing is set only for a segment
+	}
+	stored, err := list(t, func(s scanner) (p storedPost, err error) {
+		err = s.Scan(&p.ID, &p.User, &p.Message, &p.Document, (*dbTime)(&p.Missing), (*dbTime)(&p.Deleted), &p.segmented, &p.missing)
+		return p, err
+	}, `SELECT f.id, f.user_id, p.channel_message_id, p.document_id, f.missing_at, f.deleted_at, f.segmented, coalesce(s.missing, false) FROM (`+postsWhere(condition)+`) p
+		JOIN files f ON f.id = p.file_id LEFT JOIN segments s ON s.channel_message_id = p.channel_message_id ORDER BY f.channel_message_id`, args...)
 	if err != nil {
 		return err
 	}
 	changed := map[int32][]int32{} // files outside the trash, by their owners
-	for _, f := range files {
+	for i, f := range stored {
 		document, posted := documents[f.Message]
 		there := posted && (document == f.Document || document == 0 || f.Document == 0)
+		if f.segmented {
+			if there == f.missing {
+				if _, err := t.exec(`UPDATE segments SET missing = $2 WHERE channel_message_id = $1`, f.Message, !there); err != nil {
+					return err
+				}
+			}
+			if i+1 < len(stored) && stored[i+1].ID == f.ID {
+				continue // the file is marked after the last of its posts
+			}
+			if err := t.row(`SELECT NOT EXISTS (SELECT 1 FROM segments WHERE file_id = $1 AND missing)`, f.ID).Scan(&there); err != nil {
+				return err
+			}
+		}
 		if there == f.Missing.IsZero() {
 			continue
 		}

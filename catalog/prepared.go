@@ -10,7 +10,7 @@ var (
 	// streamQueries may run for each request for a part of a film.
 	streamQueries = []string{selectUserFile, selectLinkByHash, selectLinkedFile, selectSessionByID}
 	// uploadQueries are the longest queries that run for each new file.
-	uploadQueries = []string{insertFileRow, selectUserFile}
+	uploadQueries = []string{selectPostOfOther, insertFileRow, selectUserFile}
 )
 
 // preparedQueries maps queries to their prepared form, which is nil if the driver prepares queries by itself.

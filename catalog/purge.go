@@ -92,29 +92,21 @@ func (t *tx) purgeBatch(user int32, after, until dbTime) (more bool, err error) 
 	return true, t.updateRows(user, folders, `DELETE FROM folders`)
 }
 
-// deleteFiles deletes files of a user for good. It schedules the deletion of their messages in the
-// storage channel. It also cancels each unsent reply of the bot that is about only one of these
-// files. The rows in bot_inbox stay, because they record that the bot has handled the messages.
+// deleteFiles deletes files of a user for good, and schedules the deletion of all their posts.
 func (t *tx) deleteFiles(user int32, ids []int32) error {
-	fromFiles, idList := ` FROM files WHERE user_id = $1 AND `+t.db.dialect.inList("id", "$2"), jsonList(ids...)
-	if _, err := t.exec(`INSERT INTO channel_deletes (message, due_at) SELECT channel_message_id, $3`+fromFiles+` ON CONFLICT DO NOTHING`, user, idList, dbTime(t.now)); err != nil {
+	posts, err := list(t, scanID, `SELECT coalesce(s.channel_message_id, f.channel_message_id) FROM files f LEFT JOIN segments s ON s.file_id = f.id
+		WHERE f.user_id = $1 AND `+t.db.dialect.inList("f.id", "$2"), user, jsonList(ids...))
+	if err != nil {
 		return err
 	}
-	for _, query := range []string{
-		`UPDATE bot_inbox SET owed = NULL WHERE owed IN (SELECT '{"file":' || id || '}'` + fromFiles + `)`, // the condition matches the JSON that storedReply has for a single file
-		`DELETE FROM links WHERE user_id = $1 AND file_id IN (SELECT id` + fromFiles + `)`,
-		`DELETE FROM thumbs WHERE file_id IN (SELECT id` + fromFiles + `)`,
-		`DELETE` + fromFiles, // the database also deletes the playback positions and favourites of all users
-	} {
-		if _, err := t.exec(query, user, idList); err != nil {
-			return err
-		}
+	if err := (filePosts{t}).deleteRows(user, ids); err != nil {
+		return err
 	}
-	return nil
+	return filePosts{t}.deleteUnused(posts)
 }
 
 // PurgeFile deletes a file for good, whether it is in the trash or not. It also schedules the
-// deletion of the file's message in the storage channel.
+// deletion of the file's messages in the storage channel.
 func (d *DB) PurgeFile(ctx context.Context, user, id int32) error {
 	return d.write(ctx, "delete file for good", func(t *tx) error {
 		var trashed bool

@@ -16,7 +16,7 @@ import (
 // the bot need not delete.
 func (d *DB) ComparePosts(ctx context.Context, first, last int32, files []teleplay.Post) (unknown []teleplay.Post, err error) {
 	err = d.write(ctx, "compare the library with the storage channel", func(t *tx) error {
-		known, err := list(t, scanID, `SELECT channel_message_id FROM files WHERE channel_message_id BETWEEN $1 AND $2
+		known, err := list(t, scanID, `SELECT channel_message_id FROM (`+postsWhere(`channel_message_id BETWEEN $1 AND $2`)+`) posts
 			UNION ALL SELECT message FROM channel_deletes WHERE message BETWEEN $1 AND $2`, first, last)
 		if err != nil {
 			return err

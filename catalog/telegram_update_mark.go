@@ -33,7 +33,7 @@ const maxOvertaking = 500
 func (d *DB) Newest(ctx context.Context) (chat, storage int32, err error) {
 	err = d.read(ctx, "find newest messages", func(t *tx) error {
 		var imported, files, uploaded, forwarded int32
-		if err := t.row(`SELECT (SELECT coalesce(max(number), 0) FROM imported WHERE kind = 'file'), (SELECT coalesce(max(channel_message_id), 0) FROM files),
+		if err := t.row(`SELECT (SELECT coalesce(max(number), 0) FROM imported WHERE kind = 'file'), `+newestPost+`,
 			(SELECT coalesce(max(message), 0) FROM newest_upload)`).Scan(&imported, &files, &uploaded); err != nil {
 			return err
 		}

@@ -1,0 +1,155 @@
+package catalog
+
+import (
+	"crypto/sha256"
+	"encoding/binary"
+	"fmt"
+	"strings"
+
+	"github.com/teleplay/teleplay"
+)
+
+// selectSegments is the column of selectFile that segmentList reads. It costs nothing for a file with one post.
+const selectSegments = `CASE WHEN f.segmented THEN (SELECT string_agg(number || ' ' || channel_message_id || ' ' || s.document_id || ' ' || size, ',')
+	FROM segments s WHERE s.file_id = f.id) END`
+
+// segmentList reads the value of selectSegments, which has the segments in any order.
+type segmentList []teleplay.Segment
+
+func (l *segmentList) Scan(v any) error {
+	*l = nil
+	text, ok := v.(string)
+	if !ok {
+		return nil
+	}
+	rows := strings.Split(text, ",")
+	*l = make(segmentList, len(rows))
+	for _, row := range rows {
+		var number int
+		var s teleplay.Segment
+		if _, err := fmt.Sscan(row, &number, &s.Message, &s.Document, &s.Size); err != nil || number < 1 || number > len(rows) {
+			return fmt.Errorf("the table segments has the invalid row %q for a file with %d segments", row, len(rows))
+		}
+		(*l)[number-1] = s
+	}
+	return nil
+}
+
+// postsWhere returns a query for the posts of all files, also of those in the trash. It has the columns
+// channel_message_id, file_id and document_id (0 = unknown). The condition may use only the first.
+func postsWhere(condition string) string {
+	return `SELECT channel_message_id, id AS file_id, coalesce(document_id, 0) AS document_id FROM files WHERE NOT segmented AND ` + condition +
+		` UNION ALL SELECT channel_message_id, file_id, document_id FROM segments WHERE ` + condition
+}
+
+// fromPost is the end of a query for the post $1, with the columns of postsWhere.
+var fromPost = ` FROM (` + postsWhere(`channel_message_id = $1`) + `) post`
+
+// selectPostOfOther has a row if the post $1 belongs to another file than $2.
+var selectPostOfOther = `SELECT 1` + fromPost + ` WHERE file_id <> $2`
+
+// newestPost is the SQL for the highest id of a post that a file has; 0 = there is none.
+const newestPost = `(SELECT coalesce(max(id), 0) FROM (SELECT max(channel_message_id) AS id FROM files UNION ALL SELECT max(channel_message_id) FROM segments) newest)`
+
+// contentID returns the value of files.document_id for a file with these segments; 0 = unknown. So files are
+// duplicates only if all their documents are the same, and the first segment alone is no duplicate of its file.
+func contentID(segments []teleplay.Segment) int64 {
+	if len(segments) == 1 {
+		return segments[0].Document
+	}
+	var documents []byte
+	for _, s := range segments {
+		if s.Document == 0 {
+			return 0
+		}
+		documents = binary.BigEndian.AppendUint64(documents, uint64(s.Document))
+	}
+	sum := sha256.Sum256(documents)
+	return int64(binary.BigEndian.Uint64(sum[:]))
+}
+
+// filePosts changes which posts of the storage channel the files have. A post belongs to at most one file.
+type filePosts struct{ t *tx }
+
+// usedByOther reports whether a file other than this one has one of these posts.
+func (p filePosts) usedByOther(file int32, segments []teleplay.Segment) (bool, error) {
+	for _, s := range segments {
+		if used, err := p.t.exists(selectPostOfOther, s.Message, file); err != nil || used {
+			return used, err
+		}
+	}
+	return false, nil
+}
+
+// set gives a file other posts; with one it becomes an ordinary file. The ingest jobs read the file again. The former
+// posts stay in the channel, and the caller announces the change. set fails with ErrConflict if another file has
+// one of the posts.
+func (p filePosts) set(user, file int32, segments []teleplay.Segment) error {
+	if err := teleplay.CheckSegments(segments); err != nil {
+		return err
+	}
+	if used, err := p.usedByOther(file, segments); err != nil {
+		return err
+	} else if used {
+		return teleplay.Fail(teleplay.ErrConflict, "already_stored", "A segment of this file belongs to another file of the library.")
+	}
+	f, content := teleplay.File{ID: file}.WithSegments(segments), contentID(segments)
+	if n, err := p.t.exec(`UPDATE files SET channel_message_id = $3, document_id = $4, file_size = $5, segmented = $6, missing_at = NULL, updated_at = $7
+		WHERE user_id = $1 AND id = $2`, user, file, f.Message, nullIfZero(content), f.Size, f.Segments != nil, dbTime(p.t.now)); err != nil {
+		return err
+	} else if n == 0 {
+		return teleplay.Fail(teleplay.ErrNotFound, "", noFile)
+	}
+	if _, err := p.t.exec(`DELETE FROM segments WHERE file_id = $1`, file); err != nil {
+		return err
+	}
+	if err := p.insertSegments(f); err != nil {
+		return err
+	}
+	if err := p.t.noteDuplicate(user, content); err != nil {
+		return err
+	}
+	return p.t.repeatTasks(file)
+}
+
+func (p filePosts) insertSegments(f teleplay.File) error {
+	for i, s := range f.Segments {
+		if _, err := p.t.exec(`INSERT INTO segments (file_id, number, channel_message_id, document_id, size) VALUES ($1, $2, $3, $4, $5)`,
+			f.ID, i+1, s.Message, s.Document, s.Size); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// deleteUnused schedules the deletion of those of these posts that no file has.
+func (p filePosts) deleteUnused(posts []int32) error {
+	used, err := list(p.t, scanID, `SELECT channel_message_id FROM (`+postsWhere(p.t.db.dialect.inList("channel_message_id", "$1"))+`) posts ORDER BY 1`, jsonList(posts...))
+	if err != nil {
+		return err
+	}
+	for _, post := range without(posts, used) {
+		if _, err := p.t.exec(`INSERT INTO channel_deletes (message, due_at) VALUES ($1, $2) ON CONFLICT DO NOTHING`, post, dbTime(p.t.now)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// deleteRows deletes files of a user for good, but leaves their posts in the channel. It also cancels each unsent
+// reply of the bot that is about only one of these files. The rows in bot_inbox stay, because they record that the
+// bot has handled the messages.
+func (p filePosts) deleteRows(user int32, ids []int32) error {
+	fromFiles := ` FROM files WHERE user_id = $1 AND ` + p.t.db.dialect.inList("id", "$2")
+	for _, query := range []string{
+		`UPDATE bot_inbox SET owed = NULL WHERE owed IN (SELECT '{"file":' || id || '}'` + fromFiles + `)`, // the condition matches the JSON that storedReply has for a single file
+		`DELETE FROM links WHERE user_id = $1 AND file_id IN (SELECT id` + fromFiles + `)`,
+		`DELETE FROM thumbs WHERE file_id IN (SELECT id` + fromFiles + `)`,
+		`DELETE` + fromFiles, // the database also deletes the segments, and the playback positions and favourites of all users
+	} {
+		if _, err := p.t.exec(query, user, jsonList(ids...)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
