@@ -39,18 +39,19 @@ var allowedImports = map[string][]string{
 	"cmd/teleplay":  {"", "atomicfile", "backup", "bot", "cache", "catalog", "cmd/teleplay/envfile", "cmd/teleplay/setup", "freeport", "internal/config", "internal/server", "node", "node/api", "ring", "telegram", "telegram/fake", "web"},
 	"cmd/tpbench":   {"", "cache", "cache/rival", "node", "telegram", "telegram/fake"},
 
-	"internal/access":    {"", "internal/limits", "internal/sealed"},
-	"internal/config":    {"", "atomicfile", "catalog", "cmd/teleplay/envfile", "internal/sealed", "ring", "telegram"},
-	"internal/filetype":  {},
-	"internal/ingest":    {"", "internal/seekable", "node/media", "thumbnail"},
-	"internal/library":   {"", "internal/access", "internal/limits", "internal/seekable", "node/media", "subtitle"},
-	"internal/limits":    {""},
-	"internal/postcheck": {""},
-	"internal/sealed":    {"atomicfile"},
-	"internal/seekable":  {""},
-	"internal/server":    {"", "backup", "bot", "cache", "catalog", "internal/config", "internal/ingest", "internal/postcheck", "node", "node/api", "node/peer", "ring", "tags", "telegram", "upload", "web"},
-	"internal/sleep":     {},
-	"internal/title":     {},
+	"internal/access":      {"", "internal/limits", "internal/sealed"},
+	"internal/config":      {"", "atomicfile", "catalog", "cmd/teleplay/envfile", "internal/sealed", "ring", "telegram"},
+	"internal/filetype":    {},
+	"internal/fingerprint": {},
+	"internal/ingest":      {"", "internal/seekable", "node/media", "thumbnail"},
+	"internal/library":     {"", "internal/access", "internal/limits", "internal/seekable", "node/media", "subtitle"},
+	"internal/limits":      {""},
+	"internal/postcheck":   {""},
+	"internal/sealed":      {"atomicfile"},
+	"internal/seekable":    {""},
+	"internal/server":      {"", "backup", "bot", "cache", "catalog", "internal/config", "internal/ingest", "internal/postcheck", "node", "node/api", "node/peer", "ring", "tags", "telegram", "upload", "web"},
+	"internal/sleep":       {},
+	"internal/title":       {},
 
 	"cmd/teleplay/envfile": {},
 	"cmd/teleplay/setup":   {""},
@@ -67,7 +68,7 @@ var allowedImports = map[string][]string{
 }
 
 // Each package may also import these small packages, which import no other package of this module.
-var importableByAll = []string{"internal/filetype", "internal/sleep", "internal/title"}
+var importableByAll = []string{"internal/filetype", "internal/fingerprint", "internal/sleep", "internal/title"}
 
 // For each large dependency, dependencyUsers lists the packages of this module that may import it.
 // The list does not apply to test files.
