@@ -2,6 +2,32 @@ package teleplay
 
 import "time"
 
+// Scope says what a login or an app password may do. The catalog stores these texts.
+type Scope string
+
+const (
+	ScopeAll       Scope = "all"
+	ScopeUpload    Scope = "upload"
+	ScopeWatch     Scope = "watch"
+	ScopePlaylists Scope = "playlists"
+)
+
+// Allows returns what the scope allows, as the end of a sentence such as "This login may ...". It
+// returns "" for an unknown scope.
+func (s Scope) Allows() string {
+	switch s {
+	case ScopeAll:
+		return "see and change everything"
+	case ScopeUpload:
+		return "only upload files"
+	case ScopeWatch:
+		return "only browse, play and download files"
+	case ScopePlaylists:
+		return "only open playlists and play their files"
+	}
+	return ""
+}
+
 // CodeKind says how a device proves that it may log in with a login code.
 type CodeKind string
 
@@ -43,6 +69,7 @@ type LoginCode struct {
 	User       int32  // id of the user whom the login code logs in; 0 = not known yet
 	State      CodeState
 	Expires    time.Time
+	Scope      Scope // what the device asks for; the catalog stores "" as ScopeAll
 }
 
 // Typed is a login code that the bot made for a user and that somebody has typed on a device. The
@@ -68,15 +95,17 @@ type Session struct {
 	LastSeen   time.Time
 	Expires    time.Time
 	Revoked    time.Time // when the session was ended before it expired; zero = it was not ended
+	Scope      Scope     // never changes; the catalog stores "" as ScopeAll
 }
 
-// AppPassword lets a media player log in that supports only a user name and a password. The player
-// can then open the playlists of its user and play the files in them.
+// AppPassword lets a program act for a user without a login session: for example a media player
+// that supports only a user name and a password, or a script that uploads files.
 type AppPassword struct {
 	ID      int32
 	User    int32
 	Name    string
 	Created time.Time
+	Scope   Scope
 }
 
 // CodeClaim identifies the login code that a device asks about: by DeviceHash or, if DeviceHash is

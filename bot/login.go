@@ -103,7 +103,7 @@ func (b *Bot) loginQuestion(c teleplay.LoginCode) teleplay.Outgoing {
 	if !c.KnownPlace {
 		address += ", a new address for you"
 	}
-	what := fmt.Sprintf("%s wants to log in to your library.\nIP address: %s", device, address)
+	what := fmt.Sprintf("%s wants to log in to your library.\nIP address: %s\nIf you confirm, it may %s.", device, address, cmp.Or(c.Scope, teleplay.ScopeAll).Allows())
 	no := teleplay.Button{Text: "Not me", Data: "loginno:" + id(c.ID)}
 	if c.Kind == teleplay.BareCode {
 		return withCode(teleplay.Outgoing{

@@ -70,7 +70,7 @@ func TestLoginNeedsTheRightNumber(t *testing.T) {
 			withBot(t, func(t *testing.T, h *testBot) {
 				code := h.newDeviceCode(teleplay.DeviceCode)
 				m := h.say(ann, "/start "+code.Code)
-				if !strings.Contains(m.Text, "Living-room TV wants to log in to your library.\nIP address: 203.0.113.7, a new address for you\n\nWhich number") || strings.Contains(m.Text, "\u202e") {
+				if !strings.Contains(m.Text, "Living-room TV wants to log in to your library.\nIP address: 203.0.113.7, a new address for you\nIf you confirm, it may see and change everything.\n\nWhich number") || strings.Contains(m.Text, "\u202e") {
 					t.Errorf("the question about the login is %q, want the device and its new address, and no time", m.Text)
 				}
 				if strings.Contains(m.Text, "47") {
@@ -261,6 +261,24 @@ func TestNoCodesOption(t *testing.T) {
 			t.Errorf("a code from a device got the answer %q, want the question for the number", m.Text)
 		}
 	}, func(o *bot.Options) { o.NoCodes = true })
+}
+
+func TestQuestionAndListShowTheScope(t *testing.T) {
+	withBot(t, func(t *testing.T, h *testBot) {
+		code, err := h.db.AddCode(t.Context(), teleplay.LoginCode{Kind: teleplay.DeviceCode, DeviceHash: make([]byte, 32), Match: 47, Address: "203.0.113.7",
+			DeviceName: "NAS", Scope: teleplay.ScopeUpload, Expires: time.Now().Add(time.Hour)})
+		h.noError(err)
+		h.idleTime = time.Second
+		if m := h.say(ann, "/start "+code.Code); !strings.Contains(m.Text, "\nIf you confirm, it may only upload files.\n") {
+			t.Errorf("the question about the login is %q, want what the device asks for", m.Text)
+		}
+		h.press(ann, "login:"+id(code.ID)+":47")
+		_, err = h.db.SpendCode(t.Context(), code.ID, teleplay.Session{Salt: make([]byte, 32), Hash: make([]byte, 32), Expires: code.Expires, Scope: teleplay.ScopeAll})
+		h.noError(err)
+		if m := h.say(ann, "/sessions"); !strings.HasSuffix(m.Text, "NAS, address 203.0.113.7, last seen just now, may only upload files") {
+			t.Errorf("/sessions got the answer %q, want the scope of the code", m.Text)
+		}
+	})
 }
 
 // An attacker who asks for a login can choose any device name. The bot formats the name as code and

@@ -25,6 +25,9 @@ func (b *Bot) showSessions(ctx context.Context, user teleplay.User, page int) (t
 	for i, s := range all[from:to] {
 		line := len(m.Text)
 		m.Text += fmt.Sprintf("\n%d. %s, address %s, last seen %s", from+i+1, deviceName(s.DeviceName), s.Address, timeAgo(b.o.Now().Sub(s.LastSeen)))
+		if s.Scope != teleplay.ScopeAll {
+			m.Text += ", may " + s.Scope.Allows()
+		}
 		m = withCode(m, line, deviceName(s.DeviceName))
 		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: fmt.Sprintf("Log out device %d: %s", from+i+1, shortName(deviceName(s.DeviceName))), Data: "endsession:" + id(s.ID)}})
 	}
@@ -74,7 +77,7 @@ func (b *Bot) withPasswordOffer(ctx context.Context, user teleplay.User, m telep
 	}
 	passwords, err := l.AppPasswords(ctx, user.ID)
 	if len(passwords) > 0 {
-		m.Text += "\n\nYou have " + countOf(len(passwords), "app password") + " for players such as Kodi or VLC. An app password works until you delete it."
+		m.Text += "\n\nYou have " + countOf(len(passwords), "app password") + " for players and other programs. An app password works until you delete it."
 		m.Buttons = slices.Insert(m.Buttons, 0, []teleplay.Button{{Text: "Log out and delete app passwords", Data: "logout_all_passwords"}})
 	}
 	return m, err

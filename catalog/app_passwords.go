@@ -17,10 +17,10 @@ const (
 	revokedPasswordKept = 48 * time.Hour
 )
 
-const selectPassword = `SELECT id, user_id, name, created_at FROM app_passwords `
+const selectPassword = `SELECT id, user_id, name, created_at, scope FROM app_passwords `
 
 func scanPassword(s scanner) (p teleplay.AppPassword, err error) {
-	err = s.Scan(&p.ID, &p.User, &p.Name, (*dbTime)(&p.Created))
+	err = s.Scan(&p.ID, &p.User, &p.Name, (*dbTime)(&p.Created), &p.Scope)
 	return p, err
 }
 
@@ -33,9 +33,14 @@ func (d *DB) AppPasswords(ctx context.Context, user int32) (all []teleplay.AppPa
 	return all, err
 }
 
-// AddAppPassword stores the hash of a new app password. The parameter name tells the user which
-// media player the password is for.
+// AddAppPassword is AddScopedAppPassword with the scope playlists.
 func (d *DB) AddAppPassword(ctx context.Context, user int32, name string, hash []byte) (p teleplay.AppPassword, err error) {
+	return d.AddScopedAppPassword(ctx, user, name, teleplay.ScopePlaylists, hash)
+}
+
+// AddScopedAppPassword stores the hash of a new app password. The parameter name tells the user which
+// program the password is for.
+func (d *DB) AddScopedAppPassword(ctx context.Context, user int32, name string, scope teleplay.Scope, hash []byte) (p teleplay.AppPassword, err error) {
 	err = d.write(ctx, "add app password", func(t *tx) error {
 		if err := t.requireUser(user); err != nil {
 			return err
@@ -47,11 +52,11 @@ func (d *DB) AddAppPassword(ctx context.Context, user int32, name string, hash [
 		if n >= maxPasswords {
 			return teleplay.Fail(teleplay.ErrConflict, "", "You already have 50 app passwords. Delete one that you no longer use.")
 		}
-		p = teleplay.AppPassword{User: user, Name: name, Created: t.now}
+		p = teleplay.AppPassword{User: user, Name: name, Created: t.now, Scope: scope}
 		if p.ID, err = t.newID("app_passwords"); err != nil {
 			return err
 		}
-		_, err = t.exec(`INSERT INTO app_passwords (id, user_id, name, hash, created_at) VALUES ($1, $2, $3, $4, $5)`, p.ID, user, name, hash, dbTime(t.now))
+		_, err = t.exec(`INSERT INTO app_passwords (id, user_id, name, hash, created_at, scope) VALUES ($1, $2, $3, $4, $5, $6)`, p.ID, user, name, hash, dbTime(t.now), scope)
 		return err
 	})
 	return p, err

@@ -11,9 +11,10 @@ import (
 func testAppPasswords(t *testing.T, tc *testCatalog) {
 	ctx := t.Context()
 	kodi := must(tc.AddAppPassword(ctx, tc.a, "Kodi", []byte("1")))(t)
-	equal(t, kodi, teleplay.AppPassword{ID: kodi.ID, User: tc.a, Name: "Kodi", Created: tc.clock.Now()})
+	equal(t, kodi, teleplay.AppPassword{ID: kodi.ID, User: tc.a, Name: "Kodi", Created: tc.clock.Now(), Scope: teleplay.ScopePlaylists})
 	tc.clock.advance(time.Second)
-	vlc := must(tc.AddAppPassword(ctx, tc.a, "VLC", []byte("2")))(t)
+	vlc := must(tc.AddScopedAppPassword(ctx, tc.a, "VLC", teleplay.ScopeWatch, []byte("2")))(t)
+	equal(t, must(tc.AppPassword(ctx, []byte("2")))(t).Scope, teleplay.ScopeWatch)
 	equal(t, must(tc.AppPasswords(ctx, tc.a))(t), []teleplay.AppPassword{vlc, kodi})
 	equal(t, must(tc.AppPasswords(ctx, tc.b))(t), []teleplay.AppPassword(nil))
 	equal(t, must(tc.AppPassword(ctx, []byte("1")))(t), kodi)

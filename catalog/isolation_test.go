@@ -117,7 +117,7 @@ func testIsolation(t *testing.T, tc *testCatalog) {
 		"AnswerCode":      {{"code", func(id int32) error { _, err := tc.AnswerCode(ctx, id, tc.b, 47); return err }}},
 		"ClaimCode":       {{"", func(int32) error { _, err := tc.ClaimCode(ctx, code.Code, tc.b); return err }}},
 		// The following methods take no id except that of the user.
-		"Events": nil, "Rev": nil, "User": nil, "AddKey": nil, "FindFolders": nil, "Usage": nil, "EndSessions": nil, "Links": nil, "AddBotCode": nil, "Sessions": nil, "AppPasswords": nil, "AddAppPassword": nil,
+		"Events": nil, "Rev": nil, "User": nil, "AddKey": nil, "FindFolders": nil, "Usage": nil, "EndSessions": nil, "Links": nil, "AddBotCode": nil, "Sessions": nil, "AppPasswords": nil, "AddAppPassword": nil, "AddScopedAppPassword": nil,
 		"Duplicates": nil, "NextUp": nil, "Revision": nil, "Once": nil, "Albums": nil, "AlbumSongs": nil, "UnfinishedUploads": nil,
 		"Trash": nil, "EmptyTrash": nil, "OtherUsers": nil, "SeriesFiles": nil, "SearchEntries": nil,
 		"TrashedSubtitles": nil, // testSubtitles checks that it returns nothing for the video of another user

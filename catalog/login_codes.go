@@ -27,13 +27,13 @@ const (
 	codeIsActive = `state IN ('waiting', 'asked', 'approved')`
 )
 
-const selectCode = `SELECT id, code, kind, device_hash, address, user_agent, device_name, client, match, user_id, known_place, state, expires_at FROM login_codes `
+const selectCode = `SELECT id, code, kind, device_hash, address, user_agent, device_name, client, match, user_id, known_place, state, expires_at, scope FROM login_codes `
 
 // scanCode reads a login code from a row. A code whose time has passed is returned as expired, even
 // if the row does not say so yet.
 func (t *tx) scanCode(s scanner) (c teleplay.LoginCode, err error) {
 	err = s.Scan(&c.ID, &c.Code, &c.Kind, &c.DeviceHash, &c.Address, &c.UserAgent, &c.DeviceName, &c.Client, &c.Match,
-		(*nullID)(&c.User), &c.KnownPlace, &c.State, (*dbTime)(&c.Expires))
+		(*nullID)(&c.User), &c.KnownPlace, &c.State, (*dbTime)(&c.Expires), &c.Scope)
 	if isActive(c.State) && !c.Expires.After(t.now) {
 		c.State = teleplay.CodeExpired
 	}
@@ -117,11 +117,11 @@ func (t *tx) insertCode(c teleplay.LoginCode) (_ teleplay.LoginCode, err error) 
 			return c, err
 		}
 	}
-	c.State, c.KnownPlace = teleplay.CodeWaiting, false
+	c.State, c.KnownPlace, c.Scope = teleplay.CodeWaiting, false, cmp.Or(c.Scope, teleplay.ScopeAll)
 	c.Expires = c.Expires.UTC().Truncate(time.Millisecond)
-	_, err = t.exec(`INSERT INTO login_codes (id, code, kind, device_hash, address, user_agent, device_name, client, match, user_id, known_place, state, created_at, expires_at)
-		VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14)`,
-		c.ID, c.Code, c.Kind, c.DeviceHash, c.Address, c.UserAgent, c.DeviceName, c.Client, c.Match, nullID(c.User), false, c.State, dbTime(t.now), dbTime(c.Expires))
+	_, err = t.exec(`INSERT INTO login_codes (id, code, kind, device_hash, address, user_agent, device_name, client, match, user_id, known_place, state, created_at, expires_at, scope)
+		VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15)`,
+		c.ID, c.Code, c.Kind, c.DeviceHash, c.Address, c.UserAgent, c.DeviceName, c.Client, c.Match, nullID(c.User), false, c.State, dbTime(t.now), dbTime(c.Expires), c.Scope)
 	return c, err
 }
 
@@ -210,7 +210,7 @@ func (d *DB) Code(ctx context.Context, claim teleplay.CodeClaim) (c teleplay.Log
 }
 
 // SpendCode uses up a login code that a user has confirmed, and starts a login session for this
-// user. Both happen in one transaction, so each code works only once. The session gets the id of
+// user. Both happen in one transaction, so each code works only once. The session gets the scope and the id of
 // the code. So a user who confirmed the login by mistake can end it with this id, whether the
 // device has used the code or not.
 //
@@ -236,7 +236,7 @@ func (d *DB) SpendCode(ctx context.Context, id int32, s teleplay.Session) (_ tel
 		if err := t.updateCode(c); err != nil {
 			return err
 		}
-		s.ID, s.User, s.Kind = c.ID, c.User, c.Kind
+		s.ID, s.User, s.Kind, s.Scope = c.ID, c.User, c.Kind, c.Scope
 		s.DeviceName, s.Client, s.Address = cmp.Or(s.DeviceName, c.DeviceName), cmp.Or(s.Client, c.Client), cmp.Or(s.Address, c.Address)
 		s, err = t.addSession(s)
 		return err

@@ -29,7 +29,7 @@ func testBotCodes(t *testing.T, tc *testCatalog) {
 	_, err = tc.Code(ctx, device(c.Code, "198.51.100.1"))
 	wantErr(t, err, teleplay.ErrNotFound, "")
 	want := teleplay.LoginCode{ID: c.ID, Code: c.Code, Kind: teleplay.BareCode, Address: "203.0.113.7", UserAgent: "old app", DeviceName: "TV",
-		User: tc.a, State: teleplay.CodeWaiting, Expires: tc.clock.Now().Add(2 * time.Minute)}
+		User: tc.a, State: teleplay.CodeWaiting, Expires: tc.clock.Now().Add(2 * time.Minute), Scope: teleplay.ScopeAll}
 	equal(t, must(tc.TypedCodes(ctx, 10))(t), []teleplay.Typed{{LoginCode: want, Chat: 1001}})
 	_, err = tc.SpendCode(ctx, c.ID, tc.session())
 	wantErr(t, err, teleplay.ErrConflict, "authorization_pending")

@@ -12,7 +12,7 @@ import (
 
 func (tc *testCatalog) device(name string) teleplay.LoginCode {
 	return teleplay.LoginCode{Kind: teleplay.DeviceCode, DeviceHash: []byte(name), Address: "203.0.113.7", UserAgent: "ua",
-		DeviceName: name, Client: "web", Match: 47, Expires: tc.clock.Now().Add(10 * time.Minute)}
+		DeviceName: name, Client: "web", Match: 47, Expires: tc.clock.Now().Add(10 * time.Minute), Scope: teleplay.ScopeUpload}
 }
 
 func (tc *testCatalog) bare() teleplay.LoginCode {
@@ -57,7 +57,7 @@ func testCodes(t *testing.T, tc *testCatalog) {
 	s := must(tc.SpendCode(ctx, c.ID, tc.session()))(t)
 	wantS := tc.session()
 	wantS.ID, wantS.User, wantS.Kind, wantS.DeviceName, wantS.Client, wantS.Address = s.ID, tc.a, teleplay.DeviceCode, "TV", "web", "203.0.113.7"
-	wantS.Created, wantS.LastSeen = tc.clock.Now(), tc.clock.Now()
+	wantS.Created, wantS.LastSeen, wantS.Scope = tc.clock.Now(), tc.clock.Now(), teleplay.ScopeUpload
 	equal(t, s, wantS)
 	equal(t, must(tc.Session(ctx, s.ID))(t), wantS)
 	_, err = tc.SpendCode(ctx, c.ID, tc.session())

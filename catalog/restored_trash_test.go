@@ -130,7 +130,7 @@ func testRestoredIDs(t *testing.T, tc *testCatalog) {
 	folder := tc.folder(t, tc.a, "Films", 0)
 	film := tc.file(t, tc.a, "film", folder)
 	ok(t, tc.SetShares(ctx, tc.a, folder, []teleplay.Share{{Member: tc.b}}))
-	must(tc.AddAppPassword(ctx, tc.a, "VLC", []byte("hash")))(t)
+	must(tc.AddScopedAppPassword(ctx, tc.a, "VLC", teleplay.ScopeUpload, []byte("hash")))(t)
 	ids := func() []int32 {
 		return []int32{-must(tc.File(ctx, tc.b, film.ID))(t).Share, -must(tc.AppPassword(ctx, []byte("hash")))(t).ID}
 	}
@@ -141,6 +141,7 @@ func testRestoredIDs(t *testing.T, tc *testCatalog) {
 		ended = append(ended, s.ID)
 	}
 	equal(t, ended, before)
+	equal(t, must(tc.AppPassword(ctx, []byte("hash")))(t).Scope, teleplay.ScopeUpload)
 	if after := ids(); after[0] == before[0] || after[1] == before[1] {
 		t.Errorf("the share and the app password had the ids %v, and have %v", before, after)
 	}

@@ -1,6 +1,7 @@
 package catalog
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"slices"
@@ -16,14 +17,14 @@ const rotationKept = 60 * time.Second
 
 const noSession = "There is no such session."
 
-const selectSession = `SELECT id, user_id, salt, generation, hash, rotated_at, device_name, client, address, kind, created_at, last_seen, expires_at, revoked_at FROM sessions `
+const selectSession = `SELECT id, user_id, salt, generation, hash, rotated_at, device_name, client, address, kind, created_at, last_seen, expires_at, revoked_at, scope FROM sessions `
 
 const selectSessionByID = selectSession + `WHERE id = $1`
 
 func scanSession(s scanner) (v teleplay.Session, err error) {
 	var rotated []int64
 	err = s.Scan(&v.ID, &v.User, &v.Salt, &v.Generation, &v.Hash, asJSON[[]int64]{&rotated}, &v.DeviceName, &v.Client, &v.Address, &v.Kind,
-		(*dbTime)(&v.Created), (*dbTime)(&v.LastSeen), (*dbTime)(&v.Expires), (*dbTime)(&v.Revoked))
+		(*dbTime)(&v.Created), (*dbTime)(&v.LastSeen), (*dbTime)(&v.Expires), (*dbTime)(&v.Revoked), &v.Scope)
 	for _, ms := range rotated {
 		v.Rotated = append(v.Rotated, time.UnixMilli(ms).UTC())
 	}
@@ -39,10 +40,10 @@ func (t *tx) addSession(s teleplay.Session) (_ teleplay.Session, err error) {
 		}
 	}
 	s.Created, s.LastSeen, s.Expires = t.now, t.now, s.Expires.UTC().Truncate(time.Millisecond)
-	s.Rotated, s.Revoked = nil, time.Time{}
-	n, err := t.exec(`INSERT INTO sessions (id, user_id, salt, generation, hash, rotated_at, device_name, client, address, kind, created_at, last_seen, expires_at)
-		VALUES ($1, $2, $3, $4, $5, '[]', $6, $7, $8, $9, $10, $10, $11) ON CONFLICT (id) DO NOTHING`,
-		s.ID, s.User, s.Salt, s.Generation, s.Hash, s.DeviceName, s.Client, s.Address, s.Kind, dbTime(t.now), dbTime(s.Expires))
+	s.Rotated, s.Revoked, s.Scope = nil, time.Time{}, cmp.Or(s.Scope, teleplay.ScopeAll)
+	n, err := t.exec(`INSERT INTO sessions (id, user_id, salt, generation, hash, rotated_at, device_name, client, address, kind, created_at, last_seen, expires_at, scope)
+		VALUES ($1, $2, $3, $4, $5, '[]', $6, $7, $8, $9, $10, $10, $11, $12) ON CONFLICT (id) DO NOTHING`,
+		s.ID, s.User, s.Salt, s.Generation, s.Hash, s.DeviceName, s.Client, s.Address, s.Kind, dbTime(t.now), dbTime(s.Expires), s.Scope)
 	if err == nil && n == 0 {
 		err = teleplay.Fail(teleplay.ErrConflict, "", "A session with this id already exists.")
 	}

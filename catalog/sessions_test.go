@@ -18,7 +18,7 @@ func testKeys(t *testing.T, tc *testCatalog) {
 	s := tc.session()
 	s.ID, s.DeviceName = 1234567, "Browser"
 	got := must(tc.SpendKey(ctx, hash, s))(t)
-	s.User, s.Created, s.LastSeen = tc.a, tc.clock.Now(), tc.clock.Now()
+	s.User, s.Created, s.LastSeen, s.Scope = tc.a, tc.clock.Now(), tc.clock.Now(), teleplay.ScopeAll
 	equal(t, got, s)
 	equal(t, must(tc.Session(ctx, 1234567))(t), s)
 	dead := func(hash []byte) {

@@ -64,6 +64,23 @@ func TestUpgrade(t *testing.T) {
 	}
 }
 
+func TestLoginsAndAppPasswordsKeepTheirRights(t *testing.T) {
+	const beforeScopes = 17
+	for dialect, p := range map[goose.Dialect]testDatabase{goose.DialectSQLite3: sqlite(t), goose.DialectPostgres: postgres(t, false)} {
+		t.Run(string(dialect), func(t *testing.T) {
+			ctx, raw := t.Context(), p.openRaw(t)
+			createFirstSchema(t, p, dialect)
+			must(must(goose.NewProvider(dialect, raw, os.DirFS("migrations/"+string(dialect)), goose.WithLogger(goose.NopLogger())))(t).UpTo(ctx, beforeScopes))(t)
+			execute(t, raw, strings.ReplaceAll(`INSERT INTO app_passwords (id, user_id, name, hash, created_at) VALUES (1, 7, 'Kodi', 'hash', TIME);
+				INSERT INTO sessions (id, user_id, salt, generation, hash, rotated_at, device_name, client, address, kind, created_at, last_seen, expires_at)
+				VALUES (2, 7, 'salt', 1, 'hash', '[]', 'TV', '', '', 'device', TIME, TIME, TIME)`, "TIME", p.sqlTime("0")))
+			tc := newTestCatalog(t, p)
+			equal(t, must(tc.AppPasswords(ctx, 7))(t)[0].Scope, teleplay.ScopePlaylists)
+			equal(t, must(tc.Session(ctx, 2))(t).Scope, teleplay.ScopeAll)
+		})
+	}
+}
+
 // If the database lacks a migration but has later ones, Open applies the missing migration.
 func TestMissingMigrationIsApplied(t *testing.T) {
 	tc := newTestCatalog(t, sqlite(t))

@@ -1,6 +1,7 @@
 package access
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"log/slog"
@@ -14,6 +15,9 @@ import (
 const (
 	accessType     = "at+jwt"
 	accessAudience = "teleplay-api"
+	// scopedAudience replaces accessAudience in tokens whose scope is not all. Nodes that know no scopes
+	// would ignore the claim and give such a token all rights. They refuse this audience.
+	scopedAudience = "teleplay-api-scoped"
 	// clockLeeway is how much the clocks of two nodes, or of a node and Telegram, may differ. So an
 	// access token is accepted until 60 s after it has expired.
 	clockLeeway = 60 * time.Second
@@ -29,16 +33,22 @@ type accessClaims struct {
 	LoginVersion int   `json:"ver"`           // version of the user's logins when the token was created; after the user has logged out everywhere, this version is higher, and the leader refuses the token
 	TelegramID   int64 `json:"tid"`           // ID of the user's Telegram account; AUTH_USERS and the list of administrators contain such IDs
 	OldApp       bool  `json:"old,omitempty"` // true = the login session belongs to an app of an older TelePlay, which logged in with only six digits
+
+	Scope teleplay.Scope `json:"scope,omitempty"` // "" = all
 }
 
 // accessToken returns an access token for a login session. issued is when the token was created,
 // and life is how long it is valid from then on. The same keys and parameters always give the same
 // token.
 func (k keySet) accessToken(user teleplay.User, s teleplay.Session, issued time.Time, life time.Duration) (string, error) {
+	audience, scope := accessAudience, teleplay.Scope("")
+	if cmp.Or(s.Scope, teleplay.ScopeAll) != teleplay.ScopeAll {
+		audience, scope = scopedAudience, s.Scope
+	}
 	t := jwt.NewWithClaims(jwt.SigningMethodHS256, accessClaims{
 		RegisteredClaims: jwt.RegisteredClaims{
 			Subject:   strconv.Itoa(int(user.ID)),
-			Audience:  jwt.ClaimStrings{accessAudience},
+			Audience:  jwt.ClaimStrings{audience},
 			IssuedAt:  jwt.NewNumericDate(issued),
 			ExpiresAt: jwt.NewNumericDate(issued.Add(life)),
 		},
@@ -46,6 +56,7 @@ func (k keySet) accessToken(user teleplay.User, s teleplay.Session, issued time.
 		LoginVersion: user.Version,
 		TelegramID:   user.TelegramID,
 		OldApp:       s.Kind == teleplay.BareCode,
+		Scope:        scope,
 	})
 	t.Header["typ"] = accessType
 	t.Header["kid"] = k.id
@@ -67,7 +78,7 @@ func (c *Checker) parseAccessToken(token string) (user int32, claims accessClaim
 		}
 		return k.access, nil
 	},
-		jwt.WithValidMethods([]string{"HS256"}), jwt.WithAudience(accessAudience), jwt.WithExpirationRequired(),
+		jwt.WithValidMethods([]string{"HS256"}), jwt.WithAudience(accessAudience, scopedAudience), jwt.WithExpirationRequired(),
 		jwt.WithIssuedAt(), jwt.WithLeeway(clockLeeway), jwt.WithTimeFunc(c.o.Now))
 	// The JWT library returns one error for all invalid claims of a token. The result is
 	// ErrTokenExpired only if the expiry time is the only invalid claim.
@@ -131,7 +142,7 @@ func (c *Checker) ByAccessToken(ctx context.Context, accounts *Accounts, token s
 	if err != nil {
 		return Viewer{}, err
 	}
-	return Viewer{User: user, Session: claims.Session, OldApp: claims.OldApp && !c.o.NoBareCodes}, nil
+	return Viewer{User: user, Session: claims.Session, Scope: cmp.Or(claims.Scope, teleplay.ScopeAll), OldApp: claims.OldApp && !c.o.NoBareCodes}, nil
 }
 
 // IsSameSession reports whether two access tokens, which may have expired, belong to the same login

@@ -1,6 +1,7 @@
 package access
 
 import (
+	"cmp"
 	"context"
 	"encoding/base32"
 	"errors"
@@ -11,8 +12,8 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
-// An app password is for media players that support only a user name and a password. With it, a
-// player can only read, for example playlists, which contain tickets for the files. These tickets contain the
+// An app password is for programs that cannot keep a login session, such as media players and scripts.
+// Its scope says what they may do. The tickets that they get, for example in playlists, contain the
 // negative of the app password's ID instead of the ID of a login session. When the app password is
 // deleted, this number is added to the list of ended login sessions, so the tickets become invalid.
 
@@ -28,13 +29,19 @@ func (a *Accounts) AppPasswords(ctx context.Context, v Viewer) ([]teleplay.AppPa
 }
 
 // AddAppPassword creates an app password. Only its hash is stored.
-func (a *Accounts) AddAppPassword(ctx context.Context, v Viewer, name string) (p teleplay.AppPassword, password string, err error) {
+func (a *Accounts) AddAppPassword(ctx context.Context, v Viewer, name string, scope teleplay.Scope) (p teleplay.AppPassword, password string, err error) {
 	var raw [20]byte
 	if _, err := io.ReadFull(a.checker.o.Rand, raw[:]); err != nil {
 		return p, "", fmt.Errorf("create an app password: %w", err)
 	}
 	password = appPasswordPrefix + appPasswordEncoding.EncodeToString(raw[:])
-	p, err = a.catalog.AddAppPassword(ctx, v.User.ID, name, hash(password))
+	if scoped, ok := a.catalog.(scopedAppPasswords); ok {
+		p, err = scoped.AddScopedAppPassword(ctx, v.User.ID, name, scope, hash(password))
+	} else if scope == teleplay.ScopePlaylists {
+		p, err = a.catalog.AddAppPassword(ctx, v.User.ID, name, hash(password))
+	} else {
+		err = teleplay.Fail(teleplay.ErrInvalid, "", "This library stores only app passwords with the scope playlists.")
+	}
 	return p, password, err
 }
 
@@ -58,10 +65,18 @@ func dropAppPasswords(ctx context.Context, l AppPasswords, user int32) error {
 	return err
 }
 
-// ByAppPassword returns the viewer whose app password this is.
+// IsAppPassword reports whether a text begins like an app password.
+func IsAppPassword(s string) bool { return strings.HasPrefix(s, appPasswordPrefix) }
+
+// ByAppPassword returns the viewer whose app password this is. A password has 160 random bits, so it
+// needs no slow hash: the check costs one SHA-256 and one query by a unique index. a is nil if the
+// library must not be asked, and each app password is then refused.
 func (a *Accounts) ByAppPassword(ctx context.Context, password string) (Viewer, error) {
-	if !strings.HasPrefix(password, appPasswordPrefix) {
+	if !IsAppPassword(password) {
 		return Viewer{}, ErrUnauthenticated
+	}
+	if a == nil {
+		return Viewer{}, errNeedsSession
 	}
 	if err := a.checker.CheckLoaded(ctx); err != nil {
 		return Viewer{}, err
@@ -80,5 +95,5 @@ func (a *Accounts) ByAppPassword(ctx context.Context, password string) (Viewer, 
 	if !a.checker.IsAllowed(user) {
 		return Viewer{}, errUserNotAllowed
 	}
-	return Viewer{User: user, Session: -p.ID}, nil
+	return Viewer{User: user, Session: -p.ID, Scope: cmp.Or(p.Scope, teleplay.ScopePlaylists)}, nil
 }

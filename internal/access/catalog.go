@@ -48,13 +48,17 @@ type LoginCodes interface {
 	SpendCode(ctx context.Context, id int32, s teleplay.Session) (teleplay.Session, error)
 }
 
-// AppPasswords stores the SHA-256 of app passwords. With an app password, a media player that
-// supports only a user name and a password can read playlists.
+// AppPasswords stores the SHA-256 of app passwords. AddAppPassword gives them the scope playlists.
 type AppPasswords interface {
 	AppPasswords(ctx context.Context, user int32) ([]teleplay.AppPassword, error)
 	AddAppPassword(ctx context.Context, user int32, name string, hash []byte) (teleplay.AppPassword, error)
 	DropAppPassword(ctx context.Context, user, id int32) error
 	AppPassword(ctx context.Context, hash []byte) (teleplay.AppPassword, error)
+}
+
+// scopedAppPasswords is a Catalog that also stores app passwords with other scopes.
+type scopedAppPasswords interface {
+	AddScopedAppPassword(ctx context.Context, user int32, name string, scope teleplay.Scope, hash []byte) (teleplay.AppPassword, error)
 }
 
 // OneTimeKeys stores what can be used for only one login: the SHA-256 of the key in each login link from

@@ -21,13 +21,13 @@ const (
 
 // AddCode creates a login code, which the user sends to the bot. withSecret is false for old apps, which
 // cannot keep a secret.
-func (l *Logins) AddCode(ctx context.Context, d Device, withSecret bool) (c teleplay.LoginCode, secret string, err error) {
+func (l *Logins) AddCode(ctx context.Context, d Device, scope teleplay.Scope, withSecret bool) (c teleplay.LoginCode, secret string, err error) {
 	if err := l.checker.o.Limits.Codes.Take(d.Address); err != nil {
 		return c, "", err
 	}
 	c = teleplay.LoginCode{
 		Kind: teleplay.BareCode, Address: d.Address, UserAgent: d.UserAgent, DeviceName: d.Name, Client: d.Client,
-		State: teleplay.CodeWaiting, Expires: l.checker.o.Now().Add(bareCodeLife),
+		State: teleplay.CodeWaiting, Expires: l.checker.o.Now().Add(bareCodeLife), Scope: scope,
 	}
 	if withSecret {
 		if secret, err = l.makeDeviceCode(&c); err != nil {

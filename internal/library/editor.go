@@ -7,20 +7,21 @@ import (
 	"github.com/teleplay/teleplay/internal/access"
 )
 
-// Editor changes the library for a viewer who has a login session.
+// Editor changes the library for a viewer who is logged in. The caller checks the right that its
+// operation needs, with Viewer.Check.
 type Editor struct {
 	library *Library
 	catalog Catalog
 	user    int32
-	oldApp  bool
+	viewer  access.Viewer
 }
 
-// Editor returns the editor of a viewer, or nil if the viewer has no login session.
+// Editor returns the editor of a viewer, or nil if the viewer may change nothing at all.
 func (l *Library) Editor(v access.Viewer) *Editor {
-	if !v.HasSession() {
+	if !v.Has(access.Watch) && !v.Has(access.Upload) {
 		return nil
 	}
-	return &Editor{l, l.o.Catalog, v.User.ID, v.OldApp}
+	return &Editor{l, l.o.Catalog, v.User.ID, v}
 }
 
 // DeleteFile moves a file to the trash, or deletes it permanently.
@@ -39,10 +40,20 @@ func (e *Editor) DeleteFolder(ctx context.Context, id int32, moveFilesTo *int32,
 	return e.catalog.TrashFolder(ctx, e.user, id, moveFilesTo)
 }
 
+// ChangeFile renames or moves a file, or marks it as a favourite. Only the last needs no right to change the library.
+func (e *Editor) ChangeFile(ctx context.Context, id int32, c teleplay.FileChange) (teleplay.File, error) {
+	if c != (teleplay.FileChange{Favorite: c.Favorite, WithSubtitles: c.WithSubtitles}) {
+		if err := e.viewer.Check(access.Change); err != nil {
+			return teleplay.File{}, err
+		}
+	}
+	return e.catalog.ChangeFile(ctx, e.user, id, c)
+}
+
 // SaveProgress saves how far the viewer has watched a file. It ignores position 0 from an old app if another
 // position is saved: old apps report 0 while a film loads, also if the user closes it then or if it fails.
 func (e *Editor) SaveProgress(ctx context.Context, file int32, u teleplay.ProgressUpdate) (teleplay.Progress, error) {
-	if e.oldApp && u.Position == 0 && (u.Completed == nil || !*u.Completed) {
+	if e.viewer.OldApp && u.Position == 0 && (u.Completed == nil || !*u.Completed) {
 		if p, err := e.catalog.Progress(ctx, e.user, file); err != nil || p.Position != 0 {
 			return p, err
 		}
@@ -62,10 +73,6 @@ func (e *Editor) WriteUpload(ctx context.Context, id int32, offset int64, data [
 }
 
 // The following methods are those of Catalog, for this viewer.
-
-func (e *Editor) ChangeFile(ctx context.Context, id int32, c teleplay.FileChange) (teleplay.File, error) {
-	return e.catalog.ChangeFile(ctx, e.user, id, c)
-}
 
 func (e *Editor) MoveFiles(ctx context.Context, ids []int32, folder int32, subtitles bool) (teleplay.BatchResult, error) {
 	return e.catalog.MoveFiles(ctx, e.user, ids, folder, subtitles)

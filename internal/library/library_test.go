@@ -55,7 +55,7 @@ func TestTicketsAndLinksOpenOnlyTheirFiles(t *testing.T) {
 func TestAppPasswordOnlyReads(t *testing.T) {
 	checker := access.New(access.Options{Settings: access.Settings{Admins: []int64{9}}})
 	lib := library.New(library.Options{Catalog: ownersCatalog{}, Access: checker})
-	player := access.Viewer{User: teleplay.User{ID: 1, TelegramID: 9}, Session: -3}
+	player := access.Viewer{User: teleplay.User{ID: 1, TelegramID: 9}, Session: -3, Scope: teleplay.ScopePlaylists}
 	if _, _, _, err := lib.View(player).Users(t.Context(), 1, 10); !errors.Is(err, teleplay.ErrNotFound) || lib.Editor(player) != nil {
 		t.Errorf("an administrator's app password has an editor, or gets the error %v for the list of users", err)
 	}

@@ -24,7 +24,7 @@ func (l *Library) View(v access.Viewer) *View {
 	if !v.IsLoggedIn() {
 		return nil
 	}
-	return &View{l, l.o.Catalog, v.User.ID, v.HasSession() && l.o.Access.IsAdmin(v.User)}
+	return &View{l, l.o.Catalog, v.User.ID, v.Has(access.Manage) && l.o.Access.IsAdmin(v.User)}
 }
 
 // Files returns one page of the files that match a query.

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/access"
 )
 
 // accountRoutes are about users, their login sessions and their app passwords.
@@ -48,6 +49,8 @@ type sessionJSON struct {
 	CreatedAt  string `json:"created_at"`
 	LastSeen   string `json:"last_seen"`
 	Current    bool   `json:"current"`
+
+	Scope teleplay.Scope `json:"scope"`
 }
 
 // listSessions handles GET /api/auth/sessions: it lists the login sessions of the user.
@@ -55,7 +58,7 @@ func (accountRoutes) listSessions(ctx context.Context, q *request) error {
 	sessions, err := q.accounts().Sessions(ctx, q.viewer)
 	out := []sessionJSON{}
 	for _, s := range sessions {
-		out = append(out, sessionJSON{s.ID, teleplay.DeviceName(s.DeviceName), s.Client, s.Address, timestamp(s.Created), timestamp(s.LastSeen), s.ID == q.viewer.Session})
+		out = append(out, sessionJSON{s.ID, teleplay.DeviceName(s.DeviceName), s.Client, s.Address, timestamp(s.Created), timestamp(s.LastSeen), s.ID == q.viewer.Session, s.Scope})
 	}
 	return q.respond(200, out, err)
 }
@@ -69,8 +72,10 @@ func (accountRoutes) endSession(ctx context.Context, q *request, id int32) error
 func (rt accountRoutes) currentUser(ctx context.Context, q *request) error {
 	me := struct {
 		userJSON
-		StartBot string `json:"start_bot,omitempty"`
-	}{userJSON: rt.userJSON(q.viewer.User)}
+		StartBot string         `json:"start_bot,omitempty"`
+		Scope    teleplay.Scope `json:"scope"`
+	}{userJSON: rt.userJSON(q.viewer.User), Scope: q.viewer.Scope}
+	me.Admin = me.Admin && q.viewer.Has(access.Manage)
 	if needs, err := q.accounts().NeedsStart(ctx, q.viewer); needs && err == nil { // the rest of the response needs no database
 		bot, _ := q.leader.o.Bot()
 		me.StartBot = bot.Username
@@ -79,9 +84,10 @@ func (rt accountRoutes) currentUser(ctx context.Context, q *request) error {
 }
 
 type appPasswordJSON struct {
-	ID        int32  `json:"id"`
-	Name      string `json:"name"`
-	CreatedAt string `json:"created_at"`
+	ID        int32          `json:"id"`
+	Name      string         `json:"name"`
+	CreatedAt string         `json:"created_at"`
+	Scope     teleplay.Scope `json:"scope"`
 }
 
 // newAppPasswordJSON is the response to the creation of an app password. No other response contains
@@ -96,16 +102,16 @@ func (accountRoutes) listAppPasswords(ctx context.Context, q *request) error {
 	all, err := q.accounts().AppPasswords(ctx, q.viewer)
 	out := []appPasswordJSON{}
 	for _, p := range all {
-		out = append(out, appPasswordJSON{p.ID, p.Name, timestamp(p.Created)})
+		out = append(out, appPasswordJSON{p.ID, p.Name, timestamp(p.Created), p.Scope})
 	}
 	return q.respond(200, out, err)
 }
 
-// addAppPassword handles POST /api/auth/app-passwords: it creates an app password, with which a
-// media player that cannot log in can read playlists.
+// addAppPassword handles POST /api/auth/app-passwords: it creates an app password.
 func (accountRoutes) addAppPassword(ctx context.Context, q *request) error {
 	var in struct {
-		Name string `json:"name"`
+		Name  string          `json:"name"`
+		Scope *teleplay.Scope `json:"scope"`
 	}
 	if err := q.readBody(&in); err != nil {
 		return err
@@ -114,8 +120,12 @@ func (accountRoutes) addAppPassword(ctx context.Context, q *request) error {
 	if name == "" {
 		return invalidField("name", "a name is required that says what the app password is for")
 	}
-	p, password, err := q.accounts().AddAppPassword(ctx, q.viewer, name)
-	return q.respond(201, newAppPasswordJSON{appPasswordJSON{p.ID, p.Name, timestamp(p.Created)}, password}, err)
+	scope, err := scopeField(in.Scope, teleplay.ScopePlaylists)
+	if err != nil {
+		return err
+	}
+	p, password, err := q.accounts().AddAppPassword(ctx, q.viewer, name, scope)
+	return q.respond(201, newAppPasswordJSON{appPasswordJSON{p.ID, p.Name, timestamp(p.Created), p.Scope}, password}, err)
 }
 
 // deleteAppPassword handles DELETE /api/auth/app-passwords/{id}: it deletes an app password.

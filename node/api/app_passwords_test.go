@@ -56,7 +56,7 @@ func TestAppPassword(t *testing.T) {
 		c.header = basicAuth(made.Password)
 		srv.wantError(401, "unauthenticated", c)
 		c.header, c.token = nil, made.Password
-		srv.wantError(401, "unauthenticated", c)
+		srv.wantError(403, "forbidden", c)
 	}
 
 	srv.wantStatus(204, call{method: "DELETE", path: fmt.Sprintf("/api/auth/app-passwords/%d", made.ID), token: token})

@@ -10,7 +10,8 @@ import (
 	"github.com/teleplay/teleplay/internal/access"
 )
 
-// authRule says which login a route of the API needs.
+// authRule says which kinds of login a route of the API takes. Where it takes an access token, an app
+// password can replace that, if it has the route's right.
 type authRule int
 
 const (
@@ -20,7 +21,7 @@ const (
 	authUser                        // the route needs an access token; the leader handles the request
 	authUserAnyNode                 // the route needs an access token; every node responds itself, also while no node leads
 	authUpload                      // like authUser, but instead of the rate limit there is a limit for requests at the same time
-	authAppPassword                 // the route needs an access token or an app password; it only reads from the library
+	authAppPassword                 // like authUser, but it also takes an app password by Basic authentication; it only reads from the library
 	authStream                      // the route sends the bytes of a file and needs an access token or a ticket
 	authThumbnail                   // the route sends a thumbnail and needs an access token or a ticket
 	authLink                        // the URL must contain the token of a public link; if the link has a password, the client must have sent it before
@@ -90,13 +91,17 @@ func (a *API) authByURLToken(ctx context.Context, q *request) (access.Viewer, er
 }
 
 // authByHeader accepts an access token in the Authorization header or in the cookie, and an app password
-// if the route allows that.
+// as a bearer token. It accepts an app password by Basic authentication only if the route allows that,
+// because browsers remember such a password and add it to requests from other websites.
 func (a *API) authByHeader(ctx context.Context, q *request) (v access.Viewer, err error) {
 	if password, basic := basicPassword(q); basic && q.route.auth == authAppPassword {
 		return q.accounts().ByAppPassword(ctx, password)
 	}
 	err, purpose := access.ErrUnauthenticated, q.route.purpose()
 	bearer, cookie := bearerToken(q), string(q.Request.Header.Cookie(accessCookieName(q.https)))
+	if access.IsAppPassword(bearer) {
+		return q.accounts().ByAppPassword(ctx, bearer)
+	}
 	if bearer != "" {
 		v, err = a.access.ByAccessToken(ctx, q.accounts(), bearer, purpose)
 		// If the token in the Authorization header is refused, the one in the cookie is tried for

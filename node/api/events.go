@@ -55,8 +55,17 @@ func (rt eventRoutes) streamEvents(ctx context.Context, q *request) error {
 	// The event stream continues after the handler has returned, so its queries cannot use the
 	// context of the handler.
 	f.ctx, f.cancel = context.WithCancel(context.Background())
+	endWatch := func() {}
+	if !q.viewer.HasSession() { // no event says that an app password has ended
+		if endWatch, err = rt.access.Watch(q.viewer, f.cancel); err != nil {
+			f.cancel()
+			release()
+			return err
+		}
+	}
 	f.close = sync.OnceFunc(func() {
 		f.cancel()
+		endWatch()
 		release()
 	})
 	f.stopWatching = rt.disconnects.onDisconnect(q, f.cancel)

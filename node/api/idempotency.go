@@ -29,6 +29,9 @@ func idempotent(checker *access.Checker, h handler) handler {
 			return invalidField("Idempotency-Key", fmt.Sprintf("the Idempotency-Key header must have one value of at most %d bytes", maxIdempotencyKey))
 		}
 		sum := sha256.New()
+		if q.viewer.Scope != teleplay.ScopeAll { // a narrow scope must not get the stored response to a wider one
+			fmt.Fprintln(sum, q.viewer.Scope)
+		}
 		fmt.Fprintf(sum, "%s %s\n", q.Method(), q.RequestURI())
 		sum.Write(q.PostBody())
 		sealed, err := q.editor().Once(ctx, key, sum.Sum(nil), func(ctx context.Context) ([]byte, error) {

@@ -52,8 +52,9 @@ type tokensJSON struct {
 
 type loginJSON struct {
 	tokensJSON
-	User      userJSON `json:"user"`
-	SessionID int32    `json:"session_id"`
+	User      userJSON       `json:"user"`
+	SessionID int32          `json:"session_id"`
+	Scope     teleplay.Scope `json:"scope"`
 }
 
 type linkUserJSON struct {
@@ -76,6 +77,8 @@ type codeJSON struct {
 	BotUsername *string `json:"bot_username"`
 	BotName     *string `json:"bot_name"`
 	Link        *string `json:"link"`
+
+	Scope teleplay.Scope `json:"scope"`
 }
 
 type pendingJSON struct {

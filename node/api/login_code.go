@@ -21,10 +21,15 @@ const maxVerifyWait = 25 * time.Second
 // chat. A request without device_name comes from an old app, which gets neither.
 func (rt loginRoutes) generateCode(ctx context.Context, q *request) error {
 	var in struct {
-		DeviceName *string `json:"device_name"`
-		Client     string  `json:"client"`
+		DeviceName *string         `json:"device_name"`
+		Client     string          `json:"client"`
+		Scope      *teleplay.Scope `json:"scope"`
 	}
 	if err := q.readBody(&in); err != nil {
+		return err
+	}
+	scope, err := scopeField(in.Scope, teleplay.ScopeAll)
+	if err != nil {
 		return err
 	}
 	if in.DeviceName == nil && rt.isOwnOrigin(q) {
@@ -37,11 +42,11 @@ func (rt loginRoutes) generateCode(ctx context.Context, q *request) error {
 	if in.DeviceName != nil {
 		d.Name = cmp.Or(cleanText(*in.DeviceName, maxDeviceName), d.Name, "Unnamed device")
 	}
-	c, secret, err := q.logins().AddCode(ctx, d, in.DeviceName != nil)
+	c, secret, err := q.logins().AddCode(ctx, d, scope, in.DeviceName != nil)
 	if err != nil {
 		return err
 	}
-	out := codeJSON{Interval: int(barePollInterval / time.Second)}
+	out := codeJSON{Interval: int(barePollInterval / time.Second), Scope: c.Scope}
 	if secret != "" {
 		out.DeviceCode, out.Match, out.Interval = &secret, new(fmt.Sprintf("%02d", c.Match)), int(limits.DevicePollInterval/time.Second)
 	}
@@ -52,6 +57,17 @@ func (rt loginRoutes) generateCode(ctx context.Context, q *request) error {
 		out.BotUsername, out.BotName, out.Link = nullIfEmpty(bot.Username), nullIfEmpty(bot.FirstName), &link
 	}
 	return q.respond(200, out, nil)
+}
+
+// scopeField checks the field scope of a request, and returns fallback if the field is missing.
+func scopeField(s *teleplay.Scope, fallback teleplay.Scope) (teleplay.Scope, error) {
+	switch {
+	case s == nil:
+		return fallback, nil
+	case s.Allows() == "":
+		return "", invalidField("scope", "the scope must be all, upload, watch or playlists")
+	}
+	return *s, nil
 }
 
 // verifyCode handles POST /api/auth/code/verify: a device asks whether the user has confirmed its

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"log/slog"
 	"time"
@@ -22,11 +23,13 @@ type loginRoutes struct {
 	version                string
 }
 
-// writeLogin responds to a successful login with the tokens, the user and the ID of the login
-// session.
+// writeLogin responds to a successful login with the tokens, the user, and the ID and the scope of
+// the login session.
 func (rt loginRoutes) writeLogin(q *request, login access.Login) error {
 	tokens, err := rt.issueTokens(q, login)
-	return q.respond(200, loginJSON{tokens, rt.userJSON(login.User), login.Session.ID}, err)
+	user, scope := rt.userJSON(login.User), cmp.Or(login.Session.Scope, teleplay.ScopeAll)
+	user.Admin = user.Admin && scope == teleplay.ScopeAll
+	return q.respond(200, loginJSON{tokens, user, login.Session.ID, scope}, err)
 }
 
 // issueTokens returns the access token and the refresh token for the response to a login or a token

@@ -114,7 +114,7 @@ func (a *API) dispatch(ctx context.Context, q *request) error {
 	}
 }
 
-// authorize checks the rate limits and the login for a request, then calls its handler.
+// authorize checks the rate limits, the login and its scope for a request, then calls its handler.
 func (a *API) authorize(ctx context.Context, q *request) (err error) {
 	rule, h := q.route.auth, q.route.handle
 	switch rule {
@@ -130,7 +130,9 @@ func (a *API) authorize(ctx context.Context, q *request) (err error) {
 		}
 		return h(ctx, q)
 	}
-	q.viewer, err = a.authenticate(ctx, q)
+	if q.viewer, err = a.authenticate(ctx, q); err == nil && q.viewer.IsLoggedIn() { // a ticket or a public link is itself the right to its files
+		err = q.viewer.Check(q.route.right)
+	}
 	switch {
 	case errors.Is(err, access.ErrLinkLocked) && acceptsHTML(q):
 		q.Response.Header.Set("WWW-Authenticate", "Bearer") // RFC 9110 §15.5.2 requires the header WWW-Authenticate in every response with status 401

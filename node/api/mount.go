@@ -3,12 +3,14 @@ package api
 import (
 	"context"
 
+	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/valyala/fasthttp"
 )
 
 // Mount is a route of another protocol of this module. It gets the same logins, limits and forwarding to
-// the leader as the routes of the API. It needs an access token or, unless it Writes, an app password.
+// the leader as the routes of the API. If it Writes, it needs the scope all. Otherwise the scopes watch and
+// playlists work too, and so does an app password by Basic authentication.
 //
 // If it Streams, Handle must only find the file, by the URL or the body, and call ServeFile: a follower repeats
 // the leader's choice without Handle, and only open streams are limited.
@@ -33,9 +35,9 @@ type Call struct {
 }
 
 func (m Mount) route(streams *streamRoutes) route {
-	r := route{method: m.Method, paths: []string{m.Path}, auth: authAppPassword, effect: m.Effect}
+	r := route{method: m.Method, paths: []string{m.Path}, auth: authAppPassword, right: access.Playlists, effect: m.Effect}
 	if m.Effect == Writes {
-		r.auth = authUser
+		r.auth, r.right = authUser, access.Change
 	}
 	r.handle = func(ctx context.Context, q *request) error {
 		c := Call{q.RequestCtx, q.view(), nil, func(id int32, download bool) error { return streams.serveFile(ctx, q, id, download) }}

@@ -167,22 +167,18 @@ func (srv *testServer) invalidCredentials(stranger string) map[string]invalidCre
 	srv.wantStatus(200, call{method: "POST", path: "/api/auth/logout", token: ended.AccessToken})
 	link, err := srv.leader.Share(srv.t.Context(), srv.ada.ID, film)
 	must(srv.t, err)
-	if srv.password == "" {
-		srv.password = decode[struct{ Password string }](srv.t, srv.wantStatus(201, call{method: "POST", path: "/api/auth/app-passwords", body: map[string]any{"name": "x"}, token: live.AccessToken})).Password
-	}
 	return map[string]invalidCredential{
-		"nobody":                             {"", "", 401},
-		"an expired token":                   {expired, "", 401},
-		"a refresh token":                    {live.RefreshToken, "", 401},
-		"a ticket as an access token":        {good, "", 401},
-		"the token of an ended session":      {ended.AccessToken, "", 401},
-		"an app password as an access token": {srv.password, "", 401},
-		"a link token as an access token":    {path.Base(link), "", 401},
-		"a link token as a ticket":           {"", "ticket=" + path.Base(link), 401},
-		"a ticket for another file":          {"", "ticket=" + good, 401},
-		"a ticket of an ended session":       {"", "ticket=" + dead, 401},
-		"an access token in the URL":         {"", "token=" + live.AccessToken, 401},
-		"a user outside AUTH_USERS":          {stranger, "", 403},
+		"nobody":                          {"", "", 401},
+		"an expired token":                {expired, "", 401},
+		"a refresh token":                 {live.RefreshToken, "", 401},
+		"a ticket as an access token":     {good, "", 401},
+		"the token of an ended session":   {ended.AccessToken, "", 401},
+		"a link token as an access token": {path.Base(link), "", 401},
+		"a link token as a ticket":        {"", "ticket=" + path.Base(link), 401},
+		"a ticket for another file":       {"", "ticket=" + good, 401},
+		"a ticket of an ended session":    {"", "ticket=" + dead, 401},
+		"an access token in the URL":      {"", "token=" + live.AccessToken, 401},
+		"a user outside AUTH_USERS":       {stranger, "", 403},
 	}
 }
 

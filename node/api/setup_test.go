@@ -44,7 +44,6 @@ type testServer struct {
 	uploads  int32
 	keys     int
 	objects  int // number of objects and values that the test has created so far, for unique names
-	password string
 	posts    *memoryChannel
 }
 

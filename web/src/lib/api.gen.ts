@@ -28,6 +28,8 @@ export interface Schemas {
     admin: boolean
     /** Only in the response of /api/auth/me, and only while the user has not written to the library's new bot: its username. Until the user presses Start there, the bot cannot write to the user. */
     start_bot?: string
+    /** Only in the response of /api/auth/me: the scope of the login or app password. admin is false if this scope allows no administration. */
+    scope?: Schemas['Scope']
   }
   Person: {
     id: number
@@ -286,14 +288,19 @@ export interface Schemas {
     /** The unchanged value of Telegram.WebApp.initData. */
     init_data: string
   }
+  /** What a login or an app password may do. upload: add files. watch: list, play and download files, and save the user's own progress and favourites. playlists: open playlists and play their files. Each operation lists the scopes that it takes in x-scopes; other scopes get 403. */
+  Scope: 'all' | 'upload' | 'watch' | 'playlists'
   AppPassword: {
     id: number
     name: string
     created_at: string
+    scope?: Schemas['Scope']
   }
   AddAppPassword: {
     /** What the password is for. Only the first 64 characters are stored. */
     name: string
+    /** Default: playlists. */
+    scope?: Schemas['Scope']
   }
   NewAppPassword: {
     id: number
@@ -301,6 +308,7 @@ export interface Schemas {
     created_at: string
     /** "tpa1." and 32 letters and digits. */
     password: string
+    scope?: Schemas['Scope']
   }
   Session: {
     id: number
@@ -314,6 +322,7 @@ export interface Schemas {
     last_seen: string
     /** true for the session of this request. */
     current: boolean
+    scope?: Schemas['Scope']
   }
   Song: {
     title: string | null
@@ -471,6 +480,8 @@ export interface Schemas {
     bot_name: string | null
     /** Opens the bot with this code. */
     link: string | null
+    /** What the login will be allowed to do. An older server omits it, and gives each login all rights. */
+    scope?: Schemas['Scope']
   }
   Pending: {
     status: 'pending'
@@ -498,6 +509,7 @@ export interface Schemas {
     expires_in: number
     user: Schemas['User']
     session_id: number
+    scope?: Schemas['Scope']
   }
   /** The user whose account the link opens. */
   WebLinkPeek: {
@@ -746,6 +758,8 @@ export interface Schemas {
     /** Plain text that the bot shows to the user. Only the first 64 characters are used. Empty = the name of the browser and its system. */
     device_name?: string
     client?: string
+    /** What the device asks for. The bot shows it to the user. Default: all. */
+    scope?: Schemas['Scope']
   }
   /** Either device_code or code is required. */
   VerifyCode: {

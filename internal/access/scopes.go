@@ -1,0 +1,74 @@
+package access
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/teleplay/teleplay"
+)
+
+// Right is what an operation needs from a login or an app password. Their scope decides which rights they have.
+type Right int
+
+const (
+	// NoLogin is for operations that take no login. Nobody has this right, so an operation that takes a
+	// login and names no right refuses everybody.
+	NoLogin   Right = iota
+	OwnUser         // read who is logged in
+	LogOut          // end the login session that is used
+	Upload          // add files
+	Playlists       // read playlists, which contain tickets
+	Watch           // list, play and download files; save the user's own progress and favourites
+	ListNodes       // read the addresses of the nodes, which each node answers without the catalog
+	Change          // change the library, its shares and its public links
+	Manage          // list, make and end logins and app passwords; administration
+)
+
+// Scopes returns the scopes that have the right, the narrowest first.
+func (r Right) Scopes() []teleplay.Scope {
+	const all, upload, watch, playlists = teleplay.ScopeAll, teleplay.ScopeUpload, teleplay.ScopeWatch, teleplay.ScopePlaylists
+	switch r {
+	case LogOut:
+		return []teleplay.Scope{playlists, upload, watch, all}
+	case OwnUser:
+		return []teleplay.Scope{upload, watch, all}
+	case Upload:
+		return []teleplay.Scope{upload, all}
+	case Playlists:
+		return []teleplay.Scope{playlists, watch, all}
+	case Watch, ListNodes:
+		return []teleplay.Scope{watch, all}
+	case Change, Manage:
+		return []teleplay.Scope{all}
+	}
+	return nil
+}
+
+// NeedsSession reports whether app passwords lack the right, whatever their scope. An app password
+// never expires, so it must not make further ones or read the recovery key.
+func (r Right) NeedsSession() bool { return r == LogOut || r == ListNodes || r == Manage }
+
+// Has reports whether the viewer has a right. A viewer with a ticket or a public link has none.
+func (v Viewer) Has(r Right) bool {
+	return v.IsLoggedIn() && slices.Contains(r.Scopes(), v.Scope) && (v.HasSession() || !r.NeedsSession())
+}
+
+// Check returns nil if the viewer has a right. Its error says what the viewer may do, and how to get the right.
+func (v Viewer) Check(r Right) error {
+	switch scopes := r.Scopes(); {
+	case v.Has(r):
+		return nil
+	case len(scopes) == 0 || !v.IsLoggedIn() || v.Scope.Allows() == "":
+		return teleplay.ErrDenied
+	case v.HasSession():
+		return forbidden(fmt.Sprintf("This login may %s. To do this, log in again with the scope %q.", v.Scope.Allows(), scopes[0]))
+	case r.NeedsSession():
+		return errNeedsSession
+	default:
+		return forbidden(fmt.Sprintf("This app password may %s. To do this, create one with the scope %q in the web app, under Settings, Account.", v.Scope.Allows(), scopes[0]))
+	}
+}
+
+var errNeedsSession = forbidden("An app password works only for the library, not for logins, app passwords or the server. To do this, log in.")
+
+func forbidden(detail string) error { return teleplay.Fail(teleplay.ErrDenied, "forbidden", detail) }
