@@ -198,6 +198,23 @@ type Answer struct {
 	// Twin is set if the library already has the file in the person's message. It is the id of that
 	// file's message in the storage channel.
 	Twin int32
+	// Skipped is set if the message has a file. A summary names this file instead of sending Reply.
+	Skipped *SkippedFile
+}
+
+// SkippedFile is a file that a person has sent and the bot has not stored.
+type SkippedFile struct {
+	Name   string
+	Reason string // a sentence for the sender, the same for all files with this reason
+	Failed bool   // false = the library has the file already
+}
+
+// Summary is the bot's one reply to many files: those in the messages of a chat from First to Last.
+type Summary struct {
+	Chat        int64
+	First, Last int32
+	ShownIn     int32 // id of the bot's message with the progress; 0 = not sent yet, negative = unknown
+	Ended       bool  // true = the summary takes no more files
 }
 
 // Question is a question that the bot has asked in a private chat. The person's next text in that

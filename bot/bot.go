@@ -195,7 +195,8 @@ type Bot struct {
 	duplicates   chan duplicateToKeep
 	groups       cardGroups
 	chatLimits   chatLimits
-	floodWaits   floodWaits
+	sender       *sender
+	summaries    *summaries
 	earlyAnswers map[messageKey]teleplay.Outgoing // answers to commands that the bot has sent early, because an older message blocked the queue; only handleUpdates uses this map
 	// stored has the copies in the storage channel of files that the bot is about to add to the
 	// library. The key is the random id with which the bot forwarded the file. Only handleUpdates
@@ -221,6 +222,8 @@ func New(o Options) *Bot {
 		duplicates: make(chan duplicateToKeep, maxParallelPresses), chatLimits: chatLimits{},
 		earlyAnswers: map[messageKey]teleplay.Outgoing{}, stored: map[int64]teleplay.Stored{},
 	}
+	b.sender = &sender{talk: o.Talk, now: o.Now, log: o.Log}
+	b.summaries = &summaries{Bot: b, shown: map[int64]shownProgress{}}
 	b.strangerAnswers = limiter{limit: 1, length: strangerAnswerInterval, now: o.Now}
 	b.allStrangerAnswers = limiter{limit: maxStrangerAnswers, length: strangerAnswerInterval, now: o.Now}
 	b.otherProgramNotices = limiter{limit: 1, length: otherProgramInterval, now: o.Now}
@@ -237,6 +240,9 @@ func (b *Bot) Run(ctx context.Context) error {
 	g.Go(func() error { return b.processOutbox(ctx, "send replies", b.sendReplies) })
 	g.Go(func() error { return b.processOutbox(ctx, "ask about logins", b.askAboutTypedCodes) })
 	g.Go(func() error { return b.processOutbox(ctx, "delete from the channel", b.deleteFromChannel) })
+	if b.o.Summaries != nil {
+		g.Go(func() error { return b.processOutbox(ctx, "send summaries", b.summaries.send) })
+	}
 	if o := b.o; o.Thumbs != nil {
 		job := ingest.Thumbnails{Download: o.Thumbs.Thumb, ReadFile: o.ReadFile, Store: o.Library.SetThumb}.Job()
 		g.Go(func() error {

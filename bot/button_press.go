@@ -104,6 +104,7 @@ func (b *Bot) runPress(ctx context.Context, p teleplay.Press) (teleplay.Outgoing
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
+	b.summaries.bursts.interrupt(p.From.ID)
 	// A pressed button ends the bot's open question in the chat, so the person's next text is no
 	// answer to this question.
 	if q, err := b.o.Library.Asked(ctx, user.TelegramID); err != nil {

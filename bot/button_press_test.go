@@ -21,6 +21,9 @@ const (
 	unknownButtonText = "This button no longer works. Send /help to see what I can do."
 )
 
+// ownTestButtons need other objects. TestMoveAll checks who can use them.
+var ownTestButtons = []string{"totals", "moveall", "moveallto"}
+
 type ownedObjects struct {
 	file, folder, message, code, session, trashedFile, trashedFolder int32
 }
@@ -141,7 +144,9 @@ func TestOnlyTheOwnerCanUseButtons(t *testing.T) {
 			}
 			return s
 		}
-		words := slices.DeleteFunc(slices.Sorted(maps.Keys(bot.Buttons())), func(word string) bool { return slices.Contains(adminButtons, word) })
+		words := slices.DeleteFunc(slices.Sorted(maps.Keys(bot.Buttons())), func(word string) bool {
+			return slices.Contains(adminButtons, word) || slices.Contains(ownTestButtons, word)
+		})
 		before := h.snapshot(ann)
 		for _, word := range words {
 			for i, kind := range bot.Buttons()[word] {

@@ -25,6 +25,11 @@ var buttons = map[string][]string{
 	"undo":         {"id"},
 	"keepdup":      {"id"}, // id of the message that brought the duplicate file
 
+	// The first two arguments are the first and the last message of a summary.
+	"totals":    {"id", "id"},
+	"moveall":   {"id", "id", "page?"},
+	"moveallto": {"id", "id", "folder"},
+
 	"emptytrash":        nil,
 	"confirmemptytrash": {"count"},
 	"canceldel":         nil,
@@ -91,6 +96,8 @@ func (b *Bot) runButton(ctx context.Context, user teleplay.User, word string, n 
 		return b.restoreFile(ctx, user, n[0])
 	case "keepdup":
 		return b.keepDuplicate(ctx, user, n[0])
+	case "totals", "moveall", "moveallto":
+		return b.summaries.runButton(ctx, user, word, n)
 	case "emptytrash":
 		return b.askEmptyTrash(ctx, user)
 	case "confirmemptytrash":

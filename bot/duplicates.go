@@ -6,6 +6,7 @@ import (
 	"errors"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/ingest"
 )
 
 // findDuplicate returns the file in the user's library that has this Telegram document id, or a
@@ -26,17 +27,17 @@ func (b *Bot) findDuplicate(ctx context.Context, user int32, document int64) (f 
 // answerDuplicate replies that the user's library already has the file in u, as f. If f is in the
 // trash, answerDuplicate restores it.
 func (b *Bot) answerDuplicate(ctx context.Context, user teleplay.User, u teleplay.Update, f teleplay.File) error {
-	line := "You already have this file:"
+	line, skipped := "You already have this file:", teleplay.SkippedFile{Name: ingest.FileName(u), Reason: "Already in your library"}
 	if !f.Deleted.IsZero() {
 		if err := b.restoreWithSubtitles(ctx, user, f.ID); err != nil {
 			return err
 		}
-		line = "This file was in your trash. I restored it:"
+		line, skipped.Reason = "This file was in your trash. I restored it:", "Restored from your trash"
 	}
 	m := withHeading(line, b.card(f))
 	m.Buttons = append(m.Buttons, []teleplay.Button{{Text: "Keep a second copy", Data: "keepdup:" + id(u.Message)}})
 	m.ReplyTo = u.Message
-	return b.o.Library.Reply(ctx, teleplay.Answer{Chat: u.From.ID, Message: u.Message, Reply: m, Mark: u.Mark, Twin: f.Message})
+	return b.o.Library.Reply(ctx, teleplay.Answer{Chat: u.From.ID, Message: u.Message, Reply: m, Mark: u.Mark, Twin: f.Message, Skipped: &skipped})
 }
 
 // keepDuplicate tells handleUpdates to store a file a second time, although the library already has

@@ -16,25 +16,28 @@ func (b *Bot) askTargetFolder(ctx context.Context, user teleplay.User, file, pag
 		return teleplay.Outgoing{}, err
 	}
 	all, err := b.o.Library.Folders(ctx, user.ID, nil)
-	if err != nil {
-		return teleplay.Outgoing{}, err
-	}
+	return folderChoice(all, safeText(f.Name), int(page), "moveto:"+id(file), "move:"+id(file), "file:"+id(file)), err
+}
+
+// folderChoice returns one page of the question to which folder something should move. The callback data of its buttons
+// is choose with a folder, list with a page, and cancel.
+func folderChoice(all []teleplay.Folder, what string, page int, choose, list, cancel string) teleplay.Outgoing {
 	access := map[int32]teleplay.Access{}
 	for _, d := range all {
 		access[d.ID] = d.Access
 	}
 	paths := slices.DeleteFunc(folderPaths(all), func(p folderPath) bool { return access[p.folder] == teleplay.AccessView })
-	m := say("Move " + safeText(f.Name) + " to which folder?")
+	m := say("Move " + what + " to which folder?")
 	if slices.ContainsFunc(all, func(d teleplay.Folder) bool { return d.Access == teleplay.AccessAdd }) {
 		m.Text += "\n\nIn a folder of somebody else, the file will belong to that person. You can then no longer move or delete it."
 	}
-	from, to, more := pageBounds(len(paths), int(page))
+	from, to, more := pageBounds(len(paths), page)
 	for _, p := range paths[from:to] {
-		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: p.path, Data: "moveto:" + id(file) + ":" + id(p.folder)}})
+		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: p.path, Data: choose + ":" + id(p.folder)}})
 	}
-	m.Buttons = append(m.Buttons, pageButtons("move:"+id(file), int(page), more)...)
-	m.Buttons = append(m.Buttons, []teleplay.Button{{Text: "Cancel", Data: "file:" + id(file)}})
-	return m, nil
+	m.Buttons = append(m.Buttons, pageButtons(list, page, more)...)
+	m.Buttons = append(m.Buttons, []teleplay.Button{{Text: "Cancel", Data: cancel}})
+	return m
 }
 
 func (b *Bot) moveFile(ctx context.Context, user teleplay.User, file, folder int32) (teleplay.Outgoing, error) {

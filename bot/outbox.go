@@ -122,6 +122,9 @@ func (b *Bot) sendReplies(ctx context.Context) (bool, error) {
 func (b *Bot) sendGroup(ctx context.Context, group []teleplay.Owed) error {
 	first := group[0]
 	o := first
+	if o.File != nil {
+		b.groups.forget(o.Chat, o.Message)
+	}
 	var messages []int32
 	for _, g := range group {
 		b.groups.remove(messageKey{g.Chat, g.Message})
@@ -146,7 +149,7 @@ func (b *Bot) sendGroup(ctx context.Context, group []teleplay.Owed) error {
 // sendReply sends one reply of the bot. The text of a reply about files, a stolen login, a join
 // request or a login link is not stored, so sendReply writes it first.
 func (b *Bot) sendReply(ctx context.Context, o teleplay.Owed) error {
-	if err := b.floodWaits.check(o.Chat, b.o.Now()); err != nil { // the bot creates no login link while Telegram accepts no message to this chat
+	if err := b.sender.floodWaits.check(o.Chat, b.o.Now()); err != nil { // the bot creates no login link while Telegram accepts no message to this chat
 		return err
 	}
 	m, purpose := o.Reply, "reply"

@@ -3,7 +3,9 @@ package bot
 import (
 	"context"
 	"errors"
+	"log/slog"
 	"slices"
+	"time"
 	"unicode/utf16"
 
 	"github.com/teleplay/teleplay"
@@ -14,24 +16,60 @@ import (
 // the text. If Telegram rejects the text too, or the person has blocked the bot, sendMessage gives
 // up and returns nil.
 func (b *Bot) sendMessage(ctx context.Context, chat int64, m teleplay.Outgoing, random int64) error {
-	if err := b.floodWaits.check(chat, b.o.Now()); err != nil {
-		return err
+	_, err := b.sender.send(ctx, chat, m, random)
+	return err
+}
+
+// sender sends and edits messages. It makes no call for a chat while Telegram asks it to wait.
+type sender struct {
+	talk       Talk
+	now        func() time.Time
+	log        *slog.Logger
+	floodWaits floodWaits
+}
+
+// send does what sendMessage describes, and returns the id of the message. The id is 0 if the bot has given up, and
+// may be 0 if it has sent the message before.
+func (s *sender) send(ctx context.Context, chat int64, m teleplay.Outgoing, random int64) (int32, error) {
+	if err := s.floodWaits.check(chat, s.now()); err != nil {
+		return 0, err
 	}
 	m = truncateMessage(m)
-	_, err := b.o.Talk.Send(ctx, chat, m, random)
+	message, err := s.talk.Send(ctx, chat, m, random)
 	if errors.Is(err, teleplay.ErrInvalid) {
-		b.o.Log.Error("Telegram rejected a message, sending only its text", "user", chat, "err", err)
-		_, err = b.o.Talk.Send(ctx, chat, teleplay.Outgoing{Text: m.Text}, random)
+		s.log.Error("Telegram rejected a message, sending only its text", "user", chat, "err", err)
+		message, err = s.talk.Send(ctx, chat, teleplay.Outgoing{Text: m.Text}, random)
 	}
-	if err != nil && (errors.Is(err, teleplay.ErrDenied) || errors.Is(err, teleplay.ErrInvalid) || errors.Is(err, teleplay.ErrNotFound)) {
-		b.o.Log.Info("message to a user cannot be sent, giving up", "user", chat, "err", err)
-		return nil
+	if isRefusal(err) {
+		s.log.Info("message to a user cannot be sent, giving up", "user", chat, "err", err)
+		return 0, nil
 	}
+	return message, s.noteWait(chat, err)
+}
+
+// edit replaces a message of the bot. done is false if Telegram refuses, for example because the person has deleted it.
+func (s *sender) edit(ctx context.Context, chat int64, message int32, m teleplay.Outgoing) (done bool, err error) {
+	if err := s.floodWaits.check(chat, s.now()); err != nil {
+		return false, err
+	}
+	if err = s.talk.Edit(ctx, chat, message, truncateMessage(m)); isRefusal(err) {
+		return false, nil
+	}
+	return err == nil, s.noteWait(chat, err)
+}
+
+// noteWait remembers the wait that err asks for, and returns err.
+func (s *sender) noteWait(chat int64, err error) error {
 	if flood := floodWait(err); flood > 0 {
-		b.o.Log.Warn("Telegram makes the bot wait before its next message to a chat", "user", chat, "retry_in", flood)
-		b.floodWaits.note(chat, b.o.Now().Add(flood))
+		s.log.Warn("Telegram makes the bot wait before its next message to a chat", "user", chat, "retry_in", flood)
+		s.floodWaits.note(chat, s.now().Add(flood))
 	}
 	return err
+}
+
+// isRefusal reports whether Telegram would refuse the same request again.
+func isRefusal(err error) bool {
+	return errors.Is(err, teleplay.ErrDenied) || errors.Is(err, teleplay.ErrInvalid) || errors.Is(err, teleplay.ErrNotFound)
 }
 
 // maxTextLength is the length of the longest text that Telegram accepts in a message, in UTF-16

@@ -1,6 +1,7 @@
 package bot
 
 import (
+	"maps"
 	"sync"
 	"time"
 
@@ -73,6 +74,26 @@ func (t *cardGroups) groupOf(o teleplay.Owed, owed []teleplay.Owed, singles bool
 		from = t.openUntil[o.Chat]
 	}
 	return group, from
+}
+
+// hasUnsent reports whether a chat has a card that the bot has not tried to send yet.
+func (t *cardGroups) hasUnsent(chat int64) bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	for l := range t.albumOf {
+		if l.chat == chat {
+			return true
+		}
+	}
+	return false
+}
+
+// forget forgets the cards of a chat up to the message last. The catalog cancels cards, for example when a summary
+// replaces them.
+func (t *cardGroups) forget(chat int64, last int32) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	maps.DeleteFunc(t.albumOf, func(l messageKey, _ int64) bool { return l.chat == chat && l.message <= last })
 }
 
 // remove forgets a card (a reply about one new file) that the bot is about to send, or that could

@@ -55,7 +55,7 @@ func fileNames(n int) (list []string) {
 
 // If a person sends many files in a short time, the bot sends only a few replies, at least a second
 // apart. The replies mention each file once. A command after the files is answered within a second,
-// before the last reply about files.
+// before the last reply about files. That is for a bot without summaries.
 func TestManyFilesShareReplies(t *testing.T) {
 	withBot(t, func(t *testing.T, h *testBot) {
 		for range 30 {
@@ -81,7 +81,7 @@ func TestManyFilesShareReplies(t *testing.T) {
 		if d := sent[5].at.Sub(asked); !strings.Contains(sent[5].m.Text, "/myfiles") || d > time.Second {
 			t.Errorf("%v after /help the bot said %q, want the help within a second", d, sent[5].m.Text)
 		}
-	}, func(o *bot.Options) { o.ReplyInterval = time.Second })
+	}, func(o *bot.Options) { o.ReplyInterval, o.Summaries = time.Second, nil })
 }
 
 // Even if Telegram's responses are lost and the bot restarts, the bot's replies mention each saved

@@ -20,6 +20,8 @@ type fakeTelegram struct {
 	sent         []sent
 	answers      map[int64]string
 	edits        map[int32]teleplay.Outgoing
+	editTimes    []time.Time // of all calls of Edit
+	hidesIDs     bool        // whether a repeated call of Send returns the id 0, as after RANDOM_ID_DUPLICATE
 	commands     []teleplay.Command
 	byRandomID   map[int64]int32
 	channel      map[int32]int64 // files in the storage channel: for each message id, the file's document id, or 1 if StoreAlbum has forwarded the file
@@ -75,7 +77,9 @@ func (c *fakeTelegram) Send(_ context.Context, to int64, m teleplay.Outgoing, ra
 	if err := nextError(c.fail, "send"); err != nil {
 		return 0, err
 	}
-	if id, ok := c.byRandomID[random]; ok {
+	if id, ok := c.byRandomID[random]; ok && c.hidesIDs {
+		return 0, nil
+	} else if ok {
 		return id, nil
 	}
 	c.next++
@@ -87,6 +91,10 @@ func (c *fakeTelegram) Send(_ context.Context, to int64, m teleplay.Outgoing, ra
 func (c *fakeTelegram) Edit(_ context.Context, _ int64, message int32, m teleplay.Outgoing) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	c.editTimes = append(c.editTimes, time.Now())
+	if err := nextError(c.fail, "edit"); err != nil {
+		return err
+	}
 	c.edits[message] = m
 	c.callOrder = append(c.callOrder, "edit")
 	return nil

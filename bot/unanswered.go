@@ -29,7 +29,7 @@ func (u *Unanswered) Add(m teleplay.ChatMessage) {
 	switch {
 	case !m.FromBot && m.Media != nil && u.Quoting:
 		u.waiting[chat] = append(u.waiting[chat], m.Message)
-	case !m.FromBot, m.ReplyTo == 0:
+	case !m.FromBot, m.ReplyTo == 0, strings.HasPrefix(m.Text, progressStart):
 	case strings.HasPrefix(m.Text, "Not saved yet"): // see sendDelayNotice and postpone
 		u.final[m.ReplyTo] = false
 	default:

@@ -27,6 +27,7 @@ func TestUnanswered(t *testing.T) {
 		"a later file is answered":     {true, chats{file(1), file(1), card(2)}, []int32{1}},
 		"the node died between files":  {true, chats{file(1), file(1), card(1)}, []int32{2}},
 		"one reply for several files":  {true, chats{file(1), file(2), file(1), cards(1), file(1)}, []int32{2, 5}},
+		"a summary without totals":     {true, chats{file(1), file(1), reply(progressMessage(teleplay.Summary{First: 1}, 1)), file(1)}, []int32{1, 2, 4}},
 		"a refusal":                    {true, chats{file(1), reply(failureReply(teleplay.Update{Message: 1, Media: &teleplay.Media{}}))}, nil},
 		"a notice that quotes nothing": {true, chats{file(1), reply(say("Hello"))}, []int32{1}},
 		"a notice about a delay":       {true, chats{file(1), reply(teleplay.Outgoing{Text: "Not saved yet: …", ReplyTo: 1})}, []int32{1}},

@@ -18,6 +18,7 @@ func (b *Bot) handleUpdates(ctx context.Context) error {
 	next := func(u teleplay.Update, after []teleplay.Update) {
 		if b.addsFile(u) {
 			if u.Album != 0 && u.Album != lastAlbum {
+				b.summaries.setWaiting(append([]teleplay.Update{u}, after...))
 				after = b.forwardAlbum(ctx, u, after)
 				ownCaptions = ingest.HaveOwnCaptions(append([]teleplay.Update{u}, after...), u.Album)
 			}
@@ -25,7 +26,9 @@ func (b *Bot) handleUpdates(ctx context.Context) error {
 				u.Text = "" // a caption of the whole album must not become the name of one file
 			}
 		}
+		b.summaries.setWaiting(append([]teleplay.Update{u}, after...))
 		waiting = b.finishUpdate(ctx, u, after)
+		b.summaries.setWaiting(waiting)
 		delete(b.stored, randomID("forward", u.From.ID, u.Message))
 	}
 	b.postponedDue = time.After(0)
@@ -40,11 +43,25 @@ func (b *Bot) handleUpdates(ctx context.Context) error {
 		case <-b.postponedDue:
 			b.retryPostponed(ctx)
 		case u := <-b.o.Feed.Updates():
-			next(u, nil)
+			next(u, arrivedUpdates(b.o.Feed))
 		case w := <-b.duplicates:
 			waiting = b.storeDuplicate(ctx, w)
 		}
 	}
+}
+
+// arrivedUpdates returns the updates that the bot can read without waiting. They tell it that a burst of files
+// begins, before it has answered the first ones.
+func arrivedUpdates(feed Feed) (list []teleplay.Update) {
+	for len(list) < maxWaitingUpdates {
+		select {
+		case u := <-feed.Updates():
+			list = append(list, u)
+		default:
+			return list
+		}
+	}
+	return list
 }
 
 // finishUpdate handles the message u. After an error it tries again after a pause, until u is
@@ -140,6 +157,7 @@ func (b *Bot) handleUpdate(ctx context.Context, u teleplay.Update) error {
 	if u.Media != nil {
 		return b.handleUpload(ctx, user, u)
 	}
+	b.summaries.bursts.forget(u.From.ID) // the reply ends the chat's summary
 	m, early := b.earlyAnswers[messageKey{u.From.ID, u.Message}]
 	var question teleplay.Question
 	if early { // after its early answer to this command, the bot may have asked the person another question, which stays open
@@ -156,9 +174,14 @@ func (b *Bot) handleUpdate(ctx context.Context, u teleplay.Update) error {
 	return err
 }
 
-// saveReply marks the message u as handled and stores the reply m, which the bot sends afterwards.
+// saveReply marks the message u as handled and stores the reply m, which the bot sends afterwards. If u has a
+// file, m says why it was not saved.
 func (b *Bot) saveReply(ctx context.Context, u teleplay.Update, m teleplay.Outgoing) error {
-	return b.o.Library.Reply(ctx, teleplay.Answer{Chat: u.From.ID, Message: u.Message, Reply: m, Mark: u.Mark})
+	a := teleplay.Answer{Chat: u.From.ID, Message: u.Message, Reply: m, Mark: u.Mark}
+	if u.Media != nil && m.Text != "" && b.isAllowed(u.From) {
+		a.Skipped = &teleplay.SkippedFile{Name: ingest.FileName(u), Reason: m.Text, Failed: true}
+	}
+	return b.o.Library.Reply(ctx, a)
 }
 
 // maxWaitingUpdates is how many messages may wait in memory for an earlier message. While so many

@@ -16,6 +16,9 @@ import (
 // reply. If the library already has the file, but the storage channel has lost it or will lose it,
 // the file gets the new copy.
 func (b *Bot) handleUpload(ctx context.Context, user teleplay.User, u teleplay.Update) error {
+	if err := b.summaries.count(ctx, u); err != nil {
+		return err
+	}
 	if why := uploadProblem(u); why != "" {
 		return b.saveReply(ctx, u, teleplay.Outgoing{Text: why, ReplyTo: u.Message})
 	}
@@ -32,7 +35,7 @@ func (b *Bot) handleUpload(ctx context.Context, user teleplay.User, u teleplay.U
 	}
 	stored, err := b.forwardOnce(ctx, u.From.ID, forward)
 	switch {
-	case errors.Is(err, teleplay.ErrDenied), errors.Is(err, teleplay.ErrInvalid), errors.Is(err, teleplay.ErrNotFound):
+	case isRefusal(err):
 		b.o.Log.Error("file that a user sent was not stored", "user", u.From.ID, "message", u.Message, "err", err)
 		return b.saveReply(ctx, u, teleplay.Outgoing{Text: notStoredText(err), ReplyTo: u.Message})
 	case err != nil:

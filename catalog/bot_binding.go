@@ -72,7 +72,7 @@ func (t *tx) forgetBot(bot int64) error {
 	if _, err := t.exec(`INSERT INTO replaced_bots SELECT CAST($1 AS BIGINT) WHERE EXISTS (SELECT 1 FROM files)`, bot); err != nil {
 		return err
 	}
-	for _, statement := range append(t.db.dialect.removeTimeouts(), `DELETE FROM bot_inbox`, `DELETE FROM postponed_files`, `DELETE FROM dialogs`, `DELETE FROM bot_state`, readChatsByID, `UPDATE backups SET made_at = NULL`) {
+	for _, statement := range append(t.db.dialect.removeTimeouts(), `DELETE FROM bot_inbox`, `DELETE FROM bot_summaries`, `DELETE FROM postponed_files`, `DELETE FROM dialogs`, `DELETE FROM bot_state`, readChatsByID, `UPDATE backups SET made_at = NULL`) {
 		if _, err := t.exec(statement); err != nil {
 			return err
 		}

@@ -39,6 +39,9 @@ func (d *DB) Reply(ctx context.Context, a teleplay.Answer) error {
 		if err == nil && first {
 			err = t.setQuestion(a.Chat, a.Ask)
 		}
+		if err == nil && first {
+			err = summarizeAnswer(t, a)
+		}
 		if err != nil {
 			return err
 		}
@@ -51,6 +54,9 @@ func (d *DB) Reply(ctx context.Context, a teleplay.Answer) error {
 func (t *tx) addInboxRow(chat int64, message int32, stored nullID, random *int64, o storedReply) (bool, error) {
 	n, err := t.exec(`INSERT INTO bot_inbox (source_chat, source_message, random_id, channel_message_id, owed, received_at)
 		VALUES ($1, $2, $3, $4, $5, $6) ON CONFLICT DO NOTHING`, chat, message, random, stored, asJSON[storedReply]{&o}, dbTime(t.now))
+	if err == nil && n > 0 && o.File != 0 {
+		err = addToSummary(t, chat, message)
+	}
 	return n > 0, err
 }
 
@@ -153,11 +159,11 @@ func (d *DB) ReplySent(ctx context.Context, chat int64, message int32) error {
 	})
 }
 
-// Jobs counts the tasks that the leader still has to do: replies to send (UnsentReplies), messages to
+// Jobs counts the tasks that the leader still has to do: replies to send (UnsentReplies, Summaries), messages to
 // delete from the storage channel (ChannelDeletes) and thumbnails to download (ThumbsDue).
 func (d *DB) Jobs(ctx context.Context) (j teleplay.Jobs, err error) {
 	err = d.read(ctx, "count the bot's pending tasks", func(t *tx) error {
-		return t.row(`SELECT (SELECT count(*) FROM bot_inbox WHERE owed IS NOT NULL), (SELECT count(*) FROM channel_deletes),
+		return t.row(`SELECT (SELECT count(*) FROM bot_inbox WHERE owed IS NOT NULL) + (SELECT count(*) FROM bot_summaries), (SELECT count(*) FROM channel_deletes),
 			(SELECT count(*) FROM thumbs WHERE bytes IS NULL)`).Scan(&j.Replies, &j.Deletes, &j.Thumbs)
 	})
 	return j, err

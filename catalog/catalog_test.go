@@ -50,6 +50,7 @@ var suite = map[string]func(*testing.T, *testCatalog){
 	"task versions": testTaskVersions, "task tries": testTaskTries, "restored tasks": testRestoredTasks, "tasks after an upgrade": testTasksAfterUpgrade,
 	"segments": testSegments, "segments belong to one file": testPostsHaveOneFile, "missing segments": testMissingSegments, "duplicate segments": testDuplicateSegments,
 	"invalid text":  testInvalidText,
+	"summaries":     testSummaries,
 	"missing files": testMissingFiles,
 	"import SQLite": testImportSQLite, "import PostgreSQL": testImportPostgres, "import repairs": testImportRepairs, "import nested too deep": testImportDeep, "import continues": testImportContinues, "import known files": testImportKnownFiles, "complete": testComplete,
 	"caches match tables": testCachesMatchTables, "search after changes while loading": testSearchAfterChangesWhileLoading, "search parts of words": testSearchPartsOfWords, "search after folder swap": testSearchAfterFolderSwap, "search after many changes": testSearchAfterManyChanges,

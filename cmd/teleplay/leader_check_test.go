@@ -100,22 +100,28 @@ func (c *testCluster) waitNewLeader(of *testNode, epoch int64) (*testNode, time.
 	return next, time.Since(started)
 }
 
-// waitAccepted waits until the bot has replied to a file that was sent after the call of
-// waitAccepted. Another goroutine must send the files.
+// waitAccepted waits until the bot has stored a file that was sent after the call of waitAccepted. Another goroutine
+// must send the files. The bot posts a file only when the library has the one before it, so two new posts prove that.
 func (u *uploads) waitAccepted() {
 	u.t.Helper()
 	var news struct {
 		Rev      int64
-		Messages []chatMessage
+		Messages []struct{ Media struct{ Size int } }
 	}
-	chat, sent := fmt.Sprintf("/users/%d/chats/%d", u.user, u.bot), map[int64]bool{}
+	chat, sent := fmt.Sprintf("/users/%d/chats/%d", u.user, u.bot), map[int]bool{}
 	u.tg.getJSON(u.t, chat+"?after_rev=0", &news)
 	eventually(u.t, "the bot saves files", func() bool {
 		news.Messages = nil
 		u.tg.getJSON(u.t, fmt.Sprintf("%s?after_rev=%d&wait=1s", chat, news.Rev), &news)
 		for _, m := range news.Messages {
-			sent[m.ID] = true
+			sent[m.Media.Size] = true
 		}
-		return slices.ContainsFunc(news.Messages, func(m chatMessage) bool { return sent[m.ReplyTo] })
+		n := 0
+		for size := range u.tg.copies(u.t) {
+			if size > 0 && sent[size] {
+				n++
+			}
+		}
+		return n >= 2
 	})
 }

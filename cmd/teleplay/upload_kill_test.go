@@ -69,6 +69,7 @@ func TestKilledNodeLosesNothing(t *testing.T) {
 		// the first upload of this run: waitStep could not tell when the node has received that
 		// one, because the upload before it has ended long ago.
 		n := first + 1 + run%(uploadsPerRun-1)
+		k.endBurst()
 		k.send(uploadsPerRun)
 		k.waitStep(wanted, n)
 		k.node.kill()
@@ -95,6 +96,8 @@ type killTest struct {
 	db   *sql.DB
 	bot  int64
 	sent int
+	// commands is the number of commands that the bot has answered.
+	commands int
 
 	messages []int64 // ids of the uploads' messages in the chat
 	document string  // id of the last upload's document in the fake Telegram
@@ -150,6 +153,19 @@ func (k *killTest) send(n int) {
 	}
 }
 
+// endBurst sends a command in both chats, so that the next files get a reply each and no summary with earlier ones.
+func (k *killTest) endBurst() {
+	k.t.Helper()
+	before := k.countCalls("messages.sendMessage")
+	for _, chat := range []string{k.chat(1), k.chat(3)} {
+		if err := k.tg.control.do(k.t.Context(), http.MethodPost, chat+"/messages", map[string]any{"text": "/help"}, nil); err != nil {
+			k.t.Fatal(err)
+		}
+	}
+	k.commands += 2
+	eventually(k.t, "the bot answers both commands", func() bool { return k.countCalls("messages.sendMessage") >= before+2 })
+}
+
 // chat returns the path, in the fake Telegram's control API, of the chat in which upload n was
 // sent.
 func (k *killTest) chat(n int) string {
@@ -180,7 +196,7 @@ func (k *killTest) waitStep(g uploadStep, n int) {
 				return
 			}
 		case replied:
-			if k.countCalls("messages.sendMessage") >= n {
+			if k.countCalls("messages.sendMessage") >= n+k.commands {
 				return
 			}
 		case replyCleared:

@@ -3,6 +3,7 @@ package main
 import (
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -135,21 +136,50 @@ func (u *uploads) anyDelayed() bool {
 	return false
 }
 
+// summarized returns the ids of n messages with files, beginning with first. It includes files that others than u have sent.
+func (u *uploads) summarized(first int64, n int) (ids []int64) {
+	u.t.Helper()
+	var chat struct {
+		Messages []struct {
+			ID    int64
+			Media *struct{}
+		}
+	}
+	u.tg.getJSON(u.t, fmt.Sprintf("/users/%d/chats/%d?after_rev=0", u.user, u.bot), &chat)
+	for _, m := range chat.Messages {
+		if m.Media != nil && m.ID >= first {
+			ids = append(ids, m.ID)
+		}
+	}
+	if len(ids) < n {
+		u.t.Fatalf("a summary counts %d files, but only %d were sent since its first one", n, len(ids))
+	}
+	slices.Sort(ids)
+	return ids[:n]
+}
+
 // checkSavedOnce waits until the bot has confirmed all files. Each file must be in the library once
-// and in the storage channel once, and the bot must have confirmed it once.
+// and in the storage channel once, and the bot must have confirmed it once: by a reply of its own, or by a summary.
+// A summary also counts the first files of its burst, which may have their own replies.
 func (u *uploads) checkSavedOnce() {
 	u.t.Helper()
 	var replies map[int64][]string
-	saved := func(message int64) (n int) {
-		for _, text := range replies[message] {
-			if !strings.HasPrefix(text, "Not saved yet") {
-				n++
+	var own, summaries map[int64]int
+	saved := func(message int64) int { return max(own[message], summaries[message]) }
+	eventually(u.t, "the bot has confirmed that it has saved all files", func() bool {
+		replies, own, summaries = u.tg.replies(u.t, u.user), map[int64]int{}, map[int64]int{}
+		for quoted, texts := range replies {
+			for _, text := range texts {
+				var n int
+				if _, err := fmt.Sscanf(text, "Saved all %d file", &n); err == nil {
+					for _, message := range u.summarized(quoted, n) {
+						summaries[message]++
+					}
+				} else if strings.HasPrefix(text, "Saved\n") {
+					own[quoted]++
+				}
 			}
 		}
-		return n
-	}
-	eventually(u.t, "the bot has confirmed that it has saved all files", func() bool {
-		replies = u.tg.replies(u.t, u.user)
 		for message := range u.sent {
 			if saved(message) == 0 {
 				return false

@@ -79,7 +79,7 @@ func OpenLeader(ctx context.Context, s *config.Settings, self string, knownEpoch
 	}
 	l.chatBot = bot.New(bot.Options{
 		Feed: l.bot, Talk: l.bot, Storage: soleStorage{l.bot, l.Backups}, Library: preparingCatalog{l.DB, engine.Prepare}, Share: apiServer.Share,
-		StoreFile: soleStoreFile(l.bot, l.Backups), Postponed: l.DB, EmptyTrash: l.DB.EmptyTrash, Restored: restored,
+		StoreFile: soleStoreFile(l.bot, l.Backups), Postponed: l.DB, Summaries: l.DB.Summaries(), EmptyTrash: l.DB.EmptyTrash, Restored: restored,
 		Node: s.Name(), WebBase: string(s.WebBase), Allowed: s.AuthUsers, Admins: s.AdminUsers, NoCodes: s.LegacyApps&config.AllowBareCode == 0, ReplyInterval: replyInterval, Log: log,
 	})
 	l.posts = postcheck.NewChecker(l.bot, l.DB, log)

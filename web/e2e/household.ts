@@ -123,6 +123,7 @@ export class Person {
   /** Sends one document twice, and tells the bot to keep both. */
   sendTwice(media: object, folder: number): Promise<number[]> {
     return this.receive(2, folder, async () => {
+      await this.post({ text: '/help' }) // a text ends a summary, which has no such button
       const source = { document_id: (await this.post({ media })).media?.document_id }
       const text = 'Keep a second copy'
       const { id } = await this.ask(

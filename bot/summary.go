@@ -1,0 +1,139 @@
+package bot
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/sleep"
+)
+
+// Summaries stores the summaries that replace the replies to many files. catalog.Summaries describes the methods.
+type Summaries interface {
+	Begin(ctx context.Context, chat int64, first int32) (open bool, err error)
+	Unfinished(ctx context.Context) ([]teleplay.Summary, error)
+	Update(ctx context.Context, s teleplay.Summary) error
+	Finish(ctx context.Context, chat int64) error
+	Totals(ctx context.Context, s teleplay.Summary) (saved int, skipped []teleplay.SkippedFile, err error)
+	Files(ctx context.Context, s teleplay.Summary) ([]teleplay.File, error)
+	Move(ctx context.Context, s teleplay.Summary, folder int32) (int, error)
+}
+
+const (
+	// summaryTick is how often the bot looks at unfinished summaries.
+	summaryTick = time.Second
+	// progressInterval is the shortest time between two edits of a summary's progress.
+	progressInterval = 5 * time.Second
+	// unknownMessage is Summary.ShownIn if the bot cannot edit the progress, because Telegram's response with its id was lost.
+	unknownMessage = -1
+)
+
+// summaries reports a burst of files in one message, which shows the progress and then the totals.
+type summaries struct {
+	*Bot
+	bursts bursts
+	shown  map[int64]shownProgress // only send uses this map
+}
+
+type shownProgress struct {
+	last int32 // Summary.Last at that time
+	at   time.Time
+}
+
+// setWaiting tells which updates the bot has read and not finished.
+func (s *summaries) setWaiting(updates []teleplay.Update) {
+	var files []teleplay.Update
+	for _, u := range updates {
+		if s.addsFile(u) {
+			files = append(files, u)
+		}
+	}
+	s.bursts.setWaiting(files, s.o.Now())
+}
+
+// count is called before the bot stores or refuses the file in u. It begins a summary if the file belongs to a burst.
+func (s *summaries) count(ctx context.Context, u teleplay.Update) error {
+	if s.o.Summaries == nil || s.retrying != nil {
+		return nil
+	}
+	return s.bursts.add(u, s.groups.hasUnsent(u.From.ID), s.o.Now(), func(first int32) (bool, error) {
+		return s.o.Summaries.Begin(ctx, u.From.ID, first)
+	})
+}
+
+// send does the next step of each unfinished summary; see processOutbox. If one chat has to wait, the others continue.
+func (s *summaries) send(ctx context.Context) (more bool, err error) {
+	all, err := s.o.Summaries.Unfinished(ctx)
+	if err != nil || len(all) == 0 {
+		return false, err
+	}
+	for _, m := range all {
+		if e := s.step(ctx, m); floodWait(e) == 0 {
+			err = errors.Join(err, e)
+		}
+	}
+	if err != nil {
+		return false, err
+	}
+	return true, sleep.For(ctx, summaryTick)
+}
+
+func (s *summaries) step(ctx context.Context, m teleplay.Summary) error {
+	now := s.o.Now()
+	s.groups.forget(m.Chat, m.Last)
+	if !m.Ended && s.bursts.isOver(m.Chat, now) { // the next step reads the summary again, because a file may just have joined it
+		m.Ended = true
+		defer s.bursts.forget(m.Chat)
+		return s.o.Summaries.Update(ctx, m)
+	}
+	if err := s.sender.floodWaits.check(m.Chat, now); err != nil {
+		return err
+	}
+	if m.Ended {
+		return s.finish(ctx, m)
+	}
+	if old := s.shown[m.Chat]; m.Last < m.First || m.Last == old.last || m.ShownIn == unknownMessage || now.Sub(old.at) < progressInterval {
+		return nil
+	}
+	saved, skipped, err := s.o.Summaries.Totals(ctx, m)
+	if err != nil {
+		return err
+	}
+	progress := progressMessage(m, saved+len(skipped))
+	if m.ShownIn != 0 {
+		_, err = s.edit(ctx, m, progress)
+	} else if m.ShownIn, err = s.sender.send(ctx, m.Chat, progress, randomID("progress", m.Chat, m.First)); err == nil {
+		m.ShownIn = cmp.Or(m.ShownIn, unknownMessage)
+		err = s.o.Summaries.Update(ctx, m)
+	}
+	if err == nil {
+		s.shown[m.Chat] = shownProgress{m.Last, s.o.Now()}
+	}
+	return err
+}
+
+// finish puts the totals in the place of the progress. If files follow that message, nobody would see them there, so they
+// get a new message; Unanswered also needs them behind the last file. Each step can be repeated after a crash.
+func (s *summaries) finish(ctx context.Context, m teleplay.Summary) error {
+	totals, err := s.totals(ctx, m)
+	done := totals.Text == ""
+	if err == nil && !done && m.ShownIn > m.Last {
+		done, err = s.edit(ctx, m, totals)
+	}
+	if err == nil && !done {
+		if err = s.sendMessage(ctx, m.Chat, totals, randomID("totals", m.Chat, m.Last)); err == nil && m.ShownIn > 0 {
+			_, err = s.edit(ctx, m, say(totalsBelow))
+		}
+	}
+	if err != nil {
+		return err
+	}
+	delete(s.shown, m.Chat)
+	return s.o.Summaries.Finish(ctx, m.Chat)
+}
+
+func (s *summaries) edit(ctx context.Context, m teleplay.Summary, text teleplay.Outgoing) (done bool, err error) {
+	return s.sender.edit(ctx, m.Chat, m.ShownIn, text)
+}

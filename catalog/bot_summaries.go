@@ -1,0 +1,133 @@
+package catalog
+
+import (
+	"context"
+
+	"github.com/teleplay/teleplay"
+)
+
+// Summaries stores the bot's summaries of many files. A chat has at most one. Until it has ended, the commit that
+// handles a file adds this file to the summary instead of storing a reply, so a crash can neither lose nor repeat it.
+type Summaries struct{ db *DB }
+
+func (d *DB) Summaries() Summaries { return Summaries{d} }
+
+const (
+	// isSaved is true for a row of bot_inbox whose message has brought a new file.
+	isSaved = `(random_id IS NOT NULL AND channel_message_id IS NOT NULL)`
+	// filesFrom selects the rows of bot_inbox for the files in chat $1 from message $2 on.
+	filesFrom = ` WHERE source_chat = $1 AND source_message >= $2 AND (skipped IS NOT NULL OR ` + isSaved + `)`
+)
+
+// Begin begins a summary with the message first, unless the chat has one. The summary replaces the unsent replies to
+// the files since that message. open is false if the chat still has a summary that has ended.
+func (s Summaries) Begin(ctx context.Context, chat int64, first int32) (open bool, err error) {
+	err = s.db.write(ctx, "begin a summary of many files", func(t *tx) error {
+		var last int32
+		if err := t.row(`SELECT coalesce(max(source_message), 0) FROM bot_inbox`+filesFrom, chat, first).Scan(&last); err != nil {
+			return err
+		}
+		n, err := t.exec(`INSERT INTO bot_summaries (chat, first_message, last_message) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING`, chat, first, max(last, first-1))
+		if err == nil && n > 0 {
+			_, err = t.exec(`UPDATE bot_inbox SET owed = NULL`+filesFrom, chat, first)
+		}
+		if err == nil {
+			open, err = t.exists(`SELECT 1 FROM bot_summaries WHERE chat = $1 AND NOT ended`, chat)
+		}
+		return err
+	})
+	return open, err
+}
+
+// addToSummary cancels the reply to a file that the bot has just handled, if the chat's summary takes the file. A
+// postponed file from before the summary's last one keeps its reply.
+func addToSummary(t *tx, chat int64, message int32) error {
+	n, err := t.exec(`UPDATE bot_summaries SET last_message = $2 WHERE chat = $1 AND last_message < $2 AND NOT ended`, chat, message)
+	if err == nil && n > 0 {
+		_, err = t.exec(`UPDATE bot_inbox SET owed = NULL WHERE source_chat = $1 AND source_message = $2`, chat, message)
+	}
+	return err
+}
+
+// summarizeAnswer records why the file in a message that the bot has just handled was not stored. A message without a
+// file ends the chat's summary, so that later files do not count for it.
+func summarizeAnswer(t *tx, a teleplay.Answer) (err error) {
+	if a.Skipped == nil {
+		if a.Reply.Text != "" || a.Reply.WebLink {
+			_, err = t.exec(`UPDATE bot_summaries SET ended = true WHERE chat = $1`, a.Chat)
+		}
+		return err
+	}
+	if _, err := t.exec(`UPDATE bot_inbox SET skipped = $3 WHERE source_chat = $1 AND source_message = $2`, a.Chat, a.Message, asJSON[teleplay.SkippedFile]{a.Skipped}); err != nil {
+		return err
+	}
+	return addToSummary(t, a.Chat, a.Message)
+}
+
+// Unfinished returns the summaries of all chats.
+func (s Summaries) Unfinished(ctx context.Context) (all []teleplay.Summary, err error) {
+	err = s.db.read(ctx, "list summaries", func(t *tx) error {
+		all, err = list(t, func(row scanner) (m teleplay.Summary, err error) {
+			err = row.Scan(&m.Chat, &m.First, &m.Last, &m.ShownIn, &m.Ended)
+			return m, err
+		}, `SELECT chat, first_message, last_message, shown_in, ended FROM bot_summaries ORDER BY chat`)
+		return err
+	})
+	return all, err
+}
+
+// Update stores the fields ShownIn and Ended of a summary. One that has ended stays so.
+func (s Summaries) Update(ctx context.Context, m teleplay.Summary) error {
+	return s.db.write(ctx, "change a summary", func(t *tx) error {
+		_, err := t.exec(`UPDATE bot_summaries SET shown_in = $2, ended = ended OR $3 WHERE chat = $1`, m.Chat, m.ShownIn, m.Ended)
+		return err
+	})
+}
+
+// Finish deletes the chat's summary, whose totals the bot has sent. Totals and Files still work for its messages.
+func (s Summaries) Finish(ctx context.Context, chat int64) error {
+	return s.db.write(ctx, "finish a summary", func(t *tx) error {
+		_, err := t.exec(`DELETE FROM bot_summaries WHERE chat = $1`, chat)
+		return err
+	})
+}
+
+// Totals returns how many files from the summary's messages were stored, and the other files in their order.
+func (s Summaries) Totals(ctx context.Context, m teleplay.Summary) (saved int, skipped []teleplay.SkippedFile, err error) {
+	const inRange = ` FROM bot_inbox WHERE source_chat = $1 AND source_message BETWEEN $2 AND $3 AND `
+	err = s.db.read(ctx, "count the files of a summary", func(t *tx) error {
+		if err := t.row(`SELECT count(*)`+inRange+isSaved, m.Chat, m.First, m.Last).Scan(&saved); err != nil {
+			return err
+		}
+		skipped, err = list(t, func(row scanner) (f teleplay.SkippedFile, err error) {
+			err = row.Scan(asJSON[teleplay.SkippedFile]{&f})
+			return f, err
+		}, `SELECT skipped`+inRange+`skipped IS NOT NULL AND random_id IS NULL ORDER BY source_message`, m.Chat, m.First, m.Last)
+		return err
+	})
+	return saved, skipped, err
+}
+
+// Files returns the files from the summary's messages that still belong to their sender and are not in the trash.
+func (s Summaries) Files(ctx context.Context, m teleplay.Summary) (files []teleplay.File, err error) {
+	err = s.db.read(ctx, "list the files of a summary", func(t *tx) error {
+		files, err = list(t, fileScan(), selectFileAsOwner+`WHERE f.source_chat = $1 AND f.source_message BETWEEN $2 AND $3 AND f.deleted_at IS NULL
+			AND f.user_id = (SELECT id FROM users WHERE telegram_id = $1) ORDER BY f.source_message`, m.Chat, m.First, m.Last)
+		return err
+	})
+	return files, err
+}
+
+// Move moves the files that Files returns into a folder, with their subtitles. It returns how many files it has found.
+func (s Summaries) Move(ctx context.Context, m teleplay.Summary, folder int32) (int, error) {
+	files, err := s.Files(ctx, m)
+	if err != nil || len(files) == 0 {
+		return 0, err
+	}
+	ids := make([]int32, len(files))
+	for i, f := range files {
+		ids[i] = f.ID
+	}
+	_, err = s.db.MoveFiles(ctx, files[0].User, ids, folder, true)
+	return len(ids), err
+}
