@@ -34,17 +34,21 @@ type Recovery struct {
 	// Replaced has the owners' Telegram ids by their posts, for the files of a library that the restored one replaces.
 	// These posts become files, too.
 	Replaced map[int32]int64
-	// Progress is called after each step. The library then has all posts up to the id done.
+	// Progress is called after each step, when all posts up to the id done have been read.
 	Progress func(done, all int32) error
+	// Checkpoint is called before Progress, unless it is nil. An interrupted run can continue with From = done + 1.
+	// done stays before the first segment of each file that still lacks others.
+	Checkpoint func(done int32) error
 }
 
 // Result says what a Recovery has found.
 type Result struct {
-	WithSender, WithoutSender int // how many posts have become files
+	WithSender, WithoutSender int // how many files were added
 	Repaired                  int // how many posts have replaced the lost post of a file
 	// NotInChannel are files that users have sent and that the bot has handled, but that they do not have now.
 	// Somebody has deleted them for good, or the bot has refused them.
 	NotInChannel []teleplay.Update
+	Incomplete   []IncompleteFile // their posts stay in the channel, and become no files
 }
 
 // Run marks the files whose posts are gone as missing, and makes files of the posts that have none.
@@ -58,20 +62,27 @@ func (r Recovery) Run(ctx context.Context) (Result, error) {
 	for _, u := range r.Received {
 		senders.unused[u.Media.Document] = append(senders.unused[u.Media.Document], u)
 	}
+	sets := segmentSets{}
 	for first := max(r.From, 1); first <= newest; first += postsPerRequest {
 		last := min(newest, first+postsPerRequest-1)
-		if err := r.step(ctx, first, last, &senders, &result); err != nil {
+		if err := r.step(ctx, first, last, &senders, sets, &result); err != nil {
 			return result, err
+		}
+		if done := sets.before(last); r.Checkpoint != nil && done > 0 {
+			if err := r.Checkpoint(done); err != nil {
+				return result, err
+			}
 		}
 		if err := r.Progress(last, newest); err != nil {
 			return result, err
 		}
 	}
+	result.Incomplete = sets.incomplete()
 	result.NotInChannel, err = senders.withoutFile(ctx)
 	return result, err
 }
 
-func (r Recovery) step(ctx context.Context, first, last int32, senders *senders, result *Result) error {
+func (r Recovery) step(ctx context.Context, first, last int32, senders *senders, sets segmentSets, result *Result) error {
 	posts, err := readRange(ctx, r.Channel, first, last)
 	if err != nil {
 		return err
@@ -106,8 +117,17 @@ func (r Recovery) step(ctx context.Context, first, last int32, senders *senders,
 		}
 		return err
 	}
-	for _, p := range unknown {
-		if isOwnPost(p) {
+	for _, p := range posts {
+		known := !slices.ContainsFunc(unknown, func(u teleplay.Post) bool { return u.Message == p.Message })
+		if set := sets.add(p, known, r.Replaced[p.Message]); set != nil {
+			if file, ok, err := r.fileOfSet(ctx, set); err != nil {
+				return err
+			} else if ok {
+				files = append(files, file)
+			}
+			continue
+		}
+		if known || isOwnPost(p) {
 			continue
 		}
 		if documents[p.Media.Document] { // take asks the library which people have this document, so the earlier post is added first
@@ -125,13 +145,17 @@ func (r Recovery) step(ctx context.Context, first, last int32, senders *senders,
 		if err != nil {
 			return err
 		}
-		file := recoveredFile(p, sent, nearby)
-		if owner := r.Replaced[p.Message]; owner != 0 && owner != file.Owner {
-			file.Owner, file.Folders = owner, nil
-		}
-		files = append(files, file)
+		files = append(files, withOwner(recoveredFile(p, sent, nearby), r.Replaced[p.Message]))
 	}
 	return add()
+}
+
+// withOwner returns the file with the owner from Recovery.Replaced; 0 = it keeps the one from its post.
+func withOwner(file teleplay.Recovered, owner int64) teleplay.Recovered {
+	if owner != 0 && owner != file.Owner {
+		file.Owner, file.Folders = owner, nil
+	}
+	return file
 }
 
 // isOwnPost reports whether a post has a backup or the file of a live check. A sender's caption can begin with

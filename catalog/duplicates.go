@@ -2,7 +2,9 @@ package catalog
 
 import (
 	"context"
+	"database/sql"
 	"fmt"
+	"slices"
 
 	"github.com/teleplay/teleplay"
 )
@@ -72,11 +74,11 @@ func (t *tx) pruneDuplicates(user int32) error {
 	return err
 }
 
-// Duplicate returns the user's oldest file of this Telegram document. It returns a file in the
+// Duplicate returns the user's oldest file that has this Telegram document, perhaps as a segment. It returns a file in the
 // trash only if there is none outside the trash, and never a file that was deleted for good.
 func (d *DB) Duplicate(ctx context.Context, user int32, document int64) (f teleplay.File, err error) {
 	err = d.read(ctx, "find file with the same content", func(t *tx) error {
-		f, err = scanFile(t.row(selectFile+`WHERE f.user_id = $1 AND f.document_id = $2 AND (f.deleted_at IS NULL OR f.deleted_at > $3)
+		f, err = scanFile(t.row(selectFile+`WHERE f.id IN (SELECT file_id FROM (`+documentsWhere(`f.user_id = $1`)+`) documents) AND (f.deleted_at IS NULL OR f.deleted_at > $3)
 			ORDER BY f.deleted_at IS NOT NULL, f.created_at, f.id LIMIT 1`, user, document, dbTime(purgeAtOnce)))
 		return mapNoRows(err, noFile)
 	})
@@ -87,15 +89,27 @@ func (d *DB) Duplicate(ctx context.Context, user int32, document int64) (f telep
 // file with the same content (Answer.Twin). It returns what AddFile needs to store the message's
 // file as a second one. The caller must still forward the message and set what belongs to the new
 // copy in the storage channel. DuplicateUpload fails with ErrNotFound if there is no such message,
-// if the second file was stored already, or if the older file was deleted for good.
+// if the second file was stored already, or if the older file was deleted for good. If Answer.Twin is the post of a
+// segment, the second file has only that segment.
 func (d *DB) DuplicateUpload(ctx context.Context, user int32, chat int64, message int32) (u teleplay.Upload, err error) {
 	err = d.read(ctx, "read older file with the same content", func(t *tx) error {
-		f, err := scanFile(t.row(selectFile+`JOIN bot_inbox i ON i.channel_message_id = f.channel_message_id
-			WHERE i.source_chat = $1 AND i.source_message = $2 AND i.random_id IS NULL AND f.user_id = $3 AND NOT f.segmented`, chat, message, user))
+		var post nullID
+		if err := t.row(`SELECT channel_message_id FROM bot_inbox WHERE source_chat = $1 AND source_message = $2 AND random_id IS NULL`, chat, message).Scan(&post); err != nil {
+			return mapNoRows(err, noFile)
+		}
+		f, err := scanFile(t.row(selectFileAsOwner+`WHERE f.id IN (SELECT file_id`+fromPost+`)`, post))
+		if err == nil && f.User != user {
+			err = sql.ErrNoRows
+		}
 		if err != nil {
 			return mapNoRows(err, noFile)
 		}
 		u = teleplay.Upload{File: f, Thumb: f.ThumbETag != "", Chat: chat, Source: message, Again: true}
+		if i := slices.IndexFunc(f.Segments, func(s teleplay.Segment) bool { return s.Message == int32(post) }); i >= 0 {
+			piece := teleplay.File{User: user, Folder: f.Folder, Name: fmt.Sprintf("%s.%03d", f.Name, i+1), Kind: teleplay.Document}
+			u.File, u.Document, u.Thumb = piece.WithSegments(f.Segments[i:i+1]), f.Segments[i].Document, false
+			return nil
+		}
 		return t.row(`SELECT document_id, dc FROM files WHERE id = $1`, f.ID).Scan(&u.Document, &u.DC)
 	})
 	return u, err

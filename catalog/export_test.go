@@ -133,6 +133,6 @@ func LoadSearchIndex(ctx context.Context, d *DB, user int32, between func()) err
 func (d *DB) SearchEntries(user int32) []int32 { return d.cacheOf(user).index.ids }
 
 // SetPosts gives a file other posts.
-func (d *DB) SetPosts(ctx context.Context, user, file int32, segments []teleplay.Segment) error {
+func SetPosts(ctx context.Context, d *DB, user, file int32, segments []teleplay.Segment) error {
 	return d.write(ctx, "set posts", func(t *tx) error { return filePosts{t}.set(user, file, segments) })
 }

@@ -35,7 +35,7 @@ func (d *DB) AddFile(ctx context.Context, u teleplay.Upload) (f teleplay.File, e
 			return err
 		}
 		f.Created, f.Updated = t.now, t.now
-		replaced, err := t.replaceCopy(f, u.Replaces)
+		replaced, err := t.replaceCopy(f, u.Document, u.Replaces)
 		if err != nil {
 			return err
 		}
@@ -78,20 +78,26 @@ func (d *DB) AddFile(ctx context.Context, u teleplay.Upload) (f teleplay.File, e
 }
 
 // replaceCopy gives the file with this id another message in the storage channel, which has a new
-// copy of its content. The parameter f has the user and the new message. replaceCopy changes
-// nothing and returns false if the user has no file with this id outside the trash, if that file has
-// several segments, or if the new message already belongs to a file.
-func (t *tx) replaceCopy(f teleplay.File, id int32) (bool, error) {
+// copy of its content, or of the segment with this document. The parameter f has the user and the new message.
+// replaceCopy changes nothing and returns false if the user has no file with this id outside the trash, or
+// if the new message already belongs to a file.
+func (t *tx) replaceCopy(f teleplay.File, document int64, id int32) (bool, error) {
 	if id == 0 {
 		return false, nil
 	}
+	if used, err := (filePosts{t}).usedByOther(0, f.Posts()); err != nil || used {
+		return false, err
+	}
 	n, err := t.exec(`UPDATE files SET channel_message_id = $3, message_date = $4, updated_at = $5, missing_at = NULL
-		WHERE user_id = $1 AND id = $2 AND deleted_at IS NULL AND NOT segmented AND NOT EXISTS (`+postsWhere(`channel_message_id = $3`)+`)`,
-		f.User, id, f.Message, dbTime(f.Date), dbTime(f.Updated))
-	if err == nil && n > 0 {
+		WHERE user_id = $1 AND id = $2 AND deleted_at IS NULL AND NOT segmented`, f.User, id, f.Message, dbTime(f.Date), dbTime(f.Updated))
+	replaced := n > 0
+	if err == nil && !replaced {
+		replaced, err = filePosts{t}.replaceSegment(f.User, id, f.Message, document)
+	}
+	if err == nil && replaced {
 		err = t.repeatTasks(id)
 	}
-	return n > 0, err
+	return replaced, err
 }
 
 const insertFileRow = `INSERT INTO files (id, user_id, folder_id, channel_message_id, source_chat, source_message, document_id, dc, message_date,

@@ -80,14 +80,20 @@ func (t *tx) addRecovered(r teleplay.Recovered, admin int64) (f teleplay.File, a
 			return f, "", err
 		}
 	}
+	if len(f.Segments) > 0 {
+		r.Document = contentID(f.Segments)
+	}
 	var trashed bool
-	err = t.row(`SELECT id, user_id, deleted_at IS NOT NULL FROM files WHERE user_id IN (SELECT id FROM users WHERE $1 IN (0, id)) AND document_id = $2 AND missing_at IS NOT NULL
+	err = t.row(`SELECT id, user_id, deleted_at IS NOT NULL FROM files WHERE id IN (
+			SELECT file_id FROM (`+documentsWhere(`f.user_id IN (SELECT id FROM users WHERE $1 IN (0, id))`)+`) documents WHERE missing)
 		AND (deleted_at IS NULL OR user_id = $1 AND deleted_at > $3) ORDER BY 3 LIMIT 1`, f.User, r.Document, dbTime(purgeAtOnce)).Scan(&f.ID, &f.User, &trashed)
 	if err == nil && trashed { // the owner has deleted the file for good, and sent it again
 		err = t.restoreFiles(f.User, []int32{f.ID})
 	}
-	if err == nil {
-		_, err = t.replaceCopy(f, f.ID)
+	if err == nil && len(f.Segments) > 0 {
+		err = filePosts{t}.set(f.User, f.ID, f.Segments)
+	} else if err == nil {
+		_, err = t.replaceCopy(f, r.Document, f.ID)
 	}
 	if !errors.Is(err, sql.ErrNoRows) {
 		return f, "changed", err
@@ -145,11 +151,11 @@ func (t *tx) recoveredFolder(admin int64) (user, folder int32, err error) {
 	return user, folder, t.announce(user, "folder", "added", folder)
 }
 
-// HasDocument reports whether a person has a file with this content that is not missing. It also reports
+// HasDocument reports whether a person has a file or a segment with this content that is not missing. It also reports
 // whether the person is a user at all.
 func (d *DB) HasDocument(ctx context.Context, person, document int64) (isUser, has bool, err error) {
 	err = d.read(ctx, "look for a file with the same content", func(t *tx) error {
-		err := t.row(`SELECT EXISTS (SELECT 1 FROM files f WHERE f.user_id = u.id AND document_id = $2 AND missing_at IS NULL) FROM users u WHERE telegram_id = $1`, person, document).Scan(&has)
+		err := t.row(`SELECT EXISTS (SELECT 1 FROM (`+documentsWhere(`f.user_id = u.id`)+`) documents WHERE NOT missing) FROM users u WHERE telegram_id = $1`, person, document).Scan(&has)
 		if isUser = err == nil; errors.Is(err, sql.ErrNoRows) {
 			return nil
 		}

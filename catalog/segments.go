@@ -48,6 +48,13 @@ var fromPost = ` FROM (` + postsWhere(`channel_message_id = $1`) + `) post`
 // selectPostOfOther has a row if the post $1 belongs to another file than $2.
 var selectPostOfOther = `SELECT 1` + fromPost + ` WHERE file_id <> $2`
 
+// documentsWhere returns a query for the files that have the document $2 as their content or as a segment, and
+// that match a condition on the table files f. It has the columns file_id and missing, which is that of the document's post.
+func documentsWhere(condition string) string {
+	return `SELECT f.id AS file_id, f.missing_at IS NOT NULL AS missing FROM files f WHERE f.document_id = $2 AND ` + condition +
+		` UNION ALL SELECT f.id, s.missing FROM segments s CROSS JOIN files f WHERE s.document_id = $2 AND f.id = s.file_id AND ` + condition
+}
+
 // newestPost is the SQL for the highest id of a post that a file has; 0 = there is none.
 const newestPost = `(SELECT coalesce(max(id), 0) FROM (SELECT max(channel_message_id) AS id FROM files UNION ALL SELECT max(channel_message_id) FROM segments) newest)`
 
@@ -110,6 +117,19 @@ func (p filePosts) set(user, file int32, segments []teleplay.Segment) error {
 		return err
 	}
 	return p.t.repeatTasks(file)
+}
+
+// replaceSegment gives a segment of a user's file outside the trash a new post with the same document. It
+// returns false if the file has no such segment.
+func (p filePosts) replaceSegment(user, file, post int32, document int64) (bool, error) {
+	if n, err := p.t.exec(`UPDATE segments SET channel_message_id = $3, missing = false WHERE file_id = $2 AND number = (
+		SELECT s.number FROM segments s JOIN files f ON f.id = s.file_id
+		WHERE f.user_id = $1 AND f.id = $2 AND f.deleted_at IS NULL AND s.document_id = $4 ORDER BY s.missing DESC, s.number LIMIT 1)`, user, file, post, document); err != nil || n == 0 {
+		return false, err
+	}
+	_, err := p.t.exec(`UPDATE files SET channel_message_id = (SELECT channel_message_id FROM segments WHERE file_id = $1 AND number = 1), updated_at = $2,
+		missing_at = CASE WHEN EXISTS (SELECT 1 FROM segments WHERE file_id = $1 AND missing) THEN missing_at END WHERE id = $1`, file, dbTime(p.t.now))
+	return true, err
 }
 
 func (p filePosts) insertSegments(f teleplay.File) error {

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog"
 )
 
 // segmentsFrom returns n segments of different sizes, in posts with descending ids down to first.
@@ -74,14 +75,14 @@ func testPostsHaveOneFile(t *testing.T, tc *testCatalog) {
 		_, err := tc.addSegmented(t, tc.b, "other", taken)
 		wantErr(t, err, teleplay.ErrConflict, "already_stored")
 	}
-	wantErr(t, tc.SetPosts(ctx, tc.a, single.ID, segmentsFrom(999, 2)), teleplay.ErrConflict, "already_stored")
+	wantErr(t, catalog.SetPosts(ctx, tc.DB, tc.a, single.ID, segmentsFrom(999, 2)), teleplay.ErrConflict, "already_stored")
 	for _, invalid := range [][]teleplay.Segment{segmentsFrom(2000, 257), slices.Repeat(segmentsFrom(2000, 1), 2), {{Message: 2000, Size: 1}, {Message: 2001}}} {
 		_, err := tc.addSegmented(t, tc.b, "other", invalid)
 		wantErr(t, err, teleplay.ErrInvalid, "")
 	}
 
-	ok(t, tc.SetPosts(ctx, tc.a, film.ID, film.Segments[1:2]))
-	ok(t, tc.SetPosts(ctx, tc.a, single.ID, []teleplay.Segment{film.Segments[0], film.Segments[2]}))
+	ok(t, catalog.SetPosts(ctx, tc.DB, tc.a, film.ID, film.Segments[1:2]))
+	ok(t, catalog.SetPosts(ctx, tc.DB, tc.a, single.ID, []teleplay.Segment{film.Segments[0], film.Segments[2]}))
 	equal(t, must(tc.File(ctx, tc.a, film.ID))(t).Posts(), film.Segments[1:2])
 	ok(t, tc.PurgeFile(ctx, tc.a, single.ID))
 	equal(t, must(tc.ChannelDeletes(ctx, 9))(t), []int32{1000, 1002})
@@ -125,5 +126,37 @@ func testDuplicateSegments(t *testing.T, tc *testCatalog) {
 	groups := must(tc.Duplicates(t.Context(), tc.a, 1, 9))(t)
 	equal(t, len(groups), 1)
 	equal(t, fileNames(groups[0]), []string{"film", "again"})
-	equal(t, must(tc.Duplicate(t.Context(), tc.a, 1))(t).Name, "its beginning")
+}
+
+// A piece that is sent again is found in its file. It replaces a lost post, or can be kept as a file of its own.
+func testSegmentSentAgain(t *testing.T, tc *testCatalog) {
+	ctx := t.Context()
+	film := must(tc.addSegmented(t, tc.a, "film.mkv", segmentsFrom(1000, 3)))(t)
+	piece := film.Segments[1]
+	equal(t, must(tc.Duplicate(ctx, tc.a, piece.Document))(t).ID, film.ID)
+	_, err := tc.Duplicate(ctx, tc.b, piece.Document)
+	wantErr(t, err, teleplay.ErrNotFound, "")
+	has := func() bool {
+		_, has, err := tc.HasDocument(ctx, 1001, piece.Document)
+		ok(t, err)
+		return has
+	}
+	equal(t, has(), true)
+
+	ok(t, tc.Reply(ctx, teleplay.Answer{Chat: 1001, Message: 90, Twin: piece.Message}))
+	u := must(tc.DuplicateUpload(ctx, tc.a, 1001, 90))(t)
+	equal(t, []any{u.File.Name, u.File.Kind, u.File.Posts(), u.Document}, []any{"film.mkv.002", teleplay.Document, []teleplay.Segment{piece}, piece.Document})
+
+	ok(t, tc.MarkMissing(ctx, []int32{1000, 1001}, nil))
+	equal(t, has(), false)
+	u = tc.upload(tc.a, "film.mkv.002")
+	u.Replaces, u.Document = film.ID, piece.Document
+	equal(t, must(tc.AddFile(ctx, u))(t).Missing.IsZero(), false)
+	found := teleplay.Recovered{Upload: tc.upload(tc.a, "film.mkv.003"), Owner: 1001}
+	found.Document = film.Segments[2].Document
+	equal(t, must(tc.AddRecovered(ctx, []teleplay.Recovered{found}, 0))(t), []bool{false})
+
+	film.Segments[1].Message, film.Segments[2].Message = u.File.Message, found.File.Message
+	repaired := must(tc.File(ctx, tc.a, film.ID))(t)
+	equal(t, []any{repaired.Segments, repaired.Message, repaired.Missing.IsZero()}, []any{film.Segments, film.Message, true})
 }

@@ -35,10 +35,11 @@ func rebuild(ctx context.Context, p *program, s *config.Settings, db *catalog.DB
 		return err
 	}
 	report := progressLines(p.stderr, "read %d of %d posts")
-	result, err := bot.recoverPosts(ctx, s, db, backup.Recovery{Received: received, From: done + 1, Progress: func(done, all int32) error {
-		report(done, all)
-		return db.SetRebuiltTo(ctx, done)
-	}})
+	result, err := bot.recoverPosts(ctx, s, db, backup.Recovery{
+		Received: received, From: done + 1,
+		Progress:   func(done, all int32) error { report(done, all); return nil },
+		Checkpoint: func(done int32) error { return db.SetRebuiltTo(ctx, done) },
+	})
 	if err == nil {
 		err = db.SetRebuiltTo(ctx, 0)
 	}

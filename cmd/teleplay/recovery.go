@@ -144,12 +144,15 @@ func printRecovered(ctx context.Context, w io.Writer, db *catalog.DB, result bac
 	if result.Repaired > 0 {
 		fmt.Fprintf(w, "Files whose posts were gone, and which now use another post with the same content: %d\n", result.Repaired)
 	}
-	fmt.Fprintf(w, "Files that the channel no longer has: %d\n", len(missing)+len(result.NotInChannel))
+	fmt.Fprintf(w, "Files that the channel no longer has: %d\n", len(missing)+len(result.NotInChannel)+len(result.Incomplete))
 	for _, f := range missing {
 		fmt.Fprintf(w, "  %q is in the library, but does not play. Delete it, or send it to the bot again.\n", f.Name)
 	}
 	for _, u := range result.NotInChannel {
 		fmt.Fprintf(w, "  %q, sent on %s, is not in the library. Somebody has deleted it, or the bot has refused it.\n", u.Media.FileName, localTime(u.Date))
+	}
+	for _, f := range result.Incomplete {
+		fmt.Fprintf(w, "  %q, uploaded on %s, is not in the library. The channel has only %d of its %d segments. Upload it again.\n", f.Name, localTime(f.Date), f.Found, f.Count)
 	}
 	return nil
 }

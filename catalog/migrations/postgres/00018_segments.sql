@@ -10,5 +10,6 @@ CREATE TABLE segments (
     missing            BOOLEAN NOT NULL DEFAULT false,
     PRIMARY KEY (file_id, number)
 );
+CREATE INDEX segments_document ON segments (document_id);
 -- Lists look for the segments of only these files.
 ALTER TABLE files ADD COLUMN segmented BOOLEAN NOT NULL DEFAULT false;
