@@ -20,12 +20,13 @@ const (
 	// 8 chunks ahead of a player. In a cluster these 8 chunks often belong to several nodes, whose
 	// bots then download them at the same time.
 	ExtentChunks = 4
-	// MaxFileSize is the size in bytes of the largest file that the library accepts. Telegram
-	// stores no larger files. The last chunk of such a file has index 4095.
+	// MaxFileSize is the size in bytes of the largest file in one post, and so of the largest
+	// segment. Telegram stores no larger files. The last chunk of such a file has index 4095.
 	MaxFileSize = 4 << 30
 )
 
-// ChunkID identifies a chunk by its file and its number in the file. The bytes of a chunk never
+// ChunkID identifies a chunk by its post and its number in the post's file. For a file of the library, which
+// may have several posts, File.ChunkAt returns it. The bytes of a chunk never
 // change. Nodes send ChunkIDs to each other as JSON, so the names in the field tags must not
 // change.
 type ChunkID struct {
@@ -85,7 +86,7 @@ type Range struct {
 func (r Range) End() int64 { return r.Start + r.Length }
 
 // Chunks returns the ids of all chunks that overlap the range, in order. message is the id of the
-// file's message in the storage channel.
+// file's message in the storage channel. For a file of the library, use File.Chunks.
 func (r Range) Chunks(message int32) iter.Seq[ChunkID] {
 	return func(yield func(ChunkID) bool) {
 		if r.Length <= 0 {

@@ -1,5 +1,7 @@
 package teleplay
 
+import "iter"
+
 const (
 	// MaxSegments is the largest number of posts that one file can have.
 	MaxSegments = 256
@@ -59,4 +61,63 @@ func CheckSegments(segments []Segment) error {
 		return Fail(ErrInvalid, "", "A file can have 1 to 256 segments, with at most 128 GiB together.")
 	}
 	return nil
+}
+
+// FileChunk is a chunk, and its place in a file.
+type FileChunk struct {
+	ID     ChunkID
+	Number int   // counted through all segments; 0 = the first chunk of the file
+	Start  int64 // offset in the file of the chunk's first byte
+	Size   int
+}
+
+// End returns the offset in the file of the first byte after the chunk.
+func (c FileChunk) End() int64 { return c.Start + int64(c.Size) }
+
+// Trim returns which bytes of the chunk are in a range of its file, as Range.Trim does.
+func (c FileChunk) Trim(r Range) (from, to int) {
+	lo, hi := max(r.Start, c.Start), min(r.End(), c.End())
+	if hi <= lo {
+		return 0, 0
+	}
+	return int(lo - c.Start), int(hi - c.Start)
+}
+
+// ChunkAt returns the chunk that has the byte at this offset, which must be in the file. Everything that reads a
+// file finds its chunks with ChunkAt or Chunks.
+func (f File) ChunkAt(offset int64) (c FileChunk) {
+	segment := Segment{Message: f.Message, Size: f.Size}
+	for _, segment = range f.Segments {
+		if offset < c.Start+segment.Size {
+			break
+		}
+		c.Start, c.Number = c.Start+segment.Size, c.Number+int((segment.Size+ChunkSize-1)/ChunkSize)
+	}
+	id := ChunkID{Message: segment.Message, Index: uint16((offset - c.Start) / ChunkSize)}
+	return FileChunk{id, c.Number + int(id.Index), c.Start + id.Offset(), id.Length(segment.Size)}
+}
+
+// Chunks returns the chunks of the file that overlap the range, in order.
+func (f File) Chunks(r Range) iter.Seq[FileChunk] {
+	return func(yield func(FileChunk) bool) {
+		for offset := max(r.Start, 0); offset < min(r.End(), f.Size); {
+			c := f.ChunkAt(offset)
+			if c.End() <= offset || !yield(c) { // the first is true only if Size is more than the file's posts can have
+				return
+			}
+			offset = c.End()
+		}
+	}
+}
+
+// Has reports whether the range is inside the file, and the file's posts can have so many bytes.
+func (f File) Has(r Range) bool {
+	var stored int64
+	for _, s := range f.Posts() {
+		if s.Size < 0 || s.Size > MaxFileSize {
+			return false
+		}
+		stored += s.Size
+	}
+	return stored == f.Size && r.Start >= 0 && r.Length >= 0 && r.Length <= f.Size-r.Start
 }

@@ -4,8 +4,8 @@
 // A range is read in these steps:
 //
 //  1. Engine.Open or Engine.View returns a Reader for the range. Nothing is fetched yet.
-//  2. The Reader needs the chunk at its position (reader.go). If the chunk is not in memory, the
-//     Reader joins the fetch of the chunk or creates one (fetch.go).
+//  2. The Reader needs the chunk at its position (reader.go), in whichever segment of the file that is. If
+//     the chunk is not in memory, the Reader joins the fetch of the chunk or creates one (fetch.go).
 //  3. The fetch waits in a queue until enough memory is free (queue.go, memory_budget.go). Then
 //     the disk cache or the Source puts the parts of the chunk into a buffer, in any order
 //     (chunk_buffer.go).

@@ -31,13 +31,15 @@ func (e *Engine) noteMissing(message int32, err error) {
 	e.missing[message] = missingFile{err, now.Add(missingTime)}
 }
 
-// missingError returns the error that noteMissing has recorded for the file of a storage message.
+// missingError returns the error that noteMissing has recorded for any post of a file.
 // It returns nil if there is none, or if it is older than missingTime.
-func (e *Engine) missingError(message int32) error {
+func (e *Engine) missingError(f teleplay.File) error {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	if f, ok := e.missing[message]; ok && time.Now().Before(f.until) {
-		return f.err
+	for _, s := range f.Posts() {
+		if m, ok := e.missing[s.Message]; ok && time.Now().Before(m.until) {
+			return m.err
+		}
 	}
 	return nil
 }

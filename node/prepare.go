@@ -76,7 +76,7 @@ func (prep *preparation) run(at int64) error {
 	if size := prep.file.Size; at > 0 && at < size {
 		around := teleplay.Range{Start: max(0, at-teleplay.ChunkSize)}
 		around.Length = min(size, at+teleplay.ChunkSize+1) - around.Start
-		if err := prep.eachChunk(around, func(*teleplay.Chunk) {}); err != nil {
+		if err := prep.eachChunk(around, func(teleplay.FileChunk, *teleplay.Chunk) {}); err != nil {
 			return err
 		}
 	}
@@ -91,7 +91,7 @@ func (prep *preparation) run(at int64) error {
 		}
 	}()
 	for _, r := range append(ranges, teleplay.Range{Length: 1}) {
-		err := prep.eachChunk(r, func(ch *teleplay.Chunk) {
+		err := prep.eachChunk(r, func(_ teleplay.FileChunk, ch *teleplay.Chunk) {
 			if prep.engine.pin(ch) {
 				added = append(added, Offer{ch.ID, len(ch.Bytes), true})
 			}
@@ -124,8 +124,8 @@ type preparation struct {
 // load is the seekable.Load of the film. It keeps to the budget.
 func (prep *preparation) load(p []byte, offset int64) (n int, err error) {
 	span := teleplay.Range{Start: offset, Length: int64(len(p))}
-	err = prep.eachChunk(span, func(ch *teleplay.Chunk) {
-		from, to := span.Trim(ch.ID)
+	err = prep.eachChunk(span, func(c teleplay.FileChunk, ch *teleplay.Chunk) {
+		from, to := c.Trim(span)
 		n += copy(p[n:], ch.Bytes[from:to])
 	})
 	return n, err
@@ -133,29 +133,29 @@ func (prep *preparation) load(p []byte, offset int64) (n int, err error) {
 
 // eachChunk fetches the chunks of a range of the film one after the other, and calls use for each
 // of them. It fetches nothing if more chunks are missing than prep.budget allows.
-func (prep *preparation) eachChunk(r teleplay.Range, use func(*teleplay.Chunk)) error {
-	lacks := prep.engine.countMissing(prep.file.Message, r)
+func (prep *preparation) eachChunk(r teleplay.Range, use func(teleplay.FileChunk, *teleplay.Chunk)) error {
+	lacks := prep.engine.countMissing(prep.file, r)
 	if lacks > prep.budget {
 		return errBusy // the budget does not suffice for all missing chunks of this range; a player cannot use a part of an index, so fetch nothing
 	}
 	prep.budget -= lacks
-	for id := range r.Chunks(prep.file.Message) {
-		ch, err := prep.engine.loadChunk(prep.ctx, id, id.Length(prep.file.Size), teleplay.Prepare)
+	for c := range prep.file.Chunks(r) {
+		ch, err := prep.engine.loadChunk(prep.ctx, c.ID, c.Size, teleplay.Prepare)
 		if err != nil {
 			return err
 		}
-		use(ch)
+		use(c, ch)
 	}
 	return nil
 }
 
 // countMissing returns how many chunks of a range of a file are neither cached nor being fetched.
 // It does not count the first chunk of the file, which players read anyway.
-func (e *Engine) countMissing(message int32, r teleplay.Range) (n int) {
+func (e *Engine) countMissing(f teleplay.File, r teleplay.Range) (n int) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	for id := range r.Chunks(message) {
-		if _, here := e.cache.Peek(id); !here && id.Index > 0 && e.fetches[id] == nil && !e.onDisk(id) {
+	for c := range f.Chunks(r) {
+		if _, here := e.cache.Peek(c.ID); !here && c.Number > 0 && e.fetches[c.ID] == nil && !e.onDisk(c.ID) {
 			n++
 		}
 	}

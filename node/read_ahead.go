@@ -31,7 +31,7 @@ type window struct {
 	fetches    [maxWindow]*fetch
 	pauseTimer *time.Timer
 	paused     bool // whether the client has paused and the chunks read ahead for it are released
-	advancedTo int  // index of the chunk that the reader began to read most recently, plus 1; 0 = none yet
+	advancedTo int  // FileChunk.Number of the chunk that the reader began to read most recently, plus 1; 0 = none yet
 }
 
 // windowState is the part of a reader's read-ahead state that the client's next reader of the same
@@ -68,26 +68,26 @@ func bitrateWindow(f teleplay.File) int {
 	return int(max(1, min(chunks, maxWindow)))
 }
 
-// The reader calls advance when it begins to read the chunk with the id now. advance moves the
+// The reader calls advance when it begins to read the chunk now. advance moves the
 // read-ahead window. The caller holds Reader.mu.
-func (w *window) advance(r *Reader, now teleplay.ChunkID) {
+func (w *window) advance(r *Reader, now teleplay.FileChunk) {
 	if w.pauseTimer == nil {
 		w.pauseTimer = time.AfterFunc(pauseTimeout, r.pauseWindow)
 	} else {
 		w.pauseTimer.Reset(pauseTimeout)
 	}
 	// The read-ahead window need not keep the current chunk, because the reader itself keeps it.
-	w.releaseSlot(r.engine, int(now.Index)%maxWindow)
-	retry := w.advancedTo == int(now.Index)+1
-	w.advancedTo = int(now.Index) + 1
+	w.releaseSlot(r.engine, now.Number%maxWindow)
+	retry := w.advancedTo == now.Number+1
+	w.advancedTo = now.Number + 1
 	if w.size > 0 && !retry { // a retry of the current chunk must not also retry all chunks of the read-ahead window
 		w.requestAhead(r, now)
 	}
 }
 
 // requestAhead starts to fetch the missing chunks of the read-ahead window, which begins after the
-// chunk with the id now.
-func (w *window) requestAhead(r *Reader, now teleplay.ChunkID) {
+// chunk now and continues into the next segment.
+func (w *window) requestAhead(r *Reader, now teleplay.FileChunk) {
 	u := teleplay.ReadAhead
 	if w.size == firstWindowChunks {
 		u = teleplay.FirstWindow
@@ -95,18 +95,17 @@ func (w *window) requestAhead(r *Reader, now teleplay.ChunkID) {
 	r.engine.mu.Lock()
 	n := min(w.size, w.maxSize, maxWindow-int(w.indexChunks.Load()), r.engine.windowShare())
 	r.engine.mu.Unlock()
-	last := int((r.span.End() - 1) / teleplay.ChunkSize)
-	for i := int(now.Index) + 1; i <= min(int(now.Index)+n, last); i++ {
-		slot := i % maxWindow
+	for c := now; c.Number < now.Number+n && c.End() < r.span.End(); {
+		c = r.file.ChunkAt(c.End())
+		slot := c.Number % maxWindow
 		if f := w.fetches[slot]; f != nil && !f.failed() {
 			continue
 		}
 		w.releaseSlot(r.engine, slot)
-		id := teleplay.ChunkID{Message: now.Message, Index: uint16(i)}
-		if r.keptChunk(id) != nil {
+		if r.keptChunk(c.ID) != nil {
 			continue
 		}
-		f, _, err := r.engine.join(id, id.Length(r.file.Size), 0, u)
+		f, _, err := r.engine.join(c.ID, c.Size, 0, u)
 		if err != nil {
 			return // no need to report the error: the reader gets the same error when it needs this chunk
 		}
@@ -114,10 +113,10 @@ func (w *window) requestAhead(r *Reader, now teleplay.ChunkID) {
 	}
 }
 
-// The reader calls clientTook when its client has taken bytes of the chunk with the id now. When
+// The reader calls clientTook when its client has taken bytes of the chunk now. When
 // these are the first bytes of a stream, or the first ones after a pause, clientTook starts the
 // read-ahead. The caller holds Reader.mu.
-func (w *window) clientTook(r *Reader, now teleplay.ChunkID) {
+func (w *window) clientTook(r *Reader, now teleplay.FileChunk) {
 	restart := w.paused || w.size == 0
 	if w.size == 0 {
 		w.size, w.chunksTaken = firstWindowChunks, -1

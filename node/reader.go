@@ -45,7 +45,7 @@ func (e *Engine) Open(f teleplay.File, r teleplay.Range) *Reader {
 	reader := &Reader{engine: e, file: f, span: r, writeSize: bitrateWriteSize(f), pos: r.Start, closed: make(chan struct{})}
 	reader.window.maxSize = bitrateWindow(f)
 	reader.window.indexChunks = new(atomic.Int32)
-	if r.Start < 0 || r.Length < 0 || r.Start > f.Size || r.Length > f.Size-r.Start || f.Size > teleplay.MaxFileSize {
+	if !f.Has(r) {
 		reader.err = teleplay.Fail(teleplay.ErrInvalid, "", "The requested range is outside the file.")
 	}
 	e.mu.Lock()
@@ -60,7 +60,7 @@ func (e *Engine) Open(f teleplay.File, r teleplay.Range) *Reader {
 // found to be missing in Telegram, Ready fails even if the first byte is cached. When ctx ends,
 // Ready returns and the fetch continues.
 func (r *Reader) Ready(ctx context.Context) error {
-	if err := r.engine.missingError(r.file.Message); err != nil {
+	if err := r.engine.missingError(r.file); err != nil {
 		return err
 	}
 	if _, err := r.next(ctx); err != io.EOF {
@@ -137,15 +137,14 @@ func (r *Reader) next(ctx context.Context) ([]byte, error) {
 	if r.err != nil {
 		return nil, r.err
 	}
-	id := teleplay.ChunkID{Message: r.file.Message, Index: uint16(r.pos / teleplay.ChunkSize)}
-	from := int(r.pos - id.Offset())
-	_, to := r.span.Trim(id)
-	if from >= to {
+	if r.pos == r.span.End() {
 		return nil, io.EOF
 	}
+	c := r.file.ChunkAt(r.pos)
+	from, to := c.Trim(teleplay.Range{Start: r.pos, Length: r.span.End() - r.pos})
 	retry, retriedUrgently := readRetry{started: r.pos > r.span.Start}, false
 	for {
-		f, ch, err := r.acquire(id, from)
+		f, ch, err := r.acquire(c, from)
 		if ch != nil {
 			return ch.Bytes[from:to], nil
 		}
@@ -178,14 +177,14 @@ func (r *Reader) next(ctx context.Context) ([]byte, error) {
 
 // acquire returns the chunk at the Reader's position if it is complete, otherwise the fetch that
 // loads it. The Reader keeps the chunk or the fetch until release is called.
-func (r *Reader) acquire(id teleplay.ChunkID, from int) (*fetch, *teleplay.Chunk, error) {
+func (r *Reader) acquire(c teleplay.FileChunk, from int) (*fetch, *teleplay.Chunk, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.isClosed {
 		return nil, nil, os.ErrClosed
 	}
 	if r.chunk == nil && r.fetch == nil {
-		size := id.Length(r.file.Size)
+		id, size := c.ID, c.Size
 		if ch, ok := r.engine.cache.Get(id); ok {
 			r.chunk = ch
 		} else if ch := r.keptChunk(id); ch != nil {
@@ -199,8 +198,8 @@ func (r *Reader) acquire(id teleplay.ChunkID, from int) (*fetch, *teleplay.Chunk
 			r.releaseLocked()
 			return nil, nil, sizeMismatch(id, size)
 		}
-		r.window.advance(r, id)
-		r.recordPosition(id)
+		r.window.advance(r, c)
+		r.recordPosition(c)
 	}
 	r.replaceFetch()
 	return r.fetch, r.chunk, nil
@@ -288,15 +287,15 @@ func (r *Reader) advance(n int, continues bool) {
 	if r.isClosed {
 		return
 	}
-	last := teleplay.ChunkID{Message: r.file.Message, Index: uint16((r.pos - 1) / teleplay.ChunkSize)}
+	last := r.file.ChunkAt(r.pos - 1)
 	if continues {
 		r.window.clientTook(r, last)
 	}
-	done := r.pos == last.Offset()+teleplay.ChunkSize
+	done := r.pos == last.End()
 	if done || r.pos == r.span.End() {
 		r.releaseLocked()
 	}
-	if done && r.window.chunkDone() && r.viewing != nil {
+	if done && last.Size == teleplay.ChunkSize && r.window.chunkDone() && r.viewing != nil {
 		r.prefetchIndex()
 	}
 }

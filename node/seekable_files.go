@@ -23,7 +23,7 @@ func (e *Engine) Skim(ctx context.Context, f teleplay.File, limit int) *seekable
 	}
 	chunks, blocks := e.chunkLoader(ctx, f), seekable.Blocks(ctx, f, source, limit)
 	return seekable.New(f, func(p []byte, offset int64) (int, error) {
-		if e.has(chunkAt(f, offset)) {
+		if e.has(f.ChunkAt(offset).ID) {
 			return chunks(p, offset)
 		}
 		return blocks(p, offset)
@@ -34,16 +34,12 @@ func (e *Engine) Skim(ctx context.Context, f teleplay.File, limit int) *seekable
 func (e *Engine) chunkLoader(ctx context.Context, f teleplay.File) seekable.Load {
 	var last *teleplay.Chunk
 	return func(p []byte, offset int64) (_ int, err error) {
-		id := chunkAt(f, offset)
-		if last == nil || last.ID != id {
-			if last, err = e.loadChunk(ctx, id, id.Length(f.Size), teleplay.Prepare); err != nil {
+		c := f.ChunkAt(offset)
+		if last == nil || last.ID != c.ID {
+			if last, err = e.loadChunk(ctx, c.ID, c.Size, teleplay.Prepare); err != nil {
 				return 0, err
 			}
 		}
-		return copy(p, last.Bytes[offset-id.Offset():]), nil
+		return copy(p, last.Bytes[offset-c.Start:]), nil
 	}
-}
-
-func chunkAt(f teleplay.File, offset int64) teleplay.ChunkID {
-	return teleplay.ChunkID{Message: f.Message, Index: uint16(offset / teleplay.ChunkSize)}
 }

@@ -52,12 +52,12 @@ type viewing struct {
 type heldChunk struct {
 	chunk *teleplay.Chunk
 	fetch *fetch
-	id    teleplay.ChunkID
+	teleplay.FileChunk
 }
 
 func (h heldChunk) get(id teleplay.ChunkID) *teleplay.Chunk {
 	switch {
-	case h.id != id:
+	case h.ID != id:
 		return nil
 	case h.fetch != nil && h.fetch.succeeded():
 		return h.fetch.chunk
@@ -74,7 +74,7 @@ func (e *Engine) View(client string, f teleplay.File, r teleplay.Range) *Reader 
 		return reader
 	}
 	key := viewingKey{client, f.Message}
-	first := teleplay.ChunkID{Message: f.Message, Index: uint16(r.Start / teleplay.ChunkSize)}
+	first := f.ChunkAt(r.Start)
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	list := e.viewings[key]
@@ -101,17 +101,16 @@ func (e *Engine) View(client string, f teleplay.File, r teleplay.Range) *Reader 
 // continues returns whether a new range of the file continues a viewing. The first chunk of the
 // range must be close to the client's last position, or be one that the read-ahead window of the
 // viewing is fetching.
-func (e *Engine) continues(v *viewing, first teleplay.ChunkID) bool {
-	current := int(v.chunks[0].id.Index)
-	ahead := int(first.Index) - current
-	if v.chunks[0].id.Message == 0 {
+func (e *Engine) continues(v *viewing, first teleplay.FileChunk) bool {
+	ahead := first.Number - v.chunks[0].Number
+	if v.chunks[0].ID.Message == 0 {
 		return false // this viewing is new: its client has not read anything yet
 	}
-	return ahead >= -1 && ahead <= maxSkip || ahead > 0 && ahead <= v.size && e.fetches[first] != nil
+	return ahead >= -1 && ahead <= maxSkip || ahead > 0 && ahead <= v.size && e.fetches[first.ID] != nil
 }
 
 // recordPosition stores the current chunk and the read-ahead window of the reader in its viewing.
-func (r *Reader) recordPosition(id teleplay.ChunkID) {
+func (r *Reader) recordPosition(c teleplay.FileChunk) {
 	v := r.viewing
 	if v == nil {
 		return
@@ -125,16 +124,16 @@ func (r *Reader) recordPosition(id teleplay.ChunkID) {
 	if v.reader != r {
 		return // a newer connection of the client has taken over this viewing
 	}
-	if v.chunks[0].id != id {
-		r.engine.extentReads.add(id.Extent(), time.Now())
+	if v.chunks[0].ID != c.ID {
+		r.engine.extentReads.add(c.ID.Extent(), time.Now())
 	}
 	switch {
 	case r.engine.windowShare() < 2:
 		v.chunks[1] = heldChunk{} // the memory for the previous chunk is needed for read-ahead
-	case v.chunks[0].id != id:
+	case v.chunks[0].ID != c.ID:
 		v.chunks[1] = v.chunks[0]
 	}
-	v.chunks[0] = heldChunk{r.chunk, r.fetch, id}
+	v.chunks[0] = heldChunk{r.chunk, r.fetch, c}
 	v.windowState = r.window.windowState
 }
 

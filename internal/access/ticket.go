@@ -1,6 +1,7 @@
 package access
 
 import (
+	"bytes"
 	"context"
 	"encoding/base64"
 	"encoding/json"
@@ -20,6 +21,9 @@ const (
 	// A client's ticket for a shared file begins with sharedTicketPrefix. Nodes of the first release
 	// would not notice the end of its share. They do not know this prefix, so they ask the leader.
 	ticketPrefix, sharedTicketPrefix = "tpt1", "tpt2"
+	// Each ticket for a file with several segments begins with segmentsTicketPrefix. Older nodes would take the
+	// first post for the whole file. They do not know this prefix either.
+	segmentsTicketPrefix = "tpt3"
 	// minTicketLife is how long a ticket that a client gets is valid at least. The ticket for a
 	// long film is valid for twice the length of the film, but at most for MaxTicketLife. If the
 	// length is unknown, it is valid for MaxTicketLife.
@@ -47,17 +51,23 @@ type Ticket struct {
 	Duration   float64 `json:"l,omitempty"`
 	Name       string  `json:"n"`
 	MIME       string  `json:"t,omitempty"`
+
+	Segments []teleplay.Segment `json:"-"` // packed, after the JSON and a line break
 }
 
 func (t Ticket) file() teleplay.File {
-	return teleplay.File{ID: t.File, User: t.User, Message: t.Message, Document: t.Document, Size: t.Size, Date: time.Unix(t.Date, 0), Duration: t.Duration, Name: t.Name, MIME: t.MIME, Share: t.Share}
+	return teleplay.File{ID: t.File, User: t.User, Message: t.Message, Document: t.Document, Segments: t.Segments, Size: t.Size, Date: time.Unix(t.Date, 0), Duration: t.Duration, Name: t.Name, MIME: t.MIME, Share: t.Share}
 }
 
-// sealTicket encrypts a ticket and returns "prefix.kid.ciphertext". kid is the ID of the keys in k.
+// sealTicket encrypts a ticket and returns "prefix.kid.ciphertext". kid is the ID of the keys in k. A ticket with
+// segments always gets segmentsTicketPrefix.
 func (k keySet) sealTicket(prefix string, t Ticket) (string, error) {
 	b, err := json.Marshal(t)
 	if err != nil {
 		return "", err
+	}
+	if len(t.Segments) > 0 {
+		prefix, b = segmentsTicketPrefix, appendSegments(append(b, '\n'), t.Segments)
 	}
 	head := prefix + "." + k.id
 	return head + "." + base64.RawURLEncoding.EncodeToString(k.ticket.Seal(nil, nil, b, []byte(head))), nil
@@ -65,7 +75,8 @@ func (k keySet) sealTicket(prefix string, t Ticket) (string, error) {
 
 // IsTicket reports whether a text begins like a ticket.
 func IsTicket(s string) bool {
-	return strings.HasPrefix(s, ticketPrefix+".") || strings.HasPrefix(s, sharedTicketPrefix+".")
+	prefix, _, ok := strings.Cut(s, ".")
+	return ok && (prefix == ticketPrefix || prefix == sharedTicketPrefix || prefix == segmentsTicketPrefix)
 }
 
 // openTicket decrypts a ticket. ok is false if the ticket was not made with the current or the
@@ -81,7 +92,13 @@ func (r Keyring) openTicket(s string) (t Ticket, ok bool) {
 		return t, false
 	}
 	b, err = k.ticket.Open(nil, nil, b, []byte(part[0]+"."+part[1]))
-	return t, err == nil && json.Unmarshal(b, &t) == nil
+	b, packed, _ := bytes.Cut(b, []byte{'\n'})
+	if ok = err == nil && json.Unmarshal(b, &t) == nil; ok && part[0] == segmentsTicketPrefix {
+		if t.Segments, ok = unpackSegments(packed); ok {
+			t.Segments[0].Document = t.Document
+		}
+	}
+	return t, ok
 }
 
 // NewTicket creates a ticket for a file. until is how many seconds the client needs to play or
@@ -113,7 +130,7 @@ func PlayingTime(f teleplay.File) float64 {
 func newTicket(v Viewer, f teleplay.File, expires time.Time) Ticket {
 	return Ticket{
 		User: v.User.ID, TelegramID: v.User.TelegramID, Session: v.Session, Share: f.Share, Expires: expires.Unix(),
-		File: f.ID, Message: f.Message, Document: f.Document, Size: f.Size, Date: f.Date.Unix(), Duration: f.Duration, Name: f.Name, MIME: f.MIME,
+		File: f.ID, Message: f.Message, Document: f.Document, Segments: f.Segments, Size: f.Size, Date: f.Date.Unix(), Duration: f.Duration, Name: f.Name, MIME: f.MIME,
 	}
 }
 

@@ -102,7 +102,9 @@ func (c *Checker) missingPosts(ctx context.Context) (ids []int32) {
 		c.log.Info("listing the missing files failed, retrying later", "err", err)
 	}
 	for _, f := range files {
-		ids = append(ids, f.Message)
+		for _, s := range f.Posts() {
+			ids = append(ids, s.Message)
+		}
 	}
 	return ids
 }

@@ -21,16 +21,16 @@ type Source interface {
 func Blocks(ctx context.Context, f teleplay.File, source Source, limit int) Load {
 	blocks := map[int64][]byte{} // by their offsets in the file
 	return func(p []byte, offset int64) (int, error) {
-		start := offset - offset%blockSize
+		c := f.ChunkAt(offset)
+		start := offset - (offset-c.Start)%blockSize
 		if blocks[start] == nil {
 			if len(blocks)*blockSize >= limit {
 				return 0, io.EOF
 			}
-			id := teleplay.ChunkID{Message: f.Message, Index: uint16(start / teleplay.ChunkSize)}
-			from := int(start - id.Offset())
-			sink := &blockSink{first: from / teleplay.PartSize, bytes: make([]byte, min(blockSize, f.Size-start))}
+			from := int(start - c.Start)
+			sink := &blockSink{first: from / teleplay.PartSize, bytes: make([]byte, min(blockSize, c.End()-start))}
 			sink.missing = (1<<teleplay.Parts(len(sink.bytes)) - 1) << sink.first
-			if err := source.Fetch(ctx, teleplay.Want{ID: id, Size: id.Length(f.Size), From: from, Urgency: teleplay.Prepare}, sink); err != nil {
+			if err := source.Fetch(ctx, teleplay.Want{ID: c.ID, Size: c.Size, From: from, Urgency: teleplay.Prepare}, sink); err != nil {
 				return 0, err
 			}
 			blocks[start] = sink.bytes

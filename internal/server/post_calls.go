@@ -36,7 +36,9 @@ var (
 // each file, so a stream with a ticket needs no leader even if its post was edited.
 func (p *postCalls) streamOpener(engine *node.Engine) func(string, teleplay.File, teleplay.Range) api.Stream {
 	return func(client string, f teleplay.File, r teleplay.Range) api.Stream {
-		p.originals.Add(f.Message, f.Document)
+		for _, s := range f.Posts() {
+			p.originals.Add(s.Message, s.Document)
+		}
 		return engine.View(client, f, r)
 	}
 }

@@ -144,6 +144,10 @@ const httpDate = "Mon, 02 Jan 2006 15:04:05 GMT"
 // People open such a link as a page, and browsers store the policy of this page with the file. So
 // another policy gives another ETag.
 func etag(channel int64, f teleplay.File, policy string) string {
-	sum := sha256.Sum256(fmt.Appendf(nil, "%d/%d/%d%s", channel, f.Message, f.Size, policy))
+	content := fmt.Append(nil, channel)
+	for _, s := range f.Posts() {
+		content = fmt.Appendf(content, "/%d/%d", s.Message, s.Size)
+	}
+	sum := sha256.Sum256(append(content, policy...))
 	return `"` + base64.RawURLEncoding.EncodeToString(sum[:15]) + `"`
 }

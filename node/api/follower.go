@@ -76,8 +76,10 @@ func (a *API) serveAsFollower(ctx context.Context, q *request) (err error) {
 	g, ok := a.access.Grants.Find(q.credentialHash())
 	if !ok {
 		q.Request.Header.Set(headerGrant, a.access.Keys().ID())
+		q.Request.Header.Set(headerSegments, "1")
 		err := a.forwardToLeader(ctx, q)
 		q.Request.Header.Del(headerGrant)
+		q.Request.Header.Del(headerSegments)
 		if g = readGrant(q); err != nil || g.Ticket == "" {
 			return err // if the leader has sent no ticket, the client gets the leader's response, for example an error
 		}

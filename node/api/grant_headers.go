@@ -7,9 +7,10 @@ import (
 )
 
 const (
-	headerGrant    = "Tp-Grant" // header with which a follower asks the leader for a ticket for a file: the request contains the ID of the keys that must encrypt the ticket, and the response contains the ticket
-	headerDownload = "Tp-Save"  // header that the leader adds to a response with a ticket if the client wants to save the file instead of playing it
-	headerLinkUse  = "Tp-Link"  // header that the leader adds to a response with a ticket if the client uses a public link
+	headerGrant    = "Tp-Grant"    // header with which a follower asks the leader for a ticket for a file: the request contains the ID of the keys that must encrypt the ticket, and the response contains the ticket
+	headerSegments = "Tp-Segments" // header with which a follower says that it can send a file that has several segments
+	headerDownload = "Tp-Save"     // header that the leader adds to a response with a ticket if the client wants to save the file instead of playing it
+	headerLinkUse  = "Tp-Link"     // header that the leader adds to a response with a ticket if the client uses a public link
 )
 
 // writeGrant responds to a follower that has forwarded a request for a file. It sends a ticket

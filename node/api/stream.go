@@ -60,6 +60,9 @@ func (rt *streamRoutes) serveFile(ctx context.Context, q *request, id int32, dow
 	if c.grantKey == "" || q.route.effect != Streams { // for other routes, the header can only come from the client
 		return rt.sendFile(ctx, q, f, download)
 	}
+	if len(f.Segments) > 0 && len(q.Request.Header.Peek(headerSegments)) == 0 { // an older follower cannot read the grant, but passes any other response on
+		return rt.sendFile(ctx, q, f, download)
+	}
 	g, err := rt.grants.New(q.viewer, f, c.grantKey)
 	if err == nil {
 		writeGrant(q, g, download)

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/netip"
+	"reflect"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -67,7 +68,7 @@ func TestTicketFormat(t *testing.T) {
 		t.Errorf("wrong JSON of a ticket (error: %v):\n%s\nwant\n%s", err, b, form)
 	}
 	var got api.Ticket
-	if err := json.Unmarshal([]byte(form), &got); err != nil || got != ticket {
+	if err := json.Unmarshal([]byte(form), &got); err != nil || !reflect.DeepEqual(got, ticket) {
 		t.Errorf("wrong ticket after decoding its JSON (error: %v): %+v", err, got)
 	}
 }

@@ -50,7 +50,7 @@ func (v *viewer) Write(p []byte) (int, error) {
 		v.stalls = append(v.stalls, late)
 		v.due = now
 	}
-	if !matches(v.film.Message, v.at, p) {
+	if !matchesFile(v.film, v.at, p) {
 		v.wrong = true
 	}
 	v.at += int64(len(p))
@@ -75,7 +75,7 @@ func (c *cluster) play(m *member, name string, f teleplay.File, from, length int
 	end := min(from+length, f.Size)
 	for v.at < end {
 		m.open(f)
-		owners := m.cluster.Owners(teleplay.ChunkID{Message: f.Message, Index: uint16(v.at / teleplay.ChunkSize)})
+		owners := m.cluster.Owners(f.ChunkAt(v.at).ID)
 		unavailable := c.telegramUnavailable(m, owners)
 		start := v.at
 		r := m.engine.View(name, f, teleplay.Range{Start: start, Length: end - start})
@@ -111,7 +111,9 @@ func (c *cluster) play(m *member, name string, f teleplay.File, from, length int
 func (m *member) open(f teleplay.File) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.opened[f.Message] = true
+	for _, s := range f.Posts() {
+		m.opened[s.Message] = true
+	}
 }
 
 // telegramUnavailable returns whether Telegram may now return errors to all nodes that could fetch
