@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"runtime"
 )
 
 // Write replaces the content of the file at path with b, or creates the file. In both cases the
@@ -38,6 +39,9 @@ func WriteWith(path string, write func(io.Writer) error) error {
 	}
 	if err != nil {
 		return errors.Join(err, os.Remove(f.Name()))
+	}
+	if runtime.GOOS == "windows" {
+		return nil // Windows cannot sync a directory that os.Open has opened
 	}
 	d, err := os.Open(dir)
 	if err != nil {

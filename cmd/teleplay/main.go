@@ -1,7 +1,7 @@
 // Command teleplay is the program of TelePlay. Its command serve runs a node, setup asks for its settings,
 // status shows all nodes, doctor finds problems in the settings and on the machine, import copies the library of an
 // older TelePlay, and demo starts a sample library. backup, restore, rebuild and recovery-key keep a library
-// from being lost. fake-telegram runs the fake Telegram server that the demo and the tests use.
+// from being lost. upload sends files from any machine. fake-telegram runs the fake Telegram server that the demo and the tests use.
 //
 // This package has only the commands. The settings are in internal/config, and the running node is
 // in internal/server.
@@ -36,6 +36,7 @@ type commands struct {
 	Setup        setupCommand       `cmd:"" help:"Ask for the settings in this terminal, test each one, and save them in the data directory, while no node runs."`
 	Doctor       doctorCommand      `cmd:"" help:"Check everything that a node needs, with the settings of serve, and say how to fix each problem. A running node is not disturbed."`
 	Status       statusCommand      `cmd:"" help:"Show all nodes: which one leads, which ones are gone, and where files were read from."`
+	Upload       uploadCommand      `cmd:"" help:"Send files and folders to a library, from any machine, and skip those that it has already."`
 	Cluster      clusterCommand     `cmd:"" help:"Commands for a library with several nodes."`
 	Import       importCommand      `cmd:"" help:"Import the library of an older TelePlay, with the settings of serve, while no node runs."`
 	Backup       backupCommand      `cmd:"" help:"Write an encrypted backup of the library into a file, also while the node runs. The leader stores such backups in the channel by itself."`

@@ -36,7 +36,7 @@ var allowedImports = map[string][]string{
 	"tags":          {"", "internal/ingest", "internal/seekable", "thumbnail"},
 	"upload":        {"", "internal/ingest"},
 	"web":           {},
-	"cmd/teleplay":  {"", "atomicfile", "backup", "bot", "cache", "catalog", "cmd/teleplay/envfile", "cmd/teleplay/setup", "freeport", "internal/config", "internal/server", "node", "node/api", "ring", "telegram", "telegram/fake", "web"},
+	"cmd/teleplay":  {"", "atomicfile", "backup", "bot", "cache", "catalog", "cmd/teleplay/envfile", "cmd/teleplay/setup", "freeport", "internal/config", "internal/server", "internal/uploader", "node", "node/api", "ring", "telegram", "telegram/fake", "web"},
 	"cmd/tpbench":   {"", "cache", "cache/rival", "node", "telegram", "telegram/fake"},
 
 	"internal/access":      {"", "internal/limits", "internal/sealed"},
@@ -52,6 +52,14 @@ var allowedImports = map[string][]string{
 	"internal/server":      {"", "backup", "bot", "cache", "catalog", "internal/config", "internal/ingest", "internal/postcheck", "node", "node/api", "node/peer", "ring", "tags", "telegram", "upload", "web"},
 	"internal/sleep":       {},
 	"internal/title":       {},
+
+	// The upload command needs nothing of a node, so that it compiles for Windows.
+	"cmd/teleplay-upload":         {"internal/uploader"},
+	"internal/uploader":           {"", "internal/uploader/client", "internal/uploader/originals", "internal/uploader/progress", "internal/uploader/transfer"},
+	"internal/uploader/client":    {"atomicfile"},
+	"internal/uploader/originals": {"internal/fingerprint"},
+	"internal/uploader/progress":  {""},
+	"internal/uploader/transfer":  {"", "internal/uploader/client", "internal/uploader/originals"},
 
 	"cmd/teleplay/envfile": {},
 	"cmd/teleplay/setup":   {""},
@@ -95,7 +103,9 @@ var dependencyUsers = map[string][]string{
 	"github.com/gogs/chardet":           {"subtitle"},
 	"golang.org/x/image":                {"thumbnail"},
 	"github.com/caarlos0/env":           {"internal/config"},
-	"github.com/alecthomas/kong":        {"cmd/teleplay", "cmd/tpbench"},
+	"github.com/alecthomas/kong":        {"cmd/teleplay", "cmd/teleplay-upload", "cmd/tpbench", "internal/uploader"},
+	"github.com/vbauerster":             {"internal/uploader/progress"},
+	"github.com/gofrs/flock":            {"internal/uploader/client"},
 	// Only internal/server uses Prometheus: the other packages count events in their own Stats types.
 	"github.com/prometheus":         {"internal/server"},
 	"github.com/getkin/kin-openapi": {},

@@ -1,0 +1,173 @@
+// Package client sends the requests of the upload command to a node, logs in, and decides when a failed
+// request is sent again.
+package client
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"net/url"
+	"sync/atomic"
+	"time"
+)
+
+const (
+	// callTimeout is how long a request without bytes of a file may take. The server holds some for 25 s.
+	callTimeout = 90 * time.Second
+	// connectTimeout is how long a connection, and the first request to a server, may take.
+	connectTimeout = 10 * time.Second
+	// maxResponse is the size of the longest response that is read, in bytes.
+	maxResponse = 8 << 20
+)
+
+// Options configure a Client.
+type Options struct {
+	Server    string            // a result of ParseAddress
+	Token     string            // an access token or an app password; "" = use the login in Logins
+	Logins    Logins            // where the logins are saved
+	Transport http.RoundTripper // nil = the network
+}
+
+// Client talks to one server. Several goroutines may use it at once.
+type Client struct {
+	o       Options
+	http    *http.Client
+	current atomic.Pointer[login] // the saved login as it was last read
+}
+
+// New returns a client. It sends nothing yet.
+func New(o Options) *Client {
+	if o.Transport == nil {
+		// This transport has no HTTP/2, whose single connection and small windows would slow the pieces down.
+		o.Transport = &http.Transport{
+			Proxy:               http.ProxyFromEnvironment,
+			DialContext:         (&net.Dialer{Timeout: connectTimeout}).DialContext,
+			TLSHandshakeTimeout: connectTimeout,
+			MaxIdleConnsPerHost: 8,
+			IdleConnTimeout:     50 * time.Second, // before proxies close them
+		}
+	}
+	// A redirect could take a login to another server.
+	stay := func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	return &Client{o: o, http: &http.Client{Transport: o.Transport, CheckRedirect: stay}}
+}
+
+// Close closes the client's connections.
+func (c *Client) Close() { c.http.CloseIdleConnections() }
+
+// request describes a request so that it can be sent more than once.
+type request struct {
+	method, path string
+	header       map[string]string
+	json         any              // the body; nil = none, or content
+	content      func() io.Reader // returns the bytes of a file for the body
+	size         int64            // number of bytes in content
+	timeout      time.Duration    // how long the request may make no progress; 0 = callTimeout
+}
+
+// call sends a request with the login, which it refreshes if needed, and decodes the response into out.
+func (c *Client) call(ctx context.Context, r request, out any) error {
+	if c.o.Token != "" {
+		err := c.send(ctx, r, c.o.Token, out)
+		if HasStatus(err, http.StatusUnauthorized) {
+			return ErrTokenRefused
+		}
+		return err
+	}
+	for refused, tries := "", 1; ; tries++ {
+		token, err := c.accessToken(ctx, refused)
+		if err != nil {
+			return err
+		}
+		// The second token may come from another command, and may have expired too.
+		if err = c.send(ctx, r, token, out); !HasStatus(err, http.StatusUnauthorized) {
+			return err
+		} else if tries == 3 {
+			return ErrNotLoggedIn
+		}
+		refused = token
+	}
+}
+
+// send sends a request once. It returns a *StatusError or a *NetworkError, or the cause of ctx's end.
+func (c *Client) send(ctx context.Context, r request, token string, out any) error {
+	limit := cmp.Or(r.timeout, callTimeout)
+	limited, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	timer := time.AfterFunc(limit, func() { cancel(fmt.Errorf("nothing happened for %v", limit)) })
+	defer timer.Stop()
+
+	req, err := c.newRequest(limited, r, token, func() { timer.Reset(limit) })
+	if err != nil {
+		return err
+	}
+	var body []byte
+	res, err := c.http.Do(req)
+	if err == nil {
+		body, err = io.ReadAll(io.LimitReader(res.Body, maxResponse))
+		res.Body.Close()
+	}
+	switch {
+	case err != nil && ctx.Err() != nil:
+		return context.Cause(ctx)
+	case err != nil:
+		if wrapped, ok := errors.AsType[*url.Error](err); ok {
+			err = wrapped.Err
+		}
+		return &NetworkError{cmp.Or(context.Cause(limited), err)}
+	case res.StatusCode >= 300:
+		return newStatusError(res, body)
+	case out != nil && json.Unmarshal(body, out) != nil:
+		return &NetworkError{errNotTelePlay}
+	}
+	return nil
+}
+
+func (c *Client) newRequest(ctx context.Context, r request, token string, onProgress func()) (*http.Request, error) {
+	var body io.Reader
+	var kind string
+	if r.content != nil {
+		body, kind = progressReader{r.content(), onProgress}, "application/octet-stream"
+	} else if r.json != nil {
+		b, err := json.Marshal(r.json)
+		if err != nil {
+			return nil, err
+		}
+		body, kind = bytes.NewReader(b), "application/json"
+	}
+	req, err := http.NewRequestWithContext(ctx, r.method, c.o.Server+r.path, body)
+	if err != nil {
+		return nil, err
+	}
+	if r.content != nil {
+		req.ContentLength = r.size
+	}
+	req.Header.Set("User-Agent", "teleplay upload")
+	if kind != "" {
+		req.Header.Set("Content-Type", kind)
+	}
+	if token != "" {
+		req.Header.Set("Authorization", "Bearer "+token)
+	}
+	for name, value := range r.header {
+		req.Header.Set(name, value)
+	}
+	return req, nil
+}
+
+// progressReader calls onProgress at each read.
+type progressReader struct {
+	r          io.Reader
+	onProgress func()
+}
+
+func (p progressReader) Read(b []byte) (int, error) {
+	defer p.onProgress()
+	return p.r.Read(b)
+}

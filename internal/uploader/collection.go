@@ -1,0 +1,80 @@
+package uploader
+
+import (
+	"time"
+
+	"github.com/teleplay/teleplay/internal/uploader/originals"
+)
+
+const (
+	// A file is sent when it has not changed for shortQuiet, or for longQuiet if the command has seen it change.
+	shortQuiet, longQuiet = 5 * time.Second, 20 * time.Second
+	// With --watch, the pause before a failed file is tried again doubles from firstRetry to lastRetry.
+	firstRetry, lastRetry = time.Minute, time.Hour
+)
+
+// entry is what a run knows about a file. Only one goroutine at a time works on an entry.
+type entry struct {
+	originals.File
+	seen      time.Time // when this version was first seen
+	changing  bool      // true = another version was seen before
+	ended     bool      // true = this version was sent, skipped or has failed
+	retryAt   time.Time // when a failed file is tried again; zero = never
+	retryWait time.Duration
+}
+
+// observe takes the version that the file has now.
+func (e *entry) observe(f originals.File) {
+	if f != e.File {
+		*e = entry{File: f, seen: time.Now(), changing: true}
+	}
+}
+
+// untilReady returns how long the file must stay as it is before it is sent. Its date can only shorten the first
+// wait, because the clock of a network drive may be wrong.
+func (e *entry) untilReady() time.Duration {
+	if e.changing {
+		return longQuiet - time.Since(e.seen)
+	}
+	return shortQuiet - max(time.Since(e.seen), e.Age())
+}
+
+// failed lets a watch try the file again later.
+func (e *entry) failed() {
+	e.retryWait = min(max(2*e.retryWait, firstRetry), lastRetry)
+	e.ended, e.retryAt = true, time.Now().Add(e.retryWait)
+}
+
+// collection has an entry for each file of the last search, in the order of the search.
+type collection []*entry
+
+// update returns the collection for a new search. It keeps the entries of the files that are still there.
+func (c collection) update(files []originals.File) collection {
+	known := make(map[string]*entry, len(c))
+	for _, e := range c {
+		known[e.Path] = e
+	}
+	next := make(collection, len(files))
+	for i, f := range files {
+		e := known[f.Path]
+		if e == nil {
+			e = &entry{File: f, seen: time.Now()}
+		}
+		e.observe(f)
+		if !e.retryAt.IsZero() && !time.Now().Before(e.retryAt) {
+			e.ended, e.retryAt = false, time.Time{}
+		}
+		next[i] = e
+	}
+	return next
+}
+
+// open returns the entries that have not ended.
+func (c collection) open() (open collection) {
+	for _, e := range c {
+		if !e.ended {
+			open = append(open, e)
+		}
+	}
+	return open
+}

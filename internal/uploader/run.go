@@ -1,0 +1,266 @@
+package uploader
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"sync"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/uploader/client"
+	"github.com/teleplay/teleplay/internal/uploader/originals"
+	"github.com/teleplay/teleplay/internal/uploader/progress"
+	"github.com/teleplay/teleplay/internal/uploader/transfer"
+)
+
+const (
+	// filesAtOnce is how many files are sent or wait for their posts.
+	filesAtOnce = 4
+	// writerLimit is how long a run without --watch waits at its end for files that are still being written.
+	writerLimit = 10 * time.Minute
+	// watchInterval is the shortest pause between two searches. A watch searches at most a tenth of the time.
+	watchInterval = 5 * time.Second
+)
+
+var errInterrupted = errors.New("interrupted: run the same command again to continue")
+
+// run is one run of the command.
+type run struct {
+	settings
+	client  *client.Client
+	sender  *transfer.Sender
+	retry   client.Retry
+	display *progress.Display
+	queue   progress.Queue
+	results results
+	waits   waits
+	maxSize int64 // of a file, in bytes
+
+	files    collection
+	searched bool // true = files is the result of a complete search
+}
+
+func newRun(s settings, sys System) *run {
+	r := &run{settings: s, display: progress.New(sys.Stdout, sys.isTerminal())}
+	r.waits.display = r.display
+	r.retry = client.Retry{Forever: s.Watch, OnWait: r.waits.show}
+	r.client = client.New(client.Options{Server: s.server, Token: s.token, Logins: client.Logins{Dir: s.dir}, Transport: sys.Transport})
+	r.sender = transfer.New(transfer.Options{Client: r.client, Server: s.server, Retry: r.retry, Limit: s.limit, NotesDir: r.notesDir()})
+	return r
+}
+
+func (r *run) notesDir() string {
+	if r.dir == "" {
+		return ""
+	}
+	return filepath.Join(r.dir, "unfinished")
+}
+
+// execute returns an error if a file is missing in the library at the end.
+func (r *run) execute(ctx context.Context) error {
+	defer r.client.Close()
+	if err := r.connect(ctx); ctx.Err() != nil {
+		return errInterrupted
+	} else if err != nil {
+		return err
+	}
+	if !r.DryRun {
+		transfer.RemoveOldNotes(r.notesDir())
+	}
+	began := time.Now()
+	var shown sync.WaitGroup
+	showing, stopShowing := context.WithCancel(context.WithoutCancel(ctx))
+	shown.Go(func() { r.display.Run(showing, &r.queue, r.sender.Speed) })
+	work := r.sendOnce
+	if r.Watch {
+		work = r.watch
+	}
+	err := work(ctx)
+	stopShowing()
+	shown.Wait()
+
+	left := r.files.open()
+	missing := r.results.summarize(r.display, left, r.DryRun, time.Since(began))
+	switch {
+	case ctx.Err() != nil && (len(left) > 0 || !r.searched):
+		return errInterrupted
+	case ctx.Err() == nil && errors.Is(err, client.ErrGaveUp):
+		return fmt.Errorf("%w; run the same command again to continue", err)
+	case ctx.Err() == nil && err != nil:
+		return err
+	}
+	return missing
+}
+
+// find finds the files and names the problems.
+func (r *run) find(ctx context.Context) error {
+	found, err := originals.Find(ctx, r.search)
+	if err != nil {
+		return err
+	}
+	r.files, r.searched = r.files.update(found.Files), true
+	r.results.newSearch(found)
+	for _, p := range found.Problems {
+		r.showProblem(p.Path, p.Err)
+	}
+	return nil
+}
+
+// sendOnce sends the files that exist now, and waits for those that are still being written.
+func (r *run) sendOnce(ctx context.Context) error {
+	r.queue.SetActivity("Looking for files")
+	if err := r.find(ctx); err != nil {
+		return err
+	}
+	if err := r.sendReady(ctx); err != nil {
+		return err
+	}
+	deadline, named := time.Now().Add(writerLimit), map[*entry]bool{}
+	for open := r.files.open(); len(open) > 0; open = open.open() {
+		r.queue.SetActivity("Waiting for " + progress.Files(len(open)) + " that may still be written")
+		pause := time.Second
+		for _, e := range open {
+			pause = min(pause, e.untilReady())
+		}
+		if err := sleep.For(ctx, pause); err != nil {
+			return err
+		}
+		for _, e := range open {
+			now, err := e.Current()
+			if e.observe(now); err == nil && e.untilReady() > 0 && time.Now().After(deadline) {
+				err = originals.ErrChanged
+			}
+			if err != nil {
+				r.giveUp(e, err)
+			} else if e.changing && !named[e] {
+				named[e] = true
+				r.display.Printf("Waiting for %s: %v", e.Path, originals.ErrChanged)
+			}
+		}
+		if err := r.sendReady(ctx); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// watch sends new and changed files until ctx ends.
+func (r *run) watch(ctx context.Context) error {
+	r.queue.SetActivity("Looking for files")
+	for first := true; ; first = false {
+		began := time.Now()
+		if err := r.find(ctx); err != nil {
+			return err
+		}
+		pause := max(watchInterval, 9*time.Since(began))
+		if err := r.sendReady(ctx); err != nil {
+			return err
+		}
+		if first {
+			r.display.Printf("Watching for new and changed files. Stop with Ctrl-C.")
+		}
+		r.queue.Reset()
+		r.queue.SetActivity("Watching " + progress.Files(len(r.files)))
+		if err := sleep.For(ctx, pause); err != nil {
+			return err
+		}
+	}
+}
+
+// sendReady checks and sends the open files that need not wait. It fails only if the run cannot continue.
+func (r *run) sendReady(ctx context.Context) error {
+	ready := slices.DeleteFunc(r.files.open(), func(e *entry) bool { return e.untilReady() > 0 && !r.DryRun })
+	// The check does not wait for the senders, so that the time left soon counts all files.
+	todo := make(chan *task, len(ready))
+	group, ctx := errgroup.WithContext(ctx)
+	group.Go(func() error {
+		defer close(todo)
+		return r.check(ctx, ready, todo)
+	})
+	for range filesAtOnce {
+		group.Go(func() error {
+			for t := range todo {
+				if err := r.send(ctx, t); err != nil {
+					return err
+				}
+			}
+			return nil
+		})
+	}
+	return group.Wait()
+}
+
+// send sends one file. It fails only if the run cannot continue.
+func (r *run) send(ctx context.Context, t *task) error {
+	last := client.Upload{Missing: []client.Range{{End: t.Size}}}
+	err := r.sender.Send(ctx, transfer.Job{
+		File: t.File, Fingerprint: t.fingerprint, Replace: r.replaces(t),
+		OnProgress: func(u client.Upload) {
+			if u.MissingBytes() < last.MissingBytes() || u.FileID != 0 {
+				r.waits.end()
+			}
+			last = u
+			t.item.Update(u.MissingBytes(), u.PostsLeft, u.SecondsPerPost)
+		},
+	})
+	t.item.End(err == nil)
+	switch {
+	case err == nil:
+		r.announce(t, "Sent", "Replaced")
+	case r.endsRun(ctx, err):
+		return err
+	default:
+		r.fail(t.entry, err)
+	}
+	return nil
+}
+
+func (r *run) replaces(t *task) bool { return t.state == client.Changed && !r.KeepBoth }
+
+func (r *run) endsRun(ctx context.Context, err error) bool {
+	return ctx.Err() != nil || client.IsFatal(err) || errors.Is(err, client.ErrGaveUp)
+}
+
+// announce ends a file that was sent, and prints its line with one of two verbs.
+func (r *run) announce(t *task, sends, replaces string) {
+	verb, how, remark := sends, sent, ""
+	if r.replaces(t) {
+		verb, how, remark = replaces, replaced, "; the old file goes to the trash"
+	} else if t.state == client.Changed {
+		remark = "; the old file stays"
+	}
+	r.display.Printf("%s %s (%s%s)", verb, t.Source, teleplay.FormatSize(t.Size), remark)
+	r.end(t.entry, how)
+}
+
+func (r *run) end(e *entry, how outcome) {
+	e.ended = true
+	r.results.count(e.File, how)
+}
+
+// fail ends a file with an error. A file that has changed waits again instead, unless this is a dry run.
+func (r *run) fail(e *entry, err error) {
+	if errors.Is(err, originals.ErrChanged) && !r.DryRun {
+		e.seen, e.changing = time.Now(), true
+		return
+	}
+	r.giveUp(e, err)
+}
+
+func (r *run) giveUp(e *entry, err error) {
+	e.failed()
+	r.showProblem(e.Path, err)
+}
+
+// showProblem names a file that was not sent, unless it was named for the same reason before.
+func (r *run) showProblem(path string, err error) {
+	if r.results.addProblem(path, err.Error()) {
+		r.display.Printf("Not sent: %s: %v", path, err)
+	}
+}
