@@ -217,10 +217,10 @@ bench: web ## runs the benchmarks in BENCHES (all) and checks their limits; need
 GO_BENCH := $(GO) test -vet=off -gcflags=all=-dwarf=false -run '^$$' -benchtime 100ms -timeout 60m
 
 bench-catalog:
-	@$(GO_BENCH) -bench Million ./catalog
+	@$(GO_BENCH) -bench 'Million|Sources' ./catalog
 
 bench-go: # these have no limits
-	@$(GO_BENCH) -bench . -skip Million -benchmem $$(git grep -l '^func Benchmark' '*_test.go' | xargs -n1 dirname | sort -u | sed 's|^|./|')
+	@$(GO_BENCH) -bench . -skip 'Million|Sources' -benchmem $$(git grep -l '^func Benchmark' '*_test.go' | xargs -n1 dirname | sort -u | sed 's|^|./|')
 
 bench-browser:
 	@cd web && TELEPLAY_BENCH=1 $(NPM) run --silent e2e -- --workers=1 --grep @bench

@@ -8,6 +8,9 @@ import (
 	"slices"
 )
 
+// formerIDs continues the query for a used id, for tables to whose deleted rows other rows still refer.
+var formerIDs = map[string]string{"folders": " UNION ALL SELECT 1 FROM source_folders WHERE folder_id = $1"}
+
 // newID returns a random id that no row of the table has. Random ids do not show how many rows
 // other users have. The more ids were given out, the larger is the range of new ids (see idRange),
 // so a guessed id hardly ever exists.
@@ -23,7 +26,7 @@ func (t *tx) newID(table string) (int32, error) {
 			return 0, err
 		}
 		id := int32(low + int64(n))
-		taken, err := t.exists("SELECT 1 FROM "+table+" WHERE id = $1", id)
+		taken, err := t.exists("SELECT 1 FROM "+table+" WHERE id = $1"+formerIDs[table], id)
 		if err != nil || !taken {
 			return id, err
 		}

@@ -26,10 +26,12 @@ func (t *tx) noteUrgentIf(rows int64, err error) error {
 	return t.noteUrgent()
 }
 
+// openFolders selects the folders of user $1 that have shares or public links.
+const openFolders = `SELECT folder_id FROM shares WHERE user_id = $1 UNION ALL SELECT folder_id FROM links WHERE user_id = $1 AND folder_id IS NOT NULL`
+
 // openAbove returns the folders with shares or public links that are above these files or folders, or
 // among them, in ascending order. The parameter kind is "file" or "folder".
 func (t *tx) openAbove(owner int32, kind string, ids []int32) (open []int32, err error) {
-	const openFolders = `SELECT folder_id FROM shares WHERE user_id = $1 UNION ALL SELECT folder_id FROM links WHERE user_id = $1 AND folder_id IS NOT NULL`
 	if has, err := t.exists(openFolders+` LIMIT 1`, owner); err != nil || !has {
 		return nil, err
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/sources"
 	"github.com/teleplay/teleplay/node/media"
 )
 
@@ -28,6 +29,7 @@ type Options struct {
 	AddImportDetails func(ctx context.Context, f teleplay.File) teleplay.File
 	WriteUpload      func(ctx context.Context, user, id int32, offset int64, data []byte) (teleplay.ResumableUpload, error)
 	StoredContents   func(ctx context.Context, user, file int32) (c media.Contents, found bool, err error)
+	CheckUploads     func(ctx context.Context, user, folder int32, files []sources.File) ([]sources.Result, error)
 }
 
 // Library is the catalog as viewers get it. Only the leader has it. Its own methods serve every viewer, also

@@ -94,7 +94,8 @@ func OpenLeader(ctx context.Context, s *config.Settings, self string, knownEpoch
 		engine.Prepare(f, 0)
 	}}
 	resign, err := apiServer.Lead(ctx, api.Leader{
-		Library: l.DB, TrashLife: time.Duration(s.TrashDays), Prepare: filePreparer(l.DB, engine), PrepareNext: pool.PrefetchReferences, StoredContents: contents.Stored, AddImportDetails: detailsLoader(l.DB, pool, log), Bot: l.bot.LastAccount,
+		CheckUploads: l.DB.Sources().Check,
+		Library:      l.DB, TrashLife: time.Duration(s.TrashDays), Prepare: filePreparer(l.DB, engine), PrepareNext: pool.PrefetchReferences, StoredContents: contents.Stored, AddImportDetails: detailsLoader(l.DB, pool, log), Bot: l.bot.LastAccount,
 		Backup: l.backupStatus, BackUpNow: l.Backups.CopyNow, RecoveryKeys: keyChanger{s, l.Backups}, WriteUpload: l.Uploads.Write,
 		Checks: map[string]func(context.Context) error{
 			"catalog": func(ctx context.Context) error { _, _, err := l.DB.Mark(ctx); return err },

@@ -7,6 +7,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/internal/sources"
 	"github.com/teleplay/teleplay/node/media"
 )
 
@@ -42,6 +43,8 @@ type Leader struct {
 	// StoredContents returns the tracks and chapters of a film that a user sees. If it finds none, or is nil,
 	// the API reads them from the film.
 	StoredContents func(ctx context.Context, user, file int32) (c media.Contents, found bool, err error)
+	// CheckUploads tells which files of a client the library already has. nil = clients get status 404.
+	CheckUploads func(ctx context.Context, user, folder int32, files []sources.File) ([]sources.Result, error)
 	// Checks are further checks for GET /ready, in addition to Options.Checks, by name.
 	Checks map[string]func(context.Context) error
 }
@@ -67,7 +70,7 @@ func (a *API) Lead(ctx context.Context, l Leader) (end func(), err error) {
 		return nil, err
 	}
 	lib := library.New(library.Options{
-		Catalog: l.Library, Access: a.access, Streams: a.streams.streams, LinkLife: a.o.LinkLife, Now: a.o.Now,
+		Catalog: l.Library, Access: a.access, Streams: a.streams.streams, LinkLife: a.o.LinkLife, Now: a.o.Now, CheckUploads: l.CheckUploads,
 		Prepare: l.Prepare, PrepareNext: l.PrepareNext, AddImportDetails: l.AddImportDetails, WriteUpload: l.WriteUpload, StoredContents: l.StoredContents,
 	})
 	l.Library = nil

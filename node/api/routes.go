@@ -136,6 +136,7 @@ func (a *API) routes() []route {
 		r("GET", p("/api/albums/{album}"), authUser, access.Watch, Reads, browse.getAlbum),
 
 		r("OPTIONS", p("/api/uploads"), authUnlimited, access.NoLogin, Reads, describeUploads),
+		r("POST", p("/api/uploads/check"), authUser, access.Upload, Writes, uploads.checkUploads),
 		r("GET", p("/api/uploads"), authUser, access.Upload, Reads, uploads.listUploads),
 		r("POST", p("/api/uploads"), authUpload, access.Upload, Writes, tus(uploads.addUpload)),
 		r("HEAD", p("/api/uploads/{id}"), authUser, access.Upload, Reads, tus(withID(uploads.getUpload))),

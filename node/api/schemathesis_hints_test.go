@@ -97,6 +97,8 @@ func (srv *testServer) newHints(path string) schemaHints {
 				"auth_date": fmt.Sprint(srv.clock.now().Unix()), "query_id": fmt.Sprint(i), "user": fmt.Sprintf(`{"id":%d,"first_name":"Ada"}`, srv.ada.TelegramID),
 			}))
 		}
+	case path == "/api/uploads/check":
+		known["source"] = []any{"Films/Alien.mkv"}
 	case path == "/api/auth/code":
 		c, err := srv.db.AddBotCode(srv.t.Context(), srv.ada.ID)
 		must(srv.t, err)

@@ -387,6 +387,27 @@ export interface Schemas {
     max_size: number
     uploads: Array<Schemas['Upload']>
   }
+  UploadCheck: {
+    /** The folder below which the sources are. 0 or null = the root folder. */
+    folder_id?: number | null
+    files: Array<Schemas['SourceFile']>
+  }
+  SourceFile: {
+    /** The path below folder_id, with / between the names. It ends in the file's name. No name may be empty, . or .. */
+    source: string
+    size: number
+    /** See docs/API.md. Without it, only the size is compared. */
+    fingerprint?: string | null
+  }
+  CheckedFiles: {
+    files: Array<Schemas['CheckedFile']>
+  }
+  CheckedFile: {
+    /** present = it is in the library, perhaps moved or renamed. deleted = it was there, and is in the trash or gone. changed = another content was sent from this source, or has this folder and name. */
+    state: 'new' | 'present' | 'deleted' | 'changed'
+    /** The file in the library; 0 unless the state is present or changed. */
+    file_id: number
+  }
   Link: {
     id: number
     /** The name of the file or folder. Only the list of links has it. */
@@ -1297,6 +1318,13 @@ export interface Operations {
     query: undefined
     body: undefined
     answer: Schemas['Upload']
+  }
+  /** Ask which files the library already has. */
+  'POST /api/uploads/check': {
+    path: undefined
+    query: undefined
+    body: Schemas['UploadCheck']
+    answer: Schemas['CheckedFiles']
   }
   /** Send the next piece of an upload: 1 MiB or 512 KiB, or the rest of the file. */
   'PATCH /api/uploads/{id}': {
