@@ -157,6 +157,7 @@ type networkFlags struct {
 	Jitter      *time.Duration `help:"Random extra delay in each direction, up to this value." placeholder:"DURATION"`
 	Rate        *int64         `help:"Limit of one connection in bytes/s; 0 = no limit." placeholder:"N"`
 	AccountRate *int64         `help:"Limit of all connections of one bot in bytes/s; 0 = no limit." placeholder:"N"`
+	Uplink      *int64         `help:"Limit of all connections together towards Telegram in bytes/s; 0 = no limit." placeholder:"N"`
 	SlowStart   *bool          `help:"Simulate the slow start of TCP." negatable:""`
 }
 
@@ -169,6 +170,7 @@ func (f networkFlags) shape() (fake.Shape, error) {
 	override(&s.Jitter, f.Jitter)
 	override(&s.Rate, f.Rate)
 	override(&s.AccountRate, f.AccountRate)
+	override(&s.Uplink, f.Uplink)
 	override(&s.SlowStart, f.SlowStart)
 	if err := s.Check(); err != nil {
 		return s, &exitError{2, "teleplay: " + err.Error()}
@@ -183,6 +185,7 @@ func (f networkFlags) args() []string {
 	list = appendFlag(list, "jitter", f.Jitter)
 	list = appendFlag(list, "rate", f.Rate)
 	list = appendFlag(list, "account-rate", f.AccountRate)
+	list = appendFlag(list, "uplink", f.Uplink)
 	return appendFlag(list, "slow-start", f.SlowStart)
 }
 

@@ -1,6 +1,8 @@
 package fake
 
 import (
+	"cmp"
+	"crypto/rand"
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
@@ -10,9 +12,10 @@ import (
 	"sync"
 )
 
-// blob identifies the stored bytes of a file by their SHA-256 hash.
+// blob identifies the stored bytes of a file by their SHA-256 hash, or a large upload by a random name.
 type blob struct {
 	SHA256 string `json:"sha256"`
+	Upload string `json:"upload,omitempty"`
 	Size   int64  `json:"size"`
 }
 
@@ -41,6 +44,7 @@ type blobs struct {
 
 	mu   sync.RWMutex
 	held map[string][]byte
+	open map[string]*os.File // without a directory, the files of large uploads, which have no names
 }
 
 // take stores all bytes that the reader r returns. In a directory, the file with the bytes is named
@@ -72,18 +76,56 @@ func (s *blobs) take(r io.Reader) (blob, error) {
 	return k, nil
 }
 
+// adopt stores the first size bytes of an upload's temporary file without reading them. Without a directory, it
+// keeps the file open.
+func (s *blobs) adopt(f *os.File, size int64) (blob, error) {
+	k := blob{Upload: rand.Text(), Size: size}
+	if s.dir != "" {
+		return k, os.Link(f.Name(), s.path(k.Upload))
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if _, err := f.Stat(); err != nil {
+		return k, err
+	}
+	s.open[k.Upload] = f
+	return k, nil
+}
+
+// discard ends the temporary file of an upload. Bytes that adopt has stored stay.
+func (s *blobs) discard(f *os.File) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, adopted := range s.open {
+		if adopted == f {
+			return
+		}
+	}
+	_ = f.Close() // nobody needs the bytes any more
+	if s.dir != "" {
+		_ = os.Remove(f.Name())
+	}
+}
+
 func (s *blobs) path(sum string) string { return filepath.Join(s.dir, sum) }
 
 func (s *blobs) content(k blob) content {
 	s.mu.RLock()
 	b, ok := s.held[k.SHA256]
+	f := s.open[k.Upload]
 	s.mu.RUnlock()
+	if f != nil {
+		return content{size: k.Size, fill: func(p []byte, off int64) error {
+			_, err := f.ReadAt(p, off)
+			return err
+		}}
+	}
 	if ok {
 		return content{size: k.Size, fill: func(p []byte, off int64) error {
 			copy(p, b[off:])
 			return nil
 		}}
 	}
-	path := s.path(k.SHA256)
+	path := s.path(cmp.Or(k.SHA256, k.Upload))
 	return content{size: k.Size, fill: func(p []byte, off int64) error { return readAt(path, p, off) }}
 }

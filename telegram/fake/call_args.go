@@ -16,6 +16,7 @@ type callArgs struct {
 	RandomIDs []string `json:"random_ids,omitempty"`
 
 	invalidPart bool // whether the RPC call is a getFile with an invalid offset or limit, so that it counts toward no rate limit
+	partBytes   int  // length of an uploaded part
 	messages    int
 	chat        int64
 }
@@ -38,6 +39,18 @@ func parseCallArgs(method uint32, body []byte) *callArgs {
 			a.Document = l.ID
 		}
 		return a
+	case tg.UploadSaveFilePartRequestTypeID:
+		var r tg.UploadSaveFilePartRequest
+		if r.Decode(b) != nil {
+			return nil
+		}
+		return &callArgs{partBytes: len(r.Bytes)}
+	case tg.UploadSaveBigFilePartRequestTypeID:
+		var r tg.UploadSaveBigFilePartRequest
+		if r.Decode(b) != nil {
+			return nil
+		}
+		return &callArgs{partBytes: len(r.Bytes)}
 	case tg.MessagesForwardMessagesRequestTypeID:
 		var r tg.MessagesForwardMessagesRequest
 		if r.Decode(b) != nil {

@@ -26,6 +26,7 @@ func (s *Server) documentRoutes(mux *http.ServeMux) {
 		}
 		return s.world.documentByID(id)
 	}))
+	mux.Handle("POST /v1/uploads/expire", s.ok(expirePart(s.world)))
 	mux.HandleFunc("GET /v1/documents/{document}/bytes", s.documentBytes)
 }
 

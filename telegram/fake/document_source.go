@@ -78,7 +78,7 @@ func (w *world) readSource(d *document) error {
 // from a file on disk that was changed or deleted after the document was created.
 func (w *world) content(d document) (content, error) {
 	switch {
-	case d.Blob.SHA256 != "":
+	case d.Blob != blob{}:
 		return w.blobs.content(d.Blob), nil
 	case d.Source.Seed != nil:
 		seed := *d.Source.Seed

@@ -40,9 +40,15 @@ func (s *Server) runWithFaults(k *call, q wrappedQuery, method string, a *callAr
 	switch {
 	case refusal != nil:
 		s.stats.floodRefused(account, given)
+		if !given && s.limits.ignoresWait(k, account, method) {
+			s.stats.add(account, func(c *counter) { c.waitsIgnored.Add(1) })
+		}
 		err = refusal
 	case !hit || f.executesCall():
 		answer, err = s.runHandler(k, q.method, q.body)
+	}
+	if a != nil && a.partBytes > 0 {
+		s.stats.add(account, func(c *counter) { c.bytesUploaded.Add(int64(a.partBytes)) })
 	}
 	if !hit {
 		return answer, how, err

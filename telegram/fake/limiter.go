@@ -27,6 +27,9 @@ type limiter struct {
 	logins map[int64][]time.Time // for each bot id, the times of the bot's latest logins
 	rates  map[rateKey]time.Time // for each rate limit, the time from which on its unused allowance accumulates; see spend
 
+	posts    map[int64][]time.Time // for each account, the times of its posts in the last minute
+	uploaded map[int64]int64       // for each account, the bytes of its parts since its last wait for them
+
 	connects map[string][]time.Time // for each address of a DC, the times at which it accepted its latest connections
 }
 
@@ -37,9 +40,9 @@ type floodKey struct {
 }
 
 type flood struct {
-	kind  string // name of the flood wait's error without the number of seconds, like FLOOD_WAIT
-	code  int
-	until time.Time
+	kind         string // name of the flood wait's error without the number of seconds, like FLOOD_WAIT
+	code         int
+	since, until time.Time
 }
 
 // rateKey identifies what a rate limit applies to: an account, a connection, or one chat of an
@@ -75,7 +78,7 @@ func (l *limiter) reset() {
 	l.limits = l.initial
 	l.rand = rand.New(rand.NewPCG(l.seed, 0))
 	l.floods, l.logins, l.rates = map[floodKey]flood{}, map[int64][]time.Time{}, map[rateKey]time.Time{}
-	l.connects = map[string][]time.Time{}
+	l.connects, l.posts, l.uploaded = map[string][]time.Time{}, map[int64][]time.Time{}, map[int64]int64{}
 }
 
 func (l *limiter) current() Limits {
@@ -149,7 +152,7 @@ func (l *limiter) addFlood(account int64, method string, e *tgerr.Error) (refusa
 	defer l.mu.Unlock()
 	before := l.currentFlood(account, method)
 	k := floodKey{account, method}
-	f := flood{e.Type, e.Code, l.now().Add(time.Duration(min(e.Argument, maxSeconds)) * time.Second)}
+	f := flood{e.Type, e.Code, l.now(), l.now().Add(time.Duration(min(e.Argument, maxSeconds)) * time.Second)}
 	if e.Argument > 0 && f.until.After(l.floods[k].until) {
 		l.floods[k] = f
 	}
@@ -162,7 +165,7 @@ func (l *limiter) addFlood(account int64, method string, e *tgerr.Error) (refusa
 // startFlood starts a flood wait of the duration d for an account's calls of a method, and returns
 // its error. The account must have no flood wait for the method. The caller must hold l.mu.
 func (l *limiter) startFlood(account int64, method, kind string, d time.Duration) *tgerr.Error {
-	f := flood{kind, 420, l.now().Add(d)}
+	f := flood{kind, 420, l.now(), l.now().Add(d)}
 	l.floods[floodKey{account, method}] = f
 	return f.error(d)
 }
@@ -178,7 +181,12 @@ func (l *limiter) charge(account, conn int64, method string, a *callArgs) *tgerr
 		return nil
 	case method == fileMethod:
 		return l.chargeFile(account, conn, method, a)
+	case a.partBytes > 0:
+		return l.chargePart(account, method, a.partBytes)
 	case a.messages > 0:
+		if wait := l.postWait(account, a); wait > 0 {
+			return l.startFlood(account, method, floodWait, wholeSeconds(wait))
+		}
 		n := float64(a.messages)
 		wait := l.spend([]cost{
 			{rateKey{perChatMessages, account, a.chat}, l.limits.Send.Chat, n},
@@ -187,6 +195,7 @@ func (l *limiter) charge(account, conn int64, method string, a *callArgs) *tgerr
 		if wait > 0 {
 			return l.startFlood(account, method, floodWait, wholeSeconds(wait))
 		}
+		l.countPosts(account, a)
 	}
 	return nil
 }
@@ -202,11 +211,15 @@ func (l *limiter) chargeFile(account, conn int64, method string, a *callArgs) *t
 	if wait == 0 && (f.Probability == 0 || l.rand.Float64() >= f.Probability) {
 		return nil
 	}
-	kind := f.Error
+	return l.randomFlood(account, method, f.Error, f.Seconds, wait)
+}
+
+// randomFlood starts a flood wait whose length is chosen from seconds, but is at least wait.
+func (l *limiter) randomFlood(account int64, method, kind string, seconds Seconds, wait time.Duration) *tgerr.Error {
 	if kind == floodBoth {
 		kind = []string{floodWait, floodPremium}[l.rand.IntN(2)]
 	}
-	long := f.Seconds[0] + l.rand.IntN(f.Seconds[1]-f.Seconds[0]+1)
+	long := seconds[0] + l.rand.IntN(seconds[1]-seconds[0]+1)
 	return l.startFlood(account, method, kind, max(time.Duration(long)*time.Second, wholeSeconds(wait)))
 }
 

@@ -12,9 +12,10 @@ import (
 // of 0 means no limit. By default nothing is limited, because the limits of the real Telegram are
 // unknown.
 type Limits struct {
-	GetFile GetFileLimits `json:"get_file"`
-	Login   LoginLimit    `json:"login"`
-	Send    SendLimits    `json:"send"`
+	GetFile  GetFileLimits `json:"get_file"`
+	SavePart SavePartLimit `json:"save_part"`
+	Login    LoginLimit    `json:"login"`
+	Send     SendLimits    `json:"send"`
 	// ConnectionsPerAccount is how many open connections a bot may have. A further connection gets
 	// the transport error −429 and is closed. 0 = no limit.
 	ConnectionsPerAccount int          `json:"connections_per_account"`
@@ -34,6 +35,13 @@ type GetFileLimits struct {
 	Seconds    Seconds `json:"seconds"`
 	Account    Rate    `json:"account"`
 	Connection Rate    `json:"connection"`
+}
+
+// SavePartLimit starts a flood wait each time an account has uploaded Bytes more bytes; 0 = never.
+type SavePartLimit struct {
+	Bytes   int64   `json:"bytes"`
+	Error   string  `json:"error"`   // as in GetFileLimits
+	Seconds Seconds `json:"seconds"` // as in GetFileLimits
 }
 
 // Rate limits how many getFile calls an account or a connection makes per second, and how many
@@ -65,6 +73,8 @@ type ConnectLimit struct {
 type SendLimits struct {
 	Chat    float64 `json:"chat"`
 	Account float64 `json:"account"`
+	// PostsPerMinute is how many posts a bot may send, forward or edit in the channel within any 60 seconds.
+	PostsPerMinute int `json:"posts_per_minute"`
 }
 
 // Seconds is a range of durations in seconds: the shortest and the longest, both included.
@@ -90,6 +100,8 @@ const (
 func (l Limits) withDefaults() Limits {
 	l.GetFile.Error = cmp.Or(l.GetFile.Error, floodBoth)
 	l.GetFile.Seconds = cmp.Or(l.GetFile.Seconds, Seconds{1, 3})
+	l.SavePart.Error = cmp.Or(l.SavePart.Error, floodBoth)
+	l.SavePart.Seconds = cmp.Or(l.SavePart.Seconds, Seconds{1, 3})
 	l.Login.Per = cmp.Or(l.Login.Per, jsonDuration(10*time.Minute))
 	l.Login.Seconds = cmp.Or(l.Login.Seconds, 1000)
 	l.Connect.Per = cmp.Or(l.Connect.Per, jsonDuration(10*time.Second))
@@ -106,10 +118,8 @@ func (l Limits) check() error {
 	switch {
 	case f.Probability < 0 || f.Probability > 1:
 		return invalid("the probability of a flood wait (get_file.probability) must be from 0 to 1, not %v", f.Probability)
-	case f.Error != floodWait && f.Error != floodPremium && f.Error != floodBoth:
-		return invalid("the limit get_file.error must be FLOOD_WAIT, FLOOD_PREMIUM_WAIT or both, not %q", f.Error)
-	case f.Seconds[0] < 1 || f.Seconds[1] < f.Seconds[0] || f.Seconds[1] > maxSeconds:
-		return invalid("the limit get_file.seconds must be [least, most] from 1 to %d, not %v", maxSeconds, f.Seconds)
+	case l.SavePart.Bytes < 0 || l.Send.PostsPerMinute < 0:
+		return invalid("the limits save_part.bytes and send.posts_per_minute must be 0 or more")
 	case l.Login.Per <= 0 || l.Connect.Per <= 0:
 		return invalid("the limits login.per and connect.per must be positive durations")
 	case l.Login.Seconds < 1 || l.Login.Seconds > maxSeconds:
@@ -121,6 +131,16 @@ func (l Limits) check() error {
 		if rate != 0 && (rate < minRate || rate > maxRate) {
 			return invalid("a rate limit must be 0 for no limit, or from %v to %v per second", minRate, maxRate)
 		}
+	}
+	return cmp.Or(checkFlood("get_file", f.Error, f.Seconds), checkFlood("save_part", l.SavePart.Error, l.SavePart.Seconds))
+}
+
+func checkFlood(limit, kind string, s Seconds) error {
+	switch {
+	case kind != floodWait && kind != floodPremium && kind != floodBoth:
+		return invalid("the limit %s.error must be FLOOD_WAIT, FLOOD_PREMIUM_WAIT or both, not %q", limit, kind)
+	case s[0] < 1 || s[1] < s[0] || s[1] > maxSeconds:
+		return invalid("the limit %s.seconds must be [least, most] from 1 to %d, not %v", limit, maxSeconds, s)
 	}
 	return nil
 }

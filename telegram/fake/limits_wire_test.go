@@ -73,7 +73,8 @@ func (w *testServer) postFile(account int64, dc int, size int64) *tg.UploadGetFi
 }
 
 const noLimits = `{"get_file":{"probability":0,"error":"both","seconds":[1,3],"account":{"calls":0,"bytes":0},"connection":{"calls":0,"bytes":0}},` +
-	`"login":{"per":"10m0s","calls":0,"seconds":1000},"send":{"chat":0,"account":0},"connections_per_account":0,"connect":{"per":"10s","connections":0}}`
+	`"save_part":{"bytes":0,"error":"both","seconds":[1,3]},` +
+	`"login":{"per":"10m0s","calls":0,"seconds":1000},"send":{"chat":0,"account":0,"posts_per_minute":0},"connections_per_account":0,"connect":{"per":"10s","connections":0}}`
 
 func TestLimitsOverControl(t *testing.T) {
 	clock := newTestClock()
@@ -86,7 +87,7 @@ func TestLimitsOverControl(t *testing.T) {
 	if got := c.result(c.send(layered(228, file))); got != "ok" {
 		t.Fatalf("upload.getFile without limits returned %s, want ok", got)
 	}
-	want := strings.NewReplacer(`"probability":0`, `"probability":1`, "both", "FLOOD_WAIT", "[1,3]", "[2,2]").Replace(noLimits)
+	want := strings.Replace(noLimits, `"probability":0,"error":"both","seconds":[1,3]`, `"probability":1,"error":"FLOOD_WAIT","seconds":[2,2]`, 1)
 	if got := w.control("PATCH", "/limits", `{"get_file":{"probability":1,"error":"FLOOD_WAIT","seconds":[2,2]}}`, http.StatusOK); got != want {
 		t.Errorf("PATCH /limits returned %s, want the changed limits", got)
 	}
@@ -130,7 +131,7 @@ func TestResetOfLimits(t *testing.T) {
 	w.control("PATCH", "/limits", `{"send":{"chat":0},"login":{"calls":5}}`, http.StatusOK)
 	w.control("PATCH", "/settings", `{"reference_ttl":"9s"}`, http.StatusOK)
 	w.control("POST", "/reset", "", http.StatusOK)
-	if got := w.control("GET", "/limits", "", http.StatusOK); got != first || !strings.Contains(got, `"send":{"chat":1,"account":0}`) {
+	if got := w.control("GET", "/limits", "", http.StatusOK); got != first || !strings.Contains(got, `"send":{"chat":1,"account":0,`) {
 		t.Errorf("the limits are %s after a reset, want those of the start: %s", got, first)
 	}
 	for _, patch := range []string{"{}", `{"reference_ttl":"9s"}`, `{"reference_ttl":null}`} {

@@ -106,11 +106,10 @@ func pieceSize(rate int64) int {
 	return int(min(max(bytesIn(pieceTime, rate), pieceMin), pieceMax))
 }
 
-// sharedRate is the bandwidth that all connections of an account share, if the simulated network
-// has an account_rate.
+// sharedRate is a bandwidth that connections share: the account_rate of one account, or the uplink.
 type sharedRate struct {
 	mu       sync.Mutex
-	lastSent time.Time // when the last byte that is scheduled for the account's connections leaves the server
+	lastSent time.Time // when the last byte that is scheduled for these connections is sent
 }
 
 func (n *network) sharedRate(account int64) *sharedRate {

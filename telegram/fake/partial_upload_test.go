@@ -28,7 +28,7 @@ func TestUnusedParts(t *testing.T) {
 	first := b.uploads[uploadKey{2, mainBot, 1, true}].file
 	b.now = b.now.Add(uploadLife + time.Second)
 	save(3, maxParts-1)
-	if _, err := first.Stat(); err == nil || len(b.uploads) != 1 || len(must(os.ReadDir(b.blobs.dir))(t)) != 0 {
+	if _, err := first.Stat(); err == nil || len(b.uploads) != 1 || len(must(os.ReadDir(b.blobs.dir))(t)) != 1 {
 		t.Errorf("%d uploads remain, want 1, and no file of the others (error %v)", len(b.uploads), err)
 	}
 }

@@ -1,6 +1,7 @@
 package fake
 
 import (
+	"cmp"
 	"time"
 )
 
@@ -20,6 +21,7 @@ type settings struct {
 	WithholdUpdates   bool         `json:"withhold_updates"`           // the server pushes no updates to bots, which can still ask for missed messages by getDifference
 	APIHash           string       `json:"api_hash,omitempty"`         // the only API hash that the server accepts; "" = it accepts each one
 	AnnounceDeletes   bool         `json:"announce_deletes,omitempty"` // bots get an update for each deletion in the channel; false = only for some
+	PartLife          jsonDuration `json:"part_life,omitempty"`        // how long an uploaded part is kept; 0 = uploadLife
 	ConvertGIFs       bool         `json:"convert_gifs,omitempty"`     // an uploaded GIF becomes an MP4 also with the flag force_file
 }
 
@@ -42,11 +44,15 @@ func (s settings) check() error {
 		return invalid("the setting random_id_duplicate must be error or repeat, not %q", s.RandomIDDuplicate)
 	case s.ExportToOwnDC != "error" && s.ExportToOwnDC != "allow":
 		return invalid("the setting export_to_own_dc must be error or allow, not %q", s.ExportToOwnDC)
+	case s.PartLife < 0:
+		return invalid("the setting part_life must be a positive duration")
 	case s.DifferenceSlice < 1:
 		return invalid("the setting difference_slice must be at least 1")
 	}
 	return nil
 }
+
+func (s settings) partLife() time.Duration { return cmp.Or(time.Duration(s.PartLife), uploadLife) }
 
 func (w *world) settings() settings { return w.db.settings.rows[""] }
 

@@ -25,7 +25,7 @@ type stats struct {
 
 // counter has the counts that GET /stats shows both in total and for each account.
 type counter struct {
-	connections, connectionsMax, exchanges, logins, floods, callsWhileFlooded, migrations, referenceErrors, keysDuplicated, bytesSent, bytesReceived atomic.Int64
+	connections, connectionsMax, exchanges, logins, floods, callsWhileFlooded, waitsIgnored, bytesUploaded, migrations, referenceErrors, keysDuplicated, bytesSent, bytesReceived atomic.Int64
 }
 
 // accountStats has the counts of one account for GET /stats.
@@ -60,7 +60,7 @@ func (c *counter) open() {
 
 func (c *counter) clear() {
 	c.connectionsMax.Store(c.connections.Load())
-	for _, n := range []*atomic.Int64{&c.exchanges, &c.logins, &c.floods, &c.callsWhileFlooded, &c.migrations, &c.referenceErrors, &c.keysDuplicated, &c.bytesSent, &c.bytesReceived} {
+	for _, n := range []*atomic.Int64{&c.exchanges, &c.logins, &c.floods, &c.callsWhileFlooded, &c.waitsIgnored, &c.bytesUploaded, &c.migrations, &c.referenceErrors, &c.keysDuplicated, &c.bytesSent, &c.bytesReceived} {
 		n.Store(0)
 	}
 }
@@ -117,15 +117,21 @@ func (st *stats) moveConn(c *conn, account, most int64) bool {
 // floodRefused counts an RPC call that got the error of a flood wait. given is true if this call
 // has started the flood wait, and false if an earlier call has.
 func (st *stats) floodRefused(account int64, given bool) {
-	st.mu.Lock()
-	defer st.mu.Unlock()
-	for _, c := range []*counter{&st.counter, &st.account(account).counter} {
+	st.add(account, func(c *counter) {
 		if given {
 			c.floods.Add(1)
 		} else {
 			c.callsWhileFlooded.Add(1)
 		}
-	}
+	})
+}
+
+// add calls count for the totals and for the counts of an account.
+func (st *stats) add(account int64, count func(*counter)) {
+	st.mu.Lock()
+	defer st.mu.Unlock()
+	count(&st.counter)
+	count(&st.account(account).counter)
 }
 
 func (st *stats) duplicated(account int64) {

@@ -27,11 +27,13 @@ type countView struct {
 	Logins            int64 `json:"logins"`
 	Floods            int64 `json:"floods"`
 	CallsWhileFlooded int64 `json:"calls_while_flooded"`
+	WaitsIgnored      int64 `json:"waits_ignored"`
 	Migrations        int64 `json:"migrations"`
 	ReferenceErrors   int64 `json:"reference_errors"`
 	KeysDuplicated    int64 `json:"keys_duplicated"`
 	BytesSent         int64 `json:"bytes_sent"`
 	BytesReceived     int64 `json:"bytes_received"`
+	BytesUploaded     int64 `json:"bytes_uploaded"`
 }
 
 type accountView struct {
@@ -58,7 +60,7 @@ func (c *counter) view() countView {
 	return countView{
 		Connections: c.connections.Load(), ConnectionsMax: c.connectionsMax.Load(), Exchanges: c.exchanges.Load(),
 		Logins: c.logins.Load(), Floods: c.floods.Load(), CallsWhileFlooded: c.callsWhileFlooded.Load(), Migrations: c.migrations.Load(), ReferenceErrors: c.referenceErrors.Load(), KeysDuplicated: c.keysDuplicated.Load(),
-		BytesSent: c.bytesSent.Load(), BytesReceived: c.bytesReceived.Load(),
+		BytesSent: c.bytesSent.Load(), BytesReceived: c.bytesReceived.Load(), BytesUploaded: c.bytesUploaded.Load(), WaitsIgnored: c.waitsIgnored.Load(),
 	}
 }
 

@@ -20,7 +20,7 @@ const (
 	maxPart    = 512 << 10 // maximum size in bytes of one part of an uploaded file
 	maxParts   = 4000
 	maxSmall   = 10 << 20  // maximum size in bytes of a file that is uploaded by upload.saveFilePart
-	uploadLife = time.Hour // unused parts of an uploaded file are kept for at least this time after the latest part
+	uploadLife = time.Hour // default for how long each unused part of an uploaded file is kept
 )
 
 // uploadKey identifies a file that a bot is uploading to a DC. Files from saveFilePart and from
@@ -56,7 +56,7 @@ func (w *world) savePart(k uploadKey, n, total int, b []byte) (bin.Encoder, erro
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for old, u := range w.uploads {
-		if w.now().Sub(u.last) > uploadLife {
+		if w.now().Sub(u.last) > w.settings().partLife() {
 			w.dropUpload(old)
 		}
 	}
@@ -79,6 +79,8 @@ func (w *world) savePart(k uploadKey, n, total int, b []byte) (bin.Encoder, erro
 type completeUpload struct {
 	key       uploadKey
 	parts     []io.Reader
+	size      int64
+	whole     *partialUpload // set if the temporary file has the bytes without gaps
 	name, sum string
 }
 
@@ -101,31 +103,38 @@ func (w *world) completeUpload(c *call, in tg.InputFileClass) (completeUpload, e
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	u, size := w.uploads[p.key], 0
+	u, oldest := w.uploads[p.key], w.now().Add(-w.settings().partLife())
 	for n := range count {
-		if u == nil || u.sizes[n] == 0 {
+		if u == nil || u.parts[n].size == 0 || u.parts[n].saved.Before(oldest) {
 			return p, refuse(400, fmt.Sprintf("FILE_PART_%d_MISSING", n))
 		}
-		switch length, first := u.sizes[n], u.sizes[0]; {
+		switch length, first := u.parts[n].size, u.parts[0].size; {
 		case n < count-1 && (length%1024 != 0 || maxPart%length != 0):
 			return p, refuse(400, "FILE_PART_SIZE_INVALID")
 		case n < count-1 && length != first, length > first:
 			return p, refuse(400, "FILE_PART_SIZE_CHANGED")
 		}
-		p.parts, size = append(p.parts, u.part(n)), size+u.sizes[n]
+		p.parts, p.size = append(p.parts, u.part(n)), p.size+int64(u.parts[n].size)
 	}
-	if !p.key.big && size > maxSmall {
+	if !p.key.big && p.size > maxSmall {
 		return p, refuse(400, "FILE_PARTS_INVALID")
+	}
+	if u.parts[0].size == maxPart {
+		p.whole = u
 	}
 	return p, nil
 }
 
-// storeParts stores the parts of an uploaded file as one blob. That takes long for a large file, so
-// the caller must not hold w.mu.
-func (w *world) storeParts(p completeUpload) (blob, error) {
+// storeParts stores the parts of an uploaded file as one blob. That may take long, so the caller must not
+// hold w.mu. A large file with parts of the largest size is not copied.
+func (w *world) storeParts(p completeUpload) (k blob, err error) {
 	hash := md5.New()
-	k, err := w.blobs.take(io.TeeReader(io.MultiReader(p.parts...), hash))
-	if errors.Is(err, os.ErrClosed) { // another call has used the parts meanwhile
+	if p.whole != nil && p.size > maxSmall {
+		k, err = w.blobs.adopt(p.whole.file, p.size)
+	} else {
+		k, err = w.blobs.take(io.TeeReader(io.MultiReader(p.parts...), hash))
+	}
+	if errors.Is(err, os.ErrClosed) || errors.Is(err, os.ErrNotExist) { // another call has used the parts meanwhile
 		return k, refuse(400, "FILE_PART_0_MISSING")
 	}
 	if err == nil && p.sum != "" && p.sum != hex.EncodeToString(hash.Sum(nil)) {

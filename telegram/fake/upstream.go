@@ -14,6 +14,10 @@ import (
 // only clients that send more than 80 MB/s.
 const maxUpstream = 4 << 20
 
+// uplinkQueue is how long before its turn on a limited uplink a byte may be read from the socket, as into the queue
+// of a modem. The connections take turns, so a small message waits about this long behind the uploads of others.
+const uplinkQueue = 50 * time.Millisecond
+
 // upstream reads the bytes that a client sends, and delays them as the connection's simulated
 // network says. Until the network has a delay for the first time, upstream reads directly from the
 // socket. Only one goroutine may call Read.
@@ -23,6 +27,7 @@ type upstream struct {
 	opened time.Time
 	last   time.Time // when the latest bytes arrive at the server after their delay
 	rand   *rand.Rand
+	uplink sendSchedule
 	// delayed is true once the simulated network delays bytes. From then on, fetch reads the socket
 	// in its own goroutine until the connection ends.
 	delayed bool
@@ -74,18 +79,54 @@ func (u *upstream) Read(b []byte) (int, error) {
 // delays reports whether the simulated network delays the bytes of the connection.
 func (u *upstream) delays() bool {
 	s := u.c.shape()
-	return s.RTT != 0 || s.Jitter != 0
+	return s.RTT != 0 || s.Jitter != 0 || s.Uplink != 0
 }
 
 // send puts bytes that were read from the socket on their simulated way to the server. They start
 // one RTT after the connection was opened at the earliest, because the simulated TCP handshake
-// takes that long.
+// takes that long. On a limited uplink, send returns when all bytes are in its queue.
 func (u *upstream) send(b []byte, err error) {
 	s := u.c.shape()
 	at := time.Now()
 	if known := u.opened.Add(s.RTT); at.Before(known) {
 		at = known
 	}
+	line := Shape{RTT: s.RTT, SlowStart: s.SlowStart, Rate: s.Uplink, AccountRate: s.Uplink}
+	for s.Uplink != 0 && len(b) > 0 {
+		next := u.uplink.next(line, at)
+		queued := next
+		if next.Equal(u.uplink.lastSent) { // other bytes must not reserve the uplink early, because it would be idle until then
+			queued = next.Add(-uplinkQueue)
+		}
+		if !u.waitUntil(queued) {
+			return
+		}
+		var n int
+		n, at = u.uplink.reserve(line, len(b), next, time.Now(), &u.c.server.network.uplink)
+		u.deliver(s, b[:n], nil, at)
+		b = b[n:]
+	}
+	if len(b) > 0 || err != nil {
+		u.deliver(s, b, err, at)
+	}
+}
+
+// waitUntil returns false if the connection is closed before the time t.
+func (u *upstream) waitUntil(t time.Time) bool {
+	if d := time.Until(t); d > 0 {
+		timer := time.NewTimer(d)
+		defer timer.Stop()
+		select {
+		case <-timer.C:
+		case <-u.c.done:
+			return false
+		}
+	}
+	return true
+}
+
+// deliver lets bytes that leave the client at the time at arrive after the network's delay.
+func (u *upstream) deliver(s Shape, b []byte, err error, at time.Time) {
 	at = at.Add(s.RTT/2 + jitter(u.rand, s.Jitter))
 	if at.Before(u.last) {
 		at = u.last

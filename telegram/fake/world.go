@@ -3,6 +3,7 @@ package fake
 import (
 	"errors"
 	"fmt"
+	"io/fs"
 	"log/slog"
 	"maps"
 	"os"
@@ -100,7 +101,7 @@ func newWorld(o Options, s *Server) *world {
 		callbackQueries: map[int64]*callbackQuery{},
 		exports:         map[string]exportedLogin{},
 		uploads:         map[uploadKey]*partialUpload{},
-		blobs:           &blobs{held: map[string][]byte{}},
+		blobs:           &blobs{held: map[string][]byte{}, open: map[string]*os.File{}},
 		changed:         make(chan struct{}),
 	}
 	w.initialSettings, w.ttl = defaultSettings(), o.ReferenceTTL
@@ -196,6 +197,10 @@ func (w *world) open() error {
 		return err
 	}
 	w.lock = lock
+	left, _ := fs.Glob(os.DirFS(w.blobs.dir), partFiles) // the parts that a killed server had
+	for _, name := range left {
+		_ = os.Remove(w.blobs.path(name))
+	}
 	return nil
 }
 
