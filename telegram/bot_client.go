@@ -25,7 +25,8 @@ type botClient struct {
 	// nil, and must not change after the call of run.
 	onUpdates       func(*bin.Buffer) error
 	onHomeConnected func()
-	keepLanes       int // how many lanes the bot normally keeps open to each data centre that it uses
+	uploads         *uploadLanes // nil, except in the botClient of a MainBot
+	keepLanes       int          // how many lanes the bot normally keeps open to each data centre that it uses
 
 	newLanes chan *lane
 
@@ -88,7 +89,7 @@ func (b *botClient) closeLanes() {
 	}
 	b.groups, b.endLogin = nil, nil
 	for len(b.newLanes) > 0 {
-		<-b.newLanes
+		(<-b.newLanes).close()
 	}
 }
 

@@ -35,6 +35,7 @@ type lane struct {
 	connector   *connector
 	bot         int64
 	dc          int
+	forUploads  bool // whether the lane carries only parts of uploads, which may need minutes
 	preferMedia bool // whether the lane prefers the data centre's addresses that are only for transferring files
 
 	// onUpdates receives updates, which Telegram sends without a request. It is called from many
@@ -174,7 +175,7 @@ func (l *lane) connect(ctx context.Context) (up bool, err error) {
 	defer end(nil)
 	connector := l.connector
 	key, known := connector.Keys.Key(l.bot, l.dc)
-	if !known && l.prepare == nil && l.lastKey() != [256]byte{} {
+	if !known && l.prepare == nil && (l.forUploads || l.lastKey() != [256]byte{}) {
 		return false, errKeyUnknown // the auth key was deleted by another botClient of the same bot, and the bot's login has ended with the key
 	}
 	if !known { // another connection of this bot may have deleted a dead auth key, so wait until a new one may be made
@@ -207,7 +208,7 @@ func (l *lane) connect(ctx context.Context) (up bool, err error) {
 			release()
 		}
 	}
-	watching.Go(func() { conn.endWhenSilent(ctx, end) }) // begin to check for silence only now, because nothing was sent on the connection while the lane waited for permission to make an auth key
+	watching.Go(func() { conn.endWhenSilent(ctx, end, l.isUploading) }) // begin to check for silence only now, because nothing was sent on the connection while the lane waited for permission to make an auth key
 	var cipher mtproto.Cipher = frameCipher{connector.Rand}
 	capture := &keyCapture{Cipher: cipher, store: func(k Key) error {
 		defer release()
@@ -221,6 +222,10 @@ func (l *lane) connect(ctx context.Context) (up bool, err error) {
 		DC: l.dc, PublicKeys: connector.serverKeys, Random: connector.Rand, Clock: connector.clock, Cipher: cipher,
 		Handler: mtprotoHandler{l}, CompressThreshold: -1, PingInterval: pingInterval, PingTimeout: pingTimeout,
 		ExchangeTimeout: exchangeTimeout, MessageID: connector.clock.newMessageIDs(),
+	}
+	if l.forUploads { // gotd would fill a slow line with copies of each part that has no acknowledgement after 5 s
+		options.RetryInterval, options.PingTimeout = time.Hour, uploadPingTimeout
+		defer connector.Keys.dataCentre(l.dc).mayStayOpen(pingInterval + uploadPingTimeout)
 	}
 	if known {
 		l.setKey(key)

@@ -91,13 +91,15 @@ func (b *botClient) halveLanes(now time.Time) {
 //
 // If the main bot downloads too, it has lanes in the MainBot and in the Pool. Telegram counts them
 // together, so a refusal in one also halves the lanes in the other. Otherwise downloads could keep
-// the MainBot from connecting.
+// the MainBot from connecting. Upload lanes are halved too, and the last one is closed only for the chat's lane.
 func (b *botClient) laneRefused(l *lane, now time.Time) {
 	for _, other := range b.connector.Keys.clientsOf(b.bot) {
 		if other != b {
 			other.halveLanes(now)
+			other.uploads.halve(1)
 		}
 	}
+	b.uploads.halve(0)
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	g := b.groups[l.dc]

@@ -12,13 +12,29 @@ import (
 )
 
 // Invoke sends a request on the lane and waits up to callTimeout (10 s) for the response, or
-// up to uploadTimeout for a step of an upload. It implements tg.Invoker.
+// longer for a step of an upload. It implements tg.Invoker.
 func (l *lane) Invoke(ctx context.Context, request bin.Encoder, response bin.Decoder) error {
-	switch request.(type) {
-	case *tg.UploadSaveFilePartRequest, *tg.UploadSaveBigFilePartRequest, *tg.MessagesUploadMediaRequest:
-		return l.call(ctx, uploadTimeout, request, response)
+	return l.call(ctx, timeoutOf(request), request, response)
+}
+
+func timeoutOf(request bin.Encoder) time.Duration {
+	var media tg.InputMediaClass
+	switch r := request.(type) {
+	case *tg.UploadSaveFilePartRequest:
+		return uploadTimeout
+	case *tg.MessagesUploadMediaRequest:
+		media = r.Media
+	case *tg.MessagesSendMediaRequest:
+		media = r.Media
+	case *tg.MessagesEditMessageRequest:
+		media = r.Media
 	}
-	return l.call(ctx, callTimeout, request, response)
+	if m, ok := media.(*tg.InputMediaUploadedDocument); ok {
+		if f, ok := m.File.(interface{ GetParts() int }); ok {
+			return joinTimeout(f.GetParts())
+		}
+	}
+	return callTimeout
 }
 
 // call sends a request on the lane and waits for the response. If the lane is not connected, call

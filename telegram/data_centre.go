@@ -86,12 +86,19 @@ func (d *dataCentre) disconnected(address tg.DCOption, worked bool) {
 	d.mu.Lock()
 	d.open--
 	if worked {
-		d.closedAt = time.Now().Add(disconnectDelay)
+		d.closedAt = later(d.closedAt, time.Now().Add(disconnectDelay))
 	}
 	d.mu.Unlock()
 	if !worked {
 		d.addressFailed(address)
 	}
+}
+
+// mayStayOpen records that the server may keep a connection that ends now for longer than disconnectDelay.
+func (d *dataCentre) mayStayOpen(delay time.Duration) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.closedAt = later(d.closedAt, time.Now().Add(delay))
 }
 
 const mediaRetryTime = 5 * time.Minute // after a failure, a data centre's addresses that are only for transferring files are not tried for this time

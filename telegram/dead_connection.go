@@ -14,8 +14,9 @@ type watchedConn struct {
 	transport.Conn
 	mediaOnly bool // whether the connection leads to an address that is only for transferring files
 	onClose   func()
-	received  atomic.Int64 // number of frames received on this connection
-	keyUsed   atomic.Bool  // whether an encrypted message was sent on this connection
+	sending   chan struct{} // has a value while a frame is written
+	received  atomic.Int64  // number of frames received on this connection
+	keyUsed   atomic.Bool   // whether an encrypted message was sent on this connection
 }
 
 func (c *watchedConn) Close() error {
@@ -37,8 +38,8 @@ const (
 )
 
 // endWhenSilent closes the connection by calling end when nothing has arrived on it for
-// silenceTimeout.
-func (c *watchedConn) endWhenSilent(ctx context.Context, end context.CancelCauseFunc) {
+// silenceTimeout. The time in which uploading returns true does not count, because parts have their own time limits.
+func (c *watchedConn) endWhenSilent(ctx context.Context, end context.CancelCauseFunc, uploading func() bool) {
 	tick := time.NewTicker(silenceCheckInterval)
 	defer tick.Stop()
 	for last, silent := int64(0), time.Duration(0); silent < silenceTimeout; {
@@ -48,11 +49,17 @@ func (c *watchedConn) endWhenSilent(ctx context.Context, end context.CancelCause
 			return
 		}
 		silent += silenceCheckInterval
-		if now := c.received.Load(); now != last {
+		if now := c.received.Load(); now != last || uploading() {
 			last, silent = now, 0
 		}
 	}
 	end(errTimeout)
+}
+
+func (l *lane) isUploading() bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.forUploads && l.pending > 0
 }
 
 const maxTimeouts = 2 // a connection is closed after this many timeouts in a row without any response in between

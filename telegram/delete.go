@@ -119,8 +119,11 @@ func (b *MainBot) removeFile(ctx context.Context, m *tg.Message) error {
 		if err != nil {
 			return err
 		}
-		_, err = api.MessagesEditMessage(ctx, &tg.MessagesEditMessageRequest{
-			Peer: &tg.InputPeerChannel{ChannelID: channel.ChannelID, AccessHash: channel.AccessHash}, ID: m.ID, Message: deletedCaption, Media: media,
+		err = b.uploads.posts.postLater(ctx, func() error {
+			_, err := api.MessagesEditMessage(ctx, &tg.MessagesEditMessageRequest{
+				Peer: &tg.InputPeerChannel{ChannelID: channel.ChannelID, AccessHash: channel.AccessHash}, ID: m.ID, Message: deletedCaption, Media: media,
+			})
+			return err
 		})
 		if _, forwarded := m.GetFwdFrom(); isUneditable(err, forwarded) {
 			b.connector.Log.Error("a deleted file stays in the storage channel, because Telegram lets the bot neither delete nor replace it",

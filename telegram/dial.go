@@ -141,7 +141,7 @@ func (c *connector) dialOne(ctx context.Context, shared *dataCentre, list []tg.D
 	if !shared.connected(address) {
 		return nil, errors.Join(errors.New("new connection closed: other connections to this data centre use the other IP version (IPv4 or IPv6)"), raw.Close())
 	}
-	conn := &watchedConn{Conn: raw, mediaOnly: address.MediaOnly}
+	conn := &watchedConn{Conn: raw, mediaOnly: address.MediaOnly, sending: make(chan struct{}, 1)}
 	conn.onClose = sync.OnceFunc(func() { shared.disconnected(address, conn.received.Load() > 0) })
 	return conn, nil
 }

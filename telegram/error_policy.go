@@ -8,6 +8,8 @@ import (
 	"github.com/gotd/td/exchange"
 	"github.com/gotd/td/proto/codec"
 	"github.com/gotd/td/tgerr"
+
+	"github.com/teleplay/teleplay"
 )
 
 // errorKind is one kind of error of Telegram or of a connection. The map actions says what to do
@@ -287,8 +289,16 @@ func isPinnedRefused(err error) bool {
 	return kind == kindRefused || kind == kindMissing || kind == kindServerError
 }
 
-// isPartMissing reports whether Telegram lacks a part of an uploaded file.
-func isPartMissing(err error) bool { return tgerr.Is(err, "FILE_PART_MISSING") }
+// lostParts returns the error for a file of so many parts that Telegram refuses to join, or nil if err is not about the parts.
+func lostParts(err error, parts int) error {
+	switch e, said := tgerr.As(err); {
+	case !said || !strings.HasPrefix(e.Type, "FILE_PART") && e.Type != "MD5_CHECKSUM_INVALID":
+		return nil
+	case e.Type == "FILE_PART_MISSING" && e.Message != e.Type && e.Argument < parts:
+		return teleplay.PartMissingError{Part: e.Argument}
+	}
+	return teleplay.ErrPartsLost
+}
 
 // isDocumentOutdated reports whether the bot can no longer post a document that it has uploaded.
 func isDocumentOutdated(err error) bool {

@@ -57,9 +57,9 @@ func (c *liveCheck) checkPost(ctx context.Context, bots []liveBot) {
 	}
 }
 
-// upload sends the test file in the same way as a file from a browser, and returns its document.
+// upload sends the test file with the same requests as a file from a browser, and returns its document.
 func (c *liveCheck) upload(ctx context.Context, b liveBot, content []byte) (tg.InputMediaClass, error) {
-	f := partedFile{id: rand.Int64(), name: liveFileName, size: liveFileSize, partSize: teleplay.UploadPartSize}
+	f := partedFile{id: rand.Int64(), name: liveFileName, size: liveFileSize}
 	var sending time.Duration
 	for i, part := range slices.Collect(slices.Chunk(content, teleplay.UploadPartSize)) {
 		if err := c.call(ctx, b, "upload.saveFilePart", func() error {

@@ -56,8 +56,8 @@ type MainBot struct {
 	users     userCache
 	channels  seenChannels
 
-	other         otherProgram
-	partsInFlight chan struct{} // has a value for each part of an upload that is on its way
+	other   otherProgram
+	uploads Uploads
 
 	selfOnce  sync.Once
 	selfKnown chan struct{} // this channel is closed after the bot's first login
@@ -73,15 +73,16 @@ type MainBot struct {
 // NewMainBot creates the main bot. The bot is connected to Telegram only while Run is running.
 func NewMainBot(o Options, mainToken string, state StateStore) *MainBot {
 	b := &MainBot{state: state, selfKnown: make(chan struct{}), loggedIn: make(chan struct{}),
-		updates: make(chan teleplay.Update, updatesBuffer), presses: make(chan teleplay.Press, pressesBuffer), partsInFlight: make(chan struct{}, maxPartsInFlight)}
+		updates: make(chan teleplay.Update, updatesBuffer), presses: make(chan teleplay.Press, pressesBuffer)}
 	b.connector, b.err = newConnector(o)
-	b.feed = newFeed(b)
+	b.feed, b.uploads.bot = newFeed(b), b
 	var err error
 	if b.client, err = newBotClient(b.connector, token(mainToken), b.botChanged); err != nil {
 		b.err = errors.Join(b.err, err)
 		return b
 	}
 	b.client.onUpdates, b.client.onHomeConnected = b.feed.receive, b.feed.onReconnected
+	b.client.uploads, b.uploads.lanes.client = &b.uploads.lanes, b.client
 	return b
 }
 
@@ -135,6 +136,7 @@ func (b *MainBot) botChanged() {
 	if _, ok := b.LastAccount(); ok {
 		b.selfOnce.Do(func() { close(b.selfKnown) })
 	}
+	b.uploads.lanes.wake()
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.client.mu.Lock()

@@ -20,13 +20,23 @@ const maxCallTime = time.Minute
 // error is ErrUnavailable, and the caller may call callOnce again. So request must be safe to
 // repeat.
 func (b *MainBot) callOnce(ctx context.Context, what string, request func(context.Context, *tg.Client) error) error {
-	limited, cancel := context.WithTimeout(ctx, maxCallTime)
+	return b.callWithin(ctx, maxCallTime, what, request)
+}
+
+// callWithin is callOnce with another time limit.
+func (b *MainBot) callWithin(ctx context.Context, limit time.Duration, what string, request func(context.Context, *tg.Client) error) error {
+	limited, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
 	err := b.waitLogin(limited)
 	l := b.client.lane(0)
 	if err == nil {
 		err = request(limited, b.client.obeyingWaits(l))
 	}
+	return callError(ctx, b, what, l, err)
+}
+
+// callError converts the error of a request on lane l to an error of the root package. l is nil if the request was not sent.
+func callError(ctx context.Context, b *MainBot, what string, l *lane, err error) error {
 	do := decide(err)
 	switch {
 	case err == nil, do.action == actionSucceed:

@@ -61,10 +61,16 @@ func (w waitingInvoker) Invoke(ctx context.Context, in bin.Encoder, out bin.Deco
 		return errPaused{wait}
 	}
 	err := w.next.Invoke(ctx, in, out)
-	if do := decide(err); do.kind == kindFlood { // without jitter, so that a caller may try again after the wait in its error
-		w.bot.connector.Keys.waits.extend(botMethod{w.bot.bot, method}, w.bot.connector.Now().Add(do.wait))
-	}
+	rememberWait(w.bot, method, err)
 	return err
+}
+
+// rememberWait stores the flood wait in err, if it has one. It adds no jitter, so that a caller may try again after the
+// wait in its error.
+func rememberWait(b *botClient, method string, err error) {
+	if do := decide(err); do.kind == kindFlood {
+		b.connector.Keys.waits.extend(botMethod{b.bot, method}, b.connector.Now().Add(do.wait))
+	}
 }
 
 // channelMethod returns the API method of a request about the storage channel, and "" for other requests. A wait for

@@ -110,7 +110,7 @@ func (b *MainBot) WriteText(ctx context.Context, id int32, text string) (int32, 
 
 // WriteFile is like WriteText for a post with a file. The post changes only when the whole file has arrived.
 func (b *MainBot) WriteFile(ctx context.Context, id int32, caption, name string, content *io.SectionReader) (int32, error) {
-	file, err := b.upload(ctx, name, content)
+	file, err := b.uploads.upload(ctx, name, content)
 	if err != nil {
 		return 0, err
 	}
@@ -122,16 +122,18 @@ var errPostUnknown = errors.New("the response to a new post of the storage chann
 func (b *MainBot) writePost(ctx context.Context, id int32, text string, media tg.InputMediaClass) (int32, error) {
 	random := rand.Int64() | 1
 	var sent tg.UpdatesClass
-	err := b.inChannel(ctx, "write a post to the storage channel", func(ctx context.Context, api *tg.Client, channel *tg.InputChannel) (err error) {
-		switch {
-		case id != 0:
-			_, err = api.MessagesEditMessage(ctx, &tg.MessagesEditMessageRequest{Peer: peerOf(channel), ID: int(id), Message: text, Media: media})
-		case media != nil:
-			sent, err = api.MessagesSendMedia(ctx, &tg.MessagesSendMediaRequest{Silent: true, Peer: peerOf(channel), Message: text, Media: media, RandomID: random})
-		default:
-			sent, err = api.MessagesSendMessage(ctx, &tg.MessagesSendMessageRequest{Silent: true, Peer: peerOf(channel), Message: text, RandomID: random})
-		}
-		return err
+	err := b.inChannel(ctx, "write a post to the storage channel", func(ctx context.Context, api *tg.Client, channel *tg.InputChannel) error {
+		return b.uploads.posts.postNow(ctx, 1, func() (err error) {
+			switch {
+			case id != 0:
+				_, err = api.MessagesEditMessage(ctx, &tg.MessagesEditMessageRequest{Peer: peerOf(channel), ID: int(id), Message: text, Media: media})
+			case media != nil:
+				sent, err = api.MessagesSendMedia(ctx, &tg.MessagesSendMediaRequest{Silent: true, Peer: peerOf(channel), Message: text, Media: media, RandomID: random})
+			default:
+				sent, err = api.MessagesSendMessage(ctx, &tg.MessagesSendMessageRequest{Silent: true, Peer: peerOf(channel), Message: text, RandomID: random})
+			}
+			return err
+		})
 	})
 	if err == nil && id == 0 {
 		if id = sentMessageID(sent, random); id == 0 {

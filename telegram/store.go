@@ -80,11 +80,14 @@ func (b *MainBot) postFiles(ctx context.Context, api *tg.Client, chat int64, lis
 		if files, err = readFilesToPost(ctx, api, chat, list); err != nil {
 			return nil, channel, asFileError(err, kindServerError)
 		}
-		if f := files[0]; len(files) == 1 {
-			u, err = api.MessagesSendMedia(ctx, &tg.MessagesSendMediaRequest{Silent: true, Peer: peerOf(channel), Media: f.Media, Message: f.Message, Entities: f.Entities, RandomID: f.RandomID})
-		} else {
-			u, err = api.MessagesSendMultiMedia(ctx, &tg.MessagesSendMultiMediaRequest{Silent: true, Peer: peerOf(channel), MultiMedia: files})
-		}
+		err = b.uploads.posts.postNow(ctx, len(files), func() (err error) {
+			if f := files[0]; len(files) == 1 {
+				u, err = api.MessagesSendMedia(ctx, &tg.MessagesSendMediaRequest{Silent: true, Peer: peerOf(channel), Media: f.Media, Message: f.Message, Entities: f.Entities, RandomID: f.RandomID})
+			} else {
+				u, err = api.MessagesSendMultiMedia(ctx, &tg.MessagesSendMultiMediaRequest{Silent: true, Peer: peerOf(channel), MultiMedia: files})
+			}
+			return err
+		})
 		b.other.noteForward(list, err)
 		if err == nil {
 			b.feed.noteSent(u)

@@ -1,7 +1,6 @@
 package telegram
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -11,6 +10,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/gotd/td/bin"
 	"github.com/gotd/td/tg"
 	"golang.org/x/sync/errgroup"
 
@@ -18,28 +18,40 @@ import (
 )
 
 const (
-	// Uploads share a connection with the bot's messages. So only maxPartsInFlight parts of all uploads are
-	// on their way at once, and the parts of a backup are small unless there would be too many.
-	maxPartsInFlight = 2
-	minUploadPart    = 64 << 10
-	maxUploadParts   = teleplay.MaxUploadSize / teleplay.UploadPartSize
-	maxSmallUpload   = 10 << 20 // Telegram has other methods for larger files
-	// uploadTimeout is the time limit for sending a part, and for joining the parts of a file.
+	maxSmallUpload = 10 << 20 // Telegram has other methods for larger files
+	// uploadTimeout is the time limit for joining a small file, and for a part that does not use the upload lanes.
 	uploadTimeout = 25 * time.Second
+	// joinTimePerPart is added to the time limit for joining. How long Telegram needs is not known; 2,000 MiB get 7 minutes.
+	joinTimePerPart = 100 * time.Millisecond
 )
+
+// Uploads is the part of the main bot that sends files and posts to the storage channel.
+type Uploads struct {
+	bot   *MainBot
+	lanes uploadLanes
+	posts postQueue
+}
+
+// Uploads returns the part of the bot that sends files and posts to the storage channel.
+func (b *MainBot) Uploads() *Uploads { return &b.uploads }
+
+// PostInterval returns the pause between two posts that the bot has learned from flood waits; 0 = none.
+func (u *Uploads) PostInterval() time.Duration { return u.posts.interval() }
 
 // partedFile is a file that goes to Telegram in parts.
 type partedFile struct {
-	id             int64
-	name           string
-	size, partSize int64
+	id   int64
+	name string
+	size int64
 }
 
 func partsOf(u teleplay.ResumableUpload) partedFile {
-	return partedFile{u.Random, u.Name, u.Size, teleplay.UploadPartSize}
+	return partedFile{u.Random, u.Name, u.Size}
 }
 
-func (f partedFile) parts() int { return int((f.size + f.partSize - 1) / f.partSize) }
+func (f partedFile) parts() int {
+	return int((f.size + teleplay.UploadPartSize - 1) / teleplay.UploadPartSize)
+}
 
 // input names the file when all its parts have been sent.
 func (f partedFile) input() tg.InputFileClass {
@@ -49,80 +61,66 @@ func (f partedFile) input() tg.InputFileClass {
 	return &tg.InputFile{ID: f.id, Parts: f.parts(), Name: f.name}
 }
 
-// savePart returns the request that sends a part of the file. data must not change afterwards, because
-// a request that has timed out may still read it.
-func (b *MainBot) savePart(f partedFile, part int, data []byte) func(context.Context, *tg.Client) error {
-	return func(ctx context.Context, api *tg.Client) (err error) {
-		select {
-		case b.partsInFlight <- struct{}{}:
-			defer func() { <-b.partsInFlight }()
-		case <-ctx.Done():
-			return ctx.Err()
-		}
-		var saved bool
-		if f.size > maxSmallUpload {
-			saved, err = api.UploadSaveBigFilePart(ctx, &tg.UploadSaveBigFilePartRequest{FileID: f.id, FilePart: part, FileTotalParts: f.parts(), Bytes: data})
-		} else {
-			saved, err = api.UploadSaveFilePart(ctx, &tg.UploadSaveFilePartRequest{FileID: f.id, FilePart: part, Bytes: data})
-		}
-		if err == nil && !saved {
-			return errNoResponse
-		}
-		return err
+func (f partedFile) request(part int, data []byte) bin.Encoder {
+	if f.size > maxSmallUpload {
+		return &tg.UploadSaveBigFilePartRequest{FileID: f.id, FilePart: part, FileTotalParts: f.parts(), Bytes: data}
 	}
+	return &tg.UploadSaveFilePartRequest{FileID: f.id, FilePart: part, Bytes: data}
 }
 
-// upload sends the bytes of a new file to Telegram, one part after the other.
-func (b *MainBot) upload(ctx context.Context, name string, content *io.SectionReader) (tg.InputFileClass, error) {
-	f := partedFile{rand.Int64(), name, content.Size(), minUploadPart}
+func joinTimeout(parts int) time.Duration {
+	return uploadTimeout + time.Duration(parts)*joinTimePerPart
+}
+
+// upload sends the bytes of a new file to Telegram.
+func (u *Uploads) upload(ctx context.Context, name string, content *io.SectionReader) (tg.InputFileClass, error) {
+	f := partedFile{rand.Int64(), name, content.Size()}
 	if f.size > teleplay.MaxUploadSize {
 		return nil, fmt.Errorf("upload %s: %d bytes are more than Telegram accepts from a bot", name, f.size)
 	}
-	for f.parts() > maxUploadParts {
-		f.partSize *= 2
+	g, sending := errgroup.WithContext(ctx)
+	g.SetLimit(maxUploadWindow / teleplay.UploadPartSize)
+	for i := 0; i < f.parts() && sending.Err() == nil; i++ {
+		g.Go(func() error {
+			offset := int64(i) * teleplay.UploadPartSize
+			part := make([]byte, min(teleplay.UploadPartSize, f.size-offset))
+			if _, err := io.ReadFull(io.NewSectionReader(content, offset, teleplay.UploadPartSize), part); err != nil {
+				return fmt.Errorf("upload %s: %w", name, err)
+			}
+			return u.savePart(sending, f, i, part, maxCallTime)
+		})
 	}
-	for i := range f.parts() {
-		offset := int64(i) * f.partSize
-		part := make([]byte, min(f.partSize, f.size-offset))
-		if _, err := io.ReadFull(io.NewSectionReader(content, offset, f.partSize), part); err != nil {
-			return nil, fmt.Errorf("upload %s: %w", name, err)
-		}
-		if err := b.callUntilDone(ctx, "upload a part of "+name, b.savePart(f, i, part)); err != nil {
-			return nil, err
-		}
-	}
-	return f.input(), nil
+	return f.input(), cmp.Or(g.Wait(), ctx.Err())
 }
 
-// SaveParts sends the bytes of an upload that follow u.Received. They are whole parts, or the end of the file.
+// SaveParts sends the bytes of an upload that follow u.Received. They are whole parts, or the end of the file. Many
+// goroutines may send parts of the same upload, in any order. SaveParts waits for room in the window, repeats a part
+// after a lost connection or a short flood wait, and does not use data after it has returned.
 func (b *MainBot) SaveParts(ctx context.Context, u teleplay.ResumableUpload, data []byte) error {
 	var g errgroup.Group
-	n := int(u.Received / teleplay.UploadPartSize)
-	for part := range slices.Chunk(bytes.Clone(data), teleplay.UploadPartSize) {
-		request := b.savePart(partsOf(u), n, part)
-		g.Go(func() error { return b.callOnce(ctx, "upload a part of a file", request) })
-		n++
+	for i, part := range slices.Collect(slices.Chunk(data, teleplay.UploadPartSize)) {
+		g.Go(func() error {
+			return b.uploads.savePart(ctx, partsOf(u), int(u.Received/teleplay.UploadPartSize)+i, part, maxShortWait)
+		})
 	}
 	return g.Wait()
 }
 
-// JoinParts makes a document from the parts of an upload. It fails with ErrPartsLost if a part is missing.
+// JoinParts makes a document from the parts of an upload. It fails with a PartMissingError if Telegram names a part
+// that it lacks, and with ErrPartsLost if it refuses the parts for another reason.
 func (b *MainBot) JoinParts(ctx context.Context, u teleplay.ResumableUpload) (joined teleplay.UploadedDocument, err error) {
 	_, newest, err := b.state.Newest(ctx)
 	if err != nil {
 		return joined, err
 	}
-	err = b.callOnce(ctx, "join the parts of a file", func(ctx context.Context, api *tg.Client) error {
+	err = b.callWithin(ctx, maxCallTime+joinTimeout(partsOf(u).parts()), "join the parts of a file", func(ctx context.Context, api *tg.Client) error {
 		channel, err := b.storageChannel(ctx, api)
 		if err != nil {
 			return err
 		}
 		media, err := api.MessagesUploadMedia(ctx, &tg.MessagesUploadMediaRequest{Peer: peerOf(channel), Media: asDocument(partsOf(u).input(), u.Name, u.MIME)})
-		if isPartMissing(err) {
-			return teleplay.ErrPartsLost
-		}
 		if err != nil {
-			return err
+			return cmp.Or(lostParts(err, partsOf(u).parts()), err)
 		}
 		d, err := documentOf(&tg.Message{Media: media})
 		if err != nil {
@@ -145,27 +143,54 @@ func asDocument(file tg.InputFileClass, name, mime string) tg.InputMediaClass {
 	}
 }
 
-// PostDocument posts the document of an upload in the storage channel, or finds the post that an earlier
-// call has made. It fails with ErrPartsLost if there is no post and Telegram refuses to make one.
+// PostDocument posts the document of an upload in the storage channel, or finds the post that an earlier call has
+// made. It waits for its turn among all posts, and for short flood waits. It fails with ErrPartsLost if there is no
+// post and Telegram refuses to make one.
 func (b *MainBot) PostDocument(ctx context.Context, u teleplay.ResumableUpload) (stored teleplay.Stored, err error) {
 	d := u.Document
-	err = b.callOnce(ctx, "post an uploaded file", func(ctx context.Context, api *tg.Client) error {
+	post := func(ctx context.Context, api *tg.Client) error {
 		channel, err := b.storageChannel(ctx, api)
 		if err != nil {
 			return err
 		}
 		sent, err := api.MessagesSendMedia(ctx, &tg.MessagesSendMediaRequest{Silent: true, Peer: peerOf(channel), RandomID: u.Random, Message: u.Caption(),
 			Media: &tg.InputMediaDocument{ID: &tg.InputDocument{ID: d.ID, AccessHash: d.AccessHash, FileReference: d.Reference}}})
-		if err != nil && !isDocumentOutdated(err) && decide(err).action != actionSucceed {
-			return err
-		}
 		b.noteAutoDelete(sent)
-		if stored = storedCopy(sent, u.Random); stored.Message != 0 {
+		if stored = storedCopy(sent, u.Random); isDocumentOutdated(err) {
 			return nil
+		}
+		return err
+	}
+	for range maxUploadTries {
+		err = b.uploads.posts.postLater(ctx, func() error { return b.callOnce(ctx, "post an uploaded file", post) })
+		if do := decide(err); do.kind != kindFlood || do.wait > maxShortWait {
+			break
+		}
+	}
+	if err != nil || stored.Message != 0 {
+		return stored, err
+	}
+	if stored, err = b.uploads.findPost(ctx, d); err == nil && stored.Message == 0 {
+		err = teleplay.ErrPartsLost
+	}
+	return stored, err
+}
+
+// FindPost returns the id of the post that has the document of an upload; 0 = there is none.
+func (u *Uploads) FindPost(ctx context.Context, d teleplay.UploadedDocument) (message int32, err error) {
+	stored, err := u.findPost(ctx, d)
+	return stored.Message, err
+}
+
+func (u *Uploads) findPost(ctx context.Context, d teleplay.UploadedDocument) (stored teleplay.Stored, err error) {
+	err = u.bot.callOnce(ctx, "find the post of an uploaded file", func(ctx context.Context, api *tg.Client) error {
+		channel, err := u.bot.storageChannel(ctx, api)
+		if err != nil {
+			return err
 		}
 		stored, err = findCopyAfter(ctx, api, channel, d.ID, d.After, func(teleplay.Post) bool { return true })
 		if e := (*teleplay.Error)(nil); errors.As(err, &e) && e.Code == "copy_not_found" {
-			return teleplay.ErrPartsLost
+			return nil
 		}
 		return err
 	})

@@ -1,0 +1,138 @@
+package telegram
+
+import (
+	"context"
+	"errors"
+	"sync"
+	"time"
+
+	"github.com/gotd/td/bin"
+	"github.com/gotd/td/tg"
+	"github.com/teleplay/teleplay/internal/sleep"
+)
+
+const (
+	// maxShortWait is the longest flood wait for which an upload waits. After a longer one its client gets an error.
+	maxShortWait = 10 * time.Second
+	// maxUploadTries is how often a part or a post is sent after lost connections or flood waits.
+	maxUploadTries = 6
+)
+
+// savePart sends a part of a file until Telegram has it. It waits for flood waits of up to patience.
+func (u *Uploads) savePart(ctx context.Context, f partedFile, part int, data []byte, patience time.Duration) error {
+	const what = "upload a part of a file"
+	request := &partMessage{request: f.request(part, data)}
+	request.method = channelMethod(request.request)
+	defer request.withdraw()
+	login, cancel := context.WithTimeout(ctx, maxCallTime)
+	defer cancel()
+	if err := u.bot.waitLogin(login); err != nil {
+		return callError(ctx, u.bot, what, nil, err)
+	}
+	for try, backoff := 1, 100*time.Millisecond; ; try, backoff = try+1, 2*backoff {
+		turn, err := u.lanes.admit(ctx, len(data), f.size)
+		if err != nil {
+			return callError(ctx, u.bot, what, nil, err)
+		}
+		err = u.sendPart(ctx, turn, request)
+		do, wait := decide(err), backoff
+		if do.action == actionPauseMethod {
+			wait = do.wait
+		}
+		again := do.action == actionPauseMethod && wait <= patience || do.action == actionRetryLater || isConnectionError(err) || do.kind == kindTimeout
+		if err == nil || !again || try == maxUploadTries || sleep.For(ctx, wait) != nil {
+			return callError(ctx, u.bot, what, turn.lane.lane, err)
+		}
+	}
+}
+
+// sendPart sends a part once. The part keeps its room in the window until its response arrives, also after ctx has
+// ended. Its time limit begins again whenever its lane has got another response.
+func (u *Uploads) sendPart(ctx context.Context, turn *partTurn, request *partMessage) error {
+	client, l := u.bot.client, turn.lane
+	if wait := client.pauseLeft(request.method); wait > 0 {
+		u.lanes.release(turn, false)
+		return errPaused{wait}
+	}
+	var response tg.BoolBox
+	done, responses := make(chan error, 1), l.responses.Load()
+	finish := func(err error) {
+		if _, saved := response.Bool.(*tg.BoolTrue); err == nil && !saved {
+			err = errNoResponse
+		}
+		rememberWait(client, request.method, err) // before the window admits the next part
+		u.lanes.release(turn, err == nil)
+		done <- err
+	}
+	watch := watchProgress(turn.timeout, func() bool {
+		before := responses
+		responses = l.responses.Load()
+		return responses != before
+	}, func() { u.lanes.timedOut(turn) })
+	if err := l.send(request, &response, func(err error) { watch.stop(); finish(err) }); err != nil {
+		watch.stop()
+		finish(err)
+	}
+	select {
+	case err := <-done:
+		return err
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+// progressWatch is the time limit of a part.
+type progressWatch struct {
+	mu    sync.Mutex
+	timer *time.Timer // nil = stopped
+}
+
+// watchProgress calls expired after a timeout in which there was no progress, and at the latest after the timeout
+// in which uploadPingTimeout ends.
+func watchProgress(timeout time.Duration, progressed func() bool, expired func()) *progressWatch {
+	w, end := &progressWatch{}, time.Now().Add(uploadPingTimeout)
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.timer = time.AfterFunc(timeout, func() {
+		w.mu.Lock()
+		defer w.mu.Unlock()
+		switch {
+		case w.timer == nil:
+		case progressed() && time.Now().Before(end):
+			w.timer.Reset(timeout)
+		default:
+			expired()
+		}
+	})
+	return w
+}
+
+func (w *progressWatch) stop() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.timer.Stop()
+	w.timer = nil
+}
+
+// partMessage is the request for a part whose bytes belong to the caller. gotd may encode a request after the caller
+// has given up, so the caller withdraws it first.
+type partMessage struct {
+	method  string
+	mu      sync.Mutex
+	request bin.Encoder // nil = withdrawn
+}
+
+func (m *partMessage) Encode(b *bin.Buffer) error {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.request == nil {
+		return errors.New("the upload was cancelled")
+	}
+	return m.request.Encode(b)
+}
+
+func (m *partMessage) withdraw() {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.request = nil
+}
