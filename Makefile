@@ -52,7 +52,7 @@ CASES := 3000
 SOAK_CASES ?= 100000
 SOAKS := soak-contract soak-race soak-race-rest soak-long soak-e2e
 
-PLATFORMS ?= linux/amd64 linux/arm64 linux/armv7 darwin/arm64 darwin/amd64
+PLATFORMS ?= linux/amd64 linux/arm64 linux/armv7 darwin/arm64 darwin/amd64 windows/amd64
 
 BENCHES := fake cold sustained cpu trouble storm memory cluster policy catalog go browser android
 

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Builds the files of a release: for each platform an archive, for Linux also a .deb and an .rpm,
-# and for all of them an SBOM and checksums. "make package" runs it in the root of the repository.
+# and for all of them an SBOM and checksums. The program for Windows has only the command upload.
+# "make package" runs it in the root of the repository.
 #
 #   build.sh SOURCE OUT VERSION PLATFORM...
 set -euo pipefail
@@ -8,10 +9,12 @@ umask 022
 
 source=$1 out=$(realpath -m "$2") version=$3
 shift 3
-known='linux/amd64 linux/arm64 linux/armv7 darwin/arm64 darwin/amd64'
+known='linux/amd64 linux/arm64 linux/armv7 darwin/arm64 darwin/amd64 windows/amd64'
 for platform in "${@:-none}"; do
   [[ " $known " == *" $platform "* ]] || { echo "There is no platform $platform. Choose from: $known" >&2; exit 2; }
 done
+
+[[ $* != *windows* ]] || command -v zip >/dev/null || { echo "The archive for Windows needs the program zip: install it." >&2; exit 2; }
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -19,17 +22,28 @@ mkdir -p "$out"
 SOURCE_DATE_EPOCH=$(git log -1 --format=%ct) # the time of all files, so that a commit always gives the same bytes
 export SOURCE_DATE_EPOCH
 
+programs=()
 for platform; do
   echo "building $platform"
   os=${platform%/*} arch=${platform#*/}
   name=teleplay_${version}_${os}_$arch
   files=$work/$name
   target=(env CGO_ENABLED=0 GOOS="$os" GOARCH="${arch%v7}" GOARM=7)
+  main=./cmd/teleplay program=teleplay
+  [ "$os" != windows ] || main=./cmd/teleplay-upload program=teleplay.exe
 
   # The linker drops the debug information, so the compiler need not write it.
   "${target[@]}" go build -C "$source" -trimpath -buildvcs=false -gcflags=all=-dwarf=false \
-    -ldflags="-s -w -X main.packageVersion=v$version" -o "$files/teleplay" ./cmd/teleplay
-  "${target[@]}" node deploy/package/licenses.mjs "$source" >"$files/THIRD-PARTY-LICENSES.txt"
+    -ldflags="-s -w -X main.packageVersion=v$version" -o "$files/$program" $main
+  programs+=("$files/$program")
+  "${target[@]}" node deploy/package/licenses.mjs "$source" $main >"$files/THIRD-PARTY-LICENSES.txt"
+  if [ "$os" = windows ]; then
+    install -m 0644 LICENSE docs/UPLOADING.md "$files"
+    touch -d "@$SOURCE_DATE_EPOCH" "$files"/*
+    rm -f "$out/$name.zip"
+    (cd "$work" && export LC_ALL=C TZ=UTC && zip -qX "$out/$name.zip" "$name"/*)
+    continue
+  fi
   install -m 0644 LICENSE README.md "$files"
   install -m 0644 .env.example "$files/env.example"
   tar -C "$work" --sort=name --owner=0 --group=0 --numeric-owner --mtime="@$SOURCE_DATE_EPOCH" -c "$name" |
@@ -42,7 +56,7 @@ for platform; do
   done
 done
 
-node deploy/package/sbom.mjs "$version" "$work"/*/teleplay >"$out/teleplay_$version.cdx.json"
+node deploy/package/sbom.mjs "$version" "${programs[@]}" >"$out/teleplay_$version.cdx.json"
 cd "$out"
 sha256sum teleplay_* >SHA256SUMS
 ls -1 "$out"/*

@@ -13,7 +13,7 @@ arch=$(go env GOHOSTARCH)
 [ "$(id -u)" -eq 0 ] || fail "this test needs root"
 compgen -G "$packages/*_linux_$arch.deb" >/dev/null || fail "$packages has no package for this machine: add linux/$arch to PLATFORMS"
 [ ! -e /etc/teleplay ] && [ ! -e /var/lib/teleplay ] || fail "TelePlay was installed on this machine: run the test on another one"
-for need in rpm:rpm jq:jq curl:curl ip:iproute2 systemd-analyze:systemd qemu-arm:qemu-user; do
+for need in rpm:rpm jq:jq unzip:unzip curl:curl ip:iproute2 systemd-analyze:systemd qemu-arm:qemu-user; do
   command -v "${need%:*}" >/dev/null || .ci/deps.sh "${need#*:}"
 done
 work=$(mktemp -d)
@@ -26,6 +26,11 @@ expect "the SBOM has Go modules and npm packages" '*pkg:golang/github.com/gotd/t
 for archive in *.tar.gz; do
   expect "$archive has the licences" '*Go module github.com/hashicorp/memberlist@*Mozilla Public License*SIL OPEN FONT LICENSE*' \
     "$(tar -xOf "$archive" --wildcards '*/THIRD-PARTY-LICENSES.txt' | grep -E 'memberlist@|^Mozilla Public License|^SIL OPEN FONT LICENSE')"
+done
+for archive in $(compgen -G '*_windows_*.zip'); do
+  unzip -qj "$archive" -d "$work/$archive"
+  expect "$archive has a program for Windows" '*cmd/teleplay-upload*GOOS=windows*' "$(go version -m "$work/$archive/teleplay.exe")"
+  expect "  and its licences" 'Go module github.com/vbauerster/mpb/v8@*' "$(grep mpb/v8@ "$work/$archive/THIRD-PARTY-LICENSES.txt")"
 done
 for rpm in *.rpm; do
   query=(rpm --dbpath "$work/rpm" --query --package "$rpm")
