@@ -34,6 +34,7 @@ func main() {
 		return
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	context.AfterFunc(ctx, stop) // a second Ctrl-C ends the process also if a read from a network drive hangs
 	status, problem := commands.Upload.Execute(ctx, uploader.System{Env: os.Environ(), Stdout: os.Stdout})
 	stop()
 	if status != 0 {

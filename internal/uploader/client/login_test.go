@@ -169,6 +169,25 @@ func TestInterruptedRefreshKeepsTheLogin(t *testing.T) {
 	})
 }
 
+func TestWaitForTheLockIsAnOutage(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := loggedIn(t)
+		time.Sleep(time.Hour)
+		c := client.New(client.Options{Server: address, Logins: client.Logins{Dir: s.dir}, Transport: handler(func(_ http.ResponseWriter, r *http.Request) {
+			<-r.Context().Done()
+		})})
+		var requests sync.WaitGroup
+		for range 5 {
+			requests.Go(func() {
+				if _, err := c.MaxSize(t.Context()); !client.IsOutage(err) {
+					t.Errorf("a request to a silent server gives %v, want an outage", err)
+				}
+			})
+		}
+		requests.Wait()
+	})
+}
+
 func TestEndedOrDamagedLoginIsForgotten(t *testing.T) {
 	for _, spoil := range []func(*loginServer){
 		func(s *loginServer) { s.ended = true },

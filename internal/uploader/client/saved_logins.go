@@ -74,6 +74,9 @@ func (l Logins) update(ctx context.Context, change func(*savedLogins) error) err
 	lock := flock.New(filepath.Join(l.Dir, "logins.lock"), flock.SetPermissions(0o600))
 	if _, err := lock.TryLockContext(waiting, 50*time.Millisecond); ctx.Err() != nil && err != nil {
 		return context.Cause(ctx)
+	} else if errors.Is(err, context.DeadlineExceeded) {
+		// In an outage, many requests take the lock in turn for a refresh that gets no answer.
+		return &NetworkError{fmt.Errorf("another request still has the lock %s", lock.Path())}
 	} else if err != nil {
 		return failed(fmt.Errorf("lock %s: %w", lock.Path(), err))
 	}
