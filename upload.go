@@ -8,7 +8,7 @@ import (
 const (
 	// UploadPartSize is the size of the parts in which a ResumableUpload goes to Telegram.
 	UploadPartSize = 512 << 10
-	// MaxUploadSize is the size of the largest file that Telegram accepts from a bot.
+	// MaxUploadSize is the size of the largest file that Telegram accepts from a bot in one post.
 	MaxUploadSize = 4000 * UploadPartSize
 )
 
@@ -24,7 +24,7 @@ type ResumableUpload struct {
 	Size   int64
 	// Fingerprint is a text by which the client recognizes the file; "" = none.
 	Fingerprint string
-	// Received is how many bytes Telegram has. It reaches Size only together with File.
+	// Received is how many bytes at the beginning of the file Telegram has. It reaches Size only together with File.
 	Received int64
 	Random   int64            // names the file's parts in Telegram, and is the random id of its post
 	Document UploadedDocument // its ID is 0 until Telegram has joined the parts
@@ -37,6 +37,25 @@ type ResumableUpload struct {
 	// Segment is set if this value describes one segment of a larger upload. Name, Size, Received, Random and
 	// Document are then those of the segment.
 	Segment SegmentPlace
+
+	Metadata    string // the client's own description of the file, which it gets back unchanged
+	SegmentSize int64  // size of each segment but the last; 0 = the file becomes one post
+	// Segments has the state of each post that the file needs. If it is empty, the file needs one post, and
+	// Received, Random and Document are its state.
+	Segments []UploadSegment
+	// Idle is how long ago the upload got its last piece. It is longer than any other pause if the upload has got
+	// none with the present main bot.
+	Idle time.Duration
+}
+
+// UploadSegment is the state of one post of an upload. The catalog stores it as JSON.
+type UploadSegment struct {
+	Random   int64            `json:"random"`            // see ResumableUpload
+	Parts    []byte           `json:"parts,omitempty"`   // a bit for each part that Telegram has, until it has joined them
+	Expired  int              `json:"expired,omitempty"` // how often Telegram has asked for one of these parts again
+	Document UploadedDocument `json:"document,omitzero"` // its ID is 0 until Telegram has joined the parts
+	Message  int32            `json:"message,omitempty"` // id of the post; 0 = no post is known
+	Date     time.Time        `json:"date,omitzero"`     // time of the post
 }
 
 // UploadedDocument is a file that Telegram has joined from its parts, and that the bot can post. The

@@ -72,7 +72,8 @@ func (t *tx) forgetBot(bot int64) error {
 	if _, err := t.exec(`INSERT INTO replaced_bots SELECT CAST($1 AS BIGINT) WHERE EXISTS (SELECT 1 FROM files)`, bot); err != nil {
 		return err
 	}
-	for _, statement := range append(t.db.dialect.removeTimeouts(), `DELETE FROM bot_inbox`, `DELETE FROM bot_summaries`, `DELETE FROM postponed_files`, `DELETE FROM dialogs`, `DELETE FROM bot_state`, readChatsByID, `UPDATE backups SET made_at = NULL`) {
+	for _, statement := range append(t.db.dialect.removeTimeouts(), `DELETE FROM bot_inbox`, `DELETE FROM bot_summaries`, `DELETE FROM postponed_files`, `DELETE FROM dialogs`, `DELETE FROM bot_state`, readChatsByID, `UPDATE backups SET made_at = NULL`,
+		`UPDATE uploads SET active_at = NULL`) {
 		if _, err := t.exec(statement); err != nil {
 			return err
 		}
@@ -107,6 +108,7 @@ func boundTo(ctx context.Context, db interface {
 }) (bot, channel int64, err error) {
 	err = db.QueryRowContext(ctx, `SELECT bot, CASE WHEN EXISTS (SELECT 1 FROM files) OR EXISTS (SELECT 1 FROM channel_deletes)
 			OR EXISTS (SELECT 1 FROM bot_inbox WHERE channel_message_id IS NOT NULL) OR EXISTS (SELECT 1 FROM imported WHERE kind = 'file')
+			OR EXISTS (SELECT 1 FROM newest_upload WHERE message > 0)
 		THEN channel ELSE 0 END FROM bound_to WHERE id = 1`).Scan(&bot, &channel)
 	if errors.Is(err, sql.ErrNoRows) {
 		return 0, 0, nil

@@ -44,10 +44,13 @@ func (d *DB) SweepCodes(ctx context.Context) error {
 			return err
 		}
 		dead := dbTime(t.now.Add(-endedCodeKept))
-		for _, table := range []string{"login_codes", "one_time_keys", "used_words", "dialogs", "links", "uploads"} {
+		for _, table := range []string{"login_codes", "one_time_keys", "used_words", "dialogs", "links"} {
 			if _, err := t.exec(`DELETE FROM `+table+` WHERE expires_at <= $1`, dead); err != nil {
 				return err
 			}
+		}
+		if _, err := dropUploads(t, `expires_at <= $1`, dead); err != nil {
+			return err
 		}
 		if _, err := t.exec(`DELETE FROM postponed_files WHERE ` + isHandled); err != nil {
 			return err

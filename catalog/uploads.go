@@ -5,6 +5,7 @@ import (
 	"database/sql"
 	"errors"
 	"math"
+	"slices"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -13,20 +14,31 @@ import (
 const (
 	// uploadLife is how long an upload is kept after its last piece.
 	uploadLife = 24 * time.Hour
-	// maxUnfinished is how many unfinished uploads a user can have. A further one replaces the oldest.
+	// maxUnfinished is how many unfinished uploads a user can have. A further one replaces the oldest that is
+	// not active.
 	maxUnfinished = 100
+	// uploadActive is how long an upload counts as active after a piece.
+	uploadActive = 10 * time.Minute
 )
 
 const noUpload = "There is no such upload. It may have expired."
 
-// selectUpload selects the uploads of user $1 that have not expired at the time $2.
-const selectUpload = `SELECT id, user_id, (SELECT telegram_id FROM users WHERE users.id = u.user_id), folder_id, file_name, mime_type, file_size, fingerprint, received, random_id, document, file_id, expires_at
-	FROM uploads u WHERE user_id = $1 AND expires_at > $2 `
+var errTooManyUploads = teleplay.Fail(teleplay.ErrUnavailable, "rate_limited", "Too many of your uploads are running. Wait until one has finished, or cancel one.").After(10 * time.Second)
 
-func scanUpload(s scanner) (u teleplay.ResumableUpload, err error) {
-	err = s.Scan(&u.ID, &u.User, &u.Sender, &u.Folder, &u.Name, &u.MIME, &u.Size, &u.Fingerprint, &u.Received, &u.Random,
-		asJSON[teleplay.UploadedDocument]{&u.Document}, (*nullID)(&u.File), (*dbTime)(&u.Expires))
-	return u, err
+// selectUpload selects the uploads of user $1 that have not expired at the time $2.
+const selectUpload = `SELECT id, user_id, (SELECT telegram_id FROM users WHERE users.id = u.user_id), folder_id, file_name, mime_type, file_size, fingerprint, received, random_id, document, file_id, expires_at,
+	metadata, segment_size, segments, active_at FROM uploads u WHERE user_id = $1 AND expires_at > $2 `
+
+// scanUpload returns the function that reads a row of selectUpload at the time now.
+func scanUpload(now time.Time) func(scanner) (teleplay.ResumableUpload, error) {
+	return func(s scanner) (u teleplay.ResumableUpload, err error) {
+		var active time.Time
+		err = s.Scan(&u.ID, &u.User, &u.Sender, &u.Folder, &u.Name, &u.MIME, &u.Size, &u.Fingerprint, &u.Received, &u.Random,
+			asJSON[teleplay.UploadedDocument]{&u.Document}, (*nullID)(&u.File), (*dbTime)(&u.Expires),
+			&u.Metadata, &u.SegmentSize, asJSON[[]teleplay.UploadSegment]{&u.Segments}, (*dbTime)(&active))
+		u.Idle = now.Sub(active)
+		return u, err
+	}
 }
 
 // AddUpload begins an upload into a folder to which the user may add files. If the user has an upload
@@ -38,7 +50,7 @@ func (d *DB) AddUpload(ctx context.Context, wanted teleplay.ResumableUpload) (u 
 		if _, err := t.targetOwner(wanted.User, wanted.Folder); err != nil {
 			return err
 		}
-		u, err = scanUpload(t.row(selectUpload+`AND folder_id = $3 AND file_name = $4 AND file_size = $5 AND fingerprint = $6 AND fingerprint <> ''
+		u, err = scanUpload(t.now)(t.row(selectUpload+`AND folder_id = $3 AND file_name = $4 AND file_size = $5 AND fingerprint = $6 AND fingerprint <> ''
 			AND (file_id IS NULL OR EXISTS (SELECT 1 FROM files f WHERE f.id = u.file_id AND f.deleted_at IS NULL AND coalesce(f.folder_id, 0) = u.folder_id)) LIMIT 1`,
 			wanted.User, dbTime(t.now), wanted.Folder, f.Name, wanted.Size, wanted.Fingerprint))
 		if !errors.Is(err, sql.ErrNoRows) {
@@ -52,13 +64,12 @@ func (d *DB) AddUpload(ctx context.Context, wanted teleplay.ResumableUpload) (u 
 		if err != nil {
 			return err
 		}
-		if _, err := t.exec(`DELETE FROM uploads WHERE id IN (SELECT id FROM uploads WHERE user_id = $1 AND file_id IS NULL ORDER BY expires_at DESC, id`+
-			limit(maxUnfinished-1, maxUnfinished)+`)`, wanted.User); err != nil {
+		if err := makeRoomForUpload(t, wanted.User); err != nil {
 			return err
 		}
-		if _, err := t.exec(`INSERT INTO uploads (id, user_id, folder_id, file_name, mime_type, file_size, fingerprint, received, random_id, document, expires_at)
-			VALUES ($1, $2, $3, $4, $5, $6, $7, 0, $8, '{}', $9)`,
-			id, wanted.User, wanted.Folder, f.Name, f.MIME, wanted.Size, wanted.Fingerprint, int64(random|1), dbTime(t.now.Add(uploadLife))); err != nil {
+		if _, err := t.exec(`INSERT INTO uploads (id, user_id, folder_id, file_name, mime_type, file_size, fingerprint, received, random_id, document, expires_at, metadata, segment_size)
+			VALUES ($1, $2, $3, $4, $5, $6, $7, 0, $8, '{}', $9, $10, $11)`,
+			id, wanted.User, wanted.Folder, f.Name, f.MIME, wanted.Size, wanted.Fingerprint, int64(random|1), dbTime(t.now.Add(uploadLife)), wanted.Metadata, wanted.SegmentSize); err != nil {
 			return err
 		}
 		u, err = t.upload(wanted.User, id)
@@ -67,9 +78,23 @@ func (d *DB) AddUpload(ctx context.Context, wanted teleplay.ResumableUpload) (u 
 	return u, err
 }
 
+// makeRoomForUpload drops the oldest upload that is not active if the user has as many as are allowed.
+func makeRoomForUpload(t *tx, user int32) error {
+	var unfinished int
+	if err := t.row(`SELECT count(*) FROM uploads WHERE user_id = $1 AND file_id IS NULL`, user).Scan(&unfinished); err != nil || unfinished < maxUnfinished {
+		return err
+	}
+	dropped, err := dropUploads(t, `id IN (SELECT id FROM uploads WHERE user_id = $1 AND file_id IS NULL AND (active_at IS NULL OR active_at < $2) ORDER BY expires_at, id LIMIT 1)`,
+		user, dbTime(t.now.Add(-uploadActive)))
+	if err == nil && dropped == 0 {
+		return errTooManyUploads
+	}
+	return err
+}
+
 func (t *tx) upload(user, id int32) (teleplay.ResumableUpload, error) {
-	u, err := scanUpload(t.row(selectUpload+`AND id = $3`, user, dbTime(t.now), id))
-	if err != nil || u.Document.ID == 0 || u.File != 0 {
+	u, err := scanUpload(t.now)(t.row(selectUpload+`AND id = $3`, user, dbTime(t.now), id))
+	if err != nil || u.File != 0 || u.Document.ID == 0 && !slices.ContainsFunc(u.Segments, waitsForPost) {
 		return u, mapNoRows(err, noUpload)
 	}
 	owner, folder, err := t.uploadTarget(u)
@@ -108,40 +133,56 @@ func (d *DB) Upload(ctx context.Context, user, id int32) (u teleplay.ResumableUp
 // UnfinishedUploads returns the uploads that the user can continue, the most recent one first.
 func (d *DB) UnfinishedUploads(ctx context.Context, user int32) (uploads []teleplay.ResumableUpload, err error) {
 	err = d.read(ctx, "list uploads", func(t *tx) error {
-		uploads, err = list(t, scanUpload, selectUpload+`AND file_id IS NULL ORDER BY expires_at DESC, id`, user, dbTime(t.now))
+		uploads, err = list(t, scanUpload(t.now), selectUpload+`AND file_id IS NULL ORDER BY expires_at DESC, id`, user, dbTime(t.now))
 		return err
 	})
 	return uploads, err
 }
 
-// SaveUpload stores Received, Random and Document of an unfinished upload, and extends its life.
+// SaveUpload stores Received, Random, Document and Segments of an unfinished upload, and extends its life. If the
+// upload was dropped meanwhile, the posts in Segments are deleted, and the error is ErrNotFound.
 func (d *DB) SaveUpload(ctx context.Context, u teleplay.ResumableUpload) (saved teleplay.ResumableUpload, err error) {
-	err = d.write(ctx, "store the state of an upload", func(t *tx) error {
-		if _, err := t.exec(`UPDATE uploads SET received = $3, document = $4, expires_at = $5, random_id = $6 WHERE user_id = $1 AND id = $2 AND file_id IS NULL`,
-			u.User, u.ID, u.Received, asJSON[teleplay.UploadedDocument]{&u.Document}, dbTime(t.now.Add(uploadLife)), u.Random); err != nil {
+	dropped := false
+	err = d.write(ctx, "store the state of an upload", func(t *tx) (err error) {
+		if dropped, err = noteUploadPosts(t, u); err != nil || dropped {
+			return err
+		}
+		if _, err := t.exec(`UPDATE uploads SET received = $3, document = $4, expires_at = $5, random_id = $6, segments = $7, active_at = $8 WHERE user_id = $1 AND id = $2 AND file_id IS NULL`,
+			u.User, u.ID, u.Received, asJSON[teleplay.UploadedDocument]{&u.Document}, dbTime(t.now.Add(uploadLife)), u.Random,
+			asJSON[[]teleplay.UploadSegment]{&u.Segments}, dbTime(t.now)); err != nil {
 			return err
 		}
 		saved, err = t.upload(u.User, u.ID)
 		return err
 	})
+	if err == nil && dropped {
+		err = mapNoRows(sql.ErrNoRows, noUpload)
+	}
 	return saved, err
 }
 
-// DropUpload forgets an upload. The file of a finished upload stays in the library.
+// DropUpload forgets an upload, and has the posts of its segments deleted. The file of a finished upload stays in the library.
 func (d *DB) DropUpload(ctx context.Context, user, id int32) error {
 	return d.write(ctx, "delete upload", func(t *tx) error {
 		if _, err := t.upload(user, id); err != nil {
 			return err
 		}
-		_, err := t.exec(`DELETE FROM uploads WHERE id = $1`, id)
+		_, err := dropUploads(t, `id = $1`, id)
 		return err
 	})
 }
 
 // FinishUpload adds the file of an upload that is in the storage channel now. It goes where uploadTarget
-// says. The file is also added if the upload was dropped meanwhile, because its post exists.
+// says. If the upload was dropped meanwhile, the posts in u.Segments are deleted, and the error is ErrNotFound;
+// without Segments the file is still added, because its post exists.
 func (d *DB) FinishUpload(ctx context.Context, u teleplay.ResumableUpload, posted teleplay.Upload) (f teleplay.File, err error) {
-	err = d.write(ctx, "finish upload", func(t *tx) error {
+	dropped := false
+	err = d.write(ctx, "finish upload", func(t *tx) (err error) {
+		if len(u.Segments) > 0 {
+			if dropped, err = noteUploadPosts(t, u); err != nil || dropped {
+				return err
+			}
+		}
 		f = sanitize(posted.File)
 		f.Created, f.Updated = t.now, t.now
 		if f.User, f.Folder, err = t.uploadTarget(u); err != nil {
@@ -159,10 +200,13 @@ func (d *DB) FinishUpload(ctx context.Context, u teleplay.ResumableUpload, poste
 		} else if !added {
 			return teleplay.Fail(teleplay.ErrConflict, "already_stored", "This file is already in the library.")
 		}
-		if _, err := t.exec(`UPDATE uploads SET received = file_size, file_id = $2 WHERE id = $1`, u.ID, f.ID); err != nil {
+		if _, err := t.exec(`UPDATE uploads SET received = file_size, segments = NULL, file_id = $2 WHERE id = $1`, u.ID, f.ID); err != nil {
 			return err
 		}
 		return t.announce(f.User, "file", "added", f.ID)
 	})
+	if err == nil && dropped {
+		err = mapNoRows(sql.ErrNoRows, noUpload)
+	}
 	return f, err
 }

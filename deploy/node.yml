@@ -40,6 +40,7 @@ services:
       ADMIN_USERS:
       TRASH_DAYS:
       LINK_DAYS:
+      UPLOAD_SEGMENT_SIZE:
       SERVER_HOST:
       PORT:
       PRIVATE_BIND:

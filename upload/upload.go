@@ -1,21 +1,18 @@
 // Package upload passes files that clients send to the node on to the storage channel, and adds them to
 // the library.
 //
-// The node stores no bytes of an upload, and all its state is in the catalog. So an upload continues after
-// a restart, and with another leader. The last piece takes three steps: Telegram joins the parts
-// into a document, the bot posts the document, and the catalog adds the file. Joining uses up the parts, so
-// the file must be sent again after a crash in that step. The other two can be repeated.
+// It takes the pieces of a file one after the other. The program itself uses internal/receiver, which does the work.
 package upload
 
 import (
+	"bytes"
 	"context"
-	"errors"
 	"fmt"
 	"sync"
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/ingest"
+	"github.com/teleplay/teleplay/internal/receiver"
 )
 
 // Channel is the storage channel; telegram.MainBot implements it.
@@ -41,91 +38,43 @@ type Receiver struct {
 	Catalog Catalog
 	Added   func(teleplay.File) // called for each new file
 
-	writing sync.Map // set of the ids of the uploads for which Write is running
+	once     sync.Once
+	receiver *receiver.Receiver
+	writing  sync.Map // set of the ids of the uploads for which Write is running
 }
 
-// finishTimeout limits the last steps of an upload, which go on when their request has ended.
-const finishTimeout = time.Minute
-
 var (
-	errBusy        = teleplay.Fail(teleplay.ErrUnavailable, "rate_limited", "An earlier piece of this upload is still on its way to Telegram. Try again.").After(time.Second)
-	errWrongOffset = teleplay.Fail(teleplay.ErrConflict, "wrong_offset", "The upload is at another offset. Ask for its offset, and continue there.")
-	errTooLong     = teleplay.Fail(teleplay.ErrInvalid, "", "This piece ends after the end of the file.")
-	errTooShort    = teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf("Each piece but the last must have at least %d bytes.", teleplay.UploadPartSize))
+	errBusy     = teleplay.Fail(teleplay.ErrUnavailable, "rate_limited", "An earlier piece of this upload is still on its way to Telegram. Try again.").After(time.Second)
+	errTooShort = teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf("Each piece but the last must have at least %d bytes.", teleplay.UploadPartSize))
 )
 
 // Write takes the bytes of an upload that begin at offset, and returns the new state of the upload. It
 // takes only whole parts, except at the end of the file; Received tells where the client must continue.
 func (r *Receiver) Write(ctx context.Context, user, id int32, offset int64, data []byte) (teleplay.ResumableUpload, error) {
+	r.once.Do(func() {
+		r.receiver = receiver.New(receiver.Options{Channel: r.Channel, Catalog: r.Catalog, Added: r.Added, InOrder: true})
+	})
 	if _, busy := r.writing.LoadOrStore([2]int32{user, id}, nil); busy {
 		return teleplay.ResumableUpload{}, errBusy
 	}
 	defer r.writing.Delete([2]int32{user, id})
 	u, err := r.Catalog.Upload(ctx, user, id)
-	end := offset + int64(len(data))
-	switch {
-	case err != nil:
+	if err != nil {
 		return u, err
-	case offset != u.Received:
-		return u, errWrongOffset
+	}
+	status := r.receiver.Status(u)
+	switch end := offset + int64(len(data)); {
+	case offset != status.Received && (len(status.Missing) > 0 || end != u.Size || u.File != 0):
+		return u, receiver.ErrWrongOffset
 	case len(data) == 0:
-		return u, nil
-	case end > u.Size:
-		return u, errTooLong
-	case end == u.Size:
-		return r.finish(ctx, u, data)
-	case len(data) < teleplay.UploadPartSize:
+		return status.ResumableUpload, nil
+	case end == u.Size: // after a failed post, the client repeats its last piece
+		offset, data = status.Offset, data[max(0, len(data)-int(end-status.Offset)):]
+	case end < u.Size && len(data) < teleplay.UploadPartSize:
 		return u, errTooShort
+	case end < u.Size:
+		data = data[:len(data)-len(data)%teleplay.UploadPartSize]
 	}
-	data = data[:len(data)-len(data)%teleplay.UploadPartSize]
-	if err := r.Channel.SaveParts(ctx, u, data); err != nil {
-		return u, err
-	}
-	u.Received += int64(len(data))
-	return r.Catalog.SaveUpload(ctx, u)
-}
-
-// finish takes the last bytes of an upload. If Telegram has lost earlier ones, the upload begins again.
-func (r *Receiver) finish(ctx context.Context, u teleplay.ResumableUpload, data []byte) (teleplay.ResumableUpload, error) {
-	if u.Document.ID == 0 {
-		if err := r.Channel.SaveParts(ctx, u, data); err != nil {
-			return u, err
-		}
-	}
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), finishTimeout)
-	defer cancel()
-	stored, err := r.post(ctx, &u)
-	if errors.Is(err, teleplay.ErrPartsLost) {
-		u.Received, u.Document = 0, teleplay.UploadedDocument{}
-		u.Random += 2 // Telegram accepts a random id only once; it stays odd, and so never becomes 0
-		if _, err := r.Catalog.SaveUpload(ctx, u); err != nil {
-			return u, err
-		}
-	}
-	if err != nil {
-		return u, err
-	}
-	posted := ingest.NamedUpload(u.Name, &teleplay.Media{
-		Kind: teleplay.MediaDocument, FileName: u.Name, MIME: u.MIME, Size: u.Size, Document: u.Document.ID, DC: u.Document.DC, Thumb: u.Document.Thumb,
-	}, stored)
-	f, err := r.Catalog.FinishUpload(ctx, u, posted)
-	if err != nil {
-		return u, err
-	}
-	r.Added(f)
-	u.Received, u.File = u.Size, f.ID
-	return u, nil
-}
-
-// post joins the parts unless an earlier call has done so, and posts the file.
-func (r *Receiver) post(ctx context.Context, u *teleplay.ResumableUpload) (none teleplay.Stored, err error) {
-	if u.Document.ID == 0 {
-		if u.Document, err = r.Channel.JoinParts(ctx, *u); err != nil {
-			return none, err
-		}
-		if *u, err = r.Catalog.SaveUpload(ctx, *u); err != nil {
-			return none, err
-		}
-	}
-	return r.Channel.PostDocument(ctx, *u)
+	status, err = r.receiver.Append(ctx, user, id, receiver.Piece{Offset: offset, Length: int64(len(data)), Body: bytes.NewReader(data)})
+	return status.ResumableUpload, err
 }

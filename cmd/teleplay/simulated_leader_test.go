@@ -17,6 +17,7 @@ import (
 	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/receiver"
 	"github.com/teleplay/teleplay/internal/server"
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/node"
@@ -197,7 +198,7 @@ func (l *simulatedLeader) upload(person int, folder int32, name string, size int
 	user := l.user(person)
 	u, err := l.DB.AddUpload(l.t.Context(), teleplay.ResumableUpload{User: user, Folder: folder, Name: name, Size: size})
 	if err == nil {
-		_, err = l.Uploads.Write(l.t.Context(), user, u.ID, 0, contentOfSize(size))
+		_, err = l.Uploads.Append(l.t.Context(), user, u.ID, receiver.Piece{Length: size, Body: bytes.NewReader(contentOfSize(size))})
 	}
 	return err
 }

@@ -16,6 +16,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
 )
 
@@ -196,6 +197,17 @@ func (v *byteSize) UnmarshalText(b []byte) error {
 		return err
 	}
 	return accept(v, byteSize(n), n >= 64<<20, "is below 64MiB: such a memory cache is too small for one viewer")
+}
+
+// segmentSize is the size of the segments of uploads.
+type segmentSize int64
+
+func (v *segmentSize) UnmarshalText(b []byte) error {
+	n, err := parseSize(string(b))
+	if err != nil {
+		return err
+	}
+	return accept(v, segmentSize(n), n > 0 && n%teleplay.UploadPartSize == 0 && n <= teleplay.SegmentSize, "must be a multiple of 512KiB, and at most 512MiB")
 }
 
 // diskSize is the setting for the size of the disk cache. The zero value means that the setting is

@@ -61,17 +61,6 @@ func (e *Editor) SaveProgress(ctx context.Context, file int32, u teleplay.Progre
 	return e.catalog.SaveProgress(ctx, e.user, file, u)
 }
 
-// AddUpload begins an upload, or returns the one that exists for this file.
-func (e *Editor) AddUpload(ctx context.Context, u teleplay.ResumableUpload) (teleplay.ResumableUpload, error) {
-	u.User = e.user
-	return e.catalog.AddUpload(ctx, u)
-}
-
-// WriteUpload takes the next piece of an upload.
-func (e *Editor) WriteUpload(ctx context.Context, id int32, offset int64, data []byte) (teleplay.ResumableUpload, error) {
-	return e.library.o.WriteUpload(ctx, e.user, id, offset, data)
-}
-
 // The following methods are those of Catalog, for this viewer.
 
 func (e *Editor) MoveFiles(ctx context.Context, ids []int32, folder int32, subtitles bool) (teleplay.BatchResult, error) {
@@ -128,10 +117,6 @@ func (e *Editor) Restore(ctx context.Context, files, folders []int32) (gotFiles,
 
 func (e *Editor) EmptyTrash(ctx context.Context) error {
 	return e.catalog.EmptyTrash(ctx, e.user)
-}
-
-func (e *Editor) DropUpload(ctx context.Context, id int32) error {
-	return e.catalog.DropUpload(ctx, e.user, id)
 }
 
 func (e *Editor) Once(ctx context.Context, key string, request []byte, f func(context.Context) ([]byte, error)) (response []byte, err error) {

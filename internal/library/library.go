@@ -27,6 +27,7 @@ type Options struct {
 	Prepare          func(f teleplay.File, at int64)
 	PrepareNext      func(messages []int32)
 	AddImportDetails func(ctx context.Context, f teleplay.File) teleplay.File
+	Receiver         Receiver
 	WriteUpload      func(ctx context.Context, user, id int32, offset int64, data []byte) (teleplay.ResumableUpload, error)
 	StoredContents   func(ctx context.Context, user, file int32) (c media.Contents, found bool, err error)
 	CheckUploads     func(ctx context.Context, user, folder int32, files []sources.File) ([]sources.Result, error)
@@ -43,6 +44,9 @@ func New(o Options) *Library {
 	}
 	if o.PrepareNext == nil {
 		o.PrepareNext = func([]int32) {}
+	}
+	if o.Receiver == nil {
+		o.Receiver = sequentialReceiver{o.Catalog, o.WriteUpload}
 	}
 	return &Library{o}
 }

@@ -154,14 +154,6 @@ func (v *View) Trash(ctx context.Context, page, perPage int) (items []teleplay.T
 	return v.catalog.Trash(ctx, v.user, page, perPage)
 }
 
-func (v *View) Upload(ctx context.Context, id int32) (teleplay.ResumableUpload, error) {
-	return v.catalog.Upload(ctx, v.user, id)
-}
-
-func (v *View) UnfinishedUploads(ctx context.Context) ([]teleplay.ResumableUpload, error) {
-	return v.catalog.UnfinishedUploads(ctx, v.user)
-}
-
 func (v *View) Events(ctx context.Context, after int64, limit int) (list []teleplay.Event, complete bool, err error) {
 	return v.catalog.Events(ctx, v.user, after, limit)
 }

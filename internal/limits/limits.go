@@ -35,7 +35,7 @@ type Options struct {
 
 	Streams      int // maximum number of open streams of files for one user on each node; default 32
 	EventStreams int // maximum number of open event streams for one user; default 8
-	Uploads      int // maximum number of requests at the same time that begin or continue uploads of one user; default 3
+	Uploads      int // maximum number of requests at the same time that begin or continue uploads of one user; default 16
 }
 
 // MaxKeys is how many addresses, users or login sessions one rate limit remembers, so that
@@ -92,7 +92,7 @@ func New(l Options, now func() time.Time) *Set {
 
 		Streams:      &streamSlots{off: l.Off, max: or(l.Streams, 32), open: map[int32]int{}},
 		EventStreams: &streamSlots{off: l.Off, max: or(l.EventStreams, 8), open: map[int32]int{}},
-		Uploads:      &streamSlots{off: l.Off, max: or(l.Uploads, 3), open: map[int32]int{}},
+		Uploads:      &streamSlots{off: l.Off, max: or(l.Uploads, 16), open: map[int32]int{}},
 
 		CodeTurn: make(Slots, 1),
 		Hashes:   make(Slots, maxHashes),

@@ -11,10 +11,10 @@ import (
 	"github.com/teleplay/teleplay/bot"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/receiver"
 	"github.com/teleplay/teleplay/internal/sleep"
 	api "github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/telegram"
-	"github.com/teleplay/teleplay/upload"
 )
 
 // NewScheduler returns the scheduler for the backups of a library.
@@ -120,7 +120,7 @@ func (s soleStorage) Delete(ctx context.Context, messages []int32) ([]int32, err
 
 // soleUploads is the storage channel as uploads use it. Like soleStorage, it posts no files on the later of two leaders.
 type soleUploads struct {
-	upload.Channel
+	receiver.Channel
 	backups *backup.Scheduler
 }
 

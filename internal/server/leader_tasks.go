@@ -17,11 +17,11 @@ import (
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/ingest"
 	"github.com/teleplay/teleplay/internal/postcheck"
+	"github.com/teleplay/teleplay/internal/receiver"
 	"github.com/teleplay/teleplay/node"
 	api "github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/tags"
 	"github.com/teleplay/teleplay/telegram"
-	"github.com/teleplay/teleplay/upload"
 )
 
 // LeaderTasks has the parts of a node that run only while the node leads: the catalog, the main bot's
@@ -32,7 +32,7 @@ type LeaderTasks struct {
 	bot         *telegram.MainBot
 	chatBot     *bot.Bot
 	Backups     *backup.Scheduler
-	Uploads     *upload.Receiver
+	Uploads     *receiver.Receiver
 	ingest      func(context.Context)
 	posts       *postcheck.Checker
 	database    string // name of the database that people see in the status; it contains no password
@@ -89,14 +89,18 @@ func OpenLeader(ctx context.Context, s *config.Settings, self string, knownEpoch
 			ingest.Thumbnails{Download: pool.Thumb, ReadFile: fileReader(engine), Store: l.DB.SetThumb}.Job(),
 			ingest.Tags{Skim: engine.Skim, Read: tags.Read, Store: l.DB.SetTags}.Job())
 	}
-	l.Uploads = &upload.Receiver{Channel: soleUploads{l.bot, l.Backups}, Catalog: l.DB, Added: func(f teleplay.File) {
-		log.Info("file added to the library", "user", f.User, "file", f.ID)
-		engine.Prepare(f, 0)
-	}}
+	l.Uploads = receiver.New(receiver.Options{
+		Channel: soleUploads{l.bot, l.Backups}, Catalog: l.DB, SegmentSize: int64(s.SegmentSize), Log: log,
+		PostInterval: l.bot.Uploads().PostInterval, Abandoned: l.DB.AbandonedDocuments(), FindPost: l.bot.Uploads().FindPost,
+		Added: func(f teleplay.File) {
+			log.Info("file added to the library", "user", f.User, "file", f.ID)
+			engine.Prepare(f, 0)
+		},
+	})
 	resign, err := apiServer.Lead(ctx, api.Leader{
 		CheckUploads: l.DB.Sources().Check,
 		Library:      l.DB, TrashLife: time.Duration(s.TrashDays), Prepare: filePreparer(l.DB, engine), PrepareNext: pool.PrefetchReferences, StoredContents: contents.Stored, AddImportDetails: detailsLoader(l.DB, pool, log), Bot: l.bot.LastAccount,
-		Backup: l.backupStatus, BackUpNow: l.Backups.CopyNow, RecoveryKeys: keyChanger{s, l.Backups}, WriteUpload: l.Uploads.Write,
+		Backup: l.backupStatus, BackUpNow: l.Backups.CopyNow, RecoveryKeys: keyChanger{s, l.Backups}, Receiver: l.Uploads,
 		Checks: map[string]func(context.Context) error{
 			"catalog": func(ctx context.Context) error { _, _, err := l.DB.Mark(ctx); return err },
 			"bot": func(context.Context) error {
@@ -151,6 +155,7 @@ func (l *LeaderTasks) Run(ctx context.Context) error {
 	g.Go(func() error { return withName("bot", l.chatBot.Run(ctx)) })
 	g.Go(func() error { return withName("backups", l.Backups.Run(ctx)) })
 	g.Go(func() error { l.ingest(ctx); return nil })
+	g.Go(func() error { l.Uploads.Run(ctx); return nil })
 	g.Go(func() error { l.posts.Run(ctx); return nil })
 	return g.Wait()
 }

@@ -44,6 +44,7 @@ type API struct {
 	*origins
 	*lifetime
 	disconnects *disconnects
+	heldPieces  limits.Slots // see holdPiece
 	streams     *streamRoutes
 	node        nodeRoutes
 	csp         string

@@ -139,13 +139,16 @@ func (a *API) writeUnreadableRequest(rc *fasthttp.RequestCtx, err error) {
 	var slow interface{ Timeout() bool }
 	switch {
 	case errors.Is(err, fasthttp.ErrBodyTooLarge):
-		err = teleplay.Fail(teleplay.ErrInvalid, "too_large", "The request body is larger than 1 MiB.")
+		err = errBodyTooLarge
+		if c := deadlineConnOf(q); c != nil {
+			c.lingers.Store(true)
+		}
 	case errors.As(err, &small):
 		err = teleplay.Fail(teleplay.ErrInvalid, "header_too_large", "The request headers are larger than 16 KiB.")
 	case errors.As(err, &slow) && slow.Timeout():
-		err = teleplay.Fail(teleplay.ErrInvalid, "timeout", "The request took too long to arrive.")
+		err = errSlowRequest
 	default:
-		err = teleplay.Fail(teleplay.ErrInvalid, "bad_request", "This is not a valid HTTP request.")
+		err = errBadRequest
 	}
 	a.writeError(q, err)
 }

@@ -108,6 +108,11 @@ func (q *request) hasLogin() bool {
 // forwardToLeader sends a request to the leader, and waits for a leader if the request may wait. It
 // returns errThisNodeLeads if this node has become the leader.
 func (a *API) forwardToLeader(ctx context.Context, q *request) error {
+	release, err := holdPiece(q, a.heldPieces)
+	defer release()
+	if err != nil {
+		return err
+	}
 	rule, writes := q.route.auth, q.route.effect == Writes
 	scheme := "http"
 	if q.https {

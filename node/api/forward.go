@@ -23,6 +23,9 @@ const (
 	// leaderCheckInterval, this is less than a second. So if the leader is frozen, a request that
 	// changes something fails within a second.
 	pulseTimeout = 400 * time.Millisecond
+	// uploadPulses is how many pings in a row must fail until the piece of an upload is given up. The piece
+	// itself can fill the line to the leader, and can take hours.
+	uploadPulses = 10
 )
 
 const (
@@ -48,7 +51,11 @@ type forwardedBody struct {
 func (a *API) forward(ctx context.Context, node, client string, q *request) error {
 	requestCtx, cancel := context.WithCancel(a.whileRunning)
 	stop := context.AfterFunc(ctx, cancel)
-	stopWatching := a.watchLeader(node, q.Conn(), cancel)
+	pulses := 1
+	if q.route.streamsBody {
+		pulses = uploadPulses
+	}
+	stopWatching := a.watchLeader(node, q.Conn(), pulses, cancel)
 	response := new(fasthttp.Response)
 	err := a.o.Peers.Forward(requestCtx, node, client, &q.Request, response)
 	stop()
@@ -94,18 +101,18 @@ var errLeaderChanged = teleplay.Fail(teleplay.ErrUnavailable, "no_leader", "Anot
 var errLeaderSilent = teleplay.Fail(teleplay.ErrUnavailable, "no_leader", "The node with the library does not respond. Check whether your last change was saved.").After(2 * time.Second)
 
 // watchLeader calls cancel if the client of a forwarded request disconnects, if another node
-// becomes the leader, or if the leader no longer answers pings. These checks are needed because a
+// becomes the leader, or if the leader misses so many pulses in a row. These checks are needed because a
 // frozen or unreachable leader does not close its connections. If a client disconnects while it
 // waits for a login, the request to the leader must end: otherwise the leader would use up the
 // login code for a login that no client receives. stopWatching returns why cancel was called, or
 // nil if it was not called.
-func (a *API) watchLeader(node string, client net.Conn, cancel func()) (stopWatching func() error) {
+func (a *API) watchLeader(node string, client net.Conn, pulses int, cancel func()) (stopWatching func() error) {
 	waiting, stopWaiting := context.WithCancel(a.whileRunning)
 	reason := make(chan error, 1)
 	go func() {
 		tick := time.NewTicker(leaderCheckInterval)
 		defer tick.Stop()
-		for {
+		for missed := 0; ; {
 			var err error
 			select {
 			case <-tick.C:
@@ -113,9 +120,12 @@ func (a *API) watchLeader(node string, client net.Conn, cancel func()) (stopWatc
 					err = errLeaderChanged
 				} else if hasDisconnected(client) {
 					err = errClientGone
-				} else if a.isSilent(waiting, node) {
+				} else if !a.isSilent(waiting, node) {
+					missed = 0
+				} else if missed++; missed == pulses {
 					err = errLeaderSilent
-				} else {
+				}
+				if err == nil {
 					continue
 				}
 				cancel()

@@ -120,6 +120,8 @@ func (srv *testServer) idSlots(user teleplay.User, method, path string, op *open
 			path = strings.ReplaceAll(path, "{album}", srv.newAlbum(user))
 		case p.Value.In == "header" && p.Value.Required:
 			header.Set(p.Value.Name, fmt.Sprint(p.Value.Example))
+		case p.Value.Name == "offset" && p.Value.In == "path":
+			path = strings.ReplaceAll(path, "{offset}", "0")
 		case p.Value.In == "path":
 			path = strings.ReplaceAll(path, "{"+p.Value.Name+"}", "film.mp4")
 		case p.Value.Required:
@@ -144,7 +146,7 @@ func (srv *testServer) idSlots(user teleplay.User, method, path string, op *open
 		for _, at := range all {
 			for _, flag := range flags {
 				p := srv.fillSlots(user, at, all, path, append(slices.Clone(query), flag), body)
-				if p.method, p.header = method, header; header.Get("Upload-Offset") != "" {
+				if p.method, p.header = method, header; header.Get("Upload-Offset") != "" || strings.Contains(path, "/pieces/") {
 					p.body = "four"
 					header.Set("Content-Type", pieceType)
 				}

@@ -38,7 +38,10 @@ type Leader struct {
 	BackUpNow func()
 	// RecoveryKeys changes the recovery key. nil = it cannot be changed.
 	RecoveryKeys RecoveryKeys
-	// WriteUpload takes the next piece of an upload, see upload.Receiver. It is required for uploads.
+	// Receiver takes the bytes of uploads. If it is nil, WriteUpload is required for uploads.
+	Receiver library.Receiver
+	// WriteUpload takes the next piece of an upload, see upload.Receiver. With it, each file is one post, and its
+	// pieces must come one after the other, with at most 1 MiB each.
 	WriteUpload func(ctx context.Context, user, id int32, offset int64, data []byte) (teleplay.ResumableUpload, error)
 	// StoredContents returns the tracks and chapters of a film that a user sees. If it finds none, or is nil,
 	// the API reads them from the film.
@@ -71,7 +74,7 @@ func (a *API) Lead(ctx context.Context, l Leader) (end func(), err error) {
 	}
 	lib := library.New(library.Options{
 		Catalog: l.Library, Access: a.access, Streams: a.streams.streams, LinkLife: a.o.LinkLife, Now: a.o.Now, CheckUploads: l.CheckUploads,
-		Prepare: l.Prepare, PrepareNext: l.PrepareNext, AddImportDetails: l.AddImportDetails, WriteUpload: l.WriteUpload, StoredContents: l.StoredContents,
+		Prepare: l.Prepare, PrepareNext: l.PrepareNext, AddImportDetails: l.AddImportDetails, Receiver: l.Receiver, WriteUpload: l.WriteUpload, StoredContents: l.StoredContents,
 	})
 	l.Library = nil
 	life, cancel := context.WithCancel(a.whileRunning)

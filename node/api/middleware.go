@@ -14,7 +14,8 @@ import (
 
 // handlerTimeout is how long the handler of a request may take until the response begins. After
 // this time, the context of the handler ends, so that no request hangs forever. The longest normal
-// wait is 25 s: the server holds a request that asks whether a login code is confirmed.
+// wait is 25 s: the server holds a request that asks whether a login code is confirmed. A request
+// with a streamed body has no such limit, because each of its steps has one.
 const handlerTimeout = 40 * time.Second
 
 // handleRequest returns the fasthttp handler for a route. It does what all routes have in common,
@@ -28,14 +29,24 @@ func (a *API) handleRequest(r *route) fasthttp.RequestHandler {
 		if c := deadlineConnOf(q); c != nil {
 			c.stallTimeout.Store(int64(responseStall))
 		}
+		err := openBody(q)
+		defer closeBody(q)
 		if a.handleCORS(q) {
+			return
+		}
+		if err != nil {
+			a.writeError(q, err)
 			return
 		}
 		// The context does not end when the client disconnects, because a change must still be
 		// saved.
-		ctx, cancel := context.WithTimeout(a.whileRunning, handlerTimeout)
-		defer cancel()
-		err := a.recoverPanic(ctx, q)
+		ctx := a.whileRunning
+		if !r.streamsBody {
+			var cancel context.CancelFunc
+			ctx, cancel = context.WithTimeout(ctx, handlerTimeout)
+			defer cancel()
+		}
+		err = a.recoverPanic(ctx, q)
 		_, forwarded := q.forwardedClient()
 		switch {
 		case err != nil && forwarded && a.notLeading(q, err):

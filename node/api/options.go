@@ -120,6 +120,7 @@ func New(o Options) *API {
 	a.streams = &streamRoutes{a.lifetime, library.NewStreams(open, a.access, a.limits), &a.access.Grants, a.disconnects, o.Channel, pauseAfter}
 	a.node = nodeRoutes{a.lifetime, a.origins, map[string]func(context.Context) error{"sessions": a.access.CheckLoaded, "leader": a.checkLeader}, o.Status, o.Drain, o.Now, o.Log}
 	maps.Copy(a.node.checks, o.Checks)
+	a.heldPieces = make(limits.Slots, maxHeldPieces)
 	a.responses.counts = map[ResponseKind]int64{}
 	a.handle = a.handler()
 	return a

@@ -26,6 +26,9 @@ type pausableWriter struct {
 // client is paused. pausableWriter cannot be used then, because an interrupted TLS write cannot be
 // continued.
 func newStreamWriter(c net.Conn, pause time.Duration) io.Writer {
+	if r, ok := c.(*requestConn); ok {
+		c = r.Conn
+	}
 	if plain, ok := c.(*deadlineConn); ok {
 		return pausableWriter{plain, pause}
 	}

@@ -14,8 +14,8 @@ import (
 )
 
 const (
-	// maxRequestBody is the maximum size of a request body, in bytes. A larger request gets status
-	// 413.
+	// maxRequestBody is the maximum size of a request body, in bytes, except for the pieces of uploads.
+	// A larger request gets status 413.
 	maxRequestBody = 1 << 20
 	// maxHeader is the maximum size of the request headers, in bytes. A larger request gets status
 	// 431. This leaves room for a Range header of 8 KB.
@@ -30,6 +30,7 @@ type request struct {
 	address string // IPv4 address of the client, or the /64 network of its IPv6 address
 	https   bool   // true = the client sent the request by HTTPS, to this node or to a proxy
 	route   *route
+	body    requestBody
 	leader  *leaderState  // nil = this node does not lead, or the request does not need the library
 	invalid error         // the first invalid parameter that a handler has read; see parameters.go
 	viewer  access.Viewer // who sent the request; the zero value until the login is checked

@@ -37,6 +37,13 @@ type route struct {
 	handle       handler
 	fileID       func(*request) (int32, error) // returns the file that a ticket must be for; nil = the route takes no tickets
 	rewriteError func(*request, error)         // replaces the JSON of an error response; nil = it stays
+	streamsBody  bool                          // true = the body may have any length, and the handler reads it as it arrives
+}
+
+// withStreamedBody returns the route with bodies of any length.
+func (r route) withStreamedBody() route {
+	r.streamsBody = true
+	return r
 }
 
 // takesTickets returns the route with tickets for the file whose ID is in the path.
@@ -76,8 +83,8 @@ func (a *API) routes() []route {
 		tracks     = trackRoutes{a.streams.streams, &subtitleBodies{}}
 		thumbnails = thumbnailRoutes{json, make(limits.Slots, 1)}
 		events     = eventRoutes{json, a.lifetime, a.disconnects, a.limits}
+		uploads    = uploadRoutes{a.access, o.Now}
 		progress   progressRoutes
-		uploads    uploadRoutes
 		trash      trashRoutes
 		backups    backupRoutes
 	)
@@ -135,12 +142,15 @@ func (a *API) routes() []route {
 		r("GET", p("/api/albums"), authUser, access.Watch, Reads, browse.listAlbums),
 		r("GET", p("/api/albums/{album}"), authUser, access.Watch, Reads, browse.getAlbum),
 
-		r("OPTIONS", p("/api/uploads"), authUnlimited, access.NoLogin, Reads, describeUploads),
+		r("OPTIONS", p("/api/uploads"), authUnlimited, access.NoLogin, Reads, a.describeUploads),
 		r("POST", p("/api/uploads/check"), authUser, access.Upload, Writes, uploads.checkUploads),
 		r("GET", p("/api/uploads"), authUser, access.Upload, Reads, uploads.listUploads),
 		r("POST", p("/api/uploads"), authUpload, access.Upload, Writes, tus(uploads.addUpload)),
 		r("HEAD", p("/api/uploads/{id}"), authUser, access.Upload, Reads, tus(withID(uploads.getUpload))),
-		r("PATCH", p("/api/uploads/{id}"), authUpload, access.Upload, Writes, tus(withID(uploads.writeUpload))),
+		r("GET", p("/api/uploads/{id}"), authUser, access.Upload, Reads, tus(withID(uploads.getUpload))),
+		r("PATCH", p("/api/uploads/{id}"), authUpload, access.Upload, Writes, tus(withID(uploads.writeUpload))).withStreamedBody(),
+		r("PUT", p("/api/uploads/{id}/pieces/{offset}"), authUpload, access.Upload, Writes, withID(uploads.putPiece)).withStreamedBody(),
+		r("POST", p("/api/uploads/{id}/finish"), authUpload, access.Upload, Writes, withID(uploads.finishUpload)),
 		r("DELETE", p("/api/uploads/{id}"), authUser, access.Upload, Writes, tus(withID(uploads.deleteUpload))),
 
 		r("GET", p("/api/tv/browse"), authUser, access.Watch, Reads, browse.homeScreen),
@@ -228,7 +238,7 @@ func (a *API) handler() fasthttp.RequestHandler {
 		q.SetStatusCode(204)
 		return nil
 	})
-	return r.Handler
+	return overrideMethod(r.Handler)
 }
 
 // notAllowed responds if the path of a request does not support the request's method. The router

@@ -109,6 +109,8 @@ func (srv *testServer) newHints(path string) schemaHints {
 			_, link := srv.addLink(srv.login(srv.ada).AccessToken, map[string]any{field: known[field[:len(field)-3]][0]})
 			known["token"] = append(known["token"], link[strings.LastIndex(link, "/")+1:])
 		}
+	case strings.Contains(path, "{offset}"):
+		known["offset"] = []any{0}
 	case strings.Contains(path, "{album}"):
 		known["album"] = []any{srv.newAlbum(srv.ada)}
 	case strings.Contains(path, "{key}"):
@@ -162,6 +164,9 @@ func (h schemaHints) addTo(doc map[string]any, name string, v any) any {
 		}
 		if name == "Idempotency-Key" && v["type"] != nil {
 			out["maxLength"] = 0 // generated requests may have only an empty Idempotency-Key, because the server refuses a key that another request has used; see TestRepeatedWritesHappenOnce
+		}
+		if v["format"] == "binary" && strings.Contains(h.path, "{offset}") {
+			out["minLength"], out["maxLength"] = 4, 4 // the size of the uploads from newObject
 		}
 		known := h.known[name]
 		if v["format"] == "int32" {

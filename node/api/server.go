@@ -33,11 +33,12 @@ func (a *API) Run(ctx context.Context, ln net.Listener) error {
 	if a.o.TLS != nil { // deadlineConn must be below TLS, because a TLS write cannot be continued after a timeout
 		tracker.Listener = tls.NewListener(tracker.Listener, a.o.TLS)
 	}
+	tracker.Listener = requestListener{tracker.Listener}
 	server := &fasthttp.Server{
 		Handler:               a.handle,
 		ErrorHandler:          a.writeUnreadableRequest,
 		ReadTimeout:           readTimeout,
-		HeaderReceived:        requestTimeouts,
+		HeaderReceived:        hidePiece,
 		IdleTimeout:           idleTimeout,
 		MaxIdleWorkerDuration: workerIdleTimeout,
 		ReduceMemoryUsage:     true,
@@ -129,6 +130,9 @@ func (l *connTracker) closeAll() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for c := range l.open {
+		if inner := deadlineConnIn(c); inner != nil && inner.lingers.Load() {
+			_ = inner.Conn.Close()
+		}
 		_ = c.Close()
 	}
 }

@@ -58,7 +58,7 @@ func newTestServer(t *testing.T, change ...func(*options)) *testServer {
 // has the users Ada and Bob.
 func newTestServerWithDB(t *testing.T, database string, change ...func(*options)) *testServer {
 	t.Helper()
-	srv := &testServer{t: t, clock: &clock{}, posts: &memoryChannel{files: map[int64][]byte{}}}
+	srv := &testServer{t: t, clock: &clock{}, posts: &memoryChannel{files: map[int64][]byte{}, saved: map[int64]map[int64]int{}}}
 	ctx := t.Context()
 	var err error
 	srv.db, err = catalog.Open(ctx, catalog.Options{URL: database, Now: srv.clock.now, Rand: rand.NewChaCha8([32]byte{1})})
@@ -115,7 +115,7 @@ func (srv *testServer) start(change []func(*options)) {
 			Grace:   2 * time.Second,
 			Drain:   func(context.Context, string) error { return nil },
 		},
-		api.Leader{Library: srv.db, CheckUploads: srv.db.Sources().Check, WriteUpload: srv.receiver().Write, Backup: backupStatus, BackUpNow: func() {}, RecoveryKeys: fixedKeys{}, TrashLife: 30 * 24 * time.Hour, Bot: func() (teleplay.Person, bool) {
+		api.Leader{Library: srv.db, CheckUploads: srv.db.Sources().Check, Receiver: srv.receiver(0), Backup: backupStatus, BackUpNow: func() {}, RecoveryKeys: fixedKeys{}, TrashLife: 30 * 24 * time.Hour, Bot: func() (teleplay.Person, bool) {
 			return teleplay.Person{Username: "judge_bot", FirstName: "Judge"}, true
 		}},
 	}

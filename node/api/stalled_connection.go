@@ -1,7 +1,6 @@
 package api
 
 import (
-	"crypto/tls"
 	"errors"
 	"net"
 	"os"
@@ -21,6 +20,9 @@ const (
 	// writeStep is how often a blocked write checks for how long the client has accepted no data.
 	// So a connection may be closed up to writeStep too late.
 	writeStep = 2 * time.Second
+	// A connection that lingers is read until the client closes it, sends nothing for lingerStall, or
+	// lingerTime has passed.
+	lingerStall, lingerTime = time.Second, 30 * time.Second
 )
 
 // deadlineConn is the connection to a client. A write fails if the client accepts no data for
@@ -30,6 +32,24 @@ const (
 type deadlineConn struct {
 	net.Conn
 	stallTimeout atomic.Int64
+	lingers      atomic.Bool // true = the client may still be sending a body that the node has refused
+}
+
+// Close closes the connection. If it lingers, Close first discards what arrives: otherwise the system would reset
+// the connection, and the client might lose the response.
+func (c *deadlineConn) Close() error {
+	if c.lingers.Load() {
+		if tcp, ok := c.Conn.(*net.TCPConn); ok {
+			_ = tcp.CloseWrite()
+		}
+		discarded := make([]byte, 32<<10)
+		for end := time.Now().Add(lingerTime); time.Now().Before(end) && c.SetReadDeadline(time.Now().Add(lingerStall)) == nil; {
+			if _, err := c.Read(discarded); err != nil {
+				break
+			}
+		}
+	}
+	return c.Conn.Close()
 }
 
 // Write returns when the system has accepted all of p for sending, or with an error when the client
@@ -59,11 +79,17 @@ func (c *deadlineConn) writeWithin(p []byte, stall time.Duration) (int, error) {
 
 // deadlineConnOf returns the deadlineConn on which a request arrived, also if TLS is above it. It
 // returns nil if another node forwarded the request.
-func deadlineConnOf(q *request) *deadlineConn {
-	inner := q.Conn()
-	if t, ok := inner.(*tls.Conn); ok {
-		inner = t.NetConn()
+func deadlineConnOf(q *request) *deadlineConn { return deadlineConnIn(q.Conn()) }
+
+func deadlineConnIn(c net.Conn) *deadlineConn {
+	for {
+		switch t := c.(type) {
+		case *deadlineConn:
+			return t
+		case interface{ NetConn() net.Conn }:
+			c = t.NetConn()
+		default:
+			return nil
+		}
 	}
-	c, _ := inner.(*deadlineConn)
-	return c
 }

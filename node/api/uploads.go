@@ -1,7 +1,7 @@
 package api
 
 import (
-	"bytes"
+	"cmp"
 	"context"
 	"encoding/base64"
 	"net/http"
@@ -13,33 +13,48 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/receiver"
 )
 
-// uploadRoutes take files from clients.
-type uploadRoutes struct{}
-
-// Uploads follow the protocol tus 1.0.0, with its extensions creation, expiration and termination. The body of
-// each request has at most maxRequestBody bytes, like all others. So uploads pass followers and proxies
-// without further settings.
+// uploadRoutes take files from clients, by the protocol tus 1.0.0 with its extensions creation, expiration and
+// termination, or as several pieces at once.
+type uploadRoutes struct {
+	access *access.Checker
+	now    func() time.Time
+}
 
 const (
 	tusVersion = "1.0.0"
-	// uploadReadTimeout replaces readTimeout for the pieces of uploads, which are large for a slow network.
-	uploadReadTimeout = 2 * time.Minute
+	// maxKeptMetadata is the length of the longest Upload-Metadata that HEAD returns. The headers of a response
+	// must fit into the buffers of proxies and followers.
+	maxKeptMetadata = 2 << 10
 )
 
 var (
 	errTusVersion = teleplay.Fail(teleplay.ErrInvalid, "precondition_failed", "This server supports only version 1.0.0 of tus.")
-	errUploadSize = teleplay.Fail(teleplay.ErrInvalid, "too_large", "This file is too large. A bot can store at most 2000 MB in one file. Send it to the bot with Telegram Premium, which allows 4 GB.")
 	errUploadType = teleplay.Fail(teleplay.ErrInvalid, "unsupported_media_type", "The Content-Type of a piece of an upload must be application/offset+octet-stream.")
 )
 
-// requestTimeouts returns the time limit for reading the body of a request.
-func requestTimeouts(h *fasthttp.RequestHeader) (c fasthttp.RequestConfig) {
-	if h.IsPatch() && bytes.HasPrefix(h.RequestURI(), []byte("/api/uploads/")) {
-		c.ReadTimeout = uploadReadTimeout
+// overriddenMethod returns the method that a client of tus means with a POST, or "".
+func overriddenMethod(h *fasthttp.RequestHeader) string {
+	if h.IsPost() && isBelowUploads(h) {
+		switch method := string(h.Peek("X-Http-Method-Override")); method {
+		case "HEAD", "PATCH", "DELETE":
+			return method
+		}
 	}
-	return c
+	return ""
+}
+
+// overrideMethod returns a handler that calls next with the method that the client means.
+func overrideMethod(next fasthttp.RequestHandler) fasthttp.RequestHandler {
+	return func(rc *fasthttp.RequestCtx) {
+		if method := overriddenMethod(&rc.Request.Header); method != "" {
+			rc.Request.Header.SetMethod(method)
+			defer rc.Request.Header.SetMethod("POST") // the client expects a body also after HEAD
+		}
+		next(rc)
+	}
 }
 
 // tus returns a handler that checks and sets the version of the protocol, and then calls h.
@@ -55,13 +70,17 @@ func tus(h handler) handler {
 	}
 }
 
-// describeUploads handles OPTIONS /api/uploads.
-func describeUploads(_ context.Context, q *request) error {
+// describeUploads handles OPTIONS /api/uploads. Only the leader knows a limit that differs from the default.
+func (a *API) describeUploads(_ context.Context, q *request) error {
 	h := &q.Response.Header
 	h.Set("Tus-Resumable", tusVersion)
 	h.Set("Tus-Version", tusVersion)
 	h.Set("Tus-Extension", "creation,expiration,termination")
-	h.Set("Tus-Max-Size", strconv.Itoa(teleplay.MaxUploadSize))
+	size := int64(teleplay.MaxSegmentedSize)
+	if l := a.leader.Load(); l != nil {
+		size = l.library.MaxUploadSize()
+	}
+	h.Set("Tus-Max-Size", strconv.FormatInt(size, 10))
 	q.SetStatusCode(204)
 	return nil
 }
@@ -74,10 +93,24 @@ type uploadJSON struct {
 	Fingerprint string `json:"fingerprint"`
 	Offset      int64  `json:"offset"`
 	ExpiresAt   string `json:"expires_at"`
+
+	Missing        []rangeJSON `json:"missing"`
+	FileID         int32       `json:"file_id"`
+	PostsLeft      int         `json:"posts_left"`
+	SecondsPerPost float64     `json:"seconds_per_post"`
 }
 
-func newUploadJSON(u teleplay.ResumableUpload) uploadJSON {
-	return uploadJSON{u.ID, u.Folder, u.Name, u.Size, u.Fingerprint, u.Received, timestamp(u.Expires)}
+type rangeJSON struct {
+	Start int64 `json:"start"`
+	End   int64 `json:"end"`
+}
+
+func newUploadJSON(u receiver.Status) uploadJSON {
+	missing := []rangeJSON{}
+	for _, r := range u.Missing {
+		missing = append(missing, rangeJSON{r.Start, r.End()})
+	}
+	return uploadJSON{u.ID, u.Folder, u.Name, u.Size, u.Fingerprint, u.Offset, timestamp(u.Expires), missing, u.File, u.PostsLeft, u.PostInterval.Seconds()}
 }
 
 type uploadsJSON struct {
@@ -87,8 +120,8 @@ type uploadsJSON struct {
 
 // listUploads handles GET /api/uploads: it lists the user's unfinished uploads.
 func (uploadRoutes) listUploads(ctx context.Context, q *request) error {
-	uploads, err := q.view().UnfinishedUploads(ctx)
-	out := uploadsJSON{teleplay.MaxUploadSize, []uploadJSON{}}
+	uploads, err := q.editor().Uploads().Unfinished(ctx)
+	out := uploadsJSON{q.library().MaxUploadSize(), []uploadJSON{}}
 	for _, u := range uploads {
 		out.Uploads = append(out.Uploads, newUploadJSON(u))
 	}
@@ -96,13 +129,11 @@ func (uploadRoutes) listUploads(ctx context.Context, q *request) error {
 }
 
 // addUpload handles POST /api/uploads: it begins an upload, or returns the one that exists for this file.
-func (uploadRoutes) addUpload(ctx context.Context, q *request) error {
+func (r uploadRoutes) addUpload(ctx context.Context, q *request) error {
 	size, err := q.headerSize("Upload-Length")
 	switch {
 	case err != nil:
 		return err
-	case size > teleplay.MaxUploadSize:
-		return errUploadSize
 	case size == 0:
 		return invalidField("Upload-Length", "the file is empty, and Telegram stores no empty files")
 	}
@@ -110,14 +141,19 @@ func (uploadRoutes) addUpload(ctx context.Context, q *request) error {
 	if err != nil {
 		return err
 	}
-	name := about["filename"][strings.LastIndexAny(about["filename"], `/\`)+1:]
+	name := cmp.Or(about["filename"], about["name"], r.now().UTC().Format("Upload 2006-01-02 15-04-05 UTC"))
+	name = name[strings.LastIndexAny(name, `/\`)+1:]
 	folder, ok := access.ParseID(about["folder_id"])
 	if !ok || strings.TrimSpace(name) == "" {
-		return invalidField("Upload-Metadata", "the metadata must have a filename, and a folder_id must be an integer from 0 to 2147483647")
+		return invalidField("Upload-Metadata", "a filename must not be blank, and a folder_id must be an integer from 0 to 2147483647")
 	}
-	u, err := q.editor().AddUpload(ctx, teleplay.ResumableUpload{
-		Folder: folder, Name: name, MIME: about["filetype"], Size: size, Fingerprint: cleanText(about["fingerprint"], 128),
-	})
+	wanted := teleplay.ResumableUpload{
+		Folder: folder, Name: name, MIME: cmp.Or(about["filetype"], about["type"]), Size: size, Fingerprint: cleanText(about["fingerprint"], 128),
+	}
+	if header, _ := q.singleHeader("Upload-Metadata"); len(header) <= maxKeptMetadata {
+		wanted.Metadata = header
+	}
+	u, err := q.editor().Uploads().Add(ctx, wanted)
 	if err != nil {
 		return err
 	}
@@ -151,25 +187,31 @@ func uploadMetadata(q *request) (map[string]string, error) {
 	return values, nil
 }
 
-func setUploadHeaders(q *request, u teleplay.ResumableUpload) {
+func setUploadHeaders(q *request, u receiver.Status) {
 	h := &q.Response.Header
-	h.Set("Upload-Offset", strconv.FormatInt(u.Received, 10))
+	h.Set("Upload-Offset", strconv.FormatInt(u.Offset, 10))
 	h.Set("Upload-Length", strconv.FormatInt(u.Size, 10))
 	h.Set("Upload-Expires", u.Expires.UTC().Format(http.TimeFormat))
 }
 
-// getUpload handles HEAD /api/uploads/{id}: it tells where an upload continues.
+// getUpload handles GET and HEAD /api/uploads/{id}: it tells where an upload continues.
 func (uploadRoutes) getUpload(ctx context.Context, q *request, id int32) error {
-	u, err := q.view().Upload(ctx, id)
+	u, err := q.editor().Uploads().Status(ctx, id)
 	if err != nil {
 		return err
 	}
 	setUploadHeaders(q, u)
-	return nil
+	if u.Metadata != "" {
+		q.Response.Header.Set("Upload-Metadata", u.Metadata)
+	}
+	if q.IsHead() {
+		return nil
+	}
+	return q.respond(200, newUploadJSON(u), nil)
 }
 
-// writeUpload handles PATCH /api/uploads/{id}: it takes the next piece of an upload.
-func (uploadRoutes) writeUpload(ctx context.Context, q *request, id int32) error {
+// writeUpload handles PATCH /api/uploads/{id}: it takes the next bytes of an upload.
+func (r uploadRoutes) writeUpload(ctx context.Context, q *request, id int32) error {
 	offset, err := q.headerSize("Upload-Offset")
 	if err != nil {
 		return err
@@ -177,7 +219,7 @@ func (uploadRoutes) writeUpload(ctx context.Context, q *request, id int32) error
 	if string(q.Request.Header.ContentType()) != "application/offset+octet-stream" {
 		return errUploadType
 	}
-	u, err := q.editor().WriteUpload(ctx, id, offset, q.PostBody())
+	u, err := r.receive(ctx, q, id, offset, q.editor().Uploads().Append)
 	if err != nil {
 		return err
 	}
@@ -186,7 +228,38 @@ func (uploadRoutes) writeUpload(ctx context.Context, q *request, id int32) error
 	return nil
 }
 
+// putPiece handles PUT /api/uploads/{id}/pieces/{offset}: it takes whole parts of an upload, in any order.
+func (r uploadRoutes) putPiece(ctx context.Context, q *request, id int32) error {
+	text, _ := q.UserValue("offset").(string)
+	offset, err := strconv.ParseUint(text, 10, 63)
+	if err != nil {
+		return invalidField("offset", "the offset must be a whole number of bytes")
+	}
+	if q.body.length < 0 {
+		return invalidField("Content-Length", "a piece must have the header Content-Length")
+	}
+	u, err := r.receive(ctx, q, id, int64(offset), q.editor().Uploads().Put)
+	return q.respond(200, newUploadJSON(u), err)
+}
+
+// receive passes the body of a request to take. That can last for hours, so the connection is closed when the
+// login ends.
+func (r uploadRoutes) receive(ctx context.Context, q *request, id int32, offset int64, take func(context.Context, int32, receiver.Piece) (receiver.Status, error)) (receiver.Status, error) {
+	unwatch, err := r.access.Watch(q.viewer, q.disconnector())
+	if err != nil {
+		return receiver.Status{}, err
+	}
+	defer unwatch()
+	return take(ctx, id, receiver.Piece{Offset: offset, Length: q.body.length, Body: q.RequestBodyStream()})
+}
+
+// finishUpload handles POST /api/uploads/{id}/finish: it waits for the posts of an upload.
+func (uploadRoutes) finishUpload(ctx context.Context, q *request, id int32) error {
+	u, err := q.editor().Uploads().Finish(ctx, id)
+	return q.respond(200, newUploadJSON(u), err)
+}
+
 // deleteUpload handles DELETE /api/uploads/{id}: it cancels an upload.
 func (uploadRoutes) deleteUpload(ctx context.Context, q *request, id int32) error {
-	return q.respondEmpty(q.editor().DropUpload(ctx, id))
+	return q.respondEmpty(q.editor().Uploads().Cancel(ctx, id))
 }

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/receiver"
 	"github.com/teleplay/teleplay/upload"
 )
 
@@ -20,28 +21,48 @@ const pieceType = "application/offset+octet-stream"
 // memoryChannel is a storage channel for uploads, and the source of their bytes. Other files have computed bytes.
 type memoryChannel struct {
 	mu     sync.Mutex
-	files  map[int64][]byte // by the random id of the upload
+	files  map[int64][]byte        // by the random id of the upload
+	saved  map[int64]map[int64]int // the lengths of their parts, by offset
 	posted []int64
 }
 
 const firstPost = 500_000
 
-func (srv *testServer) receiver() *upload.Receiver {
-	return &upload.Receiver{Channel: srv.posts, Catalog: srv.db, Added: func(teleplay.File) {}}
+func (srv *testServer) receiver(segmentSize int64) *receiver.Receiver {
+	r := receiver.New(receiver.Options{Channel: srv.posts, Catalog: srv.db, SegmentSize: segmentSize})
+	ctx, stop := context.WithCancel(context.Background())
+	var running sync.WaitGroup
+	running.Go(func() { r.Run(ctx) })
+	srv.t.Cleanup(func() { stop(); running.Wait() })
+	return r
 }
 
 func (c *memoryChannel) SaveParts(_ context.Context, u teleplay.ResumableUpload, data []byte) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	before := c.files[u.Random]
-	c.files[u.Random] = append(before[:min(int64(len(before)), u.Received)], data...)
+	if c.files[u.Random] == nil {
+		c.files[u.Random], c.saved[u.Random] = make([]byte, u.Size), map[int64]int{}
+	}
+	c.saved[u.Random][u.Received] = copy(c.files[u.Random][u.Received:], data)
 	return nil
+}
+
+// savedBytes returns how many bytes of all uploads the channel has.
+func (c *memoryChannel) savedBytes() (n int) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, parts := range c.saved {
+		for _, length := range parts {
+			n += length
+		}
+	}
+	return n
 }
 
 func (c *memoryChannel) JoinParts(_ context.Context, u teleplay.ResumableUpload) (teleplay.UploadedDocument, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if int64(len(c.files[u.Random])) != u.Size {
+	if int64(len(c.saved[u.Random])) != (u.Size-1)/teleplay.UploadPartSize+1 {
 		return teleplay.UploadedDocument{}, teleplay.ErrPartsLost
 	}
 	return teleplay.UploadedDocument{ID: u.Random, DC: 2}, nil
@@ -64,7 +85,7 @@ func (c *memoryChannel) Fetch(ctx context.Context, w teleplay.Want, s teleplay.S
 	return nil
 }
 
-func beginUpload(token, name string, size int, metadata string) call {
+func beginUpload(token, name string, size int64, metadata string) call {
 	return call{method: "POST", path: "/api/uploads", token: token, header: http.Header{
 		"Tus-Resumable": {"1.0.0"}, "Upload-Length": {fmt.Sprint(size)}, "Upload-Metadata": {"filename " + base64.StdEncoding.EncodeToString([]byte(name)) + metadata},
 	}}
@@ -77,15 +98,21 @@ func piece(token, path string, offset int, data []byte) call {
 // upload adds a file of at most 1 MiB with this content to the root folder, and returns its ID.
 func (srv *testServer) upload(token, name string, data []byte) int32 {
 	srv.t.Helper()
-	path := srv.wantStatus(201, beginUpload(token, name, len(data), "")).Header.Get("Location")
+	path := srv.wantStatus(201, beginUpload(token, name, int64(len(data)), "")).Header.Get("Location")
 	srv.wantStatus(204, piece(token, path, 0, data))
 	return decode[struct{ Files []struct{ ID int32 } }](srv.t, srv.wantStatus(200, call{method: "GET", path: "/api/files?search=" + url.QueryEscape(name) + "&max_size=" + fmt.Sprint(len(data)) + "&min_size=" + fmt.Sprint(len(data)), token: token})).Files[0].ID
 }
 
-func TestUploadContinues(t *testing.T) {
-	srv := newTestServer(t)
+// sequentialNode starts a node as other programs do, which have only the exported names.
+func (srv *testServer) sequentialNode() *testServer {
+	r := &upload.Receiver{Channel: srv.posts, Catalog: srv.db, Added: func(teleplay.File) {}}
+	return srv.anotherNode(func(o *options) { o.Receiver, o.WriteUpload = nil, r.Write })
+}
+
+func TestSequentialUploadContinues(t *testing.T) {
+	srv := newTestServer(t).sequentialNode()
 	token, film := srv.login(srv.ada).AccessToken, fileBytes(1, 0, 1_600_000)
-	begin := beginUpload(token, `C:\Films\video.mp4`, len(film), ",fingerprint MTIz")
+	begin := beginUpload(token, `C:\Films\video.mp4`, int64(len(film)), ",fingerprint MTIz")
 	path := srv.wantStatus(201, begin).Header.Get("Location")
 	wantOffset := func(want, status int, c call) {
 		t.Helper()
@@ -98,7 +125,7 @@ func TestUploadContinues(t *testing.T) {
 	srv.wantError(409, "wrong_offset", piece(token, path, 0, film[:part]))
 	srv.wantError(422, "invalid", piece(token, path, part, film[part:part+1000]))
 
-	srv = srv.anotherNode()
+	srv = srv.sequentialNode()
 	wantOffset(part, 200, call{method: "HEAD", path: path, token: token})
 	wantOffset(part, 201, begin)
 	if list := srv.wantStatus(200, call{method: "GET", path: "/api/uploads", token: token}).body; !bytes.Contains(list, []byte(`"file_name":"video.mp4"`)) {
@@ -127,11 +154,11 @@ func TestUploadContinues(t *testing.T) {
 func TestUploadIsRefusedAtOnce(t *testing.T) {
 	srv := newTestServer(t)
 	token := srv.login(srv.ada).AccessToken
-	if most := srv.wantStatus(204, call{method: "OPTIONS", path: "/api/uploads"}).Header.Get("Tus-Max-Size"); most != "2097152000" {
+	if most := srv.wantStatus(204, call{method: "OPTIONS", path: "/api/uploads"}).Header.Get("Tus-Max-Size"); most != "137438953472" {
 		t.Errorf("Tus-Max-Size is %s", most)
 	}
-	srv.wantError(413, "too_large", beginUpload(token, "a.mkv", teleplay.MaxUploadSize+1, ""))
-	path := srv.wantStatus(201, beginUpload(token, "a.mkv", teleplay.MaxUploadSize, "")).Header.Get("Location")
+	srv.wantError(413, "too_large", beginUpload(token, "a.mkv", teleplay.MaxSegmentedSize+1, ""))
+	path := srv.wantStatus(201, beginUpload(token, "a.mkv", teleplay.MaxSegmentedSize, "")).Header.Get("Location")
 	srv.wantError(422, "invalid", beginUpload(token, "a.mkv", 0, ""))
 	srv.wantError(422, "invalid", beginUpload(token, " ", 1, ""))
 	srv.wantError(422, "invalid", beginUpload(token, "a.mkv", 1, ",filetype video/mp4"))

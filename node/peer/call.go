@@ -85,13 +85,29 @@ func (w *Wire) serveCall(rc *fasthttp.RequestCtx, from [32]byte, name string) {
 		rc.SetStatusCode(fasthttp.StatusNotFound)
 		return
 	}
+	body, ok := readCall(rc)
+	if !ok {
+		rc.SetConnectionClose()
+		rc.SetStatusCode(fasthttp.StatusBadRequest)
+		return
+	}
 	ctx, cancel := context.WithTimeout(context.Background(), callTimeout)
 	defer cancel()
-	b, err := handler(ctx, from, rc.PostBody())
+	b, err := handler(ctx, from, body)
 	if err != nil {
 		w.o.Log.Debug("call from another node failed", slog.String("call", name), slog.Any("err", err))
 		writeError(rc, err)
 		return
 	}
 	rc.SetBody(b)
+}
+
+// readCall returns the body of a call. ok is false if it is incomplete or too large.
+func readCall(rc *fasthttp.RequestCtx) (body []byte, ok bool) {
+	stream := rc.RequestBodyStream()
+	if stream == nil {
+		return nil, true
+	}
+	body, err := io.ReadAll(io.LimitReader(stream, maxCallSize+1))
+	return body, err == nil && len(body) <= maxCallSize && len(body) >= rc.Request.Header.ContentLength()
 }

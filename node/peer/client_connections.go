@@ -29,6 +29,7 @@ type clientConn struct {
 	idleSince time.Time
 	stop      func() bool // stops the watch that closes the connection when the context of the request ends
 	resp      *fasthttp.Response
+	cutShort  bool // true = the response came before the whole request was sent
 }
 
 // closeIdle closes the idle connections to the node, except the n most recently used ones. The
@@ -94,13 +95,9 @@ func (p *peer) roundTrip(ctx context.Context, patient bool, readTimeout time.Dur
 		c.stop = context.AfterFunc(ctx, func() { _ = c.conn.Close() })
 		c.resp = fasthttp.AcquireResponse()
 		c.resp.StreamBody, c.resp.SkipBody = true, req.Header.IsHead()
-		if err = req.Write(c.w); err == nil {
-			err = c.w.Flush()
-		}
-		// If the other node has closed the connection, the first read returns the reason, even when
-		// writing failed. This call of Peek returns the reason; ReadLimitBody would hide it.
-		if _, readErr := c.r.Peek(1); readErr != nil {
-			err = readErr
+		if err = c.send(req); errors.As(err, new(bodyError)) {
+			p.release(c, false)
+			return nil, errors.Unwrap(err)
 		}
 		if err == nil {
 			err = c.resp.ReadLimitBody(c.r, 0)
@@ -121,6 +118,23 @@ func (p *peer) roundTrip(ctx context.Context, patient bool, readTimeout time.Dur
 		}
 		return nil, err
 	}
+}
+
+// send writes a request, and waits for the first byte of the response.
+func (c *clientConn) send(req *fasthttp.Request) error {
+	if req.IsBodyStream() {
+		return c.sendStream(req)
+	}
+	err := req.Write(c.w)
+	if err == nil {
+		err = c.w.Flush()
+	}
+	// If the other node has closed the connection, the first read returns the reason, even when
+	// writing failed. This call of Peek returns the reason; ReadLimitBody would hide it.
+	if _, readErr := c.r.Peek(1); readErr != nil {
+		return readErr
+	}
+	return err
 }
 
 func isTimeout(err error) bool {
@@ -153,7 +167,7 @@ func (p *peer) noResponse(ctx context.Context, err error) error {
 // release ends the use of a connection to another node. If the response was read completely, the
 // connection is kept for the next request. Otherwise it is closed.
 func (p *peer) release(c *clientConn, complete bool) {
-	reusable := c.stop() && complete && !c.resp.ConnectionClose()
+	reusable := c.stop() && complete && !c.cutShort && !c.resp.ConnectionClose()
 	_ = c.resp.CloseBodyStream()
 	fasthttp.ReleaseResponse(c.resp)
 	c.resp, c.stop = nil, nil

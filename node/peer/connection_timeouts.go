@@ -19,6 +19,9 @@ const (
 	// forwarded client request. These responses have no heartbeats. callTimeout also limits how
 	// long a node works on a call.
 	callTimeout = 30 * time.Second
+	// streamTimeout replaces frameTimeout and callTimeout for a request with a streamed body, because the other
+	// node takes an upload only as fast as Telegram does.
+	streamTimeout = 10 * time.Minute
 )
 
 // requestTimeout limits each request for chunks between nodes. The header Tp-Deadline can set a
@@ -32,6 +35,7 @@ const requestTimeout = 30 * time.Second
 type deadlineConn struct {
 	net.Conn
 	readTimeout time.Duration // time limit for each Read; 0 = the caller of Read sets the deadlines
+	slowWrites  bool          // true = each Write has streamTimeout
 	onClose     func()        // called when the connection is closed; may be nil
 	once        sync.Once
 	err         error
@@ -52,7 +56,11 @@ func (c *deadlineConn) Read(p []byte) (int, error) {
 
 // Write is called for each TLS record of at most 16 KiB, so each record gets a new deadline.
 func (c *deadlineConn) Write(p []byte) (int, error) {
-	if err := c.SetWriteDeadline(time.Now().Add(frameTimeout)); err != nil {
+	timeout := frameTimeout
+	if c.slowWrites {
+		timeout = streamTimeout
+	}
+	if err := c.SetWriteDeadline(time.Now().Add(timeout)); err != nil {
 		return 0, err
 	}
 	return c.Conn.Write(p)

@@ -15,6 +15,9 @@ import (
 // unchanged in the header Tp-Client. The response body is streamed. The stream ends when
 // resp.CloseBodyStream is called, or when ctx ends, even if a read of the stream is blocked.
 //
+// If the body of req is a stream, it is passed on as it arrives, until the other node responds. An error of that
+// stream is returned unchanged.
+//
 // An error with the code "unreachable" means that the other node did not receive the request, or
 // that a request that changes nothing got no response. An error with the code "unanswered" means
 // that the other node may have carried out the request. Forward never repeats such a request: the
@@ -38,6 +41,10 @@ func (w *Wire) Forward(ctx context.Context, node, client string, req *fasthttp.R
 	out.SetRequestURI(uri)
 	out.Header.Set(headerClient, client)
 	out.Header.Del("Connection")
+	out.Header.Del("Expect") // this node has answered it
+	if req.IsBodyStream() {
+		out.SetBodyStream(io.NopCloser(req.BodyStream()), req.Header.ContentLength())
+	}
 	out.Header.SetProtocol("HTTP/1.1") // nodes talk HTTP/1.1 to each other, whatever version the client uses
 	if out.Header.SetHostBytes(req.Host()); len(req.Host()) == 0 {
 		out.Header.SetHost(hostName)

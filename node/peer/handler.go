@@ -3,8 +3,10 @@ package peer
 import (
 	"bytes"
 	"crypto/tls"
+	"io"
 	"log/slog"
 	"runtime/debug"
+	"sync/atomic"
 	"time"
 
 	"github.com/valyala/fasthttp"
@@ -17,6 +19,16 @@ type serverConn struct {
 	*tls.Conn
 	peerKey  [32]byte // fingerprint of the other node's key, known after its first request
 	keyKnown bool
+	lingers  atomic.Bool // true = the other node may still be sending a body that this node has refused
+}
+
+// Close closes the connection. If it lingers, Close first waits until the other node has closed it: otherwise the
+// system would reset the connection, and that node might lose the response.
+func (c *serverConn) Close() error {
+	if c.lingers.Load() && c.SetReadDeadline(time.Now().Add(frameTimeout)) == nil {
+		_, _ = io.Copy(io.Discard, c.Conn)
+	}
+	return c.Conn.Close()
 }
 
 // serve handles a request of another node. A panic ends only this request, not this node.
@@ -67,6 +79,7 @@ func (w *Wire) route(rc *fasthttp.RequestCtx) {
 	}
 	if bytes.HasPrefix(path, []byte("api/")) || bytes.HasPrefix(path, []byte(otherPaths+"/")) {
 		w.serveForwarded(rc)
+		c.lingers.Store(rc.Response.ConnectionClose())
 		return
 	}
 	w.serveCall(rc, c.peerKey, string(path))

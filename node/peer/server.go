@@ -45,13 +45,16 @@ func (w *Wire) Run(ctx context.Context, ln net.Listener) error {
 		IdleTimeout:           idleTimeout,
 		MaxIdleWorkerDuration: workerIdleTime,
 		ReadBufferSize:        headerBufferSize,
-		MaxRequestBodySize:    maxCallSize,
+		StreamRequestBody:     true, // for the pieces of uploads; each handler limits its body
+		MaxRequestBodySize:    1,    // fasthttp reads only so many bytes before it calls the handler
 		NoDefaultServerHeader: true,
 		NoDefaultContentType:  true,
 		NoDefaultDate:         true,
 		CloseOnShutdown:       true,
 		SecureErrorLogMessage: true,
 		Logger:                debugLogger{w.o.Log},
+
+		DisablePreParseMultipartForm: true, // fasthttp would store a form of any size in files
 	}
 	group, inner := errgroup.WithContext(ctx)
 	group.Go(func() error {

@@ -379,8 +379,20 @@ export interface Schemas {
     file_name: string
     file_size: number
     fingerprint: string
+    /** Where PATCH continues. It equals file_size only when the file is in the library. */
     offset: number
     expires_at: string
+    /** The bytes that the server lacks, ascending. Each range has whole parts of 524288 bytes, or ends at the end of the file; end is the first byte after it. */
+    missing: Array<{
+      start: number
+      end: number
+    }>
+    /** 0 until the file is in the library. */
+    file_id: number
+    /** How many posts in the storage channel the file still needs. */
+    posts_left: number
+    /** The pause that Telegram wants between two posts. 0 = no limit is known. */
+    seconds_per_post: number
   }
   Uploads: {
     /** The size of the largest file, in bytes. */
@@ -1326,7 +1338,14 @@ export interface Operations {
     body: Schemas['UploadCheck']
     answer: Schemas['CheckedFiles']
   }
-  /** Send the next piece of an upload: 1 MiB or 512 KiB, or the rest of the file. */
+  /** Ask what an upload still lacks. */
+  'GET /api/uploads/{id}': {
+    path: { id: number }
+    query: undefined
+    body: undefined
+    answer: Schemas['Upload']
+  }
+  /** Send the next bytes of an upload, any number of them (tus 1.0.0). */
   'PATCH /api/uploads/{id}': {
     path: { id: number }
     query: undefined
@@ -1339,6 +1358,20 @@ export interface Operations {
     query: undefined
     body: undefined
     answer: undefined
+  }
+  /** Send whole parts of an upload, in any order. */
+  'PUT /api/uploads/{id}/pieces/{offset}': {
+    path: { id: number; offset: number }
+    query: undefined
+    body: undefined
+    answer: Schemas['Upload']
+  }
+  /** Wait until the complete segments of an upload are posted. */
+  'POST /api/uploads/{id}/finish': {
+    path: { id: number }
+    query: undefined
+    body: undefined
+    answer: Schemas['Upload']
   }
   /** List folders by name: those in the root folder, those in parent_id, or all. */
   'GET /api/folders': {

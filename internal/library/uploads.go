@@ -1,0 +1,132 @@
+package library
+
+import (
+	"context"
+	"io"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/receiver"
+)
+
+// Receiver takes the bytes of uploads; see receiver.Receiver.
+type Receiver interface {
+	Sizes() receiver.Sizes
+	Status(teleplay.ResumableUpload) receiver.Status
+	Append(ctx context.Context, user, id int32, p receiver.Piece) (receiver.Status, error)
+	Put(ctx context.Context, user, id int32, p receiver.Piece) (receiver.Status, error)
+	Finish(ctx context.Context, user, id int32) (receiver.Status, error)
+	Stop(user, id int32)
+}
+
+// MaxUploadSize returns the size of the largest file that can be uploaded.
+func (l *Library) MaxUploadSize() int64 { return l.o.Receiver.Sizes().Max() }
+
+// Uploader has the uploads of one viewer.
+type Uploader struct {
+	catalog  Uploads
+	receiver Receiver
+	user     int32
+}
+
+// Uploads returns the uploads of the editor's viewer.
+func (e *Editor) Uploads() Uploader { return Uploader{e.catalog, e.library.o.Receiver, e.user} }
+
+// Add begins an upload, or returns the one that exists for this file.
+func (up Uploader) Add(ctx context.Context, u teleplay.ResumableUpload) (_ receiver.Status, err error) {
+	u.User = up.user
+	if u.SegmentSize, err = up.receiver.Sizes().SegmentSize(u.Size); err != nil {
+		return receiver.Status{}, err
+	}
+	return up.status(up.catalog.AddUpload(ctx, u))
+}
+
+// Status returns the status of an upload, also of a finished one.
+func (up Uploader) Status(ctx context.Context, id int32) (receiver.Status, error) {
+	return up.status(up.catalog.Upload(ctx, up.user, id))
+}
+
+func (up Uploader) status(u teleplay.ResumableUpload, err error) (receiver.Status, error) {
+	if err != nil {
+		return receiver.Status{}, err
+	}
+	return up.receiver.Status(u), nil
+}
+
+// Unfinished returns the uploads that can be continued, the most recent one first.
+func (up Uploader) Unfinished(ctx context.Context) (list []receiver.Status, err error) {
+	uploads, err := up.catalog.UnfinishedUploads(ctx, up.user)
+	for _, u := range uploads {
+		list = append(list, up.receiver.Status(u))
+	}
+	return list, err
+}
+
+// Cancel drops an upload, and stops its running requests and its post.
+func (up Uploader) Cancel(ctx context.Context, id int32) error {
+	err := up.catalog.DropUpload(ctx, up.user, id)
+	if err == nil {
+		up.receiver.Stop(up.user, id)
+	}
+	return err
+}
+
+// The following methods are those of Receiver, for this viewer.
+
+func (up Uploader) Append(ctx context.Context, id int32, p receiver.Piece) (receiver.Status, error) {
+	return up.receiver.Append(ctx, up.user, id, p)
+}
+
+func (up Uploader) Put(ctx context.Context, id int32, p receiver.Piece) (receiver.Status, error) {
+	return up.receiver.Put(ctx, up.user, id, p)
+}
+
+func (up Uploader) Finish(ctx context.Context, id int32) (receiver.Status, error) {
+	return up.receiver.Finish(ctx, up.user, id)
+}
+
+// sequentialReceiver is the Receiver of a program that gives the API only a function WriteUpload.
+type sequentialReceiver struct {
+	catalog Uploads
+	write   func(ctx context.Context, user, id int32, offset int64, data []byte) (teleplay.ResumableUpload, error)
+}
+
+const maxSequentialPiece = 1 << 20
+
+var errLargePiece = teleplay.Fail(teleplay.ErrInvalid, "too_large", "This server takes pieces of at most 1 MiB.")
+
+func (sequentialReceiver) Sizes() receiver.Sizes { return receiver.Sizes{Post: teleplay.MaxUploadSize} }
+
+func (sequentialReceiver) Stop(user, id int32) {}
+
+// Status lets the client send the last part again until the file is in the library, because only a piece finishes
+// an upload.
+func (sequentialReceiver) Status(u teleplay.ResumableUpload) receiver.Status {
+	s := receiver.StoredStatus(u)
+	if s.Offset = s.Received; u.File == 0 {
+		s.Missing = []teleplay.Range{{Start: s.Offset, Length: u.Size - s.Offset}}
+	}
+	return s
+}
+
+func (r sequentialReceiver) Append(ctx context.Context, user, id int32, p receiver.Piece) (receiver.Status, error) {
+	data, err := io.ReadAll(io.LimitReader(p.Body, maxSequentialPiece+1))
+	if err != nil {
+		return receiver.Status{}, err
+	}
+	if len(data) > maxSequentialPiece {
+		return receiver.Status{}, errLargePiece
+	}
+	u, err := r.write(ctx, user, id, p.Offset, data)
+	if err != nil {
+		return receiver.Status{}, err
+	}
+	return r.Status(u), nil
+}
+
+func (r sequentialReceiver) Put(ctx context.Context, user, id int32, p receiver.Piece) (receiver.Status, error) {
+	return r.Append(ctx, user, id, p)
+}
+
+func (r sequentialReceiver) Finish(ctx context.Context, user, id int32) (receiver.Status, error) {
+	return Uploader{r.catalog, r, user}.Status(ctx, id)
+}

@@ -1,0 +1,205 @@
+// Package receiver passes the files that clients send to the node on to the storage channel, and adds them to
+// the library.
+//
+//  1. A request's body is cut into parts, which go to Telegram while further ones arrive (pieces.go). All
+//     uploads share a fixed number of buffers (buffers.go).
+//  2. The catalog records which parts Telegram has (state.go), at the end of each request and once a second
+//     (session.go). So an upload continues after a crash, and with another leader.
+//  3. When a segment is complete, Telegram joins its parts into a document, and the bot posts it (posts.go). This
+//     goes on when the request has ended. The document is recorded before its post, and posting it can be
+//     repeated, so each segment gets exactly one post. Joining uses up the parts: after a crash in that step the
+//     segment is sent again.
+//  4. With the last post, the catalog adds the file.
+package receiver
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"sync"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/sleep"
+)
+
+// Channel is the storage channel. Each method gets one segment as an upload of its own.
+type Channel interface {
+	// SaveParts sends the part at the offset u.Received. It must not use data after it has returned.
+	SaveParts(ctx context.Context, u teleplay.ResumableUpload, data []byte) error
+	// JoinParts and PostDocument fail with ErrPartsLost if parts must be sent again.
+	JoinParts(ctx context.Context, u teleplay.ResumableUpload) (teleplay.UploadedDocument, error)
+	// PostDocument makes only one post for a segment, however often it is called.
+	PostDocument(ctx context.Context, u teleplay.ResumableUpload) (teleplay.Stored, error)
+}
+
+// Catalog stores uploads; catalog.DB implements it.
+type Catalog interface {
+	Upload(ctx context.Context, user, id int32) (teleplay.ResumableUpload, error)
+	SaveUpload(ctx context.Context, u teleplay.ResumableUpload) (teleplay.ResumableUpload, error)
+	FinishUpload(ctx context.Context, u teleplay.ResumableUpload, posted teleplay.Upload) (teleplay.File, error)
+}
+
+// Abandoned has the documents of dropped uploads that may have a post; catalog.AbandonedDocuments implements it.
+type Abandoned interface {
+	Due(ctx context.Context, limit int) ([]teleplay.UploadedDocument, error)
+	Resolve(ctx context.Context, document int64, message int32) error
+}
+
+// Options configure a Receiver. Channel and Catalog are required.
+type Options struct {
+	Channel Channel
+	Catalog Catalog
+	// SegmentSize is a multiple of teleplay.UploadPartSize; larger files are split into segments of this size.
+	// 0 = only files that are too large for one post are split, into segments of teleplay.SegmentSize.
+	SegmentSize  int64
+	InOrder      bool                 // true = a request sends a part only when Telegram has the one before it
+	PostInterval func() time.Duration // returns the pause that Telegram wants between posts; nil = none
+	Added        func(teleplay.File)  // called for each new file; may be nil
+	// Run uses FindPost to look for the posts of the documents in Abandoned. It returns 0 if there is none. Both
+	// may be nil.
+	Abandoned Abandoned
+	FindPost  func(context.Context, teleplay.UploadedDocument) (message int32, err error)
+	Log       *slog.Logger // nil = no log
+}
+
+// Receiver takes the bytes of uploads. Any goroutine may use it.
+type Receiver struct {
+	o       Options
+	buffers *buffers
+	life    context.Context // ends with Run
+	stop    context.CancelFunc
+	posters sync.WaitGroup
+
+	mu       sync.Mutex // taken after the mutex of a session, never before it
+	sessions map[sessionKey]*session
+}
+
+// New returns a Receiver.
+func New(o Options) *Receiver {
+	if o.PostInterval == nil {
+		o.PostInterval = func() time.Duration { return 0 }
+	}
+	if o.Added == nil {
+		o.Added = func(teleplay.File) {}
+	}
+	if o.Log == nil {
+		o.Log = slog.New(slog.DiscardHandler)
+	}
+	r := &Receiver{o: o, buffers: newBuffers(), sessions: map[sessionKey]*session{}}
+	r.life, r.stop = context.WithCancel(context.Background())
+	return r
+}
+
+const (
+	// cleanUpEvery is how often Run does its work.
+	cleanUpEvery = time.Minute
+	// maxSearches is how many posts Run looks for each time. A search takes some requests to Telegram.
+	maxSearches = 10
+)
+
+// Run cleans up after uploads until ctx ends. Then it stops all joining and posting, and waits for that.
+func (r *Receiver) Run(ctx context.Context) {
+	for sleep.For(ctx, cleanUpEvery) == nil {
+		r.buffers.dropOld()
+		r.saveAll(ctx)
+		if err := r.deleteAbandoned(ctx); err != nil && ctx.Err() == nil {
+			r.o.Log.Warn("looking for the posts of cancelled uploads failed, retrying", "err", err, "retry_in", cleanUpEvery)
+		}
+	}
+	r.mu.Lock()
+	r.stop()
+	r.mu.Unlock()
+	r.posters.Wait()
+}
+
+// deleteAbandoned has the posts deleted that Telegram made for dropped uploads without its response arriving.
+func (r *Receiver) deleteAbandoned(ctx context.Context) error {
+	if r.o.Abandoned == nil || r.o.FindPost == nil {
+		return nil
+	}
+	documents, err := r.o.Abandoned.Due(ctx, maxSearches)
+	for _, d := range documents {
+		message, err := r.o.FindPost(ctx, d)
+		if err == nil {
+			err = r.o.Abandoned.Resolve(ctx, d.ID, message)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return err
+}
+
+// Sizes returns the size of the largest file of one post, and that of the segments of larger files.
+func (r *Receiver) Sizes() Sizes {
+	if size := r.o.SegmentSize; size != 0 {
+		return Sizes{Post: size, Segment: size}
+	}
+	return Sizes{Post: teleplay.MaxUploadSize, Segment: teleplay.SegmentSize}
+}
+
+// Sizes says how new uploads are split.
+type Sizes struct {
+	Post    int64 // size of the largest file that becomes one post
+	Segment int64 // size of the segments of larger files; 0 = there are no larger files
+}
+
+// Max returns the size of the largest file.
+func (s Sizes) Max() int64 { return max(s.Post, teleplay.MaxSegments*s.Segment) }
+
+// SegmentSize returns the SegmentSize for the upload of a file, or fails if the file is too large.
+func (s Sizes) SegmentSize(file int64) (int64, error) {
+	switch {
+	case file > s.Max():
+		return 0, teleplay.Fail(teleplay.ErrInvalid, "too_large", fmt.Sprintf("This file is too large. A file can have at most %s.", binarySize(s.Max())))
+	case file > s.Post:
+		return s.Segment, nil
+	}
+	return 0, nil
+}
+
+func binarySize(n int64) string {
+	if n%(1<<30) == 0 {
+		return fmt.Sprint(n>>30, " GiB")
+	}
+	return fmt.Sprint(n>>20, " MiB")
+}
+
+// Status is an upload as its client sees it.
+type Status struct {
+	teleplay.ResumableUpload
+	// Offset is where a client continues that sends the file from its beginning to its end. It reaches Size only
+	// together with File, so that the client asks again until the file is in the library.
+	Offset       int64
+	Missing      []teleplay.Range // the parts that Telegram lacks, ascending
+	PostsLeft    int
+	PostInterval time.Duration // 0 = no limit is known
+}
+
+// Status returns the status of an upload from the catalog, with the progress that the catalog does not have yet.
+func (r *Receiver) Status(u teleplay.ResumableUpload) Status {
+	r.mu.Lock()
+	s := r.sessions[sessionKey{u.User, u.ID}]
+	r.mu.Unlock()
+	if s != nil && u.File == 0 {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		if s.state != nil {
+			return r.status(s.state)
+		}
+	}
+	return r.status(newState(u))
+}
+
+func (r *Receiver) status(u *state) Status {
+	status := u.status()
+	if len(status.Missing) > 0 {
+		status.Offset += r.buffers.kept(u.partKey(status.Offset))
+	}
+	status.PostInterval = r.o.PostInterval()
+	return status
+}
+
+// StoredStatus returns the status of an upload that no Receiver is working on.
+func StoredStatus(u teleplay.ResumableUpload) Status { return newState(u).status() }
