@@ -42,6 +42,19 @@ test('W16, lost phone: logins have names that people recognise, and can be ended
   await expect(page.getByText(/^Created/)).toHaveCount(0)
   expect((await kodi.get(playlist)).status()).toBe(401)
 
+  await button(page, 'New app password').click()
+  await page.getByLabel('Which player').fill('NAS')
+  await button(page.getByRole('dialog'), 'Upload').click()
+  await check(page, 'scope of an app password')
+  await button(page.getByRole('dialog'), 'Create').click()
+  const headers = { Authorization: `Bearer ${await page.getByText(/^tpa1\./).innerText()}` }
+  await expect(page.getByRole('dialog')).toContainText('teleplay upload')
+  await press(page, 'Escape')
+  await expect(row(page, 'App passwords')).toContainText('Only uploads')
+  await check(page, 'scopes in the account')
+  const status = async (path: string) => (await fetch(demo.ready.url + path, { headers })).status
+  expect([await status('/api/uploads'), await status('/api/files')]).toEqual([200, 403])
+
   await button(page, 'Log out Safari on iPhone').click()
   await expect(phone).toHaveURL(`${demo.ready.url}/login`)
   await expect(page.getByText('Safari on iPhone')).toHaveCount(0)

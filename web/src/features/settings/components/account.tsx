@@ -27,33 +27,36 @@ export function Account({ onLoggedOut }: { onLoggedOut: () => void }) {
         <Answered query={useQuery(sessionsQuery)}>
           {(sessions) => (
             <Rows>
-              {sessions.map(({ id, device_name, address, created_at, last_seen, current }) => {
-                const name = device_name || texts.unknownDevice
-                return (
-                  <Row
-                    key={id}
-                    icon={MonitorSmartphone}
-                    name={name}
-                    facts={[
-                      current ? texts.thisBrowser : texts.lastSeen(day(last_seen)),
-                      texts.loggedIn(day(created_at)),
-                      address,
-                    ]}
-                  >
-                    {!current && (
-                      <Button
-                        aria-label={texts.logOutNamed(name)}
-                        data-item
-                        onClick={() =>
-                          change(() => call('DELETE /api/auth/sessions/{id}', { path: { id } }))
-                        }
-                      >
-                        {texts.logOut}
-                      </Button>
-                    )}
-                  </Row>
-                )
-              })}
+              {sessions.map(
+                ({ id, device_name, address, created_at, last_seen, current, scope }) => {
+                  const name = device_name || texts.unknownDevice
+                  return (
+                    <Row
+                      key={id}
+                      icon={MonitorSmartphone}
+                      name={name}
+                      facts={[
+                        current ? texts.thisBrowser : texts.lastSeen(day(last_seen)),
+                        texts.loggedIn(day(created_at)),
+                        address,
+                        scope && scope !== 'all' && texts.scopeFacts[scope],
+                      ]}
+                    >
+                      {!current && (
+                        <Button
+                          aria-label={texts.logOutNamed(name)}
+                          data-item
+                          onClick={() =>
+                            change(() => call('DELETE /api/auth/sessions/{id}', { path: { id } }))
+                          }
+                        >
+                          {texts.logOut}
+                        </Button>
+                      )}
+                    </Row>
+                  )
+                },
+              )}
             </Rows>
           )}
         </Answered>
@@ -68,8 +71,13 @@ export function Account({ onLoggedOut }: { onLoggedOut: () => void }) {
         <Answered query={appPasswords}>
           {(passwords) => (
             <Rows>
-              {passwords.map(({ id, name, created_at }) => (
-                <Row key={id} icon={KeyRound} name={name} facts={[texts.created(day(created_at))]}>
+              {passwords.map(({ id, name, created_at, scope = 'playlists' }) => (
+                <Row
+                  key={id}
+                  icon={KeyRound}
+                  name={name}
+                  facts={[texts.created(day(created_at)), texts.scopeFacts[scope]]}
+                >
                   <IconButton
                     label={texts.deletePassword(name)}
                     data-item

@@ -1,6 +1,7 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { Button } from '@/components/ui/button'
+import { Choice, optionsOf } from '@/components/ui/choice'
 import { copyAndSay } from '@/components/ui/copy'
 import { Dialog } from '@/components/ui/dialog'
 import { Field } from '@/components/ui/field'
@@ -11,16 +12,30 @@ import { accountTexts as texts } from '@/lib/texts/settings'
 import { appPasswordsQuery } from '../api/account'
 import styles from './settings-page.module.css'
 
-/** Asks for the name of a new app password, and then shows the password once. */
+type Scope = keyof typeof texts.scopes
+
+/** Returns how a password with this scope is used: a sentence, and a line to copy. */
+function usage(scope: Scope): [hint: string, line: string] {
+  if (scope === 'playlists')
+    return [texts.playlistHint, `${location.origin}/api/folders/0/playlist.m3u?recursive=1`]
+  if (scope === 'upload')
+    return [texts.uploadHint, `teleplay upload FOLDER --server ${location.origin}`]
+  return [texts.bearerHint, 'Authorization: Bearer PASSWORD']
+}
+
+/** Asks for the name and the scope of a new app password, and then shows the password once. */
 export function AppPasswordDialog({ onClose }: { onClose: () => void }) {
   const client = useQueryClient()
   const [name, setName] = useState('')
+  const [scope, setScope] = useState<Scope>('playlists')
   const add = useMutation({
-    mutationFn: () => call('POST /api/auth/app-passwords', { body: { name } }),
+    mutationFn: () => call('POST /api/auth/app-passwords', { body: { name, scope } }),
     onSuccess: () => client.invalidateQueries(appPasswordsQuery),
     gcTime: 0,
   })
   const password = add.data?.password
+  const given = add.data?.scope ?? 'playlists' // an older leader ignores the scope
+  const [hint, line] = usage(given)
   return (
     <Dialog
       title={texts.newPassword}
@@ -46,14 +61,24 @@ export function AppPasswordDialog({ onClose }: { onClose: () => void }) {
         error={add.error ? errorLine(add.error) : undefined}
         onChange={(event) => setName(event.target.value)}
       />
-      {password !== undefined && (
+      {password === undefined ? (
+        <div className={styles.scope}>
+          <p aria-hidden="true">{texts.scope}</p>
+          <Choice
+            label={texts.scope}
+            options={optionsOf(texts.scopes)}
+            value={scope}
+            onChange={setScope}
+          />
+          <p aria-live="polite">{texts.scopeHints[scope]}</p>
+        </div>
+      ) : (
         <div role="status" className={styles.secret}>
           <p>{texts.shownOnce}</p>
           <code className={styles.key}>{password}</code>
-          <p>{texts.playlistHint}</p>
-          <code
-            className={styles.key}
-          >{`${location.origin}/api/folders/0/playlist.m3u?recursive=1`}</code>
+          {given !== scope && <p>{texts.olderServer}</p>}
+          <p>{hint}</p>
+          <code className={styles.key}>{line}</code>
         </div>
       )}
     </Dialog>
