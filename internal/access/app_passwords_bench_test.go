@@ -1,0 +1,39 @@
+package access_test
+
+import (
+	"crypto/rand"
+	"log/slog"
+	"testing"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/catalog/sqlitetest"
+	"github.com/teleplay/teleplay/internal/access"
+)
+
+// An upload sends its app password with each piece.
+func BenchmarkByAppPassword(b *testing.B) {
+	check := func(err error) {
+		if err != nil {
+			b.Fatal(err)
+		}
+	}
+	url, err := sqlitetest.Create(b.TempDir())
+	check(err)
+	db, err := catalog.Open(b.Context(), catalog.Options{URL: url})
+	check(err)
+	defer db.Close()
+	user, err := db.SaveUser(b.Context(), teleplay.Person{ID: 1})
+	check(err)
+	accounts, end, err := access.New(access.Options{Now: time.Now, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler)}).Lead(b.Context(), db)
+	check(err)
+	defer end()
+	_, password, err := accounts.AddAppPassword(b.Context(), access.Viewer{User: user}, "NAS", teleplay.ScopeUpload)
+	check(err)
+	b.ReportAllocs()
+	for b.Loop() {
+		_, err := accounts.ByAppPassword(b.Context(), password)
+		check(err)
+	}
+}
