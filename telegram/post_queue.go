@@ -62,11 +62,7 @@ func (q *postQueue) run(ctx context.Context, t *postTurn, n int, post func() err
 func (q *postQueue) wait(ctx context.Context, t *postTurn) error {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	place := slices.IndexFunc(q.waiting, func(other *postTurn) bool { return t.urgent && !other.urgent })
-	if place < 0 {
-		place = len(q.waiting)
-	}
-	q.waiting = slices.Insert(q.waiting, place, t)
+	q.waiting = enqueue(q.waiting, t, func(t *postTurn) bool { return t.urgent })
 	defer q.signal()
 	defer func() { q.waiting = slices.DeleteFunc(q.waiting, func(other *postTurn) bool { return other == t }) }()
 	for ctx.Err() == nil {
@@ -94,6 +90,15 @@ func (q *postQueue) wait(ctx context.Context, t *postTurn) error {
 		q.mu.Lock()
 	}
 	return ctx.Err()
+}
+
+// enqueue adds t to the end of a queue, or after the other urgent entries if it is urgent.
+func enqueue[T any](queue []T, t T, urgent func(T) bool) []T {
+	place := len(queue)
+	for urgent(t) && place > 0 && !urgent(queue[place-1]) {
+		place--
+	}
+	return slices.Insert(queue, place, t)
 }
 
 func (q *postQueue) signal() {

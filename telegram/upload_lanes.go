@@ -16,8 +16,8 @@ const (
 	uploadPingTimeout = 150 * time.Second
 )
 
-// uploadLanes admits the parts of the main bot's uploads in the order of their arrival, and gives each a lane. It opens
-// lanes when parts need them, at the general addresses of the home data centre, and closes idle ones.
+// uploadLanes admits the parts of the main bot's uploads in the order of their arrival, backups first, and gives each a lane.
+// It opens lanes when parts need them, at the general addresses of the home data centre, and closes idle ones.
 type uploadLanes struct {
 	client *botClient
 
@@ -38,7 +38,7 @@ type uploadLane struct {
 // partTurn is a part's place in the queue. The fields after admitted are set when that channel is closed.
 type partTurn struct {
 	size     int
-	fileSize int64
+	file     partedFile
 	admitted chan struct{}
 	lane     *uploadLane
 	flight   *partFlight
@@ -47,9 +47,9 @@ type partTurn struct {
 
 // admit waits until a part may be sent; the caller must then call release. It fails with errTimeout if there
 // is no connection for callTimeout.
-func (u *uploadLanes) admit(ctx context.Context, size int, fileSize int64) (*partTurn, error) {
-	t := &partTurn{size: size, fileSize: fileSize, admitted: make(chan struct{})}
-	u.update(func() { u.waiting = append(u.waiting, t) })
+func (u *uploadLanes) admit(ctx context.Context, file partedFile, size int) (*partTurn, error) {
+	t := &partTurn{size: size, file: file, admitted: make(chan struct{})}
+	u.update(func() { u.waiting = enqueue(u.waiting, t, func(t *partTurn) bool { return t.file.urgent }) })
 	check := time.NewTicker(callTimeout)
 	defer check.Stop()
 	for {
@@ -150,7 +150,7 @@ func (u *uploadLanes) chatLane() *lane {
 func (u *uploadLanes) lanesNeeded() int {
 	bytes := int64(u.window.inFlight)
 	for _, t := range u.waiting {
-		bytes += t.fileSize
+		bytes += t.file.size
 	}
 	if u.window.rate > 0 {
 		bytes = min(bytes, int64(u.window.size()))

@@ -18,9 +18,14 @@ const (
 	maxUploadTries = 6
 )
 
-// savePart sends a part of a file until Telegram has it. It waits for flood waits of up to patience.
-func (u *Uploads) savePart(ctx context.Context, f partedFile, part int, data []byte, patience time.Duration) error {
+// savePart sends a part of a file until Telegram has it. It waits for short flood waits, and for a backup for those
+// of up to maxCallTime.
+func (u *Uploads) savePart(ctx context.Context, f partedFile, part int, data []byte) error {
 	const what = "upload a part of a file"
+	patience := maxShortWait
+	if f.urgent {
+		patience = maxCallTime
+	}
 	request := &partMessage{request: f.request(part, data)}
 	request.method = channelMethod(request.request)
 	defer request.withdraw()
@@ -30,7 +35,7 @@ func (u *Uploads) savePart(ctx context.Context, f partedFile, part int, data []b
 		return callError(ctx, u.bot, what, nil, err)
 	}
 	for try, backoff := 1, 100*time.Millisecond; ; try, backoff = try+1, 2*backoff {
-		turn, err := u.lanes.admit(ctx, len(data), f.size)
+		turn, err := u.lanes.admit(ctx, f, len(data))
 		if err != nil {
 			return callError(ctx, u.bot, what, nil, err)
 		}

@@ -40,13 +40,14 @@ func (u *Uploads) PostInterval() time.Duration { return u.posts.interval() }
 
 // partedFile is a file that goes to Telegram in parts.
 type partedFile struct {
-	id   int64
-	name string
-	size int64
+	id     int64
+	name   string
+	size   int64
+	urgent bool // whether it is a backup, whose parts go before those of uploads
 }
 
 func partsOf(u teleplay.ResumableUpload) partedFile {
-	return partedFile{u.Random, u.Name, u.Size}
+	return partedFile{id: u.Random, name: u.Name, size: u.Size}
 }
 
 func (f partedFile) parts() int {
@@ -72,9 +73,9 @@ func joinTimeout(parts int) time.Duration {
 	return uploadTimeout + time.Duration(parts)*joinTimePerPart
 }
 
-// upload sends the bytes of a new file to Telegram.
+// upload sends the bytes of a backup to Telegram.
 func (u *Uploads) upload(ctx context.Context, name string, content *io.SectionReader) (tg.InputFileClass, error) {
-	f := partedFile{rand.Int64(), name, content.Size()}
+	f := partedFile{id: rand.Int64(), name: name, size: content.Size(), urgent: true}
 	if f.size > teleplay.MaxUploadSize {
 		return nil, fmt.Errorf("upload %s: %d bytes are more than Telegram accepts from a bot", name, f.size)
 	}
@@ -87,7 +88,7 @@ func (u *Uploads) upload(ctx context.Context, name string, content *io.SectionRe
 			if _, err := io.ReadFull(io.NewSectionReader(content, offset, teleplay.UploadPartSize), part); err != nil {
 				return fmt.Errorf("upload %s: %w", name, err)
 			}
-			return u.savePart(sending, f, i, part, maxCallTime)
+			return u.savePart(sending, f, i, part)
 		})
 	}
 	return f.input(), cmp.Or(g.Wait(), ctx.Err())
@@ -100,7 +101,7 @@ func (b *MainBot) SaveParts(ctx context.Context, u teleplay.ResumableUpload, dat
 	var g errgroup.Group
 	for i, part := range slices.Collect(slices.Chunk(data, teleplay.UploadPartSize)) {
 		g.Go(func() error {
-			return b.uploads.savePart(ctx, partsOf(u), int(u.Received/teleplay.UploadPartSize)+i, part, maxShortWait)
+			return b.uploads.savePart(ctx, partsOf(u), int(u.Received/teleplay.UploadPartSize)+i, part)
 		})
 	}
 	return g.Wait()

@@ -263,6 +263,20 @@ func TestBackupUsesTheWindow(t *testing.T) {
 	})
 }
 
+func TestBackupGoesBeforeWaitingParts(t *testing.T) {
+	onUplink(t, slowLine, func(t *testing.T, w *testTelegram, b *telegram.MainBot) {
+		var sending sync.WaitGroup
+		defer sending.Wait()
+		sending.Go(func() { sendFiles(t, b, 1, 3*uploadPart) })
+		time.Sleep(time.Second)
+		began := time.Now()
+		_, err := b.WriteFile(t.Context(), 0, "a backup", "a", io.NewSectionReader(bytes.NewReader(make([]byte, 1000)), 0, 1000))
+		if took := time.Since(began); err != nil || took > lineTime(uploadPart, slowLine) {
+			t.Errorf("WriteFile returns %v after %v, want at most the time of one part", err, took)
+		}
+	})
+}
+
 func TestPostsLearnTheirPace(t *testing.T) {
 	onUplink(t, 0, func(t *testing.T, w *testTelegram, b *telegram.MainBot) {
 		in := newInbox(t, b)
