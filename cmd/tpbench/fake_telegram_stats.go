@@ -25,6 +25,8 @@ type telegramCounters struct {
 	Floods          int   `json:"floods"`
 	ReferenceErrors int   `json:"reference_errors"`
 	BytesSent       int64 `json:"bytes_sent"`
+	BytesReceived   int64 `json:"bytes_received"`
+	BytesUploaded   int64 `json:"bytes_uploaded"`
 	Methods         map[string]struct {
 		Bytes int64 `json:"bytes"`
 	} `json:"methods"`

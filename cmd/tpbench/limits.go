@@ -63,6 +63,11 @@ var limits = map[string]figureLimit{
 	"cluster_one_film":             {limit: 1, unit: "× the film"},
 	"cluster_second_node":          {limit: 2.9, unit: ofRelay},
 	"cluster_found":                {isMinimum: true, limit: 10, unit: "percentage points more"},
+	"upload_of_line":               {isMinimum: true, limit: 90, unit: "% of the uplink's rate"},
+	"upload_of_gotd":               {isMinimum: true, limit: 1, unit: ofGotd},
+	"upload_node_growth":           {limit: 64, unit: "MB"},
+	"upload_slow_bytes":            {limit: 1.1, unit: "× the file"},
+	"upload_slow_reply":            {limit: 10, unit: roundTrips},
 	// TelePlay's cache may fetch at most this many times as many chunks as a cache that uses S3-FIFO or LRU.
 	"policy_of_s3fifo":     {limit: 1.03, unit: "× S3-FIFO"},
 	"policy_of_lru":        {limit: 1, unit: "× LRU"},

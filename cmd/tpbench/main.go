@@ -3,8 +3,8 @@
 //
 // The benchmark policy only simulates reads of a cache. All other benchmarks start a fake Telegram
 // as a separate process. The benchmarks cold, sustained, cpu and trouble run TelePlay's download
-// code (telegram.Pool) in the process of tpbench. The benchmarks storm, memory and cluster start
-// complete nodes as processes. The benchmarks cold, sustained, cpu and fake also download with the
+// code (telegram.Pool) in the process of tpbench. The benchmarks storm, memory, cluster and upload
+// start complete nodes as processes. The benchmarks cold, sustained, cpu, fake and upload also use the
 // client of the Telegram library gotd.
 //
 // A benchmark prints a table of its figures. A run with at least the default load also compares
@@ -28,6 +28,7 @@ type commands struct {
 	Storm     stormCommand     `cmd:"" help:"Measures a node with many viewers: seeks, uncached films that several viewers read at once, throughput from memory, and a restart."`
 	Memory    memoryCommand    `cmd:"" help:"Measures a node's memory while viewers pause or stop reading and while its cache is full, and when the node stops downloading after a viewer has left."`
 	Cluster   clusterCommand   `cmd:"" help:"Measures several nodes: what they fetch from Telegram, how fast they read from each other, and how much their caches hold together."`
+	Upload    uploadCommand    `cmd:"" help:"Measures the command teleplay upload with a node: its rate and the node's memory on a fast line, and its bytes and the bot's replies on a slow one."`
 	Policy    policyCommand    `cmd:"" help:"Counts the chunks that a node fetches for simulated viewers if its cache uses TelePlay's eviction policy, S3-FIFO or LRU."`
 	Fake      fakeCommand      `cmd:"" help:"Checks that the fake Telegram responds at the computed times. If not, the times of the other benchmarks are wrong."`
 	Telegram  telegramCommand  `cmd:"" hidden:"" help:"Runs the fake Telegram that the benchmarks start."`

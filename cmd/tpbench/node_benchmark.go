@@ -6,7 +6,7 @@ import (
 	"os"
 )
 
-// nodeBenchmark has the command-line flags of storm, memory and cluster, the benchmarks that start
+// nodeBenchmark has the command-line flags of storm, memory, cluster and upload, the benchmarks that start
 // nodes.
 type nodeBenchmark struct {
 	outputFlags
@@ -20,7 +20,7 @@ type nodeBenchmark struct {
 // with the flag --quick or --set do not.
 func (c *nodeBenchmark) hasLimits() bool { return !c.Quick && len(c.Set) == 0 }
 
-// nodeRun is one run of the benchmark storm, memory or cluster: the measured node and the report.
+// nodeRun is one run of the benchmark storm, memory, cluster or upload: the measured node and the report.
 type nodeRun struct {
 	*nodeProcess
 	*report
