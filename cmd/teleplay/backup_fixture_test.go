@@ -39,8 +39,8 @@ func newBackupFixture(t *testing.T, seed uint64, database string) *backupFixture
 }
 
 // newBackupFixtureUnder starts the node as startProcessUnder does.
-func newBackupFixtureUnder(t *testing.T, before string, seed uint64, database string) *backupFixture {
-	tg := startTelegram(t, "--bots=2", "--users=3")
+func newBackupFixtureUnder(t *testing.T, before string, seed uint64, database string, telegramArgs ...string) *backupFixture {
+	tg := startTelegram(t, append([]string{"--bots=2", "--users=3"}, telegramArgs...)...)
 	f := &backupFixture{
 		fixture: &fixture{t: t, tg: tg, data: t.TempDir(), port: freeport.For(t), before: before}, random: rand.New(rand.NewPCG(seed, 0)),
 		botToken: tg.Bots[0].Token, database: database, sent: map[int]sentFile{},

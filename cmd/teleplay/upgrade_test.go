@@ -38,6 +38,7 @@ func TestUpgrade(t *testing.T) {
 	for _, old := range releases {
 		tests := map[string]func(*testing.T, release){
 			"node by node": testUpgradeOfACluster, "SQLite": testUpgradeOfData, "PostgreSQL": testUpgradeOfDataInPostgreSQL, "changed posts": testUpgradeWithChangedPosts,
+			"segments": testUpgradeWithSegments,
 		}
 		if old != firstRelease { // it made no backups
 			tests["backup"] = testRestoreOfAReleasedBackup
