@@ -30,7 +30,10 @@ export class LoneNode {
   private url = ''
   private settings: Record<string, string> = {}
 
-  constructor(private readonly dir: string) {}
+  constructor(
+    private readonly dir: string,
+    private readonly moreSettings: Record<string, string> = {},
+  ) {}
 
   async start(): Promise<void> {
     const child = this.launch([
@@ -62,6 +65,7 @@ export class LoneNode {
       PRIVATE_BIND: `127.0.0.1:${port + 1}`,
       DATA_DIR: 'node',
       LOG_LEVEL: 'error',
+      ...this.moreSettings,
     }
     await this.serve()
     this.owner = await this.logIn(bots[0])
