@@ -24,6 +24,11 @@ type ResumableUpload struct {
 	Size   int64
 	// Fingerprint is a text by which the client recognizes the file; "" = none.
 	Fingerprint string
+	// Source is the path of the file below Folder, with "/" between the names; "" = none. The catalog makes its
+	// folders, and records it with the file.
+	Source string
+	// Replace says that the file takes the place of an earlier version, which goes to the trash. It needs Source.
+	Replace bool
 	// Received is how many bytes at the beginning of the file Telegram has. It reaches Size only together with File.
 	Received int64
 	Random   int64            // names the file's parts in Telegram, and is the random id of its post

@@ -13,6 +13,9 @@ import (
 var sourceTests = map[string]func(*testing.T, *testCatalog){
 	"files without a source": testFilesWithoutSource, "similar names without a source": testSimilarNamesWithoutSource,
 	"found files stay found": testFoundFilesStayFound, "members learn nothing": testMembersLearnNothing, "invalid sources": testInvalidSources,
+	"sent files": testSentFilesAreNotSentAgain, "renamed folders": testSourcesFollowFolders, "similar sources": testSimilarSources,
+	"changed file": testChangedFileReplaces, "what is replaced": testWhatIsReplaced, "members": testSourcesOfMembers,
+	"folders": testFoldersOfSources, "fingerprint without a source": testFingerprintWithoutSource,
 }
 
 func TestSources(t *testing.T) {

@@ -27,7 +27,7 @@ var errTooManyUploads = teleplay.Fail(teleplay.ErrUnavailable, "rate_limited", "
 
 // selectUpload selects the uploads of user $1 that have not expired at the time $2.
 const selectUpload = `SELECT id, user_id, (SELECT telegram_id FROM users WHERE users.id = u.user_id), folder_id, file_name, mime_type, file_size, fingerprint, received, random_id, document, file_id, expires_at,
-	metadata, segment_size, segments, active_at FROM uploads u WHERE user_id = $1 AND expires_at > $2 `
+	metadata, segment_size, segments, active_at, source, replaces FROM uploads u WHERE user_id = $1 AND expires_at > $2 `
 
 // scanUpload returns the function that reads a row of selectUpload at the time now.
 func scanUpload(now time.Time) func(scanner) (teleplay.ResumableUpload, error) {
@@ -35,24 +35,30 @@ func scanUpload(now time.Time) func(scanner) (teleplay.ResumableUpload, error) {
 		var active time.Time
 		err = s.Scan(&u.ID, &u.User, &u.Sender, &u.Folder, &u.Name, &u.MIME, &u.Size, &u.Fingerprint, &u.Received, &u.Random,
 			asJSON[teleplay.UploadedDocument]{&u.Document}, (*nullID)(&u.File), (*dbTime)(&u.Expires),
-			&u.Metadata, &u.SegmentSize, asJSON[[]teleplay.UploadSegment]{&u.Segments}, (*dbTime)(&active))
+			&u.Metadata, &u.SegmentSize, asJSON[[]teleplay.UploadSegment]{&u.Segments}, (*dbTime)(&active), &u.Source, &u.Replace)
 		u.Idle = now.Sub(active)
 		return u, err
 	}
 }
 
 // AddUpload begins an upload into a folder to which the user may add files. If the user has an upload
-// with the same folder, name, size and fingerprint, it returns that one instead, also if it is finished
-// and its file is still in that folder.
+// with the same folder, source, name, size and fingerprint, it returns that one instead, also if it is finished
+// and its file is still in that folder. If the library has the file from this source, the upload is finished at once.
 func (d *DB) AddUpload(ctx context.Context, wanted teleplay.ResumableUpload) (u teleplay.ResumableUpload, err error) {
 	f := sanitize(teleplay.File{Name: wanted.Name, MIME: wanted.MIME})
+	wanted.Source = sourceOf(wanted)
 	err = d.write(ctx, "begin upload", func(t *tx) error {
-		if _, err := t.targetOwner(wanted.User, wanted.Folder); err != nil {
+		sent, err := admitUpload(t, wanted)
+		if err != nil {
 			return err
 		}
-		u, err = scanUpload(t.now)(t.row(selectUpload+`AND folder_id = $3 AND file_name = $4 AND file_size = $5 AND fingerprint = $6 AND fingerprint <> ''
-			AND (file_id IS NULL OR EXISTS (SELECT 1 FROM files f WHERE f.id = u.file_id AND f.deleted_at IS NULL AND coalesce(f.folder_id, 0) = u.folder_id)) LIMIT 1`,
-			wanted.User, dbTime(t.now), wanted.Folder, f.Name, wanted.Size, wanted.Fingerprint))
+		u, err = scanUpload(t.now)(t.row(selectUpload+`AND folder_id = $3 AND file_name = $4 AND file_size = $5 AND fingerprint = $6 AND fingerprint <> '' AND source = $7
+			AND (coalesce(file_id, 0) = $8 OR source = '' AND EXISTS (SELECT 1 FROM files f WHERE f.id = u.file_id AND f.deleted_at IS NULL AND coalesce(f.folder_id, 0) = u.folder_id)) LIMIT 1`,
+			wanted.User, dbTime(t.now), wanted.Folder, f.Name, wanted.Size, wanted.Fingerprint, wanted.Source, sent))
+		if err == nil && u.Replace != wanted.Replace {
+			u.Replace = wanted.Replace
+			_, err = t.exec(`UPDATE uploads SET replaces = $2 WHERE id = $1`, u.ID, u.Replace)
+		}
 		if !errors.Is(err, sql.ErrNoRows) {
 			return err
 		}
@@ -64,12 +70,16 @@ func (d *DB) AddUpload(ctx context.Context, wanted teleplay.ResumableUpload) (u 
 		if err != nil {
 			return err
 		}
-		if err := makeRoomForUpload(t, wanted.User); err != nil {
+		var received int64
+		if sent != 0 {
+			received = wanted.Size
+		} else if err := makeRoomForUpload(t, wanted.User); err != nil {
 			return err
 		}
-		if _, err := t.exec(`INSERT INTO uploads (id, user_id, folder_id, file_name, mime_type, file_size, fingerprint, received, random_id, document, expires_at, metadata, segment_size)
-			VALUES ($1, $2, $3, $4, $5, $6, $7, 0, $8, '{}', $9, $10, $11)`,
-			id, wanted.User, wanted.Folder, f.Name, f.MIME, wanted.Size, wanted.Fingerprint, int64(random|1), dbTime(t.now.Add(uploadLife)), wanted.Metadata, wanted.SegmentSize); err != nil {
+		if _, err := t.exec(`INSERT INTO uploads (id, user_id, folder_id, file_name, mime_type, file_size, fingerprint, received, random_id, document, expires_at, metadata, segment_size, source, replaces, file_id)
+			VALUES ($1, $2, $3, $4, $5, $6, $7, $15, $8, '{}', $9, $10, $11, $12, $13, $14)`,
+			id, wanted.User, wanted.Folder, f.Name, f.MIME, wanted.Size, wanted.Fingerprint, int64(random|1), dbTime(t.now.Add(uploadLife)), wanted.Metadata, wanted.SegmentSize,
+			wanted.Source, wanted.Replace, nullID(sent), received); err != nil {
 			return err
 		}
 		u, err = t.upload(wanted.User, id)
@@ -97,28 +107,18 @@ func (t *tx) upload(user, id int32) (teleplay.ResumableUpload, error) {
 	if err != nil || u.File != 0 || u.Document.ID == 0 && !slices.ContainsFunc(u.Segments, waitsForPost) {
 		return u, mapNoRows(err, noUpload)
 	}
-	owner, folder, err := t.uploadTarget(u)
+	p, err := placeUpload(t, u)
 	if err != nil {
 		return u, err
 	}
-	if u.Folders, err = t.folderPath(owner, folder); err != nil {
+	if u.Folders, err = t.folderPath(p.owner, p.folder); err != nil {
 		return u, err
 	}
-	if u.Shared, err = t.isOpen(owner, folder); err != nil {
+	if u.Shared, err = t.isOpen(p.owner, p.folder); err != nil {
 		return u, err
 	}
-	err = t.row(`SELECT telegram_id FROM users WHERE id = $1`, owner).Scan(&u.Owner)
+	err = t.row(`SELECT telegram_id FROM users WHERE id = $1`, p.owner).Scan(&u.Owner)
 	return u, err
-}
-
-// uploadTarget returns the owner and the folder for the file of an upload. The file belongs to the owner of its
-// folder. If the user can no longer add to that folder, it goes into the user's root folder.
-func (t *tx) uploadTarget(u teleplay.ResumableUpload) (owner, folder int32, err error) {
-	owner, err = t.targetOwner(u.User, u.Folder)
-	if errors.Is(err, teleplay.ErrNotFound) || errors.Is(err, teleplay.ErrDenied) {
-		return u.User, 0, nil
-	}
-	return owner, u.Folder, err
 }
 
 // Upload returns an upload of the user.
@@ -172,7 +172,7 @@ func (d *DB) DropUpload(ctx context.Context, user, id int32) error {
 	})
 }
 
-// FinishUpload adds the file of an upload that is in the storage channel now. It goes where uploadTarget
+// FinishUpload adds the file of an upload that is in the storage channel now. It goes where placeUpload
 // says. If the upload was dropped meanwhile, the posts in u.Segments are deleted, and the error is ErrNotFound;
 // without Segments the file is still added, because its post exists.
 func (d *DB) FinishUpload(ctx context.Context, u teleplay.ResumableUpload, posted teleplay.Upload) (f teleplay.File, err error) {
@@ -183,11 +183,12 @@ func (d *DB) FinishUpload(ctx context.Context, u teleplay.ResumableUpload, poste
 				return err
 			}
 		}
-		f = sanitize(posted.File)
-		f.Created, f.Updated = t.now, t.now
-		if f.User, f.Folder, err = t.uploadTarget(u); err != nil {
+		place, err := placeUpload(t, u)
+		if err != nil {
 			return err
 		}
+		f = place.put(sanitize(posted.File))
+		f.Created, f.Updated = t.now, t.now
 		posted.Chat = u.Sender
 		if _, err := t.exec(`UPDATE newest_upload SET message = $1 WHERE message < $1`, f.Message); err != nil {
 			return err
@@ -201,6 +202,9 @@ func (d *DB) FinishUpload(ctx context.Context, u teleplay.ResumableUpload, poste
 			return teleplay.Fail(teleplay.ErrConflict, "already_stored", "This file is already in the library.")
 		}
 		if _, err := t.exec(`UPDATE uploads SET received = file_size, segments = NULL, file_id = $2 WHERE id = $1`, u.ID, f.ID); err != nil {
+			return err
+		}
+		if err := place.record(f.ID); err != nil {
 			return err
 		}
 		return t.announce(f.User, "file", "added", f.ID)

@@ -1,11 +1,14 @@
 package api_test
 
 import (
+	"encoding/base64"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/fingerprint"
 )
 
 type checkedFile struct {
@@ -40,5 +43,40 @@ func TestCheckUploads(t *testing.T) {
 	srv.wantError(404, "not_found", checkCall(token, 77, many[0]))
 	for _, files := range [][]map[string]any{nil, many, {file("../a", 1, sum)}, {file("a", -1, sum)}, {file("a", nil, sum)}, {file("a", 1, "123")}, {nil}} {
 		srv.wantError(422, "invalid", checkCall(token, 0, files...))
+	}
+}
+
+func TestUploadWithASource(t *testing.T) {
+	srv := newTestServer(t)
+	token := srv.appPassword(srv.ada, "upload").Password
+	encoded := func(key, value string) string {
+		return "," + key + " " + base64.StdEncoding.EncodeToString([]byte(value))
+	}
+	// version returns the requests that check and begin a version of one file.
+	version := func(content, more string) (check, begin call) {
+		sum, err := fingerprint.Of(strings.NewReader(content), int64(len(content)))
+		must(t, err)
+		return checkCall(token, 0, map[string]any{"source": "Notes/Été/a.txt", "size": len(content), "fingerprint": sum}),
+			beginUpload(token, "a.txt", int64(len(content)), encoded("source", "Notes/Été/a.txt")+encoded("fingerprint", sum)+more)
+	}
+	send := func(content, more string) int32 {
+		_, begin := version(content, more)
+		srv.wantStatus(204, piece(token, srv.wantStatus(201, begin).Header.Get("Location"), 0, []byte(content)))
+		srv.clock.advance(48 * time.Hour)
+		return decode[checkedFile](t, srv.wantStatus(201, begin)).ID
+	}
+	first := send("one", "")
+	checkOne, _ := version("one", "")
+	checkTwo, _ := version("two", "")
+	srv.wantChecked(checkOne, checkedFile{"present", first})
+	srv.wantChecked(checkTwo, checkedFile{"changed", first})
+	second := send("two", encoded("replace", "1"))
+	srv.wantChecked(checkTwo, checkedFile{"present", second})
+	list, err := srv.db.Files(t.Context(), srv.ada.ID, teleplay.FileQuery{Search: "a.txt"})
+	if must(t, err); len(list.Files) != 1 || list.Files[0].ID != second || list.Files[0].Folder == 0 {
+		t.Errorf("the library has the files %+v", list.Files)
+	}
+	for _, metadata := range []string{encoded("source", "../a.txt"), encoded("source", "/a.txt"), encoded("replace", "yes")} {
+		srv.wantError(422, "invalid", beginUpload(token, "a.txt", 1, metadata))
 	}
 }

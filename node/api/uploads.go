@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/base64"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -147,8 +148,12 @@ func (r uploadRoutes) addUpload(ctx context.Context, q *request) error {
 	if !ok || strings.TrimSpace(name) == "" {
 		return invalidField("Upload-Metadata", "a filename must not be blank, and a folder_id must be an integer from 0 to 2147483647")
 	}
+	if !slices.Contains([]string{"", "0", "1"}, about["replace"]) {
+		return invalidField("Upload-Metadata", "replace must be 0 or 1")
+	}
 	wanted := teleplay.ResumableUpload{
 		Folder: folder, Name: name, MIME: cmp.Or(about["filetype"], about["type"]), Size: size, Fingerprint: cleanText(about["fingerprint"], 128),
+		Source: about["source"], Replace: about["replace"] == "1",
 	}
 	if header, _ := q.singleHeader("Upload-Metadata"); len(header) <= maxKeptMetadata {
 		wanted.Metadata = header
