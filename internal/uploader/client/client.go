@@ -117,16 +117,23 @@ func (c *Client) send(ctx context.Context, r request, token string, out any) err
 	case err != nil && ctx.Err() != nil:
 		return context.Cause(ctx)
 	case err != nil:
-		if wrapped, ok := errors.AsType[*url.Error](err); ok {
-			err = wrapped.Err
-		}
-		return &NetworkError{cmp.Or(context.Cause(limited), err)}
+		return &NetworkError{cmp.Or(context.Cause(limited), withoutAddresses(err))}
 	case res.StatusCode >= 300:
 		return newStatusError(res, body)
 	case out != nil && json.Unmarshal(body, out) != nil:
 		return &NetworkError{errNotTelePlay}
 	}
 	return nil
+}
+
+// withoutAddresses returns the cause of an error of the network, without the URL and the sockets.
+func withoutAddresses(err error) error {
+	if e, ok := errors.AsType[*net.OpError](err); ok {
+		return withoutAddresses(e.Err)
+	} else if e, ok := errors.AsType[*url.Error](err); ok {
+		return e.Err
+	}
+	return err
 }
 
 func (c *Client) newRequest(ctx context.Context, r request, token string, onProgress func()) (*http.Request, error) {

@@ -121,7 +121,7 @@ func TestRedirectIsNotFollowed(t *testing.T) {
 	requests := 0
 	c := client.New(client.Options{Server: address, Token: "secret", Transport: handler(func(w http.ResponseWriter, r *http.Request) {
 		requests++
-		http.Redirect(w, r, "http://localhost:8001/", 307)
+		http.Redirect(w, r, "http://localhost:8001/", http.StatusTemporaryRedirect)
 	})})
 	if _, err := c.MaxSize(t.Context()); err == nil || requests != 1 {
 		t.Errorf("there were %d requests, and the error %v", requests, err)

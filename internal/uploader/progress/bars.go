@@ -2,7 +2,9 @@ package progress
 
 import (
 	"io"
+	"os"
 	"path"
+	"strings"
 	"sync/atomic"
 
 	"github.com/vbauerster/mpb/v8"
@@ -16,13 +18,14 @@ const barWidth = 22
 
 // bars draws a bar for each file that has begun, and below them one for the whole queue.
 type bars struct {
+	out      io.Writer
 	terminal *mpb.Progress
 	total    *bar
 	files    map[int]*bar // by Item.number
 }
 
 func newBars(out io.Writer) *bars {
-	b := &bars{terminal: mpb.New(mpb.WithOutput(out), mpb.WithAutoRefresh()), files: map[int]*bar{}}
+	b := &bars{out: out, terminal: mpb.New(mpb.WithOutput(out), mpb.WithAutoRefresh()), files: map[int]*bar{}}
 	b.total = b.add(1 << 30)
 	return b
 }
@@ -56,6 +59,9 @@ func (b *bars) draw(s status) {
 
 // close removes the bars, and prints the last lines.
 func (b *bars) close() {
+	if terminal, ok := b.out.(*os.File); ok {
+		terminal.WriteString("\r  \r") // removes the echo of Ctrl-C, which would shift the last rows
+	}
 	b.draw(status{})
 	b.total.remove()
 	b.terminal.Wait()
@@ -72,14 +78,15 @@ func (b *bars) add(place int) *bar {
 	row := &bar{}
 	row.text.Store("")
 	style := mpb.BarStyle().Build()
-	filler := mpb.BarFillerFunc(func(w io.Writer, s decor.Statistics) error {
-		if s.Total == 0 {
-			return nil
+	// The bar is a part of the text, because mpb would give all columns to a long text and none to a filler.
+	text := decor.Any(func(s decor.Statistics) string {
+		var line strings.Builder
+		if s.Total > 0 && style.Fill(&line, s) == nil {
+			line.WriteString(" ")
 		}
-		return style.Fill(w, s)
+		return line.String() + row.text.Load().(string)
 	})
-	text := decor.Any(func(decor.Statistics) string { return row.text.Load().(string) })
-	row.row, _ = b.terminal.Add(0, filler, mpb.BarPriority(place), mpb.BarWidth(barWidth), mpb.AppendDecorators(text))
+	row.row, _ = b.terminal.Add(0, nil, mpb.BarPriority(place), mpb.BarWidth(barWidth), mpb.BarFillerTrim(), mpb.PrependDecorators(text))
 	return row
 }
 

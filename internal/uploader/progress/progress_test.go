@@ -41,7 +41,7 @@ func TestBarsKeepLinesAndEscapeNames(t *testing.T) {
 		var out bytes.Buffer
 		var q Queue
 		d := New(&out, true)
-		q.Add("Films/a\x1b[31m.mkv", 4<<20).Update(1<<20, 1, 0)
+		q.Add("Films/a\x1b[31m.mkv"+strings.Repeat("千", 80), 4<<20).Update(1<<20, 1, 0)
 		ctx, stop := context.WithCancel(t.Context())
 		go d.Run(ctx, &q, func() float64 { return 1 << 20 })
 		time.Sleep(time.Second + time.Millisecond)
@@ -50,7 +50,7 @@ func TestBarsKeepLinesAndEscapeNames(t *testing.T) {
 		time.Sleep(time.Second)
 		synctest.Wait()
 		d.Printf("summary")
-		for _, want := range []string{"===>-", `3.0 MB of 4.0 MB, a\x1b[31m.mkv`, "0 of 1 file, 3.0 MB of 4.0 MB, 1.0 MB/s, 1 s left", "last line\n", "summary\n"} {
+		for _, want := range []string{`=>-----] 3.0 MB of 4.0 MB, a\x1b[31m.mkv`, "0 of 1 file, 3.0 MB of 4.0 MB, 1.0 MB/s, 1 s left", "last line\n", "summary\n"} {
 			if !strings.Contains(out.String(), want) {
 				t.Errorf("the output lacks %q: %q", want, &out)
 			}
