@@ -186,8 +186,8 @@ func TestNamesInAlbum(t *testing.T) {
 				t.Errorf("an album with the files %q and the captions %q is stored as %q, want %q", c.names, c.captions, got, c.want)
 			}
 		}
-		if m := h.telegram.last(t, ann).m; !strings.HasPrefix(m.Text, "Saved 2 files. Pieces of a split file can't be played") {
-			t.Errorf("two pieces of a file got the reply %q, want that they cannot be played", m.Text)
+		if m := h.telegram.last(t, ann).m; !strings.HasPrefix(m.Text, "Saved 2 files\n\nDune.mkv: I have 2 pieces.") {
+			t.Errorf("two pieces of a file got the reply %q, want that they are pieces", m.Text)
 		}
 		h.pts++
 		piece := &teleplay.Media{Kind: teleplay.MediaDocument, FileName: "Film.mkv.003", Size: 10, Document: 999}

@@ -21,8 +21,8 @@ const (
 	unknownButtonText = "This button no longer works. Send /help to see what I can do."
 )
 
-// ownTestButtons need other objects. TestMoveAll checks who can use them.
-var ownTestButtons = []string{"totals", "moveall", "moveallto"}
+// ownTestButtons need other objects. TestMoveAll and TestJoinAndSeparate check who can use them.
+var ownTestButtons = []string{"totals", "moveall", "moveallto", "join", "separate"}
 
 type ownedObjects struct {
 	file, folder, message, code, session, trashedFile, trashedFolder int32

@@ -23,6 +23,8 @@ var buttons = map[string][]string{
 	"unsharefile":  {"id"},
 	"delfile":      {"id"},
 	"undo":         {"id"},
+	"join":         {"id", "count"}, // a piece, and the number of pieces that the person has seen
+	"separate":     {"id"},
 	"keepdup":      {"id"}, // id of the message that brought the duplicate file
 
 	// The first two arguments are the first and the last message of a summary.
@@ -96,6 +98,8 @@ func (b *Bot) runButton(ctx context.Context, user teleplay.User, word string, n 
 		return b.restoreFile(ctx, user, n[0])
 	case "keepdup":
 		return b.keepDuplicate(ctx, user, n[0])
+	case "join", "separate":
+		return splitFiles{b}.runButton(ctx, user, word, n)
 	case "totals", "moveall", "moveallto":
 		return b.summaries.runButton(ctx, user, word, n)
 	case "emptytrash":

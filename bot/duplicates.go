@@ -20,14 +20,27 @@ func (b *Bot) findDuplicate(ctx context.Context, user int32, document int64) (f 
 	if err != nil || !f.Missing.IsZero() {
 		return f, false, err
 	}
-	stored, err = b.o.Storage.Keeps(ctx, f.Message)
+	stored, err = b.o.Storage.Keeps(ctx, postOf(f, document))
 	return f, stored, err
+}
+
+// postOf returns the post of a file that has this document.
+func postOf(f teleplay.File, document int64) int32 {
+	for _, s := range f.Segments {
+		if s.Document == document {
+			return s.Message
+		}
+	}
+	return f.Message
 }
 
 // answerDuplicate replies that the user's library already has the file in u, as f. If f is in the
 // trash, answerDuplicate restores it.
 func (b *Bot) answerDuplicate(ctx context.Context, user teleplay.User, u teleplay.Update, f teleplay.File) error {
 	line, skipped := "You already have this file:", teleplay.SkippedFile{Name: ingest.FileName(u), Reason: "Already in your library"}
+	if f.Segments != nil {
+		line = "You already have this piece. It is in this file:"
+	}
 	if !f.Deleted.IsZero() {
 		if err := b.restoreWithSubtitles(ctx, user, f.ID); err != nil {
 			return err
@@ -35,9 +48,11 @@ func (b *Bot) answerDuplicate(ctx context.Context, user teleplay.User, u telepla
 		line, skipped.Reason = "This file was in your trash. I restored it:", "Restored from your trash"
 	}
 	m := withHeading(line, b.card(f))
-	m.Buttons = append(m.Buttons, []teleplay.Button{{Text: "Keep a second copy", Data: "keepdup:" + id(u.Message)}})
+	if f.Segments == nil {
+		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: "Keep a second copy", Data: "keepdup:" + id(u.Message)}})
+	}
 	m.ReplyTo = u.Message
-	return b.o.Library.Reply(ctx, teleplay.Answer{Chat: u.From.ID, Message: u.Message, Reply: m, Mark: u.Mark, Twin: f.Message, Skipped: &skipped})
+	return b.o.Library.Reply(ctx, teleplay.Answer{Chat: u.From.ID, Message: u.Message, Reply: m, Mark: u.Mark, Twin: postOf(f, u.Media.Document), Skipped: &skipped})
 }
 
 // keepDuplicate tells handleUpdates to store a file a second time, although the library already has

@@ -3,7 +3,6 @@ package bot
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	"github.com/teleplay/teleplay"
 )
@@ -29,8 +28,11 @@ func (b *Bot) showFile(ctx context.Context, user teleplay.User, n int32) (telepl
 			m.Text += ", shared by " + oneLine(d.OwnerName)
 		}
 	}
+	if f.User == user.ID {
+		m, err = splitFiles{b}.explain(ctx, m, f)
+	}
 	m.Buttons = append(m.Buttons, []teleplay.Button{{Text: "My files", Data: "show_files"}})
-	return m, nil
+	return m, err
 }
 
 // savedCard returns the bot's reply to a message that has brought one new file.
@@ -45,12 +47,10 @@ func (b *Bot) savedCard(f teleplay.File, message int32) teleplay.Outgoing {
 func savedCards(files []teleplay.File, message int32) teleplay.Outgoing {
 	m := say("Saved " + countOf(len(files), "file"))
 	m.ReplyTo = message
-	if slices.ContainsFunc(files, func(f teleplay.File) bool { return teleplay.IsSplitFile(f.Name) }) {
-		m.Text += ". " + splitFileNotice
-	}
 	if len(files) > itemsPerPage {
 		m.Text += fmt.Sprintf(". Here are the first %d files:", itemsPerPage)
 	}
+	m.Text += joinedNames(files)
 	m.Buttons = append(fileButtons(files[:min(len(files), itemsPerPage)]), []teleplay.Button{{Text: "My files", Data: "show_files"}})
 	return m
 }
@@ -73,8 +73,8 @@ func (b *Bot) describe(f teleplay.File) teleplay.Outgoing {
 		text += ", " + formatDuration(f.Duration)
 	}
 	text += "\nid " + id(f.ID)
-	if teleplay.IsSplitFile(f.Name) {
-		text += "\n" + splitFileNotice
+	if f.Joined {
+		text += "\nJoined from " + countOf(len(f.Segments), "piece")
 	}
 	return b.withLink(teleplay.Outgoing{
 		Text:     text,
@@ -93,11 +93,11 @@ func (b *Bot) card(f teleplay.File) teleplay.Outgoing {
 	m.Buttons = append(m.Buttons,
 		[]teleplay.Button{{Text: "Rename", Data: "renamefile:" + id(f.ID)}, {Text: "Move", Data: "move:" + id(f.ID)}},
 		[]teleplay.Button{share, {Text: "Delete", Data: "delfile:" + id(f.ID)}})
+	if f.Joined {
+		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: "Separate", Data: "separate:" + id(f.ID)}})
+	}
 	return m
 }
-
-// splitFileNotice tells the sender of a piece of a split file that it cannot be played.
-const splitFileNotice = "Pieces of a split file can't be played until you have downloaded and joined all of them"
 
 // shareFile returns a message that describes a file and contains its public link. It makes the link
 // if the file has none.

@@ -30,6 +30,8 @@ type Options struct {
 	Postponed Postponed
 	// Summaries lets the bot answer a burst of files with one message; nil = each file or album gets a reply.
 	Summaries Summaries
+	// SegmentSets lets the bot explain, join and separate split files; nil = it does none of these.
+	SegmentSets SegmentSets
 	// EmptyTrash deletes everything in a user's trash for good; nil = users can do that only in the web app.
 	EmptyTrash func(ctx context.Context, user int32) error
 	// Restored is when the library was last restored or rebuilt; zero = never. The bot then gets older

@@ -153,20 +153,23 @@ func (b *Bot) sendReply(ctx context.Context, o teleplay.Owed) error {
 		return err
 	}
 	m, purpose := o.Reply, "reply"
+	var err error
 	switch {
 	case o.File != nil:
-		m, purpose = b.savedCard(*o.File, o.Message), "card"
+		purpose = "card"
+		m, err = splitFiles{b}.explain(ctx, b.savedCard(*o.File, o.Message), *o.File)
 	case len(o.Files) > 0:
-		m, purpose = savedCards(o.Files, o.Message), "cards"
+		purpose = "cards"
+		m, err = splitFiles{b}.explain(ctx, savedCards(o.Files, o.Message), o.Files...)
 	case o.RestoredTrash:
 		m = restoredTrashNotice()
 	case o.Stolen != nil:
 		m, purpose = stolenLoginNotice(*o.Stolen), "stolen"
 	case o.Join != nil:
-		var err error
-		if m, err = b.joinNotice(ctx, o.Chat, *o.Join); err != nil {
-			return err
-		}
+		m, err = b.joinNotice(ctx, o.Chat, *o.Join)
+	}
+	if err != nil {
+		return err
 	}
 	if m.WebLink {
 		user, err := b.o.Library.UserByTelegram(ctx, o.Chat)

@@ -35,12 +35,12 @@ func (s *summaries) totals(ctx context.Context, m teleplay.Summary) (out telepla
 	if len(skipped) > 0 {
 		out.Text = fmt.Sprintf("Saved %d of %s", saved, countOf(saved+len(skipped), "file"))
 	}
-	out.Text += listSkipped(skipped)
+	out.Text += listSkipped(skipped) + joinedNames(files)
 	if len(files) > 0 {
 		out.Buttons = [][]teleplay.Button{{{Text: "Move all to a folder", Data: rangeData("moveall", m)}}}
 	}
 	out.Buttons = append(out.Buttons, []teleplay.Button{{Text: "My files", Data: "show_files"}})
-	return out, nil
+	return splitFiles{s.Bot}.explain(ctx, out, files...)
 }
 
 // listSkipped names the files that were not stored, grouped by the reason. Failures come first.

@@ -19,7 +19,7 @@ import (
 // already handled the sender's message. If u.Again is set, the message may have been handled, as
 // long as no file from it was stored. AddFile never refuses a file because of its details: it
 // repairs an invalid name or duration, and uses the root folder if the file's folder no longer
-// exists.
+// exists. If the file completes a set of pieces, the reply and the result are about the joined file (see SegmentSets).
 func (d *DB) AddFile(ctx context.Context, u teleplay.Upload) (f teleplay.File, err error) {
 	err = d.write(ctx, "add file", func(t *tx) error {
 		f = sanitize(u.File)
@@ -49,11 +49,17 @@ func (d *DB) AddFile(ctx context.Context, u teleplay.Upload) (f teleplay.File, e
 			}
 			action = "added"
 		}
+		post := nullID(f.Message)
+		if stored && !replaced {
+			if f, err = (joiner{t}).add(f, u); err != nil {
+				return err
+			}
+		}
 		if stored {
 			if u.Again {
 				stored, err = t.addSecondReply(u, storedReply{File: f.ID})
 			} else {
-				stored, err = t.addInboxRow(u.Chat, u.Source, nullID(f.Message), &u.Random, storedReply{File: f.ID})
+				stored, err = t.addInboxRow(u.Chat, u.Source, post, &u.Random, storedReply{File: f.ID})
 			}
 			if err != nil {
 				return err

@@ -19,7 +19,7 @@ const (
 // selectFile selects the columns that scanFile reads, with the playback position, the favourite mark and
 // the public link of user $1. The table files has the alias f. selectFile does not read the pictures of
 // the thumbnails.
-const selectFile = `SELECT f.id, f.user_id, f.folder_id, f.channel_message_id, f.file_size, f.message_date, coalesce(f.document_id, 0), ` + selectSegments + `,
+const selectFile = `SELECT f.id, f.user_id, f.folder_id, f.channel_message_id, f.file_size, f.message_date, coalesce(f.document_id, 0), ` + selectSegments + `, ` + selectJoined + `,
 	f.file_name, f.mime_type, f.file_type, f.duration, f.width, f.height,
 	f.created_at, f.updated_at, f.deleted_at, f.missing_at, f.placeholder, t.etag, f.tags, f.taken_at,
 	p.id, p.user_id, p.position, p.duration, p.completed, p.updated_at,
@@ -54,7 +54,7 @@ func fileScan() func(scanner) (teleplay.File, error) {
 		}
 	)
 	p := &progress
-	into := []any{&f.ID, &f.User, (*nullID)(&f.Folder), &f.Message, &f.Size, (*dbTime)(&f.Date), &f.Document, (*segmentList)(&f.Segments),
+	into := []any{&f.ID, &f.User, (*nullID)(&f.Folder), &f.Message, &f.Size, (*dbTime)(&f.Date), &f.Document, (*segmentList)(&f.Segments), &f.Joined,
 		&f.Name, &f.MIME, &f.Kind, &f.Duration, &f.Width, &f.Height,
 		(*dbTime)(&f.Created), (*dbTime)(&f.Updated), (*dbTime)(&f.Deleted), (*dbTime)(&f.Missing), &f.Placeholder, (*nullText)(&f.ThumbETag), asJSON[teleplay.Tags]{&f.Tags}, (*dbTime)(&f.Taken),
 		&p.id, &p.user, &p.position, &p.duration, &p.completed, &p.updated,

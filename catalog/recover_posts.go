@@ -51,13 +51,18 @@ func (d *DB) AddRecovered(ctx context.Context, files []teleplay.Recovered, admin
 			if err != nil {
 				return err
 			}
-			isNew[i] = action == "added"
+			post := f.Message
+			if isNew[i] = action == "added"; isNew[i] {
+				if f, err = (joiner{t}).add(f, r.Upload); err != nil {
+					return err
+				}
+			}
 			if err := t.announce(f.User, "file", action, f.ID); err != nil {
 				return err
 			}
 			if r.Source != 0 {
 				if _, err := t.exec(`INSERT INTO bot_inbox (source_chat, source_message, random_id, channel_message_id, received_at) VALUES ($1, $2, 0, $3, $4)
-					ON CONFLICT DO NOTHING`, r.Chat, r.Source, f.Message, dbTime(t.now)); err != nil {
+					ON CONFLICT DO NOTHING`, r.Chat, r.Source, post, dbTime(t.now)); err != nil {
 					return err
 				}
 			}

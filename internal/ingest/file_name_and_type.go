@@ -11,6 +11,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/filetype"
+	"github.com/teleplay/teleplay/internal/pieces"
 	"github.com/teleplay/teleplay/thumbnail"
 )
 
@@ -26,7 +27,7 @@ func fileKind(m *teleplay.Media) teleplay.FileKind {
 	case teleplay.MediaPhoto:
 		return teleplay.Image
 	}
-	if teleplay.IsSplitFile(m.FileName) {
+	if pieces.IsPiece(m.FileName) {
 		return teleplay.Document
 	}
 	kind, known := teleplay.KindByName(m.FileName)
@@ -59,8 +60,8 @@ func FileName(u teleplay.Update) string {
 	m := u.Media
 	sent := OneLine(path.Base(strings.ReplaceAll(m.FileName, `\`, "/")))
 	ext := extensionOf(sent)
-	if teleplay.IsSplitFile(sent) { // programs join the pieces of a file only if their names have not changed
-		return TruncateName(sent, ext)
+	if pieces.IsPiece(sent) { // programs join the pieces of a file only if their names have not changed
+		return pieceName(sent, u.Text)
 	}
 	name := OneLine(strings.TrimSuffix(sent, ext))
 	// path.Base returns "." for an empty name. Telegram apps call many clips "video.mp4" or "mp4.mp4".
@@ -92,6 +93,27 @@ func FileName(u teleplay.Update) string {
 	}
 	return TruncateName(name+ext, ext)
 }
+
+// pieceName returns the name of a piece of a split file. A line of the caption replaces it only if it has the name before
+// Telegram cut it, or tells apart pieces of files with the same name.
+func pieceName(sent, caption string) string {
+	piece, isPiece := pieces.Parse(sent)
+	for line := range strings.Lines(caption) {
+		line = captionTitle(line)
+		wasCut := len(sent) >= minCutName
+		if wasCut && IsVideoAudioOrImage(line) {
+			line += piece.Suffix
+		}
+		named, ok := pieces.Parse(line)
+		if isPiece && ok && named.Number == piece.Number && (saysMore(named.Whole, piece.Whole) || wasCut && strings.HasPrefix(lettersOf(line), lettersOf(piece.Whole))) {
+			return TruncateName(line, named.Suffix)
+		}
+	}
+	return TruncateName(sent, extensionOf(sent))
+}
+
+// lettersOf returns the letters and digits of a name, which stay when an app replaces its spaces and signs.
+func lettersOf(name string) string { return strings.Join(wordsOf(name), "") }
 
 // extensionOf returns the extension of a file name, such as ".mp4". Names such as "S01E02. Pilot" and
 // ".gitignore" have none.

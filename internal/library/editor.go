@@ -40,6 +40,14 @@ func (e *Editor) DeleteFolder(ctx context.Context, id int32, moveFilesTo *int32,
 	return e.catalog.TrashFolder(ctx, e.user, id, moveFilesTo)
 }
 
+// SeparateFile replaces a file that was joined from pieces by these pieces.
+func (e *Editor) SeparateFile(ctx context.Context, id int32) ([]teleplay.File, error) {
+	if e.library.o.SeparateFile == nil {
+		return nil, teleplay.Fail(teleplay.ErrConflict, "not_joined", "This server cannot separate files.")
+	}
+	return e.library.o.SeparateFile(ctx, e.user, id)
+}
+
 // ChangeFile renames or moves a file, or marks it as a favourite. Only the last needs no right to change the library.
 func (e *Editor) ChangeFile(ctx context.Context, id int32, c teleplay.FileChange) (teleplay.File, error) {
 	if c != (teleplay.FileChange{Favorite: c.Favorite, WithSubtitles: c.WithSubtitles}) {

@@ -79,7 +79,7 @@ func OpenLeader(ctx context.Context, s *config.Settings, self string, knownEpoch
 	}
 	l.chatBot = bot.New(bot.Options{
 		Feed: l.bot, Talk: l.bot, Storage: soleStorage{l.bot, l.Backups}, Library: preparingCatalog{l.DB, engine.Prepare}, Share: apiServer.Share,
-		StoreFile: soleStoreFile(l.bot, l.Backups), Postponed: l.DB, Summaries: l.DB.Summaries(), EmptyTrash: l.DB.EmptyTrash, Restored: restored,
+		StoreFile: soleStoreFile(l.bot, l.Backups), Postponed: l.DB, Summaries: l.DB.Summaries(), SegmentSets: l.DB.SegmentSets(), EmptyTrash: l.DB.EmptyTrash, Restored: restored,
 		Node: s.Name(), WebBase: string(s.WebBase), Allowed: s.AuthUsers, Admins: s.AdminUsers, NoCodes: s.LegacyApps&config.AllowBareCode == 0, ReplyInterval: replyInterval, Log: log,
 	})
 	l.posts = postcheck.NewChecker(l.bot, l.DB, log)
@@ -100,7 +100,7 @@ func OpenLeader(ctx context.Context, s *config.Settings, self string, knownEpoch
 	resign, err := apiServer.Lead(ctx, api.Leader{
 		CheckUploads: l.DB.Sources().Check,
 		Library:      l.DB, TrashLife: time.Duration(s.TrashDays), Prepare: filePreparer(l.DB, engine), PrepareNext: pool.PrefetchReferences, StoredContents: contents.Stored, AddImportDetails: detailsLoader(l.DB, pool, log), Bot: l.bot.LastAccount,
-		Backup: l.backupStatus, BackUpNow: l.Backups.CopyNow, RecoveryKeys: keyChanger{s, l.Backups}, Receiver: l.Uploads,
+		Backup: l.backupStatus, BackUpNow: l.Backups.CopyNow, RecoveryKeys: keyChanger{s, l.Backups}, Receiver: l.Uploads, SeparateFile: l.DB.SegmentSets().Separate,
 		Checks: map[string]func(context.Context) error{
 			"catalog": func(ctx context.Context) error { _, _, err := l.DB.Mark(ctx); return err },
 			"bot": func(context.Context) error {

@@ -93,6 +93,16 @@ func (fileRoutes) deleteFile(ctx context.Context, q *request, id int32) error {
 	return q.respond(200, messageJSON{"The file is deleted."}, err)
 }
 
+// separateFile handles POST /api/files/{id}/separate: it replaces a joined file by its pieces.
+func (rt fileRoutes) separateFile(ctx context.Context, q *request, id int32) error {
+	files, err := q.editor().SeparateFile(ctx, id)
+	return q.respond(200, piecesJSON{rt.filesJSON(files)}, err)
+}
+
+type piecesJSON struct {
+	Files []fileJSON `json:"files"`
+}
+
 type duplicateJSON struct {
 	Files []fileJSON `json:"files"`
 }

@@ -40,7 +40,7 @@ func (p idSlot) with(id int32, token string) call {
 var objectKinds = []struct{ word, thing string }{
 	{"parent_id", "folder"}, {"folder_id", "folder"}, {"folder_ids", "folder"}, {"move_files_to", "folder"},
 	{"file_id", "file"}, {"file_ids", "file"},
-	{"/uploads", "upload"}, {"/subtitles", "file"}, {"/admin/users", "user"}, {"/sessions", "session"}, {"/app-passwords", "app password"}, {"/links", "link"}, {"/folder", "folder"}, {"/files", "file"}, {"/stream", "file"}, {"/download", "file"}, {"/thumbnail", "file"},
+	{"/separate", "joined file"}, {"/uploads", "upload"}, {"/subtitles", "file"}, {"/admin/users", "user"}, {"/sessions", "session"}, {"/app-passwords", "app password"}, {"/links", "link"}, {"/folder", "folder"}, {"/files", "file"}, {"/stream", "file"}, {"/download", "file"}, {"/thumbnail", "file"},
 }
 
 func objectKind(t *testing.T, path, field string) string {
@@ -67,6 +67,8 @@ func (srv *testServer) newObject(user teleplay.User, kind string) int32 {
 		f := srv.add(user, teleplay.File{Name: name, Size: 1000, Duration: 600})
 		must(srv.t, srv.db.SetThumb(srv.t.Context(), f.ID, teleplay.Thumb{ETag: "a", Bytes: []byte("x")}))
 		return f.ID
+	case "joined file":
+		return srv.addJoined(user, name+".mkv").ID
 	case "folder":
 		f, err := srv.db.AddFolder(srv.t.Context(), user.ID, name, 0)
 		must(srv.t, err)

@@ -20,8 +20,8 @@ type converter struct {
 }
 
 // The types in this file are JSON objects that openapi.json describes. Every field is always
-// present, except for ids in a list of files: some apps of an older TelePlay fail if a field is
-// missing.
+// present, except for ids in a list of files and can_separate: some apps of an older TelePlay fail if
+// a field that they know is missing.
 
 type messageJSON struct {
 	Message string `json:"message"`
@@ -143,6 +143,7 @@ type fileJSON struct {
 	Placeholder       *string   `json:"placeholder"` // data URL of a tiny preview picture that apps show until the thumbnail has loaded
 	Favorite          bool      `json:"favorite"`
 	Missing           bool      `json:"missing"` // true = the file's post is gone or has another file
+	CanSeparate       bool      `json:"can_separate,omitempty"`
 	TrashedAt         *string   `json:"trashed_at"`
 	TakenAt           *string   `json:"taken_at"`
 	Song              *songJSON `json:"song"`
@@ -156,7 +157,7 @@ func (c converter) fileJSON(f teleplay.File) fileJSON {
 		FileName: f.Name, FileSize: f.Size, MIMEType: nullIfEmpty(library.ShownType(f)), FileType: string(f.Kind),
 		Width: nullIfZero(f.Width), Height: nullIfZero(f.Height), CreatedAt: timestamp(f.Created), UpdatedAt: timestamp(f.Updated),
 		StreamURL: "/api/stream/" + id, DownloadURL: "/api/download/" + id,
-		ETag: etag(c.channel, f, ""), Favorite: f.Favorite, Missing: !f.Missing.IsZero(), Song: newSongJSON(f.Tags),
+		ETag: etag(c.channel, f, ""), Favorite: f.Favorite, CanSeparate: f.Joined && f.Deleted.IsZero(), Missing: !f.Missing.IsZero(), Song: newSongJSON(f.Tags),
 	}
 	if !f.Taken.IsZero() {
 		out.TakenAt = new(timestamp(f.Taken))

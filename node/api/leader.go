@@ -32,6 +32,8 @@ type Leader struct {
 	// returns the file unchanged if the details are not available. If AddImportDetails is nil, such
 	// files have no date.
 	AddImportDetails func(ctx context.Context, f teleplay.File) teleplay.File
+	// SeparateFile replaces a user's joined file by its pieces, and returns them; nil = no file can be separated.
+	SeparateFile func(ctx context.Context, user, id int32) ([]teleplay.File, error)
 	// Backup returns the state of the library's backups, and BackUpNow asks for a new one and returns
 	// immediately. nil = the library has no backups.
 	Backup    func(context.Context) (BackupStatus, error)
@@ -73,7 +75,7 @@ func (a *API) Lead(ctx context.Context, l Leader) (end func(), err error) {
 		return nil, err
 	}
 	lib := library.New(library.Options{
-		Catalog: l.Library, Access: a.access, Streams: a.streams.streams, LinkLife: a.o.LinkLife, Now: a.o.Now, CheckUploads: l.CheckUploads,
+		Catalog: l.Library, Access: a.access, Streams: a.streams.streams, LinkLife: a.o.LinkLife, Now: a.o.Now, CheckUploads: l.CheckUploads, SeparateFile: l.SeparateFile,
 		Prepare: l.Prepare, PrepareNext: l.PrepareNext, AddImportDetails: l.AddImportDetails, Receiver: l.Receiver, WriteUpload: l.WriteUpload, StoredContents: l.StoredContents,
 	})
 	l.Library = nil

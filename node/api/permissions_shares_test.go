@@ -52,6 +52,11 @@ func (srv *testServer) newSharedLibrary() (l sharedLibrary) {
 	file("Kite S01E01 Shared.mkv", inside)
 	l.shared = map[string]int32{"folder": inside, "file": file("Kite S01E02 Shared.mkv", inside)}
 	l.hidden = map[string]int32{"folder": above, "file": file("Kite S01E03 Secret.mkv", beside)}
+	for folder, objects := range map[int32]map[string]int32{inside: l.shared, beside: l.hidden} {
+		joined, err := srv.db.ChangeFile(srv.t.Context(), srv.ada.ID, srv.newObject(srv.ada, "joined file"), teleplay.FileChange{Folder: &folder})
+		must(srv.t, err)
+		objects["joined file"] = joined.ID
+	}
 	link, err := srv.leader.Share(srv.t.Context(), srv.ada.ID, l.shared["file"])
 	must(srv.t, err)
 	l.secrets = []string{"Secret", itoa(above), itoa(beside), itoa(l.hidden["file"]), link[len(link)-32:]}

@@ -122,6 +122,7 @@ func (a *API) routes() []route {
 		r("GET", p("/api/files/{id}"), authUser, access.Watch, Reads, withID(files.getFile)),
 		r("PATCH", p("/api/files/{id}"), authUser, access.Watch, Writes, once(withID(files.changeFile))),
 		r("DELETE", p("/api/files/{id}"), authUser, access.Change, Writes, once(withID(files.deleteFile))),
+		r("POST", p("/api/files/{id}/separate"), authUser, access.Change, Writes, once(withID(files.separateFile))),
 		r("GET", p("/api/files/{id}/next"), authUser, access.Watch, Reads, withID(browse.nextFile)),
 		r("GET", p("/api/files/{id}/tracks"), authUser, access.Watch, Reads, withID(tracks.listTracks)),
 		r("GET", p("/api/files/{id}/subtitles"), authUser, access.Watch, Reads, withID(tracks.listSubtitles)),

@@ -115,7 +115,7 @@ func (srv *testServer) start(change []func(*options)) {
 			Grace:   2 * time.Second,
 			Drain:   func(context.Context, string) error { return nil },
 		},
-		api.Leader{Library: srv.db, CheckUploads: srv.db.Sources().Check, Receiver: srv.receiver(0), Backup: backupStatus, BackUpNow: func() {}, RecoveryKeys: fixedKeys{}, TrashLife: 30 * 24 * time.Hour, Bot: func() (teleplay.Person, bool) {
+		api.Leader{Library: srv.db, SeparateFile: srv.db.SegmentSets().Separate, CheckUploads: srv.db.Sources().Check, Receiver: srv.receiver(0), Backup: backupStatus, BackUpNow: func() {}, RecoveryKeys: fixedKeys{}, TrashLife: 30 * 24 * time.Hour, Bot: func() (teleplay.Person, bool) {
 			return teleplay.Person{Username: "judge_bot", FirstName: "Judge"}, true
 		}},
 	}

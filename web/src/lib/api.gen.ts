@@ -85,6 +85,8 @@ export interface Schemas {
     /** A tiny JPEG as a data: URL, to show before the thumbnail has loaded. */
     placeholder: string | null
     favorite: boolean
+    /** Present only for the owner of a file that was joined from pieces: POST /api/files/{id}/separate brings them back. */
+    can_separate?: boolean
     /** The post of the file was deleted from the storage channel or has another file. TelePlay checks this again at least once an hour. */
     missing: boolean
     /** When a photo was taken: the time that the camera showed, written as if it were UTC. */
@@ -201,6 +203,9 @@ export interface Schemas {
   SeriesView: {
     series: Schemas['Series']
     /** The episodes in their order. */
+    files: Array<Schemas['File']>
+  }
+  Pieces: {
     files: Array<Schemas['File']>
   }
   Duplicate: {
@@ -1232,6 +1237,13 @@ export interface Operations {
     query: undefined
     body: undefined
     answer: undefined
+  }
+  /** Replace a file that was joined from pieces by these pieces. They get new IDs, and are not joined again by themselves. */
+  'POST /api/files/{id}/separate': {
+    path: { id: number }
+    query: undefined
+    body: undefined
+    answer: Schemas['Pieces']
   }
   /** Prepare a file that the user will probably play soon: load the parts that a player reads first. */
   'POST /api/files/{id}/prepare': {

@@ -1,0 +1,125 @@
+package bot
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/ingest"
+	"github.com/teleplay/teleplay/internal/pieces"
+)
+
+// SegmentSets joins and separates the pieces of split files. catalog.SegmentSets describes the methods. The catalog
+// joins a complete set by itself, when it adds the last piece.
+type SegmentSets interface {
+	Of(ctx context.Context, user, id int32) (pieces.Set, error)
+	Join(ctx context.Context, user, id int32, seen int) (teleplay.File, error)
+	Separate(ctx context.Context, user, id int32) ([]teleplay.File, error)
+	IsMetadata(ctx context.Context, user int32, name string, size int64) (bool, error)
+}
+
+const (
+	archiveNotice = "Pieces of an archive can't be played, and I don't join them. Unpack the archive on your computer and add its files."
+	// maxExplainedSets is how many split files one message explains.
+	maxExplainedSets = 5
+)
+
+// splitFiles tells people what has become of the pieces that they have sent.
+type splitFiles struct{ *Bot }
+
+// explain adds to a message about files of one owner a paragraph for each set of pieces among them, and
+// the buttons that join sets.
+func (s splitFiles) explain(ctx context.Context, m teleplay.Outgoing, files ...teleplay.File) (teleplay.Outgoing, error) {
+	if slices.ContainsFunc(files, func(f teleplay.File) bool { return pieces.IsArchive(f.Name) }) {
+		m.Text += "\n\n" + archiveNotice
+	}
+	var seen []pieces.Name
+	for _, f := range files {
+		name, isPiece := pieces.Parse(f.Name)
+		if !isPiece || s.o.SegmentSets == nil || slices.ContainsFunc(seen, name.SameSet) || !pieces.IsPiece(f.Name) {
+			continue
+		}
+		if seen = append(seen, name); len(seen) > maxExplainedSets {
+			m.Text += "\n\nMore files are still in pieces. Open a piece in /myfiles to see why."
+			break
+		}
+		set, err := s.o.SegmentSets.Of(ctx, f.User, f.ID)
+		if isRefusal(err) || err == nil && len(set.Files) == 0 { // it was joined, deleted, renamed or given away meanwhile
+			continue
+		}
+		if err != nil {
+			return m, err
+		}
+		whole, count := safeText(set.Whole), countOf(len(set.Files), "piece")
+		m.Text += fmt.Sprintf("\n\n%s: I have %s. %s", whole, count, setAdvice[set.State])
+		if set.State.CanJoin() {
+			join := teleplay.Button{Text: shortName("Join " + count + ": " + whole), Data: "join:" + id(f.ID) + ":" + id(int32(len(set.Files)))}
+			m.Buttons = append(m.Buttons, []teleplay.Button{join})
+		}
+	}
+	return m, nil
+}
+
+var setAdvice = map[pieces.State]string{
+	pieces.Incomplete: "They can't be played yet. Send me the others, in any order.",
+	pieces.Unsure:     "If there are more, send them. If these are all, and all of the same file, tap Join.",
+	pieces.Complete:   "Tap Join to make one file of them.",
+	pieces.Doubled:    "I can't join them, because two have the same number. Delete the extra pieces, or move each file's pieces into a folder of their own. Then open a piece in /myfiles.",
+	pieces.Uneven:     "I can't join them, because their sizes differ. They may be from different files.",
+	pieces.TooLarge:   "I can't join them, because a file can have at most 256 pieces and 128 GB.",
+}
+
+// joinedNames returns a paragraph that names the joined files among files, or "".
+func joinedNames(files []teleplay.File) string {
+	var names []string
+	for _, f := range files {
+		if f.Joined {
+			names = append(names, f.Name)
+		}
+	}
+	if names == nil {
+		return ""
+	}
+	return listNames("Joined from pieces", names, maxNamedOthers)
+}
+
+// skipMetadata finishes the message u without storing its file, if that is the metadata file of pieces.
+func (s splitFiles) skipMetadata(ctx context.Context, user teleplay.User, u teleplay.Update) (skipped bool, err error) {
+	if s.o.SegmentSets == nil {
+		return false, nil
+	}
+	if skipped, err = s.o.SegmentSets.IsMetadata(ctx, user.ID, u.Media.FileName, u.Media.Size); !skipped || err != nil {
+		return false, err
+	}
+	const reason = "Skipped: rclone's metadata file isn't needed to join the pieces."
+	return true, s.o.Library.Reply(ctx, teleplay.Answer{Chat: u.From.ID, Message: u.Message, Mark: u.Mark,
+		Reply: teleplay.Outgoing{Text: reason, ReplyTo: u.Message}, Skipped: &teleplay.SkippedFile{Name: ingest.FileName(u), Reason: reason}})
+}
+
+// runButton is Bot.runButton for the buttons "join" and "separate".
+func (s splitFiles) runButton(ctx context.Context, user teleplay.User, word string, n []int32) (teleplay.Outgoing, error) {
+	if s.o.SegmentSets == nil {
+		return teleplay.Outgoing{}, unknownButton
+	}
+	if word == "separate" {
+		files, err := s.o.SegmentSets.Separate(ctx, user.ID, n[0])
+		if err != nil {
+			return teleplay.Outgoing{}, err
+		}
+		m := say("Separated into " + countOf(len(files), "piece") + ".")
+		m.Buttons = append(fileButtons(files[:min(len(files), itemsPerPage)]), []teleplay.Button{{Text: "Join them again", Data: "join:" + id(files[0].ID) + ":" + id(int32(len(files)))}})
+		return m, nil
+	}
+	f, err := s.o.SegmentSets.Join(ctx, user.ID, n[0], int(n[1]))
+	switch {
+	case errors.Is(err, teleplay.ErrConflict): // the message then shows the pieces as they are now
+		f.ID = n[0]
+	case errors.Is(err, teleplay.ErrNotFound):
+		return teleplay.Outgoing{}, teleplay.Fail(teleplay.ErrNotFound, "", "These pieces are already joined, or deleted. Send /myfiles to see your files.")
+	case err != nil:
+		return teleplay.Outgoing{}, err
+	}
+	return s.showFile(ctx, user, f.ID)
+}

@@ -1,0 +1,89 @@
+package catalog
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/pieces"
+)
+
+// SegmentSets joins the pieces of a split file, such as "Film.mkv.001", into one file with segments, and separates
+// them again. Both give the results new ids, so an id never stands for other bytes. Neither changes a post.
+type SegmentSets struct{ db *DB }
+
+func (d *DB) SegmentSets() SegmentSets { return SegmentSets{d} }
+
+// selectJoined is the column of selectFile for File.Joined.
+const selectJoined = `CASE WHEN f.segmented AND f.user_id = $1 THEN EXISTS (SELECT 1 FROM segment_sets j WHERE j.file_id = f.id AND j.pieces IS NOT NULL) ELSE false END`
+
+// Of returns the set to which a file of the user belongs: the pieces in its folder, from its sender. The set has no
+// files if the name is not that of a piece.
+func (s SegmentSets) Of(ctx context.Context, user, id int32) (set pieces.Set, err error) {
+	err = s.db.read(ctx, "find the pieces of a split file", func(t *tx) error {
+		set, err = joiner{t}.setOf(user, id)
+		return err
+	})
+	return set, err
+}
+
+// Join joins the set of a file because its owner asks for it, also if it is not certainly complete. It fails with
+// ErrConflict if the set cannot be joined, or no longer has the number of pieces that the owner has seen.
+func (s SegmentSets) Join(ctx context.Context, user, id int32, seen int) (f teleplay.File, err error) {
+	err = s.db.write(ctx, "join the pieces of a split file", func(t *tx) error {
+		set, err := joiner{t}.setOf(user, id)
+		if err != nil {
+			return err
+		}
+		if !set.State.CanJoin() || len(set.Files) != seen {
+			return teleplay.Fail(teleplay.ErrConflict, "", "The pieces of this file have changed. Open the file again.")
+		}
+		if f, err = (joiner{t}).join(set); err != nil {
+			return err
+		}
+		if err := t.announce(user, "file", "added", f.ID); err != nil {
+			return err
+		}
+		f, err = t.file(user, f.ID)
+		return err
+	})
+	return f, err
+}
+
+// Separate replaces a joined file by its pieces, in its folder and with their former names. They are joined again
+// only by Join. Separate fails with ErrConflict not_joined for any other file of the user.
+func (s SegmentSets) Separate(ctx context.Context, user, id int32) (files []teleplay.File, err error) {
+	err = s.db.write(ctx, "separate a joined file", func(t *tx) error {
+		f, err := t.ownFile(user, id)
+		if err != nil {
+			return err
+		}
+		if !f.Joined {
+			return teleplay.Fail(teleplay.ErrConflict, "not_joined", "This file was not joined from pieces, so it cannot be separated.")
+		}
+		files, err = joiner{t}.separate(f)
+		return err
+	})
+	return files, err
+}
+
+// metadataDelay is how long after its pieces a small file with the whole name counts as their metadata.
+const metadataDelay = 24 * time.Hour
+
+// IsMetadata reports whether a file that the user sends to the bot is the metadata of pieces that the user has just sent.
+func (s SegmentSets) IsMetadata(ctx context.Context, user int32, name string, size int64) (is bool, err error) {
+	if size > pieces.MaxMetadata {
+		return false, nil
+	}
+	err = s.db.read(ctx, "look for the pieces of a split file", func(t *tx) error {
+		files, err := list(t, scanFile, selectSetFiles+`AND f.user_id = $2 AND f.created_at > $3`, name, user, dbTime(t.now.Add(-metadataDelay)))
+		for _, f := range files {
+			former, e := joiner{t}.piecesOf(f)
+			is, err = is || slices.ContainsFunc(former, func(p teleplay.File) bool { n, _ := pieces.Parse(p.Name); return n.HasMetadata() }), errors.Join(err, e)
+		}
+		return err
+	})
+	return is, err
+}
