@@ -40,8 +40,9 @@ func TestUpgrade(t *testing.T) {
 			"node by node": testUpgradeOfACluster, "SQLite": testUpgradeOfData, "PostgreSQL": testUpgradeOfDataInPostgreSQL, "changed posts": testUpgradeWithChangedPosts,
 			"segments": testUpgradeWithSegments,
 		}
-		if old != firstRelease { // it made no backups
+		if old != firstRelease { // it made no backups, and took no uploads
 			tests["backup"] = testRestoreOfAReleasedBackup
+			tests["first upload"] = testUploadAfterAnUpgrade
 		}
 		old.program = filepath.Join(t.TempDir(), "teleplay")
 		sh(t, fmt.Sprintf(`cd '%s' && go build -buildvcs=false -ldflags='-s -w' -o '%s' ./cmd/teleplay`, old.source(t), old.program))
