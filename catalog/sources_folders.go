@@ -323,5 +323,6 @@ func jsonTable[Row any](rows []Row) string {
 	return string(text)
 }
 
-// jsonInt returns the SQL for a column of a jsonTable that has numbers.
-func jsonInt(column rune) string { return `CAST(j.value ->> ` + string('0'+column) + ` AS INTEGER)` }
+// jsonInt returns the SQL for a column of a jsonTable that has numbers. The plus removes the affinity of the
+// cast, with which SQLite would not use an index on an expression such as coalesce(folder_id, 0).
+func jsonInt(column rune) string { return `+CAST(j.value ->> ` + string('0'+column) + ` AS INTEGER)` }
