@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Makes .venv/NAME of each venvs/NAME.txt: other people's Telegram clients, each
-# alone, as two of them are one module, schemathesis and Chromium 77. What is there
+# alone, as two of them are one module, schemathesis, tuspy and Chromium 77. What is there
 # already costs an import: made of the same list by the same Python, and whole.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -10,6 +10,7 @@ module() {
     telethon | schemathesis) echo "$1" ;;
     chromium77) echo PyQt5.QtWebEngineWidgets ;;
     tdlib) echo tdjson ;;
+    tuspy) echo tusclient.client ;;
     pyrotgfork | kurigram) echo pyrogram ;;
     *)
       echo "$0 does not know which module $1.txt brings." >&2

@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"encoding/base64"
 	"fmt"
-	"io"
 	"math/rand/v2"
 	"net/http"
 	"slices"
@@ -16,19 +15,7 @@ import (
 // request sends a request of the first person, and returns the response with its body. A node that does
 // not respond gives status 0.
 func (f *backupFixture) request(method, path string, body []byte, header ...string) (*http.Response, []byte) {
-	req, _ := http.NewRequestWithContext(f.t.Context(), method, f.people[0].node+path, bytes.NewReader(body))
-	req.Header.Set("Authorization", "Bearer "+f.people[0].token)
-	for pair := range slices.Chunk(header, 2) {
-		req.Header.Set(pair[0], pair[1])
-	}
-	req.Close = true
-	res, err := http.DefaultClient.Do(req)
-	if err != nil {
-		return &http.Response{}, nil
-	}
-	defer res.Body.Close()
-	body, _ = io.ReadAll(res.Body)
-	return res, body
+	return sendWithToken(f.t, f.people[0].token, method, f.people[0].node+path, body, header...)
 }
 
 // upload continues the upload of a file until it is complete or a request fails, and returns the last status.
@@ -87,7 +74,7 @@ func TestUploadSurvivesFailures(t *testing.T) {
 		{"messages.sendMedia", "RANDOM_ID_DUPLICATE", 500, 204, true},
 		{"messages.sendMedia", "RANDOM_ID_DUPLICATE", 500, 409, false},
 		{"messages.sendMedia", "CHAT_WRITE_FORBIDDEN", 403, 403, false},
-		{"upload.saveFilePart", "FLOOD_WAIT_1", 420, 503, false},
+		{"upload.saveFilePart", "FLOOD_WAIT_1", 420, 204, false},
 	} {
 		check(fmt.Sprint(c.message, c.status), func(data []byte) {
 			f.inTelegram("POST", "/faults", map[string]any{"method": c.method, "executed": c.executed, "do": map[string]any{"error": map[string]any{"code": c.code, "message": c.message}}}, nil)

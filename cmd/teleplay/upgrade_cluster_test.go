@@ -47,6 +47,9 @@ func testUpgradeOfACluster(t *testing.T, old release) {
 		}
 	}
 	f.playAt(f.joinWithSecret(":", seed), shared)
+	if old != firstRelease { // it took no uploads
+		f.uploadInMiB(url)
+	}
 
 	if schema := schemaOf(t, server); schema != old.schema {
 		t.Errorf("the library has schema %d while the released program leads, want %d", schema, old.schema)
@@ -57,6 +60,9 @@ func testUpgradeOfACluster(t *testing.T, old release) {
 	f.start(first...)
 	joined := f.joinWithSecret(f.before, seed)
 	f.playAt(joined, f.playAtBoth("today", url, syntheticFilm{seed: 2, size: 5<<20 + 77}))
+	if old != firstRelease {
+		f.uploadInMiB(f.url)
+	}
 	carol := f.allowStranger("Carol")
 	carolsFilm := carol.ticketPath(carol.sendSynthetic(4, 1000, 0))
 	checkCarolPlays := func(nodes ...string) {

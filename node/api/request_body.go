@@ -6,6 +6,7 @@ import (
 	"io"
 	"net"
 	"os"
+	"slices"
 	"strconv"
 	"time"
 
@@ -35,6 +36,9 @@ var (
 // upload is empty, so that openBody finds it on the connection.
 func hidePiece(h *fasthttp.RequestHeader) fasthttp.RequestConfig {
 	h.Del(headerLength)
+	if !bytes.HasSuffix(h.RawHeaders(), []byte("\r\n\r\n")) {
+		return fasthttp.RequestConfig{} // fasthttp has read on after such headers, so it must read the body too
+	}
 	if length := h.ContentLength(); (length > 0 || length == -1) && isBelowUploads(h) && (h.IsPatch() || h.IsPut() || overriddenMethod(h) == "PATCH") {
 		h.Set(headerLength, strconv.Itoa(length))
 		h.SetContentLength(0)
@@ -66,6 +70,9 @@ func openBody(q *request) error {
 	}); ok && len(q.Request.Header.Peek(headerLength)) > 0 {
 		b.length, _ = strconv.ParseInt(string(q.Request.Header.Peek(headerLength)), 10, 64) // hidePiece has written it
 		b.stream, b.err = c.body(b.length)
+	} else if b.stream == nil && q.route.streamsBody {
+		data := slices.Clone(q.PostBody())
+		b.stream, b.length = bytes.NewReader(data), int64(len(data))
 	}
 	if b.stream == nil || b.length == 0 {
 		b.length, b.err = 0, io.EOF

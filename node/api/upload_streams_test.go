@@ -1,0 +1,188 @@
+package api_test
+
+import (
+	"bufio"
+	"bytes"
+	"fmt"
+	"io"
+	"math/rand/v2"
+	"net"
+	"net/http"
+	"testing"
+	"time"
+
+	"github.com/teleplay/teleplay"
+)
+
+const partSize = teleplay.UploadPartSize
+
+// atLeaderAndFollower runs a test against both kinds of nodes. Files above 1 MiB get segments.
+func atLeaderAndFollower(t *testing.T, test func(t *testing.T, srv *testServer, token string)) {
+	for name, start := range map[string]func(*testServer, func(*options)) *testServer{
+		"leader":   func(srv *testServer, change func(*options)) *testServer { return srv.anotherNode(change) },
+		"follower": (*testServer).followerOverNetwork,
+	} {
+		t.Run(name, func(t *testing.T) {
+			srv := newTestServer(t)
+			test(t, start(srv, func(o *options) { o.Receiver = srv.receiver(2 * partSize) }), srv.login(srv.ada).AccessToken)
+		})
+	}
+}
+
+type uploadState struct {
+	Missing   []struct{ Start, End int }
+	FileID    int32 `json:"file_id"`
+	PostsLeft int   `json:"posts_left"`
+}
+
+func (srv *testServer) wantUploaded(token, path string, want []byte) {
+	srv.t.Helper()
+	u := decode[uploadState](srv.t, srv.wantStatus(200, call{method: "GET", path: path, token: token}))
+	if got := srv.wantStatus(200, call{method: "GET", path: "/api/stream/" + itoa(u.FileID), token: token}).body; !bytes.Equal(got, want) {
+		srv.t.Errorf("the file has other bytes than were uploaded: %d of %d", len(got), len(want))
+	}
+}
+
+func TestUploadInPieces(t *testing.T) {
+	atLeaderAndFollower(t, func(t *testing.T, srv *testServer, token string) {
+		film := fileBytes(1, 0, 5*partSize+7)
+		path := srv.wantStatus(201, beginUpload(token, "a.mkv", int64(len(film)), "")).Header.Get("Location")
+		put := func(start, end int) call {
+			return call{method: "PUT", path: fmt.Sprint(path, "/pieces/", start), token: token, body: string(film[start:end])}
+		}
+		srv.wantError(422, "invalid", put(1, partSize+1))
+		if u := decode[uploadState](t, srv.wantStatus(200, put(partSize, len(film)))); fmt.Sprint(u.Missing) != "[{0 524288}]" {
+			t.Errorf("the upload is %+v", u)
+		}
+		srv.wantStatus(200, put(0, partSize))
+		if u := decode[uploadState](t, srv.wantStatus(200, call{method: "POST", path: path + "/finish", token: token})); u.FileID == 0 || u.PostsLeft != 0 {
+			t.Errorf("the upload is %+v", u)
+		}
+		srv.wantUploaded(token, path, film)
+		srv.wantError(413, "too_large", beginUpload(token, "a.mkv", 256<<20+1, ""))
+	})
+}
+
+func TestTusWithOtherMethodsAndNames(t *testing.T) {
+	atLeaderAndFollower(t, func(t *testing.T, srv *testServer, token string) {
+		for metadata, name := range map[string]string{"name YS5tcDQ=,other": `"a.mp4"`, "": `"Upload 20`} {
+			begun := srv.wantStatus(201, call{method: "POST", path: "/api/uploads", token: token, header: http.Header{"Upload-Length": {"9"}, "Upload-Metadata": {metadata}}})
+			as := func(method string, offset, status int, body string) http.Header {
+				c := piece(token, begun.Header.Get("Location"), offset, []byte(body))
+				c.method, c.header["X-Http-Method-Override"] = "POST", []string{method}
+				res := srv.raw(c)
+				if _, err := io.ReadAll(res.Body); res.Body.Close() != nil || err != nil || res.StatusCode != status {
+					t.Fatalf("%s gives status %d (%v)", method, res.StatusCode, err)
+				}
+				return res.Header
+			}
+			as("PATCH", 0, 204, "four")
+			if h := as("HEAD", 0, 200, ""); h.Get("Upload-Offset") != "4" || h.Get("Upload-Metadata") != metadata || !bytes.Contains(begun.body, []byte(name)) {
+				t.Errorf("the upload is %s, with the headers %v", begun.body, h)
+			}
+			as("DELETE", 0, 204, "")
+			as("HEAD", 0, 404, "")
+		}
+	})
+}
+
+// plainClient writes the bytes of requests itself.
+type plainClient struct {
+	net.Conn
+	t *testing.T
+	r *bufio.Reader
+}
+
+func (srv *testServer) plainClient(t *testing.T) plainClient {
+	c, err := net.Dial("tcp", srv.addr)
+	must(t, err)
+	t.Cleanup(func() { c.Close() })
+	must(t, c.SetDeadline(time.Now().Add(time.Minute)))
+	return plainClient{c, t, bufio.NewReader(c)}
+}
+
+func (c plainClient) send(format string, args ...any) {
+	c.t.Helper()
+	_, err := fmt.Fprintf(c, format, args...)
+	must(c.t, err)
+}
+
+func (c plainClient) want(status int) *http.Response {
+	c.t.Helper()
+	res, err := http.ReadResponse(c.r, nil)
+	must(c.t, err)
+	if body, err := io.ReadAll(res.Body); res.StatusCode != status || err != nil {
+		c.t.Fatalf("got status %d, want %d: %s (%v)", res.StatusCode, status, body, err)
+	}
+	return res
+}
+
+func patchHead(token, path string, offset int) string {
+	return fmt.Sprintf("PATCH %s HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer %s\r\nContent-Type: %s\r\nUpload-Offset: %d\r\n", path, token, pieceType, offset)
+}
+
+const healthRequest = "GET /health HTTP/1.1\r\nHost: x\r\n\r\n"
+
+func TestUploadIsPassedOnAsItArrives(t *testing.T) {
+	atLeaderAndFollower(t, func(t *testing.T, srv *testServer, token string) {
+		film, c := fileBytes(1, 0, 3*partSize), srv.plainClient(t)
+		for _, form := range [][3]string{
+			{fmt.Sprint("Content-Length: ", len(film)), "%s", "%s"},
+			{"Transfer-Encoding: chunked", "80000\r\n%s\r\n", "100000\r\n%s\r\n0\r\n\r\n"},
+		} {
+			path, before := srv.wantStatus(201, beginUpload(token, "a.mkv", int64(len(film)), "")).Header.Get("Location"), srv.posts.savedBytes()
+			c.send("%sExpect: 100-continue\r\n%s\r\n\r\n", patchHead(token, path, 0), form[0])
+			c.want(100)
+			c.send(form[1], film[:partSize])
+			waitUntil(t, "Telegram has the first part", func() bool { return srv.posts.savedBytes() == before+partSize })
+			c.send(form[2]+healthRequest, film[partSize:])
+			c.want(204)
+			c.want(200)
+			srv.wantUploaded(token, path, film)
+		}
+	})
+}
+
+// Requests with bodies that look like requests are cut at random places. Some of the bodies are refused.
+func TestBodiesNeverBecomeRequests(t *testing.T) {
+	atLeaderAndFollower(t, func(t *testing.T, srv *testServer, token string) {
+		const body = "\r\n\r\nGET /api/files HTTP/1.1\r\nHost: x\r\n\r\n\n\n"
+		random, c := rand.New(rand.NewPCG(1, 2)), srv.plainClient(t)
+		path := srv.wantStatus(201, beginUpload(token, "a.mkv", 100_000, "")).Header.Get("Location")
+		for i, offset := 0, 0; i < 60; i++ {
+			head, status := patchHead(token, path, 1), 409
+			if random.IntN(2) == 0 {
+				head, status = patchHead(token, path, offset), 204
+				offset += len(body)
+			}
+			text := head + []string{
+				fmt.Sprintf("Content-Length: %d\r\n\r\n%s", len(body), body),
+				fmt.Sprintf("Tp-Length: 3\r\nContent-Length: %d\n\n%s", len(body), body),
+				fmt.Sprintf("Transfer-Encoding: chunked\r\n\r\n%x\r\n%s\r\n0\r\n\r\n", len(body), body),
+			}[random.IntN(3)] + healthRequest
+			cut := random.IntN(len(text))
+			c.send("%s", text[:cut])
+			c.send("%s", text[cut:])
+			c.want(status)
+			c.want(200)
+		}
+	})
+}
+
+// The client reads only when it has written everything, as many libraries do.
+func TestLargeRefusedBodyGetsItsResponse(t *testing.T) {
+	atLeaderAndFollower(t, func(t *testing.T, srv *testServer, token string) {
+		body := make([]byte, 16<<20)
+		for head, status := range map[string]int{
+			patchHead("wrong", "/api/uploads/5", 0): 401, patchHead(token, "/api/uploads/5", 0): 404,
+			"POST /api/folders HTTP/1.1\r\nHost: x\r\n": 413, "PUT /api/uploads/5/other HTTP/1.1\r\nHost: x\r\n": 413,
+		} {
+			c := srv.plainClient(t)
+			c.send("%sContent-Length: %d\r\n\r\n%s", head, len(body), body)
+			if !c.want(status).Close {
+				t.Errorf("the connection stays open after status %d", status)
+			}
+			c.Close()
+		}
+	})
+}
