@@ -191,9 +191,11 @@ func TestWatch(t *testing.T) {
 		stop, wait := f.start()
 		pass(time.Hour + time.Second)
 		f.wantLibrary("old")
-		if f.checked != 1 {
-			t.Errorf("the server was asked about %d files, want 1", f.checked)
-		}
+		f.locked(func() {
+			if f.checked != 1 {
+				t.Errorf("the server was asked about %d files, want 1", f.checked)
+			}
+		})
 
 		f.write("New/new", 2)
 		f.write("later", 7)

@@ -42,9 +42,11 @@ func TestLargeFilesGoOneAfterAnother(t *testing.T) {
 		f.write("b", 20*part)
 		_, wait := f.start()
 		pass(25 * time.Second)
-		if len(f.library) != 1 {
-			t.Errorf("the library has %d files when 25 of 40 parts are sent, want 1", len(f.library))
-		}
+		f.locked(func() {
+			if len(f.library) != 1 {
+				t.Errorf("the library has %d files when 25 of 40 parts are sent, want 1", len(f.library))
+			}
+		})
 		wait(0, "1 of 2 files, ", " s left")
 	})
 }

@@ -118,7 +118,8 @@ func (c *Client) Check(ctx context.Context, files []File) ([]State, error) {
 // Check calls changed goes to the trash when this one is complete.
 func (c *Client) Begin(ctx context.Context, f File, replace bool) (u Upload, err error) {
 	pair := func(name, value string) string { return name + " " + base64.StdEncoding.EncodeToString([]byte(value)) }
-	about := []string{pair("filename", path.Base(f.Source)), pair("source", f.Source), pair("fingerprint", f.Fingerprint)}
+	name := strings.ReplaceAll(path.Base(f.Source), `\`, "_") // the server would cut the name there
+	about := []string{pair("filename", name), pair("source", f.Source), pair("fingerprint", f.Fingerprint)}
 	if replace {
 		about = append(about, pair("replace", "1"))
 	}

@@ -124,7 +124,7 @@ func TestLitterIsCounted(t *testing.T) {
 func TestNamesBecomeUTF8(t *testing.T) {
 	tree(t, "F/Am\xe9lie", "F/Am\xe8lie", "F/\x80", "F/\ufffd", `F/a\b`)
 	got, _ := find(t, originals.Search{Paths: []string{"F"}})
-	want(t, got, "F/Amèlie", "F/Amélie", "F/a_b", "F/%80", "F/\ufffd")
+	want(t, got, "F/Amèlie", "F/Amélie", `F/a\b`, "F/%80", "F/\ufffd")
 }
 
 func TestReaderGivesOnlyOneVersion(t *testing.T) {

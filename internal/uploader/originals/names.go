@@ -23,14 +23,12 @@ func ParseFolder(typed string) (string, error) {
 }
 
 // libraryName returns a name as UTF-8. Other bytes count as Latin-1, which is right for most old disks, and
-// keeps different names different. A backslash becomes "_", because the server takes it for a slash.
+// keeps different names different.
 func libraryName(name string) string {
 	var b strings.Builder
 	for name != "" {
 		r, size := utf8.DecodeRuneInString(name)
 		switch {
-		case r == '\\':
-			b.WriteByte('_')
 		case r != utf8.RuneError || size > 1:
 			b.WriteRune(r)
 		case name[0] >= 0xA0:
