@@ -1,9 +1,21 @@
 import { createCipheriv, createHash } from 'node:crypto'
-import { appendFileSync, mkdirSync, truncateSync } from 'node:fs'
+import { appendFileSync, mkdirSync, truncateSync, utimesSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, type Page, type Request } from '@playwright/test'
 import type { Schemas } from '../src/lib/api.gen'
-import { button, card, forgiveFailedRequests, hold, row, test, titles } from './app'
+import {
+  button,
+  card,
+  command,
+  forgiveFailedRequests,
+  heading,
+  hold,
+  rail,
+  row,
+  test,
+  tile,
+  titles,
+} from './app'
 import { check } from './axe'
 import { BENCH } from './limits'
 import { LoneNode } from './lone-node'
@@ -12,7 +24,7 @@ import { Media } from './media'
 const media = new Media()
 let node: LoneNode
 test.beforeAll(async () => {
-  node = new LoneNode(media.dir)
+  node = new LoneNode(media.dir, { UPLOAD_SEGMENT_SIZE: BENCH ? '512MiB' : '4MiB' })
   await node.start()
 })
 test.afterAll(async () => {
@@ -61,101 +73,156 @@ async function upload(page: Page, ...paths: string[]) {
   await chooser.setFiles(paths)
 }
 
+const PIECE = /\/api\/uploads\/\d+\/pieces\/(\d+)$/
+const offsetOf = (request: Request) => Number(PIECE.exec(request.url())?.[1])
+
 /** Notes the offset of each piece that the node has taken. */
 function offsetsOf(page: Page): number[] {
   const offsets: number[] = []
   page.on('response', (response) => {
-    if (response.request().method() === 'PATCH' && response.ok())
-      offsets.push(Number(response.request().headers()['upload-offset']))
+    if (PIECE.test(response.url()) && response.ok()) offsets.push(offsetOf(response.request()))
   })
   return offsets
 }
 
-test('W8, drop a folder: its files and folders arrive; one above the limit is refused before its first byte', async ({
-  page,
-}) => {
-  mkdirSync(join(media.dir, 'Holidays/Día 1'), { recursive: true })
-  media.photo('Holidays/Día 1/Beach.jpg', '2019:07:14 10:00:00')
-  media.write('Holidays/Plan.txt', 'Swim')
-  media.write('Holidays/.DS_Store', 'x')
-  media.write('Holidays/Empty.txt', '')
-  truncateSync(media.write('Holidays/Huge.mkv', ''), 2000 * MB + 1)
-  const sizes: string[] = []
-  page.on('request', (request) => sizes.push(request.headers()['upload-length'] ?? ''))
-  const known = page.waitForResponse('**/api/uploads')
-  await node.owner.open(page, '/library')
-  await known
-  await expect(page.getByText('Your library is empty')).toBeVisible()
-
+/** Drops a folder onto the page. */
+async function drop(page: Page, path: string) {
   const mouse = await page.context().newCDPSession(page)
   const drag = (type: 'dragEnter' | 'dragOver' | 'drop') =>
     mouse.send('Input.dispatchDragEvent', {
       type,
-      x: 700,
+      x: 500,
       y: 600,
-      data: { items: [], files: [join(media.dir, 'Holidays')], dragOperationsMask: 1 },
+      data: { items: [], files: [join(media.dir, path)], dragOperationsMask: 1 },
     })
+  await expect(button(page, 'Add files')).toBeVisible()
   await drag('dragEnter')
   await drag('dragOver')
-  await expect(page.getByText('Drop to upload to Library')).toBeVisible()
+  await expect(page.getByText('Drop to upload to')).toBeVisible()
   await drag('drop')
-  await expect(panel(page)).toContainText('2 of 4 files uploaded')
-  await expect(panel(page).getByRole('alert').filter({ hasText: 'at most 2000 MB' })).toBeVisible()
-  expect(sizes.filter(Boolean)).toHaveLength(2)
+}
+
+const unfinished = async () =>
+  (await node.owner.call<Schemas['Uploads']>('GET /api/uploads')).uploads.map((u) => u.file_name)
+
+test('W8, drop a folder: its files and folders arrive; a second drop sends only what the person wants', async ({
+  page,
+}) => {
+  mkdirSync(join(media.dir, 'Holidays/Día 1'), { recursive: true })
+  const photo = media.photo('Holidays/Día 1/Beach.jpg', '2019:07:14 10:00:00')
+  media.write('Holidays/Plan.txt', 'Swim')
+  media.write('Holidays/Tickets.txt', 'Ferry')
+  media.write('Holidays/.DS_Store', 'x')
+  media.write('Holidays/Sunset.mkv.crdownload', 'x')
+  media.write('Holidays/Empty.txt', '')
+  truncateSync(media.write('Holidays/Huge.mkv', ''), 128 * 1024 * MB + 1)
+  const offsets = offsetsOf(page)
+  await node.owner.open(page, '/library')
+  await expect(page.getByText('Your library is empty')).toBeVisible()
+  await drop(page, 'Holidays')
+  await expect(panel(page)).toContainText('3 of 5 files uploaded')
+  await expect(
+    panel(page).getByRole('alert').filter({ hasText: 'is too large (128 GB)' }),
+  ).toBeVisible()
   await card(page.getByRole('main'), 'Holidays').click()
-  await expect(titles(page)).toHaveText(['Día 1', 'Plan'])
+  await expect(titles(page)).toHaveText(['Día 1', 'Plan', 'Tickets'])
+  await command(page, card(page, 'Tickets'), 'Delete')
   await card(page, 'Día 1').click()
   await expect(page.getByText('14 Jul 2019')).toBeVisible()
   await expect(page.locator('main img[src*=thumbnail]')).toBeVisible()
+
+  utimesSync(photo, 0, 0)
+  media.write('Holidays/Plan.txt', 'Swim and sail')
+  await node.owner.open(page, '/library')
+  await drop(page, 'Holidays')
+  await expect(panel(page)).toContainText('1 file is already in your library.')
+  await expect(panel(page)).toContainText('1 file was skipped, because it was deleted')
+  await expect(panel(page)).toContainText('1 file differs')
+  expect(offsets).toHaveLength(3)
+  await check(page, 'uploads, a second drop')
+  await button(page, 'Replace').click()
+  await button(page, 'Upload anyway').click()
+  await expect(panel(page)).toContainText('2 of 4 files uploaded')
+  await card(page.getByRole('main'), 'Holidays').click()
+  await expect(titles(page)).toHaveText(['Día 1', 'Plan', 'Tickets'])
+  await expect(tile(page, 'Plan')).toContainText('13 bytes')
 })
 
-test('W8: pause, retry and cancel; after a reload the same file continues', async ({
+test('W8: pause and retry; after a reload the same file continues, on plain HTTP and with a new date', async ({
   page,
   faults,
 }) => {
   const [folder, { path, sum }] = [await node.owner.addFolder('Reload'), largeFile('Lake.mkv', 6)]
   const offsets = offsetsOf(page)
+  await page.addInitScript(() => Reflect.deleteProperty(Crypto.prototype, 'subtle'))
   await node.owner.open(page, `/folder/${folder}`)
-  const release = await hold(page, /\/api\/uploads\/\d+$/)
-  await upload(page, largeFile('Mistake.mkv', 1).path)
-  await expect(panel(page)).toContainText('0 bytes of 1.0 MB')
-  await button(page, 'Pause all uploads').click()
-  await button(page, 'Cancel Mistake.mkv').click()
-  await expect(panel(page)).toHaveCount(0)
-  release()
-  await page.unrouteAll({ behavior: 'ignoreErrors' })
-
-  let third: 'fail' | 'hang' | 'pass' = 'fail'
-  await page.route(/\/api\/uploads\/\d+$/, async (route) => {
-    if (route.request().headers()['upload-offset'] !== String(2 * MB) || third === 'pass')
-      await route.continue()
-    else if (third === 'fail') await route.fulfill({ status: 500, json: {} })
+  let later: 'fail' | 'hang' | 'pass' = 'fail'
+  await page.route(PIECE, async (route, request) => {
+    if (offsetOf(request) < 1.5 * MB || later === 'pass') await route.continue()
+    else if (later === 'fail') await route.fulfill({ status: 500, json: {} })
   })
   await upload(page, path)
   await expect(panel(page).getByRole('alert')).toContainText('TelePlay has a problem')
-  third = 'hang'
-  await button(page, 'Retry Lake.mkv').click()
+  later = 'hang'
+  await Promise.all([page.waitForRequest(PIECE), button(page, 'Retry Lake.mkv').click()])
   await button(page, 'Pause Lake.mkv').click()
-  await expect(panel(page)).toContainText('Paused at 2.0 MB of 6.0 MB')
+  await expect(panel(page)).toContainText('Paused at 1.5 MB of 6.0 MB')
   await expect(page.getByRole('progressbar', { name: 'Lake.mkv' })).toHaveAttribute(
     'aria-valuenow',
-    '33',
+    '24',
   )
   await check(page, 'uploads')
 
-  third = 'pass'
+  later = 'pass'
   await page.goto(new URL('/', page.url()).href)
-  await expect(panel(page)).toContainText('Choose this file again to continue')
+  await expect(panel(page)).toContainText('Stopped at 1.5 MB of 6.0 MB')
+  utimesSync(path, 0, 0)
   await upload(page, path)
   await expect(panel(page)).toContainText('1 of 1 file uploaded')
-  expect(offsets).toEqual([0, 1, 2, 3, 4, 5, 6].map((n) => n * MB))
+  expect(new Set(offsets).size, 'no piece arrives twice').toBe(offsets.length)
   expect(await sumOfFileIn(folder)).toBe(sum)
+  forgiveFailedRequests(faults)
+})
+
+test('an upload is shown only where it began, and Cancel cancels for good', async ({
+  page,
+  browser,
+  faults,
+}) => {
+  /** Begins an upload that gets no further. */
+  const begin = async (page: Page, name: string) => {
+    await hold(page, PIECE)
+    await Promise.all([page.waitForRequest(PIECE), upload(page, largeFile(name, 1).path)])
+    await button(page, 'Pause all uploads').click()
+  }
+  await node.owner.open(page, '/')
+  await begin(page, 'Mistake.mkv')
+
+  const otherDevice = await (await browser.newContext()).newPage()
+  await node.owner.open(otherDevice, '/')
+  await begin(otherDevice, 'Wanted.mkv')
+  await expect(panel(otherDevice).getByRole('listitem')).toHaveText([/^Wanted/])
+  await otherDevice.context().close()
+
+  const otherTab = await page.context().newPage()
+  await node.owner.open(otherTab, '/')
+  await upload(otherTab, media.write('Nothing.txt', ''))
+  await expect(panel(otherTab).getByRole('listitem')).toHaveText([/^Nothing.*is empty/])
+  await otherTab.close()
+
+  await page.reload()
+  await expect(panel(page).getByRole('listitem')).toHaveText([/^Mistake.*Choose this file again/])
+  await button(page, 'Cancel all uploads').click()
+  await expect.poll(unfinished).toEqual(['Wanted.mkv'])
+  await page.reload()
+  await upload(page, media.write('Nothing.txt', ''))
+  await expect(panel(page).getByRole('listitem')).toHaveText([/^Nothing.*is empty/])
   forgiveFailedRequests(faults)
 })
 
 const MEGABYTES = BENCH ? 1946 : 12
 
-test(`W8: an upload of ${MEGABYTES} MB arrives whole while the node is restarted @bench`, async ({
+test(`W8: an upload of ${MEGABYTES} MB in several segments arrives whole while the node is restarted @bench`, async ({
   page,
   faults,
 }) => {
@@ -166,14 +233,12 @@ test(`W8: an upload of ${MEGABYTES} MB arrives whole while the node is restarted
   ]
   const offsets = offsetsOf(page)
   await node.owner.open(page, `/folder/${folder}`)
-  const isHalf = (request: Request) =>
-    request.headers()['upload-offset'] === String((MEGABYTES / 2) * MB)
-  const half = page.waitForRequest(isHalf, { timeout: 400_000 })
-  const killed = half.then(() => node.kill())
+  const isLate = (request: Request) => offsetOf(request) >= (MEGABYTES / 4) * MB
+  const killed = page.waitForRequest(isLate, { timeout: 400_000 }).then(() => node.kill())
   // The rest of a small file could arrive before the node has ended.
   if (!BENCH)
-    await page.route(/\/api\/uploads\/\d+$/, async (route, request) => {
-      if (isHalf(request)) await killed
+    await page.route(PIECE, async (route, request) => {
+      if (isLate(request)) await killed
       await route.continue()
     })
   await upload(page, path)
@@ -184,5 +249,24 @@ test(`W8: an upload of ${MEGABYTES} MB arrives whole while the node is restarted
   await expect(panel(page)).toContainText('1 of 1 file uploaded', { timeout: 400_000 })
   expect(new Set(offsets).size, 'no piece arrives twice').toBe(offsets.length)
   expect(await sumOfFileIn(folder)).toBe(sum)
+  forgiveFailedRequests(faults)
+})
+
+test('10,000 files are compared while the page stays usable @long', async ({ page, faults }) => {
+  test.setTimeout(600_000)
+  mkdirSync(join(media.dir, 'Many'))
+  for (let n = 0; n < 10_000; n++) media.write(`Many/${n}.txt`, `File ${n}`)
+  await node.owner.open(page, '/library')
+  await hold(page, PIECE)
+  await drop(page, 'Many')
+  await expect(panel(page)).toContainText('Comparing', { timeout: 200_000 })
+  await rail(page).getByRole('link', { name: 'Trash' }).click()
+  await expect(heading(page, 'Trash')).toBeVisible()
+  await expect(panel(page)).not.toContainText('Comparing', { timeout: 300_000 })
+  await expect(panel(page)).toContainText('0 of 10,000 files uploaded')
+  await expect(panel(page).getByRole('listitem')).toHaveCount(31)
+  await check(page, 'uploads, many files')
+  await button(page, 'Cancel all uploads').click()
+  await expect.poll(unfinished).not.toContainEqual(expect.stringMatching(/\.txt$/))
   forgiveFailedRequests(faults)
 })

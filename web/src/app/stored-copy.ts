@@ -4,6 +4,7 @@ import { toasts } from '@/components/ui/toast'
 import { meQuery } from '@/features/auth/api/me'
 import { libraryKey } from '@/features/library/api/keys'
 import { prefer, preferences } from '@/lib/preferences'
+import { withDatabase } from '@/lib/with-database'
 
 // The browser keeps a copy of the screens that were seen last, and shows it until the server has
 // answered. The copy belongs to one person and one build of the app, and is deleted at logout.
@@ -65,13 +66,4 @@ function copyOf(client: QueryClient): Copy {
     shouldDehydrateMutation: () => false,
   })
   return { build: BUILD, state }
-}
-
-/** A browser may have no database, or a full disk. The app works without the copy. */
-async function withDatabase<T>(action: () => Promise<T>): Promise<T | undefined> {
-  try {
-    return await action()
-  } catch {
-    return undefined
-  }
 }

@@ -1,5 +1,13 @@
 import { isSignedOut } from './api-error'
-import { type Answer, ask, type Asked, type Input, type Operation, send } from './request'
+import {
+  type Answer,
+  ask,
+  type Asked,
+  type Input,
+  type Operation,
+  send,
+  type Terms,
+} from './request'
 import { renewSession } from './session'
 
 /** Any longer and a server counts as one that does not answer; a stream's first byte may take 10 s. */
@@ -33,8 +41,8 @@ export function read(path: string, signal: AbortSignal): Promise<Response> {
 }
 
 /** Sends a request with headers or a body of its own, as `call` does. */
-export function request(path: string, init: Asked, within: number): Promise<Response> {
-  return renewing(() => ask(path, init, { within }))
+export function request(path: string, init: Asked, terms: Terms): Promise<Response> {
+  return renewing(() => ask(path, init, terms))
 }
 
 async function renewing<T>(send: () => Promise<T>): Promise<T> {

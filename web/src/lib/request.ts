@@ -17,11 +17,13 @@ export type Input<K extends Operation> = Given<'path', Operations[K]['path']> &
     keepalive?: boolean
   } & Terms
 
-interface Terms {
+export interface Terms {
   /** It is for the page's own node, whose cookies it needs. */
   home?: boolean
   /** Milliseconds after which a node that says nothing counts as one that does not answer. */
   within?: number
+  /** Sends the request instead of the browser's fetch. */
+  fetch?: (url: string, init: Asked) => Promise<Response>
 }
 
 /** A node that owes an answer for so long is looked at. */
@@ -62,7 +64,7 @@ export async function ask(path: string, init: Asked, terms: Terms = {}): Promise
   const late = setInterval(() => void nodes.look(), LATE)
   let response: Response | undefined
   try {
-    response = await fetch(node + path, {
+    response = await (terms.fetch ?? fetch)(node + path, {
       ...init,
       headers: { ...init.headers, ...nodes.login(node) },
       credentials: node === HOME ? 'same-origin' : 'omit',

@@ -3,6 +3,7 @@ import { cleanup, configure } from '@testing-library/react'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, vi } from 'vitest'
 import { toasts } from '@/components/ui/toast'
 import { forgetSession, onSessionEnd } from '@/lib/session'
+import { FakeChannel } from './fake-channel'
 import { FakeNews } from './fake-news'
 import { server } from './server'
 
@@ -29,6 +30,8 @@ beforeEach(() => {
       disconnect = () => undefined
     },
   )
+  // Node's own channel would reach the tests in other threads.
+  vi.stubGlobal('BroadcastChannel', FakeChannel)
   vi.spyOn(window, 'scrollTo').mockReturnValue()
   Element.prototype.scrollIntoView = () => undefined
   toasts.set([])

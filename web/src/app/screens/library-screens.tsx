@@ -29,6 +29,7 @@ import { People as PeopleSettings } from '@/features/settings/components/people'
 import { Server as ServerSettings } from '@/features/settings/components/server'
 import { SettingsFrame, type SettingsTab } from '@/features/settings/components/settings-frame'
 import { SettingsPage } from '@/features/settings/components/settings-page'
+import { uploadsOf } from '@/features/upload/api/uploads'
 import { DropZone } from '@/features/upload/components/drop-zone'
 import { UploadMenu } from '@/features/upload/components/upload-menu'
 import { UploadPanel } from '@/features/upload/components/upload-panel'
@@ -45,6 +46,7 @@ export function Shell() {
   const client = useQueryClient()
   const { folderId = ROOT } = useParams({ strict: false })
   if (me === undefined) return null
+  const uploads = uploadsOf(me.id)
   return (
     <LibraryTools me={me.id} music={player}>
       <ShellFrame
@@ -53,7 +55,7 @@ export function Shell() {
           <>
             <SearchField />
             <div className={styles.barButtons}>
-              <UploadMenu folder={folderId} bot={bot?.username} />
+              <UploadMenu uploads={uploads} folder={folderId} bot={bot?.username} />
               <AccountMenu user={me} />
             </div>
           </>
@@ -62,8 +64,9 @@ export function Shell() {
         <NewBot />
         <Outlet />
       </ShellFrame>
-      <UploadPanel folder={folderId} />
+      <UploadPanel uploads={uploads} folder={folderId} />
       <DropZone
+        uploads={uploads}
         folder={folderId}
         nameOf={(id) =>
           folderById(client.getQueryData(foldersQuery.queryKey) ?? [], id)?.name ??

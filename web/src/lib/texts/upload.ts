@@ -11,12 +11,47 @@ export const uploadTexts = {
   uploads: 'Uploads',
   allUploads: 'All uploads',
   summary: (done: number, all: number) =>
-    `${done} of ${count(all, { one: '# file', other: '# files' })} uploaded`,
+    all === 0
+      ? 'Nothing to upload'
+      : `${count(done, { other: '#' })} of ${count(all, { one: '# file', other: '# files' })} uploaded`,
+  checking: (n: number) =>
+    count(n, {
+      one: 'Comparing # file with your library…',
+      other: 'Comparing # files with your library…',
+    }),
+  skipped: {
+    present: (n: number) =>
+      count(n, {
+        one: '# file is already in your library.',
+        other: '# files are already in your library.',
+      }),
+    deleted: (n: number) =>
+      count(n, {
+        one: '# file was skipped, because it was deleted from your library.',
+        other: '# files were skipped, because they were deleted from your library.',
+      }),
+    skipped: (n: number) =>
+      count(n, { one: '# changed file was skipped.', other: '# changed files were skipped.' }),
+    elsewhere: (n: number) =>
+      count(n, { one: 'Another tab uploads # file.', other: 'Another tab uploads # files.' }),
+  },
+  uploadAnyway: 'Upload anyway',
+  changed: (n: number) =>
+    count(n, {
+      one: '# file differs from the one in your library. If you replace it, the old file goes to the trash.',
+      other:
+        '# files differ from those in your library. If you replace them, the old files go to the trash.',
+    }),
+  replace: 'Replace',
+  keepBoth: 'Keep both',
+  skip: 'Skip',
   speed: (size: string, time: string) => `${size}/s · ${time} left`,
   more: (n: number) => count(n, { other: '# more' }),
   states: {
     waiting: (_, size) => `Waiting · ${size}`,
     sending: (sent, size) => `${sent} of ${size}`,
+    changed: (_, size) => `Changed · ${size}`,
+    deleted: (_, size) => `Deleted earlier · ${size}`,
     paused: (sent, size) => `Paused at ${sent} of ${size}`,
     interrupted: (sent, size) =>
       `Stopped at ${sent} of ${size}. Choose this file again to continue.`,
@@ -35,11 +70,15 @@ export const uploadTexts = {
   hide: 'Hide the files',
   close: 'Close the list of uploads',
   waits: (reason: string) => `${reason}. The upload continues automatically.`,
-  tooLarge: (size: string, megabytes: number) =>
-    `This file has ${size}, but a bot can store at most ${megabytes} MB. With Telegram Premium you can send up to 4 GB to the bot.`,
+  tooLarge: (size: string, most: string) =>
+    `This file is too large (${size}). The server takes files of up to ${most}.`,
+  lost: 'Telegram has lost a part of this file several times. Try again later.',
   empty: 'This file is empty. Telegram stores no empty files.',
-  unreadable: 'A file cannot be read. It may have been moved or changed. Choose it again.',
-  noFiles: 'There are no files in this folder.',
+  unreadable: 'This file cannot be read. It may have been moved or changed. Choose it again.',
+  noFiles: 'This folder has no files to upload.',
   tooMany: (n: number) =>
-    count(n, { other: 'These are more than # files. Choose fewer at a time.' }),
+    count(n, {
+      other:
+        'These are more than # files. Choose fewer at a time, or use the command teleplay upload.',
+    }),
 }

@@ -1,111 +1,87 @@
 import { toast } from '@/components/ui/toast'
-import type { Schemas } from '@/lib/api.gen'
 import { errorLine, errorWords } from '@/lib/error-words'
-import { formatSize } from '@/lib/format'
 import { call } from '@/lib/http'
+import { pause } from '@/lib/pause'
 import { running } from '@/lib/running'
 import { onLogout } from '@/lib/session'
 import { Store } from '@/lib/store'
 import { uploadTexts as texts } from '@/lib/texts/upload'
 import { type Chosen, MOST_FILES } from '../core/chosen-files'
-import { FolderMaker } from './folders'
-import { fingerprintOf, sendFile } from './tus'
+import { UnreadableError } from '../core/fingerprint'
+import { LARGEST } from '../core/piece-size'
+import { lengthOf } from '../core/pieces'
+import { isActive, isOpen, isUnfinished, secondsLeft, type Upload } from '../core/upload'
+import * as begun from './begun'
+import { Checker, needsCheck } from './checker'
+import { CONNECTIONS, Line } from './line'
+import { statusOf } from './requests'
+import { Retries } from './retries'
+import { type Claim, LISTED, sendingRank, STOPPED, Tabs } from './tabs'
+import { LostError, Transfer } from './transfer'
+import { keepAwake } from './wake-lock'
 
-export interface Upload {
-  /** The same for the same file in the same place. */
-  key: string
-  name: string
-  size: number
-  fingerprint: string
-  sent: number
-  /** interrupted: an earlier page has begun it, so its file must be chosen again. refused: it cannot succeed. */
-  state: 'waiting' | 'sending' | 'paused' | 'failed' | 'done' | 'interrupted' | 'refused'
-  /** Why it has failed, or why it waits. */
-  note?: string
-  /** Another page has begun it, and may still send it. */
-  earlier?: boolean
-  /** Its id at the node. */
-  id?: number
-  folder: () => Promise<number>
-  file?: File
+/** In ms: progress is shown so often; other tabs answer within this time. */
+const SHOW_EVERY = 250
+const TABS_ANSWER = 300
+
+/** What exists only while files are waiting or being sent. */
+interface Activity {
+  line: Line
+  end: AbortController
+  checking?: Promise<void>
 }
 
-const AT_ONCE = 2
-/** The speed is that of the last so many ms. */
-const SPEED_OVER = 5_000
-
-export const isActive = ({ state }: Upload) => state === 'waiting' || state === 'sending'
-
-/** Sends files, a few at a time, whichever screen is open. */
-class Uploads {
+/** The uploads of one person in this page. They run whichever screen is open. */
+export class Uploads {
+  /** The rows. They are changed in place, and the list is new after each change. */
   readonly all = new Store<Upload[]>([])
 
-  private maxSize = Infinity
-  private readonly senders = new Map<string, AbortController>()
-  private pieces: { at: number; bytes: number }[] = []
-  private knowsServer = false
+  private rows: Upload[] = []
+  private lastKey = 0
+  private readonly senders = new Map<Upload, { stop: AbortController; rank: number }>()
+  private activity?: Activity
+  private timer?: ReturnType<typeof setTimeout>
+  private readonly closed = new AbortController()
+  private readonly tabs: Tabs
+  private readonly loaded: Promise<void>
 
-  /** Takes the limit and the unfinished uploads from the node, once for each login. */
-  know({ max_size, uploads }: Schemas['Uploads']): void {
-    if (this.knowsServer) return
-    this.knowsServer = true
-    this.maxSize = max_size
-    const earlier = uploads
-      .filter(({ id }) => !this.all.get().some((one) => one.id === id))
-      .map(({ id, file_name, file_size, fingerprint, offset, folder_id }): Upload => ({
-        ...{ id, fingerprint, key: String(id), name: file_name, size: file_size, sent: offset },
-        state: 'interrupted',
-        earlier: true,
-        folder: () => Promise.resolve(folder_id),
-      }))
-    this.set([...this.all.get(), ...earlier])
+  constructor(readonly user: number) {
+    this.tabs = new Tabs(
+      user,
+      (claim) => this.onClaim(claim),
+      () => void this.checkUser().catch(() => undefined),
+    )
+    // Without the list, an upload still continues when its file is chosen again.
+    this.loaded = this.loadInterrupted().catch(() => undefined)
+  }
+
+  private get isClosed(): boolean {
+    return this.closed.signal.aborted
   }
 
   /** Adds files for a folder. A file whose upload was interrupted continues in the folder that it had. */
   add(chosen: Chosen[], folder: number): void {
     if (chosen.length === 0 || chosen.length > MOST_FILES) {
-      toast({
-        text: chosen.length === 0 ? texts.noFiles : texts.tooMany(MOST_FILES),
-        failure: true,
-      })
+      const text = chosen.length === 0 ? texts.noFiles : texts.tooMany(MOST_FILES)
+      toast({ text, failure: true })
       return
     }
-    const folders = new FolderMaker(folder)
-    const before = this.all.get()
-    const byKey = new Map(
-      (before.some(isActive) ? before : before.filter(({ state }) => state !== 'done')).map(
-        (one) => [one.key, one],
-      ),
-    )
-    const interrupted = new Set(before.filter(({ state, earlier }) => earlier && state !== 'done'))
-    for (const { file, path } of chosen) {
-      const { name, size } = file
-      const fingerprint = fingerprintOf(file)
-      const earlier = [...interrupted].find(
-        (one) =>
-          one.size === size &&
-          one.fingerprint === fingerprint &&
-          one.name.normalize() === name.normalize(),
-      )
-      if (earlier) interrupted.delete(earlier)
-      const key = earlier?.key ?? JSON.stringify([folder, path, name, size, fingerprint])
-      if (this.senders.has(key)) continue
-      const note =
-        size === 0
-          ? texts.empty
-          : size > this.maxSize
-            ? texts.tooLarge(formatSize(size), Math.floor(this.maxSize / 2 ** 20))
-            : undefined
-      byKey.set(key, {
-        ...{ key, name, size, fingerprint, sent: 0 },
-        ...byKey.get(key),
-        folder: earlier?.folder ?? (() => folders.folderAt(path)),
+    const added = chosen.map(({ file, path }): Upload => {
+      const [source, name] = [path.join('/'), path.at(-1) ?? '']
+      const target = { folder, source, name, size: file?.size ?? 0, fingerprint: '' }
+      const origin = `${folder}/${source}`
+      return {
+        key: ++this.lastKey,
+        origin,
+        target,
         file,
-        note,
-        state: note ? 'refused' : 'waiting',
-      })
-    }
-    this.set([...byKey.values()])
+        state: 'waiting',
+        checked: false,
+        sent: 0,
+      }
+    })
+    this.rows = [...(this.activity ? this.rows : this.rows.filter(isUnfinished)), ...added]
+    this.update()
   }
 
   pause(uploads: Upload[]): void {
@@ -113,87 +89,207 @@ class Uploads {
   }
 
   resume(uploads: Upload[]): void {
-    this.change(
-      uploads.filter(({ state }) => state === 'paused' || state === 'failed'),
-      { state: 'waiting', note: undefined },
-    )
+    const stopped = uploads.filter(({ state }) => state === 'paused' || state === 'failed')
+    this.change(stopped, { state: 'waiting', note: undefined })
   }
 
-  /** Takes uploads off the list, and cancels those that this page has not finished. */
-  remove(uploads: Upload[]): void {
-    const keys = new Set(uploads.map(({ key }) => key))
-    this.set(this.all.get().filter(({ key }) => !keys.has(key)))
-    for (const { id, state } of uploads)
-      if (id !== undefined && state !== 'done' && state !== 'interrupted')
-        call('DELETE /api/uploads/{id}', { path: { id } }).catch(() => undefined) // it expires anyway
+  /** Decides on files that have changed, or were deleted from the library. */
+  decide(uploads: Upload[], choice: 'replace' | 'add' | 'skip'): void {
+    for (const { target } of uploads) target.replace = choice === 'replace'
+    this.change(uploads, { state: choice === 'skip' ? 'skipped' : 'waiting' })
   }
 
-  /** Bytes per second; 0 = not known. */
-  speed(now: number): number {
-    const [first, ...later] = this.pieces.filter(({ at }) => now - at < SPEED_OVER)
-    const took = (later.at(-1)?.at ?? 0) - (first?.at ?? 0)
-    return took > 0 ? (1_000 * later.reduce((sum, { bytes }) => sum + bytes, 0)) / took : 0
+  /** Takes uploads off the list, and cancels the unfinished ones at the server. */
+  cancel(uploads: Upload[]): void {
+    for (const upload of uploads)
+      if (upload.id !== undefined && isUnfinished(upload))
+        begun.cancel(this.recordOf(upload, upload.id))
+    this.drop(uploads)
+    this.update()
   }
 
-  forget(): void {
-    this.knowsServer = false
-    this.set([])
+  /** Returns the speed in bytes per second and the seconds left, if they are known. */
+  estimate(): { speed: number; seconds: number } | undefined {
+    const line = this.activity?.line
+    const speed = line?.speed.at(performance.now()) ?? 0
+    if (line === undefined || speed === 0) return undefined
+    return { speed, seconds: secondsLeft(this.rows.filter(isActive), speed, line.secondsPerPost) }
   }
 
-  private change(uploads: Pick<Upload, 'key'>[], change: Partial<Upload>): void {
-    const keys = new Set(uploads.map(({ key }) => key))
-    this.set(this.all.get().map((one) => (keys.has(one.key) ? { ...one, ...change } : one)))
+  /** Stops all uploads and empties the list. The server keeps what it has. */
+  close(): void {
+    this.closed.abort()
+    this.tabs.close()
+    this.update()
   }
 
-  /** Stores the list, stops what is no longer to be sent, and starts what is next. */
-  private set(uploads: Upload[]): void {
-    for (const [key, sender] of this.senders)
-      if (!uploads.some((one) => one.key === key && one.state === 'sending')) {
-        sender.abort()
-        this.senders.delete(key)
+  private async loadInterrupted(): Promise<void> {
+    const { signal } = this.closed
+    const found = await new Retries(signal, () => undefined).of(() => begun.unfinishedOf(this.user))
+    if (found.length === 0) return
+    const interrupted = found.map(([{ id, origin, target }, answer], i): Upload => {
+      const sent = target.size - lengthOf(statusOf(answer).missing)
+      return { key: -i, id, origin, target, sent, state: 'interrupted', checked: true }
+    })
+    this.rows = [...interrupted, ...this.rows]
+    for (const upload of interrupted) this.claim(upload)
+    await pause(TABS_ANSWER, signal)
+    this.update()
+  }
+
+  /** Stops if another person has logged in in another tab: further files would go to their library. */
+  private async checkUser(): Promise<void> {
+    if (this.rows.length === 0 || (await call('GET /api/auth/me', {})).id === this.user) return
+    this.rows = []
+    this.update()
+  }
+
+  private onClaim({ id, rank }: Claim): void {
+    const upload = this.rows.find((one) => one.id === id && isUnfinished(one))
+    if (upload === undefined || rank === this.rankOf(upload)) return
+    if (rank < this.rankOf(upload)) this.claim(upload)
+    else if (upload.state !== 'interrupted') this.change([upload], { state: 'elsewhere' })
+    else {
+      this.drop([upload])
+      this.showSoon()
+    }
+  }
+
+  private claim(upload: Upload): void {
+    if (upload.id !== undefined) this.tabs.tell({ id: upload.id, rank: this.rankOf(upload) })
+  }
+
+  private rankOf(upload: Upload): number {
+    return this.senders.get(upload)?.rank ?? (upload.state === 'interrupted' ? LISTED : STOPPED)
+  }
+
+  private recordOf({ origin, target }: Upload, id: number): begun.Begun {
+    return { user: this.user, id, origin, target }
+  }
+
+  private drop(uploads: Upload[]): void {
+    const dropped = new Set(uploads)
+    this.rows = this.rows.filter((one) => !dropped.has(one))
+  }
+
+  private change(uploads: Upload[], change: Partial<Upload>): void {
+    for (const upload of uploads) Object.assign(upload, change)
+    this.update()
+  }
+
+  private showSoon(): void {
+    this.timer ??= setTimeout(() => this.update(), SHOW_EVERY)
+  }
+
+  /** Stops what is no longer to be sent, starts what is next, and shows the list. */
+  private update(): void {
+    clearTimeout(this.timer)
+    this.timer = undefined
+    if (this.isClosed) this.rows = []
+    for (const [upload, { stop }] of this.senders)
+      if (upload.state !== 'sending' || !this.rows.includes(upload)) {
+        stop.abort()
+        this.senders.delete(upload)
       }
-    const next = uploads
-      .filter(({ state }) => state === 'waiting')
-      .slice(0, AT_ONCE - this.senders.size)
-    this.all.set(uploads.map((one) => (next.includes(one) ? { ...one, state: 'sending' } : one)))
-    for (const upload of next) this.send(upload)
-    if (uploads.some(({ file, state }) => file && state !== 'done' && state !== 'refused'))
-      running.add('uploads')
+    if (this.rows.some(isActive)) this.start((this.activity ??= this.newActivity()))
+    else {
+      this.activity?.end.abort()
+      this.activity = undefined
+    }
+    if (this.rows.some(isOpen)) running.add('uploads')
     else running.delete('uploads')
+    this.all.set([...this.rows])
   }
 
-  private send(upload: Upload): void {
-    const { file, folder, key } = upload
-    if (file === undefined) return
-    const sender = new AbortController()
-    const { signal } = sender
-    this.senders.set(key, sender)
+  private newActivity(): Activity {
+    const end = new AbortController()
+    const warn = (event: Event) => {
+      event.preventDefault()
+      Object.assign(event, { returnValue: true }) // for Chrome before 119
+    }
+    window.addEventListener('beforeunload', warn, { signal: end.signal })
+    keepAwake(end.signal)
+    return { line: new Line(this.tabs.othersSend), end }
+  }
+
+  private start(activity: Activity): void {
+    if (this.rows.some(needsCheck)) activity.checking ??= this.check(activity)
+    for (const upload of this.rows) {
+      if (upload.state !== 'waiting' || !upload.checked || !upload.file) continue
+      // A large file gets all connections, because Telegram keeps parts without a post only for some time.
+      const unsent = [...this.senders.keys()].reduce((n, one) => n + one.target.size - one.sent, 0)
+      if (this.senders.size >= CONNECTIONS || unsent >= CONNECTIONS * LARGEST) return
+      this.send(upload, upload.file, activity.line)
+    }
+  }
+
+  private async check(activity: Activity): Promise<void> {
+    await this.loaded
+    const list = {
+      rows: () => this.rows,
+      cancel: (uploads: Upload[]) => this.cancel(uploads),
+      update: () => this.update(),
+      onWait: (uploads: Upload[], why: unknown) =>
+        this.change(uploads.filter(isActive), waits(why)),
+    }
+    await new Checker(list, activity.end.signal).run()
+    activity.checking = undefined
+    this.update()
+  }
+
+  private send(upload: Upload, file: File, line: Line): void {
+    const stop = new AbortController()
+    const { signal } = stop
+    this.senders.set(upload, { stop, rank: sendingRank() })
+    upload.state = 'sending'
     const report = (change: Partial<Upload>) => {
       if (!signal.aborted) this.change([upload], change)
     }
-    let before = Infinity
-    const onProgress = (id: number, sent: number) => {
-      if (sent > before)
-        this.pieces = [...this.pieces.slice(-500), { at: performance.now(), bytes: sent - before }]
-      before = sent
-      report({ id, sent, note: undefined })
+    const onBegin = (id: number) => {
+      const record = this.recordOf(upload, id)
+      // The person has cancelled while the request was on its way.
+      if (!this.isClosed && !this.rows.includes(upload)) begun.cancel(record)
+      else {
+        upload.id = id
+        begun.remember(record)
+        this.claim(upload)
+      }
     }
-    const onWait = (why: unknown) => report({ note: texts.waits(errorWords(why).title) })
-    sendFile(file, { signal, folder, onProgress, onWait }).then(
-      () => report({ state: 'done', file: undefined }),
-      (error: unknown) =>
-        report({
-          state: 'failed',
-          note: error instanceof DOMException ? texts.unreadable : errorLine(error),
-        }),
+    const onProgress = (sent: number, postsLeft?: number) => {
+      if (signal.aborted) return
+      Object.assign(upload, { sent, postsLeft, note: undefined })
+      this.claim(upload)
+      this.showSoon()
+    }
+    const onWait = (why: unknown) => report(waits(why))
+    new Transfer(file, upload.target, { line, signal, onBegin, onProgress, onWait }).run().then(
+      () => {
+        if (upload.id !== undefined) begun.forget(this.recordOf(upload, upload.id))
+        report({ state: 'done', sent: file.size, note: undefined, file: undefined })
+      },
+      (error: unknown) => report(failure(error)),
     )
   }
 }
 
-export const uploads = new Uploads()
-onLogout(() => uploads.forget())
-window.addEventListener('beforeunload', (event) => {
-  if (!uploads.all.get().some(isActive)) return
-  event.preventDefault()
-  Object.assign(event, { returnValue: true }) // for Chrome before 119
-})
+const waits = (why: unknown) => ({ note: texts.waits(errorWords(why).title) })
+
+function failure(error: unknown): Partial<Upload> {
+  if (error instanceof UnreadableError)
+    return { state: 'interrupted', note: texts.unreadable, file: undefined }
+  return { state: 'failed', note: error instanceof LostError ? texts.lost : errorLine(error) }
+}
+
+let current: Uploads | undefined
+
+/** Returns the uploads of the person who is logged in. Those of the person before are stopped. */
+export function uploadsOf(user: number): Uploads {
+  if (current?.user !== user) {
+    current?.close()
+    current = new Uploads(user)
+  }
+  return current
+}
+
+// If the same person logs in again, they can continue without choosing the files again.
+onLogout(() => current?.pause(current.all.get()))

@@ -1,8 +1,8 @@
-import { uploads } from '../api/uploads'
+import type { Uploads } from '../api/uploads'
 import { fromInput } from '../core/chosen-files'
 
 /** Opens the browser's dialog for files or for one folder, and uploads what is chosen into a folder. */
-export function chooseFiles(folder: number, wholeFolder = false): void {
+export function chooseFiles(uploads: Uploads, folder: number, wholeFolder = false): void {
   // Safari forgets an input that is not in the page.
   document.querySelector('input[data-upload]')?.remove()
   const input = document.createElement('input')

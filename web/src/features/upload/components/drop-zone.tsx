@@ -1,18 +1,18 @@
 import { useEffect, useEffectEvent, useState } from 'react'
-import { toast } from '@/components/ui/toast'
 import { uploadTexts as texts } from '@/lib/texts/upload'
-import { uploads } from '../api/uploads'
+import type { Uploads } from '../api/uploads'
 import { fromDrop } from '../core/chosen-files'
 import styles from './uploads.module.css'
 
 interface DropZoneProps {
+  uploads: Uploads
   /** Files go here unless they are dropped on another folder. */
   folder: number
   nameOf: (folder: number) => string
 }
 
 /** Takes files and folders that are dropped anywhere on the page. */
-export function DropZone({ folder, nameOf }: DropZoneProps) {
+export function DropZone({ uploads, folder, nameOf }: DropZoneProps) {
   const [over, setOver] = useState<number>()
   const onDrag = useEffectEvent((event: DragEvent) => {
     const { dataTransfer, target, type } = event
@@ -21,11 +21,7 @@ export function DropZone({ folder, nameOf }: DropZoneProps) {
     const place = target instanceof Element ? target.closest<HTMLElement>('[data-drop]') : null
     const into = Number(place?.dataset.drop ?? folder)
     setOver(type === 'dragover' ? into : undefined)
-    if (type === 'drop')
-      fromDrop(dataTransfer).then(
-        (chosen) => uploads.add(chosen, into),
-        () => toast({ text: texts.unreadable, failure: true }),
-      )
+    if (type === 'drop') void fromDrop(dataTransfer).then((chosen) => uploads.add(chosen, into))
   })
   useEffect(() => {
     const left = new AbortController()

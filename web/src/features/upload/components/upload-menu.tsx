@@ -1,10 +1,18 @@
 import { FileUp, FolderUp, Send, Upload } from 'lucide-react'
 import { Menu } from '@/components/ui/menu'
 import { uploadTexts as texts } from '@/lib/texts/upload'
+import type { Uploads } from '../api/uploads'
 import { chooseFiles } from './choose-files'
 
-/** The ways to add files. `bot` is the user name of the bot, once it is known. */
-export function UploadMenu({ folder, bot }: { folder: number; bot?: string }) {
+interface UploadMenuProps {
+  uploads: Uploads
+  folder: number
+  /** The user name of the bot, once it is known. */
+  bot?: string
+}
+
+/** The ways to add files. */
+export function UploadMenu({ uploads, folder, bot }: UploadMenuProps) {
   const toBot = {
     label: texts.sendToBot,
     icon: <Send size={18} />,
@@ -14,11 +22,15 @@ export function UploadMenu({ folder, bot }: { folder: number; bot?: string }) {
     <Menu
       label={texts.add}
       items={[
-        { label: texts.files, icon: <FileUp size={18} />, onSelect: () => chooseFiles(folder) },
+        {
+          label: texts.files,
+          icon: <FileUp size={18} />,
+          onSelect: () => chooseFiles(uploads, folder),
+        },
         {
           label: texts.folder,
           icon: <FolderUp size={18} />,
-          onSelect: () => chooseFiles(folder, true),
+          onSelect: () => chooseFiles(uploads, folder, true),
         },
         ...(bot === undefined ? [] : [toBot]),
       ]}

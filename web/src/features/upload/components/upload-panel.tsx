@@ -1,113 +1,127 @@
-import { useQuery } from '@tanstack/react-query'
 import { ChevronDown, ChevronUp, FileUp, Pause, Play, RotateCw, X } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { IconButton } from '@/components/ui/button'
 import { Meter } from '@/components/ui/meter'
 import { formatSize, formatTime } from '@/lib/format'
-import { call } from '@/lib/http'
 import { useStore } from '@/lib/store'
 import { uploadTexts as texts } from '@/lib/texts/upload'
-import { isActive, type Upload, uploads } from '../api/uploads'
+import type { Uploads } from '../api/uploads'
+import { isActive, isSkipped, isUnfinished, type State, type Upload } from '../core/upload'
 import { chooseFiles } from './choose-files'
+import { Findings } from './findings'
 import styles from './uploads.module.css'
 
-/** The list shows so many uploads, in this order. */
+/** The list shows so many uploads, in this order. Files in other states are only counted. */
 const SHOWN = 30
-const ORDER: Upload['state'][] = [
+const ORDER = [
   'sending',
   'failed',
   'refused',
   'interrupted',
+  'changed',
   'paused',
   'waiting',
+  'deleted',
   'done',
-]
+] as const
 
-/** Shows all uploads and their progress. `folder` is the one that is open. */
-export function UploadPanel({ folder }: { folder: number }) {
-  const { data } = useQuery({
-    queryKey: ['uploads'],
-    queryFn: ({ signal }) => call('GET /api/uploads', { signal }),
-    staleTime: Infinity,
-  })
-  useEffect(() => {
-    if (data) uploads.know(data)
-  }, [data])
+interface UploadPanelProps {
+  uploads: Uploads
+  /** The folder that is open. */
+  folder: number
+}
+
+/** Shows the uploads of this browser and their progress. */
+export function UploadPanel({ uploads, folder }: UploadPanelProps) {
   const all = useStore(uploads.all)
   const [open, setOpen] = useState(true)
-  const speed = useSpeed(all.some(isActive))
+  const estimate = useEstimate(uploads, all.some(isActive))
   if (all.length === 0) return null
 
-  const counted = all.filter(({ state }) => state !== 'refused')
-  const sum = (of: 'size' | 'sent', some: Upload[]) =>
-    some.reduce((total, one) => total + one[of], 0)
-  const active = all.filter(isActive)
+  const wanted = all.filter((one) => !isSkipped(one))
+  const counted = wanted.filter(({ state }) => state !== 'refused')
+  const sent = counted.reduce((sum, one) => sum + one.sent, 0)
+  const size = counted.reduce((sum, one) => sum + one.target.size, 0)
   const done = all.filter(({ state }) => state === 'done').length
-  const finished = done === counted.length
-  const left = sum('size', active) - sum('sent', active)
-  const shown = ORDER.flatMap((state) => all.filter((one) => one.state === state)).slice(0, SHOWN)
+  const finished = !all.some(isUnfinished)
+  const groups = ORDER.map((state) => ({ state, rows: all.filter((one) => one.state === state) }))
+  const listed = groups.reduce((sum, { rows }) => sum + rows.length, 0)
+  const shown = groups
+    .flatMap(({ state, rows }) => rows.slice(0, SHOWN).map((upload) => ({ state, upload })))
+    .slice(0, SHOWN)
   return (
     <section className={styles.panel} aria-label={texts.uploads} data-region="overlay">
       <div className={styles.row}>
         <div className={styles.text}>
-          <b role="status">{texts.summary(done, all.length)}</b>
-          {speed > 0 && (
-            <p>{texts.speed(formatSize(Math.round(speed)), formatTime(left / speed))}</p>
+          <b role="status">{texts.summary(done, wanted.length)}</b>
+          {estimate && (
+            <p>
+              {texts.speed(formatSize(Math.round(estimate.speed)), formatTime(estimate.seconds))}
+            </p>
           )}
-          {!finished && (
-            <Meter label={texts.allUploads} part={sum('sent', counted) / sum('size', counted)} />
-          )}
+          {!finished && <Meter label={texts.allUploads} part={sent / size} />}
         </div>
-        <PauseButton these={all} name={texts.all} />
-        <IconButton
-          label={open ? texts.hide : texts.show}
-          aria-expanded={open}
-          onClick={() => setOpen(!open)}
-        >
-          {open ? <ChevronDown size={18} /> : <ChevronUp size={18} />}
-        </IconButton>
+        <PauseButton uploads={uploads} these={all} name={texts.all} />
+        {listed > 0 && (
+          <IconButton
+            label={open ? texts.hide : texts.show}
+            aria-expanded={open}
+            onClick={() => setOpen(!open)}
+          >
+            {open ? <ChevronDown size={18} /> : <ChevronUp size={18} />}
+          </IconButton>
+        )}
         <IconButton
           label={finished ? texts.close : texts.cancel(texts.all)}
-          onClick={() => uploads.remove(all)}
+          onClick={() => uploads.cancel(all)}
         >
           <X size={18} />
         </IconButton>
       </div>
-      {open && (
+      <Findings uploads={uploads} all={all} />
+      {open && listed > 0 && (
         <ul className={styles.list}>
-          {shown.map((one) => (
-            <UploadRow key={one.key} upload={one} folder={folder} />
+          {shown.map((row) => (
+            <UploadRow key={row.upload.key} uploads={uploads} folder={folder} {...row} />
           ))}
-          {all.length > SHOWN && <li className={styles.row}>{texts.more(all.length - SHOWN)}</li>}
+          {listed > SHOWN && <li className={styles.row}>{texts.more(listed - SHOWN)}</li>}
         </ul>
       )}
     </section>
   )
 }
 
-function UploadRow({ upload, folder }: { upload: Upload; folder: number }) {
-  const { name, size, sent, state, note } = upload
-  const failed = state === 'failed' || state === 'refused'
-  const over = state === 'done' || state === 'refused'
+interface UploadRowProps extends UploadPanelProps {
+  upload: Upload
+  state: (typeof ORDER)[number]
+}
+
+function UploadRow({ uploads, folder, upload, state }: UploadRowProps) {
+  const { target, sent, note } = upload
+  const { name, size, source } = target
+  const failed = state === 'failed' || state === 'refused' || (state === 'interrupted' && note)
+  const unfinished = isUnfinished(upload)
   return (
     <li className={styles.row}>
       <div className={styles.text}>
-        <bdi>{name}</bdi>
+        <bdi>{failed ? (source ?? name) : name}</bdi>
         <p role={failed ? 'alert' : undefined}>
           {note ?? texts.states[state](formatSize(sent), formatSize(size))}
         </p>
-        {!over && state !== 'waiting' && <Meter label={name} part={sent / size} />}
+        {unfinished && state !== 'waiting' && state !== 'changed' && (
+          <Meter label={name} part={sent / size} />
+        )}
       </div>
       {state === 'interrupted' && (
-        <IconButton label={texts.chooseAgain(name)} onClick={() => chooseFiles(folder)}>
+        <IconButton label={texts.chooseAgain(name)} onClick={() => chooseFiles(uploads, folder)}>
           <FileUp size={18} />
         </IconButton>
       )}
-      <PauseButton these={[upload]} name={name} />
+      <PauseButton uploads={uploads} these={[upload]} name={name} />
       <IconButton
-        label={over ? texts.dismiss(name) : texts.cancel(name)}
+        label={unfinished ? texts.cancel(name) : texts.dismiss(name)}
         data-item
-        onClick={() => uploads.remove([upload])}
+        onClick={() => uploads.cancel([upload])}
       >
         <X size={18} />
       </IconButton>
@@ -115,9 +129,15 @@ function UploadRow({ upload, folder }: { upload: Upload; folder: number }) {
   )
 }
 
+interface PauseButtonProps {
+  uploads: Uploads
+  these: Upload[]
+  name: string
+}
+
 /** Pauses uploads, continues them or tries them again. */
-function PauseButton({ these, name }: { these: Upload[]; name: string }) {
-  const has = (state: Upload['state']) => these.some((one) => one.state === state)
+function PauseButton({ uploads, these, name }: PauseButtonProps) {
+  const has = (state: State) => these.some((one) => one.state === state)
   const active = these.some(isActive)
   if (!active && !has('paused') && !has('failed')) return null
   const [label, Icon] = active
@@ -132,13 +152,16 @@ function PauseButton({ these, name }: { these: Upload[]; name: string }) {
   )
 }
 
-/** The speed of all uploads in bytes per second, renewed each second. */
-function useSpeed(on: boolean): number {
-  const [speed, setSpeed] = useState(0)
+/** The speed of all uploads and the time left, renewed each second. */
+function useEstimate(uploads: Uploads, on: boolean) {
+  const [estimate, setEstimate] = useState<ReturnType<Uploads['estimate']>>()
   useEffect(() => {
     if (!on) return
-    const timer = setInterval(() => setSpeed(uploads.speed(performance.now())), 1_000)
-    return () => clearInterval(timer)
-  }, [on])
-  return on ? speed : 0
+    const timer = setInterval(() => setEstimate(uploads.estimate()), 1_000)
+    return () => {
+      clearInterval(timer)
+      setEstimate(undefined)
+    }
+  }, [uploads, on])
+  return on ? estimate : undefined
 }

@@ -1,22 +1,33 @@
-/** A file that a person has chosen, with the names of the chosen folders above it. */
+/** A file that a person has chosen. */
 export interface Chosen {
-  file: File
+  /** The names of the chosen folders above it, and its own. */
   path: string[]
+  /** Missing if the file, or a folder with this path, cannot be read. */
+  file?: File
 }
 
 /** So many files can be chosen at once. */
 export const MOST_FILES = 10_000
 
-/** Systems put these files into folders by themselves. */
-const SYSTEM_FILE = /^(\.|thumbs\.db$|desktop\.ini$|@eaDir$|__MACOSX$)/i
+/** Systems make these files and folders by themselves. Safari keeps a download in a folder. */
+const SYSTEM_NAME = [
+  /^(\.|~\$|(eh)?thumbs(_vista)?\.db$)/i,
+  /^(desktop\.ini|\$recycle\.bin|system volume information|lost\+found)$/i,
+  /^(__MACOSX|Icon\r|network trash folder|.*\.\w{3}\.download)$/i,
+  /^(@eaDir|[#@]recycle|#snapshot|@recently-snapshot)$/i,
+]
+const UNFINISHED_FILE =
+  /\.(part|partial|filepart|crdownload|download|opdownload|!qb|!ut|aria2|ytdl|tmp)$/i
+
+/** Reports whether something in a chosen folder is left out. */
+function isLeftOut(name: string, isFile: boolean): boolean {
+  return SYSTEM_NAME.some((one) => one.test(name)) || (isFile && UNFINISHED_FILE.test(name))
+}
 
 export function fromInput(files: Iterable<File>): Chosen[] {
   return [...files]
-    .map((file) => ({ file, path: file.webkitRelativePath.split('/').slice(0, -1) }))
-    .filter(
-      ({ file, path }) =>
-        path.length === 0 || ![...path.slice(1), file.name].some((name) => SYSTEM_FILE.test(name)),
-    )
+    .map((file) => ({ file, path: (file.webkitRelativePath || file.name).split('/') }))
+    .filter(({ path }) => !path.some((name, i) => i > 0 && isLeftOut(name, i === path.length - 1)))
 }
 
 /** Returns the dropped files and those in the dropped folders; at most one more than MOST_FILES. */
@@ -29,23 +40,31 @@ export async function fromDrop({ items, files }: DataTransfer): Promise<Chosen[]
   const chosen: Chosen[] = []
 
   async function add(entry: FileSystemEntry, path: string[]) {
-    if (chosen.length > MOST_FILES || (path.length > 0 && SYSTEM_FILE.test(entry.name))) return
-    if (entry.isFile) {
-      const file = await new Promise<File>((resolve, reject) =>
-        (entry as FileSystemFileEntry).file(resolve, reject),
-      )
-      chosen.push({ file, path })
-      return
-    }
-    const reader = (entry as FileSystemDirectoryEntry).createReader()
-    for (;;) {
-      const more = await new Promise<FileSystemEntry[]>((resolve, reject) =>
-        reader.readEntries(resolve, reject),
-      )
-      if (more.length === 0) return
-      for (const inner of more) await add(inner, [...path, entry.name])
+    if (chosen.length > MOST_FILES) return
+    try {
+      if (entry.isFile) chosen.push({ path, file: await fileOf(entry as FileSystemFileEntry) })
+      else
+        for (const inner of await entriesOf(entry as FileSystemDirectoryEntry))
+          if (!isLeftOut(inner.name, inner.isFile)) await add(inner, [...path, inner.name])
+    } catch {
+      chosen.push({ path })
     }
   }
-  for (const entry of entries) await add(entry, [])
+  for (const entry of entries) await add(entry, [entry.name])
   return chosen
+}
+
+const fileOf = (entry: FileSystemFileEntry) =>
+  new Promise<File>((resolve, reject) => entry.file(resolve, reject))
+
+async function entriesOf(folder: FileSystemDirectoryEntry): Promise<FileSystemEntry[]> {
+  const reader = folder.createReader()
+  const entries: FileSystemEntry[] = []
+  for (;;) {
+    const more = await new Promise<FileSystemEntry[]>((resolve, reject) =>
+      reader.readEntries(resolve, reject),
+    )
+    if (more.length === 0) return entries
+    entries.push(...more)
+  }
 }

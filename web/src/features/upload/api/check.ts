@@ -1,0 +1,31 @@
+import { call } from '@/lib/http'
+import type { Target } from '../core/upload'
+import { QUICK } from './requests'
+import { hasStatus } from './retries'
+
+/** The state of a file, or the server's reason for refusing it. `unknown`: the server is too old to tell. */
+export type Finding = 'new' | 'present' | 'deleted' | 'changed' | 'unknown' | Error
+
+/** Asks what the library has of files for one folder. Returns a finding for each. */
+export async function check(targets: Target[], signal: AbortSignal): Promise<Finding[]> {
+  const [first] = targets
+  if (first === undefined) return []
+  const files = targets.map(({ source, name, size, fingerprint }) => ({
+    source: source ?? name,
+    size,
+    fingerprint,
+  }))
+  try {
+    const body = { folder_id: first.folder, files }
+    const answer = await call('POST /api/uploads/check', { body, signal, within: QUICK })
+    return answer.files.map(({ state }) => state)
+  } catch (error) {
+    if (hasStatus(error, 405)) return targets.map(() => 'unknown')
+    if (!hasStatus(error, 413, 422)) throw error
+    if (targets.length === 1) return [error as Error]
+    // One bad path must not stop the other files.
+    const half = Math.ceil(targets.length / 2)
+    const before = await check(targets.slice(0, half), signal)
+    return [...before, ...(await check(targets.slice(half), signal))]
+  }
+}

@@ -1,0 +1,145 @@
+import type { Schemas } from '@/lib/api.gen'
+import { errorLine } from '@/lib/error-words'
+import { formatSize } from '@/lib/format'
+import { call } from '@/lib/http'
+import { uploadTexts as texts } from '@/lib/texts/upload'
+import { fingerprintOf } from '../core/fingerprint'
+import { isActive, isUnfinished, type Upload } from '../core/upload'
+import { check, type Finding } from './check'
+import { FolderMaker } from './folders'
+import { QUICK } from './requests'
+import { Retries } from './retries'
+
+/** So many files are read before the server is asked about them. The first uploads wait for that. */
+const BATCH = 100
+
+export const needsCheck = ({ state, checked }: Upload) => state === 'waiting' && !checked
+
+/** The list of uploads. */
+interface List {
+  rows: () => Upload[]
+  cancel: (uploads: Upload[]) => void
+  /** Is called after rows have changed. */
+  update: () => void
+  onWait: (uploads: Upload[], why: unknown) => void
+}
+
+/** Reads the fingerprints of the chosen files, and finds out which of them must be sent. */
+export class Checker {
+  private batch: Upload[] = []
+  private readonly retries: Retries
+  private readonly folders = new Map<number, FolderMaker>()
+
+  constructor(
+    private readonly list: List,
+    private readonly signal: AbortSignal,
+  ) {
+    this.retries = new Retries(signal, (why) => list.onWait(this.batch, why))
+  }
+
+  /** Returns when no file needs a check, or the signal has ended. */
+  async run(): Promise<void> {
+    const { signal } = this
+    let server: Schemas['Uploads'] | undefined
+    while (!signal.aborted) {
+      const waiting = this.list.rows().filter(needsCheck)
+      const folder = waiting[0]?.target.folder
+      if (folder === undefined) return
+      this.batch = waiting.filter(({ target }) => target.folder === folder).slice(0, BATCH)
+      try {
+        server ??= await this.retries.of(() => call('GET /api/uploads', { signal, within: QUICK }))
+        await this.read(server)
+        this.joinEarlier()
+        await this.ask(this.batch.filter(needsCheck))
+      } catch (error) {
+        if (this.signal.aborted) return
+        for (const upload of this.batch.filter(needsCheck))
+          Object.assign(upload, { state: 'failed', note: errorLine(error) })
+      }
+      this.list.update()
+    }
+  }
+
+  private async read({ max_size, uploads }: Schemas['Uploads']): Promise<void> {
+    for (const upload of this.batch) {
+      const { file, target } = upload
+      const { name, size } = target
+      const refuse = (note: string) => Object.assign(upload, { state: 'refused', note })
+      // Earlier versions of the app took the date as the fingerprint.
+      const fingerprint = String(file?.lastModified)
+      const old = uploads.find(
+        (one) =>
+          one.fingerprint === fingerprint && one.file_size === size && one.file_name === name,
+      )
+      if (file === undefined) refuse(texts.unreadable)
+      else if (size === 0) refuse(texts.empty)
+      else if (size > max_size) refuse(texts.tooLarge(formatSize(size), formatSize(max_size)))
+      else if (old) {
+        upload.target = { folder: old.folder_id, name, size, fingerprint }
+        upload.checked = true
+      } else
+        await fingerprintOf(file).then(
+          (fingerprint) => (target.fingerprint = fingerprint),
+          () => refuse(texts.unreadable),
+        )
+      this.signal.throwIfAborted()
+    }
+  }
+
+  /** Lets an unfinished row continue if its file is chosen again, and drops the new row. */
+  private joinEarlier(): void {
+    const fingerprints = new Set(this.batch.map(({ target }) => target.fingerprint))
+    const rows = this.list
+      .rows()
+      .filter((one) => fingerprints.has(one.target.fingerprint) && isUnfinished(one))
+    const joined = this.batch.filter(isActive).filter((upload) => {
+      const { fingerprint, size, source, name } = upload.target
+      const same = rows.filter(
+        ({ key, target }) =>
+          key < upload.key && target.fingerprint === fingerprint && target.size === size,
+      )
+      // A single file may be chosen in another folder, and iOS may give it another name.
+      const earlier =
+        same.find(({ origin }) => origin === upload.origin) ??
+        same.find(({ state }) => state === 'interrupted' && source === name)
+      if (earlier && earlier.state !== 'sending') {
+        earlier.file = upload.file
+        if (earlier.state !== 'changed')
+          Object.assign(earlier, { state: 'waiting', note: undefined })
+      }
+      return earlier !== undefined
+    })
+    this.batch = this.batch.filter((upload) => !joined.includes(upload))
+    // An interrupted upload cannot continue if its file has another content now.
+    const origins = new Set(this.batch.filter(isActive).map(({ origin }) => origin))
+    const outdated = this.list
+      .rows()
+      .filter((one) => one.state === 'interrupted' && origins.has(one.origin))
+    this.list.cancel([...joined, ...outdated])
+  }
+
+  private async ask(uploads: Upload[]): Promise<void> {
+    const targets = uploads.map(({ target }) => target)
+    const findings = await this.retries.of(() => check(targets, this.signal))
+    for (const [i, upload] of uploads.entries()) {
+      const finding = findings[i] ?? 'new'
+      if (finding === 'unknown') await this.makeFolders(upload)
+      Object.assign(upload, { checked: true, note: undefined }, changeFor(finding))
+    }
+  }
+
+  /** Makes the folders of a file, which an older server does not do. */
+  private async makeFolders(upload: Upload): Promise<void> {
+    const { source = '', ...target } = upload.target
+    const maker = this.folders.get(target.folder) ?? new FolderMaker(target.folder)
+    this.folders.set(target.folder, maker)
+    this.signal.throwIfAborted()
+    const folder = await this.retries.of(() => maker.folderAt(source.split('/').slice(0, -1)))
+    upload.target = { ...target, folder }
+  }
+}
+
+function changeFor(finding: Finding): Partial<Upload> {
+  if (finding instanceof Error) return { state: 'refused', note: errorLine(finding) }
+  return finding === 'new' || finding === 'unknown' ? {} : { state: finding }
+}

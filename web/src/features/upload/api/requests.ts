@@ -1,0 +1,98 @@
+import { unreachable } from '@/lib/api-error'
+import type { Schemas } from '@/lib/api.gen'
+import { call, request } from '@/lib/http'
+import type { Range } from '../core/pieces'
+import type { Target } from '../core/upload'
+import { fetchWithProgress } from './fetch-with-progress'
+
+/** In ms: for requests that only need the catalog, and for those that wait for Telegram. */
+export const QUICK = 45_000
+const SILENCE = 170_000
+
+const TUS = { 'Tus-Resumable': '1.0.0' }
+
+/** What the server knows about an upload. */
+export interface Status {
+  id: number
+  missing: Range[]
+  done: boolean
+  /** The server is older, and takes one piece at a time with the protocol tus. */
+  tus: boolean
+  postsLeft?: number
+  secondsPerPost?: number
+}
+
+/** An older server sends only these fields. */
+type Answer = Pick<Schemas['Upload'], 'id' | 'offset' | 'file_size'> & Partial<Schemas['Upload']>
+
+export function statusOf(answer: Answer): Status {
+  const { id, missing, file_id, offset, file_size } = answer
+  if (missing === undefined) {
+    const done = offset >= file_size
+    return { id, done, missing: done ? [] : [{ start: offset, end: file_size }], tus: true }
+  }
+  const { posts_left: postsLeft, seconds_per_post: secondsPerPost } = answer
+  return { id, missing, done: Boolean(file_id), tus: false, postsLeft, secondsPerPost }
+}
+
+async function parse(response: Response): Promise<Status> {
+  return statusOf((await response.json().catch(() => Promise.reject(unreachable()))) as Answer)
+}
+
+/** Begins an upload, or finds the one that exists. It cannot be aborted: cancelling needs its id. */
+export async function begin(target: Target, type: string): Promise<Status> {
+  const { name, folder, fingerprint, source, replace, size } = target
+  const about = {
+    filename: name,
+    filetype: type,
+    folder_id: String(folder),
+    fingerprint,
+    ...(source !== undefined && { source }),
+    ...(replace && { replace: '1' }),
+  }
+  const base64 = (text: string) => btoa(String.fromCharCode(...new TextEncoder().encode(text)))
+  const metadata = Object.entries(about).map(([name, value]) => `${name} ${base64(value)}`)
+  const headers = { ...TUS, 'Upload-Length': String(size), 'Upload-Metadata': metadata.join() }
+  return parse(await request('/api/uploads', { method: 'POST', headers }, { within: QUICK }))
+}
+
+export async function getStatus(id: number, signal: AbortSignal): Promise<Status> {
+  return statusOf(await call('GET /api/uploads/{id}', { path: { id }, signal, within: QUICK }))
+}
+
+/** Lets the server post what it has. The answer names bytes again if Telegram has dropped them. */
+export async function finish(id: number, signal: AbortSignal): Promise<Status> {
+  const input = { path: { id }, signal, within: SILENCE }
+  return statusOf(await call('POST /api/uploads/{id}/finish', input))
+}
+
+interface Body {
+  start: number
+  body: ArrayBuffer
+  signal: AbortSignal
+  onSent: (bytes: number) => void
+}
+
+/** Sends a piece of a file with `size` bytes. */
+export async function sendPiece(
+  { id, tus }: Status,
+  size: number,
+  { start, body, signal, onSent }: Body,
+): Promise<Status> {
+  const terms = { fetch: fetchWithProgress(SILENCE, onSent) }
+  if (!tus) {
+    const headers = { 'Content-Type': 'application/octet-stream' }
+    const init = { method: 'PUT', headers, body, signal }
+    return parse(await request(`/api/uploads/${id}/pieces/${start}`, init, terms))
+  }
+  const headers = {
+    ...TUS,
+    'Upload-Offset': String(start),
+    'Content-Type': 'application/offset+octet-stream',
+  }
+  const init = { method: 'PATCH', headers, body, signal }
+  const response = await request(`/api/uploads/${id}`, init, terms)
+  const offset = Number(response.headers.get('Upload-Offset'))
+  if (!(offset > start)) throw unreachable()
+  return statusOf({ id, offset, file_size: size })
+}

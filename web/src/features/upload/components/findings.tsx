@@ -1,0 +1,50 @@
+import { useId } from 'react'
+import { Button } from '@/components/ui/button'
+import { uploadTexts as texts } from '@/lib/texts/upload'
+import { needsCheck } from '../api/checker'
+import type { Uploads } from '../api/uploads'
+import type { State, Upload } from '../core/upload'
+import styles from './uploads.module.css'
+
+const SKIPPED = ['present', 'skipped', 'elsewhere', 'deleted'] as const
+
+/** Says which files are skipped, and asks once about the changed ones when all are known. */
+export function Findings({ uploads, all }: { uploads: Uploads; all: Upload[] }) {
+  const question = useId()
+  const those = (state: State) => all.filter((one) => one.state === state)
+  const [changed, deleted] = [those('changed'), those('deleted')]
+  const unchecked = all.filter(needsCheck).length
+  const lines = SKIPPED.flatMap((state) => {
+    const { length } = those(state)
+    return length > 0 ? [texts.skipped[state](length)] : []
+  })
+  if (unchecked > 0) lines.push(texts.checking(unchecked))
+  return (
+    <div aria-live="polite" aria-busy={unchecked > 0}>
+      {lines.length > 0 && (
+        <div className={styles.finding}>
+          {lines.map((line, i) => (
+            <p key={i}>{line}</p>
+          ))}
+          {deleted.length > 0 && unchecked === 0 && (
+            <div className={styles.choices}>
+              <Button onClick={() => uploads.decide(deleted, 'add')}>{texts.uploadAnyway}</Button>
+            </div>
+          )}
+        </div>
+      )}
+      {changed.length > 0 && unchecked === 0 && (
+        <div className={styles.finding} role="group" aria-labelledby={question}>
+          <p id={question}>{texts.changed(changed.length)}</p>
+          <div className={styles.choices}>
+            <Button look="primary" onClick={() => uploads.decide(changed, 'replace')}>
+              {texts.replace}
+            </Button>
+            <Button onClick={() => uploads.decide(changed, 'add')}>{texts.keepBoth}</Button>
+            <Button onClick={() => uploads.decide(changed, 'skip')}>{texts.skip}</Button>
+          </div>
+        </div>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,132 @@
+import { http, HttpResponse } from 'msw'
+import type { Operations, Schemas } from '@/lib/api.gen'
+import { server } from './server'
+
+const PART = 512 << 10
+
+type Check = Operations['POST /api/uploads/check']
+
+interface FakeUpload {
+  id: number
+  size: number
+  about: Record<string, string | undefined>
+  parts: Map<number, Buffer>
+  done: boolean
+}
+
+type Hook = (request: string, bytes: number) => Promise<Response | undefined> | Response | undefined
+
+/** The routes for uploads, by the contract. An older server knows only tus. */
+export class FakeUploads {
+  readonly uploads = new Map<number, FakeUpload>()
+  /** Such as "POST", "PUT 1/pieces/0" or "DELETE 1". */
+  readonly requests: string[] = []
+  /** The states that the check gives, by source. Other files are new. */
+  readonly states = new Map<string, Check['answer']['files'][number]['state']>()
+  /** Runs before each request, and may hold or answer it. */
+  before: Hook = () => undefined
+  mostAtOnce = 0
+  maxSize = 2 ** 37
+
+  private running = 0
+  private lastId = 0
+
+  constructor(private readonly older = false) {
+    server.use(
+      http.all(/\/api\/uploads/, async ({ request }) => {
+        const path = new URL(request.url).pathname.slice('/api/uploads/'.length)
+        const line = `${request.method} ${path}`.trim()
+        this.requests.push(line)
+        this.mostAtOnce = Math.max(this.mostAtOnce, ++this.running)
+        const body = Buffer.from(await request.arrayBuffer())
+        const response = (await this.before(line, body.length)) ?? this.answer(line, request, body)
+        this.running--
+        return response
+      }),
+    )
+  }
+
+  /** Returns the sources, or else the names, of the finished files. */
+  get stored(): string[] {
+    const done = [...this.uploads.values()].filter((one) => one.done)
+    return done.map(({ about }) => about.source ?? about.filename ?? '').sort()
+  }
+
+  bytesOf(id: number): Buffer {
+    const parts = [...(this.uploads.get(id)?.parts ?? [])].sort(([a], [b]) => a - b)
+    return Buffer.concat(parts.map(([, bytes]) => bytes))
+  }
+
+  count(prefix: string): number {
+    return this.requests.filter((one) => one.startsWith(prefix)).length
+  }
+
+  begin(size: number, about: FakeUpload['about']): FakeUpload {
+    const place = ({ folder_id, source, filename, fingerprint }: FakeUpload['about']) =>
+      [folder_id, source, filename, fingerprint].join()
+    const upload = [...this.uploads.values()].find(
+      (one) => one.size === size && place(one.about) === place(about),
+    ) ?? { id: ++this.lastId, size, about, parts: new Map<number, Buffer>(), done: false }
+    this.uploads.set(upload.id, upload)
+    return upload
+  }
+
+  private answer(line: string, { method, headers }: Request, body: Buffer): Response {
+    if (line === 'GET') {
+      const uploads = [...this.uploads.values()].filter(({ done }) => !done)
+      return HttpResponse.json({
+        max_size: this.maxSize,
+        uploads: uploads.map((u) => this.json(u)),
+      })
+    }
+    if (line === 'POST') {
+      const pairs = (headers.get('Upload-Metadata') ?? '').split(',').map((one) => one.split(' '))
+      const about = Object.fromEntries(
+        pairs.map(([name = '', value = '']) => [name, Buffer.from(value, 'base64').toString()]),
+      )
+      return HttpResponse.json(this.json(this.begin(Number(headers.get('Upload-Length')), about)))
+    }
+    if (this.older && method !== 'PATCH' && method !== 'DELETE') return refusal(405)
+    if (line === 'POST check') {
+      const { files } = JSON.parse(body.toString()) as Check['body']
+      if (files.some(({ source }) => source.includes('..'))) return refusal(422)
+      const states = files.map(({ source }) => ({ state: this.states.get(source) ?? 'new' }))
+      return HttpResponse.json({ files: states })
+    }
+    const [id = 0, offset = Number(headers.get('Upload-Offset'))] = (line.match(/\d+/g) ?? []).map(
+      Number,
+    )
+    const upload = this.uploads.get(id)
+    if (upload === undefined) return refusal(404)
+    if (method === 'DELETE') {
+      this.uploads.delete(id)
+      return new HttpResponse(null, { status: 204 })
+    }
+    if (offset % PART !== 0) return refusal(422)
+    for (let at = 0; at < body.length; at += PART)
+      upload.parts.set(offset + at, body.subarray(at, at + PART))
+    if (method !== 'GET') upload.done = upload.parts.size === Math.ceil(upload.size / PART)
+    const json = this.json(upload)
+    if (method !== 'PATCH') return HttpResponse.json(json)
+    return new HttpResponse(null, { status: 204, headers: { 'Upload-Offset': `${json.offset}` } })
+  }
+
+  private json({ id, size, about, parts, done }: FakeUpload) {
+    const missing: Schemas['Upload']['missing'] = []
+    for (let start = 0; start < size; start += PART) {
+      if (parts.has(start)) continue
+      const [last, end] = [missing.at(-1), Math.min(size, start + PART)]
+      if (last?.end === start) last.end = end
+      else missing.push({ start, end })
+    }
+    return {
+      ...{ id, file_size: size, file_name: about.filename, fingerprint: about.fingerprint },
+      ...{ folder_id: Number(about.folder_id), offset: missing[0]?.start ?? size },
+      ...(!this.older && { missing, file_id: done ? id : 0, posts_left: 1, seconds_per_post: 0 }),
+    }
+  }
+}
+
+export function refusal(status: number, headers?: Record<string, string>): Response {
+  return HttpResponse.json({ code: 'refused', detail: `It is ${status}.` }, { status, headers })
+}
