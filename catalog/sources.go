@@ -136,6 +136,7 @@ func (l *sourceLookup) findBySource(files []*sourceFile) error {
 		}
 		f, related := files[i], false
 		c.Visible, f.similar = file.User != 0 && l.view.sees(file), append(f.similar, c.File)
+		c.OfOther = file.User != l.view.user
 		if c.Relation, related = relationOfPaths(f.dir.path(f.name), strings.Split(path, "/")); related {
 			f.candidates = append(f.candidates, c)
 		}
@@ -192,11 +193,11 @@ func (l *sourceLookup) findByName(files []*sourceFile) error {
 	// Another user's fingerprint counts only if that user has sent the file. Otherwise it is only a claim.
 	const columns = `SELECT f.id, coalesce(f.folder_id, 0), f.file_name, f.file_size, f.deleted_at IS NULL, f.created_at,
 		coalesce((SELECT s.fingerprint FROM sources s WHERE s.file_id = f.id AND (s.sent OR s.user_id = $1) ORDER BY s.sent DESC, s.fingerprint DESC LIMIT 1), ''),
-		coalesce((SELECT min(CASE WHEN s.user_id = $1 THEN 1 WHEN s.sent THEN 2 END) FROM sources s WHERE s.file_id = f.id), 0) FROM `
+		coalesce((SELECT min(CASE WHEN s.user_id = $1 THEN 1 WHEN s.sent THEN 2 END) FROM sources s WHERE s.file_id = f.id), 0), f.user_id <> $1 FROM `
 	d := l.db.dialect
 	found, err := list(l.tx, func(s scanner) (f namedFile, err error) {
 		var sender int
-		err = s.Scan(&f.File, &f.Folder, &f.name, &f.Size, &f.Visible, new(dbTime), &f.Fingerprint, &sender)
+		err = s.Scan(&f.File, &f.Folder, &f.name, &f.Size, &f.Visible, new(dbTime), &f.Fingerprint, &sender, &f.OfOther)
 		f.HasSource, f.FromOther = sender == 1, sender == 2
 		return f, err
 	}, columns+d.jsonRows("$2")+` CROSS JOIN files f`+d.indexedBy("files_name")+`

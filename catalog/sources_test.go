@@ -49,6 +49,9 @@ func present(f teleplay.File) sources.Result {
 func changed(f teleplay.File) sources.Result {
 	return sources.Result{State: sources.Changed, File: f.ID}
 }
+func changedButStays(f teleplay.File) sources.Result {
+	return sources.Result{State: sources.Changed, File: f.ID, Stays: true}
+}
 
 func (tc *testCatalog) check(t *testing.T, user, folder int32, files ...sources.File) []sources.Result {
 	t.Helper()
@@ -132,6 +135,8 @@ func testMembersLearnNothing(t *testing.T, tc *testCatalog) {
 	ok(t, tc.SetShares(ctx, tc.a, family, []teleplay.Share{{}}))
 	equal(t, tc.check(t, tc.b, 0, local("Family/a.mkv", "2"), local("Family/trashed.mkv", "1"), local("Private/secret.mkv", "1"), local("Private/Family/a.mkv", "1")),
 		[]sources.Result{present(film), isNew, isNew, isNew})
+	other := tc.fromBot(t, tc.a, family, "b.mkv", "1")
+	tc.wantState(t, tc.b, family, local("b.mkv", "22"), changedButStays(other))
 	tc.wantState(t, tc.a, family, local("a.mkv", "1"), present(film)) // the member's fingerprint does not count for the owner
 	for _, folder := range []int32{private, 77} {
 		_, err := tc.Sources().Check(ctx, tc.b, folder, nil)

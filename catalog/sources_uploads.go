@@ -42,11 +42,9 @@ func lookUpUpload(t *tx, u teleplay.ResumableUpload) (*sourcedUpload, error) {
 	if s.file.dir == nil {
 		return nil, errSourceTooDeep
 	}
-	// What another person has sent from a source is not an earlier version, but another file with the same name.
-	if u.Replace && s.file.State == sources.Changed && !s.file.FromOther {
-		if s.old, err = t.ownFile(u.User, s.file.File); !errors.Is(err, teleplay.ErrDenied) {
-			return s, err
-		}
+	if u.Replace && s.file.Replaceable() {
+		s.old, err = t.ownFile(u.User, s.file.File)
+		return s, err
 	}
 	_, _, err = l.lacking(s.file.dir)
 	return s, err

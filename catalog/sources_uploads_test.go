@@ -217,7 +217,8 @@ func testSourcesOfMembers(t *testing.T, tc *testCatalog) {
 	equal(t, photo.User, tc.a)
 
 	// The owner has another photo with this name and size, and the member changes hers. Nobody deletes one.
-	tc.wantState(t, tc.a, family, local("Trip/1.jpg", "3"), changed(photo))
+	tc.wantState(t, tc.a, family, local("Trip/1.jpg", "3"), changedButStays(photo))
+	tc.wantState(t, tc.b, 0, v2, changedButStays(photo))
 	for _, want := range []int{1, 0} {
 		equal(t, tc.run(t, tc.a, local("Private/Family/Trip/1.jpg", "3")), want)
 		equal(t, tc.run(t, tc.b, v2), want)

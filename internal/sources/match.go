@@ -26,6 +26,7 @@ type Candidate struct {
 	Replaced    bool   // the user has replaced it by a later version
 	HasSource   bool   // the user has sent it from some source
 	FromOther   bool   // another user has sent it from a source
+	OfOther     bool   // it belongs to another user
 }
 
 // Query is a file of a client with its candidates, the newest file first.
@@ -40,12 +41,16 @@ type Decision struct {
 	Candidate
 }
 
+// Replaceable reports whether the client's file may replace the candidate. What another person has sent from a
+// source is not an earlier version, but another file with the same name.
+func (d Decision) Replaceable() bool { return d.State == Changed && !d.FromOther && !d.OfOther }
+
 // Result returns what the client may know of the decision.
 func (d Decision) Result() Result {
 	if !d.Visible {
 		return Result{State: d.State}
 	}
-	return Result{d.State, d.File}
+	return Result{d.State, d.File, d.State == Changed && !d.Replaceable()}
 }
 
 // rules are tried in this order. A file is Changed only if its path is spelled exactly as before. Otherwise

@@ -33,6 +33,7 @@ const (
 type Result struct {
 	State State
 	File  int32 // id of the file in the library; 0 unless the state is Present or Changed
+	Stays bool  // true = the state is Changed, but an upload does not replace the file
 }
 
 // ErrInvalidSource is the error of Split.

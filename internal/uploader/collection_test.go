@@ -38,6 +38,19 @@ func TestOnlyNewAndChangedFilesAreSent(t *testing.T) {
 	})
 }
 
+func TestFileOfAnotherPersonIsNotCalledReplaced(t *testing.T) {
+	for dryRun, verb := range map[bool]string{false: "Sent", true: "Would send"} {
+		test(t, func(f *fixture) {
+			f.write("a", 2)
+			f.library["Films/a"], f.command.DryRun = stored{ofOther: true}, dryRun
+			f.run(0, verb+" Films/a (2 bytes; another person's file with this name stays)")
+			if strings.Contains(f.out.String(), "Of these") {
+				t.Errorf("the summary counts a replaced file:\n%s", &f.out)
+			}
+		})
+	}
+}
+
 func TestDryRunOnlyAsks(t *testing.T) {
 	test(t, func(f *fixture) {
 		f.write("old.mkv", 1)

@@ -234,6 +234,8 @@ func (r *run) announce(t *task, sends, replaces string) {
 		verb, how, remark = replaces, replaced, "; the old file goes to the trash"
 	} else if t.state == client.Changed {
 		remark = "; the old file stays"
+	} else if t.state == client.Taken {
+		remark = "; another person's file with this name stays"
 	}
 	r.display.Printf("%s %s (%s%s)", verb, t.Source, teleplay.FormatSize(t.Size), remark)
 	r.end(t.entry, how)

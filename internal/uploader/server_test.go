@@ -43,6 +43,7 @@ type stored struct {
 	fingerprint string
 	content     []byte
 	deleted     bool
+	ofOther     bool
 }
 
 type upload struct {
@@ -112,7 +113,7 @@ func (s *server) RoundTrip(r *http.Request) (*http.Response, error) {
 func (s *server) check(r *http.Request) *http.Response {
 	var in struct{ Files []client.File }
 	json.NewDecoder(r.Body).Decode(&in)
-	var out []map[string]string
+	var out []map[string]any
 	for _, f := range in.Files {
 		if strings.Contains(f.Source, "refused") {
 			return refuse(422, "This name is not allowed.")
@@ -125,7 +126,7 @@ func (s *server) check(r *http.Request) *http.Response {
 		} else if old.deleted {
 			state = "deleted"
 		}
-		out = append(out, map[string]string{"state": state})
+		out = append(out, map[string]any{"state": state, "stays": state == "changed" && s.library[f.Source].ofOther})
 	}
 	s.checked += len(out)
 	return reply(200, map[string]any{"files": out})

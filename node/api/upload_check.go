@@ -14,6 +14,7 @@ const maxChecked = 500
 type checkedFileJSON struct {
 	State  sources.State `json:"state"`
 	FileID int32         `json:"file_id"`
+	Stays  bool          `json:"stays,omitempty"`
 }
 
 type checkedFilesJSON struct {
@@ -46,7 +47,7 @@ func (uploadRoutes) checkUploads(ctx context.Context, q *request) error {
 	results, err := q.editor().CheckUploads(ctx, in.FolderID, files)
 	out := checkedFilesJSON{[]checkedFileJSON{}}
 	for _, r := range results {
-		out.Files = append(out.Files, checkedFileJSON{r.State, r.File})
+		out.Files = append(out.Files, checkedFileJSON{r.State, r.File, r.Stays})
 	}
 	return q.respond(200, out, err)
 }

@@ -39,6 +39,7 @@ const (
 	Present State = "present" // the library has it, perhaps in another place
 	Deleted State = "deleted" // it was sent before, and somebody has deleted it
 	Changed State = "changed" // the library has another content from this source
+	Taken   State = "taken"   // like Changed, but the other content is another person's, and cannot be replaced
 )
 
 // Range is a range of bytes. End is the offset after its last byte.
@@ -96,9 +97,14 @@ func (c *Client) MaxSize(ctx context.Context) (int64, error) {
 	return out.MaxSize, err
 }
 
-// Check returns the state of each file, in the same order. It changes nothing.
+// Check returns the state of each file, in the same order. It changes no file and no folder.
 func (c *Client) Check(ctx context.Context, files []File) ([]State, error) {
-	var out struct{ Files []struct{ State State } }
+	var out struct {
+		Files []struct {
+			State State
+			Stays bool
+		}
+	}
 	err := c.call(ctx, request{method: "POST", path: checkPath, json: map[string]any{"folder_id": 0, "files": files}}, &out)
 	if HasStatus(err, http.StatusMethodNotAllowed) {
 		return nil, ErrTooOld // the leader is older than the node that has answered Probe
@@ -109,7 +115,9 @@ func (c *Client) Check(ctx context.Context, files []File) ([]State, error) {
 	}
 	states := make([]State, len(files))
 	for i, f := range out.Files {
-		states[i] = f.State
+		if states[i] = f.State; f.Stays {
+			states[i] = Taken
+		}
 	}
 	return states, nil
 }

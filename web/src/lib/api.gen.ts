@@ -424,6 +424,8 @@ export interface Schemas {
     state: 'new' | 'present' | 'deleted' | 'changed'
     /** The file in the library; 0 unless the state is present or changed. */
     file_id: number
+    /** true = the state is changed, but the file stays also if the upload has replace: it belongs to another person, or another person has uploaded it. Absent otherwise. */
+    stays?: boolean
   }
   Link: {
     id: number
