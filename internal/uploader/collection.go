@@ -1,6 +1,7 @@
 package uploader
 
 import (
+	"context"
 	"time"
 
 	"github.com/teleplay/teleplay/internal/uploader/originals"
@@ -9,6 +10,9 @@ import (
 const (
 	// A file is sent when it has not changed for shortQuiet, or for longQuiet if the command has seen it change.
 	shortQuiet, longQuiet = 5 * time.Second, 20 * time.Second
+	// A file that has changed soon after it was sent waits for twice its writer's pause, but at most for longestQuiet.
+	// Otherwise a watch would send a log or a slow download again after each pause.
+	longestQuiet = 5 * time.Minute
 	// With --watch, the pause before a failed file is tried again doubles from firstRetry to lastRetry.
 	firstRetry, lastRetry = time.Minute, time.Hour
 )
@@ -16,25 +20,33 @@ const (
 // entry is what a run knows about a file. Only one goroutine at a time works on an entry.
 type entry struct {
 	originals.File
-	seen      time.Time // when this version was first seen
-	changing  bool      // true = another version was seen before
-	ended     bool      // true = this version was sent, skipped or has failed
-	retryAt   time.Time // when a failed file is tried again; zero = never
+	seen      time.Time     // when this version was first seen
+	quiet     time.Duration // how long it must stay unchanged; 0 = no other version was seen before
+	sent      bool          // true = this version was sent
+	ended     bool          // true = this version was sent, skipped or has failed
+	retryAt   time.Time     // when a failed file is tried again; zero = never
 	retryWait time.Duration
 }
 
 // observe takes the version that the file has now.
 func (e *entry) observe(f originals.File) {
-	if f != e.File {
-		*e = entry{File: f, seen: time.Now(), changing: true}
+	if f == e.File {
+		return
 	}
+	quiet := e.quiet
+	if pause := time.Duration(f.Modified - e.Modified); e.sent && pause < longestQuiet {
+		quiet = min(2*max(pause, 0), longestQuiet)
+	} else if e.ended {
+		quiet = 0
+	}
+	*e = entry{File: f, seen: time.Now(), quiet: max(quiet, longQuiet)}
 }
 
 // untilReady returns how long the file must stay as it is before it is sent. Its date can only shorten the first
 // wait, because the clock of a network drive may be wrong.
 func (e *entry) untilReady() time.Duration {
-	if e.changing {
-		return longQuiet - time.Since(e.seen)
+	if e.quiet > 0 {
+		return e.quiet - time.Since(e.seen)
 	}
 	return shortQuiet - max(time.Since(e.seen), e.Age())
 }
@@ -67,6 +79,20 @@ func (c collection) update(files []originals.File) collection {
 		next[i] = e
 	}
 	return next
+}
+
+// reopenChanged opens the entries whose files have changed since they were sent, and reports whether there are any.
+func (c collection) reopenChanged(ctx context.Context) (changed bool) {
+	for _, e := range c {
+		if !e.sent || ctx.Err() != nil {
+			continue
+		}
+		if now, err := e.Current(); err == nil && now != e.File {
+			e.observe(now)
+			changed = true
+		}
+	}
+	return changed
 }
 
 // open returns the entries that have not ended.

@@ -122,6 +122,43 @@ func TestGrowingFileIsSentWhenItIsComplete(t *testing.T) {
 	})
 }
 
+func TestFileThatGrowsAfterItWasSentIsSentAgain(t *testing.T) {
+	test(t, func(f *fixture) {
+		f.speed = part
+		f.write("a download", 1)
+		f.write("film", 12*part)
+		_, wait := f.start()
+		pass(10 * time.Second)
+		f.wantLibrary("a download")
+		f.overwrite("a download", 1)
+		wait(0, "Replaced Films/a download")
+		f.wantLibrary("a download", "film")
+	})
+}
+
+func TestWatchLearnsThePausesOfAWriter(t *testing.T) {
+	test(t, func(f *fixture) {
+		f.command.Watch = true
+		f.write("log", 1)
+		f.setDate("log", 0)
+		stop, wait := f.start()
+		pass(time.Second) // so that no change is at the moment of a search
+		for i := range 30 {
+			pass(time.Minute)
+			f.overwrite("log", int64(i))
+		}
+		pass(3 * time.Minute)
+		f.wantLibrary("log")
+
+		pass(time.Hour)
+		f.overwrite("log", 100)
+		pass(30 * time.Second)
+		f.wantLibrary("log")
+		stop()
+		wait(0, "Sent: 3 files")
+	})
+}
+
 func TestWaitForAWriterEnds(t *testing.T) {
 	test(t, func(f *fixture) {
 		f.write("log", 1)

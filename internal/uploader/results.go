@@ -88,7 +88,7 @@ func (r *results) summarize(d *progress.Display, open collection, dryRun bool, t
 	} else {
 		d.Printf("Sent: %s, %s, in %s", progress.Files(n), teleplay.FormatSize(r.bytes), progress.Duration(took))
 	}
-	line(r.files[replaced], "Of these, in the place of an older one: %s")
+	line(r.files[replaced], "Of these, in place of an older file: %s (--keep-both keeps the older files out of the trash)")
 	line(r.files[present], "In the library already: %s")
 	line(r.files[deleted], "Skipped because they were deleted in the library: %s (--send-deleted sends them)")
 	line(r.litter, "Left out as system files or unfinished downloads: %s")

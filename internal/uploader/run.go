@@ -121,7 +121,18 @@ func (r *run) sendOnce(ctx context.Context) error {
 	if err := r.sendReady(ctx); err != nil {
 		return err
 	}
-	deadline, named := time.Now().Add(writerLimit), map[*entry]bool{}
+	// A writer may only have paused when its file was sent.
+	for deadline := time.Now().Add(writerLimit); r.files.reopenChanged(ctx) || len(r.files.open()) > 0; {
+		if err := r.awaitWriters(ctx, deadline); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// awaitWriters sends each open file when it has stopped changing. After the deadline it gives up those that have not.
+func (r *run) awaitWriters(ctx context.Context, deadline time.Time) error {
+	named := map[*entry]bool{}
 	for open := r.files.open(); len(open) > 0; open = open.open() {
 		r.queue.SetActivity("Waiting for " + progress.Files(len(open)) + " that may still be written")
 		pause := time.Second
@@ -138,7 +149,7 @@ func (r *run) sendOnce(ctx context.Context) error {
 			}
 			if err != nil {
 				r.giveUp(e, err)
-			} else if e.changing && !named[e] {
+			} else if e.quiet > 0 && !named[e] {
 				named[e] = true
 				r.display.Printf("Waiting for %s: %v", e.Path, originals.ErrChanged)
 			}
@@ -212,6 +223,7 @@ func (r *run) send(ctx context.Context, t *task) error {
 	t.item.End(err == nil)
 	switch {
 	case err == nil:
+		t.sent = true
 		r.announce(t, "Sent", "Replaced")
 	case r.endsRun(ctx, err):
 		return err
@@ -249,7 +261,7 @@ func (r *run) end(e *entry, how outcome) {
 // fail ends a file with an error. A file that has changed waits again instead, unless this is a dry run.
 func (r *run) fail(e *entry, err error) {
 	if errors.Is(err, originals.ErrChanged) && !r.DryRun {
-		e.seen, e.changing = time.Now(), true
+		e.seen, e.quiet = time.Now(), max(e.quiet, longQuiet)
 		return
 	}
 	r.giveUp(e, err)
