@@ -90,6 +90,14 @@ func TestBadFilesAreNamedAndOthersContinue(t *testing.T) {
 	})
 }
 
+func TestPathThatIsLeftOutIsNamed(t *testing.T) {
+	test(t, func(f *fixture) {
+		f.write("#recycle/a.mkv", 1)
+		f.command.Paths = []string{f.path("#recycle")}
+		f.run(0, "Left out: "+f.path("#recycle"))
+	})
+}
+
 func TestFreshFilesWaitShortly(t *testing.T) {
 	for _, date := range []time.Duration{0, 24 * time.Hour} {
 		test(t, func(f *fixture) {

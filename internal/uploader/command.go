@@ -126,6 +126,9 @@ func (c Command) settings(sys System) (s settings, err error) {
 	if !slices.ContainsFunc(c.Paths, func(p string) bool { _, err := os.Lstat(p); return !errors.Is(err, os.ErrNotExist) }) {
 		return s, fmt.Errorf("there is no file or folder %q", strings.Join(c.Paths, `" or "`))
 	}
+	if s.token != "" && c.Server == "" { // the last login may be for another server than the token
+		return s, errors.New("give the address of the server that TELEPLAY_TOKEN is for, like --server https://films.example.org")
+	}
 	server := cmp.Or(c.Server, client.Logins{Dir: s.dir}.LastServer())
 	if server == "" {
 		return s, errors.New("give the address of your TelePlay, like --server https://films.example.org or --server nas:8000")

@@ -2,6 +2,7 @@ package uploader_test
 
 import (
 	"net/http"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -9,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/teleplay/teleplay/internal/uploader"
+	"github.com/teleplay/teleplay/internal/uploader/client"
 )
 
 func TestFlagsMayStandAnywhere(t *testing.T) {
@@ -47,7 +49,12 @@ func TestFlagsMayStandAnywhere(t *testing.T) {
 
 func TestWrongCommandLineSendsNothing(t *testing.T) {
 	for message, change := range map[string]func(*fixture){
-		"give the address":          func(f *fixture) { f.command.Server = "" },
+		"give the address": func(f *fixture) { f.command.Server, f.env = "", nil },
+		"that TELEPLAY_TOKEN is for": func(f *fixture) {
+			dir := filepath.Join(f.dir, "teleplay", "upload")
+			f.must(client.Logins{Dir: dir}.Remember(f.t.Context(), "http://localhost:8001"))
+			f.command.Server, f.env = "", append(f.env, "XDG_CONFIG_HOME="+f.dir)
+		},
 		"not the address":           func(f *fixture) { f.command.Server = "ftp://nas" },
 		"not a rate":                func(f *fixture) { f.command.Limit = "fast" },
 		`contains ".."`:             func(f *fixture) { f.command.To = "../x" },

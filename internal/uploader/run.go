@@ -104,6 +104,11 @@ func (r *run) find(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if !r.searched {
+		for _, path := range found.LeftOut {
+			r.display.Printf("Left out: %s: it belongs to a system, or is an unfinished download", path)
+		}
+	}
 	r.files, r.searched = r.files.update(found.Files), true
 	r.results.newSearch(found)
 	for _, p := range found.Problems {

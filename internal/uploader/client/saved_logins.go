@@ -61,7 +61,7 @@ func (l Logins) read() (s savedLogins) {
 // this meanwhile.
 func (l Logins) update(ctx context.Context, change func(*savedLogins) error) error {
 	failed := func(err error) error {
-		return fmt.Errorf("%w: %v; mend that, or set TELEPLAY_TOKEN to an app password", ErrLoginFile, err)
+		return fmt.Errorf("%w: %v; fix that, or set TELEPLAY_TOKEN to an app password", ErrLoginFile, err)
 	}
 	if l.Dir == "" {
 		return failed(errors.New("this user has no home directory"))

@@ -38,7 +38,8 @@ type Problem struct {
 type Found struct {
 	Files    []File // in the order of the paths and of their names; no two have the same Source
 	Problems []Problem
-	Litter   int // number of files and folders that were left out
+	Litter   int      // number of files and folders that were left out
+	LeftOut  []string // those of them that are paths of the search
 }
 
 // Find returns all files below the paths, and follows links. Each path keeps its last name in the library, and
@@ -133,7 +134,8 @@ func (w *walker) refuse(path string, err error) {
 
 // visit adds a file, or all files in a folder. above has the folders that contain it.
 func (w *walker) visit(ctx context.Context, p place, name string, above []fs.FileInfo) {
-	if _, isRoot := w.visited[p.real]; isRoot {
+	_, isRoot := w.visited[p.real]
+	if isRoot {
 		w.visited[p.real] = true
 	}
 	info, err := os.Stat(p.path)
@@ -141,7 +143,9 @@ func (w *walker) visit(ctx context.Context, p place, name string, above []fs.Fil
 	same := func(other fs.FileInfo) bool { return os.SameFile(info, other) }
 	switch {
 	case isLitter(name, isFolder) || isFolder && w.skip != nil && same(w.skip):
-		w.found.Litter++
+		if w.found.Litter++; isRoot {
+			w.found.LeftOut = append(w.found.LeftOut, p.path)
+		}
 	case errors.Is(err, syscall.ELOOP) || isFolder && slices.ContainsFunc(above, same):
 		w.refuse(p.path, errLoop)
 	case errors.Is(err, fs.ErrNotExist) && exists(p.path):
