@@ -142,6 +142,7 @@ export const commandTexts = {
   copyLink: 'Copy link',
   download: 'Download',
   details: 'Details',
+  separate: 'Separate into pieces…',
   delete: 'Delete',
   leave: 'Remove from my library',
   newFolder: 'New folder',
@@ -180,6 +181,10 @@ export const dialogTexts = {
   giveText: (folder: string, owner: string) =>
     `Everything in “${folder}” belongs to ${owner}. After the move, only ${owner} can rename, move or delete it.`,
   move: 'Move',
+  separateTitle: (what: string) => `Separate ${what}?`,
+  separateText:
+    'This file was joined from pieces that were sent to the bot. Each piece becomes a file again. This cannot be undone.',
+  separate: 'Separate',
   deleteTitle: (what: string) => `Delete ${what}?`,
   toTrash: 'Move to trash',
   forGood: 'Delete for good',
@@ -216,6 +221,7 @@ export const toastTexts = {
   deleted: (what: string) => `Deleted ${what} for good.`,
   left: (what: string) => `Removed ${what} from your library.`,
   moved: (what: string, folder: string) => `Moved ${what} to ${folder}.`,
+  separated: (what: string) => `Separated ${what} into its pieces.`,
   restored: (what: string) => `Restored ${what}.`,
   positionForgotten: (what: string) => `Removed ${what} from Continue watching.`,
   shared: (name: string) => `Saved who can see “${name}”.`,

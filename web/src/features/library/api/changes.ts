@@ -69,6 +69,9 @@ async function changeFiles(change: Change, ids: number[]): Promise<number[]> {
     case 'set-position':
       await call('PUT /api/files/{id}/progress', { path, body: { position: change.position } })
       break
+    case 'separate':
+      await call('POST /api/files/{id}/separate', { path })
+      break
     case 'restore':
       await call('POST /api/trash/restore', { body: { file_ids: ids } })
       break

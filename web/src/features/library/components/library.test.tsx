@@ -75,6 +75,25 @@ test('without a trash, even one file is deleted only after a question, and has n
   expect(screen.queryByRole('button', { name: 'Undo' })).toBeNull()
 })
 
+test('only a joined file can be separated, after a question', async () => {
+  let files = [{ ...aFile(1), can_separate: true }, aFile(2)]
+  server.use(
+    answer('GET /api/files', () => aList(files)),
+    answer('POST /api/files/{id}/separate', ({ path }) => {
+      files = path.id === '1' ? [aFile(3), aFile(4)] : []
+      return { files }
+    }),
+  )
+  const { user } = renderApp('/library')
+  await user.click(await screen.findByRole('button', { name: 'Actions for Film 2.mp4' }))
+  expect(screen.queryByRole('menuitem', { name: /Separate/ })).toBeNull()
+  await user.keyboard('{Escape}')
+  await choose(user, 'Film 1.mp4', 'Separate into pieces…')
+  await user.click(await screen.findByRole('button', { name: 'Separate' }))
+  await screen.findByText('Separated “Film 1.mp4” into its pieces.')
+  expect(screen.getByRole('link', { name: 'Film 4' })).toBeInTheDocument()
+})
+
 test('a name that is taken: a rename rolls back, and the dialog for a new folder stays', async () => {
   server.use(
     failing('PATCH /api/folders/{id}', 409, 'name_taken'),

@@ -11,7 +11,7 @@ export type Change = Ids &
     | { do: 'mark'; favorite?: boolean; watched?: boolean }
     | { do: 'set-position'; position: number }
     | { do: 'delete'; keepSubtitles?: boolean }
-    | { do: 'purge' | 'restore' }
+    | { do: 'purge' | 'restore' | 'separate' }
   )
 
 /** Returns the file as it is after the changes; undefined if it is deleted. */

@@ -18,6 +18,7 @@ import {
   ListX,
   PencilLine,
   Play,
+  Split,
   Trash2,
   UserMinus,
   Users,
@@ -259,6 +260,15 @@ export const itemCommands: InGroup[] = [
       (item, { actions }) =>
         item.type === 'file' && (() => actions.ask({ ask: 'details', file: item.file })),
     ),
+  },
+  {
+    id: 'separate',
+    label: texts.separate,
+    icon: Split,
+    when: ({ target, actions }) => {
+      const file = onlyFile(target)
+      return file?.can_separate ? () => actions.ask({ ask: 'separate', file }) : undefined
+    },
   },
   {
     id: 'delete',

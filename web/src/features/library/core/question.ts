@@ -12,6 +12,6 @@ export type Question =
   | { ask: 'new-folder'; parent: number }
   | { ask: 'share'; folder: Folder }
   | { ask: 'link'; item: Item }
-  | { ask: 'details' | 'tracks'; file: MediaFile }
+  | { ask: 'details' | 'tracks' | 'separate'; file: MediaFile }
   | { ask: 'palette'; situation: Situation }
   | { ask: 'help' }

@@ -1,5 +1,5 @@
 import { useStore } from '@/lib/store'
-import { commandTexts, dialogTexts as texts } from '@/lib/texts/library'
+import { commandTexts, dialogTexts as texts, toastTexts } from '@/lib/texts/library'
 import { useAddFolder } from '../../api/add-folder'
 import { nameOf } from '../../core/item'
 import { describe } from '../../core/target'
@@ -47,6 +47,22 @@ export function OpenDialog() {
           confirm={texts.move}
           onClose={onClose}
           onConfirm={() => tools.move(target, to.id, true)}
+        />
+      )
+    }
+    case 'separate': {
+      const what = texts.quoted(question.file.file_name)
+      const files = [question.file.id]
+      return (
+        <ConfirmDialog
+          title={texts.separateTitle(what)}
+          text={texts.separateText}
+          confirm={texts.separate}
+          onClose={onClose}
+          onConfirm={() => {
+            onClose()
+            tools.change({ do: 'separate', files, folders: [] }, toastTexts.separated(what))
+          }}
         />
       )
     }
