@@ -2,7 +2,7 @@ package telegram
 
 import (
 	"context"
-	"strings"
+	"fmt"
 	"sync"
 	"time"
 
@@ -10,7 +10,7 @@ import (
 	"github.com/gotd/td/tg"
 )
 
-// methodWaits has the ends of the flood waits for requests about the storage channel. It is a part of the KeyStore,
+// methodWaits has the ends of the flood waits. It is a part of the KeyStore,
 // so that a wait holds for the MainBot, the Pool and the checks alike. Only a Pool downloads, so the pauses
 // of downloads are in its botClients.
 type methodWaits struct {
@@ -41,8 +41,8 @@ func (w *methodWaits) extend(m botMethod, end time.Time) {
 	}
 }
 
-// obeyingWaits returns a client that remembers each flood wait for a request about the storage channel. Until the wait
-// is over, such requests of this API method fail with errPaused and are not sent.
+// obeyingWaits returns a client that remembers each flood wait. Until the wait is over, requests with the same waitKey
+// fail with errPaused and are not sent.
 func (b *botClient) obeyingWaits(next tg.Invoker) *tg.Client {
 	return tg.NewClient(waitingInvoker{b, next})
 }
@@ -53,10 +53,7 @@ type waitingInvoker struct {
 }
 
 func (w waitingInvoker) Invoke(ctx context.Context, in bin.Encoder, out bin.Decoder) error {
-	method := channelMethod(in)
-	if method == "" {
-		return w.next.Invoke(ctx, in, out)
-	}
+	method := waitKey(in)
 	if wait := w.bot.pauseLeft(method); wait > 0 {
 		return errPaused{wait}
 	}
@@ -73,17 +70,14 @@ func rememberWait(b *botClient, method string, err error) {
 	}
 }
 
-// channelMethod returns the API method of a request about the storage channel, and "" for other requests. A wait for
-// a message to a person may hold only for this chat.
-func channelMethod(request bin.Encoder) string {
+// waitKey names the flood wait that holds for a request. That is its API method, and for a message to a person also
+// the chat, because such a wait may hold only for this chat.
+func waitKey(request bin.Encoder) string {
 	method := request.(interface{ TypeName() string }).TypeName() // each request of package tg has a name
 	if r, ok := request.(interface{ GetPeer() tg.InputPeerClass }); ok {
-		if _, ok := r.GetPeer().(*tg.InputPeerChannel); ok {
-			return method
+		if person, ok := r.GetPeer().(*tg.InputPeerUser); ok {
+			return fmt.Sprintf("%s to %d", method, person.UserID)
 		}
 	}
-	if strings.HasPrefix(method, "channels.") || strings.HasPrefix(method, "upload.save") {
-		return method
-	}
-	return ""
+	return method
 }

@@ -31,6 +31,10 @@ func TestAllCallersShareAWait(t *testing.T) {
 				},
 				func() { _, _ = b.WriteFile(ctx, 0, "a backup", "a", io.NewSectionReader(strings.NewReader("a"), 0, 1)) },
 			},
+			"messages.getMessages": {
+				func() { _, _ = b.StoreFile(ctx, u.From.ID, teleplay.Forward{Message: u.Message, Random: 1}) },
+				func() { _, _ = b.StoreAlbum(ctx, u.From.ID, []teleplay.Forward{{Message: u.Message, Random: 1}}) },
+			},
 			"channels.deleteMessages": {live, func() { _, _ = b.Delete(ctx, old) }},
 			"channels.getMessages":    {live, func() { _, _ = b.Keeps(ctx, old[0]) }, func() { _, _ = b.Posts(ctx, old) }},
 			"channels.getChannels":    {live, func() { b.Check(ctx) }},
@@ -51,25 +55,27 @@ func TestAllCallersShareAWait(t *testing.T) {
 	})
 }
 
-func TestWaitOfOneChatBlocksNoOther(t *testing.T) {
+func TestWaitOfOneChatBlocksOnlyThisChat(t *testing.T) {
 	inBubble(t, fake.Options{Bots: 1}, func(t *testing.T, w *testTelegram) {
 		b, _ := w.runMainBot(fixedState{})
 		in := newInbox(t, b)
 		w.userSends(jsonObject{"text": "hello"})
 		person := in.next(t).From.ID
 		random := int64(0)
-		toPerson := func() error {
-			random++
-			_, err := b.Send(t.Context(), person, teleplay.Outgoing{Text: "a reply"}, random)
-			return err
+		to := func(chat int64) func() error {
+			return func() error {
+				random++
+				_, err := b.Send(t.Context(), chat, teleplay.Outgoing{Text: "a reply"}, random)
+				return err
+			}
 		}
 		toChannel := func() error { _, err := b.WriteText(t.Context(), 0, "a list"); return err }
 		w.addFault(jsonObject{"method": "messages.sendMessage", "do": errorFault(420, "FLOOD_WAIT_600")})
-		// The fake Telegram refuses the method for all chats, so the channel gets a wait, too.
+		// The fake Telegram refuses the method for all chats, so the other chats get a wait, too.
 		for i, step := range []struct {
 			send  func() error
 			calls int
-		}{{toPerson, 1}, {toChannel, 2}, {toChannel, 2}, {toPerson, 3}} {
+		}{{to(person), 1}, {toChannel, 2}, {toChannel, 2}, {to(person), 2}, {to(person + 1), 3}} {
 			if err := step.send(); errorCode(err) != "upstream_busy" || len(w.calls("messages.sendMessage")) != step.calls {
 				t.Fatalf("step %d has the error %v, and Telegram has got %d calls, want %d", i, err, len(w.calls("messages.sendMessage")), step.calls)
 			}

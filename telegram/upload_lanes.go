@@ -87,6 +87,13 @@ func (u *uploadLanes) release(t *partTurn, saved bool) {
 	})
 }
 
+// confirmed returns how many bytes of parts Telegram has confirmed so far.
+func (u *uploadLanes) confirmed() int64 {
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	return u.window.confirmed
+}
+
 // timedOut closes the connection of a part that has no response. The line may have become slow, so the window begins
 // again with one part.
 func (u *uploadLanes) timedOut(t *partTurn) {

@@ -1,6 +1,7 @@
 package telegram
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"sync"
@@ -18,35 +19,43 @@ const (
 	maxUploadTries = 6
 )
 
-// savePart sends a part of a file until Telegram has it. It waits for short flood waits, and for a backup for those
-// of up to maxCallTime.
+// savePart sends a part of a file until Telegram has it. It gives up after maxUploadTries failures, after a long flood
+// wait, or without a connection. Nobody repeats the part of a backup, so that is tried for maxCallTime instead.
 func (u *Uploads) savePart(ctx context.Context, f partedFile, part int, data []byte) error {
 	const what = "upload a part of a file"
-	patience := maxShortWait
-	if f.urgent {
-		patience = maxCallTime
-	}
 	request := &partMessage{request: f.request(part, data)}
-	request.method = channelMethod(request.request)
+	request.method = waitKey(request.request)
 	defer request.withdraw()
 	login, cancel := context.WithTimeout(ctx, maxCallTime)
 	defer cancel()
 	if err := u.bot.waitLogin(login); err != nil {
 		return callError(ctx, u.bot, what, nil, err)
 	}
-	for try, backoff := 1, 100*time.Millisecond; ; try, backoff = try+1, 2*backoff {
+	var failures int
+	var firstFailure time.Time
+	for confirmed := int64(0); ; {
+		var l *lane
 		turn, err := u.lanes.admit(ctx, f, len(data))
-		if err != nil {
-			return callError(ctx, u.bot, what, nil, err)
+		if err == nil {
+			l, err = turn.lane.lane, u.sendPart(ctx, turn, request)
 		}
-		err = u.sendPart(ctx, turn, request)
-		do, wait := decide(err), backoff
-		if do.action == actionPauseMethod {
-			wait = do.wait
+		if err == nil {
+			return nil
 		}
-		again := do.action == actionPauseMethod && wait <= patience || do.action == actionRetryLater || isConnectionError(err) || do.kind == kindTimeout
-		if err == nil || !again || try == maxUploadTries || sleep.For(ctx, wait) != nil {
-			return callError(ctx, u.bot, what, turn.lane.lane, err)
+		// Telegram may demand a wait after every few parts. Such waits do not add up while other parts pass between them.
+		do, before := decide(err), confirmed
+		if confirmed = u.lanes.confirmed(); failures == 0 || do.kind == kindFlood && confirmed > before {
+			failures, firstFailure = 0, time.Now()
+		}
+		wait := cmp.Or(do.wait, 100*time.Millisecond<<min(failures, maxUploadTries))
+		failures++
+		exhausted := failures == maxUploadTries || wait > maxShortWait || l == nil
+		if f.urgent {
+			exhausted = time.Since(firstFailure)+wait > maxCallTime
+		}
+		temporary := do.kind == kindFlood || do.kind == kindServerError || do.kind == kindTimeout || isConnectionError(err)
+		if !temporary || exhausted || sleep.For(ctx, wait) != nil {
+			return callError(ctx, u.bot, what, l, err)
 		}
 	}
 }
@@ -62,8 +71,10 @@ func (u *Uploads) sendPart(ctx context.Context, turn *partTurn, request *partMes
 	var response tg.BoolBox
 	done, responses := make(chan error, 1), l.responses.Load()
 	finish := func(err error) {
-		if _, saved := response.Bool.(*tg.BoolTrue); err == nil && !saved {
-			err = errNoResponse
+		if err == nil { // after a lost connection, gotd may still be decoding the response
+			if _, saved := response.Bool.(*tg.BoolTrue); !saved {
+				err = errNoResponse
+			}
 		}
 		rememberWait(client, request.method, err) // before the window admits the next part
 		u.lanes.release(turn, err == nil)

@@ -180,6 +180,39 @@ func TestPartsObeyWaits(t *testing.T) {
 	})
 }
 
+func TestManyShortWaitsDoNotEndAnUpload(t *testing.T) {
+	onUplink(t, fastLine, func(t *testing.T, w *testTelegram, b *telegram.MainBot) {
+		w.control("PATCH", "/limits", jsonObject{"save_part": jsonObject{"bytes": 2000, "seconds": []int{5, 5}}}, nil)
+		sendFiles(t, b, 20, 1000)
+		if c := w.uploadCounts(); c.Floods != 9 || c.Ignored != 0 {
+			t.Errorf("Telegram has counted %+v, want 9 waits and no call that ignores them", c)
+		}
+		w.addFault(jsonObject{"method": "upload.saveFilePart", "count": 0, "do": errorFault(420, "FLOOD_WAIT_5")})
+		began := time.Now()
+		if err := b.SaveParts(t.Context(), uploadOf(1, 1), []byte{1}); errorCode(err) != "upstream_busy" || time.Since(began) > 30*time.Second {
+			t.Errorf("when no part passes, SaveParts returns %v after %v", err, time.Since(began))
+		}
+	})
+}
+
+func TestBackupIsTriedForAMinute(t *testing.T) {
+	onUplink(t, 0, func(t *testing.T, w *testTelegram, b *telegram.MainBot) {
+		backup := func() error {
+			_, err := b.WriteFile(t.Context(), 0, "a backup", "a", io.NewSectionReader(bytes.NewReader([]byte{1}), 0, 1))
+			return err
+		}
+		w.control("PUT", "/dcs/2", jsonObject{"up": false, "how": "refuse", "for": "30s"}, nil)
+		if err := backup(); err != nil {
+			t.Fatalf("during an outage of 30 s: %v", err)
+		}
+		w.addFault(jsonObject{"method": "upload.saveFilePart", "count": 0, "do": errorFault(500, "INTERNAL")})
+		began := time.Now()
+		if err, took := backup(), time.Since(began); !errors.Is(err, teleplay.ErrUnavailable) || took < 50*time.Second || took > 61*time.Second {
+			t.Errorf("when Telegram always fails, WriteFile returns %v after %v", err, took)
+		}
+	})
+}
+
 func TestUploadWithFewConnections(t *testing.T) {
 	for _, limit := range []int{1, 3} {
 		onUplink(t, fastLine, func(t *testing.T, w *testTelegram, b *telegram.MainBot) {
