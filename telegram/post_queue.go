@@ -117,6 +117,9 @@ func (q *postQueue) record(began time.Time, n int, err error) {
 	}
 	do := decide(err)
 	if do.kind != kindFlood {
+		if err != nil && gotResponse(err) {
+			n = 1 // Telegram has refused the call, so its posts were not made
+		}
 		for range n {
 			q.recent = append(q.recent, began)
 		}
@@ -129,7 +132,10 @@ func (q *postQueue) record(began time.Time, n int, err error) {
 	}
 	if len(q.recent) >= minPostsForPace && !errors.As(err, new(errPaused)) {
 		allowed := min(end.Sub(q.recent[0]), postPeriod+time.Second) / time.Duration(len(q.recent))
-		q.learned, q.learnedAt = min(time.Duration(paceMargin*float64(max(allowed, q.intervalAt(now)))), maxShortWait), now
+		// A short wait after a few slow posts does not show that Telegram allows only these few.
+		before := q.intervalAt(now)
+		allowed = min(max(allowed, before), before+do.wait)
+		q.learned, q.learnedAt = min(time.Duration(paceMargin*float64(allowed)), maxShortWait), now
 	}
 }
 
