@@ -33,20 +33,23 @@ func (r *Receiver) Finish(ctx context.Context, user, id int32) (Status, error) {
 	})
 }
 
-// awaitPosts starts the poster if it has work, and waits until it has ended. It goes on after errQueued.
+// posting is one run of the poster.
+type posting struct {
+	ended chan struct{} // closed when err is set
+	err   error
+}
+
+// awaitPosts starts the poster if it has work, and waits until it has ended. The poster goes on after errQueued.
 func (s *session) awaitPosts(ctx context.Context, limit time.Duration) error {
 	s.mu.Lock()
-	s.startPoster()
-	ended := s.posting
+	run := s.startPoster()
 	s.mu.Unlock()
-	if ended == nil {
+	if run == nil {
 		return nil
 	}
 	select {
-	case <-ended:
-		s.mu.Lock()
-		defer s.mu.Unlock()
-		return s.failure
+	case <-run.ended:
+		return run.err
 	case <-time.After(limit):
 		return errQueued
 	case <-ctx.Done():
@@ -54,18 +57,19 @@ func (s *session) awaitPosts(ctx context.Context, limit time.Duration) error {
 	}
 }
 
-// startPoster starts the goroutine that joins and posts segments, unless it is running or has no work. The caller
-// holds s.mu.
-func (s *session) startPoster() {
+// startPoster starts the goroutine that joins and posts segments, unless it is running, and returns its run; nil =
+// it has no work. The caller holds s.mu.
+func (s *session) startPoster() *posting {
 	if s.posting != nil || !s.state.hasWork() {
-		return
+		return s.posting
 	}
 	s.r.mu.Lock()
 	defer s.r.mu.Unlock()
-	s.posting, s.failure = make(chan struct{}), nil
+	run := &posting{ended: make(chan struct{})}
+	s.posting, s.failure = run, nil
 	if s.ctx.Err() != nil {
 		s.endPoster(s.ended())
-		return
+		return run
 	}
 	s.users++
 	s.r.posters.Go(func() {
@@ -73,6 +77,7 @@ func (s *session) startPoster() {
 		for s.continuePoster(s.postStep()) {
 		}
 	})
+	return run
 }
 
 // continuePoster reports whether the poster has further work after a step, and else records its end.
@@ -90,7 +95,8 @@ func (s *session) continuePoster(err error) bool {
 }
 
 func (s *session) endPoster(err error) {
-	close(s.posting)
+	s.posting.err = err
+	close(s.posting.ended)
 	s.posting, s.failure, s.retryAt = nil, err, time.Now().Add(max(retryAfter(err), quickPost))
 }
 

@@ -337,3 +337,42 @@ func TestBuffersAreBounded(t *testing.T) {
 		}
 	})
 }
+
+// A client asks again at once after a success without a file, so that must be an error.
+func TestFinishFailsAfterTheReceiverHasStopped(t *testing.T) {
+	withReceiver(t, 0, func(f *fixture) {
+		u := f.begin(100)
+		f.tg.onStep("post", 1, func(ctx context.Context) error { <-ctx.Done(); return ctx.Err() })
+		u.succeeds(u.put(0, 100))
+		f.stop()
+		if _, err := f.Finish(f.Context(), f.user, u.id); !errors.Is(err, teleplay.ErrUnavailable) {
+			f.Errorf("Finish gives %v", err)
+		}
+	})
+}
+
+// The second client begins while a post of the first one waits, so the Receiver still has the upload in memory.
+func TestLastClientDecidesAboutReplacing(t *testing.T) {
+	withReceiver(t, 1, func(f *fixture) {
+		begin := func(size int64, replace bool) upload {
+			u, err := f.db.AddUpload(f.Context(), teleplay.ResumableUpload{
+				User: f.user, Name: "Alien.mkv", Source: "Alien.mkv", Fingerprint: fmt.Sprintf("s1:%032x", size), Size: size, SegmentSize: part, Replace: replace,
+			})
+			f.must(err)
+			return upload{f, u.ID, randomBytes()[:size]}
+		}
+		old := begin(100, false)
+		old.complete()
+		f.tg.onStep("post", 1, func(context.Context) error { <-time.After(time.Minute); return nil })
+		u := begin(2*part, true)
+		u.succeeds(u.put(0, part))
+		u = begin(2*part, false)
+		u.succeeds(u.put(part, 2*part))
+		if f.wait(2 * time.Minute); u.status().File == 0 {
+			f.Fatal("the upload has not ended")
+		}
+		if _, err := f.db.File(f.Context(), f.user, old.status().File); err != nil {
+			f.Errorf("the earlier version has left the library: %v", err)
+		}
+	})
+}

@@ -33,10 +33,10 @@ type session struct {
 	state   *state // nil until the first user has read it from the catalog
 	unsaved bool
 	savedAt time.Time
-	losses  int           // how often Telegram has lost parts
-	posting chan struct{} // closed when the poster ends; nil = none is running
-	failure error         // why the last poster has ended; nil = it had no more work
-	retryAt time.Time     // when a new part may start the poster again after a temporary failure
+	losses  int       // how often Telegram has lost parts
+	posting *posting  // nil = no poster is running
+	failure error     // why the last poster has ended; nil = it had no more work
+	retryAt time.Time // when a new part may start the poster again after a temporary failure
 }
 
 // use returns the session of an upload. The caller must release it.
@@ -124,6 +124,7 @@ func (s *session) save() error {
 			defer s.mu.Unlock()
 			u := s.state
 			u.Expires, u.Idle, u.Owner, u.Folders, u.Shared = saved.Expires, 0, saved.Owner, saved.Folders, saved.Shared
+			u.Replace = saved.Replace // a client that begins the upload again can change it
 		}
 		return err
 	}, false)
