@@ -36,6 +36,9 @@ var (
 // upload is empty, so that openBody finds it on the connection.
 func hidePiece(h *fasthttp.RequestHeader) fasthttp.RequestConfig {
 	h.Del(headerLength)
+	if h.ContentLength() == -1 {
+		h.Set(headerLength, "") // fasthttp would otherwise return a trailer of this name, which the client has written
+	}
 	if !bytes.HasSuffix(h.RawHeaders(), []byte("\r\n\r\n")) {
 		return fasthttp.RequestConfig{} // fasthttp has read on after such headers, so it must read the body too
 	}

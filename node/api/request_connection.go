@@ -91,8 +91,17 @@ func (c *requestConn) body(length int64) (io.Reader, error) {
 	}
 	r := new(fasthttp.Request)
 	r.Header.SetContentLength(-1)
-	err := r.ContinueReadBodyStream(bufio.NewReader(c), 0, false)
-	return r.BodyStream(), err
+	buffered := bufio.NewReader(c)
+	err := r.ContinueReadBodyStream(buffered, 0, false)
+	return readerFunc(func(p []byte) (int, error) {
+		n, err := r.BodyStream().Read(p)
+		if err == io.EOF { // if the last line lacks its "\r", fasthttp has read into the next request
+			next, _ := buffered.Peek(buffered.Buffered())
+			c.unread = slices.Concat(next, c.unread)
+			buffered.Reset(c)
+		}
+		return n, err
+	}), err
 }
 
 type readerFunc func([]byte) (int, error)

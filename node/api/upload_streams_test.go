@@ -186,3 +186,13 @@ func TestLargeRefusedBodyGetsItsResponse(t *testing.T) {
 		}
 	})
 }
+
+// PostgreSQL stores only valid UTF-8, and a header may contain other bytes.
+func TestMetadataThatIsNoTextIsNotKept(t *testing.T) {
+	srv := newTestServer(t)
+	token := srv.login(srv.ada).AccessToken
+	begun := srv.wantStatus(201, call{method: "POST", path: "/api/uploads", token: token, header: http.Header{"Upload-Length": {"9"}, "Upload-Metadata": {"gr\xf6\xdfe OQ=="}}})
+	if got := srv.wantStatus(200, call{method: "HEAD", path: begun.Header.Get("Location"), token: token}).Header.Get("Upload-Metadata"); got != "" {
+		t.Errorf("the catalog has stored %q", got)
+	}
+}

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"github.com/valyala/fasthttp"
 
@@ -155,7 +156,7 @@ func (r uploadRoutes) addUpload(ctx context.Context, q *request) error {
 		Folder: folder, Name: name, MIME: cmp.Or(about["filetype"], about["type"]), Size: size, Fingerprint: cleanText(about["fingerprint"], 128),
 		Source: about["source"], Replace: about["replace"] == "1",
 	}
-	if header, _ := q.singleHeader("Upload-Metadata"); len(header) <= maxKeptMetadata {
+	if header, _ := q.singleHeader("Upload-Metadata"); len(header) <= maxKeptMetadata && utf8.ValidString(header) {
 		wanted.Metadata = header
 	}
 	u, err := q.editor().Uploads().Add(ctx, wanted)
