@@ -27,8 +27,8 @@ func (d *DB) Sources() Sources { return Sources{d} }
 
 // Check returns the state of each file, whose source is below a folder that the user sees. It makes no folders.
 // It records the source of each file that it has found in another way, so that the file is also found after it
-// has been moved.
-func (s Sources) Check(ctx context.Context, user, folder int32, files []sources.File) (results []sources.Result, err error) {
+// has been moved. With dryRun, it records nothing.
+func (s Sources) Check(ctx context.Context, user, folder int32, files []sources.File, dryRun bool) (results []sources.Result, err error) {
 	var unrecorded bool
 	check := func(t *tx) error {
 		l, err := lookUpSources(t, user, folder, files)
@@ -52,7 +52,7 @@ func (s Sources) Check(ctx context.Context, user, folder int32, files []sources.
 		return found.store(t)
 	}
 	const what = "look for files that were uploaded"
-	if err = s.db.read(ctx, what, check); err == nil && unrecorded {
+	if err = s.db.read(ctx, what, check); err == nil && unrecorded && !dryRun {
 		err = s.db.write(ctx, what, check)
 	}
 	return results, err

@@ -55,7 +55,7 @@ func changedButStays(f teleplay.File) sources.Result {
 
 func (tc *testCatalog) check(t *testing.T, user, folder int32, files ...sources.File) []sources.Result {
 	t.Helper()
-	return must(tc.Sources().Check(t.Context(), user, folder, files))(t)
+	return must(tc.Sources().Check(t.Context(), user, folder, files, false))(t)
 }
 
 func (tc *testCatalog) wantState(t *testing.T, user, folder int32, f sources.File, want sources.Result) {
@@ -139,7 +139,7 @@ func testMembersLearnNothing(t *testing.T, tc *testCatalog) {
 	tc.wantState(t, tc.b, family, local("b.mkv", "22"), changedButStays(other))
 	tc.wantState(t, tc.a, family, local("a.mkv", "1"), present(film)) // the member's fingerprint does not count for the owner
 	for _, folder := range []int32{private, 77} {
-		_, err := tc.Sources().Check(ctx, tc.b, folder, nil)
+		_, err := tc.Sources().Check(ctx, tc.b, folder, nil, false)
 		wantErr(t, err, teleplay.ErrNotFound, "")
 	}
 	must(tc.ChangeFile(ctx, tc.a, film.ID, teleplay.FileChange{Folder: &private}))(t)
@@ -148,7 +148,7 @@ func testMembersLearnNothing(t *testing.T, tc *testCatalog) {
 
 func testInvalidSources(t *testing.T, tc *testCatalog) {
 	for _, source := range []string{"", "/a", "a/", "a//b", "../a", "a/./b", "a/.."} {
-		_, err := tc.Sources().Check(t.Context(), tc.a, 0, []sources.File{local(source, "1")})
+		_, err := tc.Sources().Check(t.Context(), tc.a, 0, []sources.File{local(source, "1")}, false)
 		wantErr(t, err, teleplay.ErrInvalid, "")
 	}
 	tc.fromBot(t, tc.a, tc.folder(t, tc.a, "a", 0), "b", "1")

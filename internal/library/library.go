@@ -31,7 +31,7 @@ type Options struct {
 	WriteUpload      func(ctx context.Context, user, id int32, offset int64, data []byte) (teleplay.ResumableUpload, error)
 	SeparateFile     func(ctx context.Context, user, id int32) ([]teleplay.File, error)
 	StoredContents   func(ctx context.Context, user, file int32) (c media.Contents, found bool, err error)
-	CheckUploads     func(ctx context.Context, user, folder int32, files []sources.File) ([]sources.Result, error)
+	CheckUploads     func(ctx context.Context, user, folder int32, files []sources.File, dryRun bool) ([]sources.Result, error)
 }
 
 // Library is the catalog as viewers get it. Only the leader has it. Its own methods serve every viewer, also

@@ -8,9 +8,10 @@ import (
 )
 
 // CheckUploads returns what the library has of each of these files, whose sources are below a folder.
-func (e *Editor) CheckUploads(ctx context.Context, folder int32, files []sources.File) ([]sources.Result, error) {
+// With dryRun, it records no sources.
+func (e *Editor) CheckUploads(ctx context.Context, folder int32, files []sources.File, dryRun bool) ([]sources.Result, error) {
 	if e.library.o.CheckUploads == nil {
 		return nil, teleplay.Fail(teleplay.ErrNotFound, "", "This server cannot tell which files it already has.")
 	}
-	return e.library.o.CheckUploads(ctx, e.user, folder, files)
+	return e.library.o.CheckUploads(ctx, e.user, folder, files, dryRun)
 }

@@ -98,7 +98,7 @@ func (r *run) ask(ctx context.Context, tasks []*task) error {
 	}
 	var states []client.State
 	err := r.retry.Do(ctx, func() (err error) {
-		states, err = r.client.Check(ctx, files)
+		states, err = r.client.Check(ctx, files, r.DryRun)
 		return err
 	})
 	refusal, refused := errors.AsType[*client.StatusError](err)

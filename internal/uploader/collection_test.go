@@ -64,10 +64,13 @@ func TestDryRunOnlyAsks(t *testing.T) {
 			}
 			return nil, nil
 		}
-		f.command.DryRun = true
+		f.command.DryRun, f.checked = true, 0
 		f.run(0, "Would replace Films/old.mkv", "Would send Films/new.mkv", "Would send: 2 files")
 		f.command.To = `\Family\New\`
 		f.run(0, "Would send Family/New/Films/old.mkv")
+		if f.checked != 0 {
+			t.Errorf("a dry run has let the server remember %d sources", f.checked)
+		}
 	})
 }
 

@@ -34,7 +34,7 @@ type server struct {
 	library  map[string]stored // by source
 	uploads  []*upload         // by id - 1; nil = dropped
 	received int64             // bytes of pieces
-	checked  int               // files that checks have asked about
+	checked  int               // files that checks have asked about, except in dry runs
 	trashed  int
 	lineFree time.Time // when the line has sent what it has got
 }
@@ -111,7 +111,10 @@ func (s *server) RoundTrip(r *http.Request) (*http.Response, error) {
 }
 
 func (s *server) check(r *http.Request) *http.Response {
-	var in struct{ Files []client.File }
+	var in struct {
+		Files  []client.File
+		DryRun bool `json:"dry_run"`
+	}
 	json.NewDecoder(r.Body).Decode(&in)
 	var out []map[string]any
 	for _, f := range in.Files {
@@ -128,7 +131,9 @@ func (s *server) check(r *http.Request) *http.Response {
 		}
 		out = append(out, map[string]any{"state": state, "stays": state == "changed" && s.library[f.Source].ofOther})
 	}
-	s.checked += len(out)
+	if !in.DryRun {
+		s.checked += len(out)
+	}
 	return reply(200, map[string]any{"files": out})
 }
 

@@ -49,7 +49,7 @@ type Leader struct {
 	// the API reads them from the film.
 	StoredContents func(ctx context.Context, user, file int32) (c media.Contents, found bool, err error)
 	// CheckUploads tells which files of a client the library already has. nil = clients get status 404.
-	CheckUploads func(ctx context.Context, user, folder int32, files []sources.File) ([]sources.Result, error)
+	CheckUploads func(ctx context.Context, user, folder int32, files []sources.File, dryRun bool) ([]sources.Result, error)
 	// Checks are further checks for GET /ready, in addition to Options.Checks, by name.
 	Checks map[string]func(context.Context) error
 }

@@ -25,6 +25,7 @@ type checkedFilesJSON struct {
 func (uploadRoutes) checkUploads(ctx context.Context, q *request) error {
 	var in struct {
 		FolderID int32 `json:"folder_id"`
+		DryRun   bool  `json:"dry_run"`
 		Files    []struct {
 			Source      string `json:"source"`
 			Size        *int64 `json:"size"`
@@ -44,7 +45,7 @@ func (uploadRoutes) checkUploads(ctx context.Context, q *request) error {
 		}
 		files[i] = sources.File{Source: f.Source, Size: *f.Size, Fingerprint: f.Fingerprint}
 	}
-	results, err := q.editor().CheckUploads(ctx, in.FolderID, files)
+	results, err := q.editor().CheckUploads(ctx, in.FolderID, files, in.DryRun)
 	out := checkedFilesJSON{[]checkedFileJSON{}}
 	for _, r := range results {
 		out.Files = append(out.Files, checkedFileJSON{r.State, r.File, r.Stays})

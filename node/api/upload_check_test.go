@@ -46,6 +46,28 @@ func TestCheckUploads(t *testing.T) {
 	}
 }
 
+func TestDryCheckRemembersNothing(t *testing.T) {
+	srv := newTestServer(t)
+	token, film := srv.appPassword(srv.ada, "upload").Password, srv.add(srv.ada, teleplay.File{Name: "Alien.mkv", Size: 9})
+	check := checkCall(token, 0, map[string]any{"source": "Alien.mkv", "size": 9})
+	check.body.(map[string]any)["dry_run"] = true
+	srv.wantChecked(check, checkedFile{"present", film.ID})
+	must(t, srv.db.PurgeFile(t.Context(), srv.ada.ID, film.ID))
+	srv.wantChecked(check, checkedFile{"new", 0})
+}
+
+func TestCheckSaysThatAFileOfAnotherPersonStays(t *testing.T) {
+	srv := newTestServer(t)
+	family, err := srv.db.AddFolder(t.Context(), srv.bob.ID, "Family", 0)
+	must(t, err)
+	must(t, srv.db.SetShares(t.Context(), srv.bob.ID, family.ID, []teleplay.Share{{CanAdd: true}}))
+	srv.add(srv.bob, teleplay.File{Name: "a.jpg", Size: 9, Folder: family.ID})
+	check := checkCall(srv.appPassword(srv.ada, "upload").Password, 0, map[string]any{"source": "Family/a.jpg", "size": 8})
+	if got := decode[struct{ Files []struct{ Stays bool } }](t, srv.wantStatus(200, check)); !got.Files[0].Stays {
+		t.Error("the answer does not say that the old file stays")
+	}
+}
+
 func TestUploadWithASource(t *testing.T) {
 	srv := newTestServer(t)
 	token := srv.appPassword(srv.ada, "upload").Password

@@ -97,15 +97,16 @@ func (c *Client) MaxSize(ctx context.Context) (int64, error) {
 	return out.MaxSize, err
 }
 
-// Check returns the state of each file, in the same order. It changes no file and no folder.
-func (c *Client) Check(ctx context.Context, files []File) ([]State, error) {
+// Check returns the state of each file, in the same order. Unless dryRun is set, the server remembers
+// the sources of the files that it has.
+func (c *Client) Check(ctx context.Context, files []File, dryRun bool) ([]State, error) {
 	var out struct {
 		Files []struct {
 			State State
 			Stays bool
 		}
 	}
-	err := c.call(ctx, request{method: "POST", path: checkPath, json: map[string]any{"folder_id": 0, "files": files}}, &out)
+	err := c.call(ctx, request{method: "POST", path: checkPath, json: map[string]any{"folder_id": 0, "files": files, "dry_run": dryRun}}, &out)
 	if HasStatus(err, http.StatusMethodNotAllowed) {
 		return nil, ErrTooOld // the leader is older than the node that has answered Probe
 	} else if err != nil {

@@ -408,6 +408,8 @@ export interface Schemas {
     /** The folder below which the sources are. 0 or null = the root folder. */
     folder_id?: number | null
     files: Array<Schemas['SourceFile']>
+    /** true = the server remembers no sources. */
+    dry_run?: boolean | null
   }
   SourceFile: {
     /** The path below folder_id, with / between the names. It ends in the file's name. No name may be empty, . or .. */
