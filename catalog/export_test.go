@@ -5,6 +5,7 @@ import (
 	"database/sql"
 	"errors"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -135,4 +136,44 @@ func (d *DB) SearchEntries(user int32) []int32 { return d.cacheOf(user).index.id
 // SetPosts gives a file other posts.
 func SetPosts(ctx context.Context, d *DB, user, file int32, segments []teleplay.Segment) error {
 	return d.write(ctx, "set posts", func(t *tx) error { return filePosts{t}.set(user, file, segments) })
+}
+
+// MakeCopyOlder removes the tables and columns from a copy that a copy of an earlier schema did not have.
+func MakeCopyOlder(ctx context.Context, path string, schema int64) error {
+	old, err := sqlite(path + ".schema").open(true)
+	if err != nil {
+		return err
+	}
+	defer old.Close()
+	migrations, err := migrationProvider(sqlite(""), old)
+	if err == nil {
+		_, err = migrations.UpTo(ctx, schema)
+	}
+	if err != nil {
+		return err
+	}
+	db, err := openCopy(path, "mode=rw")
+	if err != nil {
+		return err
+	}
+	defer db.Close()
+	return inTransaction(ctx, db, func(c *sql.Tx) error {
+		drops, err := list(&tx{Tx: c, ctx: ctx}, func(s scanner) (string, error) {
+			var table, column string
+			var columns, same int
+			err := errors.Join(s.Scan(&table, &column),
+				old.QueryRowContext(ctx, `SELECT count(*), count(*) FILTER (WHERE name = $2) FROM pragma_table_info($1)`, table, column).Scan(&columns, &same))
+			switch {
+			case columns == 0:
+				return `DROP TABLE IF EXISTS ` + quoted(table) + `;`, err
+			case same == 0:
+				return `ALTER TABLE ` + quoted(table) + ` DROP COLUMN ` + quoted(column) + `;`, err
+			}
+			return "", err
+		}, `SELECT t.name, c.name FROM sqlite_schema t, pragma_table_info(t.name) c WHERE t.name <> 'copy_info'`)
+		if err == nil {
+			_, err = c.ExecContext(ctx, strings.Join(drops, "")+`UPDATE copy_info SET schema_version = `+strconv.FormatInt(schema, 10))
+		}
+		return err
+	})
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog"
 )
 
 var films = []teleplay.FileKind{teleplay.Video}
@@ -112,7 +113,7 @@ func testRestoredTasks(t *testing.T, tc *testCatalog) {
 		equal(t, slices.Sorted(slices.Values(tc.finishTasks(t, "tags", 1, false))), []string{"photo", "song"})
 	}
 	restore("film")
-	execute(t, rawSQLite(t, path), `DROP TABLE ingest_tasks; UPDATE copy_info SET schema_version = 16`)
+	ok(t, catalog.MakeCopyOlder(ctx, path, 16))
 	restore("")
 }
 

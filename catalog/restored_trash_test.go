@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog"
 )
 
 // backUp writes a copy of the library. The function that it returns replaces the library by this copy.
@@ -103,8 +104,7 @@ func testRestoredTrashOfSchema14(t *testing.T, tc *testCatalog) {
 	ok(t, tc.Bind(ctx, 7000001, -1001700000001, nil))
 	ok(t, tc.TrashFile(ctx, tc.a, tc.file(t, tc.a, "film", 0).ID))
 	ok(t, tc.WriteCopy(ctx, path, teleplay.CopyInfo{Made: tc.clock.Now()}))
-	execute(t, rawSQLite(t, path), `DROP TABLE restored_trash; DROP TABLE postponed_files; UPDATE copy_info SET schema_version = 14;
-		CREATE TABLE old AS SELECT id, secret, list_post, copy_posts, made_at, rebuilt_to FROM backups; DROP TABLE backups; ALTER TABLE old RENAME TO backups`)
+	ok(t, catalog.MakeCopyOlder(ctx, path, 14))
 	state := must(tc.BackupState(ctx))(t)
 	tc.DB, _ = tc.restoreCopy(t, path)
 	equal(t, tc.trashAfter(t, year, tc.a), []string{"film*"})
