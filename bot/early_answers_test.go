@@ -1,6 +1,7 @@
 package bot_test
 
 import (
+	"context"
 	"slices"
 	"strings"
 	"testing"
@@ -111,6 +112,28 @@ func TestEachSenderGetsOneDelayNotice(t *testing.T) {
 			if texts := h.telegram.texts(from); len(h.files(from)) != 2 || len(texts) != 3 || !strings.HasPrefix(texts[1], "Saved") || !strings.HasPrefix(texts[2], "Saved") {
 				t.Errorf("after the outage user %d has %d files and the replies %q, want 2 files and 3 replies", from, len(h.files(from)), texts)
 			}
+		}
+	})
+}
+
+// With a pace of posts each file takes seconds, and no call fails.
+func TestCommandsAreAnsweredBehindSlowFiles(t *testing.T) {
+	withBot(t, func(t *testing.T, h *testBot) {
+		h.idleTime = 10 * time.Second
+		h.sendAtOnce(func() {
+			h.telegram.updates = make(chan teleplay.Update, 200)
+			h.options.StoreFile = func(ctx context.Context, chat int64, f teleplay.Forward) (teleplay.Stored, error) {
+				time.Sleep(3 * time.Second)
+				return h.telegram.Store(ctx, chat, f.Message, f.Document, f.Random)
+			}
+			h.sendFiles(ann, 120, 0)
+		})
+		h.say(bob, "/newfolder Films")
+		h.say(bob, "/login 482913")
+		h.idleTime = 0
+		h.wantChat("Saved all 120 files")
+		if texts := h.telegram.texts(bob); len(texts) != 2 {
+			t.Errorf("Bob got the answers %q, want one for each command", texts)
 		}
 	})
 }

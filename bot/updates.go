@@ -32,8 +32,13 @@ func (b *Bot) handleUpdates(ctx context.Context) error {
 		delete(b.stored, randomID("forward", u.From.ID, u.Message))
 	}
 	b.postponedDue = time.After(0)
-	for {
+	var busySince time.Time
+	for ctx.Err() == nil {
 		if len(waiting) > 0 {
+			if b.addsFile(waiting[0]) && time.Since(busySince) >= maxCommandDelay {
+				waiting = addArrived(waiting, b.o.Feed)
+				b.answerAllEarly(ctx, waiting)
+			}
 			next(waiting[0], waiting[1:])
 			continue
 		}
@@ -43,16 +48,23 @@ func (b *Bot) handleUpdates(ctx context.Context) error {
 		case <-b.postponedDue:
 			b.retryPostponed(ctx)
 		case u := <-b.o.Feed.Updates():
-			next(u, arrivedUpdates(b.o.Feed))
+			busySince = time.Now()
+			next(u, addArrived(nil, b.o.Feed))
 		case w := <-b.duplicates:
+			busySince = time.Now()
 			waiting = b.storeDuplicate(ctx, w)
 		}
 	}
+	return nil
 }
 
-// arrivedUpdates returns the updates that the bot can read without waiting. They tell it that a burst of files
+// If the bot has been busy for maxCommandDelay, it answers the waiting commands before each further file. With a
+// pace of posts, each file takes some seconds.
+const maxCommandDelay = 5 * time.Second
+
+// addArrived adds the updates to list that the bot can read without waiting. They tell it that a burst of files
 // begins, before it has answered the first ones.
-func arrivedUpdates(feed Feed) (list []teleplay.Update) {
+func addArrived(list []teleplay.Update, feed Feed) []teleplay.Update {
 	for len(list) < maxWaitingUpdates {
 		select {
 		case u := <-feed.Updates():
@@ -185,8 +197,8 @@ func (b *Bot) saveReply(ctx context.Context, u teleplay.Update, m teleplay.Outgo
 }
 
 // maxWaitingUpdates is how many messages may wait in memory for an earlier message. While so many
-// wait, the bot reads no new ones.
-const maxWaitingUpdates = 100
+// wait, the bot reads no new ones, so it cannot answer the commands among them early.
+const maxWaitingUpdates = 2000
 
 // collectUpdates waits for the duration d before the next attempt to finish a message. Meanwhile it
 // reads new messages and answers the commands among them. If the map nextNotice is not nil,
