@@ -44,6 +44,8 @@ func TestStates(t *testing.T) {
 		"a.rclone_chunk.001_aaaa=9 a.rclone_chunk.002_bbbb=4":        pieces.Incomplete,
 		"a.mkv.001=9 a.mkv.002=9":                                    pieces.Unsure,
 		"a.mkv.001=9 a.mkv.002=9 a.mkv.003=8":                        pieces.Unsure,
+		"a.mkv.001=9 a.mkv.002=8 a.mkv.003=8":                        pieces.Unsure,
+		"a.mkv.001=9 a.mkv.002=8 a.mkv.003=4":                        pieces.Uneven,
 		"a.mkv.001=9 a.mkv.002=11":                                   pieces.Unsure,
 		"a.mkv.01=9 a.mkv.02=4":                                      pieces.Unsure,
 		"cut.001=9 cut.002=4":                                        pieces.Unsure,

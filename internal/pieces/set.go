@@ -45,24 +45,26 @@ func SetOf(n Name, files []teleplay.File) Set {
 	}
 	slices.SortStableFunc(s.Files, func(a, b teleplay.File) int { return cmp.Compare(names[a.Name].Number, names[b.Name].Number) })
 	first, last, total := s.Files[0], s.Files[len(s.Files)-1], int64(0)
-	uneven := false
+	// "split -n" makes pieces of equal size, except that the first ones may be one byte longer.
+	uneven, equal := false, true
 	for i, f := range s.Files {
 		if i > 0 && names[f.Name].Number == names[s.Files[i-1].Name].Number {
 			s.State = Doubled
 			return s
 		}
 		uneven = uneven || f.Size <= 0 || i < len(s.Files)-1 && f.Size != first.Size
+		equal = equal && f.Size > 0 && (f.Size == first.Size || f.Size == first.Size-1)
 		total += f.Size
 	}
 	start := names[first.Name]
 	switch {
-	case uneven:
+	case uneven && !equal:
 		s.State = Uneven
 	case len(s.Files) > teleplay.MaxSegments || total > teleplay.MaxSegmentedSize:
 		s.State = TooLarge
 	case start.Number > 1, start.Number == 1 && start.scheme == letters, names[last.Name].Number-start.Number >= len(s.Files):
 		s.State = Incomplete
-	case last.Size >= first.Size-1: // more may follow; "split -n" makes its first pieces one byte longer than the others
+	case last.Size >= first.Size-1: // more may follow
 		s.State = Unsure
 	case start.Number == 1 && start.scheme == digits && len(start.Suffix) < len(".001"): // "split -d" begins with .00
 		s.State = Unsure
