@@ -25,8 +25,11 @@ func testOverwrite(t *testing.T, tc *testCatalog) {
 	must(tc.SaveProgress(ctx, tc.b, later.ID, teleplay.ProgressUpdate{Position: 42}))(t)
 	tc.login(t, tc.a)
 
+	must(tc.addSegmented(t, tc.a, "joined.mkv", segmentsFrom(1000, 2)))(t)
+
 	reader := must(catalog.OpenReader(ctx, tc.url))(t)
-	equal(t, must(reader.Owners(ctx))(t), map[int32]int64{first.Message: 1001, later.Message: 1001})
+	equal(t, must(reader.Owners(ctx))(t), map[int32]int64{first.Message: 1001, later.Message: 1001, 1000: 1001, 1001: 1001})
+	equal(t, must(reader.CountFiles(ctx))(t), 3)
 	ok(t, reader.Close())
 
 	restored, _ := tc.restoreCopy(t, path)

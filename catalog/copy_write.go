@@ -184,9 +184,26 @@ func addTableToCopy(ctx context.Context, c rowCopier, table string) error {
 	return c.copy(ctx, table, `SELECT `+strings.Join(values, ", ")+` FROM `+quoted(table))
 }
 
-// Owners returns the Telegram id of each file's owner, by the id of the file's post. Files in the trash count, too.
+// CountFiles returns the number of files of all users, also in the trash.
+func (r *Reader) CountFiles(ctx context.Context) (n int, err error) {
+	err = r.check.QueryRowContext(ctx, `SELECT count(*) FROM files`).Scan(&n)
+	return n, err
+}
+
+// segmentsMigration is the number of the migration that creates the table segments.
+const segmentsMigration = 18
+
+// Owners returns the Telegram id of each file's owner, by the ids of the file's posts. Files in the trash count, too.
 func (r *Reader) Owners(ctx context.Context) (map[int32]int64, error) {
-	rows, err := r.check.QueryContext(ctx, `SELECT channel_message_id, telegram_id FROM files JOIN users u ON u.id = user_id`)
+	schema, _, err := schemaOf(ctx, r.dialect, r.check)
+	if err != nil {
+		return nil, err
+	}
+	query := `SELECT channel_message_id, telegram_id FROM files JOIN users u ON u.id = user_id`
+	if schema >= segmentsMigration {
+		query += ` UNION ALL SELECT s.channel_message_id, telegram_id FROM segments s JOIN files f ON f.id = s.file_id JOIN users u ON u.id = f.user_id`
+	}
+	rows, err := r.check.QueryContext(ctx, query)
 	if err != nil {
 		return nil, err
 	}

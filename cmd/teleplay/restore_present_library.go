@@ -22,6 +22,7 @@ import (
 // finds the posts of its files again.
 type presentLibrary struct {
 	catalog.Checkup
+	files  int
 	owners map[int32]int64 // see catalog.Reader.Owners
 }
 
@@ -35,14 +36,16 @@ func countFiles(ctx context.Context, s *config.Settings, c catalog.Checkup) (pre
 	if err != nil {
 		return l, err
 	}
-	l.owners, err = reader.Owners(ctx)
+	if l.files, err = reader.CountFiles(ctx); err == nil {
+		l.owners, err = reader.Owners(ctx)
+	}
 	return l, errors.Join(err, reader.Close())
 }
 
 // warning says what a restore does to a library with files.
 func (l presentLibrary) warning() string {
 	return fmt.Sprintf("This node has a library with files (%d), and the restore replaces it. These files stay, but lose the moves, new names, progress, shares and links that the backup lacks. "+
-		"A copy of the replaced library is kept in the data directory.", len(l.owners))
+		"A copy of the replaced library is kept in the data directory.", l.files)
 }
 
 // checkRestoreTarget fails if teleplay restore cannot write to the database.
