@@ -112,7 +112,11 @@ func (b *Bot) albumForwards(ctx context.Context, album []teleplay.Update) (list 
 		if err != nil {
 			return nil, err
 		}
-		if seen || stored {
+		metadata, err := splitFiles{b}.isMetadata(ctx, user, u, list)
+		if err != nil {
+			return nil, err
+		}
+		if seen || stored || metadata {
 			continue
 		}
 		documents[u.Media.Document] = true

@@ -21,8 +21,8 @@ const (
 	unknownButtonText = "This button no longer works. Send /help to see what I can do."
 )
 
-// ownTestButtons need other objects. TestMoveAll and TestJoinAndSeparate check who can use them.
-var ownTestButtons = []string{"totals", "moveall", "moveallto", "join", "separate"}
+// ownTestButtons need other objects. TestMoveAll, TestJoinAndSeparate and TestButtonsKeepTheSummary check who can use them.
+var ownTestButtons = []string{"totals", "moveall", "moveallto", "join", "joinin", "separate"}
 
 type ownedObjects struct {
 	file, folder, message, code, session, trashedFile, trashedFolder int32
@@ -197,8 +197,8 @@ func TestOnlyTheOwnerCanUseButtons(t *testing.T) {
 
 // parseData rejects callback data that the bot never writes, such as a negative id.
 func TestParseDataRejectsForeignData(t *testing.T) {
-	for word := range bot.Buttons() {
-		for _, args := range []string{":", ":-1", ":+1", ":01", ": 1", ":99999999999999999999", ":\x00", ":1:x", ":1:1:1:1", ":yes:yes"} {
+	for word, takes := range bot.Buttons() {
+		for _, args := range []string{":", ":-1", ":+1", ":01", ": 1", ":99999999999999999999", ":\x00", ":1:x", strings.Repeat(":1", len(takes)+1), ":yes:yes"} {
 			if _, n, ok := bot.ParseData(word + args); ok {
 				t.Errorf("parseData accepts %q and returns %v", word+args, n)
 			}

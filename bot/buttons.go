@@ -31,6 +31,7 @@ var buttons = map[string][]string{
 	"totals":    {"id", "id"},
 	"moveall":   {"id", "id", "page?"},
 	"moveallto": {"id", "id", "folder"},
+	"joinin":    {"id", "id", "id", "count"}, // the other two are those of "join"
 
 	"emptytrash":        nil,
 	"confirmemptytrash": {"count"},
@@ -100,7 +101,7 @@ func (b *Bot) runButton(ctx context.Context, user teleplay.User, word string, n 
 		return b.keepDuplicate(ctx, user, n[0])
 	case "join", "separate":
 		return splitFiles{b}.runButton(ctx, user, word, n)
-	case "totals", "moveall", "moveallto":
+	case "totals", "moveall", "moveallto", "joinin":
 		return b.summaries.runButton(ctx, user, word, n)
 	case "emptytrash":
 		return b.askEmptyTrash(ctx, user)

@@ -47,7 +47,10 @@ func (b *Bot) answerDuplicate(ctx context.Context, user teleplay.User, u telepla
 		}
 		line, skipped.Reason = "This file was in your trash. I restored it:", "Restored from your trash"
 	}
-	m := withHeading(line, b.card(f))
+	m, err := splitFiles{b}.explain(ctx, withHeading(line, b.card(f)), f)
+	if err != nil {
+		return err
+	}
 	if f.Segments == nil {
 		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: "Keep a second copy", Data: "keepdup:" + id(u.Message)}})
 	}

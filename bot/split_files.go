@@ -1,6 +1,7 @@
 package bot
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -32,6 +33,11 @@ type splitFiles struct{ *Bot }
 // explain adds to a message about files of one owner a paragraph for each set of pieces among them, and
 // the buttons that join sets.
 func (s splitFiles) explain(ctx context.Context, m teleplay.Outgoing, files ...teleplay.File) (teleplay.Outgoing, error) {
+	return s.explainWith(ctx, m, "join", files)
+}
+
+// explainWith is explain with another beginning of the buttons' callback data.
+func (s splitFiles) explainWith(ctx context.Context, m teleplay.Outgoing, data string, files []teleplay.File) (teleplay.Outgoing, error) {
 	if slices.ContainsFunc(files, func(f teleplay.File) bool { return pieces.IsArchive(f.Name) }) {
 		m.Text += "\n\n" + archiveNotice
 	}
@@ -55,7 +61,7 @@ func (s splitFiles) explain(ctx context.Context, m teleplay.Outgoing, files ...t
 		whole, count := safeText(set.Whole), countOf(len(set.Files), "piece")
 		m.Text += fmt.Sprintf("\n\n%s: I have %s. %s", whole, count, setAdvice[set.State])
 		if set.State.CanJoin() {
-			join := teleplay.Button{Text: shortName("Join " + count + ": " + whole), Data: "join:" + id(f.ID) + ":" + id(int32(len(set.Files)))}
+			join := teleplay.Button{Text: shortName("Join " + count + ": " + whole), Data: data + ":" + id(f.ID) + ":" + id(int32(len(set.Files)))}
 			m.Buttons = append(m.Buttons, []teleplay.Button{join})
 		}
 	}
@@ -63,7 +69,7 @@ func (s splitFiles) explain(ctx context.Context, m teleplay.Outgoing, files ...t
 }
 
 var setAdvice = map[pieces.State]string{
-	pieces.Incomplete: "They can't be played yet. Send me the others, in any order.",
+	pieces.Incomplete: "The file can't be played yet. Send me the other pieces, in any order.",
 	pieces.Unsure:     "If there are more, send them. If these are all, and all of the same file, tap Join.",
 	pieces.Complete:   "Tap Join to make one file of them.",
 	pieces.Doubled:    "I can't join them, because two have the same number. Delete the extra pieces, or move each file's pieces into a folder of their own. Then open a piece in /myfiles.",
@@ -85,12 +91,23 @@ func joinedNames(files []teleplay.File) string {
 	return listNames("Joined from pieces", names, maxNamedOthers)
 }
 
-// skipMetadata finishes the message u without storing its file, if that is the metadata file of pieces.
-func (s splitFiles) skipMetadata(ctx context.Context, user teleplay.User, u teleplay.Update) (skipped bool, err error) {
-	if s.o.SegmentSets == nil {
+// isMetadata reports whether the file in u is the metadata file of pieces that the user has, or of pieces among
+// earlier, which the bot will store before it.
+func (s splitFiles) isMetadata(ctx context.Context, user teleplay.User, u teleplay.Update, earlier []teleplay.Forward) (bool, error) {
+	if s.o.SegmentSets == nil || u.Media.Size > pieces.MaxMetadata {
 		return false, nil
 	}
-	if skipped, err = s.o.SegmentSets.IsMetadata(ctx, user.ID, u.Media.FileName, u.Media.Size); !skipped || err != nil {
+	for _, f := range earlier {
+		if name, _ := pieces.Parse(f.Name); name.HasMetadata() && name.Whole == u.Media.FileName {
+			return true, nil
+		}
+	}
+	return s.o.SegmentSets.IsMetadata(ctx, user.ID, u.Media.FileName, u.Media.Size)
+}
+
+// skipMetadata finishes the message u without storing its file, if that is the metadata file of pieces.
+func (s splitFiles) skipMetadata(ctx context.Context, user teleplay.User, u teleplay.Update) (skipped bool, err error) {
+	if skipped, err = s.isMetadata(ctx, user, u, nil); !skipped || err != nil {
 		return false, err
 	}
 	const reason = "Skipped: rclone's metadata file isn't needed to join the pieces."
@@ -112,14 +129,25 @@ func (s splitFiles) runButton(ctx context.Context, user teleplay.User, word stri
 		m.Buttons = append(fileButtons(files[:min(len(files), itemsPerPage)]), []teleplay.Button{{Text: "Join them again", Data: "join:" + id(files[0].ID) + ":" + id(int32(len(files)))}})
 		return m, nil
 	}
-	f, err := s.o.SegmentSets.Join(ctx, user.ID, n[0], int(n[1]))
-	switch {
-	case errors.Is(err, teleplay.ErrConflict): // the message then shows the pieces as they are now
-		f.ID = n[0]
-	case errors.Is(err, teleplay.ErrNotFound):
-		return teleplay.Outgoing{}, teleplay.Fail(teleplay.ErrNotFound, "", "These pieces are already joined, or deleted. Send /myfiles to see your files.")
-	case err != nil:
+	f, err := s.join(ctx, user, n[0], n[1])
+	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
-	return s.showFile(ctx, user, f.ID)
+	return s.showFile(ctx, user, cmp.Or(f.ID, n[0]))
+}
+
+// join joins the set of a piece. It returns the zero File if the set has changed since the person has seen it. The
+// caller then shows the pieces as they are now.
+func (s splitFiles) join(ctx context.Context, user teleplay.User, piece, seen int32) (teleplay.File, error) {
+	if s.o.SegmentSets == nil {
+		return teleplay.File{}, unknownButton
+	}
+	f, err := s.o.SegmentSets.Join(ctx, user.ID, piece, int(seen))
+	switch {
+	case errors.Is(err, teleplay.ErrConflict):
+		return teleplay.File{}, nil
+	case errors.Is(err, teleplay.ErrNotFound):
+		return f, teleplay.Fail(teleplay.ErrNotFound, "", "These pieces are already joined, or deleted. Send /myfiles to see your files.")
+	}
+	return f, err
 }

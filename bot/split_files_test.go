@@ -51,7 +51,7 @@ func dataOf(m teleplay.Outgoing, word string) string {
 
 func TestJoinAndSeparate(t *testing.T) {
 	withBot(t, func(t *testing.T, h *testBot) {
-		h.replyToPiece("Dune.mkv.002", 4, 0, "Dune.mkv: I have 1 piece. They can't be played yet")
+		h.replyToPiece("Dune.mkv.002", 4, 0, "Dune.mkv: I have 1 piece. The file can't be played yet")
 		h.stop()
 		h.run()
 		joined := h.replyToPiece("Dune.mkv.001", 9, 0, "Saved\nDune.mkv\nvideo, 13 bytes")
@@ -142,7 +142,81 @@ func TestCaptionsTellEpisodesApart(t *testing.T) {
 		})
 		h.wantChat("Saved all 12 files\n\nJoined from pieces (2 files)\n")
 		h.wantNames(whole+"1.mkv", whole+"2.mkv", cut+".001", cut+".002", cut+".003", cut+".004")
-		h.press(ann, dataOf(h.chat(ann)[0], "join"))
+		h.press(ann, dataOf(h.chat(ann)[0], "joinin"))
 		h.wantNames(whole+"1.mkv", whole+"2.mkv", cut)
+	})
+}
+
+// Only the summary names the files that were not saved, and has the buttons for the other sets.
+func TestButtonsKeepTheSummary(t *testing.T) {
+	withBot(t, func(t *testing.T, h *testBot) {
+		h.sendAtOnce(func() {
+			for _, number := range []string{"001", "002", "003", "004", "005"} {
+				h.sendPiece("a.mkv."+number, "", 9, 0)
+				h.sendPiece("b.mkv."+number, "", 9, 0)
+			}
+			h.sendPiece("huge.mkv", "", teleplay.MaxFileSize+1, 0)
+		})
+		h.wantChat("Saved 10 of 11 files")
+		first := h.chat(ann)[0]
+		if slices.Contains(buttonData(first), "show_files") {
+			t.Error("the summary has the button My files, which would replace its text")
+		}
+		h.press(bob, dataOf(first, "joinin"))
+		if n := len(h.files(ann)); n != 10 {
+			t.Fatalf("Ann has %d files after Bob has pressed Join, want 10", n)
+		}
+		for _, joined := range []string{"a.mkv", "b.mkv"} {
+			_, m := h.press(ann, dataOf(h.chat(ann)[0], "joinin"))
+			if !strings.HasPrefix(m.Text, "Joined "+joined+".\n\nSaved 10 of 11 files") || !strings.Contains(m.Text, "• huge.mkv") || dataOf(m, "moveall") == "" {
+				t.Fatalf("after Join the summary is %q with the buttons %q", m.Text, buttonData(m))
+			}
+		}
+		h.wantNames("a.mkv", "b.mkv")
+	})
+}
+
+// A post that no file has is never deleted, and a rebuild makes a file of it.
+func TestMetadataInAnAlbumIsNotPosted(t *testing.T) {
+	withBot(t, func(t *testing.T, h *testBot) {
+		h.replyToPiece("b.mkv.rclone_chunk.001", 9000, 0, "1 piece")
+		for i, name := range []string{"a.mkv.rclone_chunk.001", "a.mkv.rclone_chunk.002", "a.mkv", "b.mkv", "c.mkv"} {
+			h.pts++
+			m := &teleplay.Media{Kind: teleplay.MediaDocument, Document: int64(h.pts), FileName: name, Size: []int64{9000, 4000, 80, 80, 80}[i]}
+			h.telegram.updates <- teleplay.Update{From: person(ann), Message: int32(h.pts), Media: m, Album: 1, Mark: teleplay.Mark{PTS: h.pts}}
+		}
+		h.waitIdle()
+		h.wantNames("a.mkv", "b.mkv.rclone_chunk.001", "c.mkv")
+		if n := len(h.telegram.channel); n != 4 {
+			t.Errorf("the channel has %d posts, want the 4 that the files have", n)
+		}
+	})
+}
+
+// The owner does not know which piece is lost, and sends all again. A second post of a piece would stay for ever, and
+// a rebuild could not join the set.
+func TestOnlyTheLostPieceIsPostedAgain(t *testing.T) {
+	withBot(t, func(t *testing.T, h *testBot) {
+		h.replyToPiece("Dune.mkv.001", 9, 71, "Saved")
+		h.replyToPiece("Dune.mkv.002", 4, 72, "Joined")
+		lost := h.files(ann)[0].Segments[1].Message
+		h.telegram.change(func() { delete(h.telegram.channel, lost) })
+		h.noError(h.db.MarkMissing(t.Context(), []int32{lost}, nil))
+		h.replyToPiece("Dune.mkv.001", 9, 71, "You already have this piece")
+		h.replyToPiece("Dune.mkv.002", 4, 72, "Saved")
+		if f := h.files(ann)[0]; !f.Missing.IsZero() || len(h.telegram.channel) != 2 {
+			t.Errorf("the file is missing since %v and the channel has %v, want a whole file and two posts", f.Missing, h.telegram.channel)
+		}
+	})
+}
+
+func TestPieceFromTheTrashOffersJoin(t *testing.T) {
+	withBot(t, func(t *testing.T, h *testBot) {
+		h.replyToPiece("Dune.mkv.001", 9, 71, "Saved")
+		first := h.files(ann)[0]
+		h.noError(h.db.TrashFile(t.Context(), first.User, first.ID))
+		h.replyToPiece("Dune.mkv.002", 4, 72, "Send me the other pieces")
+		h.press(ann, dataOf(h.replyToPiece("Dune.mkv.001", 9, 71, "I restored it"), "join"))
+		h.wantNames("Dune.mkv")
 	})
 }

@@ -39,8 +39,10 @@ func (s *summaries) totals(ctx context.Context, m teleplay.Summary) (out telepla
 	if len(files) > 0 {
 		out.Buttons = [][]teleplay.Button{{{Text: "Move all to a folder", Data: rangeData("moveall", m)}}}
 	}
-	out.Buttons = append(out.Buttons, []teleplay.Button{{Text: "My files", Data: "show_files"}})
-	return splitFiles{s.Bot}.explain(ctx, out, files...)
+	if len(skipped) == 0 { // this button replaces the text, and no other message names the skipped files
+		out.Buttons = append(out.Buttons, []teleplay.Button{{Text: "My files", Data: "show_files"}})
+	}
+	return splitFiles{s.Bot}.explainWith(ctx, out, rangeData("joinin", m), files)
 }
 
 // listSkipped names the files that were not stored, grouped by the reason. Failures come first.
@@ -104,8 +106,23 @@ func (s *summaries) runButton(ctx context.Context, user teleplay.User, word stri
 		return folderChoice(all, countOf(len(files), "file"), int(n[2]), rangeData("moveallto", m), rangeData("moveall", m), rangeData("totals", m)), err
 	case "moveallto":
 		return s.moveAll(ctx, user, m, n[2])
+	case "joinin":
+		return s.join(ctx, user, m, n[2], n[3])
 	}
 	return s.totals(ctx, m)
+}
+
+// join joins a set, and keeps the totals and the buttons for other sets in the message.
+func (s *summaries) join(ctx context.Context, user teleplay.User, m teleplay.Summary, piece, seen int32) (teleplay.Outgoing, error) {
+	f, err := splitFiles{s.Bot}.join(ctx, user, piece, seen)
+	if err != nil {
+		return teleplay.Outgoing{}, err
+	}
+	out, err := s.totals(ctx, m)
+	if f.ID != 0 {
+		out = withHeading("Joined "+safeText(f.Name)+".\n", out)
+	}
+	return out, err
 }
 
 // moveAll keeps the totals in the message, because they name the files that were not saved.

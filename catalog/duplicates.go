@@ -5,6 +5,7 @@ import (
 	"database/sql"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/teleplay/teleplay"
 )
@@ -75,12 +76,20 @@ func (t *tx) pruneDuplicates(user int32) error {
 }
 
 // Duplicate returns the user's oldest file that has this Telegram document, perhaps as a segment. It returns a file in the
-// trash only if there is none outside the trash, and never a file that was deleted for good.
+// trash only if there is none outside the trash, and never a file that was deleted for good. For a file with segments,
+// Missing is set only if the post with this document is missing.
 func (d *DB) Duplicate(ctx context.Context, user int32, document int64) (f teleplay.File, err error) {
 	err = d.read(ctx, "find file with the same content", func(t *tx) error {
 		f, err = scanFile(t.row(selectFile+`WHERE f.id IN (SELECT file_id FROM (`+documentsWhere(`f.user_id = $1`)+`) documents) AND (f.deleted_at IS NULL OR f.deleted_at > $3)
 			ORDER BY f.deleted_at IS NOT NULL, f.created_at, f.id LIMIT 1`, user, document, dbTime(purgeAtOnce)))
-		return mapNoRows(err, noFile)
+		if err != nil || f.Segments == nil || f.Missing.IsZero() {
+			return mapNoRows(err, noFile)
+		}
+		missing, err := t.exists(`SELECT 1 FROM segments WHERE file_id = $1 AND document_id = $2 AND missing`, f.ID, document)
+		if !missing {
+			f.Missing = time.Time{}
+		}
+		return err
 	})
 	return f, err
 }
