@@ -135,9 +135,15 @@ func TestGrowingFileIsSentWhenItIsComplete(t *testing.T) {
 
 func TestFileThatGrowsAfterItWasSentIsSentAgain(t *testing.T) {
 	test(t, func(f *fixture) {
-		f.speed = part
 		f.write("a download", 1)
-		f.write("film", 12*part)
+		f.write("film", 2*part)
+		posted := time.Now().Add(time.Minute) // the film keeps the command running until then
+		f.before = func(r *http.Request) (*http.Response, error) {
+			if isFinish(r) && time.Now().Before(posted) {
+				return refuse(503, "The file waits for its post.", "Retry-After", "60"), nil
+			}
+			return nil, nil
+		}
 		_, wait := f.start()
 		pass(10 * time.Second)
 		f.wantLibrary("a download")
