@@ -228,7 +228,7 @@ func (j joiner) remove(files ...teleplay.File) error {
 	if err := j.t.announce(user, "file", "removed", ids...); err != nil {
 		return err
 	}
-	if err := (filePosts{j.t}).deleteRows(user, ids); err != nil {
+	if err := filePosts(j).deleteRows(user, ids); err != nil {
 		return err
 	}
 	return j.t.pruneDuplicates(user)
