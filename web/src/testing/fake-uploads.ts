@@ -23,6 +23,8 @@ export class FakeUploads {
   readonly requests: string[] = []
   /** The states that the check gives, by source. Other files are new. */
   readonly states = new Map<string, Check['answer']['files'][number]['state']>()
+  /** The sources whose files in the library cannot be replaced. */
+  readonly staying = new Set<string>()
   /** Runs before each request, and may hold or answer it. */
   before: Hook = () => undefined
   mostAtOnce = 0
@@ -90,7 +92,10 @@ export class FakeUploads {
     if (line === 'POST check') {
       const { files } = JSON.parse(body.toString()) as Check['body']
       if (files.some(({ source }) => source.includes('..'))) return refusal(422)
-      const states = files.map(({ source }) => ({ state: this.states.get(source) ?? 'new' }))
+      const states = files.map(({ source }) => ({
+        state: this.states.get(source) ?? 'new',
+        ...(this.staying.has(source) && { stays: true }),
+      }))
       return HttpResponse.json({ files: states })
     }
     const [id = 0, offset = Number(headers.get('Upload-Offset'))] = (line.match(/\d+/g) ?? []).map(

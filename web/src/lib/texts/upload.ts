@@ -33,7 +33,10 @@ export const uploadTexts = {
     skipped: (n: number) =>
       count(n, { one: '# changed file was skipped.', other: '# changed files were skipped.' }),
     elsewhere: (n: number) =>
-      count(n, { one: 'Another tab uploads # file.', other: 'Another tab uploads # files.' }),
+      count(n, {
+        one: 'Another tab is uploading # file.',
+        other: 'Another tab is uploading # files.',
+      }),
   },
   uploadAnyway: 'Upload anyway',
   changed: (n: number) =>
@@ -41,6 +44,12 @@ export const uploadTexts = {
       one: '# file differs from the one in your library. If you replace it, the old file goes to the trash.',
       other:
         '# files differ from those in your library. If you replace them, the old files go to the trash.',
+    }),
+  stays: (n: number) =>
+    count(n, {
+      one: '# file has the same name as a file of another person. If you upload it, both are kept.',
+      other:
+        '# files have the same names as files of other people. If you upload them, all are kept.',
     }),
   replace: 'Replace',
   keepBoth: 'Keep both',
@@ -79,6 +88,6 @@ export const uploadTexts = {
   tooMany: (n: number) =>
     count(n, {
       other:
-        'These are more than # files. Choose fewer at a time, or use the command teleplay upload.',
+        'You have chosen more than # files. Choose fewer at a time, or use the command teleplay upload.',
     }),
 }

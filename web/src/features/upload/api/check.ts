@@ -3,8 +3,11 @@ import type { Target } from '../core/upload'
 import { QUICK } from './requests'
 import { hasStatus } from './retries'
 
-/** The state of a file, or the server's reason for refusing it. `unknown`: the server is too old to tell. */
-export type Finding = 'new' | 'present' | 'deleted' | 'changed' | 'unknown' | Error
+/**
+ * The state of a file, or the server's reason for refusing it. `stays`: it is changed, but cannot
+ * replace the other file. `unknown`: the server is too old to tell.
+ */
+export type Finding = 'new' | 'present' | 'deleted' | 'changed' | 'stays' | 'unknown' | Error
 
 /** Asks what the library has of files for one folder. Returns a finding for each. */
 export async function check(targets: Target[], signal: AbortSignal): Promise<Finding[]> {
@@ -18,7 +21,7 @@ export async function check(targets: Target[], signal: AbortSignal): Promise<Fin
   try {
     const body = { folder_id: first.folder, files }
     const answer = await call('POST /api/uploads/check', { body, signal, within: QUICK })
-    return answer.files.map(({ state }) => state)
+    return answer.files.map(({ state, stays }) => (stays ? 'stays' : state))
   } catch (error) {
     if (hasStatus(error, 405)) return targets.map(() => 'unknown')
     if (!hasStatus(error, 413, 422)) throw error

@@ -1,10 +1,11 @@
+import { isNotFound } from '@/lib/api-error'
 import type { Schemas } from '@/lib/api.gen'
 import { errorLine } from '@/lib/error-words'
 import { formatSize } from '@/lib/format'
 import { call } from '@/lib/http'
 import { uploadTexts as texts } from '@/lib/texts/upload'
 import { fingerprintOf } from '../core/fingerprint'
-import { isActive, isUnfinished, type Upload } from '../core/upload'
+import { isActive, isOutdatedBy, isUnfinished, type Upload } from '../core/upload'
 import { check, type Finding } from './check'
 import { FolderMaker } from './folders'
 import { QUICK } from './requests'
@@ -50,6 +51,7 @@ export class Checker {
         server ??= await this.retries.of(() => call('GET /api/uploads', { signal, within: QUICK }))
         await this.read(server)
         this.joinEarlier()
+        await this.cancelOutdated()
         await this.ask(this.batch.filter(needsCheck))
       } catch (error) {
         if (this.signal.aborted) return
@@ -74,7 +76,7 @@ export class Checker {
       if (file === undefined) refuse(texts.unreadable)
       else if (size === 0) refuse(texts.empty)
       else if (size > max_size) refuse(texts.tooLarge(formatSize(size), formatSize(max_size)))
-      else if (old) {
+      else if (old && !this.hasLookalike(upload)) {
         upload.target = { folder: old.folder_id, name, size, fingerprint }
         upload.checked = true
       } else
@@ -86,22 +88,47 @@ export class Checker {
     }
   }
 
+  /** Reports whether a file from another path has the same name, size and date. */
+  private hasLookalike({ origin, target, file }: Upload): boolean {
+    return this.list
+      .rows()
+      .some(
+        (one) =>
+          one.origin !== origin &&
+          one.target.name === target.name &&
+          one.target.size === target.size &&
+          one.file?.lastModified === file?.lastModified,
+      )
+  }
+
   /** Lets an unfinished row continue if its file is chosen again, and drops the new row. */
   private joinEarlier(): void {
     const fingerprints = new Set(this.batch.map(({ target }) => target.fingerprint))
     const rows = this.list
       .rows()
       .filter((one) => fingerprints.has(one.target.fingerprint) && isUnfinished(one))
+    const chosenAgain = new Set(
+      this.list
+        .rows()
+        .filter(needsCheck)
+        .map(({ origin }) => origin),
+    )
     const joined = this.batch.filter(isActive).filter((upload) => {
       const { fingerprint, size, source, name } = upload.target
       const same = rows.filter(
-        ({ key, target }) =>
-          key < upload.key && target.fingerprint === fingerprint && target.size === size,
+        (one) =>
+          one.key < upload.key &&
+          one.target.fingerprint === fingerprint &&
+          one.target.size === size &&
+          !isOutdatedBy(one, upload),
       )
       // A single file may be chosen in another folder, and iOS may give it another name.
       const earlier =
         same.find(({ origin }) => origin === upload.origin) ??
-        same.find(({ state }) => state === 'interrupted' && source === name)
+        same.find(
+          ({ state, origin }) =>
+            state === 'interrupted' && source === name && !chosenAgain.has(origin),
+        )
       if (earlier && earlier.state !== 'sending') {
         earlier.file = upload.file
         if (earlier.state !== 'changed')
@@ -110,12 +137,30 @@ export class Checker {
       return earlier !== undefined
     })
     this.batch = this.batch.filter((upload) => !joined.includes(upload))
-    // An interrupted upload cannot continue if its file has another content now.
-    const origins = new Set(this.batch.filter(isActive).map(({ origin }) => origin))
-    const outdated = this.list
-      .rows()
-      .filter((one) => one.state === 'interrupted' && origins.has(one.origin))
-    this.list.cancel([...joined, ...outdated])
+    this.list.cancel(joined)
+  }
+
+  /** Cancels the unfinished uploads of earlier versions of these files. */
+  private async cancelOutdated(): Promise<void> {
+    const chosen = new Map(this.batch.filter(isActive).map((one) => [one.origin, one]))
+    const outdated = this.list.rows().filter((one) => {
+      const later = chosen.get(one.origin)
+      if (later === undefined || later.key <= one.key || !isUnfinished(one)) return false
+      const looksSame =
+        one.target.fingerprint === later.target.fingerprint && one.target.size === later.target.size
+      return one.state === 'interrupted' || (looksSame && isOutdatedBy(one, later))
+    })
+    this.list.cancel(outdated)
+    // Until the server has dropped such an upload, it would continue it with the new version's bytes.
+    for (const { id } of outdated) {
+      if (id === undefined) continue
+      const input = { path: { id }, signal: this.signal, within: QUICK }
+      await this.retries
+        .of(() => call('DELETE /api/uploads/{id}', input))
+        .catch((error: unknown) => {
+          if (!isNotFound(error)) throw error
+        })
+    }
   }
 
   private async ask(uploads: Upload[]): Promise<void> {
@@ -141,5 +186,6 @@ export class Checker {
 
 function changeFor(finding: Finding): Partial<Upload> {
   if (finding instanceof Error) return { state: 'refused', note: errorLine(finding) }
+  if (finding === 'stays') return { state: 'changed', stays: true }
   return finding === 'new' || finding === 'unknown' ? {} : { state: finding }
 }

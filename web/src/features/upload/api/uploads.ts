@@ -10,7 +10,14 @@ import { type Chosen, MOST_FILES } from '../core/chosen-files'
 import { UnreadableError } from '../core/fingerprint'
 import { LARGEST } from '../core/piece-size'
 import { lengthOf } from '../core/pieces'
-import { isActive, isOpen, isUnfinished, secondsLeft, type Upload } from '../core/upload'
+import {
+  isActive,
+  isOpen,
+  isUnfinished,
+  modifiedOf,
+  secondsLeft,
+  type Upload,
+} from '../core/upload'
 import * as begun from './begun'
 import { Checker, needsCheck } from './checker'
 import { CONNECTIONS, Line } from './line'
@@ -68,7 +75,8 @@ export class Uploads {
     }
     const added = chosen.map(({ file, path }): Upload => {
       const [source, name] = [path.join('/'), path.at(-1) ?? '']
-      const target = { folder, source, name, size: file?.size ?? 0, fingerprint: '' }
+      const modified = modifiedOf(file, Date.now())
+      const target = { folder, source, name, size: file?.size ?? 0, fingerprint: '', modified }
       const origin = `${folder}/${source}`
       return {
         key: ++this.lastKey,
@@ -95,7 +103,7 @@ export class Uploads {
 
   /** Decides on files that have changed, or were deleted from the library. */
   decide(uploads: Upload[], choice: 'replace' | 'add' | 'skip'): void {
-    for (const { target } of uploads) target.replace = choice === 'replace'
+    for (const { target, stays } of uploads) target.replace = choice === 'replace' && !stays
     this.change(uploads, { state: choice === 'skip' ? 'skipped' : 'waiting' })
   }
 
@@ -267,7 +275,11 @@ export class Uploads {
         if (upload.id !== undefined) begun.forget(this.recordOf(upload, upload.id))
         report({ state: 'done', sent: file.size, note: undefined, file: undefined })
       },
-      (error: unknown) => report(failure(error)),
+      (error: unknown) => {
+        // A browser refuses to read a file that has changed, so now even a recent date counts.
+        if (error instanceof UnreadableError) upload.target.modified = file.lastModified
+        report(failure(error))
+      },
     )
   }
 }

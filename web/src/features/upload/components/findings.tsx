@@ -13,6 +13,8 @@ export function Findings({ uploads, all }: { uploads: Uploads; all: Upload[] }) 
   const question = useId()
   const those = (state: State) => all.filter((one) => one.state === state)
   const [changed, deleted] = [those('changed'), those('deleted')]
+  const staying = changed.filter(({ stays }) => stays).length
+  const replaceable = changed.length - staying
   const unchecked = all.filter(needsCheck).length
   const lines = SKIPPED.flatMap((state) => {
     const { length } = those(state)
@@ -35,11 +37,16 @@ export function Findings({ uploads, all }: { uploads: Uploads; all: Upload[] }) 
       )}
       {changed.length > 0 && unchecked === 0 && (
         <div className={styles.finding} role="group" aria-labelledby={question}>
-          <p id={question}>{texts.changed(changed.length)}</p>
+          <div id={question}>
+            {replaceable > 0 && <p>{texts.changed(replaceable)}</p>}
+            {staying > 0 && <p>{texts.stays(staying)}</p>}
+          </div>
           <div className={styles.choices}>
-            <Button look="primary" onClick={() => uploads.decide(changed, 'replace')}>
-              {texts.replace}
-            </Button>
+            {replaceable > 0 && (
+              <Button look="primary" onClick={() => uploads.decide(changed, 'replace')}>
+                {texts.replace}
+              </Button>
+            )}
             <Button onClick={() => uploads.decide(changed, 'add')}>{texts.keepBoth}</Button>
             <Button onClick={() => uploads.decide(changed, 'skip')}>{texts.skip}</Button>
           </div>

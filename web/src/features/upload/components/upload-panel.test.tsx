@@ -3,6 +3,7 @@ import userEvent from '@testing-library/user-event'
 import { HttpResponse } from 'msw'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { forgetSession } from '@/lib/session'
+import { bytes, chosen, dated } from '@/testing/chosen-files'
 import { FakeUploads, refusal } from '@/testing/fake-uploads'
 import { aFolder, aUser } from '@/testing/fixtures'
 import { answer, server } from '@/testing/server'
@@ -33,13 +34,8 @@ beforeEach(() => {
 })
 afterEach(() => tabs.splice(0).forEach((uploads) => uploads.close()))
 
-/** Each part of these bytes differs from the others. */
-const bytes = (size: number, seed = 'a') => Buffer.alloc(size, seed.padEnd(251, '0123456789'))
-
-function chosen(source: string, size = 10, seed = source) {
-  const path = source.split('/')
-  return { path, file: new File([bytes(size, seed)], path.at(-1) ?? '') }
-}
+/** Returns bytes(MB) with a change in the first part that no sample of the fingerprint has. */
+const edited = () => bytes(MB).fill('x', 100_000, 100_001)
 
 /** Opens the panel as a tab of the browser does. */
 function openTab(uploads = new Uploads(aUser.id)) {
@@ -78,12 +74,12 @@ function once(pattern: RegExp, respond: () => Response | undefined) {
 }
 
 /** Leaves an upload of Film.mkv in folder 5 at its first part, and closes its tab. */
-async function interrupt() {
+async function interrupt(film = chosen('Film.mkv', MB, 'a')) {
   const tab = openTab()
   let held = 0
   fake.before = (request) =>
     /pieces\/[^0]/.test(request) && ++held ? new Promise(() => undefined) : undefined
-  tab.add([chosen('Film.mkv', MB, 'a')], 5)
+  tab.add([film], 5)
   await waitFor(() => expect([held, fake.bytesOf(1).length]).toEqual([1, MB / 2]))
   tab.close()
   fake.before = () => undefined
@@ -250,6 +246,21 @@ describe('skipping', () => {
     expect([...fake.uploads.values()].map(({ about }) => about.replace)).toEqual(replaces)
   })
 
+  test("Replace is not offered for another person's file", async () => {
+    const tab = openTab()
+    fake.states.set('theirs', 'changed').set('mine', 'changed')
+    fake.staying.add('theirs')
+    tab.add([chosen('theirs')])
+    await tab.shows('both are kept')
+    expect(tab.container).not.toHaveTextContent(/trash|Replace/)
+    tab.add([chosen('mine')])
+    await tab.shows('1 file differs')
+    await tab.press('Replace')
+    await tab.shows('2 of 2 files uploaded')
+    const replacing = [...fake.uploads.values()].filter(({ about }) => about.replace)
+    expect(replacing.map(({ about }) => about.source)).toEqual(['mine'])
+  })
+
   test('a file that is dropped again while it is sent has one row', async () => {
     const [tab, pieces] = [openTab(), hold(/^PUT/)]
     tab.add([chosen('a')])
@@ -289,6 +300,47 @@ describe('cancelling and continuing', () => {
     expect(fake.requests).toEqual(['GET', 'POST', 'PUT 1/pieces/524288'])
   })
 
+  test('files with the same name, size and date do not share an upload of an earlier version', async () => {
+    const tab = openTab()
+    fake.begin(10, { folder_id: '5', filename: 'cover.jpg', fingerprint: '1000' })
+    tab.add(['A', 'B'].map((name) => dated(`${name}/cover.jpg`, bytes(10, name), 1_000)))
+    await tab.shows('2 of 2 files uploaded')
+    expect(fake.stored).toEqual(['A/cover.jpg', 'B/cover.jpg'])
+  })
+
+  test('a copy that is chosen together with an interrupted file is uploaded too', async () => {
+    await interrupt()
+    const tab = openTab()
+    await tab.shows('Stopped at')
+    tab.add([chosen('Copy.mkv', MB, 'a'), chosen('Film.mkv', MB, 'a')], 5)
+    await waitFor(() => expect(fake.stored).toEqual(['Copy.mkv', 'Film.mkv']), { timeout: 20_000 })
+  })
+
+  test.each([
+    ['continues if its date is the same', bytes(MB), 1_000, 1],
+    ['begins again if only its date shows a change', edited(), 2_000, 2],
+  ])('an interrupted file %s', async (_, content, date, id) => {
+    await interrupt(dated('Film.mkv', bytes(MB), 1_000))
+    const tab = openTab()
+    await tab.shows('Stopped at')
+    once(/^DELETE/, () => HttpResponse.error())
+    tab.add([dated('Film.mkv', content, date)], 5)
+    await tab.shows('1 of 1 file uploaded')
+    expect([...fake.uploads.keys()]).toEqual([id])
+    expect(fake.bytesOf(id).equals(content)).toBe(true)
+  })
+
+  test('a file that is edited while it is sent begins again, although its fingerprint is the same', async () => {
+    const [tab, film] = [openTab(), dated('Film.mkv', bytes(MB), Date.now() - 1)]
+    once(/^POST$/, () => void (film.file.slice = () => new Blob()))
+    tab.add([film])
+    await tab.shows('This file cannot be read')
+    fake.uploads.get(1)?.parts.set(0, bytes(MB / 2))
+    tab.add([dated('Film.mkv', edited(), Date.now())])
+    await tab.shows('1 of 1 file uploaded')
+    expect(fake.bytesOf(2).equals(edited())).toBe(true)
+  })
+
   test('Cancel all ends interrupted uploads for good, and leaves those of other devices', async () => {
     await interrupt()
     fake.begin(MB, { filename: 'From the command.mkv' })
@@ -310,7 +362,7 @@ describe('cancelling and continuing', () => {
     await pieces.has(1)
     const second = openTab()
     second.add([chosen('a')])
-    await second.shows('Nothing to uploadAnother tab uploads 1 file.')
+    await second.shows('Nothing to uploadAnother tab is uploading 1 file.')
     await second.press('Close the list of uploads')
     pieces.release()
     await first.shows('1 of 1 file uploaded')

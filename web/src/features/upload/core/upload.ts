@@ -9,6 +9,8 @@ export interface Target {
   fingerprint: string
   /** The file takes the place of the one that the server calls changed. */
   replace?: boolean
+  /** The file's date, if another date would mean another version. The server is not told. */
+  modified?: number
 }
 
 export type State =
@@ -38,6 +40,8 @@ export interface Upload {
   state: State
   /** The server has been asked whether it has the file. */
   checked: boolean
+  /** The file in its place is another person's, and cannot be replaced. */
+  stays?: boolean
   sent: number
   /** Why it has failed, or why it waits. */
   note?: string
@@ -57,6 +61,17 @@ export const isSkipped = isOneOf('present', 'deleted', 'skipped', 'elsewhere')
 /** Reports whether the file may still be sent without being chosen or asked for again. */
 export const isOpen = isOneOf('waiting', 'sending', 'paused', 'failed', 'changed')
 export const isUnfinished = (upload: Upload) => isOpen(upload) || upload.state === 'interrupted'
+
+/** In ms. iOS gives a video the time of choosing as its date, so a date this recent means nothing. */
+const RECENT = 10 * 60_000
+
+/** Returns Target.modified for a file that has just been chosen. */
+export const modifiedOf = (file: File | undefined, now: number) =>
+  file && now - file.lastModified > RECENT ? file.lastModified : undefined
+
+/** Reports whether the file was written since the upload got its own. A fingerprint can miss that. */
+export const isOutdatedBy = ({ target: { modified } }: Upload, { file }: Upload) =>
+  modified !== undefined && modified !== file?.lastModified
 
 /** A file up to this size is one post. A larger one has a post for each segment. */
 const ONE_POST = 2000 * 2 ** 20
