@@ -76,10 +76,7 @@ func StallTimeouts(a *API) (list []time.Duration) {
 	a.disconnects.mu.Lock()
 	defer a.disconnects.mu.Unlock()
 	for c := range a.disconnects.open {
-		if t, ok := c.(*tls.Conn); ok {
-			c = t.NetConn()
-		}
-		list = append(list, time.Duration(c.(*deadlineConn).stallTimeout.Load()))
+		list = append(list, time.Duration(deadlineConnIn(c).stallTimeout.Load()))
 	}
 	return list
 }
