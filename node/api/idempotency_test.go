@@ -31,6 +31,7 @@ var withoutIdempotencyKey = map[string]string{
 	"POST /api/stream/prefetch":             "it changes nothing in the library",
 	"PUT /api/thumbnail/{id}":               "a file keeps its first thumbnail",
 	"POST /api/uploads":                     "a repeated request with a fingerprint returns the same upload",
+	"POST /api/uploads/check":               "changes nothing that users see",
 	"PATCH /api/uploads/{id}":               "a repeated piece has the wrong offset",
 	"PUT /api/uploads/{id}/pieces/{offset}": "a repeated piece changes nothing",
 	"POST /api/uploads/{id}/finish":         "each segment gets only one post",
