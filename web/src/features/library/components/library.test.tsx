@@ -91,7 +91,7 @@ test('only a joined file can be separated, after a question', async () => {
   await choose(user, 'Film 1.mp4', 'Separate into pieces…')
   await user.click(await screen.findByRole('button', { name: 'Separate' }))
   await screen.findByText('Separated “Film 1.mp4” into its pieces.')
-  expect(screen.getByRole('link', { name: 'Film 4' })).toBeInTheDocument()
+  expect(await screen.findByRole('link', { name: 'Film 4' })).toBeInTheDocument()
 })
 
 test('a name that is taken: a rename rolls back, and the dialog for a new folder stays', async () => {
