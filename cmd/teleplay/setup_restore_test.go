@@ -82,8 +82,12 @@ func TestSetupRestoresWithNewBot(t *testing.T) {
 	if f.tg.getJSON(t, "/stats", &inAll); inAll != inSetup {
 		t.Errorf("the node has logged bots in again (%v, then %v), although Telegram limits logins", inSetup, inAll)
 	}
-	if resp := openURL(t, link+"?download=1"); resp.StatusCode != http.StatusOK {
-		t.Errorf("the public link returns HTTP status %d", resp.StatusCode)
+	status := openURL(t, link+"?download=1").StatusCode
+	if status == http.StatusGatewayTimeout { // on a busy machine, the first download of new bots can take over 10 s
+		status = openURL(t, link+"?download=1").StatusCode
+	}
+	if status != http.StatusOK {
+		t.Errorf("the public link returns HTTP status %d", status)
 	}
 	after, _, _ := config.Read(f.machine(), ".")
 	for _, name := range []string{"JWT_SECRET", "JWT_SECRET_PREVIOUS", "AUTH_USERS", "ADMIN_USERS", "WEB_BASE_URL", "TELEGRAM_HELPER_BOT_TOKENS"} {

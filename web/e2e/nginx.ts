@@ -19,9 +19,10 @@ export class Nginx {
     const server = readFileSync(join(import.meta.dirname, '../../deploy/nginx.conf'), 'utf8')
       .replace('listen 80;', `listen 127.0.0.1:${port};`)
       .replace('listen [::]:80;', '')
-      .replace('http://127.0.0.1:8000', node)
+      .replaceAll('http://127.0.0.1:8000', node)
     expect(server.match(/listen .*|proxy_pass .*/g)).toEqual([
       `listen 127.0.0.1:${port};`,
+      `proxy_pass ${node};`,
       `proxy_pass ${node};`,
     ])
     writeFileSync(
