@@ -165,7 +165,7 @@ func (h schemaHints) addTo(doc map[string]any, name string, v any) any {
 		if name == "Idempotency-Key" && v["type"] != nil {
 			out["maxLength"] = 0 // generated requests may have only an empty Idempotency-Key, because the server refuses a key that another request has used; see TestRepeatedWritesHappenOnce
 		}
-		if v["format"] == "binary" && strings.Contains(h.path, "{offset}") {
+		if v["format"] == "binary" && strings.HasPrefix(h.path, "/api/uploads/") {
 			out["minLength"], out["maxLength"] = 4, 4 // the size of the uploads from newObject
 		}
 		known := h.known[name]
