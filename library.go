@@ -31,7 +31,7 @@ type File struct {
 	// Segments lists all posts of a file that has several, in order; nil = the file has one post. Message and Document
 	// are then those of the first segment, and Size is the sum.
 	Segments []Segment
-	Joined   bool // true = the segments were files of their own, and the user, who is the owner, can separate them again
+	Joined   bool // true = the file was joined from pieces, and the user owns it and can separate it
 
 	Name     string
 	MIME     string // media type of the file, such as video/mp4; "" = unknown

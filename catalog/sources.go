@@ -58,7 +58,7 @@ func (s Sources) Check(ctx context.Context, user, folder int32, files []sources.
 	return results, err
 }
 
-// sourceLookup is what the library has for the files of one request.
+// sourceLookup finds the files in the library that may match the files of one request.
 type sourceLookup struct {
 	*sourceTree
 	files []*sourceFile

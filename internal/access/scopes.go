@@ -7,14 +7,14 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
-// Right is what an operation needs from a login or an app password. Their scope decides which rights they have.
+// Right is a permission that an operation requires. The scope of a login or an app password decides which rights it has.
 type Right int
 
 const (
 	// NoLogin is for operations that take no login. Nobody has this right, so an operation that takes a
 	// login and names no right refuses everybody.
 	NoLogin   Right = iota
-	OwnUser         // read who is logged in
+	OwnUser         // read the account of the logged-in user
 	LogOut          // end the login session that is used
 	Upload          // add files
 	Playlists       // read playlists, which contain tickets

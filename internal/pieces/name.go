@@ -12,7 +12,7 @@ import (
 	"github.com/teleplay/teleplay/internal/title"
 )
 
-// Name is what the name of a piece says.
+// Name is the parsed file name of a piece.
 type Name struct {
 	Whole  string // the name of the file that was split
 	Suffix string // the rest of the name, such as ".001"

@@ -39,7 +39,8 @@ type posting struct {
 	err   error
 }
 
-// awaitPosts starts the poster if it has work, and waits until it has ended. The poster goes on after errQueued.
+// awaitPosts starts the poster if it has work, and waits until it has ended. After limit it returns errQueued,
+// and the poster continues.
 func (s *session) awaitPosts(ctx context.Context, limit time.Duration) error {
 	s.mu.Lock()
 	run := s.startPoster()

@@ -6,7 +6,7 @@
 //  2. The catalog records which parts Telegram has (state.go), at the end of each request and once a second
 //     (session.go). So an upload continues after a crash, and with another leader.
 //  3. When a segment is complete, Telegram joins its parts into a document, and the bot posts it (posts.go). This
-//     goes on when the request has ended. The document is recorded before its post, and posting it can be
+//     continues after the request has ended. The document is recorded before its post, and posting it can be
 //     repeated, so each segment gets exactly one post. Joining uses up the parts: after a crash in that step the
 //     segment is sent again.
 //  4. With the last post, the catalog adds the file.

@@ -17,7 +17,7 @@ const (
 	firstRetry, lastRetry = time.Minute, time.Hour
 )
 
-// entry is what a run knows about a file. Only one goroutine at a time works on an entry.
+// entry is the state of one file during a run. Only one goroutine at a time works on an entry.
 type entry struct {
 	originals.File
 	seen      time.Time     // when this version was first seen

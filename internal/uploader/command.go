@@ -48,7 +48,7 @@ func (Command) Help() string {
 		"Files that the library has already are skipped, so run the same command again to continue after an interruption."
 }
 
-// System is what a command gets from its process.
+// System has the environment, the output and the network that the command uses.
 type System struct {
 	Env       []string // as from os.Environ
 	Stdout    io.Writer

@@ -26,7 +26,7 @@ const (
 	outcomes
 )
 
-// results is what the summary says. Several goroutines may use it at once.
+// results counts files and bytes for the summary. Several goroutines may use it at once.
 type results struct {
 	mu       sync.Mutex
 	files    [outcomes]int

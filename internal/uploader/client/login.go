@@ -16,7 +16,7 @@ const (
 	refreshTimeout = 15 * time.Second
 )
 
-// Code is what a person needs to confirm a login in the chat with the bot.
+// Code is a login code, which a person confirms in the chat with the bot.
 type Code struct {
 	Code  string
 	Match string // the number that the person must choose

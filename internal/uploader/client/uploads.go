@@ -45,7 +45,7 @@ const (
 // Range is a range of bytes. End is the offset after its last byte.
 type Range struct{ Start, End int64 }
 
-// Upload is what the server has of a file.
+// Upload is the state of an upload on the server.
 type Upload struct {
 	ID             int32
 	Missing        []Range // ascending
