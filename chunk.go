@@ -121,6 +121,16 @@ const (
 	ReadAhead                  // the chunk is loaded ahead of a player that has already read several chunks
 	Prepare                    // the chunk is loaded in advance, because somebody will probably play the film soon
 	HandOver                   // the chunk is copied to this node, because another node has offered it
+	Fill                       // the chunk is stored on a disk for later, and uses only the time that all other chunks leave
+)
+
+// ChunkClass says why a chunk is on a node's disk, and so how long it stays there.
+type ChunkClass uint8
+
+const (
+	ClassRead   ChunkClass = iota // a client has read the chunk, or it was loaded ahead of one
+	ClassFilled                   // the chunk was fetched for later, and no client has read it yet
+	ClassKept                     // the chunk belongs to a file that somebody keeps at home
 )
 
 // Want is a request for one chunk, to Telegram or to another node. From, Urgency and Shared may
