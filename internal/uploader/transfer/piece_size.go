@@ -12,8 +12,8 @@ import (
 
 const (
 	part = teleplay.UploadPartSize
-	// safePiece is the size of the first pieces, and passes each node and proxy. Four of them are more than a
-	// line of 200 Mbit/s carries in 100 ms, and need about a minute at 0.5 Mbit/s.
+	// safePiece is the size of the first pieces, and passes each node and proxy. piecesAtOnce of them are more than a
+	// line of 200 Mbit/s carries in 200 ms, and need 100 s at 0.5 Mbit/s.
 	safePiece    = 1 << 20
 	largestPiece = 8 << 20
 	// pieceTime is how long a piece should take.

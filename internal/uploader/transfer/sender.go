@@ -16,8 +16,9 @@ import (
 )
 
 const (
-	// piecesAtOnce is how many pieces of all files are on their way.
-	piecesAtOnce = 4
+	// piecesAtOnce is how many pieces of all files are on their way. With one for each of the node's four connections
+	// to Telegram, the first pieces would end together, and the line would be empty until the next ones arrive.
+	piecesAtOnce = 6
 	// Below slowLimit bytes per second only one piece is on its way, so that each ends in some seconds.
 	slowLimit = 256 << 10
 	// maxCopies is how many times its size a file may send, so that it ends if its parts always expire.
