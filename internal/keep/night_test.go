@@ -1,0 +1,48 @@
+package keep
+
+import (
+	"errors"
+	"log/slog"
+	"slices"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/teleplay/teleplay"
+)
+
+func TestNightListsNextEpisodesAndStartedFilms(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		daysAgo := func(n time.Duration) time.Time { return time.Now().Add(-n * 24 * time.Hour) }
+		c := &showCatalog{progress: map[int32]*teleplay.Progress{
+			1: {Completed: true, Updated: daysAgo(3)},
+			2: {Completed: true, Updated: daysAgo(2)},
+			4: {Start: 600, Updated: daysAgo(1)},
+			6: {Start: 20, Updated: daysAgo(0)},   // only opened
+			8: {Start: 600, Updated: daysAgo(20)}, // given up
+		}}
+		n := NewNight(c, slog.New(slog.DiscardHandler))
+		want := []string{
+			"3 4: 0-6", "3 4: 1194-1200", "3 104: 0-1", "3 4: 585-1200",
+			"3 5: 0-6", "3 5: 1194-1200", "3 105: 0-1", "3 5: 0-1200",
+			"3 3: 0-6", "3 3: 1194-1200", "3 103: 0-1", "3 3: 0-1200",
+		}
+		var hours []int
+		for range 24 {
+			time.Sleep(time.Hour)
+			wishes, fetch := n.Wishes(t.Context())
+			if diff := cmp.Diff(want, inSeconds(wishes)); diff != "" {
+				t.Fatalf("wrong list (-want +got):\n%s", diff)
+			}
+			if fetch {
+				hours = append(hours, time.Now().Hour())
+			}
+			c.err = errors.New("the database is down") // the list stays
+		}
+		if slices.Sort(hours); !slices.Equal(hours, []int{2, 3, 4, 5}) {
+			t.Errorf("the list is fetched in the hours %v, want 2 to 5", hours)
+		}
+	})
+}
