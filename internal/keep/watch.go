@@ -1,3 +1,4 @@
+// Package keep brings films to the disks of a site before anybody needs them.
 package keep
 
 import (

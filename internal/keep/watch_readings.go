@@ -3,6 +3,7 @@ package keep
 import (
 	"context"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -88,9 +89,9 @@ func (r *Readings) Add(v Viewer, f teleplay.File, position func() int64) (end fu
 	})
 }
 
-// mayBeVideo judges by the name too, because the file of a ticket has no kind.
+// mayBeVideo judges by the type and the name too, because the file of a ticket has no kind.
 func mayBeVideo(f teleplay.File) bool {
-	return f.Kind == teleplay.Video || f.Kind == "" && (f.Duration > 0 || filetype.IsSoundOrVideo(f.Name))
+	return f.Kind == teleplay.Video || f.Kind == "" && (strings.HasPrefix(f.MIME, "video/") || filetype.Kind(f.Name) == string(teleplay.Video))
 }
 
 // Run calls report about once a second while players watch, until ctx ends.

@@ -44,6 +44,7 @@ var allowedImports = map[string][]string{
 	"internal/filetype":    {},
 	"internal/fingerprint": {},
 	"internal/ingest":      {"", "internal/pieces", "internal/seekable", "node/media", "thumbnail"},
+	"internal/keep":        {""},
 	"internal/library":     {"", "internal/access", "internal/limits", "internal/receiver", "internal/seekable", "internal/sources", "node/media", "subtitle"},
 	"internal/limits":      {""},
 	"internal/pieces":      {""},

@@ -116,6 +116,18 @@ func (q *request) origin(host string) string {
 	return BrowserOrigin("http://" + host)
 }
 
+// site returns the site of the node that the client has asked; "" = this node's own.
+func (o *origins) site(q *request) string {
+	if c, ok := q.forwardedClient(); ok {
+		for _, m := range o.members() {
+			if m.URL == c.nodeURL && m.State != "gone" {
+				return m.Site
+			}
+		}
+	}
+	return ""
+}
+
 // servingNodes returns the URLs of the nodes that can send a file to the client. The first one is
 // the node that the client asked, with the origin from clientOrigin. If that is an HTTPS URL, the list
 // contains no nodes without HTTPS, because a web page with HTTPS cannot use them.
