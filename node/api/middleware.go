@@ -22,7 +22,7 @@ const handlerTimeout = 40 * time.Second
 // calls its handler, and responds with the error if that fails.
 func (a *API) handleRequest(r *route) fasthttp.RequestHandler {
 	return func(rc *fasthttp.RequestCtx) {
-		q := &request{RequestCtx: rc, id: a.requestID(), route: r}
+		q := &request{RequestCtx: rc, id: a.requestID(), route: r, members: a.o.Members}
 		q.https = a.clientUsesHTTPS(q)
 		q.address = addressKey(a.clientAddress(q))
 		a.setSecurityHeaders(q)

@@ -117,9 +117,9 @@ func (q *request) origin(host string) string {
 }
 
 // site returns the site of the node that the client has asked; "" = this node's own.
-func (o *origins) site(q *request) string {
+func (q *request) site() string {
 	if c, ok := q.forwardedClient(); ok {
-		for _, m := range o.members() {
+		for _, m := range q.members() {
 			if m.URL == c.nodeURL && m.State != "gone" {
 				return m.Site
 			}

@@ -30,6 +30,7 @@ type request struct {
 	address string // IPv4 address of the client, or the /64 network of its IPv6 address
 	https   bool   // true = the client sent the request by HTTPS, to this node or to a proxy
 	route   *route
+	members func() []Member // Options.Members
 	body    requestBody
 	leader  *leaderState  // nil = this node does not lead, or the request does not need the library
 	invalid error         // the first invalid parameter that a handler has read; see parameters.go
