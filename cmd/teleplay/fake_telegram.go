@@ -158,6 +158,7 @@ type networkFlags struct {
 	Rate        *int64         `help:"Limit of one connection in bytes/s; 0 = no limit." placeholder:"N"`
 	AccountRate *int64         `help:"Limit of all connections of one bot in bytes/s; 0 = no limit." placeholder:"N"`
 	Uplink      *int64         `help:"Limit of all connections together towards Telegram in bytes/s; 0 = no limit." placeholder:"N"`
+	Downlink    *int64         `help:"Limit of all connections together from Telegram in bytes/s; 0 = no limit." placeholder:"N"`
 	SlowStart   *bool          `help:"Simulate the slow start of TCP." negatable:""`
 }
 
@@ -171,6 +172,7 @@ func (f networkFlags) shape() (fake.Shape, error) {
 	override(&s.Rate, f.Rate)
 	override(&s.AccountRate, f.AccountRate)
 	override(&s.Uplink, f.Uplink)
+	override(&s.Downlink, f.Downlink)
 	override(&s.SlowStart, f.SlowStart)
 	if err := s.Check(); err != nil {
 		return s, &exitError{2, "teleplay: " + err.Error()}
@@ -186,6 +188,7 @@ func (f networkFlags) args() []string {
 	list = appendFlag(list, "rate", f.Rate)
 	list = appendFlag(list, "account-rate", f.AccountRate)
 	list = appendFlag(list, "uplink", f.Uplink)
+	list = appendFlag(list, "downlink", f.Downlink)
 	return appendFlag(list, "slow-start", f.SlowStart)
 }
 

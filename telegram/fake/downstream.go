@@ -8,6 +8,10 @@ import (
 	"time"
 )
 
+// downlinkQueue is how long before its turn on a limited downlink a byte may leave the server, as
+// into the queue of a router. Further bytes wait in the server.
+const downlinkQueue = 50 * time.Millisecond
+
 // downstream sends the queued frames of a connection to the client. It writes bytes to the socket
 // at the time at which the simulated network delivers them. Only the connection's writing goroutine
 // uses it.
@@ -18,6 +22,7 @@ type downstream struct {
 	queue     []*frame
 	unsent    []byte // bytes of the first queued frame that have not left the server yet in the simulated network; nil = the frame is not encoded yet
 	inTransit []segment
+	heldUntil time.Time // no byte leaves the server before this time, because the queue of the downlink is full
 	last      time.Time
 	timer     *time.Timer
 }
@@ -81,7 +86,7 @@ func (d *downstream) flow() error {
 				return err
 			}
 		default:
-			at := d.line.next(s, d.queue[0].readyAt)
+			at := d.nextLeave(s)
 			if at.After(now) {
 				return nil
 			}
@@ -94,12 +99,21 @@ func (d *downstream) flow() error {
 // send until a new frame is queued.
 func (d *downstream) next() (at time.Time, ok bool) {
 	if len(d.queue) > 0 {
-		at, ok = d.line.next(d.c.shape(), d.queue[0].readyAt), true
+		at, ok = d.nextLeave(d.c.shape()), true
 	}
 	if len(d.inTransit) > 0 && (!ok || d.inTransit[0].at.Before(at)) {
 		at, ok = d.inTransit[0].at, true
 	}
 	return at, ok
+}
+
+// nextLeave returns when the next piece of the first queued frame may leave the server.
+func (d *downstream) nextLeave(s Shape) time.Time {
+	at := d.line.next(s, d.queue[0].readyAt)
+	if at.Before(d.heldUntil) {
+		return d.heldUntil
+	}
+	return at
 }
 
 // leave sends the next piece of the first queued frame on its way through the simulated network.
@@ -110,7 +124,17 @@ func (d *downstream) leave(s Shape, at, now time.Time) {
 	if s.AccountRate != 0 {
 		shared = d.c.server.network.sharedRate(d.c.accountID())
 	}
-	n, left := d.line.reserve(s, len(b), at, now, shared)
+	n, left := d.line.reserve(s, min(len(b), pieceSize(s.Downlink)), at, now, shared)
+	if s.Downlink != 0 {
+		if at.Before(now.Add(-maxLag)) {
+			at = now
+		}
+		passed := d.c.server.network.downlink.reserve(at, n, s.Downlink).Add(transferTime(n, s.Downlink))
+		d.heldUntil = passed.Add(-downlinkQueue)
+		if left.Before(passed) {
+			left = passed
+		}
+	}
 	p := segment{b: b[:n], frame: f, at: left.Add(s.RTT/2 + jitter(d.rand, s.Jitter))}
 	if p.at.Before(d.last) {
 		p.at = d.last

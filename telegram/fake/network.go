@@ -18,6 +18,7 @@ type Shape struct {
 	Rate        int64         // maximum number of bytes per second from the server to the client on one connection; 0 = no limit
 	AccountRate int64         // maximum number of bytes per second from the server to the clients of one account, on all their connections together; 0 = no limit
 	Uplink      int64         // maximum number of bytes per second from clients to the server, on all connections with this limit together; 0 = no limit
+	Downlink    int64         // maximum number of bytes per second from the server to clients, on all connections with this limit together; 0 = no limit
 	SlowStart   bool          // a connection begins slowly and becomes faster with each round trip, like TCP's slow start; see network_bandwidth.go
 	Think       time.Duration // how long the server waits before it runs an RPC call
 }
@@ -47,7 +48,7 @@ func (s Shape) Check() error {
 			return invalid("the simulated network's %s must be a duration from 0s to %v, not %v", name, maxShapeTime, d)
 		}
 	}
-	for name, r := range map[string]int64{"rate": s.Rate, "account_rate": s.AccountRate, "uplink": s.Uplink} {
+	for name, r := range map[string]int64{"rate": s.Rate, "account_rate": s.AccountRate, "uplink": s.Uplink, "downlink": s.Downlink} {
 		if r != 0 && r < minShapeRate {
 			return invalid("the simulated network's %s must be at least %d bytes/s, or 0 for no limit, not %d", name, minShapeRate, r)
 		}
@@ -58,7 +59,7 @@ func (s Shape) Check() error {
 // direct reports whether the server writes bytes for the client to the socket at once, because the
 // simulated network has no delay and no limited rate.
 func (s Shape) direct() bool {
-	return s.RTT == 0 && s.Jitter == 0 && s.Rate == 0 && s.AccountRate == 0
+	return s.RTT == 0 && s.Jitter == 0 && s.Rate == 0 && s.AccountRate == 0 && s.Downlink == 0
 }
 
 // rate returns the maximum number of bytes per second that one connection can get: the lower of
@@ -77,6 +78,7 @@ type partialShape struct {
 	Rate        *int64        `json:"rate,omitempty"`
 	AccountRate *int64        `json:"account_rate,omitempty"`
 	Uplink      *int64        `json:"uplink,omitempty"`
+	Downlink    *int64        `json:"downlink,omitempty"`
 	SlowStart   *bool         `json:"slow_start,omitempty"`
 	Think       *jsonDuration `json:"think,omitempty"`
 }
@@ -88,6 +90,7 @@ func (p partialShape) applyTo(s Shape) Shape {
 	setIfGiven(&s.Rate, p.Rate)
 	setIfGiven(&s.AccountRate, p.AccountRate)
 	setIfGiven(&s.Uplink, p.Uplink)
+	setIfGiven(&s.Downlink, p.Downlink)
 	setIfGiven(&s.SlowStart, p.SlowStart)
 	setIfGiven(&s.Think, (*time.Duration)(p.Think))
 	return s
@@ -102,7 +105,7 @@ func setIfGiven[T any](to *T, v *T) {
 // allFields returns the JSON form of the Shape s, in which no field is missing.
 func (s Shape) allFields() partialShape {
 	rtt, jitter, think := jsonDuration(s.RTT), jsonDuration(s.Jitter), jsonDuration(s.Think)
-	return partialShape{RTT: &rtt, Jitter: &jitter, Rate: &s.Rate, AccountRate: &s.AccountRate, Uplink: &s.Uplink, SlowStart: &s.SlowStart, Think: &think}
+	return partialShape{RTT: &rtt, Jitter: &jitter, Rate: &s.Rate, AccountRate: &s.AccountRate, Uplink: &s.Uplink, Downlink: &s.Downlink, SlowStart: &s.SlowStart, Think: &think}
 }
 
 // network has the settings of the simulated network for all connections, and the bandwidth that the
@@ -113,6 +116,7 @@ type network struct {
 
 	settings atomic.Pointer[networkSettings]
 	uplink   sharedRate
+	downlink sharedRate
 
 	mu          sync.Mutex
 	sharedRates map[int64]*sharedRate // the bandwidth that the connections of each account share, by account id

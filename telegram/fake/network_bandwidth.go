@@ -106,7 +106,7 @@ func pieceSize(rate int64) int {
 	return int(min(max(bytesIn(pieceTime, rate), pieceMin), pieceMax))
 }
 
-// sharedRate is a bandwidth that connections share: the account_rate of one account, or the uplink.
+// sharedRate is a bandwidth that connections share: the account_rate of one account, the uplink or the downlink.
 type sharedRate struct {
 	mu       sync.Mutex
 	lastSent time.Time // when the last byte that is scheduled for these connections is sent

@@ -39,7 +39,7 @@ func TestNetworkSettings(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	const standard = `{"default":{"rtt":"40ms","jitter":"0s","rate":1000000,"account_rate":0,"uplink":0,"slow_start":false,"think":"0s"},"dcs":{},"places":{},"accounts":{}}`
+	const standard = `{"default":{"rtt":"40ms","jitter":"0s","rate":1000000,"account_rate":0,"uplink":0,"downlink":0,"slow_start":false,"think":"0s"},"dcs":{},"places":{},"accounts":{}}`
 	if _, got := callControl(t, s, http.MethodGet, "/network", ""); got != standard {
 		t.Errorf("GET /network of a new server returned %s, want the network shape of its options", got)
 	}
@@ -55,7 +55,7 @@ func TestNetworkSettings(t *testing.T) {
 	}
 	for _, wrong := range []string{
 		``, `[]`, `null`, `{} {}`, `{"rtt":"1ms"}`, `{"default":{"rtt":"-1ms"}}`, `{"default":{"rtt":"2m"}}`, `{"default":{"rate":-1}}`,
-		`{"default":{"rate":99}}`, `{"default":{"account_rate":1}}`, `{"default":{"uplink":1}}`, `{"default":{"speed":1}}`, `{"default":{"rtt":5}}`, `{"default":7}`,
+		`{"default":{"rate":99}}`, `{"default":{"account_rate":1}}`, `{"default":{"uplink":1}}`, `{"default":{"downlink":1}}`, `{"default":{"speed":1}}`, `{"default":{"rtt":5}}`, `{"default":7}`,
 		`{"dcs":{"3":{"rtt":"1ms"}}}`, `{"dcs":{"x":{}}}`, `{"places":{"0":{}}}`, `{"places":{"2":{}}}`, `{"default":{"RTT":"1s"}}`, `{"default":{"Rtt":null}}`, `{"Default":{}}`, `{"default":{"rtt":"1s"},"Places":null}`,
 		`{"dcs":{"4":{"Rate":7000}}}`, `{"accounts":{"-1":{}}}`, `{"accounts":{"7000001":{"jitter":"1h"}}}`,
 	} {
@@ -167,6 +167,31 @@ func TestAccountRate(t *testing.T) {
 		if took < least || took > least+n*pieceTime {
 			t.Errorf("the downloads of all connections took %v, want %v", took, least)
 		}
+	})
+}
+
+// TestDownlink: the connections of all accounts share the downlink equally, and a small answer
+// waits in its queue.
+func TestDownlink(t *testing.T) {
+	const size, rate = 1 << 19, 500_000
+	inBubble(t, Shape{RTT: 50 * time.Millisecond, Rate: 5_000_000, Downlink: rate}, func(t *testing.T, w *testServer) {
+		large, small := []*reader{w.reader(7), w.reader(8)}, w.reader(9)
+		took, n := small.part(1 << 16)
+		sameDuration(t, "download on the idle line", took, 50*time.Millisecond+transferTime(int(n), rate))
+		var wg sync.WaitGroup
+		for _, c := range large {
+			wg.Go(func() {
+				want := 50*time.Millisecond + transferTime(2*size, rate)
+				if took, _ := c.part(size); (took - want).Abs() > 2*downlinkQueue {
+					t.Errorf("one of two downloads took %v, want about %v", took, want)
+				}
+			})
+		}
+		time.Sleep(time.Second)
+		if took, _ := small.part(1024); took < 50*time.Millisecond+downlinkQueue || took > 65*time.Millisecond+downlinkQueue {
+			t.Errorf("a small download beside them took %v, want a little more than a round trip and %v", took, downlinkQueue)
+		}
+		wg.Wait()
 	})
 }
 
