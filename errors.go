@@ -27,6 +27,8 @@ type Error struct {
 	Detail string        // what went wrong and what to do, in plain words for the user, without internal details
 	Retry  time.Duration // how long to wait before the next attempt; 0 = unknown
 	Hint   string        // what the operator can do about the error; for the log and the terminal, never for clients
+	// FloodWait is true if Telegram has told the bots to wait. Retry then says how long.
+	FloodWait bool
 }
 
 // Fail returns an Error of the given kind. code is for programs, detail for people.
@@ -49,3 +51,10 @@ func (e *Error) Error() string {
 }
 
 func (e *Error) Unwrap() error { return e.Kind }
+
+// IsFloodWait reports whether err says that Telegram has told the bots to wait, on this node or on
+// the node that was asked.
+func IsFloodWait(err error) bool {
+	e, ok := errors.AsType[*Error](err)
+	return ok && e.FloodWait
+}

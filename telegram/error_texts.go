@@ -54,7 +54,9 @@ func protectedFile() error {
 }
 
 func upstreamBusy(wait time.Duration) error {
-	return teleplay.Fail(teleplay.ErrUnavailable, "upstream_busy", "Telegram limits the number of requests. Try again later.").After(max(wait, time.Second))
+	e := teleplay.Fail(teleplay.ErrUnavailable, "upstream_busy", "Telegram limits the number of requests. Try again later.")
+	e.Retry, e.FloodWait = max(wait, time.Second), true
+	return e
 }
 
 func upstreamTimeout() error {

@@ -133,8 +133,8 @@ func TestAllBotsFlooded(t *testing.T) {
 		for i := range uint16(10) {
 			err := readChunk(p, message, i+1, size)
 			var e *teleplay.Error
-			if !errors.Is(err, teleplay.ErrUnavailable) || !errors.As(err, &e) || e.Code != "upstream_busy" {
-				t.Fatalf("Fetch returned error %v while all bots must wait, want upstream_busy", err)
+			if !errors.Is(err, teleplay.ErrUnavailable) || !errors.As(err, &e) || e.Code != "upstream_busy" || !teleplay.IsFloodWait(err) {
+				t.Fatalf("Fetch returned error %v while all bots must wait, want a flood wait with the code upstream_busy", err)
 			}
 			left := 20*time.Second - time.Since(start)
 			if e.Retry < left || e.Retry > left+2*time.Second {

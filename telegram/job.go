@@ -131,3 +131,12 @@ func (j *job) removeRequest(req *partRequest) {
 		}
 	}
 }
+
+func (j *job) hasOpenRequest() bool {
+	for _, req := range j.requests {
+		if !req.timedOut {
+			return true
+		}
+	}
+	return false
+}

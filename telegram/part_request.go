@@ -60,6 +60,7 @@ func (p *Pool) send(req *partRequest, c candidate, offset int, decoder *partDeco
 	req.expected, req.slowStart, req.responsesBefore = c.lane.expectedTime(now, req.bytes), c.lane.needsSlowStart(now, req.bytes), c.lane.responses.Load()
 	if len(p.requests) == 0 {
 		p.lastResponse = now
+		p.lineRate.begin(now)
 	}
 	j := req.job
 	err := c.lane.send(&tg.UploadGetFileRequest{
@@ -104,6 +105,7 @@ func (p *Pool) handleResponse(req *partRequest, err error) {
 	req.lane.addResponse(now, req.sentAt, req.bytes, req.expected, err == nil)
 	if err == nil {
 		p.noteResponse(req, now)
+		p.lineRate.add(req.bytes, now)
 		req.doc.worked.Store(true)
 		p.hedger.record(latencyKeyOf(req.lane.dc, req.parts), now.Sub(req.sentAt))
 		if req.isHedge {

@@ -35,6 +35,7 @@ type Pool struct {
 	prefetchSignal  chan struct{}
 	lastResponse    time.Time // since when the pool has been waiting for responses without getting one on any connection
 	hedger          hedger
+	lineRate        rateMeter
 	routes          map[int]*dcRoute
 	referenceLife   time.Duration // age at which file references are renewed, as learned at the time referenceLifeAt
 	referenceLifeAt time.Time     // when referenceLife was last learned from an expired file reference; zero = never

@@ -60,7 +60,7 @@ func (p *Pool) schedule(now time.Time) {
 		}
 	}
 	p.requestAll(teleplay.Urgent, true, now)
-	for u := teleplay.Urgent; u <= teleplay.HandOver; u++ {
+	for u := teleplay.Urgent; u <= teleplay.Fill; u++ {
 		p.requestAll(u, false, now)
 	}
 	p.timer.Stop()
@@ -347,7 +347,7 @@ func (p *Pool) resolveByHelpers(j *job, o *obstacles, now time.Time) {
 // sent now.
 func (p *Pool) handleNoCandidate(j *job, o obstacles, now time.Time) {
 	switch {
-	case len(p.candidates) > 0, !o.resolvingSince.IsZero(), p.hasOpenRequest(j):
+	case len(p.candidates) > 0, !o.resolvingSince.IsZero(), j.hasOpenRequest():
 		return // a response or a timeout will run the scheduler again
 	case o.tried:
 		p.backOff(j, now)
@@ -360,13 +360,4 @@ func (p *Pool) handleNoCandidate(j *job, o obstacles, now time.Time) {
 	case !o.pausedUntil.IsZero():
 		p.finishJob(j, p.fetchError(j.id, errBusy{o.pausedUntil}))
 	}
-}
-
-func (p *Pool) hasOpenRequest(j *job) bool {
-	for _, req := range j.requests {
-		if !req.timedOut {
-			return true
-		}
-	}
-	return false
 }

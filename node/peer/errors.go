@@ -23,6 +23,10 @@ var (
 	errWrongData  = teleplay.Fail(teleplay.ErrUnavailable, "wrong", "The other node sent wrong data.")
 )
 
+// statusFloodWait is the status of an error for which teleplay.IsFloodWait is true. Telegram uses
+// the same number. Older nodes read each status that they do not know as ErrUnavailable.
+const statusFloodWait = 420
+
 // encodeError returns how an error is sent to another node: as HTTP status, error code, and wait
 // before the next try.
 func encodeError(err error) (code int, reason string, retry time.Duration) {
@@ -37,6 +41,8 @@ func encodeError(err error) (code int, reason string, retry time.Duration) {
 		code = fasthttp.StatusMisdirectedRequest
 	case reason == errStopping.Code:
 		code = fasthttp.StatusServiceUnavailable
+	case teleplay.IsFloodWait(err):
+		code = statusFloodWait
 	case errors.Is(err, teleplay.ErrUnavailable):
 		code = fasthttp.StatusTooManyRequests
 	default:
@@ -60,7 +66,9 @@ func decodeError(code int, reason string, retry time.Duration) error {
 	case fasthttp.StatusMisdirectedRequest:
 		kind = teleplay.ErrConflict
 	}
-	return teleplay.Fail(kind, reason, "The other node could not carry out the request.").After(retry)
+	e := teleplay.Fail(kind, reason, "The other node could not carry out the request.")
+	e.Retry, e.FloodWait = retry, code == statusFloodWait
+	return e
 }
 
 // writeError sends an error to another node, as HTTP status and headers.
