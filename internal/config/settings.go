@@ -77,6 +77,12 @@ type Settings struct {
 	DC          dcAddress     `env:"TELEGRAM_DC_ADDR" shared:"restart" about:"the address of another MTProto server instead of Telegram, as ID=HOST:PORT; for tests"`
 	PublicKey   publicKeys    `env:"TELEGRAM_PUBLIC_KEY_FILE" about:"the RSA public keys of the server in TELEGRAM_DC_ADDR, in PEM"`
 
+	Fill       onOff       `env:"FILL" envDefault:"on" about:"on = the leader lets the nodes download the rest of a film that somebody watches, and at night the next episodes; off = only files that people keep at home"`
+	FillRate   fillLimit   `env:"FILL_RATE" about:"the most bytes a second that the leader lets a site download for later, also for kept files, like 2MiB; default: no limit"`
+	FillPerDay fillLimit   `env:"FILL_PER_DAY" about:"the most bytes a day that the leader lets a site download for later, also for kept files, like 20GiB; default: no limit"`
+	KeepSize   keepSize    `env:"KEEP_SIZE" about:"the most disk space for kept files on this node, like 500GiB, in addition to CACHE_DISK_SIZE; default: half of the free space, which an administrator can change in the web app; 0 = this node keeps nothing"`
+	KeepWait   waitingTime `env:"KEEP_WAIT" envDefault:"6h" about:"how long the leader waits for a missing node before the other nodes download its kept files again, like 90m or 48h"`
+
 	ClusterNext      clusterSecret `env:"CLUSTER_SECRET_NEXT" file:"yes" about:"the new secret, while you change CLUSTER_SECRET on one node after the other"`
 	ClusterBind      addressPort   `env:"CLUSTER_BIND" envDefault:"0.0.0.0:7946" about:"the address to listen on for other nodes, by UDP and TCP; they also need the next port, by TCP"`
 	ClusterAdvertise address       `env:"CLUSTER_ADVERTISE" about:"the address of this node for other nodes; default: the first private address of the machine"`

@@ -71,6 +71,13 @@ func TestWrongSettings(t *testing.T) {
 		{"CACHE_DISK_SIZE", "10 GB", "size"},
 		{"CACHE_DISK_SIZE", "-1", "size"},
 		{"CACHE_DISK_SIZE", "32", "0 turns"},
+		{"FILL", "no", "on or off"},
+		{"FILL_RATE", "2", "with its unit"},
+		{"FILL_PER_DAY", "0", "remove the setting"},
+		{"KEEP_SIZE", "500", "with its unit"},
+		{"KEEP_SIZE", "half of it", "size"},
+		{"KEEP_WAIT", "6", "like 90m"},
+		{"KEEP_WAIT", "-1h", "like 90m"},
 		{"TRUSTED_PROXIES", "10.0.0.1", "network"},
 		{"TELEGRAM_DC_ADDR", "2=127.0.0.1:1", "go together"},
 		{"TELEGRAM_DC_ADDR", "nowhere", "ID=HOST:PORT"},
@@ -239,6 +246,25 @@ func TestDiskSettings(t *testing.T) {
 		s, warnings, problems := Read(envList(m), t.TempDir())
 		if dir, size, on := s.DiskCache(); len(problems)+len(warnings) != 0 || dir != c.wantDir || size != c.wantSize || on != c.wantOn {
 			t.Errorf("%+v: diskCache returned the directory %s, the size %d and %v; warnings %q, problems %q", c, dir, size, on, warnings, problems)
+		}
+	}
+}
+
+func TestKeepLimit(t *testing.T) {
+	const unset = -1
+	for _, c := range []struct {
+		size, weight string
+		want         int64
+	}{{"", "", unset}, {"0", "", 0}, {"2GiB", "", 2 << 30}, {"", "0", 0}, {"2GiB", "0", 2 << 30}} {
+		m := validSettings()
+		m["CLUSTER_SECRET"], m["KEEP_SIZE"], m["RING_WEIGHT"] = testClusterSecret, c.size, c.weight
+		s, _, problems := Read(envList(m), t.TempDir())
+		got := int64(unset)
+		if n := s.KeepLimit(); n != nil {
+			got = *n
+		}
+		if got != c.want || len(problems) > 0 {
+			t.Errorf("%+v: the limit is %d, with the problems %q", c, got, problems)
 		}
 	}
 }
