@@ -17,7 +17,7 @@ type clusterCommand struct{ nodeBenchmark }
 
 func (c *clusterCommand) Run(ctx context.Context) error {
 	return c.runAndReport(ctx, func(ctx context.Context) (*report, error) {
-		config, settings, err := newClusterConfig(c.Set)
+		config, settings, err := newClusterConfig([]string{"CACHE_MEMORY=64MiB", "CACHE_DISK_SIZE=0"}, c.Set)
 		if err != nil {
 			return nil, err
 		}

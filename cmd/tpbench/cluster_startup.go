@@ -18,12 +18,13 @@ import (
 type clusterConfig struct {
 	gossipPort    string   // all nodes use this gossip port, and the port after it to read chunks from each other
 	statusAddress string   // host and port where the first node responds to GET /status
+	cacheSettings []string // settings for the caches of all nodes, each as NAME=VALUE
 	extraSettings []string // additional settings of all nodes, each as NAME=VALUE
 }
 
 // newClusterConfig returns the configuration of a new cluster, and the settings of the cluster's
 // first node, which has the library.
-func newClusterConfig(extraSettings []string) (*clusterConfig, []string, error) {
+func newClusterConfig(cacheSettings, extraSettings []string) (*clusterConfig, []string, error) {
 	gossip, err := freeAddress()
 	if err != nil {
 		return nil, nil, err
@@ -33,18 +34,17 @@ func newClusterConfig(extraSettings []string) (*clusterConfig, []string, error) 
 		return nil, nil, err
 	}
 	_, port, _ := net.SplitHostPort(gossip)
-	c := &clusterConfig{port, status, extraSettings}
+	c := &clusterConfig{port, status, cacheSettings, extraSettings}
 	return c, append(c.nodeSettings(0), "PRIVATE_BIND="+status), nil
 }
 
-// nodeSettings returns the cluster and cache settings of a node, each as NAME=VALUE. Each node has
-// a small cache in memory, and none on disk.
+// nodeSettings returns the cluster and cache settings of a node, each as NAME=VALUE. Clusters that
+// run at the same time have different secrets.
 func (c *clusterConfig) nodeSettings(node int) []string {
 	host := fmt.Sprintf("127.0.0.%d", 1+node)
-	return []string{
-		"CLUSTER_SECRET=" + strings.Repeat("not a secret ", 3), "CLUSTER_BIND=" + net.JoinHostPort(host, c.gossipPort), "CLUSTER_ADVERTISE=" + host,
-		"CACHE_MEMORY=64MiB", "CACHE_DISK_SIZE=0",
-	}
+	return append([]string{
+		"CLUSTER_SECRET=" + strings.Repeat("not a secret ", 3) + c.gossipPort, "CLUSTER_BIND=" + net.JoinHostPort(host, c.gossipPort), "CLUSTER_ADVERTISE=" + host,
+	}, c.cacheSettings...)
 }
 
 // withNodes restarts the first node of the cluster, which empties its cache, and starts additional

@@ -25,7 +25,7 @@ type fakeTelegram struct {
 	keys        *telegram.KeyStore
 	stop        func()
 	usedBots    int   // how many bots from the beginning of the list Bots are in use; the main bot is the first
-	lastCallSeq int64 // sequence number of the latest RPC call that lastRequestTime has seen
+	lastCallSeq int64 // sequence number of the latest RPC call that newDownloads has seen
 
 	HomeDC int `json:"home_dc"`
 	DCs    []struct {

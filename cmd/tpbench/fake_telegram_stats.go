@@ -69,38 +69,57 @@ func (t *fakeTelegram) fetchedBytesWhenIdle(ctx context.Context) (int64, error) 
 	}
 }
 
-// lastRequestTime returns when the latest getFile request reached the fake Telegram. It fails if no
-// getFile request has ended since the previous call of lastRequestTime.
-func (t *fakeTelegram) lastRequestTime(ctx context.Context) (last time.Time, err error) {
+// download is a getFile call that has ended.
+type download struct {
+	arrived  time.Time
+	document string
+	bytes    int64
+}
+
+// newDownloads returns the getFile calls that have ended since the previous call of newDownloads.
+func (t *fakeTelegram) newDownloads(ctx context.Context) (list []download, err error) {
 	for {
 		var out struct {
 			Calls []struct {
-				Date time.Time `json:"date"` // when the getFile call ended
-				Took string    `json:"took"`
+				Date  time.Time `json:"date"` // when the getFile call ended
+				Took  string    `json:"took"`
+				Bytes int64     `json:"bytes"`
+				Args  struct {
+					Document string `json:"document_id"`
+				} `json:"args"`
 			} `json:"calls"`
 			LastSeq int64 `json:"last_seq"`
 		}
 		if err := t.call(ctx, http.MethodGet, fmt.Sprintf("/calls?method=upload.getFile&after=%d", t.lastCallSeq), nil, &out); err != nil {
-			return last, err
+			return nil, err
 		}
 		t.lastCallSeq = out.LastSeq
 		if len(out.Calls) == 0 {
-			break
+			return list, nil
 		}
 		for _, c := range out.Calls {
 			took, err := time.ParseDuration(c.Took)
 			if err != nil {
-				return last, err
+				return nil, err
 			}
-			if start := c.Date.Add(-took); start.After(last) {
-				last = start
-			}
+			list = append(list, download{c.Date.Add(-took), c.Args.Document, c.Bytes})
 		}
 	}
-	if last.IsZero() {
-		return last, errors.New("no new getFile call to the fake Telegram has ended")
+}
+
+// lastRequestTime returns when the latest of the newDownloads reached the fake Telegram. It fails if
+// there is none.
+func (t *fakeTelegram) lastRequestTime(ctx context.Context) (last time.Time, err error) {
+	calls, err := t.newDownloads(ctx)
+	if err == nil && len(calls) == 0 {
+		err = errors.New("no new getFile call to the fake Telegram has ended")
 	}
-	return last, nil
+	for _, c := range calls {
+		if c.arrived.After(last) {
+			last = c.arrived
+		}
+	}
+	return last, err
 }
 
 // laneID identifies a connection of a bot to the fake Telegram.

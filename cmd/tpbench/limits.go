@@ -22,6 +22,7 @@ const (
 	ofGotd        = "× gotd's client"
 	ofPlainServer = "× the plain server"
 	ofRelay       = "× the TLS relay"
+	ofFillOff     = "× FILL=off"
 )
 
 // limits maps the name of a benchmark's figure to the figure's limit. A time or rate has a limit only
@@ -63,6 +64,23 @@ var limits = map[string]figureLimit{
 	"cluster_one_film":             {limit: 1, unit: "× the film"},
 	"cluster_second_node":          {limit: 2.9, unit: ofRelay},
 	"cluster_found":                {isMinimum: true, limit: 10, unit: "percentage points more"},
+	"evening_failed_parts":         {limit: 0, unit: "parts"},
+	"evening_wrong_bytes":          {limit: 0, unit: "B"},
+	"evening_outage_skips":         {isMinimum: true, limit: 100, unit: "% of the skips"},
+	"evening_outage_rest":          {isMinimum: true, limit: 100, unit: "% of the rest of the episode"},
+	"evening_outage_next":          {isMinimum: true, limit: 60, unit: "s of the next episode"},
+	"evening_memory":               {limit: 100, unit: "MB more than FILL=off"},
+	"evening_fetched":              {limit: 1.01, unit: "× the filled files"},
+	"evening_room_three_nodes":     {isMinimum: true, limit: 2.5, unit: "× one node"},
+	"evening_room_small_node":      {isMinimum: true, limit: 1, unit: "× three nodes"},
+	"evening_seek_first_byte_p95":  {limit: 1.25, unit: ofFillOff},
+	"evening_seek_first_mib_p95":   {limit: 1.25, unit: ofFillOff},
+	"evening_seek_filled":          {isMinimum: true, limit: 100, unit: "MB"},
+	"evening_line_stalls":          {limit: 0, unit: "stalls"},
+	"evening_line_filled":          {isMinimum: true, limit: 10, unit: "MB"},
+	"evening_player_leaves":        {limit: 1.1, unit: ofFillOff},
+	"evening_player_stops":         {limit: 1.1, unit: ofFillOff},
+	"evening_last_call":            {limit: 10, unit: roundTrips},
 	"upload_of_line":               {isMinimum: true, limit: 90, unit: "% of the uplink's rate"},
 	"upload_of_gotd":               {isMinimum: true, limit: 1, unit: ofGotd},
 	"upload_node_growth":           {limit: 64, unit: "MB"},

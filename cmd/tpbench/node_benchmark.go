@@ -6,7 +6,7 @@ import (
 	"os"
 )
 
-// nodeBenchmark has the command-line flags of storm, memory, cluster and upload, the benchmarks that start
+// nodeBenchmark has the command-line flags of storm, memory, cluster, evening and upload, the benchmarks that start
 // nodes.
 type nodeBenchmark struct {
 	outputFlags
@@ -20,24 +20,37 @@ type nodeBenchmark struct {
 // with the flag --quick or --set do not.
 func (c *nodeBenchmark) hasLimits() bool { return !c.Quick && len(c.Set) == 0 }
 
-// nodeRun is one run of the benchmark storm, memory, cluster or upload: the measured node and the report.
-type nodeRun struct {
-	*nodeProcess
+// benchmarkRun is one run of a benchmark that starts nodes: its report and its load.
+type benchmarkRun struct {
 	*report
 	quick, hasLimits bool
 	seed             uint32
+}
+
+// newRun returns a run with an empty report. The parameter network only appears in the report.
+func (c *nodeBenchmark) newRun(name, network string) (*benchmarkRun, error) {
+	commit, err := c.commit()
+	r := &benchmarkRun{report: newReport(name, network), quick: c.Quick, hasLimits: c.hasLimits(), seed: c.Seed}
+	r.Commit = commit // commit of the measured teleplay binary, not of tpbench
+	return r, err
+}
+
+// nodeRun is one run of the benchmark storm, memory, cluster or upload, with the measured node.
+type nodeRun struct {
+	*nodeProcess
+	*benchmarkRun
 }
 
 // measure starts a fake Telegram with the given number of helper bots, and a node. It runs the
 // parts of the benchmark one after the other on that node. The fake Telegram simulates no network
 // delays until a part calls setNetwork. The parameter network only appears in the report.
 func (c *nodeBenchmark) measure(ctx context.Context, name string, network networkProfile, helpers int, settings []string, parts ...func(*nodeRun, context.Context) error) (*report, error) {
-	commit, err := c.commit()
-	if err != nil {
-		return nil, err
-	}
 	if c.Quick {
 		network = profileNone
+	}
+	run, err := c.newRun(name, network.description())
+	if err != nil {
+		return nil, err
 	}
 	tg, err := startFakeTelegram(ctx, os.Stderr, profileNone, helpers)
 	if err != nil {
@@ -49,21 +62,25 @@ func (c *nodeBenchmark) measure(ctx context.Context, name string, network networ
 		return nil, err
 	}
 	defer node.close()
-	r := &nodeRun{nodeProcess: node, report: newReport(name, network.description()), quick: c.Quick, hasLimits: c.hasLimits(), seed: c.Seed}
-	r.Commit = commit // commit of the measured teleplay binary, not of tpbench
+	r := &nodeRun{node, run}
 	for _, part := range parts {
 		if err := part(r, ctx); err != nil {
 			return nil, err
 		}
 	}
-	r.addMeasurement("wrong bytes", "all viewers", fmt.Sprintf("viewers compared %d MB with the expected bytes", node.comparedBytes.Load()/1e6), "B", sample{float64(node.wrongBytes.Load())})
-	r.checkLimit(name+"_wrong_bytes", float64(node.wrongBytes.Load()))
+	r.addWrongBytes(node.comparedBytes.Load(), node.wrongBytes.Load())
 	return r.report, nil
+}
+
+// addWrongBytes reports how many of the bytes that viewers have compared were wrong.
+func (r *benchmarkRun) addWrongBytes(compared, wrong int64) {
+	r.addMeasurement("wrong bytes", "all viewers", fmt.Sprintf("viewers compared %d MB with the expected bytes", compared/1e6), "B", sample{float64(wrong)})
+	r.checkLimit(r.Benchmark+"_wrong_bytes", float64(wrong))
 }
 
 // checkLimit compares a measured figure with its limit, unless this run has the flag --quick or
 // --set.
-func (r *nodeRun) checkLimit(name string, value float64) {
+func (r *benchmarkRun) checkLimit(name string, value float64) {
 	if r.hasLimits {
 		r.report.checkLimit(name, value)
 	}
@@ -71,7 +88,7 @@ func (r *nodeRun) checkLimit(name string, value float64) {
 
 // fullOrQuick returns the number quick in a run with the flag --quick, and the number full in other
 // runs.
-func (r *nodeRun) fullOrQuick(full, quick int) int {
+func (r *benchmarkRun) fullOrQuick(full, quick int) int {
 	if r.quick {
 		return quick
 	}

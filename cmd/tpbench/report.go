@@ -19,7 +19,7 @@ import (
 // outputFlags has the command-line flags that all benchmarks of tpbench accept.
 type outputFlags struct {
 	JSON    string        `name:"json" help:"Also write the figures to this file, as JSON." placeholder:"FILE" type:"path"`
-	Timeout time.Duration `name:"limit" default:"5m" help:"Fail if the benchmark takes longer than this."`
+	Timeout time.Duration `name:"limit" default:"${limit=5m}" help:"Fail if the benchmark takes longer than this."`
 }
 
 func (o outputFlags) withTimeout(ctx context.Context) (context.Context, context.CancelFunc) {

@@ -30,7 +30,7 @@ type uploadCommand struct{ nodeBenchmark }
 
 func (c *uploadCommand) Run(ctx context.Context) error {
 	return c.runAndReport(ctx, func(ctx context.Context) (*report, error) {
-		commit, err := c.commit()
+		run, err := c.newRun("upload", fmt.Sprintf("round trip %v, slow start, one uplink for all connections", uploadRTT))
 		if err != nil {
 			return nil, err
 		}
@@ -44,9 +44,7 @@ func (c *uploadCommand) Run(ctx context.Context) error {
 			return nil, err
 		}
 		defer node.close()
-		network := fmt.Sprintf("round trip %v, slow start, one uplink for all connections", uploadRTT)
-		r := &nodeRun{nodeProcess: node, report: newReport("upload", network), quick: c.Quick, hasLimits: c.hasLimits(), seed: c.Seed}
-		r.Commit = commit
+		r := &nodeRun{node, run}
 		if err := r.uploadOnFastLine(ctx); err != nil {
 			return nil, err
 		}

@@ -8,6 +8,7 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"strings"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -84,8 +85,12 @@ func (c *viewerConn) seek(from, to int64) error {
 // request requests the file from c.offset on, and waits for the first byte. last is the offset of
 // the last byte to send, or "" for the rest of the file.
 func (c *viewerConn) request(last string) error {
-	if _, err := fmt.Fprintf(c, "GET /api/stream/%s HTTP/1.1\r\nHost: %s\r\nAuthorization: Bearer %s\r\nRange: bytes=%d-%s\r\n\r\n",
-		c.file.id, c.node.address, c.node.accessToken, c.offset, last); err != nil {
+	login := "Authorization: Bearer " + c.node.accessToken + "\r\n"
+	if strings.Contains(c.file.id, "?ticket=") {
+		login = ""
+	}
+	if _, err := fmt.Fprintf(c, "GET /api/stream/%s HTTP/1.1\r\nHost: %s\r\n%sRange: bytes=%d-%s\r\n\r\n",
+		c.file.id, c.node.address, login, c.offset, last); err != nil {
 		return err
 	}
 	resp, err := http.ReadResponse(c.buffer, nil)
