@@ -27,7 +27,8 @@ type Reader struct {
 
 	viewing *viewing // position of the client in the file, which this Reader continues; nil = it is not tracked
 
-	pos int64 // position in the file of the next byte to read; used only by the goroutine that reads
+	sent atomic.Int64 // how many bytes of the range have been read
+	pos  int64        // position in the file of the next byte to read; used only by the goroutine that reads
 
 	mu       sync.Mutex
 	isClosed bool
@@ -111,6 +112,9 @@ func (r *Reader) WriteTo(w io.Writer) (int64, error) {
 		}
 	}
 }
+
+// Position returns the offset in the file of the next byte to read. Any goroutine may call it.
+func (r *Reader) Position() int64 { return r.span.Start + r.sent.Load() }
 
 // Close releases all chunks and fetches of the Reader. It cancels each fetch that nobody else needs
 // and that has not requested any data yet. The other fetches continue. Close may be called again.
@@ -282,6 +286,7 @@ func (r *Reader) advance(n int, continues bool) {
 		return
 	}
 	r.pos += int64(n)
+	r.sent.Add(int64(n))
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.isClosed {

@@ -70,7 +70,7 @@ func (b *archive) Read(p []byte) (int, error) {
 func (b *archive) advance() (err error) {
 	f := b.files[0]
 	if b.source == nil {
-		source := b.transfer.streams.open(b.transfer.client, f, teleplay.Range{Length: f.Size})
+		source := b.transfer.streams.open(b.transfer.viewer.Client, f, teleplay.Range{Length: f.Size})
 		b.source, b.release = source, context.AfterFunc(b.ctx, func() { _ = source.Close() })
 		if err = source.Ready(b.ctx); errors.Is(err, teleplay.ErrNotFound) {
 			b.gone = append(b.gone, DownloadName(f))

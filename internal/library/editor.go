@@ -2,9 +2,11 @@ package library
 
 import (
 	"context"
+	"strconv"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/keep"
 )
 
 // Editor changes the library for a viewer who is logged in. The caller checks the right that its
@@ -60,13 +62,18 @@ func (e *Editor) ChangeFile(ctx context.Context, id int32, c teleplay.FileChange
 
 // SaveProgress saves how far the viewer has watched a file. It ignores position 0 from an old app if another
 // position is saved: old apps report 0 while a film loads, also if the user closes it then or if it fails.
-func (e *Editor) SaveProgress(ctx context.Context, file int32, u teleplay.ProgressUpdate) (teleplay.Progress, error) {
+// site is that of the node that the player talks to.
+func (e *Editor) SaveProgress(ctx context.Context, site string, file int32, u teleplay.ProgressUpdate) (teleplay.Progress, error) {
 	if e.viewer.OldApp && u.Position == 0 && (u.Completed == nil || !*u.Completed) {
 		if p, err := e.catalog.Progress(ctx, e.user, file); err != nil || p.Position != 0 {
 			return p, err
 		}
 	}
-	return e.catalog.SaveProgress(ctx, e.user, file, u)
+	p, err := e.catalog.SaveProgress(ctx, e.user, file, u)
+	if err == nil {
+		e.library.o.Watched(site, keep.Viewer{Client: strconv.Itoa(int(e.viewer.Session)), User: e.user, File: file}, u)
+	}
+	return p, err
 }
 
 // The following methods are those of Catalog, for this viewer.

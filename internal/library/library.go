@@ -12,6 +12,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/sources"
 	"github.com/teleplay/teleplay/node/media"
 )
@@ -26,6 +27,7 @@ type Options struct {
 
 	Prepare          func(f teleplay.File, at int64)
 	PrepareNext      func(messages []int32)
+	Watched          func(site string, v keep.Viewer, u teleplay.ProgressUpdate)
 	AddImportDetails func(ctx context.Context, f teleplay.File) teleplay.File
 	Receiver         Receiver
 	WriteUpload      func(ctx context.Context, user, id int32, offset int64, data []byte) (teleplay.ResumableUpload, error)
@@ -45,6 +47,9 @@ func New(o Options) *Library {
 	}
 	if o.PrepareNext == nil {
 		o.PrepareNext = func([]int32) {}
+	}
+	if o.Watched == nil {
+		o.Watched = func(string, keep.Viewer, teleplay.ProgressUpdate) {}
 	}
 	if o.Receiver == nil {
 		o.Receiver = sequentialReceiver{o.Catalog, o.WriteUpload}

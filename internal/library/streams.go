@@ -9,6 +9,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/limits"
 	"github.com/teleplay/teleplay/internal/seekable"
 	"github.com/teleplay/teleplay/node/media"
@@ -27,6 +28,9 @@ type Stream interface {
 // Streams opens the bytes of files. It needs no catalog, so every node has it. The files must come from
 // Library, from a View or from the viewer's ticket.
 type Streams struct {
+	// Playing is api.Options.Playing. It must be set before the first stream.
+	Playing func(v keep.Viewer, f teleplay.File, position func() int64) (end func())
+
 	open   func(client string, f teleplay.File, r teleplay.Range) Stream
 	access *access.Checker
 	limits *limits.Set
@@ -36,7 +40,7 @@ type Streams struct {
 
 // NewStreams returns the Streams of a node. open is api.Options.Open.
 func NewStreams(open func(string, teleplay.File, teleplay.Range) Stream, checker *access.Checker, limit *limits.Set) *Streams {
-	return &Streams{open, checker, limit, make(limits.Slots, maxConversions), make(limits.Slots, maxLargeSubtitles)}
+	return &Streams{open: open, access: checker, limits: limit, subtitles: make(limits.Slots, maxConversions), largeSubtitles: make(limits.Slots, maxLargeSubtitles)}
 }
 
 // Seekable returns a file of which the node itself reads small parts while a viewer waits.
@@ -46,11 +50,18 @@ func (s *Streams) Seekable(ctx context.Context, f teleplay.File) *seekable.File 
 
 // Transfer is one response that sends files to a viewer.
 type Transfer struct {
-	streams *Streams
-	client  string // the same for all requests with the same login session or public link from the same address
-	files   []teleplay.File
-	// End must be called when the response has ended. It may be called more than once.
-	End func()
+	streams               *Streams
+	viewer                keep.Viewer // its Client is the same for all requests with the same login session or public link from the same address
+	files                 []teleplay.File
+	endAccess, endPlaying func() // endPlaying may be nil
+}
+
+// End must be called when the response has ended. It may be called more than once.
+func (t *Transfer) End() {
+	if t.endPlaying != nil {
+		t.endPlaying()
+	}
+	t.endAccess()
 }
 
 // Begin is the check for each response with the bytes of files. It fails if the viewer may no longer read
@@ -70,12 +81,18 @@ func (s *Streams) Begin(v access.Viewer, address string, stop func(), files ...t
 		release()
 		return nil, err
 	}
-	return &Transfer{s, client + "@" + address, files, sync.OnceFunc(func() { stopWatching(); release() })}, nil
+	return &Transfer{s, keep.Viewer{Client: client + "@" + address, User: v.User.ID, Guest: v.Link != nil}, files, sync.OnceFunc(func() { stopWatching(); release() }), nil}, nil
 }
 
-// Open returns a range of the transfer's only file, in which the patches replace some bytes.
-func (t *Transfer) Open(r teleplay.Range, patches []media.Patch) Stream {
-	s := t.streams.open(t.client, t.files[0], r)
+// Open returns a range of the transfer's only file, in which the patches replace some bytes. Unless it is a download,
+// the client may be watching the file.
+func (t *Transfer) Open(r teleplay.Range, patches []media.Patch, download bool) Stream {
+	f, viewer := t.files[0], t.viewer
+	s := t.streams.open(viewer.Client, f, r)
+	if p, ok := s.(interface{ Position() int64 }); ok && !download && t.streams.Playing != nil {
+		viewer.File = f.ID
+		t.endPlaying = t.streams.Playing(viewer, f, p.Position)
+	}
 	if patches != nil {
 		return &patchedStream{s, r, patches}
 	}

@@ -82,7 +82,7 @@ func openCluster(s *config.Settings, version string, log *slog.Logger) (*cluster
 			return string(p.Owner) == c.self || string(p.Successor) == c.self
 		},
 		Calls: map[string]peer.CallHandler{"ended": c.handleEnded, "people": c.handlePeople, "setup": c.settings.handleSetup, "status": c.handleStatus, "offer": c.handover.handleOffer, "holds": c.handleHolds, "drain": c.handleDrain,
-			"links": c.handleLinks, "document": c.posts.handleDocument, "missing": c.posts.handleMissing},
+			"viewers": viewerCalls{c}.handleReport, "links": c.handleLinks, "document": c.posts.handleDocument, "missing": c.posts.handleMissing},
 		API: api.ForwardedHandler(c.api), Grace: requestGrace, Log: log,
 	})
 	return c, nil

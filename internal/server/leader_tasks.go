@@ -16,6 +16,7 @@ import (
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/ingest"
+	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/postcheck"
 	"github.com/teleplay/teleplay/internal/receiver"
 	"github.com/teleplay/teleplay/node"
@@ -33,6 +34,7 @@ type LeaderTasks struct {
 	chatBot     *bot.Bot
 	Backups     *backup.Scheduler
 	Uploads     *receiver.Receiver
+	Watchers    *keep.Watchers
 	ingest      func(context.Context)
 	posts       *postcheck.Checker
 	database    string // name of the database that people see in the status; it contains no password
@@ -97,9 +99,10 @@ func OpenLeader(ctx context.Context, s *config.Settings, self string, knownEpoch
 			engine.Prepare(f, 0)
 		},
 	})
+	l.Watchers = keep.NewWatchers(l.DB, log)
 	resign, err := apiServer.Lead(ctx, api.Leader{
-		CheckUploads: l.DB.Sources().Check,
-		Library:      l.DB, TrashLife: time.Duration(s.TrashDays), Prepare: filePreparer(l.DB, engine), PrepareNext: pool.PrefetchReferences, StoredContents: contents.Stored, AddImportDetails: detailsLoader(l.DB, pool, log), Bot: l.bot.LastAccount,
+		CheckUploads: l.DB.Sources().Check, Watched: l.Watchers.Progress,
+		Library: l.DB, TrashLife: time.Duration(s.TrashDays), Prepare: filePreparer(l.DB, engine), PrepareNext: pool.PrefetchReferences, StoredContents: contents.Stored, AddImportDetails: detailsLoader(l.DB, pool, log), Bot: l.bot.LastAccount,
 		Backup: l.backupStatus, BackUpNow: l.Backups.CopyNow, RecoveryKeys: keyChanger{s, l.Backups}, Receiver: l.Uploads, SeparateFile: l.DB.SegmentSets().Separate,
 		Checks: map[string]func(context.Context) error{
 			"catalog": func(ctx context.Context) error { _, _, err := l.DB.Mark(ctx); return err },

@@ -19,6 +19,7 @@ import (
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/node"
 	api "github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/telegram"
@@ -117,7 +118,9 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 		info:   Status{Version: o.Version, Started: time.Now(), DataDir: config.RealPath(s.DataDir), Address: ln.Addr().String()},
 		memory: s.MemoryCacheSize(), cluster: c, name: s.Name(), url: s.URL(),
 	}
+	var readings keep.Readings
 	apiOptions := api.Options{
+		Playing:           readings.Add,
 		Open:              c.posts.streamOpener(engine),
 		BotToken:          []byte(s.BotToken),
 		EndedSessionsFile: filepath.Join(string(s.DataDir), "ended"),
@@ -166,6 +169,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 		log.Warn("this node uses another MTProto server instead of Telegram", "dc", string(s.DC))
 	}
 	streamTasks.Go(func() error { tuneGC(streamCtx); return nil })
+	g.Go(func() error { readings.Run(ctx, viewerCalls{c}.report); return nil })
 	g.Go(func() error { mon.run(ctx, log); return nil })
 	g.Go(func() error { return withName("api", apiServer.Run(ctx, ln)) })
 	if metrics := listenMetrics(string(s.MetricsBind), log); metrics != nil {

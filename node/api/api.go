@@ -51,9 +51,8 @@ type API struct {
 	handle      fasthttp.RequestHandler
 	responses   responseCounter
 
-	// leaderWait and refreshWait have the values of the constants with the same names, or shorter
-	// times in tests.
-	leaderWait, refreshWait time.Duration
+	// These have the values of the constants with the same names, or others in tests.
+	leaderWait, refreshWait, responseStall time.Duration
 }
 
 // lifetime tells requests how far the shutdown of the API has come.

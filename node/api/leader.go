@@ -6,6 +6,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/sources"
 	"github.com/teleplay/teleplay/node/media"
@@ -28,6 +29,9 @@ type Leader struct {
 	// PrepareNext gets the IDs of the storage messages of files that a user sees on the screen and
 	// may play next. It returns immediately and may prepare these files; nil = nothing is prepared.
 	PrepareNext func(messages []int32)
+	// Watched is told of each progress report, with the site of the node that got it; "" = this node's site. It must
+	// return immediately. nil = nobody is told.
+	Watched func(site string, v keep.Viewer, u teleplay.ProgressUpdate)
 	// AddImportDetails adds the missing details to a file that was imported without a Date. It
 	// returns the file unchanged if the details are not available. If AddImportDetails is nil, such
 	// files have no date.
@@ -76,7 +80,7 @@ func (a *API) Lead(ctx context.Context, l Leader) (end func(), err error) {
 	}
 	lib := library.New(library.Options{
 		Catalog: l.Library, Access: a.access, Streams: a.streams.streams, LinkLife: a.o.LinkLife, Now: a.o.Now, CheckUploads: l.CheckUploads, SeparateFile: l.SeparateFile,
-		Prepare: l.Prepare, PrepareNext: l.PrepareNext, AddImportDetails: l.AddImportDetails, Receiver: l.Receiver, WriteUpload: l.WriteUpload, StoredContents: l.StoredContents,
+		Prepare: l.Prepare, Watched: l.Watched, PrepareNext: l.PrepareNext, AddImportDetails: l.AddImportDetails, Receiver: l.Receiver, WriteUpload: l.WriteUpload, StoredContents: l.StoredContents,
 	})
 	l.Library = nil
 	life, cancel := context.WithCancel(a.whileRunning)

@@ -27,7 +27,7 @@ func (a *API) handleRequest(r *route) fasthttp.RequestHandler {
 		q.address = addressKey(a.clientAddress(q))
 		a.setSecurityHeaders(q)
 		if c := deadlineConnOf(q); c != nil {
-			c.stallTimeout.Store(int64(responseStall))
+			c.stallTimeout.Store(int64(a.responseStall))
 		}
 		err := openBody(q)
 		defer closeBody(q)

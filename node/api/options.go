@@ -14,6 +14,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/limits"
 )
@@ -27,6 +28,9 @@ type Options struct {
 	// identifies the viewer: it is the same for all requests with the same login session or public
 	// link from the same address, and "" if the node reads the file for itself.
 	Open func(client string, f teleplay.File, r teleplay.Range) Stream
+	// Playing is told of each stream that is no download, if the Stream has the method Position of node.Reader. The API
+	// calls end when the stream has ended. nil = nobody is told.
+	Playing func(v keep.Viewer, f teleplay.File, position func() int64) (end func())
 	// Peers gives access to the other nodes of the cluster; nil = this node runs alone.
 	Peers *Peers
 	// BotToken is the token of the main bot. Telegram signs the init data of a Mini App with a key
@@ -106,7 +110,7 @@ func New(o Options) *API {
 	if o.Log == nil {
 		o.Log = slog.New(slog.DiscardHandler)
 	}
-	a := &API{o: o, lifetime: &lifetime{}, limits: limits.New(limits.Options(o.Limits), o.Now), csp: appCSP(o.StyleHashes, nil, "'none'"), leaderWait: leaderWait, refreshWait: refreshWait}
+	a := &API{o: o, lifetime: &lifetime{}, limits: limits.New(limits.Options(o.Limits), o.Now), csp: appCSP(o.StyleHashes, nil, "'none'"), leaderWait: leaderWait, refreshWait: refreshWait, responseStall: responseStall}
 	a.sharedState.Store(newSharedState(o.SharedOptions))
 	a.whileRunning, a.cutRequests = context.WithCancel(context.Background())
 	a.whileServing, a.startDrain = context.WithCancel(a.whileRunning)
@@ -118,6 +122,7 @@ func New(o Options) *API {
 	a.disconnects = &disconnects{access: a.access, open: map[net.Conn]func(){}}
 	open := func(client string, f teleplay.File, r teleplay.Range) library.Stream { return o.Open(client, f, r) }
 	a.streams = &streamRoutes{a.lifetime, library.NewStreams(open, a.access, a.limits), &a.access.Grants, a.disconnects, o.Channel, pauseAfter}
+	a.streams.streams.Playing = o.Playing
 	a.node = nodeRoutes{a.lifetime, a.origins, map[string]func(context.Context) error{"sessions": a.access.CheckLoaded, "leader": a.checkLeader}, o.Status, o.Drain, o.Now, o.Log}
 	maps.Copy(a.node.checks, o.Checks)
 	a.heldPieces = make(limits.Slots, maxHeldPieces)

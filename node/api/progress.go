@@ -72,7 +72,7 @@ func (progressRoutes) storeProgress(ctx context.Context, q *request, id int32, i
 		}
 		u.At = at
 	}
-	p, err := q.editor().SaveProgress(ctx, id, u)
+	p, err := q.editor().SaveProgress(ctx, q.site(), id, u)
 	return q.respond(200, newProgressJSON(p), err)
 }
 

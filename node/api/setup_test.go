@@ -146,6 +146,7 @@ func (srv *testServer) run(o options) (server *api.API, addr string, stopServer 
 		}
 	}
 	server = api.New(o.Options)
+	api.WaitForSlowClients(server)
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	must(srv.t, err)
 	ctx, stop := context.WithCancel(context.Background())

@@ -105,7 +105,7 @@ func (rt *streamRoutes) sendFile(ctx context.Context, q *request, f teleplay.Fil
 			return errRangeNotSatisfiable
 		}
 	}
-	body, err := rt.openStream(q, f, part, patches)
+	body, err := rt.openStream(q, f, part, patches, download)
 	if err == nil {
 		writeStream(q, f, body, e, part, status, download)
 	}
@@ -158,7 +158,7 @@ func (rt *streamRoutes) begin(q *request, files ...teleplay.File) (*library.Tran
 
 // openStream waits for the first byte of the requested part of a file, and returns that part as the
 // body of the response. So an error can still change the status.
-func (rt *streamRoutes) openStream(q *request, f teleplay.File, part teleplay.Range, patches []media.Patch) (io.ReadCloser, error) {
+func (rt *streamRoutes) openStream(q *request, f teleplay.File, part teleplay.Range, patches []media.Patch, download bool) (io.ReadCloser, error) {
 	if q.IsHead() || part.Length == 0 {
 		return io.NopCloser(bytes.NewReader(nil)), nil // fasthttp sends only the headers of a response to HEAD, so the body may be empty
 	}
@@ -173,7 +173,7 @@ func (rt *streamRoutes) openStream(q *request, f teleplay.File, part teleplay.Ra
 			_ = b.Close()
 		}
 	}()
-	b.Stream = transfer.Open(part, patches)
+	b.Stream = transfer.Open(part, patches, download)
 	ctx, cancel := context.WithTimeout(rt.whileRunning, firstByteTimeout) // the context of the request is not used here: it ends when this node stops leading, but the stream can still start then
 	defer cancel()
 	gone := make(chan struct{})

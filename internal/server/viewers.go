@@ -1,0 +1,47 @@
+package server
+
+import (
+	"context"
+	"encoding/json"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/keep"
+	"github.com/teleplay/teleplay/ring"
+)
+
+// viewersTimeout limits one report of viewers to the leader. The next report replaces a lost one.
+const viewersTimeout = 3 * time.Second
+
+// viewerCalls tells the leader which players read steadily at a node.
+type viewerCalls struct{ cluster *cluster }
+
+func (v viewerCalls) report(ctx context.Context, readings []keep.Reading) {
+	c := v.cluster
+	if l := c.leading(); l != nil {
+		l.Watchers.Read("", readings)
+	} else if leader, ok := c.leader(); ok && leader != c.self {
+		ctx, cancel := context.WithTimeout(ctx, viewersTimeout)
+		defer cancel()
+		if err := c.call(ctx, leader, "viewers", readings, nil); err != nil {
+			c.log.Debug("reporting viewers to the leader failed", "err", err) // a leader with an older version does not have this call
+		}
+	}
+}
+
+func (v viewerCalls) handleReport(_ context.Context, from [32]byte, body []byte) ([]byte, error) {
+	var readings []keep.Reading
+	if json.Unmarshal(body, &readings) != nil {
+		return nil, teleplay.Fail(teleplay.ErrInvalid, "", "The body must be a list of viewers.")
+	}
+	l := v.cluster.leading()
+	if l == nil {
+		return nil, errNotLeading
+	}
+	for _, m := range v.cluster.ring.Members() {
+		if m.Fingerprint == ring.Fingerprint(from) {
+			l.Watchers.Read(m.Site, readings)
+		}
+	}
+	return nil, nil
+}
