@@ -285,6 +285,15 @@ type FileQuery struct {
 	MaxSize       *int64 // in bytes; nil = any size
 	HideSubtitles bool   // true = leave out subtitle files that belong to a video in their folder
 	HideEpisodes  bool   // true = leave out the series that the files directly in Folder form, or all files if Folder is nil
+
+	Posts *PostFilter // nil = files with any posts
+}
+
+// PostFilter selects files by their posts in the storage channel.
+type PostFilter struct {
+	Posts []int32 // only files whose first post is among these can match
+	// Matches decides about each of these files. It gets a file without thumbnail, tags, link and marks.
+	Matches func(File) bool
 }
 
 // FileList is the page of files that a FileQuery selects.

@@ -117,10 +117,9 @@ func replaceRows(ctx context.Context, c rowCopier, target dialect) error {
 	if err != nil {
 		return err
 	}
-	referenced := []string{"users", "folders", "files"} // foreign keys lead only to these tables
-	tables = append(referenced, slices.DeleteFunc(tables, func(table string) bool {
-		return slices.Contains(referenced, table) || slices.Contains(ownTables, table) || !slices.Contains(given, table)
-	})...)
+	referenced := []string{"users", "folders", "files", "keeps"} // foreign keys lead only to these tables
+	tables = append(referenced, slices.DeleteFunc(tables, func(table string) bool { return slices.Contains(referenced, table) })...)
+	tables = slices.DeleteFunc(tables, func(table string) bool { return slices.Contains(ownTables, table) || !slices.Contains(given, table) })
 	for _, table := range slices.Backward(tables) {
 		if _, err := c.to.ExecContext(ctx, `DELETE FROM `+quoted(table)); err != nil {
 			return err

@@ -177,3 +177,6 @@ func MakeCopyOlder(ctx context.Context, path string, schema int64) error {
 		return err
 	})
 }
+
+// DropCachedKeeps makes the catalog read a user's keeps from the tables again.
+func (d *DB) DropCachedKeeps(user int32) { d.cacheOf(user).keeps.Store(nil) }

@@ -38,6 +38,12 @@ func (f idFilter) matches(id int32) bool {
 }
 
 func (t *tx) idFilter(v *view, parts []part, q teleplay.FileQuery) (f idFilter, err error) {
+	if q.Posts != nil {
+		if f.only, err = matchingPosts(t, v, q.Posts); err != nil {
+			return f, err
+		}
+		f.restricted = true
+	}
 	for _, mark := range []struct {
 		wanted *bool
 		query  string

@@ -88,6 +88,9 @@ func (tr *folderTree) subtree(id int32) []int32 {
 	return all
 }
 
+// selectLibraryEvent selects an event of user $1 about a file or a folder that is newer than $2.
+const selectLibraryEvent = `SELECT 1 FROM events WHERE user_id = $1 AND rev > $2 AND kind IN ('file', 'folder') LIMIT 1`
+
 // tree returns the tree of the user's folders as this transaction sees it.
 func (t *tx) tree(user int32) (*folderTree, error) {
 	rev, err := t.rev(user)
@@ -99,7 +102,7 @@ func (t *tx) tree(user int32) (*folderTree, error) {
 	tr := c.tree
 	t.db.mu.Unlock()
 	if tr != nil && tr.rev <= rev && rev-tr.rev < maxEvents {
-		changed, err := t.exists(`SELECT 1 FROM events WHERE user_id = $1 AND rev > $2 AND kind IN ('file', 'folder') LIMIT 1`, user, tr.rev)
+		changed, err := t.exists(selectLibraryEvent, user, tr.rev)
 		if err != nil || !changed {
 			return tr, err
 		}

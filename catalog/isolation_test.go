@@ -9,6 +9,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/internal/athome"
 )
 
 // testIsolation calls the methods of the catalog that take a user and the id of an object, such as
@@ -25,6 +26,7 @@ func testIsolation(t *testing.T, tc *testCatalog) {
 	link := must(tc.AddLink(ctx, tc.link("private", tc.a, file.ID, 0)))(t)
 	session, password := tc.login(t, tc.a), must(tc.AddAppPassword(ctx, tc.a, "x", []byte("x")))(t)
 	upload := must(tc.AddUpload(ctx, teleplay.ResumableUpload{User: tc.a, Name: "x", Size: 1}))(t)
+	keep := must(tc.Keeps().Add(ctx, tc.a, athome.Target{File: file.ID}))(t)
 	own, ownFolder := tc.file(t, tc.b, "own", 0), tc.folder(t, tc.b, "own", 0)
 	deletedFile, deletedFolder := tc.file(t, tc.b, "deleted", 0).ID, tc.folder(t, tc.b, "deleted", 0)
 	ok(t, tc.PurgeFile(ctx, tc.b, deletedFile))
@@ -111,7 +113,14 @@ func testIsolation(t *testing.T, tc *testCatalog) {
 			{"file", func(id int32) error { _, err := tc.AddLink(ctx, tc.link("x", tc.b, id, 0)); return err }},
 			{"folder", func(id int32) error { _, err := tc.AddLink(ctx, tc.link("x", tc.b, 0, id)); return err }},
 		},
-		"ShareFile":       {{"file", func(id int32) error { _, err := tc.ShareFile(ctx, tc.link("x", tc.b, id, 0), true); return err }}},
+		"ShareFile": {{"file", func(id int32) error { _, err := tc.ShareFile(ctx, tc.link("x", tc.b, id, 0), true); return err }}},
+		"Keeps": {
+			{"file", func(id int32) error { _, err := tc.Keeps().Find(ctx, tc.b, athome.Target{File: id}); return err }},
+			{"file", func(id int32) error { _, err := tc.Keeps().Add(ctx, tc.b, athome.Target{File: id}); return err }},
+			{"folder", func(id int32) error { _, err := tc.Keeps().Find(ctx, tc.b, athome.Target{Folder: id}); return err }},
+			{"folder", func(id int32) error { _, err := tc.Keeps().Add(ctx, tc.b, athome.Target{Folder: id}); return err }},
+			{"keep", func(id int32) error { return tc.Keeps().Remove(ctx, tc.b, id, false) }},
+		},
 		"EndSession":      {{"session", func(id int32) error { return tc.EndSession(ctx, tc.b, id) }}},
 		"DropAppPassword": {{"password", func(id int32) error { return tc.DropAppPassword(ctx, tc.b, id) }}},
 		"AnswerCode":      {{"code", func(id int32) error { _, err := tc.AnswerCode(ctx, id, tc.b, 47); return err }}},
@@ -119,7 +128,7 @@ func testIsolation(t *testing.T, tc *testCatalog) {
 		// The following methods take no id except that of the user.
 		"Events": nil, "Rev": nil, "User": nil, "AddKey": nil, "FindFolders": nil, "Usage": nil, "EndSessions": nil, "Links": nil, "AddBotCode": nil, "Sessions": nil, "AppPasswords": nil, "AddAppPassword": nil, "AddScopedAppPassword": nil,
 		"Duplicates": nil, "NextUp": nil, "Revision": nil, "Once": nil, "Albums": nil, "AlbumSongs": nil, "UnfinishedUploads": nil,
-		"Trash": nil, "EmptyTrash": nil, "OtherUsers": nil, "SeriesFiles": nil, "SearchEntries": nil,
+		"Trash": nil, "EmptyTrash": nil, "OtherUsers": nil, "SeriesFiles": nil, "SearchEntries": nil, "DropCachedKeeps": nil,
 		"TrashedSubtitles": nil, // testSubtitles checks that it returns nothing for the video of another user
 		// MoveFiles, TrashFiles, MoveFolders and TrashFolders take lists of ids. testBatch calls
 		// them with ids of another user.
@@ -159,6 +168,8 @@ func testIsolation(t *testing.T, tc *testCatalog) {
 				ids = append(ids, folder, deletedFolder)
 			case "link":
 				ids = append(ids, link.ID)
+			case "keep":
+				ids = append(ids, keep.ID)
 			case "upload":
 				ids = append(ids, upload.ID)
 			case "session":

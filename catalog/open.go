@@ -64,6 +64,9 @@ type Options struct {
 	// node knows of. Open begins a higher one, even if the database was restored from an old copy.
 	// nil = the node knows of none.
 	KnownEpoch func() uint64
+	// Allowed has the Telegram ids of the people who may use the library without a join request; empty =
+	// everybody. The keeps of other people count only while an administrator allows them.
+	Allowed []int64
 	// TrashLife is how long files and folders must have been in the trash before SweepTrash deletes
 	// them for good. 0 = 30 days.
 	TrashLife time.Duration
@@ -85,6 +88,7 @@ type DB struct {
 	rand            io.Reader
 	log             *slog.Logger
 	trashLife       time.Duration
+	allowed         []int64
 	lock            io.Closer
 	lease           *lease.Lease
 	writer          *sql.DB // pool with the only connection for writing, so that writers wait for each other in Go and not in the database
@@ -133,7 +137,7 @@ func Open(ctx context.Context, o Options) (*DB, error) {
 		return nil, err
 	}
 	o.defaults()
-	d := &DB{dialect: sqlDialect, now: o.Now, trustedNow: o.TrustedTime, rand: o.Rand, log: o.Log, trashLife: o.TrashLife, changed: make(chan struct{}), userCaches: map[int32]*userCache{}}
+	d := &DB{dialect: sqlDialect, now: o.Now, trustedNow: o.TrustedTime, rand: o.Rand, log: o.Log, trashLife: o.TrashLife, allowed: o.Allowed, changed: make(chan struct{}), userCaches: map[int32]*userCache{}}
 	d.jobKinds = map[string][]teleplay.FileKind{tagsJob: {teleplay.Audio, teleplay.Image}}
 	d.lockRetries = semaphore.NewWeighted(maxLockRetries)
 	if err := d.open(ctx, o); err != nil {

@@ -167,9 +167,12 @@ func (t *tx) addEpisodeDetails(user int32, groups [][]episode) error {
 	return err
 }
 
+// seriesKey returns Series.Key for a value of the column series.
+func seriesKey(series string) string { return base64.RawURLEncoding.EncodeToString([]byte(series)) }
+
 // summary describes a series. It does not set the name, and of Cover and Next only the ids.
 func summary(episodes []episode) teleplay.Series {
-	s := teleplay.Series{Key: base64.RawURLEncoding.EncodeToString([]byte(episodes[0].series)), Files: episodeIDs(episodes)}
+	s := teleplay.Series{Key: seriesKey(episodes[0].series), Files: episodeIDs(episodes)}
 	s.Cover.ID = episodes[max(0, slices.IndexFunc(episodes, func(e episode) bool { return e.hasThumb }))].id
 	completed, seasons, last := map[int64]bool{}, map[int64]bool{}, 0
 	for i, e := range episodes {

@@ -133,12 +133,12 @@ func (p uploadPlace) record(file int32) error {
 	return sourceRecords{s.unrecorded(s.file.dir, folder), [][]any{s.row(s.file, folder, file, true)}}.store(s.tx)
 }
 
-// replace moves the old file to the trash. The new file gets its links, and everybody's playback positions and favourites.
+// replace moves the old file to the trash. The new file gets its links, and everybody's playback positions, favourites and keeps.
 func (s *sourcedUpload) replace(file int32) error {
 	if err := s.trashFile(s.old.User, s.old.ID); err != nil {
 		return err
 	}
-	for _, table := range []string{"watch_progress", "favorites"} {
+	for _, table := range []string{"watch_progress", "favorites", "keeps"} {
 		if _, err := s.exec(`UPDATE `+table+` SET file_id = $2 WHERE file_id = $1`, s.old.ID, file); err != nil {
 			return err
 		}

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/athome"
 	"github.com/teleplay/teleplay/internal/sources"
 )
 
@@ -163,6 +164,7 @@ func testChangedFileReplaces(t *testing.T, tc *testCatalog) {
 		must(tc.SaveProgress(ctx, user, old.ID, teleplay.ProgressUpdate{Position: float64(40 + i)}))(t)
 		ok(t, tc.MarkFiles(ctx, user, []int32{old.ID}, teleplay.Marks{Favorite: ptr(true)}))
 	}
+	tc.keep(t, tc.b, athome.Target{File: old.ID})
 	tc.wantState(t, tc.a, 0, v2, changed(old))
 	u, rev := must(tc.AddUpload(ctx, uploadOf(tc.a, 0, v2)))(t), tc.rev(t, tc.b)
 	must(tc.File(ctx, tc.a, old.ID))(t) // it stays until the new one is complete
@@ -174,6 +176,7 @@ func testChangedFileReplaces(t *testing.T, tc *testCatalog) {
 		}
 	}
 	equal(t, must(tc.Links(ctx, tc.a))(t)[0].File, fresh.ID)
+	equal(t, must(tc.Keeps().Files(ctx))(t)[0].ID, fresh.ID)
 	tc.wantPaths(t, tc.a, "Family/Alien.mkv")
 	equal(t, len(must(tc.Folders(ctx, tc.a, nil))(t)), 1)
 	tc.wantState(t, tc.a, 0, v1, changed(fresh)) // the client may return to the first version

@@ -11,8 +11,8 @@ import (
 const sweepEvery = time.Minute
 
 // Run deletes what has expired once a minute: login codes, login links, public links, and files and
-// folders in the trash. It also drops cached data of inactive users. Run returns nil when ctx ends
-// or when this process is no longer the leader.
+// folders in the trash. It also drops cached data of inactive users, and calls Keeps.RecordEpisodes. Run returns
+// nil when ctx ends or when this process is no longer the leader.
 func (d *DB) Run(ctx context.Context) error {
 	tick := time.NewTicker(sweepEvery)
 	defer tick.Stop()
@@ -24,6 +24,9 @@ func (d *DB) Run(ctx context.Context) error {
 			return nil
 		case <-tick.C:
 			d.dropIdleCaches()
+			if err := d.Keeps().RecordEpisodes(ctx); err != nil && ctx.Err() == nil {
+				d.log.Warn("recording new episodes of kept series failed, retrying in a minute", "err", err)
+			}
 			if err := d.SweepCodes(ctx); err != nil && ctx.Err() == nil {
 				d.log.Warn("deleting expired login codes and links failed, retrying in a minute", "err", err)
 			}

@@ -7,6 +7,7 @@ import (
 	"database/sql"
 	"errors"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -134,12 +135,13 @@ func (t *tx) ownerName(user, owner int32) (string, error) {
 // userCacheIdle is how long the cached data of a user is kept after its last use.
 const userCacheIdle = 10 * time.Minute
 
-// userCache holds data of one user that is too slow to read for each request: the tree of folders
-// and the search index. The user's events show whether the data is out of date.
+// userCache holds data of one user that is too slow to read for each request: the tree of folders,
+// the search index and the keeps. The user's events show whether the data is out of date.
 type userCache struct {
 	lastUsed time.Time   // when the cached data was last used; guarded by DB.mu
 	tree     *folderTree // the tree of the user's folders; never modified, only replaced; guarded by DB.mu
 	index    searchIndex
+	keeps    atomic.Pointer[userKeeps]
 }
 
 func (d *DB) cacheOf(user int32) *userCache {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/athome"
 )
 
 // View is what a viewer who is logged in may list. Its methods return teleplay.ErrNotFound both for an
@@ -99,6 +100,11 @@ func (v *View) Users(ctx context.Context, page, perPage int) (users []teleplay.U
 		usage[i], err = v.catalog.Usage(ctx, users[i].ID)
 	}
 	return users, usage, total, err
+}
+
+// Person returns the viewer as a person at a site, for what is kept at home.
+func (v *View) Person(site string) athome.Person {
+	return athome.Person{User: v.user, Admin: v.admin, Site: site}
 }
 
 // Changed returns a channel that is closed at the next commit of the catalog.

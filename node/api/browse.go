@@ -3,6 +3,7 @@ package api
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strconv"
 
 	"github.com/teleplay/teleplay"
@@ -47,7 +48,8 @@ func (rt browseRoutes) homeScreen(ctx context.Context, q *request) error {
 		return err
 	}
 	folders, err := q.view().Folders(ctx, new(int32))
-	return q.respond(200, homeScreenJSON{rt.filesJSON(started), rt.filesJSON(next), rt.filesJSON(recent), rt.foldersJSON(folders), rev}, err)
+	c := rt.forViewer(ctx, q)
+	return q.respond(200, homeScreenJSON{c.filesJSON(started), c.filesJSON(next), c.filesJSON(recent), c.foldersJSON(folders), rev}, err)
 }
 
 // nextFile handles GET /api/files/{id}/next: it returns the next episode or music track after a
@@ -60,7 +62,7 @@ func (rt browseRoutes) nextFile(ctx context.Context, q *request, id int32) error
 	if f == nil {
 		return q.respond(200, nil, nil)
 	}
-	return q.respond(200, rt.fileJSON(*f), nil)
+	return q.respond(200, rt.forViewer(ctx, q).fileJSON(*f), nil)
 }
 
 // listPicked returns the handler for GET /api/files/recent or /api/files/continue-watching. It
@@ -71,7 +73,7 @@ func (rt browseRoutes) listPicked(pick filePicker) handler {
 		if err != nil {
 			return err
 		}
-		return q.respond(200, fileListJSON{rt.filesJSON(files), len(files), 1, limit, nil, nil}, nil)
+		return q.respond(200, fileListJSON{rt.forViewer(ctx, q).filesJSON(files), len(files), 1, limit, nil, nil}, nil)
 	}
 }
 
@@ -83,7 +85,7 @@ func (rt browseRoutes) listPickedForTV(pick filePicker) handler {
 		if err != nil {
 			return err
 		}
-		return q.respond(200, rt.filesJSON(files), nil)
+		return q.respond(200, rt.forViewer(ctx, q).filesJSON(files), nil)
 	}
 }
 
@@ -108,6 +110,9 @@ type seriesJSON struct {
 	Cover    fileJSON  `json:"cover"`
 	Next     *fileJSON `json:"next"`
 	FileIDs  []int32   `json:"file_ids"`
+
+	AtHomeEpisodes int  `json:"at_home_episodes"`
+	Kept           bool `json:"kept"`
 }
 
 type seriesViewJSON struct {
@@ -115,29 +120,48 @@ type seriesViewJSON struct {
 	Files  []fileJSON `json:"files"`
 }
 
-func (rt browseRoutes) seriesJSON(s teleplay.Series) seriesJSON {
-	out := seriesJSON{s.Key, s.Name, s.Episodes, s.Seasons, s.Watched, rt.fileJSON(s.Cover), nil, s.Files}
-	if s.Next != nil {
-		out.Next = new(rt.fileJSON(*s.Next))
+func (c libraryConverter) seriesJSON(ctx context.Context, series ...teleplay.Series) ([]seriesJSON, error) {
+	atHome, err := c.badges.EpisodesAtHome(ctx, series...)
+	if err != nil {
+		return nil, err
 	}
-	return out
+	out := make([]seriesJSON, len(series))
+	for i, s := range series {
+		out[i] = seriesJSON{s.Key, s.Name, s.Episodes, s.Seasons, s.Watched, c.fileJSON(s.Cover), nil, s.Files, atHome[i], c.badges.KeepsSeries(s.Key)}
+		if s.Next != nil {
+			out[i].Next = new(c.fileJSON(*s.Next))
+		}
+	}
+	return out, nil
 }
 
 // listSeries handles GET /api/series: it lists the series in one folder, or in all that the user may see.
 func (rt browseRoutes) listSeries(ctx context.Context, q *request) error {
-	folder := q.queryFolder("folder_id")
+	folder, atHome := q.queryFolder("folder_id"), q.queryFlag("at_home")
 	if q.invalid != nil {
 		return q.invalid
 	}
 	all, err := q.view().Series(ctx, folder)
-	return q.respond(200, listJSON(all, rt.seriesJSON), err)
+	if err != nil {
+		return err
+	}
+	out, err := rt.forViewer(ctx, q).seriesJSON(ctx, all...)
+	return q.respond(200, slices.DeleteFunc(out, func(s seriesJSON) bool { return atHome && s.AtHomeEpisodes == 0 }), err)
 }
 
 // getSeries handles GET /api/series/{key}: it returns a series with its episodes.
 func (rt browseRoutes) getSeries(ctx context.Context, q *request) error {
 	key, _ := q.UserValue("key").(string)
 	s, files, err := q.view().SeriesFiles(ctx, key)
-	return q.respond(200, seriesViewJSON{rt.seriesJSON(s), rt.filesJSON(files)}, err)
+	if err != nil {
+		return err
+	}
+	c := rt.forViewer(ctx, q)
+	out, err := c.seriesJSON(ctx, s)
+	if err != nil {
+		return err
+	}
+	return q.respond(200, seriesViewJSON{out[0], c.filesJSON(files)}, nil)
 }
 
 type albumJSON struct {
@@ -188,7 +212,7 @@ func (browseRoutes) listAlbums(ctx context.Context, q *request) error {
 // getAlbum handles GET /api/albums/{album}: it returns an album with its songs.
 func (rt browseRoutes) getAlbum(ctx context.Context, q *request) error {
 	album, files, err := q.view().AlbumSongs(ctx, q.UserValue("album").(string))
-	return q.respond(200, albumViewJSON{newAlbumJSON(album), rt.filesJSON(files)}, err)
+	return q.respond(200, albumViewJSON{newAlbumJSON(album), rt.forViewer(ctx, q).filesJSON(files)}, err)
 }
 
 type revisionJSON struct {

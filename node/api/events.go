@@ -14,6 +14,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/athome"
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/limits"
 )
@@ -51,7 +52,7 @@ func (rt eventRoutes) streamEvents(ctx context.Context, q *request) error {
 	if err != nil {
 		return err
 	}
-	f := &eventStream{eventRoutes: rt, view: q.view(), viewer: q.viewer, leader: q.leader, lastRevision: rev}
+	f := &eventStream{eventRoutes: rt, view: q.view(), viewer: q.viewer, person: q.person(), leader: q.leader, lastRevision: rev}
 	// The event stream continues after the handler has returned, so its queries cannot use the
 	// context of the handler.
 	f.ctx, f.cancel = context.WithCancel(context.Background())
@@ -84,6 +85,7 @@ type eventStream struct {
 	eventRoutes
 	view         *library.View
 	viewer       access.Viewer
+	person       athome.Person
 	leader       *leaderState
 	ctx          context.Context
 	cancel       func()
@@ -183,9 +185,13 @@ func (f *eventStream) writeNewEvents() error {
 			return nil
 		}
 		more = len(list) == maxEventsPerQuery
+		c := libraryConverter{converter: f.converter}
+		if slices.ContainsFunc(list, func(e teleplay.Event) bool { return e.Kind == "file" || e.Kind == "folder" }) {
+			c.badges = f.leader.o.Keeper.Badges(f.ctx, f.person)
+		}
 		for _, e := range mergeEvents(list) {
 			f.lastRevision = e.Rev
-			if err := f.writeEvent(e); err != nil {
+			if err := f.writeEvent(c, e); err != nil {
 				return err
 			}
 			if f.ended {
@@ -237,7 +243,7 @@ type sessionEvent struct {
 // writeEvent writes one event to the buffer, with the current state of its object. If the event is
 // about a change of an object that no longer exists, it writes nothing: a "removed" event for the
 // object or its folder follows.
-func (f *eventStream) writeEvent(e teleplay.Event) error {
+func (f *eventStream) writeEvent(c libraryConverter, e teleplay.Event) error {
 	var err error
 	switch e.Kind {
 	case "file":
@@ -247,7 +253,7 @@ func (f *eventStream) writeEvent(e teleplay.Event) error {
 			if file, err = f.view.File(f.ctx, e.ID); err != nil {
 				break
 			}
-			shape := f.fileJSON(file)
+			shape := c.fileJSON(file)
 			out.File = &shape
 		}
 		f.write("file", out)
@@ -258,7 +264,7 @@ func (f *eventStream) writeEvent(e teleplay.Event) error {
 			if folder, err = f.view.Folder(f.ctx, e.ID); err != nil {
 				break
 			}
-			shape := f.folderJSON(folder)
+			shape := c.folderJSON(folder)
 			out.Folder = &shape
 		}
 		f.write("folder", out)

@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/athome"
 	"github.com/teleplay/teleplay/internal/library"
 )
 
@@ -13,7 +14,8 @@ type fileRoutes struct{ converter }
 
 // listFiles handles GET /api/files: it lists files that the user may see.
 func (rt fileRoutes) listFiles(ctx context.Context, q *request) error {
-	query, err := fileQuery(q)
+	c := rt.forViewer(ctx, q)
+	query, err := fileQuery(q, c.badges)
 	if err != nil {
 		return err
 	}
@@ -25,7 +27,7 @@ func (rt fileRoutes) listFiles(ctx context.Context, q *request) error {
 	if err != nil {
 		return err
 	}
-	out := fileListJSON{rt.filesJSON(list.Files), list.Total, list.Page, list.PerPage, nullIfEmpty(list.NextCursor), nil}
+	out := fileListJSON{c.filesJSON(list.Files), list.Total, list.Page, list.PerPage, nullIfEmpty(list.NextCursor), nil}
 	if query.IDsOnly {
 		out.IDs = new(append([]int32{}, list.IDs...))
 	}
@@ -33,9 +35,9 @@ func (rt fileRoutes) listFiles(ctx context.Context, q *request) error {
 }
 
 // fileQuery reads which files the client wants to list, and in which order. Without folder_id,
-// these are the files in the root folder or, if the client searches or chooses a file type or a
-// mark, those in all folders.
-func fileQuery(q *request) (teleplay.FileQuery, error) {
+// these are the files in the root folder or, if the client searches or chooses a file type, a
+// mark or what is at home, those in all folders.
+func fileQuery(q *request, badges athome.Badges) (teleplay.FileQuery, error) {
 	out := teleplay.FileQuery{
 		Folder: q.queryFolder("folder_id"), Search: q.querySearch("search"), Kind: teleplay.FileKind(q.queryText("file_type")),
 		Marks:     teleplay.Marks{Favorite: q.queryOptionalFlag("favorite"), Watched: q.queryOptionalFlag("watched")},
@@ -45,7 +47,10 @@ func fileQuery(q *request) (teleplay.FileQuery, error) {
 	if smallest := q.querySize("min_size"); smallest != nil {
 		out.MinSize = *smallest
 	}
-	if out.Folder == nil && out.Search == "" && out.Kind == "" && out.Marks == (teleplay.Marks{}) {
+	if q.queryFlag("at_home") {
+		out.Posts = badges.Filter()
+	}
+	if out.Folder == nil && out.Posts == nil && out.Search == "" && out.Kind == "" && out.Marks == (teleplay.Marks{}) {
 		out.Folder = new(int32)
 	}
 	out.Sort = q.queryEnum("sort", "created_at", "name", "size", "duration", "watched_at", "taken_at")
@@ -60,7 +65,7 @@ func fileQuery(q *request) (teleplay.FileQuery, error) {
 // length.
 func (rt fileRoutes) getFile(ctx context.Context, q *request, id int32) error {
 	f, err := q.view().Details(ctx, id)
-	return q.respond(200, rt.fileJSON(f), err)
+	return q.respond(200, rt.forViewer(ctx, q).fileJSON(f), err)
 }
 
 // changeFile handles PATCH /api/files/{id}: it renames a file, moves it to another folder or marks it
@@ -79,7 +84,7 @@ func (rt fileRoutes) changeFile(ctx context.Context, q *request, id int32) error
 		return invalidFolder("folder_id")
 	}
 	f, err := q.editor().ChangeFile(ctx, id, teleplay.FileChange{Name: in.Name, Folder: in.Folder, Favorite: in.Favorite, WithSubtitles: in.WithSubtitles})
-	return q.respond(200, rt.fileJSON(f), err)
+	return q.respond(200, rt.forViewer(ctx, q).fileJSON(f), err)
 }
 
 // deleteFile handles DELETE /api/files/{id}: it moves a file to the trash or deletes it
@@ -96,7 +101,7 @@ func (fileRoutes) deleteFile(ctx context.Context, q *request, id int32) error {
 // separateFile handles POST /api/files/{id}/separate: it replaces a joined file by its pieces.
 func (rt fileRoutes) separateFile(ctx context.Context, q *request, id int32) error {
 	files, err := q.editor().SeparateFile(ctx, id)
-	return q.respond(200, piecesJSON{rt.filesJSON(files)}, err)
+	return q.respond(200, piecesJSON{rt.forViewer(ctx, q).filesJSON(files)}, err)
 }
 
 type piecesJSON struct {
@@ -114,9 +119,9 @@ func (rt fileRoutes) duplicates(ctx context.Context, q *request) error {
 		return q.invalid
 	}
 	groups, err := q.view().Duplicates(ctx, page, perPage)
-	out := make([]duplicateJSON, 0, len(groups))
+	c, out := rt.forViewer(ctx, q), make([]duplicateJSON, 0, len(groups))
 	for _, files := range groups {
-		out = append(out, duplicateJSON{rt.filesJSON(files)})
+		out = append(out, duplicateJSON{c.filesJSON(files)})
 	}
 	return q.respond(200, out, err)
 }
@@ -177,8 +182,9 @@ func (rt fileRoutes) search(ctx context.Context, q *request) error {
 		return err
 	}
 	folders, err := q.view().FindFolders(ctx, part, maxFoundFolders)
-	files := rt.filesJSON(list.Files)
-	return q.respond(200, searchJSON{part, files, list.Total, files, rt.foldersJSON(folders)}, err)
+	c := rt.forViewer(ctx, q)
+	files := c.filesJSON(list.Files)
+	return q.respond(200, searchJSON{part, files, list.Total, files, c.foldersJSON(folders)}, err)
 }
 
 // prepareFile handles POST /api/files/{id}/prepare. Apps send this request for a file that the user

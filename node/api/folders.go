@@ -27,7 +27,7 @@ func (rt folderRoutes) listFolders(ctx context.Context, q *request) error {
 	if errors.Is(err, teleplay.ErrNotFound) {
 		list, err = nil, nil // for a parent folder that does not exist, old apps expect an empty list of folders
 	}
-	return q.respond(200, rt.foldersJSON(list), err)
+	return q.respond(200, rt.forViewer(ctx, q).foldersJSON(list), err)
 }
 
 // folderTree handles GET /api/folders/tree: it returns the folders in the root folder, each with
@@ -41,15 +41,15 @@ func (rt folderRoutes) folderTree(ctx context.Context, q *request) error {
 	for _, f := range all {
 		below[f.Parent] = append(below[f.Parent], f)
 	}
-	return q.respond(200, rt.subtrees(below, 0), nil)
+	return q.respond(200, rt.forViewer(ctx, q).subtrees(below, 0), nil)
 }
 
 // subtrees returns the folders in parent, each with all folders below it. below contains, for each
 // folder ID, the folders in that folder.
-func (rt folderRoutes) subtrees(below map[int32][]teleplay.Folder, parent int32) []folderTreeJSON {
+func (c libraryConverter) subtrees(below map[int32][]teleplay.Folder, parent int32) []folderTreeJSON {
 	out := make([]folderTreeJSON, 0, len(below[parent]))
 	for _, f := range below[parent] {
-		out = append(out, folderTreeJSON{rt.folderJSON(f), rt.subtrees(below, f.ID)})
+		out = append(out, folderTreeJSON{c.folderJSON(f), c.subtrees(below, f.ID)})
 	}
 	return out
 }
@@ -74,7 +74,7 @@ func (rt folderRoutes) addFolder(ctx context.Context, q *request) error {
 		return invalidFolder("parent_id")
 	}
 	f, err := q.editor().AddFolder(ctx, *in.Name, parent)
-	return q.respond(201, rt.folderJSON(f), err)
+	return q.respond(201, rt.forViewer(ctx, q).folderJSON(f), err)
 }
 
 // getFolder handles GET /api/folders/{id}: it returns a folder with its contents. The ID 0 is the
@@ -86,8 +86,9 @@ func (rt folderRoutes) getFolder(ctx context.Context, q *request) error {
 		return q.invalid
 	}
 	v, err := q.view().FolderView(ctx, id, page)
-	self := rt.folderJSON(v.Folder)
-	return q.respond(200, folderViewJSON{self, self, rt.foldersJSON(v.Subfolders), rt.filesJSON(v.Files), rt.foldersJSON(v.Path), nullIfEmpty(v.NextCursor)}, err)
+	c := rt.forViewer(ctx, q)
+	self := c.folderJSON(v.Folder)
+	return q.respond(200, folderViewJSON{self, self, c.foldersJSON(v.Subfolders), c.filesJSON(v.Files), c.foldersJSON(v.Path), nullIfEmpty(v.NextCursor)}, err)
 }
 
 // folderQuery reads which page of a folder the client wants. If the client sends no per_page, a
@@ -109,7 +110,7 @@ func (rt folderRoutes) changeFolder(ctx context.Context, q *request, id int32) e
 		return invalidFolder("parent_id")
 	}
 	f, err := q.editor().ChangeFolder(ctx, id, teleplay.FolderChange{Name: in.Name, Parent: in.Parent})
-	return q.respond(200, rt.folderJSON(f), err)
+	return q.respond(200, rt.forViewer(ctx, q).folderJSON(f), err)
 }
 
 // deleteFolder handles DELETE /api/folders/{id}: it moves a folder with its contents to the trash

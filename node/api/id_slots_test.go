@@ -11,6 +11,7 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/athome"
 )
 
 // idSlot is a valid request with one place for an ID, which the test chooses. kind is the kind of
@@ -40,7 +41,7 @@ func (p idSlot) with(id int32, token string) call {
 var objectKinds = []struct{ word, thing string }{
 	{"parent_id", "folder"}, {"folder_id", "folder"}, {"folder_ids", "folder"}, {"move_files_to", "folder"},
 	{"file_id", "file"}, {"file_ids", "file"},
-	{"/separate", "joined file"}, {"/uploads", "upload"}, {"/subtitles", "file"}, {"/admin/users", "user"}, {"/sessions", "session"}, {"/app-passwords", "app password"}, {"/links", "link"}, {"/folder", "folder"}, {"/files", "file"}, {"/stream", "file"}, {"/download", "file"}, {"/thumbnail", "file"},
+	{"/separate", "joined file"}, {"/uploads", "upload"}, {"/subtitles", "file"}, {"/admin/users", "user"}, {"/sessions", "session"}, {"/app-passwords", "app password"}, {"/links", "link"}, {"/keeps", "keep"}, {"/folder", "folder"}, {"/files", "file"}, {"/stream", "file"}, {"/download", "file"}, {"/thumbnail", "file"},
 }
 
 func objectKind(t *testing.T, path, field string) string {
@@ -87,6 +88,10 @@ func (srv *testServer) newObject(user teleplay.User, kind string) int32 {
 		u, err := srv.db.SaveUser(srv.t.Context(), teleplay.Person{ID: 800000000 + int64(srv.objects), FirstName: "U"})
 		must(srv.t, err)
 		return u.ID
+	case "keep":
+		k, err := srv.db.Keeps().Add(srv.t.Context(), user.ID, athome.Target{File: srv.newObject(user, "file")})
+		must(srv.t, err)
+		return k.ID
 	case "link":
 		l, err := srv.db.AddLink(srv.t.Context(), teleplay.Link{User: user.ID, File: srv.newObject(user, "file"), Salt: []byte(name), Hash: []byte(name), Expires: srv.clock.now().Add(time.Hour)})
 		must(srv.t, err)
@@ -185,7 +190,7 @@ func (srv *testServer) fillSlots(user teleplay.User, at string, all []string, pa
 			fields[field] = id
 		}
 	}
-	p.path, p.body = path+"?"+strings.Join(query, "&"), srv.requestBody(body, fields)
+	p.path, p.body = path+"?"+strings.Join(query, "&"), srv.requestBody(user, body, fields)
 	return p
 }
 
@@ -210,7 +215,7 @@ func requestBodies(op *openapi3.Operation) (list []*openapi3.Schema) {
 }
 
 // requestBody returns a JSON request body of this shape, with these IDs and all required fields.
-func (srv *testServer) requestBody(shape *openapi3.Schema, ids map[string]string) string {
+func (srv *testServer) requestBody(user teleplay.User, shape *openapi3.Schema, ids map[string]string) string {
 	if shape.Items != nil {
 		return "[" + ids["ids"] + "]"
 	}
@@ -224,6 +229,8 @@ func (srv *testServer) requestBody(shape *openapi3.Schema, ids map[string]string
 			continue
 		case v == "" && s.Value.Items != nil:
 			v = "[]"
+		case name == "series_key":
+			v = `"` + srv.newSeries(user) + `"`
 		case v == "":
 			if v = srv.sampleValue(s.Value); s.Value.Type.Includes("string") {
 				v = `"` + v + `"`

@@ -32,6 +32,8 @@ var withoutIdempotencyKey = map[string]string{
 	"PUT /api/thumbnail/{id}":               "a file keeps its first thumbnail",
 	"POST /api/uploads":                     "a repeated request with a fingerprint returns the same upload",
 	"POST /api/uploads/check":               "changes nothing that users see",
+	"POST /api/keeps":                       "a repeated request returns the same keep",
+	"PUT /api/keeps/limit":                  "setting the current limit changes nothing",
 	"PATCH /api/uploads/{id}":               "a repeated piece has the wrong offset",
 	"PUT /api/uploads/{id}/pieces/{offset}": "a repeated piece changes nothing",
 	"POST /api/uploads/{id}/finish":         "each segment gets only one post",

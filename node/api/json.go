@@ -1,6 +1,7 @@
 package api
 
 import (
+	"context"
 	"encoding/base64"
 	"encoding/json"
 	"math"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/athome"
 	"github.com/teleplay/teleplay/internal/library"
 )
 
@@ -17,6 +19,18 @@ type converter struct {
 	access  *access.Checker
 	channel int64 // Options.Channel
 	now     func() time.Time
+}
+
+// libraryConverter makes the JSON objects of files, folders and series for one response.
+type libraryConverter struct {
+	converter
+	badges athome.Badges
+}
+
+// forViewer returns the converter for the response to a viewer who is logged in. After a change of
+// the library, call it again.
+func (c converter) forViewer(ctx context.Context, q *request) libraryConverter {
+	return libraryConverter{c, q.leader.o.Keeper.Badges(ctx, q.person())}
 }
 
 // The types in this file are JSON objects that openapi.json describes. Every field is always
@@ -147,9 +161,11 @@ type fileJSON struct {
 	TrashedAt         *string   `json:"trashed_at"`
 	TakenAt           *string   `json:"taken_at"`
 	Song              *songJSON `json:"song"`
+	AtHome            bool      `json:"at_home"`
+	Kept              bool      `json:"kept"`
 }
 
-func (c converter) fileJSON(f teleplay.File) fileJSON {
+func (c libraryConverter) fileJSON(f teleplay.File) fileJSON {
 	id := strconv.Itoa(int(f.ID))
 	out := fileJSON{
 		ID: f.ID, UserID: f.User, FolderID: nullIfZero(f.Folder),
@@ -158,6 +174,7 @@ func (c converter) fileJSON(f teleplay.File) fileJSON {
 		Width: nullIfZero(f.Width), Height: nullIfZero(f.Height), CreatedAt: timestamp(f.Created), UpdatedAt: timestamp(f.Updated),
 		StreamURL: "/api/stream/" + id, DownloadURL: "/api/download/" + id,
 		ETag: etag(c.channel, f, ""), Favorite: f.Favorite, CanSeparate: f.Joined && f.Deleted.IsZero(), Missing: !f.Missing.IsZero(), Song: newSongJSON(f.Tags),
+		AtHome: c.badges.AtHome(f), Kept: c.badges.KeepsFile(f),
 	}
 	if !f.Taken.IsZero() {
 		out.TakenAt = new(timestamp(f.Taken))
@@ -195,7 +212,9 @@ func (c converter) fileJSON(f teleplay.File) fileJSON {
 	return out
 }
 
-func (c converter) filesJSON(files []teleplay.File) []fileJSON { return listJSON(files, c.fileJSON) }
+func (c libraryConverter) filesJSON(files []teleplay.File) []fileJSON {
+	return listJSON(files, c.fileJSON)
+}
 
 type fileListJSON struct {
 	Files      []fileJSON `json:"files"`
@@ -219,14 +238,15 @@ type folderJSON struct {
 	Access       teleplay.Access `json:"access"`
 	OwnerName    *string         `json:"owner_name"`
 	Shared       bool            `json:"shared"`
+	Kept         bool            `json:"kept"`
 }
 
-func (c converter) folderJSON(f teleplay.Folder) folderJSON {
+func (c libraryConverter) folderJSON(f teleplay.Folder) folderJSON {
 	return folderJSON{f.ID, f.User, f.Name, nullIfZero(f.Parent), timestamp(f.Created), timestamp(f.Updated), f.Files, f.Total, c.filesJSON(f.Preview),
-		f.Access, nullIfEmpty(f.OwnerName), f.Shared}
+		f.Access, nullIfEmpty(f.OwnerName), f.Shared, c.badges.KeepsFolder(f.ID)}
 }
 
-func (c converter) foldersJSON(folders []teleplay.Folder) []folderJSON {
+func (c libraryConverter) foldersJSON(folders []teleplay.Folder) []folderJSON {
 	return listJSON(folders, c.folderJSON)
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/athome"
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/sources"
@@ -54,6 +55,8 @@ type Leader struct {
 	StoredContents func(ctx context.Context, user, file int32) (c media.Contents, found bool, err error)
 	// CheckUploads tells which files of a client the library already has. nil = clients get status 404.
 	CheckUploads func(ctx context.Context, user, folder int32, files []sources.File, dryRun bool) ([]sources.Result, error)
+	// Keeper has what people keep at home. nil = nothing is kept or at home, and the routes for keeps give status 404.
+	Keeper *athome.Keeper
 	// Checks are further checks for GET /ready, in addition to Options.Checks, by name.
 	Checks map[string]func(context.Context) error
 }

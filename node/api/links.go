@@ -24,14 +24,14 @@ func (rt linkRoutes) shareFile(ctx context.Context, q *request, id int32) error 
 		return err
 	}
 	f, err := q.editor().ShareFile(ctx, id, in.Rotate)
-	return q.respond(200, rt.fileJSON(f), err)
+	return q.respond(200, rt.forViewer(ctx, q).fileJSON(f), err)
 }
 
 // unshareFile handles DELETE /api/files/{id}/share: it deletes the public link that shareFile has
 // created. It does not delete public links from POST /api/links.
 func (rt linkRoutes) unshareFile(ctx context.Context, q *request, id int32) error {
 	f, err := q.editor().UnshareFile(ctx, id)
-	return q.respond(200, rt.fileJSON(f), err)
+	return q.respond(200, rt.forViewer(ctx, q).fileJSON(f), err)
 }
 
 type linkJSON struct {

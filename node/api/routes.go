@@ -87,6 +87,7 @@ func (a *API) routes() []route {
 		progress   progressRoutes
 		trash      trashRoutes
 		backups    backupRoutes
+		keeps      keepRoutes
 	)
 	r := func(method string, paths []string, auth authRule, right access.Right, effect Effect, h handler) route {
 		return route{method: method, paths: paths, auth: auth, right: right, effect: effect, handle: h}
@@ -142,6 +143,11 @@ func (a *API) routes() []route {
 		r("GET", p("/api/series/{key}"), authUser, access.Watch, Reads, browse.getSeries),
 		r("GET", p("/api/albums"), authUser, access.Watch, Reads, browse.listAlbums),
 		r("GET", p("/api/albums/{album}"), authUser, access.Watch, Reads, browse.getAlbum),
+
+		r("GET", p("/api/keeps"), authUser, access.Watch, Reads, withKeeper(keeps.listKeeps)),
+		r("POST", p("/api/keeps"), authUser, access.Change, Writes, withKeeper(keeps.addKeep)),
+		r("DELETE", p("/api/keeps/{id}"), authUser, access.Change, Writes, once(withKeeper(keeps.removeKeep))),
+		r("PUT", p("/api/keeps/limit"), authUser, access.Manage, Writes, a.adminOnly(withKeeper(keeps.setKeepLimit))),
 
 		r("OPTIONS", p("/api/uploads"), authUnlimited, access.NoLogin, Reads, a.describeUploads),
 		r("POST", p("/api/uploads/check"), authUser, access.Upload, Writes, uploads.checkUploads),

@@ -97,6 +97,10 @@ func (srv *testServer) newHints(path string) schemaHints {
 				"auth_date": fmt.Sprint(srv.clock.now().Unix()), "query_id": fmt.Sprint(i), "user": fmt.Sprintf(`{"id":%d,"first_name":"Ada"}`, srv.ada.TelegramID),
 			}))
 		}
+	case path == "/api/keeps":
+		known["series_key"] = []any{srv.newSeries(srv.ada)}
+	case path == "/api/keeps/limit":
+		known["bytes"] = []any{0}
 	case path == "/api/uploads/check":
 		known["source"] = []any{"Films/Alien.mkv"}
 	case path == "/api/auth/code":

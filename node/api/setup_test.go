@@ -45,6 +45,7 @@ type testServer struct {
 	keys     int
 	objects  int // number of objects and values that the test has created so far, for unique names
 	posts    *memoryChannel
+	disks    *memoryDisks
 }
 
 func newTestServer(t *testing.T, change ...func(*options)) *testServer {
@@ -68,6 +69,7 @@ func newTestServerWithDB(t *testing.T, database string, change ...func(*options)
 	srv.bob, err = srv.db.SaveUser(ctx, teleplay.Person{ID: 700000002, FirstName: "Bob"})
 	must(t, err)
 
+	srv.disks = &memoryDisks{keeps: srv.db.Keeps(), posts: map[string][]int32{}}
 	srv.chunks = cache.Open(cache.Options{Memory: 32 << 20})
 	srv.engine = node.New(node.Options{Source: srv.posts, Cache: srv.chunks})
 	t.Cleanup(func() {
@@ -115,7 +117,7 @@ func (srv *testServer) start(change []func(*options)) {
 			Grace:   2 * time.Second,
 			Drain:   func(context.Context, string) error { return nil },
 		},
-		api.Leader{Library: srv.db, SeparateFile: srv.db.SegmentSets().Separate, CheckUploads: srv.db.Sources().Check, Receiver: srv.receiver(0), Backup: backupStatus, BackUpNow: func() {}, RecoveryKeys: fixedKeys{}, TrashLife: 30 * 24 * time.Hour, Bot: func() (teleplay.Person, bool) {
+		api.Leader{Library: srv.db, Keeper: srv.disks.keeper(), SeparateFile: srv.db.SegmentSets().Separate, CheckUploads: srv.db.Sources().Check, Receiver: srv.receiver(0), Backup: backupStatus, BackUpNow: func() {}, RecoveryKeys: fixedKeys{}, TrashLife: 30 * 24 * time.Hour, Bot: func() (teleplay.Person, bool) {
 			return teleplay.Person{Username: "judge_bot", FirstName: "Judge"}, true
 		}},
 	}

@@ -72,7 +72,7 @@ func (rt thumbnailRoutes) setThumbnail(ctx context.Context, q *request, id int32
 			return err
 		}
 	}
-	return q.respond(200, rt.fileJSON(f), nil)
+	return q.respond(200, rt.forViewer(ctx, q).fileJSON(f), nil)
 }
 
 // thumbnailOf makes a thumbnail from a JPEG in base64. It decodes only one picture at a time, so that

@@ -85,6 +85,10 @@ export interface Schemas {
     /** A tiny JPEG as a data: URL, to show before the thumbnail has loaded. */
     placeholder: string | null
     favorite: boolean
+    /** All bytes are on the disks of the site, so the file plays without Telegram. */
+    at_home: boolean
+    /** One of the user's own keeps covers the file. */
+    kept: boolean
     /** Present only for the owner of a file that was joined from pieces: POST /api/files/{id}/separate brings them back. */
     can_separate?: boolean
     /** The post of the file was deleted from the storage channel or has another file. TelePlay checks this again at least once an hour. */
@@ -114,6 +118,8 @@ export interface Schemas {
     access: 'owner' | 'add' | 'view'
     /** The name of the owner; null = the folder belongs to the user. */
     owner_name: string | null
+    /** The user keeps this folder or one above it. */
+    kept: boolean
     /** For the owner: this very folder has shares. For a member: this is the top folder of a share; its parent_id is null. */
     shared: boolean
   }
@@ -136,6 +142,8 @@ export interface Schemas {
     access: 'owner' | 'add' | 'view'
     /** The name of the owner; null = the folder belongs to the user. */
     owner_name: string | null
+    /** The user keeps this folder or one above it. */
+    kept: boolean
     /** For the owner: this very folder has shares. For a member: this is the top folder of a share; its parent_id is null. */
     shared: boolean
   }
@@ -167,6 +175,8 @@ export interface Schemas {
     access: 'owner' | 'add' | 'view'
     /** The name of the owner; null = the folder belongs to the user. */
     owner_name: string | null
+    /** The user keeps this folder or one above it. */
+    kept: boolean
     /** For the owner: this very folder has shares. For a member: this is the top folder of a share; its parent_id is null. */
     shared: boolean
   }
@@ -195,10 +205,66 @@ export interface Schemas {
     seasons: number
     /** Number of episodes that the user has watched to the end. */
     watched: number
+    /** Number of episodes with a file that is at home. */
+    at_home_episodes: number
+    /** The user keeps the whole series. */
+    kept: boolean
     cover: Schemas['File']
     /** The episode to continue or start with; null = all are watched. */
     next: Schemas['File'] | null
     file_ids: Array<number>
+  }
+  /** Something that a person keeps at home. For an administrator who may not see it, name, file_id, folder_id, series_key and season are null. */
+  Keep: {
+    id: number
+    kind: 'file' | 'folder' | 'season' | 'series'
+    /** The label of the file, or the name of the folder or of the series. */
+    name: string | null
+    file_id: number | null
+    folder_id: number | null
+    /** The present key of the series. */
+    series_key: string | null
+    season: number | null
+    user_id: number
+    user_name: string
+    /** Number of files, with subtitle files. */
+    files: number
+    /** In bytes. */
+    size: number
+    /** The bytes that are on the disks of the site. */
+    stored: number
+    /** null = unknown, or nothing is left. */
+    seconds_left: number | null
+    /** A sentence for people that says why the rest does not arrive. */
+    problem: string | null
+  }
+  KeepList: {
+    keeps: Array<Schemas['Keep']>
+    /** How many bytes everybody's keeps may have together; 0 = the nodes keep nothing. */
+    limit: number
+    /** The limit if no administrator has set one. */
+    default_limit: number
+    /** The highest limit for which the disks have room. */
+    max_limit: number
+    /** The bytes of everybody's keeps. */
+    used: number
+  }
+  /** Exactly one of file_id, folder_id and series_key. */
+  AddKeep:
+    | {
+        file_id: number
+      }
+    | {
+        folder_id: number
+      }
+    | {
+        series_key: string
+        /** Without it, the whole series is kept. Season 1 includes the episodes without a season. */
+        season?: number
+      }
+  SetKeepLimit: {
+    /** 0 = the default. */
+    bytes: number
   }
   SeriesView: {
     series: Schemas['Series']
@@ -1078,7 +1144,7 @@ export interface Operations {
     body: undefined
     answer: undefined
   }
-  /** List files: those in the root folder by default, or those in all folders with search, file_type, favorite or watched. */
+  /** List files: those in the root folder by default, or those in all folders with search, file_type, favorite, watched or at_home. */
   'GET /api/files': {
     path: undefined
     query: {
@@ -1087,6 +1153,7 @@ export interface Operations {
       search?: string
       favorite?: '0' | '1'
       watched?: '0' | '1'
+      at_home?: '0' | '1'
       min_size?: number
       max_size?: number
       recursive?: '0' | '1'
@@ -1308,7 +1375,7 @@ export interface Operations {
   /** List the series that the files directly in a folder form, or all files that the user may see. */
   'GET /api/series': {
     path: undefined
-    query: { folder_id?: number }
+    query: { folder_id?: number; at_home?: '0' | '1' }
     body: undefined
     answer: Array<Schemas['Series']>
   }
@@ -1318,6 +1385,34 @@ export interface Operations {
     query: undefined
     body: undefined
     answer: Schemas['SeriesView']
+  }
+  /** List what the user keeps at home, with its progress. */
+  'GET /api/keeps': {
+    path: undefined
+    query: undefined
+    body: undefined
+    answer: Schemas['KeepList']
+  }
+  /** Keep a file, a folder, a season or a series at home. */
+  'POST /api/keeps': {
+    path: undefined
+    query: undefined
+    body: Schemas['AddKeep']
+    answer: Schemas['Keep']
+  }
+  /** Change how much each site may keep. */
+  'PUT /api/keeps/limit': {
+    path: undefined
+    query: undefined
+    body: Schemas['SetKeepLimit']
+    answer: undefined
+  }
+  /** Stop keeping. Administrators can also end other people's keeps. */
+  'DELETE /api/keeps/{id}': {
+    path: { id: number }
+    query: undefined
+    body: undefined
+    answer: undefined
   }
   /** List the albums that the tags of the songs form, sorted by artist, year and name. */
   'GET /api/albums': {

@@ -94,6 +94,8 @@ export function aFile(id: number, more: Partial<MediaFile> = {}): MediaFile {
     placeholder: null,
     favorite: false,
     missing: false,
+    at_home: false,
+    kept: false,
     trashed_at: null,
     ...more,
   }
@@ -113,6 +115,7 @@ export function aFolder(id: number, name: string, more: Partial<Folder> = {}): F
     access: 'owner',
     owner_name: null,
     shared: false,
+    kept: false,
     ...more,
   }
 }

@@ -59,6 +59,8 @@ test('several new episodes are one card, and a single one stays itself', () => {
       episodes: 2,
       seasons: 1,
       watched: 0,
+      at_home_episodes: 0,
+      kept: false,
       cover: aFile(1),
       next: null,
       file_ids,

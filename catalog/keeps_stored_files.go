@@ -1,0 +1,84 @@
+package catalog
+
+import (
+	"context"
+	"slices"
+
+	"github.com/teleplay/teleplay"
+)
+
+// bareFile is a file with only what its own row and its segments say, which is enough to fetch it.
+type bareFile struct {
+	teleplay.File
+	series string // the value of the column series; "" = the file is no episode
+	order  int64  // see episodeOf
+}
+
+const selectBareFile = `SELECT f.id, f.user_id, f.folder_id, f.channel_message_id, f.file_size, f.message_date, coalesce(f.document_id, 0), ` + selectSegments + `,
+	f.file_name, f.mime_type, f.file_type, f.duration, f.missing_at, CASE WHEN f.is_episode THEN f.series ELSE '' END, coalesce(f.episode, 0) FROM files f `
+
+func scanBareFile(s scanner) (f bareFile, err error) {
+	err = s.Scan(&f.ID, &f.User, (*nullID)(&f.Folder), &f.Message, &f.Size, (*dbTime)(&f.Date), &f.Document, (*segmentList)(&f.Segments),
+		&f.Name, &f.MIME, &f.Kind, &f.Duration, (*dbTime)(&f.Missing), &f.series, &f.order)
+	if f.Segments != nil {
+		f.Document = f.Segments[0].Document
+	}
+	return f, err
+}
+
+// filesPerQuery is for how many ids or posts one query of eachBareFile reads the files. It bounds the time
+// and the memory of the query.
+const filesPerQuery = 5000
+
+// eachBareFile calls visit for each file whose column has one of the values. The column must have an index.
+func eachBareFile(t *tx, column string, values []int32, visit func(bareFile)) error {
+	for batch := range slices.Chunk(values, filesPerQuery) {
+		files, err := list(t, scanBareFile, selectBareFile+`WHERE `+t.db.dialect.inList(column, "$1"), jsonList(batch...))
+		if err != nil {
+			return err
+		}
+		for _, f := range files {
+			visit(f)
+		}
+	}
+	return nil
+}
+
+// matchingPosts returns the ids of the files that a user sees and that match a filter, in ascending order.
+// Its time depends on the number of posts in the filter, and not on the size of the library.
+func matchingPosts(t *tx, v *view, filter *teleplay.PostFilter) (ids []int32, err error) {
+	err = eachBareFile(t, "f.channel_message_id", filter.Posts, func(f bareFile) {
+		if v.sees(f.File) && filter.Matches(f.File) {
+			ids = append(ids, f.ID)
+		}
+	})
+	slices.Sort(ids)
+	return slices.Compact(ids), err
+}
+
+// CountEpisodes returns, for each series from DB.Series, how many of its episodes have a file that counts.
+func (k Keeps) CountEpisodes(ctx context.Context, series []teleplay.Series, counts func(teleplay.File) bool) ([]int, error) {
+	var ids []int32
+	for _, s := range series {
+		ids = append(ids, s.Files...)
+	}
+	orders := map[int32]int64{}
+	err := k.db.read(ctx, "count episodes", func(t *tx) error {
+		return eachBareFile(t, "f.id", ids, func(f bareFile) {
+			if counts(f.File) {
+				orders[f.ID] = f.order
+			}
+		})
+	})
+	numbers := make([]int, len(series))
+	for i, s := range series {
+		episodes := map[int64]bool{}
+		for _, id := range s.Files {
+			if order, counted := orders[id]; counted {
+				episodes[order] = true
+			}
+		}
+		numbers[i] = len(episodes)
+	}
+	return numbers, err
+}

@@ -1,0 +1,80 @@
+// Package athome has the rules of "Keep at home" for the HTTP API and the bot: who may keep what, and who
+// sees which keeps. It also tells lists which files are kept, and which are on the disks of a site.
+//
+// A keep is a person's wish that the nodes store a file, a folder, a season or a series. The catalog
+// stores the keeps and finds their files. Package keep fetches these files.
+package athome
+
+import (
+	"time"
+
+	"github.com/teleplay/teleplay"
+)
+
+// Kind says what a keep is for.
+type Kind string
+
+const (
+	File   Kind = "file"
+	Folder Kind = "folder"
+	Season Kind = "season"
+	Series Kind = "series"
+)
+
+// Target is what a person wants to keep. Exactly one of File, Folder and Series is set.
+type Target struct {
+	File   int32
+	Folder int32
+	Series string // see teleplay.Series.Key
+	Season int    // 0 = the whole series; season 1 includes the episodes without a season
+}
+
+// Kind returns the kind of a valid target.
+func (t Target) Kind() Kind {
+	switch {
+	case t.File != 0:
+		return File
+	case t.Folder != 0:
+		return Folder
+	case t.Season != 0:
+		return Season
+	}
+	return Series
+}
+
+// Keep is a keep with the files that it has now.
+type Keep struct {
+	ID   int32 // 0 = the keep is not stored
+	User teleplay.User
+	Kind Kind
+	// Target and Name are empty for an administrator who may not see the target. The name of a season
+	// is that of its series.
+	Target Target
+	Name   string
+	// Files has the files in the order in which they are fetched. They have no thumbnail, tags, link or
+	// marks. The catalog shares the list between callers, so nobody may change it.
+	Files   []teleplay.File
+	Missing int // number of further files, whose posts are gone
+}
+
+// Covered is what the keeps of one person cover. Its zero value covers nothing.
+type Covered struct {
+	Files   map[int32]bool  // the files of all keeps, except those that are only in Folders
+	Folders map[int32]bool  // the kept folders and all folders below them
+	Series  map[string]bool // the keys of the series that are kept as a whole
+}
+
+// Progress says how much of some files a site has.
+type Progress struct {
+	Size, Stored int64
+	Left         time.Duration // how long the rest will take; 0 = unknown, or nothing is left
+	Problem      string        // a sentence for people that says why the rest does not arrive; "" = none
+}
+
+// Limit says how many bytes a site may keep.
+type Limit struct {
+	Bytes   int64 // the limit that applies
+	Default int64 // the limit if no administrator has set one
+	Max     int64 // the highest limit for which the disks have room
+	Used    int64
+}

@@ -1,0 +1,139 @@
+package athome
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"strings"
+
+	"github.com/teleplay/teleplay"
+)
+
+// Catalog stores the keeps; catalog.Keeps describes the methods.
+type Catalog interface {
+	List(ctx context.Context, user int32, everybody bool) ([]Keep, error)
+	Find(ctx context.Context, user int32, t Target) (Keep, error)
+	Add(ctx context.Context, user int32, t Target) (Keep, error)
+	Remove(ctx context.Context, user, id int32, everybody bool) error
+	SetLimit(ctx context.Context, bytes int64) error
+	Covered(ctx context.Context, user int32) (Covered, error)
+	CountEpisodes(ctx context.Context, series []teleplay.Series, counts func(teleplay.File) bool) ([]int, error)
+	Targets(f teleplay.File) []Target
+}
+
+// Planner fetches the kept files.
+type Planner interface {
+	Limit(ctx context.Context) (Limit, error)
+	// Fit fails with the code no_room if the files do not fit beside those that the catalog keeps now.
+	Fit(ctx context.Context, files []teleplay.File) error
+	Progress(site string, files []teleplay.File) Progress
+}
+
+// Inventory knows which chunks the disks of each site have. Its methods call no other node.
+type Inventory interface {
+	HasAll(site string, f teleplay.File) bool
+	Posts(site string) []int32 // Posts returns the posts of which the site has any chunk
+}
+
+// Options configure a Keeper. Only Log is optional.
+type Options struct {
+	Catalog   Catalog
+	Planner   Planner
+	Inventory Inventory
+	Log       *slog.Logger
+}
+
+// Keeper adds, lists and removes keeps. The leader has one Keeper.
+type Keeper struct {
+	o Options
+	// adding has a value from the check of a new keep until the keep is stored. Otherwise two keeps
+	// could both pass the check, and exceed the limit together.
+	adding chan struct{}
+}
+
+// New returns a Keeper.
+func New(o Options) *Keeper {
+	if o.Log == nil {
+		o.Log = slog.New(slog.DiscardHandler)
+	}
+	return &Keeper{o, make(chan struct{}, 1)}
+}
+
+// Person is who asks. The caller has checked the login and its scope.
+type Person struct {
+	User  int32
+	Admin bool
+	Site  string // the site of the node that the person uses; "" = the leader's
+}
+
+// Status is a keep with its progress at the person's site.
+type Status struct {
+	Keep
+	Progress
+}
+
+func (k *Keeper) status(p Person, keep Keep) Status {
+	s := Status{keep, k.o.Planner.Progress(p.Site, keep.Files)}
+	if keep.Missing > 0 {
+		s.Problem = strings.TrimSpace(fmt.Sprintf("%s Files that are missing in the storage channel cannot be kept: %d.", s.Problem, keep.Missing))
+	}
+	return s
+}
+
+// List returns the person's keeps, the oldest first. An administrator gets everybody's.
+func (k *Keeper) List(ctx context.Context, p Person) (list []Status, err error) {
+	keeps, err := k.o.Catalog.List(ctx, p.User, p.Admin)
+	for _, keep := range keeps {
+		list = append(list, k.status(p, keep))
+	}
+	return list, err
+}
+
+// Add keeps something that the person sees. If the person already keeps it, Add returns that keep.
+// It fails with the code no_room if the files do not fit.
+func (k *Keeper) Add(ctx context.Context, p Person, t Target) (Status, error) {
+	select {
+	case k.adding <- struct{}{}:
+		defer func() { <-k.adding }()
+	case <-ctx.Done():
+		return Status{}, ctx.Err()
+	}
+	keep, err := k.o.Catalog.Find(ctx, p.User, t)
+	if err == nil && keep.ID == 0 {
+		if err = k.o.Planner.Fit(ctx, keep.Files); err == nil {
+			keep, err = k.o.Catalog.Add(ctx, p.User, t)
+		}
+	}
+	if err != nil {
+		return Status{}, err
+	}
+	return k.status(p, keep), nil
+}
+
+// Remove ends a keep of the person. An administrator may end anybody's.
+func (k *Keeper) Remove(ctx context.Context, p Person, id int32) error {
+	return k.o.Catalog.Remove(ctx, p.User, id, p.Admin)
+}
+
+// Targets returns the ways to keep a file: alone and, for an episode, with its season and with its series.
+func (k *Keeper) Targets(f teleplay.File) []Target { return k.o.Catalog.Targets(f) }
+
+// Limit returns the limit that everybody's keeps share.
+func (k *Keeper) Limit(ctx context.Context) (Limit, error) { return k.o.Planner.Limit(ctx) }
+
+// SetLimit changes the limit for an administrator; 0 = the default. It ends no keep: with a limit
+// below what is kept, the sites store the oldest keeps.
+func (k *Keeper) SetLimit(ctx context.Context, p Person, bytes int64) error {
+	switch limit, err := k.Limit(ctx); {
+	case !p.Admin:
+		return teleplay.ErrNotFound
+	case bytes < 0:
+		return teleplay.Fail(teleplay.ErrInvalid, "", "The limit must be a number of bytes, or 0 for the default.")
+	case err != nil:
+		return err
+	case bytes > limit.Max:
+		return teleplay.Fail(teleplay.ErrConflict, "no_room",
+			fmt.Sprintf("The disks have room for at most %s of kept files. Choose a lower limit, or free some disk space.", teleplay.FormatSize(limit.Max)))
+	}
+	return k.o.Catalog.SetLimit(ctx, bytes)
+}

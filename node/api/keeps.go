@@ -1,0 +1,124 @@
+package api
+
+import (
+	"context"
+	"math"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/athome"
+)
+
+// keepRoutes list, add and end keeps.
+type keepRoutes struct{}
+
+type keepJSON struct {
+	ID          int32       `json:"id"`
+	Kind        athome.Kind `json:"kind"`
+	Name        *string     `json:"name"`
+	FileID      *int32      `json:"file_id"`
+	FolderID    *int32      `json:"folder_id"`
+	SeriesKey   *string     `json:"series_key"`
+	Season      *int        `json:"season"`
+	UserID      int32       `json:"user_id"`
+	UserName    string      `json:"user_name"`
+	Files       int         `json:"files"`
+	Size        int64       `json:"size"`
+	Stored      int64       `json:"stored"`
+	SecondsLeft *int        `json:"seconds_left"`
+	Problem     *string     `json:"problem"`
+}
+
+func newKeepJSON(s athome.Status) keepJSON {
+	t := s.Target
+	return keepJSON{s.ID, s.Kind, nullIfEmpty(s.Name), nullIfZero(t.File), nullIfZero(t.Folder), nullIfEmpty(t.Series), nullIfZero(t.Season),
+		s.User.ID, s.User.Name(), len(s.Files), s.Size, s.Stored, nullIfZero(int(math.Ceil(s.Left.Seconds()))), nullIfEmpty(s.Problem)}
+}
+
+type keepListJSON struct {
+	Keeps        []keepJSON `json:"keeps"`
+	Limit        int64      `json:"limit"`
+	DefaultLimit int64      `json:"default_limit"`
+	MaxLimit     int64      `json:"max_limit"`
+	Used         int64      `json:"used"`
+}
+
+// person returns the viewer for package athome.
+func (q *request) person() athome.Person { return q.view().Person(q.site()) }
+
+// withKeeper returns a handler that calls h with the leader's Keeper.
+func withKeeper(h func(context.Context, *request, *athome.Keeper) error) handler {
+	return func(ctx context.Context, q *request) error {
+		if q.leader.o.Keeper == nil {
+			return teleplay.Fail(teleplay.ErrNotFound, "", "This server cannot keep files at home.")
+		}
+		return h(ctx, q, q.leader.o.Keeper)
+	}
+}
+
+// listKeeps handles GET /api/keeps.
+func (keepRoutes) listKeeps(ctx context.Context, q *request, k *athome.Keeper) error {
+	keeps, err := k.List(ctx, q.person())
+	if err != nil {
+		return err
+	}
+	l, err := k.Limit(ctx)
+	return q.respond(200, keepListJSON{listJSON(keeps, newKeepJSON), l.Bytes, l.Default, l.Max, l.Used}, err)
+}
+
+// addKeep handles POST /api/keeps: it keeps a file, a folder, a season or a series at home.
+func (keepRoutes) addKeep(ctx context.Context, q *request, k *athome.Keeper) error {
+	var in struct {
+		File   *int32  `json:"file_id"`
+		Folder *int32  `json:"folder_id"`
+		Series *string `json:"series_key"`
+		Season *int16  `json:"season"`
+	}
+	if err := q.readBody(&in); err != nil {
+		return err
+	}
+	var t athome.Target
+	switch {
+	case in.File != nil && in.Folder == nil && in.Series == nil:
+		if t.File = *in.File; t.File < 1 {
+			return invalidField("file_id", "file_id must be the ID of a file")
+		}
+	case in.Folder != nil && in.File == nil && in.Series == nil:
+		if t.Folder = *in.Folder; t.Folder < 1 {
+			return invalidField("folder_id", "folder_id must be the ID of a folder; the root folder cannot be kept")
+		}
+	case in.Series != nil && in.File == nil && in.Folder == nil:
+		t.Series = *in.Series
+	default:
+		return invalidField("body", "exactly one of file_id, folder_id and series_key is required")
+	}
+	if in.Season != nil {
+		if t.Season = int(*in.Season); t.Season < 1 || in.Series == nil {
+			return invalidField("season", "season must be 1 or more, and needs series_key")
+		}
+	}
+	s, err := k.Add(ctx, q.person(), t)
+	return q.respond(201, newKeepJSON(s), err)
+}
+
+// removeKeep handles DELETE /api/keeps/{id}.
+func (keepRoutes) removeKeep(ctx context.Context, q *request, k *athome.Keeper) error {
+	id, err := q.pathID()
+	if err != nil {
+		return err
+	}
+	return q.respondEmpty(k.Remove(ctx, q.person(), id))
+}
+
+// setKeepLimit handles PUT /api/keeps/limit.
+func (keepRoutes) setKeepLimit(ctx context.Context, q *request, k *athome.Keeper) error {
+	var in struct {
+		Bytes *int64 `json:"bytes"`
+	}
+	if err := q.readBody(&in); err != nil {
+		return err
+	}
+	if in.Bytes == nil {
+		return invalidField("bytes", "the limit in bytes is required; 0 = the default")
+	}
+	return q.respondEmpty(k.SetLimit(ctx, q.person(), *in.Bytes))
+}
