@@ -37,7 +37,7 @@ const smallSize = 50_000
 
 func TestDiskKeepsItsBudget(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		size, dir := cache.FileSize(smallSize), t.TempDir()
+		size, dir := cache.SpaceFor(smallSize), t.TempDir()
 		d := openDisk(t, cache.DiskOptions{Dir: dir, Size: 40 * size})
 		for i := range 100 {
 			d.Put(testChunk(id(7, i), smallSize))
@@ -59,7 +59,7 @@ func TestDiskKeepsItsBudget(t *testing.T) {
 // If there are more, the least recently used ones become normal chunks.
 func TestPinsAreEvictedLast(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		size := cache.FileSize(smallSize)
+		size := cache.SpaceFor(smallSize)
 		o := cache.DiskOptions{Dir: t.TempDir(), Size: 40 * size}
 		d := openDisk(t, o)
 		for i := range 12 {

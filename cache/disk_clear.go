@@ -9,8 +9,8 @@ import (
 	"strings"
 )
 
-// ClearDisk deletes the files of a disk cache in the directory dir and leaves all other files. The
-// disk cache must be closed before this call.
+// ClearDisk deletes the files of a disk cache in the directory dir, also kept ones, and leaves all
+// other files. The disk cache must be closed before this call.
 func ClearDisk(dir string) error {
 	var faults []error
 	remove := func(path ...string) {
@@ -19,7 +19,7 @@ func ClearDisk(dir string) error {
 		}
 	}
 	for folder := range 256 {
-		path := filepath.Join(dir, fmt.Sprintf("%02x", folder))
+		path := chunkFolder(dir, uint8(folder))
 		files, err := fileNames(path)
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			faults = append(faults, err)

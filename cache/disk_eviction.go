@@ -5,6 +5,9 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"time"
+
+	"github.com/teleplay/teleplay"
 )
 
 // When the disk cache is full, it deletes up to evictBatch bytes more than necessary, so that
@@ -12,91 +15,111 @@ import (
 // meanwhile.
 const evictBatch = 64 << 20
 
-// cleanUp deletes the files of damaged chunks. It also deletes other chunks while the disk cache is
-// larger than allowed, or while other programs need the disk space.
+// cleanUp deletes the files of damaged chunks, and renames files. It also deletes other chunks
+// while the disk cache is larger than allowed, or while other programs need the disk space.
 func (d *Disk) cleanUp() {
-	if err := d.makeRoom(0); err != nil && !errors.Is(err, errNoRoom) {
+	if err := d.makeRoom(0, teleplay.ClassRead); err != nil && !errors.Is(err, errNoRoom) {
 		d.pauseWriting(err)
+	} else if d.renameFiles() {
+		d.wakeWriter()
 	}
 }
 
 var errNoRoom = errors.New("the disk has too little free space for the disk cache")
 
-// makeRoom deletes chunks from the disk until size more bytes fit into the disk cache and the file
-// system. If the disk cache would become too large, makeRoom deletes up to evictBatch bytes more
-// than necessary.
-func (d *Disk) makeRoom(size int64) error {
-	has := d.index.bytes()
-	keep := d.size - size
-	if has > keep {
-		keep = max(keep-min(d.size/20, evictBatch), 0)
-	}
+// makeRoom deletes chunks from the disk until size more bytes of a class fit into the disk cache
+// and the file system. It fails with ErrDiskFull if only this class has no room, and with errNoRoom
+// if no chunk has.
+func (d *Disk) makeRoom(size int64, class teleplay.ChunkClass) error {
 	if err := os.MkdirAll(d.dir, 0o700); err != nil { // a user may have deleted the disk cache's directory
 		return err
 	}
-	free, err := FreeSpace(d.dir)
+	free, err := d.measureFree()
 	if err != nil {
 		return err
 	}
+	has, keep, last := d.index.usage(), d.size-size, listProtected
+	switch class {
+	case teleplay.ClassKept:
+		if room := d.Room(); room.Kept+size > room.KeptLimit {
+			return ErrDiskFull
+		}
+		keep = d.size
+	case teleplay.ClassFilled:
+		last = listRead
+		if err := d.evict(has.cache-max(has.filled+size-d.size/2, 0), listFilled); err != nil {
+			return err
+		}
+		if d.index.usage().filled+size > d.size/2 {
+			return ErrDiskFull
+		}
+	}
+	if d.index.usage().cache > keep {
+		if err := d.evict(keep-min(d.size/20, evictBatch), listRead); err != nil {
+			return err
+		}
+	}
 	lacks := d.free + size - free
 	if lacks > 0 {
-		keep = min(keep, max(has-lacks, 0))
+		keep = min(keep, has.cache-lacks)
 	}
-	if err := d.evict(keep); err != nil || lacks <= 0 {
+	if err := d.evict(keep, last); err != nil {
 		return err
 	}
-	if free, err = FreeSpace(d.dir); err == nil && free < d.free+size {
+	if class == teleplay.ClassFilled && d.index.usage().cache > keep {
+		return ErrDiskFull
+	}
+	if lacks <= 0 {
+		return nil
+	}
+	if free, err = d.measureFree(); err == nil && free < d.free+size {
 		err = fmt.Errorf("%w: %d bytes are free, and %d must stay free", errNoRoom, free, d.free)
 	}
 	return err
 }
 
-// evict deletes the files of damaged chunks, then the least recently used chunks until the disk
+// evict deletes the files of damaged chunks, then chunks of the lists up to last until the disk
 // cache has at most keep bytes. While the disk cache is being closed, evict stops after about
 // evictBatch bytes.
-func (d *Disk) evict(keep int64) error {
-	for from := d.index.bytes(); ; {
-		if from-d.index.bytes() > evictBatch {
+func (d *Disk) evict(keep int64, last diskList) error {
+	for deleted := int64(0); ; {
+		if deleted > evictBatch {
 			select {
 			case <-d.closing:
 				return errClosed
 			default:
 			}
 		}
-		e := d.index.nextToDelete(keep)
+		e := d.index.nextToDelete(keep, last)
 		if e == nil {
 			return nil
 		}
-		if err := os.Remove(chunkFile(d.dir, e.id)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		if err := os.Remove(e.file(d.dir)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
 		d.index.remove(e)
+		deleted += e.size()
 	}
 }
 
 // nextToDelete returns the next chunk whose file must be deleted, or nil if there is none. Damaged
-// chunks come first. The other chunks follow only while the disk cache has more than keep bytes:
-// the least recently used chunks first, pinned chunks last.
-func (x *diskIndex) nextToDelete(keep int64) *diskEntry {
+// chunks come first. Chunks of the lists up to last follow only while the disk cache has more than
+// keep bytes.
+func (x *diskIndex) nextToDelete(keep int64, last diskList) *diskEntry {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	e := x.unpinned.back()
-	if e != nil && e.deleting {
+	if e := x.lists[listDeleting].back(); e != nil || x.cacheBytes() <= keep {
 		return e
 	}
-	if x.unpinned.bytes+x.pinned.bytes <= keep {
-		return nil
+	if x.protected != nil && !time.Now().Before(x.protectedUntil) {
+		x.unprotect()
 	}
-	if e == nil {
-		if e = x.pinned.back(); e == nil {
-			return nil
+	for list := listFilled; list <= last; list++ {
+		if e := x.lists[list].back(); e != nil {
+			x.markDeleting(e)
+			x.evicted++
+			return e
 		}
-		x.unlink(e)
-		e.pinned = false
-		x.unpinned.pushBack(e)
 	}
-	e.deleting, x.changed = true, true
-	x.live--
-	x.evicted++
-	return e
+	return nil
 }

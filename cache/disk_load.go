@@ -18,6 +18,8 @@ func (d *Disk) loadIndex() error {
 	if err := d.checkWritable(); err != nil {
 		return fmt.Errorf("open disk cache: %w", err)
 	}
+	d.index.entries = map[uint64]*diskEntry{}
+	d.index.maxPinned = 1<<63 - 1 // pinned chunks have no limit until the size of the disk cache is known
 	found, err := d.findChunks()
 	if err != nil {
 		return fmt.Errorf("open disk cache: %w", err)
@@ -26,45 +28,60 @@ func (d *Disk) loadIndex() error {
 	if err != nil {
 		d.log.Warn("cannot read the order file of the disk cache; it is no longer known which chunks were used last and which are pinned", "err", err)
 	}
-	d.index.entries = make(map[uint64]*diskEntry, len(found))
-	d.index.maxPinned = 1<<63 - 1 // pinned chunks have no limit until the size of the disk cache is known
 	for ; len(order) > 0; order = order[16:] {
 		key, size := binary.BigEndian.Uint64(order), binary.BigEndian.Uint64(order[8:])
-		if found[key] {
-			delete(found, key)
-			d.index.add(teleplay.UnpackChunkID(key), int64(size&^pinnedBit), size&pinnedBit != 0)
+		e, ok := found[key]
+		switch {
+		case !ok:
+		case e.class == teleplay.ClassRead:
+			d.index.add(e.id, int64(size&^pinnedBit), e.class, size&pinnedBit != 0)
+		default:
+			d.index.add(e.id, e.size(), e.class, false)
 		}
+		delete(found, key)
 	}
-	// The remaining chunks are not in the order file. The sizes of their files are unknown, so the
-	// largest size is assumed.
-	for key := range found {
-		d.index.add(teleplay.UnpackChunkID(key), fileSize(teleplay.ChunkSize), false)
+	for _, e := range found { // these chunks are not in the order file
+		d.index.add(e.id, e.size(), e.class, false)
 	}
 	return d.setSize()
 }
 
-// findChunks returns the ids of all chunks that have a file. It deletes chunk files that were not
-// completely written. It ignores files that do not belong to the disk cache, because the directory
-// may have other uses.
-func (d *Disk) findChunks() (found map[uint64]bool, err error) {
-	found = map[uint64]bool{}
+// findChunks adds the kept chunks to the index, and returns the other chunks that have a file. It
+// deletes chunk files that were not completely written. It ignores files that do not belong to the
+// disk cache, because the directory may have other uses.
+func (d *Disk) findChunks() (found map[uint64]diskEntry, err error) {
+	found = map[uint64]diskEntry{}
 	for folder := range 256 {
-		path := filepath.Join(d.dir, fmt.Sprintf("%02x", folder))
+		path := chunkFolder(d.dir, uint8(folder))
+		d.folders.modified[folder] = folderTime(path)
 		files, err := fileNames(path)
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return nil, err
 		}
+		inFolder := make(map[uint64]diskEntry, len(files))
 		for _, name := range files {
 			name, temp := strings.CutSuffix(name, tempSuffix)
-			id, ok := parseChunkFile(uint8(folder), name)
+			e, ok := parseChunkFile(uint8(folder), name)
+			other, twice := inFolder[e.id.Uint64()]
+			// A file that cannot be deleted now is deleted at the next start.
 			switch {
 			case !ok:
 			case temp:
-				// If the temporary file of a chunk cannot be deleted, the next write of the chunk
-				// replaces it.
 				os.Remove(filepath.Join(path, name+tempSuffix))
+			case twice && other.class == teleplay.ClassKept: // an older version has stored the chunk again
+				os.Remove(e.file(d.dir))
+			case twice:
+				os.Remove(other.file(d.dir))
+				fallthrough
 			default:
-				found[id.Uint64()] = true
+				inFolder[e.id.Uint64()] = e
+			}
+		}
+		for key, e := range inFolder {
+			if e.class == teleplay.ClassKept {
+				d.index.add(e.id, e.size(), e.class, false)
+			} else {
+				found[key] = e
 			}
 		}
 	}

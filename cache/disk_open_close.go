@@ -25,8 +25,8 @@ type DiskOptions struct {
 	// may use it, and only for one storage channel: the same message id means another file in
 	// another channel, and no checksum would show that.
 	Dir string
-	// Size is the maximum size of the disk cache in bytes. 0 means a tenth of the free disk space,
-	// including the space that the cache already uses, but at most DefaultDiskSize.
+	// Size is the maximum size of the disk cache in bytes, without kept chunks. 0 means a tenth of
+	// the free disk space, including the space of all chunks, but at most DefaultDiskSize.
 	Size int64
 	// Free is how many bytes of the file system the disk cache leaves free; 0 means
 	// DefaultDiskFree. The cache deletes chunks when other programs fill the file system.
@@ -51,14 +51,18 @@ type Disk struct {
 	index                      diskIndex
 	readSlots                  chan struct{} // a semaphore that limits how many chunks are read from the disk at once
 	buffers                    sync.Pool     // reusable buffers of type *diskBuffer for disk reads
-	queue                      chan writeJob
-	discarded                  chan struct{} // wakes the goroutine that writes to the disk, so that it deletes the files of discarded chunks
+	queue                      chan writeJob // chunks of Put and Pin
+	stores                     chan writeJob // chunks of Store
+	wake                       chan struct{} // wakes the goroutine that writes to the disk, so that it deletes and renames files
+	renaming                   sync.Mutex    // held while the name of a chunk's file differs from that in the index
+	folders                    folderCheck
+	space                      atomic.Int64 // free bytes of the file system plus those of all chunks, as last measured
 	// closing is closed when Close is called, and writerDone when the goroutine that writes chunks
 	// to the disk has stopped.
 	closing, writerDone chan struct{}
 	close               func() error
 
-	paused atomic.Bool // whether the disk cache has paused writing
+	paused atomic.Pointer[error] // why the disk cache has paused writing; nil = it has not
 	// hanging is the number of disk reads that have timed out and have not ended, or ended less
 	// than 10 s ago.
 	hanging atomic.Int32
@@ -83,7 +87,8 @@ func OpenDisk(o DiskOptions) (*Disk, error) {
 		readSlots:  make(chan struct{}, maxDiskReads),
 		buffers:    sync.Pool{New: func() any { return new(diskBuffer) }},
 		queue:      make(chan writeJob, max(o.Queue/teleplay.ChunkSize, 1)),
-		discarded:  make(chan struct{}, 1),
+		stores:     make(chan writeJob),
+		wake:       make(chan struct{}, 1),
 		closing:    make(chan struct{}),
 		writerDone: make(chan struct{}),
 	}

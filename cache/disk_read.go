@@ -53,24 +53,50 @@ const (
 // the cache reads nothing from the disk until it has responded and ten more seconds have passed.
 // Meanwhile Has returns false. The error is ErrNotFound if the chunk is not on the disk any more or
 // is damaged, and ErrUnavailable if the disk cannot be read now.
+//
+// Read counts as a viewer's read: the chunk is evicted later, and a filled chunk gets ClassRead.
 func (d *Disk) Read(ctx context.Context, id teleplay.ChunkID, size, from int, s teleplay.Sink) error {
-	e := d.index.touch(id)
+	err := d.readInTime(ctx, d.touch(id), id, size, from, s)
+	if err == nil {
+		d.hits.Add(1)
+	}
+	return err
+}
+
+// Copy is like Read, for a chunk that no viewer wants now. It changes neither the class of the
+// chunk nor when it is evicted.
+func (d *Disk) Copy(ctx context.Context, id teleplay.ChunkID, size, from int, s teleplay.Sink) error {
+	e, _ := d.index.get(id)
+	return d.readInTime(ctx, e, id, size, from, s)
+}
+
+// touch marks a chunk as just read by a viewer. It returns nil if the chunk is not on the disk.
+func (d *Disk) touch(id teleplay.ChunkID) *diskEntry {
+	e, rename := d.index.touch(id)
+	if rename {
+		d.wakeWriter()
+	}
+	return e
+}
+
+// readInTime reads the chunk with the entry e, which is nil if the chunk is not on the disk.
+func (d *Disk) readInTime(ctx context.Context, e *diskEntry, id teleplay.ChunkID, size, from int, s teleplay.Sink) error {
 	if e == nil {
-		return d.readError(id, teleplay.ErrNotFound)
+		return readError(id, teleplay.ErrNotFound)
 	}
 	if d.hanging.Load() > 0 {
-		return d.readError(id, errors.Join(errSlow, teleplay.ErrUnavailable))
+		return readError(id, errors.Join(errSlow, teleplay.ErrUnavailable))
 	}
 	late := time.NewTimer(d.pieceTimeout)
 	defer late.Stop()
 	select {
 	case d.readSlots <- struct{}{}:
 	case <-late.C:
-		return d.readError(id, errors.Join(errSlow, teleplay.ErrUnavailable))
+		return readError(id, errors.Join(errSlow, teleplay.ErrUnavailable))
 	case <-ctx.Done():
-		return d.readError(id, ctx.Err())
+		return readError(id, ctx.Err())
 	case <-d.closing:
-		return d.readError(id, errors.Join(errClosed, teleplay.ErrUnavailable))
+		return readError(id, errors.Join(errClosed, teleplay.ErrUnavailable))
 	}
 	// The read has its own goroutine, because a call to a disk that hangs cannot be cancelled.
 	ctx, cancel := context.WithCancel(ctx)
@@ -89,7 +115,7 @@ func (d *Disk) Read(ctx context.Context, id teleplay.ChunkID, size, from int, s 
 		case err := <-done:
 			return err
 		case <-ctx.Done():
-			return d.readError(id, ctx.Err())
+			return readError(id, ctx.Err())
 		case <-late.C:
 			// If the disk is slow but still returns data, wait longer.
 			if n := pieces.Load(); n != came && looks < chunkTimeouts {
@@ -102,12 +128,12 @@ func (d *Disk) Read(ctx context.Context, id teleplay.ChunkID, size, from int, s 
 				<-done
 				time.AfterFunc(slowDiskPause*d.pieceTimeout, func() { d.hanging.Add(-1) })
 			}()
-			return d.readError(id, errors.Join(errSlow, teleplay.ErrUnavailable))
+			return readError(id, errors.Join(errSlow, teleplay.ErrUnavailable))
 		}
 	}
 }
 
-func (d *Disk) readError(id teleplay.ChunkID, err error) error {
+func readError(id teleplay.ChunkID, err error) error {
 	return fmt.Errorf("read chunk %v from disk: %w", id, err)
 }
 
@@ -116,42 +142,51 @@ func (d *Disk) readError(id teleplay.ChunkID, err error) error {
 func (d *Disk) read(ctx context.Context, e *diskEntry, size, from int, s teleplay.Sink, pieces *atomic.Int32) error {
 	b := d.buffers.Get().(*diskBuffer)
 	defer d.buffers.Put(b)
-	f, err := os.Open(chunkFile(d.dir, e.id))
+	f, err := d.openFile(e)
 	switch {
 	case errors.Is(err, fs.ErrNotExist): // the chunk was evicted meanwhile, or a user has deleted its file
 		d.discard(e)
-		return d.readError(e.id, teleplay.ErrNotFound)
+		return readError(e.id, teleplay.ErrNotFound)
 	case errors.Is(err, syscall.EMFILE), errors.Is(err, syscall.ENFILE), errors.Is(err, syscall.ENOMEM),
 		errors.Is(err, syscall.EACCES), errors.Is(err, syscall.ESTALE):
 		// These errors do not mean that the chunk's file is damaged. For example, a network share
 		// may be unavailable for a while.
-		return d.readError(e.id, errors.Join(err, teleplay.ErrUnavailable))
+		return readError(e.id, errors.Join(err, teleplay.ErrUnavailable))
 	case err == nil:
 		defer f.Close()
 		err = b.copyParts(ctx, f, e.id, size, from, s, pieces)
 	}
 	switch {
 	case err == nil:
-		d.hits.Add(1)
 		return nil
 	case ctx.Err() != nil:
-		return d.readError(e.id, ctx.Err())
+		return readError(e.id, ctx.Err())
 	}
 	if d.discard(e) {
 		d.damaged.Add(1)
 		d.log.Warn("chunk file of the disk cache is damaged, deleting it", "chunk", e.id, "err", err)
 	}
-	return d.readError(e.id, errors.Join(err, teleplay.ErrNotFound))
+	return readError(e.id, errors.Join(err, teleplay.ErrNotFound))
+}
+
+// openFile opens the file of a chunk, also while it is being renamed.
+func (d *Disk) openFile(e *diskEntry) (*os.File, error) {
+	now := d.index.current(e)
+	f, err := os.Open(now.file(d.dir))
+	if !errors.Is(err, fs.ErrNotExist) {
+		return f, err
+	}
+	d.renaming.Lock()
+	defer d.renaming.Unlock()
+	now = d.index.current(e)
+	return os.Open(now.file(d.dir))
 }
 
 // discard tells the goroutine that writes to the disk to delete a chunk file. It returns false if
 // the file was already to be deleted.
 func (d *Disk) discard(e *diskEntry) bool {
 	first := d.index.discard(e)
-	select {
-	case d.discarded <- struct{}{}:
-	default: // the goroutine that writes to the disk has not handled the previous signal yet; when it does, it deletes this file, too
-	}
+	d.wakeWriter()
 	return first
 }
 
@@ -193,5 +228,6 @@ func (b *diskBuffer) copyParts(ctx context.Context, f *os.File, id teleplay.Chun
 
 // Has returns whether the disk cache can probably deliver the chunk. It does not access the disk.
 func (d *Disk) Has(id teleplay.ChunkID) bool {
-	return d.hanging.Load() == 0 && d.index.has(id)
+	_, ok := d.Class(id)
+	return ok && d.hanging.Load() == 0
 }

@@ -15,7 +15,7 @@ import (
 )
 
 // fullFileSize is the disk space in bytes that a chunk of full length uses.
-var fullFileSize = cache.FileSize(mib)
+var fullFileSize = cache.SpaceFor(mib)
 
 // chunksOnDisk returns which of the first n chunks of a film are on the disk, like "0 1 2".
 func chunksOnDisk(d *cache.Disk, film, n int) string {
@@ -107,7 +107,7 @@ func TestKillLosesOnlyTheLatestOrder(t *testing.T) {
 		}
 		// One chunk was written after the order of use was saved. The size of its file is unknown,
 		// so the largest size is assumed.
-		if s := d.Stats(); s.Bytes != fullFileSize+cache.FileSize(1000)+fullFileSize || s.Pinned != fullFileSize {
+		if s := d.Stats(); s.Bytes != fullFileSize+cache.SpaceFor(1000)+fullFileSize || s.Pinned != fullFileSize {
 			t.Errorf("after a kill, want 3 chunks with one pinned, and the largest size for the chunk of unknown size: %+v", s)
 		}
 		if _, err := os.Stat(unfinished); err == nil {

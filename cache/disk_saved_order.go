@@ -12,9 +12,8 @@ import (
 
 // The order file of the disk cache stores what the names of the chunk files do not tell: in which
 // order the chunks were used, which of them are pinned, and how much disk space each chunk file
-// uses. It has 16 bytes for each chunk: the id, then the disk space with the pinned flag in the
-// top bit. The normal chunks come first, then the pinned chunks. Within both groups the least
-// recently used chunk comes first. A checksum ends the file.
+// uses. It has 16 bytes for each chunk that is not kept: the id, then the disk space with the pinned
+// flag in the top bit. The chunks are in the order of their eviction. A checksum ends the file.
 const (
 	orderFile  = "order"
 	tempSuffix = ".tmp"
@@ -45,7 +44,7 @@ func (d *Disk) saveOrder() {
 		return
 	}
 	b = binary.BigEndian.AppendUint64(b, xxhash.Sum64(b))
-	if err := d.writeFile(filepath.Join(d.dir, orderFile), b); err != nil {
+	if err := writeFile(filepath.Join(d.dir, orderFile), false, b); err != nil {
 		d.pauseWriting(err)
 	}
 }
@@ -59,14 +58,12 @@ func (x *diskIndex) encodeOrder() []byte {
 		return nil
 	}
 	x.changed = false
-	b := make([]byte, 0, len(x.entries)*16+8)
-	for _, o := range []*diskLRU{&x.unpinned, &x.pinned} {
+	b := []byte{}
+	for list := listFilled; list < listKept; list++ {
+		o := &x.lists[list]
 		for e := o.back(); e != nil && e != &o.root; e = e.prev {
-			if e.deleting {
-				continue
-			}
-			size := uint64(e.size)
-			if e.pinned {
+			size := uint64(e.size())
+			if list == listPinned {
 				size |= pinnedBit
 			}
 			b = binary.BigEndian.AppendUint64(b, e.id.Uint64())

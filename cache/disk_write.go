@@ -26,27 +26,31 @@ const (
 // writeJob is a chunk that waits to be written to the disk.
 type writeJob struct {
 	chunk *teleplay.Chunk
+	class teleplay.ChunkClass
 	pin   bool
+	done  chan<- error // gets the result of a Store
 }
 
 // Put queues a complete chunk to be written to the disk. Nobody may change its bytes afterwards.
 // Put does not block: it drops the chunk if the queue is full, if the chunk has no checksums, or
 // after Close.
-func (d *Disk) Put(ch *teleplay.Chunk) { d.enqueue(writeJob{ch, false}) }
+func (d *Disk) Put(ch *teleplay.Chunk) { d.enqueue(writeJob{chunk: ch}) }
 
 // Pin does what Put does, for the beginning and the index of a film, which each player needs first.
 // Pinned chunks are evicted last. They may use a quarter of the disk cache. When they need more,
 // the least recently used pinned chunks become normal chunks.
-func (d *Disk) Pin(ch *teleplay.Chunk) { d.enqueue(writeJob{ch, true}) }
+func (d *Disk) Pin(ch *teleplay.Chunk) { d.enqueue(writeJob{chunk: ch, pin: true}) }
 
 func (d *Disk) enqueue(j writeJob) {
-	if e := d.index.touch(j.chunk.ID); e != nil && (!j.pin || d.index.isPinned(e)) {
-		return
+	if e := d.touch(j.chunk.ID); e != nil {
+		if list := d.index.current(e).list; !j.pin || list == listPinned || list == listKept {
+			return
+		}
 	}
 	select {
 	case <-d.closing:
 	default:
-		if len(j.chunk.Sums) != teleplay.Parts(len(j.chunk.Bytes))*sum.Size {
+		if !hasSums(j.chunk) {
 			break
 		}
 		select {
@@ -56,6 +60,18 @@ func (d *Disk) enqueue(j writeJob) {
 		}
 	}
 	d.dropped.Add(1)
+}
+
+func hasSums(ch *teleplay.Chunk) bool {
+	return len(ch.Sums) == teleplay.Parts(len(ch.Bytes))*sum.Size
+}
+
+// wakeWriter makes the goroutine that writes to the disk call cleanUp.
+func (d *Disk) wakeWriter() {
+	select {
+	case d.wake <- struct{}{}:
+	default: // it has not handled the previous signal yet
+	}
 }
 
 // write runs in the only goroutine that creates, renames and deletes files of an open disk cache.
@@ -73,26 +89,29 @@ func (d *Disk) write() {
 			if j.pin && len(d.queue) == 0 {
 				d.saveOrder() // after a crash, the disk cache must still know which chunks are pinned
 			}
-		case <-d.discarded:
+		case j := <-d.stores:
+			j.done <- d.storeChunk(j)
+		case <-d.wake:
 			d.cleanUp()
 		case <-tick.C:
+			d.discardMissing()
 			d.cleanUp()
 			d.saveOrder()
 		case <-resume:
-			d.paused.Store(false)
+			d.paused.Store(nil)
 			resume = nil
 		case <-d.closing:
 			d.drain()
 			d.saveOrder()
 			return
 		}
-		if d.paused.Load() && resume == nil {
+		if d.paused.Load() != nil && resume == nil {
 			resume = time.After(writePause)
 		}
 	}
 }
 
-// drain writes the queued chunks to the disk until drainTimeout is over, and drops the rest.
+// drain writes the queued chunks and renames files until drainTimeout is over, and drops the rest.
 func (d *Disk) drain() {
 	for end := time.Now().Add(drainTimeout); ; {
 		select {
@@ -103,48 +122,58 @@ func (d *Disk) drain() {
 				d.writeChunk(j)
 			}
 		default:
-			return
+			if time.Now().After(end) || !d.renameFiles() {
+				return
+			}
 		}
 	}
 }
 
-// writeChunk writes a chunk to the disk if it is not there yet.
+// writeChunk writes a chunk of Put or Pin to the disk if it is not there yet.
 func (d *Disk) writeChunk(j writeJob) {
-	id, size := j.chunk.ID, fileSize(len(j.chunk.Bytes))
-	if e := d.index.touch(id); e != nil {
-		if j.pin {
-			d.index.pin(e)
-		}
-		return
-	}
-	if d.paused.Load() || size > d.size {
+	switch e := d.touch(j.chunk.ID); {
+	case e != nil && j.pin:
+		d.index.pin(e)
+	case e == nil && d.writeNew(j) != nil:
 		d.dropped.Add(1)
-		return
 	}
-	err := d.makeRoom(size)
+}
+
+// writeNew writes a chunk that is not on the disk.
+func (d *Disk) writeNew(j writeJob) error {
+	size, kept := SpaceFor(len(j.chunk.Bytes)), j.class == teleplay.ClassKept
+	if why := d.paused.Load(); why != nil {
+		return *why
+	}
+	if size > d.size && !kept {
+		return ErrDiskFull
+	}
+	err := d.makeRoom(size, j.class) // this also deletes a damaged file of the same chunk
 	if err == nil {
-		err = d.writeFile(chunkFile(d.dir, id), j.chunk.Bytes, appendTrailer(nil, j.chunk))
+		e := diskEntry{id: j.chunk.ID, named: j.class, blocks: uint16(size / blockSize)}
+		err = writeFile(e.file(d.dir), kept, j.chunk.Bytes, appendTrailer(nil, j.chunk))
 	}
-	if err != nil {
-		d.dropped.Add(1)
+	switch {
+	case err == nil:
+		d.index.add(j.chunk.ID, size, j.class, j.pin)
+		d.writes.Add(1)
+	case !errors.Is(err, ErrDiskFull):
 		d.pauseWriting(err)
-		return
 	}
-	d.index.add(id, size, j.pin)
-	d.writes.Add(1)
+	return err
 }
 
 // pauseWriting makes the disk cache write no chunks for writePause.
 func (d *Disk) pauseWriting(err error) {
-	if !d.paused.Swap(true) {
+	if d.paused.Swap(&err) == nil {
 		d.log.Warn("disk cache has paused writing", "for", writePause, "err", err)
 	}
 }
 
-// writeFile writes a file under a temporary name and renames it when it is complete. Unlike
-// atomicfile.Write it does not sync the file: there are many chunks, and their checksums show what
-// a power cut has damaged.
-func (d *Disk) writeFile(name string, pieces ...[]byte) error {
+// writeFile writes a file under a temporary name and renames it when it is complete. Only kept
+// chunks are synced: checksums show what a power cut has damaged, but only when the chunk is read,
+// and a kept chunk may be read when Telegram cannot replace it.
+func writeFile(name string, sync bool, pieces ...[]byte) error {
 	const flags = os.O_CREATE | os.O_WRONLY | os.O_TRUNC
 	f, err := os.OpenFile(name+tempSuffix, flags, 0o600)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -159,6 +188,9 @@ func (d *Disk) writeFile(name string, pieces ...[]byte) error {
 		if err == nil {
 			_, err = f.Write(b)
 		}
+	}
+	if err == nil && sync {
+		err = f.Sync()
 	}
 	err = errors.Join(err, f.Close())
 	if err == nil {

@@ -15,9 +15,7 @@ func LoseSets(c *Cache) {
 // WaitForRistretto waits until ristretto has decided which of the proposed chunks are popular.
 func WaitForRistretto(c *Cache) { c.evictor.(*Policy).Settle() }
 
-func ChunkFile(dir string, id teleplay.ChunkID) string { return chunkFile(dir, id) }
-
-func FileSize(length int) int64 { return fileSize(length) }
+func ChunkFile(dir string, id teleplay.ChunkID) string { return (&diskEntry{id: id}).file(dir) }
 
 func Trailer(ch *teleplay.Chunk) []byte { return appendTrailer(nil, ch) }
 

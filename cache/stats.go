@@ -40,7 +40,7 @@ func (c *Cache) Stats() Stats {
 // chunks since OpenDisk.
 type DiskStats struct {
 	Chunks int64
-	Bytes  int64 // disk space of all chunk files, in bytes
+	Bytes  int64 // disk space of the chunks that are not kept, in bytes
 	Pinned int64 // disk space of the pinned chunks, in bytes
 	Size   int64 // maximum size of the disk cache, in bytes
 	Paused bool  // whether writing is paused because the disk is full or has failed
@@ -57,7 +57,7 @@ type DiskStats struct {
 func (d *Disk) Stats() DiskStats {
 	s := DiskStats{
 		Size:    d.size,
-		Paused:  d.paused.Load(),
+		Paused:  d.paused.Load() != nil,
 		Read:    d.hits.Load(),
 		Written: d.writes.Load(),
 		Dropped: d.dropped.Load(),
@@ -67,6 +67,6 @@ func (d *Disk) Stats() DiskStats {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	s.Chunks, s.Evicted = int64(x.live), x.evicted
-	s.Bytes, s.Pinned = x.unpinned.bytes+x.pinned.bytes, x.pinned.bytes
+	s.Bytes, s.Pinned = x.cacheBytes(), x.lists[listPinned].bytes
 	return s
 }
