@@ -15,6 +15,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/inventory"
 	"github.com/teleplay/teleplay/node"
 	api "github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/node/peer"
@@ -33,9 +34,10 @@ type cluster struct {
 	listener  net.Listener // accepts the connections of other nodes
 	log       *slog.Logger
 	source    *node.ClusterSource
-	engine    atomic.Pointer[node.Engine] // the engine is nil while this node is starting
-	monitor   atomic.Pointer[monitor]     // the monitor is nil while this node is starting
-	stop      context.CancelFunc          // stops this node as the signal SIGTERM does
+	engine    atomic.Pointer[node.Engine]     // the engine is nil while this node is starting
+	monitor   atomic.Pointer[monitor]         // the monitor is nil while this node is starting
+	inventory atomic.Pointer[inventory.Index] // the inventory is nil while this node is starting
+	stop      context.CancelFunc              // stops this node as the signal SIGTERM does
 
 	handover handover
 	posts    postCalls
@@ -82,7 +84,7 @@ func openCluster(s *config.Settings, version string, log *slog.Logger) (*cluster
 			return string(p.Owner) == c.self || string(p.Successor) == c.self
 		},
 		Calls: map[string]peer.CallHandler{"ended": c.handleEnded, "people": c.handlePeople, "setup": c.settings.handleSetup, "status": c.handleStatus, "offer": c.handover.handleOffer, "holds": c.handleHolds, "drain": c.handleDrain,
-			"viewers": viewerCalls{c}.handleReport, "links": c.handleLinks, "document": c.posts.handleDocument, "missing": c.posts.handleMissing},
+			"viewers": viewerCalls{c}.handleReport, "inventory": c.handleInventory, "links": c.handleLinks, "document": c.posts.handleDocument, "missing": c.posts.handleMissing},
 		API: api.ForwardedHandler(c.api), Grace: requestGrace, Log: log,
 	})
 	return c, nil

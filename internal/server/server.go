@@ -101,6 +101,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 	if disk != nil {
 		defer func() { err = errors.Join(err, disk.Close()) }()
 	}
+	chunkIndex := c.openInventory(&s, disk)
 	source := node.Source(pool)
 	if len(bots) == 0 {
 		source = noBots{}
@@ -168,6 +169,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 	if s.DC != "" {
 		log.Warn("this node uses another MTProto server instead of Telegram", "dc", string(s.DC))
 	}
+	streamTasks.Go(func() error { chunkIndex.Run(streamCtx); return nil })
 	streamTasks.Go(func() error { tuneGC(streamCtx); return nil })
 	g.Go(func() error { readings.Run(ctx, viewerCalls{c}.report); return nil })
 	g.Go(func() error { mon.run(ctx, log); return nil })

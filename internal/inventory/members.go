@@ -1,0 +1,99 @@
+package inventory
+
+import (
+	"context"
+	"slices"
+	"time"
+)
+
+const (
+	// saveInterval is how often Options.File is written while kept chunks change.
+	saveInterval = 30 * time.Second
+	// forgetAfter is how long a node must be absent until it is forgotten with its kept chunks.
+	forgetAfter = 30 * 24 * time.Hour
+)
+
+// Run follows the other nodes until ctx ends.
+func (x *Index) Run(ctx context.Context) {
+	defer close(x.stopped)
+	if x.o.Members == nil {
+		<-ctx.Done()
+		return
+	}
+	following := map[string]func(){} // for each running node, the function that stops following it
+	tick := time.NewTicker(saveInterval)
+	defer tick.Stop()
+	for {
+		members, changed := x.o.Members()
+		for id, stop := range following {
+			if !hasMember(members, id) {
+				stop()
+				delete(following, id)
+			}
+		}
+		x.setMembers(members)
+		for _, m := range members {
+			if m.ID != x.Self() && following[m.ID] == nil {
+				following[m.ID] = x.startFollowing(ctx, m.ID)
+			}
+		}
+		select {
+		case <-changed:
+		case <-tick.C:
+			x.save(false)
+		case <-ctx.Done():
+			for _, stop := range following {
+				stop()
+			}
+			x.save(true)
+			return
+		}
+	}
+}
+
+func hasMember(members []Member, id string) bool {
+	return slices.ContainsFunc(members, func(m Member) bool { return m.ID == id })
+}
+
+// startFollowing runs follow in a goroutine. stop ends the goroutine and waits for it.
+func (x *Index) startFollowing(ctx context.Context, id string) (stop func()) {
+	x.mu.RLock()
+	n := x.find(id)
+	x.mu.RUnlock()
+	ctx, cancel := context.WithCancel(ctx)
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		x.follow(ctx, n, id)
+	}()
+	return func() { cancel(); <-done }
+}
+
+// setMembers records which nodes are running. Of the others, it remembers only those that keep
+// chunks.
+func (x *Index) setMembers(members []Member) {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	changed := false
+	for _, m := range members {
+		n := x.add(m)
+		if n.Member != m || !n.running {
+			x.unsaved = x.unsaved || n != x.self && (n.Name != m.Name || n.Site != m.Site) && n.chunks.hasKept()
+			n.Member, n.Pending, n.running, changed = m, n.Pending || !n.running && n != x.self, true, true
+		}
+	}
+	x.nodes = slices.DeleteFunc(x.nodes, func(n *node) bool {
+		if n == x.self || hasMember(members, n.ID) {
+			return false
+		}
+		changed = changed || n.running
+		n.setPresent(false)
+		n.running, n.Pending, n.Draining = false, false, false
+		expired := n.now().Absent > forgetAfter
+		x.unsaved, changed = x.unsaved || expired, changed || expired
+		return expired || !n.chunks.hasKept()
+	})
+	if changed {
+		x.changed.send()
+	}
+}
