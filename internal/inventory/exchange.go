@@ -19,9 +19,12 @@ const (
 	maxWait = 20 * time.Second
 	// callPause is the time between two calls to a node, so that one answer has many changes.
 	callPause = 200 * time.Millisecond
-	// retryPause is the time between two calls after a failure, and oldNodePause that between two
-	// calls to a node with an older version, which may have been upgraded.
-	retryPause, oldNodePause = 500 * time.Millisecond, 10 * time.Second
+	// startingPause is the time between two calls to a node that is starting or stopping, and
+	// oldNodePause that for a node with an older version, which may have been upgraded.
+	startingPause, oldNodePause = 500 * time.Millisecond, 10 * time.Second
+	// failurePause is the time between two calls that get no answer. After three of them in 5 s,
+	// a node that restarts would get no requests for chunks for some seconds.
+	failurePause = 3 * time.Second
 	// maxPending is how long a node that does not answer counts as pending.
 	maxPending = 30 * time.Second
 	// An answer gets no further bucket when it has about pageSize bytes.
@@ -45,7 +48,7 @@ type answer struct {
 	More    bool           `json:"more"` // whether further buckets have changed
 }
 
-var errStopped = teleplay.Fail(teleplay.ErrUnavailable, "draining", "This node is stopping.")
+var errStopped = teleplay.Fail(teleplay.ErrUnavailable, "draining", "This node is stopping.").After(time.Second)
 
 // Handle answers the Options.Call of another node. If nothing has changed, it may wait for maxWait.
 func (x *Index) Handle(ctx context.Context, body []byte) ([]byte, error) {
@@ -125,7 +128,10 @@ func (x *Index) follow(ctx context.Context, n *node, id string) {
 			x.o.Log.Debug("asking a node for its chunks failed", "peer", id, "err", err)
 			n.setPresent(false)
 			n.Pending = n.Pending && time.Since(start) < maxPending
-			r.Wait, pause = false, retryPause
+			r.Wait, pause = false, failurePause
+			if e, ok := errors.AsType[*teleplay.Error](err); ok && e.Retry > 0 {
+				pause = startingPause
+			}
 		}
 		if n.Node != before || len(a.Buckets) > 0 {
 			x.changed.send()

@@ -94,8 +94,13 @@ func TestRestartWithAWipedDisk(t *testing.T) {
 		b.stop()
 		wait(time.Second)
 		want(t, "holders during the restart", a.Holders("", id(7, 0)), inventory.Holder{Node: "b", Class: kept})
+		c.traffic()
+		wait(5 * time.Second)
+		if calls, _, _ := c.traffic(); calls > 2 {
+			t.Errorf("a node that does not answer got %d calls in 5 s, want at most 2", calls)
+		}
 		c.start("b", nil).put(id(8, 0), read)
-		wait(time.Second)
+		wait(3 * time.Second)
 		want(t, "posts after the restart", a.Posts(""), 8)
 		a.leave()
 		c.set("b", nil)
@@ -142,7 +147,7 @@ func TestAbsentNodesAreRemembered(t *testing.T) {
 func TestStartingAndOlderNodes(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newCluster(t)
-		c.set("b", failWith(teleplay.ErrUnavailable))
+		c.set("b", failWith(teleplay.Fail(teleplay.ErrUnavailable, "busy", "").After(time.Second)))
 		a := c.start("a", nil)
 		want(t, "a starting node", a.Nodes()[1:], inventory.Node{Member: member("b"), Pending: true})
 		wait(time.Minute)

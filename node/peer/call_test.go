@@ -7,7 +7,9 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"sync"
 	"testing"
+	"time"
 
 	"github.com/valyala/fasthttp"
 
@@ -48,6 +50,34 @@ func TestCalls(t *testing.T) {
 		}
 		if _, err := a.Call(t.Context(), "nobody", "pulse", nil); errorCode(err) != "unreachable" {
 			t.Errorf("a call to an unknown node returned %v, want an error with the code \"unreachable\"", err)
+		}
+	})
+}
+
+// TestCallsAfterARestart: only one call fails because of the idle connections to a node that has
+// restarted.
+func TestCallsAfterARestart(t *testing.T) {
+	withFakeClock(t, func(t *testing.T) {
+		slow := func(o *peer.Options) {
+			o.Calls = map[string]peer.CallHandler{"slow": func(context.Context, [32]byte, []byte) ([]byte, error) {
+				time.Sleep(time.Second)
+				return nil, nil
+			}}
+		}
+		nodes, a, b := twoNodes(t, slow)
+		call := func() error { _, err := a.Call(t.Context(), "bravo", "slow", []byte("1")); return err }
+		var calls sync.WaitGroup
+		for range 4 {
+			calls.Go(func() { call() })
+		}
+		calls.Wait()
+		b.stop()
+		again := nodes.add(t, "bravo", slow, func(o *peer.Options) { o.Certificate = b.cert })
+		nodes.mu.Lock()
+		again.key = b.key
+		nodes.mu.Unlock()
+		if first, second := call(), call(); errorCode(first) != "unanswered" || second != nil {
+			t.Errorf("the two calls after the restart returned the errors %v and %v, want one only for the first", first, second)
 		}
 	})
 }

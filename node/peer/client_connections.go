@@ -108,10 +108,15 @@ func (p *peer) roundTrip(ctx context.Context, patient bool, readTimeout time.Dur
 		}
 		p.release(c, false)
 		repeatable := (req.Header.IsGet() || req.Header.IsHead()) && len(req.Header.Peek("Tp-Writes")) == 0 // package api sets this header if a route changes something
-		// The other node may have closed an idle connection just before this request, so send the
-		// request again on a new connection.
-		if repeatable && kept && ctx.Err() == nil && !isTimeout(err) {
-			continue
+		// The other node may have closed its idle connections just before this request, for example
+		// by a restart. So this request, or else the next one, uses a new connection.
+		if kept && ctx.Err() == nil && !isTimeout(err) {
+			if repeatable {
+				continue
+			}
+			p.mu.Lock()
+			p.closeIdle(0)
+			p.mu.Unlock()
 		}
 		if err = p.noResponse(ctx, err); err == errUnreachable && !repeatable {
 			err = errUnanswered
