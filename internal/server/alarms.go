@@ -7,7 +7,9 @@ import (
 	"sync"
 	"time"
 
+	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/backup"
+	"github.com/teleplay/teleplay/cache"
 	api "github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/ring"
 )
@@ -59,6 +61,10 @@ var alarmRules = []alarmRule{
 	{"channel_size", 0, func(now, _ observation) string { return backup.ChannelSizeText(now.backups.NewestPost) }},
 	{AlarmAutoDelete, 0, func(now, _ observation) string {
 		return textIf(now.autoDelete != 0, AutoDeleteProblem(now.autoDelete)+". "+AutoDeleteCure)
+	}},
+	{"disk_full", 0, func(now, _ observation) string {
+		return textIf(now.disk.Full, fmt.Sprintf("The disk of the cache is full: %s are free, and TelePlay leaves %s free. Films still play and kept files stay, but this node stores nothing new. Free some space on that disk, or stop keeping some files. The cache is in CACHE_DISK_DIR, or else in DATA_DIR.",
+			teleplay.FormatSize(now.disk.Free), teleplay.FormatSize(cache.DefaultDiskFree)))
 	}},
 	{"ids", 0, func(now, _ observation) string {
 		for _, m := range now.members {

@@ -6,8 +6,10 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/cache"
 )
 
 func TestOpenDiskCache(t *testing.T) {
@@ -39,5 +41,20 @@ func TestOpenDiskCache(t *testing.T) {
 	}
 	if _, err := OpenDiskCache(s, slog.New(slog.DiscardHandler)); err == nil || !strings.Contains(err.Error(), "CACHE_DISK_DIR") || !strings.Contains(err.Error(), string(s.DiskDir)) {
 		t.Errorf("CACHE_DISK_DIR is a file, but the error does not say so: %v", err)
+	}
+}
+
+func TestFullDiskRaisesAnAlarm(t *testing.T) {
+	m := newTestMonitor(t)
+	full, err := cache.OpenDisk(cache.DiskOptions{Dir: t.TempDir(), Free: 1 << 60}) // no disk has this reserve
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer full.Close()
+	m.disk = full
+	m.leaderTasks.Store(nil)
+	m.alarms.update(m.observe(), time.Now(), slog.New(slog.DiscardHandler))
+	if list := m.alarms.list(); len(list) != 1 || list[0].Kind != "disk_full" {
+		t.Errorf("got the alarms %+v, want disk_full", list)
 	}
 }

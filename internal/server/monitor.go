@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/backup"
+	"github.com/teleplay/teleplay/cache"
 	api "github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/node/peer"
 	"github.com/teleplay/teleplay/ring"
@@ -40,6 +41,7 @@ type observation struct {
 	wireStats    peer.Stats
 	leaseRenewal time.Duration // how long this node's last renewal of the leader's lease took; 0 if it does not lead
 	leader       currentLeader
+	disk         cache.Room       // the zero value if this node has no disk cache
 	unusable     map[int64]bool   // whether a bot cannot be used, by the bot's id
 	channel      telegram.Checkup // result of the main bot's last check of the storage channel; empty if this node does not lead or has not checked yet
 	otherProgram bool             // true if this node leads and has noticed that another program uses the main bot
@@ -88,6 +90,9 @@ func (m *monitor) observe() (s observation) {
 		if names := m.cluster.settings.different.Load(); names != nil {
 			s.differentSettings = *names
 		}
+	}
+	if m.disk != nil {
+		s.disk = m.disk.Room()
 	}
 	bots := m.pool.Status()
 	if l := m.leaderTasks.Load(); l != nil {

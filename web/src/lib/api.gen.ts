@@ -743,6 +743,7 @@ export interface Schemas {
         | 'old_key'
         | 'other_library'
         | 'channel_size'
+        | 'disk_full'
       /** What is wrong and what to do. */
       text: string
       since: string
