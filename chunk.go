@@ -147,6 +147,14 @@ type Want struct {
 	// Shared is true if another node has asked this node for the chunk. This node then does not
 	// wait for a third node to download it.
 	Shared bool
+	// Listed is true if the inventory says that the other node has the chunk on its disk. The answer
+	// to such a Peek is worth waiting for.
+	Listed bool
+	// Asker is the id of the node that has asked this node for the chunk; "" = none or unknown.
+	// OlderAsker is true if its version asks only the chunk's owner and successor, also when neither
+	// of them has a bot.
+	Asker      string
+	OlderAsker bool
 
 	// state has the current values of From, Urgency and Shared. All copies of this Want have the
 	// same state. nil = the Want never changes.

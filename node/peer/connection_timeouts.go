@@ -4,6 +4,8 @@ import (
 	"net"
 	"sync"
 	"time"
+
+	"github.com/teleplay/teleplay"
 )
 
 const (
@@ -24,9 +26,16 @@ const (
 	streamTimeout = 10 * time.Minute
 )
 
-// requestTimeout limits each request for chunks between nodes. The header Tp-Deadline can set a
-// shorter limit.
-const requestTimeout = 30 * time.Second
+// requestTimeout limits each request for chunks between nodes, and fillTimeout one with the urgency
+// Fill, which waits as long as viewers use the line. The header Tp-Deadline can set a shorter limit.
+const requestTimeout, fillTimeout = 30 * time.Second, 10 * time.Minute
+
+func timeoutOf(u teleplay.Urgency) time.Duration {
+	if u == teleplay.Fill {
+		return fillTimeout
+	}
+	return requestTimeout
+}
 
 // deadlineConn is a connection between two nodes that sets a new deadline for each write, and
 // also for each read if readTimeout is set.

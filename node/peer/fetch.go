@@ -61,10 +61,11 @@ func (f *fetch) finish(err error) {
 // once when ctx ends, but parts may still arrive after that.
 //
 // Fetch calls late at most once, from another goroutine, when the other node takes longer than
-// usual, or longer than 30 ms if want.Peek is set. The caller can then ask another source, too. A
+// usual, or longer than 30 ms for an urgent Peek that is not Listed. The caller can then ask another source, too. A
 // node that has the chunk is late if its first part is late. A node that must load the chunk first
 // is late only if it does not say so in time. late may be nil, and may be called just after Fetch
-// has returned.
+// has returned. If the other node must download the chunk and s has a method PeerDownloads, Fetch
+// calls it before the first part.
 //
 // Except for the error of ctx, every error is a teleplay.Error with a code. Codes from the other
 // node: busy, draining, here (want.Peek is set, and the node does not have the chunk) and the codes
@@ -83,7 +84,7 @@ func (w *Wire) Fetch(ctx context.Context, node string, want teleplay.Want, s tel
 	f := &fetch{want: want, sink: s, onLate: late, done: make(chan error, 1)}
 	deadline, ok := ctx.Deadline()
 	if !ok {
-		deadline = time.Now().Add(requestTimeout)
+		deadline = time.Now().Add(timeoutOf(want.Urgency))
 	}
 	r, err := w.join(p, f, deadline)
 	if err != nil {
@@ -148,7 +149,7 @@ func (r *request) run() {
 		select {
 		case <-r.gotHeader:
 		default:
-			if r.late.Load() && !r.key.peek {
+			if r.late.Load() && !r.key.guess() {
 				// The request was cancelled while the other node was late and had not even sent
 				// response headers. Probably the caller got the chunk from a faster source, so this
 				// counts as a failure of the node.
@@ -167,7 +168,7 @@ func (r *request) run() {
 // query returns the parameters of the request: which chunks the other node must send.
 func (r *request) query() chunkQuery {
 	q := chunkQuery{message: r.key.message, extent: r.key.extent, peek: r.key.peek}
-	urgent := teleplay.HandOver + 1
+	urgent := teleplay.Fill + 1
 	for slot, f := range r.fetches {
 		if f == nil {
 			continue
@@ -182,6 +183,20 @@ func (r *request) query() chunkQuery {
 	return q
 }
 
+// reportDownloads tells the Sinks whose chunks the other node must download. An older node does not
+// say which chunks these are: it downloads none for a peek, and otherwise may download all.
+func (r *request) reportDownloads(resp *fasthttp.Response) {
+	cached := parseNumber(resp.Header.Peek(headerCached), 1<<extentChunks-1)
+	for slot, f := range r.fetches {
+		if f == nil || cached < 0 && r.key.peek || cached >= 0 && cached>>slot&1 == 1 {
+			continue
+		}
+		if s, ok := f.sink.(interface{ PeerDownloads() }); ok {
+			s.PeerDownloads()
+		}
+	}
+}
+
 // send sends the request for chunks and reads the response. The returned error applies to each
 // fetch of the request that did not get a result of its own.
 func (r *request) send() error {
@@ -190,7 +205,7 @@ func (r *request) send() error {
 	defer fasthttp.ReleaseRequest(req)
 	req.Header.SetHost(hostName)
 	req.SetRequestURIBytes(q.append(nil))
-	req.Header.Set(headerUrgency, strconv.Itoa(int(r.urgency)))
+	setUrgency(req, r.urgency)
 	req.Header.Set(headerDeadline, strconv.FormatInt(max(time.Until(r.deadline).Milliseconds(), 0), 10))
 	p := r.peer
 	r.startLateTimer()
@@ -205,6 +220,9 @@ func (r *request) send() error {
 	}
 	hit := string(c.resp.Header.Peek(headerState)) == stateHit
 	r.headerArrived(hit)
+	if !hit {
+		r.reportDownloads(c.resp)
+	}
 	in := p.wire.buffers.Get().(*receiveBuffer)
 	defer p.wire.buffers.Put(in)
 	err = r.readFrames(in, q, c.resp.BodyStream(), hit)

@@ -12,17 +12,21 @@ import (
 const batchTime = time.Millisecond
 
 // extentKey identifies requests for chunks that can be combined into one: they go to the same node
-// and ask for chunks of the same extent, and Want.Peek is the same for all.
+// and ask for chunks of the same extent, and Want.Peek and Want.Listed are the same for all. Fills
+// share a request only with other fills, because a request has one urgency.
 type extentKey struct {
-	node    string
-	message int32
-	extent  uint16
-	peek    bool
+	node               string
+	message            int32
+	extent             uint16
+	peek, listed, fill bool
 }
+
+// guess reports whether the request only asks whether the other node happens to have the chunks.
+func (k extentKey) guess() bool { return k.peek && !k.listed }
 
 // join adds the fetch of a chunk to a request that is not sent yet, or to a new request.
 func (w *Wire) join(p *peer, f *fetch, deadline time.Time) (*request, error) {
-	key := extentKey{p.node, f.want.ID.Message, f.want.ID.Index / extentChunks, f.want.Peek}
+	key := extentKey{p.node, f.want.ID.Message, f.want.ID.Index / extentChunks, f.want.Peek, f.want.Listed, f.want.Urgency == teleplay.Fill}
 	slot := f.want.ID.Index % extentChunks
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -32,7 +36,7 @@ func (w *Wire) join(p *peer, f *fetch, deadline time.Time) (*request, error) {
 	r := w.pending[key]
 	if r == nil || !r.accepts(f) {
 		r = &request{peer: p, key: key, sealed: make(chan struct{}), gotHeader: make(chan struct{}), urgency: f.want.Urgency}
-		r.ctx, r.cancel = context.WithTimeout(w.ctx, requestTimeout)
+		r.ctx, r.cancel = context.WithTimeout(w.ctx, timeoutOf(r.urgency))
 		w.pending[key] = r
 		w.requests.Go(r.run)
 	}

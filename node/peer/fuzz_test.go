@@ -132,14 +132,14 @@ func TestLimiter(t *testing.T) {
 		all.Go(func() {
 			from := [32]byte{byte(i % 7)}
 			for range 100 {
-				if l.acquire(from, teleplay.Urgency(i%5)) {
-					l.release(from)
+				if l.acquire(from, teleplay.Urgency(i%6)) {
+					l.release(from, teleplay.Urgency(i%6))
 				}
 			}
 		})
 	}
 	all.Wait()
-	if l.free() != maxRequests || len(l.perPeer) != 0 {
+	if l.free() != maxRequests || len(l.perPeer) != 0 || l.fills != 0 {
 		t.Errorf("after all requests have ended, the limiter accepts %d new ones, want 64; still counted for each node: %v", l.free(), l.perPeer)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"io"
 	"log/slog"
 	"runtime/debug"
+	"strconv"
 	"sync/atomic"
 	"time"
 
@@ -18,6 +19,7 @@ import (
 type serverConn struct {
 	*tls.Conn
 	peerKey  [32]byte // fingerprint of the other node's key, known after its first request
+	peerID   string   // id of the node with that key; "" = unknown
 	keyKnown bool
 	lingers  atomic.Bool // true = the other node may still be sending a body that this node has refused
 }
@@ -50,6 +52,7 @@ func (w *Wire) route(rc *fasthttp.RequestCtx) {
 	c, ok := rc.Conn().(*serverConn)
 	if ok && !c.keyKnown {
 		c.peerKey, c.keyKnown = fingerprint(c.ConnectionState())
+		c.peerID = w.o.NodeID(c.peerKey)
 	}
 	// Whether a node is trusted is checked for each request, because a node can lose the trust
 	// while its connection is open.
@@ -74,7 +77,7 @@ func (w *Wire) route(rc *fasthttp.RequestCtx) {
 		return
 	}
 	if rest, ok := bytes.CutPrefix(path, []byte("chunks/")); ok && (rc.IsGet() || rc.IsHead()) {
-		w.serveChunks(rc, c.peerKey, rest)
+		w.serveChunks(rc, c, rest)
 		return
 	}
 	if bytes.HasPrefix(path, []byte("api/")) || bytes.HasPrefix(path, []byte(otherPaths+"/")) {
@@ -87,25 +90,23 @@ func (w *Wire) route(rc *fasthttp.RequestCtx) {
 
 // serveChunks handles another node's request for chunks of one extent. Nodes send a HEAD request
 // only to make chunks more urgent that they have already requested.
-func (w *Wire) serveChunks(rc *fasthttp.RequestCtx, from [32]byte, path []byte) {
+func (w *Wire) serveChunks(rc *fasthttp.RequestCtx, c *serverConn, path []byte) {
+	from := c.peerKey
 	q, ok := parseQuery(path, rc.QueryArgs())
-	u := 0
-	if text := rc.Request.Header.Peek(headerUrgency); len(text) > 0 {
-		u = parseNumber(text, int(teleplay.HandOver))
-	}
-	if !ok || u < 0 {
+	u, valid := parseUrgency(&rc.Request)
+	if !ok || !valid {
 		rc.SetStatusCode(fasthttp.StatusBadRequest)
 		return
 	}
-	if !w.limiter.acquire(from, teleplay.Urgency(u)) {
+	if !w.limiter.acquire(from, u) {
 		writeError(rc, errBusy)
 		return
 	}
 	body := w.bodies.Get().(*responseBody)
-	body.wire, body.requester = w, from
-	body.urgent = u == int(teleplay.Urgent)
-	body.deadline = time.Now().Add(requestTimeout)
-	if ms := parseNumber(rc.Request.Header.Peek(headerDeadline), int(requestTimeout.Milliseconds())); ms >= 0 {
+	body.wire, body.requester, body.urgency = w, from, u
+	body.urgent = u == teleplay.Urgent
+	body.deadline = time.Now().Add(timeoutOf(u))
+	if ms := parseNumber(rc.Request.Header.Peek(headerDeadline), int(timeoutOf(u).Milliseconds())); ms >= 0 {
 		body.deadline = time.Now().Add(time.Duration(ms) * time.Millisecond)
 	}
 	sent := false
@@ -114,7 +115,8 @@ func (w *Wire) serveChunks(rc *fasthttp.RequestCtx, from [32]byte, path []byte) 
 			_ = body.Close()
 		}
 	}()
-	if err := body.load(q, teleplay.Urgency(u), w.o.GetChunk); err != nil {
+	want := teleplay.Want{Urgency: u, Peek: q.peek, Asker: c.peerID, OlderAsker: len(rc.Request.Header.Peek(headerDirect)) == 0}
+	if err := body.load(q, want, w.o.GetChunk); err != nil {
 		writeError(rc, err)
 		return
 	}
@@ -134,6 +136,7 @@ func (w *Wire) serveChunks(rc *fasthttp.RequestCtx, from [32]byte, path []byte) 
 		return
 	}
 	h.Set(headerState, stateFilling)
+	h.Set(headerCached, strconv.Itoa(body.cached()))
 	rc.Response.ImmediateHeaderFlush = true
 	rc.SetBodyStream(body, -1)
 }

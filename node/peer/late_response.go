@@ -1,13 +1,18 @@
 package peer
 
-import "time"
+import (
+	"time"
+
+	"github.com/teleplay/teleplay"
+)
 
 const (
 	// A response is late after twice the time within which 95 % of the node's last responses began,
 	// but not before minLateAfter, and after maxLateAfter at the latest.
 	minLateAfter, maxLateAfter = 150 * time.Millisecond, 500 * time.Millisecond
-	// A peek asks the other node for a chunk only if the node already has it or is loading it. The
-	// response to a peek is late after peekLateAfter.
+	// A peek asks the other node for a chunk only if the node already has it or is loading it. Unless
+	// the chunk is listed for that node, the response is late after peekLateAfter if a player waits,
+	// and otherwise after maxLateAfter.
 	peekLateAfter = 30 * time.Millisecond
 )
 
@@ -24,8 +29,11 @@ func (r *request) startLateTimer() {
 	p.requests++
 	r.startedAt = time.Now()
 	lateAfter := p.latency.lateAfter()
-	if r.key.peek {
+	switch {
+	case r.key.guess() && r.urgency <= teleplay.FirstWindow:
 		lateAfter = peekLateAfter
+	case r.key.guess():
+		lateAfter = maxLateAfter
 	}
 	r.lateTimer = time.AfterFunc(lateAfter, r.reportLate)
 }
@@ -36,7 +44,7 @@ func (r *request) startLateTimer() {
 // time.
 func (r *request) headerArrived(hit bool) {
 	close(r.gotHeader)
-	if hit && !r.key.peek {
+	if hit && !r.key.guess() {
 		return
 	}
 	r.lateTimer.Stop()

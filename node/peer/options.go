@@ -22,6 +22,8 @@ type Options struct {
 	// Find returns a node's address (host:port) and the fingerprint that the node must present
 	// there. ok is false if the node is not a member.
 	Find func(node string) (address string, fingerprint [32]byte, ok bool)
+	// NodeID returns the id of the node with this key, for Want.Asker. nil = the id is unknown.
+	NodeID func(fingerprint [32]byte) string
 
 	// GetChunk returns a chunk that another node has requested. If the chunk is not complete yet,
 	// GetChunk returns a PendingChunk instead, from which the parts can be read as they arrive. To
@@ -56,7 +58,8 @@ type Options struct {
 	Log *slog.Logger
 }
 
-// PendingChunk is a chunk that another node has requested and that this node is still loading.
+// PendingChunk is a chunk that another node has requested and that this node is still loading. If
+// it also has a method Cached that returns true, the other node learns that no download is needed.
 type PendingChunk interface {
 	// Arrived returns the parts of the chunk that can be read: bit i stands for part i. more is
 	// closed when more parts have arrived or the load has ended. If err is set, it says why nobody
@@ -77,6 +80,9 @@ func New(o Options) *Wire {
 	}
 	if o.ComparePeer == nil {
 		o.ComparePeer = func([32]byte, uint64, uint64) {}
+	}
+	if o.NodeID == nil {
+		o.NodeID = func([32]byte) string { return "" }
 	}
 	if o.OwnsChunk == nil {
 		o.OwnsChunk = func(teleplay.ChunkID) bool { return true }

@@ -12,6 +12,9 @@ const (
 	// maxPerPeer how many of them may come from one node. urgentReserve of the maxRequests are
 	// reserved for chunks that a player waits for or needs next.
 	maxRequests, maxPerPeer, urgentReserve = 64, 16, 16
+	// maxFills is how many requests with the urgency Fill this node answers in addition. They can
+	// take minutes, so they must not use the places of viewers.
+	maxFills = 32
 )
 
 var errBusy = teleplay.Fail(teleplay.ErrUnavailable, "busy", "This node already answers too many requests for chunks.").After(100 * time.Millisecond)
@@ -20,6 +23,7 @@ var errBusy = teleplay.Fail(teleplay.ErrUnavailable, "busy", "This node already 
 // once, because the other node gets the chunk faster elsewhere than by waiting.
 type limiter struct {
 	mu      sync.Mutex
+	fills   int              // number of requests with the urgency Fill that this node is answering; the other fields do not count them
 	active  int              // number of requests for chunks from all other nodes that this node is answering
 	perPeer map[[32]byte]int // for each other node, how many of its requests for chunks this node is answering; the map's key is the fingerprint of the node's key
 }
@@ -30,6 +34,13 @@ type limiter struct {
 func (l *limiter) acquire(from [32]byte, u teleplay.Urgency) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	if u == teleplay.Fill {
+		if l.fills >= maxFills {
+			return false
+		}
+		l.fills++
+		return true
+	}
 	limit := maxRequests
 	if u > teleplay.FirstWindow {
 		limit -= urgentReserve
@@ -42,9 +53,13 @@ func (l *limiter) acquire(from [32]byte, u teleplay.Urgency) bool {
 	return true
 }
 
-func (l *limiter) release(from [32]byte) {
+func (l *limiter) release(from [32]byte, u teleplay.Urgency) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	if u == teleplay.Fill {
+		l.fills--
+		return
+	}
 	l.active--
 	if l.perPeer[from]--; l.perPeer[from] == 0 {
 		delete(l.perPeer, from)

@@ -25,6 +25,7 @@ const (
 type responseBody struct {
 	wire      *Wire
 	requester [32]byte // fingerprint of the key of the node that sent the request
+	urgency   teleplay.Urgency
 	deadline  time.Time
 	firstSlot int  // index in the extent of the chunk that is sent first
 	urgent    bool // whether a player waits and no part of a chunk has been sent yet
@@ -47,8 +48,9 @@ type responseChunk struct {
 }
 
 // load gets all requested chunks from the function share, beginning with the chunk that is sent
-// first. It returns an error if none of them is available.
-func (r *responseBody) load(q chunkQuery, u teleplay.Urgency, share func(teleplay.Want) (*teleplay.Chunk, PendingChunk, error)) error {
+// first. all has what the Wants of these chunks have in common. load returns an error if none of
+// them is available.
+func (r *responseBody) load(q chunkQuery, all teleplay.Want, share func(teleplay.Want) (*teleplay.Chunk, PendingChunk, error)) error {
 	var from int
 	r.firstSlot, from = q.start()
 	sizes := q.sizes()
@@ -59,7 +61,8 @@ func (r *responseBody) load(q chunkQuery, u teleplay.Urgency, share func(telepla
 		if c.wanted = sizes[slot] != 0; !c.wanted {
 			continue
 		}
-		w := teleplay.Want{ID: q.chunk(slot), Size: sizes[slot], Urgency: u, Peek: q.peek}
+		w := all
+		w.ID, w.Size = q.chunk(slot), sizes[slot]
 		if i == 0 {
 			w.From, c.firstPart = from, from/teleplay.PartSize
 		}
@@ -102,6 +105,17 @@ func (r *responseBody) contentLength() (length int, ok bool) {
 		}
 	}
 	return length, true
+}
+
+// cached returns the chunks of the extent that are not being downloaded: bit i stands for chunk i.
+func (r *responseBody) cached() (set int) {
+	for slot := range r.chunks {
+		loading := r.chunks[slot].loading
+		if c, ok := loading.(interface{ Cached() bool }); loading == nil || ok && c.Cached() {
+			set |= 1 << slot
+		}
+	}
+	return set
 }
 
 // WriteTo sends the parts of the requested chunks that are available, and then the others as they
@@ -271,7 +285,7 @@ func (r *responseBody) Close() error {
 		r.chunks[i].release()
 	}
 	w := r.wire
-	w.limiter.release(r.requester)
+	w.limiter.release(r.requester, r.urgency)
 	r.wire, r.out, r.written, r.chunks = nil, nil, 0, [extentChunks]responseChunk{}
 	w.bodies.Put(r)
 	return nil

@@ -9,6 +9,28 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
+// setUrgency sets the headers that say how urgent a request for chunks is.
+func setUrgency(req *fasthttp.Request, u teleplay.Urgency) {
+	req.Header.Set(headerUrgency, strconv.Itoa(int(min(u, teleplay.HandOver))))
+	req.Header.Set(headerDirect, "1")
+	if u == teleplay.Fill {
+		req.Header.Set(headerFill, "1")
+	}
+}
+
+// parseUrgency returns the urgency of a request for chunks, and false if it is invalid.
+func parseUrgency(req *fasthttp.Request) (teleplay.Urgency, bool) {
+	text := req.Header.Peek(headerUrgency)
+	switch {
+	case string(req.Header.Peek(headerFill)) == "1":
+		return teleplay.Fill, true
+	case len(text) == 0:
+		return teleplay.Urgent, true
+	}
+	u := parseNumber(text, int(teleplay.HandOver))
+	return teleplay.Urgency(u), u >= 0
+}
+
 // raiseUrgency tells the other node that a chunk that this node has requested has become more
 // urgent. It does not wait for the response.
 func (w *Wire) raiseUrgency(r *request, f *fetch, want teleplay.Want) {
@@ -44,7 +66,7 @@ func (r *request) sendUrgency(want teleplay.Want) {
 	req.Header.SetMethod(fasthttp.MethodHead)
 	req.Header.SetHost(hostName)
 	req.SetRequestURIBytes(q.append(nil))
-	req.Header.Set(headerUrgency, strconv.Itoa(int(want.Urgency)))
+	setUrgency(req, want.Urgency)
 	if c, err := r.peer.roundTrip(ctx, want.Urgency > teleplay.FirstWindow, frameTimeout, req); err == nil {
 		r.peer.release(c, true)
 	}
