@@ -27,11 +27,9 @@ type chunkBuffer struct {
 	// arrived, and then readers may read the part.
 	claimed, arrived atomic.Uint64
 
-	// fromPeer is true if this node has asked another node that has to store the chunk and is not
-	// slow (slowPeerTime). fromTelegram is true if this node has asked Telegram. telegramErr says
-	// why Telegram has not delivered the chunk, if other nodes may still deliver it.
-	fromPeer, fromTelegram atomic.Bool
-	telegramErr            atomic.Pointer[error]
+	origin chunkOrigin
+	// telegramErr says why Telegram has not delivered the chunk, if other nodes may still deliver it.
+	telegramErr atomic.Pointer[error]
 
 	mu      sync.Mutex
 	arrival chan struct{}
@@ -48,12 +46,12 @@ func (c *chunkBuffer) allocate() {
 	c.allocated.Do(func() { c.bytes, c.sums = c.spare.take(c.size), make([]byte, teleplay.Parts(c.size)*sum.Size) })
 }
 
-func (c *chunkBuffer) onlyFromPeer() bool { return c.fromPeer.Load() && !c.fromTelegram.Load() }
+// PeerDownloads is called when another node answers that it must download the chunk first.
+func (c *chunkBuffer) PeerDownloads() { c.origin.peerDownloads.Store(true) }
 
-func (c *chunkBuffer) usePeer() { c.fromPeer.Store(true) }
-
+// useTelegram is called before this node asks Telegram for the chunk.
 func (c *chunkBuffer) useTelegram() {
-	c.fromTelegram.Store(true)
+	c.origin.telegram.Store(true)
 	c.telegramErr.Store(nil)
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"math/bits"
+	"slices"
 	"sync"
 	"time"
 
@@ -21,6 +22,9 @@ const (
 	// it has counted 200 requests (hedgeWindow), it halves both counts. So it cannot save up many
 	// hedged requests.
 	hedgeRatio, hedgeMin, hedgeWindow = 10, 2, 200
+	// guessTimeout is how long a node that only may have a chunk can take for its first part. An
+	// older node also promises a chunk that it is about to request from this node.
+	guessTimeout = 2 * time.Second
 )
 
 // clusterRequest is one call of ClusterSource.Fetch for a chunk. It starts a goroutine for each
@@ -30,7 +34,7 @@ type clusterRequest struct {
 	want    teleplay.Want // the wanted chunk, and the highest urgency that it has had so far
 	changed <-chan struct{}
 	sink    teleplay.Sink
-	tracker sourceTracker
+	tracker *chunkBuffer // records which sources are asked
 
 	candidates []candidate
 	active     []candidate
@@ -77,6 +81,11 @@ func (r *clusterRequest) run(ctx context.Context) error {
 				r.countResult(e.candidate)
 				return nil
 			}
+			// A fill can be tried again later. A second node that downloads would not share the
+			// download with viewers, and would evade a flood wait.
+			if now, _ := r.want.Now(); now.Urgency == teleplay.Fill && !e.peek {
+				return e.err
+			}
 			if e.node == "" {
 				telegram = &e
 				if len(r.candidates)+len(r.active) > 0 {
@@ -118,10 +127,14 @@ func (r *clusterRequest) run(ctx context.Context) error {
 			var now teleplay.Want
 			now, r.changed = r.want.Now()
 			// This node is already fetching the chunk, and now another node has asked this node for
-			// it. That node must not have to wait for a third node, so ask Telegram.
+			// it. That node must not have to wait for a third node, so ask Telegram, unless that
+			// third node only sends what it has.
 			if now.Shared && !r.want.Shared {
 				r.want.Shared = true
-				r.startTelegram(ctx)
+				r.candidates = peeksThenTelegram(r.candidates)
+				if slices.ContainsFunc(r.active, func(w candidate) bool { return !w.peek }) {
+					r.startTelegram(ctx)
+				}
 			}
 			if now.Urgency < r.want.Urgency {
 				waited := r.urgent()
@@ -214,6 +227,11 @@ func (r *clusterRequest) hedge(ctx context.Context) {
 func (r *clusterRequest) start(ctx context.Context, w candidate) {
 	r.active = append(r.active, w)
 	want := r.want
+	if w.node == "" {
+		r.tracker.useTelegram()
+	} else {
+		r.tracker.origin.peers.Store(true)
+	}
 	r.running.Go(func() {
 		err := r.fetch(ctx, w, want)
 		select {
@@ -236,20 +254,31 @@ func (r *clusterRequest) fetch(ctx context.Context, w candidate, want teleplay.W
 		}
 	}
 	if w.node == "" {
-		r.tracker.useTelegram()
+		r.tracker.origin.owner.Store(c.offerFor(want.ID))
 		return c.telegram.measure(want, r.sink, func() error {
 			return c.TelegramSource.Fetch(ctx, want, r.sink)
 		})
 	}
-	if w.peek {
-		want.Peek = true
-		// Because Peek is set, the other node does not download the chunk. If its answer is
-		// late, cancel the request, so that the next source is asked.
-		ctx, late = context.WithCancel(ctx)
-		defer late()
-	} else if c.Peers.Expect(w.node) < slowPeerTime {
-		r.tracker.usePeer()
+	want.Peek, want.Listed = w.peek, w.listed
+	if w.peek && !w.listed {
+		if r.tracker.origin.askedBy(w.node) {
+			return errNotHere
+		}
+		// The other node only may have the chunk, and does not download it. If its answer is late,
+		// cancel the request, so that the next source is asked.
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithCancel(ctx)
+		defer cancel()
+		late = cancel
+		before := r.sink.Missing()
+		defer time.AfterFunc(guessTimeout, func() {
+			if r.sink.Missing() == before {
+				cancel()
+			}
+		}).Stop()
 	}
+	owner := c.Owners(want.ID).Owner
+	r.tracker.origin.storingPeer.Store(owner != c.Self && (!w.peek || w.listed || w.node == owner) && c.Peers.Expect(w.node) < slowPeerTime)
 	if c.peerRequests.Add(1) == hedgeWindow {
 		c.peerRequests.Add(-hedgeWindow / 2)
 		c.hedges.Store(c.hedges.Load() / 2)

@@ -32,10 +32,20 @@ type Owners struct {
 	NewOwner bool
 }
 
-// ClusterSource is the Source of a node in a cluster. For each chunk, it first asks the other nodes
-// whose task is to store the chunk, and then Telegram. If these nodes are slow, or if this node
-// owns the chunk, it normally asks Telegram first. So most chunks are fetched from Telegram only
-// once for all nodes. The exported fields must not change after the first use.
+// Inventory knows which chunks the present nodes of this node's site have on their disks. Its
+// methods are called for each fetch, so they must not wait.
+type Inventory interface {
+	// Holders returns the nodes that have the chunk.
+	Holders(id teleplay.ChunkID) []string
+	// Unlisted returns the nodes whose chunks the inventory does not list: older nodes, nodes without
+	// a disk, and nodes that have not sent their list yet.
+	Unlisted() []string
+}
+
+// ClusterSource is the Source of a node in a cluster. For each chunk, it first asks the nodes that
+// have the chunk, then the node whose task is to download it, and then Telegram. If these nodes are
+// slow, it asks Telegram first. So most chunks are fetched from Telegram only once for all nodes.
+// The exported fields must not change after the first use.
 //
 // When another node has asked this node for a chunk, this node does not wait for a third node to
 // fetch it: two nodes that disagree about which node must store the chunk would wait for each
@@ -49,9 +59,15 @@ type ClusterSource struct {
 	// that cannot is normally asked only for chunks that it already has: any other request would
 	// cost a round trip or wait for its bots. A nil CanFetch means that all nodes can.
 	CanFetch func(node string) bool
+	// Downloaders returns the nodes of the site that have bots, in the order in which they download a
+	// chunk when its owner and successor cannot. All nodes must return the same order. nil = there
+	// are none.
+	Downloaders func(teleplay.ChunkID) []string
+	// Inventory says which nodes have which chunks. nil = only the owners of a chunk are asked for it.
+	Inventory Inventory
 	// Offer sends a list of chunks to another node, which fetches those that it lacks from this
-	// node. Offer returns how many chunks of the list the other node then has. Only HandOver and
-	// Copy need Offer.
+	// node. Offer returns how many chunks of the list the other node then has. HandOver and Copy
+	// need Offer. Without it, an owner that cannot reach Telegram gets no chunks from this node.
 	Offer func(ctx context.Context, node string, list []Offer) int
 
 	peerRequests, hedges atomic.Int64
@@ -67,15 +83,6 @@ func (c *ClusterSource) HasRequested(id teleplay.ChunkID, s teleplay.Sink) bool 
 	return !ok || l.HasRequested(id, s)
 }
 
-// sourceTracker is a Sink that is told which sources are asked for its chunk.
-type sourceTracker interface {
-	// usePeer is called before this node asks another node that has to store the chunk and is not
-	// slow.
-	usePeer()
-	useTelegram()             // called before this node asks Telegram for the chunk
-	telegramFailed(err error) // called when Telegram has not delivered the chunk, but other nodes still may
-}
-
 // Fetch asks the possible sources of a chunk one after the other. If a player waits and a source is
 // late, Fetch asks another one at the same time.
 func (c *ClusterSource) Fetch(ctx context.Context, w teleplay.Want, s teleplay.Sink) error {
@@ -84,7 +91,7 @@ func (c *ClusterSource) Fetch(ctx context.Context, w teleplay.Want, s teleplay.S
 	r.want, r.changed = w.Now()
 	r.candidates = c.candidates(r.want)
 	var ok bool
-	if r.tracker, ok = s.(sourceTracker); !ok {
+	if r.tracker, ok = s.(*chunkBuffer); !ok {
 		// This Sink does not need to know which sources are asked. So report them to a buffer that
 		// nobody reads.
 		r.tracker = new(chunkBuffer)

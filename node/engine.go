@@ -18,11 +18,14 @@
 //  7. Reader.Close cancels each fetch that nobody else needs and that has not requested any data
 //     yet. The other fetches continue.
 //
-// In a cluster, the Source is a ClusterSource (cluster_source.go). Two nodes have the task to store
-// a chunk: its owner and the owner's successor. The ClusterSource normally asks the owner, then the
-// successor, and then Telegram (source_order.go). It asks the next one if a node fails or is slow. If
-// this node is the owner, it normally asks Telegram first. Other nodes answer with
-// Engine.ChunkForPeer (serve_peers.go).
+// Engine.Fill puts a chunk on the disk for later, with the same fetches (fill.go, fill_queue.go).
+//
+// In a cluster, the Source is a ClusterSource (cluster_source.go). It first asks a node that has the
+// chunk on its disk. Otherwise all nodes ask the same node to download it: the chunk's owner, or, if
+// the owner cannot reach Telegram, its successor or another node that can (source_order.go). The next
+// source is asked if a node fails or is slow. Other nodes answer with Engine.ChunkForPeer
+// (serve_peers.go). A node that has downloaded a chunk for an owner without Telegram offers it to
+// that owner (owner_offer.go).
 //
 // Chunks never change, so all Readers of a chunk share the same memory.
 package node
@@ -31,6 +34,7 @@ import (
 	"context"
 	"log/slog"
 	"sync"
+	"sync/atomic"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
@@ -101,13 +105,18 @@ type Engine struct {
 	disk         *cache.Disk // disk cache; nil = there is none
 	log          *slog.Logger
 	memoryBudget int64
-	maxReadAhead int
-	onPinned     func([]Offer)
+	// readAheadBudget is how many bytes of the memory budget read-ahead may use: three quarters. The
+	// rest is for chunks that players wait for.
+	readAheadBudget int64
+	maxReadAhead    int
+	onPinned        func([]Offer)
 	// takeSlots is a semaphore that limits how many chunks offered by other nodes are fetched at
 	// once.
 	takeSlots chan struct{}
 	spare     spareBuffer
 	wg        sync.WaitGroup // counts running fetches of chunks and preparations of films; Close waits for them
+
+	sent, sentFromCache atomic.Int64 // see Stats
 
 	mu      sync.Mutex
 	closed  bool
@@ -124,6 +133,7 @@ type Engine struct {
 	held         int64 // total size in bytes of the chunks that are being fetched, or were fetched and are still in use
 	reserved     int64 // total size in bytes of the queued chunks that other nodes wait for; their memory is allocated before the fetch starts
 	readAheads   int   // number of running fetches that count towards maxReadAhead
+	offering     int   // number of downloaded chunks that their owners are fetching from this node
 	stats        Stats
 
 	preparing int // number of films whose beginning and index are being fetched in advance
@@ -150,18 +160,20 @@ func New(o Options) *Engine {
 		o.Log = slog.New(slog.DiscardHandler)
 	}
 	return &Engine{
-		source:       o.Source,
-		disk:         o.Disk,
-		cache:        o.Cache,
-		log:          o.Log,
-		memoryBudget: o.MemoryBudget,
-		maxReadAhead: o.ReadAhead,
-		onPinned:     o.Pinned,
-		takeSlots:    make(chan struct{}, maxTakes),
-		spare:        make(spareBuffer, 1),
-		fetches:      make(map[teleplay.ChunkID]*fetch),
-		viewings:     make(map[viewingKey][]*viewing),
-		missing:      make(map[int32]missingFile),
+		source:          o.Source,
+		disk:            o.Disk,
+		cache:           o.Cache,
+		log:             o.Log,
+		memoryBudget:    o.MemoryBudget,
+		readAheadBudget: o.MemoryBudget / 4 * 3,
+		maxReadAhead:    o.ReadAhead,
+		queue:           queue{fills: fills{limit: max(1, min(max(minFills, 2*o.ReadAhead), backgroundChunks(o.MemoryBudget)))}},
+		onPinned:        o.Pinned,
+		takeSlots:       make(chan struct{}, maxTakes),
+		spare:           make(spareBuffer, 1),
+		fetches:         make(map[teleplay.ChunkID]*fetch),
+		viewings:        make(map[viewingKey][]*viewing),
+		missing:         make(map[int32]missingFile),
 	}
 }
 
@@ -171,6 +183,7 @@ func New(o Options) *Engine {
 func (e *Engine) Close() {
 	e.mu.Lock()
 	e.closed = true
+	e.queue.fills.dropRecent(e, len(e.queue.fills.recent))
 	for _, f := range e.fetches {
 		switch {
 		case f.queued != nil:
@@ -184,8 +197,8 @@ func (e *Engine) Close() {
 	e.wg.Wait()
 }
 
-// Stats are the statistics of an Engine. Loaded and Failed count since New; the other fields are
-// current values.
+// Stats are the statistics of an Engine. Readers, Queued, Running and Held are current values; the
+// other fields count since New.
 type Stats struct {
 	Readers int
 	Queued  int   // number of fetches of chunks that wait in the queue
@@ -194,6 +207,11 @@ type Stats struct {
 
 	Loaded int64 // number of fetches that have delivered their chunk
 	Failed int64 // number of fetches that have failed; a fetch that was cancelled because nobody needed its chunk does not count
+
+	// Sent is how many bytes the clients of all Readers have got. SentFromCache is how many of them
+	// were in a cache of this or another node before the Reader asked for them. A chunk that was
+	// downloaded as the Reader's own read-ahead does not count as cached.
+	Sent, SentFromCache int64
 }
 
 func (e *Engine) Stats() Stats {
@@ -201,5 +219,7 @@ func (e *Engine) Stats() Stats {
 	defer e.mu.Unlock()
 	s := e.stats
 	s.Readers, s.Queued, s.Held = e.readers, e.queue.len(), e.held
+	s.SentFromCache = e.sentFromCache.Load() // read first, so that it is never above Sent
+	s.Sent = e.sent.Load()
 	return s
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/sleep"
 )
 
 // fetchTimeout is how long the fetch of one chunk may run. Its time in the queue does not count.
@@ -45,6 +46,9 @@ type fetch struct {
 	refs      int
 	wasRead   bool          // whether a player of this node has waited for the chunk, or another node has requested it for its players; false = the chunk was only fetched in advance
 	notCached bool          // true if this node has not cached the complete chunk, because it is another node's task to store it
+	ownFill   bool          // whether Engine.Fill wants the chunk for this node's disk
+	onlyFill  bool          // whether only fills have wanted the chunk so far
+	countsIn  *fillQueue    // the queue of fills towards whose limit the fetch counts; nil = none
 	reserved  bool          // whether memory for the chunk was reserved while its fetch was queued
 	queued    *list.Element // the fetch's element in the queue; nil if the fetch has started or ended
 	roomTimer *time.Timer   // this timer fails a fetch that a player waits for, if the fetch stays in the queue too long
@@ -56,11 +60,13 @@ type fetch struct {
 // fetch. from is the offset in the chunk of the first byte that the caller needs. Urgency
 // teleplay.Urgent means that a player waits, and counts as a read of the chunk.
 func (e *Engine) join(id teleplay.ChunkID, size, from int, u teleplay.Urgency) (*fetch, *teleplay.Chunk, error) {
-	return e.joinShared(id, size, from, u, false)
+	return e.joinWant(teleplay.Want{ID: id, Size: size, From: from, Urgency: u})
 }
 
-// joinShared does what join does. other is true if another node has asked this node for the chunk.
-func (e *Engine) joinShared(id teleplay.ChunkID, size, from int, u teleplay.Urgency, other bool) (*fetch, *teleplay.Chunk, error) {
+// joinWant does what join does, also for another node. With w.Peek it creates a fetch only to read
+// the disk, and returns errNotHere instead of a fetch that might wait for a third node.
+func (e *Engine) joinWant(w teleplay.Want) (*fetch, *teleplay.Chunk, error) {
+	id, u, other := w.ID, w.Urgency, w.Shared
 	// A chunk that another node reads ahead counts as read, because this node does not see the
 	// viewers of the other node.
 	read := u == teleplay.Urgent || other && u <= teleplay.ReadAhead
@@ -79,16 +85,25 @@ func (e *Engine) joinShared(id teleplay.ChunkID, size, from int, u teleplay.Urge
 		if e.closed {
 			return nil, nil, errDraining
 		}
-		f = &fetch{id: id, size: size, done: make(chan struct{})}
-		f.want, f.change = teleplay.Want{ID: id, Size: size, From: from, Urgency: u, Shared: other}.Changeable()
+	}
+	if w.Peek && !e.onDisk(id) && (f == nil || f.queued != nil || !f.isDone() && f.buffer.origin.waitsForPeers()) {
+		return nil, nil, errNotHere
+	}
+	if f == nil {
+		f = &fetch{id: id, size: w.Size, done: make(chan struct{}), onlyFill: true}
+		f.want, f.change = teleplay.Want{ID: id, Size: w.Size, From: w.From, Urgency: u, Shared: other}.Changeable()
 		f.buffer.spare = e.spare
 		e.fetches[id] = f
 		e.queue.push(f)
 	}
 	f.refs++
-	if other && !f.want.Shared {
-		f.want.Shared = true
-		f.change(f.want)
+	f.buffer.origin.addAsker(w.Asker)
+	f.ownFill = f.ownFill || u == teleplay.Fill && !other
+	if f.onlyFill && u != teleplay.Fill {
+		f.onlyFill = false
+		if f.chunk != nil && !f.notCached {
+			e.cache.Put(f.chunk, false)
+		}
 	}
 	if read {
 		f.wasRead = true
@@ -98,7 +113,7 @@ func (e *Engine) joinShared(id teleplay.ChunkID, size, from int, u teleplay.Urge
 			e.cache.Put(f.chunk, true)
 		}
 	}
-	e.raise(f, u, from)
+	e.raise(f, w)
 	if f.queued != nil {
 		// A chunk in the disk cache need not wait in the queue behind chunks that must come from
 		// Telegram or from other nodes.
@@ -139,6 +154,7 @@ func (e *Engine) release(f *fetch) {
 	}
 	if f.cancel != nil {
 		e.held -= int64(f.size)
+		e.queue.fills.uncount(f)
 	}
 }
 
@@ -159,13 +175,18 @@ func (f *fetch) failed() bool    { return f.isDone() && f.err != nil }
 // one disk read serves all readers of the chunk, and the source delivers the parts that are damaged
 // on the disk.
 func (e *Engine) start(f *fetch) {
-	ctx, cancel := context.WithTimeout(context.Background(), fetchTimeout)
+	timeout, readDisk := fetchTimeout, e.disk.Read
+	if f.want.Urgency == teleplay.Fill {
+		timeout, readDisk = fillTimeout, e.disk.Copy
+		e.queue.fills.count(f)
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), timeout)
 	f.cancel = cancel
 	f.refs++
 	e.held += int64(f.size)
 	e.stats.Running++
 	w, onDisk := f.want, e.onDisk(f.id)
-	f.startUrgency, f.isReadAhead = w.Urgency, w.Urgency > teleplay.Urgent && !onDisk
+	f.startUrgency, f.isReadAhead = w.Urgency, w.Urgency > teleplay.Urgent && w.Urgency != teleplay.Fill && !onDisk
 	if f.isReadAhead {
 		e.readAheads++
 	}
@@ -174,11 +195,11 @@ func (e *Engine) start(f *fetch) {
 		defer e.spare.refill()
 		defer cancel()
 		e.wg.Go(f.buffer.allocate) // allocate the memory for the chunk at the same time as the request is sent
-		if onDisk && e.disk.Read(ctx, f.id, f.size, w.From, &f.buffer) != nil && !e.mayAskSource(f) {
-			e.finish(f, errBusy)
+		if onDisk && readDisk(ctx, f.id, f.size, w.From, &f.buffer) != nil && !e.mayAskSource(f) {
+			e.finish(ctx, f, errBusy)
 			return
 		}
-		e.finish(f, f.load(ctx, e.source, w))
+		e.finish(ctx, f, f.load(ctx, e.source, w))
 	})
 }
 
@@ -188,7 +209,7 @@ func (e *Engine) start(f *fetch) {
 func (e *Engine) mayAskSource(f *fetch) bool {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	if f.want.Urgency == teleplay.Urgent {
+	if f.want.Urgency == teleplay.Urgent || f.want.Urgency == teleplay.Fill {
 		return true
 	}
 	if e.readAheads >= e.maxReadAhead {
@@ -199,18 +220,22 @@ func (e *Engine) mayAskSource(f *fetch) bool {
 	return true
 }
 
-// raise makes the fetch of a chunk more urgent, and tells the source which byte of the chunk is
-// needed first. It does nothing if the fetch is already at least that urgent. The caller holds
-// Engine.mu.
-func (e *Engine) raise(f *fetch, u teleplay.Urgency, from int) {
-	if u >= f.want.Urgency {
+// raise makes the fetch of a chunk as urgent as w, and tells the source which byte of the chunk is
+// needed first and whether another node wants it too. The caller holds Engine.mu.
+func (e *Engine) raise(f *fetch, w teleplay.Want) {
+	sooner, shared := w.Urgency < f.want.Urgency, w.Shared && !f.want.Shared
+	if !sooner && !shared {
 		return
 	}
-	if f.queued != nil {
+	if f.queued != nil && (sooner || f.want.Urgency == teleplay.Fill) {
 		e.queue.remove(f)
 		defer e.queue.push(f)
 	}
-	f.want.Urgency, f.want.From = u, from
+	if sooner {
+		f.want.Urgency, f.want.From = w.Urgency, w.From
+		e.queue.fills.uncount(f)
+	}
+	f.want.Shared = f.want.Shared || shared
 	f.change(f.want)
 }
 
@@ -229,13 +254,15 @@ func (e *Engine) abandon(f *fetch) {
 }
 
 // load calls the source until the chunk is complete. It gives up if the chunk is still incomplete
-// after a call that returned an error or delivered no new part, or when ctx has ended.
+// after a call that returned an error or delivered no new part, or when ctx has ended. A fill
+// waits for a busy node.
 func (f *fetch) load(ctx context.Context, s Source, w teleplay.Want) error {
 	for {
 		var err error
 		before := f.buffer.Missing()
 		w, _ = w.Now()
 		if before != 0 {
+			f.buffer.origin.source.Store(true)
 			err = s.Fetch(ctx, w, &f.buffer)
 		}
 		f.buffer.waitForCopies(ctx)
@@ -248,6 +275,8 @@ func (f *fetch) load(ctx context.Context, s Source, w teleplay.Want) error {
 			return errTimeout
 		case errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF):
 			return errIncomplete // io.EOF must not reach the caller of a Reader, to whom it means the end of the range
+		case w.Urgency == teleplay.Fill && nodeIsBusy(err):
+			sleep.For(ctx, busyRetry)
 		case err != nil:
 			return fmt.Errorf("fetch chunk %v: %w", f.id, err)
 		case f.buffer.Missing() == before:
@@ -257,14 +286,20 @@ func (f *fetch) load(ctx context.Context, s Source, w teleplay.Want) error {
 }
 
 // finish records the result of a fetch that has ended, and starts queued fetches of other chunks.
-func (e *Engine) finish(f *fetch, err error) {
+// The fetch keeps its memory until the chunk is stored where it belongs.
+func (e *Engine) finish(ctx context.Context, f *fetch, err error) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	e.stats.Running--
 	if f.isReadAhead {
 		e.readAheads--
 	}
-	e.setResult(f, err)
+	if rest := e.setResult(f, err); rest != nil {
+		e.dispatch()
+		e.mu.Unlock()
+		rest(ctx)
+		e.mu.Lock()
+	}
 	e.release(f)
 	e.dispatch()
 }

@@ -1,17 +1,16 @@
 package node
 
 import (
+	"context"
 	"log/slog"
 	"time"
 
 	"github.com/teleplay/teleplay"
 )
 
-// setResult stores the result of a fetch and wakes all readers that wait. A complete chunk is
-// cached. Exception: it came from another node that stores it and is not slow, and this node had
-// not fetched it in this way in the last minutes. After an error, the next reader of the chunk
-// starts a new fetch.
-func (e *Engine) setResult(f *fetch, err error) {
+// setResult stores the result of a fetch and wakes all readers that wait. After an error, the next
+// reader of the chunk starts a new fetch. rest is the result of cacheChunk.
+func (e *Engine) setResult(f *fetch, err error) (rest func(context.Context)) {
 	if err != nil {
 		f.err = err
 		f.buffer.ignoreRest()
@@ -23,14 +22,45 @@ func (e *Engine) setResult(f *fetch, err error) {
 		e.log.Debug("fetching a chunk failed", slog.Any("chunk", f.id), slog.Any("err", err))
 	} else {
 		f.chunk = &teleplay.Chunk{ID: f.id, Bytes: f.buffer.bytes, Sums: f.buffer.sums}
-		f.notCached = f.buffer.onlyFromPeer() && !e.peerChunks.add(f.id, time.Now())
-		if !f.notCached {
-			e.store(f.chunk, f.wasRead)
-		}
+		rest = f.cacheChunk(e)
 		e.stats.Loaded++
 	}
 	close(f.done)
 	f.buffer.notify()
+	return rest
+}
+
+// cacheChunk puts the complete chunk of a fetch into this node's caches, with these exceptions:
+//
+//   - Only fills have wanted it. The node that fills stores it on its disk.
+//   - It came from another node that stores it and is not slow, and this node had not fetched it in
+//     this way in the last minutes.
+//   - This node has downloaded it for an owner that cannot. It goes to the owner's disk.
+//
+// The caller holds Engine.mu. If rest is not nil, the caller must call it without the lock.
+func (f *fetch) cacheChunk(e *Engine) (rest func(context.Context)) {
+	origin := &f.buffer.origin
+	if f.onlyFill {
+		f.notCached = origin.onlyFromPeer()
+		switch {
+		case e.closed:
+		case f.ownFill && f.refs == 1:
+			return func(ctx context.Context) { storeAbandoned(ctx, e, f.chunk) }
+		case !f.ownFill && origin.downloaded():
+			e.queue.fills.keepRecent(e, f)
+		}
+		return nil
+	}
+	if f.notCached = origin.onlyFromPeer() && !e.peerChunks.add(f.id, time.Now()); f.notCached {
+		return nil
+	}
+	if owner := origin.owner.Load(); owner != nil && !f.ownFill && e.offering < max(1, backgroundChunks(e.memoryBudget)) {
+		e.cache.Put(f.chunk, f.wasRead)
+		e.offering++
+		return func(ctx context.Context) { owner.send(ctx, e, f.chunk) }
+	}
+	e.store(f.chunk, f.wasRead)
+	return nil
 }
 
 // store puts a chunk into the memory cache and, if there is one, into the disk cache.

@@ -14,7 +14,7 @@ const roomTimeout = time.Second
 // canStart returns whether the fetch of a chunk may start. If no other fetch uses memory, every
 // fetch may start. If a player waits for the chunk, its fetch needs only enough free memory. Other
 // fetches must leave a quarter of the memory budget free, and not too many of them may ask the
-// source at once.
+// source at once. Fills have their own limits.
 func (e *Engine) canStart(f *fetch) bool {
 	if e.held == 0 {
 		return true
@@ -22,12 +22,11 @@ func (e *Engine) canStart(f *fetch) bool {
 	if f.want.Urgency == teleplay.Urgent {
 		return e.held+int64(f.size) <= e.memoryBudget
 	}
-	return (e.readAheads < e.maxReadAhead || e.onDisk(f.id)) && e.held+int64(f.size) <= e.readAheadBudget()
+	if f.want.Urgency == teleplay.Fill {
+		return e.queue.fills.canStart(e, f)
+	}
+	return (e.readAheads < e.maxReadAhead || e.onDisk(f.id)) && e.held+int64(f.size) <= e.readAheadBudget
 }
-
-// readAheadBudget returns how many bytes of the memory budget read-ahead may use: three quarters.
-// The rest is for chunks that players wait for.
-func (e *Engine) readAheadBudget() int64 { return e.memoryBudget / 4 * 3 }
 
 // failForRoom fails a fetch that a player waits for and that has waited too long for free memory.
 func (e *Engine) failForRoom(f *fetch) {
@@ -44,23 +43,26 @@ func (e *Engine) failForRoom(f *fetch) {
 // readers fits into the memory budget, but at least 1. Readers of paused clients do not count. The
 // caller holds Engine.mu.
 func (e *Engine) windowShare() int {
-	return int(max(1, e.readAheadBudget()/teleplay.ChunkSize/int64(max(1, e.readers-e.paused))))
+	return int(max(1, e.readAheadBudget/teleplay.ChunkSize/int64(max(1, e.readers-e.paused))))
 }
 
 // reserve reserves memory for a chunk that another node wants and whose fetch is still queued. That
 // memory is allocated before the fetch starts, so the memory budget does not include it yet.
-// reserve returns false if several such chunks together would need more than a quarter of the
-// budget.
-func (e *Engine) reserve(f *fetch) bool {
+// reserve fails if several such chunks together would need more than a quarter of the budget, or
+// for a fill more than half of that.
+func (e *Engine) reserve(f *fetch) error {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	if f.queued == nil || f.reserved {
-		return true
+		return nil
 	}
-	if e.reserved > 0 && e.reserved+int64(f.size) > e.memoryBudget/4 {
-		return false
+	switch total := e.reserved + int64(f.size); {
+	case f.want.Urgency == teleplay.Fill && total > e.memoryBudget/backgroundShare:
+		return errTooManyFills
+	case e.reserved > 0 && total > e.memoryBudget/4:
+		return errBusy
 	}
 	f.reserved = true
 	e.reserved += int64(f.size)
-	return true
+	return nil
 }

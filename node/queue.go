@@ -8,18 +8,30 @@ import (
 
 // queue has the fetches of chunks that have not started. The most urgent one comes first; among
 // equally urgent ones, the one that was added first. The zero value is an empty queue.
-type queue [teleplay.HandOver + 1]list.List
+type queue struct {
+	lists [teleplay.Fill]list.List // for each urgency except Fill
+	fills fills
+}
 
-func (q *queue) push(f *fetch) { f.queued = q[f.want.Urgency].PushBack(f) }
+// listOf returns the list for a fetch. So the Want of a fetch must not change while it is queued.
+func (q *queue) listOf(f *fetch) *list.List {
+	if f.want.Urgency == teleplay.Fill {
+		return &q.fills.queueOf(f).waiting
+	}
+	return &q.lists[f.want.Urgency]
+}
+
+func (q *queue) push(f *fetch) { f.queued = q.listOf(f).PushBack(f) }
 
 func (q *queue) remove(f *fetch) {
-	q[f.want.Urgency].Remove(f.queued)
+	q.listOf(f).Remove(f.queued)
 	f.queued = nil
 }
 
+// first returns the most urgent fetch that is no fill.
 func (q *queue) first() *fetch {
-	for u := range q {
-		if el := q[u].Front(); el != nil {
+	for u := range q.lists {
+		if el := q.lists[u].Front(); el != nil {
 			return el.Value.(*fetch)
 		}
 	}
@@ -27,16 +39,20 @@ func (q *queue) first() *fetch {
 }
 
 func (q *queue) len() (n int) {
-	for u := range q {
-		n += q[u].Len()
+	for u := range q.lists {
+		n += q.lists[u].Len()
 	}
-	return n
+	return n + q.fills.own.waiting.Len() + q.fills.shared.waiting.Len()
 }
 
-// dispatch starts queued fetches of chunks as long as the first one in the queue may start. The
-// caller holds Engine.mu.
+// dispatch starts queued fetches of chunks as long as the first one in the queue may start, and
+// then fills. The caller holds Engine.mu.
 func (e *Engine) dispatch() {
 	for f := e.queue.first(); f != nil && !e.closed && e.canStart(f); f = e.queue.first() {
+		e.unqueue(f)
+		e.start(f)
+	}
+	for f := e.queue.fills.next(e); f != nil && !e.closed; f = e.queue.fills.next(e) {
 		e.unqueue(f)
 		e.start(f)
 	}

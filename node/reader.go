@@ -38,6 +38,8 @@ type Reader struct {
 	chunk  *teleplay.Chunk
 	fetch  *fetch
 	window window
+	// downloaded is the latest chunk that was downloaded for this Reader, and so was in no cache.
+	downloaded teleplay.ChunkID
 }
 
 // Open returns a Reader for range r of file f. Nothing is fetched before the first call of Ready,
@@ -202,6 +204,7 @@ func (r *Reader) acquire(c teleplay.FileChunk, from int) (*fetch, *teleplay.Chun
 			r.releaseLocked()
 			return nil, nil, sizeMismatch(id, size)
 		}
+		r.noteDownload(r.window.fetches[c.Number%maxWindow])
 		r.window.advance(r, c)
 		r.recordPosition(c)
 	}
@@ -236,9 +239,18 @@ func (r *Reader) release() {
 // releaseLocked does what release does. The caller holds Reader.mu.
 func (r *Reader) releaseLocked() {
 	if r.fetch != nil {
+		r.noteDownload(r.fetch)
 		r.engine.leave(r.fetch)
 	}
 	r.fetch, r.chunk = nil, nil
+}
+
+// noteDownload records the chunk of a fetch of this Reader if its bytes come from Telegram. f may be
+// nil. The caller holds Reader.mu.
+func (r *Reader) noteDownload(f *fetch) {
+	if f != nil && f.buffer.arrived.Load() != 0 && f.buffer.origin.downloaded() {
+		r.downloaded = f.id
+	}
 }
 
 // waitForByte waits for the byte at the offset from of the chunk that f loads, and returns nil when
@@ -289,10 +301,14 @@ func (r *Reader) advance(n int, continues bool) {
 	r.sent.Add(int64(n))
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	last := r.file.ChunkAt(r.pos - 1)
+	r.engine.sent.Add(int64(n))
+	if r.noteDownload(r.fetch); r.downloaded != last.ID {
+		r.engine.sentFromCache.Add(int64(n))
+	}
 	if r.isClosed {
 		return
 	}
-	last := r.file.ChunkAt(r.pos - 1)
 	if continues {
 		r.window.clientTook(r, last)
 	}

@@ -349,7 +349,7 @@ func TestCloseDuringAWrite(t *testing.T) {
 		}
 		synctest.Wait()
 		s.checkFetchedOnce(t, 1)
-		if q := e.Stats(); q != (node.Stats{Loaded: 1}) {
+		if q := e.Stats(); q != (node.Stats{Loaded: 1, Sent: mib}) {
 			t.Errorf("after Close, want only one loaded chunk in the statistics: %+v", q)
 		}
 	})

@@ -10,12 +10,16 @@ var errNotHere = teleplay.Fail(teleplay.ErrNotFound, "here", "This node does not
 // and returns a PendingChunk, from which the other node gets the parts as they arrive. The fetch
 // does not wait until a third node has fetched the chunk: otherwise two nodes that disagree about
 // which node must store a chunk could wait for each other. If w.Peek is set and the chunk is
-// neither cached nor being fetched, ChunkForPeer returns ErrNotFound with the code "here".
+// neither cached nor being downloaded, ChunkForPeer returns ErrNotFound with the code "here".
+//
+// Exception: if neither this node nor an older asker can reach Telegram, this node gets the chunk as
+// it would for its own viewer, because the asker would not find a node with a bot.
 func (e *Engine) ChunkForPeer(w teleplay.Want) (*teleplay.Chunk, *PendingChunk, error) {
-	if w.Peek && !e.has(w.ID) {
-		return nil, nil, errNotHere
+	w.Shared = true
+	if c, ok := e.source.(interface{ relays(teleplay.Want) bool }); ok && c.relays(w) {
+		w.Shared, w.Peek = false, false
 	}
-	f, ch, err := e.joinShared(w.ID, w.Size, w.From, w.Urgency, true)
+	f, ch, err := e.joinWant(w)
 	switch {
 	case err != nil:
 		return nil, nil, err
@@ -27,9 +31,9 @@ func (e *Engine) ChunkForPeer(w teleplay.Want) (*teleplay.Chunk, *PendingChunk, 
 		e.leave(f)
 		return nil, nil, sizeMismatch(w.ID, w.Size)
 	}
-	if !e.reserve(f) {
+	if err := e.reserve(f); err != nil {
 		e.leave(f)
-		return nil, nil, errBusy
+		return nil, nil, err
 	}
 	f.buffer.setSize(f.id, f.size)
 	return nil, &PendingChunk{e, f}, nil
@@ -61,6 +65,9 @@ func (l *PendingChunk) Chunk() *teleplay.Chunk {
 	f.allocate()
 	return &teleplay.Chunk{ID: f.id, Bytes: f.bytes, Sums: f.sums}
 }
+
+// Cached returns whether this node has the chunk already, in memory or on its disk.
+func (l *PendingChunk) Cached() bool { return l.fetch.succeeded() || l.engine.onDisk(l.fetch.id) }
 
 // Leave tells the engine that the other node does not need the chunk any more. The caller must call
 // it once. A fetch that has already requested data continues.

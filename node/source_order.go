@@ -1,64 +1,169 @@
 package node
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/teleplay/teleplay"
 )
 
+// maxGuesses is how many nodes whose chunks are not listed are asked for a chunk before it is
+// downloaded. Each costs a round trip.
+const maxGuesses = 3
+
 // candidate is a possible source of a chunk: another node, or Telegram through this node's bots.
 type candidate struct {
-	node  string // id of the other node to ask for the chunk; "" = ask Telegram
-	peek  bool   // true = the other node sends the chunk only if it already has it or is loading it
-	hedge bool   // whether this source is asked because another node is late
+	node   string // id of the other node to ask for the chunk; "" = ask Telegram
+	peek   bool   // true = the other node sends the chunk only if it already has it or is loading it
+	listed bool   // whether the inventory says that the other node has the chunk
+	hedge  bool   // whether this source is asked because another node is late
 }
 
-// candidates returns the possible sources of a chunk, the best first. A node that cannot use
-// Telegram is only asked whether it already has the chunk, and not even that if it is slow. Another
-// slow node is asked after this node's own bots, except for a few chunks that test whether it is
-// fast again. If another node wants the chunk from this node, no third node is asked to fetch it.
+// sourceOrder collects the possible sources of one chunk.
+type sourceOrder struct {
+	cluster *ClusterSource
+	want    teleplay.Want
+	holders []string
+	// The sources are asked in this order: the normal ones, slow nodes, and bots that cannot reach
+	// Telegram now.
+	normal, slow, last []candidate
+}
+
+// candidates returns the possible sources of a chunk, the best first:
+//
+//  1. The nodes that have the chunk on their disks.
+//  2. The owner, then the successor. If neither can reach Telegram, the first of Downloaders that can.
+//     So all nodes choose the same node for the download, for viewers and for fills.
+//  3. This node's bots. If this node is the chosen one, it first asks nodes that may have the chunk
+//     although the inventory does not say so.
+//
+// A node that cannot reach Telegram is only asked whether it already has the chunk. A slow node is
+// asked after this node's own bots, except for fills and for a few chunks that test whether it is
+// fast again. If another node wants the chunk from this node, no third node is asked to download it.
 func (c *ClusterSource) candidates(w teleplay.Want) []candidate {
-	k := c.Owners(w.ID)
-	var list, slow, last []candidate
-	own := func() {
-		if c.canReachTelegram(c.Self) {
-			list = append(list, candidate{})
-		} else {
-			last = append(last, candidate{})
+	k, s := c.Owners(w.ID), sourceOrder{cluster: c, want: w}
+	if c.Inventory != nil {
+		s.holders = c.Inventory.Holders(w.ID)
+	}
+	able := c.canReachTelegram(c.Self)
+	first := c.Self == k.Owner && able // whether this node's bots come before those of all others
+	if slices.Contains(s.holders, k.Owner) {
+		s.addPeer(k.Owner, w.Shared)
+	}
+	for _, node := range s.holders {
+		s.addPeer(node, true)
+	}
+	if !first && !w.Shared {
+		s.addPeer(k.Owner, false)
+		if c.Self != k.Successor || !able {
+			s.addPeer(k.Successor, false)
+			s.addDownloader(k, able)
 		}
 	}
-	peer := func(node string, peek bool) {
-		peek = peek || node != "" && !c.canReachTelegram(node)
-		switch {
-		case node == "" || node == c.Self || !c.Peers.Ready(node):
-		case c.Slow(node) && (peek || !c.telegram.probe(w.Urgency)):
-			if !peek {
-				slow = append(slow, candidate{node: node})
-			}
-		default:
-			list = append(list, candidate{node: node, peek: peek})
-		}
+	if !able || !s.asksForDownload() {
+		s.addGuesses(k)
 	}
+	if able {
+		s.normal = append(s.normal, candidate{})
+	} else {
+		s.last = append(s.last, candidate{})
+	}
+	if first && !w.Shared {
+		s.addPeer(k.Successor, false) // if this node cannot download the chunk, another node may be able to
+	}
+	return slices.Concat(s.normal, s.slow, s.last)
+}
+
+// addPeer adds another node, unless it is asked for as much already.
+func (s *sourceOrder) addPeer(node string, peek bool) {
+	c := s.cluster
+	if !c.usable(node) {
+		return
+	}
+	w := candidate{node: node, peek: peek || !c.canReachTelegram(node), listed: slices.Contains(s.holders, node)}
 	switch {
-	case c.Self == k.Owner:
-		if k.NewOwner {
-			peer(k.Successor, true)
-		}
-		own()
-		if !w.Shared {
-			peer(k.Successor, false) // if this node cannot download the chunk, another node may be able to
-		}
-	case w.Shared:
-		own()
-	case c.Self == k.Successor:
-		peer(k.Owner, false)
-		own()
-	default:
-		peer(k.Owner, false)
-		peer(k.Successor, false)
-		own()
+	case s.has(func(o candidate) bool { return o.node == node && (w.peek || !o.peek) }):
+	case s.want.Urgency == teleplay.Fill, !c.Slow(node), !w.peek && c.telegram.probe(s.want.Urgency):
+		s.normal = append(s.normal, w)
+	case !w.peek || w.listed:
+		s.slow = append(s.slow, w)
 	}
-	return slices.Concat(list, slow, last)
+}
+
+// addDownloader adds the node that downloads a chunk whose owner and successor cannot. A node that
+// cannot download by itself adds two such nodes in any case, because it has no other last source.
+func (s *sourceOrder) addDownloader(k Owners, able bool) {
+	c := s.cluster
+	if c.Downloaders == nil || able && s.asksForDownload() {
+		return
+	}
+	list := c.Downloaders(s.want.ID)
+	added := 0
+	for _, node := range list {
+		if able && (node == c.Self || added == 1) || added == 2 {
+			return
+		}
+		if node != k.Owner && node != k.Successor && c.usable(node) && c.canReachTelegram(node) {
+			s.addPeer(node, false)
+			added++
+		}
+	}
+	// No node reaches Telegram. A node with bots knows why, and may reach it again soon.
+	if i := slices.IndexFunc(list, c.usable); i >= 0 && !able && !s.asksForDownload() && !slices.Contains(list, c.Self) {
+		s.last = append(s.last, candidate{node: list[i]})
+	}
+}
+
+// addGuesses adds nodes that may have the chunk although the inventory does not say so. The
+// successor owned the chunk before this node joined, and may have it only in memory. The owner is not
+// added, because the node that needs the chunk has asked it first.
+func (s *sourceOrder) addGuesses(k Owners) {
+	c := s.cluster
+	if c.Self == k.Owner && (k.NewOwner || c.Inventory != nil) {
+		s.addPeer(k.Successor, true)
+	}
+	if c.Inventory == nil {
+		return
+	}
+	list := slices.DeleteFunc(slices.Clone(c.Inventory.Unlisted()), func(node string) bool { return node == k.Owner || !c.usable(node) })
+	for _, node := range list[:min(len(list), maxGuesses)] {
+		s.addPeer(node, true)
+	}
+}
+
+// asksForDownload returns whether another node is asked to download the chunk.
+func (s *sourceOrder) asksForDownload() bool {
+	return s.has(func(w candidate) bool { return !w.peek })
+}
+
+func (s *sourceOrder) has(match func(candidate) bool) bool {
+	return slices.ContainsFunc(s.normal, match) || slices.ContainsFunc(s.slow, match)
+}
+
+// peeksThenTelegram moves the requests that may wait for another node's download behind Telegram.
+func peeksThenTelegram(list []candidate) []candidate {
+	rank := func(w candidate) int {
+		switch {
+		case w.peek:
+			return 0
+		case w.node == "":
+			return 1
+		}
+		return 2
+	}
+	slices.SortStableFunc(list, func(a, b candidate) int { return cmp.Compare(rank(a), rank(b)) })
+	return list
+}
+
+// relays returns whether this node gets a chunk from a third node for the node that has asked for it.
+// The asker cannot be that third node, because it cannot reach Telegram.
+func (c *ClusterSource) relays(w teleplay.Want) bool {
+	return w.OlderAsker && w.Asker != "" && w.Urgency < teleplay.HandOver && !c.canReachTelegram(c.Self) && !c.canReachTelegram(w.Asker)
+}
+
+// usable returns whether node is another node that may get requests now.
+func (c *ClusterSource) usable(node string) bool {
+	return node != "" && node != c.Self && c.Peers.Ready(node)
 }
 
 func (c *ClusterSource) canReachTelegram(node string) bool {

@@ -16,7 +16,7 @@ import (
 
 // checkedWire sends the requests of a simulated node to other nodes. The test fails if the node
 // asks another node to fetch a chunk of a film that no client of this node has opened. It may only
-// ask whether the other node already has the chunk (Peek).
+// ask whether the other node already has the chunk (Peek), or fetch for an older node without a bot.
 type checkedWire struct {
 	*peer.Wire
 	m *member
@@ -25,7 +25,7 @@ type checkedWire struct {
 func (s checkedWire) Fetch(ctx context.Context, to string, w teleplay.Want, sink teleplay.Sink, late func()) error {
 	m := s.m
 	m.mu.Lock()
-	if !w.Peek && !m.opened[w.ID.Message] {
+	if !w.Peek && !m.opened[w.ID.Message] && !m.relays() {
 		m.c.t.Errorf("node %d asks another node for chunk %v, but none of its own clients has opened the film, so it must not ask a third node", m.number, w.ID)
 	}
 	m.mu.Unlock()
@@ -107,7 +107,7 @@ func (s checkedSource) watch(w teleplay.Want) {
 		if now, _ := w.Now(); now.Urgency > teleplay.FirstWindow {
 			return // the player no longer waits for the chunk
 		}
-		if now, parts := missing(); now == sink && parts == before && !s.m.bots.asked(w.ID) {
+		if now, parts := missing(); now == sink && parts == before && !s.m.bots.asked(w.ID) && !s.m.machine.noBot {
 			s.m.c.t.Errorf("node %d: a player waits for chunk %v, no part of it has arrived for %v, and the node has not asked Telegram", s.m.number, w.ID, peerTimeout)
 		}
 	})

@@ -3,6 +3,7 @@ package nodetest_test
 import (
 	"fmt"
 	"log/slog"
+	"maps"
 	"math/rand/v2"
 	"net/netip"
 	"os"
@@ -38,6 +39,7 @@ type cluster struct {
 	seed     uint64
 	telegram *telegram
 	database database
+	machines map[int]machine // by the node's number; the default is a current node with bots and without a disk
 	stopping sync.WaitGroup
 
 	mu      sync.Mutex
@@ -62,10 +64,17 @@ func testSeed(t testing.TB) uint64 {
 // runCluster calls f with a cluster of n nodes that have found each other.
 func runCluster(t *testing.T, seed uint64, n int, f func(*testing.T, *cluster)) {
 	t.Helper()
+	runMachines(t, seed, make([]machine, n), f)
+}
+
+// runMachines is runCluster with one node on each of these machines.
+func runMachines(t *testing.T, seed uint64, machines []machine, f func(*testing.T, *cluster)) {
+	t.Helper()
+	n := len(machines)
 	t.Logf("to repeat this run: %s=%d go test ./node/nodetest -run '^%s$'", seedVariable, seed, strings.ReplaceAll(t.Name(), "/", "$/^"))
 	ids := identities(t, n)
 	synctest.Test(t, func(t *testing.T) {
-		c := &cluster{t: t, net: ringtest.New(seed), seed: seed, telegram: newTelegram(seed)}
+		c := &cluster{t: t, net: ringtest.New(seed), seed: seed, telegram: newTelegram(seed), machines: maps.Collect(slices.All(machines))}
 		c.net.SetDefaultLink(lan)
 		c.members = make([]*member, n)
 		for i := range n {
@@ -133,7 +142,7 @@ func (c *cluster) alive() (list []*member) {
 }
 
 // haveOneRing returns whether all running nodes have the same ring and see exactly each other. Each
-// of them must own extents.
+// of them must own extents, except older nodes without a bot.
 func (c *cluster) haveOneRing() bool {
 	list := c.alive()
 	hash := list[0].Snapshot().Hash()
@@ -142,7 +151,7 @@ func (c *cluster) haveOneRing() bool {
 			return false
 		}
 		for _, o := range m.Members() {
-			if o.State != ring.Gone && o.Share == 0 {
+			if o.State != ring.Gone && o.Share == 0 && c.member(string(o.ID)).ownsExtents() {
 				return false
 			}
 		}

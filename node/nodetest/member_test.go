@@ -13,6 +13,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/catalog/lease"
+	"github.com/teleplay/teleplay/internal/inventory"
 	"github.com/teleplay/teleplay/node"
 	"github.com/teleplay/teleplay/node/peer"
 	"github.com/teleplay/teleplay/ring"
@@ -22,16 +23,20 @@ import (
 // as the real program.
 type member struct {
 	*ring.Ring
-	c        *cluster
-	number   int
-	id       string
-	identity *ring.Identity
-	wire     *peer.Wire
-	chunks   *cache.Cache
-	cluster  *node.ClusterSource
-	engine   *node.Engine
-	bots     *bots
-	dead     atomic.Bool
+	c         *cluster
+	number    int
+	id        string
+	identity  *ring.Identity
+	wire      *peer.Wire
+	machine   machine
+	chunks    *cache.Cache
+	disk      *cache.Disk // nil = the node has none
+	inventory *inventory.Index
+	ended     chan struct{} // closed when the node has released everything
+	cluster   *node.ClusterSource
+	engine    *node.Engine
+	bots      *bots
+	dead      atomic.Bool
 	// corrupt damages the complete chunks that the node sends to other nodes; nil = they are
 	// correct.
 	corrupt atomic.Pointer[corruption]
@@ -72,15 +77,17 @@ func (c *cluster) start(i int, id *ring.Identity, change ...func(*ring.Options))
 	}
 	m := &member{
 		c: c, number: i, id: string(id.ID()), identity: id, chunks: cache.Open(cache.Options{Memory: 2 << 30}), bots: c.telegram.bots(i),
+		machine: c.machines[i], ended: make(chan struct{}),
 		opened: map[int32]bool{}, loads: map[teleplay.ChunkID]teleplay.Sink{}, peerFailures: map[teleplay.ChunkID]int{},
 	}
 	if m.Ring, err = ring.New(o); err != nil {
 		c.t.Fatal(err)
 	}
+	m.openDisk()
 	m.wire = peer.New(peer.Options{
 		Certificate: id.Certificate(),
 		Trusted:     m.Trusted, Find: m.Find, RingAndEpoch: m.RingAndEpoch, ComparePeer: m.ComparePeer,
-		GetChunk: m.share,
+		GetChunk: m.share, NodeID: func(key [32]byte) string { return string(ring.Fingerprint(key).ID()) }, Calls: m.calls(),
 		OwnsChunk: func(id teleplay.ChunkID) bool {
 			p := m.Snapshot().Owners(id)
 			return string(p.Owner) == m.id || string(p.Successor) == m.id
@@ -99,9 +106,16 @@ func (c *cluster) start(i int, id *ring.Identity, change ...func(*ring.Options))
 			return node.Owners{Owner: string(p.Owner), Successor: string(p.Successor), NewOwner: p.NewOwner}
 		},
 	}
+	readAhead := 2 * node.DefaultReadAhead
+	if m.machine.noBot {
+		m.cluster.TelegramSource, readAhead = noBots{}, node.DefaultReadAhead
+	}
+	if !m.machine.older {
+		m.cluster.Downloaders, m.cluster.Inventory = m.Downloaders, m.inventory.ForReaders()
+	}
 	m.engine = node.New(node.Options{
 		Source: checkedSource{m.cluster, m},
-		Cache:  m.chunks, ReadAhead: 2 * node.DefaultReadAhead, Log: c.log(i),
+		Cache:  m.chunks, Disk: m.disk, ReadAhead: readAhead, Log: c.log(i),
 	})
 	ln, err := c.net.ListenStream(netip.AddrPortFrom(host(i), ring.DefaultPort+1))
 	if err != nil {
@@ -112,10 +126,15 @@ func (c *cluster) start(i int, id *ring.Identity, change ...func(*ring.Options))
 	m.run.Go(func() { m.checkEnded("gossip", m.Ring.Run(life)) })
 	m.run.Go(func() { m.checkEnded("the protocol between nodes", m.wire.Run(life, ln)) })
 	m.run.Go(func() { m.reportTelegram(life) })
+	if !m.machine.older {
+		m.run.Go(func() { m.inventory.Run(life) })
+	}
 	var candidacy context.Context
 	candidacy, m.resign = context.WithCancel(life)
 	m.run.Go(func() { m.runForLeader(candidacy) })
-	m.SetWeight(1)
+	if m.ownsExtents() {
+		m.SetWeight(1)
+	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.members[i], c.lives = m, append(c.lives, m)
@@ -126,11 +145,13 @@ func (c *cluster) start(i int, id *ring.Identity, change ...func(*ring.Options))
 func (m *member) reportTelegram(ctx context.Context) {
 	able, said := false, time.Time{}
 	for ; ctx.Err() == nil; _ = sleep(ctx, time.Second) {
-		if now := !m.bots.flooded(); now != able || time.Since(said) >= 4*time.Second {
+		if now := !m.bots.flooded() && !m.machine.noBot && !m.c.telegram.cutOff.Load(); now != able || time.Since(said) >= 4*time.Second {
 			able, said = now, time.Now()
 			o := ring.TelegramAccess{}
 			if able {
 				o.Lanes = 4
+			} else if m.bots.flooded() {
+				o.Blocked = []ring.Blocked{{Bot: int64(m.number), Until: time.Now().Add(time.Second)}}
 			}
 			m.SetTelegramAccess(o)
 		}
@@ -145,7 +166,7 @@ func (m *member) checkEnded(what string, err error) {
 
 // share answers another node's request for a chunk. If corrupt is set, it damages a complete chunk.
 func (m *member) share(w teleplay.Want) (*teleplay.Chunk, peer.PendingChunk, error) {
-	ch, pending, err := m.engine.ChunkForPeer(w)
+	ch, pending, err := m.engine.ChunkForPeer(m.received(w))
 	if f := m.corrupt.Load(); f != nil && ch != nil {
 		ch = (*f)(ch)
 	}
@@ -159,7 +180,7 @@ func (m *member) share(w teleplay.Want) (*teleplay.Chunk, peer.PendingChunk, err
 // how many of these chunks the other node then has.
 func (m *member) offer(ctx context.Context, to string, list []node.Offer) int {
 	for _, o := range m.c.alive() {
-		if o.id == to {
+		if o.id == to && m.wire.Ready(to) {
 			return o.engine.FetchOffers(ctx, m.id, o.wire, list)
 		}
 	}
@@ -206,6 +227,10 @@ func (m *member) release() {
 		m.stop()
 		m.run.Wait()
 		m.chunks.Close()
+		if m.disk != nil {
+			m.checkEnded("the disk cache", m.disk.Close())
+		}
+		close(m.ended)
 	})
 }
 

@@ -7,6 +7,7 @@ import (
 	"math/bits"
 	"math/rand/v2"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -29,7 +30,8 @@ const (
 // telegram simulates Telegram with a limited bandwidth. It refuses requests of bots that it has
 // told to wait, and counts the fetches of each chunk.
 type telegram struct {
-	seed uint64
+	seed   uint64
+	cutOff atomic.Bool // whether the internet has failed, so that no request gets an answer
 
 	mu      sync.Mutex
 	delayed map[teleplay.ChunkID]bool
@@ -171,7 +173,7 @@ func (b *bots) request(id teleplay.ChunkID) (wait time.Duration, incomplete bool
 	b.requests[id]++
 	if left := time.Until(b.floodEnd); left > 0 {
 		b.failures[id]++
-		return 0, false, teleplay.Fail(teleplay.ErrUnavailable, "upstream_busy", "Telegram asks to wait.").After(max(left, time.Second))
+		return 0, false, &teleplay.Error{Kind: teleplay.ErrUnavailable, Code: "upstream_busy", Detail: "Telegram asks to wait.", Retry: max(left, time.Second), FloodWait: true}
 	}
 	if incomplete = b.rand.Float64() < b.errorRate; incomplete {
 		b.failures[id]++
@@ -194,6 +196,10 @@ func (b *bots) transfer(n int) time.Duration {
 // Fetch implements node.Source. It simulates the download of a chunk from Telegram.
 func (b *bots) Fetch(ctx context.Context, w teleplay.Want, s teleplay.Sink) error {
 	id, size := w.ID, w.Size
+	if b.telegram.cutOff.Load() {
+		<-ctx.Done()
+		return ctx.Err()
+	}
 	wait, incomplete, err := b.request(id)
 	if err != nil {
 		return err

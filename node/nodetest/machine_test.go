@@ -1,0 +1,100 @@
+package nodetest_test
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/inventory"
+	"github.com/teleplay/teleplay/node/peer"
+	"github.com/teleplay/teleplay/ring"
+)
+
+// machine says what a simulated node has. It stays the same when the node restarts.
+type machine struct {
+	noBot bool
+	disk  string // directory of the disk cache; "" = there is none
+	// older makes the node act like the version before the inventory: it asks only the owner and the
+	// successor of a chunk, does not know the urgency Fill, and owns no extents without a bot.
+	older bool
+}
+
+// noBots is the source of a node without bots.
+type noBots struct{}
+
+func (noBots) Fetch(context.Context, teleplay.Want, teleplay.Sink) error {
+	return teleplay.Fail(teleplay.ErrUnavailable, "upstream_busy", "This node has no bots.").After(time.Second)
+}
+
+func (m *member) ownsExtents() bool { return !m.machine.older || !m.machine.noBot }
+
+// member returns the latest run of the node with this id.
+func (c *cluster) member(id string) *member {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.members[slices.IndexFunc(c.members, func(m *member) bool { return m != nil && m.id == id })]
+}
+
+// join starts a further node on a machine.
+func (c *cluster) join(id *ring.Identity, on machine) *member {
+	c.mu.Lock()
+	i := len(c.members)
+	c.members, c.machines[i] = append(c.members, nil), on
+	c.mu.Unlock()
+	return c.start(i, id)
+}
+
+// openDisk opens the node's disk cache, if it has one, and its inventory.
+func (m *member) openDisk() {
+	if m.machine.disk != "" {
+		var err error
+		if m.disk, err = cache.OpenDisk(cache.DiskOptions{Dir: m.machine.disk, Size: 1 << 30, Free: 1}); err != nil {
+			m.c.t.Fatal(err)
+		}
+	}
+	m.inventory = inventory.New(inventory.Options{
+		Self: inventory.Member{ID: m.id}, Disk: m.disk, Log: m.c.log(m.number),
+		Members: func() (list []inventory.Member, changed <-chan struct{}) {
+			changed = m.Changed()
+			for _, o := range m.Members() {
+				if o.State != ring.Gone {
+					list = append(list, inventory.Member{ID: string(o.ID), Name: o.Name, Site: o.Site})
+				}
+			}
+			return list, changed
+		},
+		Call: func(ctx context.Context, node string, body []byte) ([]byte, error) {
+			return m.wire.Call(ctx, node, "inventory", body)
+		},
+	})
+}
+
+// calls returns the node's handlers for calls from other nodes.
+func (m *member) calls() map[string]peer.CallHandler {
+	if m.machine.older {
+		return nil
+	}
+	return map[string]peer.CallHandler{"inventory": func(ctx context.Context, _ [32]byte, body []byte) ([]byte, error) {
+		return m.inventory.Handle(ctx, body)
+	}}
+}
+
+// received returns another node's request as this node understands it, if one of the two is older.
+func (m *member) received(w teleplay.Want) teleplay.Want {
+	w.OlderAsker = !m.machine.older && m.c.member(w.Asker).machine.older
+	if m.machine.older {
+		m.mu.Lock()
+		defer m.mu.Unlock()
+		// An older node also answers a peek with a chunk that it is requesting from another node.
+		w.Peek = w.Peek && m.loads[w.ID] == nil
+		w.Urgency, w.Asker = min(w.Urgency, teleplay.HandOver), ""
+	}
+	return w
+}
+
+// relays returns whether this node must fetch chunks for an older node, because neither has a bot.
+func (m *member) relays() bool {
+	return m.machine.noBot && slices.ContainsFunc(m.c.alive(), func(o *member) bool { return !o.ownsExtents() })
+}
