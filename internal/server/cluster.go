@@ -79,6 +79,7 @@ func openCluster(s *config.Settings, version string, log *slog.Logger) (*cluster
 		Certificate: identity.Certificate(),
 		Trusted:     c.ring.Trusted, Find: c.ring.Find, RingAndEpoch: c.ring.RingAndEpoch, ComparePeer: c.ring.ComparePeer,
 		GetChunk: c.shareChunk,
+		NodeID:   func(key [32]byte) string { return string(ring.Fingerprint(key).ID()) },
 		OwnsChunk: func(id teleplay.ChunkID) bool {
 			p := c.ring.Snapshot().Owners(id)
 			return string(p.Owner) == c.self || string(p.Successor) == c.self
@@ -228,16 +229,18 @@ func (noBots) Fetch(context.Context, teleplay.Want, teleplay.Sink) error {
 	return teleplay.Fail(teleplay.ErrUnavailable, "upstream_busy", "No other node has sent this part of the file in time, and this node has no bots to download it from Telegram.").After(time.Second)
 }
 
-// openSource returns a source that gets each chunk from the nodes whose task is to store the chunk,
-// or from Telegram. The parameter telegram is the source that downloads from Telegram with the bots
-// of this node.
+// openSource returns a source that gets each chunk from other nodes or from Telegram. The parameter
+// telegram is the source that downloads with the bots of this node. openInventory must be called first.
 func (c *cluster) openSource(telegram node.Source) *node.ClusterSource {
-	c.source = &node.ClusterSource{Self: c.self, Peers: c.wire, TelegramSource: telegram, Offer: c.handover.sendOffer, CanFetch: func(node string) bool {
-		return c.ring.CanFetch(ring.NodeID(node))
-	}, Owners: func(id teleplay.ChunkID) node.Owners {
-		p := c.ring.Snapshot().Owners(id)
-		return node.Owners{Owner: string(p.Owner), Successor: string(p.Successor), NewOwner: p.NewOwner}
-	}}
+	c.source = &node.ClusterSource{
+		Self: c.self, Peers: c.wire, TelegramSource: telegram, Offer: c.handover.sendOffer,
+		Inventory: c.inventory.Load().ForReaders(), Downloaders: c.ring.Downloaders,
+		CanFetch: func(node string) bool { return c.ring.CanFetch(ring.NodeID(node)) },
+		Owners: func(id teleplay.ChunkID) node.Owners {
+			p := c.ring.Snapshot().Owners(id)
+			return node.Owners{Owner: string(p.Owner), Successor: string(p.Successor), NewOwner: p.NewOwner}
+		},
+	}
 	return c.source
 }
 

@@ -16,11 +16,12 @@ import (
 const accessInterval = 4 * time.Second
 
 // announceTelegramAccess tells the other nodes, until ctx ends, how well this node can reach
-// Telegram. When this node can download for the first time, it also announces its weight: from then
-// on it must store its share of the chunks for the cluster. If another node reports that Telegram
-// has told a bot to wait, this node also pauses its downloads by that bot.
+// Telegram. It also announces this node's weight at once: a node stores its share of the chunks also
+// without a bot and without Telegram. If another node reports that Telegram has told a bot to wait,
+// this node also pauses its downloads by that bot.
 func (c *cluster) announceTelegramAccess(ctx context.Context, pool *telegram.Pool, weight int) {
-	weightSet, able, announced := false, false, time.Time{}
+	c.ring.SetWeight(weight)
+	able, announced := false, time.Time{}
 	for ; ctx.Err() == nil; sleep.For(ctx, time.Second) {
 		for _, m := range c.ring.Members() {
 			for _, b := range m.TelegramAccess.Blocked {
@@ -30,10 +31,6 @@ func (c *cluster) announceTelegramAccess(ctx context.Context, pool *telegram.Poo
 			}
 		}
 		access := telegramAccess(pool.Status(), time.Now())
-		if !weightSet && access.Lanes > 0 {
-			weightSet = true
-			c.ring.SetWeight(weight)
-		}
 		if now := access.Lanes > 0; now != able || time.Since(announced) >= accessInterval {
 			able, announced = now, time.Now()
 			c.ring.SetTelegramAccess(access)
