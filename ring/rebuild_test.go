@@ -28,6 +28,9 @@ func TestSites(t *testing.T) {
 			if p := home.Snapshot().Owners(id); p.Owner == cabin.id || p.Successor == cabin.id || p.Successor == "" {
 				t.Fatalf("for the site default, chunk %v has the owners %+v, want the two nodes of this site", id, p)
 			}
+			if s := home.Snapshot(); s.OwnerAt("cabin", id) != cabin.id || s.OwnerAt("default", id) != s.Owners(id).Owner || s.OwnerAt("moon", id) != "" {
+				t.Fatalf("OwnerAt returns a wrong owner for chunk %v", id)
+			}
 			if p := cabin.Snapshot().Owners(id); p != (ring.Owners{Owner: cabin.id}) {
 				t.Fatalf("for the site cabin, chunk %v has the owners %+v, want only the node of this site", id, p)
 			}

@@ -34,6 +34,14 @@ type siteRing struct {
 // site. It allocates no memory.
 func (s *Snapshot) Owners(id teleplay.ChunkID) Owners { return s.own.ownersOf(id) }
 
+// OwnerAt returns the owner of the extent that contains the chunk, for any site; "" = there is none.
+func (s *Snapshot) OwnerAt(site string, id teleplay.ChunkID) NodeID {
+	if r := s.sites[site]; r.ownerTable != nil {
+		return r.ownersOf(id).Owner
+	}
+	return ""
+}
+
 // Hash returns a hash of the owners at this site. Two nodes of a site get the same hash if they
 // have computed the same owners.
 func (s *Snapshot) Hash() uint64 { return s.own.hash }

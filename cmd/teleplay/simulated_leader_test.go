@@ -17,6 +17,8 @@ import (
 	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/inventory"
+	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/receiver"
 	"github.com/teleplay/teleplay/internal/server"
 	"github.com/teleplay/teleplay/internal/sleep"
@@ -102,7 +104,8 @@ func (l *simulatedLeader) start() {
 	l.pool = telegram.NewPool(tg, s.BotTokens())
 	l.engine = node.New(node.Options{Source: l.pool, Cache: chunks})
 	var err error
-	l.LeaderTasks, err = server.OpenLeader(ctx, &s, "", func() uint64 { return 0 }, tg, l.pool, l.engine, api.New(api.Options{SharedOptions: server.SharedOptions(&s), Log: l.log}), l.log)
+	l.LeaderTasks, err = server.OpenLeader(ctx, &s, "", func() uint64 { return 0 }, tg, l.pool, l.engine, api.New(api.Options{SharedOptions: server.SharedOptions(&s), Log: l.log}),
+		keep.Options{Inventory: inventory.New(inventory.Options{}), NoFill: true}, l.log)
 	l.must(err)
 	var running sync.WaitGroup
 	var poolErr, leaderErr error

@@ -1,4 +1,3 @@
-// Package keep brings films to the disks of a site before anybody needs them.
 package keep
 
 import (

@@ -26,7 +26,7 @@ import (
 )
 
 // LeaderTasks has the parts of a node that run only while the node leads: the catalog, the main bot's
-// connection for messages, the bot's chats with users, the backups, the ingest queue, and checking
+// connection for messages, the bot's chats with users, the backups, the ingest queue, the planner, and checking
 // posts that may have lost their files.
 type LeaderTasks struct {
 	DB          *catalog.DB
@@ -35,6 +35,7 @@ type LeaderTasks struct {
 	Backups     *backup.Scheduler
 	Uploads     *receiver.Receiver
 	Watchers    *keep.Watchers
+	Planner     *keep.Planner
 	ingest      func(context.Context)
 	posts       *postcheck.Checker
 	database    string // name of the database that people see in the status; it contains no password
@@ -44,8 +45,8 @@ type LeaderTasks struct {
 // OpenLeader waits until no other node leads. Then it opens the catalog, which makes this node the
 // leader, and lets the API use the catalog. The caller must then call the method Run of the
 // returned leader, and close the catalog at the end. self is the id of this node in its cluster, or
-// "". knownEpoch is catalog.Options.KnownEpoch.
-func OpenLeader(ctx context.Context, s *config.Settings, self string, knownEpoch func() uint64, tg telegram.Options, pool *telegram.Pool, engine *node.Engine, apiServer *api.API, log *slog.Logger) (_ *LeaderTasks, err error) {
+// "". knownEpoch is catalog.Options.KnownEpoch. planning has the planner's options that need no catalog.
+func OpenLeader(ctx context.Context, s *config.Settings, self string, knownEpoch func() uint64, tg telegram.Options, pool *telegram.Pool, engine *node.Engine, apiServer *api.API, planning keep.Options, log *slog.Logger) (_ *LeaderTasks, err error) {
 	l := &LeaderTasks{stopServing: func() {}}
 	l.DB, err = catalog.Lead(ctx, catalog.Options{
 		URL: s.CatalogURL(), TrashLife: time.Duration(s.TrashDays), TrustedTime: func() time.Time { return l.bot.ServerTime() },
@@ -100,6 +101,9 @@ func OpenLeader(ctx context.Context, s *config.Settings, self string, knownEpoch
 		},
 	})
 	l.Watchers = keep.NewWatchers(l.DB, log)
+	planning.Keeps, planning.KeepsChanged, planning.Epoch = l.DB.Keeps(), l.DB.Changed, l.DB.Epoch()
+	planning.Wishes, planning.Night = l.Watchers.Wishes, keep.NewNight(l.DB, log).Wishes
+	l.Planner = keep.New(planning)
 	resign, err := apiServer.Lead(ctx, api.Leader{
 		CheckUploads: l.DB.Sources().Check, Watched: l.Watchers.Progress,
 		Library: l.DB, TrashLife: time.Duration(s.TrashDays), Prepare: filePreparer(l.DB, engine), PrepareNext: pool.PrefetchReferences, StoredContents: contents.Stored, AddImportDetails: detailsLoader(l.DB, pool, log), Bot: l.bot.LastAccount,
@@ -160,6 +164,7 @@ func (l *LeaderTasks) Run(ctx context.Context) error {
 	g.Go(func() error { l.ingest(ctx); return nil })
 	g.Go(func() error { l.Uploads.Run(ctx); return nil })
 	g.Go(func() error { l.posts.Run(ctx); return nil })
+	g.Go(func() error { l.Planner.Run(ctx); return nil })
 	return g.Wait()
 }
 

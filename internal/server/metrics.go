@@ -147,6 +147,7 @@ func (m *monitor) Collect(to chan<- prometheus.Metric) {
 	}
 	if l := m.leaderTasks.Load(); l != nil {
 		out.send(prometheus.GaugeValue, "lease_renew_seconds", "How many seconds the last renewal of the leader's lease in the database took.", l.DB.RenewalTime().Seconds(), nil)
+		out.planner(l.Planner.Stats())
 	}
 	if m.peers != nil {
 		c := m.peers.Stats()

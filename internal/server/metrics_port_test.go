@@ -22,6 +22,7 @@ import (
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/freeport"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/node"
 	api "github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/telegram"
@@ -67,7 +68,7 @@ func newTestMonitor(t *testing.T) *monitor {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { db.Close(); p.cluster.listener.Close() })
-	p.leaderTasks.Store(&LeaderTasks{DB: db, bot: telegram.NewMainBot(o, "7000001:AAAAAAAAAAAAAAAA", nil)})
+	p.leaderTasks.Store(&LeaderTasks{DB: db, Planner: keep.New(keep.Options{}), bot: telegram.NewMainBot(o, "7000001:AAAAAAAAAAAAAAAA", nil)})
 	return p
 }
 
@@ -89,7 +90,7 @@ func TestMetrics(t *testing.T) {
 		`teleplay_memory_lookups_total{result="miss"} 1`, `teleplay_disk_budget_bytes 6.7108864e+07`,
 		`teleplay_alarm{kind="one_way"} 0`, `teleplay_ring_members 1`, `teleplay_ring_views_differ 0`, `teleplay_rejoin_total{result="joined"} 0`,
 		`teleplay_lease_renew_seconds 0`, `teleplay_chunk_source_total{source="node"} 0`, `teleplay_hedges_total{result="won"} 0`, `teleplay_handover_chunks_total 0`,
-		`teleplay_streams_open 0`, `teleplay_telegram_lanes 0`, "go_goroutines ",
+		`teleplay_fill_bytes_total{class="kept"} 0`, `teleplay_keep_missing_bytes{state="no_room"} 0`, `teleplay_streams_open 0`, `teleplay_telegram_lanes 0`, "go_goroutines ",
 	} {
 		if !strings.Contains(body, "\n"+line) {
 			t.Errorf("/metrics has no line %s", line)

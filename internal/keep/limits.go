@@ -1,0 +1,106 @@
+package keep
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/cache"
+)
+
+// Limit says how many bytes of files a site may keep.
+type Limit struct {
+	Bytes   int64 // the limit that applies
+	Default int64 // the limit unless an administrator sets one
+	Max     int64 // the most that the disks and the nodes' own limits allow
+	Used    int64 // the size of the kept files that have room, also of those that are not stored yet
+}
+
+// Limit returns the limit of the site with most room.
+func (p *Planner) Limit(ctx context.Context) (Limit, error) {
+	if _, err := p.list.read(ctx); err != nil {
+		return Limit{}, err
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.updateSites()
+	list := p.list.last.Load()
+	var best Limit
+	for _, s := range p.sortedSites() {
+		if s.keeping.list != list {
+			s.planKeeping(list)
+		}
+		if l, _ := s.limit(list.limit); l.Bytes > best.Bytes || l.Bytes == best.Bytes && l.Max >= best.Max {
+			best, best.Used = l, s.keeping.used
+		}
+	}
+	return best, nil
+}
+
+// Fit fails with ErrConflict and the code "no_room" if the site with most room cannot keep these files in
+// addition. Files that are kept already need no room.
+func (p *Planner) Fit(ctx context.Context, files []teleplay.File) error {
+	l, err := p.Limit(ctx)
+	if err != nil {
+		return err
+	}
+	listed, counted := p.list.last.Load().posts, map[int32]bool{}
+	var need int64
+	for _, f := range files {
+		if !listed[f.Message] && !counted[f.Message] {
+			counted[f.Message] = true
+			need += f.Size
+		}
+	}
+	free := max(l.Bytes-l.Used, 0)
+	if need <= free {
+		return nil
+	}
+	size := teleplay.FormatSize
+	advice := "Stop keeping other files, or add disk space or a node."
+	switch {
+	case l.Max == 0:
+		advice = "The disks are full, or the settings CACHE_DISK_SIZE and KEEP_SIZE allow no kept files."
+	case l.Used+need <= l.Max:
+		advice = fmt.Sprintf("An administrator can raise the limit up to %s.", size(l.Max))
+	case l.Used == 0:
+		advice = "Keep a smaller part, or add disk space or a node."
+	}
+	return teleplay.Fail(teleplay.ErrConflict, "no_room", fmt.Sprintf("There is no room to keep this at home: it needs %s, and %s of %s are free. %s", size(need), size(free), size(l.Bytes), advice))
+}
+
+// limit returns the site's limit without Used, and how many bytes each node may keep. The parameter set is the
+// administrator's limit. What it has above the default is shared in proportion to the nodes' further room.
+func (s *site) limit(set int64) (l Limit, shares []int64) {
+	for _, n := range s.nodes {
+		l.Default += n.defaultShare()
+		l.Max += n.maxShare()
+	}
+	if l.Bytes = min(set, l.Max); set == 0 {
+		l.Bytes = l.Default
+	}
+	for _, n := range s.nodes {
+		share := n.defaultShare()
+		if l.Bytes > l.Default {
+			share += int64(float64(n.maxShare()-share)*float64(l.Bytes-l.Default)/float64(l.Max-l.Default) + 1)
+		}
+		shares = append(shares, min(share, n.maxShare()))
+	}
+	return l, shares
+}
+
+// maxShare returns the most bytes of files that the node can keep now.
+func (n *node) maxShare() int64 {
+	most := fileBytes(n.Room.KeptLimit)
+	if n.KeepSizeSet {
+		return min(most, n.KeepSize)
+	}
+	return most
+}
+
+func (n *node) defaultShare() int64 { return min(max(n.KeepSize, 0), n.maxShare()) }
+
+// fileBytes returns how many bytes of large files fit into this much disk space.
+func fileBytes(space int64) int64 {
+	return max(space, 0) / cache.SpaceFor(teleplay.ChunkSize) * teleplay.ChunkSize
+}

@@ -1,0 +1,128 @@
+package keep
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"github.com/bits-and-blooms/bitset"
+
+	"github.com/teleplay/teleplay"
+)
+
+// Progress says how far a site is with keeping some files.
+type Progress struct {
+	Size, Stored int64         // Stored counts the kept bytes on present nodes
+	Left         time.Duration // until all is stored; 0 = it is, or the time is unknown
+	Problem      string        // why the rest does not arrive, as sentences for people; "" = nothing is wrong
+}
+
+// shortfall is what a site lacks of some files.
+type shortfall struct {
+	absent                 *node // a node that keeps some of it
+	noRoom                 int   // number of files
+	noRoomBytes            int64
+	unplaced, failed, gone bool
+	download               int64 // bytes that the site must download until it has the files
+}
+
+// Progress returns how far a site is with keeping these files. The site "" is the leader's.
+func (p *Planner) Progress(site string, files []teleplay.File) (progress Progress) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.updateSites()
+	s := p.sites[cmp.Or(site, p.ownSite)]
+	if s == nil {
+		s = newSite(site, &p.o)
+	}
+	var lack shortfall
+	var own int64
+	for _, f := range files {
+		var stored int64
+		for _, post := range f.Posts() {
+			here, missing := s.inspect(post, &lack)
+			stored, own = stored+here, own+missing
+		}
+		if s.keeping.noRoom[f.Message] && stored < f.Size {
+			lack.noRoom, lack.noRoomBytes = lack.noRoom+1, lack.noRoomBytes+f.Size
+		}
+		progress.Size, progress.Stored = progress.Size+f.Size, progress.Stored+stored
+	}
+	if progress.Stored >= progress.Size {
+		return progress
+	}
+	lack.download = max(lack.download, own)
+	if progress.Problem = p.problem(s, lack); progress.Problem == "" {
+		progress.Left = s.throttle.timeFor(lack.download)
+		if over := p.day.today(s.name) + lack.download - p.o.PerDay; p.o.PerDay > 0 && over > 0 {
+			now := time.Now()
+			days := min((over-1)/p.o.PerDay+1, 10000)
+			progress.Left = max(progress.Left, time.Until(time.Date(now.Year(), now.Month(), now.Day()+int(days), 0, 0, 0, 0, now.Location())))
+		}
+	}
+	return progress
+}
+
+// inspect returns how many bytes of a post present nodes keep, and how many the site will download. It adds the
+// reasons to lack.
+func (s *site) inspect(post teleplay.Segment, lack *shortfall) (stored, missing int64) {
+	have := new(bitset.BitSet)
+	for _, n := range s.nodes {
+		_, kept := s.chunks(n, post.Message)
+		if !n.Present && !have.IsSuperSet(kept) {
+			lack.absent = n
+		}
+		if have.InPlaceUnion(kept); n.Present {
+			stored = bytesOf(have, post)
+		}
+	}
+	if missing = post.Size - bytesOf(have, post); missing <= 0 || s.keeping.noRoom[post.Message] {
+		return stored, 0
+	}
+	f, failed := s.throttle.failed[post.Message]
+	lack.failed, lack.gone = lack.failed || failed && !f.gone, lack.gone || f.gone
+	lack.unplaced = lack.unplaced || s.keeping.unplaced[post.Message]
+	lack.download = max(lack.download, max(s.keeping.before[post.Message]-s.keeping.started, 0)+missing)
+	return stored, missing
+}
+
+// problem returns the most important reason why a site lacks something, or "".
+func (p *Planner) problem(s *site, lack shortfall) string {
+	var full, away *node
+	for _, n := range s.nodes {
+		switch {
+		case n.Present && (n.Room.Full || time.Now().Before(n.noKeeping)):
+			full = n
+		case !n.Present || n.pause.length > 0:
+			away = n
+		}
+	}
+	switch downloads := lack.download > 0; {
+	case full != nil && (lack.unplaced || lack.noRoom > 0):
+		return fmt.Sprintf("The disk of %s is full. Free some space there, or stop keeping other files.", full.Name)
+	case lack.unplaced && away != nil:
+		return fmt.Sprintf("Only %s has room for the rest, and it does not answer. Check that it is running.", away.Name)
+	case lack.unplaced:
+		return "The disks are too full for the rest. Free some space, or stop keeping other files."
+	case lack.failed || downloads && (s.throttle.pause.length > minPause || p.o.Online != nil && !p.o.Online(s.name)):
+		return "The download from Telegram fails at the moment. It continues by itself."
+	case downloads && s.runningChunks(false) == 0 && !p.dayAllows(s, min(lack.download, teleplay.ExtentChunks*teleplay.ChunkSize)):
+		return fmt.Sprintf("The limit of %s a day is reached. The download continues tomorrow.", teleplay.FormatSize(p.o.PerDay))
+	case lack.gone:
+		return "A file was deleted from the storage channel, so it cannot be kept."
+	case lack.absent != nil:
+		return fmt.Sprintf("A part is on %s, which does not answer. If it stays away, the other nodes download that part again in %s.", lack.absent.Name, roughly(p.o.Wait-lack.absent.Absent))
+	case lack.noRoom == 1:
+		return fmt.Sprintf("There is no room for 1 file of %s. Stop keeping other files, or raise the limit.", teleplay.FormatSize(lack.noRoomBytes))
+	case lack.noRoom > 1:
+		return fmt.Sprintf("There is no room for %d files with %s together. Stop keeping other files, or raise the limit.", lack.noRoom, teleplay.FormatSize(lack.noRoomBytes))
+	}
+	return ""
+}
+
+func roughly(d time.Duration) string {
+	if d > 90*time.Minute {
+		return fmt.Sprintf("%d hours", d.Round(time.Hour)/time.Hour)
+	}
+	return fmt.Sprintf("%d minutes", max(d.Round(time.Minute)/time.Minute, 2))
+}

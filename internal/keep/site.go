@@ -1,0 +1,243 @@
+package keep
+
+import (
+	"cmp"
+	"encoding/binary"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/bits-and-blooms/bitset"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/inventory"
+)
+
+const (
+	// maxQueue bounds the jobs that a plan lists. It lasts for minutes, and the next plan lists the next ones.
+	maxQueue = 1024
+	// The inventory shows a stored chunk within about a second. Until then, but at most for keptMemory, the
+	// planner remembers the job.
+	keptMemory = time.Minute
+	// The planner remembers a job for a wish for filledMemory while its chunks are in the window. So a disk that
+	// loses them at once causes no endless downloads.
+	filledMemory = 30 * time.Minute
+)
+
+// site has the plans and the running orders for the nodes of one site.
+type site struct {
+	name  string
+	o     *Options
+	nodes []*node // the present ones first
+
+	keeping  keeping
+	window   window
+	throttle throttle
+	running  []*job
+	jobs     map[int32][]*job // by post: the running jobs, and the finished ones that are still remembered
+}
+
+// node is a node that is present, or whose return the planner waits for.
+type node struct {
+	inventory.Node
+	usable
+
+	pause                backoff   // after the node has failed to answer
+	noKeeping, noFilling time.Time // until when the disk counts as full for the class
+	held                 int64     // the room for the kept files that the site has begun; see planKeeping
+
+	release     []Span // what the node must still release
+	protected   []Span // what the node protects
+	protectedAt time.Time
+	busy        bool // an order to protect or release is on its way
+	releasing   bool // that order releases something
+}
+
+// usable says which orders a node may get now.
+type usable struct{ reachable, keeps, fills bool }
+
+// job is a Fill for a node.
+type job struct {
+	Fill
+	node              *node
+	local             bool // the node has the chunks, and only their class changes
+	started, finished time.Time
+}
+
+func newSite(name string, o *Options) *site {
+	return &site{name: name, o: o, throttle: newThrottle(o.Rate), jobs: map[int32][]*job{}}
+}
+
+// update takes the current state of the nodes, and marks the plans that it outdates.
+func (s *site) update(states []inventory.Node) {
+	now, before := time.Now(), s.nodes
+	changed := len(states) != len(before)
+	s.nodes = make([]*node, 0, len(states))
+	for _, state := range states {
+		n := &node{}
+		if i := slices.IndexFunc(before, func(n *node) bool { return n.ID == state.ID }); i >= 0 {
+			n = before[i]
+		}
+		var u usable
+		u.reachable = state.Present && state.HasInventory && state.Room.Size > 0 && !n.pause.active()
+		u.keeps = u.reachable && !state.Draining && !now.Before(n.noKeeping)
+		u.fills = u.reachable && !state.Draining && !now.Before(n.noFilling) && (s.o.Fills == nil || s.o.Fills(state.ID))
+		changed = changed || n.ID != state.ID || u != n.usable || state.Present != n.Present || state.Pending != n.Pending ||
+			state.Room.FilledLimit != n.Room.FilledLimit
+		// The free space matters only if something has no room.
+		if state.Room.Kept != n.Room.Kept || s.keeping.lacksRoom() && (state.Room.KeptLimit != n.Room.KeptLimit || state.KeepSize != n.KeepSize) {
+			s.keeping.grown = true
+		}
+		if !u.reachable { // the node may restart, and then protects nothing
+			n.protectedAt, n.release = time.Time{}, nil
+		}
+		n.Node, n.usable = state, u
+		s.nodes = append(s.nodes, n)
+	}
+	slices.SortFunc(s.nodes, func(a, b *node) int {
+		return cmp.Or(cmp.Compare(a.Absent, b.Absent), compareBool(b.Present, a.Present), cmp.Compare(a.ID, b.ID))
+	})
+	if changed {
+		s.outdate()
+	}
+}
+
+func compareBool(a, b bool) int {
+	switch {
+	case a == b:
+		return 0
+	case a:
+		return 1
+	}
+	return -1
+}
+
+func (s *site) outdate() { s.keeping.stale, s.window.stale = true, true }
+
+// forgetOld forgets the finished jobs and the failed posts that no longer matter.
+func (s *site) forgetOld() {
+	s.forgetJobs(func(j *job) bool {
+		if j.Class == teleplay.ClassFilled {
+			return time.Since(j.finished) > filledMemory
+		}
+		if time.Since(j.finished) > keptMemory {
+			s.outdate()
+			return true
+		}
+		_, kept := s.chunks(j.node, j.Post)
+		return kept.IsSuperSet(j.set())
+	})
+	maps.DeleteFunc(s.throttle.failed, func(_ int32, f failedPost) bool {
+		old := time.Since(f.at) > failureMemory
+		if old {
+			s.outdate()
+		}
+		return old
+	})
+}
+
+// forgetJobs forgets the finished jobs for which forget returns true.
+func (s *site) forgetJobs(forget func(*job) bool) {
+	for post, jobs := range s.jobs {
+		s.setJobs(post, slices.DeleteFunc(jobs, func(j *job) bool { return !j.finished.IsZero() && forget(j) }))
+	}
+}
+
+func (s *site) setJobs(post int32, jobs []*job) {
+	if s.jobs[post] = jobs; len(jobs) == 0 {
+		delete(s.jobs, post)
+	}
+}
+
+// chunks returns the indexes of the chunks of a post that a node has, and of those that it keeps.
+func (s *site) chunks(n *node, post int32) (all, kept *bitset.BitSet) {
+	states := s.o.Inventory.Chunks(n.ID, post)
+	anyBit, bothBits := make([]uint64, (len(states)+15)/16), make([]uint64, (len(states)+15)/16)
+	for i := 0; i*8 < len(states); i++ { // 32 chunks at a time, with two bits each
+		var b [8]byte
+		copy(b[:], states[i*8:])
+		w := binary.LittleEndian.Uint64(b[:])
+		anyBit[i/2] |= evenBits(w|w>>1) << (i % 2 * 32)
+		bothBits[i/2] |= evenBits(w&(w>>1)) << (i % 2 * 32)
+	}
+	return bitset.From(anyBit), bitset.From(bothBits)
+}
+
+// evenBits returns the bits 0, 2, 4 … 62 of w as the bits 0 to 31.
+func evenBits(w uint64) uint64 {
+	w &= 0x5555555555555555
+	w = (w | w>>1) & 0x3333333333333333
+	w = (w | w>>2) & 0x0f0f0f0f0f0f0f0f
+	w = (w | w>>4) & 0x00ff00ff00ff00ff
+	w = (w | w>>8) & 0x0000ffff0000ffff
+	return (w | w>>16) & 0xffffffff
+}
+
+// ordered returns the chunks of a post that a node was told to store with this class, as far as the planner
+// remembers the jobs.
+func (s *site) ordered(n *node, post int32, class teleplay.ChunkClass) *bitset.BitSet {
+	chunks := new(bitset.BitSet)
+	for _, j := range s.jobs[post] {
+		if j.node == n && j.Class == class {
+			for i := j.First; i < j.End; i++ {
+				chunks.Set(i)
+			}
+		}
+	}
+	return chunks
+}
+
+// place returns the index of the node that gets a chunk: its owner, or else the node with most room. room has
+// the room of each node. It returns -1 if no node has any.
+func (s *site) place(id teleplay.ChunkID, room []int64) int {
+	var owner string
+	if s.o.Owner != nil {
+		owner = s.o.Owner(s.name, id)
+	}
+	best := -1
+	for i, n := range s.nodes {
+		switch {
+		case room[i] <= 0:
+		case n.ID == owner:
+			return i
+		case best < 0 || room[i]/extentUnit > room[best]/extentUnit:
+			best = i
+		}
+	}
+	return best
+}
+
+// extentUnit makes place compare the room in steps, so that it seldom splits an extent between nodes.
+const extentUnit = 16 * teleplay.ExtentChunks * teleplay.ChunkSize
+
+// queue has jobs that are not started yet, the most urgent first.
+type queue struct {
+	jobs   []*job
+	failed map[int32]bool // the failed posts that have a job in the queue
+}
+
+func (q *queue) full() bool { return len(q.jobs)-len(q.failed) >= maxQueue }
+
+// add adds a chunk to the last job, or as a new one. A post that has failed gets only one job, which tests
+// whether it works again.
+func (s *site) add(q *queue, n *node, post teleplay.Segment, index uint, class teleplay.ChunkClass, local bool) {
+	if len(q.jobs) > 0 {
+		if j := q.jobs[len(q.jobs)-1]; j.node == n && j.Post == post.Message && j.End == index && index%teleplay.ExtentChunks != 0 {
+			j.End++
+			return
+		}
+	}
+	if q.full() {
+		return
+	}
+	if f, failed := s.throttle.failed[post.Message]; failed && !local {
+		if f.gone || q.failed[post.Message] {
+			return
+		}
+		if q.failed == nil {
+			q.failed = map[int32]bool{}
+		}
+		q.failed[post.Message] = true
+	}
+	q.jobs = append(q.jobs, &job{Fill: Fill{Span{post.Message, index, index + 1}, post.Size, class}, node: n, local: local})
+}

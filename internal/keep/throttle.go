@@ -1,0 +1,172 @@
+package keep
+
+import (
+	"maps"
+	"math"
+	"time"
+
+	"github.com/teleplay/teleplay"
+)
+
+const (
+	// A site has between minChunks and maxChunks on their way. The number grows while jobs take less than
+	// fastJob, and shrinks while they take more than slowJob. So a fast line stays busy, and on a slow one a new
+	// wish waits only for seconds.
+	minChunks, maxChunks = teleplay.ExtentChunks, 8 * teleplay.ExtentChunks
+	fastJob, slowJob     = 3 * time.Second, 6 * time.Second
+	// After a flood wait a site downloads at most slowRate bytes a second for slowTime.
+	slowRate, slowTime = 1 << 20, 30 * time.Minute
+	// The pause after a failure doubles from minPause to maxPause.
+	minPause, maxPause = time.Second, 30 * time.Second
+	// failureMemory is how long a post counts as failed. A deleted post is not tried in this time.
+	failureMemory = time.Hour
+	// rateMemory is the time after which the measured rate has mostly forgotten a download.
+	rateMemory = 20 * time.Second
+)
+
+// throttle decides when a site may start its next download.
+//
+// An error does not say whether only one post fails or all of Telegram. So a post's first failure pauses the
+// whole site, and from then on the failed posts are tried one at a time, with pauses of their own that delay no
+// other post. When one of them works again, all get a new chance.
+type throttle struct {
+	rate      int64     // Options.Rate
+	chunks    int       // how many may be on their way
+	next      time.Time // when the rate allows the next download
+	slowUntil time.Time
+
+	failed       map[int32]failedPost
+	pause, retry backoff // before the next download, and before the next one of a failed post
+	retrying     *job
+
+	bytes, seconds float64   // recent downloads, and the time that they took
+	measured       time.Time // the end of the time that seconds includes
+}
+
+type failedPost struct {
+	at   time.Time
+	gone bool // the post was deleted
+}
+
+func newThrottle(rate int64) throttle {
+	return throttle{rate: rate, chunks: 2 * minChunks, failed: map[int32]failedPost{}}
+}
+
+func (t *throttle) slow() bool { return time.Now().Before(t.slowUntil) }
+
+// limit returns the most bytes a second that the site may download now; 0 = no limit.
+func (t *throttle) limit() int64 {
+	if t.slow() && (t.rate == 0 || t.rate > slowRate) {
+		return slowRate
+	}
+	return t.rate
+}
+
+// allows reports whether a download may start while so many chunks are on their way.
+func (t *throttle) allows(running int) bool {
+	return running < t.chunks && !t.pause.active() && !time.Now().Before(t.next)
+}
+
+func (t *throttle) mayRetry() bool { return t.retrying == nil && !t.retry.active() }
+
+// started counts a download that starts while so many chunks are on their way.
+func (t *throttle) started(j *job, running int) {
+	if running == 0 {
+		t.measured = j.started
+	}
+	if _, failed := t.failed[j.Post]; failed {
+		t.retrying = j
+	}
+	// The planner notices only in its next pass that a wait is over. That delay must not lower the rate.
+	t.next = later(t.next, j.started.Add(-passInterval))
+	t.charge(j.bytes())
+}
+
+func (t *throttle) charge(bytes int64) {
+	if rate := t.limit(); rate > 0 {
+		t.next = t.next.Add(time.Duration(float64(bytes) / float64(rate) * float64(time.Second)))
+	}
+}
+
+// finished takes the result of a download. It returns true if posts that had failed may be tried again.
+func (t *throttle) finished(j *job, r Result) (recovered bool) {
+	now, retried := j.finished, t.retrying == j
+	if retried {
+		t.retrying = nil
+	}
+	t.charge(r.Downloaded - j.bytes())
+	switch r.Failure {
+	case "":
+		t.measure(j, r.Downloaded)
+		if retried {
+			t.retry = backoff{}
+			maps.DeleteFunc(t.failed, func(_ int32, f failedPost) bool { return !f.gone })
+		}
+		return retried
+	case FloodWait:
+		t.next = later(t.next, now.Add(max(r.Retry, minPause)))
+		t.slowUntil, t.chunks = t.next.Add(slowTime), minChunks
+	case PostGone:
+		t.failed[j.Post] = failedPost{now, true}
+	case DownloadFailed:
+		if _, before := t.failed[j.Post]; !before {
+			t.pause.fail(j.started)
+			t.chunks = minChunks
+		}
+		t.retry.fail(j.started)
+		t.failed[j.Post] = failedPost{at: now}
+	}
+	return false
+}
+
+// measure adapts the number of chunks on their way to a successful job, and adds it to the measured rate.
+func (t *throttle) measure(j *job, downloaded int64) {
+	switch took := j.finished.Sub(j.started); {
+	case took > slowJob:
+		t.chunks = max(t.chunks-j.count(), minChunks)
+	case took < fastJob && !t.slow():
+		t.chunks = min(t.chunks+j.count(), maxChunks)
+	}
+	if downloaded > 0 {
+		t.pause = backoff{}
+		passed := j.finished.Sub(t.measured).Seconds()
+		weight := math.Exp(-passed / rateMemory.Seconds())
+		t.bytes, t.seconds, t.measured = t.bytes*weight+float64(downloaded), t.seconds*weight+passed, j.finished
+	}
+}
+
+// timeFor returns how long the site needs to download so many bytes; 0 = unknown.
+func (t *throttle) timeFor(bytes int64) time.Duration {
+	if t.seconds <= 0 {
+		return 0
+	}
+	rate := t.bytes / t.seconds
+	if limit := t.limit(); limit > 0 {
+		rate = min(rate, float64(limit))
+	}
+	return time.Duration(min(math.Ceil(float64(bytes)/rate), 1e9)) * time.Second
+}
+
+// backoff is a pause that doubles with each failure. The zero value is no pause.
+type backoff struct {
+	length   time.Duration
+	failedAt time.Time
+}
+
+func (b *backoff) active() bool { return time.Since(b.failedAt) < b.length }
+
+// fail starts the next pause, after the failure of something that began at this time. Jobs that were on their way
+// together count as one failure.
+func (b *backoff) fail(began time.Time) {
+	if b.length == 0 || began.After(b.failedAt) {
+		b.length = min(max(2*b.length, minPause), maxPause)
+	}
+	b.failedAt = time.Now()
+}
+
+func later(a, b time.Time) time.Time {
+	if a.After(b) {
+		return a
+	}
+	return b
+}
