@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/athome"
 )
 
 const (
@@ -92,8 +93,9 @@ func (b *Bot) showFolder(ctx context.Context, user teleplay.User, folder int32, 
 		m.Text += " You share this folder."
 	}
 	m.Buttons = append(m.Buttons, folderActions(v.Folder)...)
+	m, err = keeps{b}.addTo(ctx, user, m, folder, []athome.Target{{Folder: folder}})
 	m.Buttons = append(m.Buttons, []teleplay.Button{up})
-	return b.withLink(m, "Open the library", "/folder/"+id(folder)), nil
+	return b.withLink(m, "Open the library", "/folder/"+id(folder)), err
 }
 
 // folderActions returns the rows of buttons for what the user may do with a folder.

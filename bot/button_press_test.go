@@ -13,6 +13,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/bot"
+	"github.com/teleplay/teleplay/internal/athome"
 )
 
 const (
@@ -21,11 +22,12 @@ const (
 	unknownButtonText = "This button no longer works. Send /help to see what I can do."
 )
 
-// ownTestButtons need other objects. TestMoveAll, TestJoinAndSeparate and TestButtonsKeepTheSummary check who can use them.
-var ownTestButtons = []string{"totals", "moveall", "moveallto", "join", "joinin", "separate"}
+// ownTestButtons need other objects. TestMoveAll, TestJoinAndSeparate, TestButtonsKeepTheSummary and
+// TestKeepEpisodesInTheChat check who can use them.
+var ownTestButtons = []string{"totals", "moveall", "moveallto", "join", "joinin", "separate", "keepseason", "keepseries"}
 
 type ownedObjects struct {
-	file, folder, message, code, session, trashedFile, trashedFolder int32
+	file, folder, message, code, session, trashedFile, trashedFolder, keep int32
 }
 
 // idFor returns the id of the object in o that a button needs in its callback data. The parameter
@@ -34,10 +36,12 @@ type ownedObjects struct {
 func (o ownedObjects) idFor(t *testing.T, word string) int32 {
 	t.Helper()
 	switch word {
-	case "file", "renamefile", "move", "moveto", "sharefile", "unsharefile", "delfile", "confirmdelfile":
+	case "file", "renamefile", "move", "moveto", "sharefile", "unsharefile", "delfile", "confirmdelfile", "keepfile":
 		return o.file
-	case "folder", "create_folder", "renamefolder", "delfolder", "confirmdelfolder", "page", "sharefolder", "sharewith", "shareview", "shareadd", "shareend":
+	case "folder", "create_folder", "renamefolder", "delfolder", "confirmdelfolder", "page", "sharefolder", "sharewith", "shareview", "shareadd", "shareend", "keepfolder":
 		return o.folder
+	case "kept", "unkeep":
+		return o.keep
 	case "undo":
 		return o.trashedFile
 	case "undofolder":
@@ -73,6 +77,9 @@ func (h *testBot) createObjects(who int64) (o ownedObjects) {
 	}
 	add(1)
 	o.file, o.folder = h.files(who)[0].ID, folder("Films")
+	keep, err := h.db.Keeps().Add(ctx, user.ID, athome.Target{File: o.file})
+	h.noError(err)
+	o.keep = keep.ID
 	o.message = add(1) // id of a message with a file that the user already has
 	add(2)
 	o.trashedFile, o.trashedFolder = h.files(who)[0].ID, folder("Old films")
@@ -108,7 +115,9 @@ func (h *testBot) snapshot(who int64) []any {
 	h.noError(err)
 	code, err := h.db.Code(ctx, teleplay.CodeClaim{DeviceHash: fmt.Append(nil, who)})
 	h.noError(err)
-	return []any{user.Version, h.files(who), folders, trash, sessions, asked, code.State, len(h.telegram.texts(who))}
+	kept, err := h.db.Keeps().Covered(ctx, user.ID)
+	h.noError(err)
+	return []any{user.Version, kept, h.files(who), folders, trash, sessions, asked, code.State, len(h.telegram.texts(who))}
 }
 
 // TestOnlyTheOwnerCanUseButtons checks that a button for a file or another object works only for
@@ -192,7 +201,7 @@ func TestOnlyTheOwnerCanUseButtons(t *testing.T) {
 				t.Errorf("button %s: the press of its owner got the answer %q and the new message text %q; want \"Logged in\" for login, \"Refused\" for loginno, an empty answer for the others, and always a new text", word, got, edit.Text)
 			}
 		}
-	}, func(o *bot.Options) { o.Allowed = []int64{ann, bob} })
+	}, withKeeper)
 }
 
 // parseData rejects callback data that the bot never writes, such as a negative id.

@@ -50,6 +50,13 @@ var buttons = map[string][]string{
 	"undofolder":       {"id"},
 	"page":             {"list", "page"},
 
+	"keepfile":   {"id"},
+	"keepseason": {"id"}, // one of its episodes
+	"keepseries": {"id"}, // one of its episodes
+	"keepfolder": {"id"},
+	"kept":       {"id"},
+	"unkeep":     {"id"},
+
 	"sharefolder": {"id", "page?"},
 	"sharewith":   {"id", "member"},
 	"shareview":   {"id", "member"},
@@ -103,6 +110,8 @@ func (b *Bot) runButton(ctx context.Context, user teleplay.User, word string, n 
 		return splitFiles{b}.runButton(ctx, user, word, n)
 	case "totals", "moveall", "moveallto", "joinin":
 		return b.summaries.runButton(ctx, user, word, n)
+	case "keepfile", "keepseason", "keepseries", "keepfolder", "kept", "unkeep":
+		return keeps{b}.runButton(ctx, user, word, n[0])
 	case "emptytrash":
 		return b.askEmptyTrash(ctx, user)
 	case "confirmemptytrash":

@@ -19,6 +19,7 @@ var menu = []teleplay.Command{
 	{Name: "file", Description: "show the file with this id: /file 4821903"},
 	{Name: "newfolder", Description: "create a folder: /newfolder Films"},
 	{Name: "deletefolder", Description: "delete a folder: /deletefolder Films"},
+	{Name: "kept", Description: "see what is kept at home"},
 	{Name: "trash", Description: "restore deleted files and folders"},
 	{Name: "login", Description: "log in on a device: /login 482913, or get a code to type there"},
 	{Name: "web", Description: "get a link that logs you in to the web app"},
@@ -114,6 +115,8 @@ func (b *Bot) runCommand(ctx context.Context, user teleplay.User, word, rest str
 		return b.newFolderCommand(ctx, user, rest)
 	case "/deletefolder":
 		return b.deleteFolderCommand(ctx, user, rest)
+	case "/kept":
+		return keeps{b}.list(ctx, user, 1)
 	case "/trash":
 		return b.showTrash(ctx, user, 1)
 	case "/sessions":

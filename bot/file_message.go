@@ -29,8 +29,11 @@ func (b *Bot) showFile(ctx context.Context, user teleplay.User, n int32) (telepl
 		}
 	}
 	if f.User == user.ID {
-		m, err = splitFiles{b}.explain(ctx, m, f)
+		if m, err = (splitFiles{b}).explain(ctx, m, f); err != nil {
+			return m, err
+		}
 	}
+	m, err = keeps{b}.addToFile(ctx, user, m, f)
 	m.Buttons = append(m.Buttons, []teleplay.Button{{Text: "My files", Data: "show_files"}})
 	return m, err
 }
@@ -38,7 +41,7 @@ func (b *Bot) showFile(ctx context.Context, user teleplay.User, n int32) (telepl
 // savedCard returns the bot's reply to a message that has brought one new file.
 func (b *Bot) savedCard(f teleplay.File, message int32) teleplay.Outgoing {
 	m := withHeading("Saved", b.card(f))
-	m.ReplyTo = message
+	m.ReplyTo, m.Buttons = message, append(m.Buttons, keeps{b}.fileButtons(f)...)
 	return m
 }
 

@@ -45,9 +45,10 @@ const (
 	fileList    int32 = -1
 	trashList   int32 = -2
 	sessionList int32 = -3
+	keepList    int32 = -4
 )
 
-var listIDs = map[string]int32{"files": fileList, "trash": trashList, "sessions": sessionList}
+var listIDs = map[string]int32{"files": fileList, "trash": trashList, "sessions": sessionList, "kept": keepList}
 
 func (b *Bot) showPage(ctx context.Context, user teleplay.User, list int32, page int) (teleplay.Outgoing, error) {
 	switch list {
@@ -55,6 +56,8 @@ func (b *Bot) showPage(ctx context.Context, user teleplay.User, list int32, page
 		return b.newestFiles(ctx, user, page)
 	case trashList:
 		return b.showTrash(ctx, user, page)
+	case keepList:
+		return keeps{b}.list(ctx, user, page)
 	case sessionList:
 		return b.showSessions(ctx, user, page)
 	}

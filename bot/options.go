@@ -32,6 +32,8 @@ type Options struct {
 	Summaries Summaries
 	// SegmentSets lets the bot explain, join and separate split files; nil = it does none of these.
 	SegmentSets SegmentSets
+	// Keeper lets people keep files at home; nil = the bot has no buttons for that.
+	Keeper Keeper
 	// EmptyTrash deletes everything in a user's trash for good; nil = users can do that only in the web app.
 	EmptyTrash func(ctx context.Context, user int32) error
 	// Restored is when the library was last restored or rebuilt; zero = never. The bot then gets older
