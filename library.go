@@ -291,7 +291,7 @@ type FileQuery struct {
 
 // PostFilter selects files by their posts in the storage channel.
 type PostFilter struct {
-	Posts []int32 // only files whose first post is among these can match
+	Posts []int32 // the first post of each file that matches, and perhaps other posts
 	// Matches decides about each of these files. It gets a file without thumbnail, tags, link and marks.
 	Matches func(File) bool
 }

@@ -56,16 +56,20 @@ func matchingPosts(t *tx, v *view, filter *teleplay.PostFilter) (ids []int32, er
 	return slices.Compact(ids), err
 }
 
-// CountEpisodes returns, for each series from DB.Series, how many of its episodes have a file that counts.
-func (k Keeps) CountEpisodes(ctx context.Context, series []teleplay.Series, counts func(teleplay.File) bool) ([]int, error) {
+// CountEpisodes returns, for each series from DB.Series, how many of its episodes have a file that matches a filter.
+func (k Keeps) CountEpisodes(ctx context.Context, series []teleplay.Series, filter *teleplay.PostFilter) ([]int, error) {
 	var ids []int32
 	for _, s := range series {
 		ids = append(ids, s.Files...)
 	}
+	column := "f.id"
+	if len(filter.Posts) < len(ids) { // both lists lead to all files that count, and the shorter one is faster
+		column, ids = "f.channel_message_id", filter.Posts
+	}
 	orders := map[int32]int64{}
 	err := k.db.read(ctx, "count episodes", func(t *tx) error {
-		return eachBareFile(t, "f.id", ids, func(f bareFile) {
-			if counts(f.File) {
+		return eachBareFile(t, column, ids, func(f bareFile) {
+			if filter.Matches(f.File) {
 				orders[f.ID] = f.order
 			}
 		})

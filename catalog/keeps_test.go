@@ -336,5 +336,8 @@ func testPostFilter(t *testing.T, tc *testCatalog) {
 	}
 
 	series := must(tc.Series(ctx, tc.a, nil))(t)
-	equal(t, must(tc.Keeps().CountEpisodes(ctx, series, func(f teleplay.File) bool { return slices.Contains(filter.Posts, f.Message) }))(t), []int{1})
+	for _, posts := range [][]int32{filter.Posts, filter.Posts[len(filter.Posts)-2:]} { // more posts than episodes, and fewer
+		stored := &teleplay.PostFilter{Posts: posts, Matches: func(f teleplay.File) bool { return slices.Contains(posts, f.Message) }}
+		equal(t, must(tc.Keeps().CountEpisodes(ctx, series, stored))(t), []int{1})
+	}
 }

@@ -48,7 +48,7 @@ func (b Badges) EpisodesAtHome(ctx context.Context, series ...teleplay.Series) (
 	if b.keeper == nil || len(series) == 0 {
 		return make([]int, len(series)), nil
 	}
-	return b.keeper.o.Catalog.CountEpisodes(ctx, series, b.AtHome)
+	return b.keeper.o.Catalog.CountEpisodes(ctx, series, b.Filter())
 }
 
 // Filter returns a filter for the files that are at home.

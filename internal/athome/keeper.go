@@ -17,7 +17,7 @@ type Catalog interface {
 	Remove(ctx context.Context, user, id int32, everybody bool) error
 	SetLimit(ctx context.Context, bytes int64) error
 	Covered(ctx context.Context, user int32) (Covered, error)
-	CountEpisodes(ctx context.Context, series []teleplay.Series, counts func(teleplay.File) bool) ([]int, error)
+	CountEpisodes(ctx context.Context, series []teleplay.Series, filter *teleplay.PostFilter) ([]int, error)
 	Targets(f teleplay.File) []Target
 }
 
