@@ -1,5 +1,5 @@
 import { QueryClient } from '@tanstack/react-query'
-import { libraryKey } from '@/features/library/api/keys'
+import { libraryKey } from '@/lib/library-key'
 import { isTransient, restOf } from '@/lib/api-error'
 
 /** A server that wants a longer rest than this is not asked again at once. */

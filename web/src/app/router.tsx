@@ -117,6 +117,7 @@ const tree = root.addChildren([
       screen(paths.settings, 'Settings'),
       screen(paths.account, 'Account'),
       screen(paths.links, 'Links'),
+      screen(paths.keeps, 'Keeps'),
       screen(paths.people, 'People'),
       screen(paths.server, 'Server'),
       folder,

@@ -2,7 +2,7 @@ import { dehydrate, type DehydratedState, hydrate, type QueryClient } from '@tan
 import { del, get, set } from 'idb-keyval'
 import { toasts } from '@/components/ui/toast'
 import { meQuery } from '@/features/auth/api/me'
-import { libraryKey } from '@/features/library/api/keys'
+import { libraryKey } from '@/lib/library-key'
 import { prefer, preferences } from '@/lib/preferences'
 import { withDatabase } from '@/lib/with-database'
 

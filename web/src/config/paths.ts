@@ -15,6 +15,7 @@ export const paths = {
   settings: '/settings',
   account: '/settings/account',
   links: '/settings/links',
+  keeps: '/settings/at-home',
   people: '/settings/people',
   server: '/settings/server',
   watch: '/watch/$fileId',

@@ -37,6 +37,8 @@ function words(error: ApiError): ErrorWords {
       return errorTexts.folderCycle
     case 'file_missing':
       return errorTexts.fileMissing
+    case 'no_room':
+      return errorTexts.noRoom(error.detail)
     case 'not_found':
       return errorTexts.notFound
   }

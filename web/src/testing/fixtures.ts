@@ -123,3 +123,28 @@ export function aFolder(id: number, name: string, more: Partial<Folder> = {}): F
 export function aList(files: MediaFile[], next: string | null = null): Schemas['FileList'] {
   return { files, total: files.length, page: 1, per_page: 60, next_cursor: next }
 }
+
+export function aKeep(id: number, more: Partial<Schemas['Keep']> = {}): Schemas['Keep'] {
+  return {
+    id,
+    kind: 'file',
+    name: 'Film 1',
+    file_id: 1,
+    folder_id: null,
+    series_key: null,
+    season: null,
+    user_id: 7,
+    user_name: 'Ada',
+    files: 1,
+    size: 4 * 2 ** 30,
+    stored: 4 * 2 ** 30,
+    seconds_left: null,
+    problem: null,
+    ...more,
+  }
+}
+
+export function aKeepList(keeps: Schemas['Keep'][]): Schemas['KeepList'] {
+  const limit = 100 * 2 ** 30
+  return { keeps, limit, default_limit: limit, max_limit: 2 * limit, used: 0 }
+}

@@ -3,7 +3,7 @@ import { setupServer } from 'msw/node'
 import type { Operations } from '@/lib/api.gen'
 import type { Answer, Operation } from '@/lib/request'
 import { FakeNews } from './fake-news'
-import { aBot, aList, aNode, aTicket, aUser, tokens } from './fixtures'
+import { aBot, aKeepList, aList, aNode, aTicket, aUser, tokens } from './fixtures'
 
 export const server = setupServer(
   answer('GET /api/auth/me', aUser),
@@ -14,6 +14,7 @@ export const server = setupServer(
   answer('GET /api/folders', []),
   answer('GET /api/files', aList([])),
   answer('GET /api/series', []),
+  answer('GET /api/keeps', aKeepList([])),
   answer('GET /api/tv/browse', {
     continue_watching: [],
     next_up: [],

@@ -7,6 +7,7 @@ import { AccountMenu } from '@/features/auth/components/account-menu'
 import { useLoggedOut } from '@/features/auth/components/use-logged-out'
 import { botInfoQuery } from '@/features/library/api/bot-info'
 import { foldersQuery } from '@/features/library/api/folders'
+import { KeepList } from '@/features/library/components/keeps/keep-list'
 import { LinkList } from '@/features/library/components/links/link-list'
 import { AlbumPage } from '@/features/library/components/music/album-page'
 import { MusicPage } from '@/features/library/components/music/music-page'
@@ -119,6 +120,11 @@ export const Account = () => (
 export const Links = () => (
   <Tab tab="links">
     <LinkList />
+  </Tab>
+)
+export const Keeps = () => (
+  <Tab tab="keeps">
+    <KeepList admin={useQuery(meQuery).data?.admin === true} />
   </Tab>
 )
 export const People = () => (

@@ -12,17 +12,20 @@ interface RowProps {
   name: string
   /** They stand in one line below the name. Empty ones are left out. */
   facts: (string | false | null | undefined)[]
+  /** Stands below the facts, such as a bar. */
+  below?: ReactNode
   /** The buttons at the end. */
   children?: ReactNode
 }
 
-export function Row({ icon: Icon, name, facts, children }: RowProps) {
+export function Row({ icon: Icon, name, facts, below, children }: RowProps) {
   return (
     <li className={styles.row}>
       <Icon size={22} strokeWidth={1.6} aria-hidden="true" />
       <div className={styles.text}>
         <bdi>{name}</bdi>
         <p>{facts.filter(Boolean).join(' · ')}</p>
+        {below}
       </div>
       {children}
     </li>

@@ -67,6 +67,7 @@ export const errorTexts = {
     title: 'The stored copy of this file is gone',
     next: 'It was deleted in Telegram. Send the file to the bot again.',
   },
+  noRoom: (reason: string) => ({ title: 'There is not enough room at home', next: reason }),
   notFound: { title: 'It is not here any more', next: 'It may have been moved or deleted.' },
   server: { title: 'TelePlay has a problem', next: 'Try again in a moment.' },
   refused: (reason: string) => ({ title: 'That did not work', next: reason }),

@@ -1,6 +1,6 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { call } from '@/lib/http'
-import { refreshLibrary } from './keys'
+import { refreshLibrary } from '@/lib/library-key'
 
 /** Makes a folder in another one; 0 = the root. */
 export function useAddFolder(parent: number) {

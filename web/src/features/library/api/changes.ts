@@ -3,7 +3,7 @@ import { isNotFound } from '@/lib/api-error'
 import { call } from '@/lib/http'
 import type { Change } from '../core/change'
 import type { Ids } from '../core/target'
-import { refreshLibrary } from './keys'
+import { refreshLibrary } from '@/lib/library-key'
 
 const mutationKey = ['library-change']
 

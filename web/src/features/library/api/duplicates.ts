@@ -1,6 +1,6 @@
 import { queryOptions } from '@tanstack/react-query'
 import { call } from '@/lib/http'
-import { libraryKey } from './keys'
+import { libraryKey } from '@/lib/library-key'
 
 /** The first groups of duplicates. More appear when these have been dealt with. */
 export const duplicatesQuery = queryOptions({

@@ -1,7 +1,9 @@
 import { queryOptions } from '@tanstack/react-query'
+import { ROOT } from '@/config/paths'
 import { call } from '@/lib/http'
 import type { FileQuery } from '@/lib/neighbours'
-import { libraryKey } from './keys'
+import { libraryKey } from '@/lib/library-key'
+import { queryOf } from '../core/view'
 
 export const PAGE_SIZE = 100
 
@@ -15,6 +17,13 @@ export const filesQuery = (query: FileQuery, page = 1) =>
     ...(page > 1 && { gcTime: 5 * 60_000, meta: { stored: false } }),
     ...(query.search !== undefined && { gcTime: 30 * 60_000, meta: { stored: false } }),
   })
+
+/** The newest films and episodes that play without Telegram. */
+export const atHomeFilesQuery = filesQuery({
+  ...queryOf({ home: true, type: 'video' }, 'new'),
+  folder_id: ROOT,
+  recursive: '1',
+})
 
 /** The ids of a list of files in its order: the first 10,000. */
 export const fileIdsQuery = (query: FileQuery) =>

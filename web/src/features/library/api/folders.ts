@@ -3,7 +3,7 @@ import { useMemo } from 'react'
 import { call } from '@/lib/http'
 import { foldersAfter } from '../core/change'
 import { usePendingChanges } from './changes'
-import { libraryKey } from './keys'
+import { libraryKey } from '@/lib/library-key'
 
 /** All folders, flat and by name: grid, tree, breadcrumb and "Move to" are made from this one list. */
 export const foldersQuery = queryOptions({

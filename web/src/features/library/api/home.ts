@@ -1,6 +1,6 @@
 import { queryOptions } from '@tanstack/react-query'
 import { call } from '@/lib/http'
-import { libraryKey } from './keys'
+import { libraryKey } from '@/lib/library-key'
 
 /** Started films and next episodes. */
 export const watchingQuery = queryOptions({

@@ -1,5 +1,5 @@
 import type { QueryClient } from '@tanstack/react-query'
-import { refreshLibrary } from './keys'
+import { refreshLibrary } from '@/lib/library-key'
 
 /** Events that come together cause one reading, and events that keep coming one a second. */
 const TOGETHER = 150

@@ -1,6 +1,6 @@
 import { queryOptions } from '@tanstack/react-query'
 import { call } from '@/lib/http'
-import { libraryKey } from './keys'
+import { libraryKey } from '@/lib/library-key'
 
 /** The series of the files directly in a folder; without a folder, of the whole library. */
 export const seriesListQuery = (folder?: number) =>
@@ -8,6 +8,12 @@ export const seriesListQuery = (folder?: number) =>
     queryKey: [...libraryKey, 'series-list', folder ?? 'all'],
     queryFn: ({ signal }) => call('GET /api/series', { query: { folder_id: folder }, signal }),
   })
+
+/** The series with episodes that play without Telegram. */
+export const atHomeSeriesQuery = queryOptions({
+  queryKey: [...libraryKey, 'series-list', 'at-home'],
+  queryFn: ({ signal }) => call('GET /api/series', { query: { at_home: '1' }, signal }),
+})
 
 /** One series with its episodes. */
 export const seriesQuery = (key: string) =>

@@ -1,7 +1,7 @@
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
 import type { Schemas } from '@/lib/api.gen'
 import { call } from '@/lib/http'
-import { refreshLibrary } from './keys'
+import { refreshLibrary } from '@/lib/library-key'
 
 export type Share = Schemas['FolderShare']
 

@@ -1,6 +1,6 @@
 import { type QueryClient, queryOptions } from '@tanstack/react-query'
 import { call } from '@/lib/http'
-import { libraryKey, refreshLibrary } from './keys'
+import { libraryKey, refreshLibrary } from '@/lib/library-key'
 
 /** For how many days deleted files can be restored; 0 = they are deleted for good. */
 export const trashDaysQuery = queryOptions({

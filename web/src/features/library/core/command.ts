@@ -1,4 +1,5 @@
 import type { LucideIcon } from 'lucide-react'
+import type { Keep, Keepable } from '@/lib/keeps'
 import type { Folder, MediaFile } from '@/lib/media-file'
 import type { Preferences } from '@/lib/preferences'
 import type { Entry, Item } from './item'
@@ -28,6 +29,8 @@ export interface Actions {
   forgetPosition: (file: MediaFile) => void
   copyLink: (address: string) => void
   download: (target: Target) => void
+  keep: (wanted: Keepable, name: string) => void
+  stopKeeping: (keep: Keep) => void
   queue: (songs: MediaFile[], where: 'next' | 'last') => void
   openInVLC: (item: Item) => void
   copyStreamLink: (file: MediaFile) => void
@@ -38,6 +41,8 @@ export interface Actions {
 export interface Situation {
   actions: Actions
   me: number
+  /** What this person keeps at home. */
+  keeps: Keep[]
   /** The card that has the focus, or whose menu is open. */
   entry?: Entry
   target?: Target

@@ -21,21 +21,21 @@ const targets: Record<string, Item[]> = {
 
 function situationOf(items: Item[]): Situation {
   const list = { folder: 0 } as List
-  return { actions: {} as Actions, me: ME, list, target: { items, unloaded: [] } }
+  return { actions: {} as Actions, me: ME, keeps: [], list, target: { items, unloaded: [] } }
 }
 
 test.each([
   [
     'an own film',
-    'open tracks favourite watched rename move public-link copy-link vlc stream-link download details delete',
+    'open tracks favourite watched keep rename move public-link copy-link vlc stream-link download details delete',
   ],
   [
     'a film of another person',
-    'open tracks favourite watched copy-link vlc stream-link download details',
+    'open tracks favourite watched keep copy-link vlc stream-link download details',
   ],
-  ['an own folder', 'open rename move share public-link copy-link vlc download delete'],
-  ['a folder that was shared with me', 'open copy-link vlc download leave'],
-  ['a folder inside that one', 'open copy-link vlc download'],
+  ['an own folder', 'open keep rename move share public-link copy-link vlc download delete'],
+  ['a folder that was shared with me', 'open keep copy-link vlc download leave'],
+  ['a folder inside that one', 'open keep copy-link vlc download'],
   ['an own film and a shared folder', 'download delete'],
 ])('the menu of %s has: %s', (name, ids) => {
   const menu = available(situationOf(targets[name] ?? [])).filter((one) => one.group === 'item')

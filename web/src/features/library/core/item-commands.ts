@@ -11,6 +11,7 @@ import {
   Globe,
   Heart,
   HeartOff,
+  House,
   Info,
   Link2,
   ListEnd,
@@ -23,11 +24,13 @@ import {
   UserMinus,
   Users,
 } from 'lucide-react'
-import { folderPath, ROOT } from '@/config/paths'
+import { folderPath, paths, ROOT } from '@/config/paths'
+import { keepTexts } from '@/lib/texts/keeps'
 import { commandTexts as texts } from '@/lib/texts/library'
 import { externalTexts, trackTexts } from '@/lib/texts/player'
 import type { Actions, Command, InGroup, Situation } from './command'
-import { addressOf, isOwn, isReceived, type Item, parentOf } from './item'
+import { addressOf, isOwn, isReceived, type Item, nameOf, parentOf } from './item'
+import { findKeep, isKept, keepableOf } from './keeps'
 import { idsOf, onlyFile, onlyItem, type Target } from './target'
 
 const filesOf = (target: Target) =>
@@ -161,6 +164,39 @@ export const itemCommands: InGroup[] = [
       const file = onlyFile(target)
       return file && file.start_at > 0 ? () => actions.forgetPosition(file) : undefined
     },
+  },
+  {
+    id: 'keep',
+    label: keepTexts.keep,
+    icon: House,
+    when: onItem(
+      (item, { actions }) =>
+        isKept(item) === false &&
+        (item.type === 'folder' || plays(item)) &&
+        (() =>
+          actions.keep(keepableOf(item), item.type === 'file' ? item.file.label : nameOf(item))),
+    ),
+  },
+  {
+    id: 'stop-keeping',
+    label: keepTexts.stop,
+    icon: House,
+    when: onItem((item, { actions, keeps }) => {
+      const keep = findKeep(keeps, keepableOf(item))
+      return keep !== undefined && (() => actions.stopKeeping(keep))
+    }),
+  },
+  {
+    // The item is kept with its folder, season or series.
+    id: 'show-keeps',
+    label: keepTexts.showList,
+    icon: House,
+    when: onItem(
+      (item, { actions, keeps }) =>
+        isKept(item) === true &&
+        !findKeep(keeps, keepableOf(item)) &&
+        (() => actions.go(paths.keeps)),
+    ),
   },
   {
     id: 'rename',

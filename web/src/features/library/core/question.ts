@@ -13,5 +13,6 @@ export type Question =
   | { ask: 'share'; folder: Folder }
   | { ask: 'link'; item: Item }
   | { ask: 'details' | 'tracks' | 'separate'; file: MediaFile }
+  | { ask: 'no-room'; what: string; reason: string }
   | { ask: 'palette'; situation: Situation }
   | { ask: 'help' }

@@ -32,6 +32,8 @@ export interface View {
   watched?: 'yes' | 'no'
   size?: keyof typeof sizes
   favourite?: true
+  /** Only files that play without Telegram. */
+  home?: true
   /** The words of a search, and the folder that it is limited to. */
   q?: string
   in?: number
@@ -61,6 +63,7 @@ export function parseView(search: Record<string, unknown>): View {
     watched: oneOf(['yes', 'no'] as const, search.watched),
     size: oneOf(keysOf(sizes), search.size),
     favourite: oneOf([true] as const, search.favourite),
+    home: oneOf([true] as const, search.home),
     q: text(search.q),
     in: whole(search.in),
     season: whole(search.season),
@@ -74,6 +77,7 @@ export const noFilters: View = {
   watched: undefined,
   size: undefined,
   favourite: undefined,
+  home: undefined,
   in: undefined,
 }
 
@@ -89,6 +93,7 @@ export function queryOf(view: View, usualSort: Sort): FileQuery {
     file_type: view.type,
     watched: view.watched && (view.watched === 'yes' ? '1' : '0'),
     favorite: view.favourite && '1',
+    at_home: view.home && '1',
     hide_subtitles: '1',
   }
 }

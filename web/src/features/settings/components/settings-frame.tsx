@@ -8,7 +8,7 @@ import { settingsTexts as texts } from '@/lib/texts/settings'
 
 export type SettingsTab = keyof typeof texts.tabs
 
-const OWN: SettingsTab[] = ['settings', 'account', 'links']
+const OWN: SettingsTab[] = ['settings', 'account', 'links', 'keeps']
 const FOR_ADMINS: SettingsTab[] = ['people', 'server']
 
 interface SettingsFrameProps {

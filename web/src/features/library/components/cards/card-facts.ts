@@ -1,4 +1,5 @@
 import { formatDay, formatSize, formatTaken, formatTime } from '@/lib/format'
+import { keepTexts } from '@/lib/texts/keeps'
 import { cardTexts } from '@/lib/texts/library'
 import type { Item } from '../../core/item'
 
@@ -11,8 +12,12 @@ export function factsOf(item: Item, row = false): string[] {
     return [size, owner_name === null ? cardTexts.shared : cardTexts.from(owner_name)]
   }
   if (item.type === 'series') {
-    const { seasons, episodes } = item.series
-    return [...(seasons > 1 ? [cardTexts.seasons(seasons)] : []), cardTexts.episodes(episodes)]
+    const { seasons, episodes, at_home_episodes: atHome } = item.series
+    return [
+      ...(seasons > 1 ? [cardTexts.seasons(seasons)] : []),
+      cardTexts.episodes(episodes),
+      ...(atHome > 0 && atHome < episodes ? [keepTexts.episodesAtHome(atHome)] : []),
+    ]
   }
   const { duration, start_at, last_pos, file_size, created_at, taken_at } = item.file
   const usual = [

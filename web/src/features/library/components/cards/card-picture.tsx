@@ -7,6 +7,7 @@ import { type Folder, type MediaFile, watchedPart } from '@/lib/media-file'
 import { cardTexts } from '@/lib/texts/library'
 import type { Item } from '../../core/item'
 import styles from './card.module.css'
+import { HomeBadge } from './home-badge'
 
 /** The picture of a card with its marks. `small` is the one in a row of a list. */
 export function CardPicture({ item, small = false }: { item: Item; small?: boolean }) {
@@ -18,6 +19,7 @@ export function CardPicture({ item, small = false }: { item: Item; small?: boole
         <span className={classes(styles.badge, styles.kind)}>
           <Icon size={15} aria-hidden="true" />
         </span>
+        <HomeBadge item={item} />
       </div>
     )
   }
@@ -29,6 +31,7 @@ export function CardPicture({ item, small = false }: { item: Item; small?: boole
         <span className={classes(styles.badge, styles.kind)}>
           <Tv size={15} aria-hidden="true" />
         </span>
+        <HomeBadge item={item} />
         <Marks watched={watched / episodes} />
       </div>
     )
@@ -43,6 +46,7 @@ export function CardPicture({ item, small = false }: { item: Item; small?: boole
           <span className="visually-hidden">{spokenTime(file.duration)}</span>
         </span>
       )}
+      <HomeBadge item={item} />
       <Marks watched={watchedPart(file)} favourite={file.favorite} />
     </div>
   )

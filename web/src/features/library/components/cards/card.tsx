@@ -6,11 +6,13 @@ import { cardTexts } from '@/lib/texts/library'
 import { markWords } from '@/lib/words'
 import { prepareSoon } from '../../api/prepare'
 import { addressOf, type Entry, isOwn, nameOf } from '../../core/item'
+import { isKept } from '../../core/keeps'
 import { dragByKeys } from '../tools/drag-and-drop'
 import { useTools } from '../tools/tools'
 import { factsOf } from './card-facts'
 import { CardPicture } from './card-picture'
 import styles from './card.module.css'
+import { KeptFacts } from './home-badge'
 import { useLongPress } from './use-long-press'
 
 interface CardProps {
@@ -116,7 +118,9 @@ export const Card = memo(function Card(props: CardProps) {
               : title}
           </bdi>
         </a>
-        <p className={styles.facts}>{factsOf(item, row).join(' · ')}</p>
+        <p className={styles.facts}>
+          {isKept(item) ? <KeptFacts item={item} row={row} /> : factsOf(item, row).join(' · ')}
+        </p>
       </div>
       <div className={styles.buttons} data-no-arrows>
         {onSelect && (

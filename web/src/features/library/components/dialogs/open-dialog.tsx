@@ -3,6 +3,7 @@ import { commandTexts, dialogTexts as texts, toastTexts } from '@/lib/texts/libr
 import { useAddFolder } from '../../api/add-folder'
 import { nameOf } from '../../core/item'
 import { describe } from '../../core/target'
+import { NoRoomDialog } from '../keeps/no-room-dialog'
 import { AddLinkDialog } from '../links/link-dialogs'
 import { useTools } from '../tools/tools'
 import { CommandPalette } from './command-palette'
@@ -80,6 +81,8 @@ export function OpenDialog() {
       return <TracksDialog file={question.file} onClose={onClose} />
     case 'details':
       return <DetailsDialog file={question.file} onClose={onClose} />
+    case 'no-room':
+      return <NoRoomDialog what={question.what} reason={question.reason} onClose={onClose} />
     case 'palette':
       return <CommandPalette situation={question.situation} onClose={onClose} />
     case 'help':

@@ -1,10 +1,11 @@
-import { ArrowDownUp, Heart, LayoutGrid, List, ListFilter } from 'lucide-react'
+import { ArrowDownUp, Heart, House, LayoutGrid, List, ListFilter } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import { Button } from '@/components/ui/button'
 import { optionsOf } from '@/components/ui/choice'
 import { Menu } from '@/components/ui/menu'
 import type { MenuItem } from '@/components/ui/menu-panel'
 import { Buttons, PageHeader } from '@/components/ui/page'
+import { keepTexts } from '@/lib/texts/keeps'
 import { listTexts as texts } from '@/lib/texts/library'
 import { isFiltered, noFilters, type Sort, type View } from '../../core/view'
 import { useView } from './use-view'
@@ -142,6 +143,14 @@ function Filters({ fixed, onUse, children }: FiltersProps) {
           <span>{texts.favourites}</span>
         </Button>
       )}
+      <Button
+        look={view.home ? 'chosen' : 'quiet'}
+        aria-pressed={view.home === true}
+        onClick={() => changeView({ home: view.home ? undefined : true })}
+      >
+        <House size={16} aria-hidden="true" />
+        <span>{keepTexts.atHome}</span>
+      </Button>
       {isFiltered(view) && (
         <Button onClick={() => changeView(noFilters)}>{texts.clearFilters}</Button>
       )}

@@ -7,7 +7,7 @@ import { commonTexts } from '@/lib/texts/common'
 import { listTexts } from '@/lib/texts/library'
 import { useDelayed } from '@/lib/use-delayed'
 import { useRested } from '@/lib/use-rested'
-import { refreshLibrary } from '../../api/keys'
+import { refreshLibrary } from '@/lib/library-key'
 import { LibrarySkeleton } from './library-skeleton'
 import styles from './loaded.module.css'
 

@@ -4,14 +4,17 @@ import { ChevronRight, FolderPlus, Tv, Users } from 'lucide-react'
 import { useMemo } from 'react'
 import { Button, buttonClass } from '@/components/ui/button'
 import { paths, ROOT } from '@/config/paths'
+import { keepProgress } from '@/lib/keeps'
 import type { Folder } from '@/lib/media-file'
 import { screenNames } from '@/lib/texts/common'
 import { cardTexts, commandTexts, emptyTexts, listTexts, seriesTexts } from '@/lib/texts/library'
 import { usePendingChanges } from '../../api/changes'
 import { useFolders } from '../../api/folders'
+import { useKeepsOf } from '../../api/keeps'
 import { seriesListQuery } from '../../api/series'
 import { seriesAfter } from '../../core/change'
 import { folderEntry, seriesEntry } from '../../core/item'
+import { findKeep } from '../../core/keeps'
 import { childrenOf, pathTo } from '../../core/tree'
 import type { FileQuery } from '@/lib/neighbours'
 import { isFiltered, queryOf } from '../../core/view'
@@ -30,6 +33,7 @@ export function FolderPage({ id }: { id: number }) {
   const { query: foldersQuery, folders } = useFolders()
   const series = useQuery(seriesListQuery(id))
   const changes = usePendingChanges()
+  const keep = findKeep(useKeepsOf(tools.me), { folder_id: id })
   const path = pathTo(folders, id)
   const folder = path?.at(-1)
   const filtered = isFiltered(view)
@@ -69,7 +73,7 @@ export function FolderPage({ id }: { id: number }) {
         <ListHeader
           title={name}
           above={path && folder && <Breadcrumb above={path.slice(0, -1)} />}
-          below={[count, owner].filter(Boolean).join(' · ')}
+          below={[count, owner, keep && keepProgress(keep)].filter(Boolean).join(' · ')}
           usualSort={usualSort}
         >
           {onlySeries && (

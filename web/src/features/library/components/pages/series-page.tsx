@@ -15,6 +15,7 @@ import { filesAfter } from '../../core/change'
 import { fileEntry, type Series } from '../../core/item'
 import { factsOf } from '../cards/card-facts'
 import { FilePoster } from '../cards/card-picture'
+import { SeriesKeepMenu, SeriesKeeps } from '../keeps/series-keeps'
 import { GonePage } from '../lists/empty'
 import { LookMenu } from '../lists/list-header'
 import { ListPage } from '../lists/list-page'
@@ -54,7 +55,7 @@ export function SeriesPage({ seriesKey }: { seriesKey: string }) {
       header={() =>
         series ? (
           <>
-            <Cover series={series} />
+            <Cover series={series} season={season} />
             <div className={styles.seasons}>
               <Choice
                 label={texts.seasons}
@@ -73,7 +74,7 @@ export function SeriesPage({ seriesKey }: { seriesKey: string }) {
   )
 }
 
-function Cover({ series }: { series: Series }) {
+function Cover({ series, season }: { series: Series; season?: number }) {
   const next = series.next ?? series.cover
   const code = texts.code(next.season, next.episode ?? 1)
   const facts = factsOf({ type: 'series', series })
@@ -95,7 +96,9 @@ function Cover({ series }: { series: Series }) {
             <Play size={20} fill="currentColor" aria-hidden="true" />
             <span>{next.start_at > 0 ? texts.resume(code) : texts.play(code)}</span>
           </Link>
+          <SeriesKeepMenu series={series} season={season} />
         </Buttons>
+        <SeriesKeeps series={series} />
       </div>
     </div>
   )

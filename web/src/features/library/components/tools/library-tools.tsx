@@ -5,6 +5,7 @@ import { MenuPanel } from '@/components/ui/menu-panel'
 import { useStore } from '@/lib/store'
 import { cardTexts, listTexts } from '@/lib/texts/library'
 import { foldersQuery } from '../../api/folders'
+import { useKeepProgress } from '../../api/keeps'
 import { trashDaysQuery } from '../../api/trash'
 import { available } from '../../core/commands'
 import { nameOf } from '../../core/item'
@@ -53,6 +54,7 @@ export function LibraryTools({ me, music, children }: LibraryToolsProps) {
       <OpenMenu />
       <OpenDialog />
       <DragHint />
+      <KeepProgress />
     </ToolsContext>
   )
 }
@@ -70,6 +72,12 @@ function OpenMenu() {
       onClose={() => menu.set(undefined)}
     />
   )
+}
+
+/** A component of its own, so that new figures draw nothing else again. */
+function KeepProgress() {
+  useKeepProgress()
+  return null
 }
 
 function DragHint() {

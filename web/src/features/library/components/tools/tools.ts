@@ -4,20 +4,26 @@ import { copyAndSay } from '@/components/ui/copy'
 import { copyStreamLink, playInVLC } from '@/components/ui/external-player'
 import type { Anchor } from '@/components/ui/menu-panel'
 import { runToast, toast, toastError, toasts } from '@/components/ui/toast'
+import { ApiError } from '@/lib/api-error'
 import { download } from '@/lib/download'
 import { savePlaylist } from '@/lib/external-player'
+import { formatSize } from '@/lib/format'
+import { addKeep, type Keep, type Keepable, keepsQuery } from '@/lib/keeps'
 import type { Folder, MediaFile } from '@/lib/media-file'
 import { Store } from '@/lib/store'
 import { screenNames } from '@/lib/texts/common'
+import { keepTexts } from '@/lib/texts/keeps'
 import { dialogTexts, toastTexts } from '@/lib/texts/library'
 import { externalTexts } from '@/lib/texts/player'
 import { applyChange } from '../../api/changes'
 import { downloadAll } from '../../api/download-all'
 import { foldersQuery } from '../../api/folders'
+import { removeKeep } from '../../api/keeps'
 import { trashDaysQuery } from '../../api/trash'
 import type { Change } from '../../core/change'
 import type { Actions, List, Situation } from '../../core/command'
 import { type Entry, isReceived, type Item, keepEnding } from '../../core/item'
+import { keepableIn, keepName } from '../../core/keeps'
 import type { Question } from '../../core/question'
 import { describe, type Ids, idsOf, onlyFile, originOf, type Target } from '../../core/target'
 import { folderById } from '../../core/tree'
@@ -66,9 +72,11 @@ export class Tools implements Actions {
     const undoable = toasts.get().filter((one) => one.action)
     const last = undoable.at(-1)
     const { unanswered } = this
+    const keeps = this.client.getQueryData(keepsQuery.queryKey)?.keeps ?? []
     return {
       actions: this,
       me: this.me,
+      keeps: keeps.filter((keep) => keep.user_id === this.me),
       entry,
       target: list?.selecting ? undefined : (list?.selection ?? (entry && this.targetOf(entry))),
       list,
@@ -167,6 +175,31 @@ export class Tools implements Actions {
   download(target: Target): void {
     const file = onlyFile(target)
     ;(file ? download(file) : downloadAll(target, this.folders)).catch(toastError)
+  }
+
+  /** Keeps something at home. If it does not fit, a dialog says so with the figures. */
+  keep(wanted: Keepable, name: string): void {
+    const what = dialogTexts.quoted(name)
+    addKeep(this.client, wanted).then(
+      ({ size }) => toast({ text: keepTexts.started(what, formatSize(size)) }),
+      (error: unknown) =>
+        error instanceof ApiError && error.code === 'no_room'
+          ? this.ask({ ask: 'no-room', what, reason: error.detail })
+          : toastError(error),
+    )
+  }
+
+  stopKeeping(keep: Keep): void {
+    const name = keepName(keep)
+    const undo = { label: toastTexts.undo, run: () => this.keep(keepableIn(keep), name) }
+    removeKeep(this.client, keep.id).then(
+      () =>
+        toast({
+          text: keepTexts.stopped(dialogTexts.quoted(name)),
+          action: keep.user_id === this.me ? undo : undefined,
+        }),
+      toastError,
+    )
   }
 
   queue(songs: MediaFile[], where: 'next' | 'last'): void {

@@ -1,0 +1,53 @@
+import { House } from 'lucide-react'
+import { Menu } from '@/components/ui/menu'
+import type { MenuItem } from '@/components/ui/menu-panel'
+import { type Keepable, keepProgress } from '@/lib/keeps'
+import { keepTexts as texts } from '@/lib/texts/keeps'
+import { seriesTexts } from '@/lib/texts/library'
+import { useKeepsOf } from '../../api/keeps'
+import type { Series } from '../../core/item'
+import { findKeep, isKept } from '../../core/keeps'
+import { useTools } from '../tools/tools'
+import { KeepMeter } from './keep-meter'
+import styles from './keeps.module.css'
+
+/** Keeps the season that is shown or the whole series, or stops keeping them. */
+export function SeriesKeepMenu({ series, season = 1 }: { series: Series; season?: number }) {
+  const tools = useTools()
+  const keeps = useKeepsOf(tools.me)
+  if (isKept({ type: 'series', series }) === undefined) return null
+
+  function itemFor(wanted: Keepable, words: string, name: string): MenuItem {
+    const keep = findKeep(keeps, wanted)
+    return keep
+      ? { label: texts.stopNamed(words), onSelect: () => tools.stopKeeping(keep) }
+      : { label: texts.keepSeason(words), onSelect: () => tools.keep(wanted, name) }
+  }
+
+  const { key: series_key, name } = series
+  const seasonName = `${name} · ${seriesTexts.season(season)}`
+  const items = [
+    // Specials are kept only with the whole series.
+    ...(season > 0 ? [itemFor({ series_key, season }, texts.season(season), seasonName)] : []),
+    itemFor({ series_key }, texts.allSeasons, name),
+  ]
+  return (
+    <Menu look="quiet" label={texts.keep} items={items}>
+      <House size={18} aria-hidden="true" />
+      <span>{texts.keep}</span>
+    </Menu>
+  )
+}
+
+/** The progress of the person's keeps of a series. */
+export function SeriesKeeps({ series }: { series: Series }) {
+  return useKeepsOf(useTools().me)
+    .filter((keep) => keep.series_key === series.key)
+    .map((keep) => (
+      <div key={keep.id} className={styles.state}>
+        {keep.season === null ? seriesTexts.open : seriesTexts.season(keep.season)}
+        {` · ${keepProgress(keep)}`}
+        <KeepMeter keep={keep} />
+      </div>
+    ))
+}

@@ -1,0 +1,34 @@
+import type { Keep, Keepable } from '@/lib/keeps'
+import { keepTexts } from '@/lib/texts/keeps'
+import { seriesTexts } from '@/lib/texts/library'
+import type { Item } from './item'
+
+export function keepableOf(item: Item): Keepable {
+  if (item.type === 'file') return { file_id: item.file.id }
+  return item.type === 'folder' ? { folder_id: item.folder.id } : { series_key: item.series.key }
+}
+
+/** Returns what a keep names, to make it again. */
+export function keepableIn({ file_id, folder_id, series_key, season }: Keep): Keepable {
+  if (file_id !== null) return { file_id }
+  if (folder_id !== null) return { folder_id }
+  return { series_key: series_key ?? '', season: season ?? undefined }
+}
+
+/** Returns the keep that names exactly this, and not the one of a folder or series that has it. */
+export function findKeep(keeps: Keep[], wanted: Partial<Keep>): Keep | undefined {
+  const fields = ['file_id', 'folder_id', 'series_key', 'season'] as const
+  return keeps.find((keep) => fields.every((field) => keep[field] === (wanted[field] ?? null)))
+}
+
+/** Reports whether a keep covers the item. Undefined if the leader is too old to keep files. */
+export function isKept(item: Item): boolean | undefined {
+  if (item.type === 'file') return item.file.kept
+  return item.type === 'folder' ? item.folder.kept : item.series.kept
+}
+
+/** Returns the name of a keep. Administrators get no names of what they may not see. */
+export function keepName({ kind, name, season }: Keep): string {
+  if (!name) return keepTexts.hidden[kind]
+  return season === null ? name : `${name} · ${seriesTexts.season(season)}`
+}
