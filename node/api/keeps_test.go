@@ -132,6 +132,7 @@ func TestListsShowWhatIsKeptAndAtHome(t *testing.T) {
 	srv.addKeep(bob, map[string]any{"series_key": "ZGFyaw"})
 	srv.wantFields(bob, "/api/series", "0.kept 0.cover.kept", "true true")
 	events := srv.openEvents(ada, "")
+	events.next() // the first one has only the revision
 	srv.addKeep(ada, map[string]any{"folder_id": folder})
 	events.want("folder", `"shared":true,"kept":true`)
 	srv.wantFields(ada, "/api/folders/"+itoa(folder), "kept files.2.kept", "true true")
