@@ -3,6 +3,8 @@ package telegram
 import (
 	"slices"
 	"time"
+
+	"github.com/teleplay/teleplay"
 )
 
 const (
@@ -51,15 +53,18 @@ func (b *botClient) openKeptLanes(dc int) {
 
 // grow opens an additional lane to data centre dc, because parts of files wait to be requested. If
 // a player waits for them, the bot may have up to Options.MaxLanes lanes there, otherwise up to
-// Options.Lanes. grow does nothing if the bot has just opened another lane, or soon after a flood
-// error or a refused lane.
-func (b *botClient) grow(dc int, urgent bool, now time.Time) {
+// Options.Lanes, and fillLanes more for filling. grow does nothing if the bot has just opened another
+// lane, or soon after a flood error or a refused lane.
+func (b *botClient) grow(dc int, u teleplay.Urgency, now time.Time) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	g := b.groups[dc]
 	limit := b.connector.Lanes
-	if urgent {
+	switch u {
+	case teleplay.Urgent:
 		limit = b.connector.MaxLanes
+	case teleplay.Fill:
+		limit = min(limit+fillLanes, b.connector.MaxLanes)
 	}
 	if g != nil && now.Sub(g.refusedAt) > refusalMemory {
 		g.growPause = 0

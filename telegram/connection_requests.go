@@ -107,6 +107,23 @@ func (l *lane) send(request bin.Encoder, response bin.Decoder, done func(error))
 	return nil
 }
 
+// ping returns how long Telegram takes to answer a ping on the lane's present connection. A ping is
+// no API call, and Telegram answers it at once.
+func (l *lane) ping() (took time.Duration, err error) {
+	l.mu.Lock()
+	conn := l.conn
+	l.mu.Unlock()
+	if conn == nil {
+		return 0, errClosed
+	}
+	ctx, cancel := context.WithCancel(l.closed) // without a deadline, which could interrupt a write
+	defer cancel()
+	defer time.AfterFunc(urgentTimeout, cancel).Stop()
+	began := time.Now()
+	err = conn.Ping(ctx)
+	return time.Since(began), err
+}
+
 // retire closes the lane as soon as it waits for no response any more.
 func (l *lane) retire() {
 	l.mu.Lock()

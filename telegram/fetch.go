@@ -24,6 +24,9 @@ var (
 // with code upstream_busy (all helper bots are paused; Retry says how long), and the error of ctx.
 // If Telegram rejects a request as invalid, Fetch returns Telegram's error.
 //
+// A chunk with the urgency Fill gets only what viewers leave (fill.go). It may wait for its turn as long
+// as Telegram responds to other requests.
+//
 // Fetch never cancels a request that was sent, because Telegram would send the response anyway. So
 // parts may arrive in sink after Fetch has returned.
 func (p *Pool) Fetch(ctx context.Context, w teleplay.Want, sink teleplay.Sink) error {

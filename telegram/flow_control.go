@@ -122,7 +122,7 @@ func (f *flowControl) backgroundParts(now time.Time) int {
 
 // accepts reports whether a request for size more bytes may be sent on the connection. After TCP
 // slow start, at most as many bytes may be in flight as arrive in one round trip, plus two requests
-// of the usual size, and never more than the window. This keeps the connection busy, and more would
+// of this or the usual size, and never more than the window. This keeps the connection busy, and more would
 // delay the next seek. With edge set (the first small requests for a player, and second requests
 // for late parts) the limit is windowMax. A connection with nothing in flight accepts any size.
 func (f *flowControl) accepts(now time.Time, size int, edge bool) bool {
@@ -133,7 +133,7 @@ func (f *flowControl) accepts(now time.Time, size int, edge bool) bool {
 	if first, roundsDone := f.slowStart(now); roundsDone < f.slowStartRounds(first) {
 		perRoundTrip = min(perRoundTrip, nextTwoRounds(first, roundsDone))
 	}
-	limit := min(f.windowSize(), int(perRoundTrip)+2*f.backgroundParts(now)*partBytes)
+	limit := min(f.windowSize(), int(perRoundTrip)+2*max(f.backgroundParts(now)*partBytes, size))
 	if edge {
 		limit = windowMax
 	}
@@ -314,4 +314,6 @@ type laneTraffic struct {
 	flowControl
 	notBefore time.Time // no part of a file is requested on the lane before this time, except by second requests for late parts
 	overdue   int64     // 1 + the lane's number of responses when a response was last overdue; 0 = no response was overdue yet
+
+	pings, fillResponses delayMeter
 }

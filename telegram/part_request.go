@@ -28,6 +28,7 @@ type partRequest struct {
 	timedOut        bool  // whether the request timed out or its connection was lost, so that its parts may be requested again
 	laneReplaced    bool  // whether the lane was made to connect again, because the response to this request never came
 	hedged          bool  // whether the same parts were also requested on a second lane
+	fills           bool  // whether the chunk had the urgency Fill when the request was sent
 	isHedge         bool  // whether this is the second request for the same parts, because the response to the first one was late
 }
 
@@ -105,6 +106,7 @@ func (p *Pool) handleResponse(req *partRequest, err error) {
 	req.lane.addResponse(now, req.sentAt, req.bytes, req.expected, err == nil)
 	if err == nil {
 		p.noteResponse(req, now)
+		p.filler.addResponse(req, now)
 		p.lineRate.add(req.bytes, now)
 		req.doc.worked.Store(true)
 		p.hedger.record(latencyKeyOf(req.lane.dc, req.parts), now.Sub(req.sentAt))

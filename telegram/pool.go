@@ -35,6 +35,7 @@ type Pool struct {
 	prefetchSignal  chan struct{}
 	lastResponse    time.Time // since when the pool has been waiting for responses without getting one on any connection
 	hedger          hedger
+	filler          filler
 	lineRate        rateMeter
 	routes          map[int]*dcRoute
 	referenceLife   time.Duration // age at which file references are renewed, as learned at the time referenceLifeAt
@@ -98,6 +99,7 @@ func (p *Pool) Stats() Stats {
 // while Run is running.
 func NewPool(o Options, tokens []string) *Pool {
 	p := &Pool{changed: make(chan struct{}), missingSince: map[int32]time.Time{}, resolving: map[resolveKey]time.Time{}, expired: map[int32]expiry{}, prefetchSignal: make(chan struct{}, 1), routes: map[int]*dcRoute{}}
+	p.filler = filler{pool: p, lastRequest: map[*botClient]time.Time{}}
 	p.timer = time.AfterFunc(time.Hour, p.tick)
 	p.timer.Stop()
 	if p.connector, p.err = newConnector(o); p.err == nil {

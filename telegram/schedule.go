@@ -63,6 +63,7 @@ func (p *Pool) schedule(now time.Time) {
 	for u := teleplay.Urgent; u <= teleplay.Fill; u++ {
 		p.requestAll(u, false, now)
 	}
+	p.filler.ping(now)
 	p.timer.Stop()
 	if !p.wakeAt.IsZero() {
 		p.timer.Reset(max(p.wakeAt.Sub(now), 0))
@@ -118,6 +119,9 @@ func (p *Pool) requestNext(j *job, u teleplay.Urgency, now time.Time) bool {
 	o := p.findCandidates(j, now)
 	if j.finished {
 		return false
+	}
+	if u == teleplay.Fill && len(p.candidates) > 0 {
+		return p.filler.request(j, wanted, now)
 	}
 	urgent, edge := u == teleplay.Urgent, u == teleplay.Urgent && j.plan.inLeadingEdge()
 	r, _ := j.plan.next(wanted, len(p.candidates), p.idleLanes(now) > 1)
@@ -176,7 +180,7 @@ func (p *Pool) idleLanes(now time.Time) (n int) {
 func (p *Pool) growLanes(u teleplay.Urgency, now time.Time) {
 	for _, c := range p.candidates {
 		if !c.lane.maybeDead() {
-			c.helper.grow(c.lane.dc, u == teleplay.Urgent, now)
+			c.helper.grow(c.lane.dc, u, now)
 		}
 	}
 }

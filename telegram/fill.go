@@ -1,0 +1,159 @@
+package telegram
+
+import (
+	"slices"
+	"time"
+
+	"github.com/teleplay/teleplay"
+)
+
+// Filling is the download of chunks with the urgency Fill. It uses only what viewers leave:
+//
+//   - It has lanes of its own, so a seek finds the bot's other lanes free.
+//   - It sends nothing while a player of this node waits or has just begun to read, and little
+//     while this node downloads any other chunk.
+//   - It keeps the queue of the line short (fill_window.go). That protects the viewers of other nodes.
+//   - A bot that had a flood wait fills slowly.
+
+const (
+	// fillLanes is how many lanes a bot opens for filling, beside the Options.Lanes that it keeps
+	// for viewers. Together they are never more than Options.MaxLanes.
+	fillLanes = 5
+	// For floodMemory after a flood wait, a bot sends one request for filling in each
+	// floodedFillGap. That is at most 1 MiB a second.
+	floodMemory    = 30 * time.Minute
+	floodedFillGap = 250 * time.Millisecond
+)
+
+// filler sends the requests for the chunks with the urgency Fill. Pool.mu guards it.
+type filler struct {
+	pool         *Pool
+	window       fillWindow
+	lastResponse time.Time                // when Telegram last sent file bytes, for any chunk
+	lastRequest  map[*botClient]time.Time // when each bot last sent a request for filling
+	pingLane     *lane                    // first lane of the bot and data centre of the last request; nil = there was none
+	pinging      bool                     // whether a ping is on its way
+	pingedAt     time.Time
+}
+
+// request sends the next request for the wanted parts of j's chunk on one of the pool's candidates,
+// which must not be empty. It returns false if no request may be sent now.
+func (f *filler) request(j *job, wanted uint64, now time.Time) bool {
+	p := f.pool
+	if len(j.requests) == 0 { // a chunk may wait for its turn as long as Telegram responds
+		j.lastProgress = later(j.lastProgress, f.lastResponse)
+	}
+	r, _ := j.plan.next(wanted, len(p.candidates), false)
+	limit := f.limit(now)
+	r = r.atMost(fillParts(limit))
+	inFlight := f.inFlight()
+	if limit == 0 || inFlight > 0 && inFlight+r.limit() > limit {
+		return false
+	}
+	c, ok := f.pickLane(r.limit(), now)
+	if !ok {
+		for _, c := range p.candidates {
+			if !c.lane.maybeDead() && !floodedRecently(c.helper) {
+				c.helper.grow(c.lane.dc, teleplay.Fill, now)
+			}
+		}
+		return false
+	}
+	p.rotation++
+	if req := p.request(j, r, c, false, now); req != nil {
+		req.fills, f.lastRequest[c.helper] = true, now
+		f.window.addRequest(inFlight+req.bytes, now)
+		f.pingLane = c.helper.lane(c.lane.dc)
+	}
+	return true
+}
+
+// limit returns how many requested bytes for filling may be in flight now.
+func (f *filler) limit(now time.Time) int {
+	mostUrgent := teleplay.Fill
+	for _, j := range f.pool.jobs {
+		mostUrgent = min(mostUrgent, j.urgency)
+	}
+	switch {
+	case mostUrgent <= teleplay.FirstWindow:
+		return 0
+	case mostUrgent < teleplay.Fill:
+		return f.window.size(now) / 8
+	}
+	return f.window.size(now)
+}
+
+func (f *filler) inFlight() (n int) {
+	for _, req := range f.pool.requests {
+		if req.fills && !req.timedOut {
+			n += req.bytes
+		}
+	}
+	return n
+}
+
+// pickLane returns the candidate on which a request for size bytes may be sent now and will
+// probably be answered first.
+func (f *filler) pickLane(size int, now time.Time) (best candidate, ok bool) {
+	for _, c := range f.pool.candidates {
+		if !f.mayUse(c, size, now) || ok && c.lane.expectedTime(now, size) >= best.lane.expectedTime(now, size) {
+			continue
+		}
+		if next := f.lastRequest[c.helper].Add(floodedFillGap); next.After(now) && floodedRecently(c.helper) {
+			f.pool.wakeBy(next)
+			continue
+		}
+		best, ok = c, true
+	}
+	return best, ok
+}
+
+// mayUse reports whether a candidate takes a request for filling. A bot that cannot use any lane for
+// filling uses the last of its other lanes, for one request at a time.
+func (f *filler) mayUse(c candidate, size int, now time.Time) bool {
+	lanes, kept := c.helper.lanes(c.lane.dc), c.helper.connector.Lanes
+	i := slices.Index(lanes, c.lane)
+	if i >= kept && i < kept+fillLanes {
+		return c.lane.accepts(now, size, false)
+	}
+	preferred := lanes[min(i+1, kept):min(len(lanes), kept+fillLanes)]
+	return c.lane.inFlight == 0 && !slices.ContainsFunc(f.pool.candidates, func(other candidate) bool { return slices.Contains(preferred, other.lane) })
+}
+
+// ping measures the round trip time on a lane that viewers use, while filling has requests in flight.
+// It keeps to its own times, because right after a response the line's queue is shorter than usual.
+func (f *filler) ping(now time.Time) {
+	p, l := f.pool, f.pingLane
+	if l == nil || f.pinging || f.inFlight() == 0 || l.inFlight > 0 { // behind file bytes of its own lane, the answer would say nothing about the line
+		return
+	}
+	if next := f.pingedAt.Add(fillPingInterval); next.After(now) {
+		p.wakeBy(next)
+		return
+	}
+	f.pinging, f.pingedAt = true, now
+	p.runInBackground(func() {
+		took, err := l.ping()
+		p.mu.Lock()
+		defer p.mu.Unlock()
+		f.pinging = false
+		if err == nil {
+			now := time.Now()
+			f.window.addPing(l.pings.add(took, now))
+			p.schedule(now)
+		}
+	})
+}
+
+// addResponse records that Telegram has sent the bytes of a request with any urgency.
+func (f *filler) addResponse(req *partRequest, now time.Time) {
+	f.lastResponse = now
+	if req.fills {
+		_, lasting := req.lane.fillResponses.add(now.Sub(req.sentAt), now)
+		f.window.addResponse(lasting, req.sentAt, now)
+	}
+}
+
+// floodedRecently reports whether a flood wait for the bot's downloads has ended less than
+// floodMemory ago, on this node or on another one.
+func floodedRecently(b *botClient) bool { return b.pauseLeft(methodGetFile) > -floodMemory }
