@@ -104,8 +104,9 @@ func (l *simulatedLeader) start() {
 	l.pool = telegram.NewPool(tg, s.BotTokens())
 	l.engine = node.New(node.Options{Source: l.pool, Cache: chunks})
 	var err error
+	index := inventory.New(inventory.Options{})
 	l.LeaderTasks, err = server.OpenLeader(ctx, &s, "", func() uint64 { return 0 }, tg, l.pool, l.engine, api.New(api.Options{SharedOptions: server.SharedOptions(&s), Log: l.log}),
-		keep.Options{Inventory: inventory.New(inventory.Options{}), NoFill: true}, l.log)
+		index, keep.Options{Inventory: index, NoFill: true}, l.log)
 	l.must(err)
 	var running sync.WaitGroup
 	var poolErr, leaderErr error

@@ -14,8 +14,10 @@ import (
 	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/bot"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/internal/athome"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/ingest"
+	"github.com/teleplay/teleplay/internal/inventory"
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/postcheck"
 	"github.com/teleplay/teleplay/internal/receiver"
@@ -46,10 +48,10 @@ type LeaderTasks struct {
 // leader, and lets the API use the catalog. The caller must then call the method Run of the
 // returned leader, and close the catalog at the end. self is the id of this node in its cluster, or
 // "". knownEpoch is catalog.Options.KnownEpoch. planning has the planner's options that need no catalog.
-func OpenLeader(ctx context.Context, s *config.Settings, self string, knownEpoch func() uint64, tg telegram.Options, pool *telegram.Pool, engine *node.Engine, apiServer *api.API, planning keep.Options, log *slog.Logger) (_ *LeaderTasks, err error) {
+func OpenLeader(ctx context.Context, s *config.Settings, self string, knownEpoch func() uint64, tg telegram.Options, pool *telegram.Pool, engine *node.Engine, apiServer *api.API, index *inventory.Index, planning keep.Options, log *slog.Logger) (_ *LeaderTasks, err error) {
 	l := &LeaderTasks{stopServing: func() {}}
 	l.DB, err = catalog.Lead(ctx, catalog.Options{
-		URL: s.CatalogURL(), TrashLife: time.Duration(s.TrashDays), TrustedTime: func() time.Time { return l.bot.ServerTime() },
+		URL: s.CatalogURL(), Allowed: s.AuthUsers, TrashLife: time.Duration(s.TrashDays), TrustedTime: func() time.Time { return l.bot.ServerTime() },
 		Holder: cmp.Or(self, s.Name()), LeaseFile: filepath.Join(string(s.DataDir), config.LeaseFile), KnownEpoch: knownEpoch, Log: log,
 	})
 	if err != nil {
@@ -80,9 +82,14 @@ func OpenLeader(ctx context.Context, s *config.Settings, self string, knownEpoch
 	if err != nil {
 		return nil, err
 	}
+	l.Watchers = keep.NewWatchers(l.DB, log)
+	planning.Keeps, planning.KeepsChanged, planning.Epoch = l.DB.Keeps(), l.DB.Changed, l.DB.Epoch()
+	planning.Wishes, planning.Night = l.Watchers.Wishes, keep.NewNight(l.DB, log).Wishes
+	l.Planner = keep.New(planning)
+	keeper := athome.New(athome.Options{Catalog: l.DB.Keeps(), Planner: homePlanner{l.Planner}, Inventory: index, Log: log})
 	l.chatBot = bot.New(bot.Options{
 		Feed: l.bot, Talk: l.bot, Storage: soleStorage{l.bot, l.Backups}, Library: preparingCatalog{l.DB, engine.Prepare}, Share: apiServer.Share,
-		StoreFile: soleStoreFile(l.bot, l.Backups), Postponed: l.DB, Summaries: l.DB.Summaries(), SegmentSets: l.DB.SegmentSets(), EmptyTrash: l.DB.EmptyTrash, Restored: restored,
+		StoreFile: soleStoreFile(l.bot, l.Backups), Postponed: l.DB, Summaries: l.DB.Summaries(), SegmentSets: l.DB.SegmentSets(), EmptyTrash: l.DB.EmptyTrash, Keeper: keeper, Restored: restored,
 		Node: s.Name(), WebBase: string(s.WebBase), Allowed: s.AuthUsers, Admins: s.AdminUsers, NoCodes: s.LegacyApps&config.AllowBareCode == 0, ReplyInterval: replyInterval, Log: log,
 	})
 	l.posts = postcheck.NewChecker(l.bot, l.DB, log)
@@ -100,12 +107,8 @@ func OpenLeader(ctx context.Context, s *config.Settings, self string, knownEpoch
 			engine.Prepare(f, 0)
 		},
 	})
-	l.Watchers = keep.NewWatchers(l.DB, log)
-	planning.Keeps, planning.KeepsChanged, planning.Epoch = l.DB.Keeps(), l.DB.Changed, l.DB.Epoch()
-	planning.Wishes, planning.Night = l.Watchers.Wishes, keep.NewNight(l.DB, log).Wishes
-	l.Planner = keep.New(planning)
 	resign, err := apiServer.Lead(ctx, api.Leader{
-		CheckUploads: l.DB.Sources().Check, Watched: l.Watchers.Progress,
+		CheckUploads: l.DB.Sources().Check, Keeper: keeper, Watched: l.Watchers.Progress,
 		Library: l.DB, TrashLife: time.Duration(s.TrashDays), Prepare: filePreparer(l.DB, engine), PrepareNext: pool.PrefetchReferences, StoredContents: contents.Stored, AddImportDetails: detailsLoader(l.DB, pool, log), Bot: l.bot.LastAccount,
 		Backup: l.backupStatus, BackUpNow: l.Backups.CopyNow, RecoveryKeys: keyChanger{s, l.Backups}, Receiver: l.Uploads, SeparateFile: l.DB.SegmentSets().Separate,
 		Checks: map[string]func(context.Context) error{
@@ -166,6 +169,18 @@ func (l *LeaderTasks) Run(ctx context.Context) error {
 	g.Go(func() error { l.posts.Run(ctx); return nil })
 	g.Go(func() error { l.Planner.Run(ctx); return nil })
 	return g.Wait()
+}
+
+// homePlanner is the planner with the types of package athome, which the catalog imports too.
+type homePlanner struct{ *keep.Planner }
+
+func (p homePlanner) Limit(ctx context.Context) (athome.Limit, error) {
+	l, err := p.Planner.Limit(ctx)
+	return athome.Limit(l), err
+}
+
+func (p homePlanner) Progress(site string, files []teleplay.File) athome.Progress {
+	return athome.Progress(p.Planner.Progress(site, files))
 }
 
 // filePreparer returns a function that prepares a file for a viewer. If the ingest queue has not found the
