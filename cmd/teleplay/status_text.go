@@ -11,6 +11,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/server"
 	api "github.com/teleplay/teleplay/node/api"
 )
@@ -54,6 +55,7 @@ func statusText(s server.Status, now time.Time) string {
 		}
 	}
 	t.Flush()
+	writeDiskUse(b, s.Nodes)
 	if list := problemLines(s, now); len(list) > 0 {
 		fmt.Fprintln(b)
 		for _, line := range list {
@@ -70,6 +72,30 @@ func statusText(s server.Status, now time.Time) string {
 		wrap(b, fmt.Sprintf("%s ago: %s", durationText(now.Sub(e.At.Time)), printable(e.Text)))
 	}
 	return spacesAtEnd.ReplaceAllString(b.String(), "")
+}
+
+// writeDiskUse writes a table that says what each node has on its disk, and how much of what it has
+// sent came from a cache. It leaves out nodes of earlier versions, which report neither.
+func writeDiskUse(b *strings.Builder, nodes []api.NodeStatus) {
+	nodes = slices.DeleteFunc(slices.Clone(nodes), func(n api.NodeStatus) bool { return n.Node == nil || n.Sent == nil })
+	if len(nodes) == 0 {
+		return
+	}
+	fmt.Fprintln(b)
+	t := tabwriter.NewWriter(b, 0, 0, 2, ' ', 0)
+	fmt.Fprintln(t, "ON DISK\tREAD\tFILLED\tKEPT\tFREE\tSENT FROM CACHE")
+	size := teleplay.FormatSize
+	for _, n := range nodes {
+		disk, sent := "-\t-\t-\t-", "-"
+		if u := n.DiskUse; u != nil {
+			disk = strings.Join([]string{size(u.Read), size(u.Filled), size(u.Kept), size(u.Free)}, "\t")
+		}
+		if s := n.Sent; s.Bytes > 0 {
+			sent = fmt.Sprintf("%.0f %% of %s", 100*float64(s.FromCache)/float64(s.Bytes), size(s.Bytes))
+		}
+		fmt.Fprintf(t, "%s\t%s\t%s\n", displayName(n), disk, sent)
+	}
+	t.Flush()
 }
 
 // lineWidth is how many characters a line of the printed status may have.

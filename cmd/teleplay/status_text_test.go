@@ -21,8 +21,9 @@ func threeNodeStatus(now time.Time) (s server.Status) {
 	s.Nodes = []api.NodeStatus{
 		{ID: "a", Member: api.Member{Name: "nas", State: "alive"}, Leads: true, OwnedFraction: 0.66, Node: &api.Node{
 			Streams: 2, Memory: api.Tier{Bytes: 300 << 20, Size: 2 << 30}, Disk: &api.Tier{Bytes: 12 << 30, Size: 32 << 30},
-			Served: api.Sources{Memory: 60, Disk: 20, Nodes: 15, Telegram: 5},
-			Bots:   []api.Bot{{ID: 7, State: "ready"}, {ID: 8, State: "resting", Until: &api.Time{Time: now.Add(90 * time.Second)}}},
+			Served:  api.Sources{Memory: 60, Disk: 20, Nodes: 15, Telegram: 5},
+			Bots:    []api.Bot{{ID: 7, State: "ready"}, {ID: 8, State: "resting", Until: &api.Time{Time: now.Add(90 * time.Second)}}},
+			DiskUse: &api.DiskUse{Read: 9 << 30, Filled: 3 << 30, Kept: 40 << 30, Free: 500 << 30}, Sent: &api.Sent{Bytes: 20 << 30, FromCache: 19 << 30},
 		}},
 		{ID: "b", Member: api.Member{Name: "attic", State: "alive"}},
 		{ID: "c", Member: api.Member{Name: "laptop", State: "gone"}, Since: at(5 * time.Minute)},
@@ -45,6 +46,9 @@ laptop  gone 5 min
 FILES READ FROM  MEMORY  DISK  OTHER NODES  TELEGRAM
 nas              60 %    20 %  15 %         5 %
 
+ON DISK  READ    FILLED  KEPT   FREE    SENT FROM CACHE
+nas      9.0 GB  3.0 GB  40 GB  500 GB  95 % of 20 GB
+
 nas: bot 8 is paused and can be used again in 90 s.
 A node has been missing at 192.168.1.7:7946 for 5 min: no node responds there.
 
@@ -58,6 +62,22 @@ The leader's lease expires in 7 s unless it is renewed.
 	}
 }
 
+// TestStatusTextOfOtherNodes checks the table of the disks for a node of an earlier version, and
+// for a node without a disk cache that has sent nothing.
+func TestStatusTextOfOtherNodes(t *testing.T) {
+	now := time.Now()
+	s := threeNodeStatus(now)
+	s.Nodes[0].DiskUse, s.Nodes[0].Sent = nil, nil
+	if got := statusText(s, now); strings.Contains(got, "ON DISK") {
+		t.Errorf("the status text of an earlier version has a table of the disks:\n%s", got)
+	}
+	s.Nodes[1].Node = &api.Node{Sent: &api.Sent{}}
+	want := "SENT FROM CACHE\nattic    -     -       -     -     -\n\n"
+	if got := statusText(s, now); !strings.Contains(got, want) {
+		t.Errorf("the status text is\n%s\nwant it to contain\n%s", got, want)
+	}
+}
+
 // TestStatusTextFitsTerminal checks that all lines of the status text fit into 80 columns, even
 // with long names and values, and that the name of a node cannot control the terminal.
 func TestStatusTextFitsTerminal(t *testing.T) {
@@ -68,6 +88,7 @@ func TestStatusTextFitsTerminal(t *testing.T) {
 		n.Name, n.Leads = "\x1b[2Ja machine with a name that nobody types", false
 		n.Node = &api.Node{Streams: 1234, Memory: api.Tier{Bytes: 9 << 30, Size: 9 << 30}, Disk: &api.Tier{Bytes: 999 << 30, Size: 999 << 30}, Served: api.Sources{Memory: 1}}
 		n.OwnedFraction = 1
+		n.DiskUse, n.Sent = &api.DiskUse{Read: 1023 << 30, Filled: 1023 << 30, Kept: 1023 << 30, Free: 1023 << 30}, &api.Sent{Bytes: 1023 << 30, FromCache: 1023 << 30}
 		n.Alarms = []api.Alarm{{Kind: "views", Text: "The nodes do not agree which node stores which part of a file, so they download parts twice. Allow UDP and TCP between all nodes.\x1b"}}
 		for range 10 {
 			n.Bots = append(n.Bots, api.Bot{ID: 7_000_000_000, State: "out"})

@@ -116,10 +116,13 @@ func (m *monitor) ownStatus() api.Node {
 		Started: api.Time{Time: m.info.Started}, Skew: pool.Skew.Seconds(), Running: engine.Running, Queued: engine.Queued,
 		Streams: edge.Streams, EventStreams: edge.EventStreams,
 		Memory: api.Tier{Bytes: memory.Bytes, Pinned: memory.Pinned, Size: m.memory}, Served: m.chunkSources(), Bots: []api.Bot{}, Alarms: m.alarms.list(),
+		Sent: &api.Sent{Bytes: engine.Sent, FromCache: engine.SentFromCache},
 	}
 	if m.disk != nil {
 		d := m.disk.Stats()
 		n.Disk = &api.Tier{Bytes: d.Bytes, Pinned: d.Pinned, Size: d.Size, Paused: d.Paused}
+		room := m.disk.Room()
+		n.DiskUse = &api.DiskUse{Read: room.Read, Filled: room.Filled, Kept: room.Kept, Free: room.Free}
 	}
 	for _, s := range m.pool.Status() {
 		if l := m.leaderTasks.Load(); l != nil && s.Bot == m.mainBot { // besides its connections for downloads, the leader's main bot has one for messages

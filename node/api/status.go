@@ -102,6 +102,25 @@ type Node struct {
 	Served       Sources `json:"served"`
 	Bots         []Bot   `json:"bots"`
 	Alarms       []Alarm `json:"alarms"`
+
+	// Nodes of earlier versions do not report these two. A node without a disk cache has no DiskUse.
+	DiskUse *DiskUse `json:"disk_use,omitempty"`
+	Sent    *Sent    `json:"sent,omitempty"`
+}
+
+// DiskUse says why a node has the chunks on its disk. All sizes are disk space in bytes. Read and
+// Filled together are the Bytes of the disk cache.
+type DiskUse struct {
+	Read   int64 `json:"read"`   // chunks that viewers have read
+	Filled int64 `json:"filled"` // chunks that were fetched ahead, and that nobody has read yet
+	Kept   int64 `json:"kept"`   // chunks of files that people keep at home
+	Free   int64 `json:"free"`   // free space of the file system
+}
+
+// Sent counts the bytes of files that a node has sent to clients since it started.
+type Sent struct {
+	Bytes     int64 `json:"bytes"`
+	FromCache int64 `json:"from_cache"` // how many of them were in a cache of the site before the stream asked for them
 }
 
 // Alarm is a problem that no node can solve by itself, so people must act.

@@ -716,6 +716,23 @@ export interface Schemas {
     loading?: number
     /** Number of chunks that wait to be loaded. */
     queued?: number
+    /** Why the node has the data on its disk, in bytes of disk space. Missing if the node has no disk cache or an earlier version. */
+    disk_use?: {
+      /** Part of the disk cache that viewers have read. */
+      read: number
+      /** Part of the disk cache that was fetched ahead and is not read yet. */
+      filled: number
+      /** Files that people keep at home. They are not part of the disk cache. */
+      kept: number
+      /** Free space of the file system. */
+      free: number
+    }
+    /** Bytes of files that the node has sent to clients since its start. Missing if the node has an earlier version. */
+    sent?: {
+      bytes: number
+      /** Part of `bytes` that a cache of the site had before the stream asked for it. */
+      from_cache: number
+    }
     /** Number of 1 MiB chunks that the node has read since its start, by source. */
     served?: {
       memory: number

@@ -131,7 +131,12 @@ export const serverTexts = {
   memory: 'Cache in memory',
   disk: 'Cache on disk',
   used: (used: string, size: string) => `${used} of ${size}`,
-  diskUse: { read: 'Read by viewers', filled: 'Filled ahead', kept: 'Kept at home' },
+  diskUse: {
+    read: 'Read by viewers',
+    filled: 'Filled ahead',
+    kept: 'Kept at home',
+    free: 'Free on the disk',
+  },
   sent: 'Sent since its start',
   percent: (part: number) => `${Math.round(100 * part)} %`,
   diskPaused: 'The disk is full or broken',

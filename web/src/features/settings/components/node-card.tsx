@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import { Button } from '@/components/ui/button'
 import { ConfirmDialog } from '@/components/ui/confirm-dialog'
 import { Meter } from '@/components/ui/meter'
@@ -14,6 +14,7 @@ import styles from './server.module.css'
 /** A node with its caches and its bots. */
 export function NodeCard({ node, alone }: { node: Schemas['NodeStatus']; alone: boolean }) {
   const { id, name, state, leads, site, version, streams, memory, disk, bots = [] } = node
+  const { disk_use: use, sent } = node
   const change = useChange()
   const [asking, setAsking] = useState(false)
   const facts = [
@@ -37,7 +38,28 @@ export function NodeCard({ node, alone }: { node: Schemas['NodeStatus']; alone: 
         )}
       </div>
       {memory && <Cache name={texts.memory} tier={memory} />}
-      {disk && <Cache name={texts.disk} tier={disk} />}
+      {disk && (
+        <Cache name={texts.disk} tier={disk}>
+          {use && (
+            <div className={styles.parts}>
+              <Line name={texts.diskUse.read} value={formatSize(use.read)} />
+              <Line name={texts.diskUse.filled} value={formatSize(use.filled)} />
+            </div>
+          )}
+        </Cache>
+      )}
+      {use && <Line name={texts.diskUse.kept} value={formatSize(use.kept)} />}
+      {use && <Line name={texts.diskUse.free} value={formatSize(use.free)} />}
+      {sent && (
+        <div>
+          <Line name={texts.sent} value={formatSize(sent.bytes)} />
+          {sent.bytes > 0 && (
+            <div className={styles.parts}>
+              <Line name={texts.fromCache} value={texts.percent(sent.from_cache / sent.bytes)} />
+            </div>
+          )}
+        </div>
+      )}
       <ul>
         {bots.map((bot) => (
           <li key={bot.id} className={styles.line} data-state={bot.state}>
@@ -74,14 +96,28 @@ function stateOf({ state, resting_until, lanes }: Schemas['Bot']): string {
   return state === 'ready' ? texts.connections(lanes) : texts.botStates[state]
 }
 
-function Cache({ name, tier: { bytes, size, paused } }: { name: string; tier: Schemas['Tier'] }) {
+function Line({ name, value }: { name: string; value: string }) {
+  return (
+    <div className={styles.line}>
+      <span>{name}</span>
+      <span>{value}</span>
+    </div>
+  )
+}
+
+interface CacheProps {
+  name: string
+  tier: Schemas['Tier']
+  children?: ReactNode
+}
+
+function Cache({ name, tier: { bytes, size, paused }, children }: CacheProps) {
+  const used = texts.used(formatSize(bytes), formatSize(size))
   return (
     <div>
-      <div className={styles.line}>
-        <span>{name}</span>
-        <span>{paused ? texts.diskPaused : texts.used(formatSize(bytes), formatSize(size))}</span>
-      </div>
+      <Line name={name} value={paused ? texts.diskPaused : used} />
       <Meter label={name} part={bytes / size} />
+      {children}
     </div>
   )
 }
