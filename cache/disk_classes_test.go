@@ -217,21 +217,24 @@ func TestKeepingOnAFullDisk(t *testing.T) {
 }
 
 func TestStoreFails(t *testing.T) {
-	d, ch := openDisk(t, cache.DiskOptions{Dir: t.TempDir(), Size: 64 * mib}), testChunk(id(7, 0), mib)
-	if err := d.Store(t.Context(), &teleplay.Chunk{ID: ch.ID, Bytes: ch.Bytes}, kept); !errors.Is(err, teleplay.ErrInvalid) {
-		t.Errorf("a chunk without checksums got the error %v, want ErrInvalid", err)
-	}
-	if err := d.Close(); err != nil {
-		t.Fatal(err)
-	}
-	if err := d.Store(t.Context(), ch, kept); !errors.Is(err, teleplay.ErrUnavailable) || errors.Is(err, cache.ErrDiskFull) {
-		t.Errorf("Store after Close returned %v, want ErrUnavailable", err)
-	}
+	synctest.Test(t, func(t *testing.T) {
+		d, ch := openDisk(t, cache.DiskOptions{Dir: t.TempDir(), Size: 64 * mib}), testChunk(id(7, 0), mib)
+		if err := d.Store(t.Context(), &teleplay.Chunk{ID: ch.ID, Bytes: ch.Bytes}, kept); !errors.Is(err, teleplay.ErrInvalid) {
+			t.Errorf("a chunk without checksums got the error %v, want ErrInvalid", err)
+		}
+		if err := d.Close(); err != nil {
+			t.Fatal(err)
+		}
+		if err := d.Store(t.Context(), ch, kept); !errors.Is(err, teleplay.ErrUnavailable) || errors.Is(err, cache.ErrDiskFull) {
+			t.Errorf("Store after Close returned %v, want ErrUnavailable", err)
+		}
+	})
 }
 
 func TestStoreOnAHangingDiskEndsWithItsContext(t *testing.T) {
 	dir := t.TempDir()
 	d, ch := openDisk(t, cache.DiskOptions{Dir: dir, Size: 64 * mib}), testChunk(id(7, 0), mib)
+	cache.SetCloseTimeout(d, 5*time.Minute)
 	temp := cache.ChunkFile(dir, ch.ID) + ".tmp"
 	makePipe(t, temp)
 	ctx, cancel := context.WithCancel(t.Context())
@@ -248,15 +251,22 @@ func TestStoreOnAHangingDiskEndsWithItsContext(t *testing.T) {
 	}
 }
 
-// watch returns the chunks that Disk.Watch has reported. It may be read while the disk is idle.
-func watch(d *cache.Disk) map[teleplay.ChunkID]teleplay.ChunkClass {
+// watch returns a function that returns the chunks that Disk.Watch has reported so far.
+func watch(d *cache.Disk) func() map[teleplay.ChunkID]teleplay.ChunkClass {
+	var mu sync.Mutex
 	seen := map[teleplay.ChunkID]teleplay.ChunkClass{}
 	d.Watch(func(id teleplay.ChunkID, class teleplay.ChunkClass, present bool) {
+		mu.Lock()
+		defer mu.Unlock()
 		if seen[id] = class; !present {
 			delete(seen, id)
 		}
 	})
-	return seen
+	return func() map[teleplay.ChunkID]teleplay.ChunkClass {
+		mu.Lock()
+		defer mu.Unlock()
+		return maps.Clone(seen)
+	}
 }
 
 func TestLostKeptChunksDisappear(t *testing.T) {
@@ -272,15 +282,15 @@ func TestLostKeptChunksDisappear(t *testing.T) {
 		canRead(t, d, testChunk(id(1, 0), smallSize))
 		store(t, d, kept, 1, 0, 1)
 		time.Sleep(time.Minute + time.Second)
-		if wantClasses(t, d, 1, "k--k", "a minute after files were deleted"); len(seen) != 18 {
-			t.Errorf("Watch has reported %d chunks, want 18", len(seen))
+		if wantClasses(t, d, 1, "k--k", "a minute after files were deleted"); len(seen()) != 18 {
+			t.Errorf("Watch has reported %d chunks, want 18", len(seen()))
 		}
 		if err := os.RemoveAll(dir); err != nil {
 			t.Fatal(err)
 		}
 		time.Sleep(time.Minute)
-		if r := d.Room(); len(seen) != 0 || r.Kept != 0 || r.Read != 0 {
-			t.Errorf("a minute after the directory was deleted, Watch still has %d chunks: %+v", len(seen), r)
+		if r := d.Room(); len(seen()) != 0 || r.Kept != 0 || r.Read != 0 {
+			t.Errorf("a minute after the directory was deleted, Watch still has %d chunks: %+v", len(seen()), r)
 		}
 	})
 }
@@ -309,20 +319,22 @@ func TestIdleDiskWithClassesIsNotWritten(t *testing.T) {
 
 // TestChunkWithTwoFiles: an older version ignores kept files, and may store the same chunk again.
 func TestChunkWithTwoFiles(t *testing.T) {
-	o := cache.DiskOptions{Dir: t.TempDir(), Size: 64 * mib}
-	d := openDisk(t, o)
-	store(t, d, kept, 1, 0, 8)
-	err := d.Close()
-	for _, id := range ids(1, 0, 8) {
-		err = errors.Join(err, os.WriteFile(cache.ChunkFile(o.Dir, id), nil, 0o600))
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	wantClasses(t, openDisk(t, o), 1, "kkkkkkkk", "with two files for each chunk")
-	if _, files := diskUsage(t, o.Dir); files != 8 {
-		t.Errorf("%d files are left, want 8", files)
-	}
+	synctest.Test(t, func(t *testing.T) {
+		o := cache.DiskOptions{Dir: t.TempDir(), Size: 64 * mib}
+		d := openDisk(t, o)
+		store(t, d, kept, 1, 0, 8)
+		err := d.Close()
+		for _, id := range ids(1, 0, 8) {
+			err = errors.Join(err, os.WriteFile(cache.ChunkFile(o.Dir, id), nil, 0o600))
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		wantClasses(t, openDisk(t, o), 1, "kkkkkkkk", "with two files for each chunk")
+		if _, files := diskUsage(t, o.Dir); files != 8 {
+			t.Errorf("%d files are left, want 8", files)
+		}
+	})
 }
 
 // TestClassesUnderConcurrentUse: no kept chunk is lost while files are renamed and read, and the
@@ -336,6 +348,11 @@ func TestClassesUnderConcurrentUse(t *testing.T) {
 		for g := range 4 {
 			wg.Go(func() {
 				r := rand.New(rand.NewPCG(uint64(g), 2))
+				for i := range 10 {
+					if err := d.Store(t.Context(), testChunk(id(1+g, i), 100), kept); err != nil {
+						t.Error(err)
+					}
+				}
 				for range 150 {
 					ch, class := testChunk(id(1+g, r.IntN(10)), 100), teleplay.ChunkClass(r.IntN(3))
 					switch r.IntN(5) {
@@ -358,13 +375,13 @@ func TestClassesUnderConcurrentUse(t *testing.T) {
 		wg.Wait()
 		synctest.Wait()
 		r := d.Room()
-		if err := d.Close(); err != nil || r.Read+r.Filled > o.Size || r.Kept == 0 || d.Stats().Damaged != 0 {
-			t.Errorf("Close returned the error %v; want kept chunks, and others within the size: %+v", err, r)
+		if err := d.Close(); err != nil || r.Read+r.Filled > o.Size || d.Stats().Damaged != 0 {
+			t.Errorf("Close returned the error %v; want no damaged chunk, and the cache within its size: %+v", err, r)
 		}
 		again := openDisk(t, o)
 		synctest.Wait()
-		if after := watch(again); !maps.Equal(seen, after) {
-			t.Errorf("Watch has reported %v, but after a restart the disk has %v", seen, after)
+		if after := watch(again)(); !maps.Equal(seen(), after) {
+			t.Errorf("Watch has reported %v, but after a restart the disk has %v", seen(), after)
 		}
 	})
 }

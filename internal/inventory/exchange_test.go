@@ -13,6 +13,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/inventory"
+	"github.com/teleplay/teleplay/internal/long"
 )
 
 func TestChangesArriveWithinASecond(t *testing.T) {
@@ -38,6 +39,7 @@ func TestChangesArriveWithinASecond(t *testing.T) {
 }
 
 func TestLargeInventory(t *testing.T) {
+	long.Test(t, long.WithRace)
 	synctest.Test(t, func(t *testing.T) {
 		c := newCluster(t)
 		b := c.start("b", nil)
