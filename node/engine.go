@@ -35,6 +35,7 @@ import (
 	"log/slog"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
@@ -130,10 +131,11 @@ type Engine struct {
 	viewings     map[viewingKey][]*viewing
 	idleViewings []*viewing
 	queue        queue
-	held         int64 // total size in bytes of the chunks that are being fetched, or were fetched and are still in use
-	reserved     int64 // total size in bytes of the queued chunks that other nodes wait for; their memory is allocated before the fetch starts
-	readAheads   int   // number of running fetches that count towards maxReadAhead
-	offering     int   // number of downloaded chunks that their owners are fetching from this node
+	held         int64     // total size in bytes of the chunks that are being fetched, or were fetched and are still in use
+	reserved     int64     // total size in bytes of the queued chunks that other nodes wait for; their memory is allocated before the fetch starts
+	readAheads   int       // number of running fetches that count towards maxReadAhead
+	offering     int       // number of downloaded chunks that their owners are fetching from this node
+	cancelUntil  time.Time // until this time each abandoned download is cancelled, because many clients have left
 	stats        Stats
 
 	preparing int // number of films whose beginning and index are being fetched in advance

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"sync/atomic"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -30,7 +31,8 @@ type fetch struct {
 	buffer chunkBuffer
 
 	startUrgency teleplay.Urgency
-	isReadAhead  bool // whether the running fetch counts towards the engine's limit of read-ahead fetches
+	isReadAhead  bool        // whether the running fetch counts towards the engine's limit of read-ahead fetches
+	endsRange    atomic.Bool // whether a client has taken a range that ends in this chunk, so that its next range may begin there
 
 	done  chan struct{}
 	chunk *teleplay.Chunk // the complete chunk, or nil if its fetch failed; set before done is closed
@@ -131,7 +133,7 @@ func (e *Engine) joinWant(w teleplay.Want) (*fetch, *teleplay.Chunk, error) {
 
 // The caller of join calls leave when it no longer needs the fetch. If nobody else needs the fetch
 // and the source has not requested any data of the chunk, the fetch is cancelled. Otherwise it
-// continues.
+// usually continues (abandon.go).
 func (e *Engine) leave(f *fetch) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -236,20 +238,6 @@ func (e *Engine) raise(f *fetch, w teleplay.Want) {
 		e.queue.fills.uncount(f)
 	}
 	f.want.Shared = f.want.Shared || shared
-	f.change(f.want)
-}
-
-// The engine calls abandon when nobody needs the chunk of a running fetch any more. abandon cancels
-// the fetch if the source has not requested any data of the chunk. Otherwise the fetch continues,
-// but is no more urgent than read-ahead until a reader needs the chunk again. The caller holds
-// Engine.mu.
-func (e *Engine) abandon(f *fetch) {
-	if l, ok := e.source.(RequestChecker); ok && !l.HasRequested(f.id, &f.buffer) {
-		delete(e.fetches, f.id)
-		f.cancel()
-		return
-	}
-	f.want.Urgency = max(f.want.Urgency, teleplay.ReadAhead)
 	f.change(f.want)
 }
 

@@ -119,7 +119,7 @@ func (r *Reader) WriteTo(w io.Writer) (int64, error) {
 func (r *Reader) Position() int64 { return r.span.Start + r.sent.Load() }
 
 // Close releases all chunks and fetches of the Reader. It cancels each fetch that nobody else needs
-// and that has not requested any data yet. The other fetches continue. Close may be called again.
+// and that has not requested any data yet. The other fetches usually continue. Close may be called again.
 func (r *Reader) Close() error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -313,6 +313,9 @@ func (r *Reader) advance(n int, continues bool) {
 		r.window.clientTook(r, last)
 	}
 	done := r.pos == last.End()
+	if r.pos == r.span.End() && r.fetch != nil {
+		r.fetch.endsRange.Store(true)
+	}
 	if done || r.pos == r.span.End() {
 		r.releaseLocked()
 	}

@@ -70,7 +70,7 @@ func (l *PendingChunk) Chunk() *teleplay.Chunk {
 func (l *PendingChunk) Cached() bool { return l.fetch.succeeded() || l.engine.onDisk(l.fetch.id) }
 
 // Leave tells the engine that the other node does not need the chunk any more. The caller must call
-// it once. A fetch that has already requested data continues.
+// it once. A fetch that has already requested data usually continues.
 func (l *PendingChunk) Leave() { l.engine.leave(l.fetch) }
 
 // has returns whether a chunk is in memory, on the disk or being fetched.

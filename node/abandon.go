@@ -1,0 +1,56 @@
+package node
+
+import (
+	"time"
+
+	"github.com/teleplay/teleplay"
+)
+
+// leavingTime is how long each abandoned download is cancelled after there were too many. The engine
+// learns of clients that leave together one after the other, and this time covers them all.
+const leavingTime = time.Second
+
+// The engine calls abandon when nobody needs the chunk of a running fetch any more. abandon cancels
+// the fetch if the source has not requested any data of the chunk. Otherwise the fetch continues,
+// because players often come back, but is no more urgent than read-ahead until a reader needs the
+// chunk again.
+//
+// If there are more abandoned downloads than one player leaves behind, abandon cancels them all.
+// They would keep the bots busy for seconds. The caller holds Engine.mu.
+func (e *Engine) abandon(f *fetch) {
+	cancel := func(f *fetch) {
+		delete(e.fetches, f.id)
+		f.cancel()
+	}
+	if l, ok := e.source.(RequestChecker); ok && !l.HasRequested(f.id, &f.buffer) {
+		cancel(f)
+		return
+	}
+	f.want.Urgency = max(f.want.Urgency, teleplay.ReadAhead)
+	f.change(f.want)
+	if !f.isAbandonedDownload() {
+		return
+	}
+	var abandoned []*fetch
+	for _, other := range e.fetches {
+		if other.isAbandonedDownload() {
+			abandoned = append(abandoned, other)
+		}
+	}
+	// One player leaves its read-ahead behind, and the chunks before and after a seek.
+	if now := time.Now(); len(abandoned) > e.maxReadAhead+2 {
+		e.cancelUntil = now.Add(leavingTime)
+	} else if now.After(e.cancelUntil) {
+		return
+	}
+	for _, other := range abandoned {
+		cancel(other)
+	}
+}
+
+// isAbandonedDownload returns whether Telegram is sending the chunk, to this node or to another one,
+// for clients that have all left before the end of their ranges. The caller holds Engine.mu.
+func (f *fetch) isAbandonedDownload() bool {
+	return f.refs == 1 && f.cancel != nil && !f.isDone() && f.buffer.origin.downloaded() &&
+		f.want.Urgency != teleplay.Fill && !f.endsRange.Load()
+}

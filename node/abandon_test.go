@@ -1,0 +1,63 @@
+package node_test
+
+import (
+	"context"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/node"
+)
+
+// firstPartSource delivers only the first part of each chunk.
+type firstPartSource struct{}
+
+func (firstPartSource) Fetch(ctx context.Context, _ teleplay.Want, s teleplay.Sink) error {
+	s.Put(0, make([]byte, teleplay.PartSize))
+	<-ctx.Done()
+	return ctx.Err()
+}
+
+// TestManyAbandonedDownloadsAreCancelled: the downloads of a few clients that have left continue, and
+// those of many do not. That never ends a download that a client still reads, or in which a range has ended.
+func TestManyAbandonedDownloadsAreCancelled(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		e := engine(t, firstPartSource{})
+		defer e.Close()
+		f, next := file(100*mib), int64(0)
+		// read takes one byte of a range in a chunk that nobody has read.
+		read := func(length int64) *node.Reader {
+			r := e.Open(f, teleplay.Range{Start: next, Length: length})
+			next += mib
+			if _, err := r.Read(make([]byte, 1)); err != nil {
+				t.Fatal(err)
+			}
+			return r
+		}
+		wantRunning := func(when string, want int) {
+			t.Helper()
+			synctest.Wait()
+			if s := e.Stats(); s.Running != want || s.Failed != 0 {
+				t.Errorf("%s: want %d running fetches and no failed one, got %+v", when, want, s)
+			}
+		}
+		defer read(mib).Close()
+		const finished = 10
+		for range finished {
+			read(1).Close()
+		}
+		for range 4 {
+			read(mib).Close()
+		}
+		wantRunning("four clients have left", 1+finished+4)
+		read(mib).Close()
+		wantRunning("five have left", 1+finished)
+		time.Sleep(900 * time.Millisecond)
+		read(mib).Close()
+		wantRunning("one more has left with them", 1+finished)
+		time.Sleep(200 * time.Millisecond)
+		read(mib).Close()
+		wantRunning("one has left later", 1+finished+1)
+	})
+}
