@@ -130,7 +130,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 		TLS: s.TLSConfig(log), NoBareCodes: s.LegacyApps&config.AllowBareCode == 0, URLTokens: s.LegacyApps&config.AllowURLToken != 0, TrustedProxies: s.Proxies, ClientIPHeader: string(s.IPHeader), Channel: int64(s.Channel),
 		Web: web.Files(), Version: o.Version, Name: s.Name(), Members: mon.clientNodes, Status: mon.clusterStatus, Limits: api.Limits{Off: o.NoLimits}, Log: log,
 		Checks: map[string]func(context.Context) error{
-			"telegram": func(context.Context) error { return errorUnless(pool.Ready(), "No bot is connected to Telegram yet.") },
+			"telegram": func(context.Context) error { return c.checkTelegram(pool) },
 		},
 	}
 	// The tasks in g end when ctx ends. The tasks in streamTasks run until the last stream to a
