@@ -38,7 +38,7 @@ func TestUpgrade(t *testing.T) {
 	for _, old := range releases {
 		tests := map[string]func(*testing.T, release){
 			"node by node": testUpgradeOfACluster, "SQLite": testUpgradeOfData, "PostgreSQL": testUpgradeOfDataInPostgreSQL, "changed posts": testUpgradeWithChangedPosts,
-			"segments": testUpgradeWithSegments,
+			"segments": testUpgradeWithSegments, "keeping": testKeepingWithAReleasedFollower, "owner without a bot": testReleasedLeaderWithAnOwnerWithoutBot,
 		}
 		if old != firstRelease { // it made no backups, and took no uploads
 			tests["backup"] = testRestoreOfAReleasedBackup

@@ -1,0 +1,172 @@
+package main
+
+import (
+	"bytes"
+	"fmt"
+	"net/http"
+	"testing"
+
+	"github.com/teleplay/teleplay/internal/long"
+)
+
+// TestKeptSeasonPlaysWithoutTelegram lets a member of a shared folder keep a season that needs the disks of two
+// nodes. Other films pass through the caches, and both nodes are killed. They start again without Telegram, and
+// the member plays the season at each of them. When Telegram is back, they download nothing of it.
+func TestKeptSeasonPlaysWithoutTelegram(t *testing.T) {
+	t.Parallel()
+	otherFilm := int64(80 << 20) // one for each node, and larger than its cache
+	if long.Soak() {
+		otherFilm = 10 * 64 << 20
+	}
+	s := newHomeSite(t, ":", 0, "CACHE_DISK_SIZE=64MiB", "KEEP_SIZE=32MiB")
+	follower, episodes := s.join(":"), s.sendSeason()
+	waitServing(t, follower.process, follower.url) // it is ready although it has no bot
+	var folder struct{ ID int32 }
+	s.call(http.MethodPost, "/api/folders", map[string]any{"name": "Family"}, &folder)
+	for _, e := range episodes {
+		s.call(http.MethodPatch, "/api/files/"+e.id, map[string]any{"folder_id": folder.ID}, nil)
+	}
+	s.call(http.MethodPut, fmt.Sprintf("/api/folders/%d/shares", folder.ID), map[string]any{"shares": []any{map[string]any{"user_id": nil, "can_add": false}}}, nil)
+	member := s.allowStranger("Carol")
+	member.demoClient.node = follower.url
+	s.waitLimit(3 * episodeSize)
+	member.keepSeason()
+	member.waitStored(3 * episodeSize)
+
+	for i, url := range []string{s.url, follower.url} {
+		s.playAt(url, s.sendVideo(fmt.Sprintf("Other %c.mkv", 'A'+i), otherFilm))
+	}
+	downloaded := s.downloaded(episodes...)
+	s.setTelegram(false)
+	s.node.kill()
+	follower.kill()
+	s.startLeader()
+	s.startFollower(follower)
+	member.waitStored(3 * episodeSize)
+	for _, e := range episodes {
+		member.playAt(follower.url, e)
+		member.playAt(s.url, e)
+	}
+
+	s.setTelegram(true)
+	s.keepAnotherFilm()
+	if n := s.downloaded(episodes...) - downloaded; n != 0 {
+		t.Errorf("after the restart the nodes downloaded %d bytes of the kept season, want none", n)
+	}
+}
+
+// newSiteWithKeptSeason returns a site of two nodes, each of which keeps a part of a season.
+func newSiteWithKeptSeason(t *testing.T, settings ...string) (*homeSite, []syntheticFilm) {
+	t.Helper()
+	s := newHomeSite(t, ":", 0, append(settings, "KEEP_SIZE=32MiB")...)
+	s.join(":")
+	episodes := s.sendSeason()
+	s.waitLimit(3 * episodeSize)
+	s.keepSeason()
+	s.waitStored(3 * episodeSize)
+	return s, episodes
+}
+
+// TestKeptSeasonBecomesWholeAgain loses a node for good. After KEEP_WAIT the others download its share, and no more.
+func TestKeptSeasonBecomesWholeAgain(t *testing.T) {
+	t.Parallel()
+	s, episodes := newSiteWithKeptSeason(t, "KEEP_WAIT=1s")
+	lost, spare := s.followers[0], s.join(":")
+	s.waitLimit(6 * episodeSize)
+	before := s.downloaded(episodes...)
+	lost.kill()
+	s.waitOwners(2)
+	eventually(t, "the nodes download the lost share", func() bool { return s.downloaded(episodes...) > before })
+	s.waitStored(3 * episodeSize)
+	if n := s.downloaded(episodes...) - before; n >= 3*episodeSize {
+		t.Errorf("the nodes downloaded %d bytes, want only the share of the lost node", n)
+	}
+	s.setTelegram(false)
+	for _, e := range episodes {
+		s.playAt(spare.url, e)
+	}
+}
+
+// TestAbsentNodeCausesNoDownloads lets a node with a part of a kept season leave and return, although another node
+// has room for its share. The long variant also kills it, and restarts the leader while it is away.
+func TestAbsentNodeCausesNoDownloads(t *testing.T) {
+	t.Parallel()
+	s, episodes := newSiteWithKeptSeason(t)
+	laptop := s.followers[0]
+	s.join(":")
+	s.waitLimit(6 * episodeSize)
+	before := s.downloaded(episodes...)
+	ways := []func(){func() { laptop.stop() }}
+	if long.Soak() {
+		ways = append(ways, func() { laptop.kill() }, func() {
+			laptop.stop()
+			s.node.stop()
+			s.startLeader()
+		})
+	}
+	for _, leave := range ways {
+		leave()
+		s.waitProblem(laptop.name)
+		s.keepAnotherFilm()
+		s.startFollower(laptop)
+		s.waitStored(3 * episodeSize)
+		s.keepAnotherFilm()
+		for _, e := range episodes {
+			s.playAt(laptop.url, e)
+		}
+		if n := s.downloaded(episodes...) - before; n != 0 {
+			t.Fatalf("the nodes downloaded %d bytes of the kept season again, want none", n)
+		}
+	}
+}
+
+// TestNewNodeReadsFromTheEarlierOwner caches a film on a single node, which then starts a cluster together with a new
+// node. The new node has a bot and owns all chunks, but must not download the film again.
+func TestNewNodeReadsFromTheEarlierOwner(t *testing.T) {
+	t.Parallel()
+	f := newFixtureUnder(t, ":", []string{"CACHE_DISK_SIZE=256MiB"}, "--bots=2")
+	film := syntheticFilm{seed: 1, size: 24 << 20}
+	film.id = f.sendSynthetic(film.seed, film.size, 0)
+	f.playAt(f.url, film)
+	f.waitAtHome(film)
+	f.node.stop()
+	before := f.downloaded(film)
+
+	seed, settings := leaderWithoutChunks(t)
+	f.seed = seed
+	f.start(settings...)
+	f.playAt(f.joinOwner(), film)
+	if n := f.downloaded(film) - before; n != 0 {
+		t.Errorf("the nodes downloaded %d bytes of a cached film again, want none", n)
+	}
+}
+
+// TestKeepingOnAFullDisk fills the file system of the disk cache during a stream. The keep of a later episode must say
+// why it does not go on, all films must play, and keeping must continue when there is space again.
+func TestKeepingOnAFullDisk(t *testing.T) {
+	t.Parallel()
+	disk := mountSmallDisk(t, "1250m") // the cache leaves 1 GiB free
+	s := newHomeSite(t, ":", 0, "CACHE_DISK_DIR="+disk, "CACHE_DISK_SIZE=64MiB", "KEEP_SIZE=64MiB")
+	episodes := s.sendSeason()
+	s.keepSeason()
+	s.waitStored(3 * episodeSize)
+	film := s.sendVideo("Film.mkv", 60<<20)
+	stream := openURL(t, s.url+s.ticketPath(film.id))
+
+	free := fillDisk(t, disk)
+	later := s.sendVideo("Show S01E04.mkv", episodeSize)
+	s.waitProblem("disk")
+	if !bytes.Equal(sha256Of(stream.Body).Sum(nil), sha256Of(&syntheticReader{seed: film.seed, end: film.size}).Sum(nil)) {
+		t.Error("the stream that was open when the disk became full ended early or had wrong bytes")
+	}
+	s.playAt(s.url, s.sendVideo("Other.mkv", 20<<20))
+
+	free()
+	s.waitStored(4 * episodeSize)
+	s.setTelegram(false)
+	s.node.kill() // so no episode is in memory
+	s.startLeader()
+	for _, e := range append(episodes, later) {
+		s.playAt(s.url, e)
+	}
+}
