@@ -201,3 +201,29 @@ func TestSlowPeerIsNotHedged(t *testing.T) {
 		})
 	}
 }
+
+// TestQueuesDoNotWaitForEachOther: two nodes each need many chunks that the other one owns, and no
+// player waits. So all running fetches of each node wait for fetches in the other node's queue.
+func TestQueuesDoNotWaitForEachOther(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c, start := newTestCluster(t, 2), time.Now()
+		var all sync.WaitGroup
+		for i, h := range c.nodes {
+			for message := range int32(8) {
+				all.Go(func() {
+					f := teleplay.File{Message: 1 + message, Size: 4*mib + 1}
+					if _, err := h.Background(t.Context(), f).ReadAt(make([]byte, 1), int64(1-i)*4*mib); err != nil {
+						t.Error(err)
+					}
+				})
+			}
+		}
+		all.Wait()
+		if took := time.Since(start); took > time.Second {
+			t.Errorf("8 chunks of 100 ms from each node took %v, want at most 1 s", took)
+		}
+		for _, h := range c.nodes {
+			h.source.checkFetchedOnce(t, 8)
+		}
+	})
+}

@@ -133,7 +133,7 @@ type Engine struct {
 	queue        queue
 	held         int64     // total size in bytes of the chunks that are being fetched, or were fetched and are still in use
 	reserved     int64     // total size in bytes of the queued chunks that other nodes wait for; their memory is allocated before the fetch starts
-	readAheads   int       // number of running fetches that count towards maxReadAhead
+	readAheads   []*fetch  // the running fetches that count towards maxReadAhead
 	offering     int       // number of downloaded chunks that their owners are fetching from this node
 	cancelUntil  time.Time // until this time each abandoned download is cancelled, because many clients have left
 	stats        Stats

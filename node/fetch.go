@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"sync/atomic"
 	"time"
 
@@ -31,7 +32,6 @@ type fetch struct {
 	buffer chunkBuffer
 
 	startUrgency teleplay.Urgency
-	isReadAhead  bool        // whether the running fetch counts towards the engine's limit of read-ahead fetches
 	endsRange    atomic.Bool // whether a client has taken a range that ends in this chunk, so that its next range may begin there
 
 	done  chan struct{}
@@ -188,9 +188,9 @@ func (e *Engine) start(f *fetch) {
 	e.held += int64(f.size)
 	e.stats.Running++
 	w, onDisk := f.want, e.onDisk(f.id)
-	f.startUrgency, f.isReadAhead = w.Urgency, w.Urgency > teleplay.Urgent && w.Urgency != teleplay.Fill && !onDisk
-	if f.isReadAhead {
-		e.readAheads++
+	f.startUrgency = w.Urgency
+	if w.Urgency > teleplay.Urgent && w.Urgency != teleplay.Fill && !onDisk {
+		e.readAheads = append(e.readAheads, f)
 	}
 	f.buffer.setSize(f.id, f.size)
 	e.wg.Go(func() {
@@ -214,11 +214,10 @@ func (e *Engine) mayAskSource(f *fetch) bool {
 	if f.want.Urgency == teleplay.Urgent || f.want.Urgency == teleplay.Fill {
 		return true
 	}
-	if e.readAheads >= e.maxReadAhead {
+	if len(e.readAheads) >= e.maxReadAhead {
 		return false
 	}
-	e.readAheads++
-	f.isReadAhead = true
+	e.readAheads = append(e.readAheads, f)
 	return true
 }
 
@@ -279,9 +278,7 @@ func (e *Engine) finish(ctx context.Context, f *fetch, err error) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	e.stats.Running--
-	if f.isReadAhead {
-		e.readAheads--
-	}
+	e.readAheads = slices.DeleteFunc(e.readAheads, func(o *fetch) bool { return o == f })
 	if rest := e.setResult(f, err); rest != nil {
 		e.dispatch()
 		e.mu.Unlock()

@@ -25,7 +25,7 @@ func (e *Engine) canStart(f *fetch) bool {
 	if f.want.Urgency == teleplay.Fill {
 		return e.queue.fills.canStart(e, f)
 	}
-	return (e.readAheads < e.maxReadAhead || e.onDisk(f.id)) && e.held+int64(f.size) <= e.readAheadBudget
+	return (len(e.readAheads) < e.maxReadAhead || e.onDisk(f.id)) && e.held+int64(f.size) <= e.readAheadBudget
 }
 
 // failForRoom fails a fetch that a player waits for and that has waited too long for free memory.
@@ -64,5 +64,6 @@ func (e *Engine) reserve(f *fetch) error {
 	}
 	f.reserved = true
 	e.reserved += int64(f.size)
+	e.dispatch()
 	return nil
 }

@@ -2,6 +2,7 @@ package node
 
 import (
 	"container/list"
+	"slices"
 
 	"github.com/teleplay/teleplay"
 )
@@ -38,6 +39,23 @@ func (q *queue) first() *fetch {
 	return nil
 }
 
+// blockingPeers returns the first queued fetch that another node waits for, if all running read-ahead
+// itself waits for other nodes. That fetch must start although too many are running: otherwise the
+// read-ahead of two nodes could wait for each other's queues.
+func (q *queue) blockingPeers(e *Engine) *fetch {
+	if e.reserved == 0 || slices.ContainsFunc(e.readAheads, func(f *fetch) bool { return f.want.Shared || !f.buffer.origin.waitsForPeers() }) {
+		return nil
+	}
+	for u := teleplay.FirstWindow; u < teleplay.Fill; u++ {
+		for el := q.lists[u].Front(); el != nil; el = el.Next() {
+			if f := el.Value.(*fetch); f.want.Shared {
+				return f
+			}
+		}
+	}
+	return nil
+}
+
 func (q *queue) len() (n int) {
 	for u := range q.lists {
 		n += q.lists[u].Len()
@@ -49,6 +67,10 @@ func (q *queue) len() (n int) {
 // then fills. The caller holds Engine.mu.
 func (e *Engine) dispatch() {
 	for f := e.queue.first(); f != nil && !e.closed && e.canStart(f); f = e.queue.first() {
+		e.unqueue(f)
+		e.start(f)
+	}
+	if f := e.queue.blockingPeers(e); f != nil && !e.closed && e.held+int64(f.size) <= e.readAheadBudget {
 		e.unqueue(f)
 		e.start(f)
 	}
