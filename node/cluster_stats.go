@@ -6,7 +6,7 @@ type ClusterStats struct {
 	// number of chunks whose last missing part this node got from Telegram.
 	Nodes, Telegram int64
 	// Fallbacks is the number of chunks that this node got from Telegram although another node owns
-	// them.
+	// them and reaches Telegram.
 	Fallbacks int64
 	// HandedOver is the number of chunks that this node has offered to other nodes and that these
 	// nodes then had, whether they fetched them now or earlier. A chunk that two nodes had counts
@@ -34,8 +34,11 @@ func (r *clusterRequest) countResult(w candidate) {
 	s := &r.cluster.stats
 	if w.node != "" {
 		s.nodes.Add(1)
-	} else if s.telegram.Add(1); r.cluster.Owners(r.want.ID).Owner != r.cluster.Self {
-		s.strays.Add(1)
+	} else {
+		s.telegram.Add(1)
+		if owner := r.cluster.Owners(r.want.ID).Owner; owner != r.cluster.Self && r.cluster.canReachTelegram(owner) {
+			s.strays.Add(1)
+		}
 	}
 	if w.hedge {
 		s.won.Add(1)

@@ -83,7 +83,7 @@ func openCluster(s *config.Settings, version string, log *slog.Logger) (*cluster
 		NodeID:   func(key [32]byte) string { return string(ring.Fingerprint(key).ID()) },
 		OwnsChunk: func(id teleplay.ChunkID) bool {
 			p := c.ring.Snapshot().Owners(id)
-			return string(p.Owner) == c.self || string(p.Successor) == c.self
+			return string(p.Owner) == c.self || string(p.Successor) == c.self || !c.ring.CanFetch(p.Owner) // any node may have to download for such an owner
 		},
 		Calls: map[string]peer.CallHandler{"ended": c.handleEnded, "people": c.handlePeople, "setup": c.settings.handleSetup, "status": c.handleStatus, "offer": c.handover.handleOffer, "holds": c.handleHolds, "drain": c.handleDrain,
 			"viewers": viewerCalls{c}.handleReport, "inventory": c.handleInventory, "keep": c.keeping.handleOrder, "links": c.handleLinks, "document": c.posts.handleDocument, "missing": c.posts.handleMissing},

@@ -96,6 +96,9 @@ func TestOwnersWithoutBotsStoreWhatViewersRead(t *testing.T) {
 			c.checkOnOwnersDisks(f)
 		}
 		c.checkSent(48 * mib)
+		if n := c.members[0].cluster.Stats().Fallbacks; n != 0 {
+			t.Errorf("%d downloads for owners without a bot count as fallbacks, want none", n)
+		}
 	})
 }
 

@@ -27,7 +27,7 @@ type Options struct {
 
 	// GetChunk returns a chunk that another node has requested. If the chunk is not complete yet,
 	// GetChunk returns a PendingChunk instead, from which the parts can be read as they arrive. To
-	// load the chunk, GetChunk must not wait for a third node. The error is ErrNotFound if the
+	// load the chunk, GetChunk must not wait for a third node's download. The error is ErrNotFound if the
 	// chunk does not exist, or if Want.Peek is set and this node does not have the chunk. Nodes
 	// that serve chunks need this function.
 	GetChunk func(teleplay.Want) (*teleplay.Chunk, PendingChunk, error)

@@ -10,8 +10,8 @@
 //     (breaker.go).
 //  3. The other node refuses the request if it already has too many (request_limits.go). Otherwise
 //     it looks for each chunk and starts to load those that it lacks. It does not wait for a third
-//     node: it downloads missing chunks with its own bots. So two nodes with different rings cannot
-//     wait for each other.
+//     node's download: it takes missing chunks from a node that has them, or downloads them with its
+//     own bots. So two nodes with different rings cannot wait for each other.
 //  4. The response headers are sent at once. They say whether all requested chunks are complete. The
 //     parts follow in frames as they arrive (response.go, frame.go).
 //  5. Each part is checked against the checksum that was made when the part came from Telegram, and
