@@ -14,7 +14,6 @@ const (
 	releaseBatch   = 1024                      // chunks that one order releases, so that it ends within seconds
 	renewInterval  = time.Minute               // a node that has restarted unnoticed protects the window again after this time
 	jobTimeout     = 15 * time.Minute          // an extent that takes longer counts as failed
-	fullTime       = 30 * time.Second          // how long a node gets no chunks of a class after its disk was full
 )
 
 // start starts all orders that a site may have on their way now. The caller holds p.mu.
@@ -145,8 +144,11 @@ func (p *Planner) finish(s *site, j *job, r Result) {
 	switch r.Failure {
 	case "":
 		n.pause = backoff{}
-	case DiskFull:
-		p.diskFull(j)
+		if !j.local {
+			*n.diskPause(j.Class) = backoff{}
+		}
+	case DiskFull, DiskFailed:
+		p.diskFailed(j, r.Failure)
 	case FloodWait:
 		if !s.throttle.slow() {
 			p.o.Log.Warn("Telegram has asked a bot to wait, so downloads for later are slow for a while", "site", s.name, "slow_for", slowTime)
@@ -169,21 +171,26 @@ func (p *Planner) finish(s *site, j *job, r Result) {
 	}
 }
 
-func (p *Planner) diskFull(j *job) {
-	n, until := j.node, j.finished.Add(fullTime)
-	if j.Class == teleplay.ClassFilled {
-		n.noFilling, n.fills = until, false
-		return
+// diskFailed pauses the jobs of one class on a node whose disk has not taken a job's chunks.
+func (p *Planner) diskFailed(j *job, why Failure) {
+	n := j.node
+	if j.Class == teleplay.ClassKept && n.noKeeping.length == 0 {
+		p.o.Log.Warn("a node cannot store kept files: check that its disk works and has free space", "node", n.Name, "reason", why)
 	}
-	if time.Since(n.noKeeping) > time.Hour {
-		p.o.Log.Warn("the disk of a node is full, so it keeps no further files: free some space there", "node", n.Name)
+	n.diskPause(j.Class).fail(j.started, maxDiskPause)
+	n.diskFailure, n.keeps, n.fills = why, n.keeps && !n.noKeeping.active(), n.fills && !n.noFilling.active()
+}
+
+func (n *node) diskPause(class teleplay.ChunkClass) *backoff {
+	if class == teleplay.ClassKept {
+		return &n.noKeeping
 	}
-	n.noKeeping, n.keeps = until, false
+	return &n.noFilling
 }
 
 // fail pauses the orders to a node, after the failure of one that began at this time.
 func (n *node) fail(began time.Time) {
-	n.pause.fail(began)
+	n.pause.fail(began, maxPause)
 	n.usable = usable{}
 }
 

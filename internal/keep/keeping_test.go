@@ -334,6 +334,24 @@ func TestAFullDiskIsNamedAndLosesNothing(t *testing.T) {
 	})
 }
 
+func TestABrokenDiskWastesFewDownloads(t *testing.T) {
+	simulate(t, equalNodes(1, 200, 200), func(s *simulation) {
+		kept := fileOf(1, 100*mib)
+		s.do(func() { s.nodes[0].broken = true })
+		s.keep(kept)
+		s.wish(wishFrom(fileOf(2, 100*mib), 0))
+		s.start()
+		s.wait(20 * time.Minute)
+		if n := s.downloadsIn(time.Hour); n > 2*7*teleplay.ExtentChunks {
+			t.Errorf("%d chunks were downloaded in an hour, want an extent of each class in ten minutes", n)
+		}
+		s.wantProblem("The disk of node a cannot be written", kept)
+		s.do(func() { s.nodes[0].broken = false })
+		s.wait(11 * time.Minute)
+		s.wantKept(1)
+	})
+}
+
 func TestTerabytesCostNothingWhileIdleAndLittleAfterAChange(t *testing.T) {
 	const films, size = 500, 4096 // 2 TiB
 	simulate(t, equalNodes(1, 64, 3<<20), func(s *simulation) {

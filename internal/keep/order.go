@@ -39,6 +39,7 @@ type Failure string
 
 const (
 	DiskFull       Failure = "disk_full"
+	DiskFailed     Failure = "disk_failed"
 	FloodWait      Failure = "flood_wait"
 	PostGone       Failure = "post_gone"
 	DownloadFailed Failure = "download_failed"

@@ -91,13 +91,15 @@ func (p *Planner) problem(s *site, lack shortfall) string {
 	var full, away *node
 	for _, n := range s.nodes {
 		switch {
-		case n.Present && (n.Room.Full || time.Now().Before(n.noKeeping)):
+		case n.Present && (n.Room.Full || n.noKeeping.active()):
 			full = n
 		case !n.Present || n.pause.length > 0:
 			away = n
 		}
 	}
 	switch downloads := lack.download > 0; {
+	case full != nil && lack.unplaced && full.noKeeping.active() && full.diskFailure == DiskFailed:
+		return fmt.Sprintf("The disk of %s cannot be written. Check the log of that node.", full.Name)
 	case full != nil && (lack.unplaced || lack.noRoom > 0):
 		return fmt.Sprintf("The disk of %s is full. Free some space there, or stop keeping other files.", full.Name)
 	case lack.unplaced && away != nil:

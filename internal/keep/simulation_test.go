@@ -61,6 +61,7 @@ type simNode struct {
 	cached    []teleplay.ChunkID // the chunks that are not kept, oldest first
 	protected map[teleplay.ChunkID]bool
 	unsent    map[teleplay.ChunkID]bool // changes that the inventory does not have yet
+	broken    bool                      // the disk cannot be written
 	keptLimit int                       // in chunks; the planner learns it only with publish
 }
 
@@ -266,6 +267,9 @@ func (n *simNode) put(id teleplay.ChunkID, class teleplay.ChunkClass) {
 
 // store evicts as early as a full cache may: a filled chunk pushes out all chunks that are not protected.
 func (n *simNode) store(id teleplay.ChunkID, class teleplay.ChunkClass) error {
+	if n.broken {
+		return teleplay.ErrUnavailable
+	}
 	if class == teleplay.ClassKept {
 		if n.chunks[id] != class && n.keptChunks() >= n.keptLimit {
 			return cache.ErrDiskFull

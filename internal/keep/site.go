@@ -42,9 +42,10 @@ type node struct {
 	inventory.Node
 	usable
 
-	pause                backoff   // after the node has failed to answer
-	noKeeping, noFilling time.Time // until when the disk counts as full for the class
-	held                 int64     // the room for the kept files that the site has begun; see planKeeping
+	pause                backoff // after the node has failed to answer
+	noKeeping, noFilling backoff // after the disk has not taken a chunk of the class
+	diskFailure          Failure // why it has not
+	held                 int64   // the room for the kept files that the site has begun; see planKeeping
 
 	release     []Span // what the node must still release
 	protected   []Span // what the node protects
@@ -70,7 +71,7 @@ func newSite(name string, o *Options) *site {
 
 // update takes the current state of the nodes, and marks the plans that it outdates.
 func (s *site) update(states []inventory.Node) {
-	now, before := time.Now(), s.nodes
+	before := s.nodes
 	changed := len(states) != len(before)
 	s.nodes = make([]*node, 0, len(states))
 	for _, state := range states {
@@ -80,8 +81,8 @@ func (s *site) update(states []inventory.Node) {
 		}
 		var u usable
 		u.reachable = state.Present && state.HasInventory && state.Room.Size > 0 && !n.pause.active()
-		u.keeps = u.reachable && !state.Draining && !now.Before(n.noKeeping)
-		u.fills = u.reachable && !state.Draining && !now.Before(n.noFilling) && (s.o.Fills == nil || s.o.Fills(state.ID))
+		u.keeps = u.reachable && !state.Draining && !n.noKeeping.active()
+		u.fills = u.reachable && !state.Draining && !n.noFilling.active() && (s.o.Fills == nil || s.o.Fills(state.ID))
 		changed = changed || n.ID != state.ID || u != n.usable || state.Present != n.Present || state.Pending != n.Pending ||
 			state.Room.FilledLimit != n.Room.FilledLimit
 		// The free space matters only if something has no room.

@@ -16,8 +16,9 @@ const (
 	fastJob, slowJob     = 3 * time.Second, 6 * time.Second
 	// After a flood wait a site downloads at most slowRate bytes a second for slowTime.
 	slowRate, slowTime = 1 << 20, 30 * time.Minute
-	// The pause after a failure doubles from minPause to maxPause.
-	minPause, maxPause = time.Second, 30 * time.Second
+	// The pause after a failure doubles from minPause to maxPause. If a disk has failed, it doubles to maxDiskPause,
+	// because each try wastes a download.
+	minPause, maxPause, maxDiskPause = time.Second, 30 * time.Second, 10 * time.Minute
 	// failureMemory is how long a post counts as failed. A deleted post is not tried in this time.
 	failureMemory = time.Hour
 	// rateMemory is the time after which the measured rate has mostly forgotten a download.
@@ -106,14 +107,16 @@ func (t *throttle) finished(j *job, r Result) (recovered bool) {
 	case FloodWait:
 		t.next = later(t.next, now.Add(max(r.Retry, minPause)))
 		t.slowUntil, t.chunks = t.next.Add(slowTime), minChunks
+	case DiskFull, DiskFailed:
+		t.chunks = minChunks
 	case PostGone:
 		t.failed[j.Post] = failedPost{now, true}
 	case DownloadFailed:
 		if _, before := t.failed[j.Post]; !before {
-			t.pause.fail(j.started)
+			t.pause.fail(j.started, maxPause)
 			t.chunks = minChunks
 		}
-		t.retry.fail(j.started)
+		t.retry.fail(j.started, maxPause)
 		t.failed[j.Post] = failedPost{at: now}
 	}
 	return false
@@ -157,9 +160,9 @@ func (b *backoff) active() bool { return time.Since(b.failedAt) < b.length }
 
 // fail starts the next pause, after the failure of something that began at this time. Jobs that were on their way
 // together count as one failure.
-func (b *backoff) fail(began time.Time) {
+func (b *backoff) fail(began time.Time, longest time.Duration) {
 	if b.length == 0 || began.After(b.failedAt) {
-		b.length = min(max(2*b.length, minPause), maxPause)
+		b.length = min(max(2*b.length, minPause), longest)
 	}
 	b.failedAt = time.Now()
 }

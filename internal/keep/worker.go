@@ -190,7 +190,7 @@ func (w *Worker) fill(ctx context.Context, f Fill) (result Result) {
 			}
 			if err != nil && result.Failure != FloodWait {
 				w.o.Log.Debug("fetching a chunk for later failed", "chunk", id, "err", err)
-				result.Failure, result.Retry = failureOf(ctx, err)
+				result.Failure, result.Retry = failureOf(ctx, downloaded, err)
 			}
 		})
 	}
@@ -198,13 +198,15 @@ func (w *Worker) fill(ctx context.Context, f Fill) (result Result) {
 	return result
 }
 
-func failureOf(ctx context.Context, err error) (Failure, time.Duration) {
+func failureOf(ctx context.Context, downloaded bool, err error) (Failure, time.Duration) {
 	e, ok := errors.AsType[*teleplay.Error](err)
 	switch {
 	case ctx.Err() != nil:
 		return NodeFailed, 0
 	case errors.Is(err, cache.ErrDiskFull):
 		return DiskFull, 0
+	case downloaded && errors.Is(err, teleplay.ErrUnavailable):
+		return DiskFailed, 0
 	case ok && teleplay.IsFloodWait(err):
 		return FloodWait, e.Retry
 	case errors.Is(err, teleplay.ErrNotFound):

@@ -92,7 +92,7 @@ func (s metricSink) planner(stats keep.Stats) {
 	s.counter("fill_bytes_total", downloaded, stats.Kept, "class", "kept")
 	s.gauge("fill_orders", "Orders of the leader to fetch an extent that are on their way.", int64(stats.Running))
 	s.boolGauge("fill_slow", "1 while downloads for later are slow because Telegram has asked a bot to wait.", stats.Slow)
-	for _, f := range []keep.Failure{keep.DiskFull, keep.FloodWait, keep.PostGone, keep.DownloadFailed, keep.NodeFailed} {
+	for _, f := range []keep.Failure{keep.DiskFull, keep.DiskFailed, keep.FloodWait, keep.PostGone, keep.DownloadFailed, keep.NodeFailed} {
 		s.counter("fill_failures_total", "Orders of the leader that have failed, by their reason.", stats.Failures[f], "reason", string(f))
 	}
 	const missing = "Bytes of kept files that the sites must still fetch (waiting), or that are above their limits (no_room)."
