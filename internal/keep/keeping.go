@@ -92,7 +92,8 @@ func (s *site) planKeeping(l *list) {
 	room := make([]int64, len(s.nodes))
 	for i, n := range s.nodes {
 		if n.keeps {
-			room[i] = min(n.held, n.maxShare()) - kept[i]
+			// Small files take more disk space than their sizes, and a job that finds no space wastes its download.
+			room[i] = min(n.held-kept[i], n.maxShare()-kept[i], fileBytes(n.Room.KeptLimit-n.Room.Kept))
 		}
 	}
 	for _, g := range gaps {

@@ -48,10 +48,8 @@ type Options struct {
 	Owner func(site string, id teleplay.ChunkID) string
 	// Fills reports whether a node stores filled chunks for its site. nil = all do.
 	Fills func(node string) bool
-	// Online reports whether a site reaches Telegram. It only explains to people why nothing arrives.
-	Online func(site string) bool
-	Send   func(ctx context.Context, node string, o Order) (Result, error)
-	Epoch  uint64 // of this leader
+	Send  func(ctx context.Context, node string, o Order) (Result, error)
+	Epoch uint64 // of this leader
 
 	NoFill  bool          // ignore Wishes and Night
 	Rate    int64         // the most bytes a second that a site downloads; 0 = no limit

@@ -106,7 +106,7 @@ func (p *Planner) problem(s *site, lack shortfall) string {
 		return fmt.Sprintf("Only %s has room for the rest, and it does not answer. Check that it is running.", away.Name)
 	case lack.unplaced:
 		return "The disks are too full for the rest. Free some space, or stop keeping other files."
-	case lack.failed || downloads && (s.throttle.pause.length > minPause || p.o.Online != nil && !p.o.Online(s.name)):
+	case lack.failed || downloads && s.throttle.pause.length > minPause:
 		return "The download from Telegram fails at the moment. It continues by itself."
 	case downloads && s.runningChunks(false) == 0 && !p.dayAllows(s, min(lack.download, teleplay.ExtentChunks*teleplay.ChunkSize)):
 		return fmt.Sprintf("The limit of %s a day is reached. The download continues tomorrow.", teleplay.FormatSize(p.o.PerDay))

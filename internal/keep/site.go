@@ -125,6 +125,7 @@ func (s *site) forgetOld() {
 			s.outdate()
 			return true
 		}
+		s.keeping.grown = true // the node's kept bytes may be the same, if it has lost other chunks meanwhile
 		_, kept := s.chunks(j.node, j.Post)
 		return kept.IsSuperSet(j.set())
 	})
