@@ -6,3 +6,16 @@ import "github.com/teleplay/teleplay"
 func SetOwnChunk(x *Index, id teleplay.ChunkID, class teleplay.ChunkClass, present bool) {
 	x.setOwnChunk(id, class, present)
 }
+
+// Kept returns the kept chunks of a node, in order. The node may be absent.
+func (x *Index) Kept(node string) (list []teleplay.ChunkID) {
+	for _, message := range x.KeptPosts(node) {
+		p := x.Chunks(node, message)
+		for i := range 4 * len(p) {
+			if class, _ := p.Class(uint16(i)); class == teleplay.ClassKept {
+				list = append(list, teleplay.ChunkID{Message: message, Index: uint16(i)})
+			}
+		}
+	}
+	return list
+}

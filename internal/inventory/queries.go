@@ -123,16 +123,3 @@ func (x *Index) KeptPosts(node string) (list []int32) {
 	slices.Sort(list)
 	return list
 }
-
-// Kept returns the kept chunks of a node, in order. The node may be absent.
-func (x *Index) Kept(node string) (list []teleplay.ChunkID) {
-	for _, message := range x.KeptPosts(node) {
-		p := x.Chunks(node, message)
-		for i := range 4 * len(p) {
-			if class, _ := p.Class(uint16(i)); class == teleplay.ClassKept {
-				list = append(list, teleplay.ChunkID{Message: message, Index: uint16(i)})
-			}
-		}
-	}
-	return list
-}
