@@ -72,11 +72,12 @@ func (c *cluster) checkSent(want int64) {
 }
 
 // checkOnOwnersDisks fails the test unless each chunk of the film is on its owner's disk and on no other.
+// Only the first chunk may be on further disks, because a viewer's node pins it.
 func (c *cluster) checkOnOwnersDisks(f teleplay.File) {
 	c.t.Helper()
 	for chunk := range f.Chunks(teleplay.Range{Length: f.Size}) {
 		for _, m := range c.alive() {
-			if has, owns := m.disk.Has(chunk.ID), m == c.ownerOf(chunk.ID); has != owns {
+			if has, owns := m.disk.Has(chunk.ID), m == c.ownerOf(chunk.ID); has != owns && (owns || chunk.Number > 0) {
 				c.t.Errorf("node %d owns chunk %v: %v; has it on its disk: %v", m.number, chunk.ID, owns, has)
 			}
 		}
