@@ -7,6 +7,9 @@ import app.teleplay.core.backoffMs
 sealed interface Failure {
     data object Network : Failure
 
+    /** The server responds, but does not get the bytes from Telegram. */
+    data class Upstream(val message: String) : Failure
+
     data object FileChanged : Failure
 
     /** The server will not send the file. */
@@ -29,6 +32,7 @@ sealed interface Failure {
 }
 
 fun Problem.toFailure(): Failure = when (kind) {
+    Problem.Kind.Unavailable if code.startsWith("upstream_") -> Failure.Upstream(message)
     Problem.Kind.Unavailable, Problem.Kind.Unauthorized -> Failure.Network
     Problem.Kind.Changed -> Failure.FileChanged
     Problem.Kind.Gone, Problem.Kind.Refused -> Failure.Refused(message)
@@ -57,6 +61,7 @@ data class Recovery(
         val soon = if (retries == 0) 0 else backoffMs(retries)
         return when (failure) {
             Failure.Network -> retry("No node of the server responds. The player continues as soon as one does.", backoffMs(retries))
+            is Failure.Upstream -> retry("${failure.message.substringBefore(". ").removeSuffix(".")}. The player continues by itself.", backoffMs(retries))
             Failure.FileChanged -> retry("The file has changed on the server. Loading it again…", soon)
             Failure.DecoderTaken -> retry("Another app has used the decoder. Loading the file again…", soon)
             Failure.SoundOutput if !decodesSound -> retry("The sound was not accepted. Decoding it on this device…", 0).copy(decodesSound = true)

@@ -81,7 +81,7 @@ class RemoteFile(
         var startNext = true
         var silences = 0 // since the last byte
         fun startAgain() {
-            if (silences >= MAX_SILENCES) throw Problem.unreachable()
+            if (silences == SILENCES_FOR_NEW_CONNECTIONS.last()) throw problem
             running.forEach { it.pieces.cancel() }
             running.clear()
             tried.clear()
@@ -99,7 +99,7 @@ class RemoteFile(
             val (attempt, result) = select<Pair<Attempt, Result<ByteArray>>?> {
                 running.forEach { attempt -> attempt.pieces.onReceive { attempt to it } }
                 onTimeout(silenceMs) {
-                    if (++silences % SILENCES_FOR_NEW_CONNECTIONS == 0) startAgain()
+                    if (++silences in SILENCES_FOR_NEW_CONNECTIONS) startAgain()
                     null
                 }
             } ?: continue
@@ -112,6 +112,7 @@ class RemoteFile(
                 node = attempt.node
                 tried.clear()
                 silences = 0
+                problem = Problem.unreachable()
                 renewed = false
                 startNext = false
                 position += piece.size
@@ -119,11 +120,12 @@ class RemoteFile(
                 continue
             }
             running -= attempt
-            problem = result.exceptionOrNull() as Problem
+            val failure = result.exceptionOrNull() as Problem
+            if (failure.code.isNotEmpty() || problem.code.isEmpty()) problem = failure // a node that responds knows the cause
             when {
-                problem.kind == Problem.Kind.Unavailable -> server.nodes.markFailed(attempt.node)
+                failure.kind == Problem.Kind.Unavailable -> server.nodes.markFailed(attempt.node)
 
-                problem.kind != Problem.Kind.Unauthorized -> throw problem
+                failure.kind != Problem.Kind.Unauthorized -> throw failure
 
                 !renewed -> {
                     renewed = true
@@ -180,6 +182,8 @@ private const val TICKET_RENEWAL_MS = 3 * 3_600_000L
 private const val TICKET_RETRY_MS = 60_000L
 private const val COLLECT_MS = 20L
 
-/** After about 8 seconds a connection counts as dead. That happens without any error when a phone changes its network. */
-private const val SILENCES_FOR_NEW_CONNECTIONS = 11
-private const val MAX_SILENCES = 4 * SILENCES_FOR_NEW_CONNECTIONS
+/**
+ * After about 8 seconds a connection counts as dead. That happens without any error when a phone changes its network. Later connections get
+ * 12 seconds, because a node needs 10 seconds to say that Telegram does not answer. The read fails at the last of these numbers.
+ */
+private val SILENCES_FOR_NEW_CONNECTIONS = listOf(11, 28, 45)

@@ -1,6 +1,7 @@
 package app.teleplay.core.player
 
 import app.teleplay.core.api.MediaFile
+import app.teleplay.core.api.Problem
 import app.teleplay.core.api.subtitleOf
 import app.teleplay.core.screen.HomeScreen
 import app.teleplay.core.screen.PlayerScreen
@@ -93,6 +94,15 @@ class RecoveryTest {
         val subtitles = listOfNotNull(subtitleOf(film(1), MediaFile(2, "Film 1.srt", 9)))
         val driver = Driver().send(PlayerEvent.Play(film(1), 0), PlayerEvent.Prepared(film(1), subtitles), PlayerEvent.Failed(1, Failure.Network)).wait(1_000)
         assertEquals(listOf(1, 1), driver.send(PlayerEvent.Prepared(film(1), null)).effectsOf<Load>().map { it.subtitles.size })
+    }
+
+    @Test
+    fun `an outage of Telegram is named, and the player tries again however long it lasts`() {
+        val outage = Problem(Problem.Kind.Unavailable, "The file did not arrive from Telegram in time. Try again.", "upstream_timeout").toFailure()
+        val driver = Driver().play(film(1))
+        repeat(100) { driver.send(PlayerEvent.Failed(1, outage)).wait(8_000) }
+        assertEquals("The file did not arrive from Telegram in time. The player continues by itself.", driver.playback.recovery.note)
+        assertFalse(driver.playback.recovery.stopped)
     }
 
     @Test

@@ -95,4 +95,12 @@ class RemoteFileTest {
         node.freezeAt = 0
         assertEquals(Problem.Kind.Unavailable, assertThrows<Problem> { remote(silenceMs = 5).readAll() }.kind)
     }
+
+    @Test
+    fun `a node that says why it has no bytes is believed, also if another one is gone`() = withNodes { first, second ->
+        first.respond = { errorResponse(504, "upstream_timeout") }
+        second.cutAt = 0
+        val remote = RemoteFile(first.file, Server(Http(), Nodes(listOf(first.origin, second.origin))), realClock, 60_000) { Ticket("", emptyList()) }
+        assertEquals("upstream_timeout", assertThrows<Problem> { remote.readAll() }.code)
+    }
 }
