@@ -71,9 +71,23 @@ func (e *Editor) SaveProgress(ctx context.Context, site string, file int32, u te
 	}
 	p, err := e.catalog.SaveProgress(ctx, e.user, file, u)
 	if err == nil {
-		e.library.o.Watched(site, keep.Viewer{Client: strconv.Itoa(int(e.viewer.Session)), User: e.user, File: file}, u)
+		e.watched(site, file, u)
 	}
 	return p, err
+}
+
+// KeepAlive notes that the viewer's player is open at a position, and returns the saved progress. It saves
+// nothing: a paused player must not undo what the person does on another device.
+func (e *Editor) KeepAlive(ctx context.Context, site string, file int32, u teleplay.ProgressUpdate) (teleplay.Progress, error) {
+	p, err := e.catalog.Progress(ctx, e.user, file)
+	if err == nil {
+		e.watched(site, file, u)
+	}
+	return p, err
+}
+
+func (e *Editor) watched(site string, file int32, u teleplay.ProgressUpdate) {
+	e.library.o.Watched(site, keep.Viewer{Client: strconv.Itoa(int(e.viewer.Session)), User: e.user, File: file}, u)
 }
 
 // The following methods are those of Catalog, for this viewer.

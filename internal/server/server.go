@@ -124,6 +124,8 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 	apiOptions := api.Options{
 		Playing:           readings.Add,
 		Open:              c.posts.streamOpener(engine),
+		Cached:            chunkIndex.Ranges,
+		Connection:        c.connection(pool),
 		BotToken:          []byte(s.BotToken),
 		EndedSessionsFile: filepath.Join(string(s.DataDir), "ended"),
 		SharedOptions:     SharedOptions(&s), AccessLife: s.AccessTokenLife(), LinkLife: time.Duration(s.LinkDays),

@@ -72,6 +72,12 @@ type Options struct {
 	// it. nil = this node runs alone.
 	Status func(context.Context) Status
 
+	// Cached returns the ranges of a file that are on the disks of a site, in ascending order; nil =
+	// nothing is. Connection says how a site reaches Telegram; nil = each site does. The site "" is
+	// this node's own. Neither function asks another node.
+	Cached     func(site string, f teleplay.File) []teleplay.Range
+	Connection func(site string) Connection
+
 	// Drain shuts down the node with this ID. It returns an error if there is no such node, or if
 	// the node does not confirm the request. nil = this node runs alone.
 	Drain func(ctx context.Context, node string) error

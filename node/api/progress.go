@@ -28,7 +28,8 @@ type progressBody struct {
 	Position  *float64 `json:"position"`
 	Duration  *float64 `json:"duration"`
 	Completed *bool    `json:"completed"`
-	At        *string  `json:"at"` // when the player was at this position, in the format of RFC 3339; nil = now
+	KeepAlive bool     `json:"keepalive"` // true = the report only says that the player is still open
+	At        *string  `json:"at"`        // when the player was at this position, in the format of RFC 3339; nil = now
 }
 
 // saveProgress handles PUT and POST /api/files/{id}/progress: it saves how far the user has watched
@@ -72,7 +73,11 @@ func (progressRoutes) storeProgress(ctx context.Context, q *request, id int32, i
 		}
 		u.At = at
 	}
-	p, err := q.editor().SaveProgress(ctx, q.site(), id, u)
+	report := q.editor().SaveProgress
+	if in.KeepAlive {
+		report = q.editor().KeepAlive
+	}
+	p, err := report(ctx, q.site(), id, u)
 	return q.respond(200, newProgressJSON(p), err)
 }
 

@@ -84,6 +84,7 @@ func (a *API) routes() []route {
 		thumbnails = thumbnailRoutes{json, make(limits.Slots, 1)}
 		events     = eventRoutes{json, a.lifetime, a.disconnects, a.limits}
 		uploads    = uploadRoutes{a.access, o.Now}
+		cached     = newCacheRoutes(o)
 		progress   progressRoutes
 		trash      trashRoutes
 		backups    backupRoutes
@@ -126,6 +127,7 @@ func (a *API) routes() []route {
 		r("POST", p("/api/files/{id}/separate"), authUser, access.Change, Writes, once(withID(files.separateFile))),
 		r("GET", p("/api/files/{id}/next"), authUser, access.Watch, Reads, withID(browse.nextFile)),
 		r("GET", p("/api/files/{id}/tracks"), authUser, access.Watch, Reads, withID(tracks.listTracks)),
+		r("GET", p("/api/files/{id}/cached"), authUser, access.Watch, Reads, withID(cached.getCached)),
 		r("GET", p("/api/files/{id}/subtitles"), authUser, access.Watch, Reads, withID(tracks.listSubtitles)),
 		r("GET", p("/api/subtitles/{id}"), authUser, access.Watch, Reads, withID(tracks.serveSubtitle)),
 		r("GET", p("/api/files/{id}/progress"), authUser, access.Watch, Reads, withID(progress.getProgress)),
@@ -207,6 +209,7 @@ func (a *API) routes() []route {
 		r("POST", p("/api/public/{token}/unlock"), authLinkUnlock, access.NoLogin, Writes, guests.unlockLink).withErrorPages(),
 
 		r("GET", p("/api/events"), authUser, access.Watch, Reads, events.streamEvents),
+		r("GET", p("/api/connection"), authUser, access.Watch, Reads, cached.getConnection),
 		r("GET", p("/api/cluster"), authUserAnyNode, access.ListNodes, Reads, a.node.cluster),
 		r("GET", p("/api/admin/status"), authUserAnyNode, access.Manage, Reads, a.adminOnly(a.node.status)),
 		r("POST", p("/api/admin/nodes/{node}/drain"), authUserAnyNode, access.Manage, Writes, a.adminOnly(a.node.drainNode)),

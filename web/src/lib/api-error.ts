@@ -22,6 +22,11 @@ export function unreachable(): ApiError {
   return new ApiError(0, 'unreachable', 'nobody answered')
 }
 
+/** The server answers, and says that no node of its site reaches Telegram. */
+export function noTelegram(): ApiError {
+  return new ApiError(503, 'no_telegram', 'no node reaches Telegram')
+}
+
 /** A failure that another try may mend: nobody there, or a server that said "later". */
 export function isTransient(error: unknown): boolean {
   return error instanceof ApiError && [0, 429, 502, 503, 504].includes(error.status)

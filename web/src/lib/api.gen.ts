@@ -1007,12 +1007,31 @@ export interface Schemas {
   Unlock: {
     password: string
   }
+  Connection: {
+    /** False: only cached bytes can be played. */
+    telegram: boolean
+  }
+  Cached: {
+    /** Of the file, in bytes. */
+    size: number
+    /** In ascending order. A range does not include the byte at its end. */
+    ranges: Array<{
+      start: number
+      end: number
+    }>
+    /** As in Connection. */
+    telegram: boolean
+    /** Bytes a second that the site's downloads from Telegram reach; 0 = unknown. */
+    rate: number
+  }
   SaveProgress: {
     /** In seconds. */
     position: number
     /** In seconds. */
     duration?: number | null
     completed?: boolean | null
+    /** True: nothing is saved. The report only says that the player is open at this position, so that the site continues to fetch ahead. */
+    keepalive?: boolean
     /** Time of the position on the client. The server ignores a position that is older than the last saved one. */
     at?: string | null
   }
@@ -1284,6 +1303,13 @@ export interface Operations {
     query: undefined
     body: undefined
     answer: Schemas['Tracks']
+  }
+  /** Get the parts of a file that are on the disks of the client's site, and how fast the site gets the rest. */
+  'GET /api/files/{id}/cached': {
+    path: { id: number }
+    query: undefined
+    body: undefined
+    answer: Schemas['Cached']
   }
   /** List the subtitle files (srt, vtt, ass, ssa) beside a film, sorted by label. */
   'GET /api/files/{id}/subtitles': {
@@ -1805,6 +1831,13 @@ export interface Operations {
     query: undefined
     body: undefined
     answer: undefined
+  }
+  /** Find out whether the client's site reaches Telegram. */
+  'GET /api/connection': {
+    path: undefined
+    query: undefined
+    body: undefined
+    answer: Schemas['Connection']
   }
   /** List the nodes that a client may use. */
   'GET /api/cluster': {

@@ -24,6 +24,8 @@ function words(error: ApiError): ErrorWords {
   switch (error.code) {
     case 'unreachable':
       return errorTexts.unreachable
+    case 'no_telegram':
+      return errorTexts.noTelegram
     case 'upstream_busy':
       return errorTexts.telegramBusy(error.retryAfter ?? 10)
     case 'upstream_timeout':

@@ -3,7 +3,7 @@ import { afterEach, expect, test, vi } from 'vitest'
 import { aUser, tokens } from '@/testing/fixtures'
 import { answer, failing, server, unreachable } from '@/testing/server'
 import { ApiError } from './api-error'
-import { call, probe } from './http'
+import { call, probe, probeAll } from './http'
 import { nodes } from './nodes'
 import { keepSession, onSessionEnd, renewSession } from './session'
 
@@ -174,6 +174,20 @@ test('a probe asks for one byte, past the cache, and says what is wrong', async 
   const left = new AbortController()
   left.abort()
   await expect(probe('/api/stream/5', left.signal)).rejects.toThrow(/abort/i)
+})
+
+test('a picture that breaks off is asked for where it has ended', async () => {
+  const pieces = [new Uint8Array(700)]
+  const body = new ReadableStream({
+    pull: (stream) => (pieces.length > 0 ? stream.enqueue(pieces.pop()) : stream.error()),
+  })
+  const fetched = vi
+    .spyOn(globalThis, 'fetch')
+    .mockResolvedValueOnce(new Response(body))
+    .mockResolvedValueOnce(Response.json({ code: 'upstream_timeout' }, { status: 504 }))
+  expect(await failureOf(probeAll('/api/stream/5'))).toMatchObject({ code: 'upstream_timeout' })
+  expect(fetched.mock.lastCall?.[1]?.headers).toEqual({ Range: 'bytes=700-700' })
+  fetched.mockRestore()
 })
 
 test('the cookie is renewed at 75 % of its life', async () => {

@@ -1,4 +1,4 @@
-import { isSignedOut } from './api-error'
+import { isSignedOut, unreachable } from './api-error'
 import {
   type Answer,
   ask,
@@ -33,6 +33,22 @@ export async function probe(path: string, signal?: AbortSignal, byte = 0): Promi
     ask(path, { headers, cache: 'no-store', signal }, { within: PROBE_WITHIN }),
   )
   response.body?.cancel().catch(() => undefined)
+}
+
+/**
+ * Does what `probe` does for all bytes of a picture: a node may have only its beginning. The browser
+ * answers from its cache only if it has got the whole picture.
+ */
+export async function probeAll(path: string): Promise<void> {
+  const body = (await renewing(() => ask(path, {}, {}))).body?.getReader()
+  let got = 0
+  try {
+    for (let piece = await body?.read(); piece?.value; piece = await body?.read())
+      got += piece.value.length
+  } catch {
+    await probe(path, undefined, got)
+    throw unreachable()
+  }
 }
 
 /** Asks for what is no JSON, as `call` does: a picture, or the news. */

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { isNotFound, restOf } from './api-error'
-import { probe, read } from './http'
+import { probeAll, read } from './http'
 import { HOME, useNode } from './nodes'
 import { retryPause } from './pause'
 
@@ -67,7 +67,7 @@ export function usePicture(src: string | null) {
     onError: () => {
       if (src === null) return
       const missed = { src, tries: tries + 1, there: false }
-      probe(src).then(
+      probeAll(src).then(
         () => setKnown(missed),
         (error: unknown) => setKnown({ ...missed, why: error }),
       )

@@ -11,7 +11,7 @@ export const saved: Schemas['SaveProgress'][] = []
 
 export function progressKept() {
   return answer('PUT /api/files/{id}/progress', ({ body }) => {
-    saved.push(body)
+    if (!body.keepalive) saved.push(body)
     return {
       id: 1,
       user_id: 7,

@@ -25,6 +25,8 @@ export const server = setupServer(
   answer('POST /api/files/{id}/prepare', { message: 'Preparing.' }),
   answer('POST /api/files/{id}/ticket', aTicket),
   answer('GET /api/files/{id}/tracks', { video: [], audio: [], chapters: [] }),
+  answer('GET /api/files/{id}/cached', { size: 1_000, ranges: [], telegram: true, rate: 0 }),
+  answer('GET /api/connection', { telegram: true }),
   answer('GET /api/files/{id}/subtitles', []),
   answer('GET /api/files/{id}/next', null),
   answer('GET /api/uploads', { max_size: 2_097_152_000, uploads: [] }),

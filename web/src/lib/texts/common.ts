@@ -52,6 +52,10 @@ export const screenNames = {
 export const errorTexts = {
   unknown: { title: 'Something went wrong', next: 'Try again; if it stays, reload the page.' },
   unreachable: { title: 'Can’t reach TelePlay', next: 'Check your connection, then try again.' },
+  noTelegram: {
+    title: 'TelePlay can’t reach Telegram',
+    next: 'What is at home still plays. Check the server’s internet connection.',
+  },
   telegramBusy: (seconds: number) => ({
     title: 'Telegram asks us to slow down',
     next: `Try again in ${commonTexts.seconds(seconds)}.`,

@@ -90,6 +90,9 @@ export const emptyTexts = {
 export const homeTexts = {
   continueWatching: 'Continue watching',
   nextUp: 'Next up',
+  atHomePlays: 'What is at home still plays. Everything else returns with the connection.',
+  nothingAtHome:
+    'No film is completely at home. Your library plays again when the connection is back.',
   recent: 'Recently added',
   shared: 'Shared with me',
   folders: 'Folders',

@@ -56,6 +56,8 @@ export const playerTexts = {
   resumedAt: (time: string) => `Resumed at ${time}`,
   startOver: 'Start over',
   willResume: (reason: string) => `${reason}. Your film will resume automatically.`,
+  cachedStillPlays: 'The parts that are marked under the timeline still play.',
+  atHome: (percent: number) => `${percent} % of this film is at home`,
 
   /** Why a file cannot be shown. */
   trouble: {
@@ -84,6 +86,18 @@ export const playerTexts = {
       text: 'This file has no sound, or a sound format such as AC-3 or DTS that this browser cannot decode. A player such as VLC can.',
     },
   },
+}
+
+/** Texts about a film that arrives more slowly than it plays. */
+export const slowTexts = {
+  telegram: 'The connection to Telegram is too slow for this film.',
+  device:
+    'This film is at home, but it reaches this device too slowly. A cable or better Wi-Fi may help.',
+  wait: (time: string) => `Wait ${time} to watch it without stops.`,
+  startsIn: (time: string) => `It continues in ${time}, and then plays without stops.`,
+  noEstimate: 'TelePlay is not loading it ahead now. Keep it at home to watch it later.',
+  hold: 'Wait',
+  keep: 'Keep at home',
 }
 
 /** The commands of the player that have keys. */

@@ -1,4 +1,4 @@
-import { fireEvent, screen, waitFor } from '@testing-library/react'
+import { fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { http, HttpResponse } from 'msw'
 import { beforeEach, expect, test, vi } from 'vitest'
 import { FakeNews } from '@/testing/fake-news'
@@ -144,4 +144,28 @@ test('a thumbnail that met the end of the login is shown after all', async () =>
   await waitFor(() => expect(picture()).not.toBe(first))
   expect(picture()).toBeInTheDocument()
   expect(fresh).toBe(true)
+})
+
+test('without Telegram, Home says so and offers what is at home', async () => {
+  server.use(
+    answer('GET /api/connection', { telegram: false }),
+    answer('GET /api/files', ({ query }) =>
+      aList(query.has('at_home') ? [aFile(2)] : [aFile(1), aFile(2)]),
+    ),
+  )
+  renderApp('/')
+  const row = within(await screen.findByRole('region', { name: 'At home' }))
+  expect(screen.getByText(/What is at home still plays/)).toHaveTextContent(/can’t reach Telegram/)
+  expect(row.getAllByRole('listitem')).toHaveLength(1)
+  expect(row.getByRole('link', { name: /^See all/ })).toHaveAttribute('href', '/recent?home=true')
+})
+
+test('it also says when nothing is at home', async () => {
+  server.use(
+    answer('GET /api/connection', { telegram: false }),
+    answer('GET /api/files', aList([])),
+  )
+  renderApp('/')
+  await screen.findByText(/No film is completely at home/)
+  expect(screen.queryByRole('region', { name: 'At home' })).toBeNull()
 })

@@ -6,6 +6,7 @@ import { useStore } from '@/lib/store'
 import { playerTexts } from '@/lib/texts/player'
 import { useDelayed } from '@/lib/use-delayed'
 import type { Command } from '../core/keymap'
+import { slowWay } from '../core/playback'
 import type { Verdict } from '../core/verdict'
 import { type Loaded, player } from '../engine/player'
 import { useThumbnail } from '../engine/use-thumbnail'
@@ -19,6 +20,7 @@ import styles from './media-stage.module.css'
 import { ResumeNote, RetryNote, SkipNote, VerdictNote } from './notes'
 import { HelpPanel, SubtitlePanel } from './panels'
 import { Picture } from './picture'
+import { SlowNote } from './slow-note'
 import { SongView } from './song-view'
 import { Stage } from './stage'
 import { StatsPanel } from './stats-panel'
@@ -36,8 +38,17 @@ export function MediaStage({ loaded }: { loaded: Loaded }) {
   const why = state.why ?? (away ? unreachable() : undefined)
   const [read, setRead] = useState<[Loaded, Verdict]>()
   const verdict = read?.[0] === loaded && read[1] === state.verdict ? undefined : state.verdict
+  const [slowRead, setSlowRead] = useState<Loaded>()
+  const way =
+    slowRead === loaded || why !== undefined || trouble || ended ? undefined : slowWay(state)
   const [panel, setPanel] = useState<'stats' | 'help' | 'subtitles'>()
-  const calm = step === 'here' && playing && !verdict && why === undefined && panel === undefined
+  const calm =
+    step === 'here' &&
+    playing &&
+    !verdict &&
+    why === undefined &&
+    panel === undefined &&
+    !(way && state.waiting)
   // The focus returns to the play button when the controls hide, and after each click. There, OK and
   // the space bar pause, and Left and Right seek.
   const focusPlay = () => playButton.current?.focus({ preventScroll: true })
@@ -135,6 +146,14 @@ export function MediaStage({ loaded }: { loaded: Loaded }) {
       <div className={styles.bottom} data-bare={idle}>
         <div className={styles.notes}>
           {why !== undefined && <RetryNote why={why} />}
+          {way && (
+            <SlowNote
+              key={`${file.id} ${way}`}
+              way={way}
+              file={file}
+              onClose={() => setSlowRead(loaded)}
+            />
+          )}
           {verdict && (
             <VerdictNote
               verdict={verdict}

@@ -4,11 +4,11 @@ import { useEffect } from 'react'
 import { IconButton } from '@/components/ui/button'
 import { SongCover } from '@/components/ui/song'
 import { paths } from '@/config/paths'
-import { errorWords } from '@/lib/error-words'
 import { formatTime } from '@/lib/format'
 import { titleOf } from '@/lib/media-file'
 import { useStore } from '@/lib/store'
 import { playerTexts as texts } from '@/lib/texts/player'
+import { causeOf } from '../core/recovery'
 import { type Loaded, player } from '../engine/player'
 import { NextButton, PlayButton, PreviousButton } from '../skin/controls'
 import styles from './mini-player.module.css'
@@ -35,7 +35,7 @@ function Bar({ loaded: { file, media, film } }: { loaded: Loaded }) {
 
   function state(): string {
     if (trouble) return texts.trouble[trouble].title
-    if (why !== undefined) return errorWords(why).title
+    if (why !== undefined) return causeOf(why)
     if (ended && next) return texts.startsIn(left)
     return [file.song?.artist, `${formatTime(time)} / ${formatTime(duration)}`]
       .filter(Boolean)

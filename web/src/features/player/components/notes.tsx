@@ -1,11 +1,12 @@
 import { X } from 'lucide-react'
 import { type ReactNode, useEffect, useState } from 'react'
 import { Button, IconButton } from '@/components/ui/button'
-import { errorWords } from '@/lib/error-words'
+import { classes } from '@/lib/classes'
 import { formatTime } from '@/lib/format'
 import { useStore } from '@/lib/store'
 import { externalTexts, playerTexts } from '@/lib/texts/player'
 import { skippable } from '../core/chapters'
+import { causeOf, isNoTelegram } from '../core/recovery'
 import type { Verdict } from '../core/verdict'
 import { type Loaded, player } from '../engine/player'
 import { leaveToVLC } from '../skin/menus'
@@ -36,9 +37,14 @@ export function ResumeNote({ from, onRestart }: { from: number; onRestart: () =>
 
 /** Says what keeps the film, and that trying goes on. */
 export function RetryNote({ why }: { why: unknown }) {
+  const { supply, opened } = useStore(player.state)
+  const someCached = isNoTelegram(why) && opened && supply !== undefined && supply.ranges.length > 0
   return (
     <Note>
-      <p className={styles.alone}>{playerTexts.willResume(errorWords(why).title)}</p>
+      <p className={classes(styles.alone, styles.text)}>
+        {playerTexts.willResume(causeOf(why))}
+        {someCached && ` ${playerTexts.cachedStillPlays}`}
+      </p>
     </Note>
   )
 }
@@ -81,7 +87,7 @@ export function SkipNote() {
   )
 }
 
-function Note({ children }: { children: ReactNode }) {
+export function Note({ children }: { children: ReactNode }) {
   return (
     <div role="status" className={styles.note}>
       {children}

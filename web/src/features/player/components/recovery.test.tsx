@@ -4,7 +4,7 @@ import { expect, test, vi } from 'vitest'
 import { nodes } from '@/lib/nodes'
 import { aFile, tokens } from '@/testing/fixtures'
 import { open, progressKept, saved, stream } from '@/testing/player'
-import { answer, hanging, server, unreachable } from '@/testing/server'
+import { answer, failing, hanging, server, unreachable } from '@/testing/server'
 
 vi.mock('../api/ticket', () => ({
   keepTicket: async (_id: number, _signal: AbortSignal, keep: (ticket: string) => void) => {
@@ -93,13 +93,19 @@ test('asks where it failed, and not the cache', async () => {
   expect(asked).toEqual(['bytes=500-500', 'no-store'])
 })
 
-test('a busy Telegram has its own words', async () => {
-  server.use(stream(503, { 'Retry-After': '60' }, 'upstream_busy'))
-  const { play, breaks } = await open(aFile(1))
-  play()
-  breaks(2)
-  expect(await screen.findByText(/^Telegram asks us to slow down/)).toBeInTheDocument()
-})
+test.each(['Telegram limits the number of requests', 'This node is busy'])(
+  'says: %s',
+  async (cause) => {
+    const body = { code: 'upstream_busy', detail: `${cause}. Try again later.` }
+    server.use(http.get('/api/stream/:id', () => HttpResponse.json(body, { status: 503 })))
+    const { play, breaks } = await open(aFile(1))
+    play()
+    breaks(2)
+    expect(
+      await screen.findByText(`${cause}. Your film will resume automatically.`),
+    ).toBeInTheDocument()
+  },
+)
 
 test('a seek and a pause while the film is away hold', async () => {
   const { media, load, started, play, at, breaks, opens, user } = await open(aFile(1))
@@ -177,4 +183,59 @@ test('no node answers: says so, though the film plays on with what it has', asyn
   act(() => void vi.advanceTimersByTime(1_000))
   await waitFor(() => expect(screen.queryByText(/Can’t reach TelePlay/)).toBeNull())
   vi.useRealTimers()
+})
+
+/** The server has the first tenth of a file of 1,000 bytes. */
+const firstTenth = (more = {}) =>
+  answer('GET /api/files/{id}/cached', {
+    ...{ size: 1_000, ranges: [{ start: 0, end: 100 }], telegram: true, rate: 0 },
+    ...more,
+  })
+
+test('a cached first byte does not put the blame on the decoder', async () => {
+  server.use(
+    firstTenth(),
+    http.get('/api/stream/:id', ({ request }) =>
+      /^bytes=\d\d?-/.test(request.headers.get('Range') ?? '')
+        ? new HttpResponse(null, { status: 206 })
+        : HttpResponse.json({ code: 'upstream_timeout' }, { status: 504 }),
+    ),
+  )
+  const { load, breaks } = await open(aFile(1, { file_size: 1_000 }))
+  breaks(4)
+  await screen.findByText('Telegram does not answer. Your film will resume automatically.')
+  expect(load).not.toHaveBeenCalled()
+})
+
+test('without Telegram, the player says so and marks what is at home', async () => {
+  server.use(firstTenth({ telegram: false }))
+  const { play, opens, breaks } = await open(aFile(1, { file_size: 1_000 }))
+  play()
+  opens()
+  const marks = await screen.findByRole('img', { name: '10 % of this film is at home' })
+  expect(marks.firstChild).toHaveStyle({ left: '0%', width: '10%' })
+  breaks(2)
+  await screen.findByText(/^TelePlay can’t reach Telegram\..*marked under the timeline/)
+})
+
+test('a leader that does not know the route is no deleted file', async () => {
+  server.use(failing('GET /api/files/{id}/cached', 404, 'not_found'), stream(206))
+  const { load, play, breaks } = await open(aFile(1))
+  play()
+  breaks(2)
+  await waitFor(() => expect(load).toHaveBeenCalledTimes(1))
+})
+
+test('a slow line: the player names the wait, pauses for it, and offers to keep the film', async () => {
+  server.use(firstTenth({ rate: 1 }))
+  const { play, opens, at, fire, user } = await open(aFile(1, { file_size: 1_000 }))
+  play()
+  opens()
+  at(60)
+  fire('waiting')
+  await screen.findByText('Wait 7:40 to watch it without stops.')
+  await user.click(screen.getByRole('button', { name: 'Wait' }))
+  await screen.findByText(/^It continues in \d:\d\d, and then plays without stops\.$/)
+  expect(screen.getByRole('button', { name: 'Play' })).toBeInTheDocument()
+  expect(screen.getByRole('button', { name: 'Keep at home' })).toBeInTheDocument()
 })

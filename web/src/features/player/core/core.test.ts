@@ -76,8 +76,27 @@ test('reports pause, seek and leaving at once, and no place twice', () => {
   expect(send.mock.calls.map(([p]) => (p as { position: number }).position)).toEqual([5, 300])
 })
 
+test('says that a film has begun, and every 10 s that it stands, with the time of its last report', () => {
+  const { send, reporter, place, wait } = aReporter()
+  for (let second = 0; second <= 35; second++) {
+    if (second <= 15) reporter.playing(place(second))
+    reporter.open(place(Math.min(second, 15)))
+    wait(1_000)
+  }
+  const report = (position: number, second: string, more = {}) => [
+    { position, duration: 600, at: `2026-01-01T00:00:${second}.000Z`, ...more },
+  ]
+  expect(send.mock.calls).toEqual([
+    report(0, '00', { keepalive: true }),
+    report(10, '10'),
+    report(15, '10', { keepalive: true }),
+    report(15, '10', { keepalive: true }),
+  ])
+})
+
 test('says nothing of a film that never played', () => {
   const { send, reporter, place } = aReporter()
+  reporter.open(place(42))
   reporter.now(place(42))
   expect(send).not.toHaveBeenCalled()
 })

@@ -1,6 +1,7 @@
-import { restOf, unreachable } from '@/lib/api-error'
+import { noTelegram, restOf } from '@/lib/api-error'
 import { retryPause } from '@/lib/pause'
-import { type Trouble, troubleOf } from './recovery'
+import { isNoTelegram, isUpstream, type Trouble, troubleOf } from './recovery'
+import { bytesIn, cachedAhead, isCutOff, type Supply, waitFor } from './supply'
 import type { Verdict } from './verdict'
 
 /** What a media element says of itself at any time. */
@@ -39,8 +40,20 @@ export interface Playback extends Reading {
   opened: boolean
   /** Loads and questions since the film last went on. */
   tries: number
-  /** The MediaError that was the last loss. */
-  code: number
+  /** The element has ended with an error that may mean a missing decoder. */
+  unreadable: boolean
+  /** Such errors in a row, after each of which the server could send every byte. */
+  refusals: number
+  /** Something has changed since the element was loaded, so a new load may succeed. */
+  stale: boolean
+  /** What the server has of the file; undefined = it has not said. */
+  supply?: Supply
+  /** The film has run out of bytes while it played. */
+  stalled: boolean
+  /** The seconds at which it has lately done so, although the server had the bytes. */
+  cachedStalls: number[]
+  /** It is paused until it can play without stops. */
+  holding: boolean
   /** What is wrong with the connection, while trying goes on. */
   why?: unknown
   trouble?: Trouble
@@ -49,7 +62,7 @@ export interface Playback extends Reading {
 
 export type PlaybackEvent =
   // The person.
-  | { type: 'toggle' | 'again' }
+  | { type: 'toggle' | 'again' | 'hold' }
   /** Another audio track is chosen. */
   | { type: 'reload' }
   | { type: 'seek'; to: number }
@@ -65,6 +78,7 @@ export type PlaybackEvent =
   | { type: 'tick' }
   /** The app is with another node. */
   | { type: 'moved' }
+  | { type: 'supply'; supply: Supply | undefined }
   /** The server's answer to `ask`: the bytes, or a failure. */
   | { type: 'answered'; failure?: unknown }
 
@@ -77,13 +91,23 @@ export type Act =
   /** Ask the server in `after` ms whether it has the bytes. A new question replaces the last. */
   | { do: 'ask'; after: number }
 
-/** The codes of MediaError. */
-const NETWORK = 2
+/** The codes of MediaError. Browsers also give them when the bytes did not arrive. */
 const DECODE = 3
 const FORMAT = 4
 
-/** A server that sends nothing for so many seconds does not answer. Browsers wait for minutes. */
+/** A server that sends nothing for so many seconds is asked why. Browsers wait for minutes. */
 const PATIENCE = 8
+/** Without Telegram, a film that gets nothing for so many seconds has run out. */
+const RUN_OUT = 2
+/** In ms: how often the server is asked whether Telegram is back. */
+const OUTAGE_PAUSE = 2_000
+
+/** With so many seconds cached ahead, Telegram is not what a film waits for. */
+const WELL_AHEAD = 60
+/** An earlier stop, in seconds after a start or a seek, is no sign of a slow line. */
+const STALLS_AFTER = 3
+/** A stall counts until so many seconds of the film have played. */
+const RECENT = 60
 
 /** A film that got so many seconds on from its last start has its connection back. */
 const STEADY = 1
@@ -99,7 +123,12 @@ export function startOf(duration: number | null, time: number): Playback {
     cut: false,
     opened: false,
     tries: 0,
-    code: 0,
+    unreadable: false,
+    refusals: 0,
+    stale: false,
+    stalled: false,
+    cachedStalls: [],
+    holding: false,
     time,
     duration: duration ?? 0,
     buffered: 0,
@@ -128,15 +157,19 @@ function change(state: Playback, event: PlaybackEvent): [Playback, ...Act[]] {
         // A press is a reason to look at once.
         ...(state.step === 'lost' ? [{ do: 'ask', after: 0 } as const] : []),
       ]
-    case 'seek':
-      return [
-        { ...state, time: event.to, from: event.to, ended: false },
-        { do: 'seek', to: event.to },
-      ]
+    case 'hold':
+      return [{ ...state, playing: false, holding: true }, { do: 'pause' }]
+    case 'seek': {
+      const next = { ...state, time: event.to, from: event.to, ended: false, cachedStalls: [] }
+      const seek = { do: 'seek', to: event.to } as const
+      // The server may have the bytes of the new place.
+      if (state.step === 'lost') return [{ ...next, stale: true }, seek, { do: 'ask', after: 0 }]
+      return [next, seek]
+    }
     case 'again':
-      return load({ ...state, playing: true, tries: 0, trouble: undefined })
+      return load({ ...steady(state), playing: true, holding: false, trouble: undefined })
     case 'reload':
-      return load({ ...state, tries: 0, trouble: undefined, verdict: undefined })
+      return load({ ...steady(state), trouble: undefined, verdict: undefined })
 
     case 'reading':
       return [read(state, event.reading)]
@@ -162,7 +195,7 @@ function change(state: Playback, event: PlaybackEvent): [Playback, ...Act[]] {
         },
       ]
     case 'waiting':
-      return here ? wait(state) : [state]
+      return here ? wait(stall(state)) : [state]
     case 'seeking':
       return here ? wait({ ...state, from: state.time }) : [state]
     case 'seeked':
@@ -182,14 +215,23 @@ function change(state: Playback, event: PlaybackEvent): [Playback, ...Act[]] {
       return [{ ...state, verdict: event.verdict }]
 
     case 'broke':
-      if (state.step === 'failed') return [state]
-      // A question is on its way already.
-      if (state.step === 'lost') return [{ ...state, code: event.code }]
-      return lose({ ...state, code: event.code })
-    case 'tick':
+      // An element that has got no bytes for long says nothing about the format.
+      if (state.step === 'failed' || state.step === 'lost') return [state]
+      return lose({
+        ...state,
+        stale: true,
+        // What was understood before is understood.
+        unreadable: event.code === DECODE || (event.code === FORMAT && !state.opened),
+      })
+    case 'tick': {
       if (!state.waiting || !(here || state.step === 'loading')) return [state]
-      if (state.still + 1 < PATIENCE) return [{ ...state, still: state.still + 1 }]
-      return lose({ ...state, code: NETWORK, why: unreachable() })
+      const still = state.still + 1
+      if (still >= PATIENCE) return lose({ ...state, unreadable: false })
+      const runOut = still >= RUN_OUT && isCutOff(state.supply)
+      return [{ ...state, still, why: runOut ? noTelegram() : state.why }]
+    }
+    case 'supply':
+      return supplied(state, event.supply)
     case 'moved':
       if (state.step === 'failed') return [state]
       // The element first plays the bytes that it has. Loading the film from another node stops the
@@ -203,7 +245,37 @@ function change(state: Playback, event: PlaybackEvent): [Playback, ...Act[]] {
 /** The film moves as soon as it is here. Of one that is here the element says whether it waits. */
 function resume(state: Playback): Playback {
   if (state.playing) return { ...state, ended: false }
-  return { ...state, playing: true, ended: false, waiting: state.step !== 'here', still: 0 }
+  const waiting = state.step !== 'here'
+  return { ...state, playing: true, holding: false, ended: false, waiting, still: 0 }
+}
+
+/** Counts a stop in the middle of playing. The wait after a start or a seek is none. */
+function stall(state: Playback): Playback {
+  const { time, from, waiting, cut, buffered, supply } = state
+  if (waiting || cut || time < from + STALLS_AFTER) return state
+  // With bytes in its buffer, the element waits for its decoder.
+  const empty = buffered < time + PATIENCE
+  const cached = empty && supply !== undefined && cachedAhead(supply, state) >= WELL_AHEAD
+  const earlier = state.cachedStalls.slice(-1)
+  return { ...state, stalled: true, cachedStalls: cached ? [...earlier, time] : [] }
+}
+
+/** Returns which way is too slow for a film that has stalled: to the server, or from there to here. */
+export function slowWay(state: Playback): 'telegram' | 'device' | undefined {
+  const { supply, stalled, holding, cachedStalls, time } = state
+  if (holding) return 'telegram'
+  if (cachedStalls.filter((at) => at > time - RECENT).length > 1) return 'device'
+  return stalled && supply && (waitFor(supply, state) ?? 0) > 0 ? 'telegram' : undefined
+}
+
+function supplied(state: Playback, supply: Supply | undefined): [Playback, ...Act[]] {
+  const before = state.supply
+  // A node that has the missing bytes may have come back.
+  const more = supply && before && bytesIn(supply.ranges) > bytesIn(before.ranges)
+  const next = { ...state, supply, stale: state.stale || (state.step === 'lost' && more === true) }
+  if (state.holding && supply && waitFor(supply, state) === 0)
+    return change({ ...next, stalled: false }, { type: 'toggle' })
+  return [next]
 }
 
 /** Bytes are on their way, unless nobody is left to send them. Browsers would wait for half a minute. */
@@ -219,35 +291,39 @@ function read(state: Playback, reading: Partial<Reading>): Playback {
 }
 
 function steady(state: Playback): Playback {
-  return { ...state, tries: 0, why: undefined }
+  return { ...state, tries: 0, refusals: 0, why: undefined }
 }
 
 function load(state: Playback): [Playback, Act] {
-  return [{ ...state, step: 'loading', waiting: true, still: 0, cut: false }, { do: 'load' }]
+  return [
+    { ...state, step: 'loading', waiting: true, still: 0, cut: false, stale: false },
+    { do: 'load' },
+  ]
 }
 
 /** The first question comes at once: most servers have only blinked. */
 function lose(state: Playback): [Playback, Act] {
   const after = state.tries === 0 ? 0 : retryPause(state.tries - 1)
   return [
-    { ...state, step: 'lost', waiting: true, still: 0 },
+    { ...state, step: 'lost', waiting: true, still: 0, cachedStalls: [] },
     { do: 'ask', after },
   ]
 }
 
 function answered(state: Playback, failure: unknown): [Playback, ...Act[]] {
-  const { code, opened, tries } = state
-  // The bytes are there. What was understood before is understood; a first refusal may
-  // have met a server that has come back meanwhile, a second one is the format.
-  const unreadable = code === DECODE || (code === FORMAT && !opened)
-  const trouble =
-    failure === undefined && unreadable && tries > 0 ? 'cannot-decode' : troubleOf(failure)
+  // A first refusal may have met a server that has come back meanwhile; a second one is the format.
+  const unreadable = state.unreadable && failure === undefined
+  const refusals = unreadable ? state.refusals + 1 : 0
+  const trouble = refusals > 1 ? 'cannot-decode' : troubleOf(failure)
   if (trouble) return [{ ...state, step: 'failed', waiting: false, why: undefined, trouble }]
-  const next = { ...state, tries: tries + 1 }
+  const next = { ...state, tries: state.tries + 1, unreadable, refusals, why: failure }
   if (failure === undefined) return load(next)
-  const after = Math.max(retryPause(tries), restOf(failure))
+  // Only the element can find out whether the cached bytes are enough for its place.
+  if (isNoTelegram(failure))
+    return state.stale ? load(next) : [next, { do: 'ask', after: OUTAGE_PAUSE }]
+  const after = Math.max(retryPause(state.tries), restOf(failure))
   return [
-    { ...next, why: failure },
+    { ...next, stale: next.stale || !isUpstream(failure) },
     { do: 'ask', after },
   ]
 }

@@ -1,4 +1,5 @@
 import { ApiError } from '@/lib/api-error'
+import { errorWords } from '@/lib/error-words'
 
 /** Why a file cannot be shown, now or later. */
 export type Trouble = 'cannot-decode' | 'gone' | 'missing'
@@ -9,6 +10,22 @@ export function troubleOf(failure: unknown): Trouble | undefined {
   if (failure.status === 404) return 'gone'
   if (failure.status === 410) return 'missing'
   return undefined
+}
+
+export function isNoTelegram(failure: unknown): boolean {
+  return failure instanceof ApiError && failure.code === 'no_telegram'
+}
+
+/** Reports whether the node has answered that it could not get the bytes. */
+export function isUpstream(failure: unknown): boolean {
+  return failure instanceof ApiError && failure.code.startsWith('upstream_')
+}
+
+/** Returns why a film waits, without a full stop. Only the server knows who is busy: it or Telegram. */
+export function causeOf(failure: unknown): string {
+  if (failure instanceof ApiError && failure.code === 'upstream_busy')
+    return failure.detail.replace(/\.( .*)?$/, '')
+  return errorWords(failure).title
 }
 
 /** About the byte that a film needs at a time, which is where to ask whether it is served. */

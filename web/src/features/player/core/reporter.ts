@@ -1,6 +1,7 @@
 import type { Schemas } from '@/lib/api.gen'
 
-const EVERY = 10_000
+/** In ms. Elements tell their time four times a second, so at most 10 s pass between reports. */
+const EVERY = 9_500
 
 export interface Place {
   position: number
@@ -11,11 +12,12 @@ export interface Place {
 
 /**
  * Reports how far a film was watched: every 10 s of play and whenever `now` is called.
- * Nothing is said of a film that never played, and nothing twice. What counts as seen is
+ * Nothing is said of a film that never played, and no place is saved twice. What counts as seen is
  * the server's decision.
  */
 export class Reporter {
   private last = { at: -Infinity, position: -1 }
+  private keptAlive = -Infinity
 
   constructor(
     private readonly send: (progress: Schemas['SaveProgress']) => void,
@@ -28,15 +30,32 @@ export class Reporter {
     else if (this.clock() - this.last.at >= EVERY) this.now(place)
   }
 
+  /**
+   * Call it while the film is open, as often as you like. The server fetches ahead only for a viewer
+   * who is there, so this tells it when the film has begun, and every 10 s without a report.
+   */
+  open(place: Place): void {
+    const quiet = this.clock() - Math.max(this.last.at, this.keptAlive)
+    const begun = this.keptAlive === -Infinity
+    if (this.last.at === -Infinity || (!begun && quiet < 10_000)) return
+    this.keptAlive = this.clock()
+    // An older server saves it too. With its old time, it does not replace that of another device.
+    this.send({ ...this.reportOf(place), keepalive: true })
+  }
+
   /** Pause, seek, end and leaving. */
-  now({ position, duration, ended }: Place): void {
-    if (this.last.at === -Infinity || position === this.last.position) return
-    this.last = { at: this.clock(), position }
-    this.send({
+  now(place: Place): void {
+    if (this.last.at === -Infinity || place.position === this.last.position) return
+    this.last = { at: this.clock(), position: place.position }
+    this.send(this.reportOf(place))
+  }
+
+  private reportOf({ position, duration, ended }: Place): Schemas['SaveProgress'] {
+    return {
       position,
       duration: duration > 0 && Number.isFinite(duration) ? duration : null,
       ...(ended ? { completed: true } : {}),
-      at: new Date(this.clock()).toISOString(),
-    })
+      at: new Date(this.last.at).toISOString(),
+    }
   }
 }

@@ -1,3 +1,4 @@
+import { noTelegram } from '@/lib/api-error'
 import { serverNow } from '@/lib/clock'
 import { probe } from '@/lib/http'
 import type { MediaFile } from '@/lib/media-file'
@@ -5,10 +6,11 @@ import { nodes } from '@/lib/nodes'
 import { pause } from '@/lib/pause'
 import { search } from '@/lib/request'
 import { saveProgress } from '../api/save-progress'
+import { SupplyWatch } from '../api/supply'
 import { keepTicket } from '../api/ticket'
 import { type Act, type Playback, type PlaybackEvent, step } from '../core/playback'
-import { byteAt } from '../core/recovery'
 import { Reporter } from '../core/reporter'
+import { isCutOff, missingByte, uncachedByte } from '../core/supply'
 import { verdictOf } from '../core/verdict'
 import { hasAirPlay } from './elements'
 import type { Film } from './film'
@@ -58,6 +60,7 @@ export function playNative(
   const path = () => file.stream_url + search({ ticket, audio: film?.audioNumber })
 
   const reporter = new Reporter((place) => saveProgress(file.id, place), serverNow)
+  const supplyWatch = new SupplyWatch(file.id, signal, (supply) => send({ type: 'supply', supply }))
   const look = () => {
     if (media.readyState > 0) send({ type: 'reading', reading: readingOf(media) })
   }
@@ -117,12 +120,19 @@ export function playNative(
     question?.abort()
     const asked = (question = new AbortController())
     const failure = await pause(after, asked.signal)
-      .then(() => {
-        const byte = byteAt(state.time, state.duration, file.file_size)
-        return probe(path(), asked.signal, byte)
-      })
+      .then(() => check(asked.signal))
       .catch((error: unknown) => error)
     if (!asked.signal.aborted) send({ type: 'answered', failure })
+  }
+
+  /** Throws why the server cannot send the film. A byte from its cache would prove too little. */
+  async function check(asked: AbortSignal) {
+    const supply = await supplyWatch.read()
+    if (isCutOff(supply)) throw noTelegram()
+    const known = supply ?? { size: file.file_size, ranges: [] }
+    // Nobody knows which bytes an element has lacked when it refuses a file.
+    const byte = state.unreadable ? uncachedByte(known, Math.random()) : missingByte(known, state)
+    await probe(path(), asked, byte)
   }
 
   function follow() {
@@ -179,9 +189,11 @@ export function playNative(
     void film?.tracks.then(() => {
       if (!signal.aborted && film.audioNumber !== audio) send({ type: 'reload' })
     })
+    if (film) void supplyWatch.follow()
     signal.addEventListener('abort', nodes.subscribe(follow))
     clock = setInterval(() => {
       send({ type: 'tick' })
+      if (film && !state.ended && !state.trouble) reporter.open(placeOf(state))
       // An element tells of a node that is gone when its bytes are long used up.
       if (state.playing) void nodes.look()
     }, 1_000)

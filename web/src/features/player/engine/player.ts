@@ -132,6 +132,11 @@ class Player {
     this.current.get()?.engine.send({ type: 'toggle' })
   }
 
+  /** Pauses the film until it can play without stops. */
+  hold(): void {
+    this.current.get()?.engine.send({ type: 'hold' })
+  }
+
   seek(to: number): void {
     const { duration } = this.state.get()
     this.current.get()?.engine.send({ type: 'seek', to: Math.max(0, Math.min(to, duration || to)) })

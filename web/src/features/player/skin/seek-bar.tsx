@@ -9,18 +9,20 @@ import {
 import { formatTime, spokenTime } from '@/lib/format'
 import { playerTexts } from '@/lib/texts/player'
 import { type Chapter, chapterAt } from '../core/chapters'
+import { bytesIn, stretchesOf, type Supply } from '../core/supply'
 import styles from './seek-bar.module.css'
 
 interface SeekBarProps {
   time: number
   duration: number
   buffered: number
+  supply?: Supply
   chapters?: Chapter[]
   onSeek: (time: number) => void
 }
 
 /** Where we are in the film. A drag shows the time and seeks when it ends, so that it costs one request. */
-export function SeekBar({ time, duration, buffered, chapters = [], onSeek }: SeekBarProps) {
+export function SeekBar({ time, duration, buffered, supply, chapters = [], onSeek }: SeekBarProps) {
   const ref = useRef<HTMLInputElement>(null)
   const [dragged, setDragged] = useState<number>()
   const [hover, setHover] = useState<number>()
@@ -73,6 +75,7 @@ export function SeekBar({ time, duration, buffered, chapters = [], onSeek }: See
         onPointerCancel={released}
         onBlur={released}
       />
+      {supply && supply.ranges.length > 0 && <CachedStretches supply={supply} />}
       {chapters.map(
         ({ start }, i) =>
           start > 0 &&
@@ -87,6 +90,22 @@ export function SeekBar({ time, duration, buffered, chapters = [], onSeek }: See
             .join(' · ')}
         </output>
       )}
+    </div>
+  )
+}
+
+/** Marks what is at home. The marks are placed by bytes, so their times are estimates. */
+function CachedStretches({ supply }: { supply: Supply }) {
+  const percent = Math.floor((100 * bytesIn(supply.ranges)) / supply.size)
+  return (
+    <div role="img" aria-label={playerTexts.atHome(percent)}>
+      {stretchesOf(supply).map(({ start, end }) => (
+        <span
+          key={start}
+          className={styles.cached}
+          style={{ left: `${100 * start}%`, width: `${100 * (end - start)}%` }}
+        />
+      ))}
     </div>
   )
 }

@@ -5,6 +5,7 @@ import { buttonClass, IconButton } from '@/components/ui/button'
 import type { paths } from '@/config/paths'
 import { homeTexts } from '@/lib/texts/library'
 import type { Entry } from '../../core/item'
+import type { View } from '../../core/view'
 import { Card } from './card'
 import styles from './card-row.module.css'
 
@@ -13,10 +14,12 @@ interface CardRowProps {
   entries: Entry[]
   /** The screen that shows all of them. */
   all?: (typeof paths)['recent' | 'library' | 'favourites']
+  /** The filters of that screen. */
+  view?: View
 }
 
 /** A row of cards that scrolls sideways. An empty one is not shown. */
-export function CardRow({ title, entries, all }: CardRowProps) {
+export function CardRow({ title, entries, all, view }: CardRowProps) {
   const id = useId()
   const list = useRef<HTMLUListElement>(null)
   const [active, setActive] = useState(0)
@@ -40,7 +43,12 @@ export function CardRow({ title, entries, all }: CardRowProps) {
           </span>
         )}
         {all && (
-          <Link to={all} aria-label={homeTexts.allOf(title)} className={buttonClass({})}>
+          <Link
+            to={all}
+            search={view}
+            aria-label={homeTexts.allOf(title)}
+            className={buttonClass({})}
+          >
             {homeTexts.all}
           </Link>
         )}

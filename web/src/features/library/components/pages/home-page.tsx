@@ -17,6 +17,7 @@ import { CardRow } from '../cards/card-row'
 import { EmptyFolder } from '../lists/empty'
 import { isLoading, Loaded } from '../lists/loaded'
 import styles from './home-page.module.css'
+import { OfflineNotice } from './offline-notice'
 
 const everything = { folder_id: ROOT, recursive: '1' } as const
 
@@ -64,6 +65,7 @@ export function HomePage() {
     <Page name={screenNames.home} busy={isLoading(sources)}>
       <h1 className="visually-hidden">{screenNames.home}</h1>
       <Loaded sources={sources}>
+        <OfflineNotice series={series} />
         <div className={styles.watching}>{drawn.slice(0, 2)}</div>
         {drawn.slice(2)}
         {rows.every((row) => row.entries.length === 0) && <EmptyFolder />}

@@ -1,0 +1,33 @@
+package server
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/teleplay/teleplay/node/api"
+	"github.com/teleplay/teleplay/ring"
+	"github.com/teleplay/teleplay/telegram"
+)
+
+// connection returns the function that tells clients how a site reaches Telegram. pool has this node's bots.
+func (c *cluster) connection(pool *telegram.Pool) func(site string) api.Connection {
+	return func(site string) api.Connection {
+		connected := slices.ContainsFunc(pool.Status(), func(b telegram.BotState) bool { return b.Lanes > 0 })
+		return siteConnection(site, api.Connection{Telegram: connected, Rate: pool.LineRate()}, c.members("", ""))
+	}
+}
+
+// siteConnection returns how a site reaches Telegram; "" is the site of this node, which is the first
+// of the members and has the connection own. Only the rate of this node's line is known.
+func siteConnection(site string, own api.Connection, members []ring.Member) (c api.Connection) {
+	site = cmp.Or(site, members[0].Site)
+	if site == members[0].Site {
+		c = own
+	}
+	for _, m := range members[1:] {
+		// A bot that Telegram has told to wait has reached Telegram.
+		reaches := m.TelegramAccess.Lanes > 0 || len(m.TelegramAccess.Blocked) > 0
+		c.Telegram = c.Telegram || reaches && m.Site == site && m.State != ring.Gone
+	}
+	return c
+}

@@ -1,0 +1,67 @@
+package api
+
+import (
+	"context"
+
+	"github.com/teleplay/teleplay"
+)
+
+// Connection describes the way from the nodes of one site to Telegram.
+type Connection struct {
+	Telegram bool  // whether a node that downloads for the site reaches Telegram
+	Rate     int64 // bytes per second that downloads reach; 0 = unknown
+}
+
+// cacheRoutes tell players what a site has of a file, and whether it can get the rest.
+type cacheRoutes struct {
+	ranges     func(site string, f teleplay.File) []teleplay.Range // Options.Cached
+	connection func(site string) Connection                        // Options.Connection
+}
+
+func newCacheRoutes(o Options) cacheRoutes {
+	rt := cacheRoutes{o.Cached, o.Connection}
+	if rt.ranges == nil {
+		rt.ranges = func(string, teleplay.File) []teleplay.Range { return nil }
+	}
+	if rt.connection == nil {
+		rt.connection = func(string) Connection { return Connection{Telegram: true} }
+	}
+	return rt
+}
+
+type connectionJSON struct {
+	Telegram bool `json:"telegram"`
+}
+
+type cachedJSON struct {
+	Size     int64           `json:"size"`
+	Ranges   []byteRangeJSON `json:"ranges"`
+	Telegram bool            `json:"telegram"`
+	Rate     int64           `json:"rate"`
+}
+
+type byteRangeJSON struct {
+	Start int64 `json:"start"`
+	End   int64 `json:"end"` // the first byte after the range
+}
+
+// getConnection handles GET /api/connection.
+func (rt cacheRoutes) getConnection(_ context.Context, q *request) error {
+	return q.respond(200, connectionJSON{rt.connection(q.site()).Telegram}, nil)
+}
+
+// getCached handles GET /api/files/{id}/cached. It asks neither Telegram nor another node, so it also
+// responds at once during an outage.
+func (rt cacheRoutes) getCached(ctx context.Context, q *request, id int32) error {
+	f, err := q.view().File(ctx, id)
+	if err != nil {
+		return err
+	}
+	site := q.site()
+	c := rt.connection(site)
+	out := cachedJSON{f.Size, []byteRangeJSON{}, c.Telegram, c.Rate}
+	for _, r := range rt.ranges(site, f) {
+		out.Ranges = append(out.Ranges, byteRangeJSON{r.Start, r.End()})
+	}
+	return q.respond(200, out, nil)
+}

@@ -1,0 +1,41 @@
+import { useQuery } from '@tanstack/react-query'
+import { CloudOff } from 'lucide-react'
+import { paths } from '@/config/paths'
+import { errorTexts } from '@/lib/texts/common'
+import { keepTexts } from '@/lib/texts/keeps'
+import { homeTexts as texts } from '@/lib/texts/library'
+import { usePendingChanges } from '../../api/changes'
+import { connectionQuery } from '../../api/connection'
+import { atHomeFilesQuery } from '../../api/files'
+import { filesAfter } from '../../core/change'
+import { recentEntries, ROW_LENGTH } from '../../core/home-rows'
+import type { Series } from '../../core/item'
+import { CardRow } from '../cards/card-row'
+import styles from './home-page.module.css'
+
+/** Says that no node reaches Telegram, and offers the films that play all the same. */
+export function OfflineNotice({ series }: { series: Series[] }) {
+  const connection = useQuery(connectionQuery)
+  const offline = connection.isSuccess && !connection.data.telegram
+  const files = useQuery({ ...atHomeFilesQuery, enabled: offline, staleTime: 0 }).data?.files
+  const changes = usePendingChanges()
+  if (!offline) return null
+  const entries = recentEntries(filesAfter(files ?? [], changes), series).slice(0, ROW_LENGTH)
+  return (
+    <>
+      <div role="status" className={styles.offline}>
+        <CloudOff size={24} aria-hidden="true" />
+        <p>
+          <b>{errorTexts.noTelegram.title}.</b>{' '}
+          {files?.length === 0 ? texts.nothingAtHome : texts.atHomePlays}
+        </p>
+      </div>
+      <CardRow
+        title={keepTexts.atHome}
+        entries={entries}
+        all={paths.recent}
+        view={{ home: true }}
+      />
+    </>
+  )
+}

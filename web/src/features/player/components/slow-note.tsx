@@ -1,0 +1,70 @@
+import { useQueryClient } from '@tanstack/react-query'
+import { X } from 'lucide-react'
+import { useEffect, useEffectEvent, useState } from 'react'
+import { Button, IconButton } from '@/components/ui/button'
+import { keepFile } from '@/components/ui/keep'
+import { formatTime } from '@/lib/format'
+import type { MediaFile } from '@/lib/media-file'
+import { useStore } from '@/lib/store'
+import { playerTexts, slowTexts as texts } from '@/lib/texts/player'
+import { nextShown, waitFor } from '../core/supply'
+import { player } from '../engine/player'
+import { Note } from './notes'
+import styles from './notes.module.css'
+
+interface SlowNoteProps {
+  way: 'telegram' | 'device'
+  file: MediaFile
+  onClose: () => void
+}
+
+/** Says which way is too slow for the film, and what helps. */
+export function SlowNote({ way, file, onClose }: SlowNoteProps) {
+  const state = useStore(player.state)
+  const { supply, holding } = state
+  const client = useQueryClient()
+  const [asked, setAsked] = useState(false)
+  const wait = useWait((supply && waitFor(supply, state)) ?? Infinity, !state.playing)
+  const known = Number.isFinite(wait)
+  const keep = () => {
+    setAsked(true)
+    void keepFile(client, file)
+  }
+  return (
+    <Note>
+      <p className={styles.text}>
+        {texts[way]}{' '}
+        {way === 'telegram' && (
+          // A screen reader would read each second of the countdown.
+          <span aria-live="off">
+            {known ? texts[holding ? 'startsIn' : 'wait'](formatTime(wait)) : texts.noEstimate}
+          </span>
+        )}
+      </p>
+      <div className={styles.actions}>
+        {way === 'telegram' && (holding || known) && (
+          <Button onClick={() => (holding ? player.toggle() : player.hold())}>
+            {holding ? playerTexts.playNow : texts.hold}
+          </Button>
+        )}
+        {way === 'telegram' && !file.kept && !asked && <Button onClick={keep}>{texts.keep}</Button>}
+        {!holding && (
+          <IconButton label={playerTexts.close} onClick={onClose}>
+            <X size={18} />
+          </IconButton>
+        )}
+      </div>
+    </Note>
+  )
+}
+
+/** Returns the seconds to show for a wait whose estimate varies. They count down while `counting`. */
+function useWait(estimate: number, counting: boolean): number {
+  const [shown, setShown] = useState(estimate)
+  const tick = useEffectEvent(() => setShown(nextShown(shown, estimate, counting)))
+  useEffect(() => {
+    const timer = setInterval(() => tick(), 1_000)
+    return () => clearInterval(timer)
+  }, [])
+  return Math.ceil(shown)
+}
