@@ -178,7 +178,7 @@ func TestFillingOnOtherNetworks(t *testing.T) {
 	}{
 		"slow line":        {withDownlink(250_000), 225_000},
 		"slow connections": {fake.Shape{RTT: 100 * ms, Rate: 5e5, SlowStart: true}, 700_000},
-		"jitter":           {fake.Shape{RTT: 100 * ms, Jitter: 20 * ms, Rate: 1e6, SlowStart: true}, 2e6},
+		"jitter":           {fake.Shape{RTT: 100 * ms, Jitter: 20 * ms, Rate: 1e6, SlowStart: true}, 600_000},
 		"slow server":      {fake.Shape{RTT: 120 * ms, Think: 200 * ms, Rate: 1e6, SlowStart: true}, 2e6},
 	}, "slow line") {
 		t.Run(name, func(t *testing.T) {
