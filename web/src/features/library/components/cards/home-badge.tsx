@@ -1,6 +1,6 @@
 import { ArrowDownToLine, House } from 'lucide-react'
 import { classes } from '@/lib/classes'
-import { isComplete, type Keep, keepPercent, keepState } from '@/lib/keeps'
+import { isComplete, type Keep, keepPercent, keepProgress, keepState } from '@/lib/keeps'
 import { keepTexts as texts } from '@/lib/texts/keeps'
 import { useKeepsOf } from '../../api/keeps'
 import type { Item } from '../../core/item'
@@ -48,12 +48,11 @@ function Badge({ label, kept, fetching, percent }: BadgeProps) {
   )
 }
 
-/** What the card of a kept item says below its title: first the time left, while there is one. */
+/** What the card of a kept item says below its title: the time left, until it is complete. */
 export function KeptFacts({ item, row }: { item: Item; row?: boolean }) {
   const keep = useKeepOf(item)
-  return [...(keep && !isComplete(keep) ? [keepState(keep)] : []), ...factsOf(item, row)].join(
-    ' · ',
-  )
+  if (keep === undefined || isComplete(keep)) return factsOf(item, row).join(' · ')
+  return row ? keepProgress(keep) : keepState(keep)
 }
 
 function useKeepOf(item: Item): Keep | undefined {
