@@ -27,12 +27,13 @@ export class LoneNode {
   fake!: Telegram
   private telegram!: ChildProcess
   private node?: ChildProcess
-  private url = ''
+  url = ''
   private settings: Record<string, string> = {}
 
   constructor(
     private readonly dir: string,
     private readonly moreSettings: Record<string, string> = {},
+    private readonly flags: string[] = [],
   ) {}
 
   async start(): Promise<void> {
@@ -115,16 +116,12 @@ export class LoneNode {
     return Person.logIn({ ready: { url: this.url, control_url, bot: bot.id } }, users[0].id)
   }
 
-  async serve(): Promise<void> {
-    const child = this.launch(['serve'])
+  /** Starts the node, and waits until it answers at this path. */
+  async serve(path = '/ready'): Promise<void> {
+    const child = launch(this.dir, this.settings, ['serve', ...this.flags])
     child.stdout.resume()
     this.node = child
-    const ready = () =>
-      fetch(`${this.url}/ready`).then(
-        ({ ok }) => ok,
-        () => false,
-      )
-    await expect.poll(ready, { intervals: [100], timeout: 60_000 }).toBe(true)
+    await answers(this.url + path)
   }
 
   async kill(child = this.node): Promise<void> {
@@ -137,11 +134,22 @@ export class LoneNode {
   }
 
   private launch(args: string[]) {
-    const program = join(import.meta.dirname, '../../bin/teleplay')
-    return spawn(program, args, {
-      cwd: this.dir,
-      env: this.settings,
-      stdio: ['ignore', 'pipe', 'inherit'],
-    })
+    return launch(this.dir, this.settings, args)
   }
+}
+
+/** Starts the program with only these settings. */
+export function launch(cwd: string, env: Record<string, string>, args: string[]) {
+  const program = join(import.meta.dirname, '../../bin/teleplay')
+  return spawn(program, args, { cwd, env, stdio: ['ignore', 'pipe', 'inherit'] })
+}
+
+/** Waits until a request to this address succeeds. */
+export async function answers(url: string): Promise<void> {
+  const ok = () =>
+    fetch(url).then(
+      ({ ok }) => ok,
+      () => false,
+    )
+  await expect.poll(ok, { intervals: [100], timeout: 60_000 }).toBe(true)
 }
