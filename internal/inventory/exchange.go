@@ -136,7 +136,8 @@ func (x *Index) follow(ctx context.Context, n *node, id string) {
 		if n.Node != before || len(a.Buckets) > 0 {
 			x.changed.send()
 		}
-		x.unsaved = x.unsaved || before.Absent != n.Absent
+		// The file may say for how long a node had been absent that is back now.
+		x.unsaved = x.unsaved || n.Present && !before.Present && n.chunks.hasKept()
 		x.mu.Unlock()
 		if a.More && ctx.Err() == nil {
 			continue

@@ -146,6 +146,28 @@ func TestAbsentNodesAreRemembered(t *testing.T) {
 	})
 }
 
+// TestAnEndedAbsenceIsForgotten: the file is written during a long absence, because a third node keeps a
+// new chunk. After the absent node has come back, a restart does not count that absence.
+func TestAnEndedAbsenceIsForgotten(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := newCluster(t)
+		a, b, laptop := c.start("a", nil), c.start("b", nil), c.start("laptop", nil)
+		laptop.put(id(7, 0), kept)
+		wait(time.Second)
+		c.set("laptop", nil)
+		wait(time.Hour)
+		b.put(id(8, 0), kept)
+		wait(time.Minute)
+		c.set("laptop", laptop.Handle)
+		wait(time.Minute)
+		a.leave()
+		laptop.leave()
+		if n := c.start("a", nil).about("laptop"); n.ID == "" || n.Absent != 0 {
+			t.Errorf("want the laptop as a node that has just left: %+v", n)
+		}
+	})
+}
+
 func TestStartingAndOlderNodes(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newCluster(t)
