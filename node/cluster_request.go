@@ -82,8 +82,9 @@ func (r *clusterRequest) run(ctx context.Context) error {
 				return nil
 			}
 			// A fill can be tried again later. A second node that downloads would not share the
-			// download with viewers, and would evade a flood wait.
-			if now, _ := r.want.Now(); now.Urgency == teleplay.Fill && !e.peek {
+			// download with viewers, and would evade a flood wait. A chunk that a busy node has
+			// needs no download at all.
+			if now, _ := r.want.Now(); now.Urgency == teleplay.Fill && (!e.peek || e.listed && nodeIsBusy(e.err)) {
 				return e.err
 			}
 			if e.node == "" {

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/sleep"
 )
 
 // fetchTimeout is how long the fetch of one chunk may run. Its time in the queue does not count.
@@ -88,7 +87,7 @@ func (e *Engine) joinWant(w teleplay.Want) (*fetch, *teleplay.Chunk, error) {
 			return nil, nil, errDraining
 		}
 	}
-	if w.Peek && !e.onDisk(id) && (f == nil || f.queued != nil || !f.isDone() && f.buffer.origin.waitsForPeers()) {
+	if w.Peek && !e.onDisk(id) && (f == nil || f.mayWaitForPeers(e.source)) {
 		return nil, nil, errNotHere
 	}
 	if f == nil {
@@ -242,12 +241,12 @@ func (e *Engine) raise(f *fetch, w teleplay.Want) {
 
 // load calls the source until the chunk is complete. It gives up if the chunk is still incomplete
 // after a call that returned an error or delivered no new part, or when ctx has ended. A fill
-// waits for a busy node.
+// waits for a busy node, unless a viewer needs its chunk.
 func (f *fetch) load(ctx context.Context, s Source, w teleplay.Want) error {
 	for {
 		var err error
 		before := f.buffer.Missing()
-		w, _ = w.Now()
+		w, changed := w.Now()
 		if before != 0 {
 			f.buffer.origin.source.Store(true)
 			err = s.Fetch(ctx, w, &f.buffer)
@@ -263,7 +262,11 @@ func (f *fetch) load(ctx context.Context, s Source, w teleplay.Want) error {
 		case errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF):
 			return errIncomplete // io.EOF must not reach the caller of a Reader, to whom it means the end of the range
 		case w.Urgency == teleplay.Fill && nodeIsBusy(err):
-			sleep.For(ctx, busyRetry)
+			select {
+			case <-time.After(busyRetry):
+			case <-changed:
+			case <-ctx.Done():
+			}
 		case err != nil:
 			return fmt.Errorf("fetch chunk %v: %w", f.id, err)
 		case f.buffer.Missing() == before:

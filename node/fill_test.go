@@ -219,3 +219,25 @@ func TestBytesFromTheCache(t *testing.T) {
 		}
 	})
 }
+
+// TestViewerDoesNotWaitWithAFill: a fill pauses because another node is busy. A viewer who needs its
+// chunk ends the pause.
+func TestViewerDoesNotWaitWithAFill(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		e, _ := engineWithDisk(t, &source{fetch: func(_ context.Context, c call) error {
+			if c.urgency == teleplay.Fill {
+				return teleplay.Fail(teleplay.ErrUnavailable, "busy", "")
+			}
+			c.putAll()
+			return nil
+		}})
+		var fill sync.WaitGroup
+		defer fill.Wait()
+		fill.Go(func() { checkFill(t, e, chunkID(0), teleplay.ClassKept, true) })
+		synctest.Wait()
+		start := time.Now()
+		if check(t, e, file(mib), whole(file(mib))); time.Since(start) > 0 {
+			t.Errorf("the viewer has waited for %v", time.Since(start))
+		}
+	})
+}

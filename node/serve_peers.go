@@ -16,7 +16,7 @@ var errNotHere = teleplay.Fail(teleplay.ErrNotFound, "here", "This node does not
 // it would for its own viewer, because the asker would not find a node with a bot.
 func (e *Engine) ChunkForPeer(w teleplay.Want) (*teleplay.Chunk, *PendingChunk, error) {
 	w.Shared = true
-	if c, ok := e.source.(interface{ relays(teleplay.Want) bool }); ok && c.relays(w) {
+	if c, ok := e.source.(relayer); ok && c.relays(w) {
 		w.Shared, w.Peek = false, false
 	}
 	f, ch, err := e.joinWant(w)
@@ -37,6 +37,16 @@ func (e *Engine) ChunkForPeer(w teleplay.Want) (*teleplay.Chunk, *PendingChunk, 
 	}
 	f.buffer.setSize(f.id, f.size)
 	return nil, &PendingChunk{e, f}, nil
+}
+
+// relayer is a Source that asks other nodes: a ClusterSource, or a type that embeds it.
+type relayer interface{ relays(teleplay.Want) bool }
+
+// mayWaitForPeers returns whether a fetch waits for another node, or has not chosen its source yet.
+// The caller holds Engine.mu.
+func (f *fetch) mayWaitForPeers(s Source) bool {
+	_, inCluster := s.(relayer)
+	return f.queued != nil || !f.isDone() && (f.buffer.origin.waitsForPeers() || inCluster && !f.buffer.origin.telegram.Load())
 }
 
 // PendingChunk is the fetch of a chunk that another node wants.
