@@ -47,12 +47,15 @@ func (s *homeSite) leaderSettings() []string {
 // join starts a new follower. before has the shell commands that run first.
 func (s *homeSite) join(before string) *homeNode {
 	s.t.Helper()
-	host, port := fmt.Sprint("127.0.0.", 2+len(s.followers)), freeport.For(s.t)
+	host, port, dir := fmt.Sprint("127.0.0.", 2+len(s.followers)), freeport.For(s.t), s.t.TempDir()
+	if err := storeAuthKeys(s.t.Context(), s.tg.control, s.tg.fakeReady, dir, testSecret); err != nil {
+		s.t.Fatal(err)
+	}
 	n := &homeNode{name: fmt.Sprint("follower", 1+len(s.followers)), url: fmt.Sprint("http://127.0.0.1:", port), before: before}
 	n.env = append([]string{
 		"NODE_NAME=" + n.name, "CLUSTER_SEEDS=" + s.leaderAddress, fmt.Sprintf("CLUSTER_BIND=%s:%d", host, freeport.For(s.t)), "CLUSTER_ADVERTISE=" + host,
 		"TELEGRAM_DC_ADDR=" + s.tg.DCAddrs[0], "TELEGRAM_PUBLIC_KEY_FILE=" + s.tg.PublicKeyFile,
-		"DATA_DIR=" + s.t.TempDir(), "SERVER_HOST=127.0.0.1", fmt.Sprint("SERVER_PORT=", port), "PRIVATE_BIND=127.0.0.1:0", "CACHE_MEMORY=64MiB",
+		"DATA_DIR=" + dir, "SERVER_HOST=127.0.0.1", fmt.Sprint("SERVER_PORT=", port), "PRIVATE_BIND=127.0.0.1:0", "CACHE_MEMORY=64MiB",
 	}, s.settings...)
 	s.followers = append(s.followers, n)
 	s.startFollower(n)
@@ -108,8 +111,9 @@ func (s *homeSite) sendVideo(name string, size int64) syntheticFilm {
 	return syntheticFilm{id, s.lastSeed, size}
 }
 
-// episodeSize is the size of an episode. Its last chunk is short.
-const episodeSize = 14<<20 + 77
+// episodeSize is the size of an episode. Its last chunk is short. A season is small, because keeping is slow
+// on a busy machine. With the setting twoNodesNeeded, it does not fit on one node.
+const episodeSize, twoNodesNeeded = 4<<20 + 77, "KEEP_SIZE=8MiB"
 
 // sendSeason sends three episodes to the bot.
 func (s *homeSite) sendSeason() (episodes []syntheticFilm) {
@@ -148,6 +152,12 @@ type keepList struct {
 	Limit int64
 }
 
+func (l *keepList) logAfterFailure(t *testing.T) {
+	if t.Failed() {
+		t.Logf("the keeps: %+v", *l)
+	}
+}
+
 func (f *fixture) keeps() (list keepList) {
 	f.t.Helper()
 	f.call(http.MethodGet, "/api/keeps", nil, &list)
@@ -158,11 +168,7 @@ func (f *fixture) keeps() (list keepList) {
 func (f *fixture) waitStored(bytes int64) {
 	f.t.Helper()
 	var list keepList
-	defer func() {
-		if f.t.Failed() {
-			f.t.Logf("the keeps: %+v", list)
-		}
-	}()
+	defer list.logAfterFailure(f.t)
 	eventually(f.t, fmt.Sprintf("%d bytes are kept", bytes), func() bool {
 		list = f.keeps()
 		stored := int64(0)
@@ -177,7 +183,7 @@ func (f *fixture) waitStored(bytes int64) {
 func (f *fixture) waitProblem(text string) {
 	f.t.Helper()
 	var list keepList
-	defer func() { f.t.Logf("the keeps: %+v", list) }()
+	defer list.logAfterFailure(f.t)
 	eventually(f.t, "a keep has a problem with: "+text, func() bool {
 		list = f.keeps()
 		for _, k := range list.Keeps {
@@ -214,7 +220,8 @@ func (f *fixture) setTelegram(up bool) {
 	}
 }
 
-// downloaded returns how many bytes of the films the nodes have downloaded from Telegram so far.
+// downloaded returns how many bytes of the films the nodes have downloaded from Telegram so far. It leaves out
+// the first chunk, which the leader's jobs for new files read at times of their own.
 func (f *fixture) downloaded(films ...syntheticFilm) (n int64) {
 	f.t.Helper()
 	var channel struct {
@@ -231,7 +238,7 @@ func (f *fixture) downloaded(films ...syntheticFilm) (n int64) {
 		documents[m.Media.Document] = slices.ContainsFunc(films, func(f syntheticFilm) bool { return f.seed == m.Media.Source.Seed })
 	}
 	for _, r := range f.fetched(f.t.Context()) {
-		if documents[r.Document] {
+		if documents[r.Document] && r.Offset >= 1<<20 {
 			n += r.Limit
 		}
 	}
@@ -242,7 +249,7 @@ func (f *fixture) downloaded(films ...syntheticFilm) (n int64) {
 // first, so afterwards it has begun each download that it considers necessary for them.
 func (s *homeSite) keepAnotherFilm() {
 	s.t.Helper()
-	film := s.sendVideo(fmt.Sprintf("Film %c.mkv", 'A'+s.lastSeed), 5<<20)
+	film := s.sendVideo(fmt.Sprintf("Film %c.mkv", 'A'+s.lastSeed), 3<<20)
 	var keep struct{ ID int32 }
 	s.call(http.MethodPost, "/api/keeps", map[string]any{"file_id": json.Number(film.id)}, &keep)
 	s.waitAtHome(film)

@@ -17,7 +17,7 @@ func testKeepingWithAReleasedFollower(t *testing.T, old release) {
 	for _, e := range episodes {
 		s.playAt(follower.url, e)
 	}
-	s.playAt(s.url, s.sendVideo("Film.mkv", 40<<20))
+	s.playAt(s.url, s.sendVideo("Film.mkv", 24<<20))
 
 	s.setTelegram(false)
 	follower.kill()
@@ -32,7 +32,7 @@ func testReleasedLeaderWithAnOwnerWithoutBot(t *testing.T, old release) {
 	s := newHomeSite(t, old.instead(), 0)
 	follower := s.join(":")
 	s.waitOwners(2)
-	first, second := s.sendVideo("First.mkv", 40<<20), s.sendVideo("Second.mkv", 40<<20)
+	first, second := s.sendVideo("First.mkv", 24<<20), s.sendVideo("Second.mkv", 24<<20)
 	s.playAt(s.url, first)
 	s.playAt(follower.url, second)
 	s.playAt(follower.url, first)
