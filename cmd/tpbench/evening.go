@@ -62,33 +62,44 @@ func (r *eveningRun) seconds(full, quick int) time.Duration {
 	return time.Duration(r.fullOrQuick(full, quick)) * time.Second
 }
 
-// measureSite starts a site, calls measure and ends the site.
-func measureSite[T any](ctx context.Context, r *eveningRun, o siteOptions, measure func(context.Context, *site) (T, error)) (result T, err error) {
-	s, err := r.flags.startSite(ctx, o)
-	if err == nil {
-		result, err = measure(ctx, s)
-		s.close()
-		for _, n := range s.nodes {
-			r.comparedBytes.Add(n.comparedBytes.Load())
-			r.wrongBytes.Add(n.wrongBytes.Load())
+// measureSites starts sites one after the other, calls measure for all of them at the same time, and ends
+// them. Several sites are for figures that do not depend on free CPU time.
+func measureSites[T any](ctx context.Context, r *eveningRun, options []siteOptions, measure func(context.Context, *site) (T, error)) ([]T, error) {
+	var sites []*site
+	defer func() {
+		for _, s := range sites {
+			s.close()
+			for _, n := range s.nodes {
+				r.comparedBytes.Add(n.comparedBytes.Load())
+				r.wrongBytes.Add(n.wrongBytes.Load())
+			}
 		}
+	}()
+	for _, o := range options {
+		s, err := r.flags.startSite(ctx, o)
+		if err != nil {
+			return nil, fmt.Errorf("%v: %w", o, err)
+		}
+		sites = append(sites, s)
 	}
-	if err != nil {
-		return result, fmt.Errorf("%v: %w", o, err)
-	}
-	return result, nil
-}
-
-// measureSites does what measureSite does, for several sites at the same time. It is for figures
-// that do not depend on free CPU time.
-func measureSites[T any](ctx context.Context, r *eveningRun, sites []siteOptions, measure func(context.Context, *site) (T, error)) ([]T, error) {
 	results := make([]T, len(sites))
 	g, ctx := errgroup.WithContext(ctx)
-	for i, o := range sites {
+	for i, s := range sites {
 		g.Go(func() (err error) {
-			results[i], err = measureSite(ctx, r, o, measure)
-			return err
+			if results[i], err = measure(ctx, s); err != nil {
+				return fmt.Errorf("%v: %w", s.siteOptions, err)
+			}
+			return nil
 		})
 	}
 	return results, g.Wait()
+}
+
+// measureSite does what measureSites does, for one site.
+func measureSite[T any](ctx context.Context, r *eveningRun, o siteOptions, measure func(context.Context, *site) (T, error)) (result T, err error) {
+	results, err := measureSites(ctx, r, []siteOptions{o}, measure)
+	if err != nil {
+		return result, err
+	}
+	return results[0], nil
 }

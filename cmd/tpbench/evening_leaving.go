@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"math"
 	"os"
 	"runtime"
 	"time"
@@ -30,7 +29,9 @@ func (r *eveningRun) leavingPlayers(ctx context.Context) error {
 	r.checkLimit("evening_player_leaves", costs[0].leaves/costs[1].leaves)
 	r.checkLimit("evening_player_stops", costs[0].stops/costs[1].stops)
 	latest, err := measureSite(ctx, r, sites[0], r.lastCalls)
-	r.checkLimit("evening_last_call", latest/ms(benchRTT))
+	if err == nil {
+		r.checkLimit("evening_last_call", latest/ms(benchRTT))
+	}
 	return err
 }
 
@@ -101,20 +102,20 @@ func (r *eveningRun) lastCalls(ctx context.Context, s *site) (latest float64, er
 		for range busy {
 			p, err := startSelf(os.Stderr, "busy")
 			if err != nil {
-				return math.NaN(), err
+				return 0, err
 			}
 			defer p.stop()
 		}
 		films, err := s.addVideos(ctx, largeFileSize, 2*time.Hour, fmt.Sprintf("Film %d.mkv", busy))
 		if err != nil {
-			return math.NaN(), err
+			return 0, err
 		}
 		var times sample
 		nextOffset := seekOffsets(films[0].libraryFile)
 		for range r.fullOrQuick(4, 1) {
 			after, err := leaveAtOnce(ctx, s, films[0].libraryFile, nextOffset)
 			if err != nil {
-				return math.NaN(), err
+				return 0, err
 			}
 			times = append(times, ms(after))
 		}
