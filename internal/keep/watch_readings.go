@@ -78,6 +78,9 @@ func (r *Readings) Add(v Viewer, f teleplay.File, position func() int64) (end fu
 		p = &player{offset: s.last, steadyFrom: s.last, steadySince: time.Now()}
 		r.players[v] = p
 	}
+	if s.last <= p.steadyFrom && s.last < p.offset { // a jump back, which the samples miss if the stream is fast
+		p.steadySince, p.steadyFrom = time.Now(), s.last
+	}
 	p.file, p.streams, p.active = f, append(p.streams, s), true
 	return sync.OnceFunc(func() {
 		r.mu.Lock()

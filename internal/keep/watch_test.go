@@ -284,3 +284,23 @@ func TestReadingsFollowAPlayerUntilItLeaves(t *testing.T) {
 		}
 	})
 }
+
+// Media centres open a file once for its tracks, and again for a picture.
+func TestReadingTheBeginningAgainIsNoWatching(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var r Readings
+		f := teleplay.File{Kind: teleplay.Video, Size: 1200 * episodeRate, Duration: 1200}
+		for look := range 3 {
+			var offset int64
+			end := r.Add(Viewer{}, f, func() int64 { return offset })
+			offset = 4 << 20
+			end()
+			for range 20 {
+				time.Sleep(time.Second)
+				if len(r.sample()) > 0 {
+					t.Fatalf("the client counts as watching after %d looks", look+1)
+				}
+			}
+		}
+	})
+}
