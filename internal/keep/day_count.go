@@ -40,11 +40,15 @@ func (d *dayCount) add(site string, bytes int64) {
 	d.unsaved = true
 }
 
-// dayAllows reports whether a site may download so many bytes in addition to its running jobs. The first job of
-// a day may be larger than the limit.
-func (p *Planner) dayAllows(s *site, bytes int64) bool {
-	if p.o.PerDay == 0 {
+// dayAllows reports whether a site may download so many bytes for a queue in addition to its running jobs. The
+// first job of a day may be larger than the limit. The night comes first in a day, and leaves half to the viewers.
+func (p *Planner) dayAllows(s *site, q *queue, bytes int64) bool {
+	limit := p.o.PerDay
+	if limit == 0 {
 		return true
+	}
+	if q == &s.window.night {
+		limit /= 2
 	}
 	used := p.day.today(s.name)
 	for _, j := range s.running {
@@ -52,7 +56,7 @@ func (p *Planner) dayAllows(s *site, bytes int64) bool {
 			used += j.bytes()
 		}
 	}
-	return used == 0 || used+bytes <= p.o.PerDay
+	return used == 0 || used+bytes <= limit
 }
 
 func (p *Planner) loadDay() {

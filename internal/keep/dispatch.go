@@ -32,7 +32,7 @@ func (p *Planner) start(ctx context.Context, s *site) {
 	}
 	for s.throttle.allows(s.runningChunks(false)) {
 		q, i := s.nextJob(&s.window.viewers, &s.keeping.downloads, &s.window.night)
-		if q == nil || !p.dayAllows(s, q.jobs[i].bytes()) || !p.startJob(ctx, s, q, i) {
+		if q == nil || !p.dayAllows(s, q, q.jobs[i].bytes()) || !p.startJob(ctx, s, q, i) {
 			break
 		}
 	}

@@ -108,7 +108,7 @@ func (p *Planner) problem(s *site, lack shortfall) string {
 		return "The disks are too full for the rest. Free some space, or stop keeping other files."
 	case lack.failed || downloads && s.throttle.pause.length > minPause:
 		return "The download from Telegram fails at the moment. It continues by itself."
-	case downloads && s.runningChunks(false) == 0 && !p.dayAllows(s, min(lack.download, teleplay.ExtentChunks*teleplay.ChunkSize)):
+	case downloads && s.runningChunks(false) == 0 && !p.dayAllows(s, &s.keeping.downloads, min(lack.download, teleplay.ExtentChunks*teleplay.ChunkSize)):
 		return fmt.Sprintf("The limit of %s a day is reached. The download continues tomorrow.", teleplay.FormatSize(p.o.PerDay))
 	case lack.gone:
 		return "A file was deleted from the storage channel, so it cannot be kept."

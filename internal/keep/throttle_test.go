@@ -159,3 +159,18 @@ func TestANodeThatRefusesOrdersIsLeftOut(t *testing.T) {
 		s.wantCached(stretchOf(film, 0, 100, Rest))
 	})
 }
+
+func TestTheNightLeavesHalfOfTheDaysBytesToViewers(t *testing.T) {
+	simulate(t, equalNodes(1, 800, 0), func(s *simulation) {
+		s.options.PerDay = 200 * mib
+		s.do(func() { s.night, s.fetchNight = []Wish{wishFrom(fileOf(1, 300*mib), 0)}, true })
+		s.start()
+		s.wait(time.Minute)
+		s.wantDownloads(100)
+		film := fileOf(2, 100*mib)
+		s.wish(wishFrom(film, 0))
+		s.wait(time.Minute)
+		s.wantCached(stretchOf(film, 0, 100, Soon))
+		s.wantDownloads(200)
+	})
+}
