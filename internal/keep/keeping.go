@@ -215,8 +215,15 @@ func (s *site) leaveOnlyCopies(rest []copyOn, missing *bitset.BitSet) {
 // subtracts them from kept.
 func (s *site) planReleases(spare []copyOn, kept []int64, need int64) {
 	k := &s.keeping
+	if len(k.list.posts) > 0 {
+		s.firstRelease = time.Time{}
+	}
 	for _, n := range s.nodes {
 		if n.release = nil; !n.reachable {
+			continue
+		}
+		if time.Now().Before(s.firstRelease) {
+			k.stale = k.stale || n.Room.Kept > 0
 			continue
 		}
 		for _, post := range s.o.Inventory.KeptPosts(n.ID) {

@@ -353,3 +353,32 @@ func TestABrokenDiskWastesFewDownloads(t *testing.T) {
 		s.wantKept(1)
 	})
 }
+
+// A node that has lost its database leads with an empty library until somebody restores a backup.
+func TestALeaderThatStartsWithoutKeepsWaitsBeforeItReleases(t *testing.T) {
+	simulate(t, equalNodes(2, 64, 300), func(s *simulation) {
+		s.options.Wait = 10 * time.Minute
+		files := s.keepSeason()
+		startWith := func(files ...teleplay.File) {
+			s.stop()
+			s.keep(files...)
+			s.start()
+			s.wait(9 * time.Minute)
+		}
+		startWith()
+		startWith(files...)
+		s.wantDownloads(240)
+		startWith()
+		s.wantKeptChunks(240)
+		s.wait(2 * time.Minute)
+		s.wantKeptChunks(0)
+
+		s.keep(files...)
+		s.start()
+		s.wait(time.Minute)
+		s.wantKeptChunks(240)
+		s.keep() // the end of the last keep needs no wait
+		s.wait(time.Minute)
+		s.wantKeptChunks(0)
+	})
+}

@@ -29,6 +29,9 @@ type site struct {
 	name  string
 	o     *Options
 	nodes []*node // the present ones first
+	// A leader that has never seen a kept file may have lost its library, and a restore would bring the keeps back.
+	// So the site releases nothing before firstRelease, or before a list has a file.
+	firstRelease time.Time
 
 	keeping  keeping
 	window   window
@@ -66,7 +69,7 @@ type job struct {
 }
 
 func newSite(name string, o *Options) *site {
-	return &site{name: name, o: o, throttle: newThrottle(o.Rate), jobs: map[int32][]*job{}}
+	return &site{name: name, o: o, firstRelease: time.Now().Add(o.Wait), throttle: newThrottle(o.Rate), jobs: map[int32][]*job{}}
 }
 
 // update takes the current state of the nodes, and marks the plans that it outdates.
