@@ -13,6 +13,7 @@ import (
 	"path/filepath"
 	"strings"
 	"sync/atomic"
+	"time"
 )
 
 // nodeProcess is a node: a process of "teleplay serve" with its own data directory.
@@ -126,7 +127,8 @@ func (n *nodeProcess) start(ctx context.Context) (err error) {
 	if n.process, err = startProcess(n.stderr, n.dataDir, n.nodeSettings, n.program, "serve", "--no-limits", "--until-eof"); err != nil {
 		return err
 	}
-	err = waitUntil(ctx, "the node did not become ready in time", func() bool { return n.call(ctx, http.MethodGet, "/ready", nil, nil) == nil })
+	// New bots first make their auth keys, which takes long on a slow machine.
+	err = poll(ctx, 10*time.Millisecond, 4*waitTimeout, "the node did not become ready in time", func() bool { return n.call(ctx, http.MethodGet, "/ready", nil, nil) == nil })
 	if err != nil {
 		n.stop()
 	}
