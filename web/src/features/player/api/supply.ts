@@ -1,7 +1,7 @@
 import { isNotFound } from '@/lib/api-error'
 import { call } from '@/lib/http'
 import { pause } from '@/lib/pause'
-import { Growth, isWhole, type Supply } from '../core/supply'
+import { isWhole, type Supply, SupplyMeter } from '../core/supply'
 
 /** In ms: how often the server is asked, also about a file that is cached completely. */
 const EVERY = 3_000
@@ -10,7 +10,7 @@ const ANSWER_WITHIN = 5_000
 
 /** Asks the server what it has of a file, and passes each answer on; undefined = there was none. */
 export class SupplyWatch {
-  private readonly growth = new Growth()
+  private readonly meter = new SupplyMeter()
   /** The file is gone, or the leader is too old to tell. */
   private refused = false
 
@@ -26,7 +26,7 @@ export class SupplyWatch {
     let supply: Supply | undefined
     try {
       const input = { path: { id }, signal, within: ANSWER_WITHIN }
-      supply = this.growth.add(await call('GET /api/files/{id}/cached', input), performance.now())
+      supply = this.meter.add(await call('GET /api/files/{id}/cached', input), performance.now())
     } catch (error) {
       this.refused = isNotFound(error)
     }

@@ -43,12 +43,7 @@ export function MediaStage({ loaded }: { loaded: Loaded }) {
     slowRead === loaded || why !== undefined || trouble || ended ? undefined : slowWay(state)
   const [panel, setPanel] = useState<'stats' | 'help' | 'subtitles'>()
   const calm =
-    step === 'here' &&
-    playing &&
-    !verdict &&
-    why === undefined &&
-    panel === undefined &&
-    !(way && state.waiting)
+    step === 'here' && playing && !verdict && why === undefined && panel === undefined && !way
   // The focus returns to the play button when the controls hide, and after each click. There, OK and
   // the space bar pause, and Left and Right seek.
   const focusPlay = () => playButton.current?.focus({ preventScroll: true })

@@ -106,7 +106,7 @@ test('a film that waits for a slow line starts when enough is cached', () => {
   expect(after(...holding).acts).toEqual([{ do: 'pause' }])
   for (const notYet of [has(300, { rate: 500 }), has(300), has(400, { telegram: false })])
     expect(after(...holding, notYet)).toMatchObject({ state: { holding: true }, acts: [] })
-  const { state, acts } = after(...holding, has(340, { rate: 500 }))
+  const { state, acts } = after(...holding, has(370, { rate: 500 }))
   expect(acts).toEqual([{ do: 'play' }])
   expect(slowWay(state)).toBeUndefined()
 })

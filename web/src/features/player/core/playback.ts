@@ -1,7 +1,7 @@
 import { noTelegram, restOf } from '@/lib/api-error'
 import { retryPause } from '@/lib/pause'
 import { isNoTelegram, isUpstream, type Trouble, troubleOf } from './recovery'
-import { bytesIn, cachedAhead, isCutOff, type Supply, waitFor } from './supply'
+import { bytesIn, cachedAhead, isCutOff, isLineTooSlow, type Supply, waitFor } from './supply'
 import type { Verdict } from './verdict'
 
 /** What a media element says of itself at any time. */
@@ -265,7 +265,7 @@ export function slowWay(state: Playback): 'telegram' | 'device' | undefined {
   const { supply, stalled, holding, cachedStalls, time } = state
   if (holding) return 'telegram'
   if (cachedStalls.filter((at) => at > time - RECENT).length > 1) return 'device'
-  return stalled && supply && (waitFor(supply, state) ?? 0) > 0 ? 'telegram' : undefined
+  return stalled && supply && isLineTooSlow(supply, state) ? 'telegram' : undefined
 }
 
 function supplied(state: Playback, supply: Supply | undefined): [Playback, ...Act[]] {

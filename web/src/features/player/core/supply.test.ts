@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import {
   cachedAhead,
-  Growth,
   isCutOff,
   missingByte,
   nextShown,
   stretchesOf,
   type Supply,
+  SupplyMeter,
   uncachedByte,
   waitFor,
 } from './supply'
@@ -56,14 +56,15 @@ test('the timeline leaves out what is too short to see', () => {
 })
 
 test.each<[string, Supply, number, number | undefined]>([
-  ['a fast line', aSupply([], { rate: 1_000 }), 1, 0],
-  ['half of the film’s rate', aSupply([], { rate: 500 }), 1, 1_222],
-  ['the same at double speed', aSupply([], { rate: 1_000 }), 2, 611],
-  ['enough is cached', aSupply([[0, 600]], { rate: 500 }), 1, 0],
-  ['a cached end does not help the beginning', aSupply([[400, 1_000]], { rate: 500 }), 1, 489],
-  ['another viewer takes most of the line', aSupply([], { rate: 500, growth: 200 }), 1, 4_556],
+  ['a fast line', aSupply([], { rate: 1_300 }), 1, 0],
+  ['a line that is just fast enough', aSupply([], { rate: 1_000 }), 1, 250],
+  ['half of the film’s rate', aSupply([], { rate: 500 }), 1, 1_500],
+  ['the same at double speed', aSupply([], { rate: 1_000 }), 2, 750],
+  ['enough is cached', aSupply([[0, 610]], { rate: 500 }), 1, 0],
+  ['a cached end does not help the beginning', aSupply([[400, 1_000]], { rate: 500 }), 1, 600],
+  ['another viewer takes most of the line', aSupply([], { rate: 500, growth: 200 }), 1, 5_250],
   ['nothing is fetched ahead', aSupply([], { rate: 500, growth: 0 }), 1, Infinity],
-  ['the server knows no rate', aSupply([], { growth: 500 }), 1, 1_222],
+  ['the server knows no rate', aSupply([], { growth: 500 }), 1, 1_500],
   ['nobody knows a rate', aSupply([]), 1, undefined],
   ['no Telegram', aSupply([], { rate: 500, telegram: false }), 1, undefined],
   ['all is at home', aSupply([[0, 1_000]], { telegram: false }), 1, 0],
@@ -91,7 +92,7 @@ test('after the wait no film runs out, and a much shorter one is not enough', ()
       return true
     }
     expect(isInTime(wait, rate), `round ${round}`).toBe(true)
-    if (wait > 1) expect(isInTime(wait - 1, 0.9 * rate), `round ${round}`).toBe(false)
+    if (wait > 1) expect(isInTime(wait - 1, 0.8 * rate), `round ${round}`).toBe(false)
   }
 })
 
@@ -106,13 +107,19 @@ test.each([
   expect(nextShown(shown, estimate, counting)).toBe(next),
 )
 
-test('the growth is known after 30 s, and is measured again after an outage', () => {
-  const growth = new Growth()
+test('the growth is known after a minute, and is measured again after an outage', () => {
+  const meter = new SupplyMeter()
   const add = (second: number, cached: number, telegram = true) =>
-    growth.add(aSupply([[0, cached]], { telegram }), second * 1_000).growth
-  expect([add(0, 10), add(20, 20), add(40, 30), add(80, 30), add(100, 30)]).toEqual([
+    meter.add(aSupply([[0, cached]], { telegram }), second * 1_000).growth
+  expect([add(0, 10), add(40, 30), add(80, 50), add(160, 50), add(200, 50)]).toEqual([
     ...[undefined, undefined],
     ...[500, 500 / 3, 0],
   ])
-  expect([add(110, 30, false), add(120, 30), add(150, 60)]).toEqual([undefined, undefined, 1_000])
+  expect([add(210, 50, false), add(220, 50), add(280, 110)]).toEqual([undefined, undefined, 1_000])
+})
+
+test('a single high or low rate of the line does not count', () => {
+  const meter = new SupplyMeter()
+  const rates = [0, 500, 2_000, 500, 100].map((rate, i) => meter.add(aSupply([], { rate }), i).rate)
+  expect(rates).toEqual([0, 500, 500, 500, 500])
 })

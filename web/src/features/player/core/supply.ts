@@ -19,7 +19,7 @@ type Range = Supply['ranges'][number]
 /** Bytes and seconds are not proportional, so a byte within so many seconds may be needed now. */
 const NEAR = 30
 /** A wait is computed for this part of the line's rate, which varies. */
-const SAFE_PART = 0.9
+const SAFE_PART = 0.8
 
 export function bytesIn(ranges: Range[]): number {
   return ranges.reduce((sum, { start, end }) => sum + end - start, 0)
@@ -75,21 +75,31 @@ export function cachedAhead(supply: Supply, { time, duration }: Course): number 
   return gap ? Math.max(0, (gap.start / supply.size) * duration - time) : Infinity
 }
 
+/** Returns the bytes a second that come from Telegram; 0 = unknown. */
+function lineRate({ rate, growth }: Supply): number {
+  return rate > 0 ? rate : (growth ?? 0)
+}
+
+/** Reports whether a film plays faster than it arrives from Telegram, and would run out. */
+export function isLineTooSlow(supply: Supply, course: Course): boolean {
+  const needed = (supply.size / course.duration) * course.speed
+  return lineRate(supply) < needed && (waitFor(supply, course) ?? 0) > 0
+}
+
 /**
  * Returns how many seconds a film must wait, so that each byte arrives from Telegram before it is
  * played. Infinity = the nodes do not fetch ahead; undefined = the line's rate is not known.
  */
 export function waitFor(supply: Supply, { time, duration, speed }: Course): number | undefined {
-  const { size, telegram, rate, growth } = supply
+  const { size, telegram, growth } = supply
   const needed = (size / duration) * speed
-  const line = rate > 0 ? rate : (growth ?? 0)
+  const line = lineRate(supply)
   const from = byteAt(time, duration, size)
   const gaps = gapsOf(supply, from)
   if (gaps.length === 0) return 0
   if (!telegram || !(duration > 0) || line === 0) return undefined
-  if (line >= needed) return 0
-  // The film gets less than the line has if others use it too, or if a setting limits it.
-  const share = growth !== undefined && growth < line / 2 ? growth : line
+  // The film gets less than the line has if requests are repeated, others use it, or a setting limits it.
+  const share = Math.min(line, growth ?? line)
   let [missing, wait] = [0, 0]
   for (const { start, end } of gaps) {
     missing += end - start
@@ -104,21 +114,23 @@ export function nextShown(shown: number, estimate: number, counting: boolean): n
   return Math.abs(next - estimate) <= 10 + 0.1 * Math.min(next, estimate) ? next : estimate
 }
 
-/** In ms: the growth is measured over this time, and is known after half of it. */
-const WINDOW = 60_000
+/** In ms: rates are measured over this time. The growth is known after half of it. */
+const WINDOW = 120_000
 
-/** Measures how fast the cached part of a file grows. */
-export class Growth {
-  private samples: { at: number; bytes: number }[] = []
+/** Measures how fast the cached part of a file grows, and evens out the rates that the server names. */
+export class SupplyMeter {
+  private samples: { at: number; bytes: number; rate: number }[] = []
 
   /** Takes the server's answer at a time in ms. */
   add(cached: Schemas['Cached'], at: number): Supply {
     const bytes = bytesIn(cached.ranges)
     // An outage and evicted chunks say nothing about the line.
     const kept = this.samples.filter((one) => one.at >= at - WINDOW && one.bytes <= bytes)
-    this.samples = cached.telegram ? [...kept, { at, bytes }] : []
+    this.samples = cached.telegram ? [...kept, { at, bytes, rate: cached.rate }] : []
+    const rates = this.samples.map(({ rate }) => rate).filter((rate) => rate > 0)
+    const rate = rates.sort((a, b) => b - a)[Math.floor(rates.length / 2)] ?? 0
     const [first] = this.samples
-    if (first === undefined || at - first.at < WINDOW / 2) return cached
-    return { ...cached, growth: (1_000 * (bytes - first.bytes)) / (at - first.at) }
+    if (first === undefined || at - first.at < WINDOW / 2) return { ...cached, rate }
+    return { ...cached, rate, growth: (1_000 * (bytes - first.bytes)) / (at - first.at) }
   }
 }
