@@ -81,6 +81,14 @@ test.each<[string, PlaybackEvent]>([
   expect(after(...lost, event, cutOff, ...ticks(8), cutOff).acts).toEqual([askAgain])
 })
 
+test('a seek that may hang behind an earlier read is done by a new load, once', () => {
+  const seek: PlaybackEvent[] = [{ type: 'seek', to: 20 }, { type: 'seeking' }]
+  expect(after(...runOut, ...ticks(2), { type: 'seek', to: 20 }).acts).toEqual([load])
+  expect(after(...runOut, ...seek, ...ticks(2)).acts).toEqual([load])
+  expect(after(...runOut, ...seek, ...ticks(4)).acts).toEqual([])
+  expect(after(...runOut, ...seek, { type: 'seeked' }, ...ticks(2)).acts).toEqual([])
+})
+
 test('a seek asks at once', () => {
   expect(after(...lost, { type: 'seek', to: 20 }).acts).toContainEqual({ do: 'ask', after: 0 })
 })

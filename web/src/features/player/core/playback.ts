@@ -160,11 +160,18 @@ function change(state: Playback, event: PlaybackEvent): [Playback, ...Act[]] {
     case 'hold':
       return [{ ...state, playing: false, holding: true }, { do: 'pause' }]
     case 'seek': {
-      const next = { ...state, time: event.to, from: event.to, ended: false, cachedStalls: [] }
+      // The server may have the bytes of the new place, but Chromium first ends the read that hangs.
+      const next = {
+        ...state,
+        time: event.to,
+        from: event.to,
+        ended: false,
+        stale: true,
+        cachedStalls: [],
+      }
       const seek = { do: 'seek', to: event.to } as const
-      // The server may have the bytes of the new place.
-      if (state.step === 'lost') return [{ ...next, stale: true }, seek, { do: 'ask', after: 0 }]
-      return [next, seek]
+      if (state.step === 'lost') return [next, seek, { do: 'ask', after: 0 }]
+      return state.waiting && isNoTelegram(state.why) ? load(next) : [next, seek]
     }
     case 'again':
       return load({ ...steady(state), playing: true, holding: false, trouble: undefined })
@@ -199,7 +206,7 @@ function change(state: Playback, event: PlaybackEvent): [Playback, ...Act[]] {
     case 'seeking':
       return here ? wait({ ...state, from: state.time }) : [state]
     case 'seeked':
-      return here ? [state, { do: 'report' }] : [state]
+      return here ? [{ ...state, stale: false }, { do: 'report' }] : [state]
     case 'bytes':
       return [state.still > 0 ? { ...state, still: 0 } : state]
     case 'resumed':
@@ -227,8 +234,9 @@ function change(state: Playback, event: PlaybackEvent): [Playback, ...Act[]] {
       if (!state.waiting || !(here || state.step === 'loading')) return [state]
       const still = state.still + 1
       if (still >= PATIENCE) return lose({ ...state, unreadable: false })
-      const runOut = still >= RUN_OUT && isCutOff(state.supply)
-      return [{ ...state, still, why: runOut ? noTelegram() : state.why }]
+      if (still < RUN_OUT || !isCutOff(state.supply)) return [{ ...state, still }]
+      const runOut = { ...state, still, why: noTelegram() }
+      return state.stale ? load(runOut) : [runOut]
     }
     case 'supply':
       return supplied(state, event.supply)
