@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, type Page } from '@playwright/test'
 import type { Schemas } from '../src/lib/api.gen'
-import { card, forgiveFailedRequests, press, row, test } from './app'
+import { button, card, forgiveFailedRequests, press, row, test } from './app'
 import { check } from './axe'
 import { Films } from './demo'
 import { sentFile } from './household'
@@ -159,6 +159,47 @@ test('a film that cannot even start is not blamed on the browser @long', async (
   await expect.poll(() => time(page), NOTICED).toBeGreaterThan(1)
   await expect(page.getByRole('alert')).toHaveCount(0)
   forgiveFailedRequests(faults)
+})
+
+test('a slow line: the film waits, and then plays to its end without a stop @long', async ({
+  page,
+}) => {
+  test.setTimeout(600_000)
+  const id = await start({})
+  await control('PATCH', '/network', { default: { downlink: 170_000 } })
+  await open(page, id)
+  await expect(page.getByText(/^Wait \d+:\d\d to watch it without stops\.$/)).toBeVisible({
+    timeout: 120_000,
+  })
+  await check(page, 'a slow line')
+  await button(page, 'Wait').click()
+  await expect(page.getByText(/^It continues in \d+:\d\d/)).toBeVisible()
+  await expect(button(page, 'Keep at home')).toBeVisible()
+  await check(page, 'waiting for a slow line')
+
+  const from = await time(page)
+  await expect.poll(() => time(page), { timeout: 200_000 }).toBeGreaterThan(from + 1)
+  const stops = await page.locator('video').evaluate(
+    (media: HTMLVideoElement) =>
+      new Promise((resolve) => {
+        let stops = 0
+        // On a busy machine, a film also waits for its decoder.
+        media.addEventListener('waiting', () => {
+          const { buffered, currentTime } = media
+          const ends = Array.from({ length: buffered.length }, (_, i) => buffered.end(i))
+          if (
+            !ends.some(
+              (end, i) =>
+                buffered.start(i) <= currentTime &&
+                end > Math.min(currentTime + 4, media.duration - 1),
+            )
+          )
+            stops++
+        })
+        media.addEventListener('ended', () => resolve(stops))
+      }),
+  )
+  expect(stops).toBe(0)
 })
 
 test('a slow way to the browser is not blamed on Telegram @long', async ({ page }) => {
