@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -75,7 +76,7 @@ func (p *Pool) addJob(w teleplay.Want, sink teleplay.Sink) (j *job, changed <-ch
 	}
 	j = newJob(w, sink, now)
 	j.changed = changed
-	p.jobs = append(p.jobs, j)
+	p.jobs = slices.Insert(p.jobs, placeOf(j, p.jobs), j)
 	p.schedule(now)
 	return j, changed, nil
 }

@@ -193,3 +193,27 @@ func TestFillingOnOtherNetworks(t *testing.T) {
 		})
 	}
 }
+
+// TestFillsOnASlowLineEndInOrder: a viewer who waits for a slow line can use only chunks without a gap. The chunks
+// of two extents reach the pool in any order.
+func TestFillsOnASlowLineEndInOrder(t *testing.T) {
+	const line = 170_000
+	inBubble(t, fake.Options{Bots: 2, Network: withDownlink(line)}, func(t *testing.T, w *testTelegram) {
+		p := w.connectedPool(1, nil)
+		film := w.storeFiles(syntheticFile(1, filmSize))[0]
+		began := time.Now()
+		var all sync.WaitGroup
+		for _, i := range []uint16{4, 1, 2, 5, 7, 6, 3, 0} {
+			all.Go(func() {
+				err := p.Fetch(t.Context(), teleplay.Want{ID: teleplay.ChunkID{Message: film, Index: i}, Size: mib, Urgency: teleplay.Fill}, newChunkSink(mib))
+				took, due := time.Since(began), time.Duration(i+1)*mib*time.Second/line
+				t.Logf("chunk %d after %v", i, took)
+				if err != nil || took > due*5/4+2*time.Second {
+					t.Errorf("chunk %d ended after %v with the error %v; the line needs %v for the chunks up to it", i, took, err, due)
+				}
+			})
+			time.Sleep(time.Millisecond)
+		}
+		all.Wait()
+	})
+}
