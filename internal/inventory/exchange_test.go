@@ -286,3 +286,18 @@ func FuzzAnswerAndFile(f *testing.F) {
 		})
 	})
 }
+
+func TestWhatAnotherNodeKeepsIsSavedAtOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := newCluster(t)
+		c.start("a", nil)
+		b := c.start("b", nil)
+		wait(time.Second / 2)
+		b.put(id(7, 0), kept)
+		wait(2 * time.Second)
+		afterCrash := inventory.New(inventory.Options{Self: member("a"), Members: c.members, File: c.file("a")})
+		if posts := afterCrash.KeptPosts("b"); len(posts) != 1 {
+			t.Errorf("after a crash, the node knows that b keeps the posts %v, want 7", posts)
+		}
+	})
+}

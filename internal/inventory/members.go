@@ -7,8 +7,10 @@ import (
 )
 
 const (
-	// saveInterval is how often Options.File is written while kept chunks change.
-	saveInterval = 30 * time.Second
+	// Options.File is written minSaveDelay after a change, and a large file later, so that about saveRate bytes a
+	// second are written. It is never out of date for longer than saveInterval.
+	minSaveDelay, saveInterval = time.Second, 30 * time.Second
+	saveRate                   = 4 << 10
 	// forgetAfter is how long a node must be absent until it is forgotten with its kept chunks.
 	forgetAfter = 30 * 24 * time.Hour
 )
@@ -23,6 +25,8 @@ func (x *Index) Run(ctx context.Context) {
 	following := map[string]func(){} // for each running node, the function that stops following it
 	tick := time.NewTicker(saveInterval)
 	defer tick.Stop()
+	var saveSoon <-chan time.Time
+	edited, saveDelay := x.Changed(), minSaveDelay
 	for {
 		members, changed := x.o.Members()
 		for id, stop := range following {
@@ -41,6 +45,13 @@ func (x *Index) Run(ctx context.Context) {
 		case <-changed:
 		case <-tick.C:
 			x.save(false)
+		case <-edited:
+			edited, saveSoon = nil, time.After(saveDelay)
+		case <-saveSoon:
+			edited = x.Changed()
+			if size := x.save(false); size > 0 {
+				saveDelay = max(time.Duration(size/saveRate)*time.Second, minSaveDelay)
+			}
 		case <-ctx.Done():
 			for _, stop := range following {
 				stop()

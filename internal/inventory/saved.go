@@ -51,8 +51,8 @@ func (x *Index) load() {
 }
 
 // save writes Options.File if it is out of date. The time for which nodes have been absent is a
-// reason only if this node is stopping, so that an idle disk can sleep.
-func (x *Index) save(stopping bool) {
+// reason only if this node is stopping, so that an idle disk can sleep. It returns the size of what it wrote.
+func (x *Index) save(stopping bool) int {
 	x.mu.Lock()
 	due := x.unsaved
 	for _, n := range x.nodes {
@@ -61,7 +61,7 @@ func (x *Index) save(stopping bool) {
 	x.unsaved = false
 	x.mu.Unlock()
 	if !due || x.o.File == "" {
-		return
+		return 0
 	}
 	b, err := json.Marshal(x.savedNodes())
 	if err == nil {
@@ -74,6 +74,7 @@ func (x *Index) save(stopping bool) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	x.unsaved = x.unsaved || x.saveFailed
+	return len(b)
 }
 
 func (x *Index) savedNodes() []savedNode {

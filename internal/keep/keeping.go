@@ -238,6 +238,9 @@ func (s *site) planReleases(spare []copyOn, kept []int64, need int64) {
 	var dropped int32 // the last released post without room; its chunks on the other nodes are useless too
 	for _, c := range spare {
 		n := s.nodes[c.node]
+		if need > 0 && k.noRoom[c.post.Message] && !k.strict && time.Now().Before(s.firstCut) {
+			need, k.stale = 0, true
+		}
 		if (need > 0 || kept[c.node] >= n.held+teleplay.ChunkSize || c.post.Message == dropped) && len(n.release) < maxReleases {
 			if k.noRoom[c.post.Message] {
 				dropped = c.post.Message

@@ -382,3 +382,22 @@ func TestALeaderThatStartsWithoutKeepsWaitsBeforeItReleases(t *testing.T) {
 		s.wantKeptChunks(0)
 	})
 }
+
+// A leader on a new machine, or one that crashed right after a node had joined, knows only its own room at first.
+func TestALeaderThatKnowsNoOtherNodeYetReleasesNothing(t *testing.T) {
+	simulate(t, equalNodes(3, 64, 80), func(s *simulation) {
+		s.keepSeason()
+		s.stop()
+		for _, n := range s.nodes[1:] {
+			n.change(func(state *inventory.Node) { state.Present, state.Absent = false, 100*time.Hour }) // the planner ignores it
+		}
+		s.start()
+		s.wait(5 * time.Minute)
+		for _, n := range s.nodes[1:] {
+			n.setPresent(true)
+		}
+		s.wait(time.Minute)
+		s.wantKept(1, 2, 3, 4)
+		s.wantDownloads(240)
+	})
+}

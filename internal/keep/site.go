@@ -32,6 +32,9 @@ type site struct {
 	// A leader that has never seen a kept file may have lost its library, and a restore would bring the keeps back.
 	// So the site releases nothing before firstRelease, or before a list has a file.
 	firstRelease time.Time
+	// A leader that has just started may not know all nodes, and so not all room. Before firstCut, the site gives up no
+	// file to complete another one, unless an administrator changes the limit.
+	firstCut time.Time
 
 	keeping  keeping
 	window   window
@@ -69,7 +72,8 @@ type job struct {
 }
 
 func newSite(name string, o *Options) *site {
-	return &site{name: name, o: o, firstRelease: time.Now().Add(o.Wait), throttle: newThrottle(o.Rate), jobs: map[int32][]*job{}}
+	waited := time.Now().Add(o.Wait)
+	return &site{name: name, o: o, firstRelease: waited, firstCut: waited, throttle: newThrottle(o.Rate), jobs: map[int32][]*job{}}
 }
 
 // update takes the current state of the nodes, and marks the plans that it outdates.
