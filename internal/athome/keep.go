@@ -21,7 +21,7 @@ const (
 	Series Kind = "series"
 )
 
-// Target is what a person wants to keep. Exactly one of File, Folder and Series is set.
+// Target names the file, folder or series to keep. Exactly one of File, Folder and Series is set.
 type Target struct {
 	File   int32
 	Folder int32
@@ -57,7 +57,7 @@ type Keep struct {
 	Missing int // number of further files, whose posts are gone
 }
 
-// Covered is what the keeps of one person cover. Its zero value covers nothing.
+// Covered lists the files, folders and series that one person keeps. Its zero value lists none.
 type Covered struct {
 	Files   map[int32]bool  // the files of all keeps, except those that are only in Folders
 	Folders map[int32]bool  // the kept folders and all folders below them

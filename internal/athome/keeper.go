@@ -59,7 +59,7 @@ func New(o Options) *Keeper {
 	return &Keeper{o, make(chan struct{}, 1)}
 }
 
-// Person is who asks. The caller has checked the login and its scope.
+// Person is the user who sends a request. The caller has checked the login and its scope.
 type Person struct {
 	User  int32
 	Admin bool

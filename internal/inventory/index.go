@@ -24,7 +24,7 @@ type Member struct {
 	Draining bool   `json:"-"` // whether the node will stop soon
 }
 
-// Node is what this node knows about one node, which may be itself.
+// Node describes one node of the cluster and its disk. It may be this node.
 type Node struct {
 	Member
 	Present bool          // whether the node runs and answers

@@ -20,7 +20,7 @@ type Keeps interface {
 	Limit(context.Context) (int64, error)           // the administrator's limit for a site in bytes; 0 = the default
 }
 
-// list is what Keeps has returned. It never changes.
+// list has the files to keep and their limit, from one read of Keeps. It never changes.
 type list struct {
 	files [][]teleplay.Segment // the posts of each file
 	posts map[int32]bool

@@ -17,7 +17,7 @@ type Progress struct {
 	Problem      string        // why the rest does not arrive, as sentences for people; "" = nothing is wrong
 }
 
-// shortfall is what a site lacks of some files.
+// shortfall says how many bytes of some files a site lacks, and why.
 type shortfall struct {
 	absent                 *node // a node that keeps some of it
 	noRoom                 int   // number of files

@@ -40,7 +40,7 @@ type Stretch struct {
 	Step  Step
 }
 
-// Wish is what one viewer will need, in that order. Its stretches may overlap.
+// Wish lists the stretches that one viewer will need, the most urgent first. They may overlap.
 type Wish struct {
 	Site      string // "" = the leader's site
 	Stretches []Stretch

@@ -40,7 +40,7 @@ type window struct {
 	had            map[int32]*bitset.BitSet // for the posts of the viewers' files: the chunks that were stored in a window
 }
 
-// wishedPost is what a site has of a post in the wishes.
+// wishedPost says which nodes have which chunks of a post that a wish names.
 type wishedPost struct {
 	teleplay.Segment
 	cached       []*bitset.BitSet // for each node: the chunks that it has or was told to fill
