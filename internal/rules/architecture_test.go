@@ -50,6 +50,7 @@ var allowedImports = map[string][]string{
 	"internal/library":     {"", "internal/access", "internal/athome", "internal/keep", "internal/limits", "internal/receiver", "internal/seekable", "internal/sources", "node/media", "subtitle"},
 	"internal/limits":      {""},
 	"internal/pieces":      {""},
+	"internal/playback":    {"", "internal/facts"},
 	"internal/postcheck":   {""},
 	"internal/receiver":    {"", "internal/ingest"},
 	"internal/sealed":      {"atomicfile"},

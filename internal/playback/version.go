@@ -1,0 +1,104 @@
+// Package playback decides how a client plays a film: directly, or as a version that a node converts. It
+// reads no file and starts no program, so all clients get the same decisions.
+package playback
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+
+	"github.com/teleplay/teleplay"
+)
+
+// None is the number of a track that a version does not have.
+const None = -1
+
+// Sound says what a converter makes of an audio track.
+type Sound int
+
+const (
+	Copy     Sound = iota // the track as it is
+	Stereo                // AAC with two channels
+	Surround              // AAC 5.1
+	Dolby                 // AC-3 5.1, for devices that pass it on to an amplifier
+)
+
+var soundNames = []string{Copy: "copy", Stereo: "stereo", Surround: "surround", Dolby: "dolby"}
+
+// Version says what a converter makes of a film. Equal versions of a file share one job.
+type Version struct {
+	// Height is 0 if the picture is copied. Otherwise it is the Height of one of the Qualities, and the picture
+	// becomes H.264 that fits into 16:9 of this height, or of this width if it is upright. It is never enlarged.
+	Height int
+	Audio  int // the audio track, or None
+	Sound  Sound
+	Burn   int // the subtitle track that is drawn into the converted picture, or None
+}
+
+// Quality is a size of converted pictures.
+type Quality struct {
+	Height  int
+	Bitrate int64 // the picture's limit, in bits a second
+}
+
+// Qualities are the sizes of converted pictures, the largest first.
+var Qualities = []Quality{{2160, 25_000_000}, {1080, 8_000_000}, {720, 4_000_000}, {480, 1_500_000}, {360, 700_000}}
+
+// Bitrate returns the limit of the converted picture in bits a second, or 0 if the picture is copied.
+func (v Version) Bitrate() int64 {
+	for _, q := range Qualities {
+		if q.Height == v.Height {
+			return q.Bitrate
+		}
+	}
+	return 0
+}
+
+// String returns the version as one element of a path, for example "copy-stereo0" or "720-copy1-burn2".
+func (v Version) String() string {
+	s := "copy"
+	if v.Height != 0 {
+		s = strconv.Itoa(v.Height)
+	}
+	if v.Audio != None {
+		s += fmt.Sprintf("-%s%d", soundNames[v.Sound], v.Audio)
+	}
+	if v.Burn != None {
+		s += fmt.Sprintf("-burn%d", v.Burn)
+	}
+	return s
+}
+
+var (
+	versionPattern = regexp.MustCompile(`^(copy|\d{3,4})(?:-(copy|stereo|surround|dolby)(\d{1,2}))?(?:-burn(\d{1,2}))?$`)
+	errNoVersion   = teleplay.Fail(teleplay.ErrNotFound, "not_found", "This is no version of a film. Take the version from the playback plan.")
+)
+
+// ParseVersion accepts only what String returns for a valid version, so each version has one name.
+func ParseVersion(s string) (Version, error) {
+	m := versionPattern.FindStringSubmatch(s)
+	if m == nil {
+		return Version{}, errNoVersion
+	}
+	number := func(digits string, otherwise int) int {
+		if n, err := strconv.Atoi(digits); err == nil {
+			return n
+		}
+		return otherwise
+	}
+	v := Version{number(m[1], 0), number(m[3], None), Sound(max(slices.Index(soundNames, m[2]), 0)), number(m[4], None)}
+	if v.String() != s || v.Bitrate() == 0 && (v.Height != 0 || v.Burn != None) {
+		return Version{}, errNoVersion
+	}
+	return v, nil
+}
+
+// MarshalText returns String.
+func (v Version) MarshalText() ([]byte, error) { return []byte(v.String()), nil }
+
+// UnmarshalText calls ParseVersion.
+func (v *Version) UnmarshalText(text []byte) (err error) {
+	*v, err = ParseVersion(string(text))
+	return err
+}
