@@ -1,0 +1,83 @@
+// Package facts says what a film contains: its container, tracks, chapters and keyframes. It reads MP4 and
+// Matroska itself, from the head and the index only, and takes the answer of ffprobe for other containers.
+//
+// Film time is in seconds, and 0 where a player shows 0.
+package facts
+
+import "io"
+
+// Facts describe a film. The catalog stores them as JSON, so the names in the tags must stay.
+type Facts struct {
+	// Container is mp4 (also QuickTime and 3GP), mkv, webm, ts (also M2TS), avi, ps, asf, flv, ogg, or
+	// ffprobe's name of another format. It is empty if the file is no film that the reader knows.
+	Container string  `json:"container,omitempty"`
+	Duration  float64 `json:"duration,omitempty"` // the film time of its end; 0 = unknown
+	Start     float64 `json:"start,omitempty"`    // the file's own clock at film time 0, in seconds
+	Bitrate   int64   `json:"bitrate,omitempty"`  // the average of the whole file, in bits a second; 0 = unknown
+	Indexed   bool    `json:"indexed,omitempty"`  // whether Keyframes finds the keyframes
+
+	// The number of a track is its index in its list, and equals n in ffmpeg's 0:V:n, 0:a:n and 0:s:n.
+	Video     []Track `json:"video,omitempty"` // without cover art
+	Audio     []Track `json:"audio,omitempty"`
+	Subtitles []Track `json:"subtitles,omitempty"`
+
+	Chapters []Chapter `json:"chapters,omitempty"` // sorted by their start
+}
+
+// Track is the picture, a sound or a subtitle track of a film. What is unknown is zero.
+type Track struct {
+	// Codec is one of these, or else another name that the film or ffprobe has for it:
+	//
+	//	video      h264 hevc av1 vp9 vp8 mpeg4 mpeg2 mpeg1 vc1 h263 mjpeg prores theora
+	//	audio      aac mp3 mp2 opus vorbis flac ac3 eac3 dts truehd pcm alac
+	//	subtitles  srt ass mov_text webvtt pgs vobsub dvbsub
+	Codec       string `json:"codec"`
+	CodecString string `json:"codec_string,omitempty"` // as in RFC 6381, such as "avc1.640028"
+	Language    string `json:"language,omitempty"`     // as the film has it, such as "ger" or "pt-BR"; see subtitle.Language
+	Title       string `json:"title,omitempty"`
+	Default     bool   `json:"default,omitempty"`
+	Forced      bool   `json:"forced,omitempty"`
+
+	Channels   int `json:"channels,omitempty"`
+	SampleRate int `json:"sample_rate,omitempty"` // in Hz
+
+	Width       int     `json:"width,omitempty"` // in stored pixels, before PixelAspect and Rotation
+	Height      int     `json:"height,omitempty"`
+	BitDepth    int     `json:"bit_depth,omitempty"`    // of the picture
+	Chroma      string  `json:"chroma,omitempty"`       // 420, 422, 444, or another such as 400 or 411
+	Rotation    int     `json:"rotation,omitempty"`     // a player turns the picture clockwise by 0, 90, 180 or 270 degrees
+	FrameRate   float64 `json:"frame_rate,omitempty"`   // the average, in frames a second
+	PixelAspect float64 `json:"pixel_aspect,omitempty"` // the width of a shown pixel divided by its height; 1 = square
+	Interlaced  bool    `json:"interlaced,omitempty"`
+	HDR         string  `json:"hdr,omitempty"` // HDR10, HLG or DolbyVision
+}
+
+// The values of Track.HDR. Dolby Vision that other players show as HDR10, HLG or without HDR counts as that.
+const (
+	HDR10       = "hdr10"
+	HLG         = "hlg"
+	DolbyVision = "dolby-vision"
+)
+
+// Chapter is a named part of a film.
+type Chapter struct {
+	Start float64 `json:"start"` // in film time
+	Title string  `json:"title,omitempty"`
+}
+
+// Keyframe is a picture of the first video track at which decoding can begin.
+type Keyframe struct {
+	Time   float64 // the film time at which it is shown
+	Offset int64   // where it is in the file, or where its cluster or fragment begins
+}
+
+// Read returns the facts of a film. Their Container is empty if only ffprobe can tell them.
+func Read(r io.ReaderAt, size int64) (Facts, error) {
+	return Facts{}, nil
+}
+
+// Keyframes returns the keyframes that the index of a film lists, sorted by their time. It returns none if
+// the film has no usable index.
+func Keyframes(r io.ReaderAt, size int64) ([]Keyframe, error) {
+	return nil, nil
+}
