@@ -19,7 +19,7 @@ var allowedImports = map[string][]string{
 	"cache":         {"", "cache/sum"},
 	"cache/sum":     {""},
 	"cache/rival":   {"", "cache"},
-	"catalog":       {"", "catalog/lease", "internal/athome", "internal/pieces", "internal/sources"},
+	"catalog":       {"", "catalog/lease", "internal/athome", "internal/playback", "internal/pieces", "internal/sources"},
 	"catalog/lease": {},
 	"ring":          {"", "atomicfile"},
 	"telegram":      {"", "atomicfile", "internal/sealed", "telegram/ige"},
@@ -52,7 +52,7 @@ var allowedImports = map[string][]string{
 	"internal/library":     {"", "internal/access", "internal/athome", "internal/keep", "internal/limits", "internal/receiver", "internal/seekable", "internal/sources", "node/media", "subtitle"},
 	"internal/limits":      {""},
 	"internal/pieces":      {""},
-	"internal/playback":    {"", "internal/facts"},
+	"internal/playback":    {"", "subtitle", "internal/facts"},
 	"internal/postcheck":   {""},
 	"internal/receiver":    {"", "internal/ingest"},
 	"internal/sealed":      {"atomicfile"},
@@ -75,6 +75,7 @@ var allowedImports = map[string][]string{
 
 	// The following packages are only for tests.
 	"internal/rules":     {},
+	"internal/clips/pgs": {},
 	"internal/long":      {},
 	"privilege":          {},
 	"deploy":             {},
