@@ -220,9 +220,18 @@ func (f *fixture) setTelegram(up bool) {
 	}
 }
 
-// downloaded returns how many bytes of the films the nodes have downloaded from Telegram so far. It leaves out
-// the first chunk, which the leader's jobs for new files read at times of their own.
+// downloaded returns the bytes of all downloads of the films.
 func (f *fixture) downloaded(films ...syntheticFilm) (n int64) {
+	f.t.Helper()
+	for _, r := range f.downloads(films...) {
+		n += r.Limit
+	}
+	return n
+}
+
+// downloads returns the ranges of the films that the nodes have downloaded from Telegram so far. It leaves out
+// the first chunk, which the leader's jobs for new files read at times of their own.
+func (f *fixture) downloads(films ...syntheticFilm) []fetchedRange {
 	f.t.Helper()
 	var channel struct {
 		Messages []struct {
@@ -237,12 +246,7 @@ func (f *fixture) downloaded(films ...syntheticFilm) (n int64) {
 	for _, m := range channel.Messages {
 		documents[m.Media.Document] = slices.ContainsFunc(films, func(f syntheticFilm) bool { return f.seed == m.Media.Source.Seed })
 	}
-	for _, r := range f.fetched(f.t.Context()) {
-		if documents[r.Document] && r.Offset >= 1<<20 {
-			n += r.Limit
-		}
-	}
-	return n
+	return slices.DeleteFunc(f.fetched(f.t.Context()), func(r fetchedRange) bool { return !documents[r.Document] || r.Offset < 1<<20 })
 }
 
 // keepAnotherFilm keeps a new film, waits until it is stored, and stops keeping it. The site stores older keeps

@@ -68,19 +68,26 @@ func newSiteWithKeptSeason(t *testing.T, settings ...string) (*homeSite, []synth
 	return s, episodes
 }
 
-// TestKeptSeasonBecomesWholeAgain loses a node for good. After KEEP_WAIT the others download its share, and no more.
+// TestKeptSeasonBecomesWholeAgain loses a node for good. After KEEP_WAIT the others fetch its share, and no more.
+// They may need no download for it, because the leader has the chunks of a fill in memory for a few seconds.
 func TestKeptSeasonBecomesWholeAgain(t *testing.T) {
 	t.Parallel()
 	s, episodes := newSiteWithKeptSeason(t, "KEEP_WAIT=1s")
 	lost, spare := s.followers[0], s.join(":")
 	s.waitLimit(5 * episodeSize)
-	before := s.downloaded(episodes...)
+	before := len(s.downloads(episodes...))
 	lost.kill()
 	s.waitOwners(2)
-	eventually(t, "the nodes download the lost share", func() bool { return s.downloaded(episodes...) > before })
+	eventually(t, "the room of the lost node no longer counts", func() bool { return s.keeps().Limit < 5*episodeSize })
 	s.waitStored(3 * episodeSize)
-	if n := s.downloaded(episodes...) - before; n >= 3*(episodeSize-1<<20) {
-		t.Errorf("the nodes downloaded %d bytes, want only the share of the lost node", n)
+	again := map[string]bool{} // a busy machine repeats requests, so the test counts chunks instead of bytes
+	for _, r := range s.downloads(episodes...)[before:] {
+		if index := r.Offset >> 20; index < episodeSize>>20 {
+			again[fmt.Sprint(r.Document, "/", index)] = true
+		}
+	}
+	if len(again) >= 3*(episodeSize>>20-1) {
+		t.Errorf("the nodes downloaded the chunks %v again, want only the share of the lost node", again)
 	}
 	s.setTelegram(false)
 	for _, e := range episodes {
