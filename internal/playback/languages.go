@@ -1,0 +1,111 @@
+package playback
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+
+	"golang.org/x/text/language"
+	"golang.org/x/text/language/display"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/subtitle"
+)
+
+// Languages are the languages that a person prefers, as BCP 47 codes, the best one first. With the zero
+// value, a film plays with its default sound and its forced subtitles.
+type Languages struct {
+	Audio, Subtitles []string
+	Mode             SubtitleMode // "" = OnlyForced
+}
+
+// SubtitleMode says when a person wants subtitles. Forced subtitles are shown in each mode.
+type SubtitleMode string
+
+const (
+	OnlyForced   SubtitleMode = "forced"
+	ForeignSound SubtitleMode = "foreign" // when the sound is in none of the languages for subtitles
+	Always       SubtitleMode = "always"
+)
+
+const (
+	// MaxLanguages is how many languages each list may have.
+	MaxLanguages = 10
+	// maxCodeSize is the length of the longest code that is read, as in RFC 5646, section 4.4.1.
+	maxCodeSize = 35
+)
+
+// CleanLanguages returns a person's list with standard codes, each only once. It fails if the list is too long,
+// or if a code names no language.
+func CleanLanguages(codes []string) ([]string, error) {
+	if len(codes) > MaxLanguages {
+		return nil, teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf("choose at most %d languages", MaxLanguages))
+	}
+	clean := []string{}
+	for _, given := range codes {
+		code := LanguageCode(given)
+		if code == "" {
+			return nil, teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf("%.40q is no language; use a code such as en, deu or pt-BR", given))
+		}
+		if !slices.Contains(clean, code) {
+			clean = append(clean, code)
+		}
+	}
+	return clean, nil
+}
+
+// noLanguage matches the codes for "undetermined", "several", "other", "no speech" and private use.
+var noLanguage = regexp.MustCompile(`^(und|mul|mis|zxx|q[a-t][a-z])$`)
+
+// LanguageCode returns the BCP 47 code for what a film or a person calls a language: "de" for "ger", "deu"
+// and "German". It returns "" if the word names no language.
+func LanguageCode(word string) string {
+	if len(word) > maxCodeSize {
+		return ""
+	}
+	common, _ := subtitle.Language(word)
+	tag, err := language.Parse(cmp.Or(common, word))
+	if base, _, _ := tag.Raw(); err != nil || noLanguage.MatchString(base.String()) || display.English.Languages().Name(base) == "" {
+		return ""
+	}
+	return tag.String()
+}
+
+// LanguageName returns the English name of the language with a code, or "".
+func LanguageName(code string) string {
+	if code = LanguageCode(code); code == "" {
+		return ""
+	}
+	return display.English.Tags().Name(language.Make(code))
+}
+
+// distance says how well a language serves a person who has asked for another one: 0 = they are the same, 1 = they
+// differ in their region, 2 = in their script. ok is false if they are different languages, or if one is unknown.
+func distance(a, b string) (d int, ok bool) {
+	if a, b = LanguageCode(a), LanguageCode(b); a == "" || b == "" {
+		return 0, false
+	}
+	x, y := language.Macro.Make(a), language.Macro.Make(b) // films say "no" for "nb", and "zh" for "cmn"
+	baseX, _ := x.Base()
+	baseY, _ := y.Base()
+	scriptX, _ := x.Script()
+	scriptY, _ := y.Script()
+	switch {
+	case baseX != baseY:
+		return 0, false
+	case scriptX != scriptY:
+		return 2, true
+	case x != y:
+		return 1, true
+	}
+	return 0, true
+}
+
+// isAmong reports whether a language is one of the others, in any region and script.
+func isAmong(code string, others ...string) bool {
+	return slices.ContainsFunc(others, func(other string) bool {
+		_, ok := distance(code, other)
+		return ok
+	})
+}
