@@ -33,7 +33,7 @@ func (f *fixture) joinNode(address string) (p *process, url string) {
 		"CLUSTER_SECRET=" + testClusterSecret, "CLUSTER_SEEDS=" + f.seed,
 		"TELEGRAM_DC_ADDR=" + f.tg.DCAddrs[0], "TELEGRAM_PUBLIC_KEY_FILE=" + f.tg.PublicKeyFile,
 		"CLUSTER_BIND=" + address, "CLUSTER_ADVERTISE=" + address[:strings.IndexByte(address, ':')],
-		"DATA_DIR=" + dir, "SERVER_HOST=127.0.0.1", fmt.Sprintf("SERVER_PORT=%d", port), "PRIVATE_BIND=127.0.0.1:0",
+		"FFMPEG_PATH=off", "DATA_DIR=" + dir, "SERVER_HOST=127.0.0.1", fmt.Sprintf("SERVER_PORT=%d", port), "PRIVATE_BIND=127.0.0.1:0",
 		"CACHE_MEMORY=64MiB", "CACHE_DISK_SIZE=256MiB",
 	}, "serve", "--no-limits")
 	waitNode(f.t, p, port)

@@ -55,7 +55,7 @@ func (s *homeSite) join(before string) *homeNode {
 	n.env = append([]string{
 		"NODE_NAME=" + n.name, "CLUSTER_SEEDS=" + s.leaderAddress, fmt.Sprintf("CLUSTER_BIND=%s:%d", host, freeport.For(s.t)), "CLUSTER_ADVERTISE=" + host,
 		"TELEGRAM_DC_ADDR=" + s.tg.DCAddrs[0], "TELEGRAM_PUBLIC_KEY_FILE=" + s.tg.PublicKeyFile,
-		"DATA_DIR=" + dir, "SERVER_HOST=127.0.0.1", fmt.Sprint("SERVER_PORT=", port), "PRIVATE_BIND=127.0.0.1:0", "CACHE_MEMORY=64MiB",
+		"FFMPEG_PATH=off", "DATA_DIR=" + dir, "SERVER_HOST=127.0.0.1", fmt.Sprint("SERVER_PORT=", port), "PRIVATE_BIND=127.0.0.1:0", "CACHE_MEMORY=64MiB",
 	}, s.settings...)
 	s.followers = append(s.followers, n)
 	s.startFollower(n)

@@ -172,7 +172,7 @@ func (f *telegramProcess) nodeSettings(dir string, port int) []string {
 		fmt.Sprintf("TELEGRAM_STORAGE_CHANNEL_ID=%d", f.ChannelID),
 		"TELEGRAM_BOT_TOKEN=" + f.Bots[0].Token, "TELEGRAM_HELPER_BOT_TOKENS=" + strings.Join(helpers, ","),
 		"TELEGRAM_DC_ADDR=" + f.DCAddrs[0], "TELEGRAM_PUBLIC_KEY_FILE=" + f.PublicKeyFile,
-		"JWT_SECRET=0123456789abcdef0123456789abcdef", "DATA_DIR=" + dir,
+		"JWT_SECRET=0123456789abcdef0123456789abcdef", "FFMPEG_PATH=off", "DATA_DIR=" + dir,
 		"SERVER_HOST=127.0.0.1", fmt.Sprintf("SERVER_PORT=%d", port), fmt.Sprintf("WEB_BASE_URL=http://127.0.0.1:%d", port),
 		"CACHE_MEMORY=64MiB", "CACHE_DISK_SIZE=0", "PRIVATE_BIND=127.0.0.1:0",
 	}

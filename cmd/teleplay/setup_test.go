@@ -71,7 +71,7 @@ func TestSetupInTerminal(t *testing.T) {
 	t.Parallel()
 	tg, dir, port := startTelegram(t, "--dcs=2", "--users=2"), t.TempDir(), freeport.For(t)
 	env := []string{
-		"TELEGRAM_DC_ADDR=" + tg.DCAddrs[0], "TELEGRAM_PUBLIC_KEY_FILE=" + tg.PublicKeyFile, "DATA_DIR=" + dir,
+		"TELEGRAM_DC_ADDR=" + tg.DCAddrs[0], "TELEGRAM_PUBLIC_KEY_FILE=" + tg.PublicKeyFile, "FFMPEG_PATH=off", "DATA_DIR=" + dir,
 		"SERVER_HOST=127.0.0.1", fmt.Sprintf("SERVER_PORT=%d", port), fmt.Sprintf("PRIVATE_BIND=127.0.0.1:%d", freeport.For(t)), "CACHE_DISK_SIZE=0",
 	}
 	inTelegram := func(method, path string, body map[string]any) {

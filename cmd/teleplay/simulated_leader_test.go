@@ -76,7 +76,7 @@ func (l *simulatedLeader) environment() []string {
 	people := l.info.Users
 	return []string{
 		"TELEGRAM_API_ID=1", "TELEGRAM_API_HASH=0123456789abcdef0123456789abcdef", fmt.Sprint("TELEGRAM_STORAGE_CHANNEL_ID=", l.info.Channels[0].Peer),
-		"TELEGRAM_BOT_TOKEN=" + l.info.Bots[0].Token, "JWT_SECRET=" + testSecret, "DATA_DIR=" + l.data, fmt.Sprintf("AUTH_USERS=%d,%d,%d", people[0].ID, people[1].ID, people[2].ID),
+		"TELEGRAM_BOT_TOKEN=" + l.info.Bots[0].Token, "JWT_SECRET=" + testSecret, "FFMPEG_PATH=off", "DATA_DIR=" + l.data, fmt.Sprintf("AUTH_USERS=%d,%d,%d", people[0].ID, people[1].ID, people[2].ID),
 	}
 }
 

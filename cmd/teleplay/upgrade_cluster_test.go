@@ -212,7 +212,7 @@ func (f *fixture) joinWithSecret(before, seed string) (url string) {
 	p := startProcessUnder(f.t, before, []string{
 		"CLUSTER_SECRET=" + testClusterSecret, "CLUSTER_SEEDS=" + seed, "RING_WEIGHT=0", fmt.Sprintf("CLUSTER_BIND=127.0.0.3:%d", freeport.For(f.t)), "CLUSTER_ADVERTISE=127.0.0.3",
 		"TELEGRAM_DC_ADDR=" + f.tg.DCAddrs[0], "TELEGRAM_PUBLIC_KEY_FILE=" + f.tg.PublicKeyFile,
-		"DATA_DIR=" + f.t.TempDir(), "SERVER_HOST=127.0.0.1", fmt.Sprintf("SERVER_PORT=%d", port), "PRIVATE_BIND=127.0.0.1:0", "CACHE_MEMORY=64MiB", "CACHE_DISK_SIZE=0",
+		"FFMPEG_PATH=off", "DATA_DIR=" + f.t.TempDir(), "SERVER_HOST=127.0.0.1", fmt.Sprintf("SERVER_PORT=%d", port), "PRIVATE_BIND=127.0.0.1:0", "CACHE_MEMORY=64MiB", "CACHE_DISK_SIZE=0",
 	}, "serve", "--no-limits")
 	waitNode(f.t, p, port)
 	return fmt.Sprintf("http://127.0.0.1:%d", port)

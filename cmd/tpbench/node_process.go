@@ -86,7 +86,7 @@ func (f programFlag) startNode(ctx context.Context, tg *fakeTelegram, stderr io.
 		"TELEGRAM_API_ID=1", "TELEGRAM_API_HASH=fake", fmt.Sprintf("TELEGRAM_STORAGE_CHANNEL_ID=%d", tg.Channels[0].Peer),
 		"TELEGRAM_BOT_TOKEN=" + tg.Bots[0].Token, "TELEGRAM_HELPER_BOT_TOKENS=" + strings.Join(helpers, ","),
 		fmt.Sprintf("TELEGRAM_DC_ADDR=%d=%s", tg.HomeDC, tg.dcAddress), "TELEGRAM_PUBLIC_KEY_FILE=" + key,
-		"JWT_SECRET=" + strings.Repeat("not a secret ", 3), "DATA_DIR=" + n.dataDir, "LOG_LEVEL=error", "PRIVATE_BIND=127.0.0.1:0",
+		"JWT_SECRET=" + strings.Repeat("not a secret ", 3), "FFMPEG_PATH=off", "DATA_DIR=" + n.dataDir, "LOG_LEVEL=error", "PRIVATE_BIND=127.0.0.1:0",
 		"SERVER_HOST=" + host, "SERVER_PORT=" + port, "WEB_BASE_URL=http://" + n.address, gcTraceSetting,
 	}, settings...)
 	if err := n.start(ctx); err != nil {

@@ -44,6 +44,7 @@ var allowedImports = map[string][]string{
 	"internal/config":      {"", "atomicfile", "catalog", "cmd/teleplay/envfile", "internal/sealed", "ring", "telegram"},
 	"internal/facts":       {"", "internal/container"},
 	"internal/container":   {""},
+	"internal/ffmpeg":      {""},
 	"internal/filetype":    {},
 	"internal/fingerprint": {},
 	"internal/ingest":      {"", "internal/facts", "internal/pieces", "internal/seekable", "node/media", "thumbnail"},

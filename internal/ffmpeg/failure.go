@@ -1,0 +1,56 @@
+package ffmpeg
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"regexp"
+	"strings"
+	"unicode"
+)
+
+// ErrDamaged means that ffmpeg cannot read the film: it is damaged, or no film at all.
+var ErrDamaged = errors.New("ffmpeg cannot read the film")
+
+// damageMessages matches what ffmpeg says about a film that it cannot read. Other failures are faults of the arguments or of
+// the machine, so another node or a later try may succeed.
+var damageMessages = regexp.MustCompile(`(?i)invalid data found|not on whitelist|moov atom not found|EBML|end of file|` +
+	`error reading header|could not find codec parameters|does not contain any stream|matches no streams|partial file|` +
+	`error while decoding|decode error rate|cannot determine format of input|dimensions not set|sample rate not set|` +
+	`unspecified (size|pixel format)|(?m:^film: )`)
+
+var machineMessages = regexp.MustCompile(`(?i)cannot allocate memory|resource temporarily unavailable|too many open files|connection (refused|reset|timed out)`)
+
+// failure returns the error of a process that has failed by itself.
+func failure(state *os.ProcessState, stderr string) error {
+	if state != nil && state.Exited() && damageMessages.MatchString(stderr) && !machineMessages.MatchString(stderr) {
+		return fmt.Errorf("%w: %s", ErrDamaged, strings.ReplaceAll(stderr, "\n", "; "))
+	}
+	return fmt.Errorf("ffmpeg has failed (%v): %s", state, strings.ReplaceAll(stderr, "\n", "; "))
+}
+
+// keptBytes of stderr are about ten lines. A damaged film can make ffmpeg print a line for each frame.
+const keptBytes = 1024
+
+// lastLines keeps the end of what is written to it.
+type lastLines struct{ b []byte }
+
+func (l *lastLines) Write(b []byte) (int, error) {
+	l.b = append(l.b, b[max(0, len(b)-keptBytes):]...)
+	l.b = l.b[max(0, len(l.b)-keptBytes):]
+	return len(b), nil
+}
+
+// text returns the lines with "film" in place of url, and without control characters, because they may quote the film.
+func (l *lastLines) text(url string) string {
+	text := strings.TrimSpace(string(l.b))
+	if url != "" {
+		text = strings.ReplaceAll(text, url, "film")
+	}
+	return strings.Map(func(r rune) rune {
+		if r == '\n' || unicode.IsPrint(r) {
+			return r
+		}
+		return -1
+	}, text)
+}

@@ -1,0 +1,24 @@
+//go:build unix
+
+package ffmpeg
+
+import (
+	"os/exec"
+	"syscall"
+)
+
+// lowerPriority is added to the nice value of the node, so that streams are sent before films are converted.
+const lowerPriority = 10
+
+// isolate gives the process a group of its own. So ctrl-c reaches only the node, and a kill also ends the children of a
+// wrapper script.
+func isolate(cmd *exec.Cmd) {
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+	endWithParent(cmd.SysProcAttr)
+	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
+}
+
+func limit(pid int) {
+	syscall.Setpriority(syscall.PRIO_PGRP, pid, min(ownNice()+lowerPriority, 19)) // for all threads; the process may have ended
+	limitMemory(pid)
+}

@@ -1,0 +1,103 @@
+package ffmpeg
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strings"
+	"time"
+)
+
+const (
+	trialFrames   = 50               // two seconds: longer than the start of most encoders
+	trialKeyframe = 20               // the frame that the trial forces to be a keyframe
+	trialTime     = 30 * time.Second // for one hardware encoder, because a broken driver may hang
+)
+
+// Trial encodes a short clip with each hardware encoder that may work on this machine, chooses the first one that does, and
+// else libx264. It measures the speed, and returns the new abilities. It takes seconds, so a node runs it beside its start.
+func (p *Programs) Trial(ctx context.Context) Abilities {
+	a := p.Abilities()
+	for _, c := range p.candidates() {
+		speed, err := p.try(ctx, c)
+		if ctx.Err() != nil {
+			break
+		}
+		if err != nil {
+			p.options.Log.Debug("encoder failed its trial", "encoder", c.Encoder, "device", c.Device, "err", err)
+			continue
+		}
+		a.Encoder, a.Device, a.Speed = c.Encoder, c.Device, speed
+		p.abilities.Store(&a)
+		break
+	}
+	return a
+}
+
+// candidates returns the encoders that ffmpeg contains and for which the machine has a device, the preferred ones first.
+func (p *Programs) candidates() (list []Abilities) {
+	add := func(encoder, device string) {
+		if slices.Contains(p.encoders, encoder) {
+			list = append(list, Abilities{Encoder: encoder, Device: device})
+		}
+	}
+	devices := func(pattern string) []string {
+		paths, _ := filepath.Glob(filepath.Join(p.options.Devices, pattern))
+		return paths
+	}
+	cards := devices("dri/renderD*")
+	if len(devices("nvidia[0-9]*"))+len(devices("dxg")) > 0 { // dxg is the graphics card in WSL
+		add("h264_nvenc", "")
+	}
+	for _, card := range cards {
+		add("h264_vaapi", card)
+	}
+	if len(cards) > 0 {
+		add("h264_qsv", "")
+	}
+	if runtime.GOOS == "darwin" {
+		add("h264_videotoolbox", "")
+	}
+	add(software, "")
+	return list
+}
+
+// try returns the speed of an encoder. It fails unless the encoder makes all frames and exactly the keyframes that were asked
+// for, because segments are cut there.
+func (p *Programs) try(ctx context.Context, a Abilities) (speed float64, err error) {
+	if a.Encoder != software {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, trialTime)
+		defer cancel()
+	}
+	e := a.Encoding(8_000_000)
+	args := slices.Concat(strings.Fields("-nostdin -hide_banner -loglevel error"), e.Before,
+		strings.Fields("-f lavfi -i testsrc2=size=1920x1080:rate=25 -threads "+threads()), []string{"-vf", e.Filter}, e.After,
+		strings.Fields(fmt.Sprintf("-frames:v %d -force_key_frames %g -f framecrc pipe:1", trialFrames, trialKeyframe/25.0)))
+	began := time.Now()
+	out, err := p.output(ctx, args...)
+	if err != nil {
+		return 0, err
+	}
+	speed = trialFrames / 25.0 / time.Since(began).Seconds()
+	frames, keyframes := 0, []int{}
+	for line := range strings.Lines(out) { // a line for each packet; only a keyframe has the flags 1, which are not printed
+		if !strings.HasPrefix(line, "0,") {
+			continue
+		}
+		if !strings.Contains(line, "F=0x") {
+			keyframes = append(keyframes, frames)
+		}
+		frames++
+	}
+	if frames != trialFrames {
+		return 0, fmt.Errorf("it made %d of %d frames", frames, trialFrames)
+	}
+	if !slices.Equal(keyframes, []int{0, trialKeyframe}) {
+		return 0, errors.New("it does not put keyframes where they are asked for")
+	}
+	return speed, nil
+}
