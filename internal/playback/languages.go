@@ -3,8 +3,10 @@ package playback
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
+	"strings"
 
 	"golang.org/x/text/language"
 	"golang.org/x/text/language/display"
@@ -108,4 +110,16 @@ func isAmong(code string, others ...string) bool {
 		_, ok := distance(code, other)
 		return ok
 	})
+}
+
+// commonLanguages are the languages that films most often have.
+const commonLanguages = "ar bg bn ca cs da de el en es es-419 et fa fi fil fr he hi hr hu id is it ja kk kn ko lt lv mk ml mr ms nl no pa pl pt pt-BR ro ru sk sl sq sr sv ta te th tr uk ur uz vi yue zh zh-Hant"
+
+// Offered returns the codes that a menu offers to a person, sorted by their names: the common languages and the person's own.
+func (l Languages) Offered() []string {
+	names := map[string]string{}
+	for _, code := range slices.Concat(strings.Fields(commonLanguages), l.Audio, l.Subtitles) {
+		names[code] = LanguageName(code)
+	}
+	return slices.SortedFunc(maps.Keys(names), func(a, b string) int { return cmp.Or(cmp.Compare(names[a], names[b]), cmp.Compare(a, b)) })
 }

@@ -55,6 +55,8 @@ type Leader struct {
 	StoredContents func(ctx context.Context, user, file int32) (c media.Contents, found bool, err error)
 	// CheckUploads tells which files of a client the library already has. nil = clients get status 404.
 	CheckUploads func(ctx context.Context, user, folder int32, files []sources.File, dryRun bool) ([]sources.Result, error)
+	// Languages has the languages that people prefer for films. nil = nobody has any, and they cannot be set.
+	Languages library.LanguageStore
 	// Keeper has what people keep at home. nil = nothing is kept or at home, and the routes for keeps give status 404.
 	Keeper *athome.Keeper
 	// Checks are further checks for GET /ready, in addition to Options.Checks, by name.
@@ -82,7 +84,7 @@ func (a *API) Lead(ctx context.Context, l Leader) (end func(), err error) {
 		return nil, err
 	}
 	lib := library.New(library.Options{
-		Catalog: l.Library, Access: a.access, Streams: a.streams.streams, LinkLife: a.o.LinkLife, Now: a.o.Now, CheckUploads: l.CheckUploads, SeparateFile: l.SeparateFile,
+		Catalog: l.Library, Access: a.access, Streams: a.streams.streams, LinkLife: a.o.LinkLife, Now: a.o.Now, CheckUploads: l.CheckUploads, SeparateFile: l.SeparateFile, Languages: l.Languages,
 		Prepare: l.Prepare, Watched: l.Watched, PrepareNext: l.PrepareNext, AddImportDetails: l.AddImportDetails, Receiver: l.Receiver, WriteUpload: l.WriteUpload, StoredContents: l.StoredContents,
 	})
 	l.Library = nil

@@ -89,6 +89,7 @@ func (a *API) routes() []route {
 		trash      trashRoutes
 		backups    backupRoutes
 		keeps      keepRoutes
+		languages  languageRoutes
 	)
 	r := func(method string, paths []string, auth authRule, right access.Right, effect Effect, h handler) route {
 		return route{method: method, paths: paths, auth: auth, right: right, effect: effect, handle: h}
@@ -140,6 +141,9 @@ func (a *API) routes() []route {
 		r("POST", p("/api/stream/prefetch"), authUser, access.Watch, Writes, files.prepareFiles),
 		r("GET", p("/api/files/{id}/playlist.m3u8", "/api/files/{id}/playlist.m3u"), authAppPassword, access.Playlists, Reads, withID(tickets.filePlaylist)),
 		r("GET", p("/api/folders/{id}/playlist.m3u8", "/api/folders/{id}/playlist.m3u"), authAppPassword, access.Playlists, Reads, tickets.folderPlaylist),
+
+		r("GET", p("/api/languages"), authUser, access.Watch, Reads, languages.getLanguages),
+		r("PUT", p("/api/languages"), authUser, access.Change, Writes, languages.setLanguages),
 
 		r("GET", p("/api/series"), authUser, access.Watch, Reads, browse.listSeries),
 		r("GET", p("/api/series/{key}"), authUser, access.Watch, Reads, browse.getSeries),

@@ -434,6 +434,25 @@ export interface Schemas {
     audio: Array<Schemas['Track']>
     chapters: Array<Schemas['Chapter']>
   }
+  /** When films start with subtitles. forced: only with those that the film marks as forced. foreign: also when the sound is in none of the languages for subtitles. */
+  SubtitleMode: 'forced' | 'foreign' | 'always'
+  SetLanguages: {
+    /** Codes of BCP 47 or ISO 639-2, the best language first. */
+    audio: Array<string>
+    subtitles: Array<string>
+    subtitle_mode: Schemas['SubtitleMode']
+  }
+  Languages: {
+    /** BCP 47 codes, the best language first. */
+    audio: Array<string>
+    subtitles: Array<string>
+    subtitle_mode: Schemas['SubtitleMode']
+    /** The common languages and those of the user, sorted by their English names, for a menu. */
+    offered: Array<{
+      code: string
+      name: string
+    }>
+  }
   Subtitle: {
     id: number
     /** No two subtitles of a film have the same label. */
@@ -1317,6 +1336,20 @@ export interface Operations {
     query: undefined
     body: undefined
     answer: Array<Schemas['Subtitle']>
+  }
+  /** Get the languages that the user prefers for sound and subtitles. */
+  'GET /api/languages': {
+    path: undefined
+    query: undefined
+    body: undefined
+    answer: Schemas['Languages']
+  }
+  /** Replace the languages that the user prefers. Playback plans choose the tracks by them. */
+  'PUT /api/languages': {
+    path: undefined
+    query: undefined
+    body: Schemas['SetLanguages']
+    answer: Schemas['Languages']
   }
   /** Get a subtitle file of at most 8 MB as WebVTT, whichever format and encoding it has. */
   'GET /api/subtitles/{id}': {

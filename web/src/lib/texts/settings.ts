@@ -31,6 +31,22 @@ export const settingsTexts = {
   shortcuts: 'Keyboard shortcuts',
 }
 
+export const languageTexts = {
+  languages: 'Languages',
+  hint: 'Films start with the first of these languages that they have, on all your devices. A choice in the player goes first, for the films of the same folder.',
+  audio: 'Sound',
+  subtitles: 'Subtitles',
+  add: 'Add a language',
+  remove: 'Remove',
+  mode: 'Show subtitles',
+  modes: { forced: 'Only forced', foreign: 'With foreign sound', always: 'Always' },
+  modeHints: {
+    forced: 'Forced subtitles translate only signs and the few lines in another language.',
+    foreign: 'Subtitles appear when the sound is in none of your languages for subtitles.',
+    always: 'Subtitles appear whenever a film has them in one of your languages.',
+  },
+}
+
 export const backupTexts = {
   backup: 'Backup',
   backupHint:

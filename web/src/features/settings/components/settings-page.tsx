@@ -9,9 +9,10 @@ import { useStore } from '@/lib/store'
 import { settingsTexts as texts } from '@/lib/texts/settings'
 import { AndroidApp } from './android-app'
 import { Backup } from './backup'
+import { Languages } from './languages'
 import styles from './settings-page.module.css'
 
-/** The preferences of this browser, and for administrators the backups. */
+/** The preferences of this browser, the person's languages, and for administrators the backups. */
 export function SettingsPage({ admin, onHelp }: { admin: boolean; onHelp: () => void }) {
   const chosen = useStore(preferences)
 
@@ -41,6 +42,7 @@ export function SettingsPage({ admin, onHelp }: { admin: boolean; onHelp: () => 
       {setting('theme', texts.themes, texts.thisDevice)}
       {setting('textSize', texts.textSizes, texts.textSizeHint)}
       {setting('singleKeys', texts.switched, texts.singleKeysHint)}
+      <Languages />
       <AndroidApp />
       {admin && <Backup />}
       <section className={styles.setting}>

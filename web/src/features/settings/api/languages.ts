@@ -1,0 +1,30 @@
+import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
+import { toastError } from '@/components/ui/toast'
+import type { Schemas } from '@/lib/api.gen'
+import { call } from '@/lib/http'
+
+export const languagesQuery = queryOptions({
+  queryKey: ['settings', 'languages'],
+  queryFn: ({ signal }) => call('GET /api/languages', { signal }),
+  gcTime: 0,
+})
+
+/** Returns a function that shows a change at once and stores it. Changes are sent in their order. */
+export function useChangeLanguages(): (change: Partial<Schemas['SetLanguages']>) => void {
+  const client = useQueryClient()
+  const { queryKey } = languagesQuery
+  const { mutate } = useMutation({
+    scope: { id: 'languages' },
+    mutationFn: ({ audio, subtitles, subtitle_mode }: Schemas['SetLanguages']) =>
+      call('PUT /api/languages', { body: { audio, subtitles, subtitle_mode } }),
+    onError: (error) => {
+      toastError(error)
+      void client.invalidateQueries({ queryKey })
+    },
+  })
+  return (change) => {
+    void client.cancelQueries({ queryKey })
+    const changed = client.setQueryData(queryKey, (before) => before && { ...before, ...change })
+    if (changed) mutate(changed)
+  }
+}
