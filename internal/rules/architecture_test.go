@@ -48,6 +48,7 @@ var allowedImports = map[string][]string{
 	"internal/convert":     {"", "internal/facts", "internal/ffmpeg", "internal/hls", "internal/keep", "internal/playback", "internal/seekable"},
 	"internal/filetype":    {},
 	"internal/fingerprint": {},
+	"internal/hls":         {"internal/facts", "internal/ffmpeg", "internal/playback"},
 	"internal/ingest":      {"", "internal/facts", "internal/pieces", "internal/seekable", "node/media", "thumbnail"},
 	"internal/inventory":   {"", "atomicfile", "cache"},
 	"internal/keep":        {"", "atomicfile", "cache", "internal/inventory"},
@@ -77,6 +78,7 @@ var allowedImports = map[string][]string{
 
 	// The following packages are only for tests.
 	"internal/rules":     {},
+	"internal/clips":     {},
 	"internal/clips/pgs": {},
 	"internal/long":      {},
 	"privilege":          {},

@@ -1,0 +1,63 @@
+package hls
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/teleplay/teleplay/internal/facts"
+	"github.com/teleplay/teleplay/internal/playback"
+)
+
+const (
+	// soundLead is the time before a segment from which a run encodes the sound. The segment's sound begins with
+	// the decode time of its first picture, and encoders need some frames to settle.
+	soundLead = 0.5
+	// seekMargin is added to the time of a keyframe, because ffmpeg seeks 3/23 s earlier in some containers.
+	seekMargin = 0.15
+	// longestSilence is the time for which ffmpeg holds back the picture while it waits for sound.
+	longestSilence = 10.0
+)
+
+// Args returns the arguments before and after the input with which Run first starts ffmpeg for segment n.
+func (f *Film) Args(n int) (before, after []string) { return f.args(f.firstAttempt(n)) }
+
+func (f *Film) args(a attempt) (before, after []string) {
+	// All filters see film time.
+	before = []string{"-copyts", "-itsoffset", fmt.Sprintf("%.6f", 0-f.facts.Start)}
+	if f.facts.Indexed { // the header says everything; other films need the limits with which ffprobe found their tracks
+		before = append(before, "-probesize", "500k", "-analyzeduration", "500k")
+	}
+	if at, seeks := f.seek(a); seeks {
+		before = append(before, "-seek_timestamp", "1", "-noaccurate_seek", "-ss", fmt.Sprintf("%.6f", at+f.facts.Start))
+	}
+	device, picture := f.pictureArgs(a)
+	return append(before, device...), slices.Concat(picture, f.soundArgs(a), f.outputArgs())
+}
+
+// seek returns the time from which an attempt reads the film, or false if it reads from the beginning.
+func (f *Film) seek(a attempt) (float64, bool) {
+	at := f.Start(a.segment) - a.lead
+	if !f.copiesPicture() {
+		return at, at > 0
+	}
+	i := lastUpTo(f.keyframes, at)
+	return f.keyframes[i] + seekMargin, i > 0 && at > 0
+}
+
+func (f *Film) outputArgs() []string {
+	flags := "frag_keyframe+empty_moov+default_base_moof+frag_discont+skip_trailer"
+	if f.hasSound() && (f.version.Sound == playback.Copy || f.version.Sound == playback.Dolby) {
+		flags += "+delay_moov" // the header of AC-3, and of AAC from a broadcast, needs the first packet
+	}
+	strict := "normal"
+	if f.copiesPicture() && f.facts.Video[0].HDR == facts.DolbyVision ||
+		f.hasSound() && !f.convertsSound() && slices.Contains([]string{"flac", "opus"}, f.facts.Audio[f.version.Audio].Codec) {
+		strict = "experimental" // older versions of ffmpeg write these into MP4 only then
+	}
+	// The first option limits the wait for later sound, and the next two the wait for the first sound.
+	frames := longestSilence * min(max(f.facts.Video[0].FrameRate, 30), 240)
+	return strings.Fields(fmt.Sprintf("-max_interleave_delta %.0f -max_muxing_queue_size:v %.0f -muxing_queue_data_threshold:v 0 "+
+		"-map_metadata -1 -map_chapters -1 -avoid_negative_ts disabled -output_ts_offset %v -video_track_timescale 90000 "+
+		"-use_editlist 0 -fflags +bitexact -strict %s -movflags %s -f mp4 pipe:1", longestSilence*1e6, frames, timeOffset, strict, flags))
+}

@@ -1,0 +1,223 @@
+package hls
+
+import (
+	"bufio"
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+)
+
+const (
+	// reorderTime is more than the time by which the frames of an open GOP are shown before their keyframe.
+	reorderTime = 0.4
+	// soundSlack is the time by which the sound of a fragment may end before its picture does.
+	soundSlack = 0.25
+	// copiedGap is the longest gap that a copied sound may have. Players skip short gaps.
+	copiedGap = 1.0
+)
+
+// Sink takes the output of Film.Run. A method that blocks pauses ffmpeg, and one that fails ends the run.
+type Sink interface {
+	// Init takes the init segment. It is called once, before the first segment.
+	Init([]byte) error
+	// Segment reads segment n to its end. If r fails, Segment must discard the bytes and return that
+	// error. The same segment may then come again.
+	Segment(n int, r io.Reader) error
+}
+
+// Starter starts ffmpeg with these arguments before and after its input, and returns its standard output.
+// Close ends the process.
+type Starter func(before, after []string) (io.ReadCloser, error)
+
+// Run makes segment n and all later ones, with one process at a time. It returns nil after the last segment.
+// Errors of start, of a process and of out are returned unchanged. Errors about the film wrap ErrDamaged or ErrNoVersion.
+func (f *Film) Run(n int, start Starter, out Sink) error {
+	if n < 0 || n >= f.Segments() {
+		return filmError{ErrNoVersion, "The film has no such segment. Load the film again."}
+	}
+	hasInit := false
+	for a := f.firstAttempt(n); a.segment < f.Segments(); {
+		process, err := start(f.args(a))
+		if err != nil {
+			return err
+		}
+		r := run{film: f, attempt: a, from: bufio.NewReader(process), segment: a.segment}
+		err = r.split(out, &hasInit)
+		process.Close()
+		if fault, ok := errors.AsType[fault](err); ok {
+			a, err = f.repair(a, r.segment, fault)
+		} else {
+			a = f.firstAttempt(r.segment)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// run sorts the output of one process into segments. It is the reader of the current segment.
+type run struct {
+	film    *Film
+	attempt attempt
+	from    *bufio.Reader
+	tracks  tracks
+
+	segment   int       // the segment that is being made
+	fragment  fragment  // the last fragment whose header has been read
+	unread    io.Reader // the rest of its bytes
+	belongsTo int       // its segment
+	following int       // the least segment of the fragment after it
+}
+
+// split passes on segments until the film or the attempt ends, or until r.segment has a fault.
+func (r *run) split(out Sink, hasInit *bool) error {
+	f := r.film
+	init, err := r.begin()
+	if err != nil {
+		return err
+	}
+	end := f.Segments()
+	if r.attempt.silent { // the attempt before has only shown that so much sound is missing
+		end = max(r.segment+1, f.SegmentAt(f.Start(r.segment)+longestSilence-1))
+	}
+	for ; r.segment < end; r.segment++ {
+		for r.belongsTo < r.segment {
+			if err := r.next(); err == io.EOF {
+				return pictureEnds
+			} else if err != nil {
+				return err
+			}
+		}
+		if r.belongsTo > r.segment {
+			return noPicture
+		}
+		if err := r.check(); err != nil {
+			return err
+		}
+		if !*hasInit {
+			if err := out.Init(init); err != nil {
+				return err
+			}
+			*hasInit = true
+		}
+		if err := out.Segment(r.segment, r); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// begin reads the init segment and the header of the first fragment, and checks that the run began in time.
+func (r *run) begin() (init []byte, err error) {
+	f := r.film
+	if init, r.tracks, err = readInit(r.from); err == nil {
+		err = r.next()
+	}
+	_, seeks := f.seek(r.attempt)
+	switch {
+	case err == io.EOF:
+		return nil, noPicture
+	case err != nil && strings.Contains(err.Error(), "Too many packets buffered for output stream 0:0"):
+		return nil, soundEnds // ffmpeg has waited in vain for the first sound
+	case err != nil:
+		return nil, err
+	case f.copiesPicture() && seeks && r.belongsTo >= r.segment:
+		return nil, pictureIsLate
+	case !f.copiesPicture() && r.fragment.picture.start > f.picture.rate.seconds(f.picture.firstFrame(r.segment))+tolerance:
+		return nil, pictureIsLate
+	}
+	return init, nil
+}
+
+// next skips the rest of the current fragment, and reads the header of the next one that has a picture.
+func (r *run) next() error {
+	for {
+		if r.unread != nil {
+			if _, err := io.Copy(io.Discard, r.unread); err != nil {
+				return err
+			}
+		}
+		header, size, fragment, err := readFragment(r.from, r.tracks)
+		if err != nil {
+			return err
+		}
+		r.unread = io.MultiReader(bytes.NewReader(header), &payload{r.from, size})
+		if r.fragment = fragment; fragment.picture.samples > 0 {
+			break
+		}
+	}
+	f, picture := r.film, r.fragment.picture
+	r.belongsTo = max(r.following, f.SegmentAt(picture.start))
+	r.following = r.belongsTo
+	// ffmpeg writes the next fragment a whole GOP later, so a segment ends without it if no keyframe can be between.
+	if cut := f.Start(r.belongsTo + 1); r.belongsTo+1 < f.Segments() && lastUpTo(f.keyframes, picture.start)+1 >= lastUpTo(f.keyframes, cut) {
+		slack := reorderTime
+		if !f.copiesPicture() {
+			slack = f.picture.rate.seconds(1) + tolerance
+		}
+		if picture.lastShown+slack >= cut {
+			r.following++
+		}
+	}
+	return nil
+}
+
+// check returns the fault of the current fragment, or nil.
+func (r *run) check() error {
+	f, picture, sound := r.film, r.fragment.picture, r.fragment.sound
+	if !f.copiesPicture() && r.segment+1 < f.Segments() && picture.lastShown > f.Start(r.segment+1) {
+		return fmt.Errorf("the encoder %s made no keyframe at %.3f s", f.abilities.Encoder, f.Start(r.segment+1))
+	}
+	if !f.copiesPicture() && r.following == r.segment && r.segment+1 < f.Segments() && r.ends() {
+		return pictureEnds
+	}
+	soundEnd := picture.decodeStart
+	if sound.samples > 0 {
+		soundEnd = sound.decodeEnd
+	}
+	missing := min(picture.decodeEnd, f.duration) - soundEnd
+	switch {
+	case !f.hasSound():
+	case !f.convertsSound():
+		if missing > copiedGap || sound.longest > copiedGap || sound.samples > 0 && sound.decodeStart > picture.decodeStart+copiedGap {
+			return soundEnds
+		}
+	case missing > soundSlack:
+		return soundEnds
+	case float64(sound.samples*soundFormats[f.version.Sound].frame)/sampleRate > sound.decodeEnd-sound.decodeStart+soundSlack:
+		return soundRepeats
+	}
+	return nil
+}
+
+// ends reports whether the current fragment has fewer frames than a segment. Only the last one of a run has.
+func (r *run) ends() bool { return r.fragment.picture.samples < r.film.picture.framesPerSegment() }
+
+// Read returns the bytes of the current segment.
+func (r *run) Read(b []byte) (int, error) {
+	for r.belongsTo == r.segment {
+		if n, err := r.unread.Read(b); n > 0 || err != io.EOF {
+			if err == io.EOF {
+				err = nil
+			}
+			return n, err
+		}
+		if r.following > r.segment || r.fragment.picture.lastShown > r.film.duration+longestPadding {
+			break
+		}
+		err := r.next()
+		switch {
+		case err == io.EOF && r.segment+1 < r.film.Segments():
+			return 0, pictureEnds
+		case err == nil && r.belongsTo == r.segment:
+			err = r.check()
+		}
+		if err != nil {
+			return 0, err
+		}
+	}
+	return 0, io.EOF
+}
