@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/container"
 )
 
 const (
@@ -52,12 +53,12 @@ var codecs = [][2]string{
 // ReadContents returns the tracks and chapters of an MP4, Matroska or WebM file. It returns none for other
 // files, and an error only if a read fails.
 func ReadContents(r io.ReaderAt, size int64) (c Contents, err error) {
-	s := scanner{r: r, size: size, reads: MaxReads - maxContentsReads}
+	s := newScanner(r, size, maxContentsReads)
 	var head [8]byte
-	s.readFull(head[:], 0)
-	if isMP4(string(head[4:])) {
+	s.ReadFull(head[:], 0)
+	if container.IsMP4(string(head[4:])) {
 		c = s.mp4Contents()
-	} else if string(head[:4]) == ebmlHeader {
+	} else if string(head[:4]) == container.EBMLHeader {
 		c = s.matroskaContents()
 	}
 	for i, t := range c.Tracks {
@@ -66,12 +67,5 @@ func ReadContents(r io.ReaderAt, size int64) (c Contents, err error) {
 		}
 	}
 	slices.SortStableFunc(c.Chapters, func(a, b Chapter) int { return cmp.Compare(a.Start, b.Start) })
-	return c, s.err
-}
-
-// text returns the text between two offsets of the file, shortened to maxText.
-func (s *scanner) text(at, end int64) string {
-	b := make([]byte, max(0, min(end-at, maxText)))
-	text, _, _ := strings.Cut(string(b[:s.readFull(b, at)]), "\x00")
-	return strings.TrimSpace(strings.ToValidUTF8(text, ""))
+	return c, s.Err
 }

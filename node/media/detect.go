@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/container"
 )
 
 // typeByStart has the types of files that Detect recognizes by their first bytes and whose duration it
@@ -21,17 +22,17 @@ var typeByStart = []struct{ start, mime string }{
 // What they do not say stays empty. It makes at most MaxReads reads, like Index, and returns an error
 // only if a read fails.
 func Detect(r io.ReaderAt, size int64) (d teleplay.Detected, err error) {
-	s := scanner{r: r, size: size}
+	s := newScanner(r, size, MaxReads)
 	head := make([]byte, 512)
-	s.readFull(head, 0)
-	box, _ := s.box(0)
+	s.ReadFull(head, 0)
+	box, _ := s.Box(0)
 	switch riff := string(head[:4]) == "RIFF"; {
-	case string(head[:4]) == ebmlHeader:
+	case string(head[:4]) == container.EBMLHeader:
 		d = teleplay.Detected{MIME: "video/x-matroska", Duration: s.matroskaDuration()}
 		if bytes.Contains(head[:64], []byte("webm")) {
 			d.MIME = "video/webm"
 		}
-	case isMP4(box):
+	case container.IsMP4(box):
 		d = teleplay.Detected{MIME: mp4Type(string(head[4:12])), Duration: s.mp4Duration()}
 	case riff && string(head[8:12]) == "AVI ":
 		d = teleplay.Detected{MIME: "video/x-msvideo", Duration: s.aviDuration()}
@@ -51,15 +52,15 @@ func Detect(r io.ReaderAt, size int64) (d teleplay.Detected, err error) {
 	default:
 		for _, t := range typeByStart {
 			if strings.HasPrefix(string(head), t.start) {
-				return teleplay.Detected{MIME: t.mime}, s.err
+				return teleplay.Detected{MIME: t.mime}, s.Err
 			}
 		}
 		if d.Duration = s.mp3Duration(); d.Duration > 0 {
 			d.MIME = "audio/mpeg"
 		}
 	}
-	if s.err != nil {
-		return teleplay.Detected{}, s.err
+	if s.Err != nil {
+		return teleplay.Detected{}, s.Err
 	}
 	return d, nil
 }

@@ -9,15 +9,15 @@ import (
 
 func (s *scanner) wavDuration() float64 {
 	var perSecond uint32 // how many bytes of the file one second of sound takes
-	for at := int64(12); at < s.size; {
+	for at := int64(12); at < s.Size; {
 		var b [20]byte
-		s.readFull(b[:], at)
+		s.ReadFull(b[:], at)
 		length := binary.LittleEndian.Uint32(b[4:])
 		switch string(b[:4]) {
 		case "fmt ":
 			perSecond = binary.LittleEndian.Uint32(b[16:])
 		case "data":
-			return quotient(float64(min(int64(length), s.size-at-8)), float64(perSecond))
+			return quotient(float64(min(int64(length), s.Size-at-8)), float64(perSecond))
 		case "\x00\x00\x00\x00":
 			return 0
 		}
@@ -37,8 +37,8 @@ func (s *scanner) ogg(head []byte) teleplay.Detected {
 	} else if !bytes.Contains(head, []byte("OpusHead")) {
 		return d
 	}
-	tail := make([]byte, min(s.size, 4*teleplay.PartSize)) // a page of an Ogg file has at most 64 KiB
-	s.readFull(tail, s.size-int64(len(tail)))
+	tail := make([]byte, min(s.Size, 4*teleplay.PartSize)) // a page of an Ogg file has at most 64 KiB
+	s.ReadFull(tail, s.Size-int64(len(tail)))
 	if i := bytes.LastIndex(tail, []byte("OggS")); i >= 0 && i+14 <= len(tail) {
 		d.Duration = quotient(float64(binary.LittleEndian.Uint64(tail[i+6:])), perSecond)
 	}
@@ -56,12 +56,12 @@ var (
 // has the number of all frames if their sizes differ. Otherwise the length follows from the bit rate.
 func (s *scanner) mp3Duration() float64 {
 	var b [64]byte
-	s.readFull(b[:10], 0)
+	s.ReadFull(b[:10], 0)
 	at := int64(0)
 	if string(b[:3]) == "ID3" { // a tag before the first frame, whose length has 7 bits in each byte
 		at = 10 + int64(b[6])<<21 + int64(b[7])<<14 + int64(b[8])<<7 + int64(b[9])
 	}
-	if s.readFull(b[:], at) < len(b) || b[0] != 0xff || b[1]&0xe6 != 0xe2 { // 11 bits of a frame are always set, then follow the version and layer 3
+	if s.ReadFull(b[:], at) < len(b) || b[0] != 0xff || b[1]&0xe6 != 0xe2 { // 11 bits of a frame are always set, then follow the version and layer 3
 		return 0
 	}
 	version, bitRates, sampleRate, perFrame := b[1]>>3&3, &mp3BitRates, mp3SampleRates[b[2]>>2&3], 1152.0
@@ -76,5 +76,5 @@ func (s *scanner) mp3Duration() float64 {
 			return quotient(float64(binary.BigEndian.Uint32(b[i+8:]))*perFrame, sampleRate)
 		}
 	}
-	return quotient(float64(s.size-at)*8, bitRates[b[2]>>4]*1000)
+	return quotient(float64(s.Size-at)*8, bitRates[b[2]>>4]*1000)
 }

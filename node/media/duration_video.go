@@ -18,8 +18,8 @@ const (
 // of fragments, mvhd has only the length of the first one, and the box mehd may have that of all.
 func (s *scanner) mp4Duration() (seconds float64) {
 	perSecond := 0.0
-	for at, moov := int64(0), s.size; at < moov; {
-		kind, end := s.box(at)
+	for at, moov := int64(0), s.Size; at < moov; {
+		kind, end := s.Box(at)
 		var b [32]byte
 		switch kind {
 		case "":
@@ -28,7 +28,7 @@ func (s *scanner) mp4Duration() (seconds float64) {
 			at, moov = at+8, end
 			continue
 		case "mvhd":
-			s.readFull(b[:], at+8)
+			s.ReadFull(b[:], at+8)
 			if b[0] == 0 {
 				perSecond = float64(binary.BigEndian.Uint32(b[12:]))
 				seconds = quotient(float64(binary.BigEndian.Uint32(b[16:])), perSecond)
@@ -40,7 +40,7 @@ func (s *scanner) mp4Duration() (seconds float64) {
 			at, seconds = at+8, 0
 			continue
 		case "mehd":
-			s.readFull(b[:], at+8)
+			s.ReadFull(b[:], at+8)
 			if b[0] == 0 {
 				return quotient(float64(binary.BigEndian.Uint32(b[4:])), perSecond)
 			}
@@ -56,27 +56,27 @@ func (s *scanner) mp4Duration() (seconds float64) {
 func (s *scanner) matroskaDuration() float64 {
 	scale, length := 1e6, 0.0 // a Matroska file has its length in units of scale nanoseconds
 	for at, info := int64(0), int64(math.MaxInt64); at < info; {
-		e := s.element(at)
-		switch e.id {
+		e := s.Element(at)
+		switch e.ID {
 		case idSegment:
-			at = e.data
+			at = e.Data
 			continue
 		case idInfo:
-			at, info = e.data, e.end
+			at, info = e.Data, e.End
 			continue
 		case idTimestampScale:
-			scale = float64(s.uint(e))
+			scale = float64(s.Uint(e))
 		case idDuration:
-			if length = math.Float64frombits(s.uint(e)); e.end-e.data == 4 {
-				length = float64(math.Float32frombits(uint32(s.uint(e))))
+			if length = math.Float64frombits(s.Uint(e)); e.End-e.Data == 4 {
+				length = float64(math.Float32frombits(uint32(s.Uint(e))))
 			}
 		case idCluster:
 			return 0
 		}
-		if e.end == 0 {
+		if e.End == 0 {
 			return 0
 		}
-		at = e.end
+		at = e.End
 	}
 	return quotient(length*scale, 1e9)
 }
@@ -86,7 +86,7 @@ func (s *scanner) matroskaDuration() float64 {
 // has the number of all.
 func (s *scanner) aviDuration() float64 {
 	b := make([]byte, teleplay.PartSize)
-	s.readFull(b, 0) // behind the end of a short file, b has zeros
+	s.ReadFull(b, 0) // behind the end of a short file, b has zeros
 	pictures := binary.LittleEndian.Uint32(b[48:])
 	if i := bytes.Index(b, []byte("dmlh")); i > 0 && i+12 <= len(b) {
 		pictures = max(pictures, binary.LittleEndian.Uint32(b[i+8:]))

@@ -1,10 +1,8 @@
 package media
 
 import (
-	"encoding/binary"
-	"math/bits"
-
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/container"
 )
 
 // The ids of Matroska elements include the bits that mark the length of the id.
@@ -18,14 +16,6 @@ const (
 	idCluster      = 0x1F43B675
 )
 
-// element is the position of a Matroska element in the file. The element begins at the offset at,
-// and its content is between the offsets data and end. end is 0 if the length is unknown or the
-// element would end after the file.
-type element struct {
-	id            uint64
-	at, data, end int64
-}
-
 // matroska adds the SeekHead and the Cues of a Matroska file to the found ranges. The Cues are the
 // index, the SeekHead is a list of the positions of other elements. matroska looks for the Cues
 // among the elements before the first Cluster, and at the position that the SeekHead gives. It also
@@ -33,10 +23,10 @@ type element struct {
 func (s *scanner) matroska() {
 	segment, looked := int64(0), false
 	for at := int64(0); ; {
-		e := s.element(at)
-		switch e.id {
+		e := s.Element(at)
+		switch e.ID {
 		case idSegment:
-			segment, at = e.data, e.data
+			segment, at = e.Data, e.Data
 			continue
 		case idSeekHead:
 			if !looked && s.seekHead(e, segment) {
@@ -46,106 +36,65 @@ func (s *scanner) matroska() {
 			// reads.
 			looked = true
 		case idCues:
-			s.addRange(e.at, e.end)
+			s.addRange(e.At, e.End)
 			return
 		case idCluster:
 			return
 		}
-		if e.end == 0 {
+		if e.End == 0 {
 			return
 		}
-		at = e.end
+		at = e.End
 	}
 }
 
 // seekHead adds the SeekHead h to the found ranges, a second SeekHead if h refers to one, and the
 // Cues if one of the two refers to them. It returns whether it has found the Cues. It does not
 // follow a third SeekHead: valid files have at most two, and hostile files could have a loop.
-func (s *scanner) seekHead(h element, segment int64) (found bool) {
-	s.addRange(h.at, h.end)
+func (s *scanner) seekHead(h container.Element, segment int64) (found bool) {
+	s.addRange(h.At, h.End)
 	cues, second := s.seek(h, segment)
-	if e := s.element(second); e.id == idSeekHead {
-		s.addRange(e.at, e.end)
+	if e := s.Element(second); e.ID == idSeekHead {
+		s.addRange(e.At, e.End)
 		if cues < 0 {
 			cues, _ = s.seek(e, segment)
 		}
 	}
-	e := s.element(cues)
-	if e.id != idCues {
+	e := s.Element(cues)
+	if e.ID != idCues {
 		return false
 	}
-	s.addRange(e.at, e.end)
+	s.addRange(e.At, e.End)
 	return true
 }
 
 // seek returns the positions of the Cues and of another SeekHead that the SeekHead h refers to, or
 // -1 for each that h does not mention. It reads at most the first 16 KiB of h, because a SeekHead
 // that lists every Cluster is longer.
-func (s *scanner) seek(h element, segment int64) (cues, second int64) {
+func (s *scanner) seek(h container.Element, segment int64) (cues, second int64) {
 	cues, second = -1, -1
 	var id uint64
-	for at := h.data; at < min(h.end, h.data+teleplay.PartSize); {
-		e := s.element(at)
-		switch e.id {
+	for at := h.Data; at < min(h.End, h.Data+teleplay.PartSize); {
+		e := s.Element(at)
+		switch e.ID {
 		case idSeek: // a Seek element contains the id and the position of another element, so continue inside it
-			at = e.data
+			at = e.Data
 			continue
 		case idSeekID:
-			id = s.uint(e)
+			id = s.Uint(e)
 		case idSeekPosition:
 			// The position of the element may be wrong, so the caller checks what is there.
-			switch position := segment + int64(s.uint(e)); id {
+			switch position := segment + int64(s.Uint(e)); id {
 			case idCues:
 				cues = position
 			case idSeekHead:
 				second = position
 			}
 		}
-		if e.end == 0 {
+		if e.End == 0 {
 			break
 		}
-		at = e.end
+		at = e.End
 	}
 	return cues, second
-}
-
-// element returns the Matroska element that begins at the offset at. The id of the result is 0 if
-// there is no element.
-func (s *scanner) element(at int64) element {
-	id, n := s.vint(at)
-	length, m := s.vint(at + int64(n))
-	if n == 0 || m == 0 {
-		return element{}
-	}
-	e := element{id: id, at: at, data: at + int64(n+m)}
-	unknown := uint64(1)<<(7*m) - 1 // in a Matroska file, all bits of a length are set if the length is unknown
-	if length &= unknown; length != unknown && length <= uint64(s.size-e.data) {
-		e.end = e.data + int64(length)
-	}
-	return e
-}
-
-// vint returns the variable-length number at the offset at of a Matroska file, and how many bytes
-// the number has: one more than its first byte has leading zero bits. The returned number still
-// contains the marker bit after these zeros.
-func (s *scanner) vint(at int64) (v uint64, n int) {
-	var first [1]byte
-	if s.readFull(first[:], at) == 0 || first[0] == 0 {
-		return 0, 0
-	}
-	n = bits.LeadingZeros8(first[0]) + 1
-	var b [8]byte
-	if s.readFull(b[8-n:], at) < n {
-		return 0, 0
-	}
-	return binary.BigEndian.Uint64(b[:]), n
-}
-
-// uint returns the unsigned number in the Matroska element e, or 0 if e does not contain one.
-func (s *scanner) uint(e element) uint64 {
-	var b [8]byte
-	if n := e.end - e.data; n > 0 && n <= 8 {
-		s.readFull(b[8-n:], e.data)
-	}
-	return binary.BigEndian.Uint64(b[:])
 }

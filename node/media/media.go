@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/container"
 )
 
 const (
@@ -30,30 +31,18 @@ const (
 // files it returns none, and for damaged files only the intact elements. It returns an error only
 // if a read fails.
 func Index(r io.ReaderAt, size int64) ([]teleplay.Range, error) {
-	s := scanner{r: r, size: size}
+	s := newScanner(r, size, MaxReads)
 	var head [8]byte
-	s.readFull(head[:], 0)
-	if isMP4(string(head[4:])) {
+	s.ReadFull(head[:], 0)
+	if container.IsMP4(string(head[4:])) {
 		s.mp4()
-	} else if string(head[:4]) == ebmlHeader {
+	} else if string(head[:4]) == container.EBMLHeader {
 		s.matroska()
 	}
-	if s.err != nil {
-		return nil, s.err
+	if s.Err != nil {
+		return nil, s.Err
 	}
 	return merge(s.ranges), nil
-}
-
-// ebmlHeader is the id of an EBML header, which starts a Matroska file.
-const ebmlHeader = "\x1a\x45\xdf\xa3"
-
-// isMP4 reports whether a box of this type can be the first one of an MP4 or QuickTime file.
-func isMP4(box string) bool {
-	switch box {
-	case "ftyp", "styp", "moov", "mdat", "free", "skip", "wide", "pnot":
-		return true
-	}
-	return false
 }
 
 // merge sorts ranges of a file and joins those that overlap or touch.

@@ -65,7 +65,7 @@ var longFilms = []struct {
 	// Each of the others would cost another read.
 	{"many SeekHeads", film{size: big, pieces: map[int64]string{
 		0: element(ebml) + segment + unknown + element(seekHead, seekEntry(cues, 1<<30)) + strings.Repeat(element(seekHead, seekEntry(cues, 2<<30)), 100) + cluster + unknown,
-	}}, []teleplay.Range{{Start: 24, Length: 54}}, 3, 2},
+	}}, []teleplay.Range{{Start: 24, Length: 54}}, 2, 2},
 	{"a second SeekHead that lists every cluster", film{size: big, pieces: map[int64]string{
 		0:       element(ebml) + segment + unknown + element(seekHead, seekEntry(seekHead, 1<<30-24)) + elementHeader(cluster, 1<<20),
 		1 << 30: element(seekHead, seekEntry(cues, 2<<30-24), strings.Repeat(seekEntry(cluster, 54), 10_000)),
