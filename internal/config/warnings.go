@@ -11,7 +11,7 @@ import (
 // settingPrefixes are prefixes of the names of TelePlay's settings. If there is an environment
 // variable with such a prefix but no such setting, the name is probably wrong, and Read
 // returns a warning.
-var settingPrefixes = []string{"TELEGRAM_", "JWT_", "CACHE_", "CLUSTER_", "AUTH_", "ADMIN_", "SERVER_", "WEB_BASE_", "TLS_", "PRIVATE_", "TRASH_", "LINK_", "RING_"}
+var settingPrefixes = []string{"TELEGRAM_", "JWT_", "CACHE_", "CLUSTER_", "AUTH_", "ADMIN_", "SERVER_", "WEB_BASE_", "TLS_", "PRIVATE_", "TRASH_", "LINK_", "RING_", "CONVERT_"}
 
 const aboutVariables = "TelePlay replaces a text like $NAME only in the file .env, and only by the value of another line there"
 

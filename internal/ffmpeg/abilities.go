@@ -14,6 +14,8 @@ type Abilities struct {
 	Device  string  `json:"device,omitempty"` // the graphics card of h264_vaapi
 	ToneMap bool    `json:"tone_map"`         // ffmpeg has the filters in ToneMapFilter
 	Speed   float64 `json:"speed"`            // seconds of 1080p at 25 frames a second that the trial encoded in a second; 0 = not measured yet
+	// CardProblem says why the machine's graphics card has failed the trial; "" = it has none, or Encoder uses one.
+	CardProblem string `json:"-"`
 }
 
 // Pictures returns how many pictures the machine converts at once if the operator has set no limit. Each gets

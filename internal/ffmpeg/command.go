@@ -46,7 +46,7 @@ func (p *Programs) Start(ctx context.Context, c Command) (*Process, error) {
 }
 
 func (p *Programs) arguments(c Command, url string) []string {
-	n := threads()
+	n := strconv.Itoa(threads())
 	before := []string{"-hide_banner", "-loglevel", "error", "-threads", n}
 	var after []string
 	if !c.Probe {
@@ -69,4 +69,4 @@ func (p *Programs) arguments(c Command, url string) []string {
 
 // threads returns the most threads of each decoder, filter graph and encoder. GOMAXPROCS follows the limit of a container,
 // which ffmpeg ignores. Each further thread needs memory for its own frames.
-func threads() string { return strconv.Itoa(min(runtime.GOMAXPROCS(0), 8)) }
+func threads() int { return min(runtime.GOMAXPROCS(0), 8) }

@@ -17,16 +17,16 @@ var ErrDamaged = errors.New("ffmpeg cannot read the film")
 var damageMessages = regexp.MustCompile(`(?i)invalid data found|not on whitelist|moov atom not found|EBML|end of file|` +
 	`error reading header|could not find codec parameters|does not contain any stream|matches no streams|partial file|` +
 	`error while decoding|decode error rate|cannot determine format of input|dimensions not set|sample rate not set|` +
-	`unspecified (size|pixel format)|(?m:^film: )`)
+	`unspecified (size|pixel format)|(^|; )film: `)
 
 var machineMessages = regexp.MustCompile(`(?i)cannot allocate memory|resource temporarily unavailable|too many open files|connection (refused|reset|timed out)`)
 
 // failure returns the error of a process that has failed by itself.
 func failure(state *os.ProcessState, stderr string) error {
 	if state != nil && state.Exited() && damageMessages.MatchString(stderr) && !machineMessages.MatchString(stderr) {
-		return fmt.Errorf("%w: %s", ErrDamaged, strings.ReplaceAll(stderr, "\n", "; "))
+		return fmt.Errorf("%w: %s", ErrDamaged, stderr)
 	}
-	return fmt.Errorf("ffmpeg has failed (%v): %s", state, strings.ReplaceAll(stderr, "\n", "; "))
+	return fmt.Errorf("ffmpeg has failed (%v): %s", state, stderr)
 }
 
 // keptBytes of stderr are about ten lines. A damaged film can make ffmpeg print a line for each frame.
@@ -41,14 +41,14 @@ func (l *lastLines) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-// text returns the lines with "film" in place of url, and without control characters, because they may quote the film.
+// text returns the lines as one, with "film" in place of url, and without control characters, because they may quote the film.
 func (l *lastLines) text(url string) string {
-	text := strings.TrimSpace(string(l.b))
+	text := strings.ReplaceAll(strings.TrimSpace(string(l.b)), "\n", "; ")
 	if url != "" {
 		text = strings.ReplaceAll(text, url, "film")
 	}
 	return strings.Map(func(r rune) rune {
-		if r == '\n' || unicode.IsPrint(r) {
+		if unicode.IsPrint(r) {
 			return r
 		}
 		return -1

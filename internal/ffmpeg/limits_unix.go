@@ -7,8 +7,9 @@ import (
 	"syscall"
 )
 
-// lowerPriority is added to the nice value of the node, so that streams are sent before films are converted.
-const lowerPriority = 10
+// lowerPriority is added to the nice value of the node, so that streams are sent before films are converted. With 5, a
+// process still gets a quarter of a processor that another program uses.
+const lowerPriority = 5
 
 // isolate gives the process a group of its own. So ctrl-c reaches only the node, and a kill also ends the children of a
 // wrapper script.

@@ -11,7 +11,10 @@ import (
 	"time"
 )
 
-// ErrNoOutput means that a Read has waited for Options.MaxWait.
+// maxWait is the longest time that one Read waits for output. A flood wait of Telegram is usually shorter.
+const maxWait = 3 * time.Minute
+
+// ErrNoOutput means that a Read has waited for 3 minutes.
 var ErrNoOutput = errors.New("ffmpeg has written nothing for too long")
 
 // driverVariables are the only environment variables that a process inherits. Libraries and drivers need them.
@@ -27,11 +30,12 @@ type Process struct {
 	kill    context.CancelCauseFunc // the first cause is the error of the process
 	ended   chan struct{}           // closed when the process, its readers and its directory are gone
 	err     error                   // set before ended is closed
+	cpu     time.Duration           // set before ended is closed
 }
 
 // start starts a program. in may be nil.
 func (p *Programs) start(ctx context.Context, program string, args []string, in *inputServer) (*Process, error) {
-	dir, remove := emptyDirectory()
+	dir, remove := emptyDirectory(p.options.Dir)
 	stdout, childStdout, err := os.Pipe()
 	if err != nil {
 		remove()
@@ -44,7 +48,7 @@ func (p *Programs) start(ctx context.Context, program string, args []string, in 
 	cmd.Dir, cmd.Env, cmd.Stdout, cmd.Stderr = dir, environment(), childStdout, &stderr
 	cmd.WaitDelay = time.Minute // a child of a wrapper script may keep stderr open
 	isolate(cmd)
-	process := &Process{stdout: stdout, maxWait: p.options.MaxWait, kill: kill, ended: make(chan struct{})}
+	process := &Process{stdout: stdout, maxWait: p.maxWait, kill: kill, ended: make(chan struct{})}
 	started := make(chan error)
 	go func() {
 		defer close(process.ended)
@@ -58,8 +62,12 @@ func (p *Programs) start(ctx context.Context, program string, args []string, in 
 		}
 		process.pid = cmd.Process.Pid
 		limit(process.pid) // before the process gets a byte of the film
+		remove()           // the process can now create no file there, and a killed node leaves nothing; Windows refuses this
 		started <- nil
 		process.err = wait(ctx, cmd, in, kill, &stderr)
+		if state := cmd.ProcessState; state != nil {
+			process.cpu = state.UserTime() + state.SystemTime()
+		}
 	}()
 	if err := <-started; err != nil {
 		process.Close()
@@ -101,14 +109,13 @@ func environment() []string {
 	return env
 }
 
-// emptyDirectory returns a working directory for a process. A container may have no place for one; its root directory is then
-// read-only, too.
-func emptyDirectory() (dir string, remove func()) {
-	dir, err := os.MkdirTemp("", "teleplay-ffmpeg-")
+// emptyDirectory returns a working directory for a process. If the disk is full or read-only, it returns the root directory.
+func emptyDirectory(parent string) (dir string, remove func()) {
+	dir, err := os.MkdirTemp(parent, "teleplay-ffmpeg-")
 	if err != nil {
 		return string(os.PathSeparator), func() {}
 	}
-	return dir, func() { os.RemoveAll(dir) }
+	return dir, func() { os.Remove(dir) }
 }
 
 // PID returns the id of the process.

@@ -36,9 +36,9 @@ type Options struct {
 	// Path is the setting FFMPEG_PATH: the program ffmpeg or its directory, which also has ffprobe; or Off.
 	// Default: the program in PATH.
 	Path    string
-	Log     *slog.Logger  // nil = silent
-	MaxWait time.Duration // the longest time that one Read waits for output; default: 3 minutes, enough for a flood wait
-	Devices string        // the directory with the devices of graphics cards; default: /dev
+	Log     *slog.Logger // nil = silent
+	Dir     string       // where each process gets its empty working directory; default: the directory for temporary files
+	Devices string       // the directory with the devices of graphics cards; default: /dev
 }
 
 // Programs are an ffmpeg and an ffprobe that work. All methods may be called from any goroutine.
@@ -47,6 +47,7 @@ type Programs struct {
 	ffmpeg, ffprobe string // absolute paths
 	release         int    // 501 = version 5.1; a build from git counts as the newest version
 	encoders        []string
+	maxWait         time.Duration
 	abilities       atomic.Pointer[Abilities]
 }
 
@@ -54,16 +55,15 @@ type Programs struct {
 // An error says what the operator can do.
 func Find(ctx context.Context, o Options) (*Programs, error) {
 	o.Log = cmp.Or(o.Log, slog.New(slog.DiscardHandler))
-	o.MaxWait = cmp.Or(o.MaxWait, 3*time.Minute)
 	o.Devices = cmp.Or(o.Devices, "/dev")
-	p := &Programs{options: o}
+	p := &Programs{options: o, maxWait: maxWait}
 	if err := p.locate(); err != nil {
 		return nil, err
 	}
 	var lists [3]string
 	for i, option := range []string{"-version", "-encoders", "-filters"} {
 		var err error
-		if lists[i], err = p.output(ctx, "-hide_banner", option); err != nil {
+		if lists[i], _, err = p.output(ctx, "-hide_banner", option); err != nil {
 			return nil, fmt.Errorf("%s does not run: install ffmpeg again, or correct FFMPEG_PATH: %w", p.ffmpeg, err)
 		}
 	}
@@ -125,15 +125,15 @@ func absolute(program string) (string, error) {
 	return filepath.Abs(path)
 }
 
-// output runs ffmpeg without a film and returns what it prints.
-func (p *Programs) output(ctx context.Context, args ...string) (string, error) {
+// output runs ffmpeg without a film and returns what it prints and how much time of the processors it has used.
+func (p *Programs) output(ctx context.Context, args ...string) (out string, cpu time.Duration, err error) {
 	process, err := p.start(ctx, p.ffmpeg, args, nil)
 	if err != nil {
-		return "", err
+		return "", 0, err
 	}
-	defer process.Close()
 	b, err := io.ReadAll(io.LimitReader(process, 1<<20))
-	return string(b), err
+	process.Close()
+	return string(b), process.cpu, err
 }
 
 const (

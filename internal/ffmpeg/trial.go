@@ -7,14 +7,15 @@ import (
 	"path/filepath"
 	"runtime"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 )
 
 const (
-	trialFrames   = 50               // two seconds: longer than the start of most encoders
-	trialKeyframe = 20               // the frame that the trial forces to be a keyframe
-	trialTime     = 30 * time.Second // for one hardware encoder, because a broken driver may hang
+	trialFrames   = 50 // two seconds: longer than the start of most encoders
+	trialKeyframe = 20 // the frame that the trial forces to be a keyframe
+	trialShare    = 6  // a hardware encoder gets this part of maxWait, 30 s, because a broken driver may hang
 )
 
 // Trial encodes a short clip with each hardware encoder that may work on this machine, chooses the first one that does, and
@@ -24,16 +25,21 @@ func (p *Programs) Trial(ctx context.Context) Abilities {
 	for _, c := range p.candidates() {
 		speed, err := p.try(ctx, c)
 		if ctx.Err() != nil {
+			return p.Abilities()
+		}
+		if err == nil {
+			a.Encoder, a.Device, a.Speed = c.Encoder, c.Device, speed
+			if c.Encoder != software {
+				a.CardProblem = ""
+			}
 			break
 		}
-		if err != nil {
-			p.options.Log.Debug("encoder failed its trial", "encoder", c.Encoder, "device", c.Device, "err", err)
-			continue
+		p.options.Log.Info("an encoder failed its trial", "encoder", c.Encoder, "device", c.Device, "err", err)
+		if c.Encoder != software && a.CardProblem == "" {
+			a.CardProblem = fmt.Sprintf("%s has failed its trial: %v", c.Encoder, err)
 		}
-		a.Encoder, a.Device, a.Speed = c.Encoder, c.Device, speed
-		p.abilities.Store(&a)
-		break
 	}
+	p.abilities.Store(&a)
 	return a
 }
 
@@ -70,19 +76,23 @@ func (p *Programs) candidates() (list []Abilities) {
 func (p *Programs) try(ctx context.Context, a Abilities) (speed float64, err error) {
 	if a.Encoder != software {
 		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, trialTime)
+		ctx, cancel = context.WithTimeout(ctx, p.maxWait/trialShare)
 		defer cancel()
 	}
 	e := a.Encoding(8_000_000)
 	args := slices.Concat(strings.Fields("-nostdin -hide_banner -loglevel error"), e.Before,
-		strings.Fields("-f lavfi -i testsrc2=size=1920x1080:rate=25 -threads "+threads()), []string{"-vf", e.Filter}, e.After,
+		strings.Fields("-f lavfi -i testsrc2=size=1920x1080:rate=25 -threads "+strconv.Itoa(threads())), []string{"-vf", e.Filter}, e.After,
 		strings.Fields(fmt.Sprintf("-frames:v %d -force_key_frames %g -f framecrc pipe:1", trialFrames, trialKeyframe/25.0)))
 	began := time.Now()
-	out, err := p.output(ctx, args...)
+	out, cpu, err := p.output(ctx, args...)
 	if err != nil {
 		return 0, err
 	}
-	speed = trialFrames / 25.0 / time.Since(began).Seconds()
+	took := time.Since(began)
+	if a.Encoder == software && cpu > 0 { // the machine may be busy for a moment, for example because it has just started
+		took = min(took, cpu/time.Duration(threads()))
+	}
+	speed = trialFrames / 25.0 / took.Seconds()
 	frames, keyframes := 0, []int{}
 	for line := range strings.Lines(out) { // a line for each packet; only a keyframe has the flags 1, which are not printed
 		if !strings.HasPrefix(line, "0,") {
