@@ -40,7 +40,7 @@ type film struct {
 func TestRealClients(t *testing.T) {
 	f := newPlayerFixture(t)
 	for name, client := range map[string]func(*testing.T, *playerFixture){
-		"ffprobe": ffprobe, "ffmpeg": ffmpeg, "mpv": mpv, "VLC": vlc, "GStreamer": gstreamer,
+		"ffprobe": ffprobe, "ffmpeg": ffmpegPlayer, "mpv": mpv, "VLC": vlc, "GStreamer": gstreamer,
 		"curl": curl, "wget": wget, "aria2": aria2, "rclone": rclone, "httpdirfs": httpdirfs,
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -141,6 +141,7 @@ func (d *doctor) checkAll(ctx context.Context) {
 	unlock := d.checkDataDir(ctx)
 	defer unlock()
 	d.checkDiskCache()
+	d.checkFFmpeg(ctx)
 	joins := d.settings.JoinsCluster()
 	if !joins {
 		d.checkDatabase(ctx)

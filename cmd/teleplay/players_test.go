@@ -29,9 +29,9 @@ func ffprobe(t *testing.T, fix *playerFixture) {
 	}
 }
 
-// ffmpeg reads 0.3 seconds of each film at 50 positions, without decoding them. The encoded frames
+// ffmpegPlayer reads 0.3 seconds of each film at 50 positions, without decoding them. The encoded frames
 // must be the same as in the local file.
-func ffmpeg(t *testing.T, fix *playerFixture) {
+func ffmpegPlayer(t *testing.T, fix *playerFixture) {
 	const seeks = 50
 	for _, f := range fix.films {
 		frames := func(at string, options ...string) []byte {

@@ -36,7 +36,7 @@ var allowedImports = map[string][]string{
 	"tags":          {"", "internal/ingest", "internal/seekable", "thumbnail"},
 	"upload":        {"", "internal/receiver"},
 	"web":           {},
-	"cmd/teleplay":  {"", "atomicfile", "backup", "bot", "cache", "catalog", "cmd/teleplay/envfile", "cmd/teleplay/setup", "freeport", "internal/config", "internal/server", "internal/uploader", "node", "node/api", "ring", "telegram", "telegram/fake", "web"},
+	"cmd/teleplay":  {"", "atomicfile", "backup", "bot", "cache", "catalog", "cmd/teleplay/envfile", "cmd/teleplay/setup", "freeport", "internal/config", "internal/ffmpeg", "internal/server", "internal/uploader", "node", "node/api", "ring", "telegram", "telegram/fake", "web"},
 	"cmd/tpbench":   {"", "cache", "cache/rival", "node", "telegram", "telegram/fake"},
 
 	"internal/access":      {"", "internal/limits", "internal/sealed"},

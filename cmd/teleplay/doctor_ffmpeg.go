@@ -1,0 +1,56 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/teleplay/teleplay/internal/ffmpeg"
+)
+
+// checkFFmpeg reports what this node can convert. A node works without ffmpeg, so only a wrong FFMPEG_PATH is a fault.
+func (d *doctor) checkFFmpeg(ctx context.Context) {
+	warn := func(text, cure string) { d.report(finding{"ffmpeg", stateWarning, text, cure}) }
+	programs, err := ffmpeg.Find(ctx, ffmpeg.Options{Path: string(d.settings.FFmpegPath)})
+	switch {
+	case ctx.Err() != nil:
+		return
+	case errors.Is(err, ffmpeg.ErrOff):
+		d.ok("ffmpeg", "FFMPEG_PATH is off, so this node converts no films")
+		return
+	case errors.Is(err, ffmpeg.ErrMissing):
+		warn("ffmpeg is not installed, so this node cannot convert films that a device does not play",
+			"install the package ffmpeg and restart the node, or set FFMPEG_PATH=off")
+		return
+	case err != nil && d.settings.FFmpegPath == "":
+		warn(err.Error(), "")
+		return
+	case err != nil:
+		d.fault("ffmpeg", err.Error(), "")
+		return
+	}
+	found := fmt.Sprintf("ffmpeg %s (%s) converts sound and containers", programs.Abilities().Version, programs.Path())
+	limit := d.settings.PictureLimit()
+	if limit != nil && *limit == 0 {
+		d.ok("ffmpeg", found+", but no pictures, because CONVERT_PICTURES is 0")
+		return
+	}
+	a := programs.Trial(ctx)
+	if ctx.Err() != nil {
+		return
+	}
+	if a.Speed == 0 {
+		warn(found+", but no pictures, because it has no H.264 encoder that works", "install an ffmpeg with libx264; on Fedora, that of RPM Fusion")
+	} else {
+		if limit == nil {
+			limit = new(a.Pictures())
+		}
+		d.ok("ffmpeg", fmt.Sprintf("%s, and pictures with %s: 1080p at %.1f times real time, %d at once", found, a.Encoder, a.Speed, *limit))
+	}
+	if a.CardProblem != "" {
+		d.ok("ffmpeg", "the graphics card is not used: "+a.CardProblem)
+	}
+	if a.Speed > 0 && !a.ToneMap {
+		warn("this ffmpeg lacks the filter zscale, so it cannot convert HDR pictures to SDR", "install an ffmpeg with libzimg")
+	}
+}

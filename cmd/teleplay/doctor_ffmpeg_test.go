@@ -1,0 +1,27 @@
+package main
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/teleplay/teleplay/internal/config"
+)
+
+func TestDoctorReportsFFmpeg(t *testing.T) {
+	check := func(want findingState, words string, settings ...string) {
+		t.Helper()
+		var findings []finding
+		s, _, _ := config.Read(settings, t.TempDir())
+		(&doctor{settings: s, report: func(f finding) { findings = append(findings, f) }}).checkFFmpeg(t.Context())
+		if len(findings) == 0 || findings[0].State != want || !strings.Contains(findings[0].Text+findings[0].Cure, words) {
+			t.Errorf("%v: got %+v, want %s with %q", settings, findings, want, words)
+		}
+	}
+	check(stateOK, "times real time, 3 at once", "CONVERT_PICTURES=3")
+	check(stateOK, "but no pictures", "CONVERT_PICTURES=0")
+	check(stateOK, "converts no films", "FFMPEG_PATH=off")
+	check(stateFault, "FFMPEG_PATH names no program", "FFMPEG_PATH="+filepath.Join(t.TempDir(), "ffmpeg"))
+	t.Setenv("PATH", t.TempDir())
+	check(stateWarning, "install the package ffmpeg")
+}
