@@ -1,4 +1,4 @@
-# One image with all of TelePlay: the program, with the web app inside. The build needs about 5 GB of memory.
+# One image with all of TelePlay: the program, with the web app inside, and ffmpeg. The build needs about 5 GB of memory.
 
 FROM golang:1.26 AS build
 WORKDIR /src
@@ -8,7 +8,15 @@ COPY . .
 RUN CGO_ENABLED=0 go build -trimpath -ldflags="-s -w" -o /out/teleplay ./cmd/teleplay
 RUN mkdir /out/data && cp /etc/ssl/certs/ca-certificates.crt /out/
 
+FROM debian:bookworm-slim AS ffmpeg
+WORKDIR /src
+RUN apt-get update && apt-get install -y --no-install-recommends ffmpeg va-driver-all
+COPY deploy/copy-ffmpeg.sh deploy/
+RUN bash deploy/copy-ffmpeg.sh /out/ffmpeg
+
 FROM scratch
+# ffmpeg is under the GPL. /usr/share/doc has its licence and those of its libraries, and names their sources.
+COPY --from=ffmpeg /out/ffmpeg /
 # The certificates are for TLS to PostgreSQL, and for the check of WEB_BASE_URL by teleplay doctor.
 COPY --from=build /out/ca-certificates.crt /etc/ssl/certs/
 COPY --from=build /out/teleplay /usr/local/bin/

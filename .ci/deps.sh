@@ -23,6 +23,7 @@ there() {
     gstreamer1.0-plugins-good) gst-inspect-1.0 souphttpsrc ;;
     vlc-bin) command -v cvlc ;;
     vlc-plugin-base) compgen -G '/usr/lib/*/vlc/plugins/access/libhttp_plugin.so' ;;
+    va-driver-all) compgen -G '/usr/lib/*/dri/radeonsi_drv_video.so' ;;
     libgl1) has_library libGL.so.1 ;;
     libx11-xcb1) has_library libX11-xcb.so.1 ;;
     libxcursor1) has_library libXcursor.so.1 ;;

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Checks the deployment files with other projects' tools, and runs the image. It needs root, but no container engine and no
-# image registry: the program replaces the Dockerfile's first stage.
+# image registry: this machine's Go and ffmpeg make the files of the Dockerfile's first two stages.
 #
 #   deploy/check-image.sh [PROGRAM]
 #
@@ -68,8 +68,8 @@ lint_dockerfiles() {
   done
 }
 
-# make_first_stage makes the files of the stage "build" with the Dockerfile's commands that write to /out.
-make_first_stage() {
+# make_first_stages makes the files of the stages "build" and "ffmpeg" with the Dockerfile's commands that write to /out.
+make_first_stages() {
   local command
   mkdir -p "$work/stage/out"
   while read -r command; do
@@ -111,13 +111,30 @@ check_node() {
   echo "ok: $run, the node runs as 65532 at PORT=9000, has the web app, is healthy only while it runs, and stops cleanly"
 }
 
+# check_ffmpeg lets doctor try the image's ffmpeg. The fake Telegram's address is among the settings.
+check_ffmpeg() {
+  local files=$1 report driver
+  report=$(with_read_only_root teleplay doctor 2>&1) || true
+  [[ $report == *"and pictures with libx264"* && $report != *zscale* ]] || fail "doctor finds no complete ffmpeg: $report"
+  with_read_only_root ffprobe -version >/dev/null || fail "ffprobe does not run"
+  for driver in "$files"/usr/lib/*/dri/*; do
+    report=$(with_read_only_root "$(ldd /usr/bin/ffmpeg | grep -oP '^\s*\K/\S+')" --list "${driver#"$files"}" 2>&1) || fail "a driver lacks a library: $report"
+  done
+  if ! grep -q GPL "$files/usr/share/doc/ffmpeg/copyright" || [ ! -s "$files/usr/share/common-licenses/GPL-2" ] || ! grep -q '^x264 ' "$files/usr/share/doc/README"; then
+    fail "the image lacks the licence or the sources of ffmpeg"
+  fi
+  [ -z "$(find "$files" -name sh -o -name bash)" ] || fail "the image has a shell"
+  echo "ok: ffmpeg passes its trial on the read-only root, its drivers have their libraries, and the image has its licence and no shell"
+}
+
 # check_image runs in namespaces of its own: the ports are free there, nothing can reach the real Telegram, and all mounts and
 # processes end with the script.
 check_image() {
   local image config start health variables user container files settings
   ip link set lo up
   mkdir "$work/context" "$work/root"
-  image=$(buildah build --quiet --format docker --isolation chroot --pull-never --build-context "build=$work/stage" -f Dockerfile "$work/context")
+  image=$(buildah build --quiet --format docker --isolation chroot --pull-never \
+    --build-context "build=$work/stage" --build-context "ffmpeg=$work/stage" -f Dockerfile "$work/context")
   config=$(buildah inspect --type image "$image" | jq .Docker.config)
   mapfile -t start < <(jq -r '.Entrypoint[], .Cmd[]' <<<"$config")
   mapfile -t health < <(jq -r '.Healthcheck.Test[1:][]' <<<"$config")
@@ -141,6 +158,7 @@ check_image() {
   mount --bind "$work/data" "$work/root/data"
   [[ $(touch "$work/root/file" 2>&1) == *"Read-only file system"* ]] || fail "the root is not read-only"
   check_node with_read_only_root
+  check_ffmpeg "$files"
 }
 
 if [ -n "${CHECK_IMAGE_WORK:-}" ]; then
@@ -151,11 +169,11 @@ fi
 
 [ "$(id -u)" -eq 0 ] || fail "run this script as root"
 [ -z "$program" ] || [ -x "$program" ] || fail "$program is not a program: pass a static teleplay, or nothing"
-.ci/deps.sh buildah prometheus jq curl iproute2
+.ci/deps.sh buildah prometheus jq curl iproute2 ffmpeg va-driver-all
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 check_compose_files
 check_monitoring
 lint_dockerfiles
-make_first_stage
+make_first_stages
 CHECK_IMAGE_WORK=$work unshare --net --mount --pid --mount-proc --kill-child deploy/check-image.sh

@@ -42,5 +42,8 @@ deb:
 rpm:
   buildhost: teleplay # otherwise the package would have the name of the machine that built it
 overrides:
+  deb:
+    recommends: [ffmpeg, va-driver-all]
   rpm:
+    recommends: [/usr/bin/ffmpeg] # the package is ffmpeg-free in Fedora, and ffmpeg in RPM Fusion
     depends: [/usr/sbin/useradd, /usr/bin/setpriv]

@@ -110,6 +110,7 @@ echo "-- upgrade while the node runs"
 output=$(with_systemd dpkg --install "$new")
 expect "the service is restarted, and not stopped before" $'systemctl daemon-reload\nsystemctl restart teleplay.service' "$(grep ^systemctl <<<"$output")"
 expect "the program has the package's version" "teleplay $version linux/$arch *" "$(teleplay version)"
+expect "the package recommends ffmpeg" 'ffmpeg*' "$(dpkg-deb --field "$new" Recommends)"
 expect "the program is static" '*not a dynamic executable*' "$(ldd /usr/libexec/teleplay/teleplay 2>&1)"
 expect "systemd-analyze verify finds nothing" '' "$(systemd-analyze verify $unit 2>&1 || echo failed)"
 systemd-analyze security --offline=true --threshold=20 $unit | tail -n 1
