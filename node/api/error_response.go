@@ -21,18 +21,18 @@ var statusOfCode = map[string]int{
 	"not_found": 404, "authorization_pending": 404,
 	"method_not_allowed": 405,
 	"timeout":            408,
-	"wrong_offset":       409, "not_joined": 409, "no_room": 409,
+	"wrong_offset":       409, "not_joined": 409, "no_room": 409, "output_changed": 409,
 	"code_expired": 410, "access_denied": 410, "file_missing": 410,
 	"precondition_failed":    412,
 	"too_large":              413,
 	"unsupported_media_type": 415,
 	"range_not_satisfiable":  416,
-	"invalid":                422,
-	"rate_limited":           429, "slow_down": 429,
+	"invalid":                422, "damaged_film": 422,
+	"rate_limited": 429, "slow_down": 429,
 	"header_too_large": 431,
 	"internal":         500,
-	"no_leader":        503, "catalog_down": 503, "upstream_busy": 503, "draining": 503,
-	"upstream_timeout": 504,
+	"no_leader":        503, "catalog_down": 503, "upstream_busy": 503, "draining": 503, "no_converter": 503, "converter_busy": 503, "convert_failed": 503,
+	"upstream_timeout": 504, "converter_slow": 504,
 }
 
 // defaultErrors contains the code and the message for errors that have no code or message of their

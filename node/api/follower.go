@@ -38,6 +38,7 @@ const (
 
 var (
 	errNoLeader      = access.ErrNoLeader
+	errOlderLeader   = teleplay.Fail(teleplay.ErrNotFound, "not_found", "The leader has an earlier version of TelePlay, which cannot do this. Upgrade that node.")
 	errThisNodeLeads = teleplay.Fail(teleplay.ErrUnavailable, "no_leader", "This node has become the leader and handles the request itself.") // only for use inside the API: clients never get errThisNodeLeads
 )
 
@@ -93,6 +94,9 @@ func (a *API) serveAsFollower(ctx context.Context, q *request) (err error) {
 	}
 	if g.CrossOrigin {
 		q.allowOtherOrigins()
+	}
+	if q.route.takesGrants {
+		return q.route.handle(ctx, q)
 	}
 	return a.streams.sendFile(ctx, q, *q.viewer.Ticket, g.Download)
 }
@@ -174,6 +178,9 @@ func (a *API) tryForward(ctx context.Context, q *request, client string) error {
 	switch q.Response.StatusCode() {
 	case fasthttp.StatusMisdirectedRequest:
 		a.resetResponse(q)
+		if q.route.recent && a.callLeader(ctx, "ended", nil, new(json.RawMessage)) == nil { // a node that does lead gives this status for routes that it does not know
+			return errOlderLeader
+		}
 		return errNoLeader
 	case statusClientGone:
 		a.resetResponse(q)

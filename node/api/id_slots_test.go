@@ -129,6 +129,8 @@ func (srv *testServer) idSlots(user teleplay.User, method, path string, op *open
 			header.Set(p.Value.Name, fmt.Sprint(p.Value.Example))
 		case p.Value.Name == "offset" && p.Value.In == "path":
 			path = strings.ReplaceAll(path, "{offset}", "0")
+		case p.Value.In == "path" && p.Value.Example != nil:
+			path = strings.ReplaceAll(path, "{"+p.Value.Name+"}", fmt.Sprint(p.Value.Example))
 		case p.Value.In == "path":
 			path = strings.ReplaceAll(path, "{"+p.Value.Name+"}", "film.mp4")
 		case p.Value.Required:

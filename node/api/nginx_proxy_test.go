@@ -3,6 +3,8 @@
 package api_test
 
 import (
+	"bufio"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -13,6 +15,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/convert"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -70,6 +73,30 @@ func TestEventsBehindNginx(t *testing.T) {
 				t.Errorf("after the node had stopped, the client got the event %+v", e)
 			}
 		})
+	}
+}
+
+// nginx passes each segment of a single stream on at once, although it asks with HTTP/1.0.
+func TestSingleStreamBehindNginx(t *testing.T) {
+	rest := make(chan struct{})
+	srv := newTestServer(t, (&memoryConverter{before: func(_ context.Context, r convert.Request) error {
+		if r.Number == 1 {
+			<-rest
+		}
+		return nil
+	}}).use)
+	a := srv.behindNginx().raw(getWith(srv.login(srv.ada).AccessToken, "%sstream.mp4", convertedPath(srv.newObject(srv.ada, "file"))))
+	defer a.Body.Close()
+	lines := bufio.NewScanner(a.Body)
+	for lines.Scan() && !strings.HasSuffix(lines.Text(), "segment 0") {
+	}
+	close(rest)
+	var later []string
+	for lines.Scan() {
+		later = append(later, lines.Text())
+	}
+	if got := strings.Join(later, ", "); got != "segment 1, segment 2" || lines.Err() != nil || a.Header.Get("Stream-Start") != "0.000" {
+		t.Errorf("after the first segment came %q, %v; the headers are %v", got, lines.Err(), a.Header)
 	}
 }
 

@@ -31,6 +31,8 @@ type Options struct {
 	// Playing is told of each stream that is no download, if the Stream has the method Position of node.Reader. The API
 	// calls end when the stream has ended. nil = nobody is told.
 	Playing func(v keep.Viewer, f teleplay.File, position func() int64) (end func())
+	// Converter converts films while they play; nil = no node has ffmpeg.
+	Converter Converter
 	// Peers gives access to the other nodes of the cluster; nil = this node runs alone.
 	Peers *Peers
 	// BotToken is the token of the main bot. Telegram signs the init data of a Mini App with a key
@@ -111,6 +113,9 @@ func New(o Options) *API {
 	}
 	if o.Rand == nil {
 		o.Rand = rand.Reader
+	}
+	if o.Converter == nil {
+		o.Converter = noConverter{}
 	}
 	o.setSingleNodeDefaults()
 	if o.Log == nil {

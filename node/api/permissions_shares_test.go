@@ -19,7 +19,7 @@ var (
 	forMembers = []string{
 		"PUT /api/files/{id}/progress", "POST /api/files/{id}/progress", "DELETE /api/files/{id}/progress", "POST /api/tv/progress",
 		"POST /api/files/{id}/prepare", "POST /api/stream/prefetch", "POST /api/files/{id}/ticket", "POST /api/files/batch-mark",
-		"PUT /api/thumbnail/{id}", "POST /api/trash/restore", "POST /api/uploads/check", "POST /api/keeps",
+		"PUT /api/thumbnail/{id}", "POST /api/trash/restore", "POST /api/uploads/check", "POST /api/keeps", "POST /api/files/{id}/converted/stop",
 	}
 	// In these requests, the shared folder is the one to which something is added.
 	forMembersWhoMayAdd = []string{

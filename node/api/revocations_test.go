@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/convert"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -62,6 +63,15 @@ func newViewing(t *testing.T) *viewing {
 			s.closed, s.close = context.WithCancel(context.Background())
 			return s
 		}
+		o.Converter = &memoryConverter{before: func(ctx context.Context, r convert.Request) error {
+			if r.Number == 1 {
+				select {
+				case <-v.rest:
+				case <-ctx.Done():
+				}
+			}
+			return ctx.Err()
+		}}
 	}
 	v.testServer = newTestServer(t, paced, func(o *options) { o.AdminUsers = []int64{700000002} })
 	v.follower = v.anotherNode(paced, func(o *options) { o.Library, o.Peers = nil, connectToLeader(t, v.api) })
@@ -77,9 +87,11 @@ func getWith(token, path string, args ...any) call {
 // byLogin returns all requests with which a login reads the film.
 func (v *viewing) byLogin(token string) []call {
 	id := v.film.ID
+	ticket := v.ticket(token, id, "").Ticket
 	return []call{
 		getWith(token, "/api/stream/%d", id), getWith(token, "/api/download/%d", id), getWith(token, "/api/archive?file_ids=%d", id),
-		getWith("", "/api/stream/%d?ticket=%s", id, v.ticket(token, id, "").Ticket),
+		getWith("", "/api/stream/%d?ticket=%s", id, ticket),
+		getWith(token, "%sstream.mp4", convertedPath(id)), getWith("", "%sstream.mp4?ticket=%s", convertedPath(id), ticket),
 	}
 }
 

@@ -38,6 +38,8 @@ type route struct {
 	fileID       func(*request) (int32, error) // returns the file that a ticket must be for; nil = the route takes no tickets
 	rewriteError func(*request, error)         // replaces the JSON of an error response; nil = it stays
 	streamsBody  bool                          // true = the body may have any length, and the handler reads it as it arrives
+	recent       bool                          // true = a leader with an earlier version does not know the route
+	takesGrants  bool                          // true = a follower calls handle with a grant, too; otherwise it sends the file itself
 }
 
 // withStreamedBody returns the route with bodies of any length.
@@ -49,6 +51,29 @@ func (r route) withStreamedBody() route {
 // takesTickets returns the route with tickets for the file whose ID is in the path.
 func (r route) takesTickets() route {
 	r.fileID = (*request).pathID
+	return r
+}
+
+// isRecent returns the route as one that an earlier leader does not know.
+func (r route) isRecent() route {
+	r.recent = true
+	return r
+}
+
+// fromFile returns the route with a handler that makes its response from the file in the path, on the node that
+// the client has asked. The route must have the effect Streams.
+func (r route) fromFile(streams *streamRoutes, h func(context.Context, *request, teleplay.File) error) route {
+	r.takesGrants, r.recent = true, true
+	r.handle = withID(func(ctx context.Context, q *request, id int32) error {
+		f, err := q.library().FileToSend(ctx, q.viewer, id)
+		if err != nil {
+			return err
+		}
+		if granted, err := streams.grant(q, f, false); granted {
+			return err
+		}
+		return h(ctx, q, f)
+	})
 	return r
 }
 
@@ -81,6 +106,7 @@ func (a *API) routes() []route {
 		guests     = guestRoutes{a.streams}
 		tickets    = ticketRoutes{a.origins, a.access}
 		tracks     = trackRoutes{a.streams.streams, &subtitleBodies{}}
+		converted  = convertedRoutes{a.streams, o.Converter}
 		thumbnails = thumbnailRoutes{json, make(limits.Slots, 1)}
 		events     = eventRoutes{json, a.lifetime, a.disconnects, a.limits}
 		uploads    = uploadRoutes{a.access, o.Now}
@@ -128,6 +154,7 @@ func (a *API) routes() []route {
 		r("POST", p("/api/files/{id}/separate"), authUser, access.Change, Writes, once(withID(files.separateFile))),
 		r("GET", p("/api/files/{id}/next"), authUser, access.Watch, Reads, withID(browse.nextFile)),
 		r("GET", p("/api/files/{id}/tracks"), authUser, access.Watch, Reads, withID(tracks.listTracks)),
+		r("GET", p("/api/files/{id}/playback-plan"), authUser, access.Watch, Reads, withID(converted.getPlan)).isRecent(),
 		r("GET", p("/api/files/{id}/cached"), authUser, access.Watch, Reads, withID(cached.getCached)),
 		r("GET", p("/api/files/{id}/subtitles"), authUser, access.Watch, Reads, withID(tracks.listSubtitles)),
 		r("GET", p("/api/subtitles/{id}"), authUser, access.Watch, Reads, withID(tracks.serveSubtitle)),
@@ -142,8 +169,8 @@ func (a *API) routes() []route {
 		r("GET", p("/api/files/{id}/playlist.m3u8", "/api/files/{id}/playlist.m3u"), authAppPassword, access.Playlists, Reads, withID(tickets.filePlaylist)),
 		r("GET", p("/api/folders/{id}/playlist.m3u8", "/api/folders/{id}/playlist.m3u"), authAppPassword, access.Playlists, Reads, tickets.folderPlaylist),
 
-		r("GET", p("/api/languages"), authUser, access.Watch, Reads, languages.getLanguages),
-		r("PUT", p("/api/languages"), authUser, access.Change, Writes, languages.setLanguages),
+		r("GET", p("/api/languages"), authUser, access.Watch, Reads, languages.getLanguages).isRecent(),
+		r("PUT", p("/api/languages"), authUser, access.Change, Writes, languages.setLanguages).isRecent(),
 
 		r("GET", p("/api/series"), authUser, access.Watch, Reads, browse.listSeries),
 		r("GET", p("/api/series/{key}"), authUser, access.Watch, Reads, browse.getSeries),
@@ -188,6 +215,9 @@ func (a *API) routes() []route {
 		r("HEAD", p("/api/stream/{id}", "/api/stream/{id}/{name}"), authStream, access.Watch, Streams, withID(a.streams.streamFile)).takesTickets(),
 		r("GET", p("/api/download/{id}"), authStream, access.Watch, Streams, withID(a.streams.downloadFile)).takesTickets(),
 		r("HEAD", p("/api/download/{id}"), authStream, access.Watch, Streams, withID(a.streams.downloadFile)).takesTickets(),
+		r("GET", p("/api/files/{id}/converted/{version}/{part}"), authStream, access.Watch, Streams, nil).fromFile(a.streams, converted.serveConverted).takesTickets(),
+		r("HEAD", p("/api/files/{id}/converted/{version}/{part}"), authStream, access.Watch, Streams, nil).fromFile(a.streams, converted.serveConverted).takesTickets(),
+		r("POST", p("/api/files/{id}/converted/stop"), authStream, access.Watch, Streams, nil).fromFile(a.streams, converted.stopConverting).takesTickets(),
 		r("GET", p("/api/archive"), authUser, access.Watch, Reads, a.streams.downloadArchive),
 		r("GET", p("/api/thumbnail/{id}", "/api/stream/{id}/thumbnail"), authThumbnail, access.Watch, Reads, withID(thumbnails.serveThumbnail)).takesTickets(),
 		r("HEAD", p("/api/thumbnail/{id}", "/api/stream/{id}/thumbnail"), authThumbnail, access.Watch, Reads, withID(thumbnails.serveThumbnail)).takesTickets(),

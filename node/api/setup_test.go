@@ -111,11 +111,12 @@ func (srv *testServer) start(change []func(*options)) {
 				JWTSecret: []byte("a secret of at least thirty-two bytes"),
 				WebBase:   "http://films.test",
 			},
-			Channel: channel,
-			Version: "test",
-			Now:     srv.clock.now,
-			Grace:   2 * time.Second,
-			Drain:   func(context.Context, string) error { return nil },
+			Converter: &memoryConverter{},
+			Channel:   channel,
+			Version:   "test",
+			Now:       srv.clock.now,
+			Grace:     2 * time.Second,
+			Drain:     func(context.Context, string) error { return nil },
 		},
 		api.Leader{Library: srv.db, Keeper: srv.disks.keeper(), SeparateFile: srv.db.SegmentSets().Separate, CheckUploads: srv.db.Sources().Check, Languages: srv.db.Languages(), Receiver: srv.receiver(0), Backup: backupStatus, BackUpNow: func() {}, RecoveryKeys: fixedKeys{}, TrashLife: 30 * 24 * time.Hour, Bot: func() (teleplay.Person, bool) {
 			return teleplay.Person{Username: "judge_bot", FirstName: "Judge"}, true

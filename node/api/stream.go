@@ -56,18 +56,26 @@ func (rt *streamRoutes) serveFile(ctx context.Context, q *request, id int32, dow
 	if err != nil {
 		return err
 	}
+	if granted, err := rt.grant(q, f, download); granted {
+		return err
+	}
+	return rt.sendFile(ctx, q, f, download)
+}
+
+// grant responds with a grant for a file and returns true, if a follower asks for one.
+func (rt *streamRoutes) grant(q *request, f teleplay.File, download bool) (granted bool, err error) {
 	c, _ := q.forwardedClient()
 	if c.grantKey == "" || q.route.effect != Streams { // for other routes, the header can only come from the client
-		return rt.sendFile(ctx, q, f, download)
+		return false, nil
 	}
 	if len(f.Segments) > 0 && len(q.Request.Header.Peek(headerSegments)) == 0 { // an older follower cannot read the grant, but passes any other response on
-		return rt.sendFile(ctx, q, f, download)
+		return false, nil
 	}
 	g, err := rt.grants.New(q.viewer, f, c.grantKey)
 	if err == nil {
 		writeGrant(q, g, download)
 	}
-	return err
+	return true, err
 }
 
 // sendFile responds with the bytes of a file, or with the part in the Range header. It first

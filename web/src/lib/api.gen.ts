@@ -429,6 +429,72 @@ export interface Schemas {
     start: number
     title: string | null
   }
+  PlaybackPlan: {
+    /** pending: the server cannot tell what the file contains, so the client can only try it. */
+    probe: 'done' | 'pending' | 'damaged'
+    /** In seconds. */
+    duration: number | null
+    container: string | null
+    video: Schemas['VideoTrack'] | null
+    /** The number of a track is its index in its list. */
+    audio: Array<Schemas['AudioTrack']>
+    subtitles: Array<Schemas['SubtitleTrack']>
+    /** If it is above 0, a client that cannot choose tracks adds `audio` to the URL of the direct step. */
+    chosen_audio: number | null
+    chosen_subtitle: number | null
+    /** The converted qualities that need less bandwidth than the film, the best first. */
+    qualities: Array<Schemas['Quality']>
+    /** In the order of their cost, except that flawed steps follow the converted picture. The last one is external. */
+    steps: Array<Schemas['PlaybackStep']>
+    /** Why no step converts the picture, and what to do about it. Show it with a flawed step, and when no step plays. */
+    advice: string | null
+  }
+  PlaybackStep: {
+    /** What the server changes. */
+    kind: 'direct' | 'container' | 'sound' | 'picture' | 'external'
+    /** A sentence for people. */
+    reason: string
+    /** null for direct and external. */
+    version: string | null
+    /** The film plays with the fault that `reason` names. */
+    flawed: boolean
+  }
+  VideoTrack: {
+    codec: string
+    width: number
+    height: number
+    /** 0 = unknown. */
+    bit_depth: number
+    /** 0 = unknown. */
+    frame_rate: number
+    /** hdr10, hlg or dolby-vision. */
+    hdr: string | null
+  }
+  AudioTrack: {
+    codec: string
+    /** A BCP 47 code. */
+    language: string | null
+    language_name: string | null
+    title: string | null
+    channels: number
+    default: boolean
+  }
+  SubtitleTrack: {
+    codec: string
+    /** A BCP 47 code. */
+    language: string | null
+    language_name: string | null
+    title: string | null
+    /** The client fetches text and pgs. The server draws picture into the film, and also pgs for a client that cannot. other cannot be shown. */
+    kind: 'text' | 'pgs' | 'picture' | 'other'
+    default: boolean
+    forced: boolean
+  }
+  Quality: {
+    height: number
+    /** The limit of the picture, in bits a second. */
+    bitrate: number
+  }
   Tracks: {
     video: Array<Schemas['Track']>
     audio: Array<Schemas['Track']>
@@ -1322,6 +1388,27 @@ export interface Operations {
     query: undefined
     body: undefined
     answer: Schemas['Tracks']
+  }
+  /** Get the tracks of a film, and the steps in which this client tries to play it. */
+  'GET /api/files/{id}/playback-plan': {
+    path: { id: number }
+    query: { can?: string; audio?: number; subtitle?: number; quality?: number }
+    body: undefined
+    answer: Schemas['PlaybackPlan']
+  }
+  /** Get a part of a converted film. Any node responds. */
+  'GET /api/files/{id}/converted/{version}/{part}': {
+    path: { id: number; version: string; part: string }
+    query: { viewer?: string; start?: number; output?: string }
+    body: undefined
+    answer: undefined
+  }
+  /** Say that a player has stopped. Its conversion ends unless others watch the same version. */
+  'POST /api/files/{id}/converted/stop': {
+    path: { id: number }
+    query: { viewer?: string }
+    body: undefined
+    answer: undefined
   }
   /** Get the parts of a file that are on the disks of the client's site, and how fast the site gets the rest. */
   'GET /api/files/{id}/cached': {

@@ -1,0 +1,47 @@
+package library
+
+import (
+	"context"
+
+	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/facts"
+	"github.com/teleplay/teleplay/internal/playback"
+)
+
+// Preferred is the number of a track that the viewer's languages choose.
+const Preferred = -2
+
+// Choice is what a viewer asks for. A track that the film does not have counts as Preferred.
+type Choice playback.Wish
+
+// Playback says what a film contains, which of its tracks a viewer gets, and how the viewer's client plays it.
+type Playback struct {
+	playback.Plan
+	Facts   facts.Facts
+	Wish    playback.Wish
+	Damaged bool
+}
+
+// Plan returns the playback of a file that the viewer may open.
+func (l *Library) Plan(ctx context.Context, v access.Viewer, id int32, client playback.Client, choice Choice, converters playback.Converters) (Playback, error) {
+	file, err := l.FileToSend(ctx, v, id)
+	if err != nil {
+		return Playback{}, err
+	}
+	f, err := facts.Read(l.o.Streams.Seekable(ctx, file), file.Size)
+	if err != nil {
+		return Playback{}, err
+	}
+	languages, err := l.Languages(ctx, v)
+	if err != nil {
+		return Playback{}, err
+	}
+	w := playback.Wish(choice)
+	if w.Audio < 0 || w.Audio >= len(f.Audio) {
+		w.Audio, _ = playback.ChooseTracks(f, languages)
+	}
+	if w.Subtitle < playback.None || w.Subtitle >= len(f.Subtitles) {
+		w.Subtitle = playback.ChooseSubtitle(f, languages, w.Audio)
+	}
+	return Playback{Plan: playback.NewPlan(f, client, w, converters), Facts: f, Wish: w}, nil
+}

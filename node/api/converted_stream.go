@@ -1,0 +1,89 @@
+package api
+
+import (
+	"bytes"
+	"context"
+	"io"
+	"strconv"
+
+	"github.com/teleplay/teleplay/internal/convert"
+	"github.com/teleplay/teleplay/internal/hls"
+)
+
+// sendStream responds with one fragmented MP4, from the segment that contains r.Time to the end of the film.
+func (rt convertedRoutes) sendStream(ctx context.Context, q *request, r convert.Request) (err error) {
+	s := &singleStream{converter: rt.converter}
+	if r.Kind = convert.Init; q.queryText("viewer") == "" {
+		r.Viewer += " " + q.id
+		s.leaving = r.Viewer
+	}
+	defer func() {
+		if err != nil {
+			_ = s.Close()
+		}
+	}()
+	if s.conversion, err = rt.convert(ctx, q, r); err != nil {
+		return err
+	}
+	c := s.conversion
+	init, err := io.ReadAll(c)
+	if err == nil {
+		init, err = hls.StreamInit(init, c.Start)
+	}
+	if err != nil {
+		return err
+	}
+	s.part, s.next = bytes.NewReader(init), c.request
+	s.next.Kind, s.next.Number, s.next.Output = convert.Segment, c.Number, c.Output
+	c.setHeaders(q, "video/mp4")
+	q.Response.Header.Set(headerStreamStart, strconv.FormatFloat(c.Start, 'f', 3, 64))
+	q.Response.Header.Set("Accept-Ranges", "none")
+	q.setEndlessBody(s)
+	return nil
+}
+
+// singleStream reads an init segment, and then one segment after the other. It asks for each only when the
+// client has taken the one before, so a paused client pauses the job. If a segment fails, the response ends
+// without its last chunk, and the client can tell that from the end of the film.
+type singleStream struct {
+	converter  Converter
+	conversion *conversion // its Body is the latest segment
+	part       io.Reader   // what is being read
+	next       convert.Request
+	leaving    string // the player that leaves its job when the stream ends; "" = the client says when
+	err        error
+}
+
+func (s *singleStream) Read(p []byte) (n int, _ error) {
+	for n == 0 && s.err == nil {
+		if n, s.err = s.part.Read(p); s.err == io.EOF && s.next.Number < s.conversion.Segments {
+			s.err = nil
+			if n == 0 {
+				s.err = s.openNext()
+			}
+		}
+	}
+	if n > 0 {
+		return n, nil // fasthttp ignores an error that comes with bytes
+	}
+	return 0, s.err
+}
+
+func (s *singleStream) openNext() error {
+	c := s.conversion
+	_ = c.Body.Close()
+	segment, err := s.converter.Get(c.ctx, s.next)
+	c.Body, s.part = segment.Body, segment.Body
+	s.next.Number++
+	return err
+}
+
+func (s *singleStream) Close() (err error) {
+	if s.conversion != nil {
+		err = s.conversion.Close()
+	}
+	if s.leaving != "" {
+		s.converter.Leave(s.leaving)
+	}
+	return err
+}

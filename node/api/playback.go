@@ -1,0 +1,122 @@
+package api
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/teleplay/teleplay/internal/facts"
+	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/internal/playback"
+)
+
+type playbackPlanJSON struct {
+	Probe          string              `json:"probe"`
+	Duration       *float64            `json:"duration"`
+	Container      *string             `json:"container"`
+	Video          *videoTrackJSON     `json:"video"`
+	Audio          []audioTrackJSON    `json:"audio"`
+	Subtitles      []subtitleTrackJSON `json:"subtitles"`
+	ChosenAudio    *int                `json:"chosen_audio"`
+	ChosenSubtitle *int                `json:"chosen_subtitle"`
+	Qualities      []qualityJSON       `json:"qualities"`
+	Steps          []stepJSON          `json:"steps"`
+	Advice         *string             `json:"advice"`
+}
+
+type videoTrackJSON struct {
+	Codec     string  `json:"codec"`
+	Width     int     `json:"width"`
+	Height    int     `json:"height"`
+	BitDepth  int     `json:"bit_depth"`
+	FrameRate float64 `json:"frame_rate"`
+	HDR       *string `json:"hdr"`
+}
+
+type audioTrackJSON struct {
+	trackJSON
+	Channels int  `json:"channels"`
+	Default  bool `json:"default"`
+}
+
+type subtitleTrackJSON struct {
+	trackJSON
+	Kind    string `json:"kind"`
+	Default bool   `json:"default"`
+	Forced  bool   `json:"forced"`
+}
+
+type qualityJSON struct {
+	Height  int   `json:"height"`
+	Bitrate int64 `json:"bitrate"`
+}
+
+type stepJSON struct {
+	Kind    playback.Kind     `json:"kind"`
+	Reason  string            `json:"reason"`
+	Version *playback.Version `json:"version"`
+	Flawed  bool              `json:"flawed"`
+}
+
+const (
+	maxTrack = 99   // the highest number of a track that a version can name
+	maxCan   = 1000 // in bytes
+)
+
+// getPlan handles GET /api/files/{id}/playback-plan.
+func (rt convertedRoutes) getPlan(ctx context.Context, q *request, id int32) error {
+	can := q.queryText("can")
+	if len([]rune(can)) > maxCan {
+		q.refuse(invalidField("can", "can must have at most 1000 characters"))
+	}
+	choice := library.Choice{Audio: q.queryInt("audio", library.Preferred, 0, maxTrack), Subtitle: playback.None, Quality: q.queryInt("quality", 0, 0, 4320)}
+	if q.queryText("subtitle") != "-1" {
+		choice.Subtitle = q.queryInt("subtitle", library.Preferred, 0, maxTrack)
+	}
+	if q.invalid != nil {
+		return q.invalid
+	}
+	p, err := q.library().Plan(ctx, q.viewer, id, playback.ParseClient(can), choice, rt.converter.Converters(q.site()))
+	return q.respond(200, playbackPlan(p), err)
+}
+
+func playbackPlan(p library.Playback) playbackPlanJSON {
+	number := func(track int) *int {
+		if track == playback.None {
+			return nil
+		}
+		return &track
+	}
+	track := func(t facts.Track) trackJSON {
+		return trackJSON{t.Codec, nullIfEmpty(playback.LanguageCode(t.Language)), nullIfEmpty(playback.LanguageName(t.Language)), nullIfEmpty(t.Title)}
+	}
+	f := p.Facts
+	out := playbackPlanJSON{
+		Probe: "done", Container: nullIfEmpty(f.Container), Audio: []audioTrackJSON{}, Subtitles: []subtitleTrackJSON{},
+		ChosenAudio: number(p.Wish.Audio), ChosenSubtitle: number(p.Wish.Subtitle), Qualities: []qualityJSON{}, Advice: nullIfEmpty(p.Advice),
+	}
+	if p.Damaged {
+		out.Probe = "damaged"
+	} else if f.Container == "" {
+		out.Probe = "pending"
+	}
+	if f.Duration > 0 {
+		out.Duration = &f.Duration
+	}
+	if len(f.Video) > 0 {
+		v := f.Video[0]
+		out.Video = &videoTrackJSON{v.Codec, v.Width, v.Height, v.BitDepth, v.FrameRate, nullIfEmpty(v.HDR)}
+	}
+	for _, t := range f.Audio {
+		out.Audio = append(out.Audio, audioTrackJSON{track(t), t.Channels, t.Default})
+	}
+	for _, t := range f.Subtitles {
+		out.Subtitles = append(out.Subtitles, subtitleTrackJSON{track(t), cmp.Or(playback.SubtitleKind(f, t), "other"), t.Default, t.Forced})
+	}
+	for _, quality := range p.Qualities {
+		out.Qualities = append(out.Qualities, qualityJSON(quality))
+	}
+	for _, s := range p.Steps {
+		out.Steps = append(out.Steps, stepJSON(s))
+	}
+	return out
+}
