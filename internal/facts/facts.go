@@ -4,8 +4,6 @@
 // Film time is in seconds, and 0 where a player shows 0.
 package facts
 
-import "io"
-
 // Facts describe a film. The catalog stores them as JSON, so the names in the tags must stay.
 type Facts struct {
 	// Container is mp4 (also QuickTime and 3GP), mkv, webm, ts (also M2TS), avi, ps, asf, flv, ogg, or
@@ -69,15 +67,4 @@ type Chapter struct {
 type Keyframe struct {
 	Time   float64 // the film time at which it is shown
 	Offset int64   // where it is in the file, or where its cluster or fragment begins
-}
-
-// Read returns the facts of a film. Their Container is empty if only ffprobe can tell them.
-func Read(r io.ReaderAt, size int64) (Facts, error) {
-	return Facts{}, nil
-}
-
-// Keyframes returns the keyframes that the index of a film lists, sorted by their time. It returns none if
-// the film has no usable index.
-func Keyframes(r io.ReaderAt, size int64) ([]Keyframe, error) {
-	return nil, nil
 }

@@ -92,12 +92,9 @@ func FromFFprobe(output []byte) (Facts, error) {
 		}
 	}
 	for _, c := range answer.Chapters {
-		f.Chapters = append(f.Chapters, Chapter{max(0, c.Start.value()-f.Start), c.Tags.Title})
+		f.Chapters = append(f.Chapters, Chapter{c.Start.value() - f.Start, c.Tags.Title})
 	}
-	if f.Duration > 0 {
-		f.Bitrate = int64(format.Size.value() * 8 / f.Duration)
-	}
-	return f, nil
+	return f.cleaned(int64(format.Size.value())), nil
 }
 
 func (s ffprobeStream) track() Track {
@@ -109,7 +106,7 @@ func (s ffprobeStream) track() Track {
 }
 
 func (s ffprobeStream) picture(t Track) Track {
-	t.Width, t.Height, t.PixelAspect = s.Width, s.Height, cmp.Or(s.PixelAspect.value(), 1)
+	t.Width, t.Height, t.PixelAspect = s.Width, s.Height, s.PixelAspect.value()
 	t.FrameRate = cmp.Or(s.AverageRate.value(), s.BaseRate.value())
 	t.Interlaced = slices.Contains([]string{"tt", "bb", "tb", "bt"}, s.FieldOrder)
 	t.HDR = map[string]string{"smpte2084": HDR10, "arib-std-b67": HLG}[s.Transfer]
@@ -130,9 +127,7 @@ func (s ffprobeStream) picture(t Track) Track {
 		if d.Rotation != 0 {
 			t.Rotation = quarterTurns(-d.Rotation)
 		}
-		if d.Profile != 0 && d.Compatibility == 0 {
-			t.HDR = DolbyVision
-		}
+		t.addDolbyVision(d.Profile, d.Compatibility)
 	}
 	return t
 }
