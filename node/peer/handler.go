@@ -85,6 +85,10 @@ func (w *Wire) route(rc *fasthttp.RequestCtx) {
 		c.lingers.Store(rc.Response.ConnectionClose())
 		return
 	}
+	if handler := w.o.Streams[string(path)]; handler != nil {
+		w.serveStream(rc, c, handler)
+		return
+	}
 	w.serveCall(rc, c.peerKey, string(path))
 }
 

@@ -45,6 +45,8 @@ type Options struct {
 	// Calls contains the handlers for calls from other nodes, by the name of the call. The call
 	// with the name pulse only tests the connection and needs no handler.
 	Calls map[string]CallHandler
+	// Streams contains the handlers for Wire.Stream, by the name of the call.
+	Streams map[string]StreamHandler
 	// API handles clients' requests that other nodes forward. The header Tp-Client contains what
 	// the other node has passed to Forward as client. nil = forwarded requests are refused.
 	API fasthttp.RequestHandler

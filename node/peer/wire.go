@@ -21,7 +21,7 @@
 //     late (late_response.go).
 //
 // The same connections carry clients' requests to the leader (forward.go) and all other calls
-// between nodes (call.go).
+// between nodes (call.go, stream.go).
 package peer
 
 import (
