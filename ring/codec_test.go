@@ -36,6 +36,21 @@ func TestMeta(t *testing.T) {
 	}
 }
 
+// A released version reads the flags that it knows, and ignores what follows them.
+func TestMetaSaysWhatANodeConverts(t *testing.T) {
+	m := someMeta()
+	released := m.encode()
+	for _, m.converts = range []Converts{{Sound: true}, {Sound: true, Picture: true, Speed: 90}, {true, true, true, 65535}} {
+		b, flags := m.encode(), len(released)-1
+		if got, ok := decodeMeta(m.fingerprint.ID(), b); !ok || got != m {
+			t.Errorf("%+v was decoded as %+v, valid: %v", m, got, ok)
+		}
+		if !slices.Equal(b[:flags], released[:flags]) || b[flags]&0x83 != released[flags] {
+			t.Errorf("%x does not begin like %x", b, released)
+		}
+	}
+}
+
 // TestReleasedFormat checks that gossip messages are encoded exactly as in released versions, so
 // that nodes with different versions understand each other.
 func TestReleasedFormat(t *testing.T) {

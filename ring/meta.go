@@ -19,15 +19,24 @@ type meta struct {
 	weight            uint8
 	placement         uint8
 	mayLead, draining bool
+	converts          Converts
 }
+
+// Converts says what a node can do with ffmpeg. The zero value means nothing; older nodes announce it.
+type Converts struct {
+	Sound, Picture, ToneMap bool   // each needs the one before
+	Speed                   uint16 // of its encoder, in percent of the speed at which a film plays
+}
+
+// SetConverts tells the other nodes what this node can convert.
+func (r *Ring) SetConverts(c Converts) { r.editMeta(func(m *meta) { m.converts = c }) }
 
 func (m *meta) encode() []byte {
 	flags := uint64(0)
-	if m.mayLead {
-		flags |= 1
-	}
-	if m.draining {
-		flags |= 2
+	for bit, set := range []bool{m.mayLead, m.draining, m.converts.Sound, m.converts.Picture, m.converts.ToneMap} {
+		if set {
+			flags |= 1 << bit
+		}
 	}
 	b := append([]byte{metaFormat}, m.fingerprint[:]...)
 	for _, s := range []string{m.site, m.name, m.url, m.build} {
@@ -35,6 +44,9 @@ func (m *meta) encode() []byte {
 	}
 	for _, v := range []uint64{uint64(m.peerPort), uint64(m.weight), uint64(m.placement), flags} {
 		b = binary.AppendUvarint(b, v)
+	}
+	if m.converts.Sound { // it is set after the check of the length, and fits into the room above maxMeta
+		b = binary.AppendUvarint(b, uint64(m.converts.Speed))
 	}
 	return b
 }
@@ -50,5 +62,8 @@ func decodeMeta(id NodeID, b []byte) (m meta, ok bool) {
 	m.peerPort, m.weight, m.placement = uint16(r.number()), uint8(min(r.number(), maxWeight)), uint8(r.number())
 	flags := r.number()
 	m.mayLead, m.draining = flags&1 != 0, flags&2 != 0
+	if flags&4 != 0 {
+		m.converts = Converts{Sound: true, Picture: flags&8 != 0, ToneMap: flags&16 != 0, Speed: uint16(r.number())}
+	}
 	return m, !r.failed && m.fingerprint.ID() == id
 }
