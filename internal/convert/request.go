@@ -17,6 +17,8 @@ const (
 	Segment  Kind = "segment"  // one segment of a version
 )
 
+func (k Kind) hasJob() bool { return k == Playlist || k == Init || k == Segment }
+
 // AtTime is the Number of a request for the segment that contains Request.Time.
 const AtTime = -1
 
@@ -24,7 +26,7 @@ const AtTime = -1
 type Request struct {
 	Kind    Kind             `json:"kind"`
 	File    teleplay.File    `json:"-"`
-	Version playback.Version `json:"version"`
+	Version playback.Version `json:"version,omitzero"`
 	Number  int              `json:"number"` // of a Segment, or AtTime
 	// Time is a film time in seconds. For Playlist and Init it is where the viewer will start.
 	Time float64 `json:"time"`
@@ -38,6 +40,8 @@ type Request struct {
 	Viewer string `json:"viewer"`
 	User   int32  `json:"user"`  // the person who watches, or who has made the public link
 	Guest  bool   `json:"guest"` // true = the player has a public link
+	// Background is true if nobody waits for the answer. The file is then read behind all players.
+	Background bool `json:"background"`
 }
 
 // Response is the answer to a Request. The caller must close Body.

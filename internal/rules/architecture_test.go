@@ -60,7 +60,7 @@ var allowedImports = map[string][]string{
 	"internal/receiver":    {"", "internal/ingest"},
 	"internal/sealed":      {"atomicfile"},
 	"internal/seekable":    {""},
-	"internal/server":      {"", "backup", "bot", "cache", "catalog", "internal/athome", "internal/config", "internal/convert", "internal/ingest", "internal/inventory", "internal/keep", "internal/postcheck", "internal/receiver", "node", "node/api", "node/peer", "ring", "tags", "telegram", "web"},
+	"internal/server":      {"", "backup", "bot", "cache", "catalog", "internal/athome", "internal/config", "internal/convert", "internal/ffmpeg", "internal/ingest", "internal/inventory", "internal/keep", "internal/postcheck", "internal/receiver", "internal/seekable", "node", "node/api", "node/peer", "ring", "tags", "telegram", "web"},
 	"internal/sleep":       {},
 	"internal/sources":     {""},
 	"internal/title":       {},

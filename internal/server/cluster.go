@@ -43,13 +43,14 @@ type cluster struct {
 	posts    postCalls
 	settings sharedSettings
 	keeping  keepCalls
+	converts convertCalls
 }
 
 // openCluster prepares the connection to the other nodes and opens the TCP port for their requests,
 // if CLUSTER_SECRET is set. The node joins the cluster only when run is called.
 func openCluster(s *config.Settings, version string, log *slog.Logger) (*cluster, error) {
 	c := &cluster{version: version, log: log}
-	c.handover.cluster, c.posts.cluster, c.settings.cluster, c.keeping.cluster = c, c, c, c
+	c.handover.cluster, c.posts.cluster, c.settings.cluster, c.keeping.cluster, c.converts.cluster = c, c, c, c, c
 	if s.ClusterSecret == "" {
 		c.announcer = newAnnouncer(s, version, log)
 		return c, nil
@@ -87,7 +88,8 @@ func openCluster(s *config.Settings, version string, log *slog.Logger) (*cluster
 		},
 		Calls: map[string]peer.CallHandler{"ended": c.handleEnded, "people": c.handlePeople, "setup": c.settings.handleSetup, "status": c.handleStatus, "offer": c.handover.handleOffer, "holds": c.handleHolds, "drain": c.handleDrain,
 			"viewers": viewerCalls{c}.handleReport, "inventory": c.handleInventory, "keep": c.keeping.handleOrder, "links": c.handleLinks, "document": c.posts.handleDocument, "missing": c.posts.handleMissing},
-		API: api.ForwardedHandler(c.api), Grace: requestGrace, Log: log,
+		Streams: map[string]peer.StreamHandler{"convert": c.converts.handle},
+		API:     api.ForwardedHandler(c.api), Grace: requestGrace, Log: log,
 	})
 	return c, nil
 }

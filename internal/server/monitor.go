@@ -9,6 +9,7 @@ import (
 
 	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/convert"
 	api "github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/node/peer"
 	"github.com/teleplay/teleplay/ring"
@@ -21,6 +22,7 @@ import (
 type monitor struct {
 	collector
 	cluster     *cluster
+	converter   *convert.Service
 	alarms      alarms
 	incidents   incidents
 	leaderTasks atomic.Pointer[LeaderTasks] // what this node runs only while it leads; nil = it does not lead

@@ -121,6 +121,9 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 		memory: s.MemoryCacheSize(), cluster: c, name: s.Name(), url: s.URL(),
 	}
 	var readings keep.Readings
+	converter, closeConverter := c.converts.open(ctx, &s, engine, &readings)
+	defer closeConverter()
+	mon.converter = converter
 	apiOptions := api.Options{
 		Playing:           readings.Add,
 		Open:              c.posts.streamOpener(engine),

@@ -1,0 +1,94 @@
+package convert
+
+import (
+	"cmp"
+	"context"
+	"io"
+	"slices"
+
+	"github.com/teleplay/teleplay/internal/playback"
+)
+
+// Cluster connects a Service with those of the other nodes.
+type Cluster interface {
+	// Others returns the other nodes that are running.
+	Others() []Node
+	// Send calls Service.Handle on a node. Send and the reader fail within seconds if that node is dead or frozen.
+	Send(ctx context.Context, node string, message []byte) (io.ReadCloser, error)
+}
+
+// Node is a member of the cluster.
+type Node struct {
+	ID       string // "" = this node
+	Site     string
+	Draining bool
+	Can
+}
+
+// Can is what a node announces to the others. The zero value is a node without ffmpeg, or with an older version.
+type Can struct {
+	Sound, Picture, ToneMap bool    // see playback.Converters
+	Speed                   float64 // see ffmpeg.Abilities
+}
+
+// Can returns what this node can convert. It changes when the trial of the encoders ends.
+func (s *Service) Can() Can {
+	if s.o.Start == nil {
+		return Can{}
+	}
+	a, picture := s.o.Abilities(), s.pictureLimit() > 0
+	return Can{Sound: true, Picture: picture, ToneMap: picture && a.ToneMap, Speed: a.Speed}
+}
+
+func (c Can) does(r Request) bool { return c.Sound && (c.Picture || r.Version.Height == 0) }
+
+// converters returns the nodes with ffmpeg: first those of a site, and the ablest first. Of equal nodes, this one is first.
+func (s *Service) converters(site string) []Node {
+	list := []Node{{Site: s.o.Site, Can: s.Can()}}
+	if s.o.Cluster != nil {
+		list = append(list, s.o.Cluster.Others()...)
+	}
+	list = slices.DeleteFunc(list, func(n Node) bool { return !n.Sound })
+	slices.SortFunc(list, func(a, b Node) int {
+		return cmp.Or(trueFirst(a.Site == site, b.Site == site), trueFirst(a.Picture, b.Picture), trueFirst(a.ToneMap, b.ToneMap),
+			cmp.Compare(b.Speed, a.Speed), cmp.Compare(a.ID, b.ID))
+	})
+	return list
+}
+
+func trueFirst(a, b bool) int {
+	switch {
+	case a == b:
+		return 0
+	case a:
+		return -1
+	}
+	return 1
+}
+
+// Converters says what is converted for the players of a site; "" = this node's site. It does not wait.
+func (s *Service) Converters(site string) (c playback.Converters) {
+	for _, n := range s.converters(cmp.Or(site, s.o.Site)) {
+		if n.Draining {
+			continue
+		}
+		if c.Sound = true; n.Picture { // this node gets the pictures while it has room
+			c.Picture, c.ToneMap, c.MaxHeight = true, n.ToneMap, maxHeight(n.Speed)
+			break
+		}
+	}
+	return c
+}
+
+// maxHeight returns the largest quality that a node encodes 1.5 times as fast as it plays, which leaves time to decode.
+func maxHeight(speed float64) int {
+	if speed == 0 {
+		return 0
+	}
+	for _, height := range []int{2160, 1080, 720} {
+		if side := float64(height) / 1080; speed >= 1.5*side*side {
+			return height
+		}
+	}
+	return 480
+}

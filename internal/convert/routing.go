@@ -1,0 +1,134 @@
+package convert
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+)
+
+const (
+	// claimWait limits the wait for the nodes' claims, which a frozen node never sends.
+	claimWait = 2 * time.Second
+	// silentTime is how long a node that has not answered is tried last. By then gossip has found out whether it is dead.
+	silentTime = 20 * time.Second
+)
+
+// Get answers a request on this node or on another one. Response.Body can be read until ctx ends. It fails if
+// its node dies: the rest cannot come from another node, whose bytes may differ.
+func (s *Service) Get(ctx context.Context, r Request) (_ Response, failure error) {
+	asked := time.Now()
+	nodes, err := s.choose(ctx, r)
+	if err != nil {
+		return Response{}, err
+	}
+	for _, n := range nodes {
+		var response Response
+		if n.ID == "" {
+			response, err = s.answer(ctx, r, asked)
+		} else {
+			response, err = s.send(ctx, n.ID, message{Action: actionGet, Request: r, Age: time.Since(asked)})
+		}
+		switch {
+		case HasCode(err, errAbandoned):
+			return Response{}, reworded(ErrBusy, errAbandoned.Detail).After(time.Second)
+		case !isNodesFault(err):
+			return response, err
+		case failure == nil || failure == errSilent || HasCode(err, ErrOutputChanged): // the player can cure this one
+			failure = err
+		}
+	}
+	return Response{}, failure
+}
+
+// choose returns the nodes that can answer a request, in the order in which to try them. A node that has no room
+// or is draining refuses a new job by itself.
+func (s *Service) choose(ctx context.Context, r Request) ([]Node, error) {
+	nodes := s.converters(s.o.Site)
+	if len(nodes) == 0 {
+		return nil, ErrNoConverter
+	}
+	if nodes = slices.DeleteFunc(nodes, func(n Node) bool { return !n.does(r) }); len(nodes) == 0 {
+		return nil, errNoEncoder
+	}
+	var claims map[string]claim
+	if r.Kind.hasJob() && len(nodes) > 1 {
+		claims = s.claims(ctx, r, nodes)
+	}
+	silent := s.silent.now()
+	slices.SortStableFunc(nodes, func(a, b Node) int {
+		return cmp.Or(cmp.Compare(claims[b.ID], claims[a.ID]), trueFirst(silent[a.ID].IsZero(), silent[b.ID].IsZero()), trueFirst(!a.Draining, !b.Draining))
+	})
+	return nodes, nil
+}
+
+// claims asks the nodes at the site of the first one whether they have the job of a request. That takes one round
+// trip, and no node needs to remember where the jobs of others are.
+func (s *Service) claims(ctx context.Context, r Request, nodes []Node) map[string]claim {
+	claims, silent := map[string]claim{"": s.jobs.claim(r)}, s.silent.now()
+	if claims[""] == hasViewer {
+		return claims
+	}
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	defer time.AfterFunc(claimWait, func() { cancel(errSilent) }).Stop()
+	var mu sync.Mutex
+	var calls sync.WaitGroup
+	for _, n := range nodes {
+		if n.ID == "" || n.Site != nodes[0].Site || !silent[n.ID].IsZero() {
+			continue
+		}
+		calls.Go(func() {
+			c := s.askClaim(ctx, n.ID, r)
+			mu.Lock()
+			defer mu.Unlock()
+			claims[n.ID] = c
+		})
+	}
+	calls.Wait()
+	return claims
+}
+
+// Leave removes a viewer from its jobs on all nodes. It returns when the processes that only this viewer has
+// needed have ended, or after a few seconds.
+func (s *Service) Leave(viewer string) {
+	ctx, cancel := context.WithTimeout(context.Background(), leaveWait)
+	defer cancel()
+	var calls sync.WaitGroup
+	defer calls.Wait()
+	for _, n := range s.converters(s.o.Site) {
+		calls.Go(func() {
+			if n.ID == "" {
+				s.jobs.leave(ctx, viewer)
+			} else if response, err := s.send(ctx, n.ID, message{Action: actionLeave, Request: Request{Viewer: viewer}}); err == nil {
+				_ = response.Body.Close()
+			}
+		})
+	}
+}
+
+// silentNodes remembers when nodes have failed to answer.
+type silentNodes struct {
+	mu    sync.Mutex
+	since map[string]time.Time
+}
+
+func (s *silentNodes) set(node string, silent bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.since == nil {
+		s.since = map[string]time.Time{}
+	}
+	if delete(s.since, node); silent {
+		s.since[node] = time.Now()
+	}
+}
+
+func (s *silentNodes) now() map[string]time.Time {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	maps.DeleteFunc(s.since, func(_ string, t time.Time) bool { return time.Since(t) >= silentTime })
+	return maps.Clone(s.since)
+}

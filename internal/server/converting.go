@@ -1,0 +1,97 @@
+package server
+
+import (
+	"context"
+	"errors"
+	"io"
+	"math"
+	"path/filepath"
+	"strings"
+	"sync"
+	"sync/atomic"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/convert"
+	"github.com/teleplay/teleplay/internal/ffmpeg"
+	"github.com/teleplay/teleplay/internal/keep"
+	"github.com/teleplay/teleplay/internal/seekable"
+	"github.com/teleplay/teleplay/node"
+	"github.com/teleplay/teleplay/ring"
+)
+
+// convertCalls connects this node's converter with ffmpeg and with the converters of the other nodes.
+type convertCalls struct {
+	cluster *cluster
+	service atomic.Pointer[convert.Service] // nil while this node is starting
+}
+
+// open returns the node's converter, which takes no new jobs after ctx has ended. closeService ends all its processes.
+func (k *convertCalls) open(ctx context.Context, s *config.Settings, engine *node.Engine, readings *keep.Readings) (_ *convert.Service, closeService func()) {
+	c, openStream := k.cluster, k.cluster.posts.streamOpener(engine)
+	o := convert.Options{
+		Name: s.Name(), Site: s.Site, Pictures: s.PictureLimit(), Dir: filepath.Join(string(s.DataDir), "converted"), DiskSize: int64(s.ConvertDiskSize),
+		Open: func(client string, f teleplay.File, r teleplay.Range) seekable.Stream {
+			return openStream(client, f, r)
+		},
+		Background: engine.Background, Playing: readings.Add, Log: c.log,
+	}
+	if c.ring != nil {
+		o.Cluster = k
+	}
+	programs, err := ffmpeg.Find(ctx, ffmpeg.Options{Path: string(s.FFmpegPath), Log: c.log})
+	switch {
+	case err == nil:
+		o.Abilities = programs.Abilities
+		o.Start = func(ctx context.Context, c ffmpeg.Command) (io.ReadCloser, error) { return programs.Start(ctx, c) }
+	case errors.Is(err, ffmpeg.ErrMissing):
+		c.log.Info("this node converts no films, because ffmpeg is not installed")
+	case !errors.Is(err, ffmpeg.ErrOff) && ctx.Err() == nil:
+		c.log.Warn("this node converts no films, because its ffmpeg cannot be used", "err", err)
+	}
+	service := convert.Open(o)
+	k.service.Store(service)
+	ctx, stop := context.WithCancel(ctx)
+	context.AfterFunc(ctx, service.Drain)
+	var trial sync.WaitGroup
+	if err == nil {
+		k.announce(service.Can())
+		trial.Go(func() {
+			if a := programs.Trial(ctx); ctx.Err() == nil {
+				k.announce(service.Can())
+				c.log.Info("this node converts films", "ffmpeg", a.Version, "encoder", a.Encoder, "pictures", service.Status().Pictures)
+			}
+		})
+	}
+	return service, func() { stop(); trial.Wait(); service.Close() }
+}
+
+func (k *convertCalls) announce(c convert.Can) {
+	if r := k.cluster.ring; r != nil {
+		r.SetConverts(ring.Converts{Sound: c.Sound, Picture: c.Picture, ToneMap: c.ToneMap, Speed: uint16(min(math.Ceil(100*c.Speed), math.MaxUint16))})
+	}
+}
+
+// Others implements convert.Cluster.
+func (k *convertCalls) Others() (list []convert.Node) {
+	for _, m := range k.cluster.ring.Members() {
+		if c := m.Converts; m.State != ring.Gone && string(m.ID) != k.cluster.self {
+			can := convert.Can{Sound: c.Sound, Picture: c.Picture, ToneMap: c.ToneMap, Speed: float64(c.Speed) / 100}
+			list = append(list, convert.Node{ID: string(m.ID), Site: m.Site, Draining: m.State == ring.Draining, Can: can})
+		}
+	}
+	return list
+}
+
+// Send implements convert.Cluster.
+func (k *convertCalls) Send(ctx context.Context, node string, message []byte) (io.ReadCloser, error) {
+	return k.cluster.wire.Stream(ctx, node, "convert", message)
+}
+
+// handle answers a message of another node's converter. That node takes an empty answer for a failure.
+func (k *convertCalls) handle(ctx context.Context, message []byte) io.ReadCloser {
+	if service := k.service.Load(); service != nil {
+		return service.Handle(ctx, message)
+	}
+	return io.NopCloser(strings.NewReader(""))
+}
