@@ -63,7 +63,7 @@ func TestReadAgreesWithFFprobe(t *testing.T) {
 		{"only fragments.mp4", base + "-c copy -movflags frag_keyframe+empty_moov+delay_moov", 6, true, ""},
 		{"fragments with sidx.mp4", base + "-an -c copy -movflags frag_keyframe+empty_moov+default_base_moof+global_sidx+skip_trailer", 6.4, true, ""},
 		{"fragments without index.mp4", base + "-c copy -movflags frag_keyframe+empty_moov+skip_trailer", 6.4, false, ""},
-		{"fragments between keyframes.mp4", base + "-c copy -movflags empty_moov -frag_duration 700000", 6.4, false, ""},
+		{"fragments between keyframes.mp4", base + "-c copy -movflags empty_moov -frag_duration 700000", 6.2, false, ""},
 		{"interlaced.mp4", made + x264 + "-flags +ildct -vf setsar=16/11 -x264-params cqm=jvt", 6, true, `"interlaced":true`},
 		{"4:2:2.mkv", made + x264 + "-pix_fmt yuv422p10le -bsf:v h264_metadata=transfer_characteristics=18:sample_aspect_ratio=7/5", 6, true, `"hdr":"hlg"`},
 		{"HDR only in the SPS.mkv", made + "-pix_fmt yuv420p10le " + x265 + ":transfer=smpte2084:scaling-list=default:temporal-layers=1", 6, true, `"hvc1.2.4.L30.90"`},
