@@ -13,6 +13,7 @@ import (
 	"context"
 	"io"
 	"log/slog"
+	"os"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -67,6 +68,9 @@ func Open(o Options) *Service {
 	o.Log = cmp.Or(o.Log, slog.New(slog.DiscardHandler))
 	s := &Service{o: o, tasks: make(chan struct{}, maxTasks), newFilm: (*source).newFilm}
 	s.jobs = &jobs{byKey: map[jobKey]*job{}, store: openStore(o.Dir, o.DiskSize, o.Log), pictures: s.pictureLimit, log: o.Log}
+	if o.Start != nil {
+		_ = os.MkdirAll(o.Dir, 0o700) // if this fails, the first segment reports it
+	}
 	return s
 }
 

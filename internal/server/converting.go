@@ -39,7 +39,7 @@ func (k *convertCalls) open(ctx context.Context, s *config.Settings, engine *nod
 	if c.ring != nil {
 		o.Cluster = k
 	}
-	programs, err := ffmpeg.Find(ctx, ffmpeg.Options{Path: string(s.FFmpegPath), Log: c.log})
+	programs, err := ffmpeg.Find(ctx, ffmpeg.Options{Path: string(s.FFmpegPath), Dir: o.Dir, Log: c.log})
 	switch {
 	case err == nil:
 		o.Abilities = programs.Abilities

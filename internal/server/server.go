@@ -126,6 +126,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 	mon.converter = converter
 	apiOptions := api.Options{
 		Playing:           readings.Add,
+		Converter:         converter,
 		Open:              c.posts.streamOpener(engine),
 		Cached:            chunkIndex.Ranges,
 		Connection:        c.connection(pool),
