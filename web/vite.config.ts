@@ -9,7 +9,10 @@ const node = process.env.TELEPLAY_URL ?? 'http://127.0.0.1:8000'
 // The Host stays the page's own, as a node wants Origin and Host to agree.
 const proxy = { '/api': { target: node } }
 
-const withPage = ['src/lib/{events,http}.test.ts', 'src/features/player/api/ticket.test.ts']
+const withPage = [
+  'src/lib/{events,http}.test.ts',
+  'src/features/player/api/{ticket,converted}.test.ts',
+]
 
 export default defineConfig({
   plugins: [react(), keepDist()],

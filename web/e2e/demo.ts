@@ -36,10 +36,11 @@ export class Demo {
     private readonly ports: [node: number, control: number],
     private readonly nodes: number,
     private readonly flags: string[],
+    private readonly settings: Record<string, string>,
   ) {}
 
-  static async start(nodes = 1, flags: string[] = []): Promise<Demo> {
-    const demo = new Demo(await Promise.all([freePort(), freePort()]), nodes, flags)
+  static async start(nodes = 1, flags: string[] = [], settings = {}): Promise<Demo> {
+    const demo = new Demo(await Promise.all([freePort(), freePort()]), nodes, flags, settings)
     await demo.run()
     return demo
   }
@@ -54,7 +55,7 @@ export class Demo {
         ...[`--listen=127.0.0.1:${node}`, `--control=127.0.0.1:${control}`],
         ...this.flags,
       ],
-      { stdio: ['ignore', 'pipe', 'inherit'] },
+      { stdio: ['ignore', 'pipe', 'inherit'], env: { ...process.env, ...this.settings } },
     )
     this.process = child
     const line = await new Promise<string>((resolve, reject) => {

@@ -18,13 +18,18 @@ export class Household {
   ) {}
 
   /** Tests press faster than people, so the rate limits are off unless `limited` is set. */
-  static async start({ limited = false, nodes = 1, profile = 'none' } = {}): Promise<Household> {
+  static async start({
+    limited = false,
+    nodes = 1,
+    profile = 'none',
+    settings = {},
+  } = {}): Promise<Household> {
     const nothing = mkdtempSync(join(tmpdir(), 'teleplay-empty-'))
-    const demo = await Demo.start(nodes, [
-      `--library=${nothing}`,
-      `--profile=${profile}`,
-      ...(limited ? [] : ['--no-limits']),
-    ])
+    const demo = await Demo.start(
+      nodes,
+      [`--library=${nothing}`, `--profile=${profile}`, ...(limited ? [] : ['--no-limits'])],
+      settings,
+    )
     rmSync(nothing, { recursive: true })
     return new Household(demo, await Person.logIn(demo, demo.ready.user))
   }

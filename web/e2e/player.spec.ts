@@ -15,7 +15,8 @@ let film: File
 const films = new Films()
 
 test.beforeAll(async ({ browser }) => {
-  demo = await Demo.start()
+  // With ffmpeg, the server would make the thumbnail of the first test.
+  demo = await Demo.start(1, [], { FFMPEG_PATH: 'off' })
   page = await browser.newPage()
   faults = watch(page, demo.ready.url)
   await page.clock.install()

@@ -141,8 +141,11 @@ test('W13, subtitles and audio tracks: chosen before and while playing, and kept
   await choose(page, 'Audio', 'English')
   await plays(page, 99.5)
   await sounds(page, 300)
-  await choose(page, 'Audio', 'French (only in VLC)')
-  await expect(toasts(page)).toContainText('cannot decode this audio track')
+  await choose(page, 'Audio', 'French')
+  await sounds(page, 440)
+  await expect(page.locator('video')).toHaveAttribute('data-step', 'sound')
+  await press(page, 'a')
+  await sounds(page, 300)
   await press(page, 'a')
   await sounds(page, 2000)
 

@@ -50,9 +50,11 @@ async function checkScripts() {
     },
   })
   const results = await eslint.lintFiles('*.js')
-  return results.flatMap(({ filePath, messages }) =>
+  const faults = results.flatMap(({ filePath, messages }) =>
     messages.map(({ line, column, message }) => `${filePath}:${line}:${column}: ${message}`),
   )
+  // hls.js catches the error of this call.
+  return faults.filter((fault) => !/\/hls-[^/]+: Crypto\.randomUUID/.test(fault))
 }
 
 async function checkStyles() {

@@ -1,7 +1,9 @@
 import { ROOT } from '@/config/paths'
+import { plays } from './abilities'
 import type { Schemas } from './api.gen'
 import { call } from './http'
 import type { MediaFile } from './media-file'
+import { converts, type Plan } from './plan'
 import { type FolderTracks, prefer, preferences, type TrackName } from './preferences'
 import { trackTexts } from './texts/player'
 
@@ -9,6 +11,8 @@ export type Subtitle = Schemas['Subtitle']
 
 export interface AudioTrack extends TrackName {
   /** This browser has a decoder for it. */
+  decoded: boolean
+  /** It is decoded, or a node converts it. */
   playable: boolean
 }
 
@@ -18,23 +22,20 @@ export const readSubtitles = ({ id }: MediaFile, signal: AbortSignal) =>
 export const readTracks = ({ id }: MediaFile, signal: AbortSignal) =>
   call('GET /api/files/{id}/tracks', { path: { id }, signal })
 
-/** The codecs that only some browsers decode, by the names under which a browser is asked. */
-const RARE: Partial<Record<string, string>> = {
-  ac3: 'ac-3',
-  eac3: 'ec-3',
-  dts: 'dtsc',
-  truehd: 'mlpa',
-}
+/** The codecs that only some browsers decode. */
+const RARE = ['ac3', 'eac3', 'dts', 'truehd'] as const
 
 /** Returns the audio tracks of a film, each with a label of its own. */
-export function audioTracksOf(tracks: Schemas['Tracks'] | undefined): AudioTrack[] {
+export function audioTracksOf(tracks?: Schemas['Tracks'], plan?: Plan): AudioTrack[] {
+  const all = (plan?.probe === 'done' ? plan : tracks)?.audio ?? []
   const labels: string[] = []
-  return (tracks?.audio ?? []).map(({ language, language_name, title, codec }, i) => {
+  return all.map(({ language, language_name, title, codec }, i) => {
     const words = [...new Set([language_name, title])].filter(Boolean).join(' · ')
     const label = words === '' || labels.includes(words) ? trackTexts.numbered(words, i + 1) : words
     labels.push(label)
-    const type = RARE[codec] && `audio/mp4; codecs="${RARE[codec]}"`
-    return { language, label, playable: !type || new Audio().canPlayType(type) !== '' }
+    const rare = RARE.find((word) => word === codec)
+    const decoded = rare === undefined || plays(rare)
+    return { language, label, decoded, playable: decoded || converts(plan) }
   })
 }
 
@@ -62,8 +63,17 @@ export function findTrack<T extends TrackName>(tracks: T[], choice?: TrackName):
   )
 }
 
+/** Returns the audio track that a plan has chosen, if it can be heard. */
+export function plannedAudio(tracks: AudioTrack[], plan: Plan | undefined): AudioTrack | undefined {
+  return tracks.find((track, i) => i === plan?.chosen_audio && track.playable)
+}
+
 /** Returns the audio track that a film plays with. A browser takes the first one that it can decode. */
-export function chosenAudio(file: MediaFile, tracks: AudioTrack[]): AudioTrack | undefined {
+export function chosenAudio(
+  file: MediaFile,
+  tracks: AudioTrack[],
+  plan?: Plan,
+): AudioTrack | undefined {
   const playable = tracks.filter((track) => track.playable)
-  return findTrack(playable, choiceFor(file).audio) ?? playable[0]
+  return findTrack(playable, choiceFor(file).audio) ?? plannedAudio(tracks, plan) ?? playable[0]
 }

@@ -1,5 +1,6 @@
 import type { Schemas } from '@/lib/api.gen'
 import type { Folder, MediaFile } from '@/lib/media-file'
+import type { Plan } from '@/lib/plan'
 
 const then = '2026-01-02T03:04:05.000Z'
 
@@ -116,6 +117,31 @@ export function aFolder(id: number, name: string, more: Partial<Folder> = {}): F
     owner_name: null,
     shared: false,
     kept: false,
+    ...more,
+  }
+}
+
+/** The plan of a film with H.264 and AAC. Its steps are "direct", or a kind and a version such as "sound copy-stereo0". */
+export function aPlan(steps: string[], more: Partial<Plan> = {}): Plan {
+  const track = { codec: 'aac', title: null, channels: 2, default: false }
+  return {
+    probe: 'done',
+    duration: 600,
+    container: 'mp4',
+    video: { codec: 'h264', width: 1920, height: 1080, bit_depth: 8, frame_rate: 25, hdr: null },
+    audio: [
+      { ...track, language: 'en', language_name: 'English' },
+      { ...track, language: 'fr', language_name: 'French', codec: 'dts' },
+    ],
+    subtitles: [],
+    chosen_audio: 0,
+    chosen_subtitle: null,
+    qualities: [],
+    steps: [...steps, 'external'].map((step) => {
+      const [kind, version = null] = step.split(' ') as [Plan['steps'][0]['kind'], string?]
+      return { kind, version, reason: `The reason for ${kind}.`, flawed: false }
+    }),
+    advice: null,
     ...more,
   }
 }

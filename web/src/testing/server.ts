@@ -25,6 +25,7 @@ export const server = setupServer(
   answer('POST /api/files/{id}/prepare', { message: 'Preparing.' }),
   answer('POST /api/files/{id}/ticket', aTicket),
   answer('GET /api/files/{id}/tracks', { video: [], audio: [], chapters: [] }),
+  failing('GET /api/files/{id}/playback-plan', 404, 'not_found'),
   answer('GET /api/files/{id}/cached', { size: 1_000, ranges: [], telegram: true, rate: 0 }),
   answer('GET /api/connection', { telegram: true }),
   answer('GET /api/files/{id}/subtitles', []),

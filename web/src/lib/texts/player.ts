@@ -65,6 +65,10 @@ export const playerTexts = {
       title: 'This browser cannot play this file',
       text: 'It has no decoder for its format. Open it in another program, such as VLC.',
     },
+    damaged: {
+      title: 'This film is damaged',
+      text: 'TelePlay cannot read it at this position. Try a later position, or another program such as VLC. If that fails too, add an intact copy.',
+    },
     gone: {
       title: 'This file is not here any more',
       text: 'It may have been moved to the trash.',
@@ -74,6 +78,22 @@ export const playerTexts = {
       text: 'It was deleted in Telegram. Send the file to the bot again.',
     },
   },
+
+  /** Why the player has taken another step. */
+  fault: {
+    'no-picture': 'This browser showed no picture',
+    'no-sound': 'This browser played no sound',
+    stuck: 'The film got stuck in this browser',
+    'too-heavy': 'This device was too slow for the picture',
+    'cannot-decode': 'This browser could not play the film',
+    damaged: 'A part of the film could not be read',
+    busy: 'No node can convert the film now',
+  },
+  nowConverted: (fault: string) => `${fault}, so TelePlay converts the film now.`,
+  quality: 'Quality',
+  original: 'Original',
+  qualityOf: (height: number, bits: number) =>
+    `${height}p · ${Number((bits / 1e6).toFixed(1))} Mbit/s`,
 
   /** What is missing of a film that plays. */
   verdict: {
@@ -93,6 +113,8 @@ export const slowTexts = {
   telegram: 'The connection to Telegram is too slow for this film.',
   device:
     'This film is at home, but it reaches this device too slowly. A cable or better Wi-Fi may help.',
+  converted:
+    'This film is converted too slowly, or reaches this device too slowly. A lower quality may help.',
   wait: (time: string) => `Wait ${time} to watch it without stops.`,
   startsIn: (time: string) => `It continues in ${time}, and then plays without stops.`,
   noEstimate: 'TelePlay is not loading it ahead now. Keep it at home to watch it later.',
@@ -162,7 +184,12 @@ export const externalTexts = {
 
 export const statsTexts = {
   method: 'Method',
-  direct: 'Direct',
+  methods: {
+    direct: 'Direct',
+    container: 'New container',
+    sound: 'Converted sound',
+    picture: 'Converted picture',
+  },
   otherAudio: 'Direct, with another audio track first',
   reason: 'Reason',
   reasons: {
@@ -170,12 +197,14 @@ export const statsTexts = {
     'no-picture': 'The browser cannot decode the picture; use VLC',
     'no-sound': 'The browser decodes no sound; use VLC',
     'cannot-decode': 'The browser cannot decode the file; use VLC',
+    damaged: playerTexts.trouble.damaged.title,
     gone: playerTexts.trouble.gone.title,
     missing: playerTexts.trouble.missing.title,
   },
   format: 'Format',
   picture: 'Picture',
   node: 'Node',
+  converter: 'Converted by',
   nodeAt: (name: string, site: string) => `${name}, site ${site}`,
   bitrate: 'Bitrate',
   throughput: 'Throughput',
@@ -189,7 +218,12 @@ export const statsTexts = {
   moves: 'Node changes',
   copy: 'Copy',
   copied: 'Copied the stats.',
-  loadAgain: 'Play direct',
+  force: {
+    direct: 'Play direct',
+    container: 'Change the container',
+    sound: 'Convert the sound',
+    picture: 'Convert the picture',
+  },
 }
 
 export const photoTexts = {

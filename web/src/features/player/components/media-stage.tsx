@@ -12,12 +12,13 @@ import { type Loaded, player } from '../engine/player'
 import { useThumbnail } from '../engine/use-thumbnail'
 import { run } from '../skin/commands'
 import { Controls } from '../skin/controls'
+import { useHeldKey } from '../skin/use-held-key'
 import { useIdle } from '../skin/use-idle'
 import { useKeys } from '../skin/use-keys'
 import { sideOf, useTaps } from '../skin/use-taps'
 import { FilmEnd } from './film-end'
 import styles from './media-stage.module.css'
-import { ResumeNote, RetryNote, SkipNote, VerdictNote } from './notes'
+import { ResumeNote, RetryNote, SkipNote, StepNote, VerdictNote } from './notes'
 import { HelpPanel, SubtitlePanel } from './panels'
 import { Picture } from './picture'
 import { SlowNote } from './slow-note'
@@ -34,6 +35,7 @@ export function MediaStage({ loaded }: { loaded: Loaded }) {
   const byTouch = useRef(false)
   const state = useStore(player.state)
   const { step, playing, trouble, ended } = state
+  const { plan, step: method } = useStore(player.film)
   const away = useAway()
   const why = state.why ?? (away ? unreachable() : undefined)
   const [read, setRead] = useState<[Loaded, Verdict]>()
@@ -68,7 +70,8 @@ export function MediaStage({ loaded }: { loaded: Loaded }) {
       run(command)
     }
   }
-  useKeys(onCommand)
+  const [aim, repeat] = useHeldKey()
+  useKeys(onCommand, repeat)
   useThumbnail(media, file)
 
   return (
@@ -103,7 +106,8 @@ export function MediaStage({ loaded }: { loaded: Loaded }) {
 
       {trouble ? (
         <TroubleNotice
-          trouble={trouble}
+          trouble={trouble === 'cannot-decode' && plan?.probe === 'damaged' ? 'damaged' : trouble}
+          advice={trouble === 'cannot-decode' ? plan?.advice : undefined}
           file={file}
           onRetry={() => engine.send({ type: 'again' })}
         />
@@ -140,7 +144,10 @@ export function MediaStage({ loaded }: { loaded: Loaded }) {
 
       <div className={styles.bottom} data-bare={idle}>
         <div className={styles.notes}>
-          {why !== undefined && <RetryNote why={why} />}
+          {why !== undefined && <RetryNote why={why} loaded={loaded} />}
+          {method && !trouble && !verdict && (
+            <StepNote key={`${file.id} ${method.version}`} step={method} />
+          )}
           {way && (
             <SlowNote
               key={`${file.id} ${way}`}
@@ -161,7 +168,7 @@ export function MediaStage({ loaded }: { loaded: Loaded }) {
           )}
         </div>
         <Controls
-          {...{ loaded, playButton, onCommand }}
+          {...{ loaded, playButton, aim, onCommand }}
           onSubtitleSettings={() => setPanel('subtitles')}
         />
       </div>

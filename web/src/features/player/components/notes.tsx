@@ -6,19 +6,42 @@ import { formatTime } from '@/lib/format'
 import { useStore } from '@/lib/store'
 import { externalTexts, playerTexts } from '@/lib/texts/player'
 import { skippable } from '../core/chapters'
-import { causeOf, isNoTelegram } from '../core/recovery'
+import type { Step } from '../core/ladder'
+import { causeOf, isNoTelegram, lacksConverter } from '../core/recovery'
 import type { Verdict } from '../core/verdict'
 import { type Loaded, player } from '../engine/player'
 import { leaveToVLC } from '../skin/menus'
 import styles from './notes.module.css'
 
-/** Says that the film goes on where it was left. Goes away by itself. */
-export function ResumeNote({ from, onRestart }: { from: number; onRestart: () => void }) {
+/** Returns whether a note that goes away by itself is still shown. */
+function useBriefly() {
   const [shown, setShown] = useState(true)
   useEffect(() => {
     const timer = setTimeout(() => setShown(false), 8_000)
     return () => clearTimeout(timer)
   }, [])
+  return [shown, setShown] as const
+}
+
+/** Says what a step lacks, or why the player has taken it after another one. */
+export function StepNote({ step }: { step: Step }) {
+  const { plan, fault } = useStore(player.film)
+  const [shown] = useBriefly()
+  const cause = fault && playerTexts.fault[fault.cause]
+  const text = step.flawed
+    ? [cause && `${cause}.`, step.reason, plan?.advice].filter(Boolean).join(' ')
+    : cause && playerTexts.nowConverted(cause)
+  if (!shown || !text) return null
+  return (
+    <Note>
+      <p className={classes(styles.alone, styles.text)}>{text}</p>
+    </Note>
+  )
+}
+
+/** Says that the film goes on where it was left. */
+export function ResumeNote({ from, onRestart }: { from: number; onRestart: () => void }) {
+  const [shown, setShown] = useBriefly()
   if (!shown) return null
   return (
     <Note>
@@ -36,15 +59,18 @@ export function ResumeNote({ from, onRestart }: { from: number; onRestart: () =>
 }
 
 /** Says what keeps the film, and that trying goes on. */
-export function RetryNote({ why }: { why: unknown }) {
+export function RetryNote({ why, loaded }: { why: unknown; loaded: Loaded }) {
   const { supply, opened } = useStore(player.state)
   const someCached = isNoTelegram(why) && opened && supply !== undefined && supply.ranges.length > 0
   return (
     <Note>
-      <p className={classes(styles.alone, styles.text)}>
+      <p className={classes(!lacksConverter(why) && styles.alone, styles.text)}>
         {playerTexts.willResume(causeOf(why))}
         {someCached && ` ${playerTexts.cachedStillPlays}`}
       </p>
+      {lacksConverter(why) && (
+        <Button onClick={() => leaveToVLC(loaded)}>{externalTexts.vlc}</Button>
+      )}
     </Note>
   )
 }
@@ -60,10 +86,11 @@ export function VerdictNote({
   onClose: () => void
 }) {
   const { title, text } = playerTexts.verdict[verdict]
+  const { plan } = useStore(player.film)
   return (
     <Note>
       <p className={styles.text}>
-        <b>{title}.</b> {text}
+        <b>{title}.</b> {text} {plan?.advice}
       </p>
       <Button onClick={() => leaveToVLC(loaded)}>{externalTexts.vlc}</Button>
       <IconButton label={playerTexts.close} onClick={onClose}>

@@ -22,6 +22,7 @@ interface SlowNoteProps {
 export function SlowNote({ way, file, onClose }: SlowNoteProps) {
   const state = useStore(player.state)
   const { supply, holding } = state
+  const { step } = useStore(player.film)
   const client = useQueryClient()
   const [asked, setAsked] = useState(false)
   const wait = useWait((supply && waitFor(supply, state)) ?? Infinity, !state.playing)
@@ -33,7 +34,7 @@ export function SlowNote({ way, file, onClose }: SlowNoteProps) {
   return (
     <Note>
       <p className={styles.text}>
-        {texts[way]}{' '}
+        {texts[way === 'device' && step?.kind === 'picture' ? 'converted' : way]}{' '}
         {way === 'telegram' && (
           // A screen reader would read each second of the countdown.
           <span aria-live="off">

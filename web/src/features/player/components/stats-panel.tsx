@@ -6,8 +6,10 @@ import { Buttons } from '@/components/ui/page'
 import { call } from '@/lib/http'
 import { useNode } from '@/lib/nodes'
 import { useStore } from '@/lib/store'
-import { externalTexts, keyTexts, statsTexts as texts } from '@/lib/texts/player'
+import { externalTexts, keyTexts, playerTexts, statsTexts as texts } from '@/lib/texts/player'
+import { DIRECT, type Method, stepsOf } from '../core/ladder'
 import { type Loaded, player } from '../engine/player'
+import { qualityOf } from '../engine/signs'
 import { leaveToVLC } from '../skin/menus'
 import { Panel } from './panels'
 import styles from './panels.module.css'
@@ -16,27 +18,38 @@ import styles from './panels.module.css'
 export function StatsPanel({ loaded, onClose }: { loaded: Loaded; onClose: () => void }) {
   const { file, media, engine, film } = loaded
   const { time, buffered, duration, trouble, verdict } = useStore(player.state)
-  const { tracks, audioTracks, audio } = useStore(player.film)
+  const { tracks, audioTracks, audio, plan, step = DIRECT, fault, quality } = useStore(player.film)
   // The first node of the list is the one that was asked.
   const node = useQuery({
     queryKey: ['asked-node', useNode()],
     queryFn: ({ signal }) => call('GET /api/cluster', { signal }),
   }).data?.[0]
-  const bitrate = duration > 0 ? (8 * file.file_size) / duration : 0
+  const lowered = plan?.qualities.find(({ height }) => height === quality)
+  const bitrate = lowered?.bitrate ?? (duration > 0 ? (8 * file.file_size) / duration : 0)
   const loading = useLoadingSpeed(media)
   const video = media instanceof HTMLVideoElement ? media : undefined
-  const frames =
-    video && 'getVideoPlaybackQuality' in video ? video.getVideoPlaybackQuality() : undefined
-  const codecs = [tracks?.video[0], tracks?.audio[audio ? audioTracks.indexOf(audio) : 0]]
+  const frames = qualityOf(media)
+  const number = audio ? audioTracks.indexOf(audio) : 0
+  const codecs = [plan?.video ?? tracks?.video[0], plan?.audio[number] ?? tracks?.audio[number]]
+  const direct = step.kind === 'direct'
+  const kinds = new Set([DIRECT, ...stepsOf(plan)].map(({ kind }) => kind))
+  const failure = trouble ?? verdict
+  const reason = fault ? playerTexts.fault[fault.cause] : (step.reason ?? texts.reasons.fine)
+  const force = (kind: Method) => {
+    film?.ladder.force(kind)
+    if (kind === step.kind) engine.send({ type: 'again' })
+  }
 
   const facts = Object.entries({
-    [texts.method]: film?.audioNumber === undefined ? texts.direct : texts.otherAudio,
-    [texts.reason]: texts.reasons[trouble ?? verdict ?? 'fine'],
+    [texts.method]:
+      direct && film?.audioNumber !== undefined ? texts.otherAudio : texts.methods[step.kind],
+    [texts.reason]: failure ? texts.reasons[failure] : reason,
     [texts.format]: [file.mime_type, ...codecs.map((track) => track?.codec)]
       .filter(Boolean)
       .join(', '),
     [texts.picture]: video?.videoWidth ? `${video.videoWidth} × ${video.videoHeight}` : '',
     [texts.node]: node ? texts.nodeAt(node.name, node.site) : '',
+    [texts.converter]: engine.converter ?? '',
     [texts.bitrate]: texts.rate(bitrate),
     [texts.throughput]:
       loading > 0 ? texts.estimated(texts.rate(loading * bitrate)) : texts.notLoading,
@@ -63,7 +76,11 @@ export function StatsPanel({ loaded, onClose }: { loaded: Loaded; onClose: () =>
         >
           {texts.copy}
         </Button>
-        <Button onClick={() => engine.send({ type: 'again' })}>{texts.loadAgain}</Button>
+        {[...kinds].map((kind) => (
+          <Button key={kind} onClick={() => force(kind)}>
+            {texts.force[kind]}
+          </Button>
+        ))}
         <Button onClick={() => leaveToVLC(loaded)}>{externalTexts.vlc}</Button>
       </Buttons>
     </Panel>

@@ -12,13 +12,16 @@ import styles from './trouble-notice.module.css'
 
 interface TroubleNoticeProps {
   trouble: Trouble
+  /** What the operator can install. */
+  advice?: string | null
   file: MediaFile
   onRetry?: () => void
 }
 
 /** Why a file cannot be shown, and what to do. The player stays. */
-export function TroubleNotice({ trouble, file, onRetry }: TroubleNoticeProps) {
+export function TroubleNotice({ trouble, advice, file, onRetry }: TroubleNoticeProps) {
   const { title, text } = playerTexts.trouble[trouble]
+  const exists = trouble === 'cannot-decode' || trouble === 'damaged'
   const ref = useRef<HTMLDivElement>(null)
   useEffect(() => {
     if (ref.current) focusables(ref.current)[0]?.focus()
@@ -31,12 +34,12 @@ export function TroubleNotice({ trouble, file, onRetry }: TroubleNoticeProps) {
         title={title}
         actions={
           <>
-            {trouble === 'cannot-decode' && file.file_type !== 'image' && (
+            {exists && file.file_type !== 'image' && (
               <Button look="primary" onClick={() => playInVLC(file)}>
                 {externalTexts.vlc}
               </Button>
             )}
-            {trouble === 'cannot-decode' && (
+            {exists && (
               <DownloadLink file={file}>
                 <Download size={18} aria-hidden="true" />
                 {playerTexts.download}
@@ -51,7 +54,7 @@ export function TroubleNotice({ trouble, file, onRetry }: TroubleNoticeProps) {
           </>
         }
       >
-        {text}
+        {text} {advice}
       </Notice>
     </div>
   )

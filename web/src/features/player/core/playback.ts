@@ -1,6 +1,13 @@
-import { noTelegram, restOf } from '@/lib/api-error'
+import { isTransient, noTelegram, restOf } from '@/lib/api-error'
 import { retryPause } from '@/lib/pause'
-import { isNoTelegram, isUpstream, type Trouble, troubleOf } from './recovery'
+import {
+  isNoTelegram,
+  isOutputChanged,
+  isUpstream,
+  lacksConverter,
+  type Trouble,
+  troubleOf,
+} from './recovery'
 import { bytesIn, cachedAhead, isCutOff, isLineTooSlow, type Supply, waitFor } from './supply'
 import type { Verdict } from './verdict'
 
@@ -63,7 +70,7 @@ export interface Playback extends Reading {
 export type PlaybackEvent =
   // The person.
   | { type: 'toggle' | 'again' | 'hold' }
-  /** Another audio track is chosen. */
+  /** Another audio track or another step is chosen. */
   | { type: 'reload' }
   | { type: 'seek'; to: number }
   // The element.
@@ -75,7 +82,10 @@ export type PlaybackEvent =
   | { type: 'broke'; code: number }
   | { type: 'verdict'; verdict: Verdict }
   // The world.
-  | { type: 'tick' }
+  /** `converting`: a node is working on the next segment. */
+  | { type: 'tick'; converting?: boolean }
+  /** A request for a converted film has failed. One that may succeed later is being repeated. */
+  | { type: 'withheld'; failure: unknown }
   /** The app is with another node. */
   | { type: 'moved' }
   | { type: 'supply'; supply: Supply | undefined }
@@ -92,11 +102,13 @@ export type Act =
   | { do: 'ask'; after: number }
 
 /** The codes of MediaError. Browsers also give them when the bytes did not arrive. */
-const DECODE = 3
+export const DECODE = 3
 const FORMAT = 4
 
 /** A server that sends nothing for so many seconds is asked why. Browsers wait for minutes. */
 const PATIENCE = 8
+/** The same for a node that converts. It may be slow, and would lose its work by a new load. */
+const CONVERTER_PATIENCE = 120
 /** Without Telegram, a film that gets nothing for so many seconds has run out. */
 const RUN_OUT = 2
 /** In ms: how often the server is asked whether Telegram is back. */
@@ -176,7 +188,13 @@ function change(state: Playback, event: PlaybackEvent): [Playback, ...Act[]] {
     case 'again':
       return load({ ...steady(state), playing: true, holding: false, trouble: undefined })
     case 'reload':
-      return load({ ...steady(state), trouble: undefined, verdict: undefined })
+      return load({
+        ...steady(state),
+        trouble: undefined,
+        verdict: undefined,
+        opened: false,
+        cachedStalls: [],
+      })
 
     case 'reading':
       return [read(state, event.reading)]
@@ -233,11 +251,14 @@ function change(state: Playback, event: PlaybackEvent): [Playback, ...Act[]] {
     case 'tick': {
       if (!state.waiting || !(here || state.step === 'loading')) return [state]
       const still = state.still + 1
-      if (still >= PATIENCE) return lose({ ...state, unreadable: false })
+      if (still >= (event.converting ? CONVERTER_PATIENCE : PATIENCE))
+        return lose({ ...state, unreadable: false })
       if (still < RUN_OUT || !isCutOff(state.supply)) return [{ ...state, still }]
       const runOut = { ...state, still, why: noTelegram() }
       return state.stale ? load(runOut) : [runOut]
     }
+    case 'withheld':
+      return withheld(state, event.failure)
     case 'supply':
       return supplied(state, event.supply)
     case 'moved':
@@ -318,12 +339,26 @@ function lose(state: Playback): [Playback, Act] {
   ]
 }
 
+/** The film first plays what it has. */
+function withheld(state: Playback, failure: unknown): [Playback, ...Act[]] {
+  if (state.step !== 'loading' && !(state.step === 'here' && state.waiting)) return [state]
+  const trouble = troubleOf(failure)
+  if (trouble) return [fail(state, trouble)]
+  if (isTransient(failure) || lacksConverter(failure)) return [{ ...state, why: failure }]
+  // A node that fails twice at the same place cannot make this version.
+  return lose({ ...state, unreadable: !isOutputChanged(failure) })
+}
+
+function fail(state: Playback, trouble: Trouble): Playback {
+  return { ...state, step: 'failed', waiting: false, why: undefined, trouble }
+}
+
 function answered(state: Playback, failure: unknown): [Playback, ...Act[]] {
   // A first refusal may have met a server that has come back meanwhile; a second one is the format.
   const unreadable = state.unreadable && failure === undefined
   const refusals = unreadable ? state.refusals + 1 : 0
   const trouble = refusals > 1 ? 'cannot-decode' : troubleOf(failure)
-  if (trouble) return [{ ...state, step: 'failed', waiting: false, why: undefined, trouble }]
+  if (trouble) return [fail(state, trouble)]
   const next = { ...state, tries: state.tries + 1, unreadable, refusals, why: failure }
   if (failure === undefined) return load(next)
   // Only the element can find out whether the cached bytes are enough for its place.

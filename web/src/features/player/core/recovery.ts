@@ -2,11 +2,12 @@ import { ApiError } from '@/lib/api-error'
 import { errorWords } from '@/lib/error-words'
 
 /** Why a file cannot be shown, now or later. */
-export type Trouble = 'cannot-decode' | 'gone' | 'missing'
+export type Trouble = 'cannot-decode' | 'damaged' | 'gone' | 'missing'
 
 /** The trouble in an answer of the server; undefined = another try may do. */
 export function troubleOf(failure: unknown): Trouble | undefined {
   if (!(failure instanceof ApiError)) return undefined
+  if (failure.code === 'damaged_film') return 'damaged'
   if (failure.status === 404) return 'gone'
   if (failure.status === 410) return 'missing'
   return undefined
@@ -14,6 +15,21 @@ export function troubleOf(failure: unknown): Trouble | undefined {
 
 export function isNoTelegram(failure: unknown): boolean {
   return failure instanceof ApiError && failure.code === 'no_telegram'
+}
+
+/** Reports whether no node can convert the film now. */
+export function lacksConverter(failure: unknown): failure is ApiError {
+  return failure instanceof ApiError && ['converter_busy', 'no_converter'].includes(failure.code)
+}
+
+/** Reports whether a node needs more time for a segment than one request may take. */
+export function isConverterSlow(failure: unknown): boolean {
+  return failure instanceof ApiError && failure.code === 'converter_slow'
+}
+
+/** Reports whether another node converts now, whose segments do not fit the earlier ones. */
+export function isOutputChanged(failure: unknown): boolean {
+  return failure instanceof ApiError && failure.code === 'output_changed'
 }
 
 /** Reports whether the node has answered that it could not get the bytes. */
@@ -25,7 +41,7 @@ export function isUpstream(failure: unknown): boolean {
 export function causeOf(failure: unknown): string {
   if (failure instanceof ApiError && failure.code === 'upstream_busy')
     return failure.detail.replace(/\.( .*)?$/, '')
-  return errorWords(failure).title
+  return lacksConverter(failure) ? failure.detail.replace(/\.$/, '') : errorWords(failure).title
 }
 
 /** About the byte that a film needs at a time, which is where to ask whether it is served. */

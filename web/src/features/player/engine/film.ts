@@ -1,8 +1,9 @@
-import { isTransient, restOf } from '@/lib/api-error'
+import { plays } from '@/lib/abilities'
 import type { Schemas } from '@/lib/api.gen'
 import { call } from '@/lib/http'
 import type { MediaFile } from '@/lib/media-file'
-import { pause, retryPause } from '@/lib/pause'
+import { pause } from '@/lib/pause'
+import type { Plan } from '@/lib/plan'
 import { Store } from '@/lib/store'
 import {
   type AudioTrack,
@@ -11,14 +12,18 @@ import {
   choose,
   chosenAudio,
   findTrack,
+  plannedAudio,
   readSubtitles,
   readTracks,
   type Subtitle,
 } from '@/lib/tracks'
+import { persist } from '../api/persist'
+import { Previews } from '../api/previews'
+import { Ladder, type LadderState, remembered } from './ladder'
 import { showSubtitle } from './subtitle-track'
 
 /** What is known about a film besides its bytes, and what is chosen. */
-export interface FilmState {
+export interface FilmState extends LadderState {
   tracks?: Schemas['Tracks']
   audioTracks: AudioTrack[]
   audio?: AudioTrack
@@ -31,29 +36,22 @@ export interface FilmState {
 
 export const NO_FILM: FilmState = { audioTracks: [], subtitles: [], delay: 0 }
 
-/** A film starts without its chosen audio track if the list of tracks takes longer, in ms. */
+/** A film that waits for its plan and its tracks starts without them after so many ms. */
 const TRACKS_WITHIN = 10_000
 
-const MOST_TRIES = 20
-
-/** Repeats a request while a node is away, for about two minutes. */
-async function persist<T>(ask: () => Promise<T>, signal: AbortSignal): Promise<T> {
-  for (let tries = 0; ; tries++) {
-    try {
-      return await ask()
-    } catch (error) {
-      if (signal.aborted || !isTransient(error) || tries === MOST_TRIES) throw error
-      await pause(Math.max(retryPause(tries), restOf(error)), signal)
-    }
-  }
+/** Reports whether it is worth loading a file before its plan is known. */
+function mayPlayDirectly(file: MediaFile): boolean {
+  if (choiceFor(file).audio || remembered.quality) return false
+  const type = file.mime_type ?? ''
+  return type.includes('matroska') ? plays('mkv') : /mp4|m4v|quicktime|webm/.test(type)
 }
 
-/** Loads the tracks, the subtitles and the next episode of a film. The film also plays without them. */
+/** Loads the plan, the tracks, the subtitles and the next episode of a film. The film also plays without them. */
 export class Film {
-  /** Given: the film must wait for it, because another audio track than the first may be wanted. */
+  /** Given: the film must wait for it, because the file is not expected to play as it is. */
   readonly ready?: Promise<unknown>
-  /** Resolves when the tracks are known, or cannot be read. */
-  readonly tracks: Promise<unknown>
+  readonly ladder: Ladder
+  readonly previews: Previews
 
   private readonly ended = new AbortController()
   private shown?: AbortController
@@ -63,15 +61,19 @@ export class Film {
   constructor(
     private readonly file: MediaFile,
     private readonly media: HTMLMediaElement,
-    private readonly store: Store<FilmState>,
+    readonly store: Store<FilmState>,
   ) {
     const { signal } = this.ended
     store.set(NO_FILM)
-    const tracks = persist(() => readTracks(file, signal), signal).then((tracks) => {
-      const audioTracks = audioTracksOf(tracks)
-      this.change({ tracks, audioTracks, audio: chosenAudio(file, audioTracks) })
-    })
-    this.tracks = Promise.allSettled([tracks])
+    this.previews = new Previews(file.id, signal)
+    this.ladder = new Ladder(file, signal, (state) => this.changeWithAudio(state))
+    const tracks = persist(() => readTracks(file, signal), signal).then(
+      (tracks) => this.changeWithAudio({ tracks }),
+      () => undefined,
+    )
+    const chosen = this.ladder.planned.then((plan) =>
+      plan?.probe === 'done' ? this.wishFolderAudio(plan) : tracks,
+    )
     void Promise.allSettled([
       persist(() => readSubtitles(file, signal), signal).then((subtitles) => {
         this.change({ subtitles })
@@ -82,21 +84,22 @@ export class Film {
         signal,
       ).then((next) => this.change({ next: next ?? undefined })),
     ])
-    if (choiceFor(file).audio)
-      this.ready = Promise.race([this.tracks, pause(TRACKS_WITHIN, signal)]).catch(() => undefined)
+    if (!mayPlayDirectly(file))
+      this.ready = Promise.race([chosen, pause(TRACKS_WITHIN, signal)]).catch(() => undefined)
   }
 
   /** The number of the audio track that the server must put first; undefined = the browser takes it anyway. */
   get audioNumber(): number | undefined {
     const { audioTracks, audio } = this.store.get()
-    const usual = audioTracks.find((track) => track.playable)
+    const usual = audioTracks.find((track) => track.decoded)
     return audio && audio !== usual ? audioTracks.indexOf(audio) : undefined
   }
 
-  /** The film must be loaded again afterwards. */
   chooseAudio(audio: AudioTrack): void {
     choose(this.file, 'audio', audio)
-    this.change({ audio })
+    const { plan, audioTracks } = this.store.get()
+    if (plan) void this.ladder.wish({ audio: audioTracks.indexOf(audio) })
+    else this.changeWithAudio({})
   }
 
   chooseSubtitle(subtitle: Subtitle | undefined): void {
@@ -129,6 +132,23 @@ export class Film {
     this.shown = new AbortController()
     this.setDelay = subtitle && showSubtitle(this.media, subtitle, this.shown.signal)
     this.change({ subtitle, delay: 0 })
+  }
+
+  /** Asks for the audio track that was chosen for the film's folder, if the plan has another one. */
+  private async wishFolderAudio(plan: Plan): Promise<void> {
+    const { audioTracks } = this.store.get()
+    const track = chosenAudio(this.file, audioTracks, plan)
+    if (track === undefined || !choiceFor(this.file).audio) return
+    const audio = audioTracks.indexOf(track)
+    if (audio !== plan.chosen_audio) await this.ladder.wish({ audio })
+  }
+
+  /** Makes a change on which the audio tracks depend. */
+  private changeWithAudio(change: Partial<FilmState>): void {
+    const { plan, tracks } = { ...this.store.get(), ...change }
+    const audioTracks = audioTracksOf(tracks, plan)
+    const audio = plannedAudio(audioTracks, plan) ?? chosenAudio(this.file, audioTracks)
+    this.change({ ...change, audioTracks, audio })
   }
 
   private change(change: Partial<FilmState>): void {

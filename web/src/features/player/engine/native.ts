@@ -1,36 +1,47 @@
-import { noTelegram } from '@/lib/api-error'
+import { hlsPlayer } from '@/lib/abilities'
+import { noTelegram, unreachable } from '@/lib/api-error'
 import { serverNow } from '@/lib/clock'
-import { probe } from '@/lib/http'
+import { probe, read } from '@/lib/http'
 import type { MediaFile } from '@/lib/media-file'
 import { nodes } from '@/lib/nodes'
 import { pause } from '@/lib/pause'
 import { search } from '@/lib/request'
+import { Converted } from '../api/converted'
 import { saveProgress } from '../api/save-progress'
 import { SupplyWatch } from '../api/supply'
 import { keepTicket } from '../api/ticket'
-import { type Act, type Playback, type PlaybackEvent, step } from '../core/playback'
+import { causeOfChange } from '../core/ladder'
+import { type Act, DECODE, type Playback, type PlaybackEvent, step } from '../core/playback'
 import { Reporter } from '../core/reporter'
 import { isCutOff, missingByte, uncachedByte } from '../core/supply'
-import { verdictOf } from '../core/verdict'
+import type { Verdict } from '../core/verdict'
 import { hasAirPlay } from './elements'
 import type { Film } from './film'
+import { Judge } from './judge'
 import { readingOf } from './reading'
-import { signsOf } from './signs'
 
 export interface Engine {
   /** As it is now; a screen may be one drawing behind. */
   readonly state: Playback
   /** How often it has changed to another node. */
   readonly moves: number
+  /** The node that converts the film, if it has said so. */
+  readonly converter: string | undefined
   send: (event: PlaybackEvent) => void
   /** Ends it and empties the element, which would go on reading if it were only forgotten. */
   leave: () => void
 }
 
+/** A converted version, or else the file with one of its audio tracks first. */
+interface Source {
+  version: string | null
+  audio: number | undefined
+}
+
 interface Options {
   /** In a tab behind others, it starts when somebody sees it. */
   whenSeen: boolean
-  film?: Pick<Film, 'ready' | 'tracks' | 'audioNumber'>
+  film?: Pick<Film, 'ready' | 'store' | 'ladder' | 'audioNumber'>
 }
 
 /**
@@ -49,15 +60,23 @@ export function playNative(
   let state = start
   let question: AbortController | undefined
   let clock: ReturnType<typeof setInterval> | undefined
-  let judged = false
+  let judge = new Judge(media)
   /** The node that the element reads from. */
   let node = nodes.here
   let moves = 0
-  /** The audio track that the element has got. */
-  let audio: number | undefined
-  /** With a ticket, any node serves the file, also while none has the library. */
-  let ticket: string | undefined
-  const path = () => file.stream_url + search({ ticket, audio: film?.audioNumber })
+  /** What the element has got. */
+  let loaded: Source | undefined
+  /** Ends hls.js, if that feeds the element. */
+  let library: AbortController | undefined
+  const converted = new Converted(file.id, (failure) =>
+    send(failure === undefined ? { type: 'bytes' } : { type: 'withheld', failure }),
+  )
+  const filePath = () =>
+    file.stream_url + search({ ticket: converted.ticket, audio: film?.audioNumber })
+  const wanted = (): Source => {
+    const version = film?.store.get().step?.version ?? null
+    return { version, audio: version === null ? film?.audioNumber : undefined }
+  }
 
   const reporter = new Reporter((place) => saveProgress(file.id, place), serverNow)
   const supplyWatch = new SupplyWatch(file.id, signal, (supply) => send({ type: 'supply', supply }))
@@ -68,10 +87,14 @@ export function playNative(
   const leaving = () => {
     look()
     report()
+    converted.stop()
   }
 
   function send(event: PlaybackEvent) {
     const [next, ...acts] = step(state, event)
+    const cause = causeOfChange(state, next)
+    // The next step is loaded at once, so the failure is never shown.
+    if (cause && film?.ladder.descend(cause)) return
     if (next !== state) show((state = next))
     if (state.step !== 'lost') question?.abort()
     acts.forEach(act)
@@ -80,14 +103,7 @@ export function playNative(
   function act(what: Act) {
     switch (what.do) {
       case 'load':
-        judged = false
-        if (node !== nodes.here) moves++
-        node = nodes.here
-        audio = film?.audioNumber
-        // Without the fragment, a busy browser plays the film's first moment before the seek.
-        media.src = node + path() + (state.time > 0 ? `#t=${state.time}` : '')
-        media.load()
-        if (state.playing) play()
+        load()
         return
       case 'play':
         play()
@@ -96,7 +112,9 @@ export function playNative(
         media.pause()
         return
       case 'seek':
-        media.currentTime = what.to
+        // hls.js would first wait for the segment of the earlier position.
+        if (library && state.step === 'loading') load()
+        else media.currentTime = what.to
         return
       case 'report':
         report()
@@ -104,6 +122,41 @@ export function playNative(
       case 'ask':
         void ask(what.after)
     }
+  }
+
+  function load() {
+    judge = new Judge(media)
+    countMove()
+    library?.abort()
+    library = undefined
+    loaded = wanted()
+    const { version } = loaded
+    if (version === null) converted.stop()
+    if (version !== null && hlsPlayer() === 'library') {
+      library = new AbortController()
+      empty()
+      void loadWithLibrary(converted.start(version, state.time), library.signal)
+      return
+    }
+    const path = version === null ? filePath() : converted.start(version, state.time)
+    // Without the fragment, a busy browser plays the film's first moment before the seek.
+    media.src = node + path + (state.time > 0 ? `#t=${state.time}` : '')
+    media.load()
+    if (state.playing) play()
+  }
+
+  async function loadWithLibrary(playlist: string, signal: AbortSignal) {
+    const module = await import('./hls').catch(() => undefined)
+    if (signal.aborted) return
+    if (module === undefined) return send({ type: 'withheld', failure: unreachable() })
+    const onFailure = () => send({ type: 'broke', code: DECODE })
+    module.playHLS(media, { playlist, start: state.time, converted, onFailure, signal })
+    if (state.playing) play()
+  }
+
+  function empty() {
+    media.removeAttribute('src')
+    media.load()
   }
 
   function play() {
@@ -132,20 +185,45 @@ export function playNative(
     const known = supply ?? { size: file.file_size, ranges: [] }
     // Nobody knows which bytes an element has lacked when it refuses a file.
     const byte = state.unreadable ? uncachedByte(known, Math.random()) : missingByte(known, state)
-    await probe(path(), asked, byte)
+    await probe(filePath(), asked, byte)
+    // Safari does not tell why it gets no playlist.
+    if (loaded?.version && !library) await read(converted.start(loaded.version, state.time), asked)
   }
 
-  function follow() {
-    if (node !== nodes.here) send({ type: 'moved' })
+  function countMove() {
+    if (node !== nodes.here) moves++
+    node = nodes.here
   }
 
-  function judge() {
-    const played = state.time - state.from
-    // A hidden tab may leave out the picture.
-    if (judged || state.step !== 'here' || document.hidden) return
-    const verdict = verdictOf(signsOf(media, played))
-    judged = played >= 3 || verdict !== undefined
-    if (verdict) send({ type: 'verdict', verdict })
+  function followNode() {
+    // Each request of hls.js goes to the node that the app is with.
+    if (library) countMove()
+    else if (node !== nodes.here) send({ type: 'moved' })
+  }
+
+  /** Loads the film again at the same position if another step or audio track is chosen. */
+  function followFilm() {
+    const { version, audio } = wanted()
+    if (version !== loaded?.version || audio !== loaded.audio) send({ type: 'reload' })
+    const kind = film?.store.get().step?.kind
+    if (kind) media.dataset.step = kind
+  }
+
+  function passFailure() {
+    if (converted.failure !== undefined) send({ type: 'withheld', failure: converted.failure })
+  }
+
+  function tick() {
+    send({ type: 'tick', converting: library ? converted.waits : Boolean(loaded?.version) })
+    passFailure()
+    const plan = film?.store.get().plan
+    const verdict = plan && judge.motion(state, plan)
+    // These may be the fault of a busy device, so only another step is worth a note.
+    if (verdict) film.ladder.descend(verdict)
+  }
+
+  function conclude(verdict: Verdict | undefined) {
+    if (verdict && !film?.ladder.descend(verdict)) send({ type: 'verdict', verdict })
   }
 
   const on = (types: (keyof HTMLMediaElementEventMap)[], handler: () => void) =>
@@ -174,25 +252,26 @@ export function playNative(
   on(['timeupdate'], () => {
     if (media.paused || state.step !== 'here') return
     reporter.playing(placeOf(state))
-    judge()
+    conclude(judge.tracks(state, film?.store.get().plan))
   })
+  on(['waiting'], passFailure)
   window.addEventListener('pagehide', leaving, { signal })
 
   const begin = async () => {
-    const kept = keepTicket(file.id, signal, (next) => (ticket = next))
+    const kept = keepTicket(file.id, signal, (next) => (converted.ticket = next))
     // With AirPlay the television requests the film, and it has no cookies. Songs go to it from this device.
     if (hasAirPlay() && film) await kept
     if (film?.ready) await film.ready
     if (signal.aborted) return
-    act({ do: 'load' })
-    // The tracks have come late, and another one than the first is wanted.
-    void film?.tracks.then(() => {
-      if (!signal.aborted && film.audioNumber !== audio) send({ type: 'reload' })
-    })
-    if (film) void supplyWatch.follow()
-    signal.addEventListener('abort', nodes.subscribe(follow))
+    load()
+    if (film) {
+      followFilm()
+      signal.addEventListener('abort', film.store.subscribe(followFilm))
+      void supplyWatch.follow()
+    }
+    signal.addEventListener('abort', nodes.subscribe(followNode))
     clock = setInterval(() => {
-      send({ type: 'tick' })
+      tick()
       if (film && !state.ended && !state.trouble) reporter.open(placeOf(state))
       // An element tells of a node that is gone when its bytes are long used up.
       if (state.playing) void nodes.look()
@@ -209,6 +288,9 @@ export function playNative(
     get moves() {
       return moves
     },
+    get converter() {
+      return loaded?.version ? converted.converter : undefined
+    },
     send,
     leave() {
       leaving()
@@ -216,8 +298,9 @@ export function playNative(
       question?.abort()
       clearInterval(clock)
       media.pause()
-      media.removeAttribute('src')
-      media.load()
+      library?.abort()
+      empty()
+      delete media.dataset.step
     },
   }
 }

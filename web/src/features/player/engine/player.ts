@@ -147,9 +147,7 @@ class Player {
   }
 
   chooseAudio(track: AudioTrack): void {
-    const { film, engine } = this.current.get() ?? {}
-    film?.chooseAudio(track)
-    engine?.send({ type: 'reload' })
+    this.current.get()?.film?.chooseAudio(track)
   }
 
   /** Ends a film whose screen was left, unless it is to continue in a small window. */

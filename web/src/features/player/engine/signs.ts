@@ -14,14 +14,15 @@ export function signsOf(media: HTMLMediaElement, played: number): Signs {
     kind: video ? 'video' : 'audio',
     played,
     videoWidth: video?.videoWidth ?? 0,
-    frames: video && framesOf(video),
+    frames: qualityOf(media)?.totalVideoFrames,
     sound: soundOf(media as HTMLMediaElement & Telling),
   }
 }
 
-function framesOf(video: HTMLVideoElement): number | undefined {
-  return 'getVideoPlaybackQuality' in video
-    ? video.getVideoPlaybackQuality().totalVideoFrames
+/** Returns the counters of frames, which older browsers lack. */
+export function qualityOf(media: HTMLMediaElement): VideoPlaybackQuality | undefined {
+  return media instanceof HTMLVideoElement && 'getVideoPlaybackQuality' in media
+    ? media.getVideoPlaybackQuality()
     : undefined
 }
 

@@ -18,6 +18,7 @@ import type { ComponentProps, CSSProperties, Ref } from 'react'
 import { IconButton } from '@/components/ui/button'
 import { Menu } from '@/components/ui/menu'
 import { formatTime } from '@/lib/format'
+import { converts } from '@/lib/plan'
 import { useStore } from '@/lib/store'
 import { playerTexts as texts } from '@/lib/texts/player'
 import { type Command, speeds } from '../core/keymap'
@@ -31,6 +32,8 @@ import { SeekBar } from './seek-bar'
 interface ControlsProps {
   loaded: Loaded
   playButton: Ref<HTMLButtonElement>
+  /** The second that a held key has reached. */
+  aim?: number
   onCommand: (command: Command) => void
   onSubtitleSettings: () => void
 }
@@ -39,9 +42,15 @@ interface ControlsProps {
  * The controls under a film or a song. Left and Right seek in the upper row, and move the focus in the
  * lower one. The volume is last, because its slider needs these keys too.
  */
-export function Controls({ loaded, playButton, onCommand, onSubtitleSettings }: ControlsProps) {
+export function Controls({
+  loaded,
+  playButton,
+  aim,
+  onCommand,
+  onSubtitleSettings,
+}: ControlsProps) {
   const state = useStore(player.state)
-  const { tracks } = useStore(player.film)
+  const { tracks, plan } = useStore(player.film)
   const { media, film } = loaded
   return (
     <div className={styles.controls} dir="ltr" role="group" aria-label={texts.controls}>
@@ -52,7 +61,13 @@ export function Controls({ loaded, playButton, onCommand, onSubtitleSettings }: 
           aria-keyshortcuts="k Space"
           className={styles.main}
         />
-        <SeekBar {...state} chapters={tracks?.chapters} onSeek={(to) => player.seek(to)} />
+        <SeekBar
+          {...state}
+          aim={aim}
+          previews={converts(plan) ? film?.previews : undefined}
+          chapters={tracks?.chapters}
+          onSeek={(to) => player.seek(to)}
+        />
       </div>
       <div className={styles.lower}>
         {!film && <PreviousButton />}

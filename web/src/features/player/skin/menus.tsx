@@ -1,4 +1,11 @@
-import { AudioLines, Captions, CaptionsOff, EllipsisVertical, ListOrdered } from 'lucide-react'
+import {
+  AudioLines,
+  Captions,
+  CaptionsOff,
+  EllipsisVertical,
+  ListOrdered,
+  SlidersHorizontal,
+} from 'lucide-react'
 import { copyStreamLink, playInVLC } from '@/components/ui/external-player'
 import { Menu } from '@/components/ui/menu'
 import type { MenuItem } from '@/components/ui/menu-panel'
@@ -12,7 +19,7 @@ import type { WebKitMedia } from '../engine/elements'
 import type { Film } from '../engine/film'
 import { type Loaded, player } from '../engine/player'
 
-/** The menus for what a film has: subtitles, several audio tracks, chapters. */
+/** The menus for what a film has: subtitles, several audio tracks, lower qualities, chapters. */
 export function FilmMenus({
   film,
   onSubtitleSettings,
@@ -20,7 +27,7 @@ export function FilmMenus({
   film: Film
   onSubtitleSettings: () => void
 }) {
-  const { subtitles, subtitle, audioTracks, audio, tracks } = useStore(player.film)
+  const { subtitles, subtitle, audioTracks, audio, tracks, plan, quality } = useStore(player.film)
   const { time } = useStore(player.state)
   const chapters = tracks?.chapters ?? []
   const chapter = chapterAt(chapters, time)
@@ -54,6 +61,18 @@ export function FilmMenus({
           }))}
         >
           <AudioLines size={21} />
+        </Menu>
+      )}
+      {plan && plan.qualities.length > 0 && (
+        <Menu
+          label={playerTexts.quality}
+          items={[undefined, ...plan.qualities].map((one) => ({
+            label: one ? playerTexts.qualityOf(one.height, one.bitrate) : playerTexts.original,
+            checked: one?.height === quality,
+            onSelect: () => film.ladder.chooseQuality(one?.height),
+          }))}
+        >
+          <SlidersHorizontal size={21} />
         </Menu>
       )}
       {chapters.length > 1 && (

@@ -8,8 +8,10 @@ import {
 } from 'react'
 import { formatTime, spokenTime } from '@/lib/format'
 import { playerTexts } from '@/lib/texts/player'
+import type { Previews } from '../api/previews'
 import { type Chapter, chapterAt } from '../core/chapters'
 import { bytesIn, stretchesOf, type Supply } from '../core/supply'
+import { Preview } from './preview'
 import styles from './seek-bar.module.css'
 
 interface SeekBarProps {
@@ -18,15 +20,20 @@ interface SeekBarProps {
   buffered: number
   supply?: Supply
   chapters?: Chapter[]
+  /** The second that a held key has reached. */
+  aim?: number
+  previews?: Previews
   onSeek: (time: number) => void
 }
 
 /** Where we are in the film. A drag shows the time and seeks when it ends, so that it costs one request. */
-export function SeekBar({ time, duration, buffered, supply, chapters = [], onSeek }: SeekBarProps) {
+export function SeekBar(props: SeekBarProps) {
+  const { time, duration, buffered, supply, chapters = [], aim, previews, onSeek } = props
   const ref = useRef<HTMLInputElement>(null)
   const [dragged, setDragged] = useState<number>()
   const [hover, setHover] = useState<number>()
-  const shown = dragged ?? Math.min(time, duration)
+  const shown = dragged ?? aim ?? Math.min(time, duration)
+  const pointed = dragged ?? aim ?? hover
 
   const commit = useEffectEvent((value: number) => {
     setDragged(undefined)
@@ -49,7 +56,7 @@ export function SeekBar({ time, duration, buffered, supply, chapters = [], onSee
   const bars = {
     '--played': `${part(shown)}%`,
     '--buffered': `${part(Math.max(buffered, shown))}%`,
-    '--hover': `${hover === undefined ? 0 : part(hover)}%`,
+    '--hover': `${part(pointed ?? 0)}%`,
   } as CSSProperties
   return (
     <div
@@ -83,9 +90,10 @@ export function SeekBar({ time, duration, buffered, supply, chapters = [], onSee
             <span key={i} className={styles.tick} style={{ left: `${part(start)}%` }} />
           ),
       )}
-      {hover !== undefined && duration > 0 && (
+      {pointed !== undefined && duration > 0 && (
         <output className={styles.hover} aria-hidden="true">
-          {[formatTime(dragged ?? hover), chapters[chapterAt(chapters, dragged ?? hover)]?.title]
+          {previews && <Preview previews={previews} time={pointed} duration={duration} />}
+          {[formatTime(pointed), chapters[chapterAt(chapters, pointed)]?.title]
             .filter(Boolean)
             .join(' · ')}
         </output>

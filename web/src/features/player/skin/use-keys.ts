@@ -3,7 +3,10 @@ import { preferences } from '@/lib/preferences'
 import { type Command, commandOf } from '../core/keymap'
 
 /** Listens for the player's keys, wherever the focus is; they rest in menus, dialogs and text. */
-export function useKeys(onCommand: (command: Command) => void) {
+export function useKeys(
+  onCommand: (command: Command) => void,
+  onSkipHeld?: (direction: number) => void,
+) {
   const onKey = useEffectEvent((event: KeyboardEvent) => {
     if (event.altKey || event.ctrlKey || event.metaKey || event.defaultPrevented) return
     if (event.target instanceof Element && takes(event.target, event.key)) return
@@ -11,7 +14,8 @@ export function useKeys(onCommand: (command: Command) => void) {
     const command = commandOf(event.key)
     if (command === undefined) return
     event.preventDefault()
-    onCommand(command)
+    if (event.repeat && command.do === 'skip' && onSkipHeld) onSkipHeld(Math.sign(command.by))
+    else onCommand(command)
   })
   useEffect(() => {
     const listener = (event: KeyboardEvent) => onKey(event)

@@ -4,6 +4,7 @@ import { Button } from '@/components/ui/button'
 import { Choice } from '@/components/ui/choice'
 import { Dialog } from '@/components/ui/dialog'
 import type { MediaFile } from '@/lib/media-file'
+import { readPlan } from '@/lib/plan'
 import { preferences } from '@/lib/preferences'
 import { useStore } from '@/lib/store'
 import { commonTexts } from '@/lib/texts/common'
@@ -28,11 +29,12 @@ export function TracksDialog({ file, onClose }: { file: MediaFile; onClose: () =
   const query = useQuery({
     queryKey: ['tracks', file],
     queryFn: async ({ signal }) => {
-      const [tracks, subtitles] = await Promise.all([
+      const [tracks, subtitles, plan] = await Promise.all([
         readTracks(file, signal),
         readSubtitles(file, signal),
+        readPlan(file, {}, signal).catch(() => undefined),
       ])
-      return { audio: audioTracksOf(tracks).filter((track) => track.playable), subtitles }
+      return { audio: audioTracksOf(tracks, plan), subtitles, plan }
     },
     gcTime: 0,
   })
@@ -51,16 +53,18 @@ export function TracksDialog({ file, onClose }: { file: MediaFile; onClose: () =
       }
     >
       <Answered query={query}>
-        {({ audio, subtitles }) => (
+        {({ audio, subtitles, plan }) => (
           <div className={styles.form}>
             <p className={styles.text}>{texts.keptForFolder}</p>
-            {audio.length > 0 && (
+            {audio.some((track) => track.playable) && (
               <div>
                 <p className={styles.label}>{texts.audio}</p>
                 <Choice
                   label={texts.audio}
-                  options={audio.map((value) => ({ value, text: value.label }))}
-                  value={chosenAudio(file, audio)}
+                  options={audio
+                    .filter((track) => track.playable)
+                    .map((value) => ({ value, text: value.label }))}
+                  value={chosenAudio(file, audio, plan)}
                   onChange={(track) => choose(file, 'audio', track)}
                 />
               </div>

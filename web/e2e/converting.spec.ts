@@ -1,0 +1,167 @@
+import { join } from 'node:path'
+import { expect, type Page } from '@playwright/test'
+import { button, choose, forgiveFailedRequests, household, press, test, toasts } from './app'
+import { check } from './axe'
+import { encode } from './demo'
+import { type Household, sentFile } from './household'
+import { Media } from './media'
+import { plays, video } from './screen'
+
+const media = new Media()
+test.afterAll(() => media.remove())
+
+/** Makes a film of ten minutes whose first frame in every fourth second is white. Its B-frames are decoded 0.4 s early. */
+function flashes(name: string, codecs: string): object {
+  const picture = "color=s=16x16:r=5,geq=lum='255*not(mod(N,20))':cb=128:cr=128,scale=160x90"
+  encode(join(media.dir, name), [
+    ...['-v', 'error', '-f', 'lavfi', '-i', picture, '-f', 'lavfi', '-i', 'sine=r=32000'],
+    ...`-t 600 -g 10 -pix_fmt yuv420p -b:a 32k ${codecs}`.split(' '),
+  ])
+  return sentFile(join(media.dir, name))
+}
+
+const H264 = '-c:v libx264 -preset ultrafast -bf 3 -b-pyramid normal'
+
+let [dolby, divx, both] = [0, 0, 0]
+
+async function fill({ owner }: Household) {
+  ;[dolby = 0, divx = 0, both = 0] = await owner.send([
+    flashes('Dolby.mkv', `${H264} -c:a ac3`),
+    flashes('DivX.avi', '-c:v mpeg4 -c:a mp2'),
+    sentFile(media.episode('Both.mkv')),
+  ])
+}
+
+const element = (page: Page) => page.locator('video')
+const hasStep = (page: Page, step: string) =>
+  expect(element(page)).toHaveAttribute('data-step', step)
+const seek = (page: Page, to: number) => page.getByRole('slider', { name: 'Seek' }).fill(String(to))
+
+/** Opens a film, and starts it if the browser wants a press. */
+async function play(home: Household, page: Page, id: number, from = 0) {
+  await home.owner.open(page, `/watch/${id}?t=${from}`)
+  await expect(element(page)).toHaveJSProperty('readyState', 4, { timeout: 60_000 })
+  if ((await video(page))?.paused) await press(page, 'k')
+}
+
+/** Returns whether the paused film is white at a second. */
+async function isWhiteAt(page: Page, time: number): Promise<boolean> {
+  return element(page).evaluate(async (film: HTMLVideoElement, time) => {
+    const shown = new Promise((resolve) => film.requestVideoFrameCallback(resolve))
+    const sought = new Promise((resolve) => film.addEventListener('seeked', resolve))
+    film.currentTime = time
+    await Promise.all([shown, sought])
+    const context = new OffscreenCanvas(1, 1).getContext('2d')
+    context?.drawImage(film, 0, 0, 1, 1)
+    return (context?.getImageData(0, 0, 1, 1).data[0] ?? 0) > 128
+  }, time)
+}
+
+test.describe('with ffmpeg', () => {
+  const home = household(fill)
+
+  test('a converted film has the times of the file, wherever it starts', async ({ page }) => {
+    await play(home(), page, dolby, 101)
+    await hasStep(page, 'sound')
+    await plays(page, 101)
+    await press(page, 'k')
+    for (const flash of [400, 20]) {
+      const around = []
+      for (const by of [-0.02, 0.02, 0.22]) around.push(await isWhiteAt(page, flash + by))
+      expect(around).toEqual([false, true, false])
+    }
+
+    await press(page, 'i')
+    const stats = page.getByRole('complementary', { name: 'Stats' })
+    await expect(stats).toContainText(/Converted sound.*Converted by/)
+    await check(page, 'stats of a converted film')
+    await button(stats, 'Convert the picture').click()
+    await hasStep(page, 'picture')
+    await press(page, 'k')
+    await plays(page, 20)
+
+    const stopped = page.waitForResponse(/converted\/stop/)
+    await page.getByRole('link', { name: 'Back to the library' }).click()
+    expect((await stopped).status()).toBe(204)
+  })
+
+  test('a browser that promises a decoder and stays silent gets converted sound', async ({
+    page,
+  }) => {
+    await page.addInitScript(() => (HTMLMediaElement.prototype.canPlayType = () => 'maybe'))
+    await play(home(), page, dolby, 50)
+    await expect(page.getByText('This browser played no sound, so')).toBeVisible()
+    await hasStep(page, 'sound')
+    await plays(page, 51)
+    await expect(element(page)).not.toHaveJSProperty('webkitAudioDecodedByteCount', 0)
+  })
+
+  test('a film continues after a busy converter, and after another output', async ({
+    page,
+    faults,
+  }) => {
+    await play(home(), page, divx)
+    await hasStep(page, 'picture')
+    await plays(page)
+    let refusal: [number, string] | undefined = [503, 'converter_busy']
+    await page.route(/\.m4s/, (route) => {
+      if (refusal === undefined) return route.continue()
+      const [status, code] = refusal
+      return route.fulfill({ status, json: { code, detail: 'All nodes are busy.' } })
+    })
+    await page.route(/index\.m3u8/, (route) => {
+      refusal = undefined
+      return route.continue()
+    })
+    await seek(page, 300)
+    await expect(page.getByText('All nodes are busy. Your film will resume')).toBeVisible()
+    await check(page, 'busy converter')
+    const loaded = page.waitForRequest(/index\.m3u8.*start=300/)
+    refusal = [409, 'output_changed']
+    await loaded
+    await plays(page, 300)
+    forgiveFailedRequests(faults)
+  })
+
+  test('the seek bar has previews, for the pointer and for a held key', async ({ page }) => {
+    await play(home(), page, both)
+    await press(page, 'k')
+    const preview = page.locator('output img')
+    const bar = page.getByRole('slider', { name: 'Seek' })
+    // A preview is made only of what is in the cache.
+    let x = 200
+    await expect(async () => {
+      await bar.hover({ position: { x: (x += 20), y: 10 } })
+      await expect(preview).toBeVisible({ timeout: 5_000 })
+    }).toPass()
+    await expect(preview).not.toHaveJSProperty('naturalWidth', 0)
+    await check(page, 'seek preview')
+    await page.mouse.move(600, 300)
+    await expect(preview).toHaveCount(0)
+
+    const before = (await video(page))?.time ?? 0
+    await page.keyboard.down('l')
+    await page.keyboard.down('l')
+    await page.keyboard.up('l')
+    await expect.poll(async () => (await video(page))?.time).toBeCloseTo(before + 20, 0)
+  })
+})
+
+test.describe('without ffmpeg', () => {
+  const home = household(fill, { settings: { FFMPEG_PATH: 'off' } })
+
+  test('the player plays what it can, and says what to install', async ({ page }) => {
+    await play(home(), page, dolby)
+    await expect(page.getByText(/No sound\..*Install ffmpeg/)).toBeVisible()
+    await hasStep(page, 'direct')
+    await check(page, 'no sound')
+
+    await play(home(), page, both)
+    await press(page, 'k')
+    await choose(page, 'Audio', 'French (only in VLC)')
+    await expect(toasts(page)).toContainText('cannot decode this audio track')
+
+    await home().owner.open(page, `/watch/${divx}`)
+    await expect(page.getByRole('alert')).toContainText(/cannot play this file.*Install ffmpeg/)
+  })
+})

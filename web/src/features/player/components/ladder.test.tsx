@@ -1,0 +1,187 @@
+import { act, cleanup, fireEvent, screen, waitFor } from '@testing-library/react'
+import { http, HttpResponse } from 'msw'
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import type { Plan } from '@/lib/plan'
+import { prefer } from '@/lib/preferences'
+import { aFile, aPlan } from '@/testing/fixtures'
+import { open, stream } from '@/testing/player'
+import { answer, failing, hanging, server } from '@/testing/server'
+import { remembered } from '../engine/ladder'
+import { player } from '../engine/player'
+
+const PLAN = 'GET /api/files/{id}/playback-plan'
+const ALL = ['direct', 'container copy-copy0', 'sound copy-stereo0', 'picture 1080-stereo0']
+const sendBeacon = vi.fn()
+
+// The browser of these tests plays HLS itself, as Safari does. e2e/converting.spec.ts tests hls.js.
+beforeEach(() => {
+  vi.spyOn(HTMLMediaElement.prototype, 'canPlayType').mockImplementation((type) =>
+    type.includes('mpegurl') ? 'maybe' : '',
+  )
+  Object.assign(navigator, { sendBeacon: sendBeacon.mockClear() })
+})
+
+afterEach(() => {
+  Object.assign(remembered, { quality: undefined, faults: [] })
+  prefer({ tracks: [] })
+})
+
+/** Opens a film, and plays it at a second after its plan has come. */
+async function playing(plan: Plan | ((query: URLSearchParams) => Plan), time = 0) {
+  server.use(answer(PLAN, ({ query }) => (typeof plan === 'function' ? plan(query) : plan)))
+  const film = await open(aFile(1, { thumbnail_url: '/api/thumbnail/1' }))
+  await waitFor(() => expect(film.media).toHaveAttribute('data-step'))
+  Object.defineProperty(film.media, 'videoWidth', { value: 1280, configurable: true })
+  Object.defineProperty(film.media, 'webkitAudioDecodedByteCount', { value: 1, configurable: true })
+  film.opens()
+  film.play()
+  film.at(time)
+  // Its time stands still, which would count as stuck if it had enough data.
+  Object.defineProperty(film.media, 'readyState', { value: 2 })
+  return film
+}
+
+/** Waits until the element has a version, or the file itself, from a second on. */
+const gets = (media: HTMLElement, version: string, time: number) =>
+  waitFor(() => expect(media.getAttribute('src')).toMatch(RegExp(`/${version}.*#t=${time}$`)))
+
+const silence = (media: HTMLElement) =>
+  Object.defineProperty(media, 'webkitAudioDecodedByteCount', { value: 0 })
+
+test('direct play does not wait for the plan', async () => {
+  server.use(hanging(PLAN))
+  const { media } = await open(aFile(1))
+  expect(media).toHaveAttribute('src', '/api/stream/1')
+})
+
+test.each([404, 500])('a film plays directly if its plan fails with %d', async (status) => {
+  server.use(failing(PLAN, status, 'x'))
+  const { media } = await open(aFile(1, { mime_type: 'video/x-msvideo' }))
+  await waitFor(() => expect(media).toHaveAttribute('data-step', 'direct'))
+  expect(media.getAttribute('src')).toMatch(/^\/api\/stream\/1/)
+})
+
+test('the first step of the plan replaces direct play, and ends with the film', async () => {
+  const { media } = await playing(aPlan(['sound copy-stereo0']))
+  expect(media).toHaveAttribute('data-step', 'sound')
+  const viewer = /copy-stereo0\/index.m3u8.*(viewer=[\w-]+)/.exec(media.src)?.[1] ?? 'none'
+  expect(sendBeacon).not.toHaveBeenCalled()
+  fireEvent(window, new Event('pagehide'))
+  act(() => player.stop())
+  const stop = [expect.stringMatching(`^/api/files/1/converted/stop.*${viewer}`) as string]
+  expect(sendBeacon.mock.calls).toEqual([stop, stop])
+})
+
+test('a film without sound continues with converted sound, and the next one starts so', async () => {
+  const { media, at } = await playing(aPlan(ALL))
+  silence(media)
+  at(1.5)
+  await gets(media, 'copy-stereo0', 1.5)
+  await screen.findByText('This browser played no sound, so TelePlay converts the film now.')
+  cleanup()
+  expect((await playing(aPlan(ALL))).media).toHaveAttribute('data-step', 'sound')
+})
+
+test('a black film continues with a converted picture', async () => {
+  const { media, at } = await playing(aPlan(ALL))
+  Object.defineProperty(media, 'videoWidth', { value: 0 })
+  at(1)
+  await gets(media, '1080-stereo0', 1)
+})
+
+test('a film that the browser refuses continues in another container', async () => {
+  server.use(stream(206))
+  const { media, load, breaks } = await playing(aPlan(ALL), 77)
+  breaks(3)
+  await waitFor(() => expect(load).toHaveBeenCalledTimes(1))
+  breaks(3)
+  await gets(media, 'copy-copy0', 77)
+  expect(screen.queryByRole('alert')).toBeNull()
+})
+
+test('a film that stands still with enough data continues in another container', async () => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
+  const { media } = await playing(aPlan(ALL), 77)
+  Object.defineProperty(media, 'readyState', { value: 4 })
+  act(() => void vi.advanceTimersByTime(3_000))
+  expect(media).toHaveAttribute('data-step', 'direct')
+  act(() => void vi.advanceTimersByTime(1_000))
+  expect(media).toHaveAttribute('data-step', 'container')
+  vi.useRealTimers()
+})
+
+test('without a converter, a silent film plays on and says what to install', async () => {
+  const { media, at } = await playing(aPlan(['direct'], { advice: 'Install ffmpeg.' }))
+  expect(screen.queryByText(/Install ffmpeg/)).toBeNull()
+  silence(media)
+  at(1.5)
+  expect(await screen.findByText(/Install ffmpeg/)).toHaveTextContent('No sound.')
+})
+
+test.each([
+  [422, 'damaged_film', /^This film is damaged$/],
+  [503, 'converter_busy', /^It is converter_busy\. Your film will resume automatically\.$/],
+])('the answer %d %s is explained, with a way to VLC', async (status, code, text) => {
+  const body = { code, detail: `It is ${code}.` }
+  server.use(
+    stream(206),
+    http.get('/api/files/1/converted/*', () => HttpResponse.json(body, { status })),
+  )
+  const { breaks } = await playing(aPlan(['picture 1080-stereo0']))
+  breaks(2)
+  await screen.findByText(text)
+  expect(screen.getByRole('button', { name: 'Open in VLC' })).toBeInTheDocument()
+})
+
+const byAudio = (query: URLSearchParams) =>
+  query.get('audio') === '1' ? aPlan(['sound copy-stereo1'], { chosen_audio: 1 }) : aPlan(ALL)
+
+test('an audio track without a decoder is converted, also in the next film of the folder', async () => {
+  const { media, user } = await playing(byAudio, 77)
+  await user.click(screen.getByRole('button', { name: 'Audio' }))
+  await user.click(screen.getByRole('menuitemradio', { name: 'French' }))
+  await gets(media, 'copy-stereo1', 77)
+  cleanup()
+  expect((await playing(byAudio)).media.src).toContain('copy-stereo1')
+})
+
+test('a lower quality and the original continue at the same position', async () => {
+  const qualities = [{ height: 480, bitrate: 1_500_000 }]
+  const { media, user } = await playing(
+    (query) => aPlan(query.get('quality') === '480' ? ['picture 480-stereo0'] : ALL, { qualities }),
+    77,
+  )
+  const choose = async (name: string) => {
+    await user.click(screen.getByRole('button', { name: 'Quality' }))
+    await user.click(screen.getByRole('menuitemradio', { name, checked: false }))
+  }
+  await choose('480p · 1.5 Mbit/s')
+  await gets(media, '480-stereo0', 77)
+  await choose('Original')
+  await gets(media, 'stream/1', 77)
+  expect(sendBeacon).toHaveBeenCalledTimes(1)
+})
+
+test('a step that is forced in the stats stays, also if it fails', async () => {
+  const { media, user, opens, at } = await playing(aPlan(ALL), 77)
+  await user.keyboard('i')
+  await user.click(screen.getByRole('button', { name: 'Change the container' }))
+  await gets(media, 'copy-copy0', 77)
+  expect(screen.getByText('New container')).toBeInTheDocument()
+  silence(media)
+  opens()
+  at(79)
+  await screen.findByText('No sound.')
+  expect(media).toHaveAttribute('data-step', 'container')
+})
+
+test('a held key moves the seek bar, and the film follows when it is released', async () => {
+  const { media } = await playing(aPlan(['direct']), 100)
+  let now = 0
+  vi.spyOn(performance, 'now').mockImplementation(() => now)
+  for (; now < 1_750; now += 50) fireEvent.keyDown(document.body, { key: 'l', repeat: true })
+  expect(screen.getByRole('slider', { name: 'Seek' })).toHaveValue('210')
+  expect(media.currentTime).toBe(100)
+  fireEvent.keyUp(document.body, { key: 'l' })
+  expect(media.currentTime).toBe(210)
+})

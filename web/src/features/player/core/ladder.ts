@@ -1,0 +1,78 @@
+import type { Plan } from '@/lib/plan'
+import type { Playback } from './playback'
+import { lacksConverter } from './recovery'
+import type { MotionVerdict, Verdict } from './verdict'
+
+export type Method = 'direct' | 'container' | 'sound' | 'picture'
+
+/** One way to play a film. Only a converted film has a version. */
+export interface Step {
+  kind: Method
+  version: string | null
+  reason?: string
+  /** It plays with the fault that the reason names. */
+  flawed?: boolean
+}
+
+export const DIRECT: Step = { kind: 'direct', version: null }
+
+/** Why a step does not work. */
+export type Cause = Verdict | MotionVerdict | 'cannot-decode' | 'damaged' | 'busy'
+
+/** A step that has failed with a format. */
+export interface Fault {
+  step: Step
+  cause: Cause
+  format: string
+}
+
+/** Returns the steps that the player can take. Without a plan, it tries the file. */
+export function stepsOf(plan: Plan | undefined): Step[] {
+  const steps = plan?.steps.flatMap(({ kind, ...rest }) =>
+    kind === 'external' ? [] : [{ kind, ...rest }],
+  )
+  return steps ?? [DIRECT]
+}
+
+/** Returns the failure of a step that a change of the player's state shows. A film that has begun waits for a converter. */
+export function causeOfChange(
+  before: Playback,
+  { trouble, why, opened }: Playback,
+): Cause | undefined {
+  if (trouble !== before.trouble && (trouble === 'cannot-decode' || trouble === 'damaged'))
+    return trouble
+  return why !== before.why && lacksConverter(why) && !opened ? 'busy' : undefined
+}
+
+export function faultOf(plan: Plan, step: Step, cause: Cause): Fault {
+  return { step, cause, format: formatOf(plan, cause) }
+}
+
+/** Returns the cheapest step that none of the faults rules out. */
+export function stepFor(plan: Plan, faults: Fault[]): Step | undefined {
+  const relevant = faults.filter(({ cause, format }) => format === formatOf(plan, cause))
+  return stepsOf(plan).find((step) => !relevant.some((fault) => rulesOut(fault, step)))
+}
+
+/** A decoder that is missing for the file is also missing for a copy of its track. */
+function rulesOut({ step: failed, cause }: Fault, { kind, version }: Step): boolean {
+  if (version === failed.version) return true
+  if (cause === 'busy') return kind === 'picture' || kind === failed.kind
+  if (cause === 'no-picture' || cause === 'too-heavy') return kind !== 'picture'
+  return cause === 'no-sound' && (kind === 'direct' || kind === 'container')
+}
+
+/** Names the parts of a film that a cause is about. */
+function formatOf({ container, video, audio, chosen_audio }: Plan, cause: Cause): string {
+  const picture = [video?.codec, video?.bit_depth, video?.height]
+  const sound = [audio[chosen_audio ?? -1]?.codec]
+  if (cause === 'no-sound') return [container, ...sound].join()
+  if (cause === 'no-picture' || cause === 'too-heavy') return [container, ...picture].join()
+  return [container, ...picture, ...sound].join()
+}
+
+/** Reports whether a converted picture would be easier to decode. Otherwise a device is only busy. */
+export function isHeavy({ video }: Plan): boolean {
+  if (!video) return false
+  return video.width * video.height > (video.codec === 'h264' ? 2048 * 1152 : 1280 * 720)
+}

@@ -1,0 +1,116 @@
+import { toastError } from '@/components/ui/toast'
+import type { MediaFile } from '@/lib/media-file'
+import { type Plan, readPlan, type Wish } from '@/lib/plan'
+import { persist } from '../api/persist'
+import {
+  type Cause,
+  DIRECT,
+  type Fault,
+  faultOf,
+  type Method,
+  type Step,
+  stepFor,
+  stepsOf,
+} from '../core/ladder'
+
+export interface LadderState {
+  plan?: Plan
+  /** The step that plays; undefined = the server has not answered yet, and the file plays directly. */
+  step?: Step
+  /** The chosen quality; undefined = the original. */
+  quality?: number
+  /** The latest failure that has led to another step. */
+  fault?: Fault
+}
+
+/** The next films start with the same quality, and skip steps whose decoder is missing, until the page is closed. */
+export const remembered: { quality?: number; faults: Fault[] } = { faults: [] }
+
+/** Asks for the plan of a film, and chooses its step. */
+export class Ladder {
+  /** The first plan; undefined = the server has none. */
+  readonly planned: Promise<Plan | undefined>
+
+  private wishes: Wish = { subtitle: -1, quality: remembered.quality }
+  private plan?: Plan
+  private faults = [...remembered.faults]
+  private forced?: Method
+  private asking?: AbortController
+
+  constructor(
+    private readonly file: MediaFile,
+    private readonly signal: AbortSignal,
+    private readonly tell: (state: LadderState) => void,
+  ) {
+    // The element starts to load first.
+    this.planned = Promise.resolve()
+      .then(() => this.ask(this.wishes))
+      .catch(() => this.choose())
+      .then(() => this.plan)
+  }
+
+  /** Asks for the plan again with other tracks or another quality. */
+  async wish(change: Wish): Promise<void> {
+    if ((await this.planned) === undefined) return
+    const before = this.wishes
+    try {
+      await this.ask({ ...before, ...change })
+    } catch (error) {
+      this.wishes = before
+      toastError(error)
+    }
+  }
+
+  chooseQuality(quality: number | undefined): void {
+    this.forced = undefined
+    remembered.quality = quality
+    void this.wish({ quality })
+  }
+
+  /** Takes the first step of a kind, also if it has failed. */
+  force(kind: Method): void {
+    this.forced = kind
+    this.choose({ fault: undefined })
+  }
+
+  /** Takes the next step that may work after a failure, and reports whether there is one. */
+  descend(cause: Cause): boolean {
+    const { plan } = this
+    // The server may have read the film meanwhile.
+    if (plan?.probe === 'pending') void this.ask(this.wishes).catch(() => undefined)
+    if (plan === undefined || this.forced) return false
+    const fault = faultOf(plan, this.step, cause)
+    if (stepFor(plan, [...this.faults, fault]) === undefined) return false
+    this.faults.push(fault)
+    if (cause === 'no-picture' || cause === 'no-sound') remembered.faults.push(fault)
+    this.choose({ fault })
+    return true
+  }
+
+  private get step(): Step {
+    const { plan, forced } = this
+    const steps = stepsOf(plan)
+    if (forced) return steps.find(({ kind }) => kind === forced) ?? DIRECT
+    return (plan && stepFor(plan, this.faults)) ?? steps.at(-1) ?? DIRECT
+  }
+
+  /** A later question replaces this one. */
+  private async ask(wishes: Wish): Promise<void> {
+    this.wishes = wishes
+    this.asking?.abort()
+    this.asking = new AbortController()
+    const signal = AbortSignal.any([this.signal, this.asking.signal])
+    try {
+      this.plan = await persist(() => readPlan(this.file, wishes, signal), signal)
+    } catch (error) {
+      if (signal.aborted) return
+      throw error
+    }
+    const offered = this.plan.qualities.some(({ height }) => height === wishes.quality)
+    this.choose({ fault: undefined, quality: offered ? wishes.quality : undefined })
+  }
+
+  private choose(more?: LadderState): void {
+    this.tell({ plan: this.plan, step: this.step, ...more })
+  }
+}
