@@ -17,6 +17,7 @@ import (
 	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/convert"
 	"github.com/teleplay/teleplay/internal/inventory"
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/receiver"
@@ -105,7 +106,8 @@ func (l *simulatedLeader) start() {
 	l.engine = node.New(node.Options{Source: l.pool, Cache: chunks})
 	var err error
 	index := inventory.New(inventory.Options{})
-	l.LeaderTasks, err = server.OpenLeader(ctx, &s, "", func() uint64 { return 0 }, tg, l.pool, l.engine, api.New(api.Options{SharedOptions: server.SharedOptions(&s), Log: l.log}),
+	converter := &convert.Service{} // it has no ffmpeg
+	l.LeaderTasks, err = server.OpenLeader(ctx, &s, "", func() uint64 { return 0 }, tg, l.pool, l.engine, converter, api.New(api.Options{SharedOptions: server.SharedOptions(&s), Log: l.log}),
 		index, keep.Options{Inventory: index, NoFill: true}, l.log)
 	l.must(err)
 	var running sync.WaitGroup

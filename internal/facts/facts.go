@@ -39,6 +39,7 @@ type Track struct {
 	Channels   int `json:"channels,omitempty"`
 	SampleRate int `json:"sample_rate,omitempty"` // in Hz
 
+	Start       float64 `json:"start,omitempty"` // the film time of its first picture
 	Width       int     `json:"width,omitempty"` // in stored pixels, before PixelAspect and Rotation
 	Height      int     `json:"height,omitempty"`
 	BitDepth    int     `json:"bit_depth,omitempty"`    // of the picture

@@ -39,7 +39,7 @@ func (n number) value() float64 {
 type ffprobeStream struct {
 	Type          string `json:"codec_type"`
 	Codec         string `json:"codec_name"`
-	Profile       string
+	Start         number `json:"start_time"`
 	Width, Height int
 	Channels      int
 	SampleRate    number `json:"sample_rate"`
@@ -80,9 +80,15 @@ func FromFFprobe(output []byte) (Facts, error) {
 	}
 	format := answer.Format
 	f := Facts{Container: cmp.Or(ffprobeNames[format.Name], format.Name), Start: format.Start.value(), Duration: format.Duration.value()}
+	if (f.Container == "mkv" || f.Container == "flv") && f.Start >= lateStart && f.Duration > f.Start {
+		f.Duration -= f.Start // ffprobe gives the time of their end
+	}
 	for _, s := range answer.Streams {
 		switch t := s.track(); {
 		case s.Type == "video" && s.Disposition.Cover == 0:
+			if s.Start != "" {
+				t.Start = s.Start.value() - f.Start
+			}
 			f.Video = append(f.Video, s.picture(t))
 		case s.Type == "audio":
 			t.Channels, t.SampleRate = s.Channels, int(s.SampleRate.value())

@@ -104,6 +104,7 @@ func compareWithFFprobe(t *testing.T, path string) facts.Facts {
 	ours.Video = slices.Clone(got.Video)
 	for i := range min(len(got.Video), len(want.Video)) {
 		g, w := &ours.Video[i], &want.Video[i]
+		w.Start += want.Start - got.Start
 		if g.BitDepth == 0 && slices.Contains([]string{"mjpeg", "prores", "dvvideo", "theora"}, g.Codec) { // no player takes them as they are
 			w.BitDepth, w.Chroma = 0, ""
 		}

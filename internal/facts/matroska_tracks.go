@@ -67,7 +67,9 @@ func (m *matroska) picture(entry container.Element) Track {
 	t.FrameRate = 1e9 / float64(s.Uint(s.Child(entry, idFrameDuration)))
 	t.Rotation = quarterTurns(-inRange(s.Float(s.Child(s.Child(video, idProjection), idRoll)), -360, 360))
 	t.addTransfer(int(s.Uint(s.Child(s.Child(video, idColour), idTransfer))))
-	t.addPictureHeader(config, func() []byte { return m.firstFrame(entry) })
+	first := m.firstBlock(entry)
+	t.Start = m.seconds(first.Time) - m.start
+	t.addPictureHeader(config, func() []byte { return m.decode(entry, scopeFrames, s.Head(first.Data, first.End, maxHeader)) })
 	if flag := number(idInterlaced); flag != 0 {
 		t.Interlaced = flag == 1
 	}
@@ -90,18 +92,18 @@ func (m *matroska) config(entry container.Element) []byte {
 	return m.decode(entry, scopeConfig, m.s.Head(e.Data, e.End, maxHeader))
 }
 
-// firstFrame returns the beginning of the first frame of a track.
-func (m *matroska) firstFrame(entry container.Element) []byte {
+// firstBlock returns the first block of a track, or the zero block.
+func (m *matroska) firstBlock(entry container.Element) container.Block {
 	number, searched := m.s.Uint(m.s.Child(entry, idTrackNumber)), 0
 	for block := range m.firstBlocks() {
 		if block.Track == number {
-			return m.decode(entry, scopeFrames, m.s.Head(block.Data, block.End, maxHeader))
+			return block
 		}
 		if searched++; searched == maxFirstBlocks {
 			break
 		}
 	}
-	return nil
+	return container.Block{}
 }
 
 // decode undoes the compression of a track: zlib, or the stripping of bytes with which all frames begin.

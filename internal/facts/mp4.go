@@ -132,10 +132,13 @@ func (m *mp4) editOf(trak container.Span) (e edit) {
 	return e
 }
 
-// trackStart returns about when a track begins, in the file's own clock.
+// trackStart returns when a track begins, in the file's own clock.
 func (m *mp4) trackStart(t *mp4Track) float64 {
 	if first, found := m.fragment(m.firstFragment, t); found && m.sampleCount(t) == 0 {
 		return t.clock(first.time)
+	}
+	if t.edit.pieces == 0 { // the first sample is decoded at 0, and may be shown later
+		return t.clock(int64(int32(bigEndian(m.s.Content(m.s.Find(t.stbl, "ctts"), 16), 12, 4))))
 	}
 	return t.edit.delay
 }

@@ -65,6 +65,7 @@ func (m *mp4) picture(t *mp4Track) Track {
 	s, track := m.s, m.track(t)
 	fixed, boxes := s.Content(t.description, 78), m.details(t, 78)
 	track.Width, track.Height = int(bigEndian(fixed, 24, 2)), int(bigEndian(fixed, 26, 2))
+	track.Start = m.trackStart(t) - m.start
 	codec, config := decoderConfig(boxes["esds"])
 	track.Codec = cmp.Or(codec, track.Codec)
 	if colour := boxes["colr"]; bytes.HasPrefix(colour, []byte("ncl")) {

@@ -3,6 +3,8 @@ package facts
 import (
 	"bytes"
 	"cmp"
+	"context"
+	"errors"
 	"io"
 	"math"
 	"slices"
@@ -12,6 +14,8 @@ import (
 )
 
 const (
+	// MaxBytes is how many bytes Read or Keyframes needs of a file that comes in blocks of 128 KiB.
+	MaxBytes = 64 << 20
 	// maxReads is how many parts of 16 KiB are read of one film, besides its large tables. Most films need
 	// fewer than 10, and each track of an MP4 film needs two.
 	maxReads = 160
@@ -28,7 +32,7 @@ const (
 	maxKeyframeGap = 60
 )
 
-// ErrDamaged means that a file begins like a film, but that no player can open it.
+// ErrDamaged means that no player can open a file.
 var ErrDamaged = teleplay.Fail(teleplay.ErrInvalid, "damaged_film", "This film is damaged or incomplete: the list of its tracks is missing. Add the file again from a good copy.")
 
 // film is a file in one of the containers that this package reads.
@@ -68,6 +72,25 @@ func Read(r io.ReaderAt, size int64) (Facts, error) {
 		return Facts{}, ErrDamaged
 	}
 	return f.cleaned(size), nil
+}
+
+// Prober runs ffprobe. convert.Service implements it, and describes the methods.
+type Prober interface {
+	Probe(ctx context.Context, f teleplay.File, background bool) (Facts, error)
+	CanProbe() bool
+}
+
+// ReadOrProbe does what Read does, and asks ffprobe if that finds no film in r, the bytes of the file. So the
+// Container is empty only if no node has ffprobe, or p is nil. background is true if nobody waits.
+func ReadOrProbe(ctx context.Context, r io.ReaderAt, file teleplay.File, p Prober, background bool) (Facts, error) {
+	f, err := Read(r, file.Size)
+	if p == nil || f.Container != "" || err != nil && !errors.Is(err, ErrDamaged) {
+		return f, err
+	}
+	if probed, err := p.Probe(ctx, file, background); err != nil || probed.Container != "" {
+		return probed, err
+	}
+	return f, err
 }
 
 // Keyframes returns the keyframes that the index of a film lists, sorted by their time. The film may have
@@ -151,7 +174,7 @@ func (f Facts) cleaned(size int64) Facts {
 			t.Channels, t.SampleRate = inRange(t.Channels, 1, 64), inRange(t.SampleRate, 1, 1<<23)
 			t.Width, t.Height, t.BitDepth = inRange(t.Width, 1, 1<<16), inRange(t.Height, 1, 1<<16), inRange(t.BitDepth, 1, 32)
 			t.FrameRate = inRange(t.FrameRate, 0.001, 500) // larger ones are the rate of the film's clock
-			if list == &f.Video {
+			if t.Start = inRange(t.Start, 0, maxSeconds); list == &f.Video {
 				t.PixelAspect = cmp.Or(inRange(t.PixelAspect, 0.1, 10), 1)
 			}
 		}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/facts"
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/sources"
 	"github.com/teleplay/teleplay/node/media"
@@ -34,6 +35,8 @@ type Options struct {
 	WriteUpload      func(ctx context.Context, user, id int32, offset int64, data []byte) (teleplay.ResumableUpload, error)
 	SeparateFile     func(ctx context.Context, user, id int32) ([]teleplay.File, error)
 	StoredContents   func(ctx context.Context, user, file int32) (c media.Contents, found bool, err error)
+	StoredFacts      func(ctx context.Context, user int32, f teleplay.File) (facts.Facts, error)
+	Prober           facts.Prober
 	CheckUploads     func(ctx context.Context, user, folder int32, files []sources.File, dryRun bool) ([]sources.Result, error)
 }
 

@@ -2,6 +2,7 @@ package library
 
 import (
 	"context"
+	"errors"
 
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/facts"
@@ -24,12 +25,9 @@ type Playback struct {
 
 // Plan returns the playback of a file that the viewer may open.
 func (l *Library) Plan(ctx context.Context, v access.Viewer, id int32, client playback.Client, choice Choice, converters playback.Converters) (Playback, error) {
-	file, err := l.FileToSend(ctx, v, id)
-	if err != nil {
-		return Playback{}, err
-	}
-	f, err := facts.Read(l.o.Streams.Seekable(ctx, file), file.Size)
-	if err != nil {
+	f, err := l.Facts(ctx, v, id)
+	damaged := errors.Is(err, facts.ErrDamaged)
+	if err != nil && !damaged {
 		return Playback{}, err
 	}
 	languages, err := l.Languages(ctx, v)
@@ -43,5 +41,5 @@ func (l *Library) Plan(ctx context.Context, v access.Viewer, id int32, client pl
 	if w.Subtitle < playback.None || w.Subtitle >= len(f.Subtitles) {
 		w.Subtitle = playback.ChooseSubtitle(f, languages, w.Audio)
 	}
-	return Playback{Plan: playback.NewPlan(f, client, w, converters), Facts: f, Wish: w}, nil
+	return Playback{Plan: playback.NewPlan(f, client, w, converters), Facts: f, Wish: w, Damaged: damaged}, nil
 }

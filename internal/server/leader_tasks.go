@@ -16,6 +16,7 @@ import (
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/athome"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/convert"
 	"github.com/teleplay/teleplay/internal/ingest"
 	"github.com/teleplay/teleplay/internal/inventory"
 	"github.com/teleplay/teleplay/internal/keep"
@@ -48,7 +49,7 @@ type LeaderTasks struct {
 // leader, and lets the API use the catalog. The caller must then call the method Run of the
 // returned leader, and close the catalog at the end. self is the id of this node in its cluster, or
 // "". knownEpoch is catalog.Options.KnownEpoch. planning has the planner's options that need no catalog.
-func OpenLeader(ctx context.Context, s *config.Settings, self string, knownEpoch func() uint64, tg telegram.Options, pool *telegram.Pool, engine *node.Engine, apiServer *api.API, index *inventory.Index, planning keep.Options, log *slog.Logger) (_ *LeaderTasks, err error) {
+func OpenLeader(ctx context.Context, s *config.Settings, self string, knownEpoch func() uint64, tg telegram.Options, pool *telegram.Pool, engine *node.Engine, converter *convert.Service, apiServer *api.API, index *inventory.Index, planning keep.Options, log *slog.Logger) (_ *LeaderTasks, err error) {
 	l := &LeaderTasks{stopServing: func() {}}
 	l.DB, err = catalog.Lead(ctx, catalog.Options{
 		URL: s.CatalogURL(), Allowed: s.AuthUsers, TrashLife: time.Duration(s.TrashDays), TrustedTime: func() time.Time { return l.bot.ServerTime() },
@@ -108,7 +109,7 @@ func OpenLeader(ctx context.Context, s *config.Settings, self string, knownEpoch
 		},
 	})
 	resign, err := apiServer.Lead(ctx, api.Leader{
-		CheckUploads: l.DB.Sources().Check, Languages: l.DB.Languages(), Keeper: keeper, Watched: l.Watchers.Progress,
+		CheckUploads: l.DB.Sources().Check, Languages: l.DB.Languages(), Keeper: keeper, Watched: l.Watchers.Progress, Prober: converter,
 		Library: l.DB, TrashLife: time.Duration(s.TrashDays), Prepare: filePreparer(l.DB, engine), PrepareNext: pool.PrefetchReferences, StoredContents: contents.Stored, AddImportDetails: detailsLoader(l.DB, pool, log), Bot: l.bot.LastAccount,
 		Backup: l.backupStatus, BackUpNow: l.Backups.CopyNow, RecoveryKeys: keyChanger{s, l.Backups}, Receiver: l.Uploads, SeparateFile: l.DB.SegmentSets().Separate,
 		Checks: map[string]func(context.Context) error{

@@ -7,6 +7,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/athome"
+	"github.com/teleplay/teleplay/internal/facts"
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/sources"
@@ -53,6 +54,10 @@ type Leader struct {
 	// StoredContents returns the tracks and chapters of a film that a user sees. If it finds none, or is nil,
 	// the API reads them from the film.
 	StoredContents func(ctx context.Context, user, file int32) (c media.Contents, found bool, err error)
+	// StoredFacts returns the facts of a film that a user sees. If their Container is empty, or it is nil, the API
+	// reads them from the film, and asks Prober if it cannot. If Prober is nil, only MP4 and Matroska have facts.
+	StoredFacts func(ctx context.Context, user int32, f teleplay.File) (facts.Facts, error)
+	Prober      facts.Prober
 	// CheckUploads tells which files of a client the library already has. nil = clients get status 404.
 	CheckUploads func(ctx context.Context, user, folder int32, files []sources.File, dryRun bool) ([]sources.Result, error)
 	// Languages has the languages that people prefer for films. nil = nobody has any, and they cannot be set.
@@ -86,6 +91,7 @@ func (a *API) Lead(ctx context.Context, l Leader) (end func(), err error) {
 	lib := library.New(library.Options{
 		Catalog: l.Library, Access: a.access, Streams: a.streams.streams, LinkLife: a.o.LinkLife, Now: a.o.Now, CheckUploads: l.CheckUploads, SeparateFile: l.SeparateFile, Languages: l.Languages,
 		Prepare: l.Prepare, Watched: l.Watched, PrepareNext: l.PrepareNext, AddImportDetails: l.AddImportDetails, Receiver: l.Receiver, WriteUpload: l.WriteUpload, StoredContents: l.StoredContents,
+		StoredFacts: l.StoredFacts, Prober: l.Prober,
 	})
 	l.Library = nil
 	life, cancel := context.WithCancel(a.whileRunning)
