@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 )
 
 // MaxSize is the size in bytes of the largest subtitle file.
@@ -38,7 +39,10 @@ type cue struct {
 
 // ToVTT converts a subtitle file. Its name may tell the language, which helps to find an old encoding.
 // The result has no cues if the file has none. It has at most MaxSize bytes; later cues are left out.
-func ToVTT(name string, data []byte) []byte {
+func ToVTT(name string, data []byte) []byte { return ToVTTFrom(name, data, 0) }
+
+// ToVTTFrom does what ToVTT does, for a player whose time 0 is at start in the film.
+func ToVTTFrom(name string, data []byte, start time.Duration) []byte {
 	text := normalize(decode(data, Describe("", name).Language))
 	cues := parseASS(text)
 	if len(cues) == 0 {
@@ -48,6 +52,7 @@ func ToVTT(name string, data []byte) []byte {
 	out := bytes.NewBufferString("WEBVTT\n")
 	var m markup
 	for _, c := range slices.Compact(cues) { // ASS files repeat a line for each layer of an effect
+		c.start, c.end = max(c.start-start.Milliseconds(), 0), c.end-start.Milliseconds()
 		if c.end <= c.start || !m.convert(c.text) {
 			continue
 		}

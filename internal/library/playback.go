@@ -1,6 +1,7 @@
 package library
 
 import (
+	"cmp"
 	"context"
 	"errors"
 
@@ -33,6 +34,9 @@ func (l *Library) Plan(ctx context.Context, v access.Viewer, id int32, client pl
 	languages, err := l.Languages(ctx, v)
 	if err != nil {
 		return Playback{}, err
+	}
+	if v.Link != nil {
+		converters.MaxHeight = min(cmp.Or(converters.MaxHeight, playback.GuestHeight), playback.GuestHeight)
 	}
 	w := playback.Wish(choice)
 	if w.Audio < 0 || w.Audio >= len(f.Audio) {

@@ -6,6 +6,7 @@ import (
 	"io"
 	"slices"
 	"strconv"
+	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
@@ -61,8 +62,8 @@ func (l *Library) SubtitleFile(ctx context.Context, v access.Viewer, id int32) (
 // ErrLargeSubtitle is the error of WebVTT for a file of more than subtitle.MaxSize bytes.
 var ErrLargeSubtitle = teleplay.Fail(teleplay.ErrInvalid, "", "a subtitle file must have at most 8 MB")
 
-// WebVTT converts a subtitle file.
-func (s *Streams) WebVTT(ctx context.Context, f teleplay.File) ([]byte, error) {
+// WebVTT converts a subtitle file, for a player whose time 0 is at start in the film.
+func (s *Streams) WebVTT(ctx context.Context, f teleplay.File, start time.Duration) ([]byte, error) {
 	if f.Size > subtitle.MaxSize {
 		return nil, ErrLargeSubtitle
 	}
@@ -79,5 +80,5 @@ func (s *Streams) WebVTT(ctx context.Context, f teleplay.File) ([]byte, error) {
 	if _, err := io.ReadFull(s.Seekable(ctx, f), data); err != nil {
 		return nil, err
 	}
-	return subtitle.ToVTT(f.Name, data), nil
+	return subtitle.ToVTTFrom(f.Name, data, start), nil
 }

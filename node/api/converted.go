@@ -90,6 +90,9 @@ func (rt convertedRoutes) serveConverted(ctx context.Context, q *request, f tele
 	if err != nil {
 		return err
 	}
+	if q.viewer.Link != nil && version.Height > playback.GuestHeight {
+		return errGuestHeight
+	}
 	r := convert.Request{File: f, Version: version, Time: querySeconds(q, "start"), Output: q.queryText("output"), Viewer: playerName(q)}
 	if q.invalid != nil {
 		return q.invalid

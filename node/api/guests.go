@@ -13,7 +13,7 @@ import (
 )
 
 // guestRoutes serve people who have a public link.
-type guestRoutes struct{ streams *streamRoutes }
+type guestRoutes struct{ streams convertedRoutes }
 
 func (q *request) linkToken() string {
 	token, _ := q.UserValue("token").(string)

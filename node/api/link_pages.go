@@ -86,6 +86,7 @@ type filePage struct {
 	Subtitles   []subtitleJSON
 	Expires     string
 	Folder      string // path of the page of its folder; "" = the link is for this file
+	Player      linkPlayer
 }
 
 // serveLinkedFile sends a file behind a public link, or its page.
@@ -108,6 +109,14 @@ func (rt guestRoutes) serveLinkedFile(ctx context.Context, q *request, file int3
 	if page.Subtitles, err = subtitlesOf(ctx, q, f, base); err != nil {
 		return err
 	}
-	q.library().Prepare(f, new(0.0))
+	if page.Player, err = rt.streams.planLinkPlayer(ctx, q, page); err != nil {
+		return err
+	}
+	if start := page.Player.start; start > 0 {
+		for i := range page.Subtitles {
+			page.Subtitles[i].URL += "?start=" + strconv.FormatFloat(start, 'f', 3, 64)
+		}
+	}
+	q.library().Prepare(f, new(float64(60*page.Player.Minute)))
 	return writeLinkPage(q, 200, "file", page)
 }

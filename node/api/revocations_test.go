@@ -115,7 +115,8 @@ func (v *viewing) byLink(link map[string]any) (string, []call) {
 	l, path := v.addLink(v.token, link)
 	proof := decode[createdTicket](v.t, v.wantStatus(200, call{method: "POST", path: path + "/unlock", body: link})).Ticket
 	film := fmt.Sprintf("%s/files/%d?ticket=%s", path, v.film.ID, proof)
-	return fmt.Sprint("/api/links/", l.ID), []call{{method: "GET", path: film}, {method: "GET", path: film + "&download=1"}}
+	converted := getWith("", "%s/files/%d/converted/360/stream.mp4?ticket=%s", path, v.film.ID, proof)
+	return fmt.Sprint("/api/links/", l.ID), []call{{method: "GET", path: film}, {method: "GET", path: film + "&download=1"}, converted}
 }
 
 func (v *viewing) asAda(status int, method, path string, body any) func() {

@@ -103,10 +103,10 @@ func (a *API) routes() []route {
 		folders    = folderRoutes{json}
 		browse     = browseRoutes{json}
 		links      = linkRoutes{json, a.origins}
-		guests     = guestRoutes{a.streams}
+		converted  = convertedRoutes{a.streams, o.Converter}
+		guests     = guestRoutes{converted}
 		tickets    = ticketRoutes{a.origins, a.access}
 		tracks     = trackRoutes{a.streams.streams, &subtitleBodies{}}
-		converted  = convertedRoutes{a.streams, o.Converter}
 		thumbnails = thumbnailRoutes{json, make(limits.Slots, 1)}
 		events     = eventRoutes{json, a.lifetime, a.disconnects, a.limits}
 		uploads    = uploadRoutes{a.access, o.Now}
@@ -240,6 +240,7 @@ func (a *API) routes() []route {
 		r("GET", p("/api/public/{token}/thumbnail/{id}"), authLink, access.NoLogin, Reads, withID(thumbnails.serveThumbnail)).withErrorPages(),
 		r("GET", p("/api/public/{token}/files/{id}"), authLink, access.NoLogin, Streams, withID(guests.serveLinkedFile)).withErrorPages(),
 		r("HEAD", p("/api/public/{token}/files/{id}"), authLink, access.NoLogin, Streams, withID(a.streams.streamFile)).withErrorPages(),
+		r("GET", p("/api/public/{token}/files/{id}/converted/{version}/{part}"), authLink, access.NoLogin, Streams, nil).fromFile(a.streams, converted.serveConverted).withErrorPages(),
 		r("POST", p("/api/public/{token}/unlock"), authLinkUnlock, access.NoLogin, Writes, guests.unlockLink).withErrorPages(),
 
 		r("GET", p("/api/events"), authUser, access.Watch, Reads, events.streamEvents),

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"strconv"
+	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/library"
@@ -47,11 +48,15 @@ func (trackRoutes) listSubtitles(ctx context.Context, q *request, id int32) erro
 // serveSubtitle handles GET /api/subtitles/{id} and /api/public/{token}/subtitles/{id}: it sends a subtitle
 // file as WebVTT.
 func (rt trackRoutes) serveSubtitle(ctx context.Context, q *request, id int32) error {
+	start := time.Duration(querySeconds(q, "start") * float64(time.Second))
+	if q.invalid != nil {
+		return q.invalid
+	}
 	f, err := q.library().SubtitleFile(ctx, q.viewer, id)
 	if err != nil {
 		return err
 	}
-	text, err := rt.streams.WebVTT(ctx, f)
+	text, err := rt.streams.WebVTT(ctx, f, start)
 	if errors.Is(err, library.ErrLargeSubtitle) {
 		return invalidField("id", err.Error())
 	} else if err != nil {

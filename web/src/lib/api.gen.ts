@@ -1441,7 +1441,7 @@ export interface Operations {
   /** Get a subtitle file of at most 8 MB as WebVTT, whichever format and encoding it has. */
   'GET /api/subtitles/{id}': {
     path: { id: number }
-    query: undefined
+    query: { start?: number }
     body: undefined
     answer: undefined
   }
@@ -1874,6 +1874,8 @@ export interface Operations {
       folder_id?: number
       per_page?: number
       cursor?: string
+      step?: number
+      minute?: number
     }
     body: undefined
     answer: Schemas['PublicFolder'] | undefined
@@ -1920,14 +1922,14 @@ export interface Operations {
   /** Read a file in the folder of a public link. */
   'GET /api/public/{token}/files/{id}': {
     path: { token: string; id: number }
-    query: { download?: '0' | '1'; ticket?: string }
+    query: { download?: '0' | '1'; ticket?: string; step?: number; minute?: number }
     body: undefined
     answer: undefined
   }
   /** Get a subtitle of a film behind a public link as WebVTT. */
   'GET /api/public/{token}/subtitles/{id}': {
     path: { token: string; id: number }
-    query: { ticket?: string }
+    query: { ticket?: string; start?: number }
     body: undefined
     answer: undefined
   }
@@ -1935,6 +1937,13 @@ export interface Operations {
   'GET /api/public/{token}/thumbnail/{id}': {
     path: { token: string; id: number }
     query: { ticket?: string }
+    body: undefined
+    answer: undefined
+  }
+  /** Get a part of a converted film of a public link. A converted picture has at most 720 lines. */
+  'GET /api/public/{token}/files/{id}/converted/{version}/{part}': {
+    path: { token: string; id: number; version: string; part: string }
+    query: { ticket?: string; viewer?: string; start?: number; output?: string }
     body: undefined
     answer: undefined
   }

@@ -1,0 +1,96 @@
+package api_test
+
+import (
+	"fmt"
+	"html"
+	"net/http"
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/teleplay/teleplay/internal/clips"
+)
+
+// twoLanguages returns a film of 130 s with German Dolby Digital and Japanese AAC.
+func twoLanguages(t *testing.T) []byte {
+	film, err := os.ReadFile(clips.Clip{File: "film.mkv", Size: "1920x2", Rate: "1", Seconds: 130, Args: "-map 0 -map 1 -map 1 -c:v libx264 -preset ultrafast -g 4 " +
+		"-c:a:0 ac3 -b:a:0 32k -c:a:1 aac -ar:a:1 8000 -b:a:1 8k -metadata:s:a:0 language=ger -metadata:s:a:1 language=jpn"}.Make(t))
+	must(t, err)
+	return film
+}
+
+func TestPlaybackPlan(t *testing.T) {
+	srv := newTestServer(t)
+	token := srv.login(srv.ada).AccessToken
+	path := fmt.Sprintf("/api/files/%d/playback-plan?can=mkv,hls,h264,aac,a-later-word", srv.upload(token, "Film.mkv", twoLanguages(t)))
+	const choice = "chosen_audio steps.# steps.0.kind steps.0.version"
+
+	srv.wantFields(token, path, "probe container video.codec video.width audio.1.language_name audio.0.channels chosen_subtitle qualities.0.height advice", `"done" "mkv" "h264" 1920 "Japanese" 1 null 720 null`)
+	srv.wantFields(token, path, choice, `0 3 "sound" "copy-stereo0"`)
+	srv.wantFields(token, path+"&quality=480&subtitle=-1", choice, `0 2 "picture" "480-stereo0"`)
+	srv.wantStatus(200, call{method: "PUT", path: "/api/languages", token: token, body: `{"audio":["ja"],"subtitles":[],"subtitle_mode":"forced"}`})
+	srv.wantFields(token, path+"&audio=7&subtitle=7", choice, `1 5 "direct" null`)
+	srv.wantFields(token, path+"&audio=0", choice, `0 3 "sound" "copy-stereo0"`)
+	for _, query := range []string{"audio=-1", "subtitle=-2", "audio=x", "quality=9999"} {
+		srv.wantError(422, "invalid", getWith(token, "%s&%s", path, query))
+	}
+
+	plain := srv.anotherNode(func(o *options) { o.Converter = nil })
+	plain.wantFields(token, path+"&audio=0", "steps.# steps.0.kind steps.0.flawed qualities.# advice", `2 "direct" true 0 "Install ffmpeg on a node and restart that node. TelePlay then converts this film while it plays."`)
+}
+
+func TestPageOfAPublicLinkPlaysAConvertedFilm(t *testing.T) {
+	converter := &memoryConverter{}
+	srv := newTestServer(t, converter.use)
+	token := srv.login(srv.ada).AccessToken
+	film := srv.upload(token, "Film.mkv", twoLanguages(t))
+	srv.upload(token, "Film.en.srt", []byte("1\n00:00:01,000 --> 00:00:02,000\nEarly\n\n2\n00:00:07,000 --> 00:00:09,500\nLate\n"))
+	_, link := srv.addLink(token, map[string]any{"file_id": film, "password": "secret"})
+	proof := "ticket=" + decode[createdTicket](t, srv.wantStatus(200, call{method: "POST", path: link + "/unlock", body: map[string]any{"password": "secret"}})).Ticket
+	base := fmt.Sprintf("%s/files/%d/converted/", link, film)
+
+	var page string
+	open := func(path, browser string) { _, page = srv.open(path, http.Header{"User-Agent": {browser}}) }
+	find := func(attribute string) string {
+		t.Helper()
+		m := regexp.MustCompile(attribute + `="([^"]*)"`).FindStringSubmatch(page)
+		if m == nil {
+			t.Fatalf("the page lacks %s: %s", attribute, page)
+		}
+		return html.UnescapeString(m[1])
+	}
+	wantSource := func(want string) {
+		t.Helper()
+		if got := find(`<source src`); got != base+want+proof {
+			t.Errorf("the page plays %s, want %s", got, want)
+		}
+	}
+
+	open(link+"?"+proof, "Mozilla/5.0 (iPhone; CPU iPhone OS 17_5 like Mac OS X) AppleWebKit/605.1.15")
+	wantSource("copy-copy0/index.m3u8?")
+	open(link+"?"+proof, "Firefox/140.0")
+	wantSource("copy-stereo0/stream.mp4?start=0&")
+	if asked := converter.take(); len(asked) > 0 || find("preload") != "none" || find(`name="minute" min="0" max`) != "2" {
+		t.Errorf("the page starts a conversion before the guest does, or has the wrong length: %v, %s", asked, page)
+	}
+	open(find(`no sound\? <a href`)+"&minute=50", "Firefox/140.0")
+	wantSource("720-stereo0/stream.mp4?start=120&")
+
+	// The converter's last segment begins at second 8.
+	if got := string(srv.wantStatus(200, getWith("", "%s&%s", find(`<track [^>]*src`), proof)).body); got != "WEBVTT\n\n00:00:00.000 --> 00:00:01.500\nLate\n" {
+		t.Errorf("the subtitles of the later start are %q", got)
+	}
+	if stream := srv.wantStatus(200, getWith("", "%s", find(`<source src`))); !strings.HasSuffix(string(stream.body), "segment 2\n") {
+		t.Errorf("the stream is %q", stream.body)
+	}
+	for _, r := range converter.take() {
+		if !r.Guest || r.User != srv.ada.ID {
+			t.Errorf("the converter does not know that a guest asks: %+v", r)
+		}
+	}
+	srv.wantStatus(401, getWith("", "%s720/stream.mp4", base))
+	srv.wantStatus(403, getWith("", "%s1080/stream.mp4?%s", base, proof))
+	srv.wantStatus(404, getWith("", "%s/files/%d/converted/720/stream.mp4?%s", link, srv.newObject(srv.ada, "file"), proof))
+	srv.wantStatus(401, getWith("", "%sstream.mp4?%s", convertedPath(film), proof))
+}
