@@ -1,0 +1,145 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"io"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/teleplay/teleplay/internal/clips"
+)
+
+// runsOf returns the ids of the processes in which a node makes segments.
+func runsOf(node *process) (pids []string) {
+	entries, _ := os.ReadDir("/proc")
+	for _, e := range entries {
+		status, _ := os.ReadFile(filepath.Join("/proc", e.Name(), "status"))
+		if bytes.Contains(status, fmt.Appendf(nil, "\nPPid:\t%d\n", node.cmd.Process.Pid)) && makesSegments(e.Name()) {
+			pids = append(pids, e.Name())
+		}
+	}
+	return pids
+}
+
+// makesSegments is false for the trial of the encoders, and for a process that has ended.
+func makesSegments(pid string) bool {
+	args, _ := os.ReadFile(filepath.Join("/proc", pid, "cmdline"))
+	return bytes.Contains(args, []byte("frag_keyframe"))
+}
+
+// hlsPlayer plays a converted film through the leader.
+type hlsPlayer struct {
+	*fixture
+	base string // the URL of the version
+}
+
+func (p hlsPlayer) request(ctx context.Context, method, uri string) (*http.Response, []byte, error) {
+	req, err := http.NewRequestWithContext(ctx, method, p.base+uri, nil)
+	if err != nil {
+		return nil, nil, err
+	}
+	req.Header.Set("Authorization", "Bearer "+p.token)
+	resp, err := http.DefaultClient.Do(req)
+	if err != nil {
+		return nil, nil, err
+	}
+	defer resp.Body.Close()
+	b, err := io.ReadAll(resp.Body)
+	return resp, b, err
+}
+
+// load asks again after the errors after which players do, because a node on a busy machine may seem frozen.
+func (p hlsPlayer) load(uri string) (body []byte, node string) {
+	p.t.Helper()
+	within(p.t, 3*testTimeout, uri+" arrives", func() bool {
+		resp, b, err := p.request(p.t.Context(), http.MethodGet, uri)
+		if err != nil || resp.StatusCode > 500 {
+			p.t.Logf("%s: %v %.200s", uri, err, b)
+			return false
+		}
+		if body, node = b, resp.Header.Get("Converted-By"); resp.StatusCode != http.StatusOK {
+			p.t.Fatalf("%s: status %d: %s", uri, resp.StatusCode, b)
+		}
+		return true
+	})
+	return body, node
+}
+
+// A leader without ffmpeg serves a film that two followers can convert.
+func TestConvertingNodeIsKilledAndSeeksLeaveOneProcess(t *testing.T) {
+	const rate, segmentSeconds = 5, 4
+	clip := clips.Clip{File: "Film.mkv", Size: "160x90", Rate: strconv.Itoa(rate), Seconds: 400, Args: "-c:v libx264 -preset ultrafast -g 10 -c:a ac3 -b:a 32k"}.Make(t)
+	s := newHomeSite(t, ":", 0)
+	s.settings = append(s.settings, "FFMPEG_PATH=")
+	converters := []*homeNode{s.join(":"), s.join(":")}
+	id, err := s.sendFile(t.Context(), map[string]any{"media": map[string]any{"kind": "video", "file_name": "Film.mkv", "source": map[string]any{"path": clip}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p := hlsPlayer{s.fixture, s.url + "/api/files/" + id + "/converted/copy-stereo0/"}
+	playlist, _ := p.load("index.m3u8?viewer=tv")
+	uris := slices.DeleteFunc(strings.Fields(string(playlist)), func(line string) bool { return line[0] == '#' })
+	if len(uris) != 400/segmentSeconds {
+		t.Fatalf("the playlist is\n%s", playlist)
+	}
+	film, _ := p.load("init.mp4?viewer=tv")
+	played := 0
+	play := func() (node string) {
+		segment, node := p.load(uris[played])
+		film, played = append(film, segment...), played+1
+		return node
+	}
+
+	var killed int
+	var orphans []string
+	for len(orphans) == 0 || played < 2 {
+		node := play()
+		killed = slices.IndexFunc(converters, func(n *homeNode) bool { return n.name == node })
+		orphans = runsOf(converters[killed].process)
+	}
+	converters[killed].kill()
+	eventually(t, "ffmpeg has ended with its node", func() bool { return !slices.ContainsFunc(orphans, makesSegments) })
+	other := converters[1-killed]
+	for range 3 {
+		if node := play(); node != other.name {
+			t.Fatalf("segment %d is from %s", played-1, node)
+		}
+	}
+	ffprobe := exec.Command("ffprobe", "-v", "error", "-select_streams", "v", "-count_frames", "-show_entries", "stream=nb_read_frames", "-of", "csv=p=0", "-")
+	ffprobe.Stdin = bytes.NewReader(film)
+	if out, err := ffprobe.CombinedOutput(); err != nil || strings.TrimSpace(string(out)) != strconv.Itoa(played*segmentSeconds*rate) {
+		t.Errorf("ffprobe counts the frames of %d segments: %s %v", played, out, err)
+	}
+
+	for i := range 50 {
+		ctx, giveUp := context.WithTimeout(t.Context(), time.Duration(1+i%10*3)*time.Millisecond)
+		_, _, _ = p.request(ctx, http.MethodGet, uris[10+i*17%50])
+		giveUp()
+	}
+	eventually(t, "one process is left", func() bool {
+		p.load(uris[70])
+		p.load(uris[71])
+		return len(runsOf(other.process)) == 1
+	})
+
+	dataDir := other.env[slices.IndexFunc(other.env, func(s string) bool { return strings.HasPrefix(s, "DATA_DIR=") })]
+	segments := filepath.Join(strings.TrimPrefix(dataDir, "DATA_DIR="), "converted", "*.m4s")
+	if files, _ := filepath.Glob(segments); len(files) == 0 {
+		t.Fatalf("there are no files like %s", segments)
+	}
+	stop := hlsPlayer{s.fixture, s.url + "/api/files/" + id + "/converted/"}
+	eventually(t, "the viewer has left no process and no segment", func() bool { // in less time than a job waits for a silent viewer
+		_, _, _ = stop.request(t.Context(), http.MethodPost, "stop?viewer=tv")
+		files, _ := filepath.Glob(segments)
+		return len(runsOf(other.process)) == 0 && len(files) == 0
+	})
+}
