@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/clips"
+	"github.com/teleplay/teleplay/internal/convert"
 )
 
 // runsOf returns the ids of the processes in which a node makes segments.
@@ -129,6 +130,16 @@ func TestConvertingNodeIsKilledAndSeeksLeaveOneProcess(t *testing.T) {
 		p.load(uris[70])
 		p.load(uris[71])
 		return len(runsOf(other.process)) == 1
+	})
+
+	eventually(t, "the leader's status shows the job", func() bool {
+		p.load(uris[71])
+		type node struct{ Converter *convert.Status }
+		var status struct{ Nodes []node }
+		err := s.api(t.Context(), http.MethodGet, "/api/admin/status", nil, &status)
+		return err == nil && status.Nodes[0].Converter == nil && slices.ContainsFunc(status.Nodes, func(n node) bool {
+			return n.Converter != nil && len(n.Converter.Jobs) == 1 && n.Converter.Jobs[0].Version == "copy-stereo0"
+		})
 	})
 
 	dataDir := other.env[slices.IndexFunc(other.env, func(s string) bool { return strings.HasPrefix(s, "DATA_DIR=") })]

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"regexp"
@@ -56,6 +57,7 @@ func statusText(s server.Status, now time.Time) string {
 	}
 	t.Flush()
 	writeDiskUse(b, s.Nodes)
+	writeConverters(b, s.Nodes)
 	if list := problemLines(s, now); len(list) > 0 {
 		fmt.Fprintln(b)
 		for _, line := range list {
@@ -96,6 +98,36 @@ func writeDiskUse(b *strings.Builder, nodes []api.NodeStatus) {
 		fmt.Fprintf(t, "%s\t%s\t%s\n", displayName(n), disk, sent)
 	}
 	t.Flush()
+}
+
+// writeConverters writes a table of the nodes that have ffmpeg, and one of their jobs.
+func writeConverters(b *strings.Builder, nodes []api.NodeStatus) {
+	var converters, jobs string
+	for _, n := range nodes {
+		if n.Node == nil || n.Converter == nil {
+			continue
+		}
+		c, pictures, speed := n.Converter, 0, "-"
+		for _, j := range c.Jobs {
+			if j.Picture {
+				pictures += j.Processes
+			}
+			jobs += fmt.Sprintf("%s\t%d\t%s\t%d\t%d\n", displayName(n), j.File, printable(j.Version), j.Viewers, j.Processes)
+		}
+		if c.Speed > 0 {
+			speed = fmt.Sprintf("%.1f×", c.Speed)
+		}
+		converters += fmt.Sprintf("%s\t%.12s\t%s\t%s\t%d/%d\t%s\n", displayName(n), printable(c.FFmpeg), printable(cmp.Or(c.Encoder, "none")), speed, pictures, c.Pictures, teleplay.FormatSize(c.DiskBytes))
+	}
+	write := func(header, rows string) {
+		if rows != "" {
+			t := tabwriter.NewWriter(b, 0, 0, 2, ' ', 0)
+			fmt.Fprint(t, "\n", header, "\n", rows)
+			t.Flush()
+		}
+	}
+	write("CONVERTS\tFFMPEG\tENCODER\tSPEED\tPICTURES\tON DISK", converters)
+	write("JOB ON\tFILE\tVERSION\tVIEWERS\tPROCESSES", jobs)
 }
 
 // lineWidth is how many characters a line of the printed status may have.

@@ -9,6 +9,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"github.com/teleplay/teleplay/internal/convert"
 	"github.com/teleplay/teleplay/internal/server"
 	api "github.com/teleplay/teleplay/node/api"
 )
@@ -59,6 +60,28 @@ The leader's lease expires in 7 s unless it is renewed.
 `
 	if got := statusText(threeNodeStatus(now), now); got != want {
 		t.Errorf("the status text is\n%s\nwant\n%s", got, want)
+	}
+}
+
+func TestStatusTextOfConverters(t *testing.T) {
+	now := time.Now()
+	s := threeNodeStatus(now)
+	s.Nodes[0].Converter = &convert.Status{FFmpeg: "5.1.9-0+deb12u1", Encoder: "h264_vaapi", Speed: 6.31, Pictures: 3, DiskBytes: 120 << 20, Jobs: []convert.JobStatus{
+		{File: 12, Version: "720-stereo0", Picture: true, Viewers: 3, Processes: 2}, {File: 31, Version: "copy-stereo1", Viewers: 1, Processes: 1},
+	}}
+	s.Nodes[1].Node = &api.Node{Converter: &convert.Status{FFmpeg: "7\x1b[2J"}}
+	want := `
+CONVERTS  FFMPEG        ENCODER     SPEED  PICTURES  ON DISK
+nas       5.1.9-0+deb1  h264_vaapi  6.3×   2/3       120 MB
+attic     7?[2J         none        -      0/0       0 bytes
+
+JOB ON  FILE  VERSION       VIEWERS  PROCESSES
+nas     12    720-stereo0   3        2
+nas     31    copy-stereo1  1        1
+
+`
+	if got := statusText(s, now); !strings.Contains(got, want) {
+		t.Errorf("the status text is\n%s\nwant it to contain\n%s", got, want)
 	}
 }
 

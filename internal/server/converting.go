@@ -95,3 +95,27 @@ func (k *convertCalls) handle(ctx context.Context, message []byte) io.ReadCloser
 	}
 	return io.NopCloser(strings.NewReader(""))
 }
+
+// converter sends nothing but the first metric if the node has no ffmpeg.
+func (s metricSink) converter(status *convert.Status) {
+	s.boolGauge("ffmpeg", "1 if this node has ffmpeg, and so converts films.", status != nil)
+	if status == nil {
+		return
+	}
+	viewers, processes := 0, map[bool]int{}
+	for _, j := range status.Jobs {
+		viewers += j.Viewers
+		processes[j.Picture] += j.Processes
+	}
+	const running = "Processes of ffmpeg that make segments or have paused, by whether they convert or copy the picture."
+	s.gauge("convert_processes", running, int64(processes[true]), "picture", "converted")
+	s.gauge("convert_processes", running, int64(processes[false]), "picture", "copied")
+	s.gauge("convert_pictures_limit", "The most pictures that this node converts at once.", int64(status.Pictures))
+	s.gauge("convert_jobs", "Versions of films that this node converts for viewers.", int64(len(status.Jobs)))
+	s.gauge("convert_viewers", "Players of the films that this node converts.", int64(viewers))
+	s.gauge("convert_disk_bytes", "Bytes of converted segments on the disk.", status.DiskBytes)
+	s.counter("convert_runs_total", "Runs of ffmpeg for jobs. Each start and most seeks need one.", status.Counts.Runs)
+	s.counter("convert_failures_total", "Runs of ffmpeg that have failed.", status.Counts.Failed)
+	s.counter("convert_segments_total", "Segments that this node has converted.", status.Counts.Segments)
+	s.counter("convert_refused_total", "Requests for converted films that a limit has refused.", status.Counts.Refused)
+}

@@ -149,6 +149,7 @@ func (m *monitor) Collect(to chan<- prometheus.Metric) {
 		out.send(prometheus.GaugeValue, "lease_renew_seconds", "How many seconds the last renewal of the leader's lease in the database took.", l.DB.RenewalTime().Seconds(), nil)
 		out.planner(l.Planner.Stats())
 	}
+	out.converter(m.converter.Status())
 	if m.peers != nil {
 		c := m.peers.Stats()
 		out.counter("origin_duplicates_total", "Chunks that this node downloaded from Telegram although it is the task of another node to download and store them.", c.Fallbacks)

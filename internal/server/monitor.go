@@ -118,7 +118,7 @@ func (m *monitor) ownStatus() api.Node {
 		Started: api.Time{Time: m.info.Started}, Skew: pool.Skew.Seconds(), Running: engine.Running, Queued: engine.Queued,
 		Streams: edge.Streams, EventStreams: edge.EventStreams,
 		Memory: api.Tier{Bytes: memory.Bytes, Pinned: memory.Pinned, Size: m.memory}, Served: m.chunkSources(), Bots: []api.Bot{}, Alarms: m.alarms.list(),
-		Sent: &api.Sent{Bytes: engine.Sent, FromCache: engine.SentFromCache},
+		Sent: &api.Sent{Bytes: engine.Sent, FromCache: engine.SentFromCache}, Converter: m.converter.Status(),
 	}
 	if m.disk != nil {
 		d := m.disk.Stats()

@@ -4,6 +4,8 @@ import (
 	"context"
 	"slices"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/convert"
 )
 
 // Status is the status of the whole cluster, as one node sees it.
@@ -106,6 +108,8 @@ type Node struct {
 	// Nodes of earlier versions do not report these two. A node without a disk cache has no DiskUse.
 	DiskUse *DiskUse `json:"disk_use,omitempty"`
 	Sent    *Sent    `json:"sent,omitempty"`
+	// Converter is nil if the node has no ffmpeg, or an earlier version.
+	Converter *convert.Status `json:"converter,omitempty"`
 }
 
 // DiskUse says why a node has the chunks on its disk. All sizes are disk space in bytes. Read and

@@ -731,6 +731,29 @@ export interface Schemas {
     /** warming: the node has just joined; suspect: it may be gone; draining: it is shutting down. */
     state: 'alive' | 'warming' | 'suspect' | 'draining'
   }
+  /** What a node can convert and is converting. Missing if the node has no ffmpeg or an earlier version. */
+  Converter: {
+    /** The version of ffmpeg. */
+    ffmpeg: string
+    /** The H.264 encoder; empty = none. */
+    encoder: string
+    /** Whether the node can map HDR to ordinary colours. */
+    tone_map: boolean
+    /** Seconds of 1080p that the encoder made in a second at the node's start; 0 = not measured. */
+    speed: number
+    /** The most pictures that the node converts at once. */
+    pictures: number
+    /** Size of the converted segments on the node's disk. */
+    disk_bytes: number
+    jobs: Array<{
+      file: number
+      version: string
+      /** false = the picture is copied. */
+      picture: boolean
+      viewers: number
+      processes: number
+    }>
+  }
   /** The memory cache or disk cache of a node. Sizes are in bytes. */
   Tier: {
     bytes: number
@@ -801,6 +824,7 @@ export interface Schemas {
     loading?: number
     /** Number of chunks that wait to be loaded. */
     queued?: number
+    converter?: Schemas['Converter']
     /** Why the node has the data on its disk, in bytes of disk space. Missing if the node has no disk cache or an earlier version. */
     disk_use?: {
       /** Part of the disk cache that viewers have read. */

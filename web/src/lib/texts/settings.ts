@@ -153,6 +153,16 @@ export const serverTexts = {
     kept: 'Kept at home',
     free: 'Free on the disk',
   },
+  converter: {
+    name: 'Converts films',
+    abilities: (encoder: string, pictures: number) =>
+      pictures > 0
+        ? `${count(pictures, { one: '# picture', other: '# pictures' })} at once, with ${encoder}`
+        : 'Only their sound',
+    job: (file: number, picture: boolean) =>
+      `File ${file}, picture ${picture ? 'converted' : 'copied'}`,
+    viewers: (n: number) => count(n, { one: '# viewer', other: '# viewers' }),
+  },
   sent: 'Sent since its start',
   percent: (part: number) => `${Math.round(100 * part)} %`,
   diskPaused: 'The disk is full or broken',

@@ -14,7 +14,7 @@ import styles from './server.module.css'
 /** A node with its caches and its bots. */
 export function NodeCard({ node, alone }: { node: Schemas['NodeStatus']; alone: boolean }) {
   const { id, name, state, leads, site, version, streams, memory, disk, bots = [] } = node
-  const { disk_use: use, sent } = node
+  const { disk_use: use, sent, converter } = node
   const change = useChange()
   const [asking, setAsking] = useState(false)
   const facts = [
@@ -60,6 +60,7 @@ export function NodeCard({ node, alone }: { node: Schemas['NodeStatus']; alone: 
           )}
         </div>
       )}
+      {converter && <Converter {...converter} />}
       <ul>
         {bots.map((bot) => (
           <li key={bot.id} className={styles.line} data-state={bot.state}>
@@ -87,6 +88,23 @@ export function NodeCard({ node, alone }: { node: Schemas['NodeStatus']; alone: 
         />
       )}
     </article>
+  )
+}
+
+function Converter({ encoder, pictures, jobs }: Schemas['Converter']) {
+  return (
+    <div>
+      <Line name={texts.converter.name} value={texts.converter.abilities(encoder, pictures)} />
+      <div className={styles.parts}>
+        {jobs.map(({ file, version, picture, viewers }) => (
+          <Line
+            key={`${file} ${version}`}
+            name={texts.converter.job(file, picture)}
+            value={texts.converter.viewers(viewers)}
+          />
+        ))}
+      </div>
+    </div>
   )
 }
 
