@@ -103,7 +103,7 @@ func (srv *testServer) newHints(path string) schemaHints {
 	case path == "/api/keeps":
 		known["series_key"] = []any{srv.newSeries(srv.ada)}
 	case path == "/api/languages":
-		known["audio"], known["subtitles"] = []any{[]any{"ja", "deu"}}, []any{[]any{}}
+		known["audio"], known["subtitles"] = []any{"ja", "deu"}, []any{"pt-BR"}
 	case path == "/api/keeps/limit":
 		known["bytes"] = []any{0}
 	case path == "/api/uploads/check":
