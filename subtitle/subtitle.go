@@ -48,6 +48,10 @@ func ToVTTFrom(name string, data []byte, start time.Duration) []byte {
 	if len(cues) == 0 {
 		cues = parseSRT(text)
 	}
+	return writeVTT(cues, start)
+}
+
+func writeVTT(cues []cue, start time.Duration) []byte {
 	slices.SortStableFunc(cues, func(a, b cue) int { return cmp.Compare(a.start, b.start) })
 	out := bytes.NewBufferString("WEBVTT\n")
 	var m markup
@@ -173,16 +177,24 @@ func parseASS(file string) (cues []cue) {
 			continue
 		}
 		fields := strings.SplitN(rest, ",", count)
-		if len(fields) < count || assDrawing.MatchString(fields[count-1]) {
+		if len(fields) < count {
 			continue
 		}
 		from, hasStart := parseTime(fields[start])
 		to, hasEnd := parseTime(fields[end])
 		if hasStart && hasEnd {
-			cues = append(cues, cue{from, to, assSpaces.Replace(withoutComments(fields[count-1]))})
+			cues = append(cues, cue{from, to, assText(fields[count-1])})
 		}
 	}
 	return cues
+}
+
+// assText returns the text of a dialogue with its line ends, or "" if it is a drawing.
+func assText(text string) string {
+	if assDrawing.MatchString(text) {
+		return ""
+	}
+	return assSpaces.Replace(withoutComments(text))
 }
 
 // withoutComments returns the text of a dialogue without the parts in braces that contain no code.

@@ -13,10 +13,10 @@ const (
 	IDSegment, IDSeekHead, IDInfo, IDTracks = 0x18538067, 0x114D9B74, 0x1549A966, 0x1654AE6B
 	IDChapters, IDCues, IDCluster           = 0x1043A770, 0x1C53BB6B, 0x1F43B675
 
-	idSeekID, idSeekPosition                            = 0x53AB, 0x53AC
-	idCueTime, idCuePositions, idCueTrack, idCueCluster = 0xB3, 0xB7, 0xF7, 0xF1
-	idCueBlock                                          = 0xF0
-	idClusterTime, idSimpleBlock, idBlockGroup, idBlock = 0xE7, 0xA3, 0xA0, 0xA1
+	idSeekID, idSeekPosition                               = 0x53AB, 0x53AC
+	idCueTime, idCuePositions, idCueTrack, idCueCluster    = 0xB3, 0xB7, 0xF7, 0xF1
+	idCueBlock, idCueDuration, idBlockDuration, idChecksum = 0xF0, 0xB2, 0x9B, 0xBF
+	idClusterTime, idSimpleBlock, idBlockGroup, idBlock    = 0xE7, 0xA3, 0xA0, 0xA1
 )
 
 // Segment is the content of a Matroska file.
@@ -71,9 +71,9 @@ func (g *Segment) Find(id uint64) Element {
 
 // Cue is an entry in the index of a Matroska file.
 type Cue struct {
-	Time    int64 // in the units of the file
-	Cluster int64 // the offset of the Cluster in the file
-	Block   int64 // the offset of the block in the content of its Cluster; 0 = unknown
+	Time, Duration int64 // in the units of the file; only subtitles have a duration
+	Cluster        int64 // the offset of the Cluster in the file
+	Block          int64 // the offset of the block in the content of its Cluster; 0 = unknown
 }
 
 // Cues returns the entries of the index for the track with this number, in the order of the file.
@@ -87,7 +87,7 @@ func (g *Segment) Cues(track uint64) (cues []Cue) {
 			if e.ID == idCueTime { // it comes first
 				time = int64(s.Uint(e))
 			} else if e.ID == idCuePositions && s.Uint(s.Child(e, idCueTrack)) == track {
-				cues = append(cues, Cue{time, g.Data + int64(s.Uint(s.Child(e, idCueCluster))), int64(s.Uint(s.Child(e, idCueBlock)))})
+				cues = append(cues, Cue{time, int64(s.Uint(s.Child(e, idCueDuration))), g.Data + int64(s.Uint(s.Child(e, idCueCluster))), int64(s.Uint(s.Child(e, idCueBlock)))})
 			}
 		}
 	}
@@ -99,30 +99,58 @@ type Block struct {
 	Track     uint64
 	Time      int64 // in the units of the file
 	Data, End int64 // the offsets of its content. If it has several frames, their sizes come first
+
+	group Element // zero for a SimpleBlock
 }
 
-// Blocks returns the blocks from the Cluster at this offset to the end of the file, or to the first damage.
-func (s *Scanner) Blocks(cluster int64) iter.Seq[Block] {
+// Block returns the block in an element, if it is a SimpleBlock or a BlockGroup. Its time counts from that of its Cluster.
+func (s *Scanner) Block(e Element) (b Block, ok bool) {
+	if e.ID == idBlockGroup {
+		b.group, e = e, s.Child(e, idBlock)
+	} else if e.ID != idSimpleBlock {
+		return b, false
+	}
+	track, n := s.Vint(e.Data)
+	var head [3]byte // its time, and flags
+	b.Track, b.Data, b.End = track&^(1<<(7*n)), e.Data+int64(n+len(head)), e.End
+	ok = n > 0 && b.Data <= b.End && s.ReadFull(head[:], e.Data+int64(n)) == len(head)
+	b.Time = int64(int16(binary.BigEndian.Uint16(head[:])))
+	return b, ok
+}
+
+// Duration returns how long a block is shown, if the file states it.
+func (s *Scanner) Duration(b Block) (duration int64, stated bool) {
+	e := s.Child(b.group, idBlockDuration)
+	return int64(s.Uint(e)), e.ID != 0
+}
+
+// Blocks returns the blocks from the Cluster at this offset to the end of the file, or to the first damage. The
+// offset may also be that of a block. The times up to the next Cluster then lack that of the block's own.
+func (s *Scanner) Blocks(at int64) iter.Seq[Block] {
 	return func(yield func(Block) bool) {
 		var time int64
-		for e := s.Element(cluster); e.ID == IDCluster || e.End != 0; e = s.Element(e.End) {
-			block := e
-			switch e.ID {
-			case IDCluster:
+		for e := s.Element(at); e.ID == IDCluster || e.End != 0; e = s.Element(e.End) {
+			if e.ID == IDCluster {
 				e.End = e.Data // continue inside it, because its length may be unknown
-			case idClusterTime:
+			} else if e.ID == idClusterTime {
 				time = int64(s.Uint(e))
-			case idBlockGroup:
-				block = s.Child(e, idBlock)
-				fallthrough
-			case idSimpleBlock:
-				track, n := s.Vint(block.Data)
-				var b [3]byte // its time after that of the Cluster, and flags
-				if data := block.Data + int64(n+len(b)); n > 0 && data <= block.End && s.ReadFull(b[:], block.Data+int64(n)) == len(b) &&
-					!yield(Block{track &^ (1 << (7 * n)), time + int64(int16(binary.BigEndian.Uint16(b[:]))), data, block.End}) {
+			} else if b, ok := s.Block(e); ok {
+				if b.Time += time; !yield(b) {
 					return
 				}
 			}
 		}
 	}
+}
+
+// ClusterID has the bytes with which a Cluster begins. A picture may also contain them.
+const ClusterID = "\x1f\x43\xb6\x75"
+
+// ClusterTime returns the time of the Cluster at an offset that has ClusterID, or false if there is none.
+func (s *Scanner) ClusterTime(at int64) (time int64, ok bool) {
+	e := s.Element(s.Element(at).Data)
+	if e.ID == idChecksum {
+		e = s.Element(e.End)
+	}
+	return int64(s.Uint(e)), e.ID == idClusterTime && e.End > e.Data && e.End-e.Data <= 8
 }

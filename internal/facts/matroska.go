@@ -10,7 +10,7 @@ import (
 )
 
 const (
-	idDocType, idTimestampScale, idDuration, idClusterTime, idChecksum = 0x4282, 0x2AD7B1, 0x4489, 0xE7, 0xBF
+	idDocType, idTimestampScale, idDuration = 0x4282, 0x2AD7B1, 0x4489
 
 	idEdition, idEditionDefault, idChapter, idChapterStart = 0x45B9, 0x45DB, 0xB6, 0x91
 	idChapterHidden, idChapterDisplay, idChapterTitle      = 0x98, 0x80, 0x85
@@ -109,12 +109,9 @@ func (m *matroska) index() (keyframes []Keyframe, duration float64) {
 
 // measureDuration returns the film time at which the last Cluster ends, or 0.
 func (m *matroska) measureDuration() float64 {
-	last := findLast(m.s, "\x1f\x43\xb6\x75", func(at int64) bool {
-		e := m.s.Element(m.s.Element(at).Data)
-		if e.ID == idChecksum {
-			e = m.s.Element(e.End)
-		}
-		return e.ID == idClusterTime && e.End > e.Data && e.End-e.Data <= 8
+	last := findLast(m.s, container.ClusterID, func(at int64) bool {
+		_, ok := m.s.ClusterTime(at)
+		return ok
 	})
 	if last == 0 {
 		return 0

@@ -69,7 +69,9 @@ func (m *matroska) picture(entry container.Element) Track {
 	t.addTransfer(int(s.Uint(s.Child(s.Child(video, idColour), idTransfer))))
 	first := m.firstBlock(entry)
 	t.Start = m.seconds(first.Time) - m.start
-	t.addPictureHeader(config, func() []byte { return m.decode(entry, scopeFrames, s.Head(first.Data, first.End, maxHeader)) })
+	t.addPictureHeader(config, func() []byte {
+		return m.decoder(entry, scopeFrames)(s.Head(first.Data, first.End, maxHeader), maxHeader)
+	})
 	if flag := number(idInterlaced); flag != 0 {
 		t.Interlaced = flag == 1
 	}
@@ -89,7 +91,7 @@ func (m *matroska) picture(entry container.Element) Track {
 // config returns the beginning of the configuration of a track's codec.
 func (m *matroska) config(entry container.Element) []byte {
 	e := m.s.Child(entry, idCodecConfig)
-	return m.decode(entry, scopeConfig, m.s.Head(e.Data, e.End, maxHeader))
+	return m.decoder(entry, scopeConfig)(m.s.Head(e.Data, e.End, maxHeader), maxHeader)
 }
 
 // firstBlock returns the first block of a track, or the zero block.
@@ -106,22 +108,26 @@ func (m *matroska) firstBlock(entry container.Element) container.Block {
 	return container.Block{}
 }
 
-// decode undoes the compression of a track: zlib, or the stripping of bytes with which all frames begin.
-func (m *matroska) decode(entry container.Element, scope uint64, b []byte) []byte {
+// decoder returns a function that undoes the compression of a track: zlib, or the stripping of bytes with
+// which all frames begin. It expands zlib to at most limit bytes.
+func (m *matroska) decoder(entry container.Element, scope uint64) func(b []byte, limit int64) []byte {
 	s := m.s
 	encoding := s.Child(s.Child(entry, idEncodings), idEncoding)
 	compression := s.Child(encoding, idCompression)
 	if compression.ID == 0 || cmp.Or(s.Uint(s.Child(encoding, idEncodingScope)), scopeFrames)&scope == 0 {
-		return b
+		return func(b []byte, _ int64) []byte { return b }
 	}
 	if s.Uint(s.Child(compression, idAlgorithm)) == 3 {
-		stripped := s.Child(compression, idStripped)
-		return append(s.Head(stripped.Data, stripped.End, maxHeader), b...)
+		e := s.Child(compression, idStripped)
+		stripped := s.Head(e.Data, e.End, maxHeader)
+		return func(b []byte, _ int64) []byte { return slices.Concat(stripped, b) }
 	}
-	r, err := zlib.NewReader(bytes.NewReader(b))
-	if err != nil {
-		return nil
+	return func(b []byte, limit int64) []byte {
+		r, err := zlib.NewReader(bytes.NewReader(b))
+		if err != nil {
+			return nil
+		}
+		b, _ = io.ReadAll(io.LimitReader(r, limit)) // it fails at the end of b if the frame is longer
+		return b
 	}
-	b, _ = io.ReadAll(io.LimitReader(r, maxHeader)) // it fails at the end of b if the frame is longer
-	return b
 }

@@ -10,12 +10,13 @@ import (
 
 // fragment is what a box moof says about one track. Its times are in the units of the track.
 type fragment struct {
-	time              int64 // when its first sample is shown
-	at                int64 // where its first sample is in the file
-	isKeyframe        bool  // whether its first sample is one
-	isEarly           bool  // whether a sample is shown before it is decoded, which versions of ffmpeg treat differently
-	samples, duration int64
-	end               int64 // until when its last sample is shown
+	time       int64 // when its first sample is shown
+	at         int64 // where its first sample is in the file
+	isKeyframe bool  // whether its first sample is one
+	isEarly    bool  // whether a sample is shown before it is decoded, which versions of ffmpeg treat differently
+	duration   int64
+	samples    []container.Sample
+	end        int64 // until when its last sample is shown
 }
 
 // fragment reports false if the box has no samples of the track, or does not state their time.
@@ -34,7 +35,7 @@ func (m *mp4) fragment(moof container.Span, t *mp4Track) (f fragment, found bool
 		}
 		optional := optionalFields{bigEndian(header, 1, 3), header[8:]}
 		base, _ := optional.next(1, 8, moof.At), optional.next(2, 4, 0)
-		duration, _ := optional.next(8, 4, bigEndian(defaults, 12, 4)), optional.next(0x10, 4, 0)
+		duration, size := optional.next(8, 4, bigEndian(defaults, 12, 4)), optional.next(0x10, 4, bigEndian(defaults, 16, 4))
 		flags := optional.next(0x20, 4, bigEndian(defaults, 20, 4))
 		decoded := field(s.Content(time, 12), 4, 4, 8)
 		for kind, box := range s.Boxes(traf) {
@@ -44,17 +45,18 @@ func (m *mp4) fragment(moof container.Span, t *mp4Track) (f fragment, found bool
 			run := s.Head(box.At+8, box.End, 16*teleplay.PartSize)
 			optional = optionalFields{bigEndian(run, 1, 3), after(run, 8)}
 			at, firstFlags := base+int64(int32(optional.next(1, 4, 0))), optional.next(4, 4, flags)
-			for range min(bigEndian(run, 4, 4), maxFragmentSamples-f.samples) {
-				length, _ := optional.next(0x100, 4, duration), optional.next(0x200, 4, 0)
+			for range min(bigEndian(run, 4, 4), maxFragmentSamples-int64(len(f.samples))) {
+				length, size := optional.next(0x100, 4, duration), optional.next(0x200, 4, size)
 				flags, delay := optional.next(0x400, 4, firstFlags), int64(int32(optional.next(0x800, 4, 0)))
-				if f.samples == 0 {
+				if len(f.samples) == 0 {
 					f.time, f.at, f.isKeyframe = decoded+delay, at, flags&0x1010000 == 0
 				}
 				f.end = max(f.end, decoded+f.duration+delay+length)
-				f.samples, f.duration, f.isEarly = f.samples+1, f.duration+length, f.isEarly || delay < 0
+				f.samples = append(f.samples, container.Sample{Time: decoded + f.duration + delay, Duration: length, At: at, Size: size})
+				at, f.duration, f.isEarly = at+size, f.duration+length, f.isEarly || delay < 0
 			}
 		}
-		return f, f.samples > 0
+		return f, len(f.samples) > 0
 	}
 	return f, false
 }

@@ -91,7 +91,7 @@ func (m *mp4) picture(t *mp4Track) Track {
 
 	samples, duration := m.sampleCount(t), field(s.Content(s.Find(t.mdia, "mdhd"), 32), 16, 24, 8)
 	if first, found := m.fragment(m.firstFragment, t); found {
-		samples, duration = first.samples, first.duration
+		samples, duration = int64(len(first.samples)), first.duration
 	} else if runs := s.Content(s.Find(t.stbl, "stts"), 16); bigEndian(runs, 4, 4) == 1 { // all pictures are equally long
 		samples, duration = 1, bigEndian(runs, 12, 4)
 	}

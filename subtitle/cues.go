@@ -1,0 +1,26 @@
+package subtitle
+
+import "strings"
+
+// Cue is a subtitle from a track inside a film, where its times are not part of its text.
+type Cue struct {
+	Start, End int64  // in milliseconds
+	Text       []byte // with the tags of SubRip or WebVTT
+	ASS        bool   // true = Text is the last field of a dialogue in ASS instead
+}
+
+// CuesToVTT converts cues by the rules of ToVTT.
+func CuesToVTT(list []Cue) []byte {
+	var cues []cue
+	for _, c := range list[:min(len(list), maxCues)] {
+		if len(c.Text) > maxCueSize {
+			continue
+		}
+		text := strings.TrimSpace(normalize(decode(c.Text, "")))
+		if c.ASS {
+			text = assText(text)
+		}
+		cues = append(cues, cue{c.Start, c.End, text})
+	}
+	return writeVTT(cues, 0)
+}
