@@ -5,6 +5,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/facts"
 	"github.com/teleplay/teleplay/internal/playback"
 )
 
@@ -20,6 +21,23 @@ func (l *Library) Languages(ctx context.Context, v access.Viewer) (playback.Lang
 		return playback.Languages{}, nil
 	}
 	return l.o.Languages.Of(ctx, v.User.ID)
+}
+
+// chooseSubtitle returns the track inside a film, or else the file beside it, that suits a viewer's languages.
+func (l *Library) chooseSubtitle(ctx context.Context, v access.Viewer, id int32, f facts.Facts, languages playback.Languages, audio int) (track int, file int32, err error) {
+	film, err := l.File(ctx, v, id)
+	if err != nil {
+		return 0, 0, err
+	}
+	files, err := l.Subtitles(ctx, v, film)
+	var described []facts.Track
+	for _, s := range files {
+		described = append(described, facts.Track{Language: s.Language, Title: s.Label, Forced: s.Forced})
+	}
+	if track = playback.ChooseSubtitle(f, languages, audio, described...); track >= len(f.Subtitles) {
+		return playback.None, files[track-len(f.Subtitles)].ID, err
+	}
+	return track, 0, err
 }
 
 // SetLanguages replaces the viewer's languages. The codes must come from playback.CleanLanguages.

@@ -19,9 +19,10 @@ type Choice playback.Wish
 // Playback says what a film contains, which of its tracks a viewer gets, and how the viewer's client plays it.
 type Playback struct {
 	playback.Plan
-	Facts   facts.Facts
-	Wish    playback.Wish
-	Damaged bool
+	Facts        facts.Facts
+	Wish         playback.Wish
+	SubtitleFile int32 // the subtitle file beside the film that the viewer gets instead of a track; 0 = none
+	Damaged      bool
 }
 
 // Plan returns the playback of a file that the viewer may open.
@@ -38,12 +39,14 @@ func (l *Library) Plan(ctx context.Context, v access.Viewer, id int32, client pl
 	if v.Link != nil {
 		converters.MaxHeight = min(cmp.Or(converters.MaxHeight, playback.GuestHeight), playback.GuestHeight)
 	}
-	w := playback.Wish(choice)
+	w, subtitleFile := playback.Wish(choice), int32(0)
 	if w.Audio < 0 || w.Audio >= len(f.Audio) {
 		w.Audio, _ = playback.ChooseTracks(f, languages)
 	}
 	if w.Subtitle < playback.None || w.Subtitle >= len(f.Subtitles) {
-		w.Subtitle = playback.ChooseSubtitle(f, languages, w.Audio)
+		if w.Subtitle, subtitleFile, err = l.chooseSubtitle(ctx, v, id, f, languages, w.Audio); err != nil {
+			return Playback{}, err
+		}
 	}
-	return Playback{Plan: playback.NewPlan(f, client, w, converters), Facts: f, Wish: w, Damaged: damaged}, nil
+	return Playback{Plan: playback.NewPlan(f, client, w, converters), Facts: f, Wish: w, SubtitleFile: subtitleFile, Damaged: damaged}, nil
 }

@@ -36,11 +36,13 @@ type Streams struct {
 	limits *limits.Set
 
 	subtitles, largeSubtitles limits.Slots // the subtitle files that are being converted
+	windows                   limits.Slots // the windows of subtitle tracks that are being read
+	tracks                    openTracks
 }
 
 // NewStreams returns the Streams of a node. open is api.Options.Open.
 func NewStreams(open func(string, teleplay.File, teleplay.Range) Stream, checker *access.Checker, limit *limits.Set) *Streams {
-	return &Streams{open: open, access: checker, limits: limit, subtitles: make(limits.Slots, maxConversions), largeSubtitles: make(limits.Slots, maxLargeSubtitles)}
+	return &Streams{open: open, access: checker, limits: limit, subtitles: make(limits.Slots, maxConversions), largeSubtitles: make(limits.Slots, maxLargeSubtitles), windows: make(limits.Slots, maxWindows)}
 }
 
 // Seekable returns a file of which the node itself reads small parts while a viewer waits.

@@ -66,6 +66,9 @@ func (srv *testServer) newObject(user teleplay.User, kind string) int32 {
 		return 0
 	case "file":
 		f := srv.add(user, teleplay.File{Name: name, Size: 1000, Duration: 600})
+		if srv.needsTrack {
+			srv.giveTrack(f)
+		}
 		must(srv.t, srv.db.SetThumb(srv.t.Context(), f.ID, teleplay.Thumb{ETag: "a", Bytes: []byte("x")}))
 		return f.ID
 	case "joined file":
@@ -115,6 +118,7 @@ func (srv *testServer) newSeries(user teleplay.User) string {
 // flags, and once with each flag set to 1. A flag is a query parameter that can be 0 or 1.
 func (srv *testServer) idSlots(user teleplay.User, method, path string, op *openapi3.Operation) (list []idSlot) {
 	srv.t.Helper()
+	srv.needsTrack = strings.Contains(path, "{track}")
 	var ids, query []string // ids lists where the request has IDs, such as "path id"; query lists other parameters, such as "q=1"
 	flags, header := []string{""}, http.Header{}
 	for _, p := range op.Parameters {

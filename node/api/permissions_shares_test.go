@@ -43,6 +43,7 @@ func (srv *testServer) newSharedLibrary() (l sharedLibrary) {
 	}
 	file := func(name string, folder int32) int32 {
 		f := srv.add(srv.ada, teleplay.File{Name: name, Folder: folder, Size: 1000, Duration: 600})
+		srv.giveTrack(f)
 		must(srv.t, srv.db.SetThumb(srv.t.Context(), f.ID, teleplay.Thumb{ETag: "a", Bytes: []byte("x")}))
 		return f.ID
 	}

@@ -18,6 +18,7 @@ type playbackPlanJSON struct {
 	Subtitles      []subtitleTrackJSON `json:"subtitles"`
 	ChosenAudio    *int                `json:"chosen_audio"`
 	ChosenSubtitle *int                `json:"chosen_subtitle"`
+	ChosenFile     *int32              `json:"chosen_subtitle_file"`
 	Qualities      []qualityJSON       `json:"qualities"`
 	Steps          []stepJSON          `json:"steps"`
 	Advice         *string             `json:"advice"`
@@ -92,7 +93,7 @@ func playbackPlan(p library.Playback) playbackPlanJSON {
 	f := p.Facts
 	out := playbackPlanJSON{
 		Probe: "done", Container: nullIfEmpty(f.Container), Audio: []audioTrackJSON{}, Subtitles: []subtitleTrackJSON{},
-		ChosenAudio: number(p.Wish.Audio), ChosenSubtitle: number(p.Wish.Subtitle), Qualities: []qualityJSON{}, Advice: nullIfEmpty(p.Advice),
+		ChosenAudio: number(p.Wish.Audio), ChosenSubtitle: number(p.Wish.Subtitle), ChosenFile: nullIfZero(p.SubtitleFile), Qualities: []qualityJSON{}, Advice: nullIfEmpty(p.Advice),
 	}
 	if p.Damaged {
 		out.Probe = "damaged"

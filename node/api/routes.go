@@ -157,6 +157,7 @@ func (a *API) routes() []route {
 		r("GET", p("/api/files/{id}/playback-plan"), authUser, access.Watch, Reads, withID(converted.getPlan)).isRecent(),
 		r("GET", p("/api/files/{id}/cached"), authUser, access.Watch, Reads, withID(cached.getCached)),
 		r("GET", p("/api/files/{id}/subtitles"), authUser, access.Watch, Reads, withID(tracks.listSubtitles)),
+		r("GET", p("/api/files/{id}/subtitles/{track}"), authStream, access.Watch, Streams, nil).fromFile(a.streams, tracks.serveWindow).takesTickets(),
 		r("GET", p("/api/subtitles/{id}"), authUser, access.Watch, Reads, withID(tracks.serveSubtitle)),
 		r("GET", p("/api/files/{id}/progress"), authUser, access.Watch, Reads, withID(progress.getProgress)),
 		r("PUT", p("/api/files/{id}/progress"), authUser, access.Watch, Writes, once(withID(progress.saveProgress))),

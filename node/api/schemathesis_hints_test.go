@@ -58,6 +58,9 @@ func (srv *testServer) specWithHints() []byte {
 func (srv *testServer) newHints(path string) schemaHints {
 	srv.t.Helper()
 	known := map[string][]any{"Range": {"bytes=0-0", "bytes=-5"}, "at": {"2026-07-01T12:00:00Z"}, "Upload-Length": {4}, "Upload-Metadata": {"filename YS50eHQ="}, "Upload-Offset": {0}}
+	if srv.needsTrack = strings.Contains(path, "{track}"); srv.needsTrack {
+		known["track"] = []any{0}
+	}
 	if strings.Contains(path, "{version}") {
 		known["version"], known["part"] = []any{"copy-stereo0", "360"}, []any{"index.m3u8", "init.mp4", "0.m4s", "stream.mp4"}
 	}

@@ -46,6 +46,8 @@ type testServer struct {
 	objects  int // number of objects and values that the test has created so far, for unique names
 	posts    *memoryChannel
 	disks    *memoryDisks
+
+	needsTrack bool // whether the files from newObject need a subtitle track, for the route that is tested
 }
 
 func newTestServer(t *testing.T, change ...func(*options)) *testServer {

@@ -62,12 +62,18 @@ func (rt trackRoutes) serveSubtitle(ctx context.Context, q *request, id int32) e
 	} else if err != nil {
 		return err
 	}
+	rt.sendSubtitles(q, webVTT, text)
+	return nil
+}
+
+const webVTT = "text/vtt; charset=utf-8"
+
+func (rt trackRoutes) sendSubtitles(q *request, contentType string, body []byte) {
 	h := &q.Response.Header
-	h.SetContentType("text/vtt; charset=utf-8")
+	h.SetContentType(contentType)
 	h.Set("Cache-Control", "no-store")
 	h.Set("Content-Security-Policy", sandboxCSP)
-	q.Response.SetBodyStream(rt.unread.add(text), len(text))
-	return nil
+	q.Response.SetBodyStream(rt.unread.add(body), len(body))
 }
 
 type tracksJSON struct {

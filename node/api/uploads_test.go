@@ -24,6 +24,7 @@ type memoryChannel struct {
 	files  map[int64][]byte        // by the random id of the upload
 	saved  map[int64]map[int64]int // the lengths of their parts, by offset
 	posted []int64
+	given  sync.Map // the bytes of other files that tests have filled, by their message
 }
 
 const firstPost = 500_000
@@ -76,6 +77,10 @@ func (c *memoryChannel) PostDocument(_ context.Context, u teleplay.ResumableUplo
 }
 
 func (c *memoryChannel) Fetch(ctx context.Context, w teleplay.Want, s teleplay.Sink) error {
+	if data, ok := c.given.Load(w.ID.Message); ok {
+		s.Put(0, data.([]byte)[w.ID.Offset():][:w.Size])
+		return nil
+	}
 	if w.ID.Message < firstPost {
 		return generatedSource{}.Fetch(ctx, w, s)
 	}

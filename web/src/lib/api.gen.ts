@@ -442,6 +442,8 @@ export interface Schemas {
     /** If it is above 0, a client that cannot choose tracks adds `audio` to the URL of the direct step. */
     chosen_audio: number | null
     chosen_subtitle: number | null
+    /** The id of the subtitle file beside the film that suits the languages of the user better than all tracks. */
+    chosen_subtitle_file: number | null
     /** The converted qualities that need less bandwidth than the film, the best first. */
     qualities: Array<Schemas['Quality']>
     /** In the order of their cost, except that flawed steps follow the converted picture. The last one is external. */
@@ -1447,6 +1449,13 @@ export interface Operations {
     query: undefined
     body: undefined
     answer: Array<Schemas['Subtitle']>
+  }
+  /** Get some seconds of a subtitle track inside a film. Any node responds, also without ffmpeg. */
+  'GET /api/files/{id}/subtitles/{track}': {
+    path: { id: number; track: number }
+    query: { from?: number; to?: number }
+    body: undefined
+    answer: undefined
   }
   /** Get the languages that the user prefers for sound and subtitles. */
   'GET /api/languages': {

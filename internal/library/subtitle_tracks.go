@@ -1,0 +1,76 @@
+package library
+
+import (
+	"context"
+	"slices"
+	"sync"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/embedded"
+)
+
+const (
+	// maxWindows is how many windows of subtitle tracks are read at once. Further requests wait.
+	maxWindows = 8
+	// maxOpenTracks is how many subtitle tracks stay in memory with their index, which usually has 50 KB.
+	maxOpenTracks = 16
+)
+
+// SubtitleWindow has the subtitles of a track inside a film that are shown from some second until End.
+type SubtitleWindow struct {
+	Body  []byte
+	IsPGS bool // false = WebVTT
+	End   float64
+}
+
+// SubtitleWindow reads the subtitle track with this number between two seconds of film time. The window may end earlier.
+func (s *Streams) SubtitleWindow(ctx context.Context, f teleplay.File, number int, from, to float64) (SubtitleWindow, error) {
+	release, err := s.windows.Wait(ctx)
+	if err != nil {
+		return SubtitleWindow{}, err
+	}
+	defer release()
+	film, key := s.Seekable(ctx, f), trackKey{f.Message, f.Size, number}
+	track := s.tracks.find(key)
+	if track == nil {
+		if track, err = embedded.Open(film, f.Size, number); err != nil {
+			return SubtitleWindow{}, err
+		}
+	}
+	s.tracks.use(key, track)
+	body, end, err := track.Window(film, from, to)
+	return SubtitleWindow{body, track.IsPGS(), end}, err
+}
+
+// trackKey names a track. The size tells a joined file from its first piece.
+type trackKey struct {
+	message int32
+	size    int64
+	number  int
+}
+
+// openTracks has the tracks that were used last. The zero value is ready, and any goroutine may use it.
+type openTracks struct {
+	mu     sync.Mutex
+	tracks map[trackKey]*embedded.Track
+	order  []trackKey // the one that was used last is at the end
+}
+
+func (o *openTracks) find(key trackKey) *embedded.Track {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	return o.tracks[key]
+}
+
+func (o *openTracks) use(key trackKey, track *embedded.Track) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	if o.tracks == nil {
+		o.tracks = map[trackKey]*embedded.Track{}
+	}
+	o.tracks[key] = track
+	if o.order = append(slices.DeleteFunc(o.order, func(k trackKey) bool { return k == key }), key); len(o.order) > maxOpenTracks {
+		delete(o.tracks, o.order[0])
+		o.order = o.order[1:]
+	}
+}
