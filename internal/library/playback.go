@@ -28,8 +28,9 @@ type Playback struct {
 // Plan returns the playback of a file that the viewer may open.
 func (l *Library) Plan(ctx context.Context, v access.Viewer, id int32, client playback.Client, choice Choice, converters playback.Converters) (Playback, error) {
 	f, err := l.Facts(ctx, v, id)
-	damaged := errors.Is(err, facts.ErrDamaged)
-	if err != nil && !damaged {
+	if errors.Is(err, facts.ErrDamaged) {
+		return Playback{Plan: playback.DamagedPlan(), Wish: playback.Wish{Audio: playback.None, Subtitle: playback.None}, Damaged: true}, nil
+	} else if err != nil {
 		return Playback{}, err
 	}
 	languages, err := l.Languages(ctx, v)
@@ -48,5 +49,5 @@ func (l *Library) Plan(ctx context.Context, v access.Viewer, id int32, client pl
 			return Playback{}, err
 		}
 	}
-	return Playback{Plan: playback.NewPlan(f, client, w, converters), Facts: f, Wish: w, SubtitleFile: subtitleFile, Damaged: damaged}, nil
+	return Playback{Plan: playback.NewPlan(f, client, w, converters), Facts: f, Wish: w, SubtitleFile: subtitleFile}, nil
 }

@@ -44,7 +44,7 @@ type Plan struct {
 
 // The values of Plan.Advice.
 const (
-	AdviceFFmpeg      = "Install ffmpeg on a node and restart that node. TelePlay then converts this film while it plays."
+	adviceFFmpeg      = "Install ffmpeg on a node and restart that node. TelePlay then converts this film while it plays."
 	adviceEncoder     = "The server's ffmpeg cannot encode H.264. Install an ffmpeg with libx264, and restart that node."
 	adviceToneMap     = "The server's ffmpeg cannot convert HDR. Install an ffmpeg with the filter zscale, and restart that node."
 	adviceDolbyVision = "This film has only Dolby Vision, whose colours the server cannot convert. Play it on a device with Dolby Vision."
@@ -65,7 +65,11 @@ var (
 // NewPlan returns the plan for a film. If the facts have no picture, the client can only try the file.
 func NewPlan(f facts.Facts, c Client, w Wish, converters Converters) Plan {
 	if len(f.Video) == 0 {
-		return Plan{Steps: []Step{directStep, externalStep}}
+		plan := Plan{Steps: []Step{directStep, externalStep}}
+		if f.Container == "" && !converters.Sound { // ffprobe might know the file
+			plan.Advice = adviceFFmpeg
+		}
+		return plan
 	}
 	takesVersions := c.can("hls") || c.can("stream")
 	if !takesVersions || f.Duration <= 0 {
@@ -106,6 +110,11 @@ func NewPlan(f facts.Facts, c Client, w Wish, converters Converters) Plan {
 	}
 	plan.Steps = append(plan.Steps, externalStep)
 	return plan
+}
+
+// DamagedPlan returns the plan for a film that the server cannot read. A player may still manage a part of it.
+func DamagedPlan() Plan {
+	return Plan{Steps: []Step{{Kind: Direct, Reason: facts.ErrDamaged.Detail, Flawed: true}, externalStep}}
 }
 
 // planner has the inputs of one plan.
@@ -201,7 +210,7 @@ func (p planner) pictureObstacle() string {
 	case p.film.Duration <= 0:
 		return adviceDuration
 	case !p.converters.Sound:
-		return AdviceFFmpeg
+		return adviceFFmpeg
 	case !p.converters.Picture:
 		return adviceEncoder
 	case p.video.HDR != "" && !p.converters.ToneMap:

@@ -167,6 +167,7 @@ func TestAPlanSaysWhatTheServerLacks(t *testing.T) {
 		{film("mkv", "hevc", "aac", 2, hdr(facts.HDR10)), noToneMap, "direct!", "cannot play HEVC video", "zscale"},
 		{film("ts", "h264", "aac", 2, func(f *facts.Facts) { f.Duration = 0 }), able, "direct!", "cannot open MPEG-TS files", "how long"},
 		{film("ts", "h264", "aac", 2, noIndex), able, "1080-stereo0", "cannot open MPEG-TS files, so the server converts the picture", ""},
+		{facts.Facts{}, playback.Converters{}, "direct", "as it is", "Install ffmpeg"},
 		{facts.Facts{}, able, "direct", "as it is", ""},
 	} {
 		p := playback.NewPlan(c.film, playback.ParseClient(chromium), plain(c.film), c.converters)

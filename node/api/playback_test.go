@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/internal/clips"
+	"github.com/teleplay/teleplay/internal/facts"
 )
 
 // twoLanguages returns a film of 130 s with German Dolby Digital and Japanese AAC.
@@ -23,7 +24,8 @@ func twoLanguages(t *testing.T) []byte {
 func TestPlaybackPlan(t *testing.T) {
 	srv := newTestServer(t)
 	token := srv.login(srv.ada).AccessToken
-	path := fmt.Sprintf("/api/files/%d/playback-plan?can=mkv,hls,h264,aac,a-later-word", srv.upload(token, "Film.mkv", twoLanguages(t)))
+	film := twoLanguages(t)
+	path := fmt.Sprintf("/api/files/%d/playback-plan?can=mkv,hls,h264,aac,a-later-word", srv.upload(token, "Film.mkv", film))
 	const choice = "chosen_audio steps.# steps.0.kind steps.0.version"
 
 	srv.wantFields(token, path, "probe container video.codec video.width audio.1.language_name audio.0.channels chosen_subtitle qualities.0.height advice", `"done" "mkv" "h264" 1920 "Japanese" 1 null 720 null`)
@@ -34,6 +36,13 @@ func TestPlaybackPlan(t *testing.T) {
 	srv.wantFields(token, path+"&audio=0", choice, `0 3 "sound" "copy-stereo0"`)
 	for _, query := range []string{"audio=-1", "subtitle=-2", "audio=x", "quality=9999"} {
 		srv.wantError(422, "invalid", getWith(token, "%s&%s", path, query))
+	}
+
+	damaged := srv.upload(token, "Damaged.mkv", film[:100])
+	srv.wantFields(token, fmt.Sprintf("/api/files/%d/playback-plan", damaged), "probe steps.0.flawed steps.0.reason", fmt.Sprintf(`"damaged" true %q`, facts.ErrDamaged.Detail))
+	_, link := srv.addLink(token, map[string]any{"file_id": damaged})
+	if _, page := srv.open(link, nil); !strings.Contains(page, "This film is damaged") {
+		t.Errorf("the page of a damaged film is %s", page)
 	}
 
 	plain := srv.anotherNode(func(o *options) { o.Converter = nil })

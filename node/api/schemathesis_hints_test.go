@@ -121,6 +121,9 @@ func (srv *testServer) newHints(path string) schemaHints {
 			_, link := srv.addLink(srv.login(srv.ada).AccessToken, map[string]any{field: known[field[:len(field)-3]][0]})
 			known["token"] = append(known["token"], link[strings.LastIndex(link, "/")+1:])
 		}
+		if strings.Contains(path, "{version}") { // all four values in the path must fit
+			known["token"], known["file"] = known["token"][:1], known["file"][:1]
+		}
 	case strings.Contains(path, "{offset}"):
 		known["offset"] = []any{0}
 	case strings.Contains(path, "{album}"):

@@ -85,6 +85,24 @@ test.describe('with ffmpeg', () => {
     expect((await stopped).status()).toBe(204)
   })
 
+  test('a guest plays a converted film from a later minute, without scripts', async ({ page }) => {
+    const { url } = await home().owner.call<{ url: string }>('POST /api/links', { file_id: dolby })
+    await page.goto(url)
+    await check(page, 'public link of a converted film')
+    await page.getByLabel('Start at minute').fill('7')
+    await button(page, 'Play').click()
+    await page.waitForURL(/minute=7/)
+    await element(page).evaluate((film: HTMLVideoElement) => film.play())
+    await plays(page)
+    await expect(element(page)).not.toHaveJSProperty('webkitAudioDecodedByteCount', 0)
+    const source = await element(page).evaluate((film: HTMLVideoElement) => film.currentSrc)
+    expect(source).toMatch(/copy-stereo0\/stream.mp4\?start=420/)
+    // The stream's clock begins at 0, so that the shifted subtitles fit.
+    expect(
+      await element(page).evaluate((film: HTMLVideoElement) => film.played.start(0)),
+    ).toBeLessThan(0.1)
+  })
+
   test('a browser that promises a decoder and stays silent gets converted sound', async ({
     page,
   }) => {
