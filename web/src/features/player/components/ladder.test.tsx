@@ -82,6 +82,18 @@ test('a film without sound continues with converted sound, and the next one star
   expect((await playing(aPlan(ALL))).media).toHaveAttribute('data-step', 'sound')
 })
 
+test('a failure before the plan has come leads to the next step too', async () => {
+  let send: (answer: Response) => void = () => undefined
+  const late = new Promise<Response>((resolve) => (send = resolve))
+  server.use(http.get('/api/files/1/playback-plan', () => late))
+  const { media, play, at } = await open(aFile(1))
+  play()
+  at(1.5)
+  await screen.findByText('No picture.')
+  send(HttpResponse.json(aPlan(ALL)))
+  await gets(media, '1080-stereo0', 1.5)
+})
+
 test('a black film continues with a converted picture', async () => {
   const { media, at } = await playing(aPlan(ALL))
   Object.defineProperty(media, 'videoWidth', { value: 0 })

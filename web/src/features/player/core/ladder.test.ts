@@ -25,9 +25,9 @@ function walk(cause: Cause): string {
 test.each([
   ['cannot-decode', 'copy-copy0 copy-surround0 copy-stereo0 1080-surround0 1080-stereo0'],
   ['stuck', 'copy-copy0 copy-surround0 copy-stereo0 1080-surround0 1080-stereo0'],
-  ['no-sound', 'copy-surround0 copy-stereo0 1080-surround0 1080-stereo0'],
-  ['no-picture', '1080-surround0 1080-stereo0'],
-  ['too-heavy', '1080-surround0 1080-stereo0'],
+  ['no-sound', 'copy-surround0 copy-stereo0'],
+  ['no-picture', '1080-surround0'],
+  ['too-heavy', '1080-surround0'],
 ] as const)('after %s the player tries %s', (cause, versions) => {
   expect(walk(cause)).toBe(versions)
 })
@@ -90,6 +90,12 @@ test('a slow converter gets two minutes', () => {
 test('a film plays what it has before a failed segment counts', () => {
   expect(after(playing, withheld(422, 'damaged_film'))).toEqual([playing])
   expect(after(waiting, withheld(422, 'damaged_film'))[0].trouble).toBe('damaged')
+})
+
+test('a seek loads a damaged film at the new position', () => {
+  const [state, ...acts] = after(loading, withheld(422, 'damaged_film'), { type: 'seek', to: 90 })
+  expect(state).toMatchObject({ step: 'loading', time: 90, trouble: undefined })
+  expect(acts).toEqual([{ do: 'load' }])
 })
 
 test('another output is loaded at the same position, however often it changes', () => {

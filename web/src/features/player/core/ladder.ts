@@ -54,12 +54,20 @@ export function stepFor(plan: Plan, faults: Fault[]): Step | undefined {
   return stepsOf(plan).find((step) => !relevant.some((fault) => rulesOut(fault, step)))
 }
 
-/** A decoder that is missing for the file is also missing for a copy of its track. */
+/** A track fails in the same way in each step that copies it, or that converts it in the same way. */
 function rulesOut({ step: failed, cause }: Fault, { kind, version }: Step): boolean {
   if (version === failed.version) return true
-  if (cause === 'busy') return kind === 'picture' || kind === failed.kind
-  if (cause === 'no-picture' || cause === 'too-heavy') return kind !== 'picture'
-  return cause === 'no-sound' && (kind === 'direct' || kind === 'container')
+  switch (cause) {
+    case 'busy':
+      return kind === 'picture' || kind === failed.kind
+    case 'no-picture':
+    case 'too-heavy':
+      return kind !== 'picture' || failed.kind === 'picture'
+    case 'no-sound':
+      return kind === 'picture' ? failed.kind === 'sound' : kind !== 'sound'
+    default:
+      return false
+  }
 }
 
 /** Names the parts of a film that a cause is about. */

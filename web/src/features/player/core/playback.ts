@@ -182,6 +182,7 @@ function change(state: Playback, event: PlaybackEvent): [Playback, ...Act[]] {
         cachedStalls: [],
       }
       const seek = { do: 'seek', to: event.to } as const
+      if (state.trouble === 'damaged') return load({ ...next, trouble: undefined })
       if (state.step === 'lost') return [next, seek, { do: 'ask', after: 0 }]
       return state.waiting && isNoTelegram(state.why) ? load(next) : [next, seek]
     }
@@ -339,7 +340,6 @@ function lose(state: Playback): [Playback, Act] {
   ]
 }
 
-/** The film first plays what it has. */
 function withheld(state: Playback, failure: unknown): [Playback, ...Act[]] {
   if (state.step !== 'loading' && !(state.step === 'here' && state.waiting)) return [state]
   const trouble = troubleOf(failure)

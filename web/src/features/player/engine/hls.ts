@@ -23,6 +23,7 @@ export function playHLS(
     loader: loaderFor(converted),
     startPosition: start,
     enableWorker: false,
+    preferManagedMediaSource: false,
     // In seconds. A node converts only a short time ahead, and televisions have little memory.
     maxMaxBufferLength: 30,
     backBufferLength: 30,

@@ -82,7 +82,9 @@ export class Ladder {
     const fault = faultOf(plan, this.step, cause)
     if (stepFor(plan, [...this.faults, fault]) === undefined) return false
     this.faults.push(fault)
-    if (cause === 'no-picture' || cause === 'no-sound') remembered.faults.push(fault)
+    const lacksDecoder = cause === 'no-picture' || cause === 'no-sound'
+    if (lacksDecoder && ['direct', 'container'].includes(fault.step.kind))
+      remembered.faults.push(fault)
     this.choose({ fault })
     return true
   }

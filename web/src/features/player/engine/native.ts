@@ -5,6 +5,7 @@ import { probe, read } from '@/lib/http'
 import type { MediaFile } from '@/lib/media-file'
 import { nodes } from '@/lib/nodes'
 import { pause } from '@/lib/pause'
+import type { Plan } from '@/lib/plan'
 import { search } from '@/lib/request'
 import { Converted } from '../api/converted'
 import { saveProgress } from '../api/save-progress'
@@ -68,8 +69,10 @@ export function playNative(
   let loaded: Source | undefined
   /** Ends hls.js, if that feeds the element. */
   let library: AbortController | undefined
+  /** The plan that the step was chosen by. */
+  let plan: Plan | undefined
   const converted = new Converted(file.id, (failure) =>
-    send(failure === undefined ? { type: 'bytes' } : { type: 'withheld', failure }),
+    failure === undefined ? send({ type: 'bytes' }) : passFailure(),
   )
   const filePath = () =>
     file.stream_url + search({ ticket: converted.ticket, audio: film?.audioNumber })
@@ -205,21 +208,28 @@ export function playNative(
   function followFilm() {
     const { version, audio } = wanted()
     if (version !== loaded?.version || audio !== loaded.audio) send({ type: 'reload' })
-    const kind = film?.store.get().step?.kind
-    if (kind) media.dataset.step = kind
+    const { step, plan: newest } = film?.store.get() ?? {}
+    if (step) media.dataset.step = step.kind
+    if (newest === plan) return
+    plan = newest
+    // The file has failed before its plan was known.
+    const cause = state.trouble === 'cannot-decode' ? state.trouble : state.verdict
+    if (cause && plan?.probe === 'done') film?.ladder.descend(cause)
   }
 
+  /** The film first plays what it has. An element also waits after a seek into its buffer. */
   function passFailure() {
-    if (converted.failure !== undefined) send({ type: 'withheld', failure: converted.failure })
+    const { failure } = converted
+    const { time = 0, buffered = 0 } = readingOf(media)
+    if (failure !== undefined && buffered < time + 1) send({ type: 'withheld', failure })
   }
 
   function tick() {
     send({ type: 'tick', converting: library ? converted.waits : Boolean(loaded?.version) })
     passFailure()
-    const plan = film?.store.get().plan
     const verdict = plan && judge.motion(state, plan)
     // These may be the fault of a busy device, so only another step is worth a note.
-    if (verdict) film.ladder.descend(verdict)
+    if (verdict) film?.ladder.descend(verdict)
   }
 
   function conclude(verdict: Verdict | undefined) {
@@ -252,7 +262,7 @@ export function playNative(
   on(['timeupdate'], () => {
     if (media.paused || state.step !== 'here') return
     reporter.playing(placeOf(state))
-    conclude(judge.tracks(state, film?.store.get().plan))
+    conclude(judge.tracks(state, plan))
   })
   on(['waiting'], passFailure)
   window.addEventListener('pagehide', leaving, { signal })
