@@ -54,6 +54,9 @@ func fromJob(ctx context.Context, s *source, r Request) (_ Response, err error) 
 		return Response{}, errNoSegment
 	}
 	response, err := all.serve(ctx, &waiter{source: s, segment: n}, f, output)
+	if HasCode(err, ErrBusy) && r.Kind != Segment && all.waitForOwnRun(ctx, r.person()) {
+		response, err = all.serve(ctx, &waiter{source: s, segment: n}, f, output)
+	}
 	if err == nil && r.Kind == Playlist {
 		query := "output=" + output
 		if r.Query != "" {

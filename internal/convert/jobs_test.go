@@ -169,6 +169,31 @@ func TestAnotherVersionReplacesThePlayersJob(t *testing.T) {
 	})
 }
 
+func TestStartMayOvertakeTheStopOfTheLastFilm(t *testing.T) {
+	onOneNode(t, func(t *testing.T, n *testNode) {
+		n.player("first", 1, converted).open(0).play(0, 3)
+		time.AfterFunc(stopWait/2, func() { n.Leave("first") })
+		n.player("second", 2, converted).open(7).play(7, 8)
+		n.want(1, 0, 7)
+	})
+}
+
+func TestOvertakenRequestDoesNotKeepAJob(t *testing.T) {
+	onOneNode(t, func(t *testing.T, n *testNode) {
+		n.player("other", 1, copied).play(50, 50)
+		p := n.player("tv", 1, copied)
+		p.play(0, 0)
+		p.Kind, p.Number = Segment, 50
+		response, err := n.answer(t.Context(), p.Request, time.Now().Add(-time.Minute))
+		if err != nil {
+			t.Fatal(err)
+		}
+		response.Body.Close()
+		time.Sleep(idleTime)
+		n.want(0)
+	})
+}
+
 func TestLimits(t *testing.T) {
 	type who struct {
 		user  int32

@@ -1,6 +1,7 @@
 package convert
 
 import (
+	"context"
 	"slices"
 	"time"
 )
@@ -15,6 +16,8 @@ const (
 	// quietTime is how long all viewers of a run must have made no request before another viewer gets its place.
 	// A player that plays asks every few seconds.
 	quietTime = 20 * time.Second
+	// stopWait is how long a start waits for the end of the same person's last film. The two requests may arrive in any order.
+	stopWait = time.Second
 )
 
 // person is a user, or all guests of a user.
@@ -73,6 +76,23 @@ func (all *jobs) makeRoom(v *viewer) error {
 		runs[i].job.update()
 	}
 	return nil
+}
+
+// waitForOwnRun reports whether a run that only this person uses ends within stopWait. It takes jobs.mu itself.
+func (all *jobs) waitForOwnRun(ctx context.Context, p person) bool {
+	ctx, cancel := context.WithTimeout(ctx, stopWait)
+	defer cancel()
+	all.mu.Lock()
+	own := slices.DeleteFunc(all.runs(), func(r *run) bool { return !r.onlyFor(func(v *viewer) bool { return v.person == p }) })
+	all.mu.Unlock()
+	if len(own) == 0 {
+		return false
+	}
+	for _, r := range own {
+		defer context.AfterFunc(r.ctx, cancel)()
+	}
+	<-ctx.Done()
+	return slices.ContainsFunc(own, func(r *run) bool { return r.ctx.Err() != nil })
 }
 
 func (v *viewer) isQuiet() bool { return len(v.waiting) == 0 && time.Since(v.seen) >= quietTime }

@@ -80,6 +80,7 @@ func (v *viewer) wait(ctx context.Context, w *waiter) (Response, error) {
 	if w.request.Kind != Segment { // Time is where the viewer has started, and it may have moved since
 		w.segment = v.position
 	}
+	defer v.remove(w)
 	response, ok := v.answer(w)
 	if w.asked.Before(v.asked) && !near(w.segment, v.position) { // a newer request has overtaken it
 		if !ok {
@@ -88,7 +89,6 @@ func (v *viewer) wait(ctx context.Context, w *waiter) (Response, error) {
 		return response, nil
 	}
 	v.add(w)
-	defer v.remove(w)
 	if ok {
 		return response, nil
 	}
