@@ -39,6 +39,7 @@ type File struct {
 	Duration float64 // length of the video or audio in seconds; 0 = unknown
 	Width    int     // width of the video or image in pixels; 0 = unknown
 	Height   int
+	Summary  FilmSummary
 
 	Created time.Time
 	Updated time.Time
@@ -65,6 +66,15 @@ type File struct {
 type Detected struct {
 	MIME     string  // media type, such as video/mp4; "" = unknown
 	Duration float64 // length of the video or audio in seconds; 0 = unknown
+	Summary  FilmSummary
+}
+
+// FilmSummary is what lists show of the tracks of a film; zero = unknown. The catalog stores it as JSON.
+type FilmSummary struct {
+	Resolution string `json:"r"` // 4K, 1080p, 720p or SD
+	HDR        bool   `json:"h,omitempty"`
+	Channels   int    `json:"c,omitempty"` // of the sound track that has most
+	Languages  string `json:"l,omitempty"` // of the sound tracks: BCP 47 codes with spaces between them
 }
 
 // Folder is a folder in a user's library.

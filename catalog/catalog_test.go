@@ -30,7 +30,7 @@ var suite = map[string]func(*testing.T, *testCatalog){
 	"users": testUsers, "ids": testIDs, "files": testFiles, "names": testNames,
 	"list": testList, "invalid list queries": testListInvalid, "cursor": testCursor,
 	"folders": testFolders, "folder tree": testFolderTree, "view": testView, "many folders": testManyFolders, "depth": testDepth, "remove folder": testRemoveFolder, "remove large folder": testRemoveLargeFolder, "find folders": testFindFolders, "batch": testBatch, "usage": testUsage, "logout": testLogoutAll, "logout ends pending logins": testLogoutEndsPendingLogins,
-	"progress": testProgress, "old progress reports": testProgressStale, "start position": testStartPosition, "detected": testDetected, "thumbs": testThumbs,
+	"progress": testProgress, "old progress reports": testProgressStale, "start position": testStartPosition, "detected": testDetected, "summaries of films": testFilmSummaries, "thumbs": testThumbs,
 	"codes": testCodes, "code answers": testCodeAnswers, "code limits": testCodeLimits, "refused code": testCodeRefused, "code flood": testCodeFlood,
 	"keys": testKeys, "sessions": testSessions, "session list": testSessionList, "stolen session": testStolenSession, "merged cards": testMergedCards, "questions": testDialogs, "app passwords": testAppPasswords, "Telegram login": testTelegramLogin, "duplicate upload": testDuplicateUpload,
 	"inbox": testInbox, "replaced copy": testReplacedCopy, "stored reply": testStoredReply, "jobs": testJobs, "mark": testMark, "newest": testNewest, "deletes": testDeletes,

@@ -8,8 +8,8 @@ import (
 	"github.com/teleplay/teleplay/internal/filetype"
 )
 
-// AddDetected stores what the bytes of a file say about it: its length if that is unknown, and its
-// type. The kind of the file changes only if neither the sender's app nor the extension of the file
+// AddDetected stores what the bytes of a file say about it: its length if that is unknown, its
+// type, and the summary of a film. The kind of the file changes only if neither the sender's app nor the extension of the file
 // name says it.
 func (d *DB) AddDetected(ctx context.Context, f teleplay.File, found teleplay.Detected) error {
 	if _, changed := withDetected(f, found); !changed {
@@ -27,6 +27,11 @@ func (d *DB) AddDetected(ctx context.Context, f teleplay.File, found teleplay.De
 		f, k := sanitize(f), keysOf(f.Name, f.Kind)
 		if _, err := t.exec(`UPDATE files SET `+setKeys+`, duration = $10, mime_type = $11, file_type = $12 WHERE id = $1`, k.values(f.ID, f.Duration, f.MIME, f.Kind)...); err != nil {
 			return err
+		}
+		if f.Summary != old.Summary {
+			if _, err := t.exec(`UPDATE files SET summary = $2 WHERE id = $1`, f.ID, asJSON[teleplay.FilmSummary]{&f.Summary}); err != nil {
+				return err
+			}
 		}
 		if f.Kind != old.Kind {
 			if err := t.addTasks(f); err != nil {
@@ -46,6 +51,9 @@ func withDetected(f teleplay.File, found teleplay.Detected) (_ teleplay.File, ch
 	}
 	if f.Duration == 0 && found.Duration > 0 && (f.Kind == teleplay.Video || f.Kind == teleplay.Audio) {
 		f.Duration, changed = found.Duration, true
+	}
+	if found.Summary != (teleplay.FilmSummary{}) && found.Summary != f.Summary {
+		f.Summary, changed = found.Summary, true
 	}
 	return f, changed
 }

@@ -1,10 +1,12 @@
 package catalog_test
 
 import (
+	"path/filepath"
 	"testing"
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog"
 )
 
 // The library learns the length and the type of a file from its bytes, but keeps what it already
@@ -85,4 +87,34 @@ func testStartPosition(t *testing.T, tc *testCatalog) {
 		}
 		equal(t, must(tc.File(t.Context(), tc.a, f.ID))(t).Progress, &p)
 	}
+}
+
+// Lists have the summary of a film, also after a restore. An older backup has none, and only its films are read again.
+func testFilmSummaries(t *testing.T, tc *testCatalog) {
+	ctx, path := t.Context(), filepath.Join(t.TempDir(), "copy")
+	kinds := []teleplay.FileKind{teleplay.Video, teleplay.Audio, teleplay.Image}
+	ok(t, tc.RegisterJob(ctx, "contents", 1, kinds))
+	film, _ := tc.threeFiles(t)
+	tc.finishTasks(t, "contents", 1, true)
+	summary, rev := teleplay.FilmSummary{Resolution: "4K", HDR: true, Channels: 6, Languages: "de en"}, tc.rev(t, tc.a)
+	for _, found := range []teleplay.FilmSummary{summary, summary, {}} {
+		ok(t, tc.AddDetected(ctx, film, teleplay.Detected{Summary: found}))
+	}
+	equal(t, tc.eventsSince(t, tc.a, rev), []teleplay.Event{{Kind: "file", Action: "changed", ID: film.ID}})
+	ok(t, tc.WriteCopy(ctx, path, teleplay.CopyInfo{Made: tc.clock.Now()}))
+	restore := func(want teleplay.FilmSummary) {
+		t.Helper()
+		restored, _ := tc.restoreCopy(t, path)
+		ok(t, tc.Overwrite(ctx, restored))
+		got := map[string]teleplay.FilmSummary{}
+		for _, f := range must(tc.Files(ctx, tc.a, teleplay.FileQuery{PerPage: 10}))(t).Files {
+			got[f.Name] = f.Summary
+		}
+		equal(t, got, map[string]teleplay.FilmSummary{"film": want, "song": {}, "photo": {}})
+	}
+	restore(summary)
+	ok(t, catalog.MakeCopyOlder(ctx, path, 26))
+	restore(teleplay.FilmSummary{})
+	ok(t, tc.RegisterJob(ctx, "contents", 3, kinds))
+	equal(t, tc.finishTasks(t, "contents", 3, true), []string{"film"})
 }

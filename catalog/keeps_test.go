@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/athome"
 )
 
@@ -240,9 +241,7 @@ func testKeepsInCopy(t *testing.T, tc *testCatalog) {
 	tc.wantKept(t, "Alien.mkv", "Dunkel S01E01.mkv", "Dunkel S01E02.mkv")
 	equal(t, must(tc.Keeps().Limit(ctx))(t), int64(5<<40))
 
-	for _, statement := range []string{`DROP TABLE keeps`, `DROP TABLE keep_episodes`, `DROP TABLE keep_limit`, `UPDATE copy_info SET schema_version = 24`} {
-		execute(t, rawSQLite(t, path), statement)
-	}
+	ok(t, catalog.MakeCopyOlder(ctx, path, 24))
 	restore()
 	tc.wantKept(t)
 	equal(t, must(tc.Keeps().Limit(ctx))(t), int64(0))

@@ -1,11 +1,14 @@
 package ingest
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/facts"
 	"github.com/teleplay/teleplay/internal/filetype"
 	"github.com/teleplay/teleplay/internal/seekable"
 	"github.com/teleplay/teleplay/node/media"
@@ -13,14 +16,12 @@ import (
 
 const (
 	contentsJob = "contents"
-	// maxContentsBytes is more than the parsers read of one file.
-	maxContentsBytes = 32 << 20
 	// newFor is how long a file counts as new. The leader fetches the beginning and the index of a new file
 	// for its first viewer, so reading it through the cache downloads nothing twice.
 	newFor = 10 * time.Minute
 )
 
-// Contents finds the type and the length of a file whose length is unknown, and the tracks and chapters of a film.
+// Contents finds the type and the length of a file whose length is unknown, and the facts of a film.
 type Contents struct {
 	Files interface { // node.Engine
 		Background(ctx context.Context, f teleplay.File) *seekable.File
@@ -30,10 +31,21 @@ type Contents struct {
 		AddDetected(ctx context.Context, f teleplay.File, found teleplay.Detected) error
 		TaskResult(ctx context.Context, job string, user, file int32) (string, error)
 	}
+	Prober facts.Prober // nil = only MP4 and Matroska get facts
+}
+
+// contentsResult is what the job stores for a film.
+type contentsResult struct {
+	Facts facts.Facts `json:"facts"`
+	Size  int64       `json:"size"` // of the file that was read. It changes when an imported file gets its details, or pieces are joined
 }
 
 func (c Contents) Job() Job {
-	return Job{Name: contentsJob, Version: 1, Kinds: []teleplay.FileKind{teleplay.Video, teleplay.Audio, teleplay.Image, teleplay.Document}, Run: c.run}
+	return Job{
+		Name: contentsJob, Version: 3, Kinds: []teleplay.FileKind{teleplay.Video, teleplay.Audio, teleplay.Image, teleplay.Document}, Run: c.run,
+		Limited: func() bool { return c.Prober == nil || !c.Prober.CanProbe() },
+		Timeout: 5 * time.Minute, // ffprobe may read 32 MiB, behind all players
+	}
 }
 
 func (c Contents) run(ctx context.Context, f teleplay.File) (string, error) {
@@ -45,33 +57,57 @@ func (c Contents) run(ctx context.Context, f teleplay.File) (string, error) {
 		if f.Kind == teleplay.Image { // its exact type is not worth a download
 			return "", nil
 		}
-		r = c.Files.Skim(ctx, f, maxContentsBytes)
+		r = c.Files.Skim(ctx, f, facts.MaxBytes)
 	}
+	var found teleplay.Detected
 	if f.Duration == 0 {
-		found, err := media.Detect(r, f.Size)
-		if err == nil {
-			err = c.Catalog.AddDetected(ctx, f, found) // if the file turns out to be a film, it gets a new task
-		}
-		if err != nil {
+		var err error
+		if found, err = media.Detect(r, f.Size); err != nil {
 			return "", err
 		}
 	}
 	if f.Kind != teleplay.Video {
+		return "", c.Catalog.AddDetected(ctx, f, found) // if the file turns out to be a film, it gets a new task
+	}
+	film, readErr := facts.ReadOrProbe(ctx, r, f, c.Prober, true)
+	found.Duration, found.Summary = cmp.Or(film.Duration, found.Duration), summarize(film)
+	switch err := cmp.Or(c.Catalog.AddDetected(ctx, f, found), readErr); {
+	case errors.Is(err, facts.ErrDamaged): // a viewer's request reads the file again, and gets the reason
 		return "", nil
-	}
-	contents, err := media.ReadContents(r, f.Size)
-	if err != nil {
+	case err != nil:
 		return "", err
+	case film.Container == "":
+		return "", ErrLimited
 	}
-	result, err := json.Marshal(contents)
+	result, err := json.Marshal(contentsResult{film, f.Size})
 	return string(result), err
 }
 
-// Stored returns the tracks and chapters of a film that the user sees, if the job has read them.
-func (c Contents) Stored(ctx context.Context, user, file int32) (contents media.Contents, found bool, err error) {
-	result, err := c.Catalog.TaskResult(ctx, contentsJob, user, file)
-	if err == nil && result != "" {
-		err = json.Unmarshal([]byte(result), &contents)
+// StoredFacts returns the facts of a film that the user sees. Their Container is empty if the job has found none.
+func (c Contents) StoredFacts(ctx context.Context, user int32, f teleplay.File) (facts.Facts, error) {
+	var result contentsResult
+	if _, err := c.read(ctx, user, f.ID, &result); err != nil || result.Size != f.Size {
+		return facts.Facts{}, err
 	}
-	return contents, result != "", err
+	return result.Facts, nil
+}
+
+// Stored returns the tracks and chapters of a film that the user sees, if the job has read them.
+func (c Contents) Stored(ctx context.Context, user, file int32) (_ media.Contents, found bool, err error) {
+	var result struct {
+		contentsResult
+		media.Contents // the result of version 1
+	}
+	if found, err = c.read(ctx, user, file, &result); result.Facts.Container != "" {
+		return media.ContentsOf(result.Facts), found, err
+	}
+	return result.Contents, found, err
+}
+
+func (c Contents) read(ctx context.Context, user, file int32, result any) (found bool, err error) {
+	text, err := c.Catalog.TaskResult(ctx, contentsJob, user, file)
+	if err != nil || text == "" {
+		return false, err
+	}
+	return true, json.Unmarshal([]byte(text), result)
 }

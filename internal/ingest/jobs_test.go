@@ -5,10 +5,13 @@ import (
 	"encoding/binary"
 	"io"
 	"slices"
+	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/facts"
 	"github.com/teleplay/teleplay/internal/ingest"
 	"github.com/teleplay/teleplay/internal/seekable"
 )
@@ -18,13 +21,13 @@ func box(kind string, parts ...[]byte) []byte {
 	return slices.Concat(binary.BigEndian.AppendUint32(nil, uint32(8+len(body))), []byte(kind), body)
 }
 
-// mp4 is a film of 90 seconds with a video track.
+// mp4 is a film of 90 seconds with a video track of 3840 × 1600 pixels.
 var mp4 = slices.Concat(box("ftyp", []byte("isom\x00\x00\x02\x00")), box("moov",
 	box("mvhd", make([]byte, 12), []byte{0, 0, 0, 1, 0, 0, 0, 90}, make([]byte, 80)),
 	box("trak", box("tkhd", make([]byte, 84)), box("mdia", box("mdhd", make([]byte, 24)), box("hdlr", make([]byte, 8), []byte("vide"), make([]byte, 13)),
-		box("minf", box("stbl", box("stsd", []byte{0, 0, 0, 0, 0, 0, 0, 1}, box("avc1", make([]byte, 78)))))))))
+		box("minf", box("stbl", box("stsd", []byte{0, 0, 0, 0, 0, 0, 0, 1}, box("avc1", make([]byte, 24), []byte{15, 0, 6, 64}, make([]byte, 50)))))))))
 
-// open returns mp4, and notes the first read.
+// open returns mp4, or zeros for an AVI file, and notes the first read.
 func (l *library) open(how string, f teleplay.File) *seekable.File {
 	read := false
 	return seekable.New(f, func(p []byte, offset int64) (int, error) {
@@ -32,7 +35,10 @@ func (l *library) open(how string, f teleplay.File) *seekable.File {
 			l.note(how + " " + f.Name)
 		}
 		read = true
-		return copy(p, mp4[offset:]), nil
+		if !strings.HasSuffix(f.Name, ".avi") {
+			return copy(p, mp4[offset:]), nil
+		}
+		return copy(p, make([]byte, len(p))), nil
 	})
 }
 
@@ -63,10 +69,109 @@ func TestContents(t *testing.T) {
 			f, err := l.File(t.Context(), l.user, f.ID)
 			check(t, err)
 			c, found, err := contents.Stored(t.Context(), l.user, f.ID)
-			if err != nil || !found || len(c.Tracks) != 1 || c.Tracks[0].Codec != "h264" || f.Kind != teleplay.Video || f.Duration != 90 {
+			if err != nil || !found || len(c.Tracks) != 1 || c.Tracks[0].Codec != "h264" || f.Kind != teleplay.Video || f.Duration != 90 || f.Summary.Resolution != "4K" {
 				t.Errorf("%s is a %s of %v s with the contents %+v (%v)", f.Name, f.Kind, f.Duration, c, err)
 			}
 		}
+	})
+}
+
+// prober finds the same film in each file but one, when it is installed.
+type prober struct {
+	*library
+	installed atomic.Bool
+}
+
+func (p *prober) CanProbe() bool { return p.installed.Load() }
+
+func (p *prober) Probe(_ context.Context, f teleplay.File, background bool) (facts.Facts, error) {
+	if !p.CanProbe() || !background {
+		return facts.Facts{}, nil
+	}
+	if p.note("probed " + f.Name); f.Name == "damaged.avi" {
+		return facts.Facts{}, facts.ErrDamaged
+	}
+	return facts.Facts{
+		Container: "avi", Duration: 60, Video: []facts.Track{{Codec: "mpeg4", Width: 1080, Height: 1920, HDR: facts.HLG}},
+		Audio: []facts.Track{{Language: "ger", Channels: 2}, {Language: "pt-BR", Channels: 6}, {Language: "deu"}, {}},
+	}, nil
+}
+
+// runs returns what has been noted within an hour, sorted and without the times.
+func (p *prober) runs() string {
+	runs := p.after(time.Hour)
+	for i, run := range runs {
+		runs[i] = run[:strings.LastIndex(run, " ")]
+	}
+	slices.Sort(runs)
+	return strings.Join(runs, ", ")
+}
+
+func TestFilmsAreProbedWhenFFprobeAppears(t *testing.T) {
+	withLibrary(t, func(t *testing.T, l *library) {
+		p := &prober{library: l}
+		contents, video := ingest.Contents{Files: l, Catalog: l, Prober: p}, teleplay.Media{Kind: teleplay.MediaVideo, Size: int64(len(mp4))}
+		want := func(when, runs string) {
+			t.Helper()
+			if got := p.runs(); got != runs {
+				t.Errorf("%s the job has done %q, want %q", when, got, runs)
+			}
+		}
+		stop := l.lead(contents.Job())
+		l.add("a.mp4", video)
+		l.add("damaged.avi", video)
+		avi := l.add("b.avi", video)
+		want("without ffprobe", "cached a.mp4, cached b.avi, cached damaged.avi")
+		stop()
+		stop = l.lead(contents.Job())
+		want("after a restart without ffprobe", "")
+		p.installed.Store(true)
+		want("with ffprobe", "probed b.avi, probed damaged.avi, skimmed b.avi, skimmed damaged.avi")
+
+		p.installed.Store(false)
+		l.add("c.avi", video)
+		want("while the node with ffprobe is absent", "cached c.avi")
+		p.installed.Store(true)
+		want("after its return", "probed c.avi, skimmed c.avi")
+		stop()
+		defer l.lead(contents.Job())()
+		want("after a restart with ffprobe", "")
+
+		avi, err := l.File(t.Context(), l.user, avi.ID)
+		if want := (teleplay.FilmSummary{Resolution: "1080p", HDR: true, Channels: 6, Languages: "de pt-BR"}); err != nil || avi.Summary != want || avi.Duration != 60 {
+			t.Errorf("the film has the summary %+v and a length of %v s (%v), want %+v and 60 s", avi.Summary, avi.Duration, err, want)
+		}
+		for _, container := range []string{"avi", ""} { // the facts do not count for another size
+			if f, err := contents.StoredFacts(t.Context(), l.user, avi); err != nil || f.Container != container {
+				t.Errorf("the stored facts are %+v (%v), want the container %q", f, err, container)
+			}
+			avi.Size++
+		}
+	})
+}
+
+// Upgraded libraries and old backups have the results of version 1.
+func TestOldContentsServeUntilTheFilmIsReadAgain(t *testing.T) {
+	withLibrary(t, func(t *testing.T, l *library) {
+		contents := ingest.Contents{Files: l, Catalog: l}
+		stop := l.lead(ingest.Job{Name: "contents", Version: 1, Kinds: []teleplay.FileKind{teleplay.Video}, Run: func(context.Context, teleplay.File) (string, error) {
+			return `{"Tracks":[{"Kind":"video","Codec":"old","Language":"","Title":""}],"Chapters":[{"Start":2,"Title":"Intro"}]}`, nil
+		}})
+		film := l.add("film", teleplay.Media{Kind: teleplay.MediaVideo, Size: int64(len(mp4))})
+		want := func(codec string, chapters int, container string) {
+			t.Helper()
+			l.after(time.Hour)
+			c, _, err := contents.Stored(t.Context(), l.user, film.ID)
+			check(t, err)
+			f, err := contents.StoredFacts(t.Context(), l.user, film)
+			if err != nil || len(c.Tracks) != 1 || c.Tracks[0].Codec != codec || len(c.Chapters) != chapters || f.Container != container {
+				t.Errorf("the film has the contents %+v and the facts %+v (%v)", c, f, err)
+			}
+		}
+		want("old", 1, "")
+		stop()
+		defer l.lead(contents.Job())()
+		want("h264", 0, "mp4")
 	})
 }
 

@@ -19,9 +19,14 @@ const (
 	firstRetry, maxTries = time.Second, 18
 	// slowPause is how long a job rests before it takes an old file or tries a file again.
 	slowPause = time.Second
+	// limitedPause is how often a limited job is asked whether it still is.
+	limitedPause = time.Minute
 	// catalogPause is how long a job waits after a failure of the catalog.
 	catalogPause = 5 * time.Second
 )
+
+// ErrLimited means that a task must be done again when its job is no longer limited.
+var ErrLimited = errors.New("the task needs a program that no node has")
 
 // Job is something that the leader does once for each file. Its work for one file is a task.
 type Job struct {
@@ -34,6 +39,9 @@ type Job struct {
 	// Run does a task. The catalog stores its result, unless that is empty. Run may be called again for the same
 	// file. After ErrNotFound and ErrInvalid the queue gives up at once, after other errors when no tries are left.
 	Run func(ctx context.Context, f teleplay.File) (result string, err error)
+	// Limited reports whether a program is missing that some tasks need; nil = never. Run returns ErrLimited for
+	// these tasks, and they count as done by the version before. So raise the Version of such a job by two.
+	Limited func() bool
 	// GiveUp is called when the queue gives up a file. It may be nil.
 	GiveUp func(ctx context.Context, f teleplay.File) error
 }
@@ -61,7 +69,7 @@ type worker struct {
 	Job
 	tasks      Tasks
 	log        *slog.Logger
-	registered bool
+	registered int       // the files of lower versions have been queued
 	restUntil  time.Time // the worker takes no slow task before this time
 }
 
@@ -85,16 +93,23 @@ func (w *worker) work(ctx context.Context) {
 
 // step does the next task. If none is due, it returns how long to wait at most; 0 = until the catalog changes.
 func (w *worker) step(ctx context.Context) (worked bool, wait time.Duration, err error) {
-	if !w.registered {
-		if err := w.tasks.RegisterJob(ctx, w.Name, w.Version, w.Kinds); err != nil {
+	version, limited := w.Version, w.Limited != nil && w.Limited()
+	if limited {
+		version--
+	}
+	if w.registered < version {
+		if err := w.tasks.RegisterJob(ctx, w.Name, version, w.Kinds); err != nil {
 			return false, 0, err
 		}
-		w.registered = true
+		w.registered = version
 	}
 	rest := max(0, time.Until(w.restUntil))
 	f, tries, wait, err := w.tasks.NextTask(ctx, w.Name, rest == 0)
 	if err != nil || f.ID == 0 {
-		return false, cmp.Or(rest, wait), err
+		if wait = cmp.Or(rest, wait); limited {
+			wait = min(cmp.Or(wait, limitedPause), limitedPause)
+		}
+		return false, wait, err
 	}
 	err = w.do(ctx, f, tries)
 	w.restUntil = time.Now().Add(slowPause)
@@ -115,6 +130,9 @@ func (w *worker) do(ctx context.Context, f teleplay.File, tries int) error {
 	version := w.Version
 	switch {
 	case err == nil:
+	case errors.Is(err, ErrLimited):
+		version--
+		w.registered = version
 	case ctx.Err() != nil:
 		return nil
 	case tries+1 < maxTries && !errors.Is(err, teleplay.ErrNotFound) && !errors.Is(err, teleplay.ErrInvalid):

@@ -50,7 +50,7 @@ var allowedImports = map[string][]string{
 	"internal/filetype":    {},
 	"internal/fingerprint": {},
 	"internal/hls":         {"internal/facts", "internal/ffmpeg", "internal/playback"},
-	"internal/ingest":      {"", "internal/facts", "internal/pieces", "internal/seekable", "node/media", "thumbnail"},
+	"internal/ingest":      {"", "internal/facts", "internal/playback", "internal/pieces", "internal/seekable", "node/media", "thumbnail"},
 	"internal/inventory":   {"", "atomicfile", "cache"},
 	"internal/keep":        {"", "atomicfile", "cache", "internal/inventory"},
 	"internal/library":     {"", "internal/access", "internal/athome", "internal/embedded", "internal/facts", "internal/keep", "internal/limits", "internal/playback", "internal/receiver", "internal/seekable", "internal/sources", "node/media", "subtitle"},

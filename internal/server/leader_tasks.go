@@ -94,7 +94,7 @@ func OpenLeader(ctx context.Context, s *config.Settings, self string, knownEpoch
 		Node: s.Name(), WebBase: string(s.WebBase), Allowed: s.AuthUsers, Admins: s.AdminUsers, NoCodes: s.LegacyApps&config.AllowBareCode == 0, ReplyInterval: replyInterval, Log: log,
 	})
 	l.posts = postcheck.NewChecker(l.bot, l.DB, log)
-	contents := ingest.Contents{Files: engine, Catalog: l.DB}
+	contents := ingest.Contents{Files: engine, Catalog: l.DB, Prober: converter}
 	l.ingest = func(ctx context.Context) {
 		ingest.Run(ctx, l.DB, log, contents.Job(),
 			ingest.Thumbnails{Download: pool.Thumb, ReadFile: fileReader(engine), Store: l.DB.SetThumb}.Job(),
@@ -109,7 +109,7 @@ func OpenLeader(ctx context.Context, s *config.Settings, self string, knownEpoch
 		},
 	})
 	resign, err := apiServer.Lead(ctx, api.Leader{
-		CheckUploads: l.DB.Sources().Check, Languages: l.DB.Languages(), Keeper: keeper, Watched: l.Watchers.Progress, Prober: converter,
+		CheckUploads: l.DB.Sources().Check, Languages: l.DB.Languages(), Keeper: keeper, Watched: l.Watchers.Progress, StoredFacts: contents.StoredFacts, Prober: converter,
 		Library: l.DB, TrashLife: time.Duration(s.TrashDays), Prepare: filePreparer(l.DB, engine), PrepareNext: pool.PrefetchReferences, StoredContents: contents.Stored, AddImportDetails: detailsLoader(l.DB, pool, log), Bot: l.bot.LastAccount,
 		Backup: l.backupStatus, BackUpNow: l.Backups.CopyNow, RecoveryKeys: keyChanger{s, l.Backups}, Receiver: l.Uploads, SeparateFile: l.DB.SegmentSets().Separate,
 		Checks: map[string]func(context.Context) error{

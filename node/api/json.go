@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"math"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -121,48 +122,56 @@ func newProgressJSON(p teleplay.Progress) progressJSON {
 }
 
 type fileJSON struct {
-	ID                int32     `json:"id"`
-	UserID            int32     `json:"user_id"`
-	FolderID          *int32    `json:"folder_id"`
-	FileID            string    `json:"file_id"`
-	FileUniqueID      string    `json:"file_unique_id"`
-	FileName          string    `json:"file_name"`
-	FileSize          int64     `json:"file_size"`
-	MIMEType          *string   `json:"mime_type"`
-	FileType          string    `json:"file_type"`
-	Duration          *float64  `json:"duration"`
-	Width             *int      `json:"width"`
-	Height            *int      `json:"height"`
-	CreatedAt         string    `json:"created_at"`
-	UpdatedAt         string    `json:"updated_at"`
-	ThumbnailURL      *string   `json:"thumbnail_url"`
-	StreamURL         string    `json:"stream_url"`
-	DownloadURL       string    `json:"download_url"`
-	PublicHash        *string   `json:"public_hash"`
-	PublicStreamURL   *string   `json:"public_stream_url"`
-	LastPos           *int      `json:"last_pos"`
-	ChannelMessageID  int       `json:"channel_message_id"` // always 0: the real ID of the storage message would show how many files other users have uploaded
-	ThumbnailFileID   *string   `json:"thumbnail_file_id"`
-	Progress          *int      `json:"progress"`
-	ProgressUpdatedAt *string   `json:"progress_updated"`
-	Completed         bool      `json:"completed"`
-	StartAt           int       `json:"start_at"`
-	Title             *string   `json:"title"`
-	Series            *string   `json:"series"`
-	Season            *int      `json:"season"`
-	Episode           *int      `json:"episode"`
-	Year              *int      `json:"year"`
-	Label             string    `json:"label"`
-	ETag              string    `json:"etag"`        // ETag of the file's content, as in the response with its bytes
-	Placeholder       *string   `json:"placeholder"` // data URL of a tiny preview picture that apps show until the thumbnail has loaded
-	Favorite          bool      `json:"favorite"`
-	Missing           bool      `json:"missing"` // true = the file's post is gone or has another file
-	CanSeparate       bool      `json:"can_separate,omitempty"`
-	TrashedAt         *string   `json:"trashed_at"`
-	TakenAt           *string   `json:"taken_at"`
-	Song              *songJSON `json:"song"`
-	AtHome            bool      `json:"at_home"`
-	Kept              bool      `json:"kept"`
+	ID                int32      `json:"id"`
+	UserID            int32      `json:"user_id"`
+	FolderID          *int32     `json:"folder_id"`
+	FileID            string     `json:"file_id"`
+	FileUniqueID      string     `json:"file_unique_id"`
+	FileName          string     `json:"file_name"`
+	FileSize          int64      `json:"file_size"`
+	MIMEType          *string    `json:"mime_type"`
+	FileType          string     `json:"file_type"`
+	Duration          *float64   `json:"duration"`
+	Width             *int       `json:"width"`
+	Height            *int       `json:"height"`
+	CreatedAt         string     `json:"created_at"`
+	UpdatedAt         string     `json:"updated_at"`
+	ThumbnailURL      *string    `json:"thumbnail_url"`
+	StreamURL         string     `json:"stream_url"`
+	DownloadURL       string     `json:"download_url"`
+	PublicHash        *string    `json:"public_hash"`
+	PublicStreamURL   *string    `json:"public_stream_url"`
+	LastPos           *int       `json:"last_pos"`
+	ChannelMessageID  int        `json:"channel_message_id"` // always 0: the real ID of the storage message would show how many files other users have uploaded
+	ThumbnailFileID   *string    `json:"thumbnail_file_id"`
+	Progress          *int       `json:"progress"`
+	ProgressUpdatedAt *string    `json:"progress_updated"`
+	Completed         bool       `json:"completed"`
+	StartAt           int        `json:"start_at"`
+	Title             *string    `json:"title"`
+	Series            *string    `json:"series"`
+	Season            *int       `json:"season"`
+	Episode           *int       `json:"episode"`
+	Year              *int       `json:"year"`
+	Label             string     `json:"label"`
+	ETag              string     `json:"etag"`        // ETag of the file's content, as in the response with its bytes
+	Placeholder       *string    `json:"placeholder"` // data URL of a tiny preview picture that apps show until the thumbnail has loaded
+	Favorite          bool       `json:"favorite"`
+	Missing           bool       `json:"missing"` // true = the file's post is gone or has another file
+	CanSeparate       bool       `json:"can_separate,omitempty"`
+	TrashedAt         *string    `json:"trashed_at"`
+	TakenAt           *string    `json:"taken_at"`
+	Song              *songJSON  `json:"song"`
+	Media             *mediaJSON `json:"media"`
+	AtHome            bool       `json:"at_home"`
+	Kept              bool       `json:"kept"`
+}
+
+type mediaJSON struct {
+	Resolution string   `json:"resolution"`
+	HDR        bool     `json:"hdr"`
+	Channels   int      `json:"channels"`
+	Languages  []string `json:"languages"`
 }
 
 func (c libraryConverter) fileJSON(f teleplay.File) fileJSON {
@@ -192,6 +201,9 @@ func (c libraryConverter) fileJSON(f teleplay.File) fileJSON {
 		t := teleplay.ParseTitle(f.Name)
 		out.Title, out.Series, out.Season, out.Episode, out.Year = nullIfEmpty(t.Title), nullIfEmpty(t.Series), nullIfZero(t.Season), nullIfZero(t.Episode), nullIfZero(t.Year)
 		out.Label = t.Label() // f.Label would read the name a second time
+		if s := f.Summary; s.Resolution != "" {
+			out.Media = &mediaJSON{s.Resolution, s.HDR, s.Channels, strings.Fields(s.Languages)}
+		}
 	}
 	if out.Label == "" || teleplay.IsSplitFile(f.Name) {
 		out.Label = f.Label()

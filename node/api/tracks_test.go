@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/teleplay/teleplay"
 )
 
 // ffprobe checks that each film really begins with the chosen audio track.
@@ -53,5 +55,18 @@ func TestTracksAndChoiceOfAudio(t *testing.T) {
 			}
 		}
 		srv.wantError(422, "invalid", call{method: "GET", path: "/api/stream/" + id + "?audio=2", token: token})
+	}
+}
+
+func TestListsHaveTheSummaryOfAFilm(t *testing.T) {
+	srv := newTestServer(t)
+	token, film := srv.login(srv.ada).AccessToken, srv.add(srv.ada, teleplay.File{Name: "Film.mkv", Kind: teleplay.Video, Size: 1000})
+	srv.wantFields(token, "/api/files", "files.0.media", "null")
+	for want, summary := range map[string]teleplay.FilmSummary{
+		`"4K" true 6 ["de","en"]`: {Resolution: "4K", HDR: true, Channels: 6, Languages: "de en"},
+		`"SD" false 0 []`:         {Resolution: "SD"},
+	} {
+		must(t, srv.db.AddDetected(t.Context(), film, teleplay.Detected{Summary: summary}))
+		srv.wantFields(token, "/api/files", "files.0.media.resolution files.0.media.hdr files.0.media.channels files.0.media.languages", want)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/facts"
 )
 
 // Patch replaces bytes of a file. The file keeps its size.
@@ -23,31 +24,30 @@ var ErrNoTrack = teleplay.Fail(teleplay.ErrInvalid, "", "This file has no audio 
 // a film. Most browsers play only the first one. The changes are in the film's header, so that seeking
 // works as before and nothing must be converted.
 func ChooseAudio(r io.ReaderAt, size int64, n int) ([]Patch, error) {
-	c, err := ReadContents(r, size)
+	audio, isMatroska, err := facts.AudioDescriptions(r, size)
 	if err != nil {
 		return nil, err
 	}
-	audio := slices.DeleteFunc(c.Tracks, func(t Track) bool { return t.Kind != teleplay.Audio })
 	if n < 0 || n >= len(audio) {
 		return nil, ErrNoTrack
 	}
 	first, chosen := audio[0], audio[n]
-	if c.matroska { // the description of the chosen track moves before that of the first one
-		if chosen.end-first.at > maxMoved {
+	if isMatroska { // the description of the chosen track moves before that of the first one
+		if chosen.End-first.At > maxMoved {
 			return nil, ErrNoTrack
 		}
-		b := make([]byte, chosen.end-first.at)
-		if n, err := r.ReadAt(b, first.at); n < len(b) {
+		b := make([]byte, chosen.End-first.At)
+		if n, err := r.ReadAt(b, first.At); n < len(b) {
 			return nil, err
 		}
-		return []Patch{{first.at, slices.Concat(b[chosen.at-first.at:], b[:chosen.at-first.at])}}, nil
+		return []Patch{{first.At, slices.Concat(b[chosen.At-first.At:], b[:chosen.At-first.At])}}, nil
 	}
 	var patches []Patch // in an MP4 file, the other tracks become unused space
 	for i, t := range audio {
 		if i != n {
-			patches = append(patches, Patch{t.at + 4, []byte("free")})
-		} else if t.flags != 0 {
-			patches = append(patches, Patch{t.flags, []byte{3}}) // enabled, and part of the film
+			patches = append(patches, Patch{t.At + 4, []byte("free")})
+		} else if t.Flags != 0 {
+			patches = append(patches, Patch{t.Flags, []byte{3}}) // enabled, and part of the film
 		}
 	}
 	return patches, nil

@@ -22,7 +22,7 @@ var typeByStart = []struct{ start, mime string }{
 // What they do not say stays empty. It makes at most MaxReads reads, like Index, and returns an error
 // only if a read fails.
 func Detect(r io.ReaderAt, size int64) (d teleplay.Detected, err error) {
-	s := newScanner(r, size, MaxReads)
+	s := newScanner(r, size)
 	head := make([]byte, 512)
 	s.ReadFull(head, 0)
 	box, _ := s.Box(0)

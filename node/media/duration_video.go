@@ -6,10 +6,10 @@ import (
 	"math"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/container"
 )
 
 const (
-	idInfo           = 0x1549A966
 	idTimestampScale = 0x2AD7B1
 	idDuration       = 0x4489
 )
@@ -58,19 +58,17 @@ func (s *scanner) matroskaDuration() float64 {
 	for at, info := int64(0), int64(math.MaxInt64); at < info; {
 		e := s.Element(at)
 		switch e.ID {
-		case idSegment:
+		case container.IDSegment:
 			at = e.Data
 			continue
-		case idInfo:
+		case container.IDInfo:
 			at, info = e.Data, e.End
 			continue
 		case idTimestampScale:
 			scale = float64(s.Uint(e))
 		case idDuration:
-			if length = math.Float64frombits(s.Uint(e)); e.End-e.Data == 4 {
-				length = float64(math.Float32frombits(uint32(s.Uint(e))))
-			}
-		case idCluster:
+			length = s.Float(e)
+		case container.IDCluster:
 			return 0
 		}
 		if e.End == 0 {

@@ -5,16 +5,7 @@ import (
 	"github.com/teleplay/teleplay/internal/container"
 )
 
-// The ids of Matroska elements include the bits that mark the length of the id.
-const (
-	idSegment      = 0x18538067
-	idSeekHead     = 0x114D9B74
-	idSeek         = 0x4DBB
-	idSeekID       = 0x53AB
-	idSeekPosition = 0x53AC
-	idCues         = 0x1C53BB6B
-	idCluster      = 0x1F43B675
-)
+const idSeek, idSeekID, idSeekPosition = 0x4DBB, 0x53AB, 0x53AC
 
 // matroska adds the SeekHead and the Cues of a Matroska file to the found ranges. The Cues are the
 // index, the SeekHead is a list of the positions of other elements. matroska looks for the Cues
@@ -25,20 +16,20 @@ func (s *scanner) matroska() {
 	for at := int64(0); ; {
 		e := s.Element(at)
 		switch e.ID {
-		case idSegment:
+		case container.IDSegment:
 			segment, at = e.Data, e.Data
 			continue
-		case idSeekHead:
+		case container.IDSeekHead:
 			if !looked && s.seekHead(e, segment) {
 				return
 			}
 			// Further SeekHeads are ignored: a hostile file could have many, and each would cost
 			// reads.
 			looked = true
-		case idCues:
+		case container.IDCues:
 			s.addRange(e.At, e.End)
 			return
-		case idCluster:
+		case container.IDCluster:
 			return
 		}
 		if e.End == 0 {
@@ -54,14 +45,14 @@ func (s *scanner) matroska() {
 func (s *scanner) seekHead(h container.Element, segment int64) (found bool) {
 	s.addRange(h.At, h.End)
 	cues, second := s.seek(h, segment)
-	if e := s.Element(second); e.ID == idSeekHead {
+	if e := s.Element(second); e.ID == container.IDSeekHead {
 		s.addRange(e.At, e.End)
 		if cues < 0 {
 			cues, _ = s.seek(e, segment)
 		}
 	}
 	e := s.Element(cues)
-	if e.ID != idCues {
+	if e.ID != container.IDCues {
 		return false
 	}
 	s.addRange(e.At, e.End)
@@ -85,9 +76,9 @@ func (s *scanner) seek(h container.Element, segment int64) (cues, second int64) 
 		case idSeekPosition:
 			// The position of the element may be wrong, so the caller checks what is there.
 			switch position := segment + int64(s.Uint(e)); id {
-			case idCues:
+			case container.IDCues:
 				cues = position
-			case idSeekHead:
+			case container.IDSeekHead:
 				second = position
 			}
 		}

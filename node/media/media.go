@@ -31,7 +31,7 @@ const (
 // files it returns none, and for damaged files only the intact elements. It returns an error only
 // if a read fails.
 func Index(r io.ReaderAt, size int64) ([]teleplay.Range, error) {
-	s := newScanner(r, size, MaxReads)
+	s := newScanner(r, size)
 	var head [8]byte
 	s.ReadFull(head[:], 0)
 	if container.IsMP4(string(head[4:])) {

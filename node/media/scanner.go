@@ -15,8 +15,8 @@ type scanner struct {
 	total  int64
 }
 
-func newScanner(r io.ReaderAt, size int64, reads int) *scanner {
-	return &scanner{Scanner: container.NewScanner(r, size, reads)}
+func newScanner(r io.ReaderAt, size int64) *scanner {
+	return &scanner{Scanner: container.NewScanner(r, size, MaxReads)}
 }
 
 // addRange adds the bytes from start to end to the index of the film, unless the index would become

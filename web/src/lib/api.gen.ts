@@ -97,6 +97,8 @@ export interface Schemas {
     taken_at: string | null
     /** The tags of a song; null = it has none, or they have not been read yet. */
     song: Schemas['Song'] | null
+    /** What a film contains; null = the file is no film, or it has not been read yet. */
+    media: Schemas['FilmSummary'] | null
     trashed_at: string | null
   }
   Folder: {
@@ -394,6 +396,14 @@ export interface Schemas {
     /** true for the session of this request. */
     current: boolean
     scope?: Schemas['Scope']
+  }
+  FilmSummary: {
+    resolution: '4K' | '1080p' | '720p' | 'SD'
+    hdr: boolean
+    /** Of the sound track that has most; 0 = the film has no sound. */
+    channels: number
+    /** Of the sound tracks, as BCP 47 codes. */
+    languages: Array<string>
   }
   Song: {
     title: string | null

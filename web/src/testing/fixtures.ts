@@ -95,6 +95,7 @@ export function aFile(id: number, more: Partial<MediaFile> = {}): MediaFile {
     placeholder: null,
     favorite: false,
     missing: false,
+    media: null,
     at_home: false,
     kept: false,
     trashed_at: null,

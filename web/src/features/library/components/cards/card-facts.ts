@@ -1,4 +1,5 @@
 import { formatDay, formatSize, formatTaken, formatTime } from '@/lib/format'
+import type { MediaFile } from '@/lib/media-file'
 import { keepTexts } from '@/lib/texts/keeps'
 import { cardTexts } from '@/lib/texts/library'
 import type { Item } from '../../core/item'
@@ -23,9 +24,26 @@ export function factsOf(item: Item, row = false): string[] {
   const usual = [
     formatSize(file_size),
     taken_at === null ? formatDay(created_at, new Date()) : formatTaken(taken_at),
+    ...(row ? trackFactsOf(item.file) : []),
   ]
   if (duration === null) return usual
   if (start_at === 0 || last_pos === null) return row ? [formatTime(duration), ...usual] : usual
   const left = cardTexts.left(Math.max(1, Math.round((duration - last_pos) / 60)))
   return row ? [left, ...usual] : [left]
+}
+
+const MAX_LANGUAGES = 3
+const LAYOUTS: Partial<Record<number, string>> = { 6: '5.1', 7: '6.1', 8: '7.1' }
+
+/** Returns what is special about the picture and the sound of a film, and its languages. */
+export function trackFactsOf({ media }: MediaFile): string[] {
+  if (!media) return [] // an older leader does not send the field
+  const codes = [...new Set(media.languages.map((tag) => tag.replace(/-.*/, '').toUpperCase()))]
+  const more = codes.splice(MAX_LANGUAGES).length
+  return [
+    media.resolution === '4K' ? '4K' : '',
+    media.hdr ? 'HDR' : '',
+    LAYOUTS[media.channels] ?? '',
+    codes.join('/') + (more > 0 ? ` +${more}` : ''),
+  ].filter(Boolean)
 }

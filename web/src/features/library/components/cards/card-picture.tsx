@@ -6,6 +6,7 @@ import { formatTime, spokenTime } from '@/lib/format'
 import { type Folder, type MediaFile, watchedPart } from '@/lib/media-file'
 import { cardTexts } from '@/lib/texts/library'
 import type { Item } from '../../core/item'
+import { trackFactsOf } from './card-facts'
 import styles from './card.module.css'
 import { HomeBadge } from './home-badge'
 
@@ -37,9 +38,11 @@ export function CardPicture({ item, small = false }: { item: Item; small?: boole
     )
   }
   const { file } = item
+  const tracks = small ? '' : trackFactsOf(file).join(' · ')
   return (
     <div className={styles.frame}>
       <FilePoster file={file} small={small} />
+      {tracks && <span className={classes(styles.badge, styles.tracks)}>{tracks}</span>}
       {file.duration !== null && !small && (
         <span className={styles.badge}>
           <span aria-hidden="true">{formatTime(file.duration)}</span>

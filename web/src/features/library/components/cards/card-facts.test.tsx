@@ -1,0 +1,29 @@
+import { screen } from '@testing-library/react'
+import { expect, test } from 'vitest'
+import type { MediaFile } from '@/lib/media-file'
+import { aFile, aList } from '@/testing/fixtures'
+import { renderApp } from '@/testing/render-app'
+import { answer, server } from '@/testing/server'
+import { factsOf, trackFactsOf } from './card-facts'
+
+const aFilm = (media: Partial<NonNullable<MediaFile['media']>>) =>
+  aFile(1, { media: { resolution: '1080p', hdr: false, channels: 2, languages: [], ...media } })
+const special = aFilm({ resolution: '4K', hdr: true, channels: 6, languages: ['de', 'en'] })
+
+test('a card shows 4K, HDR, 5.1 and the languages, on its picture or in its row', async () => {
+  server.use(answer('GET /api/files', aList([special])))
+  renderApp('/library')
+  expect((await screen.findByText('4K · HDR · 5.1 · DE/EN')).closest('li')?.textContent).toContain(
+    'Film 1',
+  )
+  const item = { type: 'file', file: special } as const
+  expect(factsOf(item, true).slice(-4)).toEqual(['4K', 'HDR', '5.1', 'DE/EN'])
+  expect(factsOf(item)).not.toContain('4K')
+})
+
+test('a usual film has no badge, and many languages are counted', () => {
+  expect(trackFactsOf(aFilm({}))).toEqual([])
+  expect(trackFactsOf(aFile(1))).toEqual([])
+  const languages = ['pt-BR', 'pt', 'en', 'ja', 'fr', 'it']
+  expect(trackFactsOf(aFilm({ channels: 8, languages }))).toEqual(['7.1', 'PT/EN/JA +2'])
+})
