@@ -152,9 +152,11 @@ check_image() {
   settings+=(TELEGRAM_PUBLIC_KEY_FILE=/data/telegram.pem JWT_SECRET=0123456789abcdef0123456789abcdef PORT=9000)
   check_node with_buildah
 
-  mkdir -p "$files/proc"
+  mkdir -p "$files/proc" "$files/dev"
+  touch "$files/dev/null"
   mount --bind -o ro "$files" "$work/root"
   mount -t proc proc "$work/root/proc"
+  mount --bind /dev/null "$work/root/dev/null"
   mount --bind "$work/data" "$work/root/data"
   [[ $(touch "$work/root/file" 2>&1) == *"Read-only file system"* ]] || fail "the root is not read-only"
   check_node with_read_only_root
