@@ -31,6 +31,10 @@ type Input struct {
 // ErrReadLimit means that a process needed more than Input.MaxBytes.
 var ErrReadLimit = errors.New("ffmpeg has reached its limit of bytes to read")
 
+// ErrGap is an error of Input.Open or its reader that does not end the process: ffmpeg sees a file that ends there, and can
+// still seek. A process is sent more than it reads, so it may not need the missing bytes.
+var ErrGap = errors.New("these bytes of the film are not available")
+
 const (
 	// sendBuffer is small because ffmpeg asks for ranges without an end and drops them at each seek. With the system's
 	// default, each dropped request would have read about 4 MB.
@@ -63,7 +67,7 @@ func (s *inputServer) serve(ctx context.Context, fail func(error)) {
 	var connections sync.WaitGroup
 	server := &http.Server{
 		Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-			if err := s.answer(w, r); err != nil && r.Context().Err() == nil {
+			if err := s.answer(w, r); err != nil && !errors.Is(err, ErrGap) && r.Context().Err() == nil {
 				fail(err)
 				<-r.Context().Done() // if the connection ended before the process, ffmpeg would take that for the end of the film
 			}

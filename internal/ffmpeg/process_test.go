@@ -165,3 +165,18 @@ func TestInputNeedsTheSecret(t *testing.T) {
 		}
 	}
 }
+
+func TestGapEndsTheFilmButNotTheProcess(t *testing.T) {
+	whole := inputOf(film(t))
+	in := whole
+	in.Open = func(ctx context.Context, r teleplay.Range) (io.ReadCloser, error) {
+		if r.Start >= 1<<20 {
+			return nil, ffmpeg.ErrGap
+		}
+		return whole.Open(ctx, r)
+	}
+	out, err := run(t, programs(t), listPackets(in))
+	if frames := strings.Count(out, "\n0,"); frames != 48 || errors.Is(err, ffmpeg.ErrGap) {
+		t.Errorf("got %d frames and %v, want the 48 in the first MiB", frames, err)
+	}
+}
