@@ -10,7 +10,7 @@ import (
 // Background returns a seekable file that reads whole chunks through the cache, less urgently than
 // all players. Its reads fail when ctx ends.
 func (e *Engine) Background(ctx context.Context, f teleplay.File) *seekable.File {
-	return seekable.New(f, e.chunkLoader(ctx, f))
+	return seekable.New(f, backgroundLoader(ctx, e, f))
 }
 
 // Skim is Background for reading a few bytes of each of thousands of files. It uses the chunks that
@@ -21,7 +21,7 @@ func (e *Engine) Skim(ctx context.Context, f teleplay.File, limit int) *seekable
 	if c, ok := source.(*ClusterSource); ok {
 		source = c.TelegramSource
 	}
-	chunks, blocks := e.chunkLoader(ctx, f), seekable.Blocks(ctx, f, source, limit)
+	chunks, blocks := backgroundLoader(ctx, e, f), seekable.Blocks(ctx, f, source, limit)
 	return seekable.New(f, func(p []byte, offset int64) (int, error) {
 		if e.has(f.ChunkAt(offset).ID) {
 			return chunks(p, offset)
@@ -30,13 +30,19 @@ func (e *Engine) Skim(ctx context.Context, f teleplay.File, limit int) *seekable
 	})
 }
 
+func backgroundLoader(ctx context.Context, e *Engine, f teleplay.File) seekable.Load {
+	return chunkLoader(f, func(id teleplay.ChunkID, size int) (*teleplay.Chunk, error) {
+		return e.loadChunk(ctx, id, size, teleplay.Prepare)
+	})
+}
+
 // chunkLoader keeps the last chunk, which the cache may not take, because parsers read a few bytes at a time.
-func (e *Engine) chunkLoader(ctx context.Context, f teleplay.File) seekable.Load {
+func chunkLoader(f teleplay.File, load func(id teleplay.ChunkID, size int) (*teleplay.Chunk, error)) seekable.Load {
 	var last *teleplay.Chunk
 	return func(p []byte, offset int64) (_ int, err error) {
 		c := f.ChunkAt(offset)
 		if last == nil || last.ID != c.ID {
-			if last, err = e.loadChunk(ctx, c.ID, c.Size, teleplay.Prepare); err != nil {
+			if last, err = load(c.ID, c.Size); err != nil {
 				return 0, err
 			}
 		}

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"testing/iotest"
 	"testing/synctest"
+	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/seekable"
@@ -81,6 +82,33 @@ func TestSkimDownloadsLittleAndCachesNothing(t *testing.T) {
 		_, _ = e.Background(t.Context(), f).ReadAt(got[:1], 0)
 		if _, err := e.Skim(t.Context(), f, mib).ReadAt(got, 1000); err != nil || parts != teleplay.Parts(mib) {
 			t.Errorf("reading one chunk and skimming it downloaded %d parts (%v), want those of one chunk", parts, err)
+		}
+	})
+}
+
+func TestCachedFileHasOnlyWhatTheSiteHas(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c, f := newTestCluster(t, 2), file(3*mib)
+		holder, reader := c.nodes[0], c.nodes[1]
+		reader.cluster.Inventory = holderOfAll(holder.name)
+		e, disk := engineWithDisk(t, reader.cluster)
+		_, pending, err := holder.ChunkForPeer(teleplay.Want{ID: chunkID(0), Size: mib})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer pending.Leave()
+		time.Sleep(time.Second)
+		checkFill(t, e, chunkID(1), teleplay.ClassFilled, true)
+		time.Sleep(time.Minute)
+		if !disk.Has(chunkID(1)) {
+			t.Fatal("the filled chunk is not on the disk")
+		}
+		got, err := io.ReadAll(e.Cached(t.Context(), f))
+		if !errors.Is(err, seekable.ErrNotCached) || !bytes.Equal(got, slice(f.Message, 0, 2*mib)) {
+			t.Errorf("read %d bytes and %v; want the other node's chunk, the one on the disk, and ErrNotCached", len(got), err)
+		}
+		if n := len(holder.source.all()) + len(reader.source.all()); n != 2 {
+			t.Errorf("%d chunks were downloaded, want only those two", n)
 		}
 	})
 }

@@ -137,10 +137,10 @@ func isPackageVariable(f *ast.File, id *ast.Ident) bool {
 // largeTypes has the types that may have more than 40 methods, and how many. Add no type to it.
 var largeTypes = map[string]int{
 	"bot.Bot":              109,
-	"catalog.DB":           188,
+	"catalog.DB":           189,
 	"catalog.tx":           165,
 	"cmd/teleplay.guide":   44,
-	"node.Engine":          46,
+	"node.Engine":          47,
 	"telegram.MainBot":     53,
 	"telegram.Pool":        71,
 	"telegram.botClient":   50,

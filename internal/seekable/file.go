@@ -5,16 +5,21 @@
 //   - node.Engine.Background: nobody waits. The bytes come through the cache, behind all players.
 //   - node.Engine.Skim: nobody waits, and nobody may ever need the file. Cached chunks are used, but
 //     of the others only small blocks are downloaded, and the cache does not get them.
+//   - node.Engine.Cached: the bytes are not worth a download. Only cached chunks can be read.
 package seekable
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"time"
 
 	"github.com/teleplay/teleplay"
 )
+
+// ErrNotCached is the error of node.Engine.Cached for a chunk that no cache has.
+var ErrNotCached = errors.New("not in a cache")
 
 // File is a file of the library. Only one goroutine at a time may use it, and it need not be closed.
 type File struct {
