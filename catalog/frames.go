@@ -1,0 +1,46 @@
+package catalog
+
+import (
+	"context"
+
+	"github.com/teleplay/teleplay"
+)
+
+// frameJob makes a thumbnail from a frame of each film for which Telegram has none.
+const frameJob = "frame"
+
+// Frames is the part of the catalog that this job uses.
+type Frames struct{ db *DB }
+
+// Frames returns that part of the catalog.
+func (d *DB) Frames() Frames { return Frames{d} }
+
+// Wanted reports whether a film has no thumbnail, and the node expects none from Telegram. If Telegram then has none
+// after all, DB.SetThumb gives the job its task again.
+func (fr Frames) Wanted(ctx context.Context, file int32) (wanted bool, err error) {
+	err = fr.db.read(ctx, "look for a thumbnail", func(t *tx) error {
+		wanted, err = wantsFrame(t, file)
+		return err
+	})
+	return wanted, err
+}
+
+// Store stores a frame if it is still wanted. Like one from an app, it can be replaced by the owner and by Telegram's thumbnail.
+func (fr Frames) Store(ctx context.Context, file int32, th teleplay.Thumb) error {
+	return fr.db.write(ctx, "store frame", func(t *tx) error {
+		if wanted, err := wantsFrame(t, file); err != nil || !wanted {
+			return err
+		}
+		var owner int32 // a member may have given the film away meanwhile
+		if err := t.row(`SELECT user_id FROM files WHERE id = $1`, file).Scan(&owner); err != nil {
+			return mapNoRows(err, noFile)
+		}
+		th.ETag = teleplay.FrameETagPrefix + etagOf(th.Bytes)
+		return t.setThumb(owner, file, th)
+	})
+}
+
+func wantsFrame(t *tx, file int32) (bool, error) {
+	has, err := t.exists(`SELECT 1 FROM thumbs WHERE file_id = $1`, file)
+	return !has, err
+}
