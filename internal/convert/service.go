@@ -35,9 +35,10 @@ type Options struct {
 	Dir      string // for the segments; Open empties it
 	DiskSize int64  // the most bytes in Dir
 
-	// Open reads a file for somebody who waits, and Background for work that can wait. See node.Engine.
+	// Open reads a file for somebody who waits, Background for work that can wait, and Cached for previews. See node.Engine.
 	Open       func(client string, f teleplay.File, r teleplay.Range) seekable.Stream
 	Background func(context.Context, teleplay.File) *seekable.File
+	Cached     func(context.Context, teleplay.File) *seekable.File
 	// Playing is keep.Readings.Add; nil = nothing is fetched ahead for viewers.
 	Playing func(v keep.Viewer, f teleplay.File, position func() int64) (end func())
 
@@ -50,15 +51,18 @@ var kinds = map[Kind]func(context.Context, *source, Request) (Response, error){
 	Playlist: fromJob,
 	Init:     fromJob,
 	Segment:  fromJob,
+	Frame:    frame,
+	Preview:  preview,
 }
 
 // Service answers requests for converted films. All methods are safe for concurrent use.
 type Service struct {
-	o      Options
-	jobs   *jobs
-	heads  heads
-	tasks  chan struct{} // has an element for each running process that belongs to no job
-	silent silentNodes
+	o        Options
+	jobs     *jobs
+	heads    heads
+	previews previews
+	tasks    chan struct{} // has an element for each running process that belongs to no job
+	silent   silentNodes
 	// newFilm is source.newFilm, except in tests.
 	newFilm func(*source, context.Context) (film, error)
 }
@@ -67,6 +71,7 @@ type Service struct {
 func Open(o Options) *Service {
 	o.Log = cmp.Or(o.Log, slog.New(slog.DiscardHandler))
 	s := &Service{o: o, tasks: make(chan struct{}, maxTasks), newFilm: (*source).newFilm}
+	s.previews.turn = make(chan struct{}, 1)
 	s.jobs = &jobs{byKey: map[jobKey]*job{}, store: openStore(o.Dir, o.DiskSize, o.Log), pictures: s.pictureLimit, log: o.Log}
 	if o.Start != nil {
 		_ = os.MkdirAll(o.Dir, 0o700) // if this fails, the first segment reports it

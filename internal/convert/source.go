@@ -45,6 +45,9 @@ func keyOf(f teleplay.File) fileKey { return fileKey{f.Message, f.Size} }
 
 // reader returns the file for this node's own parsers.
 func (s *source) reader(ctx context.Context) *seekable.File {
+	if s.request.Kind == Preview {
+		return s.service.o.Cached(ctx, s.request.File)
+	}
 	if s.request.Background {
 		return s.service.o.Background(ctx, s.request.File)
 	}
@@ -56,7 +59,7 @@ func (s *source) input(f facts.Facts) ffmpeg.Input {
 	o, r, file := &s.service.o, s.request, s.request.File
 	file.Kind, file.Duration = teleplay.Video, f.Duration // the file of a ticket lacks them
 	open := func(ctx context.Context, span teleplay.Range) (io.ReadCloser, error) {
-		if r.Background {
+		if r.Background || r.Kind == Preview {
 			return io.NopCloser(io.NewSectionReader(s.reader(ctx), span.Start, span.Length)), nil
 		}
 		stream, endPlaying := o.Open(r.Viewer, file, span), func() {}

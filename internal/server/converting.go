@@ -20,6 +20,10 @@ import (
 	"github.com/teleplay/teleplay/ring"
 )
 
+// maxSkimmed is more than the converter reads of a file at once for an ingest job. These jobs read past the cache, because
+// thousands of old films would push the watched ones out of it.
+const maxSkimmed = 128 << 20
+
 // convertCalls connects this node's converter with ffmpeg and with the converters of the other nodes.
 type convertCalls struct {
 	cluster *cluster
@@ -34,7 +38,13 @@ func (k *convertCalls) open(ctx context.Context, s *config.Settings, engine *nod
 		Open: func(client string, f teleplay.File, r teleplay.Range) seekable.Stream {
 			return openStream(client, f, r)
 		},
-		Background: engine.Background, Playing: readings.Add, Log: c.log,
+		Background: func(ctx context.Context, f teleplay.File) *seekable.File {
+			if c.ring != nil && !c.ring.CanFetch(ring.NodeID(c.self)) { // only the node's own bots can skim
+				return engine.Background(ctx, f)
+			}
+			return engine.Skim(ctx, f, maxSkimmed)
+		},
+		Cached: engine.Cached, Playing: readings.Add, Log: c.log,
 	}
 	if c.ring != nil {
 		o.Cluster = k

@@ -54,6 +54,8 @@ func (c *memoryConverter) Get(ctx context.Context, r convert.Request) (convert.R
 	switch r.Kind {
 	case convert.Playlist:
 		body = []byte("#EXTM3U\n1.m4s?" + r.Query + "&output=o1\n")
+	case convert.Preview: // only the first minute is not in the cache
+		body = []byte(map[bool]string{true: "jpeg"}[r.Time >= 60])
 	case convert.Segment:
 		if out.Number, body = r.Number, fmt.Appendf(nil, "segment %d\n", r.Number); r.Number >= out.Segments {
 			return convert.Response{}, teleplay.ErrNotFound

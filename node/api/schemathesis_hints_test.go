@@ -64,6 +64,9 @@ func (srv *testServer) newHints(path string) schemaHints {
 	if strings.Contains(path, "{version}") {
 		known["version"], known["part"] = []any{"copy-stereo0", "360"}, []any{"index.m3u8", "init.mp4", "0.m4s", "stream.mp4"}
 	}
+	if strings.Contains(path, "{seconds}") {
+		known["seconds"] = []any{0, 60}
+	}
 	kinds := []string{"file", "folder"}
 	if strings.Contains(path, "{id}") {
 		if own := objectKind(srv.t, path, ""); !slices.Contains(kinds, own) {

@@ -1446,6 +1446,13 @@ export interface Operations {
     body: undefined
     answer: undefined
   }
+  /** Get a small picture of a keyframe near a second of a film, for seeking. It is made only from cached bytes. Any node responds. */
+  'GET /api/files/{id}/previews/{seconds}': {
+    path: { id: number; seconds: number }
+    query: undefined
+    body: undefined
+    answer: undefined
+  }
   /** Get the parts of a file that are on the disks of the client's site, and how fast the site gets the rest. */
   'GET /api/files/{id}/cached': {
     path: { id: number }

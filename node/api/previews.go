@@ -1,0 +1,36 @@
+package api
+
+import (
+	"context"
+	"strconv"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/convert"
+)
+
+// servePreview handles GET /api/files/{id}/previews/{seconds}. A missing preview is no error, because most parts of
+// most films are in no cache.
+func (rt convertedRoutes) servePreview(ctx context.Context, q *request, f teleplay.File) error {
+	text, _ := q.UserValue("seconds").(string)
+	seconds, ok := access.ParseID(text)
+	if !ok || seconds > maxFilmTime {
+		return invalidField("seconds", "seconds must be a whole number from 0 to "+strconv.Itoa(maxFilmTime))
+	}
+	c, err := rt.convert(ctx, q, convert.Request{Kind: convert.Preview, File: f, Time: float64(seconds)})
+	if err != nil && !convert.HasCode(err, convert.ErrNoConverter) {
+		return err
+	}
+	if err != nil || c.Size == 0 {
+		if err == nil {
+			_ = c.Close()
+		}
+		q.Response.Header.Set("Cache-Control", "no-store")
+		q.SetStatusCode(204)
+		return nil
+	}
+	c.setHeaders(q, "image/jpeg")
+	q.Response.Header.Set("Cache-Control", "private, max-age=3600")
+	q.Response.SetBodyStream(c, int(c.Size))
+	return nil
+}
