@@ -17,7 +17,7 @@ import (
 
 // The tests in this file check that the pages for operators name only things that exist.
 
-var operatorPages = []string{"docs/SETUP.md", "docs/DEPLOYMENT.md", "docs/TROUBLESHOOTING.md", "docs/SECURITY.md", "docs/UPGRADING.md"}
+var operatorPages = []string{"docs/SETUP.md", "docs/DEPLOYMENT.md", "docs/TROUBLESHOOTING.md", "docs/SECURITY.md", "docs/UPGRADING.md", "docs/CONVERTING.md"}
 
 // findAll returns the first group of each match of the pattern. It fails if there are fewer than atLeast.
 func findAll(t *testing.T, pattern, text string, atLeast int) (found []string) {
