@@ -145,7 +145,7 @@ func (p planner) cheapSteps() []cheapStep {
 		steps = append(steps, cheapStep{step, p.client.pictureProblem(p.video), cmp.Or(p.subtitleFlaw(false), p.hdrFlaw())})
 	}
 	if p.wish.Audio == None || p.copiesSound() {
-		add(NewContainer, Copy, cmp.Or(direct.problem, "The file did not play as it is")+", so the server changes the container.")
+		add(NewContainer, Copy, cmp.Or(direct.problem, direct.flaw, "The file did not play as it is")+", so the server changes the container.")
 	}
 	for _, sound := range p.convertedSounds() {
 		add(ConvertedSound, sound, cmp.Or(p.client.soundProblem(p.audio), "The film's own sound does not play here")+", so the server converts the sound.")
@@ -158,13 +158,17 @@ func (p planner) direct() cheapStep {
 	if p.wish.Audio != None {
 		c.problem = cmp.Or(c.problem, p.client.soundProblem(p.audio))
 	}
-	if !p.film.Indexed && p.isMatroska() {
+	matroska := p.film.Container == "mkv" || p.film.Container == "webm"
+	switch usual := matroska || p.film.Container == "mp4"; {
+	case !usual && p.wish.Audio > 0 && !p.client.can("tracks"): // in MP4 and Matroska, the node can make any track the first one
+		c.problem = cmp.Or(c.problem, "This device cannot choose the audio track")
+	case matroska && !p.film.Indexed:
 		c.flaw = cmp.Or(c.flaw, "The film has no index for seeking")
+	case usual && p.film.Start >= 1: // players show the file's own clock, so positions and subtitles would not fit
+		c.flaw = cmp.Or(c.flaw, "The film's clock does not start at zero")
 	}
 	return c
 }
-
-func (p planner) isMatroska() bool { return p.film.Container == "mkv" || p.film.Container == "webm" }
 
 // hdrFlaw is empty if the client shows HDR, and also if a converter would have to make the picture smaller: most
 // devices that decode HDR can show it somehow.

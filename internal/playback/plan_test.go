@@ -73,6 +73,7 @@ func TestPlansOfFiveClients(t *testing.T) {
 		copied  = "copy-copy0 copy-stereo0 1080-stereo0"
 		sound   = "copy-stereo0 1080-stereo0"
 		picture = "1080-stereo0"
+		late    = copied + " direct!"
 		dolby   = "copy-dolby0 copy-stereo0 1080-dolby0 1080-stereo0"
 		passed  = "copy-copy0 copy-dolby0 copy-stereo0 1080-copy0 1080-stereo0"
 	)
@@ -98,6 +99,7 @@ func TestPlansOfFiveClients(t *testing.T) {
 		"4:2:2":         {film("mp4", "h264", "aac", 2, func(f *facts.Facts) { f.Video[0].Chroma = "422" }), [5]string{picture, picture, picture, picture, picture}},
 		"a broadcast":   {film("ts", "h264", "aac", 2, noIndex), [5]string{picture, picture, picture, picture, "direct " + picture}},
 		"MKV, no index": {film("mkv", "h264", "aac", 2, noIndex), [5]string{picture + " direct!", picture, picture, picture, picture + " direct!"}},
+		"a late start":  {film("mp4", "h264", "aac", 2, func(f *facts.Facts) { f.Start = 600 }), [5]string{late, late, late, late, late}},
 		"DivX":          {film("avi", "mpeg4", "mp3", 2, noIndex, size(640, 352)), [5]string{"360-stereo0", "360-stereo0", "360-stereo0", "360-stereo0", "360-stereo0"}},
 		"a DVD":         {film("ps", "mpeg2", "ac3", 6, noIndex, size(720, 576)), [5]string{"720-stereo0", "720-stereo0", "720-copy0 720-stereo0", "720-stereo0", "720-copy0 720-stereo0"}},
 	} {
@@ -128,6 +130,15 @@ func TestWishes(t *testing.T) {
 	} {
 		if got := steps(playback.NewPlan(f, playback.ParseClient(c.can), c.wish, able)); got != c.want {
 			t.Errorf("%+v for %s: got %q, want %q", c.wish, c.can, got, c.want)
+		}
+	}
+}
+
+func TestASecondSoundInABroadcastNeedsAClientThatChoosesTracks(t *testing.T) {
+	f := film("ts", "h264", "aac", 2, noIndex, func(f *facts.Facts) { f.Audio = append(f.Audio, f.Audio[0]) })
+	for can, want := range map[string]string{android: "direct 1080-stereo1", oldTV + ",ts": "1080-stereo1"} {
+		if got := steps(playback.NewPlan(f, playback.ParseClient(can), playback.Wish{Audio: 1, Subtitle: playback.None}, able)); got != want {
+			t.Errorf("%s: got %q, want %q", can, got, want)
 		}
 	}
 }
