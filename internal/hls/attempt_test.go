@@ -1,0 +1,178 @@
+package hls_test
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"math"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/teleplay/teleplay/internal/clips"
+	"github.com/teleplay/teleplay/internal/facts"
+	"github.com/teleplay/teleplay/internal/hls"
+	"github.com/teleplay/teleplay/internal/long"
+)
+
+const h264 = "-c:v libx264 -preset ultrafast -bf 2 -g 40 -c:a ac3 -b:a 64k "
+
+// plain returns a clip of H.264 at 20 frames a second with a keyframe every 2 s, and AC-3.
+func plain(file string, seconds int, args string) clips.Clip {
+	return clips.Clip{File: file, Size: "80x48", Rate: "20", Seconds: seconds, Args: h264 + args}
+}
+
+// without returns the arguments that drop the packets of the track "a" or "v" between two times.
+func without(track string, from, to float64) string {
+	return fmt.Sprintf(`-bsf:%s noise=drop=between(pts*tb\,%v\,%v) `, track, from, to)
+}
+
+// variants calls test with the first version and one run, and in the long variant with all versions and also with a run for each segment.
+func variants(t *testing.T, s *source, versions string, test func(t *testing.T, version string, f *hls.Film, out *output)) {
+	for i, version := range strings.Fields(versions) {
+		f := s.film(t, version)
+		for j, borders := range [][]int{{0, f.Segments()}, everyBorder(f)} {
+			if i+j == 0 || long.Soak() {
+				t.Run(fmt.Sprintf("%s in %d runs", version, len(borders)-1), func(t *testing.T) { test(t, version, f, s.join(t, f, borders...)) })
+			}
+		}
+	}
+}
+
+func TestSilenceReplacesMissingSound(t *testing.T) {
+	for name, c := range map[string]struct {
+		from, to float64
+		lost     int // seconds of sound before a long gap that share a segment with it
+		soak     bool
+	}{
+		"late start":      {-1, 4.5, 0, true},
+		"very late start": {-1, 16.5, 0, false},
+		"gap":             {5.5, 9.5, 0, false},
+		"long gap":        {5.5, 22.5, 2, false},
+		"early end":       {22.5, 99, 0, false},
+		"very early end":  {5.5, 99, 2, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			if c.soak {
+				long.Test(t, long.Always)
+			}
+			t.Parallel()
+			s := open(t, plain("a.mkv", 28, without("a", c.from, c.to)).Make(t))
+			variants(t, s, "copy-stereo0 360-stereo0", func(t *testing.T, _ string, _ *hls.Film, out *output) {
+				p := play(t, out.bytes(), 0, true)
+				zero := p.checkFrames(t, 20, 0, 559, 0.05)
+				p.checkSound(t, 0, 28, 0.00002)
+				p.checkBeeps(t, zero, 1, int(c.from)-c.lost)
+				p.checkBeeps(t, zero, int(c.to)+1, 27)
+				if i := slices.IndexFunc(p.beeps, func(at float64) bool { return at > c.from && at < c.to }); i >= 0 {
+					t.Errorf("a beep at %.3f s", p.beeps[i])
+				}
+			})
+			f := s.film(t, "copy-copy0")
+			if _, err := s.run(t, f, 0, f.Segments()); !errors.Is(err, hls.ErrNoVersion) {
+				t.Errorf("copying the sound: %v, want ErrNoVersion", err)
+			}
+		})
+	}
+}
+
+func TestAStillFrameReplacesMissingPicture(t *testing.T) {
+	for name, c := range map[string]struct {
+		file, args  string
+		first, last int
+	}{
+		"late start": {"a.mkv", without("v", -1, 5.99), 120, 279},
+		"early end":  {"a.mkv", without("v", 5.99, 99), 0, 119},
+		"early end without an index": {"a.ts", without("v", 5.99, 99), 0, 119},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := open(t, plain(c.file, 14, c.args).Make(t))
+			variants(t, s, "360-stereo0", func(t *testing.T, _ string, _ *hls.Film, out *output) {
+				p := play(t, out.bytes(), 0, true)
+				p.checkBeeps(t, p.checkFrames(t, 20, c.first, c.last, 0.05), 1, 13)
+				if p.checkSound(t, 0, 14, 0.00002); len(p.frames) < 279 || p.frames[0].time != 0 {
+					t.Errorf("%d frames from %.3f s", len(p.frames), p.frames[0].time)
+				}
+			})
+		})
+	}
+}
+
+func TestTheStatedDurationMayBeWrong(t *testing.T) {
+	t.Parallel()
+	c := plain("a.mp4", 10, "")
+	s := open(t, c.Make(t))
+	for _, s.facts.Duration = range []float64{3, 10.99, 15} {
+		variants(t, s, "360-stereo0 360 copy-stereo0", func(t *testing.T, version string, f *hls.Film, out *output) { check(t, c, s, f, version, out) })
+	}
+}
+
+func TestALongGOPNeedsAnEarlierStart(t *testing.T) {
+	t.Parallel()
+	c := plain("a.ts", 20, "-g 200 -output_ts_offset 95430") // the clock wraps after 12.3 s
+	s := open(t, c.Make(t))
+	f := s.film(t, "360-stereo0")
+	check(t, c, s, f, "360-stereo0", s.join(t, f, 0, 4, 9, 10))
+	if s.processes != 5 {
+		t.Errorf("%d processes, want a second one for the runs from 8 and 18 s", s.processes)
+	}
+}
+
+func TestTheIndexMayListOnlySomeKeyframes(t *testing.T) {
+	t.Parallel()
+	c := plain("a.mkv", 20, "-g 7")
+	s := open(t, c.Make(t))
+	all := s.keyframes
+	s.keyframes = []facts.Keyframe{all[0], all[17], all[18], all[45]}
+	f := s.film(t, "copy-stereo0")
+	check(t, c, s, f, "copy-stereo0", s.join(t, f, everyBorder(f)...))
+}
+
+// A broadcast changes the size of its picture and the channels of its sound between programmes.
+func TestTheFormatMayChange(t *testing.T) {
+	t.Parallel()
+	first := plain("a.ts", 14, "-c:v mpeg2video -g 10 -q:v 3 -flags +cgop -sc_threshold 1e9 -ac 2 "+without("v", 6.99, 99)+without("a", 6.99, 99))
+	second := plain("b.ts", 14, "-c:v mpeg2video -g 10 -q:v 3 -flags +cgop -sc_threshold 1e9 -ac 6 -b:a 192k "+without("v", -1, 6.99)+without("a", -1, 6.99))
+	second.Size, first.Args, second.Args = "160x96", first.Args+"-avoid_negative_ts 0", second.Args+"-avoid_negative_ts 0"
+	path := first.Make(t)
+	if err := os.WriteFile(path, append(must(os.ReadFile(path))(t), must(os.ReadFile(second.Make(t)))(t)...), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	variants(t, open(t, path), "360-stereo0", func(t *testing.T, _ string, _ *hls.Film, out *output) {
+		p := play(t, out.bytes(), 0, true)
+		after := played{frames: p.frames[150:]}
+		p.checkBeeps(t, after.checkFrames(t, 20, 150, 279, 0.05), 1, 13)
+		p.checkSound(t, 0, 14, 0.045)
+	})
+}
+
+func TestAFilmThatIsCutOffIsDamaged(t *testing.T) {
+	t.Parallel()
+	s := open(t, plain("a.mkv", 10, "").Make(t))
+	s.facts.Duration = 3700
+	for _, version := range []string{"360-stereo0", "360"} {
+		f := s.film(t, version)
+		_, err := s.run(t, f, f.SegmentAt(3662), f.Segments())
+		if !errors.Is(err, hls.ErrDamaged) || !strings.Contains(err.Error(), "incomplete at 1:01:02") {
+			t.Errorf("%s: %v", version, err)
+		}
+	}
+}
+
+func TestTheStreamBeginsAtZero(t *testing.T) {
+	t.Parallel()
+	s := open(t, plain("a.mp4", 10, "").Make(t))
+	f := s.film(t, "copy-stereo0")
+	out := s.join(t, f, 1, f.Segments())
+	out.init = must(hls.StreamInit(out.init, f.Start(1)))(t)
+	p := play(t, out.bytes(), 0, true)
+	if first := p.frames[0]; first.number != 80 || math.Abs(first.time+10) > 0.001 { // play subtracts 10 s
+		t.Errorf("the stream begins with %+v", first)
+	}
+	p.checkBeeps(t, -14, 5, 9)
+	if _, err := hls.StreamInit(bytes.Clone(out.init[:50]), 0); err == nil {
+		t.Error("half an init segment was accepted")
+	}
+}
