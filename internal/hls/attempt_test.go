@@ -82,8 +82,8 @@ func TestAStillFrameReplacesMissingPicture(t *testing.T) {
 		file, args  string
 		first, last int
 	}{
-		"late start": {"a.mkv", without("v", -1, 5.99), 120, 279},
-		"early end":  {"a.mkv", without("v", 5.99, 99), 0, 119},
+		"late start":                 {"a.mkv", without("v", -1, 5.99), 120, 279},
+		"early end":                  {"a.mkv", without("v", 5.99, 99), 0, 119},
 		"early end without an index": {"a.ts", without("v", 5.99, 99), 0, 119},
 	} {
 		t.Run(name, func(t *testing.T) {
