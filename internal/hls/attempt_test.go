@@ -23,9 +23,10 @@ func plain(file string, seconds int, args string) clips.Clip {
 	return clips.Clip{File: file, Size: "80x48", Rate: "20", Seconds: seconds, Args: h264 + args}
 }
 
-// without returns the arguments that drop the packets of the track "a" or "v" between two times.
-func without(track string, from, to float64) string {
-	return fmt.Sprintf(`-bsf:%s noise=drop=between(pts*tb\,%v\,%v) `, track, from, to)
+// without returns a clip that lacks the packets of the track "a" or "v" between two times.
+func without(c clips.Clip, track string, from, to float64) clips.Clip {
+	c.Remux = fmt.Sprintf(`-bsf:%s noise=drop=between(pts*tb\,%v\,%v)`, track, from, to)
+	return c
 }
 
 // variants calls test with the first version and one run, and in the long variant with all versions and also with a run for each segment.
@@ -58,7 +59,7 @@ func TestSilenceReplacesMissingSound(t *testing.T) {
 				long.Test(t, long.Always)
 			}
 			t.Parallel()
-			s := open(t, plain("a.mkv", 28, without("a", c.from, c.to)).Make(t))
+			s := open(t, without(plain("a.mkv", 28, ""), "a", c.from, c.to).Make(t))
 			variants(t, s, "copy-stereo0 360-stereo0", func(t *testing.T, _ string, _ *hls.Film, out *output) {
 				p := play(t, out.bytes(), 0, true)
 				zero := p.checkFrames(t, 20, 0, 559, 0.05)
@@ -79,16 +80,17 @@ func TestSilenceReplacesMissingSound(t *testing.T) {
 
 func TestAStillFrameReplacesMissingPicture(t *testing.T) {
 	for name, c := range map[string]struct {
-		file, args  string
+		file        string
+		from, to    float64
 		first, last int
 	}{
-		"late start":                 {"a.mkv", without("v", -1, 5.99), 120, 279},
-		"early end":                  {"a.mkv", without("v", 5.99, 99), 0, 119},
-		"early end without an index": {"a.ts", without("v", 5.99, 99), 0, 119},
+		"late start":                 {"a.mkv", -1, 5.99, 120, 279},
+		"early end":                  {"a.mkv", 5.99, 99, 0, 119},
+		"early end without an index": {"a.ts", 5.99, 99, 0, 119},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			s := open(t, plain(c.file, 14, c.args).Make(t))
+			s := open(t, without(plain(c.file, 14, ""), "v", c.from, c.to).Make(t))
 			variants(t, s, "360-stereo0", func(t *testing.T, _ string, _ *hls.Film, out *output) {
 				p := play(t, out.bytes(), 0, true)
 				p.checkBeeps(t, p.checkFrames(t, 20, c.first, c.last, 0.05), 1, 13)
@@ -133,9 +135,9 @@ func TestTheIndexMayListOnlySomeKeyframes(t *testing.T) {
 // A broadcast changes the size of its picture and the channels of its sound between programmes.
 func TestTheFormatMayChange(t *testing.T) {
 	t.Parallel()
-	first := plain("a.ts", 14, "-c:v mpeg2video -g 10 -q:v 3 -flags +cgop -sc_threshold 1e9 -ac 2 "+without("v", 6.99, 99)+without("a", 6.99, 99))
-	second := plain("b.ts", 14, "-c:v mpeg2video -g 10 -q:v 3 -flags +cgop -sc_threshold 1e9 -ac 6 -b:a 192k "+without("v", -1, 6.99)+without("a", -1, 6.99))
-	second.Size, first.Args, second.Args = "160x96", first.Args+"-avoid_negative_ts 0", second.Args+"-avoid_negative_ts 0"
+	const mpeg2 = "-c:v mpeg2video -g 10 -q:v 3 -fps_mode passthrough -avoid_negative_ts 0 "
+	first, second := plain("a.ts", 7, mpeg2+"-ac 2"), plain("b.ts", 14, mpeg2+"-ac 6 -b:a 192k -vf trim=7 -af atrim=7.02")
+	second.Size = "160x96"
 	path := first.Make(t)
 	if err := os.WriteFile(path, append(must(os.ReadFile(path))(t), must(os.ReadFile(second.Make(t)))(t)...), 0o600); err != nil {
 		t.Fatal(err)

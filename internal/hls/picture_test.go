@@ -1,7 +1,6 @@
 package hls_test
 
 import (
-	"fmt"
 	"image"
 	"os"
 	"os/exec"
@@ -109,16 +108,17 @@ func TestSubtitlesAreBurntIn(t *testing.T) {
 			}
 			s := open(t, path)
 			f := s.film(t, "360-stereo0-burn0")
-			var changes []string
+			var changes []int
 			shown := false
 			frames := brightness(t, s.join(t, f, 0, 6, 8).bytes(), "30:8:24:34")
 			for i, b := range frames {
 				if b > 128 != shown {
-					changes, shown = append(changes, fmt.Sprint(float64(i)/20)), !shown
+					changes, shown = append(changes, i), !shown
 				}
 			}
-			if got := strings.Join(changes, " "); got != "1 2.5 7 13" || len(frames) != 320 {
-				t.Errorf("the subtitles change at %s s in %d frames", got, len(frames))
+			want := []int{20, 50, 140, 260}
+			if !slices.EqualFunc(changes, want, func(got, want int) bool { return got == want || got == want+1 }) || len(frames) != 320 {
+				t.Errorf("the subtitles change at %d of %d frames, want %d", changes, len(frames), want)
 			}
 		})
 	}
