@@ -1,6 +1,7 @@
 package hls
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -15,7 +16,7 @@ const (
 	soundLead = 0.5
 	// seekMargin is added to the time of a keyframe, because ffmpeg seeks 3/23 s earlier in some containers.
 	seekMargin = 0.15
-	// longestSilence is the time for which ffmpeg holds back the picture while it waits for sound.
+	// longestSilence is the time without sound after which a run stops waiting for it.
 	longestSilence = 10.0
 )
 
@@ -32,7 +33,7 @@ func (f *Film) args(a attempt) (before, after []string) {
 		before = append(before, "-seek_timestamp", "1", "-noaccurate_seek", "-ss", fmt.Sprintf("%.6f", at+f.facts.Start))
 	}
 	device, picture := f.pictureArgs(a)
-	return append(before, device...), slices.Concat(picture, f.soundArgs(a), f.outputArgs())
+	return append(before, device...), slices.Concat(picture, f.soundArgs(a), f.waitArgs(a), f.outputArgs())
 }
 
 // seek returns the time from which an attempt reads the film, or false if it reads from the beginning.
@@ -45,6 +46,19 @@ func (f *Film) seek(a attempt) (float64, bool) {
 	return f.keyframes[i] + seekMargin, i > 0 && at > 0
 }
 
+// waitArgs limits the time for which ffmpeg holds back the picture while it waits for sound. It fails if the first
+// sound does not come in time, and later it writes the picture alone. Both show that longestSilence has no sound.
+func (f *Film) waitArgs(a attempt) []string {
+	wait, rate := longestSilence+soundLead, f.picture.rate.perSecond()
+	frames := wait * rate
+	if f.copiesPicture() { // it begins with an earlier keyframe, and its rate may vary
+		at, _ := f.seek(a)
+		rate = min(max(cmp.Or(f.facts.Video[0].FrameRate, 30), 1), 240)
+		frames = (wait + max(f.Start(a.segment)-at, 0)) * max(rate, 30)
+	}
+	return strings.Fields(fmt.Sprintf("-max_muxing_queue_size:v %.0f -muxing_queue_data_threshold:v 0 -max_interleave_delta %.0f", frames, (frames/rate+2)*1e6))
+}
+
 func (f *Film) outputArgs() []string {
 	flags := "frag_keyframe+empty_moov+default_base_moof+frag_discont+skip_trailer"
 	if f.hasSound() && (f.version.Sound == playback.Copy || f.version.Sound == playback.Dolby) {
@@ -55,9 +69,6 @@ func (f *Film) outputArgs() []string {
 		f.hasSound() && !f.convertsSound() && slices.Contains([]string{"flac", "opus"}, f.facts.Audio[f.version.Audio].Codec) {
 		strict = "experimental" // older versions of ffmpeg write these into MP4 only then
 	}
-	// The first option limits the wait for later sound, and the next two the wait for the first sound.
-	frames := longestSilence * min(max(f.facts.Video[0].FrameRate, 30), 240)
-	return strings.Fields(fmt.Sprintf("-max_interleave_delta %.0f -max_muxing_queue_size:v %.0f -muxing_queue_data_threshold:v 0 "+
-		"-map_metadata -1 -map_chapters -1 -avoid_negative_ts disabled -output_ts_offset %v -video_track_timescale 90000 "+
-		"-use_editlist 0 -fflags +bitexact -strict %s -movflags %s -f mp4 pipe:1", longestSilence*1e6, frames, timeOffset, strict, flags))
+	return strings.Fields(fmt.Sprintf("-map_metadata -1 -map_chapters -1 -avoid_negative_ts disabled -output_ts_offset %v -video_track_timescale 90000 "+
+		"-use_editlist 0 -fflags +bitexact -strict %s -movflags %s -f mp4 pipe:1", timeOffset, strict, flags))
 }

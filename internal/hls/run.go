@@ -12,7 +12,7 @@ import (
 const (
 	// reorderTime is more than the time by which the frames of an open GOP are shown before their keyframe.
 	reorderTime = 0.4
-	// soundSlack is the time by which the sound of a fragment may end before its picture does.
+	// soundSlack is the time by which the sound of a film may end before or after its picture without a repair.
 	soundSlack = 0.25
 	// copiedGap is the longest gap that a copied sound may have. Players skip short gaps.
 	copiedGap = 1.0
@@ -120,7 +120,7 @@ func (r *run) begin() (init []byte, err error) {
 	switch {
 	case err == io.EOF:
 		return nil, noPicture
-	case err != nil && strings.Contains(err.Error(), "Too many packets buffered for output stream 0:0"):
+	case err != nil && strings.Contains(err.Error(), "Too many packets buffered"):
 		return nil, soundEnds // ffmpeg has waited in vain for the first sound
 	case err != nil:
 		return nil, err
@@ -168,33 +168,37 @@ func (r *run) next() error {
 // check returns the fault of the current fragment, or nil.
 func (r *run) check() error {
 	f, picture, sound := r.film, r.fragment.picture, r.fragment.sound
-	if !f.copiesPicture() && r.segment+1 < f.Segments() && picture.lastShown > f.Start(r.segment+1) {
-		return fmt.Errorf("the encoder %s made no keyframe at %.3f s", f.abilities.Encoder, f.Start(r.segment+1))
+	last := r.segment+1 == f.Segments()
+	if !f.copiesPicture() && !last {
+		switch {
+		case picture.lastShown > f.Start(r.segment+1)-tolerance:
+			return fmt.Errorf("the encoder %s made no keyframe at %.3f s", f.abilities.Encoder, f.Start(r.segment+1))
+		case sound.decodeEnd > picture.decodeEnd+soundSlack:
+			return pictureEnds // the last fragment of a run has all the remaining sound
+		}
 	}
-	if !f.copiesPicture() && r.following == r.segment && r.segment+1 < f.Segments() && r.ends() {
-		return pictureEnds
+	// ffmpeg sorts the packets by their decode times. So the sound of a fragment begins and ends with its picture,
+	// or less than a frame later.
+	if sound.samples == 0 {
+		sound.decodeStart, sound.decodeEnd = picture.decodeStart, picture.decodeStart
 	}
-	soundEnd := picture.decodeStart
-	if sound.samples > 0 {
-		soundEnd = sound.decodeEnd
+	late, missing, slack := sound.decodeStart-picture.decodeStart, min(picture.decodeEnd, f.duration)-sound.decodeEnd, tolerance
+	if last {
+		slack = soundSlack
 	}
-	missing := min(picture.decodeEnd, f.duration) - soundEnd
 	switch {
 	case !f.hasSound():
 	case !f.convertsSound():
-		if missing > copiedGap || sound.longest > copiedGap || sound.samples > 0 && sound.decodeStart > picture.decodeStart+copiedGap {
+		if max(late, missing, sound.longest) > copiedGap {
 			return soundEnds
 		}
-	case missing > soundSlack:
+	case missing > slack, late < -tolerance && r.segment > 0:
 		return soundEnds
 	case float64(sound.samples*soundFormats[f.version.Sound].frame)/sampleRate > sound.decodeEnd-sound.decodeStart+soundSlack:
 		return soundRepeats
 	}
 	return nil
 }
-
-// ends reports whether the current fragment has fewer frames than a segment. Only the last one of a run has.
-func (r *run) ends() bool { return r.fragment.picture.samples < r.film.picture.framesPerSegment() }
 
 // Read returns the bytes of the current segment.
 func (r *run) Read(b []byte) (int, error) {
