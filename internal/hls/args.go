@@ -29,6 +29,9 @@ func (f *Film) args(a attempt) (before, after []string) {
 	if f.facts.Indexed { // the header says everything; other films need the limits with which ffprobe found their tracks
 		before = append(before, "-probesize", "500k", "-analyzeduration", "500k")
 	}
+	if f.facts.Container == "mp4" { // otherwise ffmpeg reads the header of each fragment before it begins
+		before = append(before, "-use_mfra_for", "pts")
+	}
 	if at, seeks := f.seek(a); seeks {
 		before = append(before, "-seek_timestamp", "1", "-noaccurate_seek", "-ss", fmt.Sprintf("%.6f", at+f.facts.Start))
 	}

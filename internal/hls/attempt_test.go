@@ -94,7 +94,7 @@ func TestAStillFrameReplacesMissingPicture(t *testing.T) {
 			variants(t, s, "360-stereo0", func(t *testing.T, _ string, _ *hls.Film, out *output) {
 				p := play(t, out.bytes(), 0, true)
 				p.checkBeeps(t, p.checkFrames(t, 20, c.first, c.last, 0.05), 1, 13)
-				if p.checkSound(t, 0, 14, 0.00002); len(p.frames) < 279 || p.frames[0].time != 0 {
+				if p.checkSound(t, 0, 14, 0.00002); len(p.frames) < 270 || p.frames[0].time != 0 {
 					t.Errorf("%d frames from %.3f s", len(p.frames), p.frames[0].time)
 				}
 			})

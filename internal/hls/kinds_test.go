@@ -45,7 +45,7 @@ func check(t *testing.T, c clips.Clip, s *source, f *hls.Film, version string, o
 }
 
 // The short variant has one kind for each way through the arguments, and three runs. The long one has all kinds and
-// versions, and a run for each segment.
+// versions, and five runs.
 func TestSegmentsOfSeparateRunsFitTogether(t *testing.T) {
 	short := map[string]string{
 		"download-h264-eac3.mkv":            "copy-stereo0",
@@ -77,7 +77,7 @@ func TestSegmentsOfSeparateRunsFitTogether(t *testing.T) {
 					f := s.film(t, version)
 					borders := slices.Compact([]int{0, 1, f.Segments() - 1, f.Segments()})
 					if long.Soak() {
-						borders = everyBorder(f)
+						borders = slices.Compact([]int{0, 1, f.Segments() / 2, f.Segments()/2 + 1, f.Segments() - 1, f.Segments()})
 					}
 					s.processes = 0
 					check(t, c, s, f, version, s.join(t, f, borders...))

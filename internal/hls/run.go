@@ -12,7 +12,7 @@ import (
 const (
 	// reorderTime is more than the time by which the frames of an open GOP are shown before their keyframe.
 	reorderTime = 0.4
-	// soundSlack is the time by which the sound of a film may end before or after its picture without a repair.
+	// soundSlack is the time by which the sound of a film may end before its picture without a repair.
 	soundSlack = 0.25
 	// copiedGap is the longest gap that a copied sound may have. Players skip short gaps.
 	copiedGap = 1.0
@@ -173,7 +173,7 @@ func (r *run) check() error {
 		switch {
 		case picture.lastShown > f.Start(r.segment+1)-tolerance:
 			return fmt.Errorf("the encoder %s made no keyframe at %.3f s", f.abilities.Encoder, f.Start(r.segment+1))
-		case sound.decodeEnd > picture.decodeEnd+soundSlack:
+		case sound.samples > 0 && sound.decodeEnd > picture.decodeEnd+sound.longest+tolerance:
 			return pictureEnds // the last fragment of a run has all the remaining sound
 		}
 	}
