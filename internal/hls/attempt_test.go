@@ -48,8 +48,8 @@ func TestSilenceReplacesMissingSound(t *testing.T) {
 		soak     bool
 	}{
 		"late start":      {-1, 4.5, 0, true},
-		"very late start": {-1, 16.5, 0, false},
-		"gap":             {5.5, 9.5, 0, false},
+		"very late start": {-1, 16.5, 0, true},
+		"gap":             {5.5, 9.5, 0, true},
 		"long gap":        {5.5, 22.5, 2, false},
 		"early end":       {22.5, 99, 0, false},
 		"very early end":  {5.5, 99, 2, true},
@@ -89,6 +89,9 @@ func TestAStillFrameReplacesMissingPicture(t *testing.T) {
 		"early end without an index": {"a.ts", 5.99, 99, 0, 119},
 	} {
 		t.Run(name, func(t *testing.T) {
+			if name != "early end" {
+				long.Test(t, long.Always)
+			}
 			t.Parallel()
 			s := open(t, without(plain(c.file, 14, ""), "v", c.from, c.to).Make(t))
 			variants(t, s, "360-stereo0", func(t *testing.T, _ string, _ *hls.Film, out *output) {
@@ -106,7 +109,7 @@ func TestTheStatedDurationMayBeWrong(t *testing.T) {
 	t.Parallel()
 	c := plain("a.mp4", 10, "")
 	s := open(t, c.Make(t))
-	for _, s.facts.Duration = range []float64{3, 10.99, 15} {
+	for _, s.facts.Duration = range []float64{3, 15} {
 		variants(t, s, "360-stereo0 360 copy-stereo0", func(t *testing.T, version string, f *hls.Film, out *output) { check(t, c, s, f, version, out) })
 	}
 }

@@ -65,7 +65,7 @@ type Film struct {
 	picture   picture   // zero if the picture is copied
 }
 
-// NewFilm places the cuts. A copied picture needs the keyframes, and a converted one uses them if there are any.
+// NewFilm places the cuts. A copied picture needs the keyframes, and they correct a duration that is too short.
 // The error wraps ErrDamaged or ErrNoVersion.
 func NewFilm(f facts.Facts, keyframes []facts.Keyframe, v playback.Version, a ffmpeg.Abilities) (*Film, error) {
 	film := &Film{facts: f, version: v, abilities: a, duration: f.Duration, cuts: []float64{0}}
@@ -86,7 +86,7 @@ func NewFilm(f facts.Facts, keyframes []facts.Keyframe, v playback.Version, a ff
 	case f.Video[0].Width <= 0 || f.Video[0].Height <= 0:
 		return nil, filmError{ErrDamaged, "The file does not say how large the picture is. Play it in another player."}
 	default:
-		film.picture = newPicture(f.Video[0], keyframes, v.Height)
+		film.picture = newPicture(f.Video[0], v.Height)
 		film.cutOnGrid()
 	}
 	return film, nil

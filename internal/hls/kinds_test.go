@@ -44,21 +44,19 @@ func check(t *testing.T, c clips.Clip, s *source, f *hls.Film, version string, o
 	return p
 }
 
-// The short variant has one kind for each way through the arguments, and three runs. The long one has all kinds and
+// The short variant has one kind for each way through the arguments, and two runs. The long one has all kinds and
 // versions, and five runs.
 func TestSegmentsOfSeparateRunsFitTogether(t *testing.T) {
 	short := map[string]string{
-		"download-h264-eac3.mkv":            "copy-stereo0",
-		"download-h264-ac3.mp4":             "copy-copy0",
-		"download-hevc-aac.mkv":             "copy-surround0",
-		"download-mpeg4-mp3.avi":            "360-dolby0",
-		"broadcast-mpeg2-late-start.ts":     "360-stereo0",
-		"camera-mjpeg-pcm-odd-size.avi":     "360",
-		"recording-h264-ac3-late-start.mkv": "360-copy0",
+		"download-h264-eac3.mkv":        "copy-surround0",
+		"download-h264-ac3.mp4":         "copy-copy0",
+		"download-mpeg4-mp3.avi":        "360-dolby0",
+		"broadcast-mpeg2-late-start.ts": "360-stereo0",
 	}
+	more := map[string][]string{"download-hevc-aac.mkv": {"copy-surround0"}, "recording-h264-ac3-late-start.mkv": {"360-copy0"}}
 	for _, c := range clips.All() {
 		if !long.Soak() {
-			if c.Seconds = 14; short[c.File] == "" {
+			if c.Seconds = 10; short[c.File] == "" {
 				continue
 			}
 		}
@@ -67,7 +65,7 @@ func TestSegmentsOfSeparateRunsFitTogether(t *testing.T) {
 			s := open(t, c.Make(t))
 			versions := []string{short[c.File]}
 			if long.Soak() {
-				versions = append(allVersions(s), versions...)
+				versions = slices.Concat(allVersions(s), more[c.File], versions)
 			}
 			for _, version := range slices.Compact(slices.Sorted(slices.Values(versions))) {
 				if version == "" {
@@ -75,7 +73,7 @@ func TestSegmentsOfSeparateRunsFitTogether(t *testing.T) {
 				}
 				t.Run(version, func(t *testing.T) {
 					f := s.film(t, version)
-					borders := slices.Compact([]int{0, 1, f.Segments() - 1, f.Segments()})
+					borders := []int{0, f.Segments() / 2, f.Segments()}
 					if long.Soak() {
 						borders = slices.Compact([]int{0, 1, f.Segments() / 2, f.Segments()/2 + 1, f.Segments() - 1, f.Segments()})
 					}

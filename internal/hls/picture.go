@@ -25,7 +25,7 @@ type picture struct {
 	shift         float64 // is added to the film's times, so that each frame lies well between two times of the grid
 }
 
-func newPicture(t facts.Track, keyframes []facts.Keyframe, height int) picture {
+func newPicture(t facts.Track, height int) picture {
 	var p picture
 	long, short := float64(height)*16/9, float64(height)
 	p.width, p.height = fit(t, math.Ceil(long/2)*2, short)
@@ -34,11 +34,7 @@ func newPicture(t facts.Track, keyframes []facts.Keyframe, height int) picture {
 
 	// Rounded times would otherwise fall now on one side and now on the other, which drops and doubles frames.
 	step := 1 / max(p.rate.perSecond(), t.FrameRate)
-	var first float64
-	if len(keyframes) > 0 {
-		first = keyframes[0].Time
-	}
-	p.shift = -math.Remainder(first, step) - step/2
+	p.shift = -math.Remainder(t.Start, step) - step/2
 	return p
 }
 
