@@ -26,11 +26,9 @@ func (f *Film) Args(n int) (before, after []string) { return f.args(f.firstAttem
 func (f *Film) args(a attempt) (before, after []string) {
 	// All filters see film time.
 	before = []string{"-copyts", "-itsoffset", fmt.Sprintf("%.6f", 0-f.facts.Start)}
+	// ffmpeg reads the header of each fragment of a fragmented MP4. -use_mfra_for would spare that, but loses a fragment after a seek.
 	if f.facts.Indexed { // the header says everything; other films need the limits with which ffprobe found their tracks
 		before = append(before, "-probesize", "500k", "-analyzeduration", "500k")
-	}
-	if f.facts.Container == "mp4" { // otherwise ffmpeg reads the header of each fragment before it begins
-		before = append(before, "-use_mfra_for", "pts")
 	}
 	if at, seeks := f.seek(a); seeks {
 		before = append(before, "-seek_timestamp", "1", "-noaccurate_seek", "-ss", fmt.Sprintf("%.6f", at+f.facts.Start))
@@ -62,10 +60,15 @@ func (f *Film) waitArgs(a attempt) []string {
 	return strings.Fields(fmt.Sprintf("-max_muxing_queue_size:v %.0f -muxing_queue_data_threshold:v 0 -max_interleave_delta %.0f", frames, (frames/rate+2)*1e6))
 }
 
+// delaysInit reports whether the init segment may need the first packet of the sound, as for AC-3 and for AAC from a broadcast.
+func (f *Film) delaysInit() bool {
+	return f.hasSound() && (f.version.Sound == playback.Copy || f.version.Sound == playback.Dolby)
+}
+
 func (f *Film) outputArgs() []string {
 	flags := "frag_keyframe+empty_moov+default_base_moof+frag_discont+skip_trailer"
-	if f.hasSound() && (f.version.Sound == playback.Copy || f.version.Sound == playback.Dolby) {
-		flags += "+delay_moov" // the header of AC-3, and of AAC from a broadcast, needs the first packet
+	if f.delaysInit() {
+		flags += "+delay_moov"
 	}
 	strict := "normal"
 	if f.copiesPicture() && f.facts.Video[0].HDR == facts.DolbyVision ||

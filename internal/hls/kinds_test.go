@@ -37,6 +37,9 @@ func check(t *testing.T, c clips.Clip, s *source, f *hls.Film, version string, o
 		slack := 0.00002 // a sample
 		if strings.Contains(version, "-copy") {
 			slack = 0.002 // the times in Matroska are rounded
+			if s.facts.Container == "ps" {
+				slack = 0.033 // ffmpeg gives some frames of a DVD the time of the next one
+			}
 		}
 		p.checkSound(t, 0, float64(seconds), slack)
 		p.checkBeeps(t, zero, 1, seconds-1)
@@ -79,7 +82,7 @@ func TestSegmentsOfSeparateRunsFitTogether(t *testing.T) {
 					}
 					s.processes = 0
 					check(t, c, s, f, version, s.join(t, f, borders...))
-					if runs := len(borders) - 1; s.processes != runs && !strings.Contains(c.File, "long-gop") {
+					if runs := len(borders) - 1; s.processes != runs && !strings.Contains(c.File, "long-gop") && s.facts.Container != "rm" { // its seeks are coarse
 						t.Errorf("%d runs needed %d processes", runs, s.processes)
 					}
 				})

@@ -138,8 +138,7 @@ func (f *Film) pictureFilters(a attempt) string {
 	graph := "[0:V:0]" + strings.Join(filters, ",")
 	if f.version.Burn != playback.None {
 		// Subtitles are stretched to the picture, so that none is cut off when the film's black bars were.
-		// They come 40 ms early, because ffmpeg shows them only after the frames that precede them in the file.
-		graph += fmt.Sprintf("[plain];[0:s:%d]setpts=PTS-0.04/TB,scale=%d:%d[subtitles];[plain][subtitles]overlay=eof_action=pass", f.version.Burn, p.width, p.height)
+		graph += fmt.Sprintf("[plain];[0:s:%d]scale=%d:%d[subtitles];[plain][subtitles]overlay=eof_action=pass", f.version.Burn, p.width, p.height)
 	}
 	return graph
 }

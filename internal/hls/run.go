@@ -6,7 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"strings"
+	"regexp"
 )
 
 const (
@@ -17,6 +17,8 @@ const (
 	// copiedGap is the longest gap that a copied sound may have. Players skip short gaps.
 	copiedGap = 1.0
 )
+
+var noSoundMessages = regexp.MustCompile(`Too many packets buffered|Cannot write moov atom before E?AC3 packets`)
 
 // Sink takes the output of Film.Run. A method that blocks pauses ffmpeg, and one that fails ends the run.
 type Sink interface {
@@ -115,12 +117,16 @@ func (r *run) begin() (init []byte, err error) {
 	f := r.film
 	if init, r.tracks, err = readInit(r.from); err == nil {
 		err = r.next()
+	} else if err == errBadBox && f.delaysInit() { // ffmpeg writes half a header if AC-3 has no packet yet
+		if _, err = io.CopyN(io.Discard, r.from, largestHeader); err == nil {
+			return nil, soundEnds
+		}
 	}
 	_, seeks := f.seek(r.attempt)
 	switch {
 	case err == io.EOF:
 		return nil, noPicture
-	case err != nil && strings.Contains(err.Error(), "Too many packets buffered"):
+	case err != nil && noSoundMessages.MatchString(err.Error()):
 		return nil, soundEnds // ffmpeg has waited in vain for the first sound
 	case err != nil:
 		return nil, err

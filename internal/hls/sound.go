@@ -33,6 +33,9 @@ func (f *Film) soundArgs(a attempt) []string {
 	}
 	track := fmt.Sprintf("0:a:%d", f.version.Audio)
 	if !f.convertsSound() {
+		if f.facts.Audio[f.version.Audio].Codec == "aac" { // a broadcast has a header in each packet
+			return []string{"-map", track, "-c:a", "copy", "-bsf:a", "aac_adtstoasc"}
+		}
 		return []string{"-map", track, "-c:a", "copy"}
 	}
 	format := soundFormats[f.version.Sound]
@@ -42,8 +45,9 @@ func (f *Film) soundArgs(a attempt) []string {
 		source := fmt.Sprintf("anullsrc=r=%d:cl=%s,asetpts=N+%d,atrim=end=%.6f[sound]", sampleRate, format.layout, first, f.duration)
 		return append([]string{"-filter_complex", source, "-map", "[sound]"}, strings.Fields(format.encoder)...)
 	}
-	// The second aresample fills gaps and drops overlaps. It has the final rate, because first_pts counts samples of its input.
-	filters := fmt.Sprintf("aresample=%d,aformat=channel_layouts=%s,aresample=async=1:min_hard_comp=0.03", sampleRate, format.layout)
+	// The second aresample fills gaps and drops overlaps above 40 ms; times on a DVD can be wrong by a frame of 32 ms.
+	// It has the final rate, because first_pts counts samples of its input.
+	filters := fmt.Sprintf("aresample=%d,aformat=channel_layouts=%s,aresample=async=1:min_hard_comp=0.04", sampleRate, format.layout)
 	if a.soundChanges {
 		filters += fmt.Sprintf(",atrim=start_pts=%d,asetpts=round(STARTPTS/%d)*%[2]d+N", first, format.frame)
 	} else {
