@@ -16,6 +16,8 @@ const (
 	MaxTables = 24 << 20
 	// MaxText is the length of the longest name of a track or chapter, in bytes.
 	MaxText = 200
+	// stepsPerPart bounds the time that a hostile file costs, whose many tiny boxes are searched again and again.
+	stepsPerPart = 4 * teleplay.PartSize
 )
 
 // Scanner reads a file in parts of 16 KiB, and keeps them. After a failed read, and after its last
@@ -26,19 +28,20 @@ type Scanner struct {
 
 	r      io.ReaderAt
 	reads  int              // how many more parts may be read
+	steps  int64            // how many more calls of ReadFull get bytes
 	tables int64            // how many bytes Bytes has returned
 	parts  map[int64][]byte // by their offsets
 }
 
 // NewScanner returns a scanner that reads at most this number of parts.
 func NewScanner(r io.ReaderAt, size int64, reads int) *Scanner {
-	return &Scanner{Size: size, r: r, reads: reads, parts: map[int64][]byte{}}
+	return &Scanner{Size: size, r: r, reads: reads, steps: int64(reads) * stepsPerPart, parts: map[int64][]byte{}}
 }
 
 // ReadFull fills b with the bytes of the file that begin at the offset off, and returns their number.
 // They are fewer than len(b) if the rest is missing.
 func (s *Scanner) ReadFull(b []byte, off int64) (n int) {
-	for n < len(b) {
+	for s.steps--; n < len(b) && s.steps >= 0; {
 		rest := s.load(off + int64(n))
 		if len(rest) == 0 {
 			break

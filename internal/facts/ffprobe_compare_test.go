@@ -16,7 +16,7 @@ import (
 	"github.com/teleplay/teleplay/internal/facts"
 )
 
-func run(t *testing.T, program string, args ...string) []byte {
+func run(t testing.TB, program string, args ...string) []byte {
 	t.Helper()
 	var stderr bytes.Buffer
 	cmd := exec.Command(program, append([]string{"-v", "error"}, args...)...)

@@ -5,8 +5,13 @@ import (
 	"math"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
+
+	"github.com/teleplay/teleplay/internal/clips"
+	"github.com/teleplay/teleplay/internal/facts"
+	"github.com/teleplay/teleplay/internal/long"
 )
 
 // TestReadAgreesWithFFprobe has the details of containers and codecs that the clips of the matrix do not have.
@@ -75,10 +80,39 @@ func TestReadAgreesWithFFprobe(t *testing.T) {
 		{"Video for Windows.mkv", sound + made + "-c:v msmpeg4 -c:a wmav2", 6, true, `"wmav2"`},
 	} {
 		t.Run(c.name, func(t *testing.T) {
+			t.Parallel()
 			f := compareWithFFprobe(t, ffmpeg(t, c.name, c.args))
 			text, _ := json.Marshal(f)
 			if math.Abs(f.Duration-c.duration) > 0.11 || f.Indexed != c.indexed || !strings.Contains(string(text), c.shows) {
 				t.Errorf("the facts are %s, want a duration of %v, indexed: %v, and %s", text, c.duration, c.indexed, c.shows)
+			}
+		})
+	}
+}
+
+func TestClipsAgreeWithFFprobe(t *testing.T) {
+	for _, clip := range clips.All() {
+		if clip.Seconds = clips.Seconds; !long.Soak() {
+			clip.Seconds = 5
+		}
+		if clip.Large && !long.Soak() {
+			continue
+		}
+		t.Run(clip.File, func(t *testing.T) {
+			t.Parallel()
+			f := compareWithFFprobe(t, clip.Make(t))
+			indexed := slices.Contains([]string{"mp4", "mkv", "webm"}, f.Container) && !strings.Contains(clip.File, "no-index")
+			if math.Abs(f.Duration-float64(clip.Seconds)) > 0.6 && !strings.Contains(clip.File, "no-index") || f.Duration == 0 || f.Indexed != indexed {
+				t.Errorf("the facts are %+v, want a duration of %d s, and indexed: %v", f, clip.Seconds, indexed)
+			}
+			v := f.Video[0]
+			for word, has := range map[string]bool{
+				"-hdr-": v.HDR == facts.HDR10, "-hlg-": v.HDR == facts.HLG, "rotated": v.Rotation != 0, "interlaced": v.Interlaced,
+				"anamorphic": v.PixelAspect > 1.4, "late-start": f.Start > 500, "high10": v.BitDepth == 10, "no-sound": len(f.Audio) == 0,
+			} {
+				if strings.Contains(clip.File, word) && !has {
+					t.Errorf("the facts %+v do not say %s", f, word)
+				}
 			}
 		})
 	}

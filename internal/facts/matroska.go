@@ -97,8 +97,14 @@ func (m *matroska) index() (keyframes []Keyframe, duration float64) {
 		keyframes = sorted(keyframes, m.s.Size)
 	}
 	duration = inRange(m.s.Float(m.s.Child(m.segment.Find(container.IDInfo), idDuration))*m.unit/1e9, 0, maxSeconds)
-	// For a film that begins late, some programs state the time of its end, and others its length.
-	if n := len(keyframes); duration == 0 || m.start > 0 || n > 0 && keyframes[n-1].Time >= duration {
+	// For a film that begins late, some programs state the time of its end, and others its length. A subtitle
+	// without an end makes a film seem to last for weeks.
+	doubtful := duration == 0 || duration > 24*60*60 || m.start > 0
+	if n := len(keyframes); n > 0 {
+		rest := duration - keyframes[n-1].Time
+		doubtful = doubtful || rest <= 0 || rest > maxKeyframeGap
+	}
+	if doubtful {
 		duration = cmp.Or(m.measureDuration(), duration)
 	}
 	if !covers(keyframes, duration) {
