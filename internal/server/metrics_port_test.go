@@ -22,6 +22,8 @@ import (
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/freeport"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/convert"
+	"github.com/teleplay/teleplay/internal/ffmpeg"
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/node"
 	api "github.com/teleplay/teleplay/node/api"
@@ -62,6 +64,11 @@ func newTestMonitor(t *testing.T) *monitor {
 	if err != nil {
 		t.Fatal(err)
 	}
+	p.converter = convert.Open(convert.Options{
+		Dir:       filepath.Join(dir, "converted"),
+		Start:     func(context.Context, ffmpeg.Command) (io.ReadCloser, error) { return nil, ffmpeg.ErrMissing },
+		Abilities: func() ffmpeg.Abilities { return ffmpeg.Abilities{Encoder: "libx264", Speed: 4} },
+	})
 	p.liveCheck = http.NotFoundHandler()
 	p.cluster, err = openCluster(joiningSettings(t, dir, "CLUSTER_SEEDS=127.0.0.1:1", fmt.Sprintf("CLUSTER_BIND=127.0.0.1:%d", freeport.For(t))), "", slog.New(slog.DiscardHandler))
 	if err != nil {
@@ -91,6 +98,7 @@ func TestMetrics(t *testing.T) {
 		`teleplay_alarm{kind="one_way"} 0`, `teleplay_ring_members 1`, `teleplay_ring_views_differ 0`, `teleplay_rejoin_total{result="joined"} 0`,
 		`teleplay_lease_renew_seconds 0`, `teleplay_chunk_source_total{source="node"} 0`, `teleplay_hedges_total{result="won"} 0`, `teleplay_handover_chunks_total 0`,
 		`teleplay_fill_bytes_total{class="kept"} 0`, `teleplay_keep_missing_bytes{state="no_room"} 0`, `teleplay_streams_open 0`, `teleplay_telegram_lanes 0`, "go_goroutines ",
+		`teleplay_ffmpeg 1`, `teleplay_convert_pictures_limit 2`, `teleplay_convert_processes{picture="copied"} 0`,
 	} {
 		if !strings.Contains(body, "\n"+line) {
 			t.Errorf("/metrics has no line %s", line)
