@@ -13,7 +13,7 @@ type Abilities struct {
 	Encoder string  `json:"encoder"`          // the H.264 encoder, like libx264 or h264_vaapi; "" = pictures cannot be converted
 	Device  string  `json:"device,omitempty"` // the graphics card of h264_vaapi
 	ToneMap bool    `json:"tone_map"`         // ffmpeg has the filters in ToneMapFilter
-	Speed   float64 `json:"speed"`            // seconds of 1080p at 25 frames a second that the trial encoded in a second; 0 = not measured yet
+	Speed   float64 `json:"speed"`            // seconds of 1080p at 25 frames a second that it encodes in a second, by the trial; 0 = not measured yet
 	// CardProblem says why the machine's graphics card has failed the trial; "" = it has none, or Encoder uses one.
 	CardProblem string `json:"-"`
 }

@@ -47,6 +47,7 @@ type Programs struct {
 	ffmpeg, ffprobe string // absolute paths
 	release         int    // 501 = version 5.1; a build from git counts as the newest version
 	encoders        []string
+	startCPU        time.Duration // the processor time that ffmpeg needs to load its libraries
 	maxWait         time.Duration
 	abilities       atomic.Pointer[Abilities]
 }
@@ -63,7 +64,7 @@ func Find(ctx context.Context, o Options) (*Programs, error) {
 	var lists [3]string
 	for i, option := range []string{"-version", "-encoders", "-filters"} {
 		var err error
-		if lists[i], _, err = p.output(ctx, "-hide_banner", option); err != nil {
+		if lists[i], p.startCPU, err = p.output(ctx, "-hide_banner", option); err != nil {
 			return nil, fmt.Errorf("%s does not run: install ffmpeg again, or correct FFMPEG_PATH: %w", p.ffmpeg, err)
 		}
 	}

@@ -13,9 +13,10 @@ import (
 )
 
 const (
-	trialFrames   = 50 // two seconds: longer than the start of most encoders
-	trialKeyframe = 20 // the frame that the trial forces to be a keyframe
-	trialShare    = 6  // a hardware encoder gets this part of maxWait, 30 s, because a broken driver may hang
+	trialFrames   = 50      // two seconds: longer than the start of most encoders
+	trialKeyframe = 20      // the frame that the trial forces to be a keyframe
+	trialPixels   = 4.0 / 9 // the trial encodes 720p, which has this part of the pixels of 1080p
+	trialShare    = 6       // a hardware encoder gets this part of maxWait, 30 s, because a broken driver may hang
 )
 
 // Trial encodes a short clip with each hardware encoder that may work on this machine, chooses the first one that does, and
@@ -79,9 +80,9 @@ func (p *Programs) try(ctx context.Context, a Abilities) (speed float64, err err
 		ctx, cancel = context.WithTimeout(ctx, p.maxWait/trialShare)
 		defer cancel()
 	}
-	e := a.Encoding(8_000_000)
+	e := a.Encoding(4_000_000)
 	args := slices.Concat(strings.Fields("-nostdin -hide_banner -loglevel error"), e.Before,
-		strings.Fields("-f lavfi -i testsrc2=size=1920x1080:rate=25 -threads "+strconv.Itoa(threads())), []string{"-vf", e.Filter}, e.After,
+		strings.Fields("-f lavfi -i testsrc2=size=1280x720:rate=25 -threads "+strconv.Itoa(threads())), []string{"-vf", e.Filter}, e.After,
 		strings.Fields(fmt.Sprintf("-frames:v %d -force_key_frames %g -f framecrc pipe:1", trialFrames, trialKeyframe/25.0)))
 	began := time.Now()
 	out, cpu, err := p.output(ctx, args...)
@@ -90,9 +91,9 @@ func (p *Programs) try(ctx context.Context, a Abilities) (speed float64, err err
 	}
 	took := time.Since(began)
 	if a.Encoder == software && cpu > 0 { // the machine may be busy for a moment, for example because it has just started
-		took = min(took, cpu/time.Duration(threads()))
+		took = min(took, max(cpu-p.startCPU, cpu/2)/time.Duration(threads()))
 	}
-	speed = trialFrames / 25.0 / took.Seconds()
+	speed = trialPixels * trialFrames / 25.0 / took.Seconds()
 	frames, keyframes := 0, []int{}
 	for line := range strings.Lines(out) { // a line for each packet; only a keyframe has the flags 1, which are not printed
 		if !strings.HasPrefix(line, "0,") {
