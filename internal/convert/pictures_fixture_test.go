@@ -27,7 +27,7 @@ type pictureNode struct {
 	t     *testing.T
 	file  teleplay.File
 	has   func(offset int64) bool // says which bytes are in the cache; nil = all
-	fails error                   // the error of all downloads
+	fails error                   // the error of ffmpeg's downloads
 
 	processes, downloaded atomic.Int64
 }
@@ -48,7 +48,7 @@ func newPictureNode(t *testing.T, film []byte) *pictureNode {
 		},
 		Background: func(_ context.Context, f teleplay.File) *seekable.File {
 			return seekable.New(f, func(p []byte, offset int64) (int, error) {
-				if n.fails != nil {
+				if n.fails != nil && n.processes.Load() > 0 {
 					return 0, n.fails
 				}
 				n.downloaded.Add(int64(len(p)))

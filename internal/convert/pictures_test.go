@@ -79,7 +79,6 @@ func TestFrameFailsOnlyIfALaterTryMayHelp(t *testing.T) {
 	long.Test(t, long.WithRace)
 	film := pictureClip(t, "a.mkv", "testsrc2=s=160x90:r=2:d=2", "")
 	n := newPictureNode(t, film)
-	n.picture(Request{Kind: Preview}) // the node now knows the head, so only ffmpeg reads
 	n.fails = teleplay.Fail(teleplay.ErrUnavailable, "flood_wait", "")
 	if _, err := n.FrameOf(t.Context(), n.file); !errors.Is(err, n.fails) {
 		t.Errorf("without Telegram: got %v", err)

@@ -145,6 +145,9 @@ func (c *heads) get(file fileKey) *head {
 
 // facts returns the facts of the film, and its keyframes if it has an index. Nobody may change them.
 func (s *source) facts(ctx context.Context) (_ facts.Facts, _ []facts.Keyframe, err error) {
+	if s.request.Background { // a viewer must not wait for these slow reads, nor lose its head to thousands of old films
+		return s.readHead(ctx)
+	}
 	h := s.service.heads.get(keyOf(s.request.File))
 	select {
 	case h.lock <- struct{}{}:

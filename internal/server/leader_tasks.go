@@ -98,6 +98,7 @@ func OpenLeader(ctx context.Context, s *config.Settings, self string, knownEpoch
 	l.ingest = func(ctx context.Context) {
 		ingest.Run(ctx, l.DB, log, contents.Job(),
 			ingest.Thumbnails{Download: pool.Thumb, ReadFile: fileReader(engine), Store: l.DB.SetThumb}.Job(),
+			ingest.Frames{HasConverter: converter.CanProbe, Frame: converter.FrameOf, Catalog: l.DB.Frames()}.Job(),
 			ingest.Tags{Skim: engine.Skim, Read: tags.Read, Store: l.DB.SetTags}.Job())
 	}
 	l.Uploads = receiver.New(receiver.Options{

@@ -1,0 +1,44 @@
+package main
+
+import (
+	"bytes"
+	"image/jpeg"
+	"net/http"
+	"testing"
+
+	"github.com/teleplay/teleplay/internal/clips"
+)
+
+func TestLeaderWithoutFFmpegGetsFramesAndPreviews(t *testing.T) {
+	clip := clips.Clip{File: "Film.mkv", Size: "160x90", Rate: "10", Seconds: 120, Args: "-c:v rawvideo -pix_fmt yuv420p -an"}.Make(t) // 26 MB
+	s := newHomeSite(t, ":", 0, "FILL=off")
+	s.settings = append(s.settings, "FFMPEG_PATH=")
+	s.join(":")
+	p := hlsPlayer{s.fixture, s.url + "/api/"}
+	eventually(t, "the leader knows of the follower's ffmpeg", func() bool {
+		var status struct {
+			Nodes []struct{ Converter *struct{} }
+		}
+		return s.api(t.Context(), http.MethodGet, "/api/admin/status", nil, &status) == nil && len(status.Nodes) == 2 && status.Nodes[1].Converter != nil
+	})
+	id, err := s.sendFile(t.Context(), map[string]any{"media": map[string]any{"kind": "video", "file_name": "Film.mkv", "source": map[string]any{"path": clip}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	wantPicture := func(path string, before func()) {
+		t.Helper()
+		within(t, 4*testTimeout, path+" is a picture", func() bool {
+			before()
+			_, b, _ := p.request(t.Context(), http.MethodGet, path)
+			c, err := jpeg.DecodeConfig(bytes.NewReader(b))
+			return err == nil && c.Width == 160
+		})
+	}
+	wantPicture("thumbnail/"+id, func() {})
+
+	preview := "files/" + id + "/previews/100"
+	if resp, _, err := p.request(t.Context(), http.MethodGet, preview); err != nil || resp.StatusCode == http.StatusOK {
+		t.Fatalf("a part of the film that nobody has read has a preview (%v)", err)
+	}
+	wantPicture(preview, func() { _, _, _ = p.request(t.Context(), http.MethodGet, "stream/"+id) })
+}
