@@ -133,7 +133,7 @@ func IsSubtitle(name string) bool {
 
 // IsSoundOrVideo reports whether a file with this name can be a video or have only sound.
 func IsSoundOrVideo(name string) bool {
-	return slices.Contains([]string{".3g2", ".3gp", ".asf", ".mp4", ".ogg", ".ogx", ".rm", ".webm"}, extension(name))
+	return slices.Contains([]string{".3g2", ".3gp", ".asf", ".mp4", ".ogg", ".ogx", ".webm"}, extension(name))
 }
 
 // LacksExtension reports whether the end of a file name does not say what the file contains, as in

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/clips"
 	"github.com/teleplay/teleplay/internal/ingest"
 )
 
@@ -109,6 +110,14 @@ func TestNamesOfFilesWithoutName(t *testing.T) {
 	}
 }
 
+func TestEachClipIsAVideoWithoutMIMEType(t *testing.T) {
+	for _, clip := range clips.All() {
+		if got := ingest.FileKind(&teleplay.Media{Kind: teleplay.MediaDocument, FileName: clip.File}); got != teleplay.Video {
+			t.Errorf("the file %s gets the kind %s", clip.File, got)
+		}
+	}
+}
+
 // The extension of a file decides its kind if the MIME type is wrong or too general.
 func TestKindByExtension(t *testing.T) {
 	for _, c := range []struct {
@@ -119,6 +128,7 @@ func TestKindByExtension(t *testing.T) {
 		{"Match.ts Film.mkv Film.m2ts", "application/zip", teleplay.Video},
 		{"Holiday.mts", "model/vnd.mts", teleplay.Video},
 		{"a.flv a.vob a.divx a.f4v a.mk3d a.asf a.rmvb a.MPG a.3gp a.ogv a.mp4", "application/octet-stream", teleplay.Video},
+		{"Film.rm", "audio/x-pn-realaudio", teleplay.Video}, // Linux gives each .rm file this type
 		{"Novel.m4b", "application/zip", teleplay.Audio},
 		{"Song.ogg", "application/ogg", teleplay.Audio},
 		{"a.wma a.mka a.m4b a.aiff a.ape a.opus a.flac", "application/octet-stream", teleplay.Audio},
