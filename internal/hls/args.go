@@ -1,7 +1,6 @@
 package hls
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -50,14 +49,16 @@ func (f *Film) seek(a attempt) (float64, bool) {
 // waitArgs limits the time for which ffmpeg holds back the picture while it waits for sound. It fails if the first
 // sound does not come in time, and later it writes the picture alone. Both show that longestSilence has no sound.
 func (f *Film) waitArgs(a attempt) []string {
-	wait, rate := longestSilence+soundLead, f.picture.rate.perSecond()
-	frames := wait * rate
-	if f.copiesPicture() { // it begins with an earlier keyframe, and its rate may vary
-		at, _ := f.seek(a)
-		rate = min(max(cmp.Or(f.facts.Video[0].FrameRate, 30), 1), 240)
-		frames = (wait + max(f.Start(a.segment)-at, 0)) * max(rate, 30)
+	wait := longestSilence + soundLead
+	if !f.copiesPicture() {
+		return strings.Fields(fmt.Sprintf("-max_interleave_delta %.0f -max_muxing_queue_size:v %.0f -muxing_queue_data_threshold:v 0",
+			(wait+2)*1e6, wait*f.picture.rate.perSecond()))
 	}
-	return strings.Fields(fmt.Sprintf("-max_muxing_queue_size:v %.0f -muxing_queue_data_threshold:v 0 -max_interleave_delta %.0f", frames, (frames/rate+2)*1e6))
+	// A copied picture begins with an earlier keyframe. ffmpeg's own limit of 50 MB must be reached, too: since
+	// version 7, it copies hundreds of frames while the encoder of the sound starts.
+	at, _ := f.seek(a)
+	wait += max(f.Start(a.segment)-at, 0)
+	return strings.Fields(fmt.Sprintf("-max_interleave_delta %.0f -max_muxing_queue_size:v %.0f", (wait+2)*1e6, wait*max(f.facts.Video[0].FrameRate, 30)))
 }
 
 // delaysInit reports whether the init segment may need the first packet of the sound, as for AC-3 and for AAC from a broadcast.

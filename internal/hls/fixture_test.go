@@ -18,7 +18,10 @@ import (
 	"github.com/teleplay/teleplay/internal/playback"
 )
 
-var installed = sync.OnceValues(func() (*ffmpeg.Programs, error) { return ffmpeg.Find(context.Background(), ffmpeg.Options{}) })
+// installed is the ffmpeg under test, which FFMPEG_PATH can choose. The one in PATH makes the clips and decodes the segments.
+var installed = sync.OnceValues(func() (*ffmpeg.Programs, error) {
+	return ffmpeg.Find(context.Background(), ffmpeg.Options{Path: os.Getenv("FFMPEG_PATH")})
+})
 
 func must[T any](value T, err error) func(*testing.T) T {
 	return func(t *testing.T) T {
