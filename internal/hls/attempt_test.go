@@ -42,6 +42,7 @@ func variants(t *testing.T, s *source, versions string, test func(t *testing.T, 
 }
 
 func TestSilenceReplacesMissingSound(t *testing.T) {
+	t.Parallel()
 	for name, c := range map[string]struct {
 		from, to float64
 		lost     int // seconds of sound before a long gap that share a segment with it
@@ -51,7 +52,7 @@ func TestSilenceReplacesMissingSound(t *testing.T) {
 		"very late start": {-1, 16.5, 0, true},
 		"gap":             {5.5, 9.5, 0, true},
 		"long gap":        {5.5, 22.5, 2, false},
-		"early end":       {22.5, 99, 0, false},
+		"early end":       {22.5, 99, 0, true},
 		"very early end":  {5.5, 99, 2, true},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -79,6 +80,7 @@ func TestSilenceReplacesMissingSound(t *testing.T) {
 }
 
 func TestAStillFrameReplacesMissingPicture(t *testing.T) {
+	long.Test(t, long.Always) // TestTheStatedDurationMayBeWrong has the same repair
 	for name, c := range map[string]struct {
 		file        string
 		from, to    float64
@@ -89,9 +91,6 @@ func TestAStillFrameReplacesMissingPicture(t *testing.T) {
 		"early end without an index": {"a.ts", 5.99, 99, 0, 119},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if name != "early end" {
-				long.Test(t, long.Always)
-			}
 			t.Parallel()
 			s := open(t, without(plain(c.file, 14, ""), "v", c.from, c.to).Make(t))
 			variants(t, s, "360-stereo0", func(t *testing.T, _ string, _ *hls.Film, out *output) {

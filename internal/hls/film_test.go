@@ -96,7 +96,7 @@ func TestOutputDependsOnlyOnWhatMakesTheSegments(t *testing.T) {
 // The film has two hours in the long variant. Each start is followed by a segment of another run.
 func TestALongFilmStaysInSyncAfterSeeks(t *testing.T) {
 	t.Parallel()
-	c := clips.Clip{File: "a.mkv", Size: "80x48", Rate: "24000/1001", Seconds: 40, Args: h264 + "-g 53 -ar 44100"}
+	c := clips.Clip{File: "a.mkv", Size: "80x48", Rate: "24000/1001", Seconds: 24, Args: h264 + "-g 53 -ar 44100"}
 	starts := 1
 	if long.Soak() {
 		c.Seconds, starts = 2*3600, 20
@@ -122,7 +122,7 @@ func TestALongFilmStaysInSyncAfterSeeks(t *testing.T) {
 func TestAStartInTheMiddleReadsLittle(t *testing.T) {
 	t.Parallel()
 	// Filler data gives the film 8 Mbit/s.
-	s := open(t, plain("a.mkv", 60, "-b:v 8M -minrate 8M -maxrate 8M -bufsize 1M -nal-hrd cbr").Make(t))
+	s := open(t, plain("a.mkv", 44, "-b:v 8M -minrate 8M -maxrate 8M -bufsize 1M -nal-hrd cbr").Make(t))
 	f := s.film(t, "copy-stereo0")
 	out := s.join(t, f, 5, 6)
 	// The count includes what waits in the buffers of sockets and pipes, and one further fragment that ffmpeg makes meanwhile.

@@ -50,6 +50,7 @@ func check(t *testing.T, c clips.Clip, s *source, f *hls.Film, version string, o
 // The short variant has one kind for each way through the arguments, and two runs. The long one has all kinds and
 // versions, and five runs.
 func TestSegmentsOfSeparateRunsFitTogether(t *testing.T) {
+	t.Parallel()
 	short := map[string]string{
 		"download-h264-eac3.mkv":        "copy-surround0",
 		"download-h264-ac3.mp4":         "copy-copy0",

@@ -94,6 +94,7 @@ func TestInterlacedPicturesAreDeinterlaced(t *testing.T) {
 }
 
 func TestSubtitlesAreBurntIn(t *testing.T) {
+	t.Parallel()
 	// The subtitles have twice the size of the picture. The second one begins two segments before the last run does.
 	box := image.Rect(40, 60, 120, 90)
 	sup := filepath.Join(t.TempDir(), "a.sup")
@@ -126,6 +127,7 @@ func TestSubtitlesAreBurntIn(t *testing.T) {
 
 // Matroska rounds times to milliseconds. If the first frame lies between two times of the grid, the rounding decides to which one each frame goes.
 func TestRoundedTimesDropNoFrame(t *testing.T) {
+	t.Parallel()
 	for _, file := range []string{"a.mkv", "a.flv"} {
 		t.Run(file, func(t *testing.T) {
 			t.Parallel()
