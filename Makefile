@@ -54,7 +54,7 @@ SOAKS := soak-contract soak-race soak-race-rest soak-long soak-e2e
 
 PLATFORMS ?= linux/amd64 linux/arm64 linux/armv7 darwin/arm64 darwin/amd64 windows/amd64
 
-BENCHES := fake cold sustained cpu trouble storm memory cluster evening upload policy catalog go browser android
+BENCHES := fake cold sustained cpu trouble storm memory cluster evening upload convert policy catalog go browser android
 
 help: ## prints this list
 	@grep -hE '^[a-z0-9-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:[^#]*## /\t/' | expand -t 14
@@ -207,7 +207,10 @@ soak-long:
 	@TELEPLAY_SOAK=1 .ci/tests-with.sh 'long[.](Soak|Always)' '$(PACKAGES)' $(GO_TEST) -parallel 4 -v
 
 soak-e2e: export TELEPLAY_SOAK := 1
-soak-e2e: e2e
+soak-e2e: firefox e2e
+
+firefox: programs
+	@.ci/deps.sh firefox-esr pulseaudio
 
 # -gcflags replaces FLAGS, so that the benchmarks measure the code of a release.
 bench: web ## runs the benchmarks in BENCHES (all) and checks their limits; needs an idle machine
@@ -235,5 +238,5 @@ clean: ## removes all build output
 	@rm -rf bin .venv web/node_modules android/*/target && find web/dist -mindepth 1 ! -name .gitkeep -delete
 
 .PHONY: check-android format-android apk android-preview web-archive package package-test image-test
-.PHONY: goflags web test-android soak-contract soak-race soak-race-rest soak-long soak-e2e bench-catalog bench-go bench-browser bench-android
+.PHONY: goflags web test-android soak-contract soak-race soak-race-rest soak-long soak-e2e firefox bench-catalog bench-go bench-browser bench-android
 .PHONY: help toolchain deps programs venvs build demo gen test check check-go check-web lint-go test-go test-plain test-long test-race honesty contract e2e fuzz soak bench clean

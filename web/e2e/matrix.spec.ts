@@ -1,0 +1,51 @@
+import { household, test } from './app'
+import { Firefox } from './firefox'
+import { sentFile } from './household'
+import { type Clip, clips, type Evaluate, makeClip, playsWell } from './matrix'
+import { Media } from './media'
+
+const media = new Media()
+const home = household()
+test.afterAll(() => media.remove())
+test.describe.configure({ timeout: 240_000 })
+
+/** Sends a clip to the bot as a file, and returns the path of its page. */
+async function send(clip: Clip): Promise<string> {
+  const [id] = await home().owner.send([sentFile(makeClip(media, clip))])
+  return `/watch/${id}`
+}
+
+for (const clip of clips)
+  test(`${clip.file} plays: ${clip.step}${clip.large ? ' @long' : ''}`, async ({ page }) => {
+    await home().owner.open(page, await send(clip))
+    await playsWell(page.evaluate.bind(page) as Evaluate, clip, clip.step)
+  })
+
+test.describe('Firefox @long', () => {
+  let firefox: Firefox
+  test.beforeAll(async () => {
+    test.setTimeout(240_000)
+    firefox = await Firefox.start()
+    await firefox.goto(await home().owner.loginLink())
+    await firefox.evaluate(async () => {
+      const wait = () => new Promise((resolve) => setTimeout(resolve, 100))
+      const button = () =>
+        [...document.querySelectorAll('button')].find((one) => /log in as/i.test(one.innerText))
+      while (!button()) await wait()
+      button()?.click()
+      while (!document.querySelector('nav')) await wait()
+    })
+  })
+  test.afterAll(() => firefox.stop())
+
+  /** The steps that differ from those in Chromium. */
+  const steps: Partial<Record<string, string>> = {}
+
+  for (const clip of clips) {
+    const step = steps[clip.file] ?? clip.step
+    test(`${clip.file} plays: ${step}`, async () => {
+      await firefox.goto(home().demo.ready.url + (await send(clip)))
+      await playsWell(firefox.evaluate.bind(firefox), clip, step)
+    })
+  }
+})
