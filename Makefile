@@ -54,7 +54,7 @@ SOAKS := soak-contract soak-race soak-race-rest soak-long soak-e2e
 
 PLATFORMS ?= linux/amd64 linux/arm64 linux/armv7 darwin/arm64 darwin/amd64 windows/amd64
 
-BENCHES := fake cold sustained cpu trouble storm memory cluster evening upload convert policy catalog go browser android
+BENCHES := fake cold sustained cpu trouble storm memory cluster evening upload policy catalog go browser android
 
 help: ## prints this list
 	@grep -hE '^[a-z0-9-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:[^#]*## /\t/' | expand -t 14

@@ -3,7 +3,7 @@ import { expect, test } from '@playwright/test'
 /** True in `make bench`, which runs the tests with the tag @bench on an idle machine. */
 export const BENCH = process.env.TELEPLAY_BENCH !== undefined
 
-const percentile = (times: number[], percent: number) =>
+export const percentile = (times: number[], percent: number) =>
   [...times].sort((a, b) => a - b)[Math.ceil((percent * times.length) / 100) - 1] ?? NaN
 
 function print(line: string): void {
@@ -14,6 +14,12 @@ function print(line: string): void {
 /** Notes a measured time, and prints it in `make bench`. It has no limit, because it depends on the machine. */
 export function printTime(what: string, ms: number): void {
   print(`${what}: ${ms.toFixed(0)} ms`)
+}
+
+/** Prints a figure in `make bench`, and checks its limit. */
+export function limitFigure(what: string, value: number, most: number): void {
+  print(`${what}: ${value.toFixed(2)}, limit ${most}`)
+  expect.soft(value, what).toBeLessThanOrEqual(most)
 }
 
 /** Times of the same action in the app and on a bare page, in ms, measured in turn. */

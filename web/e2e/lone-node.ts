@@ -36,6 +36,10 @@ export class LoneNode {
     private readonly flags: string[] = [],
   ) {}
 
+  get pid(): number {
+    return this.node?.pid ?? NaN
+  }
+
   async start(): Promise<void> {
     const child = this.launch([
       'fake-telegram',

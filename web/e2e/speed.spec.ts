@@ -1,9 +1,10 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, test } from '@playwright/test'
 import { button, card, household } from './app'
 import { Films } from './demo'
 import { sentFile } from './household'
 import { BENCH, limitRatio, type Times } from './limits'
 import { Media } from './media'
+import { downloadedBytes, pressToPicture, seek } from './timing'
 
 const SAMPLES = BENCH ? 20 : 1
 /** In seconds of the film. A minute has 15 MB, so that nothing has read ahead to the next place. */
@@ -34,59 +35,12 @@ test.afterAll(() => {
 const barePage = (id = 0) =>
   `<button onclick="film.src='/api/stream/${id}';film.play()">Play</button><video id="film" width="1280"></video>`
 
-/** Returns the ms from a press to the first picture of the film. */
-async function pressToPicture(page: Page, press: () => Promise<void>): Promise<number> {
-  const measured = await page.evaluateHandle(() => ({
-    ms: new Promise<number>((resolve) => {
-      let pressed = 0
-      addEventListener('pointerdown', ({ timeStamp }) => (pressed = timeStamp), true)
-      document.addEventListener(
-        'loadstart',
-        ({ target }) =>
-          (target as HTMLVideoElement).requestVideoFrameCallback(() =>
-            resolve(performance.now() - pressed),
-          ),
-        true,
-      )
-    }),
-  }))
-  await press()
-  return measured.evaluate(({ ms }) => ms)
-}
-
-/** Seeks with the seek bar, if the page has one. Returns the ms until the picture of that place is shown. */
-const seek = (page: Page, to: number) =>
-  page.locator('video').evaluate(
-    (film: HTMLVideoElement, to) =>
-      new Promise<number>((resolve) => {
-        const start = performance.now()
-        const shown: VideoFrameRequestCallback = (_, { mediaTime }) => {
-          if (Math.abs(mediaTime - to) < 5) resolve(performance.now() - start)
-          else film.requestVideoFrameCallback(shown)
-        }
-        film.requestVideoFrameCallback(shown)
-        const bar = document.querySelector<HTMLInputElement>('[aria-label=Seek]')
-        if (bar) Object.assign(bar, { value: String(to) }).dispatchEvent(new Event('change'))
-        else film.currentTime = to
-      }),
-    to,
-  )
-
 test('W20: press to picture and seeks, beside a bare video element @bench @long', async ({
   browser,
 }) => {
   test.setTimeout(600_000)
   const { owner, demo } = home()
-  const fromTelegram = async () => {
-    interface Stats {
-      accounts: Record<string, { methods: Partial<Record<string, { bytes: number }>> }>
-    }
-    const { accounts } = await demo.control<Stats>('/stats')
-    return Object.values(accounts).reduce(
-      (sum, { methods }) => sum + (methods['upload.getFile']?.bytes ?? 0),
-      0,
-    )
-  }
+  const fromTelegram = () => downloadedBytes(demo.ready.control_url)
 
   /** Starts the film in a new browser, which has nothing in its caches. */
   async function start(bare: boolean) {
