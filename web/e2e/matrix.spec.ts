@@ -5,7 +5,7 @@ import { type Clip, clips, type Evaluate, makeClip, playsWell } from './matrix'
 import { Media } from './media'
 
 const media = new Media()
-const home = household()
+const home = household(undefined, { settings: { CONVERT_PICTURES: '4' } })
 test.afterAll(() => media.remove())
 test.describe.configure({ timeout: 240_000 })
 
