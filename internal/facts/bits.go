@@ -13,6 +13,14 @@ func (r *bitReader) skip(n int) { r.at += n }
 
 func (r *bitReader) flag() bool { return r.bits(1) == 1 }
 
+// either reads a flag that implies a second one, or else that one.
+func (r *bitReader) either() bool {
+	if r.flag() {
+		return true
+	}
+	return r.flag()
+}
+
 // skipIf reads a flag, and skips n bits if it is set.
 func (r *bitReader) skipIf(n int) {
 	if r.flag() {

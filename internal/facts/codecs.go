@@ -145,7 +145,7 @@ func (t *Track) addAV1(config []byte) {
 	if hasOrderHints {
 		r.skip(2)
 	}
-	if (r.flag() || r.flag()) && !r.flag() { // tools for screens
+	if r.either() && !r.flag() { // tools for screens
 		r.skip(1)
 	}
 	if hasOrderHints {

@@ -45,7 +45,8 @@ func (t *Track) addHEVC(config []byte, firstFrame func() []byte) {
 	if r.flag() {
 		r.skipGolombs(3 * layers)
 	}
-	if r.skipGolombs(3 + 6); r.flag() && r.flag() {
+	r.skipGolombs(3 + 6)
+	if usesLists := r.flag(); usesLists && r.flag() {
 		skipHEVCScalingLists(r)
 	}
 	if r.skip(2); r.flag() { // PCM
@@ -90,7 +91,7 @@ func skipReferenceSets(r *bitReader) {
 			r.golomb()
 			kept := 0
 			for range pictures + 1 {
-				if r.flag() || r.flag() {
+				if r.either() {
 					kept++
 				}
 			}
