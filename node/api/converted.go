@@ -1,7 +1,9 @@
 package api
 
 import (
+	"bytes"
 	"cmp"
+	"compress/gzip"
 	"context"
 	"errors"
 	"fmt"
@@ -11,8 +13,6 @@ import (
 	"strconv"
 	"strings"
 	"sync"
-
-	"github.com/valyala/fasthttp"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
@@ -159,13 +159,15 @@ func (rt convertedRoutes) sendPlaylist(ctx context.Context, q *request, r conver
 		return err
 	}
 	defer c.Close()
-	playlist, err := io.ReadAll(c)
-	if err != nil {
+	var compressed bytes.Buffer
+	w := gzip.NewWriter(&compressed) // fasthttp's own gzip starts goroutines that never end
+	if _, err := io.Copy(w, c); err != nil {
 		return err
 	}
+	_ = w.Close() // writing to memory does not fail
 	c.setHeaders(q, contentType)
 	q.Response.Header.Set("Content-Encoding", "gzip")
-	q.Response.SetBodyRaw(fasthttp.AppendGzipBytesLevel(nil, playlist, fasthttp.CompressBestSpeed))
+	q.Response.SetBodyRaw(compressed.Bytes())
 	return nil
 }
 

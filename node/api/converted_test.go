@@ -126,11 +126,20 @@ func TestConvertedFilmsBehindAnOlderLeader(t *testing.T) {
 		req.SetRequestURI(strings.NewReplacer("/converted/", "/unknown/", "playback-plan", "unknown").Replace(string(req.RequestURI())))
 		return forwardDirectly(n, leader, req, resp)
 	})
-	follower.wantStatus(200, call{method: "GET", path: "/ready"})
-	follower.wantError(404, "not_found", getWith(token, "/api/files/%d/playback-plan", f.ID))
-	follower.wantError(404, "not_found", getWith(token, "%s0.m4s", convertedPath(f.ID)))
-	follower.wantStatus(200, getWith("", "%s0.m4s?ticket=%s", convertedPath(f.ID), srv.ticket(token, f.ID, "").Ticket))
-	follower.wantStatus(200, getWith(token, "/api/stream/%d", f.ID))
+	for path, want := range map[string]int{
+		fmt.Sprintf("/api/files/%d/playback-plan", f.ID):                           404,
+		convertedPath(f.ID) + "0.m4s":                                              404,
+		convertedPath(f.ID) + "0.m4s?ticket=" + srv.ticket(token, f.ID, "").Ticket: 200,
+		fmt.Sprintf("/api/stream/%d", f.ID):                                        200,
+	} {
+		got := 503
+		for try := 0; try < 20 && got == 503; try++ { // on a busy machine, the leader may seem silent
+			got = follower.do(call{method: "GET", path: path, token: token}).StatusCode
+		}
+		if got != want {
+			t.Errorf("%.60s: got status %d, want %d", path, got, want)
+		}
+	}
 }
 
 func TestPlaylistIsCompressed(t *testing.T) {

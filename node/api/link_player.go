@@ -15,7 +15,7 @@ import (
 )
 
 // linkPlanTimeout is how long the page of a public link waits for the facts of its film. Then it offers the file as it is.
-const linkPlanTimeout = 10 * time.Second
+const linkPlanTimeout = 30 * time.Second
 
 var errGuestHeight = teleplay.Fail(teleplay.ErrDenied, "forbidden", fmt.Sprintf("Pictures are converted to at most %dp for a public link.", playback.GuestHeight))
 
