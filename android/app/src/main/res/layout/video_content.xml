@@ -7,5 +7,7 @@
         android:layout_gravity="center">
 
         <androidx.media3.ui.SubtitleView android:id="@id/exo_subtitles" android:layout_width="match_parent" android:layout_height="match_parent" />
+
+        <androidx.media3.ui.SubtitleView android:id="@+id/fetched_subtitles" android:layout_width="match_parent" android:layout_height="match_parent" />
     </androidx.media3.ui.AspectRatioFrameLayout>
 </merge>

@@ -5,6 +5,7 @@ import androidx.media3.common.C
 import androidx.media3.datasource.BaseDataSource
 import androidx.media3.datasource.DataSpec
 import app.teleplay.core.stream.ByteSource
+import app.teleplay.core.stream.UNKNOWN_LENGTH
 
 /** Lets ExoPlayer read the [ByteSource] that [sourceOf] returns for a URI. */
 internal class CoreDataSource(private val sourceOf: (Uri) -> ByteSource) : BaseDataSource(true) {
@@ -15,10 +16,11 @@ internal class CoreDataSource(private val sourceOf: (Uri) -> ByteSource) : BaseD
     override fun open(spec: DataSpec): Long {
         transferInitializing(spec)
         val available = sourceOf(spec.uri).also { source = it }.open(spec.position)
-        left = if (spec.length == C.LENGTH_UNSET.toLong()) available else minOf(available, spec.length)
+        val lengths = listOfNotNull(available.takeIf { it != UNKNOWN_LENGTH }, spec.length.takeIf { it != C.LENGTH_UNSET.toLong() })
+        left = lengths.minOrNull() ?: Long.MAX_VALUE
         opened = spec.uri
         transferStarted(spec)
-        return left
+        return lengths.minOrNull() ?: C.LENGTH_UNSET.toLong()
     }
 
     override fun read(buffer: ByteArray, offset: Int, length: Int): Int {

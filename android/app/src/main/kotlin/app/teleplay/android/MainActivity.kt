@@ -82,11 +82,12 @@ class MainActivity : ComponentActivity() {
         setContent {
             val state by app.state.collectAsState()
             AppView(state, platform, onlyVideo = inPictureInPicture) {
+                val cues by teleplay.engine.fetchedCues.collectAsState()
                 AndroidView(
                     factory = { videoView(it, teleplay.engine.player) },
                     modifier = Modifier.fillMaxSize(),
                     onRelease = { it.player = null },
-                    update = { it.setSubtitleStyle(state.preferences) },
+                    update = { it.showSubtitles(state.preferences, cues) },
                 )
             }
         }

@@ -8,6 +8,7 @@ import androidx.media3.common.MediaItem
 import androidx.media3.common.MediaMetadata
 import androidx.media3.common.PlaybackException
 import androidx.media3.common.Player
+import androidx.media3.common.text.Cue
 import androidx.media3.datasource.DataSource
 import androidx.media3.exoplayer.DefaultLoadControl
 import androidx.media3.exoplayer.ExoPlayer
@@ -15,6 +16,7 @@ import androidx.media3.exoplayer.source.DefaultMediaSourceFactory
 import androidx.media3.exoplayer.upstream.DefaultLoadErrorHandlingPolicy
 import androidx.media3.exoplayer.upstream.LoadErrorHandlingPolicy
 import androidx.media3.extractor.DefaultExtractorsFactory
+import androidx.media3.extractor.ExtractorsFactory
 import app.teleplay.core.api.Problem
 import app.teleplay.core.api.Subtitle
 import app.teleplay.core.player.EngineCommand
@@ -24,18 +26,32 @@ import app.teleplay.core.player.Media
 import app.teleplay.core.player.Phase
 import app.teleplay.core.player.PlayerEngine
 import app.teleplay.core.player.PlayerEvent
+import app.teleplay.core.player.SubtitleWindows
+import app.teleplay.core.player.Timed
+import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.Event
 import app.teleplay.core.stream.PLAYER_BUFFER_BYTES
 import kotlinx.coroutines.CoroutineScope
+import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.Job
 import kotlinx.coroutines.delay
+import kotlinx.coroutines.flow.MutableStateFlow
+import kotlinx.coroutines.flow.StateFlow
 import kotlinx.coroutines.launch
+import kotlinx.coroutines.withContext
 import androidx.media3.common.Tracks as Media3Tracks
 
-class Media3Engine(context: Context, isTv: Boolean, private val scope: CoroutineScope, private val send: (Event) -> Unit) : PlayerEngine {
+class Media3Engine(private val context: Context, isTv: Boolean, private val scope: CoroutineScope, private val send: (Event) -> Unit) : PlayerEngine {
     private val renderers = Renderers(context)
     private var fileId = 0
     private var work: Job? = null
+    private var loaded: Pair<Load, Media>? = null
+    private var fetching: Pair<Int, Job>? = null
+    private val cues = MutableStateFlow(emptyList<Cue>())
+    private val attributes = AudioAttributes.Builder().setUsage(C.USAGE_MEDIA).build()
+
+    /** The subtitles that come from the server, and not through the player. */
+    val fetchedCues: StateFlow<List<Cue>> = cues
 
     val player: ExoPlayer by lazy {
         // Half a second of data is enough to start, because a node is near and fast. The limit in bytes also holds for films of 100 Mbit/s.
@@ -45,30 +61,38 @@ class Media3Engine(context: Context, isTv: Boolean, private val scope: Coroutine
             .setPrioritizeTimeOverSizeThresholds(false)
         ExoPlayer.Builder(context, renderers)
             .setLoadControl(buffer.build())
-            .setAudioAttributes(AudioAttributes.Builder().setUsage(C.USAGE_MEDIA).build(), true)
+            .setAudioAttributes(attributes, true)
             .setHandleAudioBecomingNoisy(!isTv) // a new refresh rate looks like unplugged headphones
             .setWakeMode(C.WAKE_MODE_NETWORK)
             .build()
             .apply { addListener(Listener()) }
     }
 
+    override fun decoders() = findDecoders(context, attributes)
+
     override fun load(command: Load, media: Media) {
         val file = command.file
         work?.cancel()
         player.stop()
+        fetchSubtitles(null)
+        loaded = command to media
         fileId = file.id
         renderers.software = command.software
         renderers.passthrough = command.passthrough
         val subtitles = command.subtitles.associateBy { Uri.parse("teleplay://subtitle/${it.file.id}") }
+        val film = Uri.parse("teleplay://file").buildUpon().appendPath(file.fileName).build()
+        val converted = command.version?.let { media.open(it, command.startMs, command.durationMs) }
         val item = MediaItem.Builder()
-            .setUri(Uri.parse("teleplay://file").buildUpon().appendPath(file.fileName).build())
+            .setUri(film)
             .setMediaMetadata(MediaMetadata.Builder().setTitle(file.label).build())
             .setSubtitleConfigurations(subtitles.map { (uri, subtitle) -> configuration(uri, subtitle) })
             .build()
-        val data = DataSource.Factory { CoreDataSource { uri -> subtitles[uri]?.let(media::open) ?: media.open() } }
-        val extractors = DefaultExtractorsFactory().setConstantBitrateSeekingEnabled(true)
+        val data = DataSource.Factory { CoreDataSource { uri -> subtitles[uri]?.let(media::open) ?: converted ?: media.open() } }
+        val extractors = converted?.let { ExtractorsFactory { arrayOf(ConvertedExtractor(it)) } }
+            ?: DefaultExtractorsFactory().setConstantBitrateSeekingEnabled(true)
+        val retries = RetryPolicy(never = film.takeIf { converted != null })
         player.trackSelectionParameters = player.trackSelectionParameters.buildUpon().clearOverrides().setTrackTypeDisabled(C.TRACK_TYPE_TEXT, false).build()
-        player.setMediaSource(DefaultMediaSourceFactory(data, extractors).setLoadErrorHandlingPolicy(RetryPolicy()).createMediaSource(item), command.startMs)
+        player.setMediaSource(DefaultMediaSourceFactory(data, extractors).setLoadErrorHandlingPolicy(retries).createMediaSource(item), command.startMs)
         val meter = FrameRateMeter()
         player.setVideoFrameMetadataListener { timeUs, _, _, _ -> meter.add(timeUs)?.let { send(PlayerEvent.FrameRateFound(file.id, it)) } }
         player.setPlaybackSpeed(command.speed)
@@ -93,7 +117,8 @@ class Media3Engine(context: Context, isTv: Boolean, private val scope: Coroutine
         when (command) {
             is EngineCommand.SetPlaying -> player.playWhenReady = command.playing
 
-            is EngineCommand.SeekTo -> player.seekTo(command.ms)
+            // ExoPlayer takes the stream that it has opened first for the one at time 0, unless it is told another time.
+            is EngineCommand.SeekTo -> player.seekTo(if (loaded?.first?.version == null) command.ms else command.ms.coerceAtLeast(1))
 
             is EngineCommand.SetSpeed -> player.setPlaybackSpeed(command.speed)
 
@@ -103,12 +128,36 @@ class Media3Engine(context: Context, isTv: Boolean, private val scope: Coroutine
 
             EngineCommand.HideSubtitles -> player.trackSelectionParameters = selection.setTrackTypeDisabled(C.TRACK_TYPE_TEXT, true).build()
 
+            is EngineCommand.FetchSubtitles -> fetchSubtitles(command.track)
+
             is EngineCommand.DelaySubtitles -> renderers.subtitleDelayMs = command.ms
 
             EngineCommand.Stop -> {
                 work?.cancel()
+                fetchSubtitles(null)
                 player.stop()
                 player.clearMediaItems()
+            }
+        }
+    }
+
+    private fun fetchSubtitles(track: Int?) {
+        if (track == fetching?.first) return
+        fetching?.second?.cancel()
+        fetching = null
+        cues.value = emptyList()
+        val (load, media) = loaded ?: return
+        if (track == null) return
+        val windows = SubtitleWindows(load.durationMs) { fromMs ->
+            val (text, endMs) = media.subtitles(track, fromMs)
+            Timed(fromMs, endMs, withContext(Dispatchers.Default) { parseCues(text) })
+        }
+        fetching = track to scope.launch {
+            try {
+                windows.follow({ player.currentPosition - renderers.subtitleDelayMs }) { cues.value = it.orEmpty() }
+            } catch (e: Problem) {
+                cues.value = emptyList()
+                send(AppEvent.Notify(e.message))
             }
         }
     }
@@ -130,7 +179,10 @@ class Media3Engine(context: Context, isTv: Boolean, private val scope: Coroutine
             if (!tracks.isEmpty) send(PlayerEvent.TracksFound(fileId, describe(tracks)))
         }
 
-        override fun onPlayerError(error: PlaybackException) = send(PlayerEvent.Failed(fileId, failureOf(error)))
+        override fun onPlayerError(error: PlaybackException) {
+            send(PlayerEvent.Status(fileId, Phase.Buffering, player.currentPosition, durationMs = 0)) // the next load begins exactly here
+            send(PlayerEvent.Failed(fileId, failureOf(error)))
+        }
 
         /** A call, another app's sound or unplugged headphones have paused the player. */
         override fun onPlayWhenReadyChanged(playing: Boolean, reason: Int) {
@@ -141,9 +193,13 @@ class Media3Engine(context: Context, isTv: Boolean, private val scope: Coroutine
 
 private const val STATUS_INTERVAL_MS = 500L
 
-/** Loading again helps only if the server was unavailable. The player plays what it has meanwhile. */
-private class RetryPolicy : DefaultLoadErrorHandlingPolicy(1) {
+/**
+ * Loading again helps only if the server was unavailable. The player plays what it has meanwhile. A converted stream cannot be continued at a
+ * byte, so [never] is its URI.
+ */
+private class RetryPolicy(private val never: Uri?) : DefaultLoadErrorHandlingPolicy(1) {
     override fun getRetryDelayMsFor(info: LoadErrorHandlingPolicy.LoadErrorInfo): Long {
+        if (info.loadEventInfo.dataSpec.uri == never) return C.TIME_UNSET
         val problem = info.exception as? Problem
         return if (problem != null && problem.kind != Problem.Kind.Unavailable) C.TIME_UNSET else super.getRetryDelayMsFor(info)
     }

@@ -12,6 +12,7 @@ import app.teleplay.core.player.Chapter
 import app.teleplay.core.player.Failure
 import app.teleplay.core.player.Track
 import app.teleplay.core.player.Tracks
+import app.teleplay.core.player.soundFormat
 import app.teleplay.core.player.toFailure
 import app.teleplay.core.store.TrackName
 import androidx.media3.common.Tracks as Media3Tracks
@@ -35,7 +36,7 @@ private val formatNames = mapOf(
 
 private fun nameOf(format: Format): String {
     val name = formatNames[format.sampleMimeType] ?: format.sampleMimeType.orEmpty().substringAfter('/').uppercase()
-    return if (format.channelCount > 5) "$name ${format.channelCount - 1}.1" else name
+    return soundFormat(name, format.channelCount)
 }
 
 /** Translates ExoPlayer's tracks for core. */
@@ -78,7 +79,7 @@ internal fun failureOf(error: PlaybackException): Failure {
 
         format != null -> {
             val decoders = runCatching { MediaCodecSelector.DEFAULT.getDecoderInfos(format.sampleMimeType.orEmpty(), false, false) }.getOrNull().orEmpty()
-            Failure.Decoder(nameOf(format), hasSoftwareDecoder = decoders.any { it.softwareOnly })
+            Failure.Decoder(nameOf(format), hasSoftwareDecoder = decoders.any { it.softwareOnly }, isPicture = MimeTypes.isVideo(format.sampleMimeType))
         }
 
         else -> Failure.Unreadable

@@ -5,6 +5,7 @@ import android.graphics.Color
 import android.view.View
 import androidx.media3.common.Player
 import androidx.media3.common.VideoSize
+import androidx.media3.common.text.Cue
 import androidx.media3.ui.CaptionStyleCompat
 import androidx.media3.ui.PlayerView
 import androidx.media3.ui.SubtitleView
@@ -17,7 +18,14 @@ internal fun videoView(context: Context, player: Player): PlayerView = (View.inf
     it.player = player
 }
 
-internal fun PlayerView.setSubtitleStyle(preferences: Preferences) = subtitleView?.run {
+/** The player has its own view for subtitles, which it clears at any time. So the [fetched] ones have a second view. */
+internal fun PlayerView.showSubtitles(preferences: Preferences, fetched: List<Cue>) {
+    val second = findViewById<SubtitleView>(R.id.fetched_subtitles)
+    listOfNotNull(subtitleView, second).forEach { it.applyPreferences(preferences) }
+    second.setCues(fetched)
+}
+
+private fun SubtitleView.applyPreferences(preferences: Preferences) {
     val color = if (preferences.subtitleStyle == SubtitleStyle.Yellow) Color.YELLOW else Color.WHITE
     val background = if (preferences.subtitleStyle == SubtitleStyle.Box) Color.BLACK else Color.TRANSPARENT
     setStyle(CaptionStyleCompat(color, background, Color.TRANSPARENT, CaptionStyleCompat.EDGE_TYPE_OUTLINE, Color.BLACK, null))

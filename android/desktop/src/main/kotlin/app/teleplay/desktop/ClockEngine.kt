@@ -1,5 +1,6 @@
 package app.teleplay.desktop
 
+import app.teleplay.core.player.Decoders
 import app.teleplay.core.player.EngineCommand
 import app.teleplay.core.player.Load
 import app.teleplay.core.player.Media
@@ -18,11 +19,13 @@ class ClockEngine(private val scope: CoroutineScope, private val send: (Event) -
     private var playing = false
     private var job: Job? = null
 
+    override fun decoders() = Decoders(setOf("video/avc", "audio/mp4a-latm"))
+
     override fun load(command: Load, media: Media) {
         job?.cancel()
         positionMs = command.startMs
         playing = command.playing
-        val duration = command.file.durationMs.takeIf { it > 0 } ?: 60_000
+        val duration = command.durationMs.takeIf { it > 0 } ?: 60_000
         job = scope.launch {
             while (true) {
                 send(PlayerEvent.Status(command.file.id, if (positionMs < duration) Phase.Ready else Phase.Ended, positionMs, duration))

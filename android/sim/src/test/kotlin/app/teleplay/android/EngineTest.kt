@@ -15,12 +15,20 @@ import app.teleplay.core.player.Tracks
 import app.teleplay.core.player.toFailure
 import app.teleplay.core.state.Event
 import app.teleplay.core.stream.ByteSource
+import app.teleplay.core.stream.ConvertedFilm
+import app.teleplay.core.stream.ConvertedSource
 import app.teleplay.core.stream.FileSource
 import app.teleplay.core.stream.MemorySource
+import app.teleplay.core.testing.FakeNode
+import app.teleplay.core.testing.convertedFilm
 import app.teleplay.core.testing.film
 import app.teleplay.core.testing.find
+import app.teleplay.core.testing.parameter
+import app.teleplay.core.testing.sendStream
+import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.MainScope
 import kotlinx.coroutines.cancel
+import kotlinx.coroutines.plus
 import org.junit.After
 import org.junit.Assert.assertEquals
 import org.junit.Rule
@@ -31,6 +39,7 @@ import org.robolectric.RobolectricTestRunner
 import org.robolectric.RuntimeEnvironment
 import org.robolectric.annotation.Config
 import java.io.File
+import java.util.concurrent.CopyOnWriteArrayList
 
 /** The real ExoPlayer behind the engine. */
 @RunWith(RobolectricTestRunner::class)
@@ -49,15 +58,23 @@ class EngineTest {
         engine.player.release()
     }
 
-    private fun load(subtitles: String? = null, source: () -> ByteSource) {
+    private fun load(subtitles: String? = null, source: () -> ByteSource) = load(subtitles, null, source)
+
+    private fun load(subtitles: String?, converted: ConvertedFilm?, source: () -> ByteSource) {
         val beside = listOfNotNull(subtitles?.let { subtitleOf(film(1), MediaFile(2, "Film 1.fr.srt", 1)) })
         val media = object : Media {
             override fun open() = source()
 
+            override fun open(version: String, startMs: Long, durationMs: Long) =
+                ConvertedSource(checkNotNull(converted), version, startMs, durationMs, scope + Dispatchers.IO)
+
+            override suspend fun subtitles(track: Int, fromMs: Long) = error("no track was chosen")
+
             override fun open(subtitle: Subtitle) = MemorySource { subtitles.orEmpty().encodeToByteArray() }
         }
         events.clear()
-        engine.load(Load(film(1), beside, startMs = 1_000, playing = false, speed = 1f, software = false, passthrough = true), media)
+        val load = Load(film(1), beside, startMs = 1_000, playing = false, speed = 1f, software = false, passthrough = true)
+        engine.load(if (converted == null) load else load.copy(startMs = 101_000, version = "copy-stereo0", durationMs = 120_000), media)
     }
 
     private fun tracks(
@@ -81,7 +98,7 @@ class EngineTest {
         assertEquals(listOf("en", "de", "fr"), (found.audio + found.subtitles).map { it.name.language })
         assertEquals(listOf(Chapter(0, "Intro"), Chapter(2_000, "Story")), found.chapters)
 
-        listOf(found.audio[1], found.subtitles[0]).forEach { engine.run(EngineCommand.SelectTrack(it.id)) }
+        listOf(found.audio[1], found.subtitles[0]).forEach { engine.run(EngineCommand.SelectTrack(it.id.orEmpty())) }
         tracks { it.audio[1].selected && it.subtitles[0].selected }
         assertEquals(emptyList<Any>(), engine.player.currentCues.cues)
         engine.run(EngineCommand.DelaySubtitles(-700))
@@ -104,6 +121,35 @@ class EngineTest {
         val found = tracks()
         assertEquals("H.264", found.undecodablePicture)
         assertEquals("Dolby Digital 5.1" to false, found.audio.single().run { format to supported })
+    }
+
+    @Test
+    fun `a converted stream is in film time, is kept for a seek inside the buffer, and is played to its end before its break counts`() {
+        val bytes = ffmpeg(
+            directory.root,
+            "stream.mp4",
+            "-f lavfi -i sine=duration=20 -c:a pcm_s16le -f mov -frag_duration 1000000 -movflags empty_moov+default_base_moof",
+        ).readBytes()
+        val starts = CopyOnWriteArrayList<String>()
+        FakeNode(ByteArray(0)).use { node ->
+            node.respond = {
+                starts += it.parameter("start")
+                it.sendStream(it.parameter("start").toDouble().toInt() / 20 * 20, bytes, breaks = it.parameter("start") == "45.000")
+            }
+            load("1\n00:01:50,000 --> 00:01:51,000\nBonjour\n", convertedFilm(node)) { error("the file itself is not read") }
+            engine.run(EngineCommand.SelectTrack(tracks().subtitles.single().id.orEmpty()))
+            await("the buffer") { engine.player.takeIf { it.bufferedPosition > 119_000 } }
+            assertEquals(101_000L to 120_000L, engine.player.currentPosition to engine.player.duration)
+            engine.run(EngineCommand.SeekTo(110_000))
+            assertEquals("Bonjour", await("the subtitle") { engine.player.currentCues.cues.firstOrNull() }.text.toString())
+            assertEquals(setOf("101.000"), starts.toSet())
+
+            engine.run(EngineCommand.SeekTo(45_000))
+            engine.run(EngineCommand.SetPlaying(true))
+            assertEquals(Failure.Interrupted, failure())
+            assertEquals(60_000.0, events.filterIsInstance<PlayerEvent.Status>().last().positionMs.toDouble(), 500.0)
+            assertEquals(listOf("45.000"), starts.dropWhile { it == "101.000" })
+        }
     }
 
     @Test

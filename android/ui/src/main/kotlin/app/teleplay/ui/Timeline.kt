@@ -67,7 +67,7 @@ internal fun Timeline(playback: Playback, focused: Boolean, modifier: Modifier =
             drawLine(Color(0x50FFFFFF), at(0), at(duration), thickness, StrokeCap.Round)
             drawLine(Color(0x60FFFFFF), at(0), at(playback.bufferedMs), thickness, StrokeCap.Round)
             drawLine(Colors.accent, at(0), at(playback.shownMs), thickness, StrokeCap.Round)
-            playback.tracks.chapters.drop(1).forEach { drawLine(Color.Black, at(it.startMs), at(it.startMs) + Offset(3.dp.toPx(), 0f), thickness) }
+            playback.chapters.drop(1).forEach { drawLine(Color.Black, at(it.startMs), at(it.startMs) + Offset(3.dp.toPx(), 0f), thickness) }
             if (focused) drawCircle(Colors.focus, 12.dp.toPx(), at(playback.shownMs))
             drawCircle(Colors.accent, 7.dp.toPx(), at(playback.shownMs))
         }

@@ -1,5 +1,6 @@
 package app.teleplay.core.api
 
+import app.teleplay.core.player.Chapter
 import kotlinx.coroutines.async
 import kotlinx.coroutines.coroutineScope
 import kotlinx.coroutines.flow.Flow
@@ -21,6 +22,12 @@ private class Episodes(val series: Series, val files: List<MediaFile>)
 
 @Serializable
 private class Node(val url: String)
+
+@Serializable
+private class FilmChapter(val start: Double, val title: String? = null)
+
+@Serializable
+private class FilmTracks(val chapters: List<FilmChapter>)
 
 @Serializable
 private class Deleted(val ids: Set<Int>)
@@ -97,6 +104,17 @@ class Library(private val session: Session) {
         val found = files(mapOf("folder_id" to film.folderId, "file_type" to "document", "search" to name, "hide_subtitles" to 0))
         return found.files.filter { subtitleOf(film, it) != null }.sortedBy { it.fileName }
     }
+
+    /** Returns null if the server is too old for plans. The server may have to read the film's head from Telegram first. */
+    suspend fun plan(id: Int, can: List<String>, wish: Wish): Plan? = try {
+        val query = mapOf("can" to can.joinToString(","), "audio" to wish.audio, "subtitle" to wish.subtitle, "quality" to wish.quality)
+        session.send(Call("GET", "/api/files/$id/playback-plan", query, timeoutMs = 35_000)).decode()
+    } catch (e: Problem) {
+        if (e.kind != Problem.Kind.Gone) throw e
+        null
+    }
+
+    suspend fun chapters(id: Int): List<Chapter> = get<FilmTracks>("files/$id/tracks").chapters.map { Chapter((it.start * 1_000).toLong(), it.title) }
 
     suspend fun ticket(id: Int, purpose: String): Ticket =
         session.send(Call("POST", "/api/files/$id/ticket", body = buildJsonObject { put("purpose", purpose) }, repeatable = true)).decode()

@@ -52,8 +52,8 @@ class Nodes(origins: List<String>) {
      * Returns the first result of [ask]. The next node is asked when one is unavailable. If [repeatable], it is also asked while one is silent.
      */
     @OptIn(ExperimentalCoroutinesApi::class)
-    suspend fun <T> firstResponse(repeatable: Boolean, ask: suspend (String) -> T): T = coroutineScope {
-        val waiting = ArrayDeque(order())
+    suspend fun <T> firstResponse(repeatable: Boolean, preferred: List<String> = emptyList(), ask: suspend (String) -> T): T = coroutineScope {
+        val waiting = ArrayDeque(order(preferred))
         val running = LinkedHashMap<String, Deferred<Result<T>>>()
         var problem = Problem.unreachable()
         while (waiting.isNotEmpty() || running.isNotEmpty()) {

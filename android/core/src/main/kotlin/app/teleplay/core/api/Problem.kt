@@ -29,6 +29,8 @@ class Problem(val kind: Kind, override val message: String, val code: String = "
 
         fun notTelePlay() = Problem(Kind.Unavailable, "Something other than TelePlay responds at this address. Check the address and the network.", "foreign")
 
+        fun interrupted() = Problem(Kind.Unavailable, "The converted film has stopped arriving.", "interrupted")
+
         /** Reads the error in a response. */
         internal fun of(response: Response): Problem {
             val body = decodeOrNull<ErrorBody>(response.peekBody(MAX_ERROR_BYTES).string())

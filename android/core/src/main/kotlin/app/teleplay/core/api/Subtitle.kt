@@ -25,6 +25,9 @@ private val languageCodes: Map<String, String> by lazy {
     }
 }
 
+/** Returns a language as Media3 names it, for example "de" for "ger", and "pt-br" for "pt-BR". */
+internal fun languageCode(tag: String): String = tag.lowercase().let { languageCodes[it] ?: it }
+
 /** Returns null if [file] is no subtitle file of [film]. */
 fun subtitleOf(film: MediaFile, file: MediaFile): Subtitle? {
     fun base(name: String) = Normalizer.normalize(name.substringBeforeLast('.'), Normalizer.Form.NFC) + "."

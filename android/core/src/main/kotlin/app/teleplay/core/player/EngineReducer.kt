@@ -19,14 +19,14 @@ private const val COUNTDOWN_MS = 10_000
 
 /** About two minutes. Music must not start by itself hours later. */
 private const val RETRIES_IN_BACKGROUND = 16
+private const val MAX_INTERRUPTIONS = 3
 private const val NEAR_END = 0.85
 
 /** Handles what the engine and the server report about the open file. */
 internal fun reduceResult(state: AppState, playback: Playback, event: PlayerEvent.Result): Step = when (event) {
-    is PlayerEvent.Prepared -> {
-        val prepared = playback.copy(file = event.file, subtitles = event.subtitles ?: playback.subtitles)
-        if (playback.phase == Phase.Preparing) load(state, prepared) else state.step()
-    }
+    is PlayerEvent.Prepared -> if (playback.phase == Phase.Preparing) prepared(state, playback, event) else state.step()
+
+    is PlayerEvent.ChaptersFound -> state.withPlayback(playback.copy(serverChapters = event.chapters)).step()
 
     is PlayerEvent.FrameRateFound -> state.withPlayback(playback.copy(frameRate = event.rate)).step()
 
@@ -41,18 +41,34 @@ internal fun reduceResult(state: AppState, playback: Playback, event: PlayerEven
 
     is PlayerEvent.TracksFound -> if (playback.phase == Phase.Preparing) state.step() else tracksFound(state, playback, event.tracks)
 
-    is PlayerEvent.Failed -> fail(state, playback, event.failure)
+    // While the next step is prepared, a failure belongs to the step before it.
+    is PlayerEvent.Failed -> if (playback.phase == Phase.Preparing && playback.ladder.plan != null) state.step() else fail(state, playback, event.failure)
 }
 
 /** Sound that is passed to a receiver cannot change its speed. */
 internal fun AppState.passesSound(playback: Playback) =
     preferences.passthrough && !playback.recovery.decodesSound && history.choiceFor(playback.file).speed == 1f
 
-private fun load(state: AppState, playback: Playback): Step {
+private fun prepared(state: AppState, before: Playback, event: PlayerEvent.Prepared): Step {
+    val playback = before.copy(file = event.file, subtitles = event.subtitles ?: before.subtitles)
+    val planned = event.planned
+    val ladder = playback.ladder
+    val choiceChanged = if (planned == null) ladder.outdated && ladder.plan != null else planned.wish != ladder.wish
+    if (choiceChanged) return state.step(state.prepare(playback, reload = false))
+    if (planned == null || planned.failed) return load(state, playback)
+    val current = playback.copy(ladder = ladder.copy(plan = planned.plan, outdated = false))
+    val chosen = current.copy(ladder = current.plannedTracks?.withRemembered(state.history.choiceFor(playback.file)) ?: current.ladder)
+    return if (chosen.ladder.outdated) state.withPlayback(chosen).step(state.prepare(chosen, reload = false)) else load(state, chosen)
+}
+
+private fun load(state: AppState, before: Playback): Step {
+    val version = before.ladder.version
+    val playback = before.copy(phase = Phase.Buffering, durationMs = before.ladder.plan?.durationMs?.takeIf { it > 0 } ?: before.durationMs)
     val speed = state.history.choiceFor(playback.file).speed
-    return state.withPlayback(playback.copy(phase = Phase.Buffering)).step(
-        Load(playback.file, playback.subtitles, playback.positionMs, playback.playing, speed, playback.recovery.software, state.passesSound(playback)),
+    return state.withPlayback(playback).step(
+        playback.run { Load(file, subtitles, positionMs, playing, speed, recovery.software, state.passesSound(playback), version, durationMs) },
         EngineCommand.DelaySubtitles(playback.subtitleDelayMs),
+        ServerEffect.FindChapters(playback.file).takeIf { version != null && playback.serverChapters == null },
     )
 }
 
@@ -91,11 +107,21 @@ private fun ended(state: AppState, next: MediaFile?): Step {
 private fun tracksFound(state: AppState, playback: Playback, tracks: Tracks): Step {
     val found = playback.copy(tracks = tracks)
     val sound = tracks.audio.firstOrNull()?.takeIf { tracks.audio.none { it.supported } && !playback.recovery.silent }
-    if (tracks.undecodablePicture != null) return fail(state, found, Failure.Decoder(tracks.undecodablePicture, hasSoftwareDecoder = false))
+    if (tracks.undecodablePicture != null) return fail(state, found, Failure.Decoder(tracks.undecodablePicture, hasSoftwareDecoder = false, isPicture = true))
+    val planned = found.plannedTracks
+    // The engine would play another track instead, for example a commentary.
+    val missing = planned?.missingAudio?.let { Failure.NoSound(it.format) }
+    if (missing != null && found.ladder.after(missing) != null) return fail(state, found, missing)
     if (sound != null) return fail(state, found, if (playback.isVideo) Failure.NoSound(sound.format) else Failure.Decoder(sound.format, false))
+    if (planned != null) {
+        val skipped = missing?.takeIf { tracks.audio.any { it.supported } }?.let { "This device cannot decode ${it.format}, so another sound track plays." }
+        val flaw = skipped ?: found.ladder.step?.takeIf { it.flawed && !playback.recovery.silent }?.reason
+        val note = flaw?.takeIf { playback.tracks == Tracks() }?.let { listOfNotNull(it, found.ladder.plan?.advice).joinToString(" ") }
+        return Step(state.withPlayback(found).let { if (note == null) it else it.notify(note) }, planned.commands())
+    }
     // The remembered choice is applied when tracks appear, and not again after the user's next choice.
     val choice = state.history.choiceFor(playback.file)
-    fun Track.select() = EngineCommand.SelectTrack(id).takeUnless { selected }
+    fun Track.select() = id?.takeUnless { selected }?.let(EngineCommand::SelectTrack)
     val audio = tracks.audio.matching(choice.audio)?.select()?.takeIf { playback.tracks.audio.size != tracks.audio.size }
     val subtitle = if (choice.subtitlesOff) EngineCommand.HideSubtitles else tracks.subtitles.matching(choice.subtitle)?.select()
     return state.withPlayback(found).step(audio, subtitle?.takeIf { playback.tracks.subtitles.size != tracks.subtitles.size })
@@ -103,9 +129,19 @@ private fun tracksFound(state: AppState, playback: Playback, tracks: Tracks): St
 
 private fun fail(state: AppState, playback: Playback, failure: Failure): Step {
     if (playback.recovery.stopped) return state.step()
-    val recovery = playback.recovery.after(failure, state.now)
+    if (failure == Failure.Interrupted && playback.recovery.interruptions == MAX_INTERRUPTIONS) {
+        val message = "The server cannot convert the film beyond this point. The file may be damaged here."
+        return fail(state, playback.copy(recovery = playback.recovery.reset()), Failure.NotConverted(message))
+    }
+    // Sound that the receiver refuses is first decoded here. The new plan converts it if the device has no decoder.
+    val decodesSoundNow = failure == Failure.SoundOutput && !playback.recovery.decodesSound
+    val next = playback.ladder.takeUnless { decodesSoundNow }?.after(failure)
+    if (next != null) return planAgain(state.notify(noteFor(failure, next.step)), playback.copy(seek = null), next)
+    val ladder = playback.ladder.run { if (failure == Failure.FileChanged) Ladder(quality = quality) else copy(outdated = outdated || decodesSoundNow) }
+    val recovery = playback.recovery.after(failure, state.now, ladder.plan?.advice)
     val givesUp = !state.visible && recovery.retries > RETRIES_IN_BACKGROUND
-    val failed = state.withPlayback(playback.copy(recovery = recovery, seek = null, playing = playback.playing && !recovery.stopped && !givesUp))
+    val playing = playback.playing && !recovery.stopped && !givesUp
+    val failed = state.withPlayback(playback.copy(recovery = recovery, ladder = ladder, seek = null, playing = playing))
     return when {
         !recovery.stopped -> tickPlayer(failed)
         state.stack.any { it.screen == PlayerScreen } -> failed.withPrompt().step(EngineCommand.SetPlaying(false))

@@ -24,6 +24,9 @@ data class Playback(
     val playing: Boolean = true,
     val seek: Seek? = null,
     val tracks: Tracks = Tracks(),
+    val ladder: Ladder = Ladder(),
+    /** The chapters as the server has read them. A converted stream has none. */
+    val serverChapters: List<Chapter>? = null,
     /** 0 = unknown. */
     val frameRate: Float = 0f,
     /** The subtitle files beside the film. */
@@ -44,12 +47,20 @@ data class Playback(
 ) {
     val isVideo: Boolean get() = file.fileType == FileType.Video
 
+    internal val plannedTracks: PlannedTracks? get() = ladder.plan?.takeIf { it.knowsTracks }?.let { PlannedTracks(this, it) }
+
+    /** The tracks among which the user chooses. */
+    val audioTracks: List<Track> get() = plannedTracks?.audio ?: tracks.audio
+    val subtitleTracks: List<Track> get() = plannedTracks?.subtitles ?: tracks.subtitles
+
+    val chapters: List<Chapter> get() = tracks.chapters.ifEmpty { serverChapters.orEmpty() }
+
     /** The position that the timeline shows. */
     val shownMs: Long get() = seek?.targetMs ?: positionMs
 
     fun showsControls(now: Long): Boolean = !isVideo || !playing || seek != null || now < controlsUntil
 
-    fun chapterAt(ms: Long): Chapter? = tracks.chapters.lastOrNull { it.startMs <= ms }
+    fun chapterAt(ms: Long): Chapter? = chapters.lastOrNull { it.startMs <= ms }
 
     /** The file after this one, or with [by] = -1 the one before it. */
     fun following(by: Int): MediaFile? = if (queue != null) queue.following(file, by) else next.takeIf { by > 0 }
@@ -58,7 +69,7 @@ data class Playback(
     val skippable: Pair<String, Long>?
         get() {
             val chapter = chapterAt(positionMs) ?: return null
-            val end = tracks.chapters.find { it.startMs > chapter.startMs }?.startMs ?: durationMs
+            val end = chapters.find { it.startMs > chapter.startMs }?.startMs ?: durationMs
             return chapter.skipTitle?.takeIf { end - positionMs > 2_000 }?.let { it to end }
         }
 }

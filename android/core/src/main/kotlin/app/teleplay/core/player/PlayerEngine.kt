@@ -4,9 +4,13 @@ import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.Subtitle
 import app.teleplay.core.state.Effect
 import app.teleplay.core.stream.ByteSource
+import app.teleplay.core.stream.ConvertedSource
 
 /** Decodes and shows a file. It reports with the events of [PlayerEvent.Result]. */
 interface PlayerEngine {
+    /** Returns what the device can play now. It may block. */
+    fun decoders(): Decoders
+
     fun load(command: Load, media: Media)
 
     fun run(command: EngineCommand)
@@ -18,6 +22,11 @@ interface Media {
 
     /** The text is in UTF-8. */
     fun open(subtitle: Subtitle): ByteSource
+
+    fun open(version: String, startMs: Long, durationMs: Long): ConvertedSource
+
+    /** Returns a text track of the film from a time on as WebVTT, and the time up to which it is complete. It fails with a Problem. */
+    suspend fun subtitles(track: Int, fromMs: Long): Pair<ByteArray, Long>
 }
 
 /** Replaces the engine's file. It starts with the file's default tracks. */
@@ -29,6 +38,9 @@ data class Load(
     val speed: Float,
     val software: Boolean,
     val passthrough: Boolean,
+    /** The version that the server converts, or null for the file itself. The engine's positions are film time in both cases. */
+    val version: String? = null,
+    val durationMs: Long = file.durationMs,
 ) : Effect
 
 sealed interface EngineCommand : Effect {
@@ -41,6 +53,9 @@ sealed interface EngineCommand : Effect {
     data class SelectTrack(val id: String) : EngineCommand
 
     data object HideSubtitles : EngineCommand
+
+    /** Shows a text track that the server reads from the film, or with null none. */
+    data class FetchSubtitles(val track: Int?) : EngineCommand
 
     data class DelaySubtitles(val ms: Int) : EngineCommand
 

@@ -1,8 +1,13 @@
 package app.teleplay.core.player
 
 import app.teleplay.core.api.MediaFile
+import app.teleplay.core.api.Plan
 import app.teleplay.core.api.Subtitle
+import app.teleplay.core.api.Wish
 import app.teleplay.core.state.Event
+
+/** The answer to a [wish]. Older servers and downloads have no [plan]. If the request has [failed], the earlier plan stays. */
+data class Planned(val wish: Wish, val plan: Plan?, val failed: Boolean = false)
 
 sealed interface PlayerEvent : Event {
     data class Play(val file: MediaFile, val startMs: Long) : PlayerEvent
@@ -43,6 +48,9 @@ sealed interface PlayerEvent : Event {
 
     data class ChooseSubtitle(val track: Track?) : PlayerEvent
 
+    /** [height] is null for the film's own quality. */
+    data class ChooseQuality(val height: Int?) : PlayerEvent
+
     data class DelaySubtitles(val byMs: Int) : PlayerEvent
 
     data class SetSpeed(val speed: Float) : PlayerEvent
@@ -60,10 +68,12 @@ sealed interface PlayerEvent : Event {
         val fileId: Int
     }
 
-    /** [subtitles] is null if the server has not told them in time. */
-    data class Prepared(val file: MediaFile, val subtitles: List<Subtitle>?) : Result {
+    /** [subtitles] is null if the server has not told them in time. [planned] is null if no plan was asked for. */
+    data class Prepared(val file: MediaFile, val subtitles: List<Subtitle>?, val planned: Planned? = null) : Result {
         override val fileId: Int get() = file.id
     }
+
+    data class ChaptersFound(override val fileId: Int, val chapters: List<Chapter>) : Result
 
     data class NextFound(override val fileId: Int, val next: MediaFile?) : Result
 

@@ -2,6 +2,7 @@ package app.teleplay.core.player
 
 import app.teleplay.core.api.FileType
 import app.teleplay.core.api.MediaFile
+import app.teleplay.core.api.NO_TRACK
 import app.teleplay.core.screen.PlayerScreen
 import app.teleplay.core.screen.SubtitlesDialog
 import app.teleplay.core.state.AppEvent
@@ -74,10 +75,15 @@ internal fun reducePlayer(state: AppState, event: PlayerEvent): Step {
 
         PlayerEvent.ToggleRepeat -> state.withPlayback(playback.copy(queue = queue?.copy(repeats = !queue.repeats))).step()
 
-        is PlayerEvent.ChooseAudio -> state.withChoice { it.copy(audio = event.track.name) }.step(EngineCommand.SelectTrack(event.track.id))
+        is PlayerEvent.ChooseAudio -> chooseAudio(state.withChoice { it.copy(audio = event.track.name) }, playback, event.track)
 
-        is PlayerEvent.ChooseSubtitle -> state.withChoice { it.copy(subtitle = event.track?.name ?: it.subtitle, subtitlesOff = event.track == null) }
-            .step(event.track?.let { EngineCommand.SelectTrack(it.id) } ?: EngineCommand.HideSubtitles)
+        is PlayerEvent.ChooseSubtitle -> {
+            val remembered = state.withChoice { it.copy(subtitle = event.track?.name ?: it.subtitle, subtitlesOff = event.track == null) }
+            chooseSubtitle(remembered, playback, event.track)
+        }
+
+        is PlayerEvent.ChooseQuality ->
+            if (event.height == playback.ladder.quality) null else planAgain(state, playback, playback.ladder.copy(quality = event.height))
 
         is PlayerEvent.DelaySubtitles -> {
             val delay = playback.subtitleDelayMs + event.byMs
@@ -87,7 +93,7 @@ internal fun reducePlayer(state: AppState, event: PlayerEvent): Step {
         is PlayerEvent.SetSpeed -> {
             val changed = state.withChoice { it.copy(speed = event.speed) }
             val needsOtherOutput = state.isTv && changed.passesSound(playback) != state.passesSound(playback)
-            if (needsOtherOutput) reload(changed, playback) else changed.step(EngineCommand.SetSpeed(event.speed))
+            if (needsOtherOutput) planAgain(changed, playback) else changed.step(EngineCommand.SetSpeed(event.speed))
         }
 
         is PlayerEvent.ShowControls -> {
@@ -97,7 +103,7 @@ internal fun reducePlayer(state: AppState, event: PlayerEvent): Step {
 
         is PlayerEvent.Lock -> state.withPlayback(playback.copy(locked = event.locked)).withControls().step()
 
-        PlayerEvent.Retry -> reload(state, playback.copy(recovery = playback.recovery.reset(), playing = true))
+        PlayerEvent.Retry -> planAgain(state, playback.copy(recovery = playback.recovery.reset(), playing = true), playback.ladder.restarted())
 
         PlayerEvent.OpenElsewhere -> setPlaying(state, playback, false).then { it.step(ServerEffect.OpenElsewhere(playback.file, playback.positionMs)) }
     } ?: state.step()
@@ -133,15 +139,39 @@ private fun play(state: AppState, file: MediaFile, startMs: Long): Step {
 
 /** Replaces the open file. The screens stay, so that music continues behind them. */
 internal fun openInPlayer(state: AppState, file: MediaFile, startMs: Long, queue: Queue?): Step = report(state).then {
-    val playback = Playback(file, startMs, queue = queue, locked = state.playback?.locked == true && queue == null)
+    val ladder = Ladder(quality = state.playback?.ladder?.quality)
+    val playback = Playback(file, startMs, ladder = ladder, queue = queue, locked = state.playback?.locked == true && queue == null)
     val pausePrevious = EngineCommand.SetPlaying(false).takeIf { state.playback?.let { old -> old.phase != Phase.Ended } == true }
     val findNext = ServerEffect.FindNext(file).takeIf { queue == null }
-    it.withPlayback(playback).withControls().step(pausePrevious, ServerEffect.Prepare(file, reload = false), findNext)
+    it.withPlayback(playback).withControls().step(pausePrevious, it.prepare(playback, reload = false), findNext)
 }
 
 internal fun reload(state: AppState, playback: Playback): Step = state
     .withPlayback(playback.copy(phase = Phase.Preparing, tracks = Tracks(), recovery = playback.recovery.copy(retryAt = null)))
-    .step(ServerEffect.Prepare(playback.file, reload = true))
+    .step(state.prepare(playback, reload = true))
+
+/** Loads the file again at the same position, with a new plan. The engine waits meanwhile. */
+internal fun planAgain(state: AppState, playback: Playback, ladder: Ladder = playback.ladder): Step =
+    reload(state, playback.copy(ladder = ladder.copy(outdated = true))).then { it.step(EngineCommand.SetPlaying(false)) }
+
+internal fun AppState.prepare(playback: Playback, reload: Boolean) =
+    ServerEffect.Prepare(playback.file, reload, playback.ladder.wish.takeIf { playback.isVideo && playback.ladder.outdated }, passesSound(playback))
+
+private fun chooseAudio(state: AppState, playback: Playback, track: Track): Step {
+    val ladder = playback.ladder.copy(audio = track.number)
+    return when {
+        track.id != null || track.selected -> state.withPlayback(playback.copy(ladder = ladder)).step(track.id?.let(EngineCommand::SelectTrack))
+        else -> planAgain(state, playback, ladder.restarted()) // a step may have failed only because of the other track
+    }
+}
+
+private fun chooseSubtitle(state: AppState, playback: Playback, track: Track?): Step {
+    if (playback.plannedTracks == null) return state.step(track?.id?.let(EngineCommand::SelectTrack) ?: EngineCommand.HideSubtitles)
+    val number = track?.number ?: NO_TRACK
+    val chosen = playback.copy(ladder = playback.ladder.copy(subtitle = number))
+    val burnt = number.takeIf { track?.id == null && playback.ladder.isPicture(it) }
+    return if (burnt != playback.ladder.burnt) planAgain(state, chosen) else Step(state.withPlayback(chosen), chosen.plannedTracks?.commands().orEmpty())
+}
 
 private fun setPlaying(state: AppState, playback: Playback, playing: Boolean): Step = when {
     playing && playback.recovery.stopped -> handle(state, PlayerEvent.Retry)

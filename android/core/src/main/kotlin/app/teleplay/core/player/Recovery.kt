@@ -7,16 +7,25 @@ import app.teleplay.core.backoffMs
 sealed interface Failure {
     data object Network : Failure
 
-    /** The server responds, but does not get the bytes from Telegram. */
+    /** The server responds, but does not get the bytes from Telegram, or has no room to convert. */
     data class Upstream(val message: String) : Failure
+
+    /** A converted stream has broken, for example after a long pause. */
+    data object Interrupted : Failure
 
     data object FileChanged : Failure
 
     /** The server will not send the file. */
     data class Refused(val message: String) : Failure
 
+    /** The server cannot make this version of the film. */
+    data class NotConverted(val message: String) : Failure
+
+    /** The last node with ffmpeg has gone. */
+    data class NoConverter(val message: String) : Failure
+
     /** A decoder has failed. [format] is for people. */
-    data class Decoder(val format: String, val hasSoftwareDecoder: Boolean) : Failure
+    data class Decoder(val format: String, val hasSoftwareDecoder: Boolean, val isPicture: Boolean = false) : Failure
 
     /** Another app has taken the decoder. */
     data object DecoderTaken : Failure
@@ -31,8 +40,15 @@ sealed interface Failure {
     data object Unreadable : Failure
 }
 
-fun Problem.toFailure(): Failure = when (kind) {
-    Problem.Kind.Unavailable if code.startsWith("upstream_") -> Failure.Upstream(message)
+fun Problem.toFailure(): Failure = when (code) {
+    "interrupted", "output_changed" -> Failure.Interrupted
+    "no_version", "damaged_film", "convert_failed" -> Failure.NotConverted(message)
+    "no_converter" -> Failure.NoConverter(message)
+    else -> failureOfKind()
+}
+
+private fun Problem.failureOfKind(): Failure = when (kind) {
+    Problem.Kind.Unavailable if code.startsWith("upstream_") || code.startsWith("converter_") -> Failure.Upstream(message)
     Problem.Kind.Unavailable, Problem.Kind.Unauthorized -> Failure.Network
     Problem.Kind.Changed -> Failure.FileChanged
     Problem.Kind.Gone, Problem.Kind.Refused -> Failure.Refused(message)
@@ -46,6 +62,8 @@ data class Recovery(
     val note: String? = null,
     val retryAt: Long? = null,
     val retries: Int = 0,
+    /** The converted streams that have broken since the film has played. */
+    val interruptions: Int = 0,
     val software: Boolean = false,
     /** Whether the sound is decoded on this device, whatever the settings say. */
     val decodesSound: Boolean = false,
@@ -54,19 +72,23 @@ data class Recovery(
     /** Whether the user was told that the film has no sound. */
     val silent: Boolean = false,
 ) {
-    fun after(failure: Failure, now: Long): Recovery {
+    /** [advice] says what the server lacks to convert the film. */
+    fun after(failure: Failure, now: Long, advice: String? = null): Recovery {
         fun retry(note: String, inMs: Long) = copy(note = note, retryAt = now + inMs, retries = retries + 1)
         fun stop(note: String, otherPlayer: Boolean = true) = copy(note = note, retryAt = null, stopped = true, otherPlayerMayHelp = otherPlayer)
-        fun suggestOtherPlayer(cause: String) = stop("$cause Another player, such as VLC, may be able to.")
+        fun suggestOtherPlayer(cause: String) = stop("$cause Another player, such as VLC, may be able to." + advice?.let { " $it" }.orEmpty())
         val soon = if (retries == 0) 0 else backoffMs(retries)
         return when (failure) {
             Failure.Network -> retry("No node of the server responds. The player continues as soon as one does.", backoffMs(retries))
             is Failure.Upstream -> retry("${failure.message.substringBefore(". ").removeSuffix(".")}. The player continues by itself.", backoffMs(retries))
+            Failure.Interrupted -> retry("Loading the film again…", soon).copy(interruptions = interruptions + 1)
             Failure.FileChanged -> retry("The file has changed on the server. Loading it again…", soon)
             Failure.DecoderTaken -> retry("Another app has used the decoder. Loading the file again…", soon)
             Failure.SoundOutput if !decodesSound -> retry("The sound was not accepted. Decoding it on this device…", 0).copy(decodesSound = true)
             Failure.SoundOutput -> suggestOtherPlayer("This device cannot put out the sound.")
             is Failure.Refused -> stop(failure.message, otherPlayer = false)
+            is Failure.NotConverted -> stop(failure.message)
+            is Failure.NoConverter -> stop(failure.message)
             is Failure.Decoder if failure.hasSoftwareDecoder && !software -> retry("Trying a software decoder for ${failure.format}…", 0).copy(software = true)
             is Failure.Decoder -> suggestOtherPlayer("This device cannot decode ${failure.format}.")
             is Failure.NoSound -> suggestOtherPlayer("This device cannot decode the sound, which is ${failure.format}.").copy(silent = true)

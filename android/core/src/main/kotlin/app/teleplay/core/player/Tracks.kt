@@ -2,8 +2,16 @@ package app.teleplay.core.player
 
 import app.teleplay.core.store.TrackName
 
-/** [format] is for people, such as "DTS 5.1". */
-data class Track(val id: String, val name: TrackName, val format: String, val selected: Boolean = false, val supported: Boolean = true)
+/** [id] is the engine's name for the track, or null if only the server can deliver it. [format] is for people, such as "DTS 5.1". */
+data class Track(
+    val id: String?,
+    val name: TrackName,
+    val format: String,
+    val selected: Boolean = false,
+    val supported: Boolean = true,
+    /** The track's place in its menu, which is also its number in the plan. It is null without a plan. */
+    val number: Int? = null,
+)
 
 data class Chapter(val startMs: Long, val title: String?) {
     /** The title of the button that skips this chapter, or null if it is part of the story. */

@@ -62,7 +62,7 @@ class App(
     private val accounts = Accounts(File(device.filesDirectory, "logins"), device.secrets)
     private val preferences = jsonFile<Preferences>(File(device.filesDirectory, "preferences.json"))
     private val current = MutableStateFlow(initialState(device.isTv, accounts.logins.map { it.account }, preferences.read() ?: Preferences()))
-    private val services = Services(device, threads, clock, http, accounts, current, ::dispatch)
+    private val services = Services(device, engine::decoders, threads, clock, http, accounts, current, ::dispatch)
 
     @Volatile
     private var connection: Connection? = null

@@ -96,11 +96,15 @@ internal class Connection(login: StoredLogin, private val services: Services) {
         scope.launch(threads.io) { thumbnails.trim() }
     }
 
-    fun close() = scope.cancel()
+    fun close() {
+        files.follow(null)
+        scope.cancel()
+    }
 
     /** Starts and stops the work that a state needs. */
     fun follow(state: AppState) {
         earlierAnswers = state.answers
+        files.follow(state.playback)
         queries.want(if (runningChanges > 0) emptySet() else state.queries.map { it to changes }.toSet())
         updates.want((state.online to state.onWifi).takeIf { state.visible })
         warming.want(state.focusedFile?.takeIf { state.usesKeys && state.visible })
@@ -202,7 +206,9 @@ internal class Connection(login: StoredLogin, private val services: Services) {
 
             is ServerEffect.Warm -> scope.launch { orNull { library.warm(effect.file) } }
 
-            is ServerEffect.Prepare -> request { files.prepare(effect.file, effect.reload) }
+            is ServerEffect.Prepare -> request { files.prepare(effect) }
+
+            is ServerEffect.FindChapters -> request { orNull { PlayerEvent.ChaptersFound(effect.file.id, library.chapters(effect.file.id)) } }
 
             is ServerEffect.FindNext -> request { PlayerEvent.NextFound(effect.file.id, files.next(effect.file)) }
 

@@ -7,6 +7,7 @@ import app.teleplay.core.api.Problem
 import app.teleplay.core.api.Query
 import app.teleplay.core.api.Server
 import app.teleplay.core.api.Subtitle
+import app.teleplay.core.api.Wish
 import app.teleplay.core.api.orNull
 import app.teleplay.core.api.subtitleOf
 import app.teleplay.core.api.subtitleToUtf8
@@ -15,8 +16,14 @@ import app.teleplay.core.download.DownloadSource
 import app.teleplay.core.download.DownloadState
 import app.teleplay.core.download.Downloads
 import app.teleplay.core.player.Media
+import app.teleplay.core.player.Phase
+import app.teleplay.core.player.Planned
+import app.teleplay.core.player.Playback
 import app.teleplay.core.player.PlayerEvent
+import app.teleplay.core.state.ServerEffect
 import app.teleplay.core.store.Thumbnails
+import app.teleplay.core.stream.ConvertedFilm
+import app.teleplay.core.stream.ConvertedSource
 import app.teleplay.core.stream.FileSource
 import app.teleplay.core.stream.MemorySource
 import app.teleplay.core.stream.NetworkSource
@@ -24,9 +31,12 @@ import app.teleplay.core.stream.RemoteFile
 import app.teleplay.core.stream.blocking
 import app.teleplay.core.stream.bytesPerSecond
 import kotlinx.coroutines.CoroutineScope
+import kotlinx.coroutines.async
+import kotlinx.coroutines.coroutineScope
 import kotlinx.coroutines.flow.SharingStarted
 import kotlinx.coroutines.flow.map
 import kotlinx.coroutines.flow.stateIn
+import kotlinx.coroutines.launch
 import kotlinx.coroutines.withContext
 import kotlinx.coroutines.withTimeoutOrNull
 import java.io.File
@@ -54,27 +64,55 @@ internal class Files(
     val downloads = Downloads(directory, source, limits)
 
     /** A film that is loaded again after a failure keeps its ticket, because the leader may be the node that has failed. */
-    private var lastPlayed: Pair<MediaFile, RemoteFile>? = null
+    private var lastPlayed: Played? = null
+
+    private class Played(val file: MediaFile, val remote: RemoteFile, val converted: ConvertedFilm)
+
+    /** The film for which the server may have a job. */
+    private var converting: ConvertedFilm? = null
 
     private fun remote(file: MediaFile, purpose: String = "play") = RemoteFile(file, server, services.clock) { library.ticket(file.id, purpose) }
 
-    /** Returns [PlayerEvent.Prepared] soon even if the server is slow: a film must not wait for its subtitles. */
-    suspend fun prepare(file: MediaFile, reload: Boolean): PlayerEvent {
+    /** Returns [PlayerEvent.Prepared]. A film waits for its plan, but only for a moment for its subtitles. */
+    suspend fun prepare(request: ServerEffect.Prepare): PlayerEvent = coroutineScope {
+        val (file, reload, wish) = request
         val download = downloads.finished(file.id)
-        if (download != null) return PlayerEvent.Prepared(file, download.subtitles.mapNotNull { subtitleOf(download.file, it) })
+        if (download != null) {
+            val subtitles = download.subtitles.mapNotNull { subtitleOf(download.file, it) }
+            return@coroutineScope PlayerEvent.Prepared(file, subtitles, wish?.let { Planned(it, plan = null) })
+        }
+        val planned = wish?.let { async(services.threads.io) { plan(file, it, request.passthrough) } }
         val current = if (reload) soon { library.file(file.id) } ?: file else file
-        return PlayerEvent.Prepared(current, soon { library.subtitles(current) }?.mapNotNull { subtitleOf(current, it) })
+        PlayerEvent.Prepared(current, soon { library.subtitles(current) }?.mapNotNull { subtitleOf(current, it) }, planned?.await())
+    }
+
+    private suspend fun plan(file: MediaFile, wish: Wish, passthrough: Boolean): Planned =
+        orNull { Planned(wish, library.plan(file.id, services.decoders().can(passthrough), wish)) } ?: Planned(wish, plan = null, failed = true)
+
+    /** Tells the server when the player has left a converted film. The request outlives the connection. */
+    fun follow(playback: Playback?) {
+        val film = lastPlayed?.converted?.takeIf { it.fileId == playback?.file?.id }
+        if (film != null && playback?.phase == Phase.Preparing) return
+        val wanted = film?.takeIf { playback?.ladder?.version != null }
+        converting?.takeIf { it != wanted }?.let { services.threads.main.launch(services.threads.io) { it.stop() } }
+        converting = wanted
     }
 
     private suspend fun <T> soon(request: suspend () -> T): T? = withTimeoutOrNull(PATIENCE_MS) { orNull { request() } }
 
     fun media(file: MediaFile): Media {
         val downloaded = downloads.finished(file.id) != null
-        val remote = lastPlayed?.takeIf { it.first.id == file.id && it.first.etag == file.etag }?.second ?: remote(file)
-        lastPlayed = file to remote
+        val played = lastPlayed?.takeIf { it.file.id == file.id && it.file.etag == file.etag }
+            ?: remote(file).let { Played(file, it, ConvertedFilm(file.id, server, it::ticket)) }
+        val remote = played.remote
+        lastPlayed = played
         return object : Media {
             override fun open() =
                 if (downloaded) FileSource(downloads.path(file.id)) else NetworkSource(remote, file.fileSize, bytesPerSecond(file), scope, services.clock)
+
+            override fun open(version: String, startMs: Long, durationMs: Long) = ConvertedSource(played.converted, version, startMs, durationMs, scope)
+
+            override suspend fun subtitles(track: Int, fromMs: Long) = played.converted.subtitles(track, fromMs)
 
             override fun open(subtitle: Subtitle) = MemorySource {
                 val stored = downloads.subtitlePath(file.id, subtitle.file.id)

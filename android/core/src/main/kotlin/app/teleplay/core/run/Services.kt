@@ -5,6 +5,7 @@ import app.teleplay.core.api.Http
 import app.teleplay.core.api.ServerAddress
 import app.teleplay.core.api.findServer
 import app.teleplay.core.api.orNull
+import app.teleplay.core.player.Decoders
 import app.teleplay.core.state.AppState
 import app.teleplay.core.state.Event
 import app.teleplay.core.store.Account
@@ -17,6 +18,7 @@ import java.io.File
 /** What all connections of an [App] share. Only the main thread may call [dispatch]. */
 internal class Services(
     val device: Device,
+    val decoders: () -> Decoders,
     val threads: Threads,
     val clock: Clock,
     val http: Http,

@@ -15,17 +15,17 @@ private fun List<Track>.items(choose: (Track) -> Event) = mapIndexed { index, tr
     val language = track.name.language?.let { Locale.forLanguageTag(it).getDisplayLanguage(Locale.ENGLISH) }
     val title = listOfNotNull(language, track.name.label).filter { it.isNotBlank() }.distinctBy { it.lowercase() }.joinToString(" · ")
     val detail = if (track.supported) track.format else "${track.format}: not supported"
-    Item(title.ifEmpty { "Track ${index + 1}" }, choose(track).takeIf { track.supported }, "track ${track.id}", detail = detail, selected = track.selected)
+    Item(title.ifEmpty { "Track ${index + 1}" }, choose(track).takeIf { track.supported }, "track $index", detail = detail, selected = track.selected)
 }
 
 data object SoundDialog : Dialog {
     override fun page(state: AppState) =
-        menuPage("Sound", state.playback?.tracks?.audio.orEmpty().items(PlayerEvent::ChooseAudio).ifEmpty { listOf(Item("Close", AppEvent.Close)) })
+        menuPage("Sound", state.playback?.audioTracks.orEmpty().items(PlayerEvent::ChooseAudio).ifEmpty { listOf(Item("Close", AppEvent.Close)) })
 }
 
 data object SubtitlesDialog : Dialog {
     override fun page(state: AppState): Page {
-        val tracks = state.playback?.tracks?.subtitles.orEmpty()
+        val tracks = state.playback?.subtitleTracks.orEmpty()
         val off = Item("Off", PlayerEvent.ChooseSubtitle(null), selected = tracks.none { it.selected })
         val delay = Item("Delay", AppEvent.Open(DelayDialog), detail = formatDelay(state))
         val settings = if (tracks.isEmpty()) emptyList() else subtitleSettings(state.preferences) + delay
@@ -46,7 +46,7 @@ data object DelayDialog : Dialog {
 data object ChaptersDialog : Dialog {
     override fun page(state: AppState): Page {
         val playback = state.playback
-        val items = playback?.tracks?.chapters.orEmpty().mapIndexed { index, chapter ->
+        val items = playback?.chapters.orEmpty().mapIndexed { index, chapter ->
             val current = chapter == playback?.chapterAt(playback.positionMs)
             Item(
                 chapter.title ?: "Chapter ${index + 1}",
@@ -57,6 +57,19 @@ data object ChaptersDialog : Dialog {
             )
         }
         return menuPage("Chapters", items.ifEmpty { listOf(Item("Close", AppEvent.Close)) })
+    }
+}
+
+data object QualityDialog : Dialog {
+    override fun page(state: AppState): Page {
+        val ladder = state.playback?.ladder
+        val qualities = ladder?.plan?.qualities.orEmpty()
+        val best = Item("Best", PlayerEvent.ChooseQuality(null), selected = qualities.none { it.height == ladder?.quality })
+        val smaller = qualities.map {
+            val rate = "%.1f Mbit/s".format(Locale.ROOT, it.bitrate / 1e6)
+            Item("${it.height}p", PlayerEvent.ChooseQuality(it.height), detail = rate, selected = it.height == ladder?.quality)
+        }
+        return menuPage("Quality", listOf(best) + smaller, listOfNotNull(ladder?.step?.reason, ladder?.plan?.advice).joinToString(" "))
     }
 }
 
@@ -74,8 +87,11 @@ data object PlayerMenu : Dialog {
         fun name(speed: Float) = "${speed.toString().removeSuffix(".0")} ×"
         val speed = state.playback?.let { state.history.choiceFor(it.file).speed } ?: 1f
         val speeds = listOf(0.5f, 0.75f, 1f, 1.25f, 1.5f, 1.75f, 2f).map { Item(name(it), PlayerEvent.SetSpeed(it), selected = it == speed) }
+        val ladder = state.playback?.ladder
+        val quality = ladder?.quality?.let { "${it}p" } ?: "Best"
         val items = listOf(
             Item("Speed", AppEvent.Open(Choice("Speed", speeds)), icon = Icon.Speed, detail = name(speed)),
+            Item("Quality", AppEvent.Open(QualityDialog), icon = Icon.Film, detail = quality).takeIf { ladder?.plan != null },
             Item("Open in another player", PlayerEvent.OpenElsewhere, icon = Icon.Play),
             Item("Stop", PlayerEvent.Stop, icon = Icon.Close),
         )

@@ -70,8 +70,8 @@ data object PlayerScreen : Screen {
             queue?.let { Item("Repeat", PlayerEvent.ToggleRepeat, icon = Icon.Repeat, selected = it.repeats) },
             queue?.let { opens("Queue", Icon.Chapters, QueueDialog) },
             opens("Subtitles", Icon.Subtitles, SubtitlesDialog).takeIf { playback.isVideo },
-            opens("Sound", Icon.Sound, SoundDialog).takeIf { playback.tracks.audio.size > 1 },
-            opens("Chapters", Icon.Chapters, ChaptersDialog).takeIf { playback.tracks.chapters.isNotEmpty() },
+            opens("Sound", Icon.Sound, SoundDialog).takeIf { playback.audioTracks.size > 1 },
+            opens("Chapters", Icon.Chapters, ChaptersDialog).takeIf { playback.chapters.isNotEmpty() },
             Item("Lock", PlayerEvent.Lock(true), icon = Icon.Lock).takeIf { playback.isVideo && !state.isTv },
             opens("More", Icon.More, PlayerMenu),
         )

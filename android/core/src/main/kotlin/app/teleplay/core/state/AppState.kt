@@ -78,7 +78,8 @@ data class AppState(
 
     fun withFocus(focus: Focus) = if (focus == top.focus) this else copy(stack = stack.dropLast(1) + top.copy(focus = focus))
 
-    fun notify(text: String, undo: Event? = null) = copy(notice = Notice(text, now + if (undo == null) 5_000 else 10_000, undo))
+    /** A long text stays longer: people read about 15 letters a second. */
+    fun notify(text: String, undo: Event? = null) = copy(notice = Notice(text, now + maxOf(if (undo == null) 5_000 else 10_000, text.length * 65), undo))
 }
 
 /** The result of a reducer: the new state, and what must be done outside it. */

@@ -3,6 +3,7 @@ package app.teleplay.core.state
 import app.teleplay.core.api.Change
 import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.Report
+import app.teleplay.core.api.Wish
 import app.teleplay.core.store.Account
 import app.teleplay.core.store.StoredLogin
 
@@ -29,8 +30,10 @@ sealed interface ServerEffect : Effect {
 
     data class SaveProgress(val report: Report) : ServerEffect
 
-    /** Finds the subtitles of a file. With [reload] it also reads the file's details again. */
-    data class Prepare(val file: MediaFile, val reload: Boolean) : ServerEffect
+    /** Finds the subtitles of a file. With [reload] it also reads the file's details again, and with a [wish] it asks for a plan. */
+    data class Prepare(val file: MediaFile, val reload: Boolean, val wish: Wish?, val passthrough: Boolean) : ServerEffect
+
+    data class FindChapters(val file: MediaFile) : ServerEffect
 
     data class FindNext(val file: MediaFile) : ServerEffect
 

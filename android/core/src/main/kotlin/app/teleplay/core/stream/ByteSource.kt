@@ -8,12 +8,14 @@ import java.io.RandomAccessFile
 
 /** Reads a file for a player. The methods block, and fail with an IOException. */
 interface ByteSource : Closeable {
-    /** Starts to read at [offset], and returns the number of bytes from there to the end. */
+    /** Starts to read at [offset], and returns the number of bytes from there to the end, or [UNKNOWN_LENGTH]. */
     fun open(offset: Long): Long
 
     /** Returns the number of bytes that were read, or -1 at the end. */
     fun read(into: ByteArray, at: Int, count: Int): Int
 }
+
+const val UNKNOWN_LENGTH = -1L
 
 /** Reads a downloaded file. */
 class FileSource(private val path: File) : ByteSource {

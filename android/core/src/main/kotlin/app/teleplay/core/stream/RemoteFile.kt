@@ -53,7 +53,7 @@ class RemoteFile(
     private fun url(node: String, ticket: Ticket) = "$node/api/stream/${file.id}?ticket=${ticket.ticket}"
 
     /** Returns a ticket other than [refused]. An old ticket is kept if no new one is available, because streams work without the leader. */
-    private suspend fun ticket(refused: Ticket? = null): Ticket = ticketLock.withLock {
+    suspend fun ticket(refused: Ticket? = null): Ticket = ticketLock.withLock {
         val old = ticket?.takeIf { it != refused }
         if (old != null && clock.now() < renewAt) return old
         renewAt = clock.now() + TICKET_RETRY_MS

@@ -13,6 +13,7 @@ import app.teleplay.core.api.Problem
 import app.teleplay.core.api.Query
 import app.teleplay.core.api.ROOT
 import app.teleplay.core.download.DownloadState
+import app.teleplay.core.player.Decoders
 import app.teleplay.core.player.EngineCommand
 import app.teleplay.core.player.Load
 import app.teleplay.core.player.Media
@@ -113,6 +114,8 @@ class AppTest {
         override fun run(effect: DeviceEffect) = Unit
 
         override fun discover() = found
+
+        override fun decoders() = Decoders(setOf("video/avc", "audio/mp4a-latm"))
 
         override fun load(command: Load, media: Media) = check(loads.trySend(command to media).isSuccess)
 

@@ -1,0 +1,56 @@
+package app.teleplay.core.api
+
+import kotlinx.serialization.Serializable
+
+/** The number that stands for no track. */
+const val NO_TRACK = -1
+
+/** What the user has chosen. Tracks are indexes into the lists of a [Plan], and [quality] is a height. The server chooses what is null. */
+data class Wish(val audio: Int? = null, val subtitle: Int? = null, val quality: Int? = null)
+
+/** The ways in which this device can play a film, the cheapest first. */
+@Serializable
+data class Plan(
+    val steps: List<PlanStep>,
+    val probe: String = "done",
+    val duration: Double = 0.0,
+    val audio: List<PlanTrack> = emptyList(),
+    val subtitles: List<PlanTrack> = emptyList(),
+    val chosenAudio: Int = NO_TRACK,
+    val chosenSubtitle: Int = NO_TRACK,
+    /** The id of a file beside the film that suits the user better than the tracks. */
+    val chosenSubtitleFile: Int? = null,
+    val qualities: List<Quality> = emptyList(),
+    /** What the server lacks to play the film properly. */
+    val advice: String? = null,
+) {
+    val durationMs: Long get() = (duration * 1_000).toLong()
+
+    /** Whether the server could read the film's tracks. */
+    val knowsTracks: Boolean get() = probe == "done"
+
+    val converts: Boolean get() = steps.any { it.version != null }
+}
+
+/** [version] names what the server makes of the film. It is null if the device reads the file itself. [reason] names the fault of a [flawed] step. */
+@Serializable
+data class PlanStep(val kind: String, val reason: String = "", val version: String? = null, val flawed: Boolean = false) {
+    val convertsPicture: Boolean get() = kind == "picture"
+}
+
+@Serializable
+data class PlanTrack(
+    val codec: String = "",
+    val kind: String = "",
+    val language: String? = null,
+    val title: String? = null,
+    val channels: Int = 0,
+    val forced: Boolean = false,
+) {
+    /** The server sends text subtitles by themselves, and draws all others into the picture. */
+    val isText: Boolean get() = kind == "text"
+}
+
+/** [bitrate] is in bits a second. */
+@Serializable
+data class Quality(val height: Int, val bitrate: Long)

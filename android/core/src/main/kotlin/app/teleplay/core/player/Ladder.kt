@@ -1,0 +1,65 @@
+package app.teleplay.core.player
+
+import app.teleplay.core.api.NO_TRACK
+import app.teleplay.core.api.Plan
+import app.teleplay.core.api.PlanStep
+import app.teleplay.core.api.Wish
+
+/** The server's plan for the open film, and the step of it that plays. Without a plan the device reads the file itself. */
+data class Ladder(
+    val plan: Plan? = null,
+    /** Whether the next load asks for a new plan. A load after a network failure does not, because the leader may be the node that has failed. */
+    val outdated: Boolean = true,
+    /** The [Track.number] that the user has chosen. It is null if the server chooses. */
+    val audio: Int? = null,
+    val subtitle: Int? = null,
+    val quality: Int? = null,
+    /** The versions that did not play. null is the file itself. */
+    val failed: Set<String?> = emptySet(),
+    /** Whether the device has failed on the film's own picture. */
+    val needsOtherPicture: Boolean = false,
+) {
+    val step: PlanStep? get() = plan?.steps?.find { it.kind != "external" && it.version !in failed && (it.convertsPicture || !needsOtherPicture) }
+
+    /** The version that the server converts, or null. */
+    val version: String? get() = step?.version
+
+    /** The server knows only the tracks inside the film. */
+    val wish: Wish get() = Wish(audio, subtitle?.let { if (it < plan?.subtitles.orEmpty().size) it else NO_TRACK }, quality)
+
+    /** The subtitle track that the server draws into the picture, or null. */
+    val burnt: Int? get() = plan?.chosenSubtitle?.takeIf { step?.convertsPicture == true && isPicture(it) }
+
+    fun isPicture(subtitle: Int): Boolean = plan?.subtitles?.getOrNull(subtitle)?.isText == false
+
+    /** Returns the ladder on its first step. A picture that the device has failed on is not tried again. */
+    fun restarted() = copy(failed = emptySet())
+
+    /** Returns the ladder on the next step, or null if no other step can help. */
+    fun after(failure: Failure): Ladder? {
+        if (step == null || causeOf(failure) == null) return null
+        val picture = needsOtherPicture || (failure is Failure.Decoder && failure.isPicture)
+        return copy(failed = failed + version, needsOtherPicture = picture, outdated = true).takeIf { it.step != null }
+    }
+}
+
+/** Returns a sentence about a failure that another step may cure, and null for other failures. */
+private fun causeOf(failure: Failure): String? = when (failure) {
+    is Failure.Decoder -> "This device cannot decode ${failure.format}."
+    is Failure.NoSound -> "This device cannot decode ${failure.format}."
+    Failure.SoundOutput -> "This device cannot put out the sound."
+    Failure.Unreadable -> "The app cannot read the film in this form."
+    is Failure.NotConverted -> "The film could not be converted in this way."
+    else -> null
+}
+
+/** Tells the user why the film continues with [step]. */
+internal fun noteFor(failure: Failure, step: PlanStep?): String {
+    val remedy = when (step?.kind) {
+        "picture" -> "The server converts the picture."
+        "sound" -> "The server converts the sound."
+        "container" -> "The server changes the container."
+        else -> "The app tries the file as it is."
+    }
+    return "${causeOf(failure)} $remedy"
+}

@@ -1,0 +1,94 @@
+package app.teleplay.core.player
+
+import app.teleplay.core.api.Plan
+import app.teleplay.core.api.PlanTrack
+import app.teleplay.core.api.languageCode
+import app.teleplay.core.store.TrackChoice
+import app.teleplay.core.store.TrackName
+
+/** Joins the tracks that the plan lists with those that the engine has found. A converted stream has one sound track, and no subtitles. */
+internal class PlannedTracks(private val playback: Playback, private val plan: Plan) {
+    private val ladder = playback.ladder
+    private val direct = ladder.version == null
+
+    /** The engine lists the subtitle files last. */
+    private val foundFiles = playback.tracks.subtitles.takeLast(playback.subtitles.size)
+    private val foundInFilm = playback.tracks.subtitles.dropLast(playback.subtitles.size)
+
+    private val wantedAudio = ladder.audio ?: plan.chosenAudio
+    private val chosenFile = playback.subtitles.withIndex().find { it.value.file.id == plan.chosenSubtitleFile }
+    private val wantedSubtitle = ladder.subtitle ?: chosenFile?.let { plan.subtitles.size + it.index } ?: plan.chosenSubtitle
+
+    val audio: List<Track> = plan.audio.mapIndexed { number, track ->
+        val found = playback.tracks.audio.takeIf { direct }?.counterpart(plan.audio, number)?.takeIf { it.supported }
+        val selected = if (direct) found?.selected == true else number == plan.chosenAudio
+        Track(found?.id, track.name, formatOf(track), selected, supported = found != null || plan.converts, number)
+    }
+
+    /** The film's tracks, then the files, then what only the engine has found, such as closed captions. */
+    val subtitles: List<Track> = run {
+        val inFilm = plan.subtitles.mapIndexed { number, track ->
+            val found = foundInFilm.takeIf { direct }?.counterpart(plan.subtitles, number)?.takeIf { it.supported }
+            val selected = found?.selected ?: (number == if (track.isText) wantedSubtitle else ladder.burnt)
+            Track(found?.id, track.name, "", selected, supported = found != null || track.isText || plan.steps.any { it.convertsPicture }, number)
+        }
+        val others = foundFiles + foundInFilm.filter { found -> found.supported && inFilm.none { it.id == found.id } }
+        inFilm + others.mapIndexed { index, track -> track.copy(number = inFilm.size + index) }
+    }
+
+    /** The wanted sound track, if the engine reads the file itself and cannot play that track. */
+    val missingAudio: Track? = audio.getOrNull(wantedAudio)?.takeIf { direct && it.id == null }
+
+    /** Returns what makes the engine play the wanted tracks. */
+    fun commands(): List<EngineCommand> {
+        val subtitle = subtitles.getOrNull(wantedSubtitle)
+        val select = listOfNotNull(audio.getOrNull(wantedAudio), subtitle).filterNot { it.selected }.mapNotNull { it.id }.map(EngineCommand::SelectTrack)
+        val hide = EngineCommand.HideSubtitles.takeIf { subtitle?.id == null && playback.tracks.subtitles.any { it.selected } }
+        val fetched = wantedSubtitle.takeIf { subtitle != null && subtitle.id == null && !ladder.isPicture(it) }
+        return select + listOfNotNull(hide, EngineCommand.FetchSubtitles(fetched))
+    }
+
+    /** Returns the ladder with the tracks that the user has chosen for the series or folder. It is outdated if they need other steps. */
+    fun withRemembered(choice: TrackChoice): Ladder {
+        val sound = ladder.audio ?: audio.matching(choice.audio)?.number
+        // The server chooses subtitles by the language of the sound, so they wait for the next plan.
+        if (sound != null && ladder.audio == null && sound != plan.chosenAudio) return ladder.copy(audio = sound, outdated = true)
+        val subtitle = ladder.subtitle ?: rememberedSubtitle(choice)
+        val picture = subtitle != null && subtitle != plan.chosenSubtitle && (ladder.isPicture(subtitle) || ladder.isPicture(plan.chosenSubtitle))
+        return ladder.copy(audio = sound, subtitle = subtitle, outdated = picture && ladder.subtitle == null)
+    }
+
+    /** Forced subtitles are shown although the user has switched subtitles off in another film. */
+    private fun rememberedSubtitle(choice: TrackChoice): Int? {
+        if (choice.subtitlesOff) {
+            val forcedFile = chosenFile?.value?.tags.orEmpty().any { it.equals("forced", ignoreCase = true) }
+            if (forcedFile || plan.subtitles.getOrNull(plan.chosenSubtitle)?.forced == true) return null
+            return plan.subtitles.indexOfFirst { it.forced && it.name.language == audio.getOrNull(wantedAudio)?.name?.language }
+        }
+        val files = playback.subtitles.mapIndexed { index, file -> Track(null, TrackName(file.language, file.label), "", number = plan.subtitles.size + index) }
+        val (forced, whole) = subtitles.take(plan.subtitles.size).partition { plan.subtitles[it.number ?: 0].forced }
+        return (files + whole + forced).matching(choice.subtitle)?.number
+    }
+}
+
+/** The engine leaves out tracks whose codec it does not know. Then a track is recognised by its place among those of its language. */
+private fun List<Track>.counterpart(planned: List<PlanTrack>, number: Int): Track? {
+    if (size == planned.size) return get(number)
+    val language = planned[number].name.language
+    val same = filter { it.name.language?.substringBefore('-') == language?.substringBefore('-') }
+    val places = planned.indices.filter { planned[it].name.language?.substringBefore('-') == language?.substringBefore('-') }
+    return same.takeIf { it.size >= places.size }?.get(places.indexOf(number))
+}
+
+/** The name that the engine would give the track. */
+private val PlanTrack.name: TrackName
+    get() = TrackName(language?.takeIf { it.isNotEmpty() && it != "und" }?.let(::languageCode), title?.ifEmpty { null } ?: "Forced".takeIf { forced })
+
+private val soundNames = mapOf("ac3" to "Dolby Digital", "eac3" to "Dolby Digital Plus", "truehd" to "Dolby TrueHD")
+
+private fun formatOf(track: PlanTrack) = soundFormat(soundNames[track.codec] ?: track.codec.uppercase(), track.channels)
+
+/** Returns a name like "DTS 5.1". */
+fun soundFormat(codec: String, channels: Int): String = listOfNotNull(codec, surroundName(channels)).joinToString(" ")
+
+internal fun surroundName(channels: Int): String? = "${channels - 1}.1".takeIf { channels > 5 }

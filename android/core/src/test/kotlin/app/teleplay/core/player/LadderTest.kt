@@ -1,0 +1,279 @@
+package app.teleplay.core.player
+
+import app.teleplay.core.api.MediaFile
+import app.teleplay.core.api.NO_TRACK
+import app.teleplay.core.api.Plan
+import app.teleplay.core.api.PlanStep
+import app.teleplay.core.api.PlanTrack
+import app.teleplay.core.api.Problem
+import app.teleplay.core.api.Quality
+import app.teleplay.core.api.Wish
+import app.teleplay.core.api.subtitleOf
+import app.teleplay.core.screen.PlayerMenu
+import app.teleplay.core.screen.SoundDialog
+import app.teleplay.core.screen.SubtitlesDialog
+import app.teleplay.core.state.ServerEffect
+import app.teleplay.core.store.TrackName
+import app.teleplay.core.testing.Driver
+import app.teleplay.core.testing.film
+import app.teleplay.core.testing.song
+import app.teleplay.core.testing.table
+import org.junit.jupiter.api.Assertions.assertEquals
+import org.junit.jupiter.api.Assertions.assertTrue
+import org.junit.jupiter.api.Test
+import org.junit.jupiter.api.TestFactory
+
+private const val ADVICE = "Install ffmpeg on a node."
+
+private val sounds = listOf(PlanTrack("dts", language = "eng", channels = 6), PlanTrack("aac", language = "eng", title = "Commentary", channels = 2))
+private val texts = listOf(
+    PlanTrack("srt", "text", "ger"),
+    PlanTrack("srt", "text", "eng", forced = true),
+    PlanTrack("pgs", "pgs", "fre"),
+)
+
+/** A film with DTS, a commentary and three subtitle tracks, with a server that plans and an engine that finds tracks. */
+private class Session(
+    /** Whether the device says that it plays DTS, and whether it does. */
+    val claimsDts: Boolean = false,
+    val playsDts: Boolean = claimsDts,
+    val ffmpeg: Boolean = true,
+    val audio: List<PlanTrack> = sounds,
+    /** Whether the user's languages choose the Spanish file beside the film. */
+    val readsSpanish: Boolean = false,
+) {
+    val driver = Driver()
+    val wishes = ArrayList<Wish>()
+    var leads = true
+    private var answered = 0
+    private val selected = HashMap<Char, String>()
+    private var found = Tracks()
+    private var fetched: Int? = null
+    var load: Load? = null
+
+    /** The version, the start, the engine's sound and subtitles, and the subtitles from the server. */
+    val playing: String get() = listOfNotNull(
+        load?.version ?: "direct",
+        "${load?.startMs?.div(1_000)} s",
+        selected['a'],
+        selected['s'],
+        fetched?.let {
+            "text $it"
+        },
+    ).joinToString(" ")
+
+    private fun plan(wish: Wish, passthrough: Boolean): Plan {
+        val sound = wish.audio ?: 0
+        val subtitle = wish.subtitle ?: if (readsSpanish) NO_TRACK else 1
+        val burn = if (subtitle == 2) "-burn2" else ""
+        val plays = sound == 1 || (claimsDts && passthrough)
+        val steps = listOfNotNull(
+            PlanStep("direct", flawed = !plays).takeIf { (plays || !ffmpeg) && wish.quality == null },
+            PlanStep("sound", version = "copy-stereo$sound").takeIf { ffmpeg && burn == "" && wish.quality == null },
+            PlanStep("picture", version = "${wish.quality ?: 1080}-stereo$sound$burn").takeIf { ffmpeg },
+            PlanStep("external"),
+        )
+        val file = 9.takeIf { readsSpanish && wish.subtitle == null }
+        return Plan(steps, "done", 6_001.0, audio, texts, sound, subtitle, file, listOf(Quality(720, 4_000_000)), ADVICE.takeUnless { ffmpeg })
+    }
+
+    /** Runs the effects, also those that follow from the results. */
+    fun act(action: Driver.() -> Unit = {}): Session = apply {
+        driver.action()
+        while (answered < driver.effects.size) {
+            when (val effect = driver.effects[answered++]) {
+                is ServerEffect.Prepare -> prepare(effect)
+                is Load -> load(effect)
+                is EngineCommand.SelectTrack -> tracksChanged { selected[effect.id[0]] = effect.id }
+                EngineCommand.HideSubtitles -> tracksChanged { selected -= 's' }
+                is EngineCommand.FetchSubtitles -> fetched = effect.track
+            }
+        }
+    }
+
+    private fun prepare(request: ServerEffect.Prepare) {
+        request.wish?.let(wishes::add)
+        val planned = request.wish?.let { Planned(it, plan(it, request.passthrough).takeIf { leads }, failed = !leads) }
+        val beside = subtitleOf(request.file, MediaFile(9, "${request.file.label}.es.srt", 9))
+        driver.send(PlayerEvent.Prepared(request.file, listOfNotNull(beside), planned))
+    }
+
+    private fun load(command: Load) {
+        load = command
+        fetched = null
+        val direct = command.version == null
+        val inFile = listOf(Track("a0", TrackName("en"), "DTS 5.1", supported = playsDts), Track("a1", TrackName("en", "Commentary"), "AAC")).take(audio.size)
+        val languages = if (direct) listOf("de", "en", "fr", "es") else listOf("es")
+        found = Tracks(if (direct) inFile else listOf(Track("a", TrackName(), "AAC")), languages.map { Track("s-$it", TrackName(it), "") })
+        tracksChanged {
+            selected.clear()
+            found.audio.find { it.supported }?.id?.let { selected['a'] = it }
+            if (direct) selected['s'] = "s-de" // the file marks it as its default
+        }
+    }
+
+    private fun tracksChanged(change: () -> Unit) {
+        change()
+        fun List<Track>.marked() = map { it.copy(selected = it.id in selected.values) }
+        driver.send(PlayerEvent.TracksFound(driver.playback.file.id, Tracks(found.audio.marked(), found.subtitles.marked())))
+    }
+
+    fun play(id: Int = 1) = act { send(PlayerEvent.Play(film(id), 60_000)) }.act { if (!playback.recovery.stopped) status(777_000) }
+
+    fun fail(failure: Failure) = act { send(PlayerEvent.Failed(1, failure)) }
+
+    fun sound(title: String) = act { open(SoundDialog).tap(title) }
+
+    fun subtitles(title: String) = act { open(SubtitlesDialog).tap(title) }
+
+    val notice: String? get() = driver.state.notice?.text
+}
+
+class LadderTest {
+    private val failures = mapOf(
+        "picture" to Failure.Decoder("HEVC", hasSoftwareDecoder = true, isPicture = true),
+        "sound" to Failure.Decoder("DTS 5.1", hasSoftwareDecoder = false),
+        "unreadable" to Failure.Unreadable,
+        "receiver" to Failure.SoundOutput,
+        "broken" to Problem.interrupted().toFailure(),
+        "damaged" to Problem(Problem.Kind.Refused, "The film is damaged.", "damaged_film").toFailure(),
+    )
+
+    @Test
+    fun `a device without DTS gets the main track converted, and not the commentary`() {
+        val session = Session().play()
+        assertEquals("copy-stereo0 60 s a text 1", session.playing)
+        assertEquals(6_001_000L to null, session.load?.durationMs to session.notice)
+        assertEquals(listOf("DTS 5.1" to true, "AAC" to false), session.driver.playback.audioTracks.map { it.format to it.selected })
+    }
+
+    @Test
+    fun `a device that only claims DTS continues with the next step, and says so`() {
+        val session = Session(claimsDts = true, playsDts = false).play()
+        assertEquals("copy-stereo0 60 s a text 1", session.playing)
+        assertEquals("This device cannot decode DTS 5.1. The server converts the sound.", session.notice)
+    }
+
+    @TestFactory
+    fun `TV7 - a failure leads to the next step that can help, at the same position`() = table(
+        "sound" to "copy-stereo0",
+        "unreadable unreadable" to "copy-stereo0, 1080-stereo0",
+        "picture picture picture" to "1080-stereo0, software 1080-stereo0, Open in another player",
+        "receiver" to "copy-stereo0",
+        "sound broken" to "copy-stereo0, copy-stereo0",
+        "sound damaged damaged" to "copy-stereo0, 1080-stereo0, Open in another player",
+    ) { steps, expected ->
+        val session = Session(claimsDts = true).play()
+        assertEquals("direct 60 s a0 s-en", session.playing)
+        val results = steps.split(' ').map { step ->
+            session.load = null
+            session.fail(failures.getValue(step))
+            assertTrue(session.notice != null || session.driver.playback.recovery.note != null)
+            session.load?.let { assertEquals(777_000L to true, it.startMs to it.playing) }
+            session.load?.let { (if (it.software) "software " else "") + it.version } ?: session.driver.focused
+        }
+        assertEquals(expected, results.joinToString(", "))
+    }
+
+    @Test
+    fun `a converted film continues without the leader, and a stream that always breaks ends in a message`() {
+        val session = Session().play().apply { leads = false }
+        assertEquals("copy-stereo0 777 s a text 1", session.fail(Failure.Network).act { wait(1_000) }.playing)
+        assertEquals(1, session.wishes.size)
+        repeat(4) { session.fail(Failure.Interrupted).act { wait(8_000) } }
+        assertEquals("1080-stereo0 777 s a text 1", session.playing)
+        repeat(4) { session.fail(Failure.Interrupted).act { wait(8_000) } }
+        assertTrue(session.driver.playback.recovery.run { stopped && "damaged" in note.orEmpty() })
+        assertEquals("copy-stereo0 777 s a text 1", session.act { tap("Try again") }.playing)
+    }
+
+    @Test
+    fun `without ffmpeg the player names the missing sound, and what to install`() {
+        val session = Session(ffmpeg = false).play()
+        assertEquals("direct 60 s a1 s-en", session.playing)
+        assertEquals("This device cannot decode DTS 5.1, so another sound track plays. $ADVICE", session.notice)
+        val silent = Session(ffmpeg = false, audio = sounds.take(1)).play().driver
+        assertTrue(silent.playback.recovery.note.orEmpty().endsWith(ADVICE) && "Play without sound" in silent.titles)
+    }
+
+    @Test
+    fun `each sound track plays in the cheapest way, and is remembered for the next film`() {
+        val session = Session().play()
+        assertEquals("direct 777 s a1 s-en", session.sound("English · Commentary").playing)
+        assertEquals("direct 60 s a1 s-en", session.play(2).playing)
+        assertEquals("copy-stereo0 777 s a text 1", session.sound("English").playing)
+
+        val receiver = Session(claimsDts = true).play().sound("English · Commentary")
+        assertEquals("direct 60 s a1 s-en" to 1, receiver.playing to receiver.wishes.size)
+    }
+
+    @TestFactory
+    fun `subtitles in a converted film, and in the next film`() = table(
+        "German" to "copy-stereo0 60 s a text 0, copy-stereo0 60 s a text 0",
+        "Spanish" to "copy-stereo0 60 s a s-es, copy-stereo0 60 s a s-es",
+        "French" to "1080-stereo0-burn2 777 s a, 1080-stereo0-burn2 60 s a",
+        "French/Spanish" to "copy-stereo0 777 s a s-es, copy-stereo0 60 s a s-es",
+        "Spanish/German" to "copy-stereo0 60 s a text 0, copy-stereo0 60 s a text 0",
+        "French/Off" to "copy-stereo0 777 s a, copy-stereo0 60 s a text 1",
+    ) { choices, expected ->
+        val session = Session().play()
+        choices.split('/').forEach(session::subtitles)
+        assertEquals(choices.substringAfter('/'), session.act { open(SubtitlesDialog) }.driver.focused)
+        assertEquals(expected, "${session.playing}, ${session.play(2).playing}")
+    }
+
+    @Test
+    fun `the user's languages can choose a subtitle file, unless subtitles were switched off`() {
+        val session = Session(readsSpanish = true).play()
+        assertEquals("copy-stereo0 60 s a s-es", session.playing)
+        assertEquals("copy-stereo0 60 s a text 1", session.subtitles("Off").play(2).playing)
+    }
+
+    @Test
+    fun `picture subtitles that the device has drawn are burnt in on the next step`() {
+        val session = Session(claimsDts = true).play().subtitles("French")
+        assertEquals("direct 60 s a0 s-fr", session.playing)
+        assertEquals("1080-stereo0-burn2 777 s a", session.fail(Failure.Unreadable).playing)
+    }
+
+    @Test
+    fun `a lower quality plays from the same position, and lasts for the next episode`() {
+        val session = Session(claimsDts = true).play().act { open(PlayerMenu).tap("Quality").tap("720p") }
+        assertEquals("720-stereo0 777 s a text 1", session.playing)
+        assertEquals("720-stereo0 60 s a text 1", session.play(2).playing)
+        assertEquals("direct 777 s a0 s-en", session.act { open(PlayerMenu).tap("Quality").tap("Best") }.playing)
+    }
+
+    @Test
+    fun `a choice that is made while a plan is on its way counts`() {
+        val session = Session().play().act { send(PlayerEvent.ChooseQuality(720)).open(SubtitlesDialog).tap("Off") }
+        assertEquals("720-stereo0 777 s a", session.playing)
+        assertEquals(Wish(subtitle = NO_TRACK, quality = 720), session.wishes.last())
+    }
+
+    @Test
+    fun `tracks are matched by their language if the engine has left one out`() {
+        val plan = Plan(listOf(PlanStep("direct")), audio = listOf(PlanTrack("wma", language = "ger"), PlanTrack("aac", language = "eng")), chosenAudio = 1)
+        val driver = Driver().send(PlayerEvent.Play(film(1), 0), PlayerEvent.Prepared(film(1), emptyList(), Planned(Wish(), plan)))
+        driver.send(PlayerEvent.TracksFound(1, Tracks(listOf(Track("x", TrackName("en"), "AAC")))))
+        assertEquals(listOf(null to false, "x" to true), driver.playback.audioTracks.map { it.id to it.supported })
+        assertEquals(listOf(EngineCommand.SelectTrack("x")), driver.effectsOf<EngineCommand.SelectTrack>())
+    }
+
+    @Test
+    fun `a converted film has the chapters that the server has read, and music asks for no plan`() {
+        val driver = Session().play().driver
+        assertEquals(1, driver.effectsOf<ServerEffect.FindChapters>().size)
+        assertEquals("Skip intro", driver.send(PlayerEvent.ChaptersFound(1, listOf(Chapter(0, "Intro")))).playback.skippable?.first)
+        assertEquals(null, Driver().send(PlayerEvent.Play(song(1), 0)).effectsOf<ServerEffect.Prepare>().single().wish)
+    }
+
+    @Test
+    fun `the device declares sound for a receiver only while it passes sound on`() {
+        val device = Decoders(setOf("video/hevc", "audio/mp4a-latm", "audio/amr-wb"), setOf("video/hevc"), passedOn = setOf("audio/vnd.dts"), hdr = true)
+        val always = Decoders().can(passthrough = true).toSet()
+        assertEquals(listOf("hevc", "aac", "dts", "hevc-10", "surround", "hdr"), device.can(passthrough = true) - always)
+        assertEquals(listOf("hevc", "aac", "hevc-10", "hdr"), device.can(passthrough = false) - always)
+        assertEquals(setOf("stream"), always.intersect(setOf("stream", "hls", "mse")))
+    }
+}

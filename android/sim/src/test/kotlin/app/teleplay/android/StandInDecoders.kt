@@ -1,0 +1,40 @@
+package app.teleplay.android
+
+import android.media.MediaCodecInfo
+import android.media.MediaCodecInfo.CodecProfileLevel
+import android.media.MediaFormat
+import androidx.media3.common.MimeTypes
+import androidx.media3.exoplayer.mediacodec.MediaCodecUtil
+import org.junit.rules.ExternalResource
+import org.robolectric.shadows.MediaCodecInfoBuilder
+import org.robolectric.shadows.ShadowMediaCodec
+import org.robolectric.shadows.ShadowMediaCodecList
+import java.nio.ByteBuffer
+import java.util.concurrent.ConcurrentLinkedQueue
+
+/** Gives the device decoders for H.264 and AAC, like a stick without Dolby and DTS. They decode nothing, and record the frames that they get. */
+class StandInDecoders : ExternalResource() {
+    /** The [fingerprint] of each frame. */
+    val frames = ConcurrentLinkedQueue<List<Byte>>()
+
+    override fun before() {
+        add(MimeTypes.VIDEO_H264, CodecProfileLevel.AVCProfileBaseline) { input, _ -> frames += fingerprint(ByteArray(input.remaining()).also(input::get)) }
+        add(MimeTypes.AUDIO_AAC, CodecProfileLevel.AACObjectLC) { input, _ -> input.position(input.limit()) }
+        MediaCodecUtil.clearDecoderInfoCache()
+    }
+
+    override fun after() = MediaCodecUtil.clearDecoderInfoCache()
+
+    private fun add(type: String, profile: Int, process: (ByteBuffer, ByteBuffer) -> Unit) {
+        val name = "test.${type.replace('/', '.')}"
+        val capabilities = MediaCodecInfoBuilder.CodecCapabilitiesBuilder.newBuilder()
+            .setMediaFormat(MediaFormat().apply { setString(MediaFormat.KEY_MIME, type) })
+            .setProfileLevels(arrayOf(MediaCodecUtil.createCodecProfileLevel(profile, CodecProfileLevel.AVCLevel4)))
+        if (MimeTypes.isVideo(type)) capabilities.setColorFormats(intArrayOf(MediaCodecInfo.CodecCapabilities.COLOR_FormatYUV420Flexible))
+        ShadowMediaCodecList.addCodec(MediaCodecInfoBuilder.newBuilder().setName(name).setCapabilities(capabilities.build()).build())
+        ShadowMediaCodec.addDecoder(name, ShadowMediaCodec.CodecConfig(100_000, 100_000) { input, output -> process(input, output) })
+    }
+}
+
+/** The last bytes of a frame of H.264 are the same in each container. */
+fun fingerprint(frame: ByteArray): List<Byte> = frame.takeLast(400)
