@@ -31,6 +31,9 @@ internal fun Card(control: Control, modifier: Modifier = Modifier) {
             if (marks.isNotEmpty()) {
                 Row(badge.align(Alignment.TopStart).padding(4.dp), Arrangement.spacedBy(4.dp)) { marks.forEach { Symbol(it, size = 16.dp) } }
             }
+            if (item.badges.isNotEmpty()) {
+                Label(item.badges.joinToString(" "), badge.align(Alignment.TopEnd).padding(horizontal = 6.dp), sizes.small, maxLines = 1)
+            }
             item.detail?.let { Label(it, badge.align(Alignment.BottomEnd).padding(horizontal = 6.dp), sizes.small, maxLines = 1) }
             item.progress?.let { ProgressBar(it, Modifier.align(Alignment.BottomStart)) }
             if (item.selected) {

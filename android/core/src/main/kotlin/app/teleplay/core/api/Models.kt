@@ -55,6 +55,8 @@ data class MediaFile(
     val series: String? = null,
     val season: Int? = null,
     val episode: Int? = null,
+    /** It is null until the server has read the film. */
+    val media: FilmFacts? = null,
 ) {
     val durationMs: Long get() = (duration * 1_000).toLong()
     val playable: Boolean get() = fileType == FileType.Video || fileType == FileType.Audio
@@ -62,6 +64,10 @@ data class MediaFile(
     /** A tiny JPEG to show until the thumbnail is there. */
     fun placeholderBytes(): ByteArray? = placeholder?.substringAfter(",")?.decodeBase64()?.toByteArray()
 }
+
+/** [resolution] is "4K", "1080p", "720p" or "SD". [channels] are those of the best sound track. */
+@Serializable
+data class FilmFacts(val resolution: String? = null, val hdr: Boolean = false, val channels: Int = 0)
 
 @Serializable
 enum class Access {

@@ -8,6 +8,7 @@ import app.teleplay.core.api.Query
 import app.teleplay.core.api.ROOT
 import app.teleplay.core.api.Series
 import app.teleplay.core.download.DownloadState
+import app.teleplay.core.player.surroundName
 import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.AppState
 import app.teleplay.core.state.Icon
@@ -46,6 +47,7 @@ internal fun AppState.fileCard(file: MediaFile, title: String = file.label): Ite
             Icon.Check.takeIf { file.completed && file.fileType == FileType.Video },
             Icon.Download.takeIf { downloads.any { it.file.id == file.id && it.state == DownloadState.Done } },
         ),
+        badges = file.media?.run { listOfNotNull(resolution.takeIf { it == "4K" }, "HDR".takeIf { hdr }, surroundName(channels)) }.orEmpty(),
         menu = FileMenu(file),
     )
 }

@@ -99,6 +99,8 @@ data class Item(
     /** From 0 to 1. */
     val progress: Float? = null,
     val marks: List<Icon> = emptyList(),
+    /** Short words about the quality, such as "4K". */
+    val badges: List<String> = emptyList(),
     val selected: Boolean = false,
     /** What a long press or the Menu key opens. */
     val menu: Dialog? = null,

@@ -3,9 +3,11 @@ package app.teleplay.core.screen
 import app.teleplay.core.api.Change
 import app.teleplay.core.api.Content
 import app.teleplay.core.api.Folder
+import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.PAGE_SIZE
 import app.teleplay.core.api.Problem
 import app.teleplay.core.api.Query
+import app.teleplay.core.api.json
 import app.teleplay.core.state.Answer
 import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.Effect
@@ -120,5 +122,15 @@ class LibraryTest {
         val driver = Driver(isTv = false) { Content((1..2).map(::photo)) }.send(LibraryEvent.OpenFile(photo(1)))
         assertEquals("Photo 2", driver.tap("Slide show", menu = true).tap("Delete").state.page.title)
         assertEquals(HomeScreen, driver.tap("Slide show", menu = true).tap("Delete").state.top.screen)
+    }
+
+    @TestFactory
+    fun `a card has badges only for what is better than usual`() = table(
+        """{"resolution":"4K","hdr":true,"channels":8,"languages":["en"]}""" to "4K HDR 7.1",
+        """{"resolution":"1080p","hdr":false,"channels":2}""" to "",
+        "null" to "",
+    ) { media, badges ->
+        val file = json.decodeFromString<MediaFile>("""{"id":1,"file_name":"Film.mkv","file_size":1,"media":$media}""")
+        assertEquals(badges, Driver().state.fileCard(file).badges.joinToString(" "))
     }
 }

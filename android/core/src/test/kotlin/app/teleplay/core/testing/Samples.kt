@@ -3,6 +3,7 @@ package app.teleplay.core.testing
 import app.teleplay.core.api.Access
 import app.teleplay.core.api.Content
 import app.teleplay.core.api.FileType
+import app.teleplay.core.api.FilmFacts
 import app.teleplay.core.api.Folder
 import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.Series
@@ -26,7 +27,7 @@ val sampleSeries = Series("harbour", "Harbour", episodes = 8, watched = 1, cover
 
 val sampleHome = Content(
     files = listOf(film(9).copy(favorite = true)),
-    continueWatching = listOf(film(1, startAt = 1_500), film(2, startAt = 4_000)),
+    continueWatching = listOf(film(1, startAt = 1_500), film(2, startAt = 4_000).copy(media = FilmFacts("4K", hdr = true, channels = 6))),
     nextUp = listOf(episode(2)),
     recent = (3..8).map { film(it) },
     folders = listOf(Folder(1, "Films", totalCount = 40), Folder(2, "Holidays", access = Access.View, ownerName = "Guest")),
