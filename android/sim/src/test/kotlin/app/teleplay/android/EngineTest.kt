@@ -138,6 +138,7 @@ class EngineTest {
             }
             load("1\n00:01:50,000 --> 00:01:51,000\nBonjour\n", convertedFilm(node)) { error("the file itself is not read") }
             engine.run(EngineCommand.SelectTrack(tracks().subtitles.single().id.orEmpty()))
+            tracks { it.subtitles.single().selected }
             await("the buffer") { engine.player.takeIf { it.bufferedPosition > 119_000 } }
             assertEquals(101_000L to 120_000L, engine.player.currentPosition to engine.player.duration)
             engine.run(EngineCommand.SeekTo(110_000))
