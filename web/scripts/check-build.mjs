@@ -53,8 +53,13 @@ async function checkScripts() {
   const faults = results.flatMap(({ filePath, messages }) =>
     messages.map(({ line, column, message }) => `${filePath}:${line}:${column}: ${message}`),
   )
-  // hls.js catches the error of this call.
-  return faults.filter((fault) => !/\/hls-[^/]+: Crypto\.randomUUID/.test(fault))
+  const harmless = [
+    // hls.js catches the error of this call.
+    /\/hls-[^/]+: Crypto\.randomUUID/,
+    // libpgs has a replacement for the first, and its rectangles have a method named like the second.
+    /\/libpgs-[^/]+: .*'(Object\.hasOwn|Set\.prototype\.union)'/,
+  ]
+  return faults.filter((fault) => !harmless.some((known) => known.test(fault)))
 }
 
 async function checkStyles() {

@@ -46,12 +46,25 @@ export function hlsPlayer(): 'browser' | 'library' | undefined {
   return hasSource ? 'library' : undefined
 }
 
+/** After libpgs has failed, nodes draw PGS subtitles into the picture until the page is closed. */
+export const pgs = { failed: false }
+
+/** An iPhone shows nothing on top of a film that fills its screen. */
+export const drawsPGS = () =>
+  !pgs.failed &&
+  (document.fullscreenEnabled || !('webkitEnterFullscreen' in HTMLVideoElement.prototype))
+
 /** Returns the parameter `can` of a plan. The speakers take time to ask, so only `withSpeakers` does. */
 export function abilities(withSpeakers: boolean): string {
   const words = Object.keys(TYPES) as (keyof typeof TYPES)[]
-  const others = { hls: hlsPlayer(), hdr: showsHDR(), surround: withSpeakers && hasSurround() }
+  const others = {
+    pgs: drawsPGS(),
+    hls: hlsPlayer(),
+    hdr: showsHDR(),
+    surround: withSpeakers && hasSurround(),
+  }
   const more = Object.entries(others).flatMap(([word, has]) => (has ? [word] : []))
-  return [...words.filter(plays), ...more, 'pgs'].join(',')
+  return [...words.filter(plays), ...more].join(',')
 }
 
 /** Chromium and Safari map HDR to an ordinary screen, since about the versions that know this query. */

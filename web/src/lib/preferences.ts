@@ -20,7 +20,8 @@ export interface TrackName {
 export interface FolderTracks {
   folder: number
   audio?: TrackName
-  subtitle?: TrackName
+  /** null = off. */
+  subtitle?: TrackName | null
 }
 
 /** What a person has chosen in this browser. */

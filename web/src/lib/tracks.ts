@@ -7,17 +7,12 @@ import { converts, type Plan } from './plan'
 import { type FolderTracks, prefer, preferences, type TrackName } from './preferences'
 import { trackTexts } from './texts/player'
 
-export type Subtitle = Schemas['Subtitle']
-
 export interface AudioTrack extends TrackName {
   /** This browser has a decoder for it. */
   decoded: boolean
   /** It is decoded, or a node converts it. */
   playable: boolean
 }
-
-export const readSubtitles = ({ id }: MediaFile, signal: AbortSignal) =>
-  call('GET /api/files/{id}/subtitles', { path: { id }, signal })
 
 export const readTracks = ({ id }: MediaFile, signal: AbortSignal) =>
   call('GET /api/files/{id}/tracks', { path: { id }, signal })
@@ -46,8 +41,12 @@ export function choiceFor(file: MediaFile): Partial<FolderTracks> {
 
 const REMEMBERED_FOLDERS = 200
 
-/** Remembers a track for the folder of a film. undefined switches subtitles off. */
-export function choose(file: MediaFile, kind: 'audio' | 'subtitle', track?: TrackName): void {
+/** Remembers a track for the folder of a film. null switches subtitles off, and undefined forgets the choice. */
+export function choose(
+  file: MediaFile,
+  kind: 'audio' | 'subtitle',
+  track?: TrackName | null,
+): void {
   const folder = file.folder_id ?? ROOT
   const name = track && { language: track.language, label: track.label }
   const others = preferences.get().tracks.filter((one) => one.folder !== folder)

@@ -137,6 +137,7 @@ export function aPlan(steps: string[], more: Partial<Plan> = {}): Plan {
     subtitles: [],
     chosen_audio: 0,
     chosen_subtitle: null,
+    chosen_subtitle_file: null,
     qualities: [],
     steps: [...steps, 'external'].map((step) => {
       const [kind, version = null] = step.split(' ') as [Plan['steps'][0]['kind'], string?]

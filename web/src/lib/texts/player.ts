@@ -156,6 +156,9 @@ export const trackTexts = {
   noDecoder: 'This browser cannot decode this audio track. Open the film in VLC to hear it.',
   audioNow: (label: string) => `Audio: ${label}`,
   subtitlesNow: (label: string) => `Subtitles: ${label}`,
+  forced: (words: string) => (words === '' ? 'Forced' : `${words} (forced)`),
+  pictures: 'These subtitles are pictures. Their size and colour cannot be changed.',
+  burntIn: 'The server draws these subtitles into the picture, so these settings do not apply.',
   unreadable: 'This subtitle file has no readable text. Choose other subtitles.',
   settings: 'Size and delay…',
   size: 'Size',
@@ -171,8 +174,7 @@ export const trackTexts = {
   chapter: (n: number) => `Chapter ${n}`,
   choose: 'Audio and subtitles…',
   keptForFolder: 'This browser uses your choice for all films in this folder.',
-  noSubtitles:
-    'No subtitles lie beside this film. Add a file with the film’s name and the ending .srt.',
+  noSubtitles: 'This film has no subtitles. Add a file with the film’s name and the ending .srt.',
 }
 
 export const externalTexts = {

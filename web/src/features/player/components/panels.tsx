@@ -9,6 +9,7 @@ import { keyTexts, playerTexts, trackTexts as texts } from '@/lib/texts/player'
 import { DELAY_STEP, keymap } from '../core/keymap'
 import type { Film } from '../engine/film'
 import { player } from '../engine/player'
+import { isBurntIn } from '../engine/subtitles'
 import styles from './panels.module.css'
 
 interface PanelProps {
@@ -44,14 +45,17 @@ export function Panel({ title, onClose, children }: PanelProps) {
 
 export function SubtitlePanel({ film, onClose }: { film: Film; onClose: () => void }) {
   const { subtitleSize, subtitleColour } = useStore(preferences)
-  const { delay } = useStore(player.film)
+  const { delay, subtitle } = useStore(player.film)
   const step = (by: number, label: string, icon: ReactNode) => (
-    <IconButton label={label} onClick={() => film.delayBy(by)}>
+    <IconButton label={label} onClick={() => film.subtitles.delayBy(by)}>
       {icon}
     </IconButton>
   )
   return (
     <Panel title={texts.subtitles} onClose={onClose}>
+      {subtitle && subtitle.kind !== 'text' && (
+        <p>{isBurntIn(subtitle) ? texts.burntIn : texts.pictures}</p>
+      )}
       <div className={styles.line}>
         <span>{texts.size}</span>
         <Choice

@@ -3,6 +3,7 @@ import { classes } from '@/lib/classes'
 import { preferences } from '@/lib/preferences'
 import { useStore } from '@/lib/store'
 import { showIn } from '../engine/elements'
+import { player } from '../engine/player'
 import styles from './picture.module.css'
 
 /** The place where a film's element is shown. The element outlives it. */
@@ -13,7 +14,12 @@ export function Picture({
 }: { media: HTMLMediaElement } & ComponentProps<'div'>) {
   const ref = useRef<HTMLDivElement>(null)
   const { subtitleSize, subtitleColour } = useStore(preferences)
+  const { canvas } = useStore(player.film)
   useLayoutEffect(() => (ref.current ? showIn(ref.current, media) : undefined), [media])
+  useLayoutEffect(() => {
+    if (canvas) ref.current?.append(canvas)
+    return () => canvas?.remove()
+  }, [canvas])
   return (
     <div
       {...rest}

@@ -11,26 +11,19 @@ import {
   choiceFor,
   choose,
   chosenAudio,
-  findTrack,
   plannedAudio,
-  readSubtitles,
   readTracks,
-  type Subtitle,
 } from '@/lib/tracks'
 import { persist } from '../api/persist'
 import { Previews } from '../api/previews'
 import { Ladder, type LadderState, remembered } from './ladder'
-import { showSubtitle } from './subtitle-track'
+import { Subtitles, type SubtitleState } from './subtitles'
 
 /** What is known about a film besides its bytes, and what is chosen. */
-export interface FilmState extends LadderState {
+export interface FilmState extends LadderState, SubtitleState {
   tracks?: Schemas['Tracks']
   audioTracks: AudioTrack[]
   audio?: AudioTrack
-  subtitles: Subtitle[]
-  subtitle?: Subtitle
-  /** Subtitles appear so many seconds later than their file says. */
-  delay: number
   next?: MediaFile
 }
 
@@ -41,7 +34,8 @@ const TRACKS_WITHIN = 10_000
 
 /** Reports whether it is worth loading a file before its plan is known. */
 function mayPlayDirectly(file: MediaFile): boolean {
-  if (choiceFor(file).audio || remembered.quality) return false
+  const { audio, subtitle } = choiceFor(file)
+  if (audio || subtitle === null || remembered.quality) return false
   const type = file.mime_type ?? ''
   return type.includes('matroska') ? plays('mkv') : /mp4|m4v|quicktime|webm/.test(type)
 }
@@ -52,21 +46,24 @@ export class Film {
   readonly ready?: Promise<unknown>
   readonly ladder: Ladder
   readonly previews: Previews
+  readonly subtitles: Subtitles
 
   private readonly ended = new AbortController()
-  private shown?: AbortController
-  private setDelay?: (seconds: number) => void
   private prepared = false
 
   constructor(
     private readonly file: MediaFile,
-    private readonly media: HTMLMediaElement,
+    media: HTMLMediaElement,
     readonly store: Store<FilmState>,
   ) {
     const { signal } = this.ended
     store.set(NO_FILM)
     this.previews = new Previews(file.id, signal)
-    this.ladder = new Ladder(file, signal, (state) => this.changeWithAudio(state))
+    this.ladder = new Ladder(file, signal, (state) => {
+      this.changeWithAudio(state)
+      this.subtitles.follow(state.plan)
+    })
+    this.subtitles = new Subtitles(file, media, this.ladder, signal, (state) => this.change(state))
     const tracks = persist(() => readTracks(file, signal), signal).then(
       (tracks) => this.changeWithAudio({ tracks }),
       () => undefined,
@@ -74,18 +71,15 @@ export class Film {
     const chosen = this.ladder.planned.then((plan) =>
       plan?.probe === 'done' ? this.wishFolderAudio(plan) : tracks,
     )
-    void Promise.allSettled([
-      persist(() => readSubtitles(file, signal), signal).then((subtitles) => {
-        this.change({ subtitles })
-        this.show(findTrack(subtitles, choiceFor(file).subtitle))
-      }),
-      persist(
-        () => call('GET /api/files/{id}/next', { path: { id: file.id }, signal }),
-        signal,
-      ).then((next) => this.change({ next: next ?? undefined })),
-    ])
+    persist(() => call('GET /api/files/{id}/next', { path: { id: file.id }, signal }), signal).then(
+      (next) => this.change({ next: next ?? undefined }),
+      () => undefined,
+    )
     if (!mayPlayDirectly(file))
-      this.ready = Promise.race([chosen, pause(TRACKS_WITHIN, signal)]).catch(() => undefined)
+      this.ready = Promise.race([
+        Promise.all([chosen, this.subtitles.planned]),
+        pause(TRACKS_WITHIN, signal),
+      ]).catch(() => undefined)
   }
 
   /** The number of the audio track that the server must put first; undefined = the browser takes it anyway. */
@@ -102,17 +96,6 @@ export class Film {
     else this.changeWithAudio({})
   }
 
-  chooseSubtitle(subtitle: Subtitle | undefined): void {
-    choose(this.file, 'subtitle', subtitle)
-    this.show(subtitle)
-  }
-
-  delayBy(seconds: number): void {
-    const delay = Math.round((this.store.get().delay + seconds) * 100) / 100
-    this.change({ delay })
-    this.setDelay?.(delay)
-  }
-
   /** Lets the node fetch the start of the next episode, once. */
   prepareNext(): void {
     const { next } = this.store.get()
@@ -122,16 +105,7 @@ export class Film {
   }
 
   leave(): void {
-    this.shown?.abort()
     this.ended.abort()
-  }
-
-  private show(subtitle: Subtitle | undefined): void {
-    if (this.ended.signal.aborted) return
-    this.shown?.abort()
-    this.shown = new AbortController()
-    this.setDelay = subtitle && showSubtitle(this.media, subtitle, this.shown.signal)
-    this.change({ subtitle, delay: 0 })
   }
 
   /** Asks for the audio track that was chosen for the film's folder, if the plan has another one. */

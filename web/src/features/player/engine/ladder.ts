@@ -31,7 +31,7 @@ export class Ladder {
   /** The first plan; undefined = the server has none. */
   readonly planned: Promise<Plan | undefined>
 
-  private wishes: Wish = { subtitle: -1, quality: remembered.quality }
+  private wishes: Wish = { quality: remembered.quality }
   private plan?: Plan
   private faults = [...remembered.faults]
   private forced?: Method

@@ -42,7 +42,7 @@ interface Source {
 interface Options {
   /** In a tab behind others, it starts when somebody sees it. */
   whenSeen: boolean
-  film?: Pick<Film, 'ready' | 'store' | 'ladder' | 'audioNumber'>
+  film?: Pick<Film, 'ready' | 'store' | 'ladder' | 'subtitles' | 'audioNumber'>
 }
 
 /**
@@ -268,7 +268,10 @@ export function playNative(
   window.addEventListener('pagehide', leaving, { signal })
 
   const begin = async () => {
-    const kept = keepTicket(file.id, signal, (next) => (converted.ticket = next))
+    const kept = keepTicket(file.id, signal, (next) => {
+      converted.ticket = next
+      if (film) film.subtitles.ticket = next
+    })
     // With AirPlay the television requests the film, and it has no cookies. Songs go to it from this device.
     if (hasAirPlay() && film) await kept
     if (film?.ready) await film.ready

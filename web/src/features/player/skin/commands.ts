@@ -45,7 +45,7 @@ export function run(command: Command): void {
       togglePictureInPicture(media)
       return
     case 'delay':
-      film?.delayBy(command.by)
+      film?.subtitles.delayBy(command.by)
       return
     case 'subtitles':
       nextSubtitle()
@@ -64,7 +64,7 @@ export function setSpeed(media: HTMLMediaElement, speed: number): void {
 function nextSubtitle(): void {
   const { subtitles, subtitle } = player.film.get()
   const next = subtitles[subtitle ? subtitles.indexOf(subtitle) + 1 : 0]
-  if (subtitles.length > 0) player.current.get()?.film?.chooseSubtitle(next)
+  if (subtitles.length > 0) player.current.get()?.film?.subtitles.choose(next)
   toast({ text: trackTexts.subtitlesNow(next?.label ?? trackTexts.off) })
 }
 

@@ -40,7 +40,7 @@ export function FilmMenus({
             ...[undefined, ...subtitles].map((one) => ({
               label: one?.label ?? texts.off,
               checked: one === subtitle,
-              onSelect: () => film.chooseSubtitle(one),
+              onSelect: () => film.subtitles.choose(one),
             })),
             { label: texts.settings, separated: true, onSelect: onSubtitleSettings },
           ]}

@@ -7,17 +7,16 @@ import type { MediaFile } from '@/lib/media-file'
 import { readPlan } from '@/lib/plan'
 import { preferences } from '@/lib/preferences'
 import { useStore } from '@/lib/store'
+import {
+  chooseSubtitle,
+  chosenSubtitle,
+  plannedSubtitle,
+  readSubtitles,
+  subtitlesOf,
+} from '@/lib/subtitles'
 import { commonTexts } from '@/lib/texts/common'
 import { playerTexts, trackTexts as texts } from '@/lib/texts/player'
-import {
-  audioTracksOf,
-  choiceFor,
-  choose,
-  chosenAudio,
-  findTrack,
-  readSubtitles,
-  readTracks,
-} from '@/lib/tracks'
+import { audioTracksOf, choose, chosenAudio, readTracks } from '@/lib/tracks'
 import { addressOf } from '../../core/item'
 import { useTools } from '../tools/tools'
 import styles from './dialogs.module.css'
@@ -29,12 +28,12 @@ export function TracksDialog({ file, onClose }: { file: MediaFile; onClose: () =
   const query = useQuery({
     queryKey: ['tracks', file],
     queryFn: async ({ signal }) => {
-      const [tracks, subtitles, plan] = await Promise.all([
+      const [tracks, files, plan] = await Promise.all([
         readTracks(file, signal),
         readSubtitles(file, signal),
         readPlan(file, {}, signal).catch(() => undefined),
       ])
-      return { audio: audioTracksOf(tracks, plan), subtitles, plan }
+      return { audio: audioTracksOf(tracks, plan), subtitles: subtitlesOf(files, plan), plan }
     },
     gcTime: 0,
   })
@@ -80,8 +79,10 @@ export function TracksDialog({ file, onClose }: { file: MediaFile; onClose: () =
                     value,
                     text: value?.label ?? texts.off,
                   }))}
-                  value={findTrack(subtitles, choiceFor(file).subtitle)}
-                  onChange={(track) => choose(file, 'subtitle', track)}
+                  value={chosenSubtitle(file, subtitles, plan)}
+                  onChange={(track) =>
+                    chooseSubtitle(file, track, plannedSubtitle(subtitles, plan))
+                  }
                 />
               )}
             </div>

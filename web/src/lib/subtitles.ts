@@ -1,0 +1,57 @@
+import type { Schemas } from './api.gen'
+import { call } from './http'
+import type { MediaFile } from './media-file'
+import type { Plan } from './plan'
+import type { TrackName } from './preferences'
+import { trackTexts } from './texts/player'
+import { choiceFor, choose, findTrack } from './tracks'
+
+/** A subtitle file beside a film, which has a `url`, or a `track` inside the film. */
+export interface Subtitle extends TrackName {
+  id: string
+  kind: 'text' | 'pgs' | 'picture'
+  forced: boolean
+  url?: string
+  track?: number
+}
+
+export const readSubtitles = ({ id }: MediaFile, signal: AbortSignal) =>
+  call('GET /api/files/{id}/subtitles', { path: { id }, signal })
+
+/** Returns the files and the tracks that can be shown, each with a label of its own. */
+export function subtitlesOf(files: Schemas['Subtitle'][], plan: Plan | undefined): Subtitle[] {
+  const all = files.map((file): Subtitle => ({ ...file, id: `file ${file.id}`, kind: 'text' }))
+  plan?.subtitles.forEach(({ kind, language, language_name, title, forced }, track) => {
+    if (kind === 'other') return
+    const names = title?.includes(language_name ?? '') ? [title] : [language_name, title]
+    let words = names.filter(Boolean).join(' · ')
+    if (forced && !/forced/i.test(words)) words = trackTexts.forced(words)
+    const isTaken = words === '' || all.some(({ label }) => label === words)
+    const label = isTaken ? trackTexts.numbered(words, track + 1) : words
+    all.push({ id: `track ${track}`, kind, language, label, forced, track })
+  })
+  return all
+}
+
+/** Returns the subtitles that a plan has chosen. */
+export function plannedSubtitle(all: Subtitle[], plan: Plan | undefined): Subtitle | undefined {
+  const ids = [`track ${plan?.chosen_subtitle}`, `file ${plan?.chosen_subtitle_file}`]
+  return all.find(({ id }) => ids.includes(id))
+}
+
+/** Returns the subtitles that a film starts with. The choice for its folder goes before the plan's. */
+export function chosenSubtitle(file: MediaFile, all: Subtitle[], plan: Plan | undefined) {
+  const choice = choiceFor(file).subtitle
+  if (choice === null) return undefined
+  const alike = all.filter(({ forced }) => forced === /forced/i.test(choice?.label ?? ''))
+  const same = all.find(({ label }) => label === choice?.label)
+  return same ?? findTrack(alike, choice) ?? plannedSubtitle(all, plan)
+}
+
+/**
+ * Remembers subtitles for the folder of a film. "Off" is remembered only if it overrules the planned
+ * ones. Otherwise the folder has no choice again, and its other films show their forced subtitles.
+ */
+export function chooseSubtitle(file: MediaFile, subtitle?: Subtitle, planned?: Subtitle): void {
+  choose(file, 'subtitle', subtitle ?? (planned && null))
+}
