@@ -69,6 +69,7 @@ export const playerTexts = {
       title: 'This film is damaged',
       text: 'TelePlay cannot read it at this position. Try a later position, or another program such as VLC. If that fails too, add an intact copy.',
     },
+    'not-converted': { title: 'This film cannot be played here now', text: '' },
     gone: {
       title: 'This file is not here any more',
       text: 'It may have been moved to the trash.',
@@ -87,6 +88,7 @@ export const playerTexts = {
     'too-heavy': 'This device was too slow for the picture',
     'cannot-decode': 'This browser could not play the film',
     damaged: 'A part of the film could not be read',
+    'not-converted': 'The first conversion failed',
     busy: 'No node can convert the film now',
   },
   nowConverted: (fault: string) => `${fault}, so TelePlay converts the film now.`,
@@ -200,6 +202,7 @@ export const statsTexts = {
     'no-sound': 'The browser decodes no sound; use VLC',
     'cannot-decode': 'The browser cannot decode the file; use VLC',
     damaged: playerTexts.trouble.damaged.title,
+    'not-converted': 'The server could not convert the film',
     gone: playerTexts.trouble.gone.title,
     missing: playerTexts.trouble.missing.title,
   },

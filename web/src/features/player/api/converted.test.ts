@@ -20,7 +20,9 @@ async function fetchAfter(...refusals: [number, string][]) {
         : new HttpResponse('bytes', { headers: { 'Converted-By': 'desktop' } })
     }),
   )
-  const converted = new Converted(1, (failure) => told.push(failure && String(failure as Error)))
+  const converted = new Converted(1, (failure) =>
+    told.push(failure instanceof Error ? failure.message : failure),
+  )
   converted.ticket = 'renewed'
   const left = new AbortController()
   const bytes = await converted.fetch(`${SEGMENT}?ticket=first&output=a`, left.signal)
@@ -41,6 +43,10 @@ test('an expired ticket is replaced', async () => {
 test('a busy converter is asked again, and a slow one is no failure', async () => {
   const { size, told } = await fetchAfter([503, 'converter_busy'], [503, 'converter_slow'])
   expect([size, told]).toEqual([5, [expect.stringContaining('converter_busy'), undefined]])
+})
+
+test('a conversion that has failed is not asked for again', async () => {
+  expect((await fetchAfter([503, 'convert_failed'])).tickets).toHaveLength(1)
 })
 
 test('a lasting failure is kept until the player wants another segment', async () => {

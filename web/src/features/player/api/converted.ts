@@ -3,7 +3,7 @@ import { call, read } from '@/lib/http'
 import { nodes } from '@/lib/nodes'
 import { pause, retryPause } from '@/lib/pause'
 import { search } from '@/lib/request'
-import { isConverterSlow, lacksConverter } from '../core/recovery'
+import { isConverterSlow, troubleOf } from '../core/recovery'
 
 /** The requests of one player for the converted versions of a film. */
 export class Converted {
@@ -62,7 +62,7 @@ export class Converted {
         if (isConverterSlow(failure)) continue
         this.open.set(signal, failure)
         this.tell(failure)
-        if (!isTransient(failure) && !lacksConverter(failure)) return undefined
+        if (!isTransient(failure) || troubleOf(failure)) return undefined
         await pause(Math.max(retryPause(tries), restOf(failure)), signal).catch(() => undefined)
       }
     }

@@ -132,6 +132,7 @@ test('without a converter, a silent film plays on and says what to install', asy
 
 test.each([
   [422, 'damaged_film', /^This film is damaged$/],
+  [503, 'convert_failed', /^It is convert_failed\.$/],
   [503, 'converter_busy', /^It is converter_busy\. Your film will resume automatically\.$/],
 ])('the answer %d %s is explained, with a way to VLC', async (status, code, text) => {
   const body = { code, detail: `It is ${code}.` }

@@ -1,6 +1,6 @@
 import { LoaderCircle, Play } from 'lucide-react'
 import { useRef, useState } from 'react'
-import { unreachable } from '@/lib/api-error'
+import { ApiError, unreachable } from '@/lib/api-error'
 import { useAway } from '@/lib/nodes'
 import { useStore } from '@/lib/store'
 import { playerTexts } from '@/lib/texts/player'
@@ -107,7 +107,13 @@ export function MediaStage({ loaded }: { loaded: Loaded }) {
       {trouble ? (
         <TroubleNotice
           trouble={trouble === 'cannot-decode' && plan?.probe === 'damaged' ? 'damaged' : trouble}
-          advice={trouble === 'cannot-decode' ? plan?.advice : undefined}
+          advice={
+            trouble === 'cannot-decode'
+              ? plan?.advice
+              : trouble === 'not-converted' && state.failure instanceof ApiError
+                ? state.failure.detail
+                : undefined
+          }
           file={file}
           onRetry={() => engine.send({ type: 'again' })}
         />

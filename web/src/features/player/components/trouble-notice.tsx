@@ -6,13 +6,13 @@ import { Notice } from '@/components/ui/notice'
 import { focusables } from '@/lib/focus'
 import type { MediaFile } from '@/lib/media-file'
 import { externalTexts, playerTexts } from '@/lib/texts/player'
-import type { Trouble } from '../core/recovery'
+import { isUnplayable, type Trouble } from '../core/recovery'
 import { DownloadLink } from './download-link'
 import styles from './trouble-notice.module.css'
 
 interface TroubleNoticeProps {
   trouble: Trouble
-  /** What the operator can install. */
+  /** What the server says about it. */
   advice?: string | null
   file: MediaFile
   onRetry?: () => void
@@ -21,7 +21,7 @@ interface TroubleNoticeProps {
 /** Why a file cannot be shown, and what to do. The player stays. */
 export function TroubleNotice({ trouble, advice, file, onRetry }: TroubleNoticeProps) {
   const { title, text } = playerTexts.trouble[trouble]
-  const exists = trouble === 'cannot-decode' || trouble === 'damaged'
+  const exists = isUnplayable(trouble)
   const ref = useRef<HTMLDivElement>(null)
   useEffect(() => {
     if (ref.current) focusables(ref.current)[0]?.focus()

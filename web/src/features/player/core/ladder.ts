@@ -1,6 +1,6 @@
 import type { Plan } from '@/lib/plan'
 import type { Playback } from './playback'
-import { lacksConverter } from './recovery'
+import { isUnplayable, lacksConverter } from './recovery'
 import type { MotionVerdict, Verdict } from './verdict'
 
 export type Method = 'direct' | 'container' | 'sound' | 'picture'
@@ -17,7 +17,7 @@ export interface Step {
 export const DIRECT: Step = { kind: 'direct', version: null }
 
 /** Why a step does not work. */
-export type Cause = Verdict | MotionVerdict | 'cannot-decode' | 'damaged' | 'busy'
+export type Cause = Verdict | MotionVerdict | 'cannot-decode' | 'damaged' | 'not-converted' | 'busy'
 
 /** A step that has failed with a format. */
 export interface Fault {
@@ -39,8 +39,7 @@ export function causeOfChange(
   before: Playback,
   { trouble, why, opened }: Playback,
 ): Cause | undefined {
-  if (trouble !== before.trouble && (trouble === 'cannot-decode' || trouble === 'damaged'))
-    return trouble
+  if (trouble !== before.trouble && isUnplayable(trouble)) return trouble
   return why !== before.why && lacksConverter(why) && !opened ? 'busy' : undefined
 }
 

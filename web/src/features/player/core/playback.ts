@@ -1,13 +1,6 @@
 import { isTransient, noTelegram, restOf } from '@/lib/api-error'
 import { retryPause } from '@/lib/pause'
-import {
-  isNoTelegram,
-  isOutputChanged,
-  isUpstream,
-  lacksConverter,
-  type Trouble,
-  troubleOf,
-} from './recovery'
+import { isNoTelegram, isOutputChanged, isUpstream, type Trouble, troubleOf } from './recovery'
 import { bytesIn, cachedAhead, isCutOff, isLineTooSlow, type Supply, waitFor } from './supply'
 import type { Verdict } from './verdict'
 
@@ -64,6 +57,8 @@ export interface Playback extends Reading {
   /** What is wrong with the connection, while trying goes on. */
   why?: unknown
   trouble?: Trouble
+  /** The server's answer that has caused the trouble. */
+  failure?: unknown
   verdict?: Verdict
 }
 
@@ -182,7 +177,8 @@ function change(state: Playback, event: PlaybackEvent): [Playback, ...Act[]] {
         cachedStalls: [],
       }
       const seek = { do: 'seek', to: event.to } as const
-      if (state.trouble === 'damaged') return load({ ...next, trouble: undefined })
+      if (state.trouble === 'damaged' || state.trouble === 'not-converted')
+        return load({ ...next, trouble: undefined })
       if (state.step === 'lost') return [next, seek, { do: 'ask', after: 0 }]
       return state.waiting && isNoTelegram(state.why) ? load(next) : [next, seek]
     }
@@ -343,14 +339,14 @@ function lose(state: Playback): [Playback, Act] {
 function withheld(state: Playback, failure: unknown): [Playback, ...Act[]] {
   if (state.step !== 'loading' && !(state.step === 'here' && state.waiting)) return [state]
   const trouble = troubleOf(failure)
-  if (trouble) return [fail(state, trouble)]
-  if (isTransient(failure) || lacksConverter(failure)) return [{ ...state, why: failure }]
+  if (trouble) return [fail(state, trouble, failure)]
+  if (isTransient(failure)) return [{ ...state, why: failure }]
   // A node that fails twice at the same place cannot make this version.
   return lose({ ...state, unreadable: !isOutputChanged(failure) })
 }
 
-function fail(state: Playback, trouble: Trouble): Playback {
-  return { ...state, step: 'failed', waiting: false, why: undefined, trouble }
+function fail(state: Playback, trouble: Trouble, failure: unknown): Playback {
+  return { ...state, step: 'failed', waiting: false, why: undefined, trouble, failure }
 }
 
 function answered(state: Playback, failure: unknown): [Playback, ...Act[]] {
@@ -358,7 +354,7 @@ function answered(state: Playback, failure: unknown): [Playback, ...Act[]] {
   const unreadable = state.unreadable && failure === undefined
   const refusals = unreadable ? state.refusals + 1 : 0
   const trouble = refusals > 1 ? 'cannot-decode' : troubleOf(failure)
-  if (trouble) return [fail(state, trouble)]
+  if (trouble) return [fail(state, trouble, failure)]
   const next = { ...state, tries: state.tries + 1, unreadable, refusals, why: failure }
   if (failure === undefined) return load(next)
   // Only the element can find out whether the cached bytes are enough for its place.

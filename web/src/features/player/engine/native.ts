@@ -151,7 +151,10 @@ export function playNative(
   async function loadWithLibrary(playlist: string, signal: AbortSignal) {
     const module = await import('./hls').catch(() => undefined)
     if (signal.aborted) return
-    if (module === undefined) return send({ type: 'withheld', failure: unreachable() })
+    if (module === undefined) {
+      send({ type: 'withheld', failure: unreachable() })
+      return
+    }
     const onFailure = () => send({ type: 'broke', code: DECODE })
     module.playHLS(media, { playlist, start: state.time, converted, onFailure, signal })
     if (state.playing) play()
