@@ -16,7 +16,7 @@ export interface Wish {
 }
 
 export function readPlan(file: MediaFile, wish: Wish, signal: AbortSignal): Promise<Plan> {
-  const can = abilities(true)
+  const can = abilities((file.media?.channels ?? Infinity) > 2)
   const input = { path: { id: file.id }, query: { can, ...wish }, signal }
   return call('GET /api/files/{id}/playback-plan', input)
 }
