@@ -5,19 +5,20 @@ import { check } from './axe'
 import { encode } from './demo'
 import { type Household, sentFile } from './household'
 import { Media } from './media'
-import { plays, video } from './screen'
+import { CONVERTED_WITHIN, plays, video } from './screen'
 
 const media = new Media()
 test.afterAll(() => media.remove())
+test.describe.configure({ timeout: 4 * CONVERTED_WITHIN })
 
 /** Makes a film of ten minutes whose first frame in every fourth second is white. Its B-frames are decoded 0.4 s early. */
-function flashes(name: string, codecs: string): object {
+function flashes(name: string, codecs: string): string {
   const picture = "color=s=16x16:r=5,geq=lum='255*not(mod(N,20))':cb=128:cr=128,scale=160x90"
   encode(join(media.dir, name), [
     ...['-v', 'error', '-f', 'lavfi', '-i', picture, '-f', 'lavfi', '-i', 'sine=r=32000'],
     ...`-t 600 -g 10 -pix_fmt yuv420p -b:a 32k ${codecs}`.split(' '),
   ])
-  return sentFile(join(media.dir, name))
+  return join(media.dir, name)
 }
 
 const H264 = '-c:v libx264 -preset ultrafast -bf 3 -b-pyramid normal'
@@ -26,8 +27,8 @@ let [dolby, divx, both] = [0, 0, 0]
 
 async function fill({ owner }: Household) {
   ;[dolby = 0, divx = 0, both = 0] = await owner.send([
-    flashes('Dolby.mkv', `${H264} -c:a ac3`),
-    flashes('DivX.avi', '-c:v mpeg4 -c:a mp2'),
+    sentFile(flashes('Dolby.mkv', `${H264} -c:a ac3`)),
+    sentFile(flashes('DivX.avi', '-c:v mpeg4 -c:a mp2')),
     sentFile(media.episode('Both.mkv')),
   ])
 }
@@ -37,10 +38,12 @@ const hasStep = (page: Page, step: string) =>
   expect(element(page)).toHaveAttribute('data-step', step)
 const seek = (page: Page, to: number) => page.getByRole('slider', { name: 'Seek' }).fill(String(to))
 
+const continues = (page: Page, from = 0) => plays(page, from, CONVERTED_WITHIN)
+
 /** Opens a film, and starts it if the browser wants a press. */
 async function play(home: Household, page: Page, id: number, from = 0) {
   await home.owner.open(page, `/watch/${id}?t=${from}`)
-  await expect(element(page)).toHaveJSProperty('readyState', 4, { timeout: 60_000 })
+  await expect(element(page)).toHaveJSProperty('readyState', 4, { timeout: CONVERTED_WITHIN })
   if ((await video(page))?.paused) await press(page, 'k')
 }
 
@@ -63,7 +66,7 @@ test.describe('with ffmpeg', () => {
   test('a converted film has the times of the file, wherever it starts', async ({ page }) => {
     await play(home(), page, dolby, 101)
     await hasStep(page, 'sound')
-    await plays(page, 101)
+    await continues(page, 101)
     await press(page, 'k')
     for (const flash of [400, 20]) {
       const around = []
@@ -78,7 +81,7 @@ test.describe('with ffmpeg', () => {
     await button(stats, 'Convert the picture').click()
     await hasStep(page, 'picture')
     await press(page, 'k')
-    await plays(page, 20)
+    await continues(page, 20)
 
     const stopped = page.waitForResponse(/converted\/stop/)
     await page.getByRole('link', { name: 'Back to the library' }).click()
@@ -93,7 +96,7 @@ test.describe('with ffmpeg', () => {
     await button(page, 'Play').click()
     await page.waitForURL(/minute=7/)
     await element(page).evaluate((film: HTMLVideoElement) => film.play())
-    await plays(page)
+    await continues(page)
     await expect(element(page)).not.toHaveJSProperty('webkitAudioDecodedByteCount', 0)
     const source = await element(page).evaluate((film: HTMLVideoElement) => film.currentSrc)
     expect(source).toMatch(/copy-stereo0\/stream.mp4\?start=420/)
@@ -110,7 +113,7 @@ test.describe('with ffmpeg', () => {
     await play(home(), page, dolby, 50)
     await expect(page.getByText('This browser played no sound, so')).toBeVisible()
     await hasStep(page, 'sound')
-    await plays(page, 51)
+    await continues(page, 51)
     await expect(element(page)).not.toHaveJSProperty('webkitAudioDecodedByteCount', 0)
   })
 
@@ -120,7 +123,7 @@ test.describe('with ffmpeg', () => {
   }) => {
     await play(home(), page, divx)
     await hasStep(page, 'picture')
-    await plays(page)
+    await continues(page)
     let refusal: [number, string] | undefined = [503, 'converter_busy']
     await page.route(/\.m4s/, (route) => {
       if (refusal === undefined) return route.continue()
@@ -137,8 +140,23 @@ test.describe('with ffmpeg', () => {
     const loaded = page.waitForRequest(/index\.m3u8.*start=300/)
     refusal = [409, 'output_changed']
     await loaded
-    await plays(page, 300)
+    await continues(page, 300)
     forgiveFailedRequests(faults)
+  })
+
+  test('a phone gets a lower quality at the same position', async ({ page }) => {
+    const large = flashes('Large.mp4', `${H264} -c:a aac -t 60 -s 854x480`)
+    const [id = 0] = await home().owner.send([sentFile(large)])
+    await page.setViewportSize({ width: 360, height: 740 })
+    await play(home(), page, id, 30)
+    await hasStep(page, 'direct')
+    await press(page, 'k')
+    await choose(page, 'Quality', '360p · 0.7 Mbit/s')
+    await expect(element(page)).toHaveJSProperty('videoHeight', 360, { timeout: CONVERTED_WITHIN })
+    await expect(button(page, 'Full screen')).toBeInViewport({ ratio: 1 })
+    await check(page, 'quality')
+    await press(page, 'k')
+    await continues(page, 30)
   })
 
   test('the seek bar has previews, for the pointer and for a held key', async ({ page }) => {

@@ -26,13 +26,14 @@ export const pictures = (page: Page) =>
       .every((image) => image.complete && image.naturalWidth > 0),
   )
 
+/** In ms. ffmpeg has a low priority, so it can take this long beside other tests. */
+export const CONVERTED_WITHIN = 90_000
+
 /** The film shows a picture and its time moves. */
-export async function plays(page: Page, from = 0) {
+export async function plays(page: Page, from = 0, timeout = 15_000) {
+  await expect.poll(async () => (await video(page))?.width ?? 0, { timeout }).toBeGreaterThan(0)
   await expect
-    .poll(async () => (await video(page))?.width ?? 0, { timeout: 15_000 })
-    .toBeGreaterThan(0)
-  await expect
-    .poll(async () => (await video(page))?.time ?? 0, { timeout: 15_000 })
+    .poll(async () => (await video(page))?.time ?? 0, { timeout })
     .toBeGreaterThan(from + 0.7)
   expect(await video(page)).toMatchObject({ error: undefined, paused: false })
 }

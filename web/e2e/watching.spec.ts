@@ -16,7 +16,7 @@ import {
 import { check } from './axe'
 import { sentFile } from './household'
 import { Media } from './media'
-import { plays, video } from './screen'
+import { CONVERTED_WITHIN, plays, video } from './screen'
 
 const media = new Media()
 let folder: number
@@ -142,8 +142,9 @@ test('W13, subtitles and audio tracks: chosen before and while playing, and kept
   await plays(page, 99.5)
   await sounds(page, 300)
   await choose(page, 'Audio', 'French')
-  await sounds(page, 440)
   await expect(page.locator('video')).toHaveAttribute('data-step', 'sound')
+  await plays(page, 99.5, CONVERTED_WITHIN)
+  await sounds(page, 440)
   await press(page, 'a')
   await sounds(page, 300)
   await press(page, 'a')
