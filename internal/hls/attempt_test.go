@@ -155,7 +155,7 @@ func TestTheFormatMayChange(t *testing.T) {
 func TestAFilmThatIsCutOffIsDamaged(t *testing.T) {
 	t.Parallel()
 	s := open(t, plain("a.mkv", 10, "").Make(t))
-	s.facts.Duration = 3700
+	s.facts.Duration = 3780 // the silence until then is too long for one fragment
 	for _, version := range []string{"360-stereo0", "360"} {
 		f := s.film(t, version)
 		_, err := s.run(t, f, f.SegmentAt(3662), f.Segments())

@@ -13,11 +13,18 @@ const largestHeader = 16 << 20
 
 var errBadBox = errors.New("ffmpeg has written an invalid MP4 box")
 
+// errLongFragment means that a moof box has no size. ffmpeg cannot go back in a pipe to write the size of a box above
+// 32 KiB. That takes more than a minute without a keyframe, as when the sound continues after the picture.
+var errLongFragment = errors.New("ffmpeg has written a fragment without a size")
+
 // readBoxHeader returns the header of the next box, and the size of its content. The error is io.EOF only before a box.
 func readBoxHeader(r io.Reader) (header []byte, size int64, err error) {
 	header = make([]byte, 8)
 	if _, err := io.ReadFull(r, header); err != nil {
 		return nil, 0, err
+	}
+	if string(header) == "\x00\x00\x00\x00moof" {
+		return nil, 0, errLongFragment
 	}
 	if size = int64(binary.BigEndian.Uint32(header)) - 8; size < 0 {
 		return nil, 0, errBadBox

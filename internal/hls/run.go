@@ -147,7 +147,9 @@ func (r *run) next() error {
 			}
 		}
 		header, size, fragment, err := readFragment(r.from, r.tracks)
-		if err != nil {
+		if err == errLongFragment { // the picture has ended
+			return io.EOF
+		} else if err != nil {
 			return err
 		}
 		r.unread = io.MultiReader(bytes.NewReader(header), &payload{r.from, size})
