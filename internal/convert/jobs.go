@@ -13,6 +13,9 @@ import (
 // leaveWait limits how long Leave waits for the end of processes, and for other nodes.
 const leaveWait = 3 * time.Second
 
+// maxPlaylist limits the bytes of all queries in a playlist. The client chooses the query, and each URI repeats it.
+const maxPlaylist = 32 << 20
+
 type jobKey struct {
 	file    fileKey
 	version playback.Version
@@ -52,6 +55,8 @@ func fromJob(ctx context.Context, s *source, r Request) (_ Response, err error) 
 		return Response{}, ErrOutputChanged
 	case n < 0 || n >= f.Segments():
 		return Response{}, errNoSegment
+	case r.Kind == Playlist && len(r.Query) > maxPlaylist/f.Segments():
+		return Response{}, errLongQuery
 	}
 	response, err := all.serve(ctx, &waiter{source: s, segment: n}, f, output)
 	if HasCode(err, ErrBusy) && r.Kind != Segment && all.waitForOwnRun(ctx, r.person()) {

@@ -77,7 +77,9 @@ func (v *viewer) idleTime() time.Duration {
 // request that the player has already given up. They fail when the job has made the segment for a newer one.
 func (v *viewer) wait(ctx context.Context, w *waiter) (Response, error) {
 	j := v.job
-	if w.request.Kind != Segment { // Time is where the viewer has started, and it may have moved since
+	// Time is where the viewer has started, and it may have moved since. Without an init segment it has played
+	// nothing, and may be trying another start.
+	if w.request.Kind != Segment && j.init != nil {
 		w.segment = v.position
 	}
 	defer v.remove(w)
