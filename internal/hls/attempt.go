@@ -51,6 +51,14 @@ func (f *Film) firstAttempt(segment int) attempt {
 	return a
 }
 
+// end returns the first segment that an attempt does not make.
+func (f *Film) end(a attempt) int {
+	if a.silent { // the attempt before has only shown that so much sound is missing
+		return max(a.segment+1, f.SegmentAt(f.Start(a.segment)+longestSilence-1))
+	}
+	return f.Segments()
+}
+
 // repair returns the attempt that follows a fault in a segment, or an error if no attempt is left.
 func (f *Film) repair(failed attempt, segment int, fault fault) (attempt, error) {
 	a := failed

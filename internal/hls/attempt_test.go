@@ -4,11 +4,14 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"io"
 	"math"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
+	"testing/iotest"
 
 	"github.com/teleplay/teleplay/internal/clips"
 	"github.com/teleplay/teleplay/internal/facts"
@@ -155,13 +158,36 @@ func TestTheFormatMayChange(t *testing.T) {
 func TestAFilmThatIsCutOffIsDamaged(t *testing.T) {
 	t.Parallel()
 	s := open(t, plain("a.mkv", 10, "").Make(t))
-	s.facts.Duration = 3780 // the silence until then is too long for one fragment
+	s.facts.Duration = 3780
 	for _, version := range []string{"360-stereo0", "360"} {
 		f := s.film(t, version)
 		_, err := s.run(t, f, f.SegmentAt(3662), f.Segments())
 		if !errors.Is(err, hls.ErrDamaged) || !strings.Contains(err.Error(), "incomplete at 1:01:02") {
 			t.Errorf("%s: %v", version, err)
 		}
+	}
+}
+
+// A film that is cut off would otherwise get its error only after hours of silence have been encoded.
+func TestSilenceIsMadeOnlyForItsAttempt(t *testing.T) {
+	f := must(newFilm(7200, "360-stereo0", software))(t)
+	var last string
+	err := f.Run(f.SegmentAt(100), func(_, after []string) (io.ReadCloser, error) {
+		last = strings.Join(after, " ")
+		return io.NopCloser(iotest.ErrReader(errors.New("Too many packets buffered"))), nil
+	}, nil)
+	if !errors.Is(err, hls.ErrDamaged) || !regexp.MustCompile(`anullsrc\S*atrim=end=1[12]\d\.`).MatchString(last) {
+		t.Errorf("got %v after the arguments %s", err, last)
+	}
+}
+
+// ffmpeg writes this if it has minutes of sound and no picture.
+func TestAFragmentWithoutASizeMeansThatThePictureHasEnded(t *testing.T) {
+	err := must(newFilm(600, "360-stereo0", software))(t).Run(250, func(_, _ []string) (io.ReadCloser, error) {
+		return io.NopCloser(strings.NewReader("\x00\x00\x00\x08ftyp\x00\x00\x00\x08moov\x00\x00\x00\x00moof")), nil
+	}, nil)
+	if !errors.Is(err, hls.ErrDamaged) {
+		t.Errorf("got %v, want ErrDamaged", err)
 	}
 }
 

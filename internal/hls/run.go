@@ -81,11 +81,7 @@ func (r *run) split(out Sink, hasInit *bool) error {
 	if err != nil {
 		return err
 	}
-	end := f.Segments()
-	if r.attempt.silent { // the attempt before has only shown that so much sound is missing
-		end = max(r.segment+1, f.SegmentAt(f.Start(r.segment)+longestSilence-1))
-	}
-	for ; r.segment < end; r.segment++ {
+	for end := f.end(r.attempt); r.segment < end; r.segment++ {
 		for r.belongsTo < r.segment {
 			if err := r.next(); err == io.EOF {
 				return pictureEnds

@@ -42,7 +42,9 @@ func (f *Film) soundArgs(a attempt) []string {
 	// Each run begins with a whole frame of the run from 0. Otherwise segments have gaps and overlaps.
 	first := int(math.Max(f.Start(a.segment)-soundLead, 0)*sampleRate) / format.frame * format.frame
 	if a.silent {
-		source := fmt.Sprintf("anullsrc=r=%d:cl=%s,asetpts=N+%d,atrim=end=%.6f[sound]", sampleRate, format.layout, first, f.duration)
+		// If the picture has ended, ffmpeg writes nothing until the silence ends.
+		end := min(f.Start(f.end(a)+1)+longestSilence, f.duration)
+		source := fmt.Sprintf("anullsrc=r=%d:cl=%s,asetpts=N+%d,atrim=end=%.6f[sound]", sampleRate, format.layout, first, end)
 		return append([]string{"-filter_complex", source, "-map", "[sound]"}, strings.Fields(format.encoder)...)
 	}
 	// The second aresample fills gaps and drops overlaps above 40 ms; times on a DVD can be wrong by a frame of 32 ms.
