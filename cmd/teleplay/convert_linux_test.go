@@ -58,12 +58,13 @@ func (p hlsPlayer) request(ctx context.Context, method, uri string) (*http.Respo
 	return resp, b, err
 }
 
-// load asks again after the errors after which players do, because a node on a busy machine may seem frozen.
+// load asks again after the errors after which players do, because a node on a busy machine may seem frozen, and
+// may still count abandoned requests as open streams.
 func (p hlsPlayer) load(uri string) (body []byte, node string) {
 	p.t.Helper()
 	within(p.t, 3*testTimeout, uri+" arrives", func() bool {
 		resp, b, err := p.request(p.t.Context(), http.MethodGet, uri)
-		if err != nil || resp.StatusCode > 500 {
+		if err != nil || resp.StatusCode > 500 || resp.StatusCode == http.StatusTooManyRequests {
 			p.t.Logf("%s: %v %.200s", uri, err, b)
 			return false
 		}
