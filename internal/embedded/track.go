@@ -141,7 +141,7 @@ func (t *Track) Window(r io.ReaderAt, from, to float64) (body []byte, end float6
 		return nil, 0, m.err
 	}
 	list := slices.DeleteFunc(found.list, func(p packet) bool { return p.start >= end })
-	slices.SortStableFunc(list, func(a, b packet) int { return cmp.Compare(a.start, b.start) })
+	slices.SortFunc(list, func(a, b packet) int { return cmp.Or(cmp.Compare(a.start, b.start), cmp.Compare(a.at, b.at)) })
 	if t.IsPGS() {
 		return writePGS(list, from), end, nil
 	}

@@ -171,3 +171,12 @@ func FuzzWindow(f *testing.F) {
 	}
 	f.Fuzz(readAnyFilm)
 }
+
+// ffmpeg 4 stores each segment of a picture in a block of its own.
+func TestBlocksWithTheSameTimeKeepTheirOrder(t *testing.T) {
+	f := recipe{seconds: 4, index: everything, codec: "S_HDMV/PGS", lines: []line{{0, 0, "\x16\x00\x00"}, {0, 0, "\x80\x00\x00"}}}.make()
+	header := "PG" + strings.Repeat("\x00", 8)
+	if got, _, err := open(t, f, 0).Window(f, 2, 3); err != nil || string(got) != header+"\x16\x00\x00"+header+"\x80\x00\x00" {
+		t.Errorf("got %q, %v", got, err)
+	}
+}
