@@ -76,9 +76,9 @@ const boxes = (page: Page, on: 'canvas' | 'video') =>
     return [isWhite(40) && 'left', isWhite(120) && 'right'].filter(Boolean).join()
   })
 
-async function shows<T>(page: Page, time: number, read: (page: Page) => Promise<T>, want: T) {
+async function shows(page: Page, time: number, read: (page: Page) => unknown, want: unknown) {
   await seek(page, time)
-  await expect.poll<unknown>(() => read(page), { timeout: 60_000 }).toEqual(want)
+  await expect.poll(() => read(page), { timeout: 60_000 }).toEqual(want)
 }
 
 for (const step of ['direct', 'sound']) {
