@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, type Page } from '@playwright/test'
 import { button, choose, forgiveFailedRequests, household, press, test, toasts } from './app'
@@ -141,6 +142,24 @@ test.describe('with ffmpeg', () => {
     refusal = [409, 'output_changed']
     await loaded
     await continues(page, 300)
+    forgiveFailedRequests(faults)
+  })
+
+  test('a film that is cut off says so where it ends, and plays before that', async ({
+    page,
+    faults,
+  }) => {
+    const whole = readFileSync(join(media.dir, 'Dolby.mkv'))
+    const half = media.write('Half.mkv', whole.subarray(0, whole.length / 2))
+    const [id = 0] = await home().owner.send([sentFile(half)])
+    await play(home(), page, id)
+    await seek(page, 500)
+    await expect(page.getByRole('alert')).toContainText('This film is damaged', {
+      timeout: CONVERTED_WITHIN,
+    })
+    await check(page, 'damaged film')
+    await seek(page, 100)
+    await continues(page, 100)
     forgiveFailedRequests(faults)
   })
 

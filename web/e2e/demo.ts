@@ -272,6 +272,16 @@ export class Films {
     return file
   }
 
+  /** Ten minutes that Chromium 77 can also decode in MP4. */
+  vp9(): string {
+    const file = join(this.dir, 'Bars.webm')
+    encode(file, [
+      ...['-v', 'error', '-f', 'lavfi', '-i', 'smptebars=size=160x90:rate=1', '-t', '600'],
+      ...['-c:v', 'libvpx-vp9', '-deadline', 'realtime', '-g', '4', '-pix_fmt', 'yuv420p'],
+    ])
+    return file
+  }
+
   song(): string {
     const file = join(this.dir, 'Tone.ogg')
     encode(file, ['-v', 'error', '-f', 'lavfi', '-i', 'sine=frequency=220', '-t', '40'])

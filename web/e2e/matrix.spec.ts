@@ -38,8 +38,12 @@ test.describe('Firefox @long', () => {
   })
   test.afterAll(() => firefox.stop())
 
-  /** The steps that differ from those in Chromium. */
-  const steps: Partial<Record<string, string>> = {}
+  /** The steps that differ from those in Chromium. Firefox decodes HEVC, but no High 10, and is given no MKV. */
+  const steps: Partial<Record<string, string>> = {
+    'download-high10-flac.mkv': 'picture',
+    'download-hevc-aac.mkv': 'container',
+    'download-av1-opus.mkv': 'container',
+  }
 
   for (const clip of clips) {
     const step = steps[clip.file] ?? clip.step

@@ -1,6 +1,7 @@
 import { expect, test } from '@playwright/test'
 import { Demo, Films } from './demo'
 import { HAS_OLD_BROWSER, OldBrowser } from './old-browser'
+import { CONVERTED_WITHIN } from './screen'
 
 test.skip(!HAS_OLD_BROWSER, 'Chromium 77 needs Linux on x86-64')
 
@@ -112,5 +113,23 @@ test('Chromium 77 with a remote control: log in, find a film and play it', async
   await test.step('Back leaves the player', async () => {
     await tv.press('Back')
     await patiently.poll(cards).toBeGreaterThan(0)
+  })
+
+  await test.step('hls.js plays a film in a new container', async () => {
+    const before = (await newestFile()).id
+    await demo.send({ media: films.withoutThumbnail(films.vp9()) })
+    await patiently.poll(async () => (await newestFile()).id).not.toBe(before)
+    await tv.goto(`${demo.ready.url}/watch/${(await newestFile()).id}?t=10`)
+    await hasFocus('Pause')
+    await tv.type('i')
+    await shows('Change the container')
+    await tv.evaluate(() => {
+      for (const button of document.querySelectorAll('button'))
+        if (button.innerText === 'Change the container') button.click()
+    })
+    const converted = expect.configure({ timeout: CONVERTED_WITHIN })
+    await converted.poll(() => tv.text()).toContain('Converted by')
+    const { time } = await video()
+    await converted.poll(async () => (await video()).time).toBeGreaterThan(Math.max(time, 10) + 0.5)
   })
 })
