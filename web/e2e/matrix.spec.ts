@@ -43,6 +43,7 @@ test.describe('Firefox @long', () => {
     'download-high10-flac.mkv': 'picture',
     'download-hevc-aac.mkv': 'container',
     'download-av1-opus.mkv': 'container',
+    'camera-h264-pcm.mov': 'sound', // direct play is silent, which the player notices
   }
 
   for (const clip of clips) {
