@@ -209,7 +209,8 @@ func TestLimits(t *testing.T) {
 		viewers  []who // the last one is refused
 		want     *teleplay.Error
 	}{
-		"pictures":             {true, []who{ada, guest, ada}, ErrBusy},
+		"pictures":             {true, []who{ada, {2, false}, ada}, ErrBusy},
+		"pictures for a guest": {true, []who{ada, ada, guest}, ErrBusy},
 		"copies":               {false, many, ErrBusy},
 		"one person":           {false, []who{ada, guest, ada, ada, ada, ada}, errPersonBusy},
 		"guests of one person": {false, []who{guest, ada, {2, true}, guest, guest}, errGuestsBusy},
@@ -239,6 +240,26 @@ func TestLimits(t *testing.T) {
 			}, func(_ *testNode, o *Options) { o.Pictures = new(2) })
 		})
 	}
+}
+
+func TestUsersGoBeforeGuests(t *testing.T) {
+	onOneNode(t, func(t *testing.T, n *testNode) {
+		guest, owner := n.player("guest", 1, converted), n.player("owner", 2, converted)
+		guest.Guest = true
+		guest.open(0).play(0, 0)
+		waiting, _ := guest.ask(1)
+		owner.open(7).play(7, 8)
+		if err := <-waiting; !HasCode(err, ErrBusy) {
+			t.Errorf("the guest's request has ended with %v", err)
+		}
+		guest.wantError(1, ErrBusy)
+		n.want(1, 0, 7)
+
+		n.Leave("owner")
+		guest.play(1, 1)
+		n.player("tv", 1, converted).play(1, 1) // a user shares the guest's run
+		owner.wantError(9, ErrBusy)
+	})
 }
 
 func TestViewerFarAwayDoesNotTakeTheOnlyProcess(t *testing.T) {

@@ -44,7 +44,8 @@ func (r *run) onlyFor(ok func(*viewer) bool) bool {
 }
 
 // makeRoom returns an error if a further run for v would exceed a limit. It stops the run of a paused or vanished
-// player if that helps. The caller holds jobs.mu.
+// player if that helps. For a viewer who is no guest, it otherwise stops a run that only guests use.
+// The caller holds jobs.mu.
 func (all *jobs) makeRoom(v *viewer) error {
 	places := maxCopies
 	if v.job.convertsPicture() {
@@ -68,6 +69,9 @@ func (all *jobs) makeRoom(v *viewer) error {
 			continue
 		}
 		i := slices.IndexFunc(runs, func(r *run) bool { return r.onlyFor((*viewer).isQuiet) })
+		if i < 0 && !v.guest {
+			i = slices.IndexFunc(runs, ofGuests)
+		}
 		if i < 0 {
 			all.counts.Refused++
 			return l.err
