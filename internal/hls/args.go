@@ -49,6 +49,12 @@ func (f *Film) seek(a attempt) (float64, bool) {
 // waitArgs limits the time for which ffmpeg holds back the picture while it waits for sound. It fails if the first
 // sound does not come in time, and later it writes the picture alone. Both show that longestSilence has no sound.
 func (f *Film) waitArgs(a attempt) []string {
+	switch {
+	case a.soundLasts && f.copiesPicture(): // the sound after the picture gets fragments of its own, which the run skips
+		return []string{"-frag_duration", "20000000"}
+	case a.soundLasts: // ffmpeg repeats the last frame only at the end of the file, and must hold back the sound until then
+		return []string{"-max_interleave_delta", "0"}
+	}
 	wait := longestSilence + soundLead
 	if !f.copiesPicture() {
 		return strings.Fields(fmt.Sprintf("-max_interleave_delta %.0f -max_muxing_queue_size:v %.0f -muxing_queue_data_threshold:v 0",

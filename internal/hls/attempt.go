@@ -23,6 +23,7 @@ type attempt struct {
 	padEnd       bool    // the last frame and silence continue to the end of the film
 	soundChanges bool    // the sound is not padded at its start, which ffmpeg would repeat after each change of its format
 	silent       bool    // silence replaces the sound; the run ends after longestSilence
+	soundLasts   bool    // the sound continues long after the picture; see waitArgs
 }
 
 // fault says what is wrong with a segment.
@@ -32,6 +33,7 @@ const (
 	pictureIsLate fault = "the picture begins too late"
 	noPicture     fault = "there is no picture"
 	pictureEnds   fault = "the picture ends too early"
+	longFragment  fault = "a keyframe is missing for too long"
 	soundEnds     fault = "the sound ends too early"
 	soundRepeats  fault = "the sound begins again"
 )
@@ -61,6 +63,13 @@ func (f *Film) end(a attempt) int {
 
 // repair returns the attempt that follows a fault in a segment, or an error if no attempt is left.
 func (f *Film) repair(failed attempt, segment int, fault fault) (attempt, error) {
+	if f.copiesPicture() && (fault == longFragment || failed.soundLasts) {
+		if failed.soundLasts || segment+1 < f.Segments() {
+			return failed, filmError{ErrNoVersion, "The film has too few keyframes, so its picture must be converted. Choose a quality."}
+		}
+		failed.segment, failed.soundLasts = segment, true
+		return failed, nil
+	}
 	a := failed
 	if segment != a.segment {
 		a = attempt{segment: segment, lead: a.lead, soundChanges: a.soundChanges}
@@ -83,6 +92,9 @@ func (f *Film) repair(failed attempt, segment int, fault fault) (attempt, error)
 		a.padEnd, a.silent = true, a.padEnd
 	case soundRepeats:
 		a.soundChanges = true
+	}
+	if a == before && !f.copiesPicture() && f.hasSound() && (fault == pictureEnds || fault == noPicture) {
+		a.soundLasts = true
 	}
 	if a == before && segment == failed.segment {
 		at := int(f.Start(segment))

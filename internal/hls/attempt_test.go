@@ -107,6 +107,22 @@ func TestAStillFrameReplacesMissingPicture(t *testing.T) {
 	}
 }
 
+func TestTheSoundMayLastMuchLongerThanThePicture(t *testing.T) {
+	t.Parallel()
+	s := open(t, plain("a.mp4", 110, "-vf trim=end=10 -c:a aac -aac_coder fast -ac 1 -ar 48000").Make(t))
+	versions := []string{"copy-copy0", "360-copy0"}
+	if long.Soak() {
+		versions = append(versions, "copy-stereo0", "360-stereo0")
+	}
+	for _, version := range versions {
+		t.Run(version, func(t *testing.T) {
+			f := s.film(t, version)
+			p := play(t, s.join(t, f, 0, f.SegmentAt(14)+1).bytes(), 0, true)
+			p.checkBeeps(t, p.checkFrames(t, 20, 0, 199, 0.05), 1, 9)
+		})
+	}
+}
+
 func TestTheStatedDurationMayBeWrong(t *testing.T) {
 	t.Parallel()
 	c := plain("a.mp4", 10, "")

@@ -14,7 +14,7 @@ const largestHeader = 16 << 20
 var errBadBox = errors.New("ffmpeg has written an invalid MP4 box")
 
 // errLongFragment means that a moof box has no size. ffmpeg cannot go back in a pipe to write the size of a box above
-// 32 KiB. That takes more than a minute without a keyframe, as when the sound continues after the picture.
+// 32 KiB. That takes about a minute without a keyframe, as when the sound continues after the picture.
 var errLongFragment = errors.New("ffmpeg has written a fragment without a size")
 
 // readBoxHeader returns the header of the next box, and the size of its content. The error is io.EOF only before a box.

@@ -143,9 +143,12 @@ func (r *run) next() error {
 			}
 		}
 		header, size, fragment, err := readFragment(r.from, r.tracks)
-		if err == errLongFragment { // the picture has ended
+		switch {
+		case err == errLongFragment && r.film.copiesPicture():
+			return longFragment
+		case err == errLongFragment: // the picture has ended
 			return io.EOF
-		} else if err != nil {
+		case err != nil:
 			return err
 		}
 		r.unread = io.MultiReader(bytes.NewReader(header), &payload{r.from, size})

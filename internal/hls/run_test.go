@@ -94,6 +94,16 @@ func TestEachFragmentGoesToOneSegment(t *testing.T) {
 	})
 }
 
+// ffmpeg writes a fragment without a size for a GOP of a minute at 60 frames a second.
+func TestAVeryLongGOPNeedsAConvertedPicture(t *testing.T) {
+	for first := range 3 {
+		before := wholeFilm[:bytes.Index(wholeFilm, gop(40*first, 40*first+20))]
+		if _, err := sort(first, slices.Concat(before, numbers(0), []byte("moof")), io.EOF); !errors.Is(err, hls.ErrNoVersion) {
+			t.Errorf("segment %d: got %v, want ErrNoVersion", first, err)
+		}
+	}
+}
+
 func FuzzBoxes(f *testing.F) {
 	f.Add(wholeFilm, uint8(0))
 	f.Add(slices.Concat(initSegment, gop(20, 1<<30), gop(0, 0)), uint8(1))
