@@ -63,7 +63,7 @@ func (s *Service) explain(ctx context.Context, r Request, err error) error {
 	s.o.Log.Warn("converting a film failed", "file", r.File.ID, "kind", r.Kind, "err", err)
 	switch {
 	case errors.Is(err, hls.ErrNoVersion):
-		return reworded(errNoSegment, err.Error())
+		return reworded(ErrFailed, err.Error()) // players take the next step; after not_found they would give up
 	case errors.Is(err, hls.ErrDamaged):
 		return reworded(ErrDamaged, err.Error())
 	case errors.Is(err, ffmpeg.ErrDamaged), errors.Is(err, ffmpeg.ErrReadLimit):

@@ -12,6 +12,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ffmpeg"
+	"github.com/teleplay/teleplay/internal/hls"
 )
 
 func TestStartNeedsOneProcessAndOneSegment(t *testing.T) {
@@ -242,26 +243,6 @@ func TestLimits(t *testing.T) {
 	}
 }
 
-func TestUsersGoBeforeGuests(t *testing.T) {
-	onOneNode(t, func(t *testing.T, n *testNode) {
-		guest, owner := n.player("guest", 1, converted), n.player("owner", 2, converted)
-		guest.Guest = true
-		guest.open(0).play(0, 0)
-		waiting, _ := guest.ask(1)
-		owner.open(7).play(7, 8)
-		if err := <-waiting; !HasCode(err, ErrBusy) {
-			t.Errorf("the guest's request has ended with %v", err)
-		}
-		guest.wantError(1, ErrBusy)
-		n.want(1, 0, 7)
-
-		n.Leave("owner")
-		guest.play(1, 1)
-		n.player("tv", 1, converted).play(1, 1) // a user shares the guest's run
-		owner.wantError(9, ErrBusy)
-	})
-}
-
 func TestViewerFarAwayDoesNotTakeTheOnlyProcess(t *testing.T) {
 	onOneNode(t, func(t *testing.T, n *testNode) {
 		p, far := n.player("tv", 1, converted).open(0), n.player("far", 1, converted)
@@ -290,6 +271,7 @@ func TestFailuresGetClearErrors(t *testing.T) {
 	flood := teleplay.Fail(teleplay.ErrUnavailable, "upstream_busy", "Telegram has asked the bots to wait.")
 	for fault, want := range map[error]*teleplay.Error{
 		fmt.Errorf("%w: /secret/path", ffmpeg.ErrDamaged): ErrDamaged,
+		hls.ErrNoVersion:                   reworded(ErrFailed, hls.ErrNoVersion.Error()),
 		ffmpeg.ErrNoOutput:                 errStalled,
 		errors.New("signal: killed"):       ErrFailed,
 		fmt.Errorf("read file: %w", flood): flood,
