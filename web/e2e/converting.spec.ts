@@ -6,10 +6,11 @@ import { check } from './axe'
 import { encode } from './demo'
 import { type Household, sentFile } from './household'
 import { Media } from './media'
-import { CONVERTED_WITHIN, plays, video } from './screen'
+import { CONVERTED_WITHIN, leave, plays, video } from './screen'
 
 const media = new Media()
 test.afterAll(() => media.remove())
+test.afterEach(({ page }) => leave(page))
 test.describe.configure({ timeout: 4 * CONVERTED_WITHIN })
 
 /** Makes a film of ten minutes whose first frame in every fourth second is white. Its B-frames are decoded 0.4 s early. */
@@ -62,7 +63,7 @@ async function isWhiteAt(page: Page, time: number): Promise<boolean> {
 }
 
 test.describe('with ffmpeg', () => {
-  const home = household(fill)
+  const home = household(fill, { settings: { CONVERT_PICTURES: '4' } })
 
   test('a converted film has the times of the file, wherever it starts', async ({ page }) => {
     await play(home(), page, dolby, 101)
@@ -111,8 +112,11 @@ test.describe('with ffmpeg', () => {
     page,
   }) => {
     await page.addInitScript(() => (HTMLMediaElement.prototype.canPlayType = () => 'maybe'))
-    await play(home(), page, dolby, 50)
-    await expect(page.getByText('This browser played no sound, so')).toBeVisible()
+    const note = page.getByText('This browser played no sound, so') // it stays only for seconds
+    await Promise.all([
+      expect(note).toBeVisible({ timeout: CONVERTED_WITHIN }),
+      play(home(), page, dolby, 50),
+    ])
     await hasStep(page, 'sound')
     await continues(page, 51)
     await expect(element(page)).not.toHaveJSProperty('webkitAudioDecodedByteCount', 0)

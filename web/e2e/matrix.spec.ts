@@ -3,6 +3,7 @@ import { Firefox } from './firefox'
 import { sentFile } from './household'
 import { type Clip, clips, type Evaluate, makeClip, playsWell } from './matrix'
 import { Media } from './media'
+import { leave } from './screen'
 
 const media = new Media()
 const home = household(undefined, { settings: { CONVERT_PICTURES: '4' } })
@@ -19,6 +20,7 @@ for (const clip of clips)
   test(`${clip.file} plays: ${clip.step}${clip.large ? ' @long' : ''}`, async ({ page }) => {
     await home().owner.open(page, await send(clip))
     await playsWell(page.evaluate.bind(page) as Evaluate, clip, clip.step)
+    await leave(page)
   })
 
 test.describe('Firefox @long', () => {

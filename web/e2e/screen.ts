@@ -53,3 +53,8 @@ export function watch(page: Page, address: string): string[] {
   })
   return faults
 }
+
+/** Leaves the player as a person would. A browser that is just closed keeps its place on the converter for a while. */
+export async function leave(page: Page): Promise<void> {
+  await page.goto('about:blank')
+}

@@ -5,9 +5,10 @@ import { button, choose, household, press, test } from './app'
 import { check } from './axe'
 import { sentFile } from './household'
 import { Media } from './media'
-import { video } from './screen'
+import { leave, video } from './screen'
 
 const media = new Media()
+test.afterEach(({ page }) => leave(page))
 test.afterAll(() => media.remove())
 
 /** A white box from each odd second to the next even one, in turns at the left and at the right. */

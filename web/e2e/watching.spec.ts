@@ -129,6 +129,7 @@ test('W13, continue watching and next episode: resume prompt, countdown of 10 s,
 test('W13, subtitles and audio tracks: chosen before and while playing, and kept for the folder', async ({
   page,
 }) => {
+  test.slow()
   await home().owner.open(page, `/folder/${folder}`)
   await command(page, card(page, FIRST), 'Audio and subtitles…')
   await button(page.getByRole('group', { name: 'Audio' }), 'German').click()

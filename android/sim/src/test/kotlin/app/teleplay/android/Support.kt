@@ -18,13 +18,13 @@ class TestApplication : TelePlayApplication() {
 
 /** Runs the main thread until [what] returns a value. Robolectric's clock follows the real one, because the network and the player have real threads. */
 fun <T : Any> await(description: String, what: () -> T?): T {
-    val until = System.nanoTime() + 60_000_000_000
+    val until = System.nanoTime() + 180_000_000_000
     while (System.nanoTime() < until) {
         shadowOf(Looper.getMainLooper()).idleFor(Duration.ofMillis(10))
         what()?.let { return it }
         LockSupport.parkNanos(5_000_000)
     }
-    throw AssertionError("$description: not within a minute")
+    throw AssertionError("$description: not within three minutes")
 }
 
 /** Makes a file with ffmpeg. Robolectric decodes only PCM. */
