@@ -12,8 +12,8 @@ function browser(name: string, types: RegExp, ...globals: string[]) {
 afterEach(() => void vi.unstubAllGlobals())
 
 test.each([
-  ['Chrome', 'mp4,mkv,h264,aac,hls,pgs'],
-  ['Firefox', 'mp4,h264,aac,hls,pgs'],
+  ['Chrome', 'mp4,mkv,h264,aac,pgs,hls'],
+  ['Firefox', 'mp4,h264,aac,pgs,hls'],
 ])('%s knows Matroska, and says %s', (name, can) => {
   browser(name, /mp4$|matroska|avc1.64|mp4a/, 'MediaSource')
   expect(abilities(true)).toBe(can)
@@ -30,7 +30,7 @@ test.each([
 
 test.each([
   [2, 'pgs'],
-  [6, 'surround,pgs'],
+  [6, 'pgs,surround'],
 ])('with %d speakers it says %s', (maxChannelCount, can) => {
   vi.stubGlobal(
     'AudioContext',
