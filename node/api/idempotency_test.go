@@ -34,6 +34,8 @@ var withoutIdempotencyKey = map[string]string{
 	"POST /api/uploads/check":               "changes nothing that users see",
 	"POST /api/keeps":                       "a repeated request returns the same keep",
 	"PUT /api/keeps/limit":                  "setting the current limit changes nothing",
+	"PUT /api/languages":                    "setting the current languages changes nothing",
+	"POST /api/files/{id}/converted/stop":   "a player that has left cannot leave again",
 	"PATCH /api/uploads/{id}":               "a repeated piece has the wrong offset",
 	"PUT /api/uploads/{id}/pieces/{offset}": "a repeated piece changes nothing",
 	"POST /api/uploads/{id}/finish":         "each segment gets only one post",
