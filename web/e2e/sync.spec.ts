@@ -45,18 +45,17 @@ async function nextFlash() {
   }
   const cue = () =>
     [...film.textTracks].flatMap((track) => [...(track.activeCues ?? [])] as VTTCue[])[0]
-  const frameThatIs = async (white: boolean) => {
-    for (;;) {
-      const frame = await new Promise<VideoFrameCallbackMetadata>((resolve) =>
-        film.requestVideoFrameCallback((_, metadata) => resolve(metadata)),
-      )
-      pixel.drawImage(film, 0, 0, 1, 1)
-      if ((pixel.getImageData(0, 0, 1, 1).data[0] ?? 0) > 128 === white) return frame
-    }
-  }
   await film.play()
-  await frameThatIs(false)
-  const { mediaTime } = await frameThatIs(true)
+  let [mediaTime, lastBlack, white] = [0, -Infinity, false]
+  // A flash counts only if no frame was skipped before it, as happens on a busy machine.
+  while (!white || mediaTime - lastBlack > 0.05) {
+    mediaTime = await new Promise<number>((resolve) =>
+      film.requestVideoFrameCallback((_, frame) => resolve(frame.mediaTime)),
+    )
+    pixel.drawImage(film, 0, 0, 1, 1)
+    white = (pixel.getImageData(0, 0, 1, 1).data[0] ?? 0) > 128
+    if (!white) lastBlack = mediaTime
+  }
   // The browser shows frames and subtitles by the film's clock, which follows the sound that it plays.
   while (film.currentTime < mediaTime + 0.25) await new Promise(requestAnimationFrame)
   const samples = new Float32Array(film.analyser.fftSize)
@@ -93,7 +92,7 @@ for (const [step, picture] of [
       await expect
         .poll(() => film.evaluate((one: HTMLVideoElement) => !one.seeking && one.currentTime))
         .toBeCloseTo(place, -1)
-      // A busy machine drops a frame now and then, so the median of three flashes counts.
+      // A busy machine delays the reading of the sound now and then, so the median of three flashes counts.
       const flashes: Awaited<ReturnType<typeof nextFlash>>[] = []
       while (flashes.length < 3) flashes.push(await page.evaluate(nextFlash))
       for (const what of ['sound', 'subtitle'] as const) {
