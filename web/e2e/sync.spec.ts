@@ -84,6 +84,7 @@ for (const [step, picture] of [
     await owner.open(page, `/watch/${id}`)
     const film = page.locator('video')
     await expect(film).toHaveAttribute('data-step', step, { timeout: 60_000 })
+    await expect(film).toHaveJSProperty('readyState', 4, { timeout: 60_000 })
     await page.evaluate(nextFlash)
     const worst = { sound: 0, subtitle: 0 }
     for (let n = 1; n <= 20; n++) {
