@@ -69,7 +69,7 @@ type Detected struct {
 	Summary  FilmSummary
 }
 
-// FilmSummary is what lists show of the tracks of a film; zero = unknown. The catalog stores it as JSON.
+// FilmSummary describes the tracks of a film for lists; zero = unknown. The catalog stores it as JSON.
 type FilmSummary struct {
 	Resolution string `json:"r"` // 4K, 1080p, 720p or SD
 	HDR        bool   `json:"h,omitempty"`

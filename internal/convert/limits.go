@@ -44,7 +44,7 @@ func (r *run) onlyFor(ok func(*viewer) bool) bool {
 }
 
 // makeRoom returns an error if a further run for v would exceed a limit. It stops the run of a paused or vanished
-// player if that helps. For a viewer who is no guest, it otherwise stops a run that only guests use.
+// player if that helps. Otherwise a user's start stops a run that only guests use.
 // The caller holds jobs.mu.
 func (all *jobs) makeRoom(v *viewer) error {
 	places := maxCopies

@@ -25,7 +25,7 @@ type Node struct {
 	Can
 }
 
-// Can is what a node announces to the others. The zero value is a node without ffmpeg, or with an older version.
+// Can lists the abilities that a node announces. The zero value is a node without ffmpeg, or with an older version.
 type Can struct {
 	Sound, Picture, ToneMap bool    // see playback.Converters
 	Speed                   float64 // see ffmpeg.Abilities

@@ -12,7 +12,7 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
-// message is what a node sends to one that converts, as JSON. The answer is a reply as one line of JSON, followed
+// message is the JSON request to a converting node. The answer is a reply as one line of JSON, followed
 // by Response.Size bytes.
 type message struct {
 	Action  string     `json:"action"`

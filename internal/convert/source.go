@@ -113,7 +113,7 @@ func (s *source) ffprobe(ctx context.Context) ([]byte, error) {
 	return s.output(ctx, ffmpeg.Command{Probe: true, Input: in, Before: facts.FFprobeArgs})
 }
 
-// head is what a node has read from the beginning and the index of a film.
+// head has the data from the beginning and the index of a film.
 type head struct {
 	file fileKey
 	lock chan struct{} // guards the other fields; a channel, so that a request can stop waiting for it

@@ -32,7 +32,7 @@ type mp4Track struct {
 	edit             edit
 }
 
-// edit is what the edit list of a track says.
+// edit has the values from the edit list of a track.
 type edit struct {
 	delay    float64 // in seconds, until the track begins
 	from     int64   // the first time of the track that is shown

@@ -8,7 +8,7 @@ import (
 	"github.com/teleplay/teleplay/internal/container"
 )
 
-// fragment is what a box moof says about one track. Its times are in the units of the track.
+// fragment describes one track in a box moof. Its times are in the units of the track.
 type fragment struct {
 	time       int64 // when its first sample is shown
 	at         int64 // where its first sample is in the file

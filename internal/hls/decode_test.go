@@ -14,7 +14,7 @@ import (
 	"github.com/teleplay/teleplay/internal/clips"
 )
 
-// played is what a player gets from segments, as another process of ffmpeg tells it. Times are film times.
+// played describes segments after another ffmpeg process has decoded them. Times are film times.
 type played struct {
 	frames        []frame
 	sound         []packet

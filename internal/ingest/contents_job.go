@@ -34,7 +34,7 @@ type Contents struct {
 	Prober facts.Prober // nil = only MP4 and Matroska get facts
 }
 
-// contentsResult is what the job stores for a film.
+// contentsResult is the job's stored result for a film.
 type contentsResult struct {
 	Facts facts.Facts `json:"facts"`
 	Size  int64       `json:"size"` // of the file that was read. It changes when an imported file gets its details, or pieces are joined

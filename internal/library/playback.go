@@ -13,7 +13,7 @@ import (
 // Preferred is the number of a track that the viewer's languages choose.
 const Preferred = -2
 
-// Choice is what a viewer asks for. A track that the film does not have counts as Preferred.
+// Choice has a viewer's choices for one film. A track that the film does not have counts as Preferred.
 type Choice playback.Wish
 
 // Playback says what a film contains, which of its tracks a viewer gets, and how the viewer's client plays it.

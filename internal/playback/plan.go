@@ -27,7 +27,7 @@ type Step struct {
 	Flawed  bool     // true = the film plays with the fault that Reason names
 }
 
-// Wish is what a person has chosen. Its tracks must exist in the film, or be None.
+// Wish has a person's choices for one film. Its tracks must exist in the film, or be None.
 type Wish struct {
 	Audio, Subtitle int
 	Quality         int // the greatest Height; 0 = that of the film

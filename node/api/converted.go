@@ -179,7 +179,7 @@ type conversion struct {
 	end     func()
 }
 
-// convert makes the checks of a stream, and waits for a converter's response until ctx ends. It adds who asks to r.
+// convert makes the checks of a stream, and waits for a converter's response until ctx ends. It adds the viewer to r.
 func (rt convertedRoutes) convert(ctx context.Context, q *request, r convert.Request) (*conversion, error) {
 	r.User, r.Guest = q.viewer.User.ID, q.viewer.Link != nil
 	transfer, err := rt.begin(q, r.File)
