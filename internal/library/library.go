@@ -47,7 +47,10 @@ type Options struct {
 
 // Library is the catalog as viewers get it. Only the leader has it. Its own methods serve every viewer, also
 // one with a ticket or a public link; View and Editor are for those who are logged in.
-type Library struct{ o Options }
+type Library struct {
+	o          Options
+	unprepared *Library
+}
 
 // New returns a Library.
 func New(o Options) *Library {
@@ -63,8 +66,13 @@ func New(o Options) *Library {
 	if o.Receiver == nil {
 		o.Receiver = sequentialReceiver{o.Catalog, o.WriteUpload}
 	}
-	return &Library{o}
+	l := &Library{o, &Library{o: o}}
+	l.unprepared.o.PrepareNext, l.unprepared.unprepared = func([]int32) {}, l.unprepared
+	return l
 }
+
+// Unprepared returns the library for apps that scan it whole. Its lists prepare no files, so they never read from Telegram.
+func (l *Library) Unprepared() *Library { return l.unprepared }
 
 // File returns a file that the viewer may open.
 func (l *Library) File(ctx context.Context, v access.Viewer, id int32) (teleplay.File, error) {

@@ -45,6 +45,9 @@ const MaxKeys = 10_000
 // maxHashes is how many passwords are hashed at the same time, because each needs 19 MiB of memory.
 const maxHashes = 2
 
+// One user may have maxScans reading requests of WebDAV and other apps at the same time, and maxSockets WebSockets on each node.
+const maxScans, maxSockets = 64, 32
+
 // Set has all limits of one node.
 type Set struct {
 	Codes, Verify, Anonymous, FailedAuth *tokenBuckets[string]
@@ -55,7 +58,7 @@ type Set struct {
 	CodeGuesses                          *codeGuesses
 	CodePolls                            *pollLimiter
 	Streams, EventStreams, LinkStreams   *streamSlots
-	Uploads                              *streamSlots
+	Uploads, Scans, Sockets              *streamSlots
 	// Whether a guess counts is known only after its check, so parallel guesses would all pass their
 	// limit. They take turns instead: all login codes, and the passwords of each public link.
 	CodeTurn      Slots
@@ -93,6 +96,8 @@ func New(l Options, now func() time.Time) *Set {
 		Streams:      &streamSlots{off: l.Off, max: or(l.Streams, 32), open: map[int32]int{}},
 		EventStreams: &streamSlots{off: l.Off, max: or(l.EventStreams, 8), open: map[int32]int{}},
 		Uploads:      &streamSlots{off: l.Off, max: or(l.Uploads, 16), open: map[int32]int{}},
+		Scans:        &streamSlots{off: l.Off, max: maxScans, open: map[int32]int{}},
+		Sockets:      &streamSlots{off: l.Off, max: maxSockets, open: map[int32]int{}},
 
 		CodeTurn: make(Slots, 1),
 		Hashes:   make(Slots, maxHashes),

@@ -118,7 +118,7 @@ var dependencyUsers = map[string][]string{
 	"github.com/pressly/goose":          {"catalog"},
 	"database/sql":                      {"catalog"},
 	"github.com/valyala/fasthttp":       {"node/api", "node/peer"},
-	"github.com/fasthttp/router":        {"node/api"},
+	"github.com/fasthttp":               {"node/api"},
 	"github.com/golang-jwt/jwt":         {"internal/access"},
 	"golang.org/x/crypto":               {"internal/access"},
 	"github.com/bep/imagemeta":          {"tags"},

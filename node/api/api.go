@@ -22,6 +22,7 @@ package api
 
 import (
 	"context"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -46,6 +47,8 @@ type API struct {
 	disconnects *disconnects
 	heldPieces  limits.Slots // see holdPiece
 	streams     *streamRoutes
+	subtitles   *subtitleBodies
+	openSockets sync.RWMutex // each open WebSocket holds a read lock, so that Run can wait for them
 	node        nodeRoutes
 	csp         string
 	handle      fasthttp.RequestHandler

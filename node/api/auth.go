@@ -26,6 +26,7 @@ const (
 	authThumbnail                   // the route sends a thumbnail and needs an access token or a ticket
 	authLink                        // the URL must contain the token of a public link; if the link has a password, the client must have sent it before
 	authLinkUnlock                  // the handler itself checks the token and the password of a public link
+	authMounted                     // the route of a Mount checks the login with its own function
 )
 
 var errForeignOrigin = teleplay.Fail(teleplay.ErrDenied, "forbidden", "Only web pages of this server may send this request with a login cookie.")
@@ -36,6 +37,9 @@ var errForeignOrigin = teleplay.Fail(teleplay.ErrDenied, "forbidden", "Only web 
 func (a *API) authenticate(ctx context.Context, q *request) (access.Viewer, error) {
 	if q.route.auth == authLink {
 		return authByLink(ctx, q)
+	}
+	if q.route.auth == authMounted {
+		return q.route.login(ctx, q)
 	}
 	if q.route.fileID == nil {
 		return a.authByHeader(ctx, q)
@@ -151,7 +155,7 @@ func basicPassword(q *request) (password string, ok bool) {
 // them in a minute, countFailedAuth replaces these errors by status 429. Expired tokens do not
 // count, because they are not guesses and their owners must learn that they have expired. Missing
 // thumbnails and login codes that are not confirmed yet do not count either. Nor does the request
-// that a client sends before it learns that it needs a password.
+// that a client sends before it learns that it needs a password. For a Mount, only a wrong secret counts.
 func (a *API) countFailedAuth(q *request, err error) error {
 	rule := q.route.auth
 	code, _, _ := describeError(err)
@@ -159,6 +163,9 @@ func (a *API) countFailedAuth(q *request, err error) error {
 		return err
 	}
 	if errors.Is(err, access.ErrLinkLocked) || rule == authAppPassword && code == "unauthenticated" && !q.hasLogin() && len(q.Request.Header.Peek("Authorization")) == 0 {
+		return err
+	}
+	if q.route.protocol != nil && (code != "unauthenticated" || errors.Is(err, errNoToken)) {
 		return err
 	}
 	if limit := a.limits.FailedAuth.Take(q.address); limit != nil {

@@ -63,11 +63,15 @@ func playerName(q *request) string {
 	if !viewerPattern.MatchString(chosen) {
 		q.refuse(invalidField("viewer", "viewer must have at most 64 letters, digits, - and _"))
 	}
-	owner := fmt.Sprintf("session %d", q.viewer.Session)
-	if q.viewer.Link != nil {
-		owner = fmt.Sprintf("link %d", q.viewer.Link.ID)
+	return nameOfPlayer(q.viewer, cmp.Or(chosen, "at "+q.address))
+}
+
+func nameOfPlayer(v access.Viewer, chosen string) string {
+	owner := fmt.Sprintf("session %d", v.Session)
+	if v.Link != nil {
+		owner = fmt.Sprintf("link %d", v.Link.ID)
 	}
-	return fmt.Sprintf("user %d %s %s", q.viewer.User.ID, owner, cmp.Or(chosen, "at "+q.address))
+	return fmt.Sprintf("user %d %s %s", v.User.ID, owner, chosen)
 }
 
 // querySeconds returns the film time in a parameter, or 0 if the parameter is missing.

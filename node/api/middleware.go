@@ -64,6 +64,9 @@ func (a *API) handleRequest(r *route) fasthttp.RequestHandler {
 				r.rewriteError(q, err)
 			}
 			if r.auth == authAppPassword && q.Response.StatusCode() == 401 {
+				if r.protocol != nil {
+					q.Response.Header.Del("WWW-Authenticate") // some WebDAV clients read only the first one
+				}
 				q.Response.Header.Add("WWW-Authenticate", `Basic realm="TelePlay", charset="UTF-8"`) // players ask the user for a password only if the response has this header
 			}
 		}
@@ -151,10 +154,14 @@ func (a *API) authorize(ctx context.Context, q *request) (err error) {
 	case err != nil, rule == authLink, q.route.effect == Streams: // public links and streams have limits of their own
 	case rule == authThumbnail:
 		err = a.limits.Thumbnails.Take(q.viewer.User.ID)
-	case rule != authUpload:
+	case rule != authUpload && (q.route.protocol == nil || q.route.effect == Writes):
 		err = a.limits.Calls.Take(q.viewer.User.ID)
 	default:
-		release, err := a.limits.Uploads.Take(q.viewer.User.ID)
+		open := a.limits.Scans
+		if rule == authUpload {
+			open = a.limits.Uploads
+		}
+		release, err := open.Take(q.viewer.User.ID)
 		if err != nil {
 			return err
 		}

@@ -1,59 +1,144 @@
 package api
 
 import (
+	"cmp"
 	"context"
+	"log/slog"
+	"path"
+	"regexp"
+	"strings"
+	"sync"
 
+	"github.com/fasthttp/router"
 	"github.com/teleplay/teleplay/internal/access"
-	"github.com/teleplay/teleplay/internal/library"
 	"github.com/valyala/fasthttp"
 )
 
-// Mount is a route of another protocol of this module. It gets the same logins, limits and forwarding to
-// the leader as the routes of the API. If it Writes, it needs the scope all. Otherwise the scopes watch and
-// playlists work too, and so does an app password by Basic authentication.
+// Protocol is another protocol of this module, such as WebDAV. It answers all paths below its prefix.
+type Protocol struct {
+	Prefix string // such as "/dav"; requests may have it in any case
+	Mounts []Mount
+	// IgnoresCase says that a request's path is put into lower case, and loses empty segments, before it is
+	// compared with the paths of Mounts.
+	IgnoresCase bool
+	// AnyOrigin lets all web pages read the responses. No Mount may then take the login ByPassword, because
+	// browsers add passwords and cookies by themselves.
+	AnyOrigin bool
+	// Token returns the token of an app's login in a request, or "". Mounts that take such tokens require it.
+	Token func(Call) string
+	// Unknown is the error for a request that no Mount takes; nil = not_found, and the log names the route.
+	Unknown error
+	// WriteError replaces the body of an error response, whose status is set. nil = the JSON of the API stays.
+	WriteError func(c Call, detail string)
+}
+
+// LoginKind says how the clients of a Mount prove who they are.
+type LoginKind int
+
+const (
+	ByPassword  LoginKind = iota // an app password, also by Basic authentication, or an access token
+	ByAppToken                   // Protocol.Token
+	ByPictureID                  // Protocol.Token, or the first of Mount.IDs while its device is logged in
+	ByFileID                     // Protocol.Token, or Mount.IDs if their device has recently opened the first one
+	ByTicket                     // a ticket for the file whose ID is the parameter id of the path
+	Anonymous                    // none; the leader responds, within a rate limit
+	AnyNode                      // none; each node responds itself
+)
+
+// Mount is a route of a Protocol. It is forwarded to the leader like the routes of the API, and a login needs the
+// right Watch. Apps scan whole libraries, so a Mount that Reads has a limit for requests at the same time and no
+// rate limit, and only a wrong secret counts as a guess.
 //
 // If it Streams, Handle must only find the file, by the URL or the body, and call ServeFile: a follower repeats
 // the leader's choice without Handle, and only open streams are limited.
 type Mount struct {
-	Method, Path string // Path may have parameters such as {id} and {rest:*}
+	// Method "*" stands for each method without a Mount. Path follows the prefix, and may have parameters such as
+	// {id} and {rest:*}. The path "/" is also the prefix alone.
+	Method, Path string
 	Effect       Effect
+	Login        LoginKind
+	IDs          func(Call) []string // returns the item ids in a request, for the logins ByPictureID and ByFileID
 	Handle       func(context.Context, Call) error
-	// FileID returns the file that a request to a route that Streams is for. A ticket for that file then
-	// replaces the login. nil = the route takes no tickets.
-	FileID func(*fasthttp.RequestCtx) (int32, error)
-	// WriteError replaces the body of an error response, whose status is set. nil = the JSON of the API stays.
-	WriteError func(rc *fasthttp.RequestCtx, detail string)
+	// OnFollowers says that a follower calls Handle too, if the Mount Streams. Handle may then only call
+	// ServeConverted or ServeSocket.
+	OnFollowers bool
 }
 
-// Call is a request to a Mount whose login was accepted.
-type Call struct {
-	*fasthttp.RequestCtx
-	View   *library.View   // nil for a ticket
-	Editor *library.Editor // nil unless the route Writes
-	// ServeFile responds with a file if the viewer may open it, like GET /api/stream/{id}.
-	ServeFile func(id int32, download bool) error
-}
-
-func (m Mount) route(streams *streamRoutes) route {
-	r := route{method: m.Method, paths: []string{m.Path}, auth: authAppPassword, right: access.Playlists, effect: m.Effect}
-	if m.Effect == Writes {
-		r.auth, r.right = authUser, access.Change
+func (a *API) mountRoute(p *Protocol, m Mount) *route {
+	r := &route{protocol: p, method: m.Method, auth: authMounted, right: access.Watch, effect: m.Effect, takesGrants: m.OnFollowers, recent: true}
+	r.handle = func(ctx context.Context, q *request) error { return m.Handle(ctx, a.newCall(q)) }
+	switch m.Login {
+	case ByPassword:
+		r.auth = authAppPassword
+	case Anonymous:
+		r.auth = authAnonymous
+	case AnyNode:
+		r.auth = authUnlimited
+	case ByTicket:
+		r.fileID, r.login = (*request).pathID, a.authByTicket
+	default:
+		r.login = func(ctx context.Context, q *request) (access.Viewer, error) { return authByApp(ctx, q, m) }
 	}
-	r.handle = func(ctx context.Context, q *request) error {
-		c := Call{q.RequestCtx, q.view(), nil, func(id int32, download bool) error { return streams.serveFile(ctx, q, id, download) }}
-		if m.Effect == Writes {
-			c.Editor = q.editor()
-		}
-		return m.Handle(ctx, c)
-	}
-	if m.FileID != nil && m.Effect == Streams {
-		r.fileID = func(q *request) (int32, error) { return m.FileID(q.RequestCtx) }
-	}
-	if m.WriteError != nil {
+	if p.WriteError != nil {
 		r.rewriteError = func(q *request, err error) {
 			_, detail, _ := describeError(err)
-			m.WriteError(q.RequestCtx, detail)
+			p.WriteError(Call{RequestCtx: q.RequestCtx}, detail)
 		}
 	}
 	return r
+}
+
+// protocolHandler returns a handler that serves the paths of a protocol, and calls next for all others.
+func (a *API) protocolHandler(p *Protocol, next fasthttp.RequestHandler) fasthttp.RequestHandler {
+	routes := router.New()
+	for _, m := range p.Mounts {
+		routes.Handle(m.Method, m.Path, a.responses.count(m.Method, p.Prefix+m.Path, a.handleRequest(a.mountRoute(p, m))))
+	}
+	log := unknownRoutes{log: a.o.Log, seen: map[string]bool{}}
+	unknown := a.responses.count("", "", a.handleRequest(a.mountRoute(p, Mount{Effect: Reads, Login: AnyNode, Handle: func(_ context.Context, c Call) error {
+		if p.Unknown == nil {
+			log.add(string(c.Method()), string(c.URI().PathOriginal()))
+		}
+		return cmp.Or[error](p.Unknown, errNotFound)
+	}})))
+	return func(rc *fasthttp.RequestCtx) {
+		whole, n := rc.URI().PathOriginal(), len(p.Prefix)
+		if len(whole) < n || !strings.EqualFold(string(whole[:n]), p.Prefix) || len(whole) > n && whole[n] != '/' {
+			next(rc)
+			return
+		}
+		rest := cmp.Or(string(whole[n:]), "/")
+		if p.IgnoresCase {
+			rest = path.Clean(strings.ToLower(rest))
+		}
+		if h, _ := routes.Lookup(string(rc.Method()), rest, rc); h != nil {
+			h(rc)
+		} else {
+			unknown(rc)
+		}
+	}
+}
+
+// unknownRoutes logs each route that apps ask for in vain, once. Anybody can ask, so it logs only the first ones.
+type unknownRoutes struct {
+	log *slog.Logger
+
+	mu   sync.Mutex
+	seen map[string]bool
+}
+
+const maxUnknownRoutes, maxLoggedPath = 100, 120
+
+// pathID matches the segments of a path that may be ids or secrets.
+var pathID = regexp.MustCompile(`[^/]*\d[^/]*\d[^/]*|[^/]{30,}`)
+
+func (u *unknownRoutes) add(method, path string) {
+	name := method + " " + pathID.ReplaceAllString(path, "{id}")
+	name = name[:min(len(name), maxLoggedPath)]
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	if !u.seen[name] && len(u.seen) < maxUnknownRoutes {
+		u.seen[name] = true
+		u.log.Info("an app has asked for a route that TelePlay does not have", slog.String("route", name))
+	}
 }

@@ -19,36 +19,30 @@ import (
 // otherProtocol mounts routes that list with PROPFIND, write with GET, and have a file's ID in the query or the body.
 // They check no access themselves.
 func otherProtocol(o *options) {
-	fileID := func(rc *fasthttp.RequestCtx) (int32, error) {
-		id, err := strconv.ParseInt(string(rc.QueryArgs().Peek("item"))+string(rc.PostBody()), 10, 32)
-		return int32(id), err
+	play := func(ctx context.Context, c api.Call) error {
+		id, _ := strconv.ParseInt(string(c.QueryArgs().Peek("item"))+string(c.PostBody()), 10, 32)
+		return c.ServeFile(ctx, int32(id), false)
 	}
-	play := func(_ context.Context, c api.Call) error {
-		id, _ := fileID(c.RequestCtx)
-		return c.ServeFile(id, false)
+	list := func(ctx context.Context, c api.Call) error {
+		list, err := c.View.Files(ctx, teleplay.FileQuery{PerPage: 10})
+		for _, f := range list.Files {
+			fmt.Fprintln(c, f.Name)
+		}
+		return err
 	}
-	o.Mounts = []api.Mount{{
-		Method: "PROPFIND", Path: "/other/list", Effect: api.Reads,
-		Handle: func(ctx context.Context, c api.Call) error {
-			list, err := c.View.Files(ctx, teleplay.FileQuery{PerPage: 10})
-			for _, f := range list.Files {
-				fmt.Fprintln(c, f.Name)
-			}
-			return err
+	addFolder := func(ctx context.Context, c api.Call) error {
+		_, err := c.Editor.AddFolder(ctx, "New", 0)
+		return err
+	}
+	o.Protocols = []api.Protocol{{
+		Prefix: "/other", WriteError: func(c api.Call, detail string) { c.SetBodyString("<error>" + detail) },
+		Mounts: []api.Mount{
+			{Method: "PROPFIND", Path: "/list", Effect: api.Reads, Handle: list},
+			{Method: "GET", Path: "/new-folder", Effect: api.Writes, Handle: addFolder},
+			{Method: "GET", Path: "/play", Effect: api.Streams, Handle: play},
+			{Method: "POST", Path: "/play", Effect: api.Streams, Handle: play},
+			{Method: "GET", Path: "/look", Effect: api.Reads, Handle: play},
 		},
-		WriteError: func(rc *fasthttp.RequestCtx, detail string) { rc.SetBodyString("<error>" + detail) },
-	}, {
-		Method: "GET", Path: "/other/new-folder", Effect: api.Writes,
-		Handle: func(ctx context.Context, c api.Call) error {
-			_, err := c.Editor.AddFolder(ctx, "New", 0)
-			return err
-		},
-	}, {
-		Method: "GET", Path: "/other/play", Effect: api.Streams, FileID: fileID, Handle: play,
-	}, {
-		Method: "POST", Path: "/other/play", Effect: api.Streams, Handle: play,
-	}, {
-		Method: "GET", Path: "/other/look", Effect: api.Reads, FileID: fileID, Handle: play,
 	}}
 }
 
@@ -69,11 +63,8 @@ func TestMountedRoutesGetTheRulesOfAccess(t *testing.T) {
 	token := srv.login(srv.ada).AccessToken
 	own, other := srv.add(srv.ada, teleplay.File{Name: "Own.mp4", Size: 100}), srv.add(srv.ada, teleplay.File{Name: "Other.mp4", Size: 5})
 	bobs := srv.add(srv.bob, teleplay.File{Name: "Private.mp4", Size: 5})
-	player := basicAuth(decode[struct{ Password string }](t, srv.wantStatus(201, call{method: "POST", path: "/api/auth/app-passwords", body: map[string]any{"name": "Kodi"}, token: token})).Password)
+	player := basicAuth(decode[struct{ Password string }](t, srv.wantStatus(201, call{method: "POST", path: "/api/auth/app-passwords", body: map[string]any{"name": "Kodi", "scope": "watch"}, token: token})).Password)
 	ticket := "&ticket=" + srv.ticket(token, own.ID, "play").Ticket
-	lost := srv.login(srv.ada).AccessToken
-	ended := "&ticket=" + srv.ticket(lost, own.ID, "play").Ticket
-	srv.wantStatus(200, call{method: "POST", path: "/api/auth/logout", token: lost})
 	play := func(f teleplay.File) string { return "/other/play?item=" + itoa(f.ID) }
 	for _, node := range []*testServer{srv, srv.followerOverNetwork(otherProtocol)} {
 		if list := node.wantRaw(200, call{method: "PROPFIND", path: "/other/list", header: player}); string(list) != "Other.mp4\nOwn.mp4\n" {
@@ -82,13 +73,11 @@ func TestMountedRoutesGetTheRulesOfAccess(t *testing.T) {
 		if problem := node.wantRaw(401, call{method: "PROPFIND", path: "/other/list?" + ticket}); string(problem) != "<error>Log in first." {
 			t.Errorf("the error is %q, want the format of the route", problem)
 		}
-		for _, c := range []call{{path: play(own), header: player}, {path: play(own), token: token}, {path: play(own) + ticket}} {
+		for _, c := range []call{{path: play(own), header: player}, {path: play(own), token: token}} {
 			if c.method = "GET"; !bytes.Equal(node.wantRaw(200, c), fileBytes(own.Message, 0, 100)) {
 				t.Errorf("%s sends wrong bytes", c.path)
 			}
 		}
-		node.wantRaw(200, call{method: "GET", path: play(own) + ticket, header: basicAuth("wrong")})
-		node.wantRaw(200, call{method: "GET", path: play(own) + ended, header: player})
 		for _, f := range []teleplay.File{own, other} {
 			if got := node.wantRaw(200, call{method: "POST", path: "/other/play", body: itoa(f.ID), token: token}); len(got) != int(f.Size) {
 				t.Errorf("the request for %s in the body got %d bytes, want %d", f.Name, len(got), f.Size)
@@ -98,7 +87,7 @@ func TestMountedRoutesGetTheRulesOfAccess(t *testing.T) {
 		node.wantRaw(200, call{method: "GET", path: "/other/look?item=" + itoa(own.ID), token: token, header: http.Header{"Tp-Grant": {"x"}}}) // a grant would have status 204
 		node.wantRaw(404, call{method: "GET", path: play(bobs), header: player})
 		node.wantRaw(401, call{method: "GET", path: play(other) + ticket})
-		node.wantRaw(401, call{method: "GET", path: "/other/new-folder", header: player})
+		node.wantRaw(404, call{method: "GET", path: "/Other/unknown", header: player})
 		node.wantRaw(403, call{method: "GET", path: "/other/new-folder", header: http.Header{"Cookie": {"tp=" + token}}}) // another website may have sent it
 	}
 	srv.wantRaw(200, call{method: "GET", path: "/other/new-folder", token: token})

@@ -61,7 +61,7 @@ type Options struct {
 	ClientIPHeader string         // header in which the trusted proxies send the client's IP address; "" = they add it to X-Forwarded-For
 	Channel        int64          // ID of the storage channel in Telegram; the ETag of each file depends on it
 
-	Mounts []Mount // routes of other protocols, in addition to those of the API
+	Protocols []Protocol // other protocols that the node serves besides the API
 
 	APKPlaces []apk.Place // where this node looks for the Android app; nil = it offers none
 
@@ -139,7 +139,7 @@ func New(o Options) *API {
 	a.streams.streams.Playing = o.Playing
 	a.node = nodeRoutes{a.lifetime, a.origins, map[string]func(context.Context) error{"sessions": a.access.CheckLoaded, "leader": a.checkLeader}, o.Status, o.Drain, o.Now, o.Log}
 	maps.Copy(a.node.checks, o.Checks)
-	a.heldPieces = make(limits.Slots, maxHeldPieces)
+	a.heldPieces, a.subtitles = make(limits.Slots, maxHeldPieces), &subtitleBodies{}
 	a.responses.counts = map[ResponseKind]int64{}
 	a.handle = a.handler()
 	return a

@@ -157,6 +157,9 @@ const exposedHeaders = "Content-Range, Accept-Ranges, Content-Length, ETag, Retr
 // returns true if it has already responded to the request, because that was a CORS preflight
 // request.
 func (o *origins) handleCORS(q *request) bool {
+	if p := q.route.protocol; p != nil && p.AnyOrigin {
+		return allowAnyOrigin(q)
+	}
 	origin, ok := q.singleHeader("Origin")
 	configured := o.shared().corsOrigins[origin]
 	if !ok || !configured && !o.isNodeOrigin(origin) {
@@ -174,6 +177,22 @@ func (o *origins) handleCORS(q *request) bool {
 	h.Set("Access-Control-Allow-Methods", "GET, HEAD, POST, PUT, PATCH, DELETE")
 	h.Set("Access-Control-Allow-Headers", "Authorization, Content-Type, Idempotency-Key, If-Match, If-Modified-Since, If-None-Match, If-Range, If-Unmodified-Since, Last-Event-ID, Range, "+
 		"Tus-Resumable, Upload-Length, Upload-Metadata, Upload-Offset, X-HTTP-Method-Override")
+	h.Set("Access-Control-Max-Age", "600")
+	q.SetStatusCode(204)
+	return true
+}
+
+// allowAnyOrigin does what handleCORS does, for all web pages and without cookies.
+func allowAnyOrigin(q *request) bool {
+	h := &q.Response.Header
+	h.Set("Access-Control-Allow-Origin", "*")
+	h.Set("Access-Control-Expose-Headers", "*")
+	q.allowOtherOrigins()
+	if !q.IsOptions() {
+		return false
+	}
+	h.Set("Access-Control-Allow-Methods", "GET, HEAD, POST, DELETE")
+	h.SetBytesV("Access-Control-Allow-Headers", q.Request.Header.Peek("Access-Control-Request-Headers"))
 	h.Set("Access-Control-Max-Age", "600")
 	q.SetStatusCode(204)
 	return true

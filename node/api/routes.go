@@ -36,11 +36,13 @@ type route struct {
 	right        access.Right // what the scope of a login or an app password must allow
 	effect       Effect
 	handle       handler
-	fileID       func(*request) (int32, error) // returns the file that a ticket must be for; nil = the route takes no tickets
-	rewriteError func(*request, error)         // replaces the JSON of an error response; nil = it stays
-	streamsBody  bool                          // true = the body may have any length, and the handler reads it as it arrives
-	recent       bool                          // true = a leader with an earlier version does not know the route
-	takesGrants  bool                          // true = a follower calls handle with a grant, too; otherwise it sends the file itself
+	fileID       func(*request) (int32, error)                          // returns the file that a ticket must be for; nil = the route takes no tickets
+	rewriteError func(*request, error)                                  // replaces the JSON of an error response; nil = it stays
+	streamsBody  bool                                                   // true = the body may have any length, and the handler reads it as it arrives
+	recent       bool                                                   // true = a leader with an earlier version does not know the route
+	protocol     *Protocol                                              // nil = the route belongs to the API
+	login        func(context.Context, *request) (access.Viewer, error) // checks the login if auth is authMounted
+	takesGrants  bool                                                   // true = a follower calls handle with a grant, too; otherwise it sends the file itself
 }
 
 // withStreamedBody returns the route with bodies of any length.
@@ -109,7 +111,7 @@ func (a *API) routes() []route {
 		converted  = convertedRoutes{a.streams, o.Converter}
 		guests     = guestRoutes{converted}
 		tickets    = ticketRoutes{a.origins, a.access}
-		tracks     = trackRoutes{a.streams.streams, &subtitleBodies{}}
+		tracks     = trackRoutes{a.streams.streams, a.subtitles}
 		thumbnails = thumbnailRoutes{json, make(limits.Slots, 1)}
 		events     = eventRoutes{json, a.lifetime, a.disconnects, a.limits}
 		uploads    = uploadRoutes{a.access, o.Now}
@@ -300,11 +302,7 @@ func (a *API) routes() []route {
 func (a *API) handler() fasthttp.RequestHandler {
 	r := router.New()
 	r.RedirectTrailingSlash, r.RedirectFixedPath = false, false
-	routes := a.routes()
-	for _, m := range a.o.Mounts {
-		routes = append(routes, m.route(a.streams))
-	}
-	for _, t := range routes {
+	for _, t := range a.routes() {
 		for _, path := range t.paths {
 			r.Handle(t.method, path, a.responses.count(t.method, t.paths[0], a.handleRequest(&t)))
 		}
@@ -318,7 +316,11 @@ func (a *API) handler() fasthttp.RequestHandler {
 		q.SetStatusCode(204)
 		return nil
 	})
-	return overrideMethod(r.Handler)
+	h := overrideMethod(r.Handler)
+	for _, p := range a.o.Protocols {
+		h = a.protocolHandler(&p, h)
+	}
+	return h
 }
 
 // notAllowed responds if the path of a request does not support the request's method. The router

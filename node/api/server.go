@@ -82,6 +82,8 @@ func (a *API) Run(ctx context.Context, ln net.Listener) error {
 	// accepted while the listener closed.
 	tracker.closeAll()
 	tracker.wait()
+	a.openSockets.Lock()
+	defer a.openSockets.Unlock()
 	stop()
 	background.Wait()
 	if ctx.Err() != nil {
