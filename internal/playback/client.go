@@ -49,6 +49,25 @@ func (c Client) soundProblem(t facts.Track) string {
 	return fmt.Sprintf("This device cannot play %s sound", displayName(t.Codec))
 }
 
+// Players accept these codecs in the segments of a version.
+var (
+	mp4Codecs = []string{"h264", "hevc", "av1", "vp9", "aac", "mp3", "ac3", "eac3", "opus", "flac"}
+	tsCodecs  = []string{"h264", "hevc", "aac", "mp3", "ac3", "eac3"}
+)
+
+func (c Client) takesTS() bool { return c.can("ts-segments") }
+
+// takesInSegments reports whether the client's segments may have a track, provided that it can decode the track.
+func (c Client) takesInSegments(t facts.Track) bool {
+	switch {
+	case c.can("hls-codecs") && !c.can("hls-"+t.Codec):
+		return false
+	case c.takesTS(): // these segments do not mark Dolby Vision, so its colours would be wrong
+		return slices.Contains(tsCodecs, t.Codec) && t.HDR != facts.DolbyVision
+	}
+	return slices.Contains(mp4Codecs, t.Codec)
+}
+
 // maxHeight returns the Height of the largest quality that the client decodes.
 func (c Client) maxHeight() int {
 	for _, q := range Qualities {
@@ -64,7 +83,7 @@ func (c Client) convertedSound(t facts.Track) Sound {
 	switch {
 	case t.Channels <= 2 || !c.can("surround"):
 		return Stereo
-	case c.can("ac3"):
+	case c.can("ac3") && c.takesInSegments(facts.Track{Codec: "ac3"}):
 		return Dolby
 	}
 	return Surround

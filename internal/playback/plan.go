@@ -13,7 +13,7 @@ type Kind string
 
 const (
 	Direct           Kind = "direct"    // the client plays the file itself
-	NewContainer     Kind = "container" // picture and sound are copied into fragmented MP4
+	NewContainer     Kind = "container" // picture and sound are copied into segments
 	ConvertedSound   Kind = "sound"     // the picture is copied
 	ConvertedPicture Kind = "picture"
 	External         Kind = "external" // another program plays the file
@@ -49,12 +49,6 @@ const (
 	adviceToneMap     = "The server's ffmpeg cannot convert HDR. Install an ffmpeg with the filter zscale, and restart that node."
 	adviceDolbyVision = "This film has only Dolby Vision, whose colours the server cannot convert. Play it on a device with Dolby Vision."
 	adviceDuration    = "The file does not say how long the film is, so the server cannot convert it. It may be incomplete."
-)
-
-// Fragmented MP4 can hold these codecs in a way that players accept.
-var (
-	copiedPictures = []string{"h264", "hevc", "av1", "vp9"}
-	copiedSounds   = []string{"aac", "mp3", "ac3", "eac3", "opus", "flac"}
 )
 
 var (
@@ -109,6 +103,9 @@ func NewPlan(f facts.Facts, c Client, w Wish, converters Converters) Plan {
 		// A film without its sound is better than none, and a client may play more than it says.
 		plan.Steps = []Step{{Kind: Direct, Reason: p.direct().problem + ".", Flawed: true}}
 	}
+	if c.can("no-direct") && len(plan.Steps) > 1 {
+		plan.Steps = slices.DeleteFunc(plan.Steps, func(s Step) bool { return s.Kind == Direct })
+	}
 	plan.Steps = append(plan.Steps, externalStep)
 	return plan
 }
@@ -138,11 +135,11 @@ type cheapStep struct {
 func (p planner) cheapSteps() []cheapStep {
 	direct := p.direct()
 	steps := []cheapStep{direct}
-	if !p.converters.Sound || !p.film.Indexed || !slices.Contains(copiedPictures, p.video.Codec) {
+	if !p.converters.Sound || !p.film.Indexed || !p.client.takesInSegments(p.video) {
 		return steps
 	}
 	add := func(kind Kind, sound Sound, reason string) {
-		step := Step{Kind: kind, Reason: reason, Version: &Version{Audio: p.wish.Audio, Sound: sound, Burn: None}}
+		step := Step{Kind: kind, Reason: reason, Version: &Version{Audio: p.wish.Audio, Sound: sound, Burn: None, TS: p.client.takesTS()}}
 		steps = append(steps, cheapStep{step, p.client.pictureProblem(p.video), cmp.Or(p.subtitleFlaw(false), p.hdrFlaw())})
 	}
 	if p.wish.Audio == None || p.copiesSound() {
@@ -196,7 +193,7 @@ func (p planner) subtitleFlaw(direct bool) string {
 }
 
 func (p planner) copiesSound() bool {
-	return slices.Contains(copiedSounds, p.audio.Codec) && p.client.can(p.audio.Codec)
+	return p.client.takesInSegments(p.audio) && p.client.can(p.audio.Codec)
 }
 
 // convertedSounds returns the best converted sound, and then stereo, which every client plays.
@@ -242,7 +239,7 @@ func (p planner) pictureSteps(problem string) (steps []Step) {
 		burn = p.wish.Subtitle
 	}
 	for _, sound := range sounds {
-		version := Version{Height: p.height(), Audio: p.wish.Audio, Sound: sound, Burn: burn}
+		version := Version{Height: p.height(), Audio: p.wish.Audio, Sound: sound, Burn: burn, TS: p.client.takesTS()}
 		steps = append(steps, Step{Kind: ConvertedPicture, Reason: problem + ", so the server converts the picture.", Version: &version})
 	}
 	return steps

@@ -134,6 +134,38 @@ func TestWishes(t *testing.T) {
 	}
 }
 
+func TestWordsOfDeviceProfiles(t *testing.T) {
+	const (
+		device = "mp4,hls,h264,hevc,hevc-10,av1,aac,ac3,eac3,opus,surround,hdr,dolby-vision,"
+		listed = "hls-codecs,hls-h264,hls-aac"
+	)
+	for _, c := range []struct {
+		words string
+		film  facts.Facts
+		want  string
+	}{
+		{"ts-segments", film("mp4", "h264", "aac", 2), "direct copy-copy0-ts copy-stereo0-ts 1080-stereo0-ts"},
+		{"ts-segments", film("mkv", "hevc", "eac3", 6), "copy-copy0-ts copy-dolby0-ts copy-stereo0-ts 1080-copy0-ts 1080-stereo0-ts"},
+		{"ts-segments", film("mkv", "h264", "", 0), "copy-ts 1080-ts"},
+		{"ts-segments", film("mkv", "h264", "opus", 2), "copy-stereo0-ts 1080-stereo0-ts"},
+		{"ts-segments", film("mkv", "av1", "opus", 6), "1080-dolby0-ts 1080-stereo0-ts"},
+		{"ts-segments", film("mkv", "hevc", "aac", 2, hdr(facts.DolbyVision)), "direct!"},
+		{listed, film("mp4", "hevc", "eac3", 6), "direct 1080-surround0 1080-stereo0"},
+		{listed + ",hls-hevc", film("mkv", "hevc", "eac3", 6), "copy-surround0 copy-stereo0 1080-surround0 1080-stereo0"},
+		{listed + ",hls-ac3", film("mkv", "h264", "eac3", 6), "copy-dolby0 copy-stereo0 1080-dolby0 1080-stereo0"},
+		{listed + ",hls-eac3", film("mkv", "h264", "eac3", 6), "copy-copy0 copy-surround0 copy-stereo0 1080-copy0 1080-stereo0"},
+		{listed + ",hls-vp9,hls-flac", film("mkv", "vp9", "flac", 2), "1080-stereo0"},
+		{listed + ",hls-opus,ts-segments", film("mkv", "h264", "opus", 2), "copy-stereo0-ts 1080-stereo0-ts"},
+		{"no-direct", film("mp4", "h264", "aac", 2), "copy-copy0 copy-stereo0 1080-stereo0"},
+		{"no-direct", film("mp4", "h264", "aac", 2, func(f *facts.Facts) { f.Start = 600 }), "copy-copy0 copy-stereo0 1080-stereo0"},
+		{"no-direct", film("mp4", "h264", "aac", 2, func(f *facts.Facts) { f.Duration = 0 }), "direct"},
+	} {
+		if got := steps(playback.NewPlan(c.film, playback.ParseClient(device+c.words), plain(c.film), able)); got != c.want {
+			t.Errorf("%s, %+v, %+v: got %q, want %q", c.words, c.film.Video, c.film.Audio, got, c.want)
+		}
+	}
+}
+
 func TestASecondSoundInABroadcastNeedsAClientThatChoosesTracks(t *testing.T) {
 	f := film("ts", "h264", "aac", 2, noIndex, func(f *facts.Facts) { f.Audio = append(f.Audio, f.Audio[0]) })
 	for can, want := range map[string]string{android: "direct 1080-stereo1", oldTV + ",ts": "1080-stereo1"} {
@@ -195,7 +227,7 @@ func TestEachPlanAsksOnlyForWhatCanBeMade(t *testing.T) {
 	for range 5000 {
 		f := film(pick("mp4,mkv,ts,avi"), pick("h264,hevc,av1,mpeg2,"), pick("aac,ac3,dts,"), r.IntN(9), size(r.IntN(8000), r.IntN(5000)))
 		f.Indexed, f.Video[0].HDR = coin(), pick(",,hdr10,dolby-vision")
-		client := slices.DeleteFunc(playback.ParseClient(android+","+oldTV), func(string) bool { return r.IntN(4) == 0 })
+		client := slices.DeleteFunc(playback.ParseClient(android+","+oldTV+",ts-segments,no-direct,hls-codecs,hls-h264,hls-aac"), func(string) bool { return r.IntN(4) == 0 })
 		wish := playback.Wish{Audio: plain(f).Audio, Subtitle: r.IntN(4) - 1, Quality: r.IntN(2) * r.IntN(3000)}
 		converters := playback.Converters{Sound: coin(), Picture: coin(), ToneMap: coin(), MaxHeight: r.IntN(2200)}
 		p := playback.NewPlan(f, client, wish, converters)
@@ -205,6 +237,7 @@ func TestEachPlanAsksOnlyForWhatCanBeMade(t *testing.T) {
 			if v := s.Version; v != nil {
 				parsed, err := playback.ParseVersion(v.String())
 				ok = ok && err == nil && parsed == *v && converters.Sound && v.Audio == wish.Audio && (v.Height > 0) == (s.Kind == playback.ConvertedPicture)
+				ok = ok && v.TS == slices.Contains(client, "ts-segments")
 				ok = ok && (v.Height == 0 && f.Indexed || v.Height > 0 && converters.Picture && (f.Video[0].HDR == "" || converters.ToneMap))
 			}
 		}

@@ -33,7 +33,8 @@ type Version struct {
 	Height int
 	Audio  int // the audio track, or None
 	Sound  Sound
-	Burn   int // the subtitle track that is drawn into the converted picture, or None
+	Burn   int  // the subtitle track that is drawn into the converted picture, or None
+	TS     bool // true = the segments are MPEG-TS, and not fragmented MP4
 }
 
 // Quality is a size of converted pictures.
@@ -55,7 +56,7 @@ func (v Version) Bitrate() int64 {
 	return 0
 }
 
-// String returns the version as one element of a path, for example "copy-stereo0" or "720-copy1-burn2".
+// String returns the version as one element of a path, for example "copy-stereo0" or "720-copy1-burn2-ts".
 func (v Version) String() string {
 	s := "copy"
 	if v.Height != 0 {
@@ -67,11 +68,14 @@ func (v Version) String() string {
 	if v.Burn != None {
 		s += fmt.Sprintf("-burn%d", v.Burn)
 	}
+	if v.TS {
+		s += "-ts"
+	}
 	return s
 }
 
 var (
-	versionPattern = regexp.MustCompile(`^(copy|\d{3,4})(?:-(copy|stereo|surround|dolby)(\d{1,2}))?(?:-burn(\d{1,2}))?$`)
+	versionPattern = regexp.MustCompile(`^(copy|\d{3,4})(?:-(copy|stereo|surround|dolby)(\d{1,2}))?(?:-burn(\d{1,2}))?(-ts)?$`)
 	errNoVersion   = teleplay.Fail(teleplay.ErrNotFound, "not_found", "This is no version of a film. Take the version from the playback plan.")
 )
 
@@ -87,7 +91,7 @@ func ParseVersion(s string) (Version, error) {
 		}
 		return otherwise
 	}
-	v := Version{number(m[1], 0), number(m[3], None), Sound(max(slices.Index(soundNames, m[2]), 0)), number(m[4], None)}
+	v := Version{number(m[1], 0), number(m[3], None), Sound(max(slices.Index(soundNames, m[2]), 0)), number(m[4], None), m[5] != ""}
 	if v.String() != s || v.Bitrate() == 0 && (v.Height != 0 || v.Burn != None) {
 		return Version{}, errNoVersion
 	}

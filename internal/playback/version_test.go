@@ -16,9 +16,11 @@ func TestEachVersionHasOneName(t *testing.T) {
 					if audio == playback.None && sound != playback.Copy || q.Height == 0 && burn != playback.None {
 						continue
 					}
-					want := playback.Version{Height: q.Height, Audio: audio, Sound: sound, Burn: burn}
-					if got, err := playback.ParseVersion(want.String()); got != want || err != nil || got.Bitrate() != q.Bitrate {
-						t.Errorf("%s: got %+v, %v", want, got, err)
+					for _, ts := range []bool{false, true} {
+						want := playback.Version{Height: q.Height, Audio: audio, Sound: sound, Burn: burn, TS: ts}
+						if got, err := playback.ParseVersion(want.String()); got != want || err != nil || got.Bitrate() != q.Bitrate {
+							t.Errorf("%s: got %+v, %v", want, got, err)
+						}
 					}
 				}
 			}
@@ -27,7 +29,7 @@ func TestEachVersionHasOneName(t *testing.T) {
 }
 
 func TestOtherNamesAreNoVersions(t *testing.T) {
-	for _, s := range []string{"", "000", "0720", "721", "copy-burn0", "copy-stereo", "copy-stereo01", "copy-stereo100", "720-burn0-copy0", "copy\n", "../copy", "COPY"} {
+	for _, s := range []string{"", "000", "0720", "721", "copy-burn0", "copy-stereo", "copy-stereo01", "copy-stereo100", "720-burn0-copy0", "copy\n", "../copy", "COPY", "ts", "copy-ts-stereo0", "copy-ts-ts"} {
 		if v, err := playback.ParseVersion(s); !errors.Is(err, teleplay.ErrNotFound) {
 			t.Errorf("%q: got %v, %v", s, v, err)
 		}
@@ -36,7 +38,7 @@ func TestOtherNamesAreNoVersions(t *testing.T) {
 
 func FuzzParseVersion(f *testing.F) {
 	f.Add("copy-stereo0")
-	f.Add("720-dolby1-burn2")
+	f.Add("720-dolby1-burn2-ts")
 	f.Fuzz(func(t *testing.T, s string) {
 		if v, err := playback.ParseVersion(s); err == nil && v.String() != s {
 			t.Errorf("%q became %s", s, v)
