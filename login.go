@@ -39,6 +39,9 @@ const (
 	// from one IP address and with one User-Agent: those of the device that requested the code or,
 	// if the bot made the code, of the first device that sent it.
 	BareCode CodeKind = "bare"
+	// An AppCode is for another project's app. The app sends a secret, as with a DeviceCode, but cannot
+	// show a number. Its login can only watch.
+	AppCode CodeKind = "app"
 )
 
 // CodeState is the state of a login code.
@@ -65,11 +68,12 @@ type LoginCode struct {
 	UserAgent  string // User-Agent header of the device that wants to log in
 	DeviceName string // name of the device, as plain text of at most 64 characters
 	Client     string // name of the app on the device, as the app reports it
-	Match      int    // number from 10 to 99 that the device shows and that the user must choose in the chat with the bot; 0 for a BareCode
+	Match      int    // number from 10 to 99 that the device shows and that the user must choose in the chat with the bot; 0 unless it is a DeviceCode
 	User       int32  // id of the user whom the login code logs in; 0 = not known yet
 	State      CodeState
 	Expires    time.Time
 	Scope      Scope // what the device asks for, or less if the user has chosen so; the catalog stores "" as ScopeAll
+	Profile    int32 // the profile that the user has chosen for an AppCode; 0 = the user themself
 }
 
 // Typed is a login code that the bot made for a user and that somebody has typed on a device. The
@@ -85,12 +89,12 @@ type Session struct {
 	User       int32
 	Salt       []byte      // 32 random bytes; the session's refresh tokens are computed from them and a secret
 	Generation int         // number of the session's newest refresh token, counted from 1
-	Hash       []byte      // SHA-256 of the session's newest refresh token
+	Hash       []byte      // SHA-256 of the session's newest refresh token, or of the only token of another project's app
 	Rotated    []time.Time // the latest times when the session's refresh token was replaced by a new one, newest first
 	DeviceName string
 	Client     string
 	Address    string
-	Kind       CodeKind // kind of the login code that began the session; "" = it began with a login link of the bot or in a Mini App
+	Kind       CodeKind // kind of the login code that began the session; "" = it began with a login link of the bot or in a Mini App; AppCode also if an app password began it
 	Created    time.Time
 	LastSeen   time.Time
 	Expires    time.Time
@@ -99,6 +103,11 @@ type Session struct {
 	Profile    int32     // the profile that the session uses; 0 = the user themself
 	Child      bool      // true = Profile is a child's, so the session can only watch, whatever its Scope is
 	TokenID    int32     // names the session in its access tokens and tickets, and changes with Profile or Child; 0 = the same as ID
+
+	// Only sessions of the kind AppCode have these fields.
+	Device     int32  // names the device in the ids of items; the next login of the device takes it over
+	DeviceHash []byte // SHA-256 of the id that the app has sent for its device; nil = it has sent none
+	Password   int32  // the app password that began the session; 0 = a login code began it
 }
 
 // Profile is somebody who watches with the logins of a user, and has own progress, favourites and languages.
@@ -130,6 +139,8 @@ type AppPassword struct {
 	Name    string
 	Created time.Time
 	Scope   Scope
+	Profile int32 // 0 = the user themself
+	Child   bool  // true = Profile is a child's; lists do not set it
 }
 
 // CodeClaim identifies the login code that a device asks about: by DeviceHash or, if DeviceHash is

@@ -17,10 +17,10 @@ const (
 	revokedPasswordKept = 48 * time.Hour
 )
 
-const selectPassword = `SELECT id, user_id, name, created_at, scope FROM app_passwords `
+const selectPassword = `SELECT id, user_id, name, created_at, scope, profile_id FROM app_passwords `
 
 func scanPassword(s scanner) (p teleplay.AppPassword, err error) {
-	err = s.Scan(&p.ID, &p.User, &p.Name, (*dbTime)(&p.Created), &p.Scope)
+	err = s.Scan(&p.ID, &p.User, &p.Name, (*dbTime)(&p.Created), &p.Scope, (*nullID)(&p.Profile))
 	return p, err
 }
 
@@ -41,34 +41,46 @@ func (d *DB) AddAppPassword(ctx context.Context, user int32, name string, hash [
 // AddScopedAppPassword stores the hash of a new app password. The parameter name tells the user which
 // program the password is for.
 func (d *DB) AddScopedAppPassword(ctx context.Context, user int32, name string, scope teleplay.Scope, hash []byte) (p teleplay.AppPassword, err error) {
-	err = d.write(ctx, "add app password", func(t *tx) error {
-		if err := t.requireUser(user); err != nil {
+	return d.Apps().AddPassword(ctx, teleplay.AppPassword{User: user, Name: name, Scope: scope}, hash)
+}
+
+// AddPassword stores the hash of a new app password with the User, Name, Scope and Profile of p.
+func (a Apps) AddPassword(ctx context.Context, p teleplay.AppPassword, hash []byte) (_ teleplay.AppPassword, err error) {
+	err = a.db.write(ctx, "add app password", func(t *tx) error {
+		if err := t.requireUser(p.User); err != nil {
+			return err
+		}
+		if p.Child, err = isChild(t, p.User, p.Profile); err != nil {
 			return err
 		}
 		var n int
-		if err := t.row(`SELECT count(*) FROM app_passwords WHERE user_id = $1 AND revoked_at IS NULL`, user).Scan(&n); err != nil {
+		if err := t.row(`SELECT count(*) FROM app_passwords WHERE user_id = $1 AND revoked_at IS NULL`, p.User).Scan(&n); err != nil {
 			return err
 		}
 		if n >= maxPasswords {
 			return teleplay.Fail(teleplay.ErrConflict, "", "You already have 50 app passwords. Delete one that you no longer use.")
 		}
-		p = teleplay.AppPassword{User: user, Name: name, Created: t.now, Scope: scope}
+		p.Created = t.now
 		if p.ID, err = t.newID("app_passwords"); err != nil {
 			return err
 		}
-		_, err = t.exec(`INSERT INTO app_passwords (id, user_id, name, hash, created_at, scope) VALUES ($1, $2, $3, $4, $5, $6)`, p.ID, user, name, hash, dbTime(t.now), scope)
+		_, err = t.exec(`INSERT INTO app_passwords (id, user_id, name, hash, created_at, scope, profile_id) VALUES ($1, $2, $3, $4, $5, $6, $7)`,
+			p.ID, p.User, p.Name, hash, dbTime(t.now), p.Scope, nullID(p.Profile))
 		return err
 	})
 	return p, err
 }
 
-// DropAppPassword deletes an app password of the user. The password stops working at once. For the
+// DropAppPassword deletes an app password of the user. The password and the logins that it has begun stop working at once. For the
 // time revokedPasswordKept, Revoked lists it, so that nodes can refuse its tickets.
 func (d *DB) DropAppPassword(ctx context.Context, user, id int32) error {
 	return d.write(ctx, "delete app password", func(t *tx) error {
 		n, err := t.exec(`UPDATE app_passwords SET revoked_at = $3 WHERE user_id = $1 AND id = $2 AND revoked_at IS NULL`, user, id, dbTime(t.now))
 		if err == nil && n == 0 {
 			err = teleplay.Fail(teleplay.ErrNotFound, "", "There is no such app password.")
+		}
+		if err == nil {
+			err = revokeSessions(t, `user_id = $1 AND password_id = $2`, user, id)
 		}
 		return t.noteUrgentIf(n, err)
 	})
@@ -77,14 +89,21 @@ func (d *DB) DropAppPassword(ctx context.Context, user, id int32) error {
 // AppPassword returns the app password with this hash, unless the user has deleted it.
 func (d *DB) AppPassword(ctx context.Context, hash []byte) (teleplay.AppPassword, error) {
 	return d.recent.passwords.read(ctx, d, "read app password", string(hash), func(t *tx) (teleplay.AppPassword, error) {
-		p, err := scanPassword(t.row(selectPassword+`WHERE hash = $1 AND revoked_at IS NULL`, hash))
-		return p, mapNoRows(err, "There is no such app password.")
+		return readPassword(t, hash)
 	})
 }
 
-// renewPasswordIDs gives each app password a new id, and ends the tickets with the old ones.
-func (t *tx) renewPasswordIDs() error {
-	ids, err := list(t, scanID, `SELECT id FROM app_passwords WHERE revoked_at IS NULL ORDER BY id`)
+func readPassword(t *tx, hash []byte) (teleplay.AppPassword, error) {
+	p, err := scanPassword(t.row(selectPassword+`WHERE hash = $1 AND revoked_at IS NULL`, hash))
+	if err == nil {
+		p.Child, err = isChild(t, p.User, p.Profile)
+	}
+	return p, mapNoRows(err, "There is no such app password.")
+}
+
+// renewPasswordIDs gives each app password that meets a condition a new id, and ends the tickets with the old ones.
+func renewPasswordIDs(t *tx, condition string, args ...any) error {
+	ids, err := list(t, scanID, `SELECT id FROM app_passwords WHERE revoked_at IS NULL AND `+condition+` ORDER BY id`, args...)
 	if err != nil {
 		return err
 	}
@@ -94,6 +113,9 @@ func (t *tx) renewPasswordIDs() error {
 			return err
 		}
 		if _, err := t.exec(`UPDATE app_passwords SET id = $2 WHERE id = $1`, old, id); err != nil {
+			return err
+		}
+		if _, err := t.exec(`UPDATE sessions SET password_id = $2 WHERE password_id = $1`, old, id); err != nil {
 			return err
 		}
 		if _, err := t.exec(`INSERT INTO app_passwords (id, user_id, name, hash, created_at, revoked_at) SELECT $1, user_id, name, $3, created_at, $4 FROM app_passwords WHERE id = $2`,

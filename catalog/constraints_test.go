@@ -40,10 +40,10 @@ func testConstraints(t *testing.T, tc *testCatalog) {
 		"two inbox rows for one update":         {`INSERT INTO bot_inbox (source_chat, source_message, received_at) VALUES ($1, 1, TIME)`, []any{int64(tc.a)}},
 		"two users with one Telegram account":   {`UPDATE users SET telegram_id = 1001 WHERE id = $1`, []any{tc.b}},
 		"a second bot state":                    {`INSERT INTO bot_state VALUES (2, 0, 0, 0, 0, '{}')`, nil},
-		"two active codes with the same digits": {`INSERT INTO login_codes SELECT 9, code, 'bare', NULL, address, user_agent, device_name, client, 0, NULL, known_place, state, TIME, TIME, scope FROM login_codes`, nil},
+		"two active codes with the same digits": {`INSERT INTO login_codes SELECT 9, code, 'bare', NULL, address, user_agent, device_name, client, 0, NULL, known_place, state, TIME, TIME, scope, NULL FROM login_codes`, nil},
 		"a device code without a match":         {`UPDATE login_codes SET match = 0`, nil},
 		"an id that is not positive":            {`UPDATE folders SET id = 0 WHERE id = $1`, []any{folderB}},
-		"a session of an unknown user":          {`INSERT INTO sessions VALUES (9, 77, '', 1, '', '[]', '', '', '', '', TIME, TIME, TIME, NULL, 'all', NULL, false, NULL)`, nil},
+		"a session of an unknown user":          {`INSERT INTO sessions VALUES (9, 77, '', 1, '', '[]', '', '', '', '', TIME, TIME, TIME, NULL, 'all', NULL, false, NULL, NULL, NULL, NULL)`, nil},
 	} {
 		query := strings.ReplaceAll(c.query, "TIME", tc.sqlTime("0"))
 		if _, err := raw.ExecContext(ctx, query, c.args...); err == nil || !strings.Contains(err.Error(), "constraint") {

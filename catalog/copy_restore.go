@@ -56,7 +56,7 @@ func (t *tx) prepareRestored() error {
 	if err := t.endTickets("true"); err != nil {
 		return err
 	}
-	if err := t.renewPasswordIDs(); err != nil {
+	if err := renewPasswordIDs(t, "true"); err != nil {
 		return err
 	}
 	if err := t.repeatRestoredTasks(); err != nil {

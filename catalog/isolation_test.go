@@ -123,6 +123,7 @@ func testIsolation(t *testing.T, tc *testCatalog) {
 		},
 		"BotFolders":      {{"folder", func(id int32) error { return tc.BotFolders().Set(ctx, tc.b, id) }}},
 		"WatchLogins":     {{"code", func(id int32) error { _, err := tc.WatchLogins().AnswerCode(ctx, id, tc.b, 47); return err }}},
+		"Apps":            {{"code", func(id int32) error { _, err := tc.Apps().Approve(ctx, id, tc.b, 0); return err }}},
 		"EndSession":      {{"session", func(id int32) error { return tc.EndSession(ctx, tc.b, id) }}},
 		"DropAppPassword": {{"password", func(id int32) error { return tc.DropAppPassword(ctx, tc.b, id) }}},
 		"AnswerCode":      {{"code", func(id int32) error { _, err := tc.AnswerCode(ctx, id, tc.b, 47); return err }}},

@@ -27,13 +27,13 @@ const (
 	codeIsActive = `state IN ('waiting', 'asked', 'approved')`
 )
 
-const selectCode = `SELECT id, code, kind, device_hash, address, user_agent, device_name, client, match, user_id, known_place, state, expires_at, scope FROM login_codes `
+const selectCode = `SELECT id, code, kind, device_hash, address, user_agent, device_name, client, match, user_id, known_place, state, expires_at, scope, profile_id FROM login_codes `
 
 // scanCode reads a login code from a row. A code whose time has passed is returned as expired, even
 // if the row does not say so yet.
 func (t *tx) scanCode(s scanner) (c teleplay.LoginCode, err error) {
 	err = s.Scan(&c.ID, &c.Code, &c.Kind, &c.DeviceHash, &c.Address, &c.UserAgent, &c.DeviceName, &c.Client, &c.Match,
-		(*nullID)(&c.User), &c.KnownPlace, &c.State, (*dbTime)(&c.Expires), &c.Scope)
+		(*nullID)(&c.User), &c.KnownPlace, &c.State, (*dbTime)(&c.Expires), &c.Scope, (*nullID)(&c.Profile))
 	if isActive(c.State) && !c.Expires.After(t.now) {
 		c.State = teleplay.CodeExpired
 	}
@@ -162,7 +162,7 @@ func (d *DB) ClaimCode(ctx context.Context, code string, user int32) (c teleplay
 
 // AnswerCode stores the user's answer to the bot's question whether a login is theirs. The
 // parameter match is the number that the user has chosen; it must be the one that the device shows.
-// For a BareCode, which has no number, match = 0 means yes. A wrong number refuses the login, and
+// For a code without a number, match = 0 means yes. A wrong number refuses the login, and
 // so does match = -1. The value -1 also cancels a login that the user has confirmed, if the device
 // has not used the code yet. If the code was already used or refused, AnswerCode returns it
 // unchanged. It fails with ErrNotFound if the code does not belong to the user, and with
@@ -182,7 +182,7 @@ func answerCode(ctx context.Context, d *DB, id, user int32, match int, granted t
 			return codeExpired(teleplay.ErrNotFound)
 		case !isActive(c.State):
 			return nil
-		case match == c.Match: // the user has chosen the number that the device shows, or yes for a BareCode, whose number is 0
+		case match == c.Match: // the user has chosen the number that the device shows, or yes for a code whose number is 0
 			c.State = teleplay.CodeApproved
 			if c.Scope == teleplay.ScopeAll {
 				c.Scope = granted
@@ -222,7 +222,7 @@ func (d *DB) Code(ctx context.Context, claim teleplay.CodeClaim) (c teleplay.Log
 // the code. So a user who confirmed the login by mistake can end it with this id, whether the
 // device has used the code or not.
 //
-// SpendCode uses Salt, Generation, Hash and Expires of s. DeviceName, Client and Address come from
+// SpendCode uses Salt, Generation, Hash, DeviceHash and Expires of s. DeviceName, Client and Address come from
 // the login code if they are empty in s. If the login is not confirmed, SpendCode fails with
 // ErrConflict and the error code authorization_pending, access_denied or code_expired.
 func (d *DB) SpendCode(ctx context.Context, id int32, s teleplay.Session) (_ teleplay.Session, err error) {
@@ -246,7 +246,11 @@ func (d *DB) SpendCode(ctx context.Context, id int32, s teleplay.Session) (_ tel
 		}
 		s.ID, s.User, s.Kind, s.Scope = c.ID, c.User, c.Kind, c.Scope
 		s.DeviceName, s.Client, s.Address = cmp.Or(s.DeviceName, c.DeviceName), cmp.Or(s.Client, c.Client), cmp.Or(s.Address, c.Address)
-		s, err = t.addSession(s)
+		if s.Profile = c.Profile; c.Kind == teleplay.AppCode {
+			s, err = addAppSession(t, s)
+		} else {
+			s, err = t.addSession(s)
+		}
 		return err
 	})
 	return s, err
@@ -266,8 +270,8 @@ func (t *tx) checkRefusals(user int32) error {
 }
 
 func (t *tx) updateCode(c teleplay.LoginCode) error {
-	_, err := t.exec(`UPDATE login_codes SET state = $2, user_id = $3, known_place = $4, expires_at = $5, scope = $6 WHERE id = $1`,
-		c.ID, c.State, nullID(c.User), c.KnownPlace, dbTime(c.Expires), c.Scope)
+	_, err := t.exec(`UPDATE login_codes SET state = $2, user_id = $3, known_place = $4, expires_at = $5, scope = $6, profile_id = $7 WHERE id = $1`,
+		c.ID, c.State, nullID(c.User), c.KnownPlace, dbTime(c.Expires), c.Scope, nullID(c.Profile))
 	return err
 }
 

@@ -108,6 +108,9 @@ func (ps Profiles) Change(ctx context.Context, user, id int32, c teleplay.Profil
 		if changed, err = storeProfile(t, next, old.Folders); err != nil {
 			return err
 		}
+		if err := updateApps(t, old, changed); err != nil {
+			return err
+		}
 		if err := updateSessions(t, changed); err != nil {
 			return err
 		}
@@ -159,11 +162,14 @@ func storeProfile(t *tx, p teleplay.Profile, had []int32) (_ teleplay.Profile, e
 	return p, t.noteUrgent() // a restore must not undo a limit
 }
 
-// Delete deletes a profile of a person with its progress, favourites and languages.
+// Delete deletes a profile of a person with its progress, favourites, languages and app passwords.
 func (ps Profiles) Delete(ctx context.Context, user, id int32) error {
 	return ps.db.write(ctx, "delete profile", func(t *tx) error {
 		p, err := readProfile(t, user, id)
 		if err != nil {
+			return err
+		}
+		if err := endApps(t, p); err != nil {
 			return err
 		}
 		if err := releaseSessions(t, p); err != nil {

@@ -19,6 +19,9 @@ type streamReads struct {
 	files, filesIn recentReads[fileKey, teleplay.File]
 	links          recentReads[string, teleplay.Link]        // by the hash of the token
 	passwords      recentReads[string, teleplay.AppPassword] // by the hash of the password
+	tokens         recentReads[string, teleplay.Session]     // by the hash of an app's token
+	devices        recentReads[int32, teleplay.Session]
+	opened         recentReads[openedKey, time.Time]
 }
 
 type fileKey struct{ user, folder, id int32 }

@@ -115,3 +115,36 @@ func releaseSessions(t *tx, p teleplay.Profile) error {
 	}
 	return err
 }
+
+// updateApps does for app passwords and confirmed login codes what updateSessions does for login sessions. The
+// id of an app password is also its token ID.
+func updateApps(t *tx, old, p teleplay.Profile) error {
+	switch {
+	case old.IsChild() && !p.IsChild():
+		return endApps(t, p)
+	case !old.IsChild() && p.IsChild():
+		return renewPasswordIDs(t, `profile_id = $1`, p.ID)
+	}
+	return nil
+}
+
+// endApps ends the app passwords of a profile, and the logins of other apps with it, also those that are only
+// confirmed. They never continue as the user, because such an app would not show the change.
+func endApps(t *tx, p teleplay.Profile) error {
+	if _, err := t.exec(`UPDATE login_codes SET state = 'expired' WHERE profile_id = $1 AND `+codeIsActive, p.ID); err != nil {
+		return err
+	}
+	if _, err := t.exec(`UPDATE app_passwords SET revoked_at = $2 WHERE profile_id = $1 AND revoked_at IS NULL`, p.ID, dbTime(t.now)); err != nil {
+		return err
+	}
+	return revokeSessions(t, `user_id = $1 AND profile_id = $2 AND kind = 'app'`, p.User, p.ID)
+}
+
+// isChild reports whether a profile of a user is a child's; 0 = the user themself. It fails if there is no such profile.
+func isChild(t *tx, user, profile int32) (bool, error) {
+	if profile == 0 {
+		return false, nil
+	}
+	p, err := readProfile(t, user, profile)
+	return p.IsChild(), err
+}

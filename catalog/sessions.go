@@ -18,7 +18,7 @@ const rotationKept = 60 * time.Second
 const noSession = "There is no such session."
 
 const selectSession = `SELECT id, user_id, salt, generation, hash, rotated_at, device_name, client, address, kind, created_at, last_seen, expires_at, revoked_at, scope,
-	profile_id, child, token_id FROM sessions `
+	profile_id, child, token_id, device_id, device_hash, password_id FROM sessions `
 
 const selectSessionByID = selectSession + `WHERE id = $1`
 
@@ -26,7 +26,7 @@ func scanSession(s scanner) (v teleplay.Session, err error) {
 	var rotated []int64
 	err = s.Scan(&v.ID, &v.User, &v.Salt, &v.Generation, &v.Hash, asJSON[[]int64]{&rotated}, &v.DeviceName, &v.Client, &v.Address, &v.Kind,
 		(*dbTime)(&v.Created), (*dbTime)(&v.LastSeen), (*dbTime)(&v.Expires), (*dbTime)(&v.Revoked), &v.Scope,
-		(*nullID)(&v.Profile), &v.Child, (*nullID)(&v.TokenID))
+		(*nullID)(&v.Profile), &v.Child, (*nullID)(&v.TokenID), (*nullID)(&v.Device), &v.DeviceHash, (*nullID)(&v.Password))
 	for _, ms := range rotated {
 		v.Rotated = append(v.Rotated, time.UnixMilli(ms).UTC())
 	}
@@ -43,9 +43,11 @@ func (t *tx) addSession(s teleplay.Session) (_ teleplay.Session, err error) {
 	}
 	s.Created, s.LastSeen, s.Expires = t.now, t.now, s.Expires.UTC().Truncate(time.Millisecond)
 	s.Rotated, s.Revoked, s.Scope = nil, time.Time{}, cmp.Or(s.Scope, teleplay.ScopeAll)
-	n, err := t.exec(`INSERT INTO sessions (id, user_id, salt, generation, hash, rotated_at, device_name, client, address, kind, created_at, last_seen, expires_at, scope)
-		VALUES ($1, $2, $3, $4, $5, '[]', $6, $7, $8, $9, $10, $10, $11, $12) ON CONFLICT (id) DO NOTHING`,
-		s.ID, s.User, s.Salt, s.Generation, s.Hash, s.DeviceName, s.Client, s.Address, s.Kind, dbTime(t.now), dbTime(s.Expires), s.Scope)
+	n, err := t.exec(`INSERT INTO sessions (id, user_id, salt, generation, hash, rotated_at, device_name, client, address, kind, created_at, last_seen, expires_at, scope,
+			profile_id, child, device_id, device_hash, password_id)
+		VALUES ($1, $2, $3, $4, $5, '[]', $6, $7, $8, $9, $10, $10, $11, $12, $13, $14, $15, $16, $17) ON CONFLICT (id) DO NOTHING`,
+		s.ID, s.User, s.Salt, s.Generation, s.Hash, s.DeviceName, s.Client, s.Address, s.Kind, dbTime(t.now), dbTime(s.Expires), s.Scope,
+		nullID(s.Profile), s.Child, nullID(s.Device), s.DeviceHash, nullID(s.Password))
 	if err == nil && n == 0 {
 		err = teleplay.Fail(teleplay.ErrConflict, "", "A session with this id already exists.")
 	}
@@ -153,6 +155,15 @@ func (t *tx) revokeSession(s teleplay.Session) error {
 	return t.addEvents(s.User, "session", "ended", s.ID)
 }
 
+// revokeSessions ends the login sessions that meet a condition.
+func revokeSessions(t *tx, condition string, args ...any) error {
+	sessions, err := list(t, scanSession, selectSession+`WHERE revoked_at IS NULL AND `+condition+` ORDER BY id`, args...)
+	for i := 0; i < len(sessions) && err == nil; i++ {
+		err = t.revokeSession(sessions[i])
+	}
+	return err
+}
+
 // Revoked returns the login sessions that were ended at the time since or later, oldest first. Then
 // follow the app passwords that were deleted and the shares that ended at that time or later, as
 // sessions with negative ids, and the token IDs that have ended, as sessions with these ids. So callers
@@ -192,16 +203,6 @@ func (d *DB) EndSessions(ctx context.Context, user int32) error {
 		if _, err := t.exec(`DELETE FROM one_time_keys WHERE user_id = $1`, user); err != nil {
 			return err
 		}
-		ended, err := list(t, scanID, `UPDATE sessions SET revoked_at = $2 WHERE user_id = $1 AND revoked_at IS NULL RETURNING id`, user, dbTime(t.now))
-		if err != nil {
-			return err
-		}
-		slices.Sort(ended) // the order of the ids that RETURNING delivers is not defined
-		for _, id := range ended {
-			if err := t.addEvents(user, "session", "ended", id); err != nil {
-				return err
-			}
-		}
-		return nil
+		return revokeSessions(t, `user_id = $1`, user)
 	})
 }

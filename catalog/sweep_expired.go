@@ -44,16 +44,16 @@ func (d *DB) Run(ctx context.Context) error {
 }
 
 // SweepCodes marks login codes whose time has passed as expired. It deletes login codes, login
-// links, hashes of used Telegram login data, questions of the bot, uploads and public links that expired at
-// least 10 minutes ago, responses to requests with an Idempotency-Key after a day, and app
-// passwords, the ids of shares and token IDs 48 hours after their end. Run calls SweepCodes once a minute.
+// links, hashes of used Telegram login data, questions of the bot, uploads, opened files and public links that expired at
+// least 10 minutes ago, responses to requests with an Idempotency-Key after a day, and app passwords,
+// logins of other apps, the ids of shares and token IDs 48 hours after their end. Run calls SweepCodes once a minute.
 func (d *DB) SweepCodes(ctx context.Context) error {
 	return d.write(ctx, "delete expired login codes and links", func(t *tx) error {
 		if err := t.expireCodes(); err != nil {
 			return err
 		}
 		dead := dbTime(t.now.Add(-endedCodeKept))
-		for _, table := range []string{"login_codes", "one_time_keys", "used_words", "dialogs", "links"} {
+		for _, table := range []string{"login_codes", "one_time_keys", "used_words", "dialogs", "links", "opened_files"} {
 			if _, err := t.exec(`DELETE FROM `+table+` WHERE expires_at <= $1`, dead); err != nil {
 				return err
 			}
@@ -71,6 +71,9 @@ func (d *DB) SweepCodes(ctx context.Context) error {
 			return err
 		}
 		if _, err := t.exec(`DELETE FROM replaced_token_ids WHERE replaced_at <= $1`, dbTime(t.now.Add(-replacedTokenIDKept))); err != nil {
+			return err
+		}
+		if _, err := t.exec(`DELETE FROM sessions WHERE kind = 'app' AND coalesce(revoked_at, expires_at) <= $1`, dbTime(t.now.Add(-endedAppLoginKept))); err != nil {
 			return err
 		}
 		_, err := t.exec(`DELETE FROM answers WHERE created_at <= $1`, dbTime(t.now.Add(-answerLifetime)))

@@ -16,6 +16,7 @@ import (
 type Accounts struct {
 	Logins   Logins
 	Profiles *Profiles // nil = the catalog has no profiles
+	Apps     *Apps     // nil = the catalog has no logins of other apps
 
 	checker *Checker
 	catalog Catalog

@@ -28,21 +28,39 @@ func (a *Accounts) AppPasswords(ctx context.Context, v Viewer) ([]teleplay.AppPa
 	return a.catalog.AppPasswords(ctx, v.User.ID)
 }
 
-// AddAppPassword creates an app password. Only its hash is stored.
-func (a *Accounts) AddAppPassword(ctx context.Context, v Viewer, name string, scope teleplay.Scope) (p teleplay.AppPassword, password string, err error) {
-	var raw [20]byte
-	if _, err := io.ReadFull(a.checker.o.Rand, raw[:]); err != nil {
+// AddAppPassword creates an app password with the Name, Scope and Profile of p. Only its hash is stored.
+func (a *Accounts) AddAppPassword(ctx context.Context, v Viewer, p teleplay.AppPassword, short bool) (_ teleplay.AppPassword, password string, err error) {
+	if (short || p.Profile != 0) && p.Scope != teleplay.ScopeWatch {
+		return p, "", teleplay.Fail(teleplay.ErrInvalid, "", "Only an app password with the scope watch can be short or have a profile.")
+	}
+	if short {
+		password, err = newShortPassword(a.checker.o.Rand)
+	} else {
+		password, err = newLongPassword(a.checker.o.Rand)
+	}
+	if err != nil {
 		return p, "", fmt.Errorf("create an app password: %w", err)
 	}
-	password = appPasswordPrefix + appPasswordEncoding.EncodeToString(raw[:])
-	if scoped, ok := a.catalog.(scopedAppPasswords); ok {
-		p, err = scoped.AddScopedAppPassword(ctx, v.User.ID, name, scope, hash(password))
-	} else if scope == teleplay.ScopePlaylists {
-		p, err = a.catalog.AddAppPassword(ctx, v.User.ID, name, hash(password))
-	} else {
+	p.User = v.User.ID
+	switch scoped, hasScopes := a.catalog.(scopedAppPasswords); {
+	case p.Profile != 0 && a.Apps == nil:
+		err = teleplay.Fail(teleplay.ErrInvalid, "", "This library stores no app passwords with a profile.")
+	case p.Profile != 0:
+		p, err = a.Apps.store.AddPassword(ctx, p, passwordHash(password))
+	case hasScopes:
+		p, err = scoped.AddScopedAppPassword(ctx, p.User, p.Name, p.Scope, passwordHash(password))
+	case p.Scope == teleplay.ScopePlaylists:
+		p, err = a.catalog.AddAppPassword(ctx, p.User, p.Name, passwordHash(password))
+	default:
 		err = teleplay.Fail(teleplay.ErrInvalid, "", "This library stores only app passwords with the scope playlists.")
 	}
 	return p, password, err
+}
+
+func newLongPassword(random io.Reader) (string, error) {
+	var raw [20]byte
+	_, err := io.ReadFull(random, raw[:])
+	return appPasswordPrefix + appPasswordEncoding.EncodeToString(raw[:]), err
 }
 
 // DropAppPassword deletes an app password of the viewer.
@@ -65,13 +83,16 @@ func dropAppPasswords(ctx context.Context, l AppPasswords, user int32) error {
 	return err
 }
 
-// IsAppPassword reports whether a text begins like an app password.
-func IsAppPassword(s string) bool { return strings.HasPrefix(s, appPasswordPrefix) }
+// IsAppPassword reports whether a text has the form of an app password.
+func IsAppPassword(s string) bool {
+	_, short := parseShortPassword(s)
+	return short || strings.HasPrefix(s, appPasswordPrefix)
+}
 
-// ByAppPassword returns the viewer whose app password this is. A password has 160 random bits, so it
+// ByAppPassword returns the viewer whose app password this is. A password has 75 or 160 random bits, so it
 // needs no slow hash: the check costs one SHA-256 and one query by a unique index. a is nil if the
 // library must not be asked, and each app password is then refused.
-func (a *Accounts) ByAppPassword(ctx context.Context, password string) (Viewer, error) {
+func (a *Accounts) ByAppPassword(ctx context.Context, password, address string) (Viewer, error) {
 	if !IsAppPassword(password) {
 		return Viewer{}, ErrUnauthenticated
 	}
@@ -81,7 +102,7 @@ func (a *Accounts) ByAppPassword(ctx context.Context, password string) (Viewer, 
 	if err := a.checker.CheckLoaded(ctx); err != nil {
 		return Viewer{}, err
 	}
-	p, err := a.catalog.AppPassword(ctx, hash(password))
+	p, err := a.findAppPassword(ctx, password, address)
 	if errors.Is(err, teleplay.ErrNotFound) {
 		return Viewer{}, ErrUnauthenticated
 	}
@@ -95,5 +116,19 @@ func (a *Accounts) ByAppPassword(ctx context.Context, password string) (Viewer, 
 	if !a.checker.IsAllowed(user) {
 		return Viewer{}, errUserNotAllowed
 	}
-	return Viewer{User: user, Session: -p.ID, Scope: cmp.Or(p.Scope, teleplay.ScopePlaylists)}, nil
+	return Viewer{User: user, Session: -p.ID, Scope: cmp.Or(p.Scope, teleplay.ScopePlaylists), Profile: p.Profile, Child: p.Child}, nil
+}
+
+func (a *Accounts) findAppPassword(ctx context.Context, password, address string) (p teleplay.AppPassword, err error) {
+	sum := passwordHash(password)
+	find := func() error {
+		p, err = a.catalog.AppPassword(ctx, sum)
+		return err
+	}
+	if strings.HasPrefix(password, appPasswordPrefix) {
+		err = find()
+	} else {
+		err = a.checker.o.Limits.ShortPasswords.Try(ctx, address, string(sum), find)
+	}
+	return p, err
 }

@@ -26,14 +26,14 @@ func BenchmarkByAppPassword(b *testing.B) {
 	defer db.Close()
 	user, err := db.SaveUser(b.Context(), teleplay.Person{ID: 1})
 	check(err)
-	accounts, end, err := access.New(access.Options{Now: time.Now, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler)}).Lead(b.Context(), db, nil)
+	accounts, end, err := access.New(access.Options{Now: time.Now, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler)}).Lead(b.Context(), db, nil, nil)
 	check(err)
 	defer end()
-	_, password, err := accounts.AddAppPassword(b.Context(), access.Viewer{User: user}, "NAS", teleplay.ScopeUpload)
+	_, password, err := accounts.AddAppPassword(b.Context(), access.Viewer{User: user}, teleplay.AppPassword{Name: "NAS", Scope: teleplay.ScopeUpload}, false)
 	check(err)
 	b.ReportAllocs()
 	for b.Loop() {
-		_, err := accounts.ByAppPassword(b.Context(), password)
+		_, err := accounts.ByAppPassword(b.Context(), password, "203.0.113.7")
 		check(err)
 	}
 }

@@ -109,11 +109,14 @@ func (c *Checker) hasLostAccess(u teleplay.User) bool { return u.TelegramID != 0
 
 // Lead makes the Checker read the access lists from a catalog, until end is called. It fails if it cannot
 // read them now, because it could not refuse the tokens of ended login sessions and of removed people. profiles
-// may be nil.
-func (c *Checker) Lead(ctx context.Context, catalog Catalog, profiles ProfileStore) (accounts *Accounts, end func(), err error) {
+// and apps may be nil.
+func (c *Checker) Lead(ctx context.Context, catalog Catalog, profiles ProfileStore, apps AppStore) (accounts *Accounts, end func(), err error) {
 	accounts = &Accounts{checker: c, catalog: catalog, users: map[int32]teleplay.User{}}
 	if profiles != nil {
 		accounts.Profiles = &Profiles{accounts, profiles}
+	}
+	if apps != nil {
+		accounts.Apps = &Apps{accounts: accounts, store: apps}
 	}
 	accounts.Logins = Logins{c, catalog, accounts.Profiles}
 	if err := c.readLists(ctx, accounts); err != nil {
@@ -133,8 +136,9 @@ type Viewer struct {
 	Session int32          // ID of the login session, or the negative of the ID of an app password; 0 = nobody is logged in
 	Scope   teleplay.Scope // of the login session or app password; "" for a ticket or a public link
 	OldApp  bool           // true = an app of an older TelePlay, which has logged in with only the six digits of a login code
-	Profile int32          // the profile that the login session uses, or used when it got the ticket; 0 = the user themself
+	Profile int32          // the profile that the login session or app password uses, or used when it got the ticket; 0 = the user themself
 	Child   bool           // true = Profile is a child's, so the login can only watch
+	Device  int32          // the device of another project's app, for Keyring.ItemID; 0 = another kind of login
 	// Ticket is the only file that the viewer may open. The viewer has a ticket for it, or the leader has
 	// sent one to this node. nil = no ticket was used.
 	Ticket *teleplay.File
@@ -145,6 +149,7 @@ type Viewer struct {
 	token      int32     // the token ID in the access token or ticket; 0 = the same as Session
 	expires    time.Time // when the access token expires
 	failover   bool      // whether the access token is a failover token
+	byItemID   bool      // whether the viewer has sent only the id of an item
 }
 
 // tokenID returns the ID that is added to the list of ended sessions when the viewer's access ends.

@@ -18,10 +18,11 @@ type keySet struct {
 	access   []byte
 	refresh  []byte
 	ticket   cipher.AEAD
-	response cipher.AEAD // cipher for the stored responses to requests with an Idempotency-Key
-	ended    []byte      // key for the files with the ended login sessions and the allowed people
-	link     []byte      // key from which the tokens of public links are computed
-	unlock   []byte      // key that signs the proof that a client has sent the password of a public link
+	response cipher.AEAD  // cipher for the stored responses to requests with an Idempotency-Key
+	ended    []byte       // key for the files with the ended login sessions and the allowed people
+	link     []byte       // key from which the tokens of public links are computed
+	unlock   []byte       // key that signs the proof that a client has sent the password of a public link
+	item     cipher.Block // encrypts the ids that other projects' apps get
 }
 
 // Keyring contains the keys for the current JWT_SECRET and, after them, those for the previous one.
@@ -43,6 +44,7 @@ func newKeyring(secrets ...[]byte) Keyring {
 			ended:    DeriveKey(secret, "ended/1", 32),
 			link:     DeriveKey(secret, "link/1", 32),
 			unlock:   DeriveKey(secret, "unlock/1", 32),
+			item:     itemCipher(secret),
 		})
 	}
 	return ring

@@ -40,12 +40,13 @@ func (c *Checker) Load(ctx context.Context) {
 }
 
 // Run updates the access lists until ctx ends: every 20 s, when this node becomes the
-// leader and, while it leads, at each commit of the library.
+// leader and, while it leads, at each commit of the library. The leader also extends the logins of apps that were used.
 func (c *Checker) Run(ctx context.Context) {
 	level := slog.LevelWarn // the first of several failures in a row is logged as a warning, the others at debug level
 	for {
 		var changed <-chan struct{}
 		if accounts := c.leader.Load(); accounts != nil {
+			accounts.Apps.extendUsed(ctx)
 			changed = accounts.catalog.Changed()
 		}
 		next := accessRefresh

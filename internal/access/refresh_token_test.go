@@ -26,7 +26,7 @@ func (offlineCatalog) Session(context.Context, int32) (teleplay.Session, error) 
 func TestRefreshEndsWithItsRequest(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		checker := access.New(access.Options{Settings: access.Settings{Secret: []byte("a secret")}, Now: time.Now})
-		accounts, _, err := checker.Lead(t.Context(), offlineCatalog{}, nil)
+		accounts, _, err := checker.Lead(t.Context(), offlineCatalog{}, nil, nil)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -57,6 +57,7 @@ type Set struct {
 	Refresh, Calls, Thumbnails           *tokenBuckets[int32]
 	CodeGuesses                          *codeGuesses
 	CodePolls                            *pollLimiter
+	ShortPasswords                       *shortPasswords
 	Streams, EventStreams, LinkStreams   *streamSlots
 	Uploads, Scans, Sockets              *streamSlots
 	// Whether a guess counts is known only after its check, so parallel guesses would all pass their
@@ -98,6 +99,8 @@ func New(l Options, now func() time.Time) *Set {
 		Uploads:      &streamSlots{off: l.Off, max: or(l.Uploads, 16), open: map[int32]int{}},
 		Scans:        &streamSlots{off: l.Off, max: maxScans, open: map[int32]int{}},
 		Sockets:      &streamSlots{off: l.Off, max: maxSockets, open: map[int32]int{}},
+
+		ShortPasswords: newShortPasswords(l.Off, now),
 
 		CodeTurn: make(Slots, 1),
 		Hashes:   make(Slots, maxHashes),

@@ -124,7 +124,7 @@ func (accountRoutes) addAppPassword(ctx context.Context, q *request) error {
 	if err != nil {
 		return err
 	}
-	p, password, err := q.accounts().AddAppPassword(ctx, q.viewer, name, scope)
+	p, password, err := q.accounts().AddAppPassword(ctx, q.viewer, teleplay.AppPassword{Name: name, Scope: scope}, false)
 	return q.respond(201, newAppPasswordJSON{appPasswordJSON{p.ID, p.Name, timestamp(p.Created), p.Scope}, password}, err)
 }
 

@@ -99,12 +99,12 @@ func (a *API) authByURLToken(ctx context.Context, q *request) (access.Viewer, er
 // because browsers remember such a password and add it to requests from other websites.
 func (a *API) authByHeader(ctx context.Context, q *request) (v access.Viewer, err error) {
 	if password, basic := basicPassword(q); basic && q.route.auth == authAppPassword {
-		return q.accounts().ByAppPassword(ctx, password)
+		return q.accounts().ByAppPassword(ctx, password, q.address)
 	}
 	err, purpose := access.ErrUnauthenticated, q.route.purpose()
 	bearer, cookie := bearerToken(q), string(q.Request.Header.Cookie(accessCookieName(q.https)))
 	if access.IsAppPassword(bearer) {
-		return q.accounts().ByAppPassword(ctx, bearer)
+		return q.accounts().ByAppPassword(ctx, bearer, q.address)
 	}
 	if bearer != "" {
 		v, err = a.access.ByAccessToken(ctx, q.accounts(), bearer, purpose)

@@ -116,7 +116,7 @@ func (l withLists) JoinRequests(ctx context.Context) (requests []teleplay.JoinRe
 // and returns the error.
 func RefreshWithoutCatalog(lib Library) error {
 	a := New(Options{SharedOptions: SharedOptions{JWTSecret: []byte("a secret of at least thirty-two bytes")}})
-	accounts, _, err := a.access.Lead(context.Background(), withLists{Library: lib}, nil)
+	accounts, _, err := a.access.Lead(context.Background(), withLists{Library: lib}, nil, nil)
 	if err == nil {
 		_, err = accounts.Logins.Refresh(context.Background(), context.Background(), "tpr1."+a.access.Keys().ID()+".1.1.mac")
 	}
@@ -131,7 +131,7 @@ func RefreshAccessLists(ctx context.Context, a *API) error { return a.access.Ref
 
 // UpdateJoinedPeople replaces a node's list of allowed people by the result of read.
 func UpdateJoinedPeople(a *API, ctx context.Context, read func(context.Context) ([]int64, error)) error {
-	_, end, err := a.access.Lead(ctx, withLists{people: read}, nil)
+	_, end, err := a.access.Lead(ctx, withLists{people: read}, nil, nil)
 	if err == nil {
 		end()
 	}

@@ -77,6 +77,8 @@ type Leader struct {
 	Lookups *lookup.Service
 	// Profiles has people's profiles and PINs. nil = their routes give status 404.
 	Profiles access.ProfileStore
+	// Apps has the logins of other projects' apps. nil = they cannot log in, and app passwords cannot have a profile.
+	Apps access.AppStore
 	// Keeper has what people keep at home. nil = nothing is kept or at home, and the routes for keeps give status 404.
 	Keeper *athome.Keeper
 	// Checks are further checks for GET /ready, in addition to Options.Checks, by name.
@@ -99,7 +101,7 @@ func (a *API) Lead(ctx context.Context, l Leader) (end func(), err error) {
 	if l.Bot == nil {
 		l.Bot = func() (teleplay.Person, bool) { return teleplay.Person{}, false }
 	}
-	accounts, endAccess, err := a.access.Lead(ctx, l.Library, l.Profiles)
+	accounts, endAccess, err := a.access.Lead(ctx, l.Library, l.Profiles, l.Apps)
 	if err != nil {
 		return nil, err
 	}

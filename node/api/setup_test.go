@@ -126,7 +126,7 @@ func (srv *testServer) start(change []func(*options)) {
 			return teleplay.Person{Username: "judge_bot", FirstName: "Judge"}, true
 		}},
 	}
-	o.Lookups = srv.lookups()
+	o.Lookups, o.Leader.Apps = srv.lookups(), srv.db.Apps()
 	o.BotFolders, o.Leader.Strangers = forgottenChoice{srv.db.BotFolders()}, srv.db
 	for _, c := range change {
 		c(&o)
