@@ -65,13 +65,14 @@ goflags: ## prints the GOFLAGS that all targets share
 toolchain:
 	@.ci/toolchain.sh
 
-deps: venvs ## installs what the tests need: two browsers, ffmpeg, vips, PostgreSQL, Telegram clients, Maven
+deps: venvs ## installs what the tests need: two browsers, ffmpeg, vips, PostgreSQL, Telegram and Jellyfin clients, Maven
 
 programs:
 	@.ci/deps.sh $(DEBIAN)
 
 venvs: programs
 	@.ci/venvs.sh
+	@.ci/jellyfin-sdks.sh
 
 web/node_modules/.package-lock.json: web/package.json web/package-lock.json | toolchain
 	@cd web && $(NPM) ci --no-audit --no-fund --loglevel=error

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Makes .venv/NAME of each venvs/NAME.txt: other people's Telegram clients, each
-# alone, as two of them are one module, schemathesis, tuspy and Chromium 77. What is there
-# already costs an import: made of the same list by the same Python, and whole.
+# alone, as two of them are one module, schemathesis, tuspy, jellyfin-mpv-shim and Chromium 77.
+# What is there already costs an import: made of the same list by the same Python, and whole.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -10,6 +10,7 @@ module() {
     telethon | schemathesis) echo "$1" ;;
     chromium77) echo PyQt5.QtWebEngineWidgets ;;
     tdlib) echo tdjson ;;
+    mpv-shim) echo jellyfin_mpv_shim.constants, jellyfin_apiclient_python ;;
     tuspy) echo tusclient.client ;;
     pyrotgfork | kurigram) echo pyrogram ;;
     *)
@@ -21,7 +22,7 @@ module() {
 
 made_of() { cat "$1" && echo "# $(python3 --version)"; }
 
-for list in telegram/fake/honesty/venvs/*.txt node/api/venvs/*.txt web/e2e/venvs/*.txt; do
+for list in telegram/fake/honesty/venvs/*.txt cmd/teleplay/venvs/*.txt node/api/venvs/*.txt web/e2e/venvs/*.txt; do
   name=$(basename "$list" .txt)
   [ "$name" = chromium77 ] && [ "$(uname -sm)" != "Linux x86_64" ] && continue # there is no other build
   venv=.venv/$name

@@ -12,10 +12,15 @@ import (
 	"testing/fstest"
 )
 
-// TestLockFileHasNoRegistryAddress checks that web/package-lock.json has no address of an npm
-// registry, so that npm can install the web app's packages from any registry.
+// TestLockFileHasNoRegistryAddress checks that no lock file has the address of an npm
+// registry, so that npm can install the packages from any registry.
 func TestLockFileHasNoRegistryAddress(t *testing.T) {
-	b, err := os.ReadFile("web/package-lock.json")
+	checkLockFile(t, "web/package-lock.json")
+	checkLockFile(t, "cmd/teleplay/testdata/jellyfin/package-lock.json")
+}
+
+func checkLockFile(t *testing.T, file string) {
+	b, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -26,11 +31,11 @@ func TestLockFileHasNoRegistryAddress(t *testing.T) {
 		t.Fatal(err)
 	}
 	if len(lock.Packages) < 10 {
-		t.Fatalf("web/package-lock.json has only %d packages, want at least 10", len(lock.Packages))
+		t.Fatalf("%s has only %d packages, want at least 10", file, len(lock.Packages))
 	}
 	for name, p := range lock.Packages {
 		if strings.Contains(p.Resolved, "://") {
-			t.Errorf("web/package-lock.json: the entry %s contains the registry address %s: set omit-lockfile-registry-resolved in web/.npmrc and run npm install", name, p.Resolved)
+			t.Errorf("%s: the entry %s contains the registry address %s: set omit-lockfile-registry-resolved in the .npmrc beside it and run npm install", file, name, p.Resolved)
 		}
 	}
 }
