@@ -22,6 +22,7 @@ var (
 
 var (
 	errNoEncoder  = reworded(ErrNoConverter, "The picture of this film must be converted, but no node does that. Install an ffmpeg that has libx264, and do not set CONVERT_PICTURES to 0.")
+	errOlderNode  = reworded(ErrNoConverter, "This device needs MPEG-TS, but the nodes that convert films have an older version of TelePlay. Update them.")
 	errPersonBusy = reworded(ErrBusy, "You are playing as many converted films as one person may. Stop one of them.")
 	errGuestsBusy = reworded(ErrBusy, "The server is converting as many films for public links as it may. Try again later, or download the film.")
 	errStopping   = reworded(ErrBusy, "The node that converts films is stopping. Try again in a minute.")

@@ -41,8 +41,16 @@ type testFilm struct{ output string }
 func (testFilm) Segments() int                 { return filmSegments }
 func (testFilm) Start(n int) float64           { return float64(4 * n) }
 func (testFilm) SegmentAt(seconds float64) int { return min(int(seconds/4), filmSegments-1) }
-func (testFilm) Playlist(query string) []byte  { return []byte("0.m4s?" + query) }
 func (f testFilm) Output() string              { return f.output }
+
+func (testFilm) Playlist(query string, ts bool) []byte {
+	return []byte(map[bool]string{false: "0.m4s?", true: "0.ts?"}[ts] + query)
+}
+
+// TS puts the init segment before the segment.
+func (testFilm) TS(_ int, init []byte, segment *io.SectionReader) (io.Reader, int64, error) {
+	return io.MultiReader(bytes.NewReader(init), segment), int64(len(init)) + segment.Size(), nil
+}
 
 func (testFilm) run(ctx context.Context, s *source, n int, out hls.Sink) error {
 	p, err := s.service.o.Start(ctx, ffmpeg.Command{After: []string{strconv.Itoa(n)}})
@@ -98,6 +106,7 @@ type testNode struct {
 	site      *testCluster
 	abilities ffmpeg.Abilities
 	dead      chan struct{}
+	older     bool // it does not know the names of MPEG-TS versions
 
 	mu            sync.Mutex
 	running, most int   // processes
@@ -181,6 +190,9 @@ func (n *testNode) Others() (list []Node) {
 
 func (n *testNode) Send(ctx context.Context, node string, message []byte) (io.ReadCloser, error) {
 	to := n.site.nodes[slices.IndexFunc(n.site.nodes, func(n *testNode) bool { return n.o.Name == node })]
+	if to.older {
+		message = bytes.Replace(message, []byte(`-ts"`), []byte(`-unknown"`), 1)
+	}
 	isDead := func() bool {
 		select {
 		case <-to.dead:
@@ -236,7 +248,11 @@ func (p *player) get(ctx context.Context, kind Kind, number int) (Response, stri
 	}
 	defer response.Body.Close()
 	b, err := io.ReadAll(response.Body)
-	if int64(len(b)) != response.Size || kind == Segment && !bytes.Equal(b, segmentBytes(response.Number)) {
+	want := segmentBytes(response.Number)
+	if r.Version.TS {
+		want = append([]byte("init"), want...)
+	}
+	if int64(len(b)) != response.Size || kind == Segment && !bytes.Equal(b, want) {
 		p.node.t.Errorf("%s has got %q for %+v", p.Viewer, bytes.TrimSpace(b), response)
 	}
 	return response, string(b), err

@@ -2,6 +2,7 @@ package convert
 
 import (
 	"context"
+	"io"
 	"log/slog"
 	"slices"
 	"sync"
@@ -21,7 +22,11 @@ type jobKey struct {
 	version playback.Version
 }
 
-func (r Request) job() jobKey { return jobKey{keyOf(r.File), r.Version} }
+// job leaves out Version.TS: a job makes fragmented MP4, and each answer is put into the container that was asked for.
+func (r Request) job() jobKey {
+	r.Version.TS = false
+	return jobKey{keyOf(r.File), r.Version}
+}
 
 // jobs are all jobs of this node.
 type jobs struct {
@@ -67,7 +72,15 @@ func fromJob(ctx context.Context, s *source, r Request) (_ Response, err error) 
 		if r.Query != "" {
 			query = r.Query + "&" + query
 		}
-		response = response.withBytes(f.Playlist(query))
+		response = response.withBytes(f.Playlist(query, r.Version.TS))
+	}
+	if segment, ok := response.Body.(openSegment); ok && r.Version.TS {
+		ts, size, err := f.TS(n, segment.init, io.NewSectionReader(segment, 0, response.Size))
+		if err != nil {
+			_ = segment.Close()
+			return Response{}, err
+		}
+		response.Body, response.Size = readCloser{ts, segment.Close}, size
 	}
 	response.Output, response.Number, response.Start, response.Segments = output, n, f.Start(n), f.Segments()
 	return response, err

@@ -186,7 +186,8 @@ type film interface {
 	Segments() int
 	Start(n int) float64
 	SegmentAt(seconds float64) int
-	Playlist(query string) []byte
+	Playlist(query string, ts bool) []byte
+	TS(n int, init []byte, segment *io.SectionReader) (_ io.Reader, size int64, err error)
 	Output() string
 	// run makes the segments from n on, for the viewer of s.
 	run(ctx context.Context, s *source, n int, out hls.Sink) error

@@ -25,6 +25,12 @@ type segment struct {
 	used time.Time // when it was made or last asked for
 }
 
+// openSegment is the body of a response with a segment.
+type openSegment struct {
+	*os.File
+	init []byte // of its job
+}
+
 // openStore removes what an earlier process of this node has left.
 func openStore(dir string, limit int64, log *slog.Logger) *store {
 	if err := os.RemoveAll(dir); err != nil {

@@ -133,7 +133,7 @@ func (v *viewer) answer(w *waiter) (response Response, ok bool) {
 			j.update()
 			return response, false
 		}
-		response, s.used = Response{Body: file, Size: s.size}, time.Now()
+		response, s.used = Response{Body: openSegment{file, j.init}, Size: s.size}, time.Now()
 	default:
 		return response, false
 	}

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"io"
 	"iter"
-	"math"
 )
 
 // largestHeader limits a box that is read into memory. An hour of sound in one fragment needs 1.4 MB.
@@ -94,15 +93,24 @@ type fields struct {
 	short bool
 }
 
-func (f *fields) uint32() uint32 {
-	if len(f.b) < 4 {
+func (f *fields) bytes(n int) (b []byte) {
+	if n < 0 || n > len(f.b) {
 		f.short = true
-		return 0
+		return nil
 	}
-	n := binary.BigEndian.Uint32(f.b)
-	f.b = f.b[4:]
+	b, f.b = f.b[:n], f.b[n:]
+	return b
+}
+
+// number reads a number of up to four bytes.
+func (f *fields) number(size int) (n int) {
+	for _, b := range f.bytes(size) {
+		n = n<<8 | int(b)
+	}
 	return n
 }
+
+func (f *fields) uint32() uint32 { return uint32(f.number(4)) }
 
 // optional reads a number that is there if flags has the flag.
 func (f *fields) optional(flags, flag, otherwise uint32) uint32 {
@@ -175,55 +183,68 @@ func readFragment(r io.Reader, t tracks) (header []byte, size int64, f fragment,
 	if err != nil {
 		return nil, 0, f, err
 	}
-	for kind, traf := range boxes(moof[8:]) {
-		if kind == "traf" {
-			if err := f.add(traf, t); err != nil {
-				return nil, 0, f, err
-			}
-		}
+	if err := eachSample(moof[8:], t, func(s sample) { [...]*span{&f.picture, &f.sound}[s.track].add(s, t[s.track]) }); err != nil {
+		return nil, 0, f, err
 	}
 	return append(moof, mdat...), size, f, nil
+}
+
+func (s *span) add(one sample, scale float64) {
+	seconds := func(ticks int64) float64 { return float64(ticks)/scale - timeOffset }
+	if s.samples++; s.samples == 1 {
+		s.start, s.lastShown, s.decodeStart = seconds(one.shown), seconds(one.shown), seconds(one.decoded)
+	}
+	s.lastShown, s.decodeEnd = max(s.lastShown, seconds(one.shown)), seconds(one.decoded+one.duration)
+	s.longest = max(s.longest, float64(one.duration)/scale)
+}
+
+// sample is a frame of the picture or of the sound.
+type sample struct {
+	track                    int   // 0 = the picture, 1 = the sound
+	decoded, shown, duration int64 // in the track's ticks
+	offset, size             int64 // of its bytes; the offset counts from the moof box
+	key                      bool
 }
 
 // mostSamples limits the work for a box whose samples need no bytes in it. Ten hours of AAC have fewer.
 const mostSamples = 2 << 20
 
-// add reads a traf box. The flags are those of ISO/IEC 14496-12, 8.8.7 and 8.8.8.
-func (f *fragment) add(traf []byte, t tracks) error {
-	tfhd, tfdt := fields{b: find(traf, "tfhd")}, fields{b: find(traf, "tfdt")}
-	flags, id := tfhd.uint32(), tfhd.uint32()
-	tfhd.optional(flags, 0x1, 0) // the two halves of the base offset
-	tfhd.optional(flags, 0x1, 0)
-	tfhd.optional(flags, 0x2, 0) // the sample description
-	usualDuration := tfhd.optional(flags, 0x8, 0)
-	ticks := float64(int64(tfdt.time(tfdt.uint32())))
-	if tfhd.short || tfdt.short || id < 1 || int64(id) > int64(len(t)) {
-		return errBadBox
-	}
-	s, scale := [...]*span{&f.picture, &f.sound}[id-1], t[id-1]
-	s.decodeStart, s.lastShown = ticks/scale-timeOffset, math.Inf(-1)
-	for kind, content := range boxes(traf) {
-		if kind != "trun" {
+// eachSample calls do for the samples in the content of a moof box. The flags are those of ISO/IEC 14496-12, 8.8.7 and 8.8.8.
+func eachSample(moof []byte, t tracks, do func(sample)) error {
+	samples := 0
+	for kind, traf := range boxes(moof) {
+		if kind != "traf" {
 			continue
 		}
-		trun := fields{b: content}
-		flags, count := trun.uint32(), trun.uint32()
-		trun.optional(flags, 0x1, 0) // the offset of the data
-		trun.optional(flags, 0x4, 0) // the flags of the first sample
-		for range count {
-			duration := float64(trun.optional(flags, 0x100, usualDuration))
-			trun.optional(flags, 0x200, 0) // the size
-			trun.optional(flags, 0x400, 0) // the flags
-			shown := (ticks+float64(int32(trun.optional(flags, 0x800, 0))))/scale - timeOffset
-			if s.samples++; trun.short || s.samples > mostSamples {
-				return errBadBox
-			} else if s.samples == 1 {
-				s.start = shown
+		tfhd, tfdt := fields{b: find(traf, "tfhd")}, fields{b: find(traf, "tfdt")}
+		flags, id := tfhd.uint32(), tfhd.uint32()
+		tfhd.optional(flags, 0x1, 0) // the two halves of the base offset
+		tfhd.optional(flags, 0x1, 0)
+		tfhd.optional(flags, 0x2, 0) // the sample description
+		usualDuration, usualSize, usualFlags := tfhd.optional(flags, 0x8, 0), tfhd.optional(flags, 0x10, 0), tfhd.optional(flags, 0x20, 0)
+		s := sample{track: int(id) - 1, decoded: int64(tfdt.time(tfdt.uint32()))}
+		if tfhd.short || tfdt.short || id < 1 || int64(id) > int64(len(t)) {
+			return errBadBox
+		}
+		for kind, content := range boxes(traf) {
+			if kind != "trun" {
+				continue
 			}
-			s.lastShown, s.longest = max(s.lastShown, shown), max(s.longest, duration/scale)
-			ticks += duration
+			trun := fields{b: content}
+			flags, count := trun.uint32(), trun.uint32()
+			s.offset = int64(trun.optional(flags, 0x1, uint32(s.offset)))
+			sampleFlags := trun.optional(flags, 0x4, usualFlags) // of the first sample
+			for range count {
+				s.duration, s.size = int64(trun.optional(flags, 0x100, usualDuration)), int64(trun.optional(flags, 0x200, usualSize))
+				s.key = trun.optional(flags, 0x400, sampleFlags)&0x10000 == 0
+				s.shown = s.decoded + int64(int32(trun.optional(flags, 0x800, 0)))
+				if samples++; trun.short || samples > mostSamples {
+					return errBadBox
+				}
+				do(s)
+				s.decoded, s.offset, sampleFlags = s.decoded+s.duration, s.offset+s.size, usualFlags
+			}
 		}
 	}
-	s.decodeEnd = ticks/scale - timeOffset
 	return nil
 }

@@ -7,6 +7,7 @@
 //     All runs give a frame the same time, and put the frames of the sound on the same grid.
 //  3. Film.Run sorts the fragments into segments by their times. If a segment lacks picture or sound, it
 //     runs ffmpeg again with arguments that repair this (attempt.go).
+//  4. For players that need MPEG-TS, Film.TS puts the frames of a finished segment into that container (ts.go).
 //
 // All times are film times in seconds. Inside the segments they are 10 seconds later.
 package hls
@@ -151,10 +152,15 @@ func lastUpTo(times []float64, t float64) int {
 	return max(sort.SearchFloat64s(times, t+tolerance)-1, 0)
 }
 
-// Playlist returns the complete HLS playlist. Its URIs are init.mp4 and <n>.m4s, with the query, which must be encoded.
-func (f *Film) Playlist(query string) []byte {
+// Playlist returns the complete HLS playlist. Its URIs are init.mp4 and <n>.m4s, or with ts only <n>.ts. They have the
+// query, which must be encoded.
+func (f *Film) Playlist(query string, ts bool) []byte {
 	if query != "" {
 		query = "?" + query
+	}
+	version, init, extension := 7, `#EXT-X-MAP:URI="init.mp4`+query+"\"\n", "m4s"
+	if ts {
+		version, init, extension = 3, "", "ts"
 	}
 	var entries []byte
 	longest := 1.0
@@ -162,10 +168,10 @@ func (f *Film) Playlist(query string) []byte {
 		// Players add up the lengths, so these are differences of rounded times.
 		length := (math.Round(f.Start(n+1)*1e3) - math.Round(f.Start(n)*1e3)) / 1e3
 		longest = max(longest, math.Round(length))
-		entries = fmt.Appendf(entries, "#EXTINF:%.3f,\n%d.m4s%s\n", length, n, query)
+		entries = fmt.Appendf(entries, "#EXTINF:%.3f,\n%d.%s%s\n", length, n, extension, query)
 	}
-	return fmt.Appendf(nil, "#EXTM3U\n#EXT-X-VERSION:7\n#EXT-X-TARGETDURATION:%.0f\n#EXT-X-MEDIA-SEQUENCE:0\n#EXT-X-PLAYLIST-TYPE:VOD\n"+
-		"#EXT-X-MAP:URI=\"init.mp4%s\"\n%s#EXT-X-ENDLIST\n", longest, query, entries)
+	return fmt.Appendf(nil, "#EXTM3U\n#EXT-X-VERSION:%d\n#EXT-X-TARGETDURATION:%.0f\n#EXT-X-MEDIA-SEQUENCE:0\n#EXT-X-PLAYLIST-TYPE:VOD\n"+
+		"%s%s#EXT-X-ENDLIST\n", version, longest, init, entries)
 }
 
 // Output returns a short name of the segments. Those of two nodes fit together if their names are equal.

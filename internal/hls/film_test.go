@@ -5,6 +5,7 @@ import (
 	"math"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -48,7 +49,11 @@ func TestThePlaylistHasTheRealKeyframes(t *testing.T) {
 2.m4s?a=b
 #EXT-X-ENDLIST
 `
-	if diff := cmp.Diff(want, string(f.Playlist("a=b"))); diff != "" {
+	if diff := cmp.Diff(want, string(f.Playlist("a=b", false))); diff != "" {
+		t.Error(diff)
+	}
+	want = strings.NewReplacer("VERSION:7", "VERSION:3", `#EXT-X-MAP:URI="init.mp4?a=b"`+"\n", "", ".m4s", ".ts").Replace(want)
+	if diff := cmp.Diff(want, string(f.Playlist("a=b", true))); diff != "" {
 		t.Error(diff)
 	}
 	for time, want := range map[float64]int{-1: 0, 4.49: 0, 4.5: 1, 15: 2, 99: 2} {

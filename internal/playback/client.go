@@ -62,8 +62,8 @@ func (c Client) takesInSegments(t facts.Track) bool {
 	switch {
 	case c.can("hls-codecs") && !c.can("hls-"+t.Codec):
 		return false
-	case c.takesTS(): // these segments do not mark Dolby Vision, so its colours would be wrong
-		return slices.Contains(tsCodecs, t.Codec) && t.HDR != facts.DolbyVision
+	case c.takesTS(): // these segments cannot say that a picture has Dolby Vision or must be turned
+		return slices.Contains(tsCodecs, t.Codec) && t.HDR != facts.DolbyVision && t.Rotation == 0
 	}
 	return slices.Contains(mp4Codecs, t.Codec)
 }

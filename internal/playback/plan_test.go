@@ -150,6 +150,7 @@ func TestWordsOfDeviceProfiles(t *testing.T) {
 		{"ts-segments", film("mkv", "h264", "opus", 2), "copy-stereo0-ts 1080-stereo0-ts"},
 		{"ts-segments", film("mkv", "av1", "opus", 6), "1080-dolby0-ts 1080-stereo0-ts"},
 		{"ts-segments", film("mkv", "hevc", "aac", 2, hdr(facts.DolbyVision)), "direct!"},
+		{"ts-segments", film("mkv", "hevc", "aac", 2, func(f *facts.Facts) { f.Video[0].Rotation = 90 }), "1080-stereo0-ts"},
 		{listed, film("mp4", "hevc", "eac3", 6), "direct 1080-surround0 1080-stereo0"},
 		{listed + ",hls-hevc", film("mkv", "hevc", "eac3", 6), "copy-surround0 copy-stereo0 1080-surround0 1080-stereo0"},
 		{listed + ",hls-ac3", film("mkv", "h264", "eac3", 6), "copy-dolby0 copy-stereo0 1080-dolby0 1080-stereo0"},

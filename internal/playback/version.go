@@ -26,7 +26,7 @@ const (
 
 var soundNames = []string{Copy: "copy", Stereo: "stereo", Surround: "surround", Dolby: "dolby"}
 
-// Version says what a converter makes of a film. Equal versions of a file share one job.
+// Version says what a converter makes of a film. Versions of a file that differ at most in TS share one job.
 type Version struct {
 	// Height is 0 if the picture is copied. Otherwise it is the Height of one of the Qualities, and the picture
 	// becomes H.264 that fits into 16:9 of this height, or of this width if it is upright. It is never enlarged.

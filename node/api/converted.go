@@ -101,23 +101,27 @@ func (rt convertedRoutes) serveConverted(ctx context.Context, q *request, f tele
 	if q.invalid != nil {
 		return q.invalid
 	}
-	switch part, _ := q.UserValue("part").(string); part {
-	case "index.m3u8":
+	extension, contentType := ".m4s", "video/mp4"
+	if version.TS {
+		extension, contentType = ".ts", "video/mp2t"
+	}
+	switch part, _ := q.UserValue("part").(string); {
+	case part == "index.m3u8":
 		r.Kind, r.Query = convert.Playlist, playlistQuery(q)
 		return rt.sendPlaylist(ctx, q, r)
-	case "stream.mp4":
+	case part == "stream.mp4" && !version.TS:
 		return rt.sendStream(ctx, q, r)
-	case "init.mp4":
+	case part == "init.mp4" && !version.TS:
 		r.Kind = convert.Init
 	default:
-		digits, isSegment := strings.CutSuffix(part, ".m4s")
+		digits, isSegment := strings.CutSuffix(part, extension)
 		n, ok := access.ParseID(digits)
 		if !isSegment || !ok {
 			return errNotFound
 		}
 		r.Kind, r.Number = convert.Segment, int(n)
 	}
-	return rt.send(ctx, q, r, "video/mp4")
+	return rt.send(ctx, q, r, contentType)
 }
 
 // playlistQuery returns the parameters that the URIs in a playlist need.

@@ -148,6 +148,19 @@ func TestConvertedFilmsBehindAnOlderLeader(t *testing.T) {
 	}
 }
 
+func TestAVersionHasOnlyThePartsOfItsContainer(t *testing.T) {
+	converter := &memoryConverter{}
+	srv := newTestServer(t, converter.use)
+	token, file := srv.login(srv.ada).AccessToken, srv.newObject(srv.ada, "file")
+	for _, part := range []string{"copy-ts/init.mp4", "copy-ts/stream.mp4", "copy-ts/1.m4s", "copy-ts/.ts", "copy/1.ts"} {
+		srv.wantStatus(404, getWith(token, "/api/files/%d/converted/%s", file, part))
+	}
+	a := srv.wantStatus(200, getWith(token, "/api/files/%d/converted/copy-ts/1.ts", file))
+	if asked := converter.take(); len(asked) != 1 || !asked[0].Version.TS || asked[0].Number != 1 || a.Header.Get("Content-Type") != "video/mp2t" {
+		t.Errorf("got the headers %v after the requests %+v", a.Header, asked)
+	}
+}
+
 func TestPlaylistIsCompressed(t *testing.T) {
 	srv := newTestServer(t)
 	c := getWith(srv.login(srv.ada).AccessToken, "%sindex.m3u8?viewer=v&other=x", convertedPath(srv.newObject(srv.ada, "file")))
