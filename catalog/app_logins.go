@@ -75,6 +75,11 @@ func (a Apps) Approve(ctx context.Context, id, user, profile int32) (c teleplay.
 	return c, err
 }
 
+// Profiles returns the profiles that a user can choose for an app.
+func (a Apps) Profiles(ctx context.Context, user int32) ([]teleplay.Profile, error) {
+	return a.db.Profiles().List(ctx, user)
+}
+
 // LogIn starts the login session s for the user and the profile of the app password with this hash. It fails with
 // ErrNotFound if there is no such password.
 func (a Apps) LogIn(ctx context.Context, password []byte, s teleplay.Session) (_ teleplay.Session, err error) {
@@ -112,7 +117,10 @@ func addAppSession(t *tx, s teleplay.Session) (_ teleplay.Session, err error) {
 	for _, old := range active {
 		switch {
 		case s.DeviceHash != nil && bytes.Equal(old.DeviceHash, s.DeviceHash) && old.Profile == s.Profile:
-			s.Device, err = old.Device, t.revokeSession(old)
+			if old.Password == 0 || old.Password == s.Password { // the ids that somebody has got with an app password must end with it
+				s.Device = old.Device
+			}
+			err = t.revokeSession(old)
 		case old.Password == s.Password:
 			if devices++; devices > maxAppDevices {
 				err = t.revokeSession(old)

@@ -119,6 +119,11 @@ func testAppDevices(t *testing.T, tc *testCatalog) {
 	equal(t, []any{second.Device, tc.isRevoked(t, first.ID)}, []any{first.Device, true})
 	equal(t, tc.hasDevice(t, append(others, first, second)...), []bool{true, true, true, true, false, true})
 
+	tc.watchPassword(t, "stolen", 0)
+	thief, again := tc.passwordLogin(t, "stolen", "phone"), tc.passwordLogin(t, "stolen", "phone")
+	owner := tc.appLogin(t, tc.a, 0, "phone")
+	equal(t, []bool{again.Device == thief.Device, owner.Device == thief.Device, tc.isRevoked(t, again.ID)}, []bool{true, false, true})
+
 	last := second
 	for i, end := range []func(){
 		func() { ok(t, tc.DropAppPassword(ctx, tc.a, password.ID)) },

@@ -223,7 +223,9 @@ func (a *Apps) extendUsed(ctx context.Context) {
 	if len(used) == 0 {
 		return
 	}
-	if err := a.store.Extend(ctx, used); err != nil && ctx.Err() == nil {
+	wait, cancel := context.WithTimeout(ctx, accessTimeout) // the access lists are read next
+	defer cancel()
+	if err := a.store.Extend(wait, used); err != nil && ctx.Err() == nil {
 		a.accounts.checker.o.Log.Warn("extending the logins of apps failed, retrying after their next requests", slog.Any("err", err))
 	}
 }

@@ -1,0 +1,134 @@
+package access_test
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"math/rand/v2"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/catalog/sqlitetest"
+	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/limits"
+)
+
+const home = "203.0.113.7"
+
+var tv = access.AppDevice{Device: access.Device{Address: home, Name: "TV", Client: "Swiftfin"}, ID: "tv"}
+
+// leader is a node that leads a catalog with one user. Its clock stands still until the test advances it.
+type leader struct {
+	testing.TB
+	*access.Accounts
+	checker *access.Checker
+	db      *catalog.DB
+	store   *flakyStore
+	owner   access.Viewer
+	usual   string // the app password of logIn
+	elapsed atomic.Int64
+}
+
+// flakyStore counts writes, and can make calls fail.
+type flakyStore struct {
+	catalog.Apps
+	writes            atomic.Int32
+	offline, readOnly bool
+}
+
+func (s *flakyStore) ByToken(ctx context.Context, hash []byte) (teleplay.Session, error) {
+	if s.offline {
+		return teleplay.Session{}, teleplay.ErrUnavailable
+	}
+	return s.Apps.ByToken(ctx, hash)
+}
+
+func (s *flakyStore) ByDevice(ctx context.Context, device int32) (teleplay.Session, error) {
+	if s.offline {
+		return teleplay.Session{}, teleplay.ErrUnavailable
+	}
+	return s.Apps.ByDevice(ctx, device)
+}
+
+func (s *flakyStore) Extend(ctx context.Context, expires map[int32]time.Time) error {
+	if s.writes.Add(1); s.readOnly {
+		return teleplay.ErrUnavailable
+	}
+	return s.Apps.Extend(context.WithoutCancel(ctx), expires) // without the time limit, which a busy machine may exceed
+}
+
+func (s *flakyStore) Open(ctx context.Context, session int32, files []int32, until time.Time) error {
+	s.writes.Add(1)
+	return s.Apps.Open(ctx, session, files, until)
+}
+
+func newLeader(t testing.TB) *leader {
+	l := &leader{TB: t}
+	url, err := sqlitetest.Create(t.TempDir())
+	l.ok(err)
+	l.db, err = catalog.Open(t.Context(), catalog.Options{URL: url, Now: l.now, Rand: rand.NewChaCha8([32]byte{1})})
+	l.ok(err)
+	t.Cleanup(func() { l.db.Close() })
+	l.owner.User, err = l.db.SaveUser(t.Context(), teleplay.Person{ID: 1})
+	l.ok(err)
+	l.store = &flakyStore{Apps: l.db.Apps()}
+	l.start(2)
+	return l
+}
+
+// start replaces everything that the node has in memory.
+func (l *leader) start(seed byte) {
+	l.checker = access.New(access.Options{
+		Settings: access.Settings{Secret: []byte("a secret")}, NoBareCodes: true, Limits: limits.New(limits.Options{}, l.now),
+		Now: l.now, Rand: rand.NewChaCha8([32]byte{seed}), Log: slog.New(slog.DiscardHandler),
+	})
+	var err error
+	l.Accounts, _, err = l.checker.Lead(l.Context(), l.db, l.db.Profiles(), l.store)
+	l.ok(err)
+}
+
+func (l *leader) now() time.Time {
+	return time.Date(2026, 3, 1, 20, 0, 0, 0, time.UTC).Add(time.Duration(l.elapsed.Load()))
+}
+
+func (l *leader) advance(d time.Duration) { l.elapsed.Add(int64(d)) }
+
+func (l *leader) ok(err error) {
+	l.Helper()
+	l.want(nil, err)
+}
+
+func (l *leader) want(want, err error) {
+	l.Helper()
+	if !errors.Is(err, want) {
+		l.Fatalf("the error is %v, want %v", err, want)
+	}
+}
+
+func errorOf[T any](_ T, err error) error { return err }
+
+func (l *leader) password(scope teleplay.Scope, short bool) (int32, string) {
+	l.Helper()
+	p, password, err := l.AddAppPassword(l.Context(), l.owner, teleplay.AppPassword{Name: "TV", Scope: scope}, short)
+	l.ok(err)
+	return p.ID, password
+}
+
+// logIn always uses the same app password.
+func (l *leader) logIn(d access.AppDevice) access.AppLogin {
+	l.Helper()
+	if l.usual == "" {
+		_, l.usual = l.password(teleplay.ScopeWatch, true)
+	}
+	login, err := l.Apps.ByPassword(l.Context(), l.usual, d)
+	l.ok(err)
+	return login
+}
+
+// fileID returns the id that the device of a login gets for a file.
+func (l *leader) fileID(login access.AppLogin, file int32) string {
+	return l.checker.Keys().ItemID(login.Viewer.Device, access.Item{Kind: access.ItemFile, Object: file})
+}
