@@ -22,9 +22,9 @@ const (
 	unknownButtonText = "This button no longer works. Send /help to see what I can do."
 )
 
-// ownTestButtons need other objects. TestMoveAll, TestJoinAndSeparate, TestButtonsKeepTheSummary and
-// TestKeepEpisodesInTheChat check who can use them.
-var ownTestButtons = []string{"totals", "moveall", "moveallto", "join", "joinin", "separate", "keepseason", "keepseries"}
+// ownTestButtons need other objects. TestMoveAll, TestJoinAndSeparate, TestButtonsKeepTheSummary,
+// TestKeepEpisodesInTheChat and TestAppLoginButtons check who can use them.
+var ownTestButtons = []string{"totals", "moveall", "moveallto", "join", "joinin", "separate", "keepseason", "keepseries", "loginapp"}
 
 type ownedObjects struct {
 	file, folder, message, code, session, trashedFile, trashedFolder, keep int32

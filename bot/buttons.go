@@ -67,6 +67,7 @@ var buttons = map[string][]string{
 
 	"login":                {"id", "match"},
 	"loginwatch":           {"id", "match"},
+	"loginapp":             {"id", "profile"},
 	"loginno":              {"id"},
 	"endsession":           {"id"},
 	"logout_all_confirm":   nil,
@@ -156,6 +157,8 @@ func (b *Bot) runButton(ctx context.Context, user teleplay.User, word string, n 
 		return botFolder{b}.choose(ctx, user, n[0])
 	case "login", "loginwatch":
 		return b.answerLogin(ctx, user, n[0], int(n[1]), word == "loginwatch")
+	case "loginapp":
+		return appLogins{b}.approve(ctx, user, n[0], n[1])
 	case "loginno":
 		return b.answerLogin(ctx, user, n[0], -1, false)
 	case "endsession":
@@ -212,7 +215,7 @@ func parseArgument(kind, s string) (int32, bool) {
 	switch kind {
 	case "match": // the two-digit number that the user chooses to confirm a login
 		return int32(n), n >= 10 && n <= 99
-	case "list", "folder", "member": // 0 is the id of the root folder; the member 0 is everybody
+	case "list", "folder", "member", "profile": // 0 is the id of the root folder; the member 0 is everybody, and the profile 0 the person
 		return int32(n), true
 	}
 	return int32(n), n > 0

@@ -48,7 +48,7 @@ func (b *Bot) answerText(ctx context.Context, user teleplay.User, text string) (
 		return b.answerQuestion(ctx, user, q, text)
 	}
 	if _, ok := loginCode(text); ok {
-		m, err = b.askAboutCode(ctx, user, text)
+		m, err = b.askAboutCode(ctx, user, text, false)
 		return m, question, err
 	}
 	m, found, err := b.find(ctx, user, text)
@@ -91,14 +91,14 @@ func (b *Bot) runCommand(ctx context.Context, user teleplay.User, word, rest str
 		case rest == "web":
 			return teleplay.Outgoing{WebLink: true}, nil
 		}
-		return b.askAboutCode(ctx, user, rest)
+		return b.askAboutCode(ctx, user, rest, true)
 	case "/help":
 		return help(b.o.WebBase), nil
 	case "/login":
 		if rest == "" {
 			return b.newLoginCode(ctx, user)
 		}
-		return b.askAboutCode(ctx, user, rest)
+		return b.askAboutCode(ctx, user, rest, false)
 	case "/web":
 		return teleplay.Outgoing{WebLink: true}, nil
 	case "/myfiles":
@@ -140,7 +140,7 @@ func (b *Bot) runCommand(ctx context.Context, user teleplay.User, word, rest str
 		return say("There is nothing to cancel."), nil
 	}
 	if _, ok := loginCode(rest); ok {
-		return b.askAboutCode(ctx, user, rest)
+		return b.askAboutCode(ctx, user, rest, false)
 	}
 	return say("I don't know this command. Send /help to see what I can do."), nil
 }

@@ -14,8 +14,8 @@ import (
 // askAboutCode handles a login code that a device shows and that the user has sent to the bot. The
 // bot always asks the user to confirm the login. Without this question an attacker could send
 // people a link with the login code of the attacker's device, and would get into their accounts
-// (RFC 8628 §5.4).
-func (b *Bot) askAboutCode(ctx context.Context, user teleplay.User, text string) (teleplay.Outgoing, error) {
+// (RFC 8628 §5.4). byLink is true if the code came with /start, as it does from such a link.
+func (b *Bot) askAboutCode(ctx context.Context, user teleplay.User, text string, byLink bool) (teleplay.Outgoing, error) {
 	code, ok := loginCode(text)
 	if !ok {
 		return say("A login code has six digits, for example 482913. Check the code on your device and send it again."), nil
@@ -34,6 +34,14 @@ func (b *Bot) askAboutCode(ctx context.Context, user teleplay.User, text string)
 	}
 	if err != nil {
 		return teleplay.Outgoing{}, err
+	}
+	switch {
+	case c.Kind == teleplay.AppCode && byLink: // such an app shows no link, so somebody else has made it, and one tap would let them in
+		m, err := b.answerLogin(ctx, user, c.ID, -1, false)
+		m.Text += "\n\nThis app's code came in a link. I accept it only if you type the six digits yourself."
+		return m, err
+	case c.Kind == teleplay.AppCode && b.o.AppLogins != nil:
+		return appLogins{b}.question(ctx, c)
 	}
 	return b.loginQuestion(c), nil
 }
@@ -99,15 +107,11 @@ func (b *Bot) askAboutTypedCodes(ctx context.Context) (bool, error) {
 // number that the device shows, or presses a yes button if the device shows no number.
 func (b *Bot) loginQuestion(c teleplay.LoginCode) teleplay.Outgoing {
 	device := cmp.Or(teleplay.DeviceName(safeText(c.DeviceName)), "A device")
-	address := c.Address
-	if !c.KnownPlace {
-		address += ", a new address for you"
-	}
-	what := fmt.Sprintf("%s wants to log in to your library.\nIP address: %s\nIf you confirm, it may %s.", device, address, cmp.Or(c.Scope, teleplay.ScopeAll).Allows())
+	what := device + wantsToLogIn(c)
 	var m teleplay.Outgoing
 	var full, watch []teleplay.Button
-	if c.Kind == teleplay.BareCode {
-		m.Text = what + "\n\nConfirm only if this device is in front of you. If someone sent you this code or a link with it, it is a trick: tap Not me."
+	if c.Kind != teleplay.DeviceCode {
+		m.Text = what + loginWarning
 		full = []teleplay.Button{{Text: "Yes, log in", Data: "login:" + id(c.ID) + ":yes"}}
 		watch = []teleplay.Button{{Text: "Yes, only watch", Data: "loginwatch:" + id(c.ID) + ":yes"}}
 	} else {
@@ -127,6 +131,18 @@ func (b *Bot) loginQuestion(c teleplay.LoginCode) teleplay.Outgoing {
 	m.Buttons = append(m.Buttons, []teleplay.Button{{Text: "Not me", Data: "loginno:" + id(c.ID)}})
 	return withCode(m, 0, device)
 }
+
+// wantsToLogIn returns what follows the name of the device in the question about a login.
+func wantsToLogIn(c teleplay.LoginCode) string {
+	address := c.Address
+	if !c.KnownPlace {
+		address += ", a new address for you"
+	}
+	return fmt.Sprintf(" wants to log in to your library.\nIP address: %s\nIf you confirm, it may %s.", address, cmp.Or(c.Scope, teleplay.ScopeAll).Allows())
+}
+
+// loginWarning is part of each question that needs no number.
+const loginWarning = "\n\nConfirm only if this device is in front of you. If someone sent you this code or a link with it, it is a trick: tap Not me."
 
 // numberChoices returns the number match, which a device shows for a login, and two other numbers
 // from 10 to 99, in random order.
@@ -173,6 +189,14 @@ func (b *Bot) answerLogin(ctx context.Context, user teleplay.User, code int32, m
 		return teleplay.Outgoing{}, unknownButton
 	}
 	c, err := answer(ctx, code, user.ID, match)
+	if err == nil && match < 0 && c.State == teleplay.CodeSpent {
+		return b.endSession(ctx, user, code)
+	}
+	return loginResult(c, err, onlyWatch)
+}
+
+// loginResult returns the message for the result of an answer about a login.
+func loginResult(c teleplay.LoginCode, err error, onlyWatch bool) (teleplay.Outgoing, error) {
 	if errors.Is(err, teleplay.ErrNotFound) || errors.Is(err, teleplay.ErrConflict) {
 		return teleplay.Outgoing{}, teleplay.Fail(teleplay.ErrNotFound, "", "This login code has expired. Get a new code on your device.")
 	}
@@ -180,15 +204,12 @@ func (b *Bot) answerLogin(ctx context.Context, user teleplay.User, code int32, m
 		return teleplay.Outgoing{}, err
 	}
 	device := deviceName(c.DeviceName)
-	switch {
-	case match < 0 && c.State == teleplay.CodeSpent:
-		return b.endSession(ctx, user, code)
-	case c.State == teleplay.CodeApproved, c.State == teleplay.CodeSpent:
+	if c.State == teleplay.CodeApproved || c.State == teleplay.CodeSpent {
 		m := withCode(say(loggedIn+": "+device+"."), 0, device)
 		if onlyWatch || c.Scope == teleplay.ScopeWatch { // after two taps, the scope may differ from the last one
 			m.Text += " It may " + c.Scope.Allows() + "."
 		}
-		m.Buttons = [][]teleplay.Button{{{Text: "Log out this device", Data: "endsession:" + id(code)}}}
+		m.Buttons = [][]teleplay.Button{{{Text: "Log out this device", Data: "endsession:" + id(c.ID)}}}
 		return m, nil
 	}
 	return withCode(say(refused+": "+device+" was not logged in. If this was not you, someone tried to get into your library. You don't need to do anything else. If it was you, get a new code on your device, or log in with /web."), 0, device), nil

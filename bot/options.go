@@ -36,6 +36,8 @@ type Options struct {
 	BotFolders BotFolders
 	// AnswerCodeToWatch is Library.AnswerCode for a login that may only watch; nil = the bot confirms only what devices ask for.
 	AnswerCodeToWatch func(ctx context.Context, id, user int32, match int) (teleplay.LoginCode, error)
+	// AppLogins lets people choose a profile for another project's app; nil = such an app logs in as the person.
+	AppLogins AppLogins
 	// Keeper lets people keep files at home; nil = the bot has no buttons for that.
 	Keeper Keeper
 	// EmptyTrash deletes everything in a user's trash for good; nil = users can do that only in the web app.

@@ -20,15 +20,26 @@ func (b *Bot) showSessions(ctx context.Context, user teleplay.User, page int) (t
 	if len(all) == 0 {
 		return say("You are not logged in on any device. Use /login or /web to log in."), nil
 	}
+	profiles, err := appLogins{b}.profileNames(ctx, user)
+	if err != nil {
+		return teleplay.Outgoing{}, err
+	}
 	m := say("You are logged in on these devices. Tap one to log it out.\n")
 	from, to, more := pageBounds(len(all), page)
 	for i, s := range all[from:to] {
-		line := len(m.Text)
-		m.Text += fmt.Sprintf("\n%d. %s, address %s, last seen %s", from+i+1, deviceName(s.DeviceName), s.Address, timeAgo(b.o.Now().Sub(s.LastSeen)))
+		m.Text += fmt.Sprintf("\n%d. ", from+i+1)
+		m = appendCode(m, deviceName(s.DeviceName))
+		if s.Kind == teleplay.AppCode { // one device may have a login for each app and profile
+			m = appendApp(m, s.Client)
+			if name, has := profiles[s.Profile]; has {
+				m.Text += ", profile "
+				m = appendCode(m, name)
+			}
+		}
+		m.Text += fmt.Sprintf(", address %s, last seen %s", s.Address, timeAgo(b.o.Now().Sub(s.LastSeen)))
 		if s.Scope != teleplay.ScopeAll {
 			m.Text += ", may " + s.Scope.Allows()
 		}
-		m = withCode(m, line, deviceName(s.DeviceName))
 		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: fmt.Sprintf("Log out device %d: %s", from+i+1, shortName(deviceName(s.DeviceName))), Data: "endsession:" + id(s.ID)}})
 	}
 	m.Buttons = append(m.Buttons, pageButtons("page:sessions", page, more)...)

@@ -54,7 +54,7 @@ func withBot(t *testing.T, test func(*testing.T, *testBot), change ...func(*bot.
 		seed := byte(0)
 		h := &testBot{t: t, telegram: c, db: db, options: bot.Options{
 			Feed: c, Talk: c, Storage: c, Thumbs: c, Library: db, Summaries: db.Summaries(), SegmentSets: db.SegmentSets(), WebBase: "https://tv.example",
-			BotFolders: db.BotFolders(), AnswerCodeToWatch: db.WatchLogins().AnswerCode,
+			BotFolders: db.BotFolders(), AnswerCodeToWatch: db.WatchLogins().AnswerCode, AppLogins: db.Apps(),
 			Share: func(ctx context.Context, user, file int32) (string, error) {
 				l := teleplay.Link{User: user, File: file, Salt: []byte(id(file)), Hash: []byte(id(file)), Expires: time.Now().Add(24 * time.Hour)}
 				_, err := db.ShareFile(ctx, l, false)

@@ -94,7 +94,7 @@ func OpenLeader(ctx context.Context, s *config.Settings, self string, knownEpoch
 	l.chatBot = bot.New(bot.Options{
 		Feed: l.bot, Talk: l.bot, Storage: soleStorage{l.bot, l.Backups}, Library: preparingCatalog{l.DB, engine}, Share: apiServer.Share,
 		StoreFile: soleStoreFile(l.bot, l.Backups), Postponed: l.DB, Summaries: l.DB.Summaries(), SegmentSets: l.DB.SegmentSets(), EmptyTrash: l.DB.EmptyTrash, Keeper: keeper, Restored: restored,
-		BotFolders: l.DB.BotFolders(), AnswerCodeToWatch: l.DB.WatchLogins().AnswerCode,
+		BotFolders: l.DB.BotFolders(), AnswerCodeToWatch: l.DB.WatchLogins().AnswerCode, AppLogins: l.DB.Apps(),
 		Node: s.Name(), WebBase: string(s.WebBase), Allowed: s.AuthUsers, Admins: s.AdminUsers, NoCodes: s.LegacyApps&config.AllowBareCode == 0, ReplyInterval: replyInterval, Log: log,
 	})
 	l.posts = postcheck.NewChecker(l.bot, l.DB, log)

@@ -1,0 +1,78 @@
+package bot
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/teleplay/teleplay"
+)
+
+// AppLogins confirms the logins of other projects' apps. Such a login keeps its profile, so the person chooses it here.
+type AppLogins interface {
+	Profiles(ctx context.Context, user int32) ([]teleplay.Profile, error)
+	// Approve confirms a login code for a profile, or for the user if profile is 0. The first answer counts.
+	Approve(ctx context.Context, code, user, profile int32) (teleplay.LoginCode, error)
+}
+
+// appLogins is the part of the bot that asks about the logins of other projects' apps.
+type appLogins struct{ *Bot }
+
+// question asks whether an app may log in, and with which profile.
+func (a appLogins) question(ctx context.Context, c teleplay.LoginCode) (teleplay.Outgoing, error) {
+	profiles, err := a.o.AppLogins.Profiles(ctx, c.User)
+	m := appendApp(appendCode(teleplay.Outgoing{}, cmp.Or(teleplay.DeviceName(safeText(c.DeviceName)), "A device")), c.Client)
+	m.Text += wantsToLogIn(c) + loginWarning
+	yes := func(text string, profile int32) {
+		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: text, Data: "loginapp:" + id(c.ID) + ":" + id(profile)}})
+	}
+	if len(profiles) == 0 {
+		yes("Yes, log in", 0)
+	} else {
+		m.Text += "\n\nWho watches with this login? The app cannot switch to another profile."
+		yes("Yes, as me", 0)
+	}
+	for _, p := range profiles {
+		yes("Yes, as "+safeText(p.Name), p.ID)
+	}
+	m.Buttons = append(m.Buttons, []teleplay.Button{{Text: "Not me", Data: "loginno:" + id(c.ID)}})
+	return m, err
+}
+
+func (a appLogins) approve(ctx context.Context, user teleplay.User, code, profile int32) (teleplay.Outgoing, error) {
+	if a.o.AppLogins == nil {
+		return teleplay.Outgoing{}, unknownButton
+	}
+	names, err := a.profileNames(ctx, user)
+	if err != nil {
+		return teleplay.Outgoing{}, err
+	}
+	c, err := a.o.AppLogins.Approve(ctx, code, user.ID, profile)
+	m, err := loginResult(c, err, true)
+	if name, has := names[c.Profile]; has && c.State != teleplay.CodeRefused { // after two taps, the profile may differ from the last one
+		m.Text += "\nProfile: "
+		m = appendCode(m, name)
+	}
+	return m, err
+}
+
+// profileNames returns the names of a user's profiles by their ids.
+func (a appLogins) profileNames(ctx context.Context, user teleplay.User) (map[int32]string, error) {
+	if a.o.AppLogins == nil {
+		return nil, nil
+	}
+	profiles, err := a.o.AppLogins.Profiles(ctx, user.ID)
+	names := map[int32]string{}
+	for _, p := range profiles {
+		names[p.ID] = safeText(p.Name)
+	}
+	return names, err
+}
+
+// appendApp adds the name of an app to that of its device, if it has one.
+func appendApp(m teleplay.Outgoing, client string) teleplay.Outgoing {
+	if client = safeText(client); client != "" {
+		m.Text += " with the app "
+		m = appendCode(m, client)
+	}
+	return m
+}
