@@ -36,6 +36,7 @@ func (f *fixture) checkChildProfile(leader, film string) {
 	var got struct {
 		ID          int32
 		Ticket      string
+		Password    string
 		AccessToken string `json:"access_token"`
 	}
 	send := func(route, token string, in map[string]any) {
@@ -49,7 +50,9 @@ func (f *fixture) checkChildProfile(leader, film string) {
 	folder := got.ID
 	send("PATCH /api/files/"+film, f.token, map[string]any{"folder_id": folder})
 	send("POST /api/profiles", f.token, map[string]any{"name": "Mia", "folder_ids": []int32{folder}})
-	send("POST /api/auth/profile", tv.Access, map[string]any{"profile_id": got.ID})
+	child := got.ID
+	send("POST /api/auth/app-passwords", f.token, map[string]any{"name": "TV", "scope": "watch", "short": true, "profile_id": child})
+	send("POST /api/auth/profile", tv.Access, map[string]any{"profile_id": child})
 	send("POST /api/files/"+film+"/ticket", got.AccessToken, map[string]any{})
 	_, earlierTicket, _ := strings.Cut(tv.ticket, "?")
 	stream := f.url + "/api/stream/" + film
@@ -62,7 +65,12 @@ func (f *fixture) checkChildProfile(leader, film string) {
 	if status := f.ticketStatus(stream + "?ticket=" + got.Ticket); status != 200 {
 		f.t.Errorf("the follower answers a child's ticket with HTTP status %d", status)
 	}
+	checkPassword := func(want int, url string) {
+		eventually(f.t, "the follower passes a child's short app password on to the leader", func() bool { return f.statusOf("HEAD", url, got.Password) == want })
+	}
+	checkPassword(200, stream)
 	send("PATCH /api/files/"+film, f.token, map[string]any{"folder_id": 0})
+	checkPassword(404, stream+"?again")
 	url := stream + "?ticket=" + got.Ticket
 	eventually(f.t, "the follower refuses a child's ticket for a hidden film", func() bool { // a busy leader may not check it in time
 		url += "&again" // the follower remembers the leader's answer for each URL

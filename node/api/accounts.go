@@ -88,6 +88,15 @@ type appPasswordJSON struct {
 	Name      string         `json:"name"`
 	CreatedAt string         `json:"created_at"`
 	Scope     teleplay.Scope `json:"scope"`
+	Profile   *int32         `json:"profile_id"`
+}
+
+func describeAppPassword(p teleplay.AppPassword) appPasswordJSON {
+	out := appPasswordJSON{p.ID, p.Name, timestamp(p.Created), p.Scope, nil}
+	if p.Profile != 0 {
+		out.Profile = &p.Profile
+	}
+	return out
 }
 
 // newAppPasswordJSON is the response to the creation of an app password. No other response contains
@@ -102,7 +111,7 @@ func (accountRoutes) listAppPasswords(ctx context.Context, q *request) error {
 	all, err := q.accounts().AppPasswords(ctx, q.viewer)
 	out := []appPasswordJSON{}
 	for _, p := range all {
-		out = append(out, appPasswordJSON{p.ID, p.Name, timestamp(p.Created), p.Scope})
+		out = append(out, describeAppPassword(p))
 	}
 	return q.respond(200, out, err)
 }
@@ -110,8 +119,10 @@ func (accountRoutes) listAppPasswords(ctx context.Context, q *request) error {
 // addAppPassword handles POST /api/auth/app-passwords: it creates an app password.
 func (accountRoutes) addAppPassword(ctx context.Context, q *request) error {
 	var in struct {
-		Name  string          `json:"name"`
-		Scope *teleplay.Scope `json:"scope"`
+		Name    string          `json:"name"`
+		Scope   *teleplay.Scope `json:"scope"`
+		Profile *int32          `json:"profile_id"`
+		Short   bool            `json:"short"`
 	}
 	if err := q.readBody(&in); err != nil {
 		return err
@@ -124,8 +135,14 @@ func (accountRoutes) addAppPassword(ctx context.Context, q *request) error {
 	if err != nil {
 		return err
 	}
-	p, password, err := q.accounts().AddAppPassword(ctx, q.viewer, teleplay.AppPassword{Name: name, Scope: scope}, false)
-	return q.respond(201, newAppPasswordJSON{appPasswordJSON{p.ID, p.Name, timestamp(p.Created), p.Scope}, password}, err)
+	p := teleplay.AppPassword{Name: name, Scope: scope}
+	if in.Profile != nil {
+		if p.Profile = *in.Profile; p.Profile < 1 {
+			return invalidField("profile_id", "profile_id must be the ID of a profile, or null for yourself")
+		}
+	}
+	p, password, err := q.accounts().AddAppPassword(ctx, q.viewer, p, in.Short)
+	return q.respond(201, newAppPasswordJSON{describeAppPassword(p), password}, err)
 }
 
 // deleteAppPassword handles DELETE /api/auth/app-passwords/{id}: it deletes an app password.

@@ -144,3 +144,6 @@ type Ticket = access.Ticket
 // WaitForSlowClients makes the API wait for clients that do not read. A test on a busy machine may need longer than
 // responseStall before it reads a response.
 func WaitForSlowClients(a *API) { a.responseStall = time.Hour }
+
+// Apps returns the logins of other projects' apps on a leader.
+func (a *API) Apps() *access.Apps { return a.leader.Load().accounts.Apps }

@@ -245,6 +245,8 @@ func (srv *testServer) requestBody(user teleplay.User, shape *openapi3.Schema, i
 		switch {
 		case v != "" && s.Value.Items != nil:
 			v = "[" + v + "]"
+		case name == "scope" && ids["profile_id"] != "":
+			v = `"watch"`
 		case v == "" && !slices.Contains(shape.Required, name):
 			continue
 		case v == "" && s.Value.Items != nil:

@@ -114,6 +114,8 @@ func (srv *testServer) newHints(path string) schemaHints {
 		}
 	case path == "/api/auth/profile":
 		known["body"] = []any{map[string]any{"profile_id": nil}}
+	case path == "/api/auth/app-passwords":
+		known["body"] = []any{map[string]any{"name": "TV"}, map[string]any{"name": "TV", "scope": "watch", "short": true}}
 	case path == "/api/auth/pin":
 		known["pin"] = []any{"2468"}
 	case strings.Contains(path, "/join-requests/"):
