@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/paths"
 )
 
 const (
@@ -17,6 +18,7 @@ const (
 // streamReads are the reads that a request for the bytes of a file may need.
 type streamReads struct {
 	files, filesIn recentReads[fileKey, teleplay.File]
+	paths          recentReads[pathKey, paths.Entry]
 	links          recentReads[string, teleplay.Link]        // by the hash of the token
 	passwords      recentReads[string, teleplay.AppPassword] // by the hash of the password
 	tokens         recentReads[string, teleplay.Session]     // by the hash of an app's token
