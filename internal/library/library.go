@@ -35,6 +35,7 @@ type Options struct {
 	WorkLists        WorkLists
 	WorkDetails      WorkDetails
 	Corrections      Corrections
+	Paths            Paths
 	BotFolders       BotFolders
 	JoinRequests     JoinRequests
 	WriteUpload      func(ctx context.Context, user, id int32, offset int64, data []byte) (teleplay.ResumableUpload, error)

@@ -122,7 +122,7 @@ func OpenLeader(ctx context.Context, s *config.Settings, self string, knownEpoch
 		CheckUploads: l.DB.Sources().Check, Languages: l.DB.Languages(), WorkLists: l.DB.WorkLists(), Corrections: l.DB.Works(), WorkDetails: l.DB.Works().Details(), Keeper: keeper, Watched: l.Watchers.Progress, StoredFacts: contents.StoredFacts, Prober: converter,
 		Library: l.DB, TrashLife: time.Duration(s.TrashDays), Prepare: filePreparer(l.DB, engine), PrepareNext: pool.PrefetchReferences, StoredContents: contents.Stored, AddImportDetails: detailsLoader(l.DB, pool, log), Bot: l.bot.LastAccount,
 		Backup: l.backupStatus, BackUpNow: l.Backups.CopyNow, RecoveryKeys: keyChanger{s, l.Backups}, Receiver: l.Uploads, SeparateFile: l.DB.SegmentSets().Separate, Lookups: lookups, Profiles: l.DB.Profiles(),
-		BotFolders: l.DB.BotFolders(), Strangers: l.DB, Apps: l.DB.Apps(),
+		BotFolders: l.DB.BotFolders(), Paths: l.DB.Paths(), Strangers: l.DB, Apps: l.DB.Apps(),
 		Checks: map[string]func(context.Context) error{
 			"catalog": func(ctx context.Context) error { _, _, err := l.DB.Mark(ctx); return err },
 			"bot": func(context.Context) error {

@@ -20,6 +20,7 @@ import (
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/apk"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/dav"
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/node"
 	api "github.com/teleplay/teleplay/node/api"
@@ -128,6 +129,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 	apiOptions := api.Options{
 		Playing:           readings.Add,
 		Converter:         converter,
+		Protocols:         []api.Protocol{dav.Protocol()},
 		Open:              c.posts.streamOpener(engine),
 		Cached:            chunkIndex.Ranges,
 		Connection:        c.connection(pool),

@@ -69,6 +69,8 @@ type Leader struct {
 	WorkDetails library.WorkDetails
 	// Corrections stores to which works people's videos belong. nil = its route gives status 404.
 	Corrections library.Corrections
+	// Paths shows the library as a file system. nil = no path exists.
+	Paths library.Paths
 	// BotFolders stores which folder receives each person's files from the bot. nil = none can be chosen.
 	BotFolders library.BotFolders
 	// Strangers stores who wants to use the library. nil = the routes for join requests give status 404.
@@ -109,7 +111,7 @@ func (a *API) Lead(ctx context.Context, l Leader) (end func(), err error) {
 		Catalog: l.Library, Access: a.access, Streams: a.streams.streams, LinkLife: a.o.LinkLife, Now: a.o.Now, CheckUploads: l.CheckUploads, SeparateFile: l.SeparateFile, Languages: l.Languages,
 		Prepare: l.Prepare, Watched: l.Watched, PrepareNext: l.PrepareNext, AddImportDetails: l.AddImportDetails, Receiver: l.Receiver, WriteUpload: l.WriteUpload, StoredContents: l.StoredContents,
 		StoredFacts: l.StoredFacts, Prober: l.Prober, WorkLists: l.WorkLists, WorkDetails: l.WorkDetails, Corrections: l.Corrections,
-		BotFolders: l.BotFolders, JoinRequests: l.Strangers,
+		BotFolders: l.BotFolders, Paths: l.Paths, JoinRequests: l.Strangers,
 	})
 	l.Library = nil
 	life, cancel := context.WithCancel(a.whileRunning)

@@ -113,6 +113,8 @@ func (a *API) protocolHandler(p *Protocol, next fasthttp.RequestHandler) fasthtt
 		}
 		if h, _ := routes.Lookup(string(rc.Method()), rest, rc); h != nil {
 			h(rc)
+		} else if h, _ := routes.Lookup(router.MethodWild, rest, rc); h != nil { // Lookup tries this only for methods that it knows
+			h(rc)
 		} else {
 			unknown(rc)
 		}

@@ -35,6 +35,15 @@ const firstByteTimeout = 10 * time.Second
 
 const mediaCacheControl = "private, max-age=86400, immutable, no-transform"
 
+// fileCacheControl returns the Cache-Control for the bytes of a file. A URL of another protocol may later lead to
+// another file.
+func fileCacheControl(q *request) string {
+	if q.route.protocol != nil {
+		return "private, no-cache, no-transform"
+	}
+	return mediaCacheControl
+}
+
 // streamFile handles GET and HEAD /api/stream/{id}: it sends the bytes of a file to a player.
 func (rt *streamRoutes) streamFile(ctx context.Context, q *request, id int32) error {
 	download := q.queryFlag("download")
@@ -95,7 +104,7 @@ func (rt *streamRoutes) sendFile(ctx context.Context, q *request, f teleplay.Fil
 	case preconditionFailed:
 		return errPreconditionFailed
 	case notModified:
-		e.setHeaders(q, mediaCacheControl)
+		e.setHeaders(q, fileCacheControl(q))
 		mime, _ := library.MediaType(f)
 		q.Response.Header.Set("Content-Security-Policy", mediaCSP(mime)) // caches copy the headers of a response with status 304 to the stored file, so the Content-Security-Policy must be the right one for the file
 		q.SetStatusCode(304)
@@ -134,7 +143,7 @@ func writeStream(q *request, f teleplay.File, body io.ReadCloser, e validators, 
 	h.SetContentType(mime)
 	h.Set("Content-Disposition", contentDisposition(library.DownloadName(f), inline && !download))
 	h.Set("Content-Security-Policy", mediaCSP(mime))
-	e.setHeaders(q, mediaCacheControl)
+	e.setHeaders(q, fileCacheControl(q))
 	h.Set("X-Accel-Buffering", "no") // without X-Accel-Buffering, nginx would buffer much of a film for a paused client
 	q.Response.ImmediateHeaderFlush = part.Length > smallBody
 }

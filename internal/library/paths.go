@@ -1,0 +1,27 @@
+package library
+
+import (
+	"context"
+
+	"github.com/teleplay/teleplay/internal/paths"
+)
+
+// Paths shows what a user sees as a file system; catalog.Paths implements it.
+type Paths interface {
+	Find(ctx context.Context, user int32, path []string) (paths.Entry, error)
+	List(ctx context.Context, user int32, path []string) ([]paths.Entry, error)
+}
+
+// Path returns the file or folder at a path. With inside, the entries in a folder follow. It reads nothing from
+// Telegram. Callers must not change the files and folders.
+func (v *View) Path(ctx context.Context, path []string, inside bool) ([]paths.Entry, error) {
+	switch p := v.library.o.Paths; {
+	case p == nil:
+		return nil, paths.ErrNotFound
+	case inside:
+		return p.List(ctx, v.user, path)
+	default:
+		e, err := p.Find(ctx, v.user, path)
+		return []paths.Entry{e}, err
+	}
+}
