@@ -1,5 +1,7 @@
 -- +goose Up
 -- Logins of other projects' apps (app_logins.go).
+SET LOCAL statement_timeout = 0;
+
 ALTER TABLE login_codes DROP CONSTRAINT login_codes_kind_check, DROP CONSTRAINT login_codes_check, DROP CONSTRAINT login_codes_check1,
     ADD CONSTRAINT login_codes_kind_check CHECK (kind IN ('device', 'bare', 'app')),
     ADD CONSTRAINT login_codes_secret CHECK ((kind = 'bare') = (device_hash IS NULL)),
