@@ -50,7 +50,7 @@ var suite = map[string]func(*testing.T, *testCatalog){
 	"tags": testTags, "albums": testAlbums, "date taken": testDateTaken, "uploads": testUploads, "finish upload": testFinishUpload, "dropped uploads": testDroppedUploads, "active uploads": testActiveUploads, "subtitles of a film": testSubtitlesOfFilm,
 	"task versions": testTaskVersions, "task tries": testTaskTries, "restored tasks": testRestoredTasks, "tasks after an upgrade": testTasksAfterUpgrade,
 	"segments": testSegments, "segments belong to one file": testPostsHaveOneFile, "missing segments": testMissingSegments, "duplicate segments": testDuplicateSegments, "segment sent again": testSegmentSentAgain,
-	"kept series of a folder": testKeptSeriesOfFolder, "next in works": testNextInWorks, "list works": testListWorks, "visible works": testVisibleWorks, "work summaries": testWorkSummaries, "photos and companions": testPhotosAndCompanions,
+	"kept series of a folder": testKeptSeriesOfFolder, "next in works": testNextInWorks, "list works": testListWorks, "visible works": testVisibleWorks, "outlines": testOutlines, "work summaries": testWorkSummaries, "photos and companions": testPhotosAndCompanions,
 
 	"invalid text":   testInvalidText,
 	"lookup consent": testLookupConsent, "lookup after the length": testLookupAfterLength, "lookup joins works": testLookupJoinsWorks, "chosen match": testChosenMatch,

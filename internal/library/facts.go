@@ -3,6 +3,7 @@ package library
 import (
 	"context"
 
+	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/facts"
 )
@@ -15,10 +16,18 @@ func (l *Library) Facts(ctx context.Context, v access.Viewer, id int32) (facts.F
 	if err != nil {
 		return facts.Facts{}, err
 	}
-	if l.o.StoredFacts != nil {
-		if f, err := l.o.StoredFacts(ctx, v.Watcher(), file); err == nil && f.Container != "" {
-			return f, nil
-		}
+	if f := l.StoredFacts(ctx, v, file); f.Container != "" {
+		return f, nil
 	}
 	return facts.ReadOrProbe(ctx, l.o.Streams.Seekable(ctx, file), file, l.o.Prober, false)
+}
+
+// StoredFacts is like Facts, but never reads the film. The Container is empty if no facts are available.
+func (l *Library) StoredFacts(ctx context.Context, v access.Viewer, file teleplay.File) facts.Facts {
+	if l.o.StoredFacts != nil {
+		if f, err := l.o.StoredFacts(ctx, v.Watcher(), file); err == nil {
+			return f
+		}
+	}
+	return facts.Facts{}
 }

@@ -13,10 +13,13 @@ type WorkLists interface {
 	Filters(ctx context.Context, user int32, kind teleplay.WorkKind) (works.Filters, error)
 	View(ctx context.Context, user, id int32) (works.View, error)
 	FilmsIn(ctx context.Context, user int32, folders []teleplay.Folder) (map[int32]works.Work, error)
+	All(ctx context.Context, user int32, kind teleplay.WorkKind, search string) ([]works.Listed, error)
+	Outlines(ctx context.Context, user int32, ids []int32) (map[int32]works.Outline, error)
+	Files(ctx context.Context, user int32, ids []int32) (map[int32]works.ViewFile, error)
 }
 
 // WorkView reads the films, series and albums that a logged-in viewer may see. Without
-// Options.WorkLists, List, Filters and View fail with teleplay.ErrNotFound.
+// Options.WorkLists, all methods but FilmsIn fail with teleplay.ErrNotFound.
 type WorkView struct {
 	library *Library
 	lists   WorkLists
@@ -66,4 +69,28 @@ func (v WorkView) FilmsIn(ctx context.Context, folders []teleplay.Folder) (map[i
 		return nil, nil
 	}
 	return v.lists.FilmsIn(ctx, v.user, folders)
+}
+
+// All returns the works of a kind, by title. If search is not "", they must have its words.
+func (v WorkView) All(ctx context.Context, kind teleplay.WorkKind, search string) ([]works.Listed, error) {
+	if v.lists == nil {
+		return nil, teleplay.ErrNotFound
+	}
+	return v.lists.All(ctx, v.user, kind, search)
+}
+
+// Outlines returns those of the works that the viewer sees, by their ids.
+func (v WorkView) Outlines(ctx context.Context, ids ...int32) (map[int32]works.Outline, error) {
+	if v.lists == nil {
+		return nil, teleplay.ErrNotFound
+	}
+	return v.lists.Outlines(ctx, v.user, ids)
+}
+
+// Files returns those of the files that the viewer sees, by their ids. They need not belong to a work.
+func (v WorkView) Files(ctx context.Context, ids ...int32) (map[int32]works.ViewFile, error) {
+	if v.lists == nil {
+		return nil, teleplay.ErrNotFound
+	}
+	return v.lists.Files(ctx, v.user, ids)
 }

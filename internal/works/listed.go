@@ -1,6 +1,10 @@
 package works
 
-import "github.com/teleplay/teleplay"
+import (
+	"time"
+
+	"github.com/teleplay/teleplay"
+)
 
 // Work is a film, a series or an album as one user sees it. Its numbers count only the files that this
 // user sees.
@@ -69,4 +73,32 @@ type Source struct{ Provider, URL, DecidedBy string }
 type ViewFile struct {
 	teleplay.File
 	Plot string // of an episode
+}
+
+// Listed has the values by which a work is selected and sorted. Of Work, it has only the fields that need no files
+// and no pictures.
+type Listed struct {
+	Work
+	Added time.Time
+}
+
+// Outline is a work with its texts and pictures, and with the steps that a user sees, but without their files. It has
+// no Source, Notes and SeriesKey.
+type Outline struct {
+	View
+	CoverETag string // of the thumbnail of the file Cover
+	Steps     []Step // in the order in which they play; specials and the parts of a film come last
+}
+
+// Step is a film, an episode or a song, or one part of it.
+type Step struct {
+	Files                 []int32 // its versions, in an order that does not depend on the user
+	Role                  teleplay.Role
+	Season, Episode, Part int
+	Title                 string // for sorting: of the song or the episode, or else the name of its file
+	Duration              float64
+	Added                 time.Time
+
+	Favorite, Watched bool      // true if that is so for one of its files
+	Played            time.Time // when the user last played one of its files; zero = never
 }
