@@ -129,7 +129,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 	apiOptions := api.Options{
 		Playing:           readings.Add,
 		Converter:         converter,
-		Protocols:         []api.Protocol{dav.Protocol()},
+		Protocols:         []api.Protocol{dav.Protocol(), jellyfinProtocol(&s)},
 		Open:              c.posts.streamOpener(engine),
 		Cached:            chunkIndex.Ranges,
 		Connection:        c.connection(pool),
@@ -183,6 +183,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 	streamTasks.Go(func() error { chunkIndex.Run(streamCtx); return nil })
 	streamTasks.Go(func() error { tuneGC(streamCtx); return nil })
 	g.Go(func() error { readings.Run(ctx, viewerCalls{c}.report); return nil })
+	g.Go(func() error { answerDiscovery(ctx, &s, log); return nil })
 	g.Go(func() error { mon.run(ctx, log); return nil })
 	g.Go(func() error { return withName("api", apiServer.Run(ctx, ln)) })
 	if metrics := listenMetrics(string(s.MetricsBind), log); metrics != nil {

@@ -35,7 +35,7 @@ func readGrant(q *request) access.Grant {
 // credentialHash returns a hash of the URL, the login, the address and the body of a request.
 func (q *request) credentialHash() access.RequestHash {
 	h := sha256.New()
-	for _, part := range [][]byte{q.RequestURI(), q.Request.Header.Peek("Authorization"), q.Request.Header.Peek("Cookie"), []byte(q.appToken()), []byte(q.address), q.PostBody()} {
+	for _, part := range [][]byte{q.RequestURI(), q.Request.Header.Peek("Authorization"), q.Request.Header.Peek("Cookie"), []byte(appToken(q)), []byte(q.address), q.PostBody()} {
 		h.Write(part)
 		h.Write([]byte{0})
 	}

@@ -3,6 +3,7 @@ package api
 import (
 	"cmp"
 	"context"
+	"net/netip"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
@@ -23,7 +24,7 @@ type Call struct {
 	q   *request
 }
 
-func (a *API) newCall(q *request) Call {
+func newCall(a *API, q *request) Call {
 	c := Call{RequestCtx: q.RequestCtx, Viewer: q.viewer, api: a, q: q}
 	if q.leader != nil && q.viewer.IsLoggedIn() {
 		c.View = q.library().Unprepared().View(q.viewer)
@@ -52,6 +53,8 @@ func (c Call) Device(name, app string) access.Device {
 	d.Name = cmp.Or(cleanText(name, maxDeviceName), d.Name)
 	return d
 }
+
+func (c Call) ClientAddress() netip.Addr { return c.api.clientAddress(c.q) }
 
 // Origin returns the origin at which the client reaches the node that it has asked, and Site the site of that node.
 func (c Call) Origin() string { return c.api.clientOrigin(c.q) }

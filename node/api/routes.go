@@ -318,7 +318,7 @@ func (a *API) handler() fasthttp.RequestHandler {
 	})
 	h := overrideMethod(r.Handler)
 	for _, p := range a.o.Protocols {
-		h = a.protocolHandler(&p, h)
+		h = protocolHandler(a, &p, h)
 	}
 	return h
 }

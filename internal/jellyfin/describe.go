@@ -1,0 +1,318 @@
+package jellyfin
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"strconv"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/works"
+)
+
+// describer has what the library knows about some items.
+type describer struct {
+	reader
+	files    map[int32]works.ViewFile
+	outlines map[int32]works.Outline
+	albums   map[access.Item][]int32 // by their artist
+	genres   map[access.Item]string
+}
+
+// describe returns those of the items that the viewer sees, in the same order. It never reads from Telegram.
+func (r reader) describe(ctx context.Context, sources bool, items ...access.Item) ([]item, error) {
+	d, all := describer{reader: r}, []item{}
+	if err := d.load(ctx, items); err != nil {
+		return nil, err
+	}
+	for _, it := range items {
+		described, err := d.describeOne(ctx, it, sources)
+		if err == nil {
+			all = append(all, described)
+		} else if !errors.Is(err, teleplay.ErrNotFound) {
+			return nil, err
+		}
+	}
+	return all, nil
+}
+
+// load reads the files and works of the items, and the other versions of the files.
+func (d *describer) load(ctx context.Context, items []access.Item) (err error) {
+	objects := map[access.ItemKind][]int32{}
+	for _, it := range items {
+		objects[it.Kind] = append(objects[it.Kind], it.Object)
+	}
+	if err := d.loadNames(ctx, objects[kindArtist] != nil, objects[kindGenre] != nil); err != nil {
+		return err
+	}
+	if d.files, err = d.view.Works().Files(ctx, objects[access.ItemFile]...); err != nil {
+		return err
+	}
+	ids := append(objects[kindWork], objects[kindSeason]...)
+	for _, f := range d.files {
+		if f.Work != nil {
+			ids = append(ids, f.Work.ID)
+		}
+	}
+	for _, it := range items {
+		if albums := d.albums[it]; albums != nil {
+			ids = append(ids, albums[0])
+		}
+	}
+	if d.outlines, err = d.view.Works().Outlines(ctx, slices.Compact(slices.Sorted(slices.Values(ids)))...); err != nil {
+		return err
+	}
+	var versions []int32
+	for _, f := range d.files {
+		if _, step := d.stepOf(f.File); len(step.Files) > 1 {
+			versions = append(versions, step.Files...)
+		}
+	}
+	if versions != nil {
+		var others map[int32]works.ViewFile
+		others, err = d.view.Works().Files(ctx, versions...)
+		maps.Copy(d.files, others)
+	}
+	return err
+}
+
+func (d *describer) loadNames(ctx context.Context, artists, genres bool) error {
+	if !artists && !genres {
+		return nil
+	}
+	listed, err := d.view.Works().All(ctx, "", "")
+	d.albums, d.genres = map[access.Item][]int32{}, map[access.Item]string{}
+	for _, w := range listed {
+		if artist := namedItem(kindArtist, w.Artist); w.Kind == teleplay.WorkAlbum {
+			d.albums[artist] = append(d.albums[artist], w.ID)
+		}
+		for _, name := range w.Genres {
+			d.genres[namedItem(kindGenre, name)] = name
+		}
+	}
+	return err
+}
+
+// stepOf returns the work and the step of a file. If it is no film, episode or song, both are zero.
+func (d *describer) stepOf(f teleplay.File) (works.Outline, works.Step) {
+	if f.Work != nil {
+		w := d.outlines[f.Work.ID]
+		if i := slices.IndexFunc(w.Steps, func(s works.Step) bool { return slices.Contains(s.Files, f.ID) }); i >= 0 {
+			return w, w.Steps[i]
+		}
+	}
+	return works.Outline{}, works.Step{}
+}
+
+func (d *describer) describeOne(ctx context.Context, it access.Item, sources bool) (item, error) {
+	switch it.Kind {
+	case kindView:
+		v := views[it.Object]
+		out := d.newItem(entry{item: it, kind: typeView, name: v.name})
+		out.CollectionType = v.collection
+		return out, nil
+	case kindFolder:
+		f, err := d.view.Folder(ctx, it.Object)
+		return d.folder(f), err
+	case kindGenre:
+		if name, seen := d.genres[it]; seen {
+			return d.newItem(entry{item: it, kind: typeGenre, name: name}), nil
+		}
+	case kindArtist:
+		if albums := d.albums[it]; albums != nil {
+			first := d.outlines[albums[0]]
+			out := d.newItem(entry{item: it, kind: typeArtist, name: first.Artist})
+			out.ParentID, out.ChildCount = d.id(viewItem(teleplay.WorkAlbum)), len(albums)
+			out.setPictures(posterOf(first), picture{})
+			return out, nil
+		}
+	case kindWork, kindSeason:
+		if w := d.outlines[it.Object]; len(stepsIn(it, w.Steps)) > 0 && w.Kind != teleplay.WorkFilm {
+			return d.group(it, w), nil
+		}
+	case access.ItemFile:
+		if f := d.files[it.Object]; fileType(f.File) != "" {
+			return d.file(ctx, f, sources)
+		}
+	}
+	return item{}, teleplay.ErrNotFound
+}
+
+func (d *describer) newItem(e entry) item {
+	id := d.id(e.item)
+	out := item{
+		ID: id, ServerID: d.server, Type: e.kind, MediaType: e.kind.mediaType(), LocationType: "FileSystem", PlayAccess: "Full", IsFolder: e.files == nil,
+		Name: e.name, SortName: e.name, DateCreated: date(e.added), RunTimeTicks: ticks(e.duration), Genres: []string{}, GenreItems: []namedID{}, ImageTags: map[string]string{},
+		UserData: userData{Key: id, ItemID: id, Played: e.watched, IsFavorite: e.favorite, LastPlayedDate: date(e.played)}, entry: e, marked: e.files,
+	}
+	if e.watched {
+		out.UserData.PlayCount = 1
+	}
+	if out.IsFolder {
+		out.DisplayPreferencesID = id
+	}
+	return out
+}
+
+func (d *describer) folder(f teleplay.Folder) item {
+	out := d.newItem(entry{item: folderItem(f.ID), kind: typeFolder, name: f.Name, added: f.Created})
+	out.ParentID, out.RecursiveItemCount = d.id(folderItem(f.Parent)), f.Total
+	if i := slices.IndexFunc(f.Preview, func(f teleplay.File) bool { return f.ThumbETag != "" }); i >= 0 {
+		out.setPictures(thumbnailOf(f.Preview[i]), picture{})
+	}
+	return out
+}
+
+// group describes a series, a season or an album.
+func (d *describer) group(it access.Item, w works.Outline) (out item) {
+	steps := stepsIn(it, w.Steps)
+	if it.Kind == kindSeason {
+		out = d.newItem(seasonEntries(&w.Work, steps)[0])
+		out.ParentID, out.IndexNumber = d.id(workItem(w.ID)), new(int(it.Part))
+		d.addSeries(&out, w)
+		out.setPictures(posterOf(w), picture{})
+	} else {
+		out = d.newItem(workEntry(&w.Work, w))
+		d.addWork(&out, w)
+	}
+	out.marked, out.ChildCount, out.RecursiveItemCount = filesOf(steps), len(steps), len(steps)
+	if out.Type == typeSeries {
+		out.ChildCount = len(seasonEntries(&w.Work, steps))
+	}
+	if out.Type == typeAlbum {
+		d.addArtists(&out, w.Artist, w.Artist)
+		return out
+	}
+	unwatched := slices.DeleteFunc(slices.Clone(steps), func(s works.Step) bool {
+		return s.Watched || s.Role == teleplay.RoleSpecial && it.Kind == kindWork && w.Episodes < len(steps)
+	})
+	out.UserData.UnplayedItemCount = new(len(unwatched))
+	return out
+}
+
+// addWork adds the texts and pictures of a film, a series or an album.
+func (d *describer) addWork(out *item, w works.Outline) {
+	out.ParentID, out.OriginalTitle, out.Overview, out.OfficialRating, out.ProductionYear = d.id(viewItem(w.Kind)), w.OriginalTitle, w.Plot, w.Rating, w.Year
+	for _, name := range w.Genres {
+		out.Genres, out.GenreItems = append(out.Genres, name), append(out.GenreItems, namedID{name, d.id(namedItem(kindGenre, name))})
+	}
+	out.setPictures(posterOf(w), backdropOf(w))
+}
+
+// addSeries adds to a season or an episode what apps show of its series.
+func (d *describer) addSeries(out *item, w works.Outline) {
+	out.SeriesID, out.SeriesName, out.SeriesPrimaryImageTag = d.id(workItem(w.ID)), w.Title, posterOf(w).tag
+	if w.Backdrop != "" {
+		out.ParentBackdropItemID, out.ParentBackdropImageTags = out.SeriesID, []string{w.Backdrop}
+	}
+}
+
+// addArtists adds the artist of an album and that of a song. Only the first is an item.
+func (d *describer) addArtists(out *item, ofAlbum, own string) {
+	out.AlbumArtist, out.Artists, out.AlbumArtists = ofAlbum, []string{}, []namedID{}
+	if ofAlbum != "" {
+		out.AlbumArtists = []namedID{{ofAlbum, d.id(namedItem(kindArtist, ofAlbum))}}
+	}
+	if out.ArtistItems = out.AlbumArtists; own != "" {
+		out.Artists = []string{own}
+	}
+}
+
+// file describes a file. Its progress and its marks are those of all its versions.
+func (d *describer) file(ctx context.Context, f works.ViewFile, sources bool) (item, error) {
+	w, step := d.stepOf(f.File)
+	e, versions := fileEntries([]teleplay.File{f.File})[0], []teleplay.File{f.File}
+	for _, id := range step.Files {
+		if other, seen := d.files[id]; seen && id != f.ID {
+			e.files, versions = append(e.files, id), append(versions, other.File)
+		}
+	}
+	if w.ID != 0 {
+		e = e.withMarksOf([]works.Step{step})
+		e.work = &w.Work
+	}
+	out := d.newItem(e)
+	out.ParentID, out.CanDownload, out.Path, out.Width, out.Height = d.id(folderItem(f.Folder)), true, "/"+f.Name, f.Width, f.Height
+	out.UserData.addPosition(versions)
+	out.setPictures(thumbnailOf(f.File), picture{})
+	switch {
+	case w.ID == 0:
+	case e.kind == typeMovie:
+		d.addFilm(&out, w, step)
+	case e.kind == typeEpisode:
+		season := seasonItem(w.ID, step)
+		out.ParentID, out.SeasonID, out.SeasonName, out.Overview = d.id(season), d.id(season), seasonName(season), f.Plot
+		out.ParentIndexNumber, out.IndexNumber = new(e.season), positive(e.number)
+		d.addSeries(&out, w)
+		out.setPictures(cmp.Or(stillOf(f.File), thumbnailOf(f.File), backdropOf(w), posterOf(w)), picture{})
+	case e.kind == typeAudio:
+		out.ParentID, out.AlbumID, out.Album, out.AlbumPrimaryImageTag = d.id(workItem(w.ID)), d.id(workItem(w.ID)), workName(w.Work), posterOf(w).tag
+		out.ParentIndexNumber, out.IndexNumber, out.ProductionYear = positive(e.season), positive(e.number), w.Year
+		out.setPictures(cmp.Or(thumbnailOf(f.File), posterOf(w)), picture{})
+	}
+	if e.kind == typeAudio {
+		d.addArtists(&out, w.Artist, cmp.Or(f.Tags.Artist, w.Artist))
+	}
+	if e.kind == typePhoto {
+		return out, nil
+	}
+	if out.Container, out.MediaSourceCount = containerOf(f.File, ""), len(versions); out.MediaType == "Video" {
+		out.VideoType = videoFile
+	}
+	if !sources {
+		return out, nil
+	}
+	return out, d.addSources(ctx, &out, versions)
+}
+
+func (d *describer) addFilm(out *item, w works.Outline, step works.Step) {
+	d.addWork(out, w)
+	for _, s := range w.Steps {
+		if step.Role == teleplay.RolePart && s.Role == step.Role && s.Part > step.Part {
+			out.laterParts, out.marked = append(out.laterParts, s.Files[0]), slices.Concat(out.marked, s.Files)
+			out.PartCount = len(out.laterParts) + 1
+		}
+	}
+}
+
+// addPosition adds where the version that was played last continues.
+func (u *userData) addPosition(versions []teleplay.File) {
+	var last teleplay.File
+	for _, f := range versions {
+		if f.Progress != nil && (last.Progress == nil || f.Progress.Updated.After(last.Progress.Updated)) {
+			last = f
+		}
+	}
+	if p := last.Progress; p != nil {
+		u.PlaybackPositionTicks = ticks(p.Start)
+		if length := cmp.Or(p.Duration, last.Duration); length > 0 {
+			u.PlayedPercentage = min(100*p.Start/length, 100)
+		}
+	}
+}
+
+func positive(n int) *int {
+	if n <= 0 {
+		return nil
+	}
+	return &n
+}
+
+func numbered(word string, n int) string { return word + " " + strconv.Itoa(n) }
+
+func seasonName(season access.Item) string {
+	if season.Part == 0 {
+		return "Specials"
+	}
+	return numbered("Season", int(season.Part))
+}
+
+func partSuffix(part int) string {
+	if part == 0 {
+		return ""
+	}
+	return numbered(", part", part)
+}

@@ -1,0 +1,159 @@
+package jellyfin
+
+import (
+	"crypto/sha256"
+	"encoding/binary"
+	"strings"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/internal/works"
+)
+
+// The kinds of items besides access.ItemFile. Apps store ids, so these numbers must stay.
+const (
+	kindView   access.ItemKind = 2 // the object is an index of views
+	kindFolder access.ItemKind = 3
+	kindWork   access.ItemKind = 4 // a series or an album
+	kindSeason access.ItemKind = 5 // the object is the series, and the part is the number; 0 = the specials
+	kindArtist access.ItemKind = 6 // the object and the part are a hash of the name
+	kindGenre  access.ItemKind = 7 // likewise
+)
+
+// itemType is what Jellyfin calls the kind of an item.
+type itemType string
+
+const (
+	typeView    itemType = "CollectionFolder"
+	typeFolder  itemType = "Folder"
+	typeMovie   itemType = "Movie"
+	typeSeries  itemType = "Series"
+	typeSeason  itemType = "Season"
+	typeEpisode itemType = "Episode"
+	typeArtist  itemType = "MusicArtist"
+	typeAlbum   itemType = "MusicAlbum"
+	typeAudio   itemType = "Audio"
+	typeVideo   itemType = "Video"
+	typePhoto   itemType = "Photo"
+	typeGenre   itemType = "Genre"
+)
+
+const unknownMedia = "Unknown"
+
+// mediaType returns unknownMedia for the types that contain other items.
+func (t itemType) mediaType() string {
+	switch t {
+	case typeMovie, typeEpisode, typeVideo:
+		return "Video"
+	case typeAudio, typePhoto:
+		return string(t)
+	}
+	return unknownMedia
+}
+
+// view is one of the libraries that an app shows.
+type view struct {
+	name, collection string
+	kind             teleplay.WorkKind // "" = it has the folders
+}
+
+var views = []view{{"Films", "movies", teleplay.WorkFilm}, {"Series", "tvshows", teleplay.WorkSeries}, {"Music", "music", teleplay.WorkAlbum}, {"Folders", "homevideos", ""}}
+
+// workTypes has the types of a work and of its steps.
+var workTypes = map[teleplay.WorkKind]struct{ work, step itemType }{
+	teleplay.WorkFilm: {typeMovie, typeMovie}, teleplay.WorkSeries: {typeSeries, typeEpisode}, teleplay.WorkAlbum: {typeAlbum, typeAudio},
+}
+
+func viewItem(kind teleplay.WorkKind) access.Item {
+	it := access.Item{Kind: kindView}
+	for views[it.Object].kind != kind {
+		it.Object++
+	}
+	return it
+}
+
+func fileItem(id int32) access.Item { return access.Item{Kind: access.ItemFile, Object: id} }
+func workItem(id int32) access.Item { return access.Item{Kind: kindWork, Object: id} }
+
+func folderItem(id int32) access.Item {
+	if id == 0 {
+		return viewItem("")
+	}
+	return access.Item{Kind: kindFolder, Object: id}
+}
+
+// seasonItem returns the season of an episode. Episodes without a season are in the first.
+func seasonItem(series int32, s works.Step) access.Item {
+	it := access.Item{Kind: kindSeason, Object: series}
+	if s.Role != teleplay.RoleSpecial {
+		it.Part = uint16(min(max(s.Season, 1), 1<<16-1))
+	}
+	return it
+}
+
+// namedItem returns the item of an artist or a genre.
+func namedItem(kind access.ItemKind, name string) access.Item {
+	sum := sha256.Sum256([]byte(strings.ToLower(name)))
+	return access.Item{Kind: kind, Object: int32(binary.BigEndian.Uint32(sum[:])), Part: binary.BigEndian.Uint16(sum[4:])}
+}
+
+// fileType returns "" for a file that apps cannot show.
+func fileType(f teleplay.File) itemType {
+	var role teleplay.Role
+	if f.Work != nil {
+		role = f.Work.Role
+	}
+	switch {
+	case role == teleplay.RoleVersion, role == teleplay.RolePart:
+		return typeMovie
+	case role == teleplay.RoleEpisode, role == teleplay.RoleSpecial:
+		return typeEpisode
+	case role == teleplay.RoleArtwork:
+		return ""
+	}
+	return map[teleplay.FileKind]itemType{teleplay.Video: typeVideo, teleplay.Audio: typeAudio, teleplay.Image: typePhoto}[f.Kind]
+}
+
+// reader reads the library for one viewer. It stays valid after the handler has returned.
+type reader struct {
+	view    *library.View
+	library *library.Library
+	viewer  access.Viewer
+	keys    access.Keyring
+	server  string // its id
+}
+
+// id returns the id of an item for the viewer's device.
+func (r reader) id(it access.Item) string { return r.keys.ItemID(r.viewer.Device, it) }
+
+func (r reader) parse(id string) (access.Item, error) {
+	it, ok := r.keys.ParseItemID(id)
+	if !ok || it.Kind == kindView && uint(it.Object) >= uint(len(views)) {
+		return it, teleplay.ErrNotFound
+	}
+	return it, nil
+}
+
+// parseAll leaves out the ids that name nothing.
+func (r reader) parseAll(ids []string) (items []access.Item) {
+	for _, id := range ids {
+		if it, err := r.parse(id); err == nil {
+			items = append(items, it)
+		}
+	}
+	return items
+}
+
+// parseFile returns the file that the first id names. All ids must be valid.
+func parseFile(keys access.Keyring, ids ...string) (file int32, err error) {
+	for i, id := range ids {
+		it, ok := keys.ParseItemID(id)
+		if !ok || it.Kind != access.ItemFile {
+			return 0, teleplay.ErrNotFound
+		} else if i == 0 {
+			file = it.Object
+		}
+	}
+	return file, nil
+}

@@ -1,0 +1,307 @@
+package jellyfin
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"slices"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/access"
+)
+
+// page is a part of a list of items.
+type page struct {
+	TotalRecordCount int
+	StartIndex       int
+	Items            []item
+}
+
+// itemsAtOnce is how many items are described together. A longer page is sent in pieces, so that it needs no more memory.
+const itemsAtOnce = 250
+
+// page returns the entries that StartIndex and Limit select.
+func (q *request) page(ctx context.Context, all []entry) (any, error) {
+	start := q.count("startindex", 0)
+	rest := all[min(start, len(all)):]
+	rest = rest[:min(q.count("limit", len(rest)), len(rest))]
+	r, sources := q.reader, q.wantsSources()
+	if len(rest) <= itemsAtOnce || q.invalid != nil {
+		items, err := r.describe(ctx, sources, itemsOf(rest[:min(len(rest), itemsAtOnce)])...)
+		return page{len(all), start, items}, err
+	}
+	unsent, separator := itemsOf(rest), ""
+	head := fmt.Appendf(nil, `{"TotalRecordCount":%d,"StartIndex":%d,"Items":[`, len(all), start)
+	return sent{}, q.SendPieces(jsonType, func(ctx context.Context) (piece []byte, err error) {
+		if len(unsent) == 0 {
+			return []byte("]}"), io.EOF
+		}
+		n := min(len(unsent), itemsAtOnce)
+		items, err := r.describe(ctx, sources, unsent[:n]...)
+		piece, head, unsent = head, nil, unsent[n:]
+		for _, it := range items {
+			b, failed := json.Marshal(it)
+			piece, separator, err = append(append(piece, separator...), b...), ",", cmp.Or(err, failed)
+		}
+		return piece, err
+	})
+}
+
+func itemsOf(entries []entry) []access.Item {
+	return mapped(entries, func(e entry) access.Item { return e.item })
+}
+
+func (q *request) wantsSources() bool {
+	return q.lists("fields", "MediaSources") || q.lists("fields", "MediaStreams")
+}
+
+// list filters and sorts entries, and returns their page.
+func (q *request) list(ctx context.Context, all []entry, err error) (any, error) {
+	if err == nil {
+		all, err = q.filter(ctx, all)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return q.page(ctx, sortEntries(all, q.words("sortby"), q.words("sortorder")))
+}
+
+// viewEntries returns the views in which the viewer sees something, and always that of the folders.
+func (r reader) viewEntries(ctx context.Context) (all []entry, err error) {
+	for _, v := range views {
+		if v.kind != "" {
+			listed, err := r.view.Works().All(ctx, v.kind, "")
+			if err != nil {
+				return nil, err
+			} else if len(listed) == 0 {
+				continue
+			}
+		}
+		all = append(all, entry{item: viewItem(v.kind), kind: typeView, name: v.name})
+	}
+	return all, nil
+}
+
+func listViews(ctx context.Context, q *request) (any, error) {
+	all, err := q.reader.viewEntries(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return q.page(ctx, all)
+}
+
+func virtualFolders(ctx context.Context, q *request) (any, error) {
+	all, err := q.reader.viewEntries(ctx)
+	return mapped(all, func(e entry) object {
+		return object{"Name": e.name, "ItemId": q.reader.id(e.item), "CollectionType": views[e.item.Object].collection, "Locations": []string{"/" + e.name}}
+	}), err
+}
+
+func listItems(ctx context.Context, q *request) (any, error) {
+	s, err := q.selection()
+	var all []entry
+	switch {
+	case err != nil:
+	case q.has("ids"):
+		var items []item
+		items, err = q.reader.describe(ctx, false, q.reader.parseAll(q.words("ids"))...)
+		all = mapped(items, func(it item) entry { return it.entry })
+	case s.parent == nil && s.types == nil && s.search == "" && !s.recursive:
+		all, err = q.reader.viewEntries(ctx)
+	default:
+		all, err = q.reader.entries(ctx, s)
+	}
+	return q.list(ctx, all, err)
+}
+
+// listOfType lists the artists or the genres.
+func listOfType(t itemType) handler {
+	return func(ctx context.Context, q *request) (any, error) {
+		all, err := q.allOfType(ctx, t)
+		return q.list(ctx, all, err)
+	}
+}
+
+func (q *request) allOfType(ctx context.Context, t itemType) ([]entry, error) {
+	delete(q.values, "includeitemtypes") // here it is about the items that have the artist or the genre
+	s, err := q.selection()
+	if s.types = []itemType{t}; err != nil {
+		return nil, err
+	}
+	all, err := q.reader.entries(ctx, s)
+	all = slices.DeleteFunc(all, func(e entry) bool { return e.kind != t })
+	return slices.CompactFunc(sortEntries(all, []string{"name"}, nil), func(a, b entry) bool { return a.item == b.item }), err
+}
+
+func listGenreFilters(ctx context.Context, q *request) (any, error) {
+	genres, err := q.allOfType(ctx, typeGenre)
+	return object{"Genres": mapped(genres, func(e entry) namedID { return namedID{e.name, q.reader.id(e.item)} }), "Tags": []any{}}, err
+}
+
+func listFilters(ctx context.Context, q *request) (any, error) {
+	s, err := q.selection()
+	if err != nil {
+		return nil, err
+	}
+	var kind teleplay.WorkKind
+	if s.parent != nil && s.parent.Kind == kindView {
+		kind = views[s.parent.Object].kind
+	}
+	f, err := q.View.Works().Filters(ctx, kind)
+	return object{"Genres": append([]string{}, f.Genres...), "Years": append([]int{}, f.Years...), "Tags": []any{}, "OfficialRatings": []any{}}, err
+}
+
+// listLatest returns the newest works. A series stands for its new episodes, and an album for its songs.
+func listLatest(ctx context.Context, q *request) (any, error) {
+	s, err := q.selection()
+	if err != nil || s.parent != nil && s.parent.Kind == kindView && views[s.parent.Object].kind == "" {
+		return []item{}, err
+	}
+	if s.recursive = false; s.types != nil && q.flag("groupitems", true) {
+		for _, types := range workTypes {
+			if i := slices.Index(s.types, types.step); i >= 0 {
+				s.types[i] = types.work
+			}
+		}
+		delete(q.values, "includeitemtypes")
+	}
+	all, err := q.reader.entries(ctx, s)
+	if err == nil {
+		all, err = q.filter(ctx, all)
+	}
+	if err != nil {
+		return nil, err
+	}
+	all = sortEntries(all, []string{"datecreated"}, []string{"descending"})
+	return q.reader.describe(ctx, q.wantsSources(), itemsOf(all[:min(len(all), q.count("limit", 20), itemsAtOnce)])...)
+}
+
+// maxContinued is how many files the lists of started files and of next episodes have.
+const maxContinued = 100
+
+func (r reader) started(ctx context.Context) ([]entry, error) {
+	files, err := r.view.Started(ctx, maxContinued)
+	return fileEntries(files), err
+}
+
+func listResume(ctx context.Context, q *request) (any, error) {
+	all, err := q.reader.started(ctx)
+	if err == nil {
+		all, err = q.below(all)
+	}
+	if err == nil {
+		all, err = q.filter(ctx, all)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return q.page(ctx, all)
+}
+
+// below removes the entries of files that are not in the view, the work or the season of the parameter ParentId.
+func (q *request) below(all []entry) ([]entry, error) {
+	s, err := q.selection()
+	if err != nil || s.parent == nil || *s.parent == viewItem("") {
+		return all, err
+	}
+	return slices.DeleteFunc(all, func(e entry) bool {
+		return e.work == nil || !slices.Contains([]access.Item{viewItem(e.work.Kind), workItem(e.work.ID), {Kind: kindSeason, Object: e.work.ID, Part: uint16(e.season)}}, *s.parent)
+	}), nil
+}
+
+func listNextUp(ctx context.Context, q *request) (any, error) {
+	files, err := nextEpisodes(ctx, q)
+	if err != nil {
+		return nil, err
+	}
+	all, err := q.below(slices.DeleteFunc(fileEntries(files), func(e entry) bool { return e.kind != typeEpisode }))
+	if err != nil {
+		return nil, err
+	}
+	return q.page(ctx, all)
+}
+
+func nextEpisodes(ctx context.Context, q *request) ([]teleplay.File, error) {
+	if !q.has("seriesid") {
+		return q.View.NextUp(ctx, maxContinued)
+	}
+	series, err := q.reader.parse(q.text("seriesid"))
+	if err != nil {
+		return nil, err
+	}
+	w, err := q.reader.outline(ctx, series)
+	if err != nil || w.Watched {
+		return nil, err
+	}
+	return []teleplay.File{w.Play}, nil
+}
+
+func listSeasons(ctx context.Context, q *request) (any, error) {
+	series, err := q.item()
+	if err != nil {
+		return nil, err
+	}
+	w, err := q.reader.outline(ctx, series)
+	if err == nil && w.Kind != teleplay.WorkSeries {
+		err = teleplay.ErrNotFound
+	}
+	return q.list(ctx, seasonEntries(&w.Work, w.Steps), err)
+}
+
+// listEpisodes also makes the queue of a player. The path may have the id of a season.
+func listEpisodes(ctx context.Context, q *request) (any, error) {
+	parent, err := q.reader.parse(cmp.Or(q.text("seasonid"), q.Param("id")))
+	if err != nil {
+		return nil, err
+	}
+	if q.has("season") && parent.Kind == kindWork {
+		parent = access.Item{Kind: kindSeason, Object: parent.Object, Part: uint16(min(q.count("season", 0), 1<<16-1))}
+	}
+	w, err := q.reader.outline(ctx, parent)
+	all := stepEntries(&w.Work, stepsIn(parent, w.Steps))
+	if id := cmp.Or(q.text("startitemid"), q.text("adjacentto")); id != "" {
+		file, _ := parseFile(q.reader.keys, id)
+		at := slices.IndexFunc(all, func(e entry) bool { return slices.Contains(e.files, file) })
+		if at < 0 {
+			all = nil
+		} else if all[at].item = fileItem(file); q.has("startitemid") { // apps look for the id that they have sent, also for a further version
+			all = all[at:]
+		} else {
+			all = all[max(at-1, 0):min(at+2, len(all))]
+		}
+	}
+	return q.list(ctx, all, err)
+}
+
+// listParts returns the parts of a film that follow this one.
+func listParts(ctx context.Context, q *request) (any, error) {
+	it, err := q.describeItem(ctx, false)
+	if err != nil {
+		return nil, err
+	}
+	return q.page(ctx, mapped(it.laterParts, func(file int32) entry { return entry{item: fileItem(file)} }))
+}
+
+// describeItem returns the item whose id is in the path.
+func (q *request) describeItem(ctx context.Context, sources bool) (item, error) {
+	it, err := q.item()
+	if err != nil {
+		return item{}, err
+	}
+	items, err := q.reader.describe(ctx, sources, it)
+	if len(items) == 0 {
+		return item{}, cmp.Or(err, teleplay.ErrNotFound)
+	}
+	return items[0], err
+}
+
+// getItem also lets the device fetch the item's files without its token.
+func getItem(ctx context.Context, q *request) (any, error) {
+	it, err := q.describeItem(ctx, true)
+	if err == nil {
+		err = q.Accounts().Apps.NoteOpened(ctx, q.Viewer, it.entry.files...)
+	}
+	return it, err
+}

@@ -1,0 +1,123 @@
+package jellyfin
+
+import (
+	"cmp"
+	"context"
+	"sync"
+
+	"github.com/teleplay/teleplay"
+)
+
+func (s *server) reportProgress(ctx context.Context, q *request) (any, error) {
+	return nil, s.savePosition(ctx, q, q.flag("ispaused", false))
+}
+
+func (s *server) reportStop(ctx context.Context, q *request) (any, error) {
+	_, _ = stopConverting(ctx, q)
+	if q.flag("failed", false) {
+		return nil, nil
+	}
+	return nil, s.savePosition(ctx, q, true)
+}
+
+// savePosition saves the position in a player's report. It does not save position 0, which apps report while a film
+// loads, nor the same position of a paused player again, which would undo what the person does on another device.
+func (s *server) savePosition(ctx context.Context, q *request, paused bool) error {
+	file, err := parseFile(q.reader.keys, q.text("mediasourceid"))
+	if err != nil {
+		file, err = parseFile(q.reader.keys, q.text("itemid"))
+	}
+	update := teleplay.ProgressUpdate{Position: q.seconds("positionticks")}
+	if err = cmp.Or(q.invalid, err); err != nil {
+		return err
+	}
+	at := position{file, update.Position}
+	if update.Position == 0 || paused && s.pauses.isAt(q.Viewer.Session, at) {
+		_, err = q.Editor.KeepAlive(ctx, q.Site(), file, update)
+	} else if _, err = q.Editor.SaveProgress(ctx, q.Site(), file, update); err == nil {
+		s.pauses.note(q.Viewer.Session, at)
+	}
+	return err
+}
+
+type position struct {
+	file    int32
+	seconds float64
+}
+
+// pauses has the position that was saved last for each login session. The zero value is ready.
+type pauses struct {
+	mu        sync.Mutex
+	bySession map[int32]position
+}
+
+// maxPauses is the size at which pauses forgets all positions. Each of them is then saved once more.
+const maxPauses = 1000
+
+func (p *pauses) isAt(session int32, at position) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.bySession[session] == at
+}
+
+func (p *pauses) note(session int32, at position) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.bySession == nil || len(p.bySession) >= maxPauses {
+		p.bySession = map[int32]position{}
+	}
+	p.bySession[session] = at
+}
+
+func markPlayed(ctx context.Context, q *request) (any, error) {
+	return q.mark(ctx, teleplay.Marks{Watched: new(q.IsPost())})
+}
+
+func markFavorite(ctx context.Context, q *request) (any, error) {
+	return q.mark(ctx, teleplay.Marks{Favorite: new(q.IsPost())})
+}
+
+// mark marks the files of the item in the path, and returns its marks. To become a favourite, an item with several
+// files needs the mark only on the first.
+func (q *request) mark(ctx context.Context, m teleplay.Marks) (any, error) {
+	it, err := q.describeItem(ctx, false)
+	if err == nil && m.Watched != nil {
+		err = q.Editor.MarkFiles(ctx, it.marked, teleplay.Marks{Watched: m.Watched})
+	}
+	if files := it.marked; err == nil && m.Favorite != nil && *m.Favorite != it.UserData.IsFavorite {
+		if *m.Favorite {
+			files = files[:min(len(files), 1)]
+		}
+		err = q.Editor.MarkFiles(ctx, files, teleplay.Marks{Favorite: m.Favorite})
+	}
+	if err != nil {
+		return nil, err
+	}
+	return getUserData(ctx, q)
+}
+
+func getUserData(ctx context.Context, q *request) (any, error) {
+	it, err := q.describeItem(ctx, false)
+	return it.UserData, err
+}
+
+// setUserData takes the marks and the position that an app has collected while it was offline.
+func setUserData(ctx context.Context, q *request) (any, error) {
+	var m teleplay.Marks
+	if q.has("isfavorite") {
+		m.Favorite = new(q.flag("isfavorite", false))
+	}
+	start := q.seconds("playbackpositionticks")
+	if played := q.flag("played", false); played || q.has("played") && start == 0 {
+		m.Watched = &played
+	}
+	if q.invalid != nil {
+		return nil, q.invalid
+	}
+	if file, err := parseFile(q.reader.keys, q.Param("id")); err == nil && start > 0 && m.Watched == nil {
+		if _, err := q.Editor.SaveProgress(ctx, q.Site(), file, teleplay.ProgressUpdate{Position: start}); err != nil {
+			return nil, err
+		}
+	}
+	return q.mark(ctx, m)
+}

@@ -1,0 +1,104 @@
+package jellyfin
+
+import (
+	"context"
+	"strings"
+
+	"github.com/teleplay/teleplay/node/api"
+)
+
+// handler returns the value that the response has as JSON; nil = status 204, sent = it has responded itself.
+type handler func(context.Context, *request) (any, error)
+
+type sent struct{}
+
+// routes returns all routes. The paths that begin with /users/{user} are older forms, which many apps still use. No
+// handler reads the parameter user: only the token says who is logged in.
+func (s *server) routes() (all []api.Mount) {
+	add := func(m api.Mount, methods, paths string) {
+		for method := range strings.FieldsSeq(methods) {
+			for path := range strings.FieldsSeq(paths) {
+				m.Method, m.Path = method, path
+				all = append(all, m)
+			}
+		}
+	}
+	route := func(login api.LoginKind, effect api.Effect) func(methods, paths string, h handler) {
+		return func(methods, paths string, h handler) {
+			add(api.Mount{Login: login, Effect: effect, IDs: itemIDs, Handle: s.handle(h)}, methods, paths)
+		}
+	}
+	var (
+		public, logIn = route(api.AnyNode, api.Reads), route(api.Anonymous, api.Writes)
+		read, write   = route(api.ByAppToken, api.Reads), route(api.ByAppToken, api.Writes)
+	)
+	public("GET HEAD", "/", welcome)
+	public("GET HEAD", "/system/info/public", s.publicInfo)
+	public("GET POST", "/system/ping", constant(productName))
+	public("GET", "/branding/configuration", constant(object{"SplashscreenEnabled": false}))
+	public("GET", "/users/public", constant([]any{}))
+	public("GET", "/quickconnect/enabled", constant(true))
+	logIn("GET POST", "/quickconnect/initiate", beginQuickConnect)
+	route(api.Anonymous, api.Reads)("GET", "/quickconnect/connect", quickConnectState)
+	logIn("POST", "/users/authenticatewithquickconnect", logInByQuickConnect)
+	logIn("POST", "/users/authenticatebyname", logInByPassword)
+	write("POST", "/sessions/logout", logOut)
+
+	read("GET", "/system/info", s.info)
+	read("GET", "/system/endpoint", endpoint)
+	read("GET", "/system/configuration/encoding", constant(object{"EnableFallbackFont": false}))
+	read("GET", "/users/me /users/{user}", currentUser)
+	read("GET", "/sessions", listSessions)
+	read("GET", "/displaypreferences/{name}", displayPreferences)
+	read("POST", "/displaypreferences/{name} /sessions/capabilities /sessions/capabilities/full /sessions/playing/ping", constant(nil))
+	read("GET", "/playback/bitratetest", bitrateTest)
+	read("GET", "/library/virtualfolders", virtualFolders)
+	add(api.Mount{Login: api.ByAppToken, Effect: api.Streams, OnFollowers: true, Handle: serveSocket}, "GET", "/socket")
+
+	read("GET", "/userviews /users/{user}/views /library/mediafolders", listViews)
+	read("GET", "/items /users/{user}/items", listItems)
+	read("GET", "/items/{id} /users/{user}/items/{id}", getItem)
+	read("GET", "/items/latest /users/{user}/items/latest", listLatest)
+	read("GET", "/useritems/resume /users/{user}/items/resume", listResume)
+	read("GET", "/shows/nextup", listNextUp)
+	read("GET", "/shows/{id}/seasons", listSeasons)
+	read("GET", "/shows/{id}/episodes", listEpisodes)
+	read("GET", "/artists /artists/albumartists", listOfType(typeArtist))
+	read("GET", "/genres", listOfType(typeGenre))
+	read("GET", "/items/filters", listFilters)
+	read("GET", "/items/filters2", listGenreFilters)
+	read("GET", "/videos/{id}/additionalparts", listParts)
+	read("GET", "/items/{id}/images", listPictures)
+	route(api.ByPictureID, api.Reads)("GET HEAD", "/items/{id}/images/{type} /items/{id}/images/{type}/{number}", sendPicture)
+
+	read("GET POST", "/items/{id}/playbackinfo", playbackInfo)
+	file := func(download bool) api.Mount {
+		return api.Mount{Login: api.ByFileID, Effect: api.Streams, IDs: itemIDs, Handle: sendFile(download)}
+	}
+	add(file(false), "GET HEAD", "/videos/{id}/stream /videos/{id}/stream.{format} /audio/{id}/stream /audio/{id}/stream.{format} /audio/{id}/universal /items/{id}/file")
+	add(file(true), "GET HEAD", "/items/{id}/download")
+	route(api.ByFileID, api.Reads)("GET", "/videos/{id}/{source}/subtitles/{number}/stream.{format} /videos/{id}/{source}/subtitles/{number}/{ticks}/stream.{format}", sendSubtitles)
+	add(api.Mount{Login: api.ByTicket, Effect: api.Streams, OnFollowers: true, Handle: sendConverted}, "GET HEAD", "/converted/{id}/{version}/{part}")
+	read("DELETE", "/videos/activeencodings", stopConverting)
+
+	write("POST", "/sessions/playing /sessions/playing/progress", s.reportProgress)
+	write("POST", "/sessions/playing/stopped", s.reportStop)
+	write("POST DELETE", "/userplayeditems/{id} /users/{user}/playeditems/{id}", markPlayed)
+	write("POST DELETE", "/userfavoriteitems/{id} /users/{user}/favoriteitems/{id}", markFavorite)
+	read("GET", "/useritems/{id}/userdata /users/{user}/items/{id}/userdata", getUserData)
+	write("POST", "/useritems/{id}/userdata /users/{user}/items/{id}/userdata", setUserData)
+
+	// TelePlay has none of these things.
+	read("GET", `/items/{id}/intros /users/{user}/items/{id}/intros /items/{id}/similar /movies/{id}/similar /shows/{id}/similar /albums/{id}/similar
+		/artists/{id}/similar /items/{id}/instantmix /mediasegments/{id} /items/suggestions /users/{user}/suggestions /shows/upcoming /persons /studios
+		/musicgenres /years /livetv/programs/recommended /livetv/programs /livetv/channels /livetv/recordings`, constant(page{Items: []item{}}))
+	read("GET", `/items/{id}/specialfeatures /users/{user}/items/{id}/specialfeatures /items/{id}/localtrailers /users/{user}/items/{id}/localtrailers
+		/items/{id}/ancestors /movies/recommendations /localization/cultures /userviews/groupingoptions /users/{user}/groupingoptions /plugins`, constant([]any{}))
+	read("GET", "/items/{id}/thememedia", themeMedia)
+	return all
+}
+
+// constant returns a handler that always has the same result.
+func constant(result any) handler {
+	return func(context.Context, *request) (any, error) { return result, nil }
+}
