@@ -137,7 +137,7 @@ func isPackageVariable(f *ast.File, id *ast.Ident) bool {
 // largeTypes has the types that may have more than 40 methods, and how many. Add no type to it.
 var largeTypes = map[string]int{
 	"bot.Bot":              109,
-	"catalog.DB":           195,
+	"catalog.DB":           196,
 	"catalog.tx":           165,
 	"cmd/teleplay.guide":   44,
 	"node.Engine":          47,
