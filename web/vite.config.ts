@@ -7,7 +7,7 @@ import { defineConfig } from 'vitest/config'
 /** The node that `npm run dev` and `npm run preview` show: `teleplay demo` by default. */
 const node = process.env.TELEPLAY_URL ?? 'http://127.0.0.1:8000'
 // The Host stays the page's own, as a node wants Origin and Host to agree.
-const proxy = { '/api': { target: node } }
+const proxy = { '^/(api|app|dav|jellyfin)\\b': { target: node, ws: true } }
 
 const withPage = [
   'src/lib/{events,http}.test.ts',
@@ -18,8 +18,9 @@ export default defineConfig({
   plugins: [react(), keepDist()],
   resolve: { alias: { '@': fileURLToPath(new URL('./src', import.meta.url)) } },
   css: { postcss: { plugins: [flexGap()] } },
-  server: { proxy },
-  preview: { proxy },
+  // With CORS, Vite would answer WebDAV's OPTIONS itself.
+  server: { proxy, cors: false },
+  preview: { proxy, cors: false },
   build: {
     // Chrome 76 is in Samsung televisions from 2021. `npm run check-build` checks the build for it.
     target: ['chrome76', 'firefox114', 'safari16.4'],

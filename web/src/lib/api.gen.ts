@@ -448,6 +448,8 @@ export interface Schemas {
     id: number
     name: string
     created_at: string
+    /** The profile that the password uses; null = the user themself. An older leader leaves it out. */
+    profile_id?: number | null
     scope?: Schemas['Scope']
   }
   AddAppPassword: {
@@ -455,13 +457,19 @@ export interface Schemas {
     name: string
     /** Default: playlists. */
     scope?: Schemas['Scope']
+    /** A profile of the user, only with the scope watch. The password is deleted with the profile, and when a child's profile becomes an adult's. It gets a new id when the profile becomes a child's. */
+    profile_id?: number | null
+    /** true = a password that is easy to type, only with the scope watch. */
+    short?: boolean
   }
   NewAppPassword: {
     id: number
     name: string
     created_at: string
-    /** "tpa1." and 32 letters and digits. */
+    /** "tpa1." and 32 letters and digits. A short one has the form abcd-efgh-ijkl-mnop, and also works with capitals, spaces or no dashes. */
     password: string
+    /** The profile that the password uses; null = the user themself. An older leader leaves it out. */
+    profile_id?: number | null
     scope?: Schemas['Scope']
   }
   Session: {
@@ -472,7 +480,7 @@ export interface Schemas {
     /** The address at login: an IPv4 address, or the /64 network of an IPv6 address. */
     address: string
     created_at: string
-    /** When the session was last refreshed. */
+    /** When the session was last refreshed; for another project's app, when it was last used, up to an hour ago. */
     last_seen: string
     /** true for the session of this request. */
     current: boolean
@@ -1584,14 +1592,14 @@ export interface Operations {
     body: undefined
     answer: Array<Schemas['AppPassword']>
   }
-  /** Create a password for a player with a password field. It can read playlists and change nothing. */
+  /** Create a password for a player or another program. Its scope says what it may do. */
   'POST /api/auth/app-passwords': {
     path: undefined
     query: undefined
     body: Schemas['AddAppPassword']
     answer: Schemas['NewAppPassword']
   }
-  /** Delete an app password and end its tickets. */
+  /** Delete an app password, and end its tickets and the logins that apps have begun with it. */
   'DELETE /api/auth/app-passwords/{id}': {
     path: { id: number }
     query: undefined

@@ -5,7 +5,6 @@ import { paths, ROOT } from '@/config/paths'
 import { meQuery } from '@/features/auth/api/me'
 import { AccountMenu } from '@/features/auth/components/account-menu'
 import { useLoggedOut } from '@/features/auth/components/use-logged-out'
-import { botInfoQuery } from '@/features/library/api/bot-info'
 import { foldersQuery } from '@/features/library/api/folders'
 import { KeepList } from '@/features/library/components/keeps/keep-list'
 import { LinkList } from '@/features/library/components/links/link-list'
@@ -34,6 +33,7 @@ import { uploadsOf } from '@/features/upload/api/uploads'
 import { DropZone } from '@/features/upload/components/drop-zone'
 import { UploadMenu } from '@/features/upload/components/upload-menu'
 import { UploadPanel } from '@/features/upload/components/upload-panel'
+import { botInfoQuery } from '@/lib/bot-info'
 import { isTelevision } from '@/lib/preferences'
 import { useStore } from '@/lib/store'
 import { screenNames } from '@/lib/texts/common'
@@ -136,11 +136,13 @@ export const Profiles = () => (
     </Suspense>
   </Tab>
 )
-export const Account = () => (
-  <Tab tab="account">
-    <AccountSettings onLoggedOut={useLoggedOut()} />
-  </Tab>
-)
+
+export function Account() {
+  const me = useQuery(meQuery).data
+  const onLoggedOut = useLoggedOut()
+  return <Tab tab="account">{me && <AccountSettings {...{ me, onLoggedOut }} />}</Tab>
+}
+
 export const Links = () => (
   <Tab tab="links">
     <LinkList />

@@ -11,9 +11,9 @@ interface ChoiceProps<T> {
 export function Choice<T>({ label, options, value, onChange }: ChoiceProps<T>) {
   return (
     <div role="group" aria-label={label} className={styles.choice}>
-      {options.map((option) => (
+      {options.map((option, at) => (
         <button
-          key={option.text}
+          key={at}
           type="button"
           aria-pressed={option.value === value}
           onClick={() => onChange(option.value)}

@@ -24,50 +24,29 @@ export const settingsTexts = {
   singleKeys: 'Single-key shortcuts',
   singleKeysHint: 'Switch them off if you use speech input, or press keys by accident.',
   switched: { on: 'On', off: 'Off' },
-  android: 'Android app',
-  androidHint: (address: string) =>
-    `At home the app finds this server by itself. Elsewhere, scan this code with the phone’s camera, or type ${address} in the app.`,
-  androidNeedsAddress:
-    'At home the app finds this server by itself. For a QR code, open this page by an address that other devices can reach.',
-  androidCode: 'QR code with the address of this server',
-  openAndroid: 'Open in the app',
   tools: 'Tools',
   duplicates: 'Find duplicates',
   shortcuts: 'Keyboard shortcuts',
 }
 
-export const installTexts = {
-  offered: (address: string, version: string) =>
-    `Televisions and phones get version ${version} at \`${address}\`.`,
-  missing: (address: string) =>
-    `This node has no app to offer at \`${address}\` yet. That page says how to supply it.`,
-  download: 'Download',
-  whatToDo: 'Open the page',
-  install: 'Install on a television',
-  device: 'Device',
-  localAddress: (host: string) =>
-    `On another device, use the server’s address in your network instead of ${host}.`,
-  ways: (address: string) => ({
-    'Fire TV': [
-      'Install Downloader from the Appstore.',
-      'Open Settings, My Fire TV, About, and press OK seven times on the device’s name.',
-      'Go back to Developer options, Install unknown apps, and switch Downloader on.',
-      `Type \`${address}\` into Downloader, and choose Install.`,
-    ],
-    'Google TV': [
-      'Install Downloader from Google Play.',
-      'Open Settings, System, About, and press OK seven times on the build.',
-      'Open Settings, Apps, Security & restrictions, Unknown sources, and switch Downloader on.',
-      `Type \`${address}\` into Downloader, and choose Install.`,
-    ],
-    'With adb': [
-      'Switch on ADB debugging in the television’s developer options.',
-      `Download \`teleplay.apk\` from \`${address}\`.`,
-      'Run `adb connect` with the television’s IP address, and confirm on the television.',
-      'Run `adb install -r teleplay.apk`.',
-    ],
-  }),
-  limits: 'The app needs Android 6. Devices with Fire OS 5 or Vega OS cannot install it.',
+export const connectTexts = {
+  title: 'Connect a device',
+  hint: 'Choose a device to see its app, the address and the steps.',
+  devices: {
+    androidTV: 'Android TV, Google TV',
+    fireTV: 'Fire TV',
+    androidPhone: 'Android phone',
+    appleTV: 'Apple TV',
+    iPhone: 'iPhone, iPad',
+    roku: 'Roku',
+    samsung: 'Samsung TV',
+    lg: 'LG TV',
+    other: 'Other television',
+    kodi: 'Kodi',
+    windows: 'Windows',
+    mac: 'Mac',
+    linux: 'Linux',
+  },
 }
 
 export const botFolderTexts = {
@@ -154,7 +133,7 @@ export const accountTexts = {
   logOutPasswords: { keep: 'Keep app passwords', delete: 'Delete them' },
   passwords: 'App passwords',
   passwordsHint:
-    'With an app password, a player such as Kodi or VLC can read your playlists, or a program can upload files.',
+    'With an app password, a player such as Kodi or VLC can play your files, or a program can upload files.',
   created: (day: string) => `Created ${day}`,
   deletePassword: (name: string) => `Delete the app password ${name}`,
   newPassword: 'New app password',
@@ -173,14 +152,18 @@ export const accountTexts = {
     upload: 'Only uploads',
     all: 'Full access',
   },
+  profile: 'Who uses the password?',
+  ofProfile: (name = '') => `Profile ${name}`,
   create: 'Create',
   copy: 'Copy password',
   copied: 'Copied the password.',
   shownOnce: 'This password is shown only now:',
   playlistHint: 'Open this playlist in the player, with any user name:',
   uploadHint: 'Set TELEPLAY_TOKEN to it, and upload a folder with:',
+  davHint: 'Open this address by WebDAV, with any user name:',
   bearerHint: 'The program sends it in this header:',
   olderServer: 'This password opens only playlists. For other rights, upgrade the server first.',
+  noProfile: 'For an app password with a profile, upgrade the server first.',
   space: 'Your files',
   trash: 'Trash',
 }

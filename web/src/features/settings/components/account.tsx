@@ -5,8 +5,10 @@ import { Answered } from '@/components/ui/answered'
 import { Button, IconButton } from '@/components/ui/button'
 import { Buttons } from '@/components/ui/page'
 import { Group, Row, Rows } from '@/components/ui/rows'
+import type { Schemas } from '@/lib/api.gen'
 import { formatDay, formatSize } from '@/lib/format'
 import { call } from '@/lib/http'
+import { useProfiles } from '@/lib/profiles'
 import { accountTexts as texts } from '@/lib/texts/settings'
 import { appPasswordsQuery, sessionsQuery, storageQuery, useChange } from '../api/account'
 import { AppPasswordDialog } from './app-password-dialog'
@@ -16,10 +18,11 @@ import { storageFacts } from './storage-facts'
 const day = (time: string) => formatDay(time, new Date())
 
 /** The person's logins, app passwords and space. */
-export function Account({ onLoggedOut }: { onLoggedOut: () => void }) {
+export function Account({ me, onLoggedOut }: { me: Schemas['User']; onLoggedOut: () => void }) {
   const change = useChange()
   const [dialog, setDialog] = useState<'log-out' | 'password'>()
   const appPasswords = useQuery(appPasswordsQuery)
+  const profiles = useProfiles()
   const close = () => setDialog(undefined)
   return (
     <>
@@ -71,12 +74,17 @@ export function Account({ onLoggedOut }: { onLoggedOut: () => void }) {
         <Answered query={appPasswords}>
           {(passwords) => (
             <Rows>
-              {passwords.map(({ id, name, created_at, scope = 'playlists' }) => (
+              {passwords.map(({ id, name, created_at, scope = 'playlists', profile_id }) => (
                 <Row
                   key={id}
                   icon={KeyRound}
                   name={name}
-                  facts={[texts.created(day(created_at)), texts.scopeFacts[scope]]}
+                  facts={[
+                    texts.created(day(created_at)),
+                    texts.scopeFacts[scope],
+                    !!profile_id &&
+                      texts.ofProfile(profiles.find((one) => one.id === profile_id)?.name),
+                  ]}
                 >
                   <IconButton
                     label={texts.deletePassword(name)}
@@ -111,7 +119,7 @@ export function Account({ onLoggedOut }: { onLoggedOut: () => void }) {
         </Answered>
       </Group>
 
-      {dialog === 'password' && <AppPasswordDialog onClose={close} />}
+      {dialog === 'password' && <AppPasswordDialog me={me} onClose={close} />}
       {dialog === 'log-out' && (
         <LogOutDialog
           title={texts.logOutAllTitle}

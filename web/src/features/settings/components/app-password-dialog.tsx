@@ -1,15 +1,15 @@
-import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { Button } from '@/components/ui/button'
 import { Choice, optionsOf } from '@/components/ui/choice'
 import { copyAndSay } from '@/components/ui/copy'
 import { Dialog } from '@/components/ui/dialog'
 import { Field } from '@/components/ui/field'
+import type { Schemas } from '@/lib/api.gen'
 import { errorLine } from '@/lib/error-words'
-import { call } from '@/lib/http'
 import { commonTexts } from '@/lib/texts/common'
 import { accountTexts as texts } from '@/lib/texts/settings'
-import { appPasswordsQuery } from '../api/account'
+import { useAddAppPassword } from '../api/account'
+import { ProfileChoice } from './profile-choice'
 import styles from './settings-page.module.css'
 
 type Scope = keyof typeof texts.scopes
@@ -18,21 +18,18 @@ type Scope = keyof typeof texts.scopes
 function usage(scope: Scope): [hint: string, line: string] {
   if (scope === 'playlists')
     return [texts.playlistHint, `${location.origin}/api/folders/0/playlist.m3u?recursive=1`]
+  if (scope === 'watch') return [texts.davHint, `${location.origin}/dav/`]
   if (scope === 'upload')
     return [texts.uploadHint, `teleplay upload FOLDER --server ${location.origin}`]
   return [texts.bearerHint, 'Authorization: Bearer PASSWORD']
 }
 
-/** Asks for the name and the scope of a new app password, and then shows the password once. */
-export function AppPasswordDialog({ onClose }: { onClose: () => void }) {
-  const client = useQueryClient()
+/** Asks for the name, the scope and the profile of a new app password, and then shows the password once. */
+export function AppPasswordDialog({ me, onClose }: { me: Schemas['User']; onClose: () => void }) {
   const [name, setName] = useState('')
   const [scope, setScope] = useState<Scope>('playlists')
-  const add = useMutation({
-    mutationFn: () => call('POST /api/auth/app-passwords', { body: { name, scope } }),
-    onSuccess: () => client.invalidateQueries(appPasswordsQuery),
-    gcTime: 0,
-  })
+  const [profile, setProfile] = useState(me.profile?.id ?? null)
+  const add = useAddAppPassword()
   const password = add.data?.password
   const given = add.data?.scope ?? 'playlists' // an older leader ignores the scope
   const [hint, line] = usage(given)
@@ -42,7 +39,8 @@ export function AppPasswordDialog({ onClose }: { onClose: () => void }) {
       onClose={onClose}
       onSubmit={() => {
         if (password !== undefined) void copyAndSay(password, texts.copied)
-        else if (!add.isPending) add.mutate()
+        else if (!add.isPending)
+          add.mutate({ name, scope, ...(scope === 'watch' && { profile_id: profile }) })
       }}
       actions={
         <>
@@ -62,16 +60,19 @@ export function AppPasswordDialog({ onClose }: { onClose: () => void }) {
         onChange={(event) => setName(event.target.value)}
       />
       {password === undefined ? (
-        <div className={styles.scope}>
-          <p aria-hidden="true">{texts.scope}</p>
-          <Choice
-            label={texts.scope}
-            options={optionsOf(texts.scopes)}
-            value={scope}
-            onChange={setScope}
-          />
-          <p aria-live="polite">{texts.scopeHints[scope]}</p>
-        </div>
+        <>
+          <div className={styles.scope}>
+            <p aria-hidden="true">{texts.scope}</p>
+            <Choice
+              label={texts.scope}
+              options={optionsOf(texts.scopes)}
+              value={scope}
+              onChange={setScope}
+            />
+            <p aria-live="polite">{texts.scopeHints[scope]}</p>
+          </div>
+          {scope === 'watch' && <ProfileChoice me={me} value={profile} onChange={setProfile} />}
+        </>
       ) : (
         <div role="status" className={styles.secret}>
           <p>{texts.shownOnce}</p>

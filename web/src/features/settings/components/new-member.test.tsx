@@ -73,21 +73,3 @@ test('a person whose folder for the bot is gone chooses a shared one', async () 
   await screen.findByText('They go to the shared folder “Folder 3”, and then belong to Bob.')
   expect(screen.queryByText(/The folder that you chose/)).toBeNull()
 })
-
-test('Settings has the address of the Android app, and the steps for each television', async () => {
-  server.use(
-    languages,
-    answer('GET /api/app', { available: true, version: '1.2.0', version_code: 7 }),
-  )
-  const { user } = renderApp('/settings')
-  const address = `${location.origin}/app`
-  expect(await screen.findByText(/version 1\.2\.0/)).toHaveTextContent(address)
-  expect(screen.getByRole('link', { name: 'Download' })).toHaveAttribute('href', address)
-  await user.click(await button('Install on a television'))
-  const dialog = screen.getByRole('dialog')
-  expect(dialog).toHaveTextContent(/Install unknown apps.*\/app into Downloader.*Vega OS/)
-  await user.click(await button('Google TV'))
-  expect(dialog).toHaveTextContent('Unknown sources')
-  await user.click(await button('With adb'))
-  expect(dialog).toHaveTextContent('adb connect')
-})

@@ -9,9 +9,9 @@ import { prefer, type Preferences, preferences } from '@/lib/preferences'
 import { useStore } from '@/lib/store'
 import { settingsTexts as texts } from '@/lib/texts/settings'
 import { useWatchOnly } from '@/lib/viewer'
-import { AndroidApp } from './android-app'
 import { Backup } from './backup'
 import { BotFolder } from './bot-folder'
+import { ConnectDevice } from './connect-device'
 import { Languages } from './languages'
 import { Lookups } from './lookups'
 import { Opening } from './opening'
@@ -53,7 +53,7 @@ export function SettingsPage({ me, onHelp }: { me: Schemas['User']; onHelp: () =
       {(!watchOnly || me.profile) && <Languages />}
       {!watchOnly && <Lookups admin={admin} />}
       {!watchOnly && <BotFolder />}
-      <AndroidApp />
+      <ConnectDevice me={me} />
       {admin && <Backup />}
       <section className={styles.setting}>
         <h2>{texts.tools}</h2>

@@ -6,10 +6,10 @@ import { Notice } from '@/components/ui/notice'
 import { Page } from '@/components/ui/page'
 import { paths } from '@/config/paths'
 import type { Folder } from '@/lib/media-file'
+import { botInfoQuery } from '@/lib/bot-info'
 import { appTexts } from '@/lib/texts/common'
 import { emptyTexts as texts } from '@/lib/texts/library'
 import { useWatchOnly } from '@/lib/viewer'
-import { botInfoQuery } from '../../api/bot-info'
 
 /** Says that a folder is empty, and how something gets there. Without a folder: the whole library. */
 export function EmptyFolder({ folder }: { folder?: Folder }) {

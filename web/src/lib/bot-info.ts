@@ -1,7 +1,7 @@
 import { queryOptions } from '@tanstack/react-query'
-import { call } from '@/lib/http'
+import { call } from './http'
 
-/** The bot that takes files. */
+/** The bot that takes files and confirms logins. */
 export const botInfoQuery = queryOptions({
   queryKey: ['bot-info'],
   queryFn: ({ signal }) => call('GET /api/auth/bot-info', { signal }),

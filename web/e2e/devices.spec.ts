@@ -1,0 +1,50 @@
+import { expect, request } from '@playwright/test'
+import { button, heading, household, press, row, test } from './app'
+import { check } from './axe'
+import { note } from './household'
+
+const home = household()
+
+test('the keyboard creates a password for a child in "Connect a device", and it opens /dav/', async ({
+  page,
+}) => {
+  const { owner, demo } = home()
+  const cartoons = await owner.addFolder('Cartoons')
+  await owner.send([note('Little Fox.txt')], cartoons)
+  await owner.addFolder('Horror')
+  await owner.call('POST /api/profiles', { name: 'Mia', folder_ids: [cartoons] })
+  await owner.open(page, '/settings')
+  await expect(heading(page, 'Who is watching?')).toBeVisible()
+  await press(page, 'Enter')
+
+  await button(page, 'Kodi').press('Enter')
+  const dialog = page.getByRole('dialog', { name: 'Kodi' })
+  await expect(button(dialog, 'Mia')).toBeVisible()
+  await press(page, 'ArrowRight', 'Enter', 'Tab', 'Tab')
+  await expect(button(dialog, 'Create an app password')).toBeFocused()
+  await press(page, 'Enter')
+  await expect(button(dialog, 'Copy the password')).toBeFocused()
+  await press(page, 'Enter')
+  await expect(dialog).toContainText('Copied.')
+  await check(page, 'connect a device')
+  const address = await dialog.getByText(/\/dav\/$/).innerText()
+  const password = await dialog.getByText(/^([a-z]{4}-){3}[a-z]{4}$/).innerText()
+  await press(page, 'Escape')
+  await expect(button(page, 'Kodi')).toBeFocused()
+  expect(address).toBe(`${demo.ready.url}/dav/`)
+
+  const kodi = await request.newContext({ httpCredentials: { username: 'any', password } })
+  async function list(path: string) {
+    const answer = await kodi.fetch(address + path, { method: 'PROPFIND', headers: { Depth: '1' } })
+    expect(answer.status()).toBe(207)
+    return answer.text()
+  }
+  const top = await list('')
+  expect(top).toContain('/dav/Cartoons/')
+  expect(top).not.toContain('Horror')
+  expect(await list('Cartoons/')).toContain('Little%20Fox.txt')
+  await kodi.dispose()
+
+  await page.getByRole('link', { name: 'Account' }).click()
+  await expect(row(page, 'App passwords')).toContainText('Only watching · Profile Mia')
+})

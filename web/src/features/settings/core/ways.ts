@@ -1,0 +1,90 @@
+import { stepTexts as steps, wayTexts as texts } from '@/lib/texts/devices'
+import type { connectTexts } from '@/lib/texts/settings'
+import { type Page, partsOf } from './server-address'
+
+export type Device = keyof typeof connectTexts.devices
+
+/** One way in which a device reaches the library. */
+export interface Way {
+  /** The app, as people find it on the device. */
+  app: string
+  /** What follows the server's address. */
+  path: '' | '/app' | '/jellyfin' | '/dav/'
+  /** Without it, the app itself says how to log in. */
+  login?: 'quick-connect' | 'password'
+  steps: string[]
+  note?: string
+  /** Stands before the steps. */
+  warning?: string
+}
+
+/** Returns the ways of a device, the best one first. Each device has one that needs no setting. */
+export function waysOf(device: Device, page: Page, password = 'PASSWORD'): [Way, ...Way[]] {
+  const server = { ...partsOf(page), password }
+  const own = (app: string, steps: string[]): Way => ({
+    app,
+    path: '/app',
+    steps,
+    note: texts.androidLimits,
+  })
+  const jellyfin = (app: string, install: string): Way => ({
+    app,
+    path: '/jellyfin',
+    login: 'quick-connect',
+    steps: [install, ...steps.quickConnect],
+    note: texts.otherApp,
+  })
+  const dav = (app: string, steps: string[]): Way => ({
+    app,
+    path: '/dav/',
+    login: 'password',
+    steps,
+    note: texts.davLimits,
+  })
+  const browser: Way = { app: texts.browser, path: '', steps: steps.browser }
+  const adb = own(texts.adb, steps.adb)
+  const dlna = { ...dav('DLNA', steps.dlna(server)), warning: texts.dlnaWarning }
+  const apple: [Way, ...Way[]] = [
+    jellyfin('Swiftfin', steps.install('Swiftfin', 'the App Store')),
+    {
+      app: 'Infuse',
+      path: '/jellyfin',
+      login: 'password',
+      steps: steps.infuse('Jellyfin', '/jellyfin', server),
+      note: texts.otherApp,
+    },
+    dav(texts.infuseDav, steps.infuse('WebDAV', '/dav/', server)),
+  ]
+  const rclone = dav('rclone', steps.rclone(server))
+
+  const ways: Record<Device, [Way, ...Way[]]> = {
+    androidTV: [
+      own('TelePlay', steps.androidTV),
+      adb,
+      jellyfin('Jellyfin', steps.install('Jellyfin for Android TV', 'Google Play')),
+    ],
+    fireTV: [
+      own('TelePlay', steps.fireTV),
+      adb,
+      jellyfin('Jellyfin', steps.install('Jellyfin', 'the Appstore')),
+    ],
+    androidPhone: [
+      { ...own('TelePlay', steps.androidPhone), note: undefined },
+      jellyfin('Findroid', steps.install('Findroid', 'Google Play')),
+    ],
+    appleTV: apple,
+    iPhone: [...apple, browser],
+    roku: [jellyfin('Jellyfin', steps.install('Jellyfin', 'Roku’s store')), dlna],
+    samsung: [jellyfin('Jellyfin', steps.installOnSamsung), browser, dlna],
+    lg: [{ ...browser, note: texts.noAppForLG }, dlna],
+    kodi: [dav('Kodi', steps.kodi(server))],
+    windows: [
+      dav('rclone', steps.rcloneOnWindows(server)),
+      { ...dav('File Explorer', steps.explorer), warning: texts.explorerWarning },
+    ],
+    mac: [dav('Finder', steps.finder), rclone],
+    linux: [dav(texts.fileManager, steps.linux(server)), rclone],
+    other: [dlna, browser],
+  }
+  return ways[device]
+}
