@@ -65,10 +65,11 @@ func TestNginxServesTheAppWithoutTheNode(t *testing.T) {
 	if script := findAll(t, `src="(/assets/[^"]+)"`, page, 1)[0]; b.text(b.send("GET", script, "", 200)) == page {
 		t.Errorf("nginx sent index.html instead of %s", script)
 	}
-	for _, path := range []string{"/api/files", "/app", "/health", "/ready"} {
+	for _, path := range []string{"/api/files", "/health", "/ready"} {
 		b.send("GET", path, "", 502)
 	}
 	b.send("POST", "/api/auth/refresh", "{}", 502)
+	b.send("GET", "/david", "", 200)
 }
 
 // reverseProxy is nginx or Caddy. Its command listens at address, asks the server at the address node, and
