@@ -77,11 +77,10 @@ func get(ctx context.Context, c api.Call) error {
 	}
 	title, folder := html.EscapeString("/"+strings.Join(path, "/")), href(path)
 	start := "<!doctype html>\n<meta charset=\"utf-8\">\n<title>" + title + "</title>\n<h1>" + title + "</h1>\n<ul>\n"
-	sendList(c, "text/html; charset=utf-8", start, "</ul>\n", len(entries)-1, func(b []byte, i int) []byte {
+	return sendList(c, "text/html; charset=utf-8", start, "</ul>\n", len(entries)-1, func(b []byte, i int) []byte {
 		e := entries[i+1]
 		return appendAll(b, `<li><a href="`, folder, "/", escape(e.Name), slash(e), `">`, html.EscapeString(e.Name), slash(e), "</a></li>\n")
 	})
-	return nil
 }
 
 // pathOf returns the names in the path of a request. It does not use the path that fasthttp has decoded, in which

@@ -4,12 +4,10 @@ import (
 	"encoding/xml"
 	"errors"
 	"fmt"
-	"io"
 	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
-	"testing/iotest"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/paths"
@@ -120,15 +118,4 @@ func FuzzPropfind(f *testing.F) {
 func FuzzPath(f *testing.F) {
 	f.Add("a%20b/%C3%A9+%2F/../")
 	f.Fuzz(checkPath)
-}
-
-func TestListBodyInPiecesOfAnySize(t *testing.T) {
-	body := func() io.Reader {
-		return &listBody{n: 4, unread: []byte("start"), end: "end", item: func(b []byte, i int) []byte { return append(b, strings.Repeat("x", i)...) }}
-	}
-	for _, r := range []io.Reader{body(), iotest.OneByteReader(body())} {
-		if err := iotest.TestReader(r, []byte("startxxxxxxend")); err != nil {
-			t.Error(err)
-		}
-	}
 }

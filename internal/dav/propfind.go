@@ -55,14 +55,13 @@ func propfind(ctx context.Context, c api.Call) error {
 	}
 	r, self := newResponder(w, c.ETag), href(path)
 	c.SetStatusCode(207)
-	sendList(c, xmlType, xmlHeader+`<D:multistatus xmlns:D="DAV:">`+"\n", "</D:multistatus>\n", len(entries), func(b []byte, i int) []byte {
+	return sendList(c, xmlType, xmlHeader+`<D:multistatus xmlns:D="DAV:">`+"\n", "</D:multistatus>\n", len(entries), func(b []byte, i int) []byte {
 		if b = appendAll(b, "<D:response><D:href>", self); i > 0 {
 			b = appendAll(b, "/", escape(entries[i].Name))
 		}
 		b = appendAll(b, slash(entries[i]), "</D:href>")
 		return append(r.appendPropstats(b, entries[i]), "</D:response>\n"...)
 	})
-	return nil
 }
 
 // responder writes the properties that one request has asked for.

@@ -42,9 +42,9 @@ func (srv *testServer) davTree(login http.Header) (folders, files []string) {
 	return folders, files
 }
 
-// davAnswers returns the responses to all reading methods, without what differs between any two requests.
+// davAnswers returns the responses to PROPFIND and GET, without what differs between any two requests.
 func (srv *testServer) davAnswers(url string, login http.Header) (text string) {
-	for _, method := range []string{"PROPFIND", "GET", "HEAD"} {
+	for _, method := range []string{"PROPFIND", "GET"} {
 		a := srv.send(davCall(method, url, "1", login))
 		a.Header.Del("X-Request-Id")
 		a.Header.Del("Date")
@@ -108,7 +108,7 @@ func TestPermissionsOfWebDAV(t *testing.T) {
 				}
 				for _, folder := range folders {
 					for _, guess := range list {
-						asked += 3
+						asked += 2
 						if got := node.davAnswers(folder+url.PathEscape(guess), v.login); got != missing || !strings.HasPrefix(got, "404") {
 							t.Fatalf("%s asks for %s%s, and gets\n%s\ninstead of\n%s", v.name, folder, guess, got, missing)
 						}

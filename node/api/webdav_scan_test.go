@@ -60,6 +60,12 @@ func TestWebDAVScan(t *testing.T) {
 	if all, large := bytes.Count(out, []byte(".mkv;1000;")), bytes.Count(out, []byte("f251/")); all != 20_000 || large != 10_000 || err != nil {
 		t.Errorf("rclone lists %d files, %d of them in the large folder: %v\n%s", all, large, err, &problems)
 	}
+	for _, node := range []*testServer{follower, follower.behindNginx()} { // nginx asks with HTTP/1.0, which has no chunks
+		node.wantRaw(200, davCall("HEAD", "/dav/f251/", "", basicAuth(password)))
+		if page := node.wantRaw(200, davCall("GET", "/dav/f251/", "", basicAuth(password))); bytes.Count(page, []byte("<li>")) != 10_000 || !bytes.HasSuffix(page, []byte("</ul>\n")) {
+			t.Errorf("the page of the large folder is incomplete: %d bytes", len(page))
+		}
+	}
 	for i := range 150 { // Kodi asks for pictures and NFO files of each film, first without its password
 		for _, method := range []string{"HEAD", "PROPFIND"} {
 			path := fmt.Sprintf("/dav/f251/Film%%20%d-poster.jpg", 10_001+i)
