@@ -211,11 +211,14 @@ soak-race:
 soak-race-rest:
 	@$(GO_TEST_RACE) -parallel 3 $(PLAIN)
 
-soak-long:
+soak-long: kodi
 	@TELEPLAY_SOAK=1 .ci/tests-with.sh 'long[.](Soak|Always)' '$(PACKAGES)' $(GO_TEST) -parallel 4 -v
 
 soak-e2e: export TELEPLAY_SOAK := 1
 soak-e2e: firefox e2e
+
+kodi: programs
+	@.ci/deps.sh kodi xvfb
 
 firefox: programs
 	@.ci/deps.sh firefox-esr pulseaudio
@@ -258,5 +261,5 @@ clean: ## removes all build output
 	@rm -rf bin .venv web/node_modules android/*/target && find web/dist -mindepth 1 ! -name .gitkeep -delete
 
 .PHONY: check-android format-android apk apk-test android-preview web-archive package package-test image-test
-.PHONY: goflags web test-android soak-contract soak-race soak-race-rest soak-long soak-e2e firefox bench-catalog bench-screens bench-go bench-browser bench-android
+.PHONY: goflags web test-android soak-contract soak-race soak-race-rest soak-long soak-e2e kodi firefox bench-catalog bench-screens bench-go bench-browser bench-android
 .PHONY: help toolchain deps programs venvs build demo gen test check check-go check-web lint-go test-go test-plain test-long test-race honesty contract e2e fuzz soak bench clean

@@ -24,6 +24,7 @@ there() {
     vlc-bin) command -v cvlc ;;
     vlc-plugin-base) compgen -G '/usr/lib/*/vlc/plugins/access/libhttp_plugin.so' ;;
     va-driver-all) compgen -G '/usr/lib/*/dri/radeonsi_drv_video.so' ;;
+    xvfb) command -v Xvfb ;;
     libvips-tools) command -v vips ;;
     libgl1) has_library libGL.so.1 ;;
     libx11-xcb1) has_library libX11-xcb.so.1 ;;
@@ -47,6 +48,7 @@ if [ "$(id -u)" -ne 0 ] || ! command -v apt-get >/dev/null 2>&1; then
   exit 1
 fi
 export DEBIAN_FRONTEND=noninteractive
+exec 9<"$0" && flock 9 # two parts of "make soak" may install at the same time
 
 # nginx, caddy, postgresql, pgbouncer and prometheus bring services, and the tests want
 # the programs alone: they start neither now nor with the machine.

@@ -85,6 +85,10 @@ func testPathsWithSameName(t *testing.T, tc *testCatalog) {
 	ofShare, ofOlder := fmt.Sprintf("FILMS [dir%d]/b.mp4", shared), fmt.Sprintf("Films/e\u0301te\u0301 [id%d].mp4", older)
 	equal(t, tc.walk(t, tc.a), []string{ofShare, ofOlder, fmt.Sprintf("Films/Été [id%d].mp4", first)})
 	equal(t, tc.fileAt(t, tc.a, "Films/ÉTÉ.mp4"), first)
+	find := func() *teleplay.File { return must(tc.Paths().Find(ctx, tc.a, []string{"Films", "Été.mp4"}))(t).File }
+	if once, again := find(), find(); once != again {
+		t.Error("the second request for a path has asked the database again")
+	}
 
 	tc.clock.advance(time.Second)
 	ok(t, tc.TrashFile(ctx, tc.a, first))
@@ -100,7 +104,7 @@ func testPathsWithSameName(t *testing.T, tc *testCatalog) {
 // BenchmarkPaths shows that the time to find a path does not grow with its folder. Each round asks the database.
 func BenchmarkPaths(b *testing.B) {
 	for _, files := range []int{10, 10_000} {
-		p, c := sqlite(b), &clock{}
+		p, c := sqlite(b), &clock{now: time.Now()}
 		db, err := catalog.Open(b.Context(), catalog.Options{URL: p.url, Now: c.Now})
 		if err != nil {
 			b.Fatal(err)
