@@ -2,6 +2,7 @@ package catalog
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"golang.org/x/text/unicode/norm"
@@ -108,7 +109,11 @@ func (r folderReader) Files(q paths.Query) ([]teleplay.File, error) {
 		return list(r.t, scanPathFile, selectPathFile+s.where, s.args...)
 	}
 	if q.Name != "" {
-		s = s.and(`f.name_sort IN ($%d, $%d, $%d)`, fileSortKey(q.Name), fileSortKey(norm.NFC.String(q.Name)), fileSortKey(norm.NFD.String(q.Name)))
+		var keys []any // the forms of an accent can have different keys
+		for _, name := range slices.Compact([]string{norm.NFC.String(q.Name), q.Name, norm.NFD.String(q.Name)}) {
+			keys = append(keys, fileSortKey(name))
+		}
+		s = s.and(`f.name_sort IN ($%d`+strings.Repeat(`, $%d`, len(keys)-1)+`)`, keys...)
 	}
 	d := r.t.db.dialect
 	files, err := list(r.t, scanPathFile, selectPathFile+d.indexedBy("files_name")+s.where+` ORDER BY f.name_sort, f.id`, s.args...)
