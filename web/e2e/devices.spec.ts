@@ -1,5 +1,5 @@
 import { expect, request } from '@playwright/test'
-import { button, heading, household, press, row, test } from './app'
+import { button, forgiveFailedRequests, heading, household, press, row, test } from './app'
 import { check } from './axe'
 import { note } from './household'
 
@@ -7,6 +7,7 @@ const home = household()
 
 test('the keyboard creates a password for a child in "Connect a device", and it opens /dav/', async ({
   page,
+  faults,
 }) => {
   const { owner, demo } = home()
   const cartoons = await owner.addFolder('Cartoons')
@@ -44,6 +45,11 @@ test('the keyboard creates a password for a child in "Connect a device", and it 
   expect(top).not.toContain('Horror')
   expect(await list('Cartoons/')).toContain('Little%20Fox.txt')
   await kodi.dispose()
+
+  await button(page, 'Apple TV').click()
+  await expect(page.getByRole('alert')).toContainText('JELLYFIN_APPS=on')
+  await press(page, 'Escape')
+  forgiveFailedRequests(faults)
 
   await page.getByRole('link', { name: 'Account' }).click()
   await expect(row(page, 'App passwords')).toContainText('Only watching · Profile Mia')
