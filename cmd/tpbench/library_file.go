@@ -19,6 +19,10 @@ type libraryFile struct {
 // uploadFile sends a synthetic file to the bot, as a user would, and waits until the bot has added
 // the file to the library. The link in the bot's reply contains the file's id.
 func (n *nodeProcess) uploadFile(ctx context.Context, seed uint32, size int64) (*libraryFile, error) {
+	return n.uploadNamedFile(ctx, fmt.Sprintf("%d.bin", seed), seed, size)
+}
+
+func (n *nodeProcess) uploadNamedFile(ctx context.Context, name string, seed uint32, size int64) (*libraryFile, error) {
 	type message struct {
 		ID      int64  `json:"id"`
 		ReplyTo int64  `json:"reply_to"`
@@ -33,7 +37,7 @@ func (n *nodeProcess) uploadFile(ctx context.Context, seed uint32, size int64) (
 	}
 	chat := fmt.Sprintf("/users/%d/chats/%d", n.telegram.Users[0].ID, n.telegram.Bots[0].ID)
 	if err := n.telegram.call(ctx, http.MethodPost, chat+"/messages", jsonObject{"media": jsonObject{
-		"kind": "document", "file_name": fmt.Sprintf("%d.bin", seed), "mime_type": "application/octet-stream",
+		"kind": "document", "file_name": name, "mime_type": "application/octet-stream",
 		"source": jsonObject{"seed": seed, "size": size}, "dc": n.telegram.HomeDC,
 	}}, &sent); err != nil {
 		return nil, err

@@ -22,6 +22,7 @@ const (
 	ofGotd        = "× gotd's client"
 	ofPlainServer = "× the plain server"
 	ofRelay       = "× the TLS relay"
+	ofAPIStream   = "× /api/stream"
 	ofSliceCache  = "× nginx's slice cache"
 	ofRelease     = "× the last release"
 	ofFillOff     = "× FILL=off"
@@ -72,6 +73,9 @@ var limits = map[string]figureLimit{
 	"serve_tls":                    {limit: 0.8, unit: "× nginx"},
 	"serve_uncached":               {limit: 0.6, unit: ofRelease},
 	"serve_first_from_disk":        {limit: 0.7, unit: ofRelease},
+	"serve_webdav":                 {limit: 1.1, unit: ofAPIStream},
+	"serve_jellyfin_token":         {limit: 1.1, unit: ofAPIStream},
+	"serve_jellyfin_id":            {limit: 1.1, unit: ofAPIStream},
 	"evening_failed_parts":         {limit: 0, unit: "parts"},
 	"evening_wrong_bytes":          {limit: 0, unit: "B"},
 	"evening_outage_skips":         {isMinimum: true, limit: 100, unit: "% of the skips"},

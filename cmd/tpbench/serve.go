@@ -14,7 +14,7 @@ import (
 // serveCommand is the benchmark of the CPU time that a node needs for each byte that it sends.
 type serveCommand struct {
 	nodeBenchmark
-	Parts     []string `arg:"" optional:"" enum:"plain,tls,first,peer" help:"The parts to run: ${enum}. Default: all."`
+	Parts     []string `arg:"" optional:"" enum:"plain,tls,first,peer,apps" help:"The parts to run: ${enum}. Default: all."`
 	Release   string   `help:"The teleplay binary of the last release, the baseline of the parts first and peer. Default: teleplay-released in the directory of tpbench." placeholder:"FILE" type:"path"`
 	ServerCPU int      `hidden:"" default:"-1" help:"The CPU of the servers. tpbench sets it when it has isolated itself."`
 }
@@ -42,7 +42,7 @@ func (c *serveCommand) Run(ctx context.Context) error {
 		for _, part := range []struct {
 			name    string
 			measure func(context.Context) error
-		}{{"plain", r.cachedPlain}, {"tls", r.cachedTLS}, {"first", r.firstReads}, {"peer", r.fromPeer}} {
+		}{{"plain", r.cachedPlain}, {"tls", r.cachedTLS}, {"first", r.firstReads}, {"peer", r.fromPeer}, {"apps", r.otherApps}} {
 			if len(c.Parts) > 0 && !slices.Contains(c.Parts, part.name) {
 				continue
 			}

@@ -11,8 +11,8 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
-// loads are the ways in which viewers read a cached film.
-type loads [3]load
+// loads are the ways in which viewers read a cached film, at most three.
+type loads []load
 
 var (
 	plainLoads = loads{{"whole file × 64", filmSize, 64}, {"1 MiB × 8", teleplay.ChunkSize, 8}, {"1 MiB × 64", teleplay.ChunkSize, 64}}

@@ -17,14 +17,14 @@ import (
 
 // target is a synthetic file on an HTTP server.
 type target struct {
-	address string
-	tls     *tls.Config // nil = plain HTTP
-	token   string
+	address             string
+	tls                 *tls.Config // nil = plain HTTP
+	path, authorization string      // of its requests; authorization may be ""
 	*libraryFile
 }
 
 func (n *nodeProcess) target(f *libraryFile) target {
-	return target{n.address, n.tls, n.accessToken, f}
+	return target{n.address, n.tls, "/api/stream/" + f.id, "Bearer " + n.accessToken, f}
 }
 
 // rangeConn is a connection over which a viewer requests one range after the other.
@@ -57,8 +57,8 @@ func (t target) dial(ctx context.Context) (*rangeConn, error) {
 
 // request requests a range of the file, and waits for its first byte.
 func (c *rangeConn) request(offset, length int64) error {
-	if _, err := fmt.Fprintf(c, "GET /api/stream/%s HTTP/1.1\r\nHost: %s\r\nAuthorization: Bearer %s\r\nRange: bytes=%d-%d\r\n\r\n",
-		c.id, c.address, c.token, offset, offset+length-1); err != nil {
+	if _, err := fmt.Fprintf(c, "GET %s HTTP/1.1\r\nHost: %s\r\nAuthorization: %s\r\nRange: bytes=%d-%d\r\n\r\n",
+		c.path, c.address, c.authorization, offset, offset+length-1); err != nil {
 		return err
 	}
 	resp, err := http.ReadResponse(c.buffer, nil)
