@@ -39,17 +39,15 @@ func (l WorkLists) All(ctx context.Context, user int32, kind teleplay.WorkKind, 
 }
 
 // Outlines returns those of the works that the user sees, by their ids.
-func (l WorkLists) Outlines(ctx context.Context, user int32, ids []int32) (all map[int32]works.Outline, err error) {
-	err = l.read(ctx, "read outlines of works", user, func(r workReader) error {
-		all = map[int32]works.Outline{}
-		for some := range slices.Chunk(ids, worksPerQuery) {
-			if err := r.addOutlines(all, some); err != nil {
-				return err
-			}
+func (l WorkLists) Outlines(ctx context.Context, user int32, ids []int32) (map[int32]works.Outline, error) {
+	const perRead = 250 // so that no transaction reaches its time limit, also for long series
+	all := map[int32]works.Outline{}
+	for some := range slices.Chunk(ids, perRead) {
+		if err := l.read(ctx, "read outlines of works", user, func(r workReader) error { return r.addOutlines(all, some) }); err != nil {
+			return nil, err
 		}
-		return nil
-	})
-	return all, err
+	}
+	return all, nil
 }
 
 func (r workReader) addOutlines(all map[int32]works.Outline, ids []int32) error {

@@ -71,6 +71,11 @@ func (d *describer) load(ctx context.Context, items []access.Item) (err error) {
 			versions = append(versions, step.Files...)
 		}
 	}
+	for _, id := range objects[kindWork] {
+		if w := d.outlines[id]; w.Kind == teleplay.WorkFilm {
+			versions = append(versions, w.Steps[0].Files...)
+		}
+	}
 	if versions != nil {
 		var others map[int32]works.ViewFile
 		others, err = d.view.Works().Files(ctx, versions...)
@@ -130,7 +135,9 @@ func (d *describer) describeOne(ctx context.Context, it access.Item, sources boo
 			return out, nil
 		}
 	case kindWork, kindSeason:
-		if w := d.outlines[it.Object]; len(stepsIn(it, w.Steps)) > 0 && w.Kind != teleplay.WorkFilm {
+		if w := d.outlines[it.Object]; w.Kind == teleplay.WorkFilm {
+			return d.describeOne(ctx, fileItem(w.Steps[0].Files[0]), sources)
+		} else if len(stepsIn(it, w.Steps)) > 0 {
 			return d.group(it, w), nil
 		}
 	case access.ItemFile:
@@ -144,9 +151,9 @@ func (d *describer) describeOne(ctx context.Context, it access.Item, sources boo
 func (d *describer) newItem(e entry) item {
 	id := d.id(e.item)
 	out := item{
-		ID: id, ServerID: d.server, Type: e.kind, MediaType: e.kind.mediaType(), LocationType: "FileSystem", PlayAccess: "Full", IsFolder: e.files == nil,
+		ID: id, ServerID: d.server, Type: e.kind, MediaType: e.kind.mediaType(), LocationType: "FileSystem", PlayAccess: "Full", IsFolder: e.isFolder(),
 		Name: e.name, SortName: e.name, DateCreated: date(e.added), RunTimeTicks: ticks(e.duration), Genres: []string{}, GenreItems: []namedID{}, ImageTags: map[string]string{},
-		UserData: userData{Key: id, ItemID: id, Played: e.watched, IsFavorite: e.favorite, LastPlayedDate: date(e.played)}, entry: e, marked: e.files,
+		UserData: userData{Key: id, ItemID: id, Played: e.watched, IsFavorite: e.favorite, LastPlayedDate: date(e.played)}, entry: e, watched: e.files, favorite: e.files,
 	}
 	if e.watched {
 		out.UserData.PlayCount = 1
@@ -178,7 +185,7 @@ func (d *describer) group(it access.Item, w works.Outline) (out item) {
 		out = d.newItem(workEntry(&w.Work, w))
 		d.addWork(&out, w)
 	}
-	out.marked, out.ChildCount, out.RecursiveItemCount = filesOf(steps), len(steps), len(steps)
+	out.watched, out.favorite, out.ChildCount, out.RecursiveItemCount = filesOf(steps), steps[0].Files, len(steps), len(steps)
 	if out.Type == typeSeries {
 		out.ChildCount = len(seasonEntries(&w.Work, steps))
 	}
@@ -247,11 +254,11 @@ func (d *describer) file(ctx context.Context, f works.ViewFile, sources bool) (i
 		out.ParentID, out.SeasonID, out.SeasonName, out.Overview = d.id(season), d.id(season), seasonName(season), f.Plot
 		out.ParentIndexNumber, out.IndexNumber = new(e.season), positive(e.number)
 		d.addSeries(&out, w)
-		out.setPictures(cmp.Or(stillOf(f.File), thumbnailOf(f.File), backdropOf(w), posterOf(w)), picture{})
+		out.setPictures(cmp.Or(ownPicture(f.File), backdropOf(w), posterOf(w)), picture{})
 	case e.kind == typeAudio:
 		out.ParentID, out.AlbumID, out.Album, out.AlbumPrimaryImageTag = d.id(workItem(w.ID)), d.id(workItem(w.ID)), workName(w.Work), posterOf(w).tag
 		out.ParentIndexNumber, out.IndexNumber, out.ProductionYear = positive(e.season), positive(e.number), w.Year
-		out.setPictures(cmp.Or(thumbnailOf(f.File), posterOf(w)), picture{})
+		out.setPictures(cmp.Or(ownPicture(f.File), posterOf(w)), picture{})
 	}
 	if e.kind == typeAudio {
 		d.addArtists(&out, w.Artist, cmp.Or(f.Tags.Artist, w.Artist))
@@ -268,12 +275,15 @@ func (d *describer) file(ctx context.Context, f works.ViewFile, sources bool) (i
 	return out, d.addSources(ctx, &out, versions)
 }
 
+// addFilm adds the work of a film. A part stands for the rest of the film, too.
 func (d *describer) addFilm(out *item, w works.Outline, step works.Step) {
 	d.addWork(out, w)
 	for _, s := range w.Steps {
 		if step.Role == teleplay.RolePart && s.Role == step.Role && s.Part > step.Part {
-			out.laterParts, out.marked = append(out.laterParts, s.Files[0]), slices.Concat(out.marked, s.Files)
-			out.PartCount = len(out.laterParts) + 1
+			out.laterParts, out.watched = append(out.laterParts, s.Files[0]), slices.Concat(out.watched, s.Files)
+			if out.PartCount = len(out.laterParts) + 1; !s.Watched {
+				out.UserData.Played, out.UserData.PlayCount = false, 0
+			}
 		}
 	}
 }

@@ -3,6 +3,7 @@ package jellyfin
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"net"
 	"net/netip"
 	"strings"
@@ -26,11 +27,11 @@ func (d Discovery) Serve(ctx context.Context, conn net.PacketConn) {
 	question := make([]byte, 64)
 	for {
 		n, from, err := conn.ReadFrom(question)
-		if err != nil {
+		if errors.Is(err, net.ErrClosed) {
 			return
 		}
 		app, _ := from.(*net.UDPAddr)
-		if app == nil || !isLocal(app.AddrPort().Addr()) || !strings.HasPrefix(strings.ToLower(string(question[:n])), "who is jellyfinserver?") {
+		if err != nil || app == nil || !isLocal(app.AddrPort().Addr()) || !strings.HasPrefix(strings.ToLower(string(question[:n])), "who is jellyfinserver?") {
 			continue
 		}
 		if local, ok := addressTowards(app); ok {

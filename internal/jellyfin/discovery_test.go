@@ -2,6 +2,7 @@ package jellyfin
 
 import (
 	"context"
+	"errors"
 	"net"
 	"net/netip"
 	"sync"
@@ -9,7 +10,7 @@ import (
 	"time"
 )
 
-// distantFirst makes the first packet come from the internet, and notes where answers go.
+// distantFirst makes the first packet come from the internet, fails for the second, and notes where answers go.
 type distantFirst struct {
 	net.PacketConn
 	read    int
@@ -18,7 +19,9 @@ type distantFirst struct {
 
 func (c *distantFirst) ReadFrom(p []byte) (int, net.Addr, error) {
 	n, from, err := c.PacketConn.ReadFrom(p)
-	if c.read++; c.read == 1 {
+	if c.read++; c.read == 2 {
+		return 0, nil, errors.New("the packet is too long")
+	} else if c.read == 1 {
 		from = net.UDPAddrFromAddrPort(netip.MustParseAddrPort("203.0.113.7:7359"))
 	}
 	return n, from, err
@@ -48,7 +51,7 @@ func TestDiscoveryAnswersOnlyTheLocalNetwork(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer app.Close()
-	for _, question := range []string{"who is JellyfinServer?", "who is EmbyServer?", "Who is JellyfinServer?"} {
+	for _, question := range []string{"who is JellyfinServer?", "too long", "who is EmbyServer?", "Who is JellyfinServer?"} {
 		_, _ = app.Write([]byte(question))
 	}
 	_ = app.SetReadDeadline(time.Now().Add(time.Minute))

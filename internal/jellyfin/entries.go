@@ -28,13 +28,16 @@ type entry struct {
 	favorite, watched bool
 }
 
+func (e entry) isFolder() bool { return e.kind.mediaType() == unknownMedia }
+
 // selection says which entries a list needs. It may get more.
 type selection struct {
 	parent    *access.Item // nil = the whole library
 	recursive bool
 	types     []itemType // nil = those that the parent has
 	search    string
-	marks     bool // the entries of series and albums must have duration, played, favorite and watched
+	marks     bool // the entries of works must have their files, duration, played, favorite and watched
+	favorites bool // only favourites are needed
 }
 
 func (s selection) wants(types ...itemType) bool {
@@ -50,7 +53,7 @@ func (r reader) entries(ctx context.Context, s selection) (all []entry, err erro
 			add(r.workEntries(ctx, v.kind, s))
 		}
 		if s.types != nil && s.wants(typeVideo, typePhoto) {
-			add(r.foundEntries(ctx, teleplay.FileQuery{Search: s.search, Photos: true}))
+			add(r.foundEntries(ctx, s.fileQuery(true)))
 		}
 	case *p == viewItem(""):
 		add(r.folderEntries(ctx, 0, s))
@@ -62,7 +65,8 @@ func (r reader) entries(ctx context.Context, s selection) (all []entry, err erro
 		add(r.workEntries(ctx, teleplay.WorkAlbum, s))
 		all = slices.DeleteFunc(all, func(e entry) bool { return e.work == nil || namedItem(kindArtist, e.work.Artist) != *p })
 	case p.Kind == kindGenre:
-		add(r.entries(ctx, selection{nil, s.recursive, s.types, s.search, s.marks}))
+		s.parent = nil
+		add(r.entries(ctx, s))
 		all = slices.DeleteFunc(all, func(e entry) bool { return !e.hasGenre(*p) })
 	case p.Kind == kindWork, p.Kind == kindSeason:
 		add(r.childEntries(ctx, *p, s))
@@ -95,8 +99,11 @@ func (r reader) workEntries(ctx context.Context, kind teleplay.WorkKind, s selec
 	}
 	listed, err := r.view.Works().All(ctx, kind, s.search)
 	var outlines map[int32]works.Outline
-	if err == nil && (steps || seasons || s.wants(types.work) && (s.marks || kind == teleplay.WorkFilm)) {
-		outlines, err = r.view.Works().Outlines(ctx, mapped(listed, func(w works.Listed) int32 { return w.ID })...)
+	if err == nil && (steps || seasons || s.wants(types.work) && s.marks) {
+		outlines, err = r.cache.outlines(ctx, r, mapped(listed, func(w works.Listed) int32 { return w.ID }))
+	}
+	if err != nil {
+		return nil, err
 	}
 	found := all
 	all = nil
@@ -123,7 +130,7 @@ func (r reader) workEntries(ctx context.Context, kind teleplay.WorkKind, s selec
 	if s.wants(typeGenre) {
 		all = append(all, namedEntries(kindGenre, typeGenre, listed, s.search, func(w works.Listed) []string { return w.Genres })...)
 	}
-	return append(all, found...), err
+	return append(all, found...), nil
 }
 
 func mapped[T, U any](list []T, f func(T) U) []U {
@@ -134,10 +141,11 @@ func mapped[T, U any](list []T, f func(T) U) []U {
 	return out
 }
 
-// workEntry returns the entry of a series or an album, whose outline may be zero, or that of a film's first step.
+// workEntry returns the entry of a work, whose outline may be zero. A film then has the item of its work, which
+// describe replaces by that of its file.
 func workEntry(w *works.Work, outline works.Outline) entry {
 	e := entry{item: workItem(w.ID), kind: workTypes[w.Kind].work, name: workName(*w), work: w}.withMarksOf(outline.Steps)
-	if e.duration, e.watched = outline.Duration, outline.Watched || w.Kind == teleplay.WorkAlbum && e.watched; w.Kind == teleplay.WorkFilm {
+	if e.duration, e.watched = outline.Duration, outline.Watched || w.Kind == teleplay.WorkAlbum && e.watched; outline.Kind == teleplay.WorkFilm {
 		e.item, e.files = fileItem(outline.Steps[0].Files[0]), filesOf(outline.Steps)
 	}
 	return e
@@ -152,12 +160,12 @@ func filesOf(steps []works.Step) (files []int32) {
 	return files
 }
 
-// withMarksOf returns the entry of a group of steps. Only files can be favourites, so a group is one if one of its
-// steps is.
+// withMarksOf returns the entry of a group of steps. Only files can be favourites, so a group is one if its first
+// step is.
 func (e entry) withMarksOf(steps []works.Step) entry {
-	e.watched = len(steps) > 0
+	e.watched, e.favorite = len(steps) > 0, len(steps) > 0 && steps[0].Favorite
 	for _, s := range steps {
-		e.favorite, e.watched = e.favorite || s.Favorite, e.watched && s.Watched
+		e.watched = e.watched && s.Watched
 		if s.Played.After(e.played) {
 			e.played = s.Played
 		}

@@ -13,7 +13,7 @@ import (
 // newest 10,000.
 func (r reader) folderEntries(ctx context.Context, id int32, s selection) (all []entry, err error) {
 	if s.search != "" || s.recursive && !slices.Contains(s.types, typeFolder) {
-		q := teleplay.FileQuery{Search: s.search, HideCompanions: true, Photos: !s.wants(typeMovie, typeEpisode, typeAudio)}
+		q := s.fileQuery(!s.wants(typeMovie, typeEpisode, typeAudio))
 		if id != 0 {
 			q.Folder, q.Recursive = &id, true
 		}
@@ -28,6 +28,25 @@ func (r reader) folderEntries(ctx context.Context, id int32, s selection) (all [
 			return all, err
 		}
 	}
+}
+
+// fileQuery narrows a query as far as the selection allows, so that the limit of foundEntries cuts as little as
+// possible. photos leaves out the files of works.
+func (s selection) fileQuery(photos bool) teleplay.FileQuery {
+	q := teleplay.FileQuery{Search: s.search, HideCompanions: true, Photos: photos}
+	videos, songs, images := s.wants(typeMovie, typeEpisode, typeVideo), s.wants(typeAudio) && !photos, s.wants(typePhoto)
+	switch {
+	case !songs && !images:
+		q.Kind = teleplay.Video
+	case !videos && !images:
+		q.Kind = teleplay.Audio
+	case !videos && !songs:
+		q.Kind = teleplay.Image
+	}
+	if s.favorites {
+		q.Favorite = &s.favorites
+	}
+	return q
 }
 
 // foundEntries returns the first 10,000 files that match a query.

@@ -66,7 +66,7 @@ type item struct {
 
 	entry             entry
 	primary, backdrop picture
-	marked            []int32 // the files that a mark of the item is for
+	watched, favorite []int32 // the files that get these marks of the item
 	laterParts        []int32
 }
 

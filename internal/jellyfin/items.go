@@ -15,7 +15,7 @@ import (
 const (
 	kindView   access.ItemKind = 2 // the object is an index of views
 	kindFolder access.ItemKind = 3
-	kindWork   access.ItemKind = 4 // a series or an album
+	kindWork   access.ItemKind = 4 // a series or an album; see workEntry for a film
 	kindSeason access.ItemKind = 5 // the object is the series, and the part is the number; 0 = the specials
 	kindArtist access.ItemKind = 6 // the object and the part are a hash of the name
 	kindGenre  access.ItemKind = 7 // likewise
@@ -122,6 +122,7 @@ type reader struct {
 	viewer  access.Viewer
 	keys    access.Keyring
 	server  string // its id
+	cache   *outlineCache
 }
 
 // id returns the id of an item for the viewer's device.

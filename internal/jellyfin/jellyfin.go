@@ -27,11 +27,12 @@ const (
 type server struct {
 	id     string
 	pauses pauses
+	cache  *outlineCache
 }
 
 // Protocol returns the routes for the library in this storage channel.
 func Protocol(channel int64) api.Protocol {
-	s := &server{id: serverID(channel)}
+	s := &server{id: serverID(channel), cache: newOutlineCache()}
 	return api.Protocol{Prefix: prefix, Mounts: s.routes(), IgnoresCase: true, AnyOrigin: true, Token: tokenOf}
 }
 

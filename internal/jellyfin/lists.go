@@ -181,9 +181,19 @@ func listLatest(ctx context.Context, q *request) (any, error) {
 // maxContinued is how many files the lists of started files and of next episodes have.
 const maxContinued = 100
 
-func (r reader) started(ctx context.Context) ([]entry, error) {
+// started returns what the viewer can resume, each in the version that was played last.
+func (r reader) started(ctx context.Context) (all []entry, err error) {
 	files, err := r.view.Started(ctx, maxContinued)
-	return fileEntries(files), err
+	if err != nil {
+		return nil, err
+	}
+	items, err := r.describe(ctx, false, itemsOf(fileEntries(files))...)
+	for _, it := range items {
+		if it.UserData.PlaybackPositionTicks > 0 && !slices.ContainsFunc(all, func(e entry) bool { return slices.Contains(e.files, it.entry.item.Object) }) {
+			all = append(all, it.entry)
+		}
+	}
+	return all, err
 }
 
 func listResume(ctx context.Context, q *request) (any, error) {

@@ -77,14 +77,14 @@ func markFavorite(ctx context.Context, q *request) (any, error) {
 	return q.mark(ctx, teleplay.Marks{Favorite: new(q.IsPost())})
 }
 
-// mark marks the files of the item in the path, and returns its marks. To become a favourite, an item with several
-// files needs the mark only on the first.
+// mark marks the files of the item in the path, and returns its marks. To become a favourite, a film with several
+// versions needs the mark only on the first.
 func (q *request) mark(ctx context.Context, m teleplay.Marks) (any, error) {
 	it, err := q.describeItem(ctx, false)
 	if err == nil && m.Watched != nil {
-		err = q.Editor.MarkFiles(ctx, it.marked, teleplay.Marks{Watched: m.Watched})
+		err = q.Editor.MarkFiles(ctx, it.watched, teleplay.Marks{Watched: m.Watched})
 	}
-	if files := it.marked; err == nil && m.Favorite != nil && *m.Favorite != it.UserData.IsFavorite {
+	if files := it.favorite; err == nil && m.Favorite != nil && *m.Favorite != it.UserData.IsFavorite {
 		if *m.Favorite {
 			files = files[:min(len(files), 1)]
 		}

@@ -43,8 +43,15 @@ func backdropOf(w works.Outline) picture {
 	return workPicture(w.ID, details.Backdrop, w.Backdrop, wideAspect)
 }
 
-func stillOf(episode teleplay.File) picture {
-	return workPicture(episode.Work.ID, details.EpisodePicture(episode.ID), episode.Work.Still, wideAspect)
+// ownPicture returns the picture that a file shows rather than one of its work. A film shows its poster.
+func ownPicture(f teleplay.File) picture {
+	switch fileType(f) {
+	case typeMovie, "":
+		return picture{}
+	case typeEpisode:
+		return cmp.Or(workPicture(f.Work.ID, details.EpisodePicture(f.ID), f.Work.Still, wideAspect), thumbnailOf(f))
+	}
+	return thumbnailOf(f)
 }
 
 func thumbnailOf(f teleplay.File) picture {
@@ -82,10 +89,20 @@ func listPictures(ctx context.Context, q *request) (any, error) {
 	return all, err
 }
 
+// findPicture returns the picture that the path names. For a file with its own picture, it does not read the whole work.
+func findPicture(ctx context.Context, q *request) (picture, error) {
+	if file, err := parseFile(q.reader.keys, q.Param("id")); err == nil && q.Param("type") == "primary" {
+		if f, err := q.View.File(ctx, file); err != nil || ownPicture(f).tag != "" {
+			return ownPicture(f), err
+		}
+	}
+	it, err := q.describeItem(ctx, false)
+	return map[string]picture{"primary": it.primary, "backdrop": it.backdrop, "thumb": it.backdrop}[q.Param("type")], err
+}
+
 // sendPicture sends a picture in its stored size, whatever size the app asks for.
 func sendPicture(ctx context.Context, q *request) (any, error) {
-	it, err := q.describeItem(ctx, false)
-	p := map[string]picture{"primary": it.primary, "backdrop": it.backdrop, "thumb": it.backdrop}[q.Param("type")]
+	p, err := findPicture(ctx, q)
 	var stored teleplay.Thumb
 	switch {
 	case err != nil || p.tag == "" || cmp.Or(q.Param("number"), "0") != "0":

@@ -35,11 +35,11 @@ func playbackInfo(ctx context.Context, q *request) (any, error) {
 	p := player{q, device, randomID()}
 	var sources []mediaSource
 	for i, id := range files {
-		s, err := p.plan(ctx, id, i == 0)
-		if err != nil {
+		if s, err := p.plan(ctx, id, i == 0); err == nil {
+			sources = append(sources, s)
+		} else if i == 0 { // a further version that cannot be read must not stop the first
 			return nil, err
 		}
-		sources = append(sources, s)
 	}
 	return object{"MediaSources": sources, "PlaySessionId": p.session}, q.Accounts().Apps.NoteOpened(ctx, q.Viewer, files...)
 }
@@ -55,11 +55,19 @@ type player struct {
 // request are for the first source.
 func (p player) plan(ctx context.Context, id int32, first bool) (mediaSource, error) {
 	q := p.q
+	if p.device == nil { // apps that only scan the library send no profile
+		f, err := q.View.File(ctx, id)
+		if err != nil {
+			return mediaSource{}, err
+		}
+		stored, _, err := q.reader.storedSource(ctx, f)
+		return stored, err
+	}
 	f, err := q.Library().FileToSend(ctx, q.Viewer, id)
 	if err != nil {
 		return mediaSource{}, err
 	}
-	if first && p.device != nil { // apps that only scan the library send no profile
+	if first {
 		q.Library().Prepare(f, new(q.seconds("starttimeticks")))
 	}
 	// A first plan without a client gives the tracks, because the client's words depend on them.
@@ -120,7 +128,7 @@ func (p player) choose(s source, preferred library.Playback, named bool) (w play
 func (p player) version(f facts.Facts, w playback.Wish) *playback.Version {
 	q := p.q
 	shown, _ := playback.WithoutCovers(f)
-	if p.device == nil || len(shown.Video) == 0 || !q.flag("enabletranscoding", true) {
+	if len(shown.Video) == 0 || !q.flag("enabletranscoding", true) {
 		return nil
 	}
 	var audio facts.Track

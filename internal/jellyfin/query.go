@@ -38,7 +38,8 @@ func (q *request) selection() (s selection, err error) {
 	if q.has("includeitemtypes") || q.has("mediatypes") && s.recursive {
 		s.types = slices.DeleteFunc(slices.Clone(listedTypes), func(t itemType) bool { return !q.takes(t) })
 	}
-	s.marks = q.has("filters") || q.has("isfavorite") || q.has("isplayed") || slices.ContainsFunc(q.words("sortby"), func(key string) bool {
+	s.favorites = q.flag("isfavorite", q.lists("filters", "isfavorite"))
+	s.marks = q.has("filters") || q.has("excludeitemids") || q.has("isfavorite") || q.has("isplayed") || slices.ContainsFunc(q.words("sortby"), func(key string) bool {
 		return slices.Contains([]string{"dateplayed", "seriesdateplayed", "playcount", "runtime", "isfavoriteorliked", "isplayed", "isunplayed"}, key)
 	})
 	return s, nil
@@ -81,7 +82,7 @@ func (q *request) markConditions(ctx context.Context) (all []condition, err erro
 	}{
 		{"isfavorite", "", func(e entry) bool { return e.favorite }},
 		{"isplayed", "isunplayed", func(e entry) bool { return e.watched }},
-		{"isfolder", "isnotfolder", func(e entry) bool { return e.files == nil }},
+		{"isfolder", "isnotfolder", entry.isFolder},
 		{"ismissing", "", func(entry) bool { return false }},
 	} {
 		if wanted := q.flag(mark.name, !q.lists("filters", mark.opposite)); q.has(mark.name) || q.lists("filters", mark.name) || !wanted {
@@ -172,7 +173,7 @@ func sortValueOf(key string, e entry) sortValue {
 	case "isunplayed":
 		return flagValue(!e.watched)
 	case "isfolder":
-		return flagValue(e.files != nil)
+		return flagValue(!e.isFolder())
 	case "isfavoriteorliked":
 		return flagValue(!e.favorite)
 	case "random":

@@ -51,9 +51,9 @@ func (s *server) routes() (all []api.Mount) {
 	read("GET", "/sessions", listSessions)
 	read("GET", "/displaypreferences/{name}", displayPreferences)
 	read("POST", "/displaypreferences/{name} /sessions/capabilities /sessions/capabilities/full /sessions/playing/ping", constant(nil))
-	read("GET", "/playback/bitratetest", bitrateTest)
 	read("GET", "/library/virtualfolders", virtualFolders)
 	add(api.Mount{Login: api.ByAppToken, Effect: api.Streams, OnFollowers: true, Handle: serveSocket}, "GET", "/socket")
+	add(api.Mount{Login: api.ByAppToken, Effect: api.Streams, OnFollowers: true, Handle: s.handle(bitrateTest)}, "GET", "/playback/bitratetest")
 
 	read("GET", "/userviews /users/{user}/views /library/mediafolders", listViews)
 	read("GET", "/items /users/{user}/items", listItems)

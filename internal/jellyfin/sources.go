@@ -42,17 +42,30 @@ func (r reader) source(ctx context.Context, f teleplay.File, known facts.Facts) 
 func (s source) firstAudio() int    { return len(s.beside) + len(s.facts.Video) }
 func (s source) firstSubtitle() int { return s.firstAudio() + len(s.facts.Audio) }
 
-// addSources adds the versions of an item with their stored tracks, as an app that plays everything gets them.
-func (d *describer) addSources(ctx context.Context, out *item, versions []teleplay.File) error {
+// storedSource describes a file for an app that plays everything, without reading from Telegram. Roku asks for the
+// default sound of this description, so it must be the one that the viewer prefers.
+func (r reader) storedSource(ctx context.Context, f teleplay.File) (mediaSource, []facts.Chapter, error) {
+	s, err := r.source(ctx, f, r.library.StoredFacts(ctx, r.viewer, f))
+	var languages playback.Languages
+	if err == nil && len(s.facts.Audio) > 1 {
+		languages, err = r.library.LanguagesFor(ctx, r.viewer, f)
+	}
+	out := s.describe(nil, true)
+	if audio, _ := playback.ChooseTracks(s.facts, languages); audio != playback.None {
+		out.chooseAudio(s.firstAudio() + audio)
+	}
+	return out, s.facts.Chapters, err
+}
+
+func (r reader) addSources(ctx context.Context, out *item, versions []teleplay.File) error {
 	for i, f := range versions {
-		s, err := d.source(ctx, f, d.library.StoredFacts(ctx, d.viewer, f))
+		s, chapters, err := r.storedSource(ctx, f)
 		if err != nil {
 			return err
 		}
-		out.MediaSources = append(out.MediaSources, s.describe(nil, true))
-		if i == 0 {
-			out.MediaStreams, out.Container = out.MediaSources[0].MediaStreams, out.MediaSources[0].Container
-			out.Chapters = mapped(s.facts.Chapters, func(c facts.Chapter) chapter { return chapter{c.Title, ticks(c.Start), date(time.Unix(0, 0))} })
+		if out.MediaSources = append(out.MediaSources, s); i == 0 {
+			out.MediaStreams, out.Container = s.MediaStreams, s.Container
+			out.Chapters = mapped(chapters, func(c facts.Chapter) chapter { return chapter{c.Title, ticks(c.Start), date(time.Unix(0, 0))} })
 		}
 	}
 	return nil
@@ -105,10 +118,6 @@ func (s source) describe(device *deviceProfile, direct bool) mediaSource {
 		add(audioStream(facts.Track{Codec: out.Container}))
 	default:
 		add(videoStream(facts.Track{Codec: "unknown", Width: f.Width, Height: f.Height}))
-	}
-	if len(s.facts.Audio) > 0 {
-		audio, _ := playback.ChooseTracks(s.facts, playback.Languages{})
-		out.chooseAudio(s.firstAudio() + audio)
 	}
 	return out
 }

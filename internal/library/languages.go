@@ -25,8 +25,8 @@ func (l *Library) Languages(ctx context.Context, v access.Viewer) (playback.Lang
 	return l.o.Languages.Of(ctx, v.Watcher())
 }
 
-// languagesFor returns the languages of a viewer, with the choice for the series of a film.
-func (l *Library) languagesFor(ctx context.Context, v access.Viewer, film teleplay.File) (playback.Languages, error) {
+// LanguagesFor returns the languages of a viewer, with the choice for the series of a film.
+func (l *Library) LanguagesFor(ctx context.Context, v access.Viewer, film teleplay.File) (playback.Languages, error) {
 	languages, err := l.Languages(ctx, v)
 	if series := seriesOf(film); err == nil && series != 0 && l.o.Languages != nil && v.Link == nil {
 		languages.Series, err = l.o.Languages.OfSeries(ctx, v.Watcher(), series)

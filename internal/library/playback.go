@@ -37,7 +37,7 @@ func (l *Library) Plan(ctx context.Context, v access.Viewer, id int32, client pl
 	if err != nil {
 		return Playback{}, err
 	}
-	languages, err := l.languagesFor(ctx, v, film)
+	languages, err := l.LanguagesFor(ctx, v, film)
 	if err != nil {
 		return Playback{}, err
 	}

@@ -45,7 +45,8 @@ const MaxKeys = 10_000
 // maxHashes is how many passwords are hashed at the same time, because each needs 19 MiB of memory.
 const maxHashes = 2
 
-// One user may have maxScans reading requests of WebDAV and other apps at the same time, and maxSockets WebSockets on each node.
+// One login or app password may have maxScans reading requests of WebDAV and other apps at the same time. One user may have
+// maxSockets WebSockets on each node.
 const maxScans, maxSockets = 64, 32
 
 // Set has all limits of one node.

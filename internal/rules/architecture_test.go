@@ -58,7 +58,7 @@ var allowedImports = map[string][]string{
 	"internal/hls":         {"internal/facts", "internal/ffmpeg", "internal/playback"},
 	"internal/ingest":      {"", "internal/facts", "internal/playback", "internal/pieces", "internal/seekable", "node/media", "thumbnail"},
 	"internal/inventory":   {"", "atomicfile", "cache"},
-	"internal/jellyfin":    {"", "internal/access", "internal/details", "internal/facts", "internal/library", "internal/playback", "internal/works", "node/api"},
+	"internal/jellyfin":    {"", "internal/access", "internal/details", "internal/facts", "internal/library", "internal/limits", "internal/playback", "internal/works", "node/api"},
 	"internal/keep":        {"", "atomicfile", "cache", "internal/inventory"},
 	"internal/library":     {"", "internal/access", "internal/paths", "internal/athome", "internal/embedded", "internal/facts", "internal/keep", "internal/limits", "internal/playback", "internal/receiver", "internal/seekable", "internal/sources", "node/media", "subtitle", "internal/works"},
 	"internal/limits":      {""},

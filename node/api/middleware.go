@@ -157,11 +157,11 @@ func (a *API) authorize(ctx context.Context, q *request) (err error) {
 	case rule != authUpload && (q.route.protocol == nil || q.route.effect == Writes):
 		err = a.limits.Calls.Take(q.viewer.User.ID)
 	default:
-		open := a.limits.Scans
+		open, owner := a.limits.Scans, q.viewer.Session // somebody who has copied an id of one device must not hinder the others
 		if rule == authUpload {
-			open = a.limits.Uploads
+			open, owner = a.limits.Uploads, q.viewer.User.ID
 		}
-		release, err := open.Take(q.viewer.User.ID)
+		release, err := open.Take(owner)
 		if err != nil {
 			return err
 		}

@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"github.com/fasthttp/router"
+	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/valyala/fasthttp"
 )
@@ -59,14 +60,20 @@ type Mount struct {
 	Login        LoginKind
 	IDs          func(Call) []string // returns the item ids in a request, for the logins ByPictureID and ByFileID
 	Handle       func(context.Context, Call) error
-	// OnFollowers says that a follower calls Handle too, if the Mount Streams. Handle may then only call
-	// ServeConverted or ServeSocket.
+	// OnFollowers says that a follower calls Handle itself, if the Mount Streams. Handle then has no library.
 	OnFollowers bool
 }
 
 func mountRoute(a *API, p *Protocol, m Mount) *route {
 	r := &route{protocol: p, method: m.Method, auth: authMounted, right: access.Watch, effect: m.Effect, takesGrants: m.OnFollowers, recent: true}
-	r.handle = func(ctx context.Context, q *request) error { return m.Handle(ctx, newCall(a, q)) }
+	r.handle = func(ctx context.Context, q *request) error {
+		if m.OnFollowers && m.Login != ByTicket { // the grant only says who the viewer is
+			if granted, err := a.streams.grant(q, teleplay.File{}, false); granted {
+				return err
+			}
+		}
+		return m.Handle(ctx, newCall(a, q))
+	}
 	switch m.Login {
 	case ByPassword:
 		r.auth = authAppPassword

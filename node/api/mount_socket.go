@@ -19,13 +19,10 @@ const (
 
 var errNoUpgrade = teleplay.Fail(teleplay.ErrInvalid, "bad_request", "This route needs a WebSocket. A proxy must pass on the headers Upgrade and Connection.")
 
-// ServeSocket opens a WebSocket on the node that the client has asked. The node sends greeting, and then what answer
+// ServeSocket opens a WebSocket, for a Mount with OnFollowers. The node sends greeting, and then what answer
 // returns for each message, unless that is nil. The socket is closed when the login ends or the node shuts down.
 func (c Call) ServeSocket(greeting []byte, answer func(message []byte) []byte) error {
 	a, viewer, disconnect := c.api, c.Viewer, c.q.disconnector()
-	if granted, err := a.streams.grant(c.q, teleplay.File{}, false); granted {
-		return err
-	}
 	upgrader := websocket.FastHTTPUpgrader{
 		ReadBufferSize: 512, WriteBufferSize: 512,
 		CheckOrigin: func(*fasthttp.RequestCtx) bool { return c.q.route.protocol.AnyOrigin },

@@ -1,0 +1,122 @@
+package api_test
+
+import (
+	"context"
+	"fmt"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/valyala/fasthttp"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/facts"
+	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/internal/playback"
+	"github.com/teleplay/teleplay/internal/works"
+)
+
+func TestJellyfinMarksOfGroupsAndVersions(t *testing.T) {
+	app, ids, files := newJellyfinLibrary(t)
+	for _, c := range [][2]string{{"POST", "Dawn"}, {"POST", "Night"}, {"DELETE", "Night"}, {"POST", "IMG_1"}} {
+		app.wantRaw(200, app.request(c[0], "/UserFavoriteItems/"+ids[c[1]], nil))
+	}
+	watch := func(file string, position float64) {
+		app.clock.advance(time.Second)
+		_, err := app.db.SaveProgress(t.Context(), app.ada.ID, files[file], teleplay.ProgressUpdate{Position: position})
+		must(t, err)
+	}
+	watch("Zone 9 (2010) CD1.avi", 6000)
+	watch("Tide (2001) 1080p.mkv", 1000)
+	watch("Tide (2001) 2160p.mkv", 2000)
+	app.wantLists(ids, map[string]string{
+		"/Items?IncludeItemTypes=Audio,MusicAlbum&IsFavorite=true":        "Dawn",
+		"/Items?IncludeItemTypes=Photo,Video&Filters=IsFavorite":          "IMG_1",
+		"/Items?ParentId={Folders}&Recursive=true&IncludeItemTypes=Video": "VID_20240712_183000",
+		"/UserItems/Resume": "Tide",
+	})
+	if app.item(ids["Zone 9"]).UserData.Played {
+		t.Error("a film counts as played after its first part")
+	}
+	watch("Tide (2001) 2160p.mkv", 6000)
+	app.wantLists(ids, map[string]string{"/UserItems/Resume": ""})
+}
+
+// countedOutlines counts the works whose outlines are read, and fails on demand.
+type countedOutlines struct {
+	library.WorkLists
+	read  atomic.Int32
+	fails atomic.Bool
+}
+
+func (c *countedOutlines) Outlines(ctx context.Context, user int32, ids []int32) (map[int32]works.Outline, error) {
+	if c.read.Add(int32(len(ids))); c.fails.Load() {
+		return nil, teleplay.ErrUnavailable
+	}
+	return c.WorkLists.Outlines(ctx, user, ids)
+}
+
+func TestJellyfinPagesReadLittle(t *testing.T) {
+	lists := &countedOutlines{}
+	srv := newTestServer(t, withJellyfin, func(o *options) { lists.WorkLists, o.WorkLists = o.WorkLists, lists })
+	const films = 100
+	for i := range films {
+		srv.add(srv.ada, teleplay.File{Name: fmt.Sprintf("Tide (%d).mkv", 1920+i), Duration: 6000})
+	}
+	must(t, srv.db.Works().Regroup(t.Context()))
+	app := srv.quickConnect(srv.ada, 0, "tv")
+	wantRead := func(query string, want int32) []jellyfinItem {
+		t.Helper()
+		items := app.items("/Items?IncludeItemTypes=Movie&SortBy=ProductionYear&Limit=5" + query)
+		if got := lists.read.Swap(0); got != want {
+			t.Errorf("%q has read %d works, want %d", query, got, want)
+		}
+		return items
+	}
+	first := wantRead("", 5)[0]
+	wantRead("&IsPlayed=false", films+5)
+	wantRead("&IsPlayed=false&StartIndex=5", 5)
+	app.wantRaw(200, app.request("POST", "/UserPlayedItems/"+first.ID, nil))
+	if lists.read.Store(0); wantRead("&IsPlayed=false", films+5)[0].ID == first.ID {
+		t.Error("the list of unplayed films still has the played one")
+	}
+	lists.fails.Store(true)
+	app.wantRaw(503, app.request("GET", "/Items?IncludeItemTypes=Movie&IsPlayed=false&SearchTerm=1920", nil))
+}
+
+func TestJellyfinScansGetStoredTracksAndThePreferredSound(t *testing.T) {
+	srv := newTestServer(t, withJellyfin, func(o *options) {
+		o.StoredFacts = func(_ context.Context, _ int32, f teleplay.File) (facts.Facts, error) {
+			if f.Size == 1 {
+				return facts.Facts{}, nil
+			}
+			return facts.Facts{Container: "mkv", Video: []facts.Track{{Codec: "h264"}}, Audio: []facts.Track{{Codec: "aac", Language: "ger", Default: true}, {Codec: "aac", Language: "jpn"}}}, nil
+		}
+	})
+	srv.add(srv.ada, teleplay.File{Name: "Tide (2001).mkv", Size: 1000})
+	srv.add(srv.ada, teleplay.File{Name: "Unread (2002).mkv", Size: 1})
+	must(t, srv.db.Languages().Set(t.Context(), srv.ada.ID, playback.Languages{Audio: []string{"ja"}}))
+	app, before := srv.quickConnect(srv.ada, 0, "tv"), srv.engine.Stats()
+	ids := app.ids()
+	app.wantRaw(200, app.request("GET", "/Items/"+ids["Unread"]+"/PlaybackInfo", nil))
+	if sound := app.item(ids["Tide"]).MediaSources[0].DefaultAudioStreamIndex; sound != 2 || srv.engine.Stats() != before {
+		t.Errorf("the default sound is stream %d, want 2; the node has read %+v", sound, srv.engine.Stats())
+	}
+}
+
+func TestJellyfinMeasuresTheBitrateAtAFollower(t *testing.T) {
+	srv := newTestServer(t, withJellyfin)
+	app := srv.quickConnect(srv.ada, 0, "tv")
+	var fromLeader atomic.Int32
+	app.testServer = srv.anotherNode(withJellyfin, func(o *options) {
+		o.Library, o.Peers = nil, connectToLeader(t, srv.leader)
+		forward := o.Peers.Forward
+		o.Peers.Forward = func(ctx context.Context, node, client string, req *fasthttp.Request, resp *fasthttp.Response) error {
+			defer func() { fromLeader.Store(int32(resp.StatusCode())) }()
+			return forward(ctx, node, client, req, resp)
+		}
+	})
+	if got := app.wantRaw(200, app.request("GET", "/Playback/BitrateTest?Size=5000", nil)); len(got) != 5000 || fromLeader.Load() != 204 {
+		t.Errorf("the app got %d bytes, and the follower status %d, want only a grant", len(got), fromLeader.Load())
+	}
+}
