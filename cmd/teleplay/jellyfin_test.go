@@ -1,0 +1,187 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"io"
+	"io/fs"
+	"net/http"
+	"os"
+	"os/exec"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"github.com/teleplay/teleplay/freeport"
+	"github.com/teleplay/teleplay/internal/convert"
+)
+
+// TestJellyfin uses /jellyfin with Jellyfin's own programs, and with the calls of its apps for televisions. The
+// parts share one library, and none needs what another has stored.
+func TestJellyfin(t *testing.T) {
+	t.Parallel()
+	shared := newJellyfinFixture(t)
+	for _, part := range []struct {
+		name string
+		test func(*fixture)
+	}{
+		{"Kotlin models", testKotlinModels},
+		{"TypeScript SDK", testTypeScriptSDK},
+		{"mpv-shim", testMpvShim},
+		{"Android TV", testAndroidTV},
+		{"Swiftfin", testSwiftfin},
+		{"Roku through a follower", testRoku},
+	} {
+		t.Run(part.name, func(t *testing.T) { part.test(shared.in(t)) })
+	}
+}
+
+// in returns the fixture for a subtest.
+func (f *fixture) in(t *testing.T) *fixture {
+	sub := *f
+	sub.t = t
+	return &sub
+}
+
+// Each MP4 file of the library has H.264 and AAC. Each MKV file has H.264, E-AC-3 and subtitles.
+const (
+	harbourFilm = "Films/Harbour (2019)/Harbour (2019).mp4"
+	stormFilm   = "Films/Storm (2021)/Storm (2021).mkv"
+
+	jellyfinSeconds = 600 // apps resume only films of 5 minutes or more
+	jellyfinTimeout = 3 * testTimeout
+	jellyfinSDKs    = "../../.venv/jellyfin"
+	ticksPerSecond  = 10_000_000
+)
+
+func newJellyfinFixture(t *testing.T) *fixture {
+	seed := fmt.Sprintf("127.0.0.1:%d", freeport.For(t))
+	f := newFixtureUnder(t, ":", []string{
+		"JELLYFIN_APPS=on", "FFMPEG_PATH=", "AUTH_USERS=777000001", "CLUSTER_SECRET=" + testClusterSecret, "CLUSTER_BIND=" + seed, "CLUSTER_ADVERTISE=127.0.0.1",
+	}, "--bots=1")
+	f.seed = seed
+	dir := t.TempDir()
+	if err := os.CopyFS(dir, jellyfinLibrary(t)); err != nil {
+		t.Fatal(err)
+	}
+	files, err := findMedia(os.DirFS(dir), ".", io.Discard, func(name string) (map[string]any, error) {
+		return map[string]any{"path": filepath.Join(dir, name)}, nil
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	f.files, f.folders = map[string]string{}, map[string]int32{"": 0}
+	for _, file := range files {
+		if err := f.addFile(t.Context(), file); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if err := f.readLibrary(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	within(t, jellyfinTimeout, "the node can convert", func() bool {
+		var status struct {
+			Nodes []struct{ Converter *convert.Status }
+		}
+		f.call(http.MethodGet, "/api/admin/status", nil, &status)
+		return len(status.Nodes) > 0 && status.Nodes[0].Converter != nil
+	})
+	app := newJellyfinApp(f, f.url, "Fixture", quotedHeader)
+	app.quickConnect()
+	within(t, jellyfinTimeout, "the works have their lengths, texts and pictures", func() bool {
+		works := app.list("/Items?recursive=true&includeItemTypes=Movie,Series,MusicAlbum,Episode,Audio&fields=Overview")
+		count := func(has func(jellyfinItem) bool) int {
+			return len(slices.DeleteFunc(slices.Clone(works), func(it jellyfinItem) bool { return !has(it) }))
+		}
+		return len(works) == 2+1+1+3+2 && count(func(it jellyfinItem) bool { return it.MediaType != "Unknown" && it.RunTimeTicks > 0 }) == 2+3+2 &&
+			count(func(it jellyfinItem) bool {
+				return it.Overview != "" && it.Type != "Episode" && len(it.BackdropImageTags) > 0
+			}) == 2 &&
+			count(func(it jellyfinItem) bool {
+				return it.ImageTags["Primary"] != "" && (it.Name == "Harbour" || it.Type == "Series" || it.Type == "MusicAlbum")
+			}) == 3
+	})
+	return f
+}
+
+func jellyfinLibrary(t *testing.T) fstest.MapFS {
+	text := func(s string) *fstest.MapFile { return &fstest.MapFile{Data: []byte(s)} }
+	cue := func(s string) *fstest.MapFile { return text("1\n00:00:01,000 --> 00:00:03,000\n" + s + "\n") }
+	read := func(files fs.FS, name string) *fstest.MapFile {
+		b, err := fs.ReadFile(files, name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return &fstest.MapFile{Data: b}
+	}
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "inside.srt"), cue("Inside the film").Data, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	film := func(name string, args ...string) *fstest.MapFile {
+		input := fmt.Sprintf("-nostdin -v error -f lavfi -i color=blue:s=160x90:r=2:d=%d -f lavfi -i sine=r=8000:d=%[1]d", jellyfinSeconds)
+		runClient(t, "", "", "ffmpeg", slices.Concat(strings.Fields(input), args, strings.Fields("-c:v libx264 -preset ultrafast -g 4"), []string{filepath.Join(dir, name)})...)
+		return read(os.DirFS(dir), name)
+	}
+	mp4 := film("film.mp4", strings.Fields("-c:a aac -aac_coder fast -b:a 8k -movflags +faststart")...)
+	mkv := film("film.mkv", append([]string{"-i", filepath.Join(dir, "inside.srt")}, strings.Fields("-c:a eac3 -ar 32000 -b:a 32k -c:s srt -metadata:s:s language=fre")...)...)
+	const album, series = "Music/The Oscillators/Small Steps (2024)/", "Series/Coast (2022)/"
+	sample := func(name string) *fstest.MapFile { return read(sampleFiles, path.Join("sample", name)) }
+	poster, backdrop := sample("Films/Salt Road (2019)/poster.jpg"), sample("Films/Salt Road (2019)/fanart.jpg")
+	return fstest.MapFS{
+		harbourFilm: mp4,
+		stormFilm:   mkv,
+
+		"Films/Harbour (2019)/Harbour (2019).en.srt": cue("Beside the film"),
+		"Films/Harbour (2019)/poster.jpg":            poster,
+		"Films/Harbour (2019)/fanart.jpg":            backdrop,
+		"Films/Harbour (2019)/movie.nfo":             text("<movie><title>Harbour</title><plot>A ship comes home.</plot><genre>Drama</genre><mpaa>G</mpaa></movie>"),
+
+		series + "tvshow.nfo":                      text("<tvshow><title>Coast</title><plot>A boat sails north.</plot><genre>Adventure</genre></tvshow>"),
+		series + "poster.jpg":                      poster,
+		series + "fanart.jpg":                      backdrop,
+		series + "Season 01/Coast - S01E01.mp4":    mp4,
+		series + "Season 01/Coast - S01E02.mkv":    mkv,
+		series + "Season 01/Coast - S01E02.en.srt": cue("Beside the film"),
+		series + "Season 02/Coast - S02E01.mp4":    mp4,
+
+		album + "cover.jpg":              sample(album + "cover.jpg"),
+		album + "02 - Up the Stairs.mp3": sample(album + "02 - Up the Stairs.mp3"),
+		album + "03 - Home Again.mp3":    sample(album + "03 - Home Again.mp3"),
+		"Pictures/Dunes.jpg":             sample("Pictures/Dunes.jpg"),
+	}
+}
+
+// confirmCode sends the code of Quick Connect to the bot, and says yes.
+func (f *fixture) confirmCode(code, device string) {
+	f.t.Helper()
+	f.sayToBot(code)
+	f.pressButton(device, "Yes, log in")
+}
+
+// watchPassword returns a new app password with which an app may watch.
+func (f *fixture) watchPassword() string {
+	f.t.Helper()
+	var out struct{ Password string }
+	f.call(http.MethodPost, "/api/auth/app-passwords", map[string]any{"name": "Player", "scope": "watch", "short": true}, &out)
+	return out.Password
+}
+
+// runClient runs another project's program in a directory, and returns what it prints.
+func runClient(t *testing.T, dir, input, name string, args ...string) []byte {
+	t.Helper()
+	ctx, cancel := context.WithTimeout(t.Context(), jellyfinTimeout)
+	defer cancel()
+	cmd := exec.CommandContext(ctx, name, args...)
+	var stderr bytes.Buffer
+	cmd.Dir, cmd.Stdin, cmd.Stderr, cmd.Env = dir, strings.NewReader(input), &stderr, append(os.Environ(), "no_proxy=*")
+	out, err := cmd.Output()
+	if err != nil {
+		t.Fatalf("%s: %v (\"make deps web\" installs the clients)\n%s%s", name, err, out, &stderr)
+	}
+	return out
+}
