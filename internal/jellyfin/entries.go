@@ -98,6 +98,9 @@ func (r reader) workEntries(ctx context.Context, kind teleplay.WorkKind, s selec
 		return all, nil
 	}
 	listed, err := r.view.Works().All(ctx, kind, s.search)
+	if err == nil && s.favorites {
+		listed, err = r.withFavorites(ctx, listed)
+	}
 	var outlines map[int32]works.Outline
 	if err == nil && (steps || seasons || s.wants(types.work) && s.marks) {
 		outlines, err = r.cache.outlines(ctx, r, mapped(listed, func(w works.Listed) int32 { return w.ID }))
@@ -131,6 +134,18 @@ func (r reader) workEntries(ctx context.Context, kind teleplay.WorkKind, s selec
 		all = append(all, namedEntries(kindGenre, typeGenre, listed, s.search, func(w works.Listed) []string { return w.Genres })...)
 	}
 	return append(all, found...), nil
+}
+
+// withFavorites returns those of the works that have a favourite file. Roku asks for favourites on each home screen.
+func (r reader) withFavorites(ctx context.Context, listed []works.Listed) ([]works.Listed, error) {
+	favorites, err := r.foundEntries(ctx, teleplay.FileQuery{Marks: teleplay.Marks{Favorite: new(true)}})
+	has := map[int32]bool{}
+	for _, e := range favorites {
+		if e.work != nil {
+			has[e.work.ID] = true
+		}
+	}
+	return slices.DeleteFunc(listed, func(w works.Listed) bool { return !has[w.ID] }), err
 }
 
 func mapped[T, U any](list []T, f func(T) U) []U {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/works"
 )
 
 // page is a part of a list of items.
@@ -72,10 +73,10 @@ func (q *request) list(ctx context.Context, all []entry, err error) (any, error)
 func (r reader) viewEntries(ctx context.Context) (all []entry, err error) {
 	for _, v := range views {
 		if v.kind != "" {
-			listed, err := r.view.Works().All(ctx, v.kind, "")
+			first, err := r.view.Works().List(ctx, works.Query{Kind: v.kind, Limit: 1})
 			if err != nil {
 				return nil, err
-			} else if len(listed) == 0 {
+			} else if len(first.Works) == 0 {
 				continue
 			}
 		}

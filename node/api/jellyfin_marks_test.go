@@ -74,6 +74,7 @@ func TestJellyfinPagesReadLittle(t *testing.T) {
 		return items
 	}
 	first := wantRead("", 5)[0]
+	wantRead("&IsFavorite=true", 0)
 	wantRead("&IsPlayed=false", films+5)
 	wantRead("&IsPlayed=false&StartIndex=5", 5)
 	app.wantRaw(200, app.request("POST", "/UserPlayedItems/"+first.ID, nil))
