@@ -150,6 +150,9 @@ func testKotlinModels(f *fixture) {
 	f.t.Logf("%d routes, %d responses", len(routes), len(c.responses))
 }
 
+// findroidProfile names no format. The app always plays the file itself.
+const findroidProfile = `{"DirectPlayProfiles": [], "TranscodingProfiles": [], "SubtitleProfiles": [{"Format": "srt", "Method": "External"}]}`
+
 // checkItems asks for each item, also for those in folders, and how each device plays it.
 func (c *modelCheck) checkItems(all []jellyfinItem) {
 	types := map[string]bool{}
@@ -157,7 +160,7 @@ func (c *modelCheck) checkItems(all []jellyfinItem) {
 		it := all[0]
 		types[it.Type] = true
 		if it.MediaType == "Video" || it.MediaType == "Audio" {
-			for _, profile := range []string{"null", androidProfile, rokuProfile, appleProfile} {
+			for _, profile := range []string{"null", findroidProfile, androidProfile, rokuProfile, appleProfile} {
 				c.check(c.jellyfinApp, "POST /Items/"+it.ID+"/PlaybackInfo", `{"DeviceProfile": `+profile+`}`, "PlaybackInfoResponse")
 			}
 		} else if it.MediaType != "Photo" {
@@ -168,6 +171,9 @@ func (c *modelCheck) checkItems(all []jellyfinItem) {
 			}
 		}
 		c.check(c.jellyfinApp, "/Items/"+it.ID, "", "BaseItemDto")
+	}
+	if !slices.ContainsFunc(c.responses, func(r modelResponse) bool { return strings.Contains(r.body, `"Name":"Dawn"`) }) {
+		c.t.Error("the test has seen no chapter")
 	}
 	if len(types) != 11 {
 		c.t.Errorf("the test has seen only these types of items: %v", types)

@@ -47,7 +47,7 @@ func (f *fixture) in(t *testing.T) *fixture {
 	return &sub
 }
 
-// Each MP4 file of the library has H.264 and AAC. Each MKV file has H.264, E-AC-3 and subtitles.
+// Each MP4 file of the library has H.264 and AAC. Each MKV file has H.264, E-AC-3, subtitles and a chapter.
 const (
 	harbourFilm = "Films/Harbour (2019)/Harbour (2019).mp4"
 	stormFilm   = "Films/Storm (2021)/Storm (2021).mkv"
@@ -119,16 +119,16 @@ func jellyfinLibrary(t *testing.T) fstest.MapFS {
 		return &fstest.MapFile{Data: b}
 	}
 	dir := t.TempDir()
-	if err := os.WriteFile(filepath.Join(dir, "inside.srt"), cue("Inside the film").Data, 0o600); err != nil {
+	if err := os.CopyFS(dir, fstest.MapFS{"inside.srt": cue("Inside the film"), "chapters.txt": text(";FFMETADATA1\n[CHAPTER]\nTIMEBASE=1/1\nSTART=0\nEND=60\ntitle=Dawn\n")}); err != nil {
 		t.Fatal(err)
 	}
-	film := func(name string, args ...string) *fstest.MapFile {
+	film := func(name, args string) *fstest.MapFile {
 		input := fmt.Sprintf("-nostdin -v error -f lavfi -i color=blue:s=160x90:r=2:d=%d -f lavfi -i sine=r=8000:d=%[1]d", jellyfinSeconds)
-		runClient(t, "", "", "ffmpeg", slices.Concat(strings.Fields(input), args, strings.Fields("-c:v libx264 -preset ultrafast -g 4"), []string{filepath.Join(dir, name)})...)
+		runClient(t, dir, "", "ffmpeg", strings.Fields(input+" "+args+" -c:v libx264 -preset ultrafast -g 4 "+name)...)
 		return read(os.DirFS(dir), name)
 	}
-	mp4 := film("film.mp4", strings.Fields("-c:a aac -aac_coder fast -b:a 8k -movflags +faststart")...)
-	mkv := film("film.mkv", append([]string{"-i", filepath.Join(dir, "inside.srt")}, strings.Fields("-c:a eac3 -ar 32000 -b:a 32k -c:s srt -metadata:s:s language=fre")...)...)
+	mp4 := film("film.mp4", "-c:a aac -aac_coder fast -b:a 8k -movflags +faststart")
+	mkv := film("film.mkv", "-i inside.srt -i chapters.txt -c:a eac3 -ar 32000 -b:a 32k -c:s srt -metadata:s:s language=fre")
 	const album, series = "Music/The Oscillators/Small Steps (2024)/", "Series/Coast (2022)/"
 	sample := func(name string) *fstest.MapFile { return read(sampleFiles, path.Join("sample", name)) }
 	poster, backdrop := sample("Films/Salt Road (2019)/poster.jpg"), sample("Films/Salt Road (2019)/fanart.jpg")
