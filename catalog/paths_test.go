@@ -96,6 +96,11 @@ func testPathsWithSameName(t *testing.T, tc *testCatalog) {
 	equal(t, tc.fileAt(t, tc.a, "Films/Été.mp4"), int32(0))
 	equal(t, tc.fileAt(t, tc.a, fmt.Sprintf("Films/Été [id%d].mp4", first)), int32(0))
 
+	tc.clock.advance(time.Second)
+	_, _, err := tc.Restore(ctx, tc.a, []int32{first}, nil)
+	ok(t, err)
+	equal(t, tc.fileAt(t, tc.a, "Films/ÉTÉ.mp4"), first)
+
 	ok(t, tc.PurgeFile(ctx, tc.a, first))
 	equal(t, tc.walk(t, tc.a), []string{ofShare, "Films/e\u0301te\u0301.mp4"})
 	equal(t, tc.fileAt(t, tc.a, ofOlder), older)
