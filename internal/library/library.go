@@ -14,6 +14,7 @@ import (
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/facts"
 	"github.com/teleplay/teleplay/internal/keep"
+	"github.com/teleplay/teleplay/internal/limits"
 	"github.com/teleplay/teleplay/internal/sources"
 	"github.com/teleplay/teleplay/node/media"
 )
@@ -51,6 +52,7 @@ type Options struct {
 type Library struct {
 	o          Options
 	unprepared *Library
+	listings   limits.Slots
 }
 
 // New returns a Library.
@@ -67,7 +69,8 @@ func New(o Options) *Library {
 	if o.Receiver == nil {
 		o.Receiver = sequentialReceiver{o.Catalog, o.WriteUpload}
 	}
-	l := &Library{o, &Library{o: o}}
+	listings := make(limits.Slots, maxListings)
+	l := &Library{o, &Library{o, nil, listings}, listings}
 	l.unprepared.o.PrepareNext, l.unprepared.unprepared = func([]int32) {}, l.unprepared
 	return l
 }

@@ -12,6 +12,9 @@ type Paths interface {
 	List(ctx context.Context, user int32, path []string) ([]paths.Entry, error)
 }
 
+// maxListings is how many whole folders are read at the same time, so that the database stays free for streams.
+const maxListings = 2
+
 // Path returns the file or folder at a path. With inside, the entries in a folder follow. It reads nothing from
 // Telegram. Callers must not change the files and folders.
 func (v *View) Path(ctx context.Context, path []string, inside bool) ([]paths.Entry, error) {
@@ -19,6 +22,11 @@ func (v *View) Path(ctx context.Context, path []string, inside bool) ([]paths.En
 	case p == nil:
 		return nil, paths.ErrNotFound
 	case inside:
+		release, err := v.library.listings.Wait(ctx)
+		if err != nil {
+			return nil, err
+		}
+		defer release()
 		return p.List(ctx, v.user, path)
 	default:
 		e, err := p.Find(ctx, v.user, path)
