@@ -3,6 +3,7 @@ package playback
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -55,6 +56,9 @@ var (
 	tsCodecs  = []string{"h264", "hevc", "aac", "mp3", "ac3", "eac3"}
 )
 
+// tsAAC matches the kinds of AAC that MPEG-TS can have, which excludes xHE-AAC, or an unknown kind.
+var tsAAC = regexp.MustCompile(`^(mp4a\.40\.([1-5]|29))?$`)
+
 func (c Client) takesTS() bool { return c.can("ts-segments") }
 
 // takesInSegments reports whether the client's segments may have a track, provided that it can decode the track.
@@ -63,7 +67,7 @@ func (c Client) takesInSegments(t facts.Track) bool {
 	case c.can("hls-codecs") && !c.can("hls-"+t.Codec):
 		return false
 	case c.takesTS(): // these segments cannot say that a picture has Dolby Vision or must be turned
-		return slices.Contains(tsCodecs, t.Codec) && t.HDR != facts.DolbyVision && t.Rotation == 0
+		return slices.Contains(tsCodecs, t.Codec) && t.HDR != facts.DolbyVision && (t.Codec != "aac" || tsAAC.MatchString(t.CodecString)) && t.Rotation == 0
 	}
 	return slices.Contains(mp4Codecs, t.Codec)
 }

@@ -139,6 +139,8 @@ func TestWordsOfDeviceProfiles(t *testing.T) {
 		device = "mp4,hls,h264,hevc,hevc-10,av1,aac,ac3,eac3,opus,surround,hdr,dolby-vision,"
 		listed = "hls-codecs,hls-h264,hls-aac"
 	)
+	extendedAAC := film("mkv", "h264", "aac", 2)
+	extendedAAC.Audio[0].CodecString = "mp4a.40.42"
 	for _, c := range []struct {
 		words string
 		film  facts.Facts
@@ -146,6 +148,7 @@ func TestWordsOfDeviceProfiles(t *testing.T) {
 	}{
 		{"ts-segments", film("mp4", "h264", "aac", 2), "direct copy-copy0-ts copy-stereo0-ts 1080-stereo0-ts"},
 		{"ts-segments", film("mkv", "hevc", "eac3", 6), "copy-copy0-ts copy-dolby0-ts copy-stereo0-ts 1080-copy0-ts 1080-stereo0-ts"},
+		{"ts-segments", extendedAAC, "copy-stereo0-ts 1080-stereo0-ts"},
 		{"ts-segments", film("mkv", "h264", "", 0), "copy-ts 1080-ts"},
 		{"ts-segments", film("mkv", "h264", "opus", 2), "copy-stereo0-ts 1080-stereo0-ts"},
 		{"ts-segments", film("mkv", "av1", "opus", 6), "1080-dolby0-ts 1080-stereo0-ts"},
