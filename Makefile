@@ -70,7 +70,7 @@ deps: venvs ## installs what the tests need: two browsers, ffmpeg, vips, Postgre
 programs:
 	@.ci/deps.sh $(DEBIAN)
 
-venvs: programs
+venvs: toolchain programs
 	@.ci/venvs.sh
 	@.ci/jellyfin-sdks.sh
 
@@ -142,7 +142,7 @@ lint-go: toolchain web/dist/index.html
 test-go: web
 	@.ci/parts.sh test '$(MAKE)' '2 $(GO_TESTS)'
 
-test-plain: # the tests of cmd/teleplay start real processes, which mostly wait, so they run beside test-race
+test-plain: web # the tests of cmd/teleplay start real processes, which mostly wait, so they run beside test-race
 	@$(GO_TEST) -parallel 6 $(PLAIN)
 
 test-race: # the compiler is faster if it collects garbage less often; the tests keep Go's default

@@ -58,7 +58,7 @@ func (srv *testServer) followerOverNetwork(change func(*options)) *testServer {
 		o.Grace = time.Minute // so long that the test notices if the shutdown of a node waits for open event streams
 		change(o)
 		leader, _, _ := srv.run(*o)
-		o.Library, o.Peers = nil, connectToLeader(srv.t, leader)
+		o.Library, o.Peers = nil, patiently(connectToLeader(srv.t, leader))
 	})
 }
 
