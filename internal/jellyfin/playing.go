@@ -91,7 +91,7 @@ func (p player) plan(ctx context.Context, id int32, first bool) (mediaSource, er
 		return out, nil
 	}
 	ticket, _, err := q.Access().NewTicket(q.Viewer, f, access.PlayingTime(f))
-	query := url.Values{"ticket": {ticket}, "viewer": {p.session}}
+	query := url.Values{"ticket": {ticket}, "viewer": {p.session}, "PlaySessionId": {p.session}} // Samsung's app reads the last one from this URL
 	if start := q.seconds("starttimeticks"); first && start > 0 && start < s.facts.Duration {
 		query.Set("start", strconv.FormatFloat(start, 'f', 3, 64))
 	}

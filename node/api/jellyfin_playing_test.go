@@ -60,8 +60,9 @@ func TestJellyfinPlaysAsTheProfileSays(t *testing.T) {
 
 	converted := ask("StartTimeTicks=50000000", "aac", "srt")
 	srv.wantRaw(200, withoutToken(converted.MediaSources[0].TranscodingURL))
-	app.wantRaw(204, app.request("DELETE", "/Videos/ActiveEncodings?PlaySessionId="+converted.PlaySessionID, nil))
-	if playlist, left := converter.take()[0], <-converter.left; playlist.Time != 5 || playlist.Viewer != left {
+	_, query, _ := strings.Cut(converted.MediaSources[0].TranscodingURL, "?")
+	app.wantRaw(204, app.request("DELETE", "/Videos/ActiveEncodings?"+query, nil))
+	if playlist, left := converter.take()[0], <-converter.left; playlist.Time != 5 || playlist.Viewer != left || !strings.HasSuffix(left, " "+converted.PlaySessionID) {
 		t.Errorf("the converter got %+v, and the player %q has left", playlist, left)
 	}
 	if !bytes.Equal(srv.wantRaw(200, withoutToken("/Videos/"+id+"/stream.mkv?static=true&MediaSourceId="+id)), content) {
