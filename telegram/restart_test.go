@@ -58,49 +58,50 @@ func TestForgottenHomeDataCentre(t *testing.T) {
 func TestRestartNeedsNoLogin(t *testing.T) {
 	for name, bots := range testVariants(map[string]int{"main bot alone": 1, "one helper": 2}, "main bot alone") {
 		t.Run(name, func(t *testing.T) {
-			const size, seed = mib, 7
-			w := newTestTelegram(t, fake.Options{Bots: bots})
-			media := syntheticFile(seed, size)
-			media["dc"] = 4
-			message := w.storeFiles(media)[0]
-			path := filepath.Join(t.TempDir(), "telegram.keys")
-			runOnce := func() {
-				o := w.options(openKeys(t, path))
-				b := telegram.NewMainBot(o, w.info.Bots[0].Token, fixedState{})
-				p := telegram.NewPool(o, w.tokens(min(1, bots-1), bots))
-				endBot := runInBackground(t, "main bot", b.Run)
-				endPool := runInBackground(t, "pool", p.Run)
-				ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
-				defer cancel()
-				// SetCommands is called before the main bot is logged in, and waits for the login.
-				if err := b.SetCommands(ctx, []teleplay.Command{{Name: "help", Description: "What I can do"}}); err != nil {
-					t.Error(err)
-				}
-				self, err := b.Self(ctx)
-				if err != nil || self.ID != w.info.Bots[0].ID {
-					t.Errorf("Self returned the account %+v and error %v, want the main bot's own account", self, err)
-				}
-				for !p.Ready() {
-					if ctx.Err() != nil {
-						t.Fatal("no helper bot of the pool was logged in in time")
+			inBubble(t, fake.Options{Bots: bots}, func(t *testing.T, w *testTelegram) {
+				const size, seed = mib, 7
+				media := syntheticFile(seed, size)
+				media["dc"] = 4
+				message := w.storeFiles(media)[0]
+				path := filepath.Join(t.TempDir(), "telegram.keys")
+				runOnce := func() {
+					o := w.options(openKeys(t, path))
+					b := telegram.NewMainBot(o, w.info.Bots[0].Token, fixedState{})
+					p := telegram.NewPool(o, w.tokens(min(1, bots-1), bots))
+					endBot := runInBackground(t, "main bot", b.Run)
+					endPool := runInBackground(t, "pool", p.Run)
+					ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
+					defer cancel()
+					// SetCommands is called before the main bot is logged in, and waits for the login.
+					if err := b.SetCommands(ctx, []teleplay.Command{{Name: "help", Description: "What I can do"}}); err != nil {
+						t.Error(err)
 					}
-					time.Sleep(time.Millisecond)
+					self, err := b.Self(ctx)
+					if err != nil || self.ID != w.info.Bots[0].ID {
+						t.Errorf("Self returned the account %+v and error %v, want the main bot's own account", self, err)
+					}
+					for !p.Ready() {
+						if ctx.Err() != nil {
+							t.Fatal("no helper bot of the pool was logged in in time")
+						}
+						time.Sleep(time.Millisecond) // on the simulated clock
+					}
+					if got, want := hashFile(t, p, message, seed, size); got != want {
+						t.Errorf("the downloaded file has hash %s, want %s", got, want)
+					}
+					endPool()
+					endBot()
 				}
-				if got, want := hashFile(t, p, message, seed, size); got != want {
-					t.Errorf("the downloaded file has hash %s, want %s", got, want)
+				runOnce()
+				want := totals{Exchanges: bots + 1, Logins: bots} // one auth key for each bot in its home data centre, and one more for the bot that downloads the file from data centre 4
+				if got := w.totals(); !cmp.Equal(got, want) {
+					t.Errorf("at the first start the fake Telegram counted %+v, want %+v", got, want)
 				}
-				endPool()
-				endBot()
-			}
-			runOnce()
-			want := totals{Exchanges: bots + 1, Logins: bots} // one auth key for each bot in its home data centre, and one more for the bot that downloads the file from data centre 4
-			if got := w.totals(); !cmp.Equal(got, want) {
-				t.Errorf("at the first start the fake Telegram counted %+v, want %+v", got, want)
-			}
-			runOnce()
-			if got := w.totals(); !cmp.Equal(got, want) {
-				t.Errorf("after the second start the fake Telegram's counters are %+v, want the same as after the first: %+v", got, want)
-			}
+				runOnce()
+				if got := w.totals(); !cmp.Equal(got, want) {
+					t.Errorf("after the second start the fake Telegram's counters are %+v, want the same as after the first: %+v", got, want)
+				}
+			})
 		})
 	}
 }
