@@ -37,7 +37,7 @@ type Protocol struct {
 type LoginKind int
 
 const (
-	ByPassword  LoginKind = iota // an app password, also by Basic authentication, or an access token
+	ByPassword  LoginKind = iota // an app password or an access token; if the Mount Writes, with the right Change and not by Basic authentication
 	ByAppToken                   // Protocol.Token
 	ByPictureID                  // Protocol.Token, or the first of Mount.IDs while its device is logged in
 	ByFileID                     // Protocol.Token, or Mount.IDs if their device has recently opened the first one
@@ -76,7 +76,9 @@ func mountRoute(a *API, p *Protocol, m Mount) *route {
 	}
 	switch m.Login {
 	case ByPassword:
-		r.auth = authAppPassword
+		if r.auth = authAppPassword; m.Effect == Writes { // browsers add Basic passwords to requests from other websites
+			r.auth, r.right = authUser, access.Change
+		}
 	case Anonymous:
 		r.auth = authAnonymous
 	case AnyNode:

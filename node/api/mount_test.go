@@ -87,6 +87,7 @@ func TestMountedRoutesGetTheRulesOfAccess(t *testing.T) {
 		node.wantRaw(200, call{method: "GET", path: "/other/look?item=" + itoa(own.ID), token: token, header: http.Header{"Tp-Grant": {"x"}}}) // a grant would have status 204
 		node.wantRaw(404, call{method: "GET", path: play(bobs), header: player})
 		node.wantRaw(401, call{method: "GET", path: play(other) + ticket})
+		node.wantRaw(401, call{method: "GET", path: "/other/new-folder", header: player})
 		node.wantRaw(404, call{method: "GET", path: "/Other/unknown", header: player})
 		node.wantRaw(403, call{method: "GET", path: "/other/new-folder", header: http.Header{"Cookie": {"tp=" + token}}}) // another website may have sent it
 	}
