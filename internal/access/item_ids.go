@@ -34,7 +34,7 @@ type ItemKind uint8
 // ItemFile is the kind of an Item whose object is a file.
 const ItemFile ItemKind = 1
 
-// Item is what an id names.
+// Item names a file, a work, a folder or another object. ItemID encrypts it to an id.
 type Item struct {
 	Kind   ItemKind
 	Object int32

@@ -24,7 +24,7 @@ var (
 	errBadXML    = teleplay.Fail(teleplay.ErrInvalid, "bad_request", "The body must be empty, or a propfind element in UTF-8 without a DOCTYPE.")
 )
 
-// wanted is what a PROPFIND request asks for.
+// wanted lists the properties that a PROPFIND request asks for.
 type wanted struct {
 	all       bool       // each property that an entry has, besides named
 	onlyNames bool       // without values

@@ -17,7 +17,8 @@ import (
 	"github.com/teleplay/teleplay/internal/long"
 )
 
-// toTS returns a segment as MPEG-TS, and checks the announced size.
+// toTS returns a segment as MPEG-TS, and checks the announced size. A wrong size panics, because the
+// tests with damaged segments accept errors.
 func toTS(n int, init, segment []byte) ([]byte, error) {
 	r, size, err := new(hls.Film).TS(n, init, io.NewSectionReader(bytes.NewReader(segment), 0, int64(len(segment))))
 	if err != nil {

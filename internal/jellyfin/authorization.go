@@ -9,7 +9,7 @@ import (
 	"github.com/teleplay/teleplay/node/api"
 )
 
-// authorization is what an app says about itself in a header.
+// authorization has the token and the names that an app sends in a header.
 type authorization struct{ token, client, version, device, deviceID string }
 
 // parseAuthorization reads a header such as `MediaBrowser Client="TV", Token=abc`. The fields may be in any order,

@@ -12,6 +12,9 @@ import (
 // DiscoveryAddress is where apps ask the local network for servers.
 const DiscoveryAddress = ":7359"
 
+// searchPacket is the text that apps broadcast, in lower case.
+const searchPacket = "who is jellyfinserver?"
+
 // Discovery answers apps that search for servers.
 type Discovery struct {
 	Channel int64 // as for Protocol
@@ -31,7 +34,7 @@ func (d Discovery) Serve(ctx context.Context, conn net.PacketConn) {
 			return
 		}
 		app, _ := from.(*net.UDPAddr)
-		if err != nil || app == nil || !isLocal(app.AddrPort().Addr()) || !strings.HasPrefix(strings.ToLower(string(question[:n])), "who is jellyfinserver?") {
+		if err != nil || app == nil || !isLocal(app.AddrPort().Addr()) || !strings.HasPrefix(strings.ToLower(string(question[:n])), searchPacket) {
 			continue
 		}
 		if local, ok := addressTowards(app); ok {

@@ -21,7 +21,7 @@ const (
 	kindGenre  access.ItemKind = 7 // likewise
 )
 
-// itemType is what Jellyfin calls the kind of an item.
+// itemType is Jellyfin's name for the kind of an item.
 type itemType string
 
 const (

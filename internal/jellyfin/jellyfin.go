@@ -25,9 +25,9 @@ const (
 
 // server has what all requests share.
 type server struct {
-	id     string
-	pauses pauses
-	cache  *outlineCache
+	id    string
+	saved savedPositions
+	cache *outlineCache
 }
 
 // Protocol returns the routes for the library in this storage channel.

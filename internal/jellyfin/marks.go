@@ -32,10 +32,10 @@ func (s *server) savePosition(ctx context.Context, q *request, paused bool) erro
 		return err
 	}
 	at := position{file, update.Position}
-	if update.Position == 0 || paused && s.pauses.isAt(q.Viewer.Session, at) {
+	if update.Position == 0 || paused && s.saved.isAt(q.Viewer.Session, at) {
 		_, err = q.Editor.KeepAlive(ctx, q.Site(), file, update)
 	} else if _, err = q.Editor.SaveProgress(ctx, q.Site(), file, update); err == nil {
-		s.pauses.note(q.Viewer.Session, at)
+		s.saved.note(q.Viewer.Session, at)
 	}
 	return err
 }
@@ -45,25 +45,25 @@ type position struct {
 	seconds float64
 }
 
-// pauses has the position that was saved last for each login session. The zero value is ready.
-type pauses struct {
+// savedPositions has the position that was saved last for each login session. The zero value is ready.
+type savedPositions struct {
 	mu        sync.Mutex
 	bySession map[int32]position
 }
 
-// maxPauses is the size at which pauses forgets all positions. Each of them is then saved once more.
-const maxPauses = 1000
+// maxSavedPositions is the size at which savedPositions forgets all positions. Each of them is then saved once more.
+const maxSavedPositions = 1000
 
-func (p *pauses) isAt(session int32, at position) bool {
+func (p *savedPositions) isAt(session int32, at position) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.bySession[session] == at
 }
 
-func (p *pauses) note(session int32, at position) {
+func (p *savedPositions) note(session int32, at position) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.bySession == nil || len(p.bySession) >= maxPauses {
+	if p.bySession == nil || len(p.bySession) >= maxSavedPositions {
 		p.bySession = map[int32]position{}
 	}
 	p.bySession[session] = at

@@ -13,7 +13,7 @@ type handler func(context.Context, *request) (any, error)
 type sent struct{}
 
 // routes returns all routes. The paths that begin with /users/{user} are older forms, which many apps still use. No
-// handler reads the parameter user: only the token says who is logged in.
+// handler reads the parameter user: only the token identifies the viewer.
 func (s *server) routes() (all []api.Mount) {
 	add := func(m api.Mount, methods, paths string) {
 		for method := range strings.FieldsSeq(methods) {

@@ -157,7 +157,7 @@ func (a *API) authorize(ctx context.Context, q *request) (err error) {
 	case rule != authUpload && (q.route.protocol == nil || q.route.effect == Writes):
 		err = a.limits.Calls.Take(q.viewer.User.ID)
 	default:
-		open, owner := a.limits.Scans, q.viewer.Session // somebody who has copied an id of one device must not hinder the others
+		open, owner := a.limits.Scans, q.viewer.Session // each login has its own limit, so requests with one copied id cannot block the user's other devices
 		if rule == authUpload {
 			open, owner = a.limits.Uploads, q.viewer.User.ID
 		}

@@ -12,7 +12,7 @@ interface ProfileChoiceProps {
   onChange: (profile: number | null) => void
 }
 
-/** Asks a person with profiles whom an app password is for. */
+/** Lets a person with profiles choose the profile of an app password. */
 export function ProfileChoice({ me, value, onChange }: ProfileChoiceProps) {
   const profiles = useProfiles().map(({ id, name }) => ({ value: id, text: name }))
   if (profiles.length === 0) return null
