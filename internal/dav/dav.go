@@ -54,6 +54,9 @@ func writeError(c api.Call, detail string) {
 		c.SetBodyString(xmlHeader + `<D:error xmlns:D="DAV:"><D:propfind-finite-depth/></D:error>` + "\n")
 		return
 	}
+	if c.Response.StatusCode() == 401 {
+		detail += " Use any user name and an app password. The web app creates one in Settings, Connect a device."
+	}
 	c.SetContentType("text/plain; charset=utf-8")
 	c.SetBodyString(detail + "\n")
 }

@@ -188,3 +188,11 @@ func TestWebDAVRefusals(t *testing.T) {
 		node.wantRaw(200, davCall("GET", "/dav/a.mp4", "", login))
 	}
 }
+
+func TestWebDAVSaysHowToLogIn(t *testing.T) {
+	for _, node := range newTestServer(t).withWebDAV(func(*options) {}) {
+		if got := node.wantRaw(401, davCall("GET", "/dav/", "", basicAuth("wrong"))); !strings.Contains(string(got), "Connect a device") {
+			t.Errorf("a wrong password gets %q, which does not say where to get one", got)
+		}
+	}
+}
