@@ -225,6 +225,7 @@ func (l *lane) connect(ctx context.Context) (up bool, err error) {
 	}
 	if l.forUploads { // gotd would fill a slow line with copies of each part that has no acknowledgement after 5 s
 		options.RetryInterval, options.PingTimeout = time.Hour, uploadPingTimeout
+		options.RequestTimeout = uploadServiceTimeout
 		defer connector.Keys.dataCentre(l.dc).mayStayOpen(pingInterval + uploadPingTimeout)
 	}
 	if known {

@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/gotd/td/mt"
 	"github.com/teleplay/teleplay"
 )
 
@@ -225,4 +226,13 @@ func (u *uploadLanes) keep(n int) {
 		l.retire()
 	}
 	u.lanes = u.lanes[:n]
+}
+
+// uploadServiceTimeout returns the time limit for a request that gotd itself sends on an upload lane. Like a ping, the
+// request for salts waits behind the parts, and its failure would end the connection.
+func uploadServiceTimeout(request uint32) time.Duration {
+	if request == mt.GetFutureSaltsRequestTypeID {
+		return uploadPingTimeout
+	}
+	return 15 * time.Second // gotd's default
 }

@@ -121,6 +121,17 @@ func TestUploadOnASlowLine(t *testing.T) {
 	}
 }
 
+// gotd asks for new salts each hour. That request waits behind a part, which must not end the connection.
+func TestUploadOnASlowLineOutlastsTheRequestForSalts(t *testing.T) {
+	const rate, size = slowLine / 8, 56 * uploadPart // 63 minutes
+	onUplink(t, rate, func(t *testing.T, w *testTelegram, b *telegram.MainBot) {
+		sendFiles(t, b, 1, size)
+		if n := w.uploadCounts().Received; n > size+uploadPart {
+			t.Errorf("%d bytes were sent for a file of %d", n, size)
+		}
+	})
+}
+
 func TestUploadWhenTheLineSlowsDown(t *testing.T) {
 	onUplink(t, fastLine, func(t *testing.T, w *testTelegram, b *telegram.MainBot) {
 		sendFiles(t, b, 1, 4*uploadPart)
