@@ -17,7 +17,7 @@
     <profile>
       <id>bench</id>
       <activation><property><name>bench</name></property></activation>
-      <properties><groups>bench</groups><excludedGroups/></properties>
+      <properties><groups>bench</groups><excludedGroups/><argLine/></properties>
     </profile>
   </profiles>
   <build>

@@ -18,6 +18,7 @@ import app.teleplay.core.state.Icon
 import app.teleplay.core.state.Key
 import app.teleplay.core.state.step
 import app.teleplay.core.testing.Demo
+import app.teleplay.core.testing.WAIT_LIMIT_MS
 import app.teleplay.core.testing.film
 import app.teleplay.core.testing.landscape
 import app.teleplay.ui.Platform
@@ -91,7 +92,7 @@ class PreviewTest {
     @Test
     fun `a new user logs in with the remote control, starts three films, and finds them on Home and on a phone`(): Unit = runBlocking(Dispatchers.Main) {
         Demo().use { demo ->
-            withTimeout(300_000) {
+            withTimeout(WAIT_LIMIT_MS) {
                 val names = listOf("Winter Garden (2022)", "Paper Mountains (2018)", "Night Train (2020)", "Northern Passage (2021)", "The Lighthouse (2019)") +
                     listOf("Harbour S01E01 Low Tide", "Harbour S01E02 The Ferry")
                 names.forEachIndexed { index, name ->

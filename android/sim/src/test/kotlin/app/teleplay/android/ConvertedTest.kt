@@ -46,7 +46,7 @@ class ConvertedTest {
     @get:Rule
     val decoders = StandInDecoders()
 
-    private val demo = Demo()
+    private val demo = Demo(ffmpeg = true)
     private val application = RuntimeEnvironment.getApplication().teleplay
     private val app = application.app
     private val player = application.engine.player
@@ -74,7 +74,7 @@ class ConvertedTest {
     @Test
     fun `a film with DTS plays converted from a later second, with its main track and its forced subtitles, seeks, and reports its position`() {
         File(directory.root, "forced.srt").writeText("1\n00:01:00,500 --> 00:01:01,500\n<i>Bonjour</i>\n")
-        val inputs = "-f lavfi -i testsrc=size=160x90:rate=5:duration=90,noise=alls=30:allf=t -f lavfi -i sine=duration=90:sample_rate=48000 -i forced.srt"
+        val inputs = "-f lavfi -i testsrc=size=160x90:rate=5:duration=90,noise=alls=30:allf=t -f lavfi -i anoisesrc=d=90:r=48000:a=0.1:seed=1 -i forced.srt"
         val codecs = "-c:v libx264 -preset ultrafast -pix_fmt yuv420p -g 10 -c:a:0 dca -b:a:0 400k -strict -2 -c:a:1 aac -ar:a:1 22050 -c:s srt"
         val tracks = "-map 0 -map 1 -map 1 -map 2 -metadata:s:a language=eng -metadata:s:a:1 title=Commentary -metadata:s:s language=eng -disposition:s forced"
         val bytes = ffmpeg(directory.root, "film.mkv", "$inputs $codecs $tracks").readBytes()
@@ -112,6 +112,8 @@ class ConvertedTest {
         await("the position on the server") { stored.takeIf { it.isCompleted } }
         assertEquals(45_000L to 45, player.currentPosition to runBlocking { stored.await() })
 
+        app.send(PlayerEvent.SeekTo(85_000))
+        awaitReady(85_000)
         app.send(PlayerEvent.SetPlaying(true))
         await("the end of the film") { state.takeIf { it.playback == null } }
         await("the card of a watched film") { state.content(Query.Home)?.recent?.find { it.id == film.id && it.completed } }

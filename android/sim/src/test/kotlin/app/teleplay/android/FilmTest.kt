@@ -56,7 +56,7 @@ class FilmTest {
     @get:Rule
     val decoders = StandInDecoders()
 
-    private val demo = Demo()
+    private val demo = Demo(ffmpeg = true)
     private val application = RuntimeEnvironment.getApplication().teleplay
     private val player = application.engine.player
     private val state get() = application.app.state.value

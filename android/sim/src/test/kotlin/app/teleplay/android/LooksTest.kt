@@ -46,9 +46,9 @@ import kotlinx.coroutines.runBlocking
 import org.junit.After
 import org.junit.Assert.assertEquals
 import org.junit.Assert.assertNull
-import org.junit.Assume.assumeTrue
 import org.junit.Rule
 import org.junit.Test
+import org.junit.experimental.categories.Category
 import org.junit.rules.TemporaryFolder
 import org.junit.runner.RunWith
 import org.robolectric.Robolectric
@@ -63,6 +63,9 @@ import org.robolectric.shadows.ShadowAccessibilityRecord
 import java.io.File
 import java.time.Duration
 import java.time.Instant
+
+/** Marks what only draws pictures for people. It runs with `-Dpictures`. */
+interface Pictures
 
 /** The screens of the library as Android draws them and as it describes them to a screen reader. */
 @RunWith(RobolectricTestRunner::class)
@@ -171,8 +174,7 @@ class LooksTest {
 
     /** Logs in to a library in which three videos are started, one is watched and one is kept. */
     private fun visit() {
-        assumeTrue("only with -Dpictures", System.getProperty("pictures") != null)
-        val server = Demo(library = longSample())
+        val server = Demo(library = longSample(), ffmpeg = true)
         logIn(server)
         await("the artwork") { state.content(Query.Home)?.works?.takeIf { all -> all.count { it.posterUrl != null && it.minAge != null } >= 9 } }
         runBlocking {
@@ -221,6 +223,7 @@ class LooksTest {
     }
 
     @Test
+    @Category(Pictures::class)
     fun `pictures of a television`() {
         visit()
         showAll()
@@ -250,6 +253,7 @@ class LooksTest {
     }
 
     @Test
+    @Category(Pictures::class)
     @Config(qualifiers = "w411dp-h891dp-xhdpi")
     fun `pictures of a phone`() {
         visit()

@@ -58,7 +58,7 @@ class ShrunkAppCheck {
     @get:Rule
     val directory = TemporaryFolder()
 
-    private val demo = Demo()
+    private val demo = Demo(ffmpeg = true)
     private lateinit var activity: Activity
 
     @After

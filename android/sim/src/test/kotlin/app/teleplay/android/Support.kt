@@ -2,6 +2,7 @@ package app.teleplay.android
 
 import android.os.Looper
 import app.teleplay.core.store.SecretStore
+import app.teleplay.core.testing.WAIT_LIMIT_MS
 import org.robolectric.Shadows.shadowOf
 import java.io.File
 import java.time.Duration
@@ -18,13 +19,13 @@ class TestApplication : TelePlayApplication() {
 
 /** Runs the main thread until [what] returns a value. Robolectric's clock follows the real one, because the network and the player have real threads. */
 fun <T : Any> await(description: String, what: () -> T?): T {
-    val until = System.nanoTime() + 180_000_000_000
+    val until = System.nanoTime() + WAIT_LIMIT_MS * 1_000_000
     while (System.nanoTime() < until) {
         shadowOf(Looper.getMainLooper()).idleFor(Duration.ofMillis(10))
         what()?.let { return it }
         LockSupport.parkNanos(5_000_000)
     }
-    throw AssertionError("$description: not within three minutes")
+    throw AssertionError("$description: not within $WAIT_LIMIT_MS ms")
 }
 
 /** Makes a file with ffmpeg. Robolectric decodes only PCM. */

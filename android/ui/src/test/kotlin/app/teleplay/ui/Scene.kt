@@ -58,12 +58,13 @@ class Scene(val driver: Driver, private val photoProblem: Boolean = false) :
     /** Returns the picture after all animations. */
     fun draw(): SkiaImage {
         state = driver.state
-        val until = nanos + 20_000_000_000
-        do {
+        val until = nanos + 4_000_000_000 // a spinner never stops
+        while (true) {
             nanos += 500_000_000
-            scene.render(nanos).close()
-        } while (scene.hasInvalidations() && nanos < until)
-        return scene.render(nanos)
+            val picture = scene.render(nanos)
+            if (!scene.hasInvalidations() || nanos >= until) return picture
+            picture.close()
+        }
     }
 
     /** Returns the picture 30 ms later. */

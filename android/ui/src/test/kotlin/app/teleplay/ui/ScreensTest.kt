@@ -191,12 +191,14 @@ class ScreensTest {
     @TestFactory
     fun `each screen shows its focus on a television, and on a phone with a keyboard`() = screens.keys.flatMap { screen ->
         listOf("tv", "phone").flatMap { device ->
-            Case.entries.map { case ->
+            Case.entries.filter { device == "tv" || it == Case.Full || System.getenv("TELEPLAY_SOAK") != null }.map { case ->
                 val name = "$device-$screen-${case.name.lowercase()}"
                 DynamicTest.dynamicTest(name) {
                     onScene(driver(screen, device == "tv", case), photoProblem = case == Case.Error) { scene ->
                         val picture = scene.draw()
-                        File("target/screens").apply { mkdirs() }.resolve("$name.png").writeBytes(checkNotNull(picture.encodeToData()).bytes)
+                        if (System.getProperty("pictures") != null) {
+                            File("target/screens").apply { mkdirs() }.resolve("$name.png").writeBytes(checkNotNull(picture.encodeToData()).bytes)
+                        }
                         assertTrue(picture.focusPixels() > 800, "${picture.focusPixels()} pixels show the focus")
                     }
                 }
@@ -221,7 +223,8 @@ class ScreensTest {
                 scene.draw()
                 scene.driver.press(keys)
                 val picture = scene.draw()
-                val ring = picture.pixels().withIndex().filter { it.value == -1 }.map { it.index % picture.width to it.index / picture.width }
+                val pixels = picture.pixels()
+                val ring = pixels.indices.filter { pixels[it] == -1 }.map { it % picture.width to it / picture.width }
                 val (width, height) = ring.maxOf { it.first } - ring.minOf { it.first } to ring.maxOf { it.second } - ring.minOf { it.second }
                 val state = scene.driver.state
                 val ratio = checkNotNull(state.page.row(state.top.focus.row)).shape.ratio

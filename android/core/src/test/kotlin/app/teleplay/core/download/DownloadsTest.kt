@@ -205,7 +205,7 @@ class DownloadsTest {
     }
 }
 
-/** Skips a test that needs a right, and names it in the last line of `make test`. CI skips nothing. */
+/** Skips a test that needs a right, and names it in the last line of `make test-all`. CI skips nothing. */
 private fun requireRight(name: String, granted: Boolean) {
     if (granted) return
     check(System.getenv("CI") != "true") { "$name needs the right to create user namespaces" }

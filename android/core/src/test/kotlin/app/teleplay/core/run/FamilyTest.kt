@@ -77,7 +77,7 @@ class FamilyTest {
     private suspend fun RunningApp.awaitDownloads() = await { state -> state.downloads.map { it.file.fileName }.takeIf { it.isNotEmpty() } }
 
     @Test
-    fun `a child has its own downloads, positions and Watch Next, and gets out neither with a wrong PIN nor offline`() = test(timeoutMs = 300_000) {
+    fun `a child has its own downloads, positions and Watch Next, and gets out neither with a wrong PIN nor offline`() = test {
         val browser = demo.logIn()
         val library = Library(browser)
         val (cartoon, horror) = listOf("Cartoon.mkv", "Horror.mkv").map { name ->

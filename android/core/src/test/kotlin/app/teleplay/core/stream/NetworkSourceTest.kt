@@ -1,5 +1,6 @@
 package app.teleplay.core.stream
 
+import app.teleplay.core.testing.WAIT_LIMIT_MS
 import app.teleplay.core.testing.readAll
 import app.teleplay.core.testing.realClock
 import app.teleplay.core.testing.table
@@ -49,7 +50,7 @@ class NetworkSourceTest {
             fetched.value = 0
             var most = 0L
             val bytes = source(rate).readAll(from = 5) { read ->
-                if (read == 10 shl 20) runBlocking { withTimeout(20_000) { fetched.first { it - read >= ahead.first } } }
+                if (read == 10 shl 20) runBlocking { withTimeout(WAIT_LIMIT_MS) { fetched.first { it - read >= ahead.first } } }
                 most = maxOf(most, fetched.value - read)
             }
             assertEquals(size - 5, bytes.indices.count { bytes[it] == byteAt(it + 5L) }.toLong())

@@ -36,8 +36,8 @@ import java.util.concurrent.ConcurrentLinkedQueue
 import kotlin.io.path.createTempDirectory
 import kotlin.random.Random
 
-/** The real program, `teleplay demo`, with the user who talks to its bot. `make build` builds it. */
-class Demo(nodes: Int = 1, library: String = "../../cmd/teleplay/sample/Pictures") : Closeable {
+/** The real program, `teleplay demo`, with the user who talks to its bot. `make build` builds it. With `ffmpeg`, it first tries its encoder for seconds. */
+class Demo(nodes: Int = 1, library: String = "../../cmd/teleplay/sample/Pictures", ffmpeg: Boolean = false) : Closeable {
     private val data = createTempDirectory("teleplay-android").toFile()
     private val process = ProcessBuilder(
         File("../../bin/teleplay").path,
@@ -49,7 +49,7 @@ class Demo(nodes: Int = 1, library: String = "../../cmd/teleplay/sample/Pictures
         "--nodes=$nodes",
         "--listen=127.0.0.1:${reservePorts()}",
         "--control=127.0.0.1:${reservePorts()}",
-    ).redirectError(File(data, "log")).start()
+    ).redirectError(File(data, "log")).apply { if (!ffmpeg) environment()["FFMPEG_PATH"] = "off" }.start()
     private val ready = json.parseToJsonElement(process.inputReader().readLine() ?: error("the demo has ended: ${File(data, "log").readText()}")).jsonObject
     private val chat = "${ready.text("control_url")}/users/${ready.text("user")}/chats/${ready.text("bot")}"
     private val http = Http()

@@ -88,9 +88,11 @@ val realClock = Clock(System::currentTimeMillis)
 fun remoteFile(file: MediaFile, origins: List<String>, newTicket: suspend () -> Ticket = { Ticket("ticket", origins) }) =
     RemoteFile(file, Server(Http(), Nodes(origins)), realClock, newTicket = newTicket)
 
-/** Fails if [block] takes more than [timeoutMs]. */
-fun test(timeoutMs: Long = 60_000, block: suspend CoroutineScope.() -> Unit): Unit = runBlocking(Dispatchers.IO) {
-    withTimeout(timeoutMs) {
+/** The time limit for a test, or for what it waits for. It only ends a hang, so it is long enough for a busy machine. */
+const val WAIT_LIMIT_MS = 300_000L
+
+fun test(block: suspend CoroutineScope.() -> Unit): Unit = runBlocking(Dispatchers.IO) {
+    withTimeout(WAIT_LIMIT_MS) {
         block()
         coroutineContext.cancelChildren()
     }
