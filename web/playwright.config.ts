@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs'
 import { defineConfig } from '@playwright/test'
+import { TEST_LIMIT, WAIT_LIMIT } from './src/testing/wait'
 
 // The browser is the system's: nothing is downloaded. Its services stay off, so that
 // a request to a foreign host is always the app's own fault.
@@ -27,17 +28,15 @@ export default defineConfig({
   grepInvert: long ? [] : /@long/,
   fullyParallel: false,
   workers: 2,
-  // These timeouts only end a test that hangs. Other tests use the machine at the same time, which can make
-  // a test five times slower. Limits for times are in e2e/limits.ts.
-  timeout: 360_000,
-  expect: { timeout: 40_000 },
+  timeout: TEST_LIMIT,
+  expect: { timeout: WAIT_LIMIT, toPass: { timeout: WAIT_LIMIT } },
   forbidOnly: process.env.CI !== undefined,
   reporter: 'list',
   use: {
     viewport: { width: 1280, height: 800 },
     // Without a graphics card, animations cost much CPU time.
     contextOptions: { reducedMotion: long ? 'no-preference' : 'reduce' },
-    actionTimeout: 60_000,
+    actionTimeout: WAIT_LIMIT,
     launchOptions: {
       executablePath: process.env.CHROMIUM ?? (existsSync(shell) ? shell : '/usr/bin/chromium'),
       args: flags,

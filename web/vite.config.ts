@@ -3,6 +3,7 @@ import react from '@vitejs/plugin-react'
 import type { Plugin as PostcssPlugin } from 'postcss'
 import type { Plugin } from 'vite'
 import { defineConfig } from 'vitest/config'
+import { TEST_LIMIT, WAIT_LIMIT } from './src/testing/wait.ts'
 
 /** The node that `npm run dev` and `npm run preview` show: `teleplay demo` by default. */
 const node = process.env.TELEPLAY_URL ?? 'http://127.0.0.1:8000'
@@ -13,6 +14,12 @@ const withPage = [
   'src/lib/{events,http}.test.ts',
   'src/features/player/api/{ticket,converted}.test.ts',
 ]
+// In the pool vmThreads, a test cannot replace `location`.
+const withOwnLocation = ['src/app/use-fresh-page.test.tsx']
+const page = {
+  environment: 'jsdom',
+  setupFiles: ['src/testing/streams.ts', 'src/testing/setup.ts'],
+}
 
 export default defineConfig({
   plugins: [react(), keepDist()],
@@ -29,10 +36,11 @@ export default defineConfig({
     modulePreload: { polyfill: false },
   },
   test: {
-    // A test has several steps, each with a limit of its own, and a compiler may use the machine too.
-    testTimeout: 120_000,
+    testTimeout: TEST_LIMIT,
+    hookTimeout: WAIT_LIMIT,
     restoreMocks: true,
-    pool: 'threads',
+    // This pool loads jsdom once for each worker, not for each file.
+    pool: 'vmThreads',
     maxWorkers: 2,
     // jsdom takes longer to start than most tests, so only those have it that need a page.
     projects: [
@@ -42,12 +50,9 @@ export default defineConfig({
       },
       {
         extends: true,
-        test: {
-          environment: 'jsdom',
-          include: ['src/**/*.test.tsx', ...withPage],
-          setupFiles: ['src/testing/setup.ts'],
-        },
+        test: { ...page, include: ['src/**/*.test.tsx', ...withPage], exclude: withOwnLocation },
       },
+      { extends: true, test: { ...page, include: withOwnLocation, pool: 'threads' } },
     ],
   },
 })

@@ -71,7 +71,7 @@ test('a deleted link ends its film at both nodes within a minute @long', async (
   await owner.call(`DELETE /api/links/${link.id}`)
   for (const url of urls) {
     const status = async () => (await fetch(url, { method: 'HEAD' })).status
-    await expect.poll(status, { intervals: [2_000], timeout: 45_000 }).toBe(404)
+    await expect.poll(status, { intervals: [2_000] }).toBe(404)
   }
   for (const stream of paused) await expect(stream.arrayBuffer()).rejects.toThrow()
 })
@@ -141,5 +141,5 @@ test('W16, what is wrong: nodes, bots with their waits, cache, streams and jobs;
 
   await button(nodes.last(), /^Drain /).click()
   await button(page.getByRole('dialog'), 'Drain').click()
-  await expect(nodes.last()).toContainText('Stopped', { timeout: 45_000 })
+  await expect(nodes.last()).toContainText('Stopped')
 })

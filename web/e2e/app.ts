@@ -58,7 +58,6 @@ export function household(
 ) {
   let home: Household
   test.beforeAll(async ({ browser }) => {
-    test.setTimeout(600_000)
     home = await Household.start(options)
     await fill?.(home, browser)
   })

@@ -23,13 +23,11 @@ import { plays } from './screen'
 import { Site } from './site'
 
 const MB = 1024 * 1024
-const patiently = expect.configure({ timeout: 90_000 })
 const badge = (page: Page, title: string, name: string | RegExp) =>
   tile(page, title).getByRole('img', { name, exact: true })
 const keepsOf = (person: Person) => person.call<Schemas['KeepList']>('GET /api/keeps')
 
 test.describe('the screens', () => {
-  test.describe.configure({ timeout: 300_000 })
   let films: number
   const home = household(async ({ owner }) => {
     films = await owner.addFolder('Films')
@@ -55,10 +53,10 @@ test.describe('the screens', () => {
     await command(page, card(page, 'Harbour'), 'Keep at home')
     await expect(toasts(page)).toContainText('Keeping “Harbour” at home (80 MB).')
     await expect(badge(page, 'Harbour', /^Being fetched \d+ %$/)).toBeVisible()
-    await patiently(tile(page, 'Harbour')).toContainText(/Ready in \d/)
+    await expect(tile(page, 'Harbour')).toContainText(/Ready in \d/)
     await check(page, 'film being fetched')
     await demo.control('/network', { default: { downlink: null } }, 'PATCH')
-    await patiently(badge(page, 'Harbour', 'Kept at home')).toBeVisible()
+    await expect(badge(page, 'Harbour', 'Kept at home')).toBeVisible()
     await check(page, 'kept film')
 
     await button(page, 'Filter').click()
@@ -72,14 +70,14 @@ test.describe('the screens', () => {
     await expect(toasts(page)).toContainText('Stopped keeping “Harbour”.')
     expect((await keepsOf(owner)).keeps).toEqual([])
     await button(toasts(page), 'Undo').click()
-    await patiently(badge(page, 'Harbour', 'Kept at home')).toBeVisible()
+    await expect(badge(page, 'Harbour', 'Kept at home')).toBeVisible()
 
     await owner.open(page, '/settings/server')
     await expect(page.getByRole('article')).toContainText(/Filled ahead.*Kept at home80 MB/)
     await check(page, 'server with kept files')
   })
 
-  test('the limit, a refusal with its figures, and the list with what others keep by arrow keys', async ({
+  test('the limit, a refusal with its figures, and the list with what others keep by arrow keys @long', async ({
     page,
     faults,
   }) => {
@@ -87,7 +85,7 @@ test.describe('the screens', () => {
     await member.call('POST /api/keeps', { folder_id: films })
     await owner.open(page, '/settings/at-home')
     const rows = row(page, 'Kept at home').getByRole('listitem')
-    await patiently(rows).toHaveText([/^Filmsfor \S.* · 2 files · 27 MB · Kept at home/])
+    await expect(rows).toHaveText([/^Filmsfor \S.* · 2 files · 27 MB · Kept at home/])
 
     await expect(page.getByRole('link', { name: 'At home', exact: true })).toBeFocused()
     await press(page, 'ArrowDown', 'ArrowRight')
@@ -121,14 +119,14 @@ test.describe('the screens', () => {
     forgiveFailedRequests(faults)
   })
 
-  test('one season of a series is kept', async ({ page }) => {
+  test('one season of a series is kept @long', async ({ page }) => {
     const { owner } = home()
     await owner.send(['S01E01', 'S01E02', 'S02E01'].map((code) => film(`Pier.${code}.mp4`, 1)))
     const [series] = await owner.call<Schemas['Series'][]>('GET /api/series')
     await owner.open(page, `/series/${series?.key ?? ''}?season=1`)
     await button(page, 'Keep at home').click()
     await page.getByRole('menuitem', { name: 'Keep season 1 at home' }).click()
-    await patiently(page.getByText('Season 1 · 27 MB · Kept at home')).toBeVisible()
+    await expect(page.getByText('Season 1 · 27 MB · Kept at home')).toBeVisible()
     await expect(page.getByRole('img', { name: 'Kept at home' })).toHaveCount(2)
     await check(page, 'kept season')
   })
@@ -137,7 +135,7 @@ test.describe('the screens', () => {
     test.skip(!HAS_OLD_BROWSER, 'Chromium 77 needs Linux on x86-64')
     const { owner, demo } = home()
     const tv = await OldBrowser.start()
-    const shows = (text: string) => patiently.poll(() => tv.text()).toContain(text)
+    const shows = (text: string) => expect.poll(() => tv.text()).toContain(text)
     const hasFocus = (name: string) => expect.poll(() => tv.focused()).toContain(name)
     const picture = (name: string) => tv.screenshot(test.info().outputPath(`${name}.png`))
     try {
@@ -171,7 +169,6 @@ test('a kept season plays without Telegram after ten caches’ worth of other fi
   page,
   faults,
 }) => {
-  test.setTimeout(900_000)
   const CACHE = 64 * MB
   const made = new Films()
   const site = await Site.start({ CACHE_MEMORY: `${CACHE}`, CACHE_DISK_SIZE: `${CACHE}` })
@@ -195,7 +192,7 @@ test('a kept season plays without Telegram after ten caches’ worth of other fi
       await owner.open(page, address)
       await button(page, 'Keep at home').click()
       await page.getByRole('menuitem', { name: 'Keep season 1 at home' }).click()
-      await patiently(page.getByText(/^Season 1 · \d+ MB · Kept at home$/)).toBeVisible()
+      await expect(page.getByText(/^Season 1 · \d+ MB · Kept at home$/)).toBeVisible()
       await expect(page.getByRole('img', { name: 'Kept at home' })).toHaveCount(3)
       await page.goto('about:blank')
     })
@@ -225,7 +222,7 @@ test('a kept season plays without Telegram after ten caches’ worth of other fi
             'GET /api/files?at_home=1&search=Harbour&sort=name&order=asc',
           )
         ).files
-      await patiently
+      await expect
         .poll(async () => (await atHome()).map((file) => file.file_name))
         .toEqual(names.slice(0, 3))
     })
@@ -234,7 +231,7 @@ test('a kept season plays without Telegram after ten caches’ worth of other fi
       await owner.open(page, address)
       await page.getByRole('link', { name: 'Play S1 E1' }).click()
       for (const id of episodes.slice(0, 3)) {
-        await patiently(page).toHaveURL(new RegExp(`/watch/${id}\\b`))
+        await expect(page).toHaveURL(new RegExp(`/watch/${id}\\b`))
         await plays(page)
         await press(page, '3')
         await plays(page, 36)

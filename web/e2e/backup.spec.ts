@@ -59,7 +59,7 @@ test('the recovery key changes only when the administrator has kept the new one'
   await page.unrouteAll({ behavior: 'ignoreErrors' })
 })
 
-test('the bot is lost: with a new one the library is the same, and the app asks to start it', async ({
+test('the bot is lost: with a new one the library is the same, and the app asks to start it @long', async ({
   page,
 }) => {
   const writeToBot = await node.changeBot()

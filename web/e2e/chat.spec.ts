@@ -9,7 +9,7 @@ import { watch } from './screen'
 let demo: Demo
 
 test.beforeAll(async () => {
-  demo = await Demo.start()
+  demo = await Demo.start(1, undefined, { FFMPEG_PATH: 'off' })
 })
 
 test.afterAll(async () => {

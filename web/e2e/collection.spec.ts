@@ -47,32 +47,30 @@ function write({ path, tags }: Collection['files'][number]) {
   return media.remux(name, ['-i', plain, ...pairs.flatMap((pair) => ['-metadata', pair])])
 }
 
-test('a dropped collection gives exactly its films, series, albums and photos', async ({
+test('a dropped collection gives exactly its films, series, albums and photos @long', async ({
   page,
 }) => {
-  test.setTimeout(600_000)
   const { owner } = home()
-  const within = { timeout: 240_000 }
   expect(files.length).toBeGreaterThanOrEqual(150)
   files.forEach(write)
   await owner.open(page, '/library')
   await dropFolder(page, join(media.dir, 'Collection'))
   const sent = files.filter(({ path }) => !path.includes('/.')).length // hidden files are left out
-  await expect(row(page, 'Uploads')).toContainText(`${sent} of ${sent} files uploaded`, within)
+  await expect(row(page, 'Uploads')).toContainText(`${sent} of ${sent} files uploaded`)
 
   for (const kind of ['film', 'series', 'album']) {
     const names = (all: { title: string; year: number | null }[]) =>
       all.map(({ title, year }) => `${title} ${year ?? 0}`).sort()
     const listed = async () =>
       names((await owner.call<Schemas['WorkList']>(`GET /api/works?kind=${kind}`)).works)
-    await expect.poll(listed, within).toEqual(names(works.filter((work) => work.kind === kind)))
+    await expect.poll(listed).toEqual(names(works.filter((work) => work.kind === kind)))
   }
   const photos = async () => {
     const list = await owner.call<Schemas['FileList']>('GET /api/files?photos=1&per_page=100')
     return list.files.map(({ file_name }) => file_name).sort()
   }
   const own = files.filter(({ role }) => ['photo', 'clip'].includes(role))
-  await expect.poll(photos, within).toEqual(own.map(({ path }) => basename(path)).sort())
+  await expect.poll(photos).toEqual(own.map(({ path }) => basename(path)).sort())
 
   await page.goto(new URL('/films', page.url()).href)
   await expect(card(page, 'Cold Orchard')).toBeVisible()

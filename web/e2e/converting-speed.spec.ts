@@ -12,7 +12,6 @@ import { Media } from './media'
 import { downloadedBytes, pressToPicture, seek } from './timing'
 
 test.skip(!BENCH, 'only for "make bench"')
-test.describe.configure({ timeout: 900_000 })
 
 const media = new Media()
 let node: LoneNode
@@ -93,7 +92,7 @@ async function segmentsOf(playlist: string) {
 }
 
 async function waitUntilIdle() {
-  await expect.poll(conversions, { timeout: 120_000 }).toEqual([])
+  await expect.poll(conversions).toEqual([])
 }
 
 test('converted sound: start, seeks and CPU, beside direct play and a bare ffmpeg @bench @long', async ({
@@ -103,7 +102,7 @@ test('converted sound: start, seeks and CPU, beside direct play and a bare ffmpe
   const direct = await sendFilm('Direct', 'aac', SECONDS)
   const converted = await sendFilm('Converted', 'eac3', SECONDS)
   for (const { id } of [direct, converted])
-    await (await node.owner.api.get(`/api/stream/${id}`, { timeout: 300_000 })).dispose()
+    await (await node.owner.api.get(`/api/stream/${id}`)).dispose()
   await waitUntilIdle()
   const downloaded = await downloadedBytes(node.fake.control_url)
 

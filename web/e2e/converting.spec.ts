@@ -6,12 +6,11 @@ import { check } from './axe'
 import { encode } from './demo'
 import { type Household, sentFile } from './household'
 import { Media, NOISE } from './media'
-import { CONVERTED_WITHIN, leave, plays, video } from './screen'
+import { leave, plays, video } from './screen'
 
 const media = new Media()
 test.afterAll(() => media.remove())
 test.afterEach(({ page }) => leave(page))
-test.describe.configure({ timeout: 4 * CONVERTED_WITHIN })
 
 /** Makes a film of ten minutes whose first frame in every fourth second is white. Its B-frames are decoded 0.4 s early. */
 function flashes(name: string, codecs: string): string {
@@ -40,14 +39,12 @@ const hasStep = (page: Page, step: string) =>
   expect(element(page)).toHaveAttribute('data-step', step)
 const seek = (page: Page, to: number) => page.getByRole('slider', { name: 'Seek' }).fill(String(to))
 
-const continues = (page: Page, from = 0) => plays(page, from, CONVERTED_WITHIN)
-
 /** Opens a film, and starts it. */
 async function play(home: Household, page: Page, id: number, from = 0) {
   await home.owner.open(page, `/watch/${id}?t=${from}`)
   // Until its plan has come, the film plays directly.
-  await expect(element(page)).toHaveAttribute('data-step', /./, { timeout: CONVERTED_WITHIN })
-  await expect(element(page)).toHaveJSProperty('readyState', 4, { timeout: CONVERTED_WITHIN })
+  await expect(element(page)).toHaveAttribute('data-step', /./)
+  await expect(element(page)).toHaveJSProperty('readyState', 4)
   // A key would pause a film that has begun by itself meanwhile. Another step may cancel this call.
   await element(page).evaluate((film: HTMLVideoElement) => void film.play().catch(() => undefined))
 }
@@ -70,13 +67,13 @@ test.describe('with ffmpeg', () => {
 
   test('a converted film has the times of the file, wherever it starts', async ({ page }) => {
     // ffmpeg starts with the request for the playlist, which must not wait for hls.js.
-    const playlistAsked = page.waitForRequest(/index\.m3u8/, { timeout: CONVERTED_WITHIN })
+    const playlistAsked = page.waitForRequest(/index\.m3u8/)
     await page.route('**/assets/hls-*.js', (route) => playlistAsked.then(() => route.continue()))
-    const libraryAsked = page.waitForRequest('**/assets/hls-*.js', { timeout: CONVERTED_WITHIN })
+    const libraryAsked = page.waitForRequest('**/assets/hls-*.js')
     await play(home(), page, dolby, 101)
     await libraryAsked
     await hasStep(page, 'sound')
-    await continues(page, 101)
+    await plays(page, 101)
     await press(page, 'k')
     for (const flash of [400, 20]) {
       const around = []
@@ -91,7 +88,7 @@ test.describe('with ffmpeg', () => {
     await button(stats, 'Converted picture').click()
     await hasStep(page, 'picture')
     await press(page, 'k')
-    await continues(page, 20)
+    await plays(page, 20)
 
     const stopped = page.waitForResponse(/converted\/stop/)
     await page.getByRole('link', { name: 'Back to the library' }).click()
@@ -106,7 +103,7 @@ test.describe('with ffmpeg', () => {
     await button(page, 'Play').click()
     await page.waitForURL(/minute=7/)
     await element(page).evaluate((film: HTMLVideoElement) => film.play())
-    await continues(page)
+    await plays(page)
     await expect(element(page)).not.toHaveJSProperty('webkitAudioDecodedByteCount', 0)
     const source = await element(page).evaluate((film: HTMLVideoElement) => film.currentSrc)
     expect(source).toMatch(/copy-stereo0\/stream.mp4\?start=420/)
@@ -116,7 +113,7 @@ test.describe('with ffmpeg', () => {
     ).toBeLessThan(0.1)
   })
 
-  test('a browser that promises a decoder and stays silent gets converted sound', async ({
+  test('a browser that promises a decoder and stays silent gets converted sound @long', async ({
     page,
   }) => {
     await page.addInitScript(() => (HTMLMediaElement.prototype.canPlayType = () => 'maybe'))
@@ -130,22 +127,20 @@ test.describe('with ffmpeg', () => {
       }).observe(document, { childList: true, characterData: true, subtree: true }),
     )
     await play(home(), page, dolby, 50)
-    await expect(page.locator('html[data-noted]')).toBeAttached({ timeout: CONVERTED_WITHIN })
+    await expect(page.locator('html[data-noted]')).toBeAttached()
     await hasStep(page, 'sound')
     // The silent film may play on until the converted one has come.
-    await expect(element(page)).not.toHaveJSProperty('webkitAudioDecodedByteCount', 0, {
-      timeout: CONVERTED_WITHIN,
-    })
-    await continues(page, 51)
+    await expect(element(page)).not.toHaveJSProperty('webkitAudioDecodedByteCount', 0)
+    await plays(page, 51)
   })
 
-  test('a film continues after a busy converter, and after another output', async ({
+  test('a film continues after a busy converter, and after another output @long', async ({
     page,
     faults,
   }) => {
     await play(home(), page, divx)
     await hasStep(page, 'picture')
-    await continues(page)
+    await plays(page)
     let refusal: [number, string] | undefined = [503, 'converter_busy']
     await page.route(/\.m4s/, (route) => {
       if (refusal === undefined) return route.continue()
@@ -162,11 +157,11 @@ test.describe('with ffmpeg', () => {
     const loaded = page.waitForRequest(/index\.m3u8.*start=300/)
     refusal = [409, 'output_changed']
     await loaded
-    await continues(page, 300)
+    await plays(page, 300)
     forgiveFailedRequests(faults)
   })
 
-  test('a film that is cut off says so where it ends, and plays before that', async ({
+  test('a film that is cut off says so where it ends, and plays before that @long', async ({
     page,
     faults,
   }) => {
@@ -175,16 +170,14 @@ test.describe('with ffmpeg', () => {
     const [id = 0] = await home().owner.send([sentFile(half)])
     await play(home(), page, id)
     await seek(page, 500)
-    await expect(page.getByRole('alert')).toContainText('This film is damaged', {
-      timeout: CONVERTED_WITHIN,
-    })
+    await expect(page.getByRole('alert')).toContainText('This film is damaged')
     await check(page, 'damaged film')
     await seek(page, 100)
-    await continues(page, 100)
+    await plays(page, 100)
     forgiveFailedRequests(faults)
   })
 
-  test('a phone gets a lower quality at the same position', async ({ page }) => {
+  test('a phone gets a lower quality at the same position @long', async ({ page }) => {
     const large = flashes('Large.mp4', `${H264} -c:a aac -t 180 -r 2 -s 854x480`)
     const [id = 0] = await home().owner.send([sentFile(large)])
     await page.setViewportSize({ width: 360, height: 740 })
@@ -192,12 +185,12 @@ test.describe('with ffmpeg', () => {
     await hasStep(page, 'direct')
     await press(page, 'k')
     await choose(page, 'Quality', '360p · 0.7 Mbit/s')
-    await expect(element(page)).toHaveJSProperty('videoHeight', 360, { timeout: CONVERTED_WITHIN })
+    await expect(element(page)).toHaveJSProperty('videoHeight', 360)
     await expect.poll(async () => (await video(page))?.time).toBeGreaterThan(29.9)
     await expect(button(page, 'Full screen')).toBeInViewport({ ratio: 1 })
     await check(page, 'quality')
     await press(page, 'k')
-    await continues(page, 30)
+    await plays(page, 30)
   })
 
   test('the seek bar has previews, for the pointer and for a held key', async ({ page }) => {
@@ -224,7 +217,7 @@ test.describe('with ffmpeg', () => {
   })
 })
 
-test.describe('without ffmpeg', () => {
+test.describe('without ffmpeg @long', () => {
   const home = household(fill)
 
   test('the player plays what it can, and says what to install', async ({ page }) => {

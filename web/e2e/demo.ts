@@ -7,6 +7,7 @@ import { homedir, tmpdir } from 'node:os'
 import { basename, extname, join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { expect } from '@playwright/test'
+import { WAIT_LIMIT } from '../src/testing/wait'
 
 /** A message as the chat shows it. */
 export interface Message {
@@ -112,7 +113,7 @@ export class Demo {
 
   /** Waits for the message that follows this one in the chat. */
   async after({ id }: { id: number }, rev = 0): Promise<Message> {
-    const until = Date.now() + 30_000
+    const until = Date.now() + WAIT_LIMIT
     while (Date.now() < until) {
       const news = await this.control<{ rev: number; messages: Message[] }>(
         `${this.chat}?after_rev=${rev}&wait=10s`,
@@ -149,7 +150,7 @@ export class Demo {
   async press(message: Message, text: string): Promise<string> {
     const out = await this.control<{ answered: boolean; answer?: { text: string } }>(
       `${this.chat}/press`,
-      { message_id: message.id, text, wait: '10s' },
+      { message_id: message.id, text, wait: '60s' },
     )
     expect(out.answered).toBe(true)
     return out.answer?.text ?? ''
@@ -196,6 +197,11 @@ export function encode(file: string, args: string[]): void {
   copyFileSync(kept, file)
 }
 
+/** The arguments that fill H.264 with padding up to a bit rate. Padding takes no time to encode or to decode. */
+function paddedTo(rate: string): string[] {
+  return ['-b:v', rate, '-maxrate', rate, '-bufsize', rate, '-x264-params', 'filler=1:qpmin=20']
+}
+
 /** Real films for the test, made by ffmpeg. */
 export class Films {
   private made?: string
@@ -212,21 +218,19 @@ export class Films {
       'Harbour at night.mp4',
       'gradients=seed=7:n=4:c0=0x0b1d3a:c1=0xf59e0b:c2=0x7c3aed:c3=0x0ea5e9:speed=0.02',
       40,
-      ['-b:v', '4600k', '-minrate', '4600k', '-maxrate', '4600k', '-bufsize', '1M'],
-      '640x360',
+      paddedTo('4600k'),
     )
   }
 
   /** Long enough for a player to start where it was left. */
   matroska(): string {
-    return this.make('Long way home.mkv', 'testsrc2=alpha=255', 320, ['-b:v', '100k'], '640x360', 2)
+    return this.make('Long way home.mkv', 'testsrc2=alpha=255', 320, paddedTo('100k'), 2)
   }
 
   /** Small to make, and much of it to read: a browser has no more than some seconds of it in advance. */
   heavy(): string {
     const source = 'gradients=seed=5:n=3:c0=0x10243f:c1=0x0e7490:c2=0xd97706:speed=0.03'
-    const rate = ['-b:v', '40M', '-minrate', '40M', '-maxrate', '40M', '-bufsize', '4M']
-    return this.make('Express.mp4', source, 60, rate, '640x360')
+    return this.make('Express.mp4', source, 60, paddedTo('40M'))
   }
 
   /**
@@ -328,11 +332,10 @@ export class Films {
     source: string,
     seconds: number,
     rate: string[],
-    size: string,
-    pictures = 25,
+    pictures = 10,
   ): string {
     const file = join(this.dir, name)
-    const picture = `${source}:size=${size}:rate=${pictures},noise=alls=24:allf=t`
+    const picture = `${source}:size=320x180:rate=${pictures}`
     encode(file, [
       ...[
         '-v',
@@ -345,7 +348,7 @@ export class Films {
         '-f',
         'lavfi',
         '-i',
-        'sine=frequency=330:beep_factor=4',
+        'sine=frequency=330:beep_factor=4:r=16000',
       ],
       ...[
         '-t',
@@ -357,10 +360,10 @@ export class Films {
         '-pix_fmt',
         'yuv420p',
         '-g',
-        '50',
+        String(2 * pictures),
         ...rate,
       ],
-      ...['-c:a', 'aac', '-b:a', '96k'],
+      ...['-c:a', 'aac', '-aac_coder', 'fast', '-b:a', '24k'],
     ])
     return file
   }

@@ -14,7 +14,7 @@ const port = await freePort()
 test.use({ proxy: { server: `http://127.0.0.1:${port}` } })
 
 test.beforeAll(async () => {
-  demo = await Demo.start()
+  demo = await Demo.start(1, undefined, { FFMPEG_PATH: 'off' })
   nginx = await Nginx.start(port, demo.ready.url)
 })
 
@@ -106,7 +106,7 @@ test('an evening: log in by code, send two films, watch and share them', async (
   expect(faults).toEqual([])
 })
 
-test('log in by the bot’s link, one click, once', async ({ page, browser }) => {
+test('log in by the bot’s link, one click, once @long', async ({ page, browser }) => {
   const faults = watch(page, demo.ready.url)
   const answer = await demo.say('/web')
   const link = answer.buttons?.[0]?.[0]?.url ?? ''

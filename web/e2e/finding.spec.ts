@@ -228,7 +228,7 @@ test('W9, find something: search as you type, with marks, filters and recent sea
   })
 })
 
-test('W10: error with another try, offline with the last list, an ended login', async ({
+test('W10: error with another try, offline with the last list, an ended login @long', async ({
   page,
   context,
   faults,
@@ -378,7 +378,7 @@ test('films are a wall of posters, and each has a page', async ({ page }) => {
   await expect(card(page, 'Northern Passage')).toBeFocused()
 })
 
-test('subtitles are no tiles, and follow their film', async ({ page }) => {
+test('subtitles are no tiles, and follow their film @long', async ({ page }) => {
   const { owner } = home()
   await owner.open(page, `/folder/${sample.films}`)
   await expect(titles(page).filter({ hasText: 'Salt' })).toHaveCount(1)

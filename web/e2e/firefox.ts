@@ -5,6 +5,7 @@ import { connect, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect } from '@playwright/test'
+import { WAIT_LIMIT } from '../src/testing/wait'
 import { freePort } from './demo'
 
 type Response = [type: 1, id: number, error: { message: string } | null, result: { value: unknown }]
@@ -42,9 +43,9 @@ export class Firefox {
       await expect(async () => {
         firefox.socket = connect(port, '127.0.0.1')
         await once(firefox.socket, 'connect')
-      }).toPass({ intervals: [250], timeout: 120_000 })
+      }).toPass({ intervals: [250] })
       await firefox.read() // the greeting
-      await firefox.send('WebDriver:NewSession', { timeouts: { script: 100_000 } })
+      await firefox.send('WebDriver:NewSession', { timeouts: { script: WAIT_LIMIT } })
     } catch (error) {
       await firefox.stop()
       throw error
@@ -89,7 +90,7 @@ export class Firefox {
       if (!this.socket) throw new Error('Firefox is not connected')
       const more = this.socket.read() as Buffer | null
       if (more) this.received = Buffer.concat([this.received, more])
-      else await once(this.socket, 'readable', { signal: AbortSignal.timeout(120_000) })
+      else await once(this.socket, 'readable', { signal: AbortSignal.timeout(WAIT_LIMIT) })
     }
   }
 }

@@ -149,8 +149,8 @@ export class Person {
     const total = async () => (await this.call<Schemas['FileList']>(`${root}&per_page=1`)).total
     const before = await total()
     await send()
-    const patience = { intervals: [50, 100, 200], timeout: 30_000 + 50 * count }
-    await expect.poll(total, patience).toBe(before + count)
+    const often = { intervals: [50, 100, 200] }
+    await expect.poll(total, often).toBe(before + count)
     const { ids = [] } = await this.call<Schemas['FileList']>(`${root}&fields=id`)
     const sent = ids.slice(0, count).reverse()
     for (let at = 0; folder !== 0 && at < sent.length; at += 1000)

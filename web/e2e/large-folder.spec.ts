@@ -43,7 +43,7 @@ const scrollThrough = (page: Page, ms: number) =>
   }, ms)
 
 for (const view of ['Grid', 'List'])
-  test(`W3: a ${view} of thousands has at most 200 cards in the page while it is scrolled @bench`, async ({
+  test(`W3: a ${view} of thousands has at most 200 cards in the page while it is scrolled @bench @long`, async ({
     page,
   }) => {
     await home().owner.open(page, '/library?sort=name')
@@ -92,7 +92,7 @@ test('W3, 2,000 small files: the end is one key away, and a change reads only th
   await expect(focused).toBeInViewport()
 })
 
-test('W3: a new card does not make the browser compute the styles of the others', async ({
+test('W3: a new card does not make the browser compute the styles of the others @long', async ({
   page,
 }) => {
   await home().owner.open(page, '/library?sort=name&view=grid&density=small')
@@ -120,7 +120,7 @@ test('W3: a new card does not make the browser compute the styles of the others'
   expect(Math.max(...styled)).toBeLessThan(2 * added)
 })
 
-test('W3: Back shows all cards of a scrolled list at once', async ({ page }) => {
+test('W3: Back shows all cards of a scrolled list at once @long', async ({ page }) => {
   await home().owner.open(page, '/library?sort=name&view=list')
   await expect(card(page, 'Note 1.txt')).toBeFocused()
   await page
@@ -143,7 +143,9 @@ test('W3: Back shows all cards of a scrolled list at once', async ({ page }) => 
   expect(new Set((await counts.jsonValue()).filter((count) => count > 1)).size).toBe(1)
 })
 
-test('the menu button of a card has its three dots with forced colours, too', async ({ page }) => {
+test('the menu button of a card has its three dots with forced colours, too @long', async ({
+  page,
+}) => {
   await page.emulateMedia({ forcedColors: 'active' })
   await home().owner.open(page, '/library?sort=name&view=grid')
   const shadows = await tile(page, 'Note 1')
@@ -153,7 +155,9 @@ test('the menu button of a card has its three dots with forced colours, too', as
   await page.screenshot({ path: test.info().outputPath('forced-colours.png') })
 })
 
-test('W3: a tall screen loads all its cards, also if they are on three pages', async ({ page }) => {
+test('W3: a tall screen loads all its cards, also if they are on three pages @long', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1920, height: 2160 })
   await home().owner.open(page, '/library?sort=name&view=grid&density=small')
   await card(page, 'Note 110').evaluate((title) => title.scrollIntoView())

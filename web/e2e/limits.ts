@@ -27,7 +27,7 @@ export type Times = Record<'app' | 'bare', number[]>
 
 /**
  * Checks that the app's median time is at most `most` times that of the bare page. Call it only in
- * `make bench`: `make test` runs several programs at once, so a time says nothing there.
+ * `make bench`: `make test-all` runs several programs at once, so a time says nothing there.
  */
 export function limitRatio(what: string, { app, bare }: Times, most: number): void {
   const ratio = percentile(app, 50) / percentile(bare, 50)

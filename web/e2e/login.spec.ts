@@ -7,7 +7,7 @@ let demo: Demo
 let faults: string[]
 
 test.beforeAll(async () => {
-  demo = await Demo.start()
+  demo = await Demo.start(1, undefined, { FFMPEG_PATH: 'off' })
 })
 
 test.afterAll(() => demo.stop())
@@ -91,7 +91,9 @@ test('W19: a code from the bot, typed with arrow keys and OK alone @bench', asyn
   await logsIn(page, 'a typed code', () => demo.press(question, 'Yes, log in'))
 })
 
-test('login by typing the bot’s code: too short, wrong, refused, then pasted', async ({ page }) => {
+test('login by typing the bot’s code: too short, wrong, refused, then pasted @long', async ({
+  page,
+}) => {
   await openTypedCode(page)
   await page.keyboard.press('Escape')
   await expect(page.getByTestId('match')).toBeVisible()

@@ -155,5 +155,5 @@ export async function answers(url: string): Promise<void> {
       ({ ok }) => ok,
       () => false,
     )
-  await expect.poll(ok, { intervals: [100], timeout: 60_000 }).toBe(true)
+  await expect.poll(ok, { intervals: [100] }).toBe(true)
 }

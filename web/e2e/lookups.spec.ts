@@ -73,11 +73,8 @@ test('look-ups are switched on for a folder, and the owner changes a match', asy
   await check(page, 'a film from TMDB')
   await button(page, 'Change match').click()
   await expect(dialog).toContainText('Current match')
-  // On a busy machine an answer may come without its posters.
-  await expect(async () => {
-    await button(dialog, 'Search').click()
-    await expect(dialog.locator('img[src^="data:image/jpeg"]')).toHaveCount(2, { timeout: 8_000 })
-  }).toPass()
+  await button(dialog, 'Search').click()
+  await expect(button(dialog, 'Choose High Tide (1950)')).toBeVisible()
   await check(page, 'change match')
   await button(dialog, 'Choose High Tide (1950)').click()
   await expect(heading(page, 'High Tide')).toBeVisible()

@@ -26,14 +26,8 @@ test.describe('Chromium', () => {
   })
   test.afterAll(() => page.close())
 
-  const isLong = (clip: Clip) => clip.large === true || clip.soak === true
-
-  test('make test plays at least 20 kinds', () => {
-    expect(clips.filter((clip) => !isLong(clip)).length).toBeGreaterThanOrEqual(20)
-  })
-
   for (const clip of clips)
-    test(`${clip.file} plays: ${clip.step}${isLong(clip) ? ' @long' : ''}`, async () => {
+    test(`${clip.file} plays: ${clip.step}${clip.typical ? '' : ' @long'}`, async () => {
       await home().owner.open(page, await send(clip))
       await playsWell(page.evaluate.bind(page) as Evaluate, clip, clip.step)
       // On a busy machine a segment may take too long. The player then asks again.

@@ -3,7 +3,6 @@ import { join } from 'node:path'
 import { expect } from '@playwright/test'
 import { encode } from './demo'
 import type { Media } from './media'
-import { CONVERTED_WITHIN } from './screen'
 
 /** A kind of film in internal/clips/clips.json. */
 export interface Clip {
@@ -13,9 +12,8 @@ export interface Clip {
   rate: string
   args: string
   remux?: string
-  large?: boolean
-  /** Only `make soak` plays it in a browser, because other clips take the same way through the player. */
-  soak?: boolean
+  /** Only `make soak` plays the other clips in a browser, because they take the same ways through the player. */
+  typical?: boolean
 }
 
 const SECONDS = 30
@@ -90,8 +88,8 @@ export function seekTo(seconds: number) {
 export async function playsWell(evaluate: Evaluate, clip: Clip, step: string): Promise<void> {
   const [frames = 1, per = 1] = clip.rate.split('/').map(Number)
   const sound = !clip.args.split(' ').includes('-an')
-  const patience = { intervals: [50, 100, 200], timeout: CONVERTED_WITHIN }
-  await expect.poll(() => evaluate(look, null), patience).not.toBeNull()
+  const often = { intervals: [50, 100, 200] }
+  await expect.poll(() => evaluate(look, null), often).not.toBeNull()
   expect(await evaluate(playBriefly, sound), 'at the start').toEqual({ moved: true, sound })
   for (const place of [0.6 * SECONDS, 3]) {
     await evaluate(seekTo, place)
@@ -100,7 +98,7 @@ export async function playsWell(evaluate: Evaluate, clip: Clip, step: string): P
       expect(shown).toMatchObject({ step, upright: clip.remux?.includes('rotate') === true })
       expect(shown?.time, 'the clock').toBeCloseTo(place, 0)
       expect(((shown?.frame ?? NaN) * per) / frames, 'the picture').toBeCloseTo(place, 0)
-    }).toPass(patience)
+    }).toPass(often)
     expect(await evaluate(playBriefly, sound), `at ${place} s`).toEqual({ moved: true, sound })
   }
 }

@@ -103,7 +103,7 @@ test('W14, music: albums and artists from tags, a queue, shuffle and repeat; it 
   await expect(page.locator('audio')).toHaveCount(0)
 })
 
-test('W14: the songs of an album play one after the other @bench', async ({ page }) => {
+test('W14: the songs of an album play one after the other @bench @long', async ({ page }) => {
   await home().owner.open(page, '/music')
   await card(page, 'Short Waves').click()
   // While a song plays, the clock minus its position is the time at which it has begun.

@@ -9,10 +9,9 @@ let title: string
 const films = new Films()
 
 test.beforeAll(async () => {
-  test.setTimeout(600_000)
   const file = films.heavy()
   title = basename(file, '.mp4')
-  demo = await Demo.start(3, [])
+  demo = await Demo.start(3, [], { FFMPEG_PATH: 'off' })
   await demo.send({ media: films.describe(file) })
 })
 
@@ -83,10 +82,10 @@ for (const { name, index, signal, tag } of [
     try {
       const ahead = (await video(page))?.ahead ?? 0
       // The buffers of the old connection can hold several more seconds of the film.
-      await expect.poll(() => parts.at(-1)?.origin, { timeout: 40_000 }).not.toBe(node.url)
+      await expect.poll(() => parts.at(-1)?.origin).not.toBe(node.url)
       const changedAt = (await measured(page)).time
       await expect
-        .poll(async () => (await video(page))?.time, { timeout: 40_000 })
+        .poll(async () => (await video(page))?.time)
         .toBeGreaterThan(Math.max(ahead + 5, changedAt + 2))
       const { stood, jumped } = await measured(page)
       await shot('after')

@@ -1,14 +1,12 @@
 import { expect, test } from '@playwright/test'
 import { Demo, Films } from './demo'
 import { HAS_OLD_BROWSER, OldBrowser } from './old-browser'
-import { CONVERTED_WITHIN } from './screen'
 
 test.skip(!HAS_OLD_BROWSER, 'Chromium 77 needs Linux on x86-64')
 
 let demo: Demo
 let tv: OldBrowser
 const films = new Films()
-const patiently = expect.configure({ timeout: 15_000 })
 
 test.beforeAll(async () => {
   demo = await Demo.start()
@@ -24,8 +22,8 @@ test.afterAll(async () => {
 })
 
 const picture = (name: string) => tv.screenshot(test.info().outputPath(`${name}.png`))
-const hasFocus = (name: string | RegExp) => patiently.poll(() => tv.focused()).toMatch(name)
-const shows = (text: string) => patiently.poll(() => tv.text()).toContain(text)
+const hasFocus = (name: string | RegExp) => expect.poll(() => tv.focused()).toMatch(name)
+const shows = (text: string) => expect.poll(() => tv.text()).toContain(text)
 
 const video = () =>
   tv.evaluate(() => {
@@ -75,7 +73,7 @@ test('Chromium 77 with a remote control: log in, find a film and play it', async
   })
 
   await test.step('arrow keys lead from card to card', async () => {
-    await patiently.poll(cards).toBeGreaterThan(1)
+    await expect.poll(cards).toBeGreaterThan(1)
     await hasFocus(/./)
     const visited = new Set([await focusedCard()])
     for (const key of ['ArrowRight', 'ArrowDown', 'ArrowLeft', 'ArrowDown'] as const) {
@@ -94,32 +92,32 @@ test('Chromium 77 with a remote control: log in, find a film and play it', async
 
   await test.step('the film plays', async () => {
     await tv.goto(`${demo.ready.url}/watch/${(await newestFile()).id}`)
-    await patiently.poll(async () => (await video()).time).toBeGreaterThan(0.5)
+    await expect.poll(async () => (await video()).time).toBeGreaterThan(0.5)
     expect(await video()).toMatchObject({ width: 960, paused: false })
     await hasFocus('Pause')
     await tv.press('Enter')
     await hasFocus('Play')
     const { time } = await video()
     await tv.press('ArrowRight', 'ArrowRight')
-    await patiently.poll(async () => (await video()).time).toBeGreaterThan(time + 9)
-    await patiently.poll(async () => (await newestFile()).last_pos).toBeGreaterThan(9)
+    await expect.poll(async () => (await video()).time).toBeGreaterThan(time + 9)
+    await expect.poll(async () => (await newestFile()).last_pos).toBeGreaterThan(9)
     await picture('player')
   })
 
   await test.step('the film gets a thumbnail', async () => {
     await tv.press('Enter')
-    await patiently.poll(async () => (await newestFile()).thumbnail_url).not.toBeNull()
+    await expect.poll(async () => (await newestFile()).thumbnail_url).not.toBeNull()
   })
 
   await test.step('Back leaves the player', async () => {
     await tv.press('Back')
-    await patiently.poll(cards).toBeGreaterThan(0)
+    await expect.poll(cards).toBeGreaterThan(0)
   })
 
   await test.step('hls.js plays a film in a new container', async () => {
     const before = (await newestFile()).id
     await demo.send({ media: films.withoutThumbnail(films.vp9()) })
-    await patiently.poll(async () => (await newestFile()).id).not.toBe(before)
+    await expect.poll(async () => (await newestFile()).id).not.toBe(before)
     await tv.goto(`${demo.ready.url}/watch/${(await newestFile()).id}?t=10`)
     await hasFocus('Pause')
     await tv.type('i')
@@ -128,9 +126,8 @@ test('Chromium 77 with a remote control: log in, find a film and play it', async
       for (const button of document.querySelectorAll('button'))
         if (button.innerText === 'New container') button.click()
     })
-    const converted = expect.configure({ timeout: CONVERTED_WITHIN })
-    await converted.poll(() => tv.text()).toContain('Converted by')
+    await expect.poll(() => tv.text()).toContain('Converted by')
     const { time } = await video()
-    await converted.poll(async () => (await video()).time).toBeGreaterThan(Math.max(time, 10) + 0.5)
+    await expect.poll(async () => (await video()).time).toBeGreaterThan(Math.max(time, 10) + 0.5)
   })
 })

@@ -3,13 +3,13 @@ import { EventEmitter, once } from 'node:events'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
+import { WAIT_LIMIT } from '../src/testing/wait'
 import { freePort } from './demo'
 
 /** Chromium 77 exists only for this kind of machine. */
 export const HAS_OLD_BROWSER = process.platform === 'linux' && process.arch === 'x64'
 
 const PYTHON = join(import.meta.dirname, '../../.venv/chromium77/bin/python')
-const TIMEOUT = 30_000
 
 /**
  * Messages that are no faults: the 401 when a login page asks who is there, and a source in the
@@ -167,7 +167,7 @@ export class OldBrowser {
   }
 
   private async next(name: string): Promise<unknown> {
-    const signal = AbortSignal.timeout(TIMEOUT)
+    const signal = AbortSignal.timeout(WAIT_LIMIT)
     return (await once(this.messages, name, { signal }))[0]
   }
 

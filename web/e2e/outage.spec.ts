@@ -11,8 +11,6 @@ import { LoneNode } from './lone-node'
 import { plays, video } from './screen'
 
 const NO_TELEGRAM = /^TelePlay can’t reach Telegram\. Your film will resume automatically\./
-/** A node needs 20 s to notice that its connections are silent. */
-const NOTICED = { timeout: 60_000 }
 
 const films = new Films()
 let film: string
@@ -104,11 +102,11 @@ test('without Telegram, Home offers what is at home, and a film plays what is ca
   await press(page, '7')
   await expect(page.getByText(NO_TELEGRAM)).toBeVisible()
   await setTelegram('up')
-  await expect.poll(() => time(page), NOTICED).toBeGreaterThan(85)
+  await expect.poll(() => time(page)).toBeGreaterThan(85)
   await expect(page.getByText(NO_TELEGRAM)).toHaveCount(0)
   await page.goBack()
   await expect(row(page, 'New films')).toBeVisible()
-  await expect(notice).toHaveCount(0, { timeout: 30_000 })
+  await expect(notice).toHaveCount(0)
   forgiveFailedRequests(faults)
 })
 
@@ -116,7 +114,6 @@ test('Telegram goes silent: the film runs out, names the cause, and resumes @lon
   page,
   faults,
 }) => {
-  test.setTimeout(400_000)
   const id = await start({ FILL: 'off' })
   await cache(id, 3_000_000)
   await setTelegram('blackhole')
@@ -124,11 +121,11 @@ test('Telegram goes silent: the film runs out, names the cause, and resumes @lon
   page.on('request', (asked) => asked.url().endsWith('/progress') && reports.push(Date.now()))
   await open(page, id)
   await plays(page)
-  await expect(page.getByText(NO_TELEGRAM)).toBeVisible({ timeout: 120_000 })
+  await expect(page.getByText(NO_TELEGRAM)).toBeVisible()
 
   // The node ends the stream after 30 s, and Chromium gives up after its own tries.
   const [stopped, before] = [await time(page), reports.length]
-  await expect.poll(() => reports.length, { timeout: 200_000 }).toBeGreaterThan(before + 3)
+  await expect.poll(() => reports.length).toBeGreaterThan(before + 3)
   await expect(page.getByText(NO_TELEGRAM)).toBeVisible()
   await expect(page.getByRole('alert')).toHaveCount(0)
 
@@ -136,7 +133,7 @@ test('Telegram goes silent: the film runs out, names the cause, and resumes @lon
   await expect.poll(() => time(page)).toBeLessThan(stopped - 1)
   await plays(page)
   await setTelegram('up')
-  await expect.poll(() => time(page), NOTICED).toBeGreaterThan(stopped + 2)
+  await expect.poll(() => time(page)).toBeGreaterThan(stopped + 2)
   forgiveFailedRequests(faults)
 })
 
@@ -144,7 +141,6 @@ test('a film that cannot even start is not blamed on the browser @long', async (
   page,
   faults,
 }) => {
-  test.setTimeout(300_000)
   // Without a disk, the node cannot say which bytes it has.
   await start({ FILL: 'off', CACHE_DISK_SIZE: '0' })
   const [id = 0] = await node.owner.send([films.describe(films.indexLast())])
@@ -153,10 +149,10 @@ test('a film that cannot even start is not blamed on the browser @long', async (
   await read(id, '0-0')
   await setTelegram('blackhole')
   await open(page, id)
-  await expect(page.getByText(NO_TELEGRAM)).toBeVisible(NOTICED)
-  await expect.poll(async () => (await video(page))?.error, { timeout: 120_000 }).toBeDefined()
+  await expect(page.getByText(NO_TELEGRAM)).toBeVisible()
+  await expect.poll(async () => (await video(page))?.error).toBeDefined()
   await setTelegram('up')
-  await expect.poll(() => time(page), NOTICED).toBeGreaterThan(1)
+  await expect.poll(() => time(page)).toBeGreaterThan(1)
   await expect(page.getByRole('alert')).toHaveCount(0)
   forgiveFailedRequests(faults)
 })
@@ -164,13 +160,10 @@ test('a film that cannot even start is not blamed on the browser @long', async (
 test('a slow line: the film waits, and then plays to its end without a stop @long', async ({
   page,
 }) => {
-  test.setTimeout(600_000)
   const id = await start({})
   await control('PATCH', '/network', { default: { downlink: 170_000 } })
   await open(page, id)
-  await expect(page.getByText(/^Wait \d+:\d\d to watch it without stops\.$/)).toBeVisible({
-    timeout: 120_000,
-  })
+  await expect(page.getByText(/^Wait \d+:\d\d to watch it without stops\.$/)).toBeVisible()
   await check(page, 'a slow line')
   await button(page, 'Wait').click()
   await expect(page.getByText(/^It continues in \d+:\d\d/)).toBeVisible()
@@ -178,7 +171,7 @@ test('a slow line: the film waits, and then plays to its end without a stop @lon
   await check(page, 'waiting for a slow line')
 
   const from = await time(page)
-  await expect.poll(() => time(page), { timeout: 200_000 }).toBeGreaterThan(from + 1)
+  await expect.poll(() => time(page)).toBeGreaterThan(from + 1)
   const stops = await page.locator('video').evaluate(
     (media: HTMLVideoElement) =>
       new Promise((resolve) => {
@@ -212,7 +205,7 @@ test('a slow way to the browser is not blamed on Telegram @long', async ({ page 
   await browser.send('Network.enable')
   await browser.send('Network.emulateNetworkConditions', line)
   await command(page, card(row(page, 'New films'), 'Daybreak'), 'Play')
-  await expect(page.getByText(/reaches this device too slowly/)).toBeVisible({ timeout: 90_000 })
+  await expect(page.getByText(/reaches this device too slowly/)).toBeVisible()
   await expect(page.getByText(/Telegram/)).toHaveCount(0)
   await check(page, 'a slow way to the browser')
 })

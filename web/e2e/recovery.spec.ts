@@ -46,7 +46,9 @@ async function saved(page: Page): Promise<number> {
   return files.find((file) => file.file_name.startsWith(title))?.last_pos ?? 0
 }
 
-test('the node is killed under a film, and started again: the film plays on', async ({ page }) => {
+test('the node is killed under a film, and started again: the film plays on @long', async ({
+  page,
+}) => {
   await logIn(page)
   await page.getByRole('link', { name: title }).click()
   await plays(page)
@@ -73,7 +75,7 @@ test('the node is killed under a film, and started again: the film plays on', as
   await expect.poll(() => saved(page)).toBeGreaterThan(place - 2)
 })
 
-test('the login ends before a seek: the film plays on, from there', async ({
+test('the login ends before a seek: the film plays on, from there @long', async ({
   page: first,
   context,
 }) => {
@@ -106,7 +108,9 @@ test('the login ends before a seek: the film plays on, from there', async ({
   await expect.poll(() => saved(page)).toBeGreaterThan(place - 1)
 })
 
-test('a film whose post was deleted in Telegram: the player says so @bench', async ({ page }) => {
+test('a film whose post was deleted in Telegram: the player says so @bench @long', async ({
+  page,
+}) => {
   await demo.send({ media: { ...film, file_name: 'Deleted.mp4' } })
   await logIn(page)
   const card = page.getByRole('link', { name: 'Deleted' })

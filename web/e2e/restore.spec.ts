@@ -52,7 +52,7 @@ test('from an empty folder through the set-up page to the restored library and a
       return { key, link: await node.startSetup() }
     })
 
-  const at = (name: string) => expect(heading(page, name)).toBeVisible({ timeout: 60_000 })
+  const at = (name: string) => expect(heading(page, name)).toBeVisible()
   const fill = async (label: string, text: string) => {
     await page.getByRole('textbox', { name: label }).fill(text)
     await button(page, 'Continue').click()
@@ -116,7 +116,7 @@ test('from an empty folder through the set-up page to the restored library and a
   await test.step('the administrator has the library, and the film plays', async () => {
     await at('Recently added')
     for (const title of ['After the backup', 'While it was off', 'Only a trial'])
-      await expect(titles(page).getByText(title).first()).toBeVisible({ timeout: 60_000 })
+      await expect(titles(page).getByText(title).first()).toBeVisible()
     await page.goto(new URL('/settings', link).href)
     await button(page, 'Show key').click()
     await expect(page.getByText(key)).toBeVisible()

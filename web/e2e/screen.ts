@@ -26,19 +26,26 @@ export const pictures = (page: Page) =>
       .every((image) => image.complete && image.naturalWidth > 0),
   )
 
-/** In ms. ffmpeg has a low priority, so it can take this long beside other tests. */
-export const CONVERTED_WITHIN = 90_000
-
 /** A window for tests in which films play for long. Without a graphics card, each of its pixels costs CPU time in each frame. */
 export const SMALL_WINDOW = { width: 480, height: 270 }
 
 /** The film shows a picture and its time moves. */
-export async function plays(page: Page, from = 0, timeout = 40_000) {
-  await expect.poll(async () => (await video(page))?.width ?? 0, { timeout }).toBeGreaterThan(0)
-  await expect
-    .poll(async () => (await video(page))?.time ?? 0, { timeout })
-    .toBeGreaterThan(from + 0.7)
+export async function plays(page: Page, from = 0) {
+  await expect.poll(async () => (await video(page))?.width ?? 0).toBeGreaterThan(0)
+  await expect.poll(async () => (await video(page))?.time ?? 0).toBeGreaterThan(from + 0.7)
   expect(await video(page)).toMatchObject({ error: undefined, paused: false })
+  // The wait is so long that a film could also get there from a wrong place.
+  const playedUpToIt = await page
+    .locator('video')
+    .first()
+    .evaluate(
+      ({ played }: HTMLVideoElement, from) =>
+        Array.from({ length: played.length }).some(
+          (_, i) => played.start(i) < from - 40 && played.end(i) > from,
+        ),
+      from,
+    )
+  expect(playedUpToIt, `the film began long before second ${from}`).toBe(false)
 }
 
 /** Collects what a user's console would show, and each request to a host that is not address's. */
@@ -88,5 +95,5 @@ export async function sounds(page: Page, hertz: number) {
         film.analyser.fftSize
       )
     })
-  await expect.poll(pitch, { intervals: [100], timeout: CONVERTED_WITHIN }).toBeCloseTo(hertz, -2)
+  await expect.poll(pitch, { intervals: [100] }).toBeCloseTo(hertz, -2)
 }

@@ -165,7 +165,7 @@ test('W17, W21: axe finds nothing on full screens, and all of them ask only thei
   expect([...hosts]).toEqual([new URL(home().demo.ready.url).host])
 })
 
-test('W17: the focus is visible, nothing overflows at 200 % zoom, motion can be reduced', async ({
+test('W17: the focus is visible, nothing overflows at 200 % zoom, motion can be reduced @long', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })

@@ -40,7 +40,7 @@ const seek = (page: Page, to: number) =>
     return { clock, picture: light / (64 * 36 * 3 * 255) }
   }, to)
 
-test('seeks land where they should: MP4 with its index first and last, Matroska', async ({
+test('seeks land where they should: MP4 with its index first and last, Matroska @long', async ({
   page,
 }) => {
   const answer = await demo.say('/web')

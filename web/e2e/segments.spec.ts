@@ -37,7 +37,9 @@ async function upload(path: string): Promise<number> {
   return (await owner.call<{ file_id: number }>(`GET ${url}`)).file_id
 }
 
-test('a film of many segments plays across their borders, also after a seek', async ({ page }) => {
+test('a film of many segments plays across their borders, also after a seek @long', async ({
+  page,
+}) => {
   const [, indexLast = ''] = films.daybreak()
   const id = await upload(indexLast)
   const { ticket } = await node.owner.call<Schemas['Ticket']>(`POST /api/files/${id}/ticket`, {})

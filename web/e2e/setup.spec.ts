@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { expect, test } from '@playwright/test'
 import { Films, freePort } from './demo'
+import { answers } from './lone-node'
 import { plays } from './screen'
 
 interface Telegram {
@@ -92,15 +93,14 @@ test('from an empty folder to a playing film, with a mistake at each step', asyn
 
   const faults: string[] = []
   page.on('pageerror', (error) => faults.push(error.message))
-  const slow = { timeout: 30_000 }
   const press = (name: string | RegExp) => page.getByRole('button', { name }).click()
   const fill = async (label: string, text: string, button = 'Continue') => {
     await page.getByLabel(label).fill(text)
     await press(button)
   }
-  const at = (name: string) => expect(page.getByRole('heading', { name })).toBeVisible(slow)
+  const at = (name: string) => expect(page.getByRole('heading', { name })).toBeVisible()
   const refused = async (text: string, picture: string) => {
-    await expect(page.getByRole('alert')).toContainText(text, slow)
+    await expect(page.getByRole('alert')).toContainText(text)
     await page.screenshot({ path: test.info().outputPath(`${picture}.png`), fullPage: true })
   }
 
@@ -163,7 +163,7 @@ test('from an empty folder to a playing film, with a mistake at each step', asyn
   })
 
   await test.step('the address', async () => {
-    await expect(page.getByLabel('Address')).toHaveValue(address, slow)
+    await expect(page.getByLabel('Address')).toHaveValue(address)
     await fill('Address', new URL(telegram.control_url).host)
     await refused('another server responds there', '6-address')
     await fill('Address', address)
@@ -189,7 +189,7 @@ test('from an empty folder to a playing film, with a mistake at each step', asyn
     await expect(key).toBeHidden()
     await press('Show key')
     await press('Back up now')
-    await expect(page.getByText('Last backup: today')).toBeVisible(slow)
+    await expect(page.getByText('Last backup: today')).toBeVisible()
     await expect(key).toBeVisible()
     await page.screenshot({ path: test.info().outputPath('8-backup.png'), fullPage: true })
   })
@@ -199,14 +199,13 @@ test('from an empty folder to a playing film, with a mistake at each step', asyn
     await kill(running.pop())
     launch(['serve'], { ...machine, TELEGRAM_BOT_TOKEN: bots[2].token })
     const request = page.getByText('Press Start in @teleplay_helper2_bot')
-    await expect(async () => {
-      await page.goto(address)
-      await expect(request).toBeVisible({ timeout: 2_000 }) // the node may still be starting
-    }).toPass(slow)
+    await answers(`${address}/ready`)
+    await page.goto(address)
+    await expect(request).toBeVisible()
     await expect(page.getByRole('link', { name: 'Harbour at night' }).first()).toBeVisible()
     await page.screenshot({ path: test.info().outputPath('9-new-bot.png') })
     await write(0, { text: '/start' }, 2)
-    await expect(request).toBeHidden(slow)
+    await expect(request).toBeHidden()
   })
   expect(faults).toEqual([])
 })

@@ -116,7 +116,7 @@ test('several people: one library for the family, each with their own progress',
   await owners.close()
 })
 
-test('share a film: its public link plays without a login', async ({ page }) => {
+test('share a film: its public link plays without a login @long', async ({ page }) => {
   const { url } = await home().owner.call<{ url: string }>('POST /api/links', { file_id: film })
   await page.goto(url)
   await page.locator('video').click()

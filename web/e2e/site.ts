@@ -90,6 +90,6 @@ export class Site {
     // Only the leader has the folders, so this answer shows that the nodes have met.
     const status = async () =>
       (await this.leader.owner.api.get(`${this.followerUrl}/api/folders`)).status()
-    await expect.poll(status, { timeout: 90_000 }).toBe(200)
+    await expect.poll(status).toBe(200)
   }
 }

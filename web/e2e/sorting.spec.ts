@@ -102,7 +102,7 @@ test('W4, sort out 200 files: select with keys, clicks and a rectangle, and move
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 800 }, hasTouch: true, isMobile: true })
 
-  test('W4: a long press selects, and then a tap does', async ({ page }) => {
+  test('W4: a long press selects, and then a tap does @long', async ({ page }) => {
     await folderWith(page, 'Touched', notes(2))
     const { x, y } = await corner(tile(page, 'Note 1'))
     const finger = await page.context().newCDPSession(page)
@@ -204,7 +204,7 @@ test('W5: changes show at once and roll back with a reason; delete has Undo or a
   })
 })
 
-test('W5: Undo waits for the newest change; what has left a list is no longer selected', async ({
+test('W5: Undo waits for the newest change; what has left a list is no longer selected @long', async ({
   page,
 }) => {
   const { owner } = home()
@@ -224,7 +224,7 @@ test('W5: Undo waits for the newest change; what has left a list is no longer se
   await expect(selection(page)).toBeHidden()
 })
 
-test('W5: the menu copies a link', async ({ page, context }) => {
+test('W5: the menu copies a link @long', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read'])
   const { first } = await folderWith(page, 'Linked', [])
   await command(page, card(page, 'In'), 'Copy link')

@@ -38,7 +38,6 @@ const barePage = (id = 0) =>
 test('W20: press to picture and seeks, beside a bare video element @bench @long', async ({
   browser,
 }) => {
-  test.setTimeout(600_000)
   const { owner, demo } = home()
   const fromTelegram = () => downloadedBytes(demo.ready.control_url)
 
@@ -84,8 +83,7 @@ test('W20: press to picture and seeks, beside a bare video element @bench @long'
     return // the bare page is only for comparing times
   }
   limitRatio('seek, cold', { app: await seeks(false, true), bare: await seeks(true, true) }, 1.35)
-  for (const id of ids)
-    await (await owner.api.get(`/api/stream/${id}`, { timeout: 300_000 })).dispose()
+  for (const id of ids) await (await owner.api.get(`/api/stream/${id}`)).dispose()
   const presses: Times = { app: [], bare: [] }
   for (let n = 0; n < SAMPLES; n++) {
     presses.app.push(await press(false))

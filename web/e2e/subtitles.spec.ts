@@ -50,13 +50,13 @@ const home = household(
 
 const element = (page: Page) => page.locator('video')
 const hasStep = (page: Page, step: string) =>
-  expect(element(page)).toHaveAttribute('data-step', step, { timeout: 60_000 })
+  expect(element(page)).toHaveAttribute('data-step', step)
 
 /** Opens a film, and pauses it. */
 async function open(page: Page, id: number, step: string) {
   await home().owner.open(page, `/watch/${id}?t=1`)
   await hasStep(page, step)
-  await expect(element(page)).toHaveJSProperty('readyState', 4, { timeout: 60_000 })
+  await expect(element(page)).toHaveJSProperty('readyState', 4)
   if (!(await video(page))?.paused) await press(page, 'k')
   await expect(element(page)).toHaveJSProperty('paused', true)
 }
@@ -82,11 +82,13 @@ const boxes = (page: Page, on: 'canvas' | 'video') =>
 
 async function shows(page: Page, time: number, read: (page: Page) => unknown, want: unknown) {
   await seek(page, time)
-  await expect.poll(() => read(page), { timeout: 60_000 }).toEqual(want)
+  await expect.poll(() => read(page)).toEqual(want)
 }
 
 for (const step of ['direct', 'sound']) {
-  test(`forced lines, text and PGS appear after each seek (${step})`, async ({ page }) => {
+  test(`forced lines, text and PGS appear after each seek (${step})${step === 'direct' ? '' : ' @long'}`, async ({
+    page,
+  }) => {
     await open(page, step === 'direct' ? direct : converted, step)
     await shows(page, 5, texts, ['North Pole'])
 
@@ -113,7 +115,7 @@ for (const step of ['direct', 'sound']) {
   })
 }
 
-test('VobSub is burnt in, and the choice for a folder goes before the languages', async ({
+test('VobSub is burnt in, and the choice for a folder goes before the languages @long', async ({
   page,
 }) => {
   await home().owner.open(page, '/settings')

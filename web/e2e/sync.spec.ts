@@ -78,13 +78,12 @@ for (const [step, picture] of [
   test(`two hours with converted ${step}: sound and subtitles fit the picture after 20 seeks @long`, async ({
     page,
   }) => {
-    test.setTimeout(1_200_000)
     const { owner } = home()
     const [id] = await owner.send([sentFile(twoHours(`Converted ${step}.mkv`, picture))])
     await owner.open(page, `/watch/${id}`)
     const film = page.locator('video')
-    await expect(film).toHaveAttribute('data-step', step, { timeout: 60_000 })
-    await expect(film).toHaveJSProperty('readyState', 4, { timeout: 60_000 })
+    await expect(film).toHaveAttribute('data-step', step)
+    await expect(film).toHaveJSProperty('readyState', 4)
     await page.evaluate(nextFlash)
     const worst = { sound: 0, subtitle: 0 }
     for (let n = 1; n <= 20; n++) {

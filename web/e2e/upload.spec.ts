@@ -2,6 +2,7 @@ import { createCipheriv, createHash } from 'node:crypto'
 import { appendFileSync, mkdirSync, truncateSync, utimesSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, type Page, type Request } from '@playwright/test'
+import { TEST_LIMIT } from '../src/testing/wait'
 import type { Schemas } from '../src/lib/api.gen'
 import {
   button,
@@ -34,6 +35,8 @@ test.afterAll(async () => {
 })
 
 const MB = 1 << 20
+/** For the waits of long tests, which take minutes on an idle machine too. */
+const WHOLE_TEST = { timeout: TEST_LIMIT }
 const panel = (page: Page) => row(page, 'Uploads')
 
 /** Writes a file without repeating bytes, and returns it with its SHA-256. */
@@ -162,13 +165,13 @@ test('W8: pause and retry; after a reload the same file continues, on plain HTTP
   await expect(panel(page)).toContainText('Stopped at 1.5 MB of 6.0 MB')
   utimesSync(path, 0, 0)
   await upload(page, path)
-  await expect(panel(page)).toContainText('1 of 1 file uploaded')
+  await expect(panel(page)).toContainText('1 of 1 file uploaded', WHOLE_TEST)
   expect(new Set(offsets).size, 'no piece arrives twice').toBe(offsets.length)
   expect(await sumOfFileIn(folder)).toBe(sum)
   forgiveFailedRequests(faults)
 })
 
-test('an upload is shown only where it began, and Cancel cancels for good', async ({
+test('an upload is shown only where it began, and Cancel cancels for good @long', async ({
   page,
   browser,
   faults,
@@ -206,11 +209,10 @@ test('an upload is shown only where it began, and Cancel cancels for good', asyn
 
 const MEGABYTES = BENCH ? 1946 : 12
 
-test(`W8: an upload of ${MEGABYTES} MB in several segments arrives whole while the node is restarted @bench`, async ({
+test(`W8: an upload of ${MEGABYTES} MB in several segments arrives whole while the node is restarted @bench @long`, async ({
   page,
   faults,
 }) => {
-  test.setTimeout(900_000)
   const [folder, { path, sum }] = [
     await node.owner.addFolder('Restart'),
     largeFile('Large.mkv', MEGABYTES),
@@ -218,7 +220,7 @@ test(`W8: an upload of ${MEGABYTES} MB in several segments arrives whole while t
   const offsets = offsetsOf(page)
   await node.owner.open(page, `/folder/${folder}`)
   const isLate = (request: Request) => offsetOf(request) >= (MEGABYTES / 4) * MB
-  const killed = page.waitForRequest(isLate, { timeout: 400_000 }).then(() => node.kill())
+  const killed = page.waitForRequest(isLate, WHOLE_TEST).then(() => node.kill())
   // The rest of a small file could arrive before the node has ended.
   if (!BENCH)
     await page.route(PIECE, async (route, request) => {
@@ -230,23 +232,22 @@ test(`W8: an upload of ${MEGABYTES} MB in several segments arrives whole while t
   await killed
   await expect(panel(page)).toContainText('The upload continues automatically')
   await node.serve()
-  await expect(panel(page)).toContainText('1 of 1 file uploaded', { timeout: 400_000 })
+  await expect(panel(page)).toContainText('1 of 1 file uploaded', WHOLE_TEST)
   expect(new Set(offsets).size, 'no piece arrives twice').toBe(offsets.length)
   expect(await sumOfFileIn(folder)).toBe(sum)
   forgiveFailedRequests(faults)
 })
 
 test('10,000 files are compared while the page stays usable @long', async ({ page, faults }) => {
-  test.setTimeout(600_000)
   mkdirSync(join(media.dir, 'Many'))
   for (let n = 0; n < 10_000; n++) media.write(`Many/${n}.txt`, `File ${n}`)
   await node.owner.open(page, '/library')
   await hold(page, PIECE)
   await dropFolder(page, join(media.dir, 'Many'))
-  await expect(panel(page)).toContainText('Comparing', { timeout: 200_000 })
+  await expect(panel(page)).toContainText('Comparing')
   await rail(page).getByRole('link', { name: 'Trash' }).click()
   await expect(heading(page, 'Trash')).toBeVisible()
-  await expect(panel(page)).not.toContainText('Comparing', { timeout: 300_000 })
+  await expect(panel(page)).not.toContainText('Comparing', WHOLE_TEST)
   await expect(panel(page)).toContainText('0 of 10,000 files uploaded')
   await expect(panel(page).getByRole('listitem')).toHaveCount(31)
   await check(page, 'uploads, many files')

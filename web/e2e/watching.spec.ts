@@ -16,7 +16,7 @@ import {
 import { check } from './axe'
 import { sentFile } from './household'
 import { Media } from './media'
-import { CONVERTED_WITHIN, cues, plays, sounds, video } from './screen'
+import { cues, plays, sounds, video } from './screen'
 
 const media = new Media()
 let folder: number
@@ -119,7 +119,7 @@ test('W13, subtitles and audio tracks: chosen before and while playing, and kept
   await sounds(page, 300)
   await choose(page, 'Audio', 'French')
   await expect(page.locator('video')).toHaveAttribute('data-step', 'sound')
-  await plays(page, 99.5, CONVERTED_WITHIN)
+  await plays(page, 99.5)
   await sounds(page, 440)
   await press(page, 'a')
   await sounds(page, 300)
@@ -250,7 +250,7 @@ test('W15, a format for VLC: stats, a playlist and a stream link that need no lo
     ).toBe(true)
 })
 
-test('AirPlay: in a browser that has it, the film is loaded by an address that needs no cookies', async ({
+test('AirPlay: in a browser that has it, the film is loaded by an address that needs no cookies @long', async ({
   page,
 }) => {
   await page.addInitScript(() => {
@@ -269,7 +269,7 @@ test('AirPlay: in a browser that has it, the film is loaded by an address that n
 test.describe(() => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-  test('phone: a double tap skips and does not pause', async ({ page }) => {
+  test('phone: a double tap skips and does not pause @long', async ({ page }) => {
     await play(page)
     const touch = await page.context().newCDPSession(page)
     // The taps carry their times, so that a busy machine does not turn them into two single ones.

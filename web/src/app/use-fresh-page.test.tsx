@@ -16,8 +16,9 @@ function Page() {
 /** Hides the page, and waits until it has decided. */
 async function hide() {
   vi.spyOn(document, 'hidden', 'get').mockReturnValue(true)
+  const look = vi.spyOn(nodes, 'look').mockClear()
   fireEvent(document, new Event('visibilitychange'))
-  await new Promise((resolve) => setTimeout(resolve, 50))
+  await look.mock.results[0]?.value
 }
 
 beforeEach(() => {

@@ -2,6 +2,7 @@ import { http, HttpResponse } from 'msw'
 import { afterEach, expect, test, vi } from 'vitest'
 import { aUser, tokens } from '@/testing/fixtures'
 import { answer, failing, server, unreachable } from '@/testing/server'
+import { WAIT_LIMIT } from '@/testing/wait'
 import { ApiError } from './api-error'
 import { call, probe, probeAll } from './http'
 import { nodes } from './nodes'
@@ -199,5 +200,5 @@ test('the cookie is renewed at 75 % of its life', async () => {
   expect(refresh).not.toHaveBeenCalled()
   vi.advanceTimersByTime(1_000)
   vi.useRealTimers()
-  await vi.waitFor(() => expect(refresh).toHaveBeenCalledTimes(1))
+  await vi.waitFor(() => expect(refresh).toHaveBeenCalledTimes(1), WAIT_LIMIT)
 })

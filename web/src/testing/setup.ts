@@ -7,9 +7,9 @@ import { forgetSession, onSessionEnd } from '@/lib/session'
 import { FakeChannel } from './fake-channel'
 import { FakeNews } from './fake-news'
 import { server } from './server'
+import { WAIT_LIMIT } from './wait'
 
-// The machines that run this are often busy.
-configure({ asyncUtilTimeout: 30_000 })
+configure({ asyncUtilTimeout: WAIT_LIMIT })
 
 const unhandled: string[] = []
 

@@ -17,11 +17,12 @@ const heading = (name: string) => screen.findByRole('heading', { name })
 
 test('a place that could not be told is told when the server is back', async () => {
   const { media, play, pause } = await open(aFile(1))
-  server.use(unreachable('PUT /api/files/{id}/progress'))
+  const failed = vi.fn(() => HttpResponse.error())
+  server.use(http.put('*/api/files/:id/progress', failed))
   play()
   media.currentTime = 33
   pause()
-  await new Promise((resolve) => setTimeout(resolve, 100))
+  await waitFor(() => expect(failed).toHaveBeenCalled())
   expect(saved).toEqual([])
   server.use(progressKept())
   await waitFor(() => expect(saved).toHaveLength(1))

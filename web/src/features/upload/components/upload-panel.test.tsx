@@ -46,8 +46,7 @@ function openTab(uploads = new Uploads(aUser.id)) {
     container,
     add: (files: Parameters<Uploads['add']>[0], folder = 0) =>
       act(() => uploads.add(files, folder)),
-    shows: (text: string) =>
-      waitFor(() => expect(container).toHaveTextContent(text), { timeout: 20_000 }),
+    shows: (text: string) => waitFor(() => expect(container).toHaveTextContent(text)),
     press: async (name: string) => userEvent.click(await panel.findByRole('button', { name })),
     close: () => {
       unmount()
@@ -313,7 +312,7 @@ describe('cancelling and continuing', () => {
     const tab = openTab()
     await tab.shows('Stopped at')
     tab.add([chosen('Copy.mkv', MB, 'a'), chosen('Film.mkv', MB, 'a')], 5)
-    await waitFor(() => expect(fake.stored).toEqual(['Copy.mkv', 'Film.mkv']), { timeout: 20_000 })
+    await waitFor(() => expect(fake.stored).toEqual(['Copy.mkv', 'Film.mkv']))
   })
 
   test.each([

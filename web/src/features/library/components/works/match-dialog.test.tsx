@@ -44,7 +44,10 @@ test('the owner searches for another match and chooses it', async () => {
   expect(screen.getByRole('dialog').closest('[data-cinema]')).toBeNull()
   await screen.findByText('Press Search to send this title to the provider.')
   await user.click(screen.getByRole('button', { name: 'Search' }))
-  await user.click(await screen.findByRole('button', { name: 'Choose Ebb (1950)' }))
+  const choose = await screen.findByRole('button', { name: 'Choose Ebb (1950)' })
+  const pictures = [...screen.getByRole('dialog').querySelectorAll('img')]
+  expect(pictures.map(({ src }) => src)).toContain(ebb.poster_url)
+  await user.click(choose)
   await screen.findByText(/^Saved\./)
   expect(chosen).toEqual({ match: 'tmdb:8' })
 })
