@@ -18,12 +18,7 @@ FLAGS := -gcflags=all=-dwarf=false '-gcflags=github.com/gotd/td/tg=-l -dwarf=fal
 export GOFLAGS := $(strip $(subst $(FLAGS),,$(shell $(GO) env GOFLAGS 2>/dev/null)) $(FLAGS))
 
 # PACKAGES are the folders of all Go packages, those with the longest tests first.
-PACKAGES = $(patsubst github.com/teleplay/teleplay%,.%,$(shell $(GO) list -e -find ./cmd/... ./node/... ./telegram/... ./...))
-# "make test" uses the race detector for RACE: the packages whose code or tests have a goroutine or a mutex. The program and the fake
-# Telegram would take too long. "make soak" uses it for all packages.
-CONCURRENT = $(shell git grep --untracked -lE '^[[:space:]]+go [a-z]|\.Go\b|sync\.(RW)?Mutex' '*.go' | sed -E 's|^|./|; s|/[^/]*$$||')
-RACE = $(filter-out ./cmd/teleplay ./telegram/fake,$(filter $(CONCURRENT),$(PACKAGES)))
-PLAIN = $(filter-out $(RACE),$(PACKAGES))
+PACKAGES = $(patsubst github.com/teleplay/teleplay%,.%,$(shell $(GO) list -e -find ./cmd/... ./node/... ./telegram/... ./catalog ./...))
 # The race detector does not check the packages in COMPUTES, because it would spend most of its time on their computations.
 # None of them may use sync.Map: the linker would take their unchecked copy of it, and the detector would report false races.
 COMPUTES := modernc.org/sqlite/lib modernc.org/libc/... modernc.org/memory github.com/gotd/td/bin github.com/gotd/td/crypto \
@@ -32,29 +27,33 @@ COMPUTES := modernc.org/sqlite/lib modernc.org/libc/... modernc.org/memory githu
 # Telegram's generated types in the package tg compile faster without optimisation.
 RACE_FLAGS := -race $(COMPUTES:%=-gcflags='%=-race=false -dwarf=false') -gcflags='github.com/gotd/td/tg=-race=false -N -l -dwarf=false'
 TIMEOUT := 40m
-GO_TEST = $(GO) test -vet=off -timeout $(TIMEOUT) -shuffle=on
+# Go's test cache does not work with -shuffle, so "make test" keeps the order.
+GO_TEST = $(GO) test -vet=off -timeout $(TIMEOUT)
 # -cpu 1, because the race detector of Go 1.26 sometimes crashes if two timers of a testing/synctest clock run on two CPUs.
 # With GORACE, the race detector reuses its memory for large buffers instead of asking the kernel for new pages. That almost halves
-# the time of tests that move chunks. With GODEBUG, Go's heap reuses its pages too. A race ends its process at once, because a node
-# that a test kills could not report it by its exit code.
-GO_TEST_RACE = GODEBUG=madvdontneed=0 GORACE='clear_shadow_mmap_threshold=67108864 halt_on_error=1' $(GO_TEST) $(RACE_FLAGS) -cpu 1
-GO_TESTS := test-plain test-race test-long
+# the time of tests that move chunks. A race ends its process at once, because a node that a test kills could not report it by its exit code.
+GO_TEST_RACE = $(GO_TEST) -shuffle=on $(RACE_FLAGS) -cpu 1
+export GORACE := clear_shadow_mmap_threshold=67108864 halt_on_error=1 atexit_sleep_ms=0
+# test-go notes in PLAN what each test needs. The other parts take their Go tests from there.
+RUN_TESTS := $(GO) run ./internal/runtests
+PLAN := bin/test/plan.json
+ABSENT := ffmpeg ffprobe vips nginx apache2 caddy rclone mpv cvlc curl wget java python3 chromium
 # PASSED copies the output of "go test -v", and fails unless a test has passed and none was skipped.
 PASSED := awk '{print} /^--- PASS: /{passed=1} /^--- SKIP: /{skipped=1} END{if (skipped || !passed) {print "a test did not pass"; exit 1}}'
 
 # The compiler's daemon would keep running after the build. Java's second JIT compiler takes more time than it saves in such short runs.
-MAVEN := cd android && MAVEN_OPTS="-Xmx3g -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UseParallelGC" mvn --batch-mode --no-transfer-progress -Dkotlin.compiler.daemon=false
+MAVEN := cd android && MAVEN_OPTS="-Xms1g -Xmx3g -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UseParallelGC" mvn --batch-mode --no-transfer-progress -Dkotlin.compiler.daemon=false
 KTLINT := cd android && java -XX:TieredStopAtLevel=1 -jar tools/target/ktlint.jar --relative '*/src/**/*.kt'
 DEVICE ?= tv
 
 FUZZTIME ?= 30s
 CASES := 3000
 SOAK_CASES ?= 100000
-SOAKS := soak-contract soak-race soak-race-rest soak-long soak-e2e
+SOAKS := soak-contract soak-race soak-long soak-e2e soak-android
 
 PLATFORMS ?= linux/amd64 linux/arm64 linux/armv7 darwin/arm64 darwin/amd64 windows/amd64
 
-BENCHES := fake cold sustained cpu trouble storm memory cluster serve evening upload policy catalog screens go browser android
+BENCHES := fake cold sustained cpu trouble storm memory cluster serve evening upload policy catalog screens go processes browser android
 
 help: ## prints this list
 	@grep -hE '^[a-z0-9-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:[^#]*## /\t/' | expand -t 14
@@ -65,7 +64,7 @@ goflags: ## prints the GOFLAGS that all targets share
 toolchain:
 	@.ci/toolchain.sh
 
-deps: venvs ## installs what the tests need: two browsers, ffmpeg, vips, PostgreSQL, Telegram and Jellyfin clients, Maven
+deps: venvs ## installs what "make test-all" needs: two browsers, ffmpeg, vips, PostgreSQL, Telegram and Jellyfin clients, Maven
 
 programs:
 	@.ci/deps.sh $(DEBIAN)
@@ -93,18 +92,18 @@ demo: ## starts a sample library with a fake Telegram; stop it with ctrl-c
 	@.ci/toolchain.sh go
 	@rm -f web/dist/index.html
 	@echo "== comparing web/dist.zip with the sources of the web app"
-	@.ci/tests-with.sh TELEPLAY_GEN ./web $(GO) test -vet=off -count=1 >/dev/null || \
+	@$(GO_TEST) -count=1 ./web >/dev/null || \
 	  .ci/announce.sh 'building the changed web app with Node.js' $(MAKE) web/dist/index.html
 	@$(COMPILE) ./cmd/teleplay
 	@bin/teleplay demo
 
 gen: web/node_modules/.package-lock.json ## writes all generated files
 	@cd web && $(NPM) run --silent gen
-	@TELEPLAY_GEN=1 .ci/tests-with.sh TELEPLAY_GEN '$(filter-out ./web,$(PACKAGES))' $(GO_TEST) -v | $(PASSED)
+	@TELEPLAY_GEN=1 $(GO_TEST) -count=1 -run Generated -v ./internal/config ./internal/filetype | $(PASSED)
 
 web-archive: toolchain web/node_modules/.package-lock.json ## renews web/dist.zip, the built web app for "go install"
 	@cd web && $(NPM) run --silent build
-	@TELEPLAY_GEN=1 .ci/tests-with.sh TELEPLAY_GEN ./web $(GO) test -vet=off -count=1 -v | $(PASSED)
+	@TELEPLAY_GEN=1 $(GO_TEST) -count=1 ./web
 
 package: toolchain web/dist/index.html ## builds packages and archives for PLATFORMS (all) into bin/package/
 	@rm -rf bin/package && deploy/package/build.sh . bin/package "$$(deploy/package/version.sh)" $(PLATFORMS)
@@ -116,46 +115,65 @@ package-test: package ## installs, upgrades and removes the package, and tries "
 image-test: toolchain ## builds the container image with buildah and runs it; needs root
 	@GOFLAGS='' deploy/check-image.sh
 
-test: export TELEPLAY_SKIPPED := $(CURDIR)/bin/skipped.txt
 # The tests write many large temporary files, which is faster in memory.
-test: export TMPDIR := $(or $(shell findmnt -nbo AVAIL,OPTIONS /dev/shm 2>/dev/null | awk '$$1 > 12e9 && !/noexec/ {print "/dev/shm"; exit}'),$(TMPDIR),/tmp)
-# test-plain mostly waits, so it runs beside parts that compute. e2e runs alone: its browsers and the race detector would make each other's tests time out.
-# The Android tests run beside parts that need one core at most.
-test: toolchain ## runs all tests that a change must pass
-	@mkdir -p bin && rm -f $(TELEPLAY_SKIPPED)
-	@.ci/parts.sh test '$(MAKE)' '2 programs web' '3 lint-go check-web venvs' '1 build' \
-	  '2 test-race test-plain test-long' '1 e2e' '2 test-android contract honesty'
+TEST_TMPDIR := $(or $(shell findmnt -nbo AVAIL,OPTIONS /dev/shm 2>/dev/null | awk '$$1 > 12e9 && !/noexec/ {print "/dev/shm"; exit}'),$(TMPDIR),/tmp)
+test-%: export TMPDIR := $(TEST_TMPDIR)
+# Go's heap then reuses its pages instead of asking the kernel for new ones. Tests that measure a node's memory need the default.
+test-go test-race soak-race: export GODEBUG := madvdontneed=0
+# Compilers, linters and tests are faster if they collect garbage less often.
+lint-go test-go test-race: export GOGC := 250
+lint-web: export NODE_OPTIONS += --max-semi-space-size=128
+
+test: toolchain ## runs the tests for each commit; they need only Go and Node.js
+	@.ci/parts.sh test '$(MAKE)' '2 test-go test-web'
+	@echo && echo "Passed: the unit tests of the web app, and one journey with real processes."
+	@$(RUN_TESTS) summary $(PLAN)
+	@echo "It also adds linters, type checkers, browsers and the Android app, and installs what they need."
+
+test-all: export TELEPLAY_SKIPPED := $(CURDIR)/bin/skipped.txt
+# The real processes of test-rest and the browsers of e2e wait much, so each runs beside parts that compute.
+test-all: test ## runs "make test", and then all other tests that a change must pass; installs what they need
+	@rm -f $(TELEPLAY_SKIPPED)
+	@.ci/parts.sh test '$(MAKE) --old-file=test-go' '2 programs web' '3 venvs build lint-go' '2 test-rest test-android e2e lint-web test-race'
 	@if [ -s $(TELEPLAY_SKIPPED) ]; then echo "skipped because this user lacks a right, or this machine is not x86-64: $$(paste -sd, $(TELEPLAY_SKIPPED))"; \
 	else echo "all tests ran, none was skipped"; fi
 
-check: web ## runs linters and unit tests of Go and the web app
-	@.ci/parts.sh test '$(MAKE)' '2 lint-go check-web' '2 $(GO_TESTS)'
+# With one CPU for each package, the tests need less CPU time. Some of them wait, so more packages run at a time.
+test-go: toolchain
+	@mkdir -p bin/test/absent && for name in $(ABSENT); do ln -sf "$(CURDIR)/.ci/absent-program.sh" bin/test/absent/$$name; done
+	@PATH="$(CURDIR)/bin/test/absent:$$PATH" $(RUN_TESTS) first $(PLAN) $(GO_TEST) -cpu 1 -parallel 2 -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) $(PACKAGES)
 
-check-go: lint-go test-go
+test-rest: test-go deps web
+	@$(RUN_TESTS) rest $(PLAN) $(GO_TEST) -shuffle=on -parallel 5
 
-lint-go: export GOGC := 400
+test-race: test-go programs
+	@$(GO) build $(RACE_FLAGS) ./telegram/fake ./telegram ./catalog ./node/api ./bot
+	@$(RUN_TESTS) race $(PLAN) $(GO_TEST_RACE)
+
+test-web: bin/test/web.passed
+	@cat $<
+
+# The file has the time at which the tests began, so that a change during the run counts.
+bin/test/web.passed: web/node_modules/.package-lock.json $(shell find web/src web/scripts web/tsconfig.json web/vite.config.ts) \
+		node/api/openapi.json internal/fingerprint/testdata/vectors.json
+	@mkdir -p $(@D) && echo "The unit tests have passed with these sources of the web app." >$@.new
+	@cd web && $(NPM) run --silent test
+	@mv $@.new $@
+
+check: check-go check-web ## runs the linters and tests of Go, and the linters and unit tests of the web app
+
+check-go: lint-go test-rest test-race
+
+check-web: lint-web test-web
+
 lint-go: toolchain web/dist/index.html
 	@test -z "$$(gofmt -l $$(git ls-files '*.go'))" || { gofmt -l $$(git ls-files '*.go'); echo "not formatted: run gofmt -w on these"; exit 1; }
 	$(GO) vet ./...
 	$(GO) tool staticcheck ./...
 
-test-go: web
-	@.ci/parts.sh test '$(MAKE)' '2 $(GO_TESTS)'
-
-test-plain: web # the tests of cmd/teleplay start real processes, which mostly wait, so they run beside test-race
-	@$(GO_TEST) -parallel 6 $(PLAIN)
-
-test-race: # the compiler is faster if it collects garbage less often; the tests keep Go's default
-	@GOGC=400 $(GO) build $(RACE_FLAGS) ./telegram/fake ./telegram ./catalog ./node/api ./bot
-	@TELEPLAY_SHORT=1 $(GO_TEST_RACE) $(RACE)
-
-test-long: # the tests that test-race leaves out
-	@.ci/tests-with.sh 'long[.]WithRace|go:build !race' '$(RACE)' $(GO_TEST)
-
-check-web: toolchain web/dist/index.html
+lint-web: toolchain web/dist/index.html
 	cd web && $(NPM) run --silent lint
 	cd web && $(NPM) run --silent types
-	cd web && $(NPM) run --silent test
 	cd web && $(NPM) run --silent check-build
 
 check-android: build ## compiles, tests and lints the Android app
@@ -185,10 +203,10 @@ android-preview: ## shows the Android app's screens in a window, for a running "
 	@java -cp "android/desktop/target/classes:$$(cat android/desktop/target/classpath)" app.teleplay.desktop.MainKt $(DEVICE)
 
 honesty: toolchain deps ## other projects' Telegram clients against the fake Telegram; a missing client is a failure
-	@TELEPLAY_HONESTY=1 .ci/tests-with.sh TELEPLAY_HONESTY '$(PACKAGES)' $(GO_TEST) -v -parallel 5 | $(PASSED)
+	@$(GO_TEST) -count=1 -run Honesty -v -parallel 5 ./telegram/fake | $(PASSED)
 
 contract: toolchain deps ## 3,000 generated requests against the API, checked by openapi.json
-	@TELEPLAY_CASES=$(CASES) .ci/tests-with.sh TELEPLAY_CASES '$(PACKAGES)' $(GO_TEST) -v | $(PASSED)
+	@TELEPLAY_CASES=$(CASES) $(GO_TEST) -count=1 -run Schemathesis -v ./node/api | $(PASSED)
 
 e2e: build deps web/node_modules/.package-lock.json ## the program in Chromium
 	cd web && $(NPM) run --silent e2e
@@ -206,16 +224,16 @@ soak-contract: CASES := $(SOAK_CASES)
 soak-contract: contract
 
 soak-race:
-	@$(GO_TEST_RACE) $(RACE)
-
-soak-race-rest:
-	@$(GO_TEST_RACE) -parallel 3 $(PLAIN)
+	@$(GO_TEST_RACE) -parallel 3 $(PACKAGES)
 
 soak-long: kodi
-	@TELEPLAY_SOAK=1 .ci/tests-with.sh 'long[.](Soak|Always)' '$(PACKAGES)' $(GO_TEST) -parallel 4 -v
+	@TELEPLAY_SOAK=1 $(GO_TEST) -shuffle=on -parallel 4 $(PACKAGES)
 
 soak-e2e: export TELEPLAY_SOAK := 1
 soak-e2e: firefox e2e
+
+soak-android: export TELEPLAY_SOAK := 1
+soak-android: test-android
 
 kodi: programs
 	@.ci/deps.sh kodi xvfb
@@ -239,6 +257,9 @@ bench-screens:
 bench-go: # these have no limits
 	@$(GO_BENCH) -bench . -skip 'Million|Sources|Screens' -benchmem $$(git grep -l '^func Benchmark' '*_test.go' | xargs -n1 dirname | sort -u | sed 's|^|./|')
 
+bench-processes: programs test-go
+	@TELEPLAY_BENCH=1 $(RUN_TESTS) idle $(PLAN) $(GO_TEST) -count=1 -parallel 1
+
 bench-browser:
 	@cd web && TELEPLAY_BENCH=1 $(NPM) run --silent e2e -- --workers=1 --grep @bench
 
@@ -261,5 +282,5 @@ clean: ## removes all build output
 	@rm -rf bin .venv web/node_modules android/*/target && find web/dist -mindepth 1 ! -name .gitkeep -delete
 
 .PHONY: check-android format-android apk apk-test android-preview web-archive package package-test image-test
-.PHONY: goflags web test-android soak-contract soak-race soak-race-rest soak-long soak-e2e kodi firefox bench-catalog bench-screens bench-go bench-browser bench-android
-.PHONY: help toolchain deps programs venvs build demo gen test check check-go check-web lint-go test-go test-plain test-long test-race honesty contract e2e fuzz soak bench clean
+.PHONY: goflags web test-android soak-contract soak-race soak-long soak-e2e soak-android kodi firefox bench-catalog bench-screens bench-go bench-processes bench-browser bench-android
+.PHONY: help toolchain deps programs venvs build demo gen test test-all check check-go check-web lint-go lint-web test-go test-web test-rest test-race honesty contract e2e fuzz soak bench clean

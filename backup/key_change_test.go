@@ -15,7 +15,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // fileChannel is a memoryChannel that keeps the files, and whose leader can crash at a write.
@@ -148,7 +148,6 @@ var nextKey = Key{testKey.Channel, [16]byte{1}}
 // TestCrashDuringKeyChange stops the leader before and after each write to the channel. Then it either starts
 // again, or its machine is lost.
 func TestCrashDuringKeyChange(t *testing.T) {
-	long.Test(t, long.WithRace)
 	synctest.Test(t, func(t *testing.T) {
 		first, before := libraryWithCopies(t)
 		old := KeyOf(first.state())
@@ -277,6 +276,7 @@ func (c *slowChannel) Delete(ctx context.Context, ids []int32) (gone []int32, er
 }
 
 func TestKeyChangeContinuesAfterWaits(t *testing.T) {
+	needs.RaceDetector(t)
 	for _, wait := range []time.Duration{time.Second, 3 * time.Minute} {
 		synctest.Test(t, func(t *testing.T) {
 			l, c := libraryWithCopies(t)

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
-	"path/filepath"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -14,6 +13,8 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/catalog/sqlitetest"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // memoryChannel is a Channel for tests that last for hours of a simulated clock. The tests in cmd/teleplay
@@ -115,7 +116,9 @@ func check(t *testing.T, err error) {
 }
 
 func newLibrary(t *testing.T, channel *memoryChannel) *library {
-	db, err := catalog.Open(t.Context(), catalog.Options{URL: "sqlite:///" + filepath.Join(t.TempDir(), "teleplay.db")})
+	url, err := sqlitetest.Create(t.TempDir())
+	check(t, err)
+	db, err := catalog.Open(t.Context(), catalog.Options{URL: url})
 	check(t, err)
 	t.Cleanup(func() { db.Close() })
 	check(t, db.Bind(t.Context(), 1, testKey.Channel, nil))
@@ -256,6 +259,7 @@ func TestListComesBack(t *testing.T) {
 }
 
 func TestSecondLeader(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		l := newLibrary(t, &memoryChannel{posts: map[int32]teleplay.Post{}})
 		first, stop := l.lead()

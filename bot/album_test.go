@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // The bot forwards all files of an album to the storage channel in one call and sends one reply
@@ -74,6 +75,7 @@ func TestAlbumCallContainsOnlyNewFiles(t *testing.T) {
 // file is still stored exactly once. The storage channel gets the copies in the order in which
 // people sent the files.
 func TestAlbumIsForwardedOnceAndInOrder(t *testing.T) {
+	needs.RaceDetector(t)
 	withBot(t, func(t *testing.T, h *testBot) {
 		h.idleTime = time.Minute
 		library := &unavailableLibrary{Library: h.options.Library}

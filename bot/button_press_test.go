@@ -14,6 +14,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/bot"
 	"github.com/teleplay/teleplay/internal/athome"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 const (
@@ -218,6 +219,7 @@ func TestParseDataRejectsForeignData(t *testing.T) {
 // The bot answers a pressed button before it edits the message, because Telegram may delay the
 // edit.
 func TestPressIsAnsweredBeforeTheEdit(t *testing.T) {
+	needs.RaceDetector(t)
 	withBot(t, func(t *testing.T, h *testBot) {
 		h.say(ann, "/start")
 		h.press(ann, "show_files")

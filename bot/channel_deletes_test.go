@@ -5,10 +5,11 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 func TestPurgedFileIsDeletedFromTheChannel(t *testing.T) {
+	needs.RaceDetector(t)
 	withBot(t, func(t *testing.T, h *testBot) {
 		m := film()
 		m.Thumb = true
@@ -29,7 +30,6 @@ func TestPurgedFileIsDeletedFromTheChannel(t *testing.T) {
 
 // If one message cannot be deleted from the storage channel, the bot still deletes the others.
 func TestOneMessageBlocksNoOtherDeletion(t *testing.T) {
-	long.Test(t, long.WithRace)
 	withBot(t, func(t *testing.T, h *testBot) {
 		h.sendFiles(ann, 120, 0)
 		h.waitIdle()

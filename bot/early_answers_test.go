@@ -9,11 +9,13 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // While a file cannot be forwarded to the storage channel, the bot answers commands of other people
 // at once. It does not run these commands again when their turn in the queue comes.
 func TestCommandsAreAnsweredWhileAFileWaits(t *testing.T) {
+	needs.RaceDetector(t)
 	withBot(t, func(t *testing.T, h *testBot) {
 		h.idleTime = time.Second
 		h.telegram.mu.Lock()
@@ -88,6 +90,7 @@ func TestEarlyAnswersAndNoticesAreRetried(t *testing.T) {
 // saved later. People who may not use the bot get no such notice. When the library is available
 // again, the bot saves all files within seconds.
 func TestEachSenderGetsOneDelayNotice(t *testing.T) {
+	needs.RaceDetector(t)
 	withBot(t, func(t *testing.T, h *testBot) {
 		h.idleTime = time.Minute
 		away := &unavailableLibrary{Library: h.options.Library}
@@ -118,6 +121,7 @@ func TestEachSenderGetsOneDelayNotice(t *testing.T) {
 
 // With a pace of posts each file takes seconds, and no call fails.
 func TestCommandsAreAnsweredBehindSlowFiles(t *testing.T) {
+	needs.RaceDetector(t)
 	withBot(t, func(t *testing.T, h *testBot) {
 		h.idleTime = 10 * time.Second
 		h.sendAtOnce(func() {

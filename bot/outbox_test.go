@@ -7,6 +7,7 @@ import (
 	"unicode/utf16"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // If Telegram rejects the format of a reply, the bot sends only the reply's text. If Telegram
@@ -34,6 +35,7 @@ func TestRejectedReplyIsSentAsText(t *testing.T) {
 // later, in the right order. If Telegram has asked the bot to wait, the bot sends nothing to Ann
 // until the wait is over.
 func TestBlockedChatDelaysNoOtherChat(t *testing.T) {
+	needs.RaceDetector(t)
 	for _, err := range []error{teleplay.ErrUnavailable, floodError(10 * time.Minute)} {
 		withBot(t, func(t *testing.T, h *testBot) {
 			block := func(err error) {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/bot"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // adminButtons has the first words of the callback data of the buttons for administrators.
@@ -146,6 +147,7 @@ func TestAdministratorIsAskedOnce(t *testing.T) {
 }
 
 func TestFirstAnswerCounts(t *testing.T) {
+	needs.RaceDetector(t)
 	withBot(t, func(t *testing.T, h *testBot) {
 		h.say(carol, "/start")
 		anns, bobs := h.telegram.last(t, ann).m, h.telegram.last(t, bob).m

@@ -10,6 +10,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/bot"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // chat returns the bot's messages to a person as they are after all edits.
@@ -58,6 +59,7 @@ func (h *testBot) sendAtOnce(send func()) {
 }
 
 func TestBurstGetsOneSummary(t *testing.T) {
+	needs.RaceDetector(t)
 	withBot(t, func(t *testing.T, h *testBot) {
 		h.sendAtOnce(func() { h.sendFiles(ann, 10, 1) })
 		h.wantChat("Saved 10 files")

@@ -12,9 +12,11 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/bot"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 func TestBadThumbnailDelaysNoOther(t *testing.T) {
+	needs.RaceDetector(t)
 	withBot(t, func(t *testing.T, h *testBot) {
 		h.telegram.fail["thumb"] = []error{errors.New("rpc error 400: NEVER_SEEN")}
 		for i := range 2 {

@@ -10,12 +10,14 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/bot"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // Telegram delivers a message with a file twice, and its responses are lost when the bot forwards
 // the file and replies. The library still gets one file, the storage channel one copy, and the
 // sender one reply.
 func TestUpdateHasItsEffectOnce(t *testing.T) {
+	needs.RaceDetector(t)
 	withBot(t, func(t *testing.T, h *testBot) {
 		h.telegram.loseResponse["store"] = []error{teleplay.ErrUnavailable, teleplay.ErrUnavailable}
 		h.telegram.loseResponse["send"] = []error{teleplay.ErrUnavailable}
@@ -37,6 +39,7 @@ func TestUpdateHasItsEffectOnce(t *testing.T) {
 // While the bot cannot store a file, the Mark (the stored position in Telegram's updates) stays
 // before the file's update. So the bot gets the update again after a restart, and stores the file.
 func TestMarkWaitsForUnfinishedUpdate(t *testing.T) {
+	needs.RaceDetector(t)
 	withBot(t, func(t *testing.T, h *testBot) {
 		for range 1000 {
 			h.telegram.fail["store"] = append(h.telegram.fail["store"], teleplay.ErrUnavailable)

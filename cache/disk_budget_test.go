@@ -10,6 +10,7 @@ import (
 	"testing/synctest"
 
 	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // diskUsage returns the total size and the number of the chunk files in dir.
@@ -97,6 +98,7 @@ func TestPinsAreEvictedLast(t *testing.T) {
 // TestDiskUnderConcurrentUse writes, pins and reads chunks of a disk cache at the same time. All
 // bytes must be correct. At the end the chunk files must fit into the budget and match the index.
 func TestDiskUnderConcurrentUse(t *testing.T) {
+	needs.RaceDetector(t)
 	dir := t.TempDir()
 	d := openDisk(t, cache.DiskOptions{Dir: dir, Size: 2 * mib})
 	unused := func() bool { s := d.Stats(); return s.Read == 0 || s.Evicted == 0 } // the cache writes in the background, and may be late

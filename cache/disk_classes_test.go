@@ -15,6 +15,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 const read, filled, kept = teleplay.ClassRead, teleplay.ClassFilled, teleplay.ClassKept
@@ -232,6 +233,7 @@ func TestStoreFails(t *testing.T) {
 }
 
 func TestStoreOnAHangingDiskEndsWithItsContext(t *testing.T) {
+	needs.RaceDetector(t)
 	dir := t.TempDir()
 	d, ch := openDisk(t, cache.DiskOptions{Dir: dir, Size: 64 * mib}), testChunk(id(7, 0), mib)
 	cache.SetCloseTimeout(d, 5*time.Minute)
@@ -340,6 +342,7 @@ func TestChunkWithTwoFiles(t *testing.T) {
 // TestClassesUnderConcurrentUse: no kept chunk is lost while files are renamed and read, and the
 // index, its watcher and the files agree in the end.
 func TestClassesUnderConcurrentUse(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		o := cache.DiskOptions{Dir: t.TempDir(), Size: 16 * cache.SpaceFor(100)}
 		d := openDisk(t, o)

@@ -13,7 +13,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
-	"github.com/teleplay/teleplay/privilege"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // tmpfs mounts a small file system in memory at dir, and unmounts it at the end of the test. This
@@ -24,7 +24,7 @@ func tmpfs(t *testing.T, dir, options string) (unmount func()) {
 		t.Fatal(err)
 	}
 	if err := syscall.Mount("tmpfs", dir, "tmpfs", 0, options); err != nil {
-		privilege.Missing(t, "mounting a small file system needs root: "+err.Error())
+		needs.MissingRight(t, "mounting a small file system needs root: "+err.Error())
 	}
 	unmount = sync.OnceFunc(func() {
 		if err := syscall.Unmount(dir, 0); err != nil {

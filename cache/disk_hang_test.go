@@ -6,7 +6,6 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"runtime"
 	"syscall"
 	"testing"
 	"testing/synctest"
@@ -14,6 +13,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // Some tests in this file simulate a disk that hangs: they replace a file of the disk cache by a
@@ -89,12 +89,7 @@ func TestHangingDiskIsNotRead(t *testing.T) {
 	}
 	responded := time.Now()
 	respond()
-	for !d.Has(second.ID) {
-		if time.Since(responded) > 10*time.Second {
-			t.Fatal("10 seconds after the disk responded, it is still not used again")
-		}
-		runtime.Gosched()
-	}
+	wait.Until(t, "the disk is used again", func() bool { return d.Has(second.ID) })
 	if took := time.Since(responded); took < 10*time.Millisecond {
 		t.Errorf("a disk that was too slow is used again after only %v", took)
 	}

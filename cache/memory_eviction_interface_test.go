@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 func TestChunksThatFitStay(t *testing.T) {
@@ -88,6 +89,7 @@ func TestPinnedChunksAreNotEvicted(t *testing.T) {
 }
 
 func TestConcurrentUse(t *testing.T) {
+	needs.RaceDetector(t)
 	const memory, goroutines = 32, 8
 	c := open(t, memory)
 	var wg sync.WaitGroup
@@ -125,6 +127,7 @@ func TestConcurrentUse(t *testing.T) {
 }
 
 func TestCloseDuringUse(t *testing.T) {
+	needs.RaceDetector(t)
 	c := open(t, 16)
 	begun := make(chan struct{})
 	var wg sync.WaitGroup

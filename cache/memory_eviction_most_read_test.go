@@ -1,5 +1,3 @@
-//go:build !race
-
 package cache
 
 // With the race detector, sync.Pool loses a quarter of its elements, and with them some of the
@@ -10,12 +8,14 @@ import (
 	"testing/synctest"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // TestMostReadChunksBecomePopular fills the memory for popular chunks. A chunk that is read more
 // often than the others then becomes popular, and a chunk that is read less often does not. Calls
 // of isPopular do not count as reads.
 func TestMostReadChunksBecomePopular(t *testing.T) {
+	needs.NoRaceDetector(t)
 	const size, count = teleplay.ChunkSize, 16
 	synctest.Test(t, func(t *testing.T) {
 		p := openPopularChunks(count * size * 100 / popularShare)

@@ -1,5 +1,3 @@
-//go:build !race
-
 package cache_test
 
 import (
@@ -7,11 +5,13 @@ import (
 	"testing/synctest"
 
 	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // TestScanResistance: at least three quarters of the most read chunks must stay in the memory cache
 // while three other films are played once.
 func TestScanResistance(t *testing.T) {
+	needs.NoRaceDetector(t)
 	const memory, popular = 256, 48
 	synctest.Test(t, func(t *testing.T) {
 		c := open(t, memory)

@@ -5,7 +5,6 @@ import (
 
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/cache/rival"
-	"github.com/teleplay/teleplay/internal/long"
 )
 
 // TestBurstKeepsTheBudget adds chunks to the memory cache faster than ristretto can decide which
@@ -117,7 +116,6 @@ func TestSecondViewerHitsTheCache(t *testing.T) {
 // fetch at most 3 % more chunks from Telegram than S3-FIFO, and no more than an LRU. It must fetch
 // no chunk twice while a viewer wants the chunk.
 func TestPolicyFetchesNoMoreThanOthers(t *testing.T) {
-	long.Test(t, long.WithRace)
 	h := rival.Workload{Titles: 150, Viewers: 6, Hours: 15, Seed: 1}
 	fetches := map[string]float64{}
 	for name, open := range policies {

@@ -8,13 +8,11 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
 )
 
 func TestAppLogins(t *testing.T) {
-	long.Test(t, long.WithRace)
 	t.Parallel()
-	onBothDatabases(t, true, map[string]func(*testing.T, *testCatalog){
+	onBothDatabases(t, map[string]func(*testing.T, *testCatalog){
 		"codes": testAppCodes, "devices": testAppDevices, "limits": testAppLimits, "profiles": testAppProfiles, "opened files": testOpenedFiles, "restore": testRestoredApps,
 	})
 }

@@ -9,7 +9,7 @@ import (
 )
 
 func TestBotFolders(t *testing.T) {
-	onBothDatabases(t, true, map[string]func(*testing.T, *testCatalog){
+	onBothDatabases(t, map[string]func(*testing.T, *testCatalog){
 		"own": testOwnBotFolder, "shared": testSharedBotFolder, "pieces": testPiecesInSharedBotFolder, "shares on Allow": testSharesOnAllow,
 	})
 }

@@ -22,7 +22,7 @@ var millionFiles = flag.Int("million-files", 1_000_000, "number of files of the 
 // library of a hundredth of that size, and the ratio of their median times has a limit.
 func BenchmarkMillion(b *testing.B) {
 	for name, open := range map[string]func() testDatabase{
-		"sqlite":   func() testDatabase { return sqlite(b) },
+		"sqlite":   func() testDatabase { return sqlite(b, false) },
 		"postgres": func() testDatabase { return postgres(b, true) },
 	} {
 		b.Run(name, func(b *testing.B) {

@@ -11,9 +11,11 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/pressly/goose/v3"
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/catalog/sqlitetest"
+	"github.com/teleplay/teleplay/internal/needs"
 	_ "modernc.org/sqlite"
 )
 
@@ -73,15 +75,15 @@ var suite = map[string]func(*testing.T, *testCatalog){
 }
 
 // onBothDatabases runs each test in parallel with a new catalog in SQLite, and with one in PostgreSQL.
-func onBothDatabases(t *testing.T, tables bool, tests map[string]func(*testing.T, *testCatalog)) {
+func onBothDatabases(t *testing.T, tests map[string]func(*testing.T, *testCatalog)) {
 	for name, test := range tests {
 		t.Run("SQLite "+name, func(t *testing.T) {
 			t.Parallel()
-			test(t, newTestCatalog(t, sqlite(t)))
+			test(t, newTestCatalog(t, sqlite(t, true)))
 		})
 		t.Run("PostgreSQL "+name, func(t *testing.T) {
 			t.Parallel()
-			test(t, newTestCatalog(t, postgres(t, tables)))
+			test(t, newTestCatalog(t, postgres(t, true)))
 		})
 	}
 }
@@ -89,24 +91,36 @@ func onBothDatabases(t *testing.T, tables bool, tests map[string]func(*testing.T
 // TestConcurrency runs the tests in which several goroutines use the catalog, on both databases. Only
 // these need the race detector, so they are not in suite.
 func TestConcurrency(t *testing.T) {
-	onBothDatabases(t, true, map[string]func(*testing.T, *testCatalog){
+	needs.RaceDetector(t)
+	onBothDatabases(t, map[string]func(*testing.T, *testCatalog){
 		"calls": testRaces, "once": testOnceRace, "cancel": testCancel,
 	})
 }
 
 func TestSQLite(t *testing.T) {
-	long.Test(t, long.WithRace)
 	for name, test := range suite {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			test(t, newTestCatalog(t, sqlite(t)))
+			test(t, newTestCatalog(t, sqlite(t, true)))
 		})
 	}
 }
 
-// sqlite returns a SQLite database in a temporary directory. Its file does not exist yet.
-func sqlite(t testing.TB) testDatabase {
+// onBothEmptyDatabases runs a test with a database of each kind that has no tables yet.
+func onBothEmptyDatabases(t *testing.T, test func(*testing.T, testDatabase, goose.Dialect)) {
+	t.Run("SQLite", func(t *testing.T) { test(t, sqlite(t, false), goose.DialectSQLite3) })
+	t.Run("PostgreSQL", func(t *testing.T) { test(t, postgres(t, false), goose.DialectPostgres) })
+}
+
+// sqlite returns a SQLite database in a temporary directory. If tables is true, it already has the catalog's tables,
+// which is faster than creating them in each test. Otherwise its file does not exist yet.
+func sqlite(t testing.TB, tables bool) testDatabase {
 	path := filepath.Join(t.TempDir(), "teleplay.db")
+	if tables {
+		if _, err := sqlitetest.Create(filepath.Dir(path)); err != nil {
+			t.Fatal(err)
+		}
+	}
 	return testDatabase{url: "sqlite:///" + path, name: path, openRaw: func(t testing.TB) *sql.DB { return rawSQLite(t, path) }, sqlTime: func(ms string) string { return ms }}
 }
 

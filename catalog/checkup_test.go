@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/pressly/goose/v3"
 	"github.com/teleplay/teleplay/catalog"
 )
 
@@ -34,18 +35,16 @@ func testCheckup(t *testing.T, tc *testCatalog) {
 
 func TestCheckCreatesNothing(t *testing.T) {
 	t.Parallel()
-	file, base := sqlite(t), postgres(t, false)
-	for _, p := range []testDatabase{file, base} {
+	onBothEmptyDatabases(t, func(t *testing.T, p testDatabase, dialect goose.Dialect) {
 		if c := must(catalog.Check(t.Context(), p.url))(t); !c.Empty || c.InUse || c.Bot != 0 {
 			t.Errorf("Check of an empty database returned %+v, want that it is empty, not in use and belongs to no bot", c)
 		}
-	}
-	if _, err := os.Stat(file.name); err == nil {
-		t.Error("Check created a file for a SQLite database that does not exist, want that it creates none")
-	}
-	var n int
-	ok(t, base.openRaw(t).QueryRow(`SELECT count(*) FROM pg_tables WHERE schemaname = 'public'`).Scan(&n))
-	if n != 0 {
-		t.Errorf("Check created %d tables in an empty database, want none", n)
-	}
+		if dialect == goose.DialectPostgres {
+			var tables int
+			ok(t, p.openRaw(t).QueryRow(`SELECT count(*) FROM pg_tables WHERE schemaname = 'public'`).Scan(&tables))
+			equal(t, tables, 0)
+		} else if _, err := os.Stat(p.name); err == nil {
+			t.Error("Check created a file for a SQLite database that does not exist, want that it creates none")
+		}
+	})
 }

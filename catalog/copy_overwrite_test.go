@@ -10,7 +10,7 @@ import (
 
 func TestOverwrite(t *testing.T) {
 	t.Parallel()
-	t.Run("SQLite", func(t *testing.T) { testOverwrite(t, newTestCatalog(t, sqlite(t))) })
+	t.Run("SQLite", func(t *testing.T) { testOverwrite(t, newTestCatalog(t, sqlite(t, true))) })
 	t.Run("PostgreSQL", func(t *testing.T) { testOverwrite(t, newTestCatalog(t, postgres(t, true))) })
 }
 

@@ -14,7 +14,7 @@ import (
 func (tc *testCatalog) restoreCopy(t *testing.T, path string) (*catalog.DB, teleplay.CopyInfo) {
 	t.Helper()
 	o := tc.options
-	o.URL = sqlite(t).url
+	o.URL = sqlite(t, false).url
 	db, info, err := catalog.OpenCopy(t.Context(), path, o)
 	ok(t, err)
 	t.Cleanup(func() { db.Close() })
@@ -73,7 +73,7 @@ func testCopy(t *testing.T, tc *testCatalog) {
 	}
 
 	execute(t, rawSQLite(t, path), `UPDATE copy_info SET schema_version = 9999`)
-	if _, _, err := catalog.OpenCopy(ctx, path, catalog.Options{URL: sqlite(t).url}); !errors.Is(err, teleplay.ErrConflict) {
+	if _, _, err := catalog.OpenCopy(ctx, path, catalog.Options{URL: sqlite(t, false).url}); !errors.Is(err, teleplay.ErrConflict) {
 		t.Errorf("a copy from a newer version gives the error %v", err)
 	}
 }

@@ -77,7 +77,7 @@ func testDuplicates(t *testing.T, tc *testCatalog) {
 // Each upload checks whether the user already has a file of the same Telegram document. The query
 // for this must use an index and not read all files of the user.
 func TestDocumentsAreFoundByAnIndex(t *testing.T) {
-	tc := newTestCatalog(t, sqlite(t))
+	tc := newTestCatalog(t, sqlite(t, true))
 	var n int
 	var plan string
 	ok(t, tc.openRaw(t).QueryRow(`EXPLAIN QUERY PLAN SELECT 1 FROM files WHERE user_id = 1 AND document_id = 2`).Scan(&n, &n, &n, &plan))

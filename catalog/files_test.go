@@ -100,7 +100,7 @@ func testNames(t *testing.T, tc *testCatalog) {
 // for a part of a film. The test breaks the prepared queries: a call that still works does not use
 // one.
 func TestStreamQueriesArePrepared(t *testing.T) {
-	tc := newTestCatalog(t, sqlite(t))
+	tc := newTestCatalog(t, sqlite(t, true))
 	f := tc.file(t, tc.a, "x", 0)
 	link := must(tc.AddLink(t.Context(), teleplay.Link{User: tc.a, File: f.ID, Salt: []byte("s"), Hash: []byte("h"), Expires: tc.clock.Now().Add(time.Hour)}))(t)
 	calls := map[string]func() error{
@@ -125,7 +125,7 @@ func TestStreamQueriesArePrepared(t *testing.T) {
 // TestUploadQueriesArePrepared breaks each prepared query of an upload, which must then fail.
 func TestUploadQueriesArePrepared(t *testing.T) {
 	for _, query := range catalog.UploadQueries {
-		tc := newTestCatalog(t, sqlite(t))
+		tc := newTestCatalog(t, sqlite(t, true))
 		tc.file(t, tc.a, "x", 0)
 		ok(t, tc.BreakPreparedWrite(t.Context(), query))
 		if _, err := tc.AddFile(t.Context(), tc.upload(tc.a, "y")); err == nil {
@@ -138,7 +138,7 @@ func TestUploadQueriesArePrepared(t *testing.T) {
 // plans the query at each call.
 func BenchmarkFile(b *testing.B) {
 	for name, open := range map[string]func() testDatabase{
-		"sqlite":   func() testDatabase { return sqlite(b) },
+		"sqlite":   func() testDatabase { return sqlite(b, false) },
 		"postgres": func() testDatabase { return postgres(b, true) },
 	} {
 		b.Run(name, func(b *testing.B) {

@@ -153,7 +153,7 @@ func folderOnce(ctx context.Context, db *catalog.DB, user int32, n int) ([]byte,
 func TestChildAddsFoldersOnce(t *testing.T) {
 	url := os.Getenv("CATALOG_ONCE_URL")
 	if url == "" {
-		t.Skip("only runs as a child process of testOnceKilled")
+		return // this is no test, but a child process of testOnceKilled
 	}
 	ctx := context.Background()
 	db := must(catalog.Open(ctx, catalog.Options{URL: url}))(t)

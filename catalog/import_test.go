@@ -335,7 +335,7 @@ func TestOpenOldLibraryRefuses(t *testing.T) {
 	text, empty := filepath.Join(dir, "text"), filepath.Join(dir, "empty")
 	ok(t, os.WriteFile(text, []byte(strings.Repeat("no database ", 1000)), 0o600))
 	ok(t, os.WriteFile(empty, nil, 0o600))
-	current := newTestCatalog(t, sqlite(t))
+	current := newTestCatalog(t, sqlite(t, true))
 	ok(t, current.Close())
 	currentPostgres := newTestCatalog(t, postgres(t, true))
 	ok(t, currentPostgres.Close())

@@ -13,7 +13,7 @@ import (
 	"github.com/anishathalye/porcupine"
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 type (
@@ -96,7 +96,7 @@ func (a *leaseNode) do(t *testing.T, what string) (c leaseResult) {
 func TestPostgresLeaseHistories(t *testing.T) {
 	t.Parallel()
 	runs := uint64(2)
-	if long.Soak() {
+	if needs.LongVariant() {
 		runs = 100
 	}
 	tc := newLeader(t, postgres(t, true))

@@ -108,7 +108,7 @@ func startChild(t *testing.T, url string) *exec.Cmd {
 func TestChildSavesFiles(t *testing.T) {
 	url := os.Getenv("CATALOG_FILES_URL")
 	if url == "" {
-		t.Skip("only runs as a child process of other tests")
+		return // this is no test, but a child process of other tests
 	}
 	ctx := context.Background()
 	db := must(catalog.Open(ctx, catalog.Options{URL: url}))(t)

@@ -13,7 +13,7 @@ import (
 )
 
 func TestPaths(t *testing.T) {
-	onBothDatabases(t, true, map[string]func(*testing.T, *testCatalog){"of a family": testPathsOfFamily, "with the same name": testPathsWithSameName})
+	onBothDatabases(t, map[string]func(*testing.T, *testCatalog){"of a family": testPathsOfFamily, "with the same name": testPathsWithSameName})
 }
 
 // walk returns the paths of all files below a folder, and checks that each of them leads to its file.
@@ -109,7 +109,7 @@ func testPathsWithSameName(t *testing.T, tc *testCatalog) {
 // BenchmarkPaths shows that the time to find a path does not grow with its folder. Each round asks the database.
 func BenchmarkPaths(b *testing.B) {
 	for _, files := range []int{10, 10_000} {
-		p, c := sqlite(b), &clock{now: time.Now()}
+		p, c := sqlite(b, false), &clock{now: time.Now()}
 		db, err := catalog.Open(b.Context(), catalog.Options{URL: p.url, Now: c.Now})
 		if err != nil {
 			b.Fatal(err)

@@ -15,7 +15,8 @@ import (
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/catalog/lease"
 	"github.com/teleplay/teleplay/catalog/pgtest"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // unavailable reports whether err is the catalog's error for a database that cannot be used. This
@@ -23,21 +24,6 @@ import (
 func unavailable(err error) bool {
 	var e *teleplay.Error
 	return errors.As(err, &e) && errors.Is(err, teleplay.ErrUnavailable) && e.Code == "catalog_down" && e.Retry > 0 && e.Hint != ""
-}
-
-// eventually waits up to 30 s until done returns true, and ends the test otherwise. It is for
-// conditions that depend on another process.
-func eventually(t *testing.T, what string, done func() bool) {
-	t.Helper()
-	tick := time.NewTicker(5 * time.Millisecond)
-	defer tick.Stop()
-	for range 6000 {
-		if done() {
-			return
-		}
-		<-tick.C
-	}
-	t.Fatalf("after 30 s, this has still not happened: %s", what)
 }
 
 // When the PostgreSQL server fails, the catalog returns ErrUnavailable with the cause for the
@@ -60,6 +46,7 @@ func TestPostgresFailures(t *testing.T) {
 // If the PostgreSQL server crashes under load, no saved file is lost, and the catalog connects
 // again by itself.
 func TestPostgresCrashes(t *testing.T) {
+	needs.Program(t, "PostgreSQL")
 	t.Parallel()
 	s, err := pgtest.Start()
 	ok(t, err)
@@ -102,11 +89,11 @@ func TestPostgresCrashes(t *testing.T) {
 	}
 	for range 3 {
 		before := saved.Load()
-		eventually(t, "files are saved", func() bool { return saved.Load() >= before+50 })
+		wait.Until(t, "files are saved", func() bool { return saved.Load() >= before+50 })
 		ok(t, s.Restart())
 	}
 	before := saved.Load()
-	eventually(t, "files are saved after the crashes", func() bool { return saved.Load() >= before+50 })
+	wait.Until(t, "files are saved after the crashes", func() bool { return saved.Load() >= before+50 })
 	close(stop)
 	wg.Wait()
 	ok(t, s.Restart()) // the restart of the server breaks the catalog's idle connections, and the catalog does not know this yet
@@ -156,6 +143,7 @@ func TestPostgresLocked(t *testing.T) {
 // However many calls wait for a locked table, their repeated attempts use only two connections.
 // Each call gets its turn, and succeeds once the table is free.
 func TestRetriesForLockedTableUseTwoConnections(t *testing.T) {
+	needs.RaceDetector(t)
 	t.Parallel()
 	tc := newTestCatalog(t, postgres(t, true))
 	tc.SetTimeouts(time.Minute, time.Minute)
@@ -222,7 +210,7 @@ func TestPostgresSilent(t *testing.T) {
 	wg.Wait()
 	r.silence.Unlock()
 	tc.SetTimeouts(2*time.Second, 10*time.Second)
-	eventually(t, "the catalog works again", func() bool {
+	wait.Until(t, "the catalog works again", func() bool {
 		_, err := tc.AddFolder(t.Context(), tc.a, "again", 0)
 		if err != nil && !unavailable(err) {
 			t.Fatal(err)
@@ -233,7 +221,6 @@ func TestPostgresSilent(t *testing.T) {
 
 // A change to many files or folders needs only a few round trips to the PostgreSQL server.
 func TestPostgresRoundTrips(t *testing.T) {
-	long.Test(t, long.WithRace)
 	t.Parallel()
 	const many = 1000
 	p := postgres(t, true)

@@ -14,6 +14,8 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/catalog/pgtest"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // testEpochs checks that each leader gets a higher epoch (the number of its term) than all earlier
@@ -78,7 +80,7 @@ func (tc *testCatalog) waitingLeader(t *testing.T) <-chan *catalog.DB {
 		leads <- db
 	}()
 	raw := tc.openRaw(t)
-	eventually(t, "the next leader waits", func() bool {
+	wait.Until(t, "the next leader waits", func() bool {
 		var n int
 		ok(t, raw.QueryRow(`SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND state = 'idle' AND query LIKE 'SELECT expires_at - %'`).Scan(&n))
 		return n == 1
@@ -96,18 +98,16 @@ func (tc *testCatalog) expireLeaseAndNotify(t *testing.T) {
 // When a leader closes its catalog, the next process takes over at once, without waiting for the
 // lease to expire.
 func TestPostgresLeaderCloses(t *testing.T) {
+	needs.RaceDetector(t)
 	t.Parallel()
 	tc := newLeader(t, postgres(t, true))
 	next := tc.waitingLeader(t)
 	tc.file(t, tc.a, "x", 0)
-	began := time.Now()
 	ok(t, tc.Close())
-	db := <-next
-	took := time.Since(began)
-	t.Logf("the next process led after %v", took)
-	if took > 2*time.Second {
-		t.Errorf("the next process became the leader only after %v, want at most 2 s", took)
-	}
+	var held int
+	ok(t, tc.openRaw(t).QueryRow(`SELECT count(*) FROM lease WHERE epoch = $1 AND expires_at > clock_timestamp()`, tc.Epoch()).Scan(&held))
+	equal(t, held, 0)
+	db := wait.For(t, "the next leader", next)
 	equal(t, db.Epoch(), tc.Epoch()+1)
 	equal(t, must(db.Files(t.Context(), tc.a, teleplay.FileQuery{}))(t).Total, 1)
 }
@@ -152,7 +152,7 @@ func TestPostgresLeaderFreezes(t *testing.T) {
 			}
 		}()
 	}
-	eventually(t, "the leader writes", func() bool { return saved.Load() > 10 })
+	wait.Until(t, "the leader writes", func() bool { return saved.Load() > 10 })
 	tc.StopRenewals()
 	tc.expireLeaseAndNotify(t)
 	db := <-next
@@ -184,7 +184,7 @@ func TestPostgresLeaderIsSlow(t *testing.T) {
 		must(tc.AddFolder(ctx, tc.a, "x", 0))(t)
 		tc.expireLeaseAndNotify(t)
 		raw := tc.openRaw(t)
-		eventually(t, "the next leader waits for the transaction", func() bool {
+		wait.Until(t, "the next leader waits for the transaction", func() bool {
 			var n int
 			ok(t, raw.QueryRow(`SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock' AND query LIKE 'UPDATE lease SET epoch%'`).Scan(&n))
 			return n == 1
@@ -219,6 +219,7 @@ func TestPostgresLeaderFreezesInATransaction(t *testing.T) {
 
 // No process leads while the database is unreachable. Afterwards only one leads at a time.
 func TestPostgresLeaderWithoutDatabase(t *testing.T) {
+	needs.Program(t, "PostgreSQL")
 	t.Parallel()
 	s, err := pgtest.Start()
 	ok(t, err)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 func TestPostgresRefuses(t *testing.T) {
@@ -120,7 +121,7 @@ func TestPostgresMigrationKilled(t *testing.T) {
 	_, err := barrier.Exec(`CREATE TABLE sessions (id INTEGER)`) // this table blocks the migration when it creates its own table sessions, after about half of the tables
 	ok(t, err)
 	child := startChild(t, p.url+"&statement_timeout=0")
-	eventually(t, "the migration is halfway", func() bool {
+	wait.Until(t, "the migration is halfway", func() bool {
 		var n int
 		ok(t, raw.QueryRow(`SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock' AND query LIKE '%CREATE TABLE users%'`).Scan(&n))
 		return n == 1
@@ -136,7 +137,7 @@ func TestPostgresMigrationKilled(t *testing.T) {
 // The catalog has the same tables, columns, nullable columns and indexes on SQLite and PostgreSQL.
 func TestDatabasesHaveTheSameTables(t *testing.T) {
 	t.Parallel()
-	file := sqlite(t)
+	file := sqlite(t, false)
 	ok(t, newTestCatalog(t, file).Close())
 	want := schema(t, file, sqliteSchema)
 	if len(want) < 100 {

@@ -5,10 +5,10 @@ import (
 	"errors"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // ignoreParameters makes PgBouncer ignore the connection parameters that TelePlay sends, instead of
@@ -37,7 +37,7 @@ func TestPostgresPooler(t *testing.T) {
 			url := pooler.URL(p.name)
 			if strings.Contains(c.settings, "min_pool_size") {
 				execute(t, openSQL(t, "pgx", url+"&default_query_exec_mode=simple_protocol"), `SELECT 1`) // the first client makes PgBouncer open its connections
-				eventually(t, "PgBouncer has several connections", func() bool {
+				wait.Until(t, "PgBouncer has several connections", func() bool {
 					var n int
 					ok(t, server.admin.QueryRow(`SELECT count(*) FROM pg_stat_activity WHERE datname = $1`, p.name).Scan(&n))
 					return n == 3
@@ -51,7 +51,7 @@ func TestPostgresPooler(t *testing.T) {
 				return
 			}
 			_, checkErr := catalog.Check(t.Context(), url)
-			ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
+			ctx, cancel := context.WithTimeout(t.Context(), wait.Limit)
 			defer cancel()
 			_, leadErr := catalog.Lead(ctx, catalog.Options{URL: url})
 			_, importErr := catalog.OpenOldLibrary(t.Context(), url)
@@ -78,7 +78,7 @@ func TestPoolerWithOneConnection(t *testing.T) {
 	p := postgres(t, false)
 	pooler := must(server.StartPooler("pool_mode = session\ndefault_pool_size = 1" + ignoreParameters))(t)
 	t.Cleanup(func() { ok(t, pooler.Close()) })
-	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
+	ctx, cancel := context.WithTimeout(t.Context(), wait.Limit)
 	defer cancel()
 	_, err := catalog.Check(ctx, pooler.URL(p.name))
 	var e *teleplay.Error

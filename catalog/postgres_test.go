@@ -12,7 +12,7 @@ import (
 	_ "github.com/jackc/pgx/v5/stdlib"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/catalog/pgtest"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 	"go.uber.org/goleak"
 )
 
@@ -42,7 +42,7 @@ func (m tests) Run() int {
 }
 
 func TestMain(m *testing.M) {
-	if !long.Soak() {
+	if !needs.LongVariant() {
 		_ = flag.Set("rapid.checks", "15") // to save time, each test with random steps runs 15 times instead of 100 times
 	}
 	goleak.VerifyTestMain(tests{m})
@@ -52,6 +52,7 @@ func TestMain(m *testing.M) {
 // has the catalog's tables, which is faster than creating them in each test.
 func postgres(t testing.TB, tables bool) testDatabase {
 	t.Helper()
+	needs.Program(t, "PostgreSQL")
 	server.once.Do(func() {
 		if server.Server, server.err = pgtest.Start(); server.err != nil {
 			return
@@ -76,12 +77,13 @@ func postgres(t testing.TB, tables bool) testDatabase {
 		from = "tables"
 	}
 	execute(t, server.admin, `CREATE DATABASE `+name+` TEMPLATE `+from)
+	// Otherwise autovacuum would visit hundreds of databases each minute.
+	t.Cleanup(func() { _, _ = server.admin.Exec(`DROP DATABASE ` + name + ` WITH (FORCE)`) })
 	url := server.URL(name)
 	return testDatabase{url: url, name: name, openRaw: func(t testing.TB) *sql.DB { return openSQL(t, "pgx", url) }, sqlTime: func(ms string) string { return "to_timestamp((" + ms + ") / 1000.0)" }}
 }
 
 func TestPostgres(t *testing.T) {
-	long.Test(t, long.WithRace)
 	for name, test := range suite {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

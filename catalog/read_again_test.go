@@ -8,7 +8,7 @@ import (
 
 func TestReadAgain(t *testing.T) {
 	t.Parallel()
-	t.Run("SQLite", func(t *testing.T) { testReadAgain(t, newTestCatalog(t, sqlite(t))) })
+	t.Run("SQLite", func(t *testing.T) { testReadAgain(t, newTestCatalog(t, sqlite(t, true))) })
 	t.Run("PostgreSQL", func(t *testing.T) { testReadAgain(t, newTestCatalog(t, postgres(t, true))) })
 }
 

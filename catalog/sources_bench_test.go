@@ -14,7 +14,7 @@ import (
 // files with one of 1,000 files in the same folders. Each file has a source.
 func BenchmarkSources(b *testing.B) {
 	for name, open := range map[string]func() testDatabase{
-		"sqlite":   func() testDatabase { return sqlite(b) },
+		"sqlite":   func() testDatabase { return sqlite(b, false) },
 		"postgres": func() testDatabase { return postgres(b, true) },
 	} {
 		b.Run(name, func(b *testing.B) {

@@ -6,7 +6,6 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/fingerprint"
-	"github.com/teleplay/teleplay/internal/long"
 	"github.com/teleplay/teleplay/internal/sources"
 )
 
@@ -19,17 +18,7 @@ var sourceTests = map[string]func(*testing.T, *testCatalog){
 }
 
 func TestSources(t *testing.T) {
-	long.Test(t, long.WithRace)
-	for name, test := range sourceTests {
-		t.Run("SQLite "+name, func(t *testing.T) {
-			t.Parallel()
-			test(t, newTestCatalog(t, sqlite(t)))
-		})
-		t.Run("PostgreSQL "+name, func(t *testing.T) {
-			t.Parallel()
-			test(t, newTestCatalog(t, postgres(t, true)))
-		})
-	}
+	onBothDatabases(t, sourceTests)
 }
 
 // local returns a client's file with this content.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // TestSQLiteRestoredCopy restores a copy of the database file after a crash, but leaves the log of
@@ -20,7 +21,7 @@ func TestSQLiteRestoredCopy(t *testing.T) {
 	path := closedDatabase(t)
 	saved := must(os.ReadFile(path))(t)
 	child := startChild(t, "sqlite:///"+path)
-	eventually(t, "the log was copied into the database file, and has new content", func() bool {
+	wait.Until(t, "the log was copied into the database file, and has new content", func() bool {
 		file, err := os.Stat(path)
 		ok(t, err)
 		log, err := os.Stat(path + "-wal")
@@ -49,14 +50,14 @@ func TestSQLiteRestoredCopy(t *testing.T) {
 	}
 	copyFile(".lock")
 	logCopied := copyFile("-wal")
-	eventually(t, "the clock of the file system advances", func() bool { return copyFile("").After(logCopied) })
+	wait.Until(t, "the clock of the file system advances", func() bool { return copyFile("").After(logCopied) })
 	old, added := files(moved)
 	if old != 30 || added == 0 {
 		t.Errorf("the copy of all files has %d files from before the crashed run and %d of that run, want 30 and some", old, added)
 	}
 
 	// a copy of all files with their old times opens, too, but not if its database file is replaced
-	eventually(t, "the lock file is old enough", func() bool { return time.Since(must(os.Stat(path+".lock"))(t).ModTime()) > time.Second/5 })
+	wait.Until(t, "the lock file is old enough", func() bool { return time.Since(must(os.Stat(path+".lock"))(t).ModTime()) > time.Second/5 })
 	for _, suffix := range []string{"-wal", ".lock", ""} {
 		copyFile(suffix)
 		modified := must(os.Stat(path + suffix))(t).ModTime()
@@ -115,7 +116,7 @@ func TestSQLiteRestoredCopyAfterFewChanges(t *testing.T) {
 	ok(t, os.WriteFile(path+".lock", lock, 0o600)) // a crash leaves these two files as they were
 	ok(t, os.WriteFile(path+"-wal", log, 0o600))
 	crashed := must(os.Stat(path + "-wal"))(t).ModTime()
-	eventually(t, "the copy is newer than the log", func() bool {
+	wait.Until(t, "the copy is newer than the log", func() bool {
 		ok(t, os.WriteFile(path, saved, 0o600))
 		return must(os.Stat(path))(t).ModTime().After(crashed)
 	})

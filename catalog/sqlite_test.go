@@ -149,7 +149,7 @@ func TestSQLiteNeedsNoTemporaryFile(t *testing.T) {
 		return names
 	}
 	inherited := openAndDeleted()
-	tc := newTestCatalog(t, sqlite(t))
+	tc := newTestCatalog(t, sqlite(t, true))
 	rows := must(tc.Reader().Query(`WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 20000)
 		SELECT hex(randomblob(500)) AS text FROM n ORDER BY text`))(t)
 	defer rows.Close()

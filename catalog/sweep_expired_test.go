@@ -9,13 +9,11 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
-	"github.com/teleplay/teleplay/internal/long"
 )
 
 // TestRunSweeps checks that DB.Run deletes expired login codes without any request, and that it
 // returns when its context ends.
 func TestRunSweeps(t *testing.T) {
-	long.Test(t, long.WithRace)
 	file := filepath.Join(t.TempDir(), "teleplay.db")
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())

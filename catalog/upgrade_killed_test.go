@@ -1,5 +1,3 @@
-//go:build !race
-
 package catalog_test
 
 import (
@@ -8,6 +6,8 @@ import (
 
 	"github.com/pressly/goose/v3"
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // TestSQLiteUpgradeKilled does not run with the race detector, because SQLite would then need too
@@ -16,9 +16,10 @@ import (
 // When a process is killed during a migration of its SQLite database, the old data remains, and the
 // next start repeats the migration.
 func TestSQLiteUpgradeKilled(t *testing.T) {
+	needs.NoRaceDetector(t)
 	t.Parallel()
 	const files = 10_000
-	p := sqlite(t)
+	p := sqlite(t, false)
 	createFirstSchema(t, p, goose.DialectSQLite3)
 	fillLibrary(t, p, 7, 2, 1, files, 1)
 	raw := p.openRaw(t)
@@ -33,7 +34,7 @@ func TestSQLiteUpgradeKilled(t *testing.T) {
 	execute(t, raw, `PRAGMA wal_checkpoint(TRUNCATE)`)
 	child := startChild(t, p.url)
 	defer child.Process.Kill()
-	eventually(t, "a migration has written a part of its changes", func() bool {
+	wait.Until(t, "a migration has written a part of its changes", func() bool {
 		st, err := os.Stat(p.name + "-wal")
 		return err == nil && st.Size() > 1<<20
 	})
@@ -52,7 +53,7 @@ func TestSQLiteUpgradeKilled(t *testing.T) {
 	var said string
 	ok(t, raw.QueryRow(`PRAGMA integrity_check`).Scan(&said))
 	equal(t, said, "ok")
-	fresh := sqlite(t)
+	fresh := sqlite(t, false)
 	ok(t, newTestCatalog(t, fresh).Close())
 	execute(t, raw, `DROP TABLE titles`)
 	equal(t, schema(t, p, sqliteSchema), schema(t, fresh, sqliteSchema))

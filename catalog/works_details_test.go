@@ -12,14 +12,12 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/details"
-	"github.com/teleplay/teleplay/internal/long"
 	"github.com/teleplay/teleplay/internal/lookup"
 	"github.com/teleplay/teleplay/internal/works"
 )
 
 func TestWorkDetails(t *testing.T) {
-	long.Test(t, long.WithRace)
-	onBothDatabases(t, false, map[string]func(*testing.T, *testCatalog){
+	onBothDatabases(t, map[string]func(*testing.T, *testCatalog){
 		"film": testDetailsOfFilm, "members": testDetailsForMembers, "ages": testAgesOfWorks, "same id": testWorksWithOneID, "due": testDueDetails,
 		"same name in the trash": testDetailsBesideTrashedWork,
 	})

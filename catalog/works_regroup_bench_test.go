@@ -10,7 +10,7 @@ import (
 
 // BenchmarkChangeAmongManyFolders measures what a change in a folder with 5,000 subfolders adds to the next request.
 func BenchmarkChangeAmongManyFolders(b *testing.B) {
-	p := sqlite(b)
+	p := sqlite(b, false)
 	check := func(err error) {
 		if err != nil {
 			b.Fatal(err)

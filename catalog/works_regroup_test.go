@@ -14,15 +14,13 @@ import (
 	"github.com/pressly/goose/v3"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
 	"github.com/teleplay/teleplay/internal/playback"
 	"github.com/teleplay/teleplay/internal/works"
 )
 
 // No request calls CatchUp here, so only Run can group the files.
 func TestRunGroupsInTheBackground(t *testing.T) {
-	long.Test(t, long.WithRace)
-	database := sqlite(t)
+	database := sqlite(t, false)
 	synctest.Test(t, func(t *testing.T) {
 		tc := newTestCatalog(t, database)
 		add := func(name string) { tc.file(t, tc.a, name, 0) }
@@ -57,11 +55,9 @@ func TestRunGroupsInTheBackground(t *testing.T) {
 }
 
 func TestLibrariesOfOlderVersionsKeepTheirProgress(t *testing.T) {
-	long.Test(t, long.WithRace)
 	for _, schema := range []int64{9, 14} {
-		for dialect, p := range map[goose.Dialect]testDatabase{goose.DialectSQLite3: sqlite(t), goose.DialectPostgres: postgres(t, false)} {
-			t.Run(fmt.Sprint(dialect, " ", schema), func(t *testing.T) {
-				t.Parallel()
+		t.Run(fmt.Sprint("schema ", schema), func(t *testing.T) {
+			onBothEmptyDatabases(t, func(t *testing.T, p testDatabase, dialect goose.Dialect) {
 				ctx, raw := t.Context(), p.openRaw(t)
 				createFirstSchema(t, p, dialect)
 				fillLibrary(t, p, 7, 2, 1, 4, 1)
@@ -72,14 +68,14 @@ func TestLibrariesOfOlderVersionsKeepTheirProgress(t *testing.T) {
 				w := tc.viewOfWork(t, teleplay.File{User: 7, ID: 2000001})
 				equal(t, fmt.Sprintln(w.Title, w.Episodes, w.WatchedEpisodes, w.Play.Name, w.Play.Progress.Position), "Harbour 4 1 S01E02.mkv 50\n")
 			})
-		}
+		})
 	}
 }
 
 // Version 2 of the stored keys took raw photos for documents.
 func TestStoredRawPhotosBecomePhotos(t *testing.T) {
 	t.Parallel()
-	tc := newTestCatalog(t, sqlite(t))
+	tc := newTestCatalog(t, sqlite(t, true))
 	f := tc.addAt(t, tc.a, "IMG_1.CR2")
 	ok(t, tc.Close())
 	execute(t, tc.openRaw(t), `UPDATE files SET file_type = 'document'; UPDATE stored_keys SET version = 2`)

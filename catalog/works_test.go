@@ -11,12 +11,10 @@ import (
 
 	"github.com/pressly/goose/v3"
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
 )
 
 func TestStoredWorks(t *testing.T) {
-	long.Test(t, long.WithRace)
-	onBothDatabases(t, false, map[string]func(*testing.T, *testCatalog){
+	onBothDatabases(t, map[string]func(*testing.T, *testCatalog){
 		"any order": testWorksInAnyOrder, "lasting ids": testLastingWorkIDs, "trash": testWorksInTrash, "large folder": testLargeUnit,
 		"given away": testGivenWorks, "backup": testWorksInCopy, "companions": testCompanionsFollow,
 		"merged series": testMergedSeries, "split film": testSplitFilm, "not a film": testNotAFilm, "invalid corrections": testInvalidCorrections,
@@ -186,8 +184,7 @@ func testManyMarksOfLargeUnit(t *testing.T, tc *testCatalog) {
 }
 
 func TestRegroupEndsWhileLargeUnitKeepsChanging(t *testing.T) {
-	long.Test(t, long.WithRace)
-	tc := newTestCatalog(t, sqlite(t))
+	tc := newTestCatalog(t, sqlite(t, true))
 	testManyMarksOfLargeUnit(t, tc)
 	// The marks of the large unit stay, as they do if its folders change while it is grouped.
 	execute(t, tc.openRaw(t), `CREATE TRIGGER keep_marks BEFORE DELETE ON changed_folders WHEN OLD.started BEGIN SELECT RAISE(IGNORE); END`)
@@ -240,19 +237,17 @@ func testWorksInCopy(t *testing.T, tc *testCatalog) {
 }
 
 func TestOldLibraryIsGrouped(t *testing.T) {
-	for dialect, p := range map[goose.Dialect]testDatabase{goose.DialectSQLite3: sqlite(t), goose.DialectPostgres: postgres(t, false)} {
-		t.Run(string(dialect), func(t *testing.T) {
-			createFirstSchema(t, p, dialect)
-			fillLibrary(t, p, 7, 2, 1, 2, 1)
-			execute(t, p.openRaw(t), `UPDATE files SET file_name = 'Dark S01E0' || (id - 2000000) || '.mkv'`)
-			tc := newTestCatalog(t, p)
-			equal(t, tc.storedWorks(t, tc.a), map[string]string{"series Dark 0": "episode episode"})
+	onBothEmptyDatabases(t, func(t *testing.T, p testDatabase, dialect goose.Dialect) {
+		createFirstSchema(t, p, dialect)
+		fillLibrary(t, p, 7, 2, 1, 2, 1)
+		execute(t, p.openRaw(t), `UPDATE files SET file_name = 'Dark S01E0' || (id - 2000000) || '.mkv'`)
+		tc := newTestCatalog(t, p)
+		equal(t, tc.storedWorks(t, tc.a), map[string]string{"series Dark 0": "episode episode"})
 
-			// Another version of the rules has stored other roles.
-			ok(t, tc.Close())
-			execute(t, p.openRaw(t), `UPDATE stored_keys SET works_version = -1; UPDATE files SET role = 'extra'`)
-			tc.open(t)
-			equal(t, tc.storedWorks(t, tc.a), map[string]string{"series Dark 0": "episode episode"})
-		})
-	}
+		// Another version of the rules has stored other roles.
+		ok(t, tc.Close())
+		execute(t, p.openRaw(t), `UPDATE stored_keys SET works_version = -1; UPDATE files SET role = 'extra'`)
+		tc.open(t)
+		equal(t, tc.storedWorks(t, tc.a), map[string]string{"series Dark 0": "episode episode"})
+	})
 }

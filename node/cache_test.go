@@ -7,6 +7,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/cache/rival"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node"
 )
 
@@ -108,6 +109,7 @@ func TestReadAheadChunkCountsAsReadWhenRead(t *testing.T) {
 // TestWaitingReaderMarksReadAheadAsRead: if a client waits for a chunk that is being read ahead,
 // the chunk counts as read.
 func TestWaitingReaderMarksReadAheadAsRead(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		c, evictAll, use := smallLRU()
 		fetch, open := gate()

@@ -10,6 +10,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache/sum"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 var _ teleplay.Sink = (*chunkBuffer)(nil)
@@ -124,6 +125,7 @@ func TestFailedBufferIgnoresLatePuts(t *testing.T) {
 // TestBufferConcurrentUse: several sources put the same parts into a chunkBuffer while readers read
 // them. The race detector reports bytes that are written twice or read too early.
 func TestBufferConcurrentUse(t *testing.T) {
+	needs.RaceDetector(t)
 	const size = teleplay.ChunkSize
 	c, want := newChunkBuffer(size), randomBytes(size)
 	var wg sync.WaitGroup

@@ -7,12 +7,14 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node"
 )
 
 // TestLeavingNodeHandsOverItsChunks: when a node leaves the cluster, at least 90 % of the chunks
 // that its clients have read are copied to their next owners, without requests to Telegram.
 func TestLeavingNodeHandsOverItsChunks(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		s := newTestCluster(t, 3)
 		leaver, f := s.nodes[1], file(48*mib+5)
@@ -51,6 +53,7 @@ func TestLeavingNodeHandsOverItsChunks(t *testing.T) {
 // TestHeadAndIndexAreCopiedToTwoNodes: whichever node prepares a film, the film's beginning and
 // index are copied to their owner and to the successor. So one of these two nodes may fail.
 func TestHeadAndIndexAreCopiedToTwoNodes(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		s := newTestCluster(t, 4)
 		for _, h := range s.nodes {
@@ -73,6 +76,7 @@ func TestHeadAndIndexAreCopiedToTwoNodes(t *testing.T) {
 // TestChunkOfASlowNodeIsCachedAtOnce: a chunk from a node with a slow connection is cached here at
 // its first read, so that it is transferred only once.
 func TestChunkOfASlowNodeIsCachedAtOnce(t *testing.T) {
+	needs.RaceDetector(t)
 	for rate, again := range map[int]bool{15_000_000: false, 100_000_000: true} {
 		synctest.Test(t, func(t *testing.T) {
 			s := newTestCluster(t, 2)
@@ -96,6 +100,7 @@ func TestChunkOfASlowNodeIsCachedAtOnce(t *testing.T) {
 // TestNewOwnerAsksThePreviousOne: the new owner of a chunk asks the previous owner before it asks
 // Telegram, even over a slow connection such as Wi-Fi.
 func TestNewOwnerAsksThePreviousOne(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		var fresh atomic.Bool
 		s := newTestCluster(t, 2, func(h *testNode) {

@@ -8,12 +8,14 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node"
 )
 
 // TestCloseFailsQueuedFetches: when the engine closes, readers that wait for a queued fetch get an
 // error at once.
 func TestCloseFailsQueuedFetches(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		fetch, _ := gate()
 		s := &source{fetch: fetch}
@@ -48,6 +50,7 @@ func TestCloseFailsQueuedFetches(t *testing.T) {
 // TestCloseEndsRunningStreams: when the engine closes, a stream returns the parts that have arrived
 // and ends at once, without retries.
 func TestCloseEndsRunningStreams(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		s := &source{fetch: func(ctx context.Context, c call) error {
 			if c.id.Index == 0 {

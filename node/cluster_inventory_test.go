@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node"
 )
 
@@ -32,6 +33,7 @@ func (p busyPeers) Fetch(ctx context.Context, name string, w teleplay.Want, s te
 
 // TestFillWaitsForABusyHolder: a fill does not download a chunk that a busy node has.
 func TestFillWaitsForABusyHolder(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		c := newTestCluster(t, 2)
 		owner, holder := c.nodes[0], c.nodes[1]
@@ -58,6 +60,7 @@ func (s lateSource) Fetch(ctx context.Context, w teleplay.Want, sink teleplay.Si
 // TestPeekAtAFetchThatHasJustStarted: a node without a bot is asked whether it has a chunk that it is
 // about to request for its own viewer. It says no, and may still ask the node with the bot.
 func TestPeekAtAFetchThatHasJustStarted(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		c := newTestCluster(t, 2, func(h *testNode) { h.cluster.CanFetch = func(name string) bool { return name == "node 1" } })
 		c.nodes[0].source.fetch = func(context.Context, call) error { return teleplay.ErrUnavailable }

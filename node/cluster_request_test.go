@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node"
 )
 
@@ -16,6 +17,7 @@ import (
 // chunk. The nodes must tell each other at once that Telegram has refused, and must not wait for
 // each other.
 func TestFloodedNodesDoNotWaitForEachOther(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		s := newTestCluster(t, 2, func(h *testNode) {
 			h.source.fetch = func(context.Context, call) error {
@@ -205,6 +207,7 @@ func TestSlowPeerIsNotHedged(t *testing.T) {
 // TestQueuesDoNotWaitForEachOther: two nodes each need many chunks that the other one owns, and no
 // player waits. So all running fetches of each node wait for fetches in the other node's queue.
 func TestQueuesDoNotWaitForEachOther(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		c, start := newTestCluster(t, 2), time.Now()
 		var all sync.WaitGroup

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node"
 )
 
@@ -18,6 +19,7 @@ import (
 // its first read, but at its second. So the caches of all nodes together hold more different
 // chunks.
 func TestChunkOfAnotherNodeIsCachedOnSecondRead(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		s := newTestCluster(t, 3)
 		here, f := s.nodes[0], file(12*mib) // each node owns 4 of the 12 chunks
@@ -204,6 +206,7 @@ func (g *doneSink) Missing() uint64 {
 // one is late. When all answers become late, only a limited number of hedged requests may be sent,
 // even if the network was fast for a long time before.
 func TestHedgedRequestsAreLimited(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		peers := new(delayedPeer)
 		c := &node.ClusterSource{

@@ -13,10 +13,12 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node"
 )
 
 func TestManyReadersShareOneFetch(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		fetch, open := gate()
 		s := &source{fetch: fetch}
@@ -52,6 +54,7 @@ func TestManyReadersShareOneFetch(t *testing.T) {
 }
 
 func TestParallelReadersOfAColdFile(t *testing.T) {
+	needs.RaceDetector(t)
 	s := new(source)
 	e := engine(t, s)
 	f := file(40*mib + 5)
@@ -109,6 +112,7 @@ func TestFailedFetchIsNotCached(t *testing.T) {
 // started a new fetch of the chunk. When the first reader closes, a third reader must still find
 // the new fetch.
 func TestLeavingAFailedFetchKeepsTheNextOne(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		s := &source{fetch: func(context.Context, call) error { return errFlooded }}
 		e := engine(t, s)
@@ -142,6 +146,7 @@ func TestLeavingAFailedFetchKeepsTheNextOne(t *testing.T) {
 }
 
 func TestRunningFetchContinuesWithoutReaders(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		fetch, open := gate()
 		s := &source{fetch: fetch}
@@ -194,6 +199,7 @@ func TestFetchTimeout(t *testing.T) {
 // TestErrorAfterTheTimeoutIsATimeout: after the timeout of a fetch, readers get a timeout error,
 // whatever error the source returns.
 func TestErrorAfterTheTimeoutIsATimeout(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		e := engine(t, &source{fetch: func(ctx context.Context, _ call) error {
 			<-ctx.Done()
@@ -234,6 +240,7 @@ func TestFailureAfterTheLastPart(t *testing.T) {
 // TestSourceReturnsDuringThePut: the source may return from Fetch while another goroutine still
 // copies the last parts of the chunk. The fetch must then succeed.
 func TestSourceReturnsDuringThePut(t *testing.T) {
+	needs.RaceDetector(t)
 	s := &source{fetch: func(_ context.Context, c call) error {
 		go c.putAll()
 		for c.sink.Missing() != 0 {
@@ -251,6 +258,7 @@ func TestSourceReturnsDuringThePut(t *testing.T) {
 }
 
 func TestEngineClose(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		fetch, _ := gate()
 		s := &source{}

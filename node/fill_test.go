@@ -10,6 +10,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node"
 )
 
@@ -92,6 +93,7 @@ func TestFillErrors(t *testing.T) {
 // TestFillsLeaveRoomForViewers: 100 fills wait for minutes. They use an eighth of the memory budget. A
 // viewer reads ahead as usual, and shares the downloads of the running and the queued fills.
 func TestFillsLeaveRoomForViewers(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		lineFree := make(chan struct{})
 		s := &source{fetch: func(ctx context.Context, c call) error {
@@ -148,6 +150,7 @@ func TestFillsLeaveRoomForViewers(t *testing.T) {
 
 // TestCancelledFill: a download that has begun is stored although its caller has left. A queued one is dropped.
 func TestCancelledFill(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		s := new(source)
 		var open func()
@@ -200,6 +203,7 @@ func TestFillForAnotherNode(t *testing.T) {
 // TestBytesFromTheCache: bytes count as cached if any node had them, but not if they were downloaded
 // for this stream, also as read-ahead or by another node.
 func TestBytesFromTheCache(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		c, f := newTestCluster(t, 3), file(12*mib+5)
 		for i, want := range []int64{0, f.Size, f.Size} {
@@ -223,6 +227,7 @@ func TestBytesFromTheCache(t *testing.T) {
 // TestViewerDoesNotWaitWithAFill: a fill pauses because another node is busy. A viewer who needs its
 // chunk ends the pause.
 func TestViewerDoesNotWaitWithAFill(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		e, _ := engineWithDisk(t, &source{fetch: func(_ context.Context, c call) error {
 			if c.urgency == teleplay.Fill {

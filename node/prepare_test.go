@@ -11,6 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node"
 )
 
@@ -172,6 +173,7 @@ func TestPreparationsAreLimited(t *testing.T) {
 // preparation must fail without further fetches, whether the file's chunk is cached or still being
 // fetched.
 func TestPreparingAFileOfTheWrongSize(t *testing.T) {
+	needs.RaceDetector(t)
 	for _, here := range []bool{true, false} {
 		synctest.Test(t, func(t *testing.T) {
 			s := new(source)

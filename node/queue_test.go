@@ -12,13 +12,14 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node"
 )
 
 // TestSeekOvertakesQueuedReadAhead: if a client seeks to a chunk whose read-ahead is queued, the
 // chunk is fetched at once, starting with the wanted byte.
 func TestSeekOvertakesQueuedReadAhead(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		fetch, open := gate()
 		defer open()
@@ -48,7 +49,6 @@ func TestSeekOvertakesQueuedReadAhead(t *testing.T) {
 }
 
 func TestWindowBudget(t *testing.T) {
-	long.Test(t, long.WithRace)
 	synctest.Test(t, func(t *testing.T) {
 		const window = 16 * mib
 		var e *node.Engine
@@ -82,6 +82,7 @@ func TestWindowBudget(t *testing.T) {
 }
 
 func TestUrgentChunkWaitsForMemory(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		fetch, open := gate()
 		s := &source{fetch: fetch}
@@ -119,7 +120,6 @@ func TestUrgentChunkWaitsForMemory(t *testing.T) {
 // TestStalledReadersHoldNoMemory: clients that have stopped reading keep one chunk each and use no
 // part of the memory budget.
 func TestStalledReadersHoldNoMemory(t *testing.T) {
-	long.Test(t, long.WithRace)
 	synctest.Test(t, func(t *testing.T) {
 		s := new(source)
 		e := engine(t, s, noCache, func(o *node.Options) { o.MemoryBudget = 8 * mib })
@@ -147,6 +147,7 @@ func TestStalledReadersHoldNoMemory(t *testing.T) {
 // TestClosedReaderFreesMemory: a fetched chunk uses a part of the memory budget as long as a reader
 // needs it. When this reader closes, the next fetch in the queue starts.
 func TestClosedReaderFreesMemory(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		more := make(chan struct{})
 		s := &source{fetch: func(_ context.Context, c call) error {
@@ -290,6 +291,7 @@ func TestQueueOrder(t *testing.T) {
 // TestUrgentFetchesAreNotReadAhead: fetches that a player waits for do not count towards the limit
 // of read-ahead fetches.
 func TestUrgentFetchesAreNotReadAhead(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		fetch, open := gate()
 		defer open()
@@ -318,6 +320,7 @@ func TestUrgentFetchesAreNotReadAhead(t *testing.T) {
 // TestReadAheadKeepsAFetchUrgent: a client waits for a chunk, and then another reader reads the
 // same chunk ahead. The fetch must keep its urgency and its first wanted byte.
 func TestReadAheadKeepsAFetchUrgent(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		fetch, open := gate()
 		s := new(source)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node"
 )
 
@@ -19,6 +20,7 @@ import (
 // fails, and the cache and the memory budget are small. All bytes must be correct, and at the end
 // the engine must use no memory.
 func TestRandomClients(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		const window = 12 * mib
 		var e *node.Engine

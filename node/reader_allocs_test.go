@@ -1,5 +1,3 @@
-//go:build !race
-
 package node_test
 
 import (
@@ -9,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // oneFilmSource is a source that delivers only the chunks of one film. Requests for other films
@@ -26,6 +25,7 @@ func (s *oneFilmSource) Fetch(ctx context.Context, w teleplay.Want, sink telepla
 // TestWriteToAllocatesNothingPerChunk: a request for 64 cached chunks needs hardly more allocations
 // of memory than a request for 4.
 func TestWriteToAllocatesNothingPerChunk(t *testing.T) {
+	needs.NoRaceDetector(t)
 	e := engine(t, new(oneFilmSource))
 	f := file(64 * mib)
 	check(t, e, f, whole(f))

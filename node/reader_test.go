@@ -16,7 +16,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node"
 )
 
@@ -88,7 +88,6 @@ func TestReaderImplementsIOReader(t *testing.T) {
 // TestLargestFileByRandomRanges reads random ranges of a file of 4 GiB minus 1 byte in several
 // goroutines.
 func TestLargestFileByRandomRanges(t *testing.T) {
-	long.Test(t, long.WithRace)
 	s := new(source)
 	e := engine(t, s)
 	f := file(teleplay.MaxFileSize - 1)
@@ -144,6 +143,7 @@ func TestRangeOutsideTheFile(t *testing.T) {
 }
 
 func TestTwoSizesOfOneMessage(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		fetch, open := gate()
 		e := engine(t, &source{fetch: fetch})
@@ -174,6 +174,7 @@ func TestTwoSizesOfOneMessage(t *testing.T) {
 }
 
 func TestFirstPartBeforeTheChunkIsComplete(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		more := make(chan [2]int)
 		s := &source{fetch: func(_ context.Context, c call) error {
@@ -283,6 +284,7 @@ func TestShortWriteIsAnError(t *testing.T) {
 }
 
 func TestCloseEndsAWaitingRead(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		fetch, open := gate()
 		f := file(mib)

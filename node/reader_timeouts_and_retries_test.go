@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node"
 )
 
@@ -205,6 +206,7 @@ func TestLatePuts(t *testing.T) {
 // TestRunningStreamWaitsForMemory: a stream that waits for free memory continues as soon as there
 // is enough, without a further delay.
 func TestRunningStreamWaitsForMemory(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		fetch, open := gate()
 		s := new(source)

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/internal/seekable"
 	"github.com/teleplay/teleplay/node"
 )
@@ -87,6 +88,7 @@ func TestSkimDownloadsLittleAndCachesNothing(t *testing.T) {
 }
 
 func TestCachedFileHasOnlyWhatTheSiteHas(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		c, f := newTestCluster(t, 2), file(3*mib)
 		holder, reader := c.nodes[0], c.nodes[1]

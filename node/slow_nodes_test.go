@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
 	"github.com/teleplay/teleplay/node"
 )
 
@@ -39,7 +38,6 @@ func play(t *testing.T, e *node.Engine, f teleplay.File, rate int) (stalled time
 // fifth of its usual requests, whether it has the chunks or not. No film of 8 Mbit/s is
 // interrupted. When the connection is fast again, the node gets its usual share again.
 func TestSlowNodeGetsFewerRequests(t *testing.T) {
-	long.Test(t, long.WithRace)
 	for _, warm := range []bool{false, true} {
 		synctest.Test(t, func(t *testing.T) {
 			s := newTestCluster(t, 3)

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node"
 )
 
@@ -58,6 +59,7 @@ func (b blockedClient) Write(p []byte) (int, error) {
 // TestBlockedClientHoldsNoMemory: a client that takes no bytes uses no part of the memory budget
 // after some minutes, whether its current fetch succeeds or fails.
 func TestBlockedClientHoldsNoMemory(t *testing.T) {
+	needs.RaceDetector(t)
 	for name, fetch := range map[string]func(context.Context, call) error{
 		"the fetch succeeds late": func(_ context.Context, c call) error {
 			c.put(0, 1)
@@ -149,6 +151,7 @@ func (w slowClient) Write(p []byte) (int, error) {
 // TestSmallerFetchStartsAfterATimeout: a fetch that a client waits for fails, because it has waited
 // too long for free memory. Then a smaller fetch behind it in the queue must start.
 func TestSmallerFetchStartsAfterATimeout(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		fetch, open := gate()
 		defer open()

@@ -19,6 +19,7 @@ import (
 	"github.com/valyala/fasthttp/fasthttputil"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node"
 	"github.com/teleplay/teleplay/node/peer"
 )
@@ -168,6 +169,7 @@ func (l slowConn) Read(b []byte) (int, error) {
 // TestOwnerAsksNoThirdNode: a node that another node asks for a chunk never asks a third node, even
 // if it believes that other nodes own the chunk.
 func TestOwnerAsksNoThirdNode(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		s := newTestCluster(t, 3, func(h *testNode) {
 			h.cluster.Owners = func(teleplay.ChunkID) node.Owners {
@@ -190,6 +192,7 @@ func TestOwnerAsksNoThirdNode(t *testing.T) {
 // nodes ask it only for chunks that it already has, and it gets its own missing chunks from the
 // other nodes.
 func TestNodeWithoutTelegramIsSkipped(t *testing.T) {
+	needs.RaceDetector(t)
 	for _, offline := range []string{"node 0", "node 1"} {
 		synctest.Test(t, func(t *testing.T) {
 			online := true

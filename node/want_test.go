@@ -12,6 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node"
 )
 
@@ -58,6 +59,7 @@ func (s *recordingSource) HasRequested(id teleplay.ChunkID, _ teleplay.Sink) boo
 // TestSeekMakesRunningReadAheadUrgent: if a client seeks to a chunk that is being read ahead, the
 // source is told once that the chunk is urgent, and which byte is needed first.
 func TestSeekMakesRunningReadAheadUrgent(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		s := &recordingSource{fetched: make(chan teleplay.ChunkID, 8)}
 		e := engine(t, s)
@@ -125,6 +127,7 @@ func TestUnstartedReadAheadIsAbandoned(t *testing.T) {
 // Fetch for it, but before the source calls Want.Now. Then Now returns the new urgency of this
 // chunk. Other chunks keep their urgency.
 func TestSourceSeesAnEarlierChangeOfUrgency(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		type wanted struct {
 			Urgency teleplay.Urgency
@@ -184,6 +187,7 @@ func TestSourceSeesAnEarlierChangeOfUrgency(t *testing.T) {
 // answer. When a player starts to wait for the chunk, Telegram is asked 0.8 s later. When a third
 // node wants the chunk from this node, Telegram is asked at once.
 func TestClusterFollowsChangesOfTheWant(t *testing.T) {
+	needs.RaceDetector(t)
 	for name, c := range map[string]struct {
 		now   teleplay.Want
 		after time.Duration

@@ -1,5 +1,5 @@
 // Package privilege skips tests that need a right which the current user does not have, for example
-// the right to mount a file system.
+// the right to mount a file system. TelePlay's own tests use it through internal/needs.
 package privilege
 
 import (
@@ -18,7 +18,7 @@ type test interface {
 // Missing skips a test because the current user lacks the right that need describes. If the
 // environment variable CI is "true", Missing lets the test fail instead. If the environment
 // variable TELEPLAY_SKIPPED has the path of a file, Missing adds the test's name and the text of
-// need to this file. "make test" sets this variable and prints the file at the end.
+// need to this file. "make test-all" sets this variable and prints the file at the end.
 func Missing(t test, need string) {
 	t.Helper()
 	if os.Getenv("CI") == "true" {

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/ring"
 )
 
@@ -39,6 +39,7 @@ func TestCopiedDirectory(t *testing.T) {
 // TestAddressChanges starts a node on a laptop without a network address. The laptop then gets an
 // address, and later another one. After each change all nodes must see each other.
 func TestAddressChanges(t *testing.T) {
+	needs.RaceDetector(t)
 	runCluster(t, 2, func(t *testing.T, c *cluster) {
 		o := c.options()
 		o.Bind = netip.AddrPortFrom(netip.IPv4Unspecified(), ring.DefaultPort)
@@ -71,7 +72,6 @@ func TestAddressChanges(t *testing.T) {
 // address. Then all nodes must see each other again, also nodes that the laptop suspected to be
 // dead while it was disconnected.
 func TestAddressChangesAfterSilence(t *testing.T) {
-	long.Test(t, long.WithRace)
 	runCluster(t, 2, func(t *testing.T, c *cluster) {
 		o := c.options()
 		o.Bind = netip.AddrPortFrom(netip.IPv4Unspecified(), ring.DefaultPort)

@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/ring"
 )
 
@@ -93,6 +94,7 @@ func TestDamagedKey(t *testing.T) {
 
 // TestPinning checks that two nodes recognize each other by the keys in their TLS certificates.
 func TestPinning(t *testing.T) {
+	needs.RaceDetector(t)
 	a, err := ring.OpenIdentity(t.TempDir())
 	if err != nil {
 		t.Fatal(err)

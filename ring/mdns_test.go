@@ -11,12 +11,15 @@ import (
 	"github.com/hashicorp/mdns"
 	"github.com/miekg/dns"
 
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 	"github.com/teleplay/teleplay/ring"
 )
 
 // TestMDNS checks that two nodes with the same secret find each other by mDNS without a seed,
 // and ignore a node with another secret. It uses the loopback interface as LAN.
 func TestMDNS(t *testing.T) {
+	needs.RaceDetector(t)
 	ctx, cancel := context.WithCancel(t.Context())
 	done := make(chan error, 3)
 	start := func(s ring.Secrets) *ring.Ring {
@@ -65,7 +68,7 @@ func checkMulticastAnswer(t *testing.T, node string) {
 	if err := mdns.Query(&mdns.QueryParam{Service: "_teleplay._tcp", Timeout: time.Millisecond, Interface: lo, Entries: make(chan *mdns.ServiceEntry, 9), DisableIPv6: true}); err != nil {
 		t.Fatal(err)
 	}
-	if err := other.SetReadDeadline(time.Now().Add(10 * time.Second)); err != nil {
+	if err := other.SetReadDeadline(time.Now().Add(wait.Limit)); err != nil {
 		t.Fatal(err)
 	}
 	for b := make([]byte, 9000); ; {

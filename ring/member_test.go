@@ -4,12 +4,13 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/ring"
 	"github.com/teleplay/teleplay/ring/ringtest"
 )
 
 func TestJoin(t *testing.T) {
+	needs.RaceDetector(t)
 	runCluster(t, 3, func(t *testing.T, c *cluster) {
 		c.within(time.Second, "all nodes see each other", allSeeAll(c.nodes...))
 		c.within(time.Second, "all nodes agree which node owns which extents", sameRing(c.nodes...))
@@ -35,6 +36,7 @@ func TestJoin(t *testing.T) {
 }
 
 func TestLeave(t *testing.T) {
+	needs.RaceDetector(t)
 	runCluster(t, 3, func(t *testing.T, c *cluster) {
 		c.within(2*time.Second, "all nodes agree which node owns which extents", sameRing(c.nodes...))
 		a, b, gone := c.nodes[0], c.nodes[1], c.nodes[2]
@@ -103,7 +105,7 @@ func TestBadNetwork(t *testing.T) {
 		c.net.SetDefaultLink(ringtest.Link{Delay: 100 * time.Millisecond, Jitter: 20 * time.Millisecond, Loss: 0.05})
 		c.within(20*time.Second, "all nodes see each other", allSeeAll(c.nodes...))
 		minutes := 2
-		if long.Soak() {
+		if needs.LongVariant() {
 			minutes = 60
 		}
 		if n := c.countChanges(time.Duration(minutes) * time.Minute); n > 0 {
@@ -116,6 +118,7 @@ func TestBadNetwork(t *testing.T) {
 // count as dead. A node that freezes for 15 seconds may count as dead, but must then become a
 // member again.
 func TestFreeze(t *testing.T) {
+	needs.RaceDetector(t)
 	runCluster(t, 3, func(t *testing.T, c *cluster) {
 		c.within(2*time.Second, "all nodes agree which node owns which extents", sameRing(c.nodes...))
 		a := c.nodes[0].at.Addr()

@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 	"github.com/teleplay/teleplay/ring"
 )
 
@@ -91,6 +93,7 @@ func TestBridgeRefused(t *testing.T) {
 // TestAlone checks that a node without a cluster secret runs alone and, with a weight above 0, owns
 // all extents.
 func TestAlone(t *testing.T) {
+	needs.RaceDetector(t)
 	id, err := ring.OpenIdentity(t.TempDir())
 	if err != nil {
 		t.Fatal(err)
@@ -118,11 +121,11 @@ func TestAlone(t *testing.T) {
 	}
 }
 
-// until waits until ok returns true. The test fails if that takes more than 30 s. what says what ok
+// until waits until ok returns true. The test fails if that takes more than wait.Limit. what says what ok
 // checks.
 func until(t *testing.T, r *ring.Ring, what string, ok func() bool) {
 	t.Helper()
-	end := time.After(30 * time.Second)
+	end := time.After(wait.Limit)
 	for {
 		changed := r.Changed()
 		if ok() {
@@ -131,7 +134,7 @@ func until(t *testing.T, r *ring.Ring, what string, ok func() bool) {
 		select {
 		case <-changed:
 		case <-end:
-			t.Fatal("still not true after 30 s: " + what)
+			t.Fatal("still not true: " + what)
 		}
 	}
 }

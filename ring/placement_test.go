@@ -1,7 +1,3 @@
-//go:build !race
-
-// The tests in this file use no goroutines, and with the race detector they would take minutes.
-
 package ring
 
 import (
@@ -14,13 +10,14 @@ import (
 	"github.com/cespare/xxhash/v2"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // TestGoldenRing compares the owners and successors that the default placement computes with fixed
 // results. Nodes of all versions must compute the same owners, so these results must never change.
 // If a new version of the hashing library computes other owners, add a new placement for it.
 func TestGoldenRing(t *testing.T) {
+	needs.NoRaceDetector(t)
 	for _, c := range []struct {
 		p                            placement
 		weights                      [3]int
@@ -61,6 +58,7 @@ func letters(table []uint16) (head string, hash uint64) {
 // TestGoldenExtents compares the partitions of some chunks with fixed results. These must never
 // change, because all nodes use them to find the owner of a chunk.
 func TestGoldenExtents(t *testing.T) {
+	needs.NoRaceDetector(t)
 	for _, c := range []struct {
 		message int32
 		extent  uint16
@@ -80,6 +78,7 @@ func TestGoldenExtents(t *testing.T) {
 // does not matter. When a node leaves, the successors get its partitions, and hardly any other
 // partition moves.
 func TestPlacement(t *testing.T) {
+	needs.NoRaceDetector(t)
 	for _, p := range []placement{bounded, rendezvous} {
 		t.Run(fmt.Sprint(p.id), func(t *testing.T) {
 			r := rand.New(rand.NewPCG(1, uint64(p.id)))
@@ -87,7 +86,7 @@ func TestPlacement(t *testing.T) {
 			sizes := []int{1, 2, 3, 3, 5, 5, 8}
 			// Computing the owners for 10 or more nodes takes a second or more, so the test does it
 			// only if TELEPLAY_SOAK is set.
-			if long.Soak() {
+			if needs.LongVariant() {
 				sizes = append(sizes, 10, 20, 30)
 			}
 			for _, nodes := range sizes {
@@ -181,9 +180,10 @@ func checkFair(t *testing.T, c *ownerTable) {
 // TestManyNodes computes the owners for random numbers of nodes with random weights. The hashing
 // library must not panic, and each partition must have an owner.
 func TestManyNodes(t *testing.T) {
+	needs.NoRaceDetector(t)
 	r := rand.New(rand.NewPCG(2, 2))
 	runs, most := 10, 10
-	if long.Soak() {
+	if needs.LongVariant() {
 		runs, most = 30, 40
 	}
 	for _, p := range []placement{bounded, rendezvous} {
@@ -206,6 +206,7 @@ func TestManyNodes(t *testing.T) {
 }
 
 func TestWeights(t *testing.T) {
+	needs.NoRaceDetector(t)
 	for gib, want := range map[int64]int{0: 1, 1: 1, 2: 2, 3: 2, 32: 6, 127: 7, 128: 8, 4096: 8} {
 		if got := Weight(gib << 30); got != want {
 			t.Errorf("the weight for a cache of %d GiB is %d, want %d", gib, got, want)

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
 	"github.com/teleplay/teleplay/ring"
 )
 
@@ -57,7 +56,6 @@ func TestPlacementChangesOnce(t *testing.T) {
 // TestRejoinWait checks how long a node that leaves repeatedly waits until it owns extents again: 5
 // s after the first and second time, then twice as long each time, up to 60 s.
 func TestRejoinWait(t *testing.T) {
-	long.Test(t, long.WithRace)
 	runCluster(t, 2, func(t *testing.T, c *cluster) {
 		c.within(2*time.Second, "both nodes agree which node owns which extents", sameRing(c.nodes...))
 		a := c.nodes[0]

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/ring"
 )
 
@@ -33,6 +34,7 @@ func TestPresentLeaderIsPreferredToALostOne(t *testing.T) {
 // TestLeader checks that all nodes agree on the leader when several nodes claim to lead, when these
 // claims end, and after a restart.
 func TestLeader(t *testing.T) {
+	needs.RaceDetector(t)
 	runCluster(t, 3, func(t *testing.T, c *cluster) {
 		c.within(2*time.Second, "all nodes agree which node owns which extents", sameRing(c.nodes...))
 		led := func(by *node, l ring.Leadership) func() bool {

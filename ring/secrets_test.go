@@ -5,14 +5,13 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/ring"
 )
 
 // TestWrongSecret checks that a node with another CLUSTER_SECRET cannot join the cluster. This
 // outsider must report that its secret is the reason.
 func TestWrongSecret(t *testing.T) {
-	long.Test(t, long.WithRace)
 	runCluster(t, 2, func(t *testing.T, c *cluster) {
 		o := c.options()
 		o.Secrets = secrets(t, strings.Repeat("wrong", 10), "")
@@ -31,6 +30,7 @@ func TestWrongSecret(t *testing.T) {
 // TestSecretRotation changes CLUSTER_SECRET in three rounds, and restarts each node once in each
 // round. After each restart all nodes must see each other.
 func TestSecretRotation(t *testing.T) {
+	needs.RaceDetector(t)
 	runCluster(t, 3, func(t *testing.T, c *cluster) {
 		c.within(2*time.Second, "all nodes agree which node owns which extents", sameRing(c.nodes...))
 		const next = "another secret of more than thirty-two bytes"

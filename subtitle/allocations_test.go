@@ -1,5 +1,3 @@
-//go:build !race
-
 package subtitle
 
 import (
@@ -7,11 +5,12 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // All allocations of a conversion together, also those that are garbage at once, have a limit.
 func TestConversionAllocatesLittle(t *testing.T) {
+	needs.NoRaceDetector(t)
 	const limit = 12 * MaxSize
 	for name, c := range map[string][2]string{
 		"one SubRip cue of tags": {srtTimes, "<i>"},
@@ -31,7 +30,7 @@ func TestConversionAllocatesLittle(t *testing.T) {
 		"empty dialogues":        {"", "Dialogue:,,,,,,,,,\n"},
 		"an encoding that grows": {srtTimes, "\x80\x80\x80\x80\x80\x80\x80\r"},
 	} {
-		if !long.Soak() && !strings.HasPrefix(name, "one ") && name != "cues that grow" && name != "tiny cues" {
+		if !needs.LongVariant() && !strings.HasPrefix(name, "one ") && name != "cues that grow" && name != "tiny cues" {
 			continue
 		}
 		data := largest(c[0], c[1])

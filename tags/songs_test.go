@@ -20,6 +20,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/facts"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node/media"
 	"github.com/teleplay/teleplay/thumbnail"
 )
@@ -212,6 +213,7 @@ func TestFrontCoverWins(t *testing.T) {
 // makeSong runs ffmpeg on a tone of two seconds, and returns the name and the content of its output.
 func makeSong(t *testing.T, name string, args ...string) (string, []byte) {
 	t.Helper()
+	needs.Program(t, "ffmpeg")
 	file := filepath.Join(t.TempDir(), name)
 	if out, err := exec.Command("ffmpeg", append(append(strings.Fields("-v error -f lavfi -i sine=d=2"), args...), file)...).CombinedOutput(); err != nil {
 		t.Fatalf("ffmpeg: %v: %s", err, out)
@@ -221,6 +223,7 @@ func makeSong(t *testing.T, name string, args ...string) (string, []byte) {
 }
 
 func TestRarerFormats(t *testing.T) {
+	needs.Program(t, "ffmpeg")
 	back, cover := filepath.Join(t.TempDir(), "back.png"), filepath.Join(t.TempDir(), "cover.png")
 	if err := errors.Join(os.WriteFile(back, []byte(blankPicture(32)), 0o600), os.WriteFile(cover, []byte(blankPicture(16)), 0o600)); err != nil {
 		t.Fatal(err)

@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 func read(data []byte, kind teleplay.FileKind) teleplay.FileTags {
@@ -28,6 +29,7 @@ func read(data []byte, kind teleplay.FileKind) teleplay.FileTags {
 }
 
 func TestSongsFromFFmpeg(t *testing.T) {
+	needs.Program(t, "ffmpeg")
 	want := teleplay.Tags{Title: "Über <b> 海", Artist: "The Ferries", Album: "Harbour", AlbumArtist: "Ferry", Year: 1997, Disc: 2, Track: 8, Compilation: true}
 	for _, name := range []string{"a.mp3", "a.m4a", "a.flac", "a.ogg", "a.opus"} {
 		file := filepath.Join(t.TempDir(), name)

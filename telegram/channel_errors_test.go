@@ -11,6 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/telegram"
 	"github.com/teleplay/teleplay/telegram/fake"
 )
@@ -64,6 +65,7 @@ func TestMissingMessage(t *testing.T) {
 // channel. It tries the bot again after five minutes. The log has one error, which says what the
 // operator can do.
 func TestBotWithoutChannelAccess(t *testing.T) {
+	needs.RaceDetector(t)
 	for name, c := range map[string]struct {
 		denyAccess, allowAccess func(w *testTelegram, bot string)
 		logged                  string

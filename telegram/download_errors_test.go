@@ -11,6 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/telegram"
 	"github.com/teleplay/teleplay/telegram/fake"
 )
@@ -27,6 +28,7 @@ func errorCode(err error) string {
 // time. Each bot reads the storage message once, and no fetch fails. An expired reference delays a
 // fetch by at most two round trips.
 func TestExpiredReferences(t *testing.T) {
+	needs.RaceDetector(t)
 	const rtt = 50 * time.Millisecond
 	inBubble(t, fake.Options{Bots: 4, Network: fake.Shape{RTT: rtt}}, func(t *testing.T, w *testTelegram) {
 		p := w.connectedPool(3, nil)

@@ -15,12 +15,10 @@ import (
 	"testing"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/wait"
 	"github.com/teleplay/teleplay/telegram"
 	"github.com/teleplay/teleplay/telegram/fake"
 )
-
-// testTimeout is how long a test waits for an expected event before it fails.
-const testTimeout = 30 * time.Second
 
 // testTelegram is a fake Telegram for one test, and what GET /info of its control API says about
 // it.
@@ -51,7 +49,7 @@ func newTestTelegram(t *testing.T, o fake.Options) *testTelegram {
 	runInBackground(t, "fake Telegram", server.Run)
 	select {
 	case <-server.Ready():
-	case <-time.After(testTimeout):
+	case <-time.After(wait.Limit):
 		t.Fatal("the fake Telegram did not become ready in time")
 	}
 	w := &testTelegram{t: t, server: server}
@@ -82,7 +80,7 @@ func runInBackground(t *testing.T, name string, f func(context.Context) error) (
 			if err != nil {
 				t.Errorf("%s ended with the error %v", name, err)
 			}
-		case <-time.After(testTimeout):
+		case <-time.After(wait.Limit):
 			t.Errorf("%s did not end after its context had ended", name)
 		}
 	})

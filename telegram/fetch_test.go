@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/telegram"
 	"github.com/teleplay/teleplay/telegram/fake"
 )
@@ -295,6 +296,7 @@ func TestFetchEndsWithContext(t *testing.T) {
 // a node does when the reader of a chunk has gone. After that the pool completes only the chunks of
 // which it had already requested a part.
 func TestLapse(t *testing.T) {
+	needs.RaceDetector(t)
 	inBubble(t, fake.Options{Bots: 2, Network: benchNetwork}, func(t *testing.T, w *testTelegram) {
 		const chunks = 16
 		p := w.connectedPool(1, withLanes(1))
@@ -341,6 +343,7 @@ func TestLapse(t *testing.T) {
 // TestThumbRefusedDuringStream: Telegram sends a film, but refuses each file reference for the
 // film's thumbnail. The bot fetches at most two new file references for the thumbnail.
 func TestThumbRefusedDuringStream(t *testing.T) {
+	needs.RaceDetector(t)
 	inBubble(t, fake.Options{Bots: 2, Network: benchNetwork}, func(t *testing.T, w *testTelegram) {
 		p := w.connectedPool(1, nil)
 		const chunks = 400

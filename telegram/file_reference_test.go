@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/telegram"
 	"github.com/teleplay/teleplay/telegram/fake"
 )
@@ -111,7 +111,6 @@ func TestPrefetchBeforeHelperIsReady(t *testing.T) {
 // TestRenewedReferenceExpires: a file reference expires that was renewed once but never used. The
 // next download fetches another reference and takes at most a second until the first byte.
 func TestRenewedReferenceExpires(t *testing.T) {
-	long.Test(t, long.WithRace)
 	for _, helpers := range []int{1, 2} {
 		t.Run(fmt.Sprint(helpers), func(t *testing.T) {
 			inBubble(t, fake.Options{Bots: 3, Network: benchNetwork}, func(t *testing.T, w *testTelegram) {
@@ -170,6 +169,7 @@ func TestLearnedReferenceLife(t *testing.T) {
 // TestWrongSizeAffectsNoOtherFetch: a call of Fetch that expects another file size than the real
 // one fails. Calls for the same file with the right size succeed at the same time.
 func TestWrongSizeAffectsNoOtherFetch(t *testing.T) {
+	needs.RaceDetector(t)
 	inBubble(t, fake.Options{Bots: 3, Network: benchNetwork}, func(t *testing.T, w *testTelegram) {
 		const size = 3*mib - 5
 		p := w.connectedPool(2, withLanes(2))

@@ -1,7 +1,3 @@
-// The tests in this file are not compiled with the race detector: they would take too long.
-
-//go:build !race
-
 package telegram_test
 
 import (
@@ -11,6 +7,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/telegram"
 	"github.com/teleplay/teleplay/telegram/fake"
 )
@@ -20,6 +17,7 @@ const narrowLine = 25_000_000 / 8
 // TestFillRate: one bot fills at 20 MB/s on the profile bench, with at most 7 lanes and 100
 // requests a second.
 func TestFillRate(t *testing.T) {
+	needs.NoRaceDetector(t)
 	inBubble(t, fake.Options{Bots: 2, Network: benchNetwork}, func(t *testing.T, w *testTelegram) {
 		p := w.connectedPool(1, nil)
 		fill := w.startLoad(p, fillChunks, teleplay.Fill)
@@ -46,6 +44,7 @@ func slowestSeek(t *testing.T, p *telegram.Pool, film int32, pause time.Duration
 // TestSeekDuringFilling compares the first byte of the slowest seek with and without filling. On the
 // profile bench it takes at most 1.25 times as long. On a narrow line the seek also waits in a short queue.
 func TestSeekDuringFilling(t *testing.T) {
+	needs.NoRaceDetector(t)
 	const idle, warm = 1200 * time.Millisecond, 200 * time.Millisecond
 	for name, c := range testVariants(map[string]struct {
 		pause     time.Duration
@@ -127,6 +126,7 @@ func playSteadily(t *testing.T, p *telegram.Pool, film int32, bitrate int64, d t
 // TestFilmsOnSharedLine: on a line of 25 Mbit/s, films of 4.8 and 8 Mbit/s never stall during
 // filling, and filling gets a good share of the rest.
 func TestFilmsOnSharedLine(t *testing.T) {
+	needs.NoRaceDetector(t)
 	for name, otherNode := range map[string]bool{"same node": false, "other node": true} {
 		t.Run(name, func(t *testing.T) {
 			inBubble(t, fake.Options{Bots: 3, Network: withDownlink(narrowLine)}, func(t *testing.T, w *testTelegram) {
@@ -157,6 +157,7 @@ func TestFilmsOnSharedLine(t *testing.T) {
 
 // TestFillingYieldsTheLine: a viewer of another node who needs the whole line gets nearly all of it.
 func TestFillingYieldsTheLine(t *testing.T) {
+	needs.NoRaceDetector(t)
 	inBubble(t, fake.Options{Bots: 3, Network: withDownlink(narrowLine)}, func(t *testing.T, w *testTelegram) {
 		filling, viewed := w.twoNodes(true)
 		fill := w.startLoad(filling, fillChunks, teleplay.Fill)
@@ -171,6 +172,7 @@ func TestFillingYieldsTheLine(t *testing.T) {
 
 // TestFillingOnOtherNetworks: filling does not take a late answer for a full line.
 func TestFillingOnOtherNetworks(t *testing.T) {
+	needs.NoRaceDetector(t)
 	const ms = time.Millisecond
 	for name, c := range testVariants(map[string]struct {
 		network fake.Shape
@@ -197,6 +199,7 @@ func TestFillingOnOtherNetworks(t *testing.T) {
 // TestFillsOnASlowLineEndInOrder: a viewer who waits for a slow line can use only chunks without a gap. The chunks
 // of two extents reach the pool in any order.
 func TestFillsOnASlowLineEndInOrder(t *testing.T) {
+	needs.NoRaceDetector(t)
 	const line = 170_000
 	inBubble(t, fake.Options{Bots: 2, Network: withDownlink(line)}, func(t *testing.T, w *testTelegram) {
 		p := w.connectedPool(1, nil)

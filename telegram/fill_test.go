@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/telegram"
 	"github.com/teleplay/teleplay/telegram/fake"
 )
@@ -22,6 +23,7 @@ func startFetch(t *testing.T, p *telegram.Pool, film int32, index uint16, u tele
 // TestFillWaitsForPlayer: on a slow line, filling requests nothing while a player waits for a chunk.
 // It continues afterwards, although a download without progress fails after 25 s.
 func TestFillWaitsForPlayer(t *testing.T) {
+	needs.RaceDetector(t)
 	inBubble(t, fake.Options{Bots: 2, Network: withDownlink(200_000)}, func(t *testing.T, w *testTelegram) {
 		p := w.connectedPool(1, nil)
 		film := w.storeFiles(syntheticFile(1, filmSize))[0]
@@ -41,6 +43,7 @@ func TestFillWaitsForPlayer(t *testing.T) {
 
 // TestFillBesideReadAhead: beside a download that never pauses, filling goes on with a small share.
 func TestFillBesideReadAhead(t *testing.T) {
+	needs.RaceDetector(t)
 	const line = 1_000_000
 	inBubble(t, fake.Options{Bots: 2, Network: withDownlink(line)}, func(t *testing.T, w *testTelegram) {
 		p := w.connectedPool(1, nil)
@@ -56,6 +59,7 @@ func TestFillBesideReadAhead(t *testing.T) {
 
 // TestFillBecomesUrgent: a player seeks to the last chunk that waits for filling.
 func TestFillBecomesUrgent(t *testing.T) {
+	needs.RaceDetector(t)
 	inBubble(t, fake.Options{Bots: 2, Network: withDownlink(1_000_000)}, func(t *testing.T, w *testTelegram) {
 		p := w.connectedPool(1, nil)
 		w.startLoad(p, fillChunks, teleplay.Fill)
@@ -72,6 +76,7 @@ func TestFillBecomesUrgent(t *testing.T) {
 
 // TestFillFailsInOutage: chunks that wait for their turn fail too when Telegram is silent.
 func TestFillFailsInOutage(t *testing.T) {
+	needs.RaceDetector(t)
 	inBubble(t, fake.Options{Bots: 2, Network: withDownlink(250_000)}, func(t *testing.T, w *testTelegram) {
 		p := w.connectedPool(1, nil)
 		fill := w.startLoad(p, fillChunks, teleplay.Fill)
@@ -86,6 +91,7 @@ func TestFillFailsInOutage(t *testing.T) {
 
 // TestFillWithFewLanes: a bot fills with any limit for its lanes, also after a response was lost.
 func TestFillWithFewLanes(t *testing.T) {
+	needs.RaceDetector(t)
 	for name, lanes := range map[string][2]int{"one lane": {1, 1}, "none for filling": {2, 2}, "one for filling": {2, 3}} {
 		t.Run(name, func(t *testing.T) {
 			inBubble(t, fake.Options{Bots: 2, Network: withDownlink(500_000)}, func(t *testing.T, w *testTelegram) {
@@ -104,6 +110,7 @@ func TestFillWithFewLanes(t *testing.T) {
 // TestFillAfterFloodWait: for half an hour after a flood wait on this or another node, the bot sends
 // four requests a second for filling and opens no lane for it. Viewers are not slowed down.
 func TestFillAfterFloodWait(t *testing.T) {
+	needs.RaceDetector(t)
 	for name, flood := range map[string]func(*testTelegram, *telegram.Pool){
 		"this node": func(w *testTelegram, _ *telegram.Pool) {
 			w.addFault(jsonObject{"method": "upload.getFile", "count": 1, "do": errorFault(420, "FLOOD_PREMIUM_WAIT_3")})

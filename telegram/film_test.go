@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
 	"github.com/teleplay/teleplay/telegram"
 	"github.com/teleplay/teleplay/telegram/fake"
 )
@@ -56,7 +55,6 @@ func playFilm(t *testing.T, p *telegram.Pool, message int32, chunks int) (silenc
 // TestAFilmIsFetchedOnce: when responses are late for reasons that concern all connections to
 // Telegram, at most 1 % of a film is downloaded twice.
 func TestAFilmIsFetchedOnce(t *testing.T) {
-	long.Test(t, long.WithRace)
 	const chunks = 16
 	for name, c := range testVariants(map[string]struct {
 		network fake.Shape

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/telegram"
 	"github.com/teleplay/teleplay/telegram/fake"
 )
@@ -18,7 +18,6 @@ import (
 // this bot sends no file requests. The other bots deliver at least 70 % of the previous throughput,
 // and no reader gets an error.
 func TestAFloodOfOneBot(t *testing.T) {
-	long.Test(t, long.WithRace)
 	inBubble(t, fake.Options{Bots: 5, Network: fake.Shape{RTT: 20 * time.Millisecond, Rate: 500_000}}, func(t *testing.T, w *testTelegram) {
 		const lasts = 12 * time.Second
 		p := w.connectedPool(4, nil)
@@ -54,6 +53,7 @@ func TestAFloodOfOneBot(t *testing.T) {
 // node pauses its downloads by the same bot. The bot's status says that another node has reported
 // the wait, so that this node does not report it again.
 func TestFloodReportedByOtherNode(t *testing.T) {
+	needs.RaceDetector(t)
 	inBubble(t, fake.Options{Bots: 3, Network: fake.Shape{RTT: 20 * time.Millisecond, Rate: 200_000}}, func(t *testing.T, w *testTelegram) {
 		p := w.connectedPool(2, nil)
 		l := w.startLoad(p, 8, teleplay.ReadAhead)
@@ -86,7 +86,6 @@ func TestFloodReportedByOtherNode(t *testing.T) {
 // many requests get the error. While players wait, the bot opens the next connection after 30 s
 // without a flood error.
 func TestAFloodHalvesTheLanes(t *testing.T) {
-	long.Test(t, long.WithRace)
 	inBubble(t, fake.Options{Bots: 2, Network: fake.Shape{RTT: 20 * time.Millisecond, Rate: 200_000}}, func(t *testing.T, w *testTelegram) {
 		p := w.connectedPool(1, func(o *telegram.Options) { o.Lanes, o.MaxLanes = 2, 8 })
 		if n := p.Stats().Lanes; n != 2 {

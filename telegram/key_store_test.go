@@ -14,6 +14,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/telegram"
 )
 
@@ -149,6 +150,7 @@ func TestKeyStoreSecretChange(t *testing.T) {
 }
 
 func TestKeyStoreConcurrency(t *testing.T) {
+	needs.RaceDetector(t)
 	path := filepath.Join(t.TempDir(), "telegram.keys")
 	keys := openKeys(t, path)
 	var all sync.WaitGroup

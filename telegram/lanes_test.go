@@ -12,7 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/telegram"
 	"github.com/teleplay/teleplay/telegram/fake"
 )
@@ -125,6 +125,7 @@ func TestLateResponseIsStored(t *testing.T) {
 // TestLanesGrowWhilePlayersWait: a bot opens more than the usual two connections (lanes) only while
 // players wait for data. It closes the additional connections when they were idle for a minute.
 func TestLanesGrowWhilePlayersWait(t *testing.T) {
+	needs.RaceDetector(t)
 	inBubble(t, fake.Options{Bots: 2, Network: fake.Shape{RTT: 20 * time.Millisecond, Rate: 200_000}}, func(t *testing.T, w *testTelegram) {
 		p := w.connectedPool(1, func(o *telegram.Options) { o.Lanes, o.MaxLanes = 2, 6 })
 		lanes := func() int { return p.Stats().Lanes }
@@ -180,7 +181,6 @@ func (h refusalLog) Handle(ctx context.Context, r slog.Record) error {
 // connections, the bot closes half of them. It opens the next one after 1 s. After each further
 // refusal it waits twice as long, up to a minute.
 func TestTooManyConnections(t *testing.T) {
-	long.Test(t, long.WithRace)
 	inBubble(t, fake.Options{Bots: 2, Network: fake.Shape{RTT: 20 * time.Millisecond, Rate: 300_000}}, func(t *testing.T, w *testTelegram) {
 		var d dialLog
 		var refusals []time.Time
@@ -317,7 +317,6 @@ func TestLoginMissingAtDataCentre(t *testing.T) {
 // many connections. A refusal an hour ago does not increase the wait before the bot opens new
 // connections.
 func TestLaneRefusedOnceAnHour(t *testing.T) {
-	long.Test(t, long.WithRace)
 	inBubble(t, fake.Options{Bots: 2, Network: fake.Shape{RTT: 50 * time.Millisecond, Rate: 1_000_000}}, func(t *testing.T, w *testTelegram) {
 		p := w.connectedPool(1, withLanes(4))
 		for round := range 4 {

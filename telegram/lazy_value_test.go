@@ -5,12 +5,15 @@ import (
 	"errors"
 	"testing"
 	"testing/synctest"
+
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // TestLazyValue: all callers of lazyValue.get that wait at the same time get the value from one
 // fetch. If the context of the fetching caller ends, another caller fetches again. The error of a
 // fetch is returned, but not kept.
 func TestLazyValue(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		var s lazyValue[int]
 		fetches, answer := 0, make(chan int)

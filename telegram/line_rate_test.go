@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/telegram/fake"
 )
 
@@ -18,6 +19,7 @@ func withDownlink(rate int64) fake.Shape {
 // TestLineRate: the pool measures the rate of a line that its downloads fill, follows a change, and
 // forgets the rate. Idle times do not count.
 func TestLineRate(t *testing.T) {
+	needs.RaceDetector(t)
 	inBubble(t, fake.Options{Bots: 2, Network: withDownlink(250_000)}, func(t *testing.T, w *testTelegram) {
 		p := w.connectedPool(1, nil)
 		wantRate := func(when string, want int64) {

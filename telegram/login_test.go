@@ -13,7 +13,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 	"github.com/teleplay/teleplay/telegram"
 	"github.com/teleplay/teleplay/telegram/fake"
 )
@@ -26,7 +27,6 @@ func isBackoff(d, base time.Duration) bool { return d >= base && d <= base*6/5+t
 // a second. It tries to log in after 30 s, then after a minute, and so on with twice the wait, up
 // to an hour. The other bot continues to work.
 func TestRepeatedLoginFailure(t *testing.T) {
-	long.Test(t, long.WithRace)
 	inBubble(t, fake.Options{Bots: 3, Network: fake.Shape{RTT: 20 * time.Millisecond, Rate: 5_000_000}}, func(t *testing.T, w *testTelegram) {
 		p := w.connectedPool(2, nil)
 		const size = 64 * mib
@@ -174,6 +174,7 @@ func TestNewKeyUnknownForAWhile(t *testing.T) {
 // The log has one error about that, although the main bot and the pool both use the key. Then the
 // key is replaced once.
 func TestDuplicatedKey(t *testing.T) {
+	needs.RaceDetector(t)
 	inBubble(t, fake.Options{Bots: 1}, func(t *testing.T, w *testTelegram) {
 		var log logLines
 		o := w.options(w.keys(1))
@@ -312,7 +313,7 @@ func TestKeyStoreNotWritable(t *testing.T) {
 		runInBackground(t, "pool", p.Run)
 		select {
 		case <-lines:
-		case <-time.After(testTimeout):
+		case <-time.After(wait.Limit):
 			t.Fatal("the log has no error about the auth key that cannot be stored")
 		}
 		if n := w.totals().Exchanges; n != 1 {

@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/wait"
 	"github.com/teleplay/teleplay/telegram"
 	"github.com/teleplay/teleplay/telegram/fake"
 )
@@ -40,7 +41,7 @@ type inbox struct {
 // no such update arrives.
 func (i *inbox) next(t *testing.T) teleplay.Update {
 	t.Helper()
-	late := time.After(testTimeout)
+	late := time.After(wait.Limit)
 	for {
 		select {
 		case u := <-i.bot.Updates():
@@ -82,7 +83,7 @@ func newInbox(t *testing.T, b *telegram.MainBot) *inbox {
 	select {
 	case u := <-b.Updates():
 		return &inbox{bot: b, mark: u.Mark}
-	case <-time.After(testTimeout):
+	case <-time.After(wait.Limit):
 		t.Fatal("the main bot delivered no Mark after its first start")
 		return nil
 	}
@@ -208,7 +209,7 @@ func TestEditsInDifference(t *testing.T) {
 		if u.Message != 0 || u.Mark.PTS <= before.PTS {
 			t.Errorf("after the messages of getDifference came the update %+v, want one without a message and with a higher Mark", u)
 		}
-	case <-time.After(testTimeout):
+	case <-time.After(wait.Limit):
 		t.Error("no update with a new Mark arrived after the messages of getDifference, want one")
 	}
 	if diff := cmp.Diff([]string{"one, editedfalse", "twofalse", "one, editedtrue"}, got); diff != "" {
@@ -246,7 +247,7 @@ func TestDifferenceTooLong(t *testing.T) {
 		select {
 		case u := <-b.Updates():
 			got = append(got, u.Text)
-		case <-time.After(testTimeout):
+		case <-time.After(wait.Limit):
 			t.Fatalf("the main bot delivered only these of the missed messages: %v", got)
 		}
 	}
@@ -262,7 +263,7 @@ func TestMarkNotOfThisAccount(t *testing.T) {
 	w := newTestTelegram(t, fake.Options{Bots: 1})
 	w.userSends(jsonObject{"text": "before"})
 	b, _ := w.runMainBot(fixedState{mark: teleplay.Mark{PTS: 5000, Date: int(time.Now().Unix())}, hasMark: true})
-	timeout, replaced := time.After(testTimeout), false
+	timeout, replaced := time.After(wait.Limit), false
 	for _, want := range []string{"before", "after"} {
 		if want == "after" {
 			w.userSends(jsonObject{"text": want})

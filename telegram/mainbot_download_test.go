@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/telegram"
 	"github.com/teleplay/teleplay/telegram/fake"
 )
@@ -28,6 +28,7 @@ func (w *testTelegram) runPoolOfAllBots(lanes int) (*telegram.Pool, *telegram.Ma
 // delay its messages. The bot also receives and sends messages while Telegram has told it to wait
 // with downloads.
 func TestMainBotDownloads(t *testing.T) {
+	needs.RaceDetector(t)
 	inBubble(t, fake.Options{Bots: 4, Network: fake.Shape{RTT: 50 * time.Millisecond, Rate: 500_000}}, func(t *testing.T, w *testTelegram) {
 		p, b := w.runPoolOfAllBots(1)
 		runInBackground(t, "main bot", b.Run)
@@ -80,7 +81,6 @@ func TestMainBotDownloads(t *testing.T) {
 // TestMainBotConnectsFirst: downloads use all connections that Telegram allows the main bot. The
 // pool closes some of them, so that the bot can also connect and receive messages.
 func TestMainBotConnectsFirst(t *testing.T) {
-	long.Test(t, long.WithRace)
 	inBubble(t, fake.Options{Bots: 2, Network: fake.Shape{RTT: 50 * time.Millisecond, Rate: 200_000}}, func(t *testing.T, w *testTelegram) {
 		p, b := w.runPoolOfAllBots(4)
 		l := w.startLoad(p, 8, teleplay.ReadAhead)

@@ -11,11 +11,14 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 	"github.com/teleplay/teleplay/telegram"
 	"github.com/teleplay/teleplay/telegram/fake"
 )
 
 func TestSendAndEdit(t *testing.T) {
+	needs.RaceDetector(t)
 	w := newTestTelegram(t, fake.Options{Bots: 1})
 	b, _ := w.runMainBot(fixedState{})
 	in := newInbox(t, b)
@@ -70,7 +73,7 @@ func TestSendAndEdit(t *testing.T) {
 	var p teleplay.Press
 	select {
 	case p = <-b.Presses():
-	case <-time.After(testTimeout):
+	case <-time.After(wait.Limit):
 		t.Fatal("the user pressed a button, but no press arrived in time")
 	}
 	if p.Data != "yes:1" || p.From.ID != user || p.Message != id || p.From.FirstName == "" {

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/telegram"
 	"github.com/teleplay/teleplay/telegram/fake"
 )
@@ -175,6 +176,7 @@ func TestManyBotsConnect(t *testing.T) {
 // are open. Its parts are requested from another bot after at most 5 s, and the bot replaces its
 // connections after about 20 s.
 func TestHalfOpenConnection(t *testing.T) {
+	needs.RaceDetector(t)
 	inBubble(t, fake.Options{Bots: 3, Network: fake.Shape{RTT: 20 * time.Millisecond, Rate: 5_000_000}}, func(t *testing.T, w *testTelegram) {
 		p := w.connectedPool(2, nil)
 		const size = 64 * mib
@@ -234,6 +236,7 @@ func TestHalfOpenIdleConnection(t *testing.T) {
 // TestDownloadAcrossLostConnections: a file is downloaded correctly while all connections to
 // Telegram break again and again.
 func TestDownloadAcrossLostConnections(t *testing.T) {
+	needs.RaceDetector(t)
 	inBubble(t, fake.Options{Bots: 3, Network: benchNetwork}, func(t *testing.T, w *testTelegram) {
 		const size, seed = 8 * mib, 12
 		p := w.connectedPool(2, nil)

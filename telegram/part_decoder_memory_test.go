@@ -1,5 +1,3 @@
-//go:build !race
-
 package telegram
 
 import (
@@ -12,11 +10,14 @@ import (
 	"github.com/gotd/td/bin"
 	"github.com/gotd/td/crypto"
 	"github.com/gotd/td/proto"
+
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // TestDownloadAllocatesOneCopy: on its way from the connection to the Sink, a downloaded part needs
 // new memory only for gotd's copy of the response.
 func TestDownloadAllocatesOneCopy(t *testing.T) {
+	needs.NoRaceDetector(t)
 	const size, parts = 512 << 10, 64
 	defer debug.SetGCPercent(debug.SetGCPercent(-1)) // no garbage collections, because they would empty the frame pool
 	key, memory := testKey(t), new(framePool)

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/telegram"
 	"github.com/teleplay/teleplay/telegram/fake"
 )
@@ -29,7 +29,7 @@ func inBubble(t *testing.T, o fake.Options, f func(t *testing.T, w *testTelegram
 // testVariants returns the variants of a test that are run: those whose names are listed in always,
 // or all variants if the environment variable TELEPLAY_SOAK is 1.
 func testVariants[V any](all map[string]V, always ...string) map[string]V {
-	if !long.Soak() {
+	if !needs.LongVariant() {
 		maps.DeleteFunc(all, func(name string, _ V) bool { return !slices.Contains(always, name) })
 	}
 	return all
@@ -149,12 +149,6 @@ func errorCounts(p *telegram.Pool, bot int64) map[string]int64 {
 		}
 	}
 	return m
-}
-
-// waitUntil waits until ok returns true. The test fails if that takes longer than testTimeout.
-func waitUntil(t *testing.T, what string, ok func() bool) {
-	t.Helper()
-	waitWithin(t, testTimeout, what, ok)
 }
 
 // waitWithin waits until ok returns true. The test fails if that takes longer than d.

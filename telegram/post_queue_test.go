@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/gotd/td/tgerr"
+
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 func postResult(err error) func() error { return func() error { return err } }
@@ -40,6 +42,7 @@ func TestRefusedAlbumCanBeRepeatedSoon(t *testing.T) {
 }
 
 func TestCancelledPostLeavesTheQueue(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		q := postQueue{next: time.Now().Add(5 * time.Second)}
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)

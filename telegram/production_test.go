@@ -18,6 +18,8 @@ import (
 	"github.com/gotd/td/telegram/dcs"
 	"github.com/gotd/td/transport"
 
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 	"github.com/teleplay/teleplay/telegram"
 )
 
@@ -29,6 +31,7 @@ const productionKey = -0x2f62e27a219b027b
 // and the public key of Telegram's own servers. The test redirects all connections of the client to
 // a local server.
 func TestProductionServers(t *testing.T) {
+	needs.RaceDetector(t)
 	for name, c := range map[string]struct {
 		fingerprint int64
 		trusted     bool // whether the client must accept the server's key
@@ -83,7 +86,7 @@ func TestProductionServers(t *testing.T) {
 			select {
 			case address := <-dialed:
 				dialed <- address
-			case <-time.After(testTimeout):
+			case <-time.After(wait.Limit):
 				t.Fatal("the client did not try to connect to any address")
 			}
 			defer func() {
@@ -96,7 +99,7 @@ func TestProductionServers(t *testing.T) {
 			if !c.trusted {
 				select {
 				case <-out:
-				case <-time.After(testTimeout):
+				case <-time.After(wait.Limit):
 					t.Fatal("the client logged nothing about the server's wrong key")
 				}
 				if len(chosen) != 0 {
@@ -109,7 +112,7 @@ func TestProductionServers(t *testing.T) {
 				if got != productionKey {
 					t.Errorf("the client chose the server key %x instead of Telegram's own", uint64(got))
 				}
-			case <-time.After(testTimeout):
+			case <-time.After(wait.Limit):
 				t.Fatal("the client did not continue the key exchange with Telegram's own key")
 			}
 		})
@@ -184,7 +187,7 @@ func (c firstLine) Write(b []byte) (int, error) {
 // channel chosen. A client that does not know the server's time sends req_pq_multi twice.
 func serveKeyExchange(ctx context.Context, conn transport.Conn, fingerprint int64, chosen chan<- int64) {
 	defer conn.Close()
-	ctx, cancel := context.WithTimeout(ctx, testTimeout) // enough time for the client to factorize a number
+	ctx, cancel := context.WithTimeout(ctx, wait.Limit)
 	defer cancel()
 	for {
 		var b bin.Buffer

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/wait"
 	"github.com/teleplay/teleplay/telegram"
 	"github.com/teleplay/teleplay/telegram/fake"
 )
@@ -95,7 +96,7 @@ func TestAllConnectionsUseProxy(t *testing.T) {
 		if err := readChunk(p, w.storeFiles(media)[0], 0, mib); err != nil {
 			t.Error(err)
 		}
-		waitWithin(t, testTimeout, "the main bot to connect", func() bool { return b.Check(t.Context()).Problem == "" })
+		wait.Until(t, "the main bot to connect", func() bool { return b.Check(t.Context()).Problem == "" })
 		if n := others.Load(); n > 0 {
 			t.Errorf("%d connections did not use the proxy", n)
 		}

@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 	"github.com/teleplay/teleplay/telegram"
 	"github.com/teleplay/teleplay/telegram/fake"
 )
@@ -18,6 +20,7 @@ import (
 // TestConnectionLostWhileUpdatesWait: the main bot loses its connection while many updates wait
 // because nobody reads them. It opens a new connection and sends messages, and no update is lost.
 func TestConnectionLostWhileUpdatesWait(t *testing.T) {
+	needs.RaceDetector(t)
 	const n = 200 // more updates than all buffers of the main bot hold together
 	w := newTestTelegram(t, fake.Options{Bots: 1})
 	b, _ := w.runMainBot(fixedState{})
@@ -65,6 +68,7 @@ func TestMainBotLogsInAgain(t *testing.T) {
 // TestLostLoginCausesOneLogin: when Telegram has ended a helper bot's login and many requests fail
 // because of that, the bot goes offline once and logs in once.
 func TestLostLoginCausesOneLogin(t *testing.T) {
+	needs.RaceDetector(t)
 	w := newTestTelegram(t, fake.Options{Bots: 2})
 	var log logLines
 	o := w.options(w.keys(2))
@@ -91,7 +95,7 @@ func TestLostLoginCausesOneLogin(t *testing.T) {
 		})
 	}
 	all.Wait()
-	waitUntil(t, "a successful download", func() bool { return read(8) == nil })
+	wait.Until(t, "a successful download", func() bool { return read(8) == nil })
 	if out, n := log.count("bot offline"), w.totals(); out != 1 || n.Logins != 1 || n.Exchanges != 0 {
 		t.Errorf("the bot was offline %d times, want once; the fake Telegram counted %+v, want one login and no new auth key", out, n)
 	}
@@ -121,7 +125,7 @@ func clockChange(t *testing.T, w *testTelegram) {
 	in.next(t)
 	for i, step := range []time.Duration{0, 100 * time.Second, -400 * time.Second} {
 		offset.Add(int64(step))
-		ctx, cancel := context.WithTimeout(t.Context(), 2*testTimeout) // enough time for two fetches of which the first gets no response
+		ctx, cancel := context.WithTimeout(t.Context(), wait.Limit)
 		var all sync.WaitGroup
 		all.Go(func() { w.botSends(b, "hello", int64(i+1)) })
 		all.Go(func() {

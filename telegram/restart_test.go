@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/wait"
 	"github.com/teleplay/teleplay/telegram"
 	"github.com/teleplay/teleplay/telegram/fake"
 )
@@ -46,7 +47,7 @@ func TestForgottenHomeDataCentre(t *testing.T) {
 	o.DC = "4=" + w.server.Addr(4)
 	b := telegram.NewMainBot(o, bot.Token, fixedState{})
 	runInBackground(t, "main bot", b.Run)
-	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
+	ctx, cancel := context.WithTimeout(t.Context(), wait.Limit)
 	defer cancel()
 	if self, err := b.Self(ctx); err != nil || self.ID != bot.ID || keys.Home(bot.ID) != 2 {
 		t.Errorf("the bot has the account %+v, error %v and home data centre %d, want its own account and data centre 2", self, err, keys.Home(bot.ID))
@@ -70,7 +71,7 @@ func TestRestartNeedsNoLogin(t *testing.T) {
 					p := telegram.NewPool(o, w.tokens(min(1, bots-1), bots))
 					endBot := runInBackground(t, "main bot", b.Run)
 					endPool := runInBackground(t, "pool", p.Run)
-					ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
+					ctx, cancel := context.WithTimeout(t.Context(), wait.Limit)
 					defer cancel()
 					// SetCommands is called before the main bot is logged in, and waits for the login.
 					if err := b.SetCommands(ctx, []teleplay.Command{{Name: "help", Description: "What I can do"}}); err != nil {

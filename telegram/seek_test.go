@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/telegram"
 	"github.com/teleplay/teleplay/telegram/fake"
 )
@@ -49,6 +50,7 @@ func timedFetch(t *testing.T, p *telegram.Pool, message int32, index uint16, u t
 // TestTenSeeksAtOnce: when ten players seek at the same time, the first byte for the last one does
 // not wait for the whole chunks of the others.
 func TestTenSeeksAtOnce(t *testing.T) {
+	needs.RaceDetector(t)
 	for helpers, most := range map[int]time.Duration{1: 200 * time.Millisecond, 2: 125 * time.Millisecond} {
 		whole := benchNetwork.RTT + 120*time.Duration(10*mib/2/helpers)*time.Second/time.Duration(benchNetwork.Rate)/100
 		t.Run(fmt.Sprint(helpers), func(t *testing.T) {
@@ -112,6 +114,7 @@ func TestSeekWhileLanesFail(t *testing.T) {
 // begins to wait for the chunk. A fetch for a player fails if it gets no data for 10 s, but these
 // 10 s begin only when the player begins to wait. The chunk is requested again at once.
 func TestRaisedChunkWithLostResponses(t *testing.T) {
+	needs.RaceDetector(t)
 	inBubble(t, fake.Options{Bots: 3, Network: benchNetwork}, func(t *testing.T, w *testTelegram) {
 		p := w.connectedPool(2, withLanes(2))
 		message := w.warmFilm(p)
@@ -234,6 +237,7 @@ var benchNetwork = fake.Shape{RTT: 50 * time.Millisecond, Rate: 5e6, SlowStart: 
 // over connections with and without recent traffic. The simulated clock counts only the time on the
 // network.
 func TestColdSeek(t *testing.T) {
+	needs.RaceDetector(t)
 	for name, c := range testVariants(map[string]struct{ helpers, lanes int }{"2x1": {2, 1}, "2x2": {2, 2}, "2x4": {2, 4}, "4x1": {4, 1}}, "2x1", "2x4") {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {

@@ -4,11 +4,13 @@ import (
 	"testing"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/telegram/fake"
 )
 
 // Only Telegram's wait for downloads concerns all nodes that use a bot.
 func TestLocalPauses(t *testing.T) {
+	needs.RaceDetector(t)
 	for name, c := range map[string]struct {
 		code  int
 		err   string

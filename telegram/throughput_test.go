@@ -1,7 +1,3 @@
-// The test in this file is not compiled with the race detector: it would take too long.
-
-//go:build !race
-
 package telegram_test
 
 import (
@@ -12,6 +8,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/telegram"
 	"github.com/teleplay/teleplay/telegram/fake"
 )
@@ -19,6 +16,7 @@ import (
 // TestReadAheadThroughput: read-ahead downloads at 97 % or more of the combined rate of all
 // connections to Telegram.
 func TestReadAheadThroughput(t *testing.T) {
+	needs.NoRaceDetector(t)
 	for name, c := range testVariants(map[string]struct{ helpers, lanes int }{"2x4": {2, 4}, "4x1": {4, 1}}, "2x4") {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {

@@ -15,6 +15,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/telegram"
 	"github.com/teleplay/teleplay/telegram/fake"
 )
@@ -77,6 +78,7 @@ func lineTime(bytes int, rate float64) time.Duration {
 }
 
 func TestUploadsFillAFastLine(t *testing.T) {
+	needs.RaceDetector(t)
 	const total = 20 << 20
 	for _, size := range []int{total, 128 << 10} {
 		onUplink(t, fastLine, func(t *testing.T, w *testTelegram, b *telegram.MainBot) {
@@ -96,6 +98,7 @@ func TestUploadsFillAFastLine(t *testing.T) {
 }
 
 func TestUploadOnASlowLine(t *testing.T) {
+	needs.RaceDetector(t)
 	for _, rate := range []int64{slowLine, slowLine / 4} {
 		onUplink(t, rate, func(t *testing.T, w *testTelegram, b *telegram.MainBot) {
 			const size = 3 * uploadPart
@@ -133,6 +136,7 @@ func TestUploadOnASlowLineOutlastsTheRequestForSalts(t *testing.T) {
 }
 
 func TestUploadWhenTheLineSlowsDown(t *testing.T) {
+	needs.RaceDetector(t)
 	onUplink(t, fastLine, func(t *testing.T, w *testTelegram, b *telegram.MainBot) {
 		sendFiles(t, b, 1, 4*uploadPart)
 		w.control("PATCH", "/network", jsonObject{"default": jsonObject{"uplink": slowLine}}, nil)
@@ -165,6 +169,7 @@ func TestPartsAreRepeated(t *testing.T) {
 }
 
 func TestPartsObeyWaits(t *testing.T) {
+	needs.RaceDetector(t)
 	onUplink(t, fastLine, func(t *testing.T, w *testTelegram, b *telegram.MainBot) {
 		w.control("PATCH", "/limits", jsonObject{"save_part": jsonObject{"bytes": 4 << 20, "seconds": []int{5, 5}}}, nil)
 		sendFiles(t, b, 100, 100_000)
@@ -192,6 +197,7 @@ func TestPartsObeyWaits(t *testing.T) {
 }
 
 func TestManyShortWaitsDoNotEndAnUpload(t *testing.T) {
+	needs.RaceDetector(t)
 	onUplink(t, fastLine, func(t *testing.T, w *testTelegram, b *telegram.MainBot) {
 		w.control("PATCH", "/limits", jsonObject{"save_part": jsonObject{"bytes": 2000, "seconds": []int{5, 5}}}, nil)
 		sendFiles(t, b, 20, 1000)
@@ -225,6 +231,7 @@ func TestBackupIsTriedForAMinute(t *testing.T) {
 }
 
 func TestUploadWithFewConnections(t *testing.T) {
+	needs.RaceDetector(t)
 	for _, limit := range []int{1, 3} {
 		onUplink(t, fastLine, func(t *testing.T, w *testTelegram, b *telegram.MainBot) {
 			w.control("PATCH", "/limits", jsonObject{"connections_per_account": limit}, nil)
@@ -237,6 +244,7 @@ func TestUploadWithFewConnections(t *testing.T) {
 }
 
 func TestUploadDuringAnOutage(t *testing.T) {
+	needs.RaceDetector(t)
 	onUplink(t, slowLine, func(t *testing.T, w *testTelegram, b *telegram.MainBot) {
 		u, data := uploadOf(1, 2*uploadPart), make([]byte, 2*uploadPart)
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
@@ -308,6 +316,7 @@ func TestBackupUsesTheWindow(t *testing.T) {
 }
 
 func TestBackupGoesBeforeWaitingParts(t *testing.T) {
+	needs.RaceDetector(t)
 	onUplink(t, slowLine, func(t *testing.T, w *testTelegram, b *telegram.MainBot) {
 		var sending sync.WaitGroup
 		defer sending.Wait()
@@ -322,6 +331,7 @@ func TestBackupGoesBeforeWaitingParts(t *testing.T) {
 }
 
 func TestPostsLearnTheirPace(t *testing.T) {
+	needs.RaceDetector(t)
 	onUplink(t, 0, func(t *testing.T, w *testTelegram, b *telegram.MainBot) {
 		in := newInbox(t, b)
 		w.userSends(jsonObject{"media": syntheticFile(1, 10)})

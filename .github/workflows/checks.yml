@@ -1,4 +1,4 @@
-# Runs "make test" for each change.
+# Runs "make test-all" for each change.
 name: Checks
 
 on:

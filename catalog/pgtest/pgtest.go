@@ -14,6 +14,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // serverScript runs a PostgreSQL server for tests in the directory $2. $1 is the directory of
@@ -75,6 +77,9 @@ func Start() (*Server, error) { return StartIn("") }
 // StartIn does what Start does, but the PostgreSQL server stores its files in a new directory below
 // dir. "" = the default directory for temporary files.
 func StartIn(dir string) (*Server, error) {
+	if os.Getenv(needs.OnlyGo) != "" {
+		return nil, errors.New(`"make test" runs without PostgreSQL: mark this test with needs.Program`)
+	}
 	bin, err := findPrograms()
 	if err != nil {
 		return nil, err

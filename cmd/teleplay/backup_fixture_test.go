@@ -15,7 +15,8 @@ import (
 
 	"github.com/teleplay/teleplay/freeport"
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // backupFixture is a node with three people, for the tests of backups. Like a node after the guided set-up, it has
@@ -79,7 +80,7 @@ func (f *backupFixture) serve() {
 	f.t.Helper()
 	// Key exchanges would take most of the test's time, so the node gets its auth keys from the test.
 	// It creates those of a new bot itself, and in "make soak" all of them.
-	if !long.Soak() {
+	if !needs.LongVariant() {
 		working := f.tg.fakeReady
 		if f.botToken != working.Bots[0].Token {
 			working.Bots = working.Bots[1:]
@@ -98,7 +99,7 @@ func (f *backupFixture) run(status int, input string, args ...string) string {
 	fmt.Fprint(p.stdin.(io.Writer), input)
 	p.stdin.Close()
 	var out strings.Builder
-	timeout := time.After(testTimeout)
+	timeout := time.After(wait.Limit)
 	for ended := false; !ended || len(p.lines) > 0; {
 		select {
 		case line := <-p.lines:
@@ -158,7 +159,7 @@ func (f *backupFixture) sendAndWait(n int) {
 
 func (f *backupFixture) waitStored(size int) {
 	f.t.Helper()
-	eventually(f.t, "the library has the file", func() bool { return len(f.rows(fmt.Sprintf(`SELECT id FROM files WHERE file_size = %d`, size))) > 0 })
+	wait.Until(f.t, "the library has the file", func() bool { return len(f.rows(fmt.Sprintf(`SELECT id FROM files WHERE file_size = %d`, size))) > 0 })
 }
 
 // rows returns the rows of a query with one column.
@@ -237,7 +238,7 @@ func (f *backupFixture) backUp() {
 		Key     string `json:"recovery_key"`
 	}
 	f.call(f.people[0], "POST", "/api/admin/backup", nil, nil)
-	eventually(f.t, "the backup is done", func() bool {
+	wait.Until(f.t, "the backup is done", func() bool {
 		f.call(f.people[0], "GET", "/api/admin/backup", nil, &state)
 		return !state.Busy
 	})
@@ -282,12 +283,12 @@ func (f *backupFixture) replaceBot() {
 }
 
 // holdCall makes the next call of a method get no response, and returns a function that waits for this call.
-func (f *backupFixture) holdCall(method string, nth int, executed bool) (wait func()) {
+func (f *backupFixture) holdCall(method string, nth int, executed bool) (waitHeld func()) {
 	var fault struct{ ID, Hits int }
 	f.inTelegram("POST", "/faults", map[string]any{"method": method, "nth": nth, "executed": executed, "do": map[string]any{"drop": true}}, &fault)
 	return func() {
 		f.t.Helper()
-		eventually(f.t, "the node calls "+method, func() bool {
+		wait.Until(f.t, "the node calls "+method, func() bool {
 			var all struct{ Faults []struct{ ID, Hits int } }
 			f.inTelegram("GET", "/faults", nil, &all)
 			return !slices.Contains(all.Faults, fault)

@@ -3,6 +3,8 @@ package main
 import (
 	"net/http"
 	"testing"
+
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // A person keeps a film with the bot's button, and the node fetches it. Removing the person ends the keep.
@@ -17,11 +19,11 @@ func TestKeepInTheChat(t *testing.T) {
 		Limit, Used int64
 	}
 	readList := func() bool { return f.api(t.Context(), http.MethodGet, "/api/keeps", nil, &list) == nil }
-	eventually(t, "the node has room", func() bool { return readList() && list.Limit >= size })
+	wait.Until(t, "the node has room", func() bool { return readList() && list.Limit >= size })
 
 	carol.pressButton("Saved", "Keep at home")
 	carol.waitForBot("is kept at home for you")
-	eventually(t, "the film is stored", func() bool { return readList() && len(list.Keeps) == 1 && list.Keeps[0].Stored == size })
+	wait.Until(t, "the film is stored", func() bool { return readList() && len(list.Keeps) == 1 && list.Keeps[0].Stored == size })
 	var atHome struct{ Files []struct{ Kept bool } }
 	if err := carol.api(t.Context(), http.MethodGet, "/api/files?at_home=1", nil, &atHome); err != nil || len(atHome.Files) != 1 || !atHome.Files[0].Kept {
 		t.Fatalf("the files at home are %+v (error %v), want the kept film", atHome.Files, err)
@@ -30,5 +32,5 @@ func TestKeepInTheChat(t *testing.T) {
 	f.sayToBot("/people")
 	f.pressButton("1. allowed: Carol", "1. Carol")
 	f.pressButton("Remove ends", "Remove")
-	eventually(t, "the film is released", func() bool { return readList() && len(list.Keeps) == 0 && list.Used == 0 })
+	wait.Until(t, "the film is released", func() bool { return readList() && len(list.Keeps) == 0 && list.Used == 0 })
 }

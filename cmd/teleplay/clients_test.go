@@ -1,8 +1,3 @@
-// The tests in this file run real players and download programs. These tests are left out when the
-// race detector is on: they take a long time, and the race detector cannot check other programs.
-
-//go:build !race
-
 package main
 
 import (
@@ -19,6 +14,9 @@ import (
 	"sync"
 	"syscall"
 	"testing"
+
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // playerFixture is a fixture with three films for players and download programs.
@@ -38,6 +36,8 @@ type film struct {
 // TestRealClients runs players and download programs. Each must get the same data from the node as
 // from the local disk.
 func TestRealClients(t *testing.T) {
+	needs.Processes(t)
+	needs.NoRaceDetector(t)
 	f := newPlayerFixture(t)
 	for name, client := range map[string]func(*testing.T, *playerFixture){
 		"ffprobe": ffprobe, "ffmpeg": ffmpegPlayer, "mpv": mpv, "VLC": vlc, "GStreamer": gstreamer,
@@ -141,7 +141,7 @@ func runProgram(t *testing.T, name string, args ...string) []byte {
 
 func runProgramAs(t *testing.T, credential *syscall.Credential, name string, args ...string) []byte {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
+	ctx, cancel := context.WithTimeout(t.Context(), wait.Limit)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, name, args...)
 	var out, output bytes.Buffer

@@ -14,7 +14,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // chaosTest is a cluster whose users seek in films while the test kills nodes, freezes them and
@@ -37,12 +38,12 @@ const chaosFilmSize = 16 << 20
 // once. Only one node may lead. No user may see the files of another user, and no secret may be
 // logged. Memory, connections and repeated downloads must stay within limits.
 func TestClusterFaults(t *testing.T) {
-	long.Test(t, long.Always)
+	needs.Soak(t)
 	if !isolated(t) {
 		return
 	}
 	seed, duration := uint64(time.Now().UnixNano()), 20*time.Second
-	if long.Soak() {
+	if needs.LongVariant() {
 		duration = 10 * time.Minute
 	}
 	t.Logf("seed of the random faults: %d", seed)
@@ -96,12 +97,12 @@ func TestClusterFaults(t *testing.T) {
 			t.Errorf("%s used too much memory: %d MB", n.name, memory/1e6)
 		}
 	}
-	if long.Soak() {
+	if needs.LongVariant() {
 		time.Sleep(time.Minute) // wait until the nodes have closed the connections that they no longer use, because the test counts the open ones next
 	} else {
 		goroutines, files = goroutines+16*8, files+16 // allow 16 more connections to Telegram that are still open, with 8 goroutines each
 	}
-	eventually(t, fmt.Sprintf("each node has at most %v goroutines and %v open files", goroutines, files), func() bool {
+	wait.Until(t, fmt.Sprintf("each node has at most %v goroutines and %v open files", goroutines, files), func() bool {
 		return c.maxMetric("go_goroutines") <= goroutines*1.05 && c.maxMetric("process_open_fds") <= files*1.05
 	})
 	// Each fault may empty one node's memory cache or cut its connections to the other nodes.
@@ -120,7 +121,7 @@ func (c *chaosTest) injectFault(number int, random *rand.Rand) {
 	i := random.IntN(3)
 	n := c.nodes[i]
 	duration := time.Duration(1+random.IntN(4)) * time.Second
-	if long.Soak() {
+	if needs.LongVariant() {
 		duration *= 3
 	}
 	hit := func(trouble func(), end func()) {

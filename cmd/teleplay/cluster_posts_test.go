@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/freeport"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // storedFilm is a file of the library with its post in the storage channel.
@@ -82,7 +83,7 @@ func (f *fixture) wantStatus(url string, film storedFilm, status int) {
 
 func (f *fixture) waitMissing(film storedFilm, want bool) {
 	f.t.Helper()
-	eventually(f.t, fmt.Sprintf("film %d has missing = %t", film.seed, want), func() bool {
+	wait.Until(f.t, fmt.Sprintf("film %d has missing = %t", film.seed, want), func() bool {
 		var file struct{ Missing bool }
 		return f.api(f.t.Context(), http.MethodGet, "/api/files/"+film.id, nil, &file) == nil && file.Missing == want
 	})
@@ -105,7 +106,7 @@ func (f *fixture) joinOwner() (url string) {
 // waitOwner waits until the leader and the follower with this URL know that one node owns all chunks.
 func (f *fixture) waitOwner(url string) {
 	f.t.Helper()
-	eventually(f.t, "the follower owns all chunks", func() bool {
+	wait.Until(f.t, "the follower owns all chunks", func() bool {
 		for _, at := range []string{f.url, url} {
 			if nodes := f.statusNodes(at); len(nodes) != 2 || max(nodes[0].Share, nodes[1].Share) < 0.99 {
 				return false

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"fmt"
 	"io"
@@ -16,6 +17,8 @@ import (
 
 	"github.com/teleplay/teleplay/catalog/pgtest"
 	"github.com/teleplay/teleplay/freeport"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 const testClusterSecret = "a secret of at least thirty-two bytes"
@@ -26,7 +29,7 @@ const testClusterSecret = "a secret of at least thirty-two bytes"
 func (f *fixture) joinNode(address string) (p *process, url string) {
 	f.t.Helper()
 	dir, port := f.t.TempDir(), freeport.For(f.t)
-	if err := storeAuthKeys(f.t.Context(), f.tg.control, f.tg.fakeReady, dir, testSecret); err != nil {
+	if err := storeAuthKeys(f.t.Context(), f.tg.control, f.tg.fakeReady, dir, cmp.Or(f.secret, testSecret)); err != nil {
 		f.t.Fatal(err)
 	}
 	p = startProcess(f.t, []string{
@@ -50,7 +53,7 @@ func TestNodesJoinBySecret(t *testing.T) {
 	f.seed = seed
 	victim, second := f.joinNode(fmt.Sprintf("127.0.0.2:%d", freeport.For(t)))
 	last, third := f.joinNode(fmt.Sprintf("127.0.0.3:%d", freeport.For(t)))
-	eventually(t, "all nodes know that three nodes store files", func() bool {
+	wait.Until(t, "all nodes know that three nodes store files", func() bool {
 		return !slices.ContainsFunc([]*process{f.node, victim, last}, func(p *process) bool { return !strings.Contains(p.log(), `msg="ring changed" nodes=3`) })
 	})
 
@@ -107,6 +110,7 @@ func TestNodesJoinBySecret(t *testing.T) {
 // settings that a leader needs. The result other is the URL of the second node. The function
 // start[0] starts the first node again, and start[1] starts the second node.
 func newTwoNodes(t *testing.T) (f *fixture, other string, start [2]func() *process) {
+	needs.Program(t, "PostgreSQL")
 	server, err := pgtest.Start()
 	if err != nil {
 		t.Fatal(err)
@@ -137,7 +141,7 @@ func (f *fixture) waitNewLeader(other, id string) time.Duration {
 	f.t.Helper()
 	started := time.Now()
 	f.url, f.demoClient.node = other, other
-	eventually(f.t, "another node leads", func() bool { return f.api(f.t.Context(), http.MethodGet, "/api/files/"+id, nil, nil) == nil })
+	wait.Until(f.t, "another node leads", func() bool { return f.api(f.t.Context(), http.MethodGet, "/api/files/"+id, nil, nil) == nil })
 	return time.Since(started)
 }
 
@@ -145,9 +149,9 @@ func (f *fixture) waitNewLeader(other, id string) time.Duration {
 // also reads another film at the first node, so that this node has chunks to hand over.
 func (f *fixture) sendPrepared(seed uint32, size int64) (id string) {
 	f.t.Helper()
-	eventually(f.t, "the first node knows that two nodes store files", func() bool { return strings.Contains(f.node.log(), "nodes=2") })
+	wait.Until(f.t, "the first node knows that two nodes store files", func() bool { return strings.Contains(f.node.log(), "nodes=2") })
 	id = f.sendSynthetic(seed, size, 0)
-	eventually(f.t, "the other node of the cluster has the film's beginning", func() bool {
+	wait.Until(f.t, "the other node of the cluster has the film's beginning", func() bool {
 		return regexp.MustCompile(`offered the starts and indexes of films to other nodes" chunks=\d+ taken=[1-9]`).MatchString(f.node.log())
 	})
 	if _, _, err := f.get(f.sendSynthetic(1, 20_000_000, 0), "", io.Discard); err != nil {
@@ -159,6 +163,7 @@ func (f *fixture) sendPrepared(seed uint32, size int64) (id string) {
 // TestLeaderStops stops the leader with SIGTERM. Another node must lead within 5 s, before the old
 // lease would have expired, and a film at the stopping node must play to its end.
 func TestLeaderStops(t *testing.T) {
+	timed := needs.IdleMachine(t)
 	t.Parallel()
 	f, other, start := newTwoNodes(t)
 	start[1]()
@@ -167,7 +172,7 @@ func TestLeaderStops(t *testing.T) {
 	finish := f.stopDuringStream(id, seed, size)
 	d := f.waitNewLeader(other, id)
 	t.Logf("the other node led after %v", d)
-	if d > 5*time.Second {
+	if timed && d > 5*time.Second {
 		t.Errorf("no node led for %v after the leader was stopped, want at most 5 s", d)
 	}
 	finish()
@@ -195,6 +200,7 @@ func TestLeaderKilled(t *testing.T) {
 // TestLeaseLost takes the lease away from the leader, as if another node led for 3 seconds. When
 // this lease has expired, the node must lead again.
 func TestLeaseLost(t *testing.T) {
+	needs.Program(t, "PostgreSQL")
 	t.Parallel()
 	server, err := pgtest.Start()
 	if err != nil {
@@ -215,7 +221,7 @@ func TestLeaseLost(t *testing.T) {
 	if err := db.QueryRow(t.Context(), "UPDATE lease SET epoch = epoch + 1, holder = 'another', expires_at = clock_timestamp() + interval '3 s' RETURNING epoch").Scan(&taken); err != nil {
 		t.Fatal(err)
 	}
-	eventually(t, "the node leads again", func() bool {
+	wait.Until(t, "the node leads again", func() bool {
 		if err := db.QueryRow(t.Context(), "SELECT epoch FROM lease").Scan(&now); err != nil {
 			t.Fatal(err)
 		}
@@ -241,7 +247,7 @@ func TestSecondNodeWithFileLibrary(t *testing.T) {
 		"CLUSTER_SEEDS="+seed, fmt.Sprintf("CLUSTER_BIND=127.0.0.2:%d", freeport.For(t)), "CLUSTER_ADVERTISE=127.0.0.2"), "serve", "--no-limits")
 	waitNode(t, other, port)
 	f.demoClient.node = fmt.Sprintf("http://127.0.0.1:%d", port)
-	eventually(t, "the second node serves the library of the first one", func() bool {
+	wait.Until(t, "the second node serves the library of the first one", func() bool {
 		return f.api(t.Context(), http.MethodGet, "/api/files/"+id, nil, nil) == nil
 	})
 }

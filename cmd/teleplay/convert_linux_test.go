@@ -17,6 +17,8 @@ import (
 
 	"github.com/teleplay/teleplay/internal/clips"
 	"github.com/teleplay/teleplay/internal/convert"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // runsOf returns the ids of the processes in which a node makes segments.
@@ -62,7 +64,7 @@ func (p hlsPlayer) request(ctx context.Context, method, uri string) (*http.Respo
 // may still count abandoned requests as open streams.
 func (p hlsPlayer) load(uri string) (body []byte, node string) {
 	p.t.Helper()
-	within(p.t, 3*testTimeout, uri+" arrives", func() bool {
+	wait.Until(p.t, uri+" arrives", func() bool {
 		resp, b, err := p.request(p.t.Context(), http.MethodGet, uri)
 		if err != nil || resp.StatusCode > 500 || resp.StatusCode == http.StatusTooManyRequests {
 			p.t.Logf("%s: %v %.200s", uri, err, b)
@@ -78,6 +80,8 @@ func (p hlsPlayer) load(uri string) (body []byte, node string) {
 
 // A leader without ffmpeg serves a film that two followers can convert.
 func TestConvertingNodeIsKilledAndSeeksLeaveOneProcess(t *testing.T) {
+	t.Parallel()
+	needs.Program(t, "ffmpeg")
 	const rate, segmentSeconds = 5, 4
 	clip := clips.Clip{File: "Film.mkv", Size: "160x90", Rate: strconv.Itoa(rate), Seconds: 400, Args: "-c:v libx264 -preset ultrafast -g 10 -c:a ac3 -b:a 32k"}.Make(t)
 	s := newHomeSite(t, ":", 0)
@@ -109,7 +113,7 @@ func TestConvertingNodeIsKilledAndSeeksLeaveOneProcess(t *testing.T) {
 		orphans = runsOf(converters[killed].process)
 	}
 	converters[killed].kill()
-	eventually(t, "ffmpeg has ended with its node", func() bool { return !slices.ContainsFunc(orphans, makesSegments) })
+	wait.Until(t, "ffmpeg has ended with its node", func() bool { return !slices.ContainsFunc(orphans, makesSegments) })
 	other := converters[1-killed]
 	for range 3 {
 		if node := play(); node != other.name {
@@ -127,13 +131,13 @@ func TestConvertingNodeIsKilledAndSeeksLeaveOneProcess(t *testing.T) {
 		_, _, _ = p.request(ctx, http.MethodGet, uris[10+i*17%50])
 		giveUp()
 	}
-	eventually(t, "one process is left", func() bool {
+	wait.Until(t, "one process is left", func() bool {
 		p.load(uris[70])
 		p.load(uris[71])
 		return len(runsOf(other.process)) == 1
 	})
 
-	eventually(t, "the leader's status shows the job", func() bool {
+	wait.Until(t, "the leader's status shows the job", func() bool {
 		p.load(uris[71])
 		type node struct{ Converter *convert.Status }
 		var status struct{ Nodes []node }
@@ -145,13 +149,13 @@ func TestConvertingNodeIsKilledAndSeeksLeaveOneProcess(t *testing.T) {
 
 	dataDir := other.env[slices.IndexFunc(other.env, func(s string) bool { return strings.HasPrefix(s, "DATA_DIR=") })]
 	segments := filepath.Join(strings.TrimPrefix(dataDir, "DATA_DIR="), "converted", "*.m4s")
-	eventually(t, "there are files like "+segments, func() bool {
+	wait.Until(t, "there are files like "+segments, func() bool {
 		p.load(uris[71])
 		files, _ := filepath.Glob(segments)
 		return len(files) > 0
 	})
 	stop := hlsPlayer{s.fixture, s.url + "/api/files/" + id + "/converted/"}
-	eventually(t, "the viewer has left no process and no segment", func() bool { // in less time than a job waits for a silent viewer
+	wait.Until(t, "the viewer has left no process and no segment", func() bool { // in less time than a job waits for a silent viewer
 		_, _, _ = stop.request(t.Context(), http.MethodPost, "stop?viewer=tv")
 		files, _ := filepath.Glob(segments)
 		return len(runsOf(other.process)) == 0 && len(files) == 0

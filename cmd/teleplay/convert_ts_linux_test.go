@@ -13,6 +13,7 @@ import (
 )
 
 func TestPlayersPlayMPEGTSSegments(t *testing.T) {
+	t.Parallel()
 	const seconds, rate, samplesPerSecond = 12, 5, 8000
 	clip := clips.Clip{File: "Film.mkv", Size: "160x90", Rate: "5", Seconds: seconds, Args: "-c:v libx264 -preset ultrafast -bf 2 -g 10 -c:a ac3 -b:a 32k"}.Make(t)
 	s := newHomeSite(t, ":", 0, "FFMPEG_PATH=")

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/freeport"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // TestDemoWithThreeNodes checks that the three nodes of a demo share a library and notice when one
@@ -43,12 +44,12 @@ func TestDemoWithThreeNodes(t *testing.T) {
 			return strings.Contains(out, words)
 		}
 	}
-	eventually(t, "all nodes agree", statusHas("node-3: All 3 nodes agree about the cluster. node-1 leads."))
+	wait.Until(t, "all nodes agree", statusHas("node-3: All 3 nodes agree about the cluster. node-1 leads."))
 	for i, words := range []string{"2 of 3 nodes are connected. No node leads.", "1 of 3 nodes are connected."} {
 		if err := syscall.Kill(r.Nodes[i].PID, syscall.SIGKILL); err != nil {
 			t.Fatal(err)
 		}
-		eventually(t, words, statusHas(words))
+		wait.Until(t, words, statusHas(words))
 	}
 	if err := callJSON(t.Context(), http.MethodGet, r.Nodes[2].URL+"/health", "", nil, nil); err != nil {
 		t.Error(err)
@@ -109,7 +110,7 @@ func TestStreamContinuesAtAnotherNode(t *testing.T) {
 		t.Fatalf("the search for the sample film returned %+v and the error %v", films, err)
 	}
 	var ticket struct{ URLs []string }
-	eventually(t, "the ticket has the URLs of all nodes", func() bool {
+	wait.Until(t, "the ticket has the URLs of all nodes", func() bool {
 		err := l.api(t.Context(), http.MethodPost, fmt.Sprintf("/api/files/%d/ticket", films.Files[0].ID), nil, &ticket)
 		return err == nil && len(ticket.URLs) == 3
 	})

@@ -14,12 +14,16 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/freeport"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // TestDemoKeepsItsData stops a demo and starts it again with the same data directory. The library
 // must be the same, and no bot may log in again.
 func TestDemoKeepsItsData(t *testing.T) {
+	timed := needs.IdleMachine(t)
+	t.Parallel()
 	data := t.TempDir()
 	ports := []int{freeport.For(t), freeport.For(t)}
 	start := func() (*process, demoReady) {
@@ -43,7 +47,7 @@ func TestDemoKeepsItsData(t *testing.T) {
 		}
 	}
 	film := loginToDemo(t, r)
-	eventually(t, "the node finds out the length of a film that was sent as a file", func() bool {
+	wait.Until(t, "the node finds out the length of a film that was sent as a file", func() bool {
 		var found struct{ Files []struct{ Duration float64 } }
 		err := film.api(t.Context(), http.MethodGet, "/api/files?search=countdown", nil, &found)
 		return err == nil && len(found.Files) == 1 && found.Files[0].Duration > 1
@@ -59,7 +63,7 @@ func TestDemoKeepsItsData(t *testing.T) {
 	if status := first.waitExit(); status != 0 {
 		t.Errorf("after SIGTERM the demo ended with exit code %d\n%s", status, first.log())
 	}
-	if d := time.Since(started); d > 10*time.Second {
+	if d := time.Since(started); timed && d > 10*time.Second {
 		t.Errorf("the demo needed %v to stop, want at most 10 s", d)
 	}
 	for _, pid := range []int{r.Telegram.PID, r.Nodes[0].PID} {
@@ -92,7 +96,7 @@ func TestDemoKeepsItsData(t *testing.T) {
 	// The demo's child processes must end together with the demo, even if the demo is killed.
 	second.kill()
 	for _, pid := range []int{r.Telegram.PID, r.Nodes[0].PID} {
-		eventually(t, "the child processes of the killed demo end", func() bool { return syscall.Kill(pid, 0) != nil || isZombie(pid) })
+		wait.Until(t, "the child processes of the killed demo end", func() bool { return syscall.Kill(pid, 0) != nil || isZombie(pid) })
 	}
 }
 
@@ -164,6 +168,7 @@ func demoFiles(t *testing.T, r demoReady) (list []libraryFile) {
 // TestDemoResumesFill checks that a demo that was killed while it filled its library continues to
 // fill it at the next start.
 func TestDemoResumesFill(t *testing.T) {
+	t.Parallel()
 	data := t.TempDir()
 	start := func() (*process, demoReady) {
 		p := startProcess(t, nil, "demo", "--json", "--data="+data, "--library="+samplePath(t, "Music"),
@@ -188,7 +193,7 @@ func TestDemoResumesFill(t *testing.T) {
 	}
 	p.kill()
 	for _, pid := range []int{r.Telegram.PID, r.Nodes[0].PID} {
-		eventually(t, "the child processes of the killed demo end", func() bool { return syscall.Kill(pid, 0) != nil || isZombie(pid) })
+		wait.Until(t, "the child processes of the killed demo end", func() bool { return syscall.Kill(pid, 0) != nil || isZombie(pid) })
 	}
 	_, r = start()
 	if after := demoFiles(t, r); fmt.Sprint(before) != fmt.Sprint(after) {
@@ -240,7 +245,7 @@ func TestDemoWithOwnFiles(t *testing.T) {
 		t.Errorf("the library has wrong numbers of files in its folders: %v", found)
 	}
 	client := loginToDemo(t, r)
-	eventually(t, "the photo has a thumbnail, although Telegram has none", func() bool {
+	wait.Until(t, "the photo has a thumbnail, although Telegram has none", func() bool {
 		var list struct {
 			Files []struct{ Placeholder string }
 		}
@@ -271,6 +276,7 @@ func TestDemoLibraryNotADirectory(t *testing.T) {
 }
 
 func TestDemoEndsWithLastNode(t *testing.T) {
+	t.Parallel()
 	p := startProcess(t, nil, "demo", "--json", "--library="+t.TempDir(), fmt.Sprintf("--listen=127.0.0.1:%d", freeport.For(t)), fmt.Sprintf("--control=127.0.0.1:%d", freeport.For(t)))
 	var r demoReady
 	p.readLine(&r)

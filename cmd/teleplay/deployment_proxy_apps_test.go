@@ -11,7 +11,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/freeport"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 func TestProxiesTellAppsThatTheNodeIsAway(t *testing.T) {
@@ -69,10 +70,10 @@ func TestProxiesPassWebSockets(t *testing.T) {
 			b.client.Timeout = 0 // with a timeout, the body cannot be written to
 			socket := b.send("GET", "/jellyfin/socket", "", 101, "Connection", "keep-alive, Upgrade", "Upgrade", "websocket").Body.(io.ReadWriteCloser)
 			defer socket.Close()
-			if long.Soak() {
+			if needs.LongVariant() {
 				<-time.After(65 * time.Second)
 			}
-			defer time.AfterFunc(testTimeout, func() { _ = socket.Close() }).Stop()
+			defer time.AfterFunc(wait.Limit, func() { _ = socket.Close() }).Stop()
 			fmt.Fprintln(socket, "KeepAlive")
 			if got, err := bufio.NewReader(socket).ReadString('\n'); got != "KeepAlive\n" {
 				t.Errorf("the answer is %q, %v", got, err)

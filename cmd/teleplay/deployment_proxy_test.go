@@ -18,6 +18,8 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/freeport"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 	"github.com/teleplay/teleplay/web"
 )
 
@@ -105,6 +107,7 @@ func nginxWithDefaults(t *testing.T, dir, address, node string) *exec.Cmd {
 }
 
 func nginxWithServer(t *testing.T, dir, server string) *exec.Cmd {
+	needs.Program(t, "nginx")
 	conf := "daemon off; master_process off; pid " + dir + "/pid; events {}\nhttp {\naccess_log off;\n"
 	for _, name := range []string{"client_body", "proxy", "fastcgi", "uwsgi", "scgi"} {
 		conf += name + "_temp_path " + dir + ";\n"
@@ -119,6 +122,7 @@ func nginxWithServer(t *testing.T, dir, server string) *exec.Cmd {
 // caddyWithOurFile runs Caddy only on the loopback address, without its admin port and without
 // asking anybody for a certificate.
 func caddyWithOurFile(t *testing.T, dir, address, node string) *exec.Cmd {
+	needs.Program(t, "caddy")
 	_, port, _ := net.SplitHostPort(address)
 	options := "{\n\tadmin off\n\tauto_https off\n\tdefault_bind 127.0.0.1\n\thttp_port " + port + "\n}\n"
 	cmd := exec.Command("caddy", "run", "--adapter", "caddyfile", "--config", writeProxyFile(t, dir, options+readRepoFile(t, "deploy/Caddyfile")))
@@ -153,7 +157,7 @@ func (p reverseProxy) start(t *testing.T, url string) (address string) {
 			t.Logf("output of the proxy:\n%s", &output)
 		}
 	})
-	eventually(t, "the proxy accepts connections", func() bool {
+	wait.Until(t, "the proxy accepts connections", func() bool {
 		select {
 		case <-ended:
 			t.Fatalf("the proxy has ended: %v", cmd.ProcessState)
@@ -179,7 +183,7 @@ func newProxyClient(t *testing.T, proxy string) proxyClient {
 	}}
 	t.Cleanup(transport.CloseIdleConnections)
 	jar, _ := cookiejar.New(nil)
-	return proxyClient{t, &http.Client{Transport: transport, Jar: jar, Timeout: testTimeout}}
+	return proxyClient{t, &http.Client{Transport: transport, Jar: jar, Timeout: wait.Limit}}
 }
 
 // send sends a request and checks the status of the response. headers has names and values in turn.
@@ -215,7 +219,7 @@ func (b proxyClient) text(resp *http.Response) string {
 
 // logIn logs in with a link from the bot.
 func (b proxyClient) logIn(f *fixture) {
-	client := http.Client{Timeout: testTimeout, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
+	client := http.Client{Timeout: wait.Limit, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
 	resp, err := client.Get(strings.TrimSuffix(f.tg.ControlURL, "/v1") + "/login")
 	if err != nil {
 		b.t.Fatal(err)

@@ -15,8 +15,9 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/wait"
 	"github.com/teleplay/teleplay/telegram"
 )
 
@@ -26,7 +27,7 @@ import (
 func TestDisasters(t *testing.T) {
 	t.Parallel()
 	files, moments := 150, 1
-	if long.Soak() {
+	if needs.LongVariant() {
 		files, moments = 10_000, 5
 	}
 	seed, _ := strconv.ParseUint(os.Getenv("TELEPLAY_SEED"), 10, 64)
@@ -35,7 +36,7 @@ func TestDisasters(t *testing.T) {
 	f.organize(50)
 	for range moments {
 		for _, d := range disasters {
-			if long.Soak() || d.name != "machine lost" && d.name != "bot deleted" { // the short variant has these two only together, in the last disaster
+			if needs.LongVariant() || d.name != "machine lost" && d.name != "bot deleted" { // the short variant has these two only together, in the last disaster
 				f.survive(d)
 			}
 		}
@@ -103,9 +104,9 @@ func (f *backupFixture) survive(d disaster) {
 	nth, executed := 1+f.random.IntN(20), f.random.IntN(2) == 0
 	method := []string{"messages.sendMedia", "messages.sendMessage"}[f.random.IntN(2)]
 	f.t.Logf("%s, at call %d of %s (executed: %v)", d.name, nth, method, executed)
-	wait := f.holdCall(method, nth, executed)
+	waitHeld := f.holdCall(method, nth, executed)
 	since := f.send(20)
-	wait()
+	waitHeld()
 	f.node.kill()
 	stored := f.rows(fmt.Sprintf(`SELECT file_size FROM files WHERE file_size >= %d`, since[0]))
 
@@ -190,7 +191,7 @@ func (f *backupFixture) writeHalfCopy() {
 // TestCrashDuringBackup kills the leader at each request of a backup, before and after Telegram has carried it out.
 // The library must come back with at least the former copy. Files must be stored while a backup waits for Telegram.
 func TestCrashDuringBackup(t *testing.T) {
-	long.Test(t, long.Always)
+	needs.Soak(t)
 	t.Parallel()
 	f := newBackupFixture(t, 1, "")
 	f.sendAndWait(30)
@@ -201,15 +202,15 @@ func TestCrashDuringBackup(t *testing.T) {
 			if method == "messages.updatePinnedMessage" {
 				f.node.kill()
 				f.deletePost(slices.DeleteFunc(f.posts(), func(p channelPost) bool { return !strings.Contains(p.Text, "list of backups") })[0].ID)
-				wait := f.holdCall(method, nth, executed)
+				waitHeld := f.holdCall(method, nth, executed)
 				f.serve()
-				wait()
+				waitHeld()
 			} else {
 				f.backUp()
 				saved = f.contents()
-				wait := f.holdCall(method, nth, executed)
+				waitHeld := f.holdCall(method, nth, executed)
 				f.call(f.people[0], "POST", "/api/admin/backup", nil, nil)
-				wait()
+				waitHeld()
 				f.sendAndWait(1)
 			}
 			f.node.kill()
@@ -248,21 +249,21 @@ func TestTwoMachinesWithOneLibrary(t *testing.T) {
 	admin.node, admin.bot = fmt.Sprintf("http://127.0.0.1:%d", port), older.tg.Bots[1].ID
 	younger.serve()
 	younger.must(admin.login(t.Context()))
-	eventually(t, "the younger leader has written its run", func() bool { return list() != olderList })
+	wait.Until(t, "the younger leader has written its run", func() bool { return list() != olderList })
 	older.backUp() // it reads the list at once, instead of within a minute
 	younger.call(&admin, "POST", "/api/admin/backup", nil, nil)
 	for f, words := range map[*backupFixture]string{older: "has started first", younger: "has started later"} {
-		eventually(t, "the log has the alarm", func() bool { return strings.Contains(f.node.log(), words) })
+		wait.Until(t, "the log has the alarm", func() bool { return strings.Contains(f.node.log(), words) })
 		f.demoClient = *f.people[0]
 		f.waitForBot(words)
 		for _, command := range []string{"status", "doctor"} {
 			p := startProcess(t, f.machine(), command)
-			eventually(t, command+" shows the alarm", func() bool { return len(p.lines) > 0 && bytes.Contains(<-p.lines, []byte(words)) })
+			wait.Until(t, command+" shows the alarm", func() bool { return len(p.lines) > 0 && bytes.Contains(<-p.lines, []byte(words)) })
 		}
 	}
 	older.sendAndWait(1)
 	size := younger.send(1)[0]
-	eventually(t, "the younger leader refuses the file", func() bool { return strings.Contains(younger.node.log(), "Another machine runs this library") })
+	wait.Until(t, "the younger leader refuses the file", func() bool { return strings.Contains(younger.node.log(), "Another machine runs this library") })
 	if older.tg.copies(t)[size] != 0 {
 		t.Error("the younger leader has stored a file")
 	}

@@ -12,7 +12,8 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/catalog/pgtest"
-	"github.com/teleplay/teleplay/privilege"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // mountSmallDisk mounts a file system and returns its directory. The parameter bytes is its size,
@@ -25,7 +26,7 @@ func mountSmallDisk(t *testing.T, bytes string) string {
 	}
 	t.Cleanup(func() { _ = os.Remove(dir) })
 	if err := syscall.Mount("tmpfs", dir, "tmpfs", 0, "mode=755,size="+bytes); err != nil {
-		privilege.Missing(t, "mounting a small file system needs root: "+err.Error())
+		needs.MissingRight(t, "mounting a small file system needs root: "+err.Error())
 	}
 	t.Cleanup(func() {
 		if err := syscall.Unmount(dir, syscall.MNT_DETACH); err != nil {
@@ -62,6 +63,7 @@ func fillDisk(t *testing.T, disk string) (free func()) {
 // The node must continue to play films, and the bot must say that saving takes longer. When there
 // is space again, each file must be saved once, and the database must not be damaged.
 func TestFullDisk(t *testing.T) {
+	t.Parallel()
 	for name, at := range map[string]func(t *testing.T) (disk, setting string, repair, check func()){"SQLite": sqliteOnSmallDisk, "PostgreSQL": postgresOnSmallDisk} {
 		t.Run(name, func(t *testing.T) {
 			disk, setting, repair, check := at(t)
@@ -73,7 +75,7 @@ func TestFullDisk(t *testing.T) {
 			free := fillDisk(t, disk)
 			for size := 5000; !sent.anyDelayed(); size++ { // the database can still save some files in pages that it has already allocated
 				message := sent.sendUpload(size)
-				eventually(t, "the bot has replied", func() bool { return len(f.tg.replies(t, f.user)[message]) > 0 })
+				wait.Until(t, "the bot has replied", func() bool { return len(f.tg.replies(t, f.user)[message]) > 0 })
 			}
 			var s *statusError
 			if err := callJSON(t.Context(), http.MethodPost, f.url+"/api/folders", f.token, map[string]any{"name": strings.Repeat("x", 200)}, nil); !errors.As(err, &s) || s.statusCode != http.StatusServiceUnavailable {
@@ -115,6 +117,7 @@ func sqliteOnSmallDisk(t *testing.T) (disk, setting string, repair, check func()
 // postgresOnSmallDisk stores the PostgreSQL database on the small disk. PostgreSQL ends when it
 // cannot write its write-ahead log, so repair starts it again.
 func postgresOnSmallDisk(t *testing.T) (disk, setting string, repair, check func()) {
+	needs.Program(t, "PostgreSQL")
 	disk = mountSmallDisk(t, "64m")
 	db, err := pgtest.StartIn(disk)
 	if err != nil {

@@ -6,9 +6,11 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 func TestDoctorReportsFFmpeg(t *testing.T) {
+	needs.Program(t, "ffmpeg")
 	check := func(want findingState, words string, settings ...string) {
 		t.Helper()
 		var findings []finding

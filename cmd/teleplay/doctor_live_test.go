@@ -11,8 +11,9 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // newLiveFixture returns a running node with one file.
@@ -79,7 +80,7 @@ func TestLiveCheckWithRunningAndStoppedNode(t *testing.T) {
 		if f.interruptLiveCheck("messages.editMessage", os.Interrupt); situation == "no node is running" && f.testPosts() > 0 {
 			t.Error("the interrupted live check has ended before it deleted its post")
 		}
-		eventually(t, "the post is deleted", func() bool { return f.testPosts() == 0 })
+		wait.Until(t, "the post is deleted", func() bool { return f.testPosts() == 0 })
 		if situation == "no node is running" {
 			break
 		}
@@ -100,7 +101,7 @@ func TestLiveCheckWithRunningAndStoppedNode(t *testing.T) {
 	var stats, want struct {
 		Totals struct{ Exchanges, Logins, Floods int }
 	}
-	if long.Soak() { // the node has then logged its two bots in by itself
+	if needs.LongVariant() { // the node has then logged its two bots in by itself
 		want.Totals.Exchanges, want.Totals.Logins = 2, 2
 	}
 	if f.inTelegram("GET", "/stats", nil, &stats); stats != want {

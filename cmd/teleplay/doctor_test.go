@@ -19,7 +19,9 @@ import (
 	"github.com/teleplay/teleplay/catalog/pgtest"
 	"github.com/teleplay/teleplay/freeport"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/wait"
 	api "github.com/teleplay/teleplay/node/api"
 )
 
@@ -90,6 +92,7 @@ func checkOneFault(t *testing.T, findings []finding, words, cure string) {
 }
 
 func TestDoctorFindsProblems(t *testing.T) {
+	needs.Program(t, "PostgreSQL")
 	fix := newDoctorFixture(t)
 	if status, findings := fix.runDoctor(t); status != 0 || len(findings) != 2 {
 		t.Fatalf("without a problem, teleplay doctor has the exit code %d and the findings %+v; want two about the address", status, findings)
@@ -230,7 +233,7 @@ func TestDoctorWithRunningNode(t *testing.T) {
 	private := fmt.Sprintf("PRIVATE_BIND=127.0.0.1:%d", freeport.For(t))
 	node := startProcess(t, append(fix.nodeSettings(fix.dir, fix.port), private, "TRUSTED_PROXIES=127.0.0.0/8", "AUTH_USERS=1"), "serve")
 	waitNode(t, node, fix.port)
-	eventually(t, "the node logs that the channel deletes its files", func() bool {
+	wait.Until(t, "the node logs that the channel deletes its files", func() bool {
 		return strings.Contains(node.log(), "Telegram deletes each new file in the storage channel after 1 day")
 	})
 	_, findings := fix.runDoctor(t, private)

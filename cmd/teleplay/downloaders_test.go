@@ -1,5 +1,3 @@
-//go:build !race
-
 package main
 
 import (
@@ -13,7 +11,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/teleplay/teleplay/privilege"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // checkResume writes the first 3,000,001 bytes of each film to a file and lets a download program
@@ -79,11 +78,11 @@ func httpdirfs(t *testing.T, fix *playerFixture) {
 		<-ended
 	}()
 	mounted := filepath.Join(dir, f.name)
-	eventually(t, "the film is mounted", func() bool {
+	wait.Until(t, "the film is mounted", func() bool {
 		select {
 		case <-ended:
 			if bytes.Contains(output.Bytes(), []byte("fuse: ")) || bytes.Contains(output.Bytes(), []byte("fusermount: ")) {
-				privilege.Missing(t, "mounting with FUSE needs a right: "+output.String())
+				needs.MissingRight(t, "mounting with FUSE needs a right: "+output.String())
 			}
 			t.Fatalf("httpdirfs ended before it mounted the film: %v\n%s", cmd.ProcessState, output.Bytes())
 		default:

@@ -8,12 +8,16 @@ import (
 	"time"
 
 	api "github.com/teleplay/teleplay/node/api"
+
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // TestDrainLeader asks the other node to stop the leader. The other node must take over the lead
 // and the most useful chunks. A film that plays at the stopping node must play to its end. The
 // stopping node must accept no new connections.
 func TestDrainLeader(t *testing.T) {
+	timed := needs.IdleMachine(t)
 	t.Parallel()
 	f, other, start := newTwoNodes(t)
 	start[1]()
@@ -28,7 +32,7 @@ func TestDrainLeader(t *testing.T) {
 		}
 		return s
 	}
-	eventually(t, "the other node reports the leader and the most read extents", func() bool {
+	wait.Until(t, "the other node reports the leader and the most read extents", func() bool {
 		s := status()
 		return len(s.Nodes) == 2 && s.Nodes[1].Leads &&
 			len(s.Cluster.Hottest) > 0 && s.Cluster.Hottest[0].Copies > 0 && s.Cluster.Expires != nil
@@ -45,17 +49,17 @@ func TestDrainLeader(t *testing.T) {
 	finish := f.endDuringStream(id, seed, size, func() error { return drain(s.Nodes[1].ID) })
 	d := f.waitNewLeader(other, id)
 	t.Logf("the other node led after %v", d)
-	if d > 5*time.Second {
+	if timed && d > 5*time.Second {
 		t.Errorf("no node led for %v after the leader was asked to stop, want at most 5 s", d)
 	}
-	eventually(t, "the stopping node accepts no new connections", func() bool {
+	wait.Until(t, "the stopping node accepts no new connections", func() bool {
 		return callJSON(t.Context(), http.MethodGet, first+"/health", "", nil, nil) != nil
 	})
 	finish()
 	if !regexp.MustCompile(`offered the most useful chunks in memory to other nodes" chunks=\d+ taken=[1-9]`).MatchString(f.node.log()) {
 		t.Error("the leader stopped and other nodes took over no chunks from it, want that they take some")
 	}
-	eventually(t, "the other node reports the incidents", func() bool {
+	wait.Until(t, "the other node reports the incidents", func() bool {
 		texts := ""
 		for _, e := range status().Cluster.Incidents {
 			texts += e.Text

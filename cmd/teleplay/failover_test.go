@@ -3,25 +3,28 @@ package main
 import (
 	"fmt"
 	"net/http"
+	"net/http/httptrace"
 	"sync"
 	"syscall"
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // TestKilledLeaders kills one leader after the other while ten files a second are sent to the bot.
 // Each time another node must lead within 10 s. A killed leader that is restarted at once must lead
 // again within 5 s. Each file must be saved once and confirmed once.
 func TestKilledLeaders(t *testing.T) {
+	timed := needs.IdleMachine(t)
 	if !isolated(t) {
 		return
 	}
 	c := newTestCluster(t, "--bots=3")
 	c.recordLeaders()
 	kills := 1
-	if long.Soak() {
+	if needs.LongVariant() {
 		kills = 20
 	}
 	sent := c.newUploads()
@@ -34,7 +37,7 @@ func TestKilledLeaders(t *testing.T) {
 		old.node.kill()
 		next, took := c.waitNewLeader(old, epoch)
 		t.Logf("%s leads %v after %s was killed", next.name, took, old.name)
-		if took > 10*time.Second {
+		if timed && took > 10*time.Second {
 			t.Errorf("no node led for %v after the leader was killed, want at most 10 s", took)
 		}
 		old.start()
@@ -44,8 +47,8 @@ func TestKilledLeaders(t *testing.T) {
 	old.node.kill()
 	died := time.Now()
 	old.start()
-	eventually(t, "a node leads", func() bool { _, now := c.leaseHolder(); return now > epoch })
-	if next, _ := c.leaseHolder(); next != old || time.Since(died) > 5*time.Second {
+	wait.Until(t, "a node leads", func() bool { _, now := c.leaseHolder(); return now > epoch })
+	if next, _ := c.leaseHolder(); timed && (next != old || time.Since(died) > 5*time.Second) {
 		t.Errorf("%v after %s was killed and restarted, %v leads; want the restarted node to lead within 5 s, without waiting for the end of its own old lease", time.Since(died), old.name, next)
 	}
 	sent.waitAccepted()
@@ -63,6 +66,7 @@ func TestKilledLeaders(t *testing.T) {
 // leader is asked to stop, another node must lead within 2 s. When Telegram deletes the auth key of
 // a leader's bot, the leader must hand over the lead.
 func TestLeaderFreezesAndStops(t *testing.T) {
+	timed := needs.IdleMachine(t)
 	if !isolated(t) {
 		return
 	}
@@ -74,26 +78,27 @@ func TestLeaderFreezesAndStops(t *testing.T) {
 	sent.waitAccepted()
 	old, epoch := c.leaseHolder()
 	old.signal(syscall.SIGSTOP)
-	frozen := time.Now()
 	next, took := c.waitNewLeader(old, epoch)
 	t.Logf("%s leads %v after %s froze", next.name, took, old.name)
-	if took > 10*time.Second {
+	if timed && took > 10*time.Second {
 		t.Errorf("no node led for %v after the leader froze, want at most 10 s", took)
 	}
 	sent.waitAccepted()
-	time.Sleep(time.Until(frozen.Add(15 * time.Second)))
 	if !old.receivesUpdates() {
 		t.Error("the frozen node has no open connection of its bot to Telegram, want one, because this test checks that the node closes it")
 	}
 	var writing sync.WaitGroup
 	for i := range 50 { // the frozen node reads these requests only when it continues; it must not write to the library itself then, because another node leads
+		written := make(chan struct{})
+		tell := sync.OnceFunc(func() { close(written) })
+		ctx := httptrace.WithClientTrace(t.Context(), &httptrace.ClientTrace{WroteRequest: func(httptrace.WroteRequestInfo) { tell() }})
 		writing.Go(func() {
-			_ = callJSON(t.Context(), http.MethodPost, old.url()+"/api/folders", c.token, map[string]any{"name": fmt.Sprint("late ", i)}, nil)
+			_ = callJSON(ctx, http.MethodPost, old.url()+"/api/folders", c.token, map[string]any{"name": fmt.Sprint("late ", i)}, nil)
 		})
+		wait.For(t, "a request to the frozen node", written)
 	}
-	time.Sleep(time.Second)
 	old.signal(syscall.SIGCONT)
-	eventually(t, "the bot connection of the old leader is closed", func() bool { return !old.receivesUpdates() })
+	wait.Until(t, "the bot connection of the old leader is closed", func() bool { return !old.receivesUpdates() })
 	writing.Wait()
 	sent.waitAccepted()
 
@@ -101,7 +106,7 @@ func TestLeaderFreezesAndStops(t *testing.T) {
 	old.signal(syscall.SIGTERM)
 	next, took = c.waitNewLeader(old, epoch)
 	t.Logf("%s leads %v after %s was asked to stop", next.name, took, old.name)
-	if took > 2*time.Second {
+	if timed && took > 2*time.Second {
 		t.Errorf("no node led for %v after the leader was asked to stop, want at most 2 s", took)
 	}
 	if status := old.node.waitExit(); status != 0 {

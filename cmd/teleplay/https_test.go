@@ -14,6 +14,8 @@ import (
 	"path/filepath"
 	"testing"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // TestServeHTTPS checks that a node with a certificate uses HTTPS on the port of its web app.
@@ -29,7 +31,7 @@ func TestServeHTTPS(t *testing.T) {
 	roots.AppendCertsFromPEM(trusted)
 	transport := &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots, ServerName: "localhost"}}
 	defer transport.CloseIdleConnections()
-	eventually(t, "the node responds with HTTPS", func() bool {
+	wait.Until(t, "the node responds with HTTPS", func() bool {
 		select {
 		case <-node.ended:
 			t.Fatal("the node ended before it responded with HTTPS")

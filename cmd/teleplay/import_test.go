@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/freeport"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // oldFileSizes has the size of each file in the old library, in bytes. The key is the id of the
@@ -27,6 +28,7 @@ var oldFileSizes = map[int32]int64{
 // TestImport imports the library of an old TelePlay. The storage channel has the files of this
 // library. An imported film must play.
 func TestImport(t *testing.T) {
+	t.Parallel()
 	old, err := filepath.Abs("../../catalog/testdata/old.db")
 	if err != nil {
 		t.Fatal(err)
@@ -46,7 +48,7 @@ func TestImport(t *testing.T) {
 				out.Write(append(line, '\n'))
 			case <-p.ended:
 				open = len(p.lines) > 0
-			case <-time.After(testTimeout):
+			case <-time.After(wait.Limit):
 				t.Fatal("teleplay import does not end")
 			}
 		}
@@ -114,7 +116,7 @@ func TestImport(t *testing.T) {
 	if got := sha256Of(resp.Body).Sum(nil); resp.StatusCode != http.StatusOK || !bytes.Equal(got, sha256Of(&syntheticReader{seed: 101, end: oldFileSizes[101]}).Sum(nil)) {
 		t.Errorf("the old library's public link returned HTTP status %d, or wrong bytes", resp.StatusCode)
 	}
-	eventually(t, "the node returns the thumbnail of the imported film", func() bool {
+	wait.Until(t, "the node returns the thumbnail of the imported film", func() bool {
 		req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, f.url+"/api/thumbnail/"+id, nil)
 		if err != nil {
 			t.Fatal(err)

@@ -13,6 +13,8 @@ import (
 	"strings"
 
 	"github.com/fasthttp/websocket"
+
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // jellyfinApp makes the calls of one of Jellyfin's apps. Each status that the test does not name is a failure.
@@ -47,8 +49,8 @@ func (a *jellyfinApp) player() *jellyfinApp { return &jellyfinApp{fixture: a.fix
 func (a *jellyfinApp) send(request, body string) (res *http.Response, content []byte) {
 	a.t.Helper()
 	method, path := splitRequest(request)
-	within(a.t, jellyfinTimeout, request+" is answered", func() bool {
-		ctx, cancel := context.WithTimeout(a.t.Context(), jellyfinTimeout)
+	wait.Until(a.t, request+" is answered", func() bool {
+		ctx, cancel := context.WithTimeout(a.t.Context(), wait.Limit)
 		defer cancel()
 		req, err := http.NewRequestWithContext(ctx, method, a.base+path, strings.NewReader(body))
 		if err != nil {
@@ -214,7 +216,7 @@ func (a *jellyfinApp) quickConnect() (begun, approved, login []byte) {
 		a.t.Fatal("the code is approved before the user has seen it")
 	}
 	a.confirmCode(state.Code, a.name)
-	within(a.t, jellyfinTimeout, "the code is approved", func() bool {
+	wait.Until(a.t, "the code is approved", func() bool {
 		state.Secret = "" // Swiftfin logs in with the secret of this response
 		approved = a.ask(poll, "", &state)
 		return state.Authenticated
@@ -242,7 +244,7 @@ func (a *jellyfinApp) keepAlive() (first, reply []byte) {
 		a.t.Fatalf("/socket: %v", err)
 	}
 	defer socket.Close()
-	ctx, cancel := context.WithTimeout(a.t.Context(), jellyfinTimeout)
+	ctx, cancel := context.WithTimeout(a.t.Context(), wait.Limit)
 	defer cancel()
 	context.AfterFunc(ctx, func() { socket.Close() })
 	read := func(kind string) []byte {

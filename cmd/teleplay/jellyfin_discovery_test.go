@@ -6,6 +6,8 @@ import (
 	"net/http"
 	"testing"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 func TestJellyfinAppsFindANode(t *testing.T) {
@@ -21,7 +23,7 @@ func TestJellyfinAppsFindANode(t *testing.T) {
 	}
 	defer app.Close()
 	var found, asked struct{ Address, ID string }
-	eventually(t, "the node answers a broadcast", func() bool {
+	wait.Until(t, "the node answers a broadcast", func() bool {
 		if _, err := app.WriteToUDP([]byte("who is JellyfinServer?"), &net.UDPAddr{IP: net.IPv4bcast, Port: 7359}); err != nil {
 			t.Fatal(err)
 		}

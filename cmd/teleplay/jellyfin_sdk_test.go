@@ -8,10 +8,12 @@ import (
 	"os/exec"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 func testTypeScriptSDK(f *fixture) {
-	ctx, cancel := context.WithTimeout(f.t.Context(), jellyfinTimeout)
+	ctx, cancel := context.WithTimeout(f.t.Context(), wait.Limit)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, "node", "--input-type=module", "-e", readRepoFile(f.t, "cmd/teleplay/testdata/jellyfin/browse.mjs"), f.url+"/jellyfin")
 	var stderr bytes.Buffer

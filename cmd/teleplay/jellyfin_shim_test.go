@@ -23,6 +23,8 @@ import (
 	"time"
 
 	"github.com/fasthttp/websocket"
+
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // testMpvShim lets jellyfin-mpv-shim play from the second minute on, and then opens the film in the web app.
@@ -52,9 +54,9 @@ func testMpvShim(f *fixture) {
 				t.Fatal(err)
 			}
 			defer conn.Close()
-			_ = conn.SetDeadline(time.Now().Add(2 * jellyfinTimeout))
+			_ = conn.SetDeadline(time.Now().Add(wait.Limit))
 			mpv := mpvControl{t: t, conn: conn, messages: json.NewDecoder(conn)}
-			within(t, jellyfinTimeout, "mpv has played a second", func() bool {
+			wait.Until(t, "mpv has played a second", func() bool {
 				text, _ := mpv.do("expand-text", "${=time-pos:0}").(string)
 				position, _ := strconv.ParseFloat(text, 64)
 				return position > start+1 && mpv.do("expand-text", "${seeking}") == "no"
@@ -82,7 +84,7 @@ func (r *remoteControl) startShim(f *fixture, convert bool) (socket string) {
 	t, dir := f.t, f.t.TempDir()
 	socket = filepath.Join(dir, "mpv")
 	settings, _ := json.Marshal(map[string]any{
-		"mpv_ext": true, "mpv_ext_ipc": socket, "always_transcode": convert, "playback_timeout": jellyfinTimeout.Seconds(),
+		"mpv_ext": true, "mpv_ext_ipc": socket, "always_transcode": convert, "playback_timeout": wait.Limit.Seconds(),
 		"check_updates": false, "notify_updates": false, "thumbnail_enable": false, "shader_pack_enable": false, "screenshot_dir": dir,
 	})
 	for name, content := range map[string]string{"conf.json": string(settings), "mpv.conf": "vo=null\nao=null\nytdl=no\nnetwork-timeout=0\n"} {
@@ -112,7 +114,7 @@ func (r *remoteControl) startShim(f *fixture, convert bool) (socket string) {
 // startInWebApp plays a file in Chromium, and returns the second at which it has started.
 func (f *fixture) startInWebApp(file string) float64 {
 	f.t.Helper()
-	res, err := getHeaders(f.t.Context(), fmt.Sprintf("%s/login?user=%d&bot=%d", strings.TrimSuffix(f.control.base, "/v1"), f.user, f.bot), nil, jellyfinTimeout)
+	res, err := getHeaders(f.t.Context(), fmt.Sprintf("%s/login?user=%d&bot=%d", strings.TrimSuffix(f.control.base, "/v1"), f.user, f.bot), nil, wait.Limit)
 	if err != nil {
 		f.t.Fatal(err)
 	}
@@ -215,7 +217,7 @@ func (r *remoteControl) relay(w http.ResponseWriter, req *http.Request, host str
 // wait calls ok with the lock, until it returns true.
 func (r *remoteControl) wait(what string, ok func() bool) {
 	r.t.Helper()
-	within(r.t, jellyfinTimeout, what, func() bool {
+	wait.Until(r.t, what, func() bool {
 		select {
 		case <-r.ended:
 			r.t.Fatal("the shim has ended")

@@ -18,6 +18,7 @@ import (
 
 	"github.com/teleplay/teleplay/freeport"
 	"github.com/teleplay/teleplay/internal/convert"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // TestJellyfin uses /jellyfin with Jellyfin's own programs, and with the calls of its apps for televisions. The
@@ -53,7 +54,6 @@ const (
 	stormFilm   = "Films/Storm (2021)/Storm (2021).mkv"
 
 	jellyfinSeconds = 600 // apps resume only films of 5 minutes or more
-	jellyfinTimeout = 3 * testTimeout
 	jellyfinSDKs    = "../../.venv/jellyfin"
 	ticksPerSecond  = 10_000_000
 )
@@ -83,7 +83,7 @@ func newJellyfinFixture(t *testing.T) *fixture {
 	if err := f.readLibrary(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	within(t, jellyfinTimeout, "the node can convert", func() bool {
+	wait.Until(t, "the node can convert", func() bool {
 		var status struct {
 			Nodes []struct{ Converter *convert.Status }
 		}
@@ -92,7 +92,7 @@ func newJellyfinFixture(t *testing.T) *fixture {
 	})
 	app := newJellyfinApp(f, f.url, "Fixture", quotedHeader)
 	app.quickConnect()
-	within(t, jellyfinTimeout, "the works have their lengths, texts and pictures", func() bool {
+	wait.Until(t, "the works have their lengths, texts and pictures", func() bool {
 		works := app.list("/Items?recursive=true&includeItemTypes=Movie,Series,MusicAlbum,Episode,Audio&fields=Overview")
 		count := func(has func(jellyfinItem) bool) int {
 			return len(slices.DeleteFunc(slices.Clone(works), func(it jellyfinItem) bool { return !has(it) }))
@@ -174,7 +174,7 @@ func (f *fixture) watchPassword() string {
 // runClient runs another project's program in a directory, and returns what it prints.
 func runClient(t *testing.T, dir, input, name string, args ...string) []byte {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), jellyfinTimeout)
+	ctx, cancel := context.WithTimeout(t.Context(), wait.Limit)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, name, args...)
 	var stderr bytes.Buffer

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/freeport"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // homeSite is a leader, and followers that have only the cluster secret. Each node has a disk cache.
@@ -78,7 +79,7 @@ func (s *homeSite) startLeader() {
 // waitLibrary waits until a node serves the library. It does not ask /ready, which also needs Telegram.
 func (s *homeSite) waitLibrary(url string) {
 	s.t.Helper()
-	eventually(s.t, url+" serves the library", func() bool {
+	wait.Until(s.t, url+" serves the library", func() bool {
 		return callJSON(s.t.Context(), http.MethodGet, url+"/api/files", s.token, nil, nil) == nil
 	})
 }
@@ -86,7 +87,7 @@ func (s *homeSite) waitLibrary(url string) {
 // waitOwners waits until the leader reports that this many nodes own a share of the chunks.
 func (s *homeSite) waitOwners(count int) {
 	s.t.Helper()
-	eventually(s.t, fmt.Sprint(count, " nodes own a share"), func() bool {
+	wait.Until(s.t, fmt.Sprint(count, " nodes own a share"), func() bool {
 		return len(slices.DeleteFunc(s.statusNodes(s.url), func(n nodeInStatus) bool { return n.Share == 0 || n.State == "gone" })) == count
 	})
 }
@@ -94,7 +95,7 @@ func (s *homeSite) waitOwners(count int) {
 // waitLimit waits until the site may keep at least this many bytes. The leader then knows the disks of the nodes.
 func (s *homeSite) waitLimit(bytes int64) {
 	s.t.Helper()
-	eventually(s.t, fmt.Sprintf("the site may keep %d bytes", bytes), func() bool { return s.keeps().Limit >= bytes })
+	wait.Until(s.t, fmt.Sprintf("the site may keep %d bytes", bytes), func() bool { return s.keeps().Limit >= bytes })
 }
 
 // sendVideo sends a film to the bot.
@@ -136,7 +137,7 @@ func (f *fixture) call(method, path string, in, out any) {
 func (f *fixture) keepSeason() {
 	f.t.Helper()
 	var series []struct{ Key string }
-	eventually(f.t, "the episodes form a series", func() bool {
+	wait.Until(f.t, "the episodes form a series", func() bool {
 		f.call(http.MethodGet, "/api/series", nil, &series)
 		return len(series) == 1
 	})
@@ -169,7 +170,7 @@ func (f *fixture) waitStored(bytes int64) {
 	f.t.Helper()
 	var list keepList
 	defer list.logAfterFailure(f.t)
-	eventually(f.t, fmt.Sprintf("%d bytes are kept", bytes), func() bool {
+	wait.Until(f.t, fmt.Sprintf("%d bytes are kept", bytes), func() bool {
 		list = f.keeps()
 		stored := int64(0)
 		for _, k := range list.Keeps {
@@ -184,7 +185,7 @@ func (f *fixture) waitProblem(text string) {
 	f.t.Helper()
 	var list keepList
 	defer list.logAfterFailure(f.t)
-	eventually(f.t, "a keep has a problem with: "+text, func() bool {
+	wait.Until(f.t, "a keep has a problem with: "+text, func() bool {
 		list = f.keeps()
 		for _, k := range list.Keeps {
 			if strings.Contains(k.Problem, text) {
@@ -197,7 +198,7 @@ func (f *fixture) waitProblem(text string) {
 
 func (f *fixture) waitAtHome(film syntheticFilm) {
 	f.t.Helper()
-	eventually(f.t, fmt.Sprintf("film %d is at home", film.seed), func() bool {
+	wait.Until(f.t, fmt.Sprintf("film %d is at home", film.seed), func() bool {
 		var file struct {
 			AtHome bool `json:"at_home"`
 		}

@@ -7,7 +7,8 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // TestKeptSeasonPlaysWithoutTelegram lets a member of a shared folder keep a season that needs the disks of two
@@ -16,7 +17,7 @@ import (
 func TestKeptSeasonPlaysWithoutTelegram(t *testing.T) {
 	t.Parallel()
 	otherFilm := int64(80 << 20) // one for each node, and larger than its cache
-	if long.Soak() {
+	if needs.LongVariant() {
 		otherFilm = 10 * 64 << 20
 	}
 	s := newHomeSite(t, ":", 0, "CACHE_DISK_SIZE=64MiB", twoNodesNeeded)
@@ -78,7 +79,7 @@ func TestKeptSeasonBecomesWholeAgain(t *testing.T) {
 	before := len(s.downloads(episodes...))
 	lost.kill()
 	s.waitOwners(2)
-	eventually(t, "the room of the lost node no longer counts", func() bool { return s.keeps().Limit < 5*episodeSize })
+	wait.Until(t, "the room of the lost node no longer counts", func() bool { return s.keeps().Limit < 5*episodeSize })
 	s.waitStored(3 * episodeSize)
 	again := map[string]bool{} // a busy machine repeats requests, so the test counts chunks instead of bytes
 	for _, r := range s.downloads(episodes...)[before:] {
@@ -105,7 +106,7 @@ func TestAbsentNodeCausesNoDownloads(t *testing.T) {
 	s.waitLimit(5 * episodeSize)
 	before := s.downloaded(episodes...)
 	ways := []func(){func() { laptop.stop() }}
-	if long.Soak() {
+	if needs.LongVariant() {
 		ways = append(ways, func() { laptop.kill() }, func() {
 			laptop.stop()
 			s.node.stop()
@@ -175,9 +176,9 @@ func TestKeepingOnAFullDisk(t *testing.T) {
 	}
 	s.playAt(s.url, s.sendVideo("Other.mkv", 5<<20))
 
-	if long.Soak() {
+	if needs.LongVariant() {
 		resize("2g")
-		within(t, 3*testTimeout, "the leader tries the disk again", func() bool { return s.keeps().Keeps[0].Stored == 4*episodeSize })
+		wait.Until(t, "the leader tries the disk again", func() bool { return s.keeps().Keeps[0].Stored == 4*episodeSize })
 		episodes = append(episodes, later)
 	}
 	s.setTelegram(false)

@@ -11,6 +11,7 @@ import (
 
 	"github.com/miekg/dns"
 	"github.com/teleplay/teleplay/freeport"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // TestLANDiscovery checks that a node in the same local network needs only the cluster secret, and
@@ -42,7 +43,7 @@ func TestLANDiscovery(t *testing.T) {
 		t.Fatal(err)
 	}
 	copied := startProcess(t, append(f.tg.nodeSettings(dir, freeport.For(t)), "CLUSTER_SECRET="+testClusterSecret, "CLUSTER_BIND=10.77.0.3:7946", "CLUSTER_ADVERTISE=10.77.0.3"), "serve", "--no-limits")
-	eventually(t, "the node with the settings of the first one finds the leader", func() bool { return strings.Contains(copied.log(), "another node already leads") })
+	wait.Until(t, "the node with the settings of the first one finds the leader", func() bool { return strings.Contains(copied.log(), "another node already leads") })
 	if strings.Contains(copied.log(), "this node leads") {
 		t.Error("a node with a copy of the leader's settings led before it found the leader, want that it never leads")
 	}
@@ -75,7 +76,7 @@ func TestAppsFindASingleNode(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		eventually(t, "an answer for "+name, func() bool {
+		wait.Until(t, "an answer for "+name, func() bool {
 			if _, err := app.WriteToUDP(question, group); err != nil {
 				t.Fatal(err)
 			}

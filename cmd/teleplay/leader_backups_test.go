@@ -12,6 +12,7 @@ import (
 
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 type backupView struct {
@@ -25,7 +26,7 @@ type backupView struct {
 // waitBackupView waits until the state of the backups fits.
 func (f *backupFixture) waitBackupView(what string, fits func(backupView) bool) (state backupView) {
 	f.t.Helper()
-	eventually(f.t, what, func() bool {
+	wait.Until(f.t, what, func() bool {
 		state = backupView{}
 		f.call(f.people[0], "GET", "/api/admin/backup", nil, &state)
 		return fits(state)
@@ -36,8 +37,8 @@ func (f *backupFixture) waitBackupView(what string, fits func(backupView) bool) 
 // wantAlarm waits until the log and the status have a text.
 func (f *backupFixture) wantAlarm(text string) {
 	f.t.Helper()
-	eventually(f.t, "the log has the alarm: "+text, func() bool { return strings.Contains(f.node.log(), text) })
-	eventually(f.t, "the status has the alarm", func() bool {
+	wait.Until(f.t, "the log has the alarm: "+text, func() bool { return strings.Contains(f.node.log(), text) })
+	wait.Until(f.t, "the status has the alarm", func() bool {
 		var s server.Status
 		f.must(callJSON(f.t.Context(), "GET", fmt.Sprintf("http://127.0.0.1:%d/status", f.port+1), "", nil, &s))
 		return strings.Contains(fmt.Sprint(s.Nodes[0].Alarms), text)
@@ -48,7 +49,7 @@ func (f *backupFixture) wantAlarm(text string) {
 func (f *backupFixture) wantCommandLine(command string, status int, text string) {
 	f.t.Helper()
 	p := startProcess(f.t, f.machine(), command)
-	eventually(f.t, command+" prints: "+text, func() bool { return len(p.lines) > 0 && bytes.Contains(<-p.lines, []byte(text)) })
+	wait.Until(f.t, command+" prints: "+text, func() bool { return len(p.lines) > 0 && bytes.Contains(<-p.lines, []byte(text)) })
 	if got := p.waitExit(); got != status {
 		f.t.Errorf("%s ended with exit code %d, want %d", command, got, status)
 	}
@@ -80,9 +81,9 @@ func TestChangeRecoveryKey(t *testing.T) {
 	if f.people[1].api(t.Context(), "PUT", "/api/admin/backup/key", map[string]any{"recovery_key": next.Key}, nil) == nil {
 		t.Fatal("a person who is no administrator has changed the key")
 	}
-	wait := f.holdCall("channels.deleteMessages", 1, false)
+	waitHeld := f.holdCall("channels.deleteMessages", 1, false)
 	f.call(admin, "PUT", "/api/admin/backup/key", map[string]any{"recovery_key": next.Key}, nil)
-	wait()
+	waitHeld()
 	f.node.kill()
 	f.serve()
 	f.waitBackupView("the change is complete", func(s backupView) bool { return !s.ChangingKey && s.Key == next.Key })

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // recordLeaders makes the database record from now on which node leads in each epoch, and which
@@ -92,7 +94,7 @@ func (c *testCluster) waitNewLeader(of *testNode, epoch int64) (*testNode, time.
 	c.t.Helper()
 	started := time.Now()
 	var next *testNode
-	eventually(c.t, "another node leads", func() bool {
+	wait.Until(c.t, "another node leads", func() bool {
 		n, now := c.leaseHolder()
 		next = n
 		return n != nil && n != of && now > epoch
@@ -110,7 +112,7 @@ func (u *uploads) waitAccepted() {
 	}
 	chat, sent := fmt.Sprintf("/users/%d/chats/%d", u.user, u.bot), map[int]bool{}
 	u.tg.getJSON(u.t, chat+"?after_rev=0", &news)
-	eventually(u.t, "the bot saves files", func() bool {
+	wait.Until(u.t, "the bot saves files", func() bool {
 		news.Messages = nil
 		u.tg.getJSON(u.t, fmt.Sprintf("%s?after_rev=%d&wait=1s", chat, news.Rev), &news)
 		for _, m := range news.Messages {

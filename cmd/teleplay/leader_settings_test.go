@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/freeport"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // TestLeaderChangesSettings restarts the leader with other settings while a film plays at another
@@ -57,7 +58,7 @@ func TestLeaderChangesSettings(t *testing.T) {
 	const nextSecret = "a new secret of at least thirty-two bytes"
 	secrets := []string{"JWT_SECRET=" + nextSecret, "JWT_SECRET_PREVIOUS=" + testSecret}
 	restart(secrets...)
-	eventually(t, "the other node reaches the restarted leader", func() bool {
+	wait.Until(t, "the other node reaches the restarted leader", func() bool {
 		return callJSON(t.Context(), http.MethodGet, url+"/api/files", f.token, nil, nil) == nil
 	})
 	for name, ticket := range map[string]string{"the login": "", "a ticket of the old secret": old, "a ticket of the new secret": newTicket()} {
@@ -72,7 +73,7 @@ func TestLeaderChangesSettings(t *testing.T) {
 	}
 
 	restart(append(secrets, "AUTH_USERS=1", "TELEGRAM_API_HASH=another")...)
-	eventually(t, "the other node refuses the removed user", func() bool {
+	wait.Until(t, "the other node refuses the removed user", func() bool {
 		res := open(old)
 		_ = res.Body.Close()
 		return res.StatusCode == http.StatusForbidden
@@ -80,7 +81,7 @@ func TestLeaderChangesSettings(t *testing.T) {
 	if n, err := io.Copy(io.Discard, film.Body); err == nil {
 		t.Errorf("the film of the removed user continued for %d bytes to its end", n)
 	}
-	eventually(t, "the node names the settings that need a restart", func() bool {
+	wait.Until(t, "the node names the settings that need a restart", func() bool {
 		return strings.Contains(other.log(), "settings=[TELEGRAM_API_HASH]")
 	})
 }

@@ -12,11 +12,15 @@ import (
 	"os/exec"
 	"os/signal"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // asProgram is the name of an environment variable that makes the test binary run as teleplay. So
@@ -34,10 +38,6 @@ func TestMain(m *testing.M) {
 	os.Setenv(asProgram, "1")
 	os.Exit(m.Run())
 }
-
-// testTimeout limits how long a test waits for another process. It is long, because the machine may
-// be busy.
-const testTimeout = 60 * time.Second
 
 // process is a running teleplay process.
 type process struct {
@@ -59,9 +59,12 @@ func startProcess(t *testing.T, env []string, args ...string) *process {
 // teleplay.
 func startProcessUnder(t *testing.T, before string, env []string, args ...string) *process {
 	t.Helper()
+	if t.Name() != journeyName {
+		needs.Processes(t)
+	}
 	shell := append([]string{"-c", before + `; exec "$0" "$@"`, os.Args[0]}, args...)
 	p := &process{t: t, cmd: exec.Command("/bin/sh", shell...), lines: make(chan []byte, 64), ended: make(chan struct{})}
-	p.cmd.Env = append(cleanEnv(), env...)
+	p.cmd.Env = slices.Concat(cleanEnv(), []string{"FFMPEG_PATH=off"}, env) // a node with ffmpeg first tries its encoder for seconds
 	p.cmd.Dir = t.TempDir()
 	p.cmd.Stderr = writerFunc(func(b []byte) (int, error) {
 		p.mu.Lock()
@@ -123,7 +126,7 @@ func (p *process) readLine(out any) {
 		}
 	case <-p.ended:
 		p.t.Fatalf("the process ended before it printed the expected line: %v\n%s", p.cmd.ProcessState, p.log())
-	case <-time.After(3 * testTimeout): // a demo first fills its library
+	case <-time.After(wait.Limit):
 		p.t.Fatalf("the process printed nothing\n%s", p.log())
 	}
 }
@@ -133,10 +136,19 @@ func (p *process) waitExit() int {
 	p.t.Helper()
 	select {
 	case <-p.ended:
-	case <-time.After(testTimeout):
+	case <-time.After(wait.Limit):
 		p.t.Fatalf("the process does not end\n%s", p.log())
 	}
 	return p.cmd.ProcessState.ExitCode()
+}
+
+func (p *process) hasEnded() bool {
+	select {
+	case <-p.ended:
+		return true
+	default:
+		return false
+	}
 }
 
 func (p *process) kill() {
@@ -185,6 +197,16 @@ func (f *telegramProcess) getJSON(t *testing.T, path string, out any) {
 	}
 }
 
+// countCalls returns the number of successful calls of a method by the main bot.
+func (f *telegramProcess) countCalls(t *testing.T, method string) int {
+	t.Helper()
+	var stats struct {
+		Accounts map[int64]struct{ Methods map[string]struct{ OK int } }
+	}
+	f.getJSON(t, "/stats", &stats)
+	return stats.Accounts[f.Bots[0].ID].Methods[method].OK
+}
+
 func waitNode(t *testing.T, p *process, port int) {
 	t.Helper()
 	waitServing(t, p, fmt.Sprintf("http://127.0.0.1:%d", port))
@@ -192,32 +214,12 @@ func waitNode(t *testing.T, p *process, port int) {
 
 func waitServing(t *testing.T, p *process, url string) {
 	t.Helper()
-	eventually(t, "the node is ready", func() bool {
-		select {
-		case <-p.ended:
+	wait.Until(t, "the node is ready", func() bool {
+		if p.hasEnded() {
 			t.Fatalf("the process ended before the node was ready: %v\n%s", p.cmd.ProcessState, p.log())
-		default:
 		}
 		return callJSON(t.Context(), http.MethodGet, url+"/ready", "", nil, nil) == nil
 	})
-}
-
-// eventually calls ok again and again until ok returns true. After testTimeout the test fails. what
-// says what ok checks.
-func eventually(t *testing.T, what string, ok func() bool) {
-	t.Helper()
-	within(t, testTimeout, what, ok)
-}
-
-func within(t *testing.T, d time.Duration, what string, ok func() bool) {
-	t.Helper()
-	deadline := time.Now().Add(d)
-	for wait := 5 * time.Millisecond; !ok(); wait = min(wait+time.Millisecond, 50*time.Millisecond) { // most checks are requests, which would use much CPU time in a long wait
-		if time.Now().After(deadline) {
-			t.Fatalf("%q has not become true in time", what)
-		}
-		time.Sleep(wait)
-	}
 }
 
 // runCommand runs a command line of teleplay inside the test process.
@@ -225,7 +227,7 @@ func runCommand(t *testing.T, env []string, args ...string) (status int, stdout,
 	t.Helper()
 	ctx, stop := signal.NotifyContext(t.Context(), syscall.SIGUSR2)
 	defer stop()
-	ctx, cancel := context.WithTimeout(ctx, testTimeout)
+	ctx, cancel := context.WithTimeout(ctx, wait.Limit)
 	defer cancel()
 	var out, errs bytes.Buffer
 	p := program{args, env, strings.NewReader(""), &out, &errs}

@@ -9,13 +9,14 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // waitAnswered waits until the bot has confirmed the file of this size, and checks that its sender has it once.
 func (f *backupFixture) waitAnswered(size int) {
 	f.t.Helper()
 	sent := f.sent[size]
-	eventually(f.t, "the bot confirms the file", func() bool {
+	wait.Until(f.t, "the bot confirms the file", func() bool {
 		var chat struct{ Messages []chatMessage }
 		f.inTelegram("GET", fmt.Sprintf("/users/%d/chats/%d?after_rev=0", sent.person, sent.bot), nil, &chat)
 		return slices.ContainsFunc(chat.Messages, func(m chatMessage) bool { return m.ReplyTo == sent.message && strings.HasPrefix(m.Text, "Saved") })

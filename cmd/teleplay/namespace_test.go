@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/teleplay/teleplay/privilege"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // inNamespace is the name of an environment variable. It is set in a test process that runs in its
@@ -20,15 +20,14 @@ const inNamespace = "TELEPLAY_TEST_IN_NAMESPACE"
 // run ends, its network devices and processes disappear, even after a crash.
 func isolated(t *testing.T) bool {
 	t.Helper()
+	needs.Processes(t)
 	if os.Getenv(inNamespace) != "" {
 		return true
 	}
 	if os.Geteuid() != 0 {
-		privilege.Missing(t, "making network namespaces needs root")
+		needs.MissingRight(t, "making network namespaces needs root")
 	}
-	if raceEnabled {
-		t.Skip("the race detector makes the nodes too slow; this test runs without it")
-	}
+	needs.NoRaceDetector(t) // it makes the nodes too slow
 	t.Parallel()
 	c := exec.CommandContext(t.Context(), "unshare", "--net", "--pid", "--fork", "--kill-child", "--mount-proc",
 		"/bin/sh", "-c", `PATH=$PATH:/usr/sbin && mount -t tmpfs tmpfs /run && ip link set lo up && exec "$0" "$@"`,

@@ -5,7 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // TestOwnerLost plays a film in a cluster of three nodes. The viewer's node (entry) gets chunks of
@@ -13,14 +14,14 @@ import (
 // kills it, one after the other. The viewer must wait only a little longer for data than before,
 // and get no wrong byte.
 func TestOwnerLost(t *testing.T) {
-	long.Test(t, long.Always)
+	needs.Soak(t)
 	if !isolated(t) {
 		return
 	}
 	c := newTestCluster(t, "--bots=3", "--rtt=20ms", "--account-rate=10000000")
 	owner, entry := c.nodes[1], c.nodes[2]
 	times := 1
-	if long.Soak() {
+	if needs.LongVariant() {
 		times = 5
 	}
 	var film *filmViewer
@@ -34,7 +35,7 @@ func TestOwnerLost(t *testing.T) {
 		}
 		films++
 		film = c.startViewer(entry, films)
-		eventually(t, "the node that must store chunks of the film downloads them from Telegram", func() bool {
+		wait.Until(t, "the node that must store chunks of the film downloads them from Telegram", func() bool {
 			before, _ := owner.teleplayMetric("telegram_parts_total")
 			time.Sleep(500 * time.Millisecond)
 			now, _ := owner.teleplayMetric("telegram_parts_total")
@@ -52,7 +53,7 @@ func TestOwnerLost(t *testing.T) {
 		if gap-usualGap > limit {
 			t.Errorf("when the node that sends chunks to the viewer's node %s, the viewer waits %v longer for data, which is too long", what, gap-usualGap)
 		}
-		if !long.Soak() { // only the long variant plays the film while the node comes back
+		if !needs.LongVariant() { // only the long variant plays the film while the node comes back
 			film.stop(t)
 		}
 	}

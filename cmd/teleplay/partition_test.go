@@ -8,7 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // TestNetworkPartition cuts the network between the leader and the two other nodes, for so long
@@ -17,14 +18,14 @@ import (
 // of the library must fail at once. No second node may lead. When the network works again, all
 // nodes must find each other.
 func TestNetworkPartition(t *testing.T) {
-	long.Test(t, long.Always)
+	needs.Soak(t)
 	if !isolated(t) {
 		return
 	}
 	c := newTestCluster(t, "--bots=3", "--account-rate=2000000")
 	c.recordLeaders()
 	cut := 45 * time.Second
-	if long.Soak() {
+	if needs.LongVariant() {
 		cut = 2 * time.Minute
 	}
 	leader, epoch := c.leaseHolder()
@@ -92,7 +93,7 @@ func TestNetworkPartition(t *testing.T) {
 		t.Errorf("all nodes agreed on one ring only %v after the end of the cut, want at most 20 s", took)
 	}
 	for _, n := range others {
-		eventually(t, "after the cut, the library can be written at all nodes", func() bool { return folder(n) == nil })
+		wait.Until(t, "after the cut, the library can be written at all nodes", func() bool { return folder(n) == nil })
 	}
 	for _, f := range films {
 		f.stop(t)

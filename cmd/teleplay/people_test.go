@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/freeport"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // TestPersonJoinsAndIsRemoved lets a stranger ask the bot for access. The administrator allows the
@@ -88,7 +89,7 @@ func (f *fixture) waitForBot(text string) (id int64) {
 		Messages []chatMessage
 		Rev      int64
 	}
-	eventually(f.t, "the bot says: "+text, func() bool {
+	wait.Until(f.t, "the bot says: "+text, func() bool {
 		f.callChat(http.MethodGet, fmt.Sprintf("?after_rev=%d&wait=5s", chat.Rev), nil, &chat)
 		for _, m := range chat.Messages {
 			if strings.Contains(m.Text, text) {

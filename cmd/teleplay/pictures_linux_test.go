@@ -9,16 +9,20 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/internal/clips"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // The leader has no vips either.
 func TestLeaderWithoutFFmpegGetsFramesAndPreviews(t *testing.T) {
+	t.Parallel()
+	needs.Program(t, "vips")
 	clip := clips.Clip{File: "Film.mkv", Size: "160x90", Rate: "10", Seconds: 120, Args: "-c:v rawvideo -pix_fmt yuv420p -an"}.Make(t) // 26 MB
 	s := newHomeSite(t, ":", 0, "FILL=off")
 	s.settings = append(s.settings, "FFMPEG_PATH=")
 	s.join(":")
 	p := hlsPlayer{s.fixture, s.url + "/api/"}
-	eventually(t, "the leader knows of the follower's ffmpeg", func() bool {
+	wait.Until(t, "the leader knows of the follower's ffmpeg", func() bool {
 		var status struct {
 			Nodes []struct{ Converter *struct{} }
 		}
@@ -30,7 +34,7 @@ func TestLeaderWithoutFFmpegGetsFramesAndPreviews(t *testing.T) {
 	}
 	wantPicture := func(path string, before func()) {
 		t.Helper()
-		within(t, 4*testTimeout, path+" is a picture", func() bool {
+		wait.Until(t, path+" is a picture", func() bool {
 			before()
 			_, b, _ := p.request(t.Context(), http.MethodGet, path)
 			c, err := jpeg.DecodeConfig(bytes.NewReader(b))

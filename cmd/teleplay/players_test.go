@@ -1,5 +1,3 @@
-//go:build !race
-
 package main
 
 import (
@@ -15,6 +13,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 func ffprobe(t *testing.T, fix *playerFixture) {
@@ -84,13 +84,13 @@ func mpvPictures(t *testing.T, film string, options ...string) (list []string) {
 		}
 	}()
 	m := mpvControl{t: t}
-	eventually(t, "mpv accepts connections", func() (ok bool) {
+	wait.Until(t, "mpv accepts connections", func() (ok bool) {
 		var err error
 		m.conn, err = net.Dial("unix", socket)
 		return err == nil
 	})
 	defer m.conn.Close()
-	_ = m.conn.SetDeadline(time.Now().Add(testTimeout))
+	_ = m.conn.SetDeadline(time.Now().Add(wait.Limit))
 	m.messages = json.NewDecoder(m.conn)
 	m.do("loadfile", film)
 	m.await(1)

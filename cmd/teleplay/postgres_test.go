@@ -11,12 +11,16 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/catalog/pgtest"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // TestDatabaseCrash stops PostgreSQL while 50 clients play a film. No stream may fail, and the film
 // must still open with a ticket. Writes must fail with the time to wait. Files that people send to
 // the bot meanwhile must be saved when the database is back.
 func TestDatabaseCrash(t *testing.T) {
+	timed := needs.IdleMachine(t)
+	needs.Program(t, "PostgreSQL")
 	t.Parallel()
 	db, err := pgtest.Start()
 	if err != nil {
@@ -78,11 +82,11 @@ func TestDatabaseCrash(t *testing.T) {
 		started := time.Now()
 		err := callJSON(t.Context(), http.MethodPost, f.url+"/api/folders", f.token, map[string]any{"name": "x"}, nil)
 		took := time.Since(started)
-		if fastest = min(fastest, took); !errors.As(err, &s) || s.statusCode != http.StatusServiceUnavailable || s.retryAfter != 2*time.Second || took > 10*time.Second {
+		if fastest = min(fastest, took); !errors.As(err, &s) || s.statusCode != http.StatusServiceUnavailable || s.retryAfter != 2*time.Second || timed && took > 10*time.Second {
 			t.Errorf("without a database a write returned %v after %v, want HTTP status 503 with a time to wait", err, took)
 		}
 	}
-	if fastest > 2*time.Second {
+	if timed && fastest > 2*time.Second {
 		t.Errorf("without a database the fastest write failed after %v, want at most 2 s", fastest)
 	}
 	res, err := http.Get(ticket.URLs[0])
@@ -93,15 +97,15 @@ func TestDatabaseCrash(t *testing.T) {
 		t.Errorf("without a database a film with a ticket returned HTTP status %d and the error %v, or wrong bytes", res.StatusCode, err)
 	}
 	_ = res.Body.Close()
-	eventually(t, "the bot says that saving takes longer", sent.anyDelayed)
+	wait.Until(t, "the bot says that saving takes longer", sent.anyDelayed)
 	if err := db.StartAgain(); err != nil {
 		t.Fatal(err)
 	}
 	started := time.Now()
-	eventually(t, "the library can be written again", func() bool {
+	wait.Until(t, "the library can be written again", func() bool {
 		return callJSON(t.Context(), http.MethodPost, f.url+"/api/folders", f.token, map[string]any{"name": fmt.Sprint(time.Since(started))}, nil) == nil
 	})
-	if took := time.Since(started); took > 10*time.Second {
+	if took := time.Since(started); timed && took > 10*time.Second {
 		t.Errorf("the library was writable only after %v", took)
 	}
 	close(restarted)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/teleplay/teleplay/catalog/pgtest"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 func wantText(t *testing.T, got string, parts ...string) {
@@ -23,6 +24,7 @@ func wantText(t *testing.T, got string, parts ...string) {
 
 // TestBackupFile moves a library from a running node with SQLite to PostgreSQL, and back.
 func TestBackupFile(t *testing.T) {
+	needs.Program(t, "PostgreSQL")
 	t.Parallel()
 	server, err := pgtest.Start()
 	if err != nil {
@@ -89,9 +91,9 @@ func TestRebuild(t *testing.T) {
 		os.Remove(filepath.Join(f.data, config.DefaultDatabase+end))
 	}
 	waiting := f.send(1)[0]
-	wait := f.holdCall("channels.getMessages", 2, false)
+	waitHeld := f.holdCall("channels.getMessages", 2, false)
 	p := startProcess(t, f.machine(), "rebuild")
-	wait()
+	waitHeld()
 	p.kill()
 	wantText(t, f.run(0, "", "rebuild"), "back with their senders: 20\n", `"Recovered": 1`)
 	wantText(t, f.run(0, "", "rebuild"), "back with their senders: 0\n", `"Recovered": 0`)

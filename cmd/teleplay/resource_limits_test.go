@@ -15,8 +15,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/long"
-	"github.com/teleplay/teleplay/privilege"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // newMemoryCgroup creates a cgroup with this memory limit in bytes and returns its directory. This
@@ -44,7 +44,7 @@ func newMemoryCgroup(t *testing.T, limit int64) string {
 			}
 		}
 	}
-	privilege.Missing(t, "making a cgroup needs root")
+	needs.MissingRight(t, "making a cgroup needs root")
 	return ""
 }
 
@@ -82,7 +82,7 @@ func (f *fixture) startStream(id string, from int64) (io.Reader, error) {
 			return nil, err
 		case res.StatusCode == http.StatusPartialContent:
 			return res.Body, nil
-		case res.StatusCode != http.StatusServiceUnavailable || time.Since(started) > testTimeout:
+		case res.StatusCode != http.StatusServiceUnavailable || time.Since(started) > wait.Limit:
 			return nil, fmt.Errorf("the request for the film returned HTTP status %d", res.StatusCode)
 		}
 	}
@@ -92,10 +92,8 @@ func (f *fixture) startStream(id string, from int64) (io.Reader, error) {
 // 512 MB of memory. About half of the clients read 2 MiB, and the others read nothing. The node
 // must not use more than 90 % of this memory.
 func TestMemoryLimitWith200Viewers(t *testing.T) {
-	long.Test(t, long.Always)
-	if raceEnabled {
-		t.Skip("the race detector needs several times the memory; this test runs without it")
-	}
+	needs.Soak(t)
+	needs.NoRaceDetector(t) // it needs several times the memory
 	const limit, viewers, each = 512 << 20, 200, 2 << 20
 	group := newMemoryCgroup(t, limit)
 	f := newFixtureUnder(t, "echo $$ > "+group+"/cgroup.procs", []string{"CACHE_MEMORY="})
@@ -129,12 +127,10 @@ func TestMemoryLimitWith200Viewers(t *testing.T) {
 // node may use 1.35 times the memory of the cached chunks and of the read-ahead, and 64 MB for
 // everything else.
 func TestCacheReplacementMemory(t *testing.T) {
-	if raceEnabled {
-		t.Skip("the race detector needs several times the memory; this test runs without it")
-	}
+	needs.NoRaceDetector(t)      // it needs several times the memory
 	const data = 128<<20 + 8<<20 // bytes of CACHE_MEMORY plus the read-ahead of one viewer
 	size := int64(512 << 20)
-	if long.Soak() {
+	if needs.LongVariant() {
 		size = 4<<30 - 1
 	}
 	f := newFixtureUnder(t, ":", []string{"CACHE_MEMORY=128MiB"})
@@ -152,6 +148,8 @@ func TestCacheReplacementMemory(t *testing.T) {
 // The node must use little CPU time and continue its streams. When other clients have left, it must
 // accept new ones.
 func TestFileDescriptorLimit(t *testing.T) {
+	timed := needs.IdleMachine(t)
+	t.Parallel()
 	f := newFixtureUnder(t, "ulimit -n 256", nil)
 	id := f.sendSynthetic(6, 64<<20, 0)
 	playing, err := f.startStream(id, 0)
@@ -167,27 +165,23 @@ func TestFileDescriptorLimit(t *testing.T) {
 		defer c.Close()
 		crowd = append(crowd, c)
 	}
-	eventually(t, "the node has no file descriptor left", func() bool { return strings.Contains(f.node.log(), "for new connections, waiting") })
+	wait.Until(t, "the node has no file descriptor left", func() bool { return strings.Contains(f.node.log(), "for new connections, waiting") })
 	if _, err := io.CopyN(io.Discard, playing, 32<<20); err != nil {
 		t.Errorf("the running stream failed while the node had no file descriptor left: %v", err)
 	}
 	// The node may first finish other work. If it tried to accept connections in an endless loop,
-	// it would use much CPU time in all five measurements.
-	used := time.Hour
-	for try := 0; try < 5 && used > 200*time.Millisecond; try++ {
+	// it would use much CPU time in each second.
+	wait.Until(t, "the node uses little CPU time", func() bool {
 		before := f.node.cpuTime(t)
 		<-time.After(time.Second) // the test measures CPU time, so it must wait for a real second
-		used = f.node.cpuTime(t) - before
-	}
-	if used > 200*time.Millisecond {
-		t.Errorf("the node used %v of CPU time in one second, although it could accept no connection", used)
-	}
+		return f.node.cpuTime(t)-before <= 100*time.Millisecond
+	})
 	for _, c := range crowd {
 		_ = c.Close()
 	}
 	left := time.Now()
 	f.checkOK("/health")
-	if took := time.Since(left); took > 5*time.Second {
+	if took := time.Since(left); timed && took > 5*time.Second {
 		t.Errorf("a new client waited for %v after the others had left, want at most 5 s", took)
 	}
 }
@@ -209,7 +203,7 @@ func (p *process) cpuTime(t *testing.T) time.Duration {
 // checkOK sends a request on a new connection and checks that its HTTP status is 200.
 func (f *fixture) checkOK(path string) {
 	f.t.Helper()
-	client := http.Client{Transport: &http.Transport{DisableKeepAlives: true}, Timeout: testTimeout}
+	client := http.Client{Transport: &http.Transport{DisableKeepAlives: true}, Timeout: wait.Limit}
 	res, err := client.Get(f.url + path)
 	if err != nil {
 		f.t.Fatal(err)

@@ -8,11 +8,14 @@ import (
 	"path/filepath"
 	"syscall"
 	"testing"
+
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // TestRestartServesFromDisk checks that a node that was killed plays a film from its disk cache,
 // without a download from Telegram.
 func TestRestartServesFromDisk(t *testing.T) {
+	t.Parallel()
 	const seed, size, chunks = 5, 9<<20 + 77, 10
 	f := newFixture(t)
 	id := f.sendSynthetic(seed, size, 0)
@@ -30,7 +33,7 @@ func TestRestartServesFromDisk(t *testing.T) {
 	f.node.kill()
 	f.start("CACHE_DISK_SIZE=1GiB")
 	play()
-	eventually(t, "all chunks of the film are in the disk cache", func() bool {
+	wait.Until(t, "all chunks of the film are in the disk cache", func() bool {
 		files, err := filepath.Glob(filepath.Join(f.data, "cache", "*", "??", "????????????????"))
 		return err == nil && len(files) == chunks
 	})

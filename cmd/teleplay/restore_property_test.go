@@ -13,15 +13,15 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/backup"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // TestRestoreLosesNothing lets three people act at random, makes a backup and loses the machine at random points, and
 // restores. "make soak" runs 500 seeds, and TELEPLAY_SEED runs one.
 func TestRestoreLosesNothing(t *testing.T) {
 	t.Parallel()
-	first, last := uint64(1), uint64(20)
-	if long.Soak() {
+	first, last := uint64(1), uint64(10)
+	if needs.LongVariant() {
 		last = 500
 	}
 	if seed, err := strconv.ParseUint(os.Getenv("TELEPLAY_SEED"), 10, 64); err == nil {

@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strconv"
 	"testing"
+
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // request sends a request of the first person, and returns the response with its body. A node that does
@@ -44,7 +46,7 @@ func TestUploadSurvivesFailures(t *testing.T) {
 		data := make([]byte, size)
 		_, _ = rand.NewChaCha8([32]byte{byte(size)}).Read(data)
 		fail(data)
-		eventually(t, name+": the upload ends", func() bool { return f.upload(name, data)/100 == 2 })
+		wait.Until(t, name+": the upload ends", func() bool { return f.upload(name, data)/100 == 2 })
 		ids := f.rows(fmt.Sprintf(`SELECT id FROM files WHERE file_size = %d`, size))
 		posts := slices.DeleteFunc(f.posts(), func(p channelPost) bool { return p.Media.Size != size })
 		if _, got := f.request("GET", "/api/download/"+cmp.Or(ids...), nil); len(ids) != 1 || len(posts) != 1 || !bytes.Equal(got, data) {
@@ -55,9 +57,9 @@ func TestUploadSurvivesFailures(t *testing.T) {
 		for _, executed := range []bool{false, true} {
 			name := fmt.Sprint("killed in ", method, " ", executed)
 			check(name, func(data []byte) {
-				wait, ended := f.holdCall(method, 1, executed), make(chan int)
+				waitHeld, ended := f.holdCall(method, 1, executed), make(chan int)
 				go func() { ended <- f.upload(name, data) }()
-				wait()
+				waitHeld()
 				f.node.kill()
 				<-ended
 				f.serve()

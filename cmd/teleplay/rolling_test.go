@@ -11,17 +11,18 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // TestRollingRestart restarts the two nodes of a cluster one after the other while a film plays.
 // Each time, the viewer must be able to continue the film at the node that still runs.
 func TestRollingRestart(t *testing.T) {
-	long.Test(t, long.Always)
+	needs.Soak(t)
 	t.Parallel()
 	f, other, start := newTwoNodes(t)
 	second := start[1]()
-	eventually(t, "the first node knows that two nodes store files", func() bool { return strings.Contains(f.node.log(), "nodes=2") })
+	wait.Until(t, "the first node knows that two nodes store files", func() bool { return strings.Contains(f.node.log(), "nodes=2") })
 	ctx, stop := context.WithCancel(t.Context())
 	film := &switchingViewer{id: f.sendSynthetic(11, 1<<30, 0), token: f.token, seed: 11, nodes: []string{other, f.url}}
 	watched := make(chan struct{})

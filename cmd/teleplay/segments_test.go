@@ -15,7 +15,8 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/freeport"
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // segmentedFilm is a file on the disk that is uploaded in segments.
@@ -49,12 +50,12 @@ func TestFilmSurvivesKills(t *testing.T) {
 	seed := fmt.Sprintf("127.0.0.1:%d", freeport.For(t))
 	settings := "export CLUSTER_SECRET='" + testClusterSecret + "' CLUSTER_ADVERTISE=127.0.0.1 CLUSTER_BIND=" + seed
 	var film segmentedFilm
-	savePart, patience := "upload.saveBigFilePart", 30*time.Minute
-	if long.Soak() {
+	savePart := "upload.saveBigFilePart"
+	if needs.LongVariant() {
 		film = newSegmentedFilm(t, 9e9, teleplay.SegmentSize, 128<<10)
 	} else {
 		film = newSegmentedFilm(t, 24<<20+77, 2560<<10, 4<<10)
-		savePart, patience, settings = "upload.saveFilePart", testTimeout, settings+" UPLOAD_SEGMENT_SIZE=2560KiB"
+		savePart, settings = "upload.saveFilePart", settings+" UPLOAD_SEGMENT_SIZE=2560KiB"
 	}
 	f := newBackupFixtureUnder(t, settings, 1, "", "--bots=3", "--data="+t.TempDir())
 	f.seed = seed
@@ -63,8 +64,16 @@ func TestFilmSurvivesKills(t *testing.T) {
 	f.call(f.people[0], "POST", "/api/auth/app-passwords", map[string]any{"name": "upload", "scope": "upload"}, &app)
 	backup := filepath.Join(t.TempDir(), "backup")
 
-	// hold lets Telegram answer so many more calls of a method, and then none. wait returns at the first call without an answer.
-	hold := func(method string, calls int64) (wait func()) {
+	// A film of 9 GB takes longer than wait.Limit, so the limit begins again with each part.
+	waitWhileUploading := func(what string, ok func() bool) {
+		t.Helper()
+		for !ok() {
+			before := f.tg.countCalls(t, savePart)
+			wait.Until(t, what, func() bool { return ok() || f.tg.countCalls(t, savePart) > before })
+		}
+	}
+	// hold lets Telegram answer so many more calls of a method, and then none. waitHeld returns at the first call without an answer.
+	hold := func(method string, calls int64) (waitHeld func()) {
 		if calls > 0 {
 			f.inTelegram("POST", "/faults", map[string]any{"method": method, "count": calls, "do": map[string]any{}}, nil)
 		}
@@ -72,7 +81,7 @@ func TestFilmSurvivesKills(t *testing.T) {
 		f.inTelegram("POST", "/faults", map[string]any{"method": method, "count": 0, "do": map[string]any{"drop": true}}, &fault)
 		return func() {
 			t.Helper()
-			within(t, patience, "the node calls "+method, func() bool {
+			waitWhileUploading("the node calls "+method, func() bool {
 				f.inTelegram("GET", fmt.Sprint("/faults/", fault.ID), nil, &fault)
 				return fault.Hits > 0
 			})
@@ -88,29 +97,26 @@ func TestFilmSurvivesKills(t *testing.T) {
 	}
 	parts := film.size / (512 << 10)
 	hold(savePart, parts/3)
-	wait := hold("messages.uploadMedia", 0)
+	waitHeld := hold("messages.uploadMedia", 0)
 	startClient()
-	wait() // a segment has all its parts, and is not joined yet
+	waitHeld() // a segment has all its parts, and is not joined yet
 	kill(f.node)
 	f.inTelegram("POST", "/uploads/expire", map[string]any{"part": 1}, nil)
-	wait = hold(savePart, parts/6)
+	waitHeld = hold(savePart, parts/6)
 	f.serve()
-	wait()
+	waitHeld()
 	kill(f.node)
-	wait = hold(savePart, parts/6)
+	waitHeld = hold(savePart, parts/6)
 	f.serve()
-	wait()
+	waitHeld()
 	kill(client)
-	wait = hold(savePart, parts/6)
+	waitHeld = hold(savePart, parts/6)
 	startClient()
-	wait()
+	waitHeld()
 	kill(client)
 	f.run(0, "", "backup", backup)
 	startClient()
-	select {
-	case <-client.ended:
-	case <-time.After(patience):
-	}
+	waitWhileUploading("the command ends", client.hasEnded)
 	if status := client.waitExit(); status != 0 {
 		t.Fatalf("the command ended with exit code %d", status)
 	}

@@ -16,6 +16,7 @@ import (
 )
 
 func TestServeLocksDataDir(t *testing.T) {
+	t.Parallel()
 	tg := startTelegram(t, "--bots=1")
 	dir, port := t.TempDir(), freeport.For(t)
 	first := startProcess(t, tg.nodeSettings(dir, port), "serve")
@@ -40,6 +41,7 @@ func TestServeLocksDataDir(t *testing.T) {
 // encrypted with another secret. The node must end with one line that names the file, and must not
 // change the file.
 func TestServeRefusesDamagedKeys(t *testing.T) {
+	t.Parallel()
 	tg := startTelegram(t, "--bots=1")
 	store := func(secret string) []byte {
 		file := filepath.Join(t.TempDir(), "telegram.keys")

@@ -13,6 +13,7 @@ import (
 	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/cmd/teleplay/setup"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // otherKey returns a key with another secret, and with a channel whose id differs by this number.
@@ -82,10 +83,11 @@ func TestSetupRestoresWithNewBot(t *testing.T) {
 	if f.tg.getJSON(t, "/stats", &inAll); inAll != inSetup {
 		t.Errorf("the node has logged bots in again (%v, then %v), although Telegram limits logins", inSetup, inAll)
 	}
-	status := openURL(t, link+"?download=1").StatusCode
-	if status == http.StatusGatewayTimeout { // on a busy machine, the first download of new bots can take over 10 s
+	var status int
+	wait.Until(t, "the new bots have made their auth keys for downloads", func() bool {
 		status = openURL(t, link+"?download=1").StatusCode
-	}
+		return status != http.StatusGatewayTimeout
+	})
 	if status != http.StatusOK {
 		t.Errorf("the public link returns HTTP status %d", status)
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/teleplay/teleplay/freeport"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/server"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 func writeTestFile(t *testing.T, path, text string) {
@@ -47,7 +48,7 @@ func (s *setupTerminal) want(text string) {
 			s.t.Log(s.printed)
 		}
 	}()
-	eventually(s.t, "the set-up prints "+text, func() bool {
+	wait.Until(s.t, "the set-up prints "+text, func() bool {
 		for len(s.lines) > 0 {
 			line := string(<-s.lines)
 			if s.printed += line + "\n"; strings.Contains(line, text) {
@@ -110,7 +111,7 @@ func TestSetupInTerminal(t *testing.T) {
 		t.Fatalf("the login link does not work: %v", err)
 	}
 	for _, want := range []string{"wants to join", "Hello"} { // the bot answers the messages from the time of the set-up
-		eventually(t, "the bot says "+want, func() bool {
+		wait.Until(t, "the bot says "+want, func() bool {
 			var seen struct{ Messages []struct{ Text string } }
 			tg.getJSON(t, strings.TrimSuffix(chat, "/messages")+"?after_rev=0", &seen)
 			return strings.Contains(fmt.Sprint(seen), want)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/freeport"
+	"github.com/teleplay/teleplay/internal/wait"
 	api "github.com/teleplay/teleplay/node/api"
 )
 
@@ -16,7 +17,8 @@ import (
 func TestAdminStatusShowsRateLimit(t *testing.T) {
 	f := newFixtureUnder(t, ":", []string{"AUTH_USERS=777000001"}, "--bots=3")
 	film, flooded := f.sendSynthetic(1, 8<<20, 2), f.tg.Bots[1].ID
-	fault := map[string]any{"method": "upload.getFile", "account": flooded, "do": map[string]any{"error": map[string]any{"code": 420, "message": "FLOOD_WAIT_90"}}}
+	fault := map[string]any{"method": "upload.getFile", "account": flooded, "do": map[string]any{"error": map[string]any{"code": 420, "message": "FLOOD_WAIT_900"}}}
+	earliestEnd := time.Now().Add(899 * time.Second)
 	if err := f.tg.control.do(t.Context(), http.MethodPost, "/faults", fault, nil); err != nil {
 		t.Fatal(err)
 	}
@@ -37,7 +39,7 @@ func TestAdminStatusShowsRateLimit(t *testing.T) {
 		Checks map[string]struct{ OK bool }
 		Jobs   *struct{ Replies int }
 	}
-	eventually(t, "the status shows the rate limit and the cached film", func() bool {
+	wait.Until(t, "the status shows the rate limit and the cached film", func() bool {
 		if err := f.api(t.Context(), http.MethodGet, "/api/admin/status", nil, &got); err != nil {
 			t.Fatal(err)
 		}
@@ -52,8 +54,8 @@ func TestAdminStatusShowsRateLimit(t *testing.T) {
 		if b.ID != f.tg.Bots[i].ID || b.Main != (i == 0) || b.Lanes == 0 || rests != (b.Until != nil) || !rests && b.State != "ready" {
 			t.Errorf("the status shows bot %d with wrong values: %+v", i, b)
 		}
-		if b.Until != nil && (time.Until(*b.Until) < time.Minute || time.Until(*b.Until) > 100*time.Second) {
-			t.Errorf("the status says that the rate limit ends at %v, want in about 90 s", b.Until)
+		if b.Until != nil && (b.Until.Before(earliestEnd) || time.Until(*b.Until) > 1000*time.Second) {
+			t.Errorf("the status says that the rate limit ends at %v, want in about 900 s", b.Until)
 		}
 	}
 }
@@ -76,7 +78,7 @@ func TestStatusOfThreeNodes(t *testing.T) {
 		return s
 	}
 	var s api.Status
-	eventually(t, "the status says that all three nodes are connected and agree", func() bool {
+	wait.Until(t, "the status says that all three nodes are connected and agree", func() bool {
 		s = status()
 		return len(s.Nodes) == 3 && s.Cluster.Agree && s.Cluster.Here == 3 && s.Cluster.Known == 3 && s.Ready &&
 			s.Nodes[0].OwnedFraction > 0 && s.Nodes[1].OwnedFraction > 0 && s.Nodes[2].OwnedFraction > 0
@@ -101,7 +103,7 @@ func TestStatusOfThreeNodes(t *testing.T) {
 	if s = status(); len(s.Nodes) != 3 || s.Nodes[0].Node == nil || s.Nodes[1].Node != nil || s.Nodes[2].Node != nil || s.Database != "" {
 		t.Errorf("just after two nodes were killed, the status must have no data about them: %+v", s)
 	}
-	eventually(t, "the status shows 1 of 3 nodes", func() bool {
+	wait.Until(t, "the status shows 1 of 3 nodes", func() bool {
 		s = status()
 		return s.Cluster.Here == 1 && s.Cluster.Known == 3 && s.Nodes[1].State == "gone" && s.Nodes[2].State == "gone"
 	})

@@ -14,7 +14,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/freeport"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // fixture is a fake Telegram, a node that uses it, and a user who is logged in to the node.
@@ -27,6 +27,7 @@ type fixture struct {
 	port   int
 	seed   string // address of the fixture's node, which other nodes get in CLUSTER_SEEDS to join it
 	before string // shell commands that run before the node starts
+	secret string // JWT_SECRET of the node; "" = testSecret
 	demoClient
 }
 
@@ -156,7 +157,7 @@ func sha256Of(r io.Reader) (f hash.Hash) {
 func TestStreamedBytes(t *testing.T) {
 	f := newFixture(t)
 	sizes := []int64{0, 1, 1<<20 - 1, 1 << 20, 1<<20 + 1, 20_000_000, 4<<30 - 1}
-	if !long.Soak() {
+	if !needs.LongVariant() {
 		sizes = sizes[:len(sizes)-1] // download the largest file only in a soak test; TestRangesOfTheLargestFile always reads parts of such a file
 	}
 	for i, size := range sizes {
@@ -179,6 +180,7 @@ func TestStreamedBytes(t *testing.T) {
 // TestRangesOfTheLargestFile downloads 200 ranges of a file of 4 GiB − 1 byte and checks their
 // bytes.
 func TestRangesOfTheLargestFile(t *testing.T) {
+	t.Parallel()
 	const size, seed = 4<<30 - 1, 42
 	f := newFixture(t)
 	id := f.sendSynthetic(seed, size, 4)
@@ -232,7 +234,7 @@ func TestEightReadersFetchOnce(t *testing.T) {
 			covered[o/4096]++
 		}
 	}
-	if raceEnabled {
+	if needs.RaceEnabled {
 		return // with the race detector downloads are so slow that some are repeated; TestEightReadersOnTestClock checks the same
 	}
 	for i, n := range covered {

@@ -18,6 +18,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/teleplay/teleplay/catalog/pgtest"
+	"github.com/teleplay/teleplay/internal/wait"
 	"github.com/teleplay/teleplay/ring"
 )
 
@@ -205,7 +206,7 @@ func (n *testNode) teleplayMetric(name string) (v float64, ok bool) {
 }
 
 func (n *testNode) metric(name string) (v float64, ok bool) {
-	client := http.Client{Timeout: time.Second}
+	client := http.Client{Timeout: time.Second} // a frozen node has no value
 	res, err := client.Get("http://" + n.address + ":8001/metrics")
 	if err != nil {
 		return 0, false
@@ -227,7 +228,7 @@ func (c *testCluster) waitOneRing(nodes int) time.Duration {
 	started := time.Now()
 	// A node that has often left the cluster and joined it again has to wait up to a minute longer
 	// until it is in the ring.
-	within(c.t, 2*testTimeout, fmt.Sprintf("%d nodes agree which node must store which chunks", nodes), func() bool {
+	wait.Until(c.t, fmt.Sprintf("%d nodes agree which node must store which chunks", nodes), func() bool {
 		agreed := 0
 		for _, n := range c.nodes {
 			members, _ := n.teleplayMetric("ring_members")

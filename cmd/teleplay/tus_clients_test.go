@@ -16,6 +16,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/freeport"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // Both programs get the URL, the Host header, the token, the file, and further options as JSON. They print the URL
@@ -52,7 +53,7 @@ func TestTusClients(t *testing.T) {
 	js, python := []string{"node", "-e", tusJS}, []string{"../.venv/tuspy/bin/python", "-c", tusPython}
 	upload := func(t *testing.T, program []string, url, options string) {
 		t.Helper()
-		ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
+		ctx, cancel := context.WithTimeout(t.Context(), wait.Limit)
 		defer cancel()
 		cmd := exec.CommandContext(ctx, program[0], append(program[1:3:3], url+"/api/uploads", publicHost, f.token, file, options)...)
 		var stderr bytes.Buffer

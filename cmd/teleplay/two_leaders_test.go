@@ -13,6 +13,8 @@ import (
 
 	"github.com/teleplay/teleplay/catalog/pgtest"
 	"github.com/teleplay/teleplay/freeport"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // addCandidate starts another node of the cluster with all settings that a leader needs, and waits
@@ -50,10 +52,10 @@ func TestTwoLeadersMeet(t *testing.T) {
 		t.Fatal(err)
 	}
 	other, url := f.addCandidate(dir)
-	eventually(t, "the other node leads", func() bool { return strings.Contains(other.log(), "this node leads") })
+	wait.Until(t, "the other node leads", func() bool { return strings.Contains(other.log(), "this node leads") })
 	f.start(cluster...) // this node leads for the second time now, and the other one for the first time, so both must prefer this one
 	f.demoClient.node = url
-	eventually(t, "the other node serves the library of the preferred leader", func() bool {
+	wait.Until(t, "the other node serves the library of the preferred leader", func() bool {
 		return f.api(t.Context(), http.MethodGet, "/api/files/"+id, nil, nil) == nil
 	})
 	if !strings.Contains(other.log(), "another node already leads") {
@@ -70,14 +72,14 @@ func TestFollowerStartsFirst(t *testing.T) {
 	f := newFixtureUnder(t, ":", cluster, "--bots=3")
 	id, dir := f.sendSynthetic(1, 1000, 0), t.TempDir()
 	other, _ := f.addCandidate(dir, "CLUSTER_SEEDS="+seed)
-	eventually(t, "the second node finds the leader", func() bool { return strings.Contains(other.log(), "another node already leads") })
+	wait.Until(t, "the second node finds the leader", func() bool { return strings.Contains(other.log(), "another node already leads") })
 	other.kill()
 	f.node.kill()
 	other, url := f.startCandidate(dir, "CLUSTER_SEEDS="+seed)
-	eventually(t, "the second node waits for the leader", func() bool { return strings.Contains(other.log(), "this node waits for the node with the library") })
+	wait.Until(t, "the second node waits for the leader", func() bool { return strings.Contains(other.log(), "this node waits for the node with the library") })
 	f.start(cluster...)
 	f.demoClient.node = url
-	eventually(t, "the second node serves the leader's library", func() bool {
+	wait.Until(t, "the second node serves the leader's library", func() bool {
 		return f.api(t.Context(), http.MethodGet, "/api/files/"+id, nil, nil) == nil
 	})
 }
@@ -85,6 +87,7 @@ func TestFollowerStartsFirst(t *testing.T) {
 // TestOlderNodeFollows starts a node that cannot read the library, because a newer version of
 // TelePlay has written it. The node must follow the leader.
 func TestOlderNodeFollows(t *testing.T) {
+	needs.Program(t, "PostgreSQL")
 	t.Parallel()
 	server, err := pgtest.Start()
 	if err != nil {
@@ -103,7 +106,7 @@ func TestOlderNodeFollows(t *testing.T) {
 		t.Fatal(err)
 	}
 	older, url := f.addCandidate(t.TempDir(), database, "CLUSTER_SEEDS="+seed)
-	eventually(t, "the log of the older node says why it cannot lead", func() bool { return strings.Contains(older.log(), "a newer teleplay wrote it") })
+	wait.Until(t, "the log of the older node says why it cannot lead", func() bool { return strings.Contains(older.log(), "a newer teleplay wrote it") })
 	f.demoClient.node = url
 	if err := f.api(t.Context(), http.MethodGet, "/api/files/"+id, nil, nil); err != nil {
 		t.Errorf("the older node does not return a file of the leader's library: %v", err)

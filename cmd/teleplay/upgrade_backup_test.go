@@ -24,9 +24,9 @@ func testRestoreOfAReleasedBackup(t *testing.T, old release) {
 		t.Fatalf("the upload has the status %d", status)
 	}
 	f.sendAndWait(3)
-	wait := f.holdCall("messages.forwardMessages", 1, true)
+	waitHeld := f.holdCall("messages.forwardMessages", 1, true)
 	f.send(2)
-	wait()
+	waitHeld()
 	f.node.kill()
 
 	f.before = ":"

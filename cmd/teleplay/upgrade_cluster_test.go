@@ -13,6 +13,8 @@ import (
 
 	"github.com/teleplay/teleplay/catalog/pgtest"
 	"github.com/teleplay/teleplay/freeport"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // testUpgradeOfACluster runs a node of the released version and a node of the current version in
@@ -22,6 +24,7 @@ import (
 // released version must play the films of a person who was allowed in the chat, and those of a
 // share until it ends.
 func testUpgradeOfACluster(t *testing.T, old release) {
+	needs.Program(t, "PostgreSQL")
 	server, err := pgtest.Start()
 	if err != nil {
 		t.Fatal(err)
@@ -36,7 +39,7 @@ func testUpgradeOfACluster(t *testing.T, old release) {
 
 	f, dir := newReleasedFixture(t, old, first...), t.TempDir()
 	today, url := f.addCandidate(dir, second...)
-	eventually(t, "both nodes store files", func() bool {
+	wait.Until(t, "both nodes store files", func() bool {
 		nodes := f.statusNodes(url)
 		return len(nodes) == 2 && nodes[0].Share > 0 && nodes[1].Share > 0
 	})
@@ -84,7 +87,7 @@ func testUpgradeOfACluster(t *testing.T, old release) {
 
 	ticket := f.loginDevice(shared.id).ticket
 	today.stop()
-	eventually(t, "the released program refuses to lead", func() bool { return strings.Contains(f.node.log(), "this node cannot lead") })
+	wait.Until(t, "the released program refuses to lead", func() bool { return strings.Contains(f.node.log(), "this node cannot lead") })
 	(&userData{fixture: f, want: sha256Of(&syntheticReader{seed: shared.seed, end: shared.size}).Sum(nil)}).checkPlays(ticket)
 	_, url = f.addCandidate(dir, second...)
 	f.playAtBoth("today", url, syntheticFilm{seed: 3, size: 5<<20 + 77})
@@ -159,7 +162,7 @@ func (f *fixture) ownStatus() (n nodeInStatus) {
 // can be created through the node at url.
 func (f *fixture) waitLeader(name, url string) {
 	f.t.Helper()
-	eventually(f.t, name+" leads", func() bool {
+	wait.Until(f.t, name+" leads", func() bool {
 		return slices.ContainsFunc(f.statusNodes(url), func(n nodeInStatus) bool { return n.Name == name && n.Leads }) &&
 			callJSON(f.t.Context(), http.MethodPost, url+"/api/folders", f.token, map[string]any{"name": "led by " + name}, nil) == nil
 	})
@@ -177,7 +180,7 @@ type syntheticFilm struct {
 func (f *fixture) playAtBoth(leader, other string, film syntheticFilm) syntheticFilm {
 	f.t.Helper()
 	for _, url := range []string{f.url, other} {
-		eventually(f.t, url+" knows both nodes", func() bool {
+		wait.Until(f.t, url+" knows both nodes", func() bool {
 			known := map[string]bool{}
 			for _, n := range f.statusNodes(url) {
 				if n.State != "gone" && n.Started != nil && n.Leads == (n.Name == leader) {

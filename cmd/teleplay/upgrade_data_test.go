@@ -15,6 +15,8 @@ import (
 
 	"github.com/teleplay/teleplay/catalog/pgtest"
 	"github.com/teleplay/teleplay/freeport"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // testUpgradeOfData checks that the current version finds everything that a user has stored with
@@ -35,6 +37,7 @@ var diskCacheSettings = []string{"CACHE_DISK_SIZE=256MiB", "ADMIN_USERS=77700000
 // the database is available, the node must play cached films. But it must refuse tickets of a login
 // that has ended.
 func testUpgradeOfDataInPostgreSQL(t *testing.T, old release) {
+	needs.Program(t, "PostgreSQL")
 	server, err := pgtest.Start()
 	if err != nil {
 		t.Fatal(err)
@@ -49,7 +52,7 @@ func testUpgradeOfDataInPostgreSQL(t *testing.T, old release) {
 		t.Fatal(err)
 	}
 	f.node = startProcess(t, append(f.tg.nodeSettings(f.data, f.port), settings...), "serve", "--no-limits")
-	eventually(t, "the node responds", func() bool { return callJSON(t.Context(), http.MethodGet, f.url+"/health", "", nil, nil) == nil })
+	wait.Until(t, "the node responds", func() bool { return callJSON(t.Context(), http.MethodGet, f.url+"/health", "", nil, nil) == nil })
 	d.checkTickets()
 	if err := server.StartAgain(); err != nil {
 		t.Fatal(err)
@@ -116,7 +119,7 @@ func (f *fixture) storeData() *userData {
 		t.Fatal(err)
 	}
 	d.checkPlays(d.active.ticket)
-	eventually(t, "the film is in the disk cache", func() bool { return f.ownStatus().Disk.Bytes >= filmSize })
+	wait.Until(t, "the film is in the disk cache", func() bool { return f.ownStatus().Disk.Bytes >= filmSize })
 	d.checkTickets()
 	for _, path := range []string{
 		"/api/folders/tree", "/api/files?file_type=video", "/api/files/" + film, "/api/files/" + film + "/progress", "/api/files/continue-watching",

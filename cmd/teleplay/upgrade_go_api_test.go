@@ -6,13 +6,13 @@ import (
 
 	"golang.org/x/exp/apidiff"
 	"golang.org/x/tools/go/packages"
+
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // TestExportedAPIStillCompiles checks that programs which import packages of the last release also compile with this version.
 func TestExportedAPIStillCompiles(t *testing.T) {
-	if testing.Short() {
-		t.Skip("this test compiles the released packages, which takes long")
-	}
+	needs.Processes(t)
 	t.Parallel()
 	for _, change := range apidiff.ModuleChanges(importablePackages(t, lastRelease.source(t)), importablePackages(t, "../..")).Changes {
 		if !change.Compatible {

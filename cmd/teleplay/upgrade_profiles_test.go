@@ -4,6 +4,8 @@ import (
 	"errors"
 	"net/http"
 	"strings"
+
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // statusOf returns the HTTP status of a request. The access token may be empty.
@@ -22,7 +24,7 @@ func (f *fixture) statusOf(method, url, token string) int {
 // ticketStatus returns what a node says to the ticket in a URL. It asks again while the node cannot reach a busy leader.
 func (f *fixture) ticketStatus(url string) (status int) {
 	f.t.Helper()
-	eventually(f.t, "the node answers", func() bool {
+	wait.Until(f.t, "the node answers", func() bool {
 		status = f.statusOf("HEAD", url, "")
 		return status < http.StatusInternalServerError
 	})
@@ -56,7 +58,7 @@ func (f *fixture) checkChildProfile(leader, film string) {
 	send("POST /api/files/"+film+"/ticket", got.AccessToken, map[string]any{})
 	_, earlierTicket, _ := strings.Cut(tv.ticket, "?")
 	stream := f.url + "/api/stream/" + film
-	eventually(f.t, "the follower refuses the earlier token and ticket", func() bool {
+	wait.Until(f.t, "the follower refuses the earlier token and ticket", func() bool {
 		return f.statusOf("GET", f.url+"/api/cluster", tv.Access) == 401 && f.statusOf("HEAD", stream+"?"+earlierTicket, "") == 401
 	})
 	if status := f.statusOf("GET", f.url+"/api/admin/status", got.AccessToken); status != 401 {
@@ -66,13 +68,13 @@ func (f *fixture) checkChildProfile(leader, film string) {
 		f.t.Errorf("the follower answers a child's ticket with HTTP status %d", status)
 	}
 	checkPassword := func(want int, url string) {
-		eventually(f.t, "the follower passes a child's short app password on to the leader", func() bool { return f.statusOf("HEAD", url, got.Password) == want })
+		wait.Until(f.t, "the follower passes a child's short app password on to the leader", func() bool { return f.statusOf("HEAD", url, got.Password) == want })
 	}
 	checkPassword(200, stream)
 	send("PATCH /api/files/"+film, f.token, map[string]any{"folder_id": 0})
 	checkPassword(404, stream+"?again")
 	url := stream + "?ticket=" + got.Ticket
-	eventually(f.t, "the follower refuses a child's ticket for a hidden film", func() bool { // a busy leader may not check it in time
+	wait.Until(f.t, "the follower refuses a child's ticket for a hidden film", func() bool { // a busy leader may not check it in time
 		url += "&again" // the follower remembers the leader's answer for each URL
 		return f.statusOf("HEAD", url, "") == 404
 	})

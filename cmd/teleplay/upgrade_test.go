@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/freeport"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // release is a released version of the program. Its users upgrade to the current version, one node after the other.
@@ -27,12 +27,10 @@ var (
 
 // TestUpgrade builds the last release, and upgrades its nodes to the current version. "make soak" does the same with the first one.
 func TestUpgrade(t *testing.T) {
-	if testing.Short() {
-		t.Skip("this test builds the released program, which takes long")
-	}
+	needs.Processes(t)
 	t.Parallel()
 	releases := []release{lastRelease}
-	if long.Soak() {
+	if needs.LongVariant() {
 		releases = append(releases, firstRelease)
 	}
 	for _, old := range releases {
@@ -60,11 +58,7 @@ func TestUpgrade(t *testing.T) {
 func (r release) source(t *testing.T) string {
 	t.Helper()
 	if out, err := exec.Command("git", "cat-file", "-e", r.commit+"^{commit}").CombinedOutput(); err != nil {
-		why := fmt.Sprintf("The released program cannot be built: its commit %s is not in this repository. Fetch the whole history: git fetch --unshallow (%v: %s)", r.commit[:7], err, bytes.TrimSpace(out))
-		if os.Getenv("CI") == "true" {
-			t.Fatal(why)
-		}
-		t.Skip(why)
+		t.Fatalf("The released program cannot be built: its commit %s is not in this repository. Fetch the whole history: git fetch --unshallow (%v: %s)", r.commit[:7], err, bytes.TrimSpace(out))
 	}
 	cache, err := os.UserCacheDir()
 	if err != nil {

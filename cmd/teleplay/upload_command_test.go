@@ -13,7 +13,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // uploadRun is a process of the command upload.
@@ -36,7 +37,7 @@ func (r *uploadRun) readUntil(pattern *regexp.Regexp) []string {
 			if len(r.lines) == 0 {
 				return nil
 			}
-		case <-time.After(2 * testTimeout): // a flood wait can last a minute
+		case <-time.After(wait.Limit):
 			r.t.Fatalf("the command prints nothing more after:\n%s", &r.out)
 		}
 	}
@@ -100,7 +101,7 @@ func TestUploadCommandSendsACollectionOnce(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t, "--bots=1")
 	count := 24
-	if long.Soak() {
+	if needs.LongVariant() {
 		count = 10_000
 		f.limitPosts(1000)
 	}
@@ -202,7 +203,7 @@ func TestUploadCommandNamesBadFiles(t *testing.T) {
 		}
 		return f.api(t.Context(), http.MethodGet, "/api/uploads", nil, &list) != nil || strings.Contains(fmt.Sprint(list), "vanishing")
 	}
-	eventually(t, "the upload of the file that will vanish has begun", isUnfinished)
+	wait.Until(t, "the upload of the file that will vanish has begun", isUnfinished)
 	if err := os.Remove(path("vanishing")); err != nil {
 		t.Fatal(err)
 	}

@@ -6,14 +6,12 @@ import (
 	"fmt"
 	"net/http"
 	"path/filepath"
-	"slices"
-	"strconv"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/teleplay/teleplay/freeport"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 	_ "modernc.org/sqlite"
 )
 
@@ -32,7 +30,7 @@ var stepNames = [...]string{"received", "forwarded", "committed", "replied", "re
 
 // killsPerStep returns how often the test must kill a node after each step of an upload.
 func killsPerStep() int {
-	if long.Soak() {
+	if needs.LongVariant() {
 		return 20
 	}
 	return 2
@@ -45,41 +43,28 @@ const uploadsPerRun = 10
 // message in the storage channel and one reply, and no bot may log in again.
 func TestKilledNodeLosesNothing(t *testing.T) {
 	t.Parallel()
-	if testing.Short() {
-		t.Skip("this test kills processes for a minute")
-	}
 	k := newKillTest(t)
 	k.start()
 	k.send(1)
 	k.checkUploads(k.sent)
-	eventually(t, "both bots have a key for each of the two data centres", func() bool {
+	wait.Until(t, "both bots have a key for each of the two data centres", func() bool {
 		k.send(1) // the node downloads each sent file with one of its bots
 		k.checkUploads(k.sent)
 		return k.countLogins().Exchanges == 4
 	})
 	logins := k.countLogins()
-	var kills [len(stepNames)]int
-	for run := 0; slices.Min(kills[:]) < killsPerStep(); run++ {
-		if run == 40*killsPerStep() {
-			t.Fatalf("after %d runs the numbers of kills after each step are %v", run, kills)
-		}
-		wanted := uploadStep(slices.Index(kills[:], slices.Min(kills[:])))
-		first := k.sent + 1
-		// n is the number of the upload that the node is handling when it is killed. It is never
-		// the first upload of this run: waitStep could not tell when the node has received that
-		// one, because the upload before it has ended long ago.
-		n := first + 1 + run%(uploadsPerRun-1)
+	for run := range killsPerStep() * len(stepNames) {
+		step, first := uploadStep(run%len(stepNames)), k.sent+1
+		n := first + 1 + run%(uploadsPerRun-1) // the upload that the node is handling when it is killed
 		k.endBurst()
+		reached := k.holdAfter(step, n)
 		k.send(uploadsPerRun)
-		k.waitStep(wanted, n)
+		wait.Until(t, "the upload has reached the step "+stepNames[step], func() bool { return reached() && k.reachedStep(n) == step })
 		k.node.kill()
-		if met := k.reachedStep(n); met == wanted {
-			kills[met]++
-		}
+		k.inTelegram(http.MethodDelete, "/faults", nil, nil)
 		k.start()
 		k.checkUploads(first)
 	}
-	t.Logf("number of kills after each of the steps %v: %v", stepNames, kills)
 	if now := k.countLogins(); now != logins {
 		t.Errorf("Telegram counted the logins and key exchanges %+v, want %+v as before the first kill", now, logins)
 	}
@@ -96,8 +81,6 @@ type killTest struct {
 	db   *sql.DB
 	bot  int64
 	sent int
-	// commands is the number of commands that the bot has answered.
-	commands int
 
 	messages []int64 // ids of the uploads' messages in the chat
 	document string  // id of the last upload's document in the fake Telegram
@@ -156,14 +139,13 @@ func (k *killTest) send(n int) {
 // endBurst sends a command in both chats, so that the next files get a reply each and no summary with earlier ones.
 func (k *killTest) endBurst() {
 	k.t.Helper()
-	before := k.countCalls("messages.sendMessage")
+	before := k.tg.countCalls(k.t, "messages.sendMessage")
 	for _, chat := range []string{k.chat(1), k.chat(3)} {
 		if err := k.tg.control.do(k.t.Context(), http.MethodPost, chat+"/messages", map[string]any{"text": "/help"}, nil); err != nil {
 			k.t.Fatal(err)
 		}
 	}
-	k.commands += 2
-	eventually(k.t, "the bot answers both commands", func() bool { return k.countCalls("messages.sendMessage") >= before+2 })
+	wait.Until(k.t, "the bot answers both commands", func() bool { return k.tg.countCalls(k.t, "messages.sendMessage") >= before+2 })
 }
 
 // chat returns the path, in the fake Telegram's control API, of the chat in which upload n was
@@ -176,36 +158,32 @@ func (k *killTest) chat(n int) string {
 	return fmt.Sprintf("/users/%d/chats/%d", user.ID, k.bot)
 }
 
-// waitStep waits until upload n has finished the step g, according to the fake Telegram's counters
-// and the catalog.
-func (k *killTest) waitStep(g uploadStep, n int) {
-	k.t.Helper()
-	deadline := time.Now().Add(testTimeout)
-	for time.Now().Before(deadline) {
-		switch g {
-		case received: // the node handles uploads in order, so it has received upload n when it has forwarded upload n-1 to the storage channel
-			if k.countCalls("messages.sendMedia") >= n-1 {
-				return
-			}
-		case forwarded:
-			if k.countCalls("messages.sendMedia") >= n {
-				return
-			}
-		case committed:
-			if k.countRows("SELECT count(*) FROM bot_inbox WHERE source_message = ?", k.messages[n-1]) > 0 {
-				return
-			}
-		case replied:
-			if k.countCalls("messages.sendMessage") >= n+k.commands {
-				return
-			}
-		case replyCleared:
-			if k.countRows("SELECT count(*) FROM bot_inbox WHERE source_message = ? AND owed IS NULL", k.messages[n-1]) > 0 {
-				return
-			}
-		}
+// holdAfter keeps upload n from going beyond a step: Telegram does not answer the call that would take it further.
+// reached reports whether the node has made this call. The upload must not have been sent yet.
+func (k *killTest) holdAfter(step uploadStep, n int) (reached func() bool) {
+	if step == replyCleared { // the last step
+		return func() bool { return true }
 	}
-	k.t.Fatalf("upload %d did not reach the step %q", n, stepNames[g])
+	method := "messages.sendMedia"
+	if step >= committed {
+		method = "messages.sendMessage"
+	}
+	k.inTelegram(http.MethodPost, "/faults", map[string]any{"method": method, "count": n - 1 - k.sent, "do": map[string]any{}}, nil)
+	var fault struct{ ID, Hits int }
+	k.inTelegram(http.MethodPost, "/faults", map[string]any{
+		"method": method, "count": 0, "executed": step == forwarded || step == replied, "do": map[string]any{"drop": true},
+	}, &fault)
+	return func() bool {
+		k.inTelegram(http.MethodGet, fmt.Sprint("/faults/", fault.ID), nil, &fault)
+		return fault.Hits > 0
+	}
+}
+
+func (k *killTest) inTelegram(method, path string, in, out any) {
+	k.t.Helper()
+	if err := k.tg.control.do(k.t.Context(), method, path, in, out); err != nil {
+		k.t.Fatal(err)
+	}
 }
 
 func (k *killTest) countRows(query string, args ...any) (n int) {
@@ -216,21 +194,7 @@ func (k *killTest) countRows(query string, args ...any) (n int) {
 	return n
 }
 
-// countCalls returns the number of successful calls of a method by the main bot.
-func (k *killTest) countCalls(method string) int {
-	var out struct {
-		Totals   json.RawMessage
-		Accounts map[string]struct {
-			Methods map[string]struct {
-				OK int `json:"ok"`
-			} `json:"methods"`
-		} `json:"accounts"`
-	}
-	k.tg.getJSON(k.t, "/stats", &out)
-	return out.Accounts[strconv.FormatInt(k.bot, 10)].Methods[method].OK
-}
-
-// reachedStep returns the last step of upload n that the node had finished before it was killed.
+// reachedStep returns the last step of upload n that the node has finished.
 func (k *killTest) reachedStep(n int) uploadStep {
 	k.t.Helper()
 	message := k.messages[n-1]
@@ -262,7 +226,7 @@ func (k *killTest) copyNumber(n int) (nth int) {
 // first on. Then it checks that no file is missing or was saved twice.
 func (k *killTest) checkUploads(first int) {
 	k.t.Helper()
-	eventually(k.t, "the bot has replied to all uploads", func() bool {
+	wait.Until(k.t, "the bot has replied to all uploads", func() bool {
 		replies := k.tg.replies(k.t, k.tg.Users[0].ID, k.tg.Users[1].ID)
 		for n := first; n <= k.sent; n++ {
 			if len(replies[k.messages[n-1]]) == 0 {

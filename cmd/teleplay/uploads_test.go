@@ -8,6 +8,8 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // postsAfter returns the path of the control API that lists the next posts of the storage channel.
@@ -166,7 +168,7 @@ func (u *uploads) checkSavedOnce() {
 	var replies map[int64][]string
 	var own, summaries map[int64]int
 	saved := func(message int64) int { return max(own[message], summaries[message]) }
-	eventually(u.t, "the bot has confirmed that it has saved all files", func() bool {
+	wait.Until(u.t, "the bot has confirmed that it has saved all files", func() bool {
 		replies, own, summaries = u.tg.replies(u.t, u.user), map[int64]int{}, map[int64]int{}
 		for quoted, texts := range replies {
 			for _, text := range texts {

@@ -12,13 +12,14 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // TestKodi lets Kodi list, play and seek by WebDAV, with the node's default limits. Its network has only the
 // loopback device, so Kodi cannot reach its makers.
 func TestKodi(t *testing.T) {
-	long.Test(t, long.Always)
+	needs.Soak(t)
 	if !isolated(t) {
 		return
 	}
@@ -57,7 +58,7 @@ func TestKodi(t *testing.T) {
 			t.Logf("after the seek to 25:00, Kodi plays at %+v", k.playPast(25*60+3).Time)
 		}
 		k.call("Player.Stop", map[string]any{"playerid": 1}, nil)
-		eventually(t, "Kodi has stopped", func() bool {
+		wait.Until(t, "Kodi has stopped", func() bool {
 			var players []any
 			return k.call("Player.GetActivePlayers", map[string]any{}, &players) && len(players) == 0
 		})
@@ -82,7 +83,7 @@ type kodi struct {
 func startKodi(t *testing.T, home, source string) kodi {
 	writeKodiFile(t, filepath.Join(home, ".kodi/userdata/sources.xml"), `<sources><video><source><name>TelePlay</name><path pathversion="1">`+source+`</path></source></video></sources>`)
 	startInBackground(t, exec.Command("Xvfb", ":0", "-screen", "0", "320x240x24", "-nolock", "-nolisten", "unix")) // only the abstract socket, which belongs to the namespace
-	eventually(t, "Xvfb runs", func() bool {
+	wait.Until(t, "Xvfb runs", func() bool {
 		c, err := net.Dial("unix", "@/tmp/.X11-unix/X0")
 		return err == nil && c.Close() == nil
 	})
@@ -99,7 +100,7 @@ func startKodi(t *testing.T, home, source string) kodi {
 	cmd.Env = []string{"HOME=" + home, "DISPLAY=:0", "LANG=C.UTF-8", "PATH=" + os.Getenv("PATH")}
 	startInBackground(t, cmd)
 	k := kodi{t: t}
-	within(t, 3*testTimeout, "Kodi accepts commands", func() bool {
+	wait.Until(t, "Kodi accepts commands", func() bool {
 		conn, err := net.Dial("tcp", "127.0.0.1:9090")
 		k.conn = conn
 		return err == nil
@@ -112,7 +113,7 @@ func startKodi(t *testing.T, home, source string) kodi {
 // call runs a command, and reports whether it has worked. A command without a result must work.
 func (k kodi) call(method string, params, result any) bool {
 	k.t.Helper()
-	_ = k.conn.SetDeadline(time.Now().Add(testTimeout))
+	_ = k.conn.SetDeadline(time.Now().Add(wait.Limit))
 	err := json.NewEncoder(k.conn).Encode(map[string]any{"jsonrpc": "2.0", "id": 1, "method": method, "params": params})
 	var answer struct {
 		ID            int // 0 = a notification
@@ -131,7 +132,7 @@ type kodiEntry struct{ Label, File string }
 
 func (k kodi) list(folder string) []kodiEntry {
 	var out struct{ Files []kodiEntry }
-	eventually(k.t, "Kodi lists "+folder[strings.Index(folder, "/dav/"):], func() bool { return k.call("Files.GetDirectory", map[string]any{"directory": folder}, &out) })
+	wait.Until(k.t, "Kodi lists "+folder[strings.Index(folder, "/dav/"):], func() bool { return k.call("Files.GetDirectory", map[string]any{"directory": folder}, &out) })
 	return out.Files
 }
 
@@ -142,7 +143,7 @@ type kodiPlayer struct {
 
 // playPast waits until the player is past a second of the film.
 func (k kodi) playPast(second int) (p kodiPlayer) {
-	eventually(k.t, fmt.Sprint("Kodi plays past second ", second), func() bool {
+	wait.Until(k.t, fmt.Sprint("Kodi plays past second ", second), func() bool {
 		return k.call("Player.GetProperties", map[string]any{"playerid": 1, "properties": []string{"time", "subtitles"}}, &p) && p.Time.Minutes*60+p.Time.Seconds > second
 	})
 	return p

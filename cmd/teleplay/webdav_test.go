@@ -18,6 +18,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/freeport"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 const awkwardName = "Amélie #1 50% a+b & c;d?"
@@ -123,6 +125,7 @@ func TestRcloneChecksWebDAV(t *testing.T) {
 
 // TestDLNARecipe runs the recipe of docs/DEVICES.md. It finds, lists and reads the library as a television does.
 func TestDLNARecipe(t *testing.T) {
+	needs.Program(t, "rclone")
 	if !isolated(t) {
 		return
 	}
@@ -137,7 +140,7 @@ func TestDLNARecipe(t *testing.T) {
 	}
 	defer tv.Close()
 	var location [][]byte
-	eventually(t, "the television finds the server", func() bool {
+	wait.Until(t, "the television finds the server", func() bool {
 		_, _ = tv.WriteTo([]byte("M-SEARCH * HTTP/1.1\r\nHOST: 239.255.255.250:1900\r\nMAN: \"ssdp:discover\"\r\nMX: 1\r\nST: urn:schemas-upnp-org:device:MediaServer:1\r\n\r\n"),
 			&net.UDPAddr{IP: net.IPv4(239, 255, 255, 250), Port: 1900})
 		_ = tv.SetReadDeadline(time.Now().Add(300 * time.Millisecond))

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/freeport"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // TestWrongChannel starts a new node with a mistyped channel id. The node must not become ready,
@@ -21,7 +22,7 @@ func TestWrongChannel(t *testing.T) {
 	settings := append(tg.nodeSettings(dir, port), "PRIVATE_BIND="+metrics)
 	wrong := append(settings, "TELEGRAM_STORAGE_CHANNEL_ID=-1001234567890")
 	node := startProcess(t, wrong, "serve")
-	eventually(t, "/ready names the problem", func() bool {
+	wait.Until(t, "/ready names the problem", func() bool {
 		r, err := http.Get(fmt.Sprintf("http://127.0.0.1:%d/ready", port))
 		if err != nil {
 			return false
@@ -34,7 +35,7 @@ func TestWrongChannel(t *testing.T) {
 		return strings.Contains(string(body), "The bot cannot use the storage channel.")
 	})
 	const cure = "TELEGRAM_STORAGE_CHANNEL_ID is the id of this channel"
-	eventually(t, "the log says what to do", func() bool { return strings.Contains(node.log(), cure) })
+	wait.Until(t, "the log says what to do", func() bool { return strings.Contains(node.log(), cure) })
 	if code, out, _ := runCommand(t, settings, "status", "--once"); code != 1 || !strings.Contains(strings.Join(strings.Fields(out), " "), cure) {
 		t.Errorf("teleplay status has the exit code %d, want 1 and a text that says how to correct the channel id:\n%s", code, out)
 	}

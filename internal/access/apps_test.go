@@ -11,6 +11,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/limits"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 func TestQuickConnect(t *testing.T) {
@@ -152,6 +153,7 @@ func TestUseExtendsAnAppLogin(t *testing.T) {
 }
 
 func TestRunExtendsAppLogins(t *testing.T) {
+	needs.RaceDetector(t)
 	l := newLeader(t)
 	login := l.logIn(tv)
 	l.advance(time.Hour)
@@ -179,6 +181,7 @@ func TestUnavailableCatalogEndsNoAppLogin(t *testing.T) {
 }
 
 func TestGuessesOfShortPasswords(t *testing.T) {
+	needs.RaceDetector(t)
 	l, ctx := newLeader(t), t.Context()
 	try := func(password, address string) error { return errorOf(l.ByAppPassword(ctx, password, address)) }
 	_, used := l.password(teleplay.ScopeWatch, true)

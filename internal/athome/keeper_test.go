@@ -10,6 +10,7 @@ import (
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/catalog/sqlitetest"
 	"github.com/teleplay/teleplay/internal/athome"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 var errNoRoom = teleplay.Fail(teleplay.ErrConflict, "no_room", "")
@@ -39,6 +40,7 @@ func must(t *testing.T, err error) {
 }
 
 func TestTwoKeepsAtOnceDoNotExceedTheLimit(t *testing.T) {
+	needs.RaceDetector(t)
 	url, err := sqlitetest.Create(t.TempDir())
 	must(t, err)
 	synctest.Test(t, func(t *testing.T) {

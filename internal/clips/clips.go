@@ -8,11 +8,12 @@ package clips
 import (
 	_ "embed"
 	"encoding/json"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // Seconds is the length of the clips in clips.json.
@@ -37,9 +38,8 @@ type Clip struct {
 
 // T is the part of testing.TB that this package needs.
 type T interface {
-	Helper()
+	needs.T
 	TempDir() string
-	Fatalf(format string, args ...any)
 }
 
 func read() (input string, all []Clip) {
@@ -73,22 +73,22 @@ func Path(t T, file string) string {
 // Make makes the clip in a directory that ends with the test, and returns its path.
 func (c Clip) Make(t T) string {
 	t.Helper()
+	needs.Program(t, "ffmpeg")
 	if c.Seconds == 0 {
 		c.Seconds = Seconds
 	}
 	input, _ := read()
 	input = strings.NewReplacer("{size}", c.Size, "{rate}", c.Rate, "{seconds}", strconv.Itoa(c.Seconds)).Replace(input)
-	run := func(args ...string) string {
-		t.Helper()
-		path := filepath.Join(t.TempDir(), c.File)
-		if out, err := exec.Command("ffmpeg", slices.Concat([]string{"-nostdin", "-v", "error"}, args, []string{path})...).CombinedOutput(); err != nil {
-			t.Fatalf("make %s: %v\n%s", c.File, err, out)
-		}
-		return path
+	made, err := encodeOnce(c.File, strings.Fields(input+" "+c.Args))
+	if err == nil && c.Remux != "" {
+		made, err = encodeOnce(c.File, append([]string{"-i", made, "-c", "copy"}, strings.Fields(c.Remux)...))
 	}
-	path := run(strings.Fields(input + " " + c.Args)...)
-	if c.Remux != "" {
-		path = run(append([]string{"-i", path, "-c", "copy"}, strings.Fields(c.Remux)...)...)
+	path := filepath.Join(t.TempDir(), c.File)
+	if err == nil {
+		err = copyFile(path, made) // a test may change its file
+	}
+	if err != nil {
+		t.Fatalf("make %s: %v", c.File, err)
 	}
 	return path
 }

@@ -10,14 +10,14 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/privilege"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // TestDataDirOfAnotherUser checks that a node uses a data directory that it can write to, even if it
 // belongs to another user. If the node cannot write to the directory, the error says what to do.
 func TestDataDirOfAnotherUser(t *testing.T) {
 	if os.Geteuid() != 0 {
-		privilege.Missing(t, "giving a directory to another user needs root")
+		needs.MissingRight(t, "giving a directory to another user needs root")
 	}
 	const owner, nodeUser = 12345, 12346
 	dir := t.TempDir()

@@ -11,11 +11,13 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // TestBlockedLog checks a log whose output nobody reads for a while. It must delay the program only
 // once and only for a short time. Later the log must say how many lines are missing.
 func TestBlockedLog(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		r, w := io.Pipe()
 		log, started := NewLog(w, 0, "text"), time.Now()

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/freeport"
-	"github.com/teleplay/teleplay/privilege"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 const testClusterSecret, testSecret = "a secret of at least thirty-two bytes", "0123456789abcdef0123456789abcdef"
@@ -122,7 +122,7 @@ func TestAddresses(t *testing.T) {
 func TestDefaultHostHasBothIPVersions(t *testing.T) {
 	probe, err := net.Listen("tcp", "[::1]:0")
 	if err != nil {
-		privilege.Missing(t, "IPv6 on the loopback interface")
+		needs.MissingRight(t, "IPv6 on the loopback interface")
 	}
 	probe.Close()
 	for _, host := range []string{"", "::"} {

@@ -13,6 +13,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ffmpeg"
 	"github.com/teleplay/teleplay/internal/hls"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 func TestStartNeedsOneProcessAndOneSegment(t *testing.T) {
@@ -73,6 +74,7 @@ func TestViewersShareSegmentsAndProcesses(t *testing.T) {
 }
 
 func TestQuickSeeksLeaveOneProcess(t *testing.T) {
+	needs.RaceDetector(t)
 	for _, givesUp := range []bool{true, false} { // a proxy may not pass on that the player has given up
 		onOneNode(t, func(t *testing.T, n *testNode) {
 			p := n.player("tv", 1, converted).open(0)
@@ -97,6 +99,7 @@ func TestQuickSeeksLeaveOneProcess(t *testing.T) {
 }
 
 func TestLateRequestOfAnAbandonedSeekDoesNotWin(t *testing.T) {
+	needs.RaceDetector(t)
 	onOneNode(t, func(t *testing.T, n *testNode) {
 		p := n.player("tv", 1, converted).open(0)
 		p.play(0, 0)
@@ -127,6 +130,7 @@ func TestLateRequestOfAnAbandonedSeekDoesNotWin(t *testing.T) {
 }
 
 func TestJobEndsWithItsLastViewer(t *testing.T) {
+	needs.RaceDetector(t)
 	onOneNode(t, func(t *testing.T, n *testNode) {
 		wantNothing := func() {
 			t.Helper()
@@ -328,7 +332,7 @@ func TestDirectoryIsEmptiedAtTheStart(t *testing.T) {
 
 func TestFullDisk(t *testing.T) {
 	if _, err := os.Stat("/dev/full"); err != nil {
-		t.Skip("this system has no device that is always full")
+		needs.MissingRight(t, "this system has no device that is always full")
 	}
 	onOneNode(t, func(t *testing.T, n *testNode) {
 		if err := os.Symlink("/dev/full", filepath.Join(n.o.Dir, "1.m4s")); err != nil {
@@ -342,6 +346,7 @@ func TestFullDisk(t *testing.T) {
 
 // Players seek, give up, pause and leave at random. A request that nothing replaces must get its segment.
 func TestRandomViewers(t *testing.T) {
+	needs.RaceDetector(t)
 	for seed := range uint64(10) {
 		onOneNode(t, func(t *testing.T, n *testNode) {
 			var players sync.WaitGroup

@@ -1,8 +1,13 @@
 package convert
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/teleplay/teleplay/internal/needs"
+)
 
 func TestUsersGoBeforeGuests(t *testing.T) {
+	needs.RaceDetector(t)
 	onOneNode(t, func(t *testing.T, n *testNode) {
 		guest, owner := n.player("guest", 1, converted), n.player("owner", 2, converted)
 		guest.Guest = true

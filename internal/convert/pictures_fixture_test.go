@@ -16,6 +16,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ffmpeg"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/internal/seekable"
 )
 
@@ -34,6 +35,7 @@ type pictureNode struct {
 
 func newPictureNode(t *testing.T, film []byte) *pictureNode {
 	t.Helper()
+	needs.Program(t, "ffmpeg")
 	programs, err := picturePrograms()
 	if err != nil {
 		t.Fatal(err)
@@ -90,6 +92,7 @@ func (n *pictureNode) picture(r Request) image.Image {
 // pictureClip makes a film from a graph of filters.
 func pictureClip(t *testing.T, name, graph, args string) []byte {
 	t.Helper()
+	needs.Program(t, "ffmpeg")
 	path := filepath.Join(t.TempDir(), name)
 	out, err := exec.Command("ffmpeg", append(strings.Fields("-v error -f lavfi -i "+graph+" -c:v libx264 -preset ultrafast "+args), path)...).CombinedOutput()
 	if err != nil {

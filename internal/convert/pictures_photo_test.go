@@ -20,12 +20,14 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ffmpeg"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/internal/seekable"
 )
 
 // redPhoto returns a red photo of 800 × 200 pixels. name may end with options of vips.
 func redPhoto(t *testing.T, name, options string) []byte {
 	t.Helper()
+	needs.Program(t, "vips")
 	red, dir := image.NewRGBA(image.Rect(0, 0, 800, 200)), t.TempDir()
 	draw.Draw(red, red.Rect, image.NewUniform(color.RGBA{R: 255, A: 255}), image.Point{}, draw.Src)
 	var b bytes.Buffer
@@ -90,6 +92,7 @@ func TestPhotosInOtherFormatsAreScaled(t *testing.T) {
 }
 
 func TestColourProfileOfAPhotoIsApplied(t *testing.T) {
+	needs.Program(t, "vips")
 	convert := exec.Command("vips", "icc_transform", "stdin", ".jpg", "p3", "--input-profile", "srgb") // the red now has the values 234, 51, 35
 	convert.Stdin = bytes.NewReader(redPhoto(t, "a.png", ""))
 	photo, err := convert.Output()

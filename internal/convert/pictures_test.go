@@ -11,11 +11,10 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/clips"
 	"github.com/teleplay/teleplay/internal/facts"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 func TestFrameIsNotBlack(t *testing.T) {
-	long.Test(t, long.WithRace)
 	const lit = "testsrc2=s=160x90:r=2:d=40,drawbox=t=fill:c=black:enable="
 	for _, c := range []struct {
 		name, graph, args string
@@ -40,7 +39,6 @@ func TestFrameIsNotBlack(t *testing.T) {
 }
 
 func TestFrameLooksAsInAPlayer(t *testing.T) {
-	long.Test(t, long.WithRace)
 	// The left half is orange, and the right half dark blue.
 	const halves = "color=0xc87832:s=160x90:r=1:d=1,format=rgb24,drawbox=x=80:t=fill:c=0x202060,"
 	const rec709 = halves + "scale=out_color_matrix=bt709,format=yuv420p"
@@ -76,7 +74,6 @@ func TestFrameLooksAsInAPlayer(t *testing.T) {
 }
 
 func TestFrameFailsOnlyIfALaterTryMayHelp(t *testing.T) {
-	long.Test(t, long.WithRace)
 	film := pictureClip(t, "a.mkv", "testsrc2=s=160x90:r=2:d=2", "")
 	n := newPictureNode(t, film)
 	n.fails = teleplay.Fail(teleplay.ErrUnavailable, "flood_wait", "")
@@ -90,7 +87,6 @@ func TestFrameFailsOnlyIfALaterTryMayHelp(t *testing.T) {
 }
 
 func TestPreviewsComeOnlyFromTheCache(t *testing.T) {
-	long.Test(t, long.WithRace)
 	for _, name := range []string{"film.mkv", "film.mp4"} {
 		// The brightness tells the second. There is a keyframe every 4 s, and the noise makes each frame large.
 		film := pictureClip(t, name, "color=s=160x90:r=2:d=60,geq=lum=40+3*T:cb=128:cr=128,noise=c0s=20:c0f=t", "-g 8 -bf 2 -qp 10")
@@ -137,7 +133,6 @@ func TestPreviewsComeOnlyFromTheCache(t *testing.T) {
 
 // The film has 32 MB. The sockets to ffmpeg take a part of it that depends on the timing.
 func TestFrameNeedsFewBytes(t *testing.T) {
-	long.Test(t, long.WithRace)
 	n := newPictureNode(t, pictureClip(t, "a.mkv", "testsrc2=s=160x90:r=5:d=300", "-c:v rawvideo"))
 	if n.picture(Request{Kind: Frame}) == nil || n.downloaded.Load() > n.file.Size/2 {
 		t.Errorf("no frame, or %d of %d bytes were read", n.downloaded.Load(), n.file.Size)
@@ -145,7 +140,7 @@ func TestFrameNeedsFewBytes(t *testing.T) {
 }
 
 func TestEachKindOfFilmHasPictures(t *testing.T) {
-	long.Test(t, long.Always)
+	needs.Soak(t)
 	for _, clip := range clips.All() {
 		t.Run(clip.File, func(t *testing.T) {
 			film, err := os.ReadFile(clip.Make(t))

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/internal/playback"
 )
 
@@ -78,6 +79,7 @@ func TestConverters(t *testing.T) {
 }
 
 func TestAnotherNodeContinuesWithinTheRequest(t *testing.T) {
+	needs.RaceDetector(t)
 	for _, c := range []struct {
 		waiting, frozen bool
 		limit           time.Duration // beyond the second for the segment
@@ -128,6 +130,7 @@ func TestDrainingNodeTakesNoNewJobs(t *testing.T) {
 }
 
 func TestOnlyFaultsOfANodeLeadToTheNextOne(t *testing.T) {
+	needs.RaceDetector(t)
 	inCluster(t, func(t *testing.T, pi, desktop, laptop *testNode) {
 		missing := teleplay.Fail(teleplay.ErrNotFound, "file_missing", "The file was deleted.")
 		desktop.failAt(0, missing)

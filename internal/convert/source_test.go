@@ -12,6 +12,7 @@ import (
 	"github.com/teleplay/teleplay/internal/clips"
 	"github.com/teleplay/teleplay/internal/ffmpeg"
 	"github.com/teleplay/teleplay/internal/keep"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/internal/playback"
 	"github.com/teleplay/teleplay/internal/seekable"
 )
@@ -27,6 +28,7 @@ func (s memoryStream) Position() int64           { return s.start }
 
 // The real ffmpeg converts files in memory.
 func TestRealFilms(t *testing.T) {
+	needs.Program(t, "ffmpeg")
 	programs, err := ffmpeg.Find(t.Context(), ffmpeg.Options{})
 	if err != nil {
 		t.Fatal(err)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/details"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/internal/works"
 )
 
@@ -41,6 +42,7 @@ func TestPartsInTwoQualitiesCountOnce(t *testing.T) {
 }
 
 func TestSwitchingOffDeletesAtOnceWhileDownloadsFail(t *testing.T) {
+	needs.RaceDetector(t)
 	withWork(t, teleplay.WorkFilm, func(l *library) {
 		l.found = match(details.BySearch)
 		l.change()
@@ -54,6 +56,7 @@ func TestSwitchingOffDeletesAtOnceWhileDownloadsFail(t *testing.T) {
 }
 
 func TestLocalFilesDoNotWaitForAProvider(t *testing.T) {
+	needs.RaceDetector(t)
 	withWork(t, teleplay.WorkSeries, func(l *library) {
 		for n := 1; n <= 45; n++ {
 			id := l.add("e.mkv", "", works.Place{Role: teleplay.RoleEpisode, Season: 1, Episode: n, Order: int64(n)})

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/internal/clips/pgs"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 var (
@@ -66,6 +67,7 @@ var makeClips = sync.OnceValues(func() (map[string][]byte, error) {
 })
 
 func clips(t testing.TB) map[string][]byte {
+	needs.Program(t, "ffmpeg")
 	all, err := makeClips()
 	if err != nil {
 		t.Fatal(err)

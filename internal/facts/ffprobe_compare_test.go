@@ -14,10 +14,12 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"github.com/teleplay/teleplay/internal/facts"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 func run(t testing.TB, program string, args ...string) []byte {
 	t.Helper()
+	needs.Program(t, "ffmpeg")
 	var stderr bytes.Buffer
 	cmd := exec.Command(program, append([]string{"-v", "error"}, args...)...)
 	cmd.Stderr = &stderr

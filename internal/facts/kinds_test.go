@@ -11,7 +11,7 @@ import (
 
 	"github.com/teleplay/teleplay/internal/clips"
 	"github.com/teleplay/teleplay/internal/facts"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // TestReadAgreesWithFFprobe has the details of containers and codecs that the clips of the matrix do not have.
@@ -92,10 +92,10 @@ func TestReadAgreesWithFFprobe(t *testing.T) {
 
 func TestClipsAgreeWithFFprobe(t *testing.T) {
 	for _, clip := range clips.All() {
-		if clip.Seconds = clips.Seconds; !long.Soak() {
+		if clip.Seconds = clips.Seconds; !needs.LongVariant() {
 			clip.Seconds = 5
 		}
-		if clip.Large && !long.Soak() {
+		if clip.Large && !needs.LongVariant() {
 			continue
 		}
 		t.Run(clip.File, func(t *testing.T) {

@@ -15,7 +15,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/facts"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // countingFile has these bytes at its beginning, and repeats the filler after them.
@@ -103,7 +103,7 @@ func seeds(t testing.TB) [][]byte {
 
 func TestDamagedFilms(t *testing.T) {
 	random, rounds := rand.New(rand.NewPCG(1, 2)), 500
-	if long.Soak() {
+	if needs.LongVariant() {
 		rounds = 50_000
 	}
 	for _, film := range seeds(t) {

@@ -17,6 +17,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ffmpeg"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 func TestMain(m *testing.M) {
@@ -77,6 +78,7 @@ var installed = sync.OnceValues(func() (*ffmpeg.Programs, error) { return ffmpeg
 
 func programs(t *testing.T) *ffmpeg.Programs {
 	t.Helper()
+	needs.Program(t, "ffmpeg")
 	p, err := installed()
 	if err != nil {
 		t.Fatalf("%v (make deps installs ffmpeg)", err)
@@ -91,6 +93,7 @@ var rawFilm = sync.OnceValues(func() ([]byte, error) {
 
 func film(t *testing.T) []byte {
 	t.Helper()
+	needs.Program(t, "ffmpeg")
 	b, err := rawFilm()
 	if err != nil {
 		t.Fatal(err)

@@ -18,6 +18,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/teleplay/teleplay/internal/ffmpeg"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // others are a directory and a server of the test, with films that no process may open.
@@ -28,6 +29,7 @@ type others struct {
 }
 
 func newOthers(t *testing.T) *others {
+	needs.Program(t, "ffmpeg")
 	o := &others{dir: t.TempDir()}
 	made := exec.Command("ffmpeg", strings.Fields("-v error -f lavfi -i testsrc2=s=160x90:r=5:d=1 other.ts other.mov -movflags frag_keyframe other.mp4")...)
 	made.Dir = o.dir
@@ -81,6 +83,7 @@ func referenceMovie(t *testing.T, dir string) string {
 
 // Each playlist is first given to an ffmpeg without limits, which shows that it works.
 func TestPlaylistSavedAsFilmOpensNothingElse(t *testing.T) {
+	needs.Program(t, "ffmpeg")
 	o := newOthers(t)
 	hls := "#EXTM3U\n#EXT-X-TARGETDURATION:1\n#EXT-X-MEDIA-SEQUENCE:0\n#EXTINF:1,\n%s/other.ts\n#EXT-X-ENDLIST\n"
 	concat := "ffconcat version 1.0\nfile '%s/other.ts'\n"

@@ -14,6 +14,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ffmpeg"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 func TestBothProgramsReadTheInput(t *testing.T) {
@@ -89,6 +90,7 @@ func waitingInput() (in ffmpeg.Input, opened chan struct{}, open *atomic.Int32) 
 }
 
 func TestCloseEndsAWaitingReadAndAllReaders(t *testing.T) {
+	needs.RaceDetector(t)
 	in, opened, open := waitingInput()
 	process := start(t, programs(t), listPackets(in))
 	read := make(chan error)

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/ffmpeg"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 func TestFindSaysWhatToDo(t *testing.T) {
@@ -83,7 +83,7 @@ for n in $(seq 0 $last); do case $n in 0 | $key) echo "0, $n" ;; *) echo "0, $n,
 }
 
 func TestRealEncoderPassesTheTrial(t *testing.T) {
-	long.Test(t, long.WithRace)
+	needs.Program(t, "ffmpeg")
 	if a := find(t, ffmpeg.Options{Devices: t.TempDir()}).Trial(t.Context()); a.Encoder == "" || a.Speed <= 0 {
 		t.Errorf("got %+v", a)
 	}

@@ -17,7 +17,7 @@ import (
 	"github.com/teleplay/teleplay/internal/clips"
 	"github.com/teleplay/teleplay/internal/facts"
 	"github.com/teleplay/teleplay/internal/hls"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 const h264 = "-c:v libx264 -preset ultrafast -bf 2 -g 40 -c:a ac3 -b:a 64k "
@@ -38,7 +38,7 @@ func variants(t *testing.T, s *source, versions string, test func(t *testing.T, 
 	for i, version := range strings.Fields(versions) {
 		f := s.film(t, version)
 		for j, borders := range [][]int{{0, f.Segments()}, everyBorder(f)} {
-			if i+j == 0 || long.Soak() {
+			if i+j == 0 || needs.LongVariant() {
 				t.Run(fmt.Sprintf("%s in %d runs", version, len(borders)-1), func(t *testing.T) { test(t, version, f, s.join(t, f, borders...)) })
 			}
 		}
@@ -61,7 +61,7 @@ func TestSilenceReplacesMissingSound(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			if c.soak {
-				long.Test(t, long.Always)
+				needs.Soak(t)
 			}
 			t.Parallel()
 			s := open(t, without(plain("a.mkv", 28, ""), "a", c.from, c.to).Make(t))
@@ -95,7 +95,7 @@ func TestSilenceReplacesAnEmptyTrack(t *testing.T) {
 }
 
 func TestAStillFrameReplacesMissingPicture(t *testing.T) {
-	long.Test(t, long.Always) // TestTheStatedDurationMayBeWrong has the same repair
+	needs.Soak(t) // TestTheStatedDurationMayBeWrong has the same repair
 	for name, c := range map[string]struct {
 		file        string
 		from, to    float64
@@ -123,7 +123,7 @@ func TestTheSoundMayLastMuchLongerThanThePicture(t *testing.T) {
 	t.Parallel()
 	s := open(t, plain("a.mp4", 110, "-vf trim=end=10 -c:a aac -aac_coder fast -ac 1 -ar 48000").Make(t))
 	versions := []string{"copy-copy0", "360-copy0"}
-	if long.Soak() {
+	if needs.LongVariant() {
 		versions = append(versions, "copy-stereo0", "360-stereo0")
 	}
 	for _, version := range versions {
@@ -138,7 +138,7 @@ func TestTheSoundMayLastMuchLongerThanThePicture(t *testing.T) {
 func TestASeekFarAfterTheEndOfThePicturePlaysTheSound(t *testing.T) {
 	t.Parallel()
 	files, versions, seconds := []string{"a.ts"}, []string{"360-copy0"}, 50
-	if long.Soak() { // a last frame is repeated for a minute beside a copied sound
+	if needs.LongVariant() { // a last frame is repeated for a minute beside a copied sound
 		files, versions, seconds = append(files, "a.mkv", "a.mp4"), append(versions, "360-stereo0"), 80
 	}
 	for _, file := range files {
@@ -254,6 +254,7 @@ func TestAFragmentWithoutASizeMeansThatThePictureHasEnded(t *testing.T) {
 }
 
 func TestTheStreamBeginsAtZero(t *testing.T) {
+	needs.Program(t, "ffmpeg")
 	t.Parallel()
 	s := open(t, plain("a.mp4", 10, "").Make(t))
 	f := s.film(t, "copy-stereo0")

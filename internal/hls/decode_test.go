@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/internal/clips"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // played describes segments after another ffmpeg process has decoded them. Times are film times.
@@ -32,6 +33,7 @@ type packet struct{ time, duration float64 }
 // ffmpegOn runs ffmpeg on MP4 data in a new directory, which it returns. ffmpeg must not complain.
 func ffmpegOn(t *testing.T, mp4 []byte, args string) string {
 	t.Helper()
+	needs.Program(t, "ffmpeg")
 	dir := t.TempDir()
 	if err := os.WriteFile(filepath.Join(dir, "in.mp4"), mp4, 0o600); err != nil {
 		t.Fatal(err)

@@ -14,7 +14,7 @@ import (
 	"github.com/teleplay/teleplay/internal/facts"
 	"github.com/teleplay/teleplay/internal/ffmpeg"
 	"github.com/teleplay/teleplay/internal/hls"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/internal/playback"
 )
 
@@ -104,7 +104,7 @@ func TestALongFilmStaysInSyncAfterSeeks(t *testing.T) {
 	t.Parallel()
 	c := clips.Clip{File: "a.mkv", Size: "80x16", Rate: "24000/1001", Seconds: 24, Args: h264 + "-threads 1 -g 53 -ar 44100"}
 	seeks := 1
-	if long.Soak() {
+	if needs.LongVariant() {
 		c.Seconds, seeks = 2*3600, 20
 	}
 	s := open(t, c.Make(t))

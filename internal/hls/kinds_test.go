@@ -10,7 +10,7 @@ import (
 
 	"github.com/teleplay/teleplay/internal/clips"
 	"github.com/teleplay/teleplay/internal/hls"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 func frameRate(c clips.Clip) float64 {
@@ -59,7 +59,7 @@ func TestSegmentsOfSeparateRunsFitTogether(t *testing.T) {
 	}
 	more := map[string][]string{"download-hevc-aac.mkv": {"copy-surround0"}, "recording-h264-ac3-late-start.mkv": {"360-copy0"}}
 	for _, c := range clips.All() {
-		if !long.Soak() {
+		if !needs.LongVariant() {
 			if c.Seconds = 10; short[c.File] == "" {
 				continue
 			}
@@ -68,7 +68,7 @@ func TestSegmentsOfSeparateRunsFitTogether(t *testing.T) {
 			t.Parallel()
 			s := open(t, c.Make(t))
 			versions := []string{short[c.File]}
-			if long.Soak() {
+			if needs.LongVariant() {
 				versions = slices.Concat(allVersions(s), more[c.File], versions)
 			}
 			for _, version := range slices.Compact(slices.Sorted(slices.Values(versions))) {
@@ -78,7 +78,7 @@ func TestSegmentsOfSeparateRunsFitTogether(t *testing.T) {
 				t.Run(version, func(t *testing.T) {
 					f := s.film(t, version)
 					borders := []int{0, f.Segments() / 2, f.Segments()}
-					if long.Soak() {
+					if needs.LongVariant() {
 						borders = slices.Compact([]int{0, 1, f.Segments() / 2, f.Segments()/2 + 1, f.Segments() - 1, f.Segments()})
 					}
 					s.processes = 0

@@ -14,6 +14,7 @@ import (
 	"github.com/teleplay/teleplay/internal/facts"
 	"github.com/teleplay/teleplay/internal/ffmpeg"
 	"github.com/teleplay/teleplay/internal/hls"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/internal/playback"
 )
 
@@ -66,6 +67,7 @@ func brightness(t *testing.T, mp4 []byte, area string) []byte {
 }
 
 func TestHDRIsMappedToSDR(t *testing.T) {
+	needs.Program(t, "ffmpeg")
 	t.Parallel()
 	// 58 % of the signal of PQ is the white of paper. Without mapping it stays grey.
 	c := plain("a.mkv", 3, "-vf lutyuv=y=143 -pix_fmt yuv420p10le -color_primaries bt2020 -color_trc smpte2084 -colorspace bt2020nc")
@@ -106,6 +108,7 @@ func TestACoverInTheFirstTrackIsSkipped(t *testing.T) {
 }
 
 func TestSubtitlesAreBurntIn(t *testing.T) {
+	needs.Program(t, "ffmpeg")
 	t.Parallel()
 	// The subtitles have twice the size of the picture. The second one begins two segments before the last run does.
 	box := image.Rect(40, 60, 120, 90)

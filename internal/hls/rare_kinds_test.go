@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/internal/clips"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/internal/playback"
 )
 
@@ -78,7 +78,7 @@ func plannedVersions(s *source) (versions []string) {
 }
 
 func TestEachPlannedVersionOfARareKindCanBeMade(t *testing.T) {
-	long.Test(t, long.Always)
+	needs.Soak(t)
 	for _, c := range rareKinds {
 		t.Run(c.File, func(t *testing.T) {
 			t.Parallel()

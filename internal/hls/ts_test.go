@@ -14,7 +14,7 @@ import (
 
 	"github.com/teleplay/teleplay/internal/clips"
 	"github.com/teleplay/teleplay/internal/hls"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // toTS returns a segment as MPEG-TS, and checks the announced size. A wrong size panics, because the
@@ -64,7 +64,7 @@ func TestSegmentsAsMPEGTS(t *testing.T) {
 		"HEVC with open GOPs":        {strings.Replace(hevc, "open-gop=0", "open-gop=1", 1) + aac, "copy-copy0", true},
 		"AAC 5.1":                    {hevc + "-pix_fmt yuv420p10le " + side + "-c:a ac3", "copy-surround0", true},
 	} {
-		if c.long && !long.Soak() {
+		if c.long && !needs.LongVariant() {
 			continue
 		}
 		t.Run(name, func(t *testing.T) {

@@ -16,6 +16,7 @@ import (
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/catalog/sqlitetest"
 	"github.com/teleplay/teleplay/internal/ingest"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // library is a catalog on a simulated clock, with a record of what jobs have done.
@@ -115,6 +116,7 @@ func (l *library) want(d time.Duration, runs ...string) {
 }
 
 func TestHigherVersionRunsSlowlyAndNewFilesGoFirst(t *testing.T) {
+	needs.RaceDetector(t)
 	withLibrary(t, func(t *testing.T, l *library) {
 		stop := l.lead(l.job(1))
 		for range 3 {
@@ -169,6 +171,7 @@ func TestFileThatEndsEachLeaderIsGivenUp(t *testing.T) {
 }
 
 func TestHangingFileDelaysOnlyItsJob(t *testing.T) {
+	needs.RaceDetector(t)
 	withLibrary(t, func(t *testing.T, l *library) {
 		other := l.job(1)
 		other.Name, other.Run = "other", func(_ context.Context, f teleplay.File) (string, error) { l.note("other " + f.Name); return "", nil }
@@ -192,6 +195,7 @@ func TestJobSitsOutAFloodWait(t *testing.T) {
 }
 
 func TestNextLeaderRepeatsWhatAnOutageHasStopped(t *testing.T) {
+	needs.RaceDetector(t)
 	withLibrary(t, func(t *testing.T, l *library) {
 		stop := l.lead(l.job(1))
 		l.addFilm("missing")

@@ -13,10 +13,11 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/inventory"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 func TestChangesArriveWithinASecond(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		c, d := newCluster(t), openDisk(t, t.TempDir())
 		store(t, d, id(7, 0), kept)
@@ -39,7 +40,6 @@ func TestChangesArriveWithinASecond(t *testing.T) {
 }
 
 func TestLargeInventory(t *testing.T) {
-	long.Test(t, long.WithRace)
 	synctest.Test(t, func(t *testing.T) {
 		c := newCluster(t)
 		b := c.start("b", nil)
@@ -187,6 +187,7 @@ func TestStartingAndOlderNodes(t *testing.T) {
 
 // TestNodesAgreeAfterRandomChanges changes chunks, loses answers and restarts the node at random.
 func TestNodesAgreeAfterRandomChanges(t *testing.T) {
+	needs.RaceDetector(t)
 	for seed := range uint64(5) {
 		synctest.Test(t, func(t *testing.T) {
 			c, r := newCluster(t), rand.New(rand.NewPCG(seed, 1))

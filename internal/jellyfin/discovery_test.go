@@ -8,6 +8,9 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // distantFirst makes the first packet come from the internet, fails for the second, and notes where answers go.
@@ -35,6 +38,7 @@ func (c *distantFirst) WriteTo(p []byte, to net.Addr) (int, error) {
 }
 
 func TestDiscoveryAnswersOnlyTheLocalNetwork(t *testing.T) {
+	needs.RaceDetector(t)
 	listener, err := net.ListenPacket("udp4", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -54,7 +58,7 @@ func TestDiscoveryAnswersOnlyTheLocalNetwork(t *testing.T) {
 	for _, question := range []string{"who is JellyfinServer?", "too long", "who is EmbyServer?", "Who is JellyfinServer?"} {
 		_, _ = app.Write([]byte(question))
 	}
-	_ = app.SetReadDeadline(time.Now().Add(time.Minute))
+	_ = app.SetReadDeadline(time.Now().Add(wait.Limit))
 	answer := make([]byte, 512)
 	n, err := app.Read(answer)
 	stop()

@@ -10,7 +10,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/internal/inventory"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 func (s *simulation) currentLimit() Limit {
@@ -126,7 +126,6 @@ func (s *simulation) keepSeason() []teleplay.File {
 }
 
 func TestALostNodesShareComesBackAfterTheWait(t *testing.T) {
-	long.Test(t, long.WithRace)
 	simulate(t, equalNodes(3, 64, 150), func(s *simulation) {
 		files := s.keepSeason()
 		share := s.keptChunks()[2]
@@ -163,9 +162,8 @@ func TestTheFirstFilesBecomeWholeIfTheOtherNodesHaveTooLittleRoom(t *testing.T) 
 }
 
 func TestALaptopThatLeavesEachDayCausesNoDownloads(t *testing.T) {
-	long.Test(t, long.WithRace)
 	atHome := 10 * time.Minute
-	if long.Soak() {
+	if needs.LongVariant() {
 		atHome = 23 * time.Hour
 	}
 	simulate(t, equalNodes(3, 400, 100), func(s *simulation) {

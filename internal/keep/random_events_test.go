@@ -9,14 +9,15 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/inventory"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // TestASiteSettlesAfterRandomEvents checks that each file ends up whole or has a problem that says why not, that
 // all limits hold, and that the planner then rests.
 func TestASiteSettlesAfterRandomEvents(t *testing.T) {
+	needs.RaceDetector(t)
 	seeds := uint64(12)
-	if long.Soak() {
+	if needs.LongVariant() {
 		seeds = 500
 	}
 	for seed := range seeds {

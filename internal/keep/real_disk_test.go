@@ -11,12 +11,14 @@ import (
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/cache/sum"
 	"github.com/teleplay/teleplay/internal/inventory"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/internal/sleep"
 )
 
 // TestThePlannerAgreesWithARealDisk checks what the simulated disks assume: the units of the room, what is
 // protected, and what a release does.
 func TestThePlannerAgreesWithARealDisk(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		disk, err := cache.OpenDisk(cache.DiskOptions{Dir: t.TempDir(), Size: 16 * mib, Free: 1})
 		if err != nil {

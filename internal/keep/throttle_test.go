@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
 )
 
 var errOutage = teleplay.Fail(teleplay.ErrUnavailable, "upstream_timeout", "Telegram does not answer.")
@@ -71,7 +70,6 @@ func TestTheBytesOfADaySurviveARestart(t *testing.T) {
 }
 
 func TestAFloodWaitSlowsFillingForALongWhile(t *testing.T) {
-	long.Test(t, long.WithRace)
 	simulate(t, equalNodes(2, 64, 4000), func(s *simulation) {
 		s.keep(fileOf(1, 4000*mib))
 		s.start()
@@ -94,7 +92,6 @@ func TestAFloodWaitSlowsFillingForALongWhile(t *testing.T) {
 }
 
 func TestAnOutageCausesFewTriesAndFillingResumes(t *testing.T) {
-	long.Test(t, long.WithRace)
 	for _, files := range []int32{1, 400} {
 		simulate(t, equalNodes(2, 64, 1000), func(s *simulation) {
 			list := filesOf(files, 400*mib/int64(files))

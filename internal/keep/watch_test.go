@@ -13,6 +13,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // episodeRate is the bytes a second of the episodes in these tests, which last 20 minutes.
@@ -238,6 +239,7 @@ func TestWhichReadingCountsAsWatching(t *testing.T) {
 }
 
 func TestReadingsFollowAPlayerUntilItLeaves(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		var r Readings
 		f := teleplay.File{Kind: teleplay.Video, Size: 1200 * episodeRate, Duration: 1200}

@@ -7,7 +7,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/inventory"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // stretchOf returns the MiB of a file from one number to before another.
@@ -63,6 +63,7 @@ func TestViewersComeBeforeKeptFilesAndTheNight(t *testing.T) {
 }
 
 func TestViewersShareTheLineAndTheRoom(t *testing.T) {
+	needs.RaceDetector(t)
 	simulate(t, equalNodes(3, 400, 0), func(s *simulation) {
 		films := filesOf(3, 2000*mib)
 		s.wish(wishFrom(films[0], 0), wishFrom(films[1], 0), wishFrom(films[2], 0), wishFrom(films[2], 0))
@@ -97,7 +98,6 @@ func TestAnEpisodeIsFilledAtTheRateOfTheLine(t *testing.T) {
 }
 
 func TestFillingFollowsASeekAndEndsWithTheWish(t *testing.T) {
-	long.Test(t, long.WithRace)
 	// On the slowest line an extent takes longer than a call between nodes may.
 	for _, rate := range []int64{25 * mib, mib, mib / 16} {
 		simulate(t, equalNodes(1, 4000, 0), func(s *simulation) {
@@ -123,7 +123,6 @@ func TestFillingFollowsASeekAndEndsWithTheWish(t *testing.T) {
 }
 
 func TestTheWindowOfASmallCacheMovesAndFetchesNothingTwice(t *testing.T) {
-	long.Test(t, long.WithRace)
 	for _, nodes := range [][]inventory.Node{equalNodes(1, 64, 0), {nodeWith("a", 64, 0), nodeWith("b", 200, 0), nodeWith("c", 64, 0)}} {
 		simulate(t, nodes, func(s *simulation) {
 			const lead = 12 // MiB between the viewer and the wish

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // zeroStream is a Stream of zeros.
@@ -56,7 +56,7 @@ func (f *sparseFile) ReadAt(p []byte, offset int64) (int, error) {
 
 // The size of the first file and the offset of the second do not fit into 32 bits.
 func TestArchiveWithAFileAbove4GiB(t *testing.T) {
-	long.Test(t, long.Always)
+	needs.Soak(t)
 	streams := &Streams{open: func(_ string, _ teleplay.File, r teleplay.Range) Stream { return &zeroStream{left: r.Length} }}
 	transfer := &Transfer{streams: streams, files: []teleplay.File{{Name: "Film.mkv", Size: 4<<30 + 5}, {Name: "Film.srt", Size: 7}}}
 	out := &sparseFile{writes: map[int64][]byte{}}

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/internal/paths"
 )
 
@@ -24,6 +25,7 @@ func (p *slowPaths) List(context.Context, int32, []string) ([]paths.Entry, error
 }
 
 func TestFewFoldersAreListedAtOnce(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		slow := &slowPaths{done: make(chan struct{})}
 		view := &View{library: New(Options{Paths: slow}).Unprepared()}

@@ -17,6 +17,7 @@ import (
 	"github.com/teleplay/teleplay/internal/details"
 	"github.com/teleplay/teleplay/internal/lookup"
 	"github.com/teleplay/teleplay/internal/lookup/lookuptest"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/internal/works"
 )
 
@@ -273,6 +274,7 @@ func TestThePageOfAProxyIsNotNoMatch(t *testing.T) {
 }
 
 func TestRateLimits(t *testing.T) {
+	needs.RaceDetector(t)
 	run(t, "are kept", func(t *testing.T, s setup) {
 		ask := func(q details.Question) {
 			if _, err := s.Find(t.Context(), q); err != nil {

@@ -12,9 +12,11 @@ import (
 
 	"github.com/teleplay/teleplay/internal/lookup"
 	"github.com/teleplay/teleplay/internal/lookup/lookuptest"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 func TestPostersOfCandidates(t *testing.T) {
+	needs.RaceDetector(t)
 	run(t, "", func(t *testing.T, s setup) {
 		s.catalog.work.Name = series("Tide", 0).Name
 		for id := 1; id <= 5; id++ {

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/internal/receiver"
 )
 
@@ -29,6 +30,7 @@ func TestSizes(t *testing.T) {
 }
 
 func TestPartsInAnyOrderBecomeSegments(t *testing.T) {
+	needs.RaceDetector(t)
 	withReceiver(t, 3, func(f *fixture) {
 		u := f.begin(7*part + 5)
 		f.segmentSize = part
@@ -79,6 +81,7 @@ func TestBadPiecesAreRefused(t *testing.T) {
 }
 
 func TestOneRequestSendsManyPartsAtOnce(t *testing.T) {
+	needs.RaceDetector(t)
 	withReceiver(t, 0, func(f *fixture) {
 		u := f.begin(48 * part)
 		u.succeeds(u.append(0, 48*part))
@@ -243,6 +246,7 @@ func TestRefusedPostStopsTheUpload(t *testing.T) {
 }
 
 func TestDroppedUploadLosesItsPosts(t *testing.T) {
+	needs.RaceDetector(t)
 	cancelAt := func(step string, result func(context.Context) error) func(upload) {
 		return func(u upload) {
 			u.tg.onStep(step, 1, func(ctx context.Context) error { u.cancel(); return result(ctx) })
@@ -307,6 +311,7 @@ func TestActiveUploadStays(t *testing.T) {
 
 // Each stalled client holds a buffer, and there are more of them than buffers.
 func TestStalledClientsStarveNobody(t *testing.T) {
+	needs.RaceDetector(t)
 	withReceiver(t, 0, func(f *fixture) {
 		var stalled sync.WaitGroup
 		silence, end := io.Pipe()
@@ -326,6 +331,7 @@ func TestStalledClientsStarveNobody(t *testing.T) {
 }
 
 func TestBuffersAreBounded(t *testing.T) {
+	needs.RaceDetector(t)
 	withReceiver(t, 0, func(f *fixture) {
 		var requests sync.WaitGroup
 		for range 12 {

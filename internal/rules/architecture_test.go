@@ -88,12 +88,14 @@ var allowedImports = map[string][]string{
 
 	// The following packages are only for tests.
 	"internal/rules":     {},
-	"internal/clips":     {},
+	"internal/clips":     {"internal/needs"},
 	"internal/clips/pgs": {},
-	"internal/long":      {},
+	"internal/needs":     {"privilege"},
+	"internal/runtests":  {"internal/needs"},
+	"internal/wait":      {},
 	"privilege":          {},
 	"deploy":             {},
-	"catalog/pgtest":     {},
+	"catalog/pgtest":     {"internal/needs"},
 	"catalog/sqlitetest": {"catalog"},
 	"ring/ringtest":      {},
 	"node/nodetest":      {},

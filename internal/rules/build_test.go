@@ -6,7 +6,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -41,14 +40,15 @@ func checkLockFile(t *testing.T, file string) {
 }
 
 // TestMakefileNamesNoTest checks that the Makefile has no name of a test. A renamed test would run
-// in the wrong part or not at all, and nobody would notice.
+// in the wrong part or not at all, and nobody would notice. A target that repeats some tests on demand, such as
+// "make honesty", selects them by a word, and fails if none has run.
 func TestMakefileNamesNoTest(t *testing.T) {
 	b, err := os.ReadFile("Makefile")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, name := range regexp.MustCompile(`\b(Test|Fuzz)[A-Z]\w*`).FindAllString(string(b), -1) {
-		t.Errorf("the Makefile names %s: let the test say with internal/long when it runs", name)
+		t.Errorf("the Makefile names %s: let the test say with internal/needs what it needs", name)
 	}
 }
 
@@ -69,41 +69,6 @@ func TestPartsEndWithATable(t *testing.T) {
 		if strings.Count(before, "made first") != 1 || !strings.Contains(before, "== goal-good: started\nmade good\n== goal-good: done in T\n") {
 			t.Errorf("%s: want each part announced and made once:\n%s", c.stage, out)
 		}
-	}
-}
-
-func TestTestsAreFoundByTheirCode(t *testing.T) {
-	files := fstest.MapFS{
-		"a/one_test.go": {Data: []byte(`package a
-func TestMarked(t *testing.T) {
-	mark()
-}
-// TestOther does not call mark().
-func TestOther(t *testing.T) { unrelated(); t.Run("", TestMarked) }
-func TestIndirect(t *testing.T) { f.outer() }
-func (f *fixture) outer() { inner() }
-func inner() { mark() }
-`)},
-		"a/two_test.go": {Data: []byte("//go:build !race\npackage a\nfunc TestNoRace(t *testing.T) {}\nfunc unrelated() {}\n")},
-		"b/b_test.go":   {Data: []byte("package b\nfunc TestMarked(t *testing.T) {}\n")},
-		"c/c_test.go":   {Data: []byte("package c\nfunc TestMain(m *testing.M) { mark() }\nfunc TestAny(t *testing.T) {}\n")},
-		"d/d.go":        {},
-		// This script replaces "go test -exec PROGRAM FOLDER...". It prints the arguments of each test binary.
-		"go": {Mode: 0o755, Data: []byte("#!/bin/sh\nprogram=$2; shift 2\nfor d; do (cd $d && eval $program echo $d); done\n")},
-	}
-	out, err := runScript(t, files, "tests-with.sh", "mark[(]|go:build !race", "a b c d", "./go")
-	var got []string
-	for line := range strings.Lines(out) {
-		for _, name := range regexp.MustCompile(`Test\w+`).FindAllString(line, -1) {
-			got = append(got, line[:1]+"."+name)
-		}
-	}
-	slices.Sort(got)
-	if want := []string{"a.TestIndirect", "a.TestMarked", "a.TestNoRace", "c.TestAny"}; err != nil || !slices.Equal(got, want) {
-		t.Errorf("ran %v, want %v; error %v:\n%s", got, want, err, out)
-	}
-	if out, err := runScript(t, files, "tests-with.sh", "nowhere", "a b c d", "./go"); err == nil {
-		t.Errorf("no test matches, but the script passed:\n%s", out)
 	}
 }
 

@@ -47,7 +47,7 @@ func TestNoInitFunctionsNorDirectOutput(t *testing.T) {
 		if s.test {
 			continue
 		}
-		cmd := strings.HasPrefix(s.pkg, "cmd/")
+		cmd := strings.HasPrefix(s.pkg, "cmd/") || s.file.Name.Name == "main"
 		for _, i := range s.imports() {
 			if i == "log" && !cmd {
 				t.Errorf("%s imports log: accept a *slog.Logger as an option instead", s.name)
@@ -75,7 +75,7 @@ func TestNoInitFunctionsNorDirectOutput(t *testing.T) {
 			}
 			switch name := x.Name + "." + sel.Sel.Name; name {
 			case "fmt.Print", "fmt.Printf", "fmt.Println", "os.Exit":
-				t.Errorf("%s: only cmd may call %s: return an error or log instead", s.position(sel), name)
+				t.Errorf("%s: only a command may call %s: return an error or log instead", s.position(sel), name)
 			case "time.Sleep":
 				t.Errorf("%s: time.Sleep cannot be cancelled: wait for a timer and a context instead", s.position(sel))
 			}

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/long"
 	"github.com/teleplay/teleplay/node/peer"
 	"github.com/teleplay/teleplay/ring"
 	"github.com/teleplay/teleplay/ring/ringtest"
@@ -58,7 +57,6 @@ func (g *gossipNodes) join(id *ring.Identity) {
 
 // TestAlarms causes problems, one at a time. Each must raise its alarm in time, and no other alarm.
 func TestAlarms(t *testing.T) {
-	long.Test(t, long.WithRace)
 	// An event causes the problem of a subtest. The test calls it once a second; second counts
 	// these calls from 0.
 	type event = func(g *gossipNodes, s *observation, second int)

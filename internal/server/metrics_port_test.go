@@ -25,6 +25,8 @@ import (
 	"github.com/teleplay/teleplay/internal/convert"
 	"github.com/teleplay/teleplay/internal/ffmpeg"
 	"github.com/teleplay/teleplay/internal/keep"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 	"github.com/teleplay/teleplay/node"
 	api "github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/telegram"
@@ -157,6 +159,7 @@ func TestMetricsPortInUse(t *testing.T) {
 // TestMetricsPortEnds checks that running requests to the metrics port end together with the port,
 // and that serve returns if the port was closed before.
 func TestMetricsPortEnds(t *testing.T) {
+	needs.RaceDetector(t)
 	log := slog.New(slog.DiscardHandler)
 	ln := listenMetrics("127.0.0.1:0", log)
 	ctx, stop := context.WithCancel(t.Context())
@@ -178,7 +181,7 @@ func TestMetricsPortEnds(t *testing.T) {
 	for _, c := range []chan struct{}{ended, requested} {
 		select {
 		case <-c:
-		case <-time.After(time.Minute):
+		case <-time.After(wait.Limit):
 			t.Fatal("the metrics port or its running request did not end")
 		}
 	}

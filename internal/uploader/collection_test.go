@@ -7,6 +7,8 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 func TestOnlyNewAndChangedFilesAreSent(t *testing.T) {
@@ -241,6 +243,7 @@ func TestNextRunContinuesOnlyTheSameVersion(t *testing.T) {
 }
 
 func TestWatch(t *testing.T) {
+	needs.RaceDetector(t)
 	test(t, func(f *fixture) {
 		f.command.Watch = true
 		f.write("old", 1)

@@ -8,12 +8,15 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 var errRefused = errors.New("connection refused")
 
 // This is a model of the line on a simulated clock. "make bench" measures the real speed.
 func TestPiecesKeepTheLineBusy(t *testing.T) {
+	needs.RaceDetector(t)
 	for _, c := range []struct {
 		speed float64
 		size  int
@@ -52,6 +55,7 @@ func TestLargeFilesGoOneAfterAnother(t *testing.T) {
 }
 
 func TestSmallFilesGoAtOnce(t *testing.T) {
+	needs.RaceDetector(t)
 	test(t, func(f *fixture) {
 		f.rtt = time.Second
 		for _, name := range "abcdefgh" {
@@ -64,6 +68,7 @@ func TestSmallFilesGoAtOnce(t *testing.T) {
 }
 
 func TestLimitIsForAllFiles(t *testing.T) {
+	needs.RaceDetector(t)
 	for limit, want := range map[string]time.Duration{"1MB/s": 6 * time.Second, "10 KB/s": 614 * time.Second} {
 		test(t, func(f *fixture) {
 			f.command.Limit = limit
@@ -112,6 +117,7 @@ func (f *fixture) failBetween(from, until time.Duration) {
 }
 
 func TestOutages(t *testing.T) {
+	needs.RaceDetector(t)
 	files := func(f *fixture) {
 		f.speed = part
 		for _, name := range "abcdef" {

@@ -1,11 +1,10 @@
-//go:build !race
-
 package works_test
 
 import (
 	"runtime"
 	"testing"
 
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/internal/works"
 )
 
@@ -19,6 +18,7 @@ func allocatedBytes(call func()) uint64 {
 }
 
 func TestVersionsOfOneFilmCostLinearWork(t *testing.T) {
+	needs.NoRaceDetector(t)
 	few, many := filesOfOneTitle(versionForms, 200), filesOfOneTitle(versionForms, 800)
 	a, b := allocatedBytes(func() { works.Group(few) }), allocatedBytes(func() { works.Group(many) })
 	if b > 5*a {
@@ -27,6 +27,7 @@ func TestVersionsOfOneFilmCostLinearWork(t *testing.T) {
 }
 
 func TestUnitOfPlainFolderIsFoundQuickly(t *testing.T) {
+	needs.NoRaceDetector(t)
 	path := []string{"Films", "The Last Lighthouse (2019)"}
 	if n := testing.AllocsPerRun(100, func() { works.UnitDepth(path) }); n > 10 {
 		t.Errorf("got %v allocations, want at most 10", n)

@@ -55,7 +55,7 @@ type API struct {
 	responses   responseCounter
 
 	// These have the values of the constants with the same names, or others in tests.
-	leaderWait, refreshWait, responseStall time.Duration
+	leaderWait, refreshWait, responseStall, heartbeatInterval time.Duration
 }
 
 // lifetime tells requests how far the shutdown of the API has come.

@@ -13,6 +13,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -97,6 +98,7 @@ func TestArchiveKeepsFolders(t *testing.T) {
 
 // A follower that shuts down ends event streams at once, but lets an archive finish.
 func TestForwardedArchiveSurvivesDrain(t *testing.T) {
+	needs.RaceDetector(t)
 	const half = 256 << 10
 	source, feed := io.Pipe()
 	srv := newTestServer(t)

@@ -22,7 +22,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node"
 	"github.com/teleplay/teleplay/node/api"
 )
@@ -171,10 +171,11 @@ func (s countingSender) SendFile(f *os.File, offset, n int) (int, error) {
 // Slow, leaving and pipelining clients get no wrong byte, with and without TLS, while both caches replace their chunks
 // and files are damaged. "make soak" compares a million responses.
 func TestNoWrongBytesWhileTheCacheTurnsOver(t *testing.T) {
+	needs.RaceDetector(t)
 	v := &turnover{film: make([]byte, 24<<20), cacheDir: t.TempDir(), step: 50}
 	v.advanced = sync.NewCond(&v.mu)
 	wanted := 2000
-	if long.Soak() {
+	if needs.LongVariant() {
 		wanted, v.step = 1_000_000, 250
 	}
 	_, _ = rand.NewChaCha8([32]byte{}).Read(v.film)

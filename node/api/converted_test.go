@@ -138,11 +138,7 @@ func TestConvertedFilmsBehindAnOlderLeader(t *testing.T) {
 		convertedPath(f.ID) + "0.m4s?ticket=" + srv.ticket(token, f.ID, "").Ticket: 200,
 		fmt.Sprintf("/api/stream/%d", f.ID):                                        200,
 	} {
-		got := 503
-		for try := 0; try < 20 && got == 503; try++ { // on a busy machine, the leader may seem silent
-			got = follower.do(call{method: "GET", path: path, token: token}).StatusCode
-		}
-		if got != want {
+		if got := follower.do(call{method: "GET", path: path, token: token}).StatusCode; got != want {
 			t.Errorf("%.60s: got status %d, want %d", path, got, want)
 		}
 	}

@@ -16,6 +16,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -95,11 +97,7 @@ func TestDisconnectEndsStream(t *testing.T) {
 					must(t, err)
 				}
 				disconnect(c.(*net.TCPConn))
-				select {
-				case <-s.closed:
-				case <-time.After(10 * time.Second):
-					t.Fatal("the stream of a disconnected client did not end within 10 s")
-				}
+				wait.For(t, "the end of the stream", s.closed)
 			})
 		}
 	}
@@ -119,21 +117,28 @@ func TestStreamsMayPause(t *testing.T) {
 	}
 }
 
+// If a device disconnects while a node holds its login request, the request ends.
 func TestDisconnectDuringCodeRequest(t *testing.T) {
-	srv := newTestServer(t)
-	c := decode[loginCode](t, srv.wantStatus(200, call{method: "POST", path: generate, body: map[string]any{"device_name": "x"}}))
-	ctx, cancel := context.WithCancel(t.Context())
-	body := fmt.Sprintf(`{"device_code":%q,"wait":25}`, *c.DeviceCode)
-	req, err := http.NewRequestWithContext(ctx, "POST", "http://"+srv.addr+verify, bytes.NewReader([]byte(body)))
-	must(t, err)
-	done := make(chan struct{})
-	go func() { defer close(done); _, _ = srv.client.Do(req) }()
-	cancel()
-	<-done
-	start := time.Now()
-	must(t, srv.stop()) // srv.stop waits until the running request has been handled
-	if took := time.Since(start); took > 2*time.Second {
-		t.Errorf("the handler of a disconnected client ended only after %v", took)
+	needs.RaceDetector(t)
+	for name, start := range map[string]func(*testServer, func(*options)) *testServer{
+		"leader":   func(srv *testServer, change func(*options)) *testServer { return srv.anotherNode(change) },
+		"follower": (*testServer).followerOverNetwork,
+	} {
+		t.Run(name, func(t *testing.T) {
+			polls := make(chan context.Context, 1)
+			srv := start(newTestServer(t), func(o *options) { o.Library = pollNotifyingLibrary{o.Library, polls} })
+			c := decode[loginCode](t, srv.wantStatus(200, call{method: "POST", path: generate, body: map[string]any{"device_name": "x"}}))
+			conn, err := net.Dial("tcp", srv.addr)
+			must(t, err)
+			body, asked := fmt.Sprintf(`{"device_code":%q,"wait":25}`, *c.DeviceCode), time.Now()
+			fmt.Fprintf(conn, "POST %s HTTP/1.1\r\nHost: x\r\nContent-Length: %d\r\n\r\n%s", verify, len(body), body)
+			held := wait.For(t, "the request", polls)
+			must(t, conn.Close())
+			wait.For(t, "the end of the request", held.Done())
+			if time.Since(asked) >= 25*time.Second {
+				t.Error("the request of a disconnected device was held for as long as it had asked")
+			}
+		})
 	}
 }
 

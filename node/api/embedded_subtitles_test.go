@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // giveTrack lets a file begin like a Matroska film that has only a SubRip track.
@@ -20,6 +21,7 @@ func (srv *testServer) giveTrack(f teleplay.File) {
 
 // subtitledFilm returns a film of 20 s with English sound, and these subtitles: English, English forced, French PGS, VobSub.
 func subtitledFilm(t *testing.T) []byte {
+	needs.Program(t, "ffmpeg")
 	path := filepath.Join(t.TempDir(), "film.mkv")
 	command := exec.Command("ffmpeg", append(strings.Fields("-v error -copyts -f lavfi -i color=black:160x90:1:d=20 -f lavfi -i anullsrc=r=8000:d=20 -f srt -i - -fix_sub_duration "+
 		"-i ../../internal/clips/pgs/testdata/boxes.sup -map 0 -map 1 -map 2 -map 2 -map 3 -map 3 -c:v libx264 -preset ultrafast -pix_fmt yuv420p -g 2 -c:a flac -c:s copy -c:s:3 dvdsub "+

@@ -25,6 +25,7 @@ type eventRoutes struct {
 	*lifetime
 	disconnects *disconnects
 	limits      *limits.Set
+	heartbeat   *time.Duration
 }
 
 const (
@@ -143,7 +144,7 @@ func (f *eventStream) Read(p []byte) (int, error) {
 // without events, it writes a "beat" event. It returns io.EOF when the stream must end, for example
 // because this node shuts down.
 func (f *eventStream) waitForEvents() error {
-	timer := time.NewTimer(heartbeatInterval)
+	timer := time.NewTimer(*f.heartbeat)
 	defer timer.Stop()
 	for {
 		changed := f.view.Changed()

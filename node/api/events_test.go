@@ -14,7 +14,8 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -66,8 +67,23 @@ func (f *eventReader) close() {
 	}
 }
 
-// next returns the next event of the stream. It waits up to 5 s, and checks the event against
-// openapi.json.
+// untilEnd waits until the server ends the stream, and returns the remaining events.
+func (f *eventReader) untilEnd() (rest []event) {
+	f.t.Helper()
+	for limit := time.After(wait.Limit); ; {
+		select {
+		case e, open := <-f.events:
+			if !open {
+				return rest
+			}
+			rest = append(rest, e)
+		case <-limit:
+			f.t.Fatal("the event stream is still open")
+		}
+	}
+}
+
+// next returns the next event of the stream. It checks the event against openapi.json.
 func (f *eventReader) next() event {
 	f.t.Helper()
 	select {
@@ -77,8 +93,8 @@ func (f *eventReader) next() event {
 		}
 		checkEvent(f.t, e)
 		return e
-	case <-time.After(5 * time.Second):
-		f.t.Fatal("the event stream sent no event within 5 s")
+	case <-time.After(wait.Limit):
+		f.t.Fatal("the event stream sent no event")
 	}
 	return event{}
 }
@@ -93,6 +109,7 @@ func (f *eventReader) want(name, part string) event {
 }
 
 func TestEvents(t *testing.T) {
+	needs.RaceDetector(t)
 	srv := newTestServer(t)
 	l := srv.login(srv.ada)
 	f := srv.openEvents(l.AccessToken, "")
@@ -123,6 +140,7 @@ func TestEvents(t *testing.T) {
 // A client that opens its event stream again and again, also after a restart of the node, gets each
 // event exactly once.
 func TestEventsContinueAfterReconnect(t *testing.T) {
+	needs.RaceDetector(t)
 	database := "sqlite:///" + filepath.Join(t.TempDir(), "teleplay.db")
 	srv := newTestServerWithDB(t, database)
 	token := srv.login(srv.ada).AccessToken
@@ -168,7 +186,6 @@ func TestEventsContinueAfterReconnect(t *testing.T) {
 // files that were moved to the trash later. The client must get the newest event, and none of the
 // outdated ones.
 func TestEventsAfterManyOutdatedOnes(t *testing.T) {
-	long.Test(t, long.WithRace)
 	srv := newTestServer(t)
 	token := srv.login(srv.ada).AccessToken
 	folder, err := srv.db.AddFolder(t.Context(), srv.ada.ID, "Films", 0)
@@ -189,6 +206,7 @@ func TestEventsAfterManyOutdatedOnes(t *testing.T) {
 // A client that opens its event stream again after a file was added and renamed also gets the event
 // "added".
 func TestAddedEventIsKept(t *testing.T) {
+	needs.RaceDetector(t)
 	srv := newTestServer(t)
 	token := srv.login(srv.ada).AccessToken
 	start := srv.openEvents(token, "").next()
@@ -210,6 +228,7 @@ func TestAddedEventIsKept(t *testing.T) {
 // If a folder changes several times while a client is not connected, the client later gets only one
 // "changed" event, with the current state.
 func TestEventsOfOneObjectAreMerged(t *testing.T) {
+	needs.RaceDetector(t)
 	srv := newTestServer(t)
 	l := srv.login(srv.ada)
 	start := srv.openEvents(l.AccessToken, "").next()
@@ -236,11 +255,13 @@ func (libraryWithoutOldEvents) Events(context.Context, int32, int64, int) ([]tel
 
 // If the library has deleted events that a client has missed, the client gets a "resync" event.
 func TestEventsAfterDeletedOnes(t *testing.T) {
+	needs.RaceDetector(t)
 	srv := newTestServer(t, func(o *options) { o.Library = libraryWithoutOldEvents{o.Library} })
 	srv.openEvents(srv.login(srv.ada).AccessToken, "0").want("resync", "{}")
 }
 
 func TestEventsAfterUnknownRevision(t *testing.T) {
+	needs.RaceDetector(t)
 	srv := newTestServer(t)
 	l := srv.login(srv.ada)
 	for _, last := range []string{"999999", "-1", "x", "99999999999999999999"} {
@@ -249,6 +270,7 @@ func TestEventsAfterUnknownRevision(t *testing.T) {
 }
 
 func TestEventsEndWithSession(t *testing.T) {
+	needs.RaceDetector(t)
 	srv := newTestServer(t)
 	l, other := srv.login(srv.ada), srv.login(srv.ada)
 	mine, others := srv.openEvents(l.AccessToken, ""), srv.openEvents(other.AccessToken, "")
@@ -258,7 +280,7 @@ func TestEventsEndWithSession(t *testing.T) {
 	ended := fmt.Sprintf(`{"id":%d,"ended":true}`, l.SessionID)
 	mine.want("session", ended)
 	others.want("session", ended)
-	if e, ok := <-mine.events; ok {
+	if e := mine.untilEnd(); len(e) > 0 {
 		t.Errorf("after its login session had ended, the client got another event: %+v", e)
 	}
 	srv.add(srv.ada, teleplay.File{Size: 1})
@@ -266,23 +288,18 @@ func TestEventsEndWithSession(t *testing.T) {
 }
 
 func TestEventStreamLimit(t *testing.T) {
+	needs.RaceDetector(t)
 	srv := newTestServer(t, func(o *options) { o.Limits.EventStreams = 2 })
 	l := srv.login(srv.ada)
 	first := srv.openEvents(l.AccessToken, "")
 	srv.openEvents(l.AccessToken, "").next()
 	srv.wantError(429, "rate_limited", call{method: "GET", path: "/api/events", token: l.AccessToken})
 	first.close()
-	deadline := time.Now().Add(5 * time.Second)
-	for {
+	wait.Until(t, "the closed stream no longer counts towards the limit", func() bool {
 		a := srv.raw(call{method: "GET", path: "/api/events", token: l.AccessToken})
 		_ = a.Body.Close()
-		if a.StatusCode == 200 {
-			return
-		}
-		if time.Now().After(deadline) {
-			t.Fatal("the event stream of a disconnected client still counts towards the user's limit")
-		}
-	}
+		return a.StatusCode == 200
+	})
 }
 
 // libraryWithoutEvents is a library that never has new events.

@@ -89,7 +89,7 @@ func StallTimeouts(a *API) (list []time.Duration) {
 func EventStream(lib Library, rev int64) io.Reader {
 	a, viewer := New(Options{}), access.Viewer{User: teleplay.User{ID: 1}, Session: 1}
 	view := library.New(library.Options{Catalog: lib, Access: a.access}).View(viewer)
-	return &eventStream{eventRoutes: eventRoutes{converter: converter{access: a.access}, lifetime: a.lifetime}, view: view, viewer: viewer,
+	return &eventStream{eventRoutes: eventRoutes{converter: converter{access: a.access}, lifetime: a.lifetime, heartbeat: &a.heartbeatInterval}, view: view, viewer: viewer,
 		leader: &leaderState{whileLeading: context.Background()}, ctx: context.Background(), lastRevision: rev}
 }
 
@@ -144,6 +144,9 @@ type Ticket = access.Ticket
 // WaitForSlowClients makes the API wait for clients that do not read. A test on a busy machine may need longer than
 // responseStall before it reads a response.
 func WaitForSlowClients(a *API) { a.responseStall = time.Hour }
+
+// SendNoBeats keeps event streams silent between events. A beat would end a stream that should have ended by itself.
+func SendNoBeats(a *API) { a.heartbeatInterval = time.Hour }
 
 // Apps returns the logins of other projects' apps on a leader.
 func (a *API) Apps() *access.Apps { return a.leader.Load().accounts.Apps }

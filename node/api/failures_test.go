@@ -15,6 +15,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -70,18 +72,19 @@ func TestLogContainsNoSecrets(t *testing.T) {
 // hangingLibrary is a library whose File method waits until its context ends.
 type hangingLibrary struct {
 	api.Library
-	asked chan struct{}
+	asked chan context.Context
 }
 
 func (h hangingLibrary) File(ctx context.Context, _, _ int32) (teleplay.File, error) {
-	close(h.asked)
+	h.asked <- ctx
 	<-ctx.Done()
 	return teleplay.File{}, ctx.Err()
 }
 
 // A shutdown waits for a hanging handler at most for Options.Grace.
 func TestShutdownWithHangingHandler(t *testing.T) {
-	started := make(chan struct{})
+	needs.RaceDetector(t)
+	started := make(chan context.Context, 1)
 	srv := newTestServer(t, func(o *options) {
 		o.Grace = 100 * time.Millisecond
 		o.Library = hangingLibrary{o.Library, started}
@@ -99,11 +102,11 @@ func TestShutdownWithHangingHandler(t *testing.T) {
 			_ = res.Body.Close()
 		}
 	}()
-	<-started
-	start := time.Now()
+	request := <-started
 	must(t, srv.stop())
-	if took := time.Since(start); took > 10*time.Second {
-		t.Errorf("the shutdown took %v, although Options.Grace is only 100 ms", took)
+	<-request.Done()
+	if !errors.Is(request.Err(), context.Canceled) {
+		t.Errorf("the handler ended with %v, want that the shutdown cancels it", request.Err())
 	}
 	<-answered
 }
@@ -149,7 +152,7 @@ func TestRefreshWithoutCatalogIsNotAnswered(t *testing.T) {
 		"client disconnects": func(_ *testServer, c net.Conn) { _ = c.Close() },
 		"node shuts down": func(srv *testServer, c net.Conn) {
 			must(srv.t, srv.stop())
-			must(srv.t, c.SetReadDeadline(time.Now().Add(5*time.Second)))
+			must(srv.t, c.SetReadDeadline(time.Now().Add(wait.Limit)))
 			if b, err := io.ReadAll(c); len(b) > 0 || isTimeout(err) {
 				srv.t.Errorf("the token refresh got a response during the shutdown, or its connection stayed open: %q (error: %v)", b, err)
 			}
@@ -169,13 +172,7 @@ func TestRefreshWithoutCatalogIsNotAnswered(t *testing.T) {
 				t.Fatalf("while the catalog is unavailable, the token refresh did not wait: got %d bytes (error: %v)", n, err)
 			}
 			end(srv, c)
-			start := time.Now()
-			for !strings.Contains(j.String(), "token refresh failed, closing") {
-				if time.Since(start) > 10*time.Second {
-					t.Fatal("the token refresh still waits although its client has disconnected or the node shuts down")
-				}
-				time.Sleep(time.Millisecond)
-			}
+			wait.Until(t, "the token refresh ends", func() bool { return strings.Contains(j.String(), "token refresh failed, closing") })
 		})
 	}
 }

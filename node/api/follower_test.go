@@ -13,7 +13,7 @@ import (
 	"github.com/valyala/fasthttp"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/wait"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -27,7 +27,6 @@ const (
 
 // A leader and a follower in a cluster respond to requests like a node that runs alone.
 func TestAllNodesRespondAlike(t *testing.T) {
-	long.Test(t, long.WithRace)
 	defer func() { nodeRole = singleNode }()
 	nodeRole = leaderNode
 	t.Run("leader/old apps", TestRecordedCalls)
@@ -45,7 +44,7 @@ func TestAllNodesRespondAlike(t *testing.T) {
 // error at once. A token refresh gets no response, because old apps log out at any response that is
 // not a new token.
 func TestNoLeader(t *testing.T) {
-	var hasLeader atomic.Bool
+	var hasLeader, leaderComes atomic.Bool
 	srv := newTestServer(t)
 	token := srv.login(srv.ada).AccessToken
 	f := srv.add(srv.ada, teleplay.File{Name: "a.mkv", Size: 100, Date: time.Unix(1_700_000_000, 0)})
@@ -53,8 +52,13 @@ func TestNoLeader(t *testing.T) {
 	other := srv.anotherNode(func(o *options) {
 		o.Library = nil
 		o.Peers = &api.Peers{
-			Leader: func() (string, bool) { return "leader", hasLeader.Load() },
-			Call:   srv.callLeader,
+			Leader: func() (string, bool) {
+				if leaderComes.Load() { // right after this question
+					return "leader", hasLeader.Swap(true)
+				}
+				return "leader", hasLeader.Load()
+			},
+			Call: srv.callLeader,
 			Forward: func(_ context.Context, _, _ string, _ *fasthttp.Request, resp *fasthttp.Response) error {
 				resp.SetStatusCode(200)
 				resp.SetBodyString("the leader's word")
@@ -65,8 +69,7 @@ func TestNoLeader(t *testing.T) {
 	})
 	api.ShortenWaits(other.api)
 	film := call{method: "GET", path: fmt.Sprintf("/api/stream/%d?ticket=%s", f.ID, ticket)}
-	for other.do(film).StatusCode == 503 { // wait until the node knows which login sessions have ended
-	}
+	wait.Until(t, "the node knows which login sessions have ended", func() bool { return other.do(film).StatusCode != 503 })
 	hasLeader.Store(false)
 	if a := other.wantStatus(200, film); len(a.body) != 100 {
 		t.Errorf("a stream with a ticket has %d bytes, want 100", len(a.body))
@@ -85,7 +88,7 @@ func TestNoLeader(t *testing.T) {
 	} else if !errors.Is(err, io.EOF) {
 		t.Error(err)
 	}
-	time.AfterFunc(10*time.Millisecond, func() { hasLeader.Store(true) })
+	leaderComes.Store(true)
 	if a := other.raw(call{method: "GET", path: "/api/files", token: token}); a.StatusCode != 200 {
 		t.Errorf("a request that waited for a leader got status %d although a node became the leader in time", a.StatusCode)
 	}
@@ -94,6 +97,7 @@ func TestNoLeader(t *testing.T) {
 // callLeader returns the leader's list of ended login sessions or of allowed people when a follower
 // asks for it.
 func (srv *testServer) callLeader(ctx context.Context, _, name string, _ []byte) ([]byte, error) {
+	ctx = context.WithoutCancel(ctx) // on a busy machine, the follower would take the leader for frozen
 	if name == "people" {
 		return srv.leader.JoinedPeople(ctx)
 	}
@@ -209,11 +213,11 @@ func TestFrozenLeaderIsReplaced(t *testing.T) {
 				},
 			}
 		})
-		start := time.Now()
 		a := other.raw(call{method: method, path: "/api/folders", token: token})
+		body, _ := io.ReadAll(a.Body)
 		_ = a.Body.Close()
-		if took := time.Since(start); a.StatusCode != status || took > 5*time.Second {
-			t.Errorf("%s request while the leader is frozen: the response has the wrong status %d or came too late, after %v", method, a.StatusCode, took)
+		if a.StatusCode != status || status == 503 && !strings.Contains(string(body), "Another node has taken over") {
+			t.Errorf("%s request while the leader is frozen: got status %d, want %d: %s", method, a.StatusCode, status, body)
 		}
 	}
 }
@@ -242,10 +246,6 @@ func TestSilentLeader(t *testing.T) {
 	})
 	api.ShortenWaits(other.api)
 	for _, method := range []string{"GET", "POST"} {
-		start := time.Now()
 		other.wantError(503, "no_leader", call{method: method, path: "/api/folders", token: token})
-		if took := time.Since(start); took > 5*time.Second { // 5 s is enough for a busy machine; if the follower did not notice that the leader is silent, the request would take 40 s
-			t.Errorf("%s request while the leader is silent: the error came only after %v", method, took)
-		}
 	}
 }

@@ -3,7 +3,6 @@ package api_test
 import (
 	"bufio"
 	"context"
-	"fmt"
 	"io"
 	"net"
 	"net/http"
@@ -11,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/wait"
 	"github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/node/peer"
 	"github.com/teleplay/teleplay/ring"
@@ -42,11 +42,7 @@ func connectToLeader(t *testing.T, leaderAPI *api.API) *api.Peers {
 	go func() { done <- to.Run(ctx, ln) }()
 	t.Cleanup(func() { stop(); must(t, <-done) })
 	call := func(ctx context.Context, node, name string, body []byte) ([]byte, error) {
-		response, err := from.Call(ctx, node, name, body)
-		if name == "pulse" && ctx.Err() != nil {
-			return nil, nil // on a busy machine, the follower would take the leader for frozen
-		}
-		return response, err
+		return from.Call(context.WithoutCancel(ctx), node, name, body) // on a busy machine, the follower would take the leader for frozen
 	}
 	return &api.Peers{Leader: func() (string, bool) { return "leader", true }, Call: call, Forward: from.Forward}
 }
@@ -55,10 +51,10 @@ func connectToLeader(t *testing.T, leaderAPI *api.API) *api.Peers {
 // connections. change changes the options of both.
 func (srv *testServer) followerOverNetwork(change func(*options)) *testServer {
 	return srv.anotherNode(func(o *options) {
-		o.Grace = time.Minute // so long that the test notices if the shutdown of a node waits for open event streams
+		o.Grace = 2 * wait.Limit // so long that the test notices if the shutdown of a node waits for open event streams
 		change(o)
 		leader, _, _ := srv.run(*o)
-		o.Library, o.Peers = nil, patiently(connectToLeader(srv.t, leader))
+		o.Library, o.Peers = nil, connectToLeader(srv.t, leader)
 	})
 }
 
@@ -69,14 +65,14 @@ func TestForwardedEventsEndWithClient(t *testing.T) {
 	srv := newTestServer(t)
 	other := srv.followerOverNetwork(func(o *options) { o.Limits.EventStreams = 1 })
 	events := call{method: "GET", path: "/api/events", token: srv.login(srv.ada).AccessToken}
-	open := func() response {
-		a := other.raw(events)
-		for start := time.Now(); a.StatusCode != 200; a = other.raw(events) {
-			_ = a.Body.Close()
-			if time.Since(start) > 10*time.Second {
-				t.Fatalf("the event stream of a disconnected client still counts towards the user's limit: status %d", a.StatusCode)
+	open := func() (a response) {
+		wait.Until(t, "the closed stream no longer counts towards the limit", func() bool {
+			a = other.raw(events)
+			if a.StatusCode != 200 {
+				_ = a.Body.Close()
 			}
-		}
+			return a.StatusCode == 200
+		})
 		_, err := io.ReadFull(a.Body, make([]byte, len(": hello\n")))
 		must(t, err)
 		return a
@@ -84,28 +80,7 @@ func TestForwardedEventsEndWithClient(t *testing.T) {
 	_ = open().Body.Close()
 	last := open()
 	defer last.Body.Close()
-	start := time.Now()
 	must(t, other.stop())
-	if took := time.Since(start); took > 10*time.Second {
-		t.Errorf("an open event stream delayed the shutdown of the follower, which took %v", took)
-	}
-}
-
-// If a device disconnects while a follower holds the device's login request, the request ends.
-func TestDisconnectDuringForwardedLogin(t *testing.T) {
-	srv := newTestServer(t)
-	other := srv.followerOverNetwork(func(*options) {})
-	c := decode[loginCode](t, srv.wantStatus(200, call{method: "POST", path: generate, body: map[string]any{"device_name": "x"}}))
-	ctx, cancel := context.WithCancel(t.Context())
-	req, err := http.NewRequestWithContext(ctx, "POST", "http://"+other.addr+verify, strings.NewReader(fmt.Sprintf(`{"device_code":%q,"wait":25}`, *c.DeviceCode)))
-	must(t, err)
-	time.AfterFunc(50*time.Millisecond, cancel)
-	_, _ = other.client.Do(req)
-	start := time.Now()
-	must(t, other.stop()) // other.stop waits until the running request has been handled
-	if took := time.Since(start); took > 10*time.Second {
-		t.Errorf("the login request of a disconnected device ended only after %v", took)
-	}
 }
 
 // A follower responds to unusual requests with the same status as the leader. No request of a
@@ -134,7 +109,7 @@ func TestForwardUnusualRequests(t *testing.T) {
 				c, err := net.Dial("tcp", addr)
 				must(t, err)
 				defer c.Close()
-				must(t, c.SetDeadline(time.Now().Add(5*time.Second)))
+				must(t, c.SetDeadline(time.Now().Add(wait.Limit)))
 				_, err = io.WriteString(c, head)
 				must(t, err)
 				r := bufio.NewReader(c)

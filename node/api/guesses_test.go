@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -35,6 +36,7 @@ func (srv *testServer) wantTogether(n int, want map[int]int, request func(i int)
 }
 
 func TestOnlyWrongPasswordsAreGuesses(t *testing.T) {
+	needs.RaceDetector(t)
 	srv := newTestServer(t, behindProxy(func(l *api.Limits) { l.Passwords, l.AllPasswords = 2, 3 }))
 	_, link := srv.addLink(srv.login(srv.ada).AccessToken, map[string]any{"file_id": srv.add(srv.ada, teleplay.File{Size: 10}).ID, "password": "right"})
 	try := func(password, address string) func(int) call {
@@ -68,6 +70,7 @@ func (l *slowCodes) EnterCode(ctx context.Context, c teleplay.CodeClaim, device 
 }
 
 func TestParallelCodeGuessesAreLimited(t *testing.T) {
+	needs.RaceDetector(t)
 	slow := &slowCodes{}
 	srv := newTestServer(t, behindProxy(func(l *api.Limits) { l.WrongCodes, l.AllWrong = 3, 5 }), func(o *options) {
 		slow.Library, o.Library, o.Rand = o.Library, slow, slow
@@ -83,6 +86,7 @@ func TestParallelCodeGuessesAreLimited(t *testing.T) {
 
 // A player that keeps asking for a deleted link does not lock its household out of other links.
 func TestRightLinkWorksAfterWrongOnes(t *testing.T) {
+	needs.RaceDetector(t)
 	srv := newTestServer(t)
 	_, link := srv.addLink(srv.login(srv.ada).AccessToken, map[string]any{"file_id": srv.add(srv.ada, teleplay.File{Size: 10}).ID})
 	srv.wantTogether(30, map[int]int{404: 20, 429: 10}, func(int) call { return getWith("", "/api/public/%032x", 1) })
@@ -101,6 +105,7 @@ func (l countedLinks) Link(ctx context.Context, hash []byte) (teleplay.Link, err
 }
 
 func TestQueriesForLinksAreLimited(t *testing.T) {
+	needs.RaceDetector(t)
 	var queries atomic.Int32
 	srv := newTestServer(t, behindProxy(func(l *api.Limits) { l.LinkCalls = 10 }), func(o *options) { o.Library = countedLinks{o.Library, &queries} })
 	_, link := srv.addLink(srv.login(srv.ada).AccessToken, map[string]any{"file_id": srv.add(srv.ada, teleplay.File{Size: 10}).ID})

@@ -11,6 +11,7 @@ import (
 	"github.com/fasthttp/websocket"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 func (srv *testServer) addContent(name string, kind teleplay.FileKind, content []byte) teleplay.File {
@@ -90,7 +91,7 @@ func TestJellyfinSocket(t *testing.T) {
 			socket, response, err := websocket.DefaultDialer.DialContext(t.Context(), "ws://"+srv.addr+"/jellyfin/socket?api_key="+token, http.Header{"Origin": {"file://"}})
 			if err == nil {
 				t.Cleanup(func() { _ = socket.Close(); _ = response.Body.Close() })
-				err = socket.SetReadDeadline(time.Now().Add(time.Minute))
+				err = socket.SetReadDeadline(time.Now().Add(wait.Limit))
 			}
 			return socket, err
 		}

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -83,6 +84,7 @@ func TestLoginRightAfterThePermission(t *testing.T) {
 // A follower plays the film of a person who was allowed a moment ago. A removal ends the person's
 // streams: at the leader with the commit, and at the follower when it next updates its lists.
 func TestRemovedPersonLosesStreams(t *testing.T) {
+	needs.RaceDetector(t)
 	srv := newTestServer(t, onlyAda)
 	follower := srv.anotherNode(onlyAda, func(o *options) { o.Library, o.Peers = nil, connectToLeader(t, srv.api) })
 	follower.wantStatus(200, call{method: "GET", path: "/ready"}) // the follower has read its lists before Bob is allowed
@@ -100,11 +102,7 @@ func TestRemovedPersonLosesStreams(t *testing.T) {
 	}
 	events := srv.openEvents(srv.login(srv.bob).AccessToken, "")
 	srv.decideAboutBob(teleplay.JoinRefused)
-	for e := range events.events { // the leader ends the event stream by itself
-		if e.name == "beat" {
-			t.Fatal("the event stream of the removed person continues")
-		}
-	}
+	events.untilEnd() // the leader ends the event stream by itself
 	follower.refreshLists()
 	for i, a := range streams {
 		if n, err := io.Copy(io.Discard, a.Body); err == nil {

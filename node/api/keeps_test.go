@@ -13,6 +13,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/athome"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // memoryDisks is the planner and the inventory of a test server. It has the posts that the test has put
@@ -104,6 +105,7 @@ func (srv *testServer) addKeep(token string, body map[string]any) int32 {
 }
 
 func TestListsShowWhatIsKeptAndAtHome(t *testing.T) {
+	needs.RaceDetector(t)
 	srv := newTestServer(t)
 	ada, bob := srv.login(srv.ada).AccessToken, srv.login(srv.bob).AccessToken
 	folder := srv.newObject(srv.ada, "folder")

@@ -11,11 +11,15 @@ import (
 	"time"
 
 	"github.com/valyala/fasthttp"
+
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // TestLargeBody calls setLargeBody directly, because only 32-bit programs use it. All requests use
 // one connection.
 func TestLargeBody(t *testing.T) {
+	needs.RaceDetector(t)
 	const content = "the bytes of a film"
 	client, server := net.Pipe()
 	served := make(chan error)
@@ -29,7 +33,7 @@ func TestLargeBody(t *testing.T) {
 		})
 	}()
 	defer func() { client.Close(); <-served }()
-	_ = client.SetDeadline(time.Now().Add(time.Minute))
+	_ = client.SetDeadline(time.Now().Add(wait.Limit))
 	responses := bufio.NewReader(client)
 	for _, c := range []struct {
 		method, path string

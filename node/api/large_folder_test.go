@@ -1,5 +1,3 @@
-//go:build !race
-
 package api_test
 
 import (
@@ -14,6 +12,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 type folderPage struct {
@@ -27,6 +26,7 @@ type folderPage struct {
 // the visitor of a public link. Further pages contain the rest. One response with all 20,000 files
 // would need too much memory.
 func TestLargeFolder(t *testing.T) {
+	needs.NoRaceDetector(t)
 	const files = 20_000
 	path := filepath.Join(t.TempDir(), "teleplay.db")
 	db, err := catalog.Open(t.Context(), catalog.Options{URL: "sqlite:///" + path})

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -68,6 +69,7 @@ const (
 )
 
 func TestLoginByDeviceCode(t *testing.T) {
+	needs.RaceDetector(t)
 	srv := newTestServer(t)
 	c := decode[loginCode](t, srv.wantStatus(200, call{method: "POST", path: generate, body: map[string]any{"device_name": "Living-room\u202e TV\n", "client": "tv"}}))
 	if len(c.Code) != 6 || c.DeviceCode == nil || len(*c.DeviceCode) < 43 || c.Match == nil || len(*c.Match) != 2 || c.ExpiresIn < 590 || c.Interval != 5 {
@@ -95,10 +97,9 @@ func TestLoginByDeviceCode(t *testing.T) {
 	}
 	_, err = srv.db.AnswerCode(t.Context(), claimed.ID, srv.ada.ID, claimed.Match)
 	must(t, err)
-	confirmed := time.Now()
 	a := <-held
-	if a.StatusCode != 200 || time.Since(confirmed) > 500*time.Millisecond {
-		t.Fatalf("the held request must get status 200 within 500 ms after the confirmation, but got %d after %v: %s", a.StatusCode, time.Since(confirmed), a.body)
+	if a.StatusCode != 200 { // a request that the confirmation does not wake gets 202
+		t.Fatalf("the held request must get status 200 after the confirmation, but got %d: %s", a.StatusCode, a.body)
 	}
 	l := decode[login](t, a)
 	if l.User.ID != srv.ada.ID {
@@ -240,6 +241,7 @@ func withoutRequestID(a response) string {
 // A login code that the bot has created logs in the first device that sends the code, after the
 // user has confirmed the login.
 func TestTypedBotCode(t *testing.T) {
+	needs.RaceDetector(t)
 	srv := newTestServer(t)
 	typed := func(code, agent string) call {
 		return call{method: "POST", path: "/api/auth/code", body: map[string]any{"code": code}, header: http.Header{"User-Agent": {agent}}}
@@ -274,6 +276,7 @@ func TestTypedBotCode(t *testing.T) {
 // A login code that the bot has created also works at the route for login codes that devices show,
 // because existing apps send it there.
 func TestBotCodeSentToVerify(t *testing.T) {
+	needs.RaceDetector(t)
 	srv := newTestServer(t)
 	c, err := srv.db.AddBotCode(t.Context(), srv.ada.ID)
 	must(t, err)

@@ -7,10 +7,13 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // A login link or code works only once, even if several clients use it at the same moment.
 func TestLoginKeysWorkOnce(t *testing.T) {
+	needs.RaceDetector(t)
 	srv := newTestServer(t, func(o *options) { o.Limits.Off = true })
 	c := decode[loginCode](t, srv.wantStatus(200, call{method: "POST", path: generate, body: map[string]any{"device_name": "TV"}}))
 	srv.answerCode(srv.ada, c.Code, 0)

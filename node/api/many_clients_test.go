@@ -16,7 +16,8 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 	"github.com/teleplay/teleplay/node"
 	"github.com/teleplay/teleplay/node/api"
 )
@@ -119,16 +120,6 @@ func (p countingPauser) Resume(b []byte) (int, error) {
 	return p.Pauser.Resume(b)
 }
 
-// waitUntil waits up to two minutes for a condition that other goroutines make true.
-func waitUntil(t *testing.T, what string, ok func() bool) {
-	t.Helper()
-	for start := time.Now(); !ok(); time.Sleep(time.Millisecond) {
-		if time.Since(start) > 2*time.Minute {
-			t.Fatalf("waited two minutes in vain until this is true: %s", what)
-		}
-	}
-}
-
 // usedMemory returns the size of this process's heap and stacks, in bytes.
 func usedMemory() int64 {
 	runtime.GC()
@@ -144,7 +135,7 @@ func usedMemory() int64 {
 func TestManyPausedClients(t *testing.T) {
 	const apart = 10 << 20
 	clients := 1000
-	if raceEnabled {
+	if needs.RaceEnabled {
 		clients = 100 // fewer clients, because each chunk takes 10 ms with the race detector
 	}
 	c := newManyClients(t)
@@ -158,7 +149,7 @@ func TestManyPausedClients(t *testing.T) {
 	for i := range clients {
 		conns = append(conns, c.requestStream(films[i%3], int64(i/3)*apart+1))
 	}
-	waitUntil(t, "all clients are paused", func() bool { return c.paused.Load() == int64(clients) && c.engine.Stats().Running == 0 })
+	wait.Until(t, "all clients are paused", func() bool { return c.paused.Load() == int64(clients) && c.engine.Stats().Running == 0 })
 	if n := c.fetches.Load(); n > int64(9*clients) {
 		t.Errorf("%d chunks were fetched for %d clients, want at most 9 per client on average", n, clients)
 	}
@@ -185,6 +176,7 @@ func TestManyPausedClients(t *testing.T) {
 // If 200 clients request the same chunk, which is not in the cache, the node fetches the chunk
 // once. If the client that caused the fetch disconnects, the others still get the chunk.
 func TestManyClientsReadOneChunk(t *testing.T) {
+	needs.RaceDetector(t)
 	const clients = 200
 	c := newManyClients(t)
 	release := make(chan struct{})
@@ -194,9 +186,9 @@ func TestManyClientsReadOneChunk(t *testing.T) {
 	for range clients {
 		conns = append(conns, c.requestStream(f, teleplay.ChunkSize))
 	}
-	waitUntil(t, "all clients wait for the chunk", func() bool { return c.engine.Stats().Readers == clients })
+	wait.Until(t, "all clients wait for the chunk", func() bool { return c.engine.Stats().Readers == clients })
 	_ = conns[0].Close() // the client whose request has caused the fetch of the chunk disconnects
-	waitUntil(t, "one client has disconnected", func() bool { return c.engine.Stats().Readers == clients-1 })
+	wait.Until(t, "one client has disconnected", func() bool { return c.engine.Stats().Readers == clients-1 })
 	close(release)
 	var all sync.WaitGroup
 	for _, conn := range conns[1:] {
@@ -221,6 +213,7 @@ func TestManyClientsReadOneChunk(t *testing.T) {
 // If clients disconnect while they wait for chunks, before the first byte or in the middle of a
 // film, the node soon drops the chunks that it has queued for them and ends their goroutines.
 func TestManyClientsDisconnect(t *testing.T) {
+	timed := needs.IdleMachine(t)
 	c := newManyClients(t)
 	c.do(call{method: "GET", path: "/health"})
 	before := runtime.NumGoroutine()
@@ -237,19 +230,17 @@ func TestManyClientsDisconnect(t *testing.T) {
 			clients[playing], clients[c.requestStream(f, 50<<20)] = disconnect, disconnect
 		}
 	}
-	waitUntil(t, "all clients wait for chunks", func() bool { s := c.engine.Stats(); return s.Readers == len(clients) && s.Queued > 0 })
+	wait.Until(t, "all clients wait for chunks", func() bool { s := c.engine.Stats(); return s.Readers == len(clients) && s.Queued > 0 })
 	for conn, disconnect := range clients {
 		disconnect(conn)
 	}
 	disconnected := time.Now()
-	waitUntil(t, "all readers and queued chunks are gone", func() bool { s := c.engine.Stats(); return s.Readers == 0 && s.Queued == 0 })
-	// the server must check at least every 250 ms whether a client has disconnected, but a busy
-	// machine may need longer
-	if took := time.Since(disconnected); took > 2*time.Second || api.DisconnectCheckInterval > 250*time.Millisecond {
+	wait.Until(t, "all readers and queued chunks are gone", func() bool { s := c.engine.Stats(); return s.Readers == 0 && s.Queued == 0 })
+	if took := time.Since(disconnected); timed && took > 2*time.Second || api.DisconnectCheckInterval > 250*time.Millisecond {
 		t.Errorf("readers of disconnected clients ended only after %v", took)
 	}
-	waitUntil(t, "the goroutines of disconnected clients have ended", func() bool { return runtime.NumGoroutine() <= before+c.engine.Stats().Running })
-	if took := time.Since(disconnected); took > 5*time.Second { // the goroutines of disconnected clients must end within 2 s, but a busy machine may need longer
+	wait.Until(t, "the goroutines of disconnected clients have ended", func() bool { return runtime.NumGoroutine() <= before+c.engine.Stats().Running })
+	if took := time.Since(disconnected); timed && took > 5*time.Second {
 		t.Errorf("goroutines of disconnected clients ended only after %v", took)
 	}
 }
@@ -258,7 +249,7 @@ func TestManyClientsDisconnect(t *testing.T) {
 // So 10,000 idle connections need at most 250 MB. The server still responds to other clients.
 func TestIdleConnectionsNeedLittleMemory(t *testing.T) {
 	clients := 1000
-	if long.Soak() {
+	if needs.LongVariant() {
 		clients = 9900 // each client needs two file descriptors, so 9,900 clients need a limit of 20,000 open files
 	}
 	srv := newTestServer(t)

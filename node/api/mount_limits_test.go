@@ -12,6 +12,8 @@ import (
 
 	"github.com/fasthttp/websocket"
 
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -31,6 +33,7 @@ func TestUnknownRoutesAreLoggedOnceWithoutIDs(t *testing.T) {
 }
 
 func TestEachLoginHasItsOwnLimitOfOpenReads(t *testing.T) {
+	needs.RaceDetector(t)
 	const limit = 64
 	begun, finish := make(chan struct{}, limit), make(chan struct{})
 	srv := newTestServer(t, func(o *options) {
@@ -47,7 +50,7 @@ func TestEachLoginHasItsOwnLimitOfOpenReads(t *testing.T) {
 		reads.Go(func() { srv.wantRaw(200, call{method: "GET", path: "/other/slow", token: busy}) })
 		select {
 		case <-begun:
-		case <-time.After(time.Minute):
+		case <-time.After(wait.Limit):
 			t.Fatal("a read within the limit has not begun")
 		}
 	}
@@ -64,7 +67,7 @@ func TestSocketsAndTheirMessagesHaveLimits(t *testing.T) {
 		socket, response, err := websocket.DefaultDialer.DialContext(t.Context(), "ws://"+srv.addr+"/jellyfin/socket?api_key="+app.token, nil)
 		must(t, err)
 		t.Cleanup(func() { _ = socket.Close(); _ = response.Body.Close() })
-		must(t, socket.SetReadDeadline(time.Now().Add(time.Minute)))
+		must(t, socket.SetReadDeadline(time.Now().Add(wait.Limit)))
 		_, _, err = socket.ReadMessage()
 		return socket, err == nil
 	}

@@ -1,5 +1,3 @@
-//go:build !race
-
 package api_test
 
 import (
@@ -16,6 +14,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/convert"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -58,6 +57,7 @@ func (srv *testServer) behindNginx() *testServer {
 // A client behind nginx gets the events about new files at once, although nginx forwards its
 // request with HTTP/1.0.
 func TestEventsBehindNginx(t *testing.T) {
+	needs.NoRaceDetector(t)
 	defer func() { nodeRole = singleNode }()
 	for _, nodeRole = range []string{singleNode, followerNode} {
 		t.Run(nodeRole, func(t *testing.T) {
@@ -69,7 +69,7 @@ func TestEventsBehindNginx(t *testing.T) {
 				f.want("file", fmt.Sprintf(`"added","id":%d`, file.ID))
 			}
 			must(t, srv.stop())
-			if e, ok := <-f.events; ok {
+			if e := f.untilEnd(); len(e) > 0 {
 				t.Errorf("after the node had stopped, the client got the event %+v", e)
 			}
 		})
@@ -78,6 +78,7 @@ func TestEventsBehindNginx(t *testing.T) {
 
 // nginx passes each segment of a single stream on at once, although it asks with HTTP/1.0.
 func TestSingleStreamBehindNginx(t *testing.T) {
+	needs.NoRaceDetector(t)
 	rest := make(chan struct{})
 	srv := newTestServer(t, (&memoryConverter{before: func(_ context.Context, r convert.Request) error {
 		if r.Number == 1 {
@@ -104,6 +105,7 @@ func TestSingleStreamBehindNginx(t *testing.T) {
 // The URLs that a node returns for players lead to the nginx in front of the node and not to the
 // node itself, although nginx by default sends the address of the node in the Host header.
 func TestURLsBehindNginx(t *testing.T) {
+	needs.NoRaceDetector(t)
 	srv := newTestServer(t, func(o *options) {
 		o.WebBase, o.TrustedProxies = "https://films.test", []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}
 	})
@@ -149,6 +151,7 @@ func (f *fastStream) WriteTo(w io.Writer) (int64, error) {
 // nginx must not buffer the film of a paused client. Otherwise nginx would read the film at full
 // speed, and each pause would cost as much traffic as the whole film.
 func TestPausedClientBehindNginx(t *testing.T) {
+	needs.NoRaceDetector(t)
 	const size = 64 << 20
 	written := make(chan int, 1)
 	srv := newTestServer(t, func(o *options) {

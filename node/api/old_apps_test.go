@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -29,7 +29,6 @@ import (
 // it asks about the expired code every 3 s, forever. A television behind the same router must still
 // be able to log in.
 func TestOldLoginPagePollsForever(t *testing.T) {
-	long.Test(t, long.WithRace)
 	srv := newTestServer(t)
 	c := decode[loginCode](t, srv.wantStatus(200, call{method: "POST", path: generate}))
 	for _, whole := range []string{c.Code, "735182", "904466"} {
@@ -50,6 +49,7 @@ func TestOldLoginPagePollsForever(t *testing.T) {
 // An app can load five pages of 50 files, and request all thumbnails of a page at once, without
 // reaching a rate limit.
 func TestManyThumbnailsAtOnce(t *testing.T) {
+	needs.RaceDetector(t)
 	srv := newTestServer(t)
 	token := srv.login(srv.ada).AccessToken
 	for range 5 {

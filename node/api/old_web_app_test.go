@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
 )
 
 // oldPage is a browser tab with the old web app. The app keeps its tokens in the browser's storage.
@@ -76,7 +75,6 @@ func (p *oldPage) play(seconds float64) {
 // and the operator changes JWT_SECRET. The app saves the position every 10 s, and it reads the
 // library again when the user returns to the tab.
 func TestOldWebAppPlaysLongFilm(t *testing.T) {
-	long.Test(t, long.WithRace)
 	srv := newTestServer(t, func(o *options) { o.URLTokens = true })
 	p := newOldPage(srv, srv.add(srv.ada, teleplay.File{Size: 1 << 20, Duration: 9000}).ID)
 	progress := fmt.Sprintf("/api/files/%d/progress", p.file)

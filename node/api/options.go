@@ -124,7 +124,10 @@ func New(o Options) *API {
 	if o.Log == nil {
 		o.Log = slog.New(slog.DiscardHandler)
 	}
-	a := &API{o: o, lifetime: &lifetime{}, limits: limits.New(limits.Options(o.Limits), o.Now), csp: appCSP(o.StyleHashes, nil, "'none'"), leaderWait: leaderWait, refreshWait: refreshWait, responseStall: responseStall}
+	a := &API{
+		o: o, lifetime: &lifetime{}, limits: limits.New(limits.Options(o.Limits), o.Now), csp: appCSP(o.StyleHashes, nil, "'none'"),
+		leaderWait: leaderWait, refreshWait: refreshWait, responseStall: responseStall, heartbeatInterval: heartbeatInterval,
+	}
 	a.sharedState.Store(newSharedState(o.SharedOptions))
 	a.whileRunning, a.cutRequests = context.WithCancel(context.Background())
 	a.whileServing, a.startDrain = context.WithCancel(a.whileRunning)

@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node"
 	"github.com/teleplay/teleplay/node/api"
 )
@@ -34,6 +35,7 @@ func tcpPair(t *testing.T) (server, client *net.TCPConn) {
 // A client that reads only while the API counts it as paused still gets every byte of a film. The
 // client starts to read at a random moment while the API waits for it.
 func TestPausesLoseNoBytes(t *testing.T) {
+	needs.RaceDetector(t)
 	server, client := tcpPair(t)
 	film := fileBytes(1, 0, 32<<20)
 	paused, got := make(chan int), make(chan []byte)
@@ -73,6 +75,7 @@ func TestPausesLoseNoBytes(t *testing.T) {
 // Tests the errors that end the wait for a paused client: a pause that is too long, and a closed
 // connection.
 func TestPauseEndsWithError(t *testing.T) {
+	needs.RaceDetector(t)
 	for name, row := range map[string]struct {
 		stall time.Duration
 		leave func(client, server *net.TCPConn)

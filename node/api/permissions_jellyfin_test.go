@@ -1,5 +1,3 @@
-//go:build !race
-
 package api_test
 
 import (
@@ -14,6 +12,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/jellyfin"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -48,6 +47,7 @@ func jellyfinCalls(app jellyfinApp, m api.Mount, id string) (calls []call) {
 
 // Sends each route as a child, as another person and without a token, with the ids that Ada's own app has got.
 func TestPermissionsOfJellyfinApps(t *testing.T) {
+	needs.NoRaceDetector(t)
 	h := newHousehold(t)
 	secret := regexp.MustCompile(`(?i:secret)|Private`)
 	for i, srv := range h.jellyfinNodes() {
@@ -111,6 +111,7 @@ func changedIDs(id string) (all []string) {
 }
 
 func TestPermissionsOfJellyfinIDs(t *testing.T) {
+	needs.NoRaceDetector(t)
 	for role := range 2 {
 		h := newHousehold(t)
 		srv := h.jellyfinNodes()[role]
@@ -158,6 +159,7 @@ func TestPermissionsOfJellyfinIDs(t *testing.T) {
 }
 
 func TestJellyfinLoginByAppPassword(t *testing.T) {
+	needs.NoRaceDetector(t)
 	h := newHousehold(t)
 	srv, token := h.jellyfinNodes()[1], h.login(h.ada).AccessToken
 	logIn := func(password map[string]any) call {

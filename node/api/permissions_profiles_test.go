@@ -1,5 +1,3 @@
-//go:build !race
-
 package api_test
 
 import (
@@ -15,6 +13,7 @@ import (
 	"github.com/teleplay/teleplay/catalog/sqlitetest"
 	"github.com/teleplay/teleplay/internal/athome"
 	"github.com/teleplay/teleplay/internal/details"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // household is the library of Ada, an administrator, with the profile of a child of 12 years. The names
@@ -148,6 +147,7 @@ func (h *household) screens() []string {
 // Sends every operation of openapi.json that needs a login as a child and with a login that can only watch. For the
 // child, each place for an ID gets an unknown ID, each object that the child sees, and each that it does not see.
 func TestPermissionsOfProfiles(t *testing.T) {
+	needs.NoRaceDetector(t)
 	for _, role := range []string{"child", "watch-only login"} {
 		t.Run(role, func(t *testing.T) {
 			h := newHousehold(t)

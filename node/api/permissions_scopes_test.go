@@ -10,7 +10,6 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
 )
 
 var scopes = []teleplay.Scope{teleplay.ScopeAll, teleplay.ScopeUpload, teleplay.ScopeWatch, teleplay.ScopePlaylists}
@@ -40,7 +39,6 @@ func operationsWithLogin(t *testing.T, f func(method, path string, op *openapi3.
 // Sends each operation that needs a login with a login and with an app password of each scope. They belong
 // to an administrator, so only the scope can be the reason for a refusal.
 func TestPermissionsOfScopes(t *testing.T) {
-	long.Test(t, long.WithRace)
 	srv := newTestServer(t, onlyAda, func(o *options) { o.Limits.Off = true })
 	logins, passwords := map[teleplay.Scope]string{}, map[teleplay.Scope]string{}
 	for _, scope := range scopes {

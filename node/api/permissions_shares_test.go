@@ -1,5 +1,3 @@
-//go:build !race
-
 package api_test
 
 import (
@@ -10,6 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // Members may make these requests with the ID of a shared file or folder, besides most with GET and HEAD.
@@ -69,6 +68,7 @@ func (srv *testServer) newSharedLibrary() (l sharedLibrary) {
 // requests, it sends the request as a member who may view, a member who may add, a former member and a
 // stranger. TestPermissions sends the same requests as the owner.
 func TestPermissionsInSharedFolders(t *testing.T) {
+	needs.NoRaceDetector(t)
 	srv := newTestServer(t, func(o *options) { o.Limits.Off = true })
 	l, people := srv.newSharedLibrary(), map[string]teleplay.User{}
 	for _, role := range []string{"viewer", "adder", "former member", "stranger"} {

@@ -14,14 +14,12 @@ import (
 	"github.com/golang-jwt/jwt/v5"
 	"github.com/google/go-cmp/cmp"
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
 )
 
 // Tests every operation of openapi.json that needs a login. For each ID in its requests,
 // TestPermissions sends the request with all kinds of invalid credentials, as the owner of the
 // object, and as another user.
 func TestPermissions(t *testing.T) {
-	long.Test(t, long.WithRace)
 	srv := newTestServer(t, func(o *options) { o.Limits.Off = true })
 	eve, err := srv.db.SaveUser(t.Context(), teleplay.Person{ID: 700000003, FirstName: "Eve"})
 	must(t, err)
@@ -37,10 +35,11 @@ func TestPermissions(t *testing.T) {
 			t.Run(method+" "+path, func(t *testing.T) {
 				defer func(t *testing.T) { srv.t = t }(srv.t)
 				srv.t = t
+				invalid := srv.invalidCredentials(stranger) // new ones, because an operation may end all logins
 				media := slices.ContainsFunc(*op.Security, func(s openapi3.SecurityRequirement) bool { return s["ticket"] != nil })
 				bobSlots := srv.idSlots(srv.bob, method, path, op)
 				for i, p := range srv.idSlots(srv.ada, method, path, op) {
-					srv.checkPermissions(p, media, stranger)
+					srv.checkPermissions(p, media, invalid)
 					srv.checkForeignObject(bobSlots[i], srv.ada, srv.login(srv.bob).AccessToken)
 				}
 			})
@@ -50,8 +49,7 @@ func TestPermissions(t *testing.T) {
 
 // checkPermissions checks that a request for an object of Ada works with her login, and not with
 // invalid credentials. media is true if the request must also work with a ticket for the file.
-// stranger is the access token of a user outside AUTH_USERS.
-func (srv *testServer) checkPermissions(p idSlot, media bool, stranger string) {
+func (srv *testServer) checkPermissions(p idSlot, media bool, invalid map[string]invalidCredential) {
 	srv.t.Helper()
 	id := srv.newObject(srv.ada, p.kind)
 	ask := func(credential string, want int, c call, query string) {
@@ -60,7 +58,7 @@ func (srv *testServer) checkPermissions(p idSlot, media bool, stranger string) {
 			srv.t.Errorf("%s: with %s got status %d, want %d: %s %s %v", p.name, credential, a.StatusCode, want, c.method, c.path, c.body)
 		}
 	}
-	for credential, r := range srv.invalidCredentials(stranger) {
+	for credential, r := range invalid {
 		for _, id := range []int32{id, unknownID} { // the status must not reveal to people without access whether an object exists
 			ask(credential, r.status, p.with(id, r.token), r.query)
 		}

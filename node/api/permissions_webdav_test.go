@@ -1,5 +1,3 @@
-//go:build !race
-
 package api_test
 
 import (
@@ -14,6 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 func bearerHeader(token string) http.Header { return http.Header{"Authorization": {"Bearer " + token}} }
@@ -76,6 +75,7 @@ func (h *household) davGuesses() map[string][]string {
 // Each kind of viewer lists exactly its files. In each folder, each name of a hidden file or folder, also with its id,
 // gets the same responses as a name that does not exist.
 func TestPermissionsOfWebDAV(t *testing.T) {
+	needs.NoRaceDetector(t)
 	h := newHousehold(t)
 	h.film(h.bob, "Private Letter (2011).mkv", h.folder(h.bob, "Private at Bob's", 0), 0)
 	childPassword := decode[scoped](t, h.wantStatus(201, call{method: "POST", path: "/api/auth/app-passwords", token: h.login(h.ada).AccessToken,
@@ -124,6 +124,7 @@ func TestPermissionsOfWebDAV(t *testing.T) {
 }
 
 func TestWebDAVRefusesOtherLogins(t *testing.T) {
+	needs.NoRaceDetector(t)
 	srv := newTestServer(t)
 	eve, err := srv.db.SaveUser(t.Context(), teleplay.Person{ID: 700000003, FirstName: "Eve"})
 	must(t, err)
@@ -157,6 +158,7 @@ func TestWebDAVRefusesOtherLogins(t *testing.T) {
 
 // Access that ends is also refused for a path that was just read, which a follower may answer by itself.
 func TestWebDAVAfterAccessHasEnded(t *testing.T) {
+	needs.NoRaceDetector(t)
 	srv := newTestServer(t)
 	folder, err := srv.db.AddFolder(t.Context(), srv.ada.ID, "Films", 0)
 	must(t, err)

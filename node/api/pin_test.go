@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 func TestLeavingAChildsProfileNeedsThePIN(t *testing.T) {
@@ -41,6 +42,7 @@ func TestLeavingAChildsProfileNeedsThePIN(t *testing.T) {
 }
 
 func TestGuessesOfThePINAreLimited(t *testing.T) {
+	needs.RaceDetector(t)
 	srv := newTestServer(t, func(o *options) { o.AccessLife = 24 * time.Hour })
 	parent := srv.login(srv.ada).AccessToken
 	mia := srv.addProfile(parent, `{"name":"Mia","max_age":6}`)

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -85,15 +86,6 @@ func leaderOf(follower func() *api.API) *api.Peers {
 	}
 }
 
-// patiently removes the time limit from the calls of a follower, so a busy machine does not fail them.
-func patiently(p *api.Peers) *api.Peers {
-	call := p.Call
-	p.Call = func(ctx context.Context, node, name string, body []byte) ([]byte, error) {
-		return call(context.WithoutCancel(ctx), node, name, body)
-	}
-	return p
-}
-
 func TestProfiles(t *testing.T) {
 	srv := newTestServer(t)
 	token, folder := srv.login(srv.ada).AccessToken, srv.newObject(srv.ada, "folder")
@@ -132,6 +124,7 @@ func TestProfiles(t *testing.T) {
 
 // Nothing that a login had before it became a child's works afterwards. The test never lets a node read its access lists.
 func TestSwitchNarrowsTheLoginOnAllNodes(t *testing.T) {
+	needs.RaceDetector(t)
 	f := newFamily(t)
 	page, cookies := f.loginFromPage("http://"+f.addr, nil)
 	cookies.Set("Origin", "http://"+f.addr)
@@ -163,8 +156,8 @@ func TestSwitchNarrowsTheLoginOnAllNodes(t *testing.T) {
 		}
 	}
 	for _, stream := range events {
-		for e := range stream.events {
-			if e.name != "" && e.name != "beat" {
+		for _, e := range stream.untilEnd() {
+			if e.name != "" {
 				t.Errorf("an earlier event stream has sent %+v", e)
 			}
 		}

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // randomClient requests random parts of films, disconnects at random moments, and checks the bytes
@@ -141,7 +142,7 @@ func (c *randomClient) dial() (*clientConn, error) {
 	if err != nil {
 		return nil, err
 	}
-	_ = conn.SetDeadline(time.Now().Add(time.Minute)) // no connection may last longer than a minute, so that a hanging one does not block the test
+	_ = conn.SetDeadline(time.Now().Add(wait.Limit))
 	return &clientConn{conn.(*net.TCPConn), bufio.NewReader(conn), c}, nil
 }
 

@@ -12,7 +12,6 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -36,7 +35,6 @@ func FuzzRange(f *testing.F) {
 // Compares the results of parseRange with those of a second implementation, expectedRange, for
 // random Range headers, valid and invalid ones.
 func TestParseRandomRanges(t *testing.T) {
-	long.Test(t, long.WithRace)
 	checks := flag.Lookup("rapid.checks").Value
 	old := checks.String()
 	must(t, checks.Set("100000"))

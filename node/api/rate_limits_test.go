@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/wait"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -140,16 +141,10 @@ func TestStreamLimit(t *testing.T) {
 	s := <-opened
 	_ = first.Body.Close()
 	<-s.closed
-	deadline := time.Now().Add(5 * time.Second)
-	for {
+	wait.Until(t, "the closed stream no longer counts towards the limit", func() bool {
 		third := srv.raw(play)
 		_ = third.Body.Close()
-		if third.StatusCode == 200 {
-			break
-		}
-		if time.Now().After(deadline) {
-			t.Fatal("the stream of a disconnected client still counts towards the user's limit")
-		}
-	}
+		return third.StatusCode == 200
+	})
 	_, _ = second.Body.Close(), other.Body.Close()
 }

@@ -1,15 +1,16 @@
-//go:build !race
-
 package api_test
 
 import (
 	"slices"
 	"testing"
+
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // The recorded calls of old apps get the same responses if all folders of the library are only shared with
 // the user, except where a call needs the owner.
 func TestRecordedCallsOfAMember(t *testing.T) {
+	needs.NoRaceDetector(t)
 	differences := slices.DeleteFunc(slices.Clone(expectedDifferences), func(d expectedDifference) bool {
 		return slices.Contains(d.calls, "folders: rename to a taken name") // an own folder may have the name of a shared one
 	})

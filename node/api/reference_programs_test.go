@@ -1,5 +1,3 @@
-//go:build !race
-
 package api_test
 
 import (
@@ -17,6 +15,8 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/freeport"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // referenceServer is nginx, Apache or Go's file server, with the same files as our test server.
@@ -100,6 +100,7 @@ LimitRequestFieldSize 16380
 // directory to serve, or the address of the server behind a proxy.
 func startProgram(t *testing.T, conf, files, program string, args ...string) string {
 	t.Helper()
+	needs.Program(t, program)
 	path, err := exec.LookPath(program)
 	if err != nil {
 		path = "/usr/sbin/" + program // /usr/sbin is not in every PATH
@@ -131,7 +132,7 @@ func startProgram(t *testing.T, conf, files, program string, args ...string) str
 		}
 	})
 	url := fmt.Sprintf("http://127.0.0.1:%d", port)
-	for deadline := time.Now().Add(time.Minute); time.Now().Before(deadline); time.Sleep(5 * time.Millisecond) { // the web server does not report when it is ready, so the test tries until it responds
+	for deadline := time.Now().Add(wait.Limit); time.Now().Before(deadline); time.Sleep(5 * time.Millisecond) { // the web server does not report when it is ready, so the test tries until it responds
 		if res, err := http.Get(url); err == nil {
 			_ = res.Body.Close()
 			return url

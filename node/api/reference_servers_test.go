@@ -1,8 +1,3 @@
-// This file is left out when the race detector is on, because TestReferenceServers then takes too
-// long.
-
-//go:build !race
-
 package api_test
 
 import (
@@ -16,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // serverRequest is a request that is sent to our server, nginx, Apache and Go's file server.
@@ -30,6 +26,7 @@ type serverRequest struct {
 // Sends the same requests to our server, nginx, Apache and Go's http.ServeContent. Each difference
 // between the responses must be in knownDifferences, and each difference listed there must occur.
 func TestReferenceServers(t *testing.T) {
+	needs.NoRaceDetector(t)
 	srv := newTestServer(t)
 	token := srv.login(srv.ada).AccessToken
 	files := map[int64]teleplay.File{}

@@ -6,6 +6,8 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 func refreshCall(token string) call {
@@ -42,6 +44,7 @@ func TestRefreshRotates(t *testing.T) {
 }
 
 func TestConcurrentRefreshes(t *testing.T) {
+	needs.RaceDetector(t)
 	srv := newTestServer(t)
 	l := srv.login(srv.ada)
 	var mu sync.Mutex

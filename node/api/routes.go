@@ -113,7 +113,7 @@ func (a *API) routes() []route {
 		tickets    = ticketRoutes{a.origins, a.access}
 		tracks     = trackRoutes{a.streams.streams, a.subtitles}
 		thumbnails = thumbnailRoutes{json, make(limits.Slots, 1)}
-		events     = eventRoutes{json, a.lifetime, a.disconnects, a.limits}
+		events     = eventRoutes{json, a.lifetime, a.disconnects, a.limits, &a.heartbeatInterval}
 		uploads    = uploadRoutes{a.access, o.Now}
 		cached     = newCacheRoutes(o)
 		android    = androidRoutes{&apk.Finder{Places: o.APKPlaces, Log: o.Log}}

@@ -10,13 +10,13 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/teleplay/teleplay/catalog/pgtest"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // A request for another user's object causes the same database queries as a request for a missing
 // object. So the response time does not reveal whether the object exists.
 func TestForeignObjectsNeedSameQueries(t *testing.T) {
-	long.Test(t, long.WithRace)
+	needs.Program(t, "PostgreSQL")
 	server, err := pgtest.Start()
 	must(t, err)
 	t.Cleanup(func() { _ = server.Close() })

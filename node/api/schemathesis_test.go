@@ -1,9 +1,8 @@
-//go:build !race
-
 package api_test
 
 import (
 	"bufio"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"net/url"
@@ -16,6 +15,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // casesPerRun is the approximate number of test cases in one run of schemathesis.
@@ -26,10 +26,10 @@ const casesPerRun = 3000
 // return each of its success statuses in at least one run. TELEPLAY_CASES is the minimum number of test
 // cases. TELEPLAY_SEED repeats a failed run.
 func TestSchemathesis(t *testing.T) {
+	needs.NoRaceDetector(t)
+	needs.Program(t, "Python")
 	cases, _ := strconv.Atoi(os.Getenv("TELEPLAY_CASES"))
-	if cases == 0 {
-		t.Skip("only \"make contract\" runs schemathesis")
-	}
+	cases = cmp.Or(cases, casesPerRun)
 	seed, _ := strconv.Atoi(os.Getenv("TELEPLAY_SEED"))
 	seen := map[string]bool{}
 	for seed = max(1, seed); cases > 0; seed++ {

@@ -5,10 +5,10 @@ import (
 	"net/http"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/golang-jwt/jwt/v5"
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // loginWithScope logs a device in by a code.
@@ -173,6 +173,7 @@ func TestRightAppPasswordIsNoGuess(t *testing.T) {
 }
 
 func TestAppPasswordsEndWithTheirEventsAndTickets(t *testing.T) {
+	needs.RaceDetector(t)
 	for name, end := range map[string]func(srv *testServer, id int32) (status int){
 		"deleted": func(srv *testServer, id int32) int {
 			srv.wantStatus(204, call{method: "DELETE", path: "/api/auth/app-passwords/" + itoa(id), token: srv.login(srv.bob).AccessToken})
@@ -195,13 +196,7 @@ func TestAppPasswordsEndWithTheirEventsAndTickets(t *testing.T) {
 			events, ticket := srv.openEvents(p.Password, ""), srv.ticket(p.Password, film, "play").Ticket
 			status := end(srv, p.ID)
 			srv.refreshLists()
-			for open, timeout := true, time.After(10*time.Second); open; { // shorter than the time between two beats
-				select {
-				case _, open = <-events.events:
-				case <-timeout:
-					t.Fatal("the event stream is still open")
-				}
-			}
+			events.untilEnd()
 			srv.wantStatus(status, call{method: "GET", path: "/api/uploads", token: p.Password})
 			srv.wantStatus(status, call{method: "GET", path: "/api/stream/" + itoa(film) + "?ticket=" + ticket})
 		})

@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -73,7 +72,6 @@ func checkHeaders(t *testing.T, a response) {
 // Tests the security headers of every route with and without a login, and with IDs that exist, do
 // not exist or are invalid.
 func TestHeaders(t *testing.T) {
-	long.Test(t, long.WithRace)
 	srv := newTestServer(t, func(o *options) { o.Limits.Off = true; o.Web = app })
 	f := srv.add(srv.ada, teleplay.File{Size: 10, Name: "page.html", MIME: "text/html"})
 	must(t, srv.db.SetThumb(t.Context(), f.ID, teleplay.Thumb{ETag: "a", Bytes: []byte("x")}))

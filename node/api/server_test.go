@@ -7,9 +7,10 @@ import (
 	"net"
 	"strconv"
 	"testing"
-	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -18,12 +19,10 @@ func itoa(n int32) string { return strconv.Itoa(int(n)) }
 // When the API shuts down, event streams end, and requests that wait for the confirmation of a
 // login get a response. The stream of a file that makes no progress is closed after Options.Grace.
 func TestShutdown(t *testing.T) {
+	needs.RaceDetector(t)
 	change, opened := openStalledStreams(func() *stalledStream { return &stalledStream{first: make([]byte, 10)} })
-	polls := make(chan struct{}, 10)
-	srv := newTestServer(t, change, func(o *options) {
-		o.Grace = 300 * time.Millisecond
-		o.Library = pollNotifyingLibrary{o.Library, polls}
-	})
+	polls := make(chan context.Context, 10)
+	srv := newTestServer(t, change, func(o *options) { o.Library = pollNotifyingLibrary{o.Library, polls} })
 	token := srv.login(srv.ada).AccessToken
 	f := srv.add(srv.ada, teleplay.File{Size: 10_000})
 	events := srv.openEvents(token, "")
@@ -40,12 +39,8 @@ func TestShutdown(t *testing.T) {
 	must(t, err)
 	defer idle.Close()
 
-	start := time.Now()
 	must(t, srv.stop())
-	if took := time.Since(start); took > 3*time.Second {
-		t.Errorf("the shutdown took %v, although Options.Grace is only 300 ms", took)
-	}
-	if _, ok := <-events.events; ok {
+	if e := events.untilEnd(); len(e) > 0 {
 		t.Error("an event stream was still open after the API had shut down, want that the shutdown ends it")
 	}
 	if status := <-held; status != 202 {
@@ -64,12 +59,12 @@ func TestShutdown(t *testing.T) {
 // pollNotifyingLibrary sends a value to polls for each query about a login code.
 type pollNotifyingLibrary struct {
 	api.Library
-	polls chan<- struct{}
+	polls chan<- context.Context
 }
 
 func (p pollNotifyingLibrary) Code(ctx context.Context, c teleplay.CodeClaim) (teleplay.LoginCode, error) {
 	select {
-	case p.polls <- struct{}{}:
+	case p.polls <- ctx:
 	default:
 	}
 	return p.Library.Code(ctx, c)
@@ -77,7 +72,8 @@ func (p pollNotifyingLibrary) Code(ctx context.Context, c teleplay.CodeClaim) (t
 
 // When the API shuts down, the stream of a file can still finish within Options.Grace.
 func TestShutdownLetsStreamsFinish(t *testing.T) {
-	srv := newTestServer(t, func(o *options) { o.Grace = time.Minute }) // a busy machine needs seconds for the file
+	needs.RaceDetector(t)
+	srv := newTestServer(t, func(o *options) { o.Grace = wait.Limit })
 	token := srv.login(srv.ada).AccessToken
 	f := srv.add(srv.ada, teleplay.File{Size: 20 << 20})
 	a := srv.raw(call{method: "GET", path: fmt.Sprintf("/api/stream/%d", f.ID), token: token})

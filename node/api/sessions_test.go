@@ -9,6 +9,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // A logout has an immediate effect, also on the next request for a part of a film.
@@ -85,16 +87,15 @@ func TestLogoutWithShorterAccessLife(t *testing.T) {
 // When a login session has ended in the library, but not by a request to the leader, the leader
 // still refuses the session's tokens within a few seconds.
 func TestSessionEndedByAnotherNode(t *testing.T) {
+	timed := needs.IdleMachine(t)
 	srv := newTestServer(t)
 	l := srv.login(srv.ada)
 	must(t, srv.db.EndSession(t.Context(), srv.ada.ID, l.SessionID))
-	deadline := time.Now().Add(5 * time.Second)
-	for {
-		if a := srv.do(call{method: "GET", path: "/api/auth/me", token: l.AccessToken}); a.StatusCode == 401 {
-			return
-		}
-		if time.Now().After(deadline) {
-			t.Fatal("5 s after a login session has ended in the library, its access token is still accepted")
-		}
+	ended := time.Now()
+	wait.Until(t, "the access token is refused", func() bool {
+		return srv.do(call{method: "GET", path: "/api/auth/me", token: l.AccessToken}).StatusCode == 401
+	})
+	if took := time.Since(ended); timed && took > 5*time.Second {
+		t.Errorf("the access token was accepted for %v, want at most 5 s", took)
 	}
 }

@@ -22,6 +22,7 @@ import (
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/catalog/sqlitetest"
 	"github.com/teleplay/teleplay/internal/apk"
+	"github.com/teleplay/teleplay/internal/wait"
 	"github.com/teleplay/teleplay/node"
 	"github.com/teleplay/teleplay/node/api"
 )
@@ -156,6 +157,7 @@ func (srv *testServer) run(o options) (server *api.API, addr string, stopServer 
 	}
 	server = api.New(o.Options)
 	api.WaitForSlowClients(server)
+	api.SendNoBeats(server)
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	must(srv.t, err)
 	ctx, stop := context.WithCancel(context.Background())
@@ -167,7 +169,7 @@ func (srv *testServer) run(o options) (server *api.API, addr string, stopServer 
 			end = func() {}
 		}
 	}
-	stopServer = sync.OnceValue(func() error { stop(); defer end(); return <-done })
+	stopServer = sync.OnceValue(func() error { stop(); defer end(); return wait.For(srv.t, "the end of API.Run", done) })
 	srv.t.Cleanup(func() {
 		if err := stopServer(); err != nil {
 			srv.t.Errorf("API.Run returned the error %v", err)

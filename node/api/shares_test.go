@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // shareWithBob creates a folder of Ada that Bob may view, and returns its ID.
@@ -18,6 +19,7 @@ func (srv *testServer) shareWithBob() int32 {
 }
 
 func TestSetShares(t *testing.T) {
+	needs.RaceDetector(t)
 	srv := newTestServer(t)
 	ada, bob, folder := srv.login(srv.ada).AccessToken, srv.login(srv.bob).AccessToken, srv.newObject(srv.ada, "folder")
 	path, shares := fmt.Sprintf("/api/folders/%d/shares", folder), fmt.Sprintf(`[{"user_id":null,"can_add":false},{"user_id":%d,"can_add":true}]`, srv.bob.ID)

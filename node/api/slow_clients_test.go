@@ -14,6 +14,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -91,6 +92,7 @@ func sendSlowly(c net.Conn, s string) {
 // The server disconnects a client after at most 10 s if the client sends its request too slowly, or
 // does not read a response such as openapi.json. 1,000 such clients do not slow down other clients.
 func TestSlowClientsAreDisconnected(t *testing.T) {
+	needs.RaceDetector(t)
 	const within = 10*time.Second + time.Millisecond
 	slow := map[string]func(net.Conn){ // slow clients; each function returns when the server has closed the connection
 		"silence": func(c net.Conn) { sendSlowly(c, "") },
@@ -138,6 +140,7 @@ func TestSlowClientsAreDisconnected(t *testing.T) {
 
 // The server closes a connection 120 s after its last request.
 func TestIdleConnectionsAreClosed(t *testing.T) {
+	needs.RaceDetector(t)
 	withFakeClock(t, func(t *testing.T, p *memoryListener) {
 		var all sync.WaitGroup
 		for range 1000 {

@@ -9,12 +9,14 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node/api"
 )
 
 // A write to a client fails if the client accepts no byte for the allowed time. A client that
 // accepts a byte now and then may take as long as it needs.
 func TestWriteDeadlines(t *testing.T) {
+	needs.RaceDetector(t)
 	for name, row := range map[string]struct {
 		stall, every, lasts time.Duration
 		fails               bool

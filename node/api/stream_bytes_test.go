@@ -13,7 +13,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node"
 	"github.com/teleplay/teleplay/node/api"
 )
@@ -21,7 +21,6 @@ import (
 // For any Range header and any file size, the response contains the requested bytes or the whole
 // file, or has status 416 if the file has none of the requested bytes.
 func TestRandomRangesOverHTTP(t *testing.T) {
-	long.Test(t, long.WithRace)
 	srv := newTestServer(t)
 	token := srv.login(srv.ada).AccessToken
 	rapid.Check(t, func(t *rapid.T) {
@@ -55,6 +54,7 @@ func (s *memorySource) Fetch(_ context.Context, w teleplay.Want, out teleplay.Si
 // Clients that read slowly, disconnect, send several requests at once, and read films at random
 // positions get correct bytes, although the node's cache is much smaller than the films.
 func TestRandomClientsGetCorrectBytes(t *testing.T) {
+	needs.RaceDetector(t)
 	const clients, turns = 12, 15
 	source := &memorySource{content: map[int32][]byte{}}
 	chunks := cache.Open(cache.Options{Memory: 4 << 20})

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -24,6 +25,7 @@ func (srv *testServer) subtitleRequest(size int) call {
 
 // Two large subtitles are converted at a time, and usual ones do not wait for them.
 func TestLargeSubtitlesWaitForEachOther(t *testing.T) {
+	needs.RaceDetector(t)
 	const size = 300 << 10
 	opened, proceed := make(chan struct{}, 3), make(chan struct{})
 	srv := newTestServer(t, func(o *options) {

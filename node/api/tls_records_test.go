@@ -9,6 +9,7 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -40,6 +41,7 @@ func withTLSWriter(t *testing.T, f func(t *testing.T, w io.Writer, server, clien
 }
 
 func TestTLSRecordsAreGathered(t *testing.T) {
+	needs.RaceDetector(t)
 	withTLSWriter(t, func(t *testing.T, w io.Writer, _, client *tls.Conn, below *writeCountingConn) {
 		for _, size := range []int{1, 16 << 10, 16<<10 + 1, 256 << 10, 1<<20 - 1, 1 << 20} {
 			sent, got := fileBytes(1, 0, size), make([]byte, size)
@@ -62,6 +64,7 @@ func TestTLSRecordsAreGathered(t *testing.T) {
 
 // The end of a login closes the connection of a paused client. That must not wait for the client.
 func TestClosingEndsAGatheredWrite(t *testing.T) {
+	needs.RaceDetector(t)
 	for _, size := range []int{100 << 10, 1 << 20} {
 		withTLSWriter(t, func(t *testing.T, w io.Writer, server, _ *tls.Conn, _ *writeCountingConn) {
 			var err error

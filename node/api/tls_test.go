@@ -14,6 +14,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -65,15 +67,12 @@ func TestDisconnectOverTLS(t *testing.T) {
 	_, err = io.ReadFull(c, make([]byte, 100))
 	must(t, err)
 	must(t, c.Close())
-	select {
-	case <-s.closed:
-	case <-time.After(10 * time.Second):
-		t.Fatal("the stream of a disconnected client did not end within 10 s")
-	}
+	wait.For(t, "the end of the stream", s.closed)
 }
 
 // A client that pauses for four minutes while it reads a film over TLS still gets the whole film.
 func TestPauseOverTLS(t *testing.T) {
+	needs.RaceDetector(t)
 	config, client := testCertificate(t)
 	trust := client.Transport.(*http.Transport).TLSClientConfig.Clone()
 	trust.ServerName = "example.com"

@@ -11,10 +11,12 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // ffprobe checks that each film really begins with the chosen audio track.
 func TestTracksAndChoiceOfAudio(t *testing.T) {
+	needs.Program(t, "ffmpeg")
 	srv, dir := newTestServer(t), t.TempDir()
 	token := srv.login(srv.ada).AccessToken
 	chapters := filepath.Join(dir, "chapters.txt")

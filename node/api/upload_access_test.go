@@ -12,6 +12,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/receiver"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // reportingChannel tells a test when the first part has arrived.
@@ -32,7 +33,7 @@ func TestRunningUploadStopsWithItsAccess(t *testing.T) {
 		for _, at := range []string{"leader", "follower"} {
 			t.Run(end+" at the "+at, func(t *testing.T) {
 				first := newTestServer(t)
-				arrival, arrived := context.WithTimeout(t.Context(), 30*time.Second)
+				arrival, arrived := context.WithTimeout(t.Context(), wait.Limit)
 				defer arrived()
 				srv := first.anotherNode(onlyAda, func(o *options) {
 					o.Receiver = receiver.New(receiver.Options{Channel: reportingChannel{first.posts, arrived}, Catalog: first.db})
@@ -51,7 +52,7 @@ func TestRunningUploadStopsWithItsAccess(t *testing.T) {
 				conn, err := net.Dial("tcp", node.addr)
 				must(t, err)
 				defer conn.Close()
-				must(t, conn.SetDeadline(time.Now().Add(30*time.Second)))
+				must(t, conn.SetDeadline(time.Now().Add(wait.Limit)))
 				_, err = fmt.Fprintf(conn, "PATCH %s HTTP/1.1\r\nHost: x\r\nConnection: close\r\nAuthorization: Bearer %s\r\nContent-Type: %s\r\nUpload-Offset: 0\r\nContent-Length: %d\r\n\r\n%s",
 					path, token, pieceType, size, make([]byte, size/2))
 				must(t, err)

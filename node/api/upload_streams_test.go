@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 const partSize = teleplay.UploadPartSize
@@ -97,7 +98,7 @@ func (srv *testServer) plainClient(t *testing.T) plainClient {
 	c, err := net.Dial("tcp", srv.addr)
 	must(t, err)
 	t.Cleanup(func() { c.Close() })
-	must(t, c.SetDeadline(time.Now().Add(time.Minute)))
+	must(t, c.SetDeadline(time.Now().Add(wait.Limit)))
 	return plainClient{c, t, bufio.NewReader(c)}
 }
 
@@ -134,7 +135,7 @@ func TestUploadIsPassedOnAsItArrives(t *testing.T) {
 			c.send("%sExpect: 100-continue\r\n%s\r\n\r\n", patchHead(token, path, 0), form[0])
 			c.want(100)
 			c.send(form[1], film[:partSize])
-			waitUntil(t, "Telegram has the first part", func() bool { return srv.posts.savedBytes() == before+partSize })
+			wait.Until(t, "Telegram has the first part", func() bool { return srv.posts.savedBytes() == before+partSize })
 			c.send(form[2]+healthRequest, film[partSize:])
 			c.want(204)
 			c.want(200)

@@ -1,5 +1,3 @@
-//go:build !race
-
 package api_test
 
 import (
@@ -7,10 +5,12 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // Marking a long series as watched does not push a started film out of the list of started files.
 func TestStartedFilmOutlastsWatchedMarks(t *testing.T) {
+	needs.NoRaceDetector(t)
 	srv := newTestServer(t)
 	_, err := srv.db.SaveProgress(t.Context(), srv.ada.ID, srv.newObject(srv.ada, "file"), teleplay.ProgressUpdate{Position: 100})
 	must(t, err)

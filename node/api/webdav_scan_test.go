@@ -1,5 +1,3 @@
-//go:build !race
-
 package api_test
 
 import (
@@ -15,12 +13,15 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/catalog/sqlitetest"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node/api"
 )
 
 // rclone lists 10,000 files in one folder and 10,000 in 250 folders, with the default limits. The files are
 // imported ones, whose details only Telegram has.
 func TestWebDAVScan(t *testing.T) {
+	needs.Program(t, "rclone")
+	needs.NoRaceDetector(t)
 	url, err := sqlitetest.Create(t.TempDir())
 	must(t, err)
 	db, err := catalog.Open(t.Context(), catalog.Options{URL: url})

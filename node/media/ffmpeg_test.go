@@ -11,12 +11,14 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node/media"
 )
 
 // TestFFmpegFiles checks that Index finds the same ranges as a search through all bytes, and that
 // Detect finds the type and the length, in files that ffmpeg has written.
 func TestFFmpegFiles(t *testing.T) {
+	needs.Program(t, "ffmpeg")
 	dir := t.TempDir()
 	ffmpeg := func(name string, args ...string) string {
 		t.Helper()

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/ring"
 )
 
@@ -24,10 +24,9 @@ import (
 //   - extents moved: how many extents have another owner since the last node joined, and the new
 //     node's fair share
 func TestGrowth(t *testing.T) {
-	long.Test(t, long.WithRace)
 	const extents = 20_000
 	most, idle, chunks := 3, time.Minute, 12
-	if long.Soak() {
+	if needs.LongVariant() {
 		most, idle, chunks = 10, 10*time.Minute, 30
 	}
 	lines := []string{
@@ -46,7 +45,7 @@ func TestGrowth(t *testing.T) {
 			gossip := float64(said.Bytes-quiet.Bytes) / idle.Seconds() / float64(n)
 
 			var cold, warm durations
-			if long.Soak() { // the times of these seeks are only needed for the table that the test prints
+			if needs.LongVariant() { // the times of these seeks are only needed for the table that the test prints
 				cold = c.seeks(c.members, 100*time.Millisecond, 20*time.Second, new(newFilms).next)
 				again := new(newFilms)
 				again.next() // skip one film, so that each film is requested from another node than before

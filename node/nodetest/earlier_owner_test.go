@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
 )
 
 // TestNewNodesTakeChunksFromTheEarlierOwner: a single node has a film. Two nodes with bots join, so that
@@ -17,7 +16,6 @@ func TestNewNodesTakeChunksFromTheEarlierOwner(t *testing.T) {
 	for name, first := range map[string]struct{ disk, older bool }{"on disk": {true, false}, "in memory": {false, false}, "older": {true, true}} {
 		for _, later := range []time.Duration{0, 11 * time.Minute} {
 			t.Run(fmt.Sprint(name, ", read ", later, " after the join"), func(t *testing.T) {
-				long.Test(t, long.WithRace)
 				on := machine{older: first.older}
 				if first.disk {
 					on.disk = t.TempDir()
@@ -44,7 +42,6 @@ func TestNewNodesTakeChunksFromTheEarlierOwner(t *testing.T) {
 func TestOlderNodesKeepServing(t *testing.T) {
 	for name, olderBot := range map[string]bool{"the node with the bot is older": true, "the node with the bot is current": false} {
 		t.Run(name, func(t *testing.T) {
-			long.Test(t, long.WithRace)
 			machines := oneBot(t, 4)
 			machines[0].older, machines[3].older = olderBot, true
 			runMachines(t, testSeed(t), machines, func(t *testing.T, c *cluster) {

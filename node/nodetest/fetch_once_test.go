@@ -7,13 +7,12 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // TestAFilmIsFetchedOnce: the cluster fetches each byte from Telegram only once, however many
 // clients play the film.
 func TestAFilmIsFetchedOnce(t *testing.T) {
-	long.Test(t, long.WithRace)
 	for _, viewers := range []int{1, 3, 30} {
 		t.Run(fmt.Sprint(viewers, " viewers"), func(t *testing.T) {
 			t.Parallel()
@@ -36,6 +35,7 @@ func TestAFilmIsFetchedOnce(t *testing.T) {
 // clients wait for each chunk. Telegram must send each byte only once, even if it delays some
 // chunks.
 func TestDownloadsFetchAFilmOnce(t *testing.T) {
+	needs.RaceDetector(t)
 	runCluster(t, testSeed(t), 3, func(t *testing.T, c *cluster) {
 		f := film(1, 64)
 		for id := range (teleplay.Range{Start: 48 * mib, Length: 8 * mib}).Chunks(f.Message) {
@@ -63,6 +63,7 @@ func TestDownloadsFetchAFilmOnce(t *testing.T) {
 // TestManyClientsOfOneChunk: 200 clients request the same chunk, which no node has. Half of them
 // may leave before it arrives. The others must get the chunk, and Telegram must send it only once.
 func TestManyClientsOfOneChunk(t *testing.T) {
+	needs.RaceDetector(t)
 	runCluster(t, testSeed(t), 3, func(t *testing.T, c *cluster) {
 		f := film(1, 1)
 		var all sync.WaitGroup

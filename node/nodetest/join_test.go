@@ -4,14 +4,11 @@ import (
 	"fmt"
 	"testing"
 	"time"
-
-	"github.com/teleplay/teleplay/internal/long"
 )
 
 // TestANodeJoinsUnderLoad: when a node with an empty cache joins the cluster, clients wait hardly
 // longer, and no film is interrupted.
 func TestANodeJoinsUnderLoad(t *testing.T) {
-	long.Test(t, long.WithRace)
 	ids := identities(t, 4)
 	runCluster(t, testSeed(t), 3, func(t *testing.T, c *cluster) {
 		l, old := new(newFilms), c.members
@@ -45,7 +42,6 @@ func TestANodeJoinsUnderLoad(t *testing.T) {
 
 // TestARollingRestart: the nodes restart one after the other, and no film is interrupted.
 func TestARollingRestart(t *testing.T) {
-	long.Test(t, long.WithRace)
 	runCluster(t, testSeed(t), 3, func(t *testing.T, c *cluster) {
 		l := new(newFilms)
 		usual := c.seeks(c.members, 100*time.Millisecond, 10*time.Second, l.next)
@@ -84,7 +80,6 @@ func TestARollingRestart(t *testing.T) {
 // TestChunksOfALeavingNodeAreHandedOver: a node that leaves hands over its most useful chunks, so
 // that the other nodes need not fetch these from Telegram again.
 func TestChunksOfALeavingNodeAreHandedOver(t *testing.T) {
-	long.Test(t, long.WithRace)
 	runCluster(t, testSeed(t), 3, func(t *testing.T, c *cluster) {
 		const chunks = 160
 		c.play(c.members[0], "first", film(1, chunks), 0, chunks*mib)

@@ -8,11 +8,13 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // TestPlayersLeaveAtOnce: soon after 30 players have left that each took 1 MiB, Telegram sends nothing
 // more, also if other nodes have downloaded for them.
 func TestPlayersLeaveAtOnce(t *testing.T) {
+	needs.RaceDetector(t)
 	for _, nodes := range []int{1, 3} {
 		t.Run(fmt.Sprint(nodes), func(t *testing.T) {
 			runCluster(t, testSeed(t), nodes, func(t *testing.T, c *cluster) {

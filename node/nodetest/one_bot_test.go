@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // oneBot returns n machines with disks. Only the first one has a bot.
@@ -87,6 +87,7 @@ func (c *cluster) checkOnOwnersDisks(f teleplay.File) {
 // TestOwnersWithoutBotsStoreWhatViewersRead: one of three nodes has a bot. Wherever the viewer is, each
 // chunk is downloaded once and ends on its owner's disk.
 func TestOwnersWithoutBotsStoreWhatViewersRead(t *testing.T) {
+	needs.RaceDetector(t)
 	runMachines(t, testSeed(t), oneBot(t, 3), func(t *testing.T, c *cluster) {
 		settle()
 		for i, m := range c.members[:2] {
@@ -106,6 +107,7 @@ func TestOwnersWithoutBotsStoreWhatViewersRead(t *testing.T) {
 // TestFilledFilmPlaysWithoutInternet: one bot fills three disks. The films are on their owners' disks,
 // or on the disk of another node. All nodes restart without internet, and each of them plays all films.
 func TestFilledFilmPlaysWithoutInternet(t *testing.T) {
+	needs.RaceDetector(t)
 	runMachines(t, testSeed(t), oneBot(t, 3), func(t *testing.T, c *cluster) {
 		settle()
 		films := []teleplay.File{film(1, 24), film(2, 12)}
@@ -154,9 +156,6 @@ func TestViewersAndFillsShareDownloads(t *testing.T) {
 		"three bots, owners full":  {3, 3, true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if row.bots > 1 {
-				long.Test(t, long.WithRace)
-			}
 			machines := oneBot(t, row.nodes)
 			for i := range row.bots {
 				machines[i].noBot = false

@@ -4,14 +4,11 @@ import (
 	"fmt"
 	"testing"
 	"time"
-
-	"github.com/teleplay/teleplay/internal/long"
 )
 
 // TestOwnerFails: if the owner of a chunk is killed, loses its power or freezes, clients soon get
 // the chunk from another node.
 func TestOwnerFails(t *testing.T) {
-	long.Test(t, long.WithRace)
 	for name, f := range map[string]struct {
 		ends, comes func(*member)
 		most        time.Duration // how much longer the 99th percentile of seeks may take after the failure
@@ -99,7 +96,6 @@ func TestOwnerIsUsedAfterItReturns(t *testing.T) {
 // TestOwnerWithFloodedBots: if Telegram tells the bots of a chunk's owner to wait, the bots of
 // another node fetch the chunk, and clients hardly notice.
 func TestOwnerWithFloodedBots(t *testing.T) {
-	long.Test(t, long.WithRace)
 	runCluster(t, testSeed(t), 3, func(t *testing.T, c *cluster) {
 		l, m, others := new(newFilms), c.members[1], []*member{c.members[0], c.members[2]}
 		next := l.ownedBy(m, m.Snapshot())

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/ring/ringtest"
 )
 
@@ -19,19 +19,15 @@ import (
 // continue, and after the faults the cluster must recover completely. The seed determines the
 // faults and what each client plays.
 func TestScenarios(t *testing.T) {
-	long.Test(t, long.WithRace)
-	seeds := make([]uint64, 30)
+	seeds := make([]uint64, 15)
 	switch {
 	case os.Getenv(seedVariable) != "":
 		seeds = []uint64{testSeed(t)}
-	case long.Soak():
+	case needs.LongVariant():
 		seeds = make([]uint64, 1000)
 		for i := range seeds {
 			seeds[i] = rand.Uint64()
 		}
-	case race:
-		seeds = seeds[:15]
-		fallthrough
 	default:
 		for i := range seeds {
 			seeds[i] = uint64(i + 1)

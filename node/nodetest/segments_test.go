@@ -7,13 +7,11 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
 )
 
 // TestFilmOfSegments: at each node, a viewer plays a film whose segments have random sizes, and then random ranges
 // of it. All bytes are right, nobody waits at a border, and Telegram sends each byte once.
 func TestFilmOfSegments(t *testing.T) {
-	long.Test(t, long.WithRace)
 	seed := testSeed(t)
 	runCluster(t, seed, 3, func(t *testing.T, c *cluster) {
 		random := rand.New(rand.NewPCG(seed, 0))

@@ -4,13 +4,14 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/ring/ringtest"
 )
 
 // TestSlowNode: a film plays without interruption although one of the three nodes, which own its
 // chunks, has a slow connection.
 func TestSlowNode(t *testing.T) {
+	needs.RaceDetector(t)
 	runCluster(t, testSeed(t), 3, func(t *testing.T, c *cluster) {
 		for i := range c.members {
 			if i != 1 {
@@ -28,7 +29,6 @@ func TestSlowNode(t *testing.T) {
 // TestDistantNode: if packets between the nodes take 200 ms and 5 % of them are lost, 95 % of the
 // seeks still take at most 1.5 s, and no node counts as dead.
 func TestDistantNode(t *testing.T) {
-	long.Test(t, long.WithRace)
 	runCluster(t, testSeed(t), 3, func(t *testing.T, c *cluster) {
 		before := c.members[0].Snapshot().Hash()
 		c.net.SetDefaultLink(ringtest.Link{Delay: 200 * time.Millisecond, Loss: 0.05})

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
 	"github.com/teleplay/teleplay/node"
 	"github.com/teleplay/teleplay/ring"
 	"github.com/teleplay/teleplay/ring/ringtest"
@@ -16,7 +15,6 @@ import (
 // TestSplit: while the network between the nodes is split, films continue on both sides. Afterwards
 // the nodes form one cluster again by themselves.
 func TestSplit(t *testing.T) {
-	long.Test(t, long.WithRace)
 	for _, long := range []time.Duration{30 * time.Second, 75 * time.Second} {
 		t.Run(fmt.Sprint(long), func(t *testing.T) {
 			t.Parallel()
@@ -52,7 +50,6 @@ func TestSplit(t *testing.T) {
 // TestOneWayConnection: one node cannot send to another one, but receives from it. The nodes must
 // not count as dead again and again, and clients must hardly wait longer.
 func TestOneWayConnection(t *testing.T) {
-	long.Test(t, long.WithRace)
 	runCluster(t, testSeed(t), 3, func(t *testing.T, c *cluster) {
 		l := new(newFilms)
 		usual := c.seeks(c.members, 100*time.Millisecond, 5*time.Second, l.next)
@@ -92,7 +89,6 @@ func TestOneWayConnection(t *testing.T) {
 // with a viewer may fetch a chunk once from Telegram, but each film must start at once and play
 // without interruption.
 func TestNodesWithDifferentRings(t *testing.T) {
-	long.Test(t, long.WithRace)
 	for viewers := range 4 {
 		if viewers == 0 {
 			continue
@@ -125,7 +121,6 @@ func TestNodesWithDifferentRings(t *testing.T) {
 // TestCopiedDataDirectory: two nodes run with the same key, because somebody copied a data
 // directory. Each of them must report the address of the other one, and seeks must stay fast.
 func TestCopiedDataDirectory(t *testing.T) {
-	long.Test(t, long.WithRace)
 	runCluster(t, testSeed(t), 3, func(t *testing.T, c *cluster) {
 		c.members = append(c.members, nil)
 		copies := []*member{c.members[1], c.start(3, c.members[1].identity)}
@@ -147,7 +142,6 @@ func TestCopiedDataDirectory(t *testing.T) {
 // TestWrongSecret: a node with another cluster secret cannot join the cluster and reports the
 // reason. It does not disturb the other nodes.
 func TestWrongSecret(t *testing.T) {
-	long.Test(t, long.WithRace)
 	ids := identities(t, 3)
 	runCluster(t, testSeed(t), 2, func(t *testing.T, c *cluster) {
 		c.members = append(c.members, nil)

@@ -6,13 +6,12 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/long"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // TestNodeThatSendsWrongBytes: a node sends wrong bytes for all chunks that it owns. No client may
 // get these bytes. After three wrong chunks the node must get no requests for a minute.
 func TestNodeThatSendsWrongBytes(t *testing.T) {
-	long.Test(t, long.WithRace)
 	runCluster(t, testSeed(t), 3, func(t *testing.T, c *cluster) {
 		l, reader, faulty := new(newFilms), c.members[0], c.members[1]
 		next := l.ownedBy(faulty, reader.Snapshot())
@@ -23,7 +22,7 @@ func TestNodeThatSendsWrongBytes(t *testing.T) {
 		faulty.corrupt.Store(&f)
 		start := time.Now()
 		chunks := 1500 // reading so many chunks takes more than a minute
-		if long.Soak() {
+		if needs.LongVariant() {
 			chunks = 10_000
 		}
 		for range chunks {

@@ -14,6 +14,7 @@ import (
 	"github.com/valyala/fasthttp"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node/peer"
 )
 
@@ -57,6 +58,7 @@ func TestCalls(t *testing.T) {
 // TestCallsAfterARestart: only one call fails because of the idle connections to a node that has
 // restarted.
 func TestCallsAfterARestart(t *testing.T) {
+	needs.RaceDetector(t)
 	withFakeClock(t, func(t *testing.T) {
 		slow := func(o *peer.Options) {
 			o.Calls = map[string]peer.CallHandler{"slow": func(context.Context, [32]byte, []byte) ([]byte, error) {

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // silentConn is a connection that drops all received data while on is true.
@@ -264,6 +265,7 @@ func TestGarbage(t *testing.T) {
 // TestCancelledFetch cancels one of two fetches of chunks that share a request. The cancelled fetch
 // must return at once, and the other one must get its chunk.
 func TestCancelledFetch(t *testing.T) {
+	needs.RaceDetector(t)
 	withFakeClock(t, func(t *testing.T) {
 		_, a, b := twoNodes(t)
 		one, two := chunk(id(0), mib), chunk(id(1), mib)

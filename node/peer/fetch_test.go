@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node/peer"
 )
 
@@ -39,6 +40,7 @@ func TestFetchCompleteChunk(t *testing.T) {
 // TestFetchLoadingChunk checks that the parts of a chunk that the other node is still loading
 // arrive at once, in any order.
 func TestFetchLoadingChunk(t *testing.T) {
+	needs.RaceDetector(t)
 	withFakeClock(t, func(t *testing.T) {
 		_, a, b := twoNodes(t)
 		ch := chunk(id(2), mib)
@@ -67,6 +69,7 @@ func TestFetchLoadingChunk(t *testing.T) {
 // TestSharedRequest checks that chunks of one extent that are needed at the same time share a
 // request.
 func TestSharedRequest(t *testing.T) {
+	needs.RaceDetector(t)
 	withFakeClock(t, func(t *testing.T) {
 		nodes, a, b := twoNodes(t)
 		chunks := []*teleplay.Chunk{chunk(id(8), mib), chunk(id(9), mib), chunk(id(11), 100)}
@@ -147,6 +150,7 @@ func TestPeek(t *testing.T) {
 // TestIdleConnections checks that at most 16 idle connections to another node are kept, each for a
 // minute.
 func TestIdleConnections(t *testing.T) {
+	needs.RaceDetector(t)
 	withFakeClock(t, func(t *testing.T) {
 		nodes, a, b := twoNodes(t)
 		c := nodes.add(t, "charlie")
@@ -178,6 +182,7 @@ func TestIdleConnections(t *testing.T) {
 // TestRaiseUrgency checks that the other node is told when a chunk that this node has requested
 // becomes urgent, and that it sends the chunk only once.
 func TestRaiseUrgency(t *testing.T) {
+	needs.RaceDetector(t)
 	for name, c := range map[string]struct {
 		asked   time.Duration // time between the request for the chunk and the change of its urgency
 		connect time.Duration // how long it takes to open the first connection between the two nodes

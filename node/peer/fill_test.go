@@ -13,12 +13,14 @@ import (
 	"github.com/valyala/fasthttp/fasthttputil"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node/peer"
 )
 
 // TestFillsTakeNoPlaceOfViewers: 32 requests with the urgency Fill wait for minutes, and a viewer's
 // request is still answered. A further fill is refused.
 func TestFillsTakeNoPlaceOfViewers(t *testing.T) {
+	needs.RaceDetector(t)
 	withFakeClock(t, func(t *testing.T) {
 		_, a, b := twoNodes(t)
 		fill := func(ch *teleplay.Chunk) error {
@@ -57,6 +59,7 @@ func TestFillsTakeNoPlaceOfViewers(t *testing.T) {
 
 // TestRequestsOfAndForOlderNodes: older nodes refuse a Tp-Urgency above 4, and do not send Tp-Direct.
 func TestRequestsOfAndForOlderNodes(t *testing.T) {
+	needs.RaceDetector(t)
 	withFakeClock(t, func(t *testing.T) {
 		nodes, a, b := twoNodes(t, func(o *peer.Options) { o.NodeID = func([32]byte) string { return "asker" } })
 		raw, err := b.ln.Dial()

@@ -13,12 +13,14 @@ import (
 
 	"github.com/valyala/fasthttp"
 
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node/peer"
 )
 
 // TestForward checks that a client's request to a follower reaches the leader's API unchanged, and
 // that the response comes back unchanged.
 func TestForward(t *testing.T) {
+	needs.RaceDetector(t)
 	withFakeClock(t, func(t *testing.T) {
 		next := make(chan string)
 		finish := sync.OnceFunc(func() { close(next) })

@@ -11,6 +11,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache/sum"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // FuzzParseQuery checks that the path and the query of a request for chunks are either refused or
@@ -126,6 +127,7 @@ func TestContentLength(t *testing.T) {
 // TestLimiter checks that the limiter counts no request any more after many concurrent requests
 // have ended.
 func TestLimiter(t *testing.T) {
+	needs.RaceDetector(t)
 	l := limiter{perPeer: map[[32]byte]int{}}
 	var all sync.WaitGroup
 	for i := range 100 {

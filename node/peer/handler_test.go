@@ -8,12 +8,14 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/node/peer"
 )
 
 // TestErrorsCrossTheWire checks that the errors of another node arrive with their kind, code and
 // retry time, both instead of a chunk and in the middle of a response.
 func TestErrorsCrossTheWire(t *testing.T) {
+	needs.RaceDetector(t)
 	for _, c := range []*teleplay.Error{
 		errNotHere,
 		teleplay.Fail(teleplay.ErrNotFound, "file_missing", ""),
@@ -94,6 +96,7 @@ func TestChunksWithoutSums(t *testing.T) {
 // TestLimits checks how many requests for chunks a node answers at the same time, and that it
 // refuses further ones at once.
 func TestLimits(t *testing.T) {
+	needs.RaceDetector(t)
 	withFakeClock(t, func(t *testing.T) {
 		nodes := new(cluster)
 		b := nodes.add(t, "bravo")

@@ -1,5 +1,3 @@
-//go:build !race
-
 package peer_test
 
 import (
@@ -7,6 +5,8 @@ import (
 	"io"
 	"net"
 	"testing"
+
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // countingConn is a connection that counts the received bytes.
@@ -24,6 +24,7 @@ func (c *countingConn) Read(b []byte) (int, error) {
 // TestResponseAllocations checks that a node allocates memory at most 4 times to send a complete
 // chunk. The test's client only reads the encrypted bytes, so that it allocates nothing itself.
 func TestResponseAllocations(t *testing.T) {
+	needs.NoRaceDetector(t)
 	a, _, ch, address := loopback(t)
 	raw, err := net.Dial("tcp", address)
 	if err != nil {

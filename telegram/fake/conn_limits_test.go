@@ -7,6 +7,8 @@ import (
 
 	"github.com/gotd/td/bin"
 	"github.com/gotd/td/proto"
+
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // maxPendingParts is how many responses of 1 MiB the server creates at most for a client that reads
@@ -25,12 +27,12 @@ func TestMaxRunningCalls(t *testing.T) {
 		list[i] = config
 	}
 	c.send(c.container(list...))
-	w.waitUntil("maxRunningCalls calls run", func() bool { return runs.Load() >= maxRunningCalls })
+	wait.Until(w.t, "maxRunningCalls calls run", func() bool { return runs.Load() >= maxRunningCalls })
 	if n := runs.Load(); n != maxRunningCalls {
 		t.Errorf("%d calls of one connection run at the same time, want %d", n, maxRunningCalls)
 	}
 	close(release)
-	w.waitUntil("all calls have run", func() bool { return runs.Load() == int64(len(list)) })
+	wait.Until(w.t, "all calls have run", func() bool { return runs.Load() == int64(len(list)) })
 }
 
 // TestDelayedCalls: calls that a fault delays do not block other calls of the same connection,

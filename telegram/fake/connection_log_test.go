@@ -9,6 +9,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/gotd/td/mt"
 	"github.com/gotd/td/tg"
+
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // TestForgottenSession: after POST /sessions/forget the server no longer knows the client's
@@ -68,7 +70,7 @@ func TestSessionsShow(t *testing.T) {
 	_ = c.c.Close()
 	w.control("POST", "/connections/reset", `{"connection":2}`, http.StatusOK)
 	closed, still := false, true
-	w.waitUntil("two of the bot's connections are closed", func() bool { return len(w.sessionLog.list(mainBot, &closed)) == 2 })
+	wait.Until(w.t, "two of the bot's connections are closed", func() bool { return len(w.sessionLog.list(mainBot, &closed)) == 2 })
 	for i, by := range []string{"client", "fault"} {
 		if v := w.sessionLog.list(mainBot, &closed)[i]; v.ClosedBy != by || v.Closed == nil || !v.Closed.Equal(clock.now()) || v.Connection != int64(i+1) {
 			t.Errorf("the entry of a closed connection is %+v, want that the client closed connection 1 and a fault connection 2", v)

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/wait"
 	"github.com/teleplay/teleplay/telegram/fake"
 )
 
@@ -143,19 +144,18 @@ func TestInvalidPresses(t *testing.T) {
 
 func TestWaitEndsWithChange(t *testing.T) {
 	p := newPort(t)
-	got := make(chan []byte)
+	got, asked := make(chan []byte), time.Now()
 	go func() {
 		_, b := p.do(context.WithoutCancel(t.Context()), "GET", mainChat+"?after_rev=0&wait=50s", "")
 		got <- b
 	}()
 	p.want("POST", mainChat+"/messages", `{"text":"hi"}`, 201, `{"messages":"*","rev":1}`)
-	select {
-	case b := <-got:
-		if text := field[string](t, b, "messages", 0, "text"); text != "hi" {
-			t.Errorf("the waiting GET of a chat returned a message with the text %q, want hi", text)
-		}
-	case <-time.After(10 * time.Second):
-		t.Fatal("the waiting GET of a chat did not end when a message was sent")
+	b := wait.For(t, "the answer", got)
+	if text := field[string](t, b, "messages", 0, "text"); text != "hi" {
+		t.Errorf("the waiting GET of a chat returned a message with the text %q, want hi", text)
+	}
+	if time.Since(asked) >= 50*time.Second {
+		t.Error("the GET of a chat waited as long as it may, although a message was sent")
 	}
 }
 

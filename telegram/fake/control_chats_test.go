@@ -14,6 +14,7 @@ import (
 	"github.com/gotd/td/telegram/dcs"
 	"github.com/gotd/td/tg"
 
+	"github.com/teleplay/teleplay/internal/wait"
 	"github.com/teleplay/teleplay/telegram/fake"
 )
 
@@ -117,8 +118,8 @@ func runBot(t *testing.T, s *fake.Server, token string) {
 	case err := <-ended:
 		ended <- err
 		t.Fatalf("the bot ended before it was logged in: %v", err)
-	case <-time.After(30 * time.Second):
-		t.Fatal("the bot did not log in within 30 s")
+	case <-time.After(wait.Limit):
+		t.Fatal("the bot did not log in")
 	}
 }
 
@@ -196,7 +197,7 @@ func TestWaitEndsWithServer(t *testing.T) {
 	ended := make(chan error, 1)
 	go func() { ended <- s.Run(ctx) }()
 	<-s.Ready()
-	answered := make(chan struct{})
+	answered, asked := make(chan struct{}), time.Now()
 	go func() {
 		defer close(answered)
 		if a, err := http.Get("http://" + s.ControlAddr() + mainChat + "?wait=60s"); err == nil {
@@ -211,8 +212,11 @@ func TestWaitEndsWithServer(t *testing.T) {
 		if err != nil {
 			t.Error(err)
 		}
-	case <-time.After(10 * time.Second):
-		t.Fatal("the fake Telegram did not end within 10 s while a request was waiting")
+	case <-time.After(wait.Limit):
+		t.Fatal("the fake Telegram did not end while a request was waiting")
 	}
 	<-answered
+	if time.Since(asked) >= time.Minute {
+		t.Error("the GET of a chat waited as long as it may, although the server has stopped")
+	}
 }

@@ -107,7 +107,7 @@ func used(b *testing.B) time.Duration {
 func TestDrain(t *testing.T) {
 	addr := os.Getenv(drainEnv)
 	if addr == "" {
-		t.Skip("TestDrain runs only as the client process of BenchmarkCost")
+		return
 	}
 	in := bufio.NewReader(os.Stdin)
 	done := make(chan error, drainConns)

@@ -14,6 +14,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 type warnings struct {
@@ -45,11 +47,11 @@ func TestPortTakenDuringOutage(t *testing.T) {
 		} else if got := w.control("PUT", "/dcs/2", back, http.StatusConflict); !strings.Contains(got, "DC 2 cannot listen now") {
 			t.Errorf("PUT /dcs/2 with the body %s got the response %s, want an error that the port is taken", back, got)
 		}
-		w.waitUntil("the DC has tried to listen", func() bool { return seen.n.Load() > before })
+		wait.Until(w.t, "the DC has tried to listen", func() bool { return seen.n.Load() > before })
 		if err := other.Close(); err != nil {
 			t.Fatal(err)
 		}
-		w.waitUntil("the DC listens again", func() bool {
+		wait.Until(w.t, "the DC listens again", func() bool {
 			c, err := net.Dial("tcp", w.Addr(2))
 			if err == nil {
 				c.Close()

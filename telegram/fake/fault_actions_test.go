@@ -9,6 +9,8 @@ import (
 	"github.com/gotd/td/mt"
 	"github.com/gotd/td/proto"
 	"github.com/gotd/td/tg"
+
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // TestFaultDrop: a call that a fault with the action "drop" hits gets an acknowledgment, but no
@@ -110,14 +112,14 @@ func TestConnectionFaults(t *testing.T) {
 	raw := &countingConn{Conn: c.c.(*testTransport).rw.(net.Conn)}
 	c.c.(*testTransport).rw = raw
 	c.nearestDC(c.send(layered(228, nearest)))
-	w.waitUntil("the received bytes are counted", func() bool { return w.stats.view().Accounts[otherBot].BytesSent == raw.in.Load() })
+	wait.Until(w.t, "the received bytes are counted", func() bool { return w.stats.view().Accounts[otherBot].BytesSent == raw.in.Load() })
 	before := raw.in.Load()
 	w.orderFault(`{"method":"upload.getFile","do":{"reset_after":200000}}`)
 	c.send(&file)
 	if _, _, err := c.recv(); err == nil {
 		t.Error("the client got a complete response of 1 MiB, want that the server resets the connection after 200000 bytes")
 	}
-	w.waitUntil("the connection is closed", func() bool { return len(w.sessionLog.opened()) == 1 })
+	wait.Until(w.t, "the connection is closed", func() bool { return len(w.sessionLog.opened()) == 1 })
 	if n := w.stats.view().Accounts[otherBot].BytesSent - before; n != 200_000 {
 		t.Errorf("the server sent %d bytes before it reset the connection, want 200000", n)
 	}
@@ -163,7 +165,7 @@ func TestFaultStall(t *testing.T) {
 	}
 	w.orderFault(`{"method":"updates.getState","do":{"stall":"20ms"}}`)
 	lost := c.send(getStateCall)
-	w.waitUntil("the call was lost", func() bool {
+	wait.Until(w.t, "the call was lost", func() bool {
 		list, _, _, _ := w.calls.list(callFilter{Method: "updates.getState"}, 0, maxLimit)
 		return len(list) == 2 && list[1].Result == "lost"
 	})

@@ -6,13 +6,13 @@ import (
 	"net/http"
 	"strconv"
 	"testing"
-	"time"
 
 	"github.com/gotd/td/session"
 	"github.com/gotd/td/telegram"
 	"github.com/gotd/td/tg"
 	"github.com/gotd/td/tgerr"
 
+	"github.com/teleplay/teleplay/internal/wait"
 	"github.com/teleplay/teleplay/telegram/fake"
 )
 
@@ -39,7 +39,7 @@ func asMainBot(t *testing.T, s *fake.Server, o telegram.Options, f func(ctx cont
 // it.
 func asBot(t *testing.T, o telegram.Options, token string, f func(ctx context.Context, api *tg.Client)) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), wait.Limit)
 	defer cancel()
 	client := telegram.NewClient(1, "hash", o)
 	err := client.Run(ctx, func(ctx context.Context) error {

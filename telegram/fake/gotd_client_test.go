@@ -15,6 +15,7 @@ import (
 	"github.com/gotd/td/telegram/dcs"
 	"github.com/gotd/td/tg"
 
+	"github.com/teleplay/teleplay/internal/wait"
 	"github.com/teleplay/teleplay/telegram/fake"
 )
 
@@ -81,7 +82,7 @@ func fetch(t *testing.T, s *fake.Server, path string, into any) {
 // TestServerRestart: gotd's client logs in once. When the fake Telegram restarts with the same data
 // directory, the client needs neither a new auth key nor a new login.
 func TestServerRestart(t *testing.T) {
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+	ctx, cancel := context.WithTimeout(context.Background(), wait.Limit)
 	defer cancel()
 	o := fake.Options{Data: t.TempDir(), Seed: 5}
 	storage := new(session.StorageMemory)

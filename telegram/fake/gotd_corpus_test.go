@@ -1,8 +1,3 @@
-// The tests in this file do not run with the race detector, because it finds nothing in them and
-// makes them take minutes.
-
-//go:build !race
-
 package fake
 
 import (
@@ -24,7 +19,8 @@ import (
 	"github.com/gotd/td/mt"
 	"github.com/gotd/td/proto"
 	gotdcodec "github.com/gotd/td/proto/codec"
-	"github.com/teleplay/teleplay/internal/long"
+
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // corpus returns the inputs that gotd's fuzz test with the given name has found. They are part of
@@ -60,8 +56,9 @@ func seededBy(b []byte) *mathrand.Rand {
 // TestExchangeCorpus: after a key exchange, gotd's client and this server have the same auth key
 // and salt, whatever random numbers they use.
 func TestExchangeCorpus(t *testing.T) {
+	needs.NoRaceDetector(t)
 	for i, input := range append(corpus(t, "flow", 12), []byte{1, 2, 3}) {
-		if i%4 != 0 && !long.Soak() {
+		if i%4 != 0 && !needs.LongVariant() {
 			continue // key exchanges are slow, so only every fourth input is tested unless TELEPLAY_SOAK is set
 		}
 		w := startServer(t, Options{Rand: seededBy(input)}, minimalMethods())
@@ -81,6 +78,7 @@ func TestExchangeCorpus(t *testing.T) {
 // TestRSACorpus: in a key exchange, the server rejects encrypted data that does not contain
 // p_q_inner_data, whether the encryption is correct or not.
 func TestRSACorpus(t *testing.T) {
+	needs.NoRaceDetector(t)
 	x := &exchange{rsaKey: rsaKey(1), dc: 2}
 	for _, input := range corpus(t, "rsa", 17) {
 		input = input[:min(len(input), 144)]
@@ -107,13 +105,14 @@ func TestRSACorpus(t *testing.T) {
 // creates an auth key, and each message that needs a response gets one. The test uses every tenth
 // message, or all if TELEPLAY_SOAK is set.
 func TestMessageCorpus(t *testing.T) {
+	needs.NoRaceDetector(t)
 	s, log := fuzzServer(t)
 	id := int64(proto.NewMessageID(fuzzTime, proto.MessageFromClient))
 	made := 0
 	x := &exchange{rsaKey: s.rsa, dc: 2, rand: s.opt.Rand, now: s.opt.Now, done: func(crypto.Key, int64) { made++ }}
 	var k *authKey
 	for i, body := range corpus(t, "handle_message", 14_000) {
-		if i%10 != 0 && !long.Soak() {
+		if i%10 != 0 && !needs.LongVariant() {
 			continue
 		}
 		_, _ = x.respond(body)

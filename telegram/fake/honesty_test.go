@@ -14,9 +14,9 @@ import (
 	"strings"
 	"sync"
 	"testing"
-	"time"
 
-	"github.com/teleplay/teleplay/privilege"
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/wait"
 	"github.com/teleplay/teleplay/telegram/fake"
 )
 
@@ -34,12 +34,10 @@ var judges = []struct {
 	{"Kurigram", "kurigram", "pyrogram_check.py", []int{2, 4}, "35 passed, 0 failed, 0 skipped"},
 }
 
-// TestHonesty runs the Telegram clients of other projects against the fake Telegram. "make honesty"
-// starts it, after "make deps" has installed these clients.
+// TestHonesty runs the Telegram clients of other projects against the fake Telegram. "make deps" installs them.
 func TestHonesty(t *testing.T) {
-	if os.Getenv("TELEPLAY_HONESTY") == "" {
-		t.Skip("TestHonesty runs only in make honesty")
-	}
+	needs.Program(t, "Python")
+	needs.NoRaceDetector(t)
 	var port443 sync.Mutex // only one run of TDLib can use this port at a time
 	for _, j := range judges {
 		t.Run(j.name, func(t *testing.T) {
@@ -58,7 +56,7 @@ func TestHonesty(t *testing.T) {
 			}
 			s, _ := serve(t, fake.Options{DCs: j.dcs})
 			dir := t.TempDir()
-			ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
+			ctx, cancel := context.WithTimeout(t.Context(), wait.Limit)
 			defer cancel()
 			script, err := filepath.Abs(filepath.Join("honesty", j.script))
 			if err != nil {
@@ -83,7 +81,7 @@ func dialable(t *testing.T) {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.1.1:443")
 	if err != nil {
-		privilege.Missing(t, "TDLib connects to port 443 first: to open this port, run the test as root or set sysctl net.ipv4.ip_unprivileged_port_start=443")
+		needs.MissingRight(t, "TDLib connects to port 443 first: to open this port, run the test as root or set sysctl net.ipv4.ip_unprivileged_port_start=443")
 	}
 	_ = l.Close()
 }

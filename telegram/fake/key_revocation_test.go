@@ -10,6 +10,8 @@ import (
 
 	gotdcodec "github.com/gotd/td/proto/codec"
 	"github.com/gotd/td/tg"
+
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // sameKeyClient returns a client that uses the auth key of c on another connection, with a new
@@ -157,7 +159,7 @@ func TestDuplicatedKey(t *testing.T) {
 				t.Errorf("the statistics count %d duplicated auth keys of the bot and %d in total, want 1 and 1", n, v.Totals.KeysDuplicated)
 			}
 			closed := false
-			w.waitUntil("both connections are closed", func() bool { return len(w.sessionLog.list(mainBot, &closed)) == 2 })
+			wait.Until(w.t, "both connections are closed", func() bool { return len(w.sessionLog.list(mainBot, &closed)) == 2 })
 			for _, s := range w.sessionLog.list(mainBot, &closed) {
 				if s.ClosedBy != "duplicate" {
 					t.Errorf("the session log says that the connection was closed by %s, want duplicate", s.ClosedBy)

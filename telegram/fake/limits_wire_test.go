@@ -10,6 +10,8 @@ import (
 
 	"github.com/gotd/td/mt"
 	"github.com/gotd/td/tg"
+
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // testClock is a clock that only the test advances.
@@ -240,7 +242,7 @@ func TestConnectionsPerAccount(t *testing.T) {
 		t.Errorf("the statistics of the bot are %+v, want 2 connections and 3 calls of help.getNearestDc", n)
 	}
 	_ = list[1].c.Close()
-	w.waitUntil("the server has noticed that the client closed a connection", func() bool { return w.stats.view().Accounts[mainBot].Connections == 1 })
+	wait.Until(w.t, "the server has noticed that the client closed a connection", func() bool { return w.stats.view().Accounts[mainBot].Connections == 1 })
 	again := w.client(mainBot)
 	again.nearestDC(again.send(layered(228, nearest)))
 }

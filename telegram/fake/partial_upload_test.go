@@ -7,14 +7,15 @@ import (
 
 	"github.com/gotd/td/bin"
 	"github.com/gotd/td/tg"
-	"github.com/teleplay/teleplay/internal/long"
+
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // Unused parts have no common limit. They end after their time, and leave no file.
 func TestUnusedParts(t *testing.T) {
 	b := newTestWorld(t, Options{Data: t.TempDir()})
 	parts := 2
-	if long.Soak() {
+	if needs.LongVariant() {
 		parts = 2400 // two files of 1,200 MiB
 	}
 	data := make([]byte, maxPart)

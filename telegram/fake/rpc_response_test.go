@@ -13,6 +13,8 @@ import (
 	"github.com/gotd/td/mt"
 	"github.com/gotd/td/proto"
 	"github.com/gotd/td/tg"
+
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // TestAckTime: the server acknowledges a call once if it has no response after the time ackAfter.
@@ -78,7 +80,7 @@ func TestResponseOrder(t *testing.T) {
 	c := w.client(0)
 	small := c.send(layered(228, config))
 	big := c.send(&tg.UploadGetFileRequest{Location: &tg.InputDocumentFileLocation{}, Limit: 4096})
-	w.waitUntil("the big response is being sent", func() bool {
+	wait.Until(w.t, "the big response is being sent", func() bool {
 		list := w.openConns()
 		if len(list) == 0 {
 			return false

@@ -13,6 +13,8 @@ import (
 	"github.com/gotd/td/proto"
 	gotdcodec "github.com/gotd/td/proto/codec"
 	"github.com/gotd/td/tg"
+
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // startWithWorld starts a server with a world (users, bots, a channel) and with the port of the
@@ -126,8 +128,8 @@ func TestAckWhileWorldIsBusy(t *testing.T) {
 		t.Fatal(err)
 	}
 	w.world.mu.Lock()
-	// Release the lock after 3 seconds, because otherwise a failed test would never end.
-	release := time.AfterFunc(3*time.Second, w.world.mu.Unlock)
+	// Release the lock in the end, because otherwise a failed test would never end.
+	release := time.AfterFunc(wait.Limit, w.world.mu.Unlock)
 	id := c.send(&tg.UpdatesGetStateRequest{})
 	var a mt.MsgsAck
 	c.expect(&a)

@@ -11,6 +11,8 @@ import (
 	"github.com/gotd/td/proto"
 	gotdcodec "github.com/gotd/td/proto/codec"
 	"github.com/gotd/td/tg"
+
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // reconnect returns a client that continues the session of c on a new connection.
@@ -150,7 +152,7 @@ func TestAnswerOnNewConnection(t *testing.T) {
 	id := c.send(layered(228, config))
 	c.expect(&mt.NewSessionCreated{})
 	_ = c.c.Close()
-	w.waitUntil("the server has noticed that the client closed its connection", func() bool { return w.stats.connections.Load() == 0 })
+	wait.Until(w.t, "the server has noticed that the client closed its connection", func() bool { return w.stats.connections.Load() == 0 })
 
 	c = w.reconnect(c)
 	c.send(&mt.PingRequest{PingID: 7})
@@ -161,7 +163,7 @@ func TestAnswerOnNewConnection(t *testing.T) {
 	// The client has not acknowledged the response, so the server sends it again on the next
 	// connection, with the same msg_id.
 	_ = c.c.Close()
-	w.waitUntil("the server has noticed that the client closed its connection", func() bool { return w.stats.connections.Load() == 0 })
+	wait.Until(w.t, "the server has noticed that the client closed its connection", func() bool { return w.stats.connections.Load() == 0 })
 	c = w.reconnect(c)
 	c.send(&mt.PingRequest{PingID: 8})
 	if same, _ := c.response(id); same != answer {
@@ -173,7 +175,7 @@ func TestAnswerOnNewConnection(t *testing.T) {
 	c.expect(&mt.Pong{})
 
 	_ = c.c.Close()
-	w.waitUntil("the server has noticed that the client closed its connection", func() bool { return w.stats.connections.Load() == 0 })
+	wait.Until(w.t, "the server has noticed that the client closed its connection", func() bool { return w.stats.connections.Load() == 0 })
 	c = w.reconnect(c)
 	c.send(&mt.PingRequest{PingID: 10})
 	c.expect(&mt.Pong{})
@@ -181,22 +183,6 @@ func TestAnswerOnNewConnection(t *testing.T) {
 	c.expect(&mt.MsgsAck{})
 	if n := runs.Load(); n != 1 {
 		t.Errorf("the server executed the repeated query %d times, want once", n)
-	}
-}
-
-// waitUntil waits until the function f returns true, and fails the test after ten seconds. what
-// describes the expected state for the error message.
-func (w *testServer) waitUntil(what string, f func() bool) {
-	w.t.Helper()
-	end := time.After(10 * time.Second)
-	tick := time.NewTicker(time.Millisecond)
-	defer tick.Stop()
-	for !f() {
-		select {
-		case <-tick.C:
-		case <-end:
-			w.t.Fatalf("after ten seconds this is still not true: %s", what)
-		}
 	}
 }
 
@@ -222,7 +208,7 @@ func TestDropAnswer(t *testing.T) {
 	if err := d.Decode(b); err != nil {
 		t.Error(err)
 	}
-	w.waitUntil("the server has executed the query whose response was dropped", func() bool { return w.stats.view().Accounts[0].Methods["help.getConfig"].OK == 1 })
+	wait.Until(w.t, "the server has executed the query whose response was dropped", func() bool { return w.stats.view().Accounts[0].Methods["help.getConfig"].OK == 1 })
 	c.send(&mt.PingRequest{})
 	c.expect(&mt.Pong{}) // the pong is the next message, so the server has not sent the dropped response
 }

@@ -16,6 +16,8 @@ import (
 	gotdcodec "github.com/gotd/td/proto/codec"
 	"github.com/gotd/td/tg"
 	"github.com/gotd/td/tgerr"
+
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // countingConn is a client's socket that counts the bytes sent and received.
@@ -60,13 +62,13 @@ func TestStats(t *testing.T) {
 			t.Errorf("call %d returned %s, want %s", i, got, test.want)
 		}
 	}
-	w.waitUntil("the statistics count all bytes of the connection", func() bool {
+	wait.Until(w.t, "the statistics count all bytes of the connection", func() bool {
 		v := w.stats.view().Totals
 		return v.BytesSent == raw.in.Load() && v.BytesReceived == raw.out.Load()
 	})
 	other := w.readyClient(otherBot)
 	_ = other.c.Close()
-	w.waitUntil("the server has noticed that the other bot closed its connection", func() bool { return w.stats.view().Totals.Connections == 1 })
+	wait.Until(w.t, "the server has noticed that the other bot closed its connection", func() bool { return w.stats.view().Totals.Connections == 1 })
 
 	v := w.stats.view()
 	bot := v.Accounts[mainBot]

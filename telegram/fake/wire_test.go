@@ -20,6 +20,8 @@ import (
 	gotdcodec "github.com/gotd/td/proto/codec"
 	"github.com/gotd/td/tg"
 	"github.com/gotd/td/transport"
+
+	"github.com/teleplay/teleplay/internal/wait"
 )
 
 // testServer is a running fake Telegram together with its test.
@@ -63,7 +65,7 @@ func (w *testServer) dial(dc int) net.Conn {
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	_ = c.SetDeadline(time.Now().Add(time.Minute)) // a test that waits for a missing message fails after a minute
+	_ = c.SetDeadline(time.Now().Add(wait.Limit))
 	w.t.Cleanup(func() { c.Close() })
 	return c
 }

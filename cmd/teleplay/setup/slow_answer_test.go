@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 	"testing/synctest"
+
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 // newSlowWizard returns a wizard whose first step takes its results from a channel. The answer "skip" leaves out
@@ -75,6 +77,7 @@ func TestSlowAnswer(t *testing.T) {
 }
 
 func TestSlowAnswerInTerminal(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		var out strings.Builder
 		results, ended := make(chan error), make(chan error)

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/internal/clips/pgs"
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 var update = flag.Bool("update", false, "write testdata/boxes.sup again")
@@ -16,6 +17,7 @@ var update = flag.Bool("update", false, "write testdata/boxes.sup again")
 // testdata/boxes.sup is for the browser tests. Its picture has 160 × 90 pixels. For 30 s it has a box from each
 // odd second to the next even one, in turns at the bottom left and at the bottom right.
 func TestFFmpegShowsTheBoxes(t *testing.T) {
+	needs.Program(t, "ffmpeg")
 	var cues []pgs.Cue
 	for i := range 15 {
 		cues = append(cues, pgs.Cue{Start: float64(2*i + 1), End: float64(2*i + 2), Box: image.Rect(10, 70, 70, 80).Add(image.Pt(i%2*80, 0))})

@@ -15,6 +15,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/internal/uploader/client"
 )
 
@@ -129,6 +130,7 @@ func TestRedirectIsNotFollowed(t *testing.T) {
 }
 
 func TestCommandsAtOnceRefreshOnce(t *testing.T) {
+	needs.RaceDetector(t)
 	for name, expire := range map[string]func(*loginServer){
 		"by the client's clock": func(*loginServer) { time.Sleep(15 * time.Minute) },
 		"by the server's word":  func(s *loginServer) { s.expired = true },
@@ -170,6 +172,7 @@ func TestInterruptedRefreshKeepsTheLogin(t *testing.T) {
 }
 
 func TestWaitForTheLockIsAnOutage(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		s := loggedIn(t)
 		time.Sleep(time.Hour)

@@ -7,6 +7,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/needs"
 )
 
 func TestPrintable(t *testing.T) {
@@ -37,6 +39,7 @@ func TestTimeLeftCountsBytesAndPosts(t *testing.T) {
 }
 
 func TestBarsKeepLinesAndEscapeNames(t *testing.T) {
+	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		var out bytes.Buffer
 		var q Queue

@@ -1,0 +1,61 @@
+package clips
+
+import (
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"sync"
+)
+
+var ffmpegVersion = sync.OnceValues(func() ([]byte, error) { return exec.Command("ffmpeg", "-version").Output() })
+
+// encodeOnce returns the path of the file that ffmpeg makes with these arguments. The file stays in the user's cache,
+// because encoding takes longer than most tests, and several packages use the same clips.
+func encodeOnce(name string, args []string) (string, error) {
+	version, err := ffmpegVersion()
+	if err != nil {
+		return "", err
+	}
+	cache, err := os.UserCacheDir()
+	if err != nil {
+		return "", err
+	}
+	cache = filepath.Join(cache, "teleplay-tests")
+	recipe := fmt.Appendf(nil, "%s %q", version, args)
+	kept := filepath.Join(cache, fmt.Sprintf("%x%s", sha256.Sum256(recipe), filepath.Ext(name)))
+	if _, err := os.Stat(kept); err == nil {
+		return kept, nil
+	}
+	if err := os.MkdirAll(cache, 0o755); err != nil {
+		return "", err
+	}
+	dir, err := os.MkdirTemp(cache, "unfinished")
+	if err != nil {
+		return "", err
+	}
+	defer os.RemoveAll(dir)
+	path := filepath.Join(dir, name)
+	if out, err := exec.Command("ffmpeg", slices.Concat([]string{"-nostdin", "-v", "error"}, args, []string{path})...).CombinedOutput(); err != nil {
+		return "", fmt.Errorf("%w\n%s", err, out)
+	}
+	return kept, os.Rename(path, kept)
+}
+
+func copyFile(to, from string) error {
+	source, err := os.Open(from)
+	if err != nil {
+		return err
+	}
+	defer source.Close()
+	target, err := os.Create(to)
+	if err != nil {
+		return err
+	}
+	_, err = io.Copy(target, source)
+	return errors.Join(err, target.Close())
+}
