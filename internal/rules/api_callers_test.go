@@ -11,6 +11,7 @@ import (
 
 // Each route has a screen in the web app, or docs/API.md says who calls it.
 func TestEachRouteHasACaller(t *testing.T) {
+	inRoot(t)
 	read := func(path string) string {
 		b, err := os.ReadFile(path)
 		if err != nil {

@@ -193,6 +193,7 @@ func TestOnlyTelegramTestsImportTelegram(t *testing.T) {
 // TestBinaryDoesNotLinkTesting checks that the teleplay program contains neither package testing
 // nor net/http/httptest.
 func TestBinaryDoesNotLinkTesting(t *testing.T) {
+	inRoot(t)
 	out, err := exec.Command("go", "list", "-deps", "./cmd/teleplay").Output()
 	if err != nil {
 		t.Fatal(err)

@@ -14,6 +14,7 @@ import (
 // TestLockFileHasNoRegistryAddress checks that no lock file has the address of an npm
 // registry, so that npm can install the packages from any registry.
 func TestLockFileHasNoRegistryAddress(t *testing.T) {
+	inRoot(t)
 	checkLockFile(t, "web/package-lock.json")
 	checkLockFile(t, "cmd/teleplay/testdata/jellyfin/package-lock.json")
 }
@@ -43,6 +44,7 @@ func checkLockFile(t *testing.T, file string) {
 // in the wrong part or not at all, and nobody would notice. A target that repeats some tests on demand, such as
 // "make honesty", selects them by a word, and fails if none has run.
 func TestMakefileNamesNoTest(t *testing.T) {
+	inRoot(t)
 	b, err := os.ReadFile("Makefile")
 	if err != nil {
 		t.Fatal(err)
@@ -53,6 +55,7 @@ func TestMakefileNamesNoTest(t *testing.T) {
 }
 
 func TestPartsEndWithATable(t *testing.T) {
+	inRoot(t)
 	files := fstest.MapFS{"Makefile": {Data: []byte("first:\n\t@echo made first\ngoal-good: first\n\t@echo made good\nbad:\n\t@exit 3\nlast:\n\t@echo made last\n")}}
 	for _, c := range []struct {
 		stage, table string

@@ -8,6 +8,7 @@ import (
 
 // TestPathsInDocsExist checks that the paths in backquotes exist, in the docs that describe the code.
 func TestPathsInDocsExist(t *testing.T) {
+	inRoot(t)
 	for _, doc := range []string{"docs/ARCHITECTURE.md", "CONTRIBUTING.md"} {
 		b, err := os.ReadFile(doc)
 		if err != nil {

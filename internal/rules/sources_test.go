@@ -14,11 +14,13 @@ import (
 	"testing"
 )
 
-func TestMain(m *testing.M) {
-	if err := os.Chdir("../.."); err != nil {
-		panic(err)
+// inRoot moves a test to the root of the repository. If TestMain did that, Go's test cache would not know, and would
+// not notice changes of the files that the tests read.
+func inRoot(t *testing.T) {
+	t.Helper()
+	if _, err := os.Stat("go.mod"); err != nil {
+		t.Chdir("../..")
 	}
-	m.Run()
 }
 
 // sourceFile is a parsed Go file of the module. pkg is its directory, "" for the root directory.
@@ -31,6 +33,7 @@ type sourceFile struct {
 
 func sourceFiles(t *testing.T) []sourceFile {
 	t.Helper()
+	inRoot(t)
 	list, err := parseModule()
 	if err != nil {
 		t.Fatal(err)
