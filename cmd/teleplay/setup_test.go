@@ -162,7 +162,7 @@ func TestSetupWithoutInputSavesNothing(t *testing.T) {
 			t.Errorf("the set-up with %s in the environment ended with %d: %s", name, status, stderr)
 		}
 	}
-	if os.Chown(dir, 65534, 65534) == nil { // only root may do this
+	if os.Geteuid() == 0 && os.Chown(dir, 65534, 65534) == nil {
 		if status, _, stderr := runCommand(t, env, "setup"); status != 1 || !strings.Contains(stderr, "sudo -u '#65534'") {
 			t.Errorf("root's set-up in the directory of another user ended with %d: %s", status, stderr)
 		}
