@@ -75,8 +75,14 @@ func TestAllowedPersonHasAccess(t *testing.T) {
 	}
 }
 
+// unannouncedLibrary announces no commit, so a node does not read its access lists again by itself.
+type unannouncedLibrary struct{ api.Library }
+
+func (unannouncedLibrary) Changed() <-chan struct{} { return nil }
+
 func TestLoginRightAfterThePermission(t *testing.T) {
-	srv := newTestServer(t, onlyAda)
+	srv := newTestServer(t, onlyAda, func(o *options) { o.Library = unannouncedLibrary{o.Library} })
+	srv.login(srv.ada) // the node has started
 	srv.decideAboutBob(teleplay.JoinAllowed)
 	srv.wantStatus(200, call{method: "GET", path: "/api/files", token: srv.login(srv.bob).AccessToken})
 }
