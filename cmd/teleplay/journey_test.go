@@ -65,7 +65,7 @@ func TestJourney(t *testing.T) {
 	j.must(j.login(t.Context()))
 	j.seek(j.url, film, 1, 70)
 	wait.Until(t, "the file from after the backup is back", func() bool { return len(j.rows(`SELECT id FROM files`)) == 2 })
-	j.seek(j.url, j.rows(`SELECT max(id) FROM files`)[0], 2, 70)
+	j.seek(j.url, j.rows(`SELECT id FROM files WHERE id <> ` + film)[0], 2, 70)
 }
 
 const journeyFilmSize = 100_000_000
