@@ -43,7 +43,9 @@ func TestLANDiscovery(t *testing.T) {
 		t.Fatal(err)
 	}
 	copied := startProcess(t, append(f.tg.nodeSettings(dir, freeport.For(t)), "CLUSTER_SECRET="+testClusterSecret, "CLUSTER_BIND=10.77.0.3:7946", "CLUSTER_ADVERTISE=10.77.0.3"), "serve", "--no-limits")
-	wait.Until(t, "the node with the settings of the first one finds the leader", func() bool { return strings.Contains(copied.log(), "another node already leads") })
+	wait.Until(t, "the node with the settings of the first one finds the leader", func() bool {
+		return strings.Contains(copied.log(), "another node already leads")
+	})
 	if strings.Contains(copied.log(), "this node leads") {
 		t.Error("a node with a copy of the leader's settings led before it found the leader, want that it never leads")
 	}

@@ -82,7 +82,8 @@ func TestDatabaseCrash(t *testing.T) {
 		started := time.Now()
 		err := callJSON(t.Context(), http.MethodPost, f.url+"/api/folders", f.token, map[string]any{"name": "x"}, nil)
 		took := time.Since(started)
-		if fastest = min(fastest, took); !errors.As(err, &s) || s.statusCode != http.StatusServiceUnavailable || s.retryAfter != 2*time.Second || timed && took > 10*time.Second {
+		fastest = min(fastest, took)
+		if !errors.As(err, &s) || s.statusCode != http.StatusServiceUnavailable || s.retryAfter != 2*time.Second || timed && took > 10*time.Second {
 			t.Errorf("without a database a write returned %v after %v, want HTTP status 503 with a time to wait", err, took)
 		}
 	}

@@ -17,7 +17,8 @@ import (
 func TestAdminStatusShowsRateLimit(t *testing.T) {
 	f := newFixtureUnder(t, ":", []string{"AUTH_USERS=777000001"}, "--bots=3")
 	film, flooded := f.sendSynthetic(1, 8<<20, 2), f.tg.Bots[1].ID
-	fault := map[string]any{"method": "upload.getFile", "account": flooded, "do": map[string]any{"error": map[string]any{"code": 420, "message": "FLOOD_WAIT_900"}}}
+	flood := map[string]any{"code": 420, "message": "FLOOD_WAIT_900"}
+	fault := map[string]any{"method": "upload.getFile", "account": flooded, "do": map[string]any{"error": flood}}
 	earliestEnd := time.Now().Add(899 * time.Second)
 	if err := f.tg.control.do(t.Context(), http.MethodPost, "/faults", fault, nil); err != nil {
 		t.Fatal(err)

@@ -58,7 +58,8 @@ func TestUpgrade(t *testing.T) {
 func (r release) source(t *testing.T) string {
 	t.Helper()
 	if out, err := exec.Command("git", "cat-file", "-e", r.commit+"^{commit}").CombinedOutput(); err != nil {
-		t.Fatalf("The released program cannot be built: its commit %s is not in this repository. Fetch the whole history: git fetch --unshallow (%v: %s)", r.commit[:7], err, bytes.TrimSpace(out))
+		t.Fatalf("The released program cannot be built: its commit %s is not in this repository. Fetch the whole history: git fetch --unshallow (%v: %s)",
+			r.commit[:7], err, bytes.TrimSpace(out))
 	}
 	cache, err := os.UserCacheDir()
 	if err != nil {

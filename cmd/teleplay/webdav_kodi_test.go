@@ -132,7 +132,9 @@ type kodiEntry struct{ Label, File string }
 
 func (k kodi) list(folder string) []kodiEntry {
 	var out struct{ Files []kodiEntry }
-	wait.Until(k.t, "Kodi lists "+folder[strings.Index(folder, "/dav/"):], func() bool { return k.call("Files.GetDirectory", map[string]any{"directory": folder}, &out) })
+	wait.Until(k.t, "Kodi lists "+folder[strings.Index(folder, "/dav/"):], func() bool {
+		return k.call("Files.GetDirectory", map[string]any{"directory": folder}, &out)
+	})
 	return out.Files
 }
 

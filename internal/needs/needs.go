@@ -19,7 +19,8 @@ type T interface {
 	Skipf(format string, args ...any)
 }
 
-// These attributes in the output of "go test" tell internal/runtests where a test belongs. Their value is what it needs.
+// These attributes in the output of "go test" tell internal/runtests which command runs a test.
+// The value names the need, such as "ffmpeg".
 const (
 	AttrRest  = "rest"  // "make test" has left the test to "make test-all"
 	AttrRace  = "race"  // "make test-all" repeats it with the race detector

@@ -66,7 +66,7 @@ func readEvents(out io.Writer, events io.Reader) (results, error) {
 	}
 }
 
-// packageRun is what the tests of one package have reported so far.
+// packageRun collects the results and the output of the tests of one package.
 type packageRun struct {
 	tests  map[string]*result
 	output []event

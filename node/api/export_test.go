@@ -89,7 +89,8 @@ func StallTimeouts(a *API) (list []time.Duration) {
 func EventStream(lib Library, rev int64) io.Reader {
 	a, viewer := New(Options{}), access.Viewer{User: teleplay.User{ID: 1}, Session: 1}
 	view := library.New(library.Options{Catalog: lib, Access: a.access}).View(viewer)
-	return &eventStream{eventRoutes: eventRoutes{converter: converter{access: a.access}, lifetime: a.lifetime, heartbeat: &a.heartbeatInterval}, view: view, viewer: viewer,
+	routes := eventRoutes{converter: converter{access: a.access}, lifetime: a.lifetime, heartbeat: &a.heartbeatInterval}
+	return &eventStream{eventRoutes: routes, view: view, viewer: viewer,
 		leader: &leaderState{whileLeading: context.Background()}, ctx: context.Background(), lastRevision: rev}
 }
 

@@ -11,7 +11,6 @@ import (
 	"strconv"
 	"syscall"
 	"testing"
-	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/freeport"
@@ -132,17 +131,17 @@ func startProgram(t *testing.T, conf, files, program string, args ...string) str
 		}
 	})
 	url := fmt.Sprintf("http://127.0.0.1:%d", port)
-	for deadline := time.Now().Add(wait.Limit); time.Now().Before(deadline); time.Sleep(5 * time.Millisecond) { // the web server does not report when it is ready, so the test tries until it responds
-		if res, err := http.Get(url); err == nil {
-			_ = res.Body.Close()
-			return url
-		}
+	wait.Until(t, program+" responds", func() bool {
 		select {
 		case <-ended:
 			t.Fatalf("%s has ended: %v", program, cmd.ProcessState)
 		default:
 		}
-	}
-	t.Fatalf("%s does not respond", program)
-	return ""
+		res, err := http.Get(url)
+		if err == nil {
+			_ = res.Body.Close()
+		}
+		return err == nil
+	})
+	return url
 }

@@ -208,7 +208,9 @@ func TestDropAnswer(t *testing.T) {
 	if err := d.Decode(b); err != nil {
 		t.Error(err)
 	}
-	wait.Until(w.t, "the server has executed the query whose response was dropped", func() bool { return w.stats.view().Accounts[0].Methods["help.getConfig"].OK == 1 })
+	wait.Until(w.t, "the server has executed the query whose response was dropped", func() bool {
+		return w.stats.view().Accounts[0].Methods["help.getConfig"].OK == 1
+	})
 	c.send(&mt.PingRequest{})
 	c.expect(&mt.Pong{}) // the pong is the next message, so the server has not sent the dropped response
 }

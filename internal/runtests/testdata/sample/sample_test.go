@@ -40,15 +40,16 @@ func TestTimed(t *testing.T) {
 	}
 }
 
+// TestFault makes the mistake that SAMPLE_FAULT names.
 func TestFault(t *testing.T) {
 	switch os.Getenv("SAMPLE_FAULT") {
 	case "failure":
 		t.Error("the reason")
 	case "crash":
-		go panic("the reason")
+		go panic("the reason") // in another goroutine, so that the process ends without a result for this test
 		select {}
 	case "skip":
-		t.Skip()
+		t.Skip() // without a mark, which runtests must refuse
 	case "right":
 		needs.MissingRight(t, "the reason")
 	case "changing name":
