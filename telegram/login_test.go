@@ -14,7 +14,6 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/needs"
-	"github.com/teleplay/teleplay/internal/wait"
 	"github.com/teleplay/teleplay/telegram"
 	"github.com/teleplay/teleplay/telegram/fake"
 )
@@ -313,7 +312,7 @@ func TestKeyStoreNotWritable(t *testing.T) {
 		runInBackground(t, "pool", p.Run)
 		select {
 		case <-lines:
-		case <-time.After(wait.Limit):
+		case <-time.After(simulatedLimit):
 			t.Fatal("the log has no error about the auth key that cannot be stored")
 		}
 		if n := w.totals().Exchanges; n != 1 {

@@ -151,6 +151,9 @@ func errorCounts(p *telegram.Pool, bot int64) map[string]int64 {
 	return m
 }
 
+// simulatedLimit is how long a step may take on the simulated clock, which does not depend on the machine's speed.
+const simulatedLimit = 30 * time.Second
+
 // waitWithin waits until ok returns true. The test fails if that takes longer than d.
 func waitWithin(t *testing.T, d time.Duration, what string, ok func() bool) {
 	t.Helper()

@@ -71,7 +71,7 @@ func TestRestartNeedsNoLogin(t *testing.T) {
 					p := telegram.NewPool(o, w.tokens(min(1, bots-1), bots))
 					endBot := runInBackground(t, "main bot", b.Run)
 					endPool := runInBackground(t, "pool", p.Run)
-					ctx, cancel := context.WithTimeout(t.Context(), wait.Limit)
+					ctx, cancel := context.WithTimeout(t.Context(), simulatedLimit)
 					defer cancel()
 					// SetCommands is called before the main bot is logged in, and waits for the login.
 					if err := b.SetCommands(ctx, []teleplay.Command{{Name: "help", Description: "What I can do"}}); err != nil {
