@@ -64,11 +64,15 @@ func TestFilmSurvivesKills(t *testing.T) {
 	f.call(f.people[0], "POST", "/api/auth/app-passwords", map[string]any{"name": "upload", "scope": "upload"}, &app)
 	backup := filepath.Join(t.TempDir(), "backup")
 
+	parts := film.size / (512 << 10)
 	// A film of 9 GB takes longer than wait.Limit, so the limit begins again with each part.
 	waitWhileUploading := func(what string, ok func() bool) {
 		t.Helper()
 		for !ok() {
 			before := f.tg.countCalls(t, savePart)
+			if int64(before) > 10*parts {
+				t.Fatalf("the node has sent %d parts of a film that has %d", before, parts)
+			}
 			wait.Until(t, what, func() bool { return ok() || f.tg.countCalls(t, savePart) > before })
 		}
 	}
@@ -95,7 +99,6 @@ func TestFilmSurvivesKills(t *testing.T) {
 		p.kill()
 		f.inTelegram("DELETE", "/faults", nil, nil)
 	}
-	parts := film.size / (512 << 10)
 	hold(savePart, parts/3)
 	waitHeld := hold("messages.uploadMedia", 0)
 	startClient()
