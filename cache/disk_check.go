@@ -71,7 +71,7 @@ func (x *FileChecks) Passed(id teleplay.ChunkID, size int) *FileCheck { return x
 func (x *FileChecks) find(id teleplay.ChunkID, size int, start bool) *FileCheck {
 	d, now := x.disk, time.Now()
 	e, _ := d.index.get(id)
-	if e == nil || !d.local || d.hanging.Load() > 0 {
+	if e == nil || !d.local || !d.Has(id) {
 		return nil
 	}
 	x.mu.Lock()

@@ -66,10 +66,9 @@ type Disk struct {
 	closing, writerDone chan struct{}
 	close               func() error
 
-	paused atomic.Pointer[error] // why the disk cache has paused writing; nil = it has not
-	// hanging is the number of disk reads that have timed out and have not ended, or ended less
-	// than 10 s ago.
-	hanging atomic.Int32
+	paused       atomic.Pointer[error]     // why the disk cache has paused writing; nil = it has not
+	hanging      atomic.Int32              // number of disk reads that have timed out and have not ended
+	readPauseEnd atomic.Pointer[time.Time] // until when the disk counts as too slow; nil = it does not
 
 	hits, writes, dropped, damaged atomic.Int64
 }

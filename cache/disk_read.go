@@ -48,8 +48,8 @@ const (
 	// last of chunkTimeouts checks. Other sources are usually faster than such a disk.
 	pieceTimeout, chunkTimeouts = time.Second, 3
 	// After a read has timed out, the disk cache reads nothing from the disk until that read has
-	// ended and then slowDiskPause times pieceTimeout have passed. Without the pause, the player
-	// would wait for the timeout at each chunk of a film.
+	// ended. Has then stays false for slowDiskPause times pieceTimeout, or until a read succeeds.
+	// Without the pause, the player would wait for the timeout at each chunk of a film.
 	slowDiskPause = 10
 )
 
@@ -58,8 +58,8 @@ const (
 // that another source can provide them.
 //
 // Read returns at once when ctx ends. If the disk is too slow (see pieceTimeout), Read fails, and
-// the cache reads nothing from the disk until it has responded and ten more seconds have passed.
-// Meanwhile Has returns false. The error is ErrNotFound if the chunk is not on the disk any more or
+// the cache reads nothing from the disk until it has responded. Has returns false meanwhile, and then
+// for ten more seconds or until a read succeeds. The error is ErrNotFound if the chunk is not on the disk any more or
 // is damaged, and ErrUnavailable if the disk cannot be read now.
 //
 // Read counts as a viewer's read: the chunk is evicted later, and a filled chunk gets ClassRead.
@@ -95,6 +95,7 @@ func (d *Disk) readInTime(ctx context.Context, e *diskEntry, id teleplay.ChunkID
 	if d.hanging.Load() > 0 {
 		return readError(id, errors.Join(errSlow, teleplay.ErrUnavailable))
 	}
+	pauseEnd := d.readPauseEnd.Load()
 	late := time.NewTimer(d.pieceTimeout)
 	defer late.Stop()
 	select {
@@ -121,6 +122,9 @@ func (d *Disk) readInTime(ctx context.Context, e *diskEntry, id teleplay.ChunkID
 	for came, looks := int32(0), 1; ; looks++ {
 		select {
 		case err := <-done:
+			if err == nil && pauseEnd != nil {
+				d.readPauseEnd.CompareAndSwap(pauseEnd, nil)
+			}
 			return err
 		case <-ctx.Done():
 			return readError(id, ctx.Err())
@@ -134,7 +138,8 @@ func (d *Disk) readInTime(ctx context.Context, e *diskEntry, id teleplay.ChunkID
 			d.hanging.Add(1)
 			go func() {
 				<-done
-				time.AfterFunc(slowDiskPause*d.pieceTimeout, func() { d.hanging.Add(-1) })
+				d.readPauseEnd.Store(new(time.Now().Add(slowDiskPause * d.pieceTimeout)))
+				d.hanging.Add(-1)
 			}()
 			return readError(id, errors.Join(errSlow, teleplay.ErrUnavailable))
 		}
@@ -238,5 +243,9 @@ func (r diskRead) copyParts(id teleplay.ChunkID, size, from int, s teleplay.Sink
 // Has returns whether the disk cache can probably deliver the chunk. It does not access the disk.
 func (d *Disk) Has(id teleplay.ChunkID) bool {
 	_, ok := d.Class(id)
-	return ok && d.hanging.Load() == 0
+	if !ok || d.hanging.Load() > 0 {
+		return false
+	}
+	pauseEnd := d.readPauseEnd.Load()
+	return pauseEnd == nil || !time.Now().Before(*pauseEnd)
 }
