@@ -141,8 +141,9 @@ type Want struct {
 	From    int // offset in the chunk of the first byte that a player is waiting for
 	Urgency Urgency
 	Peek    bool // true = the other node returns the chunk only if it has cached the chunk or is already loading it, and starts no download
-	// Last is true for the last requests to other nodes: all sources of the chunk have failed, and
-	// Telegram has told this node to wait. Such a request may wait longer for a new connection.
+	// Last is true for the last requests to other nodes: a player waits, and the usual sources of the
+	// chunk are late or have failed. Such a request also goes to a node that has not responded before,
+	// may wait longer for a new connection, and also reads a disk that has been too slow.
 	Last bool
 	// Shared is true if another node has asked this node for the chunk. This node then does not
 	// wait for a third node to download it.

@@ -43,6 +43,7 @@ type clusterRequest struct {
 	late       chan struct{}
 	overdue    bool // whether another node is late and no hedged request has been sent because of that yet
 	hedges     int64
+	rescue     rescue
 }
 
 // result says how a request for the chunk to another node or to Telegram has ended.
@@ -79,6 +80,9 @@ func (r *clusterRequest) run(ctx context.Context) error {
 			r.remove(e.candidate)
 			if r.sink.Missing() == 0 {
 				r.countResult(e.candidate)
+				if e.rescue && r.tracker.origin.downloaded() {
+					r.cluster.telegram.markLate()
+				}
 				return nil
 			}
 			// A fill can be tried again later. A second node that downloads would not share the
@@ -89,21 +93,17 @@ func (r *clusterRequest) run(ctx context.Context) error {
 			}
 			if e.node == "" {
 				telegram = &e
-				if len(r.candidates)+len(r.active) > 0 {
-					r.tracker.telegramFailed(e.err)
-				}
 				wait(max(peerTimeout, retryAfter(e.err)))
 			}
-			if len(r.candidates) > 0 {
-				r.startNext(ctx)
-			} else if len(r.active) == 0 {
-				if telegram == nil {
-					return e.err
-				}
-				if !r.retryOwners(telegram.err) {
-					return telegram.err
-				}
-				r.startNext(ctx)
+			r.replace(ctx, e, telegram)
+			switch {
+			case len(r.active) > 0 && e.node == "":
+				r.tracker.telegramFailed(e.err)
+			case len(r.active) > 0:
+			case telegram != nil:
+				return telegram.err
+			default:
+				return e.err
 			}
 		case <-r.late:
 			r.overdue = true
@@ -114,7 +114,13 @@ func (r *clusterRequest) run(ctx context.Context) error {
 			if m := r.sink.Missing(); m != missing {
 				missing, progress = m, now
 			}
-			if now.Before(until) || now.Sub(progress) < peerTimeout/2 && r.almostComplete(now.Sub(started)) || !r.urgent() || !r.playerWaits() {
+			if now.Sub(progress) < peerTimeout/2 && r.almostComplete(now.Sub(started)) || !r.urgent() || !r.playerWaits() {
+				continue
+			}
+			if now.Sub(started) >= rescueAfter {
+				r.rescueLate(ctx)
+			}
+			if now.Before(until) {
 				continue
 			}
 			if telegram != nil && (telegram.err == nil || errors.Is(telegram.err, teleplay.ErrUnavailable)) {
@@ -149,6 +155,30 @@ func (r *clusterRequest) run(ctx context.Context) error {
 			return context.Cause(ctx)
 		}
 	}
+}
+
+// replace asks other sources in place of one that has ended without the chunk. telegram says how the last request to
+// Telegram has ended, and may be nil. If no request runs afterwards, no source is left.
+func (r *clusterRequest) replace(ctx context.Context, e result, telegram *result) {
+	if e.rescue {
+		r.rescue.record(e)
+		r.rescueNext(ctx)
+	} else {
+		r.startNext(ctx)
+	}
+	if r.asksUsualSource() {
+		return
+	}
+	if telegram != nil && r.retryOwners(telegram.err) {
+		r.startNext(ctx)
+	} else if !e.rescue && (telegram == nil || telegram.err != nil) {
+		r.rescueNext(ctx)
+	}
+}
+
+// asksUsualSource returns whether a request runs that is no part of the rescue.
+func (r *clusterRequest) asksUsualSource() bool {
+	return slices.ContainsFunc(r.active, func(w candidate) bool { return !w.rescue })
 }
 
 // retryOwners is called when all sources of the chunk have failed. If a player waits, and Telegram
@@ -260,13 +290,13 @@ func (r *clusterRequest) fetch(ctx context.Context, w candidate, want teleplay.W
 			return c.TelegramSource.Fetch(ctx, want, r.sink)
 		})
 	}
-	want.Peek, want.Listed = w.peek, w.listed
+	want.Peek, want.Listed, want.Last = w.peek, w.listed, want.Last || w.rescue
 	if w.peek && !w.listed {
 		if r.tracker.origin.askedBy(w.node) {
 			return errNotHere
 		}
 		// The other node only may have the chunk, and does not download it. If its answer is late,
-		// cancel the request, so that the next source is asked.
+		// cancel the request, so that the next source is asked. A rescue waits for guessTimeout.
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithCancel(ctx)
 		defer cancel()
@@ -277,6 +307,9 @@ func (r *clusterRequest) fetch(ctx context.Context, w candidate, want teleplay.W
 				cancel()
 			}
 		}).Stop()
+	}
+	if w.rescue {
+		return c.Peers.Fetch(ctx, w.node, want, r.sink, func() {})
 	}
 	owner := c.Owners(want.ID).Owner
 	r.tracker.origin.storingPeer.Store(owner != c.Self && (!w.peek || w.listed || w.node == owner) && c.Peers.Expect(w.node) < slowPeerTime)

@@ -14,7 +14,7 @@ type Peers interface {
 	// It tells the node when w becomes more urgent, and returns at once when ctx ends. If late is
 	// not nil, Fetch calls it at most once, when the answer takes longer than is usual for that
 	// node. If w.Peek is set, the node sends the chunk only if it already has it or is loading it,
-	// so its answer counts as late much sooner.
+	// so its answer counts as late much sooner. If w.Last is set, the node may not be Ready.
 	Fetch(ctx context.Context, node string, w teleplay.Want, s teleplay.Sink, late func()) error
 	// Ready returns whether this node should send requests to the other node now: that node is a
 	// member, it responds, and it is not blocked, for example because it has sent wrong data.
@@ -84,7 +84,8 @@ func (c *ClusterSource) HasRequested(id teleplay.ChunkID, s teleplay.Sink) bool 
 }
 
 // Fetch asks the possible sources of a chunk one after the other. If a player waits and a source is
-// late, Fetch asks another one at the same time.
+// late, Fetch asks another one at the same time. It fails a waiting player only after it has asked
+// each node that may have the chunk (rescue.go).
 func (c *ClusterSource) Fetch(ctx context.Context, w teleplay.Want, s teleplay.Sink) error {
 	ctx, cancel := context.WithCancel(ctx)
 	r := &clusterRequest{cluster: c, sink: s, results: make(chan result), late: make(chan struct{}, 1)}

@@ -25,7 +25,8 @@
 // In a cluster, the Source is a ClusterSource (cluster_source.go). It first asks a node that has the
 // chunk on its disk. Otherwise all nodes ask the same node to download it: the chunk's owner, or, if
 // the owner cannot reach Telegram, its successor or another node that can (source_order.go). The next
-// source is asked if a node fails or is slow. Other nodes answer with Engine.ChunkForPeer
+// source is asked if a node fails or is slow. If a player still waits, each node that may have the chunk
+// is asked (rescue.go), and a disk that has been too slow is read (slow_disk.go). Other nodes answer with Engine.ChunkForPeer
 // (serve_peers.go). A node that has downloaded a chunk for an owner without Telegram offers it to
 // that owner (owner_offer.go).
 //
@@ -88,7 +89,8 @@ type Options struct {
 	// DefaultMemoryBudget. The budget does not include the memory cache, the chunk that each Reader is
 	// sending, the chunks that viewings keep for short steps backwards and for returning players
 	// (about half of MemoryBudget at most), and queued chunks that other nodes wait for (a quarter of
-	// MemoryBudget at most, or one chunk).
+	// MemoryBudget at most, or one chunk). Chunks that a player waits for and that are on the disk of
+	// any node may exceed it by an eighth, or by one chunk.
 	MemoryBudget int64
 	// ReadAhead is how many fetches that no player waits for may ask Source at once; 0 means
 	// DefaultReadAhead. To keep all bots busy, set it to DefaultReadAhead times the number of bots.

@@ -117,8 +117,8 @@ func (e *Engine) joinWant(w teleplay.Want) (*fetch, *teleplay.Chunk, error) {
 	e.raise(f, w)
 	if f.queued != nil {
 		// A chunk in the disk cache need not wait in the queue behind chunks that must come from
-		// Telegram or from other nodes.
-		if e.onDisk(f.id) && e.canStart(f) {
+		// Telegram or from other nodes. If memory is full, neither need a chunk on another node's disk.
+		if (e.onDisk(f.id) || e.held+int64(f.size) > e.memoryBudget) && e.canStart(f) {
 			e.unqueue(f)
 			e.start(f)
 		}
@@ -200,7 +200,11 @@ func (e *Engine) start(f *fetch) {
 			e.finish(ctx, f, errBusy)
 			return
 		}
-		e.finish(ctx, f, f.load(ctx, e.source, w))
+		source := e.source
+		if f.buffer.Missing() != 0 && listedOnDisk(e.disk, f.id) {
+			source = slowDiskSource{source, e.disk}
+		}
+		e.finish(ctx, f, f.load(ctx, source, w))
 	})
 }
 

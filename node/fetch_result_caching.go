@@ -18,7 +18,7 @@ func (e *Engine) setResult(f *fetch, err error) (rest func(context.Context)) {
 			delete(e.fetches, f.id)
 			e.stats.Failed++
 		}
-		e.noteMissing(f.id.Message, err)
+		e.noteMissing(f.id, err)
 		e.log.Debug("fetching a chunk failed", slog.Any("chunk", f.id), slog.Any("err", err))
 	} else {
 		f.chunk = &teleplay.Chunk{ID: f.id, Bytes: f.buffer.bytes, Sums: f.buffer.sums}

@@ -11,6 +11,9 @@ import (
 // soon try another node.
 const roomTimeout = time.Second
 
+// Chunks that a player waits for and that are on a disk may exceed the memory budget by 1/storedShare.
+const storedShare = 8
+
 // canStart returns whether the fetch of a chunk may start. If no other fetch uses memory, every
 // fetch may start. If a player waits for the chunk, its fetch needs only enough free memory. Other
 // fetches must leave a quarter of the memory budget free, and not too many of them may ask the
@@ -20,7 +23,9 @@ func (e *Engine) canStart(f *fetch) bool {
 		return true
 	}
 	if f.want.Urgency == teleplay.Urgent {
-		return e.held+int64(f.size) <= e.memoryBudget
+		// Fetches that wait for a silent Telegram can use the whole budget. They must not stop a film that needs no download.
+		excess := e.held + int64(f.size) - e.memoryBudget
+		return excess <= 0 || excess <= max(e.memoryBudget/storedShare, teleplay.ChunkSize) && isStored(e, f.id)
 	}
 	if f.want.Urgency == teleplay.Fill {
 		return e.queue.fills.canStart(e, f)

@@ -16,28 +16,36 @@ const missingTime = time.Minute
 // the player would not learn why.
 type missingFile struct {
 	err   error
+	chunk teleplay.ChunkID // the chunk whose fetch has failed last
 	until time.Time
 }
 
 // noteMissing is called when a fetch has failed with err. If err says that the file is missing in
 // Telegram, noteMissing remembers that for missingTime. The caller must hold Engine.mu.
-func (e *Engine) noteMissing(message int32, err error) {
+func (e *Engine) noteMissing(id teleplay.ChunkID, err error) {
 	var reason *teleplay.Error
 	if !errors.As(err, &reason) || reason.Code != "file_missing" {
 		return
 	}
 	now := time.Now()
 	maps.DeleteFunc(e.missing, func(_ int32, f missingFile) bool { return now.After(f.until) })
-	e.missing[message] = missingFile{err, now.Add(missingTime)}
+	e.missing[id.Message] = missingFile{err, id, now.Add(missingTime)}
 }
 
-// missingError returns the error that noteMissing has recorded for any post of a file.
-// It returns nil if there is none, or if it is older than missingTime.
-func (e *Engine) missingError(f teleplay.File) error {
+// missingError returns the error that noteMissing has recorded within missingTime for a chunk in a range of a file.
+// It returns nil if there is none, or if a node has that chunk by now.
+func (e *Engine) missingError(f teleplay.File, r teleplay.Range) error {
 	e.mu.Lock()
 	defer e.mu.Unlock()
+	start := int64(0) // of the post in the file
 	for _, s := range f.Posts() {
-		if m, ok := e.missing[s.Message]; ok && time.Now().Before(m.until) {
+		m, ok := e.missing[s.Message]
+		from, to := teleplay.Range{Start: r.Start - start, Length: r.Length}.Trim(m.chunk)
+		start += s.Size
+		if !ok || from == to || r.Start >= start || !time.Now().Before(m.until) {
+			continue
+		}
+		if _, cached := e.cache.Peek(m.chunk); !cached && !isStored(e, m.chunk) {
 			return m.err
 		}
 	}

@@ -13,7 +13,7 @@ import (
 
 // TestDeletedFileWithCachedBeginning: a file was deleted from the storage channel, but its
 // beginning is cached. The first stream ends with an error after the cached bytes. For a minute,
-// further streams fail at once, so that the player can say that the file is missing.
+// further streams with missing bytes fail at once, so that the player can say that the file is missing.
 func TestDeletedFileWithCachedBeginning(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		missing := teleplay.Fail(teleplay.ErrNotFound, "file_missing", "")
@@ -45,9 +45,12 @@ func TestDeletedFileWithCachedBeginning(t *testing.T) {
 		if n, err := play(f, whole(f)); n != 0 || !errors.Is(err, missing) {
 			t.Errorf("the second stream of the deleted file had %d bytes and error %v, want no byte and file_missing", n, err)
 		}
-		time.Sleep(time.Minute + time.Second)
 		if n, err := play(f, teleplay.Range{Length: mib}); n != mib || err != nil {
-			t.Errorf("a minute later, a stream of the cached beginning had %d bytes and error %v, want 1 MiB and no error", n, err)
+			t.Errorf("a stream of only the cached beginning had %d bytes and error %v, want 1 MiB and no error", n, err)
+		}
+		time.Sleep(time.Minute + time.Second)
+		if n, err := play(f, whole(f)); n != mib || !errors.Is(err, missing) {
+			t.Errorf("a minute later, the stream had %d bytes and error %v, want the cached beginning and then file_missing", n, err)
 		}
 	})
 }

@@ -74,11 +74,11 @@ func (e *Engine) Open(f teleplay.File, r teleplay.Range) *Reader {
 
 // Ready is called before the first read. It returns nil when the first byte of the range is
 // available, or when the range is empty. If the source fails, even temporarily, Ready returns the
-// error and does not try again, except once after a failed read-ahead. If the file was recently
-// found to be missing in Telegram, Ready fails even if the first byte is cached. When ctx ends,
+// error and does not try again, except once after a failed read-ahead. If a chunk of the range was
+// recently found to be missing in Telegram, and no node has it, Ready fails even if the first byte is cached. When ctx ends,
 // Ready returns and the fetch continues.
 func (r *Reader) Ready(ctx context.Context) error {
-	if err := r.engine.missingError(r.file); err != nil {
+	if err := r.engine.missingError(r.file, r.span); err != nil {
 		return err
 	}
 	if _, err := r.next(ctx); err != io.EOF {

@@ -19,6 +19,11 @@ func (e *Engine) ChunkForPeer(w teleplay.Want) (*teleplay.Chunk, *PendingChunk, 
 	if c, ok := e.source.(relayer); ok && c.relays(w) {
 		w.Shared, w.Peek = false, false
 	}
+	if w.Last {
+		if ch := readSlowDisk(e.disk, w); ch != nil {
+			return ch, nil, nil
+		}
+	}
 	f, ch, err := e.joinWant(w)
 	switch {
 	case err != nil:

@@ -19,6 +19,15 @@ type telegramSpeed struct {
 	// unknown.
 	chunkTime atomic.Int64
 	skipped   atomic.Int64
+	lateAt    atomic.Pointer[time.Time] // when a rescue last delivered a chunk in place of Telegram; nil = never
+}
+
+func (t *telegramSpeed) markLate() { t.lateAt.Store(new(time.Now())) }
+
+// isLate returns whether Telegram has been late or has failed within lateTime.
+func (t *telegramSpeed) isLate() bool {
+	at := t.lateAt.Load()
+	return at != nil && time.Since(*at) < lateTime
 }
 
 // measure runs fetch, which asks Telegram for a chunk. If fetch delivers a whole chunk that a

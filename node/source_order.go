@@ -17,13 +17,15 @@ type candidate struct {
 	peek   bool   // true = the other node sends the chunk only if it already has it or is loading it
 	listed bool   // whether the inventory says that the other node has the chunk
 	hedge  bool   // whether this source is asked because another node is late
+	rescue bool   // whether the request is a part of the rescue, and so of no order
 }
 
 // sourceOrder collects the possible sources of one chunk.
 type sourceOrder struct {
-	cluster *ClusterSource
-	want    teleplay.Want
-	holders []string
+	cluster      *ClusterSource
+	want         teleplay.Want
+	holders      []string
+	telegramLate bool
 	// The sources are asked in this order: the normal ones, slow nodes, and bots that cannot reach
 	// Telegram now.
 	normal, slow, last []candidate
@@ -40,10 +42,15 @@ type sourceOrder struct {
 // A node that cannot reach Telegram is only asked whether it already has the chunk. A slow node is
 // asked after this node's own bots, except for fills and for a few chunks that test whether it is
 // fast again. If another node wants the chunk from this node, no third node is asked to download it.
+//
+// If Telegram has just been late, no node counts as slow, and the holders of other sites follow those of this site.
 func (c *ClusterSource) candidates(w teleplay.Want) []candidate {
 	k, s := c.Owners(w.ID), sourceOrder{cluster: c, want: w}
 	if c.Inventory != nil {
 		s.holders = c.Inventory.Holders(w.ID)
+	}
+	if s.telegramLate = w.Urgency <= teleplay.ReadAhead && c.telegram.isLate(); s.telegramLate {
+		s.holders, _ = c.everywhere(w.ID)
 	}
 	able := c.canReachTelegram(c.Self)
 	first := c.Self == k.Owner && able // whether this node's bots come before those of all others
@@ -83,7 +90,7 @@ func (s *sourceOrder) addPeer(node string, peek bool) {
 	w := candidate{node: node, peek: peek || !c.canReachTelegram(node), listed: slices.Contains(s.holders, node)}
 	switch {
 	case s.has(func(o candidate) bool { return o.node == node && (w.peek || !o.peek) }):
-	case s.want.Urgency == teleplay.Fill, !c.Slow(node), !w.peek && c.telegram.probe(s.want.Urgency):
+	case s.want.Urgency == teleplay.Fill, s.telegramLate, !c.Slow(node), !w.peek && c.telegram.probe(s.want.Urgency):
 		s.normal = append(s.normal, w)
 	case !w.peek || w.listed:
 		s.slow = append(s.slow, w)

@@ -2,13 +2,13 @@ package inventory
 
 import "github.com/teleplay/teleplay"
 
-// Readers tells this node's readers which nodes of its site to ask for a chunk. It implements node.Inventory.
+// Readers tells this node's readers which nodes to ask for a chunk. It implements node.Inventory.
 type Readers struct{ index *Index }
 
 // ForReaders returns the Readers of the Index.
 func (x *Index) ForReaders() Readers { return Readers{x} }
 
-// Holders returns the nodes that have the chunk on their disks. Some of them may be absent.
+// Holders returns the nodes of this site that have the chunk on their disks. Some of them may be absent.
 func (r Readers) Holders(id teleplay.ChunkID) (list []string) {
 	for _, h := range r.index.Holders("", id) {
 		list = append(list, h.Node)
@@ -28,4 +28,25 @@ func (r Readers) Unlisted() (list []string) {
 		}
 	}
 	return list
+}
+
+// Everywhere returns the other running nodes of all sites, those of this site first. holders were last known to have
+// the chunk on their disks; they may have stopped answering since.
+func (r Readers) Everywhere(id teleplay.ChunkID) (holders, others []string) {
+	x := r.index
+	x.mu.RLock()
+	defer x.mu.RUnlock()
+	for _, near := range []bool{true, false} {
+		for _, n := range x.nodes {
+			if n == x.self || !n.running || x.inSite(n, "") != near {
+				continue
+			}
+			if _, ok := n.chunks.post(id.Message).Class(id.Index); ok {
+				holders = append(holders, n.ID)
+			} else {
+				others = append(others, n.ID)
+			}
+		}
+	}
+	return holders, others
 }

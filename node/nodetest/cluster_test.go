@@ -141,13 +141,13 @@ func (c *cluster) alive() (list []*member) {
 	return list
 }
 
-// haveOneRing returns whether all running nodes have the same ring and see exactly each other. Each
-// of them must own extents, except older nodes without a bot.
+// haveOneRing returns whether the running nodes of each site have the same ring, and all see exactly each other.
+// Each of them must own extents, except older nodes without a bot.
 func (c *cluster) haveOneRing() bool {
 	list := c.alive()
-	hash := list[0].Snapshot().Hash()
 	for _, m := range list {
-		if m.Snapshot().Hash() != hash || !m.sees(list) {
+		first := list[slices.IndexFunc(list, func(o *member) bool { return o.machine.site == m.machine.site })]
+		if m.Snapshot().Hash() != first.Snapshot().Hash() || !m.sees(list) {
 			return false
 		}
 		for _, o := range m.Members() {

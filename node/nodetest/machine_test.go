@@ -14,8 +14,10 @@ import (
 
 // machine says what a simulated node has. It stays the same when the node restarts.
 type machine struct {
-	noBot bool
-	disk  string // directory of the disk cache; "" = there is none
+	noBot  bool
+	disk   string // directory of the disk cache; "" = there is none
+	site   string // "" = the default site
+	memory int64  // the engine's memory budget; 0 = the default
 	// older makes the node act like the version before the inventory: it asks only the owner and the
 	// successor of a chunk, does not know the urgency Fill, and owns no extents without a bot.
 	older bool
@@ -55,7 +57,7 @@ func (m *member) openDisk() {
 		}
 	}
 	m.inventory = inventory.New(inventory.Options{
-		Self: inventory.Member{ID: m.id}, Disk: m.disk, Log: m.c.log(m.number),
+		Self: inventory.Member{ID: m.id, Site: m.machine.site}, Disk: m.disk, Log: m.c.log(m.number),
 		Members: func() (list []inventory.Member, changed <-chan struct{}) {
 			changed = m.Changed()
 			for _, o := range m.Members() {

@@ -64,7 +64,7 @@ func (c *cluster) start(i int, id *ring.Identity, change ...func(*ring.Options))
 		c.t.Fatal(err)
 	}
 	o := ring.Options{
-		Identity: id, Secrets: secrets, Name: fmt.Sprint(i), Bind: netip.AddrPortFrom(host(i), ring.DefaultPort),
+		Identity: id, Secrets: secrets, Name: fmt.Sprint(i), Site: c.machines[i].site, Bind: netip.AddrPortFrom(host(i), ring.DefaultPort),
 		Listen: c.net.Listen, Log: c.log(i), Rand: rand.New(rand.NewPCG(c.seed, uint64(i))),
 	}
 	for n := range c.members {
@@ -115,7 +115,7 @@ func (c *cluster) start(i int, id *ring.Identity, change ...func(*ring.Options))
 	}
 	m.engine = node.New(node.Options{
 		Source: checkedSource{m.cluster, m},
-		Cache:  m.chunks, Disk: m.disk, ReadAhead: readAhead, Log: c.log(i),
+		Cache:  m.chunks, Disk: m.disk, ReadAhead: readAhead, MemoryBudget: m.machine.memory, Log: c.log(i),
 	})
 	ln, err := c.net.ListenStream(netip.AddrPortFrom(host(i), ring.DefaultPort+1))
 	if err != nil {

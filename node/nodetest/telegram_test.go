@@ -30,8 +30,10 @@ const (
 // telegram simulates Telegram with a limited bandwidth. It refuses requests of bots that it has
 // told to wait, and counts the fetches of each chunk.
 type telegram struct {
-	seed   uint64
-	cutOff atomic.Bool // whether the internet has failed, so that no request gets an answer
+	seed    uint64
+	cutOff  atomic.Bool // whether the internet has failed, so that no request gets an answer
+	silent  atomic.Bool // like cutOff, but the nodes have not noticed it yet
+	deleted atomic.Bool // whether all posts are deleted
 
 	mu      sync.Mutex
 	delayed map[teleplay.ChunkID]bool
@@ -196,11 +198,11 @@ func (b *bots) transfer(n int) time.Duration {
 // Fetch implements node.Source. It simulates the download of a chunk from Telegram.
 func (b *bots) Fetch(ctx context.Context, w teleplay.Want, s teleplay.Sink) error {
 	id, size := w.ID, w.Size
-	if b.telegram.cutOff.Load() {
+	wait, incomplete, err := b.request(id)
+	if b.telegram.cutOff.Load() || b.telegram.silent.Load() {
 		<-ctx.Done()
 		return ctx.Err()
 	}
-	wait, incomplete, err := b.request(id)
 	if err != nil {
 		return err
 	}
@@ -209,6 +211,9 @@ func (b *bots) Fetch(ctx context.Context, w teleplay.Want, s teleplay.Sink) erro
 	}
 	if err := sleep(ctx, wait); err != nil {
 		return err
+	}
+	if b.telegram.deleted.Load() {
+		return teleplay.Fail(teleplay.ErrNotFound, "file_missing", "Telegram no longer has this file.")
 	}
 	first, counted := w.From/teleplay.PartSize, false
 	for {

@@ -7,7 +7,7 @@ import (
 
 const (
 	// After failureLimit requests to another node have failed within failureWindow, the node gets
-	// no requests. It is only probed every probeInterval, until it answers a probe.
+	// only requests with Want.Last, and a probe every probeInterval, until it answers one of them.
 	failureLimit  = 3
 	failureWindow = 5 * time.Second
 	probeInterval = 5 * time.Second
@@ -87,6 +87,23 @@ func (p *peer) ready() bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.breaker.ready(time.Now())
+}
+
+// blocked reports whether the other node has sent wrong data, or one node did not know the other's key.
+func (p *peer) blocked() bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return time.Now().Before(p.breaker.blockedUntil)
+}
+
+// responded records that the other node has answered a probe, or a request with Want.Last.
+func (p *peer) responded() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.breaker.open {
+		p.breaker.probeDone(time.Now(), true)
+		p.wire.o.Log.Info("another node responds again", slog.String("peer", p.node))
+	}
 }
 
 // Ready reports whether this node should send requests to another node now: that node is a member

@@ -67,6 +67,8 @@ func (f *fetch) finish(err error) {
 // has returned. If the other node must download the chunk and s has a method PeerDownloads, Fetch
 // calls it before the first part.
 //
+// A node that is not Ready gets the request only if want.Last is set and the node is not blocked.
+//
 // Except for the error of ctx, every error is a teleplay.Error with a code. Codes from the other
 // node: busy, draining, here (want.Peek is set, and the node does not have the chunk) and the codes
 // of its own download, for example upstream_busy. Codes from this node: unreachable, refused (one
@@ -77,7 +79,7 @@ func (w *Wire) Fetch(ctx context.Context, node string, want teleplay.Want, s tel
 	if err != nil {
 		return err
 	}
-	if !p.ready() {
+	if !p.ready() && (!want.Last || p.blocked()) {
 		return errUnreachable
 	}
 	want, changed := want.Now()
@@ -207,12 +209,18 @@ func (r *request) send() error {
 	req.SetRequestURIBytes(q.append(nil))
 	setUrgency(req, r.urgency)
 	req.Header.Set(headerDeadline, strconv.FormatInt(max(time.Until(r.deadline).Milliseconds(), 0), 10))
+	if r.lastResort {
+		req.Header.Set(headerLast, "1")
+	}
 	p := r.peer
 	r.startLateTimer()
 	defer r.lateTimer.Stop()
 	c, err := p.roundTrip(r.ctx, r.urgency > teleplay.FirstWindow || r.lastResort, frameTimeout, req)
 	if err != nil {
 		return err
+	}
+	if r.lastResort {
+		p.responded()
 	}
 	if err := responseError(c.resp); err != nil {
 		p.release(c, discardRest(c.resp))

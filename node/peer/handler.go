@@ -102,12 +102,13 @@ func (w *Wire) serveChunks(rc *fasthttp.RequestCtx, c *serverConn, path []byte) 
 		rc.SetStatusCode(fasthttp.StatusBadRequest)
 		return
 	}
-	if !w.limiter.acquire(from, u) {
+	spare := !w.limiter.acquire(from, u)
+	if spare && !w.limiter.acquireSpare(u) {
 		writeError(rc, errBusy)
 		return
 	}
 	body := w.bodies.Get().(*responseBody)
-	body.wire, body.requester, body.urgency = w, from, u
+	body.wire, body.requester, body.urgency, body.spare = w, from, u, spare
 	body.urgent = u == teleplay.Urgent
 	body.deadline = time.Now().Add(timeoutOf(u))
 	if ms := parseNumber(rc.Request.Header.Peek(headerDeadline), int(timeoutOf(u).Milliseconds())); ms >= 0 {
@@ -119,8 +120,15 @@ func (w *Wire) serveChunks(rc *fasthttp.RequestCtx, c *serverConn, path []byte) 
 			_ = body.Close()
 		}
 	}()
-	want := teleplay.Want{Urgency: u, Peek: q.peek, Asker: c.peerID, OlderAsker: len(rc.Request.Header.Peek(headerDirect)) == 0}
-	if err := body.load(q, want, w.o.GetChunk); err != nil {
+	want := teleplay.Want{
+		Urgency: u, Peek: q.peek || spare, Last: len(rc.Request.Header.Peek(headerLast)) > 0,
+		Asker: c.peerID, OlderAsker: len(rc.Request.Header.Peek(headerDirect)) == 0,
+	}
+	err := body.load(q, want, w.o.GetChunk)
+	if spare && (err != nil || body.cached() != 1<<extentChunks-1) {
+		err = errBusy
+	}
+	if err != nil {
 		writeError(rc, err)
 		return
 	}

@@ -139,6 +139,14 @@ func TestLimits(t *testing.T) {
 		if s := b.Stats(); s.Serving != 64 || s.Free != 0 {
 			t.Errorf("the node has the statistics %+v, want 64 running requests and no room for further ones", s)
 		}
+		// Those requests all wait for downloads. A player still gets a chunk that the node has.
+		cached, player := chunk(id(4*n), 1), nodes.add(t, "seven")
+		b.store(cached)
+		for range 20 {
+			if err := player.Fetch(ctx, "bravo", wantOf(cached), newSink(t, cached), nil); err != nil {
+				t.Fatalf("a full node refuses a chunk that it has: %v", err)
+			}
+		}
 		stop()
 		time.Sleep(2 * time.Second) // at the next heartbeat the node notices that the requesting node is gone
 		if s := b.Stats(); s.Serving != 0 {

@@ -2,7 +2,6 @@ package peer
 
 import (
 	"context"
-	"log/slog"
 	"sync"
 	"time"
 )
@@ -53,11 +52,11 @@ func (p *peer) maintain() bool {
 func (p *peer) probe(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, 2*dialTimeout)
 	defer cancel()
-	_, err := p.call(ctx, pingCall, nil)
+	if _, err := p.call(ctx, pingCall, nil); err == nil {
+		p.responded()
+		return
+	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.breaker.probeDone(time.Now(), err == nil)
-	if err == nil {
-		p.wire.o.Log.Info("another node responds again", slog.String("peer", p.node))
-	}
+	p.breaker.probeDone(time.Now(), false)
 }

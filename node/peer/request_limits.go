@@ -15,6 +15,9 @@ const (
 	// maxFills is how many requests with the urgency Fill this node answers in addition. They can
 	// take minutes, so they must not use the places of viewers.
 	maxFills = 32
+	// maxSpares is how many urgent requests for cached chunks this node answers in addition, when the
+	// other places are taken. Those may all wait for Telegram.
+	maxSpares = 16
 )
 
 var errBusy = teleplay.Fail(teleplay.ErrUnavailable, "busy", "This node already answers too many requests for chunks.").After(100 * time.Millisecond)
@@ -24,6 +27,7 @@ var errBusy = teleplay.Fail(teleplay.ErrUnavailable, "busy", "This node already 
 type limiter struct {
 	mu      sync.Mutex
 	fills   int              // number of requests with the urgency Fill that this node is answering; the other fields do not count them
+	spares  int              // number of requests in the places of maxSpares; the other fields do not count them
 	active  int              // number of requests for chunks from all other nodes that this node is answering
 	perPeer map[[32]byte]int // for each other node, how many of its requests for chunks this node is answering; the map's key is the fingerprint of the node's key
 }
@@ -64,6 +68,24 @@ func (l *limiter) release(from [32]byte, u teleplay.Urgency) {
 	if l.perPeer[from]--; l.perPeer[from] == 0 {
 		delete(l.perPeer, from)
 	}
+}
+
+// acquireSpare is acquire for a request that acquire has refused. If it returns true, the request may only get cached
+// chunks, and releaseSpare must be called when it ends.
+func (l *limiter) acquireSpare(u teleplay.Urgency) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if u > teleplay.FirstWindow || l.spares >= maxSpares {
+		return false
+	}
+	l.spares++
+	return true
+}
+
+func (l *limiter) releaseSpare() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.spares--
 }
 
 // free returns how many more requests for chunks this node can accept now. The last urgentReserve

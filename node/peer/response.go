@@ -26,6 +26,7 @@ type responseBody struct {
 	wire      *Wire
 	requester [32]byte // fingerprint of the key of the node that sent the request
 	urgency   teleplay.Urgency
+	spare     bool // whether the request has one of the places of maxSpares
 	deadline  time.Time
 	firstSlot int  // index in the extent of the chunk that is sent first
 	urgent    bool // whether a player waits and no part of a chunk has been sent yet
@@ -285,7 +286,11 @@ func (r *responseBody) Close() error {
 		r.chunks[i].release()
 	}
 	w := r.wire
-	w.limiter.release(r.requester, r.urgency)
+	if r.spare {
+		w.limiter.releaseSpare()
+	} else {
+		w.limiter.release(r.requester, r.urgency)
+	}
 	r.wire, r.out, r.written, r.chunks = nil, nil, 0, [extentChunks]responseChunk{}
 	w.bodies.Put(r)
 	return nil

@@ -78,6 +78,7 @@ const (
 	headerUrgency  = "Tp-Urgency"  // in requests for chunks: how urgent the chunks are, as a teleplay.Urgency, at most HandOver
 	headerFill     = "Tp-Fill"     // in requests for chunks: 1 = the urgency is Fill, which older nodes would refuse in Tp-Urgency
 	headerDirect   = "Tp-Direct"   // in requests for chunks: 1 = the sender itself finds a node with a bot; older nodes do not
+	headerLast     = "Tp-Last"     // in requests for chunks: 1 = teleplay.Want.Last is set; older nodes ignore it
 	headerDeadline = "Tp-Deadline" // in requests for chunks: how many milliseconds the sender waits for the chunks
 	headerClient   = "Tp-Client"   // in forwarded client requests: information about the client, which only package api reads
 	headerState    = "Tp-State"    // in responses with chunks: hit (all requested chunks are complete) or filling (some are still being loaded or cannot be sent)

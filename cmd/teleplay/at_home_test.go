@@ -1,0 +1,89 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"math/rand/v2"
+	"net/http"
+	"sync"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/sleep"
+)
+
+// pause stops a node for 0.7 s, and begins the function during.
+func (n *homeNode) pause(during func()) {
+	var running sync.WaitGroup
+	defer running.Wait()
+	_ = n.cmd.Process.Signal(syscall.SIGSTOP) // if the node has ended, no place is served
+	running.Go(during)
+	<-time.After(700 * time.Millisecond)
+	_ = n.cmd.Process.Signal(syscall.SIGCONT)
+}
+
+// readPlace reads a range of a film at the leader, and checks the bytes.
+func (s *homeSite) readPlace(film syntheticFilm, start, length int64) error {
+	var got bytes.Buffer
+	status, _, err := s.get(film.id, fmt.Sprintf("bytes=%d-%d", start, start+length-1), &got)
+	want, _ := io.ReadAll(&syntheticReader{seed: film.seed, at: start, end: start + length})
+	if err != nil || status != http.StatusPartialContent || !bytes.Equal(got.Bytes(), want) {
+		return fmt.Errorf("HTTP status %d, error %v, or wrong bytes", status, err)
+	}
+	return nil
+}
+
+// TestFilmAtHomeWithAPausingNode keeps a film on a follower, which pauses now and then while the leader reads from it.
+// Then Telegram falls silent. The leader serves each of 100 places, on an idle machine within 2 s.
+func TestFilmAtHomeWithAPausingNode(t *testing.T) {
+	timed := needs.IdleMachine(t)
+	if !timed {
+		needs.Soak(t)
+	}
+	const mib, places, warmUps, warmUpSize = 1 << 20, 100, 3, 6 << 20
+	s := newHomeSite(t, "export KEEP_SIZE=0 RING_WEIGHT=0", 0, "CACHE_DISK_SIZE=512MiB")
+	holder := s.join(":")
+	s.waitLimit(200 * mib)
+	film := s.sendVideo("Film.mkv", places*mib+(warmUps+1)*warmUpSize)
+	s.call(http.MethodPost, "/api/keeps", map[string]any{"file_id": json.Number(film.id)}, nil)
+	s.waitStored(film.size)
+	s.playAt(s.url, s.sendVideo("Other.mkv", 8*mib)) // the leader learns how fast Telegram is
+	for i := range int64(warmUps) {
+		holder.pause(func() {
+			if err := s.readPlace(film, (1+places)*mib+i*warmUpSize, warmUpSize); err != nil {
+				t.Error(err)
+			}
+		})
+	}
+	for _, dc := range []string{"/dcs/2", "/dcs/4"} {
+		if err := s.control.do(t.Context(), http.MethodPut, dc, map[string]any{"up": false, "how": "blackhole"}, nil); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	ctx, stop := context.WithCancel(t.Context())
+	var pauses sync.WaitGroup
+	defer pauses.Wait()
+	defer stop()
+	pauses.Go(func() {
+		for sleep.For(ctx, 1300*time.Millisecond) == nil {
+			holder.pause(func() {})
+		}
+	})
+	var slowest time.Duration
+	for _, i := range rand.New(rand.NewPCG(1, 2)).Perm(places) {
+		began := time.Now()
+		err := s.readPlace(film, int64(1+i)*mib+mib/2, mib/4)
+		took := time.Since(began)
+		if slowest = max(slowest, took); err != nil || timed && took > 2*time.Second {
+			t.Fatalf("place %d took %v with the error %v, want at most 2 s and no error", i, took, err)
+		}
+		<-time.After(60 * time.Millisecond) // so the places meet several pauses
+	}
+	t.Logf("the slowest of %d places took %v", places, slowest)
+}
