@@ -20,7 +20,7 @@ func (t *tx) folderPath(owner, folder int32) ([]teleplay.FolderName, error) {
 
 // isOpen reports whether a share or a public link opens a folder to others.
 func (t *tx) isOpen(owner, folder int32) (bool, error) {
-	open, err := t.openAbove(owner, "folder", []int32{folder})
+	open, err := t.openAbove(openFolders, owner, "folder", []int32{folder})
 	return len(open) > 0, err
 }
 

@@ -118,6 +118,9 @@ func (t *tx) addRecovered(r teleplay.Recovered, admin int64) (f teleplay.File, a
 	if err == nil && !added { // another file came from the same message
 		_, err = t.insertFile(f, teleplay.Upload{Document: r.Document, DC: r.DC, Thumb: r.Thumb})
 	}
+	if err == nil {
+		err = fileAges{t, f.User}.inheritByName(f)
+	}
 	return f, "added", err
 }
 

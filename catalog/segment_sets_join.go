@@ -138,10 +138,11 @@ func (j joiner) join(set pieces.Set) (f teleplay.File, err error) {
 		}
 		f.Segments, former = append(f.Segments, p.Posts()...), append(former, formerPiece{p.Name, p.MIME, u.Source, u.DC, p.Date})
 	}
-	if err := j.remove(set.Files...); err != nil {
+	age, err := j.remove(set.Files...)
+	if err != nil {
 		return f, err
 	}
-	if f, err = j.insert(f.WithSegments(f.Segments), newest); err != nil {
+	if f, err = j.insert(f.WithSegments(f.Segments), newest, age); err != nil {
 		return f, err
 	}
 	if _, err := j.t.exec(`INSERT INTO segment_sets (file_id, whole, pieces) VALUES ($1, $2, $3)`, f.ID, set.Whole, asJSON[[]formerPiece]{&former}); err != nil {
@@ -207,9 +208,10 @@ func (j joiner) separate(f teleplay.File) (files []teleplay.File, err error) {
 		return nil, err
 	}
 	missing, err := list(j.t, scanID, `SELECT channel_message_id FROM segments WHERE file_id = $1 AND missing`, f.ID)
-	if err == nil {
-		err = j.remove(f)
+	if err != nil {
+		return nil, err
 	}
+	age, err := j.remove(f)
 	if err != nil {
 		return nil, err
 	}
@@ -221,7 +223,7 @@ func (j joiner) separate(f teleplay.File) (files []teleplay.File, err error) {
 		if origin.Source != 0 { // otherwise the library has a new bot, which uses the old message ids again
 			u.Source = p.Source
 		}
-		if piece, err = j.insert(piece, u); err == nil && slices.Contains(missing, piece.Message) {
+		if piece, err = j.insert(piece, u, age); err == nil && slices.Contains(missing, piece.Message) {
 			piece.Missing = j.t.now
 			_, err = j.t.exec(`UPDATE files SET missing_at = $2 WHERE id = $1`, piece.ID, dbTime(j.t.now))
 		}
@@ -239,28 +241,31 @@ func (j joiner) origin(id int32) (u teleplay.Upload, err error) {
 	return u, err
 }
 
-// remove deletes files of one owner from the library, but not their posts.
-func (j joiner) remove(files ...teleplay.File) error {
+// remove deletes files of one owner from the library, but not their posts. It returns their strictest age; nil = none.
+func (j joiner) remove(files ...teleplay.File) (age *int, err error) {
 	var ids []int32
 	for _, f := range files {
 		ids = append(ids, f.ID)
 	}
 	slices.Sort(ids)
 	user := files[0].User
+	if err := j.t.row(`SELECT max(min_age) FROM files WHERE `+j.t.db.dialect.inList("id", "$1"), jsonList(ids...)).Scan(&age); err != nil {
+		return nil, err
+	}
 	if err := j.t.noteTrashed(user, ids, nil); err != nil {
-		return err
+		return nil, err
 	}
 	if err := j.t.announce(user, "file", "removed", ids...); err != nil {
-		return err
+		return nil, err
 	}
 	if err := filePosts(j).deleteRows(user, ids); err != nil {
-		return err
+		return nil, err
 	}
-	return j.t.pruneDuplicates(user)
+	return age, j.t.pruneDuplicates(user)
 }
 
-// insert adds a file with a new id.
-func (j joiner) insert(f teleplay.File, u teleplay.Upload) (_ teleplay.File, err error) {
+// insert adds a file with a new id and this minimum age.
+func (j joiner) insert(f teleplay.File, u teleplay.Upload, age *int) (_ teleplay.File, err error) {
 	j.t.resetTimeout()
 	if f.ID, err = j.t.newID("files"); err != nil {
 		return f, err
@@ -273,6 +278,9 @@ func (j joiner) insert(f teleplay.File, u teleplay.Upload) (_ teleplay.File, err
 	}
 	if err == nil && !added {
 		err = fmt.Errorf("post %d belongs to another file", f.Message)
+	}
+	if err == nil && age != nil {
+		err = j.t.updateRows(f.User, []int32{f.ID}, `UPDATE files SET min_age = $3`, *age)
 	}
 	return f, err
 }

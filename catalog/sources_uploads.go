@@ -133,7 +133,7 @@ func (p uploadPlace) record(file int32) error {
 	return sourceRecords{s.unrecorded(s.file.dir, folder), [][]any{s.row(s.file, folder, file, true)}}.store(s.tx)
 }
 
-// replace moves the old file to the trash. The new file gets its links, its correction, and everybody's playback positions, favourites and keeps.
+// replace moves the old file to the trash. The new file gets its links, its correction, its age, and everybody's playback positions, favourites and keeps.
 func (s *sourcedUpload) replace(file int32) error {
 	if err := s.trashFile(s.old.User, s.old.ID); err != nil {
 		return err
@@ -148,6 +148,9 @@ func (s *sourcedUpload) replace(file int32) error {
 	}
 	if _, err := s.exec(`UPDATE files AS f SET work_id = o.work_id, correction = o.correction FROM files o
 		WHERE o.id = $1 AND f.id = $2 AND f.user_id = o.user_id AND o.correction IS NOT NULL`, s.old.ID, file); err != nil {
+		return err
+	}
+	if err := (fileAges{s.tx, s.old.User}).inherit(s.old.ID, file); err != nil {
 		return err
 	}
 	_, err := s.exec(`UPDATE sources SET replaced = true WHERE user_id = $1 AND file_id = $2`, s.old.User, s.old.ID)

@@ -51,7 +51,7 @@ func newChild(t *tx, v *view, p teleplay.Profile) (*child, error) {
 	if p.MaxAge != nil {
 		lookedUp, err = lookupFolders(t, append(slices.Collect(maps.Values(v.trees)), own))
 	}
-	c.condition, c.key = childCondition(folders, p.MaxAge, lookedUp), childCondition(c.chosen, p.MaxAge, nil)
+	c.condition, c.key = childCondition(t.db.dialect, folders, p.MaxAge, lookedUp), childCondition(t.db.dialect, c.chosen, p.MaxAge, nil)
 	return c, err
 }
 
@@ -164,13 +164,15 @@ func (v *view) hideEvents(t *tx, events []teleplay.Event) (complete bool, err er
 }
 
 // childCondition returns an SQL condition for the files f that a child sees, among those that its person sees.
-// With an age limit, the rating of a file's work decides. The folder decides for all other files, as soon
-// as they are grouped: a new file may belong to a work that has a rating. A work that may soon get a rating is hidden.
-func childCondition(folders []int32, maxAge *int, lookedUp []int32) string {
+// With an age limit, the age of a file must be within it (works_ages.go). Outside the folders, a rating or a person must
+// also have described this very file. A file is hidden while its age may be higher than the catalog knows: before it is
+// grouped, and in the cases of view_child_unrated.go.
+func childCondition(d dialect, folders []int32, maxAge *int, lookedUp []int32) string {
 	inFolders := isAmong("f.folder_id", folders)
 	if maxAge == nil {
 		return inFolders
 	}
-	return fmt.Sprintf(`coalesce((SELECT CASE WHEN rated.min_age IS NOT NULL THEN rated.min_age <= %[1]d WHEN %[2]s AND %[3]s THEN false END
-		FROM works rated WHERE rated.id = f.work_id), f.role <> '' AND %[2]s)`, *maxAge, inFolders, awaitsRating(lookedUp))
+	return fmt.Sprintf(`(f.role <> '' AND (f.age_basis <> '' AND f.min_age <= %[1]d OR coalesce(f.min_age, 0) <= %[1]d AND %[2]s)
+		AND (f.age_basis = 'person' OR NOT %[3]s AND (f.min_age IS NOT NULL OR NOT %[4]s AND NOT %[5]s)))`,
+		*maxAge, inFolders, awaitsNFO(d), isDiscImage, awaitsLookup(lookedUp))
 }

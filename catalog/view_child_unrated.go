@@ -17,20 +17,26 @@ func lookupFolders(t *tx, trees []*folderTree) (all []int32, err error) {
 	return all, err
 }
 
-// awaitsRating returns an SQL condition for the work rated: package details has not finished it, and must still read an
-// NFO file of the whole work or ask a provider. The JSON of details.Memo shows what it has got. lookedUp is the
-// result of lookupFolders.
-func awaitsRating(lookedUp []int32) string {
-	const (
-		ofWork     = `FROM files g WHERE g.work_id = rated.id AND g.deleted_at IS NULL`
-		memo       = `coalesce((SELECT memo FROM work_details WHERE work_id = rated.id), '')`
-		unanswered = memo + ` NOT LIKE '%"Answer":{%'`
-		unfinished = `rated.details_due > 0 OR EXISTS (SELECT 1 FROM work_details WHERE work_id = rated.id AND due_at IS NOT NULL)
-			AND (` + unanswered + ` OR ` + memo + ` LIKE '%"Failures":%')`
-		unreadNFO = `EXISTS (SELECT 1 ` + ofWork + ` AND g.role = 'nfo' AND g.missing_at IS NULL AND (rated.kind = 'film' OR g.companion_of IS NULL)
-			AND ` + memo + ` NOT LIKE '%"' || CAST(g.id AS TEXT) || '":%')`
-	)
-	consent := `EXISTS (SELECT 1 FROM lookup_settings WHERE enabled) AND (EXISTS (SELECT 1 ` + ofWork + ` AND ` + isAmong("g.folder_id", lookedUp) + `)
-		OR rated.is_release AND EXISTS (SELECT 1 FROM lookup_releases WHERE user_id = rated.user_id))`
-	return `rated.kind <> 'album' AND (` + unfinished + `) AND (` + unreadNFO + ` OR ` + consent + ` AND ` + unanswered + `)`
+// These are parts of SQL conditions for the file f.
+const (
+	// workOfAge is the work that rates the file.
+	workOfAge = `coalesce(f.work_id, (SELECT video.work_id FROM files video WHERE video.id = f.companion_of))`
+	// A disc image is often a film, but is no video. So it can get an age only from a video beside it.
+	isDiscImage = `(f.role = 'other' AND (lower(f.file_name) LIKE '%.iso' OR lower(f.file_name) LIKE '%.img'))`
+)
+
+// awaitsNFO returns an SQL condition: an NFO file that may rate the file f is not read yet, is damaged, or has an unknown
+// rating. Only the NFO file of an episode has a place in the order of its work.
+func awaitsNFO(d dialect) string {
+	return `EXISTS (SELECT 1 FROM files g` + d.indexedBy("files_unread_nfos") + `WHERE g.role = 'nfo' AND g.label <> 'other' AND NOT g.nfo_read AND g.deleted_at IS NULL
+		AND g.work_id = ` + workOfAge + ` AND (g.work_order IN (0, f.work_order) OR g.companion_of = f.companion_of))`
+}
+
+// awaitsLookup returns an SQL condition: package details must still ask a provider about the work of the file f. The JSON
+// of details.Memo shows what it has got. lookedUp is the result of lookupFolders.
+func awaitsLookup(lookedUp []int32) string {
+	return `(EXISTS (SELECT 1 FROM lookup_settings WHERE enabled) AND EXISTS (SELECT 1 FROM works rated LEFT JOIN work_details got ON got.work_id = rated.id
+		WHERE rated.id = ` + workOfAge + ` AND rated.kind <> 'album' AND (rated.details_due > 0 OR got.due_at IS NOT NULL) AND coalesce(got.memo, '') NOT LIKE '%"Answer":{%'
+		AND (EXISTS (SELECT 1 FROM files g WHERE g.work_id = rated.id AND g.deleted_at IS NULL AND ` + isAmong("g.folder_id", lookedUp) + `)
+			OR rated.is_release AND EXISTS (SELECT 1 FROM lookup_releases WHERE user_id = rated.user_id))))`
 }

@@ -191,15 +191,16 @@ func (r regrouper) raiseRevision(owner int32) error {
 }
 
 // giveWorks is for files that the user has just given to owner. A work whose files were all given follows
-// them. The other files leave their works.
+// them. The other files leave their works. All keep their ages, but the user's choice opens nothing to the owner's children.
 func (r regrouper) giveWorks(user, owner int32, files []int32) error {
 	for batch := range slices.Chunk(files, batchSize) {
 		given := r.t.db.dialect.inList("id", "$3")
 		for _, statement := range []string{
-			`UPDATE works SET user_id = $2 WHERE id IN (SELECT work_id FROM files WHERE ` + given + `)
+			`UPDATE works SET user_id = $2, age_chosen = false, details_due = details_due + 1 WHERE id IN (SELECT work_id FROM files WHERE ` + given + `)
 				AND NOT EXISTS (SELECT 1 FROM files f WHERE f.work_id = works.id AND f.user_id = $1)`,
 			`UPDATE files SET work_id = NULL, work_name = NULL, correction = NULL, role = '' WHERE user_id = $2 AND ` + given + `
 				AND EXISTS (SELECT 1 FROM works w WHERE w.id = files.work_id AND w.user_id = $1)`,
+			`UPDATE files SET age_basis = '' WHERE age_basis <> '' AND user_id + 0 IN ($1, $2) AND ` + given,
 		} {
 			if _, err := r.t.exec(statement, user, owner, jsonList(batch...)); err != nil {
 				return err

@@ -59,7 +59,7 @@ func withCorrections(files []storedFile, automatic []works.Place) []filePlace {
 	// moved has the indexes of the videos with each name; nil = they are not all corrected to the same work.
 	moved := map[works.Name][]int{}
 	for i, p := range automatic {
-		if !isMainRole(p.Role) || isNew(i) {
+		if !works.IsMain(p.Role) || isNew(i) {
 			continue
 		}
 		others, seen := moved[p.Work]
@@ -70,7 +70,7 @@ func withCorrections(files []storedFile, automatic []works.Place) []filePlace {
 		}
 	}
 	for i, p := range automatic {
-		if siblings := moved[p.Work]; isMainRole(p.Role) && isNew(i) && siblings != nil && files[siblings[0]].workKind != teleplay.WorkFilm {
+		if siblings := moved[p.Work]; works.IsMain(p.Role) && isNew(i) && siblings != nil && files[siblings[0]].workKind != teleplay.WorkFilm {
 			c := correction{p.Role, p.Season, p.Episode, p.Part}
 			for _, s := range siblings {
 				if places[s].work == 0 {
@@ -84,7 +84,7 @@ func withCorrections(files []storedFile, automatic []works.Place) []filePlace {
 		}
 	}
 	for i, p := range automatic {
-		if isMainRole(p.Role) || places[i].correction.Role != "" {
+		if works.IsMain(p.Role) || places[i].correction.Role != "" {
 			continue
 		}
 		if video, ok := corrected[p.Of]; ok {
@@ -114,7 +114,7 @@ func follow(p works.Place, video filePlace) filePlace {
 	return filePlace{Place: alone}
 }
 
-// keepChoices copies what people have chosen for a work to the work into which it is merged.
+// keepChoices copies what people have chosen for a work to the work into which it is merged. Of their ages, the stricter counts.
 func keepChoices(t *tx, from, to int32) error {
 	if _, err := t.exec(`INSERT INTO series_choices (user_id, work_id, choice) SELECT user_id, CAST($2 AS INTEGER), choice FROM series_choices
 		WHERE work_id = $1 ON CONFLICT DO NOTHING`, from, to); err != nil {
@@ -124,6 +124,6 @@ func keepChoices(t *tx, from, to int32) error {
 		return err
 	}
 	_, err := t.exec(`UPDATE works AS w SET min_age = o.min_age, age_chosen = o.age_chosen FROM works o
-		WHERE o.id = $1 AND w.id = $2 AND (w.min_age IS NULL OR o.age_chosen AND (NOT w.age_chosen OR o.min_age > w.min_age))`, from, to)
+		WHERE o.id = $1 AND w.id = $2 AND (w.min_age IS NULL OR o.min_age > w.min_age OR o.min_age = w.min_age AND o.age_chosen)`, from, to)
 	return err
 }

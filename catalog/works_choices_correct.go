@@ -195,6 +195,9 @@ func (r corrector) store(videos []correctedVideo, chosen []correction, work int3
 	if err := r.keepChoicesOfMerged(videos, work); err != nil {
 		return err
 	}
+	if err := (fileAges{r.t, r.owner}).bring(ids); err != nil {
+		return err
+	}
 	if err := g.mark(r.owner, slices.Compact(slices.Sorted(slices.Values(folders))), `false`, `UPDATE SET started = false`); err != nil {
 		return err
 	}
@@ -215,7 +218,7 @@ func (r corrector) keepChoicesOfMerged(videos []correctedVideo, work int32) erro
 	}
 	var old []int32
 	for _, v := range videos {
-		if isMainRole(v.Role) {
+		if works.IsMain(v.Role) {
 			old = append(old, v.work)
 		}
 	}

@@ -4,12 +4,14 @@ import (
 	"context"
 	"database/sql"
 	"errors"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/details"
+	"github.com/teleplay/teleplay/internal/works"
 )
 
 // WorkDetails is the part of the catalog that has the texts, ages and pictures of works.
@@ -47,7 +49,7 @@ func (d WorkDetails) Next(ctx context.Context, onlyChanged bool) (task details.T
 
 func detailsTask(t *tx, id int32) (details.Task, error) {
 	settings, err := lookupSettings(t)
-	task := details.Task{Work: id, Named: true, Country: settings.Country, Origins: map[string]string{}}
+	task := details.Task{Work: id, Country: settings.Country, Origins: map[string]string{}}
 	if err != nil {
 		return task, err
 	}
@@ -57,24 +59,10 @@ func detailsTask(t *tx, id int32) (details.Task, error) {
 		&n.Kind, &n.Key, &n.Title, &n.Year, asJSON[teleplay.ProviderIDs]{&n.IDs}, &n.Release, &n.Artist, asJSON[details.Memo]{&task.Memo}); err != nil {
 		return task, err
 	}
-	const ofWork = `WHERE f.work_id = $1 AND f.deleted_at IS NULL AND f.role NOT IN ('subtitle', 'extra') ORDER BY f.work_order, f.name_sort, f.id`
-	files, err := list(t, fileScan(), selectFileAsOwner+ofWork, id)
-	if err != nil {
+	if task.Files, err = taskFiles(t, task.Owner, id); err != nil {
 		return task, err
 	}
-	task.Files, err = list(t, func(s scanner) (f details.File, err error) {
-		var corrected bool
-		p := &f.Place
-		err = s.Scan(&p.File, &p.Role, (*nullID)(&p.Of), &p.Label, &p.Season, &p.Episode, &p.LastEpisode, &p.Part, &p.Order, &corrected)
-		task.Named = task.Named && corrected
-		return f, err
-	}, `SELECT f.id, f.role, f.companion_of, f.label, f.season, f.episode_number, f.last_episode, f.part, f.work_order, f.work_name IS NULL FROM files f `+ofWork, id)
-	if err != nil {
-		return task, err
-	}
-	for i := range task.Files {
-		task.Files[i].File = files[i]
-	}
+	task.Named = !slices.ContainsFunc(task.Files, func(f details.File) bool { return f.Place.Work.Kind != "" })
 	_, err = list(t, func(s scanner) (name string, err error) {
 		var origin string
 		err = s.Scan(&name, &origin)
@@ -82,6 +70,46 @@ func detailsTask(t *tx, id int32) (details.Task, error) {
 		return name, err
 	}, `SELECT name, origin FROM work_pictures WHERE work_id = $1`, id)
 	return task, err
+}
+
+// taskFiles returns the files of a work that are outside the trash, in its order.
+func taskFiles(t *tx, owner, work int32) ([]details.File, error) {
+	const ofWork = `WHERE f.work_id = $1 AND f.deleted_at IS NULL ORDER BY f.work_order, f.name_sort, f.id`
+	stored, err := list(t, fileScan(), selectFileAsOwner+ofWork, work)
+	if err != nil {
+		return nil, err
+	}
+	files, err := list(t, func(s scanner) (f details.File, err error) {
+		p := &f.Place
+		err = s.Scan(&p.File, asJSON[works.Name]{&p.Work}, &p.Role, (*nullID)(&p.Of), &p.Label, &p.Season, &p.Episode, &p.LastEpisode, &p.Part, &p.Order, &f.Member, &f.AgeChosen)
+		return f, err
+	}, `SELECT f.id, f.work_name, f.role, f.companion_of, f.label, f.season, f.episode_number, f.last_episode, f.part, f.work_order,
+		coalesce(nullif(f.source_chat, u.telegram_id), 0), f.age_basis = 'person' FROM files f JOIN users u ON u.id = f.user_id `+ofWork, work)
+	if err != nil {
+		return nil, err
+	}
+	consent, err := lookupConsent(t, owner)
+	if err != nil {
+		return nil, err
+	}
+	finder := newUnitFinder(t)
+	for i := range files {
+		f := &files[i]
+		f.File = stored[i]
+		chain, err := finder.chain(folderRef{owner, f.Folder})
+		if err != nil {
+			return nil, err
+		}
+		path := pathOfChain(chain)
+		depth := works.UnitDepth(path)
+		f.Unit, f.Guessed, f.MayLookUp = chain[depth].id, works.GuessesYear(path[max(0, depth-1):], f.Name, f.Place.Work), consent.Releases && f.Place.Work.Release
+		for level, d := range chain {
+			if f.MayLookUp = f.MayLookUp || slices.Contains(consent.Folders, d.id); level > 0 && level < depth {
+				f.Above = append(f.Above, d.id)
+			}
+		}
+	}
+	return files, nil
 }
 
 // Picture returns a picture of a work that the user sees. For the picture of an episode, the user must see its file.
@@ -100,7 +128,11 @@ func (d WorkDetails) Picture(ctx context.Context, user, work int32, name string)
 		if err != nil {
 			return err
 		}
-		if err = sql.ErrNoRows; sees {
+		private, err := v.privateDetails(t, work)
+		if err != nil {
+			return err
+		}
+		if err = sql.ErrNoRows; sees && !private[work] {
 			err = t.row(`SELECT etag, bytes FROM work_pictures WHERE work_id = $1 AND name = $2`, work, name).Scan(&picture.ETag, &picture.Bytes)
 		}
 		return mapNoRows(err, "There is no such picture.")
@@ -108,7 +140,8 @@ func (d WorkDetails) Picture(ctx context.Context, user, work int32, name string)
 	return picture, err
 }
 
-// SetAge sets the minimum age of a work of the user; nil = the age of its rating counts again.
+// SetAge sets the minimum age of a work of the user, and of the files that it has now; nil = their present ratings
+// count again. Nothing else lowers an age.
 func (d WorkDetails) SetAge(ctx context.Context, user, work int32, age *int) error {
 	return d.db.write(ctx, "set the minimum age of a work", func(t *tx) error {
 		v, err := t.view(user)
@@ -120,11 +153,14 @@ func (d WorkDetails) SetAge(ctx context.Context, user, work int32, age *int) err
 		} else if !sees {
 			return errUnknownWork
 		}
-		if n, err := t.exec(`UPDATE works SET age_chosen = $3, min_age = coalesce($4, rating_age)
+		if n, err := t.exec(`UPDATE works SET age_chosen = $3, min_age = coalesce($4, rating_age), details_due = details_due + 1
 			WHERE id = $1 AND user_id = $2`, work, user, age != nil, age); err != nil {
 			return err
 		} else if n == 0 {
 			return teleplay.ErrOwnerOnly
+		}
+		if err := (fileAges{t, user}).choose(work, age != nil); err != nil {
+			return err
 		}
 		if err := t.noteUrgent(); err != nil { // a restore must not lower the age again
 			return err

@@ -12,6 +12,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/details"
+	"github.com/teleplay/teleplay/internal/works"
 )
 
 // shownWork has the columns of the table works that details change.
@@ -28,25 +29,24 @@ func (d WorkDetails) Store(ctx context.Context, task details.Task, r details.Res
 			owner     int32
 			old, name shownWork
 			ageChosen bool
+			changes   int
 			oldDigest nullText
 		)
-		err := t.row(`SELECT w.user_id, w.title, w.year, w.min_age, w.age_chosen, w.name, w.name_year, d.digest FROM works w LEFT JOIN work_details d ON d.work_id = w.id WHERE w.id = $1`,
-			task.Work).Scan(&owner, &old.title, &old.year, &old.minAge, &ageChosen, &name.title, &name.year, &oldDigest)
+		err := t.row(`SELECT w.user_id, w.title, w.year, w.min_age, w.age_chosen, w.details_due, w.name, w.name_year, d.digest FROM works w LEFT JOIN work_details d ON d.work_id = w.id WHERE w.id = $1`,
+			task.Work).Scan(&owner, &old.title, &old.year, &old.minAge, &ageChosen, &changes, &name.title, &name.year, &oldDigest)
 		if errors.Is(err, sql.ErrNoRows) {
 			return nil
 		} else if err != nil {
 			return err
 		}
 		// A work in the trash keeps what its files said, so that it is the same work when they return.
-		keep := r.Partial || !slices.ContainsFunc(task.Files, func(f details.File) bool { return isMainRole(f.Place.Role) || f.Place.Role == teleplay.RoleSong })
+		keep := r.Partial || !slices.ContainsFunc(task.Files, func(f details.File) bool { return works.IsMain(f.Place.Role) })
 		base := name
 		if keep {
 			base = old
 		}
-		shown := shownWork{title: cmp.Or(r.Title, base.title), year: cmp.Or(r.Year, base.year), minAge: base.minAge}
-		if ageChosen {
-			shown.minAge = old.minAge
-		} else if r.MinAge != nil {
+		shown := shownWork{title: cmp.Or(r.Title, base.title), year: cmp.Or(r.Year, base.year), minAge: old.minAge}
+		if !ageChosen && r.MinAge != nil && *r.MinAge >= old.minAge.V {
 			shown.minAge = sql.Null[int]{V: *r.MinAge, Valid: true}
 		}
 		if _, err := t.exec(`UPDATE works SET title = $2, title_sort = $3, year = $4, min_age = $5, has_details = $6,
@@ -65,7 +65,11 @@ func (d WorkDetails) Store(ctx context.Context, task details.Task, r details.Res
 				return err
 			}
 		}
-		if changed || shown != old {
+		rated, err := fileAges{t, owner}.store(task, r, changes == task.Changes)
+		if err != nil {
+			return err
+		}
+		if changed || rated || shown != old {
 			if err := announceDetails(t, owner, task.Work); err != nil {
 				return err
 			}
@@ -91,7 +95,7 @@ func (d WorkDetails) Postpone(ctx context.Context, task details.Task, again time
 
 // digestOf returns a text that changes with anything that people see of a result; "" = they see nothing.
 func digestOf(r details.Result) string {
-	r.Memo, r.Again, r.Partial, r.IDs, r.Pictures = details.Memo{}, 0, false, teleplay.ProviderIDs{}, slices.Clone(r.Pictures)
+	r.Ages, r.Memo, r.Again, r.Partial, r.IDs, r.Pictures = details.Ages{}, details.Memo{}, 0, false, teleplay.ProviderIDs{}, slices.Clone(r.Pictures)
 	for i := range r.Pictures {
 		r.Pictures[i].JPEG = nil // the origin stands for it
 	}

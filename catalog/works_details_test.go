@@ -71,7 +71,7 @@ func testDetailsOfFilm(t *testing.T, tc *testCatalog) {
 	tc.addAt(t, tc.a, "Tide (2001)/Tide (2001).nfo")
 	tc.describe(t, nil)
 	w = tc.viewOfWork(t, film)
-	equal(t, fmt.Sprintln(w.Title, w.Year, w.Plot, w.Genres, w.MinAge, w.Poster, w.Notes), "Tide 2001  [] <nil>  [“Tide (2001).nfo” is not used. It is empty. Export it again.]\n")
+	equal(t, fmt.Sprintln(w.Title, w.Year, w.Plot, w.Genres, *w.MinAge, w.Poster, w.Notes), "Tide 2001  [] 13  [“Tide (2001).nfo” is not used. It is empty. Export it again.]\n")
 }
 
 func testDetailsForMembers(t *testing.T, tc *testCatalog) {
@@ -111,7 +111,7 @@ func testAgesOfWorks(t *testing.T, tc *testCatalog) {
 	ok(t, tc.Works().Details().SetAge(ctx, tc.a, id, ptr(6)))
 	tc.addAt(t, tc.a, "Tide (2001)/movie.nfo")
 	tc.addAt(t, tc.a, "Tide (2001)/poster.png")
-	texts := map[string]string{"movie.nfo": "<movie><mpaa>GB:15 / US:R</mpaa></movie>"}
+	texts := map[string]string{"movie.nfo": "<movie><mpaa>GB:15 / R</mpaa></movie>"}
 	tc.describe(t, texts)
 	equal(t, tc.viewOfWork(t, film).MinAge, ptr(6))
 	equal(t, must(tc.UnsavedChanges(ctx))(t) > 0, true)
@@ -131,9 +131,9 @@ func testAgesOfWorks(t *testing.T, tc *testCatalog) {
 	equal(t, fmt.Sprint(*w.MinAge, w.Poster != ""), "6 true")
 	ok(t, tc.Works().Details().SetAge(ctx, tc.a, id, nil))
 	equal(t, tc.viewOfWork(t, film).MinAge, ptr(17))
-	ok(t, tc.Works().Lookups().SetSettings(ctx, lookup.Settings{Language: "en", Country: "GB"}))
+	ok(t, tc.Works().Lookups().SetSettings(ctx, lookup.Settings{Language: "en", Country: "CA"}))
 	tc.describe(t, texts)
-	equal(t, tc.viewOfWork(t, film).MinAge, ptr(15))
+	equal(t, tc.viewOfWork(t, film).MinAge, ptr(18))
 }
 
 func testWorksWithOneID(t *testing.T, tc *testCatalog) {
@@ -145,7 +145,7 @@ func testWorksWithOneID(t *testing.T, tc *testCatalog) {
 	tc.addAt(t, tc.a, "Flut (2001)/movie.nfo")
 	tc.describe(t, map[string]string{"movie.nfo": "<movie><title>Tide</title><mpaa>R</mpaa><tmdbid>7</tmdbid></movie>"})
 	equal(t, tc.viewOfWork(t, a).ID, tc.viewOfWork(t, b).ID)
-	equal(t, tc.viewOfWork(t, a).MinAge, ptr(6))
+	equal(t, tc.viewOfWork(t, a).MinAge, ptr(17)) // the person has lowered only the other file
 }
 
 func testDueDetails(t *testing.T, tc *testCatalog) {

@@ -76,8 +76,14 @@ func (r workReader) addOutlines(all map[int32]works.Outline, ids []int32) error 
 	if rows, err = r.complete(rows); err != nil {
 		return err
 	}
+	private, err := r.view.privateDetails(r.t, ids...)
+	if err != nil {
+		return err
+	}
 	for i, w := range views {
-		w.Work = rows[i]
+		if w.Work = rows[i]; private[w.ID] {
+			w = works.View{Work: w.Work}
+		}
 		outline := works.Outline{View: w, CoverETag: details[w.Cover].thumb}
 		for _, role := range []teleplay.Role{teleplay.RoleVersion, teleplay.RolePart, teleplay.RoleEpisode, teleplay.RoleSpecial, teleplay.RoleSong} {
 			for _, s := range stepsOf(role, files[w.ID]) {

@@ -198,12 +198,16 @@ func (r workReader) complete(rows []works.Work) ([]works.Work, error) {
 	for i := range all {
 		all[i].Play = files[all[i].Play.ID]
 	}
+	private, err := r.view.privateDetails(r.t, workIDs(rows)...)
+	if err != nil {
+		return nil, err
+	}
 	listed := r.t.db.dialect.inList("work_id", "$1")
 	_, err = list(r.t, func(s scanner) (id int32, err error) {
 		var name, value string
 		var position int
 		switch err = s.Scan(&id, &name, &value, &position); {
-		case err != nil:
+		case err != nil, private[id]:
 		case name == "poster":
 			byID[id].Poster = value
 		case name == "backdrop":

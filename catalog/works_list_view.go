@@ -5,6 +5,7 @@ import (
 	"context"
 	"database/sql"
 	"errors"
+	"slices"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
@@ -30,12 +31,18 @@ func (l WorkLists) View(ctx context.Context, user, id int32) (w works.View, err 
 		if w.Work = completed[0]; w.Kind == teleplay.WorkSeries {
 			w.SeriesKey = workSeriesKey(id)
 		}
-		if err := r.addTexts(&w); err != nil {
+		private, err := r.view.privateDetails(r.t, id)
+		if err != nil {
 			return err
 		}
-		if err = r.addFiles(&w, playables); r.view.owns(w.User) {
-			w.Notes = append(w.Notes, works.SubtitleNotes(w.Files)...)
+		if err := r.addFiles(&w, playables, !private[id]); err != nil || private[id] {
+			return err
 		}
+		if err := r.addTexts(&w); err != nil || !r.view.owns(w.User) {
+			return err
+		}
+		ages, err := ageNotes(r.t, id)
+		w.Notes = slices.Concat(w.Notes, works.SubtitleNotes(w.Files), ages)
 		return err
 	})
 	return w, err
@@ -68,7 +75,7 @@ func (r workReader) addTexts(w *works.View) error {
 }
 
 // addFiles lists the playable files of a work, then its extras, and then its companions.
-func (r workReader) addFiles(w *works.View, playables []playable) error {
+func (r workReader) addFiles(w *works.View, playables []playable, withPlots bool) error {
 	ids, plots := playableIDs(playables), map[int32]string{}
 	others, err := list(r.t, scanFileRef, r.view.selectRefs()+`WHERE f.work_id = $1 AND f.deleted_at IS NULL AND NOT (`+isPlayable+`)
 		ORDER BY f.role <> 'extra', f.work_order, f.name_sort, f.id`, w.ID)
@@ -85,7 +92,7 @@ func (r workReader) addFiles(w *works.View, playables []playable) error {
 		err = s.Scan(&id, &plot)
 		plots[id] = plot
 		return id, err
-	}, `SELECT e.file_id, e.plot FROM files f JOIN work_episodes e ON e.file_id = f.id AND e.work_id = f.work_id WHERE f.work_id = $1`, w.ID)
+	}, `SELECT e.file_id, e.plot FROM files f JOIN work_episodes e ON e.file_id = f.id AND e.work_id = f.work_id WHERE f.work_id = $1 AND $2`, w.ID, withPlots)
 	if err != nil {
 		return err
 	}

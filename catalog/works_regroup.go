@@ -79,6 +79,9 @@ func (r regrouper) filesOf(u unit) ([]storedFile, error) {
 		err = s.Scan(&f.ID, &folder, &f.Name, &f.Kind, &f.Duration, asJSON[teleplay.Tags]{&f.Tags}, &f.tagsRead, (*nullID)(&p.work), &f.workKind, asJSON[works.Name]{&p.Work},
 			&p.Role, (*nullID)(&p.Of), &p.Label, &p.Season, &p.Episode, &p.LastEpisode, &p.Part, &p.Order, asJSON[correction]{&p.correction}, asJSON[works.Numbers]{&f.Numbers})
 		f.Path, p.File = u.paths[folder], f.ID
+		if p.Role == teleplay.RoleOther || p.Role == teleplay.RolePhoto { // both have the same column
+			p.Of, p.AgeOf = 0, p.Of
+		}
 		return f, err
 	}, `SELECT f.id, coalesce(f.folder_id, 0), f.file_name, f.file_type, f.duration, f.tags, f.tags IS NOT NULL, f.work_id, coalesce(w.kind, ''), f.work_name,
 			f.role, f.companion_of, f.label, f.season, f.episode_number, f.last_episode, f.part, f.work_order, f.correction, f.nfo_numbers
@@ -136,6 +139,13 @@ func (r regrouper) store(owner int32, changes []placeChange, due []int32) error 
 	if err := j.run(); err != nil {
 		return err
 	}
+	raised, err := fileAges{r.t, owner}.regrouped(slices.Sorted(maps.Keys(j.files)))
+	if err != nil {
+		return err
+	}
+	if err := r.t.announce(owner, "file", "changed", slices.DeleteFunc(raised, func(id int32) bool { return j.changedFiles[id] })...); err != nil {
+		return err
+	}
 	if r.t.db.regroup.behind.Load() {
 		if err := r.t.announce(owner, "file", "changed", slices.Sorted(maps.Keys(j.changedFiles))...); err != nil {
 			return err
@@ -144,7 +154,8 @@ func (r regrouper) store(owner int32, changes []placeChange, due []int32) error 
 	return r.raiseRevision(owner)
 }
 
-// storePlaces skips files that were deleted, given away or corrected since they were read.
+// storePlaces skips files that were deleted, given away or corrected since they were read. An NFO file in a new place
+// counts as unread, because it may rate other videos there. After a restore, no file has a place yet.
 func (r regrouper) storePlaces(owner int32, changes []placeChange) error {
 	rows := make([][]any, len(changes))
 	for i, c := range changes {
@@ -153,12 +164,13 @@ func (r regrouper) storePlaces(owner int32, changes []placeChange) error {
 		if p.work != c.from.work {
 			work = p.work
 		}
-		rows[i] = validTexts([]any{p.File, p.Role, nullIfZero(p.Of), p.Label, p.Season, p.Episode, p.LastEpisode, p.Part, p.Order,
+		rows[i] = validTexts([]any{p.File, p.Role, nullIfZero(cmp.Or(p.Of, p.AgeOf)), p.Label, p.Season, p.Episode, p.LastEpisode, p.Part, p.Order,
 			jsonOrNull(p.Work), work, jsonOrNull(p.correction), jsonOrNull(c.from.correction)})
 	}
 	return r.updateFiles(owner, rows, `role = j.value ->> 1, companion_of = CAST(j.value ->> 2 AS INTEGER), label = j.value ->> 3,
 		season = CAST(j.value ->> 4 AS INTEGER), episode_number = CAST(j.value ->> 5 AS INTEGER), last_episode = CAST(j.value ->> 6 AS INTEGER),
 		part = CAST(j.value ->> 7 AS INTEGER), work_order = CAST(j.value ->> 8 AS BIGINT), work_name = j.value ->> 9, correction = j.value ->> 11,
+		nfo_read = f.nfo_read AND f.role = '',
 		work_id = CASE WHEN j.value ->> 10 IS NULL THEN f.work_id ELSE (SELECT id FROM works WHERE id = CAST(j.value ->> 10 AS INTEGER)) END`,
 		` AND f.deleted_at IS NULL AND f.correction IS NOT DISTINCT FROM (j.value ->> 12)`)
 }

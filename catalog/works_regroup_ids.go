@@ -128,7 +128,7 @@ func (j *workJoiner) votes(groups []*nameGroup) (votes []vote) {
 			}
 		}
 		for _, f := range g.files {
-			if w := j.works[f.work]; w != nil && w.name.Kind == g.name.Kind && (isMainRole(f.role) || f.role == "") {
+			if w := j.works[f.work]; w != nil && w.name.Kind == g.name.Kind && (works.IsMain(f.role) || f.role == "") {
 				count[w]++
 			}
 		}
@@ -189,14 +189,4 @@ func (j *workJoiner) addWorks(groups []*nameGroup) error {
 		j.t.resetTimeout()
 	}
 	return nil
-}
-
-// isMainRole reports whether a role is that of a film, an episode or a song, and not of something that
-// comes with them.
-func isMainRole(role teleplay.Role) bool {
-	switch role {
-	case teleplay.RoleVersion, teleplay.RolePart, teleplay.RoleEpisode, teleplay.RoleSpecial, teleplay.RoleSong:
-		return true
-	}
-	return false
 }

@@ -29,7 +29,7 @@ type workRow struct {
 }
 
 func (w *workRow) addFile(f *workFile) {
-	if !f.trashed && isMainRole(f.role) && f.added.After(w.added) {
+	if !f.trashed && works.IsMain(f.role) && f.added.After(w.added) {
 		w.added = f.added
 	}
 }
@@ -229,11 +229,12 @@ func textSortKey(text string) []byte { return append(sortKey(text), 0) }
 // write stores what has changed. It deletes the works that have no file any more, not even in the trash.
 func (j *workJoiner) write(successors map[int32]*nameGroup) error {
 	var moved [][]any
+	var joined []int32
 	names, lostFiles := map[int32]map[works.Name]bool{}, map[int32]bool{}
 	for _, id := range slices.Sorted(maps.Keys(j.files)) {
 		f := j.files[id]
 		if f.next != f.work {
-			moved, lostFiles[f.work] = append(moved, []any{f.id, f.next}), true
+			moved, joined, lostFiles[f.work] = append(moved, []any{f.id, f.next}), append(joined, f.id), true
 			j.changedFiles[f.id], j.changedWorks[f.work], j.changedWorks[f.next] = true, true, true
 		}
 		if w := j.works[f.next]; w != nil {
@@ -247,6 +248,9 @@ func (j *workJoiner) write(successors map[int32]*nameGroup) error {
 		}
 	}
 	if err := (regrouper{j.t}).updateFiles(j.owner, moved, `work_id = CAST(j.value ->> 1 AS INTEGER)`, ""); err != nil {
+		return err
+	}
+	if err := (fileAges{j.t, j.owner}).bring(joined); err != nil {
 		return err
 	}
 	var empty, changed []int32

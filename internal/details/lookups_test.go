@@ -94,6 +94,6 @@ func TestTheStrictestVersionGivesTheAge(t *testing.T) {
 		l.addNFO("a.nfo", "<movie><mpaa>GB:12 / US:R</mpaa></movie>", 0)
 		l.addNFO("b.nfo", "<movie><mpaa>US:NC-17 / GB:15</mpaa></movie>", 0)
 		l.change()
-		l.want("age", l.result.MinAge, new(15))
+		l.want("age", l.result.MinAge, new(18))
 	})
 }

@@ -26,6 +26,7 @@ const (
 	// While a provider fails, the next pass may come after all works that wait for it. So a pass reads more files.
 	maxDownloadsWithoutProvider = 200
 	maxNotes                    = 20
+	reasonGone                  = "Telegram no longer has it. Add it again."
 )
 
 // errLater means that a later pass must do a download.
@@ -74,6 +75,8 @@ func (p *pass) run(ctx context.Context) (r Result) {
 		texts, wanted := p.episodes(ctx, found)
 		r.Texts, r.Pictures = texts, append(r.Pictures, p.pictures(ctx, wanted)...)
 	}
+	whole, ages := p.rate(ctx, found)
+	r.Rating, r.MinAge, r.Ages = plain(whole.text, maxLabel), whole.age, ages
 	if r.Notes, r.Memo = p.notes, p.memo; p.postponed {
 		r.Again = time.Millisecond
 	} else if answer.Question != "" && grouped {
@@ -157,7 +160,7 @@ func download[T any](ctx context.Context, p *pass, origin string, get func(conte
 		case errors.Is(err, teleplay.ErrInvalid), !isFile && (errors.Is(err, teleplay.ErrNotFound) || errors.Is(err, teleplay.ErrDenied)):
 			reason = err.Error()
 		case errors.Is(err, teleplay.ErrNotFound):
-			reason = "Telegram no longer has it. Add it again."
+			reason = reasonGone
 		default:
 			p.failure, p.postponed, p.filesFail = err, true, isFile
 			return value, errLater
@@ -184,7 +187,11 @@ func limited[T any](ctx context.Context, f func(context.Context) (T, error)) (_ 
 
 // note tells the owner why a file is not used.
 func (p *pass) note(f File, reason string) {
-	if text := fmt.Sprintf("“%s” is not used. %s", f.Name, reason); len(p.notes) < maxNotes && !slices.Contains(p.notes, text) {
+	p.addNote(fmt.Sprintf("“%s” is not used. %s", f.Name, reason))
+}
+
+func (p *pass) addNote(text string) {
+	if len(p.notes) < maxNotes && !slices.Contains(p.notes, text) {
 		p.notes = append(p.notes, text)
 	}
 }

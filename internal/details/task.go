@@ -24,7 +24,7 @@ type Task struct {
 	Changes     int // 0 = the work has not changed, but Result.Again has passed
 	Name        works.Name
 	Named       bool   // true = a person has given the work its title
-	Country     string // whose age ratings count
+	Country     string // of the age ratings that name none
 	Files       []File // without those in the trash, in the order of the work
 	Origins     map[string]string
 	Memo        Memo
@@ -33,13 +33,21 @@ type Task struct {
 // File is a file of a work.
 type File struct {
 	teleplay.File
-	Place works.Place
+	Place works.Place // Place.Work is empty if a person has chosen the work
+
+	// These decide which ratings describe the file.
+	Unit      int32   // the top folder of its unit
+	Above     []int32 // the folders above that one, without the root folder
+	Member    int64   // the Telegram id of the person who has sent it; 0 = the owner
+	Guessed   bool    // true = it has the year of Place.Work only from a file beside it
+	MayLookUp bool    // true = the owner allows a look-up of this file's own name
+	AgeChosen bool    // true = a person has set its age
 }
 
 // Memo has the worker's earlier results for a work, so that it downloads nothing twice. The catalog stores it as JSON.
 type Memo struct {
-	NFOs     map[int32][]nfo.Entry `json:",omitempty"` // by the ids of the files
-	Broken   map[string]string     `json:",omitempty"` // why a file or a URL cannot be used, by its origin
+	NFOs     map[int32][]nfo.Entry `json:"ReadNFOs,omitempty"` // by the ids of the files; with a new name in JSON, all are read again
+	Broken   map[string]string     `json:",omitempty"`         // why a file or a URL cannot be used, by its origin
 	Answer   Answer                `json:",omitzero"`
 	Fetched  map[string]time.Time  `json:",omitempty"` // when the provider's pictures were downloaded, by their names
 	Failures int                   `json:",omitempty"` // how often in a row a download or Store has failed
@@ -58,11 +66,19 @@ type Result struct {
 	Texts    []Text // of the episodes
 	Pictures []Picture
 	Notes    []string // problems with NFO files and artwork, for the owner
+	Ages     Ages
 	Memo     Memo
 	Again    time.Duration // when the work is due again without a change; 0 = never
-	// Partial is true if a source could not be read yet. The work then keeps its title, year, age and ids, unless
-	// there are new ones. They may come from a backup.
+	// Partial is true if a source could not be read yet. The work then keeps its title, year and ids, unless
+	// there are new ones, and its files stay described. They may come from a backup.
 	Partial bool
+}
+
+// Ages has what the ratings say about single files, by the ids of these files.
+type Ages struct {
+	Videos    map[int32]int  // the strictest rating that counts for each video
+	Described []int32        // the files for which a rating is certainly meant
+	NFOs      map[int32]bool // whether all ratings of an NFO file are known; a file that could not be fetched is left out
 }
 
 // Text describes the episodes in one file.

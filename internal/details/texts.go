@@ -20,14 +20,13 @@ const FromNFO = "nfo"
 
 var nfoKinds = map[teleplay.WorkKind]nfo.Kind{teleplay.WorkFilm: nfo.Movie, teleplay.WorkSeries: nfo.Show, teleplay.WorkAlbum: nfo.Album}
 
-// readNFO returns the entries of a file that have this kind, or none.
-func (p *pass) readNFO(ctx context.Context, f File, kind nfo.Kind) (matching []nfo.Entry) {
+// loadNFO returns all entries of a file. It fails with errLater, or with the reason why the file cannot be used.
+func (p *pass) loadNFO(ctx context.Context, f File) (entries []nfo.Entry, err error) {
 	entries, known := p.memo.NFOs[f.ID]
 	if !known {
 		entries, known = p.task.Memo.NFOs[f.ID]
 	}
 	if !known {
-		var err error
 		entries, err = download(ctx, p, originOf(f), func(ctx context.Context) ([]nfo.Entry, error) {
 			if f.Size > nfo.MaxSize {
 				return nil, nfo.ErrTooLarge
@@ -42,7 +41,7 @@ func (p *pass) readNFO(ctx context.Context, f File, kind nfo.Kind) (matching []n
 			if !errors.Is(err, errLater) {
 				p.note(f, err.Error())
 			}
-			return nil
+			return nil, err
 		}
 	}
 	if p.memo.NFOs == nil {
@@ -52,8 +51,16 @@ func (p *pass) readNFO(ctx context.Context, f File, kind nfo.Kind) (matching []n
 	for i := range entries {
 		e := &entries[i]
 		e.Title, e.OriginalTitle, e.Plot = plain(e.Title, maxTitle), plain(e.OriginalTitle, maxTitle), plain(e.Plot, maxPlot)
+	}
+	return entries, nil
+}
+
+// readNFO returns the entries of a file that have this kind, or none.
+func (p *pass) readNFO(ctx context.Context, f File, kind nfo.Kind) (matching []nfo.Entry) {
+	entries, _ := p.loadNFO(ctx, f) // a later pass reads the file, or the owner gets a note
+	for _, e := range entries {
 		if e.Kind == kind || e.Kind == "" {
-			matching = append(matching, *e)
+			matching = append(matching, e)
 		} else if e.Title != "" {
 			p.note(f, "It has the element <"+string(e.Kind)+">, but needs <"+string(kind)+">.")
 		}
@@ -61,12 +68,12 @@ func (p *pass) readNFO(ctx context.Context, f File, kind nfo.Kind) (matching []n
 	return matching
 }
 
-// readWorkNFOs returns what the NFO files say about the whole work.
+// readWorkNFOs returns what the NFO files say about the whole work, without its rating.
 func (p *pass) readWorkNFOs(ctx context.Context) (d Details) {
 	var described, links []Details // a link in the text of a release group counts least
 	for _, f := range p.companions(teleplay.RoleNFO) {
 		for _, e := range p.readNFO(ctx, f, nfoKinds[p.task.Name.Kind]) {
-			one := Details{Title: e.Title, OriginalTitle: e.OriginalTitle, Plot: e.Plot, Year: e.Year, Rating: e.Rating, MinAge: MinAge(e.Rating, p.task.Country), Genres: e.Genres, IDs: e.IDs}
+			one := Details{Title: e.Title, OriginalTitle: e.OriginalTitle, Plot: e.Plot, Year: e.Year, Genres: e.Genres, IDs: e.IDs}
 			if e.Title+e.Plot+e.Rating == "" && len(e.Genres) == 0 {
 				links = append(links, one)
 			} else {
@@ -80,9 +87,6 @@ func (p *pass) readWorkNFOs(ctx context.Context) (d Details) {
 			d = complete(d, next)
 		} else if next.Source.Provider == FromNFO {
 			p.severalWorks = true
-		}
-		if next.MinAge != nil && (d.MinAge == nil || *next.MinAge > *d.MinAge) { // each version may have its own rating
-			d.Rating, d.MinAge = next.Rating, next.MinAge
 		}
 	}
 	return d
@@ -104,7 +108,7 @@ func merge(local, found Details, named bool) Details {
 	if named && d.Source.DecidedBy != ByPerson {
 		d.Title, d.Year = "", 0
 	}
-	d.Title, d.OriginalTitle, d.Plot, d.Rating = plain(d.Title, maxTitle), plain(d.OriginalTitle, maxTitle), plain(d.Plot, maxPlot), plain(d.Rating, maxLabel)
+	d.Title, d.OriginalTitle, d.Plot = plain(d.Title, maxTitle), plain(d.OriginalTitle, maxTitle), plain(d.Plot, maxPlot)
 	var genres []string
 	for _, genre := range d.Genres {
 		letters := []rune(plain(genre, maxLabel))
@@ -124,9 +128,6 @@ func merge(local, found Details, named bool) Details {
 func complete(d, other Details) Details {
 	d.Title, d.OriginalTitle, d.Plot = cmp.Or(d.Title, other.Title), cmp.Or(d.OriginalTitle, other.OriginalTitle), cmp.Or(d.Plot, other.Plot)
 	d.Year, d.Source = cmp.Or(d.Year, other.Year), cmp.Or(d.Source, other.Source)
-	if d.Rating == "" && d.MinAge == nil || d.MinAge == nil && other.MinAge != nil {
-		d.Rating, d.MinAge = other.Rating, other.MinAge
-	}
 	if len(d.Genres) == 0 {
 		d.Genres = other.Genres
 	}

@@ -192,7 +192,7 @@ func TestAPersonComesBeforeLocalFilesAndTheseBeforeTheProvider(t *testing.T) {
 		l.change()
 		l.want("ids in the question", l.questions[0].NFO.IDs, teleplay.ProviderIDs{IMDb: "tt9000001"})
 		l.want("details", l.result.Details, details.Details{
-			Title: "Local", Plot: "Found.", Year: 2002, Rating: "FSK 6", MinAge: new(6), Genres: []string{"Drame"},
+			Title: "Local", Plot: "Found.", Year: 2002, Rating: "R", MinAge: new(17), Genres: []string{"Drame"},
 			IDs: teleplay.ProviderIDs{TMDB: 7, IMDb: "tt9000001"}, Source: l.found.Source,
 		})
 		l.want("pictures", l.task.Origins, map[string]string{"poster": "file:4", "backdrop": "b"})

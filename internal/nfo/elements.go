@@ -130,10 +130,17 @@ var (
 
 func (e element) entry(kind Kind) Entry {
 	out := Entry{
-		Kind: kind, Title: e.line("title", "localtitle"), OriginalTitle: e.line("originaltitle"), Rating: e.line("mpaa", "certification"),
+		Kind: kind, Title: e.line("title", "localtitle"), OriginalTitle: e.line("originaltitle"),
 		Plot:   paragraphs(cmp.Or(append(slices.Concat(e["plot"], e["review"], e["outline"]), "")...)),
 		Season: e.number("season"), Episode: e.number("episode"), Special: kind == Episode && slices.Contains([]string{"0", "00"}, e.line("season")),
 		IDs: teleplay.ProviderIDs{TMDB: e.number("tmdbid"), TVDB: e.number("tvdbid"), TVmaze: e.number("tvmazeid")},
+	}
+	for _, rating := range slices.Concat(e["mpaa"], e["certification"], e["customrating"], e["contentrating"]) {
+		if rating = oneLine(rating); out.Rating == "" {
+			out.Rating = rating
+		} else if rating != out.Rating {
+			out.OtherRatings = append(out.OtherRatings, rating)
+		}
 	}
 	for _, date := range slices.Concat(e["year"], e["premiered"], e["releasedate"], e["aired"]) {
 		if out.Year == 0 && !strings.HasPrefix(date, "1969-12-31") { // Kodi writes this date for an unknown one

@@ -30,7 +30,8 @@ type Entry struct {
 	Kind                       Kind // "" = the entry is only a link that does not tell the kind
 	Title, OriginalTitle, Plot string
 	Year                       int
-	Rating                     string // the age rating
+	Rating                     string   // the age rating
+	OtherRatings               []string // those in further elements
 	Genres                     []string
 	Season, Episode            int
 	Special                    bool // true = the season is 0, and not only unknown
@@ -45,9 +46,10 @@ func invalid(reason string) error { return teleplay.Fail(teleplay.ErrInvalid, ""
 var (
 	declaredEncoding = regexp.MustCompile(`(?i)^\s*<\?xml[^>]*encoding\s*=\s*["']([\w-]+)`)
 	entryStart       = regexp.MustCompile(`<(movie|tvshow|episodedetails|album|season|artist|musicvideo)(\s[^<>]*)?/?>`)
-	xmlStart         = regexp.MustCompile(`^\s*(<|&lt;)\?xml`)
-	colourCode       = regexp.MustCompile(`\x1b\[[\d;]*m`) // text art can have the colours of a terminal
-	lineBreaks       = strings.NewReplacer("\r\r\n", "\n", "\r\n", "\n", "\r", "\n")
+	// restOfXML matches what is left of XML that has lost its element: a declaration, a cut tag, a comment, or an end tag.
+	restOfXML  = regexp.MustCompile(`^\s*(<|&lt;)\?xml|^\s*(&lt;[?!\w-]*(\s+\w+(=[^<>]*)?)?)?\s*$|</(title|mpaa|certification|movie|tvshow|episodedetails)>`)
+	colourCode = regexp.MustCompile(`\x1b\[[\d;]*m`) // text art can have the colours of a terminal
+	lineBreaks = strings.NewReplacer("\r\r\n", "\n", "\r\n", "\n", "\r", "\n")
 )
 
 // Parse returns the entries of a file in any encoding. A file for several episodes has one for each, and text
@@ -77,7 +79,7 @@ func Parse(data []byte) (entries []Entry, err error) {
 		}
 		rest, elements = rest[at[0]+length:], elements+1
 	}
-	if elements == 0 && (xmlStart.MatchString(text) || strings.Contains(text, "</title>")) {
+	if elements == 0 && restOfXML.MatchString(text) {
 		return nil, invalid("It has no element <movie>, <tvshow> or <episodedetails>. Export it again.")
 	}
 	return withLinks(entries, outside.String()+rest), nil

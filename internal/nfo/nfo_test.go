@@ -147,6 +147,25 @@ func TestBrokenFilesGetAReason(t *testing.T) {
 	}
 }
 
+// A file that was cut at any place must not pass for one without a rating.
+func TestEachCutOfAFileIsAnError(t *testing.T) {
+	for _, text := range []string{`<movie xmlns="x"><mpaa>R</mpaa></movie>`, "<!-- made today -->\n<tvshow><mpaa>R</mpaa></tvshow>", `<?xml version="1.0"?><episodedetails></episodedetails>`} {
+		for n := range len(text) {
+			if got, err := nfo.Parse([]byte(text[:n])); err == nil {
+				t.Errorf("Parse(%q) = %v", text[:n], got)
+			}
+		}
+	}
+	if got, err := nfo.Parse([]byte("R</mpaa></movie>")); err == nil {
+		t.Errorf("the end of a file gives %v", got)
+	}
+}
+
+func TestAllRatingsAreRead(t *testing.T) {
+	wantEntries(t, "ratings", `<movie><certification>PG</certification><mpaa>PG</mpaa><mpaa>R</mpaa><customrating>X</customrating></movie>`,
+		nfo.Entry{Kind: nfo.Movie, Rating: "PG", OtherRatings: []string{"R", "X"}})
+}
+
 func TestEntitiesAreNotExpanded(t *testing.T) {
 	wantEntries(t, "entity", `<!DOCTYPE movie [<!ENTITY a "long">]><movie><title>&a;</title></movie>`, nfo.Entry{Kind: nfo.Movie, Title: "&a;"})
 }

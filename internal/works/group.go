@@ -43,6 +43,11 @@ func Group(unit []File) []Place {
 	for _, p := range groupSongs(rest) {
 		*unplaced[p.File] = p
 	}
+	for _, e := range entries {
+		if role := e.place.Role; role == teleplay.RoleOther || role == teleplay.RolePhoto {
+			e.findVideoOfAge()
+		}
+	}
 	return places
 }
 

@@ -130,7 +130,7 @@ func TestOrderOfArrivalDoesNotMatter(t *testing.T) {
 		}
 		got := map[int32]works.Place{}
 		for _, p := range groupLibrary(tree) {
-			p.File, p.Of = oldID[p.File], oldID[p.Of]
+			p.File, p.Of, p.AgeOf = oldID[p.File], oldID[p.Of], oldID[p.AgeOf]
 			got[p.File] = p
 		}
 		if !maps.Equal(want, got) {

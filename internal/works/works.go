@@ -11,7 +11,7 @@ import (
 )
 
 // Version must be raised after each change of the rules, so that stored libraries are grouped again.
-const Version = 2
+const Version = 3
 
 // File is what Group needs to know about a file.
 type File struct {
@@ -61,6 +61,7 @@ type Place struct {
 	// subtitle file it has the tags, as in "en.forced".
 	Label string
 	Of    int32 // id of the video that a companion is for; 0 = it is for the whole work
+	AgeOf int32 // for a photo or a file with RoleOther, the id of the video whose age it takes; 0 = none
 }
 
 // The labels of artwork.
@@ -70,3 +71,13 @@ const (
 	ArtworkThumb    = "thumb"
 	ArtworkOther    = "other" // a logo, a banner and the like
 )
+
+// IsMain reports whether a role is that of a film, an episode or a song, and not of something that
+// comes with them.
+func IsMain(role teleplay.Role) bool {
+	switch role {
+	case teleplay.RoleVersion, teleplay.RolePart, teleplay.RoleEpisode, teleplay.RoleSpecial, teleplay.RoleSong:
+		return true
+	}
+	return false
+}

@@ -98,9 +98,11 @@ func (h *household) film(owner teleplay.User, name string, folder int32, age int
 	must(h.t, h.db.SetThumb(h.t.Context(), f.ID, teleplay.Thumb{ETag: "a", Bytes: []byte("x")}))
 	r := details.Result{Details: details.Details{Genres: []string{strings.Fields(name)[0] + " genre"}}, Pictures: []details.Picture{{Name: details.Poster, Origin: "test", JPEG: []byte("jpeg")}}}
 	if age != 0 {
-		r.Details.MinAge = &age
+		r.Details.MinAge, r.Ages.Described = &age, []int32{f.ID}
 	}
-	must(h.t, h.db.Works().Details().Store(h.t.Context(), details.Task{Work: h.note(name, "work", h.workOf(f))}, r))
+	task := details.Task{Work: h.note(name, "work", h.workOf(f))}
+	must(h.t, h.tables.QueryRowContext(h.t.Context(), `SELECT details_due FROM works WHERE id = $1`, task.Work).Scan(&task.Changes))
+	must(h.t, h.db.Works().Details().Store(h.t.Context(), task, r))
 	return h.note(name, "file", f.ID)
 }
 

@@ -1,0 +1,34 @@
+package catalog
+
+import (
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/works"
+)
+
+// privateDetails returns those of the works whose texts and pictures the user must not get. A member can add a file with
+// any name to a shared folder, and it joins the owner's work of that name. If the member sees no other video or song of
+// this work, the member must not learn what is in its NFO files and artwork in other folders.
+func (v *view) privateDetails(t *tx, ids ...int32) (map[int32]bool, error) {
+	if len(v.trees) == 0 {
+		return nil, nil
+	}
+	private, shared := map[int32]bool{}, map[int32]bool{}
+	_, err := list(t, func(s scanner) (work int32, err error) {
+		f := fileRef{forChild: true} // a child gets the details that its person gets
+		var role teleplay.Role
+		var isOwnCopy bool
+		switch err = s.Scan(&work, &f.owner, (*nullID)(&f.folder), &role, &isOwnCopy); {
+		case works.IsMain(role):
+			shared[work] = shared[work] || !isOwnCopy && v.seesFile(f)
+		case !v.seesFile(f):
+			private[work] = true
+		}
+		return work, err
+	}, `SELECT DISTINCT f.work_id, f.user_id, f.folder_id, f.role, coalesce(f.source_chat = (SELECT telegram_id FROM users WHERE id = $1), false)
+		FROM files f`+t.db.dialect.indexedBy("files_work")+`WHERE `+t.db.dialect.inList("f.work_id", "$2")+` AND f.user_id + 0 <> $1 AND f.deleted_at IS NULL AND f.role NOT IN ('subtitle', 'extra')`,
+		v.person, jsonList(ids...))
+	for work := range private {
+		private[work] = !shared[work]
+	}
+	return private, err
+}
