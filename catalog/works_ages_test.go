@@ -14,6 +14,7 @@ import (
 	"github.com/teleplay/teleplay/internal/details"
 	"github.com/teleplay/teleplay/internal/lookup"
 	"github.com/teleplay/teleplay/internal/lookup/lookuptest"
+	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/internal/works"
 )
 
@@ -25,6 +26,10 @@ func TestAgesOfFiles(t *testing.T) {
 		"a person's age": testAgeOfPerson, "members": testRatingsOfMembers, "restores": testAgeAfterRestore, "early backups": testEarlyBackupsForChildren,
 	} {
 		tests[name] = func(t *testing.T, tc *testCatalog) {
+			// The other tests need no further kind of query.
+			if strings.HasPrefix(tc.url, "postgres:") && !slices.Contains([]string{"renames", "members", "restores", "early backups"}, name) {
+				needs.Soak(t)
+			}
 			n := &nursery{testCatalog: tc, t: t, files: map[string]teleplay.File{}, texts: map[int32]string{}, fake: &lookuptest.Fake{}}
 			n.child = tc.profile(t, tc.a, new(8), n.folderAt(tc.a, "Kids"))
 			test(n)

@@ -16,7 +16,7 @@ type Settings struct {
 	Enabled  bool
 	Key      Key
 	Language string // of the texts, such as "de" or "pt-BR"
-	Country  string // whose age ratings count, such as "US"
+	Country  string // whose age ratings are asked for, such as "US"
 	Logo     string // TMDB's logo as a data URL; the Service sets it while a key is in use
 }
 
