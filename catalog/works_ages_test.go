@@ -23,11 +23,12 @@ func TestAgesOfFiles(t *testing.T) {
 	for name, test := range map[string]func(*nursery){
 		"renames": testAgeAfterRenames, "moves": testAgeAfterMoves, "lost NFO files": testAgeAfterLostNFO, "replacements": testAgeAfterReplacement,
 		"strictest": testStrictestRating, "doubtful NFO files": testDoubtfulNFOs, "described videos": testDescribedVideos, "look-ups": testVideosOfLookups,
-		"a person's age": testAgeOfPerson, "members": testRatingsOfMembers, "restores": testAgeAfterRestore, "early backups": testEarlyBackupsForChildren,
+		"a person's age": testAgeOfPerson, "members": testRatingsOfMembers, "restores": testAgeAfterRestore, "upgrade": testAgesAfterUpgrade,
+		"early backups": testEarlyBackupsForChildren,
 	} {
 		tests[name] = func(t *testing.T, tc *testCatalog) {
 			// The other tests need no further kind of query.
-			if strings.HasPrefix(tc.url, "postgres:") && !slices.Contains([]string{"renames", "members", "restores", "early backups"}, name) {
+			if strings.HasPrefix(tc.url, "postgres:") && !slices.Contains([]string{"renames", "members", "upgrade", "early backups"}, name) {
 				needs.Soak(t)
 			}
 			n := &nursery{testCatalog: tc, t: t, files: map[string]teleplay.File{}, texts: map[int32]string{}, fake: &lookuptest.Fake{}}
@@ -263,9 +264,11 @@ func testDoubtfulNFOs(n *nursery) {
 
 func testDescribedVideos(n *nursery) {
 	described := []string{"Movies/Frozen (2013)/Frozen.mkv", "Movies/Frozen (2013)/Frozen - 720p.mkv", "Movies/Frozen (2013)/Frozen.en.srt", "Movies/Frozen (2013)/Extras/Songs.mkv",
-		"Movies/Up (2009).mkv", "Movies/Cars (2006) - 720p.mkv", "Movies/Heidi (1937) cd1.avi", "Movies/Heidi (1937) cd2.avi", "Shows/Kite/Season 1/Kite S01E01.mkv", "Shows/Kite/More/Kite S02E01.mkv"}
+		"Movies/Up (2009).mkv", "Movies/Cars (2006) - 720p.mkv", "Movies/Heidi (1937) cd1.avi", "Movies/Heidi (1937) cd2.avi", "Shows/Kite/Season 1/Kite S01E01.mkv", "Shows/Kite/More/Kite S02E01.mkv",
+		"For Sundays/Babe (1995).mkv"}
 	n.add(described...)
-	n.add("Movies/Frozen (2013)/movie.nfo=G", "Movies/Up (2009).nfo=G", "Movies/Cars (2006).nfo=G", "Movies/Heidi (1937) cd1.nfo=G", "Shows/Kite/tvshow.nfo=TV-Y")
+	n.add("Movies/Frozen (2013)/movie.nfo=G", "Movies/Up (2009).nfo=G", "Movies/Cars (2006).nfo=G", "Movies/Heidi (1937) cd1.nfo=G", "Shows/Kite/tvshow.nfo=TV-Y",
+		"For Sundays/movie.nfo=G", "Movies/Ice (2002).mkv", "Movies/Ice - 720p.mkv", "Movies/Ice.nfo=G")
 	n.addFrom(n.a, n.a, "Adults/Frozen.mkv", "Adults/Frozen.en.srt", "Adults/Frozen-trailer.mkv", "Frozen (2013).mkv", "Movies/Up.mkv", "Movies/Cars.mkv", "Adults/Kite S01E02.mkv")
 	n.work()
 	n.sees(described...)
@@ -279,15 +282,21 @@ func testDescribedVideos(n *nursery) {
 }
 
 func testVideosOfLookups(n *nursery) {
-	n.fake.TMDB = []lookuptest.Entry{{ID: 1, Title: "Frozen", Year: 2013, Ratings: map[string]string{"US": "G"}}, {ID: 2, Title: "Up", Year: 2009, Ratings: map[string]string{"US": "G"}}}
+	n.fake.TMDB = []lookuptest.Entry{{ID: 1, Title: "Frozen", Year: 2013, Ratings: map[string]string{"US": "G"}}, {ID: 2, Title: "Up", Year: 2009, Ratings: map[string]string{"US": "G"}},
+		{ID: 3, Title: "Cars", Year: 2006, Ratings: map[string]string{"US": "G"}}, {ID: 4, Title: "Heidi", Year: 1937, Ratings: map[string]string{"US": "G"}}}
 	ok(n.t, n.Works().Lookups().SetSettings(n.t.Context(), lookupsOn))
 	ok(n.t, n.Works().Lookups().SetConsent(n.t.Context(), n.a, lookup.Consent{Folders: []int32{n.folderAt(n.a, "Movies")}}))
 	n.add("Movies/Frozen (2013).mkv", "Movies/Frozen.mkv", "Movies/Thrillers/Frozen.mkv", "Private/Frozen (2013).mkv",
 		"Movies/Oben (2009).mkv", "Movies/Oben (2009).nfo=<movie><tmdbid>2</tmdbid></movie>", "Movies/Old/Oben (2009).mkv", "Movies/Old/Oben.mkv")
-	n.sees("Movies/Frozen (2013).mkv", "Movies/Oben (2009).mkv", "Movies/Old/Oben (2009).mkv")
+	n.sees("Movies/Frozen (2013).mkv", "Movies/Oben (2009).mkv")
 	ok(n.t, n.Works().Lookups().SetMatch(n.t.Context(), n.a, n.view("Movies/Frozen.mkv").ID, lookup.NoMatch))
 	n.work()
-	n.sees("Movies/Oben (2009).mkv", "Movies/Old/Oben (2009).mkv")
+	n.sees("Movies/Oben (2009).mkv")
+
+	// An id describes only the video that has it, and a member's id no video of the owner.
+	n.addFrom(n.b, n.a, "Movies/Diary (2021) [tmdbid-4].mkv")
+	n.add("Movies/Race (2006) [tmdbid-3].mkv", "Movies/Old/Race (2006).mkv", "Movies/Diary (2021).mkv")
+	n.sees("Movies/Oben (2009).mkv", "Movies/Race (2006) [tmdbid-3].mkv", "Movies/Diary (2021) [tmdbid-4].mkv")
 }
 
 func testAgeOfPerson(n *nursery) {
@@ -356,6 +365,22 @@ func testAgeAfterRestore(n *nursery) {
 	equal(n.t, n.listed(n.t, n.a, teleplay.FileQuery{Folder: &found.Folders[0].ID, Search: "two"}), []string{"two.mp4", "two.mp4"})
 	equal(n.t, n.listed(n.t, n.child, teleplay.FileQuery{Kind: teleplay.Video}), []string{"Cars (2006).mkv", "Up (2009).mkv"})
 	n.sees("Movies/Cars (2006).mkv", "Movies/Up (2009).mkv")
+}
+
+func testAgesAfterUpgrade(n *nursery) {
+	seen := []string{"Movies/Up (2009).mkv", "Movies/Cars (2006).mkv"}
+	n.add(append(seen, "Movies/Up (2009).nfo=G", "Kids/Grim (2019).mp4", "Kids/Grim (2019).nfo=R", "Kids/Ash (2001).mkv", "Kids/Ash (2001).nfo=<movie>",
+		"Movies/Frozen (2013).mkv", "Movies/Frozen (2013).nfo=G", "Adults/Frozen.mkv")...)
+	n.setAge(seen[1], new(0))
+	ok(n.t, n.Close())
+	execute(n.t, n.openRaw(n.t), `DROP INDEX files_unread_nfos; ALTER TABLE files DROP COLUMN min_age; ALTER TABLE files DROP COLUMN age_basis;
+		ALTER TABLE files DROP COLUMN nfo_read; UPDATE work_details SET memo = replace(memo, 'ReadNFOs', 'NFOs'); DELETE FROM goose_db_version WHERE version_id = 37`)
+	n.open(n.t)
+	n.seesNow(seen...)
+	n.renameTo(n.t, n.files["Kids/Grim (2019).mp4"], "one.mp4")
+	n.purge("Kids/Grim (2019).nfo")
+	n.work()
+	n.sees(append(seen, "Movies/Frozen (2013).mkv")...)
 }
 
 func testEarlyBackupsForChildren(n *nursery) {

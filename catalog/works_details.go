@@ -97,7 +97,10 @@ func taskFiles(t *tx, owner, work int32) ([]details.File, error) {
 		f := &files[i]
 		f.File = stored[i]
 		chain, err := finder.chain(folderRef{owner, f.Folder})
-		if err != nil {
+		if errors.Is(err, sql.ErrNoRows) { // a damaged folder must not stop the details of all works
+			f.Unit = f.Folder
+			continue
+		} else if err != nil {
 			return nil, err
 		}
 		path := pathOfChain(chain)

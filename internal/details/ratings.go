@@ -136,9 +136,11 @@ func (r *rater) add(n File, rated rating, describes bool) {
 			r.whole = r.whole.orStricter(rated)
 		}
 	}
+	// Beside "Heat.mkv" and "Heat (1995).mkv", a file without a year may be about either.
+	ambiguous := n.Guessed && slices.ContainsFunc(videos, func(v File) bool { return v.Guessed })
 	for _, v := range videos {
 		ages[v.ID] = stricter(ages[v.ID], rated.age)
-		if describes && rated.age != nil && (n.Member == 0 || n.Member == v.Member) && (v.Guessed == n.Guessed || v.ID == n.Place.Of) {
+		if describes && rated.age != nil && (n.Member == 0 || n.Member == v.Member) && (v.ID == n.Place.Of || !v.Guessed && !ambiguous) {
 			r.described[v.ID] = true
 		}
 	}
@@ -150,34 +152,43 @@ func (r *rater) addAnswer(found Details, nfos []ratedNFO) {
 	if _, doubtful := readRating(found.Rating, r.task.Country); doubtful {
 		rated.age = stricter(rated.age, new(adultAge))
 	}
-	var members []int64 // whose NFO files may have led to the entry
+	by, members := found.Source.DecidedBy, map[int64]bool{} // the members whose files may have led to the entry
 	for _, n := range nfos {
 		if !r.isGeneral(n.File) {
 			continue
 		}
-		if n.ids != (teleplay.ProviderIDs{}) && !differ(n.ids, found.IDs) && (found.Source.DecidedBy == ByNFO || same(n.ids, found.IDs)) {
+		if n.ids != (teleplay.ProviderIDs{}) && !differ(n.ids, found.IDs) && (by == ByNFO || same(n.ids, found.IDs)) {
 			r.add(n.File, rated, n.fits)
 		}
-		if n.Member != 0 && found.Source.DecidedBy != ByPerson {
-			members = append(members, n.Member)
+		members[n.Member] = true
+	}
+	for _, v := range r.videos {
+		if v.Place.Work.IDs != (teleplay.ProviderIDs{}) {
+			members[v.Member] = true
 		}
 	}
-	if found.Source.DecidedBy == ByNFO && len(members) > 0 {
+	if delete(members, 0); by == ByNFO && len(members) > 0 {
 		return
 	}
 	r.whole = r.whole.orStricter(rated)
 	for _, v := range r.videos {
-		steered := slices.ContainsFunc(members, func(m int64) bool { return m != v.Member })
-		if rated.age != nil && !steered && r.hasNameOfWork(v) && (v.MayLookUp || found.Source.DecidedBy == ByPerson) {
+		byOthers := len(members) > 1 || len(members) == 1 && !members[v.Member]
+		if rated.age != nil && r.leadsToEntry(v, by) && (by == ByPerson || v.MayLookUp && !byOthers) {
 			r.described[v.ID] = true
 		}
 	}
 }
 
-// hasNameOfWork reports whether a video would be this work also without the other files.
-func (r *rater) hasNameOfWork(v File) bool {
+// leadsToEntry reports whether the name of a video has what has decided for the provider's entry.
+func (r *rater) leadsToEntry(v File, decidedBy string) bool {
 	own, work := v.Place.Work, r.task.Name
-	return own.Kind == "" || !v.Guessed && (same(own.IDs, work.IDs) || own.Key == work.Key && own.Year == work.Year)
+	switch {
+	case v.Guessed || decidedBy == ByNFO:
+		return false
+	case own.Kind == "" || same(own.IDs, work.IDs): // a person or an id has said which work it is
+		return true
+	}
+	return decidedBy != ByName && own.Key == work.Key && own.Year == work.Year
 }
 
 // ages returns the result. A person's age also counts for later episodes in the same folder, in place of the rating of the series.
