@@ -77,18 +77,23 @@ func (d *DB) RegisterJob(ctx context.Context, job string, version int, kinds []t
 	return err
 }
 
+const (
+	pendingTasks      = ` FROM ingest_tasks WHERE job = $1 AND slow <= $2 AND due_at IS NOT NULL`
+	selectDueTask     = `SELECT file_id, tries` + pendingTasks + ` AND due_at <= $3 ORDER BY slow, due_at DESC LIMIT 1`
+	selectNextDueTime = `SELECT min(due_at)` + pendingTasks
+)
+
 // NextTask returns the file of the job's next task, and how often it has been started. Slow tasks come last,
 // and only if slow is true. Among the others the newest comes first, so that no backlog delays a new file. If no
 // task is due, the file has the id 0, and wait says when one will be; 0 = not before the catalog changes.
 func (d *DB) NextTask(ctx context.Context, job string, slow bool) (f teleplay.File, tries int, wait time.Duration, err error) {
 	err = d.read(ctx, "find the next ingest task", func(t *tx) error {
-		const pending = ` FROM ingest_tasks WHERE job = $1 AND slow <= $2 AND due_at IS NOT NULL`
-		err := t.row(`SELECT file_id, tries`+pending+` AND due_at <= $3 ORDER BY slow, due_at DESC LIMIT 1`, job, slow, dbTime(t.now)).Scan(&f.ID, &tries)
+		err := t.row(selectDueTask, job, slow, dbTime(t.now)).Scan(&f.ID, &tries)
 		if err == nil {
 			f, err = scanFile(t.row(selectFileAsOwner+`WHERE f.id = $1`, f.ID))
 		} else if errors.Is(err, sql.ErrNoRows) {
 			var due dbTime
-			err = t.row(`SELECT min(due_at)`+pending, job, slow).Scan(&due)
+			err = t.row(selectNextDueTime, job, slow).Scan(&due)
 			wait = max(0, time.Time(due).Sub(t.now))
 		}
 		return err

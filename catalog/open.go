@@ -33,6 +33,7 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"slices"
 	"sync"
 	"time"
 
@@ -177,7 +178,7 @@ func (d *DB) open(ctx context.Context, o Options) (err error) {
 	if err := d.reader.PingContext(ctx); err != nil {
 		return err
 	}
-	if d.preparedReads, err = d.prepare(ctx, d.reader, streamQueries); err != nil {
+	if d.preparedReads, err = d.prepare(ctx, d.reader, slices.Concat(streamQueries, queueQueries)); err != nil {
 		return err
 	}
 	if d.preparedWrites, err = d.prepare(ctx, d.writer, uploadQueries); err != nil {

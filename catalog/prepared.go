@@ -9,6 +9,8 @@ import (
 var (
 	// streamQueries may run for each request for a part of a film, or for each list.
 	streamQueries = []string{selectView, selectUserFile, selectLinkByHash, selectLinkedFile, selectSessionByID, selectSessionByToken, selectSessionByDevice, selectOpened}
+	// queueQueries run for each ingest job after each commit.
+	queueQueries = []string{selectDueTask, selectNextDueTime}
 	// uploadQueries are the longest queries that run for each new file.
 	uploadQueries = []string{selectPostOfOther, insertFileRow, selectUserFile, raiseRevWithProfiles}
 )
