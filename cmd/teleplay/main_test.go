@@ -19,6 +19,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/valyala/fasthttp"
+
 	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/internal/wait"
 )
@@ -36,6 +38,8 @@ func TestMain(m *testing.M) {
 		go endWithParent()
 	}
 	os.Setenv(asProgram, "1")
+	// fasthttp's first response starts a goroutine that never ends, so it must not be written on a simulated clock.
+	_, _ = new(fasthttp.Response).WriteTo(io.Discard)
 	os.Exit(m.Run())
 }
 

@@ -53,5 +53,7 @@ func (c *serveCommand) Run(ctx context.Context, p *program) error {
 	liveCheck := func(pool *telegram.Pool) http.Handler {
 		return liveCheckHandler(config.RealPath(s.DataDir), s.BotToken != "", pool)
 	}
+	// Streams continue for a while after ctx has ended.
+	defer background(context.WithoutCancel(ctx), func(ctx context.Context) error { server.TuneGC(ctx); return nil })()
 	return server.Run(ctx, s, ln, server.Options{Version: version(), NoLimits: c.NoLimits, LiveCheck: liveCheck, Log: log})
 }

@@ -22,11 +22,11 @@ const (
 	minGCPercent = 15
 )
 
-// tuneGC adapts how often Go collects garbage to the size of the heap, until ctx ends. It also sets
+// TuneGC adapts how often Go collects garbage to the size of the heap, until ctx ends. It also sets
 // Go's memory limit, above which Go collects garbage more often, to 90 % of the memory that this
-// process may use. tuneGC does not change the garbage collection if the environment variable GOGC
+// process may use. TuneGC does not change the garbage collection if the environment variable GOGC
 // is set, and not the memory limit if GOMEMLIMIT is set.
-func tuneGC(ctx context.Context) {
+func TuneGC(ctx context.Context) {
 	if os.Getenv("GOMEMLIMIT") == "" {
 		defer debug.SetMemoryLimit(debug.SetMemoryLimit(config.MemoryLimit() / 10 * 9))
 	}
@@ -51,7 +51,7 @@ func tuneGC(ctx context.Context) {
 	}
 }
 
-// notifyGC returns a channel that gets a value after a garbage collection, until ctx ends. tuneGC
+// notifyGC returns a channel that gets a value after a garbage collection, until ctx ends. TuneGC
 // does not use a timer for this, because a cache can fill within a second.
 func notifyGC(ctx context.Context) <-chan struct{} {
 	events := make(chan struct{}, 1)

@@ -41,6 +41,9 @@ type BotCheck struct {
 // listenMetrics opens the metrics port. It returns nil if that fails, because the node also works
 // without this port.
 func listenMetrics(addr string, log *slog.Logger) net.Listener {
+	if addr == "" { // a node on a simulated clock must open no socket
+		return nil
+	}
 	ln, err := config.Listen(addr)
 	if err != nil {
 		log.Error("this node runs without its metrics port, because the port cannot be opened: "+err.Error(), "setting", "PRIVATE_BIND")

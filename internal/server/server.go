@@ -34,7 +34,9 @@ type Options struct {
 	NoLimits bool   // turns off the rate limits of the API
 	// LiveCheck returns the handler of the metrics port for LiveCheckPath. pool has the node's bots.
 	LiveCheck func(pool *telegram.Pool) http.Handler
-	Log       *slog.Logger
+	// Dial opens the connections to Telegram; nil = the network.
+	Dial func(ctx context.Context, network, address string) (net.Conn, error)
+	Log  *slog.Logger
 }
 
 // Here the compiler checks that these types implement the interfaces of the packages that use them.
@@ -91,7 +93,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 	if err := tg.Keys.Reseal(); err != nil {
 		log.Warn("the bots' auth keys are still encrypted with the old secret, because their file cannot be written: keep the old secret in the settings", "err", err)
 	}
-	tg.IsOriginal, tg.OnMissing = c.posts.isOriginal, c.posts.noteMissing
+	tg.Dial, tg.IsOriginal, tg.OnMissing = o.Dial, c.posts.isOriginal, c.posts.noteMissing
 	bots := s.BotTokens()
 	pool := telegram.NewPool(tg, bots)
 	chunks := cache.Open(cache.Options{Memory: s.MemoryCacheSize(), Log: log})
@@ -181,7 +183,6 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 		log.Warn("this node uses another MTProto server instead of Telegram", "dc", string(s.DC))
 	}
 	streamTasks.Go(func() error { chunkIndex.Run(streamCtx); return nil })
-	streamTasks.Go(func() error { tuneGC(streamCtx); return nil })
 	g.Go(func() error { readings.Run(ctx, viewerCalls{c}.report); return nil })
 	g.Go(func() error { answerDiscovery(ctx, &s, log); return nil })
 	g.Go(func() error { mon.run(ctx, log); return nil })

@@ -1,0 +1,313 @@
+package main
+
+import (
+	"fmt"
+	"maps"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+)
+
+// lifeAction is something that people do. do says it, does it, and tells the model what people now expect. It returns false
+// if the adult has nothing to do it with.
+type lifeAction struct {
+	weight int // how often it is drawn
+	do     func(*household, *adult) bool
+}
+
+var lifeActions = []lifeAction{
+	{8, uploadTitle}, {4, uploadNamesake}, {1, uploadHomeVideo}, {2, uploadAgain},
+	{4, addLateNFO}, {3, damageNFO}, {5, improveOriginal}, {4, damageOriginal}, {2, uploadFromOtherMachine}, {6, decide}, {3, renameOriginal},
+	{2, sendToBot}, {2, forwardToBot}, {1, deleteMessage},
+	{5, renameFile}, {8, moveFile}, {1, addFolder}, {3, moveFolder}, {1, share}, {2, endShare},
+	{3, trashFile}, {2, trashNFO}, {1, trashFolder}, {3, rescueFile}, {2, rescueFolder}, {2, deleteForGood},
+	{4, correct}, {4, rate}, {2, keepFile}, {3, watchFilm},
+	{3, deletePost}, {1, restart}, {1, backUp}, {1, loseMachine}, {1, letTrashExpire},
+}
+
+// ownFile picks one of the adult's files outside the trash. It prefers those that a fault would show to the child.
+func (h *household) ownFile(a *adult, wanted func(*lifeFile) bool) (*lifeFile, bool) {
+	files := where(h.liveFiles(), func(f *lifeFile) bool { return f.user == a.user && wanted(f) })
+	return pick(h.random, slices.Concat(files, slices.Repeat(where(files, h.isInChildsFolders), 3)))
+}
+
+func anyFile(*lifeFile) bool   { return true }
+func isVideo(f *lifeFile) bool { return f.video }
+
+func (h *household) pickFolder(wanted func(lifeFolder) bool) (lifeFolder, bool) {
+	byPath := func(a, b lifeFolder) int { return strings.Compare(h.pathOf(a.id), h.pathOf(b.id)) } // ids do not follow from the seed
+	return pick(h.random, where(slices.SortedFunc(maps.Values(h.folders), byPath), wanted))
+}
+
+func (h *household) ownFolder(a *adult) (lifeFolder, bool) {
+	return h.pickFolder(func(f lifeFolder) bool { return f.user == a.user && !f.trashed })
+}
+
+// target picks the root folder or another one, mostly one at the top that the adult sees.
+func (h *household) target(a *adult) lifeFolder {
+	top, seen := !h.oneIn(3), !h.oneIn(8)
+	if f, ok := h.pickFolder(func(f lifeFolder) bool {
+		return !f.trashed && (f.parent == 0 || !top) && (h.seesFolder(a, f.id) || !seen)
+	}); ok && !h.oneIn(10) {
+		return f
+	}
+	return lifeFolder{}
+}
+
+func (f lifeFolder) String() string { return fmt.Sprintf("the folder %q (%d)", f.name, f.id) }
+func (f lifeFolder) path() string   { return fmt.Sprint("/api/folders/", f.id) }
+
+// startSending lets an adult send a new file to the bot, and does not wait for the bot.
+func (h *household) startSending(a *adult) *content {
+	c := h.newContent(content{bytes: contentOfSize(int64(h.next()))})
+	h.say(a, "sends %d.zip to the bot", len(c.bytes))
+	h.messages = append(h.messages, h.send(a.person, int64(len(c.bytes)), 0))
+	return c
+}
+
+func (h *household) wantStored(a *adult, c *content) {
+	h.settle()
+	if !slices.ContainsFunc(h.files, func(f *lifeFile) bool { return f.content == c && h.sees(a, f) }) {
+		h.t.Errorf("adult %d has no file with the %d bytes that the bot has got", a.person, len(c.bytes))
+	}
+}
+
+func sendToBot(h *household, a *adult) bool {
+	h.wantStored(a, h.startSending(a))
+	return true
+}
+
+func forwardToBot(h *household, a *adult) bool {
+	f, ok := pick(h.random, where(h.files, func(f *lifeFile) bool { return f.exists && len(f.postIDs()) == 1 }))
+	if ok {
+		h.say(a, "forwards the document of %v to the bot", f)
+		h.messages = append(h.messages, h.send(a.person, f.size, f.document))
+		h.wantStored(a, f.content)
+	}
+	return ok
+}
+
+func deleteMessage(h *household, _ *adult) bool {
+	m, ok := pick(h.random, h.messages)
+	if ok {
+		h.say(h.adults[m.person], "deletes message %d in the chat", m.ID)
+		h.control("DELETE", fmt.Sprint(h.chat(m.person), "/", m.ID), nil, nil)
+		h.messages = where(h.messages, func(other sentMessage) bool { return other != m })
+	}
+	return ok
+}
+
+func renameFile(h *household, a *adult) bool {
+	f, ok := h.ownFile(a, isVideo)
+	if ok {
+		name, _ := pick(h.random, []string{"scary one %d", "Other %d (1999)", "IMG_%04d"})
+		name = fmt.Sprintf(name, h.next()) + path.Ext(f.name)
+		h.say(a, "renames %v to %q", f, name)
+		f.placed = h.try(a, "PATCH", f.path(), map[string]any{"file_name": name}) || f.placed
+	}
+	return ok
+}
+
+func moveFile(h *household, a *adult) bool {
+	f, ok := h.ownFile(a, anyFile)
+	to := h.target(a)
+	if ok = ok && to.id != f.folder; ok {
+		h.say(a, "moves %v to %v", f, to)
+		f.placed = h.try(a, "POST", "/api/files/batch-move", map[string]any{"ids": []int32{f.id}, "folder_id": to.id}) || f.placed
+	}
+	return ok
+}
+
+func addFolder(h *household, a *adult) bool {
+	to, name := h.target(a), fmt.Sprint("Folder ", h.next())
+	h.say(a, "adds %q to %v", name, to)
+	h.try(a, "POST", "/api/folders", map[string]any{"name": name, "parent_id": to.id})
+	return true
+}
+
+func moveFolder(h *household, a *adult) bool {
+	f, ok := h.ownFolder(a)
+	if to := h.target(a); ok {
+		h.say(a, "moves %v to %v", f, to)
+		h.try(a, "POST", "/api/folders/batch-move", map[string]any{"ids": []int32{f.id}, "folder_id": to.id})
+	}
+	return ok
+}
+
+func (h *household) setShared(a *adult, folder int32, shared bool) {
+	shares := []any{}
+	if h.shared[folder] = shared; shared {
+		shares = append(shares, map[string]any{"user_id": nil, "can_add": true})
+	}
+	h.call(a.token, "PUT", fmt.Sprintf("/api/folders/%d/shares", folder), map[string]any{"shares": shares}, nil)
+}
+
+func share(h *household, a *adult) bool {
+	f, ok := h.ownFolder(a)
+	if ok {
+		h.say(a, "shares %v", f)
+		h.setShared(a, f.id, true)
+	}
+	return ok
+}
+
+func endShare(h *household, a *adult) bool {
+	f, ok := h.pickFolder(func(f lifeFolder) bool { return f.user == a.user && !f.trashed && h.shared[f.id] })
+	if ok {
+		h.say(a, "ends the share of %v", f)
+		h.setShared(a, f.id, false)
+	}
+	return ok
+}
+
+func (h *household) trash(a *adult, wanted func(*lifeFile) bool) bool {
+	f, ok := h.ownFile(a, wanted)
+	if ok {
+		h.say(a, "moves %v to the trash", f)
+		h.call(a.token, "DELETE", f.path(), nil, nil)
+		f.deleted = true
+	}
+	return ok
+}
+
+func trashFile(h *household, a *adult) bool { return h.trash(a, anyFile) }
+func trashNFO(h *household, a *adult) bool {
+	return h.trash(a, func(f *lifeFile) bool { return f.nfo })
+}
+
+func trashFolder(h *household, a *adult) bool {
+	folder, ok := h.ownFolder(a)
+	if ok {
+		h.say(a, "moves %v to the trash", folder)
+		h.call(a.token, "DELETE", folder.path(), nil, nil)
+		for _, f := range h.liveFiles() {
+			f.deleted = h.isIn(f.folder, folder.id)
+		}
+	}
+	return ok
+}
+
+func rescueFile(h *household, a *adult) bool {
+	f, ok := pick(h.random, where(h.files, func(f *lifeFile) bool { return f.exists && f.trashed && f.user == a.user }))
+	if ok {
+		h.say(a, "takes %v out of the trash", f)
+		h.try(a, "POST", "/api/trash/restore", map[string]any{"file_ids": []int32{f.id}})
+	}
+	return ok
+}
+
+func rescueFolder(h *household, a *adult) bool {
+	f, ok := h.pickFolder(func(f lifeFolder) bool { return f.trashed && f.user == a.user })
+	if ok {
+		h.say(a, "takes %v out of the trash", f)
+		h.try(a, "POST", "/api/trash/restore", map[string]any{"folder_ids": []int32{f.id}})
+	}
+	return ok
+}
+
+func deleteForGood(h *household, a *adult) bool {
+	f, ok := pick(h.random, where(h.files, func(f *lifeFile) bool { return f.exists && f.user == a.user }))
+	if ok {
+		h.say(a, "deletes %v for good", f)
+		f.deleted = h.try(a, "DELETE", f.path()+"?permanent=1", nil) || f.deleted
+	}
+	return ok
+}
+
+func correct(h *household, a *adult) bool {
+	f, ok := h.ownFile(a, func(f *lifeFile) bool { return f.video && !isDiscImage(f) })
+	if !ok {
+		return false
+	}
+	choices := []any{"none", "automatic", map[string]any{"kind": "film", "title": fmt.Sprint("Corrected ", h.next()), "year": 1990}}
+	other, found := h.ownFile(a, func(other *lifeFile) bool { return other.work != 0 && other.work != f.work })
+	if found {
+		choices = append(choices, map[string]any{"work_id": other.work})
+	}
+	to, _ := pick(h.random, choices)
+	h.say(a, "says that %v belongs to %v", f, to)
+	if h.try(a, "POST", "/api/works/regroup", map[string]any{"file_ids": []int32{f.id}, "to": to}) {
+		f.corrected = true
+	}
+	return true
+}
+
+func rate(h *household, a *adult) bool {
+	one, ok := h.ownFile(a, func(f *lifeFile) bool { return f.video && f.work != 0 })
+	if !ok {
+		return false
+	}
+	age, _ := pick(h.random, []int{0, childsLimit, childsLimit + 1, 18})
+	h.say(a, "gives the work of %v the age %d", one, age)
+	h.call(a.token, "PUT", fmt.Sprintf("/api/works/%d/age", one.work), map[string]any{"min_age": age}, nil)
+	for _, f := range where(h.files, func(f *lifeFile) bool { return f.exists && f.work == one.work }) {
+		if age <= childsLimit {
+			f.tooOldSince, f.byHand = 0, true
+		} else if f.doubtful = true; f.video && f.isLive() && f.tooOldSince == 0 {
+			f.tooOldSince = h.step
+		}
+	}
+	return true
+}
+
+func keepFile(h *household, a *adult) bool {
+	f, ok := pick(h.random, where(h.files, func(f *lifeFile) bool { return h.sees(a, f) }))
+	if ok {
+		h.say(a, "keeps %v at home", f)
+		h.try(a, "POST", "/api/keeps", map[string]any{"file_id": f.id})
+	}
+	return ok
+}
+
+// watchFilm lets the adult watch a video, and the child too if it may.
+func watchFilm(h *household, a *adult) bool {
+	f, ok := pick(h.random, where(h.files, func(f *lifeFile) bool { return f.video && h.sees(a, f) }))
+	if !ok {
+		return false
+	}
+	f.positions[a.person] = 600 + h.step
+	h.say(a, "watches %v up to second %d", f, f.positions[a.person])
+	h.call(a.token, "PUT", f.path()+"/progress", map[string]any{"position": f.positions[a.person], "duration": 6000}, nil)
+	status, _ := h.request(h.child, "PUT", f.path()+"/progress", map[string]any{"position": 300, "duration": 6000})
+	if want := h.forChild(f); want != mayOpen && (status/100 == 2) != (want == mustOpen) {
+		h.t.Errorf("the child saves a position in %v with the status %d; the model has %+v", f, status, f.lifeAge)
+	}
+	return true
+}
+
+// deletePost is what an administrator of the channel can do by mistake. The node mostly loses its cache then, so that it notices.
+func deletePost(h *household, a *adult) bool {
+	f, ok := h.ownFile(a, func(f *lifeFile) bool { return !f.mayBeGone })
+	if !ok {
+		return false
+	}
+	post, _ := pick(h.random, f.postIDs())
+	h.say(a, "deletes the post %d of %v in the channel", post, f)
+	h.control("DELETE", fmt.Sprint(channelPosts, "/", post), nil, nil)
+	if f.mayBeGone = true; !h.oneIn(4) {
+		h.say(a, "deletes the node's cache")
+		h.stop()
+		h.must(os.RemoveAll(filepath.Join(h.data, "cache")))
+		h.start()
+	}
+	return true
+}
+
+func restart(h *household, a *adult) bool {
+	h.say(a, "restarts the node")
+	h.stop()
+	h.start()
+	return true
+}
+
+func letTrashExpire(h *household, a *adult) bool {
+	if !slices.ContainsFunc(h.files, func(f *lifeFile) bool { return f.exists && f.trashed }) {
+		return false
+	}
+	h.say(a, "waits until the trash has expired")
+	h.wait(simulatedTrashLife + time.Minute)
+	return true
+}

@@ -1,0 +1,222 @@
+package main
+
+import (
+	"cmp"
+	"database/sql"
+	"fmt"
+	"maps"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/teleplay/teleplay/internal/config"
+)
+
+// lifeModel knows what people have added, deleted, shared and rated, and concludes who may open what. From the tables of the
+// library it reads only where each file and folder is, and which files form a work.
+type lifeModel struct {
+	step          int
+	files         []*lifeFile // each file that ever existed. A file that gets another post is a new one here
+	fresh         []*lifeFile // those that the last observe has found
+	folders       map[int32]lifeFolder
+	shared        map[int32]bool // the folders that their owners share with everybody
+	childsFolders []int32
+	bySize        map[int64]*content // the newest content of each size
+	byDocument    map[int64]*content
+
+	db       *sql.DB
+	observed time.Time
+	acted    bool // true = somebody has acted since then
+}
+
+func newLifeModel() *lifeModel {
+	return &lifeModel{shared: map[int32]bool{}, bySize: map[int64]*content{}, byDocument: map[int64]*content{}}
+}
+
+// content is one version of an original, or what somebody has sent to the bot.
+type content struct {
+	serial int
+	bytes  []byte
+	title  *lifeTitle // nil = it belongs to no film or series
+	video  bool
+	nfo    bool
+	broken bool // a damaged NFO file
+}
+
+// lifeTitle is a film or a series as its owner thinks of it. Two of them may have the same name.
+type lifeTitle struct {
+	name   string // with its year
+	series bool
+	age    int    // what its NFO file says
+	rating string // how it says that
+}
+
+// lifeRow is what the library stores about a file.
+type lifeRow struct {
+	id, user, folder, work int32
+	name                   string
+	size, document         int64
+	posts                  string // their ids
+	trashed, missing       bool
+}
+
+type lifeFile struct {
+	lifeRow
+	*content
+	exists    bool    // the library has the row
+	deleted   bool    // a person has deleted or replaced it
+	mayBeGone bool    // a person has deleted one of its posts, or a restore has brought it back without them
+	placed    bool    // a person has renamed or moved it in the library
+	owners    []int32 // everybody who has owned it
+	positions [2]int  // where each adult has stopped watching
+	lifeAge
+}
+
+type lifeFolder struct {
+	id, user, parent int32
+	name             string
+	trashed          bool
+}
+
+func (f *lifeFile) String() string {
+	return fmt.Sprintf("%q (file %d, post %s)", f.name, f.id, f.posts)
+}
+func (f *lifeFile) path() string { return fmt.Sprint("/api/files/", f.id) }
+func (f *lifeFile) isLive() bool { return f.exists && !f.trashed }
+
+func (f *lifeFile) postIDs() (ids []int32) {
+	for post := range strings.SplitSeq(f.posts, ",") {
+		id, _ := strconv.Atoi(post)
+		ids = append(ids, int32(id))
+	}
+	return ids
+}
+
+func (m *lifeModel) liveFiles() []*lifeFile { return where(m.files, (*lifeFile).isLive) }
+
+// isBelow reports whether a folder is one of those that top accepts, or lies below one.
+func (m *lifeModel) isBelow(folder int32, top func(int32) bool) bool {
+	for ; folder != 0; folder = m.folders[folder].parent {
+		if top(folder) {
+			return true
+		}
+	}
+	return false
+}
+
+func (m *lifeModel) isIn(folder, top int32) bool {
+	return m.isBelow(folder, func(id int32) bool { return id == top })
+}
+
+func (m *lifeModel) pathOf(folder int32) string {
+	if folder == 0 {
+		return ""
+	}
+	return m.pathOf(m.folders[folder].parent) + "/" + m.folders[folder].name
+}
+
+func (m *lifeModel) seesFolder(a *adult, folder int32) bool {
+	return m.folders[folder].user == a.user || m.isBelow(folder, func(id int32) bool { return m.shared[id] })
+}
+
+// sees reports whether an adult may open a file.
+func (m *lifeModel) sees(a *adult, f *lifeFile) bool {
+	return f.isLive() && (f.user == a.user || m.seesFolder(a, f.folder))
+}
+
+func (h *household) newContent(c content) *content {
+	c.serial = h.next()
+	h.bySize[int64(len(c.bytes))] = &c
+	return &c
+}
+
+// observe reads the library's tables, also while the node is stopped, and updates the model.
+func (h *household) observe() {
+	h.observed, h.acted = time.Now(), false
+	h.readFolders()
+	h.readFiles()
+	h.concludeAges()
+}
+
+func (h *household) readFolders() {
+	before := h.folders
+	h.folders = map[int32]lifeFolder{}
+	h.eachRow(`SELECT id, user_id, coalesce(parent_id, 0), name, deleted_at IS NOT NULL FROM folders`, func(rows *sql.Rows) {
+		var f lifeFolder
+		h.must(rows.Scan(&f.id, &f.user, &f.parent, &f.name, &f.trashed))
+		h.folders[f.id] = f
+	})
+	// The share of a folder ends when the folder gets another owner.
+	maps.DeleteFunc(h.shared, func(id int32, _ bool) bool { return before[id].user != 0 && before[id].user != h.folders[id].user })
+}
+
+func (h *household) readFiles() {
+	byPosts, byID := map[string]*lifeFile{}, map[int32]*lifeFile{}
+	for _, f := range h.files {
+		if byPosts[f.posts] = f; f.exists {
+			byID[f.id] = f
+		}
+		f.exists = false
+	}
+	h.fresh = nil
+	h.eachRow(`SELECT id, user_id, coalesce(folder_id, 0), coalesce(work_id, 0), file_name, file_size, coalesce(document_id, 0), deleted_at IS NOT NULL, missing_at IS NOT NULL,
+		coalesce((SELECT group_concat(s.channel_message_id ORDER BY number) FROM segments s WHERE file_id = f.id), channel_message_id) FROM files f`, func(rows *sql.Rows) {
+		var r lifeRow
+		h.must(rows.Scan(&r.id, &r.user, &r.folder, &r.work, &r.name, &r.size, &r.document, &r.trashed, &r.missing, &r.posts))
+		f := byPosts[r.posts]
+		if f == nil {
+			f = &lifeFile{content: cmp.Or(h.byDocument[r.document], h.bySize[r.size])}
+			if old := byID[r.id]; old != nil && old.content == f.content { // it was sent again into its old place
+				*f = *old
+				f.mayBeGone, f.owners, old.deleted = false, slices.Clone(old.owners), true
+			}
+			if f.content == nil {
+				h.t.Fatalf("the library has the file %+v, which nobody has added", r)
+			}
+			h.fresh = append(h.fresh, f)
+		} else if f.exists {
+			h.t.Fatalf("the library has two files with the post %s", r.posts)
+		}
+		if r.document != 0 {
+			h.byDocument[r.document] = f.content
+		}
+		f.lifeRow, f.exists, f.deleted, f.owners = r, true, f.deleted && r.trashed, append(f.owners, r.user)
+	})
+	slices.SortFunc(h.fresh, func(a, b *lifeFile) int { return a.serial - b.serial }) // ids depend on which upload ends first
+	h.files = append(h.files, h.fresh...)
+}
+
+func (h *household) eachRow(query string, scan func(*sql.Rows)) {
+	var err error
+	if h.db == nil {
+		h.db, err = sql.Open("sqlite", "file:"+filepath.Join(h.data, config.DefaultDatabase)+"?mode=ro&_pragma=busy_timeout(5000)")
+		h.must(err)
+	}
+	rows, err := h.db.Query(query)
+	h.must(err)
+	defer rows.Close()
+	for rows.Next() {
+		scan(rows)
+	}
+	h.must(rows.Err())
+}
+
+func (h *household) closeDatabase() {
+	if h.db != nil {
+		h.must(h.db.Close())
+		h.db = nil
+	}
+}
+
+// channel returns the posts of the storage channel by their ids.
+func (h *household) channel() map[int32]sentMessage {
+	var out struct{ Messages []sentMessage }
+	h.control("GET", channelPosts+"?limit=1000", nil, &out)
+	posts := map[int32]sentMessage{}
+	for _, post := range out.Messages {
+		posts[post.ID] = post
+	}
+	return posts
+}
