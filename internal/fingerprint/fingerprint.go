@@ -1,9 +1,11 @@
-// Package fingerprint computes a short text by which a client and the server recognize the content of a
-// file. It reads at most 320 KiB of a file, so it does not notice a change between its samples that keeps
-// the size. The web app computes the same text, and tests it with testdata/vectors.json.
+// Package fingerprint computes the texts by which a client and the server recognize the content of a file.
+//
+// The fingerprint needs at most 320 KiB of a file, so it does not notice a change between its samples that keeps the
+// size. The hash (hash.go) covers all bytes. The web app computes the same texts, and tests them with testdata/vectors.json.
 package fingerprint
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"encoding/hex"
 	"io"
@@ -22,7 +24,7 @@ const (
 // file is shorter than size.
 func Of(file io.ReaderAt, size int64) (string, error) {
 	parts := []io.Reader{io.NewSectionReader(file, 0, size)}
-	if size > samples*sampleSize {
+	if !CoversAll(size) {
 		parts = nil
 		for i := range int64(samples) {
 			parts = append(parts, io.NewSectionReader(file, i*(size-sampleSize)/(samples-1), sampleSize))
@@ -37,8 +39,20 @@ func Of(file io.ReaderAt, size int64) (string, error) {
 	return prefix + hex.EncodeToString(hash.Sum(nil))[:digits], nil
 }
 
+// OfZeros returns the fingerprint of a file whose samples have only zeros.
+func OfZeros(size int64) string {
+	size = min(size, samples*sampleSize)
+	sum, _ := Of(bytes.NewReader(make([]byte, size)), size)
+	return sum
+}
+
+// CoversAll reports whether the fingerprint of a file with this size is computed from all its bytes.
+func CoversAll(size int64) bool { return size <= samples*sampleSize }
+
 // Valid reports whether a text has the form of a result of Of.
-func Valid(text string) bool {
+func Valid(text string) bool { return hasForm(text, prefix, digits) }
+
+func hasForm(text, prefix string, digits int) bool {
 	sum, ok := strings.CutPrefix(text, prefix)
 	return ok && len(sum) == digits && strings.Trim(sum, "0123456789abcdef") == ""
 }
