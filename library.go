@@ -144,6 +144,7 @@ type Trashed struct {
 	// Restored is true if the item was in the trash of a restored backup. It does not expire, and Purge only says
 	// that it stays at least that long.
 	Restored bool
+	Replaced bool // true = a later version has put the file into the trash
 }
 
 // User is a person with a Telegram account who uses TelePlay.

@@ -3,6 +3,8 @@ package teleplay
 import (
 	"cmp"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/fingerprint"
 )
 
 const (
@@ -29,8 +31,16 @@ type ResumableUpload struct {
 	// Source is the path of the file below Folder, with "/" between the names; "" = none. The catalog makes its
 	// folders, and records it with the file.
 	Source string
-	// Replace says that the file takes the place of an earlier version, which goes to the trash. It needs Source.
-	Replace bool
+	// Replace says that the file takes the place of an earlier version, which goes to the trash. It needs Source. If
+	// the file is doubtful, both stay unless the value is Confirmed.
+	Replace   bool
+	Confirmed bool   // true = a person has chosen Replace, or to keep both, also for a doubtful file
+	Doubt     string // why the finished file has not replaced its earlier version; "" = nothing is left to decide
+	// Original is what the client says about its file. When the upload is finished, Hash is that of the library's file.
+	Original Original
+	// Parts describes parts that Telegram has. The catalog adds these to the ones that it knows, and returns all of them
+	// when a client begins the upload again.
+	Parts []fingerprint.Part
 	// Received is how many bytes at the beginning of the file Telegram has. It reaches Size only together with File.
 	Received int64
 	Random   int64            // names the file's parts in Telegram, and is the random id of its post
@@ -55,6 +65,14 @@ type ResumableUpload struct {
 	// Idle is how long ago the upload got its last piece. It is longer than any other pause if the upload has got
 	// none with the present main bot.
 	Idle time.Duration
+}
+
+// Original describes the file on a client from which a file of the library comes. Zero values mean unknown.
+type Original struct {
+	Login    int32  // id of the client's session, or the negative id of its app password
+	Path     string // where the client has the file, in a form of its own choice
+	Modified int64  // the file's date, in milliseconds since 1970
+	Hash     string // of the whole content; see docs/API.md
 }
 
 // UploadSegment is the state of one post of an upload. The catalog stores it as JSON.

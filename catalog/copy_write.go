@@ -22,7 +22,7 @@ var ownTables = []string{"goose_db_version", "lease", "shelves", "kinds", "chang
 
 // notInCopy lists the other tables that a copy leaves out. Logins are among them: a restored login could
 // be one that has been ended since.
-var notInCopy = []string{"sessions", "replaced_token_ids", "opened_files", "login_codes", "one_time_keys", "used_words", "answers", "dialogs", "events", "bot_state", "bot_summaries", "uploads", "abandoned_documents", "newest_upload",
+var notInCopy = []string{"sessions", "replaced_token_ids", "opened_files", "login_codes", "one_time_keys", "used_words", "answers", "dialogs", "events", "bot_state", "bot_summaries", "uploads", "upload_parts", "abandoned_documents", "newest_upload",
 	"work_details", "work_genres", "work_episodes", "work_pictures"}
 
 // columnsInCopy has the columns that a copy does not take as they are. The value is the SQL for what the copy
@@ -31,6 +31,7 @@ var columnsInCopy = map[string]map[string]string{
 	"files": {"name_key": "''", "name_sort": "''", "series": "", "episode": "", "is_episode": "", "film_key": "", "subtitle_key": "", "subtitle_base": "", "placeholder": "", "tags": "", "taken_at": "",
 		"role": "", "companion_of": "", "label": "", "season": "", "episode_number": "", "last_episode": "", "part": "", "work_order": ""},
 	"works":       {"has_details": "", "details_due": ""},
+	"sources":     {"login": "CASE WHEN login < 0 THEN login ELSE 0 END"}, // a restore ends all sessions, so their files count as from any login
 	"thumbs":      {"etag": "", "bytes": ""},
 	"stored_keys": {"version": "0"},
 }

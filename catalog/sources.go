@@ -25,36 +25,41 @@ type Sources struct{ db *DB }
 // Sources returns that part of the catalog.
 func (d *DB) Sources() Sources { return Sources{d} }
 
-// Check returns the state of each file, whose source is below a folder that the user sees. It makes no folders.
-// It records the source of each file that it has found in another way, so that the file is also found after it
-// has been moved. With dryRun, it records nothing.
+// Check returns the state of each file, whose source is below a folder that the user sees. It records the source of
+// each file that it has found, so that the file is also found after it has been moved in the library. A file that was
+// moved on the client follows in the library (see mover). With dryRun, Check changes nothing.
 func (s Sources) Check(ctx context.Context, user, folder int32, files []sources.File, dryRun bool) (results []sources.Result, err error) {
+	const what = "look for files that were uploaded"
 	var unrecorded bool
-	check := func(t *tx) error {
+	err = s.db.read(ctx, what, func(t *tx) error {
+		l, err := lookUpSources(t, user, folder, files)
+		if err == nil {
+			results, unrecorded = l.results(), !l.records().isEmpty() || slices.ContainsFunc(l.files, (*sourceFile).hasMoved)
+		}
+		return err
+	})
+	if err != nil || !unrecorded || dryRun {
+		return results, err
+	}
+	first := results
+	err = s.db.write(ctx, what, func(t *tx) error {
+		for i, f := range files {
+			if first[i].Moved && !first[i].NeedsHash {
+				if err := (mover{t, user, folder}).follow(f); err != nil {
+					return err
+				}
+			}
+		}
 		l, err := lookUpSources(t, user, folder, files)
 		if err != nil {
 			return err
 		}
-		results = nil
-		var found sourceRecords
-		for _, f := range l.files {
-			results = append(results, f.Result())
-			if f.State == sources.Present || f.State == sources.Deleted {
-				found.folders = append(found.folders, l.unrecorded(f.dir, f.Folder)...)
-				if f.Relation != sources.SameSource {
-					found.files = append(found.files, l.row(f, f.Folder, f.Candidate.File, false))
-				}
-			}
+		results = l.results()
+		for i := range results {
+			results[i].Moved = first[i].Moved
 		}
-		if unrecorded = len(found.folders)+len(found.files) > 0; !t.writes {
-			return nil
-		}
-		return found.store(t)
-	}
-	const what = "look for files that were uploaded"
-	if err = s.db.read(ctx, what, check); err == nil && unrecorded && !dryRun {
-		err = s.db.write(ctx, what, check)
-	}
+		return l.records().store(t)
+	})
 	return results, err
 }
 
@@ -72,12 +77,41 @@ type sourceFile struct {
 	// candidates are the files that it may be. similar has those that the user has sent to its folder with a similar name.
 	candidates []sources.Candidate
 	similar    []int32
+	lookalikes []sources.Candidate // the records of the user with its size and fingerprint, from any source
 	sources.Decision
 }
 
 // storedName returns the name that an upload gives to the file.
-func (f *sourceFile) storedName() string {
-	return sanitizeName(f.name[strings.LastIndexByte(f.name, '\\')+1:])
+func (f *sourceFile) storedName() string { return storedName(f.name) }
+
+// storedName returns the name that an upload gives to the file with a source.
+func storedName(source string) string {
+	return sanitizeName(source[strings.LastIndexAny(source, `/\`)+1:])
+}
+
+// isSettled reports whether the file has a candidate beside which no other would count.
+func (f *sourceFile) isSettled() bool {
+	return slices.ContainsFunc(f.candidates, func(c sources.Candidate) bool {
+		return c.Relation == sources.SameSource && c.Visible && !c.Missing && c.Fingerprint == f.client.Fingerprint && f.client.MayEqual(c)
+	})
+}
+
+// hasMoved reports whether the file certainly is one that the client has moved.
+func (f *sourceFile) hasMoved() bool { return f.Found() && f.Relation == sources.Moved }
+
+func (l *sourceLookup) query(f *sourceFile) sources.Query {
+	return sources.Query{File: f.client, Candidates: f.candidates, NoTrash: sources.IsNoTrash(l.db.trashLife)}
+}
+
+func (l *sourceLookup) results() (results []sources.Result) {
+	for _, f := range l.files {
+		r := f.Result()
+		if f.State == sources.New || f.State == sources.Changed {
+			r.Earlier = f.client.EarlierSources(f.lookalikes)
+		}
+		results = append(results, r)
+	}
+	return results
 }
 
 func lookUpSources(t *tx, user, folder int32, files []sources.File) (*sourceLookup, error) {
@@ -106,9 +140,12 @@ func lookUpSources(t *tx, user, folder int32, files []sources.File) (*sourceLook
 	if err := l.findByName(usable); err != nil {
 		return nil, err
 	}
+	if err := l.findByContent(usable); err != nil {
+		return nil, err
+	}
 	queries := make([]sources.Query, len(l.files))
 	for i, f := range l.files {
-		queries[i] = sources.Query{File: f.client, Candidates: f.candidates}
+		queries[i] = l.query(f)
 	}
 	for i, decision := range sources.Match(queries) {
 		l.files[i].Decision = decision
@@ -124,26 +161,68 @@ func (l *sourceLookup) findBySource(files []*sourceFile) error {
 			wanted = append(wanted, [3]any{i, folder.id, nameKey(f.storedName())})
 		}
 	}
+	return l.findRecords(wanted, `s.folder_id = `+jsonInt(1)+` AND s.name_key = j.value ->> 2`, func(i int, c sources.Candidate) {
+		f, related := files[i], false
+		f.similar = append(f.similar, c.File)
+		if c.Relation, related = relationOfPaths(f.dir.path(f.name), strings.Split(c.Source, "/")); related {
+			f.candidates = append(f.candidates, c)
+		}
+	})
+}
+
+// findByContent sets the lookalikes of the files whose client can tell whether it has moved them. Those from which it
+// says so become candidates.
+func (l *sourceLookup) findByContent(files []*sourceFile) error {
+	var wanted [][3]any
+	var lookalikes [][]sources.Candidate
+	index := map[[2]any]int{}
+	files = slices.DeleteFunc(slices.Clone(files), func(f *sourceFile) bool { return f.client.Path == "" || f.client.Fingerprint == "" || f.isSettled() })
+	for _, f := range files {
+		content := [2]any{f.client.Size, f.client.Fingerprint}
+		if _, known := index[content]; !known {
+			index[content] = len(wanted)
+			wanted, lookalikes = append(wanted, [3]any{len(wanted), content[0], content[1]}), append(lookalikes, nil)
+		}
+	}
+	err := l.findRecords(wanted, `s.file_size = CAST(j.value ->> 1 AS BIGINT) AND s.fingerprint = j.value ->> 2`, func(i int, c sources.Candidate) {
+		c.Relation = sources.Moved
+		lookalikes[i] = append(lookalikes[i], c)
+	})
+	for _, f := range files {
+		f.lookalikes = lookalikes[index[[2]any{f.client.Size, f.client.Fingerprint}]]
+		for _, c := range f.lookalikes {
+			if c.Source == f.client.MovedFrom && f.client.MayBeMovedFrom(c) {
+				f.candidates = append(f.candidates, c)
+			}
+		}
+	}
+	return err
+}
+
+// findRecords calls found for each record s of the user that meets a condition together with a row j of wanted. It passes
+// the number in the row's first column.
+func (l *sourceLookup) findRecords(wanted [][3]any, condition string, found func(int, sources.Candidate)) error {
+	if len(wanted) == 0 {
+		return nil
+	}
 	_, err := list(l.tx, func(s scanner) (none struct{}, err error) {
 		var (
 			i    int
-			path string
 			file teleplay.File
 			c    = sources.Candidate{HasSource: true}
 		)
-		if err := s.Scan(&i, &path, &c.Folder, (*nullID)(&c.File), &c.Size, &c.Fingerprint, &c.Replaced, (*nullID)(&file.User), (*nullID)(&file.Folder)); err != nil {
+		if err := s.Scan(&i, &c.Source, &c.Folder, (*nullID)(&c.File), &c.Size, &c.Fingerprint, &c.Replaced, &c.Sent, &c.Login, &c.Path, &c.Modified, &c.Hash,
+			(*nullID)(&file.User), (*nullID)(&file.Folder), &c.Missing, &c.Undecided); err != nil {
 			return none, err
 		}
-		f, related := files[i], false
-		c.Visible, f.similar = file.User != 0 && l.view.seesFile(fileRef{id: c.File, owner: file.User, folder: file.Folder}), append(f.similar, c.File)
+		c.Visible = file.User != 0 && l.view.seesFile(fileRef{id: c.File, owner: file.User, folder: file.Folder})
 		c.OfOther = file.User != l.view.user
-		if c.Relation, related = relationOfPaths(f.dir.path(f.name), strings.Split(path, "/")); related {
-			f.candidates = append(f.candidates, c)
-		}
+		found(i, c)
 		return none, nil
-	}, `SELECT `+jsonInt(0)+`, s.path, s.folder_id, s.file_id, s.file_size, s.fingerprint, s.replaced, f.user_id, f.folder_id
+	}, `SELECT `+jsonInt(0)+`, s.path, s.folder_id, s.file_id, s.file_size, s.fingerprint, s.replaced, s.sent, s.login, s.local_path, s.modified,
+			coalesce(f.content_hash, s.content_hash), f.user_id, f.folder_id, f.missing_at IS NOT NULL, `+selectDoubt("f.id")+`
 		FROM `+l.db.dialect.jsonRows("$2")+` CROSS JOIN sources s LEFT JOIN files f ON f.id = s.file_id AND f.deleted_at IS NULL
-		WHERE s.user_id = $1 AND s.folder_id = `+jsonInt(1)+` AND s.name_key = j.value ->> 2 ORDER BY s.replaced, f.created_at DESC, f.id`, l.view.user, jsonTable(wanted))
+		WHERE s.user_id = $1 AND `+condition+` ORDER BY s.replaced, f.created_at DESC, f.id, s.path`, l.view.user, jsonTable(wanted))
 	return err
 }
 
@@ -173,10 +252,8 @@ type namedFile struct {
 func (l *sourceLookup) findByName(files []*sourceFile) error {
 	wanted, folders, sizes := [][3]any{}, []int32{}, [][1]int64{}
 	for _, f := range files {
-		if slices.ContainsFunc(f.candidates, func(c sources.Candidate) bool {
-			return c.Relation == sources.SameSource && c.Visible && c.Size == f.client.Size && c.Fingerprint == f.client.Fingerprint
-		}) {
-			continue // no other candidate would count
+		if f.isSettled() {
+			continue
 		}
 		for _, folder := range f.dir.folders {
 			folders, sizes = append(folders, folder.id), append(sizes, [1]int64{f.client.Size})
@@ -193,11 +270,12 @@ func (l *sourceLookup) findByName(files []*sourceFile) error {
 	// Another user's fingerprint counts only if that user has sent the file. Otherwise it is only a claim.
 	const columns = `SELECT f.id, coalesce(f.folder_id, 0), f.file_name, f.file_size, f.deleted_at IS NULL, f.created_at,
 		coalesce((SELECT s.fingerprint FROM sources s WHERE s.file_id = f.id AND (s.sent OR s.user_id = $1) ORDER BY s.sent DESC, s.fingerprint DESC LIMIT 1), ''),
-		coalesce((SELECT min(CASE WHEN s.user_id = $1 THEN 1 WHEN s.sent THEN 2 END) FROM sources s WHERE s.file_id = f.id), 0), f.user_id <> $1 FROM `
+		coalesce((SELECT min(CASE WHEN s.user_id = $1 THEN 1 WHEN s.sent THEN 2 END) FROM sources s WHERE s.file_id = f.id), 0), f.user_id <> $1,
+		f.missing_at IS NOT NULL, coalesce(f.content_hash, '') FROM `
 	d := l.db.dialect
 	found, err := list(l.tx, func(s scanner) (f namedFile, err error) {
 		var sender int
-		err = s.Scan(&f.File, &f.Folder, &f.name, &f.Size, &f.Visible, new(dbTime), &f.Fingerprint, &sender, &f.OfOther)
+		err = s.Scan(&f.File, &f.Folder, &f.name, &f.Size, &f.Visible, new(dbTime), &f.Fingerprint, &sender, &f.OfOther, &f.Missing, &f.Hash)
 		f.HasSource, f.FromOther = sender == 1, sender == 2
 		return f, err
 	}, columns+d.jsonRows("$2")+` CROSS JOIN files f`+d.indexedBy("files_name")+`
@@ -224,42 +302,4 @@ func (l *sourceLookup) findByName(files []*sourceFile) error {
 		}
 	}
 	return err
-}
-
-// row returns the row of the table sources for a file of the client that is this file of the library.
-func (l *sourceLookup) row(f *sourceFile, folder, file int32, sent bool) []any {
-	return []any{l.view.user, folder, nameKey(f.storedName()), strings.Join(f.dir.path(f.name), "/"), f.client.Size, f.client.Fingerprint, nullID(file), sent, false}
-}
-
-// sourceRecords are new rows for the tables source_folders and sources.
-type sourceRecords struct{ folders, files [][]any }
-
-func (r sourceRecords) store(t *tx) error {
-	// Directories whose names differ only in case have the same row, and one statement cannot change a row twice.
-	seen := map[[4]any]bool{}
-	folders := slices.DeleteFunc(r.folders, func(row []any) (twice bool) {
-		twice, seen[[4]any(row)] = seen[[4]any(row)], true
-		return twice
-	})
-	if err := insertRows(t, `INSERT INTO source_folders (user_id, parent_id, name_key, folder_id, was_open) VALUES `, folders,
-		` ON CONFLICT (user_id, parent_id, name_key, folder_id) DO UPDATE SET was_open = excluded.was_open`); err != nil {
-		return err
-	}
-	return insertRows(t, `INSERT INTO sources (user_id, folder_id, name_key, path, file_size, fingerprint, file_id, sent, replaced) VALUES `, r.files, "")
-}
-
-// insertRows runs a statement that has a list of rows between two texts, for 50 rows at a time. SQLite's
-// driver is slow with more arguments.
-func insertRows(t *tx, before string, rows [][]any, after string) error {
-	for batch := range slices.Chunk(rows, 50) {
-		var values []string
-		var args []any
-		for _, row := range batch {
-			values, args = append(values, "("+placeholders(len(args)+1, len(row))+")"), append(args, row...)
-		}
-		if _, err := t.exec(before+strings.Join(values, ", ")+after, args...); err != nil {
-			return err
-		}
-	}
-	return nil
 }

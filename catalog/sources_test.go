@@ -15,6 +15,9 @@ var sourceTests = map[string]func(*testing.T, *testCatalog){
 	"sent files": testSentFilesAreNotSentAgain, "renamed folders": testSourcesFollowFolders, "similar sources": testSimilarSources,
 	"changed file": testChangedFileReplaces, "what is replaced": testWhatIsReplaced, "members": testSourcesOfMembers,
 	"folders": testFoldersOfSources, "fingerprint without a source": testFingerprintWithoutSource,
+	"hashes": testNewDateIsComparedByHash, "no hash": testFileWithoutHash, "parts": testPartsOfUploads, "doubts": testDoubtfulFilesStayBeside,
+	"two logins": testTwoLoginsKeepTheirFiles, "doubts in a row": testDoubtsInARow, "missing": testMissingFileReturnsToItsPlace,
+	"renamed originals": testRenamedOriginals, "renamed directories": testRenamedDirectories, "other moves": testMovesThatChangeNothing,
 }
 
 func TestSources(t *testing.T) {

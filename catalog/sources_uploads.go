@@ -24,13 +24,16 @@ func sourceOf(u teleplay.ResumableUpload) string {
 // sourcedUpload is an upload with a source, and what the library has for it.
 type sourcedUpload struct {
 	*sourceLookup
-	file *sourceFile
-	old  teleplay.File // the file that it replaces; ID 0 = none
+	upload teleplay.ResumableUpload
+	file   *sourceFile
+	// old is the file whose name and folder it gets: the one that it replaces, or that stays because the upload
+	// looks damaged; ID 0 = none.
+	old teleplay.File
 }
 
 // lookUpUpload fails if the user cannot add the file of an upload where its source leads.
-func lookUpUpload(t *tx, u teleplay.ResumableUpload) (*sourcedUpload, error) {
-	file := sources.File{Source: u.Source, Size: u.Size}
+func lookUpUpload(t *tx, u teleplay.ResumableUpload, mostlyZeros bool) (*sourcedUpload, error) {
+	file := sources.File{Source: u.Source, Size: u.Size, Original: u.Original, MostlyZeros: mostlyZeros}
 	if fingerprint.Valid(u.Fingerprint) {
 		file.Fingerprint = u.Fingerprint
 	}
@@ -38,33 +41,45 @@ func lookUpUpload(t *tx, u teleplay.ResumableUpload) (*sourcedUpload, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &sourcedUpload{sourceLookup: l, file: l.files[0]}
-	if s.file.dir == nil {
+	s := &sourcedUpload{sourceLookup: l, upload: u, file: l.files[0]}
+	switch f := s.file; {
+	case f.dir == nil:
 		return nil, errSourceTooDeep
-	}
-	if u.Replace && s.file.Replaceable() {
-		s.old, err = t.ownFile(u.User, s.file.File)
+	case s.repairs() && !f.OfOther, u.Replace && f.Replaceable() && (u.Confirmed || !file.IsOtherLogin(f.Candidate)):
+		s.old, err = t.ownFile(u.User, f.Candidate.File)
 		return s, err
 	}
 	_, _, err = l.lacking(s.file.dir)
 	return s, err
 }
 
-// admitUpload fails if the user cannot add the file of a new upload. It returns the id of the file in the library that
-// the user has sent from this source with this fingerprint; 0 = none.
+// repairs reports whether the upload has the content of a missing file. For another person's file, only the hash proves that.
+func (s *sourcedUpload) repairs() bool {
+	f := s.file
+	return f.State == sources.Present && f.Missing && f.Found() && (!f.OfOther || f.Hash != "" && f.client.Hash != "")
+}
+
+// isSent reports whether the library has the file that the user has sent from this source with this fingerprint.
+func (s *sourcedUpload) isSent() bool {
+	f := s.file
+	return f.State == sources.Present && f.Found() && !f.Missing && f.Relation == sources.SameSource && f.Fingerprint == s.upload.Fingerprint && f.Fingerprint != ""
+}
+
+// admitUpload fails if the user cannot add the file of a new upload. It returns the id of the file in the library if that
+// is sent already; 0 = none. A confirmed upload then decides the doubt about this file.
 func admitUpload(t *tx, u teleplay.ResumableUpload) (sent int32, err error) {
 	if u.Source == "" {
 		_, err := t.targetOwner(u.User, u.Folder)
 		return 0, err
 	}
-	s, err := lookUpUpload(t, u)
-	if err != nil {
+	s, err := lookUpUpload(t, u, false)
+	if err != nil || !s.isSent() {
 		return 0, err
 	}
-	if f := s.file; f.State == sources.Present && f.Relation == sources.SameSource && f.Fingerprint == u.Fingerprint && f.Fingerprint != "" {
-		return f.File, nil
+	if sent = s.file.Candidate.File; u.Confirmed {
+		err = replacer{t, u.User, sent}.decide(u.Replace)
 	}
-	return 0, nil
+	return sent, err
 }
 
 // uploadPlace is where the file of an upload goes.
@@ -76,11 +91,11 @@ type uploadPlace struct {
 // placeUpload returns the place for the file of an upload. The file belongs to the owner of its folder. If the user
 // can no longer add to that folder, it goes into the user's root folder. placeUpload makes the folders of the
 // source; in a read transaction it returns the nearest one that exists.
-func placeUpload(t *tx, u teleplay.ResumableUpload) (p uploadPlace, err error) {
+func placeUpload(t *tx, u teleplay.ResumableUpload, mostlyZeros bool) (p uploadPlace, err error) {
 	if u.Source == "" {
 		p.folder = u.Folder
 		p.owner, err = t.targetOwner(u.User, u.Folder)
-	} else if p.source, err = lookUpUpload(t, u); err == nil {
+	} else if p.source, err = lookUpUpload(t, u, mostlyZeros); err == nil {
 		p.owner, p.folder, err = p.source.place()
 	}
 	if errors.Is(err, teleplay.ErrNotFound) || errors.Is(err, teleplay.ErrDenied) || errors.Is(err, errSourceTooDeep) {
@@ -94,7 +109,7 @@ func (s *sourcedUpload) place() (owner, folder int32, err error) {
 		return s.old.User, s.old.Folder, nil
 	}
 	d := s.file.dir
-	if s.writes {
+	if s.writes && !s.repairs() && !s.isDouble() {
 		if err := s.makeFolders(d); err != nil {
 			return 0, 0, err
 		}
@@ -105,56 +120,73 @@ func (s *sourcedUpload) place() (owner, folder int32, err error) {
 	return d.target.owner, d.target.id, nil
 }
 
-// put returns a new file with the owner and the folder of this place, and with the name of the file that it replaces.
-func (p uploadPlace) put(f teleplay.File) teleplay.File {
-	if f.User, f.Folder = p.owner, p.folder; p.source != nil && p.source.old.ID != 0 {
-		f.Name = p.source.old.Name
-	}
-	return f
+// isDouble reports whether the library has got exactly this content from this source while the upload was running.
+func (s *sourcedUpload) isDouble() bool {
+	return s.isSent() && s.file.Hash != "" && s.file.client.Hash != ""
 }
 
-// record stores the source of a file that was added at this place, and moves the file that it replaces to the trash.
-func (p uploadPlace) record(file int32) error {
-	s, folder := p.source, p.folder
-	if s == nil {
-		return nil
+// store puts the posts of an upload into the library, and returns their file. That is a new one, unless the library has or
+// had the same.
+func (p uploadPlace) store(t *tx, posted teleplay.Upload) (f teleplay.File, err error) {
+	s := p.source
+	if s != nil && (s.repairs() || s.isDouble()) {
+		return s.storeInFoundFile(posted)
 	}
+	f = sanitize(posted.File)
+	f.User, f.Folder, f.Created, f.Updated = p.owner, p.folder, t.now, t.now
+	if s != nil && s.old.ID != 0 {
+		f.Name = s.old.Name
+	}
+	if f.ID, err = t.newID("files"); err != nil {
+		return f, err
+	}
+	if added, err := t.insertFile(f, posted); err != nil {
+		return f, err
+	} else if !added {
+		return f, teleplay.Fail(teleplay.ErrConflict, "already_stored", "This file is already in the library.")
+	}
+	if s != nil {
+		if err := s.record(f); err != nil {
+			return f, err
+		}
+	}
+	return f, t.announce(f.User, "file", "added", f.ID)
+}
+
+func (s *sourcedUpload) storeInFoundFile(posted teleplay.Upload) (teleplay.File, error) {
+	if err := s.records().store(s.tx); err != nil {
+		return teleplay.File{}, err
+	}
+	if s.repairs() {
+		return repair(s.tx, s.file.Candidate.File, posted)
+	}
+	var posts []int32
+	for _, p := range postsOf(posted) {
+		posts = append(posts, p.Message)
+	}
+	if err := (filePosts{s.tx}).deleteUnused(posts); err != nil {
+		return teleplay.File{}, err
+	}
+	return s.tx.file(s.upload.User, s.file.Candidate.File)
+}
+
+// record stores the source of a new file, and settles what becomes of its earlier version.
+func (s *sourcedUpload) record(added teleplay.File) error {
+	f, u, folder := s.file, s.upload, added.Folder
 	if s.old.ID != 0 {
-		folder = s.file.Folder
-		if err := s.replace(file); err != nil {
+		folder = f.Folder
+	}
+	if undecided := f.Doubt != "" && !u.Confirmed; f.Replaceable() && added.User == u.User && (u.Replace || undecided) {
+		if err := (replacer{s.tx, u.User, added.ID}).settle(s.query(f), f.Candidate.File, f.Doubt, u.Confirmed); err != nil {
 			return err
 		}
 	}
 	// Without this, the rows of a file that changes often would grow without a bound.
 	if _, err := s.exec(`DELETE FROM sources WHERE user_id = $1 AND folder_id = $2 AND name_key = $3 AND replaced AND file_id IS NULL`,
-		s.view.user, folder, nameKey(s.file.storedName())); err != nil {
+		s.view.user, folder, nameKey(f.storedName())); err != nil {
 		return err
 	}
-	return sourceRecords{s.unrecorded(s.file.dir, folder), [][]any{s.row(s.file, folder, file, true)}}.store(s.tx)
-}
-
-// replace moves the old file to the trash. The new file gets its links, its correction, its age, and everybody's playback positions, favourites and keeps.
-func (s *sourcedUpload) replace(file int32) error {
-	if err := s.trashFile(s.old.User, s.old.ID); err != nil {
-		return err
-	}
-	for _, table := range []string{"watch_progress", "favorites", "keeps"} {
-		if _, err := s.exec(`UPDATE `+table+` SET file_id = $2 WHERE file_id = $1`, s.old.ID, file); err != nil {
-			return err
-		}
-	}
-	if _, err := s.exec(`UPDATE links SET file_id = $3 WHERE user_id = $1 AND file_id = $2`, s.old.User, s.old.ID, file); err != nil {
-		return err
-	}
-	if _, err := s.exec(`UPDATE files AS f SET work_id = o.work_id, correction = o.correction FROM files o
-		WHERE o.id = $1 AND f.id = $2 AND f.user_id = o.user_id AND o.correction IS NOT NULL`, s.old.ID, file); err != nil {
-		return err
-	}
-	if err := (fileAges{s.tx, s.old.User}).inherit(s.old.ID, file); err != nil {
-		return err
-	}
-	_, err := s.exec(`UPDATE sources SET replaced = true WHERE user_id = $1 AND file_id = $2`, s.old.User, s.old.ID)
-	return err
+	return sourceRecords{folders: s.unrecorded(f.dir, folder), files: [][]any{s.row(f, folder, added.ID, f.client.Hash, true)}}.store(s.tx)
 }
 
 // lacking returns the nearest directory that has a target, and the directories from there down to d. It fails

@@ -1,6 +1,7 @@
 package catalog
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"errors"
@@ -26,8 +27,10 @@ const noUpload = "There is no such upload. It may have expired."
 var errTooManyUploads = teleplay.Fail(teleplay.ErrUnavailable, "rate_limited", "Too many of your uploads are running. Wait until one has finished, or cancel one.").After(10 * time.Second)
 
 // selectUpload selects the uploads of user $1 that have not expired at the time $2.
-const selectUpload = `SELECT id, user_id, (SELECT telegram_id FROM users WHERE users.id = u.user_id), folder_id, file_name, mime_type, file_size, fingerprint, received, random_id, document, file_id, expires_at,
-	metadata, segment_size, segments, active_at, source, replaces FROM uploads u WHERE user_id = $1 AND expires_at > $2 `
+var selectUpload = `SELECT id, user_id, (SELECT telegram_id FROM users WHERE users.id = u.user_id), folder_id, file_name, mime_type, file_size, fingerprint, received, random_id, document, file_id, expires_at,
+	metadata, segment_size, segments, active_at, source, replaces, confirmed, login, local_path, modified,
+	CASE WHEN file_id IS NULL THEN content_hash ELSE coalesce((SELECT f.content_hash FROM files f WHERE f.id = u.file_id), '') END, ` + selectDoubt("u.file_id") + `
+	FROM uploads u WHERE user_id = $1 AND expires_at > $2 `
 
 // scanUpload returns the function that reads a row of selectUpload at the time now.
 func scanUpload(now time.Time) func(scanner) (teleplay.ResumableUpload, error) {
@@ -35,7 +38,8 @@ func scanUpload(now time.Time) func(scanner) (teleplay.ResumableUpload, error) {
 		var active time.Time
 		err = s.Scan(&u.ID, &u.User, &u.Sender, &u.Folder, &u.Name, &u.MIME, &u.Size, &u.Fingerprint, &u.Received, &u.Random,
 			asJSON[teleplay.UploadedDocument]{&u.Document}, (*nullID)(&u.File), (*dbTime)(&u.Expires),
-			&u.Metadata, &u.SegmentSize, asJSON[[]teleplay.UploadSegment]{&u.Segments}, (*dbTime)(&active), &u.Source, &u.Replace)
+			&u.Metadata, &u.SegmentSize, asJSON[[]teleplay.UploadSegment]{&u.Segments}, (*dbTime)(&active), &u.Source, &u.Replace,
+			&u.Confirmed, &u.Original.Login, &u.Original.Path, &u.Original.Modified, &u.Original.Hash, &u.Doubt)
 		u.Idle = now.Sub(active)
 		return u, err
 	}
@@ -43,7 +47,7 @@ func scanUpload(now time.Time) func(scanner) (teleplay.ResumableUpload, error) {
 
 // AddUpload begins an upload into a folder to which the user may add files. If the user has an upload
 // with the same folder, source, name, size and fingerprint, it returns that one instead, also if it is finished
-// and its file is still in that folder. If the library has the file from this source, the upload is finished at once.
+// and its file is still in that folder. An unfinished one must not be for an original with another date. If the library has the file from this source, the upload is finished at once.
 func (d *DB) AddUpload(ctx context.Context, wanted teleplay.ResumableUpload) (u teleplay.ResumableUpload, err error) {
 	f := sanitize(teleplay.File{Name: wanted.Name, MIME: wanted.MIME})
 	wanted.Source = sourceOf(wanted)
@@ -53,11 +57,11 @@ func (d *DB) AddUpload(ctx context.Context, wanted teleplay.ResumableUpload) (u 
 			return err
 		}
 		u, err = scanUpload(t.now)(t.row(selectUpload+`AND folder_id = $3 AND file_name = $4 AND file_size = $5 AND fingerprint = $6 AND fingerprint <> '' AND source = $7
-			AND (coalesce(file_id, 0) = $8 OR source = '' AND EXISTS (SELECT 1 FROM files f WHERE f.id = u.file_id AND f.deleted_at IS NULL AND coalesce(f.folder_id, 0) = u.folder_id)) LIMIT 1`,
-			wanted.User, dbTime(t.now), wanted.Folder, f.Name, wanted.Size, wanted.Fingerprint, wanted.Source, sent))
-		if err == nil && u.Replace != wanted.Replace {
-			u.Replace = wanted.Replace
-			_, err = t.exec(`UPDATE uploads SET replaces = $2 WHERE id = $1`, u.ID, u.Replace)
+			AND (coalesce(file_id, 0) = $8 OR source = '' AND EXISTS (SELECT 1 FROM files f WHERE f.id = u.file_id AND f.deleted_at IS NULL AND f.missing_at IS NULL AND coalesce(f.folder_id, 0) = u.folder_id))
+			AND (file_id IS NOT NULL OR modified = $9 OR modified = 0 OR $9 = 0) ORDER BY modified <> $9 LIMIT 1`,
+			wanted.User, dbTime(t.now), wanted.Folder, f.Name, wanted.Size, wanted.Fingerprint, wanted.Source, sent, wanted.Original.Modified))
+		if err == nil && u.File == 0 {
+			u, err = continueUpload(t, u, wanted)
 		}
 		if !errors.Is(err, sql.ErrNoRows) {
 			return err
@@ -76,15 +80,29 @@ func (d *DB) AddUpload(ctx context.Context, wanted teleplay.ResumableUpload) (u 
 		} else if err := makeRoomForUpload(t, wanted.User); err != nil {
 			return err
 		}
-		if _, err := t.exec(`INSERT INTO uploads (id, user_id, folder_id, file_name, mime_type, file_size, fingerprint, received, random_id, document, expires_at, metadata, segment_size, source, replaces, file_id)
-			VALUES ($1, $2, $3, $4, $5, $6, $7, $15, $8, '{}', $9, $10, $11, $12, $13, $14)`,
+		if _, err := t.exec(`INSERT INTO uploads (id, user_id, folder_id, file_name, mime_type, file_size, fingerprint, received, random_id, document, expires_at, metadata, segment_size, source, replaces, file_id,
+				confirmed, login, local_path, modified, content_hash)
+			VALUES ($1, $2, $3, $4, $5, $6, $7, $15, $8, '{}', $9, $10, $11, $12, $13, $14, $16, $17, $18, $19, $20)`,
 			id, wanted.User, wanted.Folder, f.Name, f.MIME, wanted.Size, wanted.Fingerprint, int64(random|1), dbTime(t.now.Add(uploadLife)), wanted.Metadata, wanted.SegmentSize,
-			wanted.Source, wanted.Replace, nullID(sent), received); err != nil {
+			wanted.Source, wanted.Replace, nullID(sent), received, wanted.Confirmed, wanted.Original.Login, wanted.Original.Path, wanted.Original.Modified, wanted.Original.Hash); err != nil {
 			return err
 		}
 		u, err = t.upload(wanted.User, id)
 		return err
 	})
+	return u, err
+}
+
+// continueUpload gives an unfinished upload the wishes of the client that begins it again, and returns it with its parts.
+func continueUpload(t *tx, u, wanted teleplay.ResumableUpload) (_ teleplay.ResumableUpload, err error) {
+	o := wanted.Original
+	o.Modified = cmp.Or(o.Modified, u.Original.Modified)
+	u.Replace, u.Confirmed, u.Original = wanted.Replace, wanted.Confirmed, o
+	if _, err := t.exec(`UPDATE uploads SET replaces = $2, confirmed = $3, login = $4, local_path = $5, modified = $6, content_hash = $7 WHERE id = $1`,
+		u.ID, u.Replace, u.Confirmed, o.Login, o.Path, o.Modified, o.Hash); err != nil {
+		return u, err
+	}
+	u.Parts, err = partsOf(t, u.ID)
 	return u, err
 }
 
@@ -107,7 +125,7 @@ func (t *tx) upload(user, id int32) (teleplay.ResumableUpload, error) {
 	if err != nil || u.File != 0 || u.Document.ID == 0 && !slices.ContainsFunc(u.Segments, waitsForPost) {
 		return u, mapNoRows(err, noUpload)
 	}
-	p, err := placeUpload(t, u)
+	p, err := placeUpload(t, u, false)
 	if err != nil {
 		return u, err
 	}
@@ -139,7 +157,7 @@ func (d *DB) UnfinishedUploads(ctx context.Context, user int32) (uploads []telep
 	return uploads, err
 }
 
-// SaveUpload stores Received, Random, Document and Segments of an unfinished upload, and extends its life. If the
+// SaveUpload stores Received, Random, Document, Segments and Parts of an unfinished upload, and extends its life. If the
 // upload was dropped meanwhile, the posts in Segments are deleted, and the error is ErrNotFound.
 func (d *DB) SaveUpload(ctx context.Context, u teleplay.ResumableUpload) (saved teleplay.ResumableUpload, err error) {
 	dropped := false
@@ -150,6 +168,9 @@ func (d *DB) SaveUpload(ctx context.Context, u teleplay.ResumableUpload) (saved 
 		if _, err := t.exec(`UPDATE uploads SET received = $3, document = $4, expires_at = $5, random_id = $6, segments = $7, active_at = $8 WHERE user_id = $1 AND id = $2 AND file_id IS NULL`,
 			u.User, u.ID, u.Received, asJSON[teleplay.UploadedDocument]{&u.Document}, dbTime(t.now.Add(uploadLife)), u.Random,
 			asJSON[[]teleplay.UploadSegment]{&u.Segments}, dbTime(t.now)); err != nil {
+			return err
+		}
+		if err := storeParts(t, u); err != nil {
 			return err
 		}
 		saved, err = t.upload(u.User, u.ID)
@@ -172,8 +193,8 @@ func (d *DB) DropUpload(ctx context.Context, user, id int32) error {
 	})
 }
 
-// FinishUpload adds the file of an upload that is in the storage channel now. It goes where placeUpload
-// says. If the upload was dropped meanwhile, the posts in u.Segments are deleted, and the error is ErrNotFound;
+// FinishUpload adds the file of an upload that is in the storage channel now, with the hash of its parts. It goes where
+// placeUpload says. If the upload was dropped meanwhile, the posts in u.Segments are deleted, and the error is ErrNotFound;
 // without Segments the file is still added, because its post exists.
 func (d *DB) FinishUpload(ctx context.Context, u teleplay.ResumableUpload, posted teleplay.Upload) (f teleplay.File, err error) {
 	dropped := false
@@ -183,31 +204,25 @@ func (d *DB) FinishUpload(ctx context.Context, u teleplay.ResumableUpload, poste
 				return err
 			}
 		}
-		place, err := placeUpload(t, u)
+		c, err := takeContent(t, u)
 		if err != nil {
 			return err
 		}
-		f = place.put(sanitize(posted.File))
-		f.Created, f.Updated = t.now, t.now
-		posted.Chat = u.Sender
-		if _, err := t.exec(`UPDATE newest_upload SET message = $1 WHERE message < $1`, f.Message); err != nil {
+		u.Original.Hash, posted.Chat = c.hash, u.Sender
+		place, err := placeUpload(t, u, c.mostlyZeros)
+		if err != nil {
 			return err
 		}
-		if f.ID, err = t.newID("files"); err != nil {
+		if _, err := t.exec(`UPDATE newest_upload SET message = $1 WHERE message < $1`, posted.File.Message); err != nil {
 			return err
 		}
-		if added, err := t.insertFile(f, posted); err != nil {
-			return err
-		} else if !added {
-			return teleplay.Fail(teleplay.ErrConflict, "already_stored", "This file is already in the library.")
-		}
-		if _, err := t.exec(`UPDATE uploads SET received = file_size, segments = NULL, file_id = $2 WHERE id = $1`, u.ID, f.ID); err != nil {
+		if f, err = place.store(t, posted); err != nil {
 			return err
 		}
-		if err := place.record(f.ID); err != nil {
+		if _, err := t.exec(`UPDATE files SET content_hash = $2 WHERE id = $1 AND $2 <> ''`, f.ID, c.hash); err != nil {
 			return err
 		}
-		if err := t.announce(f.User, "file", "added", f.ID); err != nil || len(posted.OwnThumb.Bytes) == 0 {
+		if _, err := t.exec(`UPDATE uploads SET received = file_size, segments = NULL, file_id = $2 WHERE id = $1`, u.ID, f.ID); err != nil || len(posted.OwnThumb.Bytes) == 0 {
 			return err
 		}
 		return t.setThumb(f.User, f.ID, posted.OwnThumb)

@@ -173,9 +173,10 @@ func (a fileAges) choose(work int32, byPerson bool) error {
 	return err
 }
 
-// inherit gives a file the age of the one that it replaces.
+// inherit gives a file the age of the one that it replaces, unless it has a higher one.
 func (a fileAges) inherit(old, file int32) error {
-	_, err := a.t.exec(`UPDATE files AS f SET min_age = o.min_age, age_basis = o.age_basis FROM files o WHERE o.id = $1 AND f.id = $2`, old, file)
+	_, err := a.t.exec(`UPDATE files AS f SET min_age = o.min_age, age_basis = o.age_basis FROM files o
+		WHERE o.id = $1 AND f.id = $2 AND (f.min_age IS NULL OR f.min_age <= o.min_age)`, old, file)
 	return err
 }
 

@@ -15,6 +15,7 @@ import (
 	"github.com/teleplay/teleplay/internal/facts"
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/limits"
+	"github.com/teleplay/teleplay/internal/readback"
 	"github.com/teleplay/teleplay/internal/sources"
 	"github.com/teleplay/teleplay/node/media"
 )
@@ -45,6 +46,7 @@ type Options struct {
 	StoredFacts      func(ctx context.Context, user int32, f teleplay.File) (facts.Facts, error)
 	Prober           facts.Prober
 	CheckUploads     func(ctx context.Context, user, folder int32, files []sources.File, dryRun bool) ([]sources.Result, error)
+	ReadBack         func(context.Context, teleplay.File) (readback.Progress, error)
 }
 
 // Library is the catalog as viewers get it. Only the leader has it. Its own methods serve every viewer, also

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/readback"
 	"github.com/teleplay/teleplay/internal/sources"
 )
 
@@ -13,5 +14,20 @@ func (e *Editor) CheckUploads(ctx context.Context, folder int32, files []sources
 	if e.library.o.CheckUploads == nil {
 		return nil, teleplay.Fail(teleplay.ErrNotFound, "", "This server cannot tell which files it already has.")
 	}
+	for i := range files {
+		files[i].Login = e.viewer.Session
+	}
 	return e.library.o.CheckUploads(ctx, e.user, folder, files, dryRun)
+}
+
+// ReadBack does what readback.Reader.Read does, for a file that the viewer sees.
+func (e *Editor) ReadBack(ctx context.Context, id int32) (readback.Progress, error) {
+	f, err := e.catalog.File(ctx, e.user, id)
+	if err != nil {
+		return readback.Progress{}, err
+	}
+	if e.library.o.ReadBack == nil {
+		return readback.Progress{}, teleplay.Fail(teleplay.ErrNotFound, "", "This server cannot read files back.")
+	}
+	return e.library.o.ReadBack(ctx, f)
 }

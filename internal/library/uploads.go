@@ -26,14 +26,17 @@ type Uploader struct {
 	catalog  Uploads
 	receiver Receiver
 	user     int32
+	login    int32
 }
 
 // Uploads returns the uploads of the editor's viewer.
-func (e *Editor) Uploads() Uploader { return Uploader{e.catalog, e.library.o.Receiver, e.user} }
+func (e *Editor) Uploads() Uploader {
+	return Uploader{e.catalog, e.library.o.Receiver, e.user, e.viewer.Session}
+}
 
 // Add begins an upload, or returns the one that exists for this file.
 func (up Uploader) Add(ctx context.Context, u teleplay.ResumableUpload) (_ receiver.Status, err error) {
-	u.User = up.user
+	u.User, u.Original.Login = up.user, up.login
 	if u.SegmentSize, err = up.receiver.Sizes().SegmentSize(u.Size); err != nil {
 		return receiver.Status{}, err
 	}
@@ -128,5 +131,5 @@ func (r sequentialReceiver) Put(ctx context.Context, user, id int32, p receiver.
 }
 
 func (r sequentialReceiver) Finish(ctx context.Context, user, id int32) (receiver.Status, error) {
-	return Uploader{r.catalog, r, user}.Status(ctx, id)
+	return Uploader{catalog: r.catalog, receiver: r, user: user}.Status(ctx, id)
 }

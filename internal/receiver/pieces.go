@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/fingerprint"
 )
 
 const (
@@ -29,6 +30,7 @@ const (
 var (
 	ErrWrongOffset = teleplay.Fail(teleplay.ErrConflict, "wrong_offset", "The upload is at another offset. Ask for its offset, and continue there.")
 	ErrTooLong     = teleplay.Fail(teleplay.ErrInvalid, "", "This piece ends after the end of the file.")
+	ErrDamaged     = teleplay.Fail(teleplay.ErrInvalid, "wrong_checksum", "The request was damaged on its way: it does not match its checksum. Send it again.")
 
 	errNotAligned = teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf("A piece must begin at a multiple of %d bytes, and end at a later one or at the end of the file.", partSize))
 	errIncomplete = teleplay.Fail(teleplay.ErrInvalid, "bad_request", "The piece has ended before its length. Send it again.")
@@ -39,6 +41,9 @@ type Piece struct {
 	Offset int64
 	Length int64 // -1 = unknown
 	Body   io.Reader
+	// Checksums has the fingerprint.Sum.Checksum of each part in the body of a Put; nil = the client sends none. A part
+	// with another one does not go to Telegram.
+	Checksums []string
 }
 
 // Put takes whole parts in any order, and returns when Telegram has them. If they were the last ones, it waits a
@@ -50,6 +55,8 @@ func (r *Receiver) Put(ctx context.Context, user, id int32, p Piece) (Status, er
 			return ErrTooLong
 		case p.Length <= 0 || p.Offset%partSize != 0 || p.Length%partSize != 0 && p.Offset+p.Length != size:
 			return errNotAligned
+		case p.Checksums != nil && int64(len(p.Checksums)) != (p.Length+partSize-1)/partSize:
+			return ErrDamaged
 		}
 		if err := s.receive(ctx, p, false); err != nil || len(s.status().Missing) > 0 {
 			return err
@@ -88,12 +95,13 @@ func (r *Receiver) Append(ctx context.Context, user, id int32, p Piece) (Status,
 type transfer struct {
 	*session
 	ctx     context.Context
-	body    io.Reader
+	piece   Piece
 	inOrder bool  // the client sends the file from its beginning to its end
 	size    int64 // of the file
 	offset  int64 // of the next byte of the body
 	losses  int   // the session's losses at the beginning
 	scratch []byte
+	damaged bool // true = a part has not matched its checksum
 
 	window, inFlight int
 	results          chan partResult // has room for all parts in flight
@@ -108,7 +116,7 @@ type partResult struct {
 func (s *session) receive(ctx context.Context, p Piece, inOrder bool) error {
 	s.mu.Lock()
 	t := transfer{
-		session: s, ctx: ctx, body: p.Body, inOrder: inOrder, size: s.state.Size, offset: p.Offset, losses: s.losses,
+		session: s, ctx: ctx, piece: p, inOrder: inOrder, size: s.state.Size, offset: p.Offset, losses: s.losses,
 		scratch: make([]byte, readSize), window: startWindow, results: make(chan partResult, maxWindow),
 	}
 	s.beginCopy()
@@ -142,6 +150,8 @@ func (s *session) receive(ctx context.Context, p Piece, inOrder bool) error {
 	s.unsaved = s.unsaved || t.offset > p.Offset && s.state.Idle > touchAfter
 	if err == nil && inOrder && s.losses != t.losses {
 		return teleplay.ErrPartsLost
+	} else if err == nil && t.damaged {
+		return ErrDamaged
 	}
 	return err
 }
@@ -205,9 +215,9 @@ func (t *transfer) nextPart(end int64) error {
 // part, because that could not be taken away from a stalled client.
 func (t *transfer) read(end int64, f func([]byte) error) error {
 	for t.offset < end {
-		n, err := t.body.Read(t.scratch[:min(readSize, end-t.offset)])
+		n, err := t.piece.Body.Read(t.scratch[:min(readSize, end-t.offset)])
 		if t.offset+int64(n) == t.size && err == nil {
-			if more, _ := io.ReadFull(t.body, make([]byte, 1)); more > 0 {
+			if more, _ := io.ReadFull(t.piece.Body, make([]byte, 1)); more > 0 {
 				return ErrTooLong
 			}
 		}
@@ -221,8 +231,14 @@ func (t *transfer) read(end int64, f func([]byte) error) error {
 	return nil
 }
 
-// send sends a complete part in the background, and frees its buffer. awaitPart returns the result.
+// send checks a complete part, sends it in the background, and frees its buffer. awaitPart returns the result.
 func (t *transfer) send(segment teleplay.ResumableUpload, b *buffer) {
+	part := fingerprint.PartOf(b.key.offset, b.data)
+	if sent := t.piece.Checksums; sent != nil && sent[(b.key.offset-t.piece.Offset)/partSize] != part.Sum.Checksum() {
+		t.r.buffers.free(b)
+		t.damaged = true // the other parts still count, and the client gets a response instead of a closed connection
+		return
+	}
 	t.inFlight++
 	go func() {
 		t.r.copies.write(t.key, b.key.offset, b.data)
@@ -230,7 +246,7 @@ func (t *transfer) send(segment teleplay.ResumableUpload, b *buffer) {
 		err := patiently(t.ctx, func() error { return t.r.o.Channel.SaveParts(t.ctx, segment, b.data) })
 		took := time.Since(begun)
 		t.r.buffers.free(b)
-		if err == nil && t.addPart(b.key) {
+		if err == nil && t.addPart(b.key, part) {
 			err = t.save()
 		}
 		t.results <- partResult{took, err}
@@ -249,13 +265,14 @@ func (t *transfer) awaitPart() error {
 }
 
 // addPart records that Telegram has a part, and reports whether it is time to save.
-func (s *session) addPart(key partKey) (save bool) {
+func (s *session) addPart(key partKey, part fingerprint.Part) (save bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.state.partKey(key.offset) != key {
 		return false // the segment has begun again
 	}
 	s.state.add(key.offset)
+	s.state.Parts = append(s.state.Parts, part)
 	s.unsaved = true
 	if s.failure == nil || lasting(s.failure) == nil && time.Now().After(s.retryAt) {
 		s.startPoster()

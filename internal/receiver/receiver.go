@@ -1,15 +1,15 @@
 // Package receiver passes the files that clients send to the node on to the storage channel, and adds them to
 // the library.
 //
-//  1. A request's body is cut into parts, which go to Telegram while further ones arrive (pieces.go). All
+//  1. A request's body is cut into parts, which are checked and go to Telegram while further ones arrive (pieces.go). All
 //     uploads share a fixed number of buffers (buffers.go).
-//  2. The catalog records which parts Telegram has (state.go), at the end of each request and once a second
+//  2. The catalog records which parts Telegram has, and their sums (state.go), at the end of each request and once a second
 //     (session.go). So an upload continues after a crash, and with another leader.
 //  3. When a segment is complete, Telegram joins its parts into a document, and the bot posts it (posts.go). This
 //     continues after the request has ended. The document is recorded before its post, and posting it can be
 //     repeated, so each segment gets exactly one post. Joining uses up the parts: after a crash in that step the
 //     segment is sent again. A photo is joined with a thumbnail, so that nobody must download it for one (photos.go).
-//  4. With the last post, the catalog adds the file.
+//  4. With the last post, the catalog adds the file, with the hash of these sums.
 package receiver
 
 import (
@@ -174,41 +174,3 @@ func binarySize(n int64) string {
 	}
 	return fmt.Sprint(n>>20, " MiB")
 }
-
-// Status is an upload as its client sees it.
-type Status struct {
-	teleplay.ResumableUpload
-	// Offset is where a client continues that sends the file from its beginning to its end. It reaches Size only
-	// together with File, so that the client asks again until the file is in the library.
-	Offset       int64
-	Missing      []teleplay.Range // the parts that Telegram lacks, ascending
-	PostsLeft    int
-	PostInterval time.Duration // 0 = no limit is known
-}
-
-// Status returns the status of an upload from the catalog, with the progress that the catalog does not have yet.
-func (r *Receiver) Status(u teleplay.ResumableUpload) Status {
-	r.mu.Lock()
-	s := r.sessions[sessionKey{u.User, u.ID}]
-	r.mu.Unlock()
-	if s != nil && u.File == 0 {
-		s.mu.Lock()
-		defer s.mu.Unlock()
-		if s.state != nil {
-			return r.status(s.state)
-		}
-	}
-	return r.status(newState(u))
-}
-
-func (r *Receiver) status(u *state) Status {
-	status := u.status()
-	if len(status.Missing) > 0 {
-		status.Offset += r.buffers.kept(u.partKey(status.Offset))
-	}
-	status.PostInterval = r.o.PostInterval()
-	return status
-}
-
-// StoredStatus returns the status of an upload that no Receiver is working on.
-func StoredStatus(u teleplay.ResumableUpload) Status { return newState(u).status() }

@@ -195,6 +195,7 @@ func TestAppendAfterALostPart(t *testing.T) {
 
 func TestUploadOfTheEarlierSchemaContinues(t *testing.T) {
 	withReceiver(t, 0, func(f *fixture) {
+		f.begunByOlder = true
 		u := f.begin(2 * part)
 		old, err := f.db.Upload(f.Context(), f.user, u.id)
 		f.must(errors.Join(err, f.tg.SaveParts(f.Context(), old, u.data[:part])))

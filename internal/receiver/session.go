@@ -92,7 +92,14 @@ func (r *Receiver) serve(ctx context.Context, user, id int32, f func(context.Con
 	if unsaved := s.save(); err == nil {
 		err = unsaved
 	}
-	return s.status(), err
+	status := s.status()
+	if err == nil && status.File != 0 {
+		if stored.File == 0 { // only the catalog knows the hash of the file, and whether it has replaced another
+			stored, err = r.o.Catalog.Upload(ctx, user, id)
+		}
+		status.Original, status.Doubt = stored.Original, stored.Doubt
+	}
+	return status, err
 }
 
 // ended returns why the context of the session has ended.
@@ -124,9 +131,10 @@ func (s *session) save() error {
 		if err == nil {
 			s.mu.Lock()
 			defer s.mu.Unlock()
+			s.state.Parts = s.state.Parts[len(u.Parts):]
 			u := s.state
 			u.Expires, u.Idle, u.Owner, u.Folders, u.Shared = saved.Expires, 0, saved.Owner, saved.Folders, saved.Shared
-			u.Replace = saved.Replace // a client that begins the upload again can change it
+			u.Replace, u.Confirmed, u.Original = saved.Replace, saved.Confirmed, saved.Original // a client that begins the upload again can change them
 		}
 		return err
 	}, false)

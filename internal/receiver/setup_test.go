@@ -16,6 +16,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/catalog/sqlitetest"
+	"github.com/teleplay/teleplay/internal/fingerprint"
 	"github.com/teleplay/teleplay/internal/receiver"
 	"github.com/teleplay/teleplay/internal/sleep"
 )
@@ -148,13 +149,14 @@ func (d *database) FinishUpload(ctx context.Context, u teleplay.ResumableUpload,
 type fixture struct {
 	*testing.T
 	*receiver.Receiver
-	db          *database
-	tg          *channel
-	user        int32
-	segmentSize int64
-	stop        func()
-	tempDir     string
-	thumbnail   func(context.Context, *io.SectionReader) (teleplay.Thumb, error)
+	db           *database
+	tg           *channel
+	user         int32
+	segmentSize  int64
+	stop         func()
+	tempDir      string
+	begunByOlder bool // true = an earlier version has received parts, so no hash is known
+	thumbnail    func(context.Context, *io.SectionReader) (teleplay.Thumb, error)
 }
 
 // withReceiver runs a test with its own clock. Files above segmentParts parts are split; 0 = the default.
@@ -283,6 +285,15 @@ func (u upload) check() {
 	if !bytes.Equal(content, u.data) || file.Size != int64(len(u.data)) || file.Kind != teleplay.Video || len(u.tg.posts) != len(file.Posts()) || len(u.deletes()) > 0 {
 		u.Errorf("the file %+v has %d bytes of %d, or others; there are %d posts, and %v are deleted", file, len(content), len(u.data), len(u.tg.posts), u.deletes())
 	}
+	if got := u.status().Original.Hash; got != hashOf(content) && !u.begunByOlder {
+		u.Errorf("the file has the hash %q, but its posts have %q", got, hashOf(content))
+	}
+}
+
+func hashOf(content []byte) string {
+	var h fingerprint.Hasher
+	h.Write(content)
+	return h.Hash()
 }
 
 func (f *fixture) deletes() []int32 {

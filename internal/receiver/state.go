@@ -7,10 +7,13 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/fingerprint"
 )
 
 const (
 	partSize = teleplay.UploadPartSize
+	// The build fails unless the parts of the hash are those that go to Telegram.
+	_ = uint(partSize-fingerprint.PartSize) + uint(fingerprint.PartSize-partSize)
 	// partsLife is the pause after which the parts of an upload count as lost. Telegram keeps each part for
 	// minutes to hours, and names only one missing part at a time.
 	partsLife = 2 * time.Hour
@@ -18,12 +21,12 @@ const (
 	maxExpired = 3
 )
 
-// state is an upload whose Segments are filled in. Offsets are those in the whole file.
+// state is an upload whose Segments are filled in, and whose Parts are those that the catalog lacks. Offsets are those in the whole file.
 type state struct{ teleplay.ResumableUpload }
 
 func newState(stored teleplay.ResumableUpload) *state {
 	u := &state{stored}
-	u.Segments = cloneSegments(stored.Segments)
+	u.Segments, u.Parts = cloneSegments(stored.Segments), nil
 	if len(u.Segments) == 0 {
 		for i := range (u.Size-1)/u.segmentSize() + 1 {
 			u.Segments = append(u.Segments, teleplay.UploadSegment{Random: u.Random + 2*i})
@@ -52,7 +55,7 @@ func cloneSegments(segments []teleplay.UploadSegment) []teleplay.UploadSegment {
 // snapshot returns a copy of the upload for the catalog.
 func (u *state) snapshot() teleplay.ResumableUpload {
 	c := u.status().ResumableUpload
-	c.Segments = cloneSegments(u.Segments)
+	c.Segments, c.Parts = cloneSegments(u.Segments), slices.Clone(u.Parts)
 	if len(c.Segments) == 1 {
 		c.Random, c.Document = c.Segments[0].Random, c.Segments[0].Document
 	}
@@ -170,7 +173,7 @@ func (u *state) status() Status {
 	} else if u.File == 0 {
 		s.Offset--
 	}
-	s.Received, s.Segments = s.Offset, nil
+	s.Received, s.Segments, s.Parts = s.Offset, nil, nil
 	if u.File == 0 {
 		s.Received -= s.Received % partSize
 	}
@@ -181,7 +184,7 @@ func (u *state) status() Status {
 func (u *state) segment(i int) teleplay.ResumableUpload {
 	c := u.ResumableUpload
 	c.Size, c.Received, c.Random, c.Document = u.segmentRange(i).Length, 0, u.Segments[i].Random, u.Segments[i].Document
-	c.SegmentSize, c.Segments = 0, nil
+	c.SegmentSize, c.Segments, c.Parts = 0, nil, nil
 	if count := len(u.Segments); count > 1 {
 		c.Name, c.MIME = fmt.Sprintf("%s.%03d", u.Name, i+1), ""
 		c.Segment = teleplay.SegmentPlace{Number: i + 1, Count: count, Set: u.Random}

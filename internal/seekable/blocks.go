@@ -27,16 +27,30 @@ func Blocks(ctx context.Context, f teleplay.File, source Source, limit int) Load
 			if len(blocks)*blockSize >= limit {
 				return 0, io.EOF
 			}
-			from := int(start - c.Start)
-			sink := &blockSink{first: from / teleplay.PartSize, bytes: make([]byte, min(blockSize, c.End()-start))}
-			sink.missing = (1<<teleplay.Parts(len(sink.bytes)) - 1) << sink.first
-			if err := source.Fetch(ctx, teleplay.Want{ID: c.ID, Size: c.Size, From: from, Urgency: teleplay.Prepare}, sink); err != nil {
+			block, err := Download(ctx, source, teleplay.Want{ID: c.ID, Size: c.Size, From: int(start - c.Start), Urgency: teleplay.Prepare}, int(min(blockSize, c.End()-start)))
+			if err != nil {
 				return 0, err
 			}
-			blocks[start] = sink.bytes
+			blocks[start] = block
 		}
 		return copy(p, blocks[start][offset-start:]), nil
 	}
+}
+
+// Download returns so many bytes of a chunk from w.From, which must be the beginning of a part. No cache gets them.
+func Download(ctx context.Context, source Source, w teleplay.Want, length int) ([]byte, error) {
+	sink := &blockSink{first: w.From / teleplay.PartSize, bytes: make([]byte, length)}
+	sink.missing = (1<<teleplay.Parts(length) - 1) << sink.first
+	for missing := sink.Missing(); missing != 0; {
+		if err := source.Fetch(ctx, w, sink); err != nil {
+			return nil, err
+		}
+		before := missing
+		if missing = sink.Missing(); missing == before {
+			return nil, io.ErrNoProgress
+		}
+	}
+	return sink.bytes, nil
 }
 
 // blockSink is a teleplay.Sink that needs only the parts of one block.

@@ -23,6 +23,7 @@ import (
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/lookup"
 	"github.com/teleplay/teleplay/internal/postcheck"
+	"github.com/teleplay/teleplay/internal/readback"
 	"github.com/teleplay/teleplay/internal/receiver"
 	"github.com/teleplay/teleplay/node"
 	api "github.com/teleplay/teleplay/node/api"
@@ -44,6 +45,7 @@ type LeaderTasks struct {
 	ingest      func(context.Context)
 	details     *details.Worker
 	posts       *postcheck.Checker
+	readBack    *readback.Reader
 	database    string // name of the database that people see in the status; it contains no password
 	stopServing func() // makes the API stop using the catalog of this node; the API then forwards requests to the new leader
 }
@@ -118,11 +120,12 @@ func OpenLeader(ctx context.Context, s *config.Settings, self string, knownEpoch
 			prepareNew(engine, f)
 		},
 	})
+	l.readBack = readback.New(readback.Options{Telegram: pool, Check: l.posts.CheckFile, SetHash: l.DB.Sources().SetHash, Log: log})
 	resign, err := apiServer.Lead(ctx, api.Leader{
 		CheckUploads: l.DB.Sources().Check, Languages: l.DB.Languages(), WorkLists: l.DB.WorkLists(), Corrections: l.DB.Works(), WorkDetails: l.DB.Works().Details(), Keeper: keeper, Watched: l.Watchers.Progress, StoredFacts: contents.StoredFacts, Prober: converter,
 		Library: l.DB, TrashLife: time.Duration(s.TrashDays), Prepare: filePreparer(l.DB, engine), PrepareNext: pool.PrefetchReferences, StoredContents: contents.Stored, AddImportDetails: detailsLoader(l.DB, pool, log), Bot: l.bot.LastAccount,
 		Backup: l.backupStatus, BackUpNow: l.Backups.CopyNow, RecoveryKeys: keyChanger{s, l.Backups}, Receiver: l.Uploads, SeparateFile: l.DB.SegmentSets().Separate, Lookups: lookups, Profiles: l.DB.Profiles(),
-		BotFolders: l.DB.BotFolders(), Paths: l.DB.Paths(), Strangers: l.DB, Apps: l.DB.Apps(),
+		BotFolders: l.DB.BotFolders(), Paths: l.DB.Paths(), Strangers: l.DB, Apps: l.DB.Apps(), ReadBack: l.readBack.Read,
 		Checks: map[string]func(context.Context) error{
 			"catalog": func(ctx context.Context) error { _, _, err := l.DB.Mark(ctx); return err },
 			"bot": func(context.Context) error {
@@ -179,6 +182,7 @@ func (l *LeaderTasks) Run(ctx context.Context) error {
 	g.Go(func() error { l.ingest(ctx); return nil })
 	g.Go(func() error { l.details.Run(ctx); return nil })
 	g.Go(func() error { l.Uploads.Run(ctx); return nil })
+	g.Go(func() error { l.readBack.Run(ctx); return nil })
 	g.Go(func() error { l.posts.Run(ctx); return nil })
 	g.Go(func() error { l.Planner.Run(ctx); return nil })
 	return g.Wait()

@@ -1,5 +1,13 @@
 package sources
 
+import (
+	"cmp"
+	"slices"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/fingerprint"
+)
+
 // Relation says why a file of the library may be the one that a client has.
 type Relation int
 
@@ -13,6 +21,8 @@ const (
 	SameName
 	// SimilarName is a file in this folder whose name differs only in case.
 	SimilarName
+	// Moved is a file that the user has sent from the source in File.MovedFrom.
+	Moved
 )
 
 // Candidate is a file that is or was in the library.
@@ -27,75 +37,142 @@ type Candidate struct {
 	HasSource   bool   // the user has sent it from some source
 	FromOther   bool   // another user has sent it from a source
 	OfOther     bool   // it belongs to another user
+	Missing     bool   // one of its posts is gone
+	Undecided   Doubt  // why it has not replaced its earlier version, which is still in the library
+
+	// Source and Sent are those of the record by which it was found. Original has the record's values too, and
+	// the hash of the file.
+	Source string
+	Sent   bool // false = the file was in the library before this record
+	teleplay.Original
 }
 
 // Query is a file of a client with its candidates, the newest file first.
 type Query struct {
 	File
 	Candidates []Candidate
+	NoTrash    bool // true = the library deletes files at once
 }
 
-// Decision is the state of a file, and the candidate that has led to it.
+// Decision is the state of a file, and the candidate that has led to it. A candidate that is Missing also makes the
+// state Present.
 type Decision struct {
 	State State
 	Candidate
+	Doubt     Doubt // for a file that is Replaceable
+	NeedsHash bool  // as in Result
 }
 
-// Replaceable reports whether the client's file may replace the candidate. What another person has sent from a
-// source is not an earlier version, but another file with the same name.
+// Replaceable reports whether the client's file may replace the candidate, if there is no Doubt or a person says so. What
+// another person has sent from a source is not an earlier version, but another file with the same name.
 func (d Decision) Replaceable() bool { return d.State == Changed && !d.FromOther && !d.OfOther }
+
+// Found reports whether the client's file certainly is the candidate.
+func (d Decision) Found() bool { return (d.State == Present || d.State == Deleted) && !d.NeedsHash }
 
 // Result returns what the client may know of the decision.
 func (d Decision) Result() Result {
-	if !d.Visible {
-		return Result{State: d.State}
+	r := Result{State: d.State, Moved: d.Relation == Moved, NeedsHash: d.NeedsHash}
+	switch {
+	case d.State == Changed:
+		r.File, r.Doubt, r.Stays = d.File, d.Doubt, !d.Replaceable() || d.Doubt != ""
+	case d.State == Present && d.Missing:
+		r.State, r.Missing = New, true
+	case d.State == Present:
+		if r.File, r.HasHash = d.File, d.Hash != ""; !d.OfOther {
+			r.Doubt = d.Undecided
+		}
+	case d.State == Deleted:
+		r.HasHash = d.Hash != ""
 	}
-	return Result{d.State, d.File, d.State == Changed && !d.Replaceable()}
+	return r
 }
 
 // rules are tried in this order. A file is Changed only if its path is spelled exactly as before. Otherwise
 // two files with similar paths would replace each other.
-var rules = []struct {
-	state    State
-	relation Relation
-}{
-	{Present, SameSource}, {Present, SameName}, {Present, SimilarSource}, {Present, SimilarName},
-	{Deleted, SameSource}, {Changed, SameSource},
-	{Deleted, SimilarSource}, {Deleted, SameName}, {Deleted, SimilarName},
-	{Changed, SameName},
+var rules = []rule{
+	{Present, SameSource, false}, {Present, SameName, false}, {Present, SimilarSource, false}, {Present, SimilarName, false},
+	{Present, SameSource, true}, {Present, SameName, true}, {Present, SimilarSource, true}, {Present, SimilarName, true},
+	{Present, Moved, true},
+	{Deleted, SameSource, true}, {Deleted, Moved, true}, {Changed, SameSource, true},
+	{Deleted, SimilarSource, true}, {Deleted, SameName, true}, {Deleted, SimilarName, true},
+	{Changed, SameName, true},
 }
 
-// fits reports whether a candidate can give a file this state.
-func fits(state State, f File, c Candidate) bool {
-	same := f.Size == c.Size && (f.Fingerprint == c.Fingerprint || f.Fingerprint == "" || c.Fingerprint == "")
-	switch state {
+type rule struct {
+	state       State
+	relation    Relation
+	alsoMissing bool
+}
+
+// fits reports whether a candidate can give a file the state of the rule.
+func (r rule) fits(f File, c Candidate) bool {
+	if c.Relation != r.relation || c.Missing && !r.alsoMissing {
+		return false
+	}
+	switch same := f.MayEqual(c); r.state {
 	case Present:
 		return same && c.Visible
 	case Deleted:
 		return same && !c.Visible && !c.Replaced // a client may return to an earlier version
+	default:
+		return !same && c.Visible && (c.Relation == SameSource || !c.HasSource)
 	}
-	return !same && c.Visible && (c.Relation == SameSource || !c.HasSource)
+}
+
+// MayEqual reports whether all that is known about the contents of both is equal.
+func (f File) MayEqual(c Candidate) bool {
+	agree := func(a, b string) bool { return a == b || a == "" || b == "" }
+	return f.Size == c.Size && agree(f.Fingerprint, c.Fingerprint) && agree(f.Hash, c.Hash)
 }
 
 // Match returns a decision for each query. A file of the library stands for only one source among the
 // queries, unless it is recorded for several.
 func Match(queries []Query) []Decision {
-	decisions := make([]Decision, len(queries))
-	for i := range decisions {
-		decisions[i].State = New
+	decisions, candidates := make([]Decision, len(queries)), make([][]Candidate, len(queries))
+	for i, q := range queries {
+		decisions[i].State, candidates[i] = New, q.ownFirst()
 	}
 	takenBy := map[int32]string{}
 	for _, rule := range rules {
 		for i, q := range queries {
-			for _, c := range q.Candidates {
-				if decisions[i].State != New || c.Relation != rule.relation || !fits(rule.state, q.File, c) {
+			for _, c := range candidates[i] {
+				if decisions[i].State != New || !rule.fits(q.File, c) {
 					continue
 				}
 				if source, taken := takenBy[c.File]; !taken || source == q.Source || c.Relation == SameSource || c.File == 0 {
-					decisions[i], takenBy[c.File] = Decision{rule.state, c}, q.Source
+					decisions[i], takenBy[c.File] = q.decision(rule.state, c), q.Source
 				}
 			}
 		}
 	}
 	return decisions
+}
+
+// ownFirst returns the candidates, those from the file's login first. So each of two machines replaces its own file.
+func (q Query) ownFirst() []Candidate {
+	return slices.SortedStableFunc(slices.Values(q.Candidates), func(a, b Candidate) int {
+		return cmp.Or(trueFirst(a.Login == q.Login, b.Login == q.Login), trueFirst(q.hasDateOf(a), q.hasDateOf(b)))
+	})
+}
+
+func trueFirst(a, b bool) int {
+	switch {
+	case a == b:
+		return 0
+	case a:
+		return -1
+	}
+	return 1
+}
+
+func (q Query) decision(state State, c Candidate) Decision {
+	d := Decision{State: state, Candidate: c}
+	if d.Replaceable() {
+		d.Doubt = q.DoubtAbout(c)
+	}
+	unchanged := c.Relation == SameSource && q.hasDateOf(c)
+	compared := q.Hash != "" || fingerprint.CoversAll(q.Size) && q.Fingerprint != "" && c.Fingerprint != ""
+	d.NeedsHash = state != Changed && c.Hash != "" && q.Modified != 0 && !unchanged && !compared
+	return d
 }

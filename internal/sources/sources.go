@@ -1,8 +1,9 @@
-// Package sources decides whether the library already has a file that a client wants to upload.
+// Package sources decides whether the library already has a file that a client wants to upload, and whether
+// that file may replace an earlier version.
 //
 // A source is the path from which a user has sent a file. The catalog records it with the file's size and
-// fingerprint, and keeps the record when the file is moved or deleted. It finds the candidates for each
-// file of a client, and Match chooses among them. docs/LIBRARY.md has the rules for users.
+// fingerprint, once for each login that has the file, and keeps the record when the file is moved or deleted. It finds
+// the candidates for each file of a client, and Match chooses among them. docs/LIBRARY.md has the rules for users.
 package sources
 
 import (
@@ -17,6 +18,12 @@ type File struct {
 	Source      string // its path below a folder of the library, with "/" between the names
 	Size        int64
 	Fingerprint string // "" = unknown
+	teleplay.Original
+	MostlyZeros bool // true = the node has received the file, and found that
+	// MovedFrom is an Earlier.Source at which the client no longer has this content; "" = none.
+	MovedFrom string
+	// Gone is the first folder in MovedFrom that no longer exists on the client, as a source; "" = all exist.
+	Gone string
 }
 
 // State says what the library knows about a File.
@@ -33,7 +40,24 @@ const (
 type Result struct {
 	State State
 	File  int32 // id of the file in the library; 0 unless the state is Present or Changed
-	Stays bool  // true = the state is Changed, but an upload does not replace the file
+	Stays bool  // true = the state is Changed, but an upload does not replace the file by itself
+	// Doubt says why a Changed file stays, or why a Present one has not replaced its earlier version. A person must decide.
+	Doubt   Doubt
+	Missing bool // true = the state is New because the file's post is gone. An upload puts the file back in its place
+	Moved   bool // true = the file was found by File.MovedFrom
+	HasHash bool // true = the library has the hash of the file that makes the state Present or Deleted
+	// NeedsHash says that the state rests on the fingerprint, although the date is new. The client should ask again with the hash.
+	NeedsHash bool
+	// Earlier has other sources from which this login has sent the same size and fingerprint. It is set only for a file
+	// with a Path that is New or Changed.
+	Earlier []Earlier
+}
+
+// Earlier is a source from which a file may have been moved on the client.
+type Earlier struct {
+	Source string
+	Path   string // as in teleplay.Original
+	File   int32  // id of the file in the library; 0 = the user does not see it
 }
 
 // ErrInvalidSource is the error of Split.

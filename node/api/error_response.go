@@ -15,7 +15,7 @@ import (
 
 // statusOfCode maps each error code of the API to the HTTP status of the response.
 var statusOfCode = map[string]int{
-	"bad_request": 400, "name_taken": 400, "folder_cycle": 400,
+	"bad_request": 400, "name_taken": 400, "folder_cycle": 400, "wrong_checksum": 400,
 	"unauthenticated": 401, "token_expired": 401, "session_revoked": 401,
 	"forbidden": 403, "pin_required": 403, "wrong_pin": 403,
 	"not_found": 404, "authorization_pending": 404,

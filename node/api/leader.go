@@ -11,6 +11,7 @@ import (
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/lookup"
+	"github.com/teleplay/teleplay/internal/readback"
 	"github.com/teleplay/teleplay/internal/sources"
 	"github.com/teleplay/teleplay/node/media"
 )
@@ -61,6 +62,8 @@ type Leader struct {
 	Prober      facts.Prober
 	// CheckUploads tells which files of a client the library already has. nil = clients get status 404.
 	CheckUploads func(ctx context.Context, user, folder int32, files []sources.File, dryRun bool) ([]sources.Result, error)
+	// ReadBack reads a file from Telegram again, and stores its hash. nil = clients get status 404.
+	ReadBack func(context.Context, teleplay.File) (readback.Progress, error)
 	// Languages has the languages that people prefer for films. nil = nobody has any, and they cannot be set.
 	Languages library.LanguageStore
 	// WorkLists reads films, series and albums. nil = the routes for works give status 404.
@@ -111,7 +114,7 @@ func (a *API) Lead(ctx context.Context, l Leader) (end func(), err error) {
 		Catalog: l.Library, Access: a.access, Streams: a.streams.streams, LinkLife: a.o.LinkLife, Now: a.o.Now, CheckUploads: l.CheckUploads, SeparateFile: l.SeparateFile, Languages: l.Languages,
 		Prepare: l.Prepare, Watched: l.Watched, PrepareNext: l.PrepareNext, AddImportDetails: l.AddImportDetails, Receiver: l.Receiver, WriteUpload: l.WriteUpload, StoredContents: l.StoredContents,
 		StoredFacts: l.StoredFacts, Prober: l.Prober, WorkLists: l.WorkLists, WorkDetails: l.WorkDetails, Corrections: l.Corrections,
-		BotFolders: l.BotFolders, Paths: l.Paths, JoinRequests: l.Strangers,
+		BotFolders: l.BotFolders, Paths: l.Paths, JoinRequests: l.Strangers, ReadBack: l.ReadBack,
 	})
 	l.Library = nil
 	life, cancel := context.WithCancel(a.whileRunning)

@@ -176,7 +176,7 @@ func (o *origins) handleCORS(q *request) bool {
 	}
 	h.Set("Access-Control-Allow-Methods", "GET, HEAD, POST, PUT, PATCH, DELETE")
 	h.Set("Access-Control-Allow-Headers", "Authorization, Content-Type, Idempotency-Key, If-Match, If-Modified-Since, If-None-Match, If-Range, If-Unmodified-Since, Last-Event-ID, Range, "+
-		"Tus-Resumable, Upload-Length, Upload-Metadata, Upload-Offset, X-HTTP-Method-Override")
+		"Tus-Resumable, Upload-Checksums, Upload-Length, Upload-Metadata, Upload-Offset, X-HTTP-Method-Override")
 	h.Set("Access-Control-Max-Age", "600")
 	q.SetStatusCode(204)
 	return true

@@ -20,6 +20,7 @@ type trashedJSON struct {
 	PurgeAt    string  `json:"purge_at"`
 	OwnerName  *string `json:"owner_name"`
 	FromBackup bool    `json:"from_backup,omitempty"`
+	Replaced   bool    `json:"replaced,omitempty"`
 }
 
 type trashJSON struct {
@@ -46,7 +47,7 @@ func (trashRoutes) listTrash(ctx context.Context, q *request) error {
 }
 
 func newTrashedJSON(i teleplay.Trashed) trashedJSON {
-	out := trashedJSON{Name: i.Name, Files: i.Files, Size: i.Size, TrashedAt: timestamp(i.Deleted), PurgeAt: timestamp(i.Purge), OwnerName: nullIfEmpty(i.OwnerName), FromBackup: i.Restored}
+	out := trashedJSON{Name: i.Name, Files: i.Files, Size: i.Size, TrashedAt: timestamp(i.Deleted), PurgeAt: timestamp(i.Purge), OwnerName: nullIfEmpty(i.OwnerName), FromBackup: i.Restored, Replaced: i.Replaced}
 	if i.Folder {
 		out.FolderID = &i.ID
 	} else {

@@ -3,18 +3,77 @@ package api
 import (
 	"context"
 	"fmt"
+	"strconv"
+	"strings"
+	"unicode/utf8"
 
+	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/fingerprint"
 	"github.com/teleplay/teleplay/internal/sources"
 )
 
-// maxChecked is the maximum number of files in one request to POST /api/uploads/check.
-const maxChecked = 500
+const (
+	// maxChecked is the maximum number of files in one request to POST /api/uploads/check.
+	maxChecked = 500
+	// maxLocalPath is the length in bytes of the longest local_path.
+	maxLocalPath = 1024
+)
+
+// originalJSON is what a client says about its file, besides the source, the size and the fingerprint.
+type originalJSON struct {
+	LocalPath string `json:"local_path"`
+	Modified  int64  `json:"modified"`
+	Hash      string `json:"hash"`
+}
+
+// original checks the values, which the client has sent in this field or header.
+func (in originalJSON) original(field string) (teleplay.Original, error) {
+	if in.Hash != "" && !fingerprint.ValidHash(in.Hash) {
+		return teleplay.Original{}, invalidField(field, `a hash must be "h1:" and 64 hex digits in lower case`)
+	}
+	o := teleplay.Original{Path: in.LocalPath, Modified: in.Modified, Hash: in.Hash}
+	if len(o.Path) > maxLocalPath || !utf8.ValidString(o.Path) || strings.Contains(o.Path, "\x00") {
+		o.Path = "" // a shortened or repaired path would seem to be gone
+	}
+	return o, nil
+}
+
+// originalInMetadata reads the same values from the header Upload-Metadata.
+func originalInMetadata(about map[string]string) (teleplay.Original, error) {
+	in := originalJSON{LocalPath: about["local_path"], Hash: about["hash"]}
+	if text := about["modified"]; text != "" {
+		var err error
+		if in.Modified, err = strconv.ParseInt(text, 10, 64); err != nil {
+			return teleplay.Original{}, invalidField("Upload-Metadata", "modified must be a whole number of milliseconds since 1970")
+		}
+	}
+	return in.original("Upload-Metadata")
+}
 
 type checkedFileJSON struct {
-	State  sources.State `json:"state"`
-	FileID int32         `json:"file_id"`
-	Stays  bool          `json:"stays,omitempty"`
+	State     sources.State `json:"state"`
+	FileID    int32         `json:"file_id"`
+	Stays     bool          `json:"stays,omitempty"`
+	Doubt     sources.Doubt `json:"doubt,omitempty"`
+	Missing   bool          `json:"missing,omitempty"`
+	Moved     bool          `json:"moved,omitempty"`
+	HasHash   bool          `json:"has_hash,omitempty"`
+	NeedsHash bool          `json:"needs_hash,omitempty"`
+	Earlier   []earlierJSON `json:"earlier,omitempty"`
+}
+
+type earlierJSON struct {
+	Source    string `json:"source"`
+	LocalPath string `json:"local_path"`
+	FileID    int32  `json:"file_id"`
+}
+
+func newCheckedFileJSON(r sources.Result) checkedFileJSON {
+	out := checkedFileJSON{r.State, r.File, r.Stays, r.Doubt, r.Missing, r.Moved, r.HasHash, r.NeedsHash, nil}
+	for _, e := range r.Earlier {
+		out.Earlier = append(out.Earlier, earlierJSON{e.Source, e.Path, e.File})
+	}
+	return out
 }
 
 type checkedFilesJSON struct {
@@ -30,7 +89,13 @@ func (uploadRoutes) checkUploads(ctx context.Context, q *request) error {
 			Source      string `json:"source"`
 			Size        *int64 `json:"size"`
 			Fingerprint string `json:"fingerprint"`
+			MovedFrom   string `json:"moved_from"`
+			Gone        string `json:"gone"`
+			originalJSON
 		} `json:"files"`
+	}
+	if err := verifyChecksum(q, q.PostBody()); err != nil {
+		return err
 	}
 	if err := q.readBody(&in); err != nil {
 		return err
@@ -43,12 +108,27 @@ func (uploadRoutes) checkUploads(ctx context.Context, q *request) error {
 		if f.Size == nil || *f.Size < 0 || f.Fingerprint != "" && !fingerprint.Valid(f.Fingerprint) {
 			return invalidField("files", `each file needs its size in bytes, and a fingerprint must be "s1:" and 32 hex digits in lower case`)
 		}
-		files[i] = sources.File{Source: f.Source, Size: *f.Size, Fingerprint: f.Fingerprint}
+		original, err := f.original("files")
+		if err != nil {
+			return err
+		}
+		files[i] = sources.File{Source: f.Source, Size: *f.Size, Fingerprint: f.Fingerprint, Original: original, MovedFrom: f.MovedFrom, Gone: f.Gone}
 	}
 	results, err := q.editor().CheckUploads(ctx, in.FolderID, files, in.DryRun)
 	out := checkedFilesJSON{[]checkedFileJSON{}}
 	for _, r := range results {
-		out.Files = append(out.Files, checkedFileJSON{r.State, r.File, r.Stays})
+		out.Files = append(out.Files, newCheckedFileJSON(r))
 	}
 	return q.respond(200, out, err)
+}
+
+type readBackJSON struct {
+	Bytes int64 `json:"bytes"`
+	Done  bool  `json:"done"`
+}
+
+// readBack handles POST /api/files/{id}/read-back: it lets the leader learn the hash of what Telegram has of a file.
+func (uploadRoutes) readBack(ctx context.Context, q *request, id int32) error {
+	p, err := q.editor().ReadBack(ctx, id)
+	return q.respond(200, readBackJSON(p), err)
 }

@@ -1,6 +1,7 @@
 package api_test
 
 import (
+	"context"
 	"encoding/base64"
 	"slices"
 	"strings"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/fingerprint"
+	"github.com/teleplay/teleplay/internal/readback"
 )
 
 type checkedFile struct {
@@ -25,6 +27,11 @@ func (srv *testServer) wantChecked(c call, want ...checkedFile) {
 	if got := decode[struct{ Files []checkedFile }](srv.t, srv.wantStatus(200, c)).Files; !slices.Equal(got, want) {
 		srv.t.Fatalf("the states are %v, want %v", got, want)
 	}
+}
+
+// readAtOnce stands for a readback.Reader.
+func readAtOnce(_ context.Context, f teleplay.File) (readback.Progress, error) {
+	return readback.Progress{Bytes: f.Size, Done: true}, nil
 }
 
 func TestCheckUploads(t *testing.T) {
@@ -98,7 +105,7 @@ func TestUploadWithASource(t *testing.T) {
 	if must(t, err); len(list.Files) != 1 || list.Files[0].ID != second || list.Files[0].Folder == 0 {
 		t.Errorf("the library has the files %+v", list.Files)
 	}
-	for _, metadata := range []string{encoded("source", "../a.txt"), encoded("source", "/a.txt"), encoded("replace", "yes")} {
+	for _, metadata := range []string{encoded("source", "../a.txt"), encoded("source", "/a.txt"), encoded("replace", "yes"), encoded("confirmed", "2"), encoded("modified", "today"), encoded("hash", "h1:0")} {
 		srv.wantError(422, "invalid", beginUpload(token, "a.txt", 1, metadata))
 	}
 }

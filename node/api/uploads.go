@@ -16,6 +16,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/receiver"
+	"github.com/teleplay/teleplay/internal/sources"
 )
 
 // uploadRoutes take files from clients, by the protocol tus 1.0.0 with its extensions creation, expiration and
@@ -100,6 +101,10 @@ type uploadJSON struct {
 	FileID         int32       `json:"file_id"`
 	PostsLeft      int         `json:"posts_left"`
 	SecondsPerPost float64     `json:"seconds_per_post"`
+
+	ReceivedHash string `json:"received_hash,omitempty"`
+	Hash         string `json:"hash,omitempty"`
+	Doubt        string `json:"doubt,omitempty"`
 }
 
 type rangeJSON struct {
@@ -112,18 +117,23 @@ func newUploadJSON(u receiver.Status) uploadJSON {
 	for _, r := range u.Missing {
 		missing = append(missing, rangeJSON{r.Start, r.End()})
 	}
-	return uploadJSON{u.ID, u.Folder, u.Name, u.Size, u.Fingerprint, u.Offset, timestamp(u.Expires), missing, u.File, u.PostsLeft, u.PostInterval.Seconds()}
+	out := uploadJSON{u.ID, u.Folder, u.Name, u.Size, u.Fingerprint, u.Offset, timestamp(u.Expires), missing, u.File, u.PostsLeft, u.PostInterval.Seconds(), u.ReceivedHash, "", u.Doubt}
+	if u.File != 0 {
+		out.Hash = u.Original.Hash
+	}
+	return out
 }
 
 type uploadsJSON struct {
 	MaxSize int64        `json:"max_size"`
 	Uploads []uploadJSON `json:"uploads"`
+	NoTrash bool         `json:"no_trash,omitempty"`
 }
 
 // listUploads handles GET /api/uploads: it lists the user's unfinished uploads.
 func (uploadRoutes) listUploads(ctx context.Context, q *request) error {
 	uploads, err := q.editor().Uploads().Unfinished(ctx)
-	out := uploadsJSON{q.library().MaxUploadSize(), []uploadJSON{}}
+	out := uploadsJSON{q.library().MaxUploadSize(), []uploadJSON{}, sources.IsNoTrash(q.leader.o.TrashLife)}
 	for _, u := range uploads {
 		out.Uploads = append(out.Uploads, newUploadJSON(u))
 	}
@@ -132,6 +142,9 @@ func (uploadRoutes) listUploads(ctx context.Context, q *request) error {
 
 // addUpload handles POST /api/uploads: it begins an upload, or returns the one that exists for this file.
 func (r uploadRoutes) addUpload(ctx context.Context, q *request) error {
+	if err := verifyChecksum(q, slices.Concat(q.Request.Header.Peek("Upload-Length"), []byte(" "), q.Request.Header.Peek("Upload-Metadata"))); err != nil {
+		return err
+	}
 	size, err := q.headerSize("Upload-Length")
 	switch {
 	case err != nil:
@@ -149,12 +162,18 @@ func (r uploadRoutes) addUpload(ctx context.Context, q *request) error {
 	if !ok || strings.TrimSpace(name) == "" {
 		return invalidField("Upload-Metadata", "a filename must not be blank, and a folder_id must be an integer from 0 to 2147483647")
 	}
-	if !slices.Contains([]string{"", "0", "1"}, about["replace"]) {
-		return invalidField("Upload-Metadata", "replace must be 0 or 1")
+	for _, flag := range []string{"replace", "confirmed"} {
+		if !slices.Contains([]string{"", "0", "1"}, about[flag]) {
+			return invalidField("Upload-Metadata", flag+" must be 0 or 1")
+		}
+	}
+	original, err := originalInMetadata(about)
+	if err != nil {
+		return err
 	}
 	wanted := teleplay.ResumableUpload{
 		Folder: folder, Name: name, MIME: cmp.Or(about["filetype"], about["type"]), Size: size, Fingerprint: cleanText(about["fingerprint"], 128),
-		Source: about["source"], Replace: about["replace"] == "1",
+		Source: about["source"], Replace: about["replace"] == "1", Confirmed: about["confirmed"] == "1", Original: original,
 	}
 	if header, _ := q.singleHeader("Upload-Metadata"); len(header) <= maxKeptMetadata && utf8.ValidString(header) {
 		wanted.Metadata = header
@@ -225,7 +244,7 @@ func (r uploadRoutes) writeUpload(ctx context.Context, q *request, id int32) err
 	if string(q.Request.Header.ContentType()) != "application/offset+octet-stream" {
 		return errUploadType
 	}
-	u, err := r.receive(ctx, q, id, offset, q.editor().Uploads().Append)
+	u, err := r.receive(ctx, q, id, receiver.Piece{Offset: offset}, q.editor().Uploads().Append)
 	if err != nil {
 		return err
 	}
@@ -244,19 +263,20 @@ func (r uploadRoutes) putPiece(ctx context.Context, q *request, id int32) error 
 	if q.body.length < 0 {
 		return invalidField("Content-Length", "a piece must have the header Content-Length")
 	}
-	u, err := r.receive(ctx, q, id, int64(offset), q.editor().Uploads().Put)
+	u, err := r.receive(ctx, q, id, receiver.Piece{Offset: int64(offset), Checksums: sentChecksums(q)}, q.editor().Uploads().Put)
 	return q.respond(200, newUploadJSON(u), err)
 }
 
-// receive passes the body of a request to take. That can last for hours, so the connection is closed when the
+// receive passes the body of a request to take, as a piece. That can last for hours, so the connection is closed when the
 // login ends.
-func (r uploadRoutes) receive(ctx context.Context, q *request, id int32, offset int64, take func(context.Context, int32, receiver.Piece) (receiver.Status, error)) (receiver.Status, error) {
+func (r uploadRoutes) receive(ctx context.Context, q *request, id int32, p receiver.Piece, take func(context.Context, int32, receiver.Piece) (receiver.Status, error)) (receiver.Status, error) {
 	unwatch, err := r.access.Watch(q.viewer, q.disconnector())
 	if err != nil {
 		return receiver.Status{}, err
 	}
 	defer unwatch()
-	return take(ctx, id, receiver.Piece{Offset: offset, Length: q.body.length, Body: q.RequestBodyStream()})
+	p.Length, p.Body = q.body.length, q.RequestBodyStream()
+	return take(ctx, id, p)
 }
 
 // finishUpload handles POST /api/uploads/{id}/finish: it waits for the posts of an upload.

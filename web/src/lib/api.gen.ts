@@ -398,6 +398,8 @@ export interface Schemas {
     owner_name: string | null
     /** true if it was in the trash of a restored backup. The user may have taken it out since, so it does not expire: it stays until the user restores or deletes it, and purge_at moves on. */
     from_backup?: boolean
+    /** true if the upload of a later version has put the file into the trash. Absent otherwise. */
+    replaced?: boolean
   }
   /** The IDs from the request that were in the trash. */
   Restored: {
@@ -838,11 +840,25 @@ export interface Schemas {
     posts_left: number
     /** The pause that Telegram wants between two posts. 0 = no limit is known. */
     seconds_per_post: number
+    /** The hash of the parts that are not missing. Only the response that begins an upload again has it. If the client's parts have another one, it must cancel the upload. */
+    received_hash?: string
+    /** The hash of the file in the library. Absent if it is unknown. */
+    hash?: string
+    doubt?: Schemas['Doubt']
   }
   Uploads: {
     /** The size of the largest file, in bytes. */
     max_size: number
     uploads: Array<Schemas['Upload']>
+    /** true = a file that is replaced is deleted for good. Absent otherwise. */
+    no_trash?: boolean
+  }
+  /** Why a file does not replace its earlier version until a person confirms it. docs/LIBRARY.md explains the reasons. */
+  Doubt: 'zeros' | 'smaller' | 'same_date' | 'other_login' | 'last_copy' | 'no_trash'
+  ReadBack: {
+    bytes: number
+    /** true = the library has the hash of what Telegram has, or has marked the file as missing. */
+    done: boolean
   }
   UploadCheck: {
     /** The folder below which the sources are. 0 or null = the root folder. */
@@ -857,6 +873,16 @@ export interface Schemas {
     size: number
     /** See docs/API.md. Without it, only the size is compared. */
     fingerprint?: string | null
+    /** The file's date, in milliseconds since 1970. */
+    modified?: number | null
+    /** The hash of the whole content; see docs/API.md. */
+    hash?: string | null
+    /** Where the client has the file, in a form of its choice. The server keeps up to 1024 bytes, and returns them only to this login, in earlier. */
+    local_path?: string | null
+    /** A source from earlier at which the client no longer has this content. The library's file then follows. */
+    moved_from?: string | null
+    /** The first folder in moved_from that the client no longer has, as a source. */
+    gone?: string | null
   }
   CheckedFiles: {
     files: Array<Schemas['CheckedFile']>
@@ -866,8 +892,23 @@ export interface Schemas {
     state: 'new' | 'present' | 'deleted' | 'changed'
     /** The file in the library; 0 unless the state is present or changed. */
     file_id: number
-    /** true = the state is changed, but the file stays also if the upload has replace: it belongs to another person, or another person has uploaded it. Absent otherwise. */
+    /** true = the state is changed, but the file stays also if the upload has replace: it belongs to another person, another person has uploaded it, or there is a doubt. Absent otherwise. */
     stays?: boolean
+    doubt?: Schemas['Doubt']
+    /** true = the state is new because a post of the file is gone. An upload puts the file back in its place. */
+    missing?: boolean
+    /** true = the file was found by moved_from. */
+    moved?: boolean
+    /** true = the library has the hash of the file that is present or deleted. */
+    has_hash?: boolean
+    /** true = the date is new, and the state rests only on the fingerprint. Ask again with the hash. */
+    needs_hash?: boolean
+    /** Up to 16 other sources from which this login has sent the same size and fingerprint. Only for a new or changed file with a local_path. */
+    earlier?: Array<{
+      source: string
+      local_path: string
+      file_id: number
+    }>
   }
   Link: {
     id: number
@@ -2121,6 +2162,13 @@ export interface Operations {
     query: undefined
     body: Schemas['UploadCheck']
     answer: Schemas['CheckedFiles']
+  }
+  /** Let the server read a file from Telegram, past the caches, and store its hash. */
+  'POST /api/files/{id}/read-back': {
+    path: { id: number }
+    query: undefined
+    body: undefined
+    answer: Schemas['ReadBack']
   }
   /** Ask what an upload still lacks. */
   'GET /api/uploads/{id}': {

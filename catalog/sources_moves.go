@@ -1,0 +1,129 @@
+package catalog
+
+import (
+	"errors"
+	"path"
+	"strings"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/sources"
+)
+
+// mover lets the library follow when a client has renamed or moved an original. The record always gets the new source.
+// The file gets the new name and the new folder, each unless a person has changed it in the library.
+type mover struct {
+	t          *tx
+	user, base int32 // base is the folder below which the sources are
+}
+
+// follow does that for a file, if it has still moved after the earlier changes of the transaction.
+func (m mover) follow(file sources.File) error {
+	m.t.resetTimeout()
+	l, err := lookUpSources(m.t, m.user, m.base, []sources.File{file})
+	if err != nil || !l.files[0].hasMoved() {
+		return err
+	}
+	f := l.files[0]
+	if f.Visible && !f.OfOther {
+		renamed, stays, err := m.renameFolder(f)
+		if err != nil {
+			return err
+		} else if renamed {
+			file.Gone = ""
+			return m.follow(file)
+		}
+		if err := m.moveFile(l, f, stays); err != nil {
+			return err
+		}
+	}
+	folder, err := m.folderOf(f.dir)
+	if err != nil {
+		return err
+	}
+	// Otherwise another file at the old source would replace this one.
+	if _, err := m.t.exec(`DELETE FROM sources WHERE `+isRecord, recordKey(m.user, f.Candidate)...); err != nil {
+		return err
+	}
+	return sourceRecords{folders: l.unrecorded(f.dir, folder), files: [][]any{l.row(f, folder, f.Candidate.File, f.Hash, f.Sent)}}.store(m.t)
+}
+
+// renameFolder renames the folder whose directory is gone, if the file is now below a new directory beside it. So the folder
+// keeps what people have set for it. If it is shared, has a link or is chosen for a child, it stays as it is, with its
+// files: others must not lose them, and the new directory may have further files that are not meant for them.
+func (m mover) renameFolder(f *sourceFile) (renamed, stays bool, err error) {
+	gone, d := strings.Split(f.client.Gone, "/"), f.dir
+	for len(d.path("")) > len(gone)+1 {
+		d = d.parent
+	}
+	if !strings.HasPrefix(f.Source, f.client.Gone+"/") || len(d.path("")) != len(gone)+1 || d.target != nil || d.parent.target == nil {
+		return false, false, nil
+	}
+	above, err := m.t.folderPath(m.user, f.Folder)
+	if err != nil || len(above) < len(gone) {
+		return false, false, err
+	}
+	folder, parent := above[len(gone)-1], int32(0)
+	if len(gone) > 1 {
+		parent = above[len(gone)-2].ID
+	}
+	key := nameKey(sanitizeName(gone[len(gone)-1]))
+	if parent != d.parent.target.id || nameKey(folder.Name) != key {
+		return false, false, nil
+	}
+	if stays, err = m.t.exists(`SELECT 1 FROM (`+seenFolders+`) seen WHERE folder_id = $2`, m.user, folder.ID); err != nil || stays {
+		return false, stays, err
+	}
+	if err := m.t.changeFolder(m.user, folder.ID, teleplay.FolderChange{Name: new(sanitizeName(d.name))}); err != nil {
+		return false, false, unlessRefused(err)
+	}
+	_, err = m.t.exec(`DELETE FROM source_folders WHERE user_id = $1 AND parent_id = $2 AND name_key = $3 AND folder_id = $4`, m.user, parent, key, folder.ID)
+	return true, false, err
+}
+
+func (m mover) moveFile(l *sourceLookup, f *sourceFile, staysInFolder bool) error {
+	file, err := m.t.ownFile(m.user, f.Candidate.File)
+	if err != nil {
+		return err
+	}
+	if file.Name == storedName(f.Source) {
+		if err := m.t.changeFile(m.user, file, teleplay.FileChange{Name: new(f.storedName())}); err == nil {
+			file.Name = f.storedName()
+		} else if unlessRefused(err) != nil {
+			return err
+		}
+	}
+	if staysInFolder || file.Folder != f.Folder || path.Dir(f.Source) == path.Dir(f.fullSource()) {
+		return nil
+	}
+	if err := l.makeFolders(f.dir); err != nil {
+		return unlessRefused(err)
+	}
+	return unlessRefused(m.t.changeFile(m.user, file, teleplay.FileChange{Folder: &f.dir.target.id}))
+}
+
+// unlessRefused returns err unless it says that the user cannot make a change.
+func unlessRefused(err error) error {
+	for _, refusal := range []error{teleplay.ErrNotFound, teleplay.ErrDenied, teleplay.ErrConflict, teleplay.ErrInvalid} {
+		if errors.Is(err, refusal) {
+			return nil
+		}
+	}
+	return err
+}
+
+// folderOf returns the folder for the records of a directory. If the directory leads to none, it gets an id without a
+// folder, like that of a deleted one. So no empty folder appears in the library.
+func (m mover) folderOf(d *sourceDir) (int32, error) {
+	if len(d.folders) == 0 {
+		parent, err := m.folderOf(d.parent)
+		if err != nil {
+			return 0, err
+		}
+		id, err := m.t.newID("folders")
+		if err != nil {
+			return 0, err
+		}
+		d.folders = []sourceFolder{{id: id, parent: parent}}
+	}
+	return d.folders[0].id, nil
+}

@@ -1,0 +1,49 @@
+package sources
+
+import (
+	"time"
+
+	"github.com/teleplay/teleplay/internal/fingerprint"
+)
+
+// Doubt is a reason why a file may be no better version of the one in the library; "" = there is none. Both then
+// stay until a person decides. The catalog stores these texts, and the API sends them.
+type Doubt string
+
+const (
+	Zeros      Doubt = "zeros"       // more than half of the file is holes
+	Smaller    Doubt = "smaller"     // it has less than half of the old size
+	SameDate   Doubt = "same_date"   // its content has changed, but its size and its date have not
+	OtherLogin Doubt = "other_login" // the login has never had the old file, so two machines may use the same name
+	LastCopy   Doubt = "last_copy"   // the old file's post is gone, so a node may have its last copy
+	NoTrash    Doubt = "no_trash"    // the old file would be deleted for good
+)
+
+// IsNoTrash reports whether a trash that keeps files for this time counts as none.
+func IsNoTrash(life time.Duration) bool { return life < time.Second }
+
+// DoubtAbout returns the gravest reason why the file should not replace a candidate.
+func (q Query) DoubtAbout(c Candidate) Doubt {
+	switch {
+	case q.MostlyZeros || q.Fingerprint == fingerprint.OfZeros(q.Size):
+		return Zeros
+	case 2*q.Size < c.Size:
+		return Smaller
+	case q.Size == c.Size && q.hasDateOf(c):
+		return SameDate
+	case q.IsOtherLogin(c):
+		return OtherLogin
+	case c.Missing:
+		return LastCopy
+	case q.NoTrash:
+		return NoTrash
+	}
+	return ""
+}
+
+// IsOtherLogin reports whether the candidate came from another login than the file. An unknown login is the same one.
+func (f File) IsOtherLogin(c Candidate) bool {
+	return f.Login != 0 && c.Login != 0 && f.Login != c.Login
+}
+
+func (f File) hasDateOf(c Candidate) bool { return f.Modified != 0 && f.Modified == c.Modified }
