@@ -25,7 +25,11 @@ func (b *Bot) showTrash(ctx context.Context, user teleplay.User, page int) (tele
 		if i.Folder {
 			icon = "📁 "
 		}
-		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: icon + shortName(safeText(i.Name)), Data: undoData(i)}})
+		text := icon + shortName(safeText(i.Name))
+		if i.Replaced {
+			text += " (replaced)"
+		}
+		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: text, Data: undoData(i)}})
 	}
 	m.Buttons = append(m.Buttons, pageButtons("page:trash", page, page*itemsPerPage < total)...)
 	restored, err := b.hasRestoredTrash(ctx, user, total)
