@@ -10,6 +10,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/uploader/client"
+	"github.com/teleplay/teleplay/internal/uploader/originals"
 	"github.com/teleplay/teleplay/internal/uploader/progress"
 )
 
@@ -17,7 +18,7 @@ const (
 	// checkSize is how many files one request asks about. It is below the server's limit, so that sending
 	// begins soon also on a slow disk.
 	checkSize = 200
-	// readersAtOnce is how many files are fingerprinted at once, which hides the round trips of a network drive.
+	// readersAtOnce is how many files are read at once, which hides the round trips of a network drive.
 	readersAtOnce = 4
 )
 
@@ -26,38 +27,87 @@ var errEmpty = errors.New("it is empty, and Telegram stores no empty files")
 // task is a file on its way through the check and to the server.
 type task struct {
 	*entry
-	fingerprint string
-	state       client.State
-	item        *progress.Item
+	about client.File
+	client.Finding
+	moved    bool // true = the server has found it by an earlier source
+	readBack bool // true = the server has read its posts again
+	dropped  bool // true = its check has failed
+	item     *progress.Item
+	// A file is sent after the NFO files that were found before it, so that a film is never in the library without its rating.
+	after <-chan struct{} // closed when the last of these has ended; nil = there is none
+	done  chan struct{}   // closed when this one has
 }
 
-// check asks the server about the files, and puts those that must be sent into todo, which has room for all.
-func (r *run) check(ctx context.Context, files collection, todo chan<- *task) error {
+// taskQueue takes the tasks that must be sent. It has room for all.
+type taskQueue struct {
+	tasks   chan *task
+	lastNFO chan struct{}
+}
+
+func (q *taskQueue) add(t *task) {
+	if t.after, t.done = q.lastNFO, make(chan struct{}); originals.IsNFO(t.Source) {
+		q.lastNFO = t.done
+	}
+	q.tasks <- t
+}
+
+// check asks the server about the files, and puts those that must be sent into todo. Changed files come last, when it is
+// known how many they are, and which of the library's files have only moved.
+func (r *run) check(ctx context.Context, files collection, todo *taskQueue) error {
 	defer r.queue.SetActivity("")
-	checked := 0
+	var changed []*task
+	checked, moves := 0, false
 	for batch := range slices.Chunk(files, checkSize) {
 		r.queue.SetActivity(fmt.Sprintf("Comparing with the library: %d of %s", checked, progress.Files(len(files))))
 		checked += len(batch)
 		tasks := r.fingerprint(ctx, batch)
-		if err := r.ask(ctx, tasks); err != nil {
+		if err := r.compare(ctx, tasks); err != nil {
 			return err
 		}
 		for _, t := range tasks {
-			switch {
-			case t.ended:
-			case t.state == client.Present:
-				r.end(t.entry, present)
-			case t.state == client.Deleted && !r.SendDeleted:
-				r.end(t.entry, deleted)
-			case r.DryRun:
-				r.announce(t, "Would send", "Would replace")
-			default:
-				t.item = r.queue.Add(t.Source, t.Size)
-				todo <- t
+			if moves = moves || t.moved; t.isReplaceable() && !t.dropped {
+				changed = append(changed, t)
+			} else {
+				r.plan(t, todo)
 			}
 		}
 	}
+	for batch := range slices.Chunk(changed, checkSize) {
+		if !moves {
+			break
+		}
+		if err := r.compare(ctx, batch); err != nil {
+			return err
+		}
+	}
+	tooMany := !r.Replace && !r.KeepBoth && r.changed.add(changed)
+	for _, t := range changed {
+		if tooMany && t.isReplaceable() {
+			r.drop(t, errManyChanged)
+		}
+		r.plan(t, todo)
+	}
 	return ctx.Err()
+}
+
+// plan ends a task that needs no upload, and puts any other into todo.
+func (r *run) plan(t *task, todo *taskQueue) {
+	switch {
+	case t.dropped:
+	case t.isUndecided() && !r.Replace && !r.KeepBoth:
+		r.giveUp(t.entry, doubt(t.Doubt))
+	case t.State == client.Present && !t.isUndecided():
+		r.announcePresent(t)
+	case t.State == client.Deleted && !r.SendDeleted:
+		r.end(t.entry, deleted)
+	case r.DryRun && r.wish(t).Confirmed:
+		r.announce(t, "")
+	case r.DryRun:
+		r.announce(t, doubt(t.Doubt))
+	default:
+		t.item = r.queue.Add(t.Source, t.Size)
+		todo.add(t)
+	}
 }
 
 // fingerprint returns a task for each file that can be sent, in the same order.
@@ -71,13 +121,13 @@ func (r *run) fingerprint(ctx context.Context, files collection) []*task {
 			case ctx.Err() != nil:
 			case e.Size == 0:
 				r.fail(e, errEmpty)
-			case e.Size > r.maxSize:
-				r.fail(e, fmt.Errorf("it is too large: it has %s, and a file can have %s", teleplay.FormatSize(e.Size), teleplay.FormatSize(r.maxSize)))
+			case e.Size > r.limits.MaxSize:
+				r.fail(e, fmt.Errorf("it is too large: it has %s, and a file can have %s", teleplay.FormatSize(e.Size), teleplay.FormatSize(r.limits.MaxSize)))
 			default:
 				if sum, err := e.Fingerprint(); err != nil {
 					r.fail(e, err)
 				} else {
-					tasks[i] = &task{entry: e, fingerprint: sum}
+					tasks[i] = &task{entry: e, about: client.File{Source: e.Source, Size: e.Size, Fingerprint: sum, LocalPath: e.LocalPath(), Modified: e.Milliseconds()}}
 				}
 			}
 			return nil
@@ -85,40 +135,4 @@ func (r *run) fingerprint(ctx context.Context, files collection) []*task {
 	}
 	readers.Wait()
 	return slices.DeleteFunc(tasks, func(t *task) bool { return t == nil })
-}
-
-// ask sets the state of each task. If the server refuses the request, ask halves it until it knows for which files.
-func (r *run) ask(ctx context.Context, tasks []*task) error {
-	if len(tasks) == 0 {
-		return nil
-	}
-	files := make([]client.File, len(tasks))
-	for i, t := range tasks {
-		files[i] = client.File{Source: t.Source, Size: t.Size, Fingerprint: t.fingerprint}
-	}
-	var states []client.State
-	err := r.retry.Do(ctx, func() (err error) {
-		states, err = r.client.Check(ctx, files, r.DryRun)
-		return err
-	})
-	refusal, refused := errors.AsType[*client.StatusError](err)
-	switch {
-	case err == nil:
-		r.waits.end()
-		for i, t := range tasks {
-			t.state = states[i]
-		}
-	case r.endsRun(ctx, err):
-		return err
-	case refused && refusal.Status < 500 && len(tasks) > 1:
-		if err := r.ask(ctx, tasks[:len(tasks)/2]); err != nil {
-			return err
-		}
-		return r.ask(ctx, tasks[len(tasks)/2:])
-	default:
-		for _, t := range tasks {
-			r.fail(t.entry, err)
-		}
-	}
-	return nil
 }

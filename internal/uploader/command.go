@@ -4,7 +4,7 @@
 // A run has these steps:
 //  1. Package client checks the server and logs in.
 //  2. Package originals finds the files. A file that may still be written waits (collection.go).
-//  3. The server says which files it has, by their fingerprints (check.go).
+//  3. The server says which files it has, by their fingerprints and hashes (check.go, compare.go).
 //  4. Package transfer sends the others, while package progress shows how far they are (run.go).
 //  5. The summary names what is missing (results.go). With --watch, the steps 2 to 4 repeat until then.
 package uploader
@@ -38,7 +38,9 @@ type Command struct {
 	Watch       bool   `xor:"mode" help:"Keep running, and send new and changed files."`
 	DryRun      bool   `xor:"mode" help:"Only say what would be sent."`
 	Limit       string `placeholder:"RATE" help:"The highest speed, like 2MB/s or 20Mbit."`
-	KeepBoth    bool   `help:"Keep the old file if a file has changed, instead of moving it to the trash."`
+	KeepBoth    bool   `xor:"decision" help:"Keep the old file if a file has changed, instead of moving it to the trash."`
+	Replace     bool   `xor:"decision" help:"Replace the old file also if the new one is doubtful, or if many files have changed."`
+	Verify      Verify `help:"Compare each file in full, whatever its date is. --verify=telegram also reads it back from Telegram."`
 	SendDeleted bool   `help:"Also send the files that were sent before and then deleted in the library."`
 }
 
@@ -88,7 +90,7 @@ func (s System) isTerminal() bool {
 }
 
 // Execute runs the command until it is done or ctx ends. The exit status is 0 if no file is missing in the
-// library, 2 if the command line is wrong, and otherwise 1. problem is then the line for standard error.
+// library or needs a decision, 2 if the command line is wrong, and otherwise 1. problem is then the line for standard error.
 func (c Command) Execute(ctx context.Context, sys System) (status int, problem string) {
 	s, err := c.settings(sys)
 	if err != nil {

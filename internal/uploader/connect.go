@@ -8,7 +8,7 @@ import (
 	"github.com/teleplay/teleplay/internal/uploader/client"
 )
 
-// connect checks the server, logs in if needed, and learns the size of the largest file.
+// connect checks the server, logs in if needed, and learns its limits.
 func (r *run) connect(ctx context.Context) error {
 	logins := client.Logins{Dir: r.dir}
 	// A wrong address must fail at once. But a watch that starts with its machine waits for a server that it knows.
@@ -19,16 +19,16 @@ func (r *run) connect(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	readMaxSize := func() (err error) {
-		r.maxSize, err = r.client.MaxSize(ctx)
+	readLimits := func() (err error) {
+		r.limits, err = r.client.Limits(ctx)
 		return err
 	}
-	if err = r.retry.Do(ctx, readMaxSize); errors.Is(err, client.ErrNotLoggedIn) {
+	if err = r.retry.Do(ctx, readLimits); errors.Is(err, client.ErrNotLoggedIn) {
 		if err := r.client.LogIn(ctx, deviceName(), r.retry, r.showCode); err != nil {
 			return err
 		}
 		r.display.Printf("Logged in.")
-		err = r.retry.Do(ctx, readMaxSize)
+		err = r.retry.Do(ctx, readLimits)
 	}
 	if err != nil || r.token != "" || r.DryRun {
 		return err

@@ -12,56 +12,71 @@ import (
 	"github.com/teleplay/teleplay/internal/uploader/progress"
 )
 
-// maxRepeated is how many of the files that were not sent the summary names again.
-const maxRepeated = 20
+const (
+	// maxRepeated is how many of the files with a problem the summary names again.
+	maxRepeated = 20
+	// maxUnfinished is how many files it names that an error has kept from being tried.
+	maxUnfinished = 1000
+)
 
 // outcome is how a file has ended without a problem.
 type outcome int
 
 const (
-	sent     outcome = iota
-	replaced         // sent in the place of an older file
-	present          // the library has it already
-	deleted          // somebody has deleted it in the library
+	sent       outcome = iota
+	replaced           // sent in the place of an older file
+	repaired           // sent in the place of a file whose post was gone
+	decided            // it was in the library beside an older file, and a flag has said what to do
+	present            // the library has it already
+	verified           // present, and compared in full
+	unverified         // present, but the library has no hash to compare it with
+	moved              // counted besides one of these three: the original has another path now
+	deleted            // somebody has deleted it in the library
 	outcomes
 )
 
 // results counts files and bytes for the summary. Several goroutines may use it at once.
 type results struct {
-	mu       sync.Mutex
-	files    [outcomes]int
-	bytes    int64 // of the files that were sent
-	litter   int
-	problems map[string]string // why a file or folder is missing, by its path
+	mu              sync.Mutex
+	files           [outcomes]int
+	bytes           int64 // of the files that were sent
+	litter, ignored int
+	problems        map[string]problem // by the path of the file or folder
+}
+
+// problem says why a file is missing in the library, or why it stays beside its earlier version.
+type problem struct {
+	reason    string
+	undecided bool // true = the second
 }
 
 func (r *results) count(f originals.File, how outcome) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.files[how]++
-	if how == sent || how == replaced {
+	if how == sent || how == replaced || how == repaired {
 		r.bytes += f.Size
 	}
 	delete(r.problems, f.Path)
 }
 
 // addProblem reports whether the problem is new.
-func (r *results) addProblem(path, reason string) bool {
+func (r *results) addProblem(path string, p problem) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	old := r.problems[path]
-	r.problems[path] = reason
-	return old != reason
+	r.problems[path] = p
+	return old != p
 }
 
 // newSearch forgets the problems of the paths that a search no longer finds. It must be the first call.
 func (r *results) newSearch(found originals.Found) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	kept := map[string]string{}
+	kept := map[string]problem{}
 	keep := func(path string) {
-		if reason, ok := r.problems[path]; ok {
-			kept[path] = reason
+		if p, ok := r.problems[path]; ok {
+			kept[path] = p
 		}
 	}
 	for _, f := range found.Files {
@@ -70,11 +85,12 @@ func (r *results) newSearch(found originals.Found) {
 	for _, p := range found.Problems {
 		keep(p.Path)
 	}
-	r.problems, r.litter = kept, found.Litter
+	r.problems, r.litter, r.ignored = kept, found.Litter, found.Ignored
 }
 
-// summarize prints the summary, and returns an error if a file is missing. open has the files that have not ended.
-func (r *results) summarize(d *progress.Display, open collection, dryRun bool, took time.Duration) error {
+// summarize prints the summary, and returns an error if a file is missing or needs a decision. open has the files that have
+// not ended, which it names unless a person has interrupted the run.
+func (r *results) summarize(d *progress.Display, open collection, dryRun, interrupted bool, took time.Duration) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	line := func(n int, format string) {
@@ -83,27 +99,55 @@ func (r *results) summarize(d *progress.Display, open collection, dryRun bool, t
 		}
 	}
 	d.Printf("")
-	if n := r.files[sent] + r.files[replaced]; dryRun {
+	if n := r.files[sent] + r.files[replaced] + r.files[repaired]; dryRun {
 		d.Printf("Would send: %s, %s", progress.Files(n), teleplay.FormatSize(r.bytes))
 	} else {
 		d.Printf("Sent: %s, %s, in %s", progress.Files(n), teleplay.FormatSize(r.bytes), progress.Duration(took))
 	}
 	line(r.files[replaced], "Of these, in place of an older file: %s (--keep-both keeps the older files out of the trash)")
-	line(r.files[present], "In the library already: %s")
+	line(r.files[repaired], "Of these, because a post was gone: %s")
+	line(r.files[decided], "Decided: %s")
+	line(r.files[present]+r.files[verified]+r.files[unverified], "In the library already: %s")
+	line(r.files[moved], "Of these, renamed or moved on this machine: %s")
+	line(r.files[verified], "Of these, compared in full and equal: %s")
+	line(r.files[unverified], "Of these, not compared in full, because the library has no hash: %s (--verify=telegram compares them)")
 	line(r.files[deleted], "Skipped because they were deleted in the library: %s (--send-deleted sends them)")
 	line(r.litter, "Left out as system files or unfinished downloads: %s")
-	open = slices.DeleteFunc(slices.Clone(open), func(e *entry) bool { return r.problems[e.Path] != "" })
-	line(len(open), "Not finished: %s")
-	line(len(r.problems), "Not sent: %s")
-	for i, path := range slices.Sorted(maps.Keys(r.problems)) {
-		if i == maxRepeated {
-			d.Printf("  and %d more, which are named above", len(r.problems)-i)
-			break
+	line(r.ignored, "Left out by .ignore or .plexignore: %s")
+
+	var unfinished, unsent, undecided []string
+	for _, e := range open {
+		if _, named := r.problems[e.Path]; !named {
+			unfinished = append(unfinished, e.Path)
 		}
-		d.Printf("  %s: %s", path, r.problems[path])
 	}
-	if n := len(open) + len(r.problems); n > 0 {
+	for _, path := range slices.Sorted(maps.Keys(r.problems)) {
+		if p := r.problems[path]; p.undecided {
+			undecided = append(undecided, path+": "+p.reason)
+		} else {
+			unsent = append(unsent, path+": "+p.reason)
+		}
+	}
+	if line(len(unfinished), "Not finished: %s"); !interrupted {
+		printList(d, unfinished, maxUnfinished, "")
+	}
+	line(len(unsent), "Not sent: %s")
+	printList(d, unsent, maxRepeated, ", which are named above")
+	line(len(undecided), "Both versions stay until you decide: %s (--replace removes the old one, --keep-both leaves both)")
+	printList(d, undecided, maxRepeated, ", which are named above")
+	if n := len(unfinished) + len(unsent); n > 0 {
 		return fmt.Errorf("%s could not be sent", progress.Files(n))
+	} else if len(undecided) > 0 {
+		return fmt.Errorf("decide about %s: look at both versions, then run the command with --replace or --keep-both", progress.Files(len(undecided)))
 	}
 	return nil
+}
+
+func printList(d *progress.Display, lines []string, most int, aboutRest string) {
+	for _, line := range lines[:min(len(lines), most)] {
+		d.Printf("  %s", line)
+	}
+	if len(lines) > most {
+		d.Printf("  and %d more%s", len(lines)-most, aboutRest)
+	}
 }

@@ -11,7 +11,6 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/internal/uploader/client"
 	"github.com/teleplay/teleplay/internal/uploader/originals"
@@ -40,14 +39,16 @@ type run struct {
 	queue   progress.Queue
 	results results
 	waits   waits
-	maxSize int64 // of a file, in bytes
+	limits  client.Limits
 
 	files    collection
+	places   originals.Places
+	changed  changedFiles
 	searched bool // true = files is the result of a complete search
 }
 
 func newRun(s settings, sys System) *run {
-	r := &run{settings: s, display: progress.New(sys.Stdout, sys.isTerminal())}
+	r := &run{settings: s, display: progress.New(sys.Stdout, sys.isTerminal()), changed: changedFiles{}}
 	r.waits.display = r.display
 	r.retry = client.Retry{Forever: s.Watch, OnWait: r.waits.show}
 	r.client = client.New(client.Options{Server: s.server, Token: s.token, Logins: client.Logins{Dir: s.dir}, Transport: sys.Transport})
@@ -86,7 +87,7 @@ func (r *run) execute(ctx context.Context) error {
 	shown.Wait()
 
 	left := r.files.open()
-	missing := r.results.summarize(r.display, left, r.DryRun, time.Since(began))
+	missing := r.results.summarize(r.display, left, r.DryRun, ctx.Err() != nil, time.Since(began))
 	switch {
 	case ctx.Err() != nil && (len(left) > 0 || !r.searched):
 		return errInterrupted
@@ -109,7 +110,7 @@ func (r *run) find(ctx context.Context) error {
 			r.display.Printf("Left out: %s: it belongs to a system, or is an unfinished download", path)
 		}
 	}
-	r.files, r.searched = r.files.update(found.Files), true
+	r.files, r.places, r.searched = r.files.update(found.Files), found.Places, true
 	r.results.newSearch(found)
 	for _, p := range found.Problems {
 		r.showProblem(p.Path, p.Err)
@@ -179,6 +180,7 @@ func (r *run) watch(ctx context.Context) error {
 			return err
 		}
 		if first {
+			r.Replace = false // a person has decided only about the files that exist now
 			r.display.Printf("Watching for new and changed files. Stop with Ctrl-C.")
 		}
 		r.queue.Reset()
@@ -193,15 +195,15 @@ func (r *run) watch(ctx context.Context) error {
 func (r *run) sendReady(ctx context.Context) error {
 	ready := slices.DeleteFunc(r.files.open(), func(e *entry) bool { return e.untilReady() > 0 && !r.DryRun })
 	// The check does not wait for the senders, so that the time left soon counts all files.
-	todo := make(chan *task, len(ready))
+	todo := &taskQueue{tasks: make(chan *task, len(ready))}
 	group, ctx := errgroup.WithContext(ctx)
 	group.Go(func() error {
-		defer close(todo)
+		defer close(todo.tasks)
 		return r.check(ctx, ready, todo)
 	})
 	for range filesAtOnce {
 		group.Go(func() error {
-			for t := range todo {
+			for t := range todo.tasks {
 				if err := r.send(ctx, t); err != nil {
 					return err
 				}
@@ -214,9 +216,17 @@ func (r *run) sendReady(ctx context.Context) error {
 
 // send sends one file. It fails only if the run cannot continue.
 func (r *run) send(ctx context.Context, t *task) error {
+	defer close(t.done)
+	if t.after != nil {
+		select {
+		case <-t.after:
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
 	last := client.Upload{Missing: []client.Range{{End: t.Size}}}
-	err := r.sender.Send(ctx, transfer.Job{
-		File: t.File, Fingerprint: t.fingerprint, Replace: r.replaces(t),
+	u, err := r.sender.Send(ctx, transfer.Job{
+		File: t.File, About: t.about, Wish: r.wish(t),
 		OnProgress: func(u client.Upload) {
 			if u.MissingBytes() < last.MissingBytes() || u.FileID != 0 {
 				r.waits.end()
@@ -226,10 +236,13 @@ func (r *run) send(ctx context.Context, t *task) error {
 		},
 	})
 	t.item.End(err == nil)
+	if err == nil && r.Verify == VerifyTelegram && !t.readBack {
+		err = r.verifySent(ctx, t, u)
+	}
 	switch {
 	case err == nil:
 		t.sent = true
-		r.announce(t, "Sent", "Replaced")
+		r.announce(t, doubt(u.Doubt))
 	case r.endsRun(ctx, err):
 		return err
 	default:
@@ -238,48 +251,6 @@ func (r *run) send(ctx context.Context, t *task) error {
 	return nil
 }
 
-func (r *run) replaces(t *task) bool { return t.state == client.Changed && !r.KeepBoth }
-
 func (r *run) endsRun(ctx context.Context, err error) bool {
 	return ctx.Err() != nil || client.IsFatal(err) || errors.Is(err, client.ErrGaveUp)
-}
-
-// announce ends a file that was sent, and prints its line with one of two verbs.
-func (r *run) announce(t *task, sends, replaces string) {
-	verb, how, remark := sends, sent, ""
-	if r.replaces(t) {
-		verb, how, remark = replaces, replaced, "; the old file goes to the trash"
-	} else if t.state == client.Changed {
-		remark = "; the old file stays"
-	} else if t.state == client.Taken {
-		remark = "; another person's file with this name stays"
-	}
-	r.display.Printf("%s %s (%s%s)", verb, t.Source, teleplay.FormatSize(t.Size), remark)
-	r.end(t.entry, how)
-}
-
-func (r *run) end(e *entry, how outcome) {
-	e.ended = true
-	r.results.count(e.File, how)
-}
-
-// fail ends a file with an error. A file that has changed waits again instead, unless this is a dry run.
-func (r *run) fail(e *entry, err error) {
-	if errors.Is(err, originals.ErrChanged) && !r.DryRun {
-		e.seen, e.quiet = time.Now(), max(e.quiet, longQuiet)
-		return
-	}
-	r.giveUp(e, err)
-}
-
-func (r *run) giveUp(e *entry, err error) {
-	e.failed()
-	r.showProblem(e.Path, err)
-}
-
-// showProblem names a file that was not sent, unless it was named for the same reason before.
-func (r *run) showProblem(path string, err error) {
-	if r.results.addProblem(path, err.Error()) {
-		r.display.Printf("Not sent: %s: %v", path, err)
-	}
 }

@@ -13,8 +13,11 @@ import (
 	"net"
 	"net/http"
 	"net/url"
+	"strings"
 	"sync/atomic"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/fingerprint"
 )
 
 const (
@@ -23,7 +26,9 @@ const (
 	// connectTimeout is how long a connection, and the first request to a server, may take.
 	connectTimeout = 10 * time.Second
 	// maxResponse is the size of the longest response that is read, in bytes.
-	maxResponse = 8 << 20
+	maxResponse = 32 << 20
+	// headerChecksums protects requests and responses from damage on the way. Older servers neither read nor send it.
+	headerChecksums = "Upload-Checksums"
 )
 
 // Options configure a Client.
@@ -36,9 +41,10 @@ type Options struct {
 
 // Client talks to one server. Several goroutines may use it at once.
 type Client struct {
-	o       Options
-	http    *http.Client
-	current atomic.Pointer[login] // the saved login as it was last read
+	o        Options
+	http     *http.Client
+	current  atomic.Pointer[login] // the saved login as it was last read
+	accepted atomic.Bool           // true = the server has accepted Options.Token before
 }
 
 // New returns a client. It sends nothing yet.
@@ -65,18 +71,24 @@ func (c *Client) Close() { c.http.CloseIdleConnections() }
 type request struct {
 	method, path string
 	header       map[string]string
-	json         any              // the body; nil = none, or content
-	content      func() io.Reader // returns the bytes of a file for the body
-	size         int64            // number of bytes in content
-	timeout      time.Duration    // how long the request may make no progress; 0 = callTimeout
+	json         any               // the body; nil = none, or content
+	content      func() io.Reader  // returns the bytes of a file for the body
+	sums         []fingerprint.Sum // for headerChecksums; a JSON body gets its own
+	size         int64             // number of bytes in content
+	timeout      time.Duration     // how long the request may make no progress; 0 = callTimeout
 }
 
 // call sends a request with the login, which it refreshes if needed, and decodes the response into out.
 func (c *Client) call(ctx context.Context, r request, out any) error {
 	if c.o.Token != "" {
 		err := c.send(ctx, r, c.o.Token, out)
+		if HasStatus(err, http.StatusUnauthorized) && c.accepted.Load() { // the token may have been damaged on its way
+			err = c.send(ctx, r, c.o.Token, out)
+		}
 		if HasStatus(err, http.StatusUnauthorized) {
 			return ErrTokenRefused
+		} else if err == nil {
+			c.accepted.Store(true)
 		}
 		return err
 	}
@@ -120,10 +132,17 @@ func (c *Client) send(ctx context.Context, r request, token string, out any) err
 		return &NetworkError{cmp.Or(context.Cause(limited), withoutAddresses(err))}
 	case res.StatusCode >= 300:
 		return newStatusError(res, body)
+	case !isIntact(req, res, body):
+		return errDamagedResponse
 	case out != nil && json.Unmarshal(body, out) != nil:
 		return &NetworkError{errNotTelePlay}
 	}
 	return nil
+}
+
+func isIntact(req *http.Request, res *http.Response, body []byte) bool {
+	checksum := res.Header.Get(headerChecksums)
+	return checksum == "" || checksum == fingerprint.SumOf(append([]byte(req.Header.Get(headerChecksums)), body...)).Checksum()
 }
 
 // withoutAddresses returns the cause of an error of the network, without the URL and the sockets.
@@ -146,7 +165,7 @@ func (c *Client) newRequest(ctx context.Context, r request, token string, onProg
 		if err != nil {
 			return nil, err
 		}
-		body, kind = bytes.NewReader(b), "application/json"
+		body, kind, r.sums = bytes.NewReader(b), "application/json", []fingerprint.Sum{fingerprint.SumOf(b)}
 	}
 	req, err := http.NewRequestWithContext(ctx, r.method, c.o.Server+r.path, body)
 	if err != nil {
@@ -161,6 +180,13 @@ func (c *Client) newRequest(ctx context.Context, r request, token string, onProg
 	}
 	if token != "" {
 		req.Header.Set("Authorization", "Bearer "+token)
+	}
+	var checksums []string
+	for _, sum := range r.sums {
+		checksums = append(checksums, sum.Checksum())
+	}
+	if checksums != nil {
+		req.Header.Set(headerChecksums, strings.Join(checksums, ","))
 	}
 	for name, value := range r.header {
 		req.Header.Set(name, value)

@@ -20,6 +20,14 @@ var (
 // errNotTelePlay is the cause of a NetworkError if something else has answered, such as the login page of a Wi-Fi.
 var errNotTelePlay = errors.New("the response is not from TelePlay")
 
+var errDamagedResponse = errors.New("the server's response was damaged on its way")
+
+// IsDamage reports whether err means that the network has changed a request or its response.
+func IsDamage(err error) bool {
+	e, ok := errors.AsType[*StatusError](err)
+	return ok && e.Code == "wrong_checksum" || errors.Is(err, errDamagedResponse)
+}
+
 // IsFatal reports whether no further request can succeed after err.
 func IsFatal(err error) bool {
 	return errors.Is(err, ErrNotLoggedIn) || errors.Is(err, ErrTokenRefused) || errors.Is(err, ErrLoginFile) || errors.Is(err, ErrTooOld)

@@ -106,13 +106,13 @@ func TestLoginIsSavedForItsServerOnly(t *testing.T) {
 		if info, err := os.Stat(filepath.Join(s.dir, "logins.json")); err != nil || info.Mode() != 0o600 || logins.LastServer() != address {
 			t.Errorf("the file is %v (%v), and has the server %q", info, err, logins.LastServer())
 		}
-		if _, err := s.command().MaxSize(t.Context()); err != nil {
+		if _, err := s.command().Limits(t.Context()); err != nil {
 			t.Errorf("the next command is not logged in: %v", err)
 		}
 		other := client.New(client.Options{Server: "http://localhost:8001", Logins: logins, Transport: handler(func(http.ResponseWriter, *http.Request) {
 			t.Error("another server got a request")
 		})})
-		if _, err := other.MaxSize(t.Context()); !errors.Is(err, client.ErrNotLoggedIn) {
+		if _, err := other.Limits(t.Context()); !errors.Is(err, client.ErrNotLoggedIn) {
 			t.Errorf("a request to another server gives %v", err)
 		}
 	})
@@ -124,7 +124,7 @@ func TestRedirectIsNotFollowed(t *testing.T) {
 		requests++
 		http.Redirect(w, r, "http://localhost:8001/", http.StatusTemporaryRedirect)
 	})})
-	if _, err := c.MaxSize(t.Context()); err == nil || requests != 1 {
+	if _, err := c.Limits(t.Context()); err == nil || requests != 1 {
 		t.Errorf("there were %d requests, and the error %v", requests, err)
 	}
 }
@@ -143,7 +143,7 @@ func TestCommandsAtOnceRefreshOnce(t *testing.T) {
 				var requests sync.WaitGroup
 				for i := range 6 {
 					requests.Go(func() {
-						if _, err := commands[i%2].MaxSize(t.Context()); err != nil {
+						if _, err := commands[i%2].Limits(t.Context()); err != nil {
 							t.Errorf("%s: %v", name, err)
 						}
 					})
@@ -162,10 +162,10 @@ func TestInterruptedRefreshKeepsTheLogin(t *testing.T) {
 		s.expired = true
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second/2)
 		defer cancel()
-		if _, err := s.command().MaxSize(ctx); !errors.Is(err, context.DeadlineExceeded) {
+		if _, err := s.command().Limits(ctx); !errors.Is(err, context.DeadlineExceeded) {
 			t.Errorf("the interrupted request gives %v", err)
 		}
-		if _, err := s.command().MaxSize(t.Context()); err != nil {
+		if _, err := s.command().Limits(t.Context()); err != nil {
 			t.Errorf("the next command gives %v", err)
 		}
 	})
@@ -182,7 +182,7 @@ func TestWaitForTheLockIsAnOutage(t *testing.T) {
 		var requests sync.WaitGroup
 		for range 5 {
 			requests.Go(func() {
-				if _, err := c.MaxSize(t.Context()); !client.IsOutage(err) {
+				if _, err := c.Limits(t.Context()); !client.IsOutage(err) {
 					t.Errorf("a request to a silent server gives %v, want an outage", err)
 				}
 			})
@@ -199,7 +199,7 @@ func TestEndedOrDamagedLoginIsForgotten(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			s := loggedIn(t)
 			spoil(s)
-			if _, err := s.command().MaxSize(t.Context()); !errors.Is(err, client.ErrNotLoggedIn) || (client.Logins{Dir: s.dir}).Has(address) {
+			if _, err := s.command().Limits(t.Context()); !errors.Is(err, client.ErrNotLoggedIn) || (client.Logins{Dir: s.dir}).Has(address) {
 				t.Errorf("the request gives %v, want that the login is gone", err)
 			}
 		})

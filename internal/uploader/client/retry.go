@@ -20,6 +20,8 @@ const (
 	countedWait = 30 * time.Second
 	// maxFaults is how often a request is repeated after an error that may concern only this request.
 	maxFaults = 5
+	// maxDamaged is how often it is repeated, without a pause, if it or its response was damaged on the way.
+	maxDamaged = 10
 )
 
 // ErrGaveUp means that an outage has lasted for OutageLimit.
@@ -33,7 +35,7 @@ type Retry struct {
 
 	began, deadline time.Time // of the current outage
 	pause           time.Duration
-	faults          int
+	faults, damaged int
 }
 
 // Progress tells r that the task has advanced, so that earlier errors no longer count.
@@ -45,6 +47,11 @@ func (r *Retry) Wait(ctx context.Context, err error) error {
 		r.began, r.deadline = time.Now(), time.Now().Add(OutageLimit)
 	}
 	switch {
+	case IsDamage(err):
+		if r.damaged++; r.damaged > maxDamaged {
+			return fmt.Errorf("the network to the server changes the data again and again: %w", err)
+		}
+		return ctx.Err()
 	case HasStatus(err, http.StatusInternalServerError) || HasStatus(err, http.StatusConflict) || errors.Is(err, ErrUploadGone):
 		if r.faults++; r.faults > maxFaults {
 			return err

@@ -12,6 +12,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/fingerprint"
 )
 
 const (
@@ -24,24 +26,6 @@ const (
 // ErrUploadGone means that the server no longer has an upload, so that it must begin again.
 var ErrUploadGone = errors.New("the server has dropped the upload")
 
-// File describes a file to the server.
-type File struct {
-	Source      string `json:"source"` // path in the library, with "/"
-	Size        int64  `json:"size"`
-	Fingerprint string `json:"fingerprint"`
-}
-
-// State says what the library knows about a File.
-type State string
-
-const (
-	Unknown State = "new"
-	Present State = "present" // the library has it, perhaps in another place
-	Deleted State = "deleted" // it was sent before, and somebody has deleted it
-	Changed State = "changed" // the library has another content from this source
-	Taken   State = "taken"   // like Changed, but the other content is another person's, and cannot be replaced
-)
-
 // Range is a range of bytes. End is the offset after its last byte.
 type Range struct{ Start, End int64 }
 
@@ -52,6 +36,10 @@ type Upload struct {
 	FileID         int32   `json:"file_id"` // 0 = the file is not in the library yet
 	PostsLeft      int     `json:"posts_left"`
 	SecondsPerPost float64 `json:"seconds_per_post"` // 0 = no limit is known
+	// ReceivedHash is the hash of the parts that are not missing. Only Begin returns it; "" = unknown.
+	ReceivedHash string `json:"received_hash"`
+	Hash         string // of the file in the library; "" = unknown
+	Doubt        string // why the file in the library has not replaced its earlier version; "" = nothing is left to decide
 }
 
 // MissingBytes returns how many bytes the server lacks.
@@ -88,53 +76,45 @@ func lacksRoute(e *StatusError) bool {
 	return e.Detail != "" && (e.Status == http.StatusNotFound || e.Status == http.StatusMethodNotAllowed)
 }
 
-// MaxSize returns the size of the largest file that the server takes. It fails if the login may not upload.
-func (c *Client) MaxSize(ctx context.Context) (int64, error) {
-	var out struct {
-		MaxSize int64 `json:"max_size"`
-	}
-	err := c.call(ctx, request{method: "GET", path: "/api/uploads"}, &out)
-	return out.MaxSize, err
+// Limits says what the server allows.
+type Limits struct {
+	MaxSize int64 `json:"max_size"` // of a file, in bytes
+	NoTrash bool  `json:"no_trash"`
 }
 
-// Check returns the state of each file, in the same order. Unless dryRun is set, the server remembers
-// the sources of the files that it has.
-func (c *Client) Check(ctx context.Context, files []File, dryRun bool) ([]State, error) {
-	var out struct {
-		Files []struct {
-			State State
-			Stays bool
-		}
-	}
-	err := c.call(ctx, request{method: "POST", path: checkPath, json: map[string]any{"folder_id": 0, "files": files, "dry_run": dryRun}}, &out)
-	if HasStatus(err, http.StatusMethodNotAllowed) {
-		return nil, ErrTooOld // the leader is older than the node that has answered Probe
-	} else if err != nil {
-		return nil, err
-	} else if len(out.Files) != len(files) {
-		return nil, fmt.Errorf("the server has answered for %d files instead of %d", len(out.Files), len(files))
-	}
-	states := make([]State, len(files))
-	for i, f := range out.Files {
-		if states[i] = f.State; f.Stays {
-			states[i] = Taken
-		}
-	}
-	return states, nil
+// Limits fails if the login may not upload.
+func (c *Client) Limits(ctx context.Context) (l Limits, err error) {
+	err = c.call(ctx, request{method: "GET", path: "/api/uploads"}, &l)
+	return l, err
 }
 
-// Begin begins an upload, or returns the one that the server has for this file. With replace, the file that
-// Check calls changed goes to the trash when this one is complete.
-func (c *Client) Begin(ctx context.Context, f File, replace bool) (u Upload, err error) {
-	pair := func(name, value string) string { return name + " " + base64.StdEncoding.EncodeToString([]byte(value)) }
-	name := strings.ReplaceAll(path.Base(f.Source), `\`, "_") // the server would cut the name there
-	about := []string{pair("filename", name), pair("source", f.Source), pair("fingerprint", f.Fingerprint)}
-	if replace {
-		about = append(about, pair("replace", "1"))
+// Wish says what becomes of the file that Check calls changed.
+type Wish struct {
+	Replace   bool // true = it goes to the trash when the upload is complete, unless the server has a doubt
+	Confirmed bool // true = a person has chosen the value of Replace, so no doubt counts
+}
+
+// Begin begins an upload, or returns the one that the server has for this file.
+func (c *Client) Begin(ctx context.Context, f File, w Wish) (u Upload, err error) {
+	var about []string
+	add := func(name, value string, wanted bool) {
+		if wanted {
+			about = append(about, name+" "+base64.StdEncoding.EncodeToString([]byte(value)))
+		}
 	}
-	err = c.call(ctx, request{method: "POST", path: "/api/uploads", header: map[string]string{
-		"Tus-Resumable": "1.0.0", "Upload-Length": strconv.FormatInt(f.Size, 10), "Upload-Metadata": strings.Join(about, ","),
-	}}, &u)
+	add("filename", strings.ReplaceAll(path.Base(f.Source), `\`, "_"), true) // the server would cut the name there
+	add("source", f.Source, true)
+	add("fingerprint", f.Fingerprint, true)
+	add("local_path", f.LocalPath, f.LocalPath != "")
+	add("modified", strconv.FormatInt(f.Modified, 10), f.Modified != 0)
+	add("hash", f.Hash, f.Hash != "")
+	add("replace", "1", w.Replace)
+	add("confirmed", "1", w.Confirmed)
+	length, metadata := strconv.FormatInt(f.Size, 10), strings.Join(about, ",")
+	err = c.call(ctx, request{
+		method: "POST", path: "/api/uploads", sums: []fingerprint.Sum{fingerprint.SumOf([]byte(length + " " + metadata))},
+		header: map[string]string{"Tus-Resumable": "1.0.0", "Upload-Length": length, "Upload-Metadata": metadata},
+	}, &u)
 	return u, err
 }
 
@@ -143,10 +123,10 @@ func (c *Client) Upload(ctx context.Context, id int32) (Upload, error) {
 	return c.callUpload(ctx, id, request{method: "GET"})
 }
 
-// SendPiece sends the bytes of a range, and returns when Telegram has them. It calls content for each try.
-func (c *Client) SendPiece(ctx context.Context, id int32, r Range, content func() io.Reader) (Upload, error) {
+// SendPiece sends the bytes of a range whose parts have these sums, and returns when Telegram has them. It calls content for each try.
+func (c *Client) SendPiece(ctx context.Context, id int32, r Range, sums []fingerprint.Sum, content func() io.Reader) (Upload, error) {
 	return c.callUpload(ctx, id, request{
-		method: "PUT", path: fmt.Sprint("/pieces/", r.Start), content: content, size: r.End - r.Start, timeout: pieceTimeout,
+		method: "PUT", path: fmt.Sprint("/pieces/", r.Start), sums: sums, content: content, size: r.End - r.Start, timeout: pieceTimeout,
 	})
 }
 
@@ -169,6 +149,8 @@ func (c *Client) callUpload(ctx context.Context, id int32, r request) (u Upload,
 	r.path = fmt.Sprint("/api/uploads/", id, r.path)
 	if err = c.call(ctx, r, &u); HasStatus(err, http.StatusNotFound) {
 		err = ErrUploadGone
+	} else if err == nil && u.ID != id {
+		err = errDamagedResponse
 	}
 	return u, err
 }

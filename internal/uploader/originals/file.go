@@ -26,6 +26,9 @@ type Version struct {
 
 func versionOf(info fs.FileInfo) Version { return Version{info.Size(), info.ModTime().UnixNano()} }
 
+// Milliseconds returns the date as the server stores it.
+func (v Version) Milliseconds() int64 { return v.Modified / int64(time.Millisecond) }
+
 // Age returns the time since the last change. It is negative for a date in the future.
 func (v Version) Age() time.Duration { return time.Since(time.Unix(0, v.Modified)) }
 

@@ -12,6 +12,7 @@ import (
 	"path"
 	"path/filepath"
 	"slices"
+	"strings"
 	"syscall"
 )
 
@@ -36,16 +37,19 @@ type Problem struct {
 
 // Found is the result of Find.
 type Found struct {
-	Files    []File // in the order of the paths and of their names; no two have the same Source
+	Files    []File // in the order of the paths and of their names, but NFO files first in each folder; no two have the same Source
+	Places   Places
 	Problems []Problem
 	Litter   int      // number of files and folders that were left out
 	LeftOut  []string // those of them that are paths of the search
+	Ignored  int      // number of files that ignore files have left out
 }
 
 // Find returns all files below the paths, and follows links. Each path keeps its last name in the library, and
 // a path that is inside another one is found only there. Find fails only if ctx ends.
 func Find(ctx context.Context, s Search) (Found, error) {
 	w := walker{visited: map[string]bool{}, sources: map[string]string{}}
+	w.found.Places = Places{w.sources, map[string]string{}}
 	if s.Skip != "" {
 		w.skip, _ = os.Stat(s.Skip) // nil if there is no such folder
 	}
@@ -65,7 +69,7 @@ func Find(ctx context.Context, s Search) (Found, error) {
 			}
 		}
 	}
-	slices.SortStableFunc(roots, func(a, b root) int { return cmp.Compare(a.depth, b.depth) })
+	slices.SortStableFunc(roots, func(a, b root) int { return cmp.Or(cmp.Compare(a.depth, b.depth), nfoFirst(a.name, b.name)) })
 	for _, r := range roots {
 		if w.visited[r.real] {
 			continue
@@ -77,7 +81,9 @@ func Find(ctx context.Context, s Search) (Found, error) {
 				above = append(above, info)
 			}
 		}
-		w.visit(ctx, place{r.path, r.real, path.Join(s.Folder, libraryName(r.name))}, r.name, above)
+		p := place{path: r.path, real: r.real, source: path.Join(s.Folder, libraryName(r.name))}
+		w.found.Places.roots[p.source] = r.path
+		w.visit(ctx, p, r.name, above)
 	}
 	return w.found, ctx.Err()
 }
@@ -114,11 +120,12 @@ func parents(p string) iter.Seq[string] {
 	}
 }
 
-// place has the three paths of a file or folder.
+// place has the three paths of a file or folder, and the patterns that may leave it out.
 type place struct {
-	path   string // below the path that was given
-	real   string // below root.real
-	source string // in the library
+	path     string // below the path that was given
+	real     string // below root.real
+	source   string // in the library
+	ignoring ignoring
 }
 
 type walker struct {
@@ -146,6 +153,8 @@ func (w *walker) visit(ctx context.Context, p place, name string, above []fs.Fil
 		if w.found.Litter++; isRoot {
 			w.found.LeftOut = append(w.found.LeftOut, p.path)
 		}
+	case !isRoot && p.ignoring.ignores(isFolder):
+		w.ignore(ctx, p.path)
 	case errors.Is(err, syscall.ELOOP) || isFolder && slices.ContainsFunc(above, same):
 		w.refuse(p.path, errLoop)
 	case errors.Is(err, fs.ErrNotExist) && exists(p.path):
@@ -169,18 +178,51 @@ func (w *walker) visitFolder(ctx context.Context, p place, above []fs.FileInfo) 
 	if err != nil {
 		w.refuse(p.path, err)
 	}
-	for _, e := range entries {
+	ignoring, all, err := p.ignoring.read(p.path, entries)
+	if err != nil {
+		w.refuse(p.path, err)
+		return
+	} else if all {
+		w.ignore(ctx, p.path+string(filepath.Separator)) // with it, a link to the folder is followed
+		return
+	}
+	for _, e := range slices.SortedStableFunc(slices.Values(entries), func(a, b fs.DirEntry) int { return nfoFirst(a.Name(), b.Name()) }) {
+		name := e.Name()
 		if ctx.Err() != nil {
 			return
+		} else if slices.Contains(ignoreFiles, name) {
+			continue
 		}
-		name := e.Name()
 		// aria2 gives a download its last name at once, and keeps a second file until it is complete.
 		if _, unfinished := slices.BinarySearchFunc(entries, name+".aria2", func(e fs.DirEntry, name string) int { return cmp.Compare(e.Name(), name) }); unfinished {
 			w.found.Litter++
 			continue
 		}
-		w.visit(ctx, place{filepath.Join(p.path, name), filepath.Join(p.real, name), path.Join(p.source, libraryName(name))}, name, above)
+		w.visit(ctx, place{filepath.Join(p.path, name), filepath.Join(p.real, name), path.Join(p.source, libraryName(name)), ignoring.below(name)}, name, above)
 	}
+}
+
+// ignore counts a file, or the files in a folder.
+func (w *walker) ignore(ctx context.Context, path string) {
+	_ = filepath.WalkDir(path, func(_ string, e fs.DirEntry, err error) error {
+		if err == nil && !e.IsDir() && !slices.Contains(ignoreFiles, e.Name()) {
+			w.found.Ignored++
+		}
+		return ctx.Err()
+	})
+}
+
+// IsNFO reports whether a name is that of a file that describes a film or a series.
+func IsNFO(name string) bool { return strings.EqualFold(path.Ext(name), ".nfo") }
+
+func nfoFirst(a, b string) int {
+	switch {
+	case IsNFO(a) == IsNFO(b):
+		return 0
+	case IsNFO(a):
+		return -1
+	}
+	return 1
 }
 
 // exists reports whether a path exists, without following a link at its end.

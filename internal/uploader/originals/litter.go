@@ -25,8 +25,12 @@ var systemNames = []string{
 // unfinishedNames are patterns, in lower case, for files that get another name when they are complete.
 var unfinishedNames = []string{
 	"*.part", "*.partial", "*.crdownload", "*.download", "*.opdownload", "*.filepart", "*.!qb", "*.!ut", "*.aria2", "*.ytdl", "*.tmp",
+	"*.partial~", "*.backup~", "*.!sync", "*.bc!", "*.part-frag*", "*.rclonetmp",
 	".?*.???.??????", // rsync
 }
+
+// unfinishedFolders are such patterns for the folders in which programs for Usenet unpack and repair.
+var unfinishedFolders = []string{"_unpack_*", "_failed_*", "_unpack", "__admin__"}
 
 // isLitter reports whether a file or folder with this name is left out.
 func isLitter(name string, folder bool) bool {
@@ -35,5 +39,9 @@ func isLitter(name string, folder bool) bool {
 		ok, _ := path.Match(pattern, name)
 		return ok
 	}
-	return slices.ContainsFunc(systemNames, matches) || !folder && slices.ContainsFunc(unfinishedNames, matches)
+	unfinished := unfinishedNames
+	if folder {
+		unfinished = unfinishedFolders
+	}
+	return slices.ContainsFunc(systemNames, matches) || slices.ContainsFunc(unfinished, matches)
 }

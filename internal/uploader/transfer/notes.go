@@ -13,8 +13,8 @@ import (
 // noteLife is how long the note of an upload that nobody continues is kept.
 const noteLife = 30 * 24 * time.Hour
 
-// notes is a directory that says for each unfinished upload from which version of a file its bytes are. A
-// fingerprint cannot tell that: a file may change between its samples while the command does not run.
+// notes is a directory that says for each unfinished upload from which version of a file its bytes are. It is for
+// uploads of which the server has no hash, because it is older or was so at their beginning.
 //
 // Errors are ignored, because the command must also work for a user who can write nowhere.
 type notes struct {
@@ -26,10 +26,10 @@ func (n notes) path(f originals.File) string {
 	return filepath.Join(n.dir, fmt.Sprintf("%.16x", sha256.Sum256([]byte(n.server+"/"+f.Source))))
 }
 
-// contradict reports whether the upload of f has begun with another version of the file.
-func (n notes) contradict(f originals.File) bool {
+// confirm reports whether the upload of f is known to have begun with this version of the file.
+func (n notes) confirm(f originals.File) bool {
 	note, err := os.ReadFile(n.path(f))
-	return n.dir != "" && err == nil && string(note) != fmt.Sprint(f.Version)
+	return n.dir != "" && err == nil && string(note) == fmt.Sprint(f.Version)
 }
 
 func (n notes) write(f originals.File) {

@@ -2,10 +2,12 @@ package transfer
 
 import (
 	"context"
+	"errors"
 	"io"
 	"sync"
 
 	"github.com/teleplay/teleplay/internal/uploader/client"
+	"github.com/teleplay/teleplay/internal/uploader/originals"
 )
 
 // readSize is how many bytes pass the limit of speed at a time.
@@ -42,7 +44,7 @@ func (t *transfer) sendMissing(ctx context.Context) error {
 					return
 				}
 				stop()
-				if !t.line.failed(f, err) && (failure == nil || client.RetryAfter(err) > client.RetryAfter(failure)) {
+				if !t.line.failed(f, err) && (failure == nil || errors.Is(err, originals.ErrChanged) || client.RetryAfter(err) > client.RetryAfter(failure)) {
 					failure = err
 				}
 			})
@@ -71,9 +73,13 @@ func (t *transfer) pieceArrived(f flight, u client.Upload) error {
 
 // sendPiece returns the file's error, and not the network's, if the file cannot be read.
 func (t *transfer) sendPiece(ctx context.Context, id int32, piece client.Range) (client.Upload, error) {
+	sums, err := t.sums.Of(ctx, originals.Parts(piece.Start, piece.End))
+	if err != nil {
+		return client.Upload{}, err
+	}
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	return t.o.Client.SendPiece(ctx, id, piece, func() io.Reader {
+	return t.o.Client.SendPiece(ctx, id, piece, sums, func() io.Reader {
 		return &pieceReader{t: t, ctx: ctx, fail: cancel, rest: piece}
 	})
 }

@@ -6,11 +6,13 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"slices"
 	"time"
 
 	"golang.org/x/sync/semaphore"
 	"golang.org/x/time/rate"
 
+	"github.com/teleplay/teleplay/internal/fingerprint"
 	"github.com/teleplay/teleplay/internal/uploader/client"
 	"github.com/teleplay/teleplay/internal/uploader/originals"
 )
@@ -27,6 +29,7 @@ const (
 
 var (
 	errPartsExpire = errors.New("its parts expire in Telegram before it is complete: try again on a faster line")
+	errOtherBytes  = errors.New("the library has got other bytes than the file has: run the command again with --verify")
 	// errNotPosted stands for an answer to Finish that has neither a file nor missing bytes.
 	errNotPosted = &client.StatusError{Status: http.StatusServiceUnavailable, Detail: "The file waits for its post."}
 )
@@ -42,9 +45,9 @@ type Options struct {
 
 // Job is a file to send.
 type Job struct {
-	File        originals.File
-	Fingerprint string
-	Replace     bool // as for client.Begin
+	File  originals.File
+	About client.File
+	Wish  client.Wish
 	// OnProgress is called, by one goroutine at a time, with each new state of the upload.
 	OnProgress func(client.Upload)
 }
@@ -79,26 +82,38 @@ func New(o Options) *Sender {
 // Speed returns the measured bytes per second, or 0 if they are not known yet.
 func (s *Sender) Speed() float64 { return s.line.speed() }
 
-// Send returns nil when the file is in the library. If the file changes or vanishes, Send cancels its upload
+// Send returns the finished upload when the library has exactly the file's bytes. If the file changes or vanishes, Send cancels its upload
 // and returns the error from package originals. It returns client.ErrGaveUp only if no file makes progress.
-func (s *Sender) Send(ctx context.Context, job Job) error {
+func (s *Sender) Send(ctx context.Context, job Job) (client.Upload, error) {
 	file, err := job.File.Open()
 	if err != nil {
-		return err
+		return client.Upload{}, err
 	}
 	defer file.Close()
-	t := &transfer{Sender: s, job: job, file: file, retry: s.o.Retry}
+	t := &transfer{Sender: s, job: job, file: file, sums: file.Sums(), retry: s.o.Retry}
 	defer t.endTurn()
 	for err = t.try(ctx); err != nil; err = t.try(ctx) {
 		if errors.Is(err, client.ErrUploadGone) {
 			t.upload = client.Upload{}
 		}
 		if stop := t.retry.Wait(ctx, err); stop != nil {
-			return t.giveUp(ctx, stop, err)
+			return t.upload, t.giveUp(ctx, stop, err)
 		}
 	}
 	s.notes.remove(job.File)
-	return nil
+	return t.upload, t.compareResult(ctx)
+}
+
+// compareResult fails if the hash that the server has computed is not the file's.
+func (t *transfer) compareResult(ctx context.Context) error {
+	if t.upload.Hash == "" || !t.begun {
+		return nil
+	}
+	hash, err := t.sums.Hash(ctx)
+	if err == nil && hash != t.upload.Hash {
+		return errOtherBytes
+	}
+	return err
 }
 
 // transfer is one call of Send.
@@ -106,10 +121,12 @@ type transfer struct {
 	*Sender
 	job    Job
 	file   *originals.Reader
+	sums   *originals.Sums
 	retry  client.Retry
 	upload client.Upload // its ID is 0 until it has begun
 	sent   int64         // bytes that have arrived, also those that have expired
 
+	begun            bool // false = the library had the file already
 	hadTurn, hasTurn bool
 }
 
@@ -146,18 +163,34 @@ func (t *transfer) load(ctx context.Context) error {
 	if t.upload.ID != 0 {
 		return t.accept(t.o.Client.Upload(ctx, t.upload.ID))
 	}
-	f := t.job.File
-	about := client.File{Source: f.Source, Size: f.Size, Fingerprint: t.job.Fingerprint}
-	u, err := t.o.Client.Begin(ctx, about, t.job.Replace)
-	if err == nil && u.FileID == 0 && u.MissingBytes() < f.Size && t.notes.contradict(f) {
+	u, err := t.o.Client.Begin(ctx, t.job.About, t.job.Wish)
+	if err != nil || u.FileID != 0 {
+		return t.accept(u, err)
+	}
+	same, err := t.hasSameVersion(ctx, u)
+	if err == nil && !same {
 		if err = t.o.Client.Cancel(ctx, u.ID); err == nil {
-			u, err = t.o.Client.Begin(ctx, about, t.job.Replace)
+			err = client.ErrUploadGone
 		}
 	}
 	if err == nil {
-		t.notes.write(f)
+		t.begun = true
+		t.notes.write(t.job.File)
 	}
 	return t.accept(u, err)
+}
+
+// hasSameVersion reports whether the bytes that an upload has already are certainly from this version of the file.
+func (t *transfer) hasSameVersion(ctx context.Context, u client.Upload) (bool, error) {
+	f := t.job.File
+	if u.ReceivedHash == "" {
+		return u.MissingBytes() == f.Size || fingerprint.CoversAll(f.Size) || t.notes.confirm(f), nil
+	}
+	received := slices.DeleteFunc(slices.Collect(originals.Parts(0, f.Size)), func(offset int64) bool {
+		return slices.ContainsFunc(u.Missing, func(r client.Range) bool { return r.Start <= offset && offset < r.End })
+	})
+	sums, err := t.sums.Of(ctx, slices.Values(received))
+	return fingerprint.Hash(sums) == u.ReceivedHash, err
 }
 
 // accept takes the result of a request as the state of the upload, unless it is an error.
@@ -183,8 +216,12 @@ func (t *transfer) giveUp(ctx context.Context, stop, cause error) error {
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
-	if changed := t.job.File.Verify(); changed != nil && !client.IsFatal(stop) {
-		// If this fails, the note still keeps the bytes of two versions apart.
+	changed := t.job.File.Verify()
+	if changed == nil && errors.Is(stop, originals.ErrChanged) {
+		changed = stop
+	}
+	if changed != nil && !client.IsFatal(stop) {
+		// If this fails, load still keeps the bytes of two versions apart.
 		if t.upload.ID != 0 && t.o.Client.Cancel(ctx, t.upload.ID) == nil {
 			t.notes.remove(t.job.File)
 		}

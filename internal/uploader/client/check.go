@@ -1,0 +1,76 @@
+package client
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+)
+
+// File describes a file to the server. docs/API.md explains the fields.
+type File struct {
+	Source      string `json:"source"` // path in the library, with "/"
+	Size        int64  `json:"size"`
+	Fingerprint string `json:"fingerprint"`
+	LocalPath   string `json:"local_path,omitempty"`
+	Modified    int64  `json:"modified,omitempty"` // milliseconds since 1970
+	Hash        string `json:"hash,omitempty"`
+	MovedFrom   string `json:"moved_from,omitempty"`
+	Gone        string `json:"gone,omitempty"`
+}
+
+// State says what the library knows about a File.
+type State string
+
+const (
+	Unknown State = "new"
+	Present State = "present" // the library has it, perhaps in another place
+	Deleted State = "deleted" // it was sent before, and somebody has deleted it
+	Changed State = "changed" // the library has another content from this source
+)
+
+// Finding is what the server says about a File. Older servers send only the first three fields.
+type Finding struct {
+	State     State
+	FileID    int32 `json:"file_id"`
+	Stays     bool
+	Doubt     string
+	Missing   bool
+	Moved     bool
+	HasHash   bool `json:"has_hash"`
+	NeedsHash bool `json:"needs_hash"`
+	Earlier   []Earlier
+}
+
+// IsTaken reports whether the other content of a changed file is another person's, and cannot be replaced.
+func (f Finding) IsTaken() bool { return f.Stays && f.Doubt == "" }
+
+// Earlier is another source from which a file with the same size and fingerprint was sent.
+type Earlier struct {
+	Source    string
+	LocalPath string `json:"local_path"`
+	FileID    int32  `json:"file_id"`
+}
+
+// Check returns a finding for each file, in the same order. Unless dryRun is set, the server remembers
+// the sources of the files that it has.
+func (c *Client) Check(ctx context.Context, files []File, dryRun bool) ([]Finding, error) {
+	var out struct{ Files []Finding }
+	err := c.call(ctx, request{method: "POST", path: checkPath, json: map[string]any{"folder_id": 0, "files": files, "dry_run": dryRun}}, &out)
+	if HasStatus(err, http.StatusMethodNotAllowed) {
+		return nil, ErrTooOld // the leader is older than the node that has answered Probe
+	} else if err == nil && len(out.Files) != len(files) {
+		err = fmt.Errorf("the server has answered for %d files instead of %d", len(out.Files), len(files))
+	}
+	return out.Files, err
+}
+
+// ReadBack lets the server read a file from Telegram for some seconds, and returns how many bytes it has so far. When it
+// is done, Check compares hashes with what Telegram has.
+func (c *Client) ReadBack(ctx context.Context, file int32) (bytes int64, done bool, err error) {
+	var out struct {
+		Bytes int64
+		Done  bool
+	}
+	err = c.call(ctx, request{method: "POST", path: fmt.Sprintf("/api/files/%d/read-back", file)}, &out)
+	return out.Bytes, out.Done, err
+}

@@ -1,0 +1,23 @@
+//go:build unix
+
+package originals
+
+import (
+	"os"
+
+	"golang.org/x/sys/unix"
+)
+
+// changeTime returns when the content or the properties of a file have last changed; 0 = unknown. Unlike the file's date, no
+// program can set this time.
+func changeTime(file *os.File) (nanoseconds int64) {
+	if raw, err := file.SyscallConn(); err == nil {
+		_ = raw.Control(func(fd uintptr) {
+			var stat unix.Stat_t
+			if unix.Fstat(int(fd), &stat) == nil {
+				nanoseconds = stat.Ctim.Nano()
+			}
+		})
+	}
+	return nanoseconds
+}

@@ -1,0 +1,67 @@
+package uploader
+
+import (
+	"fmt"
+	"maps"
+	"time"
+
+	"github.com/teleplay/teleplay/internal/uploader/client"
+)
+
+const (
+	// maxChanged is how many files a run replaces without --replace. If more have changed, a failing disk or a
+	// harmful program is more likely than a person.
+	maxChanged = 10
+	// changedMemory is how long a changed file counts for that in a watch.
+	changedMemory = 24 * time.Hour
+)
+
+var errManyChanged = fmt.Errorf("more than %d files have changed, so none was replaced: look at them, then run the command with --replace or --keep-both", maxChanged)
+
+// doubt says why a file has not replaced its earlier version. Its values are those of the API.
+type doubt string
+
+func (d doubt) Error() string {
+	switch d {
+	case "zeros":
+		return "the new file is mostly zeros"
+	case "smaller":
+		return "the new file is much smaller than the old one"
+	case "same_date":
+		return "it differs from the library's file although its size and its date are the same, so one of them may be damaged"
+	case "other_login":
+		return "the old file came from another login"
+	case "last_copy":
+		return "the post of the old file is gone, so a node may have its last copy"
+	case "no_trash":
+		return "the server has no trash, so the old file would be deleted for good"
+	}
+	return "the server has doubts about the new file (" + string(d) + ")"
+}
+
+// changedFiles remembers when each source was last found changed.
+type changedFiles map[string]time.Time
+
+// add counts the files that would replace others, and reports whether there are too many now.
+func (c changedFiles) add(tasks []*task) (tooMany bool) {
+	maps.DeleteFunc(c, func(_ string, found time.Time) bool { return time.Since(found) > changedMemory })
+	for _, t := range tasks {
+		if t.isReplaceable() {
+			c[t.Source] = time.Now()
+		}
+	}
+	return len(c) > maxChanged
+}
+
+func (t *task) isReplaceable() bool { return t.State == client.Changed && !t.IsTaken() }
+
+// isUndecided reports whether the library has the file beside its earlier version, and waits for a decision.
+func (t *task) isUndecided() bool { return t.State == client.Present && t.Doubt != "" }
+
+// wish returns what the server is to do with the earlier version of a file.
+func (r *run) wish(t *task) client.Wish {
+	if !t.isReplaceable() && !t.isUndecided() {
+		return client.Wish{}
+	}
+	return client.Wish{Replace: !r.KeepBoth, Confirmed: r.Replace || r.KeepBoth}
+}
