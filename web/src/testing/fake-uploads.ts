@@ -1,8 +1,21 @@
+import { createHash } from 'node:crypto'
 import { http, HttpResponse } from 'msw'
 import type { Operations, Schemas } from '@/lib/api.gen'
 import { server } from './server'
 
 const PART = 512 << 10
+
+const sha256 = (bytes: Buffer | string) => createHash('sha256').update(bytes).digest()
+const checksumOf = (bytes: Buffer | string) => sha256(bytes).toString('hex').slice(0, 16)
+
+function partsOf(bytes: Buffer): Buffer[] {
+  const length = Math.ceil(bytes.length / PART)
+  return Array.from({ length }, (_, i) => bytes.subarray(i * PART, (i + 1) * PART))
+}
+
+/** Returns the hash of a file with these bytes. */
+export const hashOf = (bytes: Buffer) =>
+  `h1:${sha256(Buffer.concat(partsOf(bytes).map(sha256))).toString('hex')}`
 
 type Check = Operations['POST /api/uploads/check']
 
@@ -25,6 +38,13 @@ export class FakeUploads {
   readonly states = new Map<string, Check['answer']['files'][number]['state']>()
   /** The sources whose files in the library cannot be replaced. */
   readonly staying = new Set<string>()
+  /** The hashes of files that are present with another date, by source. */
+  readonly hashes = new Map<string, string>()
+  /** The doubts that the check knows, and those that only the upload shows, by source. */
+  readonly doubts = new Map<string, Schemas['Doubt']>()
+  readonly lateDoubts = new Map<string, Schemas['Doubt']>()
+  /** So many of the next pieces get a flipped bit on their way. */
+  toDamage = 0
   /** Runs before each request, and may hold or answer it. */
   before: Hook = () => undefined
   mostAtOnce = 0
@@ -86,17 +106,19 @@ export class FakeUploads {
       const about = Object.fromEntries(
         pairs.map(([name = '', value = '']) => [name, Buffer.from(value, 'base64').toString()]),
       )
-      return HttpResponse.json(this.json(this.begin(Number(headers.get('Upload-Length')), about)))
+      const covered = `${headers.get('Upload-Length')} ${headers.get('Upload-Metadata')}`
+      if (headers.get('Upload-Checksums') !== checksumOf(covered)) return damaged()
+      const upload = this.begin(Number(headers.get('Upload-Length')), about)
+      if (about.confirmed) upload.about = about
+      const received = upload.parts.size > 0 && !upload.done && !this.older
+      const hash = received && { received_hash: hashOf(this.bytesOf(upload.id)) }
+      return HttpResponse.json({ ...this.json(upload), ...hash })
     }
     if (this.older && method !== 'PATCH' && method !== 'DELETE') return refusal(405)
     if (line === 'POST check') {
       const { files } = JSON.parse(body.toString()) as Check['body']
       if (files.some(({ source }) => source.includes('..'))) return refusal(422)
-      const states = files.map(({ source }) => ({
-        state: this.states.get(source) ?? 'new',
-        ...(this.staying.has(source) && { stays: true }),
-      }))
-      return HttpResponse.json({ files: states })
+      return HttpResponse.json({ files: files.map((file) => this.check(file)) })
     }
     const [id = 0, offset = Number(headers.get('Upload-Offset'))] = (line.match(/\d+/g) ?? []).map(
       Number,
@@ -108,12 +130,24 @@ export class FakeUploads {
       return new HttpResponse(null, { status: 204 })
     }
     if (offset % PART !== 0) return refusal(422)
-    for (let at = 0; at < body.length; at += PART)
-      upload.parts.set(offset + at, body.subarray(at, at + PART))
+    if (method === 'PUT') {
+      if (this.toDamage-- > 0) body[0] = (body[0] ?? 0) ^ 1
+      if (headers.get('Upload-Checksums') !== partsOf(body).map(checksumOf).join()) return damaged()
+    }
+    for (const [i, part] of partsOf(body).entries()) upload.parts.set(offset + i * PART, part)
     if (method !== 'GET') upload.done = upload.parts.size === Math.ceil(upload.size / PART)
     const json = this.json(upload)
     if (method !== 'PATCH') return HttpResponse.json(json)
     return new HttpResponse(null, { status: 204, headers: { 'Upload-Offset': `${json.offset}` } })
+  }
+
+  private check({ source, hash }: Check['body']['files'][number]) {
+    const [stored, doubt] = [this.hashes.get(source), this.doubts.get(source)]
+    if (stored && !hash) return { state: 'present', needs_hash: true }
+    if (stored) return { state: hash === stored ? 'present' : 'changed' }
+    if (doubt) return { state: 'changed', stays: true, doubt }
+    const state = this.states.get(source) ?? 'new'
+    return { state, ...(this.staying.has(source) && { stays: true }) }
   }
 
   private json({ id, size, about, parts, done }: FakeUpload) {
@@ -128,9 +162,13 @@ export class FakeUploads {
       ...{ id, file_size: size, file_name: about.filename, fingerprint: about.fingerprint },
       ...{ folder_id: Number(about.folder_id), offset: missing[0]?.start ?? size },
       ...(!this.older && { missing, file_id: done ? id : 0, posts_left: 1, seconds_per_post: 0 }),
+      ...(done && !about.confirmed && { doubt: this.lateDoubts.get(about.source ?? '') }),
     }
   }
 }
+
+const damaged = () =>
+  HttpResponse.json({ code: 'wrong_checksum', detail: 'Send it again.' }, { status: 400 })
 
 export function refusal(status: number, headers?: Record<string, string>): Response {
   return HttpResponse.json({ code: 'refused', detail: `It is ${status}.` }, { status, headers })

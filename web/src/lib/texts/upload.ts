@@ -51,7 +51,22 @@ export const uploadTexts = {
       other:
         '# files have the same names as files of other people. If you upload them, all are kept.',
     }),
+  doubtful: (n: number) =>
+    count(n, {
+      one: 'It is not safe to replace the old version of # file. Keep both, unless you are sure.',
+      other:
+        'It is not safe to replace the old versions of # files. Keep both, unless you are sure.',
+    }),
+  doubts: {
+    zeros: 'It is mostly zeros, so it may be damaged.',
+    smaller: 'It is much smaller than the old file, so it may be damaged.',
+    same_date: 'It differs although its size and date are the same, so it may be damaged.',
+    other_login: 'The old file came from another device or login, so it may be another file.',
+    last_copy: 'Telegram no longer has the old file, so its last copy may be at home.',
+    no_trash: 'This server has no trash, so the old file would be deleted for good.',
+  },
   replace: 'Replace',
+  replaceAnyway: 'Replace anyway',
   keepBoth: 'Keep both',
   skip: 'Skip',
   speed: (size: string, time: string) => `${size}/s · ${time} left`,

@@ -1,27 +1,27 @@
+import type { Schemas } from '@/lib/api.gen'
 import { call } from '@/lib/http'
 import type { Target } from '../core/upload'
 import { QUICK } from './requests'
 import { hasStatus } from './retries'
 
-/**
- * The state of a file, or the server's reason for refusing it. `stays`: it is changed, but cannot
- * replace the other file. `unknown`: the server is too old to tell.
- */
-export type Finding = 'new' | 'present' | 'deleted' | 'changed' | 'stays' | 'unknown' | Error
+/** What the server says about a file, or its reason for refusing it. `unknown`: it is too old to tell. */
+export type Finding = Omit<Schemas['CheckedFile'], 'file_id'> | 'unknown' | Error
 
 /** Asks what the library has of files for one folder. Returns a finding for each. */
 export async function check(targets: Target[], signal: AbortSignal): Promise<Finding[]> {
   const [first] = targets
   if (first === undefined) return []
-  const files = targets.map(({ source, name, size, fingerprint }) => ({
+  const files = targets.map(({ source, name, size, fingerprint, date, hash }) => ({
     source: source ?? name,
     size,
     fingerprint,
+    modified: date,
+    hash,
   }))
   try {
     const body = { folder_id: first.folder, files }
     const answer = await call('POST /api/uploads/check', { body, signal, within: QUICK })
-    return answer.files.map(({ state, stays }) => (stays ? 'stays' : state))
+    return answer.files
   } catch (error) {
     if (hasStatus(error, 405)) return targets.map(() => 'unknown')
     if (!hasStatus(error, 413, 422)) throw error

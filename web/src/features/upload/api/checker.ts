@@ -1,14 +1,14 @@
-import { isNotFound } from '@/lib/api-error'
 import type { Schemas } from '@/lib/api.gen'
 import { errorLine } from '@/lib/error-words'
 import { formatSize } from '@/lib/format'
 import { call } from '@/lib/http'
 import { uploadTexts as texts } from '@/lib/texts/upload'
 import { fingerprintOf } from '../core/fingerprint'
+import { hashOf } from '../core/hash'
 import { isActive, isOutdatedBy, isUnfinished, type Upload } from '../core/upload'
 import { check, type Finding } from './check'
 import { FolderMaker } from './folders'
-import { QUICK } from './requests'
+import { drop, QUICK } from './requests'
 import { Retries } from './retries'
 
 /** So many files are read before the server is asked about them. The first uploads wait for that. */
@@ -152,25 +152,35 @@ export class Checker {
     })
     this.list.cancel(outdated)
     // Until the server has dropped such an upload, it would continue it with the new version's bytes.
-    for (const { id } of outdated) {
-      if (id === undefined) continue
-      const input = { path: { id }, signal: this.signal, within: QUICK }
-      await this.retries
-        .of(() => call('DELETE /api/uploads/{id}', input))
-        .catch((error: unknown) => {
-          if (!isNotFound(error)) throw error
-        })
-    }
+    for (const { id } of outdated)
+      if (id !== undefined) await this.retries.of(() => drop(id, this.signal))
   }
 
   private async ask(uploads: Upload[]): Promise<void> {
     const targets = uploads.map(({ target }) => target)
     const findings = await this.retries.of(() => check(targets, this.signal))
+    const toCompare = []
     for (const [i, upload] of uploads.entries()) {
-      const finding = findings[i] ?? 'new'
+      const finding = findings[i] ?? { state: 'new' }
       if (finding === 'unknown') await this.makeFolders(upload)
-      Object.assign(upload, { checked: true, note: undefined }, changeFor(finding))
+      if (needsHash(finding) && upload.target.hash === undefined) toCompare.push(upload)
+      else Object.assign(upload, { checked: true, note: undefined }, changeFor(finding))
     }
+    if (toCompare.length > 0) await this.compareInFull(toCompare)
+  }
+
+  /** Asks again with the hashes of files that have a new date. */
+  private async compareInFull(uploads: Upload[]): Promise<void> {
+    this.list.update()
+    for (const upload of uploads) {
+      try {
+        if (upload.file) upload.target.hash = await hashOf(upload.file, this.signal)
+      } catch {
+        this.signal.throwIfAborted()
+        Object.assign(upload, { state: 'refused', note: texts.unreadable })
+      }
+    }
+    await this.ask(uploads.filter(({ target }) => target.hash !== undefined))
   }
 
   /** Makes the folders of a file, which an older server does not do. */
@@ -186,6 +196,16 @@ export class Checker {
 
 function changeFor(finding: Finding): Partial<Upload> {
   if (finding instanceof Error) return { state: 'refused', note: errorLine(finding) }
-  if (finding === 'stays') return { state: 'changed', stays: true }
-  return finding === 'new' || finding === 'unknown' ? {} : { state: finding }
+  if (finding === 'unknown' || finding.state === 'new') return {}
+  return finding.doubt ? doubted(finding.doubt) : { state: finding.state, stays: finding.stays }
 }
+
+const needsHash = (finding: Finding) =>
+  finding !== 'unknown' && !(finding instanceof Error) && finding.needs_hash
+
+/** Returns the change of a row that lets the person decide about a doubt. */
+export const doubted = (doubt: Schemas['Doubt']): Partial<Upload> => ({
+  state: 'changed',
+  doubt,
+  note: texts.doubts[doubt],
+})

@@ -1,6 +1,7 @@
-import { unreachable } from '@/lib/api-error'
+import { isNotFound, unreachable } from '@/lib/api-error'
 import type { Schemas } from '@/lib/api.gen'
 import { call, request } from '@/lib/http'
+import { checksumOfText } from '../core/hash'
 import type { Range } from '../core/pieces'
 import type { Target } from '../core/upload'
 import { fetchWithProgress } from './fetch-with-progress'
@@ -20,6 +21,10 @@ export interface Status {
   tus: boolean
   postsLeft?: number
   secondsPerPost?: number
+  /** The hash of the parts that are not missing, if the upload was begun again. */
+  receivedHash?: string
+  /** Why the finished file has not replaced its earlier version. */
+  doubt?: Schemas['Doubt']
 }
 
 /** An older server sends only these fields. */
@@ -32,7 +37,9 @@ export function statusOf(answer: Answer): Status {
     return { id, done, missing: done ? [] : [{ start: offset, end: file_size }], tus: true }
   }
   const { posts_left: postsLeft, seconds_per_post: secondsPerPost } = answer
-  return { id, missing, done: Boolean(file_id), tus: false, postsLeft, secondsPerPost }
+  const { received_hash: receivedHash, doubt } = answer
+  const done = Boolean(file_id)
+  return { id, missing, done, tus: false, postsLeft, secondsPerPost, receivedHash, doubt }
 }
 
 async function parse(response: Response): Promise<Status> {
@@ -41,7 +48,7 @@ async function parse(response: Response): Promise<Status> {
 
 /** Begins an upload, or finds the one that exists. It cannot be aborted: cancelling needs its id. */
 export async function begin(target: Target, type: string): Promise<Status> {
-  const { name, folder, fingerprint, source, replace, size } = target
+  const { name, folder, fingerprint, source, replace, confirmed, date, hash, size } = target
   const about = {
     filename: name,
     filetype: type,
@@ -49,15 +56,32 @@ export async function begin(target: Target, type: string): Promise<Status> {
     fingerprint,
     ...(source !== undefined && { source }),
     ...(replace && { replace: '1' }),
+    ...(confirmed && { confirmed: '1' }),
+    ...(date !== undefined && { modified: String(date) }),
+    ...(hash !== undefined && { hash }),
   }
   const base64 = (text: string) => btoa(String.fromCharCode(...new TextEncoder().encode(text)))
   const metadata = Object.entries(about).map(([name, value]) => `${name} ${base64(value)}`)
-  const headers = { ...TUS, 'Upload-Length': String(size), 'Upload-Metadata': metadata.join() }
+  const headers = {
+    ...TUS,
+    'Upload-Length': String(size),
+    'Upload-Metadata': metadata.join(),
+    'Upload-Checksums': checksumOfText(`${size} ${metadata.join()}`),
+  }
   return parse(await request('/api/uploads', { method: 'POST', headers }, { within: QUICK }))
 }
 
 export async function getStatus(id: number, signal: AbortSignal): Promise<Status> {
   return statusOf(await call('GET /api/uploads/{id}', { path: { id }, signal, within: QUICK }))
+}
+
+/** Returns when the server no longer has the upload. */
+export async function drop(id: number, signal: AbortSignal): Promise<void> {
+  await call('DELETE /api/uploads/{id}', { path: { id }, signal, within: QUICK }).catch(
+    (error: unknown) => {
+      if (!isNotFound(error)) throw error
+    },
+  )
 }
 
 /** Lets the server post what it has. The answer names bytes again if Telegram has dropped them. */
@@ -69,6 +93,7 @@ export async function finish(id: number, signal: AbortSignal): Promise<Status> {
 interface Body {
   start: number
   body: ArrayBuffer
+  checksums: string
   signal: AbortSignal
   onSent: (bytes: number) => void
 }
@@ -77,11 +102,11 @@ interface Body {
 export async function sendPiece(
   { id, tus }: Status,
   size: number,
-  { start, body, signal, onSent }: Body,
+  { start, body, checksums, signal, onSent }: Body,
 ): Promise<Status> {
   const terms = { fetch: fetchWithProgress(SILENCE, onSent) }
   if (!tus) {
-    const headers = { 'Content-Type': 'application/octet-stream' }
+    const headers = { 'Content-Type': 'application/octet-stream', 'Upload-Checksums': checksums }
     const init = { method: 'PUT', headers, body, signal }
     return parse(await request(`/api/uploads/${id}/pieces/${start}`, init, terms))
   }

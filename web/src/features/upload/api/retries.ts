@@ -7,6 +7,9 @@ const MOST_FAILURES = 40
 export const hasStatus = (error: unknown, ...statuses: number[]) =>
   error instanceof ApiError && statuses.includes(error.status)
 
+/** Reports whether the network has changed a request, so that it must be sent again. */
+const isDamaged = (error: unknown) => error instanceof ApiError && error.code === 'wrong_checksum'
+
 /** Waits between the attempts of one job. */
 export class Retries {
   private failures = 0
@@ -19,8 +22,8 @@ export class Retries {
   /** Returns when the next attempt may begin. Throws the error if none would help. */
   async after(error: unknown): Promise<void> {
     this.signal.throwIfAborted()
-    if (!(isTransient(error) || hasStatus(error, 408)) || this.failures >= MOST_FAILURES)
-      throw error
+    const mayPass = isTransient(error) || hasStatus(error, 408) || isDamaged(error)
+    if (!mayPass || this.failures >= MOST_FAILURES) throw error
     this.onWait(error)
     await pause(Math.max(retryPause(this.failures++), restOf(error)), this.signal)
   }

@@ -1,10 +1,11 @@
 import { restOf, unreachable } from '@/lib/api-error'
 import { fingerprintOf, readBytes, UnreadableError } from '../core/fingerprint'
+import { checksumsOf, hashOf } from '../core/hash'
 import { SAFE } from '../core/piece-size'
 import { type Piece, Pieces } from '../core/pieces'
 import type { Target } from '../core/upload'
 import { CONNECTIONS, type Line } from './line'
-import { begin, finish, getStatus, sendPiece, type Status } from './requests'
+import { begin, drop, finish, getStatus, sendPiece, type Status } from './requests'
 import { hasStatus, Retries } from './retries'
 
 /** An upload fails when the server has lost it, or the same piece of it, more often than this. */
@@ -31,6 +32,7 @@ export class Transfer {
   private readonly retries: Retries
   /** How often the server has taken a piece, by its offset. */
   private readonly taken = new Map<number, number>()
+  private doubt: Status['doubt']
 
   constructor(
     private readonly file: File,
@@ -40,8 +42,8 @@ export class Transfer {
     this.retries = new Retries(options.signal, options.onWait)
   }
 
-  /** Returns when the file is in the library. */
-  async run(): Promise<void> {
+  /** Returns when the file is in the library, with the doubt that is left about it. */
+  async run(): Promise<Status['doubt']> {
     const { line, signal, onBegin } = this.options
     let id: number | undefined
     for (let losses = 0; ;) {
@@ -54,9 +56,14 @@ export class Transfer {
           return status
         })
         begun = true
+        if (await this.hasOtherVersion(status)) {
+          if (++losses > MOST_LOSSES) throw new LostError()
+          await drop(status.id, signal)
+          continue
+        }
         id = status.tus ? undefined : status.id
         await this.complete(status)
-        return
+        return status.doubt ?? this.doubt
       } catch (error) {
         if (error instanceof TooLargeError) continue
         if (!begun || !hasStatus(error, 404, 409)) await this.retries.after(error)
@@ -66,11 +73,18 @@ export class Transfer {
     }
   }
 
+  /** Reports whether the parts that the server has from an earlier attempt differ from the file's. */
+  private async hasOtherVersion({ receivedHash, missing }: Status): Promise<boolean> {
+    if (receivedHash === undefined) return false
+    return receivedHash !== (await hashOf(this.file, this.options.signal, missing))
+  }
+
   private async complete(status: Status): Promise<void> {
     const { line, signal } = this.options
     while (!status.done && !(await this.sendMissing(status))) {
       const { id } = status
       status = await line.use(signal, () => finish(id, signal))
+      this.doubt = status.doubt
       if (!status.done && status.missing.length === 0) throw unreachable()
     }
   }
@@ -100,6 +114,7 @@ export class Transfer {
         return
       }
       done ||= status.done
+      this.doubt ??= status.doubt
       pieces.answered(piece, status.missing)
       report()
     }
@@ -123,6 +138,7 @@ export class Transfer {
     // Not every browser refuses to read a file that has changed.
     if (isLast && this.target.fingerprint.startsWith('s1:'))
       if ((await fingerprintOf(this.file)) !== this.target.fingerprint) throw new UnreadableError()
+    const checksums = await checksumsOf(this.file, start, body)
     const began = performance.now()
     const onSent = (sent: number) => {
       line.speed.add(Math.max(0, sent - piece.sent), performance.now())
@@ -130,7 +146,13 @@ export class Transfer {
       report()
     }
     try {
-      const answer = await sendPiece(status, this.file.size, { start, body, signal, onSent })
+      const answer = await sendPiece(status, this.file.size, {
+        start,
+        body,
+        checksums,
+        signal,
+        onSent,
+      })
       // The last piece also waits for the post, so it says little about the line.
       if (!isLast) line.pieceSize.measured(end - start, performance.now() - began)
       this.taken.set(start, times + 1)

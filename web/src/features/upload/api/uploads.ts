@@ -12,6 +12,7 @@ import { LARGEST } from '../core/piece-size'
 import { lengthOf } from '../core/pieces'
 import {
   isActive,
+  isNfo,
   isOpen,
   isUnfinished,
   modifiedOf,
@@ -19,7 +20,7 @@ import {
   type Upload,
 } from '../core/upload'
 import * as begun from './begun'
-import { Checker, needsCheck } from './checker'
+import { Checker, doubted, needsCheck } from './checker'
 import { CONNECTIONS, Line } from './line'
 import { statusOf } from './requests'
 import { Retries } from './retries'
@@ -76,7 +77,15 @@ export class Uploads {
     const added = chosen.map(({ file, path }): Upload => {
       const [source, name] = [path.join('/'), path.at(-1) ?? '']
       const modified = modifiedOf(file, Date.now())
-      const target = { folder, source, name, size: file?.size ?? 0, fingerprint: '', modified }
+      const target = {
+        folder,
+        source,
+        name,
+        size: file?.size ?? 0,
+        fingerprint: '',
+        date: file?.lastModified,
+        modified,
+      }
       const origin = `${folder}/${source}`
       return {
         key: ++this.lastKey,
@@ -88,6 +97,7 @@ export class Uploads {
         sent: 0,
       }
     })
+    added.sort((a, b) => Number(isNfo(b)) - Number(isNfo(a)))
     this.rows = [...(this.activity ? this.rows : this.rows.filter(isUnfinished)), ...added]
     this.update()
   }
@@ -103,8 +113,11 @@ export class Uploads {
 
   /** Decides on files that have changed, or were deleted from the library. */
   decide(uploads: Upload[], choice: 'replace' | 'add' | 'skip'): void {
-    for (const { target, stays } of uploads) target.replace = choice === 'replace' && !stays
-    this.change(uploads, { state: choice === 'skip' ? 'skipped' : 'waiting' })
+    for (const { target, stays, doubt } of uploads) {
+      target.replace = choice === 'replace' && !stays
+      target.confirmed = choice === 'add' || doubt !== undefined
+    }
+    this.change(uploads, { state: choice === 'skip' ? 'skipped' : 'waiting', note: undefined })
   }
 
   /** Takes uploads off the list, and cancels the unfinished ones at the server. */
@@ -224,6 +237,7 @@ export class Uploads {
     if (this.rows.some(needsCheck)) activity.checking ??= this.check(activity)
     for (const upload of this.rows) {
       if (upload.state !== 'waiting' || !upload.checked || !upload.file) continue
+      if (!isNfo(upload) && [...this.senders.keys()].some(isNfo)) return
       // A large file gets all connections, because Telegram keeps parts without a post only for some time.
       const unsent = [...this.senders.keys()].reduce((n, one) => n + one.target.size - one.sent, 0)
       if (this.senders.size >= CONNECTIONS || unsent >= CONNECTIONS * LARGEST) return
@@ -271,9 +285,10 @@ export class Uploads {
     }
     const onWait = (why: unknown) => report(waits(why))
     new Transfer(file, upload.target, { line, signal, onBegin, onProgress, onWait }).run().then(
-      () => {
+      (doubt) => {
         if (upload.id !== undefined) begun.forget(this.recordOf(upload, upload.id))
-        report({ state: 'done', sent: file.size, note: undefined, file: undefined })
+        if (doubt) report({ ...doubted(doubt), sent: file.size })
+        else report({ state: 'done', sent: file.size, note: undefined, file: undefined })
       },
       (error: unknown) => {
         // A browser refuses to read a file that has changed, so now even a recent date counts.

@@ -8,11 +8,13 @@ import styles from './uploads.module.css'
 
 const SKIPPED = ['present', 'skipped', 'elsewhere', 'deleted'] as const
 
-/** Says which files are skipped, and asks once about the changed ones when all are known. */
+/** Says which files are skipped, and asks once about the changed ones and once about the doubtful ones. */
 export function Findings({ uploads, all }: { uploads: Uploads; all: Upload[] }) {
-  const question = useId()
+  const [question, warning] = [useId(), useId()]
   const those = (state: State) => all.filter((one) => one.state === state)
-  const [changed, deleted] = [those('changed'), those('deleted')]
+  const changed = those('changed').filter(({ doubt }) => !doubt)
+  const doubtful = those('changed').filter(({ doubt }) => doubt)
+  const deleted = those('deleted')
   const staying = changed.filter(({ stays }) => stays).length
   const replaceable = changed.length - staying
   const unchecked = all.filter(needsCheck).length
@@ -49,6 +51,20 @@ export function Findings({ uploads, all }: { uploads: Uploads; all: Upload[] }) 
             )}
             <Button onClick={() => uploads.decide(changed, 'add')}>{texts.keepBoth}</Button>
             <Button onClick={() => uploads.decide(changed, 'skip')}>{texts.skip}</Button>
+          </div>
+        </div>
+      )}
+      {doubtful.length > 0 && changed.length === 0 && unchecked === 0 && (
+        <div className={styles.finding} role="group" aria-labelledby={warning}>
+          <p id={warning}>{texts.doubtful(doubtful.length)}</p>
+          <div className={styles.choices}>
+            <Button look="primary" onClick={() => uploads.decide(doubtful, 'add')}>
+              {texts.keepBoth}
+            </Button>
+            <Button onClick={() => uploads.decide(doubtful, 'replace')}>
+              {texts.replaceAnyway}
+            </Button>
+            <Button onClick={() => uploads.decide(doubtful, 'skip')}>{texts.skip}</Button>
           </div>
         </div>
       )}

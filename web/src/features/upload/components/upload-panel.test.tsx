@@ -4,7 +4,7 @@ import { HttpResponse } from 'msw'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { forgetSession } from '@/lib/session'
 import { bytes, chosen, dated } from '@/testing/chosen-files'
-import { FakeUploads, refusal } from '@/testing/fake-uploads'
+import { FakeUploads, hashOf, refusal } from '@/testing/fake-uploads'
 import { aFolder, aUser } from '@/testing/fixtures'
 import { answer, server } from '@/testing/server'
 import { Uploads, uploadsOf } from '../api/uploads'
@@ -119,6 +119,23 @@ describe('sending', () => {
     await tab.shows('1 of 1 file uploaded')
     expect(fake.bytesOf(Math.max(...fake.uploads.keys())).equals(bytes(2 * MB))).toBe(true)
     expect(pauses).toEqual(waited)
+  })
+
+  test('a piece that is damaged on its way is sent again', async () => {
+    const tab = openTab()
+    fake.toDamage = 2
+    tab.add([chosen('Alien.mkv', MB, 'a')])
+    await tab.shows('1 of 1 file uploaded')
+    expect([fake.bytesOf(1).equals(bytes(MB)), fake.count('PUT')]).toEqual([true, 4])
+  })
+
+  test('a film is sent after the NFO files, which may hide it from a child', async () => {
+    const [tab, pieces] = [openTab(), hold(/^PUT/)]
+    tab.add([chosen('Show/Season 1/1.mkv'), chosen('Show/tvshow.nfo')])
+    await pieces.has(1)
+    expect([...fake.uploads.values()].map(({ about }) => about.filename)).toEqual(['tvshow.nfo'])
+    pieces.release()
+    await tab.shows('2 of 2 files uploaded')
   })
 
   test('a file whose post must wait is finished without sending it again', async () => {
@@ -245,6 +262,37 @@ describe('skipping', () => {
     expect([...fake.uploads.values()].map(({ about }) => about.replace)).toEqual(replaces)
   })
 
+  test('a file with a new date is compared by its hash', async () => {
+    const tab = openTab()
+    fake.hashes.set('same', hashOf(bytes(MB))).set('edited', hashOf(bytes(MB)))
+    tab.add([dated('same', bytes(MB), 1), dated('edited', edited(), 1)])
+    await tab.shows('1 file is already in your library.1 file differs')
+    expect(fake.count('PUT')).toBe(0)
+  })
+
+  test.each([
+    ['Keep both', undefined],
+    ['Replace anyway', '1'],
+  ])('doubtful files get a question of their own: %s', async (choice, replace) => {
+    const tab = openTab()
+    fake.states.set('holes', 'changed')
+    fake.doubts.set('cut', 'smaller')
+    fake.lateDoubts.set('holes', 'zeros')
+    tab.add([chosen('cut'), chosen('holes')])
+    await tab.shows('1 file differs')
+    await tab.press('Replace')
+    await tab.shows('not safe to replace the old versions of 2 files')
+    expect(fake.uploads.get(1)?.about.confirmed).toBeUndefined()
+    await tab.press(choice)
+    await tab.shows('2 of 2 files uploaded')
+    const wishes = [...fake.uploads.values()].map(({ about }) => [about.replace, about.confirmed])
+    expect(wishes).toEqual([
+      [replace, '1'],
+      [replace, '1'],
+    ])
+    expect(fake.count('PUT')).toBe(2)
+  })
+
   test("Replace is not offered for another person's file", async () => {
     const tab = openTab()
     fake.states.set('theirs', 'changed').set('mine', 'changed')
@@ -327,6 +375,15 @@ describe('cancelling and continuing', () => {
     await tab.shows('1 of 1 file uploaded')
     expect([...fake.uploads.keys()]).toEqual([id])
     expect(fake.bytesOf(id).equals(content)).toBe(true)
+  })
+
+  test('an interrupted file begins again if only the hash of its parts shows a change', async () => {
+    await interrupt(dated('Film.mkv', bytes(MB), 1_000))
+    database.clear()
+    const tab = openTab()
+    tab.add([dated('Film.mkv', edited(), 1_000)], 5)
+    await tab.shows('1 of 1 file uploaded')
+    expect([[...fake.uploads.keys()], fake.bytesOf(2).equals(edited())]).toEqual([[2], true])
   })
 
   test('a file that is edited while it is sent begins again, although its fingerprint is the same', async () => {

@@ -8,6 +8,7 @@ test('system files and unfinished downloads are left out, unless they were chose
     '.hidden/a.txt',
     'Films/First.part/a.mkv',
     'a.mkv.part',
+    'Films/Private parts/a.mkv',
   ]
   const leftOut = [
     '.DS_Store',
@@ -17,9 +18,18 @@ test('system files and unfinished downloads are left out, unless they were chose
     'a.crdownload',
     'a.!qB',
     'a.mkv.download/a.mkv',
+    'a.mkv.partial~',
+    '_UNPACK_Show.S01E01/a.mkv',
+    'Private/.ignore',
+    'Private/Old/a.mkv',
   ]
   const files = [...kept, ...leftOut.map((path) => `Films/${path}`)].map(
-    (path) => ({ name: path, webkitRelativePath: path.includes('/') ? path : '' }) as File,
+    (path) =>
+      ({
+        name: path.split('/').at(-1),
+        size: 0,
+        webkitRelativePath: path.includes('/') ? path : '',
+      }) as File,
   )
   expect(fromInput(files).map(({ path }) => path.join('/'))).toEqual(kept)
 })

@@ -17,15 +17,27 @@ const SYSTEM_NAME = [
   /^(@eaDir|[#@]recycle|#snapshot|@recently-snapshot)$/i,
 ]
 const UNFINISHED_FILE =
-  /\.(part|partial|filepart|crdownload|download|opdownload|!qb|!ut|aria2|ytdl|tmp)$/i
+  /\.(part|partial~?|backup~|filepart|crdownload|download|opdownload|!qb|!ut|!sync|bc!|aria2|ytdl|rclonetmp|tmp)$/i
+const UNFINISHED_FOLDER = /^(_(unpack|failed)_.*|_unpack|__admin__)$/i
+
+/** Reports whether a file marks its folder as one that media servers leave out. */
+const isMarker = (file: File) => file.name === '.ignore' && file.size === 0
 
 /** Reports whether something in a chosen folder is left out. */
 function isLeftOut(name: string, isFile: boolean): boolean {
-  return SYSTEM_NAME.some((one) => one.test(name)) || (isFile && UNFINISHED_FILE.test(name))
+  return (
+    SYSTEM_NAME.some((one) => one.test(name)) ||
+    (isFile ? UNFINISHED_FILE : UNFINISHED_FOLDER).test(name)
+  )
 }
 
 export function fromInput(files: Iterable<File>): Chosen[] {
-  return [...files]
+  const all = [...files]
+  const ignored = all
+    .filter((file) => isMarker(file) && file.webkitRelativePath)
+    .map(({ name, webkitRelativePath }) => webkitRelativePath.slice(0, -name.length))
+  return all
+    .filter((file) => !ignored.some((folder) => file.webkitRelativePath.startsWith(folder)))
     .map((file) => ({ file, path: (file.webkitRelativePath || file.name).split('/') }))
     .filter(({ path }) => !path.some((name, i) => i > 0 && isLeftOut(name, i === path.length - 1)))
 }
@@ -44,7 +56,7 @@ export async function fromDrop({ items, files }: DataTransfer): Promise<Chosen[]
     try {
       if (entry.isFile) chosen.push({ path, file: await fileOf(entry as FileSystemFileEntry) })
       else
-        for (const inner of await entriesOf(entry as FileSystemDirectoryEntry))
+        for (const inner of await unlessIgnored(await entriesOf(entry as FileSystemDirectoryEntry)))
           if (!isLeftOut(inner.name, inner.isFile)) await add(inner, [...path, inner.name])
     } catch {
       chosen.push({ path })
@@ -56,6 +68,12 @@ export async function fromDrop({ items, files }: DataTransfer): Promise<Chosen[]
 
 const fileOf = (entry: FileSystemFileEntry) =>
   new Promise<File>((resolve, reject) => entry.file(resolve, reject))
+
+/** Returns the entries of a folder, or none if one of them is a marker. */
+async function unlessIgnored(entries: FileSystemEntry[]): Promise<FileSystemEntry[]> {
+  const marker = entries.find(({ name, isFile }) => isFile && name === '.ignore')
+  return marker && isMarker(await fileOf(marker as FileSystemFileEntry)) ? [] : entries
+}
 
 async function entriesOf(folder: FileSystemDirectoryEntry): Promise<FileSystemEntry[]> {
   const reader = folder.createReader()

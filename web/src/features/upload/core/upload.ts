@@ -1,3 +1,5 @@
+import type { Schemas } from '@/lib/api.gen'
+
 /** What the server is told about a file when its upload begins. */
 export interface Target {
   folder: number
@@ -9,8 +11,14 @@ export interface Target {
   fingerprint: string
   /** The file takes the place of the one that the server calls changed. */
   replace?: boolean
-  /** The file's date, if another date would mean another version. The server is not told. */
+  /** A person has chosen that, or to keep both, although the server may have a doubt. */
+  confirmed?: boolean
+  /** The file's date when it was first chosen. */
+  date?: number
+  /** The same, if another date would mean another version. */
   modified?: number
+  /** The hash of the whole file, if the server has asked for it. */
+  hash?: string
 }
 
 export type State =
@@ -42,6 +50,8 @@ export interface Upload {
   checked: boolean
   /** The file in its place is another person's, and cannot be replaced. */
   stays?: boolean
+  /** Why the file in its place is replaced only if the person insists. */
+  doubt?: Schemas['Doubt']
   sent: number
   /** Why it has failed, or why it waits. */
   note?: string
@@ -61,6 +71,9 @@ export const isSkipped = isOneOf('present', 'deleted', 'skipped', 'elsewhere')
 /** Reports whether the file may still be sent without being chosen or asked for again. */
 export const isOpen = isOneOf('waiting', 'sending', 'paused', 'failed', 'changed')
 export const isUnfinished = (upload: Upload) => isOpen(upload) || upload.state === 'interrupted'
+
+/** Reports whether the file may have the rating of a film, which must not be in the library before it. */
+export const isNfo = ({ target }: Upload) => /\.nfo$/i.test(target.name)
 
 /** In ms. iOS gives a video the time of choosing as its date, so a date this recent means nothing. */
 const RECENT = 10 * 60_000

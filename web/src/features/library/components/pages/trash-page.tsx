@@ -108,13 +108,13 @@ interface RowProps {
 }
 
 function TrashRow({ trashed, onRestore, onDelete }: RowProps) {
-  const { name, file_id, files, size, trashed_at, owner_name, from_backup } = trashed
+  const { name, file_id, files, size, trashed_at, owner_name, from_backup, replaced } = trashed
   const Icon = file_id === null ? Folder : File
   const day = formatDay(trashed_at, new Date())
   // A folder of another person was only taken off this person's list.
   const facts =
     owner_name === null
-      ? [formatSize(size), texts.deletedOn(day)]
+      ? [formatSize(size), replaced ? texts.replacedOn(day) : texts.deletedOn(day)]
       : [cardTexts.from(owner_name), texts.removedOn(day)]
   if (file_id === null) facts.unshift(cardTexts.files(files))
   if (from_backup) facts.push(texts.staysUntilDecided)
