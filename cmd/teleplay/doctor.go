@@ -142,7 +142,7 @@ func (d *doctor) checkAll(ctx context.Context) {
 	defer unlock()
 	d.checkDiskCache()
 	d.checkFFmpeg(ctx)
-	d.checkVips()
+	d.checkVips(ctx)
 	joins := d.settings.JoinsCluster()
 	if !joins {
 		d.checkDatabase(ctx)

@@ -51,16 +51,36 @@ func (d *doctor) checkFFmpeg(ctx context.Context) {
 		d.ok("ffmpeg", "the graphics card is not used: "+a.CardProblem)
 	}
 	if a.Speed > 0 && !a.ToneMap {
-		warn("this ffmpeg lacks the filter zscale, so it cannot convert HDR pictures to SDR", "install an ffmpeg with libzimg")
+		warn("this ffmpeg lacks the filter zscale, so it cannot convert HDR pictures to SDR",
+			`install an ffmpeg with libzimg; with Homebrew, install ffmpeg-full, and set FFMPEG_PATH to what "echo $(brew --prefix ffmpeg-full)/bin" prints`)
 	}
 }
 
-// checkVips reports whether this node can show the photos of iPhones. Many households have none, so it never warns.
-func (d *doctor) checkVips() {
-	switch vips, err := ffmpeg.FindVips(ffmpeg.Options{Path: string(d.settings.FFmpegPath)}); {
-	case err == nil:
-		d.ok("vips", vips.Path()+" converts photos, such as HEIC")
-	case errors.Is(err, ffmpeg.ErrNoVips):
+// checkVips reports whether this node can show the photos of iPhones. Many households have none, so it warns only
+// about a vips that is installed and fails.
+func (d *doctor) checkVips(ctx context.Context) {
+	vips, err := ffmpeg.FindVips(ffmpeg.Options{Path: string(d.settings.FFmpegPath)})
+	if errors.Is(err, ffmpeg.ErrNoVips) {
 		d.ok("vips", "vips is not installed, so this node converts no HEIC photos; the package libvips-tools has it")
+	}
+	if err != nil {
+		return
+	}
+	warn := func(format string, err error, library string) {
+		d.report(finding{"vips", stateWarning, fmt.Sprintf("%s cannot convert %s photos: %v", vips.Path(), format, err),
+			"install a vips with libheif and " + library + ", and restart the node"})
+	}
+	trial := vips.Trial(ctx)
+	if ctx.Err() != nil {
+		return
+	}
+	if trial.HEIC != nil {
+		warn("HEIC", trial.HEIC, "its decoder for HEVC (libheif-plugin-libde265 on Debian and Ubuntu, libheif-freeworld of RPM Fusion on Fedora)")
+	}
+	if trial.AVIF != nil {
+		warn("AVIF", trial.AVIF, "its decoder for AV1 (libheif-plugin-dav1d on Debian and Ubuntu)")
+	}
+	if trial.HEIC == nil && trial.AVIF == nil {
+		d.ok("vips", vips.Path()+" converts photos, such as HEIC and AVIF")
 	}
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -26,4 +27,27 @@ func TestDoctorReportsFFmpeg(t *testing.T) {
 	check(stateFault, "FFMPEG_PATH names no program", "FFMPEG_PATH="+filepath.Join(t.TempDir(), "ffmpeg"))
 	t.Setenv("PATH", t.TempDir())
 	check(stateWarning, "install the package ffmpeg")
+}
+
+func TestDoctorConvertsPhotos(t *testing.T) {
+	needs.Program(t, "vips")
+	check := func(want findingState, words ...string) {
+		t.Helper()
+		var findings []finding
+		s, _, _ := config.Read(nil, t.TempDir())
+		(&doctor{settings: s, report: func(f finding) { findings = append(findings, f) }}).checkVips(t.Context())
+		for i, text := range words {
+			if len(findings) != len(words) || findings[i].State != want || !strings.Contains(findings[i].Text, text) {
+				t.Errorf("got %+v, want %s with %q", findings, want, text)
+			}
+		}
+	}
+	check(stateOK, "converts photos, such as HEIC")
+	dir := t.TempDir()
+	t.Setenv("PATH", dir)
+	check(stateOK, "vips is not installed")
+	if err := os.WriteFile(filepath.Join(dir, "vips"), []byte("#!/bin/sh\necho no decoder >&2; exit 1"), 0o700); err != nil {
+		t.Fatal(err)
+	}
+	check(stateWarning, "cannot convert HEIC photos: vips: exit status 1", "cannot convert AVIF")
 }

@@ -75,7 +75,7 @@ func (l launch) start(ctx context.Context) (*Process, error) {
 			return
 		}
 		process.pid = cmd.Process.Pid
-		limit(process.pid) // before the process gets a byte of the film
+		limit(process.pid) // before ffmpeg gets a byte of the film, and while vips loads its libraries
 		remove()           // the process can now create no file there, and a killed node leaves nothing; Windows refuses this
 		started <- nil
 		process.err = wait(ctx, cmd, l.in, kill, &stderr)

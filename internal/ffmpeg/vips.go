@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"os/exec"
 	"regexp"
 	"strconv"
@@ -57,32 +56,33 @@ func (v *Vips) Scale(ctx context.Context, photo io.Reader, side int) ([]byte, er
 	if !photoFormats.MatchString(fmt.Sprintf("%.12x", head)) {
 		return nil, fmt.Errorf("%w: the file is no photo in a known format", ErrDamaged)
 	}
-	childStdin, stdin, err := os.Pipe()
-	if err != nil {
-		return nil, fmt.Errorf("start vips: %w", err)
-	}
-	defer stdin.Close()
 	n := strconv.Itoa(side)
 	args := []string{"thumbnail_source", "[descriptor=0]", ".jpg[Q=85,strip,background=255]", n, "--height", n, "--size", "down"}
 	if bytes.Contains(head, []byte("acsp")) || bytes.Contains(head, []byte("iCCP")) { // vips 8.14 would tint a photo that has no colour profile
 		args = append(args, "--export-profile", "srgb")
 	}
 	detachGainMap(head) // head is the buffer of from
+	// Since version 8.16, vips cannot read a HEIC or AVIF from a pipe.
+	stdin, err := scratchFile(v.dir)
+	if err != nil {
+		return nil, fmt.Errorf("start vips: %w", err)
+	}
+	defer stdin.Close()
+	if _, err := from.WriteTo(struct{ io.Writer }{stdin}); err != nil { // os.File.ReadFrom would wrap the errors of photo
+		return nil, err
+	}
+	if _, err := stdin.Seek(0, io.SeekStart); err != nil {
+		return nil, fmt.Errorf("start vips: %w", err)
+	}
 	process, err := launch{
-		program: v.path, stdin: childStdin, parent: v.dir, maxWait: maxWait, args: args,
+		program: v.path, stdin: stdin, parent: v.dir, maxWait: maxWait, args: args,
 		env: []string{"VIPS_BLOCK_UNTRUSTED=1", "VIPS_WARNING=0", "VIPS_CONCURRENCY=" + strconv.Itoa(threads())},
 	}.start(ctx)
-	childStdin.Close()
 	if err != nil {
 		return nil, err
 	}
-	fed := make(chan error, 1)
-	go func() { fed <- feed(stdin, from) }()
 	scaled, err := io.ReadAll(io.LimitReader(process, maxScaled+1))
 	process.Close()
-	if failed := <-fed; failed != nil { // vips fills the rest of a photo that is cut off with grey
-		return nil, failed
-	}
 	if exit, ok := errors.AsType[*exec.ExitError](err); ok && exit.ExitCode() == 1 && !machineMessages.MatchString(err.Error()) || len(scaled) > maxScaled {
 		return nil, fmt.Errorf("%w: vips: %v", ErrDamaged, err)
 	}
@@ -99,19 +99,4 @@ func detachGainMap(head []byte) {
 	size := int64(binary.BigEndian.Uint32(head[at-4:]))
 	references := head[at:min(int64(len(head)), int64(at)+max(0, size-4))]
 	copy(references, strings.NewReplacer("cdsc", "free", "auxl", "free").Replace(string(references)))
-}
-
-// feed copies the input of a process and closes it. It fails only if reading does.
-func feed(stdin io.WriteCloser, from io.Reader) error {
-	defer stdin.Close()
-	buffer := make([]byte, 64<<10)
-	for {
-		n, err := from.Read(buffer)
-		if _, ended := stdin.Write(buffer[:n]); ended != nil || err == io.EOF {
-			return nil
-		}
-		if err != nil {
-			return err
-		}
-	}
 }

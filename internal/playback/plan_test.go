@@ -210,7 +210,7 @@ func TestAPlanSaysWhatTheServerLacks(t *testing.T) {
 		{film("mkv", "h264", "aac", 2), playback.Converters{}, "direct", "as it is", "Install ffmpeg"},
 		{film("mkv", "h264", "dts", 6), playback.Converters{}, "direct!", "cannot play DTS sound", "Install ffmpeg"},
 		{film("mkv", "h264", "eac3", 6), playback.Converters{Sound: true}, "copy-stereo0", "cannot play Dolby Digital Plus sound, so the server converts the sound", "libx264"},
-		{film("mkv", "av1", "aac", 2, hdr(facts.HDR10)), noToneMap, "direct! copy-copy0! copy-stereo0!", "does not show HDR", "zscale"},
+		{film("mkv", "av1", "aac", 2, hdr(facts.HDR10)), noToneMap, "direct! copy-copy0! copy-stereo0!", "does not show HDR", "ffmpeg-full, name it in FFMPEG_PATH"},
 		{film("mkv", "hevc", "aac", 2, hdr(facts.HDR10)), noToneMap, "direct!", "cannot play HEVC video", "zscale"},
 		{film("ts", "h264", "aac", 2, func(f *facts.Facts) { f.Duration = 0 }), able, "direct!", "cannot open MPEG-TS files", "how long"},
 		{film("ts", "h264", "aac", 2, noIndex), able, "1080-stereo0", "cannot open MPEG-TS files, so the server converts the picture", ""},
