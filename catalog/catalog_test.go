@@ -51,7 +51,8 @@ var suite = map[string]func(*testing.T, *testCatalog){
 	"give files": testGiveFiles, "give folders": testGiveFolders, "marks": testMarks, "filters": testFilters, "subtitles": testSubtitles, "series": testSeries, "frames": testFrames, "subtitle tags": testSubtitleTags, "search hides subtitles": testSearchHidesSubtitles, "shares of a removed owner": testSharesOfRemovedOwner, "members' events for many files": testMembersEventsForManyFiles,
 	"tags": testTags, "albums": testAlbums, "date taken": testDateTaken, "uploads": testUploads, "finish upload": testFinishUpload, "dropped uploads": testDroppedUploads, "active uploads": testActiveUploads, "subtitles of a film": testSubtitlesOfFilm,
 	"task versions": testTaskVersions, "task tries": testTaskTries, "restored tasks": testRestoredTasks, "tasks after an upgrade": testTasksAfterUpgrade,
-	"segments": testSegments, "segments belong to one file": testPostsHaveOneFile, "missing segments": testMissingSegments, "duplicate segments": testDuplicateSegments, "segment sent again": testSegmentSentAgain,
+	"failed tasks are repeated": testFailedTasksAreRepeated,
+	"segments":                  testSegments, "segments belong to one file": testPostsHaveOneFile, "missing segments": testMissingSegments, "duplicate segments": testDuplicateSegments, "segment sent again": testSegmentSentAgain,
 	"kept series of a folder": testKeptSeriesOfFolder, "next in works": testNextInWorks, "list works": testListWorks, "visible works": testVisibleWorks, "outlines": testOutlines, "work summaries": testWorkSummaries, "photos and companions": testPhotosAndCompanions,
 
 	"invalid text":   testInvalidText,

@@ -47,3 +47,20 @@ func wantsFrame(t *tx, file int32) (bool, error) {
 	has, err := t.exists(`SELECT 1 FROM thumbs WHERE file_id = $1`, file)
 	return !has, err
 }
+
+// RepeatFailed gives a job a slow task for each file that it has finished without a thumbnail. It does so only once
+// for each id of a program, so a damaged file is not read again and again.
+func (fr Frames) RepeatFailed(ctx context.Context, job string, program uint32) error {
+	return fr.db.write(ctx, "repeat failed thumbnails", func(t *tx) error {
+		added, err := t.exec(`INSERT INTO ingest_programs (job, program) VALUES ($1, $2) ON CONFLICT DO NOTHING`, job, int64(program))
+		if err != nil || added == 0 {
+			return err
+		}
+		if err := t.raiseTimeout(); err != nil {
+			return err
+		}
+		_, err = t.exec(`UPDATE ingest_tasks SET due_at = $2, slow = true, tries = 0
+			WHERE job = $1 AND due_at IS NULL AND NOT EXISTS (SELECT 1 FROM thumbs WHERE thumbs.file_id = ingest_tasks.file_id)`, job, dbTime(t.now))
+		return err
+	})
+}

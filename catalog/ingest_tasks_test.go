@@ -86,6 +86,28 @@ func testTaskTries(t *testing.T, tc *testCatalog) {
 	next(false, "film", 0, time.Duration(0))
 }
 
+// A copy remembers the programs, so a restore repeats no failed task.
+func testFailedTasksAreRepeated(t *testing.T, tc *testCatalog) {
+	ctx, path := t.Context(), filepath.Join(t.TempDir(), "copy")
+	ok(t, tc.RegisterJob(ctx, "job", 1, films))
+	tc.fileOfKind(t, "failed", teleplay.Video, false)
+	ok(t, tc.Frames().Store(ctx, tc.fileOfKind(t, "done", teleplay.Video, false).ID, teleplay.Thumb{Bytes: []byte("jpeg")}))
+	tc.finishTasks(t, "job", 1, true)
+	repeat := func(job string, program uint32, want ...string) {
+		t.Helper()
+		ok(t, tc.Frames().RepeatFailed(ctx, job, program))
+		equal(t, [][]string{tc.finishTasks(t, "job", 1, false), tc.finishTasks(t, "job", 1, true)}, [][]string{nil, want})
+	}
+	repeat("other job", 1<<32-1)
+	repeat("job", 1<<32-1, "failed")
+	repeat("job", 1<<32-1)
+	ok(t, tc.WriteCopy(ctx, path, teleplay.CopyInfo{Made: tc.clock.Now()}))
+	restored, _ := tc.restoreCopy(t, path)
+	ok(t, tc.Overwrite(ctx, restored))
+	repeat("job", 1<<32-1)
+	repeat("job", 2, "failed")
+}
+
 // threeFiles adds a film, a song and a photo. Only the song has no thumbnail in Telegram.
 func (tc *testCatalog) threeFiles(t *testing.T) (film, song teleplay.File) {
 	film, song = tc.fileOfKind(t, "film", teleplay.Video, true), tc.fileOfKind(t, "song", teleplay.Audio, false)

@@ -42,6 +42,7 @@ func TestMetaSaysWhatANodeConverts(t *testing.T) {
 	released := m.encode()
 	for _, m.converts = range []Converts{{Sound: true}, {Sound: true, Picture: true, Speed: 90}, {true, true, true, 65535}} {
 		m.scalesPhotos = !m.scalesPhotos
+		m.programs = Programs{FFmpeg: uint32(m.converts.Speed) << 16, Vips: uint32(m.converts.Speed)}
 		b, flags := m.encode(), len(released)-1
 		if got, ok := decodeMeta(m.fingerprint.ID(), b); !ok || got != m {
 			t.Errorf("%+v was decoded as %+v, valid: %v", m, got, ok)

@@ -50,6 +50,7 @@ type Member struct {
 	Leadership     Leadership
 	Converts       Converts
 	ScalesPhotos   bool // whether the node has vips
+	Programs       Programs
 }
 
 // list returns all present members of the cluster and those that left in the last 10 minutes,
@@ -79,6 +80,7 @@ func (r *memberTable) list(now time.Time) []Member {
 			ID: id, Name: n.name, Site: n.site, URL: n.url, Build: n.build, State: Alive, Since: n.changedAt,
 			Gossip: n.gossipAddress, Peer: netip.AddrPortFrom(n.gossipAddress.Addr(), n.peerPort), Fingerprint: n.fingerprint,
 			MayLead: n.mayLead, Weight: int(n.weight), RingHash: n.ringHash, RTT: n.rtt, Leadership: n.report.lead, Converts: n.converts, ScalesPhotos: n.scalesPhotos,
+			Programs: n.programs,
 		}
 		if now.Sub(n.report.measuredAt) <= telegramTTL {
 			m.TelegramAccess = n.report.telegram

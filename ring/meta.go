@@ -21,6 +21,7 @@ type meta struct {
 	mayLead, draining bool
 	converts          Converts
 	scalesPhotos      bool
+	programs          Programs
 }
 
 // Converts says what a node can do with ffmpeg. The zero value means nothing; older nodes announce it.
@@ -29,6 +30,13 @@ type Converts struct {
 	Speed                   uint16 // of its encoder, in percent of the speed at which a film plays
 }
 
+// Programs has ids for the ffmpeg and the vips of a node, which change when the program does. 0 means that the node
+// lacks the program, or has an older version.
+type Programs struct{ FFmpeg, Vips uint32 }
+
+// SetPrograms tells the other nodes which programs this node has.
+func (r *Ring) SetPrograms(p Programs) { r.editMeta(func(m *meta) { m.programs = p }) }
+
 // SetConverts tells the other nodes what this node can convert.
 func (r *Ring) SetConverts(c Converts) { r.editMeta(func(m *meta) { m.converts = c }) }
 
@@ -36,8 +44,8 @@ func (r *Ring) SetConverts(c Converts) { r.editMeta(func(m *meta) { m.converts =
 func (r *Ring) SetScalesPhotos() { r.editMeta(func(m *meta) { m.scalesPhotos = true }) }
 
 func (m *meta) encode() []byte {
-	flags := uint64(0)
-	for bit, set := range []bool{m.mayLead, m.draining, m.converts.Sound, m.converts.Picture, m.converts.ToneMap, m.scalesPhotos} {
+	flags, hasPrograms := uint64(0), m.programs != Programs{}
+	for bit, set := range []bool{m.mayLead, m.draining, m.converts.Sound, m.converts.Picture, m.converts.ToneMap, m.scalesPhotos, hasPrograms} {
 		if set {
 			flags |= 1 << bit
 		}
@@ -51,6 +59,9 @@ func (m *meta) encode() []byte {
 	}
 	if m.converts.Sound { // it is set after the check of the length, and fits into the room above maxMeta
 		b = binary.AppendUvarint(b, uint64(m.converts.Speed))
+	}
+	if hasPrograms { // they also fit into that room
+		b = binary.AppendUvarint(binary.AppendUvarint(b, uint64(m.programs.FFmpeg)), uint64(m.programs.Vips))
 	}
 	return b
 }
@@ -68,6 +79,9 @@ func decodeMeta(id NodeID, b []byte) (m meta, ok bool) {
 	m.mayLead, m.draining, m.scalesPhotos = flags&1 != 0, flags&2 != 0, flags&32 != 0
 	if flags&4 != 0 {
 		m.converts = Converts{Sound: true, Picture: flags&8 != 0, ToneMap: flags&16 != 0, Speed: uint16(r.number())}
+	}
+	if flags&64 != 0 {
+		m.programs = Programs{FFmpeg: uint32(r.number()), Vips: uint32(r.number())}
 	}
 	return m, !r.failed && m.fingerprint.ID() == id
 }

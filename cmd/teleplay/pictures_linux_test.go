@@ -2,10 +2,13 @@ package main
 
 import (
 	"bytes"
+	"errors"
 	"image/jpeg"
 	"net/http"
+	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"testing"
 
 	"github.com/teleplay/teleplay/internal/clips"
@@ -59,4 +62,33 @@ func TestLeaderWithoutFFmpegGetsFramesAndPreviews(t *testing.T) {
 		t.Fatalf("a part of the film that nobody has read has a preview (%v)", err)
 	}
 	wantPicture(preview, func() { _, _, _ = p.request(t.Context(), http.MethodGet, "stream/"+id) })
+}
+
+// TestThumbnailFollowsAReplacedVips starts a node again after its vips has been repaired.
+func TestThumbnailFollowsAReplacedVips(t *testing.T) {
+	t.Parallel()
+	needs.Program(t, "vips")
+	dir := t.TempDir()
+	vips, heic := filepath.Join(dir, "vips"), filepath.Join(dir, "IMG_0001.heic")
+	working, err := exec.LookPath("vips")
+	if err = errors.Join(err, exec.Command(working, "black", heic, "160", "90", "--bands", "3").Run(), os.WriteFile(vips, []byte("#!/bin/sh\nexit 1"), 0o700)); err != nil {
+		t.Fatal(err)
+	}
+	settings := []string{"FFMPEG_PATH=", "PATH=" + dir}
+	f := newFixtureUnder(t, ":", settings)
+	photo, err := f.sendFile(t.Context(), map[string]any{"media": map[string]any{"kind": "document", "file_name": "IMG_0001.heic", "source": map[string]any{"path": heic}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	givenUp := regexp.MustCompile(`an ingest task was given up.*job\W+photo`)
+	wait.Until(t, "the photo is given up", func() bool { return givenUp.MatchString(f.node.log()) })
+	f.node.stop()
+	if err := errors.Join(os.Remove(vips), os.Symlink(working, vips)); err != nil {
+		t.Fatal(err)
+	}
+	f.start(settings...)
+	wait.Until(t, "the photo has a thumbnail", func() bool {
+		resp, _, err := hlsPlayer{f, f.url + "/api/"}.request(t.Context(), http.MethodGet, "thumbnail/"+photo)
+		return err == nil && resp.StatusCode == http.StatusOK
+	})
 }

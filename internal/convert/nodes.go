@@ -30,15 +30,19 @@ type Can struct {
 	Sound, Picture, ToneMap bool    // see playback.Converters
 	Speed                   float64 // see ffmpeg.Abilities
 	Photos                  bool    // whether the node has vips
+	Programs                ProgramIDs
 }
+
+// ProgramIDs identify the ffmpeg and the vips of one node, and change when the program does; 0 = missing or unknown.
+type ProgramIDs struct{ FFmpeg, Vips uint32 }
 
 // Can returns what this node can convert. It changes when the trial of the encoders ends.
 func (s *Service) Can() Can {
 	if s.o.Start == nil {
-		return Can{Photos: s.o.ScalePhoto != nil}
+		return Can{Photos: s.o.ScalePhoto != nil, Programs: s.o.Programs}
 	}
 	a, picture := s.o.Abilities(), s.pictureLimit() > 0
-	return Can{Sound: true, Picture: picture, ToneMap: picture && a.ToneMap, Speed: a.Speed, Photos: s.o.ScalePhoto != nil}
+	return Can{Sound: true, Picture: picture, ToneMap: picture && a.ToneMap, Speed: a.Speed, Photos: s.o.ScalePhoto != nil, Programs: s.o.Programs}
 }
 
 func (c Can) does(r Request) bool { return c.Sound && (c.Picture || r.Version.Height == 0) }
@@ -47,6 +51,25 @@ func (s *Service) nodes() []Node {
 	list := []Node{{Site: s.o.Site, Can: s.Can()}}
 	if s.o.Cluster != nil {
 		list = append(list, s.o.Cluster.Others()...)
+	}
+	return list
+}
+
+// FFmpegIDs returns the known ids of the ffmpeg of all nodes.
+func (s *Service) FFmpegIDs() []uint32 {
+	return s.programIDs(func(p ProgramIDs) uint32 { return p.FFmpeg })
+}
+
+// VipsIDs returns the known ids of the vips of all nodes.
+func (s *Service) VipsIDs() []uint32 {
+	return s.programIDs(func(p ProgramIDs) uint32 { return p.Vips })
+}
+
+func (s *Service) programIDs(of func(ProgramIDs) uint32) (list []uint32) {
+	for _, n := range s.nodes() {
+		if id := of(n.Programs); id != 0 {
+			list = append(list, id)
+		}
 	}
 	return list
 }

@@ -33,6 +33,7 @@ type Options struct {
 	// ScalePhoto is ffmpeg.Vips.Scale; nil = this node has no vips.
 	ScalePhoto func(ctx context.Context, photo io.Reader, side int) ([]byte, error)
 	Pictures   *int // the most pictures that are converted at once; nil = Abilities decides
+	Programs   ProgramIDs
 
 	Dir      string // for the segments; Open empties it
 	DiskSize int64  // the most bytes in Dir

@@ -12,6 +12,7 @@ import (
 // so that Telegram's thumbnails do not wait for ffmpeg.
 type Frames struct {
 	HasConverter func() bool // whether a node has ffmpeg
+	Programs     Programs
 	// Frame returns a JPEG, or no bytes if the film has no frame that is worth showing.
 	Frame   func(ctx context.Context, f teleplay.File) ([]byte, error)
 	Catalog interface { // catalog.Frames
@@ -23,7 +24,7 @@ type Frames struct {
 func (fr Frames) Job() Job {
 	return Job{
 		Name: "frame", Version: 2, Kinds: []teleplay.FileKind{teleplay.Video}, Timeout: 5 * time.Minute, Run: fr.run,
-		Limited: func() bool { return !fr.HasConverter() },
+		Limited: func() bool { return !fr.HasConverter() }, Programs: fr.Programs,
 	}
 }
 

@@ -18,6 +18,7 @@ import (
 type Photos struct {
 	Thumbnails Thumbnails  // all its fields are required
 	HasVips    func() bool // whether a node has vips
+	Programs   Programs
 	// Scale returns a small JPEG, or no bytes if no node has vips.
 	Scale   func(ctx context.Context, f teleplay.File) ([]byte, error)
 	Catalog interface { // catalog.Frames
@@ -28,7 +29,7 @@ type Photos struct {
 func (p Photos) Job() Job {
 	return Job{
 		Name: "photo", Version: 2, Kinds: []teleplay.FileKind{teleplay.Image}, Timeout: 5 * time.Minute, Run: p.run,
-		Limited: func() bool { return !p.HasVips() },
+		Limited: func() bool { return !p.HasVips() }, Programs: p.Programs,
 	}
 }
 

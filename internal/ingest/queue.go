@@ -19,7 +19,7 @@ const (
 	firstRetry, maxTries = time.Second, 18
 	// slowPause is how long a job rests before it takes an old file or tries a file again.
 	slowPause = time.Second
-	// limitedPause is how often a limited job is asked whether it still is.
+	// limitedPause is how often a limited job is asked whether it still is, and a job with Programs for new ones.
 	limitedPause = time.Minute
 )
 
@@ -39,7 +39,8 @@ type Job struct {
 	Run func(ctx context.Context, f teleplay.File) (result string, err error)
 	// Limited reports whether a program is missing that some tasks need; nil = never. Run returns ErrLimited for
 	// these tasks, and they count as done by the version before. So raise the Version of such a job by two.
-	Limited func() bool
+	Limited  func() bool
+	Programs Programs
 	// GiveUp is called when the queue gives up a file. It may be nil.
 	GiveUp func(ctx context.Context, f teleplay.File) error
 }
@@ -70,6 +71,8 @@ type worker struct {
 	log        *slog.Logger
 	registered int       // the files of lower versions have been queued
 	restUntil  time.Time // the worker takes no slow task before this time
+
+	seenPrograms []uint32
 }
 
 // step does the next task. If none is due, it returns how long to wait at most; 0 = until the catalog changes.
@@ -84,10 +87,13 @@ func (w *worker) step(ctx context.Context) (worked bool, wait time.Duration, err
 		}
 		w.registered = version
 	}
+	if err := w.noteNewPrograms(ctx); err != nil {
+		return false, 0, err
+	}
 	rest := max(0, time.Until(w.restUntil))
 	f, tries, wait, err := w.tasks.NextTask(ctx, w.Name, rest == 0)
 	if err != nil || f.ID == 0 {
-		if wait = cmp.Or(rest, wait); limited {
+		if wait = cmp.Or(rest, wait); limited || w.Programs.IDs != nil {
 			wait = min(cmp.Or(wait, limitedPause), limitedPause)
 		}
 		return false, wait, err

@@ -1,8 +1,10 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"hash/crc32"
 	"io"
 	"math"
 	"path/filepath"
@@ -52,7 +54,7 @@ func (k *convertCalls) open(ctx context.Context, s *config.Settings, engine *nod
 	programs, err := ffmpeg.Find(ctx, ffmpeg.Options{Path: string(s.FFmpegPath), Dir: o.Dir, Log: c.log})
 	switch {
 	case err == nil:
-		o.Abilities = programs.Abilities
+		o.Abilities, o.Programs.FFmpeg = programs.Abilities, k.programID(programs.Fingerprint())
 		o.Start = func(ctx context.Context, c ffmpeg.Command) (io.ReadCloser, error) { return programs.Start(ctx, c) }
 	case errors.Is(err, ffmpeg.ErrMissing):
 		c.log.Info("this node converts no films, because ffmpeg is not installed")
@@ -60,12 +62,19 @@ func (k *convertCalls) open(ctx context.Context, s *config.Settings, engine *nod
 		c.log.Warn("this node converts no films, because its ffmpeg cannot be used", "err", err)
 	}
 	if vips, err := ffmpeg.FindVips(ffmpeg.Options{Path: string(s.FFmpegPath), Dir: o.Dir}); err == nil {
-		o.ScalePhoto = vips.Scale
+		trial := vips.Trial(ctx)
+		if failure := cmp.Or(trial.HEIC, trial.AVIF); failure != nil && ctx.Err() == nil {
+			c.log.Warn("this node's vips cannot convert all photos; run teleplay doctor", "heic", trial.HEIC == nil, "avif", trial.AVIF == nil, "err", failure)
+		}
+		o.ScalePhoto, o.Programs.Vips = vips.Scale, k.programID(vips.Fingerprint(trial))
 	}
 	service := convert.Open(o)
 	k.service.Store(service)
 	if c.ring != nil && service.Can().Photos {
 		c.ring.SetScalesPhotos()
+	}
+	if c.ring != nil && o.Programs != (convert.ProgramIDs{}) && ctx.Err() == nil {
+		c.ring.SetPrograms(ring.Programs(o.Programs))
 	}
 	ctx, stop := context.WithCancel(ctx)
 	context.AfterFunc(ctx, service.Drain)
@@ -82,6 +91,12 @@ func (k *convertCalls) open(ctx context.Context, s *config.Settings, engine *nod
 	return service, func() { stop(); trial.Wait(); service.Close() }
 }
 
+// programID returns the id of a program, which is never 0. Equal programs on two nodes get different ids, because a
+// task that was repeated for the first may have gone to the old program of the second.
+func (k *convertCalls) programID(fingerprint string) uint32 {
+	return max(1, crc32.ChecksumIEEE([]byte(k.cluster.self+fingerprint)))
+}
+
 func (k *convertCalls) announce(c convert.Can) {
 	if r := k.cluster.ring; r != nil {
 		r.SetConverts(ring.Converts{Sound: c.Sound, Picture: c.Picture, ToneMap: c.ToneMap, Speed: uint16(min(math.Ceil(100*c.Speed), math.MaxUint16))})
@@ -93,6 +108,7 @@ func (k *convertCalls) Others() (list []convert.Node) {
 	for _, m := range k.cluster.ring.Members() {
 		if c := m.Converts; m.State != ring.Gone && string(m.ID) != k.cluster.self {
 			can := convert.Can{Sound: c.Sound, Picture: c.Picture, ToneMap: c.ToneMap, Speed: float64(c.Speed) / 100, Photos: m.ScalesPhotos}
+			can.Programs = convert.ProgramIDs(m.Programs)
 			list = append(list, convert.Node{ID: string(m.ID), Site: m.Site, Draining: m.State == ring.Draining, Can: can})
 		}
 	}

@@ -103,10 +103,12 @@ func OpenLeader(ctx context.Context, s *config.Settings, self string, knownEpoch
 	contents := ingest.Contents{Files: engine, Catalog: l.DB, Prober: converter}
 	l.ingest = func(ctx context.Context) {
 		thumbnails := ingest.Thumbnails{Download: pool.Thumb, ReadFile: fileReader(engine), Skim: engine.Skim, Store: l.DB.SetThumb}
+		vips := ingest.Programs{IDs: converter.VipsIDs, RepeatFailed: l.DB.Frames().RepeatFailed}
+		ffmpeg := ingest.Programs{IDs: converter.FFmpegIDs, RepeatFailed: l.DB.Frames().RepeatFailed}
 		ingest.Run(ctx, l.DB, log, contents.Job(), thumbnails.Job(),
-			ingest.Photos{Thumbnails: thumbnails, HasVips: converter.ScalesPhotos, Scale: converter.ThumbnailOf, Catalog: l.DB.Frames()}.Job(),
+			ingest.Photos{Thumbnails: thumbnails, HasVips: converter.ScalesPhotos, Programs: vips, Scale: converter.ThumbnailOf, Catalog: l.DB.Frames()}.Job(),
 			ingest.ClipDates{Skim: engine.Skim, Store: l.DB.SetTags}.Job(),
-			ingest.Frames{HasConverter: converter.CanProbe, Frame: converter.FrameOf, Catalog: l.DB.Frames()}.Job(),
+			ingest.Frames{HasConverter: converter.CanProbe, Programs: ffmpeg, Frame: converter.FrameOf, Catalog: l.DB.Frames()}.Job(),
 			ingest.Tags{Skim: engine.Skim, Read: tags.Read, Store: l.DB.SetTags, SentThumb: pool.Thumb, Prober: converter, FromFFprobe: tags.FromFFprobe}.Job())
 	}
 	lookups := lookup.New(lookup.Options{Catalog: l.DB.Works().Lookups(), TMDB: string(s.TMDB), TMDBImages: string(s.TMDBImages), TVmaze: string(s.TVmaze)})
