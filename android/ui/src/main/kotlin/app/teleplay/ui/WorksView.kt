@@ -54,6 +54,10 @@ private fun TelevisionWorks(view: PageView, header: Header, modifier: Modifier) 
         val place = Modifier.align(Alignment.TopEnd).padding(top = if (isWork) 56.dp else 76.dp, end = sizes.margin)
         Cover(it, header.title, if (isWork) 250.dp else 130.dp, place)
     }
+    header.credit?.takeIf { isWork }?.let {
+        val place = Modifier.align(Alignment.TopEnd).padding(top = sizes.topMargin, end = sizes.margin).widthIn(max = 236.dp)
+        CreditView(it, place.background(Colors.shade, corners).padding(10.dp, 8.dp))
+    }
     WithTabs(view) { rows ->
         // The header has a fixed height, so that the rows stay in place while the focus moves.
         val (height, plotLines) = when {
@@ -97,6 +101,7 @@ private fun PhoneWork(view: PageView, header: Header, modifier: Modifier) = BoxW
             }
         }
         header.plot?.let { Plot(it) }
+        header.credit?.let { CreditView(it, Modifier.padding(sizes.margin, 6.dp)) }
     }
     Box(Modifier.fillMaxWidth().windowInsetsTopHeight(WindowInsets.safeDrawing).background(Colors.background.copy(alpha = 0.5f)))
     back?.let {

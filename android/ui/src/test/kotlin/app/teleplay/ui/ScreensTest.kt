@@ -6,10 +6,13 @@ import app.teleplay.core.api.Folder
 import app.teleplay.core.api.Keep
 import app.teleplay.core.api.LoginCode
 import app.teleplay.core.api.LoginStep
+import app.teleplay.core.api.Logo
 import app.teleplay.core.api.Problem
 import app.teleplay.core.api.Query
+import app.teleplay.core.api.Work
 import app.teleplay.core.api.WorkFilter
 import app.teleplay.core.api.WorkKind
+import app.teleplay.core.api.WorkSource
 import app.teleplay.core.download.Download
 import app.teleplay.core.download.DownloadState
 import app.teleplay.core.download.Downloads
@@ -90,10 +93,21 @@ class ScreensTest {
         chapters = listOf(Chapter(0, "Recap"), Chapter(600_000, "Intro"), Chapter(800_000, "The storm"), Chapter(2_500_000, "Credits")),
     )
 
+    private val logoColor = 0xFF01B4E4
+    private val logo = Logo(77f, 10f, "M5,0H72a5,5,0,0,1,0,10H5A5,5,0,0,1,5,0Z", listOf(0f to 0xFF90CEA1, 0.5f to logoColor, 1f to logoColor))
+
+    private fun withTexts(work: Work): Work {
+        val sources = mapOf(
+            WorkKind.Film to WorkSource(WorkSource.TMDB, logo = logo),
+            WorkKind.Series to WorkSource(WorkSource.TVMAZE, "https://www.tvmaze.com/shows/7/harbour"),
+        )
+        return work.copy(plot = names[0].repeat(5), source = sources[work.kind])
+    }
+
     private fun content(query: Query) = when (query) {
         Query.Home, Query.AllFolders -> sampleHome.copy(works = works.take(9) + seriesWork + albumWork)
         is Query.Wall -> Content(total = works.size, works = works)
-        is Query.Details -> Content(works = (works + seriesWork + albumWork).filter { it.id == query.work }.map { it.copy(plot = names[0].repeat(5)) })
+        is Query.Details -> Content(works = (works + seriesWork + albumWork).filter { it.id == query.work }.map(::withTexts))
         is Query.Genres -> Content(genres = listOf("Drama"))
         Query.Keeps -> Content(keeps = listOf(Keep(1, 1, size = 100, stored = 42, seriesKey = "harbour")))
         is Query.Children -> Content(folders = sampleHome.folders, series = listOf(sampleSeries))
@@ -204,6 +218,11 @@ class ScreensTest {
                 }
             }
         }
+    }
+
+    @TestFactory
+    fun `the page of a film shows the logo of TMDB`() = table("tv" to true, "phone" to false) { _, isTv ->
+        onScene(driver("film", isTv, Case.Full)) { scene -> assertTrue(scene.draw().pixels().count { it == logoColor.toInt() } > 1_000) }
     }
 
     @Test

@@ -2,6 +2,7 @@ package app.teleplay.core.api
 
 import kotlinx.serialization.SerialName
 import kotlinx.serialization.Serializable
+import kotlinx.serialization.Transient
 
 @Serializable
 enum class WorkKind(val plural: String) {
@@ -15,7 +16,7 @@ enum class WorkKind(val plural: String) {
     Album("Music"),
 }
 
-/** A film, a series or an album. Lists have neither [plot], [seriesKey] nor [files]. [play] is the file to start or to continue with. */
+/** A film, a series or an album. Lists have neither [plot], [source], [seriesKey] nor [files]. [play] is the file to start or to continue with. */
 @Serializable
 data class Work(
     val id: Int,
@@ -38,11 +39,21 @@ data class Work(
     val plot: String? = null,
     val seriesKey: String? = null,
     val files: List<MediaFile> = emptyList(),
+    val source: WorkSource? = null,
 ) {
     /** The files that are the work itself, in their order. */
     val mainFiles: List<MediaFile> get() = filesAs("version", "part", "episode", "special", "song")
 
     fun filesAs(vararg roles: String) = files.filter { it.work?.role in roles }
+}
+
+/** Where the texts of a work come from. [url] is the provider's page about the work. Only TMDB has a [logo]. */
+@Serializable
+data class WorkSource(val provider: String, val url: String? = null, @Transient val logo: Logo? = null) {
+    companion object {
+        const val TMDB = "tmdb"
+        const val TVMAZE = "tvmaze"
+    }
 }
 
 /** The work to which a file belongs, and its place there. [label] is the name of a version or an extra, or the title of an episode. */

@@ -13,11 +13,16 @@ private class WorkList(val works: List<Work>, val nextCursor: String? = null)
 @Serializable
 private class KeepList(val keeps: List<Keep>)
 
+@Serializable
+private class Lookups(val tmdbLogoUrl: String? = null)
+
 /** Reads the films, series and albums of one user. Each method fails with a [Problem]. */
 internal class Works(private val session: Session) {
     /** The server continues a list only from a cursor. Pages are read one at a time, so that each one starts where the one before it ends now. */
     private val cursors = HashMap<Query.Wall, String?>()
     private val paging = Mutex()
+
+    @Volatile private var lookups: Lookups? = null
 
     private suspend inline fun <reified T> get(path: String, query: Map<String, Any?> = emptyMap()): T = session.send(Call("GET", "/api/$path", query)).decode()
 
@@ -59,7 +64,18 @@ internal class Works(private val session: Session) {
         "limit" to PAGE_SIZE,
     )
 
-    suspend fun details(id: Int): Work = get("works/$id")
+    suspend fun details(id: Int): Work {
+        val work = get<Work>("works/$id")
+        val source = work.source
+        return if (source?.provider == WorkSource.TMDB) work.copy(source = source.copy(logo = tmdbLogo())) else work
+    }
+
+    /** Returns null if the server has no logo or does not send it. A work must open without it. */
+    private suspend fun tmdbLogo(): Logo? = try {
+        (lookups ?: get<Lookups>("lookups").also { lookups = it }).tmdbLogoUrl?.let(::parseLogo)
+    } catch (_: Problem) {
+        null
+    }
 
     suspend fun genres(kind: WorkKind): Content = get("works/filters", mapOf("kind" to kind.name.lowercase()))
 

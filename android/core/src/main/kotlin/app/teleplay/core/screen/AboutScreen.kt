@@ -32,6 +32,7 @@ data class AboutScreen(val version: String?, val device: String, val decoders: D
             line("Sound decoders", names(decoders.decoded, "audio/")),
             line("Sound for the receiver", names(decoders.passedOn, "audio/")),
             line("Licences", "TelePlay has the MIT licence. It uses AndroidX, Media3, Kotlin, OkHttp, Guava and ZXing under the Apache licence 2.0."),
+            line("Plots and artwork", "They may come from TVmaze (tvmaze.com, licence CC BY-SA) or TMDB. $TMDB_NOTICE"),
         )
         return Page("About TelePlay", listOf(PageRow("about", RowStyle.Menu, items)))
     }

@@ -5,8 +5,10 @@ import app.teleplay.core.api.Picture
 import app.teleplay.core.api.Query
 import app.teleplay.core.api.Work
 import app.teleplay.core.api.WorkKind
+import app.teleplay.core.api.WorkSource
 import app.teleplay.core.api.thumbnail
 import app.teleplay.core.state.AppState
+import app.teleplay.core.state.Credit
 import app.teleplay.core.state.Focus
 import app.teleplay.core.state.Header
 import app.teleplay.core.state.Item
@@ -66,7 +68,17 @@ fun Work.header(): Header {
         plot = plot,
         backdrop = backdropUrl?.let(::Picture) ?: thumbnail.takeIf { cover == null },
         cover = cover,
+        credit = source?.credit(),
     )
+}
+
+/** TMDB's terms prescribe these words. */
+internal const val TMDB_NOTICE = "This product uses TMDB and the TMDB APIs but is not endorsed, certified, or otherwise approved by TMDB."
+
+private fun WorkSource.credit() = when (provider) {
+    WorkSource.TMDB -> Credit(TMDB_NOTICE, logo)
+    WorkSource.TVMAZE -> Credit("Source: TVmaze, ${url?.substringAfter("://") ?: "tvmaze.com"}. Licence: CC BY-SA.")
+    else -> null
 }
 
 private fun lengthOf(seconds: Double) = formatLength((seconds * 1_000).toLong()).takeIf { seconds > 0 }

@@ -1,5 +1,6 @@
 package app.teleplay.core.state
 
+import app.teleplay.core.api.Logo
 import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.Picture
 import app.teleplay.core.api.Query
@@ -43,7 +44,11 @@ data class Header(
     val plot: String? = null,
     val backdrop: Picture? = null,
     val cover: Picture? = null,
+    val credit: Credit? = null,
 )
+
+/** What the terms of a provider ask the app to show with its texts and pictures. */
+data class Credit(val text: String, val logo: Logo? = null)
 
 /** [ratio] is the width divided by the height. A banner fills the width of a phone. */
 enum class CardShape(val ratio: Float) { Wide(16f / 9), Poster(2f / 3), Square(1f), Banner(16f / 10) }
