@@ -199,6 +199,12 @@ func (l *sourceLookup) findByContent(files []*sourceFile) error {
 	return err
 }
 
+// isSentByOther is the SQL for Candidate.SentByOther of the record s at the time $3. So a machine that has logged in again
+// takes over its files when its old login has ended.
+const isSentByOther = `NOT s.sent AND EXISTS (SELECT 1 FROM sources o WHERE o.file_id = s.file_id AND o.sent AND o.login <> s.login AND (
+	EXISTS (SELECT 1 FROM sessions WHERE id = o.login AND revoked_at IS NULL AND expires_at > $3) OR
+	EXISTS (SELECT 1 FROM app_passwords WHERE id = -o.login AND revoked_at IS NULL)))`
+
 // findRecords calls found for each record s of the user that meets a condition together with a row j of wanted. It passes
 // the number in the row's first column.
 func (l *sourceLookup) findRecords(wanted [][3]any, condition string, found func(int, sources.Candidate)) error {
@@ -212,7 +218,7 @@ func (l *sourceLookup) findRecords(wanted [][3]any, condition string, found func
 			c    = sources.Candidate{HasSource: true}
 		)
 		if err := s.Scan(&i, &c.Source, &c.Folder, (*nullID)(&c.File), &c.Size, &c.Fingerprint, &c.Replaced, &c.Sent, &c.Login, &c.Path, &c.Modified, &c.Hash,
-			(*nullID)(&file.User), (*nullID)(&file.Folder), &c.Missing, &c.Undecided); err != nil {
+			(*nullID)(&file.User), (*nullID)(&file.Folder), &c.Missing, &c.Undecided, &c.SentByOther); err != nil {
 			return none, err
 		}
 		c.Visible = file.User != 0 && l.view.seesFile(fileRef{id: c.File, owner: file.User, folder: file.Folder})
@@ -220,9 +226,9 @@ func (l *sourceLookup) findRecords(wanted [][3]any, condition string, found func
 		found(i, c)
 		return none, nil
 	}, `SELECT `+jsonInt(0)+`, s.path, s.folder_id, s.file_id, s.file_size, s.fingerprint, s.replaced, s.sent, s.login, s.local_path, s.modified,
-			coalesce(f.content_hash, s.content_hash), f.user_id, f.folder_id, f.missing_at IS NOT NULL, `+selectDoubt("f.id")+`
+			coalesce(f.content_hash, s.content_hash), f.user_id, f.folder_id, f.missing_at IS NOT NULL, `+selectDoubt("f.id")+`, `+isSentByOther+`
 		FROM `+l.db.dialect.jsonRows("$2")+` CROSS JOIN sources s LEFT JOIN files f ON f.id = s.file_id AND f.deleted_at IS NULL
-		WHERE s.user_id = $1 AND `+condition+` ORDER BY s.replaced, f.created_at DESC, f.id, s.path`, l.view.user, jsonTable(wanted))
+		WHERE s.user_id = $1 AND `+condition+` ORDER BY s.replaced, f.created_at DESC, f.id, s.path`, l.view.user, jsonTable(wanted), dbTime(l.now))
 	return err
 }
 

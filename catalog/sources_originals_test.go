@@ -258,7 +258,9 @@ func testTwoLoginsKeepTheirFiles(t *testing.T, tc *testCatalog) {
 	tc.wantState(t, tc.a, 0, originalOf(source, 3).File, changed(first))
 	tc.wantState(t, tc.a, 0, originalOf(source, 3).from(password).File, changed(second))
 
-	// A new login that has had the same content is no other one.
+	// A new login that has had the same content takes a file over, but only from a login that has ended.
+	tc.wantState(t, tc.a, 0, nas.from(8).File, hashedPresent(second))
+	tc.wantState(t, tc.a, 0, originalOf(source, 3).from(8).File, doubted(changed(second), sources.OtherLogin))
 	tc.wantState(t, tc.a, 0, originalOf(source, 3).from(9).File, doubted(changed(second), sources.OtherLogin))
 	tc.wantState(t, tc.a, 0, laptop.from(9).File, hashedPresent(first))
 	tc.wantState(t, tc.a, 0, originalOf(source, 3).from(9).File, changed(first))

@@ -14,7 +14,7 @@ const (
 	Zeros      Doubt = "zeros"       // more than half of the file is holes
 	Smaller    Doubt = "smaller"     // it has less than half of the old size
 	SameDate   Doubt = "same_date"   // its content has changed, but its size and its date have not
-	OtherLogin Doubt = "other_login" // the login has never had the old file, so two machines may use the same name
+	OtherLogin Doubt = "other_login" // the old file came from another login, so two machines may use the same name
 	LastCopy   Doubt = "last_copy"   // the old file's post is gone, so a node may have its last copy
 	NoTrash    Doubt = "no_trash"    // the old file would be deleted for good
 )
@@ -31,7 +31,7 @@ func (q Query) DoubtAbout(c Candidate) Doubt {
 		return Smaller
 	case q.Size == c.Size && q.hasDateOf(c):
 		return SameDate
-	case q.IsOtherLogin(c):
+	case q.IsOtherLogin(c) || c.SentByOther:
 		return OtherLogin
 	case c.Missing:
 		return LastCopy

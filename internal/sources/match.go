@@ -38,7 +38,9 @@ type Candidate struct {
 	FromOther   bool   // another user has sent it from a source
 	OfOther     bool   // it belongs to another user
 	Missing     bool   // one of its posts is gone
-	Undecided   Doubt  // why it has not replaced its earlier version, which is still in the library
+	// SentByOther says that the record's login has only found the file, and the one that has sent it is still in use.
+	SentByOther bool
+	Undecided   Doubt // why it has not replaced its earlier version, which is still in the library
 
 	// Source and Sent are those of the record by which it was found. Original has the record's values too, and
 	// the hash of the file.
@@ -152,7 +154,7 @@ func Match(queries []Query) []Decision {
 // ownFirst returns the candidates, those from the file's login first. So each of two machines replaces its own file.
 func (q Query) ownFirst() []Candidate {
 	return slices.SortedStableFunc(slices.Values(q.Candidates), func(a, b Candidate) int {
-		return cmp.Or(trueFirst(a.Login == q.Login, b.Login == q.Login), trueFirst(q.hasDateOf(a), q.hasDateOf(b)))
+		return cmp.Or(trueFirst(a.Login == q.Login, b.Login == q.Login), trueFirst(q.hasDateOf(a), q.hasDateOf(b)), trueFirst(a.Path == q.Path, b.Path == q.Path))
 	})
 }
 
