@@ -30,10 +30,11 @@ type Recovered struct {
 	// Upload has no owner. Its Source is the message in which Sender has sent the file to the bot, or 0.
 	Upload
 	Sender Person // zero = the sender is not known
-	// Owner, Folders and Shared are from the post's PostNote. Without them, the file goes into the sender's root folder.
+	// Owner, Folders, Shared and Hash are from the post's PostNote. Without them, the file goes into the sender's root folder.
 	Owner   int64
 	Folders []FolderName
 	Shared  bool
+	Hash    string
 }
 
 // RecoveredFolder is the name of the administrator's folder for recovered files whose senders are not known.

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"unicode/utf16"
+
+	"github.com/teleplay/teleplay/internal/fingerprint"
 )
 
 // PostNote is what the caption of a file's post says about the file. The bot writes it once, when it
@@ -17,6 +19,7 @@ import (
 //	Folder 7654321: Alien
 //	Shared: yes
 //	Segment 2 of 17, set 8431
+//	Hash: h1:5f70bf18…
 //	Name: Alien (1979).mkv.002
 //
 // Later versions must read this text, so its words must not change. Unknown lines are ignored.
@@ -33,6 +36,7 @@ type PostNote struct {
 	// Segment is set if the post has only a segment of the file. Name then ends with the segment's number, as in
 	// "Alien.mkv.002", so that an earlier version does not take the segment for the whole file.
 	Segment SegmentPlace
+	Hash    string // of the whole file; "" = it was not uploaded, or not all its segments had arrived
 }
 
 // FolderName is the id and the name of a folder.
@@ -49,6 +53,7 @@ const (
 	folderLine  = "Folder %d"
 	sharedLine  = "Shared: yes"
 	nameLine    = "Name"
+	hashLine    = "Hash"
 	segmentLine = "Segment %d of %d, set %d"
 	// maxCaption is the length of the longest caption that Telegram accepts from a bot, in UTF-16 code units.
 	maxCaption = 1024
@@ -94,6 +99,9 @@ func (n PostNote) text() string {
 	}
 	if s := n.Segment; s.Count > 0 {
 		lines = append(lines, fmt.Sprintf(segmentLine, s.Number, s.Count, s.Set))
+	}
+	if n.Hash != "" {
+		lines = append(lines, hashLine+": "+n.Hash)
 	}
 	if n.Name != "" {
 		lines = append(lines, nameLine+": "+n.Name)
@@ -145,6 +153,8 @@ func cutNote(caption string, document int64) (sendersCaption string, n PostNote)
 				n.Folders = append(n.Folders, folder)
 			} else if label == nameLine {
 				n.Name = value
+			} else if label == hashLine && fingerprint.ValidHash(value) {
+				n.Hash = value
 			} else if line == sharedLine {
 				n.Shared = true
 			} else if place, ok := parseSegmentLine(line); ok {

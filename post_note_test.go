@@ -19,6 +19,7 @@ func postWith(caption string, document int64) teleplay.Post {
 func TestPostNoteFormat(t *testing.T) {
 	upload := teleplay.PostNote{Sender: 2, Document: -5, Owner: 1, Folders: []teleplay.FolderName{{ID: 7, Name: "Films"}, {ID: 8, Name: "A: B"}}, Shared: true, Name: "Alien: Romulus.mkv"}
 	const uploadText = "Uploaded to TelePlay by 2, document -5, owner 1, message 0\nFolder 7: Films\nFolder 8: A: B\nShared: yes\nName: Alien: Romulus.mkv"
+	hash := "h1:" + strings.Repeat("0a", 32)
 	sent := teleplay.PostNote{Sender: 2, Document: -5, Owner: 2, Message: 9, Name: "a.mkv"}
 	const sentText = "Uploaded to TelePlay by 2, document -5, owner 2, message 9\nName: a.mkv"
 	for _, c := range []struct {
@@ -27,6 +28,7 @@ func TestPostNoteFormat(t *testing.T) {
 		uploader  int64
 	}{
 		{upload, "", uploadText, 2},
+		{teleplay.PostNote{Sender: 2, Document: -5, Owner: 2, Hash: hash}, "", "Uploaded to TelePlay by 2, document -5, owner 2, message 0\nHash: " + hash, 2},
 		{sent, "Seen twice 🎬", "Seen twice 🎬\n\n" + sentText, 0},
 		{sent, "A post\n\n" + uploadText, "A post\n\n" + sentText, 0},
 		{sent, uploadText, sentText, 0},

@@ -36,7 +36,8 @@ type ResumableUpload struct {
 	Replace   bool
 	Confirmed bool   // true = a person has chosen Replace, or to keep both, also for a doubtful file
 	Doubt     string // why the finished file has not replaced its earlier version; "" = nothing is left to decide
-	// Original is what the client says about its file. When the upload is finished, Hash is that of the library's file.
+	// Original is what the client says about its file. While a post waits, and when the upload is finished, Hash is
+	// the one that the node has computed, if it can.
 	Original Original
 	// Parts describes parts that Telegram has. The catalog adds these to the ones that it knows, and returns all of them
 	// when a client begins the upload again.
@@ -110,6 +111,6 @@ func (e PartMissingError) Unwrap() error { return ErrPartsLost }
 
 // Caption returns the text of the upload's post, which is a PostNote.
 func (u ResumableUpload) Caption() string {
-	caption, _ := PostNote{Sender: u.Sender, Document: u.Document.ID, Owner: cmp.Or(u.Owner, u.Sender), Folders: u.Folders, Shared: u.Shared, Name: u.Name, Segment: u.Segment}.Caption("")
+	caption, _ := PostNote{Sender: u.Sender, Document: u.Document.ID, Owner: cmp.Or(u.Owner, u.Sender), Folders: u.Folders, Shared: u.Shared, Name: u.Name, Segment: u.Segment, Hash: u.Original.Hash}.Caption("")
 	return caption
 }

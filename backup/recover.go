@@ -197,7 +197,7 @@ func recoveredFile(p teleplay.Post, sent teleplay.Update, nearby []teleplay.Upda
 	} else if uploader := p.Uploader(); uploader != 0 && sent.Message == 0 {
 		u.Text, sent.From.ID = "", uploader
 	}
-	file := teleplay.Recovered{Upload: ingest.UploadAmong(u, teleplay.Stored{Message: p.Message, Date: p.Date}, nearby), Sender: sent.From, Owner: note.Owner, Folders: note.Folders, Shared: note.Shared}
+	file := teleplay.Recovered{Upload: ingest.UploadAmong(u, teleplay.Stored{Message: p.Message, Date: p.Date}, nearby), Sender: sent.From, Owner: note.Owner, Folders: note.Folders, Shared: note.Shared, Hash: note.Hash}
 	file.File.Name = cmp.Or(note.Name, file.File.Name)
 	file.Chat, file.Source = sent.From.ID, sent.Message
 	return file

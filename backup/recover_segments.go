@@ -117,7 +117,7 @@ func (r Recovery) fileOfSet(ctx context.Context, s *segmentSet) (file teleplay.R
 	media.FileName = s.name()
 	file = teleplay.Recovered{
 		Upload: ingest.NamedUpload(media.FileName, &media, teleplay.Stored{Date: s.newest.Date}),
-		Sender: teleplay.Person{ID: note.Sender}, Owner: note.Owner, Folders: note.Folders, Shared: note.Shared,
+		Sender: teleplay.Person{ID: note.Sender}, Owner: note.Owner, Folders: note.Folders, Shared: note.Shared, Hash: note.Hash,
 	}
 	file.File, file.Chat = file.File.WithSegments(segments), note.Sender
 	return withOwner(file, s.replacedOwner), true, nil

@@ -41,15 +41,9 @@ type content struct {
 	mostlyZeros bool
 }
 
-// takeContent returns the content of a complete upload, and deletes its parts.
-func takeContent(t *tx, u teleplay.ResumableUpload) (c content, err error) {
-	if err := storeParts(t, u); err != nil {
-		return c, err
-	}
+// contentOf returns the content of an upload whose parts have all arrived.
+func contentOf(t *tx, u teleplay.ResumableUpload) (c content, err error) {
 	parts, err := partsOf(t, u.ID)
-	if err != nil {
-		return c, err
-	}
 	var sums []fingerprint.Sum
 	var zeros int64
 	for _, p := range parts {
@@ -58,20 +52,36 @@ func takeContent(t *tx, u teleplay.ResumableUpload) (c content, err error) {
 	if c.mostlyZeros = 2*zeros > u.Size; int64(len(parts))*fingerprint.PartSize >= u.Size {
 		c.hash = fingerprint.Hash(sums)
 	}
-	_, err = t.exec(`DELETE FROM upload_parts WHERE upload_id = $1`, u.ID)
 	return c, err
+}
+
+// takeContent does that at the end of the upload, and deletes its parts.
+func takeContent(t *tx, u teleplay.ResumableUpload) (c content, err error) {
+	if err := storeParts(t, u); err != nil {
+		return c, err
+	}
+	if c, err = contentOf(t, u); err == nil {
+		_, err = t.exec(`DELETE FROM upload_parts WHERE upload_id = $1`, u.ID)
+	}
+	return c, err
+}
+
+// storeHash gives a file a hash, unless that is "".
+func storeHash(t *tx, file int32, hash string) (err error) {
+	if hash != "" {
+		_, err = t.exec(`UPDATE files SET content_hash = $2 WHERE id = $1`, file, hash)
+	}
+	return err
 }
 
 // SetHash stores the hash of what was read from the posts of a file, unless the file has got other posts meanwhile. It
 // returns the hash that the file had before; "" = none.
 func (s Sources) SetHash(ctx context.Context, f teleplay.File, hash string) (before string, err error) {
 	err = s.db.write(ctx, "store the hash of a file", func(t *tx) error {
-		const isFile = ` WHERE id = $1 AND channel_message_id = $2`
-		if err := t.row(`SELECT coalesce(content_hash, '') FROM files`+isFile, f.ID, f.Message).Scan(&before); err != nil || before == hash {
+		if err := t.row(`SELECT coalesce(content_hash, '') FROM files WHERE id = $1 AND channel_message_id = $2`, f.ID, f.Message).Scan(&before); err != nil || before == hash {
 			return mapNoRows(err, noFile)
 		}
-		_, err := t.exec(`UPDATE files SET content_hash = $3`+isFile, f.ID, f.Message, hash)
-		return err
+		return storeHash(t, f.ID, hash)
 	})
 	return before, err
 }

@@ -121,6 +121,9 @@ func (t *tx) addRecovered(r teleplay.Recovered, admin int64) (f teleplay.File, a
 	if err == nil {
 		err = fileAges{t, f.User}.inheritByName(f)
 	}
+	if err == nil {
+		err = storeHash(t, f.ID, r.Hash)
+	}
 	return f, "added", err
 }
 

@@ -125,10 +125,18 @@ func (t *tx) upload(user, id int32) (teleplay.ResumableUpload, error) {
 	if err != nil || u.File != 0 || u.Document.ID == 0 && !slices.ContainsFunc(u.Segments, waitsForPost) {
 		return u, mapNoRows(err, noUpload)
 	}
-	p, err := placeUpload(t, u, false)
+	var c content
+	if !slices.ContainsFunc(u.Segments, func(s teleplay.UploadSegment) bool { return s.Document.ID == 0 }) {
+		if c, err = contentOf(t, u); err != nil {
+			return u, err
+		}
+	}
+	u.Original.Hash = cmp.Or(c.hash, u.Original.Hash)
+	p, err := placeUpload(t, u, c.mostlyZeros)
 	if err != nil {
 		return u, err
 	}
+	u.Original.Hash = c.hash // the caption must not have the client's claim
 	if u.Folders, err = t.folderPath(p.owner, p.folder); err != nil {
 		return u, err
 	}
@@ -219,7 +227,7 @@ func (d *DB) FinishUpload(ctx context.Context, u teleplay.ResumableUpload, poste
 		if f, err = place.store(t, posted); err != nil {
 			return err
 		}
-		if _, err := t.exec(`UPDATE files SET content_hash = $2 WHERE id = $1 AND $2 <> ''`, f.ID, c.hash); err != nil {
+		if err := storeHash(t, f.ID, c.hash); err != nil {
 			return err
 		}
 		if _, err := t.exec(`UPDATE uploads SET received = file_size, segments = NULL, file_id = $2 WHERE id = $1`, u.ID, f.ID); err != nil || len(posted.OwnThumb.Bytes) == 0 {

@@ -10,6 +10,8 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"github.com/teleplay/teleplay/backup"
 )
 
 func TestDamagedOriginalDoesNotReplaceItsCopy(t *testing.T) {
@@ -205,5 +207,33 @@ func TestRenamedOriginalsAreNotSentAgain(t *testing.T) {
 		c.must(os.Rename(c.path("Twin.zip"), c.path("Other.zip")))
 		c.upload("", 0, "Sent: 3 files", "renamed or moved on this machine: 1 file")
 		c.wantContents(one, one, two, next, twin, other)
+	})
+}
+
+func TestFileThatCameAfterTheBackupKeepsItsHash(t *testing.T) {
+	withCollection(t, func(c *collection) {
+		var status struct {
+			Key  string `json:"recovery_key"`
+			Busy bool
+		}
+		for c.call(c.token, "POST", backupPath, nil, &status); status.Busy; c.call(c.token, "GET", backupPath, nil, &status) {
+			c.wait(100 * time.Millisecond)
+		}
+		key, err := backup.ParseKey(status.Key)
+		c.must(err)
+		c.write("Clip.zip", 400_000)
+		c.write("Film.zip", 1_100_000)
+		c.upload("", 0)
+		c.stop()
+		c.restore(key)
+		c.start()
+		c.token, _ = c.logIn(0)
+		c.password, c.network = c.newPassword(), c.transport
+		c.upload("--verify --dry-run", 0, "compared in full and equal: 2 files")
+		film := c.write("Film.zip", 1_100_000)
+		c.upload("", 0, "Replaced Films/Film.zip")
+		if !slices.ContainsFunc(c.list(), func(f listedFile) bool { return slices.Equal(c.stream(f), film) }) {
+			t.Error("the library lacks the new version")
+		}
 	})
 }
