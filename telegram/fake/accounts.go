@@ -182,9 +182,10 @@ type botPatch struct {
 	ChannelRole string   `json:"channel_role"`
 	Rights      []string `json:"rights"`
 	Revoked     bool     `json:"revoked"`
+	DC          int      `json:"dc"`
 }
 
-// changeBot changes the role, the rights or the revocation of a bot by a JSON object, in which null
+// changeBot changes the role, the rights, the DC or the revocation of a bot by a JSON object, in which null
 // stands for the default value. Revoking a bot's token also ends the bot's logins: if the token
 // becomes valid again, the bot must log in again.
 func (w *world) changeBot(id int64, patch []byte) (bot, error) {
@@ -193,12 +194,15 @@ func (w *world) changeBot(id int64, patch []byte) (bot, error) {
 		if b = w.db.bots.rows[id]; b.ID == 0 {
 			return notFound("bot")
 		}
-		p, err := merge(botPatch{b.ChannelRole, b.Rights, b.Revoked}, botPatch{roleAdmin, []string{rightPost, rightEdit, rightDelete}, false}, patch)
+		p, err := merge(botPatch{b.ChannelRole, b.Rights, b.Revoked, b.DC}, botPatch{roleAdmin, []string{rightPost, rightEdit, rightDelete}, false, w.dcs[0]}, patch)
 		if err != nil {
 			return err
 		}
+		if !slices.Contains(w.dcs, p.DC) {
+			return invalid("a bot's dc must be one of %v, not %d", w.dcs, p.DC)
+		}
 		before := b
-		b.ChannelRole, b.Rights, b.Revoked = p.ChannelRole, p.Rights, p.Revoked
+		b.ChannelRole, b.Rights, b.Revoked, b.DC = p.ChannelRole, p.Rights, p.Revoked, p.DC
 		if err := b.check(); err != nil {
 			return err
 		}

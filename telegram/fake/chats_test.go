@@ -30,8 +30,9 @@ func TestBotChat(t *testing.T) {
 	if from, ok := m.GetFromID(); !m.Out || !ok || from.(*tg.PeerUser).UserID != mainBot || m.ID != 2 {
 		t.Errorf("the response to the bot describes its own message as %v, want message 2 from the bot", m)
 	}
-	_, err = say(1, "press", nil)
-	refused(t, err, 500, "RANDOM_ID_DUPLICATE")
+	if again := must(say(1, "press", nil))(t).Updates[1].(*tg.UpdateNewMessage); again.Message.GetID() != m.ID || again.PtsCount != 0 {
+		t.Errorf("the repeated call returned %v, want the first message with pts_count 0", again)
+	}
 	_, err = say(2, " ", nil)
 	refused(t, err, 400, "MESSAGE_EMPTY")
 	_, err = say(2, string(make([]byte, 4097)), nil)

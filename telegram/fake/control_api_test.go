@@ -67,12 +67,12 @@ func TestAccounts(t *testing.T) {
 
 func TestSettings(t *testing.T) {
 	p := newPort(t)
-	const standard = `{"reference_ttl":"1h0m0s","random_id_duplicate":"error","ack_after":"300ms","query_life":"30s","difference_slice":100,
+	const standard = `{"reference_ttl":"1h0m0s","random_id_duplicate":"repeat","ack_after":"300ms","query_life":"30s","difference_slice":100,
 		"difference_too_long":false,"export_to_own_dc":"error","delete_old_posts":false,"skip_old_posts":false,"reply_to_deleted":false,"withhold_updates":false}`
 	p.want("GET", "/v1/settings", "", 200, standard)
 	p.want("PATCH", "/v1/settings", `{"reference_ttl":"2s","difference_too_long":true}`, 200, strings.NewReplacer(`"1h0m0s"`, `"2s"`, `too_long":false`, `too_long":true`).Replace(standard))
 	p.want("PATCH", "/v1/settings", `{"reference_ttl":null,"difference_too_long":false}`, 200, standard)
-	for _, bad := range []string{`{"ttl":"1h"}`, `{"reference_ttl":"soon"}`, `{"random_id_duplicate":"maybe"}`, `[]`, ``, `{`} {
+	for _, bad := range []string{`{"ttl":"1h"}`, `{"reference_ttl":"soon"}`, `{"random_id_duplicate":"maybe"}`, `{"send_time":"-1s"}`, `{"tmp_sessions":-1}`, `[]`, ``, `{`} {
 		p.refused("PATCH", "/v1/settings", bad, 400, "bad_request")
 	}
 	p.want("POST", "/v1/references/expire", `{}`, 200, `{"expired":0}`)

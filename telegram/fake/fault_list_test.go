@@ -197,6 +197,7 @@ func TestFileFaults(t *testing.T) {
 func TestFaultExecuted(t *testing.T) {
 	w := startWithOptions(t, Options{})
 	must(w.world.sendToBot(testUser, mainBot, userMessage{Text: "hello"}))(t)
+	must(w.world.changeSettings([]byte(`{"random_id_duplicate":"error"}`)))(t)
 	c := w.readyClient(mainBot)
 	say := func(random int64) string {
 		return c.result(c.send(&tg.MessagesSendMessageRequest{Peer: toPerson(), Message: "hi", RandomID: random}))

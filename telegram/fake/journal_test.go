@@ -40,6 +40,7 @@ func TestWorldAfterRestart(t *testing.T) {
 	if s.Pts != 2 {
 		t.Errorf("the bot's pts is %d after the restart, want 2", s.Pts)
 	}
+	must(after.changeSettings([]byte(`{"random_id_duplicate":"error"}`)))(t)
 	_, err := do[*tg.Updates](after, mainBot, 2, forwardCall(after, 1, 99))
 	refused(t, err, 500, "RANDOM_ID_DUPLICATE")
 	if f := must(getFilePart(after, mainBot, 2, doc.AsInputDocumentFileLocation(""), 0, 4096))(t); string(f.Bytes) != "blob" {

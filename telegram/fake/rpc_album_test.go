@@ -85,6 +85,10 @@ func TestSendAlbum(t *testing.T) {
 			t.Errorf("message %d has document %d, want %d", list[i].ID, got, d.ID)
 		}
 	}
+	if again := must(do[*tg.Updates](b, mainBot, 2, r))(t).Updates[3].(*tg.UpdateNewMessage); again.Message.GetID() != list[1].ID || again.PtsCount != 0 {
+		t.Errorf("the repeated call returned %v, want the second message with pts_count 0", again)
+	}
+	must(b.changeSettings([]byte(`{"random_id_duplicate":"error"}`)))(t)
 	_, err := do[bin.Encoder](b, mainBot, 2, r)
 	refused(t, err, 500, "RANDOM_ID_DUPLICATE")
 	alone := &tg.MessagesSendMultiMediaRequest{Peer: toPerson(), MultiMedia: []tg.InputSingleMedia{albumItem(x, 13, "")}}

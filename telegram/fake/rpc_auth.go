@@ -74,7 +74,7 @@ func (w *world) botByToken(token string) (bot, bool) {
 // must hold w.mu.
 func (w *world) logIn(c *call, account int64) bin.Encoder {
 	c.key.login(account)
-	return &tg.AuthAuthorization{User: w.tlUser(account, account)}
+	return &tg.AuthAuthorization{User: w.tlUser(account, account), TmpSessions: w.settings().TmpSessions}
 }
 
 func (w *world) exportAuthorization(c *call, r *tg.AuthExportAuthorizationRequest) (bin.Encoder, error) {

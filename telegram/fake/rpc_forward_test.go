@@ -42,13 +42,13 @@ func TestForward(t *testing.T) {
 			t.Errorf("bot %d got the new post with out = %v and the channel's access hash %d, want out only for the sender, and the bot's own access hash", p.account, seen.Out, hash)
 		}
 	}
+	again := must(do[*tg.Updates](b, mainBot, 2, forwardCall(b, 1, 99)))(t)
+	if again.Updates[0].(*tg.UpdateMessageID).ID != id.ID || again.Updates[1].(*tg.UpdateNewChannelMessage).PtsCount != 0 {
+		t.Errorf("the repeated call returned %v, want the first copy with pts_count 0", again)
+	}
+	must(b.changeSettings([]byte(`{"random_id_duplicate":"error"}`)))(t)
 	_, err := do[*tg.Updates](b, mainBot, 2, forwardCall(b, 1, 99))
 	refused(t, err, 500, "RANDOM_ID_DUPLICATE")
-	must(b.changeSettings([]byte(`{"random_id_duplicate":"repeat"}`)))(t)
-	again := must(do[*tg.Updates](b, mainBot, 2, forwardCall(b, 1, 99)))(t)
-	if again.Updates[0].(*tg.UpdateMessageID).ID != id.ID {
-		t.Errorf("the repeated call returned %v, want the first copy again, as the setting random_id_duplicate says", again)
-	}
 	page := must(b.posts(channelID, 0, 10))(t)
 	if len(page.Messages) != 1 || page.Messages[0].PostedBy != mainBot || page.Messages[0].ForwardHeader || page.Messages[0].Random != 99 {
 		t.Errorf("the channel has the posts %+v, want one by the main bot with random_id 99 and without a forward header", page)
@@ -65,7 +65,6 @@ func TestDuplicateRandomID(t *testing.T) {
 	b := newTestWorld(t, Options{})
 	must(b.sendToBot(testUser, mainBot, userMessage{Media: film(7, 5000)}))(t)
 	must(b.sendToBot(testUser, mainBot, userMessage{Media: film(8, 5000)}))(t)
-	must(b.changeSettings([]byte(`{"random_id_duplicate":"repeat"}`)))(t)
 	f := forwardCall(b, 1, 5)
 	f.ID, f.RandomID = []int{1, 2}, []int64{5, 5}
 	_, err := do[bin.Encoder](b, mainBot, 2, f)

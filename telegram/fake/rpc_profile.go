@@ -81,6 +81,7 @@ func (w *world) getConfig(c *call, _ *tg.HelpGetConfigRequest) (bin.Encoder, err
 		RatingEDecay: 2419200, StickersRecentLimit: 200, ChannelsReadMediaPeriod: 604800,
 		CallReceiveTimeoutMs: 20000, CallRingTimeoutMs: 90000, CallConnectTimeoutMs: 30000, CallPacketTimeoutMs: 10000,
 		MeURLPrefix: "https://t.me/", CaptionLengthMax: maxCaption, MessageLengthMax: maxText, WebfileDCID: w.dcs[0],
+		TmpSessions: w.currentSettings().TmpSessions,
 	}
 	return t, nil
 }

@@ -9,20 +9,34 @@ import (
 func (w *world) writeMessage(c *call, to target, m chatMessage, random int64) sentMessage {
 	m.From, m.Chat, m.Random = c.account, to.user, random
 	m = w.add(to.box, m, c.session)
-	s := sentMessage{messageKey{to.box, m.ID}, w.db.boxes.rows[to.box].PTS}
+	s := sentMessage{messageKey: messageKey{to.box, m.ID}, PTS: w.db.boxes.rows[to.box].PTS}
 	w.db.randoms.put(randomKey{c.account, random}, s)
 	return s
 }
 
 // sentUpdates returns the updates for the bot that has sent messages: the message id that belongs
-// to each random_id, and the messages.
+// to each random_id, and the messages. A message that an earlier call has sent has the pts_count 0.
 func (w *world) sentUpdates(account int64, randoms []int64, list []sentMessage) *tg.Updates {
 	var ids, news []tg.UpdateClass
 	for i, s := range list {
 		ids = append(ids, &tg.UpdateMessageID{ID: int(s.ID), RandomID: randoms[i]})
-		news = append(news, w.update(account, s.Box, s.PTS, boxEvent{eventNew, []int32{s.ID}})...)
+		for _, u := range w.update(account, s.Box, s.PTS, boxEvent{eventNew, []int32{s.ID}}) {
+			if s.repeated {
+				clearPtsCount(u)
+			}
+			news = append(news, u)
+		}
 	}
 	return w.updates(account, append(ids, news...)...)
+}
+
+func clearPtsCount(u tg.UpdateClass) {
+	switch u := u.(type) {
+	case *tg.UpdateNewMessage:
+		u.PtsCount = 0
+	case *tg.UpdateNewChannelMessage:
+		u.PtsCount = 0
+	}
 }
 
 // botMessage is a message that a bot wants to send.
@@ -99,6 +113,7 @@ func (w *world) sendOne(c *call, l botMessage, enclose func() (attachment, error
 		if file, err = enclose(); err != nil {
 			return nil, err
 		}
+		spendSendTime(w, c, l.random)
 	}
 	var t *tg.Updates
 	err = w.change(func() error {
@@ -196,20 +211,22 @@ type randomKey struct {
 // message's pts.
 type sentMessage struct {
 	messageKey
-	PTS int `json:"pts"`
+	PTS      int  `json:"pts"`
+	repeated bool // whether an earlier call has sent the message
 }
 
 // sentBefore returns the message that the bot has already sent with this random_id. It returns
-// false if the random_id is new. It fails if the random_id is 0. If the random_id was used before,
-// it also fails, unless the setting random_id_duplicate is repeat.
+// false if the random_id is new. It fails if the random_id is 0. It also fails while another call with
+// the random_id is running, and after that if the setting random_id_duplicate is error.
 func (w *world) sentBefore(account, random int64) (sentMessage, bool, error) {
 	if random == 0 {
 		return sentMessage{}, false, refuse(400, "RANDOM_ID_EMPTY")
 	}
 	s, ok := w.db.randoms.rows[randomKey{account, random}]
-	if ok && w.settings().RandomIDDuplicate == "error" {
+	if w.sending[randomKey{account, random}] || ok && w.settings().RandomIDDuplicate == "error" {
 		return s, ok, refuse(500, "RANDOM_ID_DUPLICATE")
 	}
+	s.repeated = ok
 	return s, ok, nil
 }
 

@@ -36,6 +36,7 @@ type mtprotoSession struct {
 	key     *authKey
 	server  *Server
 	updates atomic.Bool // whether the server pushes updates to this session
+	main    atomic.Bool // whether the session has made a call that only a main session makes
 
 	mu             sync.Mutex
 	conn           *conn // the connection on which the client's last message in this session came; nil = disconnected

@@ -14,21 +14,24 @@ type settings struct {
 	QueryLife         jsonDuration `json:"query_life"`
 	DifferenceSlice   int          `json:"difference_slice"`
 	DifferenceTooLong bool         `json:"difference_too_long"`
-	ExportToOwnDC     string       `json:"export_to_own_dc"`           // what auth.exportAuthorization does if a bot names the DC that it is calling: error or allow
-	DeleteOldPosts    bool         `json:"delete_old_posts"`           // bots may delete channel posts that are older than 48 hours
-	SkipOldPosts      bool         `json:"skip_old_posts"`             // a bot that deletes channel posts older than 48 hours gets no error, but these posts stay
-	ReplyToDeleted    bool         `json:"reply_to_deleted"`           // a message that replies to a deleted one is sent without the reply; false = it is refused
-	WithholdUpdates   bool         `json:"withhold_updates"`           // the server pushes no updates to bots, which can still ask for missed messages by getDifference
-	APIHash           string       `json:"api_hash,omitempty"`         // the only API hash that the server accepts; "" = it accepts each one
-	AnnounceDeletes   bool         `json:"announce_deletes,omitempty"` // bots get an update for each deletion in the channel; false = only for some
-	PartLife          jsonDuration `json:"part_life,omitempty"`        // how long an uploaded part is kept; 0 = uploadLife
-	ConvertGIFs       bool         `json:"convert_gifs,omitempty"`     // an uploaded GIF becomes an MP4 also with the flag force_file
+	ExportToOwnDC     string       `json:"export_to_own_dc"`              // what auth.exportAuthorization does if a bot names the DC that it is calling: error or allow
+	DeleteOldPosts    bool         `json:"delete_old_posts"`              // bots may delete channel posts that are older than 48 hours
+	SkipOldPosts      bool         `json:"skip_old_posts"`                // a bot that deletes channel posts older than 48 hours gets no error, but these posts stay
+	ReplyToDeleted    bool         `json:"reply_to_deleted"`              // a message that replies to a deleted one is sent without the reply; false = it is refused
+	WithholdUpdates   bool         `json:"withhold_updates"`              // the server pushes no updates to bots, which can still ask for missed messages by getDifference
+	APIHash           string       `json:"api_hash,omitempty"`            // the only API hash that the server accepts; "" = it accepts each one
+	AnnounceDeletes   bool         `json:"announce_deletes,omitempty"`    // bots get an update for each deletion in the channel; false = only for some
+	PartLife          jsonDuration `json:"part_life,omitempty"`           // how long an uploaded part is kept; 0 = uploadLife
+	ConvertGIFs       bool         `json:"convert_gifs,omitempty"`        // an uploaded GIF becomes an MP4 also with the flag force_file
+	SendTime          jsonDuration `json:"send_time,omitempty"`           // how long a call that sends a file runs before its message exists
+	TmpSessions       int          `json:"tmp_sessions,omitempty"`        // how many main sessions an auth key may have; 0 = clients are not told, which means 1
+	LimitMainSessions bool         `json:"limit_main_sessions,omitempty"` // an auth key with more main sessions ends with AUTH_KEY_DUPLICATED
 }
 
 func defaultSettings() settings {
 	return settings{
 		ReferenceTTL:      jsonDuration(time.Hour),
-		RandomIDDuplicate: "error",
+		RandomIDDuplicate: "repeat",
 		AckAfter:          jsonDuration(300 * time.Millisecond),
 		QueryLife:         jsonDuration(30 * time.Second),
 		DifferenceSlice:   100,
@@ -46,6 +49,8 @@ func (s settings) check() error {
 		return invalid("the setting export_to_own_dc must be error or allow, not %q", s.ExportToOwnDC)
 	case s.PartLife < 0:
 		return invalid("the setting part_life must be a positive duration")
+	case s.SendTime < 0 || s.TmpSessions < 0:
+		return invalid("the settings send_time and tmp_sessions must not be negative")
 	case s.DifferenceSlice < 1:
 		return invalid("the setting difference_slice must be at least 1")
 	}

@@ -56,6 +56,7 @@ type world struct {
 	db              tables
 	callbackQueries map[int64]*callbackQuery // the callback queries that bots got for pressed buttons, by the queries' ids
 	exports         map[string]exportedLogin
+	sending         map[randomKey]bool // the random_ids of the calls that spend the time of the setting send_time
 	uploads         map[uploadKey]*partialUpload
 	outbox          []queuedUpdate // updates that are pushed to the bots at the end of the current change
 	changed         chan struct{}  // closed and replaced after each change of the world, to wake the requests that wait for changes
@@ -100,6 +101,7 @@ func newWorld(o Options, s *Server) *world {
 		addresses:       func() []tg.DCOption { return nil },
 		callbackQueries: map[int64]*callbackQuery{},
 		exports:         map[string]exportedLogin{},
+		sending:         map[randomKey]bool{},
 		uploads:         map[uploadKey]*partialUpload{},
 		blobs:           &blobs{held: map[string][]byte{}, open: map[string]*os.File{}},
 		changed:         make(chan struct{}),
