@@ -37,6 +37,8 @@ type PostNote struct {
 	// "Alien.mkv.002", so that an earlier version does not take the segment for the whole file.
 	Segment SegmentPlace
 	Hash    string // of the whole file; "" = it was not uploaded, or not all its segments had arrived
+	// Library is the id of the library that has posted a file which was sent to the bot; "" = not known.
+	Library string
 }
 
 // FolderName is the id and the name of a folder.
@@ -54,6 +56,7 @@ const (
 	sharedLine  = "Shared: yes"
 	nameLine    = "Name"
 	hashLine    = "Hash"
+	libraryLine = "Library"
 	segmentLine = "Segment %d of %d, set %d"
 	// maxCaption is the length of the longest caption that Telegram accepts from a bot, in UTF-16 code units.
 	maxCaption = 1024
@@ -102,6 +105,9 @@ func (n PostNote) text() string {
 	}
 	if n.Hash != "" {
 		lines = append(lines, hashLine+": "+n.Hash)
+	}
+	if n.Library != "" {
+		lines = append(lines, libraryLine+": "+n.Library)
 	}
 	if n.Name != "" {
 		lines = append(lines, nameLine+": "+n.Name)
@@ -155,6 +161,8 @@ func cutNote(caption string, document int64) (sendersCaption string, n PostNote)
 				n.Name = value
 			} else if label == hashLine && fingerprint.ValidHash(value) {
 				n.Hash = value
+			} else if label == libraryLine {
+				n.Library = value
 			} else if line == sharedLine {
 				n.Shared = true
 			} else if place, ok := parseSegmentLine(line); ok {

@@ -71,15 +71,31 @@ func TestFailingFileBlocksNobody(t *testing.T) {
 	})
 }
 
+func TestFileThatTelegramIsStillPosting(t *testing.T) {
+	withBot(t, func(t *testing.T, h *testBot) {
+		files := h.restartWith(map[int64]error{1: teleplay.Fail(teleplay.ErrUnavailable, "still_posting", "").After(2 * time.Second)})
+		h.idleTime = time.Minute
+		h.sendDocument(ann, 1)
+		h.sendDocument(bob, 2)
+		h.wantReplies(bob, "Saved")
+		files.mu.Lock()
+		clear(files.errors)
+		files.mu.Unlock()
+		time.Sleep(10 * time.Minute)
+		h.wantReplies(ann, "Not saved yet", "Saved")
+	})
+}
+
 func TestFilesDeletedBeforeARestoreAreSkipped(t *testing.T) {
 	gone := teleplay.Fail(teleplay.ErrUnavailable, "copy_not_found", "").After(2 * time.Second)
 	withBot(t, func(t *testing.T, h *testBot) {
 		h.stop()
 		h.options.Restored = start.Add(time.Hour)
-		files := h.restartWith(map[int64]error{1: gone})
+		files := h.restartWith(map[int64]error{1: gone, 4: teleplay.Fail(teleplay.ErrUnavailable, "still_posting", "")})
 		h.idleTime = time.Millisecond
-		for range 6 {
+		for range 3 {
 			h.sendDocument(ann, 1)
+			h.sendDocument(ann, 4)
 		}
 		h.sendDocument(bob, 2)
 		if len(files.calls) != 7 || len(h.files(bob)) != 1 {

@@ -84,8 +84,11 @@ func isTemporary(err error) bool {
 // isPostGone reports whether Telegram has posted a file before, but the storage channel does not have the post.
 func isPostGone(err error) bool { return hasCode(err, "copy_not_found") }
 
+// isStillPosting reports whether an earlier call for a file has no post yet, but may still make it.
+func isStillPosting(err error) bool { return hasCode(err, "still_posting") }
+
 // isFileError reports whether Telegram fails for one file, and may still take others.
-func isFileError(err error) bool { return hasCode(err, "upstream_error") }
+func isFileError(err error) bool { return hasCode(err, "upstream_error") || isStillPosting(err) }
 
 func hasCode(err error, code string) bool {
 	e := (*teleplay.Error)(nil)

@@ -89,7 +89,7 @@ func (b *Bot) finishUpdate(ctx context.Context, u teleplay.Update, waiting []tel
 	mayHavePosted := false // an attempt of this process may have made a post that is not visible yet
 	for try := 1; ; try++ {
 		err := b.handleUpdate(ctx, u)
-		if isPostGone(err) && !mayHavePosted && u.Date.Before(b.o.Restored) {
+		if (isPostGone(err) || isStillPosting(err)) && !mayHavePosted && u.Date.Before(b.o.Restored) {
 			b.o.Log.Info("a file from before the restore is skipped, because it was deleted for good", "user", u.From.ID, "message", u.Message)
 			err = b.saveReply(ctx, u, teleplay.Outgoing{})
 		}

@@ -2,6 +2,7 @@ package catalog
 
 import (
 	"context"
+	"crypto/rand"
 	"database/sql"
 	"errors"
 	"fmt"
@@ -9,8 +10,8 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
-// Bind stores which bot and which storage channel the library belongs to, and makes its recovery key. It
-// fails with ErrConflict if the library belongs to another channel, because the message ids in the library
+// Bind stores which bot and which storage channel the library belongs to, and makes its id and recovery key.
+// It fails with ErrConflict if the library belongs to another channel, because the message ids in the library
 // are valid only there. The channel can still be changed until the first file is stored, because its id in
 // the settings may have been wrong.
 //
@@ -54,12 +55,24 @@ func (d *DB) Bind(ctx context.Context, bot, channel int64, accept func() error) 
 		if _, err := t.exec(`INSERT INTO bound_to (id, bot, channel) VALUES (1, $1, $2) ON CONFLICT (id) DO UPDATE SET bot = excluded.bot, channel = excluded.channel`, bot, channel); err != nil {
 			return err
 		}
+		if _, err := t.exec(`UPDATE bound_to SET library = $1 WHERE library = ''`, rand.Text()[:libraryIDLength]); err != nil {
+			return err
+		}
 		return t.addBackupState()
 	})
 	if err == nil && other {
 		d.log.Warn("the library has a new main bot; each person must press Start in the chat with it", "old_bot", ownBot, "new_bot", bot)
 	}
 	return err
+}
+
+const libraryIDLength = 8
+
+// LibraryID returns the random id that Bind has given the library. It tells the posts of two libraries with the same bot
+// and channel apart, and stays the same after a restore or a change of the recovery key.
+func LibraryID(ctx context.Context, d *DB) (id string, err error) {
+	err = d.read(ctx, "read the id of the library", func(t *tx) error { return t.row(`SELECT library FROM bound_to`).Scan(&id) })
+	return id, err
 }
 
 // readChatsByID stores the zero Mark (see teleplay.Mark).

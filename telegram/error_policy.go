@@ -193,7 +193,7 @@ var errorPrefixes = []struct {
 	{"MESSAGE_NOT_MODIFIED", kindDone},
 	{"CHAT_NOT_MODIFIED", kindDone}, // the post is pinned already
 	{"QUERY_ID_INVALID", kindDone},
-	{"RANDOM_ID_DUPLICATE", kindDone}, // Telegram has already carried out a request with this random id; the error has code 500, like internal errors
+	{"RANDOM_ID_DUPLICATE", kindDone}, // see isStillPosting; the error has code 500, like internal errors
 	{"CHAT_FORWARDS_RESTRICTED", kindProtected},
 	{"USER_IS_BLOCKED", kindBlocked},
 	{"INPUT_USER_DEACTIVATED", kindBlocked},
@@ -275,6 +275,17 @@ func isClockError(err error) bool {
 	}
 	s := err.Error()
 	return strings.HasSuffix(s, "msg_id too low") || strings.HasSuffix(s, "msg_id too high")
+}
+
+// isStillPosting reports whether Telegram is still running an earlier call with the same random id. After that call
+// it returns the message instead. For a message in a chat, this counts as sent. A caller that needs the post must repeat
+// its call, and also search for the post, in case the error lasts longer than the first call.
+func isStillPosting(err error) bool { return tgerr.Is(err, "RANDOM_ID_DUPLICATE") }
+
+// mayPass reports whether err leaves open if Telegram has carried out the request, or will do so next time.
+func mayPass(err error) bool {
+	action := decide(err).action
+	return action == actionOtherHelper || action == actionRetryLater || action == actionSucceed || isConnectionError(err)
 }
 
 // isReferenceExpired reports whether Telegram refused a file reference because it has expired.

@@ -65,9 +65,14 @@ func upstreamTimeout() error {
 
 // copyNotFound returns the error for a file that Telegram has already copied into the storage
 // channel, but whose copy is not found there. The copy may appear a moment later, or lie beyond the
-// messages that findCopy searches.
+// messages that findCopyAfter searches.
 func copyNotFound() error {
 	return teleplay.Fail(teleplay.ErrUnavailable, "copy_not_found", "The copy of the file cannot be found in the storage channel.").After(2 * time.Second)
+}
+
+// stillPosting returns the error for a file whose post an earlier call may yet make.
+func stillPosting() error {
+	return teleplay.Fail(teleplay.ErrUnavailable, "still_posting", "Telegram is still posting this file.").After(2 * time.Second)
 }
 
 // userError converts an error that a repeated request would not resolve to an error of the root

@@ -117,12 +117,6 @@ func (c *liveCheck) post(ctx context.Context, b liveBot, media tg.InputMediaClas
 	return 0
 }
 
-// mayPass reports whether err leaves open if Telegram has carried out the request, or will do so next time.
-func mayPass(err error) bool {
-	action := decide(err).action
-	return action == actionOtherHelper || action == actionRetryLater || action == actionSucceed || isConnectionError(err)
-}
-
 // readPost returns the post, or nil if it does not exist.
 func (c *liveCheck) readPost(ctx context.Context, b liveBot, id int32) (post *tg.Message, err error) {
 	err = c.call(ctx, b, methodGetMessages, func() error {

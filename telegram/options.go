@@ -67,6 +67,10 @@ type Options struct {
 	// OnMissing is called when a Pool finds that a storage message has lost its file. It must
 	// neither block nor call the Pool, and may be nil.
 	OnMissing func(message int32)
+	// Library is the id of the library, which a MainBot writes into the posts of people's files. It never takes
+	// the post of another library for its own, unless the post is older than Restored. "" = it takes each post.
+	Library  string
+	Restored time.Time // when the library was last restored or rebuilt from the posts; zero = never
 }
 
 // LogValue returns the options for a log line, with *** in place of the API hash.

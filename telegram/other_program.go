@@ -1,6 +1,9 @@
 package telegram
 
 import (
+	"crypto/sha256"
+	"encoding/binary"
+	"fmt"
 	"strings"
 	"sync"
 	"time"
@@ -10,22 +13,21 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
-// otherProgram notices that another program uses the same main bot, usually because somebody runs a
-// copy of the data directory. Then both programs store each file, and each could delete files that the
-// other one still needs. There are three signs:
+// otherProgram notices that another program uses the same main bot: a second library, or a copy of the data
+// directory. Then both programs store each file, and each could delete files that the other one still needs.
+// Both post a person's file with the same random id, so Telegram gives the slower one the post of the faster one.
+// There are four signs:
 //
 //  1. Telegram no longer accepts an auth key of the bot, because two hosts used it.
-//  2. A new message of a person was already forwarded to the storage channel, but not by this process.
-//     Both programs use the same random id for that, and Telegram accepts each random id only once. So
-//     the slower program notices the other one.
-//  3. The slower program then warns the person in the chat with the bot. The faster program sees this
-//     message.
+//  2. The note in that post names another library. The slower program then makes a post of its own.
+//  3. The post is for a new message of a person, and this process has not made it.
+//  4. The slower program warns the person in the chat with the bot. The faster program sees this message.
 type otherProgram struct {
 	mu       sync.Mutex
-	started  time.Time      // Telegram's time at the first login of this process; zero = there was none yet
-	firstNew int32          // only forwards of messages with at least this id can show that another program uses the bot; 0 = no such message yet
-	own      map[int64]bool // random ids that this process has used for forwards
-	found    bool           // whether a message has shown that another program uses the bot
+	started  time.Time // Telegram's time at the first login of this process; zero = there was none yet
+	firstNew int32     // only posts for messages with at least this id can be the third sign; 0 = no such message yet
+	lastOwn  int32     // the newest message whose file this process may have posted; the bot posts files in their order
+	found    bool      // whether a message or a post has shown that another program uses the bot
 }
 
 // otherProgram ignores messages that were sent before this process had been logged in for
@@ -53,7 +55,7 @@ func (o *otherProgram) start(now time.Time) {
 }
 
 // noteMessage checks whether a message of a private chat is a warning that another program has sent
-// with the same bot (the third sign).
+// with the same bot (the fourth sign).
 func (o *otherProgram) noteMessage(m *tg.Message) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -68,23 +70,36 @@ func (o *otherProgram) noteMessage(m *tg.Message) {
 	}
 }
 
-// If the bot remembers more than maxOwnForwards random ids of its own forwards, it forgets all of
-// them. That does no harm, because a forward is repeated soon or not at all.
-const maxOwnForwards = 10_000
-
-// noteForward checks the result of forwarding messages to the storage channel. It notices if
-// another program has already forwarded one of them (the second sign).
-func (o *otherProgram) noteForward(list []teleplay.Forward, err error) {
+// noteOwn records that this process has posted a file, or may have.
+func (o *otherProgram) noteOwn(f teleplay.Forward) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	if o.own == nil || len(o.own) > maxOwnForwards {
-		o.own = map[int64]bool{}
-	}
-	repeated := err != nil && decide(err).kind == kindDone
-	for _, f := range list {
-		if repeated && !o.own[f.Random] && o.firstNew != 0 && f.Message >= o.firstNew {
-			o.found = true
-		}
-		o.own[f.Random] = true
-	}
+	o.lastOwn = max(o.lastOwn, f.Message)
+}
+
+// noteRepeated is called when an earlier call has made the post of a file (the third sign).
+func (o *otherProgram) noteRepeated(f teleplay.Forward) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	o.found = o.found || o.firstNew != 0 && f.Message >= o.firstNew && f.Message > o.lastOwn
+}
+
+// noteForeign is called when Telegram has returned the post of another library (the second sign).
+func (o *otherProgram) noteForeign() {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	o.found = true
+}
+
+// isForeign reports whether another library has made a post. A rebuilt library owns the posts of its predecessor.
+func (o Options) isForeign(p teleplay.Post) bool {
+	note, _ := p.Note()
+	return o.Library != "" && note.Library != "" && note.Library != o.Library && p.Date.After(o.Restored)
+}
+
+// ownRandom returns the random id for a post if another library has used the usual one. Later versions must compute
+// the same id, because they may repeat the call.
+func (o Options) ownRandom(usual int64) int64 {
+	sum := sha256.Sum256(fmt.Append(nil, o.Library, " ", usual))
+	return int64(binary.BigEndian.Uint64(sum[:]) | 1)
 }

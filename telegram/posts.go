@@ -132,6 +132,9 @@ func (b *MainBot) writePost(ctx context.Context, id int32, text string, media tg
 			default:
 				sent, err = api.MessagesSendMessage(ctx, &tg.MessagesSendMessageRequest{Silent: true, Peer: peerOf(channel), Message: text, RandomID: random})
 			}
+			if isStillPosting(err) {
+				return errNoResponse // the same call will return the post
+			}
 			return err
 		})
 	})

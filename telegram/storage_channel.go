@@ -3,7 +3,6 @@ package telegram
 import (
 	"context"
 	"fmt"
-	"time"
 
 	"github.com/gotd/td/tg"
 	"github.com/gotd/td/tgerr"
@@ -34,21 +33,26 @@ func (b *MainBot) Keeps(ctx context.Context, message int32) (keeps bool, err err
 	return keeps, err
 }
 
-// storedCopy returns the new message in the storage channel from Telegram's response to a
-// request that posts it. It returns the zero value if the response does not contain the message.
-func storedCopy(u tg.UpdatesClass, random int64) teleplay.Stored {
-	s := teleplay.Stored{Message: sentMessageID(u, random)}
+// sentPost returns the post from Telegram's response to a request that makes it. repeated says that an earlier request
+// with this random id has made the post. p is the zero value if the response does not contain the post, or if an earlier
+// post no longer has the document; 0 = any document.
+func sentPost(u tg.UpdatesClass, random, document int64) (p teleplay.Post, repeated bool) {
+	id := sentMessageID(u, random)
 	for _, u := range updateList(u) {
-		n, ok := u.(*tg.UpdateNewChannelMessage)
-		if !ok {
-			continue
-		}
-		if m, ok := n.Message.(*tg.Message); ok && int32(m.ID) == s.Message {
-			s.Date = time.Unix(int64(m.Date), 0).UTC()
-			return s
+		if n, ok := u.(*tg.UpdateNewChannelMessage); ok {
+			if m, ok := n.Message.(*tg.Message); ok && int32(m.ID) == id {
+				p.Update, repeated = updateOf(m, teleplay.Person{}), n.PtsCount == 0
+			}
 		}
 	}
-	return teleplay.Stored{}
+	if repeated && document != 0 && (p.Media == nil || p.Media.Document != document) {
+		return teleplay.Post{}, true
+	}
+	return p, repeated
+}
+
+func storedOf(p teleplay.Post) teleplay.Stored {
+	return teleplay.Stored{Message: p.Message, Date: p.Date}
 }
 
 const (
@@ -60,21 +64,22 @@ const (
 )
 
 // findCopyAfter finds the first post with a document that fits, among those with ids above newest.
-func findCopyAfter(ctx context.Context, api *tg.Client, channel *tg.InputChannel, document int64, newest int32, fits func(teleplay.Post) bool) (teleplay.Stored, error) {
+// It returns the zero value if there is none.
+func findCopyAfter(ctx context.Context, api *tg.Client, channel *tg.InputChannel, document int64, newest int32, fits func(teleplay.Post) bool) (teleplay.Post, error) {
 	seen := newest
 	for low := newest + 1; low-seen <= searchMaxGap && low-newest <= searchMax; low += searchStep {
 		list, err := readChannelMessages(ctx, api, channel, idRange(low, low+searchStep-1)...)
 		if err != nil {
-			return teleplay.Stored{}, fmt.Errorf("find the copy of document %d in the storage channel: %w", document, err)
+			return teleplay.Post{}, fmt.Errorf("find the copy of document %d in the storage channel: %w", document, err)
 		}
 		for _, m := range sortedMessages(list) {
 			seen = int32(m.ID)
 			if p := (teleplay.Post{Update: updateOf(m, teleplay.Person{})}); p.Media != nil && p.Media.Document == document && fits(p) {
-				return teleplay.Stored{Message: p.Message, Date: p.Date}, nil
+				return p, nil
 			}
 		}
 	}
-	return teleplay.Stored{}, fmt.Errorf("document %d was copied to the storage channel before, but is not among the messages after %d: %w", document, newest, copyNotFound())
+	return teleplay.Post{}, nil
 }
 
 // storageChannel returns the storage channel with the access hash that is valid for this bot.

@@ -20,19 +20,19 @@ import (
 // The errors are ErrDenied with code protected (the sender forbids forwarding) or
 // channel_admin_required, ErrNotFound with code file_missing (the person's message no longer
 // has the file), ErrInvalid with code refused, and ErrUnavailable. The code of ErrUnavailable is
-// copy_not_found if Telegram has made the post before but StoreFile does not find it, and
-// upstream_error if Telegram works but fails for this file.
+// copy_not_found if Telegram has made the post before but StoreFile does not find it, still_posting if an earlier call
+// may yet make it, and upstream_error if Telegram works but fails for this file.
 func (b *MainBot) StoreFile(ctx context.Context, chat int64, f teleplay.Forward) (stored teleplay.Stored, err error) {
 	err = b.callOnce(ctx, "post a person's file in the storage channel", func(ctx context.Context, api *tg.Client) error {
-		u, channel, err := b.postFiles(ctx, api, chat, f)
-		if err != nil && decide(err).action != actionSucceed {
-			return err
+		files := sentFiles{b, api, chat}
+		post, err := files.postOrFind(ctx, f, false)
+		if b.connector.isForeign(post) {
+			b.other.noteForeign()
+			f.Random = b.connector.ownRandom(f.Random)
+			post, err = files.postOrFind(ctx, f, true)
 		}
-		if stored = storedCopy(u, f.Random); stored.Message == 0 { // the file was posted before
-			stored, err = b.findCopy(ctx, api, channel, chat, f)
-			return err
-		}
-		return nil
+		stored = storedOf(post)
+		return err
 	})
 	return stored, err
 }
@@ -51,10 +51,10 @@ func (b *MainBot) StoreAlbum(ctx context.Context, chat int64, list []teleplay.Fo
 	posts := make(map[int64]teleplay.Stored, len(list))
 	for album := range slices.Chunk(list, maxAlbum) {
 		err := b.callOnce(ctx, "post a person's album in the storage channel", func(ctx context.Context, api *tg.Client) error {
-			u, _, err := b.postFiles(ctx, api, chat, album...)
-			for _, f := range album {
-				if s := storedCopy(u, f.Random); s.Message != 0 {
-					posts[f.Random] = s
+			made, err := sentFiles{b, api, chat}.post(ctx, album...)
+			for random, post := range made {
+				if !b.connector.isForeign(post) {
+					posts[random] = storedOf(post)
 				}
 			}
 			return err
@@ -66,39 +66,90 @@ func (b *MainBot) StoreAlbum(ctx context.Context, chat int64, list []teleplay.Fo
 	return posts, nil
 }
 
-// maxReferenceTries is how often postFiles gets new file references for one post.
+// sentFiles posts the files that a person has sent to the bot.
+type sentFiles struct {
+	bot  *MainBot
+	api  *tg.Client
+	chat int64
+}
+
+// postOrFind returns the post with the random id of f. With ownOnly, a search ignores the posts of other libraries.
+func (s sentFiles) postOrFind(ctx context.Context, f teleplay.Forward, ownOnly bool) (teleplay.Post, error) {
+	made, postErr := s.post(ctx, f)
+	if post, ok := made[f.Random]; ok || postErr != nil && !isStillPosting(postErr) {
+		return post, postErr
+	}
+	post, err := s.find(ctx, f, ownOnly)
+	switch {
+	case err != nil:
+	case post.Message != 0:
+		s.bot.other.noteRepeated(f)
+	case postErr != nil:
+		err = stillPosting()
+	default:
+		err = copyNotFound()
+	}
+	return post, err
+}
+
+// maxReferenceTries is how often sentFiles.post gets new file references for one post.
 const maxReferenceTries = 3
 
-// postFiles posts one file or one album of a person. It returns Telegram's response and the storage channel.
+// post posts one file or one album, and returns the posts in Telegram's response by their random ids.
 // It reads the person's messages first, so the file references are new, however long the files have waited.
-func (b *MainBot) postFiles(ctx context.Context, api *tg.Client, chat int64, list ...teleplay.Forward) (u tg.UpdatesClass, channel *tg.InputChannel, err error) {
-	if channel, err = b.storageChannel(ctx, api); err != nil {
-		return nil, nil, err
+func (s sentFiles) post(ctx context.Context, list ...teleplay.Forward) (map[int64]teleplay.Post, error) {
+	b := s.bot
+	channel, err := b.storageChannel(ctx, s.api)
+	if err != nil {
+		return nil, err
 	}
 	for range maxReferenceTries {
 		var files []tg.InputSingleMedia
-		if files, err = readFilesToPost(ctx, api, chat, list); err != nil {
-			return nil, channel, asFileError(err, kindServerError)
+		if files, err = s.read(ctx, list); err != nil {
+			return nil, asFileError(err, kindServerError)
 		}
+		var u tg.UpdatesClass
 		err = b.uploads.posts.postNow(ctx, len(files), func() (err error) {
 			if f := files[0]; len(files) == 1 {
-				u, err = api.MessagesSendMedia(ctx, &tg.MessagesSendMediaRequest{Silent: true, Peer: peerOf(channel), Media: f.Media, Message: f.Message, Entities: f.Entities, RandomID: f.RandomID})
+				u, err = s.api.MessagesSendMedia(ctx, &tg.MessagesSendMediaRequest{Silent: true, Peer: peerOf(channel), Media: f.Media, Message: f.Message, Entities: f.Entities, RandomID: f.RandomID})
 			} else {
-				u, err = api.MessagesSendMultiMedia(ctx, &tg.MessagesSendMultiMediaRequest{Silent: true, Peer: peerOf(channel), MultiMedia: files})
+				u, err = s.api.MessagesSendMultiMedia(ctx, &tg.MessagesSendMultiMediaRequest{Silent: true, Peer: peerOf(channel), MultiMedia: files})
 			}
 			return err
 		})
-		b.other.noteForward(list, err)
 		if err == nil {
 			b.feed.noteSent(u)
 			b.noteAutoDelete(u)
-			return u, channel, nil
+			return s.postsIn(u, list), nil
+		}
+		if mayPass(err) && !isStillPosting(err) {
+			for _, f := range list {
+				b.other.noteOwn(f)
+			}
 		}
 		if decide(err).kind != kindReference {
 			break
 		}
 	}
-	return nil, channel, asFileError(err, kindServerError, kindTimeout) // Telegram has answered a moment ago
+	return nil, asFileError(err, kindServerError, kindTimeout) // Telegram has answered a moment ago
+}
+
+// postsIn returns the posts in a response. It notes for each whether this process has made it.
+func (s sentFiles) postsIn(u tg.UpdatesClass, list []teleplay.Forward) map[int64]teleplay.Post {
+	posts := map[int64]teleplay.Post{}
+	for _, f := range list {
+		post, repeated := sentPost(u, f.Random, f.Document)
+		switch {
+		case post.Message == 0:
+			continue
+		case repeated:
+			s.bot.other.noteRepeated(f)
+		default:
+			s.bot.other.noteOwn(f)
+		}
+		posts[f.Random] = post
+	}
+	return posts
 }
 
 // asFileError gives errors of these kinds the code upstream_error.
@@ -109,20 +160,20 @@ func asFileError(err error, kinds ...errorKind) error {
 	return fmt.Errorf("%w: %w", teleplay.Fail(teleplay.ErrUnavailable, "upstream_error", "Telegram reports an error for this file."), err)
 }
 
-// readFilesToPost reads messages of a person, and returns the posts for their files.
-func readFilesToPost(ctx context.Context, api *tg.Client, chat int64, list []teleplay.Forward) (files []tg.InputSingleMedia, err error) {
+// read reads messages of the person, and returns the posts for their files.
+func (s sentFiles) read(ctx context.Context, list []teleplay.Forward) (files []tg.InputSingleMedia, err error) {
 	var ids []int32
 	for _, f := range list {
 		ids = append(ids, f.Message)
 	}
-	response, err := api.MessagesGetMessages(ctx, inputMessages(ids))
+	response, err := s.api.MessagesGetMessages(ctx, inputMessages(ids))
 	if err != nil {
 		return nil, err
 	}
 	messages := map[int32]*tg.Message{}
 	if found, ok := response.AsModified(); ok {
 		for _, m := range sortedMessages(found.GetMessages()) {
-			if peer, ok := m.PeerID.(*tg.PeerUser); ok && peer.UserID == chat {
+			if peer, ok := m.PeerID.(*tg.PeerUser); ok && peer.UserID == s.chat {
 				messages[int32(m.ID)] = m
 			}
 		}
@@ -139,7 +190,7 @@ func readFilesToPost(ctx context.Context, api *tg.Client, chat int64, list []tel
 		if err != nil || f.Document != 0 && f.Document != d.id {
 			return nil, fileMissing()
 		}
-		caption, kept := teleplay.PostNote{Sender: chat, Document: d.id, Owner: chat, Message: f.Message, Name: f.Name}.Caption(m.Message)
+		caption, kept := teleplay.PostNote{Sender: s.chat, Document: d.id, Owner: s.chat, Message: f.Message, Name: f.Name, Library: s.bot.connector.Library}.Caption(m.Message)
 		files = append(files, tg.InputSingleMedia{Media: d.input(), RandomID: f.Random, Message: caption, Entities: formattingOf(m, kept)})
 	}
 	return files, nil
@@ -179,21 +230,25 @@ func formattingOf(m *tg.Message, length int) (list []tg.MessageEntityClass) {
 	return list
 }
 
-// findCopy finds the post of a person's file that an earlier request has made, if the response to that request was lost.
+// find finds the post of a person's file that an earlier request has made, if the response to that request was lost.
 // Files are added to the library in the order of their posts, so the post is newer than those in the library. Only postponed
 // files change this order, so the search begins a little earlier, and for such a file at f.After.
-func (b *MainBot) findCopy(ctx context.Context, api *tg.Client, channel *tg.InputChannel, chat int64, f teleplay.Forward) (teleplay.Stored, error) {
-	_, newest, err := b.state.Newest(ctx)
+func (s sentFiles) find(ctx context.Context, f teleplay.Forward, ownOnly bool) (teleplay.Post, error) {
+	channel, err := s.bot.storageChannel(ctx, s.api)
 	if err != nil {
-		return teleplay.Stored{}, err
+		return teleplay.Post{}, err
+	}
+	_, newest, err := s.bot.state.Newest(ctx)
+	if err != nil {
+		return teleplay.Post{}, err
 	}
 	after := max(0, newest-searchStep)
 	if f.Postponed {
 		after = min(after, f.After)
 	}
-	return findCopyAfter(ctx, api, channel, f.Document, after, func(p teleplay.Post) bool {
+	return findCopyAfter(ctx, s.api, channel, f.Document, after, func(p teleplay.Post) bool {
 		if note, ok := p.Note(); ok {
-			return note.Sender == chat && note.Message == f.Message && p.Message != newest
+			return note.Sender == s.chat && note.Message == f.Message && p.Message != newest && !(ownOnly && s.bot.connector.isForeign(p))
 		}
 		return p.Message > newest // an earlier version has forwarded the message
 	})

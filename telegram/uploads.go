@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"math/rand/v2"
@@ -16,6 +15,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/sleep"
 )
 
 const (
@@ -24,6 +24,9 @@ const (
 	uploadTimeout = 25 * time.Second
 	// joinTimePerPart is added to the time limit for joining. How long Telegram needs is not known; 2,000 MiB get 7 minutes.
 	joinTimePerPart = 100 * time.Millisecond
+	// While Telegram says that it is still making a post, an upload asks again after at most maxPostingPause. After
+	// maxPostingTime the post counts as lost.
+	maxPostingPause, maxPostingTime = 30 * time.Second, 10 * time.Minute
 	// thumbnailTimeout is how long a file waits for the upload of its thumbnail.
 	thumbnailTimeout = 5 * time.Second
 )
@@ -172,55 +175,67 @@ func asDocument(file tg.InputFileClass, name, mime string) *tg.InputMediaUploade
 }
 
 // PostDocument posts the document of an upload in the storage channel, or finds the post that an earlier call has
-// made. It waits for its turn among all posts, and for short flood waits. It fails with ErrPartsLost if there is no
-// post and Telegram refuses to make one.
-func (b *MainBot) PostDocument(ctx context.Context, u teleplay.ResumableUpload) (stored teleplay.Stored, err error) {
-	d := u.Document
+// made. It waits for its turn among all posts, for short flood waits, and up to maxPostingTime for an earlier call that
+// Telegram is still running. It fails with ErrPartsLost if there is no post and Telegram refuses to make one.
+func (b *MainBot) PostDocument(ctx context.Context, u teleplay.ResumableUpload) (teleplay.Stored, error) {
+	end := time.Now().Add(maxPostingTime)
+	for wait := time.Second; ; wait = min(2*wait, maxPostingPause) {
+		post, posting, err := b.uploads.post(ctx, u)
+		if err == nil && post.Message == 0 {
+			post, err = b.uploads.findPost(ctx, u.Document)
+		}
+		switch {
+		case err != nil || post.Message != 0:
+			return storedOf(post), err
+		case !posting || time.Now().After(end):
+			return teleplay.Stored{}, teleplay.ErrPartsLost
+		}
+		if err := sleep.For(ctx, wait); err != nil {
+			return teleplay.Stored{}, err
+		}
+	}
+}
+
+// post asks Telegram for the post of an upload. made is the zero value if the response has none.
+func (u *Uploads) post(ctx context.Context, file teleplay.ResumableUpload) (made teleplay.Post, posting bool, err error) {
+	b, d := u.bot, file.Document
 	post := func(ctx context.Context, api *tg.Client) error {
 		channel, err := b.storageChannel(ctx, api)
 		if err != nil {
 			return err
 		}
-		sent, err := api.MessagesSendMedia(ctx, &tg.MessagesSendMediaRequest{Silent: true, Peer: peerOf(channel), RandomID: u.Random, Message: u.Caption(),
+		sent, err := api.MessagesSendMedia(ctx, &tg.MessagesSendMediaRequest{Silent: true, Peer: peerOf(channel), RandomID: file.Random, Message: file.Caption(),
 			Media: &tg.InputMediaDocument{ID: &tg.InputDocument{ID: d.ID, AccessHash: d.AccessHash, FileReference: d.Reference}}})
 		b.noteAutoDelete(sent)
-		if stored = storedCopy(sent, u.Random); isDocumentOutdated(err) {
+		made, _ = sentPost(sent, file.Random, d.ID)
+		if posting = isStillPosting(err); isDocumentOutdated(err) {
 			return nil
 		}
 		return err
 	}
 	for range maxUploadTries {
-		err = b.uploads.posts.postLater(ctx, func() error { return b.callOnce(ctx, "post an uploaded file", post) })
+		err = u.posts.postLater(ctx, func() error { return b.callOnce(ctx, "post an uploaded file", post) })
 		if do := decide(err); do.kind != kindFlood || do.wait > maxShortWait {
 			break
 		}
 	}
-	if err != nil || stored.Message != 0 {
-		return stored, err
-	}
-	if stored, err = b.uploads.findPost(ctx, d); err == nil && stored.Message == 0 {
-		err = teleplay.ErrPartsLost
-	}
-	return stored, err
+	return made, posting, err
 }
 
 // FindPost returns the id of the post that has the document of an upload; 0 = there is none.
 func (u *Uploads) FindPost(ctx context.Context, d teleplay.UploadedDocument) (message int32, err error) {
-	stored, err := u.findPost(ctx, d)
-	return stored.Message, err
+	post, err := u.findPost(ctx, d)
+	return post.Message, err
 }
 
-func (u *Uploads) findPost(ctx context.Context, d teleplay.UploadedDocument) (stored teleplay.Stored, err error) {
+func (u *Uploads) findPost(ctx context.Context, d teleplay.UploadedDocument) (post teleplay.Post, err error) {
 	err = u.bot.callOnce(ctx, "find the post of an uploaded file", func(ctx context.Context, api *tg.Client) error {
 		channel, err := u.bot.storageChannel(ctx, api)
 		if err != nil {
 			return err
 		}
-		stored, err = findCopyAfter(ctx, api, channel, d.ID, d.After, func(teleplay.Post) bool { return true })
-		if e := (*teleplay.Error)(nil); errors.As(err, &e) && e.Code == "copy_not_found" {
-			return nil
-		}
+		post, err = findCopyAfter(ctx, api, channel, d.ID, d.After, func(teleplay.Post) bool { return true })
 		return err
 	})
-	return stored, err
+	return post, err
 }

@@ -74,13 +74,13 @@ func TestUploadSurvivesFailures(t *testing.T) {
 		{"messages.uploadMedia", "FILE_PART_1_MISSING", 400, 409, false},
 		{"messages.sendMedia", "FILE_REFERENCE_EXPIRED", 400, 409, false},
 		{"messages.sendMedia", "RANDOM_ID_DUPLICATE", 500, 204, true},
-		{"messages.sendMedia", "RANDOM_ID_DUPLICATE", 500, 409, false},
+		{"messages.sendMedia", "RANDOM_ID_DUPLICATE", 500, 204, false},
 		{"messages.sendMedia", "CHAT_WRITE_FORBIDDEN", 403, 403, false},
 		{"upload.saveFilePart", "FLOOD_WAIT_1", 420, 204, false},
 	} {
-		check(fmt.Sprint(c.message, c.status), func(data []byte) {
+		check(fmt.Sprint(c.message, c.executed), func(data []byte) {
 			f.inTelegram("POST", "/faults", map[string]any{"method": c.method, "executed": c.executed, "do": map[string]any{"error": map[string]any{"code": c.code, "message": c.message}}}, nil)
-			if status := f.upload(fmt.Sprint(c.message, c.status), data); status != c.status {
+			if status := f.upload(fmt.Sprint(c.message, c.executed), data); status != c.status {
 				t.Errorf("%s gives status %d, want %d", c.message, status, c.status)
 			}
 		})

@@ -78,16 +78,18 @@ func OpenLeader(ctx context.Context, s *config.Settings, self string, knownEpoch
 	if err := l.DB.NoteSettings(ctx, s.ForBackup()); err != nil {
 		return nil, err
 	}
+	if tg.Library, err = catalog.LibraryID(ctx, l.DB); err != nil {
+		return nil, err
+	}
+	if tg.Restored, err = l.DB.RestoredAt(ctx); err != nil {
+		return nil, err
+	}
 	l.bot = telegram.NewMainBot(tg, string(s.BotToken), l.DB)
 	replyInterval := time.Second // Telegram allows about one message a second in each chat
 	if s.DC != "" {
 		replyInterval = 0 // the server in TELEGRAM_DC_ADDR, which replaces Telegram, usually does not limit the number of messages
 	}
 	l.Backups = NewScheduler(s, l.DB, l.bot, log)
-	restored, err := l.DB.RestoredAt(ctx)
-	if err != nil {
-		return nil, err
-	}
 	l.Watchers = keep.NewWatchers(l.DB, log)
 	planning.Keeps, planning.KeepsChanged, planning.Epoch = l.DB.Keeps(), l.DB.Changed, l.DB.Epoch()
 	planning.Wishes, planning.Night = l.Watchers.Wishes, keep.NewNight(l.DB, l.DB.Profiles(), log).Wishes
@@ -95,7 +97,7 @@ func OpenLeader(ctx context.Context, s *config.Settings, self string, knownEpoch
 	keeper := athome.New(athome.Options{Catalog: l.DB.Keeps(), Planner: homePlanner{l.Planner}, Inventory: index, Log: log})
 	l.chatBot = bot.New(bot.Options{
 		Feed: l.bot, Talk: l.bot, Storage: soleStorage{l.bot, l.Backups}, Library: preparingCatalog{l.DB, engine}, Share: apiServer.Share,
-		StoreFile: soleStoreFile(l.bot, l.Backups), Postponed: l.DB, Summaries: l.DB.Summaries(), SegmentSets: l.DB.SegmentSets(), EmptyTrash: l.DB.EmptyTrash, Keeper: keeper, Restored: restored,
+		StoreFile: soleStoreFile(l.bot, l.Backups), Postponed: l.DB, Summaries: l.DB.Summaries(), SegmentSets: l.DB.SegmentSets(), EmptyTrash: l.DB.EmptyTrash, Keeper: keeper, Restored: tg.Restored,
 		BotFolders: l.DB.BotFolders(), AnswerCodeToWatch: l.DB.WatchLogins().AnswerCode, AppLogins: l.DB.Apps(),
 		Node: s.Name(), WebBase: string(s.WebBase), Allowed: s.AuthUsers, Admins: s.AdminUsers, NoCodes: s.LegacyApps&config.AllowBareCode == 0, ReplyInterval: replyInterval, Log: log,
 	})
