@@ -177,12 +177,7 @@ func (b *botClient) startLane(g *laneGroup, dc int) *lane {
 	l.mayReconnect = func() bool { return b.mayReconnect(l) }
 	l.preferMedia = !first || dc != b.homeDC
 	if dc != b.homeDC {
-		l.prepare = func(ctx context.Context, call tg.Invoker, made bool) error {
-			if !made {
-				return nil
-			}
-			return b.transferLogin(ctx, dc, call)
-		}
+		l.prepare = loginTransfer{b, dc}.prepare
 	}
 	g.lanes = append(g.lanes[:len(g.lanes):len(g.lanes)], l)
 	b.newLanes <- l

@@ -24,8 +24,9 @@ type laneGroup struct {
 	growPause time.Duration // minimum time between opening two additional lanes after Telegram refused one
 	refusedAt time.Time     // when Telegram last refused a lane because the bot had too many lanes; further refusals soon after that one do not change refusedAt
 
-	transferring  bool      // whether the bot's login is being copied to this data centre
-	transferredAt time.Time // when the last attempt to copy the bot's login to this data centre ended; zero = there was none
+	transferring    bool      // whether the bot's login is being copied to this data centre
+	transferredAt   time.Time // when the last attempt to copy the bot's login to this data centre ended; zero = there was none
+	noTransferUntil time.Time // the end of a flood wait for copying the login; until then the bot is not logged in at this data centre
 }
 
 // lanes returns the bot's lanes to data centre dc. If there are none, it opens the first.

@@ -291,6 +291,9 @@ func mayPass(err error) bool {
 // isReferenceExpired reports whether Telegram refused a file reference because it has expired.
 func isReferenceExpired(err error) bool { return tgerr.Is(err, "FILE_REFERENCE_EXPIRED") }
 
+// isExportRefused reports whether a data centre refuses a login that the home data centre has exported.
+func isExportRefused(err error) bool { return tgerr.Is(err, "AUTH_BYTES_INVALID") }
+
 // isNothingPinned reports whether Telegram refuses to read the pinned post because there is none.
 func isNothingPinned(err error) bool { return tgerr.Is(err, "MESSAGE_IDS_EMPTY") }
 

@@ -8,50 +8,109 @@ import (
 	"github.com/gotd/td/tg"
 )
 
-// transferLogin copies the bot's login to data centre dc: it exports the login from the home data
-// centre and imports it into dc. If the export fails, applyError handles that error here. So the
-// caller only has to handle errors of data centre dc.
-func (b *botClient) transferLogin(ctx context.Context, dc int, target tg.Invoker) error {
-	home := b.lane(0)
-	exported, err := tg.NewClient(home).AuthExportAuthorization(ctx, dc)
-	if err != nil {
-		b.applyError("", home, err)
-		return fmt.Errorf("export the bot's login to data centre %d: %s", dc, err.Error()) // %s instead of %w, so that callers do not handle this error again
+// maxTransferTries is how often a bot tries in a row to copy its login. Telegram sometimes refuses a login that it has
+// just exported.
+const maxTransferTries = 6
+
+// loginTransfer copies a bot's login from its home data centre to another one.
+type loginTransfer struct {
+	bot *botClient
+	dc  int
+}
+
+// run exports the login and imports it with target. After a flood wait it returns errPaused, and waitEnd says how
+// long the bot cannot use the data centre. Any other error for the caller to handle is one of that data centre.
+func (t loginTransfer) run(ctx context.Context, target tg.Invoker) (err error) {
+	for range maxTransferTries {
+		var again bool
+		if again, err = t.try(ctx, target); !again {
+			break
+		}
 	}
-	if _, err := tg.NewClient(target).AuthImportAuthorization(ctx,
-		&tg.AuthImportAuthorizationRequest{ID: exported.ID, Bytes: exported.Bytes}); err != nil {
-		return fmt.Errorf("import the bot's login into data centre %d: %w", dc, err)
+	if do := decide(err); do.kind == kindFlood {
+		t.change(func(g *laneGroup) { g.noTransferUntil = t.bot.connector.Now().Add(do.wait) })
+		t.bot.connector.Log.Warn("a bot cannot use a data centre, because Telegram demands a wait", "bot", t.bot.bot, "dc", t.dc, "wait", do.wait)
+		return errPaused{do.wait}
+	}
+	return err
+}
+
+// try makes one attempt. again says whether it has failed, and another one may succeed at once.
+func (t loginTransfer) try(ctx context.Context, target tg.Invoker) (again bool, err error) {
+	b, home := t.bot, t.bot.lane(0)
+	if wait := b.pauseLeft(waitKey(&tg.AuthImportAuthorizationRequest{})); wait > 0 {
+		return false, errPaused{wait}
+	}
+	exported, err := b.obeyingWaits(home).AuthExportAuthorization(ctx, t.dc)
+	switch kind := decide(err).kind; {
+	case kind == kindFlood:
+		return false, err
+	case err != nil:
+		b.applyError("", home, err)
+		return kind == kindServerError, fmt.Errorf("export the bot's login to data centre %d: %s", t.dc, err.Error()) // %s instead of %w, so that callers do not handle this error again
+	}
+	if _, err := b.obeyingWaits(target).AuthImportAuthorization(ctx, &tg.AuthImportAuthorizationRequest{ID: exported.ID, Bytes: exported.Bytes}); err != nil {
+		return isExportRefused(err) || decide(err).kind == kindServerError, fmt.Errorf("import the bot's login into data centre %d: %w", t.dc, err)
+	}
+	return false, nil
+}
+
+// prepare copies the login to a new auth key. If Telegram refuses that, the lane connects all the same, and
+// its first download tries again.
+func (t loginTransfer) prepare(ctx context.Context, target tg.Invoker, made bool) error {
+	if !made {
+		return nil
+	}
+	if err := t.run(ctx, target); decide(err).kind != kindFlood && !isExportRefused(err) {
+		return err
 	}
 	return nil
 }
 
-// beginTransfer is called when data centre dc has said that the bot is not logged in there. sent is
-// when the failed request was sent. If begin is true, the caller must copy the login to dc. If wait
-// is true, the login is being copied, or an attempt to copy it has ended since the request was
-// sent. If both are false, copying the login does not help.
-func (b *botClient) beginTransfer(dc int, sent time.Time) (begin, wait bool) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	g := b.groups[dc]
-	switch {
-	case g == nil || dc == b.homeDC:
-		return false, false
-	case g.transferring:
-		return false, true
-	case g.transferredAt.IsZero():
-		g.transferring = true
-		return true, false
+// change calls f with the bot's lanes to the data centre, unless that is its home or it has none.
+func (t loginTransfer) change(f func(*laneGroup)) {
+	t.bot.mu.Lock()
+	defer t.bot.mu.Unlock()
+	if g := t.bot.groups[t.dc]; g != nil && t.dc != t.bot.homeDC {
+		f(g)
 	}
-	return false, !sent.After(g.transferredAt)
 }
 
-// endTransfer records that the attempt to copy the bot's login to data centre dc has ended.
-func (b *botClient) endTransfer(dc int) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	if g := b.groups[dc]; g != nil {
-		g.transferring, g.transferredAt = false, time.Now()
-	}
+// waitEnd returns when the flood wait ends that keeps the bot from logging in at the data centre; zero = there is none.
+func (t loginTransfer) waitEnd() (end time.Time) {
+	t.change(func(g *laneGroup) {
+		if !g.noTransferUntil.IsZero() && g.noTransferUntil.After(t.bot.connector.Now()) {
+			end = g.noTransferUntil
+		}
+	})
+	return end
+}
+
+// begin is called when the data centre has said that the bot is not logged in there. sent is
+// when the failed request was sent. If begin is true, the caller must copy the login and call end. If wait
+// is true, the login is being copied, the bot must wait before that, or an attempt has ended since the request was
+// sent. If both are false, copying the login does not help.
+func (t loginTransfer) begin(sent time.Time) (begin, wait bool) {
+	t.change(func(g *laneGroup) {
+		switch {
+		case g.transferring || g.noTransferUntil.After(t.bot.connector.Now()):
+			wait = true
+		case g.transferredAt.IsZero():
+			g.transferring, begin = true, true
+		default:
+			wait = !sent.After(g.transferredAt)
+		}
+	})
+	return begin, wait
+}
+
+// end records the result of run. An attempt that a flood wait has stopped does not count.
+func (t loginTransfer) end(err error) {
+	t.change(func(g *laneGroup) {
+		if g.transferring = false; decide(err).kind != kindFlood {
+			g.transferredAt = time.Now()
+		}
+	})
 }
 
 // fixMissingLogin reports whether a request failed because the helper bot is not logged in at the
@@ -61,7 +120,7 @@ func (p *Pool) fixMissingLogin(h *botClient, l *lane, sent time.Time, err error)
 	if decide(err).action != actionLogin {
 		return false
 	}
-	begin, wait := h.beginTransfer(l.dc, sent)
+	begin, wait := loginTransfer{h, l.dc}.begin(sent)
 	if begin {
 		p.mu.Lock()
 		defer p.mu.Unlock()
@@ -73,9 +132,10 @@ func (p *Pool) fixMissingLogin(h *botClient, l *lane, sent time.Time, err error)
 // transferLogin copies the helper bot's login to the data centre of lane l, and then wakes the
 // downloads that wait for this login.
 func (p *Pool) transferLogin(h *botClient, l *lane) {
-	err := h.transferLogin(context.Background(), l.dc, l)
-	h.endTransfer(l.dc)
-	if err != nil {
+	t := loginTransfer{h, l.dc}
+	err := t.run(context.Background(), l)
+	t.end(err)
+	if err != nil && decide(err).kind != kindFlood {
 		h.applyError(methodGetFile, l, err)
 	} else {
 		p.mu.Lock()

@@ -249,6 +249,10 @@ func (p *Pool) findCandidates(j *job, now time.Time) (o obstacles) {
 			}
 			continue
 		}
+		if end := (loginTransfer{h, d.dc}).waitEnd(); !end.IsZero() {
+			o.notePause(end)
+			continue
+		}
 		if p.likelyExpired(message, d) {
 			p.startResolve(h, message, d)
 			o.resolvingSince = now

@@ -19,6 +19,9 @@ func (p *Pool) download(ctx context.Context, h *botClient, message int32, reques
 			return err
 		}
 		changed, sent, l := p.nextChange(), time.Now(), h.lane(d.dc)
+		if end := (loginTransfer{h, d.dc}).waitEnd(); !end.IsZero() {
+			return errBusy{end}
+		}
 		if err = request(l, d); err == nil {
 			return nil
 		}
