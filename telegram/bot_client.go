@@ -153,17 +153,16 @@ func (b *botClient) lane(dc int) *lane {
 	}
 	g := &laneGroup{keep: b.keepLanes}
 	b.groups[dc] = g
-	l := b.startLane(g, dc)
-	if dc == b.homeDC {
-		l.onUpdates = b.onUpdates
-	}
-	return l
+	return b.startLane(g, dc)
 }
 
 // startLane opens one more lane to data centre dc. The caller must hold b.mu.
 func (b *botClient) startLane(g *laneGroup, dc int) *lane {
 	l := newLane(b.connector, b.bot, dc)
 	first := len(g.lanes) == 0
+	if first && dc == b.homeDC {
+		l.onUpdates = b.onUpdates
+	}
 	l.onConnected = func() {
 		if first {
 			b.openKeptLanes(dc)
@@ -209,6 +208,10 @@ func (b *botClient) applyError(method string, l *lane, err error) {
 		b.pauseForChannel(err)
 	case actionLogin, actionNewKey, actionDisableBot:
 		l.disconnect(err)
+	case actionMigrate:
+		if isBotMoved(err) { // the next login finds the new home
+			l.disconnect(err)
+		}
 	}
 }
 

@@ -174,6 +174,9 @@ func (l *lane) connect(ctx context.Context) (up bool, err error) {
 	ctx, end := context.WithCancelCause(ctx)
 	defer end(nil)
 	connector := l.connector
+	if l.onUpdates != nil {
+		connector.Keys.sessions.takeOver(l)
+	}
 	key, known := connector.Keys.Key(l.bot, l.dc)
 	if !known && l.prepare == nil && (l.forUploads || l.lastKey() != [256]byte{}) {
 		return false, errKeyUnknown // the auth key was deleted by another botClient of the same bot, and the bot's login has ended with the key

@@ -17,7 +17,7 @@ const (
 // laneGroup holds the lanes of one bot to one data centre. botClient.mu guards it. The elements of
 // the slice lanes are never modified; each change makes a new slice.
 type laneGroup struct {
-	lanes     []*lane       // the first lane is never closed for being idle; in the bot's home data centre it also carries the requests that are not for files
+	lanes     []*lane       // the first lane is never closed for being idle; it can be the main session of its auth key
 	keep      int           // how many lanes stay open although they are idle
 	calmSince time.Time     // when halveLanes was last called
 	changedAt time.Time     // when an additional lane was last opened, or Telegram last refused one

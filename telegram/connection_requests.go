@@ -11,10 +11,24 @@ import (
 	"github.com/gotd/td/tg"
 )
 
-// Invoke sends a request on the lane and waits up to callTimeout (10 s) for the response, or
-// longer for a step of an upload. It implements tg.Invoker.
+// Invoke sends a request in the main session of the lane's auth key, and waits up to callTimeout (10 s) for the
+// response, or longer for a step of an upload. If another lane becomes the main session meanwhile, it sends the request
+// there. It implements tg.Invoker.
 func (l *lane) Invoke(ctx context.Context, request bin.Encoder, response bin.Decoder) error {
-	return l.call(ctx, timeoutOf(request), request, response)
+	sessions, timer := &l.connector.Keys.sessions, time.NewTimer(timeoutOf(request))
+	defer timer.Stop()
+	for {
+		main := sessions.laneFor(l)
+		err := main.waitUp(ctx, timer.C)
+		if err == nil {
+			if err = errClosed; sessions.laneFor(l) == main {
+				err = main.exchange(ctx, timer.C, request, response)
+			}
+		}
+		if gotResponse(err) || !isConnectionError(err) || ctx.Err() != nil || sessions.laneFor(l) == main {
+			return err
+		}
+	}
 }
 
 func timeoutOf(request bin.Encoder) time.Duration {
@@ -43,18 +57,31 @@ func timeoutOf(request bin.Encoder) time.Duration {
 func (l *lane) call(ctx context.Context, timeout time.Duration, request bin.Encoder, response bin.Decoder) error {
 	timer := time.NewTimer(timeout)
 	defer timer.Stop()
+	if err := l.waitUp(ctx, timer.C); err != nil {
+		return err
+	}
+	return l.exchange(ctx, timer.C, request, response)
+}
+
+// waitUp waits until the lane is connected. A nil timeout means no time limit.
+func (l *lane) waitUp(ctx context.Context, timeout <-chan time.Time) error {
 	l.mu.Lock()
 	up := l.up
 	l.mu.Unlock()
 	select {
 	case <-up:
-	case <-timer.C:
+		return nil
+	case <-timeout:
 		return fmt.Errorf("connect to data centre %d: %w", l.dc, errTimeout)
 	case <-l.closed.Done():
 		return errClosed
 	case <-ctx.Done():
 		return ctx.Err()
 	}
+}
+
+// exchange sends a request on the lane's present connection and waits for the response.
+func (l *lane) exchange(ctx context.Context, timeout <-chan time.Time, request bin.Encoder, response bin.Decoder) error {
 	responsesBefore := l.responses.Load()
 	done := make(chan error, 1)
 	if err := l.send(request, response, func(err error) { done <- err }); err != nil {
@@ -63,7 +90,7 @@ func (l *lane) call(ctx context.Context, timeout time.Duration, request bin.Enco
 	select {
 	case err := <-done:
 		return err
-	case <-timer.C:
+	case <-timeout:
 		l.countTimeout(responsesBefore)
 		return errTimeout
 	case <-ctx.Done():

@@ -291,6 +291,9 @@ func mayPass(err error) bool {
 // isReferenceExpired reports whether Telegram refused a file reference because it has expired.
 func isReferenceExpired(err error) bool { return tgerr.Is(err, "FILE_REFERENCE_EXPIRED") }
 
+// isBotMoved reports whether Telegram has moved the bot's account to another data centre.
+func isBotMoved(err error) bool { return tgerr.Is(err, "USER_MIGRATE") }
+
 // isExportRefused reports whether a data centre refuses a login that the home data centre has exported.
 func isExportRefused(err error) bool { return tgerr.Is(err, "AUTH_BYTES_INVALID") }
 

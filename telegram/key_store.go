@@ -34,6 +34,7 @@ type KeyStore struct {
 	aead         cipher.AEAD   // cipher with the present secret, which encrypts the keys
 	exchangeSlot chan struct{} // holds a value while an auth key is made; only one is made at a time, because that takes much CPU time
 	waits        methodWaits
+	sessions     mainSessions
 
 	mu             sync.Mutex
 	oldSecret      bool // whether the key store's file is still encrypted with a former secret
@@ -79,6 +80,7 @@ func OpenKeys(path string, secrets [][]byte, node string) (*KeyStore, error) {
 		seals = append(seals, sealed.Cipher(secret))
 	}
 	s := &KeyStore{path: path, node: node, aead: seals[0], exchangeSlot: make(chan struct{}, 1), loginSlots: map[int64]chan struct{}{}, noNewKeyBefore: map[keyID]time.Time{}, dataCentres: map[int]*dataCentre{}, duplicated: map[int64]bool{}, clients: map[int64][]*botClient{}}
+	s.sessions.lanes = map[keyID]*lane{}
 	b, err := os.ReadFile(path)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):

@@ -64,30 +64,13 @@ func (b *botClient) login(ctx context.Context) error {
 	}
 	b.mu.Unlock()
 	for {
-		if err := b.waitConnected(ctx); err != nil {
+		if err := b.lane(0).waitUp(ctx, nil); err != nil {
 			return err
 		}
 		done, err := b.tryLogin(ctx)
 		if done || err != nil {
 			return err
 		}
-	}
-}
-
-// waitConnected waits until the bot's first lane to its home data centre is connected. It has no
-// time limit.
-func (b *botClient) waitConnected(ctx context.Context) error {
-	l := b.lane(0)
-	l.mu.Lock()
-	up := l.up
-	l.mu.Unlock()
-	select {
-	case <-up:
-		return nil
-	case <-l.closed.Done():
-		return errClosed
-	case <-ctx.Done():
-		return context.Cause(ctx)
 	}
 }
 

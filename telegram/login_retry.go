@@ -50,9 +50,9 @@ func (b *botClient) run(ctx context.Context, use func(context.Context) error) {
 			b.onChange()
 			<-ctx.Done()
 			return
-		// The bot's login is still valid after a lost connection or with a wrong clock, so the bot
-		// waits only a few seconds.
-		case action == actionSyncClock, action == actionOtherHelper && isConnectionError(err):
+		// The bot's login is still valid after a lost connection, with a wrong clock or after a
+		// move to another data centre, so the bot waits only a few seconds.
+		case action == actionSyncClock, action == actionMigrate, action == actionOtherHelper && isConnectionError(err):
 			wait = jitter(maxReconnectBackoff)
 		default:
 			backoff = min(2*backoff, maxLoginBackoff)

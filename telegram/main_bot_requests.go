@@ -49,7 +49,7 @@ func callError(ctx context.Context, b *MainBot, what string, l *lane, err error)
 			b.connector.Log.Warn("Telegram asked the bot to wait", "request", what, "wait", do.wait)
 		}
 		err = fmt.Errorf("%w: %w", upstreamBusy(do.wait), err)
-	case do.action == actionLogin, do.action == actionNewKey:
+	case do.action == actionLogin, do.action == actionNewKey, isBotMoved(err):
 		b.client.applyError("", l, err)
 		err = fmt.Errorf("%w: %w", errNoResponse, err)
 	case do.action == actionOtherHelper, do.action == actionRetryLater, do.action == actionFewerLanes, do.action == actionSyncClock:

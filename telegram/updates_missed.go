@@ -74,7 +74,7 @@ func (d difference) UpdatesGetDifference(ctx context.Context, q *tg.UpdatesGetDi
 		do := decide(err)
 		switch do.action {
 		case actionOtherHelper, actionRetryLater, actionFewerLanes, actionPauseMethod, actionSyncClock:
-		case actionLogin, actionNewKey:
+		case actionLogin, actionNewKey, actionMigrate:
 			client.applyError("", l, err)
 			return nil, err // stop requesting updates, because the bot's login has ended
 		default:
