@@ -87,12 +87,25 @@ func readPinned(ctx context.Context, api *tg.Client, channel *tg.InputChannel) (
 
 // PostIDBound returns a number that no id of a post exceeds. It is the channel's count of events, and each post is one.
 func (b *MainBot) PostIDBound(ctx context.Context) (bound int32, err error) {
-	err = b.inChannel(ctx, "ask for the size of the storage channel", func(ctx context.Context, api *tg.Client, channel *tg.InputChannel) error {
-		full, err := readFullChannel(ctx, api, channel)
-		bound = int32(full.Pts)
+	err = b.inChannel(ctx, "ask for the size of the storage channel", func(ctx context.Context, api *tg.Client, channel *tg.InputChannel) (err error) {
+		bound, err = readEventCount(ctx, api, channel)
 		return err
 	})
 	return bound, err
+}
+
+// readEventCount returns the channel's pts, which comes with any of its posts. Only if it is missing there, it asks for
+// the channel's settings, which Telegram limits much more.
+func readEventCount(ctx context.Context, api *tg.Client, channel *tg.InputChannel) (int32, error) {
+	response, err := api.ChannelsGetMessages(ctx, &tg.ChannelsGetMessagesRequest{Channel: channel, ID: inputMessages([]int32{1})})
+	if m, ok := response.(*tg.MessagesChannelMessages); ok && m.Pts > 0 {
+		return int32(m.Pts), nil
+	}
+	if err != nil && decide(err).kind != kindRefused && decide(err).kind != kindMissing {
+		return 0, err
+	}
+	full, err := readFullChannel(ctx, api, channel)
+	return int32(full.Pts), err
 }
 
 // Pin pins a post without a notification.

@@ -25,6 +25,9 @@ func TestFloodWaitForChannelSettings(t *testing.T) {
 		if id, err := b.PinnedPost(t.Context()); id != post || err != nil {
 			t.Errorf("PinnedPost returns %d, %v, want %d", id, err, post)
 		}
+		if bound, err := b.PostIDBound(t.Context()); bound < 3 || err != nil { // pinning has made a post, too
+			t.Errorf("PostIDBound returns %d, %v, want at least 3", bound, err)
+		}
 		if c := b.Check(t.Context()); c.Problem != "" || !c.AutoDeleteUnchecked {
 			t.Errorf("the check of the bot returns %+v, want no problem and an unchecked Auto-Delete", c)
 		}
