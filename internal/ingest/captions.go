@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/title"
 )
 
 // Telegram cuts a file name after about 60 characters, also within a word. A name of at least minCutName
@@ -32,6 +33,31 @@ func saysMore(caption, name string) bool {
 	return slices.ContainsFunc(more, func(word string) bool {
 		return !slices.Contains(all, word) && (isContent(word) || strings.Trim(word, "0123456789") == "") // a caption also says more if it adds a number, such as the year of a film
 	})
+}
+
+// withCutEpisode returns a name for a file whose episode Telegram may have cut off, if a line of the caption has it.
+// That is the line itself if it names the series. Otherwise the line is added to the name.
+func withCutEpisode(name, caption string) (whole string, ok bool) {
+	start := strings.LastIndexFunc(name, func(r rune) bool { return !isWordRune(r) })
+	if len(name) < minCutName || start < 0 || title.Read(name[:start]).Form >= title.EpisodeWord {
+		return "", false
+	}
+	last := strings.Join(wordsOf(name[start:]), "")
+	for line := range strings.Lines(caption) {
+		line = captionTitle(line)
+		told := title.Read(line)
+		wasCut := slices.ContainsFunc(wordsOf(line), func(word string) bool { return word != last && strings.HasPrefix(word, last) })
+		switch {
+		case told.Form < title.EpisodeWord, title.Read(name).Form >= title.EpisodeWord && !wasCut:
+		case told.Episode.Series != "":
+			return line, true
+		case wasCut:
+			return name[:start] + " " + line, true
+		default:
+			return name + " " + line, true
+		}
+	}
+	return "", false
 }
 
 // captionTitle returns the first line of a caption that can be the name of a file, without links,

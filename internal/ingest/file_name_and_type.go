@@ -53,9 +53,9 @@ func IsVideoAudioOrImage(name string) bool {
 }
 
 // FileName returns the name that a sent file gets in the library. This is the name that the sender's
-// app gave. If that says nothing about a song, the song's tags replace it. A caption that says more
-// than the name also replaces it. A file without any name is named after its kind, the date and the id
-// of the message. If the name lacks the file's extension, FileName adds it.
+// app gave. If that says nothing about a song, the song's tags replace it. A caption also replaces it if it says more
+// than the name, or has the episode that Telegram has cut off. A file without any name is named after its kind, the
+// date and the id of the message. If the name lacks the file's extension, FileName adds it.
 func FileName(u teleplay.Update) string {
 	m := u.Media
 	sent := OneLine(path.Base(strings.ReplaceAll(m.FileName, `\`, "/")))
@@ -74,7 +74,12 @@ func FileName(u teleplay.Update) string {
 	if tags := OneLine(strings.ReplaceAll(songTitle(m), "/", "-")); !saysSomething(name) && saysSomething(tags) {
 		name = tags
 	}
-	if title := captionTitle(u.Text); saysMore(title, name) {
+	title := captionTitle(u.Text)
+	better := saysMore(title, name)
+	if !better {
+		title, better = withCutEpisode(name, u.Text)
+	}
+	if better {
 		name = title
 		if own := extensionOf(title); strings.EqualFold(own, ext) {
 			name, ext = strings.TrimSuffix(title, own), own

@@ -13,6 +13,7 @@ import (
 // In each row, a file with the first name and the caption gets the last name.
 func TestNameFromCaption(t *testing.T) {
 	const long = "Война и мир, экранизация романа Льва Толстого, четвёртая часть"
+	const cut = "The_Lord_of_the_Rings_The_Rings_of_Power_2022_Extended_"
 	for _, c := range [][3]string{
 		// Adverts and other lines that say nothing about the file.
 		{"Dark.S01E01.720p.mkv", "🎬 Join @MoviesBay for more!", "Dark.S01E01.720p.mkv"},
@@ -52,6 +53,18 @@ func TestNameFromCaption(t *testing.T) {
 		{"Dark.S01E01.mkv", "Dark S01E01 Hindi Dubbed, download now", "Dark.S01E01.mkv"},
 		{"02 Zwei.mp3", "Band - Album (2020)", "02 Zwei.mp3"},
 		{"Dune.mkv.001", "Dune (2021)", "Dune.mkv.001"},
+
+		// Names that Telegram has cut, with shorter captions.
+		{cut + "Editio.mkv", "Rings of Power S01E03", "Rings of Power S01E03.mkv"},
+		{cut + "Editio.mkv", "🎬 Rings of Power 1x03.mkv\nJoin our channel", "Rings of Power 1x03.mkv"},
+		{cut + "S01E0.mkv", "Rings of Power S01E03", "Rings of Power S01E03.mkv"},
+		{cut + "S01E1.mkv", "S01E12", strings.TrimSuffix(cut, "_") + " S01E12.mkv"},
+		{cut + "Editio.mkv", "Rings of Power\nSeason 1 Episode 3", cut + "Editio Season 1 Episode 3.mkv"},
+		{cut + "S01E03.mkv", "Rings of Power S01E03", cut + "S01E03.mkv"},
+		{cut + "S01E03.mkv", "Tomorrow: Rings of Power S01E04", cut + "S01E03.mkv"},
+		{"Dark_S01E01_" + cut[10:] + "Edi.mkv", "Dark S01E02", "Dark_S01E01_" + cut[10:] + "Edi.mkv"},
+		{cut + "Editio.mkv", "My top 10", cut + "Editio.mkv"},
+		{"The Rings of Power.mkv", "Rings S01E03", "The Rings of Power.mkv"},
 
 		// Captions that say more than the name.
 		{"S01E02.mkv", "Dark S01E02 – Lies", "Dark S01E02 – Lies.mkv"},
