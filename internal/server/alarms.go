@@ -48,7 +48,7 @@ var alarmRules = []alarmRule{
 		return textIf(now.channel.Problem != "", fmt.Sprintf("The bot %s. To solve this, %s.", now.channel.Problem, now.channel.Hint))
 	}},
 	{"same_bot", 0, func(now, _ observation) string {
-		return textIf(now.otherProgram, "Another program uses the main bot of this library, so each file that people send is saved in two libraries. Probably a copy of DATA_DIR is in use on another machine. Stop TelePlay there, and then restart this node. Until then, this node deletes no files from the storage channel, because the other library may need them.")
+		return textIf(now.otherProgram, "Another program uses the main bot of this library, so each file that people send is saved in two libraries. Probably a second installation or a copy of DATA_DIR runs on another machine. Stop TelePlay there, and then restart this node. Until then, this node deletes no files from the storage channel, because the other library may need them.")
 	}},
 	{"other_leader", 0, func(now, _ observation) string {
 		return textIf(now.backups.OtherLeader, backup.OtherLeaderText(now.name, now.backups.Yielding))
