@@ -30,8 +30,9 @@ const (
 
 // liveCheck is one call of Pool.CheckLive.
 type liveCheck struct {
-	pool   *Pool
-	report func(LiveResult)
+	pool      *Pool
+	report    func(LiveResult)
+	nextWrite time.Time // the post is not made or edited before this time
 }
 
 // liveBot is a bot that has the rights for the check.
@@ -41,13 +42,14 @@ type liveBot struct {
 	channel *tg.InputChannel
 }
 
-// CheckLive posts a test file in the storage channel, reads it with each bot, and edits and deletes the post. It
-// calls report after each step. The pool must be running, and its first bot must be the main bot.
+// CheckLive posts a test file in the storage channel, repeats that call, reads the file with each bot, and logs in at
+// another data centre. Then it edits the post, replaces its file by a large one, and deletes it. It calls report after
+// each step. The pool must be running, and its first bot must be the main bot.
 //
-// CheckLive sends one request at a time on the pool's connections, which receive no updates. So it does not
-// disturb a running node. If ctx ends, CheckLive still deletes the post before it returns.
+// CheckLive sends one request at a time, except for the parts of the large file. It asks for no updates, so it does
+// not disturb a running node. If ctx ends, CheckLive still deletes the post before it returns.
 func (p *Pool) CheckLive(ctx context.Context, report func(LiveResult)) {
-	c := &liveCheck{p, report}
+	c := &liveCheck{pool: p, report: report}
 	if p.err != nil || len(p.helpers) == 0 {
 		report(LiveResult{Step: "telegram", Failed: true, Text: "the settings for Telegram are not valid"})
 		return

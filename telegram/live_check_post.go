@@ -1,7 +1,6 @@
 package telegram
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -21,8 +20,8 @@ const (
 	liveFileSize = teleplay.ChunkSize + 12_345
 	// liveFileName has 80 characters. Users report that Telegram changes names of more than about 60.
 	liveFileName = "TelePlay test file - a name of 80 characters, with spaces and dots.S01E03.v2.bin"
-	// liveEditDelay is the time between the post and its edit. Telegram allows about one message a second in a chat.
-	liveEditDelay = 1100 * time.Millisecond
+	// liveWritePause is the time between two calls that make or edit the post. Telegram allows about one a second in a chat.
+	liveWritePause = 1100 * time.Millisecond
 	// maxLiveDeletes is how often the check tries to delete its post.
 	maxLiveDeletes = 3
 )
@@ -31,19 +30,19 @@ const leftPostHint = "if the storage channel has a post that begins with “Tele
 
 // checkPost runs all steps with the test file. The first bot is the main bot.
 func (c *liveCheck) checkPost(ctx context.Context, bots []liveBot) {
-	main, content := bots[0], make([]byte, liveFileSize)
-	_, _ = rand.NewChaCha8([32]byte{}).Read(content) // never fails
+	main, content := bots[0], liveContent(liveFileSize)
 	media, err := c.upload(ctx, main, content)
 	if err != nil {
 		c.fail("upload", main, "upload the test file", err)
 		return
 	}
-	id := c.post(ctx, main, media)
+	request := &tg.MessagesSendMediaRequest{Silent: true, Peer: peerOf(main.channel), RandomID: rand.Int64() | 1, Message: teleplay.LiveCheckHeading, Media: media}
+	id := c.post(ctx, main, request)
 	if id == 0 {
 		return
 	}
-	posted := time.Now()
 	defer c.delete(context.WithoutCancel(ctx), main, id)
+	c.repeat(ctx, main, request, id)
 	for _, b := range bots {
 		if err := c.read(ctx, b, id, content); err != nil {
 			c.fail("read", b, "read the test file", err)
@@ -51,10 +50,31 @@ func (c *liveCheck) checkPost(ctx context.Context, bots []liveBot) {
 	}
 	c.checkPinned(ctx, main)
 	c.checkCount(ctx, main, id)
-	sleep.For(ctx, liveEditDelay-time.Since(posted))
+	c.checkSessions(ctx, main)
+	if err := c.loginElsewhere(ctx, main, id); err != nil {
+		c.fail("login", main, "log in at another data centre", err)
+	}
 	if err := c.edit(ctx, main, id); err != nil {
 		c.fail("edit", main, "edit the post", err)
 	}
+	if file, err := c.uploadLarge(ctx, main); err != nil {
+		c.fail("lanes", main, "upload a large file", err)
+	} else if err := c.replace(ctx, main, id, file); err != nil {
+		c.fail("replace", main, "replace the file of the post", err)
+	}
+}
+
+func liveContent(size int) []byte {
+	content := make([]byte, size)
+	_, _ = rand.NewChaCha8([32]byte{}).Read(content) // never fails
+	return content
+}
+
+// write is call for a request that makes or edits the post.
+func (c *liveCheck) write(ctx context.Context, b liveBot, method string, request func() error) error {
+	sleep.For(ctx, time.Until(c.nextWrite))
+	defer func() { c.nextWrite = time.Now().Add(liveWritePause) }()
+	return c.call(ctx, b, method, request)
 }
 
 // upload sends the test file with the same requests as a file from a browser, and returns its document.
@@ -92,17 +112,20 @@ func (c *liveCheck) upload(ctx context.Context, b liveBot, content []byte) (tg.I
 	return nil, liveFault("gets a file of another kind or size back")
 }
 
-// post posts the test file and returns the id of the post, or 0 after a failure.
-func (c *liveCheck) post(ctx context.Context, b liveBot, media tg.InputMediaClass) int32 {
-	var sent tg.UpdatesClass
-	random := rand.Int64() | 1
-	err := c.call(ctx, b, "messages.sendMedia", func() (err error) {
+// send asks Telegram for the post with the test file.
+func (c *liveCheck) send(ctx context.Context, b liveBot, request *tg.MessagesSendMediaRequest) (sent tg.UpdatesClass, err error) {
+	err = c.write(ctx, b, "messages.sendMedia", func() (err error) {
 		// Only the response has the id that is needed to delete the post, so ctx must not end the request.
-		sent, err = b.api().MessagesSendMedia(context.WithoutCancel(ctx), &tg.MessagesSendMediaRequest{
-			Silent: true, Peer: peerOf(b.channel), RandomID: random, Message: teleplay.LiveCheckHeading, Media: media})
+		sent, err = b.api().MessagesSendMedia(context.WithoutCancel(ctx), request)
 		return err
 	})
-	id := sentMessageID(sent, random)
+	return sent, err
+}
+
+// post posts the test file and returns the id of the post, or 0 after a failure.
+func (c *liveCheck) post(ctx context.Context, b liveBot, request *tg.MessagesSendMediaRequest) int32 {
+	sent, err := c.send(ctx, b, request)
+	id := sentMessageID(sent, request.RandomID)
 	if id != 0 {
 		c.ok("post", "%s has posted the test file", b.label)
 		return id
@@ -115,6 +138,28 @@ func (c *liveCheck) post(ctx context.Context, b liveBot, media tg.InputMediaClas
 		c.report(LiveResult{Step: "post", Warning: true, Text: "Telegram may have made the post all the same", Hint: leftPostHint})
 	}
 	return 0
+}
+
+// repeat sends the request for the post again, as the bot does after a lost response.
+func (c *liveCheck) repeat(ctx context.Context, b liveBot, request *tg.MessagesSendMediaRequest, id int32) {
+	sent, err := c.send(ctx, b, request)
+	_, repeated := sentPost(sent, request.RandomID, 0)
+	switch again := sentMessageID(sent, request.RandomID); {
+	case isStillPosting(err):
+		c.report(LiveResult{Step: "repeat", Warning: true, Text: "Telegram answers a repeated post with " + telegramMessage(err),
+			Hint: "please report this; TelePlay searches for the first post instead"})
+	case err != nil:
+		c.fail("repeat", b, "repeat the post", err)
+	case again != 0 && again != id:
+		c.report(LiveResult{Step: "repeat", Failed: true, Text: "Telegram makes a second post for the same random id",
+			Hint: "please report this; after a lost response, the storage channel may have a file twice"})
+		c.delete(context.WithoutCancel(ctx), b, again)
+	case !repeated:
+		c.report(LiveResult{Step: "repeat", Warning: true, Text: "Telegram's answer to a repeated post lacks the first post with pts_count 0",
+			Hint: "please report this; TelePlay may not notice a running copy of this library"})
+	default:
+		c.ok("repeat", "Telegram answers a repeated post with the first one")
+	}
 }
 
 // readPost returns the post, or nil if it does not exist.
@@ -132,7 +177,7 @@ func (c *liveCheck) readPost(ctx context.Context, b liveBot, id int32) (post *tg
 // edit adds a line to the caption. It also reports what has become of the file's name.
 func (c *liveCheck) edit(ctx context.Context, b liveBot, id int32) error {
 	const caption = teleplay.LiveCheckHeading + "\nThe bot has edited it."
-	if err := c.call(ctx, b, "messages.editMessage", func() error {
+	if err := c.write(ctx, b, "messages.editMessage", func() error {
 		_, err := b.api().MessagesEditMessage(ctx, &tg.MessagesEditMessageRequest{Peer: peerOf(b.channel), ID: int(id), Message: caption})
 		return err
 	}); err != nil {
@@ -189,88 +234,4 @@ func (c *liveCheck) delete(ctx context.Context, b liveBot, id int32) {
 // rateText returns the rate of a transfer, for example "4.2 MB/s".
 func rateText(bytes int64, took time.Duration) string {
 	return teleplay.FormatSize(bytes*int64(time.Second)/int64(max(took, time.Microsecond))) + "/s"
-}
-
-// This file has the steps of Pool.CheckLive that test what a restore needs to find the backups. They only read.
-
-func (c *liveCheck) checkPinned(ctx context.Context, b liveBot) {
-	var id int32
-	err := c.call(ctx, b, methodGetMessages, func() (err error) {
-		id, err = readPinned(ctx, b.api(), b.channel)
-		return err
-	})
-	switch {
-	case isPinnedRefused(err):
-		c.report(LiveResult{Step: "pinned", Warning: true, Text: "Telegram answers the request for the pinned post with " + telegramMessage(err),
-			Hint: "please report this; TelePlay finds the pinned post in the channel's settings instead"})
-	case err != nil:
-		c.fail("pinned", b, "ask for the pinned post", err)
-	case id == 0:
-		c.ok("pinned", "%s has asked for the pinned post, and there is none", b.label)
-	default:
-		c.ok("pinned", "%s has read the pinned post", b.label)
-	}
-}
-
-// checkCount tests the assumption of MainBot.PostIDBound with the id of the test post.
-func (c *liveCheck) checkCount(ctx context.Context, b liveBot, id int32) {
-	var full tg.ChannelFull
-	if err := c.call(ctx, b, "channels.getFullChannel", func() (err error) {
-		full, err = readFullChannel(ctx, b.api(), b.channel)
-		return err
-	}); err != nil {
-		c.fail("count", b, "ask for the channel's count of events", err)
-		return
-	}
-	c.report(countResult(int32(full.Pts), id))
-}
-
-func countResult(pts, id int32) LiveResult {
-	if pts < id {
-		return LiveResult{Step: "count", Failed: true, Text: fmt.Sprintf("the channel's count of events (pts) is %d below the id of the test post", id-pts),
-			Hint: "please report this; a restore, a rebuild or a change of the recovery key may miss the newest posts"}
-	}
-	return LiveResult{Step: "count", Text: "the channel's count of events (pts) is at least the id of the test post"}
-}
-
-// liveRanges are the ranges of the test file that each bot reads, in KiB, the smallest unit of upload.getFile.
-// The offsets are odd numbers, except in the last range, which is the longest that Telegram allows.
-var liveRanges = []struct{ offset, limit int }{
-	{37, 83},
-	{1, 1},
-	{1021, 3},  // ends with the first chunk
-	{1029, 17}, // reaches beyond the end of the file
-	{0, 1024},
-}
-
-// read lets a bot read liveRanges from the post, and compares them with the content of the test file.
-func (c *liveCheck) read(ctx context.Context, b liveBot, id int32, content []byte) error {
-	var times []time.Duration
-	dc := 0
-	for _, r := range liveRanges {
-		offset, limit := r.offset<<10, r.limit<<10
-		want := content[offset:min(offset+limit, len(content))]
-		if err := c.call(ctx, b, methodGetMessages, func() error { _, err := b.resolve(ctx, id); return err }); err != nil {
-			return err
-		}
-		var got []byte
-		var took time.Duration
-		if err := c.call(ctx, b, methodGetFile, func() error {
-			return c.pool.download(ctx, b.botClient, id, func(l *lane, d *document) (err error) {
-				began := time.Now()
-				got, err = fetchBytes(ctx, l, backgroundStallTimeout, &tg.UploadGetFileRequest{Precise: true, Location: d.location, Offset: int64(offset), Limit: limit}, len(want))
-				took, dc = time.Since(began), l.dc
-				return err
-			})
-		}); err != nil {
-			return err
-		}
-		if !bytes.Equal(got, want) {
-			return liveFault(fmt.Sprintf("gets wrong bytes for the offset %d and the limit %d", offset, limit))
-		}
-		times = append(times, took)
-	}
-	c.ok("read", "%s has read %d ranges from data centre %d with the right bytes: round trip %d ms, %s on one connection",
-		b.label, len(liveRanges), dc, slices.Min(times).Milliseconds(), rateText(teleplay.ChunkSize, times[len(times)-1]))
-	return nil
 }

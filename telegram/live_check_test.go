@@ -66,6 +66,7 @@ func TestLiveCheck(t *testing.T) {
 	inBubble(t, fake.Options{Bots: 3}, func(t *testing.T, w *testTelegram) {
 		w.control("PATCH", "/network", jsonObject{"default": jsonObject{"rtt": "100ms", "rate": 1 << 20}}, nil)
 		w.control("PATCH", "/limits", jsonObject{"send": jsonObject{"chat": 1}}, nil)
+		w.control("PATCH", "/settings", jsonObject{"tmp_sessions": 2}, nil)
 		results, problems := w.checkLive(t.Context(), w.options(w.keys(3)), func(r telegram.LiveResult) {
 			if texts := w.channelTexts(); r.Step == "post" || r.Step == "edit" {
 				if len(texts) != 1 || strings.Split(texts[0], "\n")[0] != teleplay.LiveCheckHeading {
@@ -74,6 +75,9 @@ func TestLiveCheck(t *testing.T) {
 			}
 			if want := `to "TelePlay_test_file_a_name_of_80_characters_with_spaces_and_do.bin"`; r.Step == "name" && !strings.HasSuffix(r.Text, want) {
 				t.Errorf("the result %q does not end with %s", r.Text, want)
+			}
+			if want := map[string]string{"sessions": "tmp_sessions is 2;", "login": "is still logged in at data centre 4", "lanes": "connections: 4"}[r.Step]; !strings.Contains(r.Text, want) {
+				t.Errorf("the result %q lacks %q", r.Text, want)
 			}
 			// 1 MiB takes one second and one round trip.
 			if r.Step == "read" && !strings.Contains(r.Text, "round trip 101 ms, 931 KB/s") {
@@ -84,10 +88,10 @@ func TestLiveCheck(t *testing.T) {
 		for _, r := range results {
 			steps = append(steps, r.Step)
 		}
-		if got := strings.Join(steps, " "); got != "telegram bots bots bots upload post read read read pinned count edit name delete" || problems != nil {
+		if got := strings.Join(steps, " "); got != "telegram bots bots bots upload post repeat read read read pinned count sessions login edit name lanes replace delete" || problems != nil {
 			t.Errorf("the check has the steps %q and the problems %q", got, problems)
 		}
-		reads := map[int64]int{}
+		reads := map[int64]int{w.info.Bots[0].ID: -1} // the main bot also asks the other data centre
 		for _, c := range w.calls("upload.getFile") {
 			reads[c.Account]++
 		}
@@ -96,7 +100,7 @@ func TestLiveCheck(t *testing.T) {
 				t.Errorf("the bots have sent %v requests for bytes, want 5 each", reads)
 			}
 		}
-		if floods, _ := w.floodCounts(); floods != 0 || w.totals() != (totals{}) || len(w.channelTexts()) != 0 {
+		if floods, _ := w.floodCounts(); floods != 0 || w.totals().Exchanges+w.totals().Logins != 0 || len(w.calls("upload.saveBigFilePart")) != 22 || len(w.channelTexts()) != 0 {
 			t.Errorf("the check has caused %d flood waits and %+v, and left the posts %q", floods, w.totals(), w.channelTexts())
 		}
 		var log struct{ Sessions []struct{ Updates bool } }
@@ -129,6 +133,17 @@ func TestLiveCheckNamesTheCause(t *testing.T) {
 	refuse := func(method string, count, code int, message string) func(*testTelegram) {
 		return fault(method, count, false, jsonObject{"error": jsonObject{"code": code, "message": message}})
 	}
+	refuseNth := func(method string, nth int) func(*testTelegram) {
+		return func(w *testTelegram) {
+			w.addFault(jsonObject{"method": method, "account": w.info.Bots[0].ID, "nth": nth, "do": errorFault(400, "NEW_ERROR")})
+		}
+	}
+	loggedOutElsewhere := func(refusals int) func(*testTelegram) {
+		return func(w *testTelegram) {
+			w.control("POST", "/sessions/revoke", jsonObject{"error": "AUTH_KEY_UNREGISTERED", "dc": 4, "account": w.info.Bots[0].ID}, nil)
+			w.addFault(jsonObject{"method": "auth.importAuthorization", "count": refusals, "do": errorFault(400, "AUTH_BYTES_INVALID")})
+		}
+	}
 	for name, c := range map[string]struct {
 		change      func(*testTelegram)
 		problems    []string // their beginnings
@@ -145,16 +160,24 @@ func TestLiveCheckNamesTheCause(t *testing.T) {
 		}, []string{"Telegram deletes each new file in the storage channel after 24h"}, 1, 0},
 		"a lost part":     {fault("upload.saveFilePart", 0, false, jsonObject{"drop": true}), []string{"the main bot cannot upload the test file: it gets no answer"}, 0, 0},
 		"a refused post":  {refuse("messages.sendMedia", 1, 403, "CHAT_WRITE_FORBIDDEN"), []string{"the main bot cannot post the test file: it is refused by Telegram with the message CHAT_WRITE_FORBIDDEN"}, 0, 0},
-		"a lost response": {fault("messages.sendMedia", 1, true, jsonObject{"drop": true}), []string{"the main bot cannot post the test file: it gets no answer", "Telegram may have made the post"}, 0, 1},
+		"a lost response": {fault("messages.sendMedia", 1, true, jsonObject{"drop": true}), []string{"the main bot cannot post the test file: it gets no answer", "Telegram may have made the post"}, 1, 1},
 		"too few bytes":   {fault("upload.getFile", 1, true, jsonObject{"short": 512}), []string{"the main bot cannot read the test file: it gets a response that does not have"}, 1, 0},
-		"no pinned post": {func(w *testTelegram) {
-			w.addFault(jsonObject{"method": "channels.getMessages", "account": w.info.Bots[0].ID, "nth": 2, "do": errorFault(400, "NEW_ERROR")})
-		}, []string{"Telegram answers the request for the pinned post with NEW_ERROR"}, 1, 0},
-		"no count":         {refuse("channels.getFullChannel", 1, 400, "NEW_ERROR"), []string{"the main bot cannot ask for the channel's count of events: it is refused"}, 1, 0},
-		"a refused edit":   {refuse("messages.editMessage", 1, 400, "MESSAGE_EDIT_TIME_EXPIRED"), []string{"the main bot cannot edit the post: it is refused by Telegram with the message MESSAGE_EDIT"}, 1, 0},
-		"a second attempt": {refuse("channels.deleteMessages", 1, 500, "RPC_CALL_FAIL"), nil, 1, 0},
-		"a refused delete": {refuse("channels.deleteMessages", 1, 403, "MESSAGE_DELETE_FORBIDDEN"), []string{"the main bot cannot delete the post: it is refused", "the post may still be there; if"}, 1, 1},
-		"a long wait":      {refuse("messages.sendMedia", 1, 420, "FLOOD_WAIT_600"), []string{"the main bot cannot post the test file: it must wait 1"}, 0, 0},
+		"no pinned post":  {refuseNth("channels.getMessages", 2), []string{"Telegram answers the request for the pinned post with NEW_ERROR"}, 1, 0},
+		"no count": {func(w *testTelegram) {
+			refuseNth("channels.getMessages", 3)(w)
+			refuseNth("channels.getFullChannel", 1)(w)
+		}, []string{"the main bot cannot ask for the channel's count of events: it is refused"}, 1, 0},
+		"an error for a repeated post": {func(w *testTelegram) {
+			w.control("PATCH", "/settings", jsonObject{"random_id_duplicate": "error"}, nil)
+		}, []string{"Telegram answers a repeated post with RANDOM_ID_DUPLICATE"}, 1, 0},
+		"a login after a refusal": {loggedOutElsewhere(1), nil, 1, 0},
+		"a refused login":         {loggedOutElsewhere(0), []string{"the main bot cannot log in at another data centre: it is refused by Telegram with the message AUTH_BYTES_INVALID"}, 1, 0},
+		"a refused large part":    {refuseNth("upload.saveBigFilePart", 1), []string{"the main bot cannot upload a large file: it is refused"}, 1, 0},
+		"a refused file":          {refuseNth("messages.editMessage", 2), []string{"the main bot cannot replace the file of the post: it is refused"}, 1, 0},
+		"a refused edit":          {refuse("messages.editMessage", 1, 400, "MESSAGE_EDIT_TIME_EXPIRED"), []string{"the main bot cannot edit the post: it is refused by Telegram with the message MESSAGE_EDIT"}, 1, 0},
+		"a second attempt":        {refuse("channels.deleteMessages", 1, 500, "RPC_CALL_FAIL"), nil, 1, 0},
+		"a refused delete":        {refuse("channels.deleteMessages", 1, 403, "MESSAGE_DELETE_FORBIDDEN"), []string{"the main bot cannot delete the post: it is refused", "the post may still be there; if"}, 1, 1},
+		"a long wait":             {refuse("messages.sendMedia", 1, 420, "FLOOD_WAIT_600"), []string{"the main bot cannot post the test file: it must wait 1"}, 0, 0},
 		"too many logins": {func(w *testTelegram) {
 			w.control("POST", "/sessions/revoke", jsonObject{"error": "AUTH_KEY_UNREGISTERED", "account": w.info.Bots[0].ID}, nil)
 			refuse("auth.importBotAuthorization", 1, 420, "FLOOD_WAIT_600")(w)
@@ -168,7 +191,11 @@ func TestLiveCheckNamesTheCause(t *testing.T) {
 				if !slices.EqualFunc(problems, c.problems, strings.HasPrefix) {
 					t.Errorf("the check has the problems %q, want %q", problems, c.problems)
 				}
-				posts := len(slices.DeleteFunc(w.calls("messages.sendMedia"), func(c loggedCall) bool { return c.Result != "ok" }))
+				var page struct {
+					Last int `json:"last_id"`
+				}
+				w.control("GET", fmt.Sprintf("/channels/%d/messages", w.info.Channels[0].ID), nil, &page)
+				posts := page.Last
 				if _, during := w.floodCounts(); posts != c.posts || len(w.channelTexts()) != c.left || during != 0 {
 					t.Errorf("the check has made %d posts, left %q, and sent %d requests during a wait; want %d, %d and 0", posts, w.channelTexts(), during, c.posts, c.left)
 				}
@@ -180,7 +207,7 @@ func TestLiveCheckNamesTheCause(t *testing.T) {
 func TestLiveCheckObeysEachWait(t *testing.T) {
 	inBubble(t, fake.Options{Bots: 1}, func(t *testing.T, w *testTelegram) {
 		methods := []string{"channels.getChannels", "upload.saveFilePart", "messages.uploadMedia", "messages.sendMedia",
-			"channels.getMessages", "upload.getFile", "channels.getFullChannel", "messages.editMessage", "channels.deleteMessages"}
+			"channels.getMessages", "upload.getFile", "messages.editMessage", "upload.saveBigFilePart", "channels.deleteMessages"}
 		for _, method := range methods {
 			w.control("POST", "/faults", jsonObject{"method": method, "do": jsonObject{"error": jsonObject{"code": 420, "message": "FLOOD_WAIT_20"}}}, nil)
 		}

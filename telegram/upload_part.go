@@ -23,8 +23,7 @@ const (
 // wait, or without a connection. Nobody repeats the part of a backup, so that is tried for maxCallTime instead.
 func (u *Uploads) savePart(ctx context.Context, f partedFile, part int, data []byte) error {
 	const what = "upload a part of a file"
-	request := &partMessage{request: f.request(part, data)}
-	request.method = waitKey(request.request)
+	request := newPartMessage(f.request(part, data))
 	defer request.withdraw()
 	login, cancel := context.WithTimeout(ctx, maxCallTime)
 	defer cancel()
@@ -37,7 +36,7 @@ func (u *Uploads) savePart(ctx context.Context, f partedFile, part int, data []b
 		var l *lane
 		turn, err := u.lanes.admit(ctx, f, len(data))
 		if err == nil {
-			l, err = turn.lane.lane, u.sendPart(ctx, turn, request)
+			l, err = turn.lane.lane, u.lanes.send(ctx, turn, request)
 		}
 		if err == nil {
 			return nil
@@ -60,12 +59,12 @@ func (u *Uploads) savePart(ctx context.Context, f partedFile, part int, data []b
 	}
 }
 
-// sendPart sends a part once. The part keeps its room in the window until its response arrives, also after ctx has
+// send sends a part once. The part keeps its room in the window until its response arrives, also after ctx has
 // ended. Its time limit begins again whenever its lane has got another response.
-func (u *Uploads) sendPart(ctx context.Context, turn *partTurn, request *partMessage) error {
-	client, l := u.bot.client, turn.lane
+func (u *uploadLanes) send(ctx context.Context, turn *partTurn, request *partMessage) error {
+	client, l := u.client, turn.lane
 	if wait := client.pauseLeft(request.method); wait > 0 {
-		u.lanes.release(turn, false)
+		u.release(turn, false)
 		return errPaused{wait}
 	}
 	var response tg.BoolBox
@@ -77,14 +76,14 @@ func (u *Uploads) sendPart(ctx context.Context, turn *partTurn, request *partMes
 			}
 		}
 		rememberWait(client, request.method, err) // before the window admits the next part
-		u.lanes.release(turn, err == nil)
+		u.release(turn, err == nil)
 		done <- err
 	}
 	watch := watchProgress(turn.timeout, func() bool {
 		before := responses
 		responses = l.responses.Load()
 		return responses != before
-	}, func() { u.lanes.timedOut(turn) })
+	}, func() { u.timedOut(turn) })
 	if err := l.send(request, &response, func(err error) { watch.stop(); finish(err) }); err != nil {
 		watch.stop()
 		finish(err)
@@ -136,6 +135,10 @@ type partMessage struct {
 	method  string
 	mu      sync.Mutex
 	request bin.Encoder // nil = withdrawn
+}
+
+func newPartMessage(request bin.Encoder) *partMessage {
+	return &partMessage{method: waitKey(request), request: request}
 }
 
 func (m *partMessage) Encode(b *bin.Buffer) error {

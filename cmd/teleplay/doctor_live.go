@@ -30,7 +30,7 @@ import (
 // both can contain names, paths and addresses. askDoctor leads to these details.
 const askDoctor = "run teleplay doctor without --live, which names the cause"
 
-const liveQuestion = `This check posts a test file of 1 MB in the storage channel, reads it with each bot, and edits and deletes the post.
+const liveQuestion = `This check posts a test file of 1 MB in the storage channel, reads it with each bot, replaces it by one of 11 MB, and deletes the post.
 Type yes to continue`
 
 // confirmLive returns an error unless the operator agrees to the live check.
