@@ -13,6 +13,7 @@ import (
 //   - It sends nothing while a player of this node waits or has just begun to read, and little
 //     while this node downloads any other chunk.
 //   - It keeps the queue of the line short (fill_window.go). That protects the viewers of other nodes.
+//   - Only while nobody watches, it accepts a longer queue and sends few large requests.
 //   - A bot that had a flood wait fills slowly.
 
 const (
@@ -23,6 +24,10 @@ const (
 	// floodedFillGap. That is at most 1 MiB a second.
 	floodMemory    = 30 * time.Minute
 	floodedFillGap = 250 * time.Millisecond
+	// When nobody has watched for viewerMemory, filling keeps in flight what the line delivers in unwatchedFillTime.
+	// From 42 Mbit/s on, that is two whole chunks. The next viewer's first byte can come that much later.
+	viewerMemory      = time.Minute
+	unwatchedFillTime = 400 * time.Millisecond
 )
 
 // filler sends the requests for the chunks with the urgency Fill. Pool.mu guards it.
@@ -34,6 +39,7 @@ type filler struct {
 	pingLane     *lane                    // first lane of the bot and data centre of the last request; nil = there was none
 	pinging      bool                     // whether a ping is on its way
 	pingedAt     time.Time
+	viewerAt     time.Time // when filling last noticed a viewer
 }
 
 // placeOf returns the place of a new download among the others, which is usually the end. Fills that are ordered
@@ -55,9 +61,12 @@ func (f *filler) request(j *job, wanted uint64, now time.Time) bool {
 	if len(j.requests) == 0 { // a chunk may wait for its turn as long as Telegram responds
 		j.lastProgress = later(j.lastProgress, f.lastResponse)
 	}
-	r, _ := j.plan.next(wanted, len(p.candidates), false)
 	limit := f.limit(now)
-	r = r.atMost(fillParts(limit))
+	parts, unwatched := fillParts(limit), f.unwatchedLimit(now)
+	if unwatched > 0 {
+		limit, parts = unwatched, partsWithin(unwatched/2, teleplay.PartsPerChunk)
+	}
+	r, _ := j.plan.nextWithin(wanted, parts, parts)
 	inFlight := f.inFlight()
 	if limit == 0 || inFlight > 0 && inFlight+r.limit() > limit {
 		return false
@@ -73,8 +82,10 @@ func (f *filler) request(j *job, wanted uint64, now time.Time) bool {
 	}
 	p.rotation++
 	if req := p.request(j, r, c, false, now); req != nil {
-		req.fills, f.lastRequest[c.helper] = true, now
-		f.window.addRequest(inFlight+req.bytes, now)
+		req.fills, req.unwatched, f.lastRequest[c.helper] = true, unwatched > 0, now
+		if !req.unwatched {
+			f.window.addRequest(inFlight+req.bytes, now)
+		}
 		f.pingLane = c.helper.lane(c.lane.dc)
 	}
 	return true
@@ -86,6 +97,9 @@ func (f *filler) limit(now time.Time) int {
 	for _, j := range f.pool.jobs {
 		mostUrgent = min(mostUrgent, j.urgency)
 	}
+	if watched := f.pool.connector.Watched; mostUrgent < teleplay.Fill || watched == nil || watched() {
+		f.viewerAt = now
+	}
 	switch {
 	case mostUrgent <= teleplay.FirstWindow:
 		return 0
@@ -93,6 +107,18 @@ func (f *filler) limit(now time.Time) int {
 		return f.window.size(now) / 8
 	}
 	return f.window.size(now)
+}
+
+// unwatchedLimit replaces limit while nobody watches. It returns 0 if somebody may, if a bot had a flood wait,
+// or if the line's rate is unknown or too low for large requests.
+func (f *filler) unwatchedLimit(now time.Time) int {
+	if now.Sub(f.viewerAt) < viewerMemory || slices.ContainsFunc(f.pool.helpers, floodedRecently) {
+		return 0
+	}
+	if limit := int(float64(f.pool.lineRate.rate(now)) * unwatchedFillTime.Seconds()); limit >= 2*fillMaxParts*partBytes {
+		return limit
+	}
+	return 0
 }
 
 func (f *filler) inFlight() (n int) {
@@ -136,10 +162,10 @@ func (f *filler) mayUse(c candidate, size int, now time.Time) bool {
 // It keeps to its own times, because right after a response the line's queue is shorter than usual.
 func (f *filler) ping(now time.Time) {
 	p, l := f.pool, f.pingLane
-	if l == nil || f.pinging || f.inFlight() == 0 || l.inFlight > 0 { // behind file bytes of its own lane, the answer would say nothing about the line
+	if l == nil || f.pinging || f.inFlight() == 0 || f.unwatchedLimit(now) > 0 || l.inFlight > 0 { // behind file bytes of its own lane, the answer would say nothing about the line
 		return
 	}
-	if next := f.pingedAt.Add(fillPingInterval); next.After(now) {
+	if next := f.pingedAt.Add(f.window.pingInterval(now)); next.After(now) {
 		p.wakeBy(next)
 		return
 	}
@@ -151,7 +177,8 @@ func (f *filler) ping(now time.Time) {
 		f.pinging = false
 		if err == nil {
 			now := time.Now()
-			f.window.addPing(l.pings.add(took, now))
+			latest, lasting := l.pings.add(took, now)
+			f.window.addPing(latest, lasting, now)
 			p.schedule(now)
 		}
 	})
@@ -160,7 +187,7 @@ func (f *filler) ping(now time.Time) {
 // addResponse records that Telegram has sent the bytes of a request with any urgency.
 func (f *filler) addResponse(req *partRequest, now time.Time) {
 	f.lastResponse = now
-	if req.fills {
+	if req.fills && !req.unwatched {
 		_, lasting := req.lane.fillResponses.add(now.Sub(req.sentAt), now)
 		f.window.addResponse(lasting, req.sentAt, now)
 	}

@@ -12,7 +12,10 @@ const (
 	fillMaxParts      = 16              // 256 KiB: a request of a viewer on the same lane waits for at most one such response
 	fillIdleTime      = 5 * time.Second // after this time without a request, the window begins again with fillWindowInitial
 
-	fillPingInterval = 100 * time.Millisecond
+	// While the delay is steady, filling pings once in steadyPingInterval. It uses quickPingInterval after two late
+	// pings in a row, and for unsteadyTime after fillWindow.unsteadyAt.
+	quickPingInterval, steadyPingInterval = 100 * time.Millisecond, time.Second
+	unsteadyTime                          = 2 * time.Second
 	// maxPingDelay is how much longer than on the idle line a round trip may take during filling.
 	maxPingDelay = 25 * time.Millisecond
 	// maxResponseDelay is the same for the responses with file bytes. It matters behind a router
@@ -28,7 +31,17 @@ type fillWindow struct {
 	used        int // most bytes in flight since the last ping
 	lastRequest time.Time
 	halvedAt    time.Time
-	late        bool // whether the last responses were late
+	late        bool      // whether the last responses were late
+	latePings   int       // how many pings in a row were late
+	tooLarge    int       // the size at which pings last made the window shrink; 0 = they have not
+	unsteadyAt  time.Time // when the window last began, was halved, or grew to more than twice tooLarge
+}
+
+func (w *fillWindow) pingInterval(now time.Time) time.Duration {
+	if w.latePings >= 2 && w.bytes > fillWindowMin || now.Sub(w.unsteadyAt) < unsteadyTime {
+		return quickPingInterval
+	}
+	return steadyPingInterval
 }
 
 func (w *fillWindow) size(now time.Time) int {
@@ -39,21 +52,32 @@ func (w *fillWindow) size(now time.Time) int {
 }
 
 // fillParts returns how many parts one request may have, so that three to five fit into limit bytes.
-func fillParts(limit int) int {
-	return min(1<<max(bits.Len(uint(limit/3/partBytes))-1, 0), fillMaxParts)
+func fillParts(limit int) int { return partsWithin(limit/3, fillMaxParts) }
+
+// partsWithin returns the largest number of parts for a request of at most so many bytes, from 1 to most.
+func partsWithin(bytes, most int) int {
+	return min(1<<max(bits.Len(uint(bytes/partBytes))-1, 0), most)
 }
 
 func (w *fillWindow) addRequest(inFlight int, now time.Time) {
+	if now.Sub(w.lastRequest) > fillIdleTime {
+		w.unsteadyAt, w.tooLarge = now, 0
+	}
 	w.bytes, w.used, w.lastRequest = w.size(now), max(w.used, inFlight), now
 }
 
 // addPing takes the delays that delayMeter.add has returned for a ping.
-func (w *fillWindow) addPing(latest, lasting time.Duration) {
+func (w *fillWindow) addPing(latest, lasting time.Duration, now time.Time) {
 	switch {
 	case lasting > maxPingDelay:
-		w.bytes = max(w.bytes*3/4, fillWindowMin)
+		w.bytes, w.tooLarge = max(w.bytes*3/4, fillWindowMin), w.bytes
 	case lasting < maxPingDelay/2 && latest < maxPingDelay && !w.late && w.bytes <= 6*w.used: // a window that is hardly used must not grow, because nothing has tested it
-		w.bytes += w.bytes / 8
+		if w.bytes += w.bytes / 8; w.bytes > 2*w.tooLarge {
+			w.unsteadyAt = now
+		}
+	}
+	if w.latePings++; latest <= maxPingDelay {
+		w.latePings = 0
 	}
 	w.used = 0
 }
@@ -62,7 +86,7 @@ func (w *fillWindow) addPing(latest, lasting time.Duration) {
 // the window was halved do not halve it again.
 func (w *fillWindow) addResponse(lasting time.Duration, sent, now time.Time) {
 	if w.late = lasting > maxResponseDelay; w.late && sent.After(w.halvedAt) {
-		w.bytes, w.halvedAt = max(w.bytes/2, fillWindowMin), now
+		w.bytes, w.halvedAt, w.unsteadyAt = max(w.bytes/2, fillWindowMin), now, now
 	}
 }
 

@@ -67,6 +67,9 @@ type Options struct {
 	// OnMissing is called when a Pool finds that a storage message has lost its file. It must
 	// neither block nor call the Pool, and may be nil.
 	OnMissing func(message int32)
+	// Watched reports whether somebody may be watching a film over this line, also on another node. Only otherwise
+	// does a Pool fill with whole chunks. It must neither block nor call the Pool. nil means always.
+	Watched func() bool
 	// Library is the id of the library, which a MainBot writes into the posts of people's files. It never takes
 	// the post of another library for its own, unless the post is older than Restored. "" = it takes each post.
 	Library  string

@@ -29,6 +29,7 @@ type partRequest struct {
 	laneReplaced    bool  // whether the lane was made to connect again, because the response to this request never came
 	hedged          bool  // whether the same parts were also requested on a second lane
 	fills           bool  // whether the chunk had the urgency Fill when the request was sent
+	unwatched       bool  // whether it fills while nobody watches, so that it says nothing about the fillWindow
 	isHedge         bool  // whether this is the second request for the same parts, because the response to the first one was late
 }
 

@@ -54,15 +54,20 @@ func (p *plan) tail(wanted uint64) uint64 { return wanted >> p.firstPart() << p.
 // requested; if it is empty, ok is false. lanes is the number of connections that can be used. idle
 // says that several of them were idle, so that each delivers little in its first round trip.
 func (p *plan) next(wanted uint64, lanes int, idle bool) (r partRange, ok bool) {
+	return p.nextWithin(wanted, p.maxParts(lanes, idle), p.evenParts(lanes))
+}
+
+// nextWithin is next with the most parts for a range: limit from the player's position on, and before for the rest.
+func (p *plan) nextWithin(wanted uint64, limit, before int) (r partRange, ok bool) {
 	parts := teleplay.Parts(p.size)
 	all := ^uint64(0) >> (64 - parts)
 	wanted &= all
-	start, limit := bits.TrailingZeros64(p.tail(wanted)), p.maxParts(lanes, idle)
+	start := bits.TrailingZeros64(p.tail(wanted))
 	if start >= parts {
 		if start = bits.TrailingZeros64(wanted); start >= parts {
 			return partRange{}, false
 		}
-		limit = p.evenParts(lanes)
+		limit = before
 	}
 	r = partRange{start, 1}
 	for k := 2; k <= limit && start%k == 0; k *= 2 {

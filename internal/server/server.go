@@ -94,6 +94,8 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 		log.Warn("the bots' auth keys are still encrypted with the old secret, because their file cannot be written: keep the old secret in the settings", "err", err)
 	}
 	tg.Dial, tg.IsOriginal, tg.OnMissing = o.Dial, c.posts.isOriginal, c.posts.noteMissing
+	var apiServer *api.API
+	tg.Watched = func() bool { return c.ring != nil || apiServer.Stats().Streams > 0 } // a node does not know the viewers of other nodes
 	bots := s.BotTokens()
 	pool := telegram.NewPool(tg, bots)
 	chunks := cache.Open(cache.Options{Memory: s.MemoryCacheSize(), Log: log})
@@ -160,7 +162,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 		g.Go(func() error { c.handover.copyPins(ctx, engine); return nil })
 		g.Go(func() error { c.announceTelegramAccess(ctx, pool, storageWeight(&s, disk)); return nil })
 	}
-	apiServer := api.New(c.addPeers(apiOptions))
+	apiServer = api.New(c.addPeers(apiOptions))
 	mon.apiServer = apiServer
 	c.monitor.Store(mon)
 	if s.JoinsCluster() {
