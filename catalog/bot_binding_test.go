@@ -18,6 +18,12 @@ func testBind(t *testing.T, tc *testCatalog) {
 	ctx := t.Context()
 	ok(t, tc.Bind(ctx, oldBot, ownChannel-2, nil))
 	secret := must(tc.BackupState(ctx))(t).Secret
+	id, err := catalog.LibraryID(ctx, tc.DB)
+	defer func() {
+		if later, _ := catalog.LibraryID(ctx, tc.DB); id == "" || later != id {
+			t.Errorf("the library had the id %q (%v) and now has %q, want one that stays", id, err, later)
+		}
+	}()
 	ok(t, tc.Bind(ctx, newBot, ownChannel, acceptAny)) // the channel and the bot can still change while no file is stored
 	ok(t, tc.Bind(ctx, oldBot, ownChannel, acceptAny))
 	tc.file(t, tc.a, "x", 0)
