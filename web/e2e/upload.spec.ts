@@ -133,6 +133,16 @@ test('W8, drop a folder: its files and folders arrive; a second drop sends only 
   await card(page.getByRole('main'), 'Holidays').click()
   await expect(titles(page)).toHaveText(['Día 1', 'Plan', 'Tickets'])
   await expect(tile(page, 'Plan')).toContainText('13 bytes')
+
+  media.write('Holidays/Plan.txt', 'Sw')
+  await node.owner.open(page, '/library')
+  await dropFolder(page, join(media.dir, 'Holidays'))
+  await expect(panel(page)).toContainText('It is much smaller than the old file')
+  await check(page, 'uploads, a doubtful file')
+  await button(page, 'Skip').click()
+  await rail(page).getByRole('link', { name: 'Trash' }).click()
+  await expect(page.getByRole('main')).toContainText(/Plan.*replaced by an upload/)
+  await check(page, 'trash, a replaced file')
 })
 
 test('W8: pause and retry; after a reload the same file continues, on plain HTTP and with a new date', async ({

@@ -253,7 +253,7 @@ export const trashTexts = {
   emptyTitle: 'Empty the trash?',
   emptyText: 'Everything in it is deleted for good. This cannot be undone.',
   deletedOn: (day: string) => `deleted ${day}`,
-  replacedOn: (day: string) => `replaced by a newer upload ${day}`,
+  replacedOn: (day: string) => `replaced by an upload ${day}`,
   removedOn: (day: string) => `removed from your library ${day}`,
   restore: 'Restore',
   restoreNamed: (name: string) => `Restore ${name}`,
