@@ -7,6 +7,9 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
+// botCanWrite is a condition for the user u. A new bot cannot write to a person before the person has written to it.
+const botCanWrite = `(NOT EXISTS (SELECT 1 FROM replaced_bots) OR EXISTS (SELECT 1 FROM bot_inbox WHERE source_chat = u.telegram_id AND source_message > 0))`
+
 // Notify stores a text that the bot must send to each of these chats.
 func (d *DB) Notify(ctx context.Context, chats []int64, text string) error {
 	return d.write(ctx, "store a notice", func(t *tx) error { return t.notify(chats, text) })

@@ -59,7 +59,7 @@ var suite = map[string]func(*testing.T, *testCatalog){
 	"lookup consent": testLookupConsent, "lookup after the length": testLookupAfterLength, "lookup joins works": testLookupJoinsWorks, "chosen match": testChosenMatch,
 	"summaries":   testSummaries,
 	"join pieces": testJoinPieces, "sets that stay apart": testSetsThatStayApart, "later piece": testLaterPieceExtendsFile, "recovered pieces": testRecoveredPiecesAreJoined,
-	"missing files": testMissingFiles,
+	"missing files": testMissingFiles, "the round of posts": testPostRound, "notices about missing files": testMissingNotices, "last copies": testLastCopies,
 
 	"home after many marks": testHomeAfterManyMarks, "artists": testArtists, "work lists follow changes": testWorkListsFollowChanges, "newest shared files": testNewestSharedFiles,
 

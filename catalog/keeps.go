@@ -24,7 +24,7 @@ type Keeps struct{ db *DB }
 // Keeps returns that part of the catalog.
 func (d *DB) Keeps() Keeps { return Keeps{d} }
 
-// Files returns the files of all active keeps, each file once, those of the oldest keep first.
+// Files returns the files of all active keeps, each file once, those of the oldest keep first. Gone returns the missing ones.
 func (k Keeps) Files(ctx context.Context) (files []teleplay.File, err error) {
 	k.db.Works().CatchUp(ctx)
 	err = k.db.read(ctx, "list kept files", func(t *tx) error {
@@ -113,6 +113,9 @@ func (k Keeps) Add(ctx context.Context, user int32, target athome.Target) (whole
 			keep.ID, user, nullID(target.File), nullID(target.Folder), keep.series, target.Season); err != nil {
 			return err
 		}
+		if err := (keepReader{t}).setReleased(whole.Gone, false); err != nil {
+			return err
+		}
 		if err := keep.recordEpisodes(t); err != nil {
 			return err
 		}
@@ -129,6 +132,9 @@ func (k Keeps) Remove(ctx context.Context, user, id int32, everybody bool) error
 		i := slices.IndexFunc(keeps, func(keep *activeKeep) bool { return keep.ID == id })
 		if err != nil || i < 0 {
 			return cmp.Or[error](err, errNoKeep)
+		}
+		if err := (keepReader{t}).releaseLastCopies(keeps[i]); err != nil {
+			return err
 		}
 		if _, err := t.exec(`DELETE FROM keeps WHERE id = $1`, id); err != nil {
 			return err

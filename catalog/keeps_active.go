@@ -229,9 +229,11 @@ func (r keepReader) withFiles(k *activeKeep) (whole athome.Keep, err error) {
 	for _, f := range files {
 		if f.Missing.IsZero() {
 			whole.Files = append(whole.Files, f.File)
+		} else {
+			whole.Gone = append(whole.Gone, f.File)
 		}
 	}
-	if whole.Missing = len(files) - len(whole.Files); err == nil {
+	if whole.Missing = len(whole.Gone); err == nil {
 		k.whole.Store(new(whole))
 	}
 	return whole, err

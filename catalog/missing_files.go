@@ -26,30 +26,51 @@ func (d *DB) MarkMissing(ctx context.Context, ids []int32, posts []teleplay.Post
 	})
 }
 
-// markMissing does what MarkMissing does, for the posts that a condition for postsWhere selects.
-func (t *tx) markMissing(posts []teleplay.Post, condition string, args ...any) error {
-	documents := map[int32]int64{}
+// storedPost is a post of a file. Message and Document are those of the post.
+type storedPost struct {
+	teleplay.File
+	segmented, missing bool // missing is set only for a segment
+}
+
+func (p storedPost) isMarked() bool { return p.missing || !p.segmented && !p.Missing.IsZero() }
+
+// storedPosts returns the posts that a condition for postsWhere selects. Those of one file follow each other.
+func storedPosts(t *tx, condition string, args ...any) ([]storedPost, error) {
+	return list(t, func(s scanner) (p storedPost, err error) {
+		err = s.Scan(&p.ID, &p.User, &p.Message, &p.Document, (*dbTime)(&p.Missing), (*dbTime)(&p.Deleted), &p.segmented, &p.missing)
+		return p, err
+	}, `SELECT f.id, f.user_id, p.channel_message_id, p.document_id, f.missing_at, f.deleted_at, f.segmented, coalesce(s.missing, false) FROM (`+postsWhere(condition)+`) p
+		JOIN files f ON f.id = p.file_id LEFT JOIN segments s ON s.channel_message_id = p.channel_message_id ORDER BY f.channel_message_id`, args...)
+}
+
+// postedDocuments has the document of each post in which Telegram has one.
+type postedDocuments map[int32]int64
+
+func documentsOf(posts []teleplay.Post) postedDocuments {
+	documents := postedDocuments{}
 	for _, p := range posts {
 		if p.Media != nil {
 			documents[p.Message] = p.Media.Document
 		}
 	}
-	type storedPost struct {
-		teleplay.File
-		segmented, missing bool // missing is set only for a segment
-	}
-	stored, err := list(t, func(s scanner) (p storedPost, err error) {
-		err = s.Scan(&p.ID, &p.User, &p.Message, &p.Document, (*dbTime)(&p.Missing), (*dbTime)(&p.Deleted), &p.segmented, &p.missing)
-		return p, err
-	}, `SELECT f.id, f.user_id, p.channel_message_id, p.document_id, f.missing_at, f.deleted_at, f.segmented, coalesce(s.missing, false) FROM (`+postsWhere(condition)+`) p
-		JOIN files f ON f.id = p.file_id LEFT JOIN segments s ON s.channel_message_id = p.channel_message_id ORDER BY f.channel_message_id`, args...)
+	return documents
+}
+
+func (d postedDocuments) have(p storedPost) bool {
+	document, posted := d[p.Message]
+	return posted && (document == p.Document || document == 0 || p.Document == 0)
+}
+
+// markMissing does what MarkMissing does, for the posts that a condition for postsWhere selects.
+func (t *tx) markMissing(posts []teleplay.Post, condition string, args ...any) error {
+	documents := documentsOf(posts)
+	stored, err := storedPosts(t, condition, args...)
 	if err != nil {
 		return err
 	}
 	changed := map[int32][]int32{} // files outside the trash, by their owners
 	for i, f := range stored {
-		document, posted := documents[f.Message]
-		there := posted && (document == f.Document || document == 0 || f.Document == 0)
+		there := documents.have(f)
 		if f.segmented {
 			if there == f.missing {
 				if _, err := t.exec(`UPDATE segments SET missing = $2 WHERE channel_message_id = $1`, f.Message, !there); err != nil {
@@ -69,6 +90,10 @@ func (t *tx) markMissing(posts []teleplay.Post, condition string, args ...any) e
 		var since dbTime
 		if !there {
 			since = dbTime(t.now)
+			// Only a backup can bring such a file back, and the nodes may keep its last copy.
+			if err := t.noteUrgent(); err != nil {
+				return err
+			}
 		}
 		if _, err := t.exec(`UPDATE files SET missing_at = $2 WHERE id = $1`, f.ID, since); err != nil {
 			return err

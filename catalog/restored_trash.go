@@ -33,10 +33,8 @@ func (t *tx) restoredUntil(user int32) (time.Time, error) {
 	return until, err
 }
 
-// selectUnnotified selects the users who have not been told about their restored trash. A new bot cannot write
-// to a person before the person has written to it.
-const selectUnnotified = `SELECT u.id, u.telegram_id FROM restored_trash r JOIN users u ON u.id = r.user_id WHERE NOT notified
-	AND (NOT EXISTS (SELECT 1 FROM replaced_bots) OR EXISTS (SELECT 1 FROM bot_inbox WHERE source_chat = u.telegram_id AND source_message > 0))`
+// selectUnnotified selects the users who have not been told about their restored trash.
+const selectUnnotified = `SELECT u.id, u.telegram_id FROM restored_trash r JOIN users u ON u.id = r.user_id WHERE NOT notified AND ` + botCanWrite
 
 // notifyOfRestoredTrash stores one notice for each user whose trash has a restored part.
 func (d *DB) notifyOfRestoredTrash(ctx context.Context) error {

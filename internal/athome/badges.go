@@ -40,7 +40,7 @@ func (b Badges) KeepsSeries(key string) bool { return b.covered.Series[key] }
 
 // AtHome reports whether a file can be read without Telegram.
 func (b Badges) AtHome(f teleplay.File) bool {
-	return b.keeper != nil && f.Size > 0 && f.Missing.IsZero() && b.keeper.o.Inventory.HasAll(b.site, f)
+	return b.keeper != nil && f.Size > 0 && b.keeper.o.Inventory.HasAll(b.site, f)
 }
 
 // EpisodesAtHome returns how many episodes of each series are at home.

@@ -54,7 +54,8 @@ type Keep struct {
 	// Files has the files in the order in which they are fetched. They have no thumbnail, tags, link or
 	// marks. The catalog shares the list between callers, so nobody may change it.
 	Files   []teleplay.File
-	Missing int // number of further files, whose posts are gone
+	Gone    []teleplay.File // further files, whose posts are gone
+	Missing int             // their number
 }
 
 // Covered lists the files, folders and series that one person keeps. Its zero value lists none.

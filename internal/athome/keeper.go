@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
+	"slices"
 	"strings"
 
 	"github.com/teleplay/teleplay"
@@ -73,10 +74,18 @@ type Status struct {
 }
 
 func (k *Keeper) status(p Person, keep Keep) Status {
-	s := Status{keep, k.o.Planner.Progress(p.Site, keep.Files)}
-	if keep.Missing > 0 {
-		s.Problem = strings.TrimSpace(fmt.Sprintf("%s Files that are missing in the storage channel cannot be kept: %d.", s.Problem, keep.Missing))
+	lastCopies := slices.DeleteFunc(slices.Clone(keep.Gone), func(f teleplay.File) bool { return !k.o.Inventory.HasAll(p.Site, f) })
+	if len(lastCopies) > 0 {
+		keep.Files = slices.Concat(keep.Files, lastCopies)
 	}
+	s := Status{keep, k.o.Planner.Progress(p.Site, keep.Files)}
+	if n := len(lastCopies); n > 0 {
+		s.Problem += fmt.Sprintf(" Files that are missing in the storage channel and have their last copy at home: %d. Download them before you stop keeping them.", n)
+	}
+	if n := keep.Missing - len(lastCopies); n > 0 {
+		s.Problem += fmt.Sprintf(" Files that are missing in the storage channel cannot be kept: %d.", n)
+	}
+	s.Problem = strings.TrimSpace(s.Problem)
 	return s
 }
 
@@ -122,7 +131,7 @@ func (k *Keeper) Targets(f teleplay.File) []Target { return k.o.Catalog.Targets(
 func (k *Keeper) Limit(ctx context.Context) (Limit, error) { return k.o.Planner.Limit(ctx) }
 
 // SetLimit changes the limit for an administrator; 0 = the default. It ends no keep: with a limit
-// below what is kept, the sites store the oldest keeps.
+// below what is kept, the sites store the last copies of missing files, and then the oldest keeps.
 func (k *Keeper) SetLimit(ctx context.Context, p Person, bytes int64) error {
 	switch limit, err := k.Limit(ctx); {
 	case !p.Admin:

@@ -142,9 +142,10 @@ func TestListsShowWhatIsKeptAndAtHome(t *testing.T) {
 	srv.wantFields(ada, "/api/folders/0", "kept subfolders.0.kept files.0.kept", "false true false")
 	srv.wantFields(ada, "/api/folders/tree", "0.kept", "true")
 
-	must(t, srv.db.MarkMissing(t.Context(), []int32{first.Message}, nil))
-	srv.wantFields(ada, "/api/files?at_home=1", "total", "0")
-	srv.wantFields(ada, "/api/keeps", "keeps.0.problem", `"Files that are missing in the storage channel cannot be kept: 1."`)
+	must(t, srv.db.MarkMissing(t.Context(), []int32{first.Message, other.Message}, nil))
+	srv.wantFields(ada, "/api/files?at_home=1", "total files.0.missing", "1 true")
+	srv.wantFields(ada, "/api/keeps", "keeps.0.files keeps.0.problem", `2 "Files that are missing in the storage channel and have their last copy at home: 1. `+
+		`Download them before you stop keeping them. Files that are missing in the storage channel cannot be kept: 1."`)
 }
 
 func TestAdministratorsManageKeeps(t *testing.T) {
