@@ -1,5 +1,6 @@
 // Package postcheck deals with posts of the storage channel that somebody has deleted, or whose files
-// somebody has replaced. Telegram does not announce all such changes, so nodes find them when they download.
+// somebody has replaced. Telegram does not announce all such changes, so nodes find them when they download, and the
+// leader reads all posts once a week.
 package postcheck
 
 import (
@@ -84,16 +85,21 @@ func (c *Checker) Run(ctx context.Context) {
 		if err := c.check(ctx, slices.Concat(batch, recheck[:n])); err == nil {
 			batch, recheck = nil, recheck[n:]
 		} else if ctx.Err() == nil {
-			pause = minRecheck
-			if e, ok := errors.AsType[*teleplay.Error](err); ok {
-				pause = max(pause, e.Retry)
-			}
+			pause = pauseAfter(err, minRecheck)
 			c.log.Info("checking the posts of missing files failed, retrying", "retry_in", pause, "err", err)
 		}
 		if sleep.For(ctx, pause) != nil {
 			return
 		}
 	}
+}
+
+// pauseAfter returns the wait that an error demands, but at least the time least.
+func pauseAfter(err error, least time.Duration) time.Duration {
+	if e, ok := errors.AsType[*teleplay.Error](err); ok {
+		return max(least, e.Retry)
+	}
+	return least
 }
 
 func (c *Checker) missingPosts(ctx context.Context) (ids []int32) {
