@@ -106,7 +106,7 @@ func renameFile(h *household, a *adult) bool {
 		name, _ := pick(h.random, []string{"scary one %d", "Other %d (1999)", "IMG_%04d"})
 		name = fmt.Sprintf(name, h.next()) + path.Ext(f.name)
 		h.say(a, "renames %v to %q", f, name)
-		f.placed = h.try(a, "PATCH", f.path(), map[string]any{"file_name": name}) || f.placed
+		f.renamed = h.try(a, "PATCH", f.path(), map[string]any{"file_name": name}) || f.renamed
 	}
 	return ok
 }
@@ -116,7 +116,7 @@ func moveFile(h *household, a *adult) bool {
 	to := h.target(a)
 	if ok = ok && to.id != f.folder; ok {
 		h.say(a, "moves %v to %v", f, to)
-		f.placed = h.try(a, "POST", "/api/files/batch-move", map[string]any{"ids": []int32{f.id}, "folder_id": to.id}) || f.placed
+		h.try(a, "POST", "/api/files/batch-move", map[string]any{"ids": []int32{f.id}, "folder_id": to.id})
 	}
 	return ok
 }

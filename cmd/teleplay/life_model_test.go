@@ -68,7 +68,7 @@ type lifeFile struct {
 	exists    bool    // the library has the row
 	deleted   bool    // a person has deleted or replaced it
 	mayBeGone bool    // a person has deleted one of its posts, or a restore has brought it back without them
-	placed    bool    // a person has renamed or moved it in the library
+	renamed   bool    // a person has renamed it in the library
 	owners    []int32 // everybody who has owned it
 	positions [2]int  // where each adult has stopped watching
 	lifeAge

@@ -155,12 +155,13 @@ func addLateNFO(h *household, a *adult) bool {
 }
 
 // change gives an original a new content, and uploads from a machine. A content that is not doubtful replaces the old
-// file, unless another machine has sent that.
+// file, unless another machine has sent that, or it is missing.
 func (h *household) change(a *adult, wanted func(*original) bool, otherMachine, doubtful bool, newContent func(*original) *content) bool {
 	o, ok := pick(h.random, where(a.originals, func(o *original) bool { return !o.undecided && wanted(o) }))
 	if !ok {
 		return false
 	}
+	doubtful = doubtful || o.file.missing
 	h.write(a, o, newContent(o))
 	run := lifeUpload{machine: o.machine}
 	if o.undecided = doubtful || otherMachine; otherMachine {
@@ -230,7 +231,7 @@ func renameOriginal(h *household, a *adult) bool {
 	h.say(a, "renames %q on the disk to %q", o.path, name)
 	from := filepath.Join(a.disk, o.path)
 	h.must(os.Rename(from, filepath.Join(filepath.Dir(from), name)))
-	if o.path, o.sentAt = path.Dir(o.path)+"/"+name, h.step; !o.file.placed {
+	if o.path, o.sentAt = path.Dir(o.path)+"/"+name, h.step; !o.file.renamed {
 		want = name
 	}
 	if h.upload(a, lifeUpload{machine: o.machine}); o.file.name != want {
