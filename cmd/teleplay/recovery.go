@@ -132,6 +132,10 @@ func printRecovered(ctx context.Context, w io.Writer, db *catalog.DB, result bac
 	if err != nil {
 		return err
 	}
+	kept, _, err := db.Keeps().Gone(ctx)
+	if err != nil {
+		return err
+	}
 	trashed, err := db.RestoredTrashFiles(ctx)
 	if err != nil {
 		return err
@@ -145,8 +149,16 @@ func printRecovered(ctx context.Context, w io.Writer, db *catalog.DB, result bac
 		fmt.Fprintf(w, "Files whose posts were gone, and which now use another post with the same content: %d\n", result.Repaired)
 	}
 	fmt.Fprintf(w, "Files that the channel no longer has: %d\n", len(missing)+len(result.NotInChannel)+len(result.Incomplete))
+	isKept := map[int32]bool{}
+	for _, f := range kept {
+		isKept[f.ID] = true
+	}
 	for _, f := range missing {
-		fmt.Fprintf(w, "  %q is in the library, but does not play. Delete it, or send it to the bot again.\n", f.Name)
+		state := "is in the library, but does not play unless a node still has it on its disk"
+		if isKept[f.ID] {
+			state = "is kept at home. What the nodes have stored of it still plays, and is its last copy"
+		}
+		fmt.Fprintf(w, "  %q %s. Run teleplay upload again, or send it to the bot again.\n", f.Name, state)
 	}
 	for _, u := range result.NotInChannel {
 		fmt.Fprintf(w, "  %q, sent on %s, is not in the library. Somebody has deleted it, or the bot has refused it.\n", u.Media.FileName, localTime(u.Date))

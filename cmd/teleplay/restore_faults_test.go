@@ -13,7 +13,7 @@ import (
 )
 
 // botTexts returns what the bot has written to a person.
-func (l *simulatedLeader) botTexts(person int) string {
+func (l *simulatedTelegram) botTexts(person int) string {
 	var chat struct{ Messages []struct{ Text string } }
 	l.control("GET", strings.TrimSuffix(l.chat(person), "/messages"), nil, &chat)
 	var all strings.Builder

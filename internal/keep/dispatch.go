@@ -12,6 +12,7 @@ import (
 const (
 	maxLocalChunks = 4 * teleplay.ExtentChunks // chunks of a site whose class is being changed at once
 	releaseBatch   = 1024                      // chunks that one order releases, so that it ends within seconds
+	releaseSpans   = 100                       // spans that one order releases, so that one request to Telegram confirms their posts
 	renewInterval  = time.Minute               // a node that has restarted unnoticed protects the window again after this time
 	jobTimeout     = 15 * time.Minute          // an extent that takes longer counts as failed
 )
@@ -204,7 +205,7 @@ func (p *Planner) protectAndRelease(ctx context.Context, s *site, n *node) {
 	if spans := s.window.spans; !slices.Equal(spans, n.protected) || len(spans) > 0 && time.Since(n.protectedAt) >= renewInterval {
 		o.Protect = new(append([]Span{}, spans...)) // JSON would lose a nil slice
 	}
-	for chunks := 0; chunks < releaseBatch && len(n.release) > 0; n.release = n.release[1:] {
+	for chunks := 0; chunks < releaseBatch && len(o.Release) < releaseSpans && len(n.release) > 0 && !time.Now().Before(s.nextRelease); n.release = n.release[1:] {
 		o.Release, chunks = append(o.Release, n.release[0]), chunks+n.release[0].count()
 	}
 	if o.Protect == nil && o.Release == nil {
@@ -213,10 +214,15 @@ func (p *Planner) protectAndRelease(ctx context.Context, s *site, n *node) {
 	n.busy, n.releasing = true, o.Release != nil
 	id, began := n.ID, time.Now()
 	p.calls.Go(func() {
+		var unconfirmed error
+		o.Release, unconfirmed = p.withoutLastCopies(ctx, o.Release)
 		_, err := p.o.Send(ctx, id, o)
 		p.mu.Lock()
 		defer p.mu.Unlock()
 		n.busy, n.releasing = false, false
+		if unconfirmed != nil {
+			p.postponeReleases(s, unconfirmed)
+		}
 		if err != nil {
 			p.o.Log.Debug("an order to protect or release chunks failed", "node", id, "err", err)
 			p.stats.Failures[NodeFailed]++

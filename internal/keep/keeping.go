@@ -65,6 +65,10 @@ func (s *site) planKeeping(l *list) {
 	}
 	k := &s.keeping
 	kept, begun := s.countKept(l)
+	lastCopies := s.countLastCopies(l)
+	for i, bytes := range lastCopies {
+		kept[i], k.used = kept[i]+bytes, k.used+bytes
+	}
 	limit, shares := s.limit(l.limit)
 	var held, stored int64
 	for i, n := range s.nodes {
@@ -83,7 +87,8 @@ func (s *site) planKeeping(l *list) {
 	}
 	k.choose(begun, true, held)
 	k.choose(begun, false, limit.Bytes)
-	gaps, spare := s.findGaps()
+	gaps, spare := s.findGaps(lastCopies)
+	gaps = append(s.rescueGaps(l), gaps...)
 	if slices.ContainsFunc(s.nodes, func(n *node) bool { return n.Pending }) { // it may keep what seems to be missing
 		gaps, spare = nil, nil
 	}
@@ -145,10 +150,9 @@ func (k *keeping) choose(begun []bool, which bool, limit int64) {
 
 // findGaps returns what is missing of the files that have room, and the kept chunks that the site can do
 // without: second copies, and those of the other files. Chunks above a node's own limit count as missing, and
-// become second copies when another node has them.
-func (s *site) findGaps() (gaps []gap, spare []copyOn) {
+// become second copies when another node has them. counted has the bytes that each node keeps besides.
+func (s *site) findGaps(counted []int64) (gaps []gap, spare []copyOn) {
 	k := &s.keeping
-	counted := make([]int64, len(s.nodes))
 	for _, posts := range k.list.files {
 		for _, post := range posts {
 			missing := Span{post.Message, 0, chunksIn(post)}.set()
@@ -227,7 +231,7 @@ func (s *site) planReleases(spare []copyOn, kept []int64, need int64) {
 			continue
 		}
 		for _, post := range s.o.Inventory.KeptPosts(n.ID) {
-			if !k.list.posts[post] && len(n.release) < maxReleases {
+			if !k.list.posts[post] && !k.list.isLastCopy(post) && len(n.release) < maxReleases {
 				_, chunks := s.chunks(n, post)
 				n.release = appendSpans(n.release, post, chunks)
 			}

@@ -3,6 +3,7 @@ package keep
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -25,11 +26,15 @@ type list struct {
 	files [][]teleplay.Segment // the posts of each file
 	posts map[int32]bool
 	limit int64
+
+	lastCopies map[int32]teleplay.Segment // the posts of all missing files
+	keptGone   [][]teleplay.Segment       // the posts of each missing file that somebody keeps
 }
 
 // listReader reads the list again after the catalog has changed.
 type listReader struct {
 	keeps   Keeps
+	gone    func(context.Context) (kept, others []teleplay.File, err error) // may be nil
 	changed func() <-chan struct{}
 	// last is nil until a read has succeeded, and stays the same pointer while the content is the same.
 	last     atomic.Pointer[list]
@@ -54,7 +59,9 @@ func (r *listReader) poll(ctx context.Context) error {
 }
 
 // cost returns the pause that keeps reading the list, or planning for it, a small part of the node's work.
-func (l *list) cost() time.Duration { return time.Duration(len(l.posts)) * 200 * time.Microsecond }
+func (l *list) cost() time.Duration {
+	return time.Duration(len(l.posts)+len(l.lastCopies)) * 200 * time.Microsecond
+}
 
 // read returns the current list.
 func (r *listReader) read(ctx context.Context) (*list, error) {
@@ -79,8 +86,15 @@ func (r *listReader) read(ctx context.Context) (*list, error) {
 	if l.limit, err = r.keeps.Limit(ctx); err != nil {
 		return nil, fmt.Errorf("read the limit for kept files: %w", err)
 	}
+	if r.gone != nil {
+		kept, others, err := r.gone(ctx)
+		if err != nil {
+			return nil, fmt.Errorf("read the missing files: %w", err)
+		}
+		l.addGone(kept, others)
+	}
 	for _, f := range files {
-		if !l.posts[f.Message] && storable(f) {
+		if !l.posts[f.Message] && !l.isLastCopy(f.Message) && storable(f) {
 			l.files = append(l.files, f.Posts())
 			for _, post := range f.Posts() {
 				l.posts[post.Message] = true
@@ -88,7 +102,8 @@ func (r *listReader) read(ctx context.Context) (*list, error) {
 		}
 	}
 	r.outdated = changed
-	if last != nil && last.limit == l.limit && slices.EqualFunc(last.files, l.files, slices.Equal) {
+	if last != nil && last.limit == l.limit && slices.EqualFunc(last.files, l.files, slices.Equal) &&
+		maps.Equal(last.lastCopies, l.lastCopies) && slices.EqualFunc(last.keptGone, l.keptGone, slices.Equal) {
 		return last, nil
 	}
 	r.last.Store(l)

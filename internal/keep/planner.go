@@ -4,7 +4,8 @@
 // the leader compares both with the inventory, and sends orders to the Worker of each node:
 //
 //  1. window.go cuts the wishes to the room for filled chunks, and the nodes protect that window.
-//  2. keeping.go decides which kept files have room, and what the nodes release.
+//  2. keeping.go decides which kept files have room, and what the nodes release. last_copies.go protects the files
+//     that the storage channel has lost.
 //  3. dispatch.go starts the jobs of both plans, as fast as throttle.go allows: first for viewers, then for kept
 //     files, then for the night.
 package keep
@@ -40,6 +41,10 @@ type Options struct {
 	Inventory    Inventory
 	Keeps        Keeps
 	KeepsChanged func() <-chan struct{} // returns a channel that is closed when Keeps may return something else
+	// Gone returns the missing files of which nothing may be released: those that people keep, and the others.
+	Gone func(context.Context) (kept, others []teleplay.File, err error)
+	// Confirm returns nil if each of these posts can still be downloaded, or Gone knows about it. nil = no post is ever lost.
+	Confirm func(ctx context.Context, posts []int32) error
 	// Wishes returns what the viewers need, and Night what every site should have for the next day. The planner
 	// calls both in each pass.
 	Wishes func(context.Context) []Wish
@@ -91,7 +96,7 @@ func New(o Options) *Planner {
 		o.DayFile = ""
 	}
 	return &Planner{
-		o: o, list: listReader{keeps: o.Keeps, changed: o.KeepsChanged, turn: make(chan struct{}, 1)},
+		o: o, list: listReader{keeps: o.Keeps, gone: o.Gone, changed: o.KeepsChanged, turn: make(chan struct{}, 1)},
 		sites: map[string]*site{}, stats: Stats{Failures: map[Failure]int64{}},
 	}
 }

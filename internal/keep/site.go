@@ -35,6 +35,8 @@ type site struct {
 	// A leader that has just started may not know all nodes, and so not all room. Before firstCut, the site gives up no
 	// file to complete another one, unless an administrator changes the limit.
 	firstCut time.Time
+	// nextRelease is when the planner may ask again whether chunks can be released; see postponeReleases.
+	nextRelease time.Time
 
 	keeping  keeping
 	window   window

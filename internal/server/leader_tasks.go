@@ -46,6 +46,7 @@ type LeaderTasks struct {
 	details     *details.Worker
 	posts       *postcheck.Checker
 	readBack    *readback.Reader
+	rounds      *postcheck.Rounds
 	database    string // name of the database that people see in the status; it contains no password
 	stopServing func() // makes the API stop using the catalog of this node; the API then forwards requests to the new leader
 }
@@ -90,8 +91,11 @@ func OpenLeader(ctx context.Context, s *config.Settings, self string, knownEpoch
 		replyInterval = 0 // the server in TELEGRAM_DC_ADDR, which replaces Telegram, usually does not limit the number of messages
 	}
 	l.Backups = NewScheduler(s, l.DB, l.bot, log)
+	l.posts = postcheck.NewChecker(l.bot, l.DB, log)
+	l.rounds = postcheck.NewRounds(l.posts, catalog.PostChecksOf(l.DB))
 	l.Watchers = keep.NewWatchers(l.DB, log)
 	planning.Keeps, planning.KeepsChanged, planning.Epoch = l.DB.Keeps(), l.DB.Changed, l.DB.Epoch()
+	planning.Gone, planning.Confirm = l.DB.Keeps().Gone, l.rounds.Confirm
 	planning.Wishes, planning.Night = l.Watchers.Wishes, keep.NewNight(l.DB, l.DB.Profiles(), log).Wishes
 	l.Planner = keep.New(planning)
 	keeper := athome.New(athome.Options{Catalog: l.DB.Keeps(), Planner: homePlanner{l.Planner}, Inventory: index, Log: log})
@@ -101,7 +105,6 @@ func OpenLeader(ctx context.Context, s *config.Settings, self string, knownEpoch
 		BotFolders: l.DB.BotFolders(), AnswerCodeToWatch: l.DB.WatchLogins().AnswerCode, AppLogins: l.DB.Apps(),
 		Node: s.Name(), WebBase: string(s.WebBase), Allowed: s.AuthUsers, Admins: s.AdminUsers, NoCodes: s.LegacyApps&config.AllowBareCode == 0, ReplyInterval: replyInterval, Log: log,
 	})
-	l.posts = postcheck.NewChecker(l.bot, l.DB, log)
 	contents := ingest.Contents{Files: engine, Catalog: l.DB, Prober: converter}
 	l.ingest = func(ctx context.Context) {
 		thumbnails := ingest.Thumbnails{Download: pool.Thumb, ReadFile: fileReader(engine), Skim: engine.Skim, Store: l.DB.SetThumb}
@@ -188,6 +191,7 @@ func (l *LeaderTasks) Run(ctx context.Context) error {
 	g.Go(func() error { l.Uploads.Run(ctx); return nil })
 	g.Go(func() error { l.readBack.Run(ctx); return nil })
 	g.Go(func() error { l.posts.Run(ctx); return nil })
+	g.Go(func() error { l.rounds.Run(ctx); return nil })
 	g.Go(func() error { l.Planner.Run(ctx); return nil })
 	return g.Wait()
 }

@@ -1,0 +1,107 @@
+package keep
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/teleplay/teleplay"
+)
+
+// The chunks of a file that the storage channel has lost cannot be downloaded again. So they take their room before
+// all other files, whatever the limits are, and no plan releases them. Because nobody may have noticed the loss yet,
+// the planner also asks for each post before it releases a chunk of it.
+
+const (
+	// confirmTimeout is short, because a node gets no new window meanwhile.
+	confirmTimeout = 5 * time.Second
+	confirmRetry   = time.Minute // the shortest pause of a site's releases after a failure to confirm them
+)
+
+// countLastCopies returns how many bytes of missing files each node keeps.
+func (s *site) countLastCopies(l *list) []int64 {
+	kept := make([]int64, len(s.nodes))
+	for _, post := range l.lastCopies {
+		for i, n := range s.nodes {
+			kept[i] += bytesOf(s.keptOn(n, post.Message), post)
+		}
+	}
+	return kept
+}
+
+// rescueGaps returns what the site does not keep yet of the missing files that people keep. A cache may have it, or
+// another segment's post. Files of which the site has nothing are left out.
+func (s *site) rescueGaps(l *list) (gaps []gap) {
+	for _, posts := range l.keptGone {
+		var own []gap
+		begun := false
+		for _, post := range posts {
+			missing := Span{post.Message, 0, chunksIn(post)}.set()
+			for _, n := range s.nodes {
+				all, _ := s.chunks(n, post.Message)
+				begun = begun || all.Any()
+				missing.InPlaceDifference(s.keptOn(n, post.Message))
+			}
+			if missing.Any() {
+				own = append(own, gap{post, missing})
+			}
+		}
+		if begun {
+			gaps = append(gaps, own...)
+		}
+	}
+	return gaps
+}
+
+// withoutLastCopies returns those of the spans that a node may release. It fails if that is not certain.
+func (p *Planner) withoutLastCopies(ctx context.Context, spans []Span) ([]Span, error) {
+	if len(spans) == 0 {
+		return nil, nil
+	}
+	if p.o.Confirm != nil {
+		var posts []int32
+		for _, s := range spans {
+			posts = append(posts, s.Post)
+		}
+		ctx, cancel := context.WithTimeout(ctx, confirmTimeout)
+		defer cancel()
+		if err := p.o.Confirm(ctx, slices.Compact(posts)); err != nil {
+			return nil, err
+		}
+	}
+	l, err := p.list.read(ctx) // a file may have been marked since the plan was made
+	if err != nil {
+		return nil, err
+	}
+	return slices.DeleteFunc(spans, func(s Span) bool { return l.isLastCopy(s.Post) }), nil
+}
+
+// postponeReleases pauses the releases of a site after withoutLastCopies has failed. The caller holds p.mu.
+func (p *Planner) postponeReleases(s *site, err error) {
+	pause := confirmRetry
+	if e, ok := errors.AsType[*teleplay.Error](err); ok {
+		pause = max(pause, e.Retry)
+	}
+	p.o.Log.Debug("checking the posts of chunks before their release failed, retrying", "retry_in", pause, "err", err)
+	s.nextRelease = time.Now().Add(pause)
+	s.outdate()
+}
+
+// addGone adds the missing files from Options.Gone to a list.
+func (l *list) addGone(kept, others []teleplay.File) {
+	l.lastCopies = map[int32]teleplay.Segment{}
+	for i, f := range slices.Concat(kept, others) {
+		if !storable(f) {
+			continue
+		}
+		if i < len(kept) {
+			l.keptGone = append(l.keptGone, f.Posts())
+		}
+		for _, post := range f.Posts() {
+			l.lastCopies[post.Message] = post
+		}
+	}
+}
+
+func (l *list) isLastCopy(post int32) bool { return l.lastCopies[post].Message != 0 }
