@@ -91,7 +91,7 @@ func TestRebuild(t *testing.T) {
 		os.Remove(filepath.Join(f.data, config.DefaultDatabase+end))
 	}
 	waiting := f.send(1)[0]
-	waitHeld := f.holdCall("channels.getMessages", 2, false)
+	waitHeld := f.holdCall("channels.getMessages", 3, false) // the first call asks for the bound of the ids
 	p := startProcess(t, f.machine(), "rebuild")
 	waitHeld()
 	p.kill()
