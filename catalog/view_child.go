@@ -173,6 +173,6 @@ func childCondition(d dialect, folders []int32, maxAge *int, lookedUp []int32) s
 		return inFolders
 	}
 	return fmt.Sprintf(`(f.role <> '' AND (f.age_basis <> '' AND f.min_age <= %[1]d OR coalesce(f.min_age, 0) <= %[1]d AND %[2]s)
-		AND (f.age_basis = 'person' OR NOT %[3]s AND (f.min_age IS NOT NULL OR NOT %[4]s AND NOT %[5]s)))`,
-		*maxAge, inFolders, awaitsNFO(d), isDiscImage, awaitsLookup(lookedUp))
+		AND (f.age_basis = 'person' OR NOT %[3]s AND (f.min_age IS NOT NULL OR NOT %[4]s AND NOT %[5]s AND NOT %[6]s)))`,
+		*maxAge, inFolders, awaitsNFO(d), isDiscImage, awaitsVideo, awaitsLookup(lookedUp))
 }

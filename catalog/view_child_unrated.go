@@ -21,6 +21,8 @@ func lookupFolders(t *tx, trees []*folderTree) (all []int32, err error) {
 const (
 	// workOfAge is the work that rates the file.
 	workOfAge = `coalesce(f.work_id, (SELECT video.work_id FROM files video WHERE video.id = f.companion_of))`
+	// The NFO file of its film is there, but is read only when the film has come too.
+	awaitsVideo = `EXISTS (SELECT 1 FROM files early WHERE early.id = f.companion_of AND early.role = 'other')`
 	// A disc image is often a film, but is no video. So it can get an age only from a video beside it.
 	isDiscImage = `(f.role = 'other' AND (lower(f.file_name) LIKE '%.iso' OR lower(f.file_name) LIKE '%.img'))`
 )

@@ -1,9 +1,7 @@
 package catalog_test
 
 import (
-	"context"
 	"fmt"
-	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -11,7 +9,6 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
-	"github.com/teleplay/teleplay/internal/details"
 	"github.com/teleplay/teleplay/internal/lookup"
 	"github.com/teleplay/teleplay/internal/lookup/lookuptest"
 	"github.com/teleplay/teleplay/internal/needs"
@@ -20,10 +17,10 @@ import (
 
 func TestAgesOfFiles(t *testing.T) {
 	tests := map[string]func(*testing.T, *testCatalog){}
-	for name, test := range map[string]func(*nursery){
+	for name, test := range map[string]func(*childLibrary){
 		"renames": testAgeAfterRenames, "moves": testAgeAfterMoves, "lost NFO files": testAgeAfterLostNFO, "replacements": testAgeAfterReplacement,
 		"strictest": testStrictestRating, "doubtful NFO files": testDoubtfulNFOs, "described videos": testDescribedVideos, "look-ups": testVideosOfLookups,
-		"a person's age": testAgeOfPerson, "members": testRatingsOfMembers, "restores": testAgeAfterRestore, "upgrade": testAgesAfterUpgrade,
+		"a person's age": testAgeOfPerson, "members": testRatingsOfMembers, "restores": testAgeAfterRestore, "upgrade": testAgesAfterUpgrade, "uploads": testFilesBeforeTheirFilm,
 		"early backups": testEarlyBackupsForChildren,
 	} {
 		tests[name] = func(t *testing.T, tc *testCatalog) {
@@ -31,7 +28,7 @@ func TestAgesOfFiles(t *testing.T) {
 			if strings.HasPrefix(tc.url, "postgres:") && !slices.Contains([]string{"renames", "members", "upgrade", "early backups"}, name) {
 				needs.Soak(t)
 			}
-			n := &nursery{testCatalog: tc, t: t, files: map[string]teleplay.File{}, texts: map[int32]string{}, fake: &lookuptest.Fake{}}
+			n := &childLibrary{testCatalog: tc, t: t, files: map[string]teleplay.File{}, texts: map[int32]string{}, fake: &lookuptest.Fake{}}
 			n.child = tc.profile(t, tc.a, new(8), n.folderAt(tc.a, "Kids"))
 			test(n)
 		}
@@ -39,111 +36,7 @@ func TestAgesOfFiles(t *testing.T) {
 	onBothDatabases(t, tests)
 }
 
-// nursery is a library of user a, whose child has the folder Kids and the age limit 8.
-type nursery struct {
-	*testCatalog
-	t     *testing.T
-	child int32
-	files map[string]teleplay.File // by the paths with which they were added
-	texts map[int32]string         // of the NFO files
-	fake  *lookuptest.Fake
-}
-
-func (n *nursery) folderAt(owner int32, dir string) int32 {
-	if dir == "." {
-		return 0
-	}
-	parent := n.folderAt(owner, path.Dir(dir))
-	for _, d := range must(n.Folders(n.t.Context(), owner, &parent))(n.t) {
-		if d.Name == path.Base(dir) {
-			return d.ID
-		}
-	}
-	return n.folder(n.t, owner, path.Base(dir), parent)
-}
-
-// addFrom adds files that a person has sent to the folders of an owner. "Film.nfo=R" is an NFO file with this rating, and
-// a text that begins with "<" is its whole content.
-func (n *nursery) addFrom(sender, owner int32, paths ...string) {
-	for _, p := range paths {
-		p, text, _ := strings.Cut(p, "=")
-		u := n.upload(owner, path.Base(p))
-		u.Chat, u.File.Folder, u.File.Kind = must(n.User(n.t.Context(), sender))(n.t).TelegramID, n.folderAt(owner, path.Dir(p)), teleplay.Document
-		if kind, known := teleplay.KindByName(p); known {
-			u.File.Kind = kind
-		}
-		element := "movie"
-		if strings.HasSuffix(p, "tvshow.nfo") {
-			element = "tvshow"
-		} else if strings.Contains(p, "E0") {
-			element = "episodedetails"
-		}
-		if !strings.HasPrefix(text, "<") {
-			text = fmt.Sprintf("<%s><mpaa>%s</mpaa></%[1]s>", element, text)
-		}
-		n.files[p] = must(n.AddFile(n.t.Context(), u))(n.t)
-		n.texts[n.files[p].ID] = text
-	}
-}
-
-// add adds files of user a, and lets the leader read them.
-func (n *nursery) add(paths ...string) {
-	n.addFrom(n.a, n.a, paths...)
-	n.work()
-}
-
-// work groups the library, and computes details until no work is due.
-func (n *nursery) work() {
-	n.t.Helper()
-	service := lookup.New(lookup.Options{Catalog: n.Works().Lookups(), TMDB: "http://tmdb.test", TVmaze: "http://tvmaze.test", Transport: n.fake})
-	w := details.New(details.Options{Catalog: n.Works().Details(), Lookup: service, ReadFile: func(_ context.Context, f teleplay.File) ([]byte, error) { return []byte(n.texts[f.ID]), nil }})
-	for range 100 {
-		ok(n.t, n.Works().Regroup(n.t.Context()))
-		if worked, _, err := w.Step(n.t.Context()); !worked {
-			ok(n.t, err)
-			return
-		}
-	}
-	n.t.Fatal("works stay due")
-}
-
-// seesNow checks which files the child finds and can open, by their first paths and without NFO files.
-func (n *nursery) seesNow(want ...string) {
-	n.t.Helper()
-	var got []string
-	listed := must(n.Files(n.t.Context(), n.child, teleplay.FileQuery{PerPage: 100}))(n.t).Files
-	for p, f := range n.files {
-		_, err := n.File(n.t.Context(), n.child, f.ID)
-		if equal(n.t, slices.ContainsFunc(listed, func(l teleplay.File) bool { return l.ID == f.ID }), err == nil); err == nil && path.Ext(p) != ".nfo" {
-			got = append(got, p)
-		}
-	}
-	equal(n.t, slices.Sorted(slices.Values(got)), slices.Sorted(slices.Values(want)))
-}
-
-// sees is seesNow, before and after the leader has done its work.
-func (n *nursery) sees(want ...string) {
-	n.t.Helper()
-	n.seesNow(want...)
-	n.work()
-	n.seesNow(want...)
-}
-
-func (n *nursery) view(p string) works.View { return n.viewOfWork(n.t, n.files[p]) }
-
-func (n *nursery) setAge(p string, age *int) {
-	ok(n.t, n.Works().Details().SetAge(n.t.Context(), n.files[p].User, n.view(p).ID, age))
-	n.work()
-}
-
-func (n *nursery) move(p string, folder int32) {
-	f := n.files[p]
-	must(n.MoveFiles(n.t.Context(), f.User, []int32{f.ID}, folder, false))(n.t)
-}
-
-func (n *nursery) purge(p string) { ok(n.t, n.PurgeFile(n.t.Context(), n.a, n.files[p].ID)) }
-
-func testAgeAfterRenames(n *nursery) {
+func testAgeAfterRenames(n *childLibrary) {
 	const film = "Kids/Set (2007).mp4"
 	n.add(film, "Kids/Set (2007).en.srt")
 	n.setAge(film, new(18))
@@ -172,7 +65,7 @@ func testAgeAfterRenames(n *nursery) {
 	n.sees("Kids/Bambi (1942).mkv", film, "Kids/Set (2007).en.srt", "Kids/Set (2007).de.srt")
 }
 
-func testAgeAfterMoves(n *nursery) {
+func testAgeAfterMoves(n *childLibrary) {
 	n.add("Kids/Dark/Dark S01E01.mkv", "Kids/Dark/Dark S01E02.mkv", "Kids/Dark/tvshow.nfo=TV-MA", "Kids/Homework.pdf", "Kids/Other.iso",
 		"Kids/Grim (2019).mkv", "Kids/Grim (2019).nfo=R", "Kids/Grim (2019)-trailer.mkv", "Kids/Grim (2019).iso", "Kids/Grim (2019).rar")
 	theirs := n.folderAt(n.b, "Theirs")
@@ -195,7 +88,7 @@ func testAgeAfterMoves(n *nursery) {
 	n.sees("Kids/Homework.pdf", "Kids/Tide (2001).mkv")
 }
 
-func testAgeAfterLostNFO(n *nursery) {
+func testAgeAfterLostNFO(n *childLibrary) {
 	const film, nfo = "Kids/Grim (2019).mkv", "Kids/Grim (2019).nfo"
 	n.add(film, nfo+"=R")
 	for _, next := range []string{"=<movie><title>Gr", "=G", "=NR"} {
@@ -209,7 +102,7 @@ func testAgeAfterLostNFO(n *nursery) {
 	n.sees(film)
 }
 
-func testAgeAfterReplacement(n *nursery) {
+func testAgeAfterReplacement(n *childLibrary) {
 	send := func(content string) {
 		n.files[content] = n.send(n.t, n.a, 0, local("Kids/Set (2007).mp4", content))
 		execute(n.t, n.openRaw(n.t), `UPDATE files SET file_type = 'video'`)
@@ -232,7 +125,7 @@ func testAgeAfterReplacement(n *nursery) {
 	n.sees()
 }
 
-func testStrictestRating(n *nursery) {
+func testStrictestRating(n *childLibrary) {
 	n.fake.TMDB = []lookuptest.Entry{{ID: 1, Title: "Fog", Year: 2005, Ratings: map[string]string{"US": "R"}}, {ID: 2, Title: "Gale", Year: 2006, Ratings: map[string]string{"US": "G"}},
 		{ID: 3, Title: "Hail", Year: 2007, Ratings: map[string]string{"US": "Q"}}}
 	ok(n.t, n.Works().Lookups().SetSettings(n.t.Context(), lookupsOn))
@@ -246,7 +139,7 @@ func testStrictestRating(n *nursery) {
 	n.sees("Kids/Kite/Kite S01E01.mkv")
 }
 
-func testDoubtfulNFOs(n *nursery) {
+func testDoubtfulNFOs(n *childLibrary) {
 	n.add("Kids/Ash (2001).mkv", "Kids/Ash (2001).rar", "Kids/Ash (2001).nfo=<movie><mpaa>R", "Kids/Bay (2002).mkv", "Kids/Bay (2002).nfo=Elbonia:Q", "Kids/Cod (2003).mkv", "Kids/Cod (2003).nfo=Not Rated",
 		"Kids/Kite/tvshow.nfo=TV-Y", "Kids/Kite/Kite S01E01.mkv", "Kids/Kite/Kite S01E02.mkv", "Kids/Kite/Kite S01E02.nfo=<episodede", "Films/Up (2009)/Up.mkv", "Films/Up (2009)/Up.nfo=G")
 	n.sees("Kids/Cod (2003).mkv", "Kids/Kite/Kite S01E01.mkv", "Films/Up (2009)/Up.mkv")
@@ -262,7 +155,24 @@ func testDoubtfulNFOs(n *nursery) {
 	n.sees("Kids/Cod (2003).mkv", "Kids/Kite/Kite S01E01.mkv", "Kids/Bay (2002).mkv", "Kids/Kite/Kite S01E02.mkv")
 }
 
-func testDescribedVideos(n *nursery) {
+// An upload sends the NFO file first, and the other files by their names.
+func testFilesBeforeTheirFilm(n *childLibrary) {
+	seen := []string{"Kids/Homework.pdf", "Kids/IMG_0001.mov"}
+	n.add(append(seen, "Kids/IMG_0001.nfo=")...)
+	for _, p := range []string{
+		"Kids/Ash (2001).nfo=R", "Kids/Ash (2001)-trailer.mkv", "Kids/Ash (2001).7z", "Kids/Ash (2001).mkv",
+		"Kids/Bay (2002)/Bay (2002).nfo=R", "Kids/Bay (2002)/Extras/Blood.mkv", "Kids/Bay (2002)/Extras/Gore.mp4", "Kids/Bay (2002)/art.jpg", "Kids/Bay (2002)/Bay (2002).mkv",
+		"Kids/Dark/tvshow.nfo=TV-MA", "Kids/Dark/Extras/Blood.mkv", "Kids/Dark/poster.jpg", "Kids/Dark/Season 1/Dark S01E01.mkv",
+	} {
+		n.addFrom(n.a, n.a, p)
+		n.sees(seen...)
+	}
+	n.add("Kids/Up (2009).nfo=G", "Kids/Up (2009)-trailer.mkv")
+	n.add("Kids/Up (2009).mkv")
+	n.sees(append(seen, "Kids/Up (2009)-trailer.mkv", "Kids/Up (2009).mkv")...)
+}
+
+func testDescribedVideos(n *childLibrary) {
 	described := []string{"Movies/Frozen (2013)/Frozen.mkv", "Movies/Frozen (2013)/Frozen - 720p.mkv", "Movies/Frozen (2013)/Frozen.en.srt", "Movies/Frozen (2013)/Extras/Songs.mkv",
 		"Movies/Up (2009).mkv", "Movies/Cars (2006) - 720p.mkv", "Movies/Heidi (1937) cd1.avi", "Movies/Heidi (1937) cd2.avi", "Shows/Kite/Season 1/Kite S01E01.mkv", "Shows/Kite/More/Kite S02E01.mkv",
 		"For Sundays/Babe (1995).mkv"}
@@ -281,7 +191,7 @@ func testDescribedVideos(n *nursery) {
 	n.sees(described[4:]...)
 }
 
-func testVideosOfLookups(n *nursery) {
+func testVideosOfLookups(n *childLibrary) {
 	n.fake.TMDB = []lookuptest.Entry{{ID: 1, Title: "Frozen", Year: 2013, Ratings: map[string]string{"US": "G"}}, {ID: 2, Title: "Up", Year: 2009, Ratings: map[string]string{"US": "G"}},
 		{ID: 3, Title: "Cars", Year: 2006, Ratings: map[string]string{"US": "G"}}, {ID: 4, Title: "Heidi", Year: 1937, Ratings: map[string]string{"US": "G"}}}
 	ok(n.t, n.Works().Lookups().SetSettings(n.t.Context(), lookupsOn))
@@ -299,7 +209,7 @@ func testVideosOfLookups(n *nursery) {
 	n.sees("Movies/Oben (2009).mkv", "Movies/Race (2006) [tmdbid-3].mkv", "Movies/Diary (2021) [tmdbid-4].mkv")
 }
 
-func testAgeOfPerson(n *nursery) {
+func testAgeOfPerson(n *childLibrary) {
 	const film, episode, later = "Movies/Frozen (2013).mkv", "Shows/Kite/Kite S01E01.mkv", "Shows/Kite/Season 2/Kite S02E01.mkv"
 	n.add(film, "Movies/Frozen (2013).nfo=PG-13", "Thrillers/Frozen.mkv", episode, "Shows/Kite/tvshow.nfo=TV-14")
 	n.setAge(film, new(6))
@@ -312,7 +222,7 @@ func testAgeOfPerson(n *nursery) {
 	n.sees(film, "Movies/Frozen (2013).en.srt", episode, later)
 }
 
-func testRatingsOfMembers(n *nursery) {
+func testRatingsOfMembers(n *childLibrary) {
 	ctx := n.t.Context()
 	n.add("Adults/Secret (2020).mkv", "Adults/Secret (2020).nfo=<movie><plot>Private.</plot><genre>Private</genre></movie>", "Adults/Diary (2021).mkv", "Shared/Gore (2019).mkv",
 		"Kids/Up (2009).mkv", "Kids/Up (2009).nfo=G", "Kids/Cod (2003).mkv", "Shared/Tide (2001).mkv", "Private/Tide (2001).mkv", "Private/Tide (2001).nfo=<movie><plot>Water.</plot></movie>")
@@ -336,7 +246,7 @@ func testRatingsOfMembers(n *nursery) {
 	n.sees("Kids/Up (2009).mkv", "Shared/Secret (2020).mkv")
 }
 
-func testAgeAfterRestore(n *nursery) {
+func testAgeAfterRestore(n *childLibrary) {
 	ctx := n.t.Context()
 	n.add("Kids/Grim (2019).mp4", "Kids/Grim (2019).nfo=R", "Kids/Set (2007).mp4", "Kids/Ash (2001).mkv", "Kids/Ash (2001).nfo=<movie>",
 		"Movies/Up (2009).mkv", "Movies/Up (2009).nfo=G", "Movies/Cars (2006).mkv", "Adults/Up.mkv")
@@ -367,7 +277,7 @@ func testAgeAfterRestore(n *nursery) {
 	n.sees("Movies/Cars (2006).mkv", "Movies/Up (2009).mkv")
 }
 
-func testAgesAfterUpgrade(n *nursery) {
+func testAgesAfterUpgrade(n *childLibrary) {
 	seen := []string{"Movies/Up (2009).mkv", "Movies/Cars (2006).mkv"}
 	n.add(append(seen, "Movies/Up (2009).nfo=G", "Kids/Grim (2019).mp4", "Kids/Grim (2019).nfo=R", "Kids/Ash (2001).mkv", "Kids/Ash (2001).nfo=<movie>",
 		"Movies/Frozen (2013).mkv", "Movies/Frozen (2013).nfo=G", "Adults/Frozen.mkv")...)
@@ -383,7 +293,7 @@ func testAgesAfterUpgrade(n *nursery) {
 	n.sees(append(seen, "Movies/Frozen (2013).mkv")...)
 }
 
-func testEarlyBackupsForChildren(n *nursery) {
+func testEarlyBackupsForChildren(n *childLibrary) {
 	ctx := n.t.Context()
 	ok(n.t, n.Bind(ctx, 7000001, -1001700000001, nil))
 	check := func(what string, urgent bool, change func()) {

@@ -83,7 +83,7 @@ func taskFiles(t *tx, owner, work int32) ([]details.File, error) {
 		p := &f.Place
 		err = s.Scan(&p.File, asJSON[works.Name]{&p.Work}, &p.Role, (*nullID)(&p.Of), &p.Label, &p.Season, &p.Episode, &p.LastEpisode, &p.Part, &p.Order, &f.Member, &f.AgeChosen)
 		return f, err
-	}, `SELECT f.id, f.work_name, f.role, f.companion_of, f.label, f.season, f.episode_number, f.last_episode, f.part, f.work_order,
+	}, `SELECT f.id, f.work_name, f.role, CASE WHEN f.`+isCompanionRole+` THEN f.companion_of END, f.label, f.season, f.episode_number, f.last_episode, f.part, f.work_order,
 		coalesce(nullif(f.source_chat, u.telegram_id), 0), f.age_basis = 'person' FROM files f JOIN users u ON u.id = f.user_id `+ofWork, work)
 	if err != nil {
 		return nil, err

@@ -79,7 +79,7 @@ func (r regrouper) filesOf(u unit) ([]storedFile, error) {
 		err = s.Scan(&f.ID, &folder, &f.Name, &f.Kind, &f.Duration, asJSON[teleplay.Tags]{&f.Tags}, &f.tagsRead, (*nullID)(&p.work), &f.workKind, asJSON[works.Name]{&p.Work},
 			&p.Role, (*nullID)(&p.Of), &p.Label, &p.Season, &p.Episode, &p.LastEpisode, &p.Part, &p.Order, asJSON[correction]{&p.correction}, asJSON[works.Numbers]{&f.Numbers})
 		f.Path, p.File = u.paths[folder], f.ID
-		if p.Role == teleplay.RoleOther || p.Role == teleplay.RolePhoto { // both have the same column
+		if p.Role != teleplay.RoleSubtitle && p.Role != teleplay.RoleArtwork && p.Role != teleplay.RoleNFO { // both have the same column
 			p.Of, p.AgeOf = 0, p.Of
 		}
 		return f, err

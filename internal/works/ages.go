@@ -1,12 +1,58 @@
 package works
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/teleplay/teleplay"
 )
+
+// findAges sets Place.AgeOf. During an upload, a trailer or an archive can be there with the NFO file, but without the film.
+func findAges(entries []*entry, videos []*video) {
+	isExtra, hasMain := map[*entry]bool{}, map[*folder]bool{}
+	for _, v := range videos {
+		isExtra[v.entry] = v.isExtra
+		for f := v.folder; f != nil && !v.isExtra && !hasMain[f]; f = f.parent {
+			hasMain[f] = true
+		}
+	}
+	type name struct {
+		folder *folder
+		stem   string // "" = all files in and below the folder
+	}
+	early := map[name]int32{}
+	for _, e := range entries {
+		if stem, f := fold(e.stem), e.folder; e.extension == ".nfo" && e.place.Role == teleplay.RoleOther && len(f.byStem[stem]) == 0 {
+			if early[name{f, stem}] = e.ID; !hasMain[f] && (stem == "movie" || stem == "tvshow" || !f.general && readLabel(e.stem).key == f.key) {
+				early[name{f, ""}] = e.ID
+			}
+		}
+	}
+	for _, e := range entries {
+		alone := e.place.Role == teleplay.RoleOther || e.place.Role == teleplay.RolePhoto
+		if alone {
+			e.findVideoOfAge()
+		}
+		if len(early) == 0 || e.extension == ".nfo" || !alone && (!isExtra[e] || e.place.Role == teleplay.RoleExtra) {
+			continue
+		}
+		for f := e.folder; f != nil && e.place.AgeOf == 0; f = f.parent {
+			for stem := range e.beginnings {
+				e.place.AgeOf = cmp.Or(e.place.AgeOf, early[name{f, stem}])
+			}
+			e.place.AgeOf = cmp.Or(e.place.AgeOf, early[name{f, ""}])
+		}
+	}
+}
+
+// beginnings yields the folded name of the file, and then with one word less each time.
+func (e *entry) beginnings(yield func(string) bool) {
+	for end := len(e.stem); end > 0 && yield(fold(e.stem[:end])); {
+		end = strings.LastIndexAny(e.stem[:end], ".-_ ([")
+	}
+}
 
 // findVideoOfAge is for a file without a work that may show a film or an episode: a disc image, an archive, a sound
 // track or a screenshot. The file takes the age of the video whose name it has, or in whose own folder it is.
@@ -16,8 +62,10 @@ func (e *entry) findVideoOfAge() {
 		return
 	}
 	var videos []*video
-	for end := len(e.stem); end > 0 && len(videos) == 0; end = strings.LastIndexAny(e.stem[:end], ".-_ ([") {
-		videos = f.byStem[fold(e.stem[:end])]
+	for stem := range e.beginnings {
+		if videos = f.byStem[stem]; len(videos) > 0 {
+			break
+		}
 	}
 	if len(videos) == 0 && e.Kind != teleplay.Image { // reading the names of all photos would be slow
 		videos = f.videosNamed(e.stem)

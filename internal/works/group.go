@@ -28,7 +28,7 @@ func Group(unit []File) []Place {
 		}
 	}
 	noteCompanions(entries)
-	placeVideos(videos)
+	placeVideos(slices.Clone(videos))
 	var rest []File
 	unplaced := map[int32]*Place{}
 	for _, e := range entries {
@@ -43,11 +43,7 @@ func Group(unit []File) []Place {
 	for _, p := range groupSongs(rest) {
 		*unplaced[p.File] = p
 	}
-	for _, e := range entries {
-		if role := e.place.Role; role == teleplay.RoleOther || role == teleplay.RolePhoto {
-			e.findVideoOfAge()
-		}
-	}
+	findAges(entries, videos)
 	return places
 }
 

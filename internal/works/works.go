@@ -61,7 +61,9 @@ type Place struct {
 	// subtitle file it has the tags, as in "en.forced".
 	Label string
 	Of    int32 // id of the video that a companion is for; 0 = it is for the whole work
-	AgeOf int32 // for a photo or a file with RoleOther, the id of the video whose age it takes; 0 = none
+	// AgeOf is for a file that is no companion, but may show a film or an episode. It is the id of the video whose age the
+	// file takes, or of an NFO file that still lacks its video; 0 = none.
+	AgeOf int32
 }
 
 // The labels of artwork.
