@@ -52,8 +52,9 @@ func TestUploadStopsBeforeItReplacesManyFiles(t *testing.T) {
 		good := writeAll(11)
 		c.upload("", 0)
 		writeAll(11)
+		c.write("7.zip", 10)
 		added := c.write("new.zip", 100)
-		c.upload("", 1, "Sent: 1 file", "Not sent: 11 files", "more than 10 files have changed")
+		c.upload("", 1, "Sent: 1 file", "Not sent: 11 files", "1.zip: more than 10 files have changed", "7.zip: the new file is much smaller")
 		c.wantContents(append(good, added)...)
 
 		// In a watch, the flag counts only for the files that exist at the start, and later changes add up.
@@ -136,6 +137,9 @@ func TestVerifyReadsPostsBack(t *testing.T) {
 			}
 		}
 		c.upload("--verify=telegram --replace", 0, "Sent Films/Film.zip (1.0 MB; its post was gone)", "Replaced Films/600002.zip")
+		if _, downloaded := c.traffic(); downloaded < 600_001+2*600_002+1_100_000 {
+			t.Errorf("Telegram has sent only %d bytes, so the new posts were not read back", downloaded)
+		}
 		c.wantContents(contentOfSize(600_001), other, film)
 		if !slices.Equal(c.stream(lost), film) {
 			t.Error("the file that was sent again has another id")

@@ -83,7 +83,7 @@ func (r *run) check(ctx context.Context, files collection, todo *taskQueue) erro
 	tooMany := !r.Replace && !r.KeepBoth && r.changed.add(changed)
 	for _, t := range changed {
 		if tooMany && t.isReplaceable() {
-			r.drop(t, errManyChanged)
+			r.drop(t, t.heldBack())
 		}
 		r.plan(t, todo)
 	}

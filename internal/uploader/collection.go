@@ -2,6 +2,7 @@ package uploader
 
 import (
 	"context"
+	"path"
 	"time"
 
 	"github.com/teleplay/teleplay/internal/uploader/originals"
@@ -93,6 +94,26 @@ func (c collection) reopenChanged(ctx context.Context) (changed bool) {
 		}
 	}
 	return changed
+}
+
+// ready returns the entries that need not wait, neither for their own writers nor for that of an NFO file in or above their folder.
+func (c collection) ready() (ready collection) {
+	waiting := map[string]bool{} // the folders of such NFO files
+	for _, e := range c {
+		if originals.IsNFO(e.Source) && e.untilReady() > 0 {
+			waiting[path.Dir(e.Source)] = true
+		}
+	}
+	for _, e := range c {
+		waits := e.untilReady() > 0
+		for dir := e.Source; !waits && len(waiting) > 0 && dir != "."; waits = waiting[dir] {
+			dir = path.Dir(dir)
+		}
+		if !waits {
+			ready = append(ready, e)
+		}
+	}
+	return ready
 }
 
 // open returns the entries that have not ended.

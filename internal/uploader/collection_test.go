@@ -1,6 +1,7 @@
 package uploader_test
 
 import (
+	"fmt"
 	"net/http"
 	"os"
 	"strings"
@@ -9,6 +10,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/uploader"
 )
 
 func TestOnlyNewAndChangedFilesAreSent(t *testing.T) {
@@ -281,6 +283,44 @@ func TestWatch(t *testing.T) {
 		wait(0, "Replaced Films/old", "Sent: 5 files")
 		if n := strings.Count(f.out.String(), "Not sent"); n != 2 {
 			t.Errorf("two problems were named %d times:\n%s", n, &f.out)
+		}
+	})
+}
+
+func TestFilmWaitsForItsNFOFile(t *testing.T) {
+	test(t, func(f *fixture) {
+		for _, name := range []string{"Show/S1/1.mkv", "Show/tvshow.nfo", "other.mkv"} {
+			f.write(name, 10)
+		}
+		f.setDate("Show/tvshow.nfo", 0)
+		_, wait := f.start()
+		pass(time.Second)
+		f.wantLibrary("other.mkv")
+		wait(0, "Sent Films/Show/tvshow.nfo (10 bytes)\nSent Films/Show/S1/1.mkv")
+	})
+}
+
+// The server reads only four files back at once, and does not remember who has asked first.
+func TestFilesAreReadBackInTurn(t *testing.T) {
+	test(t, func(f *fixture) {
+		for i := range 208 {
+			f.write(fmt.Sprintf("%03d", i), 10)
+		}
+		f.run(0)
+		f.write("000 new", 10)
+		f.command.Verify = uploader.VerifyTelegram
+		var reading, most int
+		f.before = func(r *http.Request) (*http.Response, error) {
+			if !strings.HasSuffix(r.URL.Path, "/read-back") {
+				return nil, nil
+			}
+			f.locked(func() { reading, most = reading+1, max(most, reading+1) })
+			time.Sleep(time.Second)
+			f.locked(func() { reading-- })
+			return reply(200, map[string]any{"done": true}), nil
+		}
+		if f.run(0, "Sent: 1 file"); most != 4 {
+			t.Errorf("%d files were read back at once, want 4", most)
 		}
 	})
 }

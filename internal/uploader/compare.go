@@ -102,7 +102,7 @@ func (r *run) ask(ctx context.Context, tasks []*task) error {
 	case err == nil:
 		r.waits.end()
 		for i, t := range tasks {
-			t.Finding, t.moved = findings[i], t.moved || findings[i].Moved && !findings[i].NeedsHash
+			t.Finding, t.moved = findings[i], t.moved || findings[i].Moved && !findings[i].NeedsHash && t.about.MovedFrom != ""
 		}
 	case r.endsRun(ctx, err):
 		return err

@@ -16,7 +16,7 @@ const (
 	changedMemory = 24 * time.Hour
 )
 
-var errManyChanged = fmt.Errorf("more than %d files have changed, so none was replaced: look at them, then run the command with --replace or --keep-both", maxChanged)
+var errManyChanged = fmt.Errorf("more than %d files have changed, so this one is not replaced: look at them, then start the command again with --replace or --keep-both", maxChanged)
 
 // doubt says why a file has not replaced its earlier version. Its values are those of the API.
 type doubt string
@@ -28,7 +28,7 @@ func (d doubt) Error() string {
 	case "smaller":
 		return "the new file is much smaller than the old one"
 	case "same_date":
-		return "it differs from the library's file although its size and its date are the same, so one of them may be damaged"
+		return "it differs from the library's file although its date is the same, so one of them may be damaged"
 	case "other_login":
 		return "the old file came from another login"
 	case "last_copy":
@@ -37,6 +37,14 @@ func (d doubt) Error() string {
 		return "the server has no trash, so the old file would be deleted for good"
 	}
 	return "the server has doubts about the new file (" + string(d) + ")"
+}
+
+// heldBack returns the error for a file that is not sent because too many have changed.
+func (t *task) heldBack() error {
+	if t.Doubt != "" {
+		return fmt.Errorf("%v, and %w", doubt(t.Doubt), errManyChanged)
+	}
+	return errManyChanged
 }
 
 // changedFiles remembers when each source was last found changed.

@@ -5,11 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
-	"slices"
 	"sync"
 	"time"
 
 	"golang.org/x/sync/errgroup"
+	"golang.org/x/sync/semaphore"
 
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/internal/uploader/client"
@@ -41,14 +41,15 @@ type run struct {
 	waits   waits
 	limits  client.Limits
 
-	files    collection
-	places   originals.Places
-	changed  changedFiles
-	searched bool // true = files is the result of a complete search
+	files     collection
+	places    originals.Places
+	changed   changedFiles
+	readBacks *semaphore.Weighted // gives the files their turns in order, which the server does not
+	searched  bool                // true = files is the result of a complete search
 }
 
 func newRun(s settings, sys System) *run {
-	r := &run{settings: s, display: progress.New(sys.Stdout, sys.isTerminal()), changed: changedFiles{}}
+	r := &run{settings: s, display: progress.New(sys.Stdout, sys.isTerminal()), changed: changedFiles{}, readBacks: semaphore.NewWeighted(readersAtOnce)}
 	r.waits.display = r.display
 	r.retry = client.Retry{Forever: s.Watch, OnWait: r.waits.show}
 	r.client = client.New(client.Options{Server: s.server, Token: s.token, Logins: client.Logins{Dir: s.dir}, Transport: sys.Transport})
@@ -143,7 +144,9 @@ func (r *run) awaitWriters(ctx context.Context, deadline time.Time) error {
 		r.queue.SetActivity("Waiting for " + progress.Files(len(open)) + " that may still be written")
 		pause := time.Second
 		for _, e := range open {
-			pause = min(pause, e.untilReady())
+			if wait := e.untilReady(); wait > 0 { // otherwise it waits for an NFO file
+				pause = min(pause, wait)
+			}
 		}
 		if err := sleep.For(ctx, pause); err != nil {
 			return err
@@ -193,7 +196,10 @@ func (r *run) watch(ctx context.Context) error {
 
 // sendReady checks and sends the open files that need not wait. It fails only if the run cannot continue.
 func (r *run) sendReady(ctx context.Context) error {
-	ready := slices.DeleteFunc(r.files.open(), func(e *entry) bool { return e.untilReady() > 0 && !r.DryRun })
+	ready := r.files.open()
+	if !r.DryRun {
+		ready = ready.ready()
+	}
 	// The check does not wait for the senders, so that the time left soon counts all files.
 	todo := &taskQueue{tasks: make(chan *task, len(ready))}
 	group, ctx := errgroup.WithContext(ctx)
@@ -236,7 +242,7 @@ func (r *run) send(ctx context.Context, t *task) error {
 		},
 	})
 	t.item.End(err == nil)
-	if err == nil && r.Verify == VerifyTelegram && !t.readBack {
+	if err == nil && r.Verify == VerifyTelegram && !t.isUndecided() {
 		err = r.verifySent(ctx, t, u)
 	}
 	switch {

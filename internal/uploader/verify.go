@@ -43,6 +43,10 @@ func (*Verify) IsBool() bool { return true }
 
 // readBack returns when the library has the hash of what Telegram has of a file, or knows that a post is gone.
 func (r *run) readBack(ctx context.Context, t *task, file int32) error {
+	if err := r.readBacks.Acquire(ctx, 1); err != nil {
+		return err
+	}
+	defer r.readBacks.Release(1)
 	retry, most := r.retry, int64(0)
 	for {
 		bytes, done, err := r.client.ReadBack(ctx, file)
