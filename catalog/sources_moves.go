@@ -13,13 +13,14 @@ import (
 // The file gets the new name and the new folder, each unless a person has changed it in the library.
 type mover struct {
 	t          *tx
-	user, base int32 // base is the folder below which the sources are
+	user, base int32          // base is the folder below which the sources are
+	files      []sources.File // all files of the request that have moved
 }
 
 // follow does that for a file, if it has still moved after the earlier changes of the transaction.
 func (m mover) follow(file sources.File) error {
 	m.t.resetTimeout()
-	l, err := lookUpSources(m.t, m.user, m.base, []sources.File{file})
+	l, err := lookUpSources(m.t, m.user, m.base, []sources.File{file}, namedMove)
 	if err != nil || !l.files[0].hasMoved() {
 		return err
 	}
@@ -73,11 +74,37 @@ func (m mover) renameFolder(f *sourceFile) (renamed, stays bool, err error) {
 	if stays, err = m.t.exists(`SELECT 1 FROM (`+seenFolders+`) seen WHERE folder_id = $2`, m.user, folder.ID); err != nil || stays {
 		return false, stays, err
 	}
+	if whole, err := m.hasMovedWhole(folder.ID, f.client); err != nil || !whole {
+		return false, false, err
+	}
 	if err := m.t.changeFolder(m.user, folder.ID, teleplay.FolderChange{Name: new(sanitizeName(d.name))}); err != nil {
 		return false, false, unlessRefused(err)
 	}
 	_, err = m.t.exec(`DELETE FROM source_folders WHERE user_id = $1 AND parent_id = $2 AND name_key = $3 AND folder_id = $4`, m.user, parent, key, folder.ID)
 	return true, false, err
+}
+
+// manyMoved is a number of moved files that shows a renamed folder also if the request has only a part of a large one.
+const manyMoved = 100
+
+// hasMovedWhole reports whether most of a folder has moved together with a file, and no other login has files in it. Two
+// directories with other films often have the same small files.
+func (m mover) hasMovedWhole(folder int32, file sources.File) (bool, error) {
+	depth := strings.Count(file.Gone, "/") + 1
+	dirOf := func(f sources.File) string {
+		return path.Join(strings.SplitN(f.Source, "/", depth+1)[:min(depth, strings.Count(f.Source, "/"))]...)
+	}
+	var count, size, total int64
+	for _, f := range m.files {
+		if f.Gone == file.Gone && dirOf(f) == dirOf(file) {
+			count, size = count+1, size+f.Size
+		}
+	}
+	var ofOthers bool
+	err := m.t.row(m.t.subtree()+`SELECT CAST(coalesce(sum(f.file_size), 0) AS BIGINT),
+		EXISTS (SELECT 1 FROM subtree b CROSS JOIN sources s WHERE s.user_id = $1 AND s.folder_id = b.id AND s.login NOT IN (0, $3))
+		FROM subtree b CROSS JOIN files f WHERE f.user_id = $1 AND f.folder_id = b.id AND f.deleted_at IS NULL`, m.user, jsonList(folder), file.Login).Scan(&total, &ofOthers)
+	return !ofOthers && (2*size > total || count >= manyMoved), err
 }
 
 func (m mover) moveFile(l *sourceLookup, f *sourceFile, staysInFolder bool) error {

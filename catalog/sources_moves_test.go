@@ -84,3 +84,25 @@ func testMovesThatChangeNothing(t *testing.T, tc *testCatalog) {
 	tc.wantState(t, tc.b, 0, ofMember.movedTo("Seen/d.mkv", "").hashed(), moved(hashedPresent(f)))
 	tc.wantPaths(t, tc.a, "Seen/Alien.mkv", "Seen/c.mkv")
 }
+
+func testFoldersThatHaveNotMovedWhole(t *testing.T, tc *testCatalog) {
+	// Another download has the same small file.
+	note := originalOf("Alien/note.txt", 1).with([]byte("thanks"), 1)
+	tc.sendWithoutDoubt(t, originalOf("Alien/1.mkv", 1))
+	tc.wantState(t, tc.a, 0, note.movedTo("Heat/note.txt", "Alien").File, isNew)
+	tc.sendWithoutDoubt(t, note)
+	tc.check(t, tc.a, 0, note.movedTo("Heat/note.txt", "Alien").File)
+	tc.sendWithoutDoubt(t, originalOf("Heat/1.mkv", 2))
+	tc.wantPaths(t, tc.a, "Alien/1.mkv", "Heat/note.txt", "Heat/1.mkv")
+
+	// Another login, or another disk of this one, still has the old directory.
+	for login, dir := range map[int32]string{2: "Bay", 1: "Cove"} {
+		film, other := originalOf(dir+"/1.mkv", 3), originalOf(dir+"/2.mkv", 4).with([]byte("short"), 4).from(login)
+		tc.sendWithoutDoubt(t, film)
+		f := tc.sendWithoutDoubt(t, other)
+		tc.check(t, tc.a, 0, film.movedTo(dir+" (2021)/1.mkv", dir).hashed())
+		equal(t, tc.check(t, tc.a, 0, other.File)[0].File, f.ID)
+		tc.wantState(t, tc.a, 0, other.File, hashedPresent(f))
+	}
+	tc.wantPaths(t, tc.a, "Alien/1.mkv", "Heat/note.txt", "Heat/1.mkv", "Bay (2021)/1.mkv", "Bay/2.mkv", "Cove (2021)/1.mkv", "Cove (2021)/2.mkv")
+}

@@ -332,3 +332,42 @@ func testMissingFileReturnsToItsPlace(t *testing.T, tc *testCatalog) {
 	tc.wantState(t, tc.a, 0, fromBot.File, isMissing)
 	equal(t, tc.sendWithoutDoubt(t, fromBot).ID, unproven.ID)
 }
+
+func testUnprovenFileRepairsNoLastCopy(t *testing.T, tc *testCatalog) {
+	blank, kept := originalOf("blank.mkv", 0).with(make([]byte, 600_000), 1), originalOf("kept.mkv", 1)
+	for doubt, o := range map[sources.Doubt]original{sources.Zeros: blank, sources.LastCopy: kept} {
+		old := tc.fromBot(t, tc.a, 0, o.Source, string(kept.content))
+		if doubt == sources.LastCopy {
+			tc.keep(t, tc.a, athome.Target{File: old.ID})
+		}
+		ok(t, tc.MarkMissing(t.Context(), []int32{old.Message}, nil))
+		tc.wantState(t, tc.a, 0, o.File, doubted(changed(old), doubt))
+		_, left := tc.sendOriginal(t, tc.a, o)
+		equal(t, []any{left, must(tc.File(t.Context(), tc.a, old.ID))(t).Message}, []any{doubt, old.Message})
+	}
+}
+
+func testVersionsWithOneDate(t *testing.T, tc *testCatalog) {
+	o := originalOf("a.mkv", 1)
+	good := tc.sendWithoutDoubt(t, o)
+	tc.wantState(t, tc.a, 0, o.with(o.content[:o.Size-1], o.Modified).File, doubted(changed(good), sources.SameDate))
+
+	// The good original returns with its date, after a rotten one was sent.
+	rotten := o.changedBetweenSamples(o.Modified)
+	rotten.File = rotten.hashed()
+	tc.sendOriginal(t, tc.a, rotten)
+	equal(t, tc.check(t, tc.a, 0, o.File)[0].NeedsHash, true)
+	tc.wantState(t, tc.a, 0, o.hashed(), hashedPresent(good))
+
+	// What was read from Telegram counts until the original has been compared with it.
+	o = originalOf("b.mkv", 1).with([]byte("short"), 1)
+	good = tc.sendWithoutDoubt(t, o)
+	must(tc.Sources().SetHash(t.Context(), good, originalOf("", 2).hashed().Hash))(t)
+	tc.wantState(t, tc.a, 0, o.File, needingHash(hashedPresent(good)))
+	o = originalOf("c.mkv", 1)
+	good = tc.send(t, tc.a, 0, o.File)
+	must(tc.Sources().SetHash(t.Context(), good, o.hashed().Hash))(t)
+	tc.wantState(t, tc.a, 0, o.File, needingHash(hashedPresent(good)))
+	tc.wantState(t, tc.a, 0, o.hashed(), hashedPresent(good))
+	tc.wantState(t, tc.a, 0, o.File, hashedPresent(good))
+}

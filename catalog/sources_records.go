@@ -23,7 +23,7 @@ func recordKey(user int32, c sources.Candidate) []any {
 	return []any{user, c.Folder, nameKey(storedName(c.Source)), c.Source, c.File, c.Size, c.Fingerprint, c.Login}
 }
 
-const updateRecord = `UPDATE sources SET login = $9, local_path = $10, modified = $11, path = $12 WHERE ` + isRecord
+const updateRecord = `UPDATE sources SET login = $9, local_path = $10, modified = $11, path = $12, content_hash = coalesce(nullif($13, ''), content_hash) WHERE ` + isRecord
 
 // records returns what the tables lack about the files that were found, except those that mover records.
 func (l *sourceLookup) records() (r sourceRecords) {
@@ -45,8 +45,8 @@ func (l *sourceLookup) addRecord(r *sourceRecords, f *sourceFile) {
 		return
 	}
 	now.Login, now.Path, now.Modified, now.Hash = cmp.Or(now.Login, c.Login), cmp.Or(now.Path, c.Path), cmp.Or(now.Modified, c.Modified), c.Hash
-	if now != c.Original {
-		r.updates = append(r.updates, append(recordKey(l.view.user, c), now.Login, now.Path, now.Modified, f.fullSource()))
+	if now != c.Original || c.Reread && f.client.Hash != "" {
+		r.updates = append(r.updates, append(recordKey(l.view.user, c), now.Login, now.Path, now.Modified, f.fullSource(), f.client.Hash))
 	}
 }
 

@@ -18,6 +18,7 @@ var sourceTests = map[string]func(*testing.T, *testCatalog){
 	"hashes": testNewDateIsComparedByHash, "no hash": testFileWithoutHash, "parts": testPartsOfUploads, "doubts": testDoubtfulFilesStayBeside,
 	"two logins": testTwoLoginsKeepTheirFiles, "doubts in a row": testDoubtsInARow, "missing": testMissingFileReturnsToItsPlace,
 	"renamed originals": testRenamedOriginals, "renamed directories": testRenamedDirectories, "other moves": testMovesThatChangeNothing,
+	"partly moved": testFoldersThatHaveNotMovedWhole, "unproven repair": testUnprovenFileRepairsNoLastCopy, "equal dates": testVersionsWithOneDate,
 }
 
 func TestSources(t *testing.T) {

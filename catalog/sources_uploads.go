@@ -37,7 +37,7 @@ func lookUpUpload(t *tx, u teleplay.ResumableUpload, mostlyZeros bool) (*sourced
 	if fingerprint.Valid(u.Fingerprint) {
 		file.Fingerprint = u.Fingerprint
 	}
-	l, err := lookUpSources(t, u.User, u.Folder, []sources.File{file})
+	l, err := lookUpSources(t, u.User, u.Folder, []sources.File{file}, noMove)
 	if err != nil {
 		return nil, err
 	}

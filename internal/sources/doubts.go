@@ -13,7 +13,7 @@ type Doubt string
 const (
 	Zeros      Doubt = "zeros"       // more than half of the file is holes
 	Smaller    Doubt = "smaller"     // it has less than half of the old size
-	SameDate   Doubt = "same_date"   // its content has changed, but its size and its date have not
+	SameDate   Doubt = "same_date"   // it has changed or shrunk, but its date is the same
 	OtherLogin Doubt = "other_login" // the old file came from another login, so two machines may use the same name
 	LastCopy   Doubt = "last_copy"   // the old file's post is gone, so a node may have its last copy
 	NoTrash    Doubt = "no_trash"    // the old file would be deleted for good
@@ -25,16 +25,16 @@ func IsNoTrash(life time.Duration) bool { return life < time.Second }
 // DoubtAbout returns the gravest reason why the file should not replace a candidate.
 func (q Query) DoubtAbout(c Candidate) Doubt {
 	switch {
-	case q.MostlyZeros || q.Fingerprint == fingerprint.OfZeros(q.Size):
+	case q.looksBlank():
 		return Zeros
 	case 2*q.Size < c.Size:
 		return Smaller
-	case q.Size == c.Size && q.hasDateOf(c):
+	case c.Missing:
+		return LastCopy
+	case q.Size <= c.Size && q.hasDateOf(c):
 		return SameDate
 	case q.IsOtherLogin(c) || c.SentByOther:
 		return OtherLogin
-	case c.Missing:
-		return LastCopy
 	case q.NoTrash:
 		return NoTrash
 	}
@@ -45,5 +45,7 @@ func (q Query) DoubtAbout(c Candidate) Doubt {
 func (f File) IsOtherLogin(c Candidate) bool {
 	return f.Login != 0 && c.Login != 0 && f.Login != c.Login
 }
+
+func (f File) looksBlank() bool { return f.MostlyZeros || f.Fingerprint == fingerprint.OfZeros(f.Size) }
 
 func (f File) hasDateOf(c Candidate) bool { return f.Modified != 0 && f.Modified == c.Modified }

@@ -10,17 +10,17 @@ import (
 // maxEarlier is how many earlier sources a client gets for a file. A collection can have thousands of equal files.
 const maxEarlier = 16
 
-// MayBeMovedFrom reports whether the file may be a candidate with its size and fingerprint that had another source.
+// MayBeMovedFrom reports whether the file may be a candidate that has its size and fingerprint.
 // A file whose new name makes it another kind, such as a video, is sent again, because it keeps its kind in the library.
 func (f File) MayBeMovedFrom(c Candidate) bool {
 	before, _ := teleplay.KindByName(c.Source)
 	now, _ := teleplay.KindByName(f.Source)
-	return c.Source != f.Source && !c.Replaced && !f.IsOtherLogin(c) && before == now
+	return !c.Replaced && !f.IsOtherLogin(c) && before == now
 }
 
 // EarlierSources returns the sources of those candidates from which the file has most likely been moved.
 func (f File) EarlierSources(candidates []Candidate) (earlier []Earlier) {
-	candidates = slices.DeleteFunc(slices.Clone(candidates), func(c Candidate) bool { return !f.MayBeMovedFrom(c) })
+	candidates = slices.DeleteFunc(slices.Clone(candidates), func(c Candidate) bool { return c.Source == f.Source || !f.MayBeMovedFrom(c) })
 	slices.SortStableFunc(candidates, func(a, b Candidate) int {
 		return cmp.Or(trueFirst(f.hasDateOf(a), f.hasDateOf(b)), cmp.Compare(likeness(f.Source, b.Source), likeness(f.Source, a.Source)))
 	})

@@ -21,7 +21,7 @@ const (
 	SameName
 	// SimilarName is a file in this folder whose name differs only in case.
 	SimilarName
-	// Moved is a file that the user has sent from the source in File.MovedFrom.
+	// Moved is a file that the user has sent from the source in File.MovedFrom, or from this source when that led to another folder.
 	Moved
 )
 
@@ -38,6 +38,8 @@ type Candidate struct {
 	FromOther   bool   // another user has sent it from a source
 	OfOther     bool   // it belongs to another user
 	Missing     bool   // one of its posts is gone
+	Kept        bool   // somebody keeps it at home; set only if it is Missing and has no hash
+	Reread      bool   // its hash was read from Telegram, and the record's original has not been compared with that
 	// SentByOther says that the record's login has only found the file, and the one that has sent it is still in use.
 	SentByOther bool
 	Undecided   Doubt // why it has not replaced its earlier version, which is still in the library
@@ -112,7 +114,7 @@ func (r rule) fits(f File, c Candidate) bool {
 	if c.Relation != r.relation || c.Missing && !r.alsoMissing {
 		return false
 	}
-	switch same := f.MayEqual(c); r.state {
+	switch same := f.MayEqual(c) && !f.endangers(c); r.state {
 	case Present:
 		return same && c.Visible
 	case Deleted:
@@ -126,6 +128,11 @@ func (r rule) fits(f File, c Candidate) bool {
 func (f File) MayEqual(c Candidate) bool {
 	agree := func(a, b string) bool { return a == b || a == "" || b == "" }
 	return f.Size == c.Size && agree(f.Fingerprint, c.Fingerprint) && agree(f.Hash, c.Hash)
+}
+
+// endangers reports whether the file could take the place of a missing one with a worse content. Only a hash rules that out.
+func (f File) endangers(c Candidate) bool {
+	return c.Missing && c.Hash == "" && (c.Kept || f.looksBlank())
 }
 
 // Match returns a decision for each query. A file of the library stands for only one source among the
@@ -173,8 +180,16 @@ func (q Query) decision(state State, c Candidate) Decision {
 	if d.Replaceable() {
 		d.Doubt = q.DoubtAbout(c)
 	}
-	unchanged := c.Relation == SameSource && q.hasDateOf(c)
-	compared := q.Hash != "" || fingerprint.CoversAll(q.Size) && q.Fingerprint != "" && c.Fingerprint != ""
-	d.NeedsHash = state != Changed && c.Hash != "" && q.Modified != 0 && !unchanged && !compared
+	d.NeedsHash = state != Changed && c.Hash != "" && q.Hash == "" && q.Modified != 0 && !q.isCertainly(c)
 	return d
+}
+
+// isCertainly reports whether the file needs no hash to count as equal to a candidate. Two versions in the library
+// can have the same fingerprint and date.
+func (q Query) isCertainly(c Candidate) bool {
+	ambiguous := slices.ContainsFunc(q.Candidates, func(other Candidate) bool {
+		return other.Visible && other.Hash != c.Hash && other.Relation == SameSource && q.hasDateOf(other) && q.MayEqual(other)
+	})
+	unchanged := c.Relation == SameSource && q.hasDateOf(c) && !ambiguous
+	return !c.Reread && (unchanged || fingerprint.CoversAll(q.Size) && q.Fingerprint != "" && c.Fingerprint != "")
 }

@@ -10,7 +10,7 @@ ALTER TABLE sources ADD COLUMN login INTEGER NOT NULL DEFAULT 0;
 ALTER TABLE sources ADD COLUMN local_path TEXT NOT NULL DEFAULT '';
 ALTER TABLE sources ADD COLUMN modified BIGINT NOT NULL DEFAULT 0;
 ALTER TABLE sources ADD COLUMN content_hash TEXT NOT NULL DEFAULT '';
-CREATE INDEX sources_size ON sources (user_id, file_size);
+CREATE INDEX sources_size ON sources (user_id, file_size, fingerprint);
 ALTER TABLE uploads ADD COLUMN login INTEGER NOT NULL DEFAULT 0;
 ALTER TABLE uploads ADD COLUMN local_path TEXT NOT NULL DEFAULT '';
 ALTER TABLE uploads ADD COLUMN modified BIGINT NOT NULL DEFAULT 0;

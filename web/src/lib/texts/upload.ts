@@ -60,7 +60,7 @@ export const uploadTexts = {
   doubts: {
     zeros: 'It is mostly zeros, so it may be damaged.',
     smaller: 'It is much smaller than the old file, so it may be damaged.',
-    same_date: 'It differs although its size and date are the same, so it may be damaged.',
+    same_date: 'It differs although its date is the same, so it may be damaged.',
     other_login: 'The old file came from another device or login, so it may be another file.',
     last_copy: 'Telegram no longer has the old file, so its last copy may be at home.',
     no_trash: 'This server has no trash, so the old file would be deleted for good.',
