@@ -764,7 +764,7 @@ export interface Schemas {
     has_key: boolean
     /** Of TMDB's texts. */
     language: string
-    /** Whose age ratings count. */
+    /** Whose age ratings are looked up, and what a rating without a country means. */
     country: string
     /** Why the last call of a provider has failed. */
     problem: string | null
@@ -776,7 +776,7 @@ export interface Schemas {
     tmdb_key?: string | null
     /** Of TMDB's texts. */
     language: string
-    /** Whose age ratings count. */
+    /** Whose age ratings are looked up, and what a rating without a country means. */
     country: string
   }
   SetWorkAge: {
