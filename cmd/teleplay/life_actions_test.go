@@ -22,7 +22,7 @@ var lifeActions = []lifeAction{
 	{8, uploadTitle}, {4, uploadNamesake}, {1, uploadHomeVideo}, {2, uploadAgain},
 	{4, addLateNFO}, {3, damageNFO}, {5, improveOriginal}, {4, damageOriginal}, {2, uploadFromOtherMachine}, {6, decide}, {3, renameOriginal},
 	{2, sendToBot}, {2, forwardToBot}, {1, deleteMessage},
-	{5, renameFile}, {8, moveFile}, {1, addFolder}, {3, moveFolder}, {1, share}, {2, endShare},
+	{5, renameFile}, {8, moveFile}, {1, takeFromChild}, {1, addFolder}, {3, moveFolder}, {1, share}, {2, endShare},
 	{3, trashFile}, {2, trashNFO}, {1, trashFolder}, {3, rescueFile}, {2, rescueFolder}, {2, deleteForGood},
 	{4, correct}, {4, rate}, {2, keepFile}, {3, watchFilm},
 	{3, deletePost}, {1, restart}, {1, backUp}, {1, loseMachine}, {1, letTrashExpire},
@@ -117,6 +117,15 @@ func moveFile(h *household, a *adult) bool {
 	if ok = ok && to.id != f.folder; ok {
 		h.say(a, "moves %v to %v", f, to)
 		h.try(a, "POST", "/api/files/batch-move", map[string]any{"ids": []int32{f.id}, "folder_id": to.id})
+	}
+	return ok
+}
+
+func takeFromChild(h *household, a *adult) bool {
+	f, ok := h.ownFile(a, func(f *lifeFile) bool { return h.isInChildsFolders(f) && h.forChild(f) == mustOpen })
+	if ok {
+		h.say(a, "moves %v from the child's folders to the root folder", f)
+		h.call(a.token, "POST", "/api/files/batch-move", map[string]any{"ids": []int32{f.id}, "folder_id": 0}, nil)
 	}
 	return ok
 }

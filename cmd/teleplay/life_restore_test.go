@@ -41,6 +41,20 @@ func (h *household) waitForUrgentBackup() {
 	h.t.Error("the node makes no backup after an urgent change")
 }
 
+// changeAfterBackup sometimes makes a backup and then hides something. No other change asks for the next backup then.
+func (h *household) changeAfterBackup() {
+	if h.oneIn(2) {
+		return
+	}
+	parent := h.adults[childsParent]
+	h.addVideo(parent, fmt.Sprintf("Kids/IMG_%04d.mp4", h.next()), nil)
+	h.upload(parent, lifeUpload{})
+	backUp(h, parent)
+	change, _ := pick(h.random, []func(*household, *adult) bool{takeFromChild, takeFromChild, takeFromChild, trashFile, moveFolder, endShare, rate})
+	change(h, parent)
+	h.settle()
+}
+
 // loseMachine restores the library on a new machine. The old one is lost either after some quiet minutes, or in the middle of its work.
 func loseMachine(h *household, a *adult) bool {
 	if h.key == nil {
@@ -48,6 +62,7 @@ func loseMachine(h *household, a *adult) bool {
 	}
 	quiet := h.oneIn(2)
 	if quiet {
+		h.changeAfterBackup()
 		h.say(a, "waits for urgent backups")
 		h.waitForUrgentBackup()
 	} else {
