@@ -84,11 +84,13 @@ func (c *liveCheck) upload(ctx context.Context, b liveBot, content []byte) (tg.I
 	for i, part := range slices.Collect(slices.Chunk(content, teleplay.UploadPartSize)) {
 		if err := c.call(ctx, b, "upload.saveFilePart", func() error {
 			began := time.Now()
-			saved, err := b.api().UploadSaveFilePart(ctx, &tg.UploadSaveFilePartRequest{FileID: f.id, FilePart: i, Bytes: part})
-			if err != nil {
+			var saved tg.BoolBox
+			// Not in the main session, where the replies of a running node's bot would wait behind the part.
+			if err := b.lane(0).call(ctx, uploadTimeout, f.request(i, part), &saved); err != nil {
 				return err
 			}
-			if sending += time.Since(began); !saved {
+			sending += time.Since(began)
+			if _, ok := saved.Bool.(*tg.BoolTrue); !ok {
 				return liveFault("is told that Telegram has not saved a part")
 			}
 			return nil

@@ -1,7 +1,9 @@
 package telegram_test
 
 import (
+	"context"
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -100,6 +102,39 @@ func TestRunningBotFollowsAMove(t *testing.T) {
 		w.userSends(jsonObject{"text": "after"})
 		if u := in.next(t); u.Text != "after" {
 			t.Errorf("the bot has got %+v", u)
+		}
+	})
+}
+
+// TestLiveCheckSendsNoFileInTheChatsSession: on a slow line, the bot's replies would wait behind the parts.
+func TestLiveCheckSendsNoFileInTheChatsSession(t *testing.T) {
+	inBubble(t, fake.Options{Bots: 1}, func(t *testing.T, w *testTelegram) {
+		w.control("PATCH", "/settings", jsonObject{"limit_main_sessions": true}, nil)
+		o := w.options(w.keys(1))
+		b := telegram.NewMainBot(o, w.info.Bots[0].Token, fixedState{})
+		runInBackground(t, "main bot", b.Run)
+		newInbox(t, b)
+		ctx, stop := context.WithCancel(t.Context())
+		defer stop()
+		results, _ := w.checkLive(ctx, o, func(r telegram.LiveResult) {
+			if r.Step == "post" {
+				stop()
+			}
+		})
+		if !slices.ContainsFunc(results, func(r telegram.LiveResult) bool { return r.Step == "post" && !r.Failed }) {
+			t.Fatalf("the check has made no post: %+v", results)
+		}
+		var log struct {
+			Sessions []struct {
+				Updates  bool
+				Received int `json:"bytes_received"`
+			}
+		}
+		w.control("GET", "/sessions", nil, &log)
+		for _, s := range log.Sessions {
+			if s.Updates && s.Received > teleplay.UploadPartSize {
+				t.Errorf("Telegram has received %d bytes in the chat's session", s.Received)
+			}
 		}
 	})
 }
