@@ -21,7 +21,7 @@ func TestAgesOfFiles(t *testing.T) {
 		"renames": testAgeAfterRenames, "moves": testAgeAfterMoves, "lost NFO files": testAgeAfterLostNFO, "replacements": testAgeAfterReplacement,
 		"strictest": testStrictestRating, "doubtful NFO files": testDoubtfulNFOs, "described videos": testDescribedVideos, "look-ups": testVideosOfLookups,
 		"a person's age": testAgeOfPerson, "members": testRatingsOfMembers, "restores": testAgeAfterRestore, "upgrade": testAgesAfterUpgrade, "uploads": testFilesBeforeTheirFilm,
-		"early backups": testEarlyBackupsForChildren,
+		"early backups": testEarlyBackupsForChildren, "harmless NFO files": testHarmlessNFOs, "stray ratings": testStrayRatings,
 	} {
 		tests[name] = func(t *testing.T, tc *testCatalog) {
 			// The other tests need no further kind of query.
@@ -153,6 +153,26 @@ func testDoubtfulNFOs(n *childLibrary) {
 	n.setAge("Kids/Bay (2002).mkv", new(6))
 	n.purge("Kids/Kite/Kite S01E02.nfo")
 	n.sees("Kids/Cod (2003).mkv", "Kids/Kite/Kite S01E01.mkv", "Kids/Bay (2002).mkv", "Kids/Kite/Kite S01E02.mkv")
+}
+
+func testHarmlessNFOs(n *childLibrary) {
+	seen := []string{"Kids/Asterix 01.cbz", "Kids/Songs/Booklet.pdf"}
+	n.add(append(seen, "Kids/Asterix 01.nfo=<> scanned by us <>", "Kids/Songs/Songs.nfo=<> ripped by us <>")...)
+	for i, text := range []string{"Rated ", "-", "Not-Rated", "NR (Not Rated)", "Unrated (extended)", "Not Available", "TV-PG D,L,V", "TV-Y7, FV", "FR-U", "<> ripped by us <>"} {
+		name := fmt.Sprintf("Kids/Tale (%d)", 2000+i)
+		n.add(name+".mkv", name+".nfo="+text)
+		seen = append(seen, name+".mkv")
+	}
+	n.sees(seen...)
+}
+
+// A rating counts against a video that it may be meant for, but does not open it.
+func testStrayRatings(n *childLibrary) {
+	n.add("Kids/Ash/Ash.mkv", "Kids/Ash/Bay.mkv", "Kids/Ash/movie.nfo=R",
+		"Kids/Cod (2003)/Cod (2003).mkv", "Kids/Cod (2003)/Kabeljau.nfo=R", "Movies/Dew (2004)/Dew (2004).mkv", "Movies/Dew (2004)/Tau.nfo=G",
+		"Kids/Elm (2005).mkv", "Kids/Elm (2005).nfo=<movie><tagline>Run<mpaa>R</mpaa></movie>",
+		"Kids/Kite S01E01.mkv", "Kids/Kite S01E02.mkv", "Adults/Kite S01E02.mkv", "Adults/Kite S01E02.nfo=TV-MA")
+	n.sees("Kids/Ash/Bay.mkv", "Kids/Kite S01E01.mkv")
 }
 
 // An upload sends the NFO file first, and the other files by their names.

@@ -21,7 +21,8 @@ var ratingAges = map[string]map[string]int{
 		"TV-Y": 0, "TV-G": 0, "TV-Y7": 7, "TV-PG": 8, "TV-14": 14, "TV-M": 17, "TV-MA": 17, "TVY": 0, "TVG": 0, "TVPG": 8, "TVMA": 17,
 		"M": 15, "MA": 15, "UA": 12, "RC": 18, "AO": 18, "MATURE": 17, "RESTRICTED": 17, "ADULT": 18, "ADULTS": 18, "BANNED": 18, "REFUSED": 18,
 		"U": 0, "UC": 0, "AL": 0, "ALL": 0, "TP": 0, "TOUS PUBLICS": 0, "APTA": 0, "BTL": 0, "LIVRE": 0,
-		"OHNE ALTERSBESCHRÄNKUNG": 0, "KEINE JUGENDFREIGABE": 18, "SPIO": 18, "INDIZIERT": 18,
+		"TOUS PUBLIC": 0, "TODOS LOS PÚBLICOS": 0, "ALLE LEEFTIJDEN": 0, "PER TUTTI": 0, "UNIVERSAL": 0, "GENERAL AUDIENCES": 0,
+		"KEINE JUGENDFREIGABE": 18, "SPIO": 18, "INDIZIERT": 18,
 	},
 	"AR": {"ATP": 0, "C": 18},
 	"AU": {"P": 0, "C": 0, "AV": 15, "R": 18},
@@ -55,16 +56,20 @@ var countryCodes = map[string]string{
 	"AUSTRIA": "AT", "BELGIUM": "BE", "DEUTSCHLAND": "DE", "GREAT BRITAIN": "GB", "HONG KONG": "HK", "IRELAND": "IE", "JAPAN": "JP",
 	"POLAND": "PL", "RUSSIA": "RU", "SOUTH KOREA": "KR", "SWEDEN": "SE", "SWITZERLAND": "CH",
 	"ARGENTINA": "AR", "CHILE": "CL", "GREECE": "GR", "ICELAND": "IS", "INDONESIA": "ID", "ROMANIA": "RO",
+	"US": "US", "GB": "GB", "MPAA": "US", "BBFC": "GB",
 }
 
 // noRatings say that a work has no rating.
-var noRatings = []string{"", "NR", "UR", "NA", "NOT RATED", "NOTRATED", "UNRATED", "NOT YET RATED", "NO RATING", "NONE", "NULL", "UNKNOWN", "TBD", "TBC", "CTC",
-	"E", "EXEMPT", "APPROVED", "PASSED", "UNGEPRÜFT"}
+var noRatings = []string{"", "NR", "UR", "NA", "NOT RATED", "NOTRATED", "NOT-RATED", "UNRATED", "NOT YET RATED", "NO RATING", "NONE", "NULL", "UNKNOWN", "TBD", "TBC", "CTC",
+	"RATED", "-", "NOT AVAILABLE", "E", "EXEMPT", "APPROVED", "PASSED", "UNGEPRÜFT"}
 
 var (
 	// spellings removes the slashes that separate no ratings, and writes each hyphen in the same way.
 	spellings       = strings.NewReplacer("U/A", "UA", "N/A", "NA", "M/1", "M1", "M/3", "M3", "M/4", "M4", "M/6", "M6", "_", "-", "‐", "-", "–", "-", "TV ", "TV-")
-	ratingReason    = regexp.MustCompile(`\sFOR\s.*`) // "R for violence"
+	forAllInGerman  = regexp.MustCompile(`OHNE ALTERSBESCHRÄNKUNG|\bO\. ?AL?\b\.?`)
+	contentWarnings = regexp.MustCompile(`(TV-(?:Y7|PG|14|MA))(?:[ ,-]+(?:FV|[DLSV])\b)+`) // "TV-PG D,L,V"
+	jellyfinCountry = regexp.MustCompile(`^[A-Z]{2}-\pL`)                                  // "FR-U", but not "NC-17"
+	ratingReason    = regexp.MustCompile(`\sFOR\s.*`)                                      // "R for violence"
 	ratingSeparator = regexp.MustCompile(`[/,;|]|\.\s`)
 	ratingWithAge   = regexp.MustCompile(`^\pL{0,5}[ -]?(\d\d?)[A+]?$`) // "R13" is milder than "R"
 	ratingWord      = regexp.MustCompile(`TV-(?:MA|PG|[YGM])|\pL+|\d+`)
@@ -81,13 +86,15 @@ func MinAge(rating, country string) *int {
 // readRating is MinAge, and also reports whether the text may have a stricter rating that is unknown.
 func readRating(text, country string) (age *int, doubtful bool) {
 	text = spellings.Replace(strings.ToUpper(norm.NFKC.String(text)))
+	text = contentWarnings.ReplaceAllString(forAllInGerman.ReplaceAllString(text, "0"), "$1")
 	usual, unknown := strings.ToUpper(country), false
 	for _, part := range ratingSeparator.Split(text, -1) {
 		named, rating := cutCountry(strings.TrimSpace(part))
 		rating = strings.TrimPrefix(ratingReason.ReplaceAllString(rating, ""), "RATED ")
+		beforeRemark, _, _ := strings.Cut(rating, " (") // "Unrated (extended)"
 		if found, ok := ageOf(rating, cmp.Or(named, usual)); ok {
 			age = stricter(age, &found)
-		} else if !slices.Contains(noRatings, rating) {
+		} else if !slices.Contains(noRatings, beforeRemark) {
 			// A list of all countries has some that no table knows, and a sentence has commas.
 			unknown, doubtful = true, doubtful || named == "" && ratingCode.MatchString(rating)
 		}
@@ -103,12 +110,15 @@ func stricter(a, b *int) *int {
 	return a
 }
 
-// cutCountry splits "GB:15", "Germany:12" and "IT-T" into the country and the rating. The country is "" if none is named.
+// cutCountry splits "GB:15", "Germany:12", "IT-T" and "UK U" into the country and the rating. The country is "" if none is named.
 func cutCountry(rating string) (country, rest string) {
 	country, rest, ok := strings.Cut(rating, ":")
 	if !ok {
 		country, rest, ok = strings.Cut(rating, "-")
-		ok = ok && (ratingAges[country] != nil || country == "US" || country == "GB")
+		ok = ok && (ratingAges[country] != nil || countryCodes[country] != "" || country != "TV" && jellyfinCountry.MatchString(rating))
+	}
+	if i := strings.LastIndexByte(rating, ' '); !ok && i > 0 && countryCodes[rating[:i]] != "" {
+		country, rest, ok = rating[:i], rating[i:], true
 	}
 	country = strings.TrimSpace(country)
 	if _, isRating := ageOf(country, ""); !ok || country == "" || isRating && country != "AL" { // as in "R: violence"; AL is also Albania

@@ -30,6 +30,8 @@ func TestMinAge(t *testing.T) {
 		{"Australia:MA", "US", 15}, {"Australia MA", "US", 15}, {"Rated M", "US", 15}, {"AU:R", "US", 18}, {"Australia:R 18+", "US", 18}, {"NZ:R13", "US", 13}, {"Singapore:M18", "US", 18},
 		{"TV MA", "US", 17}, {"TVMA", "US", 17}, {"TV_14", "US", 14}, {"NC17", "US", 18}, {"NC 17", "US", 18}, {"PG13", "US", 13}, {"Ｒ１８＋", "JP", 18}, {"Adults only", "US", 18},
 		{"Portugal:M/6", "US", 6}, {"Canada:14A", "US", 14}, {"Finland:K-16", "US", 16}, {"Rated: R", "US", 17}, {"U/A 16+", "IN", 16}, {"G (all ages)", "US", 0},
+		{"FR-U", "US", 0}, {"NL-AL", "US", 0}, {"SE-Btl", "US", 0}, {"JP-G", "US", 0}, {"SG-PG", "US", 8}, {"UK U", "US", 0}, {"Australia G", "US", 0}, {"BBFC PG", "US", 8},
+		{"India A", "ES", 18}, {"New Zealand M", "US", 16}, {"Germany:o.Al.", "US", 0}, {"FSK o. A.", "DE", 0}, {"Freigegeben ohne Altersbeschränkung", "DE", 0}, {"Tous public", "FR", 0},
 		{"N/A", "IN", unknown}, {"Nothing at all", "US", unknown},
 		{"", "", unknown}, {"NR", "US", unknown}, {"Not Rated", "", unknown}, {"A", "", unknown}, {"1995", "", unknown}, {"99", "", unknown},
 	} {

@@ -68,11 +68,13 @@ func (p *pass) rate(ctx context.Context, found Details) (rating, Ages) {
 	return r.whole, r.ages(read)
 }
 
-// readNFOs returns the NFO files that can be read, and Ages.NFOs.
+// readNFOs returns the NFO files that can be read, and Ages.NFOs. One that is only in the folder of a film just counts against it.
 func (r *rater) readNFOs(ctx context.Context) (nfos []ratedNFO, read map[int32]bool) {
 	read = map[int32]bool{}
 	for _, f := range r.task.Files {
-		if f.Place.Role != teleplay.RoleNFO || f.Place.Label == works.ArtworkOther {
+		// In the folder of a series, an NFO file with another name may be that of a deleted episode.
+		hasOtherName := f.Place.Label == works.ArtworkOther
+		if f.Place.Role != teleplay.RoleNFO || hasOtherName && r.task.Name.Kind != teleplay.WorkFilm {
 			continue
 		}
 		entries, err := r.loadNFO(ctx, f)
@@ -90,6 +92,10 @@ func (r *rater) readNFOs(ctx context.Context) (nfos []ratedNFO, read map[int32]b
 					r.addNote(fmt.Sprintf("“%s” has the unknown age rating “%s”. Correct it, or set the minimum age.", f.Name, plain(text, maxLabel)))
 				}
 			}
+		}
+		if hasOtherName {
+			r.add(f, n.rating, false)
+			continue
 		}
 		// The notes of a release group beside an album are no reason to hide its songs.
 		nfos, read[f.ID] = append(nfos, n), known || r.task.Name.Kind == teleplay.WorkAlbum
@@ -134,6 +140,10 @@ func (r *rater) add(n File, rated rating, describes bool) {
 	if r.isGeneral(n) {
 		if ages = r.general; n.Member == 0 || len(videos) == len(r.videos) {
 			r.whole = r.whole.orStricter(rated)
+		}
+	} else if of := r.byID[n.Place.Of].Place; n.Member == 0 && of.Episode > 0 {
+		for _, v := range r.byOrder[of.Order] { // also the copies in other folders
+			ages[v.ID] = stricter(ages[v.ID], rated.age)
 		}
 	}
 	// Beside "Heat.mkv" and "Heat (1995).mkv", a file without a year may be about either.

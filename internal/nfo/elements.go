@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/xml"
 	"fmt"
+	"html"
 	"regexp"
 	"slices"
 	"strconv"
@@ -160,6 +161,24 @@ func (e element) entry(kind Kind) Entry {
 		}
 	}
 	return out
+}
+
+var anyRating = regexp.MustCompile(`<(?:mpaa|certification|customrating|contentrating)(?:\s[^<>/]*)?>\s*(?:<!\[CDATA\[)?([^<\]]{1,1000})`)
+
+// withStrayRatings gives the first entry the ratings in the text that no entry has. They are in another element, or seem
+// to be, because an end tag is missing or misplaced.
+func withStrayRatings(entries []Entry, text string) []Entry {
+	for _, m := range anyRating.FindAllStringSubmatch(text, 4*maxElements) {
+		rating := oneLine(norm.NFC.String(html.UnescapeString(m[1])))
+		if rating == "" || slices.ContainsFunc(entries, func(e Entry) bool { return e.Rating == rating || slices.Contains(e.OtherRatings, rating) }) {
+			continue
+		}
+		if len(entries) == 0 {
+			entries = []Entry{{}}
+		}
+		entries[0].OtherRatings = append(entries[0].OtherRatings, rating)
+	}
+	return entries
 }
 
 // paragraphs returns a text without markup and indentation.

@@ -27,7 +27,7 @@ const (
 
 // Entry describes a film, a series, an episode or an album. An empty field is unknown.
 type Entry struct {
-	Kind                       Kind // "" = the entry is only a link that does not tell the kind
+	Kind                       Kind // "" = the entry has only a link or a rating, and these do not tell the kind
 	Title, OriginalTitle, Plot string
 	Year                       int
 	Rating                     string   // the age rating
@@ -82,7 +82,7 @@ func Parse(data []byte) (entries []Entry, err error) {
 	if elements == 0 && restOfXML.MatchString(text) {
 		return nil, invalid("It has no element <movie>, <tvshow> or <episodedetails>. Export it again.")
 	}
-	return withLinks(entries, outside.String()+rest), nil
+	return withStrayRatings(withLinks(entries, outside.String()+rest), text), nil
 }
 
 // textOf decodes a file, and removes the characters that XML forbids.

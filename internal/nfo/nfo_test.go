@@ -166,6 +166,16 @@ func TestAllRatingsAreRead(t *testing.T) {
 		nfo.Entry{Kind: nfo.Movie, Rating: "PG", OtherRatings: []string{"R", "X"}})
 }
 
+func TestRatingsInOtherPlacesAreRead(t *testing.T) {
+	for text, kind := range map[string]nfo.Kind{
+		`<movie><tagline>Run<mpaa>R</mpaa></movie>`: nfo.Movie, `<movie></thumb><mpaa>R</mpaa></movie>`: nfo.Movie, `<movie/><MPAA> R </MPAA>`: nfo.Movie,
+		`<tvshow><release><certification><![CDATA[R]]></certification></release><!-- <mpaa>X</mpaa> --></tvshow>`: nfo.Show,
+		`<musicvideo><mpaa>R</mpaa></musicvideo>`: "", `<episode><season>1</season><mpaa>R</mpaa></episode>`: "",
+	} {
+		wantEntries(t, text, text, nfo.Entry{Kind: kind, OtherRatings: []string{"R"}})
+	}
+}
+
 func TestEntitiesAreNotExpanded(t *testing.T) {
 	wantEntries(t, "entity", `<!DOCTYPE movie [<!ENTITY a "long">]><movie><title>&a;</title></movie>`, nfo.Entry{Kind: nfo.Movie, Title: "&a;"})
 }

@@ -9,6 +9,9 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
+// textExtensions are those of files that show nothing of a film. A book can have an NFO file too, and no film will follow.
+var textExtensions = strings.Fields(".nfo .txt .pdf .epub .mobi .azw3 .cbz .cbr")
+
 // findAges sets Place.AgeOf. During an upload, a trailer or an archive can be there with the NFO file, but without the film.
 func findAges(entries []*entry, videos []*video) {
 	isExtra, hasMain := map[*entry]bool{}, map[*folder]bool{}
@@ -35,7 +38,7 @@ func findAges(entries []*entry, videos []*video) {
 		if alone {
 			e.findVideoOfAge()
 		}
-		if len(early) == 0 || e.extension == ".nfo" || !alone && (!isExtra[e] || e.place.Role == teleplay.RoleExtra) {
+		if len(early) == 0 || slices.Contains(textExtensions, e.extension) || !alone && (!isExtra[e] || e.place.Role == teleplay.RoleExtra) {
 			continue
 		}
 		for f := e.folder; f != nil && e.place.AgeOf == 0; f = f.parent {

@@ -272,6 +272,11 @@ func (e *entry) placeNFO() {
 			return
 		}
 	}
+	if name == "movie" && work.Kind == "" && !f.general { // of several films, the one that has the name of the folder
+		if videos := f.videosNamed(f.name); len(videos) > 0 {
+			work = videos[0].place.Work
+		}
+	}
 	if work.Kind == teleplay.WorkFilm && (name == "movie" || name == "video_ts" || name == "index" && f.within == ofDiscFiles) || work.Kind == teleplay.WorkSeries && name == "tvshow" {
 		*e.place = Place{File: e.ID, Work: work, Role: teleplay.RoleNFO}
 	} else if f.isOwnFolderOf(work) {
