@@ -28,10 +28,10 @@ const (
 )
 
 // awaitsNFO returns an SQL condition: an NFO file that may rate the file f is not read yet, is damaged, or has an unknown
-// rating. Only the NFO file of an episode has a place in the order of its work.
+// rating, and no person has set an age in its place. Only the NFO file of an episode has a place in the order of its work.
 func awaitsNFO(d dialect) string {
 	return `EXISTS (SELECT 1 FROM files g` + d.indexedBy("files_unread_nfos") + `WHERE g.role = 'nfo' AND g.label <> 'other' AND NOT g.nfo_read AND g.deleted_at IS NULL
-		AND g.work_id = ` + workOfAge + ` AND (g.work_order IN (0, f.work_order) OR g.companion_of = f.companion_of))`
+		AND g.age_basis <> 'person' AND g.work_id = ` + workOfAge + ` AND (g.work_order IN (0, f.work_order) OR g.companion_of = f.companion_of))`
 }
 
 // awaitsLookup returns an SQL condition: package details must still ask a provider about the work of the file f. The JSON

@@ -240,6 +240,12 @@ func testAgeOfPerson(n *childLibrary) {
 	n.add("Adults/Frozen (2013).mkv", "Kids/Frozen (2013).mkv", "Kids/Frozen (2013).nfo=R", "Movies/Frozen (2013).en.srt",
 		later, "Shows/Kite/Kite S01E02.mkv", "Shows/Kite/Kite S01E02.nfo=TV-MA", "Adults/Kite S01E03.mkv")
 	n.sees(film, "Movies/Frozen (2013).en.srt", episode, later)
+
+	// The age also stands for an unknown rating in later episodes and subtitles.
+	n.add("Kids/Elf/tvshow.nfo=Elbonia:Q", "Kids/Elf/Elf S01E01.mkv")
+	n.setAge("Kids/Elf/Elf S01E01.mkv", new(6))
+	n.add("Kids/Elf/Elf S01E01.en.srt", "Kids/Elf/Elf S01E02.mkv", "Kids/Elf/Elf S01E03.mkv", "Kids/Elf/Elf S01E03.nfo=Elbonia:Q")
+	n.sees(film, "Movies/Frozen (2013).en.srt", episode, later, "Kids/Elf/Elf S01E01.mkv", "Kids/Elf/Elf S01E01.en.srt", "Kids/Elf/Elf S01E02.mkv")
 }
 
 func testRatingsOfMembers(n *childLibrary) {
