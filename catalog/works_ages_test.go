@@ -270,6 +270,11 @@ func testRatingsOfMembers(n *childLibrary) {
 	n.setAge("Diary (2021).mkv", new(0))
 	n.move("Diary (2021).mkv", shared)
 	n.sees("Kids/Up (2009).mkv", "Shared/Secret (2020).mkv")
+
+	// The trailer of the member's film has its rating, and not the milder one of the owner's film with that name.
+	n.addFrom(n.b, n.a, "Shared/Fog (1958)/Fog (1958).mkv", "Shared/Fog (1958)/Fog (1958).nfo=R", "Shared/Fog (1958)/Trailers/Teaser.mkv")
+	n.add("Private/Fog (1958).mkv", "Private/Fog (1958).nfo=G")
+	n.sees("Kids/Up (2009).mkv", "Shared/Secret (2020).mkv", "Private/Fog (1958).mkv")
 }
 
 func testAgeAfterRestore(n *childLibrary) {

@@ -207,11 +207,19 @@ func (r *rater) ages(read map[int32]bool) Ages {
 	for _, v := range r.videos {
 		chosen[v.Unit] = chosen[v.Unit] || v.AgeChosen && r.task.Name.Kind == teleplay.WorkSeries
 	}
+	ofUnit := map[int32]*int{}
 	for _, v := range r.videos {
 		if v.AgeChosen || chosen[v.Unit] && !v.Guessed {
 			r.described[v.ID] = true
 		} else {
 			r.own[v.ID] = stricter(r.own[v.ID], stricter(r.general[v.ID], r.whole.age))
+			ofUnit[v.Unit] = stricter(ofUnit[v.Unit], r.general[v.ID])
+		}
+	}
+	// A member's rating may be stricter than that of the work. It also counts for the extras and pictures beside its videos.
+	for _, f := range r.task.Files {
+		if !works.IsMain(f.Place.Role) && f.Place.Of == 0 {
+			r.own[f.ID] = stricter(r.own[f.ID], ofUnit[f.Unit])
 		}
 	}
 	for id, age := range r.own {
