@@ -212,7 +212,7 @@ func (a *API) routes() []route {
 
 		r("OPTIONS", p("/api/uploads"), authUnlimited, access.NoLogin, Reads, a.describeUploads),
 		r("POST", p("/api/uploads/check"), authUser, access.Upload, Writes, withChecksum(uploads.checkUploads)),
-		r("POST", p("/api/files/{id}/read-back"), authUpload, access.Upload, Writes, withChecksum(withID(uploads.readBack))).isRecent(),
+		r("POST", p("/api/uploads/read-back"), authUpload, access.Upload, Writes, withChecksum(uploads.readBack)).isRecent(),
 		r("GET", p("/api/uploads"), authUser, access.Upload, Reads, withChecksum(uploads.listUploads)),
 		r("POST", p("/api/uploads"), authUpload, access.Upload, Writes, tus(withChecksum(uploads.addUpload))),
 		r("HEAD", p("/api/uploads/{id}"), authUser, access.Upload, Reads, tus(withID(uploads.getUpload))),

@@ -127,8 +127,20 @@ type readBackJSON struct {
 	Done  bool  `json:"done"`
 }
 
-// readBack handles POST /api/files/{id}/read-back: it lets the leader learn the hash of what Telegram has of a file.
-func (uploadRoutes) readBack(ctx context.Context, q *request, id int32) error {
-	p, err := q.editor().ReadBack(ctx, id)
+// readBack handles POST /api/uploads/read-back: it lets the leader learn the hash of what Telegram has of a file.
+func (uploadRoutes) readBack(ctx context.Context, q *request) error {
+	var in struct {
+		FileID int32 `json:"file_id"`
+	}
+	if err := verifyChecksum(q, q.PostBody()); err != nil {
+		return err
+	}
+	if err := q.readBody(&in); err != nil {
+		return err
+	}
+	if in.FileID <= 0 {
+		return invalidField("file_id", "the id of a file is required")
+	}
+	p, err := q.editor().ReadBack(ctx, in.FileID)
 	return q.respond(200, readBackJSON(p), err)
 }

@@ -71,6 +71,6 @@ func (c *Client) ReadBack(ctx context.Context, file int32) (bytes int64, done bo
 		Bytes int64
 		Done  bool
 	}
-	err = c.call(ctx, request{method: "POST", path: fmt.Sprintf("/api/files/%d/read-back", file)}, &out)
+	err = c.call(ctx, request{method: "POST", path: "/api/uploads/read-back", json: map[string]any{"file_id": file}}, &out)
 	return out.Bytes, out.Done, err
 }

@@ -2164,10 +2164,12 @@ export interface Operations {
     answer: Schemas['CheckedFiles']
   }
   /** Let the server read a file from Telegram, past the caches, and store its hash. */
-  'POST /api/files/{id}/read-back': {
-    path: { id: number }
+  'POST /api/uploads/read-back': {
+    path: undefined
     query: undefined
-    body: undefined
+    body: {
+      file_id: number
+    }
     answer: Schemas['ReadBack']
   }
   /** Ask what an upload still lacks. */
