@@ -88,6 +88,9 @@ func (t *tx) addRecovered(r teleplay.Recovered, admin int64) (f teleplay.File, a
 	if len(f.Segments) > 0 {
 		r.Document = contentID(f.Segments)
 	}
+	if repaired, err := repairRecovered(t, f.User, r); err != nil || repaired.ID != 0 {
+		return repaired, "changed", err
+	}
 	var trashed bool
 	err = t.row(`SELECT id, user_id, deleted_at IS NOT NULL FROM files WHERE id IN (
 			SELECT file_id FROM (`+documentsWhere(`f.user_id IN (SELECT id FROM users WHERE $1 IN (0, id))`)+`) documents WHERE missing)

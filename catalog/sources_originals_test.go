@@ -230,6 +230,16 @@ func testDoubtfulFilesStayBeside(t *testing.T, tc *testCatalog) {
 	u.Confirmed = true
 	tc.finish(t, must(tc.AddUpload(ctx, u))(t))
 	tc.wantTrash(t, "a.mkv*", "smaller*")
+
+	// A decision also counts if the doubtful file must be sent again.
+	cut := zeros.with(o.content[:9], 3)
+	f, _ := tc.sendOriginal(t, tc.a, cut)
+	ok(t, tc.MarkMissing(ctx, []int32{f.Message}, nil))
+	tc.wantState(t, tc.a, 0, cut.File, sources.Result{State: sources.New, Missing: true, Doubt: sources.Smaller})
+	u = cut.upload(tc.a)
+	u.Confirmed = true
+	equal(t, tc.finish(t, must(tc.AddUpload(ctx, u))(t)).ID, f.ID)
+	tc.wantTrash(t, "a.mkv*", "a.mkv*", "smaller*")
 }
 
 func TestNothingIsReplacedWithoutATrash(t *testing.T) {
@@ -318,6 +328,14 @@ func testMissingFileReturnsToItsPlace(t *testing.T, tc *testCatalog) {
 	equal(t, must(tc.Keeps().Files(ctx))(t)[0].Message, again.Message)
 	equal(t, must(tc.ChannelDeletes(ctx, 10))(t), []int32{1})
 	tc.wantState(t, tc.a, 0, o.File, hashedPresent(f))
+
+	// It is lost again, and a restore finds the post of a later upload.
+	ok(t, tc.MarkMissing(ctx, []int32{again.Message}, nil))
+	later := teleplay.Recovered{Upload: posted, Sender: teleplay.Person{ID: 1001}, Hash: o.hashed().Hash}
+	later.File.Segments, later.File.Message = nil, 3
+	must(tc.AddRecovered(ctx, []teleplay.Recovered{later}, 0))(t)
+	equal(t, must(tc.File(ctx, tc.a, f.ID))(t).Message, int32(3))
+	tc.wantPaths(t, tc.a, "Family/Alien.mkv")
 
 	// A member repairs only what the hash proves. The owner also repairs a file from the bot.
 	ok(t, tc.SetShares(ctx, tc.a, family, []teleplay.Share{{CanAdd: true}}))

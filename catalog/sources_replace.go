@@ -108,7 +108,7 @@ func (r replacer) replace(id int32) error {
 	return unlessRefused(t.changeFile(r.user, f, teleplay.FileChange{Name: &old.Name, Folder: &old.Folder}))
 }
 
-// repair gives a missing file the posts of an upload with its content. Its remaining old posts are deleted.
+// repair gives a missing file the posts of an upload with its content. Its remaining old posts are deleted. The caller announces the change.
 func repair(t *tx, id int32, posted teleplay.Upload) (teleplay.File, error) {
 	f, err := scanFile(t.row(selectFileAsOwner+`WHERE f.id = $1`, id))
 	if err != nil {
@@ -130,13 +130,21 @@ func repair(t *tx, id int32, posted teleplay.Upload) (teleplay.File, error) {
 	if err := (filePosts{t}).deleteUnused(remaining); err != nil {
 		return f, err
 	}
-	if err := t.noteUrgent(); err != nil { // a restore would add the new posts as a second file
-		return f, err
-	}
-	if err := t.announce(f.User, "file", "changed", id); err != nil {
-		return f, err
-	}
 	return scanFile(t.row(selectFileAsOwner+`WHERE f.id = $1`, id))
+}
+
+// repairRecovered is for an upload that a restore has found in the channel. If its owner has a missing file with its hash,
+// it was sent again after the backup. That file gets the posts, and so keeps its place and its age. Otherwise the result has no id.
+func repairRecovered(t *tx, owner int32, r teleplay.Recovered) (f teleplay.File, err error) {
+	if r.Hash == "" {
+		return f, nil
+	}
+	err = t.row(`SELECT coalesce(min(id), 0) FROM files`+t.db.dialect.indexedBy("files_missing")+`WHERE missing_at IS NOT NULL AND user_id = $1 AND content_hash = $2 AND deleted_at IS NULL`,
+		owner, r.Hash).Scan(&f.ID)
+	if err != nil || f.ID == 0 {
+		return f, err
+	}
+	return repair(t, f.ID, r.Upload)
 }
 
 func postsOf(u teleplay.Upload) []teleplay.Segment {

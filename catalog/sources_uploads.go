@@ -157,8 +157,20 @@ func (s *sourcedUpload) storeInFoundFile(posted teleplay.Upload) (teleplay.File,
 	if err := s.records().store(s.tx); err != nil {
 		return teleplay.File{}, err
 	}
+	if s.upload.Confirmed {
+		if err := (replacer{s.tx, s.upload.User, s.file.Candidate.File}).decide(s.upload.Replace); err != nil {
+			return teleplay.File{}, err
+		}
+	}
 	if s.repairs() {
-		return repair(s.tx, s.file.Candidate.File, posted)
+		f, err := repair(s.tx, s.file.Candidate.File, posted)
+		if err == nil {
+			err = s.noteUrgent() // without a hash in the backup, a restore would add the new posts as a second file
+		}
+		if err != nil {
+			return f, err
+		}
+		return f, s.announce(f.User, "file", "changed", f.ID)
 	}
 	var posts []int32
 	for _, p := range postsOf(posted) {

@@ -83,11 +83,12 @@ func (d Decision) Result() Result {
 	case d.State == Present && d.Missing:
 		r.State, r.Missing = New, true
 	case d.State == Present:
-		if r.File, r.HasHash = d.File, d.Hash != ""; !d.OfOther {
-			r.Doubt = d.Undecided
-		}
+		r.File, r.HasHash = d.File, d.Hash != ""
 	case d.State == Deleted:
 		r.HasHash = d.Hash != ""
+	}
+	if d.State == Present && !d.OfOther {
+		r.Doubt = d.Undecided
 	}
 	return r
 }

@@ -41,7 +41,7 @@ type Result struct {
 	State State
 	File  int32 // id of the file in the library; 0 unless the state is Present or Changed
 	Stays bool  // true = the state is Changed, but an upload does not replace the file by itself
-	// Doubt says why a Changed file stays, or why a Present one has not replaced its earlier version. A person must decide.
+	// Doubt says why a Changed file stays, or why a Present or Missing one has not replaced its earlier version. A person must decide.
 	Doubt   Doubt
 	Missing bool // true = the state is New because the file's post is gone. An upload puts the file back in its place
 	Moved   bool // true = the file was found by File.MovedFrom

@@ -68,7 +68,7 @@ func (t *task) isUndecided() bool { return t.State == client.Present && t.Doubt 
 
 // wish returns what the server is to do with the earlier version of a file.
 func (r *run) wish(t *task) client.Wish {
-	if !t.isReplaceable() && !t.isUndecided() {
+	if !t.isReplaceable() && t.Doubt == "" {
 		return client.Wish{}
 	}
 	return client.Wish{Replace: !r.KeepBoth, Confirmed: r.Replace || r.KeepBoth}
