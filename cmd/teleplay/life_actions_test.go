@@ -252,7 +252,14 @@ func rate(h *household, a *adult) bool {
 	age, _ := pick(h.random, []int{0, childsLimit, childsLimit + 1, 18})
 	h.say(a, "gives the work of %v the age %d", one, age)
 	h.call(a.token, "PUT", fmt.Sprintf("/api/works/%d/age", one.work), map[string]any{"min_age": age}, nil)
-	for _, f := range where(h.files, func(f *lifeFile) bool { return f.exists && f.work == one.work }) {
+	ofWork := where(h.files, func(f *lifeFile) bool { return f.exists && f.work == one.work })
+	for _, f := range where(h.liveFiles(), func(f *lifeFile) bool { return f.work == 0 && age <= childsLimit }) {
+		// A disc image has its age from a video beside it.
+		if slices.ContainsFunc(ofWork, func(v *lifeFile) bool { return v.video && v.folder == f.folder }) && isDiscImage(f) {
+			f.tooOldSince, f.byHand = 0, true
+		}
+	}
+	for _, f := range ofWork {
 		if age <= childsLimit {
 			f.tooOldSince, f.byHand = 0, true
 		} else if f.doubtful = true; f.video && f.isLive() && f.tooOldSince == 0 {

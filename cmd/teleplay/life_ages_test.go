@@ -37,7 +37,7 @@ func (h *household) forChild(f *lifeFile) verdict {
 	switch inFolders := h.isInChildsFolders(f); {
 	case !h.sees(h.adults[childsParent], f), f.tooOldSince > 0, f.unreadable, !inFolders && !f.nearMild && !f.byHand:
 		return mustNotOpen
-	case !f.doubtful && !isDiscImage(f) && (inFolders || f.described):
+	case !f.doubtful && !isDiscImage(f) && (inFolders && !mayAwaitItsFilm(f) || f.described):
 		return mustOpen
 	}
 	return mayOpen
@@ -60,6 +60,9 @@ func (m *lifeModel) describes(nfo, video *lifeFile) bool {
 }
 
 func isDiscImage(f *lifeFile) bool { return path.Ext(f.name) == ".iso" }
+
+// mayAwaitItsFilm reports whether a file is a trailer that may lie beside an NFO file without its film.
+func mayAwaitItsFilm(f *lifeFile) bool { return f.nearMild && strings.Contains(f.name, "-trailer") }
 
 // concludeAges applies the NFO files and the ages that people have set to the files as they lie now.
 func (m *lifeModel) concludeAges() {

@@ -78,7 +78,10 @@ func (h *household) expect(a *adult, o *original, run lifeUpload) (check func(ou
 		}
 		if isNew && last != nil && o.file != nil {
 			o.file.doubtful, o.file.byHand = o.file.doubtful || last.doubtful, o.file.byHand || last.byHand
-			o.file.corrected, o.file.renamed = last.corrected, last.renamed
+			o.file.corrected = last.corrected
+		}
+		if (isNew || replaces) && last != nil && o.file != nil {
+			o.file.renamed = last.renamed
 		}
 	}, fails
 }
