@@ -22,7 +22,7 @@ type original struct {
 	undecided bool        // the library must keep this version and the last one until a person decides
 	machine   int         // which machine has sent it
 	sentAt    int         // the step
-	forgotten bool        // a restore has taken back what the library knew of its upload
+	forgotten bool        // the library knows less of its upload than the model, for example after a restore
 }
 
 // write puts a content on the disk. The date is old enough for the command to send the file at once.

@@ -56,6 +56,9 @@ func (h *household) expect(a *adult, o *original, run lifeUpload) (check func(ou
 	if len(o.earlier) > 0 {
 		last = o.earlier[len(o.earlier)-1]
 	}
+	if o.file == nil && o.undecided && last != nil && !last.isLive() {
+		o.forgotten = true // there is no doubt about a deleted file, also if it returns from the trash
+	}
 	isNew, certain := o.file == nil, h.isCertain(a, o, last) && (o.file == nil || h.isCertain(a, o, o.file))
 	replaces := isNew && !o.undecided || o.undecided && run.decision == "--replace"
 	sendsAgain := h.isCertain(a, o, o.file) && o.file.missing
