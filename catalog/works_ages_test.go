@@ -190,6 +190,11 @@ func testFilesBeforeTheirFilm(n *childLibrary) {
 	n.add("Kids/Up (2009).nfo=G", "Kids/Up (2009)-trailer.mkv")
 	n.add("Kids/Up (2009).mkv")
 	n.sees(append(seen, "Kids/Up (2009)-trailer.mkv", "Kids/Up (2009).mkv")...)
+
+	// New episodes and extras follow a series that was made home videos, and get its age.
+	n.correct(n.t, works.Correction{NoWork: true}, n.files["Kids/Dark/Season 1/Dark S01E01.mkv"])
+	n.add("Kids/Dark/Season 1/Dark S01E02.mkv", "Kids/Dark/Extras/Gore.mkv")
+	n.sees(append(seen, "Kids/Up (2009)-trailer.mkv", "Kids/Up (2009).mkv")...)
 }
 
 func testDescribedVideos(n *childLibrary) {

@@ -79,7 +79,9 @@ func withCorrections(files []storedFile, automatic []works.Place) []filePlace {
 					c.Season = places[s].Season
 				}
 			}
-			places[i] = c.apply(p, places[siblings[0]].work)
+			if places[i] = c.apply(p, places[siblings[0]].work); c.Role == teleplay.RoleClip {
+				places[i].AgeOf = files[siblings[0]].ID // no work gives it the age of the other episodes
+			}
 			corrected[p.File] = places[i]
 		}
 	}
@@ -109,7 +111,7 @@ func follow(p works.Place, video filePlace) filePlace {
 	case teleplay.RoleArtwork:
 		alone.Role = teleplay.RolePhoto
 	case teleplay.RoleExtra:
-		alone.Role = teleplay.RoleClip
+		alone.Role, alone.AgeOf = teleplay.RoleClip, video.File
 	}
 	return filePlace{Place: alone}
 }
