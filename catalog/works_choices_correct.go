@@ -195,7 +195,7 @@ func (r corrector) store(videos []correctedVideo, chosen []correction, work int3
 	if err := r.keepChoicesOfMerged(videos, work); err != nil {
 		return err
 	}
-	if err := (fileAges{r.t, r.owner}).bring(ids); err != nil {
+	if err := fileAges(r).bring(ids); err != nil {
 		return err
 	}
 	if err := g.mark(r.owner, slices.Compact(slices.Sorted(slices.Values(folders))), `false`, `UPDATE SET started = false`); err != nil {
