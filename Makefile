@@ -35,7 +35,7 @@ GO_TEST = $(GO) test -vet=off -timeout $(TIMEOUT)
 GO_TEST_RACE = $(GO_TEST) -shuffle=on $(RACE_FLAGS) -cpu 1
 export GORACE := clear_shadow_mmap_threshold=67108864 halt_on_error=1 atexit_sleep_ms=0
 # test-go notes in PLAN what each test needs. The other parts take their Go tests from there.
-RUN_TESTS := $(GO) run ./internal/runtests
+RUN_TESTS := $(GO) run ./internal/testkit/runtests
 PLAN := bin/test/plan.json
 ABSENT := ffmpeg ffprobe vips nginx apache2 caddy rclone mpv cvlc curl wget java python3 chromium
 # PASSED copies the output of "go test -v", and fails unless a test has passed and none was skipped.
@@ -99,7 +99,7 @@ demo: ## starts a sample library with a fake Telegram; stop it with ctrl-c
 
 gen: web/node_modules/.package-lock.json ## writes all generated files
 	@cd web && $(NPM) run --silent gen
-	@TELEPLAY_GEN=1 $(GO_TEST) -count=1 -run Generated -v ./internal/config ./internal/filetype | $(PASSED)
+	@TELEPLAY_GEN=1 $(GO_TEST) -count=1 -run Generated -v ./internal/config ./internal/media/filetype | $(PASSED)
 
 web-archive: toolchain web/node_modules/.package-lock.json ## renews web/dist.zip, the built web app for "go install"
 	@cd web && $(NPM) run --silent build
@@ -155,7 +155,7 @@ test-web: bin/test/web.passed
 
 # The file has the time at which the tests began, so that a change during the run counts.
 bin/test/web.passed: web/node_modules/.package-lock.json $(shell find web/src web/scripts web/tsconfig.json web/vite.config.ts) \
-		node/api/openapi.json internal/fingerprint/testdata/vectors.json
+		node/api/openapi.json internal/ingest/fingerprint/testdata/vectors.json
 	@mkdir -p $(@D) && echo "The unit tests have passed with these sources of the web app." >$@.new
 	@cd web && $(NPM) run --silent test
 	@mv $@.new $@

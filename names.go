@@ -5,8 +5,8 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/teleplay/teleplay/internal/filetype"
-	"github.com/teleplay/teleplay/internal/title"
+	"github.com/teleplay/teleplay/internal/media/filetype"
+	"github.com/teleplay/teleplay/internal/works/title"
 )
 
 // Title is what a video's file name says about the video. It is only a guess.

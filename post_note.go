@@ -6,7 +6,7 @@ import (
 	"strings"
 	"unicode/utf16"
 
-	"github.com/teleplay/teleplay/internal/fingerprint"
+	"github.com/teleplay/teleplay/internal/ingest/fingerprint"
 )
 
 // PostNote is what the caption of a file's post says about the file. The bot writes it once, when it

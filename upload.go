@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/fingerprint"
+	"github.com/teleplay/teleplay/internal/ingest/fingerprint"
 )
 
 const (

@@ -14,7 +14,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/catalog/sqlitetest"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 // memoryChannel is a Channel for tests that last for hours of a simulated clock. The tests in cmd/teleplay

@@ -13,8 +13,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/bot"
-	"github.com/teleplay/teleplay/internal/athome"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/keep/athome"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 const (

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/athome"
+	"github.com/teleplay/teleplay/internal/keep/athome"
 )
 
 // Keeper adds, lists and ends what people keep at home; athome.Keeper describes the methods.

@@ -10,7 +10,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/bot"
 	"github.com/teleplay/teleplay/catalog"
-	"github.com/teleplay/teleplay/internal/athome"
+	"github.com/teleplay/teleplay/internal/keep/athome"
 )
 
 // halfPlanner has room for two files, and has fetched the first 10 MB of each file.

@@ -7,7 +7,7 @@ import (
 	"unicode/utf16"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 // If Telegram rejects the format of a reply, the bot sends only the reply's text. If Telegram

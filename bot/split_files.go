@@ -9,7 +9,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest"
-	"github.com/teleplay/teleplay/internal/pieces"
+	"github.com/teleplay/teleplay/internal/ingest/pieces"
 )
 
 // SegmentSets joins and separates the pieces of split files. catalog.SegmentSets describes the methods. The catalog

@@ -10,7 +10,7 @@ import (
 	"testing/synctest"
 
 	"github.com/teleplay/teleplay/cache"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 // diskUsage returns the total size and the number of the chunk files in dir.

@@ -15,7 +15,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 const read, filled, kept = teleplay.ClassRead, teleplay.ClassFilled, teleplay.ClassKept

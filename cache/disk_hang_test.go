@@ -13,7 +13,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // Some tests in this file simulate a disk that hangs: they replace a file of the disk cache by a

@@ -8,7 +8,7 @@ import (
 	"testing/synctest"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 // TestMostReadChunksBecomePopular fills the memory for popular chunks. A chunk that is read more

@@ -5,7 +5,7 @@ import (
 	"testing/synctest"
 
 	"github.com/teleplay/teleplay/cache"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 // TestScanResistance: at least three quarters of the most read chunks must stay in the memory cache

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/pieces"
+	"github.com/teleplay/teleplay/internal/ingest/pieces"
 )
 
 func TestBotFolders(t *testing.T) {

@@ -15,7 +15,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/catalog/sqlitetest"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 	_ "modernc.org/sqlite"
 )
 

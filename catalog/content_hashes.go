@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/fingerprint"
+	"github.com/teleplay/teleplay/internal/ingest/fingerprint"
 )
 
 // storeParts adds the parts of an unfinished upload. A part that was sent again replaces the earlier one.

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/filetype"
+	"github.com/teleplay/teleplay/internal/media/filetype"
 )
 
 // AddDetected stores what the bytes of a file say about it: its length if that is unknown, its

@@ -9,7 +9,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
-	"github.com/teleplay/teleplay/internal/athome"
+	"github.com/teleplay/teleplay/internal/keep/athome"
 )
 
 // testIsolation calls the methods of the catalog that take a user and the id of an object, such as

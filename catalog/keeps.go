@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/athome"
+	"github.com/teleplay/teleplay/internal/keep/athome"
 )
 
 // maxKeeps is how many keeps one user can have.

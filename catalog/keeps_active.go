@@ -6,7 +6,7 @@ import (
 	"sync/atomic"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/athome"
+	"github.com/teleplay/teleplay/internal/keep/athome"
 )
 
 // maxKeptFiles is how many files of a folder are kept at most, because they are all in memory.

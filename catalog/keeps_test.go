@@ -9,7 +9,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
-	"github.com/teleplay/teleplay/internal/athome"
+	"github.com/teleplay/teleplay/internal/keep/athome"
 )
 
 func (tc *testCatalog) keep(t *testing.T, user int32, target athome.Target) athome.Keep {

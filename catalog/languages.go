@@ -4,7 +4,7 @@ import (
 	"context"
 	"strings"
 
-	"github.com/teleplay/teleplay/internal/playback"
+	"github.com/teleplay/teleplay/internal/media/playback"
 )
 
 // Languages is the part of the catalog that knows which languages each person prefers.

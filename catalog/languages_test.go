@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/playback"
+	"github.com/teleplay/teleplay/internal/media/playback"
 )
 
 func testLanguages(t *testing.T, tc *testCatalog) {

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/lookup"
+	"github.com/teleplay/teleplay/internal/works/lookup"
 )
 
 // Lookups is the part of the catalog that knows which works may be looked up at a provider, and which matches

@@ -9,10 +9,10 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
-	"github.com/teleplay/teleplay/internal/details"
-	"github.com/teleplay/teleplay/internal/lookup"
-	"github.com/teleplay/teleplay/internal/lookup/lookuptest"
 	"github.com/teleplay/teleplay/internal/works"
+	"github.com/teleplay/teleplay/internal/works/details"
+	"github.com/teleplay/teleplay/internal/works/lookup"
+	"github.com/teleplay/teleplay/internal/works/lookup/lookuptest"
 )
 
 var lookupsOn = lookup.Settings{Enabled: true, Key: lookuptest.Key, Language: "en", Country: "US"}

@@ -8,7 +8,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/paths"
+	"github.com/teleplay/teleplay/internal/apps/paths"
 )
 
 // Paths is the part of the catalog that shows what a user sees as a file system. A path is a list of the names

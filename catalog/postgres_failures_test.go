@@ -15,8 +15,8 @@ import (
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/catalog/lease"
 	"github.com/teleplay/teleplay/catalog/pgtest"
-	"github.com/teleplay/teleplay/internal/needs"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // unavailable reports whether err is the catalog's error for a database that cannot be used. This

@@ -14,8 +14,8 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/catalog/pgtest"
-	"github.com/teleplay/teleplay/internal/needs"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // testEpochs checks that each leader gets a higher epoch (the number of its term) than all earlier

@@ -8,7 +8,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // ignoreParameters makes PgBouncer ignore the connection parameters that TelePlay sends, instead of

@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/details"
+	"github.com/teleplay/teleplay/internal/works/details"
 )
 
 // A profile has an id from the same range as users, and a row in the table users that no list of people shows.

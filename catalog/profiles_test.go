@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/athome"
-	"github.com/teleplay/teleplay/internal/playback"
+	"github.com/teleplay/teleplay/internal/keep/athome"
+	"github.com/teleplay/teleplay/internal/media/playback"
 )
 
 func (tc *testCatalog) profile(t *testing.T, user int32, maxAge *int, folders ...int32) int32 {

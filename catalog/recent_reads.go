@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/paths"
+	"github.com/teleplay/teleplay/internal/apps/paths"
 )
 
 const (

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/pieces"
+	"github.com/teleplay/teleplay/internal/ingest/pieces"
 )
 
 // SegmentSets joins the pieces of a split file, such as "Film.mkv.001", into one file with segments, and separates

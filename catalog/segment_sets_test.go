@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/pieces"
+	"github.com/teleplay/teleplay/internal/ingest/pieces"
 )
 
 // sentPiece describes a file that user a has sent to the bot. n is its message, its post and its document.

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/sources"
+	"github.com/teleplay/teleplay/internal/ingest/sources"
 )
 
 // maxSource is the length in bytes of the longest source that an upload may have. Linux has this limit for paths.

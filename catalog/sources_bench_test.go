@@ -7,7 +7,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
-	"github.com/teleplay/teleplay/internal/sources"
+	"github.com/teleplay/teleplay/internal/ingest/sources"
 )
 
 // BenchmarkSources checks 500 files in 500 folders, half of which are new. It compares a library of 100,000

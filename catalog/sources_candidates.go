@@ -8,7 +8,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/sources"
+	"github.com/teleplay/teleplay/internal/ingest/sources"
 )
 
 // findBySource adds the candidates that the user has sent from the files' sources.

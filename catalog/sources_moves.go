@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/sources"
+	"github.com/teleplay/teleplay/internal/ingest/sources"
 )
 
 // mover lets the library follow when a client has renamed or moved an original. The record always gets the new source.

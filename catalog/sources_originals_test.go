@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/athome"
-	"github.com/teleplay/teleplay/internal/fingerprint"
-	"github.com/teleplay/teleplay/internal/sources"
+	"github.com/teleplay/teleplay/internal/ingest/fingerprint"
+	"github.com/teleplay/teleplay/internal/ingest/sources"
+	"github.com/teleplay/teleplay/internal/keep/athome"
 )
 
 // original is a file on a client that tells its login, its dates and its paths.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/teleplay/teleplay/internal/sources"
+	"github.com/teleplay/teleplay/internal/ingest/sources"
 )
 
 // sourceRecords are changes of the tables source_folders and sources.

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/sources"
+	"github.com/teleplay/teleplay/internal/ingest/sources"
 )
 
 // openDoubts is the end of a query for the doubts d that a person can still decide: the earlier version o is in the

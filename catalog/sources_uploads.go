@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/fingerprint"
-	"github.com/teleplay/teleplay/internal/sources"
+	"github.com/teleplay/teleplay/internal/ingest/fingerprint"
+	"github.com/teleplay/teleplay/internal/ingest/sources"
 )
 
 // sourceOf returns the source of a new upload. For an upload that has a fingerprint and no source, that is its name.

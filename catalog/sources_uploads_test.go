@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/athome"
-	"github.com/teleplay/teleplay/internal/sources"
+	"github.com/teleplay/teleplay/internal/ingest/sources"
+	"github.com/teleplay/teleplay/internal/keep/athome"
 )
 
 func uploadOf(user, folder int32, f sources.File) teleplay.ResumableUpload {

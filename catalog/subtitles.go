@@ -11,7 +11,7 @@ import (
 	"unicode"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/filetype"
+	"github.com/teleplay/teleplay/internal/media/filetype"
 	"github.com/teleplay/teleplay/internal/works"
 )
 

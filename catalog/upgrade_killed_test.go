@@ -6,8 +6,8 @@ import (
 
 	"github.com/pressly/goose/v3"
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/needs"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // TestSQLiteUpgradeKilled does not run with the race detector, because SQLite would then need too

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/details"
-	"github.com/teleplay/teleplay/internal/lookup"
-	"github.com/teleplay/teleplay/internal/lookup/lookuptest"
+	"github.com/teleplay/teleplay/internal/works/details"
+	"github.com/teleplay/teleplay/internal/works/lookup"
+	"github.com/teleplay/teleplay/internal/works/lookup/lookuptest"
 )
 
 func testChildWaitsForNFO(t *testing.T, tc *testCatalog) {

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/details"
+	"github.com/teleplay/teleplay/internal/works/details"
 )
 
 // Works come and go with the names of their files, so each file has a minimum age of its own. It is at least that of

@@ -9,10 +9,10 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/details"
-	"github.com/teleplay/teleplay/internal/lookup"
-	"github.com/teleplay/teleplay/internal/lookup/lookuptest"
 	"github.com/teleplay/teleplay/internal/works"
+	"github.com/teleplay/teleplay/internal/works/details"
+	"github.com/teleplay/teleplay/internal/works/lookup"
+	"github.com/teleplay/teleplay/internal/works/lookup/lookuptest"
 )
 
 // childLibrary is a library of user a, whose child has the folder Kids and the age limit 8.

@@ -9,10 +9,10 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
-	"github.com/teleplay/teleplay/internal/lookup"
-	"github.com/teleplay/teleplay/internal/lookup/lookuptest"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/internal/works"
+	"github.com/teleplay/teleplay/internal/works/lookup"
+	"github.com/teleplay/teleplay/internal/works/lookup/lookuptest"
 )
 
 func TestAgesOfFiles(t *testing.T) {

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/details"
 	"github.com/teleplay/teleplay/internal/works"
+	"github.com/teleplay/teleplay/internal/works/details"
 )
 
 // WorkDetails is the part of the catalog that has the texts, ages and pictures of works.

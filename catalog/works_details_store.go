@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/details"
 	"github.com/teleplay/teleplay/internal/works"
+	"github.com/teleplay/teleplay/internal/works/details"
 )
 
 // shownWork has the columns of the table works that details change.

@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/details"
-	"github.com/teleplay/teleplay/internal/lookup"
 	"github.com/teleplay/teleplay/internal/works"
+	"github.com/teleplay/teleplay/internal/works/details"
+	"github.com/teleplay/teleplay/internal/works/lookup"
 )
 
 func TestWorkDetails(t *testing.T) {

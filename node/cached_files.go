@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/seekable"
+	"github.com/teleplay/teleplay/internal/media/seekable"
 )
 
 // Cached returns a seekable file that has only the chunks in the caches of this node's site. A read of another

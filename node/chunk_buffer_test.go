@@ -10,7 +10,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache/sum"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 var _ teleplay.Sink = (*chunkBuffer)(nil)

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/seekable"
+	"github.com/teleplay/teleplay/internal/media/seekable"
 	"github.com/teleplay/teleplay/node/media"
 )
 

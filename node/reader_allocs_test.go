@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 // oneFilmSource is a source that delivers only the chunks of one film. Requests for other films

@@ -16,7 +16,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/node"
 )
 

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/seekable"
+	"github.com/teleplay/teleplay/internal/media/seekable"
 )
 
 // Background returns a seekable file that reads whole chunks through the cache, less urgently than

@@ -13,7 +13,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/seekable"
+	"github.com/teleplay/teleplay/internal/media/seekable"
 )
 
 // segmented returns a file whose segments have these sizes and the message ids from first on.

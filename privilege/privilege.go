@@ -1,5 +1,5 @@
 // Package privilege skips tests that need a right which the current user does not have, for example
-// the right to mount a file system. TelePlay's own tests use it through internal/needs.
+// the right to mount a file system. TelePlay's own tests use it through internal/testkit/needs.
 package privilege
 
 import (

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/ring"
 )
 

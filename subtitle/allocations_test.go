@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 // All allocations of a conversion together, also those that are garbage at once, have a limit.

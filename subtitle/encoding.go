@@ -6,7 +6,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/teleplay/teleplay/internal/charset"
+	"github.com/teleplay/teleplay/internal/media/charset"
 )
 
 // decode returns the text of a file in this language; "" = the language is unknown.

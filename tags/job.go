@@ -9,7 +9,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest"
-	"github.com/teleplay/teleplay/internal/seekable"
+	"github.com/teleplay/teleplay/internal/media/seekable"
 )
 
 // Source downloads parts of chunks; telegram.Pool implements it.

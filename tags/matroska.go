@@ -4,7 +4,7 @@ import (
 	"io"
 	"strings"
 
-	"github.com/teleplay/teleplay/internal/container"
+	"github.com/teleplay/teleplay/internal/media/container"
 )
 
 const (

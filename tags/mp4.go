@@ -5,7 +5,7 @@ import (
 	"io"
 	"strconv"
 
-	"github.com/teleplay/teleplay/internal/container"
+	"github.com/teleplay/teleplay/internal/media/container"
 )
 
 // readMP4 reads the tags that iTunes has introduced. Each has a box "data" for each of its values.

@@ -8,7 +8,7 @@ import (
 
 	"golang.org/x/text/encoding/charmap"
 
-	"github.com/teleplay/teleplay/internal/charset"
+	"github.com/teleplay/teleplay/internal/media/charset"
 )
 
 // misread matches what becomes of another script, or of UTF-8, when a program converts it from Latin-1 to Unicode.

@@ -19,8 +19,8 @@ import (
 	"golang.org/x/text/encoding/htmlindex"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/facts"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/node/media"
 	"github.com/teleplay/teleplay/thumbnail"
 )

@@ -17,7 +17,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 func read(data []byte, kind teleplay.FileKind) teleplay.FileTags {

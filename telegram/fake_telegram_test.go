@@ -15,7 +15,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 	"github.com/teleplay/teleplay/telegram"
 	"github.com/teleplay/teleplay/telegram/fake"
 )

@@ -11,7 +11,7 @@ import (
 	"github.com/gotd/td/crypto"
 	"github.com/gotd/td/proto"
 
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 // TestDownloadAllocatesOneCopy: on its way from the connection to the Sink, a downloaded part needs

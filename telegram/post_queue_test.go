@@ -9,7 +9,7 @@ import (
 
 	"github.com/gotd/td/tgerr"
 
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 func postResult(err error) func() error { return func() error { return err } }

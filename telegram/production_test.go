@@ -18,8 +18,8 @@ import (
 	"github.com/gotd/td/telegram/dcs"
 	"github.com/gotd/td/transport"
 
-	"github.com/teleplay/teleplay/internal/needs"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 	"github.com/teleplay/teleplay/telegram"
 )
 

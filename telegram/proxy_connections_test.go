@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 	"github.com/teleplay/teleplay/telegram"
 	"github.com/teleplay/teleplay/telegram/fake"
 )

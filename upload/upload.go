@@ -1,7 +1,7 @@
 // Package upload passes files that clients send to the node on to the storage channel, and adds them to
 // the library.
 //
-// It takes the pieces of a file one after the other. The program itself uses internal/receiver, which does the work.
+// It takes the pieces of a file one after the other. The program itself uses internal/ingest/receiver, which does the work.
 package upload
 
 import (
@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/receiver"
+	"github.com/teleplay/teleplay/internal/ingest/receiver"
 )
 
 // Channel is the storage channel; telegram.MainBot implements it.

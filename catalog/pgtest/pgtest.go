@@ -15,7 +15,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 // serverScript runs a PostgreSQL server for tests in the directory $2. $1 is the directory of

@@ -13,8 +13,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 // pause stops a node for 0.7 s, and begins the function during.

@@ -15,8 +15,8 @@ import (
 
 	"github.com/teleplay/teleplay/freeport"
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/needs"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // backupFixture is a node with three people, for the tests of backups. Like a node after the guided set-up, it has

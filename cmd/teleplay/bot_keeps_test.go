@@ -4,7 +4,7 @@ import (
 	"net/http"
 	"testing"
 
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // A person keeps a film with the bot's button, and the node fetches it. Removing the person ends the keep.

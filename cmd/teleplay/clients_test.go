@@ -15,8 +15,8 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/teleplay/teleplay/internal/needs"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // playerFixture is a fixture with three films for players and download programs.

@@ -14,8 +14,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/needs"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // chaosTest is a cluster whose users seek in films while the test kills nodes, freezes them and

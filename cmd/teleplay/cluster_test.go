@@ -17,8 +17,8 @@ import (
 
 	"github.com/teleplay/teleplay/catalog/pgtest"
 	"github.com/teleplay/teleplay/freeport"
-	"github.com/teleplay/teleplay/internal/needs"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 const testClusterSecret = "a secret of at least thirty-two bytes"

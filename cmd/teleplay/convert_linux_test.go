@@ -15,10 +15,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/clips"
-	"github.com/teleplay/teleplay/internal/convert"
-	"github.com/teleplay/teleplay/internal/needs"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/media/convert"
+	"github.com/teleplay/teleplay/internal/testkit/clips"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // runsOf returns the ids of the processes in which a node makes segments.

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/teleplay/teleplay/internal/clips"
+	"github.com/teleplay/teleplay/internal/testkit/clips"
 )
 
 func TestPlayersPlayMPEGTSSegments(t *testing.T) {

@@ -19,7 +19,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/filetype"
+	"github.com/teleplay/teleplay/internal/media/filetype"
 )
 
 // sampleFiles are the files of the demo's library, in the folders that media servers expect. Programs have drawn all

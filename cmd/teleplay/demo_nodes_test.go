@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/freeport"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // TestDemoWithThreeNodes checks that the three nodes of a demo share a library and notice when one

@@ -18,8 +18,8 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/freeport"
-	"github.com/teleplay/teleplay/internal/needs"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 	"github.com/teleplay/teleplay/web"
 )
 

@@ -12,8 +12,8 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/catalog/pgtest"
-	"github.com/teleplay/teleplay/internal/needs"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // mountSmallDisk mounts a file system and returns its directory. The parameter bytes is its size,

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/teleplay/teleplay/internal/ffmpeg"
+	"github.com/teleplay/teleplay/internal/media/ffmpeg"
 )
 
 // checkFFmpeg reports what this node can convert. A node works without ffmpeg, so only a wrong FFMPEG_PATH is a fault.

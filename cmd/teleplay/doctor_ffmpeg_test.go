@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 func TestDoctorReportsFFmpeg(t *testing.T) {

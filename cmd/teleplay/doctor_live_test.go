@@ -11,9 +11,9 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/internal/server"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // newLiveFixture returns a running node with one file.

@@ -19,9 +19,9 @@ import (
 	"github.com/teleplay/teleplay/catalog/pgtest"
 	"github.com/teleplay/teleplay/freeport"
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/needs"
 	"github.com/teleplay/teleplay/internal/server"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 	api "github.com/teleplay/teleplay/node/api"
 )
 

@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/teleplay/teleplay/internal/needs"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // checkResume writes the first 3,000,001 bytes of each film to a file and lets a download program

@@ -9,8 +9,8 @@ import (
 
 	api "github.com/teleplay/teleplay/node/api"
 
-	"github.com/teleplay/teleplay/internal/needs"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // TestDrainLeader asks the other node to stop the leader. The other node must take over the lead

@@ -15,7 +15,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // TestServeHTTPS checks that a node with a certificate uses HTTPS on the port of its web app.

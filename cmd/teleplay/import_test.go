@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/freeport"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // oldFileSizes has the size of each file in the old library, in bytes. The key is the id of the

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 func TestJellyfinAppsFindANode(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/jellyfin"
+	"github.com/teleplay/teleplay/internal/apps/jellyfin"
 )
 
 // These stand for a model if a route has none.

@@ -24,7 +24,7 @@ import (
 
 	"github.com/fasthttp/websocket"
 
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // testMpvShim lets jellyfin-mpv-shim play from the second minute on, and then opens the film in the web app.

@@ -17,8 +17,8 @@ import (
 	"testing/fstest"
 
 	"github.com/teleplay/teleplay/freeport"
-	"github.com/teleplay/teleplay/internal/convert"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/media/convert"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // TestJellyfin uses /jellyfin with Jellyfin's own programs, and with the calls of its apps for televisions. The

@@ -11,7 +11,7 @@ import (
 
 	"github.com/teleplay/teleplay/freeport"
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // journeyName is the name of the only test with real processes that "make test" runs.

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/freeport"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // homeSite is a leader, and followers that have only the cluster secret. Each node has a disk cache.

@@ -7,8 +7,8 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/teleplay/teleplay/internal/needs"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // TestKeptSeasonPlaysWithoutTelegram lets a member of a shared folder keep a season that needs the disks of two

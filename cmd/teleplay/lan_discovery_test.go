@@ -11,7 +11,7 @@ import (
 
 	"github.com/miekg/dns"
 	"github.com/teleplay/teleplay/freeport"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // TestLANDiscovery checks that a node in the same local network needs only the cluster secret, and

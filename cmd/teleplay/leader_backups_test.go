@@ -12,7 +12,7 @@ import (
 
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/server"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 type backupView struct {

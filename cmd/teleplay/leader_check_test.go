@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // recordLeaders makes the database record from now on which node leads in each epoch, and which

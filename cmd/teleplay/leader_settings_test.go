@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/freeport"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // TestLeaderChangesSettings restarts the leader with other settings while a film plays at another

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/backup"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 // TestLifeOfAHousehold lets two adults and a child use a whole node at random, and checks each of lifePromises after

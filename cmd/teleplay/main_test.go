@@ -21,8 +21,8 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"github.com/teleplay/teleplay/internal/needs"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // asProgram is the name of an environment variable that makes the test binary run as teleplay. So

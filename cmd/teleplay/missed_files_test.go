@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // waitAnswered waits until the bot has confirmed the file of this size, and checks that its sender has it once.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 // inNamespace is the name of an environment variable. It is set in a test process that runs in its

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/freeport"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // TestPersonJoinsAndIsRemoved lets a stranger ask the bot for access. The administrator allows the

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/receiver"
+	"github.com/teleplay/teleplay/internal/ingest/receiver"
 )
 
 // turnedPhoto returns a JPEG of 800 × 400 pixels with the orientation 6, taken on 14 July 2019. Zeros make it as large as a phone's photo.

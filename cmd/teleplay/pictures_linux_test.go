@@ -11,9 +11,9 @@ import (
 	"regexp"
 	"testing"
 
-	"github.com/teleplay/teleplay/internal/clips"
-	"github.com/teleplay/teleplay/internal/needs"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/clips"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // The leader has no vips either.

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/catalog/pgtest"
-	"github.com/teleplay/teleplay/internal/needs"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // TestDatabaseCrash stops PostgreSQL while 50 clients play a film. No stream may fail, and the film

@@ -10,7 +10,7 @@ import (
 
 	"github.com/teleplay/teleplay/catalog/pgtest"
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 func wantText(t *testing.T, got string, parts ...string) {

@@ -9,7 +9,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // TestRestartServesFromDisk checks that a node that was killed plays a film from its disk cache,

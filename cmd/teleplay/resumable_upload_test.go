@@ -11,7 +11,7 @@ import (
 	"strconv"
 	"testing"
 
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // request sends a request of the first person, and returns the response with its body. A node that does

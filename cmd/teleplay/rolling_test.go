@@ -11,8 +11,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/needs"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // TestRollingRestart restarts the two nodes of a cluster one after the other while a film plays.

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // TestSecondInstallationHasItsOwnPosts: a trial with the same bot and channel runs now and then.

@@ -15,8 +15,8 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/freeport"
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/needs"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // segmentedFilm is a file on the disk that is uploaded in segments.

@@ -13,7 +13,7 @@ import (
 	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/cmd/teleplay/setup"
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // otherKey returns a key with another secret, and with a channel whose id differs by this number.

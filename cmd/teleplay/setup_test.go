@@ -17,7 +17,7 @@ import (
 	"github.com/teleplay/teleplay/freeport"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/server"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 func writeTestFile(t *testing.T, path, text string) {

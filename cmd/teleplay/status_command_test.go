@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/freeport"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 	api "github.com/teleplay/teleplay/node/api"
 )
 

@@ -9,7 +9,7 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"github.com/teleplay/teleplay/internal/convert"
+	"github.com/teleplay/teleplay/internal/media/convert"
 	"github.com/teleplay/teleplay/internal/server"
 	api "github.com/teleplay/teleplay/node/api"
 )

@@ -14,7 +14,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/freeport"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 // fixture is a fake Telegram, a node that uses it, and a user who is logged in to the node.

@@ -16,7 +16,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/freeport"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // Both programs get the URL, the Host header, the token, the file, and further options as JSON. They print the URL

@@ -13,8 +13,8 @@ import (
 
 	"github.com/teleplay/teleplay/catalog/pgtest"
 	"github.com/teleplay/teleplay/freeport"
-	"github.com/teleplay/teleplay/internal/needs"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // testUpgradeOfACluster runs a node of the released version and a node of the current version in

@@ -15,8 +15,8 @@ import (
 
 	"github.com/teleplay/teleplay/catalog/pgtest"
 	"github.com/teleplay/teleplay/freeport"
-	"github.com/teleplay/teleplay/internal/needs"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // testUpgradeOfData checks that the current version finds everything that a user has stored with

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 // TestUploadsWithTheReleaseWithoutHashes mixes the command and the node of the last release that stored no hashes with today's.

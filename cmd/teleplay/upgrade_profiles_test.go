@@ -5,7 +5,7 @@ import (
 	"net/http"
 	"strings"
 
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // statusOf returns the HTTP status of a request. The access token may be empty.

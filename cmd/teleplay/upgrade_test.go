@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/freeport"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 // release is a released version of the program. Its users upgrade to the current version, one node after the other.

@@ -13,8 +13,8 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/teleplay/teleplay/internal/needs"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // badRelay is a network that flips bits in both directions, also in headers, cuts connections, and repeats requests.

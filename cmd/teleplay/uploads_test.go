@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // postsAfter returns the path of the control API that lists the next posts of the storage channel.

@@ -8,7 +8,7 @@ import (
 	"sync"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/limits"
+	"github.com/teleplay/teleplay/internal/access/limits"
 )
 
 // Accounts reads and changes what the catalog stores about access. Only the leader has it.

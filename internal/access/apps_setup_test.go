@@ -13,7 +13,7 @@ import (
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/catalog/sqlitetest"
 	"github.com/teleplay/teleplay/internal/access"
-	"github.com/teleplay/teleplay/internal/limits"
+	"github.com/teleplay/teleplay/internal/access/limits"
 )
 
 const home = "203.0.113.7"

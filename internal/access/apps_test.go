@@ -10,8 +10,8 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
-	"github.com/teleplay/teleplay/internal/limits"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/access/limits"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 func TestQuickConnect(t *testing.T) {

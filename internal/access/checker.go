@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/limits"
+	"github.com/teleplay/teleplay/internal/access/limits"
 )
 
 // Options configure the Checker of one node. Only BotToken, NoBareCodes and EndedSessionsFile may be missing.

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 // TestDataDirOfAnotherUser checks that a node uses a data directory that it can write to, even if it

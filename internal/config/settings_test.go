@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/freeport"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 const testClusterSecret, testSecret = "a secret of at least thirty-two bytes", "0123456789abcdef0123456789abcdef"

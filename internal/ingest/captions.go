@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/title"
+	"github.com/teleplay/teleplay/internal/works/title"
 )
 
 // Telegram cuts a file name after about 60 characters, also within a word. A name of at least minCutName

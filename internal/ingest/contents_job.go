@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/facts"
-	"github.com/teleplay/teleplay/internal/filetype"
-	"github.com/teleplay/teleplay/internal/seekable"
+	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/media/filetype"
+	"github.com/teleplay/teleplay/internal/media/seekable"
 	"github.com/teleplay/teleplay/node/media"
 )
 

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/seekable"
+	"github.com/teleplay/teleplay/internal/media/seekable"
 )
 
 // ClipDates finds out when a phone or a camera has recorded a video. It downloads nothing of other videos.

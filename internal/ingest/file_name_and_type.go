@@ -10,8 +10,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/filetype"
-	"github.com/teleplay/teleplay/internal/pieces"
+	"github.com/teleplay/teleplay/internal/ingest/pieces"
+	"github.com/teleplay/teleplay/internal/media/filetype"
 	"github.com/teleplay/teleplay/thumbnail"
 )
 

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/clips"
 	"github.com/teleplay/teleplay/internal/ingest"
+	"github.com/teleplay/teleplay/internal/testkit/clips"
 )
 
 // In each row, a file with the first name and the caption gets the last name.

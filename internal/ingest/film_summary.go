@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/facts"
-	"github.com/teleplay/teleplay/internal/playback"
+	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/media/playback"
 )
 
 // maxLanguages is how many languages lists have for one film.

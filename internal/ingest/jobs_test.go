@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/facts"
 	"github.com/teleplay/teleplay/internal/ingest"
-	"github.com/teleplay/teleplay/internal/seekable"
+	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/media/seekable"
 )
 
 func box(kind string, parts ...[]byte) []byte {

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/filetype"
-	"github.com/teleplay/teleplay/internal/seekable"
+	"github.com/teleplay/teleplay/internal/media/filetype"
+	"github.com/teleplay/teleplay/internal/media/seekable"
 	"github.com/teleplay/teleplay/thumbnail"
 )
 

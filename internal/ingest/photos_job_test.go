@@ -17,7 +17,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest"
-	"github.com/teleplay/teleplay/internal/seekable"
+	"github.com/teleplay/teleplay/internal/media/seekable"
 )
 
 // photoLibrary has files with contents, and no thumbnails from Telegram. It notes each whole download.

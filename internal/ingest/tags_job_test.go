@@ -8,7 +8,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest"
-	"github.com/teleplay/teleplay/internal/seekable"
+	"github.com/teleplay/teleplay/internal/media/seekable"
 )
 
 // Songs that version 1 has read get their tags and lengths, those in rarer formats when a node has ffprobe.

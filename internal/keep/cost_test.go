@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/inventory"
+	"github.com/teleplay/teleplay/internal/keep/inventory"
 )
 
 func TestTerabytesCostNothingWhileIdleAndLittleAfterAChange(t *testing.T) {

@@ -9,8 +9,8 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
-	"github.com/teleplay/teleplay/internal/inventory"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/keep/inventory"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 func (s *simulation) currentLimit() Limit {

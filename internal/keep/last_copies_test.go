@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/inventory"
+	"github.com/teleplay/teleplay/internal/keep/inventory"
 )
 
 // lossyChannel is a simulation whose channel loses posts.

@@ -20,7 +20,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/inventory"
+	"github.com/teleplay/teleplay/internal/keep/inventory"
 )
 
 // passInterval is the time between two passes, in which the planner looks at what has changed. It starts the

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/inventory"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/keep/inventory"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 // TestASiteSettlesAfterRandomEvents checks that each file ends up whole or has a problem that says why not, that

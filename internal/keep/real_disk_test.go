@@ -10,9 +10,9 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/cache/sum"
-	"github.com/teleplay/teleplay/internal/inventory"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/keep/inventory"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 // TestThePlannerAgreesWithARealDisk checks what the simulated disks assume: the units of the room, what is

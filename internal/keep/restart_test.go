@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/inventory"
+	"github.com/teleplay/teleplay/internal/keep/inventory"
 )
 
 func TestARestartOfAllNodesInAnyOrderCausesNoDownloads(t *testing.T) {

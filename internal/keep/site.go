@@ -10,7 +10,7 @@ import (
 	"github.com/bits-and-blooms/bitset"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/inventory"
+	"github.com/teleplay/teleplay/internal/keep/inventory"
 )
 
 const (

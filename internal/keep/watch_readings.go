@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/filetype"
+	"github.com/teleplay/teleplay/internal/media/filetype"
 	"github.com/teleplay/teleplay/internal/sleep"
 )
 

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/inventory"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/keep/inventory"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 // stretchOf returns the MiB of a file from one number to before another.

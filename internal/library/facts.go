@@ -5,7 +5,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
-	"github.com/teleplay/teleplay/internal/facts"
+	"github.com/teleplay/teleplay/internal/media/facts"
 )
 
 // Facts returns what a film that the viewer may open contains. It reads them from the film if the ingest

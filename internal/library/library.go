@@ -12,11 +12,11 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
-	"github.com/teleplay/teleplay/internal/facts"
+	"github.com/teleplay/teleplay/internal/access/limits"
+	"github.com/teleplay/teleplay/internal/ingest/readback"
+	"github.com/teleplay/teleplay/internal/ingest/sources"
 	"github.com/teleplay/teleplay/internal/keep"
-	"github.com/teleplay/teleplay/internal/limits"
-	"github.com/teleplay/teleplay/internal/readback"
-	"github.com/teleplay/teleplay/internal/sources"
+	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/node/media"
 )
 

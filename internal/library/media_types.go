@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/filetype"
+	"github.com/teleplay/teleplay/internal/media/filetype"
 )
 
 // OctetStream is the MIME type of files that browsers must only download.

@@ -3,7 +3,7 @@ package library
 import (
 	"context"
 
-	"github.com/teleplay/teleplay/internal/paths"
+	"github.com/teleplay/teleplay/internal/apps/paths"
 )
 
 // Paths shows what a user sees as a file system; catalog.Paths implements it.

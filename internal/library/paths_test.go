@@ -7,8 +7,8 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"github.com/teleplay/teleplay/internal/needs"
-	"github.com/teleplay/teleplay/internal/paths"
+	"github.com/teleplay/teleplay/internal/apps/paths"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 // slowPaths lists a folder when done is closed.

@@ -6,8 +6,8 @@ import (
 	"errors"
 
 	"github.com/teleplay/teleplay/internal/access"
-	"github.com/teleplay/teleplay/internal/facts"
-	"github.com/teleplay/teleplay/internal/playback"
+	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/media/playback"
 )
 
 // Preferred is the number of a track that the viewer's languages choose.

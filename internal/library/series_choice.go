@@ -6,7 +6,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
-	"github.com/teleplay/teleplay/internal/playback"
+	"github.com/teleplay/teleplay/internal/media/playback"
 )
 
 // TrackChange has the tracks that a person chooses for an episode. nil and 0 leave a choice as it is.

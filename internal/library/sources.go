@@ -4,8 +4,8 @@ import (
 	"context"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/readback"
-	"github.com/teleplay/teleplay/internal/sources"
+	"github.com/teleplay/teleplay/internal/ingest/readback"
+	"github.com/teleplay/teleplay/internal/ingest/sources"
 )
 
 // CheckUploads returns what the library has of each of these files, whose sources are below a folder.

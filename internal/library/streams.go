@@ -9,9 +9,9 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/access/limits"
 	"github.com/teleplay/teleplay/internal/keep"
-	"github.com/teleplay/teleplay/internal/limits"
-	"github.com/teleplay/teleplay/internal/seekable"
+	"github.com/teleplay/teleplay/internal/media/seekable"
 	"github.com/teleplay/teleplay/node/media"
 )
 

@@ -6,7 +6,7 @@ import (
 	"sync"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/embedded"
+	"github.com/teleplay/teleplay/internal/media/embedded"
 )
 
 const (

@@ -5,7 +5,7 @@ import (
 	"io"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/receiver"
+	"github.com/teleplay/teleplay/internal/ingest/receiver"
 )
 
 // Receiver takes the bytes of uploads; see receiver.Receiver.

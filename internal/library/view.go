@@ -6,7 +6,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
-	"github.com/teleplay/teleplay/internal/athome"
+	"github.com/teleplay/teleplay/internal/keep/athome"
 )
 
 // View is what a viewer who is logged in may list. Its methods return teleplay.ErrNotFound both for an

@@ -15,7 +15,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/inventory"
+	"github.com/teleplay/teleplay/internal/keep/inventory"
 	"github.com/teleplay/teleplay/node"
 	api "github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/node/peer"

@@ -14,10 +14,10 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/convert"
-	"github.com/teleplay/teleplay/internal/ffmpeg"
 	"github.com/teleplay/teleplay/internal/keep"
-	"github.com/teleplay/teleplay/internal/seekable"
+	"github.com/teleplay/teleplay/internal/media/convert"
+	"github.com/teleplay/teleplay/internal/media/ffmpeg"
+	"github.com/teleplay/teleplay/internal/media/seekable"
 	"github.com/teleplay/teleplay/node"
 	"github.com/teleplay/teleplay/ring"
 )

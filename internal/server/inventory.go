@@ -7,7 +7,7 @@ import (
 
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/inventory"
+	"github.com/teleplay/teleplay/internal/keep/inventory"
 	"github.com/teleplay/teleplay/ring"
 )
 

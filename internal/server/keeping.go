@@ -11,8 +11,8 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/inventory"
 	"github.com/teleplay/teleplay/internal/keep"
+	"github.com/teleplay/teleplay/internal/keep/inventory"
 	"github.com/teleplay/teleplay/ring"
 )
 

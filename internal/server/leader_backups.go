@@ -11,7 +11,7 @@ import (
 	"github.com/teleplay/teleplay/bot"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/receiver"
+	"github.com/teleplay/teleplay/internal/ingest/receiver"
 	"github.com/teleplay/teleplay/internal/sleep"
 	api "github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/telegram"

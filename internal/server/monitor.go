@@ -9,7 +9,7 @@ import (
 
 	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/cache"
-	"github.com/teleplay/teleplay/internal/convert"
+	"github.com/teleplay/teleplay/internal/media/convert"
 	api "github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/node/peer"
 	"github.com/teleplay/teleplay/ring"

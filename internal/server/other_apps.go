@@ -6,8 +6,8 @@ import (
 	"net"
 	"net/netip"
 
+	"github.com/teleplay/teleplay/internal/apps/jellyfin"
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/jellyfin"
 	"github.com/teleplay/teleplay/node/api"
 )
 

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/postcheck"
+	"github.com/teleplay/teleplay/internal/ingest/postcheck"
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/node"
 	api "github.com/teleplay/teleplay/node/api"

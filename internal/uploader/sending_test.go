@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 var errRefused = errors.New("connection refused")

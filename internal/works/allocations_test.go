@@ -4,7 +4,7 @@ import (
 	"runtime"
 	"testing"
 
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/internal/works"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/title"
+	"github.com/teleplay/teleplay/internal/works/title"
 	"github.com/teleplay/teleplay/subtitle"
 )
 

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/title"
+	"github.com/teleplay/teleplay/internal/works/title"
 )
 
 // episodeLength is the length in seconds below which videos such as "Ski 01.mp4" and "Ski 02.mp4" are clips.

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/title"
+	"github.com/teleplay/teleplay/internal/works/title"
 )
 
 // bonusName matches the names that releases of anime give to specials, as in "Show - OVA 01" and "Show - 00", and to

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/title"
+	"github.com/teleplay/teleplay/internal/works/title"
 )
 
 // filmLength is the length in seconds from which a video counts as a film although only its title is known.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/teleplay/teleplay/internal/title"
+	"github.com/teleplay/teleplay/internal/works/title"
 )
 
 // folderKind says what the name of a folder means. All kinds but named only give structure, so such a

@@ -14,7 +14,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/filetype"
+	"github.com/teleplay/teleplay/internal/media/filetype"
 	"github.com/teleplay/teleplay/internal/works"
 )
 

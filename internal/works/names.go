@@ -12,7 +12,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/title"
+	"github.com/teleplay/teleplay/internal/works/title"
 )
 
 // label is what the name of a video or a folder says by itself.

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/title"
+	"github.com/teleplay/teleplay/internal/works/title"
 )
 
 // video is a video file with what its name says.

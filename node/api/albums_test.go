@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/details"
+	"github.com/teleplay/teleplay/internal/works/details"
 )
 
 // newAlbum adds a song with tags, and returns the key of the user's first album.

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/teleplay/teleplay/internal/apk"
+	"github.com/teleplay/teleplay/internal/apps/apk"
 )
 
 // androidRoutes offer the Android app. Each node answers them from its own file, without a login and without the leader.

@@ -9,10 +9,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/teleplay/teleplay/internal/apk"
+	"github.com/teleplay/teleplay/internal/apps/apk"
 )
 
-const sampleAPKDir = "../../internal/apk/testdata"
+const sampleAPKDir = "../../internal/apps/apk/testdata"
 
 // A node without a library and without a leader offers the APK as soon as somebody has copied it there.
 func TestAndroidApp(t *testing.T) {

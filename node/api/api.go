@@ -27,8 +27,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/access/limits"
 	"github.com/teleplay/teleplay/internal/library"
-	"github.com/teleplay/teleplay/internal/limits"
 	"github.com/valyala/fasthttp"
 )
 

@@ -5,8 +5,8 @@ import (
 	"io"
 	"strconv"
 
-	"github.com/teleplay/teleplay/internal/convert"
-	"github.com/teleplay/teleplay/internal/hls"
+	"github.com/teleplay/teleplay/internal/media/convert"
+	"github.com/teleplay/teleplay/internal/media/hls"
 )
 
 // sendStream responds with one fragmented MP4, from the segment that contains r.Time to the end of the film.

@@ -18,8 +18,8 @@ import (
 	"github.com/valyala/fasthttp"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/convert"
-	"github.com/teleplay/teleplay/internal/playback"
+	"github.com/teleplay/teleplay/internal/media/convert"
+	"github.com/teleplay/teleplay/internal/media/playback"
 )
 
 // memoryConverter makes films of three segments of four seconds each. Each segment has a line of text.

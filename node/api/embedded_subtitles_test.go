@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 // giveTrack lets a file begin like a Matroska film that has only a SubRip track.
@@ -24,7 +24,7 @@ func subtitledFilm(t *testing.T) []byte {
 	needs.Program(t, "ffmpeg")
 	path := filepath.Join(t.TempDir(), "film.mkv")
 	command := exec.Command("ffmpeg", append(strings.Fields("-v error -copyts -f lavfi -i color=black:160x90:1:d=20 -f lavfi -i anullsrc=r=8000:d=20 -f srt -i - -fix_sub_duration "+
-		"-i ../../internal/clips/pgs/testdata/boxes.sup -map 0 -map 1 -map 2 -map 2 -map 3 -map 3 -c:v libx264 -preset ultrafast -pix_fmt yuv420p -g 2 -c:a flac -c:s copy -c:s:3 dvdsub "+
+		"-i ../../internal/testkit/clips/pgs/testdata/boxes.sup -map 0 -map 1 -map 2 -map 2 -map 3 -map 3 -c:v libx264 -preset ultrafast -pix_fmt yuv420p -g 2 -c:a flac -c:s copy -c:s:3 dvdsub "+
 		"-metadata:s:a language=eng -metadata:s:s language=eng -metadata:s:s:2 language=fre -disposition:s:1 forced"), path)...)
 	command.Stdin = strings.NewReader("1\n00:00:01,000 --> 00:00:12,000\nLong <b>&</b>\n\n2\n00:00:15,000 --> 00:00:16,000\nLate\n")
 	if out, err := command.CombinedOutput(); err != nil {

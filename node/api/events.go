@@ -14,9 +14,9 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
-	"github.com/teleplay/teleplay/internal/athome"
+	"github.com/teleplay/teleplay/internal/access/limits"
+	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/library"
-	"github.com/teleplay/teleplay/internal/limits"
 )
 
 // eventRoutes tell clients about changes.

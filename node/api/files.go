@@ -5,7 +5,7 @@ import (
 	"errors"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/athome"
+	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/library"
 )
 

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 	"github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/node/peer"
 	"github.com/teleplay/teleplay/ring"

@@ -11,7 +11,7 @@ import (
 	"github.com/fasthttp/websocket"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 func (srv *testServer) addContent(name string, kind teleplay.FileKind, content []byte) teleplay.File {

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/details"
-	"github.com/teleplay/teleplay/internal/jellyfin"
+	"github.com/teleplay/teleplay/internal/apps/jellyfin"
+	"github.com/teleplay/teleplay/internal/works/details"
 )
 
 func withJellyfin(o *options) { o.Protocols = append(o.Protocols, jellyfin.Protocol(channel)) }

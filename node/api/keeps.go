@@ -5,7 +5,7 @@ import (
 	"math"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/athome"
+	"github.com/teleplay/teleplay/internal/keep/athome"
 )
 
 // keepRoutes list, add and end keeps.

@@ -12,8 +12,8 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
-	"github.com/teleplay/teleplay/internal/athome"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/keep/athome"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 // memoryDisks is the planner and the inventory of a test server. It has the posts that the test has put

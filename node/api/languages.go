@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay/internal/library"
-	"github.com/teleplay/teleplay/internal/playback"
+	"github.com/teleplay/teleplay/internal/media/playback"
 )
 
 // languageRoutes read and change the languages that a person prefers for sound and subtitles.

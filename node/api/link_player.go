@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/convert"
 	"github.com/teleplay/teleplay/internal/library"
-	"github.com/teleplay/teleplay/internal/playback"
+	"github.com/teleplay/teleplay/internal/media/convert"
+	"github.com/teleplay/teleplay/internal/media/playback"
 )
 
 // linkPlanTimeout is how long the page of a public link waits for the facts of its film. Then it offers the file as it is.

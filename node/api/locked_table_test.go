@@ -11,8 +11,8 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/pgtest"
-	"github.com/teleplay/teleplay/internal/needs"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // While another program has locked the table of files, requests that need this table get an error

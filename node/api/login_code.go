@@ -8,7 +8,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
-	"github.com/teleplay/teleplay/internal/limits"
+	"github.com/teleplay/teleplay/internal/access/limits"
 )
 
 // maxVerifyWait is the longest time for which the server holds a request that asks whether a

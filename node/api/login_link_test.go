@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 // A login link or code works only once, even if several clients use it at the same moment.

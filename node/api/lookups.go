@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/lookup"
+	"github.com/teleplay/teleplay/internal/works/lookup"
 )
 
 // lookupRoutes change what is looked up at TMDB and TVmaze, and the matches of works.

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/lookup"
-	"github.com/teleplay/teleplay/internal/lookup/lookuptest"
+	"github.com/teleplay/teleplay/internal/works/lookup"
+	"github.com/teleplay/teleplay/internal/works/lookup/lookuptest"
 )
 
 func newProviders() *lookuptest.Fake {

@@ -8,7 +8,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/library"
-	"github.com/teleplay/teleplay/internal/playback"
+	"github.com/teleplay/teleplay/internal/media/playback"
 	"github.com/valyala/fasthttp"
 )
 

@@ -14,10 +14,10 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
-	"github.com/teleplay/teleplay/internal/apk"
+	"github.com/teleplay/teleplay/internal/access/limits"
+	"github.com/teleplay/teleplay/internal/apps/apk"
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/library"
-	"github.com/teleplay/teleplay/internal/limits"
 )
 
 // Options configure the HTTP API of one node, whether the node leads or not. Open, JWTSecret and

@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/node"
 	"github.com/teleplay/teleplay/node/api"
 )

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/jellyfin"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/apps/jellyfin"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/node/api"
 )
 

@@ -11,9 +11,9 @@ import (
 	"github.com/getkin/kin-openapi/openapi3"
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/sqlitetest"
-	"github.com/teleplay/teleplay/internal/athome"
-	"github.com/teleplay/teleplay/internal/details"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/keep/athome"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/works/details"
 )
 
 // household is the library of Ada, an administrator, with the profile of a child of 12 years. The names

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 func TestLeavingAChildsProfileNeedsThePIN(t *testing.T) {

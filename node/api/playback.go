@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"context"
 
-	"github.com/teleplay/teleplay/internal/facts"
 	"github.com/teleplay/teleplay/internal/library"
-	"github.com/teleplay/teleplay/internal/playback"
+	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/media/playback"
 )
 
 type playbackPlanJSON struct {

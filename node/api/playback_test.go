@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/teleplay/teleplay/internal/clips"
-	"github.com/teleplay/teleplay/internal/facts"
+	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/testkit/clips"
 )
 
 // twoLanguages returns a film of 130 s with German Dolby Digital and Japanese AAC.

@@ -6,7 +6,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
-	"github.com/teleplay/teleplay/internal/convert"
+	"github.com/teleplay/teleplay/internal/media/convert"
 )
 
 // servePreview handles GET /api/files/{id}/previews/{seconds}. A missing preview is no error, because most parts of

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 	"github.com/teleplay/teleplay/node/api"
 )
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 // The recorded calls of old apps get the same responses if all folders of the library are only shared with

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 // serverRequest is a request that is sent to our server, nginx, Apache and Go's file server.

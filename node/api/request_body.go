@@ -13,7 +13,7 @@ import (
 	"github.com/valyala/fasthttp"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/limits"
+	"github.com/teleplay/teleplay/internal/access/limits"
 )
 
 // Only the pieces of uploads are streams; all other bodies are read completely before their handler runs. fasthttp

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/convert"
+	"github.com/teleplay/teleplay/internal/media/convert"
 	"github.com/teleplay/teleplay/node/api"
 )
 

@@ -6,9 +6,9 @@ import (
 	"github.com/fasthttp/router"
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
-	"github.com/teleplay/teleplay/internal/apk"
+	"github.com/teleplay/teleplay/internal/access/limits"
+	"github.com/teleplay/teleplay/internal/apps/apk"
 	"github.com/teleplay/teleplay/internal/library"
-	"github.com/teleplay/teleplay/internal/limits"
 	"github.com/valyala/fasthttp"
 )
 

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/lookup/lookuptest"
+	"github.com/teleplay/teleplay/internal/works/lookup/lookuptest"
 )
 
 // schemaHints contains valid values that the test program schemathesis cannot guess, by the name of

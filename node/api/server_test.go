@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/needs"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 	"github.com/teleplay/teleplay/node/api"
 )
 

@@ -21,8 +21,8 @@ import (
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/catalog/sqlitetest"
-	"github.com/teleplay/teleplay/internal/apk"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/apps/apk"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 	"github.com/teleplay/teleplay/node"
 	"github.com/teleplay/teleplay/node/api"
 )

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 // shareWithBob creates a folder of Ada that Bob may view, and returns its ID.

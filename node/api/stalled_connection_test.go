@@ -9,7 +9,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/node/api"
 )
 

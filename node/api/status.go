@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/convert"
+	"github.com/teleplay/teleplay/internal/media/convert"
 )
 
 // Status is the status of the whole cluster, as one node sees it.

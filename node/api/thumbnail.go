@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/limits"
+	"github.com/teleplay/teleplay/internal/access/limits"
 	"github.com/teleplay/teleplay/thumbnail"
 )
 

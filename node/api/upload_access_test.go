@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/receiver"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/ingest/receiver"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // reportingChannel tells a test when the first part has arrived.

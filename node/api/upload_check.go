@@ -8,8 +8,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/fingerprint"
-	"github.com/teleplay/teleplay/internal/sources"
+	"github.com/teleplay/teleplay/internal/ingest/fingerprint"
+	"github.com/teleplay/teleplay/internal/ingest/sources"
 )
 
 const (

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/fingerprint"
-	"github.com/teleplay/teleplay/internal/readback"
+	"github.com/teleplay/teleplay/internal/ingest/fingerprint"
+	"github.com/teleplay/teleplay/internal/ingest/readback"
 )
 
 type checkedFile struct {

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/teleplay/teleplay/internal/fingerprint"
-	"github.com/teleplay/teleplay/internal/receiver"
+	"github.com/teleplay/teleplay/internal/ingest/fingerprint"
+	"github.com/teleplay/teleplay/internal/ingest/receiver"
 )
 
 // headerChecksums protects the requests and responses of uploads from damage on the way. docs/API.md says what it covers.

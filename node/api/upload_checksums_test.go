@@ -4,7 +4,7 @@ import (
 	"net/http"
 	"testing"
 
-	"github.com/teleplay/teleplay/internal/fingerprint"
+	"github.com/teleplay/teleplay/internal/ingest/fingerprint"
 )
 
 func TestDamagedRequestsOfUploadsAreRefused(t *testing.T) {

@@ -15,8 +15,8 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
-	"github.com/teleplay/teleplay/internal/receiver"
-	"github.com/teleplay/teleplay/internal/sources"
+	"github.com/teleplay/teleplay/internal/ingest/receiver"
+	"github.com/teleplay/teleplay/internal/ingest/sources"
 )
 
 // uploadRoutes take files from clients, by the protocol tus 1.0.0 with its extensions creation, expiration and

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/receiver"
+	"github.com/teleplay/teleplay/internal/ingest/receiver"
 	"github.com/teleplay/teleplay/upload"
 )
 

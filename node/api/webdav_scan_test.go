@@ -13,7 +13,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/catalog/sqlitetest"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/node/api"
 )
 

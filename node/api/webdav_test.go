@@ -11,7 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/dav"
+	"github.com/teleplay/teleplay/internal/apps/dav"
 	"github.com/teleplay/teleplay/node/api"
 )
 

@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"github.com/teleplay/teleplay/internal/details"
+	"github.com/teleplay/teleplay/internal/works/details"
 )
 
 // workDetailRoutes send the pictures of works, and change their minimum ages.

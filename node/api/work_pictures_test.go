@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/details"
+	"github.com/teleplay/teleplay/internal/works/details"
 )
 
 // givePoster stores a poster for a work, and returns the work's id.

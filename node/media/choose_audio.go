@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/facts"
+	"github.com/teleplay/teleplay/internal/media/facts"
 )
 
 // Patch replaces bytes of a file. The file keeps its size.

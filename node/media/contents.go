@@ -5,7 +5,7 @@ import (
 	"io"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/facts"
+	"github.com/teleplay/teleplay/internal/media/facts"
 )
 
 // Contents has the tracks and the chapters of a film.

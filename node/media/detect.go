@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/container"
+	"github.com/teleplay/teleplay/internal/media/container"
 )
 
 // typeByStart has the types of files that Detect recognizes by their first bytes and whose duration it

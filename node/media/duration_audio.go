@@ -6,7 +6,7 @@ import (
 	"io"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/container"
+	"github.com/teleplay/teleplay/internal/media/container"
 )
 
 func (s *scanner) wavDuration() float64 {

@@ -2,7 +2,7 @@ package media
 
 import (
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/container"
+	"github.com/teleplay/teleplay/internal/media/container"
 )
 
 const idSeek, idSeekID, idSeekPosition = 0x4DBB, 0x53AB, 0x53AC

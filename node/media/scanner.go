@@ -4,7 +4,7 @@ import (
 	"io"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/container"
+	"github.com/teleplay/teleplay/internal/media/container"
 )
 
 // scanner reads a film and collects the ranges of its index.

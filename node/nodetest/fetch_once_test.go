@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 // TestAFilmIsFetchedOnce: the cluster fetches each byte from Telegram only once, however many

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 // TestNodeThatSendsWrongBytes: a node sends wrong bytes for all chunks that it owns. No client may

@@ -11,7 +11,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache/sum"
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 // FuzzParseQuery checks that the path and the query of a request for chunks are either refused or

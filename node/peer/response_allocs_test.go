@@ -6,7 +6,7 @@ import (
 	"net"
 	"testing"
 
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 // countingConn is a connection that counts the received bytes.

@@ -8,7 +8,7 @@ import (
 	"github.com/gotd/td/bin"
 	"github.com/gotd/td/proto"
 
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // maxPendingParts is how many responses of 1 MiB the server creates at most for a client that reads

@@ -10,7 +10,7 @@ import (
 	"github.com/gotd/td/mt"
 	"github.com/gotd/td/tg"
 
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // TestForgottenSession: after POST /sessions/forget the server no longer knows the client's

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 	"github.com/teleplay/teleplay/telegram/fake"
 )
 

@@ -10,7 +10,7 @@ import (
 	"github.com/gotd/td/proto"
 	"github.com/gotd/td/tg"
 
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // TestFaultDrop: a call that a fault with the action "drop" hits gets an acknowledgment, but no

@@ -20,7 +20,7 @@ import (
 	"github.com/gotd/td/proto"
 	gotdcodec "github.com/gotd/td/proto/codec"
 
-	"github.com/teleplay/teleplay/internal/needs"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
 // corpus returns the inputs that gotd's fuzz test with the given name has found. They are part of

@@ -11,7 +11,7 @@ import (
 	gotdcodec "github.com/gotd/td/proto/codec"
 	"github.com/gotd/td/tg"
 
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // sameKeyClient returns a client that uses the auth key of c on another connection, with a new

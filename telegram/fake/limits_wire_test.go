@@ -11,7 +11,7 @@ import (
 	"github.com/gotd/td/mt"
 	"github.com/gotd/td/tg"
 
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // testClock is a clock that only the test advances.

@@ -14,7 +14,7 @@ import (
 	"github.com/gotd/td/proto"
 	"github.com/gotd/td/tg"
 
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // TestAckTime: the server acknowledges a call once if it has no response after the time ackAfter.

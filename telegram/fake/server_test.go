@@ -14,7 +14,7 @@ import (
 	gotdcodec "github.com/gotd/td/proto/codec"
 	"github.com/gotd/td/tg"
 
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // startWithWorld starts a server with a world (users, bots, a channel) and with the port of the

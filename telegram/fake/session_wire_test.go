@@ -12,7 +12,7 @@ import (
 	gotdcodec "github.com/gotd/td/proto/codec"
 	"github.com/gotd/td/tg"
 
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // reconnect returns a client that continues the session of c on a new connection.

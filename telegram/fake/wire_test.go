@@ -21,7 +21,7 @@ import (
 	"github.com/gotd/td/tg"
 	"github.com/gotd/td/transport"
 
-	"github.com/teleplay/teleplay/internal/wait"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 // testServer is a running fake Telegram together with its test.

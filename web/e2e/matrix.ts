@@ -4,7 +4,7 @@ import { expect } from '@playwright/test'
 import { encode } from './demo'
 import type { Media } from './media'
 
-/** A kind of film in internal/clips/clips.json. */
+/** A kind of film in internal/testkit/clips/clips.json. */
 export interface Clip {
   file: string
   step: string
@@ -18,7 +18,7 @@ export interface Clip {
 
 const SECONDS = 30
 const list = JSON.parse(
-  readFileSync(join(import.meta.dirname, '../../internal/clips/clips.json'), 'utf8'),
+  readFileSync(join(import.meta.dirname, '../../internal/testkit/clips/clips.json'), 'utf8'),
 ) as { input: string; clips: Clip[] }
 
 export const { clips } = list

@@ -64,7 +64,7 @@ test('a new member starts with a folder, and sends files to the bot into it', as
 })
 
 test('the node offers an APK that is copied into its data directory', async ({ page }) => {
-  const apk = join(import.meta.dirname, '../../internal/apk/testdata/teleplay.apk')
+  const apk = join(import.meta.dirname, '../../internal/apps/apk/testdata/teleplay.apk')
   copyFileSync(apk, join(media.dir, 'node/teleplay.apk'))
   await node.owner.open(page, '/settings')
   await button(page, 'Fire TV').click()

@@ -12,7 +12,7 @@ test.afterEach(({ page }) => leave(page))
 test.afterAll(() => media.remove())
 
 /** A white box from each odd second to the next even one, in turns at the left and at the right. */
-const BOXES = join(import.meta.dirname, '../../internal/clips/pgs/testdata/boxes.sup')
+const BOXES = join(import.meta.dirname, '../../internal/testkit/clips/pgs/testdata/boxes.sup')
 
 /** Makes a film of two minutes with these subtitles: English, English forced, French PGS, German VobSub. */
 function film(name: string, sound: string): object {

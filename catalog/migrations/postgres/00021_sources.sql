@@ -1,5 +1,5 @@
 -- +goose Up
--- The files that each user has sent from a source (internal/sources). A row stays when its file is deleted.
+-- The files that each user has sent from a source (internal/ingest/sources). A row stays when its file is deleted.
 CREATE TABLE sources (
     user_id     INTEGER NOT NULL REFERENCES users (id),
     folder_id   INTEGER NOT NULL, -- where the source led; 0 = the root folder. It may have been deleted since

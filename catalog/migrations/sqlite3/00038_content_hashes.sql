@@ -1,5 +1,5 @@
 -- +goose Up
--- The hash of the content of a file's posts (internal/fingerprint); NULL = unknown.
+-- The hash of the content of a file's posts (internal/ingest/fingerprint); NULL = unknown.
 ALTER TABLE files ADD COLUMN content_hash TEXT;
 -- It equals deleted_at if a later version has put the file into the trash.
 ALTER TABLE files ADD COLUMN replaced_at BIGINT;

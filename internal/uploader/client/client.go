@@ -17,7 +17,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/fingerprint"
+	"github.com/teleplay/teleplay/internal/ingest/fingerprint"
 )
 
 const (

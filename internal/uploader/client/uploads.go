@@ -13,7 +13,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/fingerprint"
+	"github.com/teleplay/teleplay/internal/ingest/fingerprint"
 )
 
 const (

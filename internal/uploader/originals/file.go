@@ -9,7 +9,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/fingerprint"
+	"github.com/teleplay/teleplay/internal/ingest/fingerprint"
 )
 
 var (

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"syscall"
 
-	"github.com/teleplay/teleplay/internal/charset"
+	"github.com/teleplay/teleplay/internal/media/charset"
 )
 
 // ignoreFiles are the names of the files by which people keep things out of Jellyfin and Plex. An empty .ignore stands for

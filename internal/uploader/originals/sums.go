@@ -5,7 +5,7 @@ import (
 	"iter"
 	"sync"
 
-	"github.com/teleplay/teleplay/internal/fingerprint"
+	"github.com/teleplay/teleplay/internal/ingest/fingerprint"
 )
 
 // Sums has the sums of the parts of a file, and reads each part only once for that. All sums are from the same content,

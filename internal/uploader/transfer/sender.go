@@ -12,7 +12,7 @@ import (
 	"golang.org/x/sync/semaphore"
 	"golang.org/x/time/rate"
 
-	"github.com/teleplay/teleplay/internal/fingerprint"
+	"github.com/teleplay/teleplay/internal/ingest/fingerprint"
 	"github.com/teleplay/teleplay/internal/uploader/client"
 	"github.com/teleplay/teleplay/internal/uploader/originals"
 )

@@ -1,4 +1,4 @@
-// Generated from internal/filetype by "make gen". Do not edit.
+// Generated from internal/media/filetype by "make gen". Do not edit.
 
 /** Matches a name that has a known extension. */
 export const ENDINGS =

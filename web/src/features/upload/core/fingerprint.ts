@@ -18,7 +18,7 @@ export async function readBytes(file: Blob, start: number, end: number): Promise
 }
 
 /**
- * Returns the same text for a file as the server's package internal/fingerprint. The hash comes
+ * Returns the same text for a file as the server's package internal/ingest/fingerprint. The hash comes
  * from a library, because a page on plain HTTP has no crypto.subtle.
  */
 export async function fingerprintOf(file: Blob): Promise<string> {

@@ -4,7 +4,7 @@ import { readBytes, UnreadableError } from './fingerprint'
 import { PART } from './piece-size'
 import type { Range } from './pieces'
 
-// The checksums and hashes of the server's package internal/fingerprint.
+// The checksums and hashes of the server's package internal/ingest/fingerprint.
 
 /** The sums of the parts that have been read, by their offsets. */
 const known = new WeakMap<Blob, Map<number, Uint8Array>>()

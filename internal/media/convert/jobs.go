@@ -1,0 +1,203 @@
+package convert
+
+import (
+	"context"
+	"io"
+	"log/slog"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/teleplay/teleplay/internal/media/playback"
+)
+
+// leaveWait limits how long Leave waits for the end of processes, and for other nodes.
+const leaveWait = 3 * time.Second
+
+// maxPlaylist limits the bytes of all queries in a playlist. The client chooses the query, and each URI repeats it.
+const maxPlaylist = 32 << 20
+
+type jobKey struct {
+	file    fileKey
+	version playback.Version
+}
+
+// job leaves out Version.TS: a job makes fragmented MP4, and each answer is put into the container that was asked for.
+func (r Request) job() jobKey {
+	r.Version.TS = false
+	return jobKey{keyOf(r.File), r.Version}
+}
+
+// jobs are all jobs of this node.
+type jobs struct {
+	pictures func() int // the most runs that convert a picture
+	log      *slog.Logger
+	running  sync.WaitGroup // the goroutines of the runs
+
+	mu       sync.Mutex // also guards all jobs with their viewers and runs, and the store
+	byKey    map[jobKey]*job
+	store    *store
+	counts   Counts
+	draining bool
+}
+
+// fromJob answers a request for a playlist, an init segment or a segment.
+func fromJob(ctx context.Context, s *source, r Request) (_ Response, err error) {
+	all := s.service.jobs
+	f, output := all.filmOf(r.job())
+	if f == nil {
+		if f, err = s.service.newFilm(s, ctx); err != nil {
+			return Response{}, err
+		}
+		output = f.Output()
+	}
+	n := r.Number
+	if r.Kind != Segment || n == AtTime {
+		n = f.SegmentAt(r.Time)
+	}
+	switch {
+	case r.Output != "" && r.Output != output:
+		return Response{}, ErrOutputChanged
+	case n < 0 || n >= f.Segments():
+		return Response{}, errNoSegment
+	case r.Kind == Playlist && len(r.Query) > maxPlaylist/f.Segments():
+		return Response{}, errLongQuery
+	}
+	response, err := all.serve(ctx, &waiter{source: s, segment: n}, f, output)
+	if HasCode(err, ErrBusy) && r.Kind != Segment && all.waitForOwnRun(ctx, r.person()) {
+		response, err = all.serve(ctx, &waiter{source: s, segment: n}, f, output)
+	}
+	if err == nil && r.Kind == Playlist {
+		query := "output=" + output
+		if r.Query != "" {
+			query = r.Query + "&" + query
+		}
+		response = response.withBytes(f.Playlist(query, r.Version.TS))
+	}
+	if segment, ok := response.Body.(openSegment); ok && r.Version.TS {
+		ts, size, err := f.TS(n, segment.init, io.NewSectionReader(segment, 0, response.Size))
+		if err != nil {
+			_ = segment.Close()
+			return Response{}, err
+		}
+		response.Body, response.Size = readCloser{ts, segment.Close}, size
+	}
+	response.Output, response.Number, response.Start, response.Segments = output, n, f.Start(n), f.Segments()
+	return response, err
+}
+
+// filmOf returns nil if there is no such job.
+func (all *jobs) filmOf(key jobKey) (_ film, output string) {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	if j := all.byKey[key]; j != nil {
+		return j.film, j.output
+	}
+	return nil, ""
+}
+
+// serve adds the viewer of a request to its job, which it begins if necessary, and waits for the answer.
+func (all *jobs) serve(ctx context.Context, w *waiter, f film, output string) (Response, error) {
+	r := w.request
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	if err := ctx.Err(); err != nil {
+		return Response{}, err
+	}
+	if err := all.limitViewers(r); err != nil {
+		return Response{}, err
+	}
+	j := all.byKey[r.job()]
+	switch {
+	case j == nil && all.draining:
+		return Response{}, errStopping
+	case j == nil:
+		j = &job{all: all, key: r.job(), file: r.File.ID, film: f, output: output, segments: map[int]*segment{}, changed: make(chan struct{})}
+		all.byKey[j.key] = j
+	case j.output != output: // the trial of the encoders has ended between two requests
+		return Response{}, ErrOutputChanged
+	}
+	if r.Kind == Playlist { // the player has chosen another version
+		all.removeViewers(errAbandoned, func(v *viewer) bool { return v.name == r.Viewer && v.job != j && v.job.key.file == j.key.file })
+	}
+	v := j.join(w)
+	response, err := v.wait(ctx, w)
+	if err = w.service.explain(ctx, r, err); isNodesFault(err) { // the viewer may continue on another node
+		all.removeViewers(err, func(other *viewer) bool { return other == v })
+	}
+	return response, err
+}
+
+// viewers returns the viewers of all jobs. The caller holds jobs.mu.
+func (all *jobs) viewers() (list []*viewer) {
+	for _, j := range all.byKey {
+		list = append(list, j.viewers...)
+	}
+	return list
+}
+
+// removeViewers fails the requests of the chosen viewers with err, and ends the runs and jobs that only they need.
+// It returns the runs of their jobs that are ending. The caller holds jobs.mu.
+func (all *jobs) removeViewers(err error, chosen func(*viewer) bool) (ending []*run) {
+	for _, v := range all.viewers() {
+		if !chosen(v) {
+			continue
+		}
+		j := v.job
+		v.fail(err)
+		v.idle.Stop()
+		j.viewers = slices.DeleteFunc(j.viewers, func(other *viewer) bool { return other == v })
+		j.update()
+		ending = append(ending, j.ending...)
+		if len(j.viewers) == 0 {
+			delete(all.byKey, j.key)
+			for n := range j.segments {
+				j.removeSegment(n)
+			}
+		}
+	}
+	return ending
+}
+
+// leave removes a viewer from all jobs, and waits until the processes that only it has needed have ended.
+func (all *jobs) leave(ctx context.Context, name string) {
+	all.mu.Lock()
+	ending := all.removeViewers(errAbandoned, func(v *viewer) bool { return v.name == name })
+	all.mu.Unlock()
+	waitFor(ctx, ending)
+}
+
+func (all *jobs) drain() {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	all.draining = true
+}
+
+func (all *jobs) close() {
+	all.mu.Lock()
+	all.draining = true
+	all.removeViewers(errStopping, func(*viewer) bool { return true })
+	all.mu.Unlock()
+	all.running.Wait()
+}
+
+// claim says why a node should get a request. A larger claim wins.
+type claim int
+
+const (
+	noClaim claim = iota
+	hasJob
+	hasViewer // the viewer has joined the job on this node
+)
+
+func (all *jobs) claim(r Request) claim {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	switch j := all.byKey[r.job()]; {
+	case j != nil && j.viewer(r.Viewer) != nil:
+		return hasViewer
+	case j != nil && !all.draining:
+		return hasJob
+	}
+	return noClaim
+}

@@ -1,0 +1,58 @@
+package convert
+
+import (
+	"io"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/media/playback"
+)
+
+// Kind says what a Request asks for.
+type Kind string
+
+const (
+	Probe    Kind = "probe"    // ffprobe's JSON for the file, for facts.FromFFprobe
+	Playlist Kind = "playlist" // the HLS playlist of a version; the job begins to make the segment at Time
+	Init     Kind = "init"     // the init segment of a version; the job begins to make the segment at Time
+	Segment  Kind = "segment"  // one segment of a version
+)
+
+func (k Kind) hasJob() bool { return k == Playlist || k == Init || k == Segment }
+
+// AtTime is the Number of a request for the segment that contains Request.Time.
+const AtTime = -1
+
+// Request asks for something that only a node with ffmpeg can make. Nodes send it to each other as JSON.
+type Request struct {
+	Kind    Kind             `json:"kind"`
+	File    teleplay.File    `json:"-"`
+	Version playback.Version `json:"version,omitzero"`
+	Number  int              `json:"number"` // of a Segment, or AtTime
+	// Time is a film time in seconds. For Playlist and Init it is where the viewer will start.
+	Time float64 `json:"time"`
+	// Output is the Response.Output that the viewer has got before; "" = any. If no node can make segments
+	// that fit it, the error is ErrOutputChanged.
+	Output string `json:"output"`
+	// Query is added to the URIs in a Playlist, followed by the parameter output.
+	Query string `json:"query"`
+
+	// Viewer is the same for all requests of one player. It must differ between people, whatever they send.
+	Viewer string `json:"viewer"`
+	User   int32  `json:"user"`  // the person who watches, or who has made the public link
+	Guest  bool   `json:"guest"` // true = the player has a public link
+	// Background is true if nobody waits for the answer. The file is then read behind all players.
+	Background bool `json:"background"`
+}
+
+// Response is the answer to a Request. The caller must close Body.
+type Response struct {
+	Body io.ReadCloser `json:"-"`
+	Size int64         `json:"size"` // of Body, in bytes
+	Node string        `json:"node"` // the name of the node that has made it
+
+	// The other fields are set for Playlist, Init and Segment.
+	Output   string  `json:"output"`   // segments with equal Output fit together
+	Number   int     `json:"number"`   // the segment that was asked for, or that contains Request.Time
+	Start    float64 `json:"start"`    // the film time at which that segment begins
+	Segments int     `json:"segments"` // how many segments the film has
+}

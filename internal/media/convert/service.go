@@ -1,0 +1,122 @@
+// Package convert does all work that needs ffmpeg, on this node or on another one.
+//
+//  1. Service.Get chooses the node for a request, and tries the next one if that node fails (routing.go, remote.go).
+//  2. That node reads the facts and keyframes from the file itself (source.go), so it needs no catalog and no leader.
+//  3. A job makes one version of one film for all its viewers (jobs.go). It keeps its segments on the disk (store.go).
+//  4. A run is one ffmpeg that makes a job's segments in order (run.go). Viewers that are near each other share it.
+//     It pauses when it is far enough ahead, and ends when no viewer needs its next segment (job.go).
+package convert
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"io"
+	"log/slog"
+	"os"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/keep"
+	"github.com/teleplay/teleplay/internal/media/ffmpeg"
+	"github.com/teleplay/teleplay/internal/media/seekable"
+)
+
+// Options configures a Service. A node without ffmpeg needs only Name, Site and Cluster.
+type Options struct {
+	Name, Site string  // of this node
+	Cluster    Cluster // nil = there are no other nodes
+
+	// Start and Abilities are those of ffmpeg.Programs; nil = this node has no ffmpeg.
+	Start     func(context.Context, ffmpeg.Command) (io.ReadCloser, error)
+	Abilities func() ffmpeg.Abilities
+	// ScalePhoto is ffmpeg.Vips.Scale; nil = this node has no vips.
+	ScalePhoto func(ctx context.Context, photo io.Reader, side int) ([]byte, error)
+	Pictures   *int // the most pictures that are converted at once; nil = Abilities decides
+	Programs   ProgramIDs
+
+	Dir      string // for the segments; Open empties it
+	DiskSize int64  // the most bytes in Dir
+
+	// Open reads a file for somebody who waits, Background for work that can wait, and Cached for previews. See node.Engine.
+	Open       func(client string, f teleplay.File, r teleplay.Range) seekable.Stream
+	Background func(context.Context, teleplay.File) *seekable.File
+	Cached     func(context.Context, teleplay.File) *seekable.File
+	// Playing is keep.Readings.Add; nil = nothing is fetched ahead for viewers.
+	Playing func(v keep.Viewer, f teleplay.File, position func() int64) (end func())
+
+	Log *slog.Logger // nil = silent
+}
+
+// kinds has the function that answers each kind of request on a node with ffmpeg.
+var kinds = map[Kind]func(context.Context, *source, Request) (Response, error){
+	Probe:          probe,
+	Playlist:       fromJob,
+	Init:           fromJob,
+	Segment:        fromJob,
+	Frame:          frame,
+	Preview:        preview,
+	Photo:          photo,
+	PhotoThumbnail: photo,
+}
+
+// Service answers requests for converted films. All methods are safe for concurrent use.
+type Service struct {
+	o        Options
+	jobs     *jobs
+	heads    heads
+	previews previews
+	tasks    chan struct{} // has an element for each running process that belongs to no job
+	photos   chan struct{} // has an element for each running vips
+	silent   silentNodes
+	// newFilm is source.newFilm, except in tests.
+	newFilm func(*source, context.Context) (film, error)
+}
+
+// Open returns a Service. The caller must close it.
+func Open(o Options) *Service {
+	o.Log = cmp.Or(o.Log, slog.New(slog.DiscardHandler))
+	s := &Service{o: o, tasks: make(chan struct{}, maxTasks), photos: make(chan struct{}, maxPhotos), newFilm: (*source).newFilm}
+	s.previews.turn = make(chan struct{}, 1)
+	s.jobs = &jobs{byKey: map[jobKey]*job{}, store: openStore(o.Dir, o.DiskSize, o.Log), pictures: s.pictureLimit, log: o.Log}
+	if o.Start != nil || o.ScalePhoto != nil {
+		_ = os.MkdirAll(o.Dir, 0o700) // if this fails, the first segment reports it
+	}
+	return s
+}
+
+// Drain makes this node refuse new jobs. Those that it has continue.
+func (s *Service) Drain() { s.jobs.drain() }
+
+// Close ends all jobs, and returns when their processes have ended.
+func (s *Service) Close() { s.jobs.close() }
+
+func (s *Service) pictureLimit() int {
+	switch {
+	case s.o.Start == nil || s.o.Abilities().Encoder == "":
+		return 0
+	case s.o.Pictures != nil:
+		return *s.o.Pictures
+	}
+	return s.o.Abilities().Pictures()
+}
+
+// answer does the work for a request on this node. asked is when the request has reached the first node.
+func (s *Service) answer(ctx context.Context, r Request, asked time.Time) (Response, error) {
+	kind := kinds[r.Kind]
+	if kind == nil || !r.Kind.isPhoto() && !s.Can().does(r) {
+		return Response{}, ErrNoConverter
+	}
+	response, err := kind(ctx, &source{s, r, asked}, r)
+	if err != nil {
+		return Response{}, s.explain(ctx, r, err)
+	}
+	response.Node = s.o.Name
+	return response, nil
+}
+
+// withBytes returns r with b as its body.
+func (r Response) withBytes(b []byte) Response {
+	r.Body, r.Size = io.NopCloser(bytes.NewReader(b)), int64(len(b))
+	return r
+}

@@ -1,0 +1,164 @@
+package facts
+
+import (
+	"bytes"
+	"cmp"
+	"iter"
+	"strings"
+
+	"github.com/teleplay/teleplay/internal/media/container"
+)
+
+const (
+	idDocType, idTimestampScale, idDuration = 0x4282, 0x2AD7B1, 0x4489
+
+	idEdition, idEditionDefault, idChapter, idChapterStart = 0x45B9, 0x45DB, 0xB6, 0x91
+	idChapterHidden, idChapterDisplay, idChapterTitle      = 0x98, 0x80, 0x85
+)
+
+// matroska is a Matroska or WebM file.
+type matroska struct {
+	s       *container.Scanner
+	segment *container.Segment
+	unit    float64 // of its times, in nanoseconds
+
+	video, audio, subtitles []container.Element // the descriptions of its tracks
+	start                   float64
+}
+
+func openMatroska(s *container.Scanner) *matroska {
+	m := &matroska{s: s, segment: s.Segment()}
+	m.unit = float64(cmp.Or(s.Uint(s.Child(m.segment.Find(container.IDInfo), idTimestampScale)), 1e6))
+	for e := range s.Children(m.segment.Find(container.IDTracks)) {
+		// Like ffmpeg, this skips a track whose codec is of another kind than the track.
+		codec := m.text(e, idCodec)
+		switch kind := s.Uint(s.Child(e, idTrackType)); {
+		case e.ID != idTrackEntry:
+		case kind == 1 && strings.HasPrefix(codec, "V"):
+			m.video = append(m.video, e)
+		case kind == 2 && strings.HasPrefix(codec, "A"):
+			m.audio = append(m.audio, e)
+		case kind == 17 && strings.IndexAny(codec, "SD") == 0:
+			m.subtitles = append(m.subtitles, e)
+		}
+	}
+	for block := range m.firstBlocks() {
+		m.start = inRange(m.seconds(block.Time), lateStart, 1e10)
+		break
+	}
+	return m
+}
+
+func (m *matroska) seconds(time int64) float64 { return float64(time) * m.unit / 1e9 }
+
+// text returns the text in a child of e.
+func (m *matroska) text(e container.Element, id uint64) string {
+	e = m.s.Child(e, id)
+	return m.s.Text(e.Data, e.End)
+}
+
+// number returns the number by which blocks and Cues name a track.
+func (m *matroska) number(entry container.Element) uint64 {
+	return m.s.Uint(m.s.Child(entry, idTrackNumber))
+}
+
+func (m *matroska) firstBlocks() iter.Seq[container.Block] {
+	if first := m.segment.Find(container.IDCluster); first.ID != 0 {
+		return m.s.Blocks(first.At)
+	}
+	return func(func(container.Block) bool) {}
+}
+
+func (m *matroska) facts() (Facts, bool) {
+	f := Facts{Container: "mkv", Start: m.start, Chapters: m.chapters()}
+	if m.text(m.s.Element(0), idDocType) == "webm" {
+		f.Container = "webm"
+	}
+	for _, e := range m.video[:min(len(m.video), maxTracks)] {
+		f.Video = append(f.Video, m.picture(e))
+	}
+	for _, e := range m.audio[:min(len(m.audio), maxTracks)] {
+		f.Audio = append(f.Audio, m.sound(e))
+	}
+	for _, e := range m.subtitles[:min(len(m.subtitles), maxTracks)] {
+		f.Subtitles = append(f.Subtitles, m.track(e))
+	}
+	keyframes, duration := m.index()
+	f.Indexed, f.Duration = len(keyframes) > 0, duration
+	return f, m.segment.Find(container.IDTracks).End != 0
+}
+
+func (m *matroska) keyframes() []Keyframe {
+	keyframes, _ := m.index()
+	return keyframes
+}
+
+// index returns the keyframes in the Cues if they are usable, and the duration of the film.
+func (m *matroska) index() (keyframes []Keyframe, duration float64) {
+	if len(m.video) > 0 {
+		for _, cue := range m.segment.Cues(m.number(m.video[0])) {
+			keyframes = append(keyframes, Keyframe{m.seconds(cue.Time) - m.start, cue.Cluster})
+		}
+		keyframes = sorted(keyframes, m.s.Size)
+	}
+	duration = inRange(m.s.Float(m.s.Child(m.segment.Find(container.IDInfo), idDuration))*m.unit/1e9, 0, maxSeconds)
+	// For a film that begins late, some programs state the time of its end, and others its length. A subtitle
+	// without an end makes a film seem to last for weeks.
+	doubtful := duration == 0 || duration > 24*60*60 || m.start > 0
+	if n := len(keyframes); n > 0 {
+		rest := duration - keyframes[n-1].Time
+		doubtful = doubtful || rest <= 0 || rest > maxKeyframeGap
+	}
+	if doubtful {
+		duration = cmp.Or(m.measureDuration(), duration)
+	}
+	if !covers(keyframes, duration) {
+		return nil, duration
+	}
+	return keyframes, duration
+}
+
+// measureDuration returns the film time at which the last picture or sound ends, or 0. Subtitles do not count,
+// because those that were made for another cut of the film may come long after that.
+func (m *matroska) measureDuration() float64 {
+	lengths := map[uint64]float64{} // how long the last block of each track lasts
+	for _, e := range m.audio {
+		lengths[m.number(e)] = 0
+	}
+	for _, e := range m.video {
+		lengths[m.number(e)] = cmp.Or(float64(m.s.Uint(m.s.Child(e, idFrameDuration)))/1e9, 0.04)
+	}
+	end, next := 0.0, m.s.Size // next is where the Cluster after this one begins
+	findLast(m.s, container.ClusterID, func(at int64) bool {
+		if _, ok := m.s.ClusterTime(at); !ok {
+			return false
+		}
+		b := m.s.Bytes(at, next) // the blocks of a large Cluster would need more reads than the scanner has
+		for block := range container.NewScanner(bytes.NewReader(b), int64(len(b)), len(b)).Blocks(0) {
+			if length, counts := lengths[block.Track]; counts {
+				end = max(end, m.seconds(block.Time)+length)
+			}
+		}
+		next = at
+		return end > 0
+	})
+	return inRange(end-m.start, 0, maxSeconds)
+}
+
+// chapters returns those of the default edition, or else of the first one.
+func (m *matroska) chapters() (chapters []Chapter) {
+	s := m.s
+	var edition container.Element
+	for e := range s.Children(m.segment.Find(container.IDChapters)) {
+		if e.ID == idEdition && (edition.ID == 0 || s.Uint(s.Child(e, idEditionDefault)) > s.Uint(s.Child(edition, idEditionDefault))) {
+			edition = e
+		}
+	}
+	for e := range s.Children(edition) {
+		if e.ID == idChapter && s.Uint(s.Child(e, idChapterHidden)) == 0 && len(chapters) < maxChapters {
+			start := float64(s.Uint(s.Child(e, idChapterStart))) / 1e9
+			chapters = append(chapters, Chapter{start - m.start, m.text(s.Child(e, idChapterDisplay), idChapterTitle)})
+		}
+	}
+	return chapters
+}

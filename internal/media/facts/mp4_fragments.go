@@ -1,0 +1,195 @@
+package facts
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/media/container"
+)
+
+// fragment describes one track in a box moof. Its times are in the units of the track.
+type fragment struct {
+	time       int64 // when its first sample is shown
+	at         int64 // where its first sample is in the file
+	isKeyframe bool  // whether its first sample is one
+	isEarly    bool  // whether a sample is shown before it is decoded, which versions of ffmpeg treat differently
+	duration   int64
+	samples    []container.Sample
+	end        int64 // until when its last sample is shown
+}
+
+// fragment reports false if the box has no samples of the track, or does not state their time.
+func (m *mp4) fragment(moof container.Span, t *mp4Track) (f fragment, found bool) {
+	s := m.s
+	for kind, traf := range s.Boxes(moof) {
+		header, time := s.Content(s.Find(traf, "tfhd"), 32), s.Find(traf, "tfdt")
+		if kind != "traf" || bigEndian(header, 4, 4) != t.id || time.End == 0 {
+			continue
+		}
+		var defaults []byte
+		for kind, box := range s.Boxes(s.Find(m.moov, "mvex")) {
+			if b := s.Content(box, 24); kind == "trex" && bigEndian(b, 4, 4) == t.id {
+				defaults = b
+			}
+		}
+		optional := optionalFields{bigEndian(header, 1, 3), header[8:]}
+		base, _ := optional.next(1, 8, moof.At), optional.next(2, 4, 0)
+		duration, size := optional.next(8, 4, bigEndian(defaults, 12, 4)), optional.next(0x10, 4, bigEndian(defaults, 16, 4))
+		flags := optional.next(0x20, 4, bigEndian(defaults, 20, 4))
+		decoded := field(s.Content(time, 12), 4, 4, 8)
+		for kind, box := range s.Boxes(traf) {
+			if kind != "trun" {
+				continue
+			}
+			run := s.Head(box.Data, box.End, 16*teleplay.PartSize)
+			optional = optionalFields{bigEndian(run, 1, 3), after(run, 8)}
+			at, firstFlags := base+int64(int32(optional.next(1, 4, 0))), optional.next(4, 4, flags)
+			for range min(bigEndian(run, 4, 4), maxFragmentSamples-int64(len(f.samples))) {
+				length, size := optional.next(0x100, 4, duration), optional.next(0x200, 4, size)
+				flags, delay := optional.next(0x400, 4, firstFlags), int64(int32(optional.next(0x800, 4, 0)))
+				if len(f.samples) == 0 {
+					f.time, f.at, f.isKeyframe = decoded+delay, at, flags&0x1010000 == 0
+				}
+				f.end = max(f.end, decoded+f.duration+delay+length)
+				f.samples = append(f.samples, container.Sample{Time: decoded + f.duration + delay, Duration: length, At: at, Size: size})
+				at, f.duration, f.isEarly = at+size, f.duration+length, f.isEarly || delay < 0
+			}
+		}
+		return f, len(f.samples) > 0
+	}
+	return f, false
+}
+
+// maxFragmentSamples is more than the samples in a fragment of ten minutes.
+const maxFragmentSamples = 1 << 16
+
+// optionalFields are the fields of a box that are only there if it has their flags.
+type optionalFields struct {
+	flags int64
+	rest  []byte
+}
+
+func (o *optionalFields) next(flag int64, size int, otherwise int64) int64 {
+	if o.flags&flag == 0 {
+		return otherwise
+	}
+	n := bigEndian(o.rest, 0, size)
+	o.rest = after(o.rest, size)
+	return n
+}
+
+// fragmentAt returns the first box moof at or shortly after an offset, or the zero span.
+func (m *mp4) fragmentAt(at int64) container.Span {
+	for kind, box := range m.s.Boxes(container.Span{Data: at, End: m.s.Size}) {
+		if kind == "moof" {
+			return box
+		} else if kind == "mdat" {
+			break
+		}
+	}
+	return container.Span{}
+}
+
+// fragmentsDuration returns the film time at which the last fragment with pictures ends, or 0.
+func (m *mp4) fragmentsDuration() float64 {
+	tracks := slices.Concat(m.video, m.audio)
+	if len(tracks) == 0 {
+		return 0
+	}
+	if m.end == 0 {
+		findLast(m.s, "moof\x00\x00\x00\x10mfhd", func(at int64) bool {
+			last, found := m.fragment(m.fragmentAt(at-4), tracks[0])
+			if found {
+				m.end = tracks[0].clock(last.end)
+			}
+			return found
+		})
+	}
+	if m.end == 0 { // the last fragment is very large, or does not state its time
+		if entries := m.indexEntries(tracks[0]); len(entries) > 0 {
+			entry := entries[len(entries)-1]
+			last, _ := m.fragment(m.fragmentAt(entry.at), tracks[0])
+			m.end = tracks[0].clock(max(last.end, entry.time))
+		}
+	}
+	stated := float64(field(m.s.Content(m.s.Find(m.moov, "mvex", "mehd"), 12), 4, 4, 8)) / m.rate
+	return cmp.Or(inRange(m.end-m.start, 0, maxSeconds), stated)
+}
+
+// indexEntry is a fragment in an index. Its time is in the units of its track.
+type indexEntry struct{ time, at int64 }
+
+// checkedFragments is how many entries of an index are compared with their fragments.
+const checkedFragments = 5
+
+// fragmentKeyframes returns the keyframes with which the fragments in the film's index begin. Programs
+// write different times into an index, and some list fragments that begin with other pictures. Reading
+// all fragments would download the whole film, so only a few of them are checked.
+func (m *mp4) fragmentKeyframes(t *mp4Track) (keyframes []Keyframe) {
+	entries := m.indexEntries(t)
+	var shift int64
+	for i := range min(len(entries), checkedFragments) {
+		entry := entries[max(i, i*(len(entries)-1)/(checkedFragments-1))]
+		f, found := m.fragment(m.fragmentAt(entry.at), t)
+		if i == 1 { // ffmpeg writes 0 for the first fragment
+			shift = f.time - entry.time
+		}
+		if !found || !f.isKeyframe || f.isEarly || i > 0 && f.time-entry.time != shift {
+			return nil
+		}
+		if i == 0 {
+			keyframes = append(keyframes, Keyframe{t.clock(f.time) - m.start, entry.at})
+		}
+	}
+	for _, entry := range entries[min(1, len(entries)):] {
+		keyframes = append(keyframes, Keyframe{t.clock(entry.time+shift) - m.start, entry.at})
+	}
+	return keyframes
+}
+
+func (m *mp4) indexEntries(t *mp4Track) []indexEntry {
+	if entries := m.sidxEntries(t); len(entries) > 1 { // a film with an index before each fragment has one entry here
+		return entries
+	}
+	return m.mfraEntries(t)
+}
+
+// sidxEntries reads the index before the first fragment.
+func (m *mp4) sidxEntries(t *mp4Track) (entries []indexEntry) {
+	for _, box := range m.segmentIndex {
+		header := m.s.Content(box, 32)
+		if bigEndian(header, 4, 4) != t.id || float64(bigEndian(header, 8, 4)) != t.rate {
+			continue
+		}
+		entry := indexEntry{field(header, 12, 12, 8), box.End + field(header, 16, 20, 8)}
+		for b := m.s.Bytes(box.Data+24+8*int64(header[0]&1), box.End); len(b) >= 12; b = b[12:] {
+			entries = append(entries, entry)
+			entry.at, entry.time = entry.at+bigEndian(b, 0, 4), entry.time+bigEndian(b, 4, 4)
+		}
+		break
+	}
+	return entries
+}
+
+// mfraEntries reads the index at the end of the file, whose last four bytes have its length.
+func (m *mp4) mfraEntries(t *mp4Track) (entries []indexEntry) {
+	s := m.s
+	kind, mfra := s.Box(s.Size - bigEndian(s.Head(s.Size-4, s.Size, 4), 0, 4))
+	if kind != "mfra" {
+		return nil
+	}
+	for kind, box := range s.Boxes(mfra) {
+		header := s.Content(box, 16)
+		if kind != "tfra" || bigEndian(header, 4, 4) != t.id {
+			continue
+		}
+		size, sizes := 4<<(header[0]&1), int(header[11]) // three further numbers have 1 to 4 bytes each
+		length := 2*size + sizes>>4&3 + sizes>>2&3 + sizes&3 + 3
+		for b := s.Bytes(box.Data+16, box.End); len(b) >= length; b = b[length:] {
+			entries = append(entries, indexEntry{bigEndian(b, 0, size), bigEndian(b, size, size)})
+		}
+		break
+	}
+	return entries
+}

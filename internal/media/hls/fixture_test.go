@@ -1,0 +1,152 @@
+package hls_test
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"io"
+	"os"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"testing"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/media/ffmpeg"
+	"github.com/teleplay/teleplay/internal/media/hls"
+	"github.com/teleplay/teleplay/internal/media/playback"
+)
+
+// installed is the ffmpeg under test, which FFMPEG_PATH can choose. The one in PATH makes the clips and decodes the segments.
+var installed = sync.OnceValues(func() (*ffmpeg.Programs, error) {
+	return ffmpeg.Find(context.Background(), ffmpeg.Options{Path: os.Getenv("FFMPEG_PATH")})
+})
+
+func must[T any](value T, err error) func(*testing.T) T {
+	return func(t *testing.T) T {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+		return value
+	}
+}
+
+// source is a film with the facts that a node would read.
+type source struct {
+	facts     facts.Facts
+	keyframes []facts.Keyframe
+	input     ffmpeg.Input
+	read      atomic.Int64 // bytes that processes have read
+	processes int
+}
+
+func open(t *testing.T, path string) *source {
+	t.Helper()
+	b := must(os.ReadFile(path))(t)
+	size := int64(len(b))
+	s := &source{facts: must(facts.Read(bytes.NewReader(b), size))(t)}
+	s.input = ffmpeg.Input{Size: size, Open: func(_ context.Context, r teleplay.Range) (io.ReadCloser, error) {
+		return io.NopCloser(io.TeeReader(bytes.NewReader(b[r.Start:r.End()]), s)), nil
+	}}
+	if s.facts.Container == "" {
+		probe := must(must(installed())(t).Start(t.Context(), ffmpeg.Command{Probe: true, Input: s.input, Before: facts.FFprobeArgs}))(t)
+		defer probe.Close()
+		s.facts = must(facts.FromFFprobe(must(io.ReadAll(probe))(t)))(t)
+	}
+	s.keyframes = must(facts.Keyframes(bytes.NewReader(b), size))(t)
+	s.input.Container = s.facts.Container
+	return s
+}
+
+// Write counts the bytes that are read.
+func (s *source) Write(b []byte) (int, error) {
+	s.read.Add(int64(len(b)))
+	return len(b), nil
+}
+
+func (s *source) film(t *testing.T, version string) *hls.Film {
+	t.Helper()
+	v := must(playback.ParseVersion(version))(t)
+	return must(hls.NewFilm(s.facts, s.keyframes, v, must(installed())(t).Abilities()))(t)
+}
+
+// output is a sink that takes the segments before end.
+type output struct {
+	next, end int
+	init      []byte
+	segments  [][]byte
+}
+
+var errEnough = errors.New("the test has all its segments")
+
+func (o *output) Init(b []byte) error {
+	if o.init != nil {
+		return errors.New("a second init segment")
+	}
+	o.init = b
+	return nil
+}
+
+func (o *output) Segment(n int, r io.Reader) error {
+	if n != o.next || o.init == nil {
+		return errors.New("a segment is out of order")
+	}
+	b, err := io.ReadAll(r)
+	if err != nil {
+		return err
+	}
+	o.segments = append(o.segments, b)
+	if o.next++; o.next == o.end {
+		return errEnough
+	}
+	return nil
+}
+
+func (o *output) bytes() []byte { return append(slices.Clone(o.init), slices.Concat(o.segments...)...) }
+
+// run makes the segments from first to before end with the real ffmpeg.
+func (s *source) run(t *testing.T, f *hls.Film, first, end int) (*output, error) {
+	out := &output{next: first, end: end}
+	err := f.Run(first, func(before, after []string) (io.ReadCloser, error) {
+		s.processes++
+		t.Cleanup(func() {
+			if t.Failed() {
+				t.Log("ffmpeg", before, after)
+			}
+		})
+		return must(installed())(t).Start(t.Context(), ffmpeg.Command{Input: s.input, Before: before, After: after})
+	}, out)
+	if err == errEnough {
+		return out, nil
+	} else if err == nil {
+		err = errors.New("the run has ended without all segments")
+	}
+	return out, err
+}
+
+// join makes the segments from each of the borders to the next one in a run of their own, and joins them.
+func (s *source) join(t *testing.T, f *hls.Film, borders ...int) *output {
+	t.Helper()
+	joined := &output{}
+	for i, first := range borders[:len(borders)-1] {
+		out, err := s.run(t, f, first, borders[i+1])
+		if err != nil {
+			t.Fatalf("the run from segment %d: %v", first, err)
+		}
+		if i == 0 {
+			joined.init = out.init
+		}
+		joined.segments = append(joined.segments, out.segments...)
+	}
+	return joined
+}
+
+// everyBorder returns the borders with which each segment has a run of its own.
+func everyBorder(f *hls.Film) (borders []int) {
+	for n := range f.Segments() + 1 {
+		borders = append(borders, n)
+	}
+	return borders
+}

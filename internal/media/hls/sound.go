@@ -1,0 +1,66 @@
+package hls
+
+import (
+	"fmt"
+	"math"
+	"strings"
+
+	"github.com/teleplay/teleplay/internal/media/playback"
+)
+
+const sampleRate = 48000
+
+// soundFormat describes a converted sound.
+type soundFormat struct {
+	layout  string // browsers refuse AAC in the layout 5.1(side)
+	frame   int    // samples
+	encoder string
+}
+
+var soundFormats = map[playback.Sound]soundFormat{
+	playback.Stereo:   {"stereo", 1024, "-c:a aac -aac_coder fast -b:a 160k"},
+	playback.Surround: {"5.1", 1024, "-c:a aac -aac_coder fast -b:a 384k"},
+	playback.Dolby:    {"5.1(side)", 1536, "-c:a ac3 -b:a 640k"},
+}
+
+func (f *Film) hasSound() bool      { return f.version.Audio != playback.None }
+func (f *Film) convertsSound() bool { return f.hasSound() && f.version.Sound != playback.Copy }
+
+// soundArgs returns the arguments that copy or convert the sound.
+func (f *Film) soundArgs(a attempt) []string {
+	if !f.hasSound() {
+		return nil
+	}
+	track := fmt.Sprintf("0:a:%d", f.version.Audio)
+	if !f.convertsSound() {
+		if f.facts.Audio[f.version.Audio].Codec == "aac" { // a broadcast has a header in each packet
+			return []string{"-map", track, "-c:a", "copy", "-bsf:a", "aac_adtstoasc"}
+		}
+		return []string{"-map", track, "-c:a", "copy"}
+	}
+	format := soundFormats[f.version.Sound]
+	lead := soundLead
+	if f.copiesPicture() {
+		lead = a.lead
+	}
+	// Each run begins with a whole frame of the run from 0. Otherwise segments have gaps and overlaps.
+	first := int(math.Max(f.Start(a.segment)-lead, 0)*sampleRate) / format.frame * format.frame
+	if a.silent {
+		// If the picture has ended, ffmpeg writes nothing until the silence ends.
+		end := min(f.Start(f.end(a)+1)+longestSilence, f.duration)
+		source := fmt.Sprintf("anullsrc=r=%d:cl=%s,asetpts=N+%d,atrim=end=%.6f[sound]", sampleRate, format.layout, first, end)
+		return append([]string{"-filter_complex", source, "-map", "[sound]"}, strings.Fields(format.encoder)...)
+	}
+	// The second aresample fills gaps and drops overlaps above 40 ms; times on a DVD can be wrong by a frame of 32 ms.
+	// It has the final rate, because first_pts counts samples of its input.
+	filters := fmt.Sprintf("aresample=%d,aformat=channel_layouts=%s,aresample=async=1:min_hard_comp=0.04", sampleRate, format.layout)
+	if a.soundChanges {
+		filters += fmt.Sprintf(",atrim=start_pts=%d,asetpts=round(STARTPTS/%d)*%[2]d+N", first, format.frame)
+	} else {
+		filters += fmt.Sprintf(":first_pts=%d", first)
+	}
+	if a.padEnd {
+		filters += fmt.Sprintf(",apad=pad_dur=%v,atrim=end=%.6f", longestPadding, f.duration)
+	}
+	return append([]string{"-map", track, "-af", filters}, strings.Fields(format.encoder)...)
+}

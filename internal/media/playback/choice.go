@@ -1,0 +1,165 @@
+package playback
+
+import (
+	"regexp"
+	"slices"
+
+	"github.com/teleplay/teleplay/internal/media/facts"
+)
+
+// These are the ways in which a subtitle track is shown.
+const (
+	TextSubtitle    = "text"    // the client gets WebVTT
+	PGSSubtitle     = "pgs"     // the client gets the pictures, or a node burns them in
+	PictureSubtitle = "picture" // a node burns the pictures in
+)
+
+// SubtitleKind returns how a subtitle track of a film is shown, or "" if it cannot be shown. Package embedded reads
+// the tracks of the first two kinds.
+func SubtitleKind(f facts.Facts, t facts.Track) string {
+	matroska := f.Container == "mkv" || f.Container == "webm"
+	switch {
+	case matroska && slices.Contains([]string{"srt", "ass", "webvtt"}, t.Codec), f.Container == "mp4" && t.Codec == "mov_text":
+		return TextSubtitle
+	case matroska && t.Codec == "pgs":
+		return PGSSubtitle
+	case slices.Contains([]string{"pgs", "vobsub", "dvbsub"}, t.Codec):
+		return PictureSubtitle
+	}
+	return ""
+}
+
+// WithoutCovers returns the facts without the still pictures that some files have as tracks before the film's
+// picture, and their number. The index is that of the first track, so the rest has none.
+func WithoutCovers(f facts.Facts) (facts.Facts, int) {
+	n := slices.IndexFunc(f.Video, func(t facts.Track) bool { return !slices.Contains([]string{"mjpeg", "png", "MPNG"}, t.Codec) })
+	if n <= 0 {
+		return f, 0
+	}
+	f.Video, f.Indexed = f.Video[n:], false
+	return f, n
+}
+
+// Many films say only in the title of a track what it is for.
+var (
+	forcedTitle = regexp.MustCompile(`(?i)\b(forced|signs)\b`)
+	fullTitle   = regexp.MustCompile(`(?i)\b(no[nt]?[- ]forced|full|dialog(ue)?s?)\b`)
+	extraTitle  = regexp.MustCompile(`(?i)\b(commentary|descriptive|description|sdh|cc)\b`)
+)
+
+func isForced(t facts.Track) bool {
+	return t.Forced || forcedTitle.MatchString(t.Title) && !fullTitle.MatchString(t.Title)
+}
+
+// ChooseTracks returns the numbers of the audio track and the subtitle track with which a film starts for a person.
+// Each may be None.
+func ChooseTracks(f facts.Facts, l Languages) (audio, subtitle int) {
+	var tracks candidates
+	for n, t := range f.Audio {
+		tracks = append(tracks, candidate{t, n, 0})
+	}
+	if used := tracks.where(func(t facts.Track) bool { return t.Channels > 0 }); len(used) > 0 {
+		tracks = used // a broadcast lists tracks that have no packets
+	}
+	if audio = tracks.named(l.Series.Audio); audio == None {
+		audio = tracks.where(func(t facts.Track) bool { return !extraTitle.MatchString(t.Title) }).bestIn(l.Audio...)
+	}
+	if audio == None {
+		audio = tracks.best()
+	}
+	return audio, ChooseSubtitle(f, l, audio)
+}
+
+// ChooseSubtitle returns the number of the subtitle track that a person gets with an audio track, or None. files
+// describes the subtitle files beside the film; their numbers follow those of the film's tracks.
+func ChooseSubtitle(f facts.Facts, l Languages, audio int, files ...facts.Track) int {
+	var tracks candidates
+	for n, t := range f.Subtitles {
+		if cost := slices.Index([]string{TextSubtitle, PGSSubtitle, PictureSubtitle}, SubtitleKind(f, t)); cost >= 0 {
+			tracks = append(tracks, candidate{t, n, cost})
+		}
+	}
+	for n, t := range files {
+		tracks = append(tracks, candidate{t, len(f.Subtitles) + n, 0})
+	}
+	if n := tracks.named(l.Series.Subtitle); n != None {
+		return n
+	} else if l.Series.SubtitlesOff {
+		l.Mode = OnlyForced
+	}
+	spoken, others := "", []string{} // the languages of the chosen audio track and of the other ones
+	for n, t := range f.Audio {
+		if n == audio {
+			spoken = LanguageCode(t.Language)
+		} else {
+			others = append(others, t.Language)
+		}
+	}
+	if l.Mode == Always || l.Mode == ForeignSound && spoken != "" && !isAmong(spoken, l.Subtitles...) {
+		if n := tracks.bestFull(l); n != None {
+			return n
+		}
+	}
+	forced := tracks.where(isForced)
+	if n := forced.bestIn(append([]string{spoken}, l.Subtitles...)...); n != None {
+		return n
+	}
+	// A forced track in the language of another audio track belongs to that track.
+	return forced.where(func(t facts.Track) bool { return !isAmong(t.Language, others...) }).best()
+}
+
+// candidate is a track that may be chosen.
+type candidate struct {
+	facts.Track
+	number int
+	cost   int // higher for a kind that is harder to show
+}
+
+type candidates []candidate
+
+func (c candidates) where(keep func(facts.Track) bool) candidates {
+	return slices.DeleteFunc(slices.Clone(c), func(one candidate) bool { return !keep(one.Track) })
+}
+
+// bestFull returns the best subtitles with all lines that a person may be able to read.
+func (c candidates) bestFull(l Languages) int {
+	full := c.where(func(t facts.Track) bool { return !isForced(t) })
+	if n := full.bestIn(l.Subtitles...); n != None {
+		return n
+	}
+	return full.where(func(t facts.Track) bool { return len(l.Subtitles) == 0 || LanguageCode(t.Language) == "" }).best()
+}
+
+// bestIn returns the number of the best track in the first of the languages that has one, or None.
+func (c candidates) bestIn(languages ...string) int {
+	for _, wanted := range languages {
+		for most := range 3 {
+			near := c.where(func(t facts.Track) bool {
+				d, ok := distance(t.Language, wanted)
+				return ok && d <= most
+			})
+			if len(near) > 0 {
+				return near.best()
+			}
+		}
+	}
+	return None
+}
+
+// best returns the number of the track that suits most people, or None if there is no track.
+func (c candidates) best() int {
+	if len(c) == 0 {
+		return None
+	}
+	rank := func(one candidate) []int {
+		r := []int{0, one.cost, 1}
+		if extraTitle.MatchString(one.Title) {
+			r[0] = 1
+		}
+		if one.Default {
+			r[2] = 0
+		}
+		return r
+	}
+	return slices.MinFunc(c, func(a, b candidate) int { return slices.Compare(rank(a), rank(b)) }).number
+}

@@ -1,0 +1,276 @@
+package playback
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/teleplay/teleplay/internal/media/facts"
+)
+
+// Kind says how much a step changes.
+type Kind string
+
+const (
+	Direct           Kind = "direct"    // the client plays the file itself
+	NewContainer     Kind = "container" // picture and sound are copied into segments
+	ConvertedSound   Kind = "sound"     // the picture is copied
+	ConvertedPicture Kind = "picture"
+	External         Kind = "external" // another program plays the file
+)
+
+// Step is one way to play a film.
+type Step struct {
+	Kind    Kind
+	Reason  string   // a sentence for people
+	Version *Version // nil for Direct and External
+	Flawed  bool     // true = the film plays with the fault that Reason names
+}
+
+// Wish has a person's choices for one film. Its tracks must exist in the film, or be None.
+type Wish struct {
+	Audio, Subtitle int
+	Quality         int // the greatest Height; 0 = that of the film
+}
+
+// Plan says how a client plays a film.
+type Plan struct {
+	// Steps are in the order of their cost, and a client takes the next one when a step fails. A cheap step that
+	// shows the film with a flaw follows the converted picture. The last step is External.
+	Steps     []Step
+	Qualities []Quality // those that need less bandwidth than the film
+	Advice    string    // why no step converts the picture, and what to do about it; "" = one does
+}
+
+// The values of Plan.Advice.
+const (
+	adviceFFmpeg      = "Install ffmpeg on a node and restart that node. TelePlay then converts this film while it plays."
+	adviceEncoder     = "The server's ffmpeg cannot encode H.264. Install an ffmpeg with libx264, and restart that node."
+	adviceToneMap     = "The server's ffmpeg cannot convert HDR. Install an ffmpeg with the filter zscale, such as Homebrew's ffmpeg-full, name it in FFMPEG_PATH, and restart that node."
+	adviceDolbyVision = "This film has only Dolby Vision, whose colours the server cannot convert. Play it on a device with Dolby Vision."
+	adviceDuration    = "The file does not say how long the film is, so the server cannot convert it. It may be incomplete."
+)
+
+var (
+	directStep   = Step{Kind: Direct, Reason: "This device plays the file as it is."}
+	externalStep = Step{Kind: External, Reason: "A player such as VLC opens almost every file."}
+)
+
+// NewPlan returns the plan for a film. If the facts have no picture, the client can only try the file.
+func NewPlan(f facts.Facts, c Client, w Wish, converters Converters) Plan {
+	if len(f.Video) == 0 {
+		plan := Plan{Steps: []Step{directStep, externalStep}}
+		if f.Container == "" && !converters.Sound { // ffprobe might know the file
+			plan.Advice = adviceFFmpeg
+		}
+		return plan
+	}
+	f, _ = WithoutCovers(f)
+	takesVersions := c.can("hls") || c.can("stream")
+	if !takesVersions || f.Duration <= 0 {
+		converters = Converters{}
+	}
+	p := planner{film: f, video: f.Video[0], client: c, wish: w, converters: converters}
+	if w.Audio != None {
+		p.audio = f.Audio[w.Audio]
+	}
+	obstacle := p.pictureObstacle()
+	var plan Plan
+	if obstacle == "" {
+		plan.Qualities = p.qualities()
+		if w.Quality > 0 && p.exceeds(qualityAtMost(w.Quality)) {
+			plan.Steps = append(p.pictureSteps(fmt.Sprintf("The quality is limited to %dp", p.height())), externalStep)
+			return plan
+		}
+	}
+
+	var flawed []Step
+	problem := "" // why the steps so far are not enough
+	for _, s := range p.cheapSteps() {
+		switch problem = cmp.Or(s.problem, s.flaw); {
+		case problem == "":
+			plan.Steps = append(plan.Steps, s.Step)
+		case s.problem == "":
+			flawed = append(flawed, Step{s.Kind, s.flaw + ".", s.Version, true})
+		}
+	}
+	if obstacle == "" {
+		plan.Steps = append(plan.Steps, p.pictureSteps(cmp.Or(problem, "The film did not play in another way"))...)
+	} else if takesVersions {
+		plan.Advice = obstacle
+	}
+	if plan.Steps = append(plan.Steps, flawed...); len(plan.Steps) == 0 {
+		// A film without its sound is better than none, and a client may play more than it says.
+		plan.Steps = []Step{{Kind: Direct, Reason: p.direct().problem + ".", Flawed: true}}
+	}
+	if c.can("no-direct") && len(plan.Steps) > 1 {
+		plan.Steps = slices.DeleteFunc(plan.Steps, func(s Step) bool { return s.Kind == Direct })
+	}
+	plan.Steps = append(plan.Steps, externalStep)
+	return plan
+}
+
+// DamagedPlan returns the plan for a film that the server cannot read. A player may still manage a part of it.
+func DamagedPlan() Plan {
+	return Plan{Steps: []Step{{Kind: Direct, Reason: facts.ErrDamaged.Detail, Flawed: true}, externalStep}}
+}
+
+// planner has the inputs of one plan.
+type planner struct {
+	film         facts.Facts
+	video, audio facts.Track // audio is zero if the wish has none
+	client       Client
+	wish         Wish
+	converters   Converters
+}
+
+// cheapStep is a step that does not convert the picture. With a problem it does not play, and with a flaw it plays
+// worse than a converted picture. Both are the first half of a sentence.
+type cheapStep struct {
+	Step
+	problem, flaw string
+}
+
+// cheapSteps returns the steps that do not convert the picture, the cheapest first.
+func (p planner) cheapSteps() []cheapStep {
+	direct := p.direct()
+	steps := []cheapStep{direct}
+	if !p.converters.Sound || !p.film.Indexed || !p.client.takesInSegments(p.video) {
+		return steps
+	}
+	add := func(kind Kind, sound Sound, reason string) {
+		step := Step{Kind: kind, Reason: reason, Version: &Version{Audio: p.wish.Audio, Sound: sound, Burn: None, TS: p.client.takesTS()}}
+		steps = append(steps, cheapStep{step, p.client.pictureProblem(p.video), cmp.Or(p.subtitleFlaw(false), p.hdrFlaw())})
+	}
+	if p.wish.Audio == None || p.copiesSound() {
+		add(NewContainer, Copy, cmp.Or(direct.problem, direct.flaw, "The file did not play as it is")+", so the server changes the container.")
+	}
+	for _, sound := range p.convertedSounds() {
+		add(ConvertedSound, sound, cmp.Or(p.client.soundProblem(p.audio), "The film's own sound does not play here")+", so the server converts the sound.")
+	}
+	return steps
+}
+
+func (p planner) direct() cheapStep {
+	c := cheapStep{directStep, cmp.Or(p.client.pictureProblem(p.video), p.client.containerProblem(p.film)), cmp.Or(p.subtitleFlaw(true), p.hdrFlaw())}
+	if p.wish.Audio != None {
+		c.problem = cmp.Or(c.problem, p.client.soundProblem(p.audio))
+	}
+	matroska := p.film.Container == "mkv" || p.film.Container == "webm"
+	switch usual := matroska || p.film.Container == "mp4"; {
+	case !usual && p.wish.Audio > 0 && !p.client.can("tracks"): // in MP4 and Matroska, the node can make any track the first one
+		c.problem = cmp.Or(c.problem, "This device cannot choose the audio track")
+	case matroska && !p.film.Indexed:
+		c.flaw = cmp.Or(c.flaw, "The film has no index for seeking")
+	case usual && p.film.Start >= 1: // players show the file's own clock, so positions and subtitles would not fit
+		c.flaw = cmp.Or(c.flaw, "The film's clock does not start at zero")
+	}
+	return c
+}
+
+// hdrFlaw is empty if the client shows HDR, and also if a converter would have to make the picture smaller: most
+// devices that decode HDR can show it somehow.
+func (p planner) hdrFlaw() string {
+	if p.video.HDR == "" || p.client.can("hdr") || p.converters.ToneMap && heightClass(p.video) > p.height() {
+		return ""
+	}
+	return "This screen does not show HDR"
+}
+
+// subtitleFlaw is empty if the chosen subtitles need not be drawn into the picture.
+func (p planner) subtitleFlaw(direct bool) string {
+	if p.wish.Subtitle == None {
+		return ""
+	}
+	t := p.film.Subtitles[p.wish.Subtitle]
+	switch kind := SubtitleKind(p.film, t); {
+	case kind == TextSubtitle, kind == "", direct && p.client.can("tracks") && p.client.can(t.Codec):
+		return ""
+	case kind == PGSSubtitle && p.client.can("pgs") && (direct || p.client.can("hls")): // a client of the single stream draws only what is in the stream
+		return ""
+	}
+	return "This device cannot draw these subtitles"
+}
+
+func (p planner) copiesSound() bool {
+	return p.client.takesInSegments(p.audio) && p.client.can(p.audio.Codec)
+}
+
+// convertedSounds returns the best converted sound, and then stereo, which every client plays.
+func (p planner) convertedSounds() []Sound {
+	if p.wish.Audio == None {
+		return nil
+	}
+	return slices.Compact([]Sound{p.client.convertedSound(p.audio), Stereo})
+}
+
+// pictureObstacle returns the advice if no node can convert the picture, and otherwise "".
+func (p planner) pictureObstacle() string {
+	switch {
+	case p.video.HDR == facts.DolbyVision:
+		return adviceDolbyVision
+	case p.film.Duration <= 0:
+		return adviceDuration
+	case !p.converters.Sound:
+		return adviceFFmpeg
+	case !p.converters.Picture:
+		return adviceEncoder
+	case p.video.HDR != "" && !p.converters.ToneMap:
+		return adviceToneMap
+	}
+	return ""
+}
+
+// pictureSteps returns the steps that convert the picture. Beside the picture, converting the sound costs
+// nothing, so only surround sound is copied.
+func (p planner) pictureSteps(problem string) (steps []Step) {
+	const smallestWithSurround = 720 // below it, surround sound would take a large part of the bandwidth
+	sounds := p.convertedSounds()
+	switch {
+	case p.wish.Audio == None:
+		sounds = []Sound{Copy}
+	case p.wish.Quality > 0 && p.wish.Quality < smallestWithSurround:
+		sounds = []Sound{Stereo}
+	case sounds[0] != Stereo && p.copiesSound():
+		sounds[0] = Copy
+	}
+	burn := None
+	if p.subtitleFlaw(false) != "" {
+		burn = p.wish.Subtitle
+	}
+	for _, sound := range sounds {
+		version := Version{Height: p.height(), Audio: p.wish.Audio, Sound: sound, Burn: burn, TS: p.client.takesTS()}
+		steps = append(steps, Step{Kind: ConvertedPicture, Reason: problem + ", so the server converts the picture.", Version: &version})
+	}
+	return steps
+}
+
+// height returns the Height of the converted picture.
+func (p planner) height() int {
+	limit := p.maxHeight()
+	return qualityAtMost(min(limit, cmp.Or(p.wish.Quality, limit))).Height
+}
+
+func (p planner) maxHeight() int {
+	return min(heightClass(p.video), p.client.maxHeight(), cmp.Or(p.converters.MaxHeight, 1080))
+}
+
+// exceeds reports whether the film has a larger picture than a quality, or needs clearly more bandwidth.
+func (p planner) exceeds(q Quality) bool {
+	return heightClass(p.video) > q.Height || p.film.Bitrate > q.Bitrate*3/2
+}
+
+func (p planner) qualities() []Quality {
+	largest := qualityAtMost(p.maxHeight())
+	return slices.DeleteFunc(slices.Clone(Qualities), func(q Quality) bool { return q.Height > largest.Height || !p.exceeds(q) })
+}
+
+// qualityAtMost returns the largest quality up to a height, or else the smallest one.
+func qualityAtMost(height int) Quality {
+	for _, q := range Qualities {
+		if q.Height <= height {
+			return q
+		}
+	}
+	return Qualities[len(Qualities)-1]
+}

@@ -1,0 +1,35 @@
+package playback
+
+import "github.com/teleplay/teleplay/internal/media/facts"
+
+// SeriesChoice has the tracks that a person has chosen last for an episode of a series. They go before the person's
+// languages in all its episodes. Its JSON is stored.
+type SeriesChoice struct {
+	Audio    *TrackName `json:"audio,omitempty"`    // nil = not chosen
+	Subtitle *TrackName `json:"subtitle,omitempty"` // nil = not chosen, or SubtitlesOff
+	// SubtitlesOff leaves only forced subtitles.
+	SubtitlesOff bool `json:"subtitles_off,omitempty"`
+}
+
+// TrackName describes a track so that another episode's track can be recognized, whatever its number is.
+type TrackName struct {
+	Language string `json:"language"`
+	Title    string `json:"title"`
+	Forced   bool   `json:"forced"`
+}
+
+// NameOf returns the name of a track.
+func NameOf(t facts.Track) *TrackName {
+	return &TrackName{LanguageCode(t.Language), t.Title, isForced(t)}
+}
+
+// named returns the number of the track with this name, or else of the best similar track in its language, or None.
+func (c candidates) named(name *TrackName) int {
+	if name == nil {
+		return None
+	}
+	if n := c.where(func(t facts.Track) bool { return *NameOf(t) == *name }).best(); n != None {
+		return n
+	}
+	return c.where(func(t facts.Track) bool { return isForced(t) == name.Forced }).bestIn(name.Language)
+}

@@ -1,0 +1,259 @@
+package rules_test
+
+import (
+	"os/exec"
+	"path"
+	"slices"
+	"strings"
+	"testing"
+)
+
+const module = "github.com/teleplay/teleplay"
+
+// allowedImports lists, for each package of this module, the packages of this module that its code
+// may import. Test files may import more. Each package must have a row here. "" is the root package.
+var allowedImports = map[string][]string{
+	"":              {},
+	"atomicfile":    {},
+	"freeport":      {},
+	"cache":         {"", "cache/sum"},
+	"cache/sum":     {""},
+	"cache/rival":   {"", "cache"},
+	"catalog":       {"", "catalog/lease", "internal/keep/athome", "internal/apps/paths", "internal/works/details", "internal/works/lookup", "internal/media/playback", "internal/ingest/pieces", "internal/ingest/sources", "internal/works"},
+	"catalog/lease": {},
+	"ring":          {"", "atomicfile"},
+	"telegram":      {"", "atomicfile", "internal/sealed", "telegram/ige"},
+	"telegram/fake": {""},
+	"telegram/ige":  {},
+	"node":          {"", "cache", "cache/sum", "internal/media/seekable", "node/media"},
+	"node/media":    {"", "internal/media/container", "internal/media/facts"},
+	"node/peer":     {"", "cache/sum"},
+	"thumbnail":     {""},
+	"bot":           {"", "internal/access", "internal/keep/athome", "internal/ingest", "internal/ingest/pieces"},
+	"backup":        {"", "internal/ingest"},
+	"node/api":      {"", "internal/access", "internal/apps/apk", "internal/keep/athome", "internal/media/convert", "internal/works/details", "internal/works/lookup", "internal/media/facts", "internal/media/hls", "internal/keep", "internal/library", "internal/access/limits", "internal/media/playback", "internal/ingest/readback", "internal/ingest/receiver", "internal/ingest/sources", "node", "node/media", "subtitle", "thumbnail", "internal/works"},
+	"subtitle":      {"internal/media/charset"},
+	"tags":          {"", "internal/media/charset", "internal/media/container", "internal/ingest", "internal/media/seekable", "thumbnail"},
+	"upload":        {"", "internal/ingest/receiver"},
+	"web":           {},
+	"cmd/teleplay":  {"", "atomicfile", "backup", "bot", "cache", "catalog", "cmd/teleplay/envfile", "cmd/teleplay/setup", "freeport", "internal/config", "internal/media/ffmpeg", "internal/server", "internal/uploader", "node", "node/api", "ring", "telegram", "telegram/fake", "web"},
+	"cmd/tpbench":   {"", "cache", "cache/rival", "node", "telegram", "telegram/fake"},
+
+	"internal/access":             {"", "internal/access/limits", "internal/sealed"},
+	"internal/apps/apk":           {""},
+	"internal/keep/athome":        {""},
+	"internal/media/charset":      {},
+	"internal/apps/dav":           {"", "internal/library", "internal/apps/paths", "node/api"},
+	"internal/apps/paths":         {""},
+	"internal/works/details":      {"", "internal/works/nfo", "internal/works", "thumbnail"},
+	"internal/works/nfo":          {"", "internal/media/charset"},
+	"internal/config":             {"", "atomicfile", "catalog", "cmd/teleplay/envfile", "internal/sealed", "ring", "telegram"},
+	"internal/media/facts":        {"", "internal/media/container"},
+	"internal/media/container":    {""},
+	"internal/media/ffmpeg":       {""},
+	"internal/media/convert":      {"", "internal/media/facts", "internal/media/ffmpeg", "internal/media/hls", "internal/keep", "internal/media/playback", "internal/media/seekable", "thumbnail"},
+	"internal/media/embedded":     {"", "internal/media/container", "internal/media/facts", "internal/media/playback", "subtitle"},
+	"internal/media/filetype":     {},
+	"internal/ingest/fingerprint": {},
+	"internal/media/hls":          {"internal/media/facts", "internal/media/ffmpeg", "internal/media/playback"},
+	"internal/ingest":             {"", "internal/media/facts", "internal/media/playback", "internal/ingest/pieces", "internal/media/seekable", "node/media", "thumbnail"},
+	"internal/keep/inventory":     {"", "atomicfile", "cache"},
+	"internal/apps/jellyfin":      {"", "internal/access", "internal/works/details", "internal/media/facts", "internal/library", "internal/access/limits", "internal/media/playback", "internal/works", "node/api"},
+	"internal/keep":               {"", "atomicfile", "cache", "internal/keep/inventory"},
+	"internal/library":            {"", "internal/access", "internal/apps/paths", "internal/keep/athome", "internal/media/embedded", "internal/media/facts", "internal/keep", "internal/access/limits", "internal/media/playback", "internal/ingest/readback", "internal/ingest/receiver", "internal/media/seekable", "internal/ingest/sources", "node/media", "subtitle", "internal/works"},
+	"internal/access/limits":      {""},
+	"internal/works/lookup":       {"", "internal/works/details", "internal/works", "thumbnail"},
+	"internal/ingest/pieces":      {""},
+	"internal/media/playback":     {"", "subtitle", "internal/media/facts"},
+	"internal/ingest/postcheck":   {""},
+	"internal/ingest/readback":    {"", "internal/media/seekable"},
+	"internal/ingest/receiver":    {"", "internal/ingest", "thumbnail"},
+	"internal/sealed":             {"atomicfile"},
+	"internal/media/seekable":     {""},
+	"internal/server":             {"", "backup", "bot", "cache", "catalog", "internal/apps/apk", "internal/apps/dav", "internal/keep/athome", "internal/works/details", "internal/works/lookup", "internal/config", "internal/media/convert", "internal/media/ffmpeg", "internal/ingest", "internal/keep/inventory", "internal/apps/jellyfin", "internal/keep", "internal/ingest/postcheck", "internal/ingest/readback", "internal/ingest/receiver", "internal/media/seekable", "node", "node/api", "node/peer", "ring", "tags", "telegram", "web"},
+	"internal/sleep":              {},
+	"internal/ingest/sources":     {""},
+	"internal/works/title":        {},
+	"internal/works":              {"", "subtitle"},
+
+	// The upload command needs nothing of a node, so that it compiles for Windows.
+	"cmd/teleplay-upload":         {"internal/uploader"},
+	"internal/uploader":           {"", "internal/uploader/client", "internal/uploader/originals", "internal/uploader/progress", "internal/uploader/transfer"},
+	"internal/uploader/client":    {"atomicfile"},
+	"internal/uploader/originals": {"internal/media/charset"},
+	"internal/uploader/progress":  {""},
+	"internal/uploader/transfer":  {"", "internal/uploader/client", "internal/uploader/originals"},
+
+	"cmd/teleplay/envfile": {},
+	"cmd/teleplay/setup":   {""},
+
+	// The following packages are only for tests.
+	"internal/testkit/rules":     {},
+	"internal/testkit/clips":     {"internal/testkit/needs"},
+	"internal/testkit/clips/pgs": {},
+	"internal/testkit/needs":     {"privilege"},
+	"internal/testkit/runtests":  {"internal/testkit/needs"},
+	"internal/testkit/wait":      {},
+	"privilege":                  {},
+	"deploy":                     {},
+	"catalog/pgtest":             {"internal/testkit/needs"},
+	"catalog/sqlitetest":         {"catalog"},
+	"ring/ringtest":              {},
+	"node/nodetest":              {},
+
+	"internal/works/lookup/lookuptest": {},
+}
+
+// Each package may also import these small packages, which import no other package of this module.
+var importableByAll = []string{"internal/media/filetype", "internal/ingest/fingerprint", "internal/sleep", "internal/works/title"}
+
+// For each large dependency, dependencyUsers lists the packages of this module that may import it.
+// The list does not apply to test files.
+var dependencyUsers = map[string][]string{
+	// The benchmarks in cmd/tpbench compare downloads by TelePlay with downloads by gotd's own client.
+	"github.com/gotd/td":                {"telegram", "telegram/fake", "cmd/tpbench"},
+	"filippo.io/age":                    {"backup"},
+	"github.com/klauspost/compress":     {"backup"},
+	"github.com/dgraph-io":              {"cache"},
+	"github.com/bits-and-blooms/bitset": {"catalog", "internal/keep"},
+	"github.com/cespare/xxhash":         {"cache", "cache/sum", "ring"},
+	"github.com/hashicorp":              {"ring", "ring/ringtest"},
+	"github.com/buraksezer":             {"ring"},
+	"modernc.org/sqlite":                {"catalog"},
+	"github.com/jackc/pgx":              {"catalog"},
+	"github.com/pressly/goose":          {"catalog"},
+	"database/sql":                      {"catalog"},
+	"github.com/valyala/fasthttp":       {"node/api", "node/peer"},
+	"github.com/fasthttp":               {"node/api"},
+	"github.com/golang-jwt/jwt":         {"internal/access"},
+	"golang.org/x/crypto":               {"internal/access"},
+	"github.com/bep/imagemeta":          {"tags"},
+	"golang.org/x/image":                {"thumbnail"},
+	"github.com/caarlos0/env":           {"internal/config"},
+	"github.com/alecthomas/kong":        {"cmd/teleplay", "cmd/teleplay-upload", "cmd/tpbench", "internal/uploader"},
+	"github.com/vbauerster":             {"internal/uploader/progress"},
+	"github.com/gofrs/flock":            {"internal/uploader/client"},
+	// Only internal/server uses Prometheus: the other packages count events in their own Stats types.
+	"github.com/prometheus":         {"internal/server"},
+	"github.com/getkin/kin-openapi": {},
+}
+
+func TestPackagesImportOnlyAllowedPackages(t *testing.T) {
+	for _, s := range sourceFiles(t) {
+		allowed, ok := allowedImports[s.pkg]
+		if !ok {
+			t.Errorf("%s: package %q is not in allowedImports: add a row in architecture_test.go and describe the package in docs/ARCHITECTURE.md", s.name, s.pkg)
+			continue
+		}
+		if s.test {
+			continue
+		}
+		for _, i := range s.imports() {
+			pkg, ours := strings.CutPrefix(i, module)
+			pkg = strings.TrimPrefix(pkg, "/")
+			if ours && !slices.Contains(allowed, pkg) && !slices.Contains(importableByAll, pkg) {
+				t.Errorf("%s imports %s, which allowedImports in architecture_test.go forbids, because each package must be readable and testable alone: declare an interface in the package that imports, and connect both packages in cmd", s.name, i)
+			}
+			if (s.pkg == "" || slices.Contains(importableByAll, s.pkg)) && !ours && strings.Contains(i, ".") {
+				t.Errorf("%s imports %s: a package that all others use must not depend on other modules", s.name, i)
+			}
+		}
+	}
+}
+
+func TestLargeDependenciesStayInTheirPackages(t *testing.T) {
+	for _, s := range sourceFiles(t) {
+		if s.test {
+			continue
+		}
+		for _, i := range s.imports() {
+			for dep, users := range dependencyUsers {
+				if (i == dep || strings.HasPrefix(i, dep+"/")) && !slices.Contains(users, s.pkg) {
+					t.Errorf("%s imports %s: only test files and the packages %v may import it, so that it can be replaced in one place", s.name, i, users)
+				}
+			}
+		}
+	}
+}
+
+// TestOnlyTelegramTestsImportTelegram checks that test files import a telegram package or gotd only where
+// the code needs them too, because gotd's package tg takes minutes to compile.
+func TestOnlyTelegramTestsImportTelegram(t *testing.T) {
+	for _, s := range sourceFiles(t) {
+		if !s.test || s.pkg == "telegram" || s.pkg == "telegram/fake" || slices.Contains(allowedImports[s.pkg], "telegram") || strings.HasPrefix(s.pkg, "cmd/") {
+			continue
+		}
+		for _, i := range s.imports() {
+			if strings.HasPrefix(i, module+"/telegram") || strings.HasPrefix(i, "github.com/gotd/td") {
+				t.Errorf("test file %s imports %s: use an in-memory source instead, because gotd takes minutes to compile", s.name, i)
+			}
+		}
+	}
+}
+
+// TestBinaryDoesNotLinkTesting checks that the teleplay program contains neither package testing
+// nor net/http/httptest.
+func TestBinaryDoesNotLinkTesting(t *testing.T) {
+	inRoot(t)
+	out, err := exec.Command("go", "list", "-deps", "./cmd/teleplay").Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	deps := strings.Fields(string(out))
+	if len(deps) < 100 {
+		t.Fatalf("go list printed only %d packages, want at least 100", len(deps))
+	}
+	for _, d := range deps {
+		if d == "testing" || strings.HasPrefix(d, "net/http/httptest") {
+			t.Errorf("the teleplay program depends on %s, which is only for tests", d)
+		}
+	}
+}
+
+// TestRulesDoNotDependOnHTTP checks that every protocol can use the rules about who may list and open what.
+func TestRulesDoNotDependOnHTTP(t *testing.T) {
+	imports := map[string][]string{}
+	for _, s := range sourceFiles(t) {
+		if pkg := path.Join(module, s.pkg); !s.test {
+			imports[pkg] = append(imports[pkg], s.imports()...)
+		}
+	}
+	seen := map[string]bool{}
+	var visit func(pkg, way string)
+	visit = func(pkg, way string) {
+		if seen[pkg] {
+			return
+		}
+		seen[pkg] = true
+		if strings.HasPrefix(pkg, "net/http") || strings.Contains(pkg, "fasthttp") || pkg == module+"/node/api" {
+			t.Errorf("%s: the rules must not depend on HTTP: let the handler read the request and write the answer", way)
+			return
+		}
+		for _, i := range imports[pkg] {
+			visit(i, way+" imports "+strings.TrimPrefix(i, module+"/"))
+		}
+	}
+	for _, pkg := range []string{"internal/access", "internal/library"} {
+		if len(imports[module+"/"+pkg]) == 0 {
+			t.Errorf("package %s was not found: this test no longer checks it", pkg)
+		}
+		visit(module+"/"+pkg, pkg)
+	}
+}
+
+// TestNoNewTopFolders checks that new packages go where other programs cannot import them, because an
+// importable name must be kept for ever. Folders without Go files are not checked.
+func TestNoNewTopFolders(t *testing.T) {
+	top := strings.Fields("atomicfile backup bot cache catalog cmd deploy freeport internal node privilege ring subtitle tags telegram thumbnail upload web")
+	inRoot := 0
+	for _, s := range sourceFiles(t) {
+		if folder, _, _ := strings.Cut(s.pkg, "/"); folder == "" {
+			inRoot++
+		} else if !slices.Contains(top, folder) {
+			t.Errorf("%s is in a new top folder: put the package under internal/", s.name)
+		}
+	}
+	if inRoot > 16 {
+		t.Errorf("the root has %d Go files, want at most 16: add to the file about that subject, or to a package under internal/", inRoot)
+	}
+}

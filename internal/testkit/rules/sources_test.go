@@ -1,0 +1,85 @@
+// These tests are the rules of the code base. They run in the root of the repository.
+package rules_test
+
+import (
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"strings"
+	"sync"
+	"testing"
+)
+
+// inRoot moves a test to the root of the repository. If TestMain did that, Go's test cache would not know, and would
+// not notice changes of the files that the tests read.
+func inRoot(t *testing.T) {
+	t.Helper()
+	if _, err := os.Stat("go.mod"); err != nil {
+		t.Chdir("../../..")
+	}
+}
+
+// sourceFile is a parsed Go file of the module. pkg is its directory, "" for the root directory.
+type sourceFile struct {
+	pkg, name string
+	test      bool
+	file      *ast.File
+	fset      *token.FileSet
+}
+
+func sourceFiles(t *testing.T) []sourceFile {
+	t.Helper()
+	inRoot(t)
+	list, err := parseModule()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(list) < 50 {
+		t.Fatalf("found only %d Go files, want at least 50: this test no longer finds all packages", len(list))
+	}
+	return list
+}
+
+var parseModule = sync.OnceValues(func() ([]sourceFile, error) {
+	var list []sourceFile
+	err := filepath.WalkDir(".", func(p string, d fs.DirEntry, err error) error {
+		if err != nil {
+			return err
+		}
+		if d.IsDir() {
+			if n := d.Name(); p != "." && (strings.HasPrefix(n, ".") || n == "node_modules" || n == "testdata" || n == "dist" || n == "bin" || n == "target" || n == "data") {
+				return filepath.SkipDir
+			}
+			return nil
+		}
+		if !strings.HasSuffix(p, ".go") {
+			return nil
+		}
+		fset := token.NewFileSet()
+		f, err := parser.ParseFile(fset, p, nil, parser.ParseComments)
+		if err != nil {
+			return err
+		}
+		pkg := path.Dir(filepath.ToSlash(p))
+		if pkg == "." {
+			pkg = ""
+		}
+		list = append(list, sourceFile{pkg, p, strings.HasSuffix(p, "_test.go"), f, fset})
+		return nil
+	})
+	return list, err
+})
+
+func (s sourceFile) imports() []string {
+	var list []string
+	for _, i := range s.file.Imports {
+		list = append(list, strings.Trim(i.Path.Value, `"`))
+	}
+	return list
+}
+
+func (s sourceFile) position(n ast.Node) string { return s.fset.Position(n.Pos()).String() }

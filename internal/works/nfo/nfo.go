@@ -1,0 +1,112 @@
+// Package nfo reads the NFO files of Kodi, Jellyfin and tinyMediaManager. Such a file is XML, or a link to a
+// provider's page, or XML and then a link. The text art of a release group may contain a link, too.
+package nfo
+
+import (
+	"regexp"
+	"strings"
+	"unicode"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/media/charset"
+)
+
+// MaxSize is the size in bytes of the largest file that Parse reads. A file with 500 actors has about 150 KiB.
+const MaxSize = 1 << 20
+
+// Kind is the name of the XML element of an Entry.
+type Kind string
+
+// These are the kinds of entries.
+const (
+	Movie   Kind = "movie"
+	Show    Kind = "tvshow"
+	Episode Kind = "episodedetails"
+	Album   Kind = "album"
+)
+
+// Entry describes a film, a series, an episode or an album. An empty field is unknown.
+type Entry struct {
+	Kind                       Kind // "" = the entry has only a link or a rating, and these do not tell the kind
+	Title, OriginalTitle, Plot string
+	Year                       int
+	Rating                     string   // the age rating
+	OtherRatings               []string // those in further elements
+	Genres                     []string
+	Season, Episode            int
+	Special                    bool // true = the season is 0, and not only unknown
+	IDs                        teleplay.ProviderIDs
+}
+
+// ErrTooLarge is the error for a file with more than MaxSize bytes.
+var ErrTooLarge = invalid("It is larger than 1 MiB. Replace it with a smaller file.")
+
+func invalid(reason string) error { return teleplay.Fail(teleplay.ErrInvalid, "", reason) }
+
+var (
+	declaredEncoding = regexp.MustCompile(`(?i)^\s*<\?xml[^>]*encoding\s*=\s*["']([\w-]+)`)
+	entryStart       = regexp.MustCompile(`<(movie|tvshow|episodedetails|album|season|artist|musicvideo)(\s[^<>]*)?/?>`)
+	// restOfXML matches what is left of XML that has lost its element: a declaration, a cut tag, a comment, or an end tag.
+	restOfXML  = regexp.MustCompile(`^\s*(<|&lt;)\?xml|^\s*(&lt;[?!\w-]*(\s+\w+(=[^<>]*)?)?)?\s*$|</(title|mpaa|certification|movie|tvshow|episodedetails)>`)
+	colourCode = regexp.MustCompile(`\x1b\[[\d;]*m`) // text art can have the colours of a terminal
+	lineBreaks = strings.NewReplacer("\r\r\n", "\n", "\r\n", "\n", "\r", "\n")
+)
+
+// Parse returns the entries of a file in any encoding. A file for several episodes has one for each, and text
+// without a link has none. Parse fails with ErrInvalid, whose text says what is wrong with "it", the file.
+func Parse(data []byte) (entries []Entry, err error) {
+	if len(data) > MaxSize {
+		return nil, ErrTooLarge
+	}
+	text, err := textOf(data)
+	if err != nil {
+		return nil, err
+	}
+	var outside strings.Builder // links inside the XML lead to actors and to other films
+	rest, elements := text, 0
+	for elements < maxElements {
+		at := entryStart.FindStringSubmatchIndex(rest)
+		if at == nil {
+			break
+		}
+		outside.WriteString(rest[:at[0]] + "\n")
+		e, length, err := readElement(rest[at[0]:])
+		if err != nil {
+			return nil, brokenAt(text[:len(text)-len(rest)+at[0]+length])
+		}
+		if kind := Kind(rest[at[2]:at[3]]); kind == Movie || kind == Show || kind == Episode || kind == Album {
+			entries = append(entries, e.entry(kind))
+		}
+		rest, elements = rest[at[0]+length:], elements+1
+	}
+	if elements == 0 && restOfXML.MatchString(text) {
+		return nil, invalid("It has no element <movie>, <tvshow> or <episodedetails>. Export it again.")
+	}
+	return withStrayRatings(withLinks(entries, outside.String()+rest), text), nil
+}
+
+// textOf decodes a file, and removes the characters that XML forbids.
+func textOf(data []byte) (string, error) {
+	hints := charset.Hints{Frequent: '/', MaxBytes: 3 * MaxSize}
+	if m := declaredEncoding.FindSubmatch(data); m != nil {
+		hints.Declared = string(m[1])
+	}
+	text := strings.TrimRight(charset.Decode(data, hints), "\x00") // some programs fill the last block
+	controls := 0
+	text = strings.Map(func(r rune) rune {
+		if r < ' ' && !unicode.IsSpace(r) {
+			controls++
+		}
+		if unicode.IsControl(r) && r != '\n' && r != '\t' || r == '\ufeff' || r == 0xfffe || r == 0xffff {
+			return -1
+		}
+		return r
+	}, lineBreaks.Replace(colourCode.ReplaceAllString(text, "")))
+	switch {
+	case controls > 4+len(text)/50:
+		return "", invalid("It is not a text file. Export it again.")
+	case strings.TrimSpace(text) == "":
+		return "", invalid("It is empty. Export it again.")
+	}
+	return repairMarkup(text), nil
+}
