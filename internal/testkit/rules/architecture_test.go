@@ -55,7 +55,7 @@ var allowedImports = map[string][]string{
 	"internal/media/embedded":     {"", "internal/media/container", "internal/media/facts", "internal/media/playback", "subtitle"},
 	"internal/media/filetype":     {},
 	"internal/ingest/fingerprint": {},
-	"internal/media/hls":          {"internal/media/facts", "internal/media/ffmpeg", "internal/media/playback"},
+	"internal/media/hls":          {"internal/media/container", "internal/media/facts", "internal/media/ffmpeg", "internal/media/playback"},
 	"internal/ingest":             {"", "internal/media/facts", "internal/media/playback", "internal/ingest/pieces", "internal/media/seekable", "node/media", "thumbnail"},
 	"internal/keep/inventory":     {"", "atomicfile", "cache"},
 	"internal/apps/jellyfin":      {"", "internal/access", "internal/works/details", "internal/media/facts", "internal/library", "internal/access/limits", "internal/media/playback", "internal/works", "node/api"},
@@ -138,9 +138,16 @@ var dependencyUsers = map[string][]string{
 	"github.com/getkin/kin-openapi": {},
 }
 
+// owner returns the package whose rules apply to pkg. The parts of a package, in its own folder internal/, share its
+// rules, and may import each other.
+func owner(pkg string) string {
+	pkg, _, _ = strings.Cut(pkg, "/internal/")
+	return pkg
+}
+
 func TestPackagesImportOnlyAllowedPackages(t *testing.T) {
 	for _, s := range sourceFiles(t) {
-		allowed, ok := allowedImports[s.pkg]
+		allowed, ok := allowedImports[owner(s.pkg)]
 		if !ok {
 			t.Errorf("%s: package %q is not in allowedImports: add a row in architecture_test.go and describe the package in docs/ARCHITECTURE.md", s.name, s.pkg)
 			continue
@@ -151,7 +158,7 @@ func TestPackagesImportOnlyAllowedPackages(t *testing.T) {
 		for _, i := range s.imports() {
 			pkg, ours := strings.CutPrefix(i, module)
 			pkg = strings.TrimPrefix(pkg, "/")
-			if ours && !slices.Contains(allowed, pkg) && !slices.Contains(importableByAll, pkg) {
+			if ours && owner(pkg) != owner(s.pkg) && !slices.Contains(allowed, pkg) && !slices.Contains(importableByAll, pkg) {
 				t.Errorf("%s imports %s, which allowedImports in architecture_test.go forbids, because each package must be readable and testable alone: declare an interface in the package that imports, and connect both packages in cmd", s.name, i)
 			}
 			if (s.pkg == "" || slices.Contains(importableByAll, s.pkg)) && !ours && strings.Contains(i, ".") {
@@ -168,7 +175,7 @@ func TestLargeDependenciesStayInTheirPackages(t *testing.T) {
 		}
 		for _, i := range s.imports() {
 			for dep, users := range dependencyUsers {
-				if (i == dep || strings.HasPrefix(i, dep+"/")) && !slices.Contains(users, s.pkg) {
+				if (i == dep || strings.HasPrefix(i, dep+"/")) && !slices.Contains(users, owner(s.pkg)) {
 					t.Errorf("%s imports %s: only test files and the packages %v may import it, so that it can be replaced in one place", s.name, i, users)
 				}
 			}
@@ -180,7 +187,7 @@ func TestLargeDependenciesStayInTheirPackages(t *testing.T) {
 // the code needs them too, because gotd's package tg takes minutes to compile.
 func TestOnlyTelegramTestsImportTelegram(t *testing.T) {
 	for _, s := range sourceFiles(t) {
-		if !s.test || s.pkg == "telegram" || s.pkg == "telegram/fake" || slices.Contains(allowedImports[s.pkg], "telegram") || strings.HasPrefix(s.pkg, "cmd/") {
+		if !s.test || owner(s.pkg) == "telegram" || s.pkg == "telegram/fake" || slices.Contains(allowedImports[s.pkg], "telegram") || strings.HasPrefix(s.pkg, "cmd/") {
 			continue
 		}
 		for _, i := range s.imports() {

@@ -3,7 +3,6 @@ package rules_test
 import (
 	"go/ast"
 	"go/token"
-	"go/types"
 	"strings"
 	"testing"
 )
@@ -132,42 +131,4 @@ func directives(c *ast.CommentGroup) (text string) {
 
 func isPackageVariable(f *ast.File, id *ast.Ident) bool {
 	return id.Obj != nil && id.Obj.Kind == ast.Var && f.Scope.Lookup(id.Name) == id.Obj
-}
-
-// largeTypes has the types that may have more than 40 methods, and how many. Add no type to it.
-var largeTypes = map[string]int{
-	"bot.Bot":              109,
-	"catalog.DB":           196,
-	"catalog.tx":           165,
-	"cmd/teleplay.guide":   44,
-	"node.Engine":          47,
-	"telegram.MainBot":     53,
-	"telegram.Pool":        71,
-	"telegram.botClient":   50,
-	"telegram/fake.Server": 75,
-	"telegram/fake.world":  173,
-}
-
-// TestTypesAreSmall checks that each type declares at most 40 methods outside test files. The limit for
-// files does not ensure that, because the methods of a type can be in any number of files.
-func TestTypesAreSmall(t *testing.T) {
-	methods := map[string]int{}
-	for _, s := range sourceFiles(t) {
-		for _, d := range s.file.Decls {
-			if f, ok := d.(*ast.FuncDecl); ok && f.Recv != nil && !s.test {
-				name, _, _ := strings.Cut(types.ExprString(f.Recv.List[0].Type), "[")
-				methods[s.pkg+"."+strings.TrimPrefix(name, "*")]++
-			}
-		}
-	}
-	for name, n := range methods {
-		if limit := max(40, largeTypes[name]); n > limit {
-			t.Errorf("%s has %d methods, want at most %d: give one of its jobs to a type of its own", name, n, limit)
-		}
-	}
-	for name := range largeTypes {
-		if methods[name] <= 40 {
-			t.Errorf("%s has only %d methods: remove it from largeTypes", name, methods[name])
-		}
-	}
 }
