@@ -1,0 +1,80 @@
+package server
+
+import (
+	"context"
+	"log/slog"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/node"
+	"github.com/teleplay/teleplay/telegram"
+)
+
+// filePreparer returns a function that prepares a file for a viewer. If the ingest queue has not found the
+// file's length yet, it finds it at once.
+func filePreparer(db *catalog.DB, engine *node.Engine) func(f teleplay.File, at int64) {
+	return func(f teleplay.File, at int64) {
+		var store func(teleplay.Detected)
+		if f.Duration == 0 {
+			store = func(found teleplay.Detected) { _ = db.AddDetected(context.Background(), f, found) } // the catalog limits the wait; after a failure the queue still follows
+		}
+		engine.PrepareAndDetect(f, at, store)
+	}
+}
+
+// fileReader returns a function that reads a whole file into memory.
+func fileReader(engine *node.Engine) func(context.Context, teleplay.File) ([]byte, error) {
+	return func(ctx context.Context, f teleplay.File) ([]byte, error) {
+		b := make([]byte, f.Size)
+		_, err := engine.Background(ctx, f).ReadAt(b, 0)
+		return b, err
+	}
+}
+
+// prepareNew fetches the beginning and the index of a new file for its first viewer. Photos come in thousands, and
+// their thumbnails are shown while they load.
+func prepareNew(engine *node.Engine, f teleplay.File) {
+	if f.Kind != teleplay.Image {
+		engine.Prepare(f, 0)
+	}
+}
+
+// preparingCatalog is the catalog that the bot uses. When the bot adds a file, preparingCatalog
+// also lets the node load the start and the index of the film, so that its first viewer does not
+// wait.
+type preparingCatalog struct {
+	*catalog.DB
+	engine *node.Engine
+}
+
+func (c preparingCatalog) AddFile(ctx context.Context, u teleplay.Upload) (teleplay.File, error) {
+	f, err := c.DB.AddFile(ctx, u)
+	if err == nil {
+		prepareNew(c.engine, f)
+	}
+	return f, err
+}
+
+// detailsTimeout is how long a player waits at most while the node loads the details of an imported
+// file from Telegram. The file also plays without these details.
+const detailsTimeout = 3 * time.Second
+
+// detailsLoader returns a function that loads the details of an imported file from Telegram, such
+// as its date, and stores them. The old library did not have these details. The API calls the
+// function before it sends the file, until the details are stored.
+func detailsLoader(db *catalog.DB, pool *telegram.Pool, log *slog.Logger) func(context.Context, teleplay.File) teleplay.File {
+	return func(ctx context.Context, f teleplay.File) teleplay.File {
+		ctx, cancel := context.WithTimeout(ctx, detailsTimeout)
+		defer cancel()
+		m, sent, err := pool.Describe(ctx, f.Message)
+		if err == nil {
+			var whole teleplay.File
+			if whole, err = db.Complete(ctx, f.User, f.ID, m, sent); err == nil {
+				return whole
+			}
+		}
+		log.Info("cannot load the details of an imported file from Telegram, trying again when the file is played next", "file", f.ID, "err", err)
+		return f
+	}
+}
