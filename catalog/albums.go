@@ -26,7 +26,15 @@ func (r workReader) albumsOf(rows ...works.Work) (albums []teleplay.Album, err e
 	}, `SELECT work_id, etag FROM work_pictures WHERE name = 'poster' AND `+r.t.db.dialect.inList("work_id", "$1"), jsonList(workIDs(rows)...))
 	for _, w := range rows {
 		albums = append(albums, teleplay.Album{
-			Key: strconv.Itoa(int(w.ID)), Work: w.ID, Name: w.Title, Artist: w.Artist, Year: w.Year, Songs: w.Songs, Duration: w.Duration, Cover: w.Cover, Poster: posters[w.ID],
+			Key:      strconv.Itoa(int(w.ID)),
+			Work:     w.ID,
+			Name:     w.Title,
+			Artist:   w.Artist,
+			Year:     w.Year,
+			Songs:    w.Songs,
+			Duration: w.Duration,
+			Cover:    w.Cover,
+			Poster:   posters[w.ID],
 		})
 	}
 	return albums, err
@@ -87,7 +95,8 @@ func (r workReader) albumWorkOf(key string) (work int32, err error) {
 		_, err = list(r.t, func(row scanner) (id int32, err error) {
 			var folder int32
 			var tags teleplay.Tags
-			if err = row.Scan(&id, (*nullID)(&folder), asJSON[teleplay.Tags]{&tags}); work == 0 && oldAlbumKey(tags, folder) == key {
+			err = row.Scan(&id, (*nullID)(&folder), asJSON[teleplay.Tags]{&tags})
+			if work == 0 && oldAlbumKey(tags, folder) == key {
 				work = id
 			}
 			return id, err

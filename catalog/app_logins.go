@@ -106,9 +106,11 @@ func addAppSession(t *tx, s teleplay.Session) (_ teleplay.Session, err error) {
 		return s, err
 	}
 	if today >= maxAppLogins {
-		return s, teleplay.Fail(teleplay.ErrUnavailable, "rate_limited", "Apps have logged in too often today. Try again later, or use a new app password.").After(time.Hour)
+		return s, teleplay.Fail(teleplay.ErrUnavailable, "rate_limited",
+			"Apps have logged in too often today. Try again later, or use a new app password.").After(time.Hour)
 	}
-	active, err := list(t, scanSession, selectSession+`WHERE user_id = $1 AND kind = 'app' AND revoked_at IS NULL AND expires_at > $2 ORDER BY last_seen DESC, id`, s.User, dbTime(t.now))
+	active, err := list(t, scanSession, selectSession+`WHERE user_id = $1 AND kind = 'app'
+		AND revoked_at IS NULL AND expires_at > $2 ORDER BY last_seen DESC, id`, s.User, dbTime(t.now))
 	if err != nil {
 		return s, err
 	}

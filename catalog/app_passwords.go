@@ -121,8 +121,9 @@ func renewPasswordIDs(t *tx, condition string, args ...any) error {
 		if _, err := t.exec(`UPDATE sources SET login = $2 WHERE login = $1`, -old, -id); err != nil {
 			return err
 		}
-		if _, err := t.exec(`INSERT INTO app_passwords (id, user_id, name, hash, created_at, revoked_at) SELECT $1, user_id, name, $3, created_at, $4 FROM app_passwords WHERE id = $2`,
-			old, id, fmt.Appendf(nil, "replaced %d", old), dbTime(t.now)); err != nil {
+		const insert = `INSERT INTO app_passwords (id, user_id, name, hash, created_at, revoked_at)
+			SELECT $1, user_id, name, $3, created_at, $4 FROM app_passwords WHERE id = $2`
+		if _, err := t.exec(insert, old, id, fmt.Appendf(nil, "replaced %d", old), dbTime(t.now)); err != nil {
 			return err
 		}
 	}

@@ -39,7 +39,8 @@ func backupState(ctx context.Context, t *sql.Tx, schema int64) (s teleplay.Backu
 	var retired int
 	err = t.QueryRowContext(ctx, `SELECT channel, secret, list_post, copy_posts, made_at, `+later+` FROM backups, bound_to`).
 		Scan(&s.Channel, &secret, &s.List, asJSON[[]int32]{&s.Copies}, (*dbTime)(&s.Made), asJSON[[]string]{&s.FormerKeys}, &retired, &s.OtherList)
-	if s.ChangingKey = retired < len(s.FormerKeys); len(s.FormerKeys) == 0 {
+	s.ChangingKey = retired < len(s.FormerKeys)
+	if len(s.FormerKeys) == 0 {
 		s.FormerKeys = nil
 	}
 	if errors.Is(err, sql.ErrNoRows) {
@@ -92,7 +93,8 @@ func (d *DB) ChangesSince(ctx context.Context, since time.Time, limit int) (chan
 		for _, table := range []string{"files", "folders"} {
 			for _, changed := range []string{`user_id IN (SELECT id FROM users) AND deleted_at IS NULL AND updated_at > $1`, `deleted_at > $1`} {
 				var n int
-				if err := t.row(`SELECT count(*) FROM (SELECT 1 FROM `+table+` WHERE `+changed+` LIMIT $2) changed`, dbTime(since), limit).Scan(&n); err != nil {
+				query := `SELECT count(*) FROM (SELECT 1 FROM ` + table + ` WHERE ` + changed + ` LIMIT $2) changed`
+				if err := t.row(query, dbTime(since), limit).Scan(&n); err != nil {
 					return err
 				}
 				changes += n

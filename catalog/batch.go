@@ -20,7 +20,8 @@ const batchSize = 2000
 // are $3, $4 and so on.
 func (t *tx) updateRows(user int32, ids []int32, statement string, args ...any) error {
 	for batch := range slices.Chunk(ids, batchSize) {
-		if _, err := t.exec(statement+` WHERE user_id = $1 AND `+t.db.dialect.inList("id", "$2"), append([]any{user, jsonList(batch...)}, args...)...); err != nil {
+		query := statement + ` WHERE user_id = $1 AND ` + t.db.dialect.inList("id", "$2")
+		if _, err := t.exec(query, append([]any{user, jsonList(batch...)}, args...)...); err != nil {
 			return err
 		}
 		t.resetTimeout()
@@ -39,7 +40,9 @@ func (d *DB) MoveFiles(ctx context.Context, user int32, ids []int32, folder int3
 		if r, err = t.batchOf(user, ids); err != nil {
 			return err
 		}
-		if r.Changed, err = list(t, scanID, `SELECT id FROM files WHERE user_id = $1 AND coalesce(folder_id, 0) <> $3 AND `+t.db.dialect.inList("id", "$2")+` ORDER BY id`, user, jsonList(r.Changed...), folder); err != nil {
+		query := `SELECT id FROM files
+			WHERE user_id = $1 AND coalesce(folder_id, 0) <> $3 AND ` + t.db.dialect.inList("id", "$2") + ` ORDER BY id`
+		if r.Changed, err = list(t, scanID, query, user, jsonList(r.Changed...), folder); err != nil {
 			return err
 		}
 		if subtitles {
@@ -128,7 +131,8 @@ func (d *DB) MoveFolders(ctx context.Context, user int32, ids []int32, parent in
 		if taken {
 			return errNameTaken
 		}
-		moved, err := list(t, scanID, `SELECT id FROM folders WHERE user_id = $1 AND coalesce(parent_id, 0) <> $3 AND `+these+` ORDER BY id`, user, jsonList(existing...), parent)
+		moved, err := list(t, scanID, `SELECT id FROM folders WHERE user_id = $1
+			AND coalesce(parent_id, 0) <> $3 AND `+these+` ORDER BY id`, user, jsonList(existing...), parent)
 		if err != nil {
 			return err
 		}
@@ -159,7 +163,8 @@ func (d *DB) TrashFolders(ctx context.Context, user int32, ids []int32) error {
 // existing returns those of the ids, in ascending order, that belong to files or folders of the
 // user outside the trash. The parameter table is "files" or "folders".
 func (t *tx) existing(user int32, table string, ids []int32) ([]int32, error) {
-	return list(t, scanID, `SELECT id FROM `+table+` WHERE user_id = $1 AND deleted_at IS NULL AND `+t.db.dialect.inList("id", "$2")+` ORDER BY id`, user, jsonList(ids...))
+	return list(t, scanID, `SELECT id FROM `+table+` WHERE user_id = $1 AND deleted_at IS NULL
+		AND `+t.db.dialect.inList("id", "$2")+` ORDER BY id`, user, jsonList(ids...))
 }
 
 // without returns those of the ids that are not in the list excluded. This list must be in

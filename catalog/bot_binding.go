@@ -27,12 +27,14 @@ func (d *DB) Bind(ctx context.Context, bot, channel int64, accept func() error) 
 		}
 		if ownChannel != 0 && ownChannel != channel {
 			return teleplay.Fail(teleplay.ErrConflict, "foreign_storage_channel", fmt.Sprintf(
-				"This library belongs to the storage channel with the id %d, not to the one with the id %d. Use the old one again in the settings, or start a new library in another data directory.", ownChannel, channel))
+				"This library belongs to the storage channel with the id %d, not to the one with the id %d. Use the old one again in the settings, or start a new library in another data directory.",
+				ownChannel, channel))
 		}
 		replaced, err := t.exists(`SELECT 1 FROM replaced_bots WHERE bot = $1`, bot)
 		if replaced {
 			return teleplay.Fail(teleplay.ErrConflict, "foreign_bot", fmt.Sprintf(
-				"This library belongs to the bot with the id %d, which has replaced the one with the id %d. Set TELEGRAM_BOT_TOKEN to the token that begins with %[1]d, or to that of a new bot.", ownBot, bot))
+				"This library belongs to the bot with the id %d, which has replaced the one with the id %d. Set TELEGRAM_BOT_TOKEN to the token that begins with %[1]d, or to that of a new bot.",
+				ownBot, bot))
 		}
 		return err
 	}
@@ -52,7 +54,9 @@ func (d *DB) Bind(ctx context.Context, bot, channel int64, accept func() error) 
 				return err
 			}
 		}
-		if _, err := t.exec(`INSERT INTO bound_to (id, bot, channel) VALUES (1, $1, $2) ON CONFLICT (id) DO UPDATE SET bot = excluded.bot, channel = excluded.channel`, bot, channel); err != nil {
+		const insert = `INSERT INTO bound_to (id, bot, channel) VALUES (1, $1, $2)
+			ON CONFLICT (id) DO UPDATE SET bot = excluded.bot, channel = excluded.channel`
+		if _, err := t.exec(insert, bot, channel); err != nil {
 			return err
 		}
 		if _, err := t.exec(`UPDATE bound_to SET library = $1 WHERE library = ''`, rand.Text()[:libraryIDLength]); err != nil {
@@ -85,8 +89,17 @@ func (t *tx) forgetBot(bot int64) error {
 	if _, err := t.exec(`INSERT INTO replaced_bots SELECT CAST($1 AS BIGINT) WHERE EXISTS (SELECT 1 FROM files)`, bot); err != nil {
 		return err
 	}
-	for _, statement := range append(t.db.dialect.removeTimeouts(), `DELETE FROM bot_inbox`, `DELETE FROM bot_summaries`, `DELETE FROM postponed_files`, `DELETE FROM dialogs`, `DELETE FROM bot_state`, readChatsByID, `UPDATE backups SET made_at = NULL`,
-		`UPDATE uploads SET active_at = NULL`) {
+	statements := append(t.db.dialect.removeTimeouts(),
+		`DELETE FROM bot_inbox`,
+		`DELETE FROM bot_summaries`,
+		`DELETE FROM postponed_files`,
+		`DELETE FROM dialogs`,
+		`DELETE FROM bot_state`,
+		readChatsByID,
+		`UPDATE backups SET made_at = NULL`,
+		`UPDATE uploads SET active_at = NULL`,
+	)
+	for _, statement := range statements {
 		if _, err := t.exec(statement); err != nil {
 			return err
 		}
@@ -96,7 +109,9 @@ func (t *tx) forgetBot(bot int64) error {
 		if err := t.row(`SELECT coalesce(max(id), 0) FROM (SELECT id FROM files WHERE id > $1 ORDER BY id LIMIT 5000) batch`, from).Scan(&last); err != nil {
 			return err
 		}
-		if _, err := t.exec(`UPDATE files SET source_chat = NULL, source_message = NULL WHERE id > $1 AND id <= $2 AND source_chat IS NOT NULL`, from, last); err != nil {
+		const update = `UPDATE files SET source_chat = NULL, source_message = NULL
+			WHERE id > $1 AND id <= $2 AND source_chat IS NOT NULL`
+		if _, err := t.exec(update, from, last); err != nil {
 			return err
 		}
 	}
@@ -107,7 +122,8 @@ func (t *tx) forgetBot(bot int64) error {
 // the bot cannot write to the person.
 func (d *DB) NeedsStart(ctx context.Context, person int64) (needs bool, err error) {
 	err = d.read(ctx, "check whether a person has started the bot", func(t *tx) error {
-		needs, err = t.exists(`SELECT 1 FROM replaced_bots WHERE NOT EXISTS (SELECT 1 FROM bot_inbox WHERE source_chat = $1 AND source_message > 0) LIMIT 1`, person)
+		needs, err = t.exists(`SELECT 1 FROM replaced_bots
+			WHERE NOT EXISTS (SELECT 1 FROM bot_inbox WHERE source_chat = $1 AND source_message > 0) LIMIT 1`, person)
 		return err
 	})
 	return needs, err

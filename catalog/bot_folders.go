@@ -18,7 +18,8 @@ func (d *DB) BotFolders() BotFolders { return BotFolders{d} }
 func (b BotFolders) Get(ctx context.Context, user int32) (c teleplay.BotFolder, err error) {
 	err = b.db.read(ctx, "read the folder for files from the bot", func(t *tx) error {
 		to, err := botTargetOf(t, user)
-		if c = (teleplay.BotFolder{ID: to.folder, Unavailable: to.unavailable}); err != nil || to.folder == 0 {
+		c = (teleplay.BotFolder{ID: to.folder, Unavailable: to.unavailable})
+		if err != nil || to.folder == 0 {
 			return err
 		}
 		f, err := t.folder(user, to.folder)
@@ -35,7 +36,8 @@ func (b BotFolders) Set(ctx context.Context, user, folder int32) error {
 			return err
 		}
 		// After a restore without this change, private files could go into a shared folder again.
-		if err := t.noteUrgentIf(t.exec(`DELETE FROM bot_folders WHERE user_id = $1 AND coalesce(folder_id, -1) <> $2`, user, folder)); err != nil || folder == 0 {
+		const remove = `DELETE FROM bot_folders WHERE user_id = $1 AND coalesce(folder_id, -1) <> $2`
+		if err := t.noteUrgentIf(t.exec(remove, user, folder)); err != nil || folder == 0 {
 			return err
 		}
 		_, err := t.exec(`INSERT INTO bot_folders (user_id, folder_id) VALUES ($1, $2) ON CONFLICT DO NOTHING`, user, folder)

@@ -126,7 +126,8 @@ func (d *DB) MergeReplies(ctx context.Context, chat int64, messages []int32) err
 		var all storedReply
 		for i, m := range messages {
 			var o storedReply
-			err := t.row(`SELECT owed FROM bot_inbox WHERE source_chat = $1 AND source_message = $2 AND owed IS NOT NULL`, chat, m).Scan(asJSON[storedReply]{&o})
+			err := t.row(`SELECT owed FROM bot_inbox WHERE source_chat = $1 AND source_message = $2
+				AND owed IS NOT NULL`, chat, m).Scan(asJSON[storedReply]{&o})
 			if errors.Is(err, sql.ErrNoRows) {
 				continue // the reply to this message was sent or cancelled in the meantime
 			}
@@ -163,7 +164,8 @@ func (d *DB) ReplySent(ctx context.Context, chat int64, message int32) error {
 // delete from the storage channel (ChannelDeletes) and thumbnails to download (ThumbsDue).
 func (d *DB) Jobs(ctx context.Context) (j teleplay.Jobs, err error) {
 	err = d.read(ctx, "count the bot's pending tasks", func(t *tx) error {
-		return t.row(`SELECT (SELECT count(*) FROM bot_inbox WHERE owed IS NOT NULL) + (SELECT count(*) FROM bot_summaries), (SELECT count(*) FROM channel_deletes),
+		return t.row(`SELECT (SELECT count(*) FROM bot_inbox WHERE owed IS NOT NULL) + (SELECT count(*) FROM bot_summaries),
+			(SELECT count(*) FROM channel_deletes),
 			(SELECT count(*) FROM thumbs WHERE bytes IS NULL)`).Scan(&j.Replies, &j.Deletes, &j.Thumbs)
 	})
 	return j, err
@@ -179,7 +181,8 @@ func (d *DB) Ask(ctx context.Context, chat int64, q teleplay.Question) error {
 // open.
 func (d *DB) Asked(ctx context.Context, chat int64) (q teleplay.Question, err error) {
 	err = d.read(ctx, "read the bot's question", func(t *tx) error {
-		err := t.row(`SELECT question, target, expires_at FROM dialogs WHERE chat = $1 AND expires_at > $2`, chat, dbTime(t.now)).Scan(&q.Kind, &q.Target, (*dbTime)(&q.Expires))
+		err := t.row(`SELECT question, target, expires_at FROM dialogs WHERE chat = $1 AND expires_at > $2`,
+			chat, dbTime(t.now)).Scan(&q.Kind, &q.Target, (*dbTime)(&q.Expires))
 		if errors.Is(err, sql.ErrNoRows) {
 			return nil
 		}

@@ -46,7 +46,8 @@ func (d *DB) Postpone(ctx context.Context, u teleplay.Update, now, due time.Time
 // fails with ErrNotFound if there is none.
 func (d *DB) NextPostponed(ctx context.Context) (p teleplay.PostponedFile, err error) {
 	err = d.read(ctx, "read the next postponed file", func(t *tx) error {
-		return mapNoRows(t.row(`SELECT message, after_post, created_at, due_at FROM postponed_files WHERE NOT `+isHandled+` ORDER BY due_at, source_message LIMIT 1`).
+		return mapNoRows(t.row(`SELECT message, after_post, created_at, due_at FROM postponed_files
+			WHERE NOT `+isHandled+` ORDER BY due_at, source_message LIMIT 1`).
 			Scan(asJSON[teleplay.Update]{&p.Update}, &p.After, (*dbTime)(&p.Since), (*dbTime)(&p.Due)), "No file is postponed.")
 	})
 	return p, err

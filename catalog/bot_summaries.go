@@ -29,7 +29,8 @@ func (s Summaries) Begin(ctx context.Context, chat int64, first int32) (open boo
 		if err := t.row(`SELECT coalesce(max(source_message), 0) FROM bot_inbox`+filesFrom, chat, first).Scan(&last); err != nil {
 			return err
 		}
-		n, err := t.exec(`INSERT INTO bot_summaries (chat, first_message, last_message) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING`, chat, first, max(last, first-1))
+		n, err := t.exec(`INSERT INTO bot_summaries (chat, first_message, last_message) VALUES ($1, $2, $3)
+			ON CONFLICT DO NOTHING`, chat, first, max(last, first-1))
 		if err == nil && n > 0 {
 			_, err = t.exec(`UPDATE bot_inbox SET owed = NULL`+filesFrom, chat, first)
 		}
@@ -60,7 +61,8 @@ func summarizeAnswer(t *tx, a teleplay.Answer) (err error) {
 		}
 		return err
 	}
-	if _, err := t.exec(`UPDATE bot_inbox SET skipped = $3 WHERE source_chat = $1 AND source_message = $2`, a.Chat, a.Message, asJSON[teleplay.SkippedFile]{a.Skipped}); err != nil {
+	const update = `UPDATE bot_inbox SET skipped = $3 WHERE source_chat = $1 AND source_message = $2`
+	if _, err := t.exec(update, a.Chat, a.Message, asJSON[teleplay.SkippedFile]{a.Skipped}); err != nil {
 		return err
 	}
 	return addToSummary(t, a.Chat, a.Message)

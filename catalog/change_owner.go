@@ -31,7 +31,8 @@ func (t *tx) move(user, owner int32, kind string, ids []int32, update func() err
 
 func (t *tx) giveFiles(user, owner int32, ids []int32) error {
 	for batch := range slices.Chunk(ids, batchSize) {
-		if err := t.noteUrgentIf(t.exec(`DELETE FROM links WHERE user_id = $1 AND `+t.db.dialect.inList("file_id", "$2"), user, jsonList(batch...))); err != nil {
+		deleteFileLinks := `DELETE FROM links WHERE user_id = $1 AND ` + t.db.dialect.inList("file_id", "$2")
+		if err := t.noteUrgentIf(t.exec(deleteFileLinks, user, jsonList(batch...))); err != nil {
 			return err
 		}
 		// On SQLite, the triggers that update the stored counts run only if the statement names deleted_at.
@@ -70,7 +71,8 @@ func (t *tx) giveFolders(user, owner int32, ids []int32) error {
 			return err
 		}
 	}
-	if err := t.noteUrgentIf(t.exec(`DELETE FROM links WHERE user_id = $1 AND `+t.db.dialect.inList("folder_id", "$2"), user, jsonList(folders...))); err != nil {
+	deleteFolderLinks := `DELETE FROM links WHERE user_id = $1 AND ` + t.db.dialect.inList("folder_id", "$2")
+	if err := t.noteUrgentIf(t.exec(deleteFolderLinks, user, jsonList(folders...))); err != nil {
 		return err
 	}
 	for _, statement := range []string{

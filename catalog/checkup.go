@@ -34,7 +34,8 @@ func Check(ctx context.Context, url string) (Checkup, error) {
 
 func (c *Checkup) inspect(ctx context.Context, sqlDialect dialect) (err error) {
 	db, taken, err := sqlDialect.openForCheck(ctx)
-	if c.InUse, c.Empty = taken, true; db == nil || err != nil {
+	c.InUse, c.Empty = taken, true
+	if db == nil || err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, db.Close()) }()
@@ -57,5 +58,6 @@ func (c *Checkup) inspect(ctx context.Context, sqlDialect dialect) (err error) {
 	if err := db.QueryRowContext(ctx, `SELECT EXISTS (SELECT 1 FROM files)`).Scan(&c.HasFiles); err != nil || have < backupsMigration {
 		return err
 	}
-	return db.QueryRowContext(ctx, `SELECT coalesce('[' || string_agg(CAST(bot AS TEXT), ',') || ']', 'null') FROM replaced_bots`).Scan(asJSON[[]int64]{&c.ReplacedBots})
+	return db.QueryRowContext(ctx, `SELECT coalesce('[' || string_agg(CAST(bot AS TEXT), ',') || ']', 'null')
+		FROM replaced_bots`).Scan(asJSON[[]int64]{&c.ReplacedBots})
 }

@@ -49,7 +49,8 @@ func contentOf(t *tx, u teleplay.ResumableUpload) (c content, err error) {
 	for _, p := range parts {
 		sums, zeros = append(sums, p.Sum), zeros+int64(p.Zeros)
 	}
-	if c.mostlyZeros = 2*zeros > u.Size; int64(len(parts))*fingerprint.PartSize >= u.Size {
+	c.mostlyZeros = 2*zeros > u.Size
+	if int64(len(parts))*fingerprint.PartSize >= u.Size {
 		c.hash = fingerprint.Hash(sums)
 	}
 	return c, err
@@ -78,7 +79,8 @@ func storeHash(t *tx, file int32, hash string) (err error) {
 // returns the hash that the file had before; "" = none.
 func (s Sources) SetHash(ctx context.Context, f teleplay.File, hash string) (before string, err error) {
 	err = s.db.write(ctx, "store the hash of a file", func(t *tx) error {
-		if err := t.row(`SELECT coalesce(content_hash, '') FROM files WHERE id = $1 AND channel_message_id = $2`, f.ID, f.Message).Scan(&before); err != nil || before == hash {
+		const query = `SELECT coalesce(content_hash, '') FROM files WHERE id = $1 AND channel_message_id = $2`
+		if err := t.row(query, f.ID, f.Message).Scan(&before); err != nil || before == hash {
 			return mapNoRows(err, noFile)
 		}
 		return storeHash(t, f.ID, hash)

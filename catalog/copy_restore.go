@@ -90,10 +90,12 @@ func loadCopy(ctx context.Context, source, db *sql.DB, target dialect, schema in
 				return err
 			}
 			// A member may have returned to a share since the copy, so the member's trash must list it again.
-			if _, err := to.ExecContext(ctx, `UPDATE left_shares SET deleted_at = deleted_at + $1 WHERE deleted_at > $2`, age.Milliseconds(), dbTime(purgeAtOnce)); err != nil {
+			const shiftLeftShares = `UPDATE left_shares SET deleted_at = deleted_at + $1 WHERE deleted_at > $2`
+			if _, err := to.ExecContext(ctx, shiftLeftShares, age.Milliseconds(), dbTime(purgeAtOnce)); err != nil {
 				return err
 			}
-			if _, err := to.ExecContext(ctx, `UPDATE users SET rev = rev + $1, auth_version = auth_version + $2`, revAfterRestore, versionAfterRestore); err != nil {
+			const raiseVersions = `UPDATE users SET rev = rev + $1, auth_version = auth_version + $2`
+			if _, err := to.ExecContext(ctx, raiseVersions, revAfterRestore, versionAfterRestore); err != nil {
 				return err
 			}
 			_, err := to.ExecContext(ctx, readChatsByID)

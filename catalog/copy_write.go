@@ -22,14 +22,21 @@ var ownTables = []string{"goose_db_version", "lease", "shelves", "kinds", "chang
 
 // notInCopy lists the other tables that a copy leaves out. Logins are among them: a restored login could
 // be one that has been ended since.
-var notInCopy = []string{"sessions", "replaced_token_ids", "opened_files", "login_codes", "one_time_keys", "used_words", "answers", "dialogs", "events", "bot_state", "bot_summaries", "uploads", "upload_parts", "abandoned_documents", "newest_upload",
-	"work_details", "work_genres", "work_episodes", "work_pictures"}
+var notInCopy = []string{
+	"sessions", "replaced_token_ids", "opened_files", "login_codes", "one_time_keys", "used_words", "answers",
+	"dialogs", "events", "bot_state", "bot_summaries", "uploads", "upload_parts", "abandoned_documents",
+	"newest_upload", "work_details", "work_genres", "work_episodes", "work_pictures",
+}
 
 // columnsInCopy has the columns that a copy does not take as they are. The value is the SQL for what the copy
 // has instead; "" = the copy has no such column. Thumbnails and tags are fetched again, and keys, roles and the details of works are computed again.
 var columnsInCopy = map[string]map[string]string{
-	"files": {"name_key": "''", "name_sort": "''", "series": "", "episode": "", "is_episode": "", "film_key": "", "subtitle_key": "", "subtitle_base": "", "placeholder": "", "tags": "", "taken_at": "",
-		"role": "", "companion_of": "", "label": "", "season": "", "episode_number": "", "last_episode": "", "part": "", "work_order": ""},
+	"files": {
+		"name_key": "''", "name_sort": "''", "series": "", "episode": "", "is_episode": "", "film_key": "",
+		"subtitle_key": "", "subtitle_base": "", "placeholder": "", "tags": "", "taken_at": "",
+		"role": "", "companion_of": "", "label": "", "season": "", "episode_number": "", "last_episode": "",
+		"part": "", "work_order": "",
+	},
 	"works":       {"has_details": "", "details_due": ""},
 	"sources":     {"login": "CASE WHEN login < 0 THEN login ELSE 0 END"}, // a restore ends all sessions, so their files count as from any login
 	"thumbs":      {"etag": "", "bytes": ""},
@@ -37,7 +44,8 @@ var columnsInCopy = map[string]map[string]string{
 }
 
 // inboxInCopy reads what a copy needs of the handled messages: the newest one of each chat.
-const inboxInCopy = `SELECT source_chat, max(source_message) AS source_message, 0 AS random_id, max(channel_message_id) AS channel_message_id, max(received_at) AS received_at
+const inboxInCopy = `SELECT source_chat, max(source_message) AS source_message, 0 AS random_id,
+	max(channel_message_id) AS channel_message_id, max(received_at) AS received_at
 	FROM bot_inbox WHERE source_message > 0 GROUP BY source_chat`
 
 // copyTimeout is how long writing a copy may take.
@@ -62,7 +70,8 @@ func OpenReader(ctx context.Context, url string) (*Reader, error) {
 		return nil, err
 	}
 	if c.Empty {
-		return nil, teleplay.Fail(teleplay.ErrNotFound, "", "There is no library in "+c.Name+". Run the command with the settings of the node that has the library.")
+		return nil, teleplay.Fail(teleplay.ErrNotFound, "",
+			"There is no library in "+c.Name+". Run the command with the settings of the node that has the library.")
 	}
 	r := &Reader{}
 	if r.dialect, err = dialectOf(url); err == nil {

@@ -61,8 +61,10 @@ func parseURL(url string) (dialect, error) {
 // foreignParameters are parameters in the URL of a database that TelePlay ignores. Hosting companies
 // and other programs add them for other drivers, and a PostgreSQL server would refuse them.
 var foreignParameters = []string{
-	"binary_parameters", "charset", "connection_limit", "encoding", "fallback_application_name", "gssencmode", "keepalives", "keepalives_count", "keepalives_idle", "keepalives_interval",
-	"pgbouncer", "pool", "pool_size", "pool_timeout", "prepared_statements", "prepareThreshold", "serverVersion", "socket_timeout", "sslcompression", "statement_cache_size", "supa", "uselibpqcompat", "workaround",
+	"binary_parameters", "charset", "connection_limit", "encoding", "fallback_application_name", "gssencmode",
+	"keepalives", "keepalives_count", "keepalives_idle", "keepalives_interval", "pgbouncer", "pool", "pool_size",
+	"pool_timeout", "prepared_statements", "prepareThreshold", "serverVersion", "socket_timeout", "sslcompression",
+	"statement_cache_size", "supa", "uselibpqcompat", "workaround",
 }
 
 // newPostgres returns the dialect for a URL that begins with postgres:// or postgresql://. The text

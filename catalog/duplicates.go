@@ -82,7 +82,8 @@ func (t *tx) pruneDuplicates(user int32) error {
 // another person's folder (see BotFolders), the files which that person shares with the user count too.
 func (d *DB) Duplicate(ctx context.Context, user int32, document int64) (f teleplay.File, err error) {
 	err = d.read(ctx, "find file with the same content", func(t *tx) error {
-		f, err = scanFile(t.row(selectFile+`WHERE f.id IN (SELECT file_id FROM (`+documentsWhere(`f.user_id = $1`)+`) documents) AND (f.deleted_at IS NULL OR f.deleted_at > $3)
+		f, err = scanFile(t.row(selectFile+`WHERE f.id IN (SELECT file_id FROM (`+documentsWhere(`f.user_id = $1`)+`) documents)
+			AND (f.deleted_at IS NULL OR f.deleted_at > $3)
 			ORDER BY f.deleted_at IS NOT NULL, f.created_at, f.id LIMIT 1`, user, document, dbTime(purgeAtOnce)))
 		if errors.Is(err, sql.ErrNoRows) {
 			f, err = sharedDuplicate(t, user, document)
@@ -108,7 +109,9 @@ func (d *DB) Duplicate(ctx context.Context, user int32, document int64) (f telep
 func (d *DB) DuplicateUpload(ctx context.Context, user int32, chat int64, message int32) (u teleplay.Upload, err error) {
 	err = d.read(ctx, "read older file with the same content", func(t *tx) error {
 		var post nullID
-		if err := t.row(`SELECT channel_message_id FROM bot_inbox WHERE source_chat = $1 AND source_message = $2 AND random_id IS NULL`, chat, message).Scan(&post); err != nil {
+		const query = `SELECT channel_message_id FROM bot_inbox
+			WHERE source_chat = $1 AND source_message = $2 AND random_id IS NULL`
+		if err := t.row(query, chat, message).Scan(&post); err != nil {
 			return mapNoRows(err, noFile)
 		}
 		f, err := scanFile(t.row(selectFileAsOwner+`WHERE f.id IN (SELECT file_id`+fromPost+`)`, post))
@@ -134,7 +137,8 @@ func (d *DB) DuplicateUpload(ctx context.Context, user int32, chat int64, messag
 // already stored the file of the same message a second time.
 func (t *tx) addSecondReply(u teleplay.Upload, o storedReply) (bool, error) {
 	n, err := t.exec(`UPDATE bot_inbox SET random_id = $3, channel_message_id = $4, owed = $5, received_at = $6
-		WHERE source_chat = $1 AND source_message = $2 AND random_id IS NULL`, u.Chat, u.Source, u.Random, u.File.Message, asJSON[storedReply]{&o}, dbTime(t.now))
+		WHERE source_chat = $1 AND source_message = $2 AND random_id IS NULL`,
+		u.Chat, u.Source, u.Random, u.File.Message, asJSON[storedReply]{&o}, dbTime(t.now))
 	if err != nil {
 		return false, fmt.Errorf("store the bot's reply about a file that is now stored twice: %w", err)
 	}

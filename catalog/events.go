@@ -16,7 +16,8 @@ const maxEvents = 10_000
 // These statements count $2 new events of user $1, alone or with the user's profiles.
 const (
 	raiseOwnRev          = `UPDATE users SET rev = rev + $2 WHERE id = $1 RETURNING id, rev`
-	raiseRevWithProfiles = `UPDATE users SET rev = rev + $2 WHERE id IN (SELECT CAST($1 AS INTEGER) UNION ALL SELECT id FROM profiles WHERE user_id = $1) RETURNING id, rev`
+	raiseRevWithProfiles = `UPDATE users SET rev = rev + $2
+		WHERE id IN (SELECT CAST($1 AS INTEGER) UNION ALL SELECT id FROM profiles WHERE user_id = $1) RETURNING id, rev`
 )
 
 // addEvents stores one event for each of the ids, in the transaction of the change that the events

@@ -75,7 +75,8 @@ func (t *tx) recipients(owner int32, kind string, ids []int32) (map[int32][]int3
 	}
 	var shared []int32
 	for batch := range slices.Chunk(ids, batchSize) {
-		found, err := list(t, scanID, t.foldersAbove(kind, "0")+`SELECT s.folder_id FROM above a JOIN shares s ON s.folder_id = a.folder WHERE s.user_id = $1`, owner, jsonList(batch...))
+		found, err := list(t, scanID, t.foldersAbove(kind, "0")+`SELECT s.folder_id FROM above a
+			JOIN shares s ON s.folder_id = a.folder WHERE s.user_id = $1`, owner, jsonList(batch...))
 		if err != nil {
 			return nil, err
 		}
@@ -116,8 +117,10 @@ func (t *tx) audience(owner int32, kind string, ids []int32) (map[int32][]int32,
 		pairs, err := list(t, func(s scanner) (pair [2]int32, err error) {
 			err = s.Scan(&pair[0], &pair[1])
 			return pair, err
-		}, t.foldersAbove(kind, "id")+`SELECT DISTINCT u.id, a.item FROM above a JOIN shares s ON s.folder_id = a.folder JOIN users u ON u.id = coalesce(s.member_id, u.id)
-			WHERE u.id <> $1 AND NOT u.is_profile AND NOT EXISTS (SELECT 1 FROM left_shares l WHERE l.folder_id = s.folder_id AND l.user_id = u.id) ORDER BY 2`, owner, jsonList(batch...))
+		}, t.foldersAbove(kind, "id")+`SELECT DISTINCT u.id, a.item FROM above a
+			JOIN shares s ON s.folder_id = a.folder JOIN users u ON u.id = coalesce(s.member_id, u.id)
+			WHERE u.id <> $1 AND NOT u.is_profile AND NOT EXISTS (SELECT 1 FROM left_shares l
+			WHERE l.folder_id = s.folder_id AND l.user_id = u.id) ORDER BY 2`, owner, jsonList(batch...))
 		if err != nil {
 			return nil, err
 		}

@@ -41,7 +41,8 @@ func (d *DB) AddFile(ctx context.Context, u teleplay.Upload) (f teleplay.File, e
 			return err
 		}
 		stored, action := true, "changed"
-		if f.ID = u.Replaces; !replaced {
+		f.ID = u.Replaces
+		if !replaced {
 			if u.File.Folder == 0 && !u.Again {
 				to, err := botTargetOf(t, f.User)
 				if err != nil {
@@ -117,7 +118,8 @@ func (t *tx) replaceCopy(f teleplay.File, document int64, id int32) (bool, error
 const insertFileRow = `INSERT INTO files (id, user_id, folder_id, channel_message_id, source_chat, source_message, document_id, dc, message_date,
 		file_name, name_key, name_sort, series, episode, file_size, mime_type, file_type, duration, width, height, placeholder, created_at, updated_at,
 		is_episode, film_key, subtitle_key, subtitle_base, segmented)
-	VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24, $25, $26, $27, $28) ON CONFLICT DO NOTHING`
+	VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16,
+	$17, $18, $19, $20, $21, $22, $23, $24, $25, $26, $27, $28) ON CONFLICT DO NOTHING`
 
 // insertFile inserts the file f and its ingest tasks. The upload u tells in which message to the bot the file
 // came, if that is known. insertFile returns false if the library already has a file from the same

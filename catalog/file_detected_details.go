@@ -25,7 +25,8 @@ func (d *DB) AddDetected(ctx context.Context, f teleplay.File, found teleplay.De
 			return nil
 		}
 		f, k := sanitize(f), keysOf(f.Name, f.Kind)
-		if _, err := t.exec(`UPDATE files SET `+setKeys+`, duration = $10, mime_type = $11, file_type = $12 WHERE id = $1`, k.values(f.ID, f.Duration, f.MIME, f.Kind)...); err != nil {
+		update := `UPDATE files SET ` + setKeys + `, duration = $10, mime_type = $11, file_type = $12 WHERE id = $1`
+		if _, err := t.exec(update, k.values(f.ID, f.Duration, f.MIME, f.Kind)...); err != nil {
 			return err
 		}
 		if f.Summary != old.Summary {

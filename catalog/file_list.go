@@ -148,7 +148,8 @@ func (t *tx) files(user int32, q teleplay.FileQuery, from *cursor) (l teleplay.F
 		r.skip = 0
 	}
 	if len(parts) > 1 && r.skip >= maxMergedSkip {
-		return l, teleplay.Fail(teleplay.ErrInvalid, "", "With shared folders, page numbers reach only the first 100,000 files. Open a folder, search, or use the cursor.")
+		return l, teleplay.Fail(teleplay.ErrInvalid, "",
+			"With shared folders, page numbers reach only the first 100,000 files. Open a folder, search, or use the cursor.")
 	}
 	if r.unwatched = q.Watched != nil && !*q.Watched && q.Search == ""; r.unwatched {
 		q.Watched = nil // only a search needs the ids of all finished files
@@ -239,7 +240,8 @@ func (t *tx) countFiles(r fileRequest, p part) (n int, err error) {
 			return 0, err
 		}
 		s, finished := t.matching(r, p, true), 0
-		err = t.row(`SELECT count(*) FROM watch_progress p CROSS JOIN files f `+s.where+` AND p.user_id = $1 AND p.file_id = f.id AND p.completed`, s.args...).Scan(&finished)
+		err = t.row(`SELECT count(*) FROM watch_progress p CROSS JOIN files f `+s.where+`
+			AND p.user_id = $1 AND p.file_id = f.id AND p.completed`, s.args...).Scan(&finished)
 		return n - finished, err
 	}
 	if !r.ids.restricted && len(r.ids.except) > 0 {
@@ -265,7 +267,8 @@ func (t *tx) countFiles(r fileRequest, p part) (n int, err error) {
 		if n, err = t.countFiles(all, p); err != nil {
 			return 0, err
 		}
-		if s = t.matching(companions, p, false); len(p.folders) != 1 {
+		s = t.matching(companions, p, false)
+		if len(p.folders) != 1 {
 			s.index = t.db.dialect.indexedBy("files_companion_roles")
 		}
 		hidden, err := cachedCount(t, p, companions.roles+string(r.Kind), s)
@@ -273,7 +276,9 @@ func (t *tx) countFiles(r fileRequest, p part) (n int, err error) {
 	case r.Kind == "" && p.folders == nil:
 		return t.countAllFiles(p.owner)
 	case r.Kind == "":
-		count, args = `SELECT coalesce(sum(files), 0) FROM shelves WHERE user_id = $1 AND `+t.db.dialect.inList("folder_id", "$2"), []any{p.owner, jsonList(p.folders...)}
+		count = `SELECT coalesce(sum(files), 0) FROM shelves
+			WHERE user_id = $1 AND ` + t.db.dialect.inList("folder_id", "$2")
+		args = []any{p.owner, jsonList(p.folders...)}
 	case p.folders != nil:
 		return cachedCount(t, p, string(r.Kind), s)
 	default:

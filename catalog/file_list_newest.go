@@ -33,7 +33,8 @@ func newestShared(t *tx, r fileRequest, p part) ([]int32, error) {
 		if n < len(folders) {
 			s = s.and(`f.created_at > $%d`, dbTime(time.UnixMilli(folders[n].newest))) // no other folder has such a file
 		}
-		ids, err := list(t, scanID, `SELECT f.id FROM (SELECT CAST(CAST(j.value AS TEXT) AS INTEGER) AS id FROM `+d.jsonRows(fmt.Sprint("$", len(s.args)+1))+`) d `+
+		ids, err := list(t, scanID, `SELECT f.id FROM (SELECT CAST(CAST(j.value AS TEXT) AS INTEGER) AS id
+			FROM `+d.jsonRows(fmt.Sprint("$", len(s.args)+1))+`) d `+
 			d.joinNewest(r.take, s.where)+t.orderBy(r.FileQuery)+limit(0, r.take), append(s.args, jsonList(first...))...)
 		if err != nil || len(ids) == r.take || n >= len(folders) {
 			return ids, err

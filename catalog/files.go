@@ -20,7 +20,8 @@ const (
 // selectFile selects the columns that scanFile reads, with the playback position, the favourite mark and
 // the public link of user $1. The table files has the alias f. selectFile does not read the pictures of
 // the thumbnails.
-const selectFile = `SELECT f.id, f.user_id, f.folder_id, f.channel_message_id, f.file_size, f.message_date, coalesce(f.document_id, 0), ` + selectSegments + `, ` + selectJoined + `,
+const selectFile = `SELECT f.id, f.user_id, f.folder_id, f.channel_message_id, f.file_size,
+	f.message_date, coalesce(f.document_id, 0), ` + selectSegments + `, ` + selectJoined + `,
 	f.file_name, f.mime_type, f.file_type, f.duration, f.width, f.height, f.summary,
 	f.created_at, f.updated_at, f.deleted_at, f.missing_at, f.placeholder, t.etag, f.tags, f.taken_at,
 	p.id, p.user_id, p.position, p.duration, p.completed, p.updated_at,
@@ -74,7 +75,8 @@ func fileScan() func(scanner) (teleplay.File, error) {
 	p := &progress
 	into := []any{&f.ID, &f.User, (*nullID)(&f.Folder), &f.Message, &f.Size, (*dbTime)(&f.Date), &f.Document, (*segmentList)(&f.Segments), &f.Joined,
 		&f.Name, &f.MIME, &f.Kind, &f.Duration, &f.Width, &f.Height, asJSON[teleplay.FilmSummary]{&f.Summary},
-		(*dbTime)(&f.Created), (*dbTime)(&f.Updated), (*dbTime)(&f.Deleted), (*dbTime)(&f.Missing), &f.Placeholder, (*nullText)(&f.ThumbETag), asJSON[teleplay.Tags]{&f.Tags}, (*dbTime)(&f.Taken),
+		(*dbTime)(&f.Created), (*dbTime)(&f.Updated), (*dbTime)(&f.Deleted), (*dbTime)(&f.Missing),
+		&f.Placeholder, (*nullText)(&f.ThumbETag), asJSON[teleplay.Tags]{&f.Tags}, (*dbTime)(&f.Taken),
 		&p.id, &p.user, &p.position, &p.duration, &p.completed, &p.updated,
 		(*nullID)(&link.ID), &link.Salt, &link.Hash, (*dbTime)(&link.Expires), &f.Favorite,
 		(*nullID)(&work.ID), (*nullText)(&work.Kind), (*nullText)(&work.Title), &work.Year, &work.Role, &work.Season, &work.Episode, &work.Part, &work.Label,
@@ -82,7 +84,8 @@ func fileScan() func(scanner) (teleplay.File, error) {
 	return func(s scanner) (teleplay.File, error) {
 		f.Progress, f.Link, f.Tags, f.Summary = nil, nil, teleplay.Tags{}, teleplay.FilmSummary{}
 		err := s.Scan(into...)
-		if f.Work = nil; work.ID != 0 {
+		f.Work = nil
+		if work.ID != 0 {
 			f.Work = new(work)
 		}
 		if f.Segments != nil {

@@ -57,7 +57,8 @@ func (t *tx) fillFolders(v *view, folders []teleplay.Folder) error {
 			}
 			if f.ID == 0 {
 				_, files, err := v.sharedInRoot(t)
-				if f.Total += files; err != nil {
+				f.Total += files
+				if err != nil {
 					return err
 				}
 			}
@@ -84,7 +85,8 @@ func (t *tx) addPreviews(v *view, tr *folderTree, folders []*teleplay.Folder, ea
 		found, err := list(t, func(s scanner) (p previewFile, err error) {
 			err = s.Scan(&p.folder, &p.id, (*dbTime)(&p.created))
 			return p, err
-		}, `SELECT d.id, f.id, f.created_at FROM (SELECT id FROM folders WHERE user_id = $1 AND id IN `+in+` UNION ALL SELECT 0) d `+t.db.dialect.joinNewest(each, seen.where), args...)
+		}, `SELECT d.id, f.id, f.created_at FROM (SELECT id FROM folders WHERE user_id = $1 AND id IN `+in+`
+			UNION ALL SELECT 0) d `+t.db.dialect.joinNewest(each, seen.where), args...)
 		batch := map[int32][]previewFile{}
 		for _, p := range found {
 			batch[p.folder] = append(batch[p.folder], p)

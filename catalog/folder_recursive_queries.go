@@ -38,5 +38,6 @@ func (t *tx) subtreeFiles(user int32, folders []int32, condition string) ([]int3
 		return nil, err
 	}
 	return list(t, scanID, t.subtree()+`SELECT f.id FROM subtree b CROSS JOIN files f
-		WHERE f.user_id = $1 AND f.folder_id = b.id AND f.deleted_at IS NOT DISTINCT FROM b.deleted_at`+condition+` ORDER BY f.folder_id, f.id`, user, jsonList(folders...))
+		WHERE f.user_id = $1 AND f.folder_id = b.id AND f.deleted_at IS NOT DISTINCT FROM b.deleted_at`+condition+`
+		ORDER BY f.folder_id, f.id`, user, jsonList(folders...))
 }

@@ -82,7 +82,8 @@ func (tr *folderTree) with(rev int64, rows []treeRow) *folderTree {
 // sumSubtree computes total and top of a folder, and of the changed folders below it.
 func (tr *folderTree) sumSubtree(id int32, changed map[int32]bool) {
 	n := tr.folders[id]
-	if n.total, n.top = n.files, nil; n.files > 0 {
+	n.total, n.top = n.files, nil
+	if n.files > 0 {
 		n.top = []int32{id}
 	}
 	for _, id := range n.children {
@@ -104,7 +105,8 @@ func (tr *folderTree) updated(t *tx, rev int64) (*folderTree, error) {
 	var removed bool
 	events, err := list(t, func(s scanner) (id int32, err error) {
 		var kind, action string
-		if err = s.Scan(&kind, &action, &id); kind == "file" {
+		err = s.Scan(&kind, &action, &id)
+		if kind == "file" {
 			files = append(files, id)
 		} else {
 			folders, removed = append(folders, id), removed || action == "removed" && tr.folders[id] != nil
@@ -129,7 +131,8 @@ func (tr *folderTree) updated(t *tx, rev int64) (*folderTree, error) {
 	}
 	parents, added := map[int32]int32{}, []int32(nil)
 	for _, r := range rows {
-		if parents[r.id] = r.parent; tr.folders[r.id] == nil {
+		parents[r.id] = r.parent
+		if tr.folders[r.id] == nil {
 			added = append(added, r.id)
 		}
 	}
@@ -143,7 +146,8 @@ func (tr *folderTree) updated(t *tx, rev int64) (*folderTree, error) {
 	next := tr.with(rev, rows)
 	// No event names the subfolders of a restored folder, or the folder that a file has left.
 	complete, err := t.exists(`SELECT 1 WHERE (SELECT coalesce(sum(files), 0) FROM kinds WHERE user_id = $1 AND NOT trashed) = $2
-		AND NOT EXISTS (SELECT 1 FROM folders WHERE user_id = $1 AND deleted_at IS NULL AND `+in("parent_id", "$3")+` AND `+t.db.dialect.notInList("id", "$3")+`)`,
+		AND NOT EXISTS (SELECT 1 FROM folders WHERE user_id = $1 AND deleted_at IS NULL
+		AND `+in("parent_id", "$3")+` AND `+t.db.dialect.notInList("id", "$3")+`)`,
 		tr.user, next.folders[0].total, jsonList(added...))
 	if !complete {
 		return nil, err

@@ -76,7 +76,8 @@ func (t *tx) folderView(seen *view, id int32, from cursor, q teleplay.FolderQuer
 		}
 		all = append(all, subfolders...)
 	} else if from.Sort == sortFolders {
-		subfolders, err := list(t, scanFolder, selectFolder+inside.where()+` AND (name_sort, id) > ($3, $4) ORDER BY name_sort, id LIMIT $5`, tr.user, id, from.key(), from.ID, most+1)
+		subfolders, err := list(t, scanFolder, selectFolder+inside.where()+` AND (name_sort, id) > ($3, $4)
+			ORDER BY name_sort, id LIMIT $5`, tr.user, id, from.key(), from.ID, most+1)
 		if err != nil {
 			return v, err
 		}
@@ -95,9 +96,11 @@ func (t *tx) folderView(seen *view, id int32, from cursor, q teleplay.FolderQuer
 		return v, nil
 	}
 	s := t.filesIn(seen.user, seen.part(tr.user, id), false).and(`(f.name_sort, f.id) > ($%d, $%d)`, from.key(), from.ID)
-	v.Files, err = listSized(t, min(most, tr.folders[id].files)+1, fileScan(), seen.selectFile()+s.where+` ORDER BY f.name_sort, f.id`+limit(0, most+1), s.args...)
+	v.Files, err = listSized(t, min(most, tr.folders[id].files)+1, fileScan(), seen.selectFile()+s.where+`
+		ORDER BY f.name_sort, f.id`+limit(0, most+1), s.args...)
 	if err == nil && len(v.Files) > most {
-		if v.Files = v.Files[:most]; most > 0 {
+		v.Files = v.Files[:most]
+		if most > 0 {
 			from = cursorOf(v.Files[most-1], teleplay.FileQuery{Sort: "name", Asc: true})
 		}
 		v.NextCursor = from.String()

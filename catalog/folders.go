@@ -48,7 +48,8 @@ func (t *tx) allFolders(v *view) ([]teleplay.Folder, error) {
 	if !v.owns(owner) {
 		owner = 0
 	}
-	return list(t, scanFolder, selectFolder+`WHERE user_id = $1 AND deleted_at IS NULL OR `+t.db.dialect.inList("id", "$2")+` ORDER BY name_sort, id`, owner, jsonList(listed...))
+	return list(t, scanFolder, selectFolder+`WHERE user_id = $1 AND deleted_at IS NULL
+		OR `+t.db.dialect.inList("id", "$2")+` ORDER BY name_sort, id`, owner, jsonList(listed...))
 }
 
 // foldersIn returns the rows of the folders that the user finds directly in a folder, sorted by name.

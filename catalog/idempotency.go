@@ -34,7 +34,8 @@ type txKey struct{}
 func (d *DB) Once(ctx context.Context, user int32, key string, request []byte, f func(context.Context) ([]byte, error)) (answer []byte, err error) {
 	err = d.write(ctx, "run request with an Idempotency-Key", func(t *tx) error {
 		var before []byte
-		err := t.row(`SELECT request, answer FROM answers WHERE user_id = $1 AND key = $2 AND created_at > $3`, user, key, dbTime(t.now.Add(-answerLifetime))).Scan(&before, &answer)
+		err := t.row(`SELECT request, answer FROM answers WHERE user_id = $1 AND key = $2 AND created_at > $3`,
+			user, key, dbTime(t.now.Add(-answerLifetime))).Scan(&before, &answer)
 		switch {
 		case err == nil && !bytes.Equal(before, request):
 			return teleplay.Fail(teleplay.ErrInvalid, "", "This Idempotency-Key was already used for another request. Use a new key for each request.")
@@ -51,7 +52,8 @@ func (d *DB) Once(ctx context.Context, user int32, key string, request []byte, f
 		if _, err := t.exec(`DELETE FROM answers WHERE user_id = $1 AND (key = $2 OR n <= $3)`, user, key, n-maxAnswers); err != nil {
 			return err
 		}
-		_, err = t.exec(`INSERT INTO answers (user_id, key, n, request, answer, created_at) VALUES ($1, $2, $3, $4, $5, $6)`, user, key, n, request, answer, dbTime(t.now))
+		_, err = t.exec(`INSERT INTO answers (user_id, key, n, request, answer, created_at)
+			VALUES ($1, $2, $3, $4, $5, $6)`, user, key, n, request, answer, dbTime(t.now))
 		return err
 	})
 	return answer, err

@@ -19,9 +19,25 @@ const importBatchSize = 100
 // folder. It calls the function progress with the number of files done so far. Import never imports
 // a row twice, even if the imported file was deleted since. So after an error it can be called
 // again and continues.
-func (d *DB) Import(ctx context.Context, old *OldLibrary, linkLife time.Duration, report func(line string), progress func(done, all int)) (ImportResult, error) {
-	i := &importer{db: d, old: old, linkLife: linkLife, report: report, users: map[int64]int32{}, folders: map[int64]importedFolder{}, progress: map[int64][]*oldRow{}, messages: map[int32]int64{}}
-	for _, step := range []func(context.Context) error{i.importUsers, i.importFolders, i.readProgress, func(ctx context.Context) error { return i.importFiles(ctx, progress) }} {
+func (d *DB) Import(
+	ctx context.Context, old *OldLibrary, linkLife time.Duration, report func(line string), progress func(done, all int),
+) (ImportResult, error) {
+	i := &importer{
+		db:       d,
+		old:      old,
+		linkLife: linkLife,
+		report:   report,
+		users:    map[int64]int32{},
+		folders:  map[int64]importedFolder{},
+		progress: map[int64][]*oldRow{},
+		messages: map[int32]int64{},
+	}
+	for _, step := range []func(context.Context) error{
+		i.importUsers,
+		i.importFolders,
+		i.readProgress,
+		func(ctx context.Context) error { return i.importFiles(ctx, progress) },
+	} {
 		if err := step(ctx); err != nil {
 			return i.result, err
 		}

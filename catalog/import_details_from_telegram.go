@@ -30,7 +30,8 @@ func (d *DB) Complete(ctx context.Context, user, file int32, m teleplay.Media, d
 			f.Width, f.Height = m.Width, m.Height
 		}
 		f = sanitize(f)
-		if _, err := t.exec(`UPDATE files SET document_id = $3, dc = $4, message_date = $5, file_size = $6, placeholder = $7, duration = $8, width = $9, height = $10
+		if _, err := t.exec(`UPDATE files SET document_id = $3, dc = $4, message_date = $5,
+			file_size = $6, placeholder = $7, duration = $8, width = $9, height = $10
 			WHERE user_id = $1 AND id = $2`,
 			user, file, nullIfZero(m.Document), nullIfZero(m.DC), dbTime(f.Date), f.Size, f.Placeholder, f.Duration, f.Width, f.Height); err != nil {
 			return err

@@ -45,7 +45,9 @@ func (i *importer) importFiles(ctx context.Context, progress func(done, all int)
 }
 
 func (i *importer) importFileBatch(t *tx, rows []*oldRow) error {
-	added, watched := map[int32][]int32{}, map[int32][]int32{} // ids of files, by user: added has the files that are new in this library, watched those that were already here and get a playback position
+	// Both hold ids of files, by user: added has the files that are new in this library, watched those that were
+	// already here and get a playback position.
+	added, watched := map[int32][]int32{}, map[int32][]int32{}
 	for _, r := range rows {
 		f, isNew, err := i.importFile(t, r)
 		if err != nil {
@@ -112,7 +114,8 @@ func (i *importer) importFile(t *tx, r *oldRow) (f teleplay.File, isNew bool, er
 		return f, false, err
 	}
 	here, segmented := teleplay.File{Message: f.Message}, false
-	if err = t.row(`SELECT id, user_id, segmented FROM files WHERE id IN (SELECT file_id`+fromPost+`)`, f.Message).Scan(&here.ID, &here.User, &segmented); !errors.Is(err, sql.ErrNoRows) {
+	query := `SELECT id, user_id, segmented FROM files WHERE id IN (SELECT file_id` + fromPost + `)`
+	if err = t.row(query, f.Message).Scan(&here.ID, &here.User, &segmented); !errors.Is(err, sql.ErrNoRows) {
 		i.result.Files.Known++
 		if segmented { // a position in one segment is no position in the whole file
 			here.ID = 0

@@ -36,7 +36,8 @@ func (i *importer) importProgress(t *tx, r *oldRow, f teleplay.File) (bool, erro
 	}
 	// A playback position is not imported if the file was deleted for good, or if this library
 	// already has a position for the file, older or newer.
-	canImport, err := t.exists(`SELECT 1 FROM files f WHERE f.id = $1 AND f.user_id = $2 AND NOT EXISTS (SELECT 1 FROM watch_progress p WHERE p.user_id = f.user_id AND p.file_id = f.id)`, f.ID, f.User)
+	canImport, err := t.exists(`SELECT 1 FROM files f WHERE f.id = $1 AND f.user_id = $2
+		AND NOT EXISTS (SELECT 1 FROM watch_progress p WHERE p.user_id = f.user_id AND p.file_id = f.id)`, f.ID, f.User)
 	if err != nil {
 		return false, err
 	}
@@ -47,8 +48,9 @@ func (i *importer) importProgress(t *tx, r *oldRow, f teleplay.File) (bool, erro
 	if p.ID, err = t.newID("watch_progress"); err != nil {
 		return false, err
 	}
-	if _, err := t.exec(`INSERT INTO watch_progress (id, user_id, file_id, position, duration, completed, client_at, updated_at) VALUES ($1, $2, $3, $4, $5, $6, $7, $7)`,
-		p.ID, f.User, f.ID, p.Position, p.Duration, p.Completed, dbTime(p.Updated)); err != nil {
+	const insert = `INSERT INTO watch_progress (id, user_id, file_id, position, duration, completed, client_at, updated_at)
+		VALUES ($1, $2, $3, $4, $5, $6, $7, $7)`
+	if _, err := t.exec(insert, p.ID, f.User, f.ID, p.Position, p.Duration, p.Completed, dbTime(p.Updated)); err != nil {
 		return false, err
 	}
 	i.result.Progress.Added++

@@ -25,9 +25,12 @@ type OldLibrary struct {
 
 // oldTables has the columns that an import reads from each table of the old TelePlay's database.
 var oldTables = map[string][]string{
-	"users":          {"id", "telegram_id", "username", "first_name", "last_name", "created_at", "last_active"},
-	"folders":        {"id", "user_id", "parent_id", "name", "created_at", "updated_at"},
-	"files":          {"id", "user_id", "folder_id", "channel_message_id", "file_name", "file_size", "mime_type", "file_type", "duration", "width", "height", "thumbnail_file_id", "public_hash", "created_at", "updated_at"},
+	"users":   {"id", "telegram_id", "username", "first_name", "last_name", "created_at", "last_active"},
+	"folders": {"id", "user_id", "parent_id", "name", "created_at", "updated_at"},
+	"files": {
+		"id", "user_id", "folder_id", "channel_message_id", "file_name", "file_size", "mime_type", "file_type",
+		"duration", "width", "height", "thumbnail_file_id", "public_hash", "created_at", "updated_at",
+	},
 	"watch_progress": {"id", "user_id", "file_id", "position", "duration", "completed", "updated_at"},
 }
 
@@ -54,7 +57,8 @@ func (o *OldLibrary) open(address string) (err error) {
 		if err != nil {
 			return fmt.Errorf("the old library's URL %w", err)
 		}
-		sqlDialect.(postgres).config.RuntimeParams["statement_timeout"] = "60000" // each SQL statement of an import may take 60 s, because no client waits for a response
+		// Each SQL statement of an import may take 60 s, because no client waits for a response.
+		sqlDialect.(postgres).config.RuntimeParams["statement_timeout"] = "60000"
 		o.db, err = sqlDialect.open(false)
 		return err
 	}
@@ -93,7 +97,8 @@ func (o *OldLibrary) begin(ctx context.Context) (err error) {
 			err = errors.Join(rows.Close(), rows.Err())
 		}
 		switch {
-		case isSQLiteError(err, codes.SQLITE_ERROR, codes.SQLITE_NOTADB), pgCode(err) == "42P01", pgCode(err) == "42703": // the file is not a SQLite database, or the database lacks a table or column of the old TelePlay
+		case isSQLiteError(err, codes.SQLITE_ERROR, codes.SQLITE_NOTADB), pgCode(err) == "42P01", pgCode(err) == "42703":
+			// The file is not a SQLite database, or the database lacks a table or column of the old TelePlay.
 			return fmt.Errorf("this is not a database of the old TelePlay: %w", err)
 		case err != nil:
 			return err

@@ -104,7 +104,8 @@ func (d *DB) NextTask(ctx context.Context, job string, slow bool) (f teleplay.Fi
 // StartTask counts a try. Unless FinishTask follows, the task is due again after retryIn, as a slow one.
 func (d *DB) StartTask(ctx context.Context, job string, file int32, retryIn time.Duration) error {
 	return d.write(ctx, "start ingest task", func(t *tx) error {
-		_, err := t.exec(`UPDATE ingest_tasks SET tries = tries + 1, slow = true, due_at = $3 WHERE job = $1 AND file_id = $2`, job, file, dbTime(t.now.Add(retryIn)))
+		_, err := t.exec(`UPDATE ingest_tasks SET tries = tries + 1, slow = true, due_at = $3
+			WHERE job = $1 AND file_id = $2`, job, file, dbTime(t.now.Add(retryIn)))
 		return err
 	})
 }

@@ -111,7 +111,8 @@ func addMember(t *tx, p teleplay.Person, c teleplay.JoinDecision) error {
 		if err != nil {
 			return err
 		}
-		shares = append(slices.DeleteFunc(shares, func(s teleplay.Share) bool { return s.Member == u.ID }), teleplay.Share{Member: u.ID, CanAdd: c.Shares[folder]})
+		shares = slices.DeleteFunc(shares, func(s teleplay.Share) bool { return s.Member == u.ID })
+		shares = append(shares, teleplay.Share{Member: u.ID, CanAdd: c.Shares[folder]})
 		if err := t.checkShares(c.Owner, shares); err != nil {
 			return err
 		}

@@ -196,9 +196,13 @@ func (r keepReader) find(user int32, target athome.Target) (*activeKeep, error) 
 	case len(found) == 0:
 		return nil, teleplay.Fail(teleplay.ErrNotFound, "", "There is no such "+string(target.Kind())+".")
 	case len(own.keeps) >= maxKeeps:
-		return nil, teleplay.Fail(teleplay.ErrConflict, "no_room", fmt.Sprintf("Your list of what is kept at home has %d entries. Keep whole folders instead, or stop keeping something.", maxKeeps))
+		return nil, teleplay.Fail(teleplay.ErrConflict, "no_room", fmt.Sprintf(
+			"Your list of what is kept at home has %d entries. Keep whole folders instead, or stop keeping something.",
+			maxKeeps))
 	case found[0].inFolders > maxKeptFiles:
-		return nil, teleplay.Fail(teleplay.ErrConflict, "no_room", fmt.Sprintf("This folder has %d files, but a kept folder can have at most %d. Keep smaller folders.", found[0].inFolders, maxKeptFiles))
+		return nil, teleplay.Fail(teleplay.ErrConflict, "no_room", fmt.Sprintf(
+			"This folder has %d files, but a kept folder can have at most %d. Keep smaller folders.",
+			found[0].inFolders, maxKeptFiles))
 	}
 	return found[0], nil
 }

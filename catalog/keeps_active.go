@@ -161,7 +161,8 @@ func (r keepReader) activate(user int32, rows []keepRow) (keeps []*activeKeep, e
 	for _, row := range rows {
 		ids = append(ids, row.target.File)
 	}
-	files, err := list(r.t, scanBareFile, selectBareFile+`WHERE f.deleted_at IS NULL AND `+r.t.db.dialect.inList("f.id", "$1")+` ORDER BY f.id`, jsonList(ids...))
+	files, err := list(r.t, scanBareFile, selectBareFile+`WHERE f.deleted_at IS NULL
+		AND `+r.t.db.dialect.inList("f.id", "$1")+` ORDER BY f.id`, jsonList(ids...))
 	if err != nil {
 		return nil, err
 	}
@@ -169,7 +170,8 @@ func (r keepReader) activate(user int32, rows []keepRow) (keeps []*activeKeep, e
 		k := &activeKeep{Keep: athome.Keep{ID: row.id, User: teleplay.User{ID: user}, Kind: row.target.Kind(), Target: row.target}, position: row.position}
 		switch k.Kind {
 		case athome.File:
-			if i, found := slices.BinarySearchFunc(files, row.target.File, func(f bareFile, id int32) int { return cmp.Compare(f.ID, id) }); found && v.sees(files[i].File) {
+			compareID := func(f bareFile, id int32) int { return cmp.Compare(f.ID, id) }
+			if i, found := slices.BinarySearchFunc(files, row.target.File, compareID); found && v.sees(files[i].File) {
 				k.Name, k.ids, k.places = files[i].Label(), []int32{files[i].ID}, []teleplay.File{files[i].File}
 			}
 		case athome.Folder:
@@ -233,7 +235,8 @@ func (r keepReader) withFiles(k *activeKeep) (whole athome.Keep, err error) {
 			whole.Gone = append(whole.Gone, f.File)
 		}
 	}
-	if whole.Missing = len(whole.Gone); err == nil {
+	whole.Missing = len(whole.Gone)
+	if err == nil {
 		k.whole.Store(new(whole))
 	}
 	return whole, err

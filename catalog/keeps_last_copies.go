@@ -77,7 +77,9 @@ func (r keepReader) setReleased(files []teleplay.File, released bool) error {
 		for i, f := range batch {
 			ids[i] = f.ID
 		}
-		if _, err := r.t.exec(`UPDATE files SET released_missing_at = CASE WHEN $2 THEN missing_at END WHERE `+r.t.db.dialect.inList("id", "$1"), jsonList(ids...), released); err != nil {
+		update := `UPDATE files SET released_missing_at = CASE WHEN $2 THEN missing_at END
+			WHERE ` + r.t.db.dialect.inList("id", "$1")
+		if _, err := r.t.exec(update, jsonList(ids...), released); err != nil {
 			return err
 		}
 		r.t.resetTimeout()

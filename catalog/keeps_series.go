@@ -37,14 +37,16 @@ func readKeptSeries(t *tx, v *view, rows []keepRow) (k keptSeries, err error) {
 		case row.id == 0:
 			work, err = seriesWorkOf(t, v, row.target.Series)
 		default:
-			if k.recorded[row.id], err = seen(`WHERE f.deleted_at IS NULL AND f.id IN (SELECT file_id FROM keep_episodes WHERE keep_id = $1)`, row.id); err == nil {
+			const recorded = `WHERE f.deleted_at IS NULL AND f.id IN (SELECT file_id FROM keep_episodes WHERE keep_id = $1)`
+			if k.recorded[row.id], err = seen(recorded, row.id); err == nil {
 				work, err = commonSeries(t, v, k.recorded[row.id], row.series)
 			}
 		}
 		if err != nil {
 			return k, err
 		}
-		if k.series[row.id] = work; work == 0 || k.episodes[work] != nil {
+		k.series[row.id] = work
+		if work == 0 || k.episodes[work] != nil {
 			continue
 		}
 		var title string
@@ -52,7 +54,9 @@ func readKeptSeries(t *tx, v *view, rows []keepRow) (k keptSeries, err error) {
 			return k, err
 		}
 		k.titles[work] = title
-		if k.episodes[work], err = seen(`WHERE f.work_id = $1 AND f.deleted_at IS NULL AND `+isEpisode+` ORDER BY f.work_order, f.id`+limit(0, maxEpisodes), work); err != nil {
+		ofSeries := `WHERE f.work_id = $1 AND f.deleted_at IS NULL AND ` + isEpisode + `
+			ORDER BY f.work_order, f.id` + limit(0, maxEpisodes)
+		if k.episodes[work], err = seen(ofSeries, work); err != nil {
 			return k, err
 		}
 	}
@@ -69,7 +73,8 @@ func commonSeries(t *tx, v *view, files []bareFile, lastKnown string) (common in
 		}
 	}
 	if len(count) != 1 {
-		named, err := list(t, scanID, `SELECT id FROM works WHERE `+t.db.dialect.inList("user_id", "$1")+` AND kind = 'series' AND (title = $2 OR name_key = $3) ORDER BY year DESC, id`,
+		named, err := list(t, scanID, `SELECT id FROM works WHERE `+t.db.dialect.inList("user_id", "$1")+`
+			AND kind = 'series' AND (title = $2 OR name_key = $3) ORDER BY year DESC, id`,
 			jsonList(v.owners()...), lastKnown, works.Key(lastKnown))
 		for i := 0; i < len(named) && err == nil && common == 0; i++ {
 			var seen bool
@@ -137,7 +142,8 @@ func (k *activeKeep) recordEpisodes(t *tx) error {
 	if _, err := t.exec(`UPDATE keeps SET series = $2 WHERE id = $1`, k.ID, k.series); err != nil {
 		return err
 	}
-	_, err := t.exec(`INSERT INTO keep_episodes (keep_id, file_id) SELECT $1, id FROM files WHERE `+t.db.dialect.inList("id", "$2")+` ON CONFLICT DO NOTHING`, k.ID, jsonList(k.unrecorded...))
+	_, err := t.exec(`INSERT INTO keep_episodes (keep_id, file_id) SELECT $1, id FROM files
+		WHERE `+t.db.dialect.inList("id", "$2")+` ON CONFLICT DO NOTHING`, k.ID, jsonList(k.unrecorded...))
 	return err
 }
 
@@ -152,7 +158,8 @@ func (k Keeps) RecordEpisodes(ctx context.Context) error {
 		users = nil
 		for _, keep := range keeps {
 			if err == nil && keep.hasNews() {
-				if users = append(users, keep.User.ID); t.writes {
+				users = append(users, keep.User.ID)
+				if t.writes {
 					err = keep.recordEpisodes(t)
 				}
 			}

@@ -15,7 +15,8 @@ type bareFile struct {
 	order  int64 // the same for all versions of an episode
 }
 
-const selectBareFile = `SELECT f.id, f.user_id, f.folder_id, f.channel_message_id, f.file_size, f.message_date, coalesce(f.document_id, 0), ` + selectSegments + `,
+const selectBareFile = `SELECT f.id, f.user_id, f.folder_id, f.channel_message_id,
+	f.file_size, f.message_date, coalesce(f.document_id, 0), ` + selectSegments + `,
 	f.file_name, f.mime_type, f.file_type, f.duration, f.missing_at, CASE WHEN ` + isEpisode + ` THEN f.work_id END, f.season, f.work_order FROM files f `
 
 func scanBareFile(s scanner) (f bareFile, err error) {

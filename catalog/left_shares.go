@@ -33,10 +33,12 @@ func (t *tx) leaveShares(user int32, folders []int32, when time.Time) (n int, er
 		if p.top != id {
 			return 0, teleplay.ErrOwnerOnly
 		}
-		if _, err := t.exec(`INSERT INTO left_shares (folder_id, user_id, deleted_at) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING`, id, user, dbTime(when)); err != nil {
+		const insert = `INSERT INTO left_shares (folder_id, user_id, deleted_at) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING`
+		if _, err := t.exec(insert, id, user, dbTime(when)); err != nil {
 			return 0, err
 		}
-		if err := t.endTickets(`folder_id = $1 AND member_id = $2`, id, user); err != nil { // the tickets of a share for everybody stay valid, because other members use them
+		// The tickets of a share for everybody stay valid, because other members use them.
+		if err := t.endTickets(`folder_id = $1 AND member_id = $2`, id, user); err != nil {
 			return 0, err
 		}
 		left = append(left, id)

@@ -12,8 +12,10 @@ import (
 )
 
 const (
-	maxCodesPerAddress = 10  // how many login codes can be active for one IP address; a further code makes the oldest one expire
-	maxCodes           = 100 // how many login codes can be active at once for all IP addresses together; a guess then finds one with a probability of at most 1 in 10,000
+	maxCodesPerAddress = 10 // how many login codes can be active for one IP address; a further code makes the oldest one expire
+	// maxCodes is how many login codes can be active at once for all IP addresses together; a guess then finds one
+	// with a probability of at most 1 in 10,000.
+	maxCodes = 100
 	// When a user has refused maxRefusals logins within refusalTime, by a wrong number or with "Not
 	// me", the catalog accepts no new codes from this user for a while. Otherwise somebody who taps
 	// any number would soon let a stranger's device in.
@@ -27,7 +29,8 @@ const (
 	codeIsActive = `state IN ('waiting', 'asked', 'approved')`
 )
 
-const selectCode = `SELECT id, code, kind, device_hash, address, user_agent, device_name, client, match, user_id, known_place, state, expires_at, scope, profile_id FROM login_codes `
+const selectCode = `SELECT id, code, kind, device_hash, address, user_agent, device_name,
+	client, match, user_id, known_place, state, expires_at, scope, profile_id FROM login_codes `
 
 // scanCode reads a login code from a row. A code whose time has passed is returned as expired, even
 // if the row does not say so yet.
@@ -96,7 +99,8 @@ func (t *tx) insertCode(c teleplay.LoginCode) (_ teleplay.LoginCode, err error) 
 		return c, err
 	}
 	if n >= maxCodes {
-		return c, teleplay.Fail(teleplay.ErrUnavailable, "rate_limited", "Too many devices are logging in right now. Try again in a few minutes, or log in with /web.").
+		return c, teleplay.Fail(teleplay.ErrUnavailable, "rate_limited",
+			"Too many devices are logging in right now. Try again in a few minutes, or log in with /web.").
 			After(time.Time(next).Sub(t.now))
 	}
 	for taken := true; taken; { // no login session may have the new code's id, because the session that starts with a code gets the code's id
@@ -119,9 +123,11 @@ func (t *tx) insertCode(c teleplay.LoginCode) (_ teleplay.LoginCode, err error) 
 	}
 	c.State, c.KnownPlace, c.Scope = teleplay.CodeWaiting, false, cmp.Or(c.Scope, teleplay.ScopeAll)
 	c.Expires = c.Expires.UTC().Truncate(time.Millisecond)
-	_, err = t.exec(`INSERT INTO login_codes (id, code, kind, device_hash, address, user_agent, device_name, client, match, user_id, known_place, state, created_at, expires_at, scope)
+	_, err = t.exec(`INSERT INTO login_codes (id, code, kind, device_hash, address, user_agent,
+		device_name, client, match, user_id, known_place, state, created_at, expires_at, scope)
 		VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15)`,
-		c.ID, c.Code, c.Kind, c.DeviceHash, c.Address, c.UserAgent, c.DeviceName, c.Client, c.Match, nullID(c.User), false, c.State, dbTime(t.now), dbTime(c.Expires), c.Scope)
+		c.ID, c.Code, c.Kind, c.DeviceHash, c.Address, c.UserAgent, c.DeviceName, c.Client,
+		c.Match, nullID(c.User), false, c.State, dbTime(t.now), dbTime(c.Expires), c.Scope)
 	return c, err
 }
 
@@ -246,7 +252,8 @@ func (d *DB) SpendCode(ctx context.Context, id int32, s teleplay.Session) (_ tel
 		}
 		s.ID, s.User, s.Kind, s.Scope = c.ID, c.User, c.Kind, c.Scope
 		s.DeviceName, s.Client, s.Address = cmp.Or(s.DeviceName, c.DeviceName), cmp.Or(s.Client, c.Client), cmp.Or(s.Address, c.Address)
-		if s.Profile = c.Profile; c.Kind == teleplay.AppCode {
+		s.Profile = c.Profile
+		if c.Kind == teleplay.AppCode {
 			s, err = addAppSession(t, s)
 		} else {
 			s, err = t.addSession(s)
@@ -261,11 +268,13 @@ func (d *DB) SpendCode(ctx context.Context, id int32, s teleplay.Session) (_ tel
 func (t *tx) checkRefusals(user int32) error {
 	var n int
 	var first dbTime
-	err := t.row(`SELECT count(*), min(expires_at) FROM login_codes WHERE user_id = $1 AND state = 'refused' AND expires_at > $2`, user, dbTime(t.now.Add(-refusalTime))).Scan(&n, &first)
+	err := t.row(`SELECT count(*), min(expires_at) FROM login_codes WHERE user_id = $1
+		AND state = 'refused' AND expires_at > $2`, user, dbTime(t.now.Add(-refusalTime))).Scan(&n, &first)
 	if err != nil || n < maxRefusals {
 		return err
 	}
-	return teleplay.Fail(teleplay.ErrUnavailable, "rate_limited", "You have refused several logins, so I accept no codes from you for a few minutes. To log in now, use /web.").
+	return teleplay.Fail(teleplay.ErrUnavailable, "rate_limited",
+		"You have refused several logins, so I accept no codes from you for a few minutes. To log in now, use /web.").
 		After(time.Time(first).Add(refusalTime).Sub(t.now))
 }
 

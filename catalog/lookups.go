@@ -42,7 +42,8 @@ func (l Lookups) SetSettings(ctx context.Context, s lookup.Settings) error {
 			return err
 		}
 		if _, err := t.exec(`INSERT INTO lookup_settings (id, enabled, tmdb_key, language, country, logo) VALUES (1, $1, $2, $3, $4, $5)
-			ON CONFLICT (id) DO UPDATE SET enabled = $1, tmdb_key = $2, language = $3, country = $4, logo = $5`, s.Enabled, string(s.Key), s.Language, s.Country, s.Logo); err != nil {
+			ON CONFLICT (id) DO UPDATE SET enabled = $1, tmdb_key = $2, language = $3, country = $4, logo = $5`,
+			s.Enabled, string(s.Key), s.Language, s.Country, s.Logo); err != nil {
 			return err
 		}
 		if !s.Enabled && !old.Enabled && s.Country == old.Country { // the country also counts for NFO files
@@ -139,7 +140,8 @@ func lookupWork(t *tx, user, id int32) (w lookup.Work, err error) {
 		EXISTS (WITH RECURSIVE above (folder) AS (SELECT f.folder_id FROM files f WHERE f.work_id = $2 AND f.deleted_at IS NULL AND `+isPlayable+`
 			UNION SELECT d.parent_id FROM above a JOIN folders d ON d.id = a.folder)
 			SELECT 1 FROM above a JOIN lookup_folders l ON l.user_id = $1 AND l.folder_id = a.folder)
-		FROM works WHERE id = $2 AND user_id = $1`, user, id).Scan(&w.Name.Kind, &w.Name.Title, &w.Name.Year, &w.Name.Release, &w.Match, &w.Releases, &w.InChosenFolder)
+		FROM works WHERE id = $2 AND user_id = $1`, user, id).
+		Scan(&w.Name.Kind, &w.Name.Title, &w.Name.Year, &w.Name.Release, &w.Match, &w.Releases, &w.InChosenFolder)
 	if errors.Is(err, sql.ErrNoRows) {
 		err = teleplay.ErrOwnerOnly
 	}

@@ -39,7 +39,8 @@ func storedPosts(t *tx, condition string, args ...any) ([]storedPost, error) {
 	return list(t, func(s scanner) (p storedPost, err error) {
 		err = s.Scan(&p.ID, &p.User, &p.Message, &p.Document, (*dbTime)(&p.Missing), (*dbTime)(&p.Deleted), &p.segmented, &p.missing)
 		return p, err
-	}, `SELECT f.id, f.user_id, p.channel_message_id, p.document_id, f.missing_at, f.deleted_at, f.segmented, coalesce(s.missing, false) FROM (`+postsWhere(condition)+`) p
+	}, `SELECT f.id, f.user_id, p.channel_message_id, p.document_id, f.missing_at,
+		f.deleted_at, f.segmented, coalesce(s.missing, false) FROM (`+postsWhere(condition)+`) p
 		JOIN files f ON f.id = p.file_id LEFT JOIN segments s ON s.channel_message_id = p.channel_message_id ORDER BY f.channel_message_id`, args...)
 }
 

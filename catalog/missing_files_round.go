@@ -31,7 +31,9 @@ func (c PostChecks) Round(ctx context.Context) (began time.Time, next int32, err
 // SetRound stores when the last comparison of all posts began, and with which post it continues; 0 = it has ended.
 func (c PostChecks) SetRound(ctx context.Context, began time.Time, next int32) error {
 	return c.db.write(ctx, "store the position of the comparison with the storage channel", func(t *tx) error {
-		_, err := t.exec(`INSERT INTO post_round VALUES (1, $1, $2) ON CONFLICT (id) DO UPDATE SET began_at = excluded.began_at, next_post = excluded.next_post`, dbTime(began), next)
+		_, err := t.exec(`INSERT INTO post_round VALUES (1, $1, $2)
+			ON CONFLICT (id) DO UPDATE SET began_at = excluded.began_at, next_post = excluded.next_post`,
+			dbTime(began), next)
 		return err
 	})
 }
@@ -39,7 +41,8 @@ func (c PostChecks) SetRound(ctx context.Context, began time.Time, next int32) e
 // PostsFrom returns the ids of the first n posts of files and segments from the id first on, also of those in the trash.
 func (c PostChecks) PostsFrom(ctx context.Context, first int32, n int) (ids []int32, err error) {
 	err = c.db.read(ctx, "list the posts of files", func(t *tx) error {
-		ids, err = list(t, scanID, `SELECT channel_message_id FROM (`+postsWhere(`channel_message_id >= $1`)+` ORDER BY 1`+limit(0, n)+`) posts ORDER BY 1`, first)
+		ids, err = list(t, scanID, `SELECT channel_message_id
+			FROM (`+postsWhere(`channel_message_id >= $1`)+` ORDER BY 1`+limit(0, n)+`) posts ORDER BY 1`, first)
 		return err
 	})
 	return ids, err
@@ -78,7 +81,8 @@ func (c PostChecks) TellOwners(ctx context.Context, quiet, longest time.Duration
 			err = s.Scan(&u.ID, &u.TelegramID)
 			return u, err
 		}, `SELECT u.id, u.telegram_id FROM users u WHERE `+botCanWrite+` AND u.id IN (SELECT user_id FROM files`+c.db.dialect.indexedBy("files_missing")+`
-			WHERE `+untoldFiles+` GROUP BY user_id HAVING max(missing_at) <= $1 OR min(missing_at) <= $2)`, dbTime(t.now.Add(-quiet)), dbTime(t.now.Add(-longest)))
+			WHERE `+untoldFiles+` GROUP BY user_id HAVING max(missing_at) <= $1 OR min(missing_at) <= $2)`,
+			dbTime(t.now.Add(-quiet)), dbTime(t.now.Add(-longest)))
 		if err != nil || !t.writes {
 			return err
 		}

@@ -44,7 +44,8 @@ func sanitizeName(s string) string {
 		return s
 	}
 	ext := ""
-	if dot := strings.LastIndexByte(s, '.'); dot > 0 && len(s)-dot <= 16 { // the end of a file name counts as its extension only if it has at most 16 bytes, with the dot
+	// The end of a file name counts as its extension only if it has at most 16 bytes, with the dot.
+	if dot := strings.LastIndexByte(s, '.'); dot > 0 && len(s)-dot <= 16 {
 		ext = s[dot:]
 	}
 	return truncate(s, maxName-len(ext)) + ext

@@ -59,7 +59,8 @@ func (r workReader) continuesInWork(f teleplay.File) (bool, error) {
 	case f.Folder == 0: // all new files arrive there, so only their tags connect songs
 		return f.Work.Title != "", nil
 	}
-	mixed, err := r.t.exists(`SELECT 1 FROM files WHERE user_id = $1 AND folder_id = $2 AND deleted_at IS NULL AND role = 'song' AND work_id <> $3 LIMIT 1`, f.User, f.Folder, f.Work.ID)
+	mixed, err := r.t.exists(`SELECT 1 FROM files WHERE user_id = $1 AND folder_id = $2
+		AND deleted_at IS NULL AND role = 'song' AND work_id <> $3 LIMIT 1`, f.User, f.Folder, f.Work.ID)
 	return !mixed, err
 }
 
@@ -99,7 +100,8 @@ func (r workReader) lastWatched() (ids []int32, err error) {
 	for skip, take := 0, 2*recentSeries; skip < recentVideos && len(ids) < recentSeries; skip, take = skip+take, 2*take {
 		read, err := list(r.t, func(s scanner) (id int32, err error) {
 			var series int32
-			if err = s.Scan(&id, &series); !known[series] && len(ids) < recentSeries {
+			err = s.Scan(&id, &series)
+			if !known[series] && len(ids) < recentSeries {
 				ids, known[series] = append(ids, id), true
 			}
 			return id, err
@@ -124,7 +126,8 @@ func lastOfEachSeries(watched []teleplay.File) (last []teleplay.File) {
 		}
 		series, _, ok := episodeOf(teleplay.ParseTitle(f.Name))
 		if series = fmt.Sprint(f.Folder, "/", series); ok && !known[series] {
-			if known[series] = true; f.Progress.Completed {
+			known[series] = true
+			if f.Progress.Completed {
 				last = append(last, f)
 			}
 		}
@@ -195,7 +198,8 @@ func (t *tx) next(user int32, f teleplay.File) (*teleplay.File, error) {
 }
 
 func (t *tx) nextTrack(f teleplay.File) (int32, error) {
-	ids, err := list(t, scanID, `SELECT id FROM files WHERE user_id = $1 AND coalesce(folder_id, 0) = $2 AND deleted_at IS NULL AND file_type = $3 AND (name_sort, id) > ($4, $5)
+	ids, err := list(t, scanID, `SELECT id FROM files WHERE user_id = $1 AND coalesce(folder_id, 0) = $2
+		AND deleted_at IS NULL AND file_type = $3 AND (name_sort, id) > ($4, $5)
 		ORDER BY name_sort, id LIMIT 1`, f.User, f.Folder, f.Kind, fileSortKey(f.Name), f.ID)
 	if len(ids) == 0 {
 		return 0, err

@@ -142,7 +142,17 @@ func Open(ctx context.Context, o Options) (*DB, error) {
 		return nil, err
 	}
 	o.defaults()
-	d := &DB{dialect: sqlDialect, now: o.Now, trustedNow: o.TrustedTime, rand: o.Rand, log: o.Log, trashLife: o.TrashLife, allowed: o.Allowed, changed: make(chan struct{}), userCaches: map[int32]*userCache{}}
+	d := &DB{
+		dialect:    sqlDialect,
+		now:        o.Now,
+		trustedNow: o.TrustedTime,
+		rand:       o.Rand,
+		log:        o.Log,
+		trashLife:  o.TrashLife,
+		allowed:    o.Allowed,
+		changed:    make(chan struct{}),
+		userCaches: map[int32]*userCache{},
+	}
 	d.jobKinds = map[string][]teleplay.FileKind{tagsJob: {teleplay.Audio, teleplay.Image}}
 	d.regroup.running = make(chan struct{}, 1)
 	d.lockRetries = semaphore.NewWeighted(maxLockRetries)
@@ -200,7 +210,9 @@ func (d *DB) Close() error {
 	if d.lock != nil {
 		errs = append(errs, d.dialect.beforeClose())
 	}
-	for _, db := range []*sql.DB{d.reader, d.writer} { // reader is closed first: SQLite cleans up its files when the last connection closes, which must be one that can write
+	// reader is closed first: SQLite cleans up its files when the last connection closes, which must be one that
+	// can write.
+	for _, db := range []*sql.DB{d.reader, d.writer} {
 		if db != nil {
 			errs = append(errs, db.Close())
 		}

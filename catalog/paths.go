@@ -40,7 +40,8 @@ func (p Paths) Find(ctx context.Context, user int32, path []string) (paths.Entry
 func (p Paths) List(ctx context.Context, user int32, path []string) (entries []paths.Entry, err error) {
 	err = p.db.read(ctx, "list a path", func(t *tx) error {
 		e, in, err := followPath(t, user, path)
-		if entries = []paths.Entry{e}; err != nil || e.Folder == nil {
+		entries = []paths.Entry{e}
+		if err != nil || e.Folder == nil {
 			return err
 		}
 		if err := t.raiseTimeout(); err != nil {

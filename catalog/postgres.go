@@ -89,7 +89,8 @@ func (postgres) beforeClose() error                        { return nil }
 func (p postgres) open(write bool) (*sql.DB, error) {
 	config := p.config.Copy()
 	if write {
-		config.RuntimeParams["default_transaction_isolation"] = "read committed" // with "read committed", a write transaction that has waited for a lock sees what was written meanwhile
+		// With "read committed", a write transaction that has waited for a lock sees what was written meanwhile.
+		config.RuntimeParams["default_transaction_isolation"] = "read committed"
 		db := stdlib.OpenDB(*config)
 		db.SetMaxOpenConns(1)
 		return db, nil
@@ -117,7 +118,9 @@ func (p postgres) openForCheck(ctx context.Context) (db *sql.DB, taken bool, err
 		return nil, false, err
 	}
 	err = db.QueryRowContext(ctx, `SELECT expires_at >= clock_timestamp() FROM lease`).Scan(&taken)
-	if pgErr := (*pgconn.PgError)(nil); errors.As(err, &pgErr) && pgErr.Code == "42P01" { // PostgreSQL's error undefined_table: the database is new, or from a version of TelePlay that had no lease
+	// 42P01 is PostgreSQL's error undefined_table: the database is new, or from a version of TelePlay that had no
+	// lease.
+	if pgErr := (*pgconn.PgError)(nil); errors.As(err, &pgErr) && pgErr.Code == "42P01" {
 		err = nil
 	}
 	if err != nil {
@@ -129,9 +132,12 @@ func (p postgres) openForCheck(ctx context.Context) (db *sql.DB, taken bool, err
 func (postgres) check(ctx context.Context, db *sql.DB) error {
 	var encoding, grant string
 	var hasCatalog, hasTables, mayCreate bool
-	err := db.QueryRowContext(ctx, `SELECT current_setting('server_encoding'), to_regclass('goose_db_version') IS NOT NULL AND to_regclass('folders') IS NOT NULL,
-		EXISTS (SELECT FROM pg_tables WHERE schemaname = current_schema() AND tablename <> 'goose_db_version'), coalesce(has_schema_privilege(current_schema(), 'CREATE'), false),
-		format('GRANT ALL ON SCHEMA %I TO %I', coalesce(current_schema(), 'public'), current_user)`).Scan(&encoding, &hasCatalog, &hasTables, &mayCreate, &grant)
+	err := db.QueryRowContext(ctx, `SELECT current_setting('server_encoding'),
+		to_regclass('goose_db_version') IS NOT NULL AND to_regclass('folders') IS NOT NULL,
+		EXISTS (SELECT FROM pg_tables WHERE schemaname = current_schema() AND tablename <> 'goose_db_version'),
+		coalesce(has_schema_privilege(current_schema(), 'CREATE'), false),
+		format('GRANT ALL ON SCHEMA %I TO %I', coalesce(current_schema(), 'public'), current_user)`).
+		Scan(&encoding, &hasCatalog, &hasTables, &mayCreate, &grant)
 	switch {
 	case err != nil:
 		return err
@@ -174,7 +180,8 @@ func (p postgres) openMigrator(epoch uint64) (*sql.DB, error) {
 }
 
 func lockMigration(ctx context.Context, c *pgx.Conn, epoch uint64) error {
-	_, err := c.Exec(ctx, `SELECT pg_advisory_lock($1), (SELECT set_config(name, '3000', false) FROM pg_settings WHERE name = 'idle_session_timeout')`, pgWriterLock)
+	_, err := c.Exec(ctx, `SELECT pg_advisory_lock($1),
+		(SELECT set_config(name, '3000', false) FROM pg_settings WHERE name = 'idle_session_timeout')`, pgWriterLock)
 	if timedOut(err) {
 		err = errInUse
 	}

@@ -44,7 +44,9 @@ func (p postgres) mapError(err error) error {
 		if pgErr.Code != "25006" && pgErr.Code != "25P03" { // 25006 means a read-only standby server, 25P03 a transaction that was idle for too long
 			return err
 		}
-	case "40": // PostgreSQL has undone the transaction because of a deadlock or a similar conflict. Another program must have caused it, because TelePlay has only one writer.
+	case "40":
+		// PostgreSQL has undone the transaction because of a deadlock or a similar conflict. Another program must
+		// have caused it, because TelePlay has only one writer.
 	default:
 		return err
 	}
@@ -71,7 +73,8 @@ func explainRefusal(err error) error {
 			return poolerError()
 		}
 	case "42704", "55P02", "22023": // PostgreSQL's errors about a parameter that is unknown, that clients cannot set, or that has a wrong value
-		return hinted("the database server refuses a parameter after the question mark of the database's URL: "+pgErr.Message, "remove this parameter from the URL")
+		return hinted("the database server refuses a parameter after the question mark of the database's URL: "+pgErr.Message,
+			"remove this parameter from the URL")
 	}
 	return err
 }

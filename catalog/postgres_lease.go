@@ -89,11 +89,13 @@ func (l *pgLease) Take(ctx context.Context) (epoch uint64, catalog string, err e
 }
 
 func (l *pgLease) Renew(ctx context.Context, epoch uint64) (bool, error) {
-	return l.updateRow(ctx, `UPDATE lease SET expires_at = clock_timestamp() + $2 WHERE epoch = $1 AND expires_at >= clock_timestamp() RETURNING 1`, epoch, l.options.life)
+	return l.updateRow(ctx, `UPDATE lease SET expires_at = clock_timestamp() + $2
+		WHERE epoch = $1 AND expires_at >= clock_timestamp() RETURNING 1`, epoch, l.options.life)
 }
 
 func (l *pgLease) Resign(ctx context.Context, epoch uint64) error {
-	_, err := l.updateRow(ctx, `WITH free AS (UPDATE lease SET expires_at = 'epoch' WHERE epoch = $1 RETURNING 1) SELECT 1 FROM free, pg_notify('lease', '')`, epoch)
+	_, err := l.updateRow(ctx, `WITH free AS (UPDATE lease SET expires_at = 'epoch' WHERE epoch = $1 RETURNING 1)
+		SELECT 1 FROM free, pg_notify('lease', '')`, epoch)
 	return err
 }
 

@@ -25,7 +25,8 @@ const (
 // clients of the pooler may hide this, so checkConnections needs several rounds.
 func (p postgres) checkConnections(ctx context.Context) error {
 	config := p.config.Copy()
-	config.DefaultQueryExecMode = pgx.QueryExecModeExec // a prepared statement could be missing at the next query, if a pooler uses another connection for that query
+	// A prepared statement could be missing at the next query, if a pooler uses another connection for that query.
+	config.DefaultQueryExecMode = pgx.QueryExecModeExec
 	var conns [2]*pgx.Conn
 	for i := range conns {
 		conn, err := pgx.ConnectConfig(ctx, config)
@@ -44,7 +45,8 @@ func (p postgres) checkConnections(ctx context.Context) error {
 			var readOnly bool
 			err := conn.QueryRow(ctx, `SELECT pg_backend_pid(), current_setting('transaction_read_only')::boolean`).Scan(&process, &readOnly)
 			if i == 1 && ctx.Err() != nil {
-				return hinted("the connection pooler seems to have only one free connection for TelePlay", "raise the limit of the pooler, for example default_pool_size of PgBouncer, or use the address of the database server itself")
+				return hinted("the connection pooler seems to have only one free connection for TelePlay",
+					"raise the limit of the pooler, for example default_pool_size of PgBouncer, or use the address of the database server itself")
 			}
 			if err != nil {
 				return err

@@ -8,7 +8,10 @@ import (
 // SQLite prepares frequent queries when the catalog is opened, so that it does not parse them each time.
 var (
 	// streamQueries may run for each request for a part of a film, or for each list.
-	streamQueries = []string{selectView, selectUserFile, selectLinkByHash, selectLinkedFile, selectSessionByID, selectSessionByToken, selectSessionByDevice, selectOpened}
+	streamQueries = []string{
+		selectView, selectUserFile, selectLinkByHash, selectLinkedFile,
+		selectSessionByID, selectSessionByToken, selectSessionByDevice, selectOpened,
+	}
 	// queueQueries run for each ingest job after each commit.
 	queueQueries = []string{selectDueTask, selectNextDueTime}
 	// uploadQueries are the longest queries that run for each new file.

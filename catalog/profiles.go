@@ -37,7 +37,8 @@ func readProfiles(t *tx, condition string, args ...any) (all []teleplay.Profile,
 		if len(all) == 0 || all[len(all)-1].ID != p.ID {
 			all = append(all, p)
 		}
-		if last := &all[len(all)-1]; folder != 0 {
+		last := &all[len(all)-1]
+		if folder != 0 {
 			last.Folders = append(last.Folders, folder)
 		}
 		return folder, err
@@ -104,7 +105,13 @@ func (ps Profiles) Change(ctx context.Context, user, id int32, c teleplay.Profil
 		if err != nil {
 			return err
 		}
-		next := teleplay.Profile{ID: id, User: user, Name: *cmp.Or(c.Name, &old.Name), Folders: *cmp.Or(c.Folders, &old.Folders), MaxAge: *cmp.Or(c.MaxAge, &old.MaxAge)}
+		next := teleplay.Profile{
+			ID:      id,
+			User:    user,
+			Name:    *cmp.Or(c.Name, &old.Name),
+			Folders: *cmp.Or(c.Folders, &old.Folders),
+			MaxAge:  *cmp.Or(c.MaxAge, &old.MaxAge),
+		}
 		if changed, err = storeProfile(t, next, old.Folders); err != nil {
 			return err
 		}
@@ -131,7 +138,9 @@ func storeProfile(t *tx, p teleplay.Profile, had []int32) (_ teleplay.Profile, e
 	case p.MaxAge != nil && (*p.MaxAge < 0 || *p.MaxAge > details.MaxAge):
 		return p, teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf("The age limit must be from 0 to %d.", details.MaxAge))
 	case len(p.Folders) > maxProfileFolders:
-		return p, teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf("A profile can have at most %d folders. Choose a folder that contains several of them.", maxProfileFolders))
+		return p, teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf(
+			"A profile can have at most %d folders. Choose a folder that contains several of them.",
+			maxProfileFolders))
 	case slices.Contains(p.Folders, 0):
 		return p, teleplay.Fail(teleplay.ErrInvalid, "", "A profile cannot have the whole library as its folder. Choose folders in it.")
 	}

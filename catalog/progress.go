@@ -95,7 +95,9 @@ func (d *DB) SaveProgress(ctx context.Context, user, file int32, u teleplay.Prog
 			}
 		case err != nil:
 			return err
-		case at.Before(time.Time(stored)) && !time.Time(stored).After(t.now): // ignore a position that is older than the stored one, unless the stored time is in the future and so came from a wrong clock
+		case at.Before(time.Time(stored)) && !time.Time(stored).After(t.now):
+			// Ignore a position that is older than the stored one, unless the stored time is in the future and so
+			// came from a wrong clock.
 			return nil
 		}
 		// A player can report too short a length at first, for example for an MP4 film in fragments.

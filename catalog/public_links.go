@@ -18,7 +18,8 @@ const (
 )
 
 func scanLink(s scanner) (l teleplay.Link, err error) {
-	err = s.Scan(&l.ID, &l.User, (*nullID)(&l.File), (*nullID)(&l.Folder), &l.Salt, &l.Hash, &l.Password, &l.Shared, (*dbTime)(&l.Created), (*dbTime)(&l.Expires))
+	err = s.Scan(&l.ID, &l.User, (*nullID)(&l.File), (*nullID)(&l.Folder), &l.Salt,
+		&l.Hash, &l.Password, &l.Shared, (*dbTime)(&l.Created), (*dbTime)(&l.Expires))
 	return l, err
 }
 
@@ -96,7 +97,8 @@ func (t *tx) requireLinked(l teleplay.Link) error {
 // Links returns the user's public links that have not expired, newest first.
 func (d *DB) Links(ctx context.Context, user int32) (links []teleplay.Link, err error) {
 	err = d.read(ctx, "list public links", func(t *tx) error {
-		if links, err = list(t, scanLink, selectLink+`WHERE user_id = $1 AND expires_at > $2 ORDER BY created_at DESC, id DESC`, user, dbTime(t.now)); err != nil {
+		query := selectLink + `WHERE user_id = $1 AND expires_at > $2 ORDER BY created_at DESC, id DESC`
+		if links, err = list(t, scanLink, query, user, dbTime(t.now)); err != nil {
 			return err
 		}
 		names := map[int32]string{}
@@ -105,7 +107,8 @@ func (d *DB) Links(ctx context.Context, user int32) (links []teleplay.Link, err 
 			err = s.Scan(&id, &name)
 			names[id] = name
 			return id, err
-		}, `SELECT l.id, coalesce(f.file_name, d.name) FROM links l LEFT JOIN files f ON f.id = l.file_id LEFT JOIN folders d ON d.id = l.folder_id WHERE l.user_id = $1`, user)
+		}, `SELECT l.id, coalesce(f.file_name, d.name) FROM links l LEFT JOIN files f ON f.id = l.file_id
+			LEFT JOIN folders d ON d.id = l.folder_id WHERE l.user_id = $1`, user)
 		for i := range links {
 			links[i].Name = names[links[i].ID]
 		}

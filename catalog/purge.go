@@ -79,10 +79,12 @@ func (t *tx) purgeBatch(user int32, after, until dbTime) (more bool, err error) 
 	if len(files) > 0 {
 		return true, t.updateRows(user, files, `UPDATE files SET folder_id = NULL`)
 	}
-	if _, err := t.exec(`UPDATE folders SET parent_id = NULL WHERE user_id = $1 AND NOT (`+isDue+`) AND parent_id IN (`+due+`)`, user, after, until); err != nil {
+	update := `UPDATE folders SET parent_id = NULL WHERE user_id = $1 AND NOT (` + isDue + `) AND parent_id IN (` + due + `)`
+	if _, err := t.exec(update, user, after, until); err != nil {
 		return false, err
 	}
-	folders, err := list(t, scanID, due+` AND NOT EXISTS (SELECT 1 FROM folders c WHERE c.user_id = folders.user_id AND c.parent_id = folders.id)`+limit, user, after, until)
+	folders, err := list(t, scanID, due+` AND NOT EXISTS (SELECT 1 FROM folders c
+		WHERE c.user_id = folders.user_id AND c.parent_id = folders.id)`+limit, user, after, until)
 	if err != nil || len(folders) == 0 {
 		return false, err
 	}

@@ -9,14 +9,18 @@ import (
 )
 
 // formerIDs continues the query for a used id, for tables to whose deleted rows other rows still refer.
-var formerIDs = map[string]string{"folders": " UNION ALL SELECT 1 FROM source_folders WHERE folder_id = $1 UNION ALL SELECT 1 FROM profile_folders WHERE folder_id = $1"}
+var formerIDs = map[string]string{
+	"folders": " UNION ALL SELECT 1 FROM source_folders WHERE folder_id = $1 UNION ALL SELECT 1 FROM profile_folders WHERE folder_id = $1",
+}
 
 // newID returns a random id that no row of the table has. Random ids do not show how many rows
 // other users have. The more ids were given out, the larger is the range of new ids (see idRange),
 // so a guessed id hardly ever exists.
 func (t *tx) newID(table string) (int32, error) {
 	var used int64
-	if err := t.row(`INSERT INTO given_ids AS g VALUES ($1, 1) ON CONFLICT (kind) DO UPDATE SET given = g.given + 1 RETURNING given`, table).Scan(&used); err != nil {
+	const insert = `INSERT INTO given_ids AS g VALUES ($1, 1)
+		ON CONFLICT (kind) DO UPDATE SET given = g.given + 1 RETURNING given`
+	if err := t.row(insert, table).Scan(&used); err != nil {
 		return 0, err
 	}
 	low, high := idRange(used)
@@ -36,7 +40,9 @@ func (t *tx) newID(table string) (int32, error) {
 // newIDs returns n different ids, as newID would, but with a few queries for all of them.
 func (t *tx) newIDs(table string, n int) (ids []int32, err error) {
 	var used int64
-	if err := t.row(`INSERT INTO given_ids AS g VALUES ($1, $2) ON CONFLICT (kind) DO UPDATE SET given = g.given + excluded.given RETURNING given`, table, n).Scan(&used); err != nil {
+	const insert = `INSERT INTO given_ids AS g VALUES ($1, $2)
+		ON CONFLICT (kind) DO UPDATE SET given = g.given + excluded.given RETURNING given`
+	if err := t.row(insert, table, n).Scan(&used); err != nil {
 		return nil, err
 	}
 	low, high := idRange(used)

@@ -29,7 +29,9 @@ func (d *DB) ComparePosts(ctx context.Context, first, last int32, files []telepl
 			if !slices.Contains(known, p.Message) {
 				unknown = append(unknown, p)
 			} else if picture := p.Media.Placeholder; len(picture) > 0 && len(picture) <= maxPlaceholder {
-				if _, err := t.exec(`UPDATE files SET placeholder = $2 WHERE channel_message_id = $1 AND placeholder IS NULL AND missing_at IS NULL`, p.Message, picture); err != nil {
+				const update = `UPDATE files SET placeholder = $2
+					WHERE channel_message_id = $1 AND placeholder IS NULL AND missing_at IS NULL`
+				if _, err := t.exec(update, p.Message, picture); err != nil {
 					return err
 				}
 			}
@@ -39,10 +41,10 @@ func (d *DB) ComparePosts(ctx context.Context, first, last int32, files []telepl
 	return unknown, err
 }
 
-// AddRecovered adds files for posts that ComparePosts has returned. A file goes to the owner and the folder
-// that its post names, or else into the root folder of its sender. If the sender is not known, it goes into the folder teleplay.RecoveredFolder of the administrator
-// with this Telegram id. A missing file with the same content gets the post instead;
-// isNew says for each post whether it has become a new file. The bot sends no replies.
+// AddRecovered adds files for posts that ComparePosts has returned. A file goes to the owner and the folder that
+// its post names, or else into the root folder of its sender. If the sender is not known, it goes into the folder
+// teleplay.RecoveredFolder of the administrator with this Telegram id. A missing file with the same content gets
+// the post instead; isNew says for each post whether it has become a new file. The bot sends no replies.
 func (d *DB) AddRecovered(ctx context.Context, files []teleplay.Recovered, admin int64) (isNew []bool, err error) {
 	isNew = make([]bool, len(files))
 	err = d.write(ctx, "add recovered files", func(t *tx) error {
@@ -94,7 +96,8 @@ func (t *tx) addRecovered(r teleplay.Recovered, admin int64) (f teleplay.File, a
 	var trashed bool
 	err = t.row(`SELECT id, user_id, deleted_at IS NOT NULL FROM files WHERE id IN (
 			SELECT file_id FROM (`+documentsWhere(`f.user_id IN (SELECT id FROM users WHERE $1 IN (0, id))`)+`) documents WHERE missing)
-		AND (deleted_at IS NULL OR user_id = $1 AND deleted_at > $3) ORDER BY 3 LIMIT 1`, f.User, r.Document, dbTime(purgeAtOnce)).Scan(&f.ID, &f.User, &trashed)
+		AND (deleted_at IS NULL OR user_id = $1 AND deleted_at > $3) ORDER BY 3 LIMIT 1`,
+		f.User, r.Document, dbTime(purgeAtOnce)).Scan(&f.ID, &f.User, &trashed)
 	if err == nil && trashed { // the owner has deleted the file for good, and sent it again
 		err = t.restoreFiles(f.User, []int32{f.ID})
 	}
@@ -138,7 +141,16 @@ func (t *tx) userOf(p teleplay.Person) (id int32, err error) {
 	if id, err = t.newID("users"); err != nil {
 		return 0, err
 	}
-	return id, t.upsertUser(teleplay.User{ID: id, TelegramID: p.ID, Username: p.Username, FirstName: p.FirstName, LastName: p.LastName, Version: 1, Created: t.now, LastActive: t.now})
+	return id, t.upsertUser(teleplay.User{
+		ID:         id,
+		TelegramID: p.ID,
+		Username:   p.Username,
+		FirstName:  p.FirstName,
+		LastName:   p.LastName,
+		Version:    1,
+		Created:    t.now,
+		LastActive: t.now,
+	})
 }
 
 // recoveredFolder returns the administrator and the folder for recovered files, and adds them if needed. If
@@ -152,7 +164,8 @@ func (t *tx) recoveredFolder(admin int64) (user, folder int32, err error) {
 	if err != nil {
 		return 0, 0, err
 	}
-	err = t.row(`SELECT id FROM folders WHERE user_id = $1 AND coalesce(parent_id, 0) = 0 AND name_key = $2 AND deleted_at IS NULL`, user, nameKey(teleplay.RecoveredFolder)).Scan(&folder)
+	err = t.row(`SELECT id FROM folders WHERE user_id = $1 AND coalesce(parent_id, 0) = 0
+		AND name_key = $2 AND deleted_at IS NULL`, user, nameKey(teleplay.RecoveredFolder)).Scan(&folder)
 	if !errors.Is(err, sql.ErrNoRows) {
 		return user, folder, err
 	}
@@ -169,8 +182,10 @@ func (t *tx) recoveredFolder(admin int64) (user, folder int32, err error) {
 // whether the person is a user at all.
 func (d *DB) HasDocument(ctx context.Context, person, document int64) (isUser, has bool, err error) {
 	err = d.read(ctx, "look for a file with the same content", func(t *tx) error {
-		err := t.row(`SELECT EXISTS (SELECT 1 FROM (`+documentsWhere(`f.user_id = u.id`)+`) documents WHERE NOT missing) FROM users u WHERE telegram_id = $1`, person, document).Scan(&has)
-		if isUser = err == nil; errors.Is(err, sql.ErrNoRows) {
+		err := t.row(`SELECT EXISTS (SELECT 1 FROM (`+documentsWhere(`f.user_id = u.id`)+`) documents WHERE NOT missing)
+			FROM users u WHERE telegram_id = $1`, person, document).Scan(&has)
+		isUser = err == nil
+		if errors.Is(err, sql.ErrNoRows) {
 			return nil
 		}
 		return err

@@ -18,7 +18,8 @@ func (t *tx) keepRestoredTrash() error {
 		return err
 	}
 	_, err := t.exec(`INSERT INTO restored_trash (user_id, deleted_until, notified) SELECT user_id, max(deleted_at), false FROM (
-		SELECT user_id, deleted_at FROM files WHERE deleted_at > $1 UNION ALL SELECT user_id, deleted_at FROM folders WHERE deleted_at > $1) trashed GROUP BY user_id`, dbTime(purgeAtOnce))
+		SELECT user_id, deleted_at FROM files WHERE deleted_at > $1
+		UNION ALL SELECT user_id, deleted_at FROM folders WHERE deleted_at > $1) trashed GROUP BY user_id`, dbTime(purgeAtOnce))
 	return err
 }
 
@@ -53,7 +54,8 @@ func (d *DB) notifyOfRestoredTrash(ctx context.Context) error {
 		for _, u := range users {
 			if n, err := t.exec(`UPDATE restored_trash SET notified = true WHERE user_id = $1 AND NOT notified AND (
 				EXISTS (SELECT 1 FROM files WHERE user_id = $1 AND deleted_at > $2 AND deleted_at <= deleted_until) OR
-				EXISTS (SELECT 1 FROM folders WHERE user_id = $1 AND deleted_at > $2 AND deleted_at <= deleted_until))`, u.ID, dbTime(purgeAtOnce)); err != nil {
+				EXISTS (SELECT 1 FROM folders WHERE user_id = $1 AND deleted_at > $2 AND deleted_at <= deleted_until))`,
+				u.ID, dbTime(purgeAtOnce)); err != nil {
 				return err
 			} else if n == 0 { // the user has decided already
 				if _, err := t.exec(`DELETE FROM restored_trash WHERE user_id = $1 AND NOT notified`, u.ID); err != nil {
@@ -70,7 +72,8 @@ func (d *DB) notifyOfRestoredTrash(ctx context.Context) error {
 // RestoredTrashFiles returns how many files of all users are in a restored part of the trash.
 func (d *DB) RestoredTrashFiles(ctx context.Context) (n int, err error) {
 	err = d.read(ctx, "count the files in the restored trash", func(t *tx) error {
-		return t.row(`SELECT count(*) FROM restored_trash r JOIN files f ON f.user_id = r.user_id AND f.deleted_at > $1 AND f.deleted_at <= r.deleted_until`, dbTime(purgeAtOnce)).Scan(&n)
+		return t.row(`SELECT count(*) FROM restored_trash r JOIN files f ON f.user_id = r.user_id
+			AND f.deleted_at > $1 AND f.deleted_at <= r.deleted_until`, dbTime(purgeAtOnce)).Scan(&n)
 	})
 	return n, err
 }

@@ -39,11 +39,13 @@ func (t *tx) addNewestTimes(r *teleplay.Revision, v *view, p part) error {
 	if listed != nil {
 		folders = folders.and(t.db.dialect.inList("f.id", "$%d"), jsonList(listed...))
 	}
-	newest := func(column, table string, s selection) string { // newest returns a query for the newest time in a column; for own files it reads a single index entry
+	// newest returns a query for the newest time in a column; for own files it reads a single index entry.
+	newest := func(column, table string, s selection) string {
 		return `(SELECT ` + column + ` FROM ` + table + ` f ` + s.where + ` ORDER BY ` + column + ` DESC LIMIT 1)`
 	}
 	var found [3]dbTime
-	err = t.row(`SELECT `+newest("created_at", "files", files)+`, `+newest("updated_at", "files", files)+`, `+newest("updated_at", "folders", folders), folders.args...).
+	err = t.row(`SELECT `+newest("created_at", "files", files)+`, `+newest("updated_at", "files", files)+`,
+		`+newest("updated_at", "folders", folders), folders.args...).
 		Scan(&found[0], &found[1], &found[2])
 	for i, at := range []*time.Time{&r.FilesCreated, &r.FilesUpdated, &r.FoldersUpdated} {
 		if time.Time(found[i]).After(*at) {

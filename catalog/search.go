@@ -69,7 +69,8 @@ func (n *searchIndex) find(q fileRequest, p part, hidden *bitset.BitSet) {
 			n.words.findSimilar(typed, &n.filter)
 			n.findInFolders(typed.matcher(), visible, &n.filter)
 		}
-		if n.matches.InPlaceIntersection(&n.filter); n.matches.None() {
+		n.matches.InPlaceIntersection(&n.filter)
+		if n.matches.None() {
 			return
 		}
 	}
@@ -158,10 +159,15 @@ func (d *DB) FindFolders(ctx context.Context, user int32, search string, most in
 				own = ids
 			} else {
 				slices.Sort(ids)
-				shared = append(shared, slices.DeleteFunc(slices.Clone(seen), func(id int32) bool { _, found := slices.BinarySearch(ids, id); return !found })...)
+				notFound := func(id int32) bool {
+					_, found := slices.BinarySearch(ids, id)
+					return !found
+				}
+				shared = append(shared, slices.DeleteFunc(slices.Clone(seen), notFound)...)
 			}
 		}
-		folders, err = list(t, scanFolder, selectFolder+`WHERE deleted_at IS NULL AND `+d.dialect.inList("id", "$2")+` AND (user_id = $1 OR `+d.dialect.inList("id", "$3")+`)
+		folders, err = list(t, scanFolder, selectFolder+`WHERE deleted_at IS NULL
+			AND `+d.dialect.inList("id", "$2")+` AND (user_id = $1 OR `+d.dialect.inList("id", "$3")+`)
 			ORDER BY name_sort, id LIMIT $4`, v.person, jsonList(append(own, shared...)...), jsonList(shared...), most)
 		if err != nil {
 			return err

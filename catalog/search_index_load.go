@@ -40,13 +40,16 @@ func (k nameRow) hash() uint64 {
 
 const selectNameRow = `SELECT id, coalesce(folder_id, 0), created_at, name_key, name_sort, file_name, file_size, duration, file_type, tags,
 	coalesce(CASE WHEN role IN ('version', 'part', 'episode', 'special') THEN (
-		SELECT w.title || ' ' || coalesce(d.original_title, '') || ' ' || coalesce((SELECT e.title FROM work_episodes e WHERE e.file_id = files.id AND e.work_id = w.id), '')
-		FROM works w LEFT JOIN work_details d ON d.work_id = w.id WHERE w.id = files.work_id AND (w.has_details OR d.provider <> '' OR files.correction IS NOT NULL)) END, ''),
+		SELECT w.title || ' ' || coalesce(d.original_title, '') || ' ' ||
+			coalesce((SELECT e.title FROM work_episodes e WHERE e.file_id = files.id AND e.work_id = w.id), '')
+		FROM works w LEFT JOIN work_details d ON d.work_id = w.id
+		WHERE w.id = files.work_id AND (w.has_details OR d.provider <> '' OR files.correction IS NOT NULL)) END, ''),
 	(SELECT p.updated_at FROM watch_progress p WHERE p.user_id = files.user_id AND p.file_id = files.id)
 	FROM files WHERE user_id = $1 AND deleted_at IS NULL `
 
 func scanNameRow(s scanner) (k nameRow, err error) {
-	err = s.Scan(&k.id, &k.folder, (*dbTime)(&k.created), &k.text, &k.name, &k.fileName, &k.size, &k.duration, &k.kind, asJSON[teleplay.Tags]{&k.tags}, &k.titles, (*dbTime)(&k.watched))
+	err = s.Scan(&k.id, &k.folder, (*dbTime)(&k.created), &k.text, &k.name, &k.fileName, &k.size,
+		&k.duration, &k.kind, asJSON[teleplay.Tags]{&k.tags}, &k.titles, (*dbTime)(&k.watched))
 	return k, err
 }
 
@@ -70,7 +73,8 @@ func (n *searchIndex) load(user int32, perQuery int, read func(func(*tx) error) 
 			if n.changed, err = t.rev(user); err != nil {
 				return err
 			}
-			rows, err = list(t, scanNameRow, selectNameRow+`AND (created_at, id) > ($2, $3) ORDER BY created_at, id LIMIT $4`, user, dbTime(last.created), last.id, perQuery)
+			rows, err = list(t, scanNameRow, selectNameRow+`AND (created_at, id) > ($2, $3)
+				ORDER BY created_at, id LIMIT $4`, user, dbTime(last.created), last.id, perQuery)
 			return err
 		}); err != nil {
 			n.ids = nil

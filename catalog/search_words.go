@@ -55,7 +55,8 @@ func (x *wordIndex) add(text string, file int32) {
 		x.at = map[string]int32{}
 	}
 	for word := range strings.SplitSeq(text, " ") {
-		if x.addWord(word, file); !strings.ContainsFunc(word, isDigit) {
+		x.addWord(word, file)
+		if !strings.ContainsFunc(word, isDigit) {
 			continue
 		}
 		for letters := range strings.FieldsFuncSeq(word, isDigit) {

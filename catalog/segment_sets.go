@@ -17,7 +17,8 @@ type SegmentSets struct{ db *DB }
 func (d *DB) SegmentSets() SegmentSets { return SegmentSets{d} }
 
 // selectJoined is the column of selectFile for File.Joined.
-const selectJoined = `CASE WHEN f.segmented AND f.user_id = $1 THEN EXISTS (SELECT 1 FROM segment_sets j WHERE j.file_id = f.id AND j.pieces IS NOT NULL) ELSE false END`
+const selectJoined = `CASE WHEN f.segmented AND f.user_id = $1
+	THEN EXISTS (SELECT 1 FROM segment_sets j WHERE j.file_id = f.id AND j.pieces IS NOT NULL) ELSE false END`
 
 // Of returns the set to which a file of the user belongs: the pieces in its folder, from its sender. The set has no
 // files if the name is not that of a piece.
@@ -82,10 +83,15 @@ func (s SegmentSets) IsMetadata(ctx context.Context, user int32, name string, si
 		if err != nil {
 			return err
 		}
-		files, err := list(t, scanFile, selectSetFiles+`AND (f.user_id = $2 OR f.folder_id = $4) AND f.created_at > $3`, name, user, dbTime(t.now.Add(-metadataDelay)), to.folder)
+		files, err := list(t, scanFile, selectSetFiles+`AND (f.user_id = $2 OR f.folder_id = $4) AND f.created_at > $3`,
+			name, user, dbTime(t.now.Add(-metadataDelay)), to.folder)
 		for _, f := range files {
 			former, e := joiner{t}.piecesOf(f)
-			is, err = is || slices.ContainsFunc(former, func(p teleplay.File) bool { n, _ := pieces.Parse(p.Name); return n.HasMetadata() }), errors.Join(err, e)
+			hasMetadata := func(p teleplay.File) bool {
+				n, _ := pieces.Parse(p.Name)
+				return n.HasMetadata()
+			}
+			is, err = is || slices.ContainsFunc(former, hasMetadata), errors.Join(err, e)
 		}
 		return err
 	})

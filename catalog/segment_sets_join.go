@@ -109,7 +109,8 @@ func (j joiner) setToJoin(user, id int32) (pieces.Set, error) {
 	}
 	for i := 0; err == nil && i < len(set.Files); i++ {
 		var sent bool
-		sent, err = j.t.exists(`SELECT 1 FROM files f JOIN users u ON u.telegram_id = f.source_chat WHERE f.id = $1 AND f.folder_id = $2 AND u.id = $3`, set.Files[i].ID, to.folder, user)
+		sent, err = j.t.exists(`SELECT 1 FROM files f JOIN users u ON u.telegram_id = f.source_chat
+			WHERE f.id = $1 AND f.folder_id = $2 AND u.id = $3`, set.Files[i].ID, to.folder, user)
 		if err == nil && !sent {
 			err = refusal
 		}
@@ -145,7 +146,8 @@ func (j joiner) join(set pieces.Set) (f teleplay.File, err error) {
 	if f, err = j.insert(f.WithSegments(f.Segments), newest, age); err != nil {
 		return f, err
 	}
-	if _, err := j.t.exec(`INSERT INTO segment_sets (file_id, whole, pieces) VALUES ($1, $2, $3)`, f.ID, set.Whole, asJSON[[]formerPiece]{&former}); err != nil {
+	const insert = `INSERT INTO segment_sets (file_id, whole, pieces) VALUES ($1, $2, $3)`
+	if _, err := j.t.exec(insert, f.ID, set.Whole, asJSON[[]formerPiece]{&former}); err != nil {
 		return f, err
 	}
 	if name, _ := pieces.Parse(first.Name); name.HasMetadata() {
@@ -182,7 +184,15 @@ func (j joiner) formerPieces(f teleplay.File) (former []formerPiece, err error) 
 
 // file returns the piece as a file without an id. It is the segment with the index i of the joined file f.
 func (p formerPiece) file(f teleplay.File, i int) teleplay.File {
-	return teleplay.File{User: f.User, Folder: f.Folder, Name: p.Name, MIME: p.MIME, Kind: teleplay.Document, Date: p.Date, Created: f.Created}.WithSegments(f.Segments[i : i+1])
+	return teleplay.File{
+		User:    f.User,
+		Folder:  f.Folder,
+		Name:    p.Name,
+		MIME:    p.MIME,
+		Kind:    teleplay.Document,
+		Date:    p.Date,
+		Created: f.Created,
+	}.WithSegments(f.Segments[i : i+1])
 }
 
 // piecesOf returns the pieces of a joined file, without ids. For another file it returns this file.

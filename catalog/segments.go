@@ -56,7 +56,8 @@ func documentsWhere(condition string) string {
 }
 
 // newestPost is the SQL for the highest id of a post that a file has; 0 = there is none.
-const newestPost = `(SELECT coalesce(max(id), 0) FROM (SELECT max(channel_message_id) AS id FROM files UNION ALL SELECT max(channel_message_id) FROM segments) newest)`
+const newestPost = `(SELECT coalesce(max(id), 0) FROM (SELECT max(channel_message_id) AS id FROM files
+	UNION ALL SELECT max(channel_message_id) FROM segments) newest)`
 
 // contentID returns the value of files.document_id for a file with these segments; 0 = unknown. So files are
 // duplicates only if all their documents are the same, and the first segment alone is no duplicate of its file.
@@ -124,7 +125,8 @@ func (p filePosts) set(user, file int32, segments []teleplay.Segment) error {
 func (p filePosts) replaceSegment(user, file, post int32, document int64) (bool, error) {
 	if n, err := p.t.exec(`UPDATE segments SET channel_message_id = $3, missing = false WHERE file_id = $2 AND number = (
 		SELECT s.number FROM segments s JOIN files f ON f.id = s.file_id
-		WHERE f.user_id = $1 AND f.id = $2 AND f.deleted_at IS NULL AND s.document_id = $4 ORDER BY s.missing DESC, s.number LIMIT 1)`, user, file, post, document); err != nil || n == 0 {
+		WHERE f.user_id = $1 AND f.id = $2 AND f.deleted_at IS NULL AND s.document_id = $4
+		ORDER BY s.missing DESC, s.number LIMIT 1)`, user, file, post, document); err != nil || n == 0 {
 		return false, err
 	}
 	_, err := p.t.exec(`UPDATE files SET channel_message_id = (SELECT channel_message_id FROM segments WHERE file_id = $1 AND number = 1), updated_at = $2,
@@ -144,7 +146,8 @@ func (p filePosts) insertSegments(f teleplay.File) error {
 
 // deleteUnused schedules the deletion of those of these posts that no file has.
 func (p filePosts) deleteUnused(posts []int32) error {
-	used, err := list(p.t, scanID, `SELECT channel_message_id FROM (`+postsWhere(p.t.db.dialect.inList("channel_message_id", "$1"))+`) posts ORDER BY 1`, jsonList(posts...))
+	used, err := list(p.t, scanID, `SELECT channel_message_id
+		FROM (`+postsWhere(p.t.db.dialect.inList("channel_message_id", "$1"))+`) posts ORDER BY 1`, jsonList(posts...))
 	if err != nil {
 		return err
 	}
@@ -162,7 +165,8 @@ func (p filePosts) deleteUnused(posts []int32) error {
 func (p filePosts) deleteRows(user int32, ids []int32) error {
 	fromFiles := ` FROM files WHERE user_id = $1 AND ` + p.t.db.dialect.inList("id", "$2")
 	for _, query := range []string{
-		`UPDATE bot_inbox SET owed = NULL WHERE owed IN (SELECT '{"file":' || id || '}'` + fromFiles + `)`, // the condition matches the JSON that storedReply has for a single file
+		// The condition matches the JSON that storedReply has for a single file.
+		`UPDATE bot_inbox SET owed = NULL WHERE owed IN (SELECT '{"file":' || id || '}'` + fromFiles + `)`,
 		`DELETE FROM links WHERE user_id = $1 AND file_id IN (SELECT id` + fromFiles + `)`,
 		`DELETE FROM thumbs WHERE file_id IN (SELECT id` + fromFiles + `)`,
 		`DELETE` + fromFiles, // the database also deletes the segments, and the playback positions and favourites of all users

@@ -78,7 +78,9 @@ func (r workReader) playableIn(folder *int32, condition string) (map[int32][]pla
 
 // rowsOf returns the works of some files in an order, summarized from only these files.
 func (r workReader) rowsOf(files map[int32][]playable, order string) ([]works.Work, error) {
-	rows, err := list(r.t, scanListedWork, `SELECT `+workColumns+` FROM works w WHERE `+r.t.db.dialect.inList("w.id", "$1")+` ORDER BY `+order+`, w.id`, jsonList(slices.Collect(maps.Keys(files))...))
+	rows, err := list(r.t, scanListedWork, `SELECT `+workColumns+` FROM works w
+		WHERE `+r.t.db.dialect.inList("w.id", "$1")+` ORDER BY `+order+`, w.id`,
+		jsonList(slices.Collect(maps.Keys(files))...))
 	for i := range rows {
 		summarizeFiles(&rows[i], files[rows[i].ID])
 	}
@@ -128,7 +130,8 @@ func seriesWorkOf(t *tx, v *view, key string) (int32, error) {
 	} else {
 		for _, p := range v.allParts() {
 			s := t.filesIn(v.user, p, false).and(`f.is_episode AND f.series = $%d AND `+isEpisode, string(name))
-			found, err := list(t, scanID, `SELECT f.work_id FROM files f`+t.db.dialect.indexedBy("files_episodes")+s.where+` GROUP BY 1 ORDER BY count(*) DESC, 1`, s.args...)
+			found, err := list(t, scanID, `SELECT f.work_id FROM files f`+t.db.dialect.indexedBy("files_episodes")+s.where+`
+				GROUP BY 1 ORDER BY count(*) DESC, 1`, s.args...)
 			if err != nil {
 				return 0, err
 			}

@@ -42,7 +42,8 @@ func episodeOf(t teleplay.Title) (series string, episode int64, ok bool) {
 }
 
 // numerals has the other ways to write the number of a film or of a part.
-var numerals = strings.NewReplacer(" i ", " 1 ", " ii ", " 2 ", " iii ", " 3 ", " iv ", " 4 ", " v ", " 5 ", " vi ", " 6 ", " vii ", " 7 ", " viii ", " 8 ", " ix ", " 9 ", " x ", " 10 ",
+var numerals = strings.NewReplacer(" i ", " 1 ", " ii ", " 2 ", " iii ", " 3 ", " iv ", " 4 ", " v ", " 5 ",
+	" vi ", " 6 ", " vii ", " 7 ", " viii ", " 8 ", " ix ", " 9 ", " x ", " 10 ",
 	" part one ", " part 1 ", " part two ", " part 2 ", " part three ", " part 3 ", " part four ", " part 4 ")
 
 // ofTotal matches the number of parts, as in "1 of 2".

@@ -42,11 +42,13 @@ func (ps Profiles) Switch(ctx context.Context, s teleplay.Session, profile int32
 			}
 		}
 		var switches int
-		if err := t.row(`SELECT count(*) FROM replaced_token_ids WHERE session_id = $1 AND replaced_at > $2`, s.ID, dbTime(t.now.Add(-24*time.Hour))).Scan(&switches); err != nil {
+		const query = `SELECT count(*) FROM replaced_token_ids WHERE session_id = $1 AND replaced_at > $2`
+		if err := t.row(query, s.ID, dbTime(t.now.Add(-24*time.Hour))).Scan(&switches); err != nil {
 			return err
 		}
 		if narrows := to.IsChild() && !stored.Child; switches >= maxSwitches && !narrows {
-			return teleplay.Fail(teleplay.ErrUnavailable, "rate_limited", "This login has switched its profile too often today. Try again later, or log in again.").After(time.Hour)
+			return teleplay.Fail(teleplay.ErrUnavailable, "rate_limited",
+				"This login has switched its profile too often today. Try again later, or log in again.").After(time.Hour)
 		}
 		switched, err = setProfile(t, stored, to)
 		return err
@@ -56,8 +58,9 @@ func (ps Profiles) Switch(ctx context.Context, s teleplay.Session, profile int32
 
 // setProfile stores the profile of a login session, and replaces its token ID.
 func setProfile(t *tx, s teleplay.Session, p teleplay.Profile) (_ teleplay.Session, err error) {
-	if _, err := t.exec(`INSERT INTO replaced_token_ids (id, session_id, replaced_at) VALUES ($1, $2, $3) ON CONFLICT (id) DO UPDATE SET replaced_at = excluded.replaced_at`,
-		cmp.Or(s.TokenID, s.ID), s.ID, dbTime(t.now)); err != nil {
+	const insert = `INSERT INTO replaced_token_ids (id, session_id, replaced_at) VALUES ($1, $2, $3)
+		ON CONFLICT (id) DO UPDATE SET replaced_at = excluded.replaced_at`
+	if _, err := t.exec(insert, cmp.Or(s.TokenID, s.ID), s.ID, dbTime(t.now)); err != nil {
 		return s, err
 	}
 	if s.TokenID, err = newTokenID(t); err != nil {

@@ -17,7 +17,8 @@ const rotationKept = 60 * time.Second
 
 const noSession = "There is no such session."
 
-const selectSession = `SELECT id, user_id, salt, generation, hash, rotated_at, device_name, client, address, kind, created_at, last_seen, expires_at, revoked_at, scope,
+const selectSession = `SELECT id, user_id, salt, generation, hash, rotated_at, device_name,
+	client, address, kind, created_at, last_seen, expires_at, revoked_at, scope,
 	profile_id, child, token_id, device_id, device_hash, password_id FROM sessions `
 
 const selectSessionByID = selectSession + `WHERE id = $1`
@@ -43,7 +44,8 @@ func (t *tx) addSession(s teleplay.Session) (_ teleplay.Session, err error) {
 	}
 	s.Created, s.LastSeen, s.Expires = t.now, t.now, s.Expires.UTC().Truncate(time.Millisecond)
 	s.Rotated, s.Revoked, s.Scope = nil, time.Time{}, cmp.Or(s.Scope, teleplay.ScopeAll)
-	n, err := t.exec(`INSERT INTO sessions (id, user_id, salt, generation, hash, rotated_at, device_name, client, address, kind, created_at, last_seen, expires_at, scope,
+	n, err := t.exec(`INSERT INTO sessions (id, user_id, salt, generation, hash, rotated_at,
+		device_name, client, address, kind, created_at, last_seen, expires_at, scope,
 			profile_id, child, device_id, device_hash, password_id)
 		VALUES ($1, $2, $3, $4, $5, '[]', $6, $7, $8, $9, $10, $10, $11, $12, $13, $14, $15, $16, $17) ON CONFLICT (id) DO NOTHING`,
 		s.ID, s.User, s.Salt, s.Generation, s.Hash, s.DeviceName, s.Client, s.Address, s.Kind, dbTime(t.now), dbTime(s.Expires), s.Scope,
@@ -107,7 +109,8 @@ func (d *DB) RotateSession(ctx context.Context, id int32, from int, hash []byte,
 // Sessions returns the user's login sessions that have not ended, last used first.
 func (d *DB) Sessions(ctx context.Context, user int32) (sessions []teleplay.Session, err error) {
 	err = d.read(ctx, "list login sessions", func(t *tx) error {
-		sessions, err = list(t, scanSession, selectSession+`WHERE user_id = $1 AND revoked_at IS NULL AND expires_at > $2 ORDER BY last_seen DESC, id`, user, dbTime(t.now))
+		sessions, err = list(t, scanSession, selectSession+`WHERE user_id = $1 AND revoked_at IS NULL
+			AND expires_at > $2 ORDER BY last_seen DESC, id`, user, dbTime(t.now))
 		return err
 	})
 	return sessions, err
@@ -143,7 +146,9 @@ func (d *DB) EndStolen(ctx context.Context, id int32) error {
 		if err := t.row(`SELECT telegram_id FROM users WHERE id = $1`, s.User).Scan(&chat); err != nil {
 			return err
 		}
-		_, err = t.addInboxRow(chat, -id, 0, nil, storedReply{Stolen: id}) // the notice about a stolen login is no reply to a message, so it gets a negative message id, which no message has
+		// The notice about a stolen login is no reply to a message, so it gets a negative message id, which no
+		// message has.
+		_, err = t.addInboxRow(chat, -id, 0, nil, storedReply{Stolen: id})
 		return err
 	})
 }

@@ -106,7 +106,8 @@ func (t *tx) setShares(user, folder int32, shares []teleplay.Share) error {
 // back for its members who have left it.
 func (t *tx) saveShare(user, folder int32, s teleplay.Share) error {
 	if !s.CanAdd {
-		if err := t.noteUrgentIf(t.exec(`UPDATE shares SET can_add = false WHERE folder_id = $1 AND coalesce(member_id, 0) = $2 AND can_add`, folder, s.Member)); err != nil {
+		const update = `UPDATE shares SET can_add = false WHERE folder_id = $1 AND coalesce(member_id, 0) = $2 AND can_add`
+		if err := t.noteUrgentIf(t.exec(update, folder, s.Member)); err != nil {
 			return err
 		}
 	}
@@ -119,7 +120,8 @@ func (t *tx) saveShare(user, folder int32, s teleplay.Share) error {
 	}
 	id, err := t.newShareID()
 	if err == nil {
-		_, err = t.exec(`INSERT INTO shares (id, user_id, folder_id, member_id, can_add) VALUES ($1, $2, $3, $4, $5)`, id, user, folder, nullID(s.Member), s.CanAdd)
+		_, err = t.exec(`INSERT INTO shares (id, user_id, folder_id, member_id, can_add) VALUES ($1, $2, $3, $4, $5)`,
+			id, user, folder, nullID(s.Member), s.CanAdd)
 	}
 	return err
 }
@@ -179,7 +181,8 @@ func (t *tx) endAdding(telegramID int64) error {
 
 // sharedAmong returns those of the user's folders that have shares, in ascending order.
 func (t *tx) sharedAmong(user int32, folders []int32) ([]int32, error) {
-	return list(t, scanID, `SELECT DISTINCT folder_id FROM shares WHERE user_id = $1 AND `+t.db.dialect.inList("folder_id", "$2")+` ORDER BY 1`, user, jsonList(folders...))
+	return list(t, scanID, `SELECT DISTINCT folder_id FROM shares
+		WHERE user_id = $1 AND `+t.db.dialect.inList("folder_id", "$2")+` ORDER BY 1`, user, jsonList(folders...))
 }
 
 // shareTrashed is for folders that were moved to the trash or, if trashed is false, restored. If some of

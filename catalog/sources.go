@@ -137,7 +137,8 @@ func lookUpSources(t *tx, user, folder int32, files []sources.File, moves moveSe
 			return nil, err
 		}
 		f := &sourceFile{client: file, name: names[len(names)-1]}
-		if l.files = append(l.files, f); len(file.Source) <= maxSource && len(names)-1 <= maxDepth {
+		l.files = append(l.files, f)
+		if len(file.Source) <= maxSource && len(names)-1 <= maxDepth {
 			f.dir, usable = l.dir(names[:len(names)-1]), append(usable, f)
 		}
 	}

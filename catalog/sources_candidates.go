@@ -162,7 +162,8 @@ func (l *sourceLookup) findByName(files []*sourceFile) error {
 	}
 	// Another user's fingerprint counts only if that user has sent the file. Otherwise it is only a claim.
 	const columns = `SELECT f.id, coalesce(f.folder_id, 0), f.file_name, f.file_size, f.deleted_at IS NULL, f.created_at,
-		coalesce((SELECT s.fingerprint FROM sources s WHERE s.file_id = f.id AND (s.sent OR s.user_id = $1) ORDER BY s.sent DESC, s.fingerprint DESC LIMIT 1), ''),
+		coalesce((SELECT s.fingerprint FROM sources s
+		WHERE s.file_id = f.id AND (s.sent OR s.user_id = $1) ORDER BY s.sent DESC, s.fingerprint DESC LIMIT 1), ''),
 		coalesce((SELECT min(CASE WHEN s.user_id = $1 THEN 1 WHEN s.sent THEN 2 END) FROM sources s WHERE s.file_id = f.id), 0), f.user_id <> $1,
 		f.missing_at IS NOT NULL, coalesce(f.content_hash, '') FROM `
 	d := l.db.dialect
@@ -172,8 +173,10 @@ func (l *sourceLookup) findByName(files []*sourceFile) error {
 		f.HasSource, f.FromOther = sender == 1, sender == 2
 		return f, err
 	}, columns+d.jsonRows("$2")+` CROSS JOIN files f`+d.indexedBy("files_name")+`
-			WHERE f.user_id = `+jsonInt(0)+` AND coalesce(f.folder_id, 0) = `+jsonInt(1)+` AND f.name_sort = `+d.unhex("j.value ->> 2")+` AND f.deleted_at IS NULL
-		UNION `+columns+`files f`+d.indexedBy("files_trash")+`WHERE f.user_id = $1 AND f.deleted_at IS NOT NULL AND `+d.inList("coalesce(f.folder_id, 0)", "$3")+`
+			WHERE f.user_id = `+jsonInt(0)+` AND coalesce(f.folder_id, 0) = `+jsonInt(1)+`
+			AND f.name_sort = `+d.unhex("j.value ->> 2")+` AND f.deleted_at IS NULL
+		UNION `+columns+`files f`+d.indexedBy("files_trash")+`WHERE f.user_id = $1
+		AND f.deleted_at IS NOT NULL AND `+d.inList("coalesce(f.folder_id, 0)", "$3")+`
 			AND f.file_size IN (SELECT CAST(j.value ->> 0 AS BIGINT) FROM `+d.jsonRows("$4")+`) ORDER BY 6 DESC, 1`,
 		l.view.user, jsonTable(wanted), jsonList(folders...), jsonTable(sizes))
 	byName := map[nameIn][]namedFile{}
@@ -185,7 +188,8 @@ func (l *sourceLookup) findByName(files []*sourceFile) error {
 		name := f.storedName()
 		for _, folder := range f.dir.folders {
 			for _, other := range byName[nameIn{folder.id, nameKey(name)}] {
-				if other.Relation = sources.SimilarName; norm.NFC.String(other.name) == norm.NFC.String(name) {
+				other.Relation = sources.SimilarName
+				if norm.NFC.String(other.name) == norm.NFC.String(name) {
 					other.Relation = sources.SameName
 				}
 				if !slices.Contains(f.similar, other.File) {

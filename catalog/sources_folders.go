@@ -175,7 +175,8 @@ func (s *sourceTree) subfolders(level []*sourceDir) (map[nameIn][]folderName, er
 	if level[0].parent == s.root {
 		tops = s.view.tops()
 	}
-	return s.foldersByName(singleSpaces, `SELECT d.id, coalesce(d.parent_id, 0), d.user_id, d.name_key, true, false FROM `+s.db.dialect.jsonRows("$2")+` CROSS JOIN folders d
+	return s.foldersByName(singleSpaces, `SELECT d.id, coalesce(d.parent_id, 0), d.user_id, d.name_key, true, false
+		FROM `+s.db.dialect.jsonRows("$2")+` CROSS JOIN folders d
 			WHERE d.user_id = `+jsonInt(0)+` AND coalesce(d.parent_id, 0) = `+jsonInt(1)+` AND d.deleted_at IS NULL
 		UNION ALL SELECT id, 0, user_id, name_key, true, false FROM folders WHERE `+s.db.dialect.inList("id", "$3")+`
 		UNION ALL SELECT id, coalesce(parent_id, 0), user_id, name_key, false, false FROM folders`+s.db.dialect.indexedBy("folders_purge")+`
@@ -191,7 +192,8 @@ func (s *sourceTree) recordedFolders(level []*sourceDir) (map[nameIn][]folderNam
 			names = append(names, [2]any{f.id, d.key()})
 		}
 	}
-	return s.foldersByName(func(key string) string { return key }, `SELECT DISTINCT r.folder_id, r.parent_id, coalesce(d.user_id, 0), r.name_key, d.id IS NOT NULL, r.was_open
+	return s.foldersByName(func(key string) string { return key }, `SELECT DISTINCT r.folder_id,
+		r.parent_id, coalesce(d.user_id, 0), r.name_key, d.id IS NOT NULL, r.was_open
 		FROM `+s.db.dialect.jsonRows("$2")+` CROSS JOIN source_folders r LEFT JOIN folders d ON d.id = r.folder_id AND d.deleted_at IS NULL
 		WHERE r.user_id = $1 AND r.parent_id = `+jsonInt(0)+` AND r.name_key = j.value ->> 1 ORDER BY 1`, s.view.user, jsonTable(names))
 }
@@ -269,7 +271,8 @@ func (s *sourceTree) bestNamed(d *sourceDir, current []folderName) (best sourceF
 		}
 		f, rank := s.seen(r), 0
 		for _, good := range []bool{f.owner == parent.owner, f.access != teleplay.AccessView, r.key == d.key(), true} {
-			if rank *= 2; good {
+			rank *= 2
+			if good {
 				rank++
 			}
 		}
@@ -287,7 +290,8 @@ func (s *sourceTree) follow(r folderName) (f sourceFolder, follow bool, err erro
 	if f.owner == 0 || f.access == teleplay.AccessView {
 		return f, false, nil
 	}
-	if f.recorded, f.open = true, true; f.owner == s.view.user {
+	f.recorded, f.open = true, true
+	if f.owner == s.view.user {
 		f.open, err = s.isOpen(f.owner, f.id)
 	}
 	return f, r.wasOpen || !f.open, err

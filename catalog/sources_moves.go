@@ -103,7 +103,8 @@ func (m mover) hasMovedWhole(folder int32, file sources.File) (bool, error) {
 	var ofOthers bool
 	err := m.t.row(m.t.subtree()+`SELECT CAST(coalesce(sum(f.file_size), 0) AS BIGINT),
 		EXISTS (SELECT 1 FROM subtree b CROSS JOIN sources s WHERE s.user_id = $1 AND s.folder_id = b.id AND s.login NOT IN (0, $3))
-		FROM subtree b CROSS JOIN files f WHERE f.user_id = $1 AND f.folder_id = b.id AND f.deleted_at IS NULL`, m.user, jsonList(folder), file.Login).Scan(&total, &ofOthers)
+		FROM subtree b CROSS JOIN files f WHERE f.user_id = $1 AND f.folder_id = b.id AND f.deleted_at IS NULL`,
+		m.user, jsonList(folder), file.Login).Scan(&total, &ofOthers)
 	return !ofOthers && (2*size > total || count >= manyMoved), err
 }
 

@@ -17,13 +17,15 @@ type sourceRecords struct {
 func (r sourceRecords) isEmpty() bool { return len(r.folders)+len(r.files)+len(r.updates) == 0 }
 
 // isRecord is the condition for the row of sources by which a candidate was found. recordKey returns its arguments.
-const isRecord = `user_id = $1 AND folder_id = $2 AND name_key = $3 AND path = $4 AND coalesce(file_id, 0) = $5 AND file_size = $6 AND fingerprint = $7 AND login = $8`
+const isRecord = `user_id = $1 AND folder_id = $2 AND name_key = $3 AND path = $4
+	AND coalesce(file_id, 0) = $5 AND file_size = $6 AND fingerprint = $7 AND login = $8`
 
 func recordKey(user int32, c sources.Candidate) []any {
 	return []any{user, c.Folder, nameKey(storedName(c.Source)), c.Source, c.File, c.Size, c.Fingerprint, c.Login}
 }
 
-const updateRecord = `UPDATE sources SET login = $9, local_path = $10, modified = $11, path = $12, content_hash = coalesce(nullif($13, ''), content_hash) WHERE ` + isRecord
+const updateRecord = `UPDATE sources SET login = $9, local_path = $10, modified = $11,
+	path = $12, content_hash = coalesce(nullif($13, ''), content_hash) WHERE ` + isRecord
 
 // records returns what the tables lack about the files that were found, except those that mover records.
 func (l *sourceLookup) records() (r sourceRecords) {
@@ -56,7 +58,10 @@ func (f *sourceFile) fullSource() string { return strings.Join(f.dir.path(f.name
 // row returns the row of the table sources for a file of the client that is this file of the library.
 func (l *sourceLookup) row(f *sourceFile, folder, file int32, hash string, sent bool) []any {
 	c := f.client
-	return []any{l.view.user, folder, nameKey(f.storedName()), f.fullSource(), c.Size, c.Fingerprint, nullID(file), sent, false, c.Login, c.Path, c.Modified, hash}
+	return []any{
+		l.view.user, folder, nameKey(f.storedName()), f.fullSource(), c.Size, c.Fingerprint,
+		nullID(file), sent, false, c.Login, c.Path, c.Modified, hash,
+	}
 }
 
 func (r sourceRecords) store(t *tx) error {
@@ -75,7 +80,8 @@ func (r sourceRecords) store(t *tx) error {
 			return err
 		}
 	}
-	return insertRows(t, `INSERT INTO sources (user_id, folder_id, name_key, path, file_size, fingerprint, file_id, sent, replaced, login, local_path, modified, content_hash)
+	return insertRows(t, `INSERT INTO sources (user_id, folder_id, name_key, path, file_size,
+		fingerprint, file_id, sent, replaced, login, local_path, modified, content_hash)
 		VALUES `, r.files, "")
 }
 

@@ -46,7 +46,9 @@ func (r replacer) settle(q sources.Query, old int32, doubt sources.Doubt, confir
 
 // stayBeside records a doubt. The file may be the same film, so it is hidden from the same children.
 func (r replacer) stayBeside(old int32, doubt sources.Doubt) error {
-	if _, err := r.t.exec(`UPDATE files AS f SET min_age = o.min_age FROM files o WHERE o.id = $1 AND f.id = $2 AND o.min_age > coalesce(f.min_age, -1)`, old, r.file); err != nil {
+	const update = `UPDATE files AS f SET min_age = o.min_age FROM files o
+		WHERE o.id = $1 AND f.id = $2 AND o.min_age > coalesce(f.min_age, -1)`
+	if _, err := r.t.exec(update, old, r.file); err != nil {
 		return err
 	}
 	_, err := r.t.exec(`INSERT INTO doubts (file_id, old_id, reason) VALUES ($1, $2, $3)`, r.file, old, doubt)
@@ -64,7 +66,9 @@ func (r replacer) decide(replace bool) error {
 
 // takeDoubt deletes the doubt about a file of the user, and returns it if it was open; otherwise old is 0.
 func takeDoubt(t *tx, user, file int32) (old int32, reason sources.Doubt, err error) {
-	if err := t.row(`SELECT coalesce(max(d.old_id), 0), coalesce(max(d.reason), '')`+openDoubts+` WHERE n.user_id = $1 AND d.file_id = $2`, user, file).Scan(&old, &reason); err != nil || old == 0 {
+	query := `SELECT coalesce(max(d.old_id), 0), coalesce(max(d.reason), '')` + openDoubts + `
+		WHERE n.user_id = $1 AND d.file_id = $2`
+	if err := t.row(query, user, file).Scan(&old, &reason); err != nil || old == 0 {
 		return 0, "", err
 	}
 	_, err = t.exec(`DELETE FROM doubts WHERE file_id = $1`, file)
@@ -91,7 +95,8 @@ func (r replacer) replace(id int32) error {
 			WHERE o.id = $1 AND f.id = $2 AND f.user_id = o.user_id AND o.correction IS NOT NULL`,
 	}
 	for _, table := range []string{"watch_progress", "favorites", "keeps"} {
-		statements = append(statements, `UPDATE `+table+` SET file_id = $2 WHERE file_id = $1 AND user_id NOT IN (SELECT user_id FROM `+table+` WHERE file_id = $2)`)
+		statements = append(statements, `UPDATE `+table+` SET file_id = $2
+			WHERE file_id = $1 AND user_id NOT IN (SELECT user_id FROM `+table+` WHERE file_id = $2)`)
 	}
 	for _, statement := range statements {
 		if _, err := t.exec(statement, id, r.file); err != nil {
@@ -139,7 +144,9 @@ func repairRecovered(t *tx, owner int32, r teleplay.Recovered) (f teleplay.File,
 	if r.Hash == "" {
 		return f, nil
 	}
-	err = t.row(`SELECT coalesce(min(id), 0) FROM files`+t.db.dialect.indexedBy("files_missing")+`WHERE missing_at IS NOT NULL AND user_id = $1 AND content_hash = $2 AND deleted_at IS NULL`,
+	err = t.row(`SELECT coalesce(min(id), 0)
+		FROM files`+t.db.dialect.indexedBy("files_missing")+`WHERE missing_at IS NOT NULL
+		AND user_id = $1 AND content_hash = $2 AND deleted_at IS NULL`,
 		owner, r.Hash).Scan(&f.ID)
 	if err != nil || f.ID == 0 {
 		return f, err

@@ -62,7 +62,8 @@ func (s *sourcedUpload) repairs() bool {
 // isSent reports whether the library has the file that the user has sent from this source with this fingerprint.
 func (s *sourcedUpload) isSent() bool {
 	f := s.file
-	return f.State == sources.Present && f.Found() && !f.Missing && f.Relation == sources.SameSource && f.Fingerprint == s.upload.Fingerprint && f.Fingerprint != ""
+	return f.State == sources.Present && f.Found() && !f.Missing && f.Relation == sources.SameSource &&
+		f.Fingerprint == s.upload.Fingerprint && f.Fingerprint != ""
 }
 
 // admitUpload fails if the user cannot add the file of a new upload. It returns the id of the file in the library if that
@@ -76,7 +77,8 @@ func admitUpload(t *tx, u teleplay.ResumableUpload) (sent int32, err error) {
 	if err != nil || !s.isSent() {
 		return 0, err
 	}
-	if sent = s.file.Candidate.File; u.Confirmed {
+	sent = s.file.Candidate.File
+	if u.Confirmed {
 		err = replacer{t, u.User, sent}.decide(u.Replace)
 	}
 	return sent, err

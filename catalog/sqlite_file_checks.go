@@ -21,7 +21,9 @@ func (s sqlite) exists(ctx context.Context) (bool, error) {
 	st, err := os.Stat(string(s))
 	switch {
 	case errors.Is(err, fs.ErrNotExist) && logErr == nil:
-		return false, fmt.Errorf("the database file does not exist, but its log does: remove %s, then restore a copy of the database (without a copy, TelePlay starts a new library)", logPath)
+		return false, fmt.Errorf(
+			"the database file does not exist, but its log does: remove %s, then restore a copy of the database (without a copy, TelePlay starts a new library)",
+			logPath)
 	case errors.Is(err, fs.ErrNotExist):
 		return false, nil
 	case err != nil:
@@ -33,7 +35,9 @@ func (s sqlite) exists(ctx context.Context) (bool, error) {
 	}
 	hasLog := logErr == nil && logged.Size() > 0
 	if hasLog && s.replaced(st, logged) {
-		return true, fmt.Errorf("another program has changed the database file. If you have restored a copy, remove the old log %[1]s. If not, keep the log with this command: touch %[1]s", logPath)
+		return true, fmt.Errorf(
+			"another program has changed the database file. If you have restored a copy, remove the old log %[1]s. If not, keep the log with this command: touch %[1]s",
+			logPath)
 	}
 	return true, s.checkIsLibrary(ctx, hasLog)
 }

@@ -64,8 +64,10 @@ type keyTable struct {
 func (d *DB) keyTables() []keyTable {
 	nameSort := `name_sort = ` + d.dialect.unhex(`j.value ->> 1`)
 	return []keyTable{
-		{`SELECT id, name, '' FROM folders`, `UPDATE folders AS r SET ` + nameSort, func(f teleplay.File) []any { return []any{hex.EncodeToString(sortKey(f.Name))} }},
-		{`SELECT id, file_name, file_type FROM files`, `UPDATE files AS r SET ` + nameSort + `, name_key = j.value ->> 2, series = j.value ->> 3, episode = CAST(j.value ->> 4 AS BIGINT),
+		{`SELECT id, name, '' FROM folders`, `UPDATE folders AS r SET ` + nameSort,
+			func(f teleplay.File) []any { return []any{hex.EncodeToString(sortKey(f.Name))} }},
+		{`SELECT id, file_name, file_type FROM files`, `UPDATE files AS r SET ` + nameSort + `,
+			name_key = j.value ->> 2, series = j.value ->> 3, episode = CAST(j.value ->> 4 AS BIGINT),
 			is_episode = (j.value ->> 5) = 'true', film_key = j.value ->> 6, subtitle_key = j.value ->> 7, subtitle_base = j.value ->> 8`,
 			func(f teleplay.File) []any {
 				k := keysOf(f.Name, f.Kind)

@@ -55,16 +55,19 @@ func (f companionFinder) selectCopies() string {
 // of returns the companions of these files that are outside the trash, in the order of their ids.
 func (f companionFinder) of(ids []int32) (found []companion, err error) {
 	d := f.t.db.dialect
-	const columns = `SELECT c.id, coalesce(c.folder_id, 0), c.file_name, c.file_type, c.role, c.label, c.companion_of IS NULL, v.id, v.file_name, v.user_id, coalesce(v.folder_id, 0),
+	const columns = `SELECT c.id, coalesce(c.folder_id, 0), c.file_name, c.file_type, c.role,
+		c.label, c.companion_of IS NULL, v.id, v.file_name, v.user_id, coalesce(v.folder_id, 0),
 		c.work_order, v.work_name `
 	const usable = ` AND c.user_id = v.user_id AND c.deleted_at IS NULL AND c.` + isCompanionRole
 	rows, err := list(f.t, func(s scanner) (r companion, err error) {
 		err = s.Scan(&r.id, &r.folder, &r.name, &r.kind, &r.role, &r.label, &r.wholeFilm, &r.video, &r.videoName, &r.videoFolder.owner, &r.videoFolder.id,
 			&r.order, asJSON[works.Name]{&r.videoWork})
 		return r, err
-	}, `WITH pair AS (`+f.selectCopies()+`) `+columns+`FROM pair CROSS JOIN files v CROSS JOIN files c`+d.indexedBy("files_companions")+`WHERE v.id = pair.video AND c.companion_of = pair.other`+usable+`
+	}, `WITH pair AS (`+f.selectCopies()+`) `+columns+`FROM pair CROSS JOIN files v
+		CROSS JOIN files c`+d.indexedBy("files_companions")+`WHERE v.id = pair.video AND c.companion_of = pair.other`+usable+`
 		UNION `+columns+`FROM pair CROSS JOIN files v CROSS JOIN files o CROSS JOIN files c`+d.indexedBy("files_work")+`
-			WHERE v.id = pair.video AND o.id = pair.other AND o.`+isFilmRole+` AND c.work_id = o.work_id AND c.companion_of IS NULL`+usable+` ORDER BY 1, 8`, jsonList(ids...))
+			WHERE v.id = pair.video AND o.id = pair.other AND o.`+isFilmRole+` AND c.work_id = o.work_id
+			AND c.companion_of IS NULL`+usable+` ORDER BY 1, 8`, jsonList(ids...))
 	units := newUnitFinder(f.t)
 	for _, r := range rows {
 		near := !r.wholeFilm || r.folder == r.videoFolder.id
@@ -99,7 +102,8 @@ func (f companionFinder) following(ids []int32) (map[int32]companion, error) {
 		return nil, err
 	}
 	d := f.t.db.dialect
-	videos, err := list(f.t, scanID, `SELECT other FROM (`+f.selectCopies()+`) pair UNION SELECT o.id FROM files v CROSS JOIN files o`+d.indexedBy("files_work")+`
+	videos, err := list(f.t, scanID, `SELECT other FROM (`+f.selectCopies()+`) pair
+		UNION SELECT o.id FROM files v CROSS JOIN files o`+d.indexedBy("files_work")+`
 		WHERE `+d.inList("v.id", "$1")+` AND v.`+isFilmRole+` AND o.work_id = v.work_id AND o.deleted_at IS NULL AND o.`+isFilmRole, jsonList(ids...))
 	if err != nil {
 		return nil, err
@@ -222,7 +226,8 @@ func (f companionFinder) renameBeside(companions map[int32]companion, video stri
 			}
 			name = c.numbered(wanted, video, n)
 		}
-		if given[location{folder, strings.ToLower(name)}] = true; name != c.name {
+		given[location{folder, strings.ToLower(name)}] = true
+		if name != c.name {
 			if err := f.rename(c.id, name, c.kind); err != nil {
 				return err
 			}
@@ -234,7 +239,8 @@ func (f companionFinder) renameBeside(companions map[int32]companion, video stri
 
 // named returns the files in a folder that have this name, or one that is sorted like it.
 func (f companionFinder) named(folder folderRef, name string) ([]int32, error) {
-	return list(f.t, scanID, `SELECT id FROM files f`+f.t.db.dialect.indexedBy("files_name")+`WHERE user_id = $1 AND coalesce(folder_id, 0) = $2 AND name_sort = $3 AND deleted_at IS NULL`,
+	return list(f.t, scanID, `SELECT id FROM files f`+f.t.db.dialect.indexedBy("files_name")+`WHERE user_id = $1
+		AND coalesce(folder_id, 0) = $2 AND name_sort = $3 AND deleted_at IS NULL`,
 		folder.owner, folder.id, fileSortKey(name))
 }
 
@@ -273,7 +279,8 @@ func stem(name string) string {
 // subtitlesIn returns the ids of the subtitle files in a part that belong to a video.
 func (t *tx) subtitlesIn(user int32, p part) ([]int32, error) {
 	s := t.filesIn(user, p, false)
-	return list(t, scanID, `SELECT f.id FROM files f`+t.db.dialect.indexedBy("files_subtitles")+s.where+` AND f.subtitle_key IS NOT NULL AND f.role = 'subtitle'`, s.args...)
+	return list(t, scanID, `SELECT f.id FROM files f`+t.db.dialect.indexedBy("files_subtitles")+s.where+`
+		AND f.subtitle_key IS NOT NULL AND f.role = 'subtitle'`, s.args...)
 }
 
 // Subtitles returns the subtitle files that belong to a file that the user sees, sorted by name.
@@ -298,8 +305,10 @@ func (d *DB) TrashedSubtitles(ctx context.Context, user, video int32) (ids []int
 	err = d.read(ctx, "list subtitles in the trash", func(t *tx) error {
 		// Files in the trash are not grouped, so after an upgrade or a restore only their names can tell.
 		ids, err = list(t, scanID, `SELECT f.id FROM files v CROSS JOIN files f`+d.dialect.indexedBy("files_trash")+`WHERE v.user_id = $1 AND v.id = $2
-			AND f.user_id = $1 AND f.deleted_at = v.deleted_at AND (f.`+isCompanionRole+` AND (f.companion_of = v.id OR f.companion_of IS NULL AND f.work_id = v.work_id AND v.`+isFilmRole+`)
-				OR f.folder_id IS NOT DISTINCT FROM v.folder_id AND v.film_key BETWEEN f.subtitle_base AND f.subtitle_key AND substr(f.subtitle_key, 1, length(v.film_key)) = v.film_key)
+			AND f.user_id = $1 AND f.deleted_at = v.deleted_at AND (f.`+isCompanionRole+`
+			AND (f.companion_of = v.id OR f.companion_of IS NULL AND f.work_id = v.work_id AND v.`+isFilmRole+`)
+				OR f.folder_id IS NOT DISTINCT FROM v.folder_id AND v.film_key BETWEEN f.subtitle_base AND f.subtitle_key
+				AND substr(f.subtitle_key, 1, length(v.film_key)) = v.film_key)
 			ORDER BY 1`, user, video)
 		return err
 	})

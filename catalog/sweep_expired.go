@@ -73,7 +73,8 @@ func (d *DB) SweepCodes(ctx context.Context) error {
 		if _, err := t.exec(`DELETE FROM replaced_token_ids WHERE replaced_at <= $1`, dbTime(t.now.Add(-replacedTokenIDKept))); err != nil {
 			return err
 		}
-		if _, err := t.exec(`DELETE FROM sessions WHERE kind = 'app' AND coalesce(revoked_at, expires_at) <= $1`, dbTime(t.now.Add(-endedAppLoginKept))); err != nil {
+		const remove = `DELETE FROM sessions WHERE kind = 'app' AND coalesce(revoked_at, expires_at) <= $1`
+		if _, err := t.exec(remove, dbTime(t.now.Add(-endedAppLoginKept))); err != nil {
 			return err
 		}
 		_, err := t.exec(`DELETE FROM answers WHERE created_at <= $1`, dbTime(t.now.Add(-answerLifetime)))
@@ -90,7 +91,8 @@ func (d *DB) SweepCodes(ctx context.Context) error {
 // Options.TrustedTime. Nothing in the trash expires until TrustedTime knows the time.
 func (d *DB) SweepTrash(ctx context.Context) error {
 	before := purgeAtOnce
-	if now, trusted := d.now(), d.trustedNow(); !trusted.IsZero() {
+	now, trusted := d.now(), d.trustedNow()
+	if !trusted.IsZero() {
 		if now.After(trusted) {
 			now = trusted
 		}
@@ -112,8 +114,10 @@ func (d *DB) purgeExpired(ctx context.Context, before time.Time) error {
 		owners, err = list(t, func(s scanner) (o owner, err error) {
 			err = s.Scan(&o.id, (*dbTime)(&o.restoredUntil))
 			return o, err
-		}, `SELECT user_id, deleted_until FROM (SELECT user_id, deleted_at FROM files WHERE deleted_at <= $1 UNION SELECT user_id, deleted_at FROM folders WHERE deleted_at <= $1) due
-			LEFT JOIN restored_trash USING (user_id) WHERE deleted_until IS NULL OR deleted_at > deleted_until OR deleted_at <= $2 GROUP BY 1, 2 ORDER BY 1`, dbTime(before), dbTime(purgeAtOnce))
+		}, `SELECT user_id, deleted_until FROM (SELECT user_id, deleted_at FROM files WHERE deleted_at <= $1
+			UNION SELECT user_id, deleted_at FROM folders WHERE deleted_at <= $1) due
+			LEFT JOIN restored_trash USING (user_id) WHERE deleted_until IS NULL OR deleted_at > deleted_until
+			OR deleted_at <= $2 GROUP BY 1, 2 ORDER BY 1`, dbTime(before), dbTime(purgeAtOnce))
 		return err
 	})
 	for _, o := range owners {

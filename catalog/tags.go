@@ -22,7 +22,9 @@ func (d *DB) TagsDue(ctx context.Context, after int32, limit int) (files []telep
 func (d *DB) SetTags(ctx context.Context, file int32, found teleplay.FileTags) error {
 	return d.write(ctx, "store tags", func(t *tx) error {
 		var owner int32
-		if err := t.row(`UPDATE files SET tags = $2, taken_at = $3, duration = coalesce(nullif(CAST($4 AS DOUBLE PRECISION), 0), duration) WHERE id = $1 RETURNING user_id`,
+		const update = `UPDATE files SET tags = $2, taken_at = $3,
+			duration = coalesce(nullif(CAST($4 AS DOUBLE PRECISION), 0), duration) WHERE id = $1 RETURNING user_id`
+		if err := t.row(update,
 			file, asJSON[teleplay.Tags]{&found.Song}, dbTime(found.Taken), found.Duration).Scan(&owner); err != nil {
 			return mapNoRows(err, noFile)
 		}

@@ -37,11 +37,13 @@ func (d *DB) Newest(ctx context.Context) (chat, storage int32, err error) {
 			(SELECT coalesce(max(message), 0) FROM newest_upload)`).Scan(&imported, &files, &uploaded); err != nil {
 			return err
 		}
-		if err := t.row(`SELECT coalesce(max(channel_message_id), $1) FROM files WHERE channel_message_id > $1 AND (source_chat IS NULL OR source_message IS NOT NULL)`,
-			max(0, files-maxOvertaking, uploaded-maxOvertaking)).Scan(&forwarded); err != nil {
+		const query = `SELECT coalesce(max(channel_message_id), $1) FROM files
+			WHERE channel_message_id > $1 AND (source_chat IS NULL OR source_message IS NOT NULL)`
+		if err := t.row(query, max(0, files-maxOvertaking, uploaded-maxOvertaking)).Scan(&forwarded); err != nil {
 			return err
 		}
-		err := t.row(`SELECT coalesce((SELECT -1 - pts FROM bot_state WHERE pts < 0), max(source_message), 0), coalesce(max(channel_message_id), 0) FROM bot_inbox WHERE source_message > 0`).Scan(&chat, &storage)
+		err := t.row(`SELECT coalesce((SELECT -1 - pts FROM bot_state WHERE pts < 0), max(source_message), 0),
+			coalesce(max(channel_message_id), 0) FROM bot_inbox WHERE source_message > 0`).Scan(&chat, &storage)
 		storage = max(storage, imported, forwarded)
 		return err
 	})

@@ -119,7 +119,8 @@ func (t *tx) setThumb(owner, file int32, th teleplay.Thumb) error {
 // file first. Images come last, because the node may have to download all of each one.
 func (d *DB) ThumbsDue(ctx context.Context, limit int) (files []teleplay.File, err error) {
 	err = d.read(ctx, "list missing thumbnails", func(t *tx) error {
-		files, err = list(t, scanFile, selectFileAsOwner+`WHERE f.id IN (SELECT file_id FROM thumbs WHERE bytes IS NULL) ORDER BY f.file_type = 'image', f.created_at, f.id LIMIT $1`, limit)
+		files, err = list(t, scanFile, selectFileAsOwner+`WHERE f.id IN (SELECT file_id FROM thumbs WHERE bytes IS NULL)
+			ORDER BY f.file_type = 'image', f.created_at, f.id LIMIT $1`, limit)
 		return err
 	})
 	return files, err

@@ -15,8 +15,10 @@ import (
 // (see purgeAtOnce).
 
 const (
-	trashedFile   = `FROM files f WHERE f.deleted_at > $2 AND NOT EXISTS (SELECT 1 FROM folders d WHERE d.user_id = f.user_id AND d.id = f.folder_id AND d.deleted_at = f.deleted_at) AND f.user_id = $1`
-	trashedFolder = `FROM folders f WHERE f.deleted_at > $2 AND NOT EXISTS (SELECT 1 FROM folders d WHERE d.user_id = f.user_id AND d.id = f.parent_id AND d.deleted_at = f.deleted_at) AND f.user_id = $1`
+	trashedFile = `FROM files f WHERE f.deleted_at > $2 AND NOT EXISTS (SELECT 1 FROM folders d
+		WHERE d.user_id = f.user_id AND d.id = f.folder_id AND d.deleted_at = f.deleted_at) AND f.user_id = $1`
+	trashedFolder = `FROM folders f WHERE f.deleted_at > $2 AND NOT EXISTS (SELECT 1 FROM folders d
+		WHERE d.user_id = f.user_id AND d.id = f.parent_id AND d.deleted_at = f.deleted_at) AND f.user_id = $1`
 )
 
 // Trash returns one page of the items in the user's trash, last deleted first, and the number of
@@ -24,7 +26,9 @@ const (
 func (d *DB) Trash(ctx context.Context, user int32, page, perPage int) (items []teleplay.Trashed, total int, err error) {
 	err = d.read(ctx, "list trash", func(t *tx) error {
 		args := []any{user, dbTime(purgeAtOnce), dbTime(t.now.Add(-d.trashLife))}
-		if err := t.row(`SELECT (SELECT count(*) `+trashedFile+`) + (SELECT count(*) `+trashedFolder+`) + (SELECT count(*) `+leftFolder+`)`, args...).Scan(&total); err != nil {
+		query := `SELECT (SELECT count(*) ` + trashedFile + `) + (SELECT count(*) ` + trashedFolder + `) +
+			(SELECT count(*) ` + leftFolder + `)`
+		if err := t.row(query, args...).Scan(&total); err != nil {
 			return err
 		}
 		var owners []int32
@@ -34,7 +38,8 @@ func (d *DB) Trash(ctx context.Context, user int32, page, perPage int) (items []
 			i.Purge = i.Deleted.Add(d.trashLife)
 			return i, err
 		}, `SELECT * FROM (
-				SELECT false AS folder, f.id AS id, f.user_id, f.file_name, 1, f.file_size, f.deleted_at AS deleted_at, coalesce(f.replaced_at = f.deleted_at, false) `+trashedFile+`
+				SELECT false AS folder, f.id AS id, f.user_id, f.file_name, 1, f.file_size,
+				f.deleted_at AS deleted_at, coalesce(f.replaced_at = f.deleted_at, false) `+trashedFile+`
 				UNION ALL SELECT true, f.id, f.user_id, f.name, 0, 0, f.deleted_at, false `+trashedFolder+`
 				UNION ALL SELECT true, f.id, f.user_id, f.name, 0, 0, l.deleted_at, false `+leftFolder+`) items
 			ORDER BY deleted_at DESC, folder DESC, id LIMIT $4 OFFSET $5`, append(args, perPage, int64(page-1)*int64(perPage))...)
@@ -52,7 +57,8 @@ func (d *DB) Trash(ctx context.Context, user int32, page, perPage int) (items []
 			}
 			if it.Folder {
 				if err := t.row(t.subtree()+`SELECT count(*), CAST(coalesce(sum(f.file_size), 0) AS BIGINT) FROM subtree b CROSS JOIN files f
-					WHERE f.user_id = $1 AND f.folder_id = b.id AND f.deleted_at IS NOT DISTINCT FROM b.deleted_at`, owners[i], jsonList(it.ID)).Scan(&it.Files, &it.Size); err != nil {
+					WHERE f.user_id = $1 AND f.folder_id = b.id AND f.deleted_at IS NOT DISTINCT FROM b.deleted_at`,
+					owners[i], jsonList(it.ID)).Scan(&it.Files, &it.Size); err != nil {
 					return err
 				}
 				if it.OwnerName, err = t.ownerName(user, owners[i]); err != nil {

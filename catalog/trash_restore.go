@@ -20,7 +20,9 @@ func (d *DB) Restore(ctx context.Context, user int32, files, folders []int32) (g
 		}
 		// Folders that were moved to the trash last are restored first, because a folder that was
 		// moved to the trash earlier may have been inside one that was moved later.
-		trashed, err := list(t, scanID, `SELECT id FROM folders WHERE user_id = $1 AND deleted_at > $3 AND `+t.db.dialect.inList("id", "$2")+` ORDER BY deleted_at DESC, id`, user, jsonList(folders...), dbTime(purgeAtOnce))
+		trashed, err := list(t, scanID, `SELECT id FROM folders
+			WHERE user_id = $1 AND deleted_at > $3 AND `+t.db.dialect.inList("id", "$2")+`
+			ORDER BY deleted_at DESC, id`, user, jsonList(folders...), dbTime(purgeAtOnce))
 		if err != nil {
 			return err
 		}
@@ -35,7 +37,9 @@ func (d *DB) Restore(ctx context.Context, user int32, files, folders []int32) (g
 				return err
 			}
 		}
-		if gotFiles, err = list(t, scanID, `SELECT id FROM files WHERE user_id = $1 AND deleted_at > $3 AND `+t.db.dialect.inList("id", "$2")+` ORDER BY id`, user, jsonList(files...), dbTime(purgeAtOnce)); err != nil {
+		query := `SELECT id FROM files
+			WHERE user_id = $1 AND deleted_at > $3 AND ` + t.db.dialect.inList("id", "$2") + ` ORDER BY id`
+		if gotFiles, err = list(t, scanID, query, user, jsonList(files...), dbTime(purgeAtOnce)); err != nil {
 			return err
 		}
 		if err := t.restoreFiles(user, gotFiles); err != nil {
@@ -62,7 +66,9 @@ func (t *tx) restoreFolder(user, id int32) error {
 	var parent nullID
 	var name string
 	var deleted dbTime
-	if err := t.row(`SELECT parent_id, name, deleted_at FROM folders WHERE user_id = $1 AND id = $2 AND deleted_at IS NOT NULL`, user, id).Scan(&parent, &name, &deleted); err != nil {
+	const query = `SELECT parent_id, name, deleted_at FROM folders
+		WHERE user_id = $1 AND id = $2 AND deleted_at IS NOT NULL`
+	if err := t.row(query, user, id).Scan(&parent, &name, &deleted); err != nil {
 		return mapNoRows(err, noFolder)
 	}
 	exists, err := t.exists(`SELECT 1 FROM folders WHERE user_id = $1 AND id = $2 AND deleted_at IS NULL`, user, parent)

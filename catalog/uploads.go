@@ -24,12 +24,15 @@ const (
 
 const noUpload = "There is no such upload. It may have expired."
 
-var errTooManyUploads = teleplay.Fail(teleplay.ErrUnavailable, "rate_limited", "Too many of your uploads are running. Wait until one has finished, or cancel one.").After(10 * time.Second)
+var errTooManyUploads = teleplay.Fail(teleplay.ErrUnavailable, "rate_limited",
+	"Too many of your uploads are running. Wait until one has finished, or cancel one.").After(10 * time.Second)
 
 // selectUpload selects the uploads of user $1 that have not expired at the time $2.
-var selectUpload = `SELECT id, user_id, (SELECT telegram_id FROM users WHERE users.id = u.user_id), folder_id, file_name, mime_type, file_size, fingerprint, received, random_id, document, file_id, expires_at,
+var selectUpload = `SELECT id, user_id, (SELECT telegram_id FROM users WHERE users.id = u.user_id), folder_id,
+	file_name, mime_type, file_size, fingerprint, received, random_id, document, file_id, expires_at,
 	metadata, segment_size, segments, active_at, source, replaces, confirmed, login, local_path, modified,
-	CASE WHEN file_id IS NULL THEN content_hash ELSE coalesce((SELECT f.content_hash FROM files f WHERE f.id = u.file_id), '') END, ` + selectDoubt("u.file_id") + `
+	CASE WHEN file_id IS NULL THEN content_hash
+	ELSE coalesce((SELECT f.content_hash FROM files f WHERE f.id = u.file_id), '') END, ` + selectDoubt("u.file_id") + `
 	FROM uploads u WHERE user_id = $1 AND expires_at > $2 `
 
 // scanUpload returns the function that reads a row of selectUpload at the time now.
@@ -45,9 +48,10 @@ func scanUpload(now time.Time) func(scanner) (teleplay.ResumableUpload, error) {
 	}
 }
 
-// AddUpload begins an upload into a folder to which the user may add files. If the user has an upload
-// with the same folder, source, name, size and fingerprint, it returns that one instead, also if it is finished
-// and its file is still in that folder. An unfinished one must not be for an original with another date. If the library has the file from this source, the upload is finished at once.
+// AddUpload begins an upload into a folder to which the user may add files. If the user has an upload with the
+// same folder, source, name, size and fingerprint, it returns that one instead, also if it is finished and its
+// file is still in that folder. An unfinished one must not be for an original with another date. If the library
+// has the file from this source, the upload is finished at once.
 func (d *DB) AddUpload(ctx context.Context, wanted teleplay.ResumableUpload) (u teleplay.ResumableUpload, err error) {
 	f := sanitize(teleplay.File{Name: wanted.Name, MIME: wanted.MIME})
 	wanted.Source = sourceOf(wanted)
@@ -56,8 +60,10 @@ func (d *DB) AddUpload(ctx context.Context, wanted teleplay.ResumableUpload) (u 
 		if err != nil {
 			return err
 		}
-		u, err = scanUpload(t.now)(t.row(selectUpload+`AND folder_id = $3 AND file_name = $4 AND file_size = $5 AND fingerprint = $6 AND fingerprint <> '' AND source = $7
-			AND (coalesce(file_id, 0) = $8 OR source = '' AND EXISTS (SELECT 1 FROM files f WHERE f.id = u.file_id AND f.deleted_at IS NULL AND f.missing_at IS NULL AND coalesce(f.folder_id, 0) = u.folder_id))
+		u, err = scanUpload(t.now)(t.row(selectUpload+`AND folder_id = $3 AND file_name = $4
+			AND file_size = $5 AND fingerprint = $6 AND fingerprint <> '' AND source = $7
+			AND (coalesce(file_id, 0) = $8 OR source = '' AND EXISTS (SELECT 1 FROM files f WHERE f.id = u.file_id
+			AND f.deleted_at IS NULL AND f.missing_at IS NULL AND coalesce(f.folder_id, 0) = u.folder_id))
 			AND (file_id IS NOT NULL OR modified = $9 OR modified = 0 OR $9 = 0) ORDER BY modified <> $9 LIMIT 1`,
 			wanted.User, dbTime(t.now), wanted.Folder, f.Name, wanted.Size, wanted.Fingerprint, wanted.Source, sent, wanted.Original.Modified))
 		if err == nil && u.File == 0 {
@@ -80,11 +86,14 @@ func (d *DB) AddUpload(ctx context.Context, wanted teleplay.ResumableUpload) (u 
 		} else if err := makeRoomForUpload(t, wanted.User); err != nil {
 			return err
 		}
-		if _, err := t.exec(`INSERT INTO uploads (id, user_id, folder_id, file_name, mime_type, file_size, fingerprint, received, random_id, document, expires_at, metadata, segment_size, source, replaces, file_id,
+		if _, err := t.exec(`INSERT INTO uploads (id, user_id, folder_id, file_name, mime_type, file_size,
+			fingerprint, received, random_id, document, expires_at, metadata, segment_size, source, replaces, file_id,
 				confirmed, login, local_path, modified, content_hash)
 			VALUES ($1, $2, $3, $4, $5, $6, $7, $15, $8, '{}', $9, $10, $11, $12, $13, $14, $16, $17, $18, $19, $20)`,
-			id, wanted.User, wanted.Folder, f.Name, f.MIME, wanted.Size, wanted.Fingerprint, int64(random|1), dbTime(t.now.Add(uploadLife)), wanted.Metadata, wanted.SegmentSize,
-			wanted.Source, wanted.Replace, nullID(sent), received, wanted.Confirmed, wanted.Original.Login, wanted.Original.Path, wanted.Original.Modified, wanted.Original.Hash); err != nil {
+			id, wanted.User, wanted.Folder, f.Name, f.MIME, wanted.Size, wanted.Fingerprint,
+			int64(random|1), dbTime(t.now.Add(uploadLife)), wanted.Metadata, wanted.SegmentSize,
+			wanted.Source, wanted.Replace, nullID(sent), received, wanted.Confirmed, wanted.Original.Login,
+			wanted.Original.Path, wanted.Original.Modified, wanted.Original.Hash); err != nil {
 			return err
 		}
 		u, err = t.upload(wanted.User, id)
@@ -112,7 +121,8 @@ func makeRoomForUpload(t *tx, user int32) error {
 	if err := t.row(`SELECT count(*) FROM uploads WHERE user_id = $1 AND file_id IS NULL`, user).Scan(&unfinished); err != nil || unfinished < maxUnfinished {
 		return err
 	}
-	dropped, err := dropUploads(t, `id IN (SELECT id FROM uploads WHERE user_id = $1 AND file_id IS NULL AND (active_at IS NULL OR active_at < $2) ORDER BY expires_at, id LIMIT 1)`,
+	dropped, err := dropUploads(t, `id IN (SELECT id FROM uploads WHERE user_id = $1
+		AND file_id IS NULL AND (active_at IS NULL OR active_at < $2) ORDER BY expires_at, id LIMIT 1)`,
 		user, dbTime(t.now.Add(-uploadActive)))
 	if err == nil && dropped == 0 {
 		return errTooManyUploads
@@ -173,7 +183,9 @@ func (d *DB) SaveUpload(ctx context.Context, u teleplay.ResumableUpload) (saved 
 		if dropped, err = noteUploadPosts(t, u); err != nil || dropped {
 			return err
 		}
-		if _, err := t.exec(`UPDATE uploads SET received = $3, document = $4, expires_at = $5, random_id = $6, segments = $7, active_at = $8 WHERE user_id = $1 AND id = $2 AND file_id IS NULL`,
+		const update = `UPDATE uploads SET received = $3, document = $4, expires_at = $5, random_id = $6,
+			segments = $7, active_at = $8 WHERE user_id = $1 AND id = $2 AND file_id IS NULL`
+		if _, err := t.exec(update,
 			u.User, u.ID, u.Received, asJSON[teleplay.UploadedDocument]{&u.Document}, dbTime(t.now.Add(uploadLife)), u.Random,
 			asJSON[[]teleplay.UploadSegment]{&u.Segments}, dbTime(t.now)); err != nil {
 			return err
@@ -230,7 +242,8 @@ func (d *DB) FinishUpload(ctx context.Context, u teleplay.ResumableUpload, poste
 		if err := storeHash(t, f.ID, c.hash); err != nil {
 			return err
 		}
-		if _, err := t.exec(`UPDATE uploads SET received = file_size, segments = NULL, file_id = $2 WHERE id = $1`, u.ID, f.ID); err != nil || len(posted.OwnThumb.Bytes) == 0 {
+		const update = `UPDATE uploads SET received = file_size, segments = NULL, file_id = $2 WHERE id = $1`
+		if _, err := t.exec(update, u.ID, f.ID); err != nil || len(posted.OwnThumb.Bytes) == 0 {
 			return err
 		}
 		return t.setThumb(f.User, f.ID, posted.OwnThumb)

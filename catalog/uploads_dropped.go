@@ -49,7 +49,8 @@ func abandonSegments(t *tx, segments []teleplay.UploadSegment) (err error) {
 		if s.Message != 0 {
 			err = deleteAbandonedPost(t, s.Document.ID, s.Message)
 		} else if waitsForPost(s) {
-			_, err = t.exec(`INSERT INTO abandoned_documents VALUES ($1, $2, $3) ON CONFLICT DO NOTHING`, s.Document.ID, s.Document.After, dbTime(t.now.Add(postSettles)))
+			_, err = t.exec(`INSERT INTO abandoned_documents VALUES ($1, $2, $3) ON CONFLICT DO NOTHING`,
+				s.Document.ID, s.Document.After, dbTime(t.now.Add(postSettles)))
 		}
 		if err != nil {
 			return err

@@ -128,7 +128,8 @@ func (d *DB) NoteSettings(ctx context.Context, settings map[string]string) error
 		return err
 	}
 	return d.write(ctx, "compare the settings with those in the backups", func(t *tx) error {
-		_, err := t.exec(`UPDATE backups SET settings_hash = $1, urgent_changes = urgent_changes + 1 WHERE settings_hash <> $1`, fmt.Sprintf("%x", sha256.Sum256(text)))
+		_, err := t.exec(`UPDATE backups SET settings_hash = $1, urgent_changes = urgent_changes + 1
+			WHERE settings_hash <> $1`, fmt.Sprintf("%x", sha256.Sum256(text)))
 		return err
 	})
 }

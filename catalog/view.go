@@ -60,7 +60,8 @@ type place struct {
 }
 
 // selectView selects the person of the profile $1, or else the shares that the person $1 has given or got.
-const selectView = `SELECT p.user_id, s.id, s.user_id, s.folder_id, CASE WHEN can_add THEN 'add' ELSE 'view' END FROM users u LEFT JOIN profiles p ON p.id = u.id
+const selectView = `SELECT p.user_id, s.id, s.user_id, s.folder_id, CASE WHEN can_add THEN 'add' ELSE 'view' END
+	FROM users u LEFT JOIN profiles p ON p.id = u.id
 	LEFT JOIN shares s ON NOT u.is_profile AND (s.user_id = $1
 		OR coalesce(member_id, $1) = $1 AND NOT EXISTS (SELECT 1 FROM left_shares l WHERE l.folder_id = s.folder_id AND l.user_id = $1))
 	WHERE u.id = $1 ORDER BY member_id IS NULL`
@@ -109,7 +110,8 @@ func profileView(t *tx, person, id int32) (*view, error) {
 	if err != nil {
 		return nil, err
 	}
-	if v.user = id; p.IsChild() {
+	v.user = id
+	if p.IsChild() {
 		v.child, err = newChild(t, v, p)
 	}
 	return v, err
@@ -133,7 +135,8 @@ func (p place) with(s place) place {
 	if p.share == 0 {
 		return s
 	}
-	if p.top = s.top; s.access == teleplay.AccessAdd {
+	p.top = s.top
+	if s.access == teleplay.AccessAdd {
 		p.access = s.access
 	}
 	return p
@@ -204,7 +207,8 @@ const isPlayable = `f.work_id IS NOT NULL AND f.role IN ('version', 'part', 'epi
 
 // seesWork reports whether the user may see a work: that is so if the user sees one of its playable files.
 func (v *view) seesWork(t *tx, id int32) (bool, error) {
-	files, err := list(t, scanFileRef, `SELECT DISTINCT 0, f.user_id, f.folder_id, `+v.forChild()+` FROM files f WHERE f.work_id = $1 AND f.deleted_at IS NULL AND `+isPlayable, id)
+	files, err := list(t, scanFileRef, `SELECT DISTINCT 0, f.user_id, f.folder_id, `+v.forChild()+` FROM files f
+		WHERE f.work_id = $1 AND f.deleted_at IS NULL AND `+isPlayable, id)
 	return v.seesAny(files), err
 }
 
@@ -331,7 +335,8 @@ func (t *tx) visibleFiles(user int32, ids []int32) ([]teleplay.File, error) {
 	if err != nil {
 		return nil, err
 	}
-	files, err := list(t, fileScan(), v.selectFile()+`WHERE f.deleted_at IS NULL AND `+t.db.dialect.inList("f.id", "$2")+` ORDER BY coalesce(f.series, ''), f.episode, f.name_sort, f.id`, user, jsonList(ids...))
+	files, err := list(t, fileScan(), v.selectFile()+`WHERE f.deleted_at IS NULL AND `+t.db.dialect.inList("f.id", "$2")+`
+		ORDER BY coalesce(f.series, ''), f.episode, f.name_sort, f.id`, user, jsonList(ids...))
 	if err != nil {
 		return nil, err
 	}

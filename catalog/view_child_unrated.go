@@ -30,7 +30,8 @@ const (
 // awaitsNFO returns an SQL condition: an NFO file that may rate the file f is not read yet, is damaged, or has an unknown
 // rating, and no person has set an age in its place. Only the NFO file of an episode has a place in the order of its work.
 func awaitsNFO(d dialect) string {
-	return `EXISTS (SELECT 1 FROM files g` + d.indexedBy("files_unread_nfos") + `WHERE g.role = 'nfo' AND g.label <> 'other' AND NOT g.nfo_read AND g.deleted_at IS NULL
+	return `EXISTS (SELECT 1 FROM files g` + d.indexedBy("files_unread_nfos") + `WHERE g.role = 'nfo'
+		AND g.label <> 'other' AND NOT g.nfo_read AND g.deleted_at IS NULL
 		AND g.age_basis <> 'person' AND g.work_id = ` + workOfAge + ` AND (g.work_order IN (0, f.work_order) OR g.companion_of = f.companion_of))`
 }
 
@@ -38,7 +39,8 @@ func awaitsNFO(d dialect) string {
 // of details.Memo shows what it has got. lookedUp is the result of lookupFolders.
 func awaitsLookup(lookedUp []int32) string {
 	return `(EXISTS (SELECT 1 FROM lookup_settings WHERE enabled) AND EXISTS (SELECT 1 FROM works rated LEFT JOIN work_details got ON got.work_id = rated.id
-		WHERE rated.id = ` + workOfAge + ` AND rated.kind <> 'album' AND (rated.details_due > 0 OR got.due_at IS NOT NULL) AND coalesce(got.memo, '') NOT LIKE '%"Answer":{%'
+		WHERE rated.id = ` + workOfAge + ` AND rated.kind <> 'album'
+		AND (rated.details_due > 0 OR got.due_at IS NOT NULL) AND coalesce(got.memo, '') NOT LIKE '%"Answer":{%'
 		AND (EXISTS (SELECT 1 FROM files g WHERE g.work_id = rated.id AND g.deleted_at IS NULL AND ` + isAmong("g.folder_id", lookedUp) + `)
 			OR rated.is_release AND EXISTS (SELECT 1 FROM lookup_releases WHERE user_id = rated.user_id))))`
 }

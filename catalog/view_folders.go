@@ -90,7 +90,8 @@ type subfolders struct {
 }
 
 func (v *view) subfolders(t *tx, owner, parent int32) (s subfolders, err error) {
-	if s.ofOwner = isSubfolder; v.child != nil {
+	s.ofOwner = isSubfolder
+	if v.child != nil {
 		tr, err := v.tree(t, owner)
 		if err != nil {
 			return s, err

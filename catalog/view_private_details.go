@@ -17,7 +17,8 @@ func (v *view) privateDetails(t *tx, ids ...int32) (map[int32]bool, error) {
 		f := fileRef{forChild: true} // a child gets the details that its person gets
 		var role teleplay.Role
 		var isOwnCopy bool
-		switch err = s.Scan(&work, &f.owner, (*nullID)(&f.folder), &role, &isOwnCopy); {
+		err = s.Scan(&work, &f.owner, (*nullID)(&f.folder), &role, &isOwnCopy)
+		switch {
 		case works.IsMain(role):
 			shared[work] = shared[work] || !isOwnCopy && v.seesFile(f)
 		case !v.seesFile(f):
@@ -25,7 +26,8 @@ func (v *view) privateDetails(t *tx, ids ...int32) (map[int32]bool, error) {
 		}
 		return work, err
 	}, `SELECT DISTINCT f.work_id, f.user_id, f.folder_id, f.role, coalesce(f.source_chat = (SELECT telegram_id FROM users WHERE id = $1), false)
-		FROM files f`+t.db.dialect.indexedBy("files_work")+`WHERE `+t.db.dialect.inList("f.work_id", "$2")+` AND f.user_id + 0 <> $1 AND f.deleted_at IS NULL AND f.role NOT IN ('subtitle', 'extra')`,
+		FROM files f`+t.db.dialect.indexedBy("files_work")+`WHERE `+t.db.dialect.inList("f.work_id", "$2")+`
+		AND f.user_id + 0 <> $1 AND f.deleted_at IS NULL AND f.role NOT IN ('subtitle', 'extra')`,
 		v.person, jsonList(ids...))
 	for work := range private {
 		private[work] = !shared[work]

@@ -132,7 +132,8 @@ func (w Works) regroupLarge(ctx context.Context, top folderRef) error {
 		if err := (regrouper{t}).mark(top.owner, u.folders(), `false`, `NOTHING`); err != nil {
 			return err
 		}
-		_, err := t.exec(`DELETE FROM changed_folders WHERE user_id = $1 AND started AND `+t.db.dialect.inList("folder_id", "$2"), top.owner, jsonList(u.folders()...))
+		_, err := t.exec(`DELETE FROM changed_folders WHERE user_id = $1 AND started
+			AND `+t.db.dialect.inList("folder_id", "$2"), top.owner, jsonList(u.folders()...))
 		return err
 	})
 }

@@ -30,7 +30,8 @@ func (a fileAges) raise(age, from string, arg any) (raised []int32, err error) {
 		var id, next int32
 		var overLimit bool
 		err := s.Scan(&id, &next, &overLimit)
-		if raised = append(raised, id); overLimit {
+		raised = append(raised, id)
+		if overLimit {
 			hidden = append(hidden, id)
 		}
 		return []any{id, next}, err
@@ -51,7 +52,8 @@ func (a fileAges) bring(files []int32) error {
 		return nil
 	}
 	_, err := a.t.exec(`UPDATE works AS w SET min_age = brought.age FROM (SELECT f.work_id, max(f.min_age) AS age FROM files f
-		WHERE `+a.t.db.dialect.inList("f.id", "$1")+` AND f.min_age IS NOT NULL AND f.deleted_at IS NULL AND f.role NOT IN ('subtitle', 'artwork', 'nfo') GROUP BY 1) brought
+		WHERE `+a.t.db.dialect.inList("f.id", "$1")+` AND f.min_age IS NOT NULL
+		AND f.deleted_at IS NULL AND f.role NOT IN ('subtitle', 'artwork', 'nfo') GROUP BY 1) brought
 		WHERE w.id = brought.work_id AND w.min_age IS NULL`, jsonList(files...))
 	return err
 }
@@ -127,7 +129,8 @@ func (a fileAges) store(task details.Task, r details.Result, current bool) (chan
 	}
 	if r.MinAge != nil || len(raised) > 0 {
 		more, err := a.settle(append(all, raised...))
-		if raised = append(raised, more...); err != nil {
+		raised = append(raised, more...)
+		if err != nil {
 			return false, err
 		}
 	}
@@ -151,7 +154,8 @@ func (a fileAges) raiseVideos(ages map[int32]int) (raised []int32, err error) {
 	if err != nil || len(rows) == 0 {
 		return nil, err
 	}
-	return a.raise(`CAST(j.value ->> 1 AS INTEGER)`, a.t.db.dialect.jsonRows("$1")+` CROSS JOIN files f WHERE f.id = CAST(j.value ->> 0 AS INTEGER) AND f.age_basis <> 'person'`, string(text))
+	return a.raise(`CAST(j.value ->> 1 AS INTEGER)`, a.t.db.dialect.jsonRows("$1")+` CROSS JOIN files f
+		WHERE f.id = CAST(j.value ->> 0 AS INTEGER) AND f.age_basis <> 'person'`, string(text))
 }
 
 // choose gives the files of a work the age that it has just got, also if that is lower. If byPerson is false, that is the
@@ -163,7 +167,8 @@ func (a fileAges) choose(work int32, byPerson bool) error {
 		return err
 	}
 	if _, err := a.t.exec(`UPDATE files SET `+age+` WHERE id IN (SELECT c.id FROM files v CROSS JOIN files c
-		WHERE v.work_id = $1 AND v.deleted_at IS NULL AND c.companion_of = v.id AND c.work_id IS NULL AND c.deleted_at IS NULL AND c.user_id = v.user_id)`, work); err != nil {
+		WHERE v.work_id = $1 AND v.deleted_at IS NULL AND c.companion_of = v.id AND c.work_id IS NULL
+		AND c.deleted_at IS NULL AND c.user_id = v.user_id)`, work); err != nil {
 		return err
 	}
 	trashed, err := list(a.t, scanID, `SELECT id FROM files WHERE work_id = $1 AND deleted_at IS NOT NULL`, work)
@@ -184,6 +189,7 @@ func (a fileAges) inherit(old, file int32) error {
 // have replaced one of them after the backup.
 func (a fileAges) inheritByName(f teleplay.File) error {
 	_, err := a.t.exec(`UPDATE files SET min_age = (SELECT max(o.min_age) FROM files o
-		WHERE o.user_id = $1 AND coalesce(o.folder_id, 0) = $2 AND o.name_sort = $3 AND o.deleted_at IS NULL) WHERE id = $4`, a.owner, f.Folder, keysOf(f.Name, f.Kind).sort, f.ID)
+		WHERE o.user_id = $1 AND coalesce(o.folder_id, 0) = $2 AND o.name_sort = $3 AND o.deleted_at IS NULL)
+		WHERE id = $4`, a.owner, f.Folder, keysOf(f.Name, f.Kind).sort, f.ID)
 	return err
 }

@@ -79,7 +79,8 @@ func withCorrections(files []storedFile, automatic []works.Place) []filePlace {
 					c.Season = places[s].Season
 				}
 			}
-			if places[i] = c.apply(p, places[siblings[0]].work); c.Role == teleplay.RoleClip {
+			places[i] = c.apply(p, places[siblings[0]].work)
+			if c.Role == teleplay.RoleClip {
 				places[i].AgeOf = files[siblings[0]].ID // no work gives it the age of the other episodes
 			}
 			corrected[p.File] = places[i]
@@ -101,7 +102,8 @@ func withCorrections(files []storedFile, automatic []works.Place) []filePlace {
 
 // follow returns the place of a companion or an extra whose video was corrected.
 func follow(p works.Place, video filePlace) filePlace {
-	if p.Work = (works.Name{}); video.work != 0 {
+	p.Work = (works.Name{})
+	if video.work != 0 {
 		return filePlace{Place: p, work: video.work}
 	}
 	alone := works.Place{File: p.File, Role: teleplay.RoleOther}

@@ -86,7 +86,8 @@ func (r corrector) videos(ids []int32) (videos []correctedVideo, err error) {
 	videos, err = list(r.t, func(s scanner) (v correctedVideo, err error) {
 		err = s.Scan(&v.File, (*nullID)(&v.folder), (*nullID)(&v.work), &v.Role, &v.Season, &v.Episode, &v.Part, asJSON[correction]{&v.correction})
 		return v, err
-	}, `SELECT id, folder_id, work_id, role, season, episode_number, part, correction FROM files WHERE file_type || '' = 'video' AND `+r.t.db.dialect.inList("id", "$1"), jsonList(own...))
+	}, `SELECT id, folder_id, work_id, role, season, episode_number, part, correction FROM files
+		WHERE file_type || '' = 'video' AND `+r.t.db.dialect.inList("id", "$1"), jsonList(own...))
 	if err == nil && len(videos) == 0 {
 		err = invalidCorrection("Only videos can belong to a film or a series. Choose at least one video.")
 	}
@@ -110,7 +111,8 @@ func (r corrector) target(c works.Correction) (id int32, kind teleplay.WorkKind,
 	case name.Key == "" || len(name.Title) > maxName || strings.ContainsFunc(name.Title, unicode.IsControl):
 		return 0, "", invalidCorrection("The title must be one line with a letter or a digit, and at most 255 bytes long.")
 	}
-	err = r.t.row(`SELECT id FROM works WHERE user_id = $1 AND kind = $2 AND (name_key = $3 AND name_year = $4 OR title = $5 AND year = $4) ORDER BY id LIMIT 1`,
+	err = r.t.row(`SELECT id FROM works WHERE user_id = $1 AND kind = $2
+		AND (name_key = $3 AND name_year = $4 OR title = $5 AND year = $4) ORDER BY id LIMIT 1`,
 		r.owner, name.Kind, name.Key, name.Year, name.Title).Scan(&id)
 	if errors.Is(err, sql.ErrNoRows) {
 		if id, err = r.t.newID("works"); err == nil {
@@ -132,7 +134,8 @@ func (r corrector) places(c works.Correction, work int32, videos []correctedVide
 	chosen, ids := make([]correction, len(videos)), make([]int32, len(videos))
 	for i, v := range videos {
 		p := &chosen[i]
-		if ids[i], p.Role = v.File, cmp.Or(c.Role, v.Role); !slices.Contains(rolesOf[c.Kind], p.Role) {
+		ids[i], p.Role = v.File, cmp.Or(c.Role, v.Role)
+		if !slices.Contains(rolesOf[c.Kind], p.Role) {
 			p.Role = rolesOf[c.Kind][0]
 		}
 		if p.Role == v.Role {
@@ -141,7 +144,8 @@ func (r corrector) places(c works.Correction, work int32, videos []correctedVide
 		if !isEpisodeRole(p.Role) {
 			continue
 		}
-		if p.Season, p.Episode = v.Season, v.Episode; c.Season != nil {
+		p.Season, p.Episode = v.Season, v.Episode
+		if c.Season != nil {
 			if p.Season = *c.Season; c.Role == "" && p.Season > 0 {
 				p.Role = teleplay.RoleEpisode
 			}
@@ -156,10 +160,12 @@ func (r corrector) places(c works.Correction, work int32, videos []correctedVide
 	others, err := list(r.t, func(s scanner) (p correction, err error) {
 		err = s.Scan(&p.Role, &p.Season, &p.Episode, &p.Part)
 		return p, err
-	}, `SELECT role, season, max(episode_number), max(part) FROM files WHERE work_id = $1 AND deleted_at IS NULL AND `+r.t.db.dialect.notInList("id", "$2")+` GROUP BY 1, 2`, work, jsonList(ids...))
+	}, `SELECT role, season, max(episode_number), max(part) FROM files WHERE work_id = $1 AND deleted_at IS NULL
+		AND `+r.t.db.dialect.notInList("id", "$2")+` GROUP BY 1, 2`, work, jsonList(ids...))
 	last := map[correction]int{} // the highest number for each role and season
 	number := func(p *correction) (key correction, n *int) {
-		if key = (correction{Role: p.Role, Season: p.Season}); p.Role == teleplay.RolePart {
+		key = (correction{Role: p.Role, Season: p.Season})
+		if p.Role == teleplay.RolePart {
 			return key, &p.Part
 		}
 		return key, &p.Episode

@@ -81,9 +81,11 @@ func taskFiles(t *tx, owner, work int32) ([]details.File, error) {
 	}
 	files, err := list(t, func(s scanner) (f details.File, err error) {
 		p := &f.Place
-		err = s.Scan(&p.File, asJSON[works.Name]{&p.Work}, &p.Role, (*nullID)(&p.Of), &p.Label, &p.Season, &p.Episode, &p.LastEpisode, &p.Part, &p.Order, &f.Member, &f.AgeChosen)
+		err = s.Scan(&p.File, asJSON[works.Name]{&p.Work}, &p.Role, (*nullID)(&p.Of), &p.Label,
+			&p.Season, &p.Episode, &p.LastEpisode, &p.Part, &p.Order, &f.Member, &f.AgeChosen)
 		return f, err
-	}, `SELECT f.id, f.work_name, f.role, CASE WHEN f.`+isCompanionRole+` THEN f.companion_of END, f.label, f.season, f.episode_number, f.last_episode, f.part, f.work_order,
+	}, `SELECT f.id, f.work_name, f.role, CASE WHEN f.`+isCompanionRole+` THEN f.companion_of END,
+		f.label, f.season, f.episode_number, f.last_episode, f.part, f.work_order,
 		coalesce(nullif(f.source_chat, u.telegram_id), 0), f.age_basis = 'person' FROM files f JOIN users u ON u.id = f.user_id `+ofWork, work)
 	if err != nil {
 		return nil, err
@@ -105,9 +107,12 @@ func taskFiles(t *tx, owner, work int32) ([]details.File, error) {
 		}
 		path := pathOfChain(chain)
 		depth := works.UnitDepth(path)
-		f.Unit, f.Guessed, f.MayLookUp = chain[depth].id, works.GuessesYear(path[max(0, depth-1):], f.Name, f.Place.Work), consent.Releases && f.Place.Work.Release
+		f.Unit = chain[depth].id
+		f.Guessed = works.GuessesYear(path[max(0, depth-1):], f.Name, f.Place.Work)
+		f.MayLookUp = consent.Releases && f.Place.Work.Release
 		for level, d := range chain {
-			if f.MayLookUp = f.MayLookUp || slices.Contains(consent.Folders, d.id); level > 0 && level < depth {
+			f.MayLookUp = f.MayLookUp || slices.Contains(consent.Folders, d.id)
+			if level > 0 && level < depth {
 				f.Above = append(f.Above, d.id)
 			}
 		}
@@ -135,7 +140,8 @@ func (d WorkDetails) Picture(ctx context.Context, user, work int32, name string)
 		if err != nil {
 			return err
 		}
-		if err = sql.ErrNoRows; sees && !private[work] {
+		err = sql.ErrNoRows
+		if sees && !private[work] {
 			err = t.row(`SELECT etag, bytes FROM work_pictures WHERE work_id = $1 AND name = $2`, work, name).Scan(&picture.ETag, &picture.Bytes)
 		}
 		return mapNoRows(err, "There is no such picture.")

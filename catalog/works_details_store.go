@@ -32,7 +32,8 @@ func (d WorkDetails) Store(ctx context.Context, task details.Task, r details.Res
 			changes   int
 			oldDigest nullText
 		)
-		err := t.row(`SELECT w.user_id, w.title, w.year, w.min_age, w.age_chosen, w.details_due, w.name, w.name_year, d.digest FROM works w LEFT JOIN work_details d ON d.work_id = w.id WHERE w.id = $1`,
+		err := t.row(`SELECT w.user_id, w.title, w.year, w.min_age, w.age_chosen, w.details_due, w.name,
+			w.name_year, d.digest FROM works w LEFT JOIN work_details d ON d.work_id = w.id WHERE w.id = $1`,
 			task.Work).Scan(&owner, &old.title, &old.year, &old.minAge, &ageChosen, &changes, &name.title, &name.year, &oldDigest)
 		if errors.Is(err, sql.ErrNoRows) {
 			return nil
@@ -52,7 +53,8 @@ func (d WorkDetails) Store(ctx context.Context, task details.Task, r details.Res
 		if _, err := t.exec(`UPDATE works SET title = $2, title_sort = $3, year = $4, min_age = $5, has_details = $6,
 			rating_age = coalesce($8, CASE WHEN $9 THEN rating_age END),
 			details_due = CASE WHEN details_due = $7 THEN 0 ELSE details_due END WHERE id = $1`,
-			task.Work, shown.title, textSortKey(shown.title), shown.year, shown.minAge, shown.title != name.title || shown.year != name.year, task.Changes, r.MinAge, keep); err != nil {
+			task.Work, shown.title, textSortKey(shown.title), shown.year, shown.minAge,
+			shown.title != name.title || shown.year != name.year, task.Changes, r.MinAge, keep); err != nil {
 			return err
 		}
 		digest := digestOf(r)
@@ -153,7 +155,8 @@ func storeWorkLists(t *tx, task details.Task, r details.Result) error {
 	}
 	kept := map[string]bool{}
 	for _, p := range r.Pictures {
-		if kept[p.Name] = true; p.JPEG == nil {
+		kept[p.Name] = true
+		if p.JPEG == nil {
 			continue
 		}
 		if _, err := t.exec(`INSERT INTO work_pictures (work_id, name, etag, origin, bytes) VALUES ($1, $2, $3, $4, $5)

@@ -126,7 +126,8 @@ func (r workReader) page(q works.Query, from workCursor) (page works.Page, err e
 		if q.OnePerArtist {
 			w.ArtistAlbums = len(group)
 		}
-		if waiting, ends[w.ID] = append(waiting, w), group[len(group)-1]; len(waiting) > q.Limit {
+		waiting, ends[w.ID] = append(waiting, w), group[len(group)-1]
+		if len(waiting) > q.Limit {
 			if err := summarize(); err != nil {
 				return page, err
 			} else if len(found) > q.Limit {
@@ -154,7 +155,9 @@ func (r workReader) matcher(q works.Query, forgiving bool) (func(*indexedWork) b
 		if err != nil {
 			return nil, err
 		}
-		if withPosts, err = list(r.t, scanID, `SELECT DISTINCT f.work_id FROM files f WHERE `+r.t.db.dialect.inList("f.id", "$1")+` AND `+isPlayable+` ORDER BY 1`, jsonList(files...)); err != nil {
+		query := `SELECT DISTINCT f.work_id FROM files f
+			WHERE ` + r.t.db.dialect.inList("f.id", "$1") + ` AND ` + isPlayable + ` ORDER BY 1`
+		if withPosts, err = list(r.t, scanID, query, jsonList(files...)); err != nil {
 			return nil, err
 		}
 	}
@@ -194,7 +197,10 @@ func (r workReader) sortedAfter(kind teleplay.WorkKind, from workCursor, matches
 				at := slices.IndexFunc(list, matches)
 				if at < 0 {
 					lists[i] = nil
-				} else if lists[i] = list[at:]; first < 0 || order.compare(list[at], lists[first][0]) < 0 {
+					continue
+				}
+				lists[i] = list[at:]
+				if first < 0 || order.compare(list[at], lists[first][0]) < 0 {
 					first = i
 				}
 			}

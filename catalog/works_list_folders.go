@@ -30,7 +30,8 @@ func (l WorkLists) FilmsIn(ctx context.Context, user int32, folders []teleplay.F
 		for _, id := range workOf {
 			ids = append(ids, id)
 		}
-		rows, err := list(r.t, scanListedWork, `SELECT `+workColumns+` FROM works w WHERE `+r.t.db.dialect.inList("w.id", "$1")+` AND w.kind = 'film'`, jsonList(ids...))
+		rows, err := list(r.t, scanListedWork, `SELECT `+workColumns+` FROM works w
+			WHERE `+r.t.db.dialect.inList("w.id", "$1")+` AND w.kind = 'film'`, jsonList(ids...))
 		if err == nil {
 			rows, err = r.summarize(rows)
 		}
@@ -90,7 +91,8 @@ func (r workReader) onlyWorks(folders []teleplay.Folder) (map[int32]int32, error
 			}
 			workOf[listedAs[folder]] = work
 			return folder, err
-		}, `SELECT DISTINCT f.folder_id, f.work_id FROM files f`+r.t.db.dialect.indexedBy("files_folder")+s.where+` AND (`+isPlayable+` OR `+isPhoto+`)`, s.args...)
+		}, `SELECT DISTINCT f.folder_id, f.work_id FROM files f`+r.t.db.dialect.indexedBy("files_folder")+s.where+`
+			AND (`+isPlayable+` OR `+isPhoto+`)`, s.args...)
 		if err != nil {
 			return nil, err
 		}

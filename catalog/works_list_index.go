@@ -136,7 +136,9 @@ func indexedWorks(t *tx, owner int32) (*sortedWorks, error) {
 
 // fromSeenWorks returns what compute makes of an owner's works that the user sees, of one kind ("" = of all kinds) and
 // in one order. It keeps the result, under a name, until the works or the shared folders change.
-func fromSeenWorks[T any](r workReader, name string, owner int32, kind teleplay.WorkKind, order string, compute func(iter.Seq[*indexedWork]) T) (result T, err error) {
+func fromSeenWorks[T any](
+	r workReader, name string, owner int32, kind teleplay.WorkKind, order string, compute func(iter.Seq[*indexedWork]) T,
+) (result T, err error) {
 	sorted, err := indexedWorks(r.t, owner)
 	if err != nil {
 		return result, err
@@ -209,7 +211,8 @@ func readIndexedWorks(t *tx, owner int32, ids []int32) ([]*indexedWork, error) {
 	}
 	if _, err := list(t, func(s scanner) (id int32, err error) {
 		var genre string
-		if err = s.Scan(&id, &genre); byID[id] != nil {
+		err = s.Scan(&id, &genre)
+		if byID[id] != nil {
 			byID[id].genres = append(byID[id].genres, genre)
 		}
 		return id, err
@@ -218,10 +221,13 @@ func readIndexedWorks(t *tx, owner int32, ids []int32) ([]*indexedWork, error) {
 	}
 	_, err = list(t, func(s scanner) (id int32, err error) {
 		f := fileRef{owner: owner}
-		if err = s.Scan(&id, (*nullID)(&f.folder), &f.id); byID[id] != nil {
+		err = s.Scan(&id, (*nullID)(&f.folder), &f.id)
+		if byID[id] != nil {
 			byID[id].files = append(byID[id].files, f)
 		}
 		return id, err
-	}, `SELECT f.work_id, f.folder_id, min(f.id) FROM files f`+d.indexedBy("files_work_roles")+`WHERE `+d.inList("f.work_id", "$1")+` AND f.deleted_at IS NULL AND `+isPlayable+` GROUP BY 1, 2`, jsonList(ids...))
+	}, `SELECT f.work_id, f.folder_id, min(f.id)
+		FROM files f`+d.indexedBy("files_work_roles")+`WHERE `+d.inList("f.work_id", "$1")+`
+		AND f.deleted_at IS NULL AND `+isPlayable+` GROUP BY 1, 2`, jsonList(ids...))
 	return slices.DeleteFunc(all, func(w *indexedWork) bool { return len(w.files) == 0 }), err
 }

@@ -25,7 +25,8 @@ func (l WorkLists) All(ctx context.Context, user int32, kind teleplay.WorkKind, 
 			return err
 		}
 		sorted, err := r.sortedAfter(kind, workCursor{Sort: "title"}, matches)
-		if all = nil; err != nil {
+		all = nil
+		if err != nil {
 			return err
 		}
 		for w := range sorted {
@@ -81,7 +82,8 @@ func (r workReader) addOutlines(all map[int32]works.Outline, ids []int32) error 
 		return err
 	}
 	for i, w := range views {
-		if w.Work = rows[i]; private[w.ID] {
+		w.Work = rows[i]
+		if private[w.ID] {
 			w = works.View{Work: w.Work}
 		}
 		outline := works.Outline{View: w, CoverETag: details[w.Cover].thumb}
@@ -115,7 +117,8 @@ func (r workReader) stepDetails(ids []int32) (map[int32]stepDetail, error) {
 	}, `SELECT f.id, coalesce(nullif(f.label, ''), f.file_name), f.tags,
 		coalesce((SELECT t.etag FROM thumbs t WHERE t.file_id = f.id AND t.kind = 'thumbnail'), ''), f.created_at,
 		EXISTS (SELECT 1 FROM favorites v WHERE v.user_id = $1 AND v.file_id = f.id)
-		FROM files f `+d.indexedBy("files_work")+` WHERE f.deleted_at IS NULL AND `+d.inList("f.work_id", "$2")+` AND `+isPlayable, r.view.user, jsonList(ids...))
+		FROM files f `+d.indexedBy("files_work")+`
+		WHERE f.deleted_at IS NULL AND `+d.inList("f.work_id", "$2")+` AND `+isPlayable, r.view.user, jsonList(ids...))
 	return all, err
 }
 
@@ -146,7 +149,8 @@ func (l WorkLists) Files(ctx context.Context, user int32, ids []int32) (all map[
 				all[id] = works.ViewFile{File: f.File, Plot: plot}
 			}
 			return id, err
-		}, `SELECT e.file_id, e.plot FROM files f JOIN work_episodes e ON e.file_id = f.id AND e.work_id = f.work_id WHERE `+r.t.db.dialect.inList("f.id", "$1"), jsonList(ids...))
+		}, `SELECT e.file_id, e.plot FROM files f JOIN work_episodes e ON e.file_id = f.id AND e.work_id = f.work_id
+			WHERE `+r.t.db.dialect.inList("f.id", "$1"), jsonList(ids...))
 		return err
 	})
 	return all, err

@@ -27,9 +27,12 @@ type playable struct {
 // their order there. A work without an entry is not visible.
 func (r workReader) playableFiles(s selection) (map[int32][]playable, error) {
 	files, err := list(r.t, func(s scanner) (f playable, err error) {
-		err = s.Scan(&f.id, &f.owner, (*nullID)(&f.folder), &f.forChild, &f.work, &f.role, &f.order, &f.season, &f.episode, &f.part, &f.size, &f.duration, &f.hasThumb, &f.completed, (*dbTime)(&f.watched))
+		err = s.Scan(&f.id, &f.owner, (*nullID)(&f.folder), &f.forChild, &f.work, &f.role, &f.order, &f.season,
+			&f.episode, &f.part, &f.size, &f.duration, &f.hasThumb, &f.completed, (*dbTime)(&f.watched))
 		return f, err
-	}, `SELECT f.id, f.user_id, f.folder_id, `+r.view.forChild()+`, f.work_id, f.role, CASE WHEN f.role IN ('version', 'part') THEN 0 ELSE f.work_order END AS place, f.season, f.episode_number, f.part, f.file_size, f.duration,
+	}, `SELECT f.id, f.user_id, f.folder_id, `+r.view.forChild()+`, f.work_id, f.role,
+		CASE WHEN f.role IN ('version', 'part') THEN 0 ELSE f.work_order END AS place,
+		f.season, f.episode_number, f.part, f.file_size, f.duration,
 		EXISTS (SELECT 1 FROM thumbs t WHERE t.file_id = f.id AND t.kind = 'thumbnail' AND t.etag IS NOT NULL), coalesce(p.completed, false), p.updated_at
 		FROM files f `+s.index+joinProgress+s.where+` AND `+isPlayable+` ORDER BY place, f.part, f.work_order, f.name_sort, f.id`, s.args...)
 	byWork := map[int32][]playable{}
@@ -47,7 +50,11 @@ func (r workReader) filesOf(ids ...int32) (map[int32][]playable, error) {
 		return nil, nil
 	}
 	d := r.t.db.dialect
-	return r.playableFiles(selection{where: `WHERE f.deleted_at IS NULL AND ` + d.inList("f.work_id", "$2"), args: []any{r.view.user, jsonList(ids...)}, index: d.indexedBy("files_work")})
+	return r.playableFiles(selection{
+		where: `WHERE f.deleted_at IS NULL AND ` + d.inList("f.work_id", "$2"),
+		args:  []any{r.view.user, jsonList(ids...)},
+		index: d.indexedBy("files_work"),
+	})
 }
 
 func workIDs(rows []works.Work) (ids []int32) {

@@ -28,7 +28,8 @@ func (l WorkLists) View(ctx context.Context, user, id int32) (w works.View, err 
 		if err != nil {
 			return err
 		}
-		if w.Work = completed[0]; w.Kind == teleplay.WorkSeries {
+		w.Work = completed[0]
+		if w.Kind == teleplay.WorkSeries {
 			w.SeriesKey = workSeriesKey(id)
 		}
 		private, err := r.view.privateDetails(r.t, id)

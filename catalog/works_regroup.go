@@ -55,7 +55,8 @@ func (r regrouper) catchUp() error {
 		if err := r.store(owner, changes[owner], due.works[owner]); err != nil {
 			return err
 		}
-		if _, err := r.t.exec(`DELETE FROM changed_folders WHERE user_id = $1 AND `+r.t.db.dialect.inList("folder_id", "$2"), owner, jsonList(folders[owner]...)); err != nil {
+		remove := `DELETE FROM changed_folders WHERE user_id = $1 AND ` + r.t.db.dialect.inList("folder_id", "$2")
+		if _, err := r.t.exec(remove, owner, jsonList(folders[owner]...)); err != nil {
 			return err
 		}
 	}
@@ -76,8 +77,10 @@ func (r regrouper) filesOf(u unit) ([]storedFile, error) {
 	return listSized(r.t, u.files, func(s scanner) (f storedFile, err error) {
 		var folder int32
 		p := &f.filePlace
-		err = s.Scan(&f.ID, &folder, &f.Name, &f.Kind, &f.Duration, asJSON[teleplay.Tags]{&f.Tags}, &f.tagsRead, (*nullID)(&p.work), &f.workKind, asJSON[works.Name]{&p.Work},
-			&p.Role, (*nullID)(&p.Of), &p.Label, &p.Season, &p.Episode, &p.LastEpisode, &p.Part, &p.Order, asJSON[correction]{&p.correction}, asJSON[works.Numbers]{&f.Numbers})
+		err = s.Scan(&f.ID, &folder, &f.Name, &f.Kind, &f.Duration, asJSON[teleplay.Tags]{&f.Tags},
+			&f.tagsRead, (*nullID)(&p.work), &f.workKind, asJSON[works.Name]{&p.Work},
+			&p.Role, (*nullID)(&p.Of), &p.Label, &p.Season, &p.Episode, &p.LastEpisode, &p.Part,
+			&p.Order, asJSON[correction]{&p.correction}, asJSON[works.Numbers]{&f.Numbers})
 		f.Path, p.File = u.paths[folder], f.ID
 		if p.Role != teleplay.RoleSubtitle && p.Role != teleplay.RoleArtwork && p.Role != teleplay.RoleNFO { // both have the same column
 			p.Of, p.AgeOf = 0, p.Of

@@ -123,7 +123,8 @@ func (j *workJoiner) votes(groups []*nameGroup) (votes []vote) {
 	for _, g := range groups {
 		count := map[*storedWork]int{}
 		for _, w := range byKey[g.name.Key] {
-			if same := works.Join([]works.Name{g.name, w.name}); same[0] == same[1] && (w.name.Year == g.name.Year || !hasNames[w.id] && len(byKey[g.name.Key]) == 1) {
+			same := works.Join([]works.Name{g.name, w.name})
+			if same[0] == same[1] && (w.name.Year == g.name.Year || !hasNames[w.id] && len(byKey[g.name.Key]) == 1) {
 				count[w] = 0
 			}
 		}

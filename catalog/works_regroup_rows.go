@@ -94,7 +94,9 @@ func addFoundNames(names map[works.Name]bool, matched []foundIDs) {
 // sortedFound keeps the first element for each name.
 func sortedFound(all []foundIDs) []foundIDs {
 	slices.SortStableFunc(all, func(a, b foundIDs) int {
-		return cmp.Or(cmp.Compare(a.Key, b.Key), a.Year-b.Year, a.Own.TMDB-b.Own.TMDB, a.Own.TVDB-b.Own.TVDB, a.Own.TVmaze-b.Own.TVmaze, cmp.Compare(a.Own.IMDb, b.Own.IMDb))
+		return cmp.Or(
+			cmp.Compare(a.Key, b.Key), a.Year-b.Year,
+			a.Own.TMDB-b.Own.TMDB, a.Own.TVDB-b.Own.TVDB, a.Own.TVmaze-b.Own.TVmaze, cmp.Compare(a.Own.IMDb, b.Own.IMDb))
 	})
 	return slices.CompactFunc(all, func(a, b foundIDs) bool { return a.foundName == b.foundName })
 }
@@ -184,7 +186,8 @@ func (j *workJoiner) readFiles(column string, values []int32, names map[works.Na
 		}
 		f.next, j.files[f.id] = f.work, &f
 		return
-	}, `SELECT id, work_id, work_name, role, deleted_at IS NOT NULL, created_at FROM files WHERE user_id + 0 = $1 AND `+j.t.db.dialect.inList(column, "$2"), j.owner, jsonList(values...))
+	}, `SELECT id, work_id, work_name, role, deleted_at IS NOT NULL, created_at FROM files
+		WHERE user_id + 0 = $1 AND `+j.t.db.dialect.inList(column, "$2"), j.owner, jsonList(values...))
 	return err
 }
 
@@ -194,11 +197,13 @@ func (j *workJoiner) readWorks(ids []int32, names map[works.Name]bool) error {
 	read, err := list(j.t, func(s scanner) (int32, error) {
 		w := &storedWork{}
 		n := &w.name
-		err := s.Scan(&w.id, &n.Kind, &n.Key, &n.Title, &n.Year, &n.Artist, asJSON[teleplay.ProviderIDs]{&n.IDs}, &n.Release, (*dbTime)(&w.added), asJSON[[]foundIDs]{&w.matched})
+		err := s.Scan(&w.id, &n.Kind, &n.Key, &n.Title, &n.Year, &n.Artist, asJSON[teleplay.ProviderIDs]{&n.IDs},
+			&n.Release, (*dbTime)(&w.added), asJSON[[]foundIDs]{&w.matched})
 		j.works[w.id], w.next.name, names[*n] = w, *n, true
 		addFoundNames(names, w.matched)
 		return w.id, err
-	}, `SELECT id, kind, name_key, name, name_year, artist, name_ids, is_release, added_at, matched FROM works WHERE user_id + 0 = $1 AND `+in("id", "$2"), j.owner, jsonList(ids...))
+	}, `SELECT id, kind, name_key, name, name_year, artist, name_ids, is_release, added_at, matched FROM works
+		WHERE user_id + 0 = $1 AND `+in("id", "$2"), j.owner, jsonList(ids...))
 	if err != nil || len(read) == 0 {
 		return err
 	}
@@ -217,9 +222,11 @@ func (j *workJoiner) readWorks(ids []int32, names map[works.Name]bool) error {
 func insertWork(t *tx, owner int32, w *storedWork) error {
 	n := w.name
 	w.isNew, w.added = true, cmp.Or(w.added, t.now)
-	_, err := t.exec(`INSERT INTO works (id, user_id, kind, name_key, name, name_year, name_ids, is_release, artist, artist_sort, title, title_sort, year, added_at)
+	_, err := t.exec(`INSERT INTO works (id, user_id, kind, name_key, name, name_year,
+		name_ids, is_release, artist, artist_sort, title, title_sort, year, added_at)
 		VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $5, $11, $6, $12)`,
-		w.id, owner, n.Kind, n.Key, n.Title, n.Year, asJSON[teleplay.ProviderIDs]{&n.IDs}, n.Release, n.Artist, textSortKey(n.Artist), textSortKey(n.Title), dbTime(w.added))
+		w.id, owner, n.Kind, n.Key, n.Title, n.Year, asJSON[teleplay.ProviderIDs]{&n.IDs},
+		n.Release, n.Artist, textSortKey(n.Artist), textSortKey(n.Title), dbTime(w.added))
 	return err
 }
 
@@ -238,7 +245,8 @@ func (j *workJoiner) write(successors map[int32]*nameGroup) error {
 			j.changedFiles[f.id], j.changedWorks[f.work], j.changedWorks[f.next] = true, true, true
 		}
 		if w := j.works[f.next]; w != nil {
-			if w.next.addFile(f); names[w.id] == nil {
+			w.next.addFile(f)
+			if names[w.id] == nil {
 				names[w.id] = map[works.Name]bool{w.next.name: true}
 			}
 			names[w.id][f.name] = true
@@ -286,14 +294,17 @@ func (j *workJoiner) writeWork(w *storedWork, names map[works.Name]bool) error {
 	next.matched, next.added = sortedFound(next.matched), cmp.Or(next.added, w.added)
 	if n != w.name || !next.added.Equal(w.added) || !slices.Equal(next.matched, w.matched) {
 		// The details were for the old name. Until there are new ones, the work shows the new name.
-		if _, err := j.t.exec(`UPDATE works SET name_key = $2, name = $3, name_year = $4, name_ids = $5, is_release = $6, artist = $7, artist_sort = $8, added_at = $9, matched = $10,
-			has_details = has_details AND name_key = $2 AND name_year = $4 WHERE id = $1`, w.id, n.Key, n.Title, n.Year, asJSON[teleplay.ProviderIDs]{&n.IDs}, n.Release,
+		if _, err := j.t.exec(`UPDATE works SET name_key = $2, name = $3, name_year = $4,
+			name_ids = $5, is_release = $6, artist = $7, artist_sort = $8, added_at = $9, matched = $10,
+			has_details = has_details AND name_key = $2 AND name_year = $4 WHERE id = $1`,
+			w.id, n.Key, n.Title, n.Year, asJSON[teleplay.ProviderIDs]{&n.IDs}, n.Release,
 			n.Artist, textSortKey(n.Artist), dbTime(next.added), asJSON[[]foundIDs]{&next.matched}); err != nil {
 			return err
 		}
 	}
 	if n != w.name {
-		if _, err := j.t.exec(`UPDATE works SET title = name, title_sort = $2, year = name_year WHERE id = $1 AND NOT has_details`, w.id, textSortKey(n.Title)); err != nil {
+		const update = `UPDATE works SET title = name, title_sort = $2, year = name_year WHERE id = $1 AND NOT has_details`
+		if _, err := j.t.exec(update, w.id, textSortKey(n.Title)); err != nil {
 			return err
 		}
 	}

@@ -55,7 +55,8 @@ func (r regrouper) backlog() (b backlog, err error) {
 		}
 		b.more = len(changed) == regroupFolders
 		for _, folder := range changed {
-			if last = folder; seen[folder] {
+			last = folder
+			if seen[folder] {
 				continue
 			}
 			u, err := finder.unitOf(folder)

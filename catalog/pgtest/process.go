@@ -24,7 +24,9 @@ type process struct {
 // run as root.
 func startProcess(dir, script string, args ...string) (*process, error) {
 	p := &process{cmd: exec.Command("/bin/sh", append([]string{"-c", script, "sh"}, args...)...)}
-	p.cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // with a process group of its own, the server does not get Ctrl-C from the terminal; the script stops the server when the tests end
+	// With a process group of its own, the server does not get Ctrl-C from the terminal; the script stops the
+	// server when the tests end.
+	p.cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	if os.Geteuid() == 0 {
 		u, err := user.Lookup("postgres")
 		if err != nil {
