@@ -204,7 +204,7 @@ func (a Apps) Open(ctx context.Context, session int32, files []int32, until time
 		rows = append(rows, []any{session, file, dbTime(until)})
 	}
 	return a.db.write(ctx, "store opened files", func(t *tx) error {
-		if err := insertRows(t, `INSERT INTO opened_files (session_id, file_id, expires_at) VALUES `, rows,
+		if err := t.insertRows(`INSERT INTO opened_files (session_id, file_id, expires_at) VALUES `, rows,
 			` ON CONFLICT (session_id, file_id) DO UPDATE SET expires_at = excluded.expires_at`); err != nil {
 			return err
 		}

@@ -46,11 +46,11 @@ func (d *DB) MoveFiles(ctx context.Context, user int32, ids []int32, folder int3
 			return err
 		}
 		if subtitles {
-			companions, err := companionFinder{t}.following(r.Changed)
+			companions, err := t.followingCompanions(r.Changed)
 			if err != nil {
 				return err
 			}
-			if err := (companionFinder{t}).renameBeside(companions, "", &folderRef{owner, folder}); err != nil {
+			if err := t.renameCompanions(companions, "", &folderRef{owner, folder}); err != nil {
 				return err
 			}
 			r.Changed = withCompanions(r.Changed, companions)
@@ -75,7 +75,7 @@ func (d *DB) TrashFiles(ctx context.Context, user int32, ids []int32, subtitles 
 			return err
 		}
 		if subtitles {
-			companions, err := companionFinder{t}.following(r.Changed)
+			companions, err := t.followingCompanions(r.Changed)
 			if err != nil {
 				return err
 			}

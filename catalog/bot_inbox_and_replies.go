@@ -55,7 +55,7 @@ func (t *tx) addInboxRow(chat int64, message int32, stored nullID, random *int64
 	n, err := t.exec(`INSERT INTO bot_inbox (source_chat, source_message, random_id, channel_message_id, owed, received_at)
 		VALUES ($1, $2, $3, $4, $5, $6) ON CONFLICT DO NOTHING`, chat, message, random, stored, asJSON[storedReply]{&o}, dbTime(t.now))
 	if err == nil && n > 0 && o.File != 0 {
-		err = addToSummary(t, chat, message)
+		err = t.addToSummary(chat, message)
 	}
 	return n > 0, err
 }

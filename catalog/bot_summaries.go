@@ -44,7 +44,7 @@ func (s Summaries) Begin(ctx context.Context, chat int64, first int32) (open boo
 
 // addToSummary cancels the reply to a file that the bot has just handled, if the chat's summary takes the file. A
 // postponed file from before the summary's last one keeps its reply.
-func addToSummary(t *tx, chat int64, message int32) error {
+func (t *tx) addToSummary(chat int64, message int32) error {
 	n, err := t.exec(`UPDATE bot_summaries SET last_message = $2 WHERE chat = $1 AND last_message < $2 AND NOT ended`, chat, message)
 	if err == nil && n > 0 {
 		_, err = t.exec(`UPDATE bot_inbox SET owed = NULL WHERE source_chat = $1 AND source_message = $2`, chat, message)
@@ -65,7 +65,7 @@ func summarizeAnswer(t *tx, a teleplay.Answer) (err error) {
 	if _, err := t.exec(update, a.Chat, a.Message, asJSON[teleplay.SkippedFile]{a.Skipped}); err != nil {
 		return err
 	}
-	return addToSummary(t, a.Chat, a.Message)
+	return t.addToSummary(a.Chat, a.Message)
 }
 
 // Unfinished returns the summaries of all chats.

@@ -45,7 +45,7 @@ func (t *tx) giveFiles(user, owner int32, ids []int32) error {
 			return err
 		}
 	}
-	if err := (regrouper{t}).giveWorks(user, owner, ids); err != nil {
+	if err := t.giveWorks(user, owner, ids); err != nil {
 		return err
 	}
 	return t.pruneDuplicates(user)

@@ -17,7 +17,7 @@ func storeParts(t *tx, u teleplay.ResumableUpload) error {
 			seen[p.Index], rows = true, append(rows, []any{u.ID, p.Index, p.Sum[:], p.Zeros})
 		}
 	}
-	return insertRows(t, `INSERT INTO upload_parts (upload_id, part, sha256, zeros) VALUES `, rows,
+	return t.insertRows(`INSERT INTO upload_parts (upload_id, part, sha256, zeros) VALUES `, rows,
 		` ON CONFLICT (upload_id, part) DO UPDATE SET sha256 = excluded.sha256, zeros = excluded.zeros`)
 }
 

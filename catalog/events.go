@@ -29,15 +29,15 @@ const (
 //
 // The profiles of the user get the same events. Events leaves out what a child does not see.
 func (t *tx) addEvents(user int32, kind, action string, ids ...int32) error {
-	return storeEvents(t, raiseRevWithProfiles, user, kind, action, ids)
+	return t.storeEvents(raiseRevWithProfiles, user, kind, action, ids)
 }
 
 // addOwnEvents is addEvents for a change that only one person or profile sees, such as progress.
-func addOwnEvents(t *tx, user int32, kind, action string, ids ...int32) error {
-	return storeEvents(t, raiseOwnRev, user, kind, action, ids)
+func (t *tx) addOwnEvents(user int32, kind, action string, ids ...int32) error {
+	return t.storeEvents(raiseOwnRev, user, kind, action, ids)
 }
 
-func storeEvents(t *tx, raiseRevs string, user int32, kind, action string, ids []int32) error {
+func (t *tx) storeEvents(raiseRevs string, user int32, kind, action string, ids []int32) error {
 	if len(ids) == 0 {
 		return nil
 	}
@@ -46,14 +46,14 @@ func storeEvents(t *tx, raiseRevs string, user int32, kind, action string, ids [
 		return e, err
 	}, raiseRevs, user, len(ids))
 	for i := 0; i < len(newest) && err == nil; i++ {
-		err = insertEvents(t, newest[i].User, newest[i].Rev, kind, action, ids)
+		err = t.insertEvents(newest[i].User, newest[i].Rev, kind, action, ids)
 		t.resetTimeout()
 	}
 	return err
 }
 
 // insertEvents stores events of one user, the last of which has the number rev.
-func insertEvents(t *tx, user int32, rev int64, kind, action string, ids []int32) error {
+func (t *tx) insertEvents(user int32, rev int64, kind, action string, ids []int32) error {
 	ids = ids[max(0, len(ids)-maxEvents):]
 	next := rev - int64(len(ids))
 	for batch := range slices.Chunk(ids, 500) { // one statement adds at most 500 events; so even thousands of events need few round trips to the database

@@ -138,7 +138,7 @@ func (d *DB) DropCaches() { clear(d.userCaches) }
 
 // SetPosts gives a file other posts.
 func SetPosts(ctx context.Context, d *DB, user, file int32, segments []teleplay.Segment) error {
-	return d.write(ctx, "set posts", func(t *tx) error { return filePosts{t}.set(user, file, segments) })
+	return d.write(ctx, "set posts", func(t *tx) error { return t.setPosts(user, file, segments) })
 }
 
 // MakeCopyOlder removes the tables and columns from a copy that a copy of an earlier schema did not have.

@@ -60,7 +60,7 @@ func (d *DB) AddFile(ctx context.Context, u teleplay.Upload) (f teleplay.File, e
 		}
 		post := nullID(f.Message)
 		if stored && !replaced {
-			if f, err = (joiner{t}).add(f, u); err != nil {
+			if f, err = t.addPiece(f, u); err != nil {
 				return err
 			}
 		}
@@ -100,14 +100,14 @@ func (t *tx) replaceCopy(f teleplay.File, document int64, id int32) (bool, error
 	if id == 0 {
 		return false, nil
 	}
-	if used, err := (filePosts{t}).usedByOther(0, f.Posts()); err != nil || used {
+	if used, err := t.postsUsedByOther(0, f.Posts()); err != nil || used {
 		return false, err
 	}
 	n, err := t.exec(`UPDATE files SET channel_message_id = $3, message_date = $4, updated_at = $5, missing_at = NULL
 		WHERE user_id = $1 AND id = $2 AND deleted_at IS NULL AND NOT segmented`, f.User, id, f.Message, dbTime(f.Date), dbTime(f.Updated))
 	replaced := n > 0
 	if err == nil && !replaced {
-		replaced, err = filePosts{t}.replaceSegment(f.User, id, f.Message, document)
+		replaced, err = t.replaceSegment(f.User, id, f.Message, document)
 	}
 	if err == nil && replaced {
 		err = t.repeatTasks(id)
@@ -132,7 +132,7 @@ func (t *tx) insertFile(f teleplay.File, u teleplay.Upload) (bool, error) {
 		}
 		f, u.Document = f.WithSegments(f.Segments), contentID(f.Segments)
 	}
-	if used, err := (filePosts{t}).usedByOther(f.ID, f.Posts()); err != nil || used {
+	if used, err := t.postsUsedByOther(f.ID, f.Posts()); err != nil || used {
 		return false, err
 	}
 	k := keysOf(f.Name, f.Kind)
@@ -143,7 +143,7 @@ func (t *tx) insertFile(f teleplay.File, u teleplay.Upload) (bool, error) {
 	if err != nil || n == 0 {
 		return false, err
 	}
-	if err := (filePosts{t}).insertSegments(f); err != nil {
+	if err := t.insertSegments(f); err != nil {
 		return false, err
 	}
 	if err = t.noteDuplicate(f.User, u.Document); err == nil && u.Thumb {

@@ -216,7 +216,7 @@ func (t *tx) candidates(r fileRequest, parts []part) (ids []int32, total int, er
 		} else if n, err = t.countFiles(r, p); err != nil {
 			return nil, 0, err
 		} else if p.tops != nil && r.Sort == "created_at" && !r.Asc && r.from == nil {
-			found, err = newestShared(t, r, p)
+			found, err = t.newestShared(r, p)
 		} else {
 			found, err = t.listIDs(r, t.matching(r, p, false))
 		}
@@ -258,9 +258,9 @@ func (t *tx) countFiles(r fileRequest, p part) (n int, err error) {
 	switch {
 	case r.hasFilters():
 	case p.child != nil:
-		return cachedCount(t, p, r.roles+string(r.Kind), s)
+		return t.cachedCount(p, r.roles+string(r.Kind), s)
 	case r.roles == isPhoto:
-		return cachedCount(t, p, r.roles+string(r.Kind), s)
+		return t.cachedCount(p, r.roles+string(r.Kind), s)
 	case r.roles != "": // there are far fewer companions than other files
 		all, companions := r, r
 		all.roles, companions.roles = "", hiddenRoles(r.FileQuery)
@@ -271,7 +271,7 @@ func (t *tx) countFiles(r fileRequest, p part) (n int, err error) {
 		if len(p.folders) != 1 {
 			s.index = t.db.dialect.indexedBy("files_companion_roles")
 		}
-		hidden, err := cachedCount(t, p, companions.roles+string(r.Kind), s)
+		hidden, err := t.cachedCount(p, companions.roles+string(r.Kind), s)
 		return n - hidden, err
 	case r.Kind == "" && p.folders == nil:
 		return t.countAllFiles(p.owner)
@@ -280,7 +280,7 @@ func (t *tx) countFiles(r fileRequest, p part) (n int, err error) {
 			WHERE user_id = $1 AND ` + t.db.dialect.inList("folder_id", "$2")
 		args = []any{p.owner, jsonList(p.folders...)}
 	case p.folders != nil:
-		return cachedCount(t, p, string(r.Kind), s)
+		return t.cachedCount(p, string(r.Kind), s)
 	default:
 		count, args = `SELECT coalesce(sum(files), 0) FROM kinds WHERE user_id = $1 AND file_type = $2 AND NOT trashed`, []any{p.owner, string(r.Kind)}
 	}
@@ -289,7 +289,7 @@ func (t *tx) countFiles(r fileRequest, p part) (n int, err error) {
 }
 
 // cachedCount returns the number of files in a selection from a part. The name must identify the selection.
-func cachedCount(t *tx, p part, name string, s selection) (int, error) {
+func (t *tx) cachedCount(p part, name string, s selection) (int, error) {
 	return derived(t, p, "count "+name, func() (n int, err error) {
 		err = t.row(`SELECT count(*) FROM files f `+s.index+s.where, s.args...).Scan(&n)
 		return n, err

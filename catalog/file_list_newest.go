@@ -9,7 +9,7 @@ import (
 
 // newestShared returns the ids of the first r.take files of a part from sharedParts, for a request that begins
 // with the newest. It reads only the folders with the newest files, and more of them if these have too few.
-func newestShared(t *tx, r fileRequest, p part) ([]int32, error) {
+func (t *tx) newestShared(r fileRequest, p part) ([]int32, error) {
 	type recentFolder struct {
 		id     int32
 		newest int64 // in ms since 1970

@@ -56,7 +56,7 @@ func roleCondition(q teleplay.FileQuery) string {
 }
 
 // filesWhere returns the ids of the files in some parts that meet a condition about their roles.
-func filesWhere(t *tx, user int32, parts []part, roles string) (all []int32, err error) {
+func (t *tx) filesWhere(user int32, parts []part, roles string) (all []int32, err error) {
 	for _, p := range parts {
 		ids, err := derived(t, p, roles, func() ([]int32, error) {
 			s := t.filesIn(user, p, false).and(roles)
@@ -91,14 +91,14 @@ func (v *view) searchFilter(t *tx, parts []part, f idFilter) (idFilter, error) {
 	if v.child == nil {
 		return f, nil
 	}
-	seen, err := filesWhere(t, v.user, parts, `true`)
+	seen, err := t.filesWhere(v.user, parts, `true`)
 	f.only, f.restricted = slices.DeleteFunc(seen, func(id int32) bool { return !idFilter{f.restricted, f.only, nil}.matches(id) }), true
 	return f, err
 }
 
 func (t *tx) idFilter(v *view, parts []part, q teleplay.FileQuery) (f idFilter, err error) {
 	if q.Posts != nil {
-		if f.only, err = matchingPosts(t, v, q.Posts); err != nil {
+		if f.only, err = t.matchingPosts(v, q.Posts); err != nil {
 			return f, err
 		}
 		f.restricted = true
@@ -134,13 +134,13 @@ func (t *tx) idFilter(v *view, parts []part, q teleplay.FileQuery) (f idFilter, 
 	switch {
 	case q.Search == "":
 	case q.Photos:
-		photos, err := filesWhere(t, v.user, parts, isPhoto)
+		photos, err := t.filesWhere(v.user, parts, isPhoto)
 		if err != nil {
 			return f, err
 		}
 		f.only, f.restricted = slices.DeleteFunc(photos, func(id int32) bool { return !idFilter{f.restricted, f.only, nil}.matches(id) }), true
 	case q.HideCompanions:
-		companions, err := filesWhere(t, v.user, parts, isCompanion)
+		companions, err := t.filesWhere(v.user, parts, isCompanion)
 		if err != nil {
 			return f, err
 		}

@@ -173,10 +173,9 @@ func (t *tx) changeFile(user int32, f teleplay.File, c teleplay.FileChange) (err
 	if name == f.Name && folder == f.Folder {
 		return nil
 	}
-	finder := companionFinder{t}
 	var companions map[int32]companion
 	if c.WithSubtitles {
-		if companions, err = finder.following([]int32{f.ID}); err != nil {
+		if companions, err = t.followingCompanions([]int32{f.ID}); err != nil {
 			return err
 		}
 	}
@@ -186,10 +185,10 @@ func (t *tx) changeFile(user int32, f teleplay.File, c teleplay.FileChange) (err
 		target = &folderRef{owner, folder}
 	}
 	return t.move(user, owner, "file", ids, func() error {
-		if err := finder.rename(f.ID, name, f.Kind); err != nil {
+		if err := t.renameFile(f.ID, name, f.Kind); err != nil {
 			return err
 		}
-		if err := finder.renameBeside(companions, name, target); err != nil {
+		if err := t.renameCompanions(companions, name, target); err != nil {
 			return err
 		}
 		if !moves {

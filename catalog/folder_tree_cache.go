@@ -38,7 +38,7 @@ type treeRow struct {
 }
 
 // readTreeRows reads the root folder of a user, and the folders d that meet a condition.
-func readTreeRows(t *tx, user int32, condition string, args ...any) ([]treeRow, error) {
+func (t *tx) readTreeRows(user int32, condition string, args ...any) ([]treeRow, error) {
 	return list(t, func(s scanner) (r treeRow, err error) {
 		err = s.Scan(&r.id, &r.parent, &r.files, (*dbTime)(&r.newest))
 		return r, err
@@ -48,7 +48,7 @@ func readTreeRows(t *tx, user int32, condition string, args ...any) ([]treeRow, 
 }
 
 func (t *tx) readTree(user int32, rev int64) (*folderTree, error) {
-	rows, err := readTreeRows(t, user, `d.user_id = $1`)
+	rows, err := t.readTreeRows(user, `d.user_id = $1`)
 	if err != nil {
 		return nil, err
 	}
@@ -125,7 +125,7 @@ func (tr *folderTree) updated(t *tx, rev int64) (*folderTree, error) {
 		return nil, err
 	}
 	folders = append(folders, ofFiles...)
-	rows, err := readTreeRows(t, tr.user, `d.user_id + 0 = $1 AND `+in("d.id", "$2"), jsonList(folders...))
+	rows, err := t.readTreeRows(tr.user, `d.user_id + 0 = $1 AND `+in("d.id", "$2"), jsonList(folders...))
 	if err != nil {
 		return nil, err
 	}
@@ -224,7 +224,7 @@ func derived[T any](t *tx, p part, name string, compute func() (T, error)) (resu
 	if err != nil {
 		return result, err
 	}
-	revision, err := regrouper{t}.revision(p.owner)
+	revision, err := t.worksRevision(p.owner)
 	if err != nil {
 		return result, err
 	}

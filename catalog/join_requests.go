@@ -107,7 +107,7 @@ func addMember(t *tx, p teleplay.Person, c teleplay.JoinDecision) error {
 		return err
 	}
 	for _, folder := range slices.Sorted(maps.Keys(c.Shares)) {
-		shares, err := sharesOf(t, c.Owner, folder)
+		shares, err := t.sharesOf(c.Owner, folder)
 		if err != nil {
 			return err
 		}

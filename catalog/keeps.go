@@ -28,14 +28,14 @@ func (d *DB) Keeps() Keeps { return Keeps{d} }
 func (k Keeps) Files(ctx context.Context) (files []teleplay.File, err error) {
 	k.db.Works().CatchUp(ctx)
 	err = k.db.read(ctx, "list kept files", func(t *tx) error {
-		keeps, err := keepReader{t}.everybodys()
+		keeps, err := t.everybodysKeeps()
 		if err != nil {
 			return err
 		}
 		files = nil
 		seen := map[int32]bool{}
 		for _, keep := range keeps {
-			whole, err := keepReader{t}.withFiles(keep)
+			whole, err := t.withFiles(keep)
 			if err != nil {
 				return err
 			}
@@ -55,7 +55,7 @@ func (k Keeps) Files(ctx context.Context) (files []teleplay.File, err error) {
 func (k Keeps) List(ctx context.Context, user int32, everybody bool) (all []athome.Keep, err error) {
 	k.db.Works().CatchUp(ctx)
 	err = k.db.read(ctx, "list keeps", func(t *tx) error {
-		keeps, err := keepReader{t}.of(user, everybody)
+		keeps, err := t.activeKeeps(user, everybody)
 		if err != nil {
 			return err
 		}
@@ -65,7 +65,7 @@ func (k Keeps) List(ctx context.Context, user int32, everybody bool) (all []atho
 		}
 		all = nil
 		for _, keep := range keeps {
-			whole, err := keepReader{t}.withFiles(keep)
+			whole, err := t.withFiles(keep)
 			if err != nil {
 				return err
 			}
@@ -84,9 +84,9 @@ func (k Keeps) List(ctx context.Context, user int32, everybody bool) (all []atho
 func (k Keeps) Find(ctx context.Context, user int32, target athome.Target) (whole athome.Keep, err error) {
 	k.db.Works().CatchUp(ctx)
 	err = k.db.read(ctx, "read keep", func(t *tx) error {
-		keep, err := keepReader{t}.find(user, target)
+		keep, err := t.findKeep(user, target)
 		if err == nil {
-			whole, err = keepReader{t}.withFiles(keep)
+			whole, err = t.withFiles(keep)
 		}
 		return err
 	})
@@ -97,11 +97,11 @@ func (k Keeps) Find(ctx context.Context, user int32, target athome.Target) (whol
 func (k Keeps) Add(ctx context.Context, user int32, target athome.Target) (whole athome.Keep, err error) {
 	k.db.Works().CatchUp(ctx)
 	err = k.db.write(ctx, "add keep", func(t *tx) error {
-		keep, err := keepReader{t}.find(user, target)
+		keep, err := t.findKeep(user, target)
 		if err != nil {
 			return err
 		}
-		if whole, err = (keepReader{t}).withFiles(keep); err != nil || keep.ID != 0 {
+		if whole, err = t.withFiles(keep); err != nil || keep.ID != 0 {
 			return err
 		}
 		if keep.ID, err = t.newID("keeps"); err != nil {
@@ -113,7 +113,7 @@ func (k Keeps) Add(ctx context.Context, user int32, target athome.Target) (whole
 			keep.ID, user, nullID(target.File), nullID(target.Folder), keep.series, target.Season); err != nil {
 			return err
 		}
-		if err := (keepReader{t}).setReleased(whole.Gone, false); err != nil {
+		if err := t.setReleased(whole.Gone, false); err != nil {
 			return err
 		}
 		if err := keep.recordEpisodes(t); err != nil {
@@ -128,12 +128,12 @@ func (k Keeps) Add(ctx context.Context, user int32, target athome.Target) (whole
 func (k Keeps) Remove(ctx context.Context, user, id int32, everybody bool) error {
 	k.db.Works().CatchUp(ctx)
 	return k.db.write(ctx, "remove keep", func(t *tx) error {
-		keeps, err := keepReader{t}.of(user, everybody)
+		keeps, err := t.activeKeeps(user, everybody)
 		i := slices.IndexFunc(keeps, func(keep *activeKeep) bool { return keep.ID == id })
 		if err != nil || i < 0 {
 			return cmp.Or[error](err, errNoKeep)
 		}
-		if err := (keepReader{t}).releaseLastCopies(keeps[i]); err != nil {
+		if err := t.releaseLastCopies(keeps[i]); err != nil {
 			return err
 		}
 		if _, err := t.exec(`DELETE FROM keeps WHERE id = $1`, id); err != nil {
@@ -155,7 +155,7 @@ func (k *activeKeep) announce(t *tx) error {
 func (k Keeps) Covered(ctx context.Context, user int32) (c athome.Covered, err error) {
 	k.db.Works().CatchUp(ctx)
 	err = k.db.read(ctx, "read what a user keeps", func(t *tx) error {
-		keeps, err := keepReader{t}.ofUser(user)
+		keeps, err := t.keepsOfUser(user)
 		if err == nil {
 			c = keeps.covered
 		}
@@ -180,16 +180,16 @@ func (k Keeps) SetLimit(ctx context.Context, bytes int64) error {
 	})
 }
 
-// find returns the user's keep of a target, or else a new one without an id.
-func (r keepReader) find(user int32, target athome.Target) (*activeKeep, error) {
-	own, err := r.ofUser(user)
+// findKeep returns the user's keep of a target, or else a new one without an id.
+func (t *tx) findKeep(user int32, target athome.Target) (*activeKeep, error) {
+	own, err := t.keepsOfUser(user)
 	if err != nil {
 		return nil, err
 	}
 	if i := slices.IndexFunc(own.keeps, func(k *activeKeep) bool { return k.Target == target }); i >= 0 {
 		return own.keeps[i], nil
 	}
-	found, err := r.activate(user, []keepRow{{target: target}})
+	found, err := t.activate(user, []keepRow{{target: target}})
 	switch {
 	case err != nil:
 		return nil, err

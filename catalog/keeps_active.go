@@ -46,29 +46,26 @@ type userKeeps struct {
 	covered athome.Covered
 }
 
-// keepReader finds active keeps and their files inside a transaction.
-type keepReader struct{ t *tx }
-
-// of returns the active keeps of a user or of everybody, the oldest first.
-func (r keepReader) of(user int32, everybody bool) ([]*activeKeep, error) {
+// activeKeeps returns the active keeps of a user or of everybody, the oldest first.
+func (t *tx) activeKeeps(user int32, everybody bool) ([]*activeKeep, error) {
 	if everybody {
-		return r.everybodys()
+		return t.everybodysKeeps()
 	}
-	own, err := r.ofUser(user)
+	own, err := t.keepsOfUser(user)
 	if err != nil {
 		return nil, err
 	}
 	return own.keeps, nil
 }
 
-// everybodys returns the active keeps of all users, the oldest first.
-func (r keepReader) everybodys() (all []*activeKeep, err error) {
+// everybodysKeeps returns the active keeps of all users, the oldest first.
+func (t *tx) everybodysKeeps() (all []*activeKeep, err error) {
 	type keeper struct {
 		id      int32
 		account int64
 		joined  bool
 	}
-	users, err := list(r.t, func(s scanner) (k keeper, err error) {
+	users, err := list(t, func(s scanner) (k keeper, err error) {
 		err = s.Scan(&k.id, &k.account, &k.joined)
 		return k, err
 	}, `SELECT id, telegram_id, EXISTS (SELECT 1 FROM join_requests j WHERE j.telegram_id = u.telegram_id AND j.state = 'allowed')
@@ -77,24 +74,23 @@ func (r keepReader) everybodys() (all []*activeKeep, err error) {
 		return nil, err
 	}
 	for _, u := range users {
-		if allowed := r.t.db.allowed; len(allowed) > 0 && !u.joined && !slices.Contains(allowed, u.account) {
+		if allowed := t.db.allowed; len(allowed) > 0 && !u.joined && !slices.Contains(allowed, u.account) {
 			continue
 		}
-		own, err := r.ofUser(u.id)
+		own, err := t.keepsOfUser(u.id)
 		if err != nil {
 			return nil, err
 		}
 		all = append(all, own.keeps...)
-		r.t.resetTimeout()
+		t.resetTimeout()
 	}
 	slices.SortFunc(all, func(a, b *activeKeep) int { return cmp.Compare(a.position, b.position) })
 	return all, nil
 }
 
-// ofUser returns the keeps of an allowed user. It reads them again only after an event about a file or a folder,
+// keepsOfUser returns the keeps of an allowed user. It reads them again only after an event about a file or a folder,
 // or after files were grouped.
-func (r keepReader) ofUser(user int32) (*userKeeps, error) {
-	t := r.t
+func (t *tx) keepsOfUser(user int32) (*userKeeps, error) {
 	if has, err := t.exists(`SELECT 1 FROM keeps WHERE user_id = $1 LIMIT 1`, user); err != nil || !has {
 		return &userKeeps{}, err
 	}
@@ -120,7 +116,7 @@ func (r keepReader) ofUser(user int32) (*userKeeps, error) {
 	if err != nil {
 		return nil, err
 	}
-	keeps, err := r.activate(user, rows)
+	keeps, err := t.activate(user, rows)
 	if err != nil {
 		return nil, err
 	}
@@ -148,12 +144,12 @@ func coveredBy(keeps []*activeKeep) athome.Covered {
 }
 
 // activate returns those of a user's keeps whose targets the user sees.
-func (r keepReader) activate(user int32, rows []keepRow) (keeps []*activeKeep, err error) {
-	v, err := personView(r.t, user)
+func (t *tx) activate(user int32, rows []keepRow) (keeps []*activeKeep, err error) {
+	v, err := t.personView(user)
 	if err != nil {
 		return nil, err
 	}
-	series, err := readKeptSeries(r.t, v, rows)
+	series, err := readKeptSeries(t, v, rows)
 	if err != nil {
 		return nil, err
 	}
@@ -161,8 +157,8 @@ func (r keepReader) activate(user int32, rows []keepRow) (keeps []*activeKeep, e
 	for _, row := range rows {
 		ids = append(ids, row.target.File)
 	}
-	files, err := list(r.t, scanBareFile, selectBareFile+`WHERE f.deleted_at IS NULL
-		AND `+r.t.db.dialect.inList("f.id", "$1")+` ORDER BY f.id`, jsonList(ids...))
+	files, err := list(t, scanBareFile, selectBareFile+`WHERE f.deleted_at IS NULL
+		AND `+t.db.dialect.inList("f.id", "$1")+` ORDER BY f.id`, jsonList(ids...))
 	if err != nil {
 		return nil, err
 	}
@@ -175,13 +171,13 @@ func (r keepReader) activate(user int32, rows []keepRow) (keeps []*activeKeep, e
 				k.Name, k.ids, k.places = files[i].Label(), []int32{files[i].ID}, []teleplay.File{files[i].File}
 			}
 		case athome.Folder:
-			err = r.addFolders(v, k)
+			err = t.addKeptFolders(v, k)
 		default:
 			series.addEpisodes(row, k)
 		}
 		if err == nil && len(k.ids) > 0 {
 			var subtitles []int32
-			subtitles, err = companionFinder(r).subtitlesOf(k.ids)
+			subtitles, err = t.subtitlesOf(k.ids)
 			k.ids = append(subtitles, k.ids...)
 		}
 		if err != nil {
@@ -190,31 +186,31 @@ func (r keepReader) activate(user int32, rows []keepRow) (keeps []*activeKeep, e
 		if len(k.places) > 0 {
 			keeps = append(keeps, k)
 		}
-		r.t.resetTimeout()
+		t.resetTimeout()
 	}
 	return keeps, nil
 }
 
-// addFolders completes the keep of a folder if the user sees the folder.
-func (r keepReader) addFolders(v *view, k *activeKeep) error {
+// addKeptFolders completes the keep of a folder if the user sees the folder.
+func (t *tx) addKeptFolders(v *view, k *activeKeep) error {
 	id, owner := k.Target.Folder, v.user
 	if p, shared := v.shared(id); shared {
 		owner = p.owner
 	}
-	tree, err := r.t.tree(owner)
+	tree, err := t.tree(owner)
 	if err != nil || tree.folders[id] == nil {
 		return err
 	}
 	k.folders, k.inFolders, k.places = v.part(owner, tree.subtree(id)...), tree.folders[id].total, []teleplay.File{{User: owner, Folder: id}}
-	return r.t.row(`SELECT name FROM folders WHERE id = $1`, id).Scan(&k.Name)
+	return t.row(`SELECT name FROM folders WHERE id = $1`, id).Scan(&k.Name)
 }
 
 // withFiles returns a keep with its user and its files.
-func (r keepReader) withFiles(k *activeKeep) (whole athome.Keep, err error) {
+func (t *tx) withFiles(k *activeKeep) (whole athome.Keep, err error) {
 	if cached := k.whole.Load(); cached != nil {
 		return *cached, nil
 	}
-	t, whole := r.t, k.Keep
+	whole = k.Keep
 	defer t.resetTimeout()
 	if whole.User, err = scanUser(t.row(selectUser+`WHERE id = $1`, k.User.ID)); err != nil {
 		return whole, err

@@ -23,7 +23,7 @@ func (k Keeps) Gone(ctx context.Context) (kept, others []teleplay.File, err erro
 		if err != nil {
 			return err
 		}
-		kept, err = keepReader{t}.goneFiles(0)
+		kept, err = t.goneFiles(0)
 		isKept := setOfFiles(kept)
 		others = nil
 		for _, f := range files {
@@ -37,14 +37,14 @@ func (k Keeps) Gone(ctx context.Context) (kept, others []teleplay.File, err erro
 }
 
 // goneFiles returns the missing files of all active keeps except one; 0 = none is left out.
-func (r keepReader) goneFiles(except int32) (files []teleplay.File, err error) {
-	keeps, err := r.everybodys()
+func (t *tx) goneFiles(except int32) (files []teleplay.File, err error) {
+	keeps, err := t.everybodysKeeps()
 	if err != nil {
 		return nil, err
 	}
 	seen := map[int32]bool{}
 	for _, k := range slices.DeleteFunc(keeps, func(k *activeKeep) bool { return k.ID == except }) {
-		whole, err := r.withFiles(k)
+		whole, err := t.withFiles(k)
 		if err != nil {
 			return nil, err
 		}
@@ -58,31 +58,31 @@ func (r keepReader) goneFiles(except int32) (files []teleplay.File, err error) {
 }
 
 // releaseLastCopies is for a keep that a person ends. It releases its missing files, unless another keep covers them.
-func (r keepReader) releaseLastCopies(k *activeKeep) error {
-	whole, err := r.withFiles(k)
+func (t *tx) releaseLastCopies(k *activeKeep) error {
+	whole, err := t.withFiles(k)
 	if err != nil || len(whole.Gone) == 0 {
 		return err
 	}
-	elsewhere, err := r.goneFiles(k.ID)
+	elsewhere, err := t.goneFiles(k.ID)
 	if err != nil {
 		return err
 	}
 	covered := setOfFiles(elsewhere)
-	return r.setReleased(slices.DeleteFunc(slices.Clone(whole.Gone), func(f teleplay.File) bool { return covered[f.ID] }), true)
+	return t.setReleased(slices.DeleteFunc(slices.Clone(whole.Gone), func(f teleplay.File) bool { return covered[f.ID] }), true)
 }
 
-func (r keepReader) setReleased(files []teleplay.File, released bool) error {
+func (t *tx) setReleased(files []teleplay.File, released bool) error {
 	for batch := range slices.Chunk(files, filesPerQuery) {
 		ids := make([]int32, len(batch))
 		for i, f := range batch {
 			ids[i] = f.ID
 		}
 		update := `UPDATE files SET released_missing_at = CASE WHEN $2 THEN missing_at END
-			WHERE ` + r.t.db.dialect.inList("id", "$1")
-		if _, err := r.t.exec(update, jsonList(ids...), released); err != nil {
+			WHERE ` + t.db.dialect.inList("id", "$1")
+		if _, err := t.exec(update, jsonList(ids...), released); err != nil {
 			return err
 		}
-		r.t.resetTimeout()
+		t.resetTimeout()
 	}
 	return nil
 }

@@ -35,7 +35,7 @@ func readKeptSeries(t *tx, v *view, rows []keepRow) (k keptSeries, err error) {
 		case row.target.File != 0 || row.target.Folder != 0:
 			continue
 		case row.id == 0:
-			work, err = seriesWorkOf(t, v, row.target.Series)
+			work, err = t.seriesWorkOf(v, row.target.Series)
 		default:
 			const recorded = `WHERE f.deleted_at IS NULL AND f.id IN (SELECT file_id FROM keep_episodes WHERE keep_id = $1)`
 			if k.recorded[row.id], err = seen(recorded, row.id); err == nil {
@@ -154,7 +154,7 @@ func (k *activeKeep) hasNews() bool { return k.renamed || len(k.unrecorded) > 0 
 func (k Keeps) RecordEpisodes(ctx context.Context) error {
 	var users []int32
 	record := func(t *tx) error {
-		keeps, err := keepReader{t}.everybodys()
+		keeps, err := t.everybodysKeeps()
 		users = nil
 		for _, keep := range keeps {
 			if err == nil && keep.hasNews() {

@@ -33,7 +33,7 @@ func scanBareFile(s scanner) (f bareFile, err error) {
 const filesPerQuery = 5000
 
 // eachBareFile calls visit for each file whose column has one of the values. The column must have an index.
-func eachBareFile(t *tx, column string, values []int32, visit func(bareFile)) error {
+func (t *tx) eachBareFile(column string, values []int32, visit func(bareFile)) error {
 	for batch := range slices.Chunk(values, filesPerQuery) {
 		files, err := list(t, scanBareFile, selectBareFile+`WHERE `+t.db.dialect.inList(column, "$1"), jsonList(batch...))
 		if err != nil {
@@ -48,8 +48,8 @@ func eachBareFile(t *tx, column string, values []int32, visit func(bareFile)) er
 
 // matchingPosts returns the ids of the files that a user sees and that match a filter, in ascending order.
 // Its time depends on the number of posts in the filter, and not on the size of the library.
-func matchingPosts(t *tx, v *view, filter *teleplay.PostFilter) (ids []int32, err error) {
-	err = eachBareFile(t, "f.channel_message_id", filter.Posts, func(f bareFile) {
+func (t *tx) matchingPosts(v *view, filter *teleplay.PostFilter) (ids []int32, err error) {
+	err = t.eachBareFile("f.channel_message_id", filter.Posts, func(f bareFile) {
 		if (v.child != nil || v.sees(f.File)) && filter.Matches(f.File) {
 			ids = append(ids, f.ID)
 		}
@@ -73,7 +73,7 @@ func (k Keeps) CountEpisodes(ctx context.Context, series []teleplay.Series, filt
 	}
 	orders := map[int32]int64{}
 	err := k.db.read(ctx, "count episodes", func(t *tx) error {
-		return eachBareFile(t, column, ids, func(f bareFile) {
+		return t.eachBareFile(column, ids, func(f bareFile) {
 			if filter.Matches(f.File) {
 				orders[f.ID] = f.order
 			}

@@ -20,7 +20,7 @@ func (t *tx) leaveShares(user int32, folders []int32, when time.Time) (n int, er
 	if len(folders) == 0 {
 		return 0, nil
 	}
-	v, err := personView(t, user)
+	v, err := t.personView(user)
 	if err != nil {
 		return 0, err
 	}

@@ -102,7 +102,7 @@ func (l Lookups) SetConsent(ctx context.Context, user int32, c lookup.Consent) e
 			}
 			rows = append(rows, []any{user, folder})
 		}
-		if err := insertRows(t, `INSERT INTO lookup_folders (user_id, folder_id) VALUES `, rows, ""); err != nil {
+		if err := t.insertRows(`INSERT INTO lookup_folders (user_id, folder_id) VALUES `, rows, ""); err != nil {
 			return err
 		}
 		if c.Releases {
@@ -162,7 +162,7 @@ func (l Lookups) SetMatch(ctx context.Context, user, work int32, m lookup.Match)
 }
 
 // keepMatch passes a chosen match on to the work into which its work is merged, unless that has one.
-func keepMatch(t *tx, from, to int32) error {
+func (t *tx) keepMatch(from, to int32) error {
 	_, err := t.exec(`UPDATE works AS w SET chosen_match = o.chosen_match FROM works o
 		WHERE o.id = $1 AND w.id = $2 AND w.kind = o.kind AND w.chosen_match = $3`, from, to, string(lookup.Automatic))
 	return err

@@ -46,7 +46,7 @@ func (t *tx) setFavorite(user int32, files []teleplay.File, favorite bool) error
 	if _, err := t.exec(statement, user, jsonList(ids...)); err != nil {
 		return err
 	}
-	return addOwnEvents(t, user, "file", "changed", ids...)
+	return t.addOwnEvents(user, "file", "changed", ids...)
 }
 
 // setWatched marks files as watched to the end. They count as watched in their order, a millisecond
@@ -72,5 +72,5 @@ func (t *tx) setWatched(user int32, files []teleplay.File) error {
 			return err
 		}
 	}
-	return addOwnEvents(t, user, "progress", "changed", ids...)
+	return t.addOwnEvents(user, "progress", "changed", ids...)
 }

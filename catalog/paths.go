@@ -31,7 +31,7 @@ func (p Paths) Find(ctx context.Context, user int32, path []string) (paths.Entry
 		return paths.Entry{}, paths.ErrNotFound
 	}
 	return p.db.recent.paths.read(ctx, p.db, "find a path", key, func(t *tx) (paths.Entry, error) {
-		e, _, err := followPath(t, user, path)
+		e, _, err := t.followPath(user, path)
 		return e, err
 	})
 }
@@ -39,7 +39,7 @@ func (p Paths) Find(ctx context.Context, user int32, path []string) (paths.Entry
 // List returns the entry at a path and, if it is a folder, all entries in it.
 func (p Paths) List(ctx context.Context, user int32, path []string) (entries []paths.Entry, err error) {
 	err = p.db.read(ctx, "list a path", func(t *tx) error {
-		e, in, err := followPath(t, user, path)
+		e, in, err := t.followPath(user, path)
 		entries = []paths.Entry{e}
 		if err != nil || e.Folder == nil {
 			return err
@@ -58,7 +58,7 @@ func (p Paths) List(ctx context.Context, user int32, path []string) (entries []p
 }
 
 // followPath returns the entry at a path, and a reader for the last folder of the path.
-func followPath(t *tx, user int32, path []string) (e paths.Entry, in folderReader, err error) {
+func (t *tx) followPath(user int32, path []string) (e paths.Entry, in folderReader, err error) {
 	v, err := t.view(user)
 	if err != nil {
 		return e, in, err

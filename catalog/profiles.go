@@ -30,7 +30,7 @@ type Profiles struct{ db *DB }
 func (d *DB) Profiles() Profiles { return Profiles{d} }
 
 // readProfiles returns the profiles p that meet a condition, the oldest first.
-func readProfiles(t *tx, condition string, args ...any) (all []teleplay.Profile, err error) {
+func (t *tx) readProfiles(condition string, args ...any) (all []teleplay.Profile, err error) {
 	_, err = list(t, func(s scanner) (folder int32, err error) {
 		var p teleplay.Profile
 		err = s.Scan(&p.ID, &p.User, &p.Name, &p.MaxAge, (*nullID)(&folder))
@@ -47,8 +47,8 @@ func readProfiles(t *tx, condition string, args ...any) (all []teleplay.Profile,
 	return all, err
 }
 
-func readProfile(t *tx, user, id int32) (teleplay.Profile, error) {
-	found, err := readProfiles(t, `p.user_id = $1 AND p.id = $2`, user, id)
+func (t *tx) readProfile(user, id int32) (teleplay.Profile, error) {
+	found, err := t.readProfiles(`p.user_id = $1 AND p.id = $2`, user, id)
 	if err != nil || len(found) == 0 {
 		return teleplay.Profile{}, cmp.Or[error](err, errNoProfile)
 	}
@@ -58,7 +58,7 @@ func readProfile(t *tx, user, id int32) (teleplay.Profile, error) {
 // List returns the profiles of a person, the oldest first.
 func (ps Profiles) List(ctx context.Context, user int32) (all []teleplay.Profile, err error) {
 	err = ps.db.read(ctx, "list profiles", func(t *tx) error {
-		all, err = readProfiles(t, `p.user_id = $1`, user)
+		all, err = t.readProfiles(`p.user_id = $1`, user)
 		return err
 	})
 	return all, err
@@ -67,7 +67,7 @@ func (ps Profiles) List(ctx context.Context, user int32) (all []teleplay.Profile
 // Get returns a profile of a person.
 func (ps Profiles) Get(ctx context.Context, user, id int32) (p teleplay.Profile, err error) {
 	err = ps.db.read(ctx, "read profile", func(t *tx) error {
-		p, err = readProfile(t, user, id)
+		p, err = t.readProfile(user, id)
 		return err
 	})
 	return p, err
@@ -101,7 +101,7 @@ func (ps Profiles) Add(ctx context.Context, p teleplay.Profile) (added teleplay.
 // Change changes a profile of a person.
 func (ps Profiles) Change(ctx context.Context, user, id int32, c teleplay.ProfileChange) (changed teleplay.Profile, err error) {
 	err = ps.db.write(ctx, "change profile", func(t *tx) error {
-		old, err := readProfile(t, user, id)
+		old, err := t.readProfile(user, id)
 		if err != nil {
 			return err
 		}
@@ -121,7 +121,7 @@ func (ps Profiles) Change(ctx context.Context, user, id int32, c teleplay.Profil
 		if err := updateSessions(t, changed); err != nil {
 			return err
 		}
-		return addOwnEvents(t, id, "folder", "changed", 0) // see view.hideEvents
+		return t.addOwnEvents(id, "folder", "changed", 0) // see view.hideEvents
 	})
 	return changed, err
 }
@@ -165,7 +165,7 @@ func storeProfile(t *tx, p teleplay.Profile, had []int32) (_ teleplay.Profile, e
 	for _, id := range p.Folders {
 		rows = append(rows, []any{id, p.ID})
 	}
-	if err := insertRows(t, `INSERT INTO profile_folders (folder_id, profile_id) VALUES `, rows, ""); err != nil {
+	if err := t.insertRows(`INSERT INTO profile_folders (folder_id, profile_id) VALUES `, rows, ""); err != nil {
 		return p, err
 	}
 	return p, t.noteUrgent() // a restore must not undo a limit
@@ -174,7 +174,7 @@ func storeProfile(t *tx, p teleplay.Profile, had []int32) (_ teleplay.Profile, e
 // Delete deletes a profile of a person with its progress, favourites, languages and app passwords.
 func (ps Profiles) Delete(ctx context.Context, user, id int32) error {
 	return ps.db.write(ctx, "delete profile", func(t *tx) error {
-		p, err := readProfile(t, user, id)
+		p, err := t.readProfile(user, id)
 		if err != nil {
 			return err
 		}

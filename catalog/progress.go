@@ -105,7 +105,7 @@ func (d *DB) SaveProgress(ctx context.Context, user, file int32, u teleplay.Prog
 		p = applyUpdate(p, u, f.Duration)
 		p.Updated, p.Start = t.now, startPosition(f.Kind, f.Duration, p)
 		if grown || f.Duration == 0 && u.Duration > 0 {
-			if err := storeReportedLength(t, user, f, u.Duration); err != nil {
+			if err := t.storeReportedLength(user, f, u.Duration); err != nil {
 				return err
 			}
 		}
@@ -113,13 +113,13 @@ func (d *DB) SaveProgress(ctx context.Context, user, file int32, u teleplay.Prog
 			p.ID, user, file, p.Position, p.Duration, p.Completed, dbTime(at), dbTime(p.Updated)); err != nil {
 			return err
 		}
-		return addOwnEvents(t, user, "progress", "changed", file)
+		return t.addOwnEvents(user, "progress", "changed", file)
 	})
 	return p, err
 }
 
 // storeReportedLength stores the length of a file if the user is its owner, or an adult's profile of the owner.
-func storeReportedLength(t *tx, user int32, f teleplay.File, length float64) error {
+func (t *tx) storeReportedLength(user int32, f teleplay.File, length float64) error {
 	if v, err := t.view(user); err != nil || !v.owns(f.User) {
 		return err
 	}
@@ -161,5 +161,5 @@ func (t *tx) forgetProgress(user int32, files []teleplay.File) error {
 	if _, err := t.exec(`DELETE FROM watch_progress WHERE user_id = $1 AND `+t.db.dialect.inList("file_id", "$2"), user, jsonList(ids...)); err != nil {
 		return err
 	}
-	return addOwnEvents(t, user, "progress", "removed", ids...)
+	return t.addOwnEvents(user, "progress", "removed", ids...)
 }

@@ -101,10 +101,10 @@ func (t *tx) deleteFiles(user int32, ids []int32) error {
 	if err != nil {
 		return err
 	}
-	if err := (filePosts{t}).deleteRows(user, ids); err != nil {
+	if err := t.deleteFileRows(user, ids); err != nil {
 		return err
 	}
-	return filePosts{t}.deleteUnused(posts)
+	return t.deleteUnusedPosts(posts)
 }
 
 // PurgeFile deletes a file for good, whether it is in the trash or not. It also schedules the

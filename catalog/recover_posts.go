@@ -55,7 +55,7 @@ func (d *DB) AddRecovered(ctx context.Context, files []teleplay.Recovered, admin
 			}
 			post := f.Message
 			if isNew[i] = action == "added"; isNew[i] {
-				if f, err = (joiner{t}).add(f, r.Upload); err != nil {
+				if f, err = t.addPiece(f, r.Upload); err != nil {
 					return err
 				}
 			}
@@ -102,7 +102,7 @@ func (t *tx) addRecovered(r teleplay.Recovered, admin int64) (f teleplay.File, a
 		err = t.restoreFiles(f.User, []int32{f.ID})
 	}
 	if err == nil && len(f.Segments) > 0 {
-		err = filePosts{t}.set(f.User, f.ID, f.Segments)
+		err = t.setPosts(f.User, f.ID, f.Segments)
 	} else if err == nil {
 		_, err = t.replaceCopy(f, r.Document, f.ID)
 	}

@@ -221,7 +221,7 @@ func (n *searchIndex) entriesOf(ids []int32) map[int32]uint {
 // subtitleEntries returns the entries of the user's subtitle files that belong to a video. The parameter
 // rev is the number of the newest event that the transaction sees.
 func (n *searchIndex) subtitleEntries(t *tx, user int32, rev int64) (*bitset.BitSet, error) {
-	grouped, err := regrouper{t}.revision(user)
+	grouped, err := t.worksRevision(user)
 	if err != nil || n.subtitles != nil && n.subtitlesRev == grouped {
 		return n.subtitles, err
 	}

@@ -24,7 +24,7 @@ const selectJoined = `CASE WHEN f.segmented AND f.user_id = $1
 // files if the name is not that of a piece.
 func (s SegmentSets) Of(ctx context.Context, user, id int32) (set pieces.Set, err error) {
 	err = s.db.read(ctx, "find the pieces of a split file", func(t *tx) error {
-		set, err = joiner{t}.setOf(user, id)
+		set, err = t.setOf(user, id)
 		return err
 	})
 	return set, err
@@ -34,14 +34,14 @@ func (s SegmentSets) Of(ctx context.Context, user, id int32) (set pieces.Set, er
 // complete. It fails with ErrConflict if the set cannot be joined, or no longer has the number of pieces that the user has seen.
 func (s SegmentSets) Join(ctx context.Context, user, id int32, seen int) (f teleplay.File, err error) {
 	err = s.db.write(ctx, "join the pieces of a split file", func(t *tx) error {
-		set, err := joiner{t}.setToJoin(user, id)
+		set, err := t.setToJoin(user, id)
 		if err != nil {
 			return err
 		}
 		if !set.State.CanJoin() || len(set.Files) != seen {
 			return teleplay.Fail(teleplay.ErrConflict, "", "The pieces of this file have changed. Open the file again.")
 		}
-		if f, err = (joiner{t}).join(set); err != nil {
+		if f, err = t.joinSet(set); err != nil {
 			return err
 		}
 		if err := t.announce(f.User, "file", "added", f.ID); err != nil {
@@ -64,7 +64,7 @@ func (s SegmentSets) Separate(ctx context.Context, user, id int32) (files []tele
 		if !f.Joined {
 			return teleplay.Fail(teleplay.ErrConflict, "not_joined", "This file was not joined from pieces, so it cannot be separated.")
 		}
-		files, err = joiner{t}.separate(f)
+		files, err = t.separateFile(f)
 		return err
 	})
 	return files, err
@@ -86,7 +86,7 @@ func (s SegmentSets) IsMetadata(ctx context.Context, user int32, name string, si
 		files, err := list(t, scanFile, selectSetFiles+`AND (f.user_id = $2 OR f.folder_id = $4) AND f.created_at > $3`,
 			name, user, dbTime(t.now.Add(-metadataDelay)), to.folder)
 		for _, f := range files {
-			former, e := joiner{t}.piecesOf(f)
+			former, e := t.piecesOf(f)
 			hasMetadata := func(p teleplay.File) bool {
 				n, _ := pieces.Parse(p.Name)
 				return n.HasMetadata()

@@ -13,9 +13,6 @@ import (
 	"github.com/teleplay/teleplay/internal/media/filetype"
 )
 
-// joiner does the work of SegmentSets inside a transaction.
-type joiner struct{ t *tx }
-
 // formerPiece has what a piece needs, besides its segment, to become a file again.
 type formerPiece struct {
 	Name   string    `json:"name"`
@@ -28,66 +25,66 @@ type formerPiece struct {
 // selectSetFiles selects the waiting pieces and the joined files with the whole name $1.
 var selectSetFiles = selectFileAsOwner + `WHERE f.id IN (SELECT file_id FROM segment_sets WHERE whole = $1) AND f.deleted_at IS NULL `
 
-// add is called for each new file. If the file was sent to the bot and is the last missing piece of a set, add joins
+// addPiece is called for each new file. If the file was sent to the bot and is the last missing piece of a set, add joins
 // the set and returns the joined file; otherwise it returns f. The caller announces the result.
-func (j joiner) add(f teleplay.File, u teleplay.Upload) (teleplay.File, error) {
+func (t *tx) addPiece(f teleplay.File, u teleplay.Upload) (teleplay.File, error) {
 	name, isPiece := pieces.Parse(f.Name)
 	if !isPiece || u.Source == 0 || u.Again || f.Segments != nil {
 		return f, nil
 	}
-	if err := j.wait(name.Whole, f); err != nil {
+	if err := t.awaitPieces(name.Whole, f); err != nil {
 		return f, err
 	}
-	found, err := list(j.t, scanFile, selectSetFiles+`AND f.user_id = $2 AND coalesce(f.folder_id, 0) = $3 AND f.source_chat = $4
+	found, err := list(t, scanFile, selectSetFiles+`AND f.user_id = $2 AND coalesce(f.folder_id, 0) = $3 AND f.source_chat = $4
 		AND f.missing_at IS NULL ORDER BY f.source_message DESC`, name.Whole, f.User, f.Folder, u.Chat)
 	if err != nil {
 		return f, err
 	}
 	set := pieces.SetOf(name, slices.DeleteFunc(slices.Clone(found), func(f teleplay.File) bool { return f.Joined }))
 	if i := slices.IndexFunc(found, func(f teleplay.File) bool { return f.Joined }); i >= 0 && len(set.Files) == 1 {
-		set, err = j.extend(found[i], name, set)
+		set, err = t.extendSet(found[i], name, set)
 	}
 	if err != nil || set.State != pieces.Complete {
 		return f, err
 	}
-	return j.join(set)
+	return t.joinSet(set)
 }
 
-// wait records that pieces are to be joined when their set is complete.
-func (j joiner) wait(whole string, files ...teleplay.File) error {
+// awaitPieces records that pieces are to be joined when their set is complete.
+func (t *tx) awaitPieces(whole string, files ...teleplay.File) error {
 	for _, f := range files {
-		if _, err := j.t.exec(`INSERT INTO segment_sets (file_id, whole) VALUES ($1, $2)`, f.ID, whole); err != nil {
+		if _, err := t.exec(`INSERT INTO segment_sets (file_id, whole) VALUES ($1, $2)`, f.ID, whole); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// extend separates a joined file if the one piece in set shows that it is not whole, and returns the set with all pieces.
+// extendSet separates a joined file if the one piece in set shows that it is not whole, and returns the set with all pieces.
 // A piece of another file with the same name does not fit: its number is taken, or it follows a short piece.
-func (j joiner) extend(joined teleplay.File, name pieces.Name, set pieces.Set) (pieces.Set, error) {
-	former, err := j.piecesOf(joined)
+func (t *tx) extendSet(joined teleplay.File, name pieces.Name, set pieces.Set) (pieces.Set, error) {
+	former, err := t.piecesOf(joined)
 	all := pieces.SetOf(name, append(former, set.Files...))
 	if err != nil || len(all.Files) <= len(former) || !all.State.CanJoin() && all.State != pieces.Incomplete {
 		return set, err
 	}
-	if former, err = j.separate(joined); err != nil {
+	if former, err = t.separateFile(joined); err != nil {
 		return set, err
 	}
-	return pieces.SetOf(name, append(former, set.Files...)), j.wait(name.Whole, former...)
+	return pieces.SetOf(name, append(former, set.Files...)), t.awaitPieces(name.Whole, former...)
 }
 
 // setOf returns what SegmentSets.Of describes. A piece whose sender is not known belongs to any sender.
-func (j joiner) setOf(user, id int32) (pieces.Set, error) {
-	f, err := j.t.ownFile(user, id)
+func (t *tx) setOf(user, id int32) (pieces.Set, error) {
+	f, err := t.ownFile(user, id)
 	name, isPiece := pieces.Parse(f.Name)
 	if err != nil || !isPiece {
 		return pieces.Set{}, err
 	}
-	if err := j.t.raiseTimeout(); err != nil {
+	if err := t.raiseTimeout(); err != nil {
 		return pieces.Set{}, err
 	}
-	files, err := list(j.t, scanFile, selectFile+`WHERE f.user_id = $1 AND coalesce(f.folder_id, 0) = $2 AND f.deleted_at IS NULL
+	files, err := list(t, scanFile, selectFile+`WHERE f.user_id = $1 AND coalesce(f.folder_id, 0) = $2 AND f.deleted_at IS NULL
 		AND substr(f.file_name, 1, $3) = $4 AND NOT f.segmented AND f.missing_at IS NULL
 		AND coalesce(f.source_chat = (SELECT source_chat FROM files WHERE id = $5), true)`, user, f.Folder, utf8.RuneCountInString(name.Whole), name.Whole, id)
 	return pieces.SetOf(name, files), err
@@ -95,21 +92,21 @@ func (j joiner) setOf(user, id int32) (pieces.Set, error) {
 
 // setToJoin does what setOf does. The set may also be in another person's folder that receives the user's files from the
 // bot, if the user has sent all its pieces.
-func (j joiner) setToJoin(user, id int32) (pieces.Set, error) {
-	set, refusal := j.setOf(user, id)
+func (t *tx) setToJoin(user, id int32) (pieces.Set, error) {
+	set, refusal := t.setOf(user, id)
 	if !errors.Is(refusal, teleplay.ErrOwnerOnly) {
 		return set, refusal
 	}
-	to, err := botTargetOf(j.t, user)
+	to, err := botTargetOf(t, user)
 	if err != nil {
 		return set, err
 	}
-	if set, err = j.setOf(to.owner, id); errors.Is(err, teleplay.ErrNotFound) || err == nil && len(set.Files) == 0 {
+	if set, err = t.setOf(to.owner, id); errors.Is(err, teleplay.ErrNotFound) || err == nil && len(set.Files) == 0 {
 		return set, refusal
 	}
 	for i := 0; err == nil && i < len(set.Files); i++ {
 		var sent bool
-		sent, err = j.t.exists(`SELECT 1 FROM files f JOIN users u ON u.telegram_id = f.source_chat
+		sent, err = t.exists(`SELECT 1 FROM files f JOIN users u ON u.telegram_id = f.source_chat
 			WHERE f.id = $1 AND f.folder_id = $2 AND u.id = $3`, set.Files[i].ID, to.folder, user)
 		if err == nil && !sent {
 			err = refusal
@@ -118,16 +115,16 @@ func (j joiner) setToJoin(user, id int32) (pieces.Set, error) {
 	return set, err
 }
 
-// join replaces the pieces by one file, which the caller announces. The file counts as sent with the newest piece.
-func (j joiner) join(set pieces.Set) (f teleplay.File, err error) {
+// joinSet replaces the pieces by one file, which the caller announces. The file counts as sent with the newest piece.
+func (t *tx) joinSet(set pieces.Set) (f teleplay.File, err error) {
 	first := set.Files[0]
 	kind, _ := teleplay.KindByName(set.Whole)
-	f = teleplay.File{User: first.User, Folder: first.Folder, Date: first.Date, Updated: j.t.now,
+	f = teleplay.File{User: first.User, Folder: first.Folder, Date: first.Date, Updated: t.now,
 		Name: set.Whole, Kind: cmp.Or(kind, teleplay.Document), MIME: filetype.MediaType(set.Whole)}
 	var newest teleplay.Upload
 	var former []formerPiece
 	for _, p := range set.Files {
-		u, err := j.origin(p.ID)
+		u, err := t.originOf(p.ID)
 		if err != nil {
 			return f, err
 		}
@@ -139,43 +136,43 @@ func (j joiner) join(set pieces.Set) (f teleplay.File, err error) {
 		}
 		f.Segments, former = append(f.Segments, p.Posts()...), append(former, formerPiece{p.Name, p.MIME, u.Source, u.DC, p.Date})
 	}
-	age, err := j.remove(set.Files...)
+	age, err := t.removeFiles(set.Files...)
 	if err != nil {
 		return f, err
 	}
-	if f, err = j.insert(f.WithSegments(f.Segments), newest, age); err != nil {
+	if f, err = t.insertInPlace(f.WithSegments(f.Segments), newest, age); err != nil {
 		return f, err
 	}
 	const insert = `INSERT INTO segment_sets (file_id, whole, pieces) VALUES ($1, $2, $3)`
-	if _, err := j.t.exec(insert, f.ID, set.Whole, asJSON[[]formerPiece]{&former}); err != nil {
+	if _, err := t.exec(insert, f.ID, set.Whole, asJSON[[]formerPiece]{&former}); err != nil {
 		return f, err
 	}
 	if name, _ := pieces.Parse(first.Name); name.HasMetadata() {
-		err = j.trashMetadata(f, newest.Chat)
+		err = t.trashMetadata(f, newest.Chat)
 	}
 	return f, err
 }
 
 // trashMetadata moves the metadata file to the trash that came before the pieces of f. It has the name of the film, but
 // does not play.
-func (j joiner) trashMetadata(f teleplay.File, sender int64) error {
-	ids, err := list(j.t, scanID, `SELECT id FROM files WHERE user_id = $1 AND coalesce(folder_id, 0) = $2 AND name_sort = $3 AND deleted_at IS NULL
+func (t *tx) trashMetadata(f teleplay.File, sender int64) error {
+	ids, err := list(t, scanID, `SELECT id FROM files WHERE user_id = $1 AND coalesce(folder_id, 0) = $2 AND name_sort = $3 AND deleted_at IS NULL
 		AND file_name = $4 AND file_size <= $5 AND NOT segmented AND source_chat = $6 ORDER BY created_at DESC LIMIT 1`,
 		f.User, f.Folder, keysOf(f.Name, f.Kind).sort, f.Name, pieces.MaxMetadata, sender)
 	if err != nil || len(ids) == 0 {
 		return err
 	}
-	if _, err := j.t.exec(`UPDATE bot_inbox SET owed = NULL WHERE owed = $1`, asJSON[storedReply]{&storedReply{File: ids[0]}}); err != nil {
+	if _, err := t.exec(`UPDATE bot_inbox SET owed = NULL WHERE owed = $1`, asJSON[storedReply]{&storedReply{File: ids[0]}}); err != nil {
 		return err
 	}
-	if err := j.t.updateRows(f.User, ids, `UPDATE files SET deleted_at = $3`, dbTime(j.t.now)); err != nil {
+	if err := t.updateRows(f.User, ids, `UPDATE files SET deleted_at = $3`, dbTime(t.now)); err != nil {
 		return err
 	}
-	return j.t.announce(f.User, "file", "removed", ids...)
+	return t.announce(f.User, "file", "removed", ids...)
 }
 
-func (j joiner) formerPieces(f teleplay.File) (former []formerPiece, err error) {
-	err = j.t.row(`SELECT pieces FROM segment_sets WHERE file_id = $1`, f.ID).Scan(asJSON[[]formerPiece]{&former})
+func (t *tx) formerPieces(f teleplay.File) (former []formerPiece, err error) {
+	err = t.row(`SELECT pieces FROM segment_sets WHERE file_id = $1`, f.ID).Scan(asJSON[[]formerPiece]{&former})
 	if err == nil && len(former) != len(f.Segments) {
 		err = fmt.Errorf("file %d has %d segments, but was joined from %d pieces", f.ID, len(f.Segments), len(former))
 	}
@@ -196,101 +193,101 @@ func (p formerPiece) file(f teleplay.File, i int) teleplay.File {
 }
 
 // piecesOf returns the pieces of a joined file, without ids. For another file it returns this file.
-func (j joiner) piecesOf(f teleplay.File) (files []teleplay.File, err error) {
+func (t *tx) piecesOf(f teleplay.File) (files []teleplay.File, err error) {
 	if !f.Joined {
 		return []teleplay.File{f}, nil
 	}
-	former, err := j.formerPieces(f)
+	former, err := t.formerPieces(f)
 	for i := 0; err == nil && i < len(former); i++ {
 		files = append(files, former[i].file(f, i))
 	}
 	return files, err
 }
 
-// separate replaces a joined file by its pieces, and announces them.
-func (j joiner) separate(f teleplay.File) (files []teleplay.File, err error) {
-	former, err := j.formerPieces(f)
+// separateFile replaces a joined file by its pieces, and announces them.
+func (t *tx) separateFile(f teleplay.File) (files []teleplay.File, err error) {
+	former, err := t.formerPieces(f)
 	if err != nil {
 		return nil, err
 	}
-	origin, err := j.origin(f.ID)
+	origin, err := t.originOf(f.ID)
 	if err != nil {
 		return nil, err
 	}
-	missing, err := list(j.t, scanID, `SELECT channel_message_id FROM segments WHERE file_id = $1 AND missing`, f.ID)
+	missing, err := list(t, scanID, `SELECT channel_message_id FROM segments WHERE file_id = $1 AND missing`, f.ID)
 	if err != nil {
 		return nil, err
 	}
-	age, err := j.remove(f)
+	age, err := t.removeFiles(f)
 	if err != nil {
 		return nil, err
 	}
 	var ids []int32
 	for i, p := range former {
 		piece := p.file(f, i)
-		piece.Updated = j.t.now
+		piece.Updated = t.now
 		u := teleplay.Upload{Chat: origin.Chat, Document: piece.Document, DC: p.DC}
 		if origin.Source != 0 { // otherwise the library has a new bot, which uses the old message ids again
 			u.Source = p.Source
 		}
-		if piece, err = j.insert(piece, u, age); err == nil && slices.Contains(missing, piece.Message) {
-			piece.Missing = j.t.now
-			_, err = j.t.exec(`UPDATE files SET missing_at = $2 WHERE id = $1`, piece.ID, dbTime(j.t.now))
+		if piece, err = t.insertInPlace(piece, u, age); err == nil && slices.Contains(missing, piece.Message) {
+			piece.Missing = t.now
+			_, err = t.exec(`UPDATE files SET missing_at = $2 WHERE id = $1`, piece.ID, dbTime(t.now))
 		}
 		if err != nil {
 			return nil, err
 		}
 		files, ids = append(files, piece), append(ids, piece.ID)
 	}
-	return files, j.t.announce(f.User, "file", "added", ids...)
+	return files, t.announce(f.User, "file", "added", ids...)
 }
 
-// origin returns the fields Chat, Source and DC with which a file was added.
-func (j joiner) origin(id int32) (u teleplay.Upload, err error) {
-	err = j.t.row(`SELECT coalesce(source_chat, 0), coalesce(source_message, 0), coalesce(dc, 0) FROM files WHERE id = $1`, id).Scan(&u.Chat, &u.Source, &u.DC)
+// originOf returns the fields Chat, Source and DC with which a file was added.
+func (t *tx) originOf(id int32) (u teleplay.Upload, err error) {
+	err = t.row(`SELECT coalesce(source_chat, 0), coalesce(source_message, 0), coalesce(dc, 0) FROM files WHERE id = $1`, id).Scan(&u.Chat, &u.Source, &u.DC)
 	return u, err
 }
 
-// remove deletes files of one owner from the library, but not their posts. It returns their strictest age; nil = none.
-func (j joiner) remove(files ...teleplay.File) (age *int, err error) {
+// removeFiles deletes files of one owner from the library, but not their posts. It returns their strictest age; nil = none.
+func (t *tx) removeFiles(files ...teleplay.File) (age *int, err error) {
 	var ids []int32
 	for _, f := range files {
 		ids = append(ids, f.ID)
 	}
 	slices.Sort(ids)
 	user := files[0].User
-	if err := j.t.row(`SELECT max(min_age) FROM files WHERE `+j.t.db.dialect.inList("id", "$1"), jsonList(ids...)).Scan(&age); err != nil {
+	if err := t.row(`SELECT max(min_age) FROM files WHERE `+t.db.dialect.inList("id", "$1"), jsonList(ids...)).Scan(&age); err != nil {
 		return nil, err
 	}
-	if err := j.t.noteTrashed(user, ids, nil); err != nil {
+	if err := t.noteTrashed(user, ids, nil); err != nil {
 		return nil, err
 	}
-	if err := j.t.announce(user, "file", "removed", ids...); err != nil {
+	if err := t.announce(user, "file", "removed", ids...); err != nil {
 		return nil, err
 	}
-	if err := filePosts(j).deleteRows(user, ids); err != nil {
+	if err := t.deleteFileRows(user, ids); err != nil {
 		return nil, err
 	}
-	return age, j.t.pruneDuplicates(user)
+	return age, t.pruneDuplicates(user)
 }
 
-// insert adds a file with a new id and this minimum age.
-func (j joiner) insert(f teleplay.File, u teleplay.Upload, age *int) (_ teleplay.File, err error) {
-	j.t.resetTimeout()
-	if f.ID, err = j.t.newID("files"); err != nil {
+// insertInPlace adds a file with a new id and this minimum age.
+func (t *tx) insertInPlace(f teleplay.File, u teleplay.Upload, age *int) (_ teleplay.File, err error) {
+	t.resetTimeout()
+	if f.ID, err = t.newID("files"); err != nil {
 		return f, err
 	}
 	f = sanitize(f)
-	added, err := j.t.insertFile(f, u)
+	added, err := t.insertFile(f, u)
 	if err == nil && !added && u.Source != 0 { // another file came from the same message
 		u.Source = 0
-		added, err = j.t.insertFile(f, u)
+		added, err = t.insertFile(f, u)
 	}
 	if err == nil && !added {
 		err = fmt.Errorf("post %d belongs to another file", f.Message)
 	}
 	if err == nil && age != nil {
-		err = j.t.updateRows(f.User, []int32{f.ID}, `UPDATE files SET min_age = $3`, *age)
+		err = t.updateRows(f.User, []int32{f.ID}, `UPDATE files SET min_age = $3`, *age)
 	}
 	return f, err
 }

@@ -76,67 +76,64 @@ func contentID(segments []teleplay.Segment) int64 {
 	return int64(binary.BigEndian.Uint64(sum[:]))
 }
 
-// filePosts changes which posts of the storage channel the files have. A post belongs to at most one file.
-type filePosts struct{ t *tx }
-
-// usedByOther reports whether a file other than this one has one of these posts.
-func (p filePosts) usedByOther(file int32, segments []teleplay.Segment) (bool, error) {
+// postsUsedByOther reports whether a file other than this one has one of these posts.
+func (t *tx) postsUsedByOther(file int32, segments []teleplay.Segment) (bool, error) {
 	for _, s := range segments {
-		if used, err := p.t.exists(selectPostOfOther, s.Message, file); err != nil || used {
+		if used, err := t.exists(selectPostOfOther, s.Message, file); err != nil || used {
 			return used, err
 		}
 	}
 	return false, nil
 }
 
-// set gives a file other posts; with one it becomes an ordinary file. The ingest jobs read the file again. The former
+// setPosts gives a file other posts; with one it becomes an ordinary file. The ingest jobs read the file again. The former
 // posts stay in the channel, and the caller announces the change. set fails with ErrConflict if another file has
 // one of the posts.
-func (p filePosts) set(user, file int32, segments []teleplay.Segment) error {
+func (t *tx) setPosts(user, file int32, segments []teleplay.Segment) error {
 	if err := teleplay.CheckSegments(segments); err != nil {
 		return err
 	}
-	if used, err := p.usedByOther(file, segments); err != nil {
+	if used, err := t.postsUsedByOther(file, segments); err != nil {
 		return err
 	} else if used {
 		return teleplay.Fail(teleplay.ErrConflict, "already_stored", "A segment of this file belongs to another file of the library.")
 	}
 	f, content := teleplay.File{ID: file}.WithSegments(segments), contentID(segments)
-	if n, err := p.t.exec(`UPDATE files SET channel_message_id = $3, document_id = $4, file_size = $5, segmented = $6, missing_at = NULL, updated_at = $7
-		WHERE user_id = $1 AND id = $2`, user, file, f.Message, nullIfZero(content), f.Size, f.Segments != nil, dbTime(p.t.now)); err != nil {
+	if n, err := t.exec(`UPDATE files SET channel_message_id = $3, document_id = $4, file_size = $5, segmented = $6, missing_at = NULL, updated_at = $7
+		WHERE user_id = $1 AND id = $2`, user, file, f.Message, nullIfZero(content), f.Size, f.Segments != nil, dbTime(t.now)); err != nil {
 		return err
 	} else if n == 0 {
 		return teleplay.Fail(teleplay.ErrNotFound, "", noFile)
 	}
-	if _, err := p.t.exec(`DELETE FROM segments WHERE file_id = $1`, file); err != nil {
+	if _, err := t.exec(`DELETE FROM segments WHERE file_id = $1`, file); err != nil {
 		return err
 	}
-	if err := p.insertSegments(f); err != nil {
+	if err := t.insertSegments(f); err != nil {
 		return err
 	}
-	if err := p.t.noteDuplicate(user, content); err != nil {
+	if err := t.noteDuplicate(user, content); err != nil {
 		return err
 	}
-	return p.t.repeatTasks(file)
+	return t.repeatTasks(file)
 }
 
 // replaceSegment gives a segment of a user's file outside the trash a new post with the same document. It
 // returns false if the file has no such segment.
-func (p filePosts) replaceSegment(user, file, post int32, document int64) (bool, error) {
-	if n, err := p.t.exec(`UPDATE segments SET channel_message_id = $3, missing = false WHERE file_id = $2 AND number = (
+func (t *tx) replaceSegment(user, file, post int32, document int64) (bool, error) {
+	if n, err := t.exec(`UPDATE segments SET channel_message_id = $3, missing = false WHERE file_id = $2 AND number = (
 		SELECT s.number FROM segments s JOIN files f ON f.id = s.file_id
 		WHERE f.user_id = $1 AND f.id = $2 AND f.deleted_at IS NULL AND s.document_id = $4
 		ORDER BY s.missing DESC, s.number LIMIT 1)`, user, file, post, document); err != nil || n == 0 {
 		return false, err
 	}
-	_, err := p.t.exec(`UPDATE files SET channel_message_id = (SELECT channel_message_id FROM segments WHERE file_id = $1 AND number = 1), updated_at = $2,
-		missing_at = CASE WHEN EXISTS (SELECT 1 FROM segments WHERE file_id = $1 AND missing) THEN missing_at END WHERE id = $1`, file, dbTime(p.t.now))
+	_, err := t.exec(`UPDATE files SET channel_message_id = (SELECT channel_message_id FROM segments WHERE file_id = $1 AND number = 1), updated_at = $2,
+		missing_at = CASE WHEN EXISTS (SELECT 1 FROM segments WHERE file_id = $1 AND missing) THEN missing_at END WHERE id = $1`, file, dbTime(t.now))
 	return true, err
 }
 
-func (p filePosts) insertSegments(f teleplay.File) error {
+func (t *tx) insertSegments(f teleplay.File) error {
 	for i, s := range f.Segments {
-		if _, err := p.t.exec(`INSERT INTO segments (file_id, number, channel_message_id, document_id, size) VALUES ($1, $2, $3, $4, $5)`,
+		if _, err := t.exec(`INSERT INTO segments (file_id, number, channel_message_id, document_id, size) VALUES ($1, $2, $3, $4, $5)`,
 			f.ID, i+1, s.Message, s.Document, s.Size); err != nil {
 			return err
 		}
@@ -144,26 +141,26 @@ func (p filePosts) insertSegments(f teleplay.File) error {
 	return nil
 }
 
-// deleteUnused schedules the deletion of those of these posts that no file has.
-func (p filePosts) deleteUnused(posts []int32) error {
-	used, err := list(p.t, scanID, `SELECT channel_message_id
-		FROM (`+postsWhere(p.t.db.dialect.inList("channel_message_id", "$1"))+`) posts ORDER BY 1`, jsonList(posts...))
+// deleteUnusedPosts schedules the deletion of those of these posts that no file has.
+func (t *tx) deleteUnusedPosts(posts []int32) error {
+	used, err := list(t, scanID, `SELECT channel_message_id
+		FROM (`+postsWhere(t.db.dialect.inList("channel_message_id", "$1"))+`) posts ORDER BY 1`, jsonList(posts...))
 	if err != nil {
 		return err
 	}
 	for _, post := range without(posts, used) {
-		if _, err := p.t.exec(`INSERT INTO channel_deletes (message, due_at) VALUES ($1, $2) ON CONFLICT DO NOTHING`, post, dbTime(p.t.now)); err != nil {
+		if _, err := t.exec(`INSERT INTO channel_deletes (message, due_at) VALUES ($1, $2) ON CONFLICT DO NOTHING`, post, dbTime(t.now)); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// deleteRows deletes files of a user for good, but leaves their posts in the channel. It also cancels each unsent
+// deleteFileRows deletes files of a user for good, but leaves their posts in the channel. It also cancels each unsent
 // reply of the bot that is about only one of these files. The rows in bot_inbox stay, because they record that the
 // bot has handled the messages.
-func (p filePosts) deleteRows(user int32, ids []int32) error {
-	fromFiles := ` FROM files WHERE user_id = $1 AND ` + p.t.db.dialect.inList("id", "$2")
+func (t *tx) deleteFileRows(user int32, ids []int32) error {
+	fromFiles := ` FROM files WHERE user_id = $1 AND ` + t.db.dialect.inList("id", "$2")
 	for _, query := range []string{
 		// The condition matches the JSON that storedReply has for a single file.
 		`UPDATE bot_inbox SET owed = NULL WHERE owed IN (SELECT '{"file":' || id || '}'` + fromFiles + `)`,
@@ -171,7 +168,7 @@ func (p filePosts) deleteRows(user int32, ids []int32) error {
 		`DELETE FROM thumbs WHERE file_id IN (SELECT id` + fromFiles + `)`,
 		`DELETE` + fromFiles, // the database also deletes the segments, and the playback positions and favourites of all users
 	} {
-		if _, err := p.t.exec(query, user, jsonList(ids...)); err != nil {
+		if _, err := t.exec(query, user, jsonList(ids...)); err != nil {
 			return err
 		}
 	}

@@ -32,7 +32,7 @@ func (d *DB) Series(ctx context.Context, user int32, folder *int32) (all []telep
 // the user sees.
 func (d *DB) SeriesFiles(ctx context.Context, user int32, key string) (s teleplay.Series, files []teleplay.File, err error) {
 	err = d.WorkLists().read(ctx, "read series", user, func(r workReader) error {
-		id, err := seriesWorkOf(r.t, r.view, key)
+		id, err := r.t.seriesWorkOf(r.view, key)
 		if err != nil || id == 0 {
 			return cmp.Or[error](err, teleplay.Fail(teleplay.ErrNotFound, "", "There is no such series."))
 		}
@@ -117,7 +117,7 @@ func workSeriesKey(id int32) string { return seriesKey("#" + strconv.Itoa(int(id
 
 // seriesWorkOf returns the series that a key stands for, or 0 if the user sees none. For a key from before
 // there were works, it is the series with most of the episodes whose file names have that key.
-func seriesWorkOf(t *tx, v *view, key string) (int32, error) {
+func (t *tx) seriesWorkOf(v *view, key string) (int32, error) {
 	name, err := base64.RawURLEncoding.DecodeString(key)
 	if err != nil || len(name) == 0 || seriesKey(string(name)) != key {
 		return 0, nil

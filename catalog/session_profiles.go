@@ -37,7 +37,7 @@ func (ps Profiles) Switch(ctx context.Context, s teleplay.Session, profile int32
 		}
 		var to teleplay.Profile
 		if profile != 0 {
-			if to, err = readProfile(t, stored.User, profile); err != nil {
+			if to, err = t.readProfile(stored.User, profile); err != nil {
 				return err
 			}
 		}
@@ -148,6 +148,6 @@ func isChild(t *tx, user, profile int32) (bool, error) {
 	if profile == 0 {
 		return false, nil
 	}
-	p, err := readProfile(t, user, profile)
+	p, err := t.readProfile(user, profile)
 	return p.IsChild(), err
 }

@@ -22,13 +22,13 @@ const (
 // Shares returns the shares of a folder of the user. A share for everybody comes first.
 func (d *DB) Shares(ctx context.Context, user, folder int32) (shares []teleplay.Share, err error) {
 	err = d.read(ctx, "list shares", func(t *tx) error {
-		shares, err = sharesOf(t, user, folder)
+		shares, err = t.sharesOf(user, folder)
 		return err
 	})
 	return shares, err
 }
 
-func sharesOf(t *tx, user, folder int32) ([]teleplay.Share, error) {
+func (t *tx) sharesOf(user, folder int32) ([]teleplay.Share, error) {
 	if err := t.requireOwnFolder(user, folder); err != nil {
 		return nil, err
 	}

@@ -83,7 +83,7 @@ func (l *sourceLookup) noteKept() error {
 	if len(unproven) == 0 {
 		return nil
 	}
-	files, err := keepReader{l.tx}.goneFiles(0)
+	files, err := l.tx.goneFiles(0)
 	kept := setOfFiles(files)
 	for _, c := range unproven {
 		c.Kept = kept[c.File]

@@ -78,7 +78,7 @@ type sourceTree struct {
 
 // newSourceTree returns a tree for sources below a folder that the user sees.
 func newSourceTree(t *tx, user, folder int32) (*sourceTree, error) {
-	v, err := personView(t, user)
+	v, err := t.personView(user)
 	if err != nil {
 		return nil, err
 	}

@@ -71,7 +71,7 @@ func (r sourceRecords) store(t *tx) error {
 		twice, seen[[4]any(row)] = seen[[4]any(row)], true
 		return twice
 	})
-	if err := insertRows(t, `INSERT INTO source_folders (user_id, parent_id, name_key, folder_id, was_open) VALUES `, folders,
+	if err := t.insertRows(`INSERT INTO source_folders (user_id, parent_id, name_key, folder_id, was_open) VALUES `, folders,
 		` ON CONFLICT (user_id, parent_id, name_key, folder_id) DO UPDATE SET was_open = excluded.was_open`); err != nil {
 		return err
 	}
@@ -80,14 +80,14 @@ func (r sourceRecords) store(t *tx) error {
 			return err
 		}
 	}
-	return insertRows(t, `INSERT INTO sources (user_id, folder_id, name_key, path, file_size,
+	return t.insertRows(`INSERT INTO sources (user_id, folder_id, name_key, path, file_size,
 		fingerprint, file_id, sent, replaced, login, local_path, modified, content_hash)
 		VALUES `, r.files, "")
 }
 
 // insertRows runs a statement that has a list of rows between two texts, for 50 rows at a time. SQLite's
 // driver is slow with more arguments.
-func insertRows(t *tx, before string, rows [][]any, after string) error {
+func (t *tx) insertRows(before string, rows [][]any, after string) error {
 	for batch := range slices.Chunk(rows, 50) {
 		var values []string
 		var args []any

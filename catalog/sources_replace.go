@@ -123,7 +123,7 @@ func repair(t *tx, id int32, posted teleplay.Upload) (teleplay.File, error) {
 	if err != nil {
 		return f, err
 	}
-	if err := (filePosts{t}).set(f.User, id, postsOf(posted)); err != nil {
+	if err := t.setPosts(f.User, id, postsOf(posted)); err != nil {
 		return f, err
 	}
 	if _, err := t.exec(`UPDATE files SET message_date = $2, dc = $3 WHERE id = $1`, id, dbTime(posted.File.Date), nullIfZero(posted.DC)); err != nil {
@@ -132,7 +132,7 @@ func repair(t *tx, id int32, posted teleplay.Upload) (teleplay.File, error) {
 	if _, err := t.exec(`DELETE FROM segment_sets WHERE file_id = $1`, id); err != nil {
 		return f, err
 	}
-	if err := (filePosts{t}).deleteUnused(remaining); err != nil {
+	if err := t.deleteUnusedPosts(remaining); err != nil {
 		return f, err
 	}
 	return scanFile(t.row(selectFileAsOwner+`WHERE f.id = $1`, id))

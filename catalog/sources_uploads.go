@@ -178,7 +178,7 @@ func (s *sourcedUpload) storeInFoundFile(posted teleplay.Upload) (teleplay.File,
 	for _, p := range postsOf(posted) {
 		posts = append(posts, p.Message)
 	}
-	if err := (filePosts{s.tx}).deleteUnused(posts); err != nil {
+	if err := s.tx.deleteUnusedPosts(posts); err != nil {
 		return teleplay.File{}, err
 	}
 	return s.tx.file(s.upload.User, s.file.Candidate.File)

@@ -34,41 +34,38 @@ type companion struct {
 	videoWork   works.Name
 }
 
-// companionFinder finds the companions of videos inside a transaction.
-type companionFinder struct{ t *tx }
-
 const (
 	isCompanionRole = `role IN ('subtitle', 'artwork', 'nfo')`
 	isFilmRole      = `role IN ('version', 'part')`
 )
 
-// selectCopies returns a query for pairs of a video in the list $1 and a copy of it: the video itself, or a
+// selectCompanionCopies returns a query for pairs of a video in the list $1 and a copy of it: the video itself, or a
 // video in its folder with the same name or the same episode.
-func (f companionFinder) selectCopies() string {
-	d := f.t.db.dialect
+func (t *tx) selectCompanionCopies() string {
+	d := t.db.dialect
 	same := `WHERE ` + d.inList("v.id", "$1") + ` AND o.user_id = v.user_id AND coalesce(o.folder_id, 0) = coalesce(v.folder_id, 0) AND o.deleted_at IS NULL`
 	return `SELECT v.id AS video, o.id AS other FROM files v CROSS JOIN files o` + d.indexedBy("files_films") + same + ` AND o.film_key = v.film_key
 		UNION SELECT v.id, o.id FROM files v CROSS JOIN files o` + d.indexedBy("files_work") + same + `
 			AND v.role IN ('episode', 'special') AND o.work_id = v.work_id AND o.work_order = v.work_order AND o.role = v.role`
 }
 
-// of returns the companions of these files that are outside the trash, in the order of their ids.
-func (f companionFinder) of(ids []int32) (found []companion, err error) {
-	d := f.t.db.dialect
+// companionsOf returns the companions of these files that are outside the trash, in the order of their ids.
+func (t *tx) companionsOf(ids []int32) (found []companion, err error) {
+	d := t.db.dialect
 	const columns = `SELECT c.id, coalesce(c.folder_id, 0), c.file_name, c.file_type, c.role,
 		c.label, c.companion_of IS NULL, v.id, v.file_name, v.user_id, coalesce(v.folder_id, 0),
 		c.work_order, v.work_name `
 	const usable = ` AND c.user_id = v.user_id AND c.deleted_at IS NULL AND c.` + isCompanionRole
-	rows, err := list(f.t, func(s scanner) (r companion, err error) {
+	rows, err := list(t, func(s scanner) (r companion, err error) {
 		err = s.Scan(&r.id, &r.folder, &r.name, &r.kind, &r.role, &r.label, &r.wholeFilm, &r.video, &r.videoName, &r.videoFolder.owner, &r.videoFolder.id,
 			&r.order, asJSON[works.Name]{&r.videoWork})
 		return r, err
-	}, `WITH pair AS (`+f.selectCopies()+`) `+columns+`FROM pair CROSS JOIN files v
+	}, `WITH pair AS (`+t.selectCompanionCopies()+`) `+columns+`FROM pair CROSS JOIN files v
 		CROSS JOIN files c`+d.indexedBy("files_companions")+`WHERE v.id = pair.video AND c.companion_of = pair.other`+usable+`
 		UNION `+columns+`FROM pair CROSS JOIN files v CROSS JOIN files o CROSS JOIN files c`+d.indexedBy("files_work")+`
 			WHERE v.id = pair.video AND o.id = pair.other AND o.`+isFilmRole+` AND c.work_id = o.work_id
 			AND c.companion_of IS NULL`+usable+` ORDER BY 1, 8`, jsonList(ids...))
-	units := newUnitFinder(f.t)
+	units := newUnitFinder(t)
 	for _, r := range rows {
 		near := !r.wholeFilm || r.folder == r.videoFolder.id
 		if !near {
@@ -84,8 +81,8 @@ func (f companionFinder) of(ids []int32) (found []companion, err error) {
 }
 
 // subtitlesOf returns the ids of the subtitle files of these videos, in ascending order.
-func (f companionFinder) subtitlesOf(videos []int32) (ids []int32, err error) {
-	all, err := f.of(videos)
+func (t *tx) subtitlesOf(videos []int32) (ids []int32, err error) {
+	all, err := t.companionsOf(videos)
 	for _, c := range all {
 		if c.role == teleplay.RoleSubtitle {
 			ids = append(ids, c.id)
@@ -94,25 +91,25 @@ func (f companionFinder) subtitlesOf(videos []int32) (ids []int32, err error) {
 	return slices.Compact(ids), err
 }
 
-// following returns the companions that are moved, renamed or deleted with these files, by their ids. It
+// followingCompanions returns the companions that are moved, renamed or deleted with these files, by their ids. It
 // leaves out those that another video still needs, as when "Film.mp4" is deleted and "Film.mkv" stays, and
 // pictures that may be photos. It needs a write transaction.
-func (f companionFinder) following(ids []int32) (map[int32]companion, error) {
-	if err := regrouper(f).catchUp(); err != nil {
+func (t *tx) followingCompanions(ids []int32) (map[int32]companion, error) {
+	if err := t.catchUp(); err != nil {
 		return nil, err
 	}
-	d := f.t.db.dialect
-	videos, err := list(f.t, scanID, `SELECT other FROM (`+f.selectCopies()+`) pair
+	d := t.db.dialect
+	videos, err := list(t, scanID, `SELECT other FROM (`+t.selectCompanionCopies()+`) pair
 		UNION SELECT o.id FROM files v CROSS JOIN files o`+d.indexedBy("files_work")+`
 		WHERE `+d.inList("v.id", "$1")+` AND v.`+isFilmRole+` AND o.work_id = v.work_id AND o.deleted_at IS NULL AND o.`+isFilmRole, jsonList(ids...))
 	if err != nil {
 		return nil, err
 	}
-	all, err := f.of(videos)
+	all, err := t.companionsOf(videos)
 	if err != nil {
 		return nil, err
 	}
-	found, needed, units := map[int32]companion{}, map[int32]bool{}, newUnitFinder(f.t)
+	found, needed, units := map[int32]companion{}, map[int32]bool{}, newUnitFinder(t)
 	for _, c := range all {
 		if !slices.Contains(ids, c.video) {
 			needed[c.id] = true
@@ -191,10 +188,10 @@ func (c companion) numbered(name, video string, n int) string {
 // maxNumberedNames limits the search for a free name. A very long name loses its number when it is cut.
 const maxNumberedNames = 100
 
-// renameBeside gives companions the names that they need beside their videos. video is the new name of the video;
+// renameCompanions gives companions the names that they need beside their videos. video is the new name of the video;
 // "" = the videos keep their names. target is the folder into which all move; nil = they stay. A companion gets a
 // number if another file has its name, or if a preferred companion gets it.
-func (f companionFinder) renameBeside(companions map[int32]companion, video string, target *folderRef) error {
+func (t *tx) renameCompanions(companions map[int32]companion, video string, target *folderRef) error {
 	rank := func(c companion) (n int) {
 		if c.suffix() == "" {
 			n += 2
@@ -216,7 +213,7 @@ func (f companionFinder) renameBeside(companions map[int32]companion, video stri
 		wanted := c.nameBeside(video, target != nil)
 		name := wanted
 		for n := 2; n <= maxNumberedNames; n++ {
-			others, err := f.named(folder, name)
+			others, err := t.filesNamed(folder, name)
 			if err != nil {
 				return err
 			}
@@ -228,25 +225,25 @@ func (f companionFinder) renameBeside(companions map[int32]companion, video stri
 		}
 		given[location{folder, strings.ToLower(name)}] = true
 		if name != c.name {
-			if err := f.rename(c.id, name, c.kind); err != nil {
+			if err := t.renameFile(c.id, name, c.kind); err != nil {
 				return err
 			}
 		}
-		f.t.resetTimeout()
+		t.resetTimeout()
 	}
 	return nil
 }
 
-// named returns the files in a folder that have this name, or one that is sorted like it.
-func (f companionFinder) named(folder folderRef, name string) ([]int32, error) {
-	return list(f.t, scanID, `SELECT id FROM files f`+f.t.db.dialect.indexedBy("files_name")+`WHERE user_id = $1
+// filesNamed returns the files in a folder that have this name, or one that is sorted like it.
+func (t *tx) filesNamed(folder folderRef, name string) ([]int32, error) {
+	return list(t, scanID, `SELECT id FROM files f`+t.db.dialect.indexedBy("files_name")+`WHERE user_id = $1
 		AND coalesce(folder_id, 0) = $2 AND name_sort = $3 AND deleted_at IS NULL`,
 		folder.owner, folder.id, fileSortKey(name))
 }
 
-// rename gives a file another name.
-func (f companionFinder) rename(id int32, name string, kind teleplay.FileKind) error {
-	_, err := f.t.exec(`UPDATE files SET `+setKeys+`, file_name = $10 WHERE id = $1`, keysOf(name, kind).values(id, name)...)
+// renameFile gives a file another name.
+func (t *tx) renameFile(id int32, name string, kind teleplay.FileKind) error {
+	_, err := t.exec(`UPDATE files SET `+setKeys+`, file_name = $10 WHERE id = $1`, keysOf(name, kind).values(id, name)...)
 	return err
 }
 
@@ -290,7 +287,7 @@ func (d *DB) Subtitles(ctx context.Context, user, id int32) (files []teleplay.Fi
 		if f, err := t.file(user, id); err != nil || f.Kind != teleplay.Video {
 			return err
 		}
-		ids, err := companionFinder{t}.subtitlesOf([]int32{id})
+		ids, err := t.subtitlesOf([]int32{id})
 		if err == nil && len(ids) > 0 {
 			files, err = t.visibleFiles(user, ids)
 		}

@@ -213,7 +213,7 @@ func (t *tx) exists(query string, args ...any) (bool, error) {
 
 type scanner interface{ Scan(dest ...any) error }
 
-func queryRows(t *tx, query string, args ...any) (*sql.Rows, error) {
+func (t *tx) queryRows(query string, args ...any) (*sql.Rows, error) {
 	if prepared := t.prepared(query); prepared != nil {
 		return prepared.QueryContext(t.ctx, validTexts(args)...)
 	}
@@ -228,7 +228,7 @@ func list[T any](t *tx, scan func(scanner) (T, error), query string, args ...any
 // listSized does what list does for a query that returns about n rows. It allocates the memory for
 // n rows at once.
 func listSized[T any](t *tx, n int, scan func(scanner) (T, error), query string, args ...any) ([]T, error) {
-	rows, err := queryRows(t, query, args...)
+	rows, err := t.queryRows(query, args...)
 	if err != nil {
 		return nil, err
 	}

@@ -65,7 +65,7 @@ func deleteAbandonedPost(t *tx, document int64, message int32) error {
 	if _, err := t.exec(`DELETE FROM abandoned_documents WHERE document = $1`, document); err != nil || message == 0 {
 		return err
 	}
-	return filePosts{t}.deleteUnused([]int32{message})
+	return t.deleteUnusedPosts([]int32{message})
 }
 
 // AbandonedDocuments are the documents of dropped uploads of which it is unknown whether they have a post.

@@ -77,14 +77,14 @@ func (t *tx) noteTrashed(user int32, files, folders []int32) error {
 	if err != nil || len(open) > 0 {
 		return t.noteUrgentIf(1, err)
 	}
-	return noteUrgentFor(t, files, opensToChild+` OR id IN (SELECT file_id FROM links)`)
+	return t.noteUrgentFor(files, opensToChild+` OR id IN (SELECT file_id FROM links)`)
 }
 
 // opensToChild is an SQL condition: the age of a file shows it to a child in any folder.
 const opensToChild = `age_basis <> '' AND min_age <= (SELECT max(max_age) FROM profiles)`
 
 // noteUrgentFor records an urgent change if one of the files meets an SQL condition.
-func noteUrgentFor(t *tx, files []int32, condition string) error {
+func (t *tx) noteUrgentFor(files []int32, condition string) error {
 	if len(files) == 0 {
 		return nil
 	}
@@ -94,14 +94,14 @@ func noteUrgentFor(t *tx, files []int32, condition string) error {
 }
 
 // noteRaised is called before the ages of an owner's files rise above the limit of a child. The change is urgent if a child may see one of them.
-func noteRaised(t *tx, owner int32, files []int32) error {
+func (t *tx) noteRaised(owner int32, files []int32) error {
 	if len(files) == 0 {
 		return nil
 	}
 	if chosen, err := t.openAbove(childFolders, owner, "file", files); err != nil || len(chosen) > 0 {
 		return t.noteUrgentIf(1, err)
 	}
-	return noteUrgentFor(t, files, opensToChild)
+	return t.noteUrgentFor(files, opensToChild)
 }
 
 // UnsavedChanges returns 0 if the newest backup has all urgent changes. Otherwise it returns a number for ChangesSaved.

@@ -78,7 +78,7 @@ func (t *tx) view(user int32) (*view, error) {
 		return nil, err
 	}
 	if person != 0 {
-		return profileView(t, person, user)
+		return t.profileView(person, user)
 	}
 	v := &view{user, user, nil, map[int32]bool{}, map[int32]place{}, map[int32]*folderTree{}, map[int32]*folderTree{}}
 	for _, s := range shares {
@@ -101,8 +101,8 @@ func (t *tx) view(user int32) (*view, error) {
 	return v, nil
 }
 
-func profileView(t *tx, person, id int32) (*view, error) {
-	p, err := readProfile(t, person, id)
+func (t *tx) profileView(person, id int32) (*view, error) {
+	p, err := t.readProfile(person, id)
 	if err != nil {
 		return nil, err
 	}
@@ -118,7 +118,7 @@ func profileView(t *tx, person, id int32) (*view, error) {
 }
 
 // personView is tx.view for changes of the library, which a profile cannot make.
-func personView(t *tx, user int32) (*view, error) {
+func (t *tx) personView(user int32) (*view, error) {
 	v, err := t.view(user)
 	if err == nil && v.person != user {
 		return nil, teleplay.ErrOwnerOnly
@@ -298,7 +298,7 @@ func (t *tx) place(v *view, folder int32) (place, error) {
 
 // placeOf does what place does, for a person who wants to change something.
 func (t *tx) placeOf(user, folder int32) (place, error) {
-	v, err := personView(t, user)
+	v, err := t.personView(user)
 	if err != nil {
 		return place{}, err
 	}

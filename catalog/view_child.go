@@ -49,7 +49,7 @@ func newChild(t *tx, v *view, p teleplay.Profile) (*child, error) {
 	}
 	var lookedUp []int32
 	if p.MaxAge != nil {
-		lookedUp, err = lookupFolders(t, append(slices.Collect(maps.Values(v.trees)), own))
+		lookedUp, err = t.lookupFolders(append(slices.Collect(maps.Values(v.trees)), own))
 	}
 	c.condition, c.key = childCondition(t.db.dialect, folders, p.MaxAge, lookedUp), childCondition(t.db.dialect, c.chosen, p.MaxAge, nil)
 	return c, err

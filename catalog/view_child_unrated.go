@@ -3,7 +3,7 @@ package catalog
 import "slices"
 
 // lookupFolders returns the folders of some owners whose works may be looked up at a provider.
-func lookupFolders(t *tx, trees []*folderTree) (all []int32, err error) {
+func (t *tx) lookupFolders(trees []*folderTree) (all []int32, err error) {
 	chosen, err := list(t, func(s scanner) (f folderRef, err error) {
 		err = s.Scan(&f.owner, &f.id)
 		return f, err

@@ -51,13 +51,13 @@ type regroupState struct {
 func (w Works) CatchUp(ctx context.Context) {
 	var due backlog
 	err := w.db.read(ctx, "look for files to group", func(t *tx) (err error) {
-		if due, err = (regrouper{t}).backlog(); w.db.dialect.tableLocked(err) {
+		if due, err = t.groupingBacklog(); w.db.dialect.tableLocked(err) {
 			return errors.New("the files are locked") // the caller's own read waits for them
 		}
 		return err
 	})
 	if err == nil && due.hasBatch() {
-		err = w.db.write(ctx, "group files", func(t *tx) error { return regrouper{t}.catchUp() })
+		err = w.db.write(ctx, "group files", func(t *tx) error { return t.catchUp() })
 	}
 	if err != nil && ctx.Err() == nil {
 		w.db.regroup.behind.Store(true)
@@ -77,13 +77,13 @@ func (w Works) Regroup(ctx context.Context) error {
 	for {
 		var due backlog
 		if err := w.db.read(ctx, "look for files to group", func(t *tx) (err error) {
-			due, err = regrouper{t}.backlog()
+			due, err = t.groupingBacklog()
 			return err
 		}); err != nil {
 			return err
 		}
 		if due.hasBatch() {
-			if err := w.db.write(ctx, "group files", func(t *tx) error { return regrouper{t}.catchUp() }); err != nil {
+			if err := w.db.write(ctx, "group files", func(t *tx) error { return t.catchUp() }); err != nil {
 				return err
 			}
 		} else if len(due.large) == 0 {
@@ -111,25 +111,25 @@ func (w Works) regroupLarge(ctx context.Context, top folderRef) error {
 		if u, err = newUnitFinder(t).unitOf(top); err != nil {
 			return err
 		}
-		return regrouper{t}.mark(top.owner, u.folders(), `true`, `UPDATE SET started = true`)
+		return t.markFolders(top.owner, u.folders(), `true`, `UPDATE SET started = true`)
 	}); err != nil {
 		return err
 	}
 	var files []storedFile
 	if err := w.db.read(ctx, what, func(t *tx) (err error) {
-		files, err = regrouper{t}.filesOf(u)
+		files, err = t.filesOfUnit(u)
 		return err
 	}); err != nil {
 		return err
 	}
 	for _, batch := range batchesOf(regroup(files)) {
-		if err := w.db.write(ctx, what, func(t *tx) error { return regrouper{t}.store(top.owner, batch, nil) }); err != nil {
+		if err := w.db.write(ctx, what, func(t *tx) error { return t.storeGrouping(top.owner, batch, nil) }); err != nil {
 			return err
 		}
 	}
 	return w.db.write(ctx, what, func(t *tx) error {
 		// If a mark is gone, CatchUp has grouped that folder, and the batches may have replaced its newer result.
-		if err := (regrouper{t}).mark(top.owner, u.folders(), `false`, `NOTHING`); err != nil {
+		if err := t.markFolders(top.owner, u.folders(), `false`, `NOTHING`); err != nil {
 			return err
 		}
 		_, err := t.exec(`DELETE FROM changed_folders WHERE user_id = $1 AND started
@@ -179,23 +179,23 @@ func (w Works) markAllAfterUpgrade(ctx context.Context) error {
 	})
 }
 
-// revision returns a number that grows with each change of the owner's works and of the roles of their files.
+// worksRevision returns a number that grows with each change of the owner's works and of the roles of their files.
 // It is for caches, because most of these changes have no event of their own.
-func (r regrouper) revision(owner int32) (n int64, err error) {
-	err = r.t.row(`SELECT coalesce(max(rev), 0) FROM work_revisions WHERE user_id = $1`, owner).Scan(&n)
+func (t *tx) worksRevision(owner int32) (n int64, err error) {
+	err = t.row(`SELECT coalesce(max(rev), 0) FROM work_revisions WHERE user_id = $1`, owner).Scan(&n)
 	return n, err
 }
 
-func (r regrouper) raiseRevision(owner int32) error {
-	_, err := r.t.exec(`INSERT INTO work_revisions AS r VALUES ($1, 1) ON CONFLICT (user_id) DO UPDATE SET rev = r.rev + 1`, owner)
+func (t *tx) raiseWorksRevision(owner int32) error {
+	_, err := t.exec(`INSERT INTO work_revisions AS r VALUES ($1, 1) ON CONFLICT (user_id) DO UPDATE SET rev = r.rev + 1`, owner)
 	return err
 }
 
 // giveWorks is for files that the user has just given to owner. A work whose files were all given follows
 // them. The other files leave their works. All keep their ages, but the user's choice opens nothing to the owner's children.
-func (r regrouper) giveWorks(user, owner int32, files []int32) error {
+func (t *tx) giveWorks(user, owner int32, files []int32) error {
 	for batch := range slices.Chunk(files, batchSize) {
-		given := r.t.db.dialect.inList("id", "$3")
+		given := t.db.dialect.inList("id", "$3")
 		for _, statement := range []string{
 			`UPDATE works SET user_id = $2, age_chosen = false, details_due = details_due + 1 WHERE id IN (SELECT work_id FROM files WHERE ` + given + `)
 				AND NOT EXISTS (SELECT 1 FROM files f WHERE f.work_id = works.id AND f.user_id = $1)`,
@@ -203,11 +203,11 @@ func (r regrouper) giveWorks(user, owner int32, files []int32) error {
 				AND EXISTS (SELECT 1 FROM works w WHERE w.id = files.work_id AND w.user_id = $1)`,
 			`UPDATE files SET age_basis = '' WHERE age_basis <> '' AND user_id + 0 IN ($1, $2) AND ` + given,
 		} {
-			if _, err := r.t.exec(statement, user, owner, jsonList(batch...)); err != nil {
+			if _, err := t.exec(statement, user, owner, jsonList(batch...)); err != nil {
 				return err
 			}
 		}
-		r.t.resetTimeout()
+		t.resetTimeout()
 	}
-	return r.raiseRevision(user)
+	return t.raiseWorksRevision(user)
 }

@@ -40,10 +40,10 @@ func (a fileAges) raise(age, from string, arg any) (raised []int32, err error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := noteRaised(a.t, a.owner, hidden); err != nil {
+	if err := a.t.noteRaised(a.owner, hidden); err != nil {
 		return nil, err
 	}
-	return raised, regrouper{a.t}.updateFiles(a.owner, rows, `min_age = CAST(j.value ->> 1 AS INTEGER)`, "")
+	return raised, a.t.updateGroupedFiles(a.owner, rows, `min_age = CAST(j.value ->> 1 AS INTEGER)`, "")
 }
 
 // bring is for files that have just joined works. A work without an age takes the strictest one of its new videos.
@@ -94,7 +94,7 @@ func (a fileAges) regrouped(files []int32) (raised []int32, err error) {
 
 // close hides files from children outside their folders.
 func (a fileAges) close(files []int32) error {
-	if err := noteUrgentFor(a.t, files, opensToChild); err != nil {
+	if err := a.t.noteUrgentFor(files, opensToChild); err != nil {
 		return err
 	}
 	return a.t.updateRows(a.owner, files, `UPDATE files SET age_basis = ''`)
@@ -140,7 +140,7 @@ func (a fileAges) store(task details.Task, r details.Result, current bool) (chan
 	if err := a.t.updateRows(a.owner, opened, `UPDATE files SET age_basis = 'rating'`); err != nil {
 		return false, err
 	}
-	err = regrouper{a.t}.updateFiles(a.owner, reads, `nfo_read = CAST(j.value ->> 1 AS BOOLEAN)`, "")
+	err = a.t.updateGroupedFiles(a.owner, reads, `nfo_read = CAST(j.value ->> 1 AS BOOLEAN)`, "")
 	return len(raised)+len(opened)+len(closed)+len(reads) > 0, err
 }
 

@@ -7,7 +7,7 @@ const maxAgeNotes = 3
 
 // ageNotes tells the owner of a work why children see less of it than its age or its rating says. There are no notes
 // while no profile has an age limit, or while the work waits for its details.
-func ageNotes(t *tx, work int32) ([]string, error) {
+func (t *tx) ageNotes(work int32) ([]string, error) {
 	return list(t, func(s scanner) (note string, err error) {
 		var name string
 		var age, ofWork, rated int

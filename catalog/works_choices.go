@@ -119,12 +119,12 @@ func follow(p works.Place, video filePlace) filePlace {
 }
 
 // keepChoices copies what people have chosen for a work to the work into which it is merged. Of their ages, the stricter counts.
-func keepChoices(t *tx, from, to int32) error {
+func (t *tx) keepChoices(from, to int32) error {
 	if _, err := t.exec(`INSERT INTO series_choices (user_id, work_id, choice) SELECT user_id, CAST($2 AS INTEGER), choice FROM series_choices
 		WHERE work_id = $1 ON CONFLICT DO NOTHING`, from, to); err != nil {
 		return err
 	}
-	if err := keepMatch(t, from, to); err != nil {
+	if err := t.keepMatch(from, to); err != nil {
 		return err
 	}
 	_, err := t.exec(`UPDATE works AS w SET min_age = o.min_age, age_chosen = o.age_chosen FROM works o

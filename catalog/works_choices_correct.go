@@ -35,7 +35,7 @@ func (w Works) Correct(ctx context.Context, user int32, c works.Correction) (wor
 	}
 	err = w.db.write(ctx, "correct the grouping of files", func(t *tx) error {
 		r := corrector{t, user}
-		if err := (regrouper{t}).catchUp(); err != nil {
+		if err := t.catchUp(); err != nil {
 			return err
 		}
 		videos, err := r.videos(c.Files)
@@ -116,7 +116,7 @@ func (r corrector) target(c works.Correction) (id int32, kind teleplay.WorkKind,
 		r.owner, name.Kind, name.Key, name.Year, name.Title).Scan(&id)
 	if errors.Is(err, sql.ErrNoRows) {
 		if id, err = r.t.newID("works"); err == nil {
-			err = insertWork(r.t, r.owner, &storedWork{id: id, workRow: workRow{name: name}})
+			err = r.t.insertWork(r.owner, &storedWork{id: id, workRow: workRow{name: name}})
 		}
 	}
 	return id, c.Kind, err
@@ -194,8 +194,7 @@ func (r corrector) store(videos []correctedVideo, chosen []correction, work int3
 			ids, folders, changed = append(ids, v.File), append(folders, v.folder), append(changed, v.work)
 		}
 	}
-	g := regrouper{r.t}
-	if err := g.updateFiles(r.owner, rows, `work_name = NULL, work_id = CAST(j.value ->> 1 AS INTEGER), correction = j.value ->> 2`, ""); err != nil {
+	if err := r.t.updateGroupedFiles(r.owner, rows, `work_name = NULL, work_id = CAST(j.value ->> 1 AS INTEGER), correction = j.value ->> 2`, ""); err != nil {
 		return err
 	}
 	if err := r.keepChoicesOfMerged(videos, work); err != nil {
@@ -204,13 +203,13 @@ func (r corrector) store(videos []correctedVideo, chosen []correction, work int3
 	if err := fileAges(r).bring(ids); err != nil {
 		return err
 	}
-	if err := g.mark(r.owner, slices.Compact(slices.Sorted(slices.Values(folders))), `false`, `UPDATE SET started = false`); err != nil {
+	if err := r.t.markFolders(r.owner, slices.Compact(slices.Sorted(slices.Values(folders))), `false`, `UPDATE SET started = false`); err != nil {
 		return err
 	}
 	if err := r.t.updateRows(r.owner, changed, `UPDATE works SET regroup_due = true`); err != nil {
 		return err
 	}
-	if err := g.catchUp(); err != nil {
+	if err := r.t.catchUp(); err != nil {
 		return err
 	}
 	slices.Sort(ids)
@@ -231,7 +230,7 @@ func (r corrector) keepChoicesOfMerged(videos []correctedVideo, work int32) erro
 	merged, err := list(r.t, scanID, `SELECT w.id FROM works w WHERE `+r.t.db.dialect.inList("w.id", "$1")+` AND w.id <> $2
 		AND NOT EXISTS (SELECT 1 FROM files f WHERE f.work_id = w.id AND f.deleted_at IS NULL AND `+isPlayable+`) ORDER BY 1`, jsonList(old...), work)
 	for _, id := range merged {
-		if err := keepChoices(r.t, id, work); err != nil {
+		if err := r.t.keepChoices(id, work); err != nil {
 			return err
 		}
 	}

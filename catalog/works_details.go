@@ -187,5 +187,5 @@ func announceDetails(t *tx, owner, work int32) error {
 	if err := t.announce(owner, "file", "changed", files...); err != nil {
 		return err
 	}
-	return regrouper{t}.raiseRevision(owner)
+	return t.raiseWorksRevision(owner)
 }

@@ -76,10 +76,10 @@ func (d WorkDetails) Store(ctx context.Context, task details.Task, r details.Res
 				return err
 			}
 		}
-		if err := (regrouper{t}).setNumbers(owner, r.Memo.Numbers()); err != nil || keep {
+		if err := t.setNumbers(owner, r.Memo.Numbers()); err != nil || keep {
 			return err
 		}
-		return regrouper{t}.setFoundIDs(task.Work, r.IDs)
+		return t.setFoundIDs(task.Work, r.IDs)
 	})
 }
 
@@ -137,7 +137,7 @@ func storeWorkLists(t *tx, task details.Task, r details.Result) error {
 	for i, genre := range r.Genres {
 		genres = append(genres, []any{task.Work, i, genre})
 	}
-	if err := insertRows(t, `INSERT INTO work_genres (work_id, position, genre) VALUES `, genres, ""); err != nil {
+	if err := t.insertRows(`INSERT INTO work_genres (work_id, position, genre) VALUES `, genres, ""); err != nil {
 		return err
 	}
 	files, err := list(t, scanID, `SELECT id FROM files WHERE work_id = $1 ORDER BY 1`, task.Work)
@@ -149,7 +149,7 @@ func storeWorkLists(t *tx, task details.Task, r details.Result) error {
 			episodes = append(episodes, []any{e.File, task.Work, e.Title, e.Plot})
 		}
 	}
-	if err := insertRows(t, `INSERT INTO work_episodes (file_id, work_id, title, plot) VALUES `, episodes,
+	if err := t.insertRows(`INSERT INTO work_episodes (file_id, work_id, title, plot) VALUES `, episodes,
 		` ON CONFLICT (file_id) DO UPDATE SET work_id = excluded.work_id, title = excluded.title, plot = excluded.plot`); err != nil {
 		return err
 	}

@@ -151,7 +151,7 @@ func (r workReader) page(q works.Query, from workCursor) (page works.Page, err e
 func (r workReader) matcher(q works.Query, forgiving bool) (func(*indexedWork) bool, error) {
 	var withPosts []int32
 	if q.Posts != nil {
-		files, err := matchingPosts(r.t, r.view, q.Posts)
+		files, err := r.t.matchingPosts(r.view, q.Posts)
 		if err != nil {
 			return nil, err
 		}

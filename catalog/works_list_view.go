@@ -42,7 +42,7 @@ func (l WorkLists) View(ctx context.Context, user, id int32) (w works.View, err 
 		if err := r.addTexts(&w); err != nil || !r.view.owns(w.User) {
 			return err
 		}
-		ages, err := ageNotes(r.t, id)
+		ages, err := r.t.ageNotes(id)
 		w.Notes = slices.Concat(w.Notes, works.SubtitleNotes(w.Files), ages)
 		return err
 	})

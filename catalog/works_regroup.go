@@ -10,9 +10,6 @@ import (
 	"github.com/teleplay/teleplay/internal/works"
 )
 
-// regrouper has the steps of grouping that run in a transaction.
-type regrouper struct{ t *tx }
-
 // filePlace has the columns of a file that describe its work and its role.
 type filePlace struct {
 	// Place.Work is empty if a correction has chosen the work. Otherwise this name decides the field work.
@@ -33,8 +30,8 @@ type storedFile struct {
 type placeChange struct{ from, to filePlace }
 
 // catchUp groups as many changed files as one transaction may.
-func (r regrouper) catchUp() error {
-	due, err := r.backlog()
+func (t *tx) catchUp() error {
+	due, err := t.groupingBacklog()
 	if err != nil || !due.hasBatch() {
 		return err
 	}
@@ -43,38 +40,38 @@ func (r regrouper) catchUp() error {
 		changes[owner] = nil
 	}
 	for _, u := range due.batch {
-		files, err := r.filesOf(u)
+		files, err := t.filesOfUnit(u)
 		if err != nil {
 			return err
 		}
 		owner := u.top.owner
 		changes[owner], folders[owner] = append(changes[owner], regroup(files)...), append(folders[owner], u.folders()...)
-		r.t.resetTimeout()
+		t.resetTimeout()
 	}
 	for _, owner := range slices.Sorted(maps.Keys(changes)) {
-		if err := r.store(owner, changes[owner], due.works[owner]); err != nil {
+		if err := t.storeGrouping(owner, changes[owner], due.works[owner]); err != nil {
 			return err
 		}
-		remove := `DELETE FROM changed_folders WHERE user_id = $1 AND ` + r.t.db.dialect.inList("folder_id", "$2")
-		if _, err := r.t.exec(remove, owner, jsonList(folders[owner]...)); err != nil {
+		remove := `DELETE FROM changed_folders WHERE user_id = $1 AND ` + t.db.dialect.inList("folder_id", "$2")
+		if _, err := t.exec(remove, owner, jsonList(folders[owner]...)); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// filesOf returns the files of a unit that are outside the trash.
-func (r regrouper) filesOf(u unit) ([]storedFile, error) {
+// filesOfUnit returns the files of a unit that are outside the trash.
+func (t *tx) filesOfUnit(u unit) ([]storedFile, error) {
 	if u.files == 0 {
 		return nil, nil
 	}
 	if u.files > regroupFiles {
-		if err := r.t.raiseTimeout(); err != nil {
+		if err := t.raiseTimeout(); err != nil {
 			return nil, err
 		}
 	}
-	d := r.t.db.dialect
-	return listSized(r.t, u.files, func(s scanner) (f storedFile, err error) {
+	d := t.db.dialect
+	return listSized(t, u.files, func(s scanner) (f storedFile, err error) {
 		var folder int32
 		p := &f.filePlace
 		err = s.Scan(&f.ID, &folder, &f.Name, &f.Kind, &f.Duration, asJSON[teleplay.Tags]{&f.Tags},
@@ -125,14 +122,14 @@ func batchesOf(changes []placeChange) (batches [][]placeChange) {
 	return batches
 }
 
-// store writes the new places of an owner's files, and updates their works and those in the list due.
-func (r regrouper) store(owner int32, changes []placeChange, due []int32) error {
+// storeGrouping writes the new places of an owner's files, and updates their works and those in the list due.
+func (t *tx) storeGrouping(owner int32, changes []placeChange, due []int32) error {
 	if len(changes)+len(due) == 0 {
 		return nil
 	}
-	j := newWorkJoiner(r.t, owner, due)
+	j := newWorkJoiner(t, owner, due)
 	for batch := range slices.Chunk(changes, batchSize) {
-		if err := r.storePlaces(owner, batch); err != nil {
+		if err := t.storePlaces(owner, batch); err != nil {
 			return err
 		}
 	}
@@ -142,24 +139,24 @@ func (r regrouper) store(owner int32, changes []placeChange, due []int32) error 
 	if err := j.run(); err != nil {
 		return err
 	}
-	raised, err := fileAges{r.t, owner}.regrouped(slices.Sorted(maps.Keys(j.files)))
+	raised, err := fileAges{t, owner}.regrouped(slices.Sorted(maps.Keys(j.files)))
 	if err != nil {
 		return err
 	}
-	if err := r.t.announce(owner, "file", "changed", slices.DeleteFunc(raised, func(id int32) bool { return j.changedFiles[id] })...); err != nil {
+	if err := t.announce(owner, "file", "changed", slices.DeleteFunc(raised, func(id int32) bool { return j.changedFiles[id] })...); err != nil {
 		return err
 	}
-	if r.t.db.regroup.behind.Load() {
-		if err := r.t.announce(owner, "file", "changed", slices.Sorted(maps.Keys(j.changedFiles))...); err != nil {
+	if t.db.regroup.behind.Load() {
+		if err := t.announce(owner, "file", "changed", slices.Sorted(maps.Keys(j.changedFiles))...); err != nil {
 			return err
 		}
 	}
-	return r.raiseRevision(owner)
+	return t.raiseWorksRevision(owner)
 }
 
 // storePlaces skips files that were deleted, given away or corrected since they were read. An NFO file in a new place
 // counts as unread, because it may rate other videos there. After a restore, no file has a place yet.
-func (r regrouper) storePlaces(owner int32, changes []placeChange) error {
+func (t *tx) storePlaces(owner int32, changes []placeChange) error {
 	rows := make([][]any, len(changes))
 	for i, c := range changes {
 		p := c.to
@@ -170,7 +167,7 @@ func (r regrouper) storePlaces(owner int32, changes []placeChange) error {
 		rows[i] = validTexts([]any{p.File, p.Role, nullIfZero(cmp.Or(p.Of, p.AgeOf)), p.Label, p.Season, p.Episode, p.LastEpisode, p.Part, p.Order,
 			jsonOrNull(p.Work), work, jsonOrNull(p.correction), jsonOrNull(c.from.correction)})
 	}
-	return r.updateFiles(owner, rows, `role = j.value ->> 1, companion_of = CAST(j.value ->> 2 AS INTEGER), label = j.value ->> 3,
+	return t.updateGroupedFiles(owner, rows, `role = j.value ->> 1, companion_of = CAST(j.value ->> 2 AS INTEGER), label = j.value ->> 3,
 		season = CAST(j.value ->> 4 AS INTEGER), episode_number = CAST(j.value ->> 5 AS INTEGER), last_episode = CAST(j.value ->> 6 AS INTEGER),
 		part = CAST(j.value ->> 7 AS INTEGER), work_order = CAST(j.value ->> 8 AS BIGINT), work_name = j.value ->> 9, correction = j.value ->> 11,
 		nfo_read = f.nfo_read AND f.role = '',
@@ -179,27 +176,27 @@ func (r regrouper) storePlaces(owner int32, changes []placeChange) error {
 }
 
 // setNumbers stores what NFO files say about their episodes. The next grouping uses it.
-func (r regrouper) setNumbers(owner int32, numbers map[int32]works.Numbers) error {
+func (t *tx) setNumbers(owner int32, numbers map[int32]works.Numbers) error {
 	var rows [][]any
 	for _, file := range slices.Sorted(maps.Keys(numbers)) {
 		rows = append(rows, []any{file, jsonOrNull(numbers[file])})
 	}
-	return r.updateFiles(owner, rows, `nfo_numbers = j.value ->> 1`, ` AND f.nfo_numbers IS NULL`)
+	return t.updateGroupedFiles(owner, rows, `nfo_numbers = j.value ->> 1`, ` AND f.nfo_numbers IS NULL`)
 }
 
-// updateFiles changes many files f of an owner. In the SQL, j.value is a row, which begins with the file's id.
-func (r regrouper) updateFiles(owner int32, rows [][]any, set, condition string) error {
+// updateGroupedFiles changes many files f of an owner. In the SQL, j.value is a row, which begins with the file's id.
+func (t *tx) updateGroupedFiles(owner int32, rows [][]any, set, condition string) error {
 	for batch := range slices.Chunk(rows, keysPerTransaction) {
 		text, err := json.Marshal(batch)
 		if err != nil {
 			return err
 		}
 		// The addition keeps the database from reading all files of the owner.
-		if _, err := r.t.exec(`UPDATE files AS f SET `+set+` FROM `+r.t.db.dialect.jsonRows("$2")+`
+		if _, err := t.exec(`UPDATE files AS f SET `+set+` FROM `+t.db.dialect.jsonRows("$2")+`
 			WHERE f.id = CAST(j.value ->> 0 AS INTEGER) AND f.user_id + 0 = $1`+condition, owner, string(text)); err != nil {
 			return err
 		}
-		r.t.resetTimeout()
+		t.resetTimeout()
 	}
 	return nil
 }

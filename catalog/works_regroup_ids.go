@@ -183,7 +183,7 @@ func (j *workJoiner) addWorks(groups []*nameGroup) error {
 		for _, f := range g.files {
 			w.addFile(f)
 		}
-		if err := insertWork(j.t, j.owner, w); err != nil {
+		if err := j.t.insertWork(j.owner, w); err != nil {
 			return err
 		}
 		j.works[w.id] = w

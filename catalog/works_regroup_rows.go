@@ -52,8 +52,8 @@ type foundIDs struct {
 }
 
 // setFoundIDs stores the ids that the details of a work have. The next grouping merges works with equal ids.
-func (r regrouper) setFoundIDs(work int32, ids teleplay.ProviderIDs) error {
-	names, err := list(r.t, func(s scanner) (n works.Name, err error) {
+func (t *tx) setFoundIDs(work int32, ids teleplay.ProviderIDs) error {
+	names, err := list(t, func(s scanner) (n works.Name, err error) {
 		err = s.Scan(asJSON[works.Name]{&n})
 		return n, err
 	}, `SELECT DISTINCT work_name FROM files WHERE work_id = $1 AND work_name IS NOT NULL`, work)
@@ -67,7 +67,7 @@ func (r regrouper) setFoundIDs(work int32, ids teleplay.ProviderIDs) error {
 		}
 	}
 	matched = sortedFound(matched)
-	_, err = r.t.exec(`UPDATE works SET matched = $2, regroup_due = true WHERE id = $1 AND coalesce(matched, 'null') <> $2`, work, asJSON[[]foundIDs]{&matched})
+	_, err = t.exec(`UPDATE works SET matched = $2, regroup_due = true WHERE id = $1 AND coalesce(matched, 'null') <> $2`, work, asJSON[[]foundIDs]{&matched})
 	return err
 }
 
@@ -219,7 +219,7 @@ func (j *workJoiner) readWorks(ids []int32, names map[works.Name]bool) error {
 	return j.readFiles("work_id", read, names)
 }
 
-func insertWork(t *tx, owner int32, w *storedWork) error {
+func (t *tx) insertWork(owner int32, w *storedWork) error {
 	n := w.name
 	w.isNew, w.added = true, cmp.Or(w.added, t.now)
 	_, err := t.exec(`INSERT INTO works (id, user_id, kind, name_key, name, name_year,
@@ -255,7 +255,7 @@ func (j *workJoiner) write(successors map[int32]*nameGroup) error {
 			}
 		}
 	}
-	if err := (regrouper{j.t}).updateFiles(j.owner, moved, `work_id = CAST(j.value ->> 1 AS INTEGER)`, ""); err != nil {
+	if err := j.t.updateGroupedFiles(j.owner, moved, `work_id = CAST(j.value ->> 1 AS INTEGER)`, ""); err != nil {
 		return err
 	}
 	if err := (fileAges{j.t, j.owner}).bring(joined); err != nil {
@@ -272,7 +272,7 @@ func (j *workJoiner) write(successors map[int32]*nameGroup) error {
 		}
 		// A merged work stays while it has files in the trash. It passes its choices on only when files leave it.
 		if err == nil && successors[id] != nil && (names[id] == nil || lostFiles[id]) {
-			err = keepChoices(j.t, id, successors[id].work)
+			err = j.t.keepChoices(id, successors[id].work)
 		}
 		if err != nil {
 			return err

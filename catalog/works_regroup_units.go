@@ -31,24 +31,24 @@ type backlog struct {
 
 func (b backlog) hasBatch() bool { return len(b.batch)+len(b.works) > 0 }
 
-// backlog reads no files, and needs a single query if nothing has changed.
-func (r regrouper) backlog() (b backlog, err error) {
-	if due, err := r.t.exists(`SELECT 1 WHERE EXISTS (SELECT 1 FROM changed_folders) OR EXISTS (SELECT 1 FROM works WHERE regroup_due)`); err != nil || !due {
+// groupingBacklog reads no files, and needs a single query if nothing has changed.
+func (t *tx) groupingBacklog() (b backlog, err error) {
+	if due, err := t.exists(`SELECT 1 WHERE EXISTS (SELECT 1 FROM changed_folders) OR EXISTS (SELECT 1 FROM works WHERE regroup_due)`); err != nil || !due {
 		return b, err
 	}
 	// A write would wait for a locked table with the only connection for writing, and then nobody could log in.
-	if _, err := r.t.exists(`SELECT 1 FROM files WHERE id = 0`); err != nil {
+	if _, err := t.exists(`SELECT 1 FROM files WHERE id = 0`); err != nil {
 		return b, err
 	}
 	scanRef := func(s scanner) (f folderRef, err error) {
 		err = s.Scan(&f.owner, &f.id)
 		return f, err
 	}
-	finder, seen, files := newUnitFinder(r.t), map[folderRef]bool{}, 0
+	finder, seen, files := newUnitFinder(t), map[folderRef]bool{}, 0
 	// Large units can fill whole pages, and stay marked while they keep changing. They must not hide other folders.
 	last := folderRef{id: -1}
 	for b.more = true; b.more && len(b.batch) == 0; {
-		changed, err := list(r.t, scanRef, `SELECT user_id, folder_id FROM changed_folders WHERE (user_id, folder_id) > ($2, $3) ORDER BY 1, 2 LIMIT $1`,
+		changed, err := list(t, scanRef, `SELECT user_id, folder_id FROM changed_folders WHERE (user_id, folder_id) > ($2, $3) ORDER BY 1, 2 LIMIT $1`,
 			regroupFolders, last.owner, last.id)
 		if err != nil {
 			return b, err
@@ -76,21 +76,21 @@ func (r regrouper) backlog() (b backlog, err error) {
 			}
 		}
 	}
-	due, err := list(r.t, scanRef, `SELECT user_id, id FROM works WHERE regroup_due ORDER BY id LIMIT $1`, regroupFolders)
+	due, err := list(t, scanRef, `SELECT user_id, id FROM works WHERE regroup_due ORDER BY id LIMIT $1`, regroupFolders)
 	b.works, b.more = map[int32][]int32{}, b.more || len(due) == regroupFolders
 	for _, work := range due {
 		b.works[work.owner] = append(b.works[work.owner], work.id)
 	}
 	if b.more || len(b.large) > 0 {
-		r.t.db.regroup.behind.Store(true)
+		t.db.regroup.behind.Store(true)
 	}
 	return b, err
 }
 
-// mark adds folders to changed_folders. started and onConflict are SQL.
-func (r regrouper) mark(owner int32, folders []int32, started, onConflict string) error {
-	_, err := r.t.exec(`INSERT INTO changed_folders (user_id, folder_id, started) SELECT $1, CAST(CAST(j.value AS TEXT) AS INTEGER), `+started+`
-		FROM `+r.t.db.dialect.jsonRows("$2")+` WHERE true ON CONFLICT (user_id, folder_id) DO `+onConflict, owner, jsonList(folders...))
+// markFolders adds folders to changed_folders. started and onConflict are SQL.
+func (t *tx) markFolders(owner int32, folders []int32, started, onConflict string) error {
+	_, err := t.exec(`INSERT INTO changed_folders (user_id, folder_id, started) SELECT $1, CAST(CAST(j.value AS TEXT) AS INTEGER), `+started+`
+		FROM `+t.db.dialect.jsonRows("$2")+` WHERE true ON CONFLICT (user_id, folder_id) DO `+onConflict, owner, jsonList(folders...))
 	return err
 }
 
