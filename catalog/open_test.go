@@ -45,7 +45,7 @@ func testSecondOpener(t *testing.T, tc *testCatalog) {
 func testNewerSchema(t *testing.T, tc *testCatalog) {
 	ok(t, tc.Close())
 	execute(t, tc.openRaw(t), `INSERT INTO goose_db_version (version_id, is_applied) VALUES (99, true)`)
-	steps := must(filepath.Glob("migrations/sqlite3/*.sql"))(t)
+	steps := must(filepath.Glob("internal/migrations/*.sql"))(t)
 	newest := must(strconv.Atoi(filepath.Base(steps[len(steps)-1])[:5]))(t)
 	wantRefusal(t, tc.url, tc.name, fmt.Sprintf("a newer teleplay wrote it (schema 99, this one knows %d)", newest))
 }

@@ -3,19 +3,15 @@ package catalog
 import (
 	"context"
 	"database/sql"
-	"embed"
 	"errors"
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 
 	"github.com/pressly/goose/v3"
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/migrations"
 )
-
-//go:embed migrations/*/*.sql
-var migrations embed.FS
 
 // leaseMigration is the number of the migration that creates the table lease. A process that is not
 // the leader may run the migrations up to this one, and only if this one is missing.
@@ -73,7 +69,8 @@ func schemaOf(ctx context.Context, sqlDialect dialect, db *sql.DB) (have int64, 
 		if errors.Is(sqlDialect.mapError(err), teleplay.ErrUnavailable) {
 			return 0, nil, err
 		}
-		return 0, missing, nil // the query also fails if no migration has run yet, because then the table of applied migrations does not exist
+		// The query also fails if no migration has run yet, because then its table does not exist.
+		return 0, missing, nil
 	}
 	defer rows.Close()
 	for rows.Next() {
@@ -91,39 +88,12 @@ func schemaOf(ctx context.Context, sqlDialect dialect, db *sql.DB) (have int64, 
 }
 
 // migrationProvider returns the goose provider that runs the migrations for this kind of database.
-// It allows goose to run a missing migration even if one with a higher number was applied, because
-// two migrations may have been developed at the same time.
-//
-// A migration that was released must not change. Goose recognizes an applied migration only by the
-// number in its file name, so it would not run the changed one. Comments inside a CREATE statement
-// must not change either, because SQLite stores the text of the statement.
 func migrationProvider(sqlDialect dialect, db *sql.DB) (*goose.Provider, error) {
-	dir := "migrations/" + string(sqlDialect.goose()) + "/"
-	files, err := migrations.ReadDir(strings.TrimSuffix(dir, "/"))
-	if err != nil {
-		return nil, err
-	}
-	// The database gets each file as one script. Goose's own parser takes a buffer of 4 MB for each line,
-	// which doubled the time of the API's tests with the race detector.
-	var steps []*goose.Migration
-	for _, f := range files {
-		version, err := goose.NumericComponent(f.Name())
-		if err != nil {
-			return nil, err
-		}
-		steps = append(steps, goose.NewGoMigration(version, &goose.GoFunc{RunTx: func(ctx context.Context, t *sql.Tx) error {
-			script, err := migrations.ReadFile(dir + f.Name())
-			if err == nil {
-				_, err = t.ExecContext(ctx, string(script))
-			}
-			return err
-		}}, nil))
-	}
-	return goose.NewProvider(sqlDialect.goose(), db, nil, goose.WithGoMigrations(steps...),
-		goose.WithLogger(goose.NopLogger()), goose.WithDisableGlobalRegistry(true), goose.WithAllowOutofOrder(true))
+	return migrations.NewProvider(sqlDialect.goose(), db)
 }
 
 func newerSchema(have, want int64) error {
-	return teleplay.Fail(teleplay.ErrConflict, "",
-		fmt.Sprintf("the database is too new: a newer teleplay wrote it (schema %d, this one knows %d): start that version, or restore an older copy of the database", have, want))
+	return teleplay.Fail(teleplay.ErrConflict, "", fmt.Sprintf(
+		"the database is too new: a newer teleplay wrote it (schema %d, this one knows %d): start that version, or restore an older copy of the database",
+		have, want))
 }

@@ -1,19 +1,19 @@
 package catalog_test
 
 import (
-	"os"
 	"strings"
 	"testing"
 
 	"github.com/pressly/goose/v3"
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/migrations"
 )
 
 // createFirstSchema runs only the first migration on an empty database, and adds a user.
 func createFirstSchema(t *testing.T, p testDatabase, dialect goose.Dialect) {
 	t.Helper()
 	raw := p.openRaw(t)
-	old := must(goose.NewProvider(dialect, raw, os.DirFS("migrations/"+string(dialect)), goose.WithLogger(goose.NopLogger())))(t)
+	old := must(migrations.NewProvider(dialect, raw))(t)
 	must(old.UpTo(t.Context(), 1))(t)
 	execute(t, raw, strings.ReplaceAll(`INSERT INTO users VALUES (7, 1001, '', 'A', '', 1, 0, TIME, TIME)`, "TIME", p.sqlTime("0")))
 }
@@ -67,7 +67,7 @@ func TestLoginsAndAppPasswordsKeepTheirRights(t *testing.T) {
 	onBothEmptyDatabases(t, func(t *testing.T, p testDatabase, dialect goose.Dialect) {
 		ctx, raw := t.Context(), p.openRaw(t)
 		createFirstSchema(t, p, dialect)
-		must(must(goose.NewProvider(dialect, raw, os.DirFS("migrations/"+string(dialect)), goose.WithLogger(goose.NopLogger())))(t).UpTo(ctx, beforeScopes))(t)
+		must(must(migrations.NewProvider(dialect, raw))(t).UpTo(ctx, beforeScopes))(t)
 		execute(t, raw, strings.ReplaceAll(`INSERT INTO app_passwords (id, user_id, name, hash, created_at) VALUES (1, 7, 'Kodi', 'hash', TIME);
 				INSERT INTO sessions (id, user_id, salt, generation, hash, rotated_at, device_name, client, address, kind, created_at, last_seen, expires_at)
 				VALUES (2, 7, 'salt', 1, 'hash', '[]', 'TV', '', '', 'device', TIME, TIME, TIME)`, "TIME", p.sqlTime("0")))

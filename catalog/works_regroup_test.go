@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"maps"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -14,6 +13,7 @@ import (
 	"github.com/pressly/goose/v3"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/migrations"
 	"github.com/teleplay/teleplay/internal/media/playback"
 	"github.com/teleplay/teleplay/internal/works"
 )
@@ -63,7 +63,7 @@ func TestLibrariesOfOlderVersionsKeepTheirProgress(t *testing.T) {
 				fillLibrary(t, p, 7, 2, 1, 4, 1)
 				execute(t, raw, `UPDATE folders SET name = 'Harbour'; UPDATE files SET file_name = 'S01E0' || (id - 2000000) || '.mkv';
 					INSERT INTO watch_progress SELECT id, user_id, id, 50, 100, id = 2000001, created_at, created_at FROM files WHERE id < 2000003`)
-				must(must(goose.NewProvider(dialect, raw, os.DirFS("migrations/"+string(dialect)), goose.WithLogger(goose.NopLogger())))(t).UpTo(ctx, schema))(t)
+				must(must(migrations.NewProvider(dialect, raw))(t).UpTo(ctx, schema))(t)
 				tc := newTestCatalog(t, p)
 				w := tc.viewOfWork(t, teleplay.File{User: 7, ID: 2000001})
 				equal(t, fmt.Sprintln(w.Title, w.Episodes, w.WatchedEpisodes, w.Play.Name, w.Play.Progress.Position), "Harbour 4 1 S01E02.mkv 50\n")
