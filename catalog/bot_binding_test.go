@@ -18,9 +18,9 @@ func testBind(t *testing.T, tc *testCatalog) {
 	ctx := t.Context()
 	ok(t, tc.Bind(ctx, oldBot, ownChannel-2, nil))
 	secret := must(tc.BackupState(ctx))(t).Secret
-	id, err := catalog.LibraryID(ctx, tc.DB)
+	id, err := tc.DB.Parts().LibraryID(ctx)
 	defer func() {
-		if later, _ := catalog.LibraryID(ctx, tc.DB); id == "" || later != id {
+		if later, _ := tc.DB.Parts().LibraryID(ctx); id == "" || later != id {
 			t.Errorf("the library had the id %q (%v) and now has %q, want one that stays", id, err, later)
 		}
 	}()

@@ -4,29 +4,34 @@ import (
 	"context"
 	"database/sql"
 	"errors"
+	"math"
 	"strconv"
 	"strings"
 	"time"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/backups"
+	"github.com/teleplay/teleplay/catalog/internal/migrations"
+	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/catalog/internal/store"
 )
 
 // LimitPages simulates a full disk: the file of the SQLite database can grow only to n pages of 4
 // KiB.
 func (d *DB) LimitPages(n int) error {
-	_, err := d.writer.Exec("PRAGMA max_page_count = " + strconv.Itoa(n))
+	_, err := d.parts.Writer.Exec("PRAGMA max_page_count = " + strconv.Itoa(n))
 	return err
 }
 
 // Reader returns the pool of database connections that the catalog uses for reading.
-func (d *DB) Reader() *sql.DB { return d.reader }
+func (d *DB) Reader() *sql.DB { return d.parts.Reader }
 
 // BreakPrepared replaces the prepared queries of the catalog, so that every call that uses one of
 // them fails.
 func (d *DB) BreakPrepared(ctx context.Context) (err error) {
-	for query := range d.preparedReads {
-		if d.preparedReads[query], err = d.writer.PrepareContext(ctx, query); err != nil { // a statement of the pool for writing cannot run in a transaction of the pool for reading
+	for query := range d.parts.PreparedReads {
+		if d.parts.PreparedReads[query], err = d.parts.Writer.PrepareContext(ctx, query); err != nil { // a statement of the pool for writing cannot run in a transaction of the pool for reading
 			return err
 		}
 	}
@@ -34,22 +39,22 @@ func (d *DB) BreakPrepared(ctx context.Context) (err error) {
 }
 
 // UploadQueries are the queries that SQLite prepares for storing a file.
-var UploadQueries = uploadQueries
+var UploadQueries = store.UploadQueries
 
 // BreakPreparedWrite does what BreakPrepared does, for one query of write transactions.
 func (d *DB) BreakPreparedWrite(ctx context.Context, query string) (err error) {
-	d.preparedWrites[query], err = d.reader.PrepareContext(ctx, query)
+	d.parts.PreparedWrites[query], err = d.parts.Reader.PrepareContext(ctx, query)
 	return err
 }
 
 // ParseFile reads a file like DB.File, but the database parses and plans the query at each call.
 func ParseFile(ctx context.Context, d *DB, user, id int32) (f teleplay.File, err error) {
 	args := []any{user, id}
-	if _, ok := d.dialect.(postgres); ok {
+	if _, ok := d.parts.Dialect.(sqldb.Postgres); ok {
 		args = []any{pgx.QueryExecModeExec, user, id}
 	}
-	err = d.read(ctx, "read file", func(t *tx) error {
-		f, err = scanFile(t.QueryRowContext(ctx, selectUserFile, args...))
+	err = d.parts.Read(ctx, "read file", func(t *store.Tx) error {
+		f, err = store.ScanFile(t.QueryRowContext(ctx, store.SelectUserFile, args...))
 		return err
 	})
 	return f, err
@@ -58,9 +63,9 @@ func ParseFile(ctx context.Context, d *DB, user, id int32) (f teleplay.File, err
 // ReadFilesTable reads the table of files. It calls around for each attempt, and around must call
 // read.
 func (d *DB) ReadFilesTable(ctx context.Context, around func(read func() error) error) error {
-	return d.read(ctx, "read files", func(t *tx) error {
+	return d.parts.Read(ctx, "read files", func(t *store.Tx) error {
 		return around(func() error {
-			_, err := t.exists(`SELECT 1 FROM files`)
+			_, err := t.Exists(`SELECT 1 FROM files`)
 			return err
 		})
 	})
@@ -68,29 +73,31 @@ func (d *DB) ReadFilesTable(ctx context.Context, around func(read func() error) 
 
 // IDRange returns the range for the next random id of a table: from low up to high - 1. The
 // parameter used is how many ids were given out for the table.
-func IDRange(used int64) (low, high int64) { return idRange(used) }
+func IDRange(used int64) (low, high int64) { return store.IDRange(used) }
 
 // MapError returns the error that the catalog makes of an error of PostgreSQL.
-func MapError(err error) error { return postgres{}.mapError(err) }
+func MapError(err error) error { return sqldb.Postgres{}.MapError(err) }
 
 // SetTimeouts sets how long a call of the catalog waits for a database connection, and how long it
 // may take in all. Use SetTimeouts only while no other call of the catalog is running.
-func (d *DB) SetTimeouts(wait, total time.Duration) { d.dialect = slowDialect{d.dialect, wait, total} }
+func (d *DB) SetTimeouts(wait, total time.Duration) {
+	d.parts.Dialect = slowDialect{d.parts.Dialect, wait, total}
+}
 
 type slowDialect struct {
-	dialect
+	sqldb.Dialect
 	wait, total time.Duration
 }
 
-func (h slowDialect) timeouts() (wait, total time.Duration) { return h.wait, h.total }
+func (h slowDialect) Timeouts() (wait, total time.Duration) { return h.wait, h.total }
 
 // RefreshKeys computes the keys of all files and folders again, for tests that have written rows
 // without keys.
 func (d *DB) RefreshKeys(ctx context.Context) error {
-	if _, err := d.writer.ExecContext(ctx, `UPDATE stored_keys SET version = 0`); err != nil {
+	if _, err := d.parts.Writer.ExecContext(ctx, `UPDATE stored_keys SET version = 0`); err != nil {
 		return err
 	}
-	return d.refreshKeys(ctx)
+	return d.parts.RefreshKeys(ctx)
 }
 
 // WithHourLease returns options for a lease that lasts an hour without a renewal.
@@ -101,20 +108,20 @@ func WithHourLease(o Options) Options {
 
 // StopRenewals stops renewing the lease, as if the process were suspended. The catalog does not
 // notice when the lease expires, and keeps writing until another process leads.
-func (d *DB) StopRenewals() { d.lease.Stop() }
+func (d *DB) StopRenewals() { d.parts.Lease.Stop() }
 
 // RenewLease renews the lease once, for an hour. It is for tests that have called StopRenewals, and
 // returns false if the lease has expired or another process leads.
 func (d *DB) RenewLease(ctx context.Context) (bool, error) {
-	row := &pgLease{config: d.dialect.(postgres).config, options: Options{life: time.Hour}}
+	row := &sqldb.PostgresLease{Config: d.parts.Dialect.(sqldb.Postgres).Config, Options: sqldb.LeaseOptions{Life: time.Hour}}
 	defer row.Close()
-	return row.Renew(ctx, d.lease.Epoch)
+	return row.Renew(ctx, d.parts.Lease.Epoch)
 }
 
 // CheckMigrator lets a test check whether the leader of this epoch can still migrate the database.
 // It fails if another process leads now.
 func (d *DB) CheckMigrator(ctx context.Context, epoch uint64) error {
-	db, err := d.dialect.openMigrator(epoch)
+	db, err := d.parts.Dialect.OpenMigrator(epoch)
 	if err != nil {
 		return err
 	}
@@ -124,53 +131,53 @@ func (d *DB) CheckMigrator(ctx context.Context, epoch uint64) error {
 // LoadSearchIndex loads a user's search index two names at a time, and calls between after each of its
 // transactions.
 func LoadSearchIndex(ctx context.Context, d *DB, user int32, between func()) error {
-	return d.cacheOf(user).index.load(user, 2, func(f func(*tx) error) error {
+	return d.parts.CacheOf(user).Index.Load(user, 2, func(f func(*store.Tx) error) error {
 		defer between()
-		return d.read(ctx, "load the search index", f)
+		return d.parts.Read(ctx, "load the search index", f)
 	})
 }
 
 // SearchEntries returns the ids of all entries of a user's search index, with the outdated ones.
-func (d *DB) SearchEntries(user int32) []int32 { return d.cacheOf(user).index.ids }
+func (d *DB) SearchEntries(user int32) []int32 { return d.parts.CacheOf(user).Index.IDs }
 
 // DropCaches makes the catalog read everything from the tables again.
-func (d *DB) DropCaches() { clear(d.userCaches) }
+func (d *DB) DropCaches() { d.parts.DropCaches(math.MinInt64) }
 
 // SetPosts gives a file other posts.
 func SetPosts(ctx context.Context, d *DB, user, file int32, segments []teleplay.Segment) error {
-	return d.write(ctx, "set posts", func(t *tx) error { return t.setPosts(user, file, segments) })
+	return d.parts.Write(ctx, "set posts", func(t *store.Tx) error { return t.SetPosts(user, file, segments) })
 }
 
 // MakeCopyOlder removes the tables and columns from a copy that a copy of an earlier schema did not have.
 func MakeCopyOlder(ctx context.Context, path string, schema int64) error {
-	old, err := sqlite(path + ".schema").open(true)
+	old, err := sqldb.SQLite(path + ".schema").Open(true)
 	if err != nil {
 		return err
 	}
 	defer old.Close()
-	migrations, err := migrationProvider(sqlite(""), old)
+	provider, err := migrations.NewProvider(sqldb.SQLite("").Goose(), old)
 	if err == nil {
-		_, err = migrations.UpTo(ctx, schema)
+		_, err = provider.UpTo(ctx, schema)
 	}
 	if err != nil {
 		return err
 	}
-	db, err := openCopy(path, "mode=rw")
+	db, err := backups.OpenCopyFile(path, "mode=rw")
 	if err != nil {
 		return err
 	}
 	defer db.Close()
-	return inTransaction(ctx, db, func(c *sql.Tx) error {
-		drops, err := list(&tx{Tx: c, ctx: ctx}, func(s scanner) (string, error) {
+	return backups.InTransaction(ctx, db, func(c *sql.Tx) error {
+		drops, err := store.List(&store.Tx{Tx: c, Ctx: ctx}, func(s store.Scanner) (string, error) {
 			var table, column string
 			var columns, same int
 			err := errors.Join(s.Scan(&table, &column),
 				old.QueryRowContext(ctx, `SELECT count(*), count(*) FILTER (WHERE name = $2) FROM pragma_table_info($1)`, table, column).Scan(&columns, &same))
 			switch {
 			case columns == 0:
-				return `DROP TABLE IF EXISTS ` + quoted(table) + `;`, err
+				return `DROP TABLE IF EXISTS ` + backups.Quoted(table) + `;`, err
 			case same == 0:
-				return `ALTER TABLE ` + quoted(table) + ` DROP COLUMN ` + quoted(column) + `;`, err
+				return `ALTER TABLE ` + backups.Quoted(table) + ` DROP COLUMN ` + backups.Quoted(column) + `;`, err
 			}
 			return "", err
 		}, `SELECT t.name, c.name FROM sqlite_schema t, pragma_table_info(t.name) c WHERE t.name <> 'copy_info'`)
@@ -182,7 +189,7 @@ func MakeCopyOlder(ctx context.Context, path string, schema int64) error {
 }
 
 // DropCachedKeeps makes the catalog read a user's keeps from the tables again.
-func (d *DB) DropCachedKeeps(user int32) { d.cacheOf(user).keeps.Store(nil) }
+func (d *DB) DropCachedKeeps(user int32) { d.parts.Keeps.DropCached(user) }
 
 // ForgetRecentReads makes the next read of a file ask the database.
-func (d *DB) ForgetRecentReads() { d.signalChange() }
+func (d *DB) ForgetRecentReads() { d.parts.SignalChange() }

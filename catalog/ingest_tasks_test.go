@@ -95,7 +95,7 @@ func testFailedTasksAreRepeated(t *testing.T, tc *testCatalog) {
 	tc.finishTasks(t, "job", 1, true)
 	repeat := func(job string, program uint32, want ...string) {
 		t.Helper()
-		ok(t, tc.Frames().RepeatFailed(ctx, job, program))
+		ok(t, tc.Parts().Frames.RepeatFailed(ctx, job, program))
 		equal(t, [][]string{tc.finishTasks(t, "job", 1, false), tc.finishTasks(t, "job", 1, true)}, [][]string{nil, want})
 	}
 	repeat("other job", 1<<32-1)

@@ -14,7 +14,7 @@ func testLastCopies(t *testing.T, tc *testCatalog) {
 	ctx := t.Context()
 	wantIn := func(db *catalog.DB, want string) {
 		t.Helper()
-		kept, others, err := db.Keeps().Gone(ctx)
+		kept, others, err := db.Parts().Keeps.Gone(ctx)
 		ok(t, err)
 		equal(t, fmt.Sprint(fileNames(kept), fileNames(others)), want)
 	}

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/catalog"
 )
 
 // A file is missing while its post is gone or has another document. Each change of that is an event.
@@ -48,7 +47,7 @@ func testMissingFiles(t *testing.T, tc *testCatalog) {
 }
 
 func testPostRound(t *testing.T, tc *testCatalog) {
-	ctx, checks := t.Context(), catalog.PostChecksOf(tc.DB)
+	ctx, checks := t.Context(), tc.DB.Parts().PostChecks
 	first, trashed := tc.file(t, tc.a, "first", 0), tc.file(t, tc.b, "trashed", 0)
 	film := must(tc.addSegmented(t, tc.a, "Heat.mkv", segmentsFrom(900, 3)))(t)
 	ok(t, tc.TrashFile(ctx, tc.b, trashed.ID))
@@ -72,7 +71,7 @@ func testPostRound(t *testing.T, tc *testCatalog) {
 	equal(t, []any{began.IsZero(), next, err}, []any{true, int32(0), nil})
 	ok(t, checks.SetRound(ctx, first.Created, 5))
 	ok(t, checks.SetRound(ctx, first.Created, 901))
-	began, next, err = catalog.PostChecksOf(tc.restoredCopy(t)).Round(ctx)
+	began, next, err = tc.restoredCopy(t).Parts().PostChecks.Round(ctx)
 	equal(t, []any{began.Equal(first.Created), next, err}, []any{true, int32(901), nil})
 }
 
@@ -84,7 +83,7 @@ func testMissingNotices(t *testing.T, tc *testCatalog) {
 	after := func(d time.Duration, want ...string) {
 		t.Helper()
 		tc.clock.advance(d)
-		ok(t, catalog.PostChecksOf(tc.DB).TellOwners(ctx, time.Hour, 2*time.Hour, 2, func(names []string, count int) string { return fmt.Sprint(count, names) }))
+		ok(t, tc.DB.Parts().PostChecks.TellOwners(ctx, time.Hour, 2*time.Hour, 2, func(names []string, count int) string { return fmt.Sprint(count, names) }))
 		var got []string
 		for _, r := range must(tc.UnsentReplies(ctx, 100))(t) {
 			if ok(t, tc.ReplySent(ctx, r.Chat, r.Message)); r.File == nil {

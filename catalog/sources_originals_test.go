@@ -168,10 +168,10 @@ func testFileWithoutHash(t *testing.T, tc *testCatalog) {
 	other := o.changedBetweenSamples(2)
 	tc.wantState(t, tc.a, 0, other.hashed(), present(f))
 
-	equal(t, must(tc.Sources().SetHash(t.Context(), f, o.hashed().Hash))(t), "")
+	equal(t, must(tc.Parts().Sources.SetHash(t.Context(), f, o.hashed().Hash))(t), "")
 	tc.wantState(t, tc.a, 0, other.hashed(), doubted(changed(f), sources.SameDate))
 	f.Message++ // the file has got another post while it was read
-	_, err := tc.Sources().SetHash(t.Context(), f, other.hashed().Hash)
+	_, err := tc.Parts().Sources.SetHash(t.Context(), f, other.hashed().Hash)
 	wantErr(t, err, teleplay.ErrNotFound, "")
 }
 
@@ -380,11 +380,11 @@ func testVersionsWithOneDate(t *testing.T, tc *testCatalog) {
 	// What was read from Telegram counts until the original has been compared with it.
 	o = originalOf("b.mkv", 1).with([]byte("short"), 1)
 	good = tc.sendWithoutDoubt(t, o)
-	must(tc.Sources().SetHash(t.Context(), good, originalOf("", 2).hashed().Hash))(t)
+	must(tc.Parts().Sources.SetHash(t.Context(), good, originalOf("", 2).hashed().Hash))(t)
 	tc.wantState(t, tc.a, 0, o.File, needingHash(hashedPresent(good)))
 	o = originalOf("c.mkv", 1)
 	good = tc.send(t, tc.a, 0, o.File)
-	must(tc.Sources().SetHash(t.Context(), good, o.hashed().Hash))(t)
+	must(tc.Parts().Sources.SetHash(t.Context(), good, o.hashed().Hash))(t)
 	tc.wantState(t, tc.a, 0, o.File, needingHash(hashedPresent(good)))
 	tc.wantState(t, tc.a, 0, o.hashed(), hashedPresent(good))
 	tc.wantState(t, tc.a, 0, o.File, hashedPresent(good))

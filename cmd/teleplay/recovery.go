@@ -132,7 +132,7 @@ func printRecovered(ctx context.Context, w io.Writer, db *catalog.DB, result bac
 	if err != nil {
 		return err
 	}
-	kept, _, err := db.Keeps().Gone(ctx)
+	kept, _, err := db.Parts().Keeps.Gone(ctx)
 	if err != nil {
 		return err
 	}

@@ -48,7 +48,7 @@ func TestFailedThumbnailsAreTriedOnceWithEachProgram(t *testing.T) {
 			stop()
 
 			ids.Store(&[]uint32{1})
-			programs := ingest.Programs{IDs: func() []uint32 { return *ids.Load() }, RepeatFailed: l.Frames().RepeatFailed}
+			programs := ingest.Programs{IDs: func() []uint32 { return *ids.Load() }, RepeatFailed: l.Parts().Frames.RepeatFailed}
 			stop = lead(programs)
 			wantTries("after the upgrade", 2)
 			readable.Store("good modern")

@@ -79,7 +79,7 @@ func OpenLeader(ctx context.Context, s *config.Settings, self string, knownEpoch
 	if err := l.DB.NoteSettings(ctx, s.ForBackup()); err != nil {
 		return nil, err
 	}
-	if tg.Library, err = catalog.LibraryID(ctx, l.DB); err != nil {
+	if tg.Library, err = l.DB.Parts().LibraryID(ctx); err != nil {
 		return nil, err
 	}
 	if tg.Restored, err = l.DB.RestoredAt(ctx); err != nil {
@@ -92,10 +92,10 @@ func OpenLeader(ctx context.Context, s *config.Settings, self string, knownEpoch
 	}
 	l.Backups = NewScheduler(s, l.DB, l.bot, log)
 	l.posts = postcheck.NewChecker(l.bot, l.DB, log)
-	l.rounds = postcheck.NewRounds(l.posts, catalog.PostChecksOf(l.DB))
+	l.rounds = postcheck.NewRounds(l.posts, l.DB.Parts().PostChecks)
 	l.Watchers = keep.NewWatchers(l.DB, log)
 	planning.Keeps, planning.KeepsChanged, planning.Epoch = l.DB.Keeps(), l.DB.Changed, l.DB.Epoch()
-	planning.Gone, planning.Confirm = l.DB.Keeps().Gone, l.rounds.Confirm
+	planning.Gone, planning.Confirm = l.DB.Parts().Keeps.Gone, l.rounds.Confirm
 	planning.Wishes, planning.Night = l.Watchers.Wishes, keep.NewNight(l.DB, l.DB.Profiles(), log).Wishes
 	l.Planner = keep.New(planning)
 	keeper := athome.New(athome.Options{Catalog: l.DB.Keeps(), Planner: homePlanner{l.Planner}, Inventory: index, Log: log})
@@ -108,8 +108,8 @@ func OpenLeader(ctx context.Context, s *config.Settings, self string, knownEpoch
 	contents := ingest.Contents{Files: engine, Catalog: l.DB, Prober: converter}
 	l.ingest = func(ctx context.Context) {
 		thumbnails := ingest.Thumbnails{Download: pool.Thumb, ReadFile: fileReader(engine), Skim: engine.Skim, Store: l.DB.SetThumb}
-		vips := ingest.Programs{IDs: converter.VipsIDs, RepeatFailed: l.DB.Frames().RepeatFailed}
-		ffmpeg := ingest.Programs{IDs: converter.FFmpegIDs, RepeatFailed: l.DB.Frames().RepeatFailed}
+		vips := ingest.Programs{IDs: converter.VipsIDs, RepeatFailed: l.DB.Parts().Frames.RepeatFailed}
+		ffmpeg := ingest.Programs{IDs: converter.FFmpegIDs, RepeatFailed: l.DB.Parts().Frames.RepeatFailed}
 		ingest.Run(ctx, l.DB, log, contents.Job(), thumbnails.Job(),
 			ingest.Photos{Thumbnails: thumbnails, HasVips: converter.ScalesPhotos, Programs: vips, Scale: converter.ThumbnailOf, Catalog: l.DB.Frames()}.Job(),
 			ingest.ClipDates{Skim: engine.Skim, Store: l.DB.SetTags}.Job(),
@@ -127,7 +127,7 @@ func OpenLeader(ctx context.Context, s *config.Settings, self string, knownEpoch
 			prepareNew(engine, f)
 		},
 	})
-	l.readBack = readback.New(readback.Options{Telegram: pool, Check: l.posts.CheckFile, SetHash: l.DB.Sources().SetHash, Log: log})
+	l.readBack = readback.New(readback.Options{Telegram: pool, Check: l.posts.CheckFile, SetHash: l.DB.Parts().Sources.SetHash, Log: log})
 	resign, err := apiServer.Lead(ctx, api.Leader{
 		CheckUploads: l.DB.Sources().Check, Languages: l.DB.Languages(), WorkLists: l.DB.WorkLists(), Corrections: l.DB.Works(), WorkDetails: l.DB.Works().Details(), Keeper: keeper, Watched: l.Watchers.Progress, StoredFacts: contents.StoredFacts, Prober: converter,
 		Library: l.DB, TrashLife: time.Duration(s.TrashDays), Prepare: filePreparer(l.DB, engine), PrepareNext: pool.PrefetchReferences, StoredContents: contents.Stored, AddImportDetails: detailsLoader(l.DB, pool, log), Bot: l.bot.LastAccount,

@@ -1,5 +1,5 @@
 -- A time that is NULL never happened. Columns that refer to a folder or a user contain NULL instead
--- of 0. Go computes the columns name_key and name_sort from the names (search_and_sort_keys.go).
+-- of 0. Go computes the columns name_key and name_sort from the names (store/search_and_sort_keys.go).
 
 -- rev is the number of the user's newest event.
 CREATE TABLE users (

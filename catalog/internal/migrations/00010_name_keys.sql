@@ -1,7 +1,7 @@
 -- name_sort sorts the names of files and folders. name_key of a folder tells whether two folders have
 -- the same name; name_key of a file has the words by which searches find it. series is the series to
 -- which a video belongs (NULL = none), and episode its place there. When the catalog is opened, Go
--- computes them for all rows (stored_keys.go).
+-- computes them for all rows (store/stored_keys.go).
 
 {no timeout}
 

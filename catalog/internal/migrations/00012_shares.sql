@@ -58,13 +58,13 @@ ALTER TABLE watch_progress DROP CONSTRAINT watch_progress_user_id_file_id_fkey,
 CREATE INDEX watch_progress_file ON watch_progress (file_id);
 
 {postgres:
--- Files and folders get another owner in several statements (change_owner.go).
+-- Files and folders get another owner in several statements (store/change_owner.go).
 ALTER TABLE files ALTER CONSTRAINT files_user_id_folder_id_fkey DEFERRABLE;
 ALTER TABLE folders ALTER CONSTRAINT folders_user_id_parent_id_fkey DEFERRABLE;
 }
 
--- Go computes these columns from the names (stored_keys.go). is_episode says that the name has a series
--- and an episode number. The other three match subtitle files with their videos (subtitles.go).
+-- Go computes these columns from the names (store/stored_keys.go). is_episode says that the name has a series
+-- and an episode number. The other three match subtitle files with their videos (store/subtitles.go).
 ALTER TABLE files ADD COLUMN is_episode BOOLEAN NOT NULL DEFAULT false;
 ALTER TABLE files ADD COLUMN film_key {key};
 ALTER TABLE files ADD COLUMN subtitle_key {key};

@@ -1,4 +1,4 @@
--- Films, series and albums. Go computes them from the files (works_regroup.go). A write only marks its folder
+-- Films, series and albums. Go computes them from the files (store/works_regroup.go). A write only marks its folder
 -- as changed; the triggers below do that.
 
 {no timeout}
@@ -69,7 +69,7 @@ CREATE TABLE changed_folders (
 -- The version of the rules that have grouped the files (works.Version). With another one, all folders are marked.
 ALTER TABLE stored_keys ADD COLUMN works_version INTEGER NOT NULL DEFAULT 0;
 
--- The latest change of each work of an owner, also of a deleted one (works_list_index.go). Numbers grow.
+-- The latest change of each work of an owner, also of a deleted one (works/list_index.go). Numbers grow.
 CREATE TABLE work_changes (
     user_id INTEGER NOT NULL,
     work_id INTEGER NOT NULL,

@@ -1,4 +1,4 @@
--- The texts and pictures of works (works_details.go). They are read or fetched again after a restore.
+-- The texts and pictures of works (works/details.go). They are read or fetched again after a restore.
 
 ALTER TABLE works ADD COLUMN age_chosen BOOLEAN NOT NULL DEFAULT false; -- true = a person has set min_age
 ALTER TABLE works ADD COLUMN rating_age INTEGER; -- min_age unless a person has set one; NULL = unknown

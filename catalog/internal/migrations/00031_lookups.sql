@@ -1,4 +1,4 @@
--- What people have decided about look-ups at TMDB and TVmaze (lookups.go).
+-- What people have decided about look-ups at TMDB and TVmaze (works/lookups.go).
 
 ALTER TABLE works ADD COLUMN chosen_match TEXT NOT NULL DEFAULT 'automatic'; -- lookup.Match
 

@@ -1,4 +1,4 @@
--- The folder that receives the files which a person sends to the bot (bot_folders.go).
+-- The folder that receives the files which a person sends to the bot (chat/folders.go).
 CREATE TABLE bot_folders (
     user_id   INTEGER PRIMARY KEY REFERENCES users (id),
     folder_id INTEGER REFERENCES folders (id) ON DELETE SET NULL -- NULL = the folder was deleted for good

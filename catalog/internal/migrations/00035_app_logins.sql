@@ -1,4 +1,4 @@
--- Logins of other projects' apps (app_logins.go).
+-- Logins of other projects' apps (logins/app_logins.go).
 
 {no timeout}
 

@@ -1,4 +1,4 @@
--- The minimum age of each file (works_ages.go).
+-- The minimum age of each file (store/works_ages.go).
 
 {no timeout}
 

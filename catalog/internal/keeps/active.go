@@ -1,0 +1,244 @@
+package keeps
+
+import (
+	"cmp"
+	"slices"
+	"sync/atomic"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/keep/athome"
+)
+
+// maxKeptFiles is how many files of a folder are kept at most, because they are all in memory.
+const maxKeptFiles = 100_000
+
+// keepRow is a row of the table keeps, or a wish for a new one.
+type keepRow struct {
+	id       int32
+	position int64
+	target   athome.Target // a stored row has no key of a series, because keys are computed from names
+	series   string        // the last known name of the series
+}
+
+// activeKeep is an active keep as one revision of its user's library has it. After it is cached, only
+// the field whole changes.
+type activeKeep struct {
+	athome.Keep // without its files
+	position    int64
+	places      []teleplay.File // the owners and folders of the target; a person who sees one of them sees the target
+
+	ids       []int32    // the file or the episodes, and their subtitle files
+	folders   store.Part // the folder and all folders below it
+	inFolders int        // number of files in them
+
+	series     string  // the present name of the series
+	renamed    bool    // true = the row has another name
+	unrecorded []int32 // the episodes that are not in the table keep_episodes
+
+	whole atomic.Pointer[athome.Keep] // the keep with its files; nil = nobody has needed them yet
+}
+
+// userKeeps has the active keeps of one user, the oldest first. It is never modified, only replaced.
+type userKeeps struct {
+	rev     int64 // number of the user's newest event when the keeps were read
+	grouped int64 // sum of the revisions of everybody's works at that time
+	keeps   []*activeKeep
+	covered athome.Covered
+}
+
+// activeKeeps returns the active keeps of a user or of everybody, the oldest first.
+func activeKeeps(t *store.Tx, user int32, everybody bool) ([]*activeKeep, error) {
+	if everybody {
+		return everybodysKeeps(t)
+	}
+	own, err := keepsOfUser(t, user)
+	if err != nil {
+		return nil, err
+	}
+	return own.keeps, nil
+}
+
+// everybodysKeeps returns the active keeps of all users, the oldest first.
+func everybodysKeeps(t *store.Tx) (all []*activeKeep, err error) {
+	type keeper struct {
+		id      int32
+		account int64
+		joined  bool
+	}
+	users, err := store.List(t, func(s store.Scanner) (k keeper, err error) {
+		err = s.Scan(&k.id, &k.account, &k.joined)
+		return k, err
+	}, `SELECT id, telegram_id, EXISTS (SELECT 1 FROM join_requests j WHERE j.telegram_id = u.telegram_id AND j.state = 'allowed')
+		FROM users u WHERE id IN (SELECT user_id FROM keeps)`)
+	if err != nil {
+		return nil, err
+	}
+	for _, u := range users {
+		if allowed := t.DB.Allowed; len(allowed) > 0 && !u.joined && !slices.Contains(allowed, u.account) {
+			continue
+		}
+		own, err := keepsOfUser(t, u.id)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, own.keeps...)
+		t.ResetTimeout()
+	}
+	slices.SortFunc(all, func(a, b *activeKeep) int { return cmp.Compare(a.position, b.position) })
+	return all, nil
+}
+
+// keepsOfUser returns the keeps of an allowed user. It reads them again only after an event about a file or a folder,
+// or after files were grouped.
+func keepsOfUser(t *store.Tx, user int32) (*userKeeps, error) {
+	if has, err := t.Exists(`SELECT 1 FROM keeps WHERE user_id = $1 LIMIT 1`, user); err != nil || !has {
+		return &userKeeps{}, err
+	}
+	rev, err := t.Rev(user)
+	if err != nil {
+		return nil, err
+	}
+	var grouped int64
+	if err := t.Row(`SELECT CAST(coalesce(sum(rev), 0) AS BIGINT) FROM work_revisions`).Scan(&grouped); err != nil {
+		return nil, err
+	}
+	cache := store.Cached[atomic.Pointer[userKeeps]](t.DB, user)
+	cached := cache.Load()
+	if cached != nil && cached.grouped == grouped && cached.rev <= rev && rev-cached.rev < store.MaxEvents {
+		if changed, err := t.Exists(store.SelectLibraryEvent, user, cached.rev); err != nil || !changed {
+			return cached, err
+		}
+	}
+	rows, err := store.List(t, func(s store.Scanner) (k keepRow, err error) {
+		err = s.Scan(&k.id, &k.position, (*sqldb.NullID)(&k.target.File), (*sqldb.NullID)(&k.target.Folder), &k.series, &k.target.Season)
+		return k, err
+	}, `SELECT id, position, file_id, folder_id, series, season FROM keeps WHERE user_id = $1 ORDER BY position`, user)
+	if err != nil {
+		return nil, err
+	}
+	keeps, err := activate(t, user, rows)
+	if err != nil {
+		return nil, err
+	}
+	own := &userKeeps{rev, grouped, keeps, coveredBy(keeps)}
+	if !t.Writes && (cached == nil || cached.rev < rev || cached.grouped < grouped) {
+		cache.CompareAndSwap(cached, own)
+	}
+	return own, nil
+}
+
+func coveredBy(keeps []*activeKeep) athome.Covered {
+	c := athome.Covered{Files: map[int32]bool{}, Folders: map[int32]bool{}, Series: map[string]bool{}}
+	for _, k := range keeps {
+		for _, id := range k.ids {
+			c.Files[id] = true
+		}
+		for _, id := range k.folders.Folders {
+			c.Folders[id] = true
+		}
+		if k.Kind == athome.Series {
+			c.Series[k.Target.Series] = true
+		}
+	}
+	return c
+}
+
+// activate returns those of a user's keeps whose targets the user sees.
+func activate(t *store.Tx, user int32, rows []keepRow) (keeps []*activeKeep, err error) {
+	v, err := t.PersonView(user)
+	if err != nil {
+		return nil, err
+	}
+	series, err := readKeptSeries(t, v, rows)
+	if err != nil {
+		return nil, err
+	}
+	var ids []int32
+	for _, row := range rows {
+		ids = append(ids, row.target.File)
+	}
+	files, err := store.List(t, store.ScanBareFile, store.SelectBareFile+`WHERE f.deleted_at IS NULL
+		AND `+t.DB.Dialect.InList("f.id", "$1")+` ORDER BY f.id`, sqldb.JSONList(ids...))
+	if err != nil {
+		return nil, err
+	}
+	for _, row := range rows {
+		k := &activeKeep{Keep: athome.Keep{ID: row.id, User: teleplay.User{ID: user}, Kind: row.target.Kind(), Target: row.target}, position: row.position}
+		switch k.Kind {
+		case athome.File:
+			compareID := func(f store.BareFile, id int32) int { return cmp.Compare(f.ID, id) }
+			if i, found := slices.BinarySearchFunc(files, row.target.File, compareID); found && v.Sees(files[i].File) {
+				k.Name, k.ids, k.places = files[i].Label(), []int32{files[i].ID}, []teleplay.File{files[i].File}
+			}
+		case athome.Folder:
+			err = addKeptFolders(t, v, k)
+		default:
+			series.addEpisodes(row, k)
+		}
+		if err == nil && len(k.ids) > 0 {
+			var subtitles []int32
+			subtitles, err = t.SubtitlesOf(k.ids)
+			k.ids = append(subtitles, k.ids...)
+		}
+		if err != nil {
+			return nil, err
+		}
+		if len(k.places) > 0 {
+			keeps = append(keeps, k)
+		}
+		t.ResetTimeout()
+	}
+	return keeps, nil
+}
+
+// addKeptFolders completes the keep of a folder if the user sees the folder.
+func addKeptFolders(t *store.Tx, v *store.View, k *activeKeep) error {
+	id, owner := k.Target.Folder, v.User
+	if p, shared := v.Shared(id); shared {
+		owner = p.Owner
+	}
+	tree, err := t.Tree(owner)
+	if err != nil || tree.Folders[id] == nil {
+		return err
+	}
+	k.folders, k.inFolders, k.places = v.Part(owner, tree.Subtree(id)...), tree.Folders[id].Total, []teleplay.File{{User: owner, Folder: id}}
+	return t.Row(`SELECT name FROM folders WHERE id = $1`, id).Scan(&k.Name)
+}
+
+// withFiles returns a keep with its user and its files.
+func withFiles(t *store.Tx, k *activeKeep) (whole athome.Keep, err error) {
+	if cached := k.whole.Load(); cached != nil {
+		return *cached, nil
+	}
+	whole = k.Keep
+	defer t.ResetTimeout()
+	if whole.User, err = store.ScanUser(t.Row(store.SelectUser+`WHERE id = $1`, k.User.ID)); err != nil {
+		return whole, err
+	}
+	s := store.Selection{Where: `WHERE true`}.And(t.DB.Dialect.InList("f.id", "$%d"), sqldb.JSONList(k.ids...))
+	if k.Kind == athome.Folder {
+		s = t.FilesIn(k.folders.Owner, k.folders, false)
+		if err := t.RaiseTimeout(); err != nil {
+			return whole, err
+		}
+	}
+	files, err := store.List(t, store.ScanBareFile, store.SelectBareFile+s.Where+
+		` ORDER BY f.subtitle_key IS NULL, f.series IS NULL, f.series, f.episode, f.name_sort, f.id`+store.Limit(0, maxKeptFiles), s.Args...)
+	for _, f := range files {
+		if f.Missing.IsZero() {
+			whole.Files = append(whole.Files, f.File)
+		} else {
+			whole.Gone = append(whole.Gone, f.File)
+		}
+	}
+	whole.Missing = len(whole.Gone)
+	if err == nil {
+		k.whole.Store(new(whole))
+	}
+	return whole, err
+}
+
+// DropCached makes the next call read a user's keeps from the tables.
+func (k Keeps) DropCached(user int32) { store.Cached[atomic.Pointer[userKeeps]](k.DB, user).Store(nil) }

@@ -1,0 +1,208 @@
+// Package keeps stores what people have chosen to keep at home, and finds the files of each keep. internal/keep fetches them.
+package keeps
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/keep/athome"
+)
+
+// maxKeeps is how many keeps one user can have.
+const maxKeeps = 1000
+
+var errNoKeep = teleplay.Fail(teleplay.ErrNotFound, "", "This is not kept at home.")
+
+// Keeps is the part of the catalog that knows what people keep at home.
+//
+// A keep is active while its user is allowed and sees its target. The row of an inactive keep stays, so
+// the keep returns with a restore from the trash, with a new share, or with a new episode.
+type Keeps struct{ DB *store.DB }
+
+// Files returns the files of all active keeps, each file once, those of the oldest keep first. Gone returns the missing ones.
+func (k Keeps) Files(ctx context.Context) (files []teleplay.File, err error) {
+	k.DB.CatchUp(ctx)
+	err = k.DB.Read(ctx, "list kept files", func(t *store.Tx) error {
+		keeps, err := everybodysKeeps(t)
+		if err != nil {
+			return err
+		}
+		files = nil
+		seen := map[int32]bool{}
+		for _, keep := range keeps {
+			whole, err := withFiles(t, keep)
+			if err != nil {
+				return err
+			}
+			for _, f := range whole.Files {
+				if !seen[f.ID] {
+					files, seen[f.ID] = append(files, f), true
+				}
+			}
+		}
+		return nil
+	})
+	return files, err
+}
+
+// List returns the active keeps of a user or of everybody, the oldest first. A keep whose target the
+// user does not see has no target and no name.
+func (k Keeps) List(ctx context.Context, user int32, everybody bool) (all []athome.Keep, err error) {
+	k.DB.CatchUp(ctx)
+	err = k.DB.Read(ctx, "list keeps", func(t *store.Tx) error {
+		keeps, err := activeKeeps(t, user, everybody)
+		if err != nil {
+			return err
+		}
+		v, err := t.View(user)
+		if err != nil {
+			return err
+		}
+		all = nil
+		for _, keep := range keeps {
+			whole, err := withFiles(t, keep)
+			if err != nil {
+				return err
+			}
+			if !slices.ContainsFunc(keep.places, func(f teleplay.File) bool { return v.Sees(f) }) {
+				whole.Target, whole.Name = athome.Target{}, ""
+			}
+			all = append(all, whole)
+		}
+		return nil
+	})
+	return all, err
+}
+
+// Find returns the user's keep of a target. If there is none, it returns the keep that Add would store,
+// without an id. It fails with ErrNotFound if the user does not see the target.
+func (k Keeps) Find(ctx context.Context, user int32, target athome.Target) (whole athome.Keep, err error) {
+	k.DB.CatchUp(ctx)
+	err = k.DB.Read(ctx, "read keep", func(t *store.Tx) error {
+		keep, err := findKeep(t, user, target)
+		if err == nil {
+			whole, err = withFiles(t, keep)
+		}
+		return err
+	})
+	return whole, err
+}
+
+// Add does what Find does, and stores a new keep.
+func (k Keeps) Add(ctx context.Context, user int32, target athome.Target) (whole athome.Keep, err error) {
+	k.DB.CatchUp(ctx)
+	err = k.DB.Write(ctx, "add keep", func(t *store.Tx) error {
+		keep, err := findKeep(t, user, target)
+		if err != nil {
+			return err
+		}
+		if whole, err = withFiles(t, keep); err != nil || keep.ID != 0 {
+			return err
+		}
+		if keep.ID, err = t.NewID("keeps"); err != nil {
+			return err
+		}
+		whole.ID = keep.ID
+		if _, err := t.Exec(`INSERT INTO keeps (id, user_id, file_id, folder_id, series, season, position)
+			VALUES ($1, $2, $3, $4, $5, $6, (SELECT coalesce(max(position), 0) + 1 FROM keeps))`,
+			keep.ID, user, sqldb.NullID(target.File), sqldb.NullID(target.Folder), keep.series, target.Season); err != nil {
+			return err
+		}
+		if err := setReleased(t, whole.Gone, false); err != nil {
+			return err
+		}
+		if err := keep.recordEpisodes(t); err != nil {
+			return err
+		}
+		return keep.announce(t)
+	})
+	return whole, err
+}
+
+// Remove deletes an active keep of a user or, with everybody, of any user.
+func (k Keeps) Remove(ctx context.Context, user, id int32, everybody bool) error {
+	k.DB.CatchUp(ctx)
+	return k.DB.Write(ctx, "remove keep", func(t *store.Tx) error {
+		keeps, err := activeKeeps(t, user, everybody)
+		i := slices.IndexFunc(keeps, func(keep *activeKeep) bool { return keep.ID == id })
+		if err != nil || i < 0 {
+			return cmp.Or[error](err, errNoKeep)
+		}
+		if err := releaseLastCopies(t, keeps[i]); err != nil {
+			return err
+		}
+		if _, err := t.Exec(`DELETE FROM keeps WHERE id = $1`, id); err != nil {
+			return err
+		}
+		return keeps[i].announce(t)
+	})
+}
+
+// announce stores events for the user of a keep that was added or removed. They also end the user's cached keeps.
+func (k *activeKeep) announce(t *store.Tx) error {
+	if k.Kind == athome.Folder {
+		return t.AddEvents(k.User.ID, "folder", "changed", k.Target.Folder)
+	}
+	return t.AddEvents(k.User.ID, "file", "changed", k.ids...)
+}
+
+// Covered returns what the active keeps of a user cover. Nobody may change the result.
+func (k Keeps) Covered(ctx context.Context, user int32) (c athome.Covered, err error) {
+	k.DB.CatchUp(ctx)
+	err = k.DB.Read(ctx, "read what a user keeps", func(t *store.Tx) error {
+		keeps, err := keepsOfUser(t, user)
+		if err == nil {
+			c = keeps.covered
+		}
+		return err
+	})
+	return c, err
+}
+
+// Limit returns the limit for kept files that an administrator has set, in bytes; 0 = the default.
+func (k Keeps) Limit(ctx context.Context) (bytes int64, err error) {
+	err = k.DB.Read(ctx, "read the limit for kept files", func(t *store.Tx) error {
+		return t.Row(`SELECT coalesce(max(bytes), 0) FROM keep_limit`).Scan(&bytes)
+	})
+	return bytes, err
+}
+
+// SetLimit stores what Limit returns.
+func (k Keeps) SetLimit(ctx context.Context, bytes int64) error {
+	return k.DB.Write(ctx, "store the limit for kept files", func(t *store.Tx) error {
+		_, err := t.Exec(`INSERT INTO keep_limit VALUES (1, $1) ON CONFLICT (id) DO UPDATE SET bytes = excluded.bytes`, bytes)
+		return err
+	})
+}
+
+// findKeep returns the user's keep of a target, or else a new one without an id.
+func findKeep(t *store.Tx, user int32, target athome.Target) (*activeKeep, error) {
+	own, err := keepsOfUser(t, user)
+	if err != nil {
+		return nil, err
+	}
+	if i := slices.IndexFunc(own.keeps, func(k *activeKeep) bool { return k.Target == target }); i >= 0 {
+		return own.keeps[i], nil
+	}
+	found, err := activate(t, user, []keepRow{{target: target}})
+	switch {
+	case err != nil:
+		return nil, err
+	case len(found) == 0:
+		return nil, teleplay.Fail(teleplay.ErrNotFound, "", "There is no such "+string(target.Kind())+".")
+	case len(own.keeps) >= maxKeeps:
+		return nil, teleplay.Fail(teleplay.ErrConflict, "no_room", fmt.Sprintf(
+			"Your list of what is kept at home has %d entries. Keep whole folders instead, or stop keeping something.",
+			maxKeeps))
+	case found[0].inFolders > maxKeptFiles:
+		return nil, teleplay.Fail(teleplay.ErrConflict, "no_room", fmt.Sprintf(
+			"This folder has %d files, but a kept folder can have at most %d. Keep smaller folders.",
+			found[0].inFolders, maxKeptFiles))
+	}
+	return found[0], nil
+}

@@ -1,0 +1,166 @@
+package logins
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"unicode/utf8"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/works/details"
+)
+
+// A profile has an id from the same range as users, and a row in the table users that no list of people shows.
+// Methods that read the library, or that store progress, favourites or languages, take this id in place of
+// the user. A profile owns nothing, so any other method finds nothing with it.
+
+const (
+	maxProfiles       = 20 // of one person; each gets a copy of the person's events
+	maxProfileName    = 40 // characters
+	maxProfileFolders = 200
+)
+
+// Profiles is the part of the catalog that has the profiles of each person.
+type Profiles struct{ DB *store.DB }
+
+// List returns the profiles of a person, the oldest first.
+func (ps Profiles) List(ctx context.Context, user int32) (all []teleplay.Profile, err error) {
+	err = ps.DB.Read(ctx, "list profiles", func(t *store.Tx) error {
+		all, err = t.ReadProfiles(`p.user_id = $1`, user)
+		return err
+	})
+	return all, err
+}
+
+// Get returns a profile of a person.
+func (ps Profiles) Get(ctx context.Context, user, id int32) (p teleplay.Profile, err error) {
+	err = ps.DB.Read(ctx, "read profile", func(t *store.Tx) error {
+		p, err = t.ReadProfile(user, id)
+		return err
+	})
+	return p, err
+}
+
+// Add stores a new profile of the person p.User, and returns it with its id.
+func (ps Profiles) Add(ctx context.Context, p teleplay.Profile) (added teleplay.Profile, err error) {
+	err = ps.DB.Write(ctx, "add profile", func(t *store.Tx) error {
+		if err := t.RequireUser(p.User); err != nil {
+			return err
+		}
+		if full, err := t.Exists(`SELECT 1 FROM profiles WHERE user_id = $1`+store.Limit(maxProfiles-1, 1), p.User); err != nil {
+			return err
+		} else if full {
+			return teleplay.Fail(teleplay.ErrConflict, "", fmt.Sprintf("You have %d profiles. Delete one before you add another.", maxProfiles))
+		}
+		if p.ID, err = t.NewID("users"); err != nil {
+			return err
+		}
+		// The column telegram_id must be unique. No Telegram account has a negative id.
+		if _, err := t.Exec(`INSERT INTO users (id, telegram_id, username, first_name, last_name, created_at, last_active, is_profile)
+			VALUES ($1, $2, '', '', '', $3, $3, true)`, p.ID, -int64(p.ID), sqldb.Time(t.Now)); err != nil {
+			return err
+		}
+		added, err = storeProfile(t, p, nil)
+		return err
+	})
+	return added, err
+}
+
+// Change changes a profile of a person.
+func (ps Profiles) Change(ctx context.Context, user, id int32, c teleplay.ProfileChange) (changed teleplay.Profile, err error) {
+	err = ps.DB.Write(ctx, "change profile", func(t *store.Tx) error {
+		old, err := t.ReadProfile(user, id)
+		if err != nil {
+			return err
+		}
+		next := teleplay.Profile{
+			ID:      id,
+			User:    user,
+			Name:    *cmp.Or(c.Name, &old.Name),
+			Folders: *cmp.Or(c.Folders, &old.Folders),
+			MaxAge:  *cmp.Or(c.MaxAge, &old.MaxAge),
+		}
+		if changed, err = storeProfile(t, next, old.Folders); err != nil {
+			return err
+		}
+		if err := updateApps(t, old, changed); err != nil {
+			return err
+		}
+		if err := updateSessions(t, changed); err != nil {
+			return err
+		}
+		return t.AddOwnEvents(id, "folder", "changed", 0) // see View.hideEvents
+	})
+	return changed, err
+}
+
+// storeProfile checks and stores a new or changed profile. The person need not see the folders that it has had.
+func storeProfile(t *store.Tx, p teleplay.Profile, had []int32) (_ teleplay.Profile, err error) {
+	if p.Name, err = store.ValidName(p.Name); err != nil {
+		return p, err
+	}
+	p.Folders = slices.Compact(slices.Sorted(slices.Values(p.Folders)))
+	switch {
+	case utf8.RuneCountInString(p.Name) > maxProfileName:
+		return p, teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf("The name of a profile can have at most %d characters.", maxProfileName))
+	case p.MaxAge != nil && (*p.MaxAge < 0 || *p.MaxAge > details.MaxAge):
+		return p, teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf("The age limit must be from 0 to %d.", details.MaxAge))
+	case len(p.Folders) > maxProfileFolders:
+		return p, teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf(
+			"A profile can have at most %d folders. Choose a folder that contains several of them.",
+			maxProfileFolders))
+	case slices.Contains(p.Folders, 0):
+		return p, teleplay.Fail(teleplay.ErrInvalid, "", "A profile cannot have the whole library as its folder. Choose folders in it.")
+	}
+	v, err := t.View(p.User)
+	if err != nil {
+		return p, err
+	}
+	for _, id := range store.Without(p.Folders, had) {
+		if _, err := t.Place(v, id); err != nil {
+			return p, err
+		}
+	}
+	if _, err := t.Exec(`INSERT INTO profiles (id, user_id, position, name, max_age)
+		VALUES ($1, $2, (SELECT coalesce(max(position), 0) + 1 FROM profiles WHERE user_id = $2), $3, $4)
+		ON CONFLICT (id) DO UPDATE SET name = excluded.name, max_age = excluded.max_age`, p.ID, p.User, p.Name, p.MaxAge); err != nil {
+		return p, err
+	}
+	if _, err := t.Exec(`DELETE FROM profile_folders WHERE profile_id = $1`, p.ID); err != nil {
+		return p, err
+	}
+	var rows [][]any
+	for _, id := range p.Folders {
+		rows = append(rows, []any{id, p.ID})
+	}
+	if err := t.InsertRows(`INSERT INTO profile_folders (folder_id, profile_id) VALUES `, rows, ""); err != nil {
+		return p, err
+	}
+	return p, t.NoteUrgent() // a restore must not undo a limit
+}
+
+// Delete deletes a profile of a person with its progress, favourites, languages and app passwords.
+func (ps Profiles) Delete(ctx context.Context, user, id int32) error {
+	return ps.DB.Write(ctx, "delete profile", func(t *store.Tx) error {
+		p, err := t.ReadProfile(user, id)
+		if err != nil {
+			return err
+		}
+		if err := endApps(t, p); err != nil {
+			return err
+		}
+		if err := releaseSessions(t, p); err != nil {
+			return err
+		}
+		for _, rows := range []string{"watch_progress WHERE user_id", "favorites WHERE user_id", "languages WHERE user_id", "series_choices WHERE user_id",
+			"events WHERE user_id", "answers WHERE user_id", "profile_folders WHERE profile_id", "profiles WHERE id", "users WHERE id"} {
+			if _, err := t.Exec(`DELETE FROM `+rows+` = $1`, id); err != nil {
+				return err
+			}
+		}
+		return t.NoteUrgent()
+	})
+}

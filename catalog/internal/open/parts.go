@@ -1,0 +1,101 @@
+// Package open opens the catalog, connects its parts, and deletes what has expired in any of them.
+package open
+
+import (
+	"context"
+	"slices"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/backups"
+	"github.com/teleplay/teleplay/catalog/internal/chat"
+	"github.com/teleplay/teleplay/catalog/internal/keeps"
+	"github.com/teleplay/teleplay/catalog/internal/logins"
+	"github.com/teleplay/teleplay/catalog/internal/oldimport"
+	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/catalog/internal/tasks"
+	"github.com/teleplay/teleplay/catalog/internal/uploads"
+	"github.com/teleplay/teleplay/catalog/internal/works"
+)
+
+// Parts is an open catalog. It embeds the core and the parts that the API and the bot use together, so it fits their interfaces.
+// A new part gets a field with a name.
+type Parts struct {
+	*store.DB
+	backups.Backups
+	chat.Chat
+	logins.Logins
+	oldimport.Importer
+	tasks.Tasks
+	uploads.Uploads
+	works.Corrections
+	works.Sequences
+
+	AbandonedDocuments uploads.AbandonedDocuments
+	Apps               logins.Apps
+	BotFolders         chat.BotFolders
+	Frames             tasks.Frames
+	Keeps              keeps.Keeps
+	Languages          works.Languages
+	Lookups            works.Lookups
+	Paths              store.Paths
+	PostChecks         tasks.PostChecks
+	Profiles           logins.Profiles
+	SegmentSets        chat.SegmentSets
+	Sources            uploads.Sources
+	Summaries          chat.Summaries
+	WorkDetails        works.Details
+	WorkLists          works.Lists
+}
+
+func partsOf(db *store.DB) *Parts {
+	return &Parts{
+		DB:          db,
+		Backups:     backups.Backups{DB: db},
+		Chat:        chat.Chat{DB: db},
+		Logins:      logins.Logins{DB: db},
+		Importer:    oldimport.Importer{DB: db},
+		Tasks:       tasks.Tasks{DB: db},
+		Uploads:     uploads.Uploads{DB: db},
+		Corrections: works.Corrections{DB: db},
+		Sequences:   works.Sequences{DB: db},
+
+		AbandonedDocuments: uploads.AbandonedDocuments{DB: db},
+		Apps:               logins.Apps{DB: db},
+		BotFolders:         chat.BotFolders{DB: db},
+		Frames:             tasks.Frames{DB: db},
+		Keeps:              keeps.Keeps{DB: db},
+		Languages:          works.Languages{DB: db},
+		Lookups:            works.Lookups{DB: db},
+		Paths:              store.Paths{DB: db},
+		PostChecks:         tasks.PostChecks{DB: db},
+		Profiles:           logins.Profiles{DB: db},
+		SegmentSets:        chat.SegmentSets{DB: db},
+		Sources:            uploads.Sources{DB: db},
+		Summaries:          chat.Summaries{DB: db},
+		WorkDetails:        works.Details{DB: db},
+		WorkLists:          works.Lists{DB: db},
+	}
+}
+
+// frequentReads are the queries of the parts that SQLite parses only once.
+var frequentReads = slices.Concat(logins.StreamQueries, tasks.QueueQueries)
+
+// Catalog opens the catalog; see catalog.Open.
+func Catalog(ctx context.Context, o store.Options) (*Parts, error) {
+	o.FrequentReads = frequentReads
+	db, err := store.Open(ctx, o)
+	if err != nil {
+		return nil, err
+	}
+	return partsOf(db), nil
+}
+
+// Copy makes a library from a copy, and opens it; see backups.OpenCopy.
+func Copy(ctx context.Context, path string, o store.Options) (*Parts, teleplay.CopyInfo, error) {
+	o.FrequentReads = frequentReads
+	db, info, err := backups.OpenCopy(ctx, path, o)
+	if err != nil {
+		return nil, info, err
+	}
+	return partsOf(db), info, nil
+}

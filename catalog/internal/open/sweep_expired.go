@@ -1,0 +1,144 @@
+package open
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+	"time"
+
+	"github.com/teleplay/teleplay/catalog/internal/chat"
+	"github.com/teleplay/teleplay/catalog/internal/logins"
+	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/catalog/internal/uploads"
+)
+
+// sweepEvery is how often Run deletes what has expired.
+const sweepEvery = time.Minute
+
+// Run deletes what has expired once a minute: login codes, login links, public links, and files and
+// folders in the trash. It also drops cached data of inactive users, and calls Keeps.RecordEpisodes. After
+// each change it groups the changed files into works. Run returns nil when ctx ends or when this process is no longer the leader.
+func (p *Parts) Run(ctx context.Context) error {
+	var grouping sync.WaitGroup
+	defer grouping.Wait()
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	grouping.Go(func() { p.RunGrouping(ctx) })
+	tick := time.NewTicker(sweepEvery)
+	defer tick.Stop()
+	for {
+		select {
+		case <-ctx.Done():
+			return nil
+		case <-p.Lost():
+			return nil
+		case <-tick.C:
+			p.DropCaches(userCacheIdle)
+			if err := p.Keeps.RecordEpisodes(ctx); err != nil && ctx.Err() == nil {
+				p.Log.Warn("recording new episodes of kept series failed, retrying in a minute", "err", err)
+			}
+			if err := p.SweepCodes(ctx); err != nil && ctx.Err() == nil {
+				p.Log.Warn("deleting expired login codes and links failed, retrying in a minute", "err", err)
+			}
+			if err := p.SweepTrash(ctx); err != nil && ctx.Err() == nil {
+				p.Log.Warn("deleting expired files from the trash failed, retrying in a minute", "err", err)
+			}
+		}
+	}
+}
+
+// SweepCodes marks login codes whose time has passed as expired. It deletes login codes, login
+// links, hashes of used Telegram login data, questions of the bot, uploads, opened files and public links that expired at
+// least 10 minutes ago, responses to requests with an Idempotency-Key after a day, and app passwords,
+// logins of other apps, the ids of shares and token IDs 48 hours after their end. Run calls SweepCodes once a minute.
+func (p *Parts) SweepCodes(ctx context.Context) error {
+	return p.Write(ctx, "delete expired login codes and links", func(t *store.Tx) error {
+		if err := logins.ExpireCodes(t); err != nil {
+			return err
+		}
+		dead := sqldb.Time(t.Now.Add(-logins.EndedCodeKept))
+		for _, table := range []string{"login_codes", "one_time_keys", "used_words", "dialogs", "links", "opened_files"} {
+			if _, err := t.Exec(`DELETE FROM `+table+` WHERE expires_at <= $1`, dead); err != nil {
+				return err
+			}
+		}
+		if _, err := uploads.DropUploads(t, `expires_at <= $1`, dead); err != nil {
+			return err
+		}
+		if _, err := t.Exec(`DELETE FROM postponed_files WHERE ` + chat.IsHandled); err != nil {
+			return err
+		}
+		if _, err := t.Exec(`DELETE FROM app_passwords WHERE revoked_at <= $1`, sqldb.Time(t.Now.Add(-logins.RevokedPasswordKept))); err != nil {
+			return err
+		}
+		if _, err := t.Exec(`DELETE FROM ended_shares WHERE revoked_at <= $1`, sqldb.Time(t.Now.Add(-store.EndedShareKept))); err != nil {
+			return err
+		}
+		if _, err := t.Exec(`DELETE FROM replaced_token_ids WHERE replaced_at <= $1`, sqldb.Time(t.Now.Add(-logins.ReplacedTokenIDKept))); err != nil {
+			return err
+		}
+		const remove = `DELETE FROM sessions WHERE kind = 'app' AND coalesce(revoked_at, expires_at) <= $1`
+		if _, err := t.Exec(remove, sqldb.Time(t.Now.Add(-logins.EndedAppLoginKept))); err != nil {
+			return err
+		}
+		_, err := t.Exec(`DELETE FROM answers WHERE created_at <= $1`, sqldb.Time(t.Now.Add(-store.AnswerLifetime)))
+		return err
+	})
+}
+
+// SweepTrash deletes files and folders for good that have been in the trash for Options.TrashLife.
+// It also deletes the remaining rows of folders that users have deleted for good. It keeps the restored
+// part of each trash, and tells its owner about it. Run calls SweepTrash once a minute.
+//
+// The clock of a small computer may be far ahead after a start, which would make everything in the
+// trash expire. So SweepTrash uses the earlier one of two clocks, Options.Now and
+// Options.TrustedTime. Nothing in the trash expires until TrustedTime knows the time.
+func (p *Parts) SweepTrash(ctx context.Context) error {
+	before := store.PurgeAtOnce
+	now, trusted := p.Now(), p.TrustedNow()
+	if !trusted.IsZero() {
+		if now.After(trusted) {
+			now = trusted
+		}
+		if due := now.Add(-p.TrashLife); due.After(before) {
+			before = due
+		}
+	}
+	return errors.Join(p.NotifyOfRestoredTrash(ctx), p.purgeExpired(ctx, before))
+}
+
+// purgeExpired deletes for good what went to the trash up to a time, without the restored parts of the trash.
+func (p *Parts) purgeExpired(ctx context.Context, before time.Time) error {
+	type owner struct {
+		id            int32
+		restoredUntil time.Time
+	}
+	var owners []owner
+	err := p.Read(ctx, "read trash", func(t *store.Tx) (err error) {
+		owners, err = store.List(t, func(s store.Scanner) (o owner, err error) {
+			err = s.Scan(&o.id, (*sqldb.Time)(&o.restoredUntil))
+			return o, err
+		}, `SELECT user_id, deleted_until FROM (SELECT user_id, deleted_at FROM files WHERE deleted_at <= $1
+			UNION SELECT user_id, deleted_at FROM folders WHERE deleted_at <= $1) due
+			LEFT JOIN restored_trash USING (user_id) WHERE deleted_until IS NULL OR deleted_at > deleted_until
+			OR deleted_at <= $2 GROUP BY 1, 2 ORDER BY 1`, sqldb.Time(before), sqldb.Time(store.PurgeAtOnce))
+		return err
+	})
+	for _, o := range owners {
+		var e error
+		if o.restoredUntil.IsZero() {
+			e = p.Purge(ctx, o.id, store.BeforeAll, before)
+		} else {
+			e = errors.Join(p.Purge(ctx, o.id, store.BeforeAll, store.PurgeAtOnce), p.Purge(ctx, o.id, o.restoredUntil, before))
+		}
+		if e != nil {
+			err = errors.Join(err, fmt.Errorf("delete expired files in the trash of user %d for good: %w", o.id, e))
+		}
+	}
+	return err
+}
+
+// userCacheIdle is how long the cached data of a user is kept after its last use.
+const userCacheIdle = 10 * time.Minute

@@ -1,0 +1,326 @@
+package store
+
+import (
+	"cmp"
+	"context"
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+)
+
+const (
+	defaultPageSize = 20
+	MaxPageSize     = 100
+	maxPage         = 1 << 20 // highest page number that a client may request, so that the position in the list cannot overflow
+	maxIDs          = 10_000
+	// maxMergedSkip is how many files may come before a requested page if the list has files of several
+	// owners. The ids of that many files of each owner are read and merged. A cursor has no such limit.
+	maxMergedSkip = 100_000
+)
+
+// sortColumns maps each sort order of a list of files to its SQL expression. Files with equal values
+// are sorted by id, so that the order is always the same.
+var sortColumns = map[string]string{
+	"created_at": "f.created_at",
+	"name":       "f.name_sort",
+	"size":       "f.file_size",
+	"duration":   "f.duration",
+	"watched_at": "p.updated_at", // a file that was never watched is sorted as if it had been watched in 1970
+	"taken_at":   "coalesce(f.taken_at, f.created_at)",
+}
+
+// maxMillis is the latest time that a cursor may contain, in milliseconds since 1970. PostgreSQL
+// does not support times that are much later.
+const maxMillis = 1 << 50
+
+// cursor identifies the last file or folder on a page by its sort key and its id, and contains the
+// sort order. The next page begins after this position, even if files or folders were added or
+// removed in the meantime.
+type cursor struct {
+	Sort string `json:"s"`
+	Asc  bool   `json:"a,omitempty"`
+	Key  []byte `json:"k,omitzero"`  // sort key of the page's last file or folder, if the list is sorted by name
+	Num  any    `json:"n,omitempty"` // sort key of the page's last file, if the list is sorted by something other than the name
+	ID   int32  `json:"i"`
+}
+
+// key returns the sort key, which is never nil. In SQL, nil would be NULL, after which no row comes.
+func (c cursor) key() []byte { return append([]byte{}, c.Key...) }
+
+func (c cursor) String() string {
+	b, _ := json.Marshal(c)
+	return base64.RawURLEncoding.EncodeToString(b)
+}
+
+var ErrBadCursor = teleplay.Fail(teleplay.ErrInvalid, "", "This cursor is not valid. Use the cursor from the previous page.")
+
+func parseCursor(s string) (c cursor, err error) {
+	b, err := base64.RawURLEncoding.DecodeString(s)
+	if err != nil {
+		return c, ErrBadCursor
+	}
+	dec := json.NewDecoder(strings.NewReader(string(b)))
+	dec.UseNumber() // without UseNumber a JSON number becomes a float64, which cannot hold every int64
+	if dec.Decode(&c) != nil || sortColumns[c.Sort] == "" && c.Sort != sortFolders {
+		return c, ErrBadCursor
+	}
+	n, isNumber := c.Num.(json.Number)
+	switch {
+	case (c.Sort == "name" || c.Sort == sortFolders) && c.Num == nil && (c.Key != nil || c.ID == 0): // the first page of a list has no key
+	case c.Sort != "name" && c.Sort != sortFolders && isNumber:
+		var whole int64
+		switch c.Sort {
+		case "duration":
+			c.Num, err = n.Float64()
+		case "size":
+			c.Num, err = n.Int64()
+		default:
+			whole, err = n.Int64()
+			c.Num = sqldb.Time(time.UnixMilli(whole))
+		}
+		if err != nil || whole < 0 && c.Sort != "taken_at" || whole < -maxMillis/100 || whole > maxMillis {
+			return c, ErrBadCursor
+		}
+	default:
+		return c, ErrBadCursor
+	}
+	return c, nil
+}
+
+// Files returns the page that q selects from the files that the user sees.
+func (d *DB) Files(ctx context.Context, user int32, q teleplay.FileQuery) (l teleplay.FileList, err error) {
+	q.Sort = cmp.Or(q.Sort, "created_at")
+	q.Page, q.PerPage = cmp.Or(q.Page, 1), cmp.Or(q.PerPage, defaultPageSize)
+	var from *cursor
+	if q.Cursor != "" {
+		c, err := parseCursor(q.Cursor)
+		if err != nil {
+			return l, err
+		}
+		from, q.Sort, q.Asc = &c, c.Sort, c.Asc
+	}
+	if q.Sort == "taken_at" && q.Search != "" { // the search index does not know when photos were taken
+		q.Sort = "created_at"
+	}
+	switch {
+	case sortColumns[q.Sort] == "":
+		return l, teleplay.Fail(teleplay.ErrInvalid, "", "Files can be sorted by created_at, name, size, duration, watched_at or taken_at.")
+	case q.Page < 1 || q.Page > maxPage:
+		return l, teleplay.Fail(teleplay.ErrInvalid, "", "This page does not exist. The first page has the number 1.")
+	case q.PerPage < 1 || q.PerPage > MaxPageSize:
+		return l, teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf("A page can have from 1 to %d files.", MaxPageSize))
+	case len(q.Search) > MaxName:
+		return l, teleplay.Fail(teleplay.ErrInvalid, "", "This search text is too long. Search for a part of the name.")
+	}
+	d.CatchUp(ctx)
+	read := func(t *Tx) error {
+		l, err = t.files(user, q, from)
+		return err
+	}
+	if q.Search != "" {
+		err = d.ReadWithIndex(ctx, "list files", user, read)
+	} else {
+		err = d.Read(ctx, "list files", read)
+	}
+	return l, err
+}
+
+func (t *Tx) files(user int32, q teleplay.FileQuery, from *cursor) (l teleplay.FileList, err error) {
+	l.Page, l.PerPage = q.Page, q.PerPage
+	v, err := t.View(user)
+	if err != nil {
+		return l, err
+	}
+	parts, err := t.parts(v, q.Folder, q.Recursive)
+	if err != nil {
+		return l, err
+	}
+	// The query reads one file more than fits on the page. If it finds this file, another page
+	// follows.
+	r := FileRequest{FileQuery: q, View: v, from: from, skip: (q.Page - 1) * q.PerPage, take: q.PerPage + 1}
+	if q.IDsOnly {
+		r.from, r.skip, r.take = nil, 0, maxIDs
+	} else if from != nil {
+		r.skip = 0
+	}
+	if len(parts) > 1 && r.skip >= maxMergedSkip {
+		return l, teleplay.Fail(teleplay.ErrInvalid, "",
+			"With shared folders, page numbers reach only the first 100,000 files. Open a folder, search, or use the cursor.")
+	}
+	if r.unwatched = q.Watched != nil && !*q.Watched && q.Search == ""; r.unwatched {
+		q.Watched = nil // only a search needs the ids of all finished files
+	}
+	if q.Search == "" { // for a search, IDFilter has the roles
+		r.roles = roleCondition(q)
+	}
+	if r.IDs, err = t.idFilter(v, parts, q); err != nil {
+		return l, err
+	}
+	if len(parts) > 1 && r.IDs.restricted && q.Search == "" { // the ids then stand for the long lists of shared folders
+		if r.IDs.only, err = v.seenOf(t, r.IDs.only); err != nil {
+			return l, err
+		}
+		for i := range parts {
+			parts[i] = Part{Owner: parts[i].Owner}
+		}
+	}
+	var s Selection
+	if len(parts) == 1 && q.Search == "" {
+		s = t.matching(r, parts[0], false)
+		l.Total, err = t.countFiles(r, parts[0])
+	} else {
+		var ids []int32
+		ids, l.Total, err = t.candidates(r, parts)
+		if r.Forgiving = err == nil && l.Total == 0 && MayHaveTypo(q.Search); r.Forgiving {
+			ids, l.Total, err = t.candidates(r, parts)
+		}
+		s = Selection{Where: `WHERE f.deleted_at IS NULL`, Args: []any{user}, ByID: true}.And(t.DB.Dialect.InList("f.id", "$%d"), sqldb.JSONList(ids...))
+		if len(parts) == 1 {
+			r.skip = 0
+		}
+	}
+	if err != nil {
+		return l, err
+	}
+	ids, args := t.selectIDs(r, s)
+	if q.IDsOnly {
+		l.IDs, err = List(t, ScanID, ids, args...)
+		return l, err
+	}
+	// The inner query finds the ids of the files on this page. The outer query reads the other columns
+	// only for these files.
+	l.Files, err = List(t, ScanFile, v.selectFile()+`WHERE f.id IN (`+ids+`)`+t.orderBy(q), args...)
+	if err == nil && len(l.Files) > q.PerPage {
+		l.Files = l.Files[:q.PerPage]
+		l.NextCursor = cursorOf(l.Files[q.PerPage-1], q).String()
+	}
+	return l, err
+}
+
+// candidates returns the ids of the files that can be on the page, and the number of matching files on
+// all pages. For a single part, these are the files of the page. For several parts, they are the files
+// of each part up to the end of the page, which the caller must merge.
+func (t *Tx) candidates(r FileRequest, parts []Part) (ids []int32, total int, err error) {
+	if len(parts) > 1 {
+		r.skip, r.take = 0, r.skip+r.take
+	}
+	for _, p := range parts {
+		var found []int32
+		var n int
+		if r.Search != "" {
+			found, n, err = t.search(r, p)
+		} else if n, err = t.countFiles(r, p); err != nil {
+			return nil, 0, err
+		} else if p.tops != nil && r.Sort == "created_at" && !r.Asc && r.from == nil {
+			found, err = t.newestShared(r, p)
+		} else {
+			found, err = t.listIDs(r, t.matching(r, p, false))
+		}
+		if err != nil {
+			return nil, 0, err
+		}
+		ids, total = append(ids, found...), total+n
+	}
+	return ids, total, nil
+}
+
+// countFiles returns how many files of a part match a request without a search. It reads stored counts
+// where that is possible, because counting the rows of a large library takes long.
+func (t *Tx) countFiles(r FileRequest, p Part) (n int, err error) {
+	if r.WithoutTotal {
+		return 0, nil
+	}
+	if !r.IDs.restricted && r.unwatched {
+		r.unwatched = false
+		if n, err = t.countFiles(r, p); err != nil {
+			return 0, err
+		}
+		s, finished := t.matching(r, p, true), 0
+		err = t.Row(`SELECT count(*) FROM watch_progress p CROSS JOIN files f `+s.Where+`
+			AND p.user_id = $1 AND p.file_id = f.id AND p.completed`, s.Args...).Scan(&finished)
+		return n - finished, err
+	}
+	if !r.IDs.restricted && len(r.IDs.except) > 0 {
+		excepted := r
+		r.IDs, excepted.IDs = IDFilter{}, IDFilter{restricted: true, only: r.IDs.except}
+		if n, err = t.countFiles(r, p); err != nil {
+			return 0, err
+		}
+		hidden, err := t.countFiles(excepted, p)
+		return n - hidden, err
+	}
+	s := t.matching(r, p, false)
+	count, args := `SELECT count(*) FROM files f `+s.Where, s.Args
+	switch {
+	case r.hasFilters():
+	case p.child != nil:
+		return t.cachedCount(p, r.roles+string(r.Kind), s)
+	case r.roles == IsPhoto:
+		return t.cachedCount(p, r.roles+string(r.Kind), s)
+	case r.roles != "": // there are far fewer companions than other files
+		all, companions := r, r
+		all.roles, companions.roles = "", hiddenRoles(r.FileQuery)
+		if n, err = t.countFiles(all, p); err != nil {
+			return 0, err
+		}
+		s = t.matching(companions, p, false)
+		if len(p.Folders) != 1 {
+			s.Index = t.DB.Dialect.IndexedBy("files_companion_roles")
+		}
+		hidden, err := t.cachedCount(p, companions.roles+string(r.Kind), s)
+		return n - hidden, err
+	case r.Kind == "" && p.Folders == nil:
+		return t.countAllFiles(p.Owner)
+	case r.Kind == "":
+		count = `SELECT coalesce(sum(files), 0) FROM shelves
+			WHERE user_id = $1 AND ` + t.DB.Dialect.InList("folder_id", "$2")
+		args = []any{p.Owner, sqldb.JSONList(p.Folders...)}
+	case p.Folders != nil:
+		return t.cachedCount(p, string(r.Kind), s)
+	default:
+		count, args = `SELECT coalesce(sum(files), 0) FROM kinds WHERE user_id = $1 AND file_type = $2 AND NOT trashed`, []any{p.Owner, string(r.Kind)}
+	}
+	err = t.Row(count, args...).Scan(&n)
+	return n, err
+}
+
+// cachedCount returns the number of files in a selection from a part. The name must identify the selection.
+func (t *Tx) cachedCount(p Part, name string, s Selection) (int, error) {
+	return derived(t, p, "count "+name, func() (n int, err error) {
+		err = t.Row(`SELECT count(*) FROM files f `+s.Index+s.Where, s.Args...).Scan(&n)
+		return n, err
+	})
+}
+
+// countAllFiles returns how many own files a user has outside the trash.
+func (t *Tx) countAllFiles(user int32) (n int, err error) {
+	err = t.Row(`SELECT coalesce(sum(files), 0) FROM shelves WHERE user_id = $1`, user).Scan(&n)
+	return n, err
+}
+
+func cursorOf(f teleplay.File, q teleplay.FileQuery) cursor {
+	c := cursor{Sort: q.Sort, Asc: q.Asc, ID: f.ID}
+	switch q.Sort {
+	case "name":
+		c.Key = FileSortKey(f.Name)
+	case "size":
+		c.Num = f.Size
+	case "duration":
+		c.Num = f.Duration
+	case "watched_at":
+		c.Num = 0
+		if f.Progress != nil {
+			c.Num = f.Progress.Updated.UnixMilli()
+		}
+	case "taken_at":
+		c.Num = cmp.Or(f.Taken, f.Created).UnixMilli()
+	default:
+		c.Num = f.Created.UnixMilli()
+	}
+	return c
+}

@@ -1,0 +1,306 @@
+package store
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+)
+
+// FileRequest is a valid FileQuery with what is needed to run it.
+type FileRequest struct {
+	teleplay.FileQuery
+	View       *View
+	IDs        IDFilter
+	roles      string  // see roleCondition
+	Named      []int32 // for a search in one part, the result of View.Folders: only the names of these folders count
+	unwatched  bool    // true = the database leaves out the files that the user has watched to the end
+	Forgiving  bool    // true = each search word may have one wrong letter
+	from       *cursor // the page begins after this file; nil = skip says where it begins
+	skip, take int     // how many files to leave out at the start, and how many to read then
+}
+
+// hasFilters reports whether the request selects files by more than their folder, kind, role and name.
+func (r FileRequest) hasFilters() bool {
+	return r.IDs.restricted || len(r.IDs.except) > 0 || r.unwatched || r.MinSize > 0 || r.MaxSize != nil
+}
+
+const (
+	IsPhoto     = `f.role IN ('photo', 'clip')`              // the condition of the index files_photos
+	isCompanion = `f.role IN ('subtitle', 'artwork', 'nfo')` // the condition of the index files_companion_roles
+)
+
+// maxBegun is how many files FileQuery.Begun selects from.
+const maxBegun = 200
+
+// hiddenRoles returns an SQL condition for the companions that a query leaves out; "" = none.
+func hiddenRoles(q teleplay.FileQuery) string {
+	switch {
+	case q.Photos:
+	case q.HideCompanions:
+		return isCompanion
+	case q.HideSubtitles:
+		return isCompanion + ` AND f.role = 'subtitle'`
+	}
+	return ""
+}
+
+// roleCondition returns an SQL condition for the roles that a query selects; "" = all.
+func roleCondition(q teleplay.FileQuery) string {
+	if hidden := hiddenRoles(q); hidden != "" {
+		return `NOT (` + hidden + `)`
+	} else if q.Photos {
+		return IsPhoto
+	}
+	return ""
+}
+
+// filesWhere returns the ids of the files in some parts that meet a condition about their roles.
+func (t *Tx) filesWhere(user int32, parts []Part, roles string) (all []int32, err error) {
+	for _, p := range parts {
+		ids, err := derived(t, p, roles, func() ([]int32, error) {
+			s := t.FilesIn(user, p, false).And(roles)
+			return List(t, ScanID, `SELECT f.id FROM files f `+s.Where+` ORDER BY 1`, s.Args...)
+		})
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, ids...)
+	}
+	slices.Sort(all)
+	return all, nil
+}
+
+// IDFilter has the filters of a FileQuery that do not depend on the row of the file alone. They are read
+// first, as ids, so that the database and the search index can use the same filter. Both lists are in
+// ascending order.
+type IDFilter struct {
+	restricted bool // true = only the files in only match
+	only       []int32
+	except     []int32 // files that do not match
+}
+
+func (f IDFilter) matches(id int32) bool {
+	_, listed := slices.BinarySearch(f.only, id)
+	_, excepted := slices.BinarySearch(f.except, id)
+	return (listed || !f.restricted) && !excepted
+}
+
+// SearchFilter returns f without the files that a child does not see. The search index does not know them.
+func (v *View) SearchFilter(t *Tx, parts []Part, f IDFilter) (IDFilter, error) {
+	if v.Child == nil {
+		return f, nil
+	}
+	seen, err := t.filesWhere(v.User, parts, `true`)
+	f.only, f.restricted = slices.DeleteFunc(seen, func(id int32) bool { return !IDFilter{f.restricted, f.only, nil}.matches(id) }), true
+	return f, err
+}
+
+func (t *Tx) idFilter(v *View, parts []Part, q teleplay.FileQuery) (f IDFilter, err error) {
+	if q.Posts != nil {
+		if f.only, err = t.MatchingPosts(v, q.Posts); err != nil {
+			return f, err
+		}
+		f.restricted = true
+	}
+	var begun *bool
+	if q.Begun {
+		begun = &q.Begun
+	}
+	for _, mark := range []struct {
+		wanted *bool
+		query  string
+	}{
+		{q.Favorite, `SELECT file_id FROM favorites WHERE user_id = $1 ORDER BY 1`},
+		{q.Watched, `SELECT file_id FROM watch_progress WHERE user_id = $1 AND completed ORDER BY 1`},
+		{begun, `SELECT file_id FROM (SELECT p.file_id FROM watch_progress p CROSS JOIN files f
+			WHERE p.user_id = $1 AND NOT p.completed AND f.id = p.file_id AND f.deleted_at IS NULL
+			AND NOT (f.file_type = 'audio' AND coalesce(nullif(p.duration, 0), f.duration) < ` + fmt.Sprint(shortestResumedAudio) + `)
+			ORDER BY p.updated_at DESC, p.file_id DESC` + Limit(0, maxBegun) + `) begun ORDER BY 1`},
+	} {
+		if mark.wanted == nil {
+			continue
+		}
+		marked, err := List(t, ScanID, mark.query, v.User)
+		switch {
+		case err != nil:
+			return f, err
+		case *mark.wanted:
+			f.only, f.restricted = slices.DeleteFunc(marked, func(id int32) bool { return !IDFilter{f.restricted, f.only, nil}.matches(id) }), true
+		default:
+			f.except = append(f.except, marked...)
+		}
+	}
+	switch {
+	case q.Search == "":
+	case q.Photos:
+		photos, err := t.filesWhere(v.User, parts, IsPhoto)
+		if err != nil {
+			return f, err
+		}
+		f.only, f.restricted = slices.DeleteFunc(photos, func(id int32) bool { return !IDFilter{f.restricted, f.only, nil}.matches(id) }), true
+	case q.HideCompanions:
+		companions, err := t.filesWhere(v.User, parts, isCompanion)
+		if err != nil {
+			return f, err
+		}
+		f.except = append(f.except, companions...)
+	}
+	if q.Search != "" { // queries have the condition of a child in their parts
+		if f, err = v.SearchFilter(t, parts, f); err != nil {
+			return f, err
+		}
+	}
+	if q.HideEpisodes {
+		series, err := t.EpisodesIn(v, q.Folder)
+		if err != nil {
+			return f, err
+		}
+		for _, episodes := range series {
+			f.except = append(f.except, PlayableIDs(episodes)...)
+		}
+	}
+	slices.Sort(f.except)
+	return f, nil
+}
+
+// Selection is the WHERE clause of a query for files, which have the alias f. $1 is the user who asks.
+type Selection struct {
+	Where string
+	Args  []any
+	ByID  bool   // true = the clause has a list of ids, by which the database finds the files
+	Index string // from Dialect.IndexedBy; "" = the database chooses
+}
+
+// And returns s with a further condition, in which each $%d stands for one of the values.
+func (s Selection) And(condition string, values ...any) Selection {
+	numbers := make([]any, len(values))
+	for i := range values {
+		numbers[i] = len(s.Args) + i + 1
+	}
+	s.Where, s.Args = s.Where+" AND "+fmt.Sprintf(condition, numbers...), slices.Concat(s.Args, values)
+	return s
+}
+
+// FilesIn selects the files of a part that the user sees. If ByID is true, the caller adds a list of ids.
+func (t *Tx) FilesIn(user int32, p Part, byID bool) Selection {
+	s, owner := Selection{Where: `WHERE f.deleted_at IS NULL`, Args: []any{user}, ByID: byID}, `f.user_id`
+	if byID {
+		owner += ` + 0` // no index matches this sum, so the database cannot decide to read all files of the owner
+	}
+	if p.Owner == user {
+		s = s.And(owner + ` = $1`)
+	} else {
+		s = s.And(owner+` = $%d AND f.user_id <> $1`, p.Owner) // PostgreSQL refuses a query that does not use $1
+	}
+	if p.child != nil {
+		s.Where += ` AND ` + p.child.condition
+	}
+	switch len(p.Folders) {
+	case 0:
+		return s
+	case 1:
+		return s.And(`coalesce(f.folder_id, 0) = $%d`, p.Folders[0])
+	}
+	return s.And(t.DB.Dialect.InList("f.folder_id", "$%d"), sqldb.JSONList(p.Folders...))
+}
+
+// matching selects the files of a part that meet all conditions of a request, except its search.
+func (t *Tx) matching(r FileRequest, p Part, byID bool) Selection {
+	s := t.FilesIn(r.View.User, p, byID || r.IDs.restricted)
+	if r.Kind != "" {
+		s = s.And(`f.file_type = $%d`, string(r.Kind))
+	}
+	if r.roles != "" {
+		s = s.And(r.roles)
+	}
+	if r.MinSize > 0 {
+		s = s.And(`f.file_size >= $%d`, r.MinSize)
+	}
+	if r.MaxSize != nil {
+		s = s.And(`f.file_size <= $%d`, *r.MaxSize)
+	}
+	if r.unwatched {
+		s = s.And(`NOT EXISTS (SELECT 1 FROM watch_progress w WHERE w.user_id = $1 AND w.file_id = f.id AND w.completed)`)
+	}
+	if r.IDs.restricted {
+		s = s.And(t.DB.Dialect.InList("f.id", "$%d"), sqldb.JSONList(r.IDs.only...))
+	}
+	if len(r.IDs.except) > 0 {
+		s = s.And(t.DB.Dialect.NotInList("f.id", "$%d"), sqldb.JSONList(r.IDs.except...))
+	}
+	return s
+}
+
+func (t *Tx) listIDs(r FileRequest, s Selection) ([]int32, error) {
+	query, args := t.selectIDs(r, s)
+	return List(t, ScanID, query, args...)
+}
+
+// selectIDs returns a query for the ids of those files of a selection that are on the page of a request.
+func (t *Tx) selectIDs(r FileRequest, s Selection) (query string, args []any) {
+	if r.from != nil {
+		var value any = r.from.key()
+		if r.from.Num != nil {
+			value = r.from.Num
+		}
+		s = s.And("("+t.sortColumn(r.Sort)+", f.id) "+after(r.Asc)+" ($%d, $%d)", value, r.from.ID)
+	}
+	query = `SELECT f.id FROM files f `
+	switch {
+	case s.ByID:
+		query += joinProgress + s.Where
+	case r.Sort == "watched_at":
+		if r.unwatched {
+			s = s.And(`p.completed IS NOT TRUE`) // the database can then skip a finished file without reading its row
+		}
+		query += joinProgress + whereWatched(s.Where, direction(r.Asc), r.skip+r.take)
+	default:
+		query += s.Where
+	}
+	return query + t.orderBy(r.FileQuery) + Limit(r.skip, r.take), s.Args
+}
+
+// whereWatched returns conditions that leave only the files that can be among the first n in the
+// order of watched_at: the first n files that the user has begun, and the first n files that the
+// user has not begun. It selects both groups separately, because no index has both. The second
+// query joins an empty p, because the conditions in where may name columns of p. Without LIMIT 0, SQLite
+// would read all of watch_progress for each file.
+func whereWatched(where, direction string, n int) string {
+	return fmt.Sprintf(`WHERE f.id IN (
+		SELECT id FROM (SELECT f.id FROM watch_progress p CROSS JOIN files f %[1]s AND p.user_id = $1 AND p.file_id = f.id
+			ORDER BY p.updated_at %[2]s, p.file_id %[2]s LIMIT %[3]d) begun
+		UNION ALL
+		SELECT id FROM (SELECT f.id FROM files f LEFT JOIN (SELECT * FROM watch_progress LIMIT 0) p ON false %[1]s
+			AND NOT EXISTS (SELECT 1 FROM watch_progress b WHERE b.user_id = $1 AND b.file_id = f.id)
+			ORDER BY f.id %[2]s LIMIT %[3]d) others)`, where, direction, n)
+}
+
+func (t *Tx) sortColumn(sort string) string {
+	if sort == "watched_at" {
+		return "coalesce(" + sortColumns[sort] + ", " + t.DB.Dialect.ZeroTime() + ")"
+	}
+	return sortColumns[sort]
+}
+
+func (t *Tx) orderBy(q teleplay.FileQuery) string {
+	return fmt.Sprintf(" ORDER BY %s %s, f.id %[2]s", t.sortColumn(q.Sort), direction(q.Asc))
+}
+
+func direction(ascending bool) string {
+	if ascending {
+		return "ASC"
+	}
+	return "DESC"
+}
+
+// after returns the SQL operator that selects the rows after a value.
+func after(ascending bool) string {
+	if ascending {
+		return ">"
+	}
+	return "<"
+}
+
+func Limit(skip, take int) string { return fmt.Sprintf(" LIMIT %d OFFSET %d", take, skip) }

@@ -1,0 +1,129 @@
+package store
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+)
+
+const (
+	// maxViewSize is how many subfolders and files together one page of a folder shows at most. It
+	// is also the default, because older apps read only the first page.
+	maxViewSize = 5000
+	// sortFolders is the sort order in a cursor that points to one of the subfolders of a folder. A
+	// cursor that points to one of the files, which follow the subfolders, has the sort order
+	// "name".
+	sortFolders = "folders"
+)
+
+// FolderView returns one page of the subfolders and files in a folder. Folder 0 is the root folder.
+func (d *DB) FolderView(ctx context.Context, user, id int32, q teleplay.FolderQuery) (v teleplay.FolderView, err error) {
+	from := cursor{Sort: sortFolders}
+	if q.Cursor != "" {
+		if from, err = parseCursor(q.Cursor); err != nil {
+			return v, err
+		}
+	}
+	switch {
+	case from.Sort != sortFolders && (from.Sort != "name" || !from.Asc):
+		return v, teleplay.Fail(teleplay.ErrInvalid, "", "This cursor belongs to another list. Use the cursor from the previous page.")
+	case q.PerPage < 0 || q.PerPage > maxViewSize:
+		return v, teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf("A page can have from 1 to %d folders and files.", maxViewSize))
+	case q.PerPage == 0:
+		q.PerPage = maxViewSize
+	}
+	d.CatchUp(ctx)
+	err = d.Read(ctx, "read folder", func(t *Tx) error {
+		seen, err := t.View(user)
+		if err != nil {
+			return err
+		}
+		v, err = t.folderView(seen, id, from, q)
+		return err
+	})
+	return v, err
+}
+
+func (t *Tx) folderView(seen *View, id int32, from cursor, q teleplay.FolderQuery) (v teleplay.FolderView, err error) {
+	p, err := t.Place(seen, id)
+	if err != nil {
+		return v, err
+	}
+	tr, err := seen.Tree(t, p.Owner)
+	if err != nil {
+		return v, err
+	}
+	inside, err := seen.subfolders(t, p.Owner, id)
+	if err != nil {
+		return v, err
+	}
+	v.Folders = len(tr.Folders[id].children) + len(inside.shared)
+	all, err := t.foldersTo(tr, p.Top, id)
+	if err != nil {
+		return v, err
+	}
+	self, most := len(all)-1, q.PerPage
+	if q.OnlyFolders {
+		first := func(where string) string {
+			return `SELECT id FROM (SELECT id FROM folders WHERE ` + where + ` ORDER BY name_sort, id LIMIT $3) d`
+		}
+		subfolders, err := List(t, ScanFolder, SelectFolder+`WHERE id IN (`+first(inside.ofOwner)+` UNION ALL `+first(t.DB.Dialect.InList("id", "$4"))+`)
+			ORDER BY name_sort, id`, tr.user, id, most, sqldb.JSONList(inside.shared...))
+		if err != nil {
+			return v, err
+		}
+		all = append(all, subfolders...)
+	} else if from.Sort == sortFolders {
+		subfolders, err := List(t, ScanFolder, SelectFolder+inside.where()+` AND (name_sort, id) > ($3, $4)
+			ORDER BY name_sort, id LIMIT $5`, tr.user, id, from.key(), from.ID, most+1)
+		if err != nil {
+			return v, err
+		}
+		if len(subfolders) > most {
+			subfolders = subfolders[:most]
+			last := subfolders[most-1]
+			v.NextCursor = cursor{Sort: sortFolders, Key: SortKey(last.Name), ID: last.ID}.String()
+		}
+		all, most, from = append(all, subfolders...), most-len(subfolders), cursor{Sort: "name", Asc: true}
+	}
+	if err := t.fillFolders(seen, all); err != nil {
+		return v, err
+	}
+	v.Path, v.Folder, v.Subfolders = all[:self:self], all[self], all[self+1:]
+	if v.NextCursor != "" || q.OnlyFolders {
+		return v, nil
+	}
+	s := t.FilesIn(seen.User, seen.Part(tr.user, id), false).And(`(f.name_sort, f.id) > ($%d, $%d)`, from.key(), from.ID)
+	v.Files, err = listSized(t, min(most, tr.Folders[id].files)+1, FileScan(), seen.selectFile()+s.Where+`
+		ORDER BY f.name_sort, f.id`+Limit(0, most+1), s.Args...)
+	if err == nil && len(v.Files) > most {
+		v.Files = v.Files[:most]
+		if most > 0 {
+			from = cursorOf(v.Files[most-1], teleplay.FileQuery{Sort: "name", Asc: true})
+		}
+		v.NextCursor = from.String()
+	}
+	return v, err
+}
+
+// foldersTo returns all folders on the path from the folder top down to the folder id, which comes
+// last; top 0 = from the top level. For the root folder it returns a single folder without a name.
+func (t *Tx) foldersTo(tr *FolderTree, top, id int32) ([]teleplay.Folder, error) {
+	if id == 0 {
+		return []teleplay.Folder{{User: tr.user}}, nil
+	}
+	path := append(tr.parentsOf(id), id)
+	path = path[max(0, slices.Index(path, top)):]
+	all := make([]teleplay.Folder, len(path))
+	err := t.inBatches(path, func(in string, args []any) error {
+		found, err := List(t, ScanFolder, SelectFolder+`WHERE user_id = $1 AND id IN `+in, args...)
+		for _, f := range found {
+			all[slices.Index(path, f.ID)] = f
+		}
+		return err
+	}, tr.user)
+	return all, err
+}

@@ -1,0 +1,76 @@
+package store
+
+import (
+	"maps"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+)
+
+// EpisodesIn returns the episodes of the series that Sequences.Series lists, by their works.
+func (t *Tx) EpisodesIn(v *View, folder *int32) (map[int32][]Playable, error) {
+	episodes, err := t.PlayableIn(v, folder, `f.file_type = 'video' AND `+IsEpisode)
+	maps.DeleteFunc(episodes, func(_ int32, files []Playable) bool { return files[0].Order == files[len(files)-1].Order })
+	return episodes, err
+}
+
+// PlayableIn returns the playable files that meet a condition, by their works. It reads those directly in a
+// folder or, if folder is nil, all that the user sees.
+func (t *Tx) PlayableIn(v *View, folder *int32, condition string) (map[int32][]Playable, error) {
+	parts, err := t.parts(v, folder, false)
+	if err != nil {
+		return nil, err
+	}
+	all := map[int32][]Playable{}
+	for _, p := range parts {
+		found, err := t.PlayableFiles(v, t.FilesIn(v.User, p, false).And(condition))
+		if err != nil {
+			return nil, err
+		}
+		maps.Copy(all, found)
+	}
+	return all, nil
+}
+
+// Playable has what the summary of a work needs to know about one of its playable files.
+type Playable struct {
+	FileRef
+	Work                  int32
+	Role                  teleplay.Role
+	Order                 int64 // see works.Place; 0 for the files of a film
+	Season, Episode, Part int
+	Size                  int64
+	Duration              float64
+
+	HasThumb, Completed bool
+	Watched             time.Time // when the user last watched the file; zero = never
+}
+
+// PlayableFiles returns those playable files of a selection that the user sees, by their works and in
+// their order there. A work without an entry is not visible.
+func (t *Tx) PlayableFiles(v *View, s Selection) (map[int32][]Playable, error) {
+	files, err := List(t, func(s Scanner) (f Playable, err error) {
+		err = s.Scan(&f.ID, &f.Owner, (*sqldb.NullID)(&f.Folder), &f.ForChild, &f.Work, &f.Role, &f.Order, &f.Season,
+			&f.Episode, &f.Part, &f.Size, &f.Duration, &f.HasThumb, &f.Completed, (*sqldb.Time)(&f.Watched))
+		return f, err
+	}, `SELECT f.id, f.user_id, f.folder_id, `+v.forChild()+`, f.work_id, f.role,
+		CASE WHEN f.role IN ('version', 'part') THEN 0 ELSE f.work_order END AS place,
+		f.season, f.episode_number, f.part, f.file_size, f.duration,
+		EXISTS (SELECT 1 FROM thumbs t WHERE t.file_id = f.id AND t.kind = 'thumbnail' AND t.etag IS NOT NULL), coalesce(p.completed, false), p.updated_at
+		FROM files f `+s.Index+joinProgress+s.Where+` AND `+IsPlayable+` ORDER BY place, f.part, f.work_order, f.name_sort, f.id`, s.Args...)
+	byWork := map[int32][]Playable{}
+	for _, f := range files {
+		if v.SeesFile(f.FileRef) {
+			byWork[f.Work] = append(byWork[f.Work], f)
+		}
+	}
+	return byWork, err
+}
+
+func PlayableIDs(files []Playable) (ids []int32) {
+	for _, f := range files {
+		ids = append(ids, f.ID)
+	}
+	return ids
+}

@@ -1,0 +1,50 @@
+package store
+
+import (
+	"reflect"
+	"sync"
+	"time"
+)
+
+// userCache holds data of one user that is too slow to read for each request: the tree of folders,
+// the search index, the works and the keeps. The user's events show whether the data is out of date.
+type userCache struct {
+	lastUsed time.Time   // when the cached data was last used; guarded by DB.mu
+	tree     *FolderTree // the tree of the user's folders; never modified, only replaced; guarded by DB.mu
+	Index    searchIndex
+	ofParts  sync.Map // see Cached
+}
+
+// Cached returns what a part of the catalog caches about a user. There is one value of each type T. It begins as the
+// zero value, and is dropped with the user's other cached data.
+func Cached[T any](d *DB, user int32) *T {
+	values, key := &d.CacheOf(user).ofParts, reflect.TypeFor[T]()
+	value, found := values.Load(key)
+	if !found {
+		value, _ = values.LoadOrStore(key, new(T))
+	}
+	return value.(*T)
+}
+
+func (d *DB) CacheOf(user int32) *userCache {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	c := d.userCaches[user]
+	if c == nil {
+		c = &userCache{}
+		d.userCaches[user] = c
+	}
+	c.lastUsed = d.Now()
+	return c
+}
+
+// DropCaches drops the cached data of each user that was not used for longer than idle.
+func (d *DB) DropCaches(idle time.Duration) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	for user, c := range d.userCaches {
+		if d.Now().Sub(c.lastUsed) > idle {
+			delete(d.userCaches, user)
+		}
+	}
+}

@@ -1,0 +1,50 @@
+package store
+
+import (
+	"slices"
+
+	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+)
+
+// lookupFolders returns the folders of some owners whose works may be looked up at a provider.
+func (t *Tx) lookupFolders(trees []*FolderTree) (all []int32, err error) {
+	chosen, err := List(t, func(s Scanner) (f FolderRef, err error) {
+		err = s.Scan(&f.Owner, &f.ID)
+		return f, err
+	}, `SELECT user_id, folder_id FROM lookup_folders ORDER BY 2`)
+	for _, f := range chosen {
+		if i := slices.IndexFunc(trees, func(tr *FolderTree) bool { return tr.user == f.Owner && tr.Folders[f.ID] != nil }); i >= 0 {
+			all = append(all, trees[i].Subtree(f.ID)...)
+		}
+	}
+	slices.Sort(all)
+	return all, err
+}
+
+// These are parts of SQL conditions for the file f.
+const (
+	// workOfAge is the work that rates the file.
+	workOfAge = `coalesce(f.work_id, (SELECT video.work_id FROM files video WHERE video.id = f.companion_of))`
+	// The NFO file of its film is there, but is read only when the film has come too.
+	awaitsVideo = `EXISTS (SELECT 1 FROM files early WHERE early.id = f.companion_of AND early.role = 'other')`
+	// A disc image is often a film, but is no video. So it can get an age only from a video beside it.
+	isDiscImage = `(f.role = 'other' AND (lower(f.file_name) LIKE '%.iso' OR lower(f.file_name) LIKE '%.img'))`
+)
+
+// awaitsNFO returns an SQL condition: an NFO file that may rate the file f is not read yet, is damaged, or has an unknown
+// rating, and no person has set an age in its place. Only the NFO file of an episode has a place in the order of its work.
+func awaitsNFO(d sqldb.Dialect) string {
+	return `EXISTS (SELECT 1 FROM files g` + d.IndexedBy("files_unread_nfos") + `WHERE g.role = 'nfo'
+		AND g.label <> 'other' AND NOT g.nfo_read AND g.deleted_at IS NULL
+		AND g.age_basis <> 'person' AND g.work_id = ` + workOfAge + ` AND (g.work_order IN (0, f.work_order) OR g.companion_of = f.companion_of))`
+}
+
+// awaitsLookup returns an SQL condition: package details must still ask a provider about the work of the file f. The JSON
+// of details.Memo shows what it has got. lookedUp is the result of lookupFolders.
+func awaitsLookup(lookedUp []int32) string {
+	return `(EXISTS (SELECT 1 FROM lookup_settings WHERE enabled) AND EXISTS (SELECT 1 FROM works rated LEFT JOIN work_details got ON got.work_id = rated.id
+		WHERE rated.id = ` + workOfAge + ` AND rated.kind <> 'album'
+		AND (rated.details_due > 0 OR got.due_at IS NOT NULL) AND coalesce(got.memo, '') NOT LIKE '%"Answer":{%'
+		AND (EXISTS (SELECT 1 FROM files g WHERE g.work_id = rated.id AND g.deleted_at IS NULL AND ` + isAmong("g.folder_id", lookedUp) + `)
+			OR rated.is_release AND EXISTS (SELECT 1 FROM lookup_releases WHERE user_id = rated.user_id))))`
+}

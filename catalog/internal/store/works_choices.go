@@ -1,0 +1,141 @@
+package store
+
+import (
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/works"
+	"github.com/teleplay/teleplay/internal/works/lookup"
+)
+
+// Correction has the owner's choice of role for a video. The video stays in the work that its row has, under any
+// name and in any folder. The zero value means that the video is grouped automatically.
+type Correction struct {
+	Role    teleplay.Role `json:"role"` // RoleClip = the video belongs to no work
+	Season  int           `json:"season,omitempty"`
+	Episode int           `json:"episode,omitempty"`
+	Part    int           `json:"part,omitempty"`
+}
+
+// apply returns the place of a video in the chosen work.
+func (c Correction) apply(p works.Place, work int32) FilePlace {
+	if c.Role == teleplay.RoleClip {
+		return FilePlace{Place: works.Place{File: p.File, Role: c.Role}, Correction: c}
+	}
+	if p.Role != c.Role || p.Season != c.Season || p.Episode != c.Episode || p.Part != c.Part {
+		if p.Role != c.Role {
+			p.Label = ""
+		}
+		p.Role, p.Season, p.Episode, p.LastEpisode, p.Part, p.Order = c.Role, c.Season, c.Episode, 0, c.Part, int64(c.Part)
+		if IsEpisodeRole(c.Role) {
+			p.Order = works.EpisodeOrder(c.Season, c.Episode, c.Role == teleplay.RoleSpecial)
+		}
+	}
+	p.Work, p.Of = works.Name{}, 0
+	return FilePlace{p, work, c}
+}
+
+func IsEpisodeRole(role teleplay.Role) bool {
+	return role == teleplay.RoleEpisode || role == teleplay.RoleSpecial
+}
+
+// withCorrections returns the places of a unit's files: those that their names say, unless the owner has
+// corrected them. Companions and extras follow their videos. A new episode follows the other files with its
+// name if all of them were moved to the same work.
+func withCorrections(files []storedFile, automatic []works.Place) []FilePlace {
+	places, corrected := make([]FilePlace, len(files)), map[int32]FilePlace{}
+	for i, f := range files {
+		places[i].Place = automatic[i]
+		if c := f.filePlace.Correction; c.Role != "" {
+			places[i] = c.apply(automatic[i], f.filePlace.WorkID)
+			corrected[f.ID] = places[i]
+		} else if automatic[i].Work.Kind != "" {
+			places[i].WorkID = f.filePlace.WorkID
+		}
+	}
+	if len(corrected) == 0 {
+		return places
+	}
+	isNew := func(i int) bool {
+		return automatic[i].Work.Kind == teleplay.WorkSeries && files[i].filePlace == FilePlace{Place: works.Place{File: files[i].ID}}
+	}
+	// moved has the indexes of the videos with each name; nil = they are not all corrected to the same work.
+	moved := map[works.Name][]int{}
+	for i, p := range automatic {
+		if !works.IsMain(p.Role) || isNew(i) {
+			continue
+		}
+		others, seen := moved[p.Work]
+		if places[i].Correction.Role == "" || seen && (others == nil || places[others[0]].WorkID != places[i].WorkID) {
+			moved[p.Work] = nil
+		} else {
+			moved[p.Work] = append(others, i)
+		}
+	}
+	for i, p := range automatic {
+		if siblings := moved[p.Work]; works.IsMain(p.Role) && isNew(i) && siblings != nil && files[siblings[0]].workKind != teleplay.WorkFilm {
+			c := Correction{p.Role, p.Season, p.Episode, p.Part}
+			for _, s := range siblings {
+				if places[s].WorkID == 0 {
+					c = Correction{Role: teleplay.RoleClip}
+				} else if automatic[s].Season == p.Season && places[s].Role == p.Role {
+					c.Season = places[s].Season
+				}
+			}
+			places[i] = c.apply(p, places[siblings[0]].WorkID)
+			if c.Role == teleplay.RoleClip {
+				places[i].AgeOf = files[siblings[0]].ID // no work gives it the age of the other episodes
+			}
+			corrected[p.File] = places[i]
+		}
+	}
+	for i, p := range automatic {
+		if works.IsMain(p.Role) || places[i].Correction.Role != "" {
+			continue
+		}
+		if video, ok := corrected[p.Of]; ok {
+			p.Season, p.Episode, p.Order = video.Season, video.Episode, video.Order
+			places[i] = follow(p, video)
+		} else if videos := moved[p.Work]; videos != nil && p.Of == 0 {
+			places[i] = follow(p, places[videos[0]])
+		}
+	}
+	return places
+}
+
+// follow returns the place of a companion or an extra whose video was corrected.
+func follow(p works.Place, video FilePlace) FilePlace {
+	p.Work = (works.Name{})
+	if video.WorkID != 0 {
+		return FilePlace{Place: p, WorkID: video.WorkID}
+	}
+	alone := works.Place{File: p.File, Role: teleplay.RoleOther}
+	switch p.Role {
+	case teleplay.RoleSubtitle:
+		alone.Role, alone.Label, alone.Of = p.Role, p.Label, video.File
+	case teleplay.RoleArtwork:
+		alone.Role = teleplay.RolePhoto
+	case teleplay.RoleExtra:
+		alone.Role, alone.AgeOf = teleplay.RoleClip, video.File
+	}
+	return FilePlace{Place: alone}
+}
+
+// KeepChoices copies what people have chosen for a work to the work into which it is merged. Of their ages, the stricter counts.
+func (t *Tx) KeepChoices(from, to int32) error {
+	if _, err := t.Exec(`INSERT INTO series_choices (user_id, work_id, choice) SELECT user_id, CAST($2 AS INTEGER), choice FROM series_choices
+		WHERE work_id = $1 ON CONFLICT DO NOTHING`, from, to); err != nil {
+		return err
+	}
+	if err := t.keepMatch(from, to); err != nil {
+		return err
+	}
+	_, err := t.Exec(`UPDATE works AS w SET min_age = o.min_age, age_chosen = o.age_chosen FROM works o
+		WHERE o.id = $1 AND w.id = $2 AND (w.min_age IS NULL OR o.min_age > w.min_age OR o.min_age = w.min_age AND o.age_chosen)`, from, to)
+	return err
+}
+
+// keepMatch passes a chosen match on to the work into which its work is merged, unless that has one.
+func (t *Tx) keepMatch(from, to int32) error {
+	_, err := t.Exec(`UPDATE works AS w SET chosen_match = o.chosen_match FROM works o
+		WHERE o.id = $1 AND w.id = $2 AND w.kind = o.kind AND w.chosen_match = $3`, from, to, string(lookup.Automatic))
+	return err
+}

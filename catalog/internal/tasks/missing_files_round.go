@@ -1,0 +1,112 @@
+package tasks
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/catalog/internal/store"
+)
+
+// PostChecks is the part of the catalog for the leader's search for posts that have lost their files.
+type PostChecks struct{ DB *store.DB }
+
+// Round returns what SetRound has stored last, or zero values.
+func (c PostChecks) Round(ctx context.Context) (began time.Time, next int32, err error) {
+	err = c.DB.Read(ctx, "read the position of the comparison with the storage channel", func(t *store.Tx) error {
+		err := t.Row(`SELECT began_at, next_post FROM post_round`).Scan((*sqldb.Time)(&began), &next)
+		if errors.Is(err, sql.ErrNoRows) {
+			return nil
+		}
+		return err
+	})
+	return began, next, err
+}
+
+// SetRound stores when the last comparison of all posts began, and with which post it continues; 0 = it has ended.
+func (c PostChecks) SetRound(ctx context.Context, began time.Time, next int32) error {
+	return c.DB.Write(ctx, "store the position of the comparison with the storage channel", func(t *store.Tx) error {
+		_, err := t.Exec(`INSERT INTO post_round VALUES (1, $1, $2)
+			ON CONFLICT (id) DO UPDATE SET began_at = excluded.began_at, next_post = excluded.next_post`,
+			sqldb.Time(began), next)
+		return err
+	})
+}
+
+// PostsFrom returns the ids of the first n posts of files and segments from the id first on, also of those in the trash.
+func (c PostChecks) PostsFrom(ctx context.Context, first int32, n int) (ids []int32, err error) {
+	err = c.DB.Read(ctx, "list the posts of files", func(t *store.Tx) error {
+		ids, err = store.List(t, store.ScanID, `SELECT channel_message_id
+			FROM (`+store.PostsWhere(`channel_message_id >= $1`)+` ORDER BY 1`+store.Limit(0, n)+`) posts ORDER BY 1`, first)
+		return err
+	})
+	return ids, err
+}
+
+// Suspects returns those of the ids whose files Tasks.MarkMissing would newly mark. It changes nothing.
+func (c PostChecks) Suspects(ctx context.Context, ids []int32, posts []teleplay.Post) (suspects []int32, err error) {
+	err = c.DB.Read(ctx, "compare posts with their files", func(t *store.Tx) error {
+		stored, err := storedPosts(t, c.DB.Dialect.InList("channel_message_id", "$1"), sqldb.JSONList(ids...))
+		documents := documentsOf(posts)
+		suspects = nil
+		for _, p := range stored {
+			if !p.isMarked() && !documents.have(p) {
+				suspects = append(suspects, p.Message)
+			}
+		}
+		return err
+	})
+	slices.Sort(suspects)
+	return suspects, err
+}
+
+// untoldFiles is the condition for missing files whose owners do not know that yet.
+const untoldFiles = `missing_at IS NOT NULL AND deleted_at IS NULL AND (told_missing_at IS NULL OR told_missing_at <> missing_at)`
+
+// TellOwners stores one notice for each owner of missing files that no notice has counted yet. It waits until none of
+// an owner's files has been marked for the time quiet, but at most for the time longest. text gets the names of
+// the first maxNames files, and the number of all.
+func (c PostChecks) TellOwners(ctx context.Context, quiet, longest time.Duration, maxNames int, text func(names []string, count int) string) error {
+	var owners []teleplay.User
+	tell := func(t *store.Tx) (err error) {
+		if err := t.RaiseTimeout(); err != nil {
+			return err
+		}
+		owners, err = store.List(t, func(s store.Scanner) (u teleplay.User, err error) {
+			err = s.Scan(&u.ID, &u.TelegramID)
+			return u, err
+		}, `SELECT u.id, u.telegram_id FROM users u WHERE `+store.BotCanWrite+`
+			AND u.id IN (SELECT user_id FROM files`+c.DB.Dialect.IndexedBy("files_missing")+`
+			WHERE `+untoldFiles+` GROUP BY user_id HAVING max(missing_at) <= $1 OR min(missing_at) <= $2)`,
+			sqldb.Time(t.Now.Add(-quiet)), sqldb.Time(t.Now.Add(-longest)))
+		if err != nil || !t.Writes {
+			return err
+		}
+		for _, u := range owners {
+			names, err := store.List(t, func(s store.Scanner) (name string, err error) {
+				err = s.Scan(&name)
+				return name, err
+			}, `SELECT file_name FROM files WHERE user_id = $1 AND `+untoldFiles+` ORDER BY file_size DESC, channel_message_id`+store.Limit(0, maxNames), u.ID)
+			if err != nil {
+				return err
+			}
+			count, err := t.Exec(`UPDATE files SET told_missing_at = missing_at WHERE user_id = $1 AND `+untoldFiles, u.ID)
+			if err != nil {
+				return err
+			}
+			if err := t.Notify([]int64{u.TelegramID}, text(names, int(count))); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+	const what = "tell owners about their missing files"
+	if err := c.DB.Read(ctx, what, tell); err != nil || len(owners) == 0 {
+		return err
+	}
+	return c.DB.Write(ctx, what, tell)
+}

@@ -1,0 +1,44 @@
+package tasks
+
+import (
+	"context"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/catalog/internal/store"
+)
+
+// TagsDue returns songs and photos of all users whose tags have not been read yet. They have ids above
+// after, and are sorted by id.
+func (ts Tasks) TagsDue(ctx context.Context, after int32, limit int) (files []teleplay.File, err error) {
+	err = ts.DB.Read(ctx, "list files with unread tags", func(t *store.Tx) error {
+		files, err = store.List(t, store.ScanFile, store.SelectFileAsOwner+`WHERE f.id IN (SELECT id FROM files`+ts.DB.Dialect.IndexedBy("files_tags_due")+`
+			WHERE tags IS NULL AND file_type IN ('audio', 'image') AND deleted_at IS NULL AND id > $1 ORDER BY id LIMIT $2) ORDER BY f.id`, after, limit)
+		return err
+	})
+	return files, err
+}
+
+// SetTags stores what the node has read from a file. The cover counts only if the file has no thumbnail,
+// or if it must replace that.
+func (ts Tasks) SetTags(ctx context.Context, file int32, found teleplay.FileTags) error {
+	return ts.DB.Write(ctx, "store tags", func(t *store.Tx) error {
+		var owner int32
+		const update = `UPDATE files SET tags = $2, taken_at = $3,
+			duration = coalesce(nullif(CAST($4 AS DOUBLE PRECISION), 0), duration) WHERE id = $1 RETURNING user_id`
+		if err := t.Row(update,
+			file, sqldb.AsJSON(&found.Song), sqldb.Time(found.Taken), found.Duration).Scan(&owner); err != nil {
+			return sqldb.MapNoRows(err, store.NoFile)
+		}
+		hasThumb, err := t.Exists(`SELECT 1 FROM thumbs WHERE file_id = $1 AND bytes IS NOT NULL`, file)
+		switch {
+		case err != nil:
+			return err
+		case len(found.Cover.Bytes) > 0 && (!hasThumb || found.ReplacesThumb):
+			return SetThumb(t, owner, file, found.Cover)
+		case found.Song == teleplay.Tags{} && found.Taken.IsZero() && found.Duration == 0:
+			return nil
+		}
+		return t.Announce(owner, "file", "changed", file)
+	})
+}

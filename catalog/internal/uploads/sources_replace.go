@@ -1,0 +1,163 @@
+package uploads
+
+import (
+	"slices"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/ingest/sources"
+)
+
+// openDoubts is the end of a query for the doubts d that a person can still decide: the earlier version o is in the
+// library, and has the owner of the doubtful file n.
+const openDoubts = ` FROM doubts d JOIN files n ON n.id = d.file_id JOIN files o ON o.id = d.old_id AND o.deleted_at IS NULL AND o.user_id = n.user_id`
+
+// selectDoubt returns the SQL for the open doubt about the file in a column. It is empty if there is none.
+func selectDoubt(column string) string {
+	return `coalesce((SELECT d.reason` + openDoubts + ` WHERE d.file_id = ` + column + `), '')`
+}
+
+// replacer lets a file of a user take the place of its earlier versions.
+type replacer struct {
+	t          *store.Tx
+	user, file int32
+}
+
+// settle replaces the old file, or records the doubt about that. If the old file was doubtful itself, the file is then
+// compared with the one that has stayed for this reason.
+func (r replacer) settle(q sources.Query, old int32, doubt sources.Doubt, confirmed bool) error {
+	for old != 0 && old != r.file {
+		if doubt != "" && !confirmed {
+			return r.stayBeside(old, doubt)
+		}
+		older, reason, err := takeDoubt(r.t, r.user, old)
+		if err != nil {
+			return err
+		}
+		if err := r.replace(old); err != nil {
+			return err
+		}
+		old, doubt = older, reason
+		if i := slices.IndexFunc(q.Candidates, func(c sources.Candidate) bool { return c.File == older }); i >= 0 && reason != sources.OtherLogin {
+			doubt = q.DoubtAbout(q.Candidates[i])
+		}
+	}
+	return nil
+}
+
+// stayBeside records a doubt. The file may be the same film, so it is hidden from the same children.
+func (r replacer) stayBeside(old int32, doubt sources.Doubt) error {
+	const update = `UPDATE files AS f SET min_age = o.min_age FROM files o
+		WHERE o.id = $1 AND f.id = $2 AND o.min_age > coalesce(f.min_age, -1)`
+	if _, err := r.t.Exec(update, old, r.file); err != nil {
+		return err
+	}
+	_, err := r.t.Exec(`INSERT INTO doubts (file_id, old_id, reason) VALUES ($1, $2, $3)`, r.file, old, doubt)
+	return err
+}
+
+// decide carries out a person's decision about a doubtful file that is in the library.
+func (r replacer) decide(replace bool) error {
+	old, _, err := takeDoubt(r.t, r.user, r.file)
+	if err != nil || !replace {
+		return err
+	}
+	return r.settle(sources.Query{}, old, "", true)
+}
+
+// takeDoubt deletes the doubt about a file of the user, and returns it if it was open; otherwise old is 0.
+func takeDoubt(t *store.Tx, user, file int32) (old int32, reason sources.Doubt, err error) {
+	query := `SELECT coalesce(max(d.old_id), 0), coalesce(max(d.reason), '')` + openDoubts + `
+		WHERE n.user_id = $1 AND d.file_id = $2`
+	if err := t.Row(query, user, file).Scan(&old, &reason); err != nil || old == 0 {
+		return 0, "", err
+	}
+	_, err = t.Exec(`DELETE FROM doubts WHERE file_id = $1`, file)
+	return old, reason, err
+}
+
+// replace moves an old file to the trash. The file gets its name and folder, its links, its correction and its age, and everybody's
+// playback positions, favourites and keeps, except those that the file has already.
+func (r replacer) replace(id int32) error {
+	t := r.t
+	old, err := t.OwnFile(r.user, id)
+	if err != nil {
+		return err
+	}
+	if err := t.TrashFile(r.user, id); err != nil {
+		return err
+	}
+	statements := []string{
+		`UPDATE files SET replaced_at = deleted_at WHERE id = $1 AND id <> $2`,
+		`UPDATE sources SET replaced = true WHERE file_id = $1 AND user_id = (SELECT user_id FROM files WHERE id = $2)`,
+		`UPDATE links SET shared = false WHERE file_id = $2 AND EXISTS (SELECT 1 FROM links o WHERE o.file_id = $1 AND o.shared)`,
+		`UPDATE links SET file_id = $2 WHERE file_id = $1`,
+		`UPDATE files AS f SET work_id = o.work_id, correction = o.correction FROM files o
+			WHERE o.id = $1 AND f.id = $2 AND f.user_id = o.user_id AND o.correction IS NOT NULL`,
+	}
+	for _, table := range []string{"watch_progress", "favorites", "keeps"} {
+		statements = append(statements, `UPDATE `+table+` SET file_id = $2
+			WHERE file_id = $1 AND user_id NOT IN (SELECT user_id FROM `+table+` WHERE file_id = $2)`)
+	}
+	for _, statement := range statements {
+		if _, err := t.Exec(statement, id, r.file); err != nil {
+			return err
+		}
+	}
+	if err := t.AgesOf(r.user).Inherit(id, r.file); err != nil {
+		return err
+	}
+	f, err := t.OwnFile(r.user, r.file)
+	if err != nil || f.Name == old.Name && f.Folder == old.Folder {
+		return err
+	}
+	return unlessRefused(t.ChangeFile(r.user, f, teleplay.FileChange{Name: &old.Name, Folder: &old.Folder}))
+}
+
+// repair gives a missing file the posts of an upload with its content. Its remaining old posts are deleted. The caller announces the change.
+func repair(t *store.Tx, id int32, posted teleplay.Upload) (teleplay.File, error) {
+	f, err := store.ScanFile(t.Row(store.SelectFileAsOwner+`WHERE f.id = $1`, id))
+	if err != nil {
+		return f, err
+	}
+	remaining, err := store.List(t, store.ScanID, `SELECT channel_message_id FROM segments WHERE file_id = $1 AND NOT missing ORDER BY 1`, id)
+	if err != nil {
+		return f, err
+	}
+	if err := t.SetPosts(f.User, id, postsOf(posted)); err != nil {
+		return f, err
+	}
+	if _, err := t.Exec(`UPDATE files SET message_date = $2, dc = $3 WHERE id = $1`,
+		id, sqldb.Time(posted.File.Date), sqldb.NullIfZero(posted.DC)); err != nil {
+		return f, err
+	}
+	if _, err := t.Exec(`DELETE FROM segment_sets WHERE file_id = $1`, id); err != nil {
+		return f, err
+	}
+	if err := t.DeleteUnusedPosts(remaining); err != nil {
+		return f, err
+	}
+	return store.ScanFile(t.Row(store.SelectFileAsOwner+`WHERE f.id = $1`, id))
+}
+
+// RepairRecovered is for an upload that a restore has found in the channel. If its owner has a missing file with its hash,
+// it was sent again after the backup. That file gets the posts, and so keeps its place and its age. Otherwise the result has no id.
+func RepairRecovered(t *store.Tx, owner int32, r teleplay.Recovered) (f teleplay.File, err error) {
+	if r.Hash == "" {
+		return f, nil
+	}
+	err = t.Row(`SELECT coalesce(min(id), 0)
+		FROM files`+t.DB.Dialect.IndexedBy("files_missing")+`WHERE missing_at IS NOT NULL
+		AND user_id = $1 AND content_hash = $2 AND deleted_at IS NULL`,
+		owner, r.Hash).Scan(&f.ID)
+	if err != nil || f.ID == 0 {
+		return f, err
+	}
+	return repair(t, f.ID, r.Upload)
+}
+
+func postsOf(u teleplay.Upload) []teleplay.Segment {
+	u.File.Document = u.Document
+	return u.File.Posts()
+}

@@ -1,0 +1,159 @@
+package works
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/works"
+)
+
+// The reads in this file are for protocols whose clients choose any order and any offset. The caller selects and
+// sorts short descriptions, and then reads the details of one page.
+
+// All returns the works of a kind that the user sees, by title. If search is not "", they must have its words.
+func (l Lists) All(ctx context.Context, user int32, kind teleplay.WorkKind, search string) (all []works.Listed, err error) {
+	read := l.read
+	if search != "" {
+		read = l.readWithIndex
+	}
+	err = read(ctx, "list all works", user, func(r workReader) error {
+		matches, err := r.matcher(works.Query{Search: search}, false)
+		if err != nil {
+			return err
+		}
+		sorted, err := r.sortedAfter(kind, workCursor{Sort: "title"}, matches)
+		all = nil
+		if err != nil {
+			return err
+		}
+		for w := range sorted {
+			listed := works.Listed{Work: w.work(), Added: w.added}
+			listed.Genres = slices.Clone(w.genres)
+			all = append(all, listed)
+		}
+		return nil
+	})
+	return all, err
+}
+
+// Outlines returns those of the works that the user sees, by their ids.
+func (l Lists) Outlines(ctx context.Context, user int32, ids []int32) (map[int32]works.Outline, error) {
+	const perRead = 250 // so that no transaction reaches its time limit, also for long series
+	all := map[int32]works.Outline{}
+	for some := range slices.Chunk(ids, perRead) {
+		if err := l.read(ctx, "read outlines of works", user, func(r workReader) error { return r.addOutlines(all, some) }); err != nil {
+			return nil, err
+		}
+	}
+	return all, nil
+}
+
+func (r workReader) addOutlines(all map[int32]works.Outline, ids []int32) error {
+	files, err := r.filesOf(ids...)
+	if err != nil {
+		return err
+	}
+	details, err := r.stepDetails(ids)
+	if err != nil {
+		return err
+	}
+	views, err := store.List(r.t, func(s store.Scanner) (w works.View, err error) {
+		err = s.Scan(&w.ID, &w.User, &w.Kind, &w.Title, &w.Year, &w.Artist, &w.MinAge, &w.OriginalTitle, &w.Plot, &w.Rating)
+		return w, err
+	}, `SELECT `+workColumns+`, coalesce(d.original_title, ''), coalesce(d.plot, ''), coalesce(d.rating, '')
+		FROM works w LEFT JOIN work_details d ON d.work_id = w.id WHERE `+r.t.DB.Dialect.InList("w.id", "$1"), sqldb.JSONList(ids...))
+	if err != nil {
+		return err
+	}
+	views = slices.DeleteFunc(views, func(w works.View) bool { return len(files[w.ID]) == 0 })
+	rows := make([]works.Work, len(views))
+	for i, w := range views {
+		rows[i] = w.Work
+		summarizeFiles(&rows[i], files[w.ID])
+	}
+	if rows, err = r.complete(rows); err != nil {
+		return err
+	}
+	private, err := r.view.PrivateDetails(r.t, ids...)
+	if err != nil {
+		return err
+	}
+	for i, w := range views {
+		w.Work = rows[i]
+		if private[w.ID] {
+			w = works.View{Work: w.Work}
+		}
+		outline := works.Outline{View: w, CoverETag: details[w.Cover].thumb}
+		for _, role := range []teleplay.Role{teleplay.RoleVersion, teleplay.RolePart, teleplay.RoleEpisode, teleplay.RoleSpecial, teleplay.RoleSong} {
+			for _, s := range stepsOf(role, files[w.ID]) {
+				outline.Steps = append(outline.Steps, s.outline(details))
+			}
+		}
+		all[w.ID] = outline
+	}
+	return nil
+}
+
+// stepDetail has what a works.Step needs to know about a file besides its playable.
+type stepDetail struct {
+	title, thumb string
+	added        time.Time
+	favorite     bool
+}
+
+// stepDetails returns the details of all playable files of some works, also of those that the user does not see.
+func (r workReader) stepDetails(ids []int32) (map[int32]stepDetail, error) {
+	d, all := r.t.DB.Dialect, map[int32]stepDetail{}
+	_, err := store.List(r.t, func(s store.Scanner) (id int32, err error) {
+		var f stepDetail
+		var tags teleplay.Tags
+		err = s.Scan(&id, &f.title, sqldb.AsJSON(&tags), &f.thumb, (*sqldb.Time)(&f.added), &f.favorite)
+		f.title = cmp.Or(tags.Title, f.title)
+		all[id] = f
+		return id, err
+	}, `SELECT f.id, coalesce(nullif(f.label, ''), f.file_name), f.tags,
+		coalesce((SELECT t.etag FROM thumbs t WHERE t.file_id = f.id AND t.kind = 'thumbnail'), ''), f.created_at,
+		EXISTS (SELECT 1 FROM favorites v WHERE v.user_id = $1 AND v.file_id = f.id)
+		FROM files f `+d.IndexedBy("files_work")+`
+		WHERE f.deleted_at IS NULL AND `+d.InList("f.work_id", "$2")+` AND `+store.IsPlayable, r.view.User, sqldb.JSONList(ids...))
+	return all, err
+}
+
+func (s step) outline(details map[int32]stepDetail) works.Step {
+	first := s[0]
+	return works.Step{
+		Files: store.PlayableIDs(s), Role: first.Role, Season: first.Season, Episode: first.Episode, Part: first.Part,
+		Title: details[first.ID].title, Duration: first.Duration, Added: details[first.ID].added,
+		Favorite: slices.ContainsFunc(s, func(f store.Playable) bool { return details[f.ID].favorite }), Watched: s.completed(), Played: lastPlayed(s).Watched,
+	}
+}
+
+// Files returns those of the files that the user sees, by their ids.
+func (l Lists) Files(ctx context.Context, user int32, ids []int32) (all map[int32]works.ViewFile, err error) {
+	err = l.read(ctx, "read files with their texts", user, func(r workReader) error {
+		files, err := r.t.VisibleFiles(user, ids)
+		if err != nil {
+			return err
+		}
+		all = make(map[int32]works.ViewFile, len(files))
+		for _, f := range files {
+			all[f.ID] = works.ViewFile{File: f}
+		}
+		_, err = store.List(r.t, func(s store.Scanner) (id int32, err error) {
+			var plot string
+			err = s.Scan(&id, &plot)
+			if f, seen := all[id]; seen {
+				all[id] = works.ViewFile{File: f.File, Plot: plot}
+			}
+			return id, err
+		}, `SELECT e.file_id, e.plot FROM files f JOIN work_episodes e ON e.file_id = f.id AND e.work_id = f.work_id
+			WHERE `+r.t.DB.Dialect.InList("f.id", "$1"), sqldb.JSONList(ids...))
+		return err
+	})
+	return all, err
+}

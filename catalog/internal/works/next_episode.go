@@ -1,0 +1,265 @@
+package works
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/store"
+)
+
+const (
+	// maxQualities is how many files of the same episode Next compares.
+	maxQualities = 20
+	// recentSeries is how many series and numbered videos NextUp considers, and recentVideos how many of the
+	// videos that the user has watched last it reads at most to find them.
+	recentSeries, recentVideos = 100, 10_000
+)
+
+// Next returns the file to play after the file id, or nil if there is none. After an episode or a part of
+// a film, it is the next one of its work that the user sees. After a song, it is the next song of its
+// album or, in a folder with several albums, the next song by name. Other videos with a number in their
+// name follow each other in their folder: after "Toy Story" comes "Toy Story 2", and then "Toy Story 3".
+func (sq Sequences) Next(ctx context.Context, user, id int32) (next *teleplay.File, err error) {
+	err = Lists{DB: sq.DB}.read(ctx, "find the file to play next", user, func(r workReader) error {
+		f, err := r.t.File(user, id)
+		if err == nil {
+			next, err = r.next(f)
+		}
+		return err
+	})
+	return next, err
+}
+
+func (r workReader) next(f teleplay.File) (*teleplay.File, error) {
+	if inWork, err := r.continuesInWork(f); err != nil {
+		return nil, err
+	} else if !inWork {
+		return nextFile(r.t, r.view.User, f)
+	}
+	files, err := r.filesOf(f.Work.ID)
+	all := stepsOf(f.Work.Role, files[f.Work.ID])
+	at := all.index(f.ID) + 1
+	if err != nil || at == 0 || at == len(all) {
+		return nil, err
+	}
+	next, err := r.t.File(r.view.User, all[at].choose(store.Playable{Size: f.Size}).ID)
+	return &next, err
+}
+
+// continuesInWork reports whether the work of a file decides what comes after it.
+func (r workReader) continuesInWork(f teleplay.File) (bool, error) {
+	switch {
+	case f.Work == nil:
+		return false, nil
+	case f.Work.Role != teleplay.RoleSong:
+		return f.Work.Role == teleplay.RolePart || f.Work.IsEpisode(), nil
+	case f.Folder == 0: // all new files arrive there, so only their tags connect songs
+		return f.Work.Title != "", nil
+	}
+	mixed, err := r.t.Exists(`SELECT 1 FROM files WHERE user_id = $1 AND folder_id = $2
+		AND deleted_at IS NULL AND role = 'song' AND work_id <> $3 LIMIT 1`, f.User, f.Folder, f.Work.ID)
+	return !mixed, err
+}
+
+// NextUp returns the episode with which the user continues each series, beginning with the series that
+// was played last. It leaves out files for which File.IsStarted is true, because they have a list of
+// their own. It returns at most most files.
+func (sq Sequences) NextUp(ctx context.Context, user int32, most int) (files []teleplay.File, err error) {
+	err = Lists{DB: sq.DB}.read(ctx, "find the episodes to play next", user, func(r workReader) error {
+		ids, err := r.lastWatched()
+		if err != nil {
+			return err
+		}
+		watched, err := r.filesInOrder(ids)
+		if err == nil {
+			watched, err = r.view.SeenFiles(r.t, watched)
+		}
+		if err != nil {
+			return err
+		}
+		files = nil
+		for some := range slices.Chunk(lastOfEachSeries(watched), max(most, 1)) {
+			found, err := r.continuations(some)
+			if files = append(files, slices.DeleteFunc(found, teleplay.File.IsStarted)...); err != nil || len(files) >= most {
+				files = files[:min(len(files), max(most, 0))]
+				return err
+			}
+		}
+		return nil
+	})
+	return files, err
+}
+
+// lastWatched returns the episode of each series that the user has played last, and the other played videos
+// with a number in their name, beginning with the latest.
+func (r workReader) lastWatched() (ids []int32, err error) {
+	known := map[int32]bool{}
+	for skip, take := 0, 2*recentSeries; skip < recentVideos && len(ids) < recentSeries; skip, take = skip+take, 2*take {
+		read, err := store.List(r.t, func(s store.Scanner) (id int32, err error) {
+			var series int32
+			err = s.Scan(&id, &series)
+			if !known[series] && len(ids) < recentSeries {
+				ids, known[series] = append(ids, id), true
+			}
+			return id, err
+		}, `SELECT f.id, CASE WHEN `+store.IsEpisode+` THEN f.work_id ELSE -f.id END FROM watch_progress p CROSS JOIN files f
+			WHERE p.user_id = $1 AND f.id = p.file_id AND f.deleted_at IS NULL AND (`+store.IsEpisode+` OR f.series IS NOT NULL)
+			ORDER BY p.updated_at DESC, p.file_id DESC`+store.Limit(skip, take), r.view.User)
+		if err != nil || len(read) < take {
+			return ids, err
+		}
+	}
+	return ids, nil
+}
+
+// lastOfEachSeries returns those of the files that may have a continuation. Of videos
+// that only their numbers connect, it returns the first in the list, if the user has finished it.
+func lastOfEachSeries(watched []teleplay.File) (last []teleplay.File) {
+	known := map[string]bool{}
+	for _, f := range watched {
+		if f.Work != nil && f.Work.IsEpisode() {
+			last = append(last, f)
+			continue
+		}
+		series, _, ok := store.EpisodeOf(teleplay.ParseTitle(f.Name))
+		if series = fmt.Sprint(f.Folder, "/", series); ok && !known[series] {
+			known[series] = true
+			if f.Progress.Completed {
+				last = append(last, f)
+			}
+		}
+	}
+	return last
+}
+
+// continuations returns, for each file that has one, the first unfinished file from it on.
+func (r workReader) continuations(last []teleplay.File) ([]teleplay.File, error) {
+	var series, ids []int32
+	for _, f := range last {
+		if f.Work != nil && f.Work.IsEpisode() {
+			series = append(series, f.Work.ID)
+		}
+	}
+	episodes, err := r.filesOf(series...)
+	if err != nil {
+		return nil, err
+	}
+	for _, f := range last {
+		if f.Work == nil || !f.Work.IsEpisode() {
+			next, err := r.next(f)
+			if err != nil {
+				return nil, err
+			}
+			if next != nil && (next.Progress == nil || !next.Progress.Completed) {
+				ids = append(ids, next.ID)
+			}
+			continue
+		}
+		if f.Work.Role == teleplay.RoleSpecial && !f.Progress.Completed {
+			ids = append(ids, f.ID)
+			continue
+		}
+		all := stepsFor(store.Playable{Role: f.Work.Role}, episodes[f.Work.ID])
+		rest := all[max(0, all.index(f.ID)):]
+		if i := slices.IndexFunc(rest, func(s step) bool { return !s.completed() }); i >= 0 {
+			ids = append(ids, rest[i].choose(store.Playable{Size: f.Size}).ID)
+		}
+	}
+	return r.filesInOrder(ids)
+}
+
+// nextFile returns the file that follows f by its name alone, or nil.
+func nextFile(t *store.Tx, user int32, f teleplay.File) (*teleplay.File, error) {
+	var id int32
+	var err error
+	title := teleplay.ParseTitle(f.Name)
+	series, episode, ok := store.EpisodeOf(title)
+	switch {
+	case f.Kind == teleplay.Video && ok && (series != "" || title.IsEpisode()):
+		id, err = nextEpisode(t, f, series, episode)
+	case f.Kind == teleplay.Video && ok: // after "1_Intro" comes "2_Setup", but after "12 Monkeys" not "21 Grams"
+		id, err = firstEpisode(t, f, f.Folder, series, `episode = $4`, episode+store.EpisodeStep)
+	case f.Kind == teleplay.Video && title.Title != "" && title.Rest == "":
+		id, err = firstEpisode(t, f, f.Folder, store.LettersOnly(title.Title), `episode = $4`, 2*store.EpisodeStep)
+	case f.Kind == teleplay.Audio && f.Folder != 0:
+		id, err = nextTrack(t, f)
+	}
+	if err != nil || id == 0 {
+		return nil, err
+	}
+	next, err := t.File(user, id)
+	if errors.Is(err, teleplay.ErrNotFound) { // the folder of the next season is not shared with the user
+		return nil, nil
+	}
+	return &next, err
+}
+
+func nextTrack(t *store.Tx, f teleplay.File) (int32, error) {
+	ids, err := store.List(t, store.ScanID, `SELECT id FROM files WHERE user_id = $1 AND coalesce(folder_id, 0) = $2
+		AND deleted_at IS NULL AND file_type = $3 AND (name_sort, id) > ($4, $5)
+		ORDER BY name_sort, id LIMIT 1`, f.User, f.Folder, f.Kind, store.FileSortKey(f.Name), f.ID)
+	if len(ids) == 0 {
+		return 0, err
+	}
+	return ids[0], err
+}
+
+// nextEpisode returns the id of the video that follows the given place of a series, or 0.
+func nextEpisode(t *store.Tx, f teleplay.File, series string, episode int64) (int32, error) {
+	id, err := firstEpisode(t, f, f.Folder, series, `episode > $4`, episode)
+	if id != 0 || err != nil || f.Folder == 0 {
+		return id, err
+	}
+	folder, err := nextSeason(t, f)
+	if err != nil || folder == 0 {
+		return 0, err
+	}
+	return firstEpisode(t, f, folder, series, fmt.Sprintf(`(episode < %d OR episode >= $4)`, store.SeasonStep), (episode/store.SeasonStep+1)*store.SeasonStep)
+}
+
+// firstEpisode returns the id of the first video of a series in a folder that meets the condition,
+// or 0. If this episode exists in several qualities, the file whose size is closest to that of the
+// file f wins.
+func firstEpisode(t *store.Tx, f teleplay.File, folder int32, series, condition string, value int64) (id int32, err error) {
+	type candidate struct {
+		id            int32
+		size, episode int64
+	}
+	found, err := store.List(t, func(s store.Scanner) (c candidate, err error) {
+		err = s.Scan(&c.id, &c.size, &c.episode)
+		return c, err
+	}, `SELECT id, file_size, episode FROM files WHERE user_id = $1 AND coalesce(folder_id, 0) = $2 AND deleted_at IS NULL AND series = $3 AND `+condition+`
+		ORDER BY episode, id LIMIT $5`, f.User, folder, series, value, maxQualities)
+	best := math.Inf(1)
+	for _, c := range found {
+		if distance := math.Abs(math.Log(float64(c.size+1) / float64(f.Size+1))); c.episode == found[0].episode && distance < best {
+			id, best = c.id, distance
+		}
+	}
+	return id, err
+}
+
+// nextSeason returns the folder that follows the folder of the file f by name, if both names begin
+// with the same text and a number, and the second number is higher, as in "Season 1" and "Season
+// 2". Otherwise it returns 0.
+func nextSeason(t *store.Tx, f teleplay.File) (int32, error) {
+	here, err := store.ScanFolder(t.Row(store.SelectFolder+`WHERE user_id = $1 AND id = $2`, f.User, f.Folder))
+	if err != nil {
+		return 0, err
+	}
+	folders, err := store.List(t, store.ScanFolder, store.SelectFolder+`WHERE user_id = $1 AND coalesce(parent_id, 0) = $2
+		AND deleted_at IS NULL AND name_sort > $3
+		ORDER BY name_sort, id LIMIT 1`, f.User, here.Parent, store.SortKey(here.Name))
+	if err != nil || len(folders) == 0 {
+		return 0, err
+	}
+	before, n := store.FirstNumber(store.WithDigits(here.Name))
+	if after, m := store.FirstNumber(store.WithDigits(folders[0].Name)); n == 0 || m <= n || store.LettersOnly(after) != store.LettersOnly(before) {
+		return 0, nil
+	}
+	return folders[0].ID, nil
+}
