@@ -74,7 +74,7 @@ func (f *filler) request(j *job, wanted uint64, now time.Time) bool {
 	c, ok := f.pickLane(r.limit(), now)
 	if !ok {
 		for _, c := range p.candidates {
-			if !c.lane.maybeDead() && !floodedRecently(c.helper) {
+			if !c.lane.maybeDead() && !c.helper.floodedRecently() {
 				c.helper.grow(c.lane.dc, teleplay.Fill, now)
 			}
 		}
@@ -112,7 +112,7 @@ func (f *filler) limit(now time.Time) int {
 // unwatchedLimit replaces limit while nobody watches. It returns 0 if somebody may, if a bot had a flood wait,
 // or if the line's rate is unknown or too low for large requests.
 func (f *filler) unwatchedLimit(now time.Time) int {
-	if now.Sub(f.viewerAt) < viewerMemory || slices.ContainsFunc(f.pool.helpers, floodedRecently) {
+	if now.Sub(f.viewerAt) < viewerMemory || slices.ContainsFunc(f.pool.helpers, (*botClient).floodedRecently) {
 		return 0
 	}
 	if limit := int(float64(f.pool.lineRate.rate(now)) * unwatchedFillTime.Seconds()); limit >= 2*fillMaxParts*partBytes {
@@ -137,7 +137,7 @@ func (f *filler) pickLane(size int, now time.Time) (best candidate, ok bool) {
 		if !f.mayUse(c, size, now) || ok && c.lane.expectedTime(now, size) >= best.lane.expectedTime(now, size) {
 			continue
 		}
-		if next := f.lastRequest[c.helper].Add(floodedFillGap); next.After(now) && floodedRecently(c.helper) {
+		if next := f.lastRequest[c.helper].Add(floodedFillGap); next.After(now) && c.helper.floodedRecently() {
 			f.pool.wakeBy(next)
 			continue
 		}
@@ -195,4 +195,4 @@ func (f *filler) addResponse(req *partRequest, now time.Time) {
 
 // floodedRecently reports whether a flood wait for the bot's downloads has ended less than
 // floodMemory ago, on this node or on another one.
-func floodedRecently(b *botClient) bool { return b.pauseLeft(methodGetFile) > -floodMemory }
+func (b *botClient) floodedRecently() bool { return b.pauseLeft(methodGetFile) > -floodMemory }

@@ -164,7 +164,7 @@ func (c *liveCheck) fail(step string, b liveBot, task string, err error) {
 	if errors.Is(err, context.Canceled) {
 		return // CheckLive reports the interruption
 	}
-	problem, hint := liveProblem(b.botClient, err)
+	problem, hint := b.liveProblem(err)
 	text := b.label + " " + problem
 	if task != "" {
 		text = fmt.Sprintf("%s cannot %s: it %s", b.label, task, problem)
@@ -172,9 +172,9 @@ func (c *liveCheck) fail(step string, b liveBot, task string, err error) {
 	c.report(LiveResult{Step: step, Failed: true, Text: text, Hint: hint})
 }
 
-// liveProblem is like botClient.explain, but never uses the text of an error of this process, which may contain
+// liveProblem is like explain, but never uses the text of an error of this process, which may contain
 // ids, paths and addresses.
-func liveProblem(h *botClient, err error) (problem, hint string) {
+func (b *botClient) liveProblem(err error) (problem, hint string) {
 	var fault liveFault
 	fromTelegram := gotResponse(err)
 	switch do := decide(err); {
@@ -187,7 +187,7 @@ func liveProblem(h *botClient, err error) (problem, hint string) {
 	case do.kind == kindBadBytes:
 		return "gets a response that does not have the requested bytes", ""
 	case fromTelegram, slices.Contains([]errorKind{kindWrongServer, kindKeyStore, kindConnection, kindTimeout, kindClock}, do.kind):
-		checkup := h.explain(err)
+		checkup := b.explain(err)
 		return checkup.Problem, checkup.Hint
 	default:
 		return fmt.Sprintf("gets an error of the kind %q", do.kind), ""

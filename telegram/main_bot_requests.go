@@ -32,11 +32,11 @@ func (b *MainBot) callWithin(ctx context.Context, limit time.Duration, what stri
 	if err == nil {
 		err = request(limited, b.client.obeyingWaits(l))
 	}
-	return callError(ctx, b, what, l, err)
+	return b.callError(ctx, what, l, err)
 }
 
 // callError converts the error of a request on lane l to an error of the root package. l is nil if the request was not sent.
-func callError(ctx context.Context, b *MainBot, what string, l *lane, err error) error {
+func (b *MainBot) callError(ctx context.Context, what string, l *lane, err error) error {
 	do := decide(err)
 	switch {
 	case err == nil, do.action == actionSucceed:

@@ -58,13 +58,13 @@ func (w waitingInvoker) Invoke(ctx context.Context, in bin.Encoder, out bin.Deco
 		return errPaused{wait}
 	}
 	err := w.next.Invoke(ctx, in, out)
-	rememberWait(w.bot, method, err)
+	w.bot.rememberWait(method, err)
 	return err
 }
 
 // rememberWait stores the flood wait in err, if it has one. It adds no jitter, so that a caller may try again after the
 // wait in its error.
-func rememberWait(b *botClient, method string, err error) {
+func (b *botClient) rememberWait(method string, err error) {
 	if do := decide(err); do.kind == kindFlood {
 		b.connector.Keys.waits.extend(botMethod{b.bot, method}, b.connector.Now().Add(do.wait))
 	}

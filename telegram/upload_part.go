@@ -28,7 +28,7 @@ func (u *Uploads) savePart(ctx context.Context, f partedFile, part int, data []b
 	login, cancel := context.WithTimeout(ctx, maxCallTime)
 	defer cancel()
 	if err := u.bot.waitLogin(login); err != nil {
-		return callError(ctx, u.bot, what, nil, err)
+		return u.bot.callError(ctx, what, nil, err)
 	}
 	var failures int
 	var firstFailure time.Time
@@ -54,7 +54,7 @@ func (u *Uploads) savePart(ctx context.Context, f partedFile, part int, data []b
 		}
 		temporary := do.kind == kindFlood || do.kind == kindServerError || do.kind == kindTimeout || isConnectionError(err)
 		if !temporary || exhausted || sleep.For(ctx, wait) != nil {
-			return callError(ctx, u.bot, what, l, err)
+			return u.bot.callError(ctx, what, l, err)
 		}
 	}
 }
@@ -75,7 +75,7 @@ func (u *uploadLanes) send(ctx context.Context, turn *partTurn, request *partMes
 				err = errNoResponse
 			}
 		}
-		rememberWait(client, request.method, err) // before the window admits the next part
+		client.rememberWait(request.method, err) // before the window admits the next part
 		u.release(turn, err == nil)
 		done <- err
 	}

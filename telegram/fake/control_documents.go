@@ -26,7 +26,7 @@ func (s *Server) documentRoutes(mux *http.ServeMux) {
 		}
 		return s.world.documentByID(id)
 	}))
-	mux.Handle("POST /v1/uploads/expire", s.ok(expirePart(s.world)))
+	mux.Handle("POST /v1/uploads/expire", s.ok(s.world.expirePart))
 	mux.HandleFunc("GET /v1/documents/{document}/bytes", s.documentBytes)
 }
 

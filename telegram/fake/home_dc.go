@@ -9,7 +9,7 @@ import (
 // atHomeDC returns a handler for a method that needs a login and works only at the bot's own DC. At
 // other DCs, and at media_only addresses, a bot can call only upload, help and auth methods.
 func atHomeDC[T any, R tlRequest[T]](w *world, f func(*call, R) (bin.Encoder, error)) handler {
-	return checkLogin(w, withoutLogin[T, R](f), func(c *call, b bot) error {
+	return w.checkLogin(withoutLogin[T, R](f), func(c *call, b bot) error {
 		if c.awayFrom(b.DC) {
 			return refuse(303, fmt.Sprintf("USER_MIGRATE_%d", b.DC))
 		}
@@ -21,7 +21,7 @@ func atHomeDC[T any, R tlRequest[T]](w *world, f func(*call, R) (bin.Encoder, er
 // at a media_only address. Telegram's own clients never upload there, so its answer is not known, and
 // the error is the fake's own.
 func atGeneralAddress[T any, R tlRequest[T]](w *world, f func(*call, R) (bin.Encoder, error)) handler {
-	return checkLogin(w, withoutLogin[T, R](f), func(c *call, _ bot) error {
+	return w.checkLogin(withoutLogin[T, R](f), func(c *call, _ bot) error {
 		if c.conn != nil && c.conn.mediaOnly {
 			return refuse(400, "ADDRESS_MEDIA_ONLY")
 		}

@@ -78,10 +78,10 @@ func withoutLogin[T any, R tlRequest[T]](f func(*call, R) (bin.Encoder, error)) 
 
 // withLogin returns a handler for a method that needs a login and works at every DC.
 func withLogin[T any, R tlRequest[T]](w *world, f func(*call, R) (bin.Encoder, error)) handler {
-	return checkLogin(w, withoutLogin[T, R](f), func(*call, bot) error { return nil })
+	return w.checkLogin(withoutLogin[T, R](f), func(*call, bot) error { return nil })
 }
 
-func checkLogin(w *world, next handler, check func(*call, bot) error) handler {
+func (w *world) checkLogin(next handler, check func(*call, bot) error) handler {
 	return func(c *call, b *bin.Buffer) (bin.Encoder, error) {
 		w.mu.Lock()
 		bot, ok := w.db.bots.rows[c.account]

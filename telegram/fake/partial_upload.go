@@ -72,26 +72,24 @@ func (w *world) dropUploads() {
 }
 
 // expirePart handles POST /uploads/expire, which deletes the part with one number from all unfinished uploads.
-func expirePart(w *world) action {
-	return func(r *http.Request) (any, error) {
-		body, err := decodeBody[struct {
-			Part *int `json:"part"`
-		}](r)
-		if err != nil {
-			return nil, err
-		}
-		if body.Part == nil || *body.Part < 0 || *body.Part >= maxParts {
-			return nil, invalid("part must be a number from 0 to %d", maxParts-1)
-		}
-		w.mu.Lock()
-		defer w.mu.Unlock()
-		expired := 0
-		for _, u := range w.uploads {
-			if _, ok := u.parts[*body.Part]; ok {
-				delete(u.parts, *body.Part)
-				expired++
-			}
-		}
-		return map[string]int{"expired": expired}, nil
+func (w *world) expirePart(r *http.Request) (any, error) {
+	body, err := decodeBody[struct {
+		Part *int `json:"part"`
+	}](r)
+	if err != nil {
+		return nil, err
 	}
+	if body.Part == nil || *body.Part < 0 || *body.Part >= maxParts {
+		return nil, invalid("part must be a number from 0 to %d", maxParts-1)
+	}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	expired := 0
+	for _, u := range w.uploads {
+		if _, ok := u.parts[*body.Part]; ok {
+			delete(u.parts, *body.Part)
+			expired++
+		}
+	}
+	return map[string]int{"expired": expired}, nil
 }

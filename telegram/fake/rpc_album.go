@@ -95,7 +95,7 @@ func (w *world) sendMultiMedia(c *call, r *tg.MessagesSendMultiMediaRequest) (bi
 	if err := checkDistinct(randoms); err != nil {
 		return nil, err
 	}
-	spendSendTime(w, c, randoms...)
+	w.spendSendTime(c, randoms...)
 	var t *tg.Updates
 	err := w.change(func() error {
 		var to target

@@ -113,7 +113,7 @@ func (w *world) sendOne(c *call, l botMessage, enclose func() (attachment, error
 		if file, err = enclose(); err != nil {
 			return nil, err
 		}
-		spendSendTime(w, c, l.random)
+		w.spendSendTime(c, l.random)
 	}
 	var t *tg.Updates
 	err = w.change(func() error {

@@ -9,7 +9,7 @@ import (
 
 // spendSendTime lets a call that sends files run for the time in the setting send_time. Meanwhile other calls with
 // its random_ids fail. It returns at once if the bot has used one of them before. The caller must not hold w.mu.
-func spendSendTime(w *world, c *call, randoms ...int64) {
+func (w *world) spendSendTime(c *call, randoms ...int64) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	took := time.Duration(w.settings().SendTime)

@@ -34,7 +34,7 @@ func TestEachPartHasItsOwnAge(t *testing.T) {
 			}
 		}
 		b.now = b.now.Add(6 * time.Minute)
-		must(expirePart(b.world)(httptest.NewRequest("POST", "/", strings.NewReader(`{"part":7}`))))(t)
+		must(b.world.expirePart(httptest.NewRequest("POST", "/", strings.NewReader(`{"part":7}`))))(t)
 		_, err := join()
 		refused(t, err, 400, "FILE_PART_3_MISSING")
 		save(3)
