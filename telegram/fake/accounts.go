@@ -194,7 +194,8 @@ func (w *world) changeBot(id int64, patch []byte) (bot, error) {
 		if b = w.db.bots.rows[id]; b.ID == 0 {
 			return notFound("bot")
 		}
-		p, err := merge(botPatch{b.ChannelRole, b.Rights, b.Revoked, b.DC}, botPatch{roleAdmin, []string{rightPost, rightEdit, rightDelete}, false, w.dcs[0]}, patch)
+		defaults := botPatch{roleAdmin, []string{rightPost, rightEdit, rightDelete}, false, w.dcs[0]}
+		p, err := merge(botPatch{b.ChannelRole, b.Rights, b.Revoked, b.DC}, defaults, patch)
 		if err != nil {
 			return err
 		}

@@ -53,7 +53,9 @@ type conn struct {
 	leftStats       bool          // whether the statistics no longer count the connection as open; guarded by stats.mu
 	disconnectTimer *time.Timer
 
-	sessions map[*mtprotoSession]*sessionEntry // the log entry of each session that has used the connection; only the goroutine that reads from the connection may use this map
+	// sessions has the log entry of each session that has used the connection; only the goroutine that reads
+	// from the connection may use this map.
+	sessions map[*mtprotoSession]*sessionEntry
 }
 
 func (s *Server) newConn(raw net.Conn, a dcEndpoint) *conn {

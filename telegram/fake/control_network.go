@@ -38,7 +38,9 @@ func (s *Server) networkRoutes(mux *http.ServeMux) {
 		return empty{}, s.setOutage(r.Context(), int(id), o)
 	}))
 	noCall := s.ok(func(r *http.Request) (any, error) {
-		return nil, teleplay.Fail(teleplay.ErrNotFound, "", fmt.Sprintf("the control API has no call %s %s; PUT /v1/dcs/{id} turns a DC on or off, and GET /v1/info lists the DCs", r.Method, r.URL.Path))
+		return nil, teleplay.Fail(teleplay.ErrNotFound, "", fmt.Sprintf(
+			"the control API has no call %s %s; PUT /v1/dcs/{id} turns a DC on or off, and GET /v1/info lists the DCs",
+			r.Method, r.URL.Path))
 	})
 	mux.Handle("/v1/dcs", noCall)
 	mux.Handle("/v1/dcs/", noCall)

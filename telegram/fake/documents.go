@@ -66,7 +66,8 @@ func (w *world) prepareDocument(m media) (document, error) {
 			return d, notFound("document")
 		}
 		if d.Kind != m.Kind {
-			return d, teleplay.Fail(teleplay.ErrConflict, "conflict", fmt.Sprintf("document %d has the kind %s and cannot be sent as another kind", d.ID, d.Kind))
+			return d, teleplay.Fail(teleplay.ErrConflict, "conflict",
+				fmt.Sprintf("document %d has the kind %s and cannot be sent as another kind", d.ID, d.Kind))
 		}
 		return d, nil
 	}

@@ -140,7 +140,8 @@ func (d *downstream) leave(s Shape, at, now time.Time) {
 		p.at = d.last
 	}
 	d.last = p.at
-	if d.unsent = b[n:]; n == len(b) {
+	d.unsent = b[n:]
+	if n == len(b) {
 		p.lastOfFrame = true
 		d.dropFirst()
 	}

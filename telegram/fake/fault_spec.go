@@ -96,7 +96,9 @@ func (f *faultSpec) check() error {
 	case f.Offset != nil && (len(f.Offset) != 2 || f.Offset[0] < 0 || f.Offset[1] < f.Offset[0]):
 		return invalid("the field offset of a fault must be [from, to]: the lowest and the highest offset")
 	case f.needsFile() && f.Method != fileMethod && (f.Method != anyMethod || f.Do.needsFile()):
-		return invalid("a fault with document_id, offset, short, long or cdn_redirect needs the method %s; document_id and offset also work with \"*\"", fileMethod)
+		return invalid(
+			"a fault with document_id, offset, short, long or cdn_redirect needs the method %s; document_id and offset also work with \"*\"",
+			fileMethod)
 	case f.Method == pingMethod && !f.Do.allowsPing():
 		return invalid("a fault for ping can only have drop, reset, reset_after, stall or transport, without a delay")
 	}

@@ -25,12 +25,14 @@ func (d *document) describe(list []tg.DocumentAttributeClass, plain bool) error 
 		kind := d.Kind
 		switch a := a.(type) {
 		case *tg.DocumentAttributeVideo:
-			if kind = "video"; a.RoundMessage {
+			kind = "video"
+			if a.RoundMessage {
 				kind = "video_note"
 			}
 			d.Duration, d.Width, d.Height = a.Duration, a.W, a.H
 		case *tg.DocumentAttributeAudio:
-			if kind = "audio"; a.Voice {
+			kind = "audio"
+			if a.Voice {
 				kind = "voice"
 			}
 			d.Duration, d.Title, d.Performer = float64(a.Duration), a.Title, a.Performer

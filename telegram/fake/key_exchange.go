@@ -106,7 +106,9 @@ func (x *exchange) dhParams(r *mt.ReqDHParamsRequest) (bin.Encoder, error) {
 	if err != nil {
 		return nil, err
 	}
-	if !bytes.Equal(inner.GetPq(), pq.Bytes()) || inner.GetNonce() != x.nonce || inner.GetServerNonce() != x.serverNonce || !areFactors(inner.GetP(), inner.GetQ()) || !areFactors(r.P, r.Q) {
+	sameNonces := inner.GetNonce() == x.nonce && inner.GetServerNonce() == x.serverNonce
+	if !bytes.Equal(inner.GetPq(), pq.Bytes()) || !sameNonces ||
+		!areFactors(inner.GetP(), inner.GetQ()) || !areFactors(r.P, r.Q) {
 		return nil, errKeyNotFound
 	}
 	if dc, ok := inner.(interface{ GetDC() int }); ok && !x.isThisDC(dc.GetDC()) {

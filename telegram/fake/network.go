@@ -13,14 +13,20 @@ import (
 // Shape describes the simulated network between a client and the fake server, and how long the
 // server takes for an RPC call. With the zero value nothing is delayed or limited.
 type Shape struct {
-	RTT         time.Duration // round-trip time: bytes take half of it in each direction, and opening a connection takes one round trip
-	Jitter      time.Duration // longest random delay that is added to the bytes in each direction; bytes stay in order
-	Rate        int64         // maximum number of bytes per second from the server to the client on one connection; 0 = no limit
-	AccountRate int64         // maximum number of bytes per second from the server to the clients of one account, on all their connections together; 0 = no limit
-	Uplink      int64         // maximum number of bytes per second from clients to the server, on all connections with this limit together; 0 = no limit
-	Downlink    int64         // maximum number of bytes per second from the server to clients, on all connections with this limit together; 0 = no limit
-	SlowStart   bool          // a connection begins slowly and becomes faster with each round trip, like TCP's slow start; see network_bandwidth.go
-	Think       time.Duration // how long the server waits before it runs an RPC call
+	RTT    time.Duration // round-trip time: bytes take half of it in each direction, and opening a connection takes one round trip
+	Jitter time.Duration // longest random delay that is added to the bytes in each direction; bytes stay in order
+	// Rate is the maximum number of bytes per second from the server to the client on one connection; 0 = no
+	// limit.
+	Rate int64
+	// AccountRate is the maximum number of bytes per second from the server to the clients of one account, on
+	// all their connections together; 0 = no limit.
+	AccountRate int64
+	// Uplink is the maximum number of bytes per second from clients to the server, on all connections with this
+	// limit together; 0 = no limit.
+	Uplink    int64
+	Downlink  int64         // maximum number of bytes per second from the server to clients, on all connections with this limit together; 0 = no limit
+	SlowStart bool          // a connection begins slowly and becomes faster with each round trip, like TCP's slow start; see network_bandwidth.go
+	Think     time.Duration // how long the server waits before it runs an RPC call
 }
 
 // Profile returns the simulated network with the given name: none or bench. none has no delays and
@@ -105,7 +111,16 @@ func setIfGiven[T any](to *T, v *T) {
 // allFields returns the JSON form of the Shape s, in which no field is missing.
 func (s Shape) allFields() partialShape {
 	rtt, jitter, think := jsonDuration(s.RTT), jsonDuration(s.Jitter), jsonDuration(s.Think)
-	return partialShape{RTT: &rtt, Jitter: &jitter, Rate: &s.Rate, AccountRate: &s.AccountRate, Uplink: &s.Uplink, Downlink: &s.Downlink, SlowStart: &s.SlowStart, Think: &think}
+	return partialShape{
+		RTT:         &rtt,
+		Jitter:      &jitter,
+		Rate:        &s.Rate,
+		AccountRate: &s.AccountRate,
+		Uplink:      &s.Uplink,
+		Downlink:    &s.Downlink,
+		SlowStart:   &s.SlowStart,
+		Think:       &think,
+	}
 }
 
 // network has the settings of the simulated network for all connections, and the bandwidth that the
@@ -143,7 +158,12 @@ func newNetwork(start Shape, dcs []int) *network {
 
 // reset restores the simulated network with which the server was started.
 func (n *network) reset() {
-	n.settings.Store(&networkSettings{unshaped: n.initial == Shape{}, DCs: map[int]partialShape{}, Places: map[int]partialShape{}, Accounts: map[int64]partialShape{}})
+	n.settings.Store(&networkSettings{
+		unshaped: n.initial == Shape{},
+		DCs:      map[int]partialShape{},
+		Places:   map[int]partialShape{},
+		Accounts: map[int64]partialShape{},
+	})
 }
 
 func (n *network) shape(dc, place int, account int64) Shape {

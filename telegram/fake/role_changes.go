@@ -34,7 +34,14 @@ func (w *world) roleUpdate(account int64, box messageBox) *tg.UpdateChannelParti
 	participant := func(r botRole) tg.ChannelParticipantClass {
 		switch r.Role {
 		case roleAdmin:
-			return &tg.ChannelParticipantAdmin{Self: true, UserID: account, InviterID: owner, PromotedBy: owner, Date: date, AdminRights: rightsOf(bot{ChannelRole: r.Role, Rights: r.Rights})}
+			return &tg.ChannelParticipantAdmin{
+				Self:        true,
+				UserID:      account,
+				InviterID:   owner,
+				PromotedBy:  owner,
+				Date:        date,
+				AdminRights: rightsOf(bot{ChannelRole: r.Role, Rights: r.Rights}),
+			}
 		case roleMember:
 			return &tg.ChannelParticipantSelf{UserID: account, InviterID: owner, Date: date}
 		}

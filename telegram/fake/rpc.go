@@ -18,8 +18,10 @@ type rpc struct {
 	sealMu sync.Mutex // mutex that is held while the encoded response (plain) is encrypted, because only one goroutine at a time may encrypt it
 
 	// The mutex of the session guards the following fields.
-	finished    bool
-	failed      bool        // whether the response was an error, or the query counts as never received; then later queries that must wait for this one fail, too
+	finished bool
+	// failed says whether the response was an error, or the query counts as never received; then later queries
+	// that must wait for this one fail, too.
+	failed      bool
 	lost        bool        // whether a fault suppresses the response for good
 	dropped     bool        // whether the client cancelled the response with rpc_drop_answer
 	notReceived bool        // whether the query counts as never received, so that the client may send it again

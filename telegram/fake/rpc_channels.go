@@ -109,7 +109,10 @@ func (w *world) getParticipant(c *call, r *tg.ChannelsGetParticipantRequest) (bi
 	t := &tg.ChannelsChannelParticipant{}
 	switch {
 	case id == owner:
-		t.Participant = &tg.ChannelParticipantCreator{UserID: id, AdminRights: rightsOf(bot{ChannelRole: roleAdmin, Rights: []string{rightPost, rightEdit, rightDelete}})}
+		t.Participant = &tg.ChannelParticipantCreator{
+			UserID:      id,
+			AdminRights: rightsOf(bot{ChannelRole: roleAdmin, Rights: []string{rightPost, rightEdit, rightDelete}}),
+		}
 	case b.ChannelRole == roleAdmin:
 		n.user(owner)
 		p := &tg.ChannelParticipantAdmin{Self: id == c.account, UserID: id, PromotedBy: owner, Date: joined, AdminRights: rightsOf(b)}

@@ -45,7 +45,9 @@ func (w *world) deleteChannelMessages(c *call, r *tg.ChannelsDeleteMessagesReque
 
 func (w *world) deleteMessages(c *call, r *tg.MessagesDeleteMessagesRequest) (bin.Encoder, error) {
 	if !r.Revoke {
-		return nil, errNotImplemented // the fake Telegram cannot delete a message for one side only, because both sides of a private chat have the same messages
+		// The fake Telegram cannot delete a message for one side only, because both sides of a private chat have the
+		// same messages.
+		return nil, errNotImplemented
 	}
 	t := &tg.MessagesAffectedMessages{}
 	err := w.change(func() error { return w.deleteByID(c, c.account, r.ID, t) })

@@ -77,7 +77,8 @@ func New(o Options) (*Server, error) {
 		return nil, teleplay.Fail(teleplay.ErrInvalid, "", "the server needs at least one bot and one user")
 	}
 	if host, _, err := net.SplitHostPort(o.Control); err != nil || !isLoopback(host) {
-		return nil, teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf("the control API has no login, so its address must be a loopback address, not %q", o.Control))
+		return nil, teleplay.Fail(teleplay.ErrInvalid, "",
+			fmt.Sprintf("the control API has no login, so its address must be a loopback address, not %q", o.Control))
 	}
 	if err := errors.Join(o.Network.Check(), o.Limits.check()); err != nil {
 		return nil, err

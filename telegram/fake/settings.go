@@ -8,8 +8,10 @@ import (
 // settings are the rules of the fake Telegram that a test can read and change by GET and PATCH
 // /settings.
 type settings struct {
-	ReferenceTTL      jsonDuration `json:"reference_ttl"`
-	RandomIDDuplicate string       `json:"random_id_duplicate"` // what happens if a bot sends a random_id again: the call fails (error), or succeeds and returns the message that was sent first (repeat)
+	ReferenceTTL jsonDuration `json:"reference_ttl"`
+	// RandomIDDuplicate says what happens if a bot sends a random_id again: the call fails (error), or succeeds
+	// and returns the message that was sent first (repeat).
+	RandomIDDuplicate string       `json:"random_id_duplicate"`
 	AckAfter          jsonDuration `json:"ack_after"`
 	QueryLife         jsonDuration `json:"query_life"`
 	DifferenceSlice   int          `json:"difference_slice"`

@@ -25,7 +25,11 @@ type stats struct {
 
 // counter has the counts that GET /stats shows both in total and for each account.
 type counter struct {
-	connections, connectionsMax, exchanges, logins, floods, callsWhileFlooded, waitsIgnored, bytesUploaded, migrations, referenceErrors, keysDuplicated, bytesSent, bytesReceived atomic.Int64
+	connections, connectionsMax                 atomic.Int64
+	exchanges, logins                           atomic.Int64
+	floods, callsWhileFlooded, waitsIgnored     atomic.Int64
+	migrations, referenceErrors, keysDuplicated atomic.Int64
+	bytesUploaded, bytesSent, bytesReceived     atomic.Int64
 }
 
 // accountStats has the counts of one account for GET /stats.
@@ -60,7 +64,10 @@ func (c *counter) open() {
 
 func (c *counter) clear() {
 	c.connectionsMax.Store(c.connections.Load())
-	for _, n := range []*atomic.Int64{&c.exchanges, &c.logins, &c.floods, &c.callsWhileFlooded, &c.waitsIgnored, &c.bytesUploaded, &c.migrations, &c.referenceErrors, &c.keysDuplicated, &c.bytesSent, &c.bytesReceived} {
+	for _, n := range []*atomic.Int64{
+		&c.exchanges, &c.logins, &c.floods, &c.callsWhileFlooded, &c.waitsIgnored, &c.bytesUploaded,
+		&c.migrations, &c.referenceErrors, &c.keysDuplicated, &c.bytesSent, &c.bytesReceived,
+	} {
 		n.Store(0)
 	}
 }
@@ -206,7 +213,8 @@ func (r *runningCall) charge(account int64) {
 		return
 	}
 	r.m.calls--
-	if r.m.inFlight--; r.m.calls == 0 {
+	r.m.inFlight--
+	if r.m.calls == 0 {
 		delete(r.account.methods, r.method)
 	}
 	r.count(account)

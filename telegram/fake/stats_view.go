@@ -58,9 +58,19 @@ type timesView struct {
 
 func (c *counter) view() countView {
 	return countView{
-		Connections: c.connections.Load(), ConnectionsMax: c.connectionsMax.Load(), Exchanges: c.exchanges.Load(),
-		Logins: c.logins.Load(), Floods: c.floods.Load(), CallsWhileFlooded: c.callsWhileFlooded.Load(), Migrations: c.migrations.Load(), ReferenceErrors: c.referenceErrors.Load(), KeysDuplicated: c.keysDuplicated.Load(),
-		BytesSent: c.bytesSent.Load(), BytesReceived: c.bytesReceived.Load(), BytesUploaded: c.bytesUploaded.Load(), WaitsIgnored: c.waitsIgnored.Load(),
+		Connections:       c.connections.Load(),
+		ConnectionsMax:    c.connectionsMax.Load(),
+		Exchanges:         c.exchanges.Load(),
+		Logins:            c.logins.Load(),
+		Floods:            c.floods.Load(),
+		CallsWhileFlooded: c.callsWhileFlooded.Load(),
+		Migrations:        c.migrations.Load(),
+		ReferenceErrors:   c.referenceErrors.Load(),
+		KeysDuplicated:    c.keysDuplicated.Load(),
+		BytesSent:         c.bytesSent.Load(),
+		BytesReceived:     c.bytesReceived.Load(),
+		BytesUploaded:     c.bytesUploaded.Load(),
+		WaitsIgnored:      c.waitsIgnored.Load(),
 	}
 }
 

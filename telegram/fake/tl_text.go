@@ -59,7 +59,8 @@ func fromText(text string, list []tg.MessageEntityClass, limit int, tooLong stri
 	var kept []entity
 	for _, e := range entities {
 		from, to := max(e.Offset-lead, 0), min(e.Offset-lead+e.Length, size)
-		if e.Offset, e.Length = from, to-from; from < to {
+		e.Offset, e.Length = from, to-from
+		if from < to {
 			kept = append(kept, e)
 		}
 	}

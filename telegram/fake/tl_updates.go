@@ -11,7 +11,13 @@ func (w *world) update(viewer, boxID int64, pts int, e boxEvent) []tg.UpdateClas
 	count := len(e.IDs)
 	inChannel := w.isChannel(boxID)
 	if e.What == eventPin || e.What == eventUnpin {
-		return []tg.UpdateClass{&tg.UpdatePinnedChannelMessages{Pinned: e.What == eventPin, ChannelID: boxID, Messages: []int{int(e.IDs[0])}, Pts: pts, PtsCount: count}}
+		return []tg.UpdateClass{&tg.UpdatePinnedChannelMessages{
+			Pinned:    e.What == eventPin,
+			ChannelID: boxID,
+			Messages:  []int{int(e.IDs[0])},
+			Pts:       pts,
+			PtsCount:  count,
+		}}
 	}
 	if e.What == eventDelete {
 		ids := make([]int, count)

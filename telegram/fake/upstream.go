@@ -159,7 +159,8 @@ func (u *upstream) fetch() {
 		if !u.c.waitWhileStalled() {
 			return
 		}
-		if u.send(b[:n], err); err != nil {
+		u.send(b[:n], err)
+		if err != nil {
 			return
 		}
 	}

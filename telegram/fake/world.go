@@ -215,12 +215,14 @@ func (w *world) load() error {
 		return err
 	}
 	if kept := uint64(w.db.counters.rows["seed"]); kept != w.seed {
-		return teleplay.Fail(teleplay.ErrConflict, "other_seed", fmt.Sprintf("the directory %s has the data of a fake Telegram with seed %d, not %d", w.dataDir, kept, w.seed))
+		return teleplay.Fail(teleplay.ErrConflict, "other_seed",
+			fmt.Sprintf("the directory %s has the data of a fake Telegram with seed %d, not %d", w.dataDir, kept, w.seed))
 	}
 	if kept, ok := w.db.dcs.rows[""]; !ok {
 		w.db.dcs.put("", w.dcs) // an old version of the fake Telegram wrote this data without the ids of the data centres
 	} else if !slices.Equal(kept, w.dcs) {
-		return teleplay.Fail(teleplay.ErrConflict, "other_dcs", fmt.Sprintf("the directory %s has the data of a fake Telegram with the DCs %v, not %v", w.dataDir, kept, w.dcs))
+		return teleplay.Fail(teleplay.ErrConflict, "other_dcs",
+			fmt.Sprintf("the directory %s has the data of a fake Telegram with the DCs %v, not %v", w.dataDir, kept, w.dcs))
 	}
 	if w.ttl != 0 {
 		rules := w.settings()

@@ -12,9 +12,11 @@ import (
 // initConnection. unwrapCall later replaces layer and inited by the values that are stored for the
 // auth key.
 type wrappedQuery struct {
-	layer        int // API layer that the RPC call names; 0 = none
-	inited       bool
-	layerMissing bool // whether the RPC call has an initConnection without an invokeWithLayer around it, which is only allowed if the server already knows the client's layer
+	layer  int // API layer that the RPC call names; 0 = none
+	inited bool
+	// layerMissing says whether the RPC call has an initConnection without an invokeWithLayer around it, which
+	// is only allowed if the server already knows the client's layer.
+	layerMissing bool
 	invalid      *tgerr.Error
 	noUpdates    bool
 	after        []int64 // msg_ids of the earlier RPC calls that must finish before this one starts
