@@ -58,7 +58,15 @@ func newBotClient(c *connector, t token, onChange func()) (*botClient, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &botClient{connector: c, token: t, bot: bot, onChange: onChange, keepLanes: 1, newLanes: make(chan *lane, 256), pausedUntil: map[string]time.Time{}}, nil
+	return &botClient{
+		connector:   c,
+		token:       t,
+		bot:         bot,
+		onChange:    onChange,
+		keepLanes:   1,
+		newLanes:    make(chan *lane, 256),
+		pausedUntil: map[string]time.Time{},
+	}, nil
 }
 
 // laneError is an error that took the bot offline. It also holds the data centre and the auth key
@@ -200,7 +208,8 @@ func (b *botClient) applyError(method string, l *lane, err error) {
 	b.countError(do.kind)
 	switch do.action {
 	case actionPauseMethod:
-		if method == methodGetFile && b.pauseLeft(methodGetFile) <= 0 { // halve the connections only at the first flood error, not at further ones during the same pause
+		// Halve the connections only at the first flood error, not at further ones during the same pause.
+		if method == methodGetFile && b.pauseLeft(methodGetFile) <= 0 {
 			b.halveLanes(time.Now())
 		}
 		b.pauseMethod(method, do.wait)

@@ -85,7 +85,8 @@ func (c *serverClock) needsMeasure() bool {
 		return true
 	}
 	now := c.now()
-	return (now.Round(0).Sub(p.local.Round(0)) - now.Sub(p.local)).Abs() > maxClockDrift // Round(0) removes the reading of the monotonic clock, so that wall clock times are compared
+	// Round(0) removes the reading of the monotonic clock, so that wall clock times are compared.
+	return (now.Round(0).Sub(p.local.Round(0)) - now.Sub(p.local)).Abs() > maxClockDrift
 }
 
 // doubt makes the next connection measure Telegram's time again.

@@ -197,7 +197,8 @@ func (l *lane) connect(ctx context.Context) (up bool, err error) {
 	context.AfterFunc(ctx, func() { defer close(closed); _ = conn.Close() })
 	defer func() { end(nil); <-closed }()
 	defer func() {
-		if conn.mediaOnly && lifetime.Err() == nil && (!up || errors.Is(err, errKeyUnknown)) { // an address that is only for transferring files did not work, but the other addresses may
+		// An address that is only for transferring files did not work, but the other addresses may.
+		if conn.mediaOnly && lifetime.Err() == nil && (!up || errors.Is(err, errKeyUnknown)) {
 			connector.Keys.dataCentre(l.dc).mediaFailed(connector.Now())
 		}
 	}()
@@ -211,7 +212,9 @@ func (l *lane) connect(ctx context.Context) (up bool, err error) {
 			release()
 		}
 	}
-	watching.Go(func() { conn.endWhenSilent(ctx, end, l.isUploading) }) // begin to check for silence only now, because nothing was sent on the connection while the lane waited for permission to make an auth key
+	// Begin to check for silence only now, because nothing was sent on the connection while the lane waited for
+	// permission to make an auth key.
+	watching.Go(func() { conn.endWhenSilent(ctx, end, l.isUploading) })
 	var cipher mtproto.Cipher = frameCipher{connector.Rand}
 	capture := &keyCapture{Cipher: cipher, store: func(k Key) error {
 		defer release()

@@ -22,7 +22,9 @@ type laneGroup struct {
 	calmSince time.Time     // when halveLanes was last called
 	changedAt time.Time     // when an additional lane was last opened, or Telegram last refused one
 	growPause time.Duration // minimum time between opening two additional lanes after Telegram refused one
-	refusedAt time.Time     // when Telegram last refused a lane because the bot had too many lanes; further refusals soon after that one do not change refusedAt
+	// refusedAt is when Telegram last refused a lane because the bot had too many lanes; further refusals soon
+	// after that one do not change refusedAt.
+	refusedAt time.Time
 
 	transferring    bool      // whether the bot's login is being copied to this data centre
 	transferredAt   time.Time // when the last attempt to copy the bot's login to this data centre ended; zero = there was none
@@ -70,7 +72,10 @@ func (b *botClient) grow(dc int, u teleplay.Urgency, now time.Time) {
 	if g != nil && now.Sub(g.refusedAt) > refusalMemory {
 		g.growPause = 0
 	}
-	if g == nil || !g.lanes[0].connected() || len(g.lanes) >= limit || now.Sub(g.calmSince) < calmBeforeGrowth || now.Sub(g.changedAt) < max(growInterval, g.growPause) {
+	if g == nil || !g.lanes[0].connected() || len(g.lanes) >= limit {
+		return
+	}
+	if now.Sub(g.calmSince) < calmBeforeGrowth || now.Sub(g.changedAt) < max(growInterval, g.growPause) {
 		return
 	}
 	g.keep = max(g.keep, min(len(g.lanes)+1, b.connector.Lanes))
@@ -182,7 +187,9 @@ func (b *botClient) closeIdleLanes(now time.Time, since func(*lane) time.Time) (
 	for _, g := range b.groups {
 		for _, l := range g.lanes[min(g.keep, len(g.lanes)):] {
 			idle := since(l)
-			if idle.Before(g.changedAt) { // a lane that was never used has no time of its last use, so count only the time since the last additional lane was opened
+			// A lane that was never used has no time of its last use, so count only the time since the last additional
+			// lane was opened.
+			if idle.Before(g.changedAt) {
 				idle = g.changedAt
 			}
 			end := idle.Add(extraLaneIdleTime)

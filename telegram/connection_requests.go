@@ -21,7 +21,8 @@ func (l *lane) Invoke(ctx context.Context, request bin.Encoder, response bin.Dec
 		main := sessions.laneFor(l)
 		err := main.waitUp(ctx, timer.C)
 		if err == nil {
-			if err = errClosed; sessions.laneFor(l) == main {
+			err = errClosed
+			if sessions.laneFor(l) == main {
 				err = main.exchange(ctx, timer.C, request, response)
 			}
 		}

@@ -30,9 +30,10 @@ const (
 	// sent every pingInterval, and Telegram would have responded to it. gotd also closes a
 	// connection if a ping gets no response within pingTimeout. pingTimeout is longer than
 	// silenceTimeout, because the response to a ping may wait behind other responses.
-	pingInterval         = 10 * time.Second
-	pingTimeout          = 30 * time.Second
-	disconnectDelay      = pingInterval + pingTimeout // the server closes a connection on which it has received no ping for this time, because gotd asks for that
+	pingInterval = 10 * time.Second
+	pingTimeout  = 30 * time.Second
+	// The server closes a connection on which it has received no ping for this time, because gotd asks for that.
+	disconnectDelay      = pingInterval + pingTimeout
 	silenceTimeout       = 15 * time.Second
 	silenceCheckInterval = 5 * time.Second
 )

@@ -25,7 +25,8 @@ func (p *Pool) handleFailure(req *partRequest, err error, now time.Time) {
 	case do.action == actionPauseMethod, do.action == actionPauseBot:
 		// The helper bot is paused now, so other helper bots get the requests.
 	case do.action == actionReportBug:
-		p.connector.Log.Error("Telegram rejected a download request as invalid", "chunk", j.id, "part", req.parts.first, "parts", req.parts.count, "err", err.Error())
+		p.connector.Log.Error("Telegram rejected a download request as invalid",
+			"chunk", j.id, "part", req.parts.first, "parts", req.parts.count, "err", err.Error())
 		p.finishJob(j, err)
 	case p.canRetry(failures, h, j.id.Message, req.doc, err, now):
 	case do.action == actionNewReference:
@@ -34,7 +35,8 @@ func (p *Pool) handleFailure(req *partRequest, err error, now time.Time) {
 			p.finishJob(j, p.fetchError(j.id, err))
 		}
 	case do.action == actionRetryLater && j.urgency != teleplay.Urgent:
-		if p.backOff(j, now); p.otherHelperReady(j, h) {
+		p.backOff(j, now)
+		if p.otherHelperReady(j, h) {
 			j.tried[h] = true
 		}
 	case isConnectionError(err): // only this connection was lost; the helper bot's other connections may work

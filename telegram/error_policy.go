@@ -169,7 +169,9 @@ var errorPrefixes = []struct {
 	{"USER_MIGRATE", kindMigrate},
 	{"CHANNEL_PRIVATE", kindNotInChannel},
 	{"CHANNEL_INVALID", kindNotInChannel},
-	{"CHANNEL_FORBIDDEN", kindNotInChannel}, // findChannel returns this error when Telegram shows no such channel to the bot, or only as forbidden
+	// The function findChannel returns this error when Telegram shows no such channel to the bot, or only as
+	// forbidden.
+	{"CHANNEL_FORBIDDEN", kindNotInChannel},
 	{"CHAT_ADMIN_REQUIRED", kindNoRight},
 	{"CHAT_WRITE_FORBIDDEN", kindNoRight},
 	{"MESSAGE_DELETE_FORBIDDEN", kindNoRight},

@@ -20,7 +20,8 @@ func operatorHint(err error) string {
 	case kindWrongServer:
 		return "the server has an unexpected public key: check TELEGRAM_DC_ADDR and TELEGRAM_PUBLIC_KEY_FILE"
 	case kindNotInChannel:
-		return "make the bot an administrator of the storage channel, and check that TELEGRAM_STORAGE_CHANNEL_ID is the id of this channel; Telegram said " + telegramMessage(err)
+		return "make the bot an administrator of the storage channel, and check that TELEGRAM_STORAGE_CHANNEL_ID is the id of this channel; Telegram said " +
+			telegramMessage(err)
 	case kindNoRight:
 		return rightsHint(err)
 	case kindBadToken:

@@ -8,7 +8,9 @@ import (
 )
 
 const (
-	sameAgeTime      = time.Second     // when a file reference has expired, references to the same file that other bots fetched up to this much later count as expired too
+	// When a file reference has expired, references to the same file that other bots fetched up to this much
+	// later count as expired too.
+	sameAgeTime      = time.Second
 	minReferenceLife = 5 * time.Second // lowest value of Pool.referenceLife, the age at which file references are renewed
 	renewRetryTime   = 5 * time.Second // wait before the next attempt after a file reference could not be renewed
 )
@@ -95,7 +97,8 @@ func (p *Pool) startResolve(h *botClient, message int32, d *document) {
 		defer p.mu.Unlock()
 		delete(p.resolving, key)
 		if d != nil && err != nil {
-			d.renewAfter.Store(time.Now().Add(renewRetryTime).UnixNano()) // after a failed renewal, not every request for a part of this file may try to renew the reference again
+			// After a failed renewal, not every request for a part of this file may try to renew the reference again.
+			d.renewAfter.Store(time.Now().Add(renewRetryTime).UnixNano())
 		}
 		p.handleResolveError(key, err)
 		p.schedule(time.Now())

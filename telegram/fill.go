@@ -162,7 +162,8 @@ func (f *filler) mayUse(c candidate, size int, now time.Time) bool {
 // It keeps to its own times, because right after a response the line's queue is shorter than usual.
 func (f *filler) ping(now time.Time) {
 	p, l := f.pool, f.pingLane
-	if l == nil || f.pinging || f.inFlight() == 0 || f.unwatchedLimit(now) > 0 || l.inFlight > 0 { // behind file bytes of its own lane, the answer would say nothing about the line
+	// Behind file bytes of its own lane, the answer would say nothing about the line.
+	if l == nil || f.pinging || f.inFlight() == 0 || f.unwatchedLimit(now) > 0 || l.inFlight > 0 {
 		return
 	}
 	if next := f.pingedAt.Add(f.window.pingInterval(now)); next.After(now) {

@@ -71,12 +71,14 @@ func (w *fillWindow) addPing(latest, lasting time.Duration, now time.Time) {
 	switch {
 	case lasting > maxPingDelay:
 		w.bytes, w.tooLarge = max(w.bytes*3/4, fillWindowMin), w.bytes
-	case lasting < maxPingDelay/2 && latest < maxPingDelay && !w.late && w.bytes <= 6*w.used: // a window that is hardly used must not grow, because nothing has tested it
+		// A window that is hardly used must not grow, because nothing has tested it.
+	case lasting < maxPingDelay/2 && latest < maxPingDelay && !w.late && w.bytes <= 6*w.used:
 		if w.bytes += w.bytes / 8; w.bytes > 2*w.tooLarge {
 			w.unsteadyAt = now
 		}
 	}
-	if w.latePings++; latest <= maxPingDelay {
+	w.latePings++
+	if latest <= maxPingDelay {
 		w.latePings = 0
 	}
 	w.used = 0

@@ -20,7 +20,8 @@ var errKeyUnknown = fmt.Errorf("auth key unknown to Telegram's server: %w", tger
 // Send sends one frame. Frames wait for their turn on a channel: they keep their order, and a test's simulated clock
 // advances meanwhile. The mutex in gotd does neither.
 func (c *watchedConn) Send(ctx context.Context, b *bin.Buffer) error {
-	if len(b.Buf) >= 8 && binary.LittleEndian.Uint64(b.Buf) != 0 { // a frame begins with the 8 bytes of the auth key's id; 0 = the message in it is not encrypted
+	// A frame begins with the 8 bytes of the auth key's id; 0 = the message in it is not encrypted.
+	if len(b.Buf) >= 8 && binary.LittleEndian.Uint64(b.Buf) != 0 {
 		c.keyUsed.Store(true)
 	}
 	c.sending <- struct{}{}

@@ -79,7 +79,17 @@ func OpenKeys(path string, secrets [][]byte, node string) (*KeyStore, error) {
 		}
 		seals = append(seals, sealed.Cipher(secret))
 	}
-	s := &KeyStore{path: path, node: node, aead: seals[0], exchangeSlot: make(chan struct{}, 1), loginSlots: map[int64]chan struct{}{}, noNewKeyBefore: map[keyID]time.Time{}, dataCentres: map[int]*dataCentre{}, duplicated: map[int64]bool{}, clients: map[int64][]*botClient{}}
+	s := &KeyStore{
+		path:           path,
+		node:           node,
+		aead:           seals[0],
+		exchangeSlot:   make(chan struct{}, 1),
+		loginSlots:     map[int64]chan struct{}{},
+		noNewKeyBefore: map[keyID]time.Time{},
+		dataCentres:    map[int]*dataCentre{},
+		duplicated:     map[int64]bool{},
+		clients:        map[int64][]*botClient{},
+	}
 	s.sessions.lanes = map[keyID]*lane{}
 	b, err := os.ReadFile(path)
 	switch {

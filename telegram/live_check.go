@@ -136,7 +136,11 @@ func (c *liveCheck) call(ctx context.Context, b liveBot, method string, request 
 		case wait > max(0, time.Until(end)):
 			return errPaused{wait}
 		case wait > 0:
-			c.report(LiveResult{Step: "wait", Warning: true, Text: fmt.Sprintf("%s waits %v before %s, because Telegram demands it", b.label, wait.Round(time.Second), method)})
+			c.report(LiveResult{
+				Step:    "wait",
+				Warning: true,
+				Text:    fmt.Sprintf("%s waits %v before %s, because Telegram demands it", b.label, wait.Round(time.Second), method),
+			})
 			sleep.For(ctx, wait)
 			continue
 		}

@@ -36,7 +36,13 @@ func (c *liveCheck) checkPost(ctx context.Context, bots []liveBot) {
 		c.fail("upload", main, "upload the test file", err)
 		return
 	}
-	request := &tg.MessagesSendMediaRequest{Silent: true, Peer: peerOf(main.channel), RandomID: rand.Int64() | 1, Message: teleplay.LiveCheckHeading, Media: media}
+	request := &tg.MessagesSendMediaRequest{
+		Silent:   true,
+		Peer:     peerOf(main.channel),
+		RandomID: rand.Int64() | 1,
+		Message:  teleplay.LiveCheckHeading,
+		Media:    media,
+	}
 	id := c.post(ctx, main, request)
 	if id == 0 {
 		return
@@ -107,7 +113,8 @@ func (c *liveCheck) upload(ctx context.Context, b liveBot, content []byte) (tg.I
 	}
 	if m, ok := media.(*tg.MessageMediaDocument); ok {
 		if d, ok := m.Document.(*tg.Document); ok && d.Size == f.size {
-			c.ok("upload", "%s has uploaded %s in %d parts, one after the other, at %s", b.label, teleplay.FormatSize(f.size), f.parts(), rateText(f.size, sending))
+			c.ok("upload", "%s has uploaded %s in %d parts, one after the other, at %s",
+				b.label, teleplay.FormatSize(f.size), f.parts(), rateText(f.size, sending))
 			return &tg.InputMediaDocument{ID: &tg.InputDocument{ID: d.ID, AccessHash: d.AccessHash, FileReference: d.FileReference}}, nil
 		}
 	}
@@ -201,8 +208,12 @@ func (c *liveCheck) edit(ctx context.Context, b liveBot, id int32) error {
 		c.ok("name", "Telegram has changed the file name %q to %q", liveFileName, name)
 	}
 	if post.TTLPeriod != 0 {
-		c.report(LiveResult{Step: "channel", Failed: true, Text: fmt.Sprintf("Telegram deletes each new file in the storage channel after %v", time.Duration(post.TTLPeriod)*time.Second),
-			Hint: "open the channel's menu in Telegram, and turn off Auto-Delete"})
+		c.report(LiveResult{
+			Step:   "channel",
+			Failed: true,
+			Text:   fmt.Sprintf("Telegram deletes each new file in the storage channel after %v", time.Duration(post.TTLPeriod)*time.Second),
+			Hint:   "open the channel's menu in Telegram, and turn off Auto-Delete",
+		})
 	}
 	return nil
 }

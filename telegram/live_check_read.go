@@ -78,7 +78,8 @@ func (c *liveCheck) read(ctx context.Context, b liveBot, id int32, content []byt
 		if err := c.call(ctx, b, methodGetFile, func() error {
 			return c.pool.download(ctx, b.botClient, id, func(l *lane, d *document) (err error) {
 				began := time.Now()
-				got, err = fetchBytes(ctx, l, backgroundStallTimeout, &tg.UploadGetFileRequest{Precise: true, Location: d.location, Offset: int64(offset), Limit: limit}, len(want))
+				request := &tg.UploadGetFileRequest{Precise: true, Location: d.location, Offset: int64(offset), Limit: limit}
+				got, err = fetchBytes(ctx, l, backgroundStallTimeout, request, len(want))
 				took, dc = time.Since(began), l.dc
 				return err
 			})
@@ -126,7 +127,8 @@ func (c *liveCheck) loginElsewhere(ctx context.Context, b liveBot, id int32) err
 	dc := servers[i].ID
 	_, hadLogin := b.connector.Keys.Key(b.bot, dc)
 	ask := func() error {
-		_, err := fetchBytes(ctx, b.lane(dc), backgroundStallTimeout, &tg.UploadGetFileRequest{Precise: true, Location: d.location, Limit: 1 << 10}, 1<<10)
+		request := &tg.UploadGetFileRequest{Precise: true, Location: d.location, Limit: 1 << 10}
+		_, err := fetchBytes(ctx, b.lane(dc), backgroundStallTimeout, request, 1<<10)
 		if kind := decide(err).kind; kind == kindMigrate || kind == kindReference {
 			return nil
 		}

@@ -47,7 +47,8 @@ func (t loginTransfer) try(ctx context.Context, target tg.Invoker) (again bool, 
 		return false, err
 	case err != nil:
 		b.applyError("", home, err)
-		return kind == kindServerError, fmt.Errorf("export the bot's login to data centre %d: %s", t.dc, err.Error()) // %s instead of %w, so that callers do not handle this error again
+		// The format has %s instead of %w, so that callers do not handle this error again.
+		return kind == kindServerError, fmt.Errorf("export the bot's login to data centre %d: %s", t.dc, err.Error())
 	}
 	if _, err := b.obeyingWaits(target).AuthImportAuthorization(ctx, &tg.AuthImportAuthorizationRequest{ID: exported.ID, Bytes: exported.Bytes}); err != nil {
 		return isExportRefused(err) || decide(err).kind == kindServerError, fmt.Errorf("import the bot's login into data centre %d: %w", t.dc, err)
@@ -107,7 +108,8 @@ func (t loginTransfer) begin(sent time.Time) (begin, wait bool) {
 // end records the result of run. An attempt that a flood wait has stopped does not count.
 func (t loginTransfer) end(err error) {
 	t.change(func(g *laneGroup) {
-		if g.transferring = false; decide(err).kind != kindFlood {
+		g.transferring = false
+		if decide(err).kind != kindFlood {
 			g.transferredAt = time.Now()
 		}
 	})

@@ -73,7 +73,8 @@ func imitateTLS(random io.Reader, conn net.Conn) *obfuscator.Conn {
 func (r tlsRecords) Write(b []byte) (written int, err error) {
 	for record := range slices.Chunk(b, maxTLSRecord) {
 		n, err := r.Obfuscator.Write(record)
-		if written += n; err != nil {
+		written += n
+		if err != nil {
 			return written, err
 		}
 	}

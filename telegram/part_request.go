@@ -59,7 +59,9 @@ func (p *Pool) requestHalves(j *job, r partRange, lanes [2]candidate, now time.T
 // send returns nil if the connection has just been lost.
 func (p *Pool) send(req *partRequest, c candidate, offset int, decoder *partDecoder, edge bool, now time.Time) *partRequest {
 	req.helper, req.lane, req.doc, req.sentAt, req.lateSince = c.helper, c.lane, c.doc, now, now
-	req.expected, req.slowStart, req.responsesBefore = c.lane.expectedTime(now, req.bytes), c.lane.needsSlowStart(now, req.bytes), c.lane.responses.Load()
+	req.expected = c.lane.expectedTime(now, req.bytes)
+	req.slowStart = c.lane.needsSlowStart(now, req.bytes)
+	req.responsesBefore = c.lane.responses.Load()
 	if len(p.requests) == 0 {
 		p.lastResponse = now
 		p.lineRate.begin(now)
@@ -102,7 +104,8 @@ func (p *Pool) handleResponse(req *partRequest, err error) {
 	}
 	req.job.removeRequest(req)
 	if req.timedOut {
-		req.lane.inFlight += req.bytes // these bytes were subtracted when the request timed out, and addResponse subtracts them again
+		// These bytes were subtracted when the request timed out, and addResponse subtracts them again.
+		req.lane.inFlight += req.bytes
 	}
 	req.lane.addResponse(now, req.sentAt, req.bytes, req.expected, err == nil)
 	if err == nil {

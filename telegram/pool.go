@@ -98,7 +98,14 @@ func (p *Pool) Stats() Stats {
 // NewPool creates a pool that downloads with the bots that have these tokens. The pool works only
 // while Run is running.
 func NewPool(o Options, tokens []string) *Pool {
-	p := &Pool{changed: make(chan struct{}), missingSince: map[int32]time.Time{}, resolving: map[resolveKey]time.Time{}, expired: map[int32]expiry{}, prefetchSignal: make(chan struct{}, 1), routes: map[int]*dcRoute{}}
+	p := &Pool{
+		changed:        make(chan struct{}),
+		missingSince:   map[int32]time.Time{},
+		resolving:      map[resolveKey]time.Time{},
+		expired:        map[int32]expiry{},
+		prefetchSignal: make(chan struct{}, 1),
+		routes:         map[int]*dcRoute{},
+	}
 	p.filler = filler{pool: p, lastRequest: map[*botClient]time.Time{}}
 	p.timer = time.AfterFunc(time.Hour, p.tick)
 	p.timer.Stop()

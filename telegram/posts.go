@@ -141,9 +141,20 @@ func (b *MainBot) writePost(ctx context.Context, id int32, text string, media tg
 			case id != 0:
 				_, err = api.MessagesEditMessage(ctx, &tg.MessagesEditMessageRequest{Peer: peerOf(channel), ID: int(id), Message: text, Media: media})
 			case media != nil:
-				sent, err = api.MessagesSendMedia(ctx, &tg.MessagesSendMediaRequest{Silent: true, Peer: peerOf(channel), Message: text, Media: media, RandomID: random})
+				sent, err = api.MessagesSendMedia(ctx, &tg.MessagesSendMediaRequest{
+					Silent:   true,
+					Peer:     peerOf(channel),
+					Message:  text,
+					Media:    media,
+					RandomID: random,
+				})
 			default:
-				sent, err = api.MessagesSendMessage(ctx, &tg.MessagesSendMessageRequest{Silent: true, Peer: peerOf(channel), Message: text, RandomID: random})
+				sent, err = api.MessagesSendMessage(ctx, &tg.MessagesSendMessageRequest{
+					Silent:   true,
+					Peer:     peerOf(channel),
+					Message:  text,
+					RandomID: random,
+				})
 			}
 			if isStillPosting(err) {
 				return errNoResponse // the same call will return the post

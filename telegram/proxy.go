@@ -89,7 +89,9 @@ func ParseProxy(s string) (Proxy, error) {
 func parseSOCKS5(s string) (Proxy, error) {
 	scheme, _, _ := strings.Cut(s, "://")
 	if scheme = strings.ToLower(scheme); scheme != "socks5" && scheme != "socks5h" {
-		return Proxy{}, errors.New("is neither the link of a proxy for Telegram, like tg://proxy?server=… or https://t.me/proxy?server=…, nor socks5://USER:PASSWORD@HOST:PORT")
+		return Proxy{}, errors.New(
+			"is neither the link of a proxy for Telegram, like tg://proxy?server=… or https://t.me/proxy?server=…, nor socks5://USER:PASSWORD@HOST:PORT",
+		)
 	}
 	u, err := url.Parse(s)
 	if err != nil || strings.Trim(u.Path, "/") != "" || u.RawQuery != "" || u.Fragment != "" {

@@ -244,7 +244,8 @@ func (p *Pool) findCandidates(j *job, now time.Time) (o obstacles) {
 			// One helper bot alone may be wrong about the size of the file, so two must agree if
 			// there are two.
 			if j.countFailures(func(f *botFailures) bool { return f.wrongSize }) >= min(2, len(p.helpers)) {
-				p.finishJob(j, fileMissing()) // the file has no chunk of this size; only this download fails, and not those that expect the right size
+				// The file has no chunk of this size; only this download fails, and not those that expect the right size.
+				p.finishJob(j, fileMissing())
 				return o
 			}
 			continue

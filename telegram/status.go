@@ -44,7 +44,15 @@ func (b *botClient) status() BotState {
 	reported := state == botPaused && until.Equal(b.reportedUntil)
 	local := state == botPaused && !until.Equal(b.pausedUntil[methodGetFile])
 	b.mu.Unlock()
-	return BotState{Bot: names.Bot, Username: names.Username, State: state.String(), Until: until, ReportedByPeer: reported, Local: local, Lanes: b.connectedLanes()}
+	return BotState{
+		Bot:            names.Bot,
+		Username:       names.Username,
+		State:          state.String(),
+		Until:          until,
+		ReportedByPeer: reported,
+		Local:          local,
+		Lanes:          b.connectedLanes(),
+	}
 }
 
 // stateSnapshot is a bot's state at one moment. until is when a pause ends; zero = the bot is not

@@ -65,7 +65,10 @@ const (
 
 // findCopyAfter finds the first post with a document that fits, among those with ids above newest.
 // It returns the zero value if there is none.
-func findCopyAfter(ctx context.Context, api *tg.Client, channel *tg.InputChannel, document int64, newest int32, fits func(teleplay.Post) bool) (teleplay.Post, error) {
+func findCopyAfter(
+	ctx context.Context, api *tg.Client, channel *tg.InputChannel,
+	document int64, newest int32, fits func(teleplay.Post) bool,
+) (teleplay.Post, error) {
 	seen := newest
 	for low := newest + 1; low-seen <= searchMaxGap && low-newest <= searchMax; low += searchStep {
 		list, err := readChannelMessages(ctx, api, channel, idRange(low, low+searchStep-1)...)

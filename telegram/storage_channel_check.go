@@ -44,7 +44,8 @@ func (b *MainBot) watchChannel(ctx context.Context) {
 	refusalLogged := false
 	for wait := time.Duration(0); sleep.For(ctx, wait) == nil; {
 		err := b.callOnce(ctx, "check the storage channel", b.checkChannel)
-		if wait = channelInterval; err != nil || b.lastCheck.Load().Problem != "" {
+		wait = channelInterval
+		if err != nil || b.lastCheck.Load().Problem != "" {
 			wait = channelRetry
 		}
 		refused := err != nil && !errors.Is(err, teleplay.ErrUnavailable) && ctx.Err() == nil

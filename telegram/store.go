@@ -110,8 +110,16 @@ func (s sentFiles) post(ctx context.Context, list ...teleplay.Forward) (map[int6
 		}
 		var u tg.UpdatesClass
 		err = b.uploads.posts.postNow(ctx, len(files), func() (err error) {
-			if f := files[0]; len(files) == 1 {
-				u, err = s.api.MessagesSendMedia(ctx, &tg.MessagesSendMediaRequest{Silent: true, Peer: peerOf(channel), Media: f.Media, Message: f.Message, Entities: f.Entities, RandomID: f.RandomID})
+			if len(files) == 1 {
+				f := files[0]
+				u, err = s.api.MessagesSendMedia(ctx, &tg.MessagesSendMediaRequest{
+					Silent:   true,
+					Peer:     peerOf(channel),
+					Media:    f.Media,
+					Message:  f.Message,
+					Entities: f.Entities,
+					RandomID: f.RandomID,
+				})
 			} else {
 				u, err = s.api.MessagesSendMultiMedia(ctx, &tg.MessagesSendMultiMediaRequest{Silent: true, Peer: peerOf(channel), MultiMedia: files})
 			}
@@ -190,7 +198,15 @@ func (s sentFiles) read(ctx context.Context, list []teleplay.Forward) (files []t
 		if err != nil || f.Document != 0 && f.Document != d.id {
 			return nil, fileMissing()
 		}
-		caption, kept := teleplay.PostNote{Sender: s.chat, Document: d.id, Owner: s.chat, Message: f.Message, Name: f.Name, Library: s.bot.connector.Library}.Caption(m.Message)
+		note := teleplay.PostNote{
+			Sender:   s.chat,
+			Document: d.id,
+			Owner:    s.chat,
+			Message:  f.Message,
+			Name:     f.Name,
+			Library:  s.bot.connector.Library,
+		}
+		caption, kept := note.Caption(m.Message)
 		files = append(files, tg.InputSingleMedia{Media: d.input(), RandomID: f.Random, Message: caption, Entities: formattingOf(m, kept)})
 	}
 	return files, nil

@@ -39,7 +39,8 @@ func (p *Pool) thumbFrom(ctx context.Context, h *botClient, message int32) (b []
 		case d.thumb.bytes != nil:
 			b = d.thumb.bytes
 		default:
-			b, err = fetchBytes(ctx, l, urgentTimeout, &tg.UploadGetFileRequest{Precise: true, Location: d.thumb.location, Limit: maxThumbBytes}, d.thumb.length)
+			request := &tg.UploadGetFileRequest{Precise: true, Location: d.thumb.location, Limit: maxThumbBytes}
+			b, err = fetchBytes(ctx, l, urgentTimeout, request, d.thumb.length)
 		}
 		if isJPEG(b) {
 			d.worked.Store(true)

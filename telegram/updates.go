@@ -54,7 +54,13 @@ const (
 )
 
 func newFeed(b *MainBot) *feed {
-	return &feed{bot: b, state: new(updatesState), incoming: make(chan tg.UpdatesClass, incomingBuffer), ownUpdates: make(chan ownPts, ownUpdatesBuffer), differenceWanted: make(chan struct{}, 1)}
+	return &feed{
+		bot:              b,
+		state:            new(updatesState),
+		incoming:         make(chan tg.UpdatesClass, incomingBuffer),
+		ownUpdates:       make(chan ownPts, ownUpdatesBuffer),
+		differenceWanted: make(chan struct{}, 1),
+	}
 }
 
 // setStart sets where the feed begins: after the position m in the updates (Mark), and after the

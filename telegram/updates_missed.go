@@ -230,7 +230,8 @@ func (b *MainBot) checkState(ctx context.Context) {
 			return err
 		})
 		if err == nil && b.feed.isBehind(state.Pts) && sleep.For(ctx, updateDelay) == nil && b.feed.isBehind(state.Pts) {
-			b.connector.Log.Info("some updates from Telegram did not arrive, requesting them", "hint", "if this happens often, another program uses the token of the main bot")
+			b.connector.Log.Info("some updates from Telegram did not arrive, requesting them",
+				"hint", "if this happens often, another program uses the token of the main bot")
 			b.feed.wantDifference()
 		}
 	}

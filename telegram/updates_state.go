@@ -19,7 +19,9 @@ type updatesState struct {
 	hasMark     bool
 	managerMark teleplay.Mark
 	emittedMark teleplay.Mark
-	restarted   bool // whether Telegram has restarted the numbering of updates, so that the next delivered Mark must replace the stored one even if that is higher
+	// restarted says whether Telegram has restarted the numbering of updates, so that the next delivered Mark
+	// must replace the stored one even if that is higher.
+	restarted bool
 }
 
 // markRestarted records that Telegram has restarted the numbering of the updates.

@@ -82,7 +82,8 @@ func (u *uploadLanes) admit(ctx context.Context, file partedFile, size int) (*pa
 func (u *uploadLanes) release(t *partTurn, saved bool) {
 	u.update(func() {
 		u.window.remove(t.flight, saved, time.Now())
-		if t.lane.unconfirmed -= t.size; t.lane.idle != nil {
+		t.lane.unconfirmed -= t.size
+		if t.lane.idle != nil {
 			t.lane.idle.Reset(extraLaneIdleTime)
 		}
 	})

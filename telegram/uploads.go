@@ -147,7 +147,14 @@ func (b *MainBot) JoinParts(ctx context.Context, u teleplay.ResumableUpload) (jo
 		if !ok || d.size != u.Size || isConvertedGIF(u, media) {
 			return uploadChanged(u)
 		}
-		joined = teleplay.UploadedDocument{ID: d.id, AccessHash: at.AccessHash, Reference: at.FileReference, DC: d.dc, Thumb: d.thumb != nil, After: newest}
+		joined = teleplay.UploadedDocument{
+			ID:         d.id,
+			AccessHash: at.AccessHash,
+			Reference:  at.FileReference,
+			DC:         d.dc,
+			Thumb:      d.thumb != nil,
+			After:      newest,
+		}
 		return nil
 	})
 	return joined, err
@@ -170,7 +177,10 @@ func (u *Uploads) uploadThumbnail(ctx context.Context, jpeg []byte) tg.InputFile
 // asDocument describes an uploaded file that Telegram must store unchanged.
 func asDocument(file tg.InputFileClass, name, mime string) *tg.InputMediaUploadedDocument {
 	return &tg.InputMediaUploadedDocument{
-		File: file, ForceFile: true, MimeType: cmp.Or(mime, "application/octet-stream"), Attributes: []tg.DocumentAttributeClass{&tg.DocumentAttributeFilename{FileName: name}},
+		File:       file,
+		ForceFile:  true,
+		MimeType:   cmp.Or(mime, "application/octet-stream"),
+		Attributes: []tg.DocumentAttributeClass{&tg.DocumentAttributeFilename{FileName: name}},
 	}
 }
 
@@ -204,11 +214,17 @@ func (u *Uploads) post(ctx context.Context, file teleplay.ResumableUpload) (made
 		if err != nil {
 			return err
 		}
-		sent, err := api.MessagesSendMedia(ctx, &tg.MessagesSendMediaRequest{Silent: true, Peer: peerOf(channel), RandomID: file.Random, Message: file.Caption(),
-			Media: &tg.InputMediaDocument{ID: &tg.InputDocument{ID: d.ID, AccessHash: d.AccessHash, FileReference: d.Reference}}})
+		sent, err := api.MessagesSendMedia(ctx, &tg.MessagesSendMediaRequest{
+			Silent:   true,
+			Peer:     peerOf(channel),
+			RandomID: file.Random,
+			Message:  file.Caption(),
+			Media:    &tg.InputMediaDocument{ID: &tg.InputDocument{ID: d.ID, AccessHash: d.AccessHash, FileReference: d.Reference}},
+		})
 		b.noteAutoDelete(sent)
 		made, _ = sentPost(sent, file.Random, d.ID)
-		if posting = isStillPosting(err); isDocumentOutdated(err) {
+		posting = isStillPosting(err)
+		if isDocumentOutdated(err) {
 			return nil
 		}
 		return err
