@@ -9,6 +9,7 @@ import (
 	"github.com/gotd/td/tgerr"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // appCheckTimeout is long, because CheckApp makes an auth key, which takes many seconds on a small machine.
@@ -35,11 +36,11 @@ func CheckApp(ctx context.Context, o Options) error {
 	if laneErr := <-ended; laneErr != nil {
 		err = laneErr
 	}
-	if isWrongApp(err) {
+	if errpolicy.IsWrongApp(err) {
 		err = teleplay.Fail(teleplay.ErrDenied, "wrong_app", "Telegram does not accept this API id with this API hash.")
 	} else if _, responded := tgerr.As(err); responded {
 		err = nil // other errors say nothing about the values; the first login of a bot checks them again
-	} else if hint := operatorHint(err); hint != "" {
+	} else if hint := errpolicy.OperatorHint(err); hint != "" {
 		failed := teleplay.Fail(teleplay.ErrInvalid, "", "No auth key can be made: "+err.Error())
 		failed.Hint, err = hint, failed
 	}

@@ -9,7 +9,9 @@ import (
 
 	"github.com/gotd/td/bin"
 	"github.com/gotd/td/tg"
+
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // botClient logs one bot in and keeps its connections (lanes) to Telegram. A Pool has a botClient
@@ -42,7 +44,7 @@ type botClient struct {
 	offlineUntil   time.Time            // the bot is offline and waits until this time before it tries to log in again
 	disabled       bool                 // whether the bot cannot log in until its settings change
 	lastError      error                // the error that last ended runLogin; nil = runLogin has not ended yet
-	errorCounts    map[errorKind]int64
+	errorCounts    map[errpolicy.Kind]int64
 
 	channel   lazyValue[*tg.InputChannel]
 	documents documentCache
@@ -117,7 +119,7 @@ func (b *botClient) laneFailed(ctx context.Context, l *lane, err error) {
 	}
 	l.close()
 	b.connector.logOutage("bot cannot use a data centre for now", b.bot, err, "dc", l.dc)
-	if action := decide(err).action; action == actionNewKey || action == actionLogin {
+	if action := errpolicy.Decide(err).Action; action == errpolicy.ActionNewKey || action == errpolicy.ActionLogin {
 		if storeErr := b.deleteDeadKey(l.dc, l.lastKey(), err); storeErr != nil {
 			b.connector.logOutage("dead auth key could not be deleted", b.bot, storeErr, "dc", l.dc)
 		}
@@ -201,34 +203,34 @@ func (b *botClient) api() *tg.Client { return tg.NewClient(b) }
 // applyError lets the bot react to the error of a request on lane l. Depending on the error, it
 // pauses the API method or the whole bot, closes connections, or only counts the error.
 func (b *botClient) applyError(method string, l *lane, err error) {
-	if errors.As(err, new(errPaused)) || errors.Is(err, errUnchecked) {
+	if errors.As(err, new(errpolicy.PausedError)) || errors.Is(err, errUnchecked) {
 		return
 	}
-	do := decide(err)
-	b.countError(do.kind)
-	switch do.action {
-	case actionPauseMethod:
+	do := errpolicy.Decide(err)
+	b.countError(do.Kind)
+	switch do.Action {
+	case errpolicy.ActionPauseMethod:
 		// Halve the connections only at the first flood error, not at further ones during the same pause.
 		if method == methodGetFile && b.pauseLeft(methodGetFile) <= 0 {
 			b.halveLanes(time.Now())
 		}
-		b.pauseMethod(method, do.wait)
-	case actionPauseBot:
+		b.pauseMethod(method, do.Wait)
+	case errpolicy.ActionPauseBot:
 		b.pauseForChannel(err)
-	case actionLogin, actionNewKey, actionDisableBot:
+	case errpolicy.ActionLogin, errpolicy.ActionNewKey, errpolicy.ActionDisableBot:
 		l.disconnect(err)
-	case actionMigrate:
-		if isBotMoved(err) { // the next login finds the new home
+	case errpolicy.ActionMigrate:
+		if errpolicy.IsBotMoved(err) { // the next login finds the new home
 			l.disconnect(err)
 		}
 	}
 }
 
-func (b *botClient) countError(kind errorKind) {
+func (b *botClient) countError(kind errpolicy.Kind) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.errorCounts == nil {
-		b.errorCounts = map[errorKind]int64{}
+		b.errorCounts = map[errpolicy.Kind]int64{}
 	}
 	b.errorCounts[kind]++
 }

@@ -2,12 +2,6 @@ package telegram
 
 import "time"
 
-// errPaused means that a request was not sent, because the bot must not call this API method yet.
-// wait is how long the pause still lasts.
-type errPaused struct{ wait time.Duration }
-
-func (errPaused) Error() string { return "request not sent: the bot must not call this API method yet" }
-
 // pauseLeft returns how long the bot must still wait before it calls an API method again. A result
 // of 0 or less means that the bot may call it now.
 func (b *botClient) pauseLeft(method string) time.Duration {

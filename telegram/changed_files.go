@@ -8,7 +8,9 @@ import (
 	"time"
 
 	"github.com/gotd/td/tg"
+
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // errUnchecked means that Options.IsOriginal has failed.
@@ -44,7 +46,7 @@ func (a *acceptedDocuments) add(message int32, document int64) {
 	a.byMessage[message] = document
 }
 
-// checkOriginal returns errNoFile if somebody has put this document into a storage message in place
+// checkOriginal returns errpolicy.ErrNoFile if somebody has put this document into a storage message in place
 // of the library's file. Only an edit can do that, so other messages need no library. Nor does a
 // message that still has the document that was accepted before.
 func (c *connector) checkOriginal(ctx context.Context, found tg.MessageClass, document int64) error {
@@ -58,7 +60,7 @@ func (c *connector) checkOriginal(ctx context.Context, found tg.MessageClass, do
 		case err != nil:
 			return fmt.Errorf("%w (cause: %v)", errUnchecked, err)
 		case !original:
-			return errNoFile
+			return errpolicy.ErrNoFile
 		}
 	}
 	c.accepted.add(message, document)
@@ -72,7 +74,7 @@ func (c *connector) keepsFile(ctx context.Context, found tg.MessageClass) (bool,
 		return false, nil
 	}
 	_, err := c.storedDocument(ctx, m)
-	if err == errNoFile {
+	if err == errpolicy.ErrNoFile {
 		return false, nil
 	}
 	return err == nil, err
@@ -113,7 +115,7 @@ func (p *Pool) markMissing(message int32) {
 		}
 	}
 	p.missingSince[message] = now
-	p.failDownloads(message, fileMissing())
+	p.failDownloads(message, errpolicy.FileMissing())
 	if p.connector.OnMissing != nil {
 		p.connector.OnMissing(message)
 	}

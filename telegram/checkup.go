@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"sync"
 	"time"
+
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // Checkup is the result of a check whether a bot can log in and has the rights that it needs in the
@@ -54,7 +56,7 @@ func Check(ctx context.Context, o Options, botToken string, main bool) Checkup {
 		switch {
 		case err == nil:
 			return result
-		case !again && errors.As(err, &failed) && decide(err).action == actionNewKey:
+		case !again && errors.As(err, &failed) && errpolicy.Decide(err).Action == errpolicy.ActionNewKey:
 			if storeErr := h.deleteDeadKey(failed.dc, failed.key, err); storeErr == nil {
 				continue
 			}
@@ -96,7 +98,7 @@ func (b *botClient) check(ctx context.Context, main bool) Checkup {
 	if b.connector.Channel == 0 {
 		return b.names()
 	}
-	ctx, cancel := context.WithTimeoutCause(ctx, urgentTimeout, errTimeout)
+	ctx, cancel := context.WithTimeoutCause(ctx, urgentTimeout, errpolicy.ErrTimeout)
 	defer cancel()
 	api := b.obeyingWaits(b)
 	channel, err := findChannel(ctx, api, b.connector.apiChannelID())
@@ -107,7 +109,7 @@ func (b *botClient) check(ctx context.Context, main bool) Checkup {
 	if main {
 		c.PublicChannel = channel.Username != "" || len(channel.Usernames) > 0
 		c.AutoDelete, err = readAutoDelete(ctx, api, channel.AsInput())
-		if c.AutoDeleteUnchecked = decide(err).kind == kindFlood; err != nil && !c.AutoDeleteUnchecked {
+		if c.AutoDeleteUnchecked = errpolicy.KindOf(err) == errpolicy.KindFlood; err != nil && !c.AutoDeleteUnchecked {
 			return b.explain(err)
 		}
 	}
@@ -133,30 +135,30 @@ func (b *botClient) explain(err error) Checkup {
 		c.Problem = "is still logging in"
 		return c
 	}
-	c.Hint = operatorHint(err)
-	switch decide(err).kind {
-	case kindNotInChannel:
+	c.Hint = errpolicy.OperatorHint(err)
+	switch errpolicy.KindOf(err) {
+	case errpolicy.KindNotInChannel:
 		c.Problem, c.LacksRights = "is not in the storage channel", true
-	case kindBadToken:
+	case errpolicy.KindBadToken:
 		c.Problem = "cannot log in: Telegram does not know its token"
-		if isWrongApp(err) {
+		if errpolicy.IsWrongApp(err) {
 			c.Problem = "cannot log in: Telegram does not accept the API id"
 		}
-	case kindWrongServer:
+	case errpolicy.KindWrongServer:
 		c.Problem = "cannot log in: the server has an unexpected public key"
-	case kindKeyStore:
+	case errpolicy.KindKeyStore:
 		c.Problem = "cannot log in: its auth key cannot be stored on the disk"
-	case kindConnection, kindTimeout, kindClock:
+	case errpolicy.KindConnection, errpolicy.KindTimeout, errpolicy.KindClock:
 		c.Problem = "gets no answer from Telegram"
 		if wait := b.loginFlood(); wait > 0 {
 			c.Problem = fmt.Sprintf("logged in too often: Telegram allows the next login in %v", wait.Round(time.Second))
 		}
 	default:
-		if paused := (errPaused{}); errors.As(err, &paused) {
-			c.Problem = fmt.Sprintf("must wait %v, because Telegram demands it", paused.wait.Round(time.Second))
+		if paused := (errpolicy.PausedError{}); errors.As(err, &paused) {
+			c.Problem = fmt.Sprintf("must wait %v, because Telegram demands it", paused.Wait.Round(time.Second))
 			break
 		}
-		c.Problem = "is refused by Telegram with the message " + telegramMessage(err)
+		c.Problem = "is refused by Telegram with the message " + errpolicy.TelegramMessage(err)
 	}
 	return c
 }

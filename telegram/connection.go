@@ -13,12 +13,9 @@ import (
 	"github.com/gotd/td/telegram"
 	"github.com/gotd/td/tg"
 	"github.com/gotd/td/transport"
-	"github.com/teleplay/teleplay/internal/sleep"
-)
 
-var (
-	errTimeout = errors.New("no response from Telegram in time")
-	errClosed  = errors.New("connection to Telegram closed")
+	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // lane keeps one MTProto connection of one bot to one data centre open. When the connection breaks,
@@ -111,17 +108,17 @@ func (l *lane) run(ctx context.Context) error {
 		if !up {
 			shared.connectFailed()
 		}
-		do := decide(err)
+		do := errpolicy.Decide(err)
 		if up {
 			keyErrors = 0
 		}
-		if errors.Is(err, errKeyUnknown) {
+		if errors.Is(err, errpolicy.ErrKeyUnknown) {
 			if keyErrors++; l.keyMayWork(keyErrors) {
-				do = decide(errClosed) // reconnect with the same auth key, as after a lost connection
+				do = errpolicy.Decide(errpolicy.ErrClosed) // reconnect with the same auth key, as after a lost connection
 			}
 		}
-		switch do.action {
-		case actionOtherHelper, actionRetryLater, actionFewerLanes, actionPauseMethod, actionSyncClock:
+		switch do.Action {
+		case errpolicy.ActionOtherHelper, errpolicy.ActionRetryLater, errpolicy.ActionFewerLanes, errpolicy.ActionPauseMethod, errpolicy.ActionSyncClock:
 		default:
 			return err
 		}
@@ -130,7 +127,7 @@ func (l *lane) run(ctx context.Context) error {
 		// be why the connection was lost. The next connection measures Telegram's time again, which
 		// takes one round trip.
 		l.connector.clock.doubt()
-		refused := do.action == actionFewerLanes
+		refused := do.Action == errpolicy.ActionFewerLanes
 		if refused {
 			shared.connectRefused()
 		}
@@ -143,8 +140,8 @@ func (l *lane) run(ctx context.Context) error {
 		} else if !refused && l.mayReconnect != nil && !l.mayReconnect() {
 			return nil
 		}
-		wait := jitter(max(backoff, do.wait))
-		if do.action == actionOtherHelper && !up { // the failed attempt to connect took time too, so wait less
+		wait := jitter(max(backoff, do.Wait))
+		if do.Action == errpolicy.ActionOtherHelper && !up { // the failed attempt to connect took time too, so wait less
 			wait -= took
 		}
 		if sleep.For(ctx, max(wait, 0)) != nil {
@@ -179,7 +176,7 @@ func (l *lane) connect(ctx context.Context) (up bool, err error) {
 	}
 	key, known := connector.Keys.Key(l.bot, l.dc)
 	if !known && l.prepare == nil && (l.forUploads || l.lastKey() != [256]byte{}) {
-		return false, errKeyUnknown // the auth key was deleted by another botClient of the same bot, and the bot's login has ended with the key
+		return false, errpolicy.ErrKeyUnknown // the auth key was deleted by another botClient of the same bot, and the bot's login has ended with the key
 	}
 	if !known { // another connection of this bot may have deleted a dead auth key, so wait until a new one may be made
 		if sleep.For(ctx, connector.Keys.newKeyWait(l.bot, l.dc)) != nil {
@@ -198,7 +195,7 @@ func (l *lane) connect(ctx context.Context) (up bool, err error) {
 	defer func() { end(nil); <-closed }()
 	defer func() {
 		// An address that is only for transferring files did not work, but the other addresses may.
-		if conn.mediaOnly && lifetime.Err() == nil && (!up || errors.Is(err, errKeyUnknown)) {
+		if conn.mediaOnly && lifetime.Err() == nil && (!up || errors.Is(err, errpolicy.ErrKeyUnknown)) {
 			connector.Keys.dataCentre(l.dc).mediaFailed(connector.Now())
 		}
 	}()
@@ -267,7 +264,7 @@ func (l *lane) connect(ctx context.Context) (up bool, err error) {
 		return up, cause
 	}
 	if err == nil {
-		err = errClosed
+		err = errpolicy.ErrClosed
 	}
 	return up, err
 }

@@ -9,6 +9,8 @@ import (
 	"github.com/gotd/td/bin"
 	"github.com/gotd/td/mtproto"
 	"github.com/gotd/td/tg"
+
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // Invoke sends a request in the main session of the lane's auth key, and waits up to callTimeout (10 s) for the
@@ -21,12 +23,12 @@ func (l *lane) Invoke(ctx context.Context, request bin.Encoder, response bin.Dec
 		main := sessions.laneFor(l)
 		err := main.waitUp(ctx, timer.C)
 		if err == nil {
-			err = errClosed
+			err = errpolicy.ErrClosed
 			if sessions.laneFor(l) == main {
 				err = main.exchange(ctx, timer.C, request, response)
 			}
 		}
-		if gotResponse(err) || !isConnectionError(err) || ctx.Err() != nil || sessions.laneFor(l) == main {
+		if errpolicy.GotResponse(err) || !errpolicy.IsConnectionError(err) || ctx.Err() != nil || sessions.laneFor(l) == main {
 			return err
 		}
 	}
@@ -73,9 +75,9 @@ func (l *lane) waitUp(ctx context.Context, timeout <-chan time.Time) error {
 	case <-up:
 		return nil
 	case <-timeout:
-		return fmt.Errorf("connect to data centre %d: %w", l.dc, errTimeout)
+		return fmt.Errorf("connect to data centre %d: %w", l.dc, errpolicy.ErrTimeout)
 	case <-l.closed.Done():
-		return errClosed
+		return errpolicy.ErrClosed
 	case <-ctx.Done():
 		return ctx.Err()
 	}
@@ -93,7 +95,7 @@ func (l *lane) exchange(ctx context.Context, timeout <-chan time.Time, request b
 		return err
 	case <-timeout:
 		l.countTimeout(responsesBefore)
-		return errTimeout
+		return errpolicy.ErrTimeout
 	case <-ctx.Done():
 		return ctx.Err()
 	}
@@ -107,7 +109,7 @@ func (l *lane) send(request bin.Encoder, response bin.Decoder, done func(error))
 	conn, endConn := l.conn, l.endConn
 	if conn == nil {
 		l.mu.Unlock()
-		return errClosed
+		return errpolicy.ErrClosed
 	}
 	l.calls.Add(1)
 	l.pending++
@@ -118,11 +120,11 @@ func (l *lane) send(request bin.Encoder, response bin.Decoder, done func(error))
 	go func() {
 		defer l.calls.Done()
 		err := conn.Invoke(context.Background(), request, response)
-		if gotResponse(err) {
+		if errpolicy.GotResponse(err) {
 			l.responses.Add(1)
 			l.timeouts.Store(0)
 		}
-		if endsConnection(err) {
+		if errpolicy.EndsConnection(err) {
 			endConn(err)
 		}
 		done(err)
@@ -142,7 +144,7 @@ func (l *lane) ping() (took time.Duration, err error) {
 	conn := l.conn
 	l.mu.Unlock()
 	if conn == nil {
-		return 0, errClosed
+		return 0, errpolicy.ErrClosed
 	}
 	ctx, cancel := context.WithCancel(l.closed) // without a deadline, which could interrupt a write
 	defer cancel()

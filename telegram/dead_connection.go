@@ -6,9 +6,11 @@ import (
 	"time"
 
 	"github.com/gotd/td/transport"
+
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
-// watchedConn is a connection to Telegram that returns transport error −404 as errKeyUnknown, and
+// watchedConn is a connection to Telegram that returns transport error −404 as errpolicy.ErrKeyUnknown, and
 // that can notice when nothing arrives any more.
 type watchedConn struct {
 	transport.Conn
@@ -54,7 +56,7 @@ func (c *watchedConn) endWhenSilent(ctx context.Context, end context.CancelCause
 			last, silent = now, 0
 		}
 	}
-	end(errTimeout)
+	end(errpolicy.ErrTimeout)
 }
 
 func (l *lane) isUploading() bool {
@@ -71,7 +73,7 @@ const maxTimeouts = 2 // a connection is closed after this many timeouts in a ro
 // number of responses when the request was sent.
 func (l *lane) countTimeout(responsesBefore int64) {
 	if l.responses.Load() == responsesBefore && l.timeouts.Add(1) >= maxTimeouts {
-		l.disconnect(errTimeout)
+		l.disconnect(errpolicy.ErrTimeout)
 	}
 }
 

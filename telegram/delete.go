@@ -13,6 +13,7 @@ import (
 	"github.com/gotd/td/tg"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 const (
@@ -62,7 +63,7 @@ func (b *MainBot) Delete(ctx context.Context, messages []int32) (gone []int32, e
 			continue
 		}
 		failed = append(failed, fmt.Errorf("message %d: %w", m.GetID(), err))
-		if len(failed) == maxDeleteFailures || errors.Is(err, teleplay.ErrUnavailable) && decide(err).kind != kindServerError {
+		if len(failed) == maxDeleteFailures || errors.Is(err, teleplay.ErrUnavailable) && errpolicy.KindOf(err) != errpolicy.KindServerError {
 			break
 		}
 	}
@@ -125,7 +126,7 @@ func (b *MainBot) removeFile(ctx context.Context, m *tg.Message) error {
 			})
 			return err
 		})
-		if _, forwarded := m.GetFwdFrom(); isUneditable(err, forwarded) {
+		if _, forwarded := m.GetFwdFrom(); errpolicy.IsUneditable(err, forwarded) {
 			b.connector.Log.Error("a deleted file stays in the storage channel, because Telegram lets the bot neither delete nor replace it",
 				"message", m.ID, "err", err, "hint", "delete this message in Telegram")
 			return nil

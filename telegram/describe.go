@@ -7,6 +7,7 @@ import (
 	"github.com/gotd/td/tg"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // Describe returns the details of the file in a storage message, such as its name and size, and
@@ -40,5 +41,5 @@ func (b *botClient) describe(ctx context.Context, message int32) (teleplay.Media
 		b.documents.add(message, d)
 		return *mediaOf(msg), time.Unix(int64(msg.Date), 0).UTC(), nil
 	}
-	return teleplay.Media{}, time.Time{}, errNoFile
+	return teleplay.Media{}, time.Time{}, errpolicy.ErrNoFile
 }

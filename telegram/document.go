@@ -1,13 +1,13 @@
 package telegram
 
 import (
-	"errors"
 	"sync/atomic"
 	"time"
 
 	"github.com/gotd/td/tg"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // document says where Telegram keeps the file of a storage message, as one bot sees it. The access
@@ -25,22 +25,18 @@ type document struct {
 	renewAfter *atomic.Int64 // the file reference is not renewed before this time, in ns since 1970
 }
 
-// errNoFile means that a storage message does not exist, has no file, or has another file than the
-// library has stored in it.
-var errNoFile = errors.New("the storage message does not exist or has lost its file")
-
-// documentOf returns where Telegram keeps the file of a message. It returns errNoFile if the
+// documentOf returns where Telegram keeps the file of a message. It returns errpolicy.ErrNoFile if the
 // message does not exist or has no file.
 func documentOf(m tg.MessageClass) (*document, error) {
 	msg, ok := m.(*tg.Message)
 	if !ok {
-		return nil, errNoFile
+		return nil, errpolicy.ErrNoFile
 	}
 	switch media := msg.Media.(type) {
 	case *tg.MessageMediaDocument:
 		d, ok := media.Document.(*tg.Document)
 		if !ok {
-			return nil, errNoFile
+			return nil, errpolicy.ErrNoFile
 		}
 		location := func(size string) tg.InputFileLocationClass {
 			return &tg.InputDocumentFileLocation{ID: d.ID, AccessHash: d.AccessHash, FileReference: d.FileReference, ThumbSize: size}
@@ -49,18 +45,18 @@ func documentOf(m tg.MessageClass) (*document, error) {
 	case *tg.MessageMediaPhoto:
 		p, ok := media.Photo.(*tg.Photo)
 		if !ok {
-			return nil, errNoFile
+			return nil, errpolicy.ErrNoFile
 		}
 		location := func(size string) tg.InputFileLocationClass {
 			return &tg.InputPhotoFileLocation{ID: p.ID, AccessHash: p.AccessHash, FileReference: p.FileReference, ThumbSize: size}
 		}
 		best, ok := largest(p.Sizes)
 		if !ok {
-			return nil, errNoFile
+			return nil, errpolicy.ErrNoFile
 		}
 		return &document{id: p.ID, dc: p.DCID, size: int64(best.size), location: location(best.kind), thumb: bestThumb(p.Sizes, location)}, nil
 	}
-	return nil, errNoFile
+	return nil, errpolicy.ErrNoFile
 }
 
 // photoSize is one size in which Telegram offers a photo or thumbnail.

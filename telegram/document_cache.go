@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/gotd/td/tg"
+
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // maxDocuments limits the cache in which one bot remembers where Telegram keeps files. When the
@@ -125,11 +127,11 @@ func (b *botClient) fetchDocument(ctx context.Context, message int32) (*document
 			return b.connector.storedDocument(ctx, m)
 		}
 	}
-	return nil, errNoFile
+	return nil, errpolicy.ErrNoFile
 }
 
 // storedDocument returns where Telegram keeps the file of a storage message that a bot has just
-// read. It returns errNoFile also if somebody has replaced the file.
+// read. It returns errpolicy.ErrNoFile also if somebody has replaced the file.
 func (c *connector) storedDocument(ctx context.Context, m tg.MessageClass) (*document, error) {
 	d, err := documentOf(m)
 	if err == nil {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 const (
@@ -19,27 +20,27 @@ func (p *Pool) handleFailure(req *partRequest, err error, now time.Time) {
 	j, h := req.job, req.helper
 	j.lastError = err
 	failures := j.failuresOf(h)
-	switch do := decide(err); {
-	case do.action == actionMarkMissing:
+	switch do := errpolicy.Decide(err); {
+	case do.Action == errpolicy.ActionMarkMissing:
 		p.markMissing(j.id.Message)
-	case do.action == actionPauseMethod, do.action == actionPauseBot:
+	case do.Action == errpolicy.ActionPauseMethod, do.Action == errpolicy.ActionPauseBot:
 		// The helper bot is paused now, so other helper bots get the requests.
-	case do.action == actionReportBug:
+	case do.Action == errpolicy.ActionReportBug:
 		p.connector.Log.Error("Telegram rejected a download request as invalid",
 			"chunk", j.id, "part", req.parts.first, "parts", req.parts.count, "err", err.Error())
 		p.finishJob(j, err)
 	case p.canRetry(failures, h, j.id.Message, req.doc, err, now):
-	case do.action == actionNewReference:
+	case do.Action == errpolicy.ActionNewReference:
 		j.tried[h], failures.badReference = true, true
 		if n := j.countFailures(func(f *botFailures) bool { return f.badReference }); n >= min(maxBadReferenceBots, len(p.helpers)) {
 			p.finishJob(j, p.fetchError(j.id, err))
 		}
-	case do.action == actionRetryLater && j.urgency != teleplay.Urgent:
+	case do.Action == errpolicy.ActionRetryLater && j.urgency != teleplay.Urgent:
 		p.backOff(j, now)
 		if p.otherHelperReady(j, h) {
 			j.tried[h] = true
 		}
-	case isConnectionError(err): // only this connection was lost; the helper bot's other connections may work
+	case errpolicy.IsConnectionError(err): // only this connection was lost; the helper bot's other connections may work
 	default:
 		j.tried[h] = true
 	}
@@ -54,7 +55,7 @@ func (p *Pool) applyError(h *botClient, l *lane, sent time.Time, err error) (wai
 		return true
 	}
 	h.applyError(methodGetFile, l, err)
-	if decide(err).action == actionPauseMethod {
+	if errpolicy.Decide(err).Action == errpolicy.ActionPauseMethod {
 		now := time.Now()
 		p.mu.Lock()
 		defer p.mu.Unlock()
@@ -69,17 +70,17 @@ func (p *Pool) applyError(h *botClient, l *lane, sent time.Time, err error) (wai
 // failures. Another helper bot may still be asked first, so that the player need not wait for this
 // one. The caller must hold p.mu.
 func (p *Pool) canRetry(f *botFailures, h *botClient, message int32, d *document, err error, now time.Time) bool {
-	switch do := decide(err); {
-	case do.action == actionNewReference:
+	switch do := errpolicy.Decide(err); {
+	case do.Action == errpolicy.ActionNewReference:
 		p.learnExpiry(message, d, err, now)
 		if f.refused != d {
 			f.refused = d
 			f.references++
 		}
 		return f.references <= maxNewReferences && h.documents.invalidate(message, d, h.connector.Now())
-	case do.action == actionMigrate && f.migrations < maxMigrations:
+	case do.Action == errpolicy.ActionMigrate && f.migrations < maxMigrations:
 		f.migrations++
-		h.documents.setDC(message, d, do.dc)
+		h.documents.setDC(message, d, do.DC)
 		return true
 	}
 	return false
@@ -102,7 +103,7 @@ func (p *Pool) backOff(j *job, now time.Time) {
 	if j.retryAt.After(now) {
 		return
 	}
-	if j.rounds >= maxRounds && !isConnectionError(j.lastError) {
+	if j.rounds >= maxRounds && !errpolicy.IsConnectionError(j.lastError) {
 		p.finishJob(j, p.fetchError(j.id, errors.Join(errTried, j.lastError)))
 		return
 	}
@@ -116,7 +117,7 @@ func (p *Pool) backOff(j *job, now time.Time) {
 // helper bots. If no other helper bot is ready, it uses other lanes.
 func (p *Pool) avoidSource(req *partRequest) {
 	j := req.job
-	j.lastError = errTimeout
+	j.lastError = errpolicy.ErrTimeout
 	if p.otherHelperReady(j, req.helper) {
 		j.tried[req.helper] = true
 	} else {

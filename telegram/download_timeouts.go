@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 const (
@@ -19,7 +20,7 @@ func (p *Pool) handleTimeouts(now time.Time) {
 		if end := later(j.lastProgress, j.raisedAt).Add(j.stallTimeout()); now.Before(end) {
 			p.wakeBy(end)
 		} else {
-			p.finishJob(j, p.fetchError(j.id, errors.Join(errTimeout, j.lastError)))
+			p.finishJob(j, p.fetchError(j.id, errors.Join(errpolicy.ErrTimeout, j.lastError)))
 		}
 	}
 	for i := 0; i < len(p.requests); i++ {
@@ -32,7 +33,7 @@ func (p *Pool) handleTimeouts(now time.Time) {
 				p.wakeBy(end)
 			} else if !req.laneReplaced {
 				req.laneReplaced = true
-				req.lane.disconnect(errTimeout)
+				req.lane.disconnect(errpolicy.ErrTimeout)
 			}
 			continue
 		}

@@ -8,12 +8,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-)
-
-var (
-	errLength = errors.New("wrong number of file bytes in Telegram's response")
-	errCDN    = errors.New("download of a file redirected to a CDN by Telegram")
-	errSize   = errors.New("the file in Telegram has another size than the caller expects")
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // Fetch downloads the missing parts of the chunk that w names from Telegram into sink. It begins
@@ -64,9 +59,9 @@ func (p *Pool) addJob(w teleplay.Want, sink teleplay.Sink) (j *job, changed <-ch
 	case p.err != nil:
 		return nil, nil, p.fetchError(w.ID, p.err)
 	case p.isMissing(w.ID.Message):
-		return nil, nil, fileMissing()
+		return nil, nil, errpolicy.FileMissing()
 	case p.ended:
-		return nil, nil, p.fetchError(w.ID, errClosed)
+		return nil, nil, p.fetchError(w.ID, errpolicy.ErrClosed)
 	}
 	//lint:ignore SA1019 sinks of other programs may still have it
 	if s, ok := sink.(teleplay.Hurried); ok {
@@ -120,4 +115,17 @@ func (p *Pool) finishJob(j *job, err error) {
 			break
 		}
 	}
+}
+
+// fetchError converts the final error of a download to an error of the root package. subject is the
+// chunk or the storage message.
+func (p *Pool) fetchError(subject any, err error) error {
+	var busy errpolicy.BusyError
+	switch {
+	case errors.As(err, &busy):
+		return fmt.Errorf("download from Telegram (chunk or storage message %v): %w", subject, errpolicy.UpstreamBusy(busy.Until.Sub(p.connector.Now())))
+	case errors.Is(err, teleplay.ErrNotFound), errors.Is(err, errUnchecked), errors.Is(err, context.Canceled), errors.Is(err, context.DeadlineExceeded):
+		return fmt.Errorf("download from Telegram (chunk or storage message %v): %w", subject, err)
+	}
+	return fmt.Errorf("download from Telegram (chunk or storage message %v): %w (cause: %w)", subject, errpolicy.UpstreamTimeout(), err)
 }

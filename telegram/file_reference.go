@@ -5,6 +5,8 @@ import (
 	"errors"
 	"slices"
 	"time"
+
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 const (
@@ -49,7 +51,7 @@ func (p *Pool) likelyExpired(message int32, d *document) bool {
 // learnExpiry is called when Telegram refuses the file reference in d. If the reference has
 // expired, the pool learns at what age it must renew references. The caller must hold p.mu.
 func (p *Pool) learnExpiry(message int32, d *document, err error, now time.Time) {
-	if !isReferenceExpired(err) {
+	if !errpolicy.IsReferenceExpired(err) {
 		return
 	}
 	for m, e := range p.expired {
@@ -88,7 +90,7 @@ func (p *Pool) startResolve(h *botClient, message int32, d *document) {
 			}
 		}
 		if err != nil && ctx.Err() != nil {
-			err = errTimeout
+			err = errpolicy.ErrTimeout
 		}
 		if err != nil {
 			h.applyError(methodGetMessages, h.lane(0), err)
@@ -112,8 +114,8 @@ func (p *Pool) handleResolveError(key resolveKey, err error) {
 	if err == nil {
 		return
 	}
-	action := decide(err).action
-	if action == actionMarkMissing {
+	action := errpolicy.Decide(err).Action
+	if action == errpolicy.ActionMarkMissing {
 		p.markMissing(key.message)
 		return
 	}
@@ -132,7 +134,7 @@ func (p *Pool) handleResolveError(key resolveKey, err error) {
 			continue
 		}
 		j.lastError = err
-		if action != actionPauseMethod && action != actionPauseBot {
+		if action != errpolicy.ActionPauseMethod && action != errpolicy.ActionPauseBot {
 			j.tried[key.helper] = true
 		}
 	}

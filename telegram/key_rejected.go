@@ -4,18 +4,13 @@ import (
 	"context"
 	"encoding/binary"
 	"errors"
-	"fmt"
 	"time"
 
 	"github.com/gotd/td/bin"
 	"github.com/gotd/td/proto/codec"
-	"github.com/gotd/td/tgerr"
-)
 
-// errKeyUnknown replaces transport error −404, with which a server says that it does not know the
-// auth key. After error −404 gotd would silently make a new key, which is not logged in.
-// errKeyUnknown ends the connection instead.
-var errKeyUnknown = fmt.Errorf("auth key unknown to Telegram's server: %w", tgerr.New(404, "AUTH_KEY_UNREGISTERED"))
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+)
 
 // Send sends one frame. Frames wait for their turn on a channel: they keep their order, and a test's simulated clock
 // advances meanwhile. The mutex in gotd does neither.
@@ -29,14 +24,14 @@ func (c *watchedConn) Send(ctx context.Context, b *bin.Buffer) error {
 	return c.Conn.Send(ctx, b)
 }
 
-// Recv receives one frame. It returns transport error −404 as errKeyUnknown: the server does not
+// Recv receives one frame. It returns transport error −404 as errpolicy.ErrKeyUnknown: the server does not
 // know the auth key. Before the first encrypted message it returns error −404 unchanged, because
 // the server has then only refused to tell its time or to make a new key.
 func (c *watchedConn) Recv(ctx context.Context, b *bin.Buffer) error {
 	err := c.Conn.Recv(ctx, b)
 	var p *codec.ProtocolErr
 	if errors.As(err, &p) && p.Code == codec.CodeAuthKeyNotFound && c.keyUsed.Load() {
-		return errKeyUnknown
+		return errpolicy.ErrKeyUnknown
 	}
 	if err == nil {
 		c.received.Add(1)
@@ -47,7 +42,7 @@ func (c *watchedConn) Recv(ctx context.Context, b *bin.Buffer) error {
 // deleteDeadKey deletes an auth key that the bot can no longer use. If that is because the key was
 // used from two places at once, deleteDeadKey logs an error, but only once for each key.
 func (b *botClient) deleteDeadKey(dc int, key [256]byte, err error) error {
-	duplicated := decide(err).kind == kindKeyDuplicated
+	duplicated := errpolicy.KindOf(err) == errpolicy.KindKeyDuplicated
 	dead, storeErr := b.connector.Keys.deleteDead(b.bot, dc, key, duplicated, b.connector.LoginBackoff)
 	if dead && duplicated {
 		b.connector.Log.Error("Telegram rejected an auth key that was used from two places at once", "bot", b.bot, "dc", dc, "err", err.Error(),

@@ -7,6 +7,8 @@ import (
 	"github.com/gotd/td/bin"
 	"github.com/gotd/td/proto/codec"
 	"github.com/gotd/td/transport"
+
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // refusingConn is a connection whose server responds to every message with the transport error
@@ -25,12 +27,12 @@ func TestErrorWithoutKey(t *testing.T) {
 	c := &watchedConn{Conn: refusingConn{}, sending: make(chan struct{}, 1)}
 	for _, step := range []struct {
 		keyID byte
-		want  errorKind
-	}{{0, kindConnection}, {1, kindKeyUnknown}, {0, kindKeyUnknown}} {
+		want  errpolicy.Kind
+	}{{0, errpolicy.KindConnection}, {1, errpolicy.KindKeyUnknown}, {0, errpolicy.KindKeyUnknown}} {
 		if err := c.Send(t.Context(), &bin.Buffer{Buf: append([]byte{step.keyID}, make([]byte, 39)...)}); err != nil {
 			t.Fatal(err)
 		}
-		if got := kindOf(c.Recv(t.Context(), &bin.Buffer{})); got != step.want {
+		if got := errpolicy.KindOf(c.Recv(t.Context(), &bin.Buffer{})); got != step.want {
 			t.Errorf("after a message whose auth key id begins with the byte %d, error −404 has the kind %s, want %s", step.keyID, got, step.want)
 		}
 	}

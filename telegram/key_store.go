@@ -16,6 +16,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/atomicfile"
 	"github.com/teleplay/teleplay/internal/sealed"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // KeyStore holds the auth keys of a process in one encrypted file: one key for each bot and data
@@ -58,9 +59,6 @@ type keyID struct {
 	bot int64
 	dc  int32
 }
-
-// errStore means that the key store's file cannot be written.
-var errStore = errors.New("auth keys cannot be written to the disk")
 
 const keysMagic = "tpkeys1\n"
 
@@ -289,7 +287,7 @@ func (s *KeyStore) change(edit func(map[keyID]Key) bool) error {
 		return nil
 	}
 	if err := atomicfile.Write(s.path, s.seal(keys)); err != nil {
-		return fmt.Errorf("write key store %s: %w: %w", s.path, errStore, err)
+		return fmt.Errorf("write key store %s: %w: %w", s.path, errpolicy.ErrStore, err)
 	}
 	s.keys, s.oldSecret = keys, false
 	return nil

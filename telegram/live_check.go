@@ -8,7 +8,9 @@ import (
 	"time"
 
 	"github.com/gotd/td/tg"
+
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // LiveResult is the result of one step of Pool.CheckLive. People publish its texts, so they contain no
@@ -112,10 +114,10 @@ func (c *liveCheck) waitLogin(ctx context.Context, h *botClient) error {
 		case ready:
 			return nil
 		case wait > 0:
-			return errPaused{wait}
+			return errpolicy.PausedError{Wait: wait}
 		case why == nil:
-			why = errTimeout
-		case !slices.Contains([]errorAction{actionLogin, actionNewKey, actionOtherHelper, actionSyncClock}, decide(why).action):
+			why = errpolicy.ErrTimeout
+		case !slices.Contains([]errpolicy.Action{errpolicy.ActionLogin, errpolicy.ActionNewKey, errpolicy.ActionOtherHelper, errpolicy.ActionSyncClock}, errpolicy.Decide(why).Action):
 			return why
 		}
 		select {
@@ -134,7 +136,7 @@ func (c *liveCheck) call(ctx context.Context, b liveBot, method string, request 
 	for end := time.Now().Add(maxLiveWait); ctx.Err() == nil; {
 		switch wait := b.pauseLeft(method); {
 		case wait > max(0, time.Until(end)):
-			return errPaused{wait}
+			return errpolicy.PausedError{Wait: wait}
 		case wait > 0:
 			c.report(LiveResult{
 				Step:    "wait",
@@ -145,11 +147,11 @@ func (c *liveCheck) call(ctx context.Context, b liveBot, method string, request 
 			continue
 		}
 		err := request()
-		do := decide(err)
-		if do.action != actionPauseMethod {
+		do := errpolicy.Decide(err)
+		if do.Action != errpolicy.ActionPauseMethod {
 			return err
 		}
-		b.pauseMethod(method, do.wait)
+		b.pauseMethod(method, do.Wait)
 	}
 	return ctx.Err()
 }
@@ -180,20 +182,20 @@ func (c *liveCheck) fail(step string, b liveBot, task string, err error) {
 // ids, paths and addresses.
 func (b *botClient) liveProblem(err error) (problem, hint string) {
 	var fault liveFault
-	fromTelegram := gotResponse(err)
-	switch do := decide(err); {
+	fromTelegram := errpolicy.GotResponse(err)
+	switch do := errpolicy.Decide(err); {
 	case errors.As(err, &fault):
 		return string(fault), ""
-	case do.action == actionPauseMethod:
-		return fmt.Sprintf("must wait %v, because Telegram demands it", do.wait.Round(time.Second)), "run the check again after this time"
-	case do.kind == kindMissing && !fromTelegram:
+	case do.Action == errpolicy.ActionPauseMethod:
+		return fmt.Sprintf("must wait %v, because Telegram demands it", do.Wait.Round(time.Second)), "run the check again after this time"
+	case do.Kind == errpolicy.KindMissing && !fromTelegram:
 		return "does not find the post or its file", ""
-	case do.kind == kindBadBytes:
+	case do.Kind == errpolicy.KindBadBytes:
 		return "gets a response that does not have the requested bytes", ""
-	case fromTelegram, slices.Contains([]errorKind{kindWrongServer, kindKeyStore, kindConnection, kindTimeout, kindClock}, do.kind):
+	case fromTelegram, slices.Contains([]errpolicy.Kind{errpolicy.KindWrongServer, errpolicy.KindKeyStore, errpolicy.KindConnection, errpolicy.KindTimeout, errpolicy.KindClock}, do.Kind):
 		checkup := b.explain(err)
 		return checkup.Problem, checkup.Hint
 	default:
-		return fmt.Sprintf("gets an error of the kind %q", do.kind), ""
+		return fmt.Sprintf("gets an error of the kind %q", do.Kind), ""
 	}
 }

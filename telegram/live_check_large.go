@@ -12,6 +12,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // This file has the steps of Pool.CheckLive that send a file as films and backups are sent.
@@ -77,7 +78,7 @@ func (c *liveCheck) replace(ctx context.Context, b liveBot, id int32, f partedFi
 	case err != nil:
 		return err
 	case post == nil || mediaOf(post) == nil:
-		return errNoFile
+		return errpolicy.ErrNoFile
 	case mediaOf(post).Size != f.size:
 		return liveFault("finds a file of another size afterwards")
 	}

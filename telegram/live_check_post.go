@@ -9,8 +9,10 @@ import (
 	"time"
 
 	"github.com/gotd/td/tg"
+
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // This file has the steps of Pool.CheckLive in which the main bot writes to the storage channel.
@@ -143,7 +145,7 @@ func (c *liveCheck) post(ctx context.Context, b liveBot, request *tg.MessagesSen
 		err = liveFault("gets a response without the id of the post")
 	}
 	c.fail("post", b, "post the test file", err)
-	if mayPass(err) && !errors.Is(err, context.Canceled) {
+	if errpolicy.MayPass(err) && !errors.Is(err, context.Canceled) {
 		c.report(LiveResult{Step: "post", Warning: true, Text: "Telegram may have made the post all the same", Hint: leftPostHint})
 	}
 	return 0
@@ -154,8 +156,8 @@ func (c *liveCheck) repeat(ctx context.Context, b liveBot, request *tg.MessagesS
 	sent, err := c.send(ctx, b, request)
 	_, repeated := sentPost(sent, request.RandomID, 0)
 	switch again := sentMessageID(sent, request.RandomID); {
-	case isStillPosting(err):
-		c.report(LiveResult{Step: "repeat", Warning: true, Text: "Telegram answers a repeated post with " + telegramMessage(err),
+	case errpolicy.IsStillPosting(err):
+		c.report(LiveResult{Step: "repeat", Warning: true, Text: "Telegram answers a repeated post with " + errpolicy.TelegramMessage(err),
 			Hint: "please report this; TelePlay searches for the first post instead"})
 	case err != nil:
 		c.fail("repeat", b, "repeat the post", err)
@@ -197,7 +199,7 @@ func (c *liveCheck) edit(ctx context.Context, b liveBot, id int32) error {
 	case err != nil:
 		return err
 	case post == nil || mediaOf(post) == nil:
-		return errNoFile
+		return errpolicy.ErrNoFile
 	case post.Message != caption:
 		return liveFault("finds another caption afterwards")
 	}
@@ -226,7 +228,7 @@ func (c *liveCheck) delete(ctx context.Context, b liveBot, id int32) {
 		if err = c.call(ctx, b, "channels.deleteMessages", func() error {
 			_, err := b.api().ChannelsDeleteMessages(ctx, &tg.ChannelsDeleteMessagesRequest{Channel: b.channel, ID: []int{int(id)}})
 			return err
-		}); err == nil || !mayPass(err) {
+		}); err == nil || !errpolicy.MayPass(err) {
 			break
 		}
 	}

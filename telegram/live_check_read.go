@@ -8,7 +8,9 @@ import (
 	"time"
 
 	"github.com/gotd/td/tg"
+
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // This file has the steps of Pool.CheckLive that change nothing in the storage channel.
@@ -20,8 +22,8 @@ func (c *liveCheck) checkPinned(ctx context.Context, b liveBot) {
 		return err
 	})
 	switch {
-	case isPinnedRefused(err):
-		c.report(LiveResult{Step: "pinned", Warning: true, Text: "Telegram answers the request for the pinned post with " + telegramMessage(err),
+	case errpolicy.IsPinnedRefused(err):
+		c.report(LiveResult{Step: "pinned", Warning: true, Text: "Telegram answers the request for the pinned post with " + errpolicy.TelegramMessage(err),
 			Hint: "please report this; TelePlay finds the pinned post in the channel's settings instead"})
 	case err != nil:
 		c.fail("pinned", b, "ask for the pinned post", err)
@@ -129,13 +131,13 @@ func (c *liveCheck) loginElsewhere(ctx context.Context, b liveBot, id int32) err
 	ask := func() error {
 		request := &tg.UploadGetFileRequest{Precise: true, Location: d.location, Limit: 1 << 10}
 		_, err := fetchBytes(ctx, b.lane(dc), backgroundStallTimeout, request, 1<<10)
-		if kind := decide(err).kind; kind == kindMigrate || kind == kindReference {
+		if kind := errpolicy.KindOf(err); kind == errpolicy.KindMigrate || kind == errpolicy.KindReference {
 			return nil
 		}
 		return err
 	}
 	err := c.call(ctx, b, methodGetFile, ask)
-	if decide(err).action == actionLogin {
+	if errpolicy.Decide(err).Action == errpolicy.ActionLogin {
 		hadLogin = false
 		if err = c.call(ctx, b, "auth.exportAuthorization", func() error { return loginTransfer{b.botClient, dc}.run(ctx, b.lane(dc)) }); err == nil {
 			err = c.call(ctx, b, methodGetFile, ask)

@@ -8,7 +8,9 @@ import (
 	"time"
 
 	"github.com/gotd/td/tg"
+
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // runLogin logs the bot in once and calls the function use while the bot is logged in. It returns
@@ -87,14 +89,14 @@ func (b *botClient) tryLogin(ctx context.Context) (done bool, err error) {
 	if err == nil {
 		return true, b.saveLogin(l, self)
 	}
-	if do := decide(err); do.action != actionLogin {
-		if do.action == actionPauseMethod {
+	if do := errpolicy.Decide(err); do.Action != errpolicy.ActionLogin {
+		if do.Action == errpolicy.ActionPauseMethod {
 			release() // let another botClient of the same bot log in during the wait
-			b.waitOffline(ctx, jitter(do.wait))
+			b.waitOffline(ctx, jitter(do.Wait))
 			return false, ctx.Err()
 		}
 		// Telegram did not say whether the bot is logged in, so ask again after a few seconds.
-		if do.action == actionRetryLater || do.action == actionOtherHelper && !isConnectionError(err) {
+		if do.Action == errpolicy.ActionRetryLater || do.Action == errpolicy.ActionOtherHelper && !errpolicy.IsConnectionError(err) {
 			release()
 			b.waitOffline(ctx, jitter(maxReconnectBackoff))
 			return false, ctx.Err()
@@ -122,8 +124,8 @@ func (b *botClient) tryLogin(ctx context.Context) (done bool, err error) {
 		}
 		return true, b.saveLogin(l, self)
 	}
-	if do := decide(err); do.action == actionPauseMethod {
-		return false, b.connector.Keys.SetFlood(b.bot, b.connector.Now().Add(min(do.wait+time.Second, maxNotedFlood-time.Second)))
+	if do := errpolicy.Decide(err); do.Action == errpolicy.ActionPauseMethod {
+		return false, b.connector.Keys.SetFlood(b.bot, b.connector.Now().Add(min(do.Wait+time.Second, maxNotedFlood-time.Second)))
 	}
 	return b.afterLoginError(ctx, l, fmt.Errorf("log in bot %d: %w", b.bot, err))
 }
@@ -133,11 +135,11 @@ func (b *botClient) tryLogin(ctx context.Context) (done bool, err error) {
 // tries again soon. Any other error ends runLogin, and the next attempt comes later, because
 // Telegram blocks bots that log in too often.
 func (b *botClient) afterLoginError(ctx context.Context, l *lane, err error) (bool, error) {
-	switch do := decide(err); {
-	case do.action == actionMigrate:
-		b.moveHome(do.dc)
+	switch do := errpolicy.Decide(err); {
+	case do.Action == errpolicy.ActionMigrate:
+		b.moveHome(do.DC)
 		return false, nil
-	case do.action == actionSyncClock, do.action == actionOtherHelper && isConnectionError(err):
+	case do.Action == errpolicy.ActionSyncClock, do.Action == errpolicy.ActionOtherHelper && errpolicy.IsConnectionError(err):
 		sleep.For(ctx, jitter(minReconnectBackoff))
 		return false, ctx.Err()
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // A bot that has lost its login waits for minLoginBackoff before it logs in again, unless
@@ -26,13 +27,13 @@ func (b *botClient) run(ctx context.Context, use func(context.Context) error) {
 			return
 		}
 		if err == nil {
-			err = errClosed
+			err = errpolicy.ErrClosed
 		}
 		b.mu.Lock()
 		b.lastError = err
 		b.mu.Unlock()
 		var failed *laneError
-		if errors.As(err, &failed) && decide(err).action == actionNewKey {
+		if errors.As(err, &failed) && errpolicy.Decide(err).Action == errpolicy.ActionNewKey {
 			if storeErr := b.deleteDeadKey(failed.dc, failed.key, err); storeErr != nil {
 				err = storeErr
 			}
@@ -41,8 +42,8 @@ func (b *botClient) run(ctx context.Context, use func(context.Context) error) {
 			backoff = b.connector.LoginBackoff
 		}
 		wait := jitter(backoff)
-		switch action := decide(err).action; {
-		case action == actionDisableBot:
+		switch action := errpolicy.Decide(err).Action; {
+		case action == errpolicy.ActionDisableBot:
 			b.connector.logOutage("bot disabled until the settings change", b.bot, err)
 			b.mu.Lock()
 			b.disabled = true
@@ -52,7 +53,7 @@ func (b *botClient) run(ctx context.Context, use func(context.Context) error) {
 			return
 		// The bot's login is still valid after a lost connection, with a wrong clock or after a
 		// move to another data centre, so the bot waits only a few seconds.
-		case action == actionSyncClock, action == actionMigrate, action == actionOtherHelper && isConnectionError(err):
+		case action == errpolicy.ActionSyncClock, action == errpolicy.ActionMigrate, action == errpolicy.ActionOtherHelper && errpolicy.IsConnectionError(err):
 			wait = jitter(maxReconnectBackoff)
 		default:
 			backoff = min(2*backoff, maxLoginBackoff)

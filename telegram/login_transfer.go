@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/gotd/td/tg"
+
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // maxTransferTries is how often a bot tries in a row to copy its login. Telegram sometimes refuses a login that it has
@@ -18,7 +20,7 @@ type loginTransfer struct {
 	dc  int
 }
 
-// run exports the login and imports it with target. After a flood wait it returns errPaused, and waitEnd says how
+// run exports the login and imports it with target. After a flood wait it returns errpolicy.PausedError, and waitEnd says how
 // long the bot cannot use the data centre. Any other error for the caller to handle is one of that data centre.
 func (t loginTransfer) run(ctx context.Context, target tg.Invoker) (err error) {
 	for range maxTransferTries {
@@ -27,10 +29,10 @@ func (t loginTransfer) run(ctx context.Context, target tg.Invoker) (err error) {
 			break
 		}
 	}
-	if do := decide(err); do.kind == kindFlood {
-		t.change(func(g *laneGroup) { g.noTransferUntil = t.bot.connector.Now().Add(do.wait) })
-		t.bot.connector.Log.Warn("a bot cannot use a data centre, because Telegram demands a wait", "bot", t.bot.bot, "dc", t.dc, "wait", do.wait)
-		return errPaused{do.wait}
+	if do := errpolicy.Decide(err); do.Kind == errpolicy.KindFlood {
+		t.change(func(g *laneGroup) { g.noTransferUntil = t.bot.connector.Now().Add(do.Wait) })
+		t.bot.connector.Log.Warn("a bot cannot use a data centre, because Telegram demands a wait", "bot", t.bot.bot, "dc", t.dc, "wait", do.Wait)
+		return errpolicy.PausedError{Wait: do.Wait}
 	}
 	return err
 }
@@ -39,19 +41,19 @@ func (t loginTransfer) run(ctx context.Context, target tg.Invoker) (err error) {
 func (t loginTransfer) try(ctx context.Context, target tg.Invoker) (again bool, err error) {
 	b, home := t.bot, t.bot.lane(0)
 	if wait := b.pauseLeft(waitKey(&tg.AuthImportAuthorizationRequest{})); wait > 0 {
-		return false, errPaused{wait}
+		return false, errpolicy.PausedError{Wait: wait}
 	}
 	exported, err := b.obeyingWaits(home).AuthExportAuthorization(ctx, t.dc)
-	switch kind := decide(err).kind; {
-	case kind == kindFlood:
+	switch kind := errpolicy.KindOf(err); {
+	case kind == errpolicy.KindFlood:
 		return false, err
 	case err != nil:
 		b.applyError("", home, err)
 		// The format has %s instead of %w, so that callers do not handle this error again.
-		return kind == kindServerError, fmt.Errorf("export the bot's login to data centre %d: %s", t.dc, err.Error())
+		return kind == errpolicy.KindServerError, fmt.Errorf("export the bot's login to data centre %d: %s", t.dc, err.Error())
 	}
 	if _, err := b.obeyingWaits(target).AuthImportAuthorization(ctx, &tg.AuthImportAuthorizationRequest{ID: exported.ID, Bytes: exported.Bytes}); err != nil {
-		return isExportRefused(err) || decide(err).kind == kindServerError, fmt.Errorf("import the bot's login into data centre %d: %w", t.dc, err)
+		return errpolicy.IsExportRefused(err) || errpolicy.KindOf(err) == errpolicy.KindServerError, fmt.Errorf("import the bot's login into data centre %d: %w", t.dc, err)
 	}
 	return false, nil
 }
@@ -62,7 +64,7 @@ func (t loginTransfer) prepare(ctx context.Context, target tg.Invoker, made bool
 	if !made {
 		return nil
 	}
-	if err := t.run(ctx, target); decide(err).kind != kindFlood && !isExportRefused(err) {
+	if err := t.run(ctx, target); errpolicy.KindOf(err) != errpolicy.KindFlood && !errpolicy.IsExportRefused(err) {
 		return err
 	}
 	return nil
@@ -109,7 +111,7 @@ func (t loginTransfer) begin(sent time.Time) (begin, wait bool) {
 func (t loginTransfer) end(err error) {
 	t.change(func(g *laneGroup) {
 		g.transferring = false
-		if decide(err).kind != kindFlood {
+		if errpolicy.KindOf(err) != errpolicy.KindFlood {
 			g.transferredAt = time.Now()
 		}
 	})
@@ -119,7 +121,7 @@ func (t loginTransfer) end(err error) {
 // data centre of lane l, and the login is being copied there or has just been copied. The first
 // request with such an error starts the copy.
 func (p *Pool) fixMissingLogin(h *botClient, l *lane, sent time.Time, err error) bool {
-	if decide(err).action != actionLogin {
+	if errpolicy.Decide(err).Action != errpolicy.ActionLogin {
 		return false
 	}
 	begin, wait := loginTransfer{h, l.dc}.begin(sent)
@@ -137,7 +139,7 @@ func (p *Pool) transferLogin(h *botClient, l *lane) {
 	t := loginTransfer{h, l.dc}
 	err := t.run(context.Background(), l)
 	t.end(err)
-	if err != nil && decide(err).kind != kindFlood {
+	if err != nil && errpolicy.KindOf(err) != errpolicy.KindFlood {
 		h.applyError(methodGetFile, l, err)
 	} else {
 		p.mu.Lock()

@@ -7,8 +7,10 @@ import (
 	"time"
 
 	"github.com/gotd/td/tg"
+
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // maxCallTime is the time limit for one request of the main bot, including the wait for its login.
@@ -37,28 +39,28 @@ func (b *MainBot) callWithin(ctx context.Context, limit time.Duration, what stri
 
 // callError converts the error of a request on lane l to an error of the root package. l is nil if the request was not sent.
 func (b *MainBot) callError(ctx context.Context, what string, l *lane, err error) error {
-	do := decide(err)
+	do := errpolicy.Decide(err)
 	switch {
-	case err == nil, do.action == actionSucceed:
+	case err == nil, do.Action == errpolicy.ActionSucceed:
 		return nil
 	case ctx.Err() != nil:
 		err = ctx.Err()
 	case errors.As(err, new(*teleplay.Error)):
-	case do.action == actionPauseMethod:
-		if do.wait > maxCallTime && !errors.As(err, new(errPaused)) {
-			b.connector.Log.Warn("Telegram asked the bot to wait", "request", what, "wait", do.wait)
+	case do.Action == errpolicy.ActionPauseMethod:
+		if do.Wait > maxCallTime && !errors.As(err, new(errpolicy.PausedError)) {
+			b.connector.Log.Warn("Telegram asked the bot to wait", "request", what, "wait", do.Wait)
 		}
-		err = fmt.Errorf("%w: %w", upstreamBusy(do.wait), err)
-	case do.action == actionLogin, do.action == actionNewKey, isBotMoved(err):
+		err = fmt.Errorf("%w: %w", errpolicy.UpstreamBusy(do.Wait), err)
+	case do.Action == errpolicy.ActionLogin, do.Action == errpolicy.ActionNewKey, errpolicy.IsBotMoved(err):
 		b.client.applyError("", l, err)
 		err = fmt.Errorf("%w: %w", errNoResponse, err)
-	case do.action == actionOtherHelper, do.action == actionRetryLater, do.action == actionFewerLanes, do.action == actionSyncClock:
+	case do.Action == errpolicy.ActionOtherHelper, do.Action == errpolicy.ActionRetryLater, do.Action == errpolicy.ActionFewerLanes, do.Action == errpolicy.ActionSyncClock:
 		err = fmt.Errorf("%w: %w", errNoResponse, err)
 	default:
-		if do.action == actionPauseBot {
+		if do.Action == errpolicy.ActionPauseBot {
 			b.channel.forget()
 		}
-		err = userError(err)
+		err = errpolicy.UserError(err)
 	}
 	return fmt.Errorf("%s: %w", what, err)
 }
@@ -74,11 +76,11 @@ func (b *MainBot) callUntilDone(ctx context.Context, what string, request func(c
 	for backoff := 100 * time.Millisecond; ; backoff = min(4*backoff, 10*time.Second) {
 		err := b.callOnce(ctx, what, request)
 		wait := backoff
-		switch do := decide(err); {
+		switch do := errpolicy.Decide(err); {
 		case err == nil:
 			return nil
-		case do.action == actionPauseMethod:
-			wait = do.wait
+		case do.Action == errpolicy.ActionPauseMethod:
+			wait = do.Wait
 		case !errors.Is(err, errNoResponse):
 			return err
 		}

@@ -1,6 +1,10 @@
 package telegram
 
-import "sync"
+import (
+	"sync"
+
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+)
 
 // mainSessions knows for each auth key the one lane that makes all calls except those for file parts. Telegram allows
 // a key only one such session, and may end a key that has more. The main bot has lanes in the MainBot and in the Pool,
@@ -35,6 +39,6 @@ func (m *mainSessions) takeOver(chat *lane) {
 	m.lanes[id] = chat
 	m.mu.Unlock()
 	if former != nil && former != chat {
-		former.disconnect(errClosed)
+		former.disconnect(errpolicy.ErrClosed)
 	}
 }

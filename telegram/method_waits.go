@@ -8,6 +8,8 @@ import (
 
 	"github.com/gotd/td/bin"
 	"github.com/gotd/td/tg"
+
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // methodWaits has the ends of the flood waits. It is a part of the KeyStore,
@@ -42,7 +44,7 @@ func (w *methodWaits) extend(m botMethod, end time.Time) {
 }
 
 // obeyingWaits returns a client that remembers each flood wait. Until the wait is over, requests with the same waitKey
-// fail with errPaused and are not sent.
+// fail with errpolicy.PausedError and are not sent.
 func (b *botClient) obeyingWaits(next tg.Invoker) *tg.Client {
 	return tg.NewClient(waitingInvoker{b, next})
 }
@@ -55,7 +57,7 @@ type waitingInvoker struct {
 func (w waitingInvoker) Invoke(ctx context.Context, in bin.Encoder, out bin.Decoder) error {
 	method := waitKey(in)
 	if wait := w.bot.pauseLeft(method); wait > 0 {
-		return errPaused{wait}
+		return errpolicy.PausedError{Wait: wait}
 	}
 	err := w.next.Invoke(ctx, in, out)
 	w.bot.rememberWait(method, err)
@@ -65,8 +67,8 @@ func (w waitingInvoker) Invoke(ctx context.Context, in bin.Encoder, out bin.Deco
 // rememberWait stores the flood wait in err, if it has one. It adds no jitter, so that a caller may try again after the
 // wait in its error.
 func (b *botClient) rememberWait(method string, err error) {
-	if do := decide(err); do.kind == kindFlood {
-		b.connector.Keys.waits.extend(botMethod{b.bot, method}, b.connector.Now().Add(do.wait))
+	if do := errpolicy.Decide(err); do.Kind == errpolicy.KindFlood {
+		b.connector.Keys.waits.extend(botMethod{b.bot, method}, b.connector.Now().Add(do.Wait))
 	}
 }
 

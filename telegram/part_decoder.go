@@ -2,20 +2,18 @@ package telegram
 
 import (
 	"encoding/binary"
-	"errors"
 	"fmt"
 
 	"github.com/gotd/td/bin"
 	"github.com/gotd/td/tg"
-)
 
-// errMalformed means that Telegram's response to upload.getFile is not a valid upload.file.
-var errMalformed = errors.New("malformed response to a download request")
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+)
 
 // partDecoder decodes Telegram's response to one upload.getFile. It passes the file bytes on
 // without copying them, and only if the whole response is valid.
 type partDecoder struct {
-	length int            // expected number of file bytes; if the response has another number, Decode returns errLength
+	length int            // expected number of file bytes; if the response has another number, Decode returns errpolicy.ErrLength
 	put    func(b []byte) // receives the file bytes in b, which are valid only until put returns
 	frames *framePool
 }
@@ -27,25 +25,25 @@ func (p *partDecoder) Decode(b *bin.Buffer) error {
 	whole := b.Buf
 	switch id, err := b.PeekID(); {
 	case err != nil:
-		return fmt.Errorf("%w: the response has only %d bytes", errMalformed, b.Len())
+		return fmt.Errorf("%w: the response has only %d bytes", errpolicy.ErrMalformed, b.Len())
 	case id == tg.UploadFileCDNRedirectTypeID:
-		return errCDN
+		return errpolicy.ErrCDN
 	case id != tg.UploadFileTypeID:
-		return fmt.Errorf("%w: the response has the unexpected type %#x", errMalformed, id)
+		return fmt.Errorf("%w: the response has the unexpected type %#x", errpolicy.ErrMalformed, id)
 	}
 	b.Skip(bin.Word)
 	if _, err := tg.DecodeStorageFileType(b); err != nil {
-		return fmt.Errorf("%w: no valid file type in Telegram's response: %w", errMalformed, err)
+		return fmt.Errorf("%w: no valid file type in Telegram's response: %w", errpolicy.ErrMalformed, err)
 	}
 	if _, err := b.Int(); err != nil {
-		return fmt.Errorf("%w: no valid modification time in Telegram's response: %w", errMalformed, err)
+		return fmt.Errorf("%w: no valid modification time in Telegram's response: %w", errpolicy.ErrMalformed, err)
 	}
 	got, err := decodeBytes(b.Buf)
 	if err != nil {
 		return err
 	}
 	if len(got) != p.length {
-		return fmt.Errorf("%w: received %d bytes, expected %d", errLength, len(got), p.length)
+		return fmt.Errorf("%w: received %d bytes, expected %d", errpolicy.ErrLength, len(got), p.length)
 	}
 	p.put(got)
 	p.frames.put(whole)
@@ -60,17 +58,17 @@ func decodeBytes(b []byte) ([]byte, error) {
 	head, n := 1, 0
 	switch {
 	case len(b) < bin.Word:
-		return nil, fmt.Errorf("%w: only %d bytes remain for the file bytes and their length", errMalformed, len(b))
+		return nil, fmt.Errorf("%w: only %d bytes remain for the file bytes and their length", errpolicy.ErrMalformed, len(b))
 	case b[0] < 254:
 		n = int(b[0])
 	case b[0] == 254:
 		head, n = bin.Word, int(binary.LittleEndian.Uint32(b)>>8)
 	default:
-		return nil, fmt.Errorf("%w: the length of the file bytes begins with the invalid byte %d", errMalformed, b[0])
+		return nil, fmt.Errorf("%w: the length of the file bytes begins with the invalid byte %d", errpolicy.ErrMalformed, b[0])
 	}
 	end := head + n
 	if padded := (end + bin.Word - 1) / bin.Word * bin.Word; len(b) != padded {
-		return nil, fmt.Errorf("%w: the response says that it has %d file bytes, but that does not fit the remaining %d bytes", errMalformed, n, len(b))
+		return nil, fmt.Errorf("%w: the response says that it has %d file bytes, but that does not fit the remaining %d bytes", errpolicy.ErrMalformed, n, len(b))
 	}
 	return b[head:end], nil
 }

@@ -8,6 +8,8 @@ import (
 
 	"github.com/gotd/td/bin"
 	"github.com/gotd/td/tg"
+
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // fileResponse returns an encoded response to upload.getFile, with n random bytes of a file.
@@ -70,26 +72,26 @@ func TestPartDecoderErrors(t *testing.T) {
 		answer []byte
 		want   error
 	}{
-		"shorter than asked":     {fileResponse(t, 300), errLength},
-		"longer than asked":      {fileResponse(t, 302), errLength},
-		"empty":                  {fileResponse(t, 0), errLength},
-		"redirect":               {redirect.Buf, errCDN},
-		"nothing":                {nil, errMalformed},
-		"half an id":             {good[:3], errMalformed},
-		"another answer":         {change(0, good[0]+1), errMalformed},
-		"another type":           {change(4, good[4]+1), errMalformed},
-		"an id alone":            {good[:4], errMalformed},
-		"no mtime":               {good[:8], errMalformed},
-		"no length":              {good[:12], errMalformed},
-		"half a length":          {good[:15], errMalformed},
-		"length of no kind":      {change(12, 255), errMalformed},
-		"a length that is short": {change(13, good[13]-4), errMalformed},
-		"a length that is long":  {change(15, 1), errMalformed},
-		"cut":                    {good[:len(good)-4], errMalformed},
-		"without padding":        {good[:len(good)-1], errMalformed},
-		"something behind":       {append(bytes.Clone(good), 0, 0, 0, 0), errMalformed},
+		"shorter than asked":     {fileResponse(t, 300), errpolicy.ErrLength},
+		"longer than asked":      {fileResponse(t, 302), errpolicy.ErrLength},
+		"empty":                  {fileResponse(t, 0), errpolicy.ErrLength},
+		"redirect":               {redirect.Buf, errpolicy.ErrCDN},
+		"nothing":                {nil, errpolicy.ErrMalformed},
+		"half an id":             {good[:3], errpolicy.ErrMalformed},
+		"another answer":         {change(0, good[0]+1), errpolicy.ErrMalformed},
+		"another type":           {change(4, good[4]+1), errpolicy.ErrMalformed},
+		"an id alone":            {good[:4], errpolicy.ErrMalformed},
+		"no mtime":               {good[:8], errpolicy.ErrMalformed},
+		"no length":              {good[:12], errpolicy.ErrMalformed},
+		"half a length":          {good[:15], errpolicy.ErrMalformed},
+		"length of no kind":      {change(12, 255), errpolicy.ErrMalformed},
+		"a length that is short": {change(13, good[13]-4), errpolicy.ErrMalformed},
+		"a length that is long":  {change(15, 1), errpolicy.ErrMalformed},
+		"cut":                    {good[:len(good)-4], errpolicy.ErrMalformed},
+		"without padding":        {good[:len(good)-1], errpolicy.ErrMalformed},
+		"something behind":       {append(bytes.Clone(good), 0, 0, 0, 0), errpolicy.ErrMalformed},
 	} {
-		if _, err := decodePart(t, c.answer, 301); !errors.Is(err, c.want) || !isBadResponse(err) {
+		if _, err := decodePart(t, c.answer, 301); !errors.Is(err, c.want) || !errpolicy.IsBadResponse(err) {
 			t.Errorf("invalid response %q: partDecoder returned error %v, want %v", name, err, c.want)
 		}
 	}

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"github.com/gotd/td/tg"
+
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // partRequest is one upload.getFile request for parts of a chunk. Pool.mu guards the fields that
@@ -120,7 +122,7 @@ func (p *Pool) handleResponse(req *partRequest, err error) {
 		req.job.lastProgress = now
 	} else {
 		req.job.plan.markFailed(req.parts)
-		if isConnectionError(err) {
+		if errpolicy.IsConnectionError(err) {
 			p.abandonLane(req.lane)
 		}
 		if !req.job.finished {

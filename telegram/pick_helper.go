@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"time"
+
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // withAnyHelper calls request with one helper bot after the other until a call succeeds. While no
@@ -18,9 +20,9 @@ func (p *Pool) withAnyHelper(ctx context.Context, message int32, request func(co
 	gone := p.isMissing(message)
 	p.mu.Unlock()
 	if gone {
-		return fileMissing()
+		return errpolicy.FileMissing()
 	}
-	ctx, cancel := context.WithTimeoutCause(ctx, urgentStallTimeout, errTimeout)
+	ctx, cancel := context.WithTimeoutCause(ctx, urgentStallTimeout, errpolicy.ErrTimeout)
 	defer cancel()
 	tried := map[*botClient]bool{}
 	var last error
@@ -46,12 +48,12 @@ func (p *Pool) withAnyHelper(ctx context.Context, message int32, request func(co
 			return nil
 		case ctx.Err() != nil:
 			return p.fetchError(message, errors.Join(context.Cause(ctx), err))
-		case decide(err).action == actionMarkMissing:
+		case errpolicy.Decide(err).Action == errpolicy.ActionMarkMissing:
 			p.mu.Lock()
 			defer p.mu.Unlock()
 			p.markMissing(message)
 			p.schedule(time.Now())
-			return fileMissing()
+			return errpolicy.FileMissing()
 		}
 		last = err
 		tried[h] = true
@@ -91,16 +93,10 @@ func (p *Pool) pickHelper(message int32, tried map[*botClient]bool) (*botClient,
 	case skipped:
 		return nil, errTried
 	case !connecting && !earliest.IsZero():
-		return nil, errBusy{earliest}
+		return nil, errpolicy.BusyError{Until: earliest}
 	}
 	return nil, errNoHelper{earliest}
 }
-
-// errBusy means that no helper bot can be used now, because each is paused or disabled. until is
-// when the first pause ends.
-type errBusy struct{ until time.Time }
-
-func (errBusy) Error() string { return "all helper bots are paused" }
 
 // errNoHelper means that no helper bot can be used now. The caller should wait until the state of a
 // helper bot changes, or until the first pause ends. The field until says when that is; zero = no

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"sync"
 	"time"
+
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // Pool downloads chunks of files from Telegram through its helper bots. One scheduler distributes
@@ -148,7 +150,7 @@ func (p *Pool) Run(ctx context.Context) error {
 	p.ended = true
 	p.timer.Stop()
 	for len(p.jobs) > 0 {
-		p.finishJob(p.jobs[0], p.fetchError(p.jobs[0].id, errClosed))
+		p.finishJob(p.jobs[0], p.fetchError(p.jobs[0].id, errpolicy.ErrClosed))
 	}
 	p.mu.Unlock()
 	p.background.Wait()

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // TestPickHelper checks which helper bot pickHelper chooses, and which error it returns if no
@@ -40,11 +41,11 @@ func TestPickHelper(t *testing.T) {
 		p := &Pool{connector: w, helpers: c.helpers}
 		h, err := p.pickHelper(1, nil)
 		got := fmt.Sprint(err)
-		var busy errBusy
+		var busy errpolicy.BusyError
 		var none errNoHelper
 		switch {
 		case errors.As(err, &busy):
-			got = fmt.Sprint("busy for ", busy.until.Sub(now))
+			got = fmt.Sprint("busy for ", busy.Until.Sub(now))
 		case errors.As(err, &none) && none.until.IsZero():
 			got = "wait"
 		case errors.As(err, &none):

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 const (
@@ -35,7 +37,7 @@ type postQueue struct {
 type postTurn struct{ urgent bool }
 
 // postNow makes n posts by one call of post, before all uploads and deletions that wait. It is for backups and for
-// files that were sent to the bot. It fails with errPaused if the pace allows no post within maxShortWait.
+// files that were sent to the bot. It fails with errpolicy.PausedError if the pace allows no post within maxShortWait.
 func (q *postQueue) postNow(ctx context.Context, n int, post func() error) error {
 	return q.run(ctx, &postTurn{urgent: true}, n, post)
 }
@@ -69,7 +71,7 @@ func (q *postQueue) wait(ctx context.Context, t *postTurn) error {
 		var due <-chan time.Time
 		switch pause := time.Until(q.next); {
 		case t.urgent && pause > maxShortWait:
-			return errPaused{pause}
+			return errpolicy.PausedError{Wait: pause}
 		case q.posting || q.waiting[0] != t:
 		case pause > 0:
 			due = time.After(pause)
@@ -109,15 +111,15 @@ func (q *postQueue) signal() {
 }
 
 // record notes the result of a call that began at the given time. The whole queue waits for a short flood wait. After a
-// long one, the calls of that method fail with errPaused, and other methods continue.
+// long one, the calls of that method fail with errpolicy.PausedError, and other methods continue.
 func (q *postQueue) record(began time.Time, n int, err error) {
 	now := time.Now()
 	for len(q.recent) > 0 && now.Sub(q.recent[0]) > postPeriod {
 		q.recent = q.recent[1:]
 	}
-	do := decide(err)
-	if do.kind != kindFlood {
-		if err != nil && gotResponse(err) {
+	do := errpolicy.Decide(err)
+	if do.Kind != errpolicy.KindFlood {
+		if err != nil && errpolicy.GotResponse(err) {
 			n = 1 // Telegram has refused the call, so its posts were not made
 		}
 		for range n {
@@ -126,15 +128,15 @@ func (q *postQueue) record(began time.Time, n int, err error) {
 		q.next = began.Add(time.Duration(n) * q.intervalAt(now))
 		return
 	}
-	end := now.Add(do.wait)
-	if do.wait <= maxShortWait {
+	end := now.Add(do.Wait)
+	if do.Wait <= maxShortWait {
 		q.next = end
 	}
-	if len(q.recent) >= minPostsForPace && !errors.As(err, new(errPaused)) {
+	if len(q.recent) >= minPostsForPace && !errors.As(err, new(errpolicy.PausedError)) {
 		allowed := min(end.Sub(q.recent[0]), postPeriod+time.Second) / time.Duration(len(q.recent))
 		// A short wait after a few slow posts does not show that Telegram allows only these few.
 		before := q.intervalAt(now)
-		allowed = min(max(allowed, before), before+do.wait)
+		allowed = min(max(allowed, before), before+do.Wait)
 		q.learned, q.learnedAt = min(time.Duration(paceMargin*float64(allowed)), maxShortWait), now
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/gotd/td/tgerr"
 
 	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 func postResult(err error) func() error { return func() error { return err } }
@@ -35,7 +36,7 @@ func TestRefusedAlbumCanBeRepeatedSoon(t *testing.T) {
 		if err := q.postNow(t.Context(), maxAlbum, postResult(nil)); err != nil {
 			t.Errorf("the post after a refused album: %v", err)
 		}
-		if err := q.postNow(t.Context(), 1, postResult(nil)); !errors.As(err, new(errPaused)) {
+		if err := q.postNow(t.Context(), 1, postResult(nil)); !errors.As(err, new(errpolicy.PausedError)) {
 			t.Errorf("the post after an album returns %v, want a pause", err)
 		}
 	})

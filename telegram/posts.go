@@ -10,6 +10,7 @@ import (
 	"github.com/gotd/td/tg"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // The methods in this file read and write posts of the storage channel for backups. Each repeats a
@@ -62,7 +63,7 @@ func sortedMessages(list []tg.MessageClass) (messages []*tg.Message) {
 // if Telegram refuses the request for this post, so a flood wait for those does not stop it.
 func (b *MainBot) PinnedPost(ctx context.Context) (id int32, err error) {
 	err = b.inChannel(ctx, "find the pinned post", func(ctx context.Context, api *tg.Client, channel *tg.InputChannel) (err error) {
-		if id, err = readPinned(ctx, api, channel); !isPinnedRefused(err) {
+		if id, err = readPinned(ctx, api, channel); !errpolicy.IsPinnedRefused(err) {
 			return err
 		}
 		full, err := readFullChannel(ctx, api, channel)
@@ -74,7 +75,7 @@ func (b *MainBot) PinnedPost(ctx context.Context) (id int32, err error) {
 
 func readPinned(ctx context.Context, api *tg.Client, channel *tg.InputChannel) (id int32, err error) {
 	response, err := api.ChannelsGetMessages(ctx, &tg.ChannelsGetMessagesRequest{Channel: channel, ID: []tg.InputMessageClass{&tg.InputMessagePinned{}}})
-	if isNothingPinned(err) {
+	if errpolicy.IsNothingPinned(err) {
 		return 0, nil
 	}
 	if list, ok := response.(tg.ModifiedMessagesMessages); ok {
@@ -101,7 +102,7 @@ func readEventCount(ctx context.Context, api *tg.Client, channel *tg.InputChanne
 	if m, ok := response.(*tg.MessagesChannelMessages); ok && m.Pts > 0 {
 		return int32(m.Pts), nil
 	}
-	if err != nil && decide(err).kind != kindRefused && decide(err).kind != kindMissing {
+	if err != nil && errpolicy.KindOf(err) != errpolicy.KindRefused && errpolicy.KindOf(err) != errpolicy.KindMissing {
 		return 0, err
 	}
 	full, err := readFullChannel(ctx, api, channel)
@@ -156,7 +157,7 @@ func (b *MainBot) writePost(ctx context.Context, id int32, text string, media tg
 					RandomID: random,
 				})
 			}
-			if isStillPosting(err) {
+			if errpolicy.IsStillPosting(err) {
 				return errNoResponse // the same call will return the post
 			}
 			return err

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // candidate is a lane of a helper bot through which a part of a chunk could be requested, with what
@@ -239,13 +240,13 @@ func (p *Pool) findCandidates(j *job, now time.Time) (o obstacles) {
 			continue
 		}
 		if d.size > 0 && j.id.Length(d.size) != j.size {
-			j.lastError = errSize
+			j.lastError = errpolicy.ErrSize
 			j.tried[h], o.tried, j.failuresOf(h).wrongSize = true, true, true
 			// One helper bot alone may be wrong about the size of the file, so two must agree if
 			// there are two.
 			if j.countFailures(func(f *botFailures) bool { return f.wrongSize }) >= min(2, len(p.helpers)) {
 				// The file has no chunk of this size; only this download fails, and not those that expect the right size.
-				p.finishJob(j, fileMissing())
+				p.finishJob(j, errpolicy.FileMissing())
 				return o
 			}
 			continue
@@ -367,6 +368,6 @@ func (p *Pool) handleNoCandidate(j *job, o obstacles, now time.Time) {
 		p.wakeBy(now.Add(o.pausedUntil.Sub(p.connector.Now())))
 	case o.connecting:
 	case !o.pausedUntil.IsZero():
-		p.finishJob(j, p.fetchError(j.id, errBusy{o.pausedUntil}))
+		p.finishJob(j, p.fetchError(j.id, errpolicy.BusyError{Until: o.pausedUntil}))
 	}
 }

@@ -4,7 +4,9 @@ import (
 	"context"
 
 	"github.com/gotd/td/tg"
+
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // Send sends a message to a person. Repeated calls with the same random id send the message only
@@ -25,7 +27,7 @@ func (b *MainBot) Send(ctx context.Context, chat int64, m teleplay.Outgoing, ran
 			q.ReplyTo = &tg.InputReplyToMessage{ReplyToMsgID: int(m.ReplyTo)}
 		}
 		u, err := api.MessagesSendMessage(ctx, q)
-		if kind := decide(err).kind; q.ReplyTo != nil && (kind == kindRefused || kind == kindMissing) {
+		if kind := errpolicy.KindOf(err); q.ReplyTo != nil && (kind == errpolicy.KindRefused || kind == errpolicy.KindMissing) {
 			// The person has probably deleted the message that the bot replies to.
 			q.ReplyTo, q.Flags = nil, 0 // Flags still marks the message as a reply; encoding the request sets the flags again
 			u, err = api.MessagesSendMessage(ctx, q)

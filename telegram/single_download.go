@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/gotd/td/tg"
+
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // download runs a request for the file of a storage message through one helper bot, without the scheduler.
@@ -20,7 +22,7 @@ func (p *Pool) download(ctx context.Context, h *botClient, message int32, reques
 		}
 		changed, sent, l := p.nextChange(), time.Now(), h.lane(d.dc)
 		if end := (loginTransfer{h, d.dc}).waitEnd(); !end.IsZero() {
-			return errBusy{end}
+			return errpolicy.BusyError{Until: end}
 		}
 		if err = request(l, d); err == nil {
 			return nil

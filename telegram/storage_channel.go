@@ -6,7 +6,9 @@ import (
 
 	"github.com/gotd/td/tg"
 	"github.com/gotd/td/tgerr"
+
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // storageChannel returns the storage channel with the access hash that is valid for the main bot.
@@ -147,7 +149,7 @@ func findChannel(ctx context.Context, api *tg.Client, id int64) (*tg.Channel, er
 // demands that the bot waits.
 func (b *botClient) readMessages(ctx context.Context, messages ...int32) ([]tg.MessageClass, error) {
 	if wait := b.pauseLeft(methodGetMessages); wait > 0 {
-		return nil, errPaused{wait}
+		return nil, errpolicy.PausedError{Wait: wait}
 	}
 	channel, err := b.storageChannel(ctx)
 	if err != nil {

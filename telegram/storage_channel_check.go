@@ -7,8 +7,10 @@ import (
 	"time"
 
 	"github.com/gotd/td/tg"
+
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // The main bot checks the storage channel regularly, because people change its settings.
@@ -59,7 +61,7 @@ func (b *MainBot) watchChannel(ctx context.Context) {
 func (b *MainBot) checkChannel(ctx context.Context, api *tg.Client) error {
 	channel, err := findChannel(ctx, api, b.connector.apiChannelID())
 	if err != nil {
-		if decide(err).kind == kindNotInChannel {
+		if errpolicy.KindOf(err) == errpolicy.KindNotInChannel {
 			b.lastCheck.Store(&channelCheck{b.client.explain(err), false})
 		}
 		return err
@@ -68,7 +70,7 @@ func (b *MainBot) checkChannel(ctx context.Context, api *tg.Client) error {
 	rights, _ := channel.GetAdminRights()
 	b.lastCheck.Store(&channelCheck{b.client.checkRights(channel, true), channel.Creator || rights.PostMessages})
 	period, err := readAutoDelete(ctx, api, channel.AsInput())
-	if decide(err).kind == kindFlood { // the period stays as it was last read
+	if errpolicy.KindOf(err) == errpolicy.KindFlood { // the period stays as it was last read
 		return nil
 	}
 	if err == nil && b.autoDelete.Swap(int64(period)) > 0 && period == 0 {

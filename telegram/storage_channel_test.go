@@ -6,6 +6,8 @@ import (
 
 	"github.com/gotd/td/bin"
 	"github.com/gotd/td/tg"
+
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // fixedResponse is a tg.Invoker that returns the same response to every request.
@@ -27,7 +29,7 @@ func TestForbiddenChannel(t *testing.T) {
 		"not there": {},
 	} {
 		_, err := inputChannel(t.Context(), tg.NewClient(fixedResponse{&tg.MessagesChats{Chats: chats}}), 7)
-		if got := decide(err); got.action != actionPauseBot {
+		if got := errpolicy.Decide(err); got.Action != errpolicy.ActionPauseBot {
 			t.Errorf("channel %s: the error %v leads to the decision %+v, want actionPauseBot", name, err, got)
 		}
 	}

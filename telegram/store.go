@@ -9,6 +9,7 @@ import (
 	"github.com/gotd/td/tg"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // The bot stores a person's file by posting the same Telegram document in the storage channel, without
@@ -76,7 +77,7 @@ type sentFiles struct {
 // postOrFind returns the post with the random id of f. With ownOnly, a search ignores the posts of other libraries.
 func (s sentFiles) postOrFind(ctx context.Context, f teleplay.Forward, ownOnly bool) (teleplay.Post, error) {
 	made, postErr := s.post(ctx, f)
-	if post, ok := made[f.Random]; ok || postErr != nil && !isStillPosting(postErr) {
+	if post, ok := made[f.Random]; ok || postErr != nil && !errpolicy.IsStillPosting(postErr) {
 		return post, postErr
 	}
 	post, err := s.find(ctx, f, ownOnly)
@@ -85,9 +86,9 @@ func (s sentFiles) postOrFind(ctx context.Context, f teleplay.Forward, ownOnly b
 	case post.Message != 0:
 		s.bot.other.noteRepeated(f)
 	case postErr != nil:
-		err = stillPosting()
+		err = errpolicy.StillPosting()
 	default:
-		err = copyNotFound()
+		err = errpolicy.CopyNotFound()
 	}
 	return post, err
 }
@@ -106,7 +107,7 @@ func (s sentFiles) post(ctx context.Context, list ...teleplay.Forward) (map[int6
 	for range maxReferenceTries {
 		var files []tg.InputSingleMedia
 		if files, err = s.read(ctx, list); err != nil {
-			return nil, asFileError(err, kindServerError)
+			return nil, asFileError(err, errpolicy.KindServerError)
 		}
 		var u tg.UpdatesClass
 		err = b.uploads.posts.postNow(ctx, len(files), func() (err error) {
@@ -130,16 +131,16 @@ func (s sentFiles) post(ctx context.Context, list ...teleplay.Forward) (map[int6
 			b.noteAutoDelete(u)
 			return s.postsIn(u, list), nil
 		}
-		if mayPass(err) && !isStillPosting(err) {
+		if errpolicy.MayPass(err) && !errpolicy.IsStillPosting(err) {
 			for _, f := range list {
 				b.other.noteOwn(f)
 			}
 		}
-		if decide(err).kind != kindReference {
+		if errpolicy.KindOf(err) != errpolicy.KindReference {
 			break
 		}
 	}
-	return nil, asFileError(err, kindServerError, kindTimeout) // Telegram has answered a moment ago
+	return nil, asFileError(err, errpolicy.KindServerError, errpolicy.KindTimeout) // Telegram has answered a moment ago
 }
 
 // postsIn returns the posts in a response. It notes for each whether this process has made it.
@@ -161,8 +162,8 @@ func (s sentFiles) postsIn(u tg.UpdatesClass, list []teleplay.Forward) map[int64
 }
 
 // asFileError gives errors of these kinds the code upstream_error.
-func asFileError(err error, kinds ...errorKind) error {
-	if errors.As(err, new(*teleplay.Error)) || !slices.Contains(kinds, decide(err).kind) {
+func asFileError(err error, kinds ...errpolicy.Kind) error {
+	if errors.As(err, new(*teleplay.Error)) || !slices.Contains(kinds, errpolicy.KindOf(err)) {
 		return err
 	}
 	return fmt.Errorf("%w: %w", teleplay.Fail(teleplay.ErrUnavailable, "upstream_error", "Telegram reports an error for this file."), err)
@@ -189,14 +190,14 @@ func (s sentFiles) read(ctx context.Context, list []teleplay.Forward) (files []t
 	for _, f := range list {
 		m := messages[f.Message]
 		if m == nil {
-			return nil, fileMissing()
+			return nil, errpolicy.FileMissing()
 		}
 		if m.Noforwards || isSelfDestructing(m.Media) {
-			return nil, protectedFile()
+			return nil, errpolicy.ProtectedFile()
 		}
 		d, err := documentOf(m)
 		if err != nil || f.Document != 0 && f.Document != d.id {
-			return nil, fileMissing()
+			return nil, errpolicy.FileMissing()
 		}
 		note := teleplay.PostNote{
 			Sender:   s.chat,

@@ -14,7 +14,7 @@
 //     requests each range on the lane that will probably deliver it first. These lanes lead to the
 //     data centre that has the file.
 //  4. The received bytes go into the Sink of the caller, even if they arrive late.
-//  5. After an error, error_policy.go decides what happens.
+//  5. After an error, package errpolicy decides what happens.
 //
 // The main bot (MainBot) is the bot that people write to. Telegram sends updates only to its first
 // lane to its home data centre. The updates continue from a stored position (Mark) and are delivered

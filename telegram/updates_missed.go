@@ -8,8 +8,10 @@ import (
 	"time"
 
 	"github.com/gotd/td/tg"
+
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // difference is the API client that gotd's updates manager uses to get missed updates
@@ -31,9 +33,6 @@ func (d difference) UpdatesGetState(ctx context.Context) (*tg.UpdatesState, erro
 	return s, err
 }
 
-// errZeroMark means that the stored position in the updates is the zero Mark.
-var errZeroMark = errors.New("the position in the updates is not known")
-
 // UpdatesGetDifference requests the missed updates until Telegram sends them, the bot's login ends
 // or ctx ends. If it returned other errors, gotd's updates manager would ask again only when the
 // next update arrives or after 15 minutes.
@@ -44,7 +43,7 @@ func (d difference) UpdatesGetDifference(ctx context.Context, q *tg.UpdatesGetDi
 	}
 	for backoff := minReconnectBackoff; ; backoff = min(2*backoff, maxReconnectBackoff) {
 		l := client.lane(0)
-		err := errZeroMark
+		err := errpolicy.ErrZeroMark
 		if q.Pts != 0 {
 			var response tg.UpdatesDifferenceClass
 			if response, err = tg.NewClient(l).UpdatesGetDifference(ctx, q); err == nil {
@@ -54,7 +53,7 @@ func (d difference) UpdatesGetDifference(ctx context.Context, q *tg.UpdatesGetDi
 		if ctx.Err() != nil {
 			return nil, err
 		}
-		if decide(err).action == actionResetMark {
+		if errpolicy.Decide(err).Action == errpolicy.ActionResetMark {
 			// The stored position in the updates (Mark) does not belong to this account, for
 			// example after a backup was restored. Telegram cannot say which updates came after it.
 			// So continue from the current position, and read the missed messages by their ids.
@@ -71,10 +70,10 @@ func (d difference) UpdatesGetDifference(ctx context.Context, q *tg.UpdatesGetDi
 				err = stateErr
 			}
 		}
-		do := decide(err)
-		switch do.action {
-		case actionOtherHelper, actionRetryLater, actionFewerLanes, actionPauseMethod, actionSyncClock:
-		case actionLogin, actionNewKey, actionMigrate:
+		do := errpolicy.Decide(err)
+		switch do.Action {
+		case errpolicy.ActionOtherHelper, errpolicy.ActionRetryLater, errpolicy.ActionFewerLanes, errpolicy.ActionPauseMethod, errpolicy.ActionSyncClock:
+		case errpolicy.ActionLogin, errpolicy.ActionNewKey, errpolicy.ActionMigrate:
 			client.applyError("", l, err)
 			return nil, err // stop requesting updates, because the bot's login has ended
 		default:
@@ -82,7 +81,7 @@ func (d difference) UpdatesGetDifference(ctx context.Context, q *tg.UpdatesGetDi
 			d.feed.bot.connector.Log.Error("requesting missed updates from Telegram failed, retrying", "err", err.Error())
 			backoff = maxReconnectBackoff
 		}
-		if sleep.For(ctx, jitter(max(backoff, do.wait))) != nil {
+		if sleep.For(ctx, jitter(max(backoff, do.Wait))) != nil {
 			return nil, errors.Join(ctx.Err(), err)
 		}
 	}

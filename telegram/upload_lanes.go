@@ -7,7 +7,9 @@ import (
 	"time"
 
 	"github.com/gotd/td/mt"
+
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 const (
@@ -46,7 +48,7 @@ type partTurn struct {
 	timeout  time.Duration
 }
 
-// admit waits until a part may be sent; the caller must then call release. It fails with errTimeout if there
+// admit waits until a part may be sent; the caller must then call release. It fails with errpolicy.ErrTimeout if there
 // is no connection for callTimeout.
 func (u *uploadLanes) admit(ctx context.Context, file partedFile, size int) (*partTurn, error) {
 	t := &partTurn{size: size, file: file, admitted: make(chan struct{})}
@@ -64,7 +66,7 @@ func (u *uploadLanes) admit(ctx context.Context, file partedFile, size int) (*pa
 		}
 		u.update(func() {
 			if err == nil && u.window.inFlight == 0 {
-				err = errTimeout
+				err = errpolicy.ErrTimeout
 			}
 			if t.lane != nil {
 				err = nil
@@ -100,7 +102,7 @@ func (u *uploadLanes) confirmed() int64 {
 // again with one part.
 func (u *uploadLanes) timedOut(t *partTurn) {
 	u.update(func() { u.window.rate = 0 })
-	t.lane.disconnect(errTimeout)
+	t.lane.disconnect(errpolicy.ErrTimeout)
 }
 
 // wake is called when a lane of the main bot has connected or ended.

@@ -9,7 +9,9 @@ import (
 
 	"github.com/gotd/td/bin"
 	"github.com/gotd/td/tg"
+
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 const (
@@ -42,17 +44,17 @@ func (u *Uploads) savePart(ctx context.Context, f partedFile, part int, data []b
 			return nil
 		}
 		// Telegram may demand a wait after every few parts. Such waits do not add up while other parts pass between them.
-		do, before := decide(err), confirmed
-		if confirmed = u.lanes.confirmed(); failures == 0 || do.kind == kindFlood && confirmed > before {
+		do, before := errpolicy.Decide(err), confirmed
+		if confirmed = u.lanes.confirmed(); failures == 0 || do.Kind == errpolicy.KindFlood && confirmed > before {
 			failures, firstFailure = 0, time.Now()
 		}
-		wait := cmp.Or(do.wait, 100*time.Millisecond<<min(failures, maxUploadTries))
+		wait := cmp.Or(do.Wait, 100*time.Millisecond<<min(failures, maxUploadTries))
 		failures++
 		exhausted := failures == maxUploadTries || wait > maxShortWait || l == nil
 		if f.urgent {
 			exhausted = time.Since(firstFailure)+wait > maxCallTime
 		}
-		temporary := do.kind == kindFlood || do.kind == kindServerError || do.kind == kindTimeout || isConnectionError(err)
+		temporary := do.Kind == errpolicy.KindFlood || do.Kind == errpolicy.KindServerError || do.Kind == errpolicy.KindTimeout || errpolicy.IsConnectionError(err)
 		if !temporary || exhausted || sleep.For(ctx, wait) != nil {
 			return u.bot.callError(ctx, what, l, err)
 		}
@@ -65,7 +67,7 @@ func (u *uploadLanes) send(ctx context.Context, turn *partTurn, request *partMes
 	client, l := u.client, turn.lane
 	if wait := client.pauseLeft(request.method); wait > 0 {
 		u.release(turn, false)
-		return errPaused{wait}
+		return errpolicy.PausedError{Wait: wait}
 	}
 	var response tg.BoolBox
 	done, responses := make(chan error, 1), l.responses.Load()

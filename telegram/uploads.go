@@ -16,6 +16,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 const (
@@ -133,11 +134,11 @@ func (b *MainBot) JoinParts(ctx context.Context, u teleplay.ResumableUpload) (jo
 			return api.MessagesUploadMedia(ctx, &tg.MessagesUploadMediaRequest{Peer: peerOf(channel), Media: file})
 		}
 		media, err := join(thumbnail)
-		if thumbnail != nil && isRefusal(err) { // Telegram does not say which of the two files it means
+		if thumbnail != nil && errpolicy.IsRefusal(err) { // Telegram does not say which of the two files it means
 			media, err = join(nil)
 		}
 		if err != nil {
-			return cmp.Or(lostParts(err, partsOf(u).parts()), err)
+			return cmp.Or(errpolicy.LostParts(err, partsOf(u).parts()), err)
 		}
 		d, err := documentOf(&tg.Message{Media: media})
 		if err != nil {
@@ -223,15 +224,15 @@ func (u *Uploads) post(ctx context.Context, file teleplay.ResumableUpload) (made
 		})
 		b.noteAutoDelete(sent)
 		made, _ = sentPost(sent, file.Random, d.ID)
-		posting = isStillPosting(err)
-		if isDocumentOutdated(err) {
+		posting = errpolicy.IsStillPosting(err)
+		if errpolicy.IsDocumentOutdated(err) {
 			return nil
 		}
 		return err
 	}
 	for range maxUploadTries {
 		err = u.posts.postLater(ctx, func() error { return b.callOnce(ctx, "post an uploaded file", post) })
-		if do := decide(err); do.kind != kindFlood || do.wait > maxShortWait {
+		if do := errpolicy.Decide(err); do.Kind != errpolicy.KindFlood || do.Wait > maxShortWait {
 			break
 		}
 	}
