@@ -16,6 +16,7 @@ import (
 
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/wire"
 )
 
 // lane keeps one MTProto connection of one bot to one data centre open. When the connection breaks,
@@ -212,7 +213,7 @@ func (l *lane) connect(ctx context.Context) (up bool, err error) {
 	// Begin to check for silence only now, because nothing was sent on the connection while the lane waited for
 	// permission to make an auth key.
 	watching.Go(func() { conn.endWhenSilent(ctx, end, l.isUploading) })
-	var cipher mtproto.Cipher = frameCipher{connector.Rand}
+	var cipher mtproto.Cipher = wire.Cipher{Rand: connector.Rand}
 	capture := &keyCapture{Cipher: cipher, store: func(k Key) error {
 		defer release()
 		l.setKey(k)

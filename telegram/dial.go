@@ -11,6 +11,9 @@ import (
 	"github.com/gotd/td/exchange"
 	"github.com/gotd/td/telegram/dcs"
 	"github.com/gotd/td/tg"
+	"github.com/gotd/td/transport"
+
+	"github.com/teleplay/teleplay/telegram/internal/wire"
 )
 
 // connector opens the connections of a MainBot or a Pool to Telegram. It holds what these
@@ -21,7 +24,7 @@ type connector struct {
 	serverKeys []exchange.PublicKey // public keys of Telegram's servers; nil = those in gotd
 	dialTCP    dialFunc             // opens TCP connections, through the proxy if it is a SOCKS5 proxy
 	firstDC    int                  // data centre for a bot whose home data centre is not known yet
-	frames     framePool
+	frames     wire.FramePool
 	accepted   acceptedDocuments
 
 	mu        sync.Mutex
@@ -144,6 +147,15 @@ func (c *connector) dialOne(ctx context.Context, shared *dataCentre, list []tg.D
 	conn := &watchedConn{Conn: raw, mediaOnly: address.MediaOnly, sending: make(chan struct{}, 1)}
 	conn.onClose = sync.OnceFunc(func() { shared.disconnected(address, conn.received.Load() > 0) })
 	return conn, nil
+}
+
+// open connects to the server at an address.
+func (c *connector) open(ctx context.Context, address tg.DCOption) (transport.Conn, error) {
+	conn, err := c.dialTCP(ctx, "tcp", hostPort(address))
+	if err != nil {
+		return nil, err
+	}
+	return wire.Handshake(ctx, conn, address, c.Rand, &c.frames)
 }
 
 // dialCleanup closes the TCP connections of an attempt to connect when the context of the attempt

@@ -7,6 +7,7 @@ import (
 	"github.com/gotd/td/tg"
 
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/wire"
 )
 
 // partRequest is one upload.getFile request for parts of a chunk. Pool.mu guards the fields that
@@ -39,7 +40,12 @@ type partRequest struct {
 // connection has just been lost. The caller must hold p.mu.
 func (p *Pool) request(j *job, r partRange, c candidate, edge bool, now time.Time) *partRequest {
 	req := &partRequest{job: j, parts: r, bytes: r.limit()}
-	return p.send(req, c, r.offset(), &partDecoder{r.length(j.size), func(b []byte) { j.sink.Put(r.first, b) }, &p.connector.frames}, edge, now)
+	decoder := &wire.PartDecoder{
+		Length: r.length(j.size),
+		Put:    func(b []byte) { j.sink.Put(r.first, b) },
+		Frames: &p.connector.frames,
+	}
+	return p.send(req, c, r.offset(), decoder, edge, now)
 }
 
 // requestHalves requests one part in two halves of 8 KiB over two idle connections. After a second
@@ -50,7 +56,12 @@ func (p *Pool) requestHalves(j *job, r partRange, lanes [2]candidate, now time.T
 	split := &splitPart{put: func(b []byte) { j.sink.Put(r.first, b) }}
 	for i, c := range lanes {
 		req := &partRequest{job: j, parts: r, bytes: halfBytes}
-		if p.send(req, c, r.offset()+i*halfBytes, &partDecoder{halfBytes, func(b []byte) { split.addHalf(i, b) }, &p.connector.frames}, true, now) == nil {
+		decoder := &wire.PartDecoder{
+			Length: halfBytes,
+			Put:    func(b []byte) { split.addHalf(i, b) },
+			Frames: &p.connector.frames,
+		}
+		if p.send(req, c, r.offset()+i*halfBytes, decoder, true, now) == nil {
 			return false
 		}
 	}
@@ -59,7 +70,7 @@ func (p *Pool) requestHalves(j *job, r partRange, lanes [2]candidate, now time.T
 
 // send requests req.bytes bytes of a chunk from Telegram. offset is where they begin in the chunk.
 // send returns nil if the connection has just been lost.
-func (p *Pool) send(req *partRequest, c candidate, offset int, decoder *partDecoder, edge bool, now time.Time) *partRequest {
+func (p *Pool) send(req *partRequest, c candidate, offset int, decoder *wire.PartDecoder, edge bool, now time.Time) *partRequest {
 	req.helper, req.lane, req.doc, req.sentAt, req.lateSince = c.helper, c.lane, c.doc, now, now
 	req.expected = c.lane.expectedTime(now, req.bytes)
 	req.slowStart = c.lane.needsSlowStart(now, req.bytes)

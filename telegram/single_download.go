@@ -8,6 +8,7 @@ import (
 	"github.com/gotd/td/tg"
 
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/wire"
 )
 
 // download runs a request for the file of a storage message through one helper bot, without the scheduler.
@@ -47,7 +48,12 @@ func (p *Pool) download(ctx context.Context, h *botClient, message int32, reques
 // fetchBytes sends one request for bytes of a file. length is how many the response must have.
 func fetchBytes(ctx context.Context, l *lane, timeout time.Duration, request *tg.UploadGetFileRequest, length int) ([]byte, error) {
 	got := make(chan []byte, 1) // this channel needs a buffer, because the response may arrive after the time limit
-	err := l.call(ctx, timeout, request, &partDecoder{length, func(b []byte) { got <- bytes.Clone(b) }, &l.connector.frames})
+	decoder := &wire.PartDecoder{
+		Length: length,
+		Put:    func(b []byte) { got <- bytes.Clone(b) },
+		Frames: &l.connector.frames,
+	}
+	err := l.call(ctx, timeout, request, decoder)
 	if err != nil {
 		return nil, err
 	}

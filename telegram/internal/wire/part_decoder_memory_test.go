@@ -1,4 +1,4 @@
-package telegram
+package wire
 
 import (
 	"bytes"
@@ -20,7 +20,7 @@ func TestDownloadAllocatesOneCopy(t *testing.T) {
 	needs.NoRaceDetector(t)
 	const size, parts = 512 << 10, 64
 	defer debug.SetGCPercent(debug.SetGCPercent(-1)) // no garbage collections, because they would empty the frame pool
-	key, memory := testKey(t), new(framePool)
+	key, memory := testKey(t), new(FramePool)
 	var answer, sealed bin.Buffer
 	if err := answer.Encode(&proto.Result{RequestMessageID: 9, Result: fileResponse(t, size)}); err != nil {
 		t.Fatal(err)
@@ -31,14 +31,14 @@ func TestDownloadAllocatesOneCopy(t *testing.T) {
 	}
 	stream := binary.LittleEndian.AppendUint32(nil, uint32(sealed.Len()))
 	stream = append(stream, sealed.Buf...)
-	p := &partDecoder{size, func([]byte) {}, memory}
+	p := &PartDecoder{size, func([]byte) {}, memory}
 	one := func() {
 		var b bin.Buffer
 		var r proto.Result
 		if err := (frameCodec{frames: memory}).Read(bytes.NewReader(stream), &b); err != nil {
 			t.Fatal(err)
 		}
-		m, err := frameCipher{}.DecryptFromBuffer(key, &b)
+		m, err := Cipher{}.DecryptFromBuffer(key, &b)
 		if err != nil {
 			t.Fatal(err)
 		}

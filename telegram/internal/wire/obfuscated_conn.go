@@ -1,4 +1,4 @@
-package telegram
+package wire
 
 import (
 	"bufio"
@@ -8,7 +8,6 @@ import (
 	"io"
 	"net"
 	"slices"
-	"strconv"
 
 	"github.com/gotd/td/mtproxy"
 	"github.com/gotd/td/mtproxy/obfuscator"
@@ -17,14 +16,14 @@ import (
 	"github.com/gotd/td/transport"
 )
 
-// open connects to the server at an address. The connection is obfuscated like those of Telegram's
+// Handshake begins MTProto on a TCP connection to an address. The connection is obfuscated like those of Telegram's
 // apps, because some internet providers block connections that they recognize as MTProto. An
 // address with a secret belongs to an MTProxy, or to a server that requires this secret.
-func (c *connector) open(ctx context.Context, address tg.DCOption) (_ transport.Conn, err error) {
-	conn, err := c.dialTCP(ctx, "tcp", net.JoinHostPort(address.IPAddress, strconv.Itoa(address.Port)))
-	if err != nil {
-		return nil, err
-	}
+//
+// Received frames use memory from pool. If Handshake fails, it closes conn.
+func Handshake(
+	ctx context.Context, conn net.Conn, address tg.DCOption, random io.Reader, pool *FramePool,
+) (_ transport.Conn, err error) {
 	defer func() {
 		if err != nil {
 			_ = conn.Close()
@@ -35,7 +34,7 @@ func (c *connector) open(ctx context.Context, address tg.DCOption) (_ transport.
 		return nil, err
 	}
 	packets := &packetConn{Conn: conn, unsent: bufio.NewWriter(conn), opening: true}
-	frames := frameCodec{TaggedCodec: codec.Intermediate{}, frames: &c.frames, flush: packets.unsent.Flush}
+	frames := frameCodec{TaggedCodec: codec.Intermediate{}, frames: pool, flush: packets.unsent.Flush}
 	obfuscate, secret := obfuscator.Obfuscated2, mtproxy.Secret{}
 	if len(address.Secret) > 0 {
 		if secret, err = mtproxy.ParseSecret(address.Secret); err != nil {
@@ -50,7 +49,7 @@ func (c *connector) open(ctx context.Context, address tg.DCOption) (_ transport.
 	if address.MediaOnly {
 		dc = -dc // a negative number tells an MTProxy to use a server address that is only for transferring files
 	}
-	obfuscated := obfuscate(c.Rand, packets)
+	obfuscated := obfuscate(random, packets)
 	if err := obfuscated.Handshake(frames.ObfuscatedTag(), dc, secret); err != nil {
 		return nil, fmt.Errorf("begin an obfuscated connection: %w", err)
 	}

@@ -1,4 +1,4 @@
-package telegram
+package wire
 
 import (
 	"crypto/subtle"
@@ -24,17 +24,17 @@ const (
 // modified on its way.
 var errForged = errors.New("the frame does not come from Telegram, or was modified")
 
-// frameCipher encrypts and decrypts MTProto frames in place, without copying them. This is safe,
+// Cipher encrypts and decrypts MTProto frames in place, without copying them. This is safe,
 // because the MTProto library gotd reads each frame into separate memory and does not use the
 // encrypted data again.
-type frameCipher struct {
-	rand io.Reader
+type Cipher struct {
+	Rand io.Reader // source of the padding
 }
 
 // DecryptFromBuffer decrypts the received frame in b and returns its message, which shares the
 // memory of b. It uses the decrypted fields only after msg_key has proven that the frame comes from
 // the server. After an error the content of b is undefined.
-func (c frameCipher) DecryptFromBuffer(key crypto.AuthKey, b *bin.Buffer) (*crypto.EncryptedMessageData, error) {
+func (c Cipher) DecryptFromBuffer(key crypto.AuthKey, b *bin.Buffer) (*crypto.EncryptedMessageData, error) {
 	if len(b.Buf) < frameHeader || subtle.ConstantTimeCompare(b.Buf[:8], key.ID[:]) == 0 {
 		return nil, fmt.Errorf("received a frame that is too short or has the id of another auth key: %w", errForged)
 	}
@@ -61,19 +61,19 @@ func (c frameCipher) DecryptFromBuffer(key crypto.AuthKey, b *bin.Buffer) (*cryp
 
 // Encrypt writes the encrypted frame for data to b. The padding has a random length, because the
 // size of a frame could otherwise reveal which API method is called.
-func (c frameCipher) Encrypt(key crypto.AuthKey, data crypto.EncryptedMessageData, b *bin.Buffer) error {
+func (c Cipher) Encrypt(key crypto.AuthKey, data crypto.EncryptedMessageData, b *bin.Buffer) error {
 	b.ResetN(frameHeader)
 	if err := data.EncodeWithoutCopy(b); err != nil {
 		return err
 	}
 	n := b.Len()
 	var random [1]byte
-	if _, err := io.ReadFull(c.rand, random[:]); err != nil {
+	if _, err := io.ReadFull(c.Rand, random[:]); err != nil {
 		return fmt.Errorf("make random padding for a frame: %w", err)
 	}
 	fill := (aesBlock - (n-frameHeader+minPadding)%aesBlock) % aesBlock
 	b.Expand(minPadding + fill + int(random[0]%16)*aesBlock)
-	if _, err := io.ReadFull(c.rand, b.Buf[n:]); err != nil {
+	if _, err := io.ReadFull(c.Rand, b.Buf[n:]); err != nil {
 		return fmt.Errorf("make random padding for a frame: %w", err)
 	}
 	body := b.Buf[frameHeader:]

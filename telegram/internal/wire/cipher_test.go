@@ -1,4 +1,4 @@
-package telegram
+package wire
 
 import (
 	"bytes"
@@ -16,7 +16,7 @@ import (
 	"github.com/gotd/td/mtproto"
 )
 
-var _ mtproto.Cipher = frameCipher{}
+var _ mtproto.Cipher = Cipher{}
 
 // seededReader returns a reader of random bytes, which are the same for the same seed.
 func seededReader(seed uint64) io.Reader {
@@ -49,7 +49,7 @@ type zeros struct{}
 
 func (zeros) Read(b []byte) (int, error) { clear(b); return len(b), nil }
 
-// TestEncryptSameAsGotd: with the same random bytes, frameCipher and gotd encrypt a message to the
+// TestEncryptSameAsGotd: with the same random bytes, Cipher and gotd encrypt a message to the
 // same frame.
 func TestEncryptSameAsGotd(t *testing.T) {
 	key := testKey(t)
@@ -62,11 +62,11 @@ func TestEncryptSameAsGotd(t *testing.T) {
 		if n%2 == 0 { // pass every second message in the form that gotd's connections use
 			data = crypto.EncryptedMessageData{Salt: 1, SessionID: 2, MessageID: 3, SeqNo: 4, Message: raw(data.MessageDataWithPadding)}
 		}
-		if err := (frameCipher{seededReader(n)}).Encrypt(key, data, &got); err != nil {
+		if err := (Cipher{seededReader(n)}).Encrypt(key, data, &got); err != nil {
 			t.Fatal(err)
 		}
 		if !bytes.Equal(got.Buf, want.Buf) {
-			t.Fatalf("frameCipher encrypted a message to a frame of %d bytes that differs from gotd's frame of %d bytes", len(got.Buf), len(want.Buf))
+			t.Fatalf("Cipher encrypted a message to a frame of %d bytes that differs from gotd's frame of %d bytes", len(got.Buf), len(want.Buf))
 		}
 	}
 }
@@ -88,15 +88,15 @@ func TestDecryptSameAsGotd(t *testing.T) {
 			t.Fatal(err)
 		}
 		memory := b.Buf
-		got, err := frameCipher{}.DecryptFromBuffer(key, &b)
+		got, err := Cipher{}.DecryptFromBuffer(key, &b)
 		if err != nil {
-			t.Fatalf("frameCipher could not decrypt a valid message of %d bytes: %v", n, err)
+			t.Fatalf("Cipher could not decrypt a valid message of %d bytes: %v", n, err)
 		}
 		if d := cmp.Diff(want, got, cmp.Comparer(bytes.Equal)); d != "" {
-			t.Errorf("frameCipher and gotd decrypt a message of %d bytes differently (− gotd, + frameCipher):\n%s", n, d)
+			t.Errorf("Cipher and gotd decrypt a message of %d bytes differently (− gotd, + Cipher):\n%s", n, d)
 		}
 		if &got.MessageDataWithPadding[0] != &memory[frameHeader+32] {
-			t.Errorf("frameCipher did not decrypt a message of %d bytes in the memory of the frame", n)
+			t.Errorf("Cipher did not decrypt a message of %d bytes in the memory of the frame", n)
 		}
 	}
 }
@@ -148,29 +148,29 @@ func TestDecryptErrors(t *testing.T) {
 		"padding of 8":          {sealFrame(key, plainFrame(24, 32)), false},
 		"padding of 1028":       {sealFrame(key, plainFrame(12, 1040)), false},
 	} {
-		m, err := frameCipher{}.DecryptFromBuffer(key, &bin.Buffer{Buf: bytes.Clone(c.frame)})
+		m, err := Cipher{}.DecryptFromBuffer(key, &bin.Buffer{Buf: bytes.Clone(c.frame)})
 		if err == nil || m != nil || errors.Is(err, errForged) != c.forged {
-			t.Errorf("invalid frame %q: frameCipher returned the message %v and error %v, want no message, and errForged only for a frame that is not authentic", name, m, err)
+			t.Errorf("invalid frame %q: Cipher returned the message %v and error %v, want no message, and errForged only for a frame that is not authentic", name, m, err)
 		}
 	}
 	for name, clear := range map[string][]byte{"padding of 12": plainFrame(4, 16), "padding of 1024": plainFrame(16, 1040)} {
-		if _, err := (frameCipher{}).DecryptFromBuffer(key, &bin.Buffer{Buf: sealFrame(key, clear)}); err != nil {
-			t.Errorf("frameCipher rejected a valid frame with a %s bytes: %v", name, err)
+		if _, err := (Cipher{}).DecryptFromBuffer(key, &bin.Buffer{Buf: sealFrame(key, clear)}); err != nil {
+			t.Errorf("Cipher rejected a valid frame with a %s bytes: %v", name, err)
 		}
 	}
 }
 
 func TestEncryptNeedsRandomness(t *testing.T) {
 	for n := range 2 { // with 0 random bytes, the length of the padding cannot be chosen; with 1, the padding itself cannot be made
-		err := frameCipher{io.LimitReader(zeros{}, int64(n))}.Encrypt(testKey(t), plainMessage(4), &bin.Buffer{})
+		err := Cipher{io.LimitReader(zeros{}, int64(n))}.Encrypt(testKey(t), plainMessage(4), &bin.Buffer{})
 		if !errors.Is(err, io.EOF) && !errors.Is(err, io.ErrUnexpectedEOF) {
-			t.Errorf("with only %d random bytes, frameCipher.Encrypt returned error %v, want io.EOF or io.ErrUnexpectedEOF", n, err)
+			t.Errorf("with only %d random bytes, Cipher.Encrypt returned error %v, want io.EOF or io.ErrUnexpectedEOF", n, err)
 		}
 	}
 }
 
 // FuzzDecrypt decrypts random frames, and frames with a random plaintext that was encrypted with
-// the right key. frameCipher must reject all frames that gotd rejects, and may also reject those
+// the right key. Cipher must reject all frames that gotd rejects, and may also reject those
 // with less than 12 bytes of padding. From all other frames it must return the same message as
 // gotd.
 func FuzzDecrypt(f *testing.F) {
@@ -184,18 +184,18 @@ func FuzzDecrypt(f *testing.F) {
 			b = sealFrame(key, b[:len(b)/16*16])
 		}
 		want, refused := crypto.NewClientCipher(nil).DecryptFromBuffer(key, &bin.Buffer{Buf: bytes.Clone(b)})
-		got, err := frameCipher{}.DecryptFromBuffer(key, &bin.Buffer{Buf: bytes.Clone(b)})
+		got, err := Cipher{}.DecryptFromBuffer(key, &bin.Buffer{Buf: bytes.Clone(b)})
 		if err != nil {
 			if refused == nil && len(want.MessageDataWithPadding)-int(want.MessageDataLen) >= minPadding {
-				t.Fatalf("frameCipher rejected a valid frame: %v", err)
+				t.Fatalf("Cipher rejected a valid frame: %v", err)
 			}
 			return
 		}
 		if refused != nil {
-			t.Fatalf("frameCipher accepted a frame that gotd rejects with: %v", refused)
+			t.Fatalf("Cipher accepted a frame that gotd rejects with: %v", refused)
 		}
 		if d := cmp.Diff(want, got); d != "" {
-			t.Fatalf("frameCipher and gotd return different messages from the same frame (− gotd, + frameCipher):\n%s", d)
+			t.Fatalf("Cipher and gotd return different messages from the same frame (− gotd, + Cipher):\n%s", d)
 		}
 	})
 }
@@ -209,7 +209,7 @@ func BenchmarkDecrypt(b *testing.B) {
 	for _, c := range []struct {
 		name   string
 		cipher mtproto.Cipher
-	}{{"own", frameCipher{}}, {"gotd", crypto.NewClientCipher(nil)}} {
+	}{{"own", Cipher{}}, {"gotd", crypto.NewClientCipher(nil)}} {
 		b.Run(c.name, func(b *testing.B) {
 			frame := make([]byte, sealed.Len())
 			b.SetBytes(int64(len(frame)))

@@ -1,4 +1,6 @@
-package telegram
+// Package wire reads and writes the bytes of an MTProto connection: its obfuscation, its frames, their encryption,
+// and the responses with file bytes. It replaces the parts of gotd that would copy these bytes.
+package wire
 
 import (
 	"encoding/binary"
@@ -14,17 +16,17 @@ import (
 // maxFrame is the length in bytes of the longest MTProto frame that gotd accepts.
 const maxFrame = 1 << 24
 
-// framePool reuses memory for received MTProto frames. gotd copies each response out of its frame
-// before decoding it. A partDecoder gives this copy to the framePool when the file bytes in it have
+// FramePool reuses memory for received MTProto frames. gotd copies each response out of its frame
+// before decoding it. A PartDecoder gives this copy to the FramePool when the file bytes in it have
 // been passed on, and a later frame of similar size is read into this memory. The memory of the
 // frames themselves is not reused, because gotd does not report when it has finished with a frame.
 // The zero value is ready, and any goroutine may call all methods.
-type framePool struct {
+type FramePool struct {
 	sizes [bits.UintSize + 1]sync.Pool // unused buffers (*[]byte); index i holds those whose capacity, written in binary, has i digits
 }
 
 // get returns a buffer of n bytes, whose content is undefined.
-func (p *framePool) get(n int) []byte {
+func (p *FramePool) get(n int) []byte {
 	if p, ok := p.sizes[bits.Len(uint(n))].Get().(*[]byte); ok && cap(*p) >= n {
 		return (*p)[:n]
 	}
@@ -32,16 +34,16 @@ func (p *framePool) get(n int) []byte {
 }
 
 // put keeps the buffer b for reuse. The caller must not use b any more.
-func (p *framePool) put(b []byte) {
+func (p *FramePool) put(b []byte) {
 	p.sizes[bits.Len(uint(cap(b)))].Put(&b)
 }
 
 // frameCodec reads and writes the frames of MTProto's intermediate transport. Received frames are
-// read into memory from the framePool.
+// read into memory from the FramePool.
 type frameCodec struct {
 	codec.TaggedCodec
 	padded bool // whether received frames may end with up to 15 bytes of padding
-	frames *framePool
+	frames *FramePool
 	flush  func() error // sends the written frames, which are buffered until then
 }
 

@@ -1,4 +1,4 @@
-package telegram
+package wire
 
 import (
 	"bytes"
@@ -26,26 +26,26 @@ func fileResponse(t testing.TB, n int) []byte {
 	return b.Buf
 }
 
-// decodePart decodes a response to upload.getFile with a partDecoder that expects length bytes of
-// the file. It returns the bytes that the partDecoder has passed on, or nil if it has passed on
+// decodePart decodes a response to upload.getFile with a PartDecoder that expects length bytes of
+// the file. It returns the bytes that the PartDecoder has passed on, or nil if it has passed on
 // nothing.
 func decodePart(t testing.TB, answer []byte, length int) ([]byte, error) {
 	t.Helper()
 	var got []byte
-	p := &partDecoder{length, func(b []byte) {
+	p := &PartDecoder{length, func(b []byte) {
 		if got != nil {
-			t.Error("partDecoder passed on the bytes of one response twice, want once")
+			t.Error("PartDecoder passed on the bytes of one response twice, want once")
 		}
 		got = append([]byte{}, b...)
-	}, new(framePool)}
+	}, new(FramePool)}
 	err := p.Decode(&bin.Buffer{Buf: answer})
 	if (err == nil) != (got != nil) {
-		t.Errorf("partDecoder passed on %d bytes and returned error %v, want either bytes or an error", len(got), err)
+		t.Errorf("PartDecoder passed on %d bytes and returned error %v, want either bytes or an error", len(got), err)
 	}
 	return got, err
 }
 
-// TestPartDecoderSameAsGotd: partDecoder finds the same bytes in a response to upload.getFile as
+// TestPartDecoderSameAsGotd: PartDecoder finds the same bytes in a response to upload.getFile as
 // gotd's decoder, for lengths around all limits of the encoding.
 func TestPartDecoderSameAsGotd(t *testing.T) {
 	for _, n := range []int{0, 1, 2, 3, 4, 5, 253, 254, 255, 256, 257, 258, 16 << 10, 1<<20 - 1, 1 << 20} {
@@ -56,7 +56,7 @@ func TestPartDecoderSameAsGotd(t *testing.T) {
 		}
 		got, err := decodePart(t, answer, n)
 		if err != nil || !bytes.Equal(got, box.File.(*tg.UploadFile).Bytes) {
-			t.Errorf("response with %d bytes: partDecoder passed on %d bytes and returned error %v, want the bytes that gotd finds", n, len(got), err)
+			t.Errorf("response with %d bytes: PartDecoder passed on %d bytes and returned error %v, want the bytes that gotd finds", n, len(got), err)
 		}
 	}
 }
@@ -92,12 +92,12 @@ func TestPartDecoderErrors(t *testing.T) {
 		"something behind":       {append(bytes.Clone(good), 0, 0, 0, 0), errpolicy.ErrMalformed},
 	} {
 		if _, err := decodePart(t, c.answer, 301); !errors.Is(err, c.want) || !errpolicy.IsBadResponse(err) {
-			t.Errorf("invalid response %q: partDecoder returned error %v, want %v", name, err, c.want)
+			t.Errorf("invalid response %q: PartDecoder returned error %v, want %v", name, err, c.want)
 		}
 	}
 }
 
-// FuzzPartDecoder: partDecoder rejects each response to upload.getFile that gotd's decoder rejects.
+// FuzzPartDecoder: PartDecoder rejects each response to upload.getFile that gotd's decoder rejects.
 // Of the other responses it accepts only those without surplus bytes, and finds the same bytes as
 // gotd's decoder.
 func FuzzPartDecoder(f *testing.F) {
@@ -113,12 +113,12 @@ func FuzzPartDecoder(f *testing.F) {
 		switch {
 		case err != nil:
 			if refused == nil && isFile && rest.Len() == 0 && len(file.Bytes) == length {
-				t.Fatalf("partDecoder rejected a valid response: %v", err)
+				t.Fatalf("PartDecoder rejected a valid response: %v", err)
 			}
 		case refused != nil:
-			t.Fatalf("partDecoder accepted a response that gotd rejects with: %v", refused)
+			t.Fatalf("PartDecoder accepted a response that gotd rejects with: %v", refused)
 		case !isFile, rest.Len() != 0, len(got) != length, !bytes.Equal(got, file.Bytes):
-			t.Fatalf("partDecoder accepted %d bytes of the response %v, after which %d surplus bytes follow", len(got), box.File, rest.Len())
+			t.Fatalf("PartDecoder accepted %d bytes of the response %v, after which %d surplus bytes follow", len(got), box.File, rest.Len())
 		}
 	})
 }

@@ -1,4 +1,4 @@
-package telegram
+package wire
 
 import (
 	"encoding/binary"
@@ -10,18 +10,18 @@ import (
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
-// partDecoder decodes Telegram's response to one upload.getFile. It passes the file bytes on
+// PartDecoder decodes Telegram's response to one upload.getFile. It passes the file bytes on
 // without copying them, and only if the whole response is valid.
-type partDecoder struct {
-	length int            // expected number of file bytes; if the response has another number, Decode returns errpolicy.ErrLength
-	put    func(b []byte) // receives the file bytes in b, which are valid only until put returns
-	frames *framePool
+type PartDecoder struct {
+	Length int            // expected number of file bytes; if the response has another number, Decode returns errpolicy.ErrLength
+	Put    func(b []byte) // receives the file bytes in b, which are valid only until Put returns
+	Frames *FramePool     // gets the memory of the response afterwards
 }
 
-// Decode decodes the response in b and passes its file bytes to put. It returns an error if b
+// Decode decodes the response in b and passes its file bytes to Put. It returns an error if b
 // contains anything after the response. Nobody else may use the memory of b, because Decode gives
 // it away for reuse. Decode may run long after the request has timed out.
-func (p *partDecoder) Decode(b *bin.Buffer) error {
+func (p *PartDecoder) Decode(b *bin.Buffer) error {
 	whole := b.Buf
 	switch id, err := b.PeekID(); {
 	case err != nil:
@@ -42,11 +42,11 @@ func (p *partDecoder) Decode(b *bin.Buffer) error {
 	if err != nil {
 		return err
 	}
-	if len(got) != p.length {
-		return fmt.Errorf("%w: received %d bytes, expected %d", errpolicy.ErrLength, len(got), p.length)
+	if len(got) != p.Length {
+		return fmt.Errorf("%w: received %d bytes, expected %d", errpolicy.ErrLength, len(got), p.Length)
 	}
-	p.put(got)
-	p.frames.put(whole)
+	p.Put(got)
+	p.Frames.put(whole)
 	return nil
 }
 

@@ -1,4 +1,4 @@
-package telegram
+package wire
 
 import (
 	"bytes"
@@ -33,7 +33,7 @@ func TestFrameCodecSameAsGotd(t *testing.T) {
 	} {
 		var want, got bin.Buffer
 		refused := codec.Intermediate{}.Read(bytes.NewReader(s), &want)
-		f := new(framePool)
+		f := new(FramePool)
 		f.put(bytes.Repeat([]byte{0xff}, 15)) // memory with old content, which must not be visible in the frame that is read into it
 		left := bytes.NewReader(s)
 		err := frameCodec{frames: f}.Read(iotest.OneByteReader(left), &got)
@@ -52,7 +52,7 @@ func TestFrameCodecSameAsGotd(t *testing.T) {
 }
 
 func TestFramePoolSizes(t *testing.T) {
-	var f framePool
+	var f FramePool
 	for _, n := range []int{0, 1, 15, 16, 17, 524288, 524287, 524289, 16, 1 << 20} {
 		for _, given := range []int{n - 1, n, n + 1} {
 			if given >= 0 {
@@ -65,7 +65,7 @@ func TestFramePoolSizes(t *testing.T) {
 	}
 }
 
-// TestGotdCopiesResponses: gotd copies each response out of its frame. If it did not, partDecoder
+// TestGotdCopiesResponses: gotd copies each response out of its frame. If it did not, PartDecoder
 // could not put the memory of a decoded response into the frame pool.
 func TestGotdCopiesResponses(t *testing.T) {
 	body := bytes.Repeat([]byte{1}, 64)
@@ -80,7 +80,7 @@ func TestGotdCopiesResponses(t *testing.T) {
 	}
 	clear(frame)
 	if !bytes.Equal(r.Result, body) {
-		t.Error("gotd decoded a response without copying it, want a copy, because partDecoder gives the memory away for reuse")
+		t.Error("gotd decoded a response without copying it, want a copy, because PartDecoder gives the memory away for reuse")
 	}
 }
 
@@ -94,7 +94,7 @@ func TestPaddedFrames(t *testing.T) {
 			stream.PutInt(len(message) + pad)
 			stream.Put(message)
 			stream.Put(bytes.Repeat([]byte{9}, pad))
-			err := frameCodec{frames: new(framePool), padded: true}.Read(&stream, &got)
+			err := frameCodec{frames: new(FramePool), padded: true}.Read(&stream, &got)
 			var code *codec.ProtocolErr
 			if len(message) == 4 {
 				if !errors.As(err, &code) || code.Code != 404 {
