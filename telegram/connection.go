@@ -15,6 +15,7 @@ import (
 	"github.com/gotd/td/transport"
 
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/telegram/internal/dial"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/telegram/internal/wire"
 )
@@ -79,11 +80,9 @@ const (
 	// The wait before a lost connection is opened again grows from minReconnectBackoff to
 	// maxReconnectBackoff. Both times are short, because a bot should be connected again at most 5
 	// s after an outage of Telegram has ended. For the same reason, an attempt to connect that
-	// hangs ends after connectTimeout.
+	// hangs ends after the connectTimeout of package dial.
 	minReconnectBackoff = 200 * time.Millisecond
 	maxReconnectBackoff = 3 * time.Second
-	minRefusalBackoff   = time.Second // first wait after Telegram refused a connection because the bot has too many (transport error −429)
-	maxRefusalBackoff   = time.Minute
 )
 
 // run keeps the lane connected. It returns nil when ctx ends, the lane is closed, or mayReconnect
@@ -98,7 +97,7 @@ func (l *lane) run(ctx context.Context) error {
 	backoff := minReconnectBackoff
 	keyErrors := 0
 	for {
-		if !shared.waitTurn(ctx) {
+		if !shared.WaitTurn(ctx) {
 			return nil
 		}
 		began := time.Now()
@@ -107,7 +106,7 @@ func (l *lane) run(ctx context.Context) error {
 			return nil
 		}
 		if !up {
-			shared.connectFailed()
+			shared.ConnectFailed()
 		}
 		do := errpolicy.Decide(err)
 		if up {
@@ -127,10 +126,10 @@ func (l *lane) run(ctx context.Context) error {
 		// Telegram often does not respond to messages with a wrong time, so a wrong local clock may
 		// be why the connection was lost. The next connection measures Telegram's time again, which
 		// takes one round trip.
-		l.connector.clock.doubt()
+		l.connector.clock.Doubt()
 		refused := do.Action == errpolicy.ActionFewerLanes
 		if refused {
-			shared.connectRefused()
+			shared.ConnectRefused()
 		}
 		if up && took > maxReconnectBackoff {
 			backoff = minReconnectBackoff
@@ -185,7 +184,7 @@ func (l *lane) connect(ctx context.Context) (up bool, err error) {
 		}
 		key, known = connector.Keys.Key(l.bot, l.dc)
 	}
-	conn, err := connector.dial(ctx, l.dc, l.preferMedia && known)
+	conn, err := connector.dialer.Dial(ctx, l.dc, l.preferMedia && known)
 	if err != nil {
 		return false, err
 	}
@@ -196,8 +195,8 @@ func (l *lane) connect(ctx context.Context) (up bool, err error) {
 	defer func() { end(nil); <-closed }()
 	defer func() {
 		// An address that is only for transferring files did not work, but the other addresses may.
-		if conn.mediaOnly && lifetime.Err() == nil && (!up || errors.Is(err, errpolicy.ErrKeyUnknown)) {
-			connector.Keys.dataCentre(l.dc).mediaFailed(connector.Now())
+		if conn.MediaOnly && lifetime.Err() == nil && (!up || errors.Is(err, errpolicy.ErrKeyUnknown)) {
+			connector.Keys.dataCentre(l.dc).MediaFailed(connector.Now())
 		}
 	}()
 	release := func() {}
@@ -212,7 +211,7 @@ func (l *lane) connect(ctx context.Context) (up bool, err error) {
 	}
 	// Begin to check for silence only now, because nothing was sent on the connection while the lane waited for
 	// permission to make an auth key.
-	watching.Go(func() { conn.endWhenSilent(ctx, end, l.isUploading) })
+	watching.Go(func() { conn.EndWhenSilent(ctx, end, l.isUploading) })
 	var cipher mtproto.Cipher = wire.Cipher{Rand: connector.Rand}
 	capture := &keyCapture{Cipher: cipher, store: func(k Key) error {
 		defer release()
@@ -224,13 +223,13 @@ func (l *lane) connect(ctx context.Context) (up bool, err error) {
 	}
 	options := mtproto.Options{
 		DC: l.dc, PublicKeys: connector.serverKeys, Random: connector.Rand, Clock: connector.clock, Cipher: cipher,
-		Handler: mtprotoHandler{l}, CompressThreshold: -1, PingInterval: pingInterval, PingTimeout: pingTimeout,
-		ExchangeTimeout: exchangeTimeout, MessageID: connector.clock.newMessageIDs(),
+		Handler: mtprotoHandler{l}, CompressThreshold: -1, PingInterval: dial.PingInterval, PingTimeout: dial.PingTimeout,
+		ExchangeTimeout: exchangeTimeout, MessageID: connector.clock.NewMessageIDs(),
 	}
 	if l.forUploads { // gotd would fill a slow line with copies of each part that has no acknowledgement after 5 s
 		options.RetryInterval, options.PingTimeout = time.Hour, uploadPingTimeout
 		options.RequestTimeout = uploadServiceTimeout
-		defer connector.Keys.dataCentre(l.dc).mayStayOpen(pingInterval + uploadPingTimeout)
+		defer connector.Keys.dataCentre(l.dc).MayStayOpen(dial.PingInterval + uploadPingTimeout)
 	}
 	if known {
 		l.setKey(key)
@@ -294,7 +293,7 @@ func (l *lane) initConnection(ctx context.Context, end context.CancelCauseFunc, 
 	firstCall.Stop()
 	l.firstRTT.Store(int64(time.Since(began)))
 	l.responses.Add(1) // countTimeout then ignores requests of the previous connection that time out later
-	l.connector.learnAddresses(&config)
+	l.connector.dialer.LearnAddresses(&config)
 	if l.prepare == nil {
 		return nil
 	}
@@ -357,15 +356,6 @@ const (
 // callTimeout is the time limit for requests that download nothing, including the wait for a
 // connection.
 const callTimeout = 10 * time.Second
-
-// dialTimeout is the time limit for one attempt to connect to a data centre, including the
-// measurement of Telegram's time.
-const dialTimeout = 10 * time.Second
-
-const (
-	connectTimeout      = 3 * time.Second
-	firstConnectTimeout = time.Second // time limit for connecting to an address that has never failed, if the data centre has other addresses
-)
 
 // device returns how this program describes itself to Telegram at the start of each connection.
 func device() telegram.DeviceConfig {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/telegram/internal/dial"
 )
 
 const (
@@ -97,8 +98,8 @@ func (b *botClient) halveLanes(now time.Time) {
 
 // laneRefused is called when Telegram closes the connection of lane l because the bot has too many
 // connections. About half of the bot's lanes to that data centre are closed, but never the first
-// one. No additional lane opens for minRefusalBackoff after that. This wait doubles with each
-// refusal, up to maxRefusalBackoff; refusals at the same time double it only once.
+// one. No additional lane opens for dial.MinRefusalBackoff after that. This wait doubles with each
+// refusal, up to dial.MaxRefusalBackoff; refusals at the same time double it only once.
 //
 // If the main bot downloads too, it has lanes in the MainBot and in the Pool. Telegram counts them
 // together, so a refusal in one also halves the lanes in the other. Otherwise downloads could keep
@@ -118,7 +119,7 @@ func (b *botClient) laneRefused(l *lane, now time.Time) {
 		return
 	}
 	if now.Sub(g.refusedAt) >= g.growPause {
-		g.growPause = min(max(2*g.growPause, minRefusalBackoff), maxRefusalBackoff)
+		g.growPause = min(max(2*g.growPause, dial.MinRefusalBackoff), dial.MaxRefusalBackoff)
 		g.refusedAt = now
 	}
 	g.changedAt = now

@@ -1,43 +1,10 @@
 package telegram
 
 import (
-	"context"
-	"encoding/binary"
-	"errors"
 	"time"
-
-	"github.com/gotd/td/bin"
-	"github.com/gotd/td/proto/codec"
 
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
-
-// Send sends one frame. Frames wait for their turn on a channel: they keep their order, and a test's simulated clock
-// advances meanwhile. The mutex in gotd does neither.
-func (c *watchedConn) Send(ctx context.Context, b *bin.Buffer) error {
-	// A frame begins with the 8 bytes of the auth key's id; 0 = the message in it is not encrypted.
-	if len(b.Buf) >= 8 && binary.LittleEndian.Uint64(b.Buf) != 0 {
-		c.keyUsed.Store(true)
-	}
-	c.sending <- struct{}{}
-	defer func() { <-c.sending }()
-	return c.Conn.Send(ctx, b)
-}
-
-// Recv receives one frame. It returns transport error −404 as errpolicy.ErrKeyUnknown: the server does not
-// know the auth key. Before the first encrypted message it returns error −404 unchanged, because
-// the server has then only refused to tell its time or to make a new key.
-func (c *watchedConn) Recv(ctx context.Context, b *bin.Buffer) error {
-	err := c.Conn.Recv(ctx, b)
-	var p *codec.ProtocolErr
-	if errors.As(err, &p) && p.Code == codec.CodeAuthKeyNotFound && c.keyUsed.Load() {
-		return errpolicy.ErrKeyUnknown
-	}
-	if err == nil {
-		c.received.Add(1)
-	}
-	return err
-}
 
 // deleteDeadKey deletes an auth key that the bot can no longer use. If that is because the key was
 // used from two places at once, deleteDeadKey logs an error, but only once for each key.

@@ -16,6 +16,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/atomicfile"
 	"github.com/teleplay/teleplay/internal/sealed"
+	"github.com/teleplay/teleplay/telegram/internal/dial"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
@@ -42,7 +43,7 @@ type KeyStore struct {
 	keys           map[keyID]Key
 	loginSlots     map[int64]chan struct{} // for each bot, a channel that holds a value while the bot logs in
 	noNewKeyBefore map[keyID]time.Time
-	dataCentres    map[int]*dataCentre
+	dataCentres    map[int]*dial.DataCentre
 	clients        map[int64][]*botClient
 	duplicated     map[int64]bool // contains the bots whose auth key was used from two places at once
 	stats          KeyStats
@@ -84,7 +85,7 @@ func OpenKeys(path string, secrets [][]byte, node string) (*KeyStore, error) {
 		exchangeSlot:   make(chan struct{}, 1),
 		loginSlots:     map[int64]chan struct{}{},
 		noNewKeyBefore: map[keyID]time.Time{},
-		dataCentres:    map[int]*dataCentre{},
+		dataCentres:    map[int]*dial.DataCentre{},
 		duplicated:     map[int64]bool{},
 		clients:        map[int64][]*botClient{},
 	}
@@ -166,12 +167,12 @@ func (s *KeyStore) newKeyWait(bot int64, dc int) time.Duration {
 	return max(0, time.Until(s.noNewKeyBefore[keyID{bot, int32(dc)}]))
 }
 
-func (s *KeyStore) dataCentre(dc int) *dataCentre {
+func (s *KeyStore) dataCentre(dc int) *dial.DataCentre {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	d := s.dataCentres[dc]
 	if d == nil {
-		d = &dataCentre{}
+		d = &dial.DataCentre{}
 		s.dataCentres[dc] = d
 	}
 	return d

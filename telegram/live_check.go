@@ -60,7 +60,7 @@ func (p *Pool) CheckLive(ctx context.Context, report func(LiveResult)) {
 	if p.connector.DC != "" {
 		server = "the server in TELEGRAM_DC_ADDR instead of Telegram"
 	}
-	c.ok("telegram", "the bots connect to %s, with %s", server, p.connector.Proxy.kind())
+	c.ok("telegram", "the bots connect to %s, with %s", server, p.connector.Proxy.proxy.Kind())
 	if bots := c.usableBots(ctx); len(bots) > 0 {
 		c.checkPost(ctx, bots)
 	}

@@ -116,7 +116,7 @@ func (c *liveCheck) checkSessions(ctx context.Context, b liveBot) {
 // loginElsewhere asks another data centre than the bot's home for the test file, and copies the login there if needed.
 // Only a bot that is logged in learns that this data centre does not have the file.
 func (c *liveCheck) loginElsewhere(ctx context.Context, b liveBot, id int32) error {
-	home, servers := b.lane(0).dc, b.connector.servers().Options
+	home, servers := b.lane(0).dc, b.connector.dialer.Servers().Options
 	i := slices.IndexFunc(servers, func(o tg.DCOption) bool { return o.ID != home && !o.CDN })
 	if i < 0 {
 		c.ok("login", "the server has only one data centre")

@@ -84,7 +84,7 @@ func (p *Pool) Stats() Stats {
 	s := p.stats
 	s.Errors = map[BotError]int64{}
 	if p.connector != nil {
-		s.Skew = p.connector.clock.skew()
+		s.Skew = p.connector.clock.Skew()
 	}
 	for _, h := range p.helpers {
 		s.Lanes += h.connectedLanes()

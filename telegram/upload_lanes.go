@@ -14,7 +14,7 @@ import (
 
 const (
 	maxUploadLanes = 4 // as many as TDLib opens for an account without Premium
-	// uploadPingTimeout replaces pingTimeout on upload lanes, where a ping waits behind the parts. It is also the
+	// uploadPingTimeout replaces dial.PingTimeout on upload lanes, where a ping waits behind the parts. It is also the
 	// longest time for which a part waits for its response.
 	uploadPingTimeout = 150 * time.Second
 )

@@ -26,8 +26,8 @@ const (
 	KindFlood Kind = "flood"
 	// KindTooManyLanes is transport error −429: there are too many connections. About half of the
 	// bot's connections to that data centre are closed. No bot of this process connects there again
-	// before minRefusalBackoff has passed. This wait doubles with each refusal, up to
-	// maxRefusalBackoff.
+	// before dial.MinRefusalBackoff has passed. This wait doubles with each refusal, up to
+	// dial.MaxRefusalBackoff.
 	KindTooManyLanes Kind = "crowd"
 	// KindAllPaused means that all helper bots are paused or disabled. The caller learns when the
 	// first pause ends, and no request is sent to Telegram.

@@ -1,4 +1,4 @@
-package telegram
+package dial
 
 import (
 	"testing"
@@ -11,7 +11,7 @@ import (
 // Telegram would ignore a second request with the same id.
 func TestMessageIDsIncrease(t *testing.T) {
 	now := time.Unix(1_800_000_000, 0)
-	ids := newServerClock(func() time.Time { return now }).newMessageIDs()
+	ids := NewClock(func() time.Time { return now }).NewMessageIDs()
 	var last int64
 	for range 100 {
 		now = now.Add(time.Nanosecond)

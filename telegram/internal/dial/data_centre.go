@@ -1,4 +1,4 @@
-package telegram
+package dial
 
 import (
 	"net"
@@ -11,11 +11,11 @@ import (
 	"github.com/gotd/td/tg"
 )
 
-// dataCentre is what all connections of this process to one data centre share, whichever bot opens
+// DataCentre is what all connections of this process to one data centre share, whichever bot opens
 // them. Telegram refuses connections if too many are opened to one address in a short time, and no
 // longer accepts an auth key that was used from two IP addresses at once. So all connections that
 // the server may still have open use IPv4, or all use IPv6. The zero value is ready.
-type dataCentre struct {
+type DataCentre struct {
 	mu           sync.Mutex
 	nextConnect  time.Time            // no connection to this data centre is opened before this time
 	refusalWait  time.Duration        // length of the last wait after Telegram refused a connection (transport error −429)
@@ -31,7 +31,7 @@ type dataCentre struct {
 // longest ago. limit is the time limit for connecting to this address. The limit is short if the
 // address has never failed and others in list can be used, because a network may block some
 // addresses. ok is false if no address in list can be used.
-func (d *dataCentre) choose(list []tg.DCOption) (address tg.DCOption, limit time.Duration, ok bool) {
+func (d *DataCentre) choose(list []tg.DCOption) (address tg.DCOption, limit time.Duration, ok bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	list = slices.DeleteFunc(slices.Clone(list), func(o tg.DCOption) bool { return !d.mayUse(o) })
@@ -47,7 +47,7 @@ func (d *dataCentre) choose(list []tg.DCOption) (address tg.DCOption, limit time
 
 // mayUse reports whether a new connection may use a server address. The address must have the same
 // IP version as the connections that the server may still have open.
-func (d *dataCentre) mayUse(o tg.DCOption) bool {
+func (d *DataCentre) mayUse(o tg.DCOption) bool {
 	return isIPv6(o) == d.ipv6 || d.open == 0 && !time.Now().Before(d.closedAt)
 }
 
@@ -57,7 +57,7 @@ func hostPort(o tg.DCOption) string { return net.JoinHostPort(o.IPAddress, strco
 
 // addressFailed records that a connection to a server address failed. The next connections use
 // other addresses of the data centre, if there are any.
-func (d *dataCentre) addressFailed(o tg.DCOption) {
+func (d *DataCentre) addressFailed(o tg.DCOption) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.failedAt == nil {
@@ -68,7 +68,7 @@ func (d *dataCentre) addressFailed(o tg.DCOption) {
 
 // connected counts a new connection to the data centre. It returns false if another connection with
 // the other IP version was opened in the meantime; then the new connection must not be used.
-func (d *dataCentre) connected(address tg.DCOption) bool {
+func (d *DataCentre) connected(address tg.DCOption) bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if !d.mayUse(address) {
@@ -82,7 +82,7 @@ func (d *dataCentre) connected(address tg.DCOption) bool {
 // disconnected is called when a connection is closed that the method connected has counted. worked
 // says whether anything has arrived on it. If the server does not notice the end of a connection,
 // it closes the connection disconnectDelay after the last ping.
-func (d *dataCentre) disconnected(address tg.DCOption, worked bool) {
+func (d *DataCentre) disconnected(address tg.DCOption, worked bool) {
 	d.mu.Lock()
 	d.open--
 	if worked {
@@ -94,8 +94,8 @@ func (d *dataCentre) disconnected(address tg.DCOption, worked bool) {
 	}
 }
 
-// mayStayOpen records that the server may keep a connection that ends now for longer than disconnectDelay.
-func (d *dataCentre) mayStayOpen(delay time.Duration) {
+// MayStayOpen records that the server may keep a connection that ends now for longer than disconnectDelay.
+func (d *DataCentre) MayStayOpen(delay time.Duration) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.closedAt = later(d.closedAt, time.Now().Add(delay))
@@ -103,14 +103,22 @@ func (d *dataCentre) mayStayOpen(delay time.Duration) {
 
 const mediaRetryTime = 5 * time.Minute // after a failure, a data centre's addresses that are only for transferring files are not tried for this time
 
-func (d *dataCentre) mayTryMedia(now time.Time) bool {
+func (d *DataCentre) mayTryMedia(now time.Time) bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	return now.After(d.mediaRetryAt)
 }
 
-func (d *dataCentre) mediaFailed(now time.Time) {
+// MediaFailed records that an address that is only for transferring files did not work.
+func (d *DataCentre) MediaFailed(now time.Time) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.mediaRetryAt = now.Add(mediaRetryTime)
+}
+
+func later(a, b time.Time) time.Time {
+	if b.After(a) {
+		return b
+	}
+	return a
 }

@@ -1,4 +1,4 @@
-package telegram
+package dial
 
 import (
 	"context"
@@ -24,7 +24,7 @@ func (refusingConn) Recv(context.Context, *bin.Buffer) error {
 // TestErrorWithoutKey: the transport error −404 means that the server does not know the auth key,
 // but only on a connection over which an encrypted message was sent.
 func TestErrorWithoutKey(t *testing.T) {
-	c := &watchedConn{Conn: refusingConn{}, sending: make(chan struct{}, 1)}
+	c := &Conn{Conn: refusingConn{}, sending: make(chan struct{}, 1)}
 	for _, step := range []struct {
 		keyID byte
 		want  errpolicy.Kind

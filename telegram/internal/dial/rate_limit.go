@@ -1,4 +1,4 @@
-package telegram
+package dial
 
 import (
 	"context"
@@ -14,11 +14,14 @@ const (
 	connectBurst      = 8
 	connectInterval   = 500 * time.Millisecond
 	reconnectInterval = time.Second
+
+	MinRefusalBackoff = time.Second // first wait after Telegram refused a connection because the bot has too many (transport error −429)
+	MaxRefusalBackoff = time.Minute
 )
 
-// waitTurn waits until the caller may open a connection to the data centre. It returns false if ctx
+// WaitTurn waits until the caller may open a connection to the data centre. It returns false if ctx
 // ended first.
-func (d *dataCentre) waitTurn(ctx context.Context) bool {
+func (d *DataCentre) WaitTurn(ctx context.Context) bool {
 	for {
 		d.mu.Lock()
 		now := time.Now()
@@ -36,19 +39,19 @@ func (d *dataCentre) waitTurn(ctx context.Context) bool {
 	}
 }
 
-// connectFailed is called when an attempt to connect to the data centre failed, or when a new
+// ConnectFailed is called when an attempt to connect to the data centre failed, or when a new
 // connection did not work. The next attempt waits for reconnectInterval (1 s).
-func (d *dataCentre) connectFailed() {
+func (d *DataCentre) ConnectFailed() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.nextConnect = later(d.nextConnect, time.Now().Add(reconnectInterval))
 }
 
-// connectRefused is called after Telegram has refused a connection with transport error −429,
+// ConnectRefused is called after Telegram has refused a connection with transport error −429,
 // because there are too many connections. All bots of this process then open no connection to the
-// data centre for minRefusalBackoff. This wait doubles with each refusal, up to maxRefusalBackoff.
+// data centre for MinRefusalBackoff. This wait doubles with each refusal, up to MaxRefusalBackoff.
 // The next wait is short again if the last one ended longer ago than it had lasted.
-func (d *dataCentre) connectRefused() {
+func (d *DataCentre) ConnectRefused() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	now := time.Now()
@@ -58,7 +61,7 @@ func (d *dataCentre) connectRefused() {
 	if now.Sub(d.refusedUntil) > d.refusalWait {
 		d.refusalWait = 0
 	}
-	d.refusalWait = min(max(2*d.refusalWait, minRefusalBackoff), maxRefusalBackoff)
+	d.refusalWait = min(max(2*d.refusalWait, MinRefusalBackoff), MaxRefusalBackoff)
 	d.refusedUntil = now.Add(d.refusalWait)
 	d.nextConnect = later(d.nextConnect, d.refusedUntil)
 }

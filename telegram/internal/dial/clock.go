@@ -1,8 +1,9 @@
-package telegram
+package dial
 
 import (
 	"context"
 	"fmt"
+	"io"
 	"sync/atomic"
 	"time"
 
@@ -14,11 +15,11 @@ import (
 	"github.com/gotd/td/transport"
 )
 
-// serverClock estimates the time of Telegram's servers. They reject messages whose time is more
+// Clock estimates the time of Telegram's servers. They reject messages whose time is more
 // than 300 s in the past or 30 s in the future, often without a response, and the clocks of home
-// servers are sometimes wrong. After a measurement serverClock follows the local monotonic clock,
+// servers are sometimes wrong. After a measurement Clock follows the local monotonic clock,
 // so a change of the local time has no effect.
-type serverClock struct {
+type Clock struct {
 	clock.Clock
 	now      func() time.Time
 	measured atomic.Pointer[timePoint]
@@ -28,20 +29,22 @@ type serverClock struct {
 // timePoint holds the local time and Telegram's time of the same moment.
 type timePoint struct{ local, server time.Time }
 
-// skew returns how far the local clock was behind Telegram's time at the last measurement.
-// Differences below 2 s count as 0. Before the first measurement skew returns 0.
-func (c *serverClock) skew() time.Duration {
+// Skew returns how far the local clock was behind Telegram's time at the last measurement.
+// Differences below 2 s count as 0. Before the first measurement Skew returns 0.
+func (c *Clock) Skew() time.Duration {
 	if p := c.measured.Load(); p != nil {
 		return p.server.Sub(p.local)
 	}
 	return 0
 }
 
-func newServerClock(now func() time.Time) *serverClock {
-	return &serverClock{Clock: clock.System, now: now}
+// NewClock returns a Clock that shows the local time from now until its first measurement.
+func NewClock(now func() time.Time) *Clock {
+	return &Clock{Clock: clock.System, now: now}
 }
 
-func (c *serverClock) Now() time.Time {
+// Now returns the estimated time of Telegram's servers.
+func (c *Clock) Now() time.Time {
 	now := c.now()
 	if p := c.measured.Load(); p != nil {
 		return p.server.Add(now.Sub(p.local))
@@ -49,28 +52,11 @@ func (c *serverClock) Now() time.Time {
 	return now
 }
 
-// newMessageIDs returns a generator for the message ids of one connection. A message id contains
+// NewMessageIDs returns a generator for the message ids of one connection. A message id contains
 // the time in steps of 4 ns. If the time were not rounded to these steps, gotd would give the same
 // id to two messages within one step, and Telegram would ignore the second message.
-func (c *serverClock) newMessageIDs() *proto.MessageIDGen {
+func (c *Clock) NewMessageIDs() *proto.MessageIDGen {
 	return proto.NewMessageIDGen(func() time.Time { return c.Now().Truncate(4 * time.Nanosecond) })
-}
-
-// ServerTime returns the current time of Telegram's servers. It is zero until a connection has
-// measured that time.
-func (b *MainBot) ServerTime() time.Time {
-	if b.err != nil || b.connector.clock.measured.Load() == nil {
-		return time.Time{}
-	}
-	return b.connector.clock.Now()
-}
-
-// WaitServerTime waits for the bot's first login, and returns Telegram's time.
-func (b *MainBot) WaitServerTime(ctx context.Context) (time.Time, error) {
-	if _, err := b.Self(ctx); err != nil {
-		return time.Time{}, err
-	}
-	return b.connector.clock.Now(), nil
 }
 
 // maxClockDrift is how far the local wall clock and monotonic clock may drift apart before
@@ -79,7 +65,7 @@ func (b *MainBot) WaitServerTime(ctx context.Context) (time.Time, error) {
 const maxClockDrift = 2 * time.Second
 
 // needsMeasure reports whether the next connection has to measure Telegram's time again.
-func (c *serverClock) needsMeasure() bool {
+func (c *Clock) needsMeasure() bool {
 	p := c.measured.Load()
 	if p == nil || c.doubted.Load() {
 		return true
@@ -89,13 +75,16 @@ func (c *serverClock) needsMeasure() bool {
 	return (now.Round(0).Sub(p.local.Round(0)) - now.Sub(p.local)).Abs() > maxClockDrift
 }
 
-// doubt makes the next connection measure Telegram's time again.
-func (c *serverClock) doubt() { c.doubted.Store(true) }
+// IsMeasured reports whether a connection has measured Telegram's time.
+func (c *Clock) IsMeasured() bool { return c.measured.Load() != nil }
+
+// Doubt makes the next connection measure Telegram's time again.
+func (c *Clock) Doubt() { c.doubted.Store(true) }
 
 // measure asks Telegram for its time with a request that needs no auth key (req_pq_multi). The
 // upper half of the response's message id is the server's time in seconds.
-func (c *serverClock) measure(ctx context.Context, conn transport.Conn, o Options) error {
-	nonce, err := crypto.RandInt128(o.Rand)
+func (c *Clock) measure(ctx context.Context, conn transport.Conn, random io.Reader) error {
+	nonce, err := crypto.RandInt128(random)
 	if err != nil {
 		return fmt.Errorf("make a random number to request Telegram's time: %w", err)
 	}
@@ -129,18 +118,4 @@ func (c *serverClock) measure(ctx context.Context, conn transport.Conn, o Option
 	c.measured.Store(p)
 	c.doubted.Store(false)
 	return nil
-}
-
-// Skew asks Telegram for its time and returns how far the local clock is behind it. Differences
-// below 2 s count as 0. Skew needs no login.
-func Skew(ctx context.Context, o Options) (time.Duration, error) {
-	c, err := newConnector(o)
-	if err != nil {
-		return 0, err
-	}
-	conn, err := c.dialAny(ctx, c.firstDC)
-	if err != nil {
-		return 0, err
-	}
-	return c.clock.skew(), conn.Close()
 }
