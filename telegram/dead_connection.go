@@ -41,7 +41,7 @@ func (p *Pool) abandonLane(l *lane) {
 		if req.lane == l && !req.timedOut {
 			req.timedOut = true
 			l.inFlight -= req.bytes
-			req.job.plan.markFailed(req.parts)
+			req.job.plan.MarkFailed(req.parts)
 		}
 	}
 }

@@ -27,7 +27,7 @@ func (p *Pool) handleFailure(req *partRequest, err error, now time.Time) {
 		// The helper bot is paused now, so other helper bots get the requests.
 	case do.Action == errpolicy.ActionReportBug:
 		p.connector.Log.Error("Telegram rejected a download request as invalid",
-			"chunk", j.id, "part", req.parts.first, "parts", req.parts.count, "err", err.Error())
+			"chunk", j.id, "part", req.parts.First, "parts", req.parts.Count, "err", err.Error())
 		p.finishJob(j, err)
 	case p.canRetry(failures, h, j.id.Message, req.doc, err, now):
 	case do.Action == errpolicy.ActionNewReference:

@@ -51,7 +51,7 @@ func (p *Pool) handleTimeouts(now time.Time) {
 		req.lane.markOverdue(req.responsesBefore)
 		req.lane.countTimeout(req.responsesBefore)
 		p.stats.TimedOut++
-		req.job.plan.markFailed(req.parts)
+		req.job.plan.MarkFailed(req.parts)
 		if !req.job.finished {
 			p.avoidSource(req)
 		}

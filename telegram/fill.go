@@ -66,12 +66,12 @@ func (f *filler) request(j *job, wanted uint64, now time.Time) bool {
 	if unwatched > 0 {
 		limit, parts = unwatched, partsWithin(unwatched/2, teleplay.PartsPerChunk)
 	}
-	r, _ := j.plan.nextWithin(wanted, parts, parts)
+	r, _ := j.plan.NextWithin(wanted, parts, parts)
 	inFlight := f.inFlight()
-	if limit == 0 || inFlight > 0 && inFlight+r.limit() > limit {
+	if limit == 0 || inFlight > 0 && inFlight+r.Limit() > limit {
 		return false
 	}
-	c, ok := f.pickLane(r.limit(), now)
+	c, ok := f.pickLane(r.Limit(), now)
 	if !ok {
 		for _, c := range p.candidates {
 			if !c.lane.maybeDead() && !c.helper.floodedRecently() {
@@ -115,7 +115,7 @@ func (f *filler) unwatchedLimit(now time.Time) int {
 	if now.Sub(f.viewerAt) < viewerMemory || slices.ContainsFunc(f.pool.helpers, (*botClient).floodedRecently) {
 		return 0
 	}
-	if limit := int(float64(f.pool.lineRate.rate(now)) * unwatchedFillTime.Seconds()); limit >= 2*fillMaxParts*partBytes {
+	if limit := int(float64(f.pool.lineRate.rate(now)) * unwatchedFillTime.Seconds()); limit >= 2*fillMaxParts*teleplay.PartSize {
 		return limit
 	}
 	return 0

@@ -4,10 +4,12 @@ import (
 	"math/bits"
 	"slices"
 	"time"
+
+	"github.com/teleplay/teleplay"
 )
 
 const (
-	fillWindowMin     = 2 * partBytes
+	fillWindowMin     = 2 * teleplay.PartSize
 	fillWindowInitial = 128 << 10
 	fillMaxParts      = 16              // 256 KiB: a request of a viewer on the same lane waits for at most one such response
 	fillIdleTime      = 5 * time.Second // after this time without a request, the window begins again with fillWindowInitial
@@ -56,7 +58,7 @@ func fillParts(limit int) int { return partsWithin(limit/3, fillMaxParts) }
 
 // partsWithin returns the largest number of parts for a request of at most so many bytes, from 1 to most.
 func partsWithin(bytes, most int) int {
-	return min(1<<max(bits.Len(uint(bytes/partBytes))-1, 0), most)
+	return min(1<<max(bits.Len(uint(bytes/teleplay.PartSize))-1, 0), most)
 }
 
 func (w *fillWindow) addRequest(inFlight int, now time.Time) {

@@ -4,6 +4,9 @@ import (
 	"math"
 	"math/bits"
 	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/telegram/internal/plan"
 )
 
 const (
@@ -110,14 +113,14 @@ func (f *flowControl) windowSize() int {
 // the first small requests for a player.
 func (f *flowControl) backgroundParts(now time.Time) int {
 	if now.Before(f.largeUntil) {
-		return backgroundMaxParts
+		return plan.BackgroundMaxParts
 	}
-	minParts, n := backgroundMinParts, f.estimatedRate()*backgroundTime.Seconds()
+	minParts, n := plan.BackgroundMinParts, f.estimatedRate()*backgroundTime.Seconds()
 	// During TCP slow start, request only what the connection delivers in two round trips.
 	if first, roundsDone := f.slowStart(now); roundsDone < f.slowStartRounds(first) {
-		minParts, n = urgentMinParts, nextTwoRounds(first, roundsDone)
+		minParts, n = plan.UrgentMinParts, nextTwoRounds(first, roundsDone)
 	}
-	return max(minParts, min(1<<max(bits.Len(uint(n/partBytes))-1, 0), backgroundMaxParts))
+	return max(minParts, min(1<<max(bits.Len(uint(n/teleplay.PartSize))-1, 0), plan.BackgroundMaxParts))
 }
 
 // accepts reports whether a request for size more bytes may be sent on the connection. After TCP
@@ -133,7 +136,7 @@ func (f *flowControl) accepts(now time.Time, size int, edge bool) bool {
 	if first, roundsDone := f.slowStart(now); roundsDone < f.slowStartRounds(first) {
 		perRoundTrip = min(perRoundTrip, nextTwoRounds(first, roundsDone))
 	}
-	limit := min(f.windowSize(), int(perRoundTrip)+2*max(f.backgroundParts(now)*partBytes, size))
+	limit := min(f.windowSize(), int(perRoundTrip)+2*max(f.backgroundParts(now)*teleplay.PartSize, size))
 	if edge {
 		limit = windowMax
 	}

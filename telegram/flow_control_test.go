@@ -5,6 +5,9 @@ import (
 	"math"
 	"testing"
 	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/telegram/internal/plan"
 )
 
 // simulatedLine is a connection with a fixed round trip time and rate, on a simulated clock.
@@ -39,7 +42,7 @@ func transfer(p *flowControl, l *simulatedLine, size, n int) (took time.Duration
 	var inFlight []part
 	for range n {
 		for {
-			size := cmp.Or(size, p.backgroundParts(now)*partBytes)
+			size := cmp.Or(size, p.backgroundParts(now)*teleplay.PartSize)
 			if !p.accepts(now, size, false) {
 				break
 			}
@@ -83,20 +86,20 @@ func TestFlowControlLearnsRate(t *testing.T) {
 func TestFlowControlAfterFloods(t *testing.T) {
 	p := flowControl{route: &dcRoute{rtt: 50 * time.Millisecond}, rate: 5e6}
 	now := time.Unix(1000, 0)
-	if n := p.backgroundParts(now); n != urgentMinParts {
+	if n := p.backgroundParts(now); n != plan.UrgentMinParts {
 		t.Errorf("background requests over an idle connection have %d parts before any flood error, want urgentMinParts", n)
 	}
 	p.addFlood(now)
 	p.addFlood(now.Add(floodGap - 1))
-	if n := p.backgroundParts(now.Add(floodGap)); n != urgentMinParts {
+	if n := p.backgroundParts(now.Add(floodGap)); n != plan.UrgentMinParts {
 		t.Errorf("background requests have %d parts after one flood error, want urgentMinParts", n)
 	}
 	now = now.Add(largePartsTime - 1)
 	p.addFlood(now)
-	if n := p.backgroundParts(now.Add(largePartsTime - 1)); n != backgroundMaxParts {
+	if n := p.backgroundParts(now.Add(largePartsTime - 1)); n != plan.BackgroundMaxParts {
 		t.Errorf("background requests have %d parts after two flood errors, want backgroundMaxParts", n)
 	}
-	if n := p.backgroundParts(now.Add(largePartsTime)); n != urgentMinParts {
+	if n := p.backgroundParts(now.Add(largePartsTime)); n != plan.UrgentMinParts {
 		t.Errorf("background requests have %d parts a minute after the second flood error, want urgentMinParts", n)
 	}
 }
@@ -177,7 +180,7 @@ func TestFlowControlWindow(t *testing.T) {
 func TestFlowControlInSlowStart(t *testing.T) {
 	now := time.Unix(1000, 0)
 	f := &flowControl{route: &dcRoute{rtt: 50 * time.Millisecond, rate: 5e6}, rate: 5e6, window: windowMax, lastUsed: now.Add(-idleTime)}
-	for size := f.backgroundParts(now) * partBytes; f.accepts(now, size, false); size = f.backgroundParts(now) * partBytes {
+	for size := f.backgroundParts(now) * teleplay.PartSize; f.accepts(now, size, false); size = f.backgroundParts(now) * teleplay.PartSize {
 		f.addRequest(now, size)
 	}
 	if want := (1 + 2 + 4) * tcpInitialWindow; f.inFlight > want || f.inFlight < want/2 {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/telegram/internal/plan"
 )
 
 // job is the download of one chunk for one call of Pool.Fetch. Pool.mu guards its fields.
@@ -15,7 +16,7 @@ type job struct {
 	changed <-chan struct{} // this channel is closed when want changes; applyWant then replaces it
 	sink    *countedSink
 	urgency teleplay.Urgency
-	plan    plan
+	plan    plan.Chunk
 
 	done     chan struct{}
 	finished bool
@@ -69,7 +70,7 @@ func newJob(w teleplay.Want, sink teleplay.Sink, now time.Time) *job {
 // plans the next requests from that byte on.
 func (j *job) raise(w teleplay.Want, now time.Time) {
 	j.urgency, j.raisedAt = w.Urgency, now
-	j.plan = plan{size: j.size, from: w.From, urgent: w.Urgency == teleplay.Urgent}
+	j.plan = plan.Chunk{Size: j.size, From: w.From, Urgent: w.Urgency == teleplay.Urgent}
 }
 
 // applyWant applies the current urgency and first byte of the job's Want, if they have changed.
@@ -80,10 +81,10 @@ func (j *job) applyWant(now time.Time) {
 	}
 	j.changed = changed
 	switch {
-	case w.Urgency < j.urgency, w.Urgency == j.urgency && w.From != j.plan.from: // the chunk is more urgent now, or another byte of it is needed first
+	case w.Urgency < j.urgency, w.Urgency == j.urgency && w.From != j.plan.From: // the chunk is more urgent now, or another byte of it is needed first
 		j.raise(w, now)
 	case w.Urgency > j.urgency: // the chunk is less urgent now: download the rest of it in large requests, after more urgent chunks
-		j.urgency, j.plan.urgent = w.Urgency, false
+		j.urgency, j.plan.Urgent = w.Urgency, false
 	}
 }
 
@@ -93,7 +94,7 @@ func (j *job) wantedParts() uint64 {
 	w := j.sink.Missing()
 	for _, req := range j.requests {
 		if !req.timedOut {
-			w &^= req.parts.mask()
+			w &^= req.parts.Mask()
 		}
 	}
 	return w
@@ -139,4 +140,13 @@ func (j *job) hasOpenRequest() bool {
 		}
 	}
 	return false
+}
+
+// nextUrgency returns how urgent the next request for this chunk is. Parts before the player's
+// position in the chunk are never more urgent than read-ahead.
+func (j *job) nextUrgency(wanted uint64) teleplay.Urgency {
+	if j.plan.Tail(wanted) == 0 {
+		return max(j.urgency, teleplay.ReadAhead)
+	}
+	return j.urgency
 }

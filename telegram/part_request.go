@@ -6,7 +6,9 @@ import (
 
 	"github.com/gotd/td/tg"
 
+	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/plan"
 	"github.com/teleplay/teleplay/telegram/internal/wire"
 )
 
@@ -14,7 +16,7 @@ import (
 // change.
 type partRequest struct {
 	job    *job
-	parts  partRange
+	parts  plan.Range
 	bytes  int // number of requested bytes: all bytes of the requested parts, or half a part
 	helper *botClient
 	lane   *lane
@@ -38,22 +40,22 @@ type partRequest struct {
 
 // request sends a request for the range r of parts of a chunk to Telegram. It returns nil if the
 // connection has just been lost. The caller must hold p.mu.
-func (p *Pool) request(j *job, r partRange, c candidate, edge bool, now time.Time) *partRequest {
-	req := &partRequest{job: j, parts: r, bytes: r.limit()}
+func (p *Pool) request(j *job, r plan.Range, c candidate, edge bool, now time.Time) *partRequest {
+	req := &partRequest{job: j, parts: r, bytes: r.Limit()}
 	decoder := &wire.PartDecoder{
-		Length: r.length(j.size),
-		Put:    func(b []byte) { j.sink.Put(r.first, b) },
+		Length: r.Length(j.size),
+		Put:    func(b []byte) { j.sink.Put(r.First, b) },
 		Frames: &p.connector.frames,
 	}
-	return p.send(req, c, r.offset(), decoder, edge, now)
+	return p.send(req, c, r.Offset(), decoder, edge, now)
 }
 
 // requestHalves requests one part in two halves of 8 KiB over two idle connections. After a second
 // without traffic TCP slow start begins again and delivers only 14 KiB in the first round trip, so
 // a part of 16 KiB would take two round trips on one connection. requestHalves returns false if a
 // connection was lost. The caller must hold p.mu.
-func (p *Pool) requestHalves(j *job, r partRange, lanes [2]candidate, now time.Time) bool {
-	split := &splitPart{put: func(b []byte) { j.sink.Put(r.first, b) }}
+func (p *Pool) requestHalves(j *job, r plan.Range, lanes [2]candidate, now time.Time) bool {
+	split := &splitPart{put: func(b []byte) { j.sink.Put(r.First, b) }}
 	for i, c := range lanes {
 		req := &partRequest{job: j, parts: r, bytes: halfBytes}
 		decoder := &wire.PartDecoder{
@@ -61,7 +63,7 @@ func (p *Pool) requestHalves(j *job, r partRange, lanes [2]candidate, now time.T
 			Put:    func(b []byte) { split.addHalf(i, b) },
 			Frames: &p.connector.frames,
 		}
-		if p.send(req, c, r.offset()+i*halfBytes, decoder, true, now) == nil {
+		if p.send(req, c, r.Offset()+i*halfBytes, decoder, true, now) == nil {
 			return false
 		}
 	}
@@ -132,7 +134,7 @@ func (p *Pool) handleResponse(req *partRequest, err error) {
 		}
 		req.job.lastProgress = now
 	} else {
-		req.job.plan.markFailed(req.parts)
+		req.job.plan.MarkFailed(req.parts)
 		if errpolicy.IsConnectionError(err) {
 			p.abandonLane(req.lane)
 		}
@@ -143,7 +145,7 @@ func (p *Pool) handleResponse(req *partRequest, err error) {
 	p.schedule(now)
 }
 
-const halfBytes = partBytes / 2
+const halfBytes = teleplay.PartSize / 2
 
 // splitPart joins the two halves of a part that were requested separately, and then passes the part
 // to put. The halves may arrive in any order.
@@ -151,7 +153,7 @@ type splitPart struct {
 	put func([]byte)
 
 	mu       sync.Mutex
-	bytes    [partBytes]byte
+	bytes    [teleplay.PartSize]byte
 	received [2]bool
 }
 

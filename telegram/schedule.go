@@ -5,6 +5,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/plan"
 )
 
 // candidate is a lane of a helper bot through which a part of a chunk could be requested, with what
@@ -84,7 +85,7 @@ func (p *Pool) wakeBy(t time.Time) {
 func (p *Pool) requestAll(u teleplay.Urgency, edge bool, now time.Time) {
 	for i := 0; i < len(p.jobs); {
 		j := p.jobs[i]
-		for (!edge || j.plan.inLeadingEdge()) && p.requestNext(j, u, now) {
+		for (!edge || j.plan.InLeadingEdge()) && p.requestNext(j, u, now) {
 		}
 		if !j.finished {
 			i++
@@ -124,8 +125,8 @@ func (p *Pool) requestNext(j *job, u teleplay.Urgency, now time.Time) bool {
 	if u == teleplay.Fill && len(p.candidates) > 0 {
 		return p.filler.request(j, wanted, now)
 	}
-	urgent, edge := u == teleplay.Urgent, u == teleplay.Urgent && j.plan.inLeadingEdge()
-	r, _ := j.plan.next(wanted, len(p.candidates), p.idleLanes(now) > 1)
+	urgent, edge := u == teleplay.Urgent, u == teleplay.Urgent && j.plan.InLeadingEdge()
+	r, _ := j.plan.Next(wanted, len(p.candidates), p.idleLanes(now) > 1)
 	c, start, ok := p.fastest(r, edge, now, nil, nil)
 	if !ok {
 		if len(p.candidates) > 0 {
@@ -142,23 +143,23 @@ func (p *Pool) requestNext(j *job, u teleplay.Urgency, now time.Time) bool {
 		p.growLanes(u, now)
 	}
 	if !edge {
-		r = r.atMost(c.lane.backgroundParts(now))
+		r = r.AtMost(c.lane.backgroundParts(now))
 	}
 	p.rotation++
 	if second, ok := p.secondIdleLane(j, r, c, now); ok && edge {
 		if p.requestHalves(j, r, [2]candidate{c, second}, now) {
-			j.plan.markRequested(r)
+			j.plan.MarkRequested(r)
 		}
 	} else if p.request(j, r, c, edge, now) != nil {
-		j.plan.markRequested(r)
+		j.plan.MarkRequested(r)
 	}
 	return true
 }
 
 // secondIdleLane returns a second connection if a part should be requested in two halves. That is
 // done only if both connections were idle for so long that TCP slow start begins again.
-func (p *Pool) secondIdleLane(j *job, r partRange, c candidate, now time.Time) (second candidate, ok bool) {
-	if r.count != 1 || r.length(j.size) != partBytes || !c.lane.idle(now) {
+func (p *Pool) secondIdleLane(j *job, r plan.Range, c candidate, now time.Time) (second candidate, ok bool) {
+	if r.Count != 1 || r.Length(j.size) != teleplay.PartSize || !c.lane.idle(now) {
 		return candidate{}, false
 	}
 	second, start, ok := p.fastest(r, true, now, nil, c.lane)
@@ -190,13 +191,13 @@ func (p *Pool) growLanes(u teleplay.Urgency, now time.Time) {
 // start is when the request may be sent on it. With edge unset, r is shortened to what suits each
 // lane. The lanes of skipClient and the lane skipLane are left out. ok is false if no lane accepts
 // a request now.
-func (p *Pool) fastest(r partRange, edge bool, now time.Time, skipClient *botClient, skipLane *lane) (best candidate, start time.Time, ok bool) {
+func (p *Pool) fastest(r plan.Range, edge bool, now time.Time, skipClient *botClient, skipLane *lane) (best candidate, start time.Time, ok bool) {
 	var finish time.Time
 	for i := range p.candidates {
 		c := p.candidates[(p.rotation+i)%len(p.candidates)]
-		size := r.limit()
+		size := r.Limit()
 		if !edge {
-			size = r.atMost(c.lane.backgroundParts(now)).limit()
+			size = r.AtMost(c.lane.backgroundParts(now)).Limit()
 		}
 		if c.helper == skipClient || c.lane == skipLane || !c.lane.accepts(now, size, edge) {
 			continue

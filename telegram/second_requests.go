@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/telegram/internal/plan"
 )
 
 const (
@@ -24,7 +25,7 @@ const (
 // too long. It asks another helper bot if possible, otherwise it uses another connection.
 func (p *Pool) hedge(req *partRequest, now time.Time) {
 	j := req.job
-	if req.hedged || j.finished || j.urgency != teleplay.Urgent || j.sink.Missing()&req.parts.mask() == 0 {
+	if req.hedged || j.finished || j.urgency != teleplay.Urgent || j.sink.Missing()&req.parts.Mask() == 0 {
 		return
 	}
 	// If the connection has become slower since the request was sent, expect the response later.
@@ -83,7 +84,7 @@ func (l *latencies) add(took time.Duration) {
 // the same.
 type latencyKey struct{ dc, size int }
 
-func latencyKeyOf(dc int, r partRange) latencyKey { return latencyKey{dc, bits.Len(uint(r.count))} }
+func latencyKeyOf(dc int, r plan.Range) latencyKey { return latencyKey{dc, bits.Len(uint(r.Count))} }
 
 // hedger decides whether and when a part that a player waits for is requested a second time
 // (hedged), because its response is late. Pool.mu guards it.

@@ -3,12 +3,14 @@ package telegram
 import (
 	"testing"
 	"time"
+
+	"github.com/teleplay/teleplay/telegram/internal/plan"
 )
 
 func TestHedgeDelay(t *testing.T) {
 	var h hedger
-	small, large := latencyKeyOf(2, partRange{0, 1}), latencyKeyOf(2, partRange{0, 32})
-	if small == large || small == latencyKeyOf(4, partRange{0, 1}) {
+	small, large := latencyKeyOf(2, plan.Range{First: 0, Count: 1}), latencyKeyOf(2, plan.Range{First: 0, Count: 32})
+	if small == large || small == latencyKeyOf(4, plan.Range{First: 0, Count: 1}) {
 		t.Fatal("response times for different sizes or data centres are stored under the same key")
 	}
 	if d := h.delay(small, 10*time.Millisecond, false); d != hedgeMinDelay {
