@@ -40,7 +40,7 @@ func (p *Pool) abandonLane(l *lane) {
 	for _, req := range p.requests {
 		if req.lane == l && !req.timedOut {
 			req.timedOut = true
-			l.inFlight -= req.bytes
+			l.InFlight -= req.bytes
 			req.job.plan.MarkFailed(req.parts)
 		}
 	}

@@ -59,7 +59,7 @@ func (p *Pool) applyError(h *botClient, l *lane, sent time.Time, err error) (wai
 		now := time.Now()
 		p.mu.Lock()
 		defer p.mu.Unlock()
-		h.eachLane(func(l *lane) { l.addFlood(now) })
+		h.eachLane(func(l *lane) { l.AddFlood(now) })
 	}
 	return false
 }

@@ -47,7 +47,7 @@ func (p *Pool) handleTimeouts(now time.Time) {
 			continue
 		}
 		req.timedOut = true
-		req.lane.abandon(now, req.bytes)
+		req.lane.Abandon(now, req.bytes)
 		req.lane.markOverdue(req.responsesBefore)
 		req.lane.countTimeout(req.responsesBefore)
 		p.stats.TimedOut++

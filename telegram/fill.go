@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/telegram/internal/flow"
 )
 
 // Filling is the download of chunks with the urgency Fill. It uses only what viewers leave:
@@ -12,7 +13,7 @@ import (
 //   - It has lanes of its own, so a seek finds the bot's other lanes free.
 //   - It sends nothing while a player of this node waits or has just begun to read, and little
 //     while this node downloads any other chunk.
-//   - It keeps the queue of the line short (fill_window.go). That protects the viewers of other nodes.
+//   - It keeps the queue of the line short (flow.FillWindow). That protects the viewers of other nodes.
 //   - Only while nobody watches, it accepts a longer queue and sends few large requests.
 //   - A bot that had a flood wait fills slowly.
 
@@ -33,7 +34,7 @@ const (
 // filler sends the requests for the chunks with the urgency Fill. Pool.mu guards it.
 type filler struct {
 	pool         *Pool
-	window       fillWindow
+	window       flow.FillWindow
 	lastResponse time.Time                // when Telegram last sent file bytes, for any chunk
 	lastRequest  map[*botClient]time.Time // when each bot last sent a request for filling
 	pingLane     *lane                    // first lane of the bot and data centre of the last request; nil = there was none
@@ -62,9 +63,9 @@ func (f *filler) request(j *job, wanted uint64, now time.Time) bool {
 		j.lastProgress = later(j.lastProgress, f.lastResponse)
 	}
 	limit := f.limit(now)
-	parts, unwatched := fillParts(limit), f.unwatchedLimit(now)
+	parts, unwatched := flow.FillParts(limit), f.unwatchedLimit(now)
 	if unwatched > 0 {
-		limit, parts = unwatched, partsWithin(unwatched/2, teleplay.PartsPerChunk)
+		limit, parts = unwatched, flow.PartsWithin(unwatched/2, teleplay.PartsPerChunk)
 	}
 	r, _ := j.plan.NextWithin(wanted, parts, parts)
 	inFlight := f.inFlight()
@@ -84,7 +85,7 @@ func (f *filler) request(j *job, wanted uint64, now time.Time) bool {
 	if req := p.request(j, r, c, false, now); req != nil {
 		req.fills, req.unwatched, f.lastRequest[c.helper] = true, unwatched > 0, now
 		if !req.unwatched {
-			f.window.addRequest(inFlight+req.bytes, now)
+			f.window.AddRequest(inFlight+req.bytes, now)
 		}
 		f.pingLane = c.helper.lane(c.lane.dc)
 	}
@@ -104,9 +105,9 @@ func (f *filler) limit(now time.Time) int {
 	case mostUrgent <= teleplay.FirstWindow:
 		return 0
 	case mostUrgent < teleplay.Fill:
-		return f.window.size(now) / 8
+		return f.window.Size(now) / 8
 	}
-	return f.window.size(now)
+	return f.window.Size(now)
 }
 
 // unwatchedLimit replaces limit while nobody watches. It returns 0 if somebody may, if a bot had a flood wait,
@@ -115,7 +116,7 @@ func (f *filler) unwatchedLimit(now time.Time) int {
 	if now.Sub(f.viewerAt) < viewerMemory || slices.ContainsFunc(f.pool.helpers, (*botClient).floodedRecently) {
 		return 0
 	}
-	if limit := int(float64(f.pool.lineRate.rate(now)) * unwatchedFillTime.Seconds()); limit >= 2*fillMaxParts*teleplay.PartSize {
+	if limit := int(float64(f.pool.lineRate.Rate(now)) * unwatchedFillTime.Seconds()); limit >= 2*flow.FillMaxParts*teleplay.PartSize {
 		return limit
 	}
 	return 0
@@ -134,7 +135,7 @@ func (f *filler) inFlight() (n int) {
 // probably be answered first.
 func (f *filler) pickLane(size int, now time.Time) (best candidate, ok bool) {
 	for _, c := range f.pool.candidates {
-		if !f.mayUse(c, size, now) || ok && c.lane.expectedTime(now, size) >= best.lane.expectedTime(now, size) {
+		if !f.mayUse(c, size, now) || ok && c.lane.ExpectedTime(now, size) >= best.lane.ExpectedTime(now, size) {
 			continue
 		}
 		if next := f.lastRequest[c.helper].Add(floodedFillGap); next.After(now) && c.helper.floodedRecently() {
@@ -152,10 +153,10 @@ func (f *filler) mayUse(c candidate, size int, now time.Time) bool {
 	lanes, kept := c.helper.lanes(c.lane.dc), c.helper.connector.Lanes
 	i := slices.Index(lanes, c.lane)
 	if i >= kept && i < kept+fillLanes {
-		return c.lane.accepts(now, size, false)
+		return c.lane.Accepts(now, size, false)
 	}
 	preferred := lanes[min(i+1, kept):min(len(lanes), kept+fillLanes)]
-	return c.lane.inFlight == 0 && !slices.ContainsFunc(f.pool.candidates, func(other candidate) bool { return slices.Contains(preferred, other.lane) })
+	return c.lane.InFlight == 0 && !slices.ContainsFunc(f.pool.candidates, func(other candidate) bool { return slices.Contains(preferred, other.lane) })
 }
 
 // ping measures the round trip time on a lane that viewers use, while filling has requests in flight.
@@ -163,10 +164,10 @@ func (f *filler) mayUse(c candidate, size int, now time.Time) bool {
 func (f *filler) ping(now time.Time) {
 	p, l := f.pool, f.pingLane
 	// Behind file bytes of its own lane, the answer would say nothing about the line.
-	if l == nil || f.pinging || f.inFlight() == 0 || f.unwatchedLimit(now) > 0 || l.inFlight > 0 {
+	if l == nil || f.pinging || f.inFlight() == 0 || f.unwatchedLimit(now) > 0 || l.InFlight > 0 {
 		return
 	}
-	if next := f.pingedAt.Add(f.window.pingInterval(now)); next.After(now) {
+	if next := f.pingedAt.Add(f.window.PingInterval(now)); next.After(now) {
 		p.wakeBy(next)
 		return
 	}
@@ -178,8 +179,8 @@ func (f *filler) ping(now time.Time) {
 		f.pinging = false
 		if err == nil {
 			now := time.Now()
-			latest, lasting := l.pings.add(took, now)
-			f.window.addPing(latest, lasting, now)
+			latest, lasting := l.pings.Add(took, now)
+			f.window.AddPing(latest, lasting, now)
 			p.schedule(now)
 		}
 	})
@@ -189,8 +190,8 @@ func (f *filler) ping(now time.Time) {
 func (f *filler) addResponse(req *partRequest, now time.Time) {
 	f.lastResponse = now
 	if req.fills && !req.unwatched {
-		_, lasting := req.lane.fillResponses.add(now.Sub(req.sentAt), now)
-		f.window.addResponse(lasting, req.sentAt, now)
+		_, lasting := req.lane.fillResponses.Add(now.Sub(req.sentAt), now)
+		f.window.AddResponse(lasting, req.sentAt, now)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/flow"
 	"github.com/teleplay/teleplay/telegram/internal/plan"
 	"github.com/teleplay/teleplay/telegram/internal/wire"
 )
@@ -34,7 +35,7 @@ type partRequest struct {
 	laneReplaced    bool  // whether the lane was made to connect again, because the response to this request never came
 	hedged          bool  // whether the same parts were also requested on a second lane
 	fills           bool  // whether the chunk had the urgency Fill when the request was sent
-	unwatched       bool  // whether it fills while nobody watches, so that it says nothing about the fillWindow
+	unwatched       bool  // whether it fills while nobody watches, so that it says nothing about the flow.FillWindow
 	isHedge         bool  // whether this is the second request for the same parts, because the response to the first one was late
 }
 
@@ -74,12 +75,12 @@ func (p *Pool) requestHalves(j *job, r plan.Range, lanes [2]candidate, now time.
 // send returns nil if the connection has just been lost.
 func (p *Pool) send(req *partRequest, c candidate, offset int, decoder *wire.PartDecoder, edge bool, now time.Time) *partRequest {
 	req.helper, req.lane, req.doc, req.sentAt, req.lateSince = c.helper, c.lane, c.doc, now, now
-	req.expected = c.lane.expectedTime(now, req.bytes)
-	req.slowStart = c.lane.needsSlowStart(now, req.bytes)
+	req.expected = c.lane.ExpectedTime(now, req.bytes)
+	req.slowStart = c.lane.NeedsSlowStart(now, req.bytes)
 	req.responsesBefore = c.lane.responses.Load()
 	if len(p.requests) == 0 {
 		p.lastResponse = now
-		p.lineRate.begin(now)
+		p.lineRate.Begin(now)
 	}
 	j := req.job
 	err := c.lane.send(&tg.UploadGetFileRequest{
@@ -88,7 +89,7 @@ func (p *Pool) send(req *partRequest, c candidate, offset int, decoder *wire.Par
 	if err != nil {
 		return nil
 	}
-	c.lane.addRequest(now, req.bytes)
+	c.lane.AddRequest(now, req.bytes)
 	if edge {
 		c.lane.notBefore = now.Add(burstGap)
 	}
@@ -120,13 +121,13 @@ func (p *Pool) handleResponse(req *partRequest, err error) {
 	req.job.removeRequest(req)
 	if req.timedOut {
 		// These bytes were subtracted when the request timed out, and addResponse subtracts them again.
-		req.lane.inFlight += req.bytes
+		req.lane.InFlight += req.bytes
 	}
-	req.lane.addResponse(now, req.sentAt, req.bytes, req.expected, err == nil)
+	req.lane.AddResponse(now, req.sentAt, req.bytes, req.expected, err == nil)
 	if err == nil {
 		p.noteResponse(req, now)
 		p.filler.addResponse(req, now)
-		p.lineRate.add(req.bytes, now)
+		p.lineRate.Add(req.bytes, now)
 		req.doc.worked.Store(true)
 		p.hedger.record(latencyKeyOf(req.lane.dc, req.parts), now.Sub(req.sentAt))
 		if req.isHedge {
@@ -166,4 +167,19 @@ func (s *splitPart) addHalf(i int, b []byte) {
 	if whole {
 		s.put(s.bytes[:])
 	}
+}
+
+// burstGap is the time after one of the first small requests for a player, or after a second
+// request for a late part, in which no other part is requested on the same connection. Only second
+// requests need not wait for its end. Telegram works on the requests of one connection in parallel,
+// so a larger request could delay the response to the small one.
+const burstGap = 3 * time.Millisecond
+
+// laneTraffic holds the scheduler's data about one lane. Pool.mu guards it.
+type laneTraffic struct {
+	flow.Control
+	notBefore time.Time // no part of a file is requested on the lane before this time, except by second requests for late parts
+	overdue   int64     // 1 + the lane's number of responses when a response was last overdue; 0 = no response was overdue yet
+
+	pings, fillResponses flow.DelayMeter
 }

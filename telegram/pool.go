@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/flow"
 )
 
 // Pool downloads chunks of files from Telegram through its helper bots. One scheduler distributes
@@ -38,8 +39,8 @@ type Pool struct {
 	lastResponse    time.Time // since when the pool has been waiting for responses without getting one on any connection
 	hedger          hedger
 	filler          filler
-	lineRate        rateMeter
-	routes          map[int]*dcRoute
+	lineRate        flow.RateMeter
+	routes          map[int]*flow.Route
 	referenceLife   time.Duration // age at which file references are renewed, as learned at the time referenceLifeAt
 	referenceLifeAt time.Time     // when referenceLife was last learned from an expired file reference; zero = never
 	rotation        int
@@ -97,6 +98,14 @@ func (p *Pool) Stats() Stats {
 	return s
 }
 
+// LineRate returns how many bytes a second the downloads of all helper bots reach together while
+// they are not idle. It returns 0 if no download has lasted for 2 s in the last 10 minutes.
+func (p *Pool) LineRate() int64 {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.lineRate.Rate(time.Now())
+}
+
 // NewPool creates a pool that downloads with the bots that have these tokens. The pool works only
 // while Run is running.
 func NewPool(o Options, tokens []string) *Pool {
@@ -106,7 +115,7 @@ func NewPool(o Options, tokens []string) *Pool {
 		resolving:      map[resolveKey]time.Time{},
 		expired:        map[int32]expiry{},
 		prefetchSignal: make(chan struct{}, 1),
-		routes:         map[int]*dcRoute{},
+		routes:         map[int]*flow.Route{},
 	}
 	p.filler = filler{pool: p, lastRequest: map[*botClient]time.Time{}}
 	p.timer = time.AfterFunc(time.Hour, p.tick)

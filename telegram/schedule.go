@@ -5,6 +5,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/flow"
 	"github.com/teleplay/teleplay/telegram/internal/plan"
 )
 
@@ -57,7 +58,7 @@ func (p *Pool) schedule(now time.Time) {
 	}
 	p.handleTimeouts(now)
 	for _, h := range p.helpers {
-		if next := h.closeIdleLanes(now, func(l *lane) time.Time { return l.idleSince(now) }); !next.IsZero() {
+		if next := h.closeIdleLanes(now, func(l *lane) time.Time { return l.IdleSince(now) }); !next.IsZero() {
 			p.wakeBy(next)
 		}
 	}
@@ -139,11 +140,11 @@ func (p *Pool) requestNext(j *job, u teleplay.Urgency, now time.Time) bool {
 		p.wakeBy(start)
 		return false
 	}
-	if urgent && c.lane.inFlight > windowInitial {
+	if urgent && c.lane.InFlight > flow.WindowInitial {
 		p.growLanes(u, now)
 	}
 	if !edge {
-		r = r.AtMost(c.lane.backgroundParts(now))
+		r = r.AtMost(c.lane.BackgroundParts(now))
 	}
 	p.rotation++
 	if second, ok := p.secondIdleLane(j, r, c, now); ok && edge {
@@ -159,18 +160,18 @@ func (p *Pool) requestNext(j *job, u teleplay.Urgency, now time.Time) bool {
 // secondIdleLane returns a second connection if a part should be requested in two halves. That is
 // done only if both connections were idle for so long that TCP slow start begins again.
 func (p *Pool) secondIdleLane(j *job, r plan.Range, c candidate, now time.Time) (second candidate, ok bool) {
-	if r.Count != 1 || r.Length(j.size) != teleplay.PartSize || !c.lane.idle(now) {
+	if r.Count != 1 || r.Length(j.size) != teleplay.PartSize || !c.lane.Idle(now) {
 		return candidate{}, false
 	}
 	second, start, ok := p.fastest(r, true, now, nil, c.lane)
-	return second, ok && !start.After(now) && second.lane.idle(now)
+	return second, ok && !start.After(now) && second.lane.Idle(now)
 }
 
 // idleLanes returns how many connections in p.candidates were idle for so long that TCP slow start
 // begins again.
 func (p *Pool) idleLanes(now time.Time) (n int) {
 	for _, c := range p.candidates {
-		if c.lane.inFlight == 0 && c.lane.idle(now) {
+		if c.lane.InFlight == 0 && c.lane.Idle(now) {
 			n++
 		}
 	}
@@ -197,16 +198,16 @@ func (p *Pool) fastest(r plan.Range, edge bool, now time.Time, skipClient *botCl
 		c := p.candidates[(p.rotation+i)%len(p.candidates)]
 		size := r.Limit()
 		if !edge {
-			size = r.AtMost(c.lane.backgroundParts(now)).Limit()
+			size = r.AtMost(c.lane.BackgroundParts(now)).Limit()
 		}
-		if c.helper == skipClient || c.lane == skipLane || !c.lane.accepts(now, size, edge) {
+		if c.helper == skipClient || c.lane == skipLane || !c.lane.Accepts(now, size, edge) {
 			continue
 		}
 		from := now
 		if c.lane.notBefore.After(now) {
 			from = c.lane.notBefore
 		}
-		if f := from.Add(c.lane.expectedTime(now, size)); !ok || f.Before(finish) {
+		if f := from.Add(c.lane.ExpectedTime(now, size)); !ok || f.Before(finish) {
 			best, start, finish, ok = c, from, f, true
 		}
 	}
@@ -308,23 +309,23 @@ func (p *Pool) noteUnresolved(o *obstacles, h *botClient, message int32) {
 		o.connecting = true
 		return
 	}
-	if o.resolver == nil || h.lane(0).inFlight < o.resolver.lane(0).inFlight {
+	if o.resolver == nil || h.lane(0).InFlight < o.resolver.lane(0).InFlight {
 		o.resolver = h
 	}
 }
 
 // setRoute gives lane l the estimates that all lanes to its data centre share.
 func (p *Pool) setRoute(l *lane) {
-	if l.route != nil {
+	if l.Route != nil {
 		return
 	}
 	route := p.routes[l.dc]
 	if route == nil {
-		route = &dcRoute{}
+		route = &flow.Route{}
 		p.routes[l.dc] = route
 	}
-	route.addRTT(time.Duration(l.firstRTT.Load()))
-	l.route = route
+	route.AddRTT(time.Duration(l.firstRTT.Load()))
+	l.Route = route
 }
 
 // resolveByHelpers lets helper bots read the storage message of a download. At first only one bot

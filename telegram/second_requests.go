@@ -29,7 +29,7 @@ func (p *Pool) hedge(req *partRequest, now time.Time) {
 		return
 	}
 	// If the connection has become slower since the request was sent, expect the response later.
-	expected := max(req.expected, req.lane.transferTime(req.bytes))
+	expected := max(req.expected, req.lane.TransferTime(req.bytes))
 	due := req.lateSince.Add(p.hedger.delay(latencyKeyOf(req.lane.dc, req.parts), expected, req.slowStart))
 	due = later(due, j.raisedAt.Add(hedgeMinDelay)) // if the player has only just begun to wait for this part, send no second request yet
 	if now.Before(due) {
@@ -154,16 +154,12 @@ func (h *hedger) countHedge(now time.Time) {
 // earlier responses on the same connection have arrived. It pauses while this machine is asleep or
 // busy, and while nothing arrives on any connection.
 
-// quietTime returns how long nothing may arrive on any connection before that counts as an
-// interruption: one round trip and the usual duration of one response.
-func (l *lane) quietTime() time.Duration { return l.roundTrip() + backgroundTime }
-
 // noteResponse records that a response with file bytes has arrived. Requests that were sent on the
 // same connection at about the same time or later may have waited behind this response, so the time
 // until their responses count as late begins again. Requests that were sent long before the
 // answered one get no additional time.
 func (p *Pool) noteResponse(req *partRequest, now time.Time) {
-	p.shiftLateness(now.Sub(p.lastResponse)-req.lane.quietTime(), now)
+	p.shiftLateness(now.Sub(p.lastResponse)-req.lane.QuietTime(), now)
 	p.lastResponse = now
 	for _, other := range p.requests {
 		if other.lane == req.lane && req.sentAt.Before(other.sentAt.Add(hedgeMinDelay)) {
@@ -188,7 +184,7 @@ func (p *Pool) shiftLateness(d time.Duration, now time.Time) {
 // so if responses have just arrived on any connection, if another connection is idle, or if there
 // is no other connection.
 func (p *Pool) isLaneSlow(req *partRequest, now time.Time) bool {
-	if now.Sub(p.lastResponse) <= req.lane.quietTime() {
+	if now.Sub(p.lastResponse) <= req.lane.QuietTime() {
 		return true
 	}
 	others := false
@@ -197,7 +193,7 @@ func (p *Pool) isLaneSlow(req *partRequest, now time.Time) bool {
 			continue
 		}
 		others = true
-		if c.lane.inFlight == 0 {
+		if c.lane.InFlight == 0 {
 			return true
 		}
 	}

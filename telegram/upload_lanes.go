@@ -10,6 +10,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/flow"
 )
 
 const (
@@ -25,7 +26,7 @@ type uploadLanes struct {
 	client *botClient
 
 	mu        sync.Mutex // locked before botClient.mu
-	window    uploadWindow
+	window    flow.UploadWindow
 	lanes     []*uploadLane
 	waiting   []*partTurn
 	allowed   int // how many lanes the bot may have until refusalMemory after refusedAt; 0 = parts use the chat's lane
@@ -44,7 +45,7 @@ type partTurn struct {
 	file     partedFile
 	admitted chan struct{}
 	lane     *uploadLane
-	flight   *partFlight
+	flight   *flow.PartFlight
 	timeout  time.Duration
 }
 
@@ -65,7 +66,7 @@ func (u *uploadLanes) admit(ctx context.Context, file partedFile, size int) (*pa
 		case <-check.C:
 		}
 		u.update(func() {
-			if err == nil && u.window.inFlight == 0 {
+			if err == nil && u.window.InFlight == 0 {
 				err = errpolicy.ErrTimeout
 			}
 			if t.lane != nil {
@@ -83,7 +84,7 @@ func (u *uploadLanes) admit(ctx context.Context, file partedFile, size int) (*pa
 // release is called when a part has its response or will never get one.
 func (u *uploadLanes) release(t *partTurn, saved bool) {
 	u.update(func() {
-		u.window.remove(t.flight, saved, time.Now())
+		u.window.Remove(t.flight, saved, time.Now())
 		t.lane.unconfirmed -= t.size
 		if t.lane.idle != nil {
 			t.lane.idle.Reset(extraLaneIdleTime)
@@ -95,13 +96,13 @@ func (u *uploadLanes) release(t *partTurn, saved bool) {
 func (u *uploadLanes) confirmed() int64 {
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	return u.window.confirmed
+	return u.window.Confirmed
 }
 
 // timedOut closes the connection of a part that has no response. The line may have become slow, so the window begins
 // again with one part.
 func (u *uploadLanes) timedOut(t *partTurn) {
-	u.update(func() { u.window.rate = 0 })
+	u.update(func() { u.window.Rate = 0 })
 	t.lane.disconnect(errpolicy.ErrTimeout)
 }
 
@@ -126,9 +127,9 @@ func (u *uploadLanes) update(change func()) {
 			u.open(chat.dc)
 		}
 	}
-	for len(u.waiting) > 0 && u.window.admits(u.waiting[0].size) {
+	for len(u.waiting) > 0 && u.window.Admits(u.waiting[0].size) {
 		l := u.leastBusy()
-		if limit == 0 && chat != nil && u.window.inFlight == 0 {
+		if limit == 0 && chat != nil && u.window.InFlight == 0 {
 			l = &uploadLane{lane: chat}
 		}
 		if l == nil {
@@ -137,9 +138,9 @@ func (u *uploadLanes) update(change func()) {
 		t := u.waiting[0]
 		u.waiting = u.waiting[1:]
 		l.unconfirmed += t.size
-		u.window.rtt = time.Duration(l.firstRTT.Load())
-		t.lane, t.flight = l, u.window.add(t.size, time.Now())
-		t.timeout = u.window.timeout()
+		u.window.RTT = time.Duration(l.firstRTT.Load())
+		t.lane, t.flight = l, u.window.Add(t.size, time.Now())
+		t.timeout = min(u.window.Timeout(), uploadPingTimeout)
 		close(t.admitted)
 	}
 }
@@ -159,12 +160,12 @@ func (u *uploadLanes) chatLane() *lane {
 // lanesNeeded returns one lane for each part that may soon be in flight. A large file opens all lanes with its first
 // part, so they are ready when the window opens.
 func (u *uploadLanes) lanesNeeded() int {
-	bytes := int64(u.window.inFlight)
+	bytes := int64(u.window.InFlight)
 	for _, t := range u.waiting {
 		bytes += t.file.size
 	}
-	if u.window.rate > 0 {
-		bytes = min(bytes, int64(u.window.size()))
+	if u.window.Rate > 0 {
+		bytes = min(bytes, int64(u.window.Size()))
 	}
 	return int(max(1, min(bytes/teleplay.UploadPartSize, maxUploadLanes)))
 }

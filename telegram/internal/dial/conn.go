@@ -61,7 +61,7 @@ func (c *Conn) Close() error {
 
 const (
 	// A connection on which nothing arrives for silenceTimeout counts as dead, because a ping is
-	// sent every pingInterval, and Telegram would have responded to it. gotd also closes a
+	// sent every PingInterval, and Telegram would have responded to it. gotd also closes a
 	// connection if a ping gets no response within PingTimeout. PingTimeout is longer than
 	// silenceTimeout, because the response to a ping may wait behind other responses.
 	PingInterval = 10 * time.Second

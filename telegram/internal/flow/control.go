@@ -1,4 +1,7 @@
-package telegram
+// Package flow estimates how fast the line to Telegram is, and limits the bytes in flight: Control for the
+// downloads on one connection, FillWindow for filling, and UploadWindow for uploads. Its types only compute. The
+// caller passes the time, and guards them with its own lock.
+package flow
 
 import (
 	"math"
@@ -14,9 +17,9 @@ const (
 	rateGuess = 4e6 // data rate that is assumed for a connection until one has been measured, in bytes/s
 
 	// The window of a connection is the number of requested bytes that may be in flight on it. It
-	// begins with windowInitial and grows by windowStep with each response that arrives in time, up
+	// begins with WindowInitial and grows by windowStep with each response that arrives in time, up
 	// to windowMax. A late or missing response halves it, down to windowMin.
-	windowInitial = 512 << 10
+	WindowInitial = 512 << 10
 	windowStep    = 128 << 10
 	windowMax     = 2 << 20
 	windowMin     = 128 << 10
@@ -32,7 +35,7 @@ const (
 	// ten segments (RFC 6928). Each further round trip delivers twice as much, if enough was
 	// requested.
 	tcpInitialWindow = 10 * 1460
-	slowStartDone    = math.MaxInt32 // value of flowControl.firstRound once TCP slow start is over
+	slowStartDone    = math.MaxInt32 // value of Control.firstRound once TCP slow start is over
 
 	smallBytes = 32 << 10  // only responses of at most this many bytes measure the round trip time
 	rateBytes  = 128 << 10 // the data rate of a connection is measured only after this many bytes have arrived
@@ -45,19 +48,19 @@ const (
 	lateMargin = 100 * time.Millisecond
 )
 
-// dcRoute holds the round trip time and the data rate measured on the connections to one data
+// Route holds the round trip time and the data rate measured on the connections to one data
 // centre. All connections to the data centre share the round trip time: if each had its own, one
 // that was idle for long would look slower, and the others would get all requests. The data rate is
-// only for connections that have not measured their own. Pool.mu guards dcRoute.
-type dcRoute struct {
+// only for connections that have not measured their own.
+type Route struct {
 	rtt  time.Duration
 	rate float64 // last data rate measured on any connection to this data centre, in bytes/s; 0 = not known yet
 }
 
-// addRTT adds a measurement to the estimated round trip time to the data centre. A shorter one
+// AddRTT adds a measurement to the estimated round trip time to the data centre. A shorter one
 // replaces the estimate at once, because any longer one may include waiting in a queue. A longer
 // one raises the estimate only a little.
-func (r *dcRoute) addRTT(rtt time.Duration) {
+func (r *Route) AddRTT(rtt time.Duration) {
 	rtt = max(rtt, time.Microsecond)
 	if r.rtt == 0 || rtt < r.rtt {
 		r.rtt = rtt
@@ -66,13 +69,13 @@ func (r *dcRoute) addRTT(rtt time.Duration) {
 	}
 }
 
-// flowControl estimates how fast a connection to Telegram delivers data, and limits the requested
-// bytes in flight on it. Pool.mu guards it.
-type flowControl struct {
-	route    *dcRoute // estimates that all connections to the same data centre share; nil = not known yet
-	rate     float64  // measured data rate of the connection in bytes/s; 0 = not known yet
-	window   int      // limit for the requested bytes in flight on the connection; 0 = windowInitial
-	inFlight int      // requested bytes that have not arrived yet, without those of requests that timed out
+// Control estimates how fast a connection to Telegram delivers data, and limits the requested
+// bytes in flight on it.
+type Control struct {
+	Route    *Route  // estimates that all connections to the same data centre share; nil = not known yet
+	rate     float64 // measured data rate of the connection in bytes/s; 0 = not known yet
+	window   int     // limit for the requested bytes in flight on the connection; 0 = WindowInitial
+	InFlight int     // requested bytes that have not arrived yet, without those of requests that timed out
 
 	busySince  time.Time // when the connection last began to have requests in flight, or a new measurement of its data rate began
 	received   int       // bytes received on the connection since busySince
@@ -85,33 +88,33 @@ type flowControl struct {
 
 // estimatedRate returns the data rate of the connection in bytes/s. Before the first measurement it
 // returns the last rate of another connection to the same data centre, or else rateGuess.
-func (f *flowControl) estimatedRate() float64 {
+func (f *Control) estimatedRate() float64 {
 	switch {
 	case f.rate != 0:
 		return f.rate
-	case f.route != nil && f.route.rate != 0:
-		return f.route.rate
+	case f.Route != nil && f.Route.rate != 0:
+		return f.Route.rate
 	}
 	return rateGuess
 }
 
-func (f *flowControl) roundTrip() time.Duration {
-	if f.route == nil || f.route.rtt == 0 {
+func (f *Control) roundTrip() time.Duration {
+	if f.Route == nil || f.Route.rtt == 0 {
 		return rttGuess
 	}
-	return f.route.rtt
+	return f.Route.rtt
 }
 
-func (f *flowControl) windowSize() int {
+func (f *Control) windowSize() int {
 	if f.window == 0 {
-		return windowInitial
+		return WindowInitial
 	}
 	return f.window
 }
 
-// backgroundParts returns how many parts one request on this connection may have at most, except
+// BackgroundParts returns how many parts one request on this connection may have at most, except
 // the first small requests for a player.
-func (f *flowControl) backgroundParts(now time.Time) int {
+func (f *Control) BackgroundParts(now time.Time) int {
 	if now.Before(f.largeUntil) {
 		return plan.BackgroundMaxParts
 	}
@@ -123,12 +126,12 @@ func (f *flowControl) backgroundParts(now time.Time) int {
 	return max(minParts, min(1<<max(bits.Len(uint(n/teleplay.PartSize))-1, 0), plan.BackgroundMaxParts))
 }
 
-// accepts reports whether a request for size more bytes may be sent on the connection. After TCP
+// Accepts reports whether a request for size more bytes may be sent on the connection. After TCP
 // slow start, at most as many bytes may be in flight as arrive in one round trip, plus two requests
 // of this or the usual size, and never more than the window. This keeps the connection busy, and more would
 // delay the next seek. With edge set (the first small requests for a player, and second requests
 // for late parts) the limit is windowMax. A connection with nothing in flight accepts any size.
-func (f *flowControl) accepts(now time.Time, size int, edge bool) bool {
+func (f *Control) Accepts(now time.Time, size int, edge bool) bool {
 	perRoundTrip := f.estimatedRate() * f.roundTrip().Seconds()
 	// During TCP slow start, count at most what the next two round trips deliver. Responses may
 	// arrive in any order, so the part that the player needs next may arrive after everything else
@@ -136,35 +139,35 @@ func (f *flowControl) accepts(now time.Time, size int, edge bool) bool {
 	if first, roundsDone := f.slowStart(now); roundsDone < f.slowStartRounds(first) {
 		perRoundTrip = min(perRoundTrip, nextTwoRounds(first, roundsDone))
 	}
-	limit := min(f.windowSize(), int(perRoundTrip)+2*max(f.backgroundParts(now)*teleplay.PartSize, size))
+	limit := min(f.windowSize(), int(perRoundTrip)+2*max(f.BackgroundParts(now)*teleplay.PartSize, size))
 	if edge {
 		limit = windowMax
 	}
-	return f.inFlight == 0 || f.inFlight+size <= limit
+	return f.InFlight == 0 || f.InFlight+size <= limit
 }
 
-// expectedTime returns how long it will take to receive size bytes that are requested now on this
+// ExpectedTime returns how long it will take to receive size bytes that are requested now on this
 // connection.
-func (f *flowControl) expectedTime(now time.Time, size int) time.Duration {
-	n := float64(f.inFlight + size)
+func (f *Control) ExpectedTime(now time.Time, size int) time.Duration {
+	n := float64(f.InFlight + size)
 	wait := time.Duration(0)
 	if first, roundsDone := f.slowStart(now); roundsDone < f.slowStartRounds(first) {
 		// The first round trip of TCP slow start delivers as many bytes as first says, and each
 		// further one twice as many as the one before.
 		total := n
-		if f.inFlight > 0 {
+		if f.InFlight > 0 {
 			total += float64(f.received)
 		}
 		r := min(math.Floor(math.Log2(total/float64(first)+1)), f.slowStartRounds(first))
 		n = min(n, total-float64(first)*(math.Exp2(r)-1))
 		wait = max(time.Duration((r-roundsDone)*float64(f.roundTrip())), 0)
 	}
-	return f.transferTime(int(n)) + wait
+	return f.TransferTime(int(n)) + wait
 }
 
-// transferTime returns how long a response of size bytes takes on a connection that is past TCP
+// TransferTime returns how long a response of size bytes takes on a connection that is past TCP
 // slow start and has nothing else in flight.
-func (f *flowControl) transferTime(size int) time.Duration {
+func (f *Control) TransferTime(size int) time.Duration {
 	return f.roundTrip() + time.Duration(float64(size)/f.estimatedRate()*float64(time.Second))
 }
 
@@ -172,12 +175,12 @@ func (f *flowControl) transferTime(size int) time.Duration {
 // delivers in the first round trip after busySince, or would deliver if a request were sent now.
 // roundsDone is how many round trips have passed since. A round trip in which little was requested
 // does not advance slow start.
-func (f *flowControl) slowStart(now time.Time) (first int, roundsDone float64) {
+func (f *Control) slowStart(now time.Time) (first int, roundsDone float64) {
 	switch {
-	case f.inFlight > 0:
-		full := math.Log2(float64(f.received+f.inFlight)/float64(f.firstRound) + 1)
+	case f.InFlight > 0:
+		full := math.Log2(float64(f.received+f.InFlight)/float64(f.firstRound) + 1)
 		return f.firstRound, min(float64(now.Sub(f.busySince))/float64(f.roundTrip()), full)
-	case f.idle(now):
+	case f.Idle(now):
 		return tcpInitialWindow, 0
 	case f.firstRound < slowStartDone && 2*f.received >= f.firstRound:
 		return f.firstRound + f.received, 0
@@ -194,57 +197,58 @@ func nextTwoRounds(first int, roundsDone float64) float64 {
 
 // slowStartRounds returns after how many round trips TCP slow start reaches the connection's full
 // data rate, if the first round trip delivers as many bytes as first says.
-func (f *flowControl) slowStartRounds(first int) float64 {
+func (f *Control) slowStartRounds(first int) float64 {
 	return max(math.Ceil(math.Log2(f.estimatedRate()*f.roundTrip().Seconds()/float64(first))), 0)
 }
 
-// needsSlowStart reports whether a response of size bytes takes additional round trips because the
+// NeedsSlowStart reports whether a response of size bytes takes additional round trips because the
 // connection is in TCP slow start.
-func (f *flowControl) needsSlowStart(now time.Time, size int) bool {
+func (f *Control) NeedsSlowStart(now time.Time, size int) bool {
 	first, roundsDone := f.slowStart(now)
-	return roundsDone < f.slowStartRounds(first) && f.inFlight+size > first
+	return roundsDone < f.slowStartRounds(first) && f.InFlight+size > first
 }
 
-// idle reports whether the connection was unused for so long that TCP slow start begins again. For the
+// Idle reports whether the connection was unused for so long that TCP slow start begins again. For the
 // server the pause is one round trip longer: it sent the last response earlier, and gets the next request later.
-func (f *flowControl) idle(now time.Time) bool {
+func (f *Control) Idle(now time.Time) bool {
 	return now.Sub(f.lastUsed) >= idleTime-min(f.roundTrip(), idleTime/2)
 }
 
-// idleSince returns since when the connection has had no request in flight. If it has one now,
-// idleSince returns now.
-func (f *flowControl) idleSince(now time.Time) time.Time {
-	if f.inFlight > 0 {
+// IdleSince returns since when the connection has had no request in flight. If it has one now,
+// IdleSince returns now.
+func (f *Control) IdleSince(now time.Time) time.Time {
+	if f.InFlight > 0 {
 		return now
 	}
 	return f.lastUsed
 }
 
-func (f *flowControl) addRequest(now time.Time, size int) {
-	if f.inFlight == 0 {
+// AddRequest records that a request for size bytes was sent.
+func (f *Control) AddRequest(now time.Time, size int) {
+	if f.InFlight == 0 {
 		f.firstRound, _ = f.slowStart(now)
 		f.busySince, f.received = now, 0
 	}
-	f.inFlight += size
+	f.InFlight += size
 	f.lastUsed = now
 }
 
-// addResponse records the end of a request for size bytes. sent is when it was sent, and expected
+// AddResponse records the end of a request for size bytes. sent is when it was sent, and expected
 // is how long the response should have taken. ok is false if the request failed.
-func (f *flowControl) addResponse(now, sent time.Time, size int, expected time.Duration, ok bool) {
-	f.inFlight -= size
+func (f *Control) AddResponse(now, sent time.Time, size int, expected time.Duration, ok bool) {
+	f.InFlight -= size
 	f.lastUsed = now
 	if !ok {
 		return
 	}
 	took := now.Sub(sent)
 	// If the response did not wait behind others, its duration measures the round trip time.
-	if f.route != nil && f.received == 0 && !sent.After(f.busySince) && size <= min(f.firstRound, smallBytes) {
+	if f.Route != nil && f.received == 0 && !sent.After(f.busySince) && size <= min(f.firstRound, smallBytes) {
 		rtt := took
 		if f.rate != 0 {
 			rtt -= time.Duration(float64(size) / f.rate * float64(time.Second))
 		}
-		f.route.addRTT(rtt)
+		f.Route.AddRTT(rtt)
 	}
 	if took > 2*expected+lateMargin {
 		f.halveWindow(now)
@@ -266,28 +270,28 @@ func (f *flowControl) addResponse(now, sent time.Time, size int, expected time.D
 		} else {
 			f.rate += (rate - f.rate) / 4
 		}
-		if f.route != nil {
-			f.route.rate = f.rate
+		if f.Route != nil {
+			f.Route.rate = f.rate
 		}
 		// Begin a new measurement of the data rate, as if the connection had become busy one round
 		// trip ago.
-		if duration > rateInterval && f.inFlight > 0 {
+		if duration > rateInterval && f.InFlight > 0 {
 			f.busySince, f.received = now.Add(-f.roundTrip()), 1
 		}
 	}
 }
 
-// abandon records that a request for size bytes has timed out. Its bytes no longer count as in
+// Abandon records that a request for size bytes has timed out. Its bytes no longer count as in
 // flight, and the connection may have fewer bytes in flight from now on.
-func (f *flowControl) abandon(now time.Time, size int) {
-	f.inFlight -= size
+func (f *Control) Abandon(now time.Time, size int) {
+	f.InFlight -= size
 	f.halveWindow(now)
 }
 
-// addFlood records a flood error of Telegram. The second one within a minute means that Telegram
+// AddFlood records a flood error of Telegram. The second one within a minute means that Telegram
 // limits the number of requests, so requests are as large as possible for the next minute. Errors
 // within a second count as one.
-func (f *flowControl) addFlood(now time.Time) {
+func (f *Control) AddFlood(now time.Time) {
 	switch ago := now.Sub(f.floodAt); {
 	case ago >= largePartsTime:
 		f.floodAt = now
@@ -298,7 +302,7 @@ func (f *flowControl) addFlood(now time.Time) {
 
 // halveWindow halves the number of bytes that may be in flight on the connection. It does nothing
 // if the last halving is so recent that its effect cannot be seen yet.
-func (f *flowControl) halveWindow(now time.Time) {
+func (f *Control) halveWindow(now time.Time) {
 	if now.Sub(f.halvedAt) < 2*f.roundTrip()+lateMargin {
 		return
 	}
@@ -306,17 +310,6 @@ func (f *flowControl) halveWindow(now time.Time) {
 	f.window = max(f.windowSize()/2, windowMin)
 }
 
-// burstGap is the time after one of the first small requests for a player, or after a second
-// request for a late part, in which no other part is requested on the same connection. Only second
-// requests need not wait for its end. Telegram works on the requests of one connection in parallel,
-// so a larger request could delay the response to the small one.
-const burstGap = 3 * time.Millisecond
-
-// laneTraffic holds the scheduler's data about one lane. Pool.mu guards it.
-type laneTraffic struct {
-	flowControl
-	notBefore time.Time // no part of a file is requested on the lane before this time, except by second requests for late parts
-	overdue   int64     // 1 + the lane's number of responses when a response was last overdue; 0 = no response was overdue yet
-
-	pings, fillResponses delayMeter
-}
+// QuietTime returns how long nothing may arrive on any connection before that counts as an
+// interruption: one round trip and the usual duration of one response.
+func (f *Control) QuietTime() time.Duration { return f.roundTrip() + backgroundTime }

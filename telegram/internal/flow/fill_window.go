@@ -1,4 +1,4 @@
-package telegram
+package flow
 
 import (
 	"math/bits"
@@ -11,11 +11,11 @@ import (
 const (
 	fillWindowMin     = 2 * teleplay.PartSize
 	fillWindowInitial = 128 << 10
-	fillMaxParts      = 16              // 256 KiB: a request of a viewer on the same lane waits for at most one such response
+	FillMaxParts      = 16              // 256 KiB: a request of a viewer on the same lane waits for at most one such response
 	fillIdleTime      = 5 * time.Second // after this time without a request, the window begins again with fillWindowInitial
 
 	// While the delay is steady, filling pings once in steadyPingInterval. It uses quickPingInterval after two late
-	// pings in a row, and for unsteadyTime after fillWindow.unsteadyAt.
+	// pings in a row, and for unsteadyTime after FillWindow.unsteadyAt.
 	quickPingInterval, steadyPingInterval = 100 * time.Millisecond, time.Second
 	unsteadyTime                          = 2 * time.Second
 	// maxPingDelay is how much longer than on the idle line a round trip may take during filling.
@@ -25,10 +25,10 @@ const (
 	maxResponseDelay = 200 * time.Millisecond
 )
 
-// fillWindow is the limit for the requested bytes that filling has in flight on all lanes together.
+// FillWindow is the limit for the requested bytes that filling has in flight on all lanes together.
 // Like LEDBAT (RFC 6817), it grows while the line adds no delay, and shrinks when bytes wait in the
-// line's queue, whoever has requested them. Pool.mu guards it.
-type fillWindow struct {
+// line's queue, whoever has requested them.
+type FillWindow struct {
 	bytes       int
 	used        int // most bytes in flight since the last ping
 	lastRequest time.Time
@@ -39,37 +39,40 @@ type fillWindow struct {
 	unsteadyAt  time.Time // when the window last began, was halved, or grew to more than twice tooLarge
 }
 
-func (w *fillWindow) pingInterval(now time.Time) time.Duration {
+// PingInterval returns the time between two pings that measure the delay.
+func (w *FillWindow) PingInterval(now time.Time) time.Duration {
 	if w.latePings >= 2 && w.bytes > fillWindowMin || now.Sub(w.unsteadyAt) < unsteadyTime {
 		return quickPingInterval
 	}
 	return steadyPingInterval
 }
 
-func (w *fillWindow) size(now time.Time) int {
+// Size returns how many bytes may be in flight.
+func (w *FillWindow) Size(now time.Time) int {
 	if now.Sub(w.lastRequest) > fillIdleTime {
 		return fillWindowInitial
 	}
 	return w.bytes
 }
 
-// fillParts returns how many parts one request may have, so that three to five fit into limit bytes.
-func fillParts(limit int) int { return partsWithin(limit/3, fillMaxParts) }
+// FillParts returns how many parts one request may have, so that three to five fit into limit bytes.
+func FillParts(limit int) int { return PartsWithin(limit/3, FillMaxParts) }
 
-// partsWithin returns the largest number of parts for a request of at most so many bytes, from 1 to most.
-func partsWithin(bytes, most int) int {
+// PartsWithin returns the largest number of parts for a request of at most so many bytes, from 1 to most.
+func PartsWithin(bytes, most int) int {
 	return min(1<<max(bits.Len(uint(bytes/teleplay.PartSize))-1, 0), most)
 }
 
-func (w *fillWindow) addRequest(inFlight int, now time.Time) {
+// AddRequest records that a request was sent. inFlight includes its bytes.
+func (w *FillWindow) AddRequest(inFlight int, now time.Time) {
 	if now.Sub(w.lastRequest) > fillIdleTime {
 		w.unsteadyAt, w.tooLarge = now, 0
 	}
-	w.bytes, w.used, w.lastRequest = w.size(now), max(w.used, inFlight), now
+	w.bytes, w.used, w.lastRequest = w.Size(now), max(w.used, inFlight), now
 }
 
-// addPing takes the delays that delayMeter.add has returned for a ping.
-func (w *fillWindow) addPing(latest, lasting time.Duration, now time.Time) {
+// AddPing takes the delays that DelayMeter.Add has returned for a ping.
+func (w *FillWindow) AddPing(latest, lasting time.Duration, now time.Time) {
 	switch {
 	case lasting > maxPingDelay:
 		w.bytes, w.tooLarge = max(w.bytes*3/4, fillWindowMin), w.bytes
@@ -86,29 +89,29 @@ func (w *fillWindow) addPing(latest, lasting time.Duration, now time.Time) {
 	w.used = 0
 }
 
-// addResponse takes the lasting delay of the responses on a lane. Requests that were sent before
+// AddResponse takes the lasting delay of the responses on a lane. Requests that were sent before
 // the window was halved do not halve it again.
-func (w *fillWindow) addResponse(lasting time.Duration, sent, now time.Time) {
+func (w *FillWindow) AddResponse(lasting time.Duration, sent, now time.Time) {
 	if w.late = lasting > maxResponseDelay; w.late && sent.After(w.halvedAt) {
 		w.bytes, w.halvedAt, w.unsteadyAt = max(w.bytes/2, fillWindowMin), now, now
 	}
 }
 
-// delayPeriod is how long a delayMeter remembers its shortest time at least, and half of the most.
+// delayPeriod is how long a DelayMeter remembers its shortest time at least, and half of the most.
 // So a route that has become longer does not slow filling down for ever.
 const delayPeriod = 2 * time.Minute
 
-// delayMeter finds how much longer than on the idle line the answers on one lane take. The zero
+// DelayMeter finds how much longer than on the idle line the answers on one lane take. The zero
 // value is ready.
-type delayMeter struct {
+type DelayMeter struct {
 	shortest [2]time.Duration // in the previous and in the current period
 	began    time.Time        // when the current period began
 	recent   [3]time.Duration // the last delays, the latest first
 }
 
-// add records how long an answer took. latest is its delay, and lasting is the shortest of the last
+// Add records how long an answer took. latest is its delay, and lasting is the shortest of the last
 // three delays, which ignores an answer that was late by chance.
-func (m *delayMeter) add(took time.Duration, now time.Time) (latest, lasting time.Duration) {
+func (m *DelayMeter) Add(took time.Duration, now time.Time) (latest, lasting time.Duration) {
 	switch {
 	case m.began.IsZero():
 		m.shortest, m.began = [2]time.Duration{took, took}, now
