@@ -6,6 +6,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/hedge"
 )
 
 const (
@@ -101,5 +102,5 @@ func (j *job) stallTimeout() time.Duration {
 // resolveDelay returns how long a helper bot may take to read a storage message before another
 // helper bot reads it too. Reading the first message takes two requests, each with one round trip.
 func (b *botClient) resolveDelay() time.Duration {
-	return max(hedgeMinDelay, 3*time.Duration(b.lane(0).firstRTT.Load()))
+	return max(hedge.MinDelay, 3*time.Duration(b.lane(0).firstRTT.Load()))
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/telegram/internal/flow"
+	"github.com/teleplay/teleplay/telegram/internal/hedge"
 	"github.com/teleplay/teleplay/telegram/internal/plan"
 	"github.com/teleplay/teleplay/telegram/internal/wire"
 )
@@ -95,10 +96,10 @@ func (p *Pool) send(req *partRequest, c candidate, offset int, decoder *wire.Par
 	}
 	p.requests = append(p.requests, req)
 	j.requests = append(j.requests, req)
-	p.hedger.countRequest(now)
+	p.hedger.CountRequest(now)
 	// Run the scheduler again when this request times out or its part may have to be requested a
 	// second time.
-	p.wakeBy(now.Add(min(p.hedger.delay(latencyKeyOf(req.lane.dc, req.parts), req.expected, req.slowStart), urgentTimeout)))
+	p.wakeBy(now.Add(min(p.hedger.Delay(hedge.KeyOf(req.lane.dc, req.parts), req.expected, req.slowStart), urgentTimeout)))
 	p.stats.Parts++
 	return req
 }
@@ -129,7 +130,7 @@ func (p *Pool) handleResponse(req *partRequest, err error) {
 		p.filler.addResponse(req, now)
 		p.lineRate.Add(req.bytes, now)
 		req.doc.worked.Store(true)
-		p.hedger.record(latencyKeyOf(req.lane.dc, req.parts), now.Sub(req.sentAt))
+		p.hedger.Record(hedge.KeyOf(req.lane.dc, req.parts), now.Sub(req.sentAt))
 		if req.isHedge {
 			p.stats.HedgesWon++
 		}

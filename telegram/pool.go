@@ -9,6 +9,7 @@ import (
 
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/telegram/internal/flow"
+	"github.com/teleplay/teleplay/telegram/internal/hedge"
 )
 
 // Pool downloads chunks of files from Telegram through its helper bots. One scheduler distributes
@@ -37,7 +38,7 @@ type Pool struct {
 	prefetchQueue   []int32 // ids of the storage messages whose file references prefetchLoop will fetch
 	prefetchSignal  chan struct{}
 	lastResponse    time.Time // since when the pool has been waiting for responses without getting one on any connection
-	hedger          hedger
+	hedger          hedge.Policy
 	filler          filler
 	lineRate        flow.RateMeter
 	routes          map[int]*flow.Route

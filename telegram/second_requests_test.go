@@ -3,41 +3,7 @@ package telegram
 import (
 	"testing"
 	"time"
-
-	"github.com/teleplay/teleplay/telegram/internal/plan"
 )
-
-func TestHedgeDelay(t *testing.T) {
-	var h hedger
-	small, large := latencyKeyOf(2, plan.Range{First: 0, Count: 1}), latencyKeyOf(2, plan.Range{First: 0, Count: 32})
-	if small == large || small == latencyKeyOf(4, plan.Range{First: 0, Count: 1}) {
-		t.Fatal("response times for different sizes or data centres are stored under the same key")
-	}
-	if d := h.delay(small, 10*time.Millisecond, false); d != hedgeMinDelay {
-		t.Errorf("without measured response times, a second request is sent after %v, want %v", d, hedgeMinDelay)
-	}
-	if d := h.delay(small, 400*time.Millisecond, false); d != 800*time.Millisecond {
-		t.Errorf("if a response is expected after 400 ms, a second request is sent after %v, want 800 ms", d)
-	}
-	for i := range 1000 {
-		h.record(large, time.Duration(i%100)*10*time.Millisecond)
-	}
-	if d := h.delay(large, time.Millisecond, false); d < 1700*time.Millisecond || d > 2*time.Second {
-		t.Errorf("a second request is sent after %v, want twice the 95th percentile of the response times", d)
-	}
-	for range latencySamples + latencyMinSamples {
-		h.record(large, 100*time.Millisecond)
-	}
-	if d := h.delay(large, time.Hour, false); d != 200*time.Millisecond {
-		t.Errorf("a second request is sent after %v instead of 200 ms, so old response times still count", d)
-	}
-	if d := h.delay(large, 300*time.Millisecond, true); d != 600*time.Millisecond {
-		t.Errorf("if a request needs TCP slow start and should take 300 ms, a second request is sent after %v, want 600 ms", d)
-	}
-	if d := h.delay(large, time.Millisecond, true); d != 200*time.Millisecond {
-		t.Errorf("if a request needs TCP slow start and should take 1 ms, a second request is sent after %v, want 200 ms as for other requests", d)
-	}
-}
 
 // TestTimerDelayPostponesHedge: if the scheduler's timer fires late because the machine is busy,
 // requests in flight get that much more time before they count as late.
@@ -51,36 +17,5 @@ func TestTimerDelayPostponesHedge(t *testing.T) {
 		if got := a.lateSince.Sub(since); got != want {
 			t.Errorf("the timer fired %v late, and the request got %v more time, want %v", lag, got, want)
 		}
-	}
-}
-
-// TestHedgeLimit: within about two minutes, one request in ten may be hedged (sent a second time
-// because its response is late), and two requests in any case.
-func TestHedgeLimit(t *testing.T) {
-	var h hedger
-	now := time.Unix(6000, 0)
-	spent := func() (n int) {
-		for h.allowed(now) {
-			h.countHedge(now)
-			n++
-		}
-		return n
-	}
-	if n := spent(); n != hedgesAlwaysAllowed {
-		t.Errorf("%d requests may be hedged before the first request, want hedgesAlwaysAllowed", n)
-	}
-	for range 100 {
-		h.countRequest(now)
-	}
-	if n := spent(); n != 10-hedgesAlwaysAllowed {
-		t.Errorf("%d more requests may be hedged after 100 requests, want 10 together with the earlier ones", n)
-	}
-	now = now.Add(time.Minute)
-	if n := spent(); n != 0 {
-		t.Errorf("%d more requests may be hedged a minute later, want none", n)
-	}
-	now = now.Add(2 * time.Minute)
-	if n := spent(); n != hedgesAlwaysAllowed {
-		t.Errorf("%d requests may be hedged after three minutes without a request, want hedgesAlwaysAllowed", n)
 	}
 }
