@@ -120,7 +120,7 @@ func (b *MainBot) removeFile(ctx context.Context, m *tg.Message) error {
 		if err != nil {
 			return err
 		}
-		err = b.uploads.posts.postLater(ctx, func() error {
+		err = b.uploads.posts.PostLater(ctx, func() error {
 			_, err := api.MessagesEditMessage(ctx, &tg.MessagesEditMessageRequest{
 				Peer: &tg.InputPeerChannel{ChannelID: channel.ChannelID, AccessHash: channel.AccessHash}, ID: m.ID, Message: deletedCaption, Media: media,
 			})

@@ -137,7 +137,7 @@ func (b *MainBot) writePost(ctx context.Context, id int32, text string, media tg
 	random := rand.Int64() | 1
 	var sent tg.UpdatesClass
 	err := b.inChannel(ctx, "write a post to the storage channel", func(ctx context.Context, api *tg.Client, channel *tg.InputChannel) error {
-		return b.uploads.posts.postNow(ctx, 1, func() (err error) {
+		return b.uploads.posts.PostNow(ctx, 1, func() (err error) {
 			switch {
 			case id != 0:
 				_, err = api.MessagesEditMessage(ctx, &tg.MessagesEditMessageRequest{Peer: peerOf(channel), ID: int(id), Message: text, Media: media})

@@ -110,7 +110,7 @@ func (s sentFiles) post(ctx context.Context, list ...teleplay.Forward) (map[int6
 			return nil, asFileError(err, errpolicy.KindServerError)
 		}
 		var u tg.UpdatesClass
-		err = b.uploads.posts.postNow(ctx, len(files), func() (err error) {
+		err = b.uploads.posts.PostNow(ctx, len(files), func() (err error) {
 			if len(files) == 1 {
 				f := files[0]
 				u, err = s.api.MessagesSendMedia(ctx, &tg.MessagesSendMediaRequest{

@@ -11,6 +11,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/telegram/internal/flow"
+	"github.com/teleplay/teleplay/telegram/internal/postqueue"
 )
 
 const (
@@ -53,7 +54,7 @@ type partTurn struct {
 // is no connection for callTimeout.
 func (u *uploadLanes) admit(ctx context.Context, file partedFile, size int) (*partTurn, error) {
 	t := &partTurn{size: size, file: file, admitted: make(chan struct{})}
-	u.update(func() { u.waiting = enqueue(u.waiting, t, func(t *partTurn) bool { return t.file.urgent }) })
+	u.update(func() { u.waiting = postqueue.Insert(u.waiting, t, func(t *partTurn) bool { return t.file.urgent }) })
 	check := time.NewTicker(callTimeout)
 	defer check.Stop()
 	for {

@@ -12,11 +12,10 @@ import (
 
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/postqueue"
 )
 
 const (
-	// maxShortWait is the longest flood wait for which an upload waits. After a longer one its client gets an error.
-	maxShortWait = 10 * time.Second
 	// maxUploadTries is how often a part or a post is sent after lost connections or flood waits.
 	maxUploadTries = 6
 )
@@ -50,7 +49,7 @@ func (u *Uploads) savePart(ctx context.Context, f partedFile, part int, data []b
 		}
 		wait := cmp.Or(do.Wait, 100*time.Millisecond<<min(failures, maxUploadTries))
 		failures++
-		exhausted := failures == maxUploadTries || wait > maxShortWait || l == nil
+		exhausted := failures == maxUploadTries || wait > postqueue.MaxShortWait || l == nil
 		if f.urgent {
 			exhausted = time.Since(firstFailure)+wait > maxCallTime
 		}

@@ -18,6 +18,7 @@ import (
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/telegram/internal/flow"
+	"github.com/teleplay/teleplay/telegram/internal/postqueue"
 )
 
 const (
@@ -37,14 +38,14 @@ const (
 type Uploads struct {
 	bot   *MainBot
 	lanes uploadLanes
-	posts postQueue
+	posts postqueue.Queue
 }
 
 // Uploads returns the part of the bot that sends files and posts to the storage channel.
 func (b *MainBot) Uploads() *Uploads { return &b.uploads }
 
 // PostInterval returns the pause between two posts that the bot has learned from flood waits; 0 = none.
-func (u *Uploads) PostInterval() time.Duration { return u.posts.interval() }
+func (u *Uploads) PostInterval() time.Duration { return u.posts.Interval() }
 
 // partedFile is a file that goes to Telegram in parts.
 type partedFile struct {
@@ -232,8 +233,8 @@ func (u *Uploads) post(ctx context.Context, file teleplay.ResumableUpload) (made
 		return err
 	}
 	for range maxUploadTries {
-		err = u.posts.postLater(ctx, func() error { return b.callOnce(ctx, "post an uploaded file", post) })
-		if do := errpolicy.Decide(err); do.Kind != errpolicy.KindFlood || do.Wait > maxShortWait {
+		err = u.posts.PostLater(ctx, func() error { return b.callOnce(ctx, "post an uploaded file", post) })
+		if do := errpolicy.Decide(err); do.Kind != errpolicy.KindFlood || do.Wait > postqueue.MaxShortWait {
 			break
 		}
 	}

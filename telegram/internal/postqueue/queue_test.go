@@ -1,4 +1,4 @@
-package telegram
+package postqueue
 
 import (
 	"context"
@@ -13,17 +13,20 @@ import (
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
+// albumSize is the number of posts in a full album.
+const albumSize = 10
+
 func postResult(err error) func() error { return func() error { return err } }
 
 func TestShortWaitAfterSlowPostsGivesAShortInterval(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		var q postQueue
+		var q Queue
 		for range 3 {
-			_ = q.postLater(t.Context(), postResult(nil))
+			_ = q.PostLater(t.Context(), postResult(nil))
 			time.Sleep(15 * time.Second)
 		}
-		_ = q.postLater(t.Context(), postResult(tgerr.New(420, "FLOOD_WAIT_1")))
-		if got := q.interval(); got < time.Second || got > 2*time.Second {
+		_ = q.PostLater(t.Context(), postResult(tgerr.New(420, "FLOOD_WAIT_1")))
+		if got := q.Interval(); got < time.Second || got > 2*time.Second {
 			t.Errorf("the interval is %v after a wait of 1 s, want a little more than 1 s", got)
 		}
 	})
@@ -31,12 +34,12 @@ func TestShortWaitAfterSlowPostsGivesAShortInterval(t *testing.T) {
 
 func TestRefusedAlbumCanBeRepeatedSoon(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		q := postQueue{learned: 3 * time.Second, learnedAt: time.Now()}
-		_ = q.postNow(t.Context(), maxAlbum, postResult(tgerr.New(400, "FILE_REFERENCE_EXPIRED")))
-		if err := q.postNow(t.Context(), maxAlbum, postResult(nil)); err != nil {
+		q := Queue{learned: 3 * time.Second, learnedAt: time.Now()}
+		_ = q.PostNow(t.Context(), albumSize, postResult(tgerr.New(400, "FILE_REFERENCE_EXPIRED")))
+		if err := q.PostNow(t.Context(), albumSize, postResult(nil)); err != nil {
 			t.Errorf("the post after a refused album: %v", err)
 		}
-		if err := q.postNow(t.Context(), 1, postResult(nil)); !errors.As(err, new(errpolicy.PausedError)) {
+		if err := q.PostNow(t.Context(), 1, postResult(nil)); !errors.As(err, new(errpolicy.PausedError)) {
 			t.Errorf("the post after an album returns %v, want a pause", err)
 		}
 	})
@@ -45,13 +48,13 @@ func TestRefusedAlbumCanBeRepeatedSoon(t *testing.T) {
 func TestCancelledPostLeavesTheQueue(t *testing.T) {
 	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
-		q := postQueue{next: time.Now().Add(5 * time.Second)}
+		q := Queue{next: time.Now().Add(5 * time.Second)}
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 		defer cancel()
 		first := make(chan error, 1)
-		go func() { first <- q.postLater(ctx, postResult(nil)) }()
+		go func() { first <- q.PostLater(ctx, postResult(nil)) }()
 		synctest.Wait()
-		if second := q.postLater(t.Context(), postResult(nil)); second != nil || !errors.Is(<-first, context.DeadlineExceeded) {
+		if second := q.PostLater(t.Context(), postResult(nil)); second != nil || !errors.Is(<-first, context.DeadlineExceeded) {
 			t.Errorf("the first post was made, or the second one returns %v", second)
 		}
 	})
