@@ -12,6 +12,7 @@ import (
 
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/lazy"
 )
 
 // botClient logs one bot in and keeps its connections (lanes) to Telegram. A Pool has a botClient
@@ -46,7 +47,7 @@ type botClient struct {
 	lastError      error                // the error that last ended runLogin; nil = runLogin has not ended yet
 	errorCounts    map[errpolicy.Kind]int64
 
-	channel   lazyValue[*tg.InputChannel]
+	channel   lazy.Value[*tg.InputChannel]
 	documents documentCache
 }
 

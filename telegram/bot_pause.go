@@ -68,6 +68,6 @@ func (b *botClient) pauseForChannel(err error) {
 	if !alreadyPaused {
 		b.connector.logOutage("bot has no access to the storage channel", b.bot, err, "retry_in", noChannelTime)
 	}
-	b.channel.forget()
+	b.channel.Forget()
 	b.onChange()
 }

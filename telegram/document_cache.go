@@ -10,6 +10,7 @@ import (
 	"github.com/gotd/td/tg"
 
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/lazy"
 )
 
 // maxDocuments limits the cache in which one bot remembers where Telegram keeps files. When the
@@ -24,7 +25,7 @@ type documentCache struct {
 }
 
 type documentEntry struct {
-	lazyValue[*document]
+	lazy.Value[*document]
 	version      int       // how often the cache has replaced or removed the document of this message; guarded by documentCache.mu
 	failingUntil time.Time // a refused file reference is not renewed before this time; guarded by documentCache.mu
 }
@@ -58,7 +59,7 @@ func (c *documentCache) get(message int32) *document {
 	if !ok {
 		return nil
 	}
-	d, _ := entry.peek()
+	d, _ := entry.Peek()
 	return d
 }
 
@@ -69,7 +70,7 @@ func (c *documentCache) setDC(message int32, d *document, dc int) {
 	if entry, ok := c.entries[message]; ok && entry.version == d.version {
 		moved := *d
 		moved.dc = dc
-		entry.set(&moved)
+		entry.Set(&moved)
 	}
 }
 
@@ -80,7 +81,7 @@ func (c *documentCache) add(message int32, d *document) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	d.version = entry.version
-	entry.setIfEmpty(d)
+	entry.SetIfEmpty(d)
 }
 
 // replace stores fresh, a document with a new file reference, in place of d. It also does so if d
@@ -93,9 +94,9 @@ func (c *documentCache) replace(message int32, d, fresh *document) {
 	switch {
 	case ok && entry.version == d.version:
 		entry.version++
-		entry.set(fresh)
+		entry.Set(fresh)
 	case ok && entry.version == fresh.version:
-		entry.setIfEmpty(fresh)
+		entry.SetIfEmpty(fresh)
 	}
 }
 
@@ -103,7 +104,7 @@ func (c *documentCache) replace(message int32, d, fresh *document) {
 // is not in the cache, the bot reads the message.
 func (b *botClient) resolve(ctx context.Context, message int32) (*document, error) {
 	entry := b.documents.entry(message)
-	return entry.get(ctx, func(ctx context.Context) (*document, error) {
+	return entry.Get(ctx, func(ctx context.Context) (*document, error) {
 		b.documents.mu.Lock()
 		version := entry.version
 		b.documents.mu.Unlock()

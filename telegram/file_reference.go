@@ -167,6 +167,6 @@ func (c *documentCache) invalidate(message int32, d *document, now time.Time) bo
 		return false
 	}
 	entry.version++
-	entry.forget()
+	entry.Forget()
 	return true
 }

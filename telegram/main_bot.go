@@ -10,6 +10,7 @@ import (
 	"github.com/gotd/td/tg"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/telegram/internal/lazy"
 )
 
 // StateStore tells the main bot which updates have been processed. The code that processes the
@@ -65,7 +66,7 @@ type MainBot struct {
 	mu       sync.Mutex
 	loggedIn chan struct{} // this channel is closed while the bot is logged in; a new one replaces it when the login ends
 
-	channel    lazyValue[*tg.InputChannel]
+	channel    lazy.Value[*tg.InputChannel]
 	lastCheck  atomic.Pointer[channelCheck] // result of the last check of the storage channel; nil = none yet
 	autoDelete atomic.Int64                 // the storage channel's auto-delete period in ns; 0 = none, or not known yet
 }

@@ -58,7 +58,7 @@ func (b *MainBot) callError(ctx context.Context, what string, l *lane, err error
 		err = fmt.Errorf("%w: %w", errNoResponse, err)
 	default:
 		if do.Action == errpolicy.ActionPauseBot {
-			b.channel.forget()
+			b.channel.Forget()
 		}
 		err = errpolicy.UserError(err)
 	}

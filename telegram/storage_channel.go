@@ -13,7 +13,7 @@ import (
 
 // storageChannel returns the storage channel with the access hash that is valid for the main bot.
 func (b *MainBot) storageChannel(ctx context.Context, api *tg.Client) (*tg.InputChannel, error) {
-	return b.channel.get(ctx, func(ctx context.Context) (*tg.InputChannel, error) {
+	return b.channel.Get(ctx, func(ctx context.Context) (*tg.InputChannel, error) {
 		return inputChannel(ctx, api, b.connector.apiChannelID())
 	})
 }
@@ -89,7 +89,7 @@ func findCopyAfter(
 
 // storageChannel returns the storage channel with the access hash that is valid for this bot.
 func (b *botClient) storageChannel(ctx context.Context) (*tg.InputChannel, error) {
-	return b.channel.get(ctx, func(ctx context.Context) (*tg.InputChannel, error) {
+	return b.channel.Get(ctx, func(ctx context.Context) (*tg.InputChannel, error) {
 		return inputChannel(ctx, b.api(), b.connector.apiChannelID())
 	})
 }

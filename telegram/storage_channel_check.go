@@ -66,7 +66,7 @@ func (b *MainBot) checkChannel(ctx context.Context, api *tg.Client) error {
 		}
 		return err
 	}
-	b.channel.set(channel.AsInput())
+	b.channel.Set(channel.AsInput())
 	rights, _ := channel.GetAdminRights()
 	b.lastCheck.Store(&channelCheck{b.client.checkRights(channel, true), channel.Creator || rights.PostMessages})
 	period, err := readAutoDelete(ctx, api, channel.AsInput())

@@ -1,4 +1,4 @@
-package telegram
+package lazy
 
 import (
 	"context"
@@ -9,13 +9,13 @@ import (
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
-// TestLazyValue: all callers of lazyValue.get that wait at the same time get the value from one
+// TestLazyValue: all callers of Value.Get that wait at the same time get the value from one
 // fetch. If the context of the fetching caller ends, another caller fetches again. The error of a
 // fetch is returned, but not kept.
 func TestLazyValue(t *testing.T) {
 	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
-		var s lazyValue[int]
+		var s Value[int]
 		fetches, answer := 0, make(chan int)
 		fetch := func(ctx context.Context) (int, error) {
 			fetches++
@@ -36,7 +36,7 @@ func TestLazyValue(t *testing.T) {
 		get := func(ctx context.Context) <-chan result {
 			out := make(chan result, 1)
 			go func() {
-				v, err := s.get(ctx, fetch)
+				v, err := s.Get(ctx, fetch)
 				out <- result{v, err}
 			}()
 			synctest.Wait()
@@ -56,17 +56,17 @@ func TestLazyValue(t *testing.T) {
 				t.Errorf("a waiting caller got %+v, want the fetched value 7", r)
 			}
 		}
-		if v, ok := s.peek(); fetches != 2 || v != 7 || !ok {
-			t.Errorf("the value was fetched %d times, want 2; peek returned %d, %v, want 7, true", fetches, v, ok)
+		if v, ok := s.Peek(); fetches != 2 || v != 7 || !ok {
+			t.Errorf("the value was fetched %d times, want 2; Peek returned %d, %v, want 7, true", fetches, v, ok)
 		}
-		s.forget()
+		s.Forget()
 		failed := get(t.Context())
 		answer <- -1
 		if r := <-failed; r.err == nil {
 			t.Error("the caller got no error after the fetch of the value had failed, want the error of the fetch")
 		}
-		if _, ok := s.peek(); ok {
-			t.Error("peek reports a value after a failed fetch, want none")
+		if _, ok := s.Peek(); ok {
+			t.Error("Peek reports a value after a failed fetch, want none")
 		}
 	})
 }

@@ -1,33 +1,34 @@
-package telegram
+// Package lazy fetches a value once for all goroutines that need it.
+package lazy
 
 import (
 	"context"
 	"sync"
 )
 
-// lazyValue is a value that is fetched at its first use. Callers that need it at the same time
+// Value is a value that is fetched at its first use. Callers that need it at the same time
 // share one fetch. A failed fetch is repeated at the next use. The zero value is ready.
-type lazyValue[T any] struct {
+type Value[T any] struct {
 	mu    sync.Mutex
-	fetch *lazyFetch[T]
+	fetch *attempt[T]
 }
 
-type lazyFetch[T any] struct {
+type attempt[T any] struct {
 	done     chan struct{} // this channel is closed when the fetch has ended; only then are the other fields valid
 	value    T
 	err      error
 	canceled bool // whether the fetch failed because the context of the caller that ran it has ended
 }
 
-// get returns the value. If there is none yet, the first caller fetches it and the others wait. If
+// Get returns the value. If there is none yet, the first caller fetches it and the others wait. If
 // the first caller's context ends, one of the waiting callers fetches the value again.
-func (l *lazyValue[T]) get(ctx context.Context, fetch func(context.Context) (T, error)) (T, error) {
+func (l *Value[T]) Get(ctx context.Context, fetch func(context.Context) (T, error)) (T, error) {
 	for {
 		l.mu.Lock()
 		f := l.fetch
 		first := f == nil
 		if first {
-			f = &lazyFetch[T]{done: make(chan struct{})}
+			f = &attempt[T]{done: make(chan struct{})}
 			l.fetch = f
 		}
 		l.mu.Unlock()
@@ -52,9 +53,9 @@ func (l *lazyValue[T]) get(ctx context.Context, fetch func(context.Context) (T, 
 	}
 }
 
-// peek returns the value if it has been fetched already. Otherwise ok is false, and no fetch
+// Peek returns the value if it has been fetched already. Otherwise ok is false, and no fetch
 // begins.
-func (l *lazyValue[T]) peek() (v T, ok bool) {
+func (l *Value[T]) Peek() (v T, ok bool) {
 	l.mu.Lock()
 	f := l.fetch
 	l.mu.Unlock()
@@ -69,14 +70,15 @@ func (l *lazyValue[T]) peek() (v T, ok bool) {
 	}
 }
 
-func (l *lazyValue[T]) set(v T) {
+// Set replaces the value. Callers that wait for a running fetch still get the result of that fetch.
+func (l *Value[T]) Set(v T) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.fetch = fetched(v)
 }
 
-// setIfEmpty sets the value, unless there is one already or one is being fetched.
-func (l *lazyValue[T]) setIfEmpty(v T) {
+// SetIfEmpty sets the value, unless there is one already or one is being fetched.
+func (l *Value[T]) SetIfEmpty(v T) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.fetch == nil {
@@ -84,20 +86,20 @@ func (l *lazyValue[T]) setIfEmpty(v T) {
 	}
 }
 
-func fetched[T any](v T) *lazyFetch[T] {
-	f := &lazyFetch[T]{done: make(chan struct{}), value: v}
+func fetched[T any](v T) *attempt[T] {
+	f := &attempt[T]{done: make(chan struct{}), value: v}
 	close(f.done)
 	return f
 }
 
-// forget removes the value, so that the next call of get fetches it again.
-func (l *lazyValue[T]) forget() {
+// Forget removes the value, so that the next call of Get fetches it again.
+func (l *Value[T]) Forget() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.fetch = nil
 }
 
-func (l *lazyValue[T]) drop(f *lazyFetch[T]) {
+func (l *Value[T]) drop(f *attempt[T]) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.fetch == f {
