@@ -11,6 +11,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/tgconv"
 )
 
 // errUnchecked means that Options.IsOriginal has failed.
@@ -82,7 +83,7 @@ func (c *connector) keepsFile(ctx context.Context, found tg.MessageClass) (bool,
 
 // isConvertedGIF reports whether Telegram has made a video from an uploaded GIF.
 func isConvertedGIF(u teleplay.ResumableUpload, made tg.MessageMediaClass) bool {
-	return u.MIME == "image/gif" && mediaOf(&tg.Message{Media: made}).MIME == "video/mp4"
+	return u.MIME == "image/gif" && tgconv.MediaOf(&tg.Message{Media: made}).MIME == "video/mp4"
 }
 
 // uploadChanged returns the error for an upload from which Telegram has made a file with other bytes.

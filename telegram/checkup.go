@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/tgconv"
 )
 
 // Checkup is the result of a check whether a bot can log in and has the rights that it needs in the
@@ -122,7 +123,7 @@ func (b *botClient) names() Checkup {
 	defer b.mu.Unlock()
 	c := Checkup{Bot: b.bot}
 	if b.self != nil {
-		c.Username = personOf(b.self).Username
+		c.Username = tgconv.PersonOf(b.self).Username
 	}
 	return c
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/tgconv"
 )
 
 // Describe returns the details of the file in a storage message, such as its name and size, and
@@ -39,7 +40,7 @@ func (b *botClient) describe(ctx context.Context, message int32) (teleplay.Media
 			return teleplay.Media{}, time.Time{}, err
 		}
 		b.documents.add(message, d)
-		return *mediaOf(msg), time.Unix(int64(msg.Date), 0).UTC(), nil
+		return *tgconv.MediaOf(msg), time.Unix(int64(msg.Date), 0).UTC(), nil
 	}
 	return teleplay.Media{}, time.Time{}, errpolicy.ErrNoFile
 }

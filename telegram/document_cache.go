@@ -11,7 +11,18 @@ import (
 
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/telegram/internal/lazy"
+	"github.com/teleplay/teleplay/telegram/internal/tgconv"
 )
+
+// document is the file of a storage message as one bot sees it, with the state of its file reference.
+type document struct {
+	tgconv.File
+	version int          // documentEntry.version when the cache got this document; if the versions differ, this document is outdated
+	worked  *atomic.Bool // true after a successful download with this file reference
+
+	fetchedAt  time.Time     // when the bot read the storage message that contains this file reference
+	renewAfter *atomic.Int64 // the file reference is not renewed before this time, in ns since 1970
+}
 
 // maxDocuments limits the cache in which one bot remembers where Telegram keeps files. When the
 // cache is full, it forgets an arbitrary file for each new one.
@@ -69,7 +80,7 @@ func (c *documentCache) setDC(message int32, d *document, dc int) {
 	defer c.mu.Unlock()
 	if entry, ok := c.entries[message]; ok && entry.version == d.version {
 		moved := *d
-		moved.dc = dc
+		moved.DC = dc
 		entry.Set(&moved)
 	}
 }
@@ -134,13 +145,12 @@ func (b *botClient) fetchDocument(ctx context.Context, message int32) (*document
 // storedDocument returns where Telegram keeps the file of a storage message that a bot has just
 // read. It returns errpolicy.ErrNoFile also if somebody has replaced the file.
 func (c *connector) storedDocument(ctx context.Context, m tg.MessageClass) (*document, error) {
-	d, err := documentOf(m)
+	file, err := tgconv.FileOf(m)
 	if err == nil {
-		err = c.checkOriginal(ctx, m, d.id)
+		err = c.checkOriginal(ctx, m, file.ID)
 	}
 	if err != nil {
 		return nil, err
 	}
-	d.worked, d.renewAfter, d.fetchedAt = new(atomic.Bool), new(atomic.Int64), time.Now()
-	return d, nil
+	return &document{File: file, worked: new(atomic.Bool), renewAfter: new(atomic.Int64), fetchedAt: time.Now()}, nil
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/tgconv"
 )
 
 // This file has the steps of Pool.CheckLive that send a file as films and backups are sent.
@@ -69,7 +70,7 @@ func (c *liveCheck) uploadLarge(ctx context.Context, b liveBot) (partedFile, err
 func (c *liveCheck) replace(ctx context.Context, b liveBot, id int32, f partedFile) error {
 	if err := c.write(ctx, b, "messages.editMessage", func() error {
 		_, err := b.api().MessagesEditMessage(ctx, &tg.MessagesEditMessageRequest{
-			Peer: peerOf(b.channel), ID: int(id), Message: teleplay.LiveCheckHeading, Media: asDocument(f.input(), f.name, "")})
+			Peer: peerOf(b.channel), ID: int(id), Message: teleplay.LiveCheckHeading, Media: tgconv.AsDocument(f.input(), f.name, "")})
 		return err
 	}); err != nil {
 		return err
@@ -77,9 +78,9 @@ func (c *liveCheck) replace(ctx context.Context, b liveBot, id int32, f partedFi
 	switch post, err := c.readPost(ctx, b, id); {
 	case err != nil:
 		return err
-	case post == nil || mediaOf(post) == nil:
+	case post == nil || tgconv.MediaOf(post) == nil:
 		return errpolicy.ErrNoFile
-	case mediaOf(post).Size != f.size:
+	case tgconv.MediaOf(post).Size != f.size:
 		return liveFault("finds a file of another size afterwards")
 	}
 	c.ok("replace", "%s has replaced the file of the post", b.label)

@@ -13,6 +13,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/tgconv"
 )
 
 // This file has the steps of Pool.CheckLive in which the main bot writes to the storage channel.
@@ -108,7 +109,7 @@ func (c *liveCheck) upload(ctx context.Context, b liveBot, content []byte) (tg.I
 	}
 	var media tg.MessageMediaClass
 	if err := c.call(ctx, b, "messages.uploadMedia", func() (err error) {
-		media, err = b.api().MessagesUploadMedia(ctx, &tg.MessagesUploadMediaRequest{Peer: peerOf(b.channel), Media: asDocument(f.input(), f.name, "")})
+		media, err = b.api().MessagesUploadMedia(ctx, &tg.MessagesUploadMediaRequest{Peer: peerOf(b.channel), Media: tgconv.AsDocument(f.input(), f.name, "")})
 		return err
 	}); err != nil {
 		return nil, err
@@ -136,7 +137,7 @@ func (c *liveCheck) send(ctx context.Context, b liveBot, request *tg.MessagesSen
 // post posts the test file and returns the id of the post, or 0 after a failure.
 func (c *liveCheck) post(ctx context.Context, b liveBot, request *tg.MessagesSendMediaRequest) int32 {
 	sent, err := c.send(ctx, b, request)
-	id := sentMessageID(sent, request.RandomID)
+	id := tgconv.SentMessageID(sent, request.RandomID)
 	if id != 0 {
 		c.ok("post", "%s has posted the test file", b.label)
 		return id
@@ -154,8 +155,8 @@ func (c *liveCheck) post(ctx context.Context, b liveBot, request *tg.MessagesSen
 // repeat sends the request for the post again, as the bot does after a lost response.
 func (c *liveCheck) repeat(ctx context.Context, b liveBot, request *tg.MessagesSendMediaRequest, id int32) {
 	sent, err := c.send(ctx, b, request)
-	_, repeated := sentPost(sent, request.RandomID, 0)
-	switch again := sentMessageID(sent, request.RandomID); {
+	_, repeated := tgconv.SentPost(sent, request.RandomID, 0)
+	switch again := tgconv.SentMessageID(sent, request.RandomID); {
 	case errpolicy.IsStillPosting(err):
 		c.report(LiveResult{Step: "repeat", Warning: true, Text: "Telegram answers a repeated post with " + errpolicy.TelegramMessage(err),
 			Hint: "please report this; TelePlay searches for the first post instead"})
@@ -198,13 +199,13 @@ func (c *liveCheck) edit(ctx context.Context, b liveBot, id int32) error {
 	switch {
 	case err != nil:
 		return err
-	case post == nil || mediaOf(post) == nil:
+	case post == nil || tgconv.MediaOf(post) == nil:
 		return errpolicy.ErrNoFile
 	case post.Message != caption:
 		return liveFault("finds another caption afterwards")
 	}
 	c.ok("edit", "%s has edited the post", b.label)
-	if name := mediaOf(post).FileName; name == liveFileName {
+	if name := tgconv.MediaOf(post).FileName; name == liveFileName {
 		c.ok("name", "Telegram has kept a file name of %d characters", len(liveFileName))
 	} else {
 		c.ok("name", "Telegram has changed the file name %q to %q", liveFileName, name)

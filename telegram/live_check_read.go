@@ -80,7 +80,7 @@ func (c *liveCheck) read(ctx context.Context, b liveBot, id int32, content []byt
 		if err := c.call(ctx, b, methodGetFile, func() error {
 			return c.pool.download(ctx, b.botClient, id, func(l *lane, d *document) (err error) {
 				began := time.Now()
-				request := &tg.UploadGetFileRequest{Precise: true, Location: d.location, Offset: int64(offset), Limit: limit}
+				request := &tg.UploadGetFileRequest{Precise: true, Location: d.Location, Offset: int64(offset), Limit: limit}
 				got, err = fetchBytes(ctx, l, backgroundStallTimeout, request, len(want))
 				took, dc = time.Since(began), l.dc
 				return err
@@ -129,7 +129,7 @@ func (c *liveCheck) loginElsewhere(ctx context.Context, b liveBot, id int32) err
 	dc := servers[i].ID
 	_, hadLogin := b.connector.Keys.Key(b.bot, dc)
 	ask := func() error {
-		request := &tg.UploadGetFileRequest{Precise: true, Location: d.location, Limit: 1 << 10}
+		request := &tg.UploadGetFileRequest{Precise: true, Location: d.Location, Limit: 1 << 10}
 		_, err := fetchBytes(ctx, b.lane(dc), backgroundStallTimeout, request, 1<<10)
 		if kind := errpolicy.KindOf(err); kind == errpolicy.KindMigrate || kind == errpolicy.KindReference {
 			return nil

@@ -11,6 +11,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/telegram/internal/lazy"
+	"github.com/teleplay/teleplay/telegram/internal/tgconv"
 )
 
 // StateStore tells the main bot which updates have been processed. The code that processes the
@@ -191,7 +192,7 @@ func (b *MainBot) LastAccount() (teleplay.Person, bool) {
 	if b.client.self == nil {
 		return teleplay.Person{}, false
 	}
-	return personOf(b.client.self), true
+	return tgconv.PersonOf(b.client.self), true
 }
 
 // Self returns the main bot's account. It waits for the first login.

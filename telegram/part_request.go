@@ -85,7 +85,7 @@ func (p *Pool) send(req *partRequest, c candidate, offset int, decoder *wire.Par
 	}
 	j := req.job
 	err := c.lane.send(&tg.UploadGetFileRequest{
-		Precise: true, Location: c.doc.location, Offset: j.id.Offset() + int64(offset), Limit: req.bytes,
+		Precise: true, Location: c.doc.Location, Offset: j.id.Offset() + int64(offset), Limit: req.bytes,
 	}, decoder, func(err error) { p.handleResponse(req, err) })
 	if err != nil {
 		return nil

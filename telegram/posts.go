@@ -5,12 +5,12 @@ import (
 	"errors"
 	"io"
 	"math/rand/v2"
-	"slices"
 
 	"github.com/gotd/td/tg"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/tgconv"
 )
 
 // The methods in this file read and write posts of the storage channel for backups. Each repeats a
@@ -39,24 +39,12 @@ func (b *MainBot) Posts(ctx context.Context, ids []int32) (posts []teleplay.Post
 		list, err = readChannelMessages(ctx, api, channel, ids...)
 		return err
 	})
-	for _, m := range sortedMessages(list) {
-		if post := (teleplay.Post{Update: updateOf(m, teleplay.Person{}), Pinned: m.Pinned}); !isRemoved(m, post.Media) {
+	for _, m := range tgconv.SortedMessages(list) {
+		if post := (teleplay.Post{Update: tgconv.UpdateOf(m, teleplay.Person{}), Pinned: m.Pinned}); !isRemoved(m, post.Media) {
 			posts = append(posts, post)
 		}
 	}
 	return posts, err
-}
-
-// sortedMessages returns the messages of a list in the order of their ids, without deleted ones and
-// service messages.
-func sortedMessages(list []tg.MessageClass) (messages []*tg.Message) {
-	for _, m := range list {
-		if m, ok := m.(*tg.Message); ok {
-			messages = append(messages, m)
-		}
-	}
-	slices.SortFunc(messages, func(a, b *tg.Message) int { return a.ID - b.ID })
-	return messages
 }
 
 // PinnedPost returns the id of the newest pinned post; 0 = there is none. It asks for the channel's settings only
@@ -79,7 +67,7 @@ func readPinned(ctx context.Context, api *tg.Client, channel *tg.InputChannel) (
 		return 0, nil
 	}
 	if list, ok := response.(tg.ModifiedMessagesMessages); ok {
-		for _, m := range sortedMessages(list.GetMessages()) {
+		for _, m := range tgconv.SortedMessages(list.GetMessages()) {
 			id = int32(m.ID)
 		}
 	}
@@ -128,7 +116,7 @@ func (b *MainBot) WriteFile(ctx context.Context, id int32, caption, name string,
 	if err != nil {
 		return 0, err
 	}
-	return b.writePost(ctx, id, caption, asDocument(file, name, ""))
+	return b.writePost(ctx, id, caption, tgconv.AsDocument(file, name, ""))
 }
 
 var errPostUnknown = errors.New("the response to a new post of the storage channel was lost, so its id is not known")
@@ -164,7 +152,7 @@ func (b *MainBot) writePost(ctx context.Context, id int32, text string, media tg
 		})
 	})
 	if err == nil && id == 0 {
-		if id = sentMessageID(sent, random); id == 0 {
+		if id = tgconv.SentMessageID(sent, random); id == 0 {
 			err = errPostUnknown
 		}
 	}

@@ -241,7 +241,7 @@ func (p *Pool) findCandidates(j *job, now time.Time) (o obstacles) {
 			p.noteUnresolved(&o, h, message)
 			continue
 		}
-		if d.size > 0 && j.id.Length(d.size) != j.size {
+		if d.Size > 0 && j.id.Length(d.Size) != j.size {
 			j.lastError = errpolicy.ErrSize
 			j.tried[h], o.tried, j.failuresOf(h).wrongSize = true, true, true
 			// One helper bot alone may be wrong about the size of the file, so two must agree if
@@ -253,7 +253,7 @@ func (p *Pool) findCandidates(j *job, now time.Time) (o obstacles) {
 			}
 			continue
 		}
-		if end := (loginTransfer{h, d.dc}).waitEnd(); !end.IsZero() {
+		if end := (loginTransfer{h, d.DC}).waitEnd(); !end.IsZero() {
 			o.notePause(end)
 			continue
 		}
@@ -267,7 +267,7 @@ func (p *Pool) findCandidates(j *job, now time.Time) (o obstacles) {
 			p.startResolve(h, message, d)
 		}
 		connected := false
-		for _, l := range h.lanes(d.dc) {
+		for _, l := range h.lanes(d.DC) {
 			if l.connected() {
 				connected = true
 				if j.avoidLanes[l] {

@@ -7,6 +7,7 @@ import (
 	"github.com/gotd/td/tg"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/telegram/internal/tgconv"
 )
 
 // maxSeenChannels is how many channels the main bot remembers. Everybody can add a bot to a channel.
@@ -56,7 +57,7 @@ func (s *seenChannels) note(updates []tg.UpdateClass, chats []tg.ChatClass, user
 		for _, u := range updates {
 			if change, ok := u.(*tg.UpdateChannelParticipant); ok && change.ChannelID == channel.ID {
 				if actor, ok := tg.UserClassArray(users).UserToMap()[change.ActorID]; ok {
-					s.list[at].AddedBy = personOf(actor)
+					s.list[at].AddedBy = tgconv.PersonOf(actor)
 				}
 			}
 		}

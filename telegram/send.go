@@ -7,6 +7,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/tgconv"
 )
 
 // Send sends a message to a person. Repeated calls with the same random id send the message only
@@ -21,7 +22,7 @@ func (b *MainBot) Send(ctx context.Context, chat int64, m teleplay.Outgoing, ran
 		}
 		q := &tg.MessagesSendMessageRequest{
 			NoWebpage: true, Peer: peer, Message: m.Text, RandomID: random,
-			Entities: entities(m.Entities), ReplyMarkup: buttons(m.Buttons),
+			Entities: tgconv.Entities(m.Entities), ReplyMarkup: tgconv.Buttons(m.Buttons),
 		}
 		if m.ReplyTo != 0 {
 			q.ReplyTo = &tg.InputReplyToMessage{ReplyToMsgID: int(m.ReplyTo)}
@@ -36,7 +37,7 @@ func (b *MainBot) Send(ctx context.Context, chat int64, m teleplay.Outgoing, ran
 			return err
 		}
 		b.feed.noteSent(u)
-		message = sentMessageID(u, random)
+		message = tgconv.SentMessageID(u, random)
 		return nil
 	})
 	return message, err
@@ -52,7 +53,7 @@ func (b *MainBot) Edit(ctx context.Context, chat int64, message int32, m telepla
 		}
 		u, err := api.MessagesEditMessage(ctx, &tg.MessagesEditMessageRequest{
 			NoWebpage: true, Peer: peer, ID: int(message), Message: m.Text,
-			Entities: entities(m.Entities), ReplyMarkup: buttons(m.Buttons),
+			Entities: tgconv.Entities(m.Entities), ReplyMarkup: tgconv.Buttons(m.Buttons),
 		})
 		if err == nil {
 			b.feed.noteSent(u)
@@ -86,70 +87,6 @@ func (b *MainBot) SetCommands(ctx context.Context, list []teleplay.Command) erro
 	})
 }
 
-// sentMessageID returns the id of the message that was sent with the given random id. It returns 0
-// if Telegram's response u does not contain the id.
-func sentMessageID(u tg.UpdatesClass, random int64) int32 {
-	if s, ok := u.(*tg.UpdateShortSentMessage); ok {
-		return int32(s.ID)
-	}
-	for _, u := range updateList(u) {
-		if id, ok := u.(*tg.UpdateMessageID); ok && id.RandomID == random {
-			return int32(id.ID)
-		}
-	}
-	return 0
-}
-
-func updateList(u tg.UpdatesClass) []tg.UpdateClass {
-	switch u := u.(type) {
-	case *tg.Updates:
-		return u.Updates
-	case *tg.UpdatesCombined:
-		return u.Updates
-	case *tg.UpdateShort:
-		return []tg.UpdateClass{u.Update}
-	}
-	return nil
-}
-
-func entities(list []teleplay.Entity) []tg.MessageEntityClass {
-	var out []tg.MessageEntityClass
-	for _, e := range list {
-		switch e.Kind {
-		case "bold":
-			out = append(out, &tg.MessageEntityBold{Offset: e.Offset, Length: e.Length})
-		case "italic":
-			out = append(out, &tg.MessageEntityItalic{Offset: e.Offset, Length: e.Length})
-		case "code":
-			out = append(out, &tg.MessageEntityCode{Offset: e.Offset, Length: e.Length})
-		}
-	}
-	return out
-}
-
-// buttons converts the buttons under a message to Telegram's type. Without buttons it returns nil.
-func buttons(rows [][]teleplay.Button) tg.ReplyMarkupClass {
-	if len(rows) == 0 {
-		return nil
-	}
-	m := &tg.ReplyInlineMarkup{}
-	for _, row := range rows {
-		var r tg.KeyboardButtonRow
-		for _, b := range row {
-			switch {
-			case b.App:
-				r.Buttons = append(r.Buttons, &tg.KeyboardButtonWebView{Text: b.Text, URL: b.URL})
-			case b.URL != "":
-				r.Buttons = append(r.Buttons, &tg.KeyboardButtonURL{Text: b.Text, URL: b.URL})
-			default:
-				r.Buttons = append(r.Buttons, &tg.KeyboardButtonCallback{Text: b.Text, Data: []byte(b.Data)})
-			}
-		}
-		m.Rows = append(m.Rows, r)
-	}
-	return m
-}
-
 // ChatMessages calls f for each message in the bot's private chats after the one with this id, oldest first.
 // Like readMissedMessages, it tries all ids up to the number of the newest update.
 func (b *MainBot) ChatMessages(ctx context.Context, after int32, f func(teleplay.ChatMessage)) error {
@@ -166,9 +103,9 @@ func (b *MainBot) ChatMessages(ctx context.Context, after int32, f func(teleplay
 		limited, cancel := context.WithTimeout(ctx, receivedFilesTimeout)
 		list, err = b.feed.readPrivateMessages(limited, idRange(low, min(top, low+searchStep-1)))
 		cancel()
-		for _, m := range sortedMessages(list) {
+		for _, m := range tgconv.SortedMessages(list) {
 			if peer, private := m.PeerID.(*tg.PeerUser); private {
-				f(teleplay.ChatMessage{Update: updateOf(m, b.users.person(peer.UserID)), FromBot: m.Out})
+				f(teleplay.ChatMessage{Update: tgconv.UpdateOf(m, b.users.person(peer.UserID)), FromBot: m.Out})
 			}
 		}
 	}

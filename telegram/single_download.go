@@ -21,8 +21,8 @@ func (p *Pool) download(ctx context.Context, h *botClient, message int32, reques
 			h.applyError(methodGetMessages, h.lane(0), err)
 			return err
 		}
-		changed, sent, l := p.nextChange(), time.Now(), h.lane(d.dc)
-		if end := (loginTransfer{h, d.dc}).waitEnd(); !end.IsZero() {
+		changed, sent, l := p.nextChange(), time.Now(), h.lane(d.DC)
+		if end := (loginTransfer{h, d.DC}).waitEnd(); !end.IsZero() {
 			return errpolicy.BusyError{Until: end}
 		}
 		if err = request(l, d); err == nil {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/tgconv"
 )
 
 // storageChannel returns the storage channel with the access hash that is valid for the main bot.
@@ -35,24 +36,6 @@ func (b *MainBot) Keeps(ctx context.Context, message int32) (keeps bool, err err
 	return keeps, err
 }
 
-// sentPost returns the post from Telegram's response to a request that makes it. repeated says that an earlier request
-// with this random id has made the post. p is the zero value if the response does not contain the post, or if an earlier
-// post no longer has the document; 0 = any document.
-func sentPost(u tg.UpdatesClass, random, document int64) (p teleplay.Post, repeated bool) {
-	id := sentMessageID(u, random)
-	for _, u := range updateList(u) {
-		if n, ok := u.(*tg.UpdateNewChannelMessage); ok {
-			if m, ok := n.Message.(*tg.Message); ok && int32(m.ID) == id {
-				p.Update, repeated = updateOf(m, teleplay.Person{}), n.PtsCount == 0
-			}
-		}
-	}
-	if repeated && document != 0 && (p.Media == nil || p.Media.Document != document) {
-		return teleplay.Post{}, true
-	}
-	return p, repeated
-}
-
 func storedOf(p teleplay.Post) teleplay.Stored {
 	return teleplay.Stored{Message: p.Message, Date: p.Date}
 }
@@ -77,9 +60,9 @@ func findCopyAfter(
 		if err != nil {
 			return teleplay.Post{}, fmt.Errorf("find the copy of document %d in the storage channel: %w", document, err)
 		}
-		for _, m := range sortedMessages(list) {
+		for _, m := range tgconv.SortedMessages(list) {
 			seen = int32(m.ID)
-			if p := (teleplay.Post{Update: updateOf(m, teleplay.Person{})}); p.Media != nil && p.Media.Document == document && fits(p) {
+			if p := (teleplay.Post{Update: tgconv.UpdateOf(m, teleplay.Person{})}); p.Media != nil && p.Media.Document == document && fits(p) {
 				return p, nil
 			}
 		}

@@ -11,6 +11,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/tgconv"
 )
 
 // The main bot checks the storage channel regularly, because people change its settings.
@@ -120,7 +121,7 @@ func (b *MainBot) AutoDelete() time.Duration { return time.Duration(b.autoDelete
 // storage channel. If Telegram will delete the new messages automatically, noteAutoDelete logs a
 // warning for each of them and remembers the channel's auto-delete period.
 func (b *MainBot) noteAutoDelete(u tg.UpdatesClass) {
-	for _, u := range updateList(u) {
+	for _, u := range tgconv.UpdateList(u) {
 		n, ok := u.(*tg.UpdateNewChannelMessage)
 		if !ok {
 			continue

@@ -10,6 +10,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/tgconv"
 )
 
 // The bot stores a person's file by posting the same Telegram document in the storage channel, without
@@ -147,7 +148,7 @@ func (s sentFiles) post(ctx context.Context, list ...teleplay.Forward) (map[int6
 func (s sentFiles) postsIn(u tg.UpdatesClass, list []teleplay.Forward) map[int64]teleplay.Post {
 	posts := map[int64]teleplay.Post{}
 	for _, f := range list {
-		post, repeated := sentPost(u, f.Random, f.Document)
+		post, repeated := tgconv.SentPost(u, f.Random, f.Document)
 		switch {
 		case post.Message == 0:
 			continue
@@ -181,7 +182,7 @@ func (s sentFiles) read(ctx context.Context, list []teleplay.Forward) (files []t
 	}
 	messages := map[int32]*tg.Message{}
 	if found, ok := response.AsModified(); ok {
-		for _, m := range sortedMessages(found.GetMessages()) {
+		for _, m := range tgconv.SortedMessages(found.GetMessages()) {
 			if peer, ok := m.PeerID.(*tg.PeerUser); ok && peer.UserID == s.chat {
 				messages[int32(m.ID)] = m
 			}
@@ -192,59 +193,25 @@ func (s sentFiles) read(ctx context.Context, list []teleplay.Forward) (files []t
 		if m == nil {
 			return nil, errpolicy.FileMissing()
 		}
-		if m.Noforwards || isSelfDestructing(m.Media) {
+		if m.Noforwards || tgconv.IsSelfDestructing(m.Media) {
 			return nil, errpolicy.ProtectedFile()
 		}
-		d, err := documentOf(m)
-		if err != nil || f.Document != 0 && f.Document != d.id {
+		d, err := tgconv.FileOf(m)
+		if err != nil || f.Document != 0 && f.Document != d.ID {
 			return nil, errpolicy.FileMissing()
 		}
 		note := teleplay.PostNote{
 			Sender:   s.chat,
-			Document: d.id,
+			Document: d.ID,
 			Owner:    s.chat,
 			Message:  f.Message,
 			Name:     f.Name,
 			Library:  s.bot.connector.Library,
 		}
 		caption, kept := note.Caption(m.Message)
-		files = append(files, tg.InputSingleMedia{Media: d.input(), RandomID: f.Random, Message: caption, Entities: formattingOf(m, kept)})
+		files = append(files, tg.InputSingleMedia{Media: d.Input(), RandomID: f.Random, Message: caption, Entities: tgconv.FormattingOf(m, kept)})
 	}
 	return files, nil
-}
-
-func isSelfDestructing(media tg.MessageMediaClass) bool {
-	timed, ok := media.(interface{ GetTTLSeconds() (int, bool) })
-	if ok {
-		_, ok = timed.GetTTLSeconds()
-	}
-	return ok
-}
-
-// input names the file in a new message of the same bot.
-func (d *document) input() tg.InputMediaClass {
-	switch at := d.location.(type) {
-	case *tg.InputPhotoFileLocation:
-		return &tg.InputMediaPhoto{ID: &tg.InputPhoto{ID: at.ID, AccessHash: at.AccessHash, FileReference: at.FileReference}}
-	case *tg.InputDocumentFileLocation:
-		return &tg.InputMediaDocument{ID: &tg.InputDocument{ID: at.ID, AccessHash: at.AccessHash, FileReference: at.FileReference}}
-	}
-	return &tg.InputMediaEmpty{}
-}
-
-// formattingOf returns the formatting and the links in the first length UTF-16 code units of a caption. It leaves
-// out what Telegram finds by itself, such as hashtags, and what it may refuse from a bot, such as custom emoji.
-func formattingOf(m *tg.Message, length int) (list []tg.MessageEntityClass) {
-	for _, e := range m.Entities {
-		switch e.(type) {
-		case *tg.MessageEntityBold, *tg.MessageEntityItalic, *tg.MessageEntityUnderline, *tg.MessageEntityStrike, *tg.MessageEntitySpoiler,
-			*tg.MessageEntityCode, *tg.MessageEntityPre, *tg.MessageEntityBlockquote, *tg.MessageEntityTextURL:
-			if e.GetOffset()+e.GetLength() <= length {
-				list = append(list, e)
-			}
-		}
-	}
-	return list
 }
 
 // find finds the post of a person's file that an earlier request has made, if the response to that request was lost.

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"sync"
 	"sync/atomic"
-	"time"
 
 	"github.com/gotd/td/bin"
 	"github.com/gotd/td/telegram"
@@ -13,6 +12,7 @@ import (
 	"github.com/gotd/td/tg"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/telegram/internal/tgconv"
 )
 
 // feed carries updates from the main bot's connection to the channel that MainBot.Updates returns.
@@ -287,7 +287,7 @@ func (f *feed) emitMessage(ctx context.Context, u tg.UpdateClass) error {
 	if !ok {
 		return nil
 	}
-	out := updateOf(msg, f.bot.users.person(peer.UserID))
+	out := tgconv.UpdateOf(msg, f.bot.users.person(peer.UserID))
 	out.Edited = edited
 	out.Mark = f.state.markForPTS(pts)
 	return f.emit(ctx, out)
@@ -307,16 +307,4 @@ func (f *feed) emit(ctx context.Context, u teleplay.Update) error {
 	case <-ctx.Done():
 		return ctx.Err()
 	}
-}
-
-// updateOf converts a person's message to an Update, but does not set its Mark.
-func updateOf(m *tg.Message, from teleplay.Person) teleplay.Update {
-	u := teleplay.Update{
-		From: from, Message: int32(m.ID), Date: time.Unix(int64(m.Date), 0).UTC(),
-		Text: m.Message, Media: mediaOf(m), Album: m.GroupedID, Locked: m.Noforwards,
-	}
-	if r, ok := m.ReplyTo.(*tg.MessageReplyHeader); ok {
-		u.ReplyTo = int32(r.ReplyToMsgID)
-	}
-	return u
 }

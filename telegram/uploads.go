@@ -19,6 +19,7 @@ import (
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/telegram/internal/flow"
 	"github.com/teleplay/teleplay/telegram/internal/postqueue"
+	"github.com/teleplay/teleplay/telegram/internal/tgconv"
 )
 
 const (
@@ -131,7 +132,7 @@ func (b *MainBot) JoinParts(ctx context.Context, u teleplay.ResumableUpload) (jo
 			return err
 		}
 		join := func(thumbnail tg.InputFileClass) (tg.MessageMediaClass, error) {
-			file := asDocument(partsOf(u).input(), u.Name, u.MIME)
+			file := tgconv.AsDocument(partsOf(u).input(), u.Name, u.MIME)
 			file.Thumb = thumbnail
 			return api.MessagesUploadMedia(ctx, &tg.MessagesUploadMediaRequest{Peer: peerOf(channel), Media: file})
 		}
@@ -142,20 +143,20 @@ func (b *MainBot) JoinParts(ctx context.Context, u teleplay.ResumableUpload) (jo
 		if err != nil {
 			return cmp.Or(errpolicy.LostParts(err, partsOf(u).parts()), err)
 		}
-		d, err := documentOf(&tg.Message{Media: media})
+		d, err := tgconv.FileOf(&tg.Message{Media: media})
 		if err != nil {
 			return err
 		}
-		at, ok := d.location.(*tg.InputDocumentFileLocation)
-		if !ok || d.size != u.Size || isConvertedGIF(u, media) {
+		at, ok := d.Location.(*tg.InputDocumentFileLocation)
+		if !ok || d.Size != u.Size || isConvertedGIF(u, media) {
 			return uploadChanged(u)
 		}
 		joined = teleplay.UploadedDocument{
-			ID:         d.id,
+			ID:         d.ID,
 			AccessHash: at.AccessHash,
 			Reference:  at.FileReference,
-			DC:         d.dc,
-			Thumb:      d.thumb != nil,
+			DC:         d.DC,
+			Thumb:      d.Thumb != nil,
 			After:      newest,
 		}
 		return nil
@@ -175,16 +176,6 @@ func (u *Uploads) uploadThumbnail(ctx context.Context, jpeg []byte) tg.InputFile
 		return nil
 	}
 	return file
-}
-
-// asDocument describes an uploaded file that Telegram must store unchanged.
-func asDocument(file tg.InputFileClass, name, mime string) *tg.InputMediaUploadedDocument {
-	return &tg.InputMediaUploadedDocument{
-		File:       file,
-		ForceFile:  true,
-		MimeType:   cmp.Or(mime, "application/octet-stream"),
-		Attributes: []tg.DocumentAttributeClass{&tg.DocumentAttributeFilename{FileName: name}},
-	}
 }
 
 // PostDocument posts the document of an upload in the storage channel, or finds the post that an earlier call has
@@ -225,7 +216,7 @@ func (u *Uploads) post(ctx context.Context, file teleplay.ResumableUpload) (made
 			Media:    &tg.InputMediaDocument{ID: &tg.InputDocument{ID: d.ID, AccessHash: d.AccessHash, FileReference: d.Reference}},
 		})
 		b.noteAutoDelete(sent)
-		made, _ = sentPost(sent, file.Random, d.ID)
+		made, _ = tgconv.SentPost(sent, file.Random, d.ID)
 		posting = errpolicy.IsStillPosting(err)
 		if errpolicy.IsDocumentOutdated(err) {
 			return nil

@@ -8,6 +8,7 @@ import (
 	"github.com/gotd/td/tg"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/telegram/internal/tgconv"
 )
 
 // maxUsers limits how many users the cache contains. Beyond the limit, an arbitrary user is removed
@@ -24,16 +25,6 @@ type userCache struct {
 type cachedUser struct {
 	person     teleplay.Person
 	accessHash int64
-}
-
-func personOf(u *tg.User) teleplay.Person {
-	name := u.Username
-	for _, n := range u.Usernames {
-		if name == "" && n.Active {
-			name = n.Username
-		}
-	}
-	return teleplay.Person{ID: u.ID, Username: name, FirstName: u.FirstName, LastName: u.LastName}
 }
 
 // add adds users to the cache. It skips users whose data is too incomplete to send them messages.
@@ -54,7 +45,7 @@ func (c *userCache) add(users []tg.UserClass) {
 				break
 			}
 		}
-		c.users[u.ID] = cachedUser{personOf(u), u.AccessHash}
+		c.users[u.ID] = cachedUser{tgconv.PersonOf(u), u.AccessHash}
 	}
 }
 
