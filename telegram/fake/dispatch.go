@@ -68,7 +68,7 @@ func (s *Server) dispatch(ctx context.Context, ss *mtprotoSession, c *conn, msgI
 		// updates.getState could miss an update that comes right after the returned state.
 		ss.updates.Store(true)
 	}
-	if callErr == nil && exceedsMainSessions(ss, k, name) {
+	if callErr == nil && s.exceedsMainSessions(ss, k, name) {
 		s.endDuplicatedKey(ss.key)
 	}
 	var err error

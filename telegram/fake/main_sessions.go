@@ -7,12 +7,12 @@ import "strings"
 // A main session is a connected session at a general address of the bot's own DC that has called another method than
 // those of upload and help. Telegram's documentation also counts sessions that only transfer files there, but TDLib
 // opens such sessions.
-func exceedsMainSessions(ss *mtprotoSession, c *call, method string) bool {
-	if c.server.world == nil || strings.HasPrefix(method, "upload.") || strings.HasPrefix(method, "help.") || c.server.awayFromHome(c) {
+func (s *Server) exceedsMainSessions(ss *mtprotoSession, c *call, method string) bool {
+	if s.world == nil || strings.HasPrefix(method, "upload.") || strings.HasPrefix(method, "help.") || s.awayFromHome(c) {
 		return false
 	}
 	ss.main.Store(true)
-	rules := c.server.world.currentSettings()
+	rules := s.world.currentSettings()
 	return rules.LimitMainSessions && ss.key.mainSessions() > max(1, rules.TmpSessions)
 }
 

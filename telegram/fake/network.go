@@ -15,16 +15,17 @@ import (
 type Shape struct {
 	RTT    time.Duration // round-trip time: bytes take half of it in each direction, and opening a connection takes one round trip
 	Jitter time.Duration // longest random delay that is added to the bytes in each direction; bytes stay in order
-	// Rate is the maximum number of bytes per second from the server to the client on one connection; 0 = no
-	// limit.
+	// Rate is the maximum number of bytes per second from the server to the client on one connection; 0 = no limit.
 	Rate int64
 	// AccountRate is the maximum number of bytes per second from the server to the clients of one account, on
 	// all their connections together; 0 = no limit.
 	AccountRate int64
 	// Uplink is the maximum number of bytes per second from clients to the server, on all connections with this
 	// limit together; 0 = no limit.
-	Uplink    int64
-	Downlink  int64         // maximum number of bytes per second from the server to clients, on all connections with this limit together; 0 = no limit
+	Uplink int64
+	// Downlink is the maximum number of bytes per second from the server to clients, on all connections with
+	// this limit together; 0 = no limit.
+	Downlink  int64
 	SlowStart bool          // a connection begins slowly and becomes faster with each round trip, like TCP's slow start; see network_bandwidth.go
 	Think     time.Duration // how long the server waits before it runs an RPC call
 }
