@@ -118,7 +118,8 @@ func (l *lane) run(ctx context.Context) error {
 			}
 		}
 		switch do.Action {
-		case errpolicy.ActionOtherHelper, errpolicy.ActionRetryLater, errpolicy.ActionFewerLanes, errpolicy.ActionPauseMethod, errpolicy.ActionSyncClock:
+		case errpolicy.ActionOtherHelper, errpolicy.ActionRetryLater, errpolicy.ActionFewerLanes,
+			errpolicy.ActionPauseMethod, errpolicy.ActionSyncClock:
 		default:
 			return err
 		}
@@ -176,7 +177,8 @@ func (l *lane) connect(ctx context.Context) (up bool, err error) {
 	}
 	key, known := connector.Keys.Key(l.bot, l.dc)
 	if !known && l.prepare == nil && (l.forUploads || l.lastKey() != [256]byte{}) {
-		return false, errpolicy.ErrKeyUnknown // the auth key was deleted by another botClient of the same bot, and the bot's login has ended with the key
+		// The auth key was deleted by another botClient of the same bot, and the bot's login has ended with the key.
+		return false, errpolicy.ErrKeyUnknown
 	}
 	if !known { // another connection of this bot may have deleted a dead auth key, so wait until a new one may be made
 		if sleep.For(ctx, connector.Keys.newKeyWait(l.bot, l.dc)) != nil {

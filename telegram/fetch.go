@@ -123,8 +123,10 @@ func (p *Pool) fetchError(subject any, err error) error {
 	var busy errpolicy.BusyError
 	switch {
 	case errors.As(err, &busy):
-		return fmt.Errorf("download from Telegram (chunk or storage message %v): %w", subject, errpolicy.UpstreamBusy(busy.Until.Sub(p.connector.Now())))
-	case errors.Is(err, teleplay.ErrNotFound), errors.Is(err, errUnchecked), errors.Is(err, context.Canceled), errors.Is(err, context.DeadlineExceeded):
+		wait := busy.Until.Sub(p.connector.Now())
+		return fmt.Errorf("download from Telegram (chunk or storage message %v): %w", subject, errpolicy.UpstreamBusy(wait))
+	case errors.Is(err, teleplay.ErrNotFound), errors.Is(err, errUnchecked),
+		errors.Is(err, context.Canceled), errors.Is(err, context.DeadlineExceeded):
 		return fmt.Errorf("download from Telegram (chunk or storage message %v): %w", subject, err)
 	}
 	return fmt.Errorf("download from Telegram (chunk or storage message %v): %w (cause: %w)", subject, errpolicy.UpstreamTimeout(), err)

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/gotd/td/tg"
@@ -117,7 +116,7 @@ func (c *liveCheck) waitLogin(ctx context.Context, h *botClient) error {
 			return errpolicy.PausedError{Wait: wait}
 		case why == nil:
 			why = errpolicy.ErrTimeout
-		case !slices.Contains([]errpolicy.Action{errpolicy.ActionLogin, errpolicy.ActionNewKey, errpolicy.ActionOtherHelper, errpolicy.ActionSyncClock}, errpolicy.Decide(why).Action):
+		case !mayLogInSoon(why):
 			return why
 		}
 		select {
@@ -128,6 +127,15 @@ func (c *liveCheck) waitLogin(ctx context.Context, h *botClient) error {
 			return ctx.Err()
 		}
 	}
+}
+
+// mayLogInSoon reports whether a bot whose login has ended with err may soon be logged in again.
+func mayLogInSoon(err error) bool {
+	switch errpolicy.Decide(err).Action {
+	case errpolicy.ActionLogin, errpolicy.ActionNewKey, errpolicy.ActionOtherHelper, errpolicy.ActionSyncClock:
+		return true
+	}
+	return false
 }
 
 // call runs a request of an API method when the bot's pause for this method is over. It repeats the request
@@ -192,7 +200,8 @@ func (b *botClient) liveProblem(err error) (problem, hint string) {
 		return "does not find the post or its file", ""
 	case do.Kind == errpolicy.KindBadBytes:
 		return "gets a response that does not have the requested bytes", ""
-	case fromTelegram, slices.Contains([]errpolicy.Kind{errpolicy.KindWrongServer, errpolicy.KindKeyStore, errpolicy.KindConnection, errpolicy.KindTimeout, errpolicy.KindClock}, do.Kind):
+	case fromTelegram, do.Kind == errpolicy.KindWrongServer, do.Kind == errpolicy.KindKeyStore,
+		do.Kind == errpolicy.KindConnection, do.Kind == errpolicy.KindTimeout, do.Kind == errpolicy.KindClock:
 		checkup := b.explain(err)
 		return checkup.Problem, checkup.Hint
 	default:

@@ -109,7 +109,10 @@ func (c *liveCheck) upload(ctx context.Context, b liveBot, content []byte) (tg.I
 	}
 	var media tg.MessageMediaClass
 	if err := c.call(ctx, b, "messages.uploadMedia", func() (err error) {
-		media, err = b.api().MessagesUploadMedia(ctx, &tg.MessagesUploadMediaRequest{Peer: peerOf(b.channel), Media: tgconv.AsDocument(f.input(), f.name, "")})
+		media, err = b.api().MessagesUploadMedia(ctx, &tg.MessagesUploadMediaRequest{
+			Peer:  peerOf(b.channel),
+			Media: tgconv.AsDocument(f.input(), f.name, ""),
+		})
 		return err
 	}); err != nil {
 		return nil, err
@@ -158,7 +161,8 @@ func (c *liveCheck) repeat(ctx context.Context, b liveBot, request *tg.MessagesS
 	_, repeated := tgconv.SentPost(sent, request.RandomID, 0)
 	switch again := tgconv.SentMessageID(sent, request.RandomID); {
 	case errpolicy.IsStillPosting(err):
-		c.report(LiveResult{Step: "repeat", Warning: true, Text: "Telegram answers a repeated post with " + errpolicy.TelegramMessage(err),
+		c.report(LiveResult{Step: "repeat", Warning: true,
+			Text: "Telegram answers a repeated post with " + errpolicy.TelegramMessage(err),
 			Hint: "please report this; TelePlay searches for the first post instead"})
 	case err != nil:
 		c.fail("repeat", b, "repeat the post", err)

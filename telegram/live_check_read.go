@@ -23,8 +23,12 @@ func (c *liveCheck) checkPinned(ctx context.Context, b liveBot) {
 	})
 	switch {
 	case errpolicy.IsPinnedRefused(err):
-		c.report(LiveResult{Step: "pinned", Warning: true, Text: "Telegram answers the request for the pinned post with " + errpolicy.TelegramMessage(err),
-			Hint: "please report this; TelePlay finds the pinned post in the channel's settings instead"})
+		c.report(LiveResult{
+			Step:    "pinned",
+			Warning: true,
+			Text:    "Telegram answers the request for the pinned post with " + errpolicy.TelegramMessage(err),
+			Hint:    "please report this; TelePlay finds the pinned post in the channel's settings instead",
+		})
 	case err != nil:
 		c.fail("pinned", b, "ask for the pinned post", err)
 	case id == 0:

@@ -53,7 +53,8 @@ func (b *botClient) run(ctx context.Context, use func(context.Context) error) {
 			return
 		// The bot's login is still valid after a lost connection, with a wrong clock or after a
 		// move to another data centre, so the bot waits only a few seconds.
-		case action == errpolicy.ActionSyncClock, action == errpolicy.ActionMigrate, action == errpolicy.ActionOtherHelper && errpolicy.IsConnectionError(err):
+		case action == errpolicy.ActionSyncClock, action == errpolicy.ActionMigrate,
+			action == errpolicy.ActionOtherHelper && errpolicy.IsConnectionError(err):
 			wait = jitter(maxReconnectBackoff)
 		default:
 			backoff = min(2*backoff, maxLoginBackoff)

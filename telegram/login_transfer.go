@@ -53,7 +53,8 @@ func (t loginTransfer) try(ctx context.Context, target tg.Invoker) (again bool, 
 		return kind == errpolicy.KindServerError, fmt.Errorf("export the bot's login to data centre %d: %s", t.dc, err.Error())
 	}
 	if _, err := b.obeyingWaits(target).AuthImportAuthorization(ctx, &tg.AuthImportAuthorizationRequest{ID: exported.ID, Bytes: exported.Bytes}); err != nil {
-		return errpolicy.IsExportRefused(err) || errpolicy.KindOf(err) == errpolicy.KindServerError, fmt.Errorf("import the bot's login into data centre %d: %w", t.dc, err)
+		again = errpolicy.IsExportRefused(err) || errpolicy.KindOf(err) == errpolicy.KindServerError
+		return again, fmt.Errorf("import the bot's login into data centre %d: %w", t.dc, err)
 	}
 	return false, nil
 }

@@ -54,7 +54,8 @@ func (b *MainBot) callError(ctx context.Context, what string, l *lane, err error
 	case do.Action == errpolicy.ActionLogin, do.Action == errpolicy.ActionNewKey, errpolicy.IsBotMoved(err):
 		b.client.applyError("", l, err)
 		err = fmt.Errorf("%w: %w", errNoResponse, err)
-	case do.Action == errpolicy.ActionOtherHelper, do.Action == errpolicy.ActionRetryLater, do.Action == errpolicy.ActionFewerLanes, do.Action == errpolicy.ActionSyncClock:
+	case do.Action == errpolicy.ActionOtherHelper, do.Action == errpolicy.ActionRetryLater,
+		do.Action == errpolicy.ActionFewerLanes, do.Action == errpolicy.ActionSyncClock:
 		err = fmt.Errorf("%w: %w", errNoResponse, err)
 	default:
 		if do.Action == errpolicy.ActionPauseBot {

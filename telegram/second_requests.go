@@ -17,7 +17,8 @@ func (p *Pool) hedge(req *partRequest, now time.Time) {
 	// If the connection has become slower since the request was sent, expect the response later.
 	expected := max(req.expected, req.lane.TransferTime(req.bytes))
 	due := req.lateSince.Add(p.hedger.Delay(hedge.KeyOf(req.lane.dc, req.parts), expected, req.slowStart))
-	due = later(due, j.raisedAt.Add(hedge.MinDelay)) // if the player has only just begun to wait for this part, send no second request yet
+	// If the player has only just begun to wait for this part, send no second request yet.
+	due = later(due, j.raisedAt.Add(hedge.MinDelay))
 	if now.Before(due) {
 		p.wakeBy(due)
 		return

@@ -209,7 +209,12 @@ func (s sentFiles) read(ctx context.Context, list []teleplay.Forward) (files []t
 			Library:  s.bot.connector.Library,
 		}
 		caption, kept := note.Caption(m.Message)
-		files = append(files, tg.InputSingleMedia{Media: d.Input(), RandomID: f.Random, Message: caption, Entities: tgconv.FormattingOf(m, kept)})
+		files = append(files, tg.InputSingleMedia{
+			Media:    d.Input(),
+			RandomID: f.Random,
+			Message:  caption,
+			Entities: tgconv.FormattingOf(m, kept),
+		})
 	}
 	return files, nil
 }

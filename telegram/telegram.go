@@ -19,4 +19,16 @@
 // The main bot (MainBot) is the bot that people write to. Telegram sends updates only to its first
 // lane to its home data centre. The updates continue from a stored position (Mark) and are delivered
 // in order (updates.go).
+//
+// The parts that need no bot are packages in internal/:
+//
+//	errpolicy  what an error means, and what people are told about it
+//	dial       addresses, proxies, the pace of new connections, and Telegram's time
+//	wire       obfuscation, frames and their encryption
+//	plan       the ranges in which a chunk is requested
+//	flow       how many bytes of downloads and uploads may be in flight
+//	hedge      when a late part is requested a second time
+//	postqueue  the order and the pace of posts
+//	tgconv     messages, files and people in gotd's types and in those of TelePlay
+//	lazy       a value that is fetched once for all who need it
 package telegram

@@ -72,7 +72,8 @@ func (d difference) UpdatesGetDifference(ctx context.Context, q *tg.UpdatesGetDi
 		}
 		do := errpolicy.Decide(err)
 		switch do.Action {
-		case errpolicy.ActionOtherHelper, errpolicy.ActionRetryLater, errpolicy.ActionFewerLanes, errpolicy.ActionPauseMethod, errpolicy.ActionSyncClock:
+		case errpolicy.ActionOtherHelper, errpolicy.ActionRetryLater, errpolicy.ActionFewerLanes,
+			errpolicy.ActionPauseMethod, errpolicy.ActionSyncClock:
 		case errpolicy.ActionLogin, errpolicy.ActionNewKey, errpolicy.ActionMigrate:
 			client.applyError("", l, err)
 			return nil, err // stop requesting updates, because the bot's login has ended

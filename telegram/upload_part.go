@@ -53,7 +53,8 @@ func (u *Uploads) savePart(ctx context.Context, f partedFile, part int, data []b
 		if f.urgent {
 			exhausted = time.Since(firstFailure)+wait > maxCallTime
 		}
-		temporary := do.Kind == errpolicy.KindFlood || do.Kind == errpolicy.KindServerError || do.Kind == errpolicy.KindTimeout || errpolicy.IsConnectionError(err)
+		temporary := do.Kind == errpolicy.KindFlood || do.Kind == errpolicy.KindServerError ||
+			do.Kind == errpolicy.KindTimeout || errpolicy.IsConnectionError(err)
 		if !temporary || exhausted || sleep.For(ctx, wait) != nil {
 			return u.bot.callError(ctx, what, l, err)
 		}

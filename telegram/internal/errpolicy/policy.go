@@ -1,6 +1,6 @@
 // Package errpolicy interprets the errors of Telegram and of the connections to it. Decide says what a bot must do
 // about an error; UserError and OperatorHint say what people are told. Package telegram carries the decisions out,
-// and has the limits that the comments here name.
+// and the limits that the comments here name are there or in package dial.
 package errpolicy
 
 import (

@@ -27,8 +27,8 @@ const (
 // confirmed, because a write returns when the bytes are in the socket's buffer. The first part gives the first rate, so
 // a fast line is full after one round trip. The rate is kept for later uploads. The zero value is ready.
 type UploadWindow struct {
-	Rate      float64 // bytes per second that the line has carried at least; 0 = unknown
-	RTT       time.Duration
+	Rate      float64       // bytes per second that the line has carried at least; 0 = unknown
+	RTT       time.Duration // round trip time of the line, which the caller sets
 	flights   []*PartFlight // oldest first
 	InFlight  int           // bytes of all flights
 	Confirmed int64         // bytes of all parts that Telegram has confirmed

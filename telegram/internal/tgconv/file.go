@@ -16,7 +16,7 @@ type File struct {
 	DC       int
 	Size     int64
 	Location tg.InputFileLocationClass
-	Thumb    *thumb // thumbnail of the file; nil = Telegram has no suitable one
+	Thumb    *Thumb // thumbnail of the file; nil = Telegram has no suitable one
 }
 
 // Input names the file in a new message of the same bot.

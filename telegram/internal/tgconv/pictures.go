@@ -7,8 +7,8 @@ import (
 	"github.com/gotd/td/tg"
 )
 
-// thumb is a thumbnail of a file. It has at most 640 × 640 px and 64 KiB.
-type thumb struct {
+// Thumb is a thumbnail of a file. It has at most 640 × 640 px and 64 KiB.
+type Thumb struct {
 	Location tg.InputFileLocationClass // where to download the thumbnail; nil = the message contained it, and Bytes holds it
 	Length   int
 	Bytes    []byte
@@ -52,7 +52,7 @@ func largest(sizes []tg.PhotoSizeClass) (best photoSize, ok bool) {
 	return best, ok
 }
 
-func bestThumb(sizes []tg.PhotoSizeClass, location func(string) tg.InputFileLocationClass) *thumb {
+func bestThumb(sizes []tg.PhotoSizeClass, location func(string) tg.InputFileLocationClass) *Thumb {
 	var best photoSize
 	for _, s := range sizes {
 		p, ok := photoSizeOf(s)
@@ -64,9 +64,9 @@ func bestThumb(sizes []tg.PhotoSizeClass, location func(string) tg.InputFileLoca
 	case best.size == 0:
 		return nil
 	case best.bytes != nil:
-		return &thumb{Bytes: best.bytes, Length: best.size}
+		return &Thumb{Bytes: best.bytes, Length: best.size}
 	}
-	return &thumb{Location: location(best.kind), Length: best.size}
+	return &Thumb{Location: location(best.kind), Length: best.size}
 }
 
 // noLocation is for callers of bestThumb that only want to know whether a file has a thumbnail.

@@ -68,7 +68,8 @@ func decodeBytes(b []byte) ([]byte, error) {
 	}
 	end := head + n
 	if padded := (end + bin.Word - 1) / bin.Word * bin.Word; len(b) != padded {
-		return nil, fmt.Errorf("%w: the response says that it has %d file bytes, but that does not fit the remaining %d bytes", errpolicy.ErrMalformed, n, len(b))
+		return nil, fmt.Errorf("%w: the response says that it has %d file bytes, but that does not fit the remaining %d bytes",
+			errpolicy.ErrMalformed, n, len(b))
 	}
 	return b[head:end], nil
 }
