@@ -195,7 +195,9 @@ type Answer struct {
 	Message int32
 	Reply   Outgoing
 	Mark    Mark
-	Ask     Question // the question that the bot asks with this reply; it replaces an earlier question; with an empty Kind, no question is open after this reply
+	// Ask is the question that the bot asks with this reply. It replaces an earlier question. With an empty Kind, no
+	// question is open after this reply.
+	Ask Question
 	// Twin is set if the library already has the file in the person's message. It is the id of that
 	// file's message in the storage channel.
 	Twin int32

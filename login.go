@@ -53,7 +53,9 @@ const (
 	CodeApproved CodeState = "approved" // the user has confirmed the login, and the device can now log in
 	CodeSpent    CodeState = "spent"    // the device has logged in with the code
 	CodeRefused  CodeState = "refused"  // the user has refused the login, or has chosen a wrong number
-	CodeExpired  CodeState = "expired"  // the login code no longer works: its time has passed, or TelePlay ended it earlier, for example because the user logged out everywhere
+	// CodeExpired means that the login code no longer works: its time has passed, or TelePlay ended it earlier, for
+	// example because the user logged out everywhere.
+	CodeExpired CodeState = "expired"
 )
 
 // LoginCode is a code for one login on a device. The login succeeds only after the user has
@@ -94,15 +96,17 @@ type Session struct {
 	DeviceName string
 	Client     string
 	Address    string
-	Kind       CodeKind // kind of the login code that began the session; "" = it began with a login link of the bot or in a Mini App; AppCode also if an app password began it
-	Created    time.Time
-	LastSeen   time.Time
-	Expires    time.Time
-	Revoked    time.Time // when the session was ended before it expired; zero = it was not ended
-	Scope      Scope     // never changes; the catalog stores "" as ScopeAll
-	Profile    int32     // the profile that the session uses; 0 = the user themself
-	Child      bool      // true = Profile is a child's, so the session can only watch, whatever its Scope is
-	TokenID    int32     // names the session in its access tokens and tickets, and changes with Profile or Child; 0 = the same as ID
+	// Kind is the kind of the login code that began the session. It is "" after a login link of the bot and in a Mini
+	// App, and AppCode also if an app password began the session.
+	Kind     CodeKind
+	Created  time.Time
+	LastSeen time.Time
+	Expires  time.Time
+	Revoked  time.Time // when the session was ended before it expired; zero = it was not ended
+	Scope    Scope     // never changes; the catalog stores "" as ScopeAll
+	Profile  int32     // the profile that the session uses; 0 = the user themself
+	Child    bool      // true = Profile is a child's, so the session can only watch, whatever its Scope is
+	TokenID  int32     // names the session in its access tokens and tickets, and changes with Profile or Child; 0 = the same as ID
 
 	// Only sessions of the kind AppCode have these fields.
 	Device     int32  // names the device in the ids of items; the next login of the device takes it over

@@ -98,7 +98,8 @@ type UploadedDocument struct {
 }
 
 // ErrPartsLost means that Telegram no longer has all parts of an upload. It keeps them only for some time.
-var ErrPartsLost = Fail(ErrConflict, "wrong_offset", "Telegram no longer has the beginning of this file. Ask for the offset of the upload, and send the file again from there.")
+var ErrPartsLost = Fail(ErrConflict, "wrong_offset",
+	"Telegram no longer has the beginning of this file. Ask for the offset of the upload, and send the file again from there.")
 
 // PartMissingError is an ErrPartsLost for which Telegram has named the part. The other parts are still there.
 type PartMissingError struct {
@@ -111,6 +112,16 @@ func (e PartMissingError) Unwrap() error { return ErrPartsLost }
 
 // Caption returns the text of the upload's post, which is a PostNote.
 func (u ResumableUpload) Caption() string {
-	caption, _ := PostNote{Sender: u.Sender, Document: u.Document.ID, Owner: cmp.Or(u.Owner, u.Sender), Folders: u.Folders, Shared: u.Shared, Name: u.Name, Segment: u.Segment, Hash: u.Original.Hash}.Caption("")
+	note := PostNote{
+		Sender:   u.Sender,
+		Document: u.Document.ID,
+		Owner:    cmp.Or(u.Owner, u.Sender),
+		Folders:  u.Folders,
+		Shared:   u.Shared,
+		Name:     u.Name,
+		Segment:  u.Segment,
+		Hash:     u.Original.Hash,
+	}
+	caption, _ := note.Caption("")
 	return caption
 }

@@ -37,9 +37,13 @@ func ChannelSizeText(newest int32) string {
 	const why = "Telegram hides the oldest posts of a channel that has about a million, and deleting files does not help. "
 	switch {
 	case newest >= fullChannel:
-		return fmt.Sprintf("The storage channel has reached post %d, so the library takes no new files. %sPlaying and backups continue. For new files, start a second library with a new channel.", newest, why)
+		return fmt.Sprintf(
+			"The storage channel has reached post %d, so the library takes no new files. %sPlaying and backups continue. For new files, start a second library with a new channel.",
+			newest, why)
 	case newest >= longChannel:
-		return fmt.Sprintf("The storage channel has reached post %d, and from post %d on the library takes no new files. %sPlan a second library with a new channel.", newest, fullChannel, why)
+		return fmt.Sprintf(
+			"The storage channel has reached post %d, and from post %d on the library takes no new files. %sPlan a second library with a new channel.",
+			newest, fullChannel, why)
 	}
 	return ""
 }

@@ -116,11 +116,13 @@ func (s *Scheduler) retireFormerKeys(ctx context.Context) error {
 		return err
 	}
 	err := s.removeFound(ctx)
-	if s.checkList(ctx); err != nil || s.search.unread > 0 {
+	s.checkList(ctx)
+	if err != nil || s.search.unread > 0 {
 		return err
 	}
 	return s.o.Store.RetireKeys(ctx, s.search.keys, s.o.Admins,
-		"The recovery key was changed, and the old one opens nothing in the storage channel any more. The web app shows the new key under Settings. "+OldKeyText(s.o.Secrets))
+		"The recovery key was changed, and the old one opens nothing in the storage channel any more. The web app shows the new key under Settings. "+
+			OldKeyText(s.o.Secrets))
 }
 
 func (s *Scheduler) searchFormerCopies(ctx context.Context) error {
@@ -158,7 +160,8 @@ func (s *Scheduler) removeFound(ctx context.Context) error {
 	if s.search.found = idsOf(copiesIn(posts, s.state.FormerKeys...)); deleteErr != nil || len(s.search.found) == 0 {
 		return deleteErr
 	}
-	return teleplay.Fail(teleplay.ErrDenied, "", fmt.Sprintf("Telegram lets the bot neither delete nor replace these posts, so delete them yourself: https://t.me/c/%d/%s",
+	return teleplay.Fail(teleplay.ErrDenied, "", fmt.Sprintf(
+		"Telegram lets the bot neither delete nor replace these posts, so delete them yourself: https://t.me/c/%d/%s",
 		channelOffset-s.state.Channel, strings.ReplaceAll(idsText(s.search.found), " ", ", ")))
 }
 
@@ -200,7 +203,8 @@ func (s *Scheduler) noticeOlderKey(ctx context.Context, l list) error {
 	if !s.signedAt.IsZero() || l.key == "" || l.key == KeyOf(s.state).library() || slices.Contains(s.state.FormerKeys, l.key) || s.toldOlderKey {
 		return nil
 	}
-	const text = "This library has an old recovery key again, because it comes from the time before the key was changed. Its next backups open only with that old key. Change the key again, in the web app under Settings."
+	const text = "" +
+		"This library has an old recovery key again, because it comes from the time before the key was changed. Its next backups open only with that old key. Change the key again, in the web app under Settings."
 	s.o.Log.Warn(text)
 	err := s.o.Catalog.Notify(ctx, s.o.Admins, text)
 	s.toldOlderKey = err == nil

@@ -48,7 +48,8 @@ func (s *Scheduler) watchLeaders(ctx context.Context, l list, now time.Time) err
 
 // OtherLeaderText tells the operator of a node that the library has a second leader.
 func OtherLeaderText(node string, yielding bool) string {
-	text := "Two machines run this library, each with its own database, so the two will differ. Probably it was restored or copied while the old machine still ran. "
+	text :=
+		"Two machines run this library, each with its own database, so the two will differ. Probably it was restored or copied while the old machine still ran. "
 	if yielding {
 		text += "The node " + node + " has started later, so it stores no new files. "
 	} else {

@@ -197,7 +197,14 @@ func recoveredFile(p teleplay.Post, sent teleplay.Update, nearby []teleplay.Upda
 	} else if uploader := p.Uploader(); uploader != 0 && sent.Message == 0 {
 		u.Text, sent.From.ID = "", uploader
 	}
-	file := teleplay.Recovered{Upload: ingest.UploadAmong(u, teleplay.Stored{Message: p.Message, Date: p.Date}, nearby), Sender: sent.From, Owner: note.Owner, Folders: note.Folders, Shared: note.Shared, Hash: note.Hash}
+	file := teleplay.Recovered{
+		Upload:  ingest.UploadAmong(u, teleplay.Stored{Message: p.Message, Date: p.Date}, nearby),
+		Sender:  sent.From,
+		Owner:   note.Owner,
+		Folders: note.Folders,
+		Shared:  note.Shared,
+		Hash:    note.Hash,
+	}
 	file.File.Name = cmp.Or(note.Name, file.File.Name)
 	file.Chat, file.Source = sent.From.ID, sent.Message
 	return file
@@ -214,8 +221,8 @@ type senders struct {
 }
 
 // take returns the message that the file of a post came from, or the zero value. The post's note names it. Without a
-// note, take must choose among the messages with the same document. The bot has forwarded none from strangers, and usually none from people who had the document already.
-// It forwards messages in their order, and usually at once.
+// note, take must choose among the messages with the same document. The bot has forwarded none from strangers, and
+// usually none from people who had the document already. It forwards messages in their order, and usually at once.
 func (s *senders) take(ctx context.Context, p teleplay.Post) (teleplay.Update, error) {
 	document := p.Media.Document
 	note, hasNote := p.Note()
@@ -233,7 +240,8 @@ func (s *senders) take(ctx context.Context, p teleplay.Post) (teleplay.Update, e
 		}
 		rank := 1
 		for _, sign := range []bool{!has, isUser, p.Date.Sub(u.Date) < usualDelay, u.Message > s.last} { // the strongest sign is first
-			if rank *= 2; sign {
+			rank *= 2
+			if sign {
 				rank++
 			}
 		}

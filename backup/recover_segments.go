@@ -52,14 +52,15 @@ func (sets segmentSets) add(p teleplay.Post, known bool, replacedOwner int64) *s
 		s = &segmentSet{known: map[int]bool{}, unknown: map[int]teleplay.Post{}}
 		sets[key] = s
 	}
-	switch _, twice := s.unknown[number]; {
+	switch {
 	case s.done:
 	case known:
-		if s.known[number] = true; len(s.known) == key.count {
+		s.known[number] = true
+		if len(s.known) == key.count {
 			*s = segmentSet{done: true}
 		}
 	default:
-		if !twice {
+		if _, twice := s.unknown[number]; !twice {
 			s.unknown[number] = p
 		}
 		s.oldest, s.newest, s.replacedOwner = cmp.Or(s.oldest, p.Message), p, cmp.Or(s.replacedOwner, replacedOwner)

@@ -167,7 +167,8 @@ func (s *Scheduler) step(ctx context.Context, asked bool) {
 		s.warn(ctx, "checking whether a backup is due failed, retrying in a minute", err)
 		return
 	}
-	if s.update(func(status *Status) { status.Busy = true }); err == nil {
+	s.update(func(status *Status) { status.Busy = true })
+	if err == nil {
 		err = s.saveChanges(ctx, func() error { return s.makeCopy(ctx, now) })
 	}
 	if errors.Is(err, errKeyChanged) { // ChangeKey has asked for the next copy

@@ -23,7 +23,10 @@ func (g delegate) NotifyConflict(_, other *memberlist.Node) {
 	ip, _ := netip.AddrFromSlice(other.Addr)
 	at := netip.AddrPortFrom(ip.Unmap(), other.Port)
 	if g.members.noteConflict(NodeID(other.Name), at, time.Now()) {
-		g.log.Error("two nodes run with the same key, because somebody has copied a data directory: stop one of them, delete its "+keyFile+" and start it again", "node", other.Name, "address", at)
+		g.log.Error(
+			"two nodes run with the same key, because somebody has copied a data directory: stop one of them, delete its "+
+				keyFile+" and start it again",
+			"node", other.Name, "address", at)
 	}
 	if NodeID(other.Name) == g.members.self {
 		g.addresses.add(at) // this node contacts the other process that has its key, so that the other process notices the conflict, too

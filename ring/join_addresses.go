@@ -129,7 +129,8 @@ func (b *addressBook) noteResult(at netip.AddrPort, err error, now time.Time) {
 	default:
 		b.stats.Unanswered++
 	}
-	if e.lastError = err; err == nil {
+	e.lastError = err
+	if err == nil {
 		e.failingSince, e.nextTry = time.Time{}, now.Add(answeredPause)
 		return
 	}

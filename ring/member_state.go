@@ -38,9 +38,11 @@ type Member struct {
 	Fingerprint Fingerprint
 	MayLead     bool
 	Weight      int
-	Share       float64       // share of its site's extents that the member owns, from 0 to 1
-	RingHash    uint64        // hash of the owners of all extents, as the member last reported it; members of a site with equal hashes know the same owners; 0 = unknown
-	RTT         time.Duration // round-trip time of the last answered ping to the member; 0 = unknown
+	Share       float64 // share of its site's extents that the member owns, from 0 to 1
+	// RingHash is the hash of the owners of all extents, as the member last reported it; 0 = unknown. Members of a site
+	// with equal hashes know the same owners.
+	RingHash uint64
+	RTT      time.Duration // round-trip time of the last answered ping to the member; 0 = unknown
 	// SameKeyAt is the address of another process that runs with this member's key, because
 	// somebody copied its data directory. Both processes notice that within a minute. An invalid
 	// address means that no such process is known.
@@ -77,10 +79,24 @@ func (r *memberTable) list(now time.Time) []Member {
 			continue
 		}
 		m := Member{
-			ID: id, Name: n.name, Site: n.site, URL: n.url, Build: n.build, State: Alive, Since: n.changedAt,
-			Gossip: n.gossipAddress, Peer: netip.AddrPortFrom(n.gossipAddress.Addr(), n.peerPort), Fingerprint: n.fingerprint,
-			MayLead: n.mayLead, Weight: int(n.weight), RingHash: n.ringHash, RTT: n.rtt, Leadership: n.report.lead, Converts: n.converts, ScalesPhotos: n.scalesPhotos,
-			Programs: n.programs,
+			ID:           id,
+			Name:         n.name,
+			Site:         n.site,
+			URL:          n.url,
+			Build:        n.build,
+			State:        Alive,
+			Since:        n.changedAt,
+			Gossip:       n.gossipAddress,
+			Peer:         netip.AddrPortFrom(n.gossipAddress.Addr(), n.peerPort),
+			Fingerprint:  n.fingerprint,
+			MayLead:      n.mayLead,
+			Weight:       int(n.weight),
+			RingHash:     n.ringHash,
+			RTT:          n.rtt,
+			Leadership:   n.report.lead,
+			Converts:     n.converts,
+			ScalesPhotos: n.scalesPhotos,
+			Programs:     n.programs,
 		}
 		if now.Sub(n.report.measuredAt) <= telegramTTL {
 			m.TelegramAccess = n.report.telegram

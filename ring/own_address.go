@@ -86,13 +86,15 @@ func pickInterface(list []Interface, seeds []netip.AddrPort) (Interface, error) 
 		for _, s := range seeds {
 			if !found.Prefix.Contains(s.Addr()) {
 				if isBridge(found.Name) { // this machine has only the address of its own bridge so far, because its real network is not up yet
-					e := teleplay.Fail(teleplay.ErrUnavailable, "no_private_address", fmt.Sprintf("this machine has no address yet that the seed %s can reach", s))
+					e := teleplay.Fail(teleplay.ErrUnavailable, "no_private_address",
+						fmt.Sprintf("this machine has no address yet that the seed %s can reach", s))
 					e.Hint = "connect this machine to the network of the other nodes, or set CLUSTER_ADVERTISE to the address at which they reach it"
 					return found, e
 				}
 				e := teleplay.Fail(teleplay.ErrInvalid, "bridge_address", fmt.Sprintf(
 					"%s is reachable only inside this machine, but the seed %s is outside and could not answer", found.Prefix.Addr(), s))
-				e.Hint = "set CLUSTER_ADVERTISE to this machine's own address and publish the gossip port (UDP and TCP) and the next port (TCP), or run the container on the host's network"
+				e.Hint =
+					"set CLUSTER_ADVERTISE to this machine's own address and publish the gossip port (UDP and TCP) and the next port (TCP), or run the container on the host's network"
 				return found, e
 			}
 		}
@@ -135,7 +137,9 @@ func (r *Ring) ownAddress(ctx context.Context) (netip.AddrPort, error) {
 		return netip.AddrPort{}, err
 	}
 	if found.Internal && len(r.o.Secrets.list) > 0 {
-		r.log.Warn("the advertised address is reachable only inside this machine; set CLUSTER_ADVERTISE if nodes run on other machines", "address", found.Prefix.Addr(), "interface", found.Name)
+		r.log.Warn(
+			"the advertised address is reachable only inside this machine; set CLUSTER_ADVERTISE if nodes run on other machines",
+			"address", found.Prefix.Addr(), "interface", found.Name)
 	}
 	return netip.AddrPortFrom(found.Prefix.Addr(), port), nil
 }

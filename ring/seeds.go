@@ -29,7 +29,9 @@ func parseSeeds(list []string) (seeds []string, err error) {
 			host, port = strings.Trim(s, "[]"), strconv.Itoa(DefaultPort)
 		}
 		if n, err := strconv.ParseUint(port, 10, 16); err != nil || n == 0 || host == "" || strings.ContainsAny(host, " /@") {
-			return nil, teleplay.Fail(teleplay.ErrInvalid, "cluster_seeds", "CLUSTER_SEEDS contains "+strconv.Quote(s)+", which is not an address: write host:port and separate addresses by commas")
+			return nil, teleplay.Fail(teleplay.ErrInvalid, "cluster_seeds",
+				"CLUSTER_SEEDS contains "+strconv.Quote(s)+
+					", which is not an address: write host:port and separate addresses by commas")
 		}
 		seeds = append(seeds, net.JoinHostPort(host, port))
 	}

@@ -44,7 +44,9 @@ type Receiver struct {
 }
 
 var (
-	errBusy     = teleplay.Fail(teleplay.ErrUnavailable, "rate_limited", "An earlier piece of this upload is still on its way to Telegram. Try again.").After(time.Second)
+	errBusy = teleplay.Fail(teleplay.ErrUnavailable, "rate_limited",
+		"An earlier piece of this upload is still on its way to Telegram. Try again.",
+	).After(time.Second)
 	errTooShort = teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf("Each piece but the last must have at least %d bytes.", teleplay.UploadPartSize))
 )
 

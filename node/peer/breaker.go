@@ -25,11 +25,13 @@ const (
 // breaker decides whether another node may get requests. The zero value allows them. peer.mu guards
 // it.
 type breaker struct {
-	failures     [failureLimit]time.Time // times of the last failed requests to the other node, the oldest first
-	wrong        [wrongLimit]time.Time   // times of the last responses with wrong data, the oldest first
-	open         bool                    // whether the node gets no requests until it answers a probe
-	nextProbe    time.Time               // when to probe the node next; only used while open is set
-	blockedUntil time.Time               // until this time the other node gets no requests, because it has sent wrong data or because one node did not know the other's key
+	failures  [failureLimit]time.Time // times of the last failed requests to the other node, the oldest first
+	wrong     [wrongLimit]time.Time   // times of the last responses with wrong data, the oldest first
+	open      bool                    // whether the node gets no requests until it answers a probe
+	nextProbe time.Time               // when to probe the node next; only used while open is set
+	// Before blockedUntil the other node gets no requests, because it has sent wrong data or because one node did not
+	// know the other's key.
+	blockedUntil time.Time
 }
 
 // addEvent adds the time now to a list of times and drops the oldest one. It returns true if the

@@ -107,7 +107,8 @@ func (p *peer) roundTrip(ctx context.Context, patient bool, readTimeout time.Dur
 			return c, nil
 		}
 		p.release(c, false)
-		repeatable := (req.Header.IsGet() || req.Header.IsHead()) && len(req.Header.Peek("Tp-Writes")) == 0 // package api sets this header if a route changes something
+		// Package api sets the header Tp-Writes if a route changes something.
+		repeatable := (req.Header.IsGet() || req.Header.IsHead()) && len(req.Header.Peek("Tp-Writes")) == 0
 		// The other node may have closed its idle connections just before this request, for example
 		// by a restart. So this request, or else the next one, uses a new connection.
 		if kept && ctx.Err() == nil && !isTimeout(err) {

@@ -46,7 +46,8 @@ func (w *Wire) Forward(ctx context.Context, node, client string, req *fasthttp.R
 		out.SetBodyStream(io.NopCloser(req.BodyStream()), req.Header.ContentLength())
 	}
 	out.Header.SetProtocol("HTTP/1.1") // nodes talk HTTP/1.1 to each other, whatever version the client uses
-	if out.Header.SetHostBytes(req.Host()); len(req.Host()) == 0 {
+	out.Header.SetHostBytes(req.Host())
+	if len(req.Host()) == 0 {
 		out.Header.SetHost(hostName)
 	}
 	forwardCtx, cancel := context.WithCancel(w.ctx)

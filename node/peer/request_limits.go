@@ -25,11 +25,13 @@ var errBusy = teleplay.Fail(teleplay.ErrUnavailable, "busy", "This node already 
 // limiter limits the requests for chunks from other nodes. A request above the limit is refused at
 // once, because the other node gets the chunk faster elsewhere than by waiting.
 type limiter struct {
-	mu      sync.Mutex
-	fills   int              // number of requests with the urgency Fill that this node is answering; the other fields do not count them
-	spares  int              // number of requests in the places of maxSpares; the other fields do not count them
-	active  int              // number of requests for chunks from all other nodes that this node is answering
-	perPeer map[[32]byte]int // for each other node, how many of its requests for chunks this node is answering; the map's key is the fingerprint of the node's key
+	mu     sync.Mutex
+	fills  int // number of requests with the urgency Fill that this node is answering; the other fields do not count them
+	spares int // number of requests in the places of maxSpares; the other fields do not count them
+	active int // number of requests for chunks from all other nodes that this node is answering
+	// perPeer says for each other node how many of its requests for chunks this node is answering. The map's key is the
+	// fingerprint of the node's key.
+	perPeer map[[32]byte]int
 }
 
 // acquire returns false if a request for chunks must be refused. from is the fingerprint of the key

@@ -112,7 +112,8 @@ func (l *listener) Accept() (net.Conn, error) {
 			!errors.Is(err, syscall.ENOBUFS) && !errors.Is(err, syscall.ENOMEM) {
 			return nil, err
 		}
-		l.wire.o.Log.Warn("no file descriptor or memory is free for another node's connection, retrying", slog.Any("err", err), slog.Duration("retry_in", acceptRetry))
+		l.wire.o.Log.Warn("no file descriptor or memory is free for another node's connection, retrying",
+			slog.Any("err", err), slog.Duration("retry_in", acceptRetry))
 		<-time.After(acceptRetry)
 	}
 }

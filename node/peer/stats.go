@@ -49,8 +49,17 @@ func (w *Wire) Stats() Stats {
 	for _, p := range w.peers {
 		p.mu.Lock()
 		s.Peers = append(s.Peers, PeerStats{
-			Node: p.node, Ready: p.breaker.ready(time.Now()), Unresponsive: p.breaker.open, BlockedUntil: p.breaker.blockedUntil, HitTime: p.latency.hit.percentile95(), LoadTime: p.latency.loading.percentile95(),
-			Rate: p.latency.bytesPerSecond(), Requests: p.requests, WrongResponses: p.wrongResponses, Blocks: p.blocks, IdleConns: len(p.idle),
+			Node:           p.node,
+			Ready:          p.breaker.ready(time.Now()),
+			Unresponsive:   p.breaker.open,
+			BlockedUntil:   p.breaker.blockedUntil,
+			HitTime:        p.latency.hit.percentile95(),
+			LoadTime:       p.latency.loading.percentile95(),
+			Rate:           p.latency.bytesPerSecond(),
+			Requests:       p.requests,
+			WrongResponses: p.wrongResponses,
+			Blocks:         p.blocks,
+			IdleConns:      len(p.idle),
 		})
 		p.mu.Unlock()
 	}

@@ -81,11 +81,17 @@ const (
 	headerLast     = "Tp-Last"     // in requests for chunks: 1 = teleplay.Want.Last is set; older nodes ignore it
 	headerDeadline = "Tp-Deadline" // in requests for chunks: how many milliseconds the sender waits for the chunks
 	headerClient   = "Tp-Client"   // in forwarded client requests: information about the client, which only package api reads
-	headerState    = "Tp-State"    // in responses with chunks: hit (all requested chunks are complete) or filling (some are still being loaded or cannot be sent)
-	headerCached   = "Tp-Cached"   // in responses with the state filling: the chunks that need no download, bit i for chunk i of the extent; older nodes do not send it
-	headerNotOwned = "Tp-Wrong"    // in responses with chunks: 1 = the node is neither owner nor successor of the chunks, but sends them nevertheless
-	headerRetry    = "Tp-Retry"    // in responses with an error: how many milliseconds to wait before the next try
-	headerCode     = "Tp-Why"      // in responses with an error: the error code
+
+	// headerState is in responses with chunks: hit (all requested chunks are complete) or filling (some are still being
+	// loaded or cannot be sent).
+	headerState = "Tp-State"
+	// headerCached is in responses with the state filling. It has the chunks that need no download, bit i for chunk i
+	// of the extent. Older nodes do not send it.
+	headerCached = "Tp-Cached"
+
+	headerNotOwned = "Tp-Wrong" // in responses with chunks: 1 = the node is neither owner nor successor of the chunks, but sends them nevertheless
+	headerRetry    = "Tp-Retry" // in responses with an error: how many milliseconds to wait before the next try
+	headerCode     = "Tp-Why"   // in responses with an error: the error code
 
 	stateHit     = "hit"
 	stateFilling = "filling"

@@ -233,7 +233,8 @@ func (s *stream) Write(b []byte) (int, error) {
 	}
 	at, cut := s.arrival(len(b))
 	h.edit(func() {
-		if h.lost = h.lost || cut; h.readerClosed {
+		h.lost = h.lost || cut
+		if h.readerClosed {
 			return
 		}
 		h.unread += len(b)
