@@ -41,7 +41,9 @@ func startChild(name string, log io.Writer, env []string, dir string, line func(
 	}
 	c := &childProcess{name: name, cmd: exec.Command(self, args...), ended: make(chan struct{})}
 	c.cmd.Env, c.cmd.Dir = env, dir
-	c.cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // with a process group of its own, the child process does not get ctrl-c from the terminal: the parent stops its child processes in the right order
+	// With a process group of its own, the child process does not get ctrl-c from the terminal: the parent stops its
+	// child processes in the right order.
+	c.cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	stdout, err := c.cmd.StdoutPipe()
 	if err != nil {
 		return nil, err

@@ -21,7 +21,8 @@ type secretCommand struct{}
 func (secretCommand) Run(p *program) error {
 	s, _, _ := config.Read(p.env, ".") // the command "teleplay cluster secret" ignores problems in the settings
 	fmt.Fprintf(p.stdout, "CLUSTER_SECRET=%s\nCLUSTER_SEEDS=%s\n", config.NewSecret(), seedAddress(&s))
-	fmt.Fprintln(p.stderr, "Put these two lines into the file .env of the other machine. It needs no other settings.\nAdd the first line to the file .env of this machine, too, and restart its node.")
+	fmt.Fprintln(p.stderr,
+		"Put these two lines into the file .env of the other machine. It needs no other settings.\nAdd the first line to the file .env of this machine, too, and restart its node.")
 	if s.ClusterSecret != "" {
 		fmt.Fprintln(p.stderr, "This machine has a CLUSTER_SECRET already. Use that one on the other machine instead of the new one.")
 	}

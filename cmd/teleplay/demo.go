@@ -85,7 +85,8 @@ func (c *demoCommand) Run(ctx context.Context, p *program) (err error) {
 	}
 	env, dropped := withoutNodeSettings(p.env)
 	if !config.Loopback(c.Listen) && dropped {
-		return &exitError{2, "teleplay: the environment has TELEGRAM_* settings, perhaps with real tokens, so the demo does not start on an address that other machines can reach. Unset these settings, or use a loopback address in --listen."}
+		return &exitError{2,
+			"teleplay: the environment has TELEGRAM_* settings, perhaps with real tokens, so the demo does not start on an address that other machines can reach. Unset these settings, or use a loopback address in --listen."}
 	}
 	if dropped {
 		fmt.Fprintln(p.stderr, "teleplay: the demo ignores the TELEGRAM_* settings in the environment")
@@ -134,7 +135,8 @@ func (r demoReady) controlBase() string { return strings.TrimSuffix(r.ControlURL
 // String returns the text that the demo prints when it is ready: its addresses, and what to try.
 func (r demoReady) String() string {
 	b := new(strings.Builder)
-	fmt.Fprintf(b, "library    %s  (click \"Log in as …\")\nchat page  %s/  (send a file to the bot here)\ndata       %s\n", r.LoginURL, r.controlBase(), r.Data)
+	fmt.Fprintf(b, "library    %s  (click \"Log in as …\")\nchat page  %s/  (send a file to the bot here)\ndata       %s\n",
+		r.LoginURL, r.controlBase(), r.Data)
 	if len(r.Nodes) == 1 {
 		return b.String()
 	}
@@ -147,7 +149,9 @@ func (r demoReady) String() string {
 		fmt.Fprintf(b, "%-9s  %s  kill it: kill -9 %d%s\n", n.Name, n.URL, n.PID, about)
 	}
 	last := r.Nodes[len(r.Nodes)-1]
-	fmt.Fprintf(b, "\nPlay a film at one node and kill another node: the film continues. To watch the nodes, run in a\nsecond terminal:\n\n    %s status %s\n\nPress ctrl-c to stop the demo.\n", os.Args[0], strings.TrimPrefix(last.PrivateURL, "http://"))
+	fmt.Fprintf(b,
+		"\nPlay a film at one node and kill another node: the film continues. To watch the nodes, run in a\nsecond terminal:\n\n    %s status %s\n\nPress ctrl-c to stop the demo.\n",
+		os.Args[0], strings.TrimPrefix(last.PrivateURL, "http://"))
 	return b.String()
 }
 

@@ -60,7 +60,9 @@ func (d *demo) fillLibrary(ctx context.Context, control controlAPI, tg fakeReady
 	marker, filled := filepath.Join(d.data, libraryMarker), d.command.Library
 	if b, err := os.ReadFile(marker); err == nil {
 		if string(b) != filled {
-			fmt.Fprintf(d.program.stderr, "teleplay: the library in %s already has other files and stays as it is. To see %s, set --data to another directory.\n", d.data, cmp.Or(filled, "the built-in samples"))
+			fmt.Fprintf(d.program.stderr,
+				"teleplay: the library in %s already has other files and stays as it is. To see %s, set --data to another directory.\n",
+				d.data, cmp.Or(filled, "the built-in samples"))
 		}
 		return nil
 	}
@@ -94,7 +96,8 @@ func (d *demo) fillLibrary(ctx context.Context, control controlAPI, tg fakeReady
 // is not set.
 func (d *demo) filesToSend(ctx context.Context, control controlAPI) ([]demoFile, error) {
 	if d.command.Library == "" {
-		list, err := findMedia(sampleFiles, "sample", d.program.stderr, func(name string) (map[string]any, error) { return uploadBlob(ctx, control, sampleFiles, name) })
+		upload := func(name string) (map[string]any, error) { return uploadBlob(ctx, control, sampleFiles, name) }
+		list, err := findMedia(sampleFiles, "sample", d.program.stderr, upload)
 		if err != nil {
 			return nil, err
 		}

@@ -56,14 +56,17 @@ func (d *demo) startNodes(ctx context.Context, tg fakeReady) error {
 			}
 			meet := fmt.Sprintf("127.0.0.1:%d", port) // the node also uses the next port
 			env = append(env, "CLUSTER_SECRET="+cluster, "CLUSTER_BIND="+meet, "CLUSTER_ADVERTISE=127.0.0.1", "CACHE_MEMORY=256MiB")
-			if seed = cmp.Or(seed, meet); i > 0 {
+			seed = cmp.Or(seed, meet)
+			if i > 0 {
 				env = append(env, "CLUSTER_SEEDS="+seed)
 			}
 		}
 		if i == 0 {
 			env = append(env, leaderSettings(tg, localURL(listen))...)
 		}
-		if i == 1 { // the demo starts its second node only when the first one is ready: a node that does not find the first one at once tries again only after about 10 seconds
+		// The demo starts its second node only when the first one is ready: a node that does not find the first one at
+		// once tries again only after about 10 seconds.
+		if i == 1 {
 			if err := waitReady(ctx, d.nodes[0]); err != nil {
 				return err
 			}
@@ -118,7 +121,9 @@ func (d *demo) startNode(ctx context.Context, tg fakeReady, listen, secret strin
 	metrics := fmt.Sprintf("127.0.0.1:%d", metricsPort)
 	env = append(slices.Concat(d.env, env),
 		"TELEGRAM_DC_ADDR="+tg.DCAddrs[0], "TELEGRAM_PUBLIC_KEY_FILE="+tg.PublicKeyFile,
-		"JWT_SECRET="+secret, // every node needs JWT_SECRET to decrypt the bots' auth keys: CLUSTER_SECRET, which can also do that, is new at each start of the demo
+		// Every node needs JWT_SECRET to decrypt the bots' auth keys: CLUSTER_SECRET, which can also do that, is new at
+		// each start of the demo.
+		"JWT_SECRET="+secret,
 		fmt.Sprint("ADMIN_USERS=", tg.Users[0].ID),
 		"NODE_NAME="+name, "NODE_URL="+url, "DATA_DIR="+dir, "SERVER_HOST="+host, "SERVER_PORT="+port, "PRIVATE_BIND="+metrics)
 	if !slices.ContainsFunc(env, func(e string) bool { return strings.HasPrefix(e, "LOG_LEVEL=") }) {
@@ -128,7 +133,8 @@ func (d *demo) startNode(ctx context.Context, tg fakeReady, listen, secret strin
 	if d.command.NoLimits {
 		args = append(args, "--no-limits")
 	}
-	c, err := startChild(name, d.program.stderr, env, dir, nil, args...) // the node runs in its data directory, so that it does not read the file .env in the directory of the demo
+	// The node runs in its data directory, so that it does not read the file .env in the directory of the demo.
+	c, err := startChild(name, d.program.stderr, env, dir, nil, args...)
 	if err != nil {
 		return err
 	}
@@ -179,13 +185,19 @@ func waitReady(ctx context.Context, n *demoProcess) error {
 	}
 }
 
+// nodeSettingPrefixes are the beginnings of the names of the settings that the demo must not use.
+var nodeSettingPrefixes = []string{
+	"TELEGRAM_", "JWT_", "DATABASE_URL", "DATA_DIR", "AUTH_USERS", "ADMIN_USERS", "SERVER_", "PORT", "WEB_BASE_URL",
+	"CLUSTER_", "NODE_NAME", "NODE_URL", "SITE", "RING_", "CORS_ORIGINS", "TRUSTED_PROXIES", "TLS_", "PRIVATE_BIND",
+}
+
 // withoutNodeSettings returns the environment variables without those settings of a real node that
 // the demo must not use. So the demo cannot connect to the real Telegram. dropped reports whether
 // there was a TELEGRAM_* setting.
 func withoutNodeSettings(environ []string) (kept []string, dropped bool) {
 	kept = slices.DeleteFunc(slices.Clone(environ), func(e string) bool {
 		name, _, _ := strings.Cut(e, "=")
-		for _, prefix := range []string{"TELEGRAM_", "JWT_", "DATABASE_URL", "DATA_DIR", "AUTH_USERS", "ADMIN_USERS", "SERVER_", "PORT", "WEB_BASE_URL", "CLUSTER_", "NODE_NAME", "NODE_URL", "SITE", "RING_", "CORS_ORIGINS", "TRUSTED_PROXIES", "TLS_", "PRIVATE_BIND"} {
+		for _, prefix := range nodeSettingPrefixes {
 			if strings.HasPrefix(name, prefix) {
 				dropped = dropped || strings.HasPrefix(name, "TELEGRAM_")
 				return true

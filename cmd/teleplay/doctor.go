@@ -120,16 +120,16 @@ func (d *doctor) checkSettings(warnings, problems []string) bool {
 		d.fault("settings", f, "")
 	}
 	if d.settings.NeedsSetup(problems) {
-		d.report(finding{"settings", stateWarning, "TelePlay is not set up yet", "open the link that teleplay serve prints, or run teleplay setup"})
+		d.warn("settings", "TelePlay is not set up yet", "open the link that teleplay serve prints, or run teleplay setup")
 	}
 	if len(problems) == 0 {
 		d.ok("settings", "the settings are valid")
 	}
 	for _, w := range warnings {
-		d.report(finding{"settings", stateWarning, w, ""})
+		d.warn("settings", w, "")
 	}
 	if len(problems) > 0 {
-		d.report(finding{"settings", stateUnchecked, "everything else: the other checks need valid settings", ""})
+		d.unchecked("settings", "everything else: the other checks need valid settings", "")
 	}
 	return len(problems) == 0
 }
@@ -148,7 +148,9 @@ func (d *doctor) checkAll(ctx context.Context) {
 		d.checkDatabase(ctx)
 	}
 	if joins && d.settings.APIID == 0 {
-		d.report(finding{"telegram", stateUnchecked, "Telegram: this node receives its settings for Telegram from the leader when it starts", "start the node and run doctor again"})
+		d.unchecked("telegram",
+			"Telegram: this node receives its settings for Telegram from the leader when it starts",
+			"start the node and run doctor again")
 	} else {
 		d.checkTelegram(ctx)
 	}
@@ -159,6 +161,12 @@ func (d *doctor) checkAll(ctx context.Context) {
 }
 
 func (d *doctor) ok(check, text string) { d.report(finding{check, stateOK, text, ""}) }
+
+func (d *doctor) warn(check, text, cure string) { d.report(finding{check, stateWarning, text, cure}) }
+
+func (d *doctor) unchecked(check, text, cure string) {
+	d.report(finding{check, stateUnchecked, text, cure})
+}
 
 func (d *doctor) fault(check, text, cure string) { d.report(finding{check, stateFault, text, cure}) }
 

@@ -20,21 +20,31 @@ func (d *doctor) checkAddress(ctx context.Context) {
 	base := string(d.settings.WebBase)
 	switch {
 	case isLocal(base):
-		d.report(finding{"address", stateWarning, "the bot's links lead to " + base + ", which works only on this machine", "set WEB_BASE_URL to the address that other devices use for this node"})
+		d.warn("address",
+			"the bot's links lead to "+base+", which works only on this machine",
+			"set WEB_BASE_URL to the address that other devices use for this node")
 	case !d.settings.HTTPS():
-		d.report(finding{"address", stateWarning, base + " does not use HTTPS: others in the same network can read logins and files", "use HTTPS, with TLS_CERT_FILE or a proxy, unless you trust everybody in the network"})
+		d.warn("address",
+			base+" does not use HTTPS: others in the same network can read logins and files",
+			"use HTTPS, with TLS_CERT_FILE or a proxy, unless you trust everybody in the network")
 	}
 	if d.node == nil {
-		d.report(finding{"address", stateUnchecked, "the connection to " + base + ": no node is running here that could respond", "start the node and run doctor again"})
+		d.unchecked("address",
+			"the connection to "+base+": no node is running here that could respond",
+			"start the node and run doctor again")
 		return
 	}
 	seen, direct, err := d.checkProxy(ctx, base)
 	if untrusted := (*tls.CertificateVerificationError)(nil); errors.As(err, &untrusted) {
-		d.fault("address", fmt.Sprintf("browsers do not trust the certificate of %s: %v", base, untrusted.Err), "get a certificate for that name from a public authority, like Let's Encrypt")
+		d.fault("address",
+			fmt.Sprintf("browsers do not trust the certificate of %s: %v", base, untrusted.Err),
+			"get a certificate for that name from a public authority, like Let's Encrypt")
 		return
 	}
 	if err != nil {
-		d.fault("address", fmt.Sprintf("the node is running, but it cannot be reached at %s: %v", base, err), "set WEB_BASE_URL to the address of the node, or fix the proxy, router or DNS entry for that address")
+		d.fault("address",
+			fmt.Sprintf("the node is running, but it cannot be reached at %s: %v", base, err),
+			"set WEB_BASE_URL to the address of the node, or fix the proxy, router or DNS entry for that address")
 		return
 	}
 	d.report(routeFinding(base, seen, direct, d.settings.HTTPS(), string(d.settings.IPHeader)))
@@ -69,7 +79,9 @@ func routeFinding(base string, seen api.ProxyReport, direct, https bool, ipHeade
 	case direct:
 		return finding{"address", stateOK, "the node can be reached at " + base, ""}
 	case !seen.Forwarded && ipHeader != "":
-		return finding{"address", stateFault, "the proxy at " + proxy + " does not send " + ipHeader + ", which CLIENT_IP_HEADER names, so all clients share one rate limit",
+		return finding{"address", stateFault,
+			"the proxy at " + proxy + " does not send " + ipHeader +
+				", which CLIENT_IP_HEADER names, so all clients share one rate limit",
 			"make the proxy send the client's address in " + ipHeader + ", or remove CLIENT_IP_HEADER so that the node reads X-Forwarded-For"}
 	case !seen.Forwarded:
 		return finding{"address", stateFault, "the proxy at " + proxy + " does not send the addresses of clients, so all clients share one rate limit",

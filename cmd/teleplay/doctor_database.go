@@ -26,11 +26,20 @@ func (d *doctor) checkDatabase(ctx context.Context) {
 	case c.InUse && !d.dirInUse:
 		d.fault("database", "another TelePlay process uses the database "+c.Name, "stop that process, or give this node its own database")
 	case slices.Contains(c.ReplacedBots, d.settings.BotToken.Bot()):
-		d.fault("database", fmt.Sprintf("the library in the database belongs to the bot %d, which has replaced the one in TELEGRAM_BOT_TOKEN", c.Bot), "set TELEGRAM_BOT_TOKEN to the token of that bot, or to that of a new one")
+		d.fault("database",
+			fmt.Sprintf("the library in the database belongs to the bot %d, which has replaced the one in TELEGRAM_BOT_TOKEN",
+				c.Bot),
+			"set TELEGRAM_BOT_TOKEN to the token of that bot, or to that of a new one")
 	case c.Channel != 0 && c.Channel != int64(d.settings.Channel):
-		d.fault("database", fmt.Sprintf("the library in the database belongs to the channel %d, but TELEGRAM_STORAGE_CHANNEL_ID is another channel", c.Channel), fmt.Sprintf("set TELEGRAM_STORAGE_CHANNEL_ID=%d, or start a new library in another DATA_DIR", c.Channel))
+		d.fault("database",
+			fmt.Sprintf("the library in the database belongs to the channel %d, but TELEGRAM_STORAGE_CHANNEL_ID is another channel",
+				c.Channel),
+			fmt.Sprintf("set TELEGRAM_STORAGE_CHANNEL_ID=%d, or start a new library in another DATA_DIR", c.Channel))
 	case c.Bot != 0 && c.Bot != d.settings.BotToken.Bot():
-		d.report(finding{"database", stateWarning, fmt.Sprintf("the library belongs to the bot %d; at the next start, the bot in TELEGRAM_BOT_TOKEN replaces it for good", c.Bot), "if you do not want that, set the old token again"})
+		d.warn("database",
+			fmt.Sprintf("the library belongs to the bot %d; at the next start, the bot in TELEGRAM_BOT_TOKEN replaces it for good",
+				c.Bot),
+			"if you do not want that, set the old token again")
 	case c.Empty:
 		d.ok("database", "there is no library yet: the first start of the node creates it")
 	default:
@@ -48,7 +57,7 @@ func (d *doctor) checkOtherLibrary(ctx context.Context, o telegram.Options) {
 		return
 	}
 	unchecked := func(err error) {
-		d.report(finding{"backups", stateUnchecked, "whether the channel has backups of another library: " + withoutPrefix(err), ""})
+		d.unchecked("backups", "whether the channel has backups of another library: "+withoutPrefix(err), "")
 	}
 	bot, err := startRecoveryBot(ctx, o, d.settings.BotToken)
 	if err != nil {
@@ -61,7 +70,7 @@ func (d *doctor) checkOtherLibrary(ctx context.Context, o telegram.Options) {
 		unchecked(err)
 	case list == 0:
 	case state.Channel == 0 && d.settings.ClusterSecret != "":
-		d.report(finding{"backups", stateWarning, backup.OtherLibraryText(newest), "nothing, if this node follows another one that has the library"})
+		d.warn("backups", backup.OtherLibraryText(newest), "nothing, if this node follows another one that has the library")
 	default:
 		d.fault("backups", backup.OtherLibraryText(newest), "")
 	}

@@ -10,7 +10,7 @@ import (
 
 // checkFFmpeg reports what this node can convert. A node works without ffmpeg, so only a wrong FFMPEG_PATH is a fault.
 func (d *doctor) checkFFmpeg(ctx context.Context) {
-	warn := func(text, cure string) { d.report(finding{"ffmpeg", stateWarning, text, cure}) }
+	warn := func(text, cure string) { d.warn("ffmpeg", text, cure) }
 	programs, err := ffmpeg.Find(ctx, ffmpeg.Options{Path: string(d.settings.FFmpegPath)})
 	switch {
 	case ctx.Err() != nil:
@@ -67,8 +67,8 @@ func (d *doctor) checkVips(ctx context.Context) {
 		return
 	}
 	warn := func(format string, err error, library string) {
-		d.report(finding{"vips", stateWarning, fmt.Sprintf("%s cannot convert %s photos: %v", vips.Path(), format, err),
-			"install a vips with libheif and " + library + ", and restart the node"})
+		d.warn("vips", fmt.Sprintf("%s cannot convert %s photos: %v", vips.Path(), format, err),
+			"install a vips with libheif and "+library+", and restart the node")
 	}
 	trial := vips.Trial(ctx)
 	if ctx.Err() != nil {

@@ -163,10 +163,14 @@ func (d *doctor) askNodeForLiveCheck(ctx context.Context) {
 	case ctx.Err() != nil:
 		return
 	case err == nil && resp.StatusCode == http.StatusNotFound:
-		d.fault("node", "the program at the address in PRIVATE_BIND does not know the live check", "restart the node, so that it runs the same version as this command")
+		d.fault("node",
+			"the program at the address in PRIVATE_BIND does not know the live check",
+			"restart the node, so that it runs the same version as this command")
 		return
 	case err != nil || resp.StatusCode != http.StatusOK:
-		d.fault("node", "a process uses the directory DATA_DIR, but no node with that directory responds at the address in PRIVATE_BIND", "stop that process and run the check again")
+		d.fault("node",
+			"a process uses the directory DATA_DIR, but no node with that directory responds at the address in PRIVATE_BIND",
+			"stop that process and run the check again")
 		return
 	}
 	for findings := json.NewDecoder(resp.Body); ; {
@@ -178,10 +182,12 @@ func (d *doctor) askNodeForLiveCheck(ctx context.Context) {
 		case errors.Is(err, io.EOF):
 			return
 		case ctx.Err() != nil:
-			d.report(finding{"node", stateUnchecked, "the remaining steps: the node ends the check and deletes the post", ""})
+			d.unchecked("node", "the remaining steps: the node ends the check and deletes the post", "")
 			return
 		default:
-			d.fault("node", "the node has stopped responding during the check", "if the storage channel has the test post, delete it; until then it does no harm")
+			d.fault("node",
+				"the node has stopped responding during the check",
+				"if the storage channel has the test post, delete it; until then it does no harm")
 			return
 		}
 	}

@@ -37,13 +37,15 @@ func (d *doctor) checkDataDir(ctx context.Context) (unlock func()) {
 		return func() {}
 	}
 	if w := config.DataDirWarning(dir); w != "" {
-		d.report(finding{"data", stateWarning, w, "if that is a problem, set DATA_DIR to a directory that belongs to this user"})
+		d.warn("data", w, "if that is a problem, set DATA_DIR to a directory that belongs to this user")
 	}
 	switch free, err := cache.FreeSpace(dir); {
 	case err != nil:
 		d.fault("data", withoutPrefix(err), "")
 	case free < minFreeSpace:
-		d.report(finding{"data", stateWarning, fmt.Sprintf("the disk of DATA_DIR has only %s left", teleplay.FormatSize(free)), "delete other files: the database grows with the library"})
+		d.warn("data",
+			fmt.Sprintf("the disk of DATA_DIR has only %s left", teleplay.FormatSize(free)),
+			"delete other files: the database grows with the library")
 	default:
 		d.ok("data", fmt.Sprintf("the data directory is writable and has %s of free space", teleplay.FormatSize(free)))
 	}
@@ -56,7 +58,13 @@ const maxSkew = 30 * time.Second
 
 // reportWrongClock reports a wrong clock. skew is how far the clock is behind Telegram's.
 func (d *doctor) reportWrongClock(skew time.Duration) {
-	d.fault("clock", fmt.Sprintf("the clock of this machine is %v %s, compared with Telegram's clock", skew.Abs().Round(time.Second), map[bool]string{true: "slow", false: "fast"}[skew > 0]),
+	direction := "fast"
+	if skew > 0 {
+		direction = "slow"
+	}
+	d.fault("clock",
+		fmt.Sprintf("the clock of this machine is %v %s, compared with Telegram's clock",
+			skew.Abs().Round(time.Second), direction),
 		"synchronize the clock with the network: timedatectl set-ntp true")
 }
 
@@ -84,7 +92,9 @@ func (d *doctor) checkPorts() {
 	if d.node != nil {
 		_, want, _ := net.SplitHostPort(d.settings.Address())
 		if _, has, _ := net.SplitHostPort(d.node.Address); has != want {
-			d.report(finding{"ports", stateWarning, "the running node listens on port " + has + ", but the settings say port " + want, "restart the node, so that it reads the new settings"})
+			d.warn("ports",
+				"the running node listens on port "+has+", but the settings say port "+want,
+				"restart the node, so that it reads the new settings")
 			return
 		}
 		d.ok("ports", "the node listens on port "+want)
@@ -107,14 +117,17 @@ func (d *doctor) askNode(ctx context.Context) {
 	var s server.Status
 	err := callJSON(ctx, http.MethodGet, d.metricsURL("/status"), "", nil, &s)
 	if err != nil || s.DataDir != config.RealPath(d.settings.DataDir) {
-		d.report(finding{"node", stateUnchecked, "a process uses the directory DATA_DIR, but no node with that directory responds at the address in PRIVATE_BIND",
-			"stop that process and run doctor again, or set PRIVATE_BIND to an address with a free port and restart the node"})
+		d.unchecked("node",
+			"a process uses the directory DATA_DIR, but no node with that directory responds at the address in PRIVATE_BIND",
+			"stop that process and run doctor again, or set PRIVATE_BIND to an address with a free port and restart the node")
 		return
 	}
 	d.node = &s
 	if len(s.Nodes) > 0 && s.Nodes[0].Node != nil { // the first node in a status is the node that has sent the status
 		for _, a := range s.Nodes[0].Alarms {
-			if a.Kind != server.AlarmChannel && a.Kind != server.AlarmAutoDelete { // teleplay doctor checks the storage channel and its Auto-Delete setting itself, so it does not repeat the node's alarms about them
+			// The doctor checks the storage channel and its Auto-Delete setting itself, so it does not repeat the
+			// node's alarms about them.
+			if a.Kind != server.AlarmChannel && a.Kind != server.AlarmAutoDelete {
 				d.fault("cluster", a.Text, "")
 			}
 		}

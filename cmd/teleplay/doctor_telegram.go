@@ -20,13 +20,17 @@ func (d *doctor) checkTelegram(ctx context.Context) {
 	}
 	switch skew, err := telegram.Skew(ctx, o); {
 	case err != nil && o.Proxy != telegram.Proxy{}:
-		d.fault("telegram", fmt.Sprintf("Telegram does not respond through the proxy in TELEGRAM_PROXY, the %v: %v", o.Proxy, err), "check in a Telegram app that the proxy in TELEGRAM_PROXY still works, or set another one")
+		d.fault("telegram",
+			fmt.Sprintf("Telegram does not respond through the proxy in TELEGRAM_PROXY, the %v: %v", o.Proxy, err),
+			"check in a Telegram app that the proxy in TELEGRAM_PROXY still works, or set another one")
 		return
 	case err != nil && d.settings.DC != "":
 		d.fault("telegram", "the server of TELEGRAM_DC_ADDR does not respond", "start that server, or unset TELEGRAM_DC_ADDR to use Telegram")
 		return
 	case err != nil:
-		d.fault("telegram", "Telegram does not respond: "+err.Error(), "check the internet connection of this machine; where providers block Telegram, set TELEGRAM_PROXY")
+		d.fault("telegram",
+			"Telegram does not respond: "+err.Error(),
+			"check the internet connection of this machine; where providers block Telegram, set TELEGRAM_PROXY")
 		return
 	case skew.Abs() > maxSkew:
 		d.ok("telegram", "Telegram responds")
@@ -43,7 +47,9 @@ func (d *doctor) checkTelegram(ctx context.Context) {
 		err = callJSON(ctx, http.MethodGet, d.metricsURL("/bots"), "", nil, &list)
 	}
 	if d.node == nil || err != nil {
-		d.report(finding{"bots", stateUnchecked, "the bots: the process that uses DATA_DIR does not report them, and a second connection with their auth keys could log them out", ""})
+		d.unchecked("bots",
+			"the bots: the process that uses DATA_DIR does not report them, and a second connection with their auth keys could log them out",
+			"")
 		return
 	}
 	for _, b := range list {
@@ -71,10 +77,12 @@ func (d *doctor) reportBot(b server.BotCheck) {
 	if b.AutoDelete > 0 {
 		d.fault("channel", server.AutoDeleteProblem(b.AutoDelete), server.AutoDeleteCure)
 	} else if b.AutoDeleteUnchecked {
-		d.report(finding{"channel", stateUnchecked, "whether the storage channel has Auto-Delete: Telegram makes the bot wait for the channel's settings", ""})
+		d.unchecked("channel", "whether the storage channel has Auto-Delete: Telegram makes the bot wait for the channel's settings", "")
 	}
 	if b.PublicChannel {
-		d.report(finding{"channel", stateWarning, "the storage channel is public, so everybody can see its files", "change its type to private in the channel's settings"})
+		d.warn("channel",
+			"the storage channel is public, so everybody can see its files",
+			"change its type to private in the channel's settings")
 	}
 	name := "@" + b.Username
 	if b.Username == "" {

@@ -64,7 +64,9 @@ func (c *importCommand) Run(ctx context.Context, p *program) (err error) {
 		return err
 	}
 	report := progressLines(p.stderr, "processed %d of %d files")
-	result, err := db.Import(ctx, old, time.Duration(s.LinkDays), func(line string) { fmt.Fprintln(p.stderr, line) }, func(done, all int) { report(int32(done), int32(all)) })
+	result, err := db.Import(ctx, old, time.Duration(s.LinkDays),
+		func(line string) { fmt.Fprintln(p.stderr, line) },
+		func(done, all int) { report(int32(done), int32(all)) })
 	printResult(p.stdout, result, time.Duration(s.LinkDays))
 	if err != nil {
 		return fmt.Errorf("the import is not complete; run it again to continue: %w", err)
@@ -118,7 +120,9 @@ func checkChannel(ctx context.Context, s *config.Settings, old *catalog.OldLibra
 			return fmt.Errorf("cannot check whether the storage channel has the files of the old library; try again when Telegram responds: %w", err)
 		}
 	}
-	return &exitError{1, fmt.Sprintf("teleplay: the storage channel %d does not have the files of this library. Set TELEGRAM_STORAGE_CHANNEL_ID to the value that the old TelePlay used.", int64(s.Channel))}
+	return &exitError{1, fmt.Sprintf(
+		"teleplay: the storage channel %d does not have the files of this library. Set TELEGRAM_STORAGE_CHANNEL_ID to the value that the old TelePlay used.",
+		int64(s.Channel))}
 }
 
 func acceptBot(ctx context.Context, s *config.Settings, log *slog.Logger) error {

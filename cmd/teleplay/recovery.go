@@ -164,7 +164,9 @@ func printRecovered(ctx context.Context, w io.Writer, db *catalog.DB, result bac
 		fmt.Fprintf(w, "  %q, sent on %s, is not in the library. Somebody has deleted it, or the bot has refused it.\n", u.Media.FileName, localTime(u.Date))
 	}
 	for _, f := range result.Incomplete {
-		fmt.Fprintf(w, "  %q, uploaded on %s, is not in the library. The channel has only %d of its %d segments. Upload it again.\n", f.Name, localTime(f.Date), f.Found, f.Count)
+		fmt.Fprintf(w,
+			"  %q, uploaded on %s, is not in the library. The channel has only %d of its %d segments. Upload it again.\n",
+			f.Name, localTime(f.Date), f.Found, f.Count)
 	}
 	return nil
 }
@@ -199,7 +201,8 @@ func (b *recoveryBot) findMissedFiles(ctx context.Context, db *catalog.DB, recei
 	unanswered := bot.Unanswered{Quoting: afterBackup}
 	var later []teleplay.Update // what people have written since the first unknown file
 	err := b.ChatMessages(ctx, received[0].Message-1, func(m teleplay.ChatMessage) {
-		if unanswered.Add(m); !m.FromBot && m.Message > unknown[0].Message {
+		unanswered.Add(m)
+		if !m.FromBot && m.Message > unknown[0].Message {
 			later = append(later, teleplay.Update{From: teleplay.Person{ID: m.From.ID}, Message: m.Message})
 		}
 	})

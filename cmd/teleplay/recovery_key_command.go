@@ -50,7 +50,8 @@ func changeKeyOf(ctx context.Context, p *program, s *config.Settings, db *catalo
 	}
 	key := backup.KeyOf(state)
 	if state.ChangingKey {
-		fmt.Fprintln(p.stderr, "The last change of the key is not complete, so this command continues it. For yet another key, run it again afterwards. The new key of that change is:")
+		fmt.Fprintln(p.stderr,
+			"The last change of the key is not complete, so this command continues it. For yet another key, run it again afterwards. The new key of that change is:")
 		_, err = fmt.Fprintln(p.stdout, key)
 	} else {
 		key = backup.NewKey(key.Channel)
@@ -64,7 +65,9 @@ func changeKeyOf(ctx context.Context, p *program, s *config.Settings, db *catalo
 	}
 	fmt.Fprintln(p.stderr, "Making sure that the new key has a backup, and searching the channel for older backups.")
 	if err := finishKeyChange(ctx, db, backups); err != nil {
-		return &exitError{1, fmt.Sprintf("teleplay: the library has the new key, but the change is not complete: %v\nteleplay: keep both keys. Run this command again, or start the node, which continues the change and tells the administrators when it is done.", err)}
+		return &exitError{1, fmt.Sprintf(
+			"teleplay: the library has the new key, but the change is not complete: %v\nteleplay: keep both keys. Run this command again, or start the node, which continues the change and tells the administrators when it is done.",
+			err)}
 	}
 	fmt.Fprintln(p.stderr, "The key is changed, and the old one opens nothing in the channel any more.", backup.OldKeyText(s.SecretsInBackup()))
 	return nil
@@ -78,7 +81,8 @@ func confirmKey(ctx context.Context, p *program, key backup.Key) error {
 	if _, err := fmt.Fprintln(p.stdout, key); err != nil {
 		return err
 	}
-	answer, _ := setup.NewTerminal(ctx, p.stdin, p.stderr).Prompt(ctx, "All older backups in the channel will be removed. Type yes when you have kept the new key")
+	answer, _ := setup.NewTerminal(ctx, p.stdin, p.stderr).Prompt(ctx,
+		"All older backups in the channel will be removed. Type yes when you have kept the new key")
 	if !strings.EqualFold(answer, "yes") {
 		return &exitError{2, "\nteleplay: nothing was changed. The old key is still the recovery key."}
 	}

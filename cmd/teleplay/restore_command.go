@@ -74,14 +74,18 @@ func (c *restoreCommand) Run(ctx context.Context, p *program) error {
 		err = r.readChannel(ctx, before)
 	}
 	if errors.Is(err, errNoBackup) {
-		return fmt.Errorf("%w. If the key was changed, try the other one. To get the files back without names and folders, run teleplay setup and then teleplay rebuild", err)
+		return fmt.Errorf(
+			"%w. If the key was changed, try the other one. To get the files back without names and folders, run teleplay setup and then teleplay rebuild",
+			err)
 	} else if err != nil {
 		return err
 	}
 	if err := r.finish(ctx); err != nil {
 		return err
 	}
-	fmt.Fprintf(p.stdout, "The library is restored, for the address %s. Make sure that the old machine is off, and start the node with: teleplay serve\n", s.WebBase)
+	fmt.Fprintf(p.stdout,
+		"The library is restored, for the address %s. Make sure that the old machine is off, and start the node with: teleplay serve\n",
+		s.WebBase)
 	return nil
 }
 
@@ -231,9 +235,13 @@ func (r *restore) finish(ctx context.Context) (err error) {
 	if err := printRecovered(ctx, out, db, result); err != nil {
 		return err
 	}
-	fmt.Fprintln(out, "Changes since the backup are lost: moves, new names, playback positions, shares, links, and people who were allowed or removed. Everybody must log in again.")
-	if account, _ := r.bot.LastAccount(); newBot {
-		fmt.Fprintf(out, "The library has a new bot: everybody must press Start in @%s. Files that were sent to the old bot and not confirmed must be sent again.\n", account.Username)
+	fmt.Fprintln(out,
+		"Changes since the backup are lost: moves, new names, playback positions, shares, links, and people who were allowed or removed. Everybody must log in again.")
+	if newBot {
+		account, _ := r.bot.LastAccount()
+		fmt.Fprintf(out,
+			"The library has a new bot: everybody must press Start in @%s. Files that were sent to the old bot and not confirmed must be sent again.\n",
+			account.Username)
 	}
 	return nil
 }

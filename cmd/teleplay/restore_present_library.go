@@ -44,8 +44,9 @@ func countFiles(ctx context.Context, s *config.Settings, c catalog.Checkup) (pre
 
 // warning says what a restore does to a library with files.
 func (l presentLibrary) warning() string {
-	return fmt.Sprintf("This node has a library with files (%d), and the restore replaces it. These files stay, but lose the moves, new names, progress, shares and links that the backup lacks. "+
-		"A copy of the replaced library is kept in the data directory.", l.files)
+	return fmt.Sprintf(
+		"This node has a library with files (%d), and the restore replaces it. These files stay, but lose the moves, new names, progress, shares and links that the backup lacks. "+
+			"A copy of the replaced library is kept in the data directory.", l.files)
 }
 
 // checkRestoreTarget fails if teleplay restore cannot write to the database.
@@ -69,7 +70,9 @@ func (r *restoreSettings) askToReplace(ctx context.Context, l presentLibrary) er
 		return nil
 	}
 	if l.Channel != r.key.Channel {
-		return &exitError{1, "teleplay: " + l.Name + " has a library with files in another channel. Restore with another DATA_DIR, and an empty database if DATABASE_URL is set."}
+		return &exitError{1,
+			"teleplay: " + l.Name +
+				" has a library with files in another channel. Restore with another DATA_DIR, and an empty database if DATABASE_URL is set."}
 	}
 	fmt.Fprintln(r.messages, l.warning())
 	if line, err := r.terminal.Prompt(ctx, "Replace it? (y/N)"); err != nil || !strings.HasPrefix(strings.ToLower(line), "y") {

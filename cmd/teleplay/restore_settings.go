@@ -46,7 +46,9 @@ func newRestoreSettings(ctx context.Context, p *program) (*restoreSettings, erro
 }
 
 func isCompletedByRestore(problem string) bool {
-	return config.IsMissingRequired(problem) || strings.HasPrefix(problem, "CLUSTER_SEEDS is missing") || strings.HasPrefix(problem, "CLUSTER_SECRET is missing")
+	return config.IsMissingRequired(problem) ||
+		strings.HasPrefix(problem, "CLUSTER_SEEDS is missing") ||
+		strings.HasPrefix(problem, "CLUSTER_SECRET is missing")
 }
 
 // add adds settings. It changes nothing if one of them is not valid.
@@ -55,8 +57,10 @@ func (r *restoreSettings) add(values map[string]string) error {
 	maps.Copy(vars, values)
 	const helperSetting = "TELEGRAM_HELPER_BOT_TOKENS"
 	var helpers config.BotTokens
-	_ = helpers.UnmarshalText([]byte(vars[helperSetting]))                                                                                            // config.Parse reports a wrong value
-	if i := slices.IndexFunc(helpers, func(t config.BotToken) bool { return t.Bot() == config.BotToken(vars["TELEGRAM_BOT_TOKEN"]).Bot() }); i >= 0 { // a helper bot becomes the main bot
+	_ = helpers.UnmarshalText([]byte(vars[helperSetting])) // config.Parse reports a wrong value
+	mainBot := config.BotToken(vars["TELEGRAM_BOT_TOKEN"]).Bot()
+	// A helper bot may have become the main bot.
+	if i := slices.IndexFunc(helpers, func(t config.BotToken) bool { return t.Bot() == mainBot }); i >= 0 {
 		var kept []string
 		for _, t := range slices.Delete(helpers, i, i+1) {
 			kept = append(kept, string(t))
@@ -84,7 +88,9 @@ func (r *restoreSettings) ask(ctx context.Context, label, name string, take func
 		if readErr != nil {
 			return &exitError{2, fmt.Sprintf("\nteleplay: restore needs the setting %s. Set it, or type it when restore asks.", name)}
 		}
-		if err = errors.New("the answer is empty"); line != "" {
+		if line == "" {
+			err = errors.New("the answer is empty")
+		} else {
 			err = take(line)
 		}
 		if err == nil {
@@ -112,7 +118,9 @@ func (r *restoreSettings) askKey(ctx context.Context) (err error) {
 	case err != nil, channel == r.key.Channel:
 		return err
 	case channel != 0:
-		return &exitError{2, fmt.Sprintf("teleplay: the recovery key is for the channel %d, but TELEGRAM_STORAGE_CHANNEL_ID is %d. Remove this setting, or use the key of that channel's library.", r.key.Channel, channel)}
+		return &exitError{2, fmt.Sprintf(
+			"teleplay: the recovery key is for the channel %d, but TELEGRAM_STORAGE_CHANNEL_ID is %d. Remove this setting, or use the key of that channel's library.",
+			r.key.Channel, channel)}
 	}
 	return r.add(map[string]string{"TELEGRAM_STORAGE_CHANNEL_ID": strconv.FormatInt(r.key.Channel, 10)})
 }

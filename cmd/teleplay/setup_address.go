@@ -22,17 +22,28 @@ const setupIDHeader = "X-TelePlay-Setup"
 func (g *guide) askAddress(pageOrigin string) setup.Question {
 	own := ownAddresses(&g.settings)[0]
 	suggested := cmp.Or(string(g.triedAddress), g.settings.Vars["WEB_BASE_URL"], pageOrigin, own)
-	text := []string{"The links that the bot sends lead to this address, so your phone and your television must reach it. At home, the address of this machine in your network is enough."}
+	text := []string{
+		"The links that the bot sends lead to this address, so your phone and your television must reach it. At home, the address of this machine in your network is enough.",
+	}
 	if g.restoring != nil && g.restoring.address != "" {
 		if g.triedAddress == "" && g.settings.Vars["WEB_BASE_URL"] == "" && pageOrigin == "" {
 			suggested = g.restoring.address
 		}
-		text = append(text, fmt.Sprintf("The library had the address %s. With another one, its public links change, and the apps must be told the new address.", g.restoring.address))
+		text = append(text, fmt.Sprintf(
+			"The library had the address %s. With another one, its public links change, and the apps must be told the new address.",
+			g.restoring.address))
 	}
 	if isLocal(suggested) && !isLocal(own) {
-		text = append(text, fmt.Sprintf("%s works only on this machine. Unless TelePlay runs in a container, other devices at home can use %s.", suggested, own))
+		text = append(text, fmt.Sprintf(
+			"%s works only on this machine. Unless TelePlay runs in a container, other devices at home can use %s.",
+			suggested, own))
 	}
-	return setup.Question{Title: "The address of your library", Text: text, Fields: []setup.Field{{Name: "address", Label: "Address", Value: suggested}}, Button: "Continue"}
+	return setup.Question{
+		Title:  "The address of your library",
+		Text:   text,
+		Fields: []setup.Field{{Name: "address", Label: "Address", Value: suggested}},
+		Button: "Continue",
+	}
 }
 
 // isLocal reports whether a URL leads to the machine on which it is opened.
@@ -59,7 +70,9 @@ func (g *guide) takeAddress(ctx context.Context, a setup.Answer) (string, error)
 	if api.BrowserOrigin(string(s.WebBase)) != a.Origin && s.WebBase != g.triedAddress {
 		if err := g.reach(ctx, s.WebBase); err != nil {
 			g.triedAddress = s.WebBase
-			return "", setup.Refusef("TelePlay does not answer at %s: %v. Correct the address. If it is right but works only later or from outside, continue without changing it.", s.WebBase, err)
+			return "", setup.Refusef(
+				"TelePlay does not answer at %s: %v. Correct the address. If it is right but works only later or from outside, continue without changing it.",
+				s.WebBase, err)
 		}
 	}
 	g.triedAddress = ""

@@ -34,14 +34,19 @@ func (setupCommand) Run(ctx context.Context, p *program) error {
 	}
 	fixed, _ := config.ReadOperatorVars(p.env, ".")
 	if names := config.SetRequired(fixed); len(names) > 0 {
-		return &exitError{2, fmt.Sprintf("teleplay: the environment or the file .env sets %s, and has priority over the set-up. Remove it there, or set all settings there and check them with: teleplay doctor", strings.Join(names, ", "))}
+		return &exitError{2, fmt.Sprintf(
+			"teleplay: the environment or the file .env sets %s, and has priority over the set-up. Remove it there, or set all settings there and check them with: teleplay doctor",
+			strings.Join(names, ", "))}
 	}
 	if s.JoinsCluster() {
-		return &exitError{2, "teleplay: this node has CLUSTER_SECRET and no bot, so it gets its settings from the leader and needs no set-up. For a first node, set CLUSTER_SECRET after the set-up."}
+		return &exitError{2,
+			"teleplay: this node has CLUSTER_SECRET and no bot, so it gets its settings from the leader and needs no set-up. For a first node, set CLUSTER_SECRET after the set-up."}
 	}
 	if info, err := os.Stat(string(s.DataDir)); err == nil && os.Geteuid() == 0 {
 		if owner := info.Sys().(*syscall.Stat_t).Uid; owner != 0 {
-			return &exitError{1, fmt.Sprintf("teleplay: the data directory belongs to another user, who could not read files that root saves. Run: sudo -u '#%d' env DATA_DIR=%q teleplay setup", owner, config.RealPath(s.DataDir))}
+			return &exitError{1, fmt.Sprintf(
+				"teleplay: the data directory belongs to another user, who could not read files that root saves. Run: sudo -u '#%d' env DATA_DIR=%q teleplay setup",
+				owner, config.RealPath(s.DataDir))}
 		}
 	}
 	fmt.Fprintf(p.stdout, "This is the set-up of the node with the data directory %s.\n", config.RealPath(s.DataDir))
@@ -60,9 +65,12 @@ func (setupCommand) Run(ctx context.Context, p *program) error {
 		return err
 	}
 	if g.loginKey != "" {
-		fmt.Fprintf(p.stdout, "\nWhen the node runs, this link logs you in. It works once, within %.0f minutes:\n  %s/auth#k=%s\n\n", loginKeyLife.Minutes(), g.settings.WebBase, g.loginKey)
+		fmt.Fprintf(p.stdout,
+			"\nWhen the node runs, this link logs you in. It works once, within %.0f minutes:\n  %s/auth#k=%s\n\n",
+			loginKeyLife.Minutes(), g.settings.WebBase, g.loginKey)
 	}
-	if line, err := terminal.Prompt(ctx, "Start the node in this terminal? Not if it runs as a service (y/N)"); err != nil || !strings.HasPrefix(strings.ToLower(line), "y") {
+	line, err := terminal.Prompt(ctx, "Start the node in this terminal? Not if it runs as a service (y/N)")
+	if err != nil || !strings.HasPrefix(strings.ToLower(line), "y") {
 		fmt.Fprintln(p.stdout, "\nStart the service, or run: teleplay serve")
 		return nil
 	}

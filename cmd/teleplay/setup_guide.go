@@ -108,7 +108,8 @@ func (g *guide) with(pairs ...string) (config.Settings, error) {
 		if strings.ContainsAny(value, "'\r\n") {
 			return config.Settings{}, setup.Refusal(name + " contains a quotation mark or a line break. Paste only the value.")
 		}
-		if vars[name] = value; value == "" {
+		vars[name] = value
+		if value == "" {
 			delete(vars, name)
 		}
 	}
@@ -175,7 +176,8 @@ func (g *guide) library(ctx context.Context) (catalog.Checkup, error) {
 		return c, setup.Refusef("The library's database cannot be used: %v. Check DATABASE_URL, and that the database is running.", err)
 	}
 	if c.InUse {
-		return c, setup.Refusal("Another node leads the library in DATABASE_URL. Stop it and try again. To add this node to it instead, give both the same CLUSTER_SECRET; then this node needs no set-up.")
+		return c, setup.Refusal(
+			"Another node leads the library in DATABASE_URL. Stop it and try again. To add this node to it instead, give both the same CLUSTER_SECRET; then this node needs no set-up.")
 	}
 	return c, nil
 }

@@ -49,7 +49,8 @@ func (g *guide) findBackups(ctx context.Context) {
 	defer cancel()
 	var err error
 	if g.offer.made, g.offer.newest, err = backup.HasBackups(ctx, g.bot.MainBot); err != nil {
-		g.channelWarning = strings.TrimSpace(fmt.Sprintf("%s TelePlay cannot see whether the channel has backups (%v). To restore a library, go back and choose “%s”.",
+		g.channelWarning = strings.TrimSpace(fmt.Sprintf(
+			"%s TelePlay cannot see whether the channel has backups (%v). To restore a library, go back and choose “%s”.",
 			g.channelWarning, err, haveKey.Label))
 	}
 }
@@ -73,7 +74,8 @@ func (g *guide) askKey(string) setup.Question {
 		Slow:   "Reading the newest backup",
 	}
 	if !g.offer.newest.IsZero() {
-		q.Text[0] = "This channel has backups of a library. The newest one is from " + localTime(g.offer.newest) + ". With its recovery key you get the library back."
+		q.Text[0] = "This channel has backups of a library. The newest one is from " + localTime(g.offer.newest) +
+			". With its recovery key you get the library back."
 		q.Text = append(q.Text, "A new library shows none of the files that the channel has now. They and the backups stay in the channel.")
 		q.Other = newLibrary
 	}
@@ -93,7 +95,9 @@ func (g *guide) takeKey(ctx context.Context, a setup.Answer) (string, error) {
 		return "", err
 	}
 	if !g.offer.newest.IsZero() && key.Channel != int64(g.settings.Channel) {
-		return "", setup.Refusef("This is the key of a library in another channel (%d). Use the key of this channel's library, or go back and choose “%s”.", key.Channel, haveKey.Label)
+		return "", setup.Refusef(
+			"This is the key of a library in another channel (%d). Use the key of this channel's library, or go back and choose “%s”.",
+			key.Channel, haveKey.Label)
 	}
 	if g.chosen["TELEGRAM_HELPER_BOT_TOKENS"] == "" { // the operator may have answered this for a new library
 		delete(g.chosen, "TELEGRAM_HELPER_BOT_TOKENS")
@@ -108,11 +112,13 @@ func (g *guide) takeKey(ctx context.Context, a setup.Answer) (string, error) {
 	if err != nil {
 		r.close()
 		if errors.Is(err, errNoBackup) {
-			return "", setup.Refusal("The channel has no whole backup for this recovery key. The key may belong to another library in this channel. If the key was changed, try the other one.")
+			return "", setup.Refusal(
+				"The channel has no whole backup for this recovery key. The key may belong to another library in this channel. If the key was changed, try the other one.")
 		}
 		return "", err
 	}
-	if g.restoring = r; len(r.admins) > 0 {
+	g.restoring = r
+	if len(r.admins) > 0 {
 		g.admin = r.admins[0]
 	}
 	return "Backup: " + localTime(r.info.Made), nil
@@ -169,7 +175,9 @@ func (g *guide) inspectCopy(ctx context.Context, r *guidedRestore) (err error) {
 	r.info, r.address, r.helpers = info, string(address), s.Vars["TELEGRAM_HELPER_BOT_TOKENS"]
 	err = db.Bind(ctx, s.BotToken.Bot(), int64(s.Channel), func() error { return nil }) // useChannel has checked the bot
 	if e := (*teleplay.Error)(nil); errors.As(err, &e) && e.Code == "foreign_bot" {
-		return setup.Refusef("Another bot has replaced @%s in this library. Go back, and use the token of the library's last bot, or that of a new bot.", g.bot.username)
+		return setup.Refusef(
+			"Another bot has replaced @%s in this library. Go back, and use the token of the library's last bot, or that of a new bot.",
+			g.bot.username)
 	} else if err != nil {
 		return err
 	}
@@ -185,7 +193,11 @@ func (g *guide) inspectCopy(ctx context.Context, r *guidedRestore) (err error) {
 
 // askAdministrator replaces askAccount. It offers no people who have written to the bot, because they may be strangers.
 func (g *guide) askAdministrator(string) setup.Question {
-	q := setup.Question{Title: "Your account", Text: []string{"The library has several administrators. Choose your name, so that TelePlay can log you in."}, Waiting: "The administrators"}
+	q := setup.Question{
+		Title:   "Your account",
+		Text:    []string{"The library has several administrators. Choose your name, so that TelePlay can log you in."},
+		Waiting: "The administrators",
+	}
 	for _, p := range g.restoring.admins {
 		q.Choices = append(q.Choices, setup.Choice{Value: fmt.Sprint(p.ID), Label: describePerson(p)})
 	}
@@ -203,7 +215,8 @@ func (g *guide) takeAdministrator(_ context.Context, a setup.Answer) (string, er
 
 func (g *guide) askRestore(string) setup.Question {
 	q := setup.Question{Title: "Restore", Warning: g.channelWarning, Button: "Restore", Slow: "Comparing the backup with the channel", Text: []string{
-		"TelePlay restores the backup of " + localTime(g.restoring.info.Made) + ", and adds the files that were stored since. With many files this takes some minutes.",
+		"TelePlay restores the backup of " + localTime(g.restoring.info.Made) +
+			", and adds the files that were stored since. With many files this takes some minutes.",
 		"It saves your answers and the library's other settings in " + g.file() + ". Keep this file private.",
 	}}
 	if g.restoring.replaced.HasFiles {

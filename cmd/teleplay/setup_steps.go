@@ -22,7 +22,8 @@ import (
 // answer. The texts of their errors are whole sentences for the operator.
 
 // termsWarning says what section 5.2 of Telegram's terms for bots means for TelePlay. README.md has the same sentences.
-const termsWarning = "Telegram's terms for bots (section 5.2 of telegram.org/tos/bot-developers) forbid using bots as cloud storage, which TelePlay does, and getting around rate limits, which helper bots may count as. " +
+const termsWarning = "" +
+	"Telegram's terms for bots (section 5.2 of telegram.org/tos/bot-developers) forbid using bots as cloud storage, which TelePlay does, and getting around rate limits, which helper bots may count as. " +
 	"Telegram may end your bots, your channel or your account at any time. Keep the originals of everything that you cannot replace."
 
 func (g *guide) askApp(string) setup.Question {
@@ -72,7 +73,9 @@ func (g *guide) takeApp(ctx context.Context, a setup.Answer) (string, error) {
 		return "", err
 	} else if err != nil {
 		g.needsProxy = true
-		return "", setup.Refusef("Telegram does not respond (%v). Check the internet connection of the machine that runs TelePlay. If your provider blocks Telegram, enter the link of a proxy that works in your Telegram app.", err)
+		return "", setup.Refusef(
+			"Telegram does not respond (%v). Check the internet connection of the machine that runs TelePlay. If your provider blocks Telegram, enter the link of a proxy that works in your Telegram app.",
+			err)
 	}
 	if s.ProxyLink != g.settings.ProxyLink { // the next step connects the bot through the new proxy
 		g.bot.stop()
@@ -153,10 +156,15 @@ func (g *guide) askChannel(string) setup.Question {
 		Text: []string{
 			"TelePlay stores your files in a private Telegram channel. To restore a library, create no channel, but choose “" + haveKey.Label + "”.",
 			"In Telegram, create a new channel, not a group, and make it private.",
-			fmt.Sprintf("Make @%s an administrator of your channel: %s. Leave the rights to post, edit and delete messages on.", g.bot.username, aboutAdministrators),
+			fmt.Sprintf(
+				"Make @%s an administrator of your channel: %s. Leave the rights to post, edit and delete messages on.",
+				g.bot.username, aboutAdministrators),
 			"The channel then appears below: choose it. If the bot is an administrator already, post any message in the channel.",
 		},
-		Link:    &setup.Link{Label: "Add the bot to a channel", URL: "https://t.me/" + g.bot.username + "?startchannel&admin=post_messages+edit_messages+delete_messages"},
+		Link: &setup.Link{
+			Label: "Add the bot to a channel",
+			URL:   "https://t.me/" + g.bot.username + "?startchannel&admin=post_messages+edit_messages+delete_messages",
+		},
 		Waiting: "Waiting for the bot to be added to a channel",
 		Other:   haveKey,
 	}
@@ -189,7 +197,8 @@ func (g *guide) takeChannel(ctx context.Context, a setup.Answer) (string, error)
 	if err != nil {
 		return "", err
 	}
-	if g.offer = (restoreOffer{}); !library.HasFiles {
+	g.offer = restoreOffer{}
+	if !library.HasFiles {
 		g.findBackups(ctx)
 	}
 	for _, c := range g.bot.SeenChannels() {
@@ -212,9 +221,13 @@ func (g *guide) useChannel(ctx context.Context, id string, restoring bool) (libr
 	case err != nil:
 		return library, err
 	case other && restoring:
-		return library, setup.Refusef("This node has a library whose files are in another channel (%d), so it cannot be replaced. Restore with another DATA_DIR, and an empty database if DATABASE_URL is set.", library.Channel)
+		return library, setup.Refusef(
+			"This node has a library whose files are in another channel (%d), so it cannot be replaced. Restore with another DATA_DIR, and an empty database if DATABASE_URL is set.",
+			library.Channel)
 	case other:
-		return library, setup.Refusef("The files of the library are in the channel %d, so the channel cannot be changed any more. Choose that one.", library.Channel)
+		return library, setup.Refusef(
+			"The files of the library are in the channel %d, so the channel cannot be changed any more. Choose that one.",
+			library.Channel)
 	}
 	o, err := g.telegram(s)
 	if err != nil {
@@ -227,16 +240,23 @@ func (g *guide) useChannel(ctx context.Context, id string, restoring bool) (libr
 	case c.Problem != "" && !c.LacksRights:
 		return library, botRefusal("The bot", c)
 	case c.Problem != "" && restoring:
-		return library, setup.Refusef("This key is for the channel %s. The bot %s. Make @%s an administrator of that channel, with the rights to post, edit and delete messages: %s. Then try again.", id, c.Problem, g.bot.username, aboutAdministrators)
+		return library, setup.Refusef(
+			"This key is for the channel %s. The bot %s. Make @%s an administrator of that channel, with the rights to post, edit and delete messages: %s. Then try again.",
+			id, c.Problem, g.bot.username, aboutAdministrators)
 	case c.Problem != "":
-		return library, setup.Refusef("The bot %s. In the channel's list of administrators, give @%s the rights to post, edit and delete messages. Then choose the channel again.", c.Problem, g.bot.username)
+		return library, setup.Refusef(
+			"The bot %s. In the channel's list of administrators, give @%s the rights to post, edit and delete messages. Then choose the channel again.",
+			c.Problem, g.bot.username)
 	case c.PublicChannel && library.Channel == 0 && !restoring:
-		return library, setup.Refusal("This channel is public, so everybody could see your files. Change its type to private in the channel's settings. Then choose it again.")
+		return library, setup.Refusal(
+			"This channel is public, so everybody could see your files. Change its type to private in the channel's settings. Then choose it again.")
 	case c.AutoDelete > 0:
 		return library, setup.Refusal(server.AutoDeleteProblem(c.AutoDelete) + ". Turn off Auto-Delete in the channel's menu. Then try again.")
 	}
-	if g.channelWarning = ""; c.AutoDeleteUnchecked {
-		g.channelWarning = "Telegram does not tell the channel's settings now. Check in the channel's menu that Auto-Delete is off, or Telegram will delete your files."
+	g.channelWarning = ""
+	if c.AutoDeleteUnchecked {
+		g.channelWarning =
+			"Telegram does not tell the channel's settings now. Check in the channel's menu that Auto-Delete is off, or Telegram will delete your files."
 	}
 	g.bot.useChannel(o)
 	g.choose(s, "TELEGRAM_STORAGE_CHANNEL_ID")
@@ -248,7 +268,9 @@ func (g *guide) askAccount(string) setup.Question {
 		Title: "Your account",
 		Text: []string{
 			"You become the administrator. Other people can use the library only after you have allowed them in the chat.",
-			fmt.Sprintf("Open @%s with the link below, and press Start. Without the link, send it any message in Telegram. The bot answers when the set-up is finished.", g.bot.username),
+			fmt.Sprintf(
+				"Open @%s with the link below, and press Start. Without the link, send it any message in Telegram. The bot answers when the set-up is finished.",
+				g.bot.username),
 			"Your name then appears below: choose it. If you do not know which entry is yours, use the link, which removes the other people.",
 		},
 		Link:    &setup.Link{Label: "Open @" + g.bot.username, URL: "https://t.me/" + g.bot.username + "?start=" + g.bot.password},
@@ -288,7 +310,9 @@ func (g *guide) takeAccount(_ context.Context, a setup.Answer) (string, error) {
 	case len(admins) > 0 && !slices.Contains(admins, id):
 		return "", setup.Refusef("The setting ADMIN_USERS lacks this account. Add %d there, or remove the setting, and start TelePlay again.", id)
 	case g.isFixed("AUTH_USERS") && (!known || len(admins) == 0 && users[0] != id):
-		return "", setup.Refusef("AUTH_USERS is set in the environment or in the file .env, and its first id is the administrator. Put %d first there, or remove the setting, and start TelePlay again.", id)
+		return "", setup.Refusef(
+			"AUTH_USERS is set in the environment or in the file .env, and its first id is the administrator. Put %d first there, or remove the setting, and start TelePlay again.",
+			id)
 	}
 	list := []string{a.Choice}
 	for i, other := range slices.Concat(users, admins) {
@@ -324,7 +348,8 @@ func (g *guide) askHelpers(string) setup.Question {
 		Button: "Continue",
 	}
 	if _, answered := g.chosen["TELEGRAM_HELPER_BOT_TOKENS"]; g.restoring != nil && !answered && g.restoring.helpers != "" {
-		q.Text[0], q.Fields[0].Value = "The field has the helper bots of your library. Remove those that no longer exist. You can also add new ones.", g.restoring.helpers
+		q.Text[0] = "The field has the helper bots of your library. Remove those that no longer exist. You can also add new ones."
+		q.Fields[0].Value = g.restoring.helpers
 	}
 	return q
 }

@@ -79,7 +79,9 @@ func fetchStatus(ctx context.Context, at string) (s server.Status, raw json.RawM
 		err = errors.New("the response is from an older version of TelePlay, or from another program")
 	}
 	if err != nil {
-		return s, nil, &exitError{1, fmt.Sprintf("teleplay: got no status from a node at %s: start the node, or pass the address of its metrics port, which is in its setting PRIVATE_BIND (%v).", at, err)}
+		return s, nil, &exitError{1, fmt.Sprintf(
+			"teleplay: got no status from a node at %s: start the node, or pass the address of its metrics port, which is in its setting PRIVATE_BIND (%v).",
+			at, err)}
 	}
 	return s, append(raw, '\n'), nil
 }
@@ -94,10 +96,12 @@ func showLive(ctx context.Context, out *os.File, at string) error {
 	text := ""
 	_, err := io.WriteString(out, begin)
 	for err == nil && ctx.Err() == nil {
-		if s, _, err := fetchStatus(ctx, at); ctx.Err() != nil {
+		s, _, fetchErr := fetchStatus(ctx, at)
+		if ctx.Err() != nil {
 			break
-		} else if err != nil {
-			text = err.Error() + "\n"
+		}
+		if fetchErr != nil {
+			text = fetchErr.Error() + "\n"
 		} else {
 			text = statusText(s, time.Now())
 		}

@@ -117,7 +117,9 @@ func writeConverters(b *strings.Builder, nodes []api.NodeStatus) {
 		if c.Speed > 0 {
 			speed = fmt.Sprintf("%.1f×", c.Speed)
 		}
-		converters += fmt.Sprintf("%s\t%.12s\t%s\t%s\t%d/%d\t%s\n", displayName(n), printable(c.FFmpeg), printable(cmp.Or(c.Encoder, "none")), speed, pictures, c.Pictures, teleplay.FormatSize(c.DiskBytes))
+		converters += fmt.Sprintf("%s\t%.12s\t%s\t%s\t%d/%d\t%s\n",
+			displayName(n), printable(c.FFmpeg), printable(cmp.Or(c.Encoder, "none")),
+			speed, pictures, c.Pictures, teleplay.FormatSize(c.DiskBytes))
 	}
 	write := func(header, rows string) {
 		if rows != "" {

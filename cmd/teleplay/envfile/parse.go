@@ -60,14 +60,23 @@ func Parse(text string) (map[string]string, []Problem) {
 		}
 		m := setting.FindStringSubmatch(line)
 		if m == nil || m[2] == ":" && strings.HasPrefix(m[3], "//") {
-			problems = append(problems, Problem{number, settingName(longName.FindString(line)), "is not NAME=value: correct it, or write # before it if it is a comment", false})
+			problems = append(problems, Problem{
+				Line: number,
+				Name: settingName(longName.FindString(line)),
+				Text: "is not NAME=value: correct it, or write # before it if it is a comment",
+			})
 			continue
 		}
 		name, v := strings.ReplaceAll(m[1], "-", "_"), value{text: trim(comment.ReplaceAllString(m[3], ""))}
 		if rest := trim(m[3]); rest != "" && (rest[0] == '"' || rest[0] == '\'') {
 			text, behind, more, ok := quoted(rest, lines[i+1:])
 			if !ok {
-				problems = append(problems, Problem{number, name, "has a quotation mark before the value, but none at its end: add it there, or remove the first one", true})
+				problems = append(problems, Problem{
+					Line:    number,
+					Name:    name,
+					Text:    "has a quotation mark before the value, but none at its end: add it there, or remove the first one",
+					InValue: true,
+				})
 				continue
 			}
 			v = value{text: text, quote: rest[0]}

@@ -37,9 +37,12 @@ func NewAccess() *Access {
 }
 
 var (
-	errTaken = teleplay.Fail(teleplay.ErrDenied, "setup_taken", "Another browser has opened the set-up. Continue there, or restart TelePlay to get a new link and code.")
-	errKey   = teleplay.Fail(teleplay.ErrDenied, "wrong_key", "This link is incomplete, or from an earlier start of TelePlay. Use the newest link or code in its log.")
-	errTries = teleplay.Fail(teleplay.ErrDenied, "no_more_tries", "Too many wrong codes were typed. Copy the whole link from the log of TelePlay and paste it here, or restart TelePlay to get a new code.")
+	errTaken = teleplay.Fail(teleplay.ErrDenied, "setup_taken",
+		"Another browser has opened the set-up. Continue there, or restart TelePlay to get a new link and code.")
+	errKey = teleplay.Fail(teleplay.ErrDenied, "wrong_key",
+		"This link is incomplete, or from an earlier start of TelePlay. Use the newest link or code in its log.")
+	errTries = teleplay.Fail(teleplay.ErrDenied, "no_more_tries",
+		"Too many wrong codes were typed. Copy the whole link from the log of TelePlay and paste it here, or restart TelePlay to get a new code.")
 )
 
 // open returns the secret for the cookie of a browser that sends the key or, without a key, the code.
@@ -58,7 +61,8 @@ func (a *Access) open(key, code, origin string) (session string, err error) {
 		if a.wrongCodes++; a.wrongCodes == codeTries {
 			return "", errTries
 		}
-		return "", teleplay.Fail(teleplay.ErrDenied, "wrong_code", fmt.Sprintf("This is not the code in the log of TelePlay. Tries left: %d.", codeTries-a.wrongCodes))
+		return "", teleplay.Fail(teleplay.ErrDenied, "wrong_code",
+			fmt.Sprintf("This is not the code in the log of TelePlay. Tries left: %d.", codeTries-a.wrongCodes))
 	}
 	a.session, a.origin = rand.Text(), origin
 	return a.session, nil

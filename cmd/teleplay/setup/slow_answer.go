@@ -27,7 +27,8 @@ func (w *Wizard) startWork(ctx context.Context, step Step, a Answer, v view) {
 		result, err := step.Take(ctx, a)
 		w.mu.Lock()
 		defer w.mu.Unlock()
-		switch w.work = nil; {
+		w.work = nil
+		switch {
 		case err == nil:
 			w.advance(result)
 		case ctx.Err() == nil:
