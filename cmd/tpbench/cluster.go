@@ -56,7 +56,10 @@ func (c *clusterConfig) sharedFilm(r *nodeRun, ctx context.Context) error {
 				fetched = append(fetched, float64(n)/size)
 			}
 			most = max(most, fetched.percentile(100))
-			r.addMeasurement("fetched for a film", fmt.Sprintf("3 nodes, uncached, viewers: %d", viewers), "all viewers start at once, and each reads all 50 MB; the fake Telegram counts the bytes that the nodes fetch, and simulates the network "+profileBench.description(), "× the film", fetched)
+			r.addMeasurement("fetched for a film", fmt.Sprintf("3 nodes, uncached, viewers: %d", viewers),
+				"all viewers start at once, and each reads all 50 MB; the fake Telegram counts the bytes that the nodes fetch, and simulates the network "+
+					profileBench.description(),
+				"× the film", fetched)
 		}
 		r.checkLimit("cluster_one_film", most)
 		return r.telegram.setNetwork(ctx, profileNone)
@@ -109,7 +112,8 @@ func (c *clusterConfig) seeksOnSecondNode(r *nodeRun, ctx context.Context) error
 		if fetched > 0 {
 			return fmt.Errorf("the nodes fetched %d bytes from Telegram during seeks in a cached film", fetched)
 		}
-		const notes = "time from the request to the first byte, over an open connection; one seek to a random offset in each chunk, on both nodes and the relay in turn"
+		const notes = "time from the request to the first byte, over an open connection; " +
+			"one seek to a random offset in each chunk, on both nodes and the relay in turn"
 		r.addMeasurement("first byte of a seek", "on the node that has the film", notes, "ms", first[0])
 		r.addMeasurement("first byte of a seek", "on another node", notes, "ms", first[1])
 		r.addMeasurement("first byte of a seek", "TLS relay to a plain server", notes, "ms", first[2])
@@ -195,7 +199,11 @@ func (c *clusterConfig) combinedCache(r *nodeRun, ctx context.Context) error {
 				return err
 			}
 			found = append(found, 100*(1-float64(n)/float64(views*size)))
-			r.addMeasurement("found in the caches", fmt.Sprintf("nodes: %d", count), fmt.Sprintf("share of the viewed bytes that the nodes did not fetch from the fake Telegram; %d views of %d films of 8 MiB, some more popular than others; each node has a cache of 64 MiB, empty at first", views, len(films)), "%", found[len(found)-1:])
+			r.addMeasurement("found in the caches", fmt.Sprintf("nodes: %d", count),
+				fmt.Sprintf(
+					"share of the viewed bytes that the nodes did not fetch from the fake Telegram; %d views of %d films of 8 MiB, some more popular than others; each node has a cache of 64 MiB, empty at first",
+					views, len(films)),
+				"%", found[len(found)-1:])
 			return nil
 		})
 		if err != nil {

@@ -43,7 +43,9 @@ func newClusterConfig(cacheSettings, extraSettings []string) (*clusterConfig, []
 func (c *clusterConfig) nodeSettings(node int) []string {
 	host := fmt.Sprintf("127.0.0.%d", 1+node)
 	return append([]string{
-		"CLUSTER_SECRET=" + strings.Repeat("not a secret ", 3) + c.gossipPort, "CLUSTER_BIND=" + net.JoinHostPort(host, c.gossipPort), "CLUSTER_ADVERTISE=" + host,
+		"CLUSTER_SECRET=" + strings.Repeat("not a secret ", 3) + c.gossipPort,
+		"CLUSTER_BIND=" + net.JoinHostPort(host, c.gossipPort),
+		"CLUSTER_ADVERTISE=" + host,
 	}, c.cacheSettings...)
 }
 
@@ -101,7 +103,8 @@ func (c *clusterConfig) newNode(first *nodeProcess, number int) (*nodeProcess, e
 	}
 	host, port, _ := net.SplitHostPort(node.address)
 	node.nodeSettings = append(c.nodeSettings(number), "CLUSTER_SEEDS="+net.JoinHostPort("127.0.0.1", c.gossipPort),
-		fmt.Sprintf("TELEGRAM_DC_ADDR=%d=%s", node.telegram.HomeDC, node.telegram.dcAddress), "TELEGRAM_PUBLIC_KEY_FILE="+filepath.Join(node.telegram.tempDir, "telegram.pem"),
+		fmt.Sprintf("TELEGRAM_DC_ADDR=%d=%s", node.telegram.HomeDC, node.telegram.dcAddress),
+		"TELEGRAM_PUBLIC_KEY_FILE="+filepath.Join(node.telegram.tempDir, "telegram.pem"),
 		"FFMPEG_PATH=off", "DATA_DIR="+node.dataDir, "LOG_LEVEL=error", "PRIVATE_BIND=127.0.0.1:0", "SERVER_HOST="+host, "SERVER_PORT="+port)
 	node.nodeSettings = append(node.nodeSettings, c.extraSettings...)
 	return node, nil

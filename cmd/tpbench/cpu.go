@@ -125,7 +125,9 @@ func (c *cpuCommand) measure(ctx context.Context) (_ *report, err error) {
 	notes := fmt.Sprintf("each client downloads %d MiB in each round, in turn with the other client", c.MiB)
 	poolCosts.addTo(r, c.Setting.String(), notes)
 	gotdCosts.addTo(r, "gotd's client", notes+fmt.Sprintf("; getFile calls of 1 MiB over a pool of %d connections", c.Setting.totalLanes()))
-	r.addMeasurement("client CPU, relative to gotd's", c.Setting.String(), "pool's CPU time divided by that of gotd's client, in each round; the goal is 0.55", "× gotd's client", ratios)
+	r.addMeasurement("client CPU, relative to gotd's", c.Setting.String(),
+		"pool's CPU time divided by that of gotd's client, in each round; the goal is 0.55",
+		"× gotd's client", ratios)
 	if c.hasLimits() {
 		r.checkLimit("cpu_of_stock", poolCosts.cpu.median()/gotdCosts.cpu.median())
 		r.checkLimit("cpu_allocated", poolCosts.allocated.median())

@@ -32,10 +32,18 @@ func (c *eveningCommand) Run(ctx context.Context) error {
 			return nil, err
 		}
 		r, failed := &eveningRun{benchmarkRun: run, flags: &c.nodeBenchmark}, 0
-		for _, part := range []struct {
+		parts := []struct {
 			name    string
 			measure func(context.Context) error
-		}{{"outage", r.outage}, {"fetched", r.fetchedOnce}, {"room", r.room}, {"seeks", r.seeksDuringFilling}, {"line", r.narrowLine}, {"leaving", r.leavingPlayers}} {
+		}{
+			{"outage", r.outage},
+			{"fetched", r.fetchedOnce},
+			{"room", r.room},
+			{"seeks", r.seeksDuringFilling},
+			{"line", r.narrowLine},
+			{"leaving", r.leavingPlayers},
+		}
+		for _, part := range parts {
 			if len(c.Parts) > 0 && !slices.Contains(c.Parts, part.name) {
 				continue
 			}

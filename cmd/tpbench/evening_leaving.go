@@ -23,8 +23,12 @@ func (r *eveningRun) leavingPlayers(ctx context.Context) error {
 		return err
 	}
 	for i, cost := range costs {
-		r.addMeasurement("fetched for a player that leaves", sites[i].String(), "mean; each player takes 1 MiB of the rest of another film", "MiB", sample{cost.leaves})
-		r.addMeasurement("fetched for a player that stops", sites[i].String(), fmt.Sprintf("the same, but they stay connected for %v", r.stoppedFor()), "MiB", sample{cost.stops})
+		r.addMeasurement("fetched for a player that leaves", sites[i].String(),
+			"mean; each player takes 1 MiB of the rest of another film",
+			"MiB", sample{cost.leaves})
+		r.addMeasurement("fetched for a player that stops", sites[i].String(),
+			fmt.Sprintf("the same, but they stay connected for %v", r.stoppedFor()),
+			"MiB", sample{cost.stops})
 	}
 	r.checkLimit("evening_player_leaves", costs[0].leaves/costs[1].leaves)
 	r.checkLimit("evening_player_stops", costs[0].stops/costs[1].stops)
@@ -120,7 +124,9 @@ func (r *eveningRun) lastCalls(ctx context.Context, s *site) (latest float64, er
 			times = append(times, ms(after))
 		}
 		latest = max(latest, times.percentile(100))
-		r.addMeasurement("last call to Telegram", fmt.Sprintf("30 players leave at once, busy processes: %d", busy), "from their leaving until the call reaches the fake Telegram", "ms", times)
+		r.addMeasurement("last call to Telegram", fmt.Sprintf("30 players leave at once, busy processes: %d", busy),
+			"from their leaving until the call reaches the fake Telegram",
+			"ms", times)
 	}
 	return latest, nil
 }

@@ -141,7 +141,10 @@ func (r *eveningRun) narrowLine(ctx context.Context) error {
 	stalls, filled := 0, math.Inf(1)
 	for i, result := range results {
 		conditions := sites[i].String() + ", 25 Mbit/s"
-		r.addMeasurement("stalls of a second film", conditions, fmt.Sprintf("8 Mbit/s for %v with a buffer of %v; it starts %v after an episode of 4.8 Mbit/s", together, ticketPlayer.buffer, fillingAfter), "stalls", sample{float64(result.second.stalls)})
+		r.addMeasurement("stalls of a second film", conditions,
+			fmt.Sprintf("8 Mbit/s for %v with a buffer of %v; it starts %v after an episode of 4.8 Mbit/s",
+				together, ticketPlayer.buffer, fillingAfter),
+			"stalls", sample{float64(result.second.stalls)})
 		r.addMeasurement("stalls of the episode", conditions, "", "stalls", sample{float64(result.first.stalls)})
 		r.addMeasurement("start of the second film", conditions, "until its first second has arrived", "ms", sample{ms(result.second.startedAfter)})
 		r.addMeasurement("use of the line", conditions, "while both play", "%", sample{100 * float64(result.fetched) / together.Seconds() / downlink})

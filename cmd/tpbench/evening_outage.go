@@ -34,11 +34,17 @@ func (r *eveningRun) outage(ctx context.Context) error {
 		}
 		for i, result := range results {
 			conditions := sites[i].String()
-			r.addMeasurement("the episode is at home after", conditions, fmt.Sprintf("%s watches at the last node for %v; then Telegram is cut off", c.kind.name, r.outageAfter()), "s", sample{result.atHomeAfter})
+			r.addMeasurement("the episode is at home after", conditions,
+				fmt.Sprintf("%s watches at the last node for %v; then Telegram is cut off", c.kind.name, r.outageAfter()),
+				"s", sample{result.atHomeAfter})
 			r.addMeasurement("resident memory", conditions, "peak of each node until the outage", "MB", result.memory)
-			r.addMeasurement("skips served without Telegram", conditions, "to each minute of the episode; the player needs 2 s of the film", "%", sample{result.skips})
+			r.addMeasurement("skips served without Telegram", conditions,
+				"to each minute of the episode; the player needs 2 s of the film",
+				"%", sample{result.skips})
 			r.addMeasurement("time of a served skip", conditions, "until these 2 s have arrived", "ms", result.skipTimes)
-			r.addMeasurement("rest of the episode", conditions, fmt.Sprintf("read at full speed, until a MiB takes over %v", patience), "%", sample{result.rest})
+			r.addMeasurement("rest of the episode", conditions,
+				fmt.Sprintf("read at full speed, until a MiB takes over %v", patience),
+				"%", sample{result.rest})
 			r.addMeasurement("start of the next episode", conditions, "the same, for at most 120 s of the film", "s", sample{result.next})
 		}
 		on, off := results[0], results[1]
@@ -94,7 +100,8 @@ func (r *eveningRun) watchUntilOutage(ctx context.Context, s *site, kind playerK
 	skips := 0
 	for at := p.position + time.Minute; at < film.duration; at += time.Minute {
 		from, to, began := film.offset(at), film.offset(at+2*time.Second), time.Now()
-		if skips++; node.available(ctx, 0, film.libraryFile, from, to) == to-from {
+		skips++
+		if node.available(ctx, 0, film.libraryFile, from, to) == to-from {
 			result.skipTimes = append(result.skipTimes, ms(time.Since(began)))
 		}
 	}

@@ -47,7 +47,10 @@ func (r *eveningRun) fetchedOnce(ctx context.Context) error {
 		}
 		ratio := float64(fetched) / float64(2*size)
 		most = max(most, ratio)
-		r.addMeasurement("fetched until two episodes are at home", o.String(), fmt.Sprintf("a viewer at each node watches the first of three episodes; %d bytes were fetched for %d", fetched, 2*size), "× the filled files", sample{ratio})
+		r.addMeasurement("fetched until two episodes are at home", o.String(),
+			fmt.Sprintf("a viewer at each node watches the first of three episodes; %d bytes were fetched for %d",
+				fetched, 2*size),
+			"× the filled files", sample{ratio})
 	}
 	r.checkLimit("evening_fetched", most)
 	return nil
@@ -66,7 +69,10 @@ func (r *eveningRun) room(ctx context.Context) error {
 			return err
 		}
 		kept = append(kept, inMB(n))
-		r.addMeasurement("kept", o.String(), fmt.Sprintf("films are kept until one is refused, and then read without Telegram; three nodes have %s, the fourth %s", equal[0], small[0]), "MB", sample{inMB(n)})
+		r.addMeasurement("kept", o.String(),
+			fmt.Sprintf("films are kept until one is refused, and then read without Telegram; three nodes have %s, the fourth %s",
+				equal[0], small[0]),
+			"MB", sample{inMB(n)})
 	}
 	r.checkLimit("evening_room_three_nodes", kept[1]/kept[0])
 	r.checkLimit("evening_room_small_node", kept[2]/kept[1])

@@ -61,7 +61,8 @@ func (t *fakeTelegram) newGotdClient(ctx context.Context, lanes int, seed uint32
 	}
 	g := &gotdClient{film: f, clock: receiveClock{start: time.Now()}, runResult: make(chan error, 1)}
 	c := gotd.NewClient(1, "fake", gotd.Options{
-		Resolver:   dcs.Plain(dcs.PlainOptions{Dial: g.clock.dial, Obfuscated: true}), // TelePlay's own connections are obfuscated, too, so the comparison is fair
+		// TelePlay's own connections are obfuscated, too, so the comparison is fair.
+		Resolver:   dcs.Plain(dcs.PlainOptions{Dial: g.clock.dial, Obfuscated: true}),
 		PublicKeys: []gotd.PublicKey{{RSA: t.publicKey}}, SessionStorage: storage,
 		DC: t.HomeDC, DCList: dcs.List{Options: []tg.DCOption{{ID: t.HomeDC, IPAddress: host, Port: portNumber}}},
 	})

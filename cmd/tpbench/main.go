@@ -43,6 +43,7 @@ func main() {
 	defer stop()
 	var c commands
 	parsed := kong.Parse(&c, kong.Name("tpbench"), kong.BindTo(ctx, (*context.Context)(nil)), kong.Vars{"idle": idleTime.String()},
-		kong.Description("Measures how fast TelePlay serves films from a fake Telegram. Runs with at least the default load check limits, and fail if a figure misses its limit."))
+		kong.Description(
+			"Measures how fast TelePlay serves films from a fake Telegram. Runs with at least the default load check limits, and fail if a figure misses its limit."))
 	parsed.FatalIfErrorf(parsed.Run())
 }

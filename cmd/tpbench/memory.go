@@ -88,9 +88,17 @@ func pausedViewer(r *nodeRun, ctx context.Context) error {
 	}
 	beyond := inMB(during - before - viewer.offset - int64(viewer.buffer.Buffered()) - queued)
 	conditions := fmt.Sprintf("1 viewer, paused for %v", duration)
-	r.addMeasurement("growth of resident memory", conditions, "peak during the pause, compared with the start of the pause; the viewer paused after 32 MiB of a film of 4 GiB; the node had just started", "MB", sample{inMB(peak - start)})
-	r.addMeasurement("fetched beyond what the viewer has taken", conditions, fmt.Sprintf("bytes that the node fetched, minus all bytes that the viewer's machine had received; %.0f MB of these were still in its receive buffer", inMB(queued)), "MB", sample{beyond})
-	r.addMeasurement("fetched after the viewer left", conditions, "bytes that the node fetched after the viewer had closed the connection; counted by the fake Telegram", "MB", sample{inMB(after - during)})
+	r.addMeasurement("growth of resident memory", conditions,
+		"peak during the pause, compared with the start of the pause; the viewer paused after 32 MiB of a film of 4 GiB; the node had just started",
+		"MB", sample{inMB(peak - start)})
+	r.addMeasurement("fetched beyond what the viewer has taken", conditions,
+		fmt.Sprintf(
+			"bytes that the node fetched, minus all bytes that the viewer's machine had received; %.0f MB of these were still in its receive buffer",
+			inMB(queued)),
+		"MB", sample{beyond})
+	r.addMeasurement("fetched after the viewer left", conditions,
+		"bytes that the node fetched after the viewer had closed the connection; counted by the fake Telegram",
+		"MB", sample{inMB(after - during)})
 	r.checkLimit("memory_paused_growth", inMB(peak-start))
 	r.checkLimit("memory_paused_fetched", beyond)
 	r.checkLimit("memory_paused_left", inMB(after-during))
@@ -145,10 +153,18 @@ func fullCache(r *nodeRun, ctx context.Context, base int64) error {
 	const data = cacheMemory + viewers*window
 	conditions := fmt.Sprintf("%d viewers, cache full", viewers)
 	r.addMeasurement("resident memory", "0 viewers", "the node had just started", "MB", sample{inMB(base)})
-	r.addMeasurement("resident memory", conditions, fmt.Sprintf("highest resident memory while the viewers read %d MB that the node had not cached", size/1_000_000), "MB", sample{inMB(peak)})
-	r.addMeasurement("node's CPU", conditions, "includes decrypting Telegram's responses and sending the bytes to the viewers", "CPU-s/GB", sample{(after - before) / (float64(size) / 1e9)})
+	r.addMeasurement("resident memory", conditions,
+		fmt.Sprintf("highest resident memory while the viewers read %d MB that the node had not cached", size/1_000_000),
+		"MB", sample{inMB(peak)})
+	r.addMeasurement("node's CPU", conditions,
+		"includes decrypting Telegram's responses and sending the bytes to the viewers",
+		"CPU-s/GB", sample{(after - before) / (float64(size) / 1e9)})
 	ratio := float64(peak-base) / data
-	r.addMeasurement("memory, relative to the cached data", conditions, fmt.Sprintf("without the memory of a node that has just started; the cached data are CACHE_MEMORY of %d MB and read-ahead of %d MB", cacheMemory/1_000_000, viewers*window/1_000_000), "× the cached data", sample{ratio})
+	r.addMeasurement("memory, relative to the cached data", conditions,
+		fmt.Sprintf(
+			"without the memory of a node that has just started; the cached data are CACHE_MEMORY of %d MB and read-ahead of %d MB",
+			cacheMemory/1_000_000, viewers*window/1_000_000),
+		"× the cached data", sample{ratio})
 	r.checkLimit("memory_over_data", ratio)
 	return nil
 }
@@ -212,8 +228,14 @@ func stalledViewers(r *nodeRun, ctx context.Context) error {
 	}
 	heap, resident := inMB(after-before)/float64(viewers), inMB(residentAfter-residentBefore)/float64(viewers)
 	conditions := fmt.Sprintf("%d viewers, stalled", viewers)
-	r.addMeasurement("growth of the heap", conditions, fmt.Sprintf("for each viewer, %v after the last viewer connected; all viewers connected within %.0f s and read at different offsets; measured after a garbage collection, and compared with the heap before the viewers connected; the cache was full both times", pause, took.Seconds()), "MB", sample{heap})
-	r.addMeasurement("growth of resident memory", conditions, "for each viewer, measured together with the growth of the heap; includes garbage", "MB", sample{resident})
+	r.addMeasurement("growth of the heap", conditions,
+		fmt.Sprintf(
+			"for each viewer, %v after the last viewer connected; all viewers connected within %.0f s and read at different offsets; measured after a garbage collection, and compared with the heap before the viewers connected; the cache was full both times",
+			pause, took.Seconds()),
+		"MB", sample{heap})
+	r.addMeasurement("growth of resident memory", conditions,
+		"for each viewer, measured together with the growth of the heap; includes garbage",
+		"MB", sample{resident})
 	r.checkLimit("memory_stalled", heap)
 	return nil
 }
@@ -266,6 +288,9 @@ func leavingViewers(r *nodeRun, ctx context.Context) error {
 		}
 		lastRequests = append(lastRequests, max(0, ms(last.Sub(left))))
 	}
-	r.addMeasurement("last request to Telegram", "after a viewer left while the film was loading", "time from the viewer's leaving until the node's last request reached the fake Telegram, which simulates the network "+profileBench.description(), "ms", lastRequests)
+	r.addMeasurement("last request to Telegram", "after a viewer left while the film was loading",
+		"time from the viewer's leaving until the node's last request reached the fake Telegram, which simulates the network "+
+			profileBench.description(),
+		"ms", lastRequests)
 	return r.telegram.setNetwork(ctx, profileNone)
 }

@@ -44,7 +44,10 @@ type nodeRun struct {
 // measure starts a fake Telegram with the given number of helper bots, and a node. It runs the
 // parts of the benchmark one after the other on that node. The fake Telegram simulates no network
 // delays until a part calls setNetwork. The parameter network only appears in the report.
-func (c *nodeBenchmark) measure(ctx context.Context, name string, network networkProfile, helpers int, settings []string, parts ...func(*nodeRun, context.Context) error) (*report, error) {
+func (c *nodeBenchmark) measure(
+	ctx context.Context, name string, network networkProfile, helpers int,
+	settings []string, parts ...func(*nodeRun, context.Context) error,
+) (*report, error) {
 	if c.Quick {
 		network = profileNone
 	}

@@ -130,7 +130,8 @@ func (n *nodeProcess) start(ctx context.Context) (err error) {
 		return err
 	}
 	// New bots first make their auth keys, which takes long on a slow machine.
-	err = poll(ctx, 10*time.Millisecond, 4*waitTimeout, "the node did not become ready in time", func() bool { return n.call(ctx, http.MethodGet, "/ready", nil, nil) == nil })
+	isReady := func() bool { return n.call(ctx, http.MethodGet, "/ready", nil, nil) == nil }
+	err = poll(ctx, 10*time.Millisecond, 4*waitTimeout, "the node did not become ready in time", isReady)
 	if err != nil {
 		n.stop()
 	}

@@ -44,7 +44,8 @@ type player struct {
 
 // play plays until ctx or the film ends.
 func (p *player) play(ctx context.Context) error {
-	if err := p.readInRealTime(ctx); ctx.Err() == nil {
+	err := p.readInRealTime(ctx)
+	if ctx.Err() == nil {
 		return err
 	}
 	return nil
@@ -79,14 +80,17 @@ func (p *player) readInRealTime(ctx context.Context) (err error) {
 		switch {
 		case p.reports && time.Since(reported) >= reportInterval:
 			reported = time.Now()
-			err = p.node.call(ctx, http.MethodPut, "/api/files/"+p.film.id+"/progress", jsonObject{"position": p.position.Seconds(), "duration": p.film.duration.Seconds()}, nil)
+			progress := jsonObject{"position": p.position.Seconds(), "duration": p.film.duration.Seconds()}
+			err = p.node.call(ctx, http.MethodPut, "/api/files/"+p.film.id+"/progress", progress, nil)
 		case buffered < p.position+p.buffer:
 			err = conn.readAndCompare(64 << 10)
 		default:
 			err = sleep.For(ctx, 50*time.Millisecond)
 		}
 		now := time.Now()
-		if p.position, last = p.position+now.Sub(last), now; p.position > buffered {
+		p.position += now.Sub(last)
+		last = now
+		if p.position > buffered {
 			p.position = buffered
 			p.stalls++
 		}

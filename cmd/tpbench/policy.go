@@ -106,11 +106,17 @@ func addPolicyMeasurements(r *report, conditions string, results []simulationRes
 		func(x simulationResults) float64 { return percent(x.noReadAhead.Hits, x.noReadAhead.Reads) })
 	add("found after a seek backwards", "share of the first reads after seeks backwards that found their chunk cached, without read-ahead", "%",
 		func(x simulationResults) float64 { return percent(x.noReadAhead.BackHits, x.noReadAhead.Backs) })
-	add("found when read again", "when a viewer reads the same chunk twice in a row: share of the second reads that found the chunk still cached, without read-ahead", "%",
+	add("found when read again",
+		"when a viewer reads the same chunk twice in a row: share of the second reads that found the chunk still cached, without read-ahead",
+		"%",
 		func(x simulationResults) float64 { return percent(x.noReadAhead.AgainHits, x.noReadAhead.Agains) })
 	add("fetched", fmt.Sprintf("chunks that the node fetches, with %d chunks of read-ahead", rival.Ahead), "for 1000 reads",
 		func(x simulationResults) float64 { return 10 * percent(x.withReadAhead.Fetches, x.withReadAhead.Reads) })
-	add("fetched twice", fmt.Sprintf("chunks that were fetched again although, since the previous fetch, a viewer had always been at the chunk or up to %d chunks before it", rival.Ahead), "chunks",
+	add("fetched twice",
+		fmt.Sprintf(
+			"chunks that were fetched again although, since the previous fetch, a viewer had always been at the chunk or up to %d chunks before it",
+			rival.Ahead),
+		"chunks",
 		func(x simulationResults) float64 { return float64(x.withReadAhead.Refetched) })
 }
 

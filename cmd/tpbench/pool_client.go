@@ -224,7 +224,8 @@ func (c *poolClient) warmUp(ctx context.Context) (note string, err error) {
 			return fmt.Sprintf("measured after a warm-up with %d MiB, at least 1 MiB over each of %d lanes", len(sinks), warm), nil
 		}
 	}
-	return "", fmt.Errorf("the pool %v did not warm up: only %d of its %d lanes carried at least 1 MiB of %d MiB", c.poolSize, warm, c.totalLanes(), 4*c.totalLanes())
+	return "", fmt.Errorf("the pool %v did not warm up: only %d of its %d lanes carried at least 1 MiB of %d MiB",
+		c.poolSize, warm, c.totalLanes(), 4*c.totalLanes())
 }
 
 // noState is the state of a main bot that has not processed any updates.

@@ -89,11 +89,27 @@ func (f figure) MarshalJSON() ([]byte, error) {
 }
 
 func newReport(benchmark, profile string) *report {
-	return &report{Benchmark: benchmark, Commit: tpbenchCommit(), Machine: machine(), Profile: profile, Measurements: []measurement{}, LimitChecks: []limitCheck{}}
+	return &report{
+		Benchmark:    benchmark,
+		Commit:       tpbenchCommit(),
+		Machine:      machine(),
+		Profile:      profile,
+		Measurements: []measurement{},
+		LimitChecks:  []limitCheck{},
+	}
 }
 
 func (r *report) addMeasurement(name, conditions, notes, unit string, s sample) {
-	r.Measurements = append(r.Measurements, measurement{name, conditions, notes, unit, len(s), figure(s.percentile(50)), figure(s.percentile(95)), figure(s.percentile(100))})
+	r.Measurements = append(r.Measurements, measurement{
+		Name:       name,
+		Conditions: conditions,
+		Notes:      notes,
+		Unit:       unit,
+		N:          len(s),
+		P50:        figure(s.percentile(50)),
+		P95:        figure(s.percentile(95)),
+		Max:        figure(s.percentile(100)),
+	})
 }
 
 // checkLimit compares a measured figure with the limit that has this name in the map limits, and

@@ -16,7 +16,8 @@ func (r *serveRun) otherApps(ctx context.Context) error {
 			return err
 		}
 		var password struct{ Password string }
-		if err := node.call(ctx, http.MethodPost, "/api/auth/app-passwords", jsonObject{"name": "tpbench", "scope": "watch", "short": true}, &password); err != nil {
+		request := jsonObject{"name": "tpbench", "scope": "watch", "short": true}
+		if err := node.call(ctx, http.MethodPost, "/api/auth/app-passwords", request, &password); err != nil {
 			return err
 		}
 		if err := node.moveIntoFolders(ctx, f, "Films", "Tide"); err != nil {

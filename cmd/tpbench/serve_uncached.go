@@ -105,7 +105,8 @@ func (r *serveRun) fromPeer(ctx context.Context) error {
 	return r.withReleaseAndCurrent(ctx, func(i int) []string { return settings[i] }, func(owners [2]*nodeRun) error {
 		return clusters[0].withNodes(ctx, owners[0], 1, 1, func(released []*nodeProcess) error {
 			return clusters[1].withNodes(ctx, owners[1], 1, 1, func(current []*nodeProcess) error {
-				if err := waitUntil(ctx, "the bots of the nodes did not log in in time", func() bool { return clusters[0].botsAreReady(ctx) && clusters[1].botsAreReady(ctx) }); err != nil {
+				bothReady := func() bool { return clusters[0].botsAreReady(ctx) && clusters[1].botsAreReady(ctx) }
+				if err := waitUntil(ctx, "the bots of the nodes did not log in in time", bothReady); err != nil {
 					return err
 				}
 				var costs [2]sample

@@ -21,7 +21,9 @@ const stormMemory = "CACHE_MEMORY=512MiB"
 
 func (c *stormCommand) Run(ctx context.Context) error {
 	return c.runAndReport(ctx, func(ctx context.Context) (*report, error) {
-		return c.measure(ctx, "storm", profileBench, 2, []string{stormMemory, "CACHE_DISK_SIZE=2GiB"}, cachedSeeks, uncachedSeeks, simultaneousSeeks, abandonedRequests, sharedFilm, sharedChunk, repeatedReads, restartAfterKill)
+		return c.measure(ctx, "storm", profileBench, 2, []string{stormMemory, "CACHE_DISK_SIZE=2GiB"},
+			cachedSeeks, uncachedSeeks, simultaneousSeeks, abandonedRequests,
+			sharedFilm, sharedChunk, repeatedReads, restartAfterKill)
 	})
 }
 
@@ -44,7 +46,9 @@ func abandonedRequests(r *nodeRun, ctx context.Context) error {
 		}
 		fetched = append(fetched, float64(n)/(1<<20))
 	}
-	r.addMeasurement("fetched for a seek", "uncached, 1 MiB read", "the viewer requests an open-ended range and closes the connection after 1 MiB; the fake Telegram counts the fetched bytes until the node requests nothing more", "MiB", fetched)
+	r.addMeasurement("fetched for a seek", "uncached, 1 MiB read",
+		"the viewer requests an open-ended range and closes the connection after 1 MiB; the fake Telegram counts the fetched bytes until the node requests nothing more",
+		"MiB", fetched)
 	r.checkLimit("storm_open_range", fetched.percentile(100))
 	return nil
 }
@@ -87,8 +91,12 @@ func restartAfterKill(r *nodeRun, ctx context.Context) error {
 		return err
 	}
 	const conditions = "1 viewer, after a restart"
-	r.addMeasurement("first byte of a seek", conditions, "random offsets of a film of 100 MB that was read before the node was killed; the kernel has dropped its cached copies of the node's files", "ms", first)
-	r.addMeasurement("fetched meanwhile", conditions, "bytes that the node fetched during these seeks and a read of the whole film; counted by the fake Telegram", "B", sample{float64(n)})
+	r.addMeasurement("first byte of a seek", conditions,
+		"random offsets of a film of 100 MB that was read before the node was killed; the kernel has dropped its cached copies of the node's files",
+		"ms", first)
+	r.addMeasurement("fetched meanwhile", conditions,
+		"bytes that the node fetched during these seeks and a read of the whole film; counted by the fake Telegram",
+		"B", sample{float64(n)})
 	r.checkLimit("storm_restart_fetched", float64(n))
 	return nil
 }
@@ -113,7 +121,9 @@ func sharedFilm(r *nodeRun, ctx context.Context) error {
 		}
 		fetched = append(fetched, float64(n)/size)
 	}
-	r.addMeasurement("fetched for a film", fmt.Sprintf("%d viewers at once, uncached", viewers), "each viewer reads the whole film of 50 MB; the fake Telegram counts the fetched bytes, including parts that the node requested twice because a response was late", "× the film", fetched)
+	r.addMeasurement("fetched for a film", fmt.Sprintf("%d viewers at once, uncached", viewers),
+		"each viewer reads the whole film of 50 MB; the fake Telegram counts the fetched bytes, including parts that the node requested twice because a response was late",
+		"× the film", fetched)
 	r.checkLimit("storm_one_film", fetched.percentile(100))
 	return nil
 }
@@ -137,7 +147,9 @@ func sharedChunk(r *nodeRun, ctx context.Context) error {
 		}
 		fetched = append(fetched, float64(n)/teleplay.ChunkSize)
 	}
-	r.addMeasurement("fetched for a chunk", fmt.Sprintf("%d viewers at once, uncached", viewers), "each viewer reads the same chunk of 1 MiB; the fake Telegram counts the fetched bytes", "× the chunk", fetched)
+	r.addMeasurement("fetched for a chunk", fmt.Sprintf("%d viewers at once, uncached", viewers),
+		"each viewer reads the same chunk of 1 MiB; the fake Telegram counts the fetched bytes",
+		"× the chunk", fetched)
 	r.checkLimit("storm_one_chunk", fetched.percentile(100))
 	return nil
 }
@@ -179,9 +191,17 @@ func repeatedReads(r *nodeRun, ctx context.Context) error {
 			ratios = append(ratios, plainTime.Seconds()/took.Seconds())
 		}
 	}
-	r.addMeasurement("throughput", "1 viewer, same 100 MB again", "measured from the start of the connection to the last byte; the viewer's kernel drops the bytes", "GB/s", nodeRates)
-	r.addMeasurement("throughput", "plain server", fmt.Sprintf("a server that only writes the same number of bytes from memory, in turn with the node; both use TCP's congestion control %s", congestion), "GB/s", plainRates)
-	r.addMeasurement("throughput", "1 viewer, same 100 MB again", "node's throughput divided by the plain server's, in each round", "× the plain server", ratios)
+	r.addMeasurement("throughput", "1 viewer, same 100 MB again",
+		"measured from the start of the connection to the last byte; the viewer's kernel drops the bytes",
+		"GB/s", nodeRates)
+	r.addMeasurement("throughput", "plain server",
+		fmt.Sprintf(
+			"a server that only writes the same number of bytes from memory, in turn with the node; both use TCP's congestion control %s",
+			congestion),
+		"GB/s", plainRates)
+	r.addMeasurement("throughput", "1 viewer, same 100 MB again",
+		"node's throughput divided by the plain server's, in each round",
+		"× the plain server", ratios)
 	r.checkLimit("storm_same_again", ratios.median())
 	return nil
 }

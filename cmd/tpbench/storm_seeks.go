@@ -43,9 +43,17 @@ func cachedSeeks(r *nodeRun, ctx context.Context) error {
 		return err
 	}
 	conditions := fmt.Sprintf("%d viewers, cached", viewers)
-	r.addMeasurement("first byte of a seek", conditions, fmt.Sprintf("each viewer requests %d open-ended ranges at random offsets of a film of 100 MB, each over a new connection, up to 1 s apart", seeks), "ms", first)
-	r.addMeasurement("first byte of a seek", "plain server", "each viewer asks a server that only writes 64 KiB from memory, in turn with the node", "ms", baseline)
-	r.addMeasurement("fetched meanwhile", conditions, "bytes that the node fetched from the fake Telegram during these seeks", "B", sample{float64(after - before)})
+	r.addMeasurement("first byte of a seek", conditions,
+		fmt.Sprintf(
+			"each viewer requests %d open-ended ranges at random offsets of a film of 100 MB, each over a new connection, up to 1 s apart",
+			seeks),
+		"ms", first)
+	r.addMeasurement("first byte of a seek", "plain server",
+		"each viewer asks a server that only writes 64 KiB from memory, in turn with the node",
+		"ms", baseline)
+	r.addMeasurement("fetched meanwhile", conditions,
+		"bytes that the node fetched from the fake Telegram during these seeks",
+		"B", sample{float64(after - before)})
 	r.checkLimit("storm_cached_first_byte_p95", first.percentile(95)/baseline.percentile(95))
 	return nil
 }
@@ -120,7 +128,9 @@ func uncachedSeeks(r *nodeRun, ctx context.Context) error {
 		first = append(first, ms(took))
 	}
 	connectionTime := ms(warmCallTime(teleplay.PartSize))
-	notes := fmt.Sprintf("a single connection to Telegram delivers the first 16 KiB after a round trip + 16 KiB / rate = %.1f ms; 16 MiB are read before every %dth seek", connectionTime, seeksPerBurst)
+	notes := fmt.Sprintf(
+		"a single connection to Telegram delivers the first 16 KiB after a round trip + 16 KiB / rate = %.1f ms; 16 MiB are read before every %dth seek",
+		connectionTime, seeksPerBurst)
 	r.addMeasurement("first byte of a seek", "1 viewer, uncached", notes, "ms", first)
 	r.checkLimit("storm_cold_first_byte_p50", first.percentile(50)/connectionTime)
 	r.checkLimit("storm_cold_first_byte_p95", first.percentile(95)/connectionTime)
@@ -156,6 +166,8 @@ func simultaneousSeeks(r *nodeRun, ctx context.Context) error {
 			return err
 		}
 	}
-	r.addMeasurement("first byte of a seek", fmt.Sprintf("%d viewers at once, uncached", viewers), "each viewer seeks to another offset; the benchmark requires no maximum for this time", "ms", first)
+	r.addMeasurement("first byte of a seek", fmt.Sprintf("%d viewers at once, uncached", viewers),
+		"each viewer seeks to another offset; the benchmark requires no maximum for this time",
+		"ms", first)
 	return nil
 }

@@ -88,7 +88,9 @@ func (c *sustainedCommand) measureAll(ctx context.Context) (*report, error) {
 	if err != nil {
 		return nil, err
 	}
-	notes = fmt.Sprintf("%s; with a probability of %v a getFile call makes its bot wait 1–3 s, which happened %d times; the benchmark requires no minimum for this download rate", notes, c.Flood, after.Totals.Floods-before.Totals.Floods)
+	notes = fmt.Sprintf(
+		"%s; with a probability of %v a getFile call makes its bot wait 1–3 s, which happened %d times; the benchmark requires no minimum for this download rate",
+		notes, c.Flood, after.Totals.Floods-before.Totals.Floods)
 	r.addMeasurement("rate while bots are told to wait", size.String(), notes, "MB/s", sample{rate})
 	return r, nil
 }
@@ -96,7 +98,9 @@ func (c *sustainedCommand) measureAll(ctx context.Context) (*report, error) {
 // measureRate returns the download rate of a pool in MB/s. The pool's connections to Telegram are
 // busy before, during and after the measured time. flood is the probability that a getFile call
 // makes Telegram tell the bot to wait.
-func (c *sustainedCommand) measureRate(ctx context.Context, tg *fakeTelegram, size poolSize, seed uint32, flood float64) (rate float64, notes string, err error) {
+func (c *sustainedCommand) measureRate(
+	ctx context.Context, tg *fakeTelegram, size poolSize, seed uint32, flood float64,
+) (rate float64, notes string, err error) {
 	pool, err := tg.newPoolClient(ctx, size, seed)
 	if err != nil {
 		return 0, "", err
@@ -139,7 +143,9 @@ func (c *sustainedCommand) measureRate(ctx context.Context, tg *fakeTelegram, si
 	if !done.Load() {
 		return 0, "", fmt.Errorf("pool %v: the benchmark has read its whole film before the measured time ended: use a shorter --for", size)
 	}
-	return rate, fmt.Sprintf("%s; then %d chunks were downloaded at the same time for %v", notes, fetchesPerLane*size.totalLanes(), c.For), pool.checkChunks(sinks)
+	notes = fmt.Sprintf("%s; then %d chunks were downloaded at the same time for %v",
+		notes, fetchesPerLane*size.totalLanes(), c.For)
+	return rate, notes, pool.checkChunks(sinks)
 }
 
 // byteCount is how many bytes had arrived at a certain time.

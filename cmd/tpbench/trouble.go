@@ -120,7 +120,9 @@ func (c *troubleCommand) measure(ctx context.Context) (_ *report, err error) {
 	r.addMeasurement("rate", c.Setting.String(), notes, "MB/s", sample{mbPerSecond(stream.bytes, stream.duration)})
 	r.addMeasurement("wrong bytes", c.Setting.String(), notes, "B", sample{float64(stream.wrongBytes)})
 	r.addMeasurement("flood waits", c.Setting.String(), "how often Telegram told a bot to wait; counted by the fake Telegram", "waits", sample{float64(floods)})
-	r.addMeasurement("calls with an expired reference", c.Setting.String(), "calls that Telegram refused because a file reference had expired; counted by the fake Telegram", "calls", sample{float64(expired)})
+	r.addMeasurement("calls with an expired reference", c.Setting.String(),
+		"calls that Telegram refused because a file reference had expired; counted by the fake Telegram",
+		"calls", sample{float64(expired)})
 	if c.hasLimits() {
 		r.checkLimit("trouble_wrong_bytes", float64(stream.wrongBytes))
 	}

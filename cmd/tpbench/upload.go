@@ -100,7 +100,9 @@ func (r *nodeRun) uploadOnFastLine(ctx context.Context) (err error) {
 	line := fmt.Sprintf("%d MiB at 200 Mbit/s", size>>20)
 	r.addMeasurement("teleplay upload", line, "from the start of the command to its end", "MB/s", own)
 	r.addMeasurement("… the node's first upload", line, "the node has no upload lanes yet, and does not know the rate", "MB/s", own[:1])
-	r.addMeasurement("gotd's uploader", line, fmt.Sprintf("%d threads, parts of 512 KiB, connected before; until the file is posted", gotdThreads), "MB/s", baseline)
+	r.addMeasurement("gotd's uploader", line,
+		fmt.Sprintf("%d threads, parts of 512 KiB, connected before; until the file is posted", gotdThreads),
+		"MB/s", baseline)
 	r.addMeasurement("growth of the node", line, "peak of the resident memory", "MB", sample{inMB(peak - before)})
 	r.checkLimit("upload_of_line", 100*own.percentile(0)/inMB(fastUplink))
 	r.checkLimit("upload_of_gotd", own.median()/baseline.median())
