@@ -29,8 +29,10 @@ const (
 // accessClaims are the contents of an access token, which is a JWT.
 type accessClaims struct {
 	jwt.RegisteredClaims
-	TokenID      int32 `json:"sid"`           // token ID of the login session; see profiles.go
-	LoginVersion int   `json:"ver"`           // version of the user's logins when the token was created; after the user has logged out everywhere, this version is higher, and the leader refuses the token
+	TokenID int32 `json:"sid"` // token ID of the login session; see profiles.go
+	// LoginVersion is the version of the user's logins when the token was created. After the user has logged out
+	// everywhere, the user's version is higher, and the leader refuses the token.
+	LoginVersion int   `json:"ver"`
 	TelegramID   int64 `json:"tid"`           // ID of the user's Telegram account; AUTH_USERS and the list of administrators contain such IDs
 	OldApp       bool  `json:"old,omitempty"` // true = the login session belongs to an app of an older TelePlay, which logged in with only six digits
 

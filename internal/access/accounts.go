@@ -106,7 +106,9 @@ func (a *Accounts) LogOutEverywhere(ctx context.Context, v Viewer, user int32, a
 			return err
 		}
 	}
-	if err := a.checker.Refresh(ctx); err != nil { // the request succeeds in spite of this error: the login sessions have ended, and Run soon reads the list of ended sessions again
+	if err := a.checker.Refresh(ctx); err != nil {
+		// The request succeeds in spite of this error: the login sessions have ended, and Run soon reads the list
+		// of ended sessions again.
 		a.checker.o.Log.Warn(accessListsFailed, slog.Any("err", err))
 	}
 	return nil

@@ -134,7 +134,11 @@ func (a *Apps) logIn(user teleplay.User, d AppDevice, store func(teleplay.Sessio
 	if err != nil {
 		return AppLogin{}, err
 	}
-	s, err := a.accounts.Logins.newSession(0, user.ID, teleplay.AppCode, Device{Address: d.Address, Name: CleanText(d.Name, MaxName), Client: CleanText(d.Client, MaxName)})
+	s, err := a.accounts.Logins.newSession(0, user.ID, teleplay.AppCode, Device{
+		Address: d.Address,
+		Name:    CleanText(d.Name, MaxName),
+		Client:  CleanText(d.Client, MaxName),
+	})
 	if err != nil {
 		return AppLogin{}, err
 	}

@@ -73,7 +73,9 @@ func (c *Checker) Change(s Settings) {
 	s.Admins, s.keys = teleplay.Administrators(s.Admins, s.Users), newKeyring(s.Secret, s.PreviousSecret)
 	s.valid = new(validTokens)
 	c.settings.Store(&s)
-	c.ended.markUnsaved() // the list of ended sessions must be saved again, encrypted with the new JWT_SECRET, because this node may not know the old one after a restart
+	// The list of ended sessions must be saved again, encrypted with the new JWT_SECRET, because this node may not know
+	// the old one after a restart.
+	c.ended.markUnsaved()
 	c.stopRefused()
 }
 

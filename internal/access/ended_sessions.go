@@ -27,9 +27,13 @@ type endedSessions struct {
 
 	fileMu sync.Mutex
 
-	mu      sync.Mutex
-	loaded  bool                // true = this node has read the list of ended login sessions at least once, from its file, its library or the leader; guarded by mu
-	endedAt map[int32]time.Time // when each ended login session ended, by its token ID; the key for an app password or a share is the negative of its ID; guarded by mu
+	mu sync.Mutex
+	// loaded is true if this node has read the list of ended login sessions at least once, from its file, its library
+	// or the leader. It is guarded by mu.
+	loaded bool
+	// endedAt says when each login session ended, by its token ID. The key for an app password or a share is the
+	// negative of its ID. It is guarded by mu.
+	endedAt map[int32]time.Time
 	saved   bool
 }
 

@@ -71,7 +71,8 @@ func (g *Grants) Find(request RequestHash) (Grant, bool) {
 	g.mu.Lock()
 	found, ok := g.byRequest[request]
 	g.mu.Unlock()
-	return found, ok && g.checker.o.Now().Before(found.until) && !g.checker.ended.hasShare(found.content.Share) // after the end of a share, the user may still see the file through another one
+	// After the end of a share, the user may still see the file through another one.
+	return found, ok && g.checker.o.Now().Before(found.until) && !g.checker.ended.hasShare(found.content.Share)
 }
 
 // Add opens a grant from the leader, and stores it.
@@ -87,7 +88,8 @@ func (g *Grants) Add(ctx context.Context, request RequestHash, grant Grant) (Gra
 	}
 	g.byRequest[request] = grant
 	g.mu.Unlock()
-	if c.hasLostAccess(teleplay.User{TelegramID: grant.content.TelegramID}) { // the leader accepts the user, so an administrator may have allowed the user a moment ago
+	// The leader accepts the user, so an administrator may have allowed the user a moment ago.
+	if c.hasLostAccess(teleplay.User{TelegramID: grant.content.TelegramID}) {
 		c.refreshForRequest(ctx)
 	}
 	return grant, nil

@@ -81,7 +81,8 @@ func (r Keyring) openItemID(id string) (it Item, device int32, ok bool) {
 		return it, 0, false
 	}
 	for _, k := range r {
-		if k.item.Decrypt(b[:], sent[:]); b[11]|b[12]|b[13]|b[14]|b[15] == 0 {
+		k.item.Decrypt(b[:], sent[:])
+		if b[11]|b[12]|b[13]|b[14]|b[15] == 0 {
 			it = Item{ItemKind(b[0]), int32(binary.BigEndian.Uint32(b[1:])), binary.BigEndian.Uint16(b[5:])}
 			return it, int32(binary.BigEndian.Uint32(b[7:])), true
 		}

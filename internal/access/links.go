@@ -72,8 +72,10 @@ func (a *Accounts) FindLink(ctx context.Context, token, address string) (l telep
 	if err := limit.AllLinkCalls.Take(address); err != nil {
 		return l, owner, err
 	}
-	if err = teleplay.ErrNotFound; len(token) == 32 {
+	if len(token) == 32 {
 		l, err = a.catalog.Link(ctx, hash(token))
+	} else {
+		err = teleplay.ErrNotFound
 	}
 	if err == nil {
 		owner, err = a.cachedUser(ctx, l.User)

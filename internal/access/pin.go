@@ -23,7 +23,8 @@ const (
 
 var (
 	errPINRequired = teleplay.Fail(teleplay.ErrDenied, "pin_required", "Enter the PIN to leave a child's profile.")
-	errWrongPIN    = teleplay.Fail(teleplay.ErrDenied, "wrong_pin", "The PIN is wrong. If you have forgotten it, send /web to the bot and set a new one in Settings.")
+	errWrongPIN    = teleplay.Fail(teleplay.ErrDenied, "wrong_pin",
+		"The PIN is wrong. If you have forgotten it, send /web to the bot and set a new one in Settings.")
 )
 
 // IsPIN reports whether a text has the form of a PIN.

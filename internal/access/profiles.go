@@ -84,7 +84,8 @@ func (p *Profiles) Delete(ctx context.Context, v Viewer, id int32) error {
 	return err
 }
 
-var errSwitchInFailover = teleplay.Fail(teleplay.ErrDenied, "forbidden", "The node of this page does not respond. To switch the profile, reload the page later, or open TelePlay at another node.")
+var errSwitchInFailover = teleplay.Fail(teleplay.ErrDenied, "forbidden",
+	"The node of this page does not respond. To switch the profile, reload the page later, or open TelePlay at another node.")
 
 // Switch chooses the profile of the viewer's login session; 0 = the user themself. pin is "" if none was sent.
 //

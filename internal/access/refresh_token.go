@@ -92,7 +92,8 @@ func (l *Logins) rotate(ctx context.Context, token string) (teleplay.Session, ke
 		return s, k, user, nil // the session is refreshed too often: the client gets the same refresh token again instead of status 429
 	}
 	if !l.recentlyRotated(s, n) {
-		l.checker.o.Log.Warn("a refresh token was used again after another one had replaced it, ending its login session", slog.Int("session", int(s.ID)), slog.Int("user", int(s.User)))
+		l.checker.o.Log.Warn("a refresh token was used again after another one had replaced it, ending its login session",
+			slog.Int("session", int(s.ID)), slog.Int("user", int(s.User)))
 		if err := l.catalog.EndStolen(ctx, s.ID); err != nil && !errors.Is(err, teleplay.ErrNotFound) {
 			return s, k, user, err
 		}

@@ -74,7 +74,9 @@ func (v Viewer) Check(r Right) error {
 	case r.NeedsSession():
 		return errNeedsSession
 	default:
-		return forbidden(fmt.Sprintf("This app password may %s. To do this, create one with the scope %q in the web app, under Settings, Account.", v.Scope.Allows(), scopes[0]))
+		return forbidden(fmt.Sprintf(
+			"This app password may %s. To do this, create one with the scope %q in the web app, under Settings, Account.",
+			v.Scope.Allows(), scopes[0]))
 	}
 }
 

@@ -65,7 +65,19 @@ type Ticket struct {
 }
 
 func (t Ticket) file() teleplay.File {
-	return teleplay.File{ID: t.File, User: t.User, Message: t.Message, Document: t.Document, Segments: t.Segments, Size: t.Size, Date: time.Unix(t.Date, 0), Duration: t.Duration, Name: t.Name, MIME: t.MIME, Share: t.Share}
+	return teleplay.File{
+		ID:       t.File,
+		User:     t.User,
+		Message:  t.Message,
+		Document: t.Document,
+		Segments: t.Segments,
+		Size:     t.Size,
+		Date:     time.Unix(t.Date, 0),
+		Duration: t.Duration,
+		Name:     t.Name,
+		MIME:     t.MIME,
+		Share:    t.Share,
+	}
 }
 
 func (t Ticket) viewer() Viewer {
@@ -147,8 +159,22 @@ func PlayingTime(f teleplay.File) float64 {
 
 func newTicket(v Viewer, f teleplay.File, expires time.Time) Ticket {
 	t := Ticket{
-		User: v.User.ID, TelegramID: v.User.TelegramID, TokenID: v.tokenID(), Profile: v.Profile, Child: v.Child, Share: f.Share, Expires: expires.Unix(),
-		File: f.ID, Message: f.Message, Document: f.Document, Segments: f.Segments, Size: f.Size, Date: f.Date.Unix(), Duration: f.Duration, Name: f.Name, MIME: f.MIME,
+		User:       v.User.ID,
+		TelegramID: v.User.TelegramID,
+		TokenID:    v.tokenID(),
+		Profile:    v.Profile,
+		Child:      v.Child,
+		Share:      f.Share,
+		Expires:    expires.Unix(),
+		File:       f.ID,
+		Message:    f.Message,
+		Document:   f.Document,
+		Segments:   f.Segments,
+		Size:       f.Size,
+		Date:       f.Date.Unix(),
+		Duration:   f.Duration,
+		Name:       f.Name,
+		MIME:       f.MIME,
 	}
 	if t.TokenID != v.Session {
 		t.Session = v.Session

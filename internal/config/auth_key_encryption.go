@@ -27,7 +27,8 @@ func (s *Settings) SealingKeys() (list [][]byte) {
 	own := cmp.Or(s.local, s)
 	of(own.JWTSecret, own.JWTPrevious)
 	if own.ClusterSecret != "" {
-		secrets, _ := ring.NewSecrets(string(own.ClusterSecret), string(own.ClusterNext)) // NewSecrets cannot fail, because Read has already checked both secrets
+		// NewSecrets cannot fail, because Read has already checked both secrets.
+		secrets, _ := ring.NewSecrets(string(own.ClusterSecret), string(own.ClusterNext))
 		list = append(list, secrets.AtRest()...)
 	}
 	if own != s {

@@ -49,7 +49,9 @@ func dataDirError(text, dir string, err error) error {
 	e := teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf("%s %s: %v", text, dir, err))
 	e.Hint = "set DATA_DIR to a directory to which this user can write"
 	if _, missing := os.Stat(dir); missing == nil && errors.Is(err, fs.ErrPermission) {
-		e.Hint += fmt.Sprintf(", or run as root: chown -R %d:%d %s. On an exFAT disk or a network drive, use the mount options uid=%[1]d,gid=%[2]d instead", os.Geteuid(), os.Getegid(), dir)
+		e.Hint += fmt.Sprintf(
+			", or run as root: chown -R %d:%d %s. On an exFAT disk or a network drive, use the mount options uid=%[1]d,gid=%[2]d instead",
+			os.Geteuid(), os.Getegid(), dir)
 	}
 	return e
 }
@@ -98,7 +100,9 @@ func (v *filePath) UnmarshalText(b []byte) error {
 		return reason("is a path that begins with ~, which only a shell understands: write the full path")
 	}
 	if part := notInPath.Find(b); part != nil && !exists(string(b)) {
-		return reason(fmt.Sprintf("is a path that contains %#q, which would become a part of the name: write the plain path. If the name must have it, create the file or directory first", part))
+		return reason(fmt.Sprintf(
+			"is a path that contains %#q, which would become a part of the name: write the plain path. If the name must have it, create the file or directory first",
+			part))
 	}
 	*v = filePath(b)
 	return nil

@@ -47,7 +47,9 @@ func checkOlderPaths(vars, older map[string]string) (problems []string) {
 			before = s.byDefault
 		}
 		if path, ok := strings.CutPrefix(before, s.prefix); set && ok && before != cmp.Or(vars[s.name], s.byDefault) && exists(path) {
-			problems = append(problems, fmt.Sprintf("%s was read differently by the first release of TelePlay, which stored its data in %q: move the data to the path that you mean, and write this path plainly", s.name, path))
+			problems = append(problems, fmt.Sprintf(
+				"%s was read differently by the first release of TelePlay, which stored its data in %q: move the data to the path that you mean, and write this path plainly",
+				s.name, path))
 		}
 	}
 	return problems

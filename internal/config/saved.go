@@ -33,7 +33,9 @@ func addSavedSettings(vars map[string]string, dir string) (problems []string) {
 	}
 	texts, unread, problems := readEnvFile(path)
 	if _, set := texts["DATA_DIR"]; set {
-		problems = append(problems, "DATA_DIR cannot be set in the file "+SavedFile+", which is in that directory: set it in the environment or in the file .env")
+		problems = append(problems,
+			"DATA_DIR cannot be set in the file "+SavedFile+
+				", which is in that directory: set it in the environment or in the file .env")
 	}
 	own := maps.Clone(vars)
 	for name, value := range valuesOf(texts, unread) {

@@ -11,7 +11,10 @@ import (
 // settingPrefixes are prefixes of the names of TelePlay's settings. If there is an environment
 // variable with such a prefix but no such setting, the name is probably wrong, and Read
 // returns a warning.
-var settingPrefixes = []string{"TELEGRAM_", "JWT_", "CACHE_", "CLUSTER_", "AUTH_", "ADMIN_", "SERVER_", "WEB_BASE_", "TLS_", "PRIVATE_", "TRASH_", "LINK_", "RING_", "CONVERT_"}
+var settingPrefixes = []string{
+	"TELEGRAM_", "JWT_", "CACHE_", "CLUSTER_", "AUTH_", "ADMIN_", "SERVER_",
+	"WEB_BASE_", "TLS_", "PRIVATE_", "TRASH_", "LINK_", "RING_", "CONVERT_",
+}
 
 const aboutVariables = "TelePlay replaces a text like $NAME only in the file .env, and only by the value of another line there"
 
@@ -40,7 +43,8 @@ func (s *Settings) warnings(vars map[string]string, allowed map[string]bool) (wa
 		warnings = append(warnings, "TRASH_DAYS is 0: deleted files and folders are removed for good within a minute")
 	}
 	if s.MetricsBind != "" && !Loopback(string(s.MetricsBind)) {
-		warnings = append(warnings, "PRIVATE_BIND is open to other machines: everybody who can connect to this address sees the metrics and the status of this node")
+		warnings = append(warnings,
+			"PRIVATE_BIND is open to other machines: everybody who can connect to this address sees the metrics and the status of this node")
 	}
 	if s.TLSCert != "" && !s.HTTPS() {
 		warnings = append(warnings, "WEB_BASE_URL begins with http://, but the node uses HTTPS, so links from the bot do not work")

@@ -15,23 +15,51 @@ import (
 type Options struct {
 	Off bool // true = the API has no rate limits, for benchmarks
 
-	Codes      int // maximum number of new login codes per minute for one address; default 10
-	Verify     int // maximum number of requests per minute from one address that try to log in or ask about a login code; default 120
-	WrongCodes int // maximum number of different wrong login codes in 10 minutes from one address; default 10
-	AllWrong   int // maximum number of wrong login codes per minute from all addresses together; beyond it, nobody can log in with only six digits until the minute ends; default 100
-	Refresh    int // maximum number of new refresh tokens per minute for one login session; beyond it, the client gets its current refresh token again; default 30
-	Calls      int // maximum number of requests per minute from one user, not counting those for thumbnails and for the bytes of files; default 600
-	CallBurst  int // maximum number of requests that one user may send in a burst, faster than Calls allows; default 100
-	Anonymous  int // maximum number of requests per minute from one address to the login routes, which need no access token; default 300
-	Thumbs     int // maximum number of thumbnails per minute for one user; default 1200
-	ThumbBurst int // maximum number of thumbnails that one user may request in a burst, faster than Thumbs allows; default 300
-	Misses     int // maximum number of responses with status 401 or 404 per minute to one address; beyond it, the address gets status 429 instead; default 60
+	// Codes is the maximum number of new login codes per minute for one address; default 10.
+	Codes int
+	// Verify is the maximum number of requests per minute from one address that try to log in or ask about a login
+	// code; default 120.
+	Verify int
+	// WrongCodes is the maximum number of different wrong login codes in 10 minutes from one address; default 10.
+	WrongCodes int
+	// AllWrong is the maximum number of wrong login codes per minute from all addresses together; beyond it, nobody can
+	// log in with only six digits until the minute ends; default 100.
+	AllWrong int
+	// Refresh is the maximum number of new refresh tokens per minute for one login session; beyond it, the client gets
+	// its current refresh token again; default 30.
+	Refresh int
+	// Calls is the maximum number of requests per minute from one user, not counting those for thumbnails and for the
+	// bytes of files; default 600.
+	Calls int
+	// CallBurst is the maximum number of requests that one user may send in a burst, faster than Calls allows; default
+	// 100.
+	CallBurst int
+	// Anonymous is the maximum number of requests per minute from one address to the login routes, which need no access
+	// token; default 300.
+	Anonymous int
+	// Thumbs is the maximum number of thumbnails per minute for one user; default 1200.
+	Thumbs int
+	// ThumbBurst is the maximum number of thumbnails that one user may request in a burst, faster than Thumbs allows;
+	// default 300.
+	ThumbBurst int
+	// Misses is the maximum number of responses with status 401 or 404 per minute to one address; beyond it, the
+	// address gets status 429 instead; default 60.
+	Misses int
 
-	WrongLinks   int // maximum number of requests per minute from one address for unknown public links; beyond it, they get status 429 instead of 404; default 20
-	LinkCalls    int // maximum number of requests per minute from one address for the same public link; all links together, also unknown ones, allow four times as many; default 300
-	Passwords    int // maximum number of wrong passwords that one address may try for the same public link in 10 minutes; default 5
-	AllPasswords int // maximum number of wrong passwords that all addresses together may try for a public link per hour; default 30
-	LinkStreams  int // maximum number of open streams of files through one public link on each node; default 16
+	// WrongLinks is the maximum number of requests per minute from one address for unknown public links; beyond it,
+	// they get status 429 instead of 404; default 20.
+	WrongLinks int
+	// LinkCalls is the maximum number of requests per minute from one address for the same public link; all links
+	// together, also unknown ones, allow four times as many; default 300.
+	LinkCalls int
+	// Passwords is the maximum number of wrong passwords that one address may try for the same public link in 10
+	// minutes; default 5.
+	Passwords int
+	// AllPasswords is the maximum number of wrong passwords that all addresses together may try for a public link per
+	// hour; default 30.
+	AllPasswords int
+	// LinkStreams is the maximum number of open streams of files through one public link on each node; default 16.
+	LinkStreams int
 
 	Streams      int // maximum number of open streams of files for one user on each node; default 32
 	EventStreams int // maximum number of open event streams for one user; default 8
@@ -78,15 +106,21 @@ func New(l Options, now func() time.Time) *Set {
 		return n
 	}
 	r := &Set{
-		Codes:       newTokenBuckets[string](l.Off, or(l.Codes, 10), or(l.Codes, 10), now),
-		Verify:      newTokenBuckets[string](l.Off, or(l.Verify, 120), or(l.Verify, 120), now),
-		Anonymous:   newTokenBuckets[string](l.Off, or(l.Anonymous, 300), or(l.Anonymous, 300), now),
-		FailedAuth:  newTokenBuckets[string](l.Off, or(l.Misses, 60), or(l.Misses, 60), now),
-		Refresh:     newTokenBuckets[int32](l.Off, or(l.Refresh, 30), or(l.Refresh, 30), now),
-		Calls:       newTokenBuckets[int32](l.Off, or(l.Calls, 600), or(l.CallBurst, 100), now),
-		Thumbnails:  newTokenBuckets[int32](l.Off, or(l.Thumbs, 1200), or(l.ThumbBurst, 300), now),
-		CodeGuesses: &codeGuesses{off: l.Off, maxPerAddress: or(l.WrongCodes, 10), maxPerMinute: or(l.AllWrong, 100), now: now, byAddress: map[string]*addressGuesses{}},
-		CodePolls:   &pollLimiter{off: l.Off, now: now, byDevice: map[string]devicePolls{}},
+		Codes:      newTokenBuckets[string](l.Off, or(l.Codes, 10), or(l.Codes, 10), now),
+		Verify:     newTokenBuckets[string](l.Off, or(l.Verify, 120), or(l.Verify, 120), now),
+		Anonymous:  newTokenBuckets[string](l.Off, or(l.Anonymous, 300), or(l.Anonymous, 300), now),
+		FailedAuth: newTokenBuckets[string](l.Off, or(l.Misses, 60), or(l.Misses, 60), now),
+		Refresh:    newTokenBuckets[int32](l.Off, or(l.Refresh, 30), or(l.Refresh, 30), now),
+		Calls:      newTokenBuckets[int32](l.Off, or(l.Calls, 600), or(l.CallBurst, 100), now),
+		Thumbnails: newTokenBuckets[int32](l.Off, or(l.Thumbs, 1200), or(l.ThumbBurst, 300), now),
+		CodeGuesses: &codeGuesses{
+			off:           l.Off,
+			maxPerAddress: or(l.WrongCodes, 10),
+			maxPerMinute:  or(l.AllWrong, 100),
+			now:           now,
+			byAddress:     map[string]*addressGuesses{},
+		},
+		CodePolls: &pollLimiter{off: l.Off, now: now, byDevice: map[string]devicePolls{}},
 
 		WrongLinks:       newTokenBuckets[string](l.Off, or(l.WrongLinks, 20), or(l.WrongLinks, 20), now),
 		LinkCalls:        newTokenBuckets[string](l.Off, or(l.LinkCalls, 300), or(l.LinkCalls, 300), now),

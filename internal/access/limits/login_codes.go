@@ -16,9 +16,10 @@ const guessWindow = 10 * time.Minute
 // page of an old app sends an expired code forever. If all addresses together send too many wrong
 // codes, nobody can log in with only six digits for the rest of the minute.
 type codeGuesses struct {
-	off                         bool
-	maxPerAddress, maxPerMinute int // limits for the number of different wrong login codes: from one IP address in 10 minutes, and from all addresses together in one minute
-	now                         func() time.Time
+	off           bool
+	maxPerAddress int // limit for different wrong login codes from one IP address in 10 minutes
+	maxPerMinute  int // the same from all addresses together in one minute
+	now           func() time.Time
 
 	mu          sync.Mutex
 	byAddress   map[string]*addressGuesses
@@ -77,7 +78,9 @@ func (w *codeGuesses) Add(address, code string) {
 }
 
 const (
-	DevicePollInterval = 5 * time.Second // minimum time between two requests in which a device asks whether its login code is confirmed: the default of RFC 8628 §3.2
+	// DevicePollInterval is the minimum time between two requests in which a device asks whether its login code is
+	// confirmed: the default of RFC 8628 §3.2.
+	DevicePollInterval = 5 * time.Second
 )
 
 // pollLimiter limits how often a device may ask whether its login code is confirmed (RFC 8628
@@ -88,8 +91,10 @@ type pollLimiter struct {
 	off bool
 	now func() time.Time
 
-	mu       sync.Mutex
-	byDevice map[string]devicePolls // when each device may ask again whether its login code is confirmed; the key is the SHA-256 of the device's secret; guarded by mu
+	mu sync.Mutex
+	// byDevice says when each device may ask again whether its login code is confirmed. The key is the SHA-256 of the
+	// device's secret. It is guarded by mu.
+	byDevice map[string]devicePolls
 }
 
 // devicePolls says when a device may ask again whether its login code is confirmed, and how long
@@ -122,7 +127,9 @@ func (p *pollLimiter) Take(device []byte) (time.Duration, error) {
 		last.interval += 5 * time.Second
 		last.nextPoll = now.Add(last.interval)
 		p.byDevice[string(device)] = last
-		return 0, teleplay.Fail(teleplay.ErrUnavailable, "slow_down", "This device asks too often whether its login code is confirmed. Wait longer between two requests.").After(last.interval)
+		return 0, teleplay.Fail(teleplay.ErrUnavailable, "slow_down",
+			"This device asks too often whether its login code is confirmed. Wait longer between two requests.",
+		).After(last.interval)
 	}
 	last.nextPoll = now.Add(last.interval)
 	p.byDevice[string(device)] = last
