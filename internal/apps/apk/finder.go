@@ -57,12 +57,12 @@ func (f *Finder) Find() (*File, error) {
 		if old := f.read; old != nil && os.SameFile(old, info) && old.Size() == info.Size() && old.ModTime().Equal(info.ModTime()) {
 			return f.file, f.err
 		}
-		f.read = info
+		f.read, f.file, f.err = info, nil, nil
 		b, err := readFile(path, info)
-		if f.file = nil; err == nil {
+		if err == nil {
 			f.file, err = Parse(b)
 		}
-		if f.err = nil; err != nil {
+		if err != nil {
 			f.err = teleplay.Fail(teleplay.ErrInvalid, "", fmt.Sprintf("The file %s %s %v.", FileName, place.Name, err))
 		}
 		if errors.Is(err, errUnreadable) { // chown and chmod change nothing that is compared above

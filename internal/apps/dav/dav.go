@@ -21,8 +21,10 @@ const (
 )
 
 var (
-	errReadOnly = teleplay.Fail(teleplay.ErrInvalid, "method_not_allowed", "WebDAV can only read the library. Use the web app or the command \"teleplay upload\" to change it.")
-	errBadPath  = teleplay.Fail(teleplay.ErrInvalid, "bad_request", "The path is not valid. It must be UTF-8 with percent-encoding, and must not have \".\" or \"..\" as a name.")
+	errReadOnly = teleplay.Fail(teleplay.ErrInvalid, "method_not_allowed",
+		"WebDAV can only read the library. Use the web app or the command \"teleplay upload\" to change it.")
+	errBadPath = teleplay.Fail(teleplay.ErrInvalid, "bad_request",
+		"The path is not valid. It must be UTF-8 with percent-encoding, and must not have \".\" or \"..\" as a name.")
 )
 
 // Protocol returns the routes below /dav.

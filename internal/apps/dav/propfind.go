@@ -56,7 +56,8 @@ func propfind(ctx context.Context, c api.Call) error {
 	r, self := newResponder(w, c.ETag), href(path)
 	c.SetStatusCode(207)
 	return sendList(c, xmlType, xmlHeader+`<D:multistatus xmlns:D="DAV:">`+"\n", "</D:multistatus>\n", len(entries), func(b []byte, i int) []byte {
-		if b = appendAll(b, "<D:response><D:href>", self); i > 0 {
+		b = appendAll(b, "<D:response><D:href>", self)
+		if i > 0 {
 			b = appendAll(b, "/", escape(entries[i].Name))
 		}
 		b = appendAll(b, slash(entries[i]), "</D:href>")

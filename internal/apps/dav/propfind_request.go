@@ -56,7 +56,8 @@ func parsePropfind(body []byte) (w wanted, err error) {
 		case xml.StartElement:
 			switch open = append(open, t.Name); {
 			case len(open) == 1:
-				if roots++; !isDAV(t.Name, "propfind") {
+				roots++
+				if !isDAV(t.Name, "propfind") {
 					return wanted{}, errBadXML
 				}
 			case len(open) == 2 && isDAV(t.Name, "prop", "allprop", "propname"):

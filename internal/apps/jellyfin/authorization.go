@@ -49,7 +49,13 @@ func parseAuthorization(header string) (a authorization) {
 
 func authorizationOf(c api.Call) authorization {
 	a, older := parseAuthorization(header(c, "Authorization")), parseAuthorization(header(c, "X-Emby-Authorization"))
-	return authorization{cmp.Or(a.token, older.token), cmp.Or(a.client, older.client), cmp.Or(a.version, older.version), cmp.Or(a.device, older.device), cmp.Or(a.deviceID, older.deviceID)}
+	return authorization{
+		token:    cmp.Or(a.token, older.token),
+		client:   cmp.Or(a.client, older.client),
+		version:  cmp.Or(a.version, older.version),
+		device:   cmp.Or(a.device, older.device),
+		deviceID: cmp.Or(a.deviceID, older.deviceID),
+	}
 }
 
 // tokenOf returns the token of a request, or "".

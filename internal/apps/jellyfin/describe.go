@@ -91,7 +91,8 @@ func (d *describer) loadNames(ctx context.Context, artists, genres bool) error {
 	listed, err := d.view.Works().All(ctx, "", "")
 	d.albums, d.genres = map[access.Item][]int32{}, map[access.Item]string{}
 	for _, w := range listed {
-		if artist := namedItem(kindArtist, w.Artist); w.Kind == teleplay.WorkAlbum {
+		if w.Kind == teleplay.WorkAlbum {
+			artist := namedItem(kindArtist, w.Artist)
 			d.albums[artist] = append(d.albums[artist], w.ID)
 		}
 		for _, name := range w.Genres {
@@ -151,9 +152,30 @@ func (d *describer) describeOne(ctx context.Context, it access.Item, sources boo
 func (d *describer) newItem(e entry) item {
 	id := d.id(e.item)
 	out := item{
-		ID: id, ServerID: d.server, Type: e.kind, MediaType: e.kind.mediaType(), LocationType: "FileSystem", PlayAccess: "Full", IsFolder: e.isFolder(),
-		Name: e.name, SortName: e.name, DateCreated: date(e.added), RunTimeTicks: ticks(e.duration), Genres: []string{}, GenreItems: []namedID{}, ImageTags: map[string]string{},
-		UserData: userData{Key: id, ItemID: id, Played: e.watched, IsFavorite: e.favorite, LastPlayedDate: date(e.played)}, entry: e, watched: e.files, favorite: e.files,
+		ID:           id,
+		ServerID:     d.server,
+		Type:         e.kind,
+		MediaType:    e.kind.mediaType(),
+		LocationType: "FileSystem",
+		PlayAccess:   "Full",
+		IsFolder:     e.isFolder(),
+		Name:         e.name,
+		SortName:     e.name,
+		DateCreated:  date(e.added),
+		RunTimeTicks: ticks(e.duration),
+		Genres:       []string{},
+		GenreItems:   []namedID{},
+		ImageTags:    map[string]string{},
+		UserData: userData{
+			Key:            id,
+			ItemID:         id,
+			Played:         e.watched,
+			IsFavorite:     e.favorite,
+			LastPlayedDate: date(e.played),
+		},
+		entry:    e,
+		watched:  e.files,
+		favorite: e.files,
 	}
 	if e.watched {
 		out.UserData.PlayCount = 1
@@ -223,7 +245,8 @@ func (d *describer) addArtists(out *item, ofAlbum, own string) {
 	if ofAlbum != "" {
 		out.AlbumArtists = []namedID{{ofAlbum, d.id(namedItem(kindArtist, ofAlbum))}}
 	}
-	if out.ArtistItems = out.AlbumArtists; own != "" {
+	out.ArtistItems = out.AlbumArtists
+	if own != "" {
 		out.Artists = []string{own}
 	}
 }
@@ -266,7 +289,9 @@ func (d *describer) file(ctx context.Context, f works.ViewFile, sources bool) (i
 	if e.kind == typePhoto {
 		return out, nil
 	}
-	if out.Container, out.MediaSourceCount = containerOf(f.File, ""), len(versions); out.MediaType == "Video" {
+	out.Container = containerOf(f.File, "")
+	out.MediaSourceCount = len(versions)
+	if out.MediaType == "Video" {
 		out.VideoType = videoFile
 	}
 	if !sources {
@@ -281,7 +306,8 @@ func (d *describer) addFilm(out *item, w works.Outline, step works.Step) {
 	for _, s := range w.Steps {
 		if step.Role == teleplay.RolePart && s.Role == step.Role && s.Part > step.Part {
 			out.laterParts, out.watched = append(out.laterParts, s.Files[0]), slices.Concat(out.watched, s.Files)
-			if out.PartCount = len(out.laterParts) + 1; !s.Watched {
+			out.PartCount = len(out.laterParts) + 1
+			if !s.Watched {
 				out.UserData.Played, out.UserData.PlayCount = false, 0
 			}
 		}

@@ -37,7 +37,8 @@ type value string
 
 func (v *value) UnmarshalJSON(b []byte) error {
 	text := string(b)
-	if _ = json.Unmarshal(b, &text); string(b) != "null" { // it changes text only for a string
+	_ = json.Unmarshal(b, &text) // it changes text only for a string
+	if string(b) != "null" {
 		*v = value(strings.ToLower(text))
 	}
 	return nil
@@ -68,7 +69,14 @@ func parseProfile(text string) (p *deviceProfile, err error) {
 // one for the track's bit depth.
 func properties(t facts.Track) map[value]string {
 	known := map[value]string{"videorangetype": strings.ToLower(rangeTypes[t.HDR]), "isinterlaced": strconv.FormatBool(t.Interlaced)}
-	for name, n := range map[value]float64{"width": float64(t.Width), "height": float64(t.Height), "videobitdepth": float64(t.BitDepth), "videoframerate": t.FrameRate, "audiochannels": float64(t.Channels)} {
+	numbers := map[value]float64{
+		"width":          float64(t.Width),
+		"height":         float64(t.Height),
+		"videobitdepth":  float64(t.BitDepth),
+		"videoframerate": t.FrameRate,
+		"audiochannels":  float64(t.Channels),
+	}
+	for name, n := range numbers {
 		if n > 0 {
 			known[name] = fmt.Sprintf("%.2f", n)
 		}
@@ -106,7 +114,8 @@ func (p *deviceProfile) decodes(kind value, container string, t facts.Track) boo
 	known := properties(t)
 	fails := func(c profileCondition) bool { return !c.holds(known) }
 	return !slices.ContainsFunc(p.CodecProfiles, func(c codecProfile) bool {
-		return c.Type == kind && c.Codec.allows(t.Codec) && c.Container.allows(container) && !slices.ContainsFunc(c.ApplyConditions, fails) && slices.ContainsFunc(c.Conditions, fails)
+		return c.Type == kind && c.Codec.allows(t.Codec) && c.Container.allows(container) &&
+			!slices.ContainsFunc(c.ApplyConditions, fails) && slices.ContainsFunc(c.Conditions, fails)
 	})
 }
 
@@ -143,8 +152,12 @@ func (p *deviceProfile) client(container string, video, audio facts.Track) (c pl
 	add(hasHLS && hls.Container.allows("ts"), "ts-segments")
 	add(hasHLS && hls.VideoCodec.allows(video.Codec), "hls-"+video.Codec)
 	add(copiesSound, "hls-"+audio.Codec)
-	add(channels >= 6 && p.decodes("videoaudio", container, facts.Track{Codec: "aac", Channels: 6}) && hls.AudioCodec.allows("aac"), "surround")
-	add(channels >= 6 && p.decodes("videoaudio", container, facts.Track{Codec: "ac3", Channels: 6}) && hls.AudioCodec.allows("ac3") && audio.Codec != "ac3", "surround", "ac3", "hls-ac3")
+	playsSurround := func(codec string) bool {
+		track := facts.Track{Codec: codec, Channels: 6}
+		return channels >= 6 && p.decodes("videoaudio", container, track) && hls.AudioCodec.allows(codec)
+	}
+	add(playsSurround("aac"), "surround")
+	add(playsSurround("ac3") && audio.Codec != "ac3", "surround", "ac3", "hls-ac3")
 	for _, codec := range []string{"srt", "ass", "webvtt", "mov_text", "pgs", "vobsub", "dvbsub"} {
 		add(p.embeds(codec), codec)
 	}

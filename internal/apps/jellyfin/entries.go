@@ -160,7 +160,9 @@ func mapped[T, U any](list []T, f func(T) U) []U {
 // describe replaces by that of its file.
 func workEntry(w *works.Work, outline works.Outline) entry {
 	e := entry{item: workItem(w.ID), kind: workTypes[w.Kind].work, name: workName(*w), work: w}.withMarksOf(outline.Steps)
-	if e.duration, e.watched = outline.Duration, outline.Watched || w.Kind == teleplay.WorkAlbum && e.watched; outline.Kind == teleplay.WorkFilm {
+	e.duration = outline.Duration
+	e.watched = outline.Watched || w.Kind == teleplay.WorkAlbum && e.watched
+	if outline.Kind == teleplay.WorkFilm {
 		e.item, e.files = fileItem(outline.Steps[0].Files[0]), filesOf(outline.Steps)
 	}
 	return e
@@ -193,7 +195,16 @@ func (e entry) withMarksOf(steps []works.Step) entry {
 
 func stepEntries(w *works.Work, steps []works.Step) []entry {
 	return mapped(steps, func(s works.Step) entry {
-		e := entry{item: fileItem(s.Files[0]), kind: workTypes[w.Kind].step, name: s.Title, work: w, files: s.Files, season: s.Part, number: s.Episode, duration: s.Duration}
+		e := entry{
+			item:     fileItem(s.Files[0]),
+			kind:     workTypes[w.Kind].step,
+			name:     s.Title,
+			work:     w,
+			files:    s.Files,
+			season:   s.Part,
+			number:   s.Episode,
+			duration: s.Duration,
+		}
 		if w.Kind == teleplay.WorkSeries {
 			e.season = int(seasonItem(w.ID, s).Part)
 		}

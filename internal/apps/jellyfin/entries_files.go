@@ -24,7 +24,9 @@ func (r reader) folderEntries(ctx context.Context, id int32, s selection) (all [
 		for _, f := range folder.Subfolders {
 			all = append(all, entry{item: folderItem(f.ID), kind: typeFolder, name: f.Name, added: f.Created})
 		}
-		if all, q.Cursor = append(all, fileEntries(folder.Files)...), folder.NextCursor; err != nil || q.Cursor == "" {
+		all = append(all, fileEntries(folder.Files)...)
+		q.Cursor = folder.NextCursor
+		if err != nil || q.Cursor == "" {
 			return all, err
 		}
 	}
@@ -86,7 +88,15 @@ func (r reader) foundSteps(ctx context.Context, t itemType, search string) ([]en
 // fileEntries leaves out the files that apps cannot show.
 func fileEntries(files []teleplay.File) (all []entry) {
 	for _, f := range files {
-		e := entry{item: fileItem(f.ID), kind: fileType(f), name: fileName(f), files: []int32{f.ID}, duration: f.Duration, added: f.Created, favorite: f.Favorite}
+		e := entry{
+			item:     fileItem(f.ID),
+			kind:     fileType(f),
+			name:     fileName(f),
+			files:    []int32{f.ID},
+			duration: f.Duration,
+			added:    f.Created,
+			favorite: f.Favorite,
+		}
 		if p := f.Progress; p != nil {
 			e.watched, e.played = p.Completed, p.Updated
 		}

@@ -58,7 +58,12 @@ type view struct {
 	kind             teleplay.WorkKind // "" = it has the folders
 }
 
-var views = []view{{"Films", "movies", teleplay.WorkFilm}, {"Series", "tvshows", teleplay.WorkSeries}, {"Music", "music", teleplay.WorkAlbum}, {"Folders", "homevideos", ""}}
+var views = []view{
+	{"Films", "movies", teleplay.WorkFilm},
+	{"Series", "tvshows", teleplay.WorkSeries},
+	{"Music", "music", teleplay.WorkAlbum},
+	{"Folders", "homevideos", ""},
+}
 
 // workTypes has the types of a work and of its steps.
 var workTypes = map[teleplay.WorkKind]struct{ work, step itemType }{

@@ -128,9 +128,10 @@ func listOfType(t itemType) handler {
 func (q *request) allOfType(ctx context.Context, t itemType) ([]entry, error) {
 	delete(q.values, "includeitemtypes") // here it is about the items that have the artist or the genre
 	s, err := q.selection()
-	if s.types = []itemType{t}; err != nil {
+	if err != nil {
 		return nil, err
 	}
+	s.types = []itemType{t}
 	all, err := q.reader.entries(ctx, s)
 	all = slices.DeleteFunc(all, func(e entry) bool { return e.kind != t })
 	return slices.CompactFunc(sortEntries(all, []string{"name"}, nil), func(a, b entry) bool { return a.item == b.item }), err
@@ -160,7 +161,8 @@ func listLatest(ctx context.Context, q *request) (any, error) {
 	if err != nil || s.parent != nil && s.parent.Kind == kindView && views[s.parent.Object].kind == "" {
 		return []item{}, err
 	}
-	if s.recursive = false; s.types != nil && q.flag("groupitems", true) {
+	s.recursive = false
+	if s.types != nil && q.flag("groupitems", true) {
 		for _, types := range workTypes {
 			if i := slices.Index(s.types, types.step); i >= 0 {
 				s.types[i] = types.work
@@ -218,7 +220,11 @@ func (q *request) below(all []entry) ([]entry, error) {
 		return all, err
 	}
 	return slices.DeleteFunc(all, func(e entry) bool {
-		return e.work == nil || !slices.Contains([]access.Item{viewItem(e.work.Kind), workItem(e.work.ID), {Kind: kindSeason, Object: e.work.ID, Part: uint16(e.season)}}, *s.parent)
+		if e.work == nil {
+			return true
+		}
+		season := access.Item{Kind: kindSeason, Object: e.work.ID, Part: uint16(e.season)}
+		return !slices.Contains([]access.Item{viewItem(e.work.Kind), workItem(e.work.ID), season}, *s.parent)
 	}), nil
 }
 
@@ -276,8 +282,10 @@ func listEpisodes(ctx context.Context, q *request) (any, error) {
 		file, _ := parseFile(q.reader.keys, id)
 		at := slices.IndexFunc(all, func(e entry) bool { return slices.Contains(e.files, file) })
 		if at < 0 {
-			all = nil
-		} else if all[at].item = fileItem(file); q.has("startitemid") { // apps look for the id that they have sent, also for a further version
+			return q.list(ctx, nil, err)
+		}
+		all[at].item = fileItem(file) // apps look for the id that they have sent, also for a further version
+		if q.has("startitemid") {
 			all = all[at:]
 		} else {
 			all = all[max(at-1, 0):min(at+2, len(all))]

@@ -84,7 +84,8 @@ func (q *request) mark(ctx context.Context, m teleplay.Marks) (any, error) {
 	if err == nil && m.Watched != nil {
 		err = q.Editor.MarkFiles(ctx, it.watched, teleplay.Marks{Watched: m.Watched})
 	}
-	if files := it.favorite; err == nil && m.Favorite != nil && *m.Favorite != it.UserData.IsFavorite {
+	if err == nil && m.Favorite != nil && *m.Favorite != it.UserData.IsFavorite {
+		files := it.favorite
 		if *m.Favorite {
 			files = files[:min(len(files), 1)]
 		}

@@ -69,7 +69,8 @@ func thumbnailOf(f teleplay.File) picture {
 
 func (it *item) setPictures(primary, backdrop picture) {
 	it.primary, it.backdrop, it.PrimaryImageAspectRatio = primary, backdrop, primary.aspect
-	if clear(it.ImageTags); primary.tag != "" {
+	clear(it.ImageTags)
+	if primary.tag != "" {
 		it.ImageTags["Primary"] = primary.tag
 	}
 	if backdrop.tag != "" {

@@ -73,7 +73,8 @@ func (p player) plan(ctx context.Context, id int32, first bool) (mediaSource, er
 	// A first plan without a client gives the tracks, because the client's words depend on them.
 	planned := library.Playback{Wish: playback.Wish{Audio: playback.None, Subtitle: playback.None}}
 	if f.Kind == teleplay.Video {
-		if planned, err = q.Library().Plan(ctx, q.Viewer, id, nil, library.Choice{Audio: library.Preferred, Subtitle: library.Preferred}, playback.Converters{}); err != nil {
+		choice := library.Choice{Audio: library.Preferred, Subtitle: library.Preferred}
+		if planned, err = q.Library().Plan(ctx, q.Viewer, id, nil, choice, playback.Converters{}); err != nil {
 			return mediaSource{}, err
 		}
 	}
@@ -87,7 +88,8 @@ func (p player) plan(ctx context.Context, id int32, first bool) (mediaSource, er
 	if wish.Audio != playback.None {
 		out.chooseAudio(s.firstAudio() + wish.Audio)
 	}
-	if out.DefaultSubtitleStreamIndex = &subtitles; version == nil {
+	out.DefaultSubtitleStreamIndex = &subtitles
+	if version == nil {
 		return out, nil
 	}
 	ticket, _, err := q.Access().NewTicket(q.Viewer, f, access.PlayingTime(f))
@@ -96,7 +98,8 @@ func (p player) plan(ctx context.Context, id int32, first bool) (mediaSource, er
 		query.Set("start", strconv.FormatFloat(start, 'f', 3, 64))
 	}
 	out.TranscodingURL, out.TranscodingSubProtocol = fmt.Sprintf("/Converted/%d/%s/index.m3u8?%s", f.ID, version, query.Encode()), "hls"
-	if out.TranscodingContainer = "mp4"; version.TS {
+	out.TranscodingContainer = "mp4"
+	if version.TS {
 		out.TranscodingContainer = "ts"
 	}
 	return out, err
@@ -152,7 +155,8 @@ func (p player) version(f facts.Facts, w playback.Wish) *playback.Version {
 // qualityWithin returns the height of the largest quality that needs at most a bitrate, or else of the smallest one.
 func qualityWithin(bitrate int64) (height int) {
 	for _, q := range playback.Qualities {
-		if height = q.Height; q.Bitrate <= bitrate {
+		height = q.Height
+		if q.Bitrate <= bitrate {
 			break
 		}
 	}

@@ -39,9 +39,13 @@ func (q *request) selection() (s selection, err error) {
 		s.types = slices.DeleteFunc(slices.Clone(listedTypes), func(t itemType) bool { return !q.takes(t) })
 	}
 	s.favorites = q.flag("isfavorite", q.lists("filters", "isfavorite"))
-	s.marks = q.has("filters") || q.has("excludeitemids") || q.has("isfavorite") || q.has("isplayed") || slices.ContainsFunc(q.words("sortby"), func(key string) bool {
-		return slices.Contains([]string{"dateplayed", "seriesdateplayed", "playcount", "runtime", "isfavoriteorliked", "isplayed", "isunplayed"}, key)
-	})
+	isMarkKey := func(key string) bool {
+		return slices.Contains([]string{
+			"dateplayed", "seriesdateplayed", "playcount", "runtime", "isfavoriteorliked", "isplayed", "isunplayed",
+		}, key)
+	}
+	s.marks = q.has("filters") || q.has("excludeitemids") || q.has("isfavorite") || q.has("isplayed") ||
+		slices.ContainsFunc(q.words("sortby"), isMarkKey)
 	return s, nil
 }
 
@@ -64,7 +68,8 @@ func (q *request) filter(ctx context.Context, all []entry) ([]entry, error) {
 		"namestartswithorgreater": func(key, letters string) bool { return key >= letters },
 		"namelessthan":            func(key, letters string) bool { return key < letters },
 	} {
-		if letters := works.Key(q.text(name)); q.has(name) {
+		if q.has(name) {
+			letters := works.Key(q.text(name))
 			conditions = append(conditions, func(e entry) bool { return matches(works.Key(e.name), letters) })
 		}
 	}
@@ -106,7 +111,8 @@ func (q *request) markConditions(ctx context.Context) (all []condition, err erro
 func (q *request) workConditions() (all []condition) {
 	add := func(names string, matches func(e entry, it access.Item) bool) {
 		for name := range strings.FieldsSeq(names) {
-			if items := q.reader.parseAll(q.words(name)); q.has(name) {
+			if q.has(name) {
+				items := q.reader.parseAll(q.words(name))
 				all = append(all, func(e entry) bool {
 					return e.work != nil && slices.ContainsFunc(items, func(it access.Item) bool { return matches(e, it) })
 				})

@@ -125,7 +125,8 @@ func (p *parameters) words(name string) (list []string) {
 	}
 	for _, value := range p.values[name] {
 		for word := range strings.SplitSeq(strings.ReplaceAll(value, "|", separator), separator) {
-			if word = strings.TrimSpace(word); len(list) == maxValues {
+			word = strings.TrimSpace(word)
+			if len(list) == maxValues {
 				p.invalid = badRequest("The parameter %s may have at most %d values.", name, maxValues)
 				return nil
 			} else if word != "" {

@@ -75,9 +75,11 @@ func (s *server) routes() (all []api.Mount) {
 	file := func(download bool) api.Mount {
 		return api.Mount{Login: api.ByFileID, Effect: api.Streams, IDs: itemIDs, Handle: sendFile(download)}
 	}
-	add(file(false), "GET HEAD", "/videos/{id}/stream /videos/{id}/stream.{format} /audio/{id}/stream /audio/{id}/stream.{format} /audio/{id}/universal /items/{id}/file")
+	add(file(false), "GET HEAD", `/videos/{id}/stream /videos/{id}/stream.{format}
+		/audio/{id}/stream /audio/{id}/stream.{format} /audio/{id}/universal /items/{id}/file`)
 	add(file(true), "GET HEAD", "/items/{id}/download")
-	route(api.ByFileID, api.Reads)("GET", "/videos/{id}/{source}/subtitles/{number}/stream.{format} /videos/{id}/{source}/subtitles/{number}/{ticks}/stream.{format}", sendSubtitles)
+	route(api.ByFileID, api.Reads)("GET", `/videos/{id}/{source}/subtitles/{number}/stream.{format}
+		/videos/{id}/{source}/subtitles/{number}/{ticks}/stream.{format}`, sendSubtitles)
 	add(api.Mount{Login: api.ByTicket, Effect: api.Streams, OnFollowers: true, Handle: sendConverted}, "GET HEAD", "/converted/{id}/{version}/{part}")
 	read("DELETE", "/videos/activeencodings", stopConverting)
 
@@ -92,8 +94,12 @@ func (s *server) routes() (all []api.Mount) {
 	read("GET", `/items/{id}/intros /users/{user}/items/{id}/intros /items/{id}/similar /movies/{id}/similar /shows/{id}/similar /albums/{id}/similar
 		/artists/{id}/similar /items/{id}/instantmix /mediasegments/{id} /items/suggestions /users/{user}/suggestions /shows/upcoming /persons /studios
 		/musicgenres /years /livetv/programs/recommended /livetv/programs /livetv/channels /livetv/recordings`, constant(page{Items: []item{}}))
-	read("GET", `/items/{id}/specialfeatures /users/{user}/items/{id}/specialfeatures /items/{id}/localtrailers /users/{user}/items/{id}/localtrailers
-		/items/{id}/ancestors /movies/recommendations /localization/cultures /userviews/groupingoptions /users/{user}/groupingoptions /plugins`, constant([]any{}))
+	// The library has extras and trailers, but they are not passed on to the apps: these lists are always empty.
+	read("GET", `/items/{id}/specialfeatures /users/{user}/items/{id}/specialfeatures
+		/items/{id}/localtrailers /users/{user}/items/{id}/localtrailers`, constant([]any{}))
+	// Apps get nothing from these routes either.
+	read("GET", `/items/{id}/ancestors /movies/recommendations /localization/cultures
+		/userviews/groupingoptions /users/{user}/groupingoptions /plugins`, constant([]any{}))
 	read("GET", "/items/{id}/thememedia", themeMedia)
 	return all
 }

@@ -63,7 +63,8 @@ func (r reader) addSources(ctx context.Context, out *item, versions []teleplay.F
 		if err != nil {
 			return err
 		}
-		if out.MediaSources = append(out.MediaSources, s); i == 0 {
+		out.MediaSources = append(out.MediaSources, s)
+		if i == 0 {
 			out.MediaStreams, out.Container = s.MediaStreams, s.Container
 			out.Chapters = mapped(chapters, func(c facts.Chapter) chapter { return chapter{c.Title, ticks(c.Start), date(time.Unix(0, 0))} })
 		}
@@ -89,18 +90,21 @@ func (s source) describe(device *deviceProfile, direct bool) mediaSource {
 		out.Name = w.Label
 	}
 	add := func(stream mediaStream) {
-		if stream.Index = len(out.MediaStreams); stream.DeliveryMethod == deliverExternal {
+		stream.Index = len(out.MediaStreams)
+		if stream.DeliveryMethod == deliverExternal {
 			format := device.subtitleFormat()
 			stream.DeliveryURL = fmt.Sprintf("/Videos/%s/%s/Subtitles/%d/0/Stream.%s", s.id, s.id, stream.Index, format)
 			if stream.IsExternal {
-				stream.Codec, stream.Path = codecName(subtitleFormats[format].codec), fmt.Sprintf("/%s.%d.%s", title.WithoutExtension(f.Name), stream.Index, format)
+				stream.Codec = codecName(subtitleFormats[format].codec)
+				stream.Path = fmt.Sprintf("/%s.%d.%s", title.WithoutExtension(f.Name), stream.Index, format)
 			}
 		}
 		out.MediaStreams = append(out.MediaStreams, stream)
 	}
 	for _, file := range s.beside {
 		stream := newStream("Subtitle", facts.Track{Language: file.Language, Forced: file.Forced})
-		stream.DisplayTitle, stream.DeliveryMethod, stream.IsExternal, stream.IsTextSubtitleStream, stream.SupportsExternalStream = file.Label, deliverExternal, true, true, true
+		stream.DisplayTitle, stream.DeliveryMethod = file.Label, deliverExternal
+		stream.IsExternal, stream.IsTextSubtitleStream, stream.SupportsExternalStream = true, true, true
 		add(stream)
 	}
 	for _, t := range s.facts.Video {
@@ -145,8 +149,11 @@ func newStream(kind string, t facts.Track, details ...string) mediaStream {
 
 func videoStream(t facts.Track) mediaStream {
 	out := newStream("Video", t)
-	out.Width, out.Height, out.BitDepth, out.IsInterlaced, out.RealFrameRate, out.AverageFrameRate = t.Width, t.Height, t.BitDepth, t.Interlaced, t.FrameRate, t.FrameRate
-	if out.VideoRange, out.VideoRangeType = "HDR", rangeTypes[t.HDR]; t.HDR == "" {
+	out.Width, out.Height = t.Width, t.Height
+	out.BitDepth, out.IsInterlaced = t.BitDepth, t.Interlaced
+	out.RealFrameRate, out.AverageFrameRate = t.FrameRate, t.FrameRate
+	out.VideoRange, out.VideoRangeType = "HDR", rangeTypes[t.HDR]
+	if t.HDR == "" {
 		out.VideoRange = "SDR"
 	}
 	return out

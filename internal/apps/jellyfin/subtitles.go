@@ -64,7 +64,12 @@ var subtitleFormats = map[string]subtitleFormat{
 		return fmt.Sprintf("%d\n%s --> %s\n%s\n\n", n, formatTime(c.start, ","), formatTime(c.end, ","), html.UnescapeString(c.text))
 	}},
 	"js": {"", jsonType, `{"TrackEvents":[`, "]}", func(n int, c cue) string {
-		b, _ := json.Marshal(object{"Id": strconv.Itoa(n), "Text": c.text, "StartPositionTicks": ticks(c.start.Seconds()), "EndPositionTicks": ticks(c.end.Seconds())})
+		b, _ := json.Marshal(object{
+			"Id":                 strconv.Itoa(n),
+			"Text":               c.text,
+			"StartPositionTicks": ticks(c.start.Seconds()),
+			"EndPositionTicks":   ticks(c.end.Seconds()),
+		})
 		return ","[:min(n-1, 1)] + string(b)
 	}},
 }
@@ -135,7 +140,9 @@ func sendTrack(ctx context.Context, q *request, s source, index int, w *subtitle
 	return q.SendPieces(w.format.contentType, func(ctx context.Context) (piece []byte, err error) {
 		window, err := streams.SubtitleWindow(ctx, s.file, number, from, s.facts.Duration+1)
 		piece, head = w.write(head, window.Body, skipped), nil
-		if from, skipped = window.End, time.Duration(window.End*float64(time.Second)).Round(time.Millisecond); err == nil && from >= s.facts.Duration {
+		from = window.End
+		skipped = time.Duration(window.End * float64(time.Second)).Round(time.Millisecond)
+		if err == nil && from >= s.facts.Duration {
 			return append(piece, w.format.tail...), io.EOF
 		}
 		return piece, err

@@ -17,7 +17,8 @@ const productName = "Jellyfin Server"
 // welcome answers somebody who opens the address in a browser.
 func welcome(_ context.Context, q *request) (any, error) {
 	q.SetContentType("text/plain; charset=utf-8")
-	q.SetBodyString("Type this address into a Jellyfin app. Apps that load their screens from the server do not work: use TelePlay's web app, at this address without /jellyfin.\n")
+	q.SetBodyString(
+		"Type this address into a Jellyfin app. Apps that load their screens from the server do not work: use TelePlay's web app, at this address without /jellyfin.\n")
 	return sent{}, nil
 }
 
@@ -47,8 +48,18 @@ func isLocal(a netip.Addr) bool {
 // displayPreferences returns the defaults, because the server stores none.
 func displayPreferences(_ context.Context, q *request) (any, error) {
 	return object{
-		"Id": q.Param("name"), "Client": q.text("client"), "SortBy": "SortName", "SortOrder": "Ascending", "ScrollDirection": "Horizontal", "CustomPrefs": object{},
-		"RememberIndexing": false, "RememberSorting": false, "ShowBackdrop": true, "ShowSidebar": false, "PrimaryImageHeight": 250, "PrimaryImageWidth": 250,
+		"Id":                 q.Param("name"),
+		"Client":             q.text("client"),
+		"SortBy":             "SortName",
+		"SortOrder":          "Ascending",
+		"ScrollDirection":    "Horizontal",
+		"CustomPrefs":        object{},
+		"RememberIndexing":   false,
+		"RememberSorting":    false,
+		"ShowBackdrop":       true,
+		"ShowSidebar":        false,
+		"PrimaryImageHeight": 250,
+		"PrimaryImageWidth":  250,
 	}, nil
 }
 

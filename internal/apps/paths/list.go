@@ -49,11 +49,13 @@ func List(r Reader) ([]Entry, error) {
 		}
 		e := Entry{Name: f.Name, File: f}
 		if !hasUsableName(f) || !fileKeys[keys[i]].isUnique(f) || folderKeys[keys[i]] != nil {
-			if e.Name = fileWithID(f); f.Kind == teleplay.Video {
+			e.Name = fileWithID(f)
+			if f.Kind == teleplay.Video {
 				videos = append(videos, f)
 			}
 		}
-		if entries = append(entries, e); isSubtitle(f) {
+		entries = append(entries, e)
+		if isSubtitle(f) {
 			subtitles = append(subtitles, f)
 		}
 	}
