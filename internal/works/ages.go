@@ -28,7 +28,8 @@ func findAges(entries []*entry, videos []*video) {
 	early := map[name]int32{}
 	for _, e := range entries {
 		if stem, f := fold(e.stem), e.folder; e.extension == ".nfo" && e.place.Role == teleplay.RoleOther && len(f.byStem[stem]) == 0 {
-			if early[name{f, stem}] = e.ID; !hasMain[f] && (stem == "movie" || stem == "tvshow" || !f.general && readLabel(e.stem).key == f.key) {
+			early[name{f, stem}] = e.ID
+			if !hasMain[f] && (stem == "movie" || stem == "tvshow" || !f.general && readLabel(e.stem).key == f.key) {
 				early[name{f, ""}] = e.ID
 			}
 		}

@@ -117,7 +117,8 @@ func (a album) byAlbumArtist(inRoot bool) []album {
 	for _, s := range a.songs {
 		named[s.albumArtist] = true
 	}
-	if delete(named, ""); len(named) <= 1 && !inRoot {
+	delete(named, "")
+	if len(named) <= 1 && !inRoot {
 		return []album{a}
 	}
 	parts := a.split(func(s song) string { return cmp.Or(s.albumArtist, s.artist) })

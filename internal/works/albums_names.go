@@ -14,7 +14,8 @@ import (
 
 var (
 	// discOfAlbum matches the end of "Road (Disc 2)", "Road - CD2 of 3", "CD 2" and "Disc 2 - Live".
-	discOfAlbum = regexp.MustCompile(`(?i)(?:(?:^|[\s_.,:(\[-]+)(?:cd|dis[ck]|disque|dysk|диск)|(?:^|\s*[(\[-]\s*)disco)[\s_.#-]*(\d{1,2})(?:\s*(?:of|/)\s*\d+)?` +
+	discOfAlbum = regexp.MustCompile(`(?i)(?:(?:^|[\s_.,:(\[-]+)(?:cd|dis[ck]|disque|dysk|диск)|(?:^|\s*[(\[-]\s*)disco)` +
+		`[\s_.#-]*(\d{1,2})(?:\s*(?:of|/)\s*\d+)?` +
 		`(?:\s*[)\]](\s*[(\[].*)?|\s*[-:(].*)?$`)
 	// yearOfAlbum matches the year in "Road (2001)", "[2001] Road", "2001 - Road" and "North - 2001 - Road".
 	yearOfAlbum = regexp.MustCompile(`\s*[(\[]((?:19|20)\d\d)[)\]](?:\s*-\s)?|(?:^|\s-\s)((?:19|20)\d\d)(?:\s-|\.)\s`)
@@ -29,7 +30,8 @@ var (
 	// albumCover, albumBackdrop and albumScan match the Key of a picture's name. Windows writes AlbumArt_{…}_Large.jpg.
 	albumCover    = regexp.MustCompile(`^(?:cover|folder|front|frontcover|coverfront|album|albumart|jacket|poster|default|albumart[0-9a-f]+large)$`)
 	albumBackdrop = regexp.MustCompile(`^(?:fanart|backdrop|background)\d*$`)
-	albumScan     = regexp.MustCompile(`^(?:albumart.*|(?:cover|front|back|backcover|coverback|rear|cd|dis[ck]|cdart|discart|inlay|inside|tray|booklet|scan|artist|logo|clearlogo|banner|thumb)\d*)$`)
+	albumScan     = regexp.MustCompile(`^(?:albumart.*|(?:cover|front|back|backcover|coverback|rear|cd|dis[ck]|cdart|discart|` +
+		`inlay|inside|tray|booklet|scan|artist|logo|clearlogo|banner|thumb)\d*)$`)
 )
 
 // cutDiscOfAlbum splits the name of an album or of its folder into the title and the number of a disc, or 0.
@@ -39,7 +41,8 @@ func cutDiscOfAlbum(name string) (title string, disc int) {
 		return name, 0
 	}
 	disc, _ = strconv.Atoi(name[at[2]:at[3]])
-	if title = name[:at[0]]; at[4] >= 0 { // as in "Road [Disc 1] (Live)"
+	title = name[:at[0]]
+	if at[4] >= 0 { // as in "Road [Disc 1] (Live)"
 		title += name[at[4]:]
 	}
 	return title, disc
@@ -52,7 +55,8 @@ func albumOfFolder(above []string, name, artist string) (n Name) {
 	if at := yearOfAlbum.FindStringSubmatchIndex(rest); at != nil {
 		n.Year, _ = strconv.Atoi(string(yearOfAlbum.ExpandString(nil, "$1$2", rest, at)))
 		before, after := rest[:at[0]], strings.TrimSpace(rest[at[1]:])
-		if rest = before + after; before != "" && after != "" {
+		rest = before + after
+		if before != "" && after != "" {
 			rest = before + " - " + after
 		}
 	}
@@ -62,7 +66,9 @@ func albumOfFolder(above []string, name, artist string) (n Name) {
 	}
 	n.Title, n.Artist = cmp.Or(rest, name), parent
 	if first, title, found := strings.Cut(rest, " - "); found && title != "" {
-		if known := cmp.Or(artist, parent); Key(first) == Key(known) || known == "" && (n.Year > 0 || len(above) > 0 && collectionOf(above[len(above)-1]) == music) {
+		known := cmp.Or(artist, parent)
+		inMusicFolder := len(above) > 0 && collectionOf(above[len(above)-1]) == music
+		if Key(first) == Key(known) || known == "" && (n.Year > 0 || inMusicFolder) {
 			n.Title, n.Artist = title, first
 		}
 	}

@@ -85,8 +85,11 @@ func (e *entry) placeArtwork() (placed bool) {
 			return false // it has the name of a clip
 		}
 		a = artwork{label: ArtworkPoster, rank: lastRank + int64(len(e.stem))}
-	} else if videos = e.videosMeant(f, a.of); a.label != "" && a.of == "" && f.kind == ofEpisode && f.content().oneTitle {
-		videos = f.videos
+	} else {
+		videos = e.videosMeant(f, a.of)
+		if a.label != "" && a.of == "" && f.kind == ofEpisode && f.content().oneTitle {
+			videos = f.videos
+		}
 	}
 	if len(videos) > 0 && videos[0].place.Work.Kind != "" {
 		v := videos[0].place
@@ -96,7 +99,8 @@ func (e *entry) placeArtwork() (placed bool) {
 		case v.Work.Kind == teleplay.WorkSeries && a.label == ArtworkPoster:
 			a.label = ArtworkThumb
 		}
-		if e.accompany(videos, teleplay.RoleArtwork, a.label); v.Work.Kind == teleplay.WorkFilm {
+		e.accompany(videos, teleplay.RoleArtwork, a.label)
+		if v.Work.Kind == teleplay.WorkFilm {
 			e.place.Order = a.rank
 		}
 		return true
@@ -116,17 +120,20 @@ func (e *entry) placeArtwork() (placed bool) {
 		if !f.isOwnFolderOf(work) || Key(e.folder.name) == "scans" && a.label == "" && !work.Release {
 			return false
 		}
-		if a.rank += lastRank; slices.Contains([]string{"extrafanart", "backdrops"}, Key(e.folder.name)) {
+		a.rank += lastRank
+		if slices.Contains([]string{"extrafanart", "backdrops"}, Key(e.folder.name)) {
 			a.label = ArtworkBackdrop
 		} else if a.label == "" || a.of != "" {
 			a.label = ArtworkOther
 		}
 		return set(work, a.label)
-	case a.label != "" && (a.of == "" || readLabel(a.of).key == work.Key) && (f.photos == 0 && (!f.general || a.of != "") || f.isOwnFolderOf(work) || slices.Contains(sureArtwork, a.word)):
+	case a.label != "" && (a.of == "" || readLabel(a.of).key == work.Key) &&
+		(f.photos == 0 && (!f.general || a.of != "") || f.isOwnFolderOf(work) || slices.Contains(sureArtwork, a.word)):
 		if e.folder.within == ofExtras {
 			a.rank += lastRank
 		} else if s := e.folder.nearest(ofSeason); s != nil && work.Kind == teleplay.WorkSeries {
-			if a.rank += lastRank; a.label == ArtworkPoster && s.home.isOwnFolderOf(work) {
+			a.rank += lastRank
+			if a.label == ArtworkPoster && s.home.isOwnFolderOf(work) {
 				a.label = SeasonArtwork(s.season)
 			}
 		}

@@ -116,7 +116,10 @@ func (f *folder) videosNamed(name string) []*video {
 func (c *content) find(d description) (found []*video) {
 	if d.form != title.NoNumber {
 		for _, v := range c.byEpisode[d.episode] {
-			if p := v.place; (sameOrUnknown(d.seriesYear, p.Work.Year) || d.seriesYear == v.Episode.Year) && (d.form != title.SeasonAndEpisode || d.season == p.Season) {
+			p := v.place
+			yearFits := sameOrUnknown(d.seriesYear, p.Work.Year) || d.seriesYear == v.Episode.Year
+			seasonFits := d.form != title.SeasonAndEpisode || d.season == p.Season
+			if yearFits && seasonFits {
 				found = append(found, v)
 			}
 		}
@@ -277,7 +280,8 @@ func (e *entry) placeNFO() {
 			work = videos[0].place.Work
 		}
 	}
-	if work.Kind == teleplay.WorkFilm && (name == "movie" || name == "video_ts" || name == "index" && f.within == ofDiscFiles) || work.Kind == teleplay.WorkSeries && name == "tvshow" {
+	namesFilm := name == "movie" || name == "video_ts" || name == "index" && f.within == ofDiscFiles
+	if work.Kind == teleplay.WorkFilm && namesFilm || work.Kind == teleplay.WorkSeries && name == "tvshow" {
 		*e.place = Place{File: e.ID, Work: work, Role: teleplay.RoleNFO}
 	} else if f.isOwnFolderOf(work) {
 		*e.place = Place{File: e.ID, Work: work, Role: teleplay.RoleNFO, Label: ArtworkOther}
@@ -287,7 +291,8 @@ func (e *entry) placeNFO() {
 // placeSound places the theme song of a work and the separate sound of a video, which are no songs of an album.
 func (e *entry) placeSound() (placed bool) {
 	videos, tags := e.videosWithTags()
-	if len(videos) > 0 && videos[0].place.Work.Kind != "" && e.Tags.Album == "" && (tags != "" || slices.Contains([]string{".ac3", ".eac3", ".dts", ".mka"}, e.extension)) {
+	seemsVideoSound := tags != "" || slices.Contains([]string{".ac3", ".eac3", ".dts", ".mka"}, e.extension)
+	if len(videos) > 0 && videos[0].place.Work.Kind != "" && e.Tags.Album == "" && seemsVideoSound {
 		return true
 	}
 	f := e.folder.withVideos()

@@ -108,7 +108,11 @@ func readEpisode(v *video) *episode {
 		e.season, e.special = season.season, season.season == 0
 	}
 	for _, f := range []*folder{release, season} {
-		if f != nil && f.series.Key != "" && (e.series.Key == "" || e.form != title.SeasonAndEpisode || f.Release || strings.Contains(e.series.Key, f.series.Key)) {
+		if f == nil || f.series.Key == "" {
+			continue
+		}
+		namesOwnSeries := e.series.Key != "" && e.form == title.SeasonAndEpisode
+		if !namesOwnSeries || f.Release || strings.Contains(e.series.Key, f.series.Key) {
 			year := cmp.Or(f.series.Year, e.series.Year)
 			e.series, e.series.Year = f.series, year
 		}
@@ -143,7 +147,8 @@ func (e *episode) readBareNumber(season *folder) bool {
 	home := e.folder.home
 	text, show := e.text, home.asShow
 	if season != nil && season.series.Key != "" {
-		if show = season.series; e.key == season.key {
+		show = season.series
+		if e.key == season.key {
 			return false // "Open Season 2 (2008)" is a film
 		}
 	}
@@ -229,7 +234,8 @@ func findShows(found []*episode) {
 	keys, firstKey := map[slot]string{}, map[*folder]string{}
 	mixed, varied := map[*folder]bool{}, map[*folder]bool{}
 	for _, e := range found {
-		if home, key := e.folder.home, e.series.Key; key != "" {
+		if key := e.series.Key; key != "" {
+			home := e.folder.home
 			s := slot{home, e.season, e.number}
 			keys[s], firstKey[home] = cmp.Or(keys[s], key), cmp.Or(firstKey[home], key)
 			mixed[home], varied[home] = mixed[home] || keys[s] != key, varied[home] || firstKey[home] != key
@@ -249,8 +255,12 @@ func findShows(found []*episode) {
 // seriesOfFolders returns the name of the episode's series, after the folder of the series had its say.
 func (e *episode) seriesOfFolders() Name {
 	name, home := e.series, e.folder.home
-	if n := numberOfFolder(home.name); n > 0 && !home.parent.general && (name.Key == "" || name.Key == home.parent.asShow.Key) && !home.hasSeasons && !home.isShow {
-		if home = home.parent; e.season == 0 && !e.special { // as in "Avatar/Book 2/01 - Cave"
+	n := numberOfFolder(home.name)
+	isSeason := n > 0 && !home.parent.general &&
+		(name.Key == "" || name.Key == home.parent.asShow.Key) && !home.hasSeasons && !home.isShow
+	if isSeason {
+		home = home.parent
+		if e.season == 0 && !e.special { // as in "Avatar/Book 2/01 - Cave"
 			e.season = n
 		}
 	}
@@ -301,8 +311,17 @@ func (e *episode) isEpisode(inList bool) bool {
 
 func (e *episode) set(series Name) {
 	p := e.place
-	*p = Place{File: e.ID, Work: series, Role: teleplay.RoleEpisode, Season: e.season, Episode: e.number, LastEpisode: e.last, Label: absoluteNumber.ReplaceAllString(e.title, "")}
-	if p.Order = EpisodeOrder(e.season, e.number, e.special); e.Episode.Between {
+	*p = Place{
+		File:        e.ID,
+		Work:        series,
+		Role:        teleplay.RoleEpisode,
+		Season:      e.season,
+		Episode:     e.number,
+		LastEpisode: e.last,
+		Label:       absoluteNumber.ReplaceAllString(e.title, ""),
+	}
+	p.Order = EpisodeOrder(e.season, e.number, e.special)
+	if e.Episode.Between {
 		p.Order += episodeStep / 2
 	}
 	if e.special {

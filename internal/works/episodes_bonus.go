@@ -12,7 +12,9 @@ import (
 
 // bonusName matches the names that releases of anime give to specials, as in "Show - OVA 01" and "Show - 00", and to
 // extras, as in "Show - NCOP2". Its groups are the series, the word of a special or of an extra, and the number.
-var bonusName = regexp.MustCompile(`(?i)^(.+?)(?:[ _.-]+(?:(ova|oad|ona|sp|special)|(nc ?op|nc ?ed|op|ed|pv|cm|preview|menu))[ _-]?(\d{0,2})|[ _]-[ _]00)(?:v\d)?(?:$|[ _]*[(\[]|[ _]-[ _])`)
+var bonusName = regexp.MustCompile(`(?i)^(.+?)` +
+	`(?:[ _.-]+(?:(ova|oad|ona|sp|special)|(nc ?op|nc ?ed|op|ed|pv|cm|preview|menu))[ _-]?(\d{0,2})|[ _]-[ _]00)` +
+	`(?:v\d)?(?:$|[ _]*[(\[]|[ _]-[ _])`)
 
 // placeBonuses places the videos with a bonusName whose series has episodes beside them.
 func placeBonuses(videos []*video) {
@@ -22,7 +24,8 @@ func placeBonuses(videos []*video) {
 	}
 	series, bonuses := map[named]Name{}, map[*video][]string{}
 	for _, v := range videos {
-		if m := bonusName.FindStringSubmatch(v.text); m != nil && v.Form != title.SeasonAndEpisode && (v.Film.Year == 0 || v.Form != title.NoNumber || v.Group) {
+		m := bonusName.FindStringSubmatch(v.text)
+		if m != nil && v.Form != title.SeasonAndEpisode && (v.Film.Year == 0 || v.Form != title.NoNumber || v.Group) {
 			bonuses[v] = m
 		} else if v.place.Role == teleplay.RoleEpisode {
 			n := named{v.folder.home, Key(v.Episode.Series)}

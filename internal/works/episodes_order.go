@@ -43,7 +43,8 @@ func numberEpisodes(videos []*video) {
 		if p.Role == teleplay.RoleEpisode && p.Season == 0 && lastSeason[p.Work] == 1 {
 			p.Season, p.Order = 1, p.Order+seasonStep
 		}
-		if s := (slot{p.Work, p.Order}); p.Episode == firstUnnumbered {
+		s := slot{p.Work, p.Order}
+		if p.Episode == firstUnnumbered {
 			p.Episode, p.Order = 0, p.Order+min(unnumbered[s], firstUnnumbered-1)*episodeStep
 			unnumbered[s]++
 		} else if v.partOfEpisode() > 0 {
@@ -56,7 +57,8 @@ func numberEpisodes(videos []*video) {
 	for _, v := range found { // a single "Part 2" belongs to the title of its episode
 		if p, part := v.place, v.partOfEpisode(); part > 0 && len(parts[slot{p.Work, p.Order}]) > 1 {
 			p.Part, p.Order = part, p.Order+partStep(part)
-			if p.Label, _, _ = cutPart(p.Label); splitEpisode.MatchString(v.text) {
+			p.Label, _, _ = cutPart(p.Label)
+			if splitEpisode.MatchString(v.text) {
 				p.Label = ""
 			}
 		}

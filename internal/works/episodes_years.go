@@ -87,7 +87,8 @@ func setYears(years map[int]*seriesYear) {
 	}
 	for _, s := range all {
 		for _, p := range s.places {
-			if p.Work.Year = s.named; len(all) > 1 {
+			p.Work.Year = s.named
+			if len(all) > 1 {
 				p.Work.Year = cmp.Or(s.named, s.first)
 			}
 		}

@@ -46,7 +46,14 @@ func placeFilms(videos []*video) {
 			}
 			continue
 		}
-		*v.place = Place{File: v.ID, Work: name, Role: teleplay.RoleVersion, Part: v.part, Label: versionLabel(edition, v.Resolution), Order: versionOrder(edition, v.Resolution, v.part)}
+		*v.place = Place{
+			File:  v.ID,
+			Work:  name,
+			Role:  teleplay.RoleVersion,
+			Part:  v.part,
+			Label: versionLabel(edition, v.Resolution),
+			Order: versionOrder(edition, v.Resolution, v.part),
+		}
 		if v.part > 0 {
 			v.place.Role = teleplay.RolePart
 		}
@@ -102,7 +109,9 @@ func (v *video) isNamedBy(f *folder, alone bool) (rest string, ok bool) {
 		return v.Film.Title, true
 	}
 	// "Heat - Director's Cut" is a version of "Heat", but "Alien - Covenant" is not one of "Alien".
-	if before, after, found := strings.Cut(v.Film.Title, " - "); found && Key(before) == f.key && sameYear && (f.namesWork() && v.Film.Year == 0 || readLabel(after).isGeneric()) {
+	before, after, found := strings.Cut(v.Film.Title, " - ")
+	if found && Key(before) == f.key && sameYear &&
+		(f.namesWork() && v.Film.Year == 0 || readLabel(after).isGeneric()) {
 		return after, true
 	}
 	isSequel := strings.HasPrefix(v.key, f.key) && !f.Release
@@ -113,7 +122,8 @@ func (v *video) isNamedBy(f *folder, alone bool) (rest string, ok bool) {
 // "Ronin (1998)/grp-rnn.mp4" can, but "Greece (2021)/Beach.mp4" is a home video.
 func (v *video) fitsFilmFolder(f *folder) bool {
 	isShortForm := strings.Contains(v.text, "-") && !strings.Contains(v.text, " ") && v.text == strings.ToLower(v.text)
-	return isShortForm || v.Release || f.Release || f.collection == films || f.hasFilmNFO || v.Duration >= filmLength || slices.Contains(filmExtensions, v.extension)
+	return isShortForm || v.Release || f.Release || f.collection == films || f.hasFilmNFO ||
+		v.Duration >= filmLength || slices.Contains(filmExtensions, v.extension)
 }
 
 // filmExtensions has formats that phones and cameras do not write.

@@ -46,18 +46,21 @@ var (
 		ofDiscFiles: "videots audiots bdmv",
 		ofVersions:  "plexversions",
 		ofSubtitles: "subs sub subtitles subtitle untertitel soustitres subtitulos legendas sottotitoli субтитры 字幕",
-		ofExtras:    "extras extra featurettes behindthescenes deletedscenes bonus bonusfeatures specialfeatures bonusdisc bonusdvd bonusmaterial makingof trailers",
+		ofExtras: "extras extra featurettes behindthescenes deletedscenes bonus bonusfeatures " +
+			"specialfeatures bonusdisc bonusdvd bonusmaterial makingof trailers",
 	})
 	leafFolders = byWord(map[folderKind]string{
 		ofExtras:  "interviews scenes samples sample shorts clips other others trailer featurette thememusic backdrops nc ncop nced creditless",
 		ofArtwork: "extrafanart extrathumbs actors metadata artwork scans covers screens proof",
 	})
 	collections = byWord(map[collection]string{
-		anything:   "media library video videos downloads download torrents incoming inbox new unsorted misc shared telegram kids children anime cartoons documentaries collection",
-		films:      "movies movie films film filme filmes peliculas cinema kino kinderfilme spielfilme фильмы кино 电影 映画",
-		shows:      "tv tvshows tvseries shows series serien tvserien kinderserien seriale television сериалы 电视剧",
-		music:      "music musik musique musica albums musicvideos musikvideos музыка",
-		homeVideos: "homevideos homevideo homemovies familyvideos dcim camera cameraroll camerauploads photos fotos pictures bilder avchd whatsappvideo screenrecordings фото",
+		anything: "media library video videos downloads download torrents incoming inbox new unsorted misc shared " +
+			"telegram kids children anime cartoons documentaries collection",
+		films: "movies movie films film filme filmes peliculas cinema kino kinderfilme spielfilme фильмы кино 电影 映画",
+		shows: "tv tvshows tvseries shows series serien tvserien kinderserien seriale television сериалы 电视剧",
+		music: "music musik musique musica albums musicvideos musikvideos музыка",
+		homeVideos: "homevideos homevideo homemovies familyvideos dcim camera cameraroll camerauploads " +
+			"photos fotos pictures bilder avchd whatsappvideo screenrecordings фото",
 	})
 	specialsFolders = strings.Fields("specials special seasonspecials especiales speciali ova ovas oad спецвыпуски")
 )
@@ -229,7 +232,14 @@ const manyPhotos = 3
 func (f *folder) mayHaveWorks() bool { return f.collection != homeVideos && f.collection != music }
 
 func newRoot() *folder {
-	root := &folder{general: true, children: map[string]*folder{}, byStem: map[string][]*video{}, byName: map[string]*video{}, companions: map[string]bool{}, numbered: map[string]int{}}
+	root := &folder{
+		general:    true,
+		children:   map[string]*folder{},
+		byStem:     map[string][]*video{},
+		byName:     map[string]*video{},
+		companions: map[string]bool{},
+		numbered:   map[string]int{},
+	}
 	root.home = root
 	return root
 }
@@ -253,7 +263,8 @@ func (f *folder) newChild(path []string) *folder {
 	if own == homeVideos && collections[Key(name)] == 0 && f.collection > anything { // "Movies/Lost Photos (2019)" is a film
 		own = 0
 	}
-	if c.general = own != 0; own > anything && (own != music || f.collection != films && f.collection != shows) { // "Movies/Music" is a genre
+	c.general = own != 0
+	if own > anything && (own != music || f.collection != films && f.collection != shows) { // "Movies/Music" is a genre
 		c.collection = own
 	}
 	if kind >= ofDiscFiles && f.within != ofExtras {

@@ -61,7 +61,8 @@ func Join(names []Name) []int {
 	const several = -1
 	withYear := map[identity]int{}
 	for i, n := range names {
-		if id := (identity{n.Kind, n.Key, 0}); n.Year != 0 {
+		if n.Year != 0 {
+			id := identity{n.Kind, n.Key, 0}
 			if other, ok := withYear[id]; ok && other != root(i) {
 				withYear[id] = several
 			} else {
@@ -96,7 +97,8 @@ func MergeIDs(a, b teleplay.ProviderIDs) teleplay.ProviderIDs {
 func compareNames(a, b Name) int {
 	rank := func(n Name) (r int) {
 		for _, good := range []bool{n.Year != 0, n.IDs != teleplay.ProviderIDs{}, n.Title != strings.ToLower(n.Title) && n.Title != strings.ToUpper(n.Title)} {
-			if r *= 2; good {
+			r *= 2
+			if good {
 				r++
 			}
 		}

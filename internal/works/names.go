@@ -28,7 +28,9 @@ type label struct {
 var (
 	idInName      = regexp.MustCompile(`(?i)[\[{(]\s*(tmdb|tvdb|tvmaze|imdb)(?:id)?[-=: ]\s*((?:tt)?\d{1,9})\s*[\]})]|[\[{(]?\b(tt\d{7,9})\b[\]})]?`)
 	editionInName = regexp.MustCompile(`(?i)\{edition-([^}]*)\}`)
-	partInName    = regexp.MustCompile(`(?i)(?:^|[ ._(\[-]+)(?:(cd|dvd|dis[ck]|part|pt|teil)([ ._-]?)(\d{1,2}|[a-d])(?: ?of ?\d{1,2})?|([1-4]) ?(?:of|von) ?[2-4])(?:$|[)\]]|([ ._-]))`)
+	partInName    = regexp.MustCompile(`(?i)(?:^|[ ._(\[-]+)` +
+		`(?:(cd|dvd|dis[ck]|part|pt|teil)([ ._-]?)(\d{1,2}|[a-d])(?: ?of ?\d{1,2})?|([1-4]) ?(?:of|von) ?[2-4])` +
+		`(?:$|[)\]]|([ ._-]))`)
 )
 
 func readLabel(stem string) (l label) {
@@ -64,7 +66,8 @@ func readLabel(stem string) (l label) {
 var (
 	yearFirst    = regexp.MustCompile(`^[(\[]((?:19|20)\d\d)[)\]][ ._-]*(.+)`)
 	articleLast  = regexp.MustCompile(`^(.+), (The|An?|Der|Das|Les?)$`)
-	editionAtEnd = regexp.MustCompile(`(?i)^(.+?)[ :-]+\(?(?:((?:the )?(?:director['’]?s|final|extended|theatrical|special|ultimate|collector['’]?s|unrated) (?:cut|edition|version)|` +
+	editionAtEnd = regexp.MustCompile(`(?i)^(.+?)[ :-]+\(?(?:` +
+		`((?:the )?(?:director['’]?s|final|extended|theatrical|special|ultimate|collector['’]?s|unrated) (?:cut|edition|version)|` +
 		`extended|unrated|uncut|remastered)|t\d\d)\)?$`) // MakeMKV counts the titles of a disc as t00, t01
 	countedEpisode = regexp.MustCompile(`(?i)[ ._-](\d{1,2})of(\d{1,2})(?:[ ._-]+(\pL*)|$)`)
 )
@@ -202,13 +205,16 @@ var genericWord = regexp.MustCompile(`^(movie|film|video|main|feature|title\d*|t
 // "title_t00" do.
 func (l label) isGeneric() bool {
 	words := strings.FieldsFunc(strings.ToLower(l.Film.Title), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsNumber(r) && r != '\'' })
-	return l.Film.Year == 0 && l.Date == "" && !slices.ContainsFunc(words, func(w string) bool { return !genericWord.MatchString(w) && !title.DescribesFile(w) })
+	isSpecific := func(w string) bool { return !genericWord.MatchString(w) && !title.DescribesFile(w) }
+	return l.Film.Year == 0 && l.Date == "" && !slices.ContainsFunc(words, isSpecific)
 }
 
 // cameraName matches the names that phones, cameras, messengers and screen recorders give.
 var cameraName = regexp.MustCompile(`(?i)^(` +
-	`(img|vid|pxl|mvimg|mov|mvi|dsc[fn]?|gopr|g[hxlp]|dji|ma[hq]|sam|pict|[cr]img|imgp|m2u|wp|win|clip|file|[cp]|video|photo|snapchat|inshot|received|norm|lv_0)[ _-]?e?\d{4,}` +
-	`|(untitled|output)$|.*screencast|mov\d{3}|video_\d+@|(whatsapp (video|image)|signal|screen[ _-]?record\w*|record|bildschirmaufnahme|rpreplay_final)[ _-]*\d` +
+	`(img|vid|pxl|mvimg|mov|mvi|dsc[fn]?|gopr|g[hxlp]|dji|ma[hq]|sam|pict|[cr]img|imgp|m2u|wp|win|clip|file|[cp]|` +
+	`video|photo|snapchat|inshot|received|norm|lv_0)[ _-]?e?\d{4,}` +
+	`|(untitled|output)$|.*screencast|mov\d{3}|video_\d+@` +
+	`|(whatsapp (video|image)|signal|screen[ _-]?record\w*|record|bildschirmaufnahme|rpreplay_final)[ _-]*\d` +
 	`|\d{4}[._-]?\d\d[._-]?\d\d[ _t-]+\d\d[._-]?\d\d|\d{5,}($|[_-]| ?\()|(trim\.)?[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-)`)
 
 // timeInName matches a day with its time, which recorders of screens and games put behind any word.

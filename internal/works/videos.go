@@ -21,13 +21,17 @@ type video struct {
 }
 
 // extraSuffix matches the end of the name of an extra, as in "Film-trailer".
-var extraSuffix = regexp.MustCompile(`(?i)(?:(?:^|[ ._-]+)(trailer|sample)|-(scene|clip|interview|behindthescenes|deleted|deletedscene|featurette|short|other|extra|teaser))[ _-]?\d{0,2}$|^(sample)[._-]`)
+var extraSuffix = regexp.MustCompile(`(?i)(?:(?:^|[ ._-]+)(trailer|sample)` +
+	`|-(scene|clip|interview|behindthescenes|deleted|deletedscene|featurette|short|other|extra|teaser))[ _-]?\d{0,2}$` +
+	`|^(sample)[._-]`)
 
 func newVideo(e *entry) *video {
 	v := &video{entry: e, label: readLabel(e.stem), isExtra: e.folder.within == ofExtras}
 	// "The Long Trailer" is a film in a folder of that name, and "Show S01E01 - The Sample" an episode.
 	if m := extraSuffix.FindStringSubmatchIndex(e.stem); m != nil && (v.key != e.folder.key || v.Film.Year > 0 || v.Resolution > 0 || v.Release) {
-		if isTitle := v.Episode.IsEpisode() && e.stem[m[0]] == ' ' && v.Episode.Title != "" && !strings.EqualFold(v.Episode.Title, strings.Trim(e.stem[m[0]:], " -")); !isTitle {
+		isTitle := v.Episode.IsEpisode() && e.stem[m[0]] == ' ' && v.Episode.Title != "" &&
+			!strings.EqualFold(v.Episode.Title, strings.Trim(e.stem[m[0]:], " -"))
+		if !isTitle {
 			v.isExtra, v.extraOf = true, e.stem[:m[0]]
 		}
 	}
@@ -40,7 +44,9 @@ func newVideo(e *entry) *video {
 	return v
 }
 
-var extraWords = regexp.MustCompile(`(?i)(?:^|[^\pL])(trailer|teaser|sample|featurette|making.of|behind.the.scenes|deleted.scenes?|interviews?|bloopers|outtakes|gag.reel)(?:$|[^\pL])`)
+var extraWords = regexp.MustCompile(`(?i)(?:^|[^\pL])` +
+	`(trailer|teaser|sample|featurette|making.of|behind.the.scenes|deleted.scenes?|interviews?|bloopers|outtakes|gag.reel)` +
+	`(?:$|[^\pL])`)
 
 // readExtraAfterYear reads names such as "Heat (1995) - Deleted Scenes". Words behind the year are not part of the title.
 func (v *video) readExtraAfterYear() {
@@ -70,8 +76,11 @@ func (v *video) isOnDisc() bool {
 // seemsHomeMade reports whether the place or the format of the video is typical of a household's own videos.
 func (v *video) seemsHomeMade() bool {
 	home := v.folder.home
-	return v.folder.collection == homeVideos || (home.photos > 0 || v.folder.photos >= manyPhotos || home.Date != "") && !home.general && v.extension != ".mkv" ||
-		slices.Contains([]string{".mov", ".mts", ".3gp", ".mod", ".dv"}, v.extension) && v.folder.collection != films && v.folder.collection != shows
+	seemsPhotoFolder := (home.photos > 0 || v.folder.photos >= manyPhotos || home.Date != "") && !home.general
+	hasCameraFormat := slices.Contains([]string{".mov", ".mts", ".3gp", ".mod", ".dv"}, v.extension)
+	return v.folder.collection == homeVideos ||
+		seemsPhotoFolder && v.extension != ".mkv" ||
+		hasCameraFormat && v.folder.collection != films && v.folder.collection != shows
 }
 
 var dvdFile = regexp.MustCompile(`(?i)^(?:video_ts|vts_(\d\d)_(\d))\.vob$`)

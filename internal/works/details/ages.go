@@ -60,12 +60,16 @@ var countryCodes = map[string]string{
 }
 
 // noRatings say that a work has no rating.
-var noRatings = []string{"", "NR", "UR", "NA", "NOT RATED", "NOTRATED", "NOT-RATED", "UNRATED", "NOT YET RATED", "NO RATING", "NONE", "NULL", "UNKNOWN", "TBD", "TBC", "CTC",
-	"RATED", "-", "NOT AVAILABLE", "E", "EXEMPT", "APPROVED", "PASSED", "UNGEPRÜFT"}
+var noRatings = []string{
+	"", "NR", "UR", "NA", "NOT RATED", "NOTRATED", "NOT-RATED", "UNRATED", "NOT YET RATED", "NO RATING", "NONE", "NULL",
+	"UNKNOWN", "TBD", "TBC", "CTC", "RATED", "-", "NOT AVAILABLE", "E", "EXEMPT", "APPROVED", "PASSED", "UNGEPRÜFT",
+}
 
 var (
 	// spellings removes the slashes that separate no ratings, and writes each hyphen in the same way.
-	spellings       = strings.NewReplacer("U/A", "UA", "N/A", "NA", "M/1", "M1", "M/3", "M3", "M/4", "M4", "M/6", "M6", "_", "-", "‐", "-", "–", "-", "TV ", "TV-")
+	spellings = strings.NewReplacer(
+		"U/A", "UA", "N/A", "NA", "M/1", "M1", "M/3", "M3", "M/4", "M4", "M/6", "M6",
+		"_", "-", "‐", "-", "–", "-", "TV ", "TV-")
 	forAllInGerman  = regexp.MustCompile(`OHNE ALTERSBESCHRÄNKUNG|\bO\. ?AL?\b\.?`)
 	contentWarnings = regexp.MustCompile(`(TV-(?:Y7|PG|14|MA))(?:[ ,-]+(?:FV|[DLSV])\b)+`) // "TV-PG D,L,V"
 	jellyfinCountry = regexp.MustCompile(`^[A-Z]{2}-\pL`)                                  // "FR-U", but not "NC-17"

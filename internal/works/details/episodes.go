@@ -48,8 +48,11 @@ func (p *pass) episodes(ctx context.Context, found Details) (texts []Text, wante
 			slices.Reverse(titles[:])
 			slices.Reverse(plots[:])
 		}
-		t := Text{f.ID, plain(cmp.Or(join(titles[0], " / "), join(titles[1], " / ")), maxTitle), plain(cmp.Or(join(plots[0], "\n\n"), join(plots[1], "\n\n")), maxPlot)}
-		if wanted = append(wanted, picture); t.Title+t.Plot != "" {
+		title := cmp.Or(join(titles[0], " / "), join(titles[1], " / "))
+		plot := cmp.Or(join(plots[0], "\n\n"), join(plots[1], "\n\n"))
+		t := Text{f.ID, plain(title, maxTitle), plain(plot, maxPlot)}
+		wanted = append(wanted, picture)
+		if t.Title+t.Plot != "" {
 			texts = append(texts, t)
 		}
 	}
@@ -72,7 +75,8 @@ func (p *pass) episodeFiles() (videos []File, companions map[int32][]File) {
 	}
 	companions = map[int32][]File{}
 	for _, f := range videos {
-		if companions[f.ID] = own[f.ID]; f.Place.Episode > 0 {
+		companions[f.ID] = own[f.ID]
+		if f.Place.Episode > 0 {
 			companions[f.ID] = slices.Concat(own[f.ID], shared[f.Place.Order])
 		}
 	}

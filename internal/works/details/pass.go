@@ -77,7 +77,8 @@ func (p *pass) run(ctx context.Context) (r Result) {
 	}
 	whole, ages := p.rate(ctx, found)
 	r.Rating, r.MinAge, r.Ages = plain(whole.text, maxLabel), whole.age, ages
-	if r.Notes, r.Memo = p.notes, p.memo; p.postponed {
+	r.Notes, r.Memo = p.notes, p.memo
+	if p.postponed {
 		r.Again = time.Millisecond
 	} else if answer.Question != "" && grouped {
 		r.Again = max(time.Millisecond, refreshAge-time.Since(answer.At))

@@ -55,7 +55,8 @@ type ratedNFO struct {
 func (p *pass) rate(ctx context.Context, found Details) (rating, Ages) {
 	r := rater{pass: p, byOrder: map[int64][]File{}, byID: map[int32]File{}, general: map[int32]*int{}, own: map[int32]*int{}, described: map[int32]bool{}}
 	for _, f := range p.task.Files {
-		if r.byID[f.ID] = f; works.IsMain(f.Place.Role) {
+		r.byID[f.ID] = f
+		if works.IsMain(f.Place.Role) {
 			r.videos, r.byOrder[f.Place.Order] = append(r.videos, f), append(r.byOrder[f.Place.Order], f)
 		}
 	}
@@ -87,7 +88,8 @@ func (r *rater) readNFOs(ctx context.Context) (nfos []ratedNFO, read map[int32]b
 			n.fits = n.fits && (e.Kind == "" || e.Kind == nfoKinds[r.task.Name.Kind] || e.Kind == nfo.Episode && !r.isGeneral(f))
 			for _, text := range append([]string{e.Rating}, e.OtherRatings...) {
 				age, doubtful := readRating(text, r.task.Country)
-				if n.rating = n.orStricter(rating{text, age}); doubtful {
+				n.rating = n.orStricter(rating{text, age})
+				if doubtful {
 					known = false
 					r.addNote(fmt.Sprintf("“%s” has the unknown age rating “%s”. Correct it, or set the minimum age.", f.Name, plain(text, maxLabel)))
 				}
@@ -138,7 +140,8 @@ func (r *rater) beside(n File) []File {
 func (r *rater) add(n File, rated rating, describes bool) {
 	videos, ages := r.beside(n), r.own
 	if r.isGeneral(n) {
-		if ages = r.general; n.Member == 0 || len(videos) == len(r.videos) {
+		ages = r.general
+		if n.Member == 0 || len(videos) == len(r.videos) {
 			r.whole = r.whole.orStricter(rated)
 		}
 	} else if of := r.byID[n.Place.Of].Place; n.Member == 0 && of.Episode > 0 {
@@ -177,7 +180,8 @@ func (r *rater) addAnswer(found Details, nfos []ratedNFO) {
 			members[v.Member] = true
 		}
 	}
-	if delete(members, 0); by == ByNFO && len(members) > 0 {
+	delete(members, 0)
+	if by == ByNFO && len(members) > 0 {
 		return
 	}
 	r.whole = r.whole.orStricter(rated)

@@ -28,7 +28,8 @@ var MatchPattern = regexp.MustCompile(`^(automatic|none|(tmdb|tvmaze):[1-9][0-9]
 
 func (m Match) ids() (ids teleplay.ProviderIDs) {
 	provider, number, _ := strings.Cut(string(m), ":")
-	if id, _ := strconv.Atoi(number); provider == tmdbName {
+	id, _ := strconv.Atoi(number)
+	if provider == tmdbName {
 		ids.TMDB = id
 	} else {
 		ids.TVmaze = id
@@ -47,7 +48,8 @@ const maxCandidates = 20
 
 var (
 	errAlbum        = teleplay.Fail(teleplay.ErrConflict, "", "Only films and series are looked up.")
-	errUnknownEntry = teleplay.Fail(teleplay.ErrInvalid, "unknown_match", "The provider has no such film or series. Search again, and choose one of the results.")
+	errUnknownEntry = teleplay.Fail(teleplay.ErrInvalid, "unknown_match",
+		"The provider has no such film or series. Search again, and choose one of the results.")
 )
 
 // providersFor returns at least one provider for a work, or an error that says why there is none.
@@ -113,7 +115,8 @@ func idsIn(query string, kind teleplay.WorkKind) (ids teleplay.ProviderIDs, ok b
 		ids.IMDb = imdbID.FindString(query)
 		return ids, ids.IMDb != ""
 	}
-	if id, _ := strconv.Atoi(m[2]); m[1] == "tvmaze.com/shows" {
+	id, _ := strconv.Atoi(m[2])
+	if m[1] == "tvmaze.com/shows" {
 		ids.TVmaze = id
 	} else if strings.HasSuffix(m[1], "/movie") == (kind == teleplay.WorkFilm) {
 		ids.TMDB = id

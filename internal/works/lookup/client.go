@@ -72,7 +72,8 @@ func (c *client) noteProblem(ctx context.Context, err error) {
 var (
 	errOtherServer = teleplay.Fail(teleplay.ErrDenied, "", "It names a server that does not belong to the provider.")
 	errTooLarge    = teleplay.Fail(teleplay.ErrInvalid, "", "Its answer is larger than 16 MiB.")
-	errKeyRefused  = teleplay.Fail(teleplay.ErrUnavailable, "provider_down", "TMDB does not accept the key. An administrator must enter a valid one in the settings.")
+	errKeyRefused  = teleplay.Fail(teleplay.ErrUnavailable, "provider_down",
+		"TMDB does not accept the key. An administrator must enter a valid one in the settings.")
 )
 
 func (c *client) get(ctx context.Context, address, token string) ([]byte, error) {

@@ -25,7 +25,8 @@ func (e *entry) addPicture(name, url string) {
 }
 
 func (e *entry) addSeason(number int) {
-	if e.seasons = append(e.seasons, number); number > 0 {
+	e.seasons = append(e.seasons, number)
+	if number > 0 {
 		e.Seasons++
 	}
 }

@@ -63,7 +63,14 @@ type Service struct {
 func New(o Options) *Service {
 	s := &Service{catalog: o.Catalog, timeout: cmp.Or(o.Timeout, 8*time.Second), tmdbImages: cmp.Or(o.TMDBImages, o.TMDB, "https://image.tmdb.org")}
 	newClient := func(name string, limiter *rate.Limiter, origins ...string) *client {
-		return &client{name: name, origins: origins, limiter: limiter, timeout: 3 * s.timeout, permit: s.permit, transport: cmp.Or(o.Transport, http.DefaultTransport)}
+		return &client{
+			name:      name,
+			origins:   origins,
+			limiter:   limiter,
+			timeout:   3 * s.timeout,
+			permit:    s.permit,
+			transport: cmp.Or(o.Transport, http.DefaultTransport),
+		}
 	}
 	// TMDB allows about 40 requests in a second, and TVmaze 20 in 10 seconds.
 	s.tmdb = newClient("TMDB", rate.NewLimiter(20, 10), cmp.Or(o.TMDB, "https://api.themoviedb.org"))

@@ -47,7 +47,8 @@ var (
 var (
 	errOff      = teleplay.Fail(teleplay.ErrConflict, "lookups_off", "Look-ups are off. An administrator can switch them on in the settings.")
 	errNeedsKey = teleplay.Fail(teleplay.ErrConflict, "lookups_off", "This needs a key for TMDB. An administrator can enter one in the settings.")
-	errWrongKey = teleplay.Fail(teleplay.ErrInvalid, "key_refused", "TMDB does not accept this key. Copy it again from the page API in the settings of your TMDB account.")
+	errWrongKey = teleplay.Fail(teleplay.ErrInvalid, "key_refused",
+		"TMDB does not accept this key. Copy it again from the page API in the settings of your TMDB account.")
 )
 
 // switchingOn marks the context of the requests that test a key and get the logo before look-ups are on.

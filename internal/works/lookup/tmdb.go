@@ -150,10 +150,13 @@ func (t tmdb) entry(ctx context.Context, id int) (entry, error) {
 
 func (t tmdb) convert(w tmdbWork) entry {
 	e := entry{id: w.ID, minutes: w.Runtime, preview: t.picture("w154", w.Poster), Details: details.Details{
-		Title: cmp.Or(w.Title, w.Name), OriginalTitle: cmp.Or(w.OriginalTitle, w.OriginalName), Plot: w.Overview, Year: yearOf(cmp.Or(w.Released, w.FirstAired)),
-		IDs:      teleplay.ProviderIDs{TMDB: w.ID, TVDB: w.External.TVDB, IMDb: imdbID.FindString(w.External.IMDb)},
-		Source:   details.Source{Provider: tmdbName, URL: "https://www.themoviedb.org" + t.path(w.ID)},
-		Pictures: map[string]string{},
+		Title:         cmp.Or(w.Title, w.Name),
+		OriginalTitle: cmp.Or(w.OriginalTitle, w.OriginalName),
+		Plot:          w.Overview,
+		Year:          yearOf(cmp.Or(w.Released, w.FirstAired)),
+		IDs:           teleplay.ProviderIDs{TMDB: w.ID, TVDB: w.External.TVDB, IMDb: imdbID.FindString(w.External.IMDb)},
+		Source:        details.Source{Provider: tmdbName, URL: "https://www.themoviedb.org" + t.path(w.ID)},
+		Pictures:      map[string]string{},
 	}}
 	e.addPicture(details.Poster, t.picture("w500", w.Poster))
 	e.addPicture(details.Backdrop, t.picture("w1280", w.Backdrop))
@@ -167,7 +170,8 @@ func (t tmdb) convert(w tmdbWork) entry {
 		e.otherTitles = append(e.otherTitles, a.Title)
 	}
 	for _, one := range w.Translations.Translations {
-		if e.otherTitles = append(e.otherTitles, cmp.Or(one.Data.Title, one.Data.Name)); one.Language == "en" {
+		e.otherTitles = append(e.otherTitles, cmp.Or(one.Data.Title, one.Data.Name))
+		if one.Language == "en" {
 			e.Plot = cmp.Or(e.Plot, one.Data.Overview)
 		}
 	}
@@ -231,7 +235,14 @@ func (t tmdb) season(ctx context.Context, id, season int, language string) (all 
 		if _, number, _ := strings.Cut(e.Name, " "); e.Overview == "" && number == strconv.Itoa(e.Number) {
 			e.Name = ""
 		}
-		all = appendEpisode(all, details.Episode{Season: season, Episode: e.Number, Title: e.Name, Plot: e.Overview, Picture: t.picture("w300", e.Still)}, e.Aired)
+		episode := details.Episode{
+			Season:  season,
+			Episode: e.Number,
+			Title:   e.Name,
+			Plot:    e.Overview,
+			Picture: t.picture("w300", e.Still),
+		}
+		all = appendEpisode(all, episode, e.Aired)
 	}
 	return all, unlessNotFound(err)
 }

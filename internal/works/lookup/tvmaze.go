@@ -106,7 +106,14 @@ func (t tvmaze) episodes(ctx context.Context, e entry, _ []int) (all []details.E
 	}
 	err = t.client.getJSON(ctx, "/shows/"+strconv.Itoa(e.id)+"/episodes", nil, "", &episodes)
 	for _, e := range episodes {
-		all = appendEpisode(all, details.Episode{Season: e.Season, Episode: e.Number, Title: e.Name, Plot: withoutHTML(e.Summary), Picture: e.Image.Medium}, e.Airdate)
+		episode := details.Episode{
+			Season:  e.Season,
+			Episode: e.Number,
+			Title:   e.Name,
+			Plot:    withoutHTML(e.Summary),
+			Picture: e.Image.Medium,
+		}
+		all = appendEpisode(all, episode, e.Airdate)
 	}
 	return all, err
 }

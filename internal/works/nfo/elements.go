@@ -24,7 +24,9 @@ type element map[string][]string
 
 var (
 	// markup matches CDATA, a comment, a tag, the number of a control character, or else a single "<".
-	markup      = regexp.MustCompile(`(?s)<!\[CDATA\[.*?(?:\]\]>|$)|<!--.*?(?:-->|$)|<[/!?]?[a-zA-Z_][\w:.-]*(?:\s[^<>]*)?/?>|&#(?:0*(?:[0-8]|1[124-9]|2\d|3[01])|x0*(?i:[0-8bcef]|1[\da-f]));|<`)
+	markup = regexp.MustCompile(`(?s)<!\[CDATA\[.*?(?:\]\]>|$)|<!--.*?(?:-->|$)` +
+		`|<[/!?]?[a-zA-Z_][\w:.-]*(?:\s[^<>]*)?/?>` +
+		`|&#(?:0*(?:[0-8]|1[124-9]|2\d|3[01])|x0*(?i:[0-8bcef]|1[\da-f]));|<`)
 	typedQuotes = strings.NewReplacer("“", `"`, "”", `"`)
 )
 
@@ -137,7 +139,8 @@ func (e element) entry(kind Kind) Entry {
 		IDs: teleplay.ProviderIDs{TMDB: e.number("tmdbid"), TVDB: e.number("tvdbid"), TVmaze: e.number("tvmazeid")},
 	}
 	for _, rating := range slices.Concat(e["mpaa"], e["certification"], e["customrating"], e["contentrating"]) {
-		if rating = oneLine(rating); out.Rating == "" {
+		rating = oneLine(rating)
+		if out.Rating == "" {
 			out.Rating = rating
 		} else if rating != out.Rating {
 			out.OtherRatings = append(out.OtherRatings, rating)

@@ -47,7 +47,8 @@ func (n *fileName) beforeYear(end int) int {
 	year := end
 	for end > 1 && n.words[end-1].bracket == 0 {
 		switch w := n.word(end - 1); {
-		case strings.EqualFold(w, "german") && n.words[year].bracket == 0 && !n.laterWord(year, w): // German releases often have the language before the year, as in "Film.German.2006"
+		case strings.EqualFold(w, "german") && n.words[year].bracket == 0 && !n.laterWord(year, w):
+			// German releases often have the language before the year, as in "Film.German.2006".
 		case oneOf(w, editions), n.isEdition(end - 1):
 		default:
 			return end

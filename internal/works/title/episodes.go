@@ -18,9 +18,12 @@ type episodeNumber struct {
 var (
 	seasons = []string{"season", "staffel", "saison", "сезон", "temporada", "stagione", "sezon", "säsong", "seizoen", "עונה", "الموسم", "فصل",
 		"sæson", "sesong", "kausi", "évad", "sezona", "sezonul", "řada", "σεζόν", "시즌", "シーズン", "sa\u0308song"}
-	episodes = []string{"episode", "ep", "folge", "épisode", "серия", "серія", "сер", "эпизод", "episodio", "episódio", "capítulo", "capitulo", "cap", "odcinek", "avsnitt", "aflevering", "bölüm", "blm",
+	episodes = []string{
+		"episode", "ep", "folge", "épisode", "серия", "серія", "сер", "эпизод",
+		"episodio", "episódio", "capítulo", "capitulo", "cap", "odcinek", "avsnitt", "aflevering", "bölüm", "blm",
 		"odc", "díl", "epizoda", "episodul", "rész", "afsnit", "jakso", "επεισόδιο", "פרק", "الحلقة", "حلقة", "قسمت", "एपिसोड", "পর্ব", "ตอนที่", "tập",
-		"e\u0301pisode", "capi\u0301tulo", "bo\u0308lu\u0308m"} // macOS stores an accent as a character of its own after the letter
+		"e\u0301pisode", "capi\u0301tulo", "bo\u0308lu\u0308m", // macOS stores an accent as a character of its own after the letter
+	}
 	ordinals = []string{"st", "nd", "rd", "th", "й", "я", "ая", "ª", "º"}
 
 	// numberedWords has words whose number belongs to the title of a film, as in "Blue Submarine No. 6".
@@ -34,7 +37,8 @@ func (n *fileName) findEpisode(hasDate bool) (m episodeNumber, ok bool) {
 	for k, find := range []func(int) (episodeNumber, bool){n.seasonAndEpisode, n.episodeAfterWord, n.episodeBeforeWord} {
 		for i := range n.words {
 			if m, ok = find(i); ok {
-				if m.form = EpisodeWord; k == 0 {
+				m.form = EpisodeWord
+				if k == 0 {
 					m.form = SeasonAndEpisode
 				} else {
 					n.skipMore(&m)
@@ -121,7 +125,9 @@ func (n *fileName) seasonAndEpisode(i int) (m episodeNumber, ok bool) {
 		}
 	}
 	if s, rest, ok := cutNumber(a, ""); ok && n.words[i].use != technicalWord && (s < 100 || s >= firstYear && s < lastYear) { // 1x02 is episode 2 of season 1
-		if e, more, ok := cutNumber(rest, "x"); ok && (more == "" || len(rest) >= 6 && strings.Trim(more, "x0123456789") == "") && (len(rest) >= 3 || len(a) <= 4 && i > 0) && e < 1000 {
+		e, more, ok := cutNumber(rest, "x")
+		onlyEpisodesFollow := more == "" || len(rest) >= 6 && strings.Trim(more, "x0123456789") == ""
+		if ok && onlyEpisodesFollow && (len(rest) >= 3 || len(a) <= 4 && i > 0) && e < 1000 {
 			m.season, m.episode = s, e
 			n.skipMore(&m)
 			return m, true
@@ -168,7 +174,9 @@ func (n *fileName) seasonAt(i int) (season int, ok bool) {
 	if s, rest, ok := cutNumber(a, ""); ok && s > 0 {
 		// "5-й сезон" is Russian for season 5
 		c, d := n.word(i+2), n.word(i+3)
-		return s, oneOf(b, seasons) && (oneOf(rest, ordinals) || rest == "" && (number(c) == 0 || oneOf(d, episodes) || strings.HasPrefix(n.gap(i+1), "."))) || oneOf(c, seasons) && oneOf(b, ordinals)
+		countsSeason := oneOf(rest, ordinals) ||
+			rest == "" && (number(c) == 0 || oneOf(d, episodes) || strings.HasPrefix(n.gap(i+1), "."))
+		return s, oneOf(b, seasons) && countsSeason || oneOf(c, seasons) && oneOf(b, ordinals)
 	}
 	after, ok := strings.CutPrefix(a, "第")
 	if !ok {
@@ -187,7 +195,9 @@ func (n *fileName) episodeAfterWord(i int) (m episodeNumber, ok bool) {
 		m.end, m.episode = i+2, e
 		return m, true
 	}
-	if e, rest, ok := cutEpisode(a); ok && rest == "" && e > 0 && (len(a) >= 3 || len(n.words) == 1) && !strings.EqualFold(n.word(i-1), "img") { // IMG_E1234 is no episode, but the name that an iPhone gives an edited video
+	// IMG_E1234 is no episode, but the name that an iPhone gives an edited video.
+	e, rest, ok := cutEpisode(a)
+	if ok && rest == "" && e > 0 && (len(a) >= 3 || len(n.words) == 1) && !strings.EqualFold(n.word(i-1), "img") {
 		m.episode = e
 		return m, true
 	}
@@ -197,8 +207,9 @@ func (n *fileName) episodeAfterWord(i int) (m episodeNumber, ok bool) {
 			return m, true
 		}
 	}
-	e, rest, ok := cutChineseNumber(strings.TrimPrefix(a, "第"))
-	if m.episode = e; ok && e > 0 {
+	e, rest, ok = cutChineseNumber(strings.TrimPrefix(a, "第"))
+	m.episode = e
+	if ok && e > 0 {
 		for _, sign := range []string{"話", "话", "集", "回", "회", "화"} {
 			if strings.HasPrefix(rest, sign) {
 				return m, true

@@ -51,7 +51,9 @@ func Read(stem string) (r Readings) {
 	if found.start == 0 && found.end == 1 && n.isYear(1) && strings.ContainsAny(n.word(0), "xX") {
 		return r // "10x10 (2018)" is a film
 	}
-	if r.Episode, r.Form = n.episode(found, date), found.form; found.season > 0 {
+	r.Episode = n.episode(found, date)
+	r.Form = found.form
+	if found.season > 0 {
 		r.Form = SeasonAndEpisode
 	}
 	if oneOf(r.Episode.Series, episodes) {
@@ -69,7 +71,8 @@ func Read(stem string) (r Readings) {
 
 var (
 	lastEpisode = regexp.MustCompile(`(?i)\d[ ._+&-]*(?:ep?|x|-)(\d{1,4})$`)
-	releaseWord = regexp.MustCompile(`(?i)^((bd|br|brd|dvd|web|hd|tv|ds|ppv|cam)rip|dvd[r59]|dvdscr|web(dl|hd|cap)|[ps]dtv|hd(tc|ts|cam|dvd)|camhd|tele(cine|sync)|e?ac3d?|dts(hd)?|truehd|amzn|dsnp|divx)$|` +
+	releaseWord = regexp.MustCompile(`(?i)^((bd|br|brd|dvd|web|hd|tv|ds|ppv|cam)rip|dvd[r59]|dvdscr|web(dl|hd|cap)|[ps]dtv|` +
+		`hd(tc|ts|cam|dvd)|camhd|tele(cine|sync)|e?ac3d?|dts(hd)?|truehd|amzn|dsnp|divx)$|` +
 		`bluray|hdtv|remux|x26[45]|xvid`)
 )
 
@@ -133,7 +136,8 @@ func (n *fileName) seasonOfFolderAt(i int) (season int, ok bool) {
 			return s, s < 100
 		}
 	}
-	if next := strings.ToLower(n.word(i + 1)); oneOf(w, seasons) && (i == 0 || i+2 == len(n.words)) {
+	next := strings.ToLower(n.word(i + 1))
+	if oneOf(w, seasons) && (i == 0 || i+2 == len(n.words)) {
 		if s := max(slices.Index(numberWords, next), slices.Index(romanNumbers, next)); s >= 0 {
 			return s + 1, true
 		}

@@ -36,7 +36,9 @@ func useOf(word string) wordUse {
 		if oneOf(unit, units) {
 			return technicalWord
 		}
-		if _, rest, ok := cutNumber(unit, "x"); ok && width >= 100 && len(unit) >= 4 && (rest == "" || strings.EqualFold(rest, "p")) { // a resolution such as 1920x1080
+		_, rest, ok := cutNumber(unit, "x")
+		isResolution := ok && width >= 100 && len(unit) >= 4 && (rest == "" || strings.EqualFold(rest, "p")) // as in 1920x1080
+		if isResolution {
 			return technicalWord
 		}
 	}
@@ -65,17 +67,25 @@ var (
 	units = []string{"p", "i", "p24", "bit", "bits", "fps", "mb", "gb", "kbps", "mbps", "ch"}
 
 	// technicalFragments has texts that only words about the file contain, for example x264 in "HDTVx264".
-	technicalFragments = []string{"x264", "x265", "h264", "h265", "1080p", "720p", "2160p", "480p", "hdtv", "bluray", "dvdrip", "webrip", "bdrip", "xvid", "aac2", "aac5",
-		"ddp5", "ddp2", "dd5", "dd2", "flac2", "flac1", "hevc", "hdr10", "vorbis", "vostfr", "multisub"}
+	technicalFragments = []string{
+		"x264", "x265", "h264", "h265", "1080p", "720p", "2160p", "480p", "hdtv",
+		"bluray", "dvdrip", "webrip", "bdrip", "xvid", "aac2", "aac5", "ddp5", "ddp2",
+		"dd5", "dd2", "flac2", "flac1", "hevc", "hdr10", "vorbis", "vostfr", "multisub",
+	}
 
 	wordUses = usesByWord(map[wordUse]string{
-		technicalWord: `bdrip brrip dvdrip dvdr dvd5 dvd9 dvdscr webrip webdl webhd webcap hdtv ahdtv pdtv sdtv dsrip tvrip hdrip hdtc hdts hdcam camrip camhd cam hddvd vhsrip
-			brdrip ppvrip telecine telesync screener remux uhdremux ultrahd avc aac ac3 ac3d eac3 dts dtshd truehd atmos flac ogg dd5 dd2 ddp hi10p hi10 hi444pp 10bits mpeg2 mpg2
-			divx divx5 xvidhd h263 dovi sdr bdremux amzn dsnp esub esubs msub msubs subbed multisubs fansub fastsub tmdb imdb tvdb imdbid tmdbid tvdbid subforced hardsub hebsubs readnfo rerip www mkv mp4 avi nfofix dvdmux`,
-		versionWord: `web dl nf hmax hulu multi proper repack rerip extended uncut unrated internal limited remaster remastered theatrical edition criterion collectors dubbed dublado dub subtitle subtitles subs sub
+		technicalWord: `bdrip brrip dvdrip dvdr dvd5 dvd9 dvdscr webrip webdl webhd webcap hdtv ahdtv pdtv sdtv
+			dsrip tvrip hdrip hdtc hdts hdcam camrip camhd cam hddvd vhsrip brdrip ppvrip telecine telesync screener
+			remux uhdremux ultrahd avc aac ac3 ac3d eac3 dts dtshd truehd atmos flac ogg dd5 dd2 ddp hi10p hi10
+			hi444pp 10bits mpeg2 mpg2 divx divx5 xvidhd h263 dovi sdr bdremux amzn dsnp esub esubs msub msubs subbed
+			multisubs fansub fastsub tmdb imdb tvdb imdbid tmdbid tvdbid subforced hardsub hebsubs readnfo rerip www
+			mkv mp4 avi nfofix dvdmux`,
+		versionWord: `web dl nf hmax hulu multi proper repack rerip extended uncut unrated internal limited
+			remaster remastered theatrical edition criterion collectors dubbed dublado dub subtitle subtitles subs sub
 			hdr bd dvd hd 4k 3d uhd pal ntsc dual audio dc se ws docu stv hq colorized md ld rip vhs imax blu ray br`,
-		languageWord: `german french english spanish italian dutch danish swedish norwegian finnish polish russian turkish arabic hebrew hindi tamil telugu malayalam japanese korean chinese mandarin
-			castellano espanol nordic vff vfq truefrench ger eng fre fra ita esp spa rus hun rom fr de en jp jap cht chs gb`,
+		languageWord: `german french english spanish italian dutch danish swedish norwegian finnish polish russian
+			turkish arabic hebrew hindi tamil telugu malayalam japanese korean chinese mandarin castellano espanol
+			nordic vff vfq truefrench ger eng fre fra ita esp spa rus hun rom fr de en jp jap cht chs gb`,
 	})
 )
 
@@ -189,7 +199,10 @@ func (n *fileName) isEdition(i int) bool {
 	if i == 0 || i == 1 && strings.EqualFold(n.word(0), "the") {
 		return false // "The Final Cut" is the title of a film, not an edition
 	}
-	return oneOf(n.word(i+1), []string{"edition", "cut"}) && oneOf(n.word(i), []string{"special", "final", "extended", "ultimate", "theatrical", "director's", "directors", "collector's", "collectors"}) ||
+	kinds := []string{
+		"special", "final", "extended", "ultimate", "theatrical", "director's", "directors", "collector's", "collectors",
+	}
+	return oneOf(n.word(i+1), []string{"edition", "cut"}) && oneOf(n.word(i), kinds) ||
 		strings.EqualFold(n.word(i), "cut") && i > 0 && n.isEdition(i-1)
 }
 

@@ -98,8 +98,11 @@ func (n *fileName) film(date dateInName) (t Title) {
 	case year > 0:
 		t.Year = number(n.word(year))
 		end, rest = n.beforeYear(min(end, year)), year+1
-		if first := number(n.word(0)); end > 1 && first > 0 && (n.word(0)[0] == '0' || first <= longestList && strings.ContainsAny(n.gap(1), "-.") && strings.Contains(n.gap(1), " ")) {
-			start = 1 // skip the number of the film in a collection, as in "01 - Iron Man (2008)"
+		if first := number(n.word(0)); end > 1 && first > 0 {
+			seemsListed := first <= longestList && strings.ContainsAny(n.gap(1), "-.") && strings.Contains(n.gap(1), " ")
+			if n.word(0)[0] == '0' || seemsListed {
+				start = 1 // skip the number of the film in a collection, as in "01 - Iron Man (2008)"
+			}
 		}
 	default:
 		rest = end

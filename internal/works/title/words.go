@@ -143,7 +143,9 @@ func skipGroup(s string, again bool) int {
 	case '【':
 		closing = "】"
 	case '(':
-		if end := strings.IndexByte(s, ')'); end > 0 && end+1 < len(s) && strings.ContainsRune(separators, rune(s[end+1])) && (s[1] == '@' || isCamelCase(s[1:end])) {
+		end := strings.IndexByte(s, ')')
+		separatorFollows := end > 0 && end+1 < len(s) && strings.ContainsRune(separators, rune(s[end+1]))
+		if separatorFollows && (s[1] == '@' || isCamelCase(s[1:end])) {
 			closing = ")"
 		}
 	}

@@ -80,8 +80,10 @@ func (e Entry) texts(language string) (title, plot string) {
 func (e Entry) tmdbResult(language string) object {
 	title, plot := e.texts(language)
 	o := object{
-		"id": e.ID, "adult": false, "overview": plot, "poster_path": nil, "backdrop_path": nil, "genre_ids": []int{18}, pick(e, "release_date", "first_air_date"): "",
-		pick(e, "title", "name"): title, pick(e, "original_title", "original_name"): cmp.Or(e.Original, e.Title),
+		"id": e.ID, "adult": false, "overview": plot, "poster_path": nil, "backdrop_path": nil, "genre_ids": []int{18},
+		pick(e, "release_date", "first_air_date"):  "",
+		pick(e, "title", "name"):                   title,
+		pick(e, "original_title", "original_name"): cmp.Or(e.Original, e.Title),
 	}
 	if e.Year != 0 {
 		o[pick(e, "release_date", "first_air_date")] = e.aired(1, 1)

@@ -32,7 +32,10 @@ func (f *Fake) serveTVmaze(w http.ResponseWriter, r *http.Request, path []string
 		var episodes []object
 		for _, season := range e.Seasons {
 			episodes = append(episodes,
-				object{"season": season, "number": 1, "name": "Start", "airdate": e.aired(season, 1), "summary": "<p>It begins.</p>", "image": tvmazeImage(origin, "still", e.ID)},
+				object{
+					"season": season, "number": 1, "name": "Start", "airdate": e.aired(season, 1),
+					"summary": "<p>It begins.</p>", "image": tvmazeImage(origin, "still", e.ID),
+				},
 				object{"season": season, "number": 2, "name": "End", "airdate": "", "summary": nil, "image": nil})
 		}
 		send(w, 200, episodes)
@@ -61,7 +64,8 @@ func (e Entry) tvmazeShow(origin string, embed []string) object {
 	if !e.NoPoster {
 		o["image"] = tvmazeImage(origin, "poster", e.ID)
 		for _, kind := range []string{"banner", "background"} {
-			embedded["images"] = append(embedded["images"], object{"type": kind, "resolutions": object{"original": object{"url": tvmazeImage(origin, kind, e.ID)["original"]}}})
+			original := object{"url": tvmazeImage(origin, kind, e.ID)["original"]}
+			embedded["images"] = append(embedded["images"], object{"type": kind, "resolutions": object{"original": original}})
 		}
 	}
 	for _, name := range e.Alternative {
