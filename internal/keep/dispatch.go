@@ -91,7 +91,8 @@ func (p *Planner) startJob(ctx context.Context, s *site, q *queue, i int) bool {
 		s.outdate()
 		return true
 	}
-	if j.started = time.Now(); !j.local {
+	j.started = time.Now()
+	if !j.local {
 		s.throttle.started(j, s.runningChunks(false))
 	}
 	if j.Class == teleplay.ClassKept {
@@ -205,8 +206,12 @@ func (p *Planner) protectAndRelease(ctx context.Context, s *site, n *node) {
 	if spans := s.window.spans; !slices.Equal(spans, n.protected) || len(spans) > 0 && time.Since(n.protectedAt) >= renewInterval {
 		o.Protect = new(append([]Span{}, spans...)) // JSON would lose a nil slice
 	}
-	for chunks := 0; chunks < releaseBatch && len(o.Release) < releaseSpans && len(n.release) > 0 && !time.Now().Before(s.nextRelease); n.release = n.release[1:] {
-		o.Release, chunks = append(o.Release, n.release[0]), chunks+n.release[0].count()
+	chunks := 0
+	for chunks < releaseBatch && len(o.Release) < releaseSpans &&
+		len(n.release) > 0 && !time.Now().Before(s.nextRelease) {
+		o.Release = append(o.Release, n.release[0])
+		chunks += n.release[0].count()
+		n.release = n.release[1:]
 	}
 	if o.Protect == nil && o.Release == nil {
 		return

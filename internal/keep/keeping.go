@@ -72,7 +72,8 @@ func (s *site) planKeeping(l *list) {
 	limit, shares := s.limit(l.limit)
 	var held, stored int64
 	for i, n := range s.nodes {
-		if n.held = max(n.held, shares[i]); newLimit {
+		n.held = max(n.held, shares[i])
+		if newLimit {
 			n.held = shares[i]
 		} else if !k.strict {
 			n.held = max(n.held, kept[i])
@@ -201,7 +202,8 @@ func firstBytes(chunks *bitset.BitSet, post teleplay.Segment, limit int64) *bits
 func (s *site) leaveOnlyCopies(rest []copyOn, missing *bitset.BitSet) {
 	certain := new(bitset.BitSet)
 	for i, n := range s.nodes {
-		if _, kept := s.chunks(n, rest[0].post.Message); n.reachable {
+		_, kept := s.chunks(n, rest[0].post.Message)
+		if n.reachable {
 			if at := slices.IndexFunc(rest, func(c copyOn) bool { return c.node == i }); at >= 0 {
 				kept = kept.Difference(rest[at].chunks)
 			}
@@ -223,7 +225,8 @@ func (s *site) planReleases(spare []copyOn, kept []int64, need int64) {
 		s.firstRelease = time.Time{}
 	}
 	for _, n := range s.nodes {
-		if n.release = nil; !n.reachable {
+		n.release = nil
+		if !n.reachable {
 			continue
 		}
 		if time.Now().Before(s.firstRelease) {

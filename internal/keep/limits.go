@@ -66,7 +66,9 @@ func (p *Planner) Fit(ctx context.Context, files []teleplay.File) error {
 	case l.Used == 0:
 		advice = "Keep a smaller part, or add disk space or a node."
 	}
-	return teleplay.Fail(teleplay.ErrConflict, "no_room", fmt.Sprintf("There is no room to keep this at home: it needs %s, and %s of %s are free. %s", size(need), size(free), size(l.Bytes), advice))
+	return teleplay.Fail(teleplay.ErrConflict, "no_room", fmt.Sprintf(
+		"There is no room to keep this at home: it needs %s, and %s of %s are free. %s",
+		size(need), size(free), size(l.Bytes), advice))
 }
 
 // limit returns the site's limit without Used, and how many bytes each node may keep. The parameter set is the
@@ -76,7 +78,8 @@ func (s *site) limit(set int64) (l Limit, shares []int64) {
 		l.Default += n.defaultShare()
 		l.Max += n.maxShare()
 	}
-	if l.Bytes = min(set, l.Max); set == 0 {
+	l.Bytes = min(set, l.Max)
+	if set == 0 {
 		l.Bytes = l.Default
 	}
 	for _, n := range s.nodes {

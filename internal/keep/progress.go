@@ -72,7 +72,8 @@ func (s *site) inspect(post teleplay.Segment, lack *shortfall) (stored, missing 
 		if !n.Present && !have.IsSuperSet(kept) {
 			lack.absent = n
 		}
-		if have.InPlaceUnion(kept); n.Present {
+		have.InPlaceUnion(kept)
+		if n.Present {
 			stored = bytesOf(have, post)
 		}
 	}
@@ -86,7 +87,8 @@ func (s *site) inspect(post teleplay.Segment, lack *shortfall) (stored, missing 
 	return stored, missing
 }
 
-// problem returns the most important reason why a site lacks something, or "".
+// problem returns a message for people that says why the site does not have all of the kept files yet. If lack holds
+// several reasons, the first case below decides. It returns "" if nothing hinders the download.
 func (p *Planner) problem(s *site, lack shortfall) string {
 	var full, away *node
 	for _, n := range s.nodes {
@@ -113,11 +115,14 @@ func (p *Planner) problem(s *site, lack shortfall) string {
 	case lack.gone:
 		return "A file was deleted from the storage channel, so it cannot be kept."
 	case lack.absent != nil:
-		return fmt.Sprintf("A part is on %s, which does not answer. If it stays away, the other nodes download that part again in %s.", lack.absent.Name, roughly(p.o.Wait-lack.absent.Absent))
+		return fmt.Sprintf(
+			"A part is on %s, which does not answer. If it stays away, the other nodes download that part again in %s.",
+			lack.absent.Name, roughly(p.o.Wait-lack.absent.Absent))
 	case lack.noRoom == 1:
 		return fmt.Sprintf("There is no room for 1 file of %s. Stop keeping other files, or raise the limit.", teleplay.FormatSize(lack.noRoomBytes))
 	case lack.noRoom > 1:
-		return fmt.Sprintf("There is no room for %d files with %s together. Stop keeping other files, or raise the limit.", lack.noRoom, teleplay.FormatSize(lack.noRoomBytes))
+		return fmt.Sprintf("There is no room for %d files with %s together. Stop keeping other files, or raise the limit.",
+			lack.noRoom, teleplay.FormatSize(lack.noRoomBytes))
 	}
 	return ""
 }

@@ -155,7 +155,8 @@ func (s *site) forgetJobs(forget func(*job) bool) {
 }
 
 func (s *site) setJobs(post int32, jobs []*job) {
-	if s.jobs[post] = jobs; len(jobs) == 0 {
+	s.jobs[post] = jobs
+	if len(jobs) == 0 {
 		delete(s.jobs, post)
 	}
 }

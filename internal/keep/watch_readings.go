@@ -86,7 +86,8 @@ func (r *Readings) Add(v Viewer, f teleplay.File, position func() int64) (end fu
 		r.mu.Lock()
 		defer r.mu.Unlock()
 		p.streams = slices.DeleteFunc(p.streams, func(other *playerStream) bool { return other == s })
-		if s.sample(); s.moved {
+		s.sample()
+		if s.moved {
 			p.ended = playerStream{last: s.last, moved: true}
 		}
 	})
@@ -133,7 +134,8 @@ func (r *Readings) sample() (list []Reading) {
 func (p *player) sampleStreams() (offset int64, moved bool) {
 	offset, moved = p.ended.last, p.ended.moved
 	for _, s := range p.streams {
-		if s.sample(); s.moved {
+		s.sample()
+		if s.moved {
 			offset, moved = s.last, true
 		}
 	}

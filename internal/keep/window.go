@@ -212,7 +212,8 @@ func inTurns(wishes []Wish) iter.Seq2[*Stretch, teleplay.ChunkID] {
 						break
 					}
 				}
-				if s.Range = (teleplay.Range{Start: next, Length: end - next}); next >= end {
+				s.Range = teleplay.Range{Start: next, Length: end - next}
+				if next >= end {
 					rest[i] = rest[i][1:]
 				}
 			}

@@ -32,7 +32,8 @@ func (r *run) announce(t *task, left doubt) {
 		how = decided
 	}
 	r.display.Printf("%s %s (%s%s)", verb, t.Source, teleplay.FormatSize(t.Size), remark)
-	if r.end(t.entry, how); left != "" {
+	r.end(t.entry, how)
+	if left != "" {
 		r.giveUp(t.entry, left)
 	}
 }
@@ -45,7 +46,8 @@ func (r *run) announcePresent(t *task) {
 	} else if r.Verify != "" {
 		how = verified
 	}
-	if r.end(t.entry, how); t.moved {
+	r.end(t.entry, how)
+	if t.moved {
 		r.display.Printf("%s %s (it was %s)", r.verb("Moved", "Would move"), t.Source, t.about.MovedFrom)
 		r.results.count(t.File, moved)
 	}

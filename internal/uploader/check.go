@@ -45,7 +45,9 @@ type taskQueue struct {
 }
 
 func (q *taskQueue) add(t *task) {
-	if t.after, t.done = q.lastNFO, make(chan struct{}); originals.IsNFO(t.Source) {
+	t.after = q.lastNFO
+	t.done = make(chan struct{})
+	if originals.IsNFO(t.Source) {
 		q.lastNFO = t.done
 	}
 	q.tasks <- t
@@ -65,7 +67,8 @@ func (r *run) check(ctx context.Context, files collection, todo *taskQueue) erro
 			return err
 		}
 		for _, t := range tasks {
-			if moves = moves || t.moved; t.isReplaceable() && !t.dropped {
+			moves = moves || t.moved
+			if t.isReplaceable() && !t.dropped {
 				changed = append(changed, t)
 			} else {
 				r.plan(t, todo)
@@ -127,7 +130,13 @@ func (r *run) fingerprint(ctx context.Context, files collection) []*task {
 				if sum, err := e.Fingerprint(); err != nil {
 					r.fail(e, err)
 				} else {
-					tasks[i] = &task{entry: e, about: client.File{Source: e.Source, Size: e.Size, Fingerprint: sum, LocalPath: e.LocalPath(), Modified: e.Milliseconds()}}
+					tasks[i] = &task{entry: e, about: client.File{
+						Source:      e.Source,
+						Size:        e.Size,
+						Fingerprint: sum,
+						LocalPath:   e.LocalPath(),
+						Modified:    e.Milliseconds(),
+					}}
 				}
 			}
 			return nil

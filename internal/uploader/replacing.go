@@ -16,7 +16,9 @@ const (
 	changedMemory = 24 * time.Hour
 )
 
-var errManyChanged = fmt.Errorf("more than %d files have changed, so this one is not replaced: look at them, then start the command again with --replace or --keep-both", maxChanged)
+var errManyChanged = fmt.Errorf(
+	"more than %d files have changed, so this one is not replaced: look at them, then start the command again with --replace or --keep-both",
+	maxChanged)
 
 // doubt says why a file has not replaced its earlier version. Its values are those of the API.
 type doubt string

@@ -99,7 +99,8 @@ func (r *results) summarize(d *progress.Display, open collection, dryRun, interr
 		}
 	}
 	d.Printf("")
-	if n := r.files[sent] + r.files[replaced] + r.files[repaired]; dryRun {
+	n := r.files[sent] + r.files[replaced] + r.files[repaired]
+	if dryRun {
 		d.Printf("Would send: %s, %s", progress.Files(n), teleplay.FormatSize(r.bytes))
 	} else {
 		d.Printf("Sent: %s, %s, in %s", progress.Files(n), teleplay.FormatSize(r.bytes), progress.Duration(took))
@@ -128,7 +129,8 @@ func (r *results) summarize(d *progress.Display, open collection, dryRun, interr
 			unsent = append(unsent, path+": "+p.reason)
 		}
 	}
-	if line(len(unfinished), "Not finished: %s"); !interrupted {
+	line(len(unfinished), "Not finished: %s")
+	if !interrupted {
 		printList(d, unfinished, maxUnfinished, "")
 	}
 	line(len(unsent), "Not sent: %s")

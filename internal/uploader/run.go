@@ -67,10 +67,12 @@ func (r *run) notesDir() string {
 // execute returns an error if a file is missing in the library at the end.
 func (r *run) execute(ctx context.Context) error {
 	defer r.client.Close()
-	if err := r.connect(ctx); ctx.Err() != nil {
+	connectErr := r.connect(ctx)
+	if ctx.Err() != nil {
 		return errInterrupted
-	} else if err != nil {
-		return err
+	}
+	if connectErr != nil {
+		return connectErr
 	}
 	if !r.DryRun {
 		transfer.RemoveOldNotes(r.notesDir())
@@ -153,7 +155,8 @@ func (r *run) awaitWriters(ctx context.Context, deadline time.Time) error {
 		}
 		for _, e := range open {
 			now, err := e.Current()
-			if e.observe(now); err == nil && e.untilReady() > 0 && time.Now().After(deadline) {
+			e.observe(now)
+			if err == nil && e.untilReady() > 0 && time.Now().After(deadline) {
 				err = originals.ErrChanged
 			}
 			if err != nil {

@@ -29,7 +29,8 @@ var (
 
 // Decode implements kong.MapperValue.
 func (v *Verify) Decode(ctx *kong.DecodeContext) error {
-	if *v = VerifyHashes; ctx.Scan.Peek().Type != kong.FlagValueToken {
+	*v = VerifyHashes
+	if ctx.Scan.Peek().Type != kong.FlagValueToken {
 		return nil
 	}
 	if *v = Verify(ctx.Scan.Pop().String()); *v != VerifyTelegram {

@@ -72,7 +72,9 @@ func (h *Hasher) Write(b []byte) (int, error) {
 			h.part, h.written = sha256.New(), 0
 		}
 		n, _ := h.part.Write(rest[:min(len(rest), PartSize-h.written)])
-		if rest, h.written = rest[n:], h.written+n; h.written == PartSize {
+		rest = rest[n:]
+		h.written += n
+		if h.written == PartSize {
 			h.endPart()
 		}
 	}

@@ -78,7 +78,8 @@ func (r *Rounds) compareFrom(ctx context.Context, first int32) (next int32, err 
 		if err != nil {
 			return 0, err
 		}
-		if next = 0; len(ids) == postsPerRequest {
+		next = 0
+		if len(ids) == postsPerRequest {
 			next = ids[len(ids)-1] + 1
 		}
 		if err := sleep.For(ctx, roundPause); err != nil {

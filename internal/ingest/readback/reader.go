@@ -130,7 +130,8 @@ func (r *Reader) jobFor(f teleplay.File) (*job, error) {
 func (r *Reader) forget(f teleplay.File, j *job) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if j.idle.Stop(); r.jobs[f.Message] == j {
+	j.idle.Stop()
+	if r.jobs[f.Message] == j {
 		delete(r.jobs, f.Message)
 	}
 }

@@ -24,7 +24,9 @@ const (
 
 var (
 	errNoBuffer = teleplay.Fail(teleplay.ErrUnavailable, "upstream_busy", "The server is busy with other uploads. Try again.").After(5 * time.Second)
-	errStalled  = teleplay.Fail(teleplay.ErrUnavailable, "upstream_busy", "This piece arrived too slowly, and other uploads needed the memory. Try again.").After(time.Second)
+	errStalled  = teleplay.Fail(teleplay.ErrUnavailable, "upstream_busy",
+		"This piece arrived too slowly, and other uploads needed the memory. Try again.",
+	).After(time.Second)
 )
 
 // buffers is the memory for the parts of all uploads.

@@ -23,7 +23,9 @@ const (
 	shortWait  = 20 * time.Second
 )
 
-var errQueued = teleplay.Fail(teleplay.ErrUnavailable, "upstream_busy", "Telegram has the whole file, and its post waits for its turn. Try again.").After(time.Second)
+var errQueued = teleplay.Fail(teleplay.ErrUnavailable, "upstream_busy",
+	"Telegram has the whole file, and its post waits for its turn. Try again.",
+).After(time.Second)
 
 // Finish joins and posts the segments of an upload that are complete. Without an error, the file is in the library
 // or parts are missing.
@@ -200,7 +202,13 @@ func (s *session) addFile() error {
 func postedFile(u *state) teleplay.Upload {
 	first, split := u.Segments[0], len(u.Segments) > 1
 	posted := ingest.NamedUpload(u.Name, &teleplay.Media{
-		Kind: teleplay.MediaDocument, FileName: u.Name, MIME: u.MIME, Size: u.Size, Document: first.Document.ID, DC: first.Document.DC, Thumb: first.Document.Thumb && !split,
+		Kind:     teleplay.MediaDocument,
+		FileName: u.Name,
+		MIME:     u.MIME,
+		Size:     u.Size,
+		Document: first.Document.ID,
+		DC:       first.Document.DC,
+		Thumb:    first.Document.Thumb && !split,
 	}, teleplay.Stored{Message: first.Message, Date: first.Date})
 	for i, s := range u.Segments {
 		if split {

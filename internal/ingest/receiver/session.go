@@ -89,7 +89,8 @@ func (r *Receiver) serve(ctx context.Context, user, id int32, f func(context.Con
 	if err = f(ctx, s); err != nil && s.ctx.Err() != nil {
 		err = s.ended()
 	}
-	if unsaved := s.save(); err == nil {
+	unsaved := s.save()
+	if err == nil {
 		err = unsaved
 	}
 	status := s.status()

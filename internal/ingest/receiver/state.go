@@ -156,7 +156,8 @@ func (u *state) status() Status {
 		}
 	}
 	for i, segment := range u.Segments {
-		switch in := u.segmentRange(i); {
+		in := u.segmentRange(i)
+		switch {
 		case u.File != 0 || segment.Document.ID != 0:
 		case len(segment.Parts) == 0:
 			lacks(in.Start, in.End())

@@ -115,7 +115,8 @@ func (r rule) fits(f File, c Candidate) bool {
 	if c.Relation != r.relation || c.Missing && !r.alsoMissing {
 		return false
 	}
-	switch same := f.MayEqual(c) && !f.endangers(c); r.state {
+	same := f.MayEqual(c) && !f.endangers(c)
+	switch r.state {
 	case Present:
 		return same && c.Visible
 	case Deleted:
@@ -162,7 +163,11 @@ func Match(queries []Query) []Decision {
 // ownFirst returns the candidates, those from the file's login first. So each of two machines replaces its own file.
 func (q Query) ownFirst() []Candidate {
 	return slices.SortedStableFunc(slices.Values(q.Candidates), func(a, b Candidate) int {
-		return cmp.Or(trueFirst(a.Login == q.Login, b.Login == q.Login), trueFirst(q.hasDateOf(a), q.hasDateOf(b)), trueFirst(a.Path == q.Path, b.Path == q.Path))
+		return cmp.Or(
+			trueFirst(a.Login == q.Login, b.Login == q.Login),
+			trueFirst(q.hasDateOf(a), q.hasDateOf(b)),
+			trueFirst(a.Path == q.Path, b.Path == q.Path),
+		)
 	})
 }
 

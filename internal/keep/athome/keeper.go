@@ -80,7 +80,9 @@ func (k *Keeper) status(p Person, keep Keep) Status {
 	}
 	s := Status{keep, k.o.Planner.Progress(p.Site, keep.Files)}
 	if n := len(lastCopies); n > 0 {
-		s.Problem += fmt.Sprintf(" Files that are missing in the storage channel and have their last copy at home: %d. Download them before you stop keeping them.", n)
+		s.Problem += fmt.Sprintf(
+			" Files that are missing in the storage channel and have their last copy at home: %d. Download them before you stop keeping them.",
+			n)
 	}
 	if n := keep.Missing - len(lastCopies); n > 0 {
 		s.Problem += fmt.Sprintf(" Files that are missing in the storage channel cannot be kept: %d.", n)

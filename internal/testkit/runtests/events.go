@@ -47,7 +47,8 @@ func readEvents(out io.Writer, events io.Reader) (results, error) {
 		if packages[e.Package] == nil {
 			packages[e.Package] = &packageRun{tests: map[string]*result{}}
 		}
-		switch p := packages[e.Package]; {
+		p := packages[e.Package]
+		switch {
 		case e.Action == "build-output":
 			_, _ = io.WriteString(out, e.Output)
 		case e.Action == "output":

@@ -12,9 +12,10 @@ import (
 // After these errors no request of a Client can succeed.
 var (
 	ErrNotLoggedIn  = errors.New("the login has ended: run the command again to log in")
-	ErrTokenRefused = errors.New("the server refuses TELEPLAY_TOKEN: it is wrong, has expired or was deleted; create an app password for uploads in the web app's settings")
-	ErrLoginFile    = errors.New("the login cannot be saved")
-	ErrTooOld       = errors.New("the server is too old for this command: upgrade TelePlay on all nodes")
+	ErrTokenRefused = errors.New(
+		"the server refuses TELEPLAY_TOKEN: it is wrong, has expired or was deleted; create an app password for uploads in the web app's settings")
+	ErrLoginFile = errors.New("the login cannot be saved")
+	ErrTooOld    = errors.New("the server is too old for this command: upgrade TelePlay on all nodes")
 )
 
 // errNotTelePlay is the cause of a NetworkError if something else has answered, such as the login page of a Wi-Fi.

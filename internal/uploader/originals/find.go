@@ -150,7 +150,8 @@ func (w *walker) visit(ctx context.Context, p place, name string, above []fs.Fil
 	same := func(other fs.FileInfo) bool { return os.SameFile(info, other) }
 	switch {
 	case isLitter(name, isFolder) || isFolder && w.skip != nil && same(w.skip):
-		if w.found.Litter++; isRoot {
+		w.found.Litter++
+		if isRoot {
 			w.found.LeftOut = append(w.found.LeftOut, p.path)
 		}
 	case !isRoot && p.ignoring.ignores(isFolder):
@@ -194,7 +195,8 @@ func (w *walker) visitFolder(ctx context.Context, p place, above []fs.FileInfo) 
 			continue
 		}
 		// aria2 gives a download its last name at once, and keeps a second file until it is complete.
-		if _, unfinished := slices.BinarySearchFunc(entries, name+".aria2", func(e fs.DirEntry, name string) int { return cmp.Compare(e.Name(), name) }); unfinished {
+		byName := func(e fs.DirEntry, name string) int { return cmp.Compare(e.Name(), name) }
+		if _, unfinished := slices.BinarySearchFunc(entries, name+".aria2", byName); unfinished {
 			w.found.Litter++
 			continue
 		}
