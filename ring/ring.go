@@ -38,7 +38,7 @@ import (
 // port.
 const DefaultPort = 7946
 
-// Ring is this node's view of the cluster. All methods are safe for concurrent use before, during
+// Ring is the cluster as this node knows it. All methods are safe for concurrent use before, during
 // and after Run. Run may be called only once.
 type Ring struct {
 	o         Options

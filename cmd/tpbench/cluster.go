@@ -170,7 +170,7 @@ func seekInTurn(ctx context.Context, nodes []*nodeProcess, relay plainServer, f 
 	return first, nil
 }
 
-// combinedCache measures what share of the bytes of the same film views comes from the nodes'
+// combinedCache measures what share of the bytes of the same plays of films comes from the nodes'
 // caches: first with one node, then with 3 nodes.
 func (c *clusterConfig) combinedCache(r *nodeRun, ctx context.Context) error {
 	const size = 8 * teleplay.ChunkSize
@@ -186,9 +186,9 @@ func (c *clusterConfig) combinedCache(r *nodeRun, ctx context.Context) error {
 		err := c.withNodes(ctx, r, count-1, count, func(nodes []*nodeProcess) error {
 			random := rand.New(rand.NewPCG(uint64(r.seed), 0))
 			popular := rand.NewZipf(random, 1.1, 4, uint64(len(films)-1))
-			views := r.fullOrQuick(240, 6)
+			plays := r.fullOrQuick(240, 6)
 			n, err := r.fetchedDuring(ctx, func() error {
-				for i := range views {
+				for i := range plays {
 					if _, err := nodes[i%len(nodes)].readRange(ctx, i, films[popular.Uint64()], 0, size, size); err != nil {
 						return err
 					}
@@ -198,11 +198,11 @@ func (c *clusterConfig) combinedCache(r *nodeRun, ctx context.Context) error {
 			if err != nil {
 				return err
 			}
-			found = append(found, 100*(1-float64(n)/float64(views*size)))
+			found = append(found, 100*(1-float64(n)/float64(plays*size)))
 			r.addMeasurement("found in the caches", fmt.Sprintf("nodes: %d", count),
 				fmt.Sprintf(
 					"share of the viewed bytes that the nodes did not fetch from the fake Telegram; %d views of %d films of 8 MiB, some more popular than others; each node has a cache of 64 MiB, empty at first",
-					views, len(films)),
+					plays, len(films)),
 				"%", found[len(found)-1:])
 			return nil
 		})

@@ -22,8 +22,8 @@ const (
 	// bufferSize is how many unread bytes a simulated stream holds in one direction before Write
 	// blocks.
 	bufferSize = 1 << 20
-	// segmentSize is the size of a simulated TCP segment in bytes.
-	segmentSize = 1400
+	// packetSize is the payload of a simulated TCP packet in bytes.
+	packetSize = 1400
 )
 
 // ListenStream listens for simulated streams at an address.
@@ -267,7 +267,7 @@ func (s *stream) arrival(size int) (at time.Time, cut bool) {
 		return busy.Add(time.Duration(float64(size) / rate * float64(time.Second)))
 	}
 	if l.Loss > 0 && l.Delay > 0 {
-		s.busyUntil = after(s.busyUntil, 1.22*segmentSize/(2*l.Delay.Seconds()*math.Sqrt(l.Loss)))
+		s.busyUntil = after(s.busyUntil, 1.22*packetSize/(2*l.Delay.Seconds()*math.Sqrt(l.Loss)))
 		at = s.busyUntil
 	}
 	if l.Rate > 0 {

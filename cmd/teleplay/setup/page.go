@@ -100,9 +100,9 @@ func (p *Page) call(do func(context.Context, Answer) error) http.HandlerFunc {
 			return
 		}
 		out := struct {
-			view
+			snapshot
 			LoginKey string `json:"login_key,omitempty"`
-		}{view: p.Wizard.view(origin)}
+		}{snapshot: p.Wizard.snapshot(origin)}
 		if out.Saved {
 			out.LoginKey = p.LoginKey()
 		}

@@ -51,34 +51,34 @@ func NewTerminal(ctx context.Context, in io.Reader, out io.Writer) *Terminal {
 func (t *Terminal) Run(ctx context.Context, w *Wizard) error {
 	t.print(`Type "back" to return to the previous step.`)
 	for shown := 0; ; {
-		v := w.view("")
-		if v.Saved {
+		s := w.snapshot("")
+		if s.Saved {
 			return nil
 		}
-		if v.Step != shown {
-			shown = v.Step
-			t.print("", fmt.Sprintf("Step %d of %d: %s", v.Step, v.Steps, v.Title))
-			t.print(v.Report...)
-			t.print(v.Text...)
-			if v.Warning != "" {
-				t.print(v.Warning)
+		if s.Step != shown {
+			shown = s.Step
+			t.print("", fmt.Sprintf("Step %d of %d: %s", s.Step, s.Steps, s.Title))
+			t.print(s.Report...)
+			t.print(s.Text...)
+			if s.Warning != "" {
+				t.print(s.Warning)
 			}
-			if v.Link != nil {
-				t.print(v.Link.Label + ": " + v.Link.URL)
+			if s.Link != nil {
+				t.print(s.Link.Label + ": " + s.Link.URL)
 			}
-			if v.Other != nil {
-				t.print(fmt.Sprintf("Or type %q for: %s", v.Other.Value, v.Other.Label))
+			if s.Other != nil {
+				t.print(fmt.Sprintf("Or type %q for: %s", s.Other.Value, s.Other.Label))
 			}
 		}
-		a, err := t.ask(ctx, w, v)
+		a, err := t.ask(ctx, w, s)
 		switch {
 		case errors.Is(err, errBack):
-			err = w.back(v.Step)
+			err = w.back(s.Step)
 		case err != nil:
 			return err
 		default:
 			if err = w.answer(ctx, a); err == nil {
-				err = t.printResult(ctx, w, v.Step)
+				err = t.printResult(ctx, w, s.Step)
 			}
 		}
 		if err != nil && ctx.Err() != nil {
@@ -93,14 +93,14 @@ func (t *Terminal) Run(ctx context.Context, w *Wizard) error {
 // input meanwhile.
 func (t *Terminal) printResult(ctx context.Context, w *Wizard, step int) error {
 	for shown := ""; ; {
-		switch v := w.view(""); {
-		case v.Step > step:
-			t.print(v.Results[step-1])
+		switch s := w.snapshot(""); {
+		case s.Step > step:
+			t.print(s.Results[step-1])
 			return nil
-		case v.Working == "":
-			return Refusal(v.Problem)
-		case v.Working != shown:
-			shown = v.Working
+		case s.Working == "":
+			return Refusal(s.Problem)
+		case s.Working != shown:
+			shown = s.Working
 			t.print(shown + " …")
 		}
 		if err := sleep.For(ctx, choicesInterval); err != nil {
@@ -110,16 +110,16 @@ func (t *Terminal) printResult(ctx context.Context, w *Wizard, step int) error {
 }
 
 // ask reads the answer to one question.
-func (t *Terminal) ask(ctx context.Context, w *Wizard, v view) (a Answer, err error) {
-	a = Answer{Step: v.Step, Values: map[string]string{}}
-	if v.Waiting != "" {
+func (t *Terminal) ask(ctx context.Context, w *Wizard, s snapshot) (a Answer, err error) {
+	a = Answer{Step: s.Step, Values: map[string]string{}}
+	if s.Waiting != "" {
 		a.Choice, err = t.choose(ctx, w)
 		return a, err
 	}
-	if len(v.Fields) == 0 {
-		_, err = t.Prompt(ctx, v.Button+": press Enter")
+	if len(s.Fields) == 0 {
+		_, err = t.Prompt(ctx, s.Button+": press Enter")
 	}
-	for _, f := range v.Fields {
+	for _, f := range s.Fields {
 		label := f.Label
 		switch {
 		case f.Value != "" && f.Secret:
@@ -131,8 +131,8 @@ func (t *Terminal) ask(ctx context.Context, w *Wizard, v view) (a Answer, err er
 		if err != nil {
 			return a, err
 		}
-		if v.Other != nil && strings.EqualFold(line, v.Other.Value) {
-			return Answer{Step: v.Step, Choice: v.Other.Value}, nil
+		if s.Other != nil && strings.EqualFold(line, s.Other.Value) {
+			return Answer{Step: s.Step, Choice: s.Other.Value}, nil
 		}
 		switch line {
 		case "":
@@ -151,10 +151,10 @@ func (t *Terminal) choose(ctx context.Context, w *Wizard) (value string, err err
 	var values []string
 	tick := time.NewTicker(choicesInterval)
 	defer tick.Stop()
-	t.print(w.view("").Waiting + " …")
+	t.print(w.snapshot("").Waiting + " …")
 	for {
-		v := w.view("")
-		for _, c := range v.Choices {
+		s := w.snapshot("")
+		for _, c := range s.Choices {
 			if !slices.Contains(values, c.Value) {
 				values = append(values, c.Value)
 				t.print(fmt.Sprintf("Type %d for: %s", len(values), c.Label))
@@ -166,8 +166,8 @@ func (t *Terminal) choose(ctx context.Context, w *Wizard) (value string, err err
 		}
 		if n, _ := strconv.Atoi(strings.Map(teleplay.PlainDigit, line)); 1 <= n && n <= len(values) {
 			return values[n-1], nil
-		} else if v.Other != nil && strings.EqualFold(line, v.Other.Value) {
-			return v.Other.Value, nil
+		} else if s.Other != nil && strings.EqualFold(line, s.Other.Value) {
+			return s.Other.Value, nil
 		} else if typed {
 			t.print("Follow the instructions above. Then a number appears here: type it.")
 		}

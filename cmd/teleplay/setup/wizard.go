@@ -78,8 +78,8 @@ type Answer struct {
 	Progress func(line string) `json:"-"`
 }
 
-// view is the present state of a Wizard.
-type view struct {
+// snapshot is the state of a Wizard at one moment, as the page and the terminal show it.
+type snapshot struct {
 	Question
 	Step    int      `json:"step"` // the first one is 1
 	Steps   int      `json:"steps"`
@@ -125,22 +125,22 @@ func (w *Wizard) Close() {
 	}
 }
 
-func (w *Wizard) view(origin string) view {
+func (w *Wizard) snapshot(origin string) snapshot {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	return w.viewLocked(origin)
+	return w.snapshotLocked(origin)
 }
 
-func (w *Wizard) viewLocked(origin string) view {
+func (w *Wizard) snapshotLocked(origin string) snapshot {
 	if w.work != nil {
-		return w.work.view
+		return w.work.snapshot
 	}
 	steps := w.plan()
-	v := view{Step: len(w.results) + 1, Steps: len(steps), Results: append([]string{}, w.results...), Saved: w.saved, Problem: w.problem}
-	if !v.Saved {
-		v.Question = steps[v.Step-1].Ask(origin)
+	s := snapshot{Step: len(w.results) + 1, Steps: len(steps), Results: append([]string{}, w.results...), Saved: w.saved, Problem: w.problem}
+	if !s.Saved {
+		s.Question = steps[s.Step-1].Ask(origin)
 	}
-	return v
+	return s
 }
 
 var errOtherStep = teleplay.Fail(teleplay.ErrConflict, "other_step", "This step is over. Answer the present question.")
@@ -157,13 +157,13 @@ func (w *Wizard) answer(ctx context.Context, a Answer) error {
 		return nil
 	}
 	w.problem = ""
-	v, step := w.viewLocked(a.Origin), w.plan()[a.Step-1]
+	s, step := w.snapshotLocked(a.Origin), w.plan()[a.Step-1]
 	switch {
-	case v.Other != nil && a.Choice == v.Other.Value:
-	case v.Waiting != "" && !slices.ContainsFunc(v.Choices, func(c Choice) bool { return c.Value == a.Choice }):
+	case s.Other != nil && a.Choice == s.Other.Value:
+	case s.Waiting != "" && !slices.ContainsFunc(s.Choices, func(c Choice) bool { return c.Value == a.Choice }):
 		return teleplay.Fail(teleplay.ErrInvalid, "no_such_choice", "This is not in the list. Choose one of its entries.")
-	case v.Slow != "":
-		w.startWork(ctx, step, a, v)
+	case s.Slow != "":
+		w.startWork(ctx, step, a, s)
 		return nil
 	}
 	result, err := step.Take(ctx, a)
@@ -190,7 +190,7 @@ func (w *Wizard) back(step int) error {
 		return errOtherStep
 	case w.work != nil:
 		w.work.stop()
-	case w.viewLocked("").NoBack:
+	case w.snapshotLocked("").NoBack:
 		return Refusal("The step before this one cannot be undone.")
 	default:
 		w.results, w.problem = w.results[:max(0, step-2)], ""

@@ -94,8 +94,8 @@ func pathOf(c api.Call) ([]string, error) { return parsePath(c.Param("path")) }
 
 func parsePath(escaped string) ([]string, error) {
 	names := make([]string, 0, 8)
-	for segment := range strings.SplitSeq(escaped, "/") {
-		name, err := url.PathUnescape(segment)
+	for escapedName := range strings.SplitSeq(escaped, "/") {
+		name, err := url.PathUnescape(escapedName)
 		if err != nil || name == "." || name == ".." || !utf8.ValidString(name) || strings.Contains(name, "\x00") {
 			return nil, errBadPath
 		}

@@ -115,10 +115,10 @@ func (d *describer) stepOf(f teleplay.File) (works.Outline, works.Step) {
 
 func (d *describer) describeOne(ctx context.Context, it access.Item, sources bool) (item, error) {
 	switch it.Kind {
-	case kindView:
-		v := views[it.Object]
-		out := d.newItem(entry{item: it, kind: typeView, name: v.name})
-		out.CollectionType = v.collection
+	case kindCollection:
+		c := collections[it.Object]
+		out := d.newItem(entry{item: it, kind: typeCollection, name: c.name})
+		out.CollectionType = c.collectionType
 		return out, nil
 	case kindFolder:
 		f, err := d.view.Folder(ctx, it.Object)
@@ -131,7 +131,7 @@ func (d *describer) describeOne(ctx context.Context, it access.Item, sources boo
 		if albums := d.albums[it]; albums != nil {
 			first := d.outlines[albums[0]]
 			out := d.newItem(entry{item: it, kind: typeArtist, name: first.Artist})
-			out.ParentID, out.ChildCount = d.id(viewItem(teleplay.WorkAlbum)), len(albums)
+			out.ParentID, out.ChildCount = d.id(collectionItem(teleplay.WorkAlbum)), len(albums)
 			out.setPictures(posterOf(first), picture{})
 			return out, nil
 		}
@@ -224,7 +224,9 @@ func (d *describer) group(it access.Item, w works.Outline) (out item) {
 
 // addWork adds the texts and pictures of a film, a series or an album.
 func (d *describer) addWork(out *item, w works.Outline) {
-	out.ParentID, out.OriginalTitle, out.Overview, out.OfficialRating, out.ProductionYear = d.id(viewItem(w.Kind)), w.OriginalTitle, w.Plot, w.Rating, w.Year
+	out.ParentID = d.id(collectionItem(w.Kind))
+	out.OriginalTitle, out.Overview = w.OriginalTitle, w.Plot
+	out.OfficialRating, out.ProductionYear = w.Rating, w.Year
 	for _, name := range w.Genres {
 		out.Genres, out.GenreItems = append(out.Genres, name), append(out.GenreItems, namedID{name, d.id(namedItem(kindGenre, name))})
 	}

@@ -119,8 +119,8 @@ func (p *deviceProfile) decodes(kind value, container string, t facts.Track) boo
 	})
 }
 
-// segments returns what the device accepts in HLS, or false.
-func (p *deviceProfile) segments() (formats, bool) {
+// hlsFormats returns what the device accepts in HLS, or false.
+func (p *deviceProfile) hlsFormats() (formats, bool) {
 	i := slices.IndexFunc(p.TranscodingProfiles, func(f formats) bool { return f.Type == "video" && f.Protocol == "hls" })
 	if i < 0 {
 		return formats{}, false
@@ -139,7 +139,7 @@ func (p *deviceProfile) client(container string, video, audio facts.Track) (c pl
 	direct := slices.DeleteFunc(slices.Clone(p.DirectPlayProfiles), func(f formats) bool {
 		return cmp.Or(f.Type, "video") != "video" || !f.Container.allows(container) || !f.VideoCodec.allows(video.Codec)
 	})
-	hls, hasHLS := p.segments()
+	hls, hasHLS := p.hlsFormats()
 	shows, hears := p.decodes("video", container, video), p.decodes("videoaudio", container, audio)
 	channels := cmp.Or(hls.MaxAudioChannels.number(), 8)
 	copiesSound := hasHLS && hears && hls.AudioCodec.allows(audio.Codec) && float64(audio.Channels) <= channels

@@ -49,18 +49,18 @@ func (r reader) entries(ctx context.Context, s selection) (all []entry, err erro
 	add := func(some []entry, failed error) { all, err = append(all, some...), cmp.Or(err, failed) }
 	switch p := s.parent; {
 	case p == nil:
-		for _, v := range views[:len(views)-1] {
-			add(r.workEntries(ctx, v.kind, s))
+		for _, c := range collections[:len(collections)-1] {
+			add(r.workEntries(ctx, c.kind, s))
 		}
 		if s.types != nil && s.wants(typeVideo, typePhoto) {
 			add(r.foundEntries(ctx, s.fileQuery(true)))
 		}
-	case *p == viewItem(""):
+	case *p == collectionItem(""):
 		add(r.folderEntries(ctx, 0, s))
 	case p.Kind == kindFolder:
 		add(r.folderEntries(ctx, p.Object, s))
-	case p.Kind == kindView:
-		add(r.workEntries(ctx, views[p.Object].kind, s))
+	case p.Kind == kindCollection:
+		add(r.workEntries(ctx, collections[p.Object].kind, s))
 	case p.Kind == kindArtist:
 		add(r.workEntries(ctx, teleplay.WorkAlbum, s))
 		all = slices.DeleteFunc(all, func(e entry) bool { return e.work == nil || namedItem(kindArtist, e.work.Artist) != *p })

@@ -13,30 +13,30 @@ import (
 
 // The kinds of items besides access.ItemFile. Apps store ids, so these numbers must stay.
 const (
-	kindView   access.ItemKind = 2 // the object is an index of views
-	kindFolder access.ItemKind = 3
-	kindWork   access.ItemKind = 4 // a series or an album; see workEntry for a film
-	kindSeason access.ItemKind = 5 // the object is the series, and the part is the number; 0 = the specials
-	kindArtist access.ItemKind = 6 // the object and the part are a hash of the name
-	kindGenre  access.ItemKind = 7 // likewise
+	kindCollection access.ItemKind = 2 // the object is an index of collections
+	kindFolder     access.ItemKind = 3
+	kindWork       access.ItemKind = 4 // a series or an album; see workEntry for a film
+	kindSeason     access.ItemKind = 5 // the object is the series, and the part is the number; 0 = the specials
+	kindArtist     access.ItemKind = 6 // the object and the part are a hash of the name
+	kindGenre      access.ItemKind = 7 // likewise
 )
 
 // itemType is Jellyfin's name for the kind of an item.
 type itemType string
 
 const (
-	typeView    itemType = "CollectionFolder"
-	typeFolder  itemType = "Folder"
-	typeMovie   itemType = "Movie"
-	typeSeries  itemType = "Series"
-	typeSeason  itemType = "Season"
-	typeEpisode itemType = "Episode"
-	typeArtist  itemType = "MusicArtist"
-	typeAlbum   itemType = "MusicAlbum"
-	typeAudio   itemType = "Audio"
-	typeVideo   itemType = "Video"
-	typePhoto   itemType = "Photo"
-	typeGenre   itemType = "Genre"
+	typeCollection itemType = "CollectionFolder"
+	typeFolder     itemType = "Folder"
+	typeMovie      itemType = "Movie"
+	typeSeries     itemType = "Series"
+	typeSeason     itemType = "Season"
+	typeEpisode    itemType = "Episode"
+	typeArtist     itemType = "MusicArtist"
+	typeAlbum      itemType = "MusicAlbum"
+	typeAudio      itemType = "Audio"
+	typeVideo      itemType = "Video"
+	typePhoto      itemType = "Photo"
+	typeGenre      itemType = "Genre"
 )
 
 const unknownMedia = "Unknown"
@@ -52,13 +52,13 @@ func (t itemType) mediaType() string {
 	return unknownMedia
 }
 
-// view is one of the libraries that an app shows.
-type view struct {
-	name, collection string
-	kind             teleplay.WorkKind // "" = it has the folders
+// collection is one of the libraries that an app shows. Jellyfin calls it a user view.
+type collection struct {
+	name, collectionType string
+	kind                 teleplay.WorkKind // "" = it has the folders
 }
 
-var views = []view{
+var collections = []collection{
 	{"Films", "movies", teleplay.WorkFilm},
 	{"Series", "tvshows", teleplay.WorkSeries},
 	{"Music", "music", teleplay.WorkAlbum},
@@ -70,9 +70,9 @@ var workTypes = map[teleplay.WorkKind]struct{ work, step itemType }{
 	teleplay.WorkFilm: {typeMovie, typeMovie}, teleplay.WorkSeries: {typeSeries, typeEpisode}, teleplay.WorkAlbum: {typeAlbum, typeAudio},
 }
 
-func viewItem(kind teleplay.WorkKind) access.Item {
-	it := access.Item{Kind: kindView}
-	for views[it.Object].kind != kind {
+func collectionItem(kind teleplay.WorkKind) access.Item {
+	it := access.Item{Kind: kindCollection}
+	for collections[it.Object].kind != kind {
 		it.Object++
 	}
 	return it
@@ -83,7 +83,7 @@ func workItem(id int32) access.Item { return access.Item{Kind: kindWork, Object:
 
 func folderItem(id int32) access.Item {
 	if id == 0 {
-		return viewItem("")
+		return collectionItem("")
 	}
 	return access.Item{Kind: kindFolder, Object: id}
 }
@@ -135,7 +135,7 @@ func (r reader) id(it access.Item) string { return r.keys.ItemID(r.viewer.Device
 
 func (r reader) parse(id string) (access.Item, error) {
 	it, ok := r.keys.ParseItemID(id)
-	if !ok || it.Kind == kindView && uint(it.Object) >= uint(len(views)) {
+	if !ok || it.Kind == kindCollection && uint(it.Object) >= uint(len(collections)) {
 		return it, teleplay.ErrNotFound
 	}
 	return it, nil

@@ -69,24 +69,24 @@ func (q *request) list(ctx context.Context, all []entry, err error) (any, error)
 	return q.page(ctx, sortEntries(all, q.words("sortby"), q.words("sortorder")))
 }
 
-// viewEntries returns the views in which the viewer sees something, and always that of the folders.
-func (r reader) viewEntries(ctx context.Context) (all []entry, err error) {
-	for _, v := range views {
-		if v.kind != "" {
-			first, err := r.view.Works().List(ctx, works.Query{Kind: v.kind, Limit: 1})
+// collectionEntries returns the collections in which the viewer sees something, and always that of the folders.
+func (r reader) collectionEntries(ctx context.Context) (all []entry, err error) {
+	for _, c := range collections {
+		if c.kind != "" {
+			first, err := r.view.Works().List(ctx, works.Query{Kind: c.kind, Limit: 1})
 			if err != nil {
 				return nil, err
 			} else if len(first.Works) == 0 {
 				continue
 			}
 		}
-		all = append(all, entry{item: viewItem(v.kind), kind: typeView, name: v.name})
+		all = append(all, entry{item: collectionItem(c.kind), kind: typeCollection, name: c.name})
 	}
 	return all, nil
 }
 
-func listViews(ctx context.Context, q *request) (any, error) {
-	all, err := q.reader.viewEntries(ctx)
+func listCollections(ctx context.Context, q *request) (any, error) {
+	all, err := q.reader.collectionEntries(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -94,9 +94,14 @@ func listViews(ctx context.Context, q *request) (any, error) {
 }
 
 func virtualFolders(ctx context.Context, q *request) (any, error) {
-	all, err := q.reader.viewEntries(ctx)
+	all, err := q.reader.collectionEntries(ctx)
 	return mapped(all, func(e entry) object {
-		return object{"Name": e.name, "ItemId": q.reader.id(e.item), "CollectionType": views[e.item.Object].collection, "Locations": []string{"/" + e.name}}
+		return object{
+			"Name":           e.name,
+			"ItemId":         q.reader.id(e.item),
+			"CollectionType": collections[e.item.Object].collectionType,
+			"Locations":      []string{"/" + e.name},
+		}
 	}), err
 }
 
@@ -110,7 +115,7 @@ func listItems(ctx context.Context, q *request) (any, error) {
 		items, err = q.reader.describe(ctx, false, q.reader.parseAll(q.words("ids"))...)
 		all = mapped(items, func(it item) entry { return it.entry })
 	case s.parent == nil && s.types == nil && s.search == "" && !s.recursive:
-		all, err = q.reader.viewEntries(ctx)
+		all, err = q.reader.collectionEntries(ctx)
 	default:
 		all, err = q.reader.entries(ctx, s)
 	}
@@ -148,8 +153,8 @@ func listFilters(ctx context.Context, q *request) (any, error) {
 		return nil, err
 	}
 	var kind teleplay.WorkKind
-	if s.parent != nil && s.parent.Kind == kindView {
-		kind = views[s.parent.Object].kind
+	if s.parent != nil && s.parent.Kind == kindCollection {
+		kind = collections[s.parent.Object].kind
 	}
 	f, err := q.View.Works().Filters(ctx, kind)
 	return object{"Genres": append([]string{}, f.Genres...), "Years": append([]int{}, f.Years...), "Tags": []any{}, "OfficialRatings": []any{}}, err
@@ -158,7 +163,7 @@ func listFilters(ctx context.Context, q *request) (any, error) {
 // listLatest returns the newest works. A series stands for its new episodes, and an album for its songs.
 func listLatest(ctx context.Context, q *request) (any, error) {
 	s, err := q.selection()
-	if err != nil || s.parent != nil && s.parent.Kind == kindView && views[s.parent.Object].kind == "" {
+	if err != nil || s.parent != nil && s.parent.Kind == kindCollection && collections[s.parent.Object].kind == "" {
 		return []item{}, err
 	}
 	s.recursive = false
@@ -213,10 +218,10 @@ func listResume(ctx context.Context, q *request) (any, error) {
 	return q.page(ctx, all)
 }
 
-// below removes the entries of files that are not in the view, the work or the season of the parameter ParentId.
+// below removes the entries of files that are not in the collection, the work or the season of the parameter ParentId.
 func (q *request) below(all []entry) ([]entry, error) {
 	s, err := q.selection()
-	if err != nil || s.parent == nil || *s.parent == viewItem("") {
+	if err != nil || s.parent == nil || *s.parent == collectionItem("") {
 		return all, err
 	}
 	return slices.DeleteFunc(all, func(e entry) bool {
@@ -224,7 +229,7 @@ func (q *request) below(all []entry) ([]entry, error) {
 			return true
 		}
 		season := access.Item{Kind: kindSeason, Object: e.work.ID, Part: uint16(e.season)}
-		return !slices.Contains([]access.Item{viewItem(e.work.Kind), workItem(e.work.ID), season}, *s.parent)
+		return !slices.Contains([]access.Item{collectionItem(e.work.Kind), workItem(e.work.ID), season}, *s.parent)
 	}), nil
 }
 

@@ -58,7 +58,7 @@ func (q *request) takes(t itemType) bool {
 // filter removes the entries that the parameters of a list leave out.
 func (q *request) filter(ctx context.Context, all []entry) ([]entry, error) {
 	conditions, err := q.markConditions(ctx)
-	types := slices.DeleteFunc(append(slices.Clone(listedTypes), typeView), func(t itemType) bool { return !q.takes(t) })
+	types := slices.DeleteFunc(append(slices.Clone(listedTypes), typeCollection), func(t itemType) bool { return !q.takes(t) })
 	conditions = append(append(conditions, q.workConditions()...), func(e entry) bool { return slices.Contains(types, e.kind) })
 	if excluded := q.reader.parseAll(q.words("excludeitemids")); excluded != nil {
 		conditions = append(conditions, func(e entry) bool { return !slices.Contains(excluded, e.item) })

@@ -55,7 +55,7 @@ func (s *server) routes() (all []api.Mount) {
 	add(api.Mount{Login: api.ByAppToken, Effect: api.Streams, OnFollowers: true, Handle: serveSocket}, "GET", "/socket")
 	add(api.Mount{Login: api.ByAppToken, Effect: api.Streams, OnFollowers: true, Handle: s.handle(bitrateTest)}, "GET", "/playback/bitratetest")
 
-	read("GET", "/userviews /users/{user}/views /library/mediafolders", listViews)
+	read("GET", "/userviews /users/{user}/views /library/mediafolders", listCollections)
 	read("GET", "/items /users/{user}/items", listItems)
 	read("GET", "/items/{id} /users/{user}/items/{id}", getItem)
 	read("GET", "/items/latest /users/{user}/items/latest", listLatest)

@@ -31,7 +31,7 @@ func Key(name string) string {
 	return norm.NFC.String(cases.Fold().String(norm.NFC.String(name)))
 }
 
-// safe replaces the characters that a segment of a path cannot have.
+// safe replaces the characters that an element of a path cannot have.
 func safe(name string) string {
 	if strings.Trim(name, ".") == "" {
 		return strings.Repeat("_", len(name))
@@ -44,7 +44,7 @@ func safe(name string) string {
 	}, name)
 }
 
-// isUsable reports whether a name from the library can be a segment of a path.
+// isUsable reports whether a name from the library can be an element of a path.
 func isUsable(name string) bool { return safe(name) == name && !hasMark(name) }
 
 func hasMark(name string) bool { return strings.Contains(name, "[") && mark.MatchString(Key(name)) }

@@ -13,7 +13,7 @@ type Cue struct {
 	Box        image.Rectangle
 }
 
-// These are the types of segments.
+// These are the types of the packets in a .sup file.
 const palette, object, composition, window, end = 0x14, 0x15, 0x16, 0x17, 0x80
 
 // Encode returns a .sup file for a picture of this size. The cues must be in order, and must not overlap.
