@@ -26,9 +26,18 @@ func TestNightListsNextEpisodesAndStartedFilms(t *testing.T) {
 		}}
 		n := NewNight(c, someProfiles{}, slog.New(slog.DiscardHandler))
 		want := []string{
-			"3 4: 0-6", "3 4: 1194-1200", "3 104: 0-1", "3 4: 585-1200",
-			"3 5: 0-6", "3 5: 1194-1200", "3 105: 0-1", "3 5: 0-1200",
-			"3 3: 0-6", "3 3: 1194-1200", "3 103: 0-1", "3 3: 0-1200",
+			"NextRest: file 4, 0-6 s",
+			"NextRest: file 4, 1194-1200 s",
+			"NextRest: file 104, 0-1 s",
+			"NextRest: file 4, 585-1200 s",
+			"NextRest: file 5, 0-6 s",
+			"NextRest: file 5, 1194-1200 s",
+			"NextRest: file 105, 0-1 s",
+			"NextRest: file 5, 0-1200 s",
+			"NextRest: file 3, 0-6 s",
+			"NextRest: file 3, 1194-1200 s",
+			"NextRest: file 103, 0-1 s",
+			"NextRest: file 3, 0-1200 s",
 		}
 		var hours []int
 		for range 24 {
@@ -73,7 +82,7 @@ func TestNightListsNextEpisodesOfProfiles(t *testing.T) {
 		c := &showCatalog{progress: map[int32]*teleplay.Progress{1: {Completed: true, Updated: time.Now()}}}
 		n := NewNight(profileHistory{c}, someProfiles{6, 7}, slog.New(slog.DiscardHandler))
 		time.Sleep(time.Hour) // on the simulated clock
-		if wishes, _ := n.Wishes(t.Context()); !slices.Contains(inSeconds(wishes), "3 2: 0-1200") {
+		if wishes, _ := n.Wishes(t.Context()); !slices.Contains(inSeconds(wishes), "NextRest: file 2, 0-1200 s") {
 			t.Errorf("the list is %q, want episode 2", inSeconds(wishes))
 		}
 	})

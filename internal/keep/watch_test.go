@@ -59,11 +59,13 @@ func (c *showCatalog) Files(ctx context.Context, user int32, _ teleplay.FileQuer
 	return list, c.err
 }
 
-// inSeconds describes the stretches of wishes as "step file: from-to".
+// inSeconds describes the stretches of wishes by their step, their file, and the seconds of it that they cover.
 func inSeconds(wishes []Wish) (list []string) {
+	steps := map[Step]string{Soon: "Soon", NextStart: "NextStart", Rest: "Rest", NextRest: "NextRest"}
 	for _, w := range wishes {
 		for _, s := range w.Stretches {
-			list = append(list, fmt.Sprintf("%d %d: %d-%d", s.Step, s.File.ID, (s.Range.Start+1)/episodeRate, (s.Range.End()+1)/episodeRate))
+			from, to := (s.Range.Start+1)/episodeRate, (s.Range.End()+1)/episodeRate
+			list = append(list, fmt.Sprintf("%s: file %d, %d-%d s", steps[s.Step], s.File.ID, from, to))
 		}
 	}
 	return list
@@ -90,9 +92,18 @@ func TestViewerWishesInOrderOfNeed(t *testing.T) {
 		v := Viewer{Client: "tv", User: 1, File: 1}
 		reportEvery10s(w, v, 100, 110, 120, 600)
 		want := []string{
-			"0 1: 600-900", "0 1: 585-600", "0 1: 0-6", "0 1: 1194-1200", "0 101: 0-1",
-			"1 2: 0-6", "1 2: 1194-1200", "1 102: 0-1", "1 2: 0-120",
-			"2 1: 900-1200", "3 2: 120-1200", "3 1: 100-585",
+			"Soon: file 1, 600-900 s", // the five minutes after the position
+			"Soon: file 1, 585-600 s", // a player begins at an earlier key frame
+			"Soon: file 1, 0-6 s",     // the index can be at either end of the file
+			"Soon: file 1, 1194-1200 s",
+			"Soon: file 101, 0-1 s", // the subtitles
+			"NextStart: file 2, 0-6 s",
+			"NextStart: file 2, 1194-1200 s",
+			"NextStart: file 102, 0-1 s",
+			"NextStart: file 2, 0-120 s",
+			"Rest: file 1, 900-1200 s",
+			"NextRest: file 2, 120-1200 s",
+			"NextRest: file 1, 100-585 s", // the part before the position, from where the viewer began
 		}
 		got := w.Wishes(t.Context())
 		if diff := cmp.Diff(want, inSeconds(got)); diff != "" || got[0].Site != "home" {
