@@ -16,9 +16,9 @@ import (
 
 	"github.com/teleplay/teleplay/atomicfile"
 	"github.com/teleplay/teleplay/backup"
-	"github.com/teleplay/teleplay/cmd/teleplay/envfile"
 	"github.com/teleplay/teleplay/cmd/teleplay/setup"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/config/envfile"
 )
 
 // recoveryKeySetting is the name of the setting with the recovery key. Only teleplay restore reads it.

@@ -15,9 +15,9 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
-	"github.com/teleplay/teleplay/cmd/teleplay/envfile"
 	"github.com/teleplay/teleplay/cmd/teleplay/setup"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/config/envfile"
 	"github.com/teleplay/teleplay/internal/server"
 	"github.com/teleplay/teleplay/telegram"
 )

@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay/atomicfile"
-	"github.com/teleplay/teleplay/cmd/teleplay/envfile"
+	"github.com/teleplay/teleplay/internal/config/envfile"
 )
 
 // SavedFile is the file in DATA_DIR in which the guided set-up saves settings. It has the form of

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/teleplay/teleplay/cmd/teleplay/envfile"
+	"github.com/teleplay/teleplay/internal/config/envfile"
 )
 
 // This file reads the texts of all settings: from the environment, from the file .env, and from the

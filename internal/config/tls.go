@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/teleplay/teleplay/cmd/teleplay/envfile"
+	"github.com/teleplay/teleplay/internal/config/envfile"
 )
 
 // certificate is the node's HTTPS certificate with its private key, from two files. When the files

@@ -36,7 +36,7 @@ var allowedImports = map[string][]string{
 	"tags":          {"", "internal/media/charset", "internal/media/container", "internal/ingest", "internal/media/seekable", "thumbnail"},
 	"upload":        {"", "internal/ingest/receiver"},
 	"web":           {},
-	"cmd/teleplay":  {"", "atomicfile", "backup", "bot", "cache", "catalog", "cmd/teleplay/envfile", "cmd/teleplay/setup", "freeport", "internal/config", "internal/media/ffmpeg", "internal/server", "internal/uploader", "node", "node/api", "ring", "telegram", "telegram/fake", "web"},
+	"cmd/teleplay":  {"", "atomicfile", "backup", "bot", "cache", "catalog", "internal/config/envfile", "cmd/teleplay/setup", "freeport", "internal/config", "internal/media/ffmpeg", "internal/server", "internal/uploader", "node", "node/api", "ring", "telegram", "telegram/fake", "web"},
 	"cmd/tpbench":   {"", "cache", "cache/rival", "node", "telegram", "telegram/fake"},
 
 	"internal/access":             {"", "internal/access/limits", "internal/sealed"},
@@ -47,7 +47,7 @@ var allowedImports = map[string][]string{
 	"internal/apps/paths":         {""},
 	"internal/works/details":      {"", "internal/works/nfo", "internal/works", "thumbnail"},
 	"internal/works/nfo":          {"", "internal/media/charset"},
-	"internal/config":             {"", "atomicfile", "catalog", "cmd/teleplay/envfile", "internal/sealed", "ring", "telegram"},
+	"internal/config":             {"", "atomicfile", "catalog", "internal/config/envfile", "internal/sealed", "ring", "telegram"},
 	"internal/media/facts":        {"", "internal/media/container"},
 	"internal/media/container":    {""},
 	"internal/media/ffmpeg":       {""},
@@ -84,8 +84,9 @@ var allowedImports = map[string][]string{
 	"internal/uploader/progress":  {""},
 	"internal/uploader/transfer":  {"", "internal/uploader/client", "internal/uploader/originals"},
 
-	"cmd/teleplay/envfile": {},
-	"cmd/teleplay/setup":   {""},
+	"internal/config/envfile": {},
+	"cmd/teleplay/envfile":    {"internal/config/envfile"},
+	"cmd/teleplay/setup":      {""},
 
 	// The following packages are only for tests.
 	"internal/testkit/rules":     {},

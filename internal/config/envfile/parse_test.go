@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/teleplay/teleplay/cmd/teleplay/envfile"
+	"github.com/teleplay/teleplay/internal/config/envfile"
 )
 
 // TestValues checks how values in a file .env are read. The file also has the lines WORD=x,
