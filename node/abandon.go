@@ -37,8 +37,9 @@ func (e *Engine) abandon(f *fetch) {
 			abandoned = append(abandoned, other)
 		}
 	}
+	now := time.Now()
 	// One player leaves its read-ahead behind, and the chunks before and after a seek.
-	if now := time.Now(); len(abandoned) > e.maxReadAhead+2 {
+	if len(abandoned) > e.maxReadAhead+2 {
 		e.cancelUntil = now.Add(leavingTime)
 	} else if now.After(e.cancelUntil) {
 		return

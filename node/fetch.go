@@ -44,8 +44,10 @@ type fetch struct {
 	change func(teleplay.Want)
 	// refs is the number of users of the fetch: the callers of join that have not called leave, and
 	// the fetch itself while it runs.
-	refs      int
-	wasRead   bool          // whether a player of this node has waited for the chunk, or another node has requested it for its players; false = the chunk was only fetched in advance
+	refs int
+	// wasRead says whether a player of this node has waited for the chunk, or another node has requested it for
+	// its players; false = the chunk was only fetched in advance.
+	wasRead   bool
 	notCached bool          // true if this node has not cached the complete chunk, because it is another node's task to store it
 	ownFill   bool          // whether Engine.Fill wants the chunk for this node's disk
 	onlyFill  bool          // whether only fills have wanted the chunk so far

@@ -335,7 +335,8 @@ func (r *Reader) advance(n int, continues bool) {
 	defer r.mu.Unlock()
 	last := r.file.ChunkAt(r.pos - 1)
 	r.engine.sent.Add(int64(n))
-	if r.noteDownload(r.fetch); r.downloaded != last.ID {
+	r.noteDownload(r.fetch)
+	if r.downloaded != last.ID {
 		r.engine.sentFromCache.Add(int64(n))
 	}
 	if r.isClosed {

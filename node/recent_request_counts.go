@@ -37,7 +37,8 @@ func (c *recentCounts) rotate(now time.Time) {
 	if c.current != nil && len(c.current) < maxRecent/2 && age < recentTime/2 {
 		return
 	}
-	if c.previous = c.current; age >= recentTime {
+	c.previous = c.current
+	if age >= recentTime {
 		c.previous = nil
 	}
 	c.current, c.rotated = map[teleplay.ChunkID]int{}, now

@@ -46,7 +46,8 @@ func DescribeTags(tags string) (d Description) {
 			}
 		}
 	}
-	if note := strings.Join(notes, ", "); d.Label == "" {
+	note := strings.Join(notes, ", ")
+	if d.Label == "" {
 		d.Label = note
 	} else if note != "" {
 		d.Label += " (" + note + ")"
@@ -103,7 +104,9 @@ func CutTags(stem string) (film, tags string) {
 
 // mayBeInTitle reports whether the code of a language is written like a word of a title, as in "Dr.No".
 func mayBeInTitle(word string) bool {
-	return len(word) == 2 && word != strings.ToLower(word) && word != strings.ToUpper(word) || slices.Contains([]string{"Ben", "Cat", "Dan", "Fin", "Ice", "Mac", "May", "Per", "Ron"}, word)
+	isMixedCase := word != strings.ToLower(word) && word != strings.ToUpper(word)
+	return len(word) == 2 && isMixedCase ||
+		slices.Contains([]string{"Ben", "Cat", "Dan", "Fin", "Ice", "Mac", "May", "Per", "Ron"}, word)
 }
 
 func isNumber(word string) bool { return word != "" && strings.Trim(word, "0123456789") == "" }
@@ -135,20 +138,29 @@ var (
 	flags   = strings.Fields(`forced foreign sdh hi cc default full signs songs commentary sub subs subtitle subtitles und auto orig synced opensubtitles`)
 	regions = strings.Fields(`at au br ch cn gb hk kr mx se tw us 419 hans hant latn cyrl simplified traditional brazil latino`)
 
-	commonCodes = strings.Fields(`af ar bg bn bs ca cs cy da de el en es et eu fa fi fr ga gl he hi hr hu hy id is it iw ja ka kk kn ko ku lt lv mk ml mr ms nb nl nn no pa pl pt
-		ro ru si sk sl sq sr sv sw ta te th tl tr uk ur uz vi zh
-		afr ara ben bos bul cat ces dan deu ell eng est eus fas fil fin fra glg heb hin hrv hun ind isl ita jpn kan kor lav lit mal mkd msa nld nob nor pol por ron rus slk slv
-		spa sqi srp swe tam tel tha tur ukr urd vie zho`)
+	commonCodes = strings.Fields(`af ar bg bn bs ca cs cy da de el en es et eu fa fi fr ga gl he hi hr hu hy id is
+		it iw ja ka kk kn ko ku lt lv mk ml mr ms nb nl nn no pa pl pt ro ru si sk sl sq sr sv sw ta te th tl tr uk ur
+		uz vi zh
+		afr ara ben bos bul cat ces dan deu ell eng est eus fas fil fin fra glg heb hin hrv hun ind isl ita jpn kan
+		kor lav lit mal mkd msa nld nob nor pol por ron rus slk slv spa sqi srp swe tam tel tha tur ukr urd vie zho`)
 )
 
 // otherCodes has codes that people use for languages, and that a standard lacks or uses for another one.
-var otherCodes = map[string]string{"chs": "zh-Hans", "cht": "zh-Hant", "pob": "pt-BR", "pb": "pt-BR", "jp": "ja", "cz": "cs", "dk": "da", "gr": "el", "ua": "uk", "jap": "ja", "esp": "es", "ger": "de", "fre": "fr", "dut": "nl", "chi": "zh", "cze": "cs", "gre": "el", "rum": "ro", "per": "fa", "slo": "sk", "ice": "is", "alb": "sq", "may": "ms", "mac": "mk", "baq": "eu"}
+var otherCodes = map[string]string{
+	"chs": "zh-Hans", "cht": "zh-Hant", "pob": "pt-BR", "pb": "pt-BR", "jp": "ja", "cz": "cs", "dk": "da",
+	"gr": "el", "ua": "uk", "jap": "ja", "esp": "es", "ger": "de", "fre": "fr", "dut": "nl", "chi": "zh",
+	"cze": "cs", "gre": "el", "rum": "ro", "per": "fa", "slo": "sk", "ice": "is", "alb": "sq", "may": "ms",
+	"mac": "mk", "baq": "eu",
+}
 
 // codesByName has the code of each common language, by its name in English and in the language itself,
 // in lower case.
 var codesByName = sync.OnceValue(func() map[string]string {
-	codes := map[string]string{"farsi": "fa", "brazilian": "pt-BR", "castellano": "es", "mandarin": "zh", "cantonese": "zh-Hant", "filipino": "fil", "bengali": "bn",
-		"englisch": "en", "francais": "fr", "espanol": "es", "portugues": "pt", "norsk": "no", "norwegian": "no", "srpski": "sr", "简体": "zh-Hans", "繁體": "zh-Hant"}
+	codes := map[string]string{
+		"farsi": "fa", "brazilian": "pt-BR", "castellano": "es", "mandarin": "zh", "cantonese": "zh-Hant",
+		"filipino": "fil", "bengali": "bn", "englisch": "en", "francais": "fr", "espanol": "es",
+		"portugues": "pt", "norsk": "no", "norwegian": "no", "srpski": "sr", "简体": "zh-Hans", "繁體": "zh-Hant",
+	}
 	for _, base := range display.Values.BaseLanguages() {
 		if len(base.String()) == 2 {
 			codes[strings.ToLower(display.English.Languages().Name(base))] = base.String()

@@ -72,7 +72,8 @@ func writeVTT(cues []cue, start time.Duration) []byte {
 		}
 		before := out.Len()
 		fmt.Fprintf(out, "\n%s --> %s%s\n", formatTime(c.start), formatTime(c.end), position)
-		if m.writeLines(out); out.Len() > MaxSize {
+		m.writeLines(out)
+		if out.Len() > MaxSize {
 			return out.Bytes()[:before]
 		}
 	}
@@ -101,7 +102,8 @@ func parseTime(s string) (ms int64, ok bool) {
 		return 0, true
 	}
 	for i, unit := range []int64{3_600_000, 60_000, 1000, 1} {
-		if from, to := m[2*i+2], m[2*i+3]; from >= 0 {
+		from, to := m[2*i+2], m[2*i+3]
+		if from >= 0 {
 			if unit == 1 && s[from:to] != "1000" { // some programs round 999.9 ms up without a carry
 				to = min(to, from+3)
 				unit = []int64{100, 10, 1}[to-from-1]
@@ -162,7 +164,11 @@ func parseSRT(file string) (cues []cue) {
 }
 
 // typedTimes undoes what word processors, translators and web pages do to the times of a cue.
-var typedTimes = strings.NewReplacer("–>", "->", "—>", "->", "→", "->", "- >", "->", "-&gt;", "->", "：", ":", "，", ",", "\u00a0", " ", "\u200e", "", "\u200f", "", "\u202a", "", "\u202b", "")
+var typedTimes = strings.NewReplacer(
+	"–>", "->", "—>", "->", "→", "->", "- >", "->", "-&gt;", "->",
+	"：", ":", "，", ",", "\u00a0", " ",
+	"\u200e", "", "\u200f", "", "\u202a", "", "\u202b", "",
+)
 
 // cutTimes splits a line that may have the times of a cue. SubViewer writes 00:00:01.00,00:00:03.00, and YouTube
 // 0:00:01.000,0:00:03.000.

@@ -86,7 +86,8 @@ func cutFrame(b []byte, version byte, unsynchronised bool) (name string, content
 	content, rest = body[:size], body[size:]
 	unreadable, group, length := byte(0xc0), byte(0x20), byte(0) // flags of the frame
 	if version == 4 {
-		if unreadable, group, length = 0x0c, 0x40, 0x01; unsynchronised || flags&0x02 != 0 {
+		unreadable, group, length = 0x0c, 0x40, 0x01
+		if unsynchronised || flags&0x02 != 0 {
 			content = synchronise(content)
 		}
 	}
@@ -151,7 +152,9 @@ func readID3v1(r *io.SectionReader) (s song, found bool) {
 	}
 	for name, field := range map[string][]byte{"title": b[3:33], "artist": b[33:63], "album": b[63:93], "year": b[93:97]} {
 		text, _ := cutText(inLatin1, field)
-		if whole := strings.ToValidUTF8(text, ""); strings.HasPrefix(text, whole) && len(text)-len(whole) < utf8.UTFMax && utf8.RuneCountInString(whole) < len(whole) {
+		whole := strings.ToValidUTF8(text, "")
+		onlyEndIsInvalid := strings.HasPrefix(text, whole) && len(text)-len(whole) < utf8.UTFMax
+		if onlyEndIsInvalid && utf8.RuneCountInString(whole) < len(whole) {
 			text = whole // the field has ended inside a character of UTF-8
 		}
 		s.add(name, text)

@@ -17,7 +17,8 @@ func readMP4(r *io.SectionReader) (s song) {
 	}
 	for name, item := range scanner.Boxes(scanner.Find(meta, "ilst")) {
 		for kind, data := range scanner.Boxes(item) {
-			switch data.Data += 8; { // after a type and a locale
+			data.Data += 8 // after a type and a locale
+			switch {
 			case kind != "data":
 			case name == "covr":
 				if s.cover == nil {

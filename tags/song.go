@@ -52,7 +52,8 @@ var fieldNames = map[string]field{
 	"tpe1": artist, "tp1": artist, "\xa9art": artist, "iart": artist, "auth": artist, "artist": artist,
 	"talb": album, "tal": album, "\xa9alb": album, "iprd": album, "album": album,
 	"tpe2": albumArtist, "tp2": albumArtist, "aart": albumArtist, "albumartist": albumArtist, "album artist": albumArtist, "album_artist": albumArtist,
-	"tdrc": date, "tyer": date, "tye": date, "tdrl": date, "\xa9day": date, "icrd": date, "date": date, "year": date, "wm/year": date, "date_released": date, "date_recorded": date,
+	"tdrc": date, "tyer": date, "tye": date, "tdrl": date, "\xa9day": date, "icrd": date,
+	"date": date, "year": date, "wm/year": date, "date_released": date, "date_recorded": date,
 	"tpos": disc, "tpa": disc, "disk": disc, "discnumber": disc, "disc": disc,
 	"trck": track, "trk": track, "trkn": track, "iprt": track, "itrk": track, "tracknumber": track, "track": track, "part_number": track,
 	"tcmp": compilation, "tcp": compilation, "cpil": compilation, "compilation": compilation,
@@ -123,7 +124,8 @@ func (s *song) complete(other song) {
 	all := map[field][]string{}
 	maps.Copy(all, other.values)
 	maps.Copy(all, s.values)
-	if s.values = all; other.coverRank > s.coverRank {
+	s.values = all
+	if other.coverRank > s.coverRank {
 		s.cover, s.coverRank, s.notFirst = other.cover, other.coverRank, other.notFirst
 	}
 }
@@ -219,7 +221,8 @@ type limitedReader struct {
 
 func (r *limitedReader) ReadAt(p []byte, at int64) (int, error) {
 	n, err := r.ReaderAt.ReadAt(p[:min(len(p), r.left)], at)
-	if r.left -= n; n < len(p) && err == nil {
+	r.left -= n
+	if n < len(p) && err == nil {
 		err = io.EOF
 	}
 	return n, err

@@ -19,7 +19,8 @@ func readFLAC(r io.ReadSeeker) (s song) {
 		if len(header) < 4 {
 			break
 		}
-		switch size := int64(binary.BigEndian.Uint32(header) & 0xffffff); {
+		size := int64(binary.BigEndian.Uint32(header) & 0xffffff)
+		switch {
 		case header[0]&^lastBlock == commentBlock:
 			s.addComments(readBytes(r, size))
 		case header[0]&^lastBlock == pictureBlock && !s.hasFrontCover():
@@ -43,7 +44,8 @@ func readOgg(r io.Reader) (s song) {
 			break
 		}
 		for _, size := range readBytes(r, int64(header[26])) {
-			if segment := readBytes(r, int64(size)); page > 0 && !complete {
+			segment := readBytes(r, int64(size))
+			if page > 0 && !complete {
 				packet, complete = append(packet, segment...), size < 255
 			}
 		}

@@ -63,7 +63,10 @@ func rawDirectories(photo *io.SectionReader) (list []directory) {
 		children := d.fields[tagChildren]
 		if children.count == 1 {
 			offsets = append(offsets, children.value)
-		} else if table := make([]uint32, min(children.count, maxDirectories)); binary.Read(io.NewSectionReader(photo, children.value, 4*maxDirectories), order, table) == nil {
+			continue
+		}
+		table := make([]uint32, min(children.count, maxDirectories))
+		if binary.Read(io.NewSectionReader(photo, children.value, 4*maxDirectories), order, table) == nil {
 			for _, offset := range table {
 				offsets = append(offsets, int64(offset))
 			}

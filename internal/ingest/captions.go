@@ -31,7 +31,8 @@ func saysMore(caption, name string) bool {
 		return mayBeCut && slices.ContainsFunc(more, func(whole string) bool { return strings.HasPrefix(whole, word) && !slices.Contains(all, whole) })
 	}
 	return slices.ContainsFunc(more, func(word string) bool {
-		return !slices.Contains(all, word) && (isContent(word) || strings.Trim(word, "0123456789") == "") // a caption also says more if it adds a number, such as the year of a film
+		isNumber := strings.Trim(word, "0123456789") == "" // such as the year of a film
+		return !slices.Contains(all, word) && (isContent(word) || isNumber)
 	})
 }
 
@@ -78,13 +79,15 @@ func captionTitle(caption string) string {
 
 // urlsAndTags matches web addresses, names of channels such as "@MoviesBay", and hashtags, with the
 // brackets around them.
-var urlsAndTags = regexp.MustCompile(`(?i)[(\[{【]?(\w+://|\bwww\.\w|\bt\.me/|@[\pL\pN_]|#[\pN_]*\pL)[^\s)\]}】]*[)\]}】]?|\b[\w.-]+\.([a-z]{2,}/\S+|(com|net|org|info|xyz)\b)`)
+var urlsAndTags = regexp.MustCompile(`(?i)[(\[{【]?(\w+://|\bwww\.\w|\bt\.me/|@[\pL\pN_]|#[\pN_]*\pL)[^\s)\]}】]*[)\]}】]?|` +
+	`\b[\w.-]+\.([a-z]{2,}/\S+|(com|net|org|info|xyz)\b)`)
 
 // titlePrefix matches the word before a title in lines such as "Title: Jawan (2023)".
 var titlePrefix = regexp.MustCompile(`(?i)^(name|title|movie|film|titel|título|titre|название) ?[:：]\s*`)
 
 // fileDescription matches lines that describe a file and not what it shows, such as "Audio: Hindi".
-var fileDescription = regexp.MustCompile(`(?i)^(file )?(size|quality|audio|languages?|sub(title)?s?|duration|runtime|length|format|resolution|codec|source|imdb|rating|genres?|` +
+var fileDescription = regexp.MustCompile(`(?i)^(file )?(size|quality|audio|languages?|sub(title)?s?|` +
+	`duration|runtime|length|format|resolution|codec|source|imdb|rating|genres?|` +
 	`größe|qualität|sprachen?|untertitel|dauer|качество|размер|язык|tamaño|calidad|idiomas?|duración|taille|qualité|langues?|durée)( ?[:：=]| - )`)
 
 // isAdvert reports whether a line of a caption is an advert, such as "Join our channel". The
@@ -116,15 +119,20 @@ var (
 	// and smallWords is an advert, too.
 	advertWords = wordMap(map[string]int{
 		`new latest full quality subtitle subtitles sharing caring source via`: 0,
-		`visit follow channel channels group groups share like support download downloaded watch upload link links click website site backup admin request requests thanks credit credits
-			encoded ripped kanal gruppe folgt teilen herunterladen канал группа скачать смотреть canal grupo descargar baixar chaîne groupe canale kanalımıza کانال القناة قناتنا चैनल`: 1,
-		`join powered subscribe subscribed subscribers uploaded uploader reuploaded telegram whatsapp instagram abonnieren abonniert abonniere подписывайтесь подпишись подписаться suscríbete suscribete
-			únete unete inscreva abonnez iscriviti katılın gabung عضو انضم اشترك اشتركوا`: 2,
+		`visit follow channel channels group groups share like support download downloaded watch upload link links
+			click website site backup admin request requests thanks credit credits encoded ripped kanal gruppe folgt
+			teilen herunterladen канал группа скачать смотреть canal grupo descargar baixar chaîne groupe canale
+			kanalımıza کانال القناة قناتنا चैनल`: 1,
+		`join powered subscribe subscribed subscribers uploaded uploader reuploaded telegram whatsapp instagram
+			abonnieren abonniert abonniere подписывайтесь подпишись подписаться suscríbete suscribete únete unete inscreva
+			abonnez iscriviti katılın gabung عضو انضم اشترك اشتركوا`: 2,
 	})
 
 	// smallWords has words that say nothing beside a word of advertWords.
-	smallWords = wordSet(`our us the this that a an to for more high low best good original and or in on of here now by with your you all my me from free please release get daily updates it is it's
-		movies series films unser unseren unserem für mehr hier jetzt den die und auf von mit на для здесь больше наш de la el para más aquí por شوید في`)
+	smallWords = wordSet(`our us the this that a an to for more high low best good original and or in on of here
+		now by with your you all my me from free please release get daily updates it is it's movies series films unser
+		unseren unserem für mehr hier jetzt den die und auf von mit на для здесь больше наш de la el para más aquí por
+		شوید في`)
 )
 
 // wordMap returns a map with all words of the given lists. The value of a word is that of its list.
@@ -175,7 +183,8 @@ func SafeText(s string) string {
 // IsVisible reports whether people can see a character. Some bots send captions that have only
 // invisible characters.
 func IsVisible(r rune) bool {
-	return unicode.IsGraphic(r) && !unicode.IsSpace(r) && r != '\u2800' && !unicode.In(r, unicode.Other_Default_Ignorable_Code_Point, unicode.Variation_Selector)
+	return unicode.IsGraphic(r) && !unicode.IsSpace(r) && r != '\u2800' &&
+		!unicode.In(r, unicode.Other_Default_Ignorable_Code_Point, unicode.Variation_Selector)
 }
 
 // OneLine returns a text as one line without control characters and repeated spaces. It returns ""

@@ -98,7 +98,8 @@ func (c Contents) Stored(ctx context.Context, user, file int32) (_ media.Content
 		contentsResult
 		media.Contents // the result of version 1
 	}
-	if found, err = c.read(ctx, user, file, &result); result.Facts.Container != "" {
+	found, err = c.read(ctx, user, file, &result)
+	if result.Facts.Container != "" {
 		return media.ContentsOf(result.Facts), found, err
 	}
 	return result.Contents, found, err

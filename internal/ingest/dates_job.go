@@ -31,7 +31,8 @@ func (c ClipDates) run(ctx context.Context, f teleplay.File) (string, error) {
 	taken := dateInName(f.Name) // it has the local time, and most files have UTC
 	if taken.IsZero() && cameraName.MatchString(f.Name) {
 		r := c.Skim(ctx, f, maxPhotoBytes)
-		if taken = recordedAt(r.SectionReader); r.Err() != nil {
+		taken = recordedAt(r.SectionReader)
+		if r.Err() != nil {
 			return "", r.Err()
 		}
 	}

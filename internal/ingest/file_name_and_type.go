@@ -110,7 +110,10 @@ func pieceName(sent, caption string) string {
 			line += piece.Suffix
 		}
 		named, ok := pieces.Parse(line)
-		if isPiece && ok && named.Number == piece.Number && (saysMore(named.Whole, piece.Whole) || wasCut && strings.HasPrefix(lettersOf(line), lettersOf(piece.Whole))) {
+		if !isPiece || !ok || named.Number != piece.Number {
+			continue
+		}
+		if saysMore(named.Whole, piece.Whole) || wasCut && strings.HasPrefix(lettersOf(line), lettersOf(piece.Whole)) {
 			return TruncateName(line, named.Suffix)
 		}
 	}
@@ -124,7 +127,8 @@ func lettersOf(name string) string { return strings.Join(wordsOf(name), "") }
 // ".gitignore" have none.
 func extensionOf(name string) string {
 	ext := path.Ext(name)
-	if len(ext) < 2 || ext == name && !IsVideoAudioOrImage(name) || strings.ContainsFunc(ext[1:], func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }) {
+	isSymbol := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
+	if len(ext) < 2 || ext == name && !IsVideoAudioOrImage(name) || strings.ContainsFunc(ext[1:], isSymbol) {
 		return ""
 	}
 	return ext

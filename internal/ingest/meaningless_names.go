@@ -59,11 +59,14 @@ func isRandom(word string) bool {
 
 var (
 	// fileWords has words that say nothing about what a file shows.
-	fileWords = wordSet(`video videos vid film movie clip img image photo picture pic file document doc audio voice music track recording animation gif untitled unnamed unknown
-		foto fotos bild datei aufnahme vídeo vidéo imagen imagem фото видео hq lq sd fhd mb kb min mins`)
+	fileWords = wordSet(`video videos vid film movie clip img image photo picture pic file document doc audio
+		voice music track recording animation gif untitled unnamed unknown foto fotos bild datei aufnahme vídeo vidéo
+		imagen imagem фото видео hq lq sd fhd mb kb min mins`)
 
 	// appWords has further words in the names that cameras and apps make. They say nothing in a name
 	// with a number, as "Screen Recording 2024-07-12 at 18.30" is.
-	appWords = wordSet(`whatsapp telegram signal snapchat received screen screenrecording screenshot bildschirmaufnahme bildschirmfoto capture camera cam rpreplay fullsizerender inshot
-		trim copy kopie final new output temp tmp giphy tenor scan wa ptt aud dsc dscn dscf mvi mov gopr gh gx gp dji pxl mvimg ls lv utc at um a à às las alle ore uhr am pm`)
+	appWords = wordSet(`whatsapp telegram signal snapchat received screen screenrecording screenshot
+		bildschirmaufnahme bildschirmfoto capture camera cam rpreplay fullsizerender inshot trim copy kopie final new
+		output temp tmp giphy tenor scan wa ptt aud dsc dscn dscf mvi mov gopr gh gx gp dji pxl mvimg ls lv utc at um
+		a à às las alle ore uhr am pm`)
 )

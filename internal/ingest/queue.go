@@ -93,7 +93,8 @@ func (w *worker) step(ctx context.Context) (worked bool, wait time.Duration, err
 	rest := max(0, time.Until(w.restUntil))
 	f, tries, wait, err := w.tasks.NextTask(ctx, w.Name, rest == 0)
 	if err != nil || f.ID == 0 {
-		if wait = cmp.Or(rest, wait); limited || w.Programs.IDs != nil {
+		wait = cmp.Or(rest, wait)
+		if limited || w.Programs.IDs != nil {
 			wait = min(cmp.Or(wait, limitedPause), limitedPause)
 		}
 		return false, wait, err
@@ -133,7 +134,8 @@ func (w *worker) do(ctx context.Context, f teleplay.File, tries int) error {
 		if errors.Is(err, teleplay.ErrUnavailable) {
 			version = 0 // RegisterJob asks for the file again
 		}
-		if result = ""; w.GiveUp != nil {
+		result = ""
+		if w.GiveUp != nil {
 			if err := w.GiveUp(ctx, f); err != nil && !errors.Is(err, teleplay.ErrNotFound) {
 				return err
 			}

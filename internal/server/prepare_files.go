@@ -17,7 +17,10 @@ func filePreparer(db *catalog.DB, engine *node.Engine) func(f teleplay.File, at 
 	return func(f teleplay.File, at int64) {
 		var store func(teleplay.Detected)
 		if f.Duration == 0 {
-			store = func(found teleplay.Detected) { _ = db.AddDetected(context.Background(), f, found) } // the catalog limits the wait; after a failure the queue still follows
+			store = func(found teleplay.Detected) {
+				// The catalog limits the wait. After a failure, the ingest queue still finds the length.
+				_ = db.AddDetected(context.Background(), f, found)
+			}
 		}
 		engine.PrepareAndDetect(f, at, store)
 	}

@@ -66,7 +66,8 @@ func (s *scanner) ReadAt(b []byte, at int64) (int, error) {
 
 // dsf returns the type and the length of a DSF file, whose header has the sample rate and the number of samples.
 func dsf(head []byte) teleplay.Detected {
-	return teleplay.Detected{MIME: "audio/x-dsd", Duration: quotient(float64(binary.LittleEndian.Uint64(head[64:])), float64(binary.LittleEndian.Uint32(head[56:])))}
+	rate, samples := binary.LittleEndian.Uint32(head[56:]), binary.LittleEndian.Uint64(head[64:])
+	return teleplay.Detected{MIME: "audio/x-dsd", Duration: quotient(float64(samples), float64(rate))}
 }
 
 // soundStart returns the offset after the ID3v2 tags and the zeros with which a file may begin.

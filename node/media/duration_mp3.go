@@ -82,7 +82,8 @@ func (s *scanner) firstWholeFrame(from int64) int64 {
 	for start := from; start <= from+largestFrame; start++ {
 		for at, n := start, 1; ; n++ {
 			f := s.mp3Frame(at)
-			if at += f.size(); f.seconds == 0 || f.perSecond == 0 {
+			at += f.size()
+			if f.seconds == 0 || f.perSecond == 0 {
 				break
 			} else if n == inARow {
 				return start

@@ -75,7 +75,8 @@ func (s *scanner) seek(h container.Element, segment int64) (cues, second int64) 
 			id = s.Uint(e)
 		case idSeekPosition:
 			// The position of the element may be wrong, so the caller checks what is there.
-			switch position := segment + int64(s.Uint(e)); id {
+			position := segment + int64(s.Uint(e))
+			switch id {
 			case container.IDCues:
 				cues = position
 			case container.IDSeekHead:

@@ -68,7 +68,8 @@ func isMostlyUTF8(data []byte) bool {
 	valid, invalid := 0, 0
 	for len(data) > 0 && (valid == 0 || utf8.FullRune(data)) { // a file may be cut off in its last letter
 		r, n := utf8.DecodeRune(data)
-		if data = data[n:]; n > 1 {
+		data = data[n:]
+		if n > 1 {
 			valid++
 		} else if r == utf8.RuneError {
 			invalid++

@@ -64,7 +64,8 @@ func (l language) costOf(text, name string, limit float64) (cost float64) {
 	rare, isOwnWord := 0.0, false
 	for _, r := range text + " " {
 		if r < utf8.RuneSelf {
-			if cost += asciiCost; isLetter(r) {
+			cost += asciiCost
+			if isLetter(r) {
 				cost += asciiLetter
 			}
 		} else {
@@ -84,7 +85,8 @@ func (l language) costOf(text, name string, limit float64) (cost float64) {
 		if max(before, last, r) >= utf8.RuneSelf {
 			cost += l.costOfOrder(before, last, r)
 		}
-		if before, last = last, r; cost > limit {
+		before, last = last, r
+		if cost > limit {
 			break
 		}
 	}
@@ -126,7 +128,13 @@ func (l language) costOfCharacter(r rune, name string) float64 {
 }
 
 // usualCharacters has, for each encoding with two bytes, the range of the first bytes of the usual characters.
-var usualCharacters = map[string][2]byte{"gb18030": {0xb0, 0xd7}, "big5": {0xa4, 0xc6}, "shift_jis": {0x88, 0x98}, "euc-jp": {0xb0, 0xcf}, "euc-kr": {0xb0, 0xc8}}
+var usualCharacters = map[string][2]byte{
+	"gb18030":   {0xb0, 0xd7},
+	"big5":      {0xa4, 0xc6},
+	"shift_jis": {0x88, 0x98},
+	"euc-jp":    {0xb0, 0xcf},
+	"euc-kr":    {0xb0, 0xc8},
+}
 
 func (l language) costOfTwoBytes(r rune, name string) float64 {
 	const frequent, usual, rare = 8, 13, 21
@@ -168,7 +176,8 @@ func (l language) costOfOrder(before, last, r rune) (cost float64) {
 		cost = unusualCost
 	}
 	if isVowel(last) && isVowel(r) || isConsonant(last) && isConsonant(r) { // this tells "Crème" from "Crčme"
-		if cost++; isVowel(before) && isVowel(r) || isConsonant(before) && isConsonant(r) {
+		cost++
+		if isVowel(before) && isVowel(r) || isConsonant(before) && isConsonant(r) {
 			cost += unusualCost
 		}
 	}

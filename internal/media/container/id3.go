@@ -20,7 +20,8 @@ func ID3v2Tags(r io.ReaderAt) iter.Seq[Span] {
 			if b[5]&hasFooter != 0 {
 				tag.End += header
 			}
-			if at = tag.End; !yield(tag) {
+			at = tag.End
+			if !yield(tag) {
 				return
 			}
 		}

@@ -90,7 +90,12 @@ func (g *Segment) Cues(track uint64) (cues []Cue) {
 			if e.ID == idCueTime { // it comes first
 				time = int64(s.Uint(e))
 			} else if e.ID == idCuePositions && s.Uint(s.Child(e, idCueTrack)) == track && len(cues) < maxCues {
-				cues = append(cues, Cue{time, int64(s.Uint(s.Child(e, idCueDuration))), g.Data + int64(s.Uint(s.Child(e, idCueCluster))), int64(s.Uint(s.Child(e, idCueBlock)))})
+				cues = append(cues, Cue{
+					Time:     time,
+					Duration: int64(s.Uint(s.Child(e, idCueDuration))),
+					Cluster:  g.Data + int64(s.Uint(s.Child(e, idCueCluster))),
+					Block:    int64(s.Uint(s.Child(e, idCueBlock))),
+				})
 			}
 		}
 	}
@@ -138,7 +143,8 @@ func (s *Scanner) Blocks(at int64) iter.Seq[Block] {
 			} else if e.ID == idClusterTime {
 				time = int64(s.Uint(e))
 			} else if b, ok := s.Block(e); ok {
-				if b.Time += time; !yield(b) {
+				b.Time += time
+				if !yield(b) {
 					return
 				}
 			}

@@ -13,27 +13,44 @@ import (
 
 // Other errors have the same codes but more exact sentences, so compare with HasCode.
 var (
-	ErrNoConverter   = teleplay.Fail(teleplay.ErrUnavailable, "no_converter", "This film must be converted, but no node has ffmpeg. Install ffmpeg on a node, and restart that node.").After(time.Minute)
-	ErrBusy          = teleplay.Fail(teleplay.ErrUnavailable, "converter_busy", "The server is converting as many films as it can. Try again later.").After(5 * time.Second)
-	ErrOutputChanged = teleplay.Fail(teleplay.ErrConflict, "output_changed", "Another node converts this film now. Load the playlist again.")
-	ErrDamaged       = teleplay.Fail(teleplay.ErrInvalid, "damaged_film", "This film is damaged, or ffmpeg cannot read it. Try an external player, or add the file again.")
-	ErrFailed        = teleplay.Fail(teleplay.ErrUnavailable, "convert_failed", "Converting the film has failed. Try again, or use an external player. The server's log has details.")
+	ErrNoConverter = teleplay.Fail(teleplay.ErrUnavailable, "no_converter",
+		"This film must be converted, but no node has ffmpeg. Install ffmpeg on a node, and restart that node.").After(time.Minute)
+	ErrBusy = teleplay.Fail(teleplay.ErrUnavailable, "converter_busy",
+		"The server is converting as many films as it can. Try again later.").After(5 * time.Second)
+	ErrOutputChanged = teleplay.Fail(teleplay.ErrConflict, "output_changed",
+		"Another node converts this film now. Load the playlist again.")
+	ErrDamaged = teleplay.Fail(teleplay.ErrInvalid, "damaged_film",
+		"This film is damaged, or ffmpeg cannot read it. Try an external player, or add the file again.")
+	ErrFailed = teleplay.Fail(teleplay.ErrUnavailable, "convert_failed",
+		"Converting the film has failed. Try again, or use an external player. The server's log has details.")
 )
 
 var (
-	errNoEncoder  = reworded(ErrNoConverter, "The picture of this film must be converted, but no node does that. Install an ffmpeg that has libx264, and do not set CONVERT_PICTURES to 0.")
-	errOlderNode  = reworded(ErrNoConverter, "This device needs MPEG-TS, but the nodes that convert films have an older version of TelePlay. Update them.")
-	errPersonBusy = reworded(ErrBusy, "You are playing as many converted films as one person may. Stop one of them.")
-	errGuestsBusy = reworded(ErrBusy, "The server is converting as many films for public links as it may. Try again later, or download the film.")
-	errStopping   = reworded(ErrBusy, "The node that converts films is stopping. Try again in a minute.")
-	errSilent     = reworded(ErrBusy, "The node that converts films does not answer. Try again in a minute.")
-	errStalled    = reworded(ErrFailed, "Converting the film has made no progress for minutes. Try again, or choose a lower quality.")
-	errDiskFull   = reworded(ErrFailed, "The disk of the node that converts this film is full. Free some space in its data directory.")
-	errTooLarge   = reworded(ErrFailed, "The converted parts of this film do not fit into CONVERT_DISK_SIZE. Raise that setting, or choose a lower quality.")
-	errNoSegment  = teleplay.Fail(teleplay.ErrNotFound, "not_found", "The film has no such segment. Load the film again.")
-	errLongQuery  = teleplay.Fail(teleplay.ErrInvalid, "invalid", "The parameters of this URL are too long for the playlist of this film. Send only those that are needed.")
+	errNoEncoder = reworded(ErrNoConverter,
+		"The picture of this film must be converted, but no node does that. Install an ffmpeg that has libx264, and do not set CONVERT_PICTURES to 0.")
+	errOlderNode = reworded(ErrNoConverter,
+		"This device needs MPEG-TS, but the nodes that convert films have an older version of TelePlay. Update them.")
+	errPersonBusy = reworded(ErrBusy,
+		"You are playing as many converted films as one person may. Stop one of them.")
+	errGuestsBusy = reworded(ErrBusy,
+		"The server is converting as many films for public links as it may. Try again later, or download the film.")
+	errStopping = reworded(ErrBusy,
+		"The node that converts films is stopping. Try again in a minute.")
+	errSilent = reworded(ErrBusy,
+		"The node that converts films does not answer. Try again in a minute.")
+	errStalled = reworded(ErrFailed,
+		"Converting the film has made no progress for minutes. Try again, or choose a lower quality.")
+	errDiskFull = reworded(ErrFailed,
+		"The disk of the node that converts this film is full. Free some space in its data directory.")
+	errTooLarge = reworded(ErrFailed,
+		"The converted parts of this film do not fit into CONVERT_DISK_SIZE. Raise that setting, or choose a lower quality.")
+	errNoSegment = teleplay.Fail(teleplay.ErrNotFound, "not_found",
+		"The film has no such segment. Load the film again.")
+	errLongQuery = teleplay.Fail(teleplay.ErrInvalid, "invalid",
+		"The parameters of this URL are too long for the playlist of this film. Send only those that are needed.")
 	// errAbandoned has a code of its own, so that no other node is tried. Get returns it with the code of ErrBusy.
-	errAbandoned = teleplay.Fail(teleplay.ErrUnavailable, "abandoned", "The player has moved to another position or has stopped. Ask again if you still need this part.")
+	errAbandoned = teleplay.Fail(teleplay.ErrUnavailable, "abandoned",
+		"The player has moved to another position or has stopped. Ask again if you still need this part.")
 )
 
 func reworded(e *teleplay.Error, detail string) *teleplay.Error {

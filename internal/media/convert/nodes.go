@@ -100,7 +100,8 @@ func (s *Service) Converters(site string) (c playback.Converters) {
 		if n.Draining {
 			continue
 		}
-		if c.Sound = true; n.Picture { // this node gets the pictures while it has room
+		c.Sound = true
+		if n.Picture { // this node gets the pictures while it has room
 			c.Picture, c.ToneMap, c.MaxHeight = true, n.ToneMap, maxHeight(n.Speed)
 			break
 		}

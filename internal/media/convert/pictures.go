@@ -77,8 +77,9 @@ func (s *source) picture(ctx context.Context, f facts.Facts, at shot, side int) 
 	}
 	in := s.input(f)
 	in.MaxBytes, in.Open = maxPictureBytes, withGaps(in.Open)
-	b, err := s.output(ctx, ffmpeg.Command{Input: in, Before: strings.Fields(before), After: strings.Fields(
-		"-map 0:V:0 -vf " + strings.Join(filters, ",") + " -fps_mode passthrough -frames:v 1 -pix_fmt rgb24 -c:v png -compression_level 0 -f image2pipe pipe:1")})
+	after := "-map 0:V:0 -vf " + strings.Join(filters, ",") +
+		" -fps_mode passthrough -frames:v 1 -pix_fmt rgb24 -c:v png -compression_level 0 -f image2pipe pipe:1"
+	b, err := s.output(ctx, ffmpeg.Command{Input: in, Before: strings.Fields(before), After: strings.Fields(after)})
 	if picture, damage := png.Decode(bytes.NewReader(b)); damage == nil { // a failure after the frame does not matter
 		return picture, nil
 	}

@@ -51,7 +51,8 @@ type remoteError struct {
 func newRemoteError(err error) *remoteError {
 	e, ok := errors.AsType[*teleplay.Error](err)
 	if !ok {
-		if e = ErrFailed; errors.Is(err, teleplay.ErrNotFound) {
+		e = ErrFailed
+		if errors.Is(err, teleplay.ErrNotFound) {
 			e = &teleplay.Error{Kind: teleplay.ErrNotFound}
 		}
 	}
@@ -112,7 +113,8 @@ func (s *Service) exchange(ctx context.Context, node string, m message) (in repl
 	if err != nil && ctx.Err() != nil && context.Cause(ctx) != errSilent {
 		return in, ctx.Err()
 	}
-	if s.silent.set(node, err != nil); err != nil {
+	s.silent.set(node, err != nil)
+	if err != nil {
 		s.o.Log.Warn("a node that converts does not answer", "peer", node, "err", err)
 		return in, errSilent
 	}

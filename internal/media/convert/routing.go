@@ -129,7 +129,8 @@ func (s *silentNodes) set(node string, silent bool) {
 	if s.since == nil {
 		s.since = map[string]time.Time{}
 	}
-	if delete(s.since, node); silent {
+	delete(s.since, node)
+	if silent {
 		s.since[node] = time.Now()
 	}
 }

@@ -58,10 +58,12 @@ func (all *jobs) write(ctx context.Context, r io.Reader) (*segment, error) {
 		return nil, err
 	}
 	_, err = io.CopyBuffer(segmentWriter{ctx, all, s, file}, r, make([]byte, 64<<10)) // a pipe holds so much
-	if closeErr := file.Close(); err == nil {
+	closeErr := file.Close()
+	if err == nil {
 		err = closeErr
 	}
-	if s.used = time.Now(); err == nil {
+	s.used = time.Now()
+	if err == nil {
 		return s, nil
 	}
 	all.mu.Lock()
@@ -84,7 +86,8 @@ func (w segmentWriter) Write(b []byte) (written int, err error) {
 	}
 	for {
 		n, err := w.file.Write(b[written:])
-		if written += n; !isDiskFull(err) {
+		written += n
+		if !isDiskFull(err) {
 			return written, err
 		}
 		w.all.mu.Lock()

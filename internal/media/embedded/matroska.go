@@ -44,7 +44,8 @@ func (m matroska) read(s *container.Scanner, e entry, seen map[int64]bool) iter.
 				if b.Track != m.Number || b.Time != first.Time || seen[b.Data] {
 					break
 				}
-				if seen[b.Data] = true; !yield(m.packet(s, b, e.start)) {
+				seen[b.Data] = true
+				if !yield(m.packet(s, b, e.start)) {
 					break
 				}
 			}

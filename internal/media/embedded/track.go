@@ -97,15 +97,18 @@ func Open(r io.ReaderAt, size int64, number int) (*Track, error) {
 	t := &Track{codec: about.Codec, size: size}
 	if f.Container == "mp4" {
 		m := mp4{Storage: storage}
-		if t.index, t.read = m.entries(m.Samples), readSample; m.First != 0 {
+		t.index, t.read = m.entries(m.Samples), readSample
+		if m.First != 0 {
 			m.keyframes, err = facts.Keyframes(r, size)
-			if t.search = m.search; err == nil && len(m.keyframes) == 0 && size > maxUnindexed {
+			t.search = m.search
+			if err == nil && len(m.keyframes) == 0 && size > maxUnindexed {
 				err = errNoIndex
 			}
 		}
 	} else {
 		m := matroska{Storage: storage}
-		if t.index, t.read = m.index(), m.read; t.index == nil {
+		t.index, t.read = m.index(), m.read
+		if t.index == nil {
 			m.keyframes, err = facts.Keyframes(r, size)
 			t.search = m.search
 		}
@@ -154,7 +157,8 @@ func (t *Track) lookUp(m *meter, from, to float64) (found packets, end float64) 
 	s, seen := m.scanner(), map[int64]bool{}
 	add := func(e entry) {
 		for p := range t.read(s, e, seen) {
-			if found.add(p); found.size >= 2*maxBody {
+			found.add(p)
+			if found.size >= 2*maxBody {
 				return
 			}
 		}

@@ -31,7 +31,8 @@ func (r *bitReader) skipIf(n int) {
 // bits returns the next number of at most 31 bits.
 func (r *bitReader) bits(n int) (v int) {
 	for range n {
-		if v <<= 1; r.at < 8*len(r.b) {
+		v <<= 1
+		if r.at < 8*len(r.b) {
 			v |= int(r.b[r.at/8] >> (7 - r.at%8) & 1)
 		}
 		r.at++

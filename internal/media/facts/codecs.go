@@ -83,7 +83,8 @@ func (t *Track) addPictureHeader(config []byte, firstFrame func() []byte) {
 	case "mpeg2":
 		t.BitDepth, t.Chroma = 8, "420"
 		_, extension, found := bytes.Cut(slices.Concat(config, firstFrame()), []byte("\x00\x00\x01\xb5"))
-		if r.b = extension; found && r.bits(4) == 1 { // the sequence extension
+		r.b = extension
+		if found && r.bits(4) == 1 { // the sequence extension
 			r.skip(8)
 			t.Interlaced, t.Chroma = !r.flag(), chromas[r.bits(2)]
 		}
@@ -126,12 +127,14 @@ func (t *Track) addAV1(config []byte) {
 	t.Chroma = [8]string{"444", "440", "422", "420", "400", "400", "400", "400"}[r.bits(3)]
 	t.CodecString = fmt.Sprintf("av01.%d.%02d%c.%02d", profile, level, tier, t.BitDepth)
 
-	if r.at = 32; r.bits(8) != 0x0a || r.bits(8) > 127 || r.bits(5)&3 != 0 || r.flag() {
+	r.at = 32
+	if r.bits(8) != 0x0a || r.bits(8) > 127 || r.bits(5)&3 != 0 || r.flag() {
 		return // no sequence header, or a rare one: with timing, or of a still picture
 	}
 	hasDelays := r.flag()
 	for range r.bits(5) + 1 { // the operating points
-		if r.skip(12); r.bits(5) > 7 {
+		r.skip(12)
+		if r.bits(5) > 7 {
 			r.skip(1)
 		}
 		if hasDelays {
@@ -151,7 +154,8 @@ func (t *Track) addAV1(config []byte) {
 	if hasOrderHints {
 		r.skip(3)
 	}
-	if r.skip(3); r.flag() && profile == 2 { // the bit depth
+	r.skip(3)
+	if r.flag() && profile == 2 { // the bit depth
 		r.skip(1)
 	}
 	if profile != 1 {
@@ -166,7 +170,8 @@ func (t *Track) addAV1(config []byte) {
 func (t *Track) addVP9(frame []byte) {
 	r := &bitReader{b: frame, at: 2}
 	profile := r.bits(1) | r.bits(1)<<1
-	if r.skip(4 + profile/3); r.bits(24) != 0x498342 {
+	r.skip(4 + profile/3)
+	if r.bits(24) != 0x498342 {
 		return
 	}
 	t.BitDepth, t.Chroma = 8, "420"

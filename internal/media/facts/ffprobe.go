@@ -85,7 +85,8 @@ func FromFFprobe(output []byte) (Facts, error) {
 		f.Duration -= f.Start // ffprobe gives the time of their end
 	}
 	for _, s := range answer.Streams {
-		switch t := s.track(); {
+		t := s.track()
+		switch {
 		case s.Type == "video" && s.Disposition.Cover == 0:
 			if s.Start != "" {
 				t.Start = s.Start.value() - f.Start
@@ -108,7 +109,13 @@ func FromFFprobe(output []byte) (Facts, error) {
 }
 
 func (s ffprobeStream) track() Track {
-	t := Track{Codec: cmp.Or(ffprobeNames[s.Codec], s.Codec), Language: s.Tags.Language, Title: s.Tags.Title, Default: s.Disposition.Default != 0, Forced: s.Disposition.Forced != 0}
+	t := Track{
+		Codec:    cmp.Or(ffprobeNames[s.Codec], s.Codec),
+		Language: s.Tags.Language,
+		Title:    s.Tags.Title,
+		Default:  s.Disposition.Default != 0,
+		Forced:   s.Disposition.Forced != 0,
+	}
 	if strings.HasPrefix(t.Codec, "pcm_") {
 		t.Codec = "pcm"
 	}

@@ -48,7 +48,8 @@ func (t *Track) addH264(config []byte, firstFrame func() []byte) {
 		}
 		depth += r.golomb()
 		r.golomb()
-		if r.skip(1); r.flag() {
+		r.skip(1)
+		if r.flag() {
 			skipH264ScalingLists(r, 8+chroma/3*4)
 		}
 	}
@@ -68,7 +69,8 @@ func (t *Track) addH264(config []byte, firstFrame func() []byte) {
 	if hasFields {
 		r.skip(1)
 	}
-	if r.skip(1); r.flag() { // cropping
+	r.skip(1)
+	if r.flag() { // cropping
 		r.skipGolombs(4)
 	}
 	if !r.failed() {
@@ -97,7 +99,10 @@ func skipH264ScalingLists(r *bitReader, lists int) {
 }
 
 // pixelAspects has the shapes of pixels by their numbers in the video usability information.
-var pixelAspects = []float64{0, 1, 12. / 11, 10. / 11, 16. / 11, 40. / 33, 24. / 11, 20. / 11, 32. / 11, 80. / 33, 18. / 11, 15. / 11, 64. / 33, 160. / 99, 4. / 3, 3. / 2, 2}
+var pixelAspects = []float64{
+	0, 1, 12. / 11, 10. / 11, 16. / 11, 40. / 33, 24. / 11, 20. / 11, 32. / 11,
+	80. / 33, 18. / 11, 15. / 11, 64. / 33, 160. / 99, 4. / 3, 3. / 2, 2,
+}
 
 // addUsability reads the beginning of the video usability information (VUI), which is the same in H.264
 // and HEVC. It reports whether there is any.
@@ -112,8 +117,10 @@ func (t *Track) addUsability(r *bitReader) bool {
 			t.PixelAspect = pixelAspects[n]
 		}
 	}
-	if r.skipIf(1); r.flag() {
-		if r.skip(4); r.flag() {
+	r.skipIf(1)
+	if r.flag() {
+		r.skip(4)
+		if r.flag() {
 			t.addTransfer(r.bits(24) >> 8 & 0xff)
 		}
 	}

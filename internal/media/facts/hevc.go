@@ -36,7 +36,8 @@ func (t *Track) addHEVC(config []byte, firstFrame func() []byte) {
 	if chroma == 3 {
 		r.skip(1)
 	}
-	if r.skipGolombs(2); r.flag() { // the size, and cropping
+	r.skipGolombs(2) // the size
+	if r.flag() {    // cropping
 		r.skipGolombs(4)
 	}
 	depth := 8 + r.golomb()
@@ -49,15 +50,18 @@ func (t *Track) addHEVC(config []byte, firstFrame func() []byte) {
 	if usesLists := r.flag(); usesLists && r.flag() {
 		skipHEVCScalingLists(r)
 	}
-	if r.skip(2); r.flag() { // PCM
+	r.skip(2)
+	if r.flag() { // PCM
 		r.skip(8)
 		r.skipGolombs(2)
 		r.skip(1)
 	}
-	if skipReferenceSets(r); r.flag() { // long-term references
+	skipReferenceSets(r)
+	if r.flag() { // long-term references
 		r.skip(r.golomb() * (orderBits + 1))
 	}
-	if r.skip(2); r.failed() {
+	r.skip(2)
+	if r.failed() {
 		return
 	}
 	t.Chroma, t.BitDepth = chromas[chroma], depth

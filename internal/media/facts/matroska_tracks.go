@@ -47,7 +47,8 @@ func (m *matroska) sound(entry container.Element) Track {
 	s, t, audio := m.s, m.track(entry), m.s.Child(entry, idAudio)
 	t.Channels = int(cmp.Or(s.Uint(s.Child(audio, idChannels)), 1))
 	t.SampleRate = int(inRange(cmp.Or(s.Float(s.Child(audio, idOutputRate)), s.Float(s.Child(audio, idSampleRate)), 8000), 1, 1<<23))
-	switch config := m.config(entry); t.Codec {
+	config := m.config(entry)
+	switch t.Codec {
 	case "aac":
 		t.addAAC(config)
 	case "opus":

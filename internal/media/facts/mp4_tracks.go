@@ -13,7 +13,8 @@ import (
 )
 
 // macLanguages has the first languages of QuickTime by their numbers.
-var macLanguages = strings.Fields("eng fra ger ita dut swe spa dan por nor heb jpn ara fin gre ice mlt tur hrv chi urd hin tha kor lit pol hun est lav und fao per rus chi")
+var macLanguages = strings.Fields(`eng fra ger ita dut swe spa dan por nor heb jpn ara fin gre ice mlt
+	tur hrv chi urd hin tha kor lit pol hun est lav und fao per rus chi`)
 
 // track returns what all kinds of tracks have.
 func (m *mp4) track(t *mp4Track) Track {

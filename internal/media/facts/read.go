@@ -33,7 +33,8 @@ const (
 )
 
 // ErrDamaged means that no player can open a file.
-var ErrDamaged = teleplay.Fail(teleplay.ErrInvalid, "damaged_film", "This film is damaged or incomplete: the list of its tracks is missing. Add the file again from a good copy.")
+var ErrDamaged = teleplay.Fail(teleplay.ErrInvalid, "damaged_film",
+	"This film is damaged or incomplete: the list of its tracks is missing. Add the file again from a good copy.")
 
 // film is a file in one of the containers that this package reads.
 type film interface {
@@ -174,7 +175,8 @@ func (f Facts) cleaned(size int64) Facts {
 			t.Channels, t.SampleRate = inRange(t.Channels, 1, 64), inRange(t.SampleRate, 1, 1<<23)
 			t.Width, t.Height, t.BitDepth = inRange(t.Width, 1, 1<<16), inRange(t.Height, 1, 1<<16), inRange(t.BitDepth, 1, 32)
 			t.FrameRate = inRange(t.FrameRate, 0.001, 500) // larger ones are the rate of the film's clock
-			if t.Start = inRange(t.Start, 0, maxSeconds); list == &f.Video {
+			t.Start = inRange(t.Start, 0, maxSeconds)
+			if list == &f.Video {
 				t.PixelAspect = cmp.Or(inRange(t.PixelAspect, 0.1, 10), 1)
 			}
 		}

@@ -73,13 +73,15 @@ func (t *Track) addSoundBox(kind string, content []byte, firstFrame func() []byt
 		case "aac":
 			t.addAAC(config)
 		case "mp3":
-			if r.b = firstFrame(); r.bits(11) == 0x7ff {
+			r.b = firstFrame()
+			if r.bits(11) == 0x7ff {
 				t.Codec = [4]string{"mp3", "mp3", "mp2", "mp1"}[r.bits(4)&3]
 				r.skip(9)
 				t.Channels = 2 - r.bits(2)/3
 			}
 		case "dts":
-			if r.b = firstFrame(); r.bits(31) == 0x7ffe8001>>1 {
+			r.b = firstFrame()
+			if r.bits(31) == 0x7ffe8001>>1 {
 				r.at = 60
 				t.Channels = dtsChannels[r.bits(6)&15]
 				r.at = 85
@@ -95,7 +97,8 @@ func (t *Track) addSoundBox(kind string, content []byte, firstFrame func() []byt
 	case "dec3":
 		r.skip(28)
 		t.Channels = dolbyChannels[r.bits(3)] + r.bits(1)
-		if r.skip(3); r.bits(4) > 0 { // further channels, of which some are pairs
+		r.skip(3)
+		if r.bits(4) > 0 { // further channels, of which some are pairs
 			places := uint(r.bits(9))
 			t.Channels += bits.OnesCount(places) + bits.OnesCount(places&0x73)
 		}
@@ -111,7 +114,9 @@ func (t *Track) addSoundBox(kind string, content []byte, firstFrame func() []byt
 
 // objectTypes has the codecs by their numbers in a box esds.
 var objectTypes = map[int64]string{
-	0x20: "mpeg4", 0x21: "h264", 0x60: "mpeg2", 0x61: "mpeg2", 0x62: "mpeg2", 0x63: "mpeg2", 0x64: "mpeg2", 0x65: "mpeg2", 0x6a: "mpeg1", 0x6c: "mjpeg", 0x6d: "png",
+	0x20: "mpeg4", 0x21: "h264",
+	0x60: "mpeg2", 0x61: "mpeg2", 0x62: "mpeg2", 0x63: "mpeg2", 0x64: "mpeg2", 0x65: "mpeg2",
+	0x6a: "mpeg1", 0x6c: "mjpeg", 0x6d: "png",
 	0xa3: "vc1", 0x69: "mp3", 0x6b: "mp3", 0xa5: "ac3", 0xa6: "eac3", 0xa9: "dts", 0xad: "opus", 0xdd: "vorbis",
 }
 
@@ -124,7 +129,8 @@ func decoderConfig(esds []byte) (codec string, config []byte) {
 		}
 		length := 0
 		for i := 1; i < min(5, len(b)); i++ {
-			if length = length<<7 | int(b[i]&0x7f); b[i] < 0x80 {
+			length = length<<7 | int(b[i]&0x7f)
+			if b[i] < 0x80 {
 				return b[i+1 : min(len(b), i+1+length)]
 			}
 		}

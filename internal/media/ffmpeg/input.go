@@ -89,7 +89,8 @@ func (s *inputServer) serve(ctx context.Context, fail func(error)) {
 		<-ctx.Done()
 		server.Close()
 	})
-	if err := server.Serve(s.listener); ctx.Err() == nil {
+	err := server.Serve(s.listener)
+	if ctx.Err() == nil {
 		fail(fmt.Errorf("accept a connection of ffmpeg: %w", err))
 	}
 	connections.Wait()

@@ -143,7 +143,8 @@ func (p *Process) Read(b []byte) (int, error) {
 	defer timer.Stop()
 	n, err := p.stdout.Read(b)
 	if err == io.EOF {
-		if <-p.ended; p.err != nil {
+		<-p.ended
+		if p.err != nil {
 			err = p.err
 		}
 	}

@@ -203,7 +203,8 @@ func TestTheIndexMayListOnlySomeKeyframes(t *testing.T) {
 func TestTheFormatMayChange(t *testing.T) {
 	t.Parallel()
 	const mpeg2 = "-c:v mpeg2video -g 10 -q:v 3 -fps_mode passthrough -avoid_negative_ts 0 "
-	first, second := plain("a.ts", 7, mpeg2+"-ac 2"), plain("b.ts", 14, mpeg2+"-ac 6 -b:a 192k -vf trim=7 -af atrim=7.02")
+	first := plain("a.ts", 7, mpeg2+"-ac 2")
+	second := plain("b.ts", 14, mpeg2+"-ac 6 -b:a 192k -vf trim=7 -af atrim=7.02")
 	second.Size = "160x96"
 	path := first.Make(t)
 	if err := os.WriteFile(path, append(must(os.ReadFile(path))(t), must(os.ReadFile(second.Make(t)))(t)...), 0o600); err != nil {
@@ -211,9 +212,18 @@ func TestTheFormatMayChange(t *testing.T) {
 	}
 	variants(t, open(t, path), "360-stereo0", func(t *testing.T, _ string, _ *hls.Film, out *output) {
 		p := play(t, out.bytes(), 0, true)
-		after := played{frames: p.frames[150:]}
-		p.checkBeeps(t, after.checkFrames(t, 20, 150, 279, 0.05), 1, 13)
-		p.checkSound(t, 0, 14, 0.045)
+		const (
+			seconds, rate       = 14, 20 // of the whole film; the rate is in frames a second
+			firstFrame          = 150    // half a second after the change
+			lastFrame           = seconds*rate - 1
+			frameTime           = 1.0 / rate
+			firstBeep, lastBeep = 1, seconds - 1
+			longestGap          = 0.045 // in the sound, in seconds
+		)
+		afterChange := played{frames: p.frames[firstFrame:]}
+		zero := afterChange.checkFrames(t, rate, firstFrame, lastFrame, frameTime)
+		p.checkBeeps(t, zero, firstBeep, lastBeep)
+		p.checkSound(t, 0, seconds, longestGap)
 	})
 }
 

@@ -126,7 +126,8 @@ func (f *fields) time(versionAndFlags uint32) uint64 {
 	return uint64(high)<<32 | uint64(f.uint32())
 }
 
-// tracks has the ticks a second of the picture and of the sound, whose ids are 1 and 2.
+// tracks has the rate of each track's clock, in ticks a second. The picture comes first and has the id 1. The sound,
+// if there is one, has the id 2.
 type tracks []float64
 
 // readInit reads the init segment.

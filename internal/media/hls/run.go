@@ -155,7 +155,8 @@ func (r *run) next() error {
 			return err
 		}
 		r.unread = io.MultiReader(bytes.NewReader(header), &payload{r.from, size})
-		if r.fragment = fragment; fragment.picture.samples > 0 {
+		r.fragment = fragment
+		if fragment.picture.samples > 0 {
 			break
 		}
 	}

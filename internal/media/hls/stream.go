@@ -72,7 +72,8 @@ func (s *stream) next() error {
 func (s *stream) begin(first fragment) []byte {
 	var moov []byte
 	for kind, content := range boxes(s.moov) {
-		if i := len(s.shifts); kind == "trak" {
+		if kind == "trak" {
+			i := len(s.shifts)
 			start := math.Round(s.start * s.tracks[i])
 			shift := start
 			if span := [...]span{first.picture, first.sound}[i]; span.samples > 0 {

@@ -95,11 +95,13 @@ func (r *tsReader) nextFragment() error {
 	}
 	var total int64
 	err = eachSample(find(header, "moof"), r.tracks, func(s sample) {
-		if total += s.size; s.size > 0 {
+		total += s.size
+		if s.size > 0 {
 			r.samples = append(r.samples, s)
 		}
 	})
-	if r.start, r.end = r.end, r.end+int64(len(header))+size; err != nil || total > size || r.end > r.segment.Size() {
+	r.start, r.end = r.end, r.end+int64(len(header))+size
+	if err != nil || total > size || r.end > r.segment.Size() {
 		return errBadBox
 	}
 	if len(r.samples) > 0 { // the first sample is the keyframe, and it stays first
@@ -203,7 +205,8 @@ func (s *packetStream) writeTable(out *bytes.Buffer, id byte, content []byte) {
 func (s *packetStream) write(out *bytes.Buffer, first bool, field, data []byte) {
 	out.Grow(packetSize)
 	b := append(out.AvailableBuffer(), 0x47, byte(s.pid>>8), byte(s.pid), 0x10|byte(s.packets%counterRange))
-	if s.packets++; first {
+	s.packets++
+	if first {
 		b[1] |= 0x40
 	}
 	if room := packetRoom - len(data); room > 0 {

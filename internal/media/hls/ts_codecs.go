@@ -83,7 +83,8 @@ func readHEVC(config fields) (codec, bool) {
 	u := units{lengthSize: config.number(1)&3 + 1, delimiter: "\x46\x01\x50", typeMask: 0x7e}
 	for range config.number(1) {
 		kind := config.number(1) & 0x3f
-		if more := appendUnits(u.parameterSets, &config, config.number(2)); kind != suffixSEI {
+		more := appendUnits(u.parameterSets, &config, config.number(2))
+		if kind != suffixSEI {
 			u.parameterSets = more
 		}
 	}
@@ -101,7 +102,8 @@ func appendUnits(b []byte, config *fields, count int) []byte {
 
 // appendFrame leaves out what follows a wrong length in a damaged film.
 func (u units) appendFrame(b, sample []byte, key bool) []byte {
-	if b = append(append(b, startCode...), u.delimiter...); key {
+	b = append(append(b, startCode...), u.delimiter...)
+	if key {
 		b = append(b, u.parameterSets...) // those in the sample follow, so they replace these
 	}
 	for f := (fields{b: sample}); !f.short; {
@@ -187,7 +189,8 @@ type bits struct {
 
 func (r *bits) read(size int) (n int) {
 	for range size {
-		if n <<= 1; r.at/8 < len(r.b) {
+		n <<= 1
+		if r.at/8 < len(r.b) {
 			n |= int(r.b[r.at/8] >> (7 - r.at%8) & 1)
 		}
 		r.at++

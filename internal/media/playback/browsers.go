@@ -12,7 +12,8 @@ func Browser(userAgent string) Client {
 	switch {
 	case strings.Contains(userAgent, "Chrome/"):
 		return ParseClient(others + ",mkv,av1")
-	case strings.Contains(userAgent, "AppleWebKit/") && strings.Contains(userAgent, "Mac OS X"): // Safari, and each browser on an iPhone, play no MP4 without ranges
+	case strings.Contains(userAgent, "AppleWebKit/") && strings.Contains(userAgent, "Mac OS X"):
+		// Safari, and each browser on an iPhone, play no MP4 without ranges
 		return ParseClient("mp4,hls,h264,hevc,hevc-10,hdr,aac,mp3,ac3,eac3")
 	}
 	return ParseClient(others)

@@ -114,7 +114,8 @@ func isAmong(code string, others ...string) bool {
 }
 
 // commonLanguages are the languages that films most often have.
-const commonLanguages = "ar bg bn ca cs da de el en es es-419 et fa fi fil fr he hi hr hu id is it ja kk kn ko lt lv mk ml mr ms nl no pa pl pt pt-BR ro ru sk sl sq sr sv ta te th tr uk ur uz vi yue zh zh-Hant"
+const commonLanguages = "ar bg bn ca cs da de el en es es-419 et fa fi fil fr he hi hr hu id is it ja kk kn " +
+	"ko lt lv mk ml mr ms nl no pa pl pt pt-BR ro ru sk sl sq sr sv ta te th tr uk ur uz vi yue zh zh-Hant"
 
 // Offered returns the codes that a menu offers to a person, sorted by their names: the common languages and the person's own.
 func (l Languages) Offered() []string {

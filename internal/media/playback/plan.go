@@ -44,9 +44,10 @@ type Plan struct {
 
 // The values of Plan.Advice.
 const (
-	adviceFFmpeg      = "Install ffmpeg on a node and restart that node. TelePlay then converts this film while it plays."
-	adviceEncoder     = "The server's ffmpeg cannot encode H.264. Install an ffmpeg with libx264, and restart that node."
-	adviceToneMap     = "The server's ffmpeg cannot convert HDR. Install an ffmpeg with the filter zscale, such as Homebrew's ffmpeg-full, name it in FFMPEG_PATH, and restart that node."
+	adviceFFmpeg  = "Install ffmpeg on a node and restart that node. TelePlay then converts this film while it plays."
+	adviceEncoder = "The server's ffmpeg cannot encode H.264. Install an ffmpeg with libx264, and restart that node."
+	adviceToneMap = "The server's ffmpeg cannot convert HDR. " +
+		"Install an ffmpeg with the filter zscale, such as Homebrew's ffmpeg-full, name it in FFMPEG_PATH, and restart that node."
 	adviceDolbyVision = "This film has only Dolby Vision, whose colours the server cannot convert. Play it on a device with Dolby Vision."
 	adviceDuration    = "The file does not say how long the film is, so the server cannot convert it. It may be incomplete."
 )

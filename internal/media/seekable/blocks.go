@@ -27,7 +27,8 @@ func Blocks(ctx context.Context, f teleplay.File, source Source, limit int) Load
 			if len(blocks)*blockSize >= limit {
 				return 0, io.EOF
 			}
-			block, err := Download(ctx, source, teleplay.Want{ID: c.ID, Size: c.Size, From: int(start - c.Start), Urgency: teleplay.Prepare}, int(min(blockSize, c.End()-start)))
+			want := teleplay.Want{ID: c.ID, Size: c.Size, From: int(start - c.Start), Urgency: teleplay.Prepare}
+			block, err := Download(ctx, source, want, int(min(blockSize, c.End()-start)))
 			if err != nil {
 				return 0, err
 			}

@@ -49,7 +49,8 @@ type loader struct{ *File }
 func (l loader) ReadAt(p []byte, offset int64) (n int, _ error) {
 	for n < len(p) && l.err == nil {
 		more, err := l.load(p[n:], offset+int64(n))
-		if n += more; err == io.EOF {
+		n += more
+		if err == io.EOF {
 			return n, err
 		} else if err != nil {
 			l.err = fmt.Errorf("read file %d: %w", l.file.ID, err)
