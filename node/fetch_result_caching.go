@@ -22,7 +22,7 @@ func (e *Engine) setResult(f *fetch, err error) (rest func(context.Context)) {
 		e.log.Debug("fetching a chunk failed", slog.Any("chunk", f.id), slog.Any("err", err))
 	} else {
 		f.chunk = &teleplay.Chunk{ID: f.id, Bytes: f.buffer.bytes, Sums: f.buffer.sums}
-		rest = f.cacheChunk(e)
+		rest = e.cacheChunk(f)
 		e.stats.Loaded++
 	}
 	close(f.done)
@@ -38,14 +38,14 @@ func (e *Engine) setResult(f *fetch, err error) (rest func(context.Context)) {
 //   - This node has downloaded it for an owner that cannot. It goes to the owner's disk.
 //
 // The caller holds Engine.mu. If rest is not nil, the caller must call it without the lock.
-func (f *fetch) cacheChunk(e *Engine) (rest func(context.Context)) {
+func (e *Engine) cacheChunk(f *fetch) (rest func(context.Context)) {
 	origin := &f.buffer.origin
 	if f.onlyFill {
 		f.notCached = origin.onlyFromPeer()
 		switch {
 		case e.closed:
 		case f.ownFill && f.refs == 1:
-			return func(ctx context.Context) { storeAbandoned(ctx, e, f.chunk) }
+			return func(ctx context.Context) { e.storeAbandoned(ctx, f.chunk) }
 		case !f.ownFill && origin.downloaded():
 			e.queue.fills.keepRecent(e, f)
 		}
@@ -57,7 +57,7 @@ func (f *fetch) cacheChunk(e *Engine) (rest func(context.Context)) {
 	if owner := origin.owner.Load(); owner != nil && !f.ownFill && e.offering < max(1, backgroundChunks(e.memoryBudget)) {
 		e.cache.Put(f.chunk, f.wasRead)
 		e.offering++
-		return func(ctx context.Context) { owner.send(ctx, e, f.chunk) }
+		return func(ctx context.Context) { e.sendToOwner(ctx, owner, f.chunk) }
 	}
 	e.store(f.chunk, f.wasRead)
 	return nil

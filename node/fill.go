@@ -61,7 +61,7 @@ func (e *Engine) Fill(ctx context.Context, id teleplay.ChunkID, size int, class 
 }
 
 // storeAbandoned stores the chunk of a fill whose caller has left, so that its download is not wasted.
-func storeAbandoned(ctx context.Context, e *Engine, ch *teleplay.Chunk) {
+func (e *Engine) storeAbandoned(ctx context.Context, ch *teleplay.Chunk) {
 	if err := e.disk.Store(ctx, ch, teleplay.ClassFilled); err != nil {
 		e.log.Debug("storing the chunk of a cancelled fill failed", slog.Any("chunk", ch.ID), slog.Any("err", err))
 	}

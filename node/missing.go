@@ -45,7 +45,7 @@ func (e *Engine) missingError(f teleplay.File, r teleplay.Range) error {
 		if !ok || from == to || r.Start >= start || !time.Now().Before(m.until) {
 			continue
 		}
-		if _, cached := e.cache.Peek(m.chunk); !cached && !isStored(e, m.chunk) {
+		if _, cached := e.cache.Peek(m.chunk); !cached && !e.isStored(m.chunk) {
 			return m.err
 		}
 	}

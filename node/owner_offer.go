@@ -26,9 +26,9 @@ func (c *ClusterSource) offerFor(id teleplay.ChunkID) *ownerOffer {
 	return &ownerOffer{c, owner}
 }
 
-// send waits until the owner has the chunk. If the owner does not take it, the chunk is stored on
+// sendToOwner waits until the owner has the chunk. If the owner does not take it, the chunk is stored on
 // this node's disk.
-func (o *ownerOffer) send(ctx context.Context, e *Engine, ch *teleplay.Chunk) {
+func (e *Engine) sendToOwner(ctx context.Context, o *ownerOffer, ch *teleplay.Chunk) {
 	ctx, cancel := context.WithTimeout(ctx, ownerOfferTimeout)
 	defer cancel()
 	if o.cluster.Offer(ctx, o.owner, []Offer{{ID: ch.ID, Size: len(ch.Bytes)}}) == 0 && e.disk != nil {

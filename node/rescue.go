@@ -41,7 +41,7 @@ func (c *ClusterSource) everywhere(id teleplay.ChunkID) (holders, others []strin
 }
 
 // isStored returns whether a node is known to have the chunk on its disk.
-func isStored(e *Engine, id teleplay.ChunkID) bool {
+func (e *Engine) isStored(id teleplay.ChunkID) bool {
 	if listedOnDisk(e.disk, id) {
 		return true
 	}

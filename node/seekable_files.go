@@ -10,7 +10,7 @@ import (
 // Background returns a seekable file that reads whole chunks through the cache, less urgently than
 // all players. Its reads fail when ctx ends.
 func (e *Engine) Background(ctx context.Context, f teleplay.File) *seekable.File {
-	return seekable.New(f, backgroundLoader(ctx, e, f))
+	return seekable.New(f, e.backgroundLoader(ctx, f))
 }
 
 // Skim is Background for reading a few bytes of each of thousands of files. It uses the chunks that
@@ -21,7 +21,7 @@ func (e *Engine) Skim(ctx context.Context, f teleplay.File, limit int) *seekable
 	if c, ok := source.(*ClusterSource); ok {
 		source = c.TelegramSource
 	}
-	chunks, blocks := backgroundLoader(ctx, e, f), seekable.Blocks(ctx, f, source, limit)
+	chunks, blocks := e.backgroundLoader(ctx, f), seekable.Blocks(ctx, f, source, limit)
 	return seekable.New(f, func(p []byte, offset int64) (int, error) {
 		if e.has(f.ChunkAt(offset).ID) {
 			return chunks(p, offset)
@@ -30,7 +30,7 @@ func (e *Engine) Skim(ctx context.Context, f teleplay.File, limit int) *seekable
 	})
 }
 
-func backgroundLoader(ctx context.Context, e *Engine, f teleplay.File) seekable.Load {
+func (e *Engine) backgroundLoader(ctx context.Context, f teleplay.File) seekable.Load {
 	return chunkLoader(f, func(id teleplay.ChunkID, size int) (*teleplay.Chunk, error) {
 		return e.loadChunk(ctx, id, size, teleplay.Prepare)
 	})
