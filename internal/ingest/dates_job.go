@@ -2,7 +2,6 @@ package ingest
 
 import (
 	"context"
-	"encoding/binary"
 	"fmt"
 	"io"
 	"regexp"
@@ -10,6 +9,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/media/container"
 	"github.com/teleplay/teleplay/internal/media/seekable"
 )
 
@@ -80,29 +80,24 @@ var localCreation = regexp.MustCompile(`(?s)com\.apple\.quicktime\.creationdate.
 
 // recordedAt returns when an MP4 or QuickTime file was recorded, or the zero time. It prefers the local time that
 // iPhones store, because photos have local times too. The box mvhd has UTC, and exporting a video changes it.
+// It uses no container.Scanner, because a file that is cut inside its box moov still has the time.
 func recordedAt(r *io.SectionReader) (created time.Time) {
 	const maxBoxes, maxMetadata, secondsFrom1904To1970 = 32, 16 << 10, 2_082_844_800
-	be, at, end := binary.BigEndian, int64(0), r.Size()
+	at, end := int64(0), r.Size()
 	for range maxBoxes {
 		var box [20]byte
 		if _, err := r.ReadAt(box[:], at); err != nil || at >= end {
 			break
 		}
-		size, header := int64(be.Uint32(box[:])), int64(8)
-		if size == 1 {
-			size, header = int64(be.Uint64(box[8:])), 16
-		}
+		kind, header, size := container.BoxHeader(box[:])
 		if size < header || size > r.Size() {
 			break
 		}
-		switch string(box[4:8]) {
+		switch kind {
 		case "moov":
 			end, size = at+size, header
 		case "mvhd":
-			seconds := int64(be.Uint32(box[12:]))
-			if box[8] == 1 { // this version has times of 64 bits
-				seconds = int64(be.Uint64(box[12:]) % (1 << 40))
-			}
+			seconds := container.Field(box[8:], 4, 4, 8) & (1<<40 - 1) // a larger number could overflow
 			created = plausible(time.Unix(seconds-secondsFrom1904To1970, 0).UTC())
 		case "meta", "udta":
 			metadata, _ := io.ReadAll(io.NewSectionReader(r, at, min(size, maxMetadata)))

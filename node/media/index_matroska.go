@@ -5,20 +5,16 @@ import (
 	"github.com/teleplay/teleplay/internal/media/container"
 )
 
-const idSeek, idSeekID, idSeekPosition = 0x4DBB, 0x53AB, 0x53AC
-
 // matroska adds the SeekHead and the Cues of a Matroska file to the found ranges. The Cues are the
 // index, the SeekHead is a list of the positions of other elements. matroska looks for the Cues
 // among the elements before the first Cluster, and at the position that the SeekHead gives. It also
 // looks into a Segment of unknown length, because live recordings have one.
 func (s *scanner) matroska() {
 	segment, looked := int64(0), false
-	for at := int64(0); ; {
-		e := s.Element(at)
+	for e := range s.Walk(0, s.Size, container.IDSegment) {
 		switch e.ID {
 		case container.IDSegment:
-			segment, at = e.Data, e.Data
-			continue
+			segment = e.Data
 		case container.IDSeekHead:
 			if !looked && s.seekHead(e, segment) {
 				return
@@ -32,10 +28,6 @@ func (s *scanner) matroska() {
 		case container.IDCluster:
 			return
 		}
-		if e.End == 0 {
-			return
-		}
-		at = e.End
 	}
 }
 
@@ -65,15 +57,11 @@ func (s *scanner) seekHead(h container.Element, segment int64) (found bool) {
 func (s *scanner) seek(h container.Element, segment int64) (cues, second int64) {
 	cues, second = -1, -1
 	var id uint64
-	for at := h.Data; at < min(h.End, h.Data+teleplay.PartSize); {
-		e := s.Element(at)
+	for e := range s.Walk(h.Data, min(h.End, h.Data+teleplay.PartSize), container.IDSeek) {
 		switch e.ID {
-		case idSeek: // a Seek element contains the id and the position of another element, so continue inside it
-			at = e.Data
-			continue
-		case idSeekID:
+		case container.IDSeekID:
 			id = s.Uint(e)
-		case idSeekPosition:
+		case container.IDSeekPosition:
 			// The position of the element may be wrong, so the caller checks what is there.
 			position := segment + int64(s.Uint(e))
 			switch id {
@@ -83,10 +71,6 @@ func (s *scanner) seek(h container.Element, segment int64) (cues, second int64) 
 				second = position
 			}
 		}
-		if e.End == 0 {
-			break
-		}
-		at = e.End
 	}
 	return cues, second
 }

@@ -1,23 +1,23 @@
 package media
 
-import "encoding/binary"
+import (
+	"encoding/binary"
+
+	"github.com/teleplay/teleplay/internal/media/container"
+)
 
 // mp4 adds the index of an MP4 file to the found ranges. It reads the headers of the boxes from the
 // start of the file up to the first fragment (moof). A file without fragments usually has moov or
 // mdat as its last box, so the search jumps over only one large box.
 func (s *scanner) mp4() {
-	for at := int64(0); at < s.Size; {
-		kind, box := s.Box(at)
+	for kind, box := range s.Boxes(container.Span{End: s.Size}) {
 		switch kind {
-		case "":
-			return
 		case "moov", "sidx":
-			s.addRange(at, box.End)
+			s.addRange(box.At, box.End)
 		case "moof":
 			s.mfra()
 			return
 		}
-		at = box.End
 	}
 }
 

@@ -72,6 +72,26 @@ func (s *Scanner) Children(e Element) iter.Seq[Element] {
 	}
 }
 
+// Walk returns the elements that begin between two offsets. It continues inside those with the id enter, also if
+// their length is unknown; 0 = none. Unlike Children, it also returns an incomplete element, and ends after it.
+func (s *Scanner) Walk(from, to int64, enter uint64) iter.Seq[Element] {
+	return func(yield func(Element) bool) {
+		for at := from; at < to; {
+			e := s.Element(at)
+			switch {
+			case e.ID == 0 || !yield(e):
+				return
+			case e.ID == enter:
+				at = e.Data
+			case e.End == 0:
+				return
+			default:
+				at = e.End
+			}
+		}
+	}
+}
+
 // Child returns the first element with this id inside e, or the zero element.
 func (s *Scanner) Child(e Element, id uint64) Element {
 	for child := range s.Children(e) {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/binary"
 	"iter"
+	"math"
 
 	"github.com/teleplay/teleplay"
 )
@@ -12,8 +13,9 @@ import (
 const (
 	IDSegment, IDSeekHead, IDInfo, IDTracks = 0x18538067, 0x114D9B74, 0x1549A966, 0x1654AE6B
 	IDChapters, IDCues, IDCluster           = 0x1043A770, 0x1C53BB6B, 0x1F43B675
+	IDSeek, IDSeekID, IDSeekPosition        = 0x4DBB, 0x53AB, 0x53AC
+	IDTimestampScale, IDDuration            = 0x2AD7B1, 0x4489
 
-	idSeekID, idSeekPosition                               = 0x53AB, 0x53AC
 	idCueTime, idCuePositions, idCueTrack, idCueCluster    = 0xB3, 0xB7, 0xF7, 0xF1
 	idCueBlock, idCueDuration, idBlockDuration, idChecksum = 0xF0, 0xB2, 0x9B, 0xBF
 	idClusterTime, idSimpleBlock, idBlockGroup, idBlock    = 0xE7, 0xA3, 0xA0, 0xA1
@@ -31,13 +33,13 @@ type Segment struct {
 // Segment reads the elements before the first Cluster of a Matroska file.
 func (s *Scanner) Segment() *Segment {
 	g := &Segment{Data: s.Element(s.Element(0).End).Data, s: s, positions: map[uint64]int64{}}
-	for e := s.Element(g.Data); e.ID != 0; e = s.Element(e.End) {
+	for e := range s.Walk(g.Data, s.Size, 0) {
 		if e.ID == IDSeekHead {
 			g.addSeekHead(e)
 		} else if e.ID > 1<<24 { // the ids of top elements have four bytes
 			g.positions[e.ID] = e.At
 		}
-		if e.ID == IDCluster || e.End == 0 { // the length of a Cluster of a live recording is unknown
+		if e.ID == IDCluster {
 			break
 		}
 	}
@@ -48,7 +50,7 @@ func (s *Scanner) Segment() *Segment {
 func (g *Segment) addSeekHead(head Element) {
 	head.End = min(head.End, head.Data+teleplay.PartSize)
 	for seek := range g.s.Children(head) {
-		id, at := g.s.Uint(g.s.Child(seek, idSeekID)), g.Data+int64(g.s.Uint(g.s.Child(seek, idSeekPosition)))
+		id, at := g.s.Uint(g.s.Child(seek, IDSeekID)), g.Data+int64(g.s.Uint(g.s.Child(seek, IDSeekPosition)))
 		if id == IDSeekHead {
 			g.second = at
 		} else if id > 1<<24 && g.positions[id] == 0 {
@@ -67,6 +69,26 @@ func (g *Segment) Find(id uint64) Element {
 		return e
 	}
 	return Element{}
+}
+
+// InfoElements returns the elements before the Info and inside it. Unlike Find, it reads nothing after the Info
+// and follows no SeekHead. If the file is damaged there or has no Info, the End of the last element is 0.
+func (s *Scanner) InfoElements() iter.Seq[Element] {
+	return func(yield func(Element) bool) {
+		for at, end := int64(0), int64(math.MaxInt64); at < end; {
+			switch e := s.Element(at); e.ID {
+			case IDSegment:
+				at = e.Data
+			case IDInfo:
+				at, end = e.Data, e.End
+			default:
+				if !yield(e) || e.End == 0 {
+					return
+				}
+				at = e.End
+			}
+		}
+	}
 }
 
 // Cue is an entry in the index of a Matroska file.

@@ -49,18 +49,82 @@ func (s *Scanner) Box(at int64) (kind string, box Span) {
 	if s.ReadFull(b[:8], at) < 8 {
 		return "", Span{}
 	}
-	header, length := int64(8), int64(binary.BigEndian.Uint32(b[:]))
-	switch length {
-	case 0: // an MP4 box with length 0 ends at the end of the file
-		length = s.Size - at
-	case 1: // in an MP4 box, length 1 means that the real length follows, with 64 bits
+	short := binary.BigEndian.Uint32(b[:])
+	if short == lengthFollows {
 		s.ReadFull(b[8:], at+8)
-		header, length = 16, int64(binary.BigEndian.Uint64(b[8:]))
+	}
+	kind, header, length := BoxHeader(b[:])
+	if short == lengthToEnd {
+		length = s.Size - at
 	}
 	if length < header || length > s.Size-at {
 		return "", Span{}
 	}
-	return string(b[4:8]), Span{at, at + header, at + length}
+	return kind, Span{at, at + header, at + length}
+}
+
+// These lengths of a box have special meanings.
+const (
+	lengthToEnd   = 0 // the box ends at the end of the file
+	lengthFollows = 1 // the real length follows the type, with 64 bits
+)
+
+// BoxHeader returns the type of the box that begins with b, the length of its header, and the stated length of the
+// whole box, which the caller must check. b has at least 8 bytes. A length of 64 bits is read only if b has 16.
+func BoxHeader(b []byte) (kind string, header, length int64) {
+	kind, length = string(b[4:8]), int64(binary.BigEndian.Uint32(b))
+	if length == lengthFollows && len(b) >= 16 {
+		return kind, 16, int64(binary.BigEndian.Uint64(b[8:]))
+	}
+	return kind, 8, length
+}
+
+// MovieBoxes returns the boxes from the start of the file to the end of moov, also those inside moov and mvex.
+// Unlike Boxes, it accepts a box that ends after the one that contains it.
+func (s *Scanner) MovieBoxes() iter.Seq2[string, Span] {
+	return func(yield func(string, Span) bool) {
+		for at, end := int64(0), s.Size; at < end; {
+			kind, box := s.Box(at)
+			if kind == "" || !yield(kind, box) {
+				return
+			}
+			switch kind {
+			case "moov":
+				at, end = box.Data, box.End
+			case "mvex":
+				at = box.Data
+			default:
+				at = box.End
+			}
+		}
+	}
+}
+
+// BoxesIn returns the type and the content of each box in b, up to the first one that does not fit or does not
+// state its length in 32 bits. The contents are not copied.
+func BoxesIn(b []byte) iter.Seq2[string, []byte] {
+	return func(yield func(string, []byte) bool) {
+		for rest := b; len(rest) >= 8; {
+			kind, header, length := BoxHeader(rest[:8])
+			if length < header || length > int64(len(rest)) || !yield(kind, rest[header:length]) {
+				return
+			}
+			rest = rest[length:]
+		}
+	}
+}
+
+// FindIn returns the content of the box at the end of a path of types in b, or nil.
+func FindIn(b []byte, path ...string) []byte {
+	if len(path) == 0 {
+		return b
+	}
+	for kind, content := range BoxesIn(b) {
+		if kind == path[0] {
+			return FindIn(content, path[1:]...)
+		}
+	}
+	return nil
 }
 
 // IsMP4 reports whether a box of this type can be the first one of an MP4 or QuickTime file.

@@ -1,6 +1,8 @@
 // Package container finds the boxes of an MP4 file and the elements of a Matroska file. It reads only the
 // parts of a file that it is asked for, and only a bounded number of them, because they come from Telegram
 // and the file may be hostile. Parser libraries cannot promise that.
+//
+// It also has the readers for boxes and for the headers of codecs that are already in memory.
 package container
 
 import (

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/teleplay/teleplay/internal/media/container"
 )
 
 // maxHeader is how many bytes are read of a codec's configuration, or of its first frame.
@@ -70,7 +72,7 @@ func codecName(own string) string {
 
 // addPictureHeader adds what the configuration of the track's codec says, or else its first frame.
 func (t *Track) addPictureHeader(config []byte, firstFrame func() []byte) {
-	r := &bitReader{b: config}
+	r := &container.BitReader{Data: config}
 	switch t.Codec {
 	case "h264":
 		t.addH264(config, firstFrame)
@@ -83,10 +85,10 @@ func (t *Track) addPictureHeader(config []byte, firstFrame func() []byte) {
 	case "mpeg2":
 		t.BitDepth, t.Chroma = 8, "420"
 		_, extension, found := bytes.Cut(slices.Concat(config, firstFrame()), []byte("\x00\x00\x01\xb5"))
-		r.b = extension
-		if found && r.bits(4) == 1 { // the sequence extension
-			r.skip(8)
-			t.Interlaced, t.Chroma = !r.flag(), chromas[r.bits(2)]
+		r.Data = extension
+		if found && r.Bits(4) == 1 { // the sequence extension
+			r.Skip(8)
+			t.Interlaced, t.Chroma = !r.Flag(), chromas[r.Bits(2)]
 		}
 	case "vp8", "mpeg4", "mpeg1", "vc1", "wmv3", "h263", "msmpeg4v3":
 		t.BitDepth, t.Chroma = 8, "420"
@@ -121,66 +123,66 @@ func (t *Track) addAV1(config []byte) {
 	if len(config) < 4 {
 		return
 	}
-	r := &bitReader{b: config, at: 8}
-	profile, level, tier := r.bits(3), r.bits(5), "MH"[r.bits(1)]
-	t.BitDepth = [4]int{8, 8, 10, 12}[r.bits(2)]
-	t.Chroma = [8]string{"444", "440", "422", "420", "400", "400", "400", "400"}[r.bits(3)]
+	r := &container.BitReader{Data: config, At: 8}
+	profile, level, tier := r.Bits(3), r.Bits(5), "MH"[r.Bits(1)]
+	t.BitDepth = [4]int{8, 8, 10, 12}[r.Bits(2)]
+	t.Chroma = [8]string{"444", "440", "422", "420", "400", "400", "400", "400"}[r.Bits(3)]
 	t.CodecString = fmt.Sprintf("av01.%d.%02d%c.%02d", profile, level, tier, t.BitDepth)
 
-	r.at = 32
-	if r.bits(8) != 0x0a || r.bits(8) > 127 || r.bits(5)&3 != 0 || r.flag() {
+	r.At = 32
+	if r.Bits(8) != 0x0a || r.Bits(8) > 127 || r.Bits(5)&3 != 0 || r.Flag() {
 		return // no sequence header, or a rare one: with timing, or of a still picture
 	}
-	hasDelays := r.flag()
-	for range r.bits(5) + 1 { // the operating points
-		r.skip(12)
-		if r.bits(5) > 7 {
-			r.skip(1)
+	hasDelays := r.Flag()
+	for range r.Bits(5) + 1 { // the operating points
+		r.Skip(12)
+		if r.Bits(5) > 7 {
+			r.Skip(1)
 		}
 		if hasDelays {
-			r.skipIf(4)
+			r.SkipIf(4)
 		}
 	}
-	r.skip(r.bits(4) + r.bits(4) + 2) // the largest width and height
-	r.skipIf(7)                       // the ids of frames
-	r.skip(7)
-	hasOrderHints := r.flag()
+	r.Skip(r.Bits(4) + r.Bits(4) + 2) // the largest width and height
+	r.SkipIf(7)                       // the ids of frames
+	r.Skip(7)
+	hasOrderHints := r.Flag()
 	if hasOrderHints {
-		r.skip(2)
+		r.Skip(2)
 	}
-	if r.either() && !r.flag() { // tools for screens
-		r.skip(1)
+	if r.Either() && !r.Flag() { // tools for screens
+		r.Skip(1)
 	}
 	if hasOrderHints {
-		r.skip(3)
+		r.Skip(3)
 	}
-	r.skip(3)
-	if r.flag() && profile == 2 { // the bit depth
-		r.skip(1)
+	r.Skip(3)
+	if r.Flag() && profile == 2 { // the bit depth
+		r.Skip(1)
 	}
 	if profile != 1 {
-		r.skip(1)
+		r.Skip(1)
 	}
-	if r.flag() {
-		t.addTransfer(r.bits(16) & 0xff)
+	if r.Flag() {
+		t.addTransfer(r.Bits(16) & 0xff)
 	}
 }
 
 // addVP9 reads the header of a keyframe.
 func (t *Track) addVP9(frame []byte) {
-	r := &bitReader{b: frame, at: 2}
-	profile := r.bits(1) | r.bits(1)<<1
-	r.skip(4 + profile/3)
-	if r.bits(24) != 0x498342 {
+	r := &container.BitReader{Data: frame, At: 2}
+	profile := r.Bits(1) | r.Bits(1)<<1
+	r.Skip(4 + profile/3)
+	if r.Bits(24) != 0x498342 {
 		return
 	}
 	t.BitDepth, t.Chroma = 8, "420"
 	if profile >= 2 {
-		t.BitDepth = 10 + 2*r.bits(1)
+		t.BitDepth = 10 + 2*r.Bits(1)
 	}
-	if isRGB := r.bits(3) == 7; isRGB {
+	if isRGB := r.Bits(3) == 7; isRGB {
 		t.Chroma = "444"
 	} else if profile%2 == 1 {
-		t.Chroma = [4]string{"444", "440", "422", "420"}[r.bits(3)&3]
+		t.Chroma = [4]string{"444", "440", "422", "420"}[r.Bits(3)&3]
 	}
 }

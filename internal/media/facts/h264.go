@@ -4,11 +4,13 @@ import (
 	"bytes"
 	"fmt"
 	"slices"
+
+	"github.com/teleplay/teleplay/internal/media/container"
 )
 
 // sequenceParameters returns a reader of the first sequence parameter set (SPS) of H.264 or HEVC. It is
 // among the units of the configuration, or else among those of the first frame.
-func sequenceParameters(units [][]byte, lengthSize int, firstFrame func() []byte, isSPS func(first byte) bool) *bitReader {
+func sequenceParameters(units [][]byte, lengthSize int, firstFrame func() []byte, isSPS func(first byte) bool) *container.BitReader {
 	find := func() int { return slices.IndexFunc(units, func(u []byte) bool { return len(u) > 0 && isSPS(u[0]) }) }
 	if find() < 0 {
 		for rest := firstFrame(); len(rest) > 0; {
@@ -16,9 +18,9 @@ func sequenceParameters(units [][]byte, lengthSize int, firstFrame func() []byte
 		}
 	}
 	if i := find(); i >= 0 {
-		return &bitReader{b: bytes.ReplaceAll(units[i], []byte{0, 0, 3}, []byte{0, 0})}
+		return &container.BitReader{Data: bytes.ReplaceAll(units[i], []byte{0, 0, 3}, []byte{0, 0})}
 	}
-	return &bitReader{}
+	return &container.BitReader{}
 }
 
 // cutUnits moves n units from the beginning of b to the list.
@@ -39,49 +41,49 @@ func (t *Track) addH264(config []byte, firstFrame func() []byte) {
 	t.CodecString = fmt.Sprintf("avc1.%x", config[1:4])
 	units, _ := cutUnits(nil, config[6:], int64(config[5]&31), 2)
 	r := sequenceParameters(units, int(config[4]&3)+1, firstFrame, func(first byte) bool { return first&31 == 7 })
-	profile, chroma, depth := r.bits(16)&0xff, 1, 8
-	r.skip(16)
-	r.golomb()
+	profile, chroma, depth := r.Bits(16)&0xff, 1, 8
+	r.Skip(16)
+	r.Golomb()
 	if profile != 66 && profile != 77 && profile != 88 { // Baseline, Main and Extended
-		if chroma = r.golomb() & 3; chroma == 3 {
-			r.skip(1)
+		if chroma = r.Golomb() & 3; chroma == 3 {
+			r.Skip(1)
 		}
-		depth += r.golomb()
-		r.golomb()
-		r.skip(1)
-		if r.flag() {
+		depth += r.Golomb()
+		r.Golomb()
+		r.Skip(1)
+		if r.Flag() {
 			skipH264ScalingLists(r, 8+chroma/3*4)
 		}
 	}
-	r.golomb()
-	switch r.golomb() { // how the order of pictures is coded
+	r.Golomb()
+	switch r.Golomb() { // how the order of pictures is coded
 	case 0:
-		r.golomb()
+		r.Golomb()
 	case 1:
-		r.skip(1)
-		r.skipGolombs(2)
-		r.skipGolombs(r.golomb())
+		r.Skip(1)
+		r.SkipGolombs(2)
+		r.SkipGolombs(r.Golomb())
 	}
-	r.golomb()
-	r.skip(1)
-	r.skipGolombs(2)
-	hasFields := !r.flag()
+	r.Golomb()
+	r.Skip(1)
+	r.SkipGolombs(2)
+	hasFields := !r.Flag()
 	if hasFields {
-		r.skip(1)
+		r.Skip(1)
 	}
-	r.skip(1)
-	if r.flag() { // cropping
-		r.skipGolombs(4)
+	r.Skip(1)
+	if r.Flag() { // cropping
+		r.SkipGolombs(4)
 	}
-	if !r.failed() {
+	if !r.Failed() {
 		t.Chroma, t.BitDepth, t.Interlaced = chromas[chroma], depth, hasFields
 		t.addUsability(r)
 	}
 }
 
-func skipH264ScalingLists(r *bitReader, lists int) {
+func skipH264ScalingLists(r *container.BitReader, lists int) {
 	for i := range lists {
-		if !r.flag() {
+		if !r.Flag() {
 			continue
 		}
 		size := 16
@@ -89,7 +91,7 @@ func skipH264ScalingLists(r *bitReader, lists int) {
 			size = 64
 		}
 		for scale := 8; size > 0 && scale&255 != 0; size-- {
-			if code := r.golomb(); code%2 == 1 {
+			if code := r.Golomb(); code%2 == 1 {
 				scale += (code + 1) / 2
 			} else {
 				scale -= code / 2
@@ -106,22 +108,22 @@ var pixelAspects = []float64{
 
 // addUsability reads the beginning of the video usability information (VUI), which is the same in H.264
 // and HEVC. It reports whether there is any.
-func (t *Track) addUsability(r *bitReader) bool {
-	if !r.flag() {
+func (t *Track) addUsability(r *container.BitReader) bool {
+	if !r.Flag() {
 		return false
 	}
-	if r.flag() {
-		if n := r.bits(8); n == 255 {
-			t.PixelAspect = float64(r.bits(16)) / float64(r.bits(16))
+	if r.Flag() {
+		if n := r.Bits(8); n == 255 {
+			t.PixelAspect = float64(r.Bits(16)) / float64(r.Bits(16))
 		} else if n < len(pixelAspects) {
 			t.PixelAspect = pixelAspects[n]
 		}
 	}
-	r.skipIf(1)
-	if r.flag() {
-		r.skip(4)
-		if r.flag() {
-			t.addTransfer(r.bits(24) >> 8 & 0xff)
+	r.SkipIf(1)
+	if r.Flag() {
+		r.Skip(4)
+		if r.Flag() {
+			t.addTransfer(r.Bits(24) >> 8 & 0xff)
 		}
 	}
 	return true

@@ -5,6 +5,8 @@ import (
 	"encoding/binary"
 	"fmt"
 	"math/bits"
+
+	"github.com/teleplay/teleplay/internal/media/container"
 )
 
 // addHEVC reads the content of a box hvcC, and the SPS as in section 7.3.2.2 of ITU-T H.265.
@@ -24,88 +26,88 @@ func (t *Track) addHEVC(config []byte, firstFrame func() []byte) {
 		units, rest = cutUnits(units, rest[3:], bigEndian(rest, 1, 2), 2)
 	}
 	r := sequenceParameters(units, int(config[21]&3)+1, firstFrame, func(first byte) bool { return first>>1 == 33 })
-	r.skip(20)
-	layers := r.bits(3)
-	r.skip(1 + 96) // profile, tier and level, and then those of the layers
+	r.Skip(20)
+	layers := r.Bits(3)
+	r.Skip(1 + 96) // profile, tier and level, and then those of the layers
 	if layers > 0 {
-		present := uint(r.bits(16))
-		r.skip(88*bits.OnesCount(present&0xaaaa) + 8*bits.OnesCount(present&0x5555))
+		present := uint(r.Bits(16))
+		r.Skip(88*bits.OnesCount(present&0xaaaa) + 8*bits.OnesCount(present&0x5555))
 	}
-	r.golomb()
-	chroma := r.golomb() & 3
+	r.Golomb()
+	chroma := r.Golomb() & 3
 	if chroma == 3 {
-		r.skip(1)
+		r.Skip(1)
 	}
-	r.skipGolombs(2) // the size
-	if r.flag() {    // cropping
-		r.skipGolombs(4)
+	r.SkipGolombs(2) // the size
+	if r.Flag() {    // cropping
+		r.SkipGolombs(4)
 	}
-	depth := 8 + r.golomb()
-	r.golomb()
-	orderBits := r.golomb()&15 + 4
-	if r.flag() {
-		r.skipGolombs(3 * layers)
+	depth := 8 + r.Golomb()
+	r.Golomb()
+	orderBits := r.Golomb()&15 + 4
+	if r.Flag() {
+		r.SkipGolombs(3 * layers)
 	}
-	r.skipGolombs(3 + 6)
-	if usesLists := r.flag(); usesLists && r.flag() {
+	r.SkipGolombs(3 + 6)
+	if usesLists := r.Flag(); usesLists && r.Flag() {
 		skipHEVCScalingLists(r)
 	}
-	r.skip(2)
-	if r.flag() { // PCM
-		r.skip(8)
-		r.skipGolombs(2)
-		r.skip(1)
+	r.Skip(2)
+	if r.Flag() { // PCM
+		r.Skip(8)
+		r.SkipGolombs(2)
+		r.Skip(1)
 	}
 	skipReferenceSets(r)
-	if r.flag() { // long-term references
-		r.skip(r.golomb() * (orderBits + 1))
+	if r.Flag() { // long-term references
+		r.Skip(r.Golomb() * (orderBits + 1))
 	}
-	r.skip(2)
-	if r.failed() {
+	r.Skip(2)
+	if r.Failed() {
 		return
 	}
 	t.Chroma, t.BitDepth = chromas[chroma], depth
 	if t.addUsability(r) {
-		if r.flag() {
-			r.skipGolombs(2)
+		if r.Flag() {
+			r.SkipGolombs(2)
 		}
-		r.skip(1)
-		t.Interlaced = r.flag()
+		r.Skip(1)
+		t.Interlaced = r.Flag()
 	}
 }
 
-func skipHEVCScalingLists(r *bitReader) {
+func skipHEVCScalingLists(r *container.BitReader) {
 	for size, lists := range []int{6, 6, 6, 2} {
 		for range lists {
-			if r.flag() {
-				r.skipGolombs(min(64, 16<<(2*size)) + size/2)
+			if r.Flag() {
+				r.SkipGolombs(min(64, 16<<(2*size)) + size/2)
 			} else {
-				r.golomb()
+				r.Golomb()
 			}
 		}
 	}
 }
 
 // skipReferenceSets skips the sets of short-term reference pictures.
-func skipReferenceSets(r *bitReader) {
+func skipReferenceSets(r *container.BitReader) {
 	pictures := 0 // in the set before
-	for i := range min(r.golomb(), 64) {
-		if i > 0 && r.flag() { // it is predicted from the set before
-			r.skip(1)
-			r.golomb()
+	for i := range min(r.Golomb(), 64) {
+		if i > 0 && r.Flag() { // it is predicted from the set before
+			r.Skip(1)
+			r.Golomb()
 			kept := 0
 			for range pictures + 1 {
-				if r.either() {
+				if r.Either() {
 					kept++
 				}
 			}
 			pictures = kept
 			continue
 		}
-		pictures = min(r.golomb()+r.golomb(), 32)
+		pictures = min(r.Golomb()+r.Golomb(), 32)
 		for range pictures {
-			r.golomb()
-			r.skip(1)
+			r.Golomb()
+			r.Skip(1)
 		}
 	}
 }

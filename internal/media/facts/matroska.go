@@ -10,7 +10,7 @@ import (
 )
 
 const (
-	idDocType, idTimestampScale, idDuration = 0x4282, 0x2AD7B1, 0x4489
+	idDocType = 0x4282
 
 	idEdition, idEditionDefault, idChapter, idChapterStart = 0x45B9, 0x45DB, 0xB6, 0x91
 	idChapterHidden, idChapterDisplay, idChapterTitle      = 0x98, 0x80, 0x85
@@ -28,7 +28,7 @@ type matroska struct {
 
 func openMatroska(s *container.Scanner) *matroska {
 	m := &matroska{s: s, segment: s.Segment()}
-	m.unit = float64(cmp.Or(s.Uint(s.Child(m.segment.Find(container.IDInfo), idTimestampScale)), 1e6))
+	m.unit = float64(cmp.Or(s.Uint(s.Child(m.segment.Find(container.IDInfo), container.IDTimestampScale)), 1e6))
 	for e := range s.Children(m.segment.Find(container.IDTracks)) {
 		// Like ffmpeg, this skips a track whose codec is of another kind than the track.
 		codec := m.text(e, idCodec)
@@ -101,7 +101,7 @@ func (m *matroska) index() (keyframes []Keyframe, duration float64) {
 		}
 		keyframes = sorted(keyframes, m.s.Size)
 	}
-	duration = inRange(m.s.Float(m.s.Child(m.segment.Find(container.IDInfo), idDuration))*m.unit/1e9, 0, maxSeconds)
+	duration = inRange(m.s.Float(m.s.Child(m.segment.Find(container.IDInfo), container.IDDuration))*m.unit/1e9, 0, maxSeconds)
 	// For a film that begins late, some programs state the time of its end, and others its length. A subtitle
 	// without an end makes a film seem to last for weeks.
 	doubtful := duration == 0 || duration > 24*60*60 || m.start > 0

@@ -40,15 +40,6 @@ type edit struct {
 	pieces   int     // how many pieces of the track are shown; 0 = it has no edit list
 }
 
-// field returns the number at an offset of the content of a box. In version 1 of the box, it is at the
-// offset wideAt and has wideSize bytes instead of four.
-func field(content []byte, at, wideAt, wideSize int) int64 {
-	if bigEndian(content, 0, 1) == 1 {
-		return bigEndian(content, wideAt, wideSize)
-	}
-	return bigEndian(content, at, 4)
-}
-
 func openMP4(s *container.Scanner) *mp4 {
 	m := &mp4{s: s}
 	for kind, box := range s.Boxes(container.Span{End: s.Size}) {
@@ -66,7 +57,7 @@ func openMP4(s *container.Scanner) *mp4 {
 			break
 		}
 	}
-	m.rate = float64(field(s.Content(s.Find(m.moov, "mvhd"), 24), 12, 20, 4))
+	m.rate = container.ClockRate(s.Content(s.Find(m.moov, "mvhd"), 24))
 	m.findTracks()
 	m.start = math.Inf(1)
 	for _, t := range slices.Concat(m.video, m.audio) {
@@ -86,8 +77,8 @@ func (m *mp4) findTracks() {
 			continue
 		}
 		t := &mp4Track{trak: trak, mdia: s.Find(trak, "mdia"), edit: m.editOf(trak)}
-		t.stbl, t.id = s.Find(t.mdia, "minf", "stbl"), field(s.Content(s.Find(trak, "tkhd"), 24), 12, 20, 4)
-		t.rate = float64(field(s.Content(s.Find(t.mdia, "mdhd"), 24), 12, 20, 4))
+		t.stbl, t.id = s.Find(t.mdia, "minf", "stbl"), container.Field(s.Content(s.Find(trak, "tkhd"), 24), 12, 20, 4)
+		t.rate = container.ClockRate(s.Content(s.Find(t.mdia, "mdhd"), 24))
 		if stsd := s.Find(t.stbl, "stsd"); stsd.End != 0 {
 			t.codec, t.description = s.Box(stsd.Data + 8)
 		}
@@ -155,10 +146,10 @@ func (m *mp4) facts() (Facts, bool) {
 		return Facts{}, m.moov.End != 0 || m.isImage
 	}
 	f := Facts{Container: "mp4", Start: m.start, Chapters: m.chapters()}
-	f.Duration = float64(field(m.s.Content(m.s.Find(m.moov, "mvhd"), 32), 16, 24, 8))/m.rate - m.start
+	f.Duration = container.HeaderDuration(m.s.Content(m.s.Find(m.moov, "mvhd"), 32))/m.rate - m.start
 	var end float64 // a subtitle track may be much longer than the film
 	for _, t := range slices.Concat(m.video, m.audio) {
-		end = max(end, float64(field(m.s.Content(m.s.Find(t.trak, "tkhd"), 36), 20, 28, 8))/m.rate)
+		end = max(end, float64(container.Field(m.s.Content(m.s.Find(t.trak, "tkhd"), 36), 20, 28, 8))/m.rate)
 	}
 	if end > m.start && (end-m.start < f.Duration || f.Duration <= 0) {
 		f.Duration = end - m.start

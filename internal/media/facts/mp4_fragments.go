@@ -33,27 +33,30 @@ func (m *mp4) fragment(moof container.Span, t *mp4Track) (f fragment, found bool
 				defaults = b
 			}
 		}
-		optional := optionalFields{bigEndian(header, 1, 3), header[8:]}
-		base, _ := optional.next(1, 8, moof.At), optional.next(2, 4, 0)
-		duration, size := optional.next(8, 4, bigEndian(defaults, 12, 4)), optional.next(0x10, 4, bigEndian(defaults, 16, 4))
-		flags := optional.next(0x20, 4, bigEndian(defaults, 20, 4))
-		decoded := field(s.Content(time, 12), 4, 4, 8)
+		track := container.TrackHeader{
+			Base:     moof.At,
+			Duration: uint32(bigEndian(defaults, 12, 4)),
+			Size:     uint32(bigEndian(defaults, 16, 4)),
+			Flags:    uint32(bigEndian(defaults, 20, 4)),
+		}
+		track.Read(header)
+		decoded := container.Field(s.Content(time, 12), 4, 4, 8)
 		for kind, box := range s.Boxes(traf) {
 			if kind != "trun" {
 				continue
 			}
-			run := s.Head(box.Data, box.End, 16*teleplay.PartSize)
-			optional = optionalFields{bigEndian(run, 1, 3), after(run, 8)}
-			at, firstFlags := base+int64(int32(optional.next(1, 4, 0))), optional.next(4, 4, flags)
-			for range min(bigEndian(run, 4, 4), maxFragmentSamples-int64(len(f.samples))) {
-				length, size := optional.next(0x100, 4, duration), optional.next(0x200, 4, size)
-				flags, delay := optional.next(0x400, 4, firstFlags), int64(int32(optional.next(0x800, 4, 0)))
+			list := track.Samples(s.Head(box.Data, box.End, 16*teleplay.PartSize), 0)
+			at := track.Base + int64(int32(list.Offset))
+			for range min(int64(list.Count), maxFragmentSamples-int64(len(f.samples))) {
+				next, _ := list.Next()
+				shown := decoded + f.duration + next.Delay
 				if len(f.samples) == 0 {
-					f.time, f.at, f.isKeyframe = decoded+delay, at, flags&0x1010000 == 0
+					f.time, f.at, f.isKeyframe = shown, at, next.Flags&0x1010000 == 0
 				}
-				f.end = max(f.end, decoded+f.duration+delay+length)
-				f.samples = append(f.samples, container.Sample{Time: decoded + f.duration + delay, Duration: length, At: at, Size: size})
-				at, f.duration, f.isEarly = at+size, f.duration+length, f.isEarly || delay < 0
+				f.end = max(f.end, shown+next.Duration)
+				f.samples = append(f.samples, container.Sample{Time: shown, Duration: next.Duration, At: at, Size: next.Size})
+				f.isEarly = f.isEarly || next.Delay < 0
+				at, f.duration = at+next.Size, f.duration+next.Duration
 			}
 		}
 		return f, len(f.samples) > 0
@@ -63,21 +66,6 @@ func (m *mp4) fragment(moof container.Span, t *mp4Track) (f fragment, found bool
 
 // maxFragmentSamples is more than the samples in a fragment of ten minutes.
 const maxFragmentSamples = 1 << 16
-
-// optionalFields are the fields of a box that are only there if it has their flags.
-type optionalFields struct {
-	flags int64
-	rest  []byte
-}
-
-func (o *optionalFields) next(flag int64, size int, otherwise int64) int64 {
-	if o.flags&flag == 0 {
-		return otherwise
-	}
-	n := bigEndian(o.rest, 0, size)
-	o.rest = after(o.rest, size)
-	return n
-}
 
 // fragmentAt returns the first box moof at or shortly after an offset, or the zero span.
 func (m *mp4) fragmentAt(at int64) container.Span {
@@ -113,7 +101,7 @@ func (m *mp4) fragmentsDuration() float64 {
 			m.end = tracks[0].clock(max(last.end, entry.time))
 		}
 	}
-	stated := float64(field(m.s.Content(m.s.Find(m.moov, "mvex", "mehd"), 12), 4, 4, 8)) / m.rate
+	stated := container.FragmentedDuration(m.s.Content(m.s.Find(m.moov, "mvex", "mehd"), 12)) / m.rate
 	return cmp.Or(inRange(m.end-m.start, 0, maxSeconds), stated)
 }
 
@@ -162,7 +150,7 @@ func (m *mp4) sidxEntries(t *mp4Track) (entries []indexEntry) {
 		if bigEndian(header, 4, 4) != t.id || float64(bigEndian(header, 8, 4)) != t.rate {
 			continue
 		}
-		entry := indexEntry{field(header, 12, 12, 8), box.End + field(header, 16, 20, 8)}
+		entry := indexEntry{container.Field(header, 12, 12, 8), box.End + container.Field(header, 16, 20, 8)}
 		for b := m.s.Bytes(box.Data+24+8*int64(header[0]&1), box.End); len(b) >= 12; b = b[12:] {
 			entries = append(entries, entry)
 			entry.at, entry.time = entry.at+bigEndian(b, 0, 4), entry.time+bigEndian(b, 4, 4)

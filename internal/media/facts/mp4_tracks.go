@@ -22,7 +22,7 @@ func (m *mp4) track(t *mp4Track) Track {
 	name := s.Find(t.trak, "udta", "name")
 	track := Track{Codec: codecName(t.codec), Title: s.Text(name.Data, name.End), Default: s.Content(s.Find(t.trak, "tkhd"), 4)[3]&1 == 1}
 	if header := s.Find(t.mdia, "mdhd"); header.End != 0 {
-		if n := field(s.Content(header, 36), 20, 32, 4) >> 16 & 0x7fff; n < int64(len(macLanguages)) {
+		if n := container.Field(s.Content(header, 36), 20, 32, 4) >> 16 & 0x7fff; n < int64(len(macLanguages)) {
 			track.Language = macLanguages[n]
 		} else if n >= 1<<10 && n != 0x7fff { // three letters of five bits each
 			track.Language = string([]byte{'`' + byte(n>>10), '`' + byte(n>>5&31), '`' + byte(n&31)})
@@ -88,7 +88,7 @@ func (m *mp4) picture(t *mp4Track) Track {
 		track.PixelAspect = shown
 	}
 
-	samples, duration := m.sampleCount(t), field(s.Content(s.Find(t.mdia, "mdhd"), 32), 16, 24, 8)
+	samples, duration := m.sampleCount(t), container.Field(s.Content(s.Find(t.mdia, "mdhd"), 32), 16, 24, 8)
 	if first, found := m.fragment(m.firstFragment, t); found {
 		samples, duration = int64(len(first.samples)), first.duration
 	} else if runs := s.Content(s.Find(t.stbl, "stts"), 16); bigEndian(runs, 4, 4) == 1 { // all pictures are equally long

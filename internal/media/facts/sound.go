@@ -5,6 +5,8 @@ import (
 	"cmp"
 	"fmt"
 	"math/bits"
+
+	"github.com/teleplay/teleplay/internal/media/container"
 )
 
 var (
@@ -21,39 +23,39 @@ func (t *Track) addAAC(config []byte) {
 	if len(config) < 2 {
 		return
 	}
-	r := &bitReader{b: config}
+	r := &container.BitReader{Data: config}
 	rate := func() int {
-		if n := r.bits(4); n != 15 {
+		if n := r.Bits(4); n != 15 {
 			return aacRates[n]
 		}
-		return r.bits(24)
+		return r.Bits(24)
 	}
-	object := r.bits(5)
+	object := r.Bits(5)
 	if object == 31 {
-		object = 32 + r.bits(6)
+		object = 32 + r.Bits(6)
 	}
 	t.CodecString = fmt.Sprintf("mp4a.40.%d", object)
-	sampleRate, layout := rate(), r.bits(4)
+	sampleRate, layout := rate(), r.Bits(4)
 	channels := aacChannels[layout]
 	if object == 5 || object == 29 { // HE-AAC doubles the rate, and its version 2 makes stereo of one channel
 		sampleRate = rate()
-		r.skip(5)
+		r.Skip(5)
 	}
 	if object == 29 {
 		channels = 2
 	}
 	if layout == 0 { // a program config element lists the channels
-		r.skip(1)
-		r.skipIf(14)
-		r.skip(1 + 10)
-		elements := r.bits(4) + r.bits(4) + r.bits(4)
-		channels = r.bits(2)
-		r.skip(7)
-		r.skipIf(4)
-		r.skipIf(4)
-		r.skipIf(3)
+		r.Skip(1)
+		r.SkipIf(14)
+		r.Skip(1 + 10)
+		elements := r.Bits(4) + r.Bits(4) + r.Bits(4)
+		channels = r.Bits(2)
+		r.Skip(7)
+		r.SkipIf(4)
+		r.SkipIf(4)
+		r.SkipIf(3)
 		for range elements {
-			channels += 1 + r.bits(5)>>4
+			channels += 1 + r.Bits(5)>>4
 		}
 	}
 	t.Channels = cmp.Or(channels, t.Channels)
@@ -65,7 +67,7 @@ func (t *Track) addAAC(config []byte) {
 // addSoundBox adds what a box in the description of an MP4 sound track says. The description itself
 // often says "two channels" for all tracks.
 func (t *Track) addSoundBox(kind string, content []byte, firstFrame func() []byte) {
-	r := &bitReader{b: content}
+	r := &container.BitReader{Data: content}
 	switch kind {
 	case "esds":
 		codec, config := decoderConfig(content)
@@ -73,40 +75,40 @@ func (t *Track) addSoundBox(kind string, content []byte, firstFrame func() []byt
 		case "aac":
 			t.addAAC(config)
 		case "mp3":
-			r.b = firstFrame()
-			if r.bits(11) == 0x7ff {
-				t.Codec = [4]string{"mp3", "mp3", "mp2", "mp1"}[r.bits(4)&3]
-				r.skip(9)
-				t.Channels = 2 - r.bits(2)/3
+			r.Data = firstFrame()
+			if r.Bits(11) == 0x7ff {
+				t.Codec = [4]string{"mp3", "mp3", "mp2", "mp1"}[r.Bits(4)&3]
+				r.Skip(9)
+				t.Channels = 2 - r.Bits(2)/3
 			}
 		case "dts":
-			r.b = firstFrame()
-			if r.bits(31) == 0x7ffe8001>>1 {
-				r.at = 60
-				t.Channels = dtsChannels[r.bits(6)&15]
-				r.at = 85
-				t.Channels += min(1, r.bits(2))
+			r.Data = firstFrame()
+			if r.Bits(31) == 0x7ffe8001>>1 {
+				r.At = 60
+				t.Channels = dtsChannels[r.Bits(6)&15]
+				r.At = 85
+				t.Channels += min(1, r.Bits(2))
 			}
 		case "vorbis":
 			_, header, _ := bytes.Cut(config, []byte("\x01vorbis"))
 			t.Channels = cmp.Or(int(bigEndian(header, 4, 1)), t.Channels)
 		}
 	case "dac3":
-		r.skip(10)
-		t.Channels = dolbyChannels[r.bits(3)] + r.bits(1)
+		r.Skip(10)
+		t.Channels = dolbyChannels[r.Bits(3)] + r.Bits(1)
 	case "dec3":
-		r.skip(28)
-		t.Channels = dolbyChannels[r.bits(3)] + r.bits(1)
-		r.skip(3)
-		if r.bits(4) > 0 { // further channels, of which some are pairs
-			places := uint(r.bits(9))
+		r.Skip(28)
+		t.Channels = dolbyChannels[r.Bits(3)] + r.Bits(1)
+		r.Skip(3)
+		if r.Bits(4) > 0 { // further channels, of which some are pairs
+			places := uint(r.Bits(9))
 			t.Channels += bits.OnesCount(places) + bits.OnesCount(places&0x73)
 		}
 	case "dOps":
 		t.Channels, t.SampleRate = int(bigEndian(content, 1, 1)), 48000
 	case "dfLa":
-		r.skip(18 * 8)
-		t.SampleRate, t.Channels = r.bits(20), r.bits(3)+1
+		r.Skip(18 * 8)
+		t.SampleRate, t.Channels = r.Bits(20), r.Bits(3)+1
 	case "alac":
 		t.Channels, t.SampleRate = int(bigEndian(content, 13, 1)), int(bigEndian(content, 24, 4))
 	}

@@ -1,10 +1,10 @@
 package hls
 
 import (
-	"encoding/binary"
 	"errors"
 	"io"
-	"iter"
+
+	"github.com/teleplay/teleplay/internal/media/container"
 )
 
 // largestHeader limits a box that is read into memory. An hour of sound in one fragment needs 1.4 MB.
@@ -25,10 +25,11 @@ func readBoxHeader(r io.Reader) (header []byte, size int64, err error) {
 	if string(header) == "\x00\x00\x00\x00moof" {
 		return nil, 0, errLongFragment
 	}
-	if size = int64(binary.BigEndian.Uint32(header)) - 8; size < 0 {
+	_, headerLength, length := container.BoxHeader(header)
+	if length < headerLength {
 		return nil, 0, errBadBox
 	}
-	return header, size, nil
+	return header, length - headerLength, nil
 }
 
 // readBox returns the next box with its header. It must be of this kind.
@@ -61,71 +62,6 @@ func (p *payload) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// boxes yields the kind and the content of each box in b, up to the first one that does not fit.
-func boxes(b []byte) iter.Seq2[string, []byte] {
-	return func(yield func(string, []byte) bool) {
-		for len(b) >= 8 {
-			size := int64(binary.BigEndian.Uint32(b))
-			if size < 8 || size > int64(len(b)) || !yield(string(b[4:8]), b[8:size]) {
-				return
-			}
-			b = b[size:]
-		}
-	}
-}
-
-// find returns the content of the first box at a path below b, or nil.
-func find(b []byte, path ...string) []byte {
-	if len(path) == 0 {
-		return b
-	}
-	for kind, content := range boxes(b) {
-		if kind == path[0] {
-			return find(content, path[1:]...)
-		}
-	}
-	return nil
-}
-
-// fields reads the numbers in a box. After its end they are 0, and short is set.
-type fields struct {
-	b     []byte
-	short bool
-}
-
-func (f *fields) bytes(n int) (b []byte) {
-	if n < 0 || n > len(f.b) {
-		f.short = true
-		return nil
-	}
-	b, f.b = f.b[:n], f.b[n:]
-	return b
-}
-
-// number reads a number of up to four bytes.
-func (f *fields) number(size int) (n int) {
-	for _, b := range f.bytes(size) {
-		n = n<<8 | int(b)
-	}
-	return n
-}
-
-func (f *fields) uint32() uint32 { return uint32(f.number(4)) }
-
-// optional reads a number that is there if flags has the flag.
-func (f *fields) optional(flags, flag, otherwise uint32) uint32 {
-	if flags&flag == 0 {
-		return otherwise
-	}
-	return f.uint32()
-}
-
-// time reads a time, which has 64 bits in version 1 of a box.
-func (f *fields) time(versionAndFlags uint32) uint64 {
-	high := f.optional(versionAndFlags, 1<<24, 0)
-	return uint64(high)<<32 | uint64(f.uint32())
-}
-
 // tracks has the rate of each track's clock, in ticks a second. The picture comes first and has the id 1. The sound,
 // if there is one, has the id 2.
 type tracks []float64
@@ -141,7 +77,7 @@ func readInit(r io.Reader) ([]byte, tracks, error) {
 		return nil, nil, err
 	}
 	var t tracks
-	for kind, trak := range boxes(moov[8:]) {
+	for kind, trak := range container.BoxesIn(moov[8:]) {
 		if kind != "trak" {
 			continue
 		}
@@ -153,11 +89,11 @@ func readInit(r io.Reader) ([]byte, tracks, error) {
 }
 
 func timescale(trak []byte) float64 {
-	mdhd := fields{b: find(trak, "mdia", "mdhd")}
-	version := mdhd.uint32()
-	mdhd.time(version) // of the creation
-	mdhd.time(version) // of the last change
-	return float64(mdhd.uint32())
+	mdhd := container.Fields{Rest: container.FindIn(trak, "mdia", "mdhd")}
+	version := mdhd.Uint32()
+	mdhd.Time(version) // of the creation
+	mdhd.Time(version) // of the last change
+	return float64(mdhd.Uint32())
 }
 
 // fragment describes the samples of a moof box.
@@ -210,40 +146,37 @@ type sample struct {
 // mostSamples limits the work for a box whose samples need no bytes in it. Ten hours of AAC have fewer.
 const mostSamples = 2 << 20
 
-// eachSample calls do for the samples in the content of a moof box. The flags are those of ISO/IEC 14496-12, 8.8.7 and 8.8.8.
+// eachSample calls do for the samples in the content of a moof box.
 func eachSample(moof []byte, t tracks, do func(sample)) error {
+	const noKeyframe = 0x10000 // a flag of a sample
 	samples := 0
-	for kind, traf := range boxes(moof) {
+	for kind, traf := range container.BoxesIn(moof) {
 		if kind != "traf" {
 			continue
 		}
-		tfhd, tfdt := fields{b: find(traf, "tfhd")}, fields{b: find(traf, "tfdt")}
-		flags, id := tfhd.uint32(), tfhd.uint32()
-		tfhd.optional(flags, 0x1, 0) // the two halves of the base offset
-		tfhd.optional(flags, 0x1, 0)
-		tfhd.optional(flags, 0x2, 0) // the sample description
-		usualDuration, usualSize, usualFlags := tfhd.optional(flags, 0x8, 0), tfhd.optional(flags, 0x10, 0), tfhd.optional(flags, 0x20, 0)
-		s := sample{track: int(id) - 1, decoded: int64(tfdt.time(tfdt.uint32()))}
-		if tfhd.short || tfdt.short || id < 1 || int64(id) > int64(len(t)) {
+		var header container.TrackHeader
+		complete := header.Read(container.FindIn(traf, "tfhd"))
+		tfdt := container.Fields{Rest: container.FindIn(traf, "tfdt")}
+		s := sample{track: int(header.Track) - 1, decoded: int64(tfdt.Time(tfdt.Uint32()))}
+		if !complete || tfdt.Short || header.Track < 1 || int64(header.Track) > int64(len(t)) {
 			return errBadBox
 		}
-		for kind, content := range boxes(traf) {
+		for kind, content := range container.BoxesIn(traf) {
 			if kind != "trun" {
 				continue
 			}
-			trun := fields{b: content}
-			flags, count := trun.uint32(), trun.uint32()
-			s.offset = int64(trun.optional(flags, 0x1, uint32(s.offset)))
-			sampleFlags := trun.optional(flags, 0x4, usualFlags) // of the first sample
-			for range count {
-				s.duration, s.size = int64(trun.optional(flags, 0x100, usualDuration)), int64(trun.optional(flags, 0x200, usualSize))
-				s.key = trun.optional(flags, 0x400, sampleFlags)&0x10000 == 0
-				s.shown = s.decoded + int64(int32(trun.optional(flags, 0x800, 0)))
-				if samples++; trun.short || samples > mostSamples {
+			list := header.Samples(content, uint32(s.offset))
+			s.offset = int64(list.Offset)
+			for range list.Count {
+				next, complete := list.Next()
+				samples++
+				if !complete || samples > mostSamples {
 					return errBadBox
 				}
+				s.duration, s.size = next.Duration, next.Size
+				s.shown, s.key = s.decoded+next.Delay, next.Flags&noKeyframe == 0
 				do(s)
-				s.decoded, s.offset, sampleFlags = s.decoded+s.duration, s.offset+s.size, usualFlags
+				s.decoded, s.offset = s.decoded+s.duration, s.offset+s.size
 			}
 		}
 	}

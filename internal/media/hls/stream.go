@@ -6,6 +6,8 @@ import (
 	"io"
 	"math"
 	"slices"
+
+	"github.com/teleplay/teleplay/internal/media/container"
 )
 
 // Stream returns one continuous MP4 that shows start at its time 0. parts has an init segment, the segment whose Start is
@@ -48,7 +50,8 @@ func (s *stream) next() error {
 		if err == nil && t == nil {
 			err = errBadBox
 		}
-		s.tracks, s.moov, s.unread = t, find(init, "moov"), bytes.NewReader(box("ftyp", find(init, "ftyp")))
+		s.tracks, s.moov = t, container.FindIn(init, "moov")
+		s.unread = bytes.NewReader(box("ftyp", container.FindIn(init, "ftyp")))
 		return err
 	}
 	header, size, fragment, err := readFragment(s.parts, s.tracks)
@@ -59,7 +62,7 @@ func (s *stream) next() error {
 	if s.shifts == nil {
 		moov = s.begin(fragment)
 	}
-	for kind, traf := range boxes(find(header, "moof")) {
+	for kind, traf := range container.BoxesIn(container.FindIn(header, "moof")) {
 		if kind == "traf" {
 			s.shift(traf)
 		}
@@ -71,7 +74,7 @@ func (s *stream) next() error {
 // begin sets the shifts, and returns the box moov with an edit list for each track.
 func (s *stream) begin(first fragment) []byte {
 	var moov []byte
-	for kind, content := range boxes(s.moov) {
+	for kind, content := range container.BoxesIn(s.moov) {
 		if kind == "trak" {
 			i := len(s.shifts)
 			start := math.Round(s.start * s.tracks[i])
@@ -88,11 +91,12 @@ func (s *stream) begin(first fragment) []byte {
 
 // shift changes the decode time in a traf box that readFragment has accepted.
 func (s *stream) shift(traf []byte) {
-	shift, tfdt := s.shifts[binary.BigEndian.Uint32(find(traf, "tfhd")[4:])-1], find(traf, "tfdt")
-	old := fields{b: tfdt}
-	ticks := old.time(old.uint32())
+	shift := s.shifts[binary.BigEndian.Uint32(container.FindIn(traf, "tfhd")[4:])-1]
+	tfdt := container.FindIn(traf, "tfdt")
+	old := container.Fields{Rest: tfdt}
+	ticks := old.Time(old.Uint32())
 	later := binary.BigEndian.AppendUint64(nil, ticks-min(ticks, shift))
-	field := tfdt[4 : len(tfdt)-len(old.b)] // it has 4 or 8 bytes
+	field := tfdt[4 : len(tfdt)-len(old.Rest)] // it has 4 or 8 bytes
 	copy(field, later[8-len(field):])
 }
 
@@ -103,7 +107,7 @@ func withEditList(trak []byte, ticks uint64) []byte {
 	elst = binary.BigEndian.AppendUint64(elst, ticks)
 	elst = append(elst, 0, 1, 0, 0) // at normal speed
 	var edited []byte
-	for kind, content := range boxes(trak) {
+	for kind, content := range container.BoxesIn(trak) {
 		if kind == "mdia" {
 			edited = append(edited, box("edts", box("elst", elst))...)
 		}

@@ -7,6 +7,8 @@ import (
 	"io"
 	"math"
 	"slices"
+
+	"github.com/teleplay/teleplay/internal/media/container"
 )
 
 // These numbers are those of ISO/IEC 13818-1, or the usual ones of ffmpeg.
@@ -94,7 +96,7 @@ func (r *tsReader) nextFragment() error {
 		return err
 	}
 	var total int64
-	err = eachSample(find(header, "moof"), r.tracks, func(s sample) {
+	err = eachSample(container.FindIn(header, "moof"), r.tracks, func(s sample) {
 		total += s.size
 		if s.size > 0 {
 			r.samples = append(r.samples, s)

@@ -1,6 +1,10 @@
 package hls
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/teleplay/teleplay/internal/media/container"
+)
 
 var errNotInTS = filmError{ErrNoVersion, "MPEG-TS cannot hold the film's own picture or sound, so they must be converted. Choose a lower quality."}
 
@@ -25,13 +29,13 @@ func appendUnchanged(b, sample []byte, _ bool) []byte { return append(b, sample.
 
 // readCodecs returns the codec of each track of an init segment.
 func readCodecs(init []byte) (codecs []codec, _ error) {
-	for kind, trak := range boxes(find(init, "moov")) {
+	for kind, trak := range container.BoxesIn(container.FindIn(init, "moov")) {
 		if kind != "trak" {
 			continue
 		}
-		stsd := fields{b: find(trak, "mdia", "minf", "stbl", "stsd")}
-		stsd.bytes(12) // the version, the number of entries, and the size of the first one
-		c, ok := readCodec(string(stsd.bytes(4)), stsd)
+		stsd := container.Fields{Rest: container.FindIn(trak, "mdia", "minf", "stbl", "stsd")}
+		stsd.Bytes(12) // the version, the number of entries, and the size of the first one
+		c, ok := readCodec(string(stsd.Bytes(4)), stsd)
 		if !ok {
 			return nil, errNotInTS
 		}
@@ -40,17 +44,17 @@ func readCodecs(init []byte) (codecs []codec, _ error) {
 	return codecs, nil
 }
 
-func readCodec(format string, entry fields) (codec, bool) {
+func readCodec(format string, entry container.Fields) (codec, bool) {
 	switch format {
 	case "avc1", "avc3":
-		entry.bytes(pictureEntrySize)
-		return readH264(fields{b: find(entry.b, "avcC")})
+		entry.Bytes(pictureEntrySize)
+		return readH264(container.Fields{Rest: container.FindIn(entry.Rest, "avcC")})
 	case "hvc1", "hev1":
-		entry.bytes(pictureEntrySize)
-		return readHEVC(fields{b: find(entry.b, "hvcC")})
+		entry.Bytes(pictureEntrySize)
+		return readHEVC(container.Fields{Rest: container.FindIn(entry.Rest, "hvcC")})
 	case "mp4a":
-		entry.bytes(soundEntrySize)
-		return readMPEGSound(fields{b: find(entry.b, "esds")})
+		entry.Bytes(soundEntrySize)
+		return readMPEGSound(container.Fields{Rest: container.FindIn(entry.Rest, "esds")})
 	case "ac-3":
 		return codec{0x81, privateStream, registration + "AC-3", appendUnchanged}, true
 	case "ec-3":
@@ -68,32 +72,32 @@ type units struct {
 }
 
 // readH264 reads an avcC box (ISO/IEC 14496-15, 5.3.3).
-func readH264(config fields) (codec, bool) {
-	config.bytes(4)
-	u := units{lengthSize: config.number(1)&3 + 1, delimiter: "\x09\xf0", typeMask: 0x1f}
-	u.parameterSets = appendUnits(nil, &config, config.number(1)&0x1f)
-	u.parameterSets = appendUnits(u.parameterSets, &config, config.number(1))
-	return codec{0x1b, pictureStream, "", u.appendFrame}, !config.short
+func readH264(config container.Fields) (codec, bool) {
+	config.Bytes(4)
+	u := units{lengthSize: config.Number(1)&3 + 1, delimiter: "\x09\xf0", typeMask: 0x1f}
+	u.parameterSets = appendUnits(nil, &config, config.Number(1)&0x1f)
+	u.parameterSets = appendUnits(u.parameterSets, &config, config.Number(1))
+	return codec{0x1b, pictureStream, "", u.appendFrame}, !config.Short
 }
 
 // readHEVC reads an hvcC box (ISO/IEC 14496-15, 8.3.3).
-func readHEVC(config fields) (codec, bool) {
+func readHEVC(config container.Fields) (codec, bool) {
 	const suffixSEI = 40 // it must not precede a frame
-	config.bytes(21)
-	u := units{lengthSize: config.number(1)&3 + 1, delimiter: "\x46\x01\x50", typeMask: 0x7e}
-	for range config.number(1) {
-		kind := config.number(1) & 0x3f
-		more := appendUnits(u.parameterSets, &config, config.number(2))
+	config.Bytes(21)
+	u := units{lengthSize: config.Number(1)&3 + 1, delimiter: "\x46\x01\x50", typeMask: 0x7e}
+	for range config.Number(1) {
+		kind := config.Number(1) & 0x3f
+		more := appendUnits(u.parameterSets, &config, config.Number(2))
 		if kind != suffixSEI {
 			u.parameterSets = more
 		}
 	}
-	return codec{0x24, pictureStream, registration + "HEVC", u.appendFrame}, !config.short
+	return codec{0x24, pictureStream, registration + "HEVC", u.appendFrame}, !config.Short
 }
 
-func appendUnits(b []byte, config *fields, count int) []byte {
+func appendUnits(b []byte, config *container.Fields, count int) []byte {
 	for range count {
-		if unit := config.bytes(config.number(2)); len(unit) > 0 {
+		if unit := config.Bytes(config.Number(2)); len(unit) > 0 {
 			b = append(append(b, startCode...), unit...)
 		}
 	}
@@ -106,8 +110,8 @@ func (u units) appendFrame(b, sample []byte, key bool) []byte {
 	if key {
 		b = append(b, u.parameterSets...) // those in the sample follow, so they replace these
 	}
-	for f := (fields{b: sample}); !f.short; {
-		if unit := f.bytes(f.number(u.lengthSize)); len(unit) > 0 && unit[0]&u.typeMask != u.delimiter[0] {
+	for f := (container.Fields{Rest: sample}); !f.Short; {
+		if unit := f.Bytes(f.Number(u.lengthSize)); len(unit) > 0 && unit[0]&u.typeMask != u.delimiter[0] {
 			b = append(append(b, startCode...), unit...)
 		}
 	}
@@ -115,35 +119,35 @@ func (u units) appendFrame(b, sample []byte, key bool) []byte {
 }
 
 // readMPEGSound reads an esds box as ffmpeg writes it (ISO/IEC 14496-1, 7.2.6).
-func readMPEGSound(esds fields) (codec, bool) {
+func readMPEGSound(esds container.Fields) (codec, bool) {
 	enter := func(skipped int) { // skips bytes, and then the tag and the length of a descriptor
-		esds.bytes(skipped + 1)
-		for esds.number(1) >= 0x80 {
+		esds.Bytes(skipped + 1)
+		for esds.Number(1) >= 0x80 {
 		}
 	}
 	enter(4)
 	enter(3)
-	switch esds.number(1) {
+	switch esds.Number(1) {
 	case 0x6b: // MPEG-1
 		return codec{0x03, soundStream, "", appendUnchanged}, true
 	case 0x69: // MPEG-2, for low sample rates
 		return codec{0x04, soundStream, "", appendUnchanged}, true
 	case 0x40:
 		enter(12)
-		return readAAC(&bits{b: esds.b})
+		return readAAC(&container.BitReader{Data: esds.Rest})
 	}
 	return codec{}, false
 }
 
 // readAAC reads an AudioSpecificConfig (ISO/IEC 14496-3, 1.6.2). Each frame gets an ADTS header that says the same.
-func readAAC(config *bits) (codec, bool) {
+func readAAC(config *container.BitReader) (codec, bool) {
 	const headerSize, largestFrame, usualRates = 7, 1<<13 - 1, 13
-	object, rate, layout := config.read(5), config.read(4), config.read(4)
+	object, rate, layout := config.Bits(5), config.Bits(4), config.Bits(4)
 	if object == 5 || object == 29 { // HE-AAC: the header describes the core, and decoders find the rest in the frames
-		config.read(4)
-		object = config.read(5)
+		config.Bits(4)
+		object = config.Bits(5)
 	}
-	unusual := config.read(3) // frames of 960 samples, a core coder, or an extension
+	unusual := config.Bits(3) // frames of 960 samples, a core coder, or an extension
 	var channels []byte
 	if layout == 0 {
 		channels = readChannels(config)
@@ -156,44 +160,27 @@ func readAAC(config *bits) (codec, bool) {
 		b = append(b, 0xff, 0xf1, byte((object-1)<<6|rate<<2|layout>>2), byte(layout<<6|size>>11), byte(size>>3), byte(size<<5|0x1f), 0xfc)
 		return append(append(b, channels...), sample...)
 	}
-	ok := object >= 1 && object <= 4 && rate < usualRates && layout <= 7 && unusual == 0 && config.at <= 8*len(config.b)
+	ok := object >= 1 && object <= 4 && rate < usualRates && layout <= 7 && unusual == 0 && !config.Failed()
 	return codec{0x0f, soundStream, "", appendFrame}, ok
 }
 
 // readChannels reads the program_config_element of a layout that has no number, such as 5.1(side). It returns it as an
 // element of a frame, without its comment.
-func readChannels(config *bits) []byte {
+func readChannels(config *container.BitReader) []byte {
 	start := *config
-	config.read(10)
-	speakers := config.read(4) + config.read(4) + config.read(4)
-	others := config.read(2) + config.read(3)
-	speakers += config.read(4)
+	config.Bits(10)
+	speakers := config.Bits(4) + config.Bits(4) + config.Bits(4)
+	others := config.Bits(2) + config.Bits(3)
+	speakers += config.Bits(4)
 	for _, size := range []int{4, 4, 3} { // three optional ways to mix down
-		config.read(size * config.read(1))
+		config.Bits(size * config.Bits(1))
 	}
-	config.at += 5*speakers + 4*others
+	config.Skip(5*speakers + 4*others)
 
 	const id, idSize = 5, 3
-	element := slices.Concat([]byte{id << (8 - idSize)}, make([]byte, (idSize+config.at-start.at+7)/8))
-	for i := idSize; start.at < config.at; i++ {
-		element[i/8] |= byte(start.read(1)) << (7 - i%8)
+	element := slices.Concat([]byte{id << (8 - idSize)}, make([]byte, (idSize+config.At-start.At+7)/8))
+	for i := idSize; start.At < config.At; i++ {
+		element[i/8] |= byte(start.Bits(1)) << (7 - i%8)
 	}
 	return element // its last byte is the length of the comment
-}
-
-// bits reads numbers that do not fill bytes. After the end they are 0.
-type bits struct {
-	b  []byte
-	at int
-}
-
-func (r *bits) read(size int) (n int) {
-	for range size {
-		n <<= 1
-		if r.at/8 < len(r.b) {
-			n |= int(r.b[r.at/8] >> (7 - r.at%8) & 1)
-		}
-		r.at++
-	}
-	return n
 }
