@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/media/length"
 	"github.com/teleplay/teleplay/internal/media/seekable"
 	"github.com/teleplay/teleplay/node/media"
 )
@@ -57,9 +58,9 @@ func (e *Engine) startPreparation(f teleplay.File, at int64, budget int, found f
 		prep := preparation{ctx, e, f, budget}
 		err := prep.run(at)
 		if err == nil && found != nil {
-			var d teleplay.Detected
-			if d, err = media.Detect(seekable.New(f, prep.load), f.Size); err == nil {
-				found(d)
+			var d length.Found
+			if d, err = length.Find(seekable.New(f, prep.load), teleplay.File{Size: f.Size}, nil); err == nil {
+				found(d.Detected)
 			}
 		}
 		if err != nil {

@@ -10,6 +10,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/filetype"
+	"github.com/teleplay/teleplay/internal/media/length"
 	"github.com/teleplay/teleplay/internal/media/seekable"
 	"github.com/teleplay/teleplay/node/media"
 )
@@ -59,27 +60,23 @@ func (c Contents) run(ctx context.Context, f teleplay.File) (string, error) {
 	} else if old || f.Kind == teleplay.Image {
 		r = c.Files.Skim(ctx, f, facts.MaxBytes)
 	}
-	var found teleplay.Detected
-	if f.Duration == 0 {
-		var err error
-		if found, err = media.Detect(r, f.Size); err != nil {
-			return "", err
-		}
+	found, err := length.Find(r, f, func() (facts.Facts, error) { return facts.ReadOrProbe(ctx, r, f, c.Prober, true) })
+	if err != nil {
+		return "", err
 	}
 	if f.Kind != teleplay.Video {
-		return "", c.Catalog.AddDetected(ctx, f, found) // if the file turns out to be a film, it gets a new task
+		return "", c.Catalog.AddDetected(ctx, f, found.Detected) // if the file turns out to be a film, it gets a new task
 	}
-	film, readErr := facts.ReadOrProbe(ctx, r, f, c.Prober, true)
-	found.Duration, found.Summary = cmp.Or(film.Duration, found.Duration), summarize(film)
-	switch err := cmp.Or(c.Catalog.AddDetected(ctx, f, found), readErr); {
+	found.Summary = summarize(found.Facts)
+	switch err := cmp.Or(c.Catalog.AddDetected(ctx, f, found.Detected), found.FactsErr); {
 	case errors.Is(err, facts.ErrDamaged): // a viewer's request reads the file again, and gets the reason
 		return "", nil
 	case err != nil:
 		return "", err
-	case film.Container == "":
+	case found.Facts.Container == "":
 		return "", ErrLimited
 	}
-	result, err := json.Marshal(contentsResult{film, f.Size})
+	result, err := json.Marshal(contentsResult{found.Facts, f.Size})
 	return string(result), err
 }
 

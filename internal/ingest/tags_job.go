@@ -12,8 +12,8 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/media/length"
 	"github.com/teleplay/teleplay/internal/media/seekable"
-	"github.com/teleplay/teleplay/node/media"
 )
 
 // These limit the downloads for the tags of one file. A song may have a large cover.
@@ -69,13 +69,13 @@ func (t Tags) run(ctx context.Context, f teleplay.File) (string, error) {
 	if f.Kind != teleplay.Audio || t.Prober == nil {
 		return "", t.Store(ctx, f.ID, found)
 	}
-	var own teleplay.Detected
+	var own length.Found
 	if f.Duration == 0 { // a lower version of the job for contents may have found none
-		own, _ = media.Detect(r, f.Size)
+		own, _ = length.Find(r, f, nil)
 	} else { // or it has estimated one from the size of the file
-		found.Duration = media.VBRIDuration(r, f.Size)
+		found.Duration = length.FromVBRI(r, f.Size)
 	}
-	probed, probeErr := t.probe(ctx, f, own)
+	probed, probeErr := t.probe(ctx, f, own.Detected)
 	if found.Song.Title == "" || found.Song.Artist == "" {
 		found.Song = cmp.Or(t.FromFFprobe(probed.Tags), found.Song)
 	}

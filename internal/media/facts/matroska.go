@@ -1,7 +1,6 @@
 package facts
 
 import (
-	"bytes"
 	"cmp"
 	"iter"
 	"strings"
@@ -101,48 +100,11 @@ func (m *matroska) index() (keyframes []Keyframe, duration float64) {
 		}
 		keyframes = sorted(keyframes, m.s.Size)
 	}
-	duration = inRange(m.s.Float(m.s.Child(m.segment.Find(container.IDInfo), container.IDDuration))*m.unit/1e9, 0, maxSeconds)
-	// For a film that begins late, some programs state the time of its end, and others its length. A subtitle
-	// without an end makes a film seem to last for weeks.
-	doubtful := duration == 0 || duration > 24*60*60 || m.start > 0
-	if n := len(keyframes); n > 0 {
-		rest := duration - keyframes[n-1].Time
-		doubtful = doubtful || rest <= 0 || rest > maxKeyframeGap
-	}
-	if doubtful {
-		duration = cmp.Or(m.measureDuration(), duration)
-	}
+	duration = m.duration(keyframes)
 	if !covers(keyframes, duration) {
 		return nil, duration
 	}
 	return keyframes, duration
-}
-
-// measureDuration returns the film time at which the last picture or sound ends, or 0. Subtitles do not count,
-// because those that were made for another cut of the film may come long after that.
-func (m *matroska) measureDuration() float64 {
-	lengths := map[uint64]float64{} // how long the last block of each track lasts
-	for _, e := range m.audio {
-		lengths[m.number(e)] = 0
-	}
-	for _, e := range m.video {
-		lengths[m.number(e)] = cmp.Or(float64(m.s.Uint(m.s.Child(e, idFrameDuration)))/1e9, 0.04)
-	}
-	end, next := 0.0, m.s.Size // next is where the Cluster after this one begins
-	findLast(m.s, container.ClusterID, func(at int64) bool {
-		if _, ok := m.s.ClusterTime(at); !ok {
-			return false
-		}
-		b := m.s.Bytes(at, next) // the blocks of a large Cluster would need more reads than the scanner has
-		for block := range container.NewScanner(bytes.NewReader(b), int64(len(b)), len(b)).Blocks(0) {
-			if length, counts := lengths[block.Track]; counts {
-				end = max(end, m.seconds(block.Time)+length)
-			}
-		}
-		next = at
-		return end > 0
-	})
-	return inRange(end-m.start, 0, maxSeconds)
 }
 
 // chapters returns those of the default edition, or else of the first one.

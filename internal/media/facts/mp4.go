@@ -146,14 +146,7 @@ func (m *mp4) facts() (Facts, bool) {
 		return Facts{}, m.moov.End != 0 || m.isImage
 	}
 	f := Facts{Container: "mp4", Start: m.start, Chapters: m.chapters()}
-	f.Duration = container.HeaderDuration(m.s.Content(m.s.Find(m.moov, "mvhd"), 32))/m.rate - m.start
-	var end float64 // a subtitle track may be much longer than the film
-	for _, t := range slices.Concat(m.video, m.audio) {
-		end = max(end, float64(container.Field(m.s.Content(m.s.Find(t.trak, "tkhd"), 36), 20, 28, 8))/m.rate)
-	}
-	if end > m.start && (end-m.start < f.Duration || f.Duration <= 0) {
-		f.Duration = end - m.start
-	}
+	f.Duration = m.statedDuration()
 	for _, t := range m.video {
 		f.Video = append(f.Video, m.picture(t))
 	}

@@ -1,9 +1,6 @@
 package facts
 
 import (
-	"cmp"
-	"slices"
-
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/container"
 )
@@ -77,32 +74,6 @@ func (m *mp4) fragmentAt(at int64) container.Span {
 		}
 	}
 	return container.Span{}
-}
-
-// fragmentsDuration returns the film time at which the last fragment with pictures ends, or 0.
-func (m *mp4) fragmentsDuration() float64 {
-	tracks := slices.Concat(m.video, m.audio)
-	if len(tracks) == 0 {
-		return 0
-	}
-	if m.end == 0 {
-		findLast(m.s, "moof\x00\x00\x00\x10mfhd", func(at int64) bool {
-			last, found := m.fragment(m.fragmentAt(at-4), tracks[0])
-			if found {
-				m.end = tracks[0].clock(last.end)
-			}
-			return found
-		})
-	}
-	if m.end == 0 { // the last fragment is very large, or does not state its time
-		if entries := m.indexEntries(tracks[0]); len(entries) > 0 {
-			entry := entries[len(entries)-1]
-			last, _ := m.fragment(m.fragmentAt(entry.at), tracks[0])
-			m.end = tracks[0].clock(max(last.end, entry.time))
-		}
-	}
-	stated := container.FragmentedDuration(m.s.Content(m.s.Find(m.moov, "mvex", "mehd"), 12)) / m.rate
-	return cmp.Or(inRange(m.end-m.start, 0, maxSeconds), stated)
 }
 
 // indexEntry is a fragment in an index. Its time is in the units of its track.

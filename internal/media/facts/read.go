@@ -1,7 +1,6 @@
 package facts
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -131,21 +130,6 @@ func covers(keyframes []Keyframe, duration float64) bool {
 		last = k.Time
 	}
 	return len(keyframes) > 0 && duration-last <= maxKeyframeGap
-}
-
-// findLast calls found with each offset near the end of a file at which it has these bytes, the last one first,
-// until found returns true.
-func findLast(s *container.Scanner, pattern string, found func(at int64) bool) {
-	const step = 256 << 10
-	for end := s.Size; end > max(0, s.Size-maxTail); end -= step {
-		at := max(0, end-step)
-		b := s.Bytes(at, min(s.Size, end+int64(len(pattern))-1))
-		for i := len(b); i > 0; {
-			if i = bytes.LastIndex(b[:i], []byte(pattern)); i >= 0 && found(at+int64(i)) {
-				return
-			}
-		}
-	}
 }
 
 // inRange returns x, or 0 if it is not a number between low and high.

@@ -1,4 +1,4 @@
-package media
+package length
 
 import (
 	"bytes"
@@ -52,9 +52,9 @@ func (f mp3Frame) vbriDuration(size int64) float64 {
 	return f.lengthOf(50)
 }
 
-// VBRIDuration returns the length in seconds that the VBRI header of an MP3 file states. It returns 0 for other
+// FromVBRI returns the length in seconds that the VBRI header of an MP3 file states. It returns 0 for other
 // files, and if a read fails.
-func VBRIDuration(r io.ReaderAt, size int64) float64 {
+func FromVBRI(r io.ReaderAt, size int64) float64 {
 	s := newScanner(r, size)
 	at := s.soundStart()
 	return s.mp3Frame(at).vbriDuration(size - at)

@@ -1,9 +1,8 @@
-package media
+package length
 
 import (
 	"bytes"
 	"encoding/binary"
-	"io"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/container"
@@ -54,14 +53,6 @@ func (s *scanner) ogg(head []byte) teleplay.Detected {
 func flac(head []byte) teleplay.Detected {
 	rate, samples := binary.BigEndian.Uint32(head[18:])>>12, binary.BigEndian.Uint64(head[18:])&(1<<36-1)
 	return teleplay.Detected{MIME: "audio/flac", Duration: quotient(float64(samples), float64(rate))}
-}
-
-// ReadAt reads within the scanner's limit. Its error is in Err.
-func (s *scanner) ReadAt(b []byte, at int64) (int, error) {
-	if n := s.ReadFull(b, at); n < len(b) {
-		return n, io.EOF
-	}
-	return len(b), nil
 }
 
 // dsf returns the type and the length of a DSF file, whose header has the sample rate and the number of samples.
