@@ -54,12 +54,12 @@ func readTaken(r io.ReadSeeker, head string) time.Time {
 
 // xmpAsJPEG returns a JPEG that has only the XMP data at the beginning of a PNG, where imagemeta does not read it.
 func xmpAsJPEG(png io.ReadSeeker) io.ReadSeeker {
-	const maxHead = 60_000 // fits into a segment of a JPEG
+	const maxHead = 60_000 // fits into a section of a JPEG
 	_, _ = png.Seek(0, io.SeekStart)
 	head, _ := io.ReadAll(io.LimitReader(png, maxHead))
 	_, xmp, _ := bytes.Cut(head, []byte("iTXtXML:com.adobe.xmp\x00\x00\x00\x00\x00"))
-	segment := append([]byte("http://ns.adobe.com/xap/1.0/\x00"), xmp...) // the reader stops at the end of the XML
-	return bytes.NewReader(append(binary.BigEndian.AppendUint16([]byte("\xff\xd8\xff\xe1"), uint16(2+len(segment))), segment...))
+	section := append([]byte("http://ns.adobe.com/xap/1.0/\x00"), xmp...) // the reader stops at the end of the XML
+	return bytes.NewReader(append(binary.BigEndian.AppendUint16([]byte("\xff\xd8\xff\xe1"), uint16(2+len(section))), section...))
 }
 
 // parseTaken reads a time that may lack its seconds or all but the day. It ignores the time zone.

@@ -44,9 +44,9 @@ func readOgg(r io.Reader) (s song) {
 			break
 		}
 		for _, size := range readBytes(r, int64(header[26])) {
-			segment := readBytes(r, int64(size))
+			data := readBytes(r, int64(size))
 			if page > 0 && !complete {
-				packet, complete = append(packet, segment...), size < 255
+				packet, complete = append(packet, data...), size < 255
 			}
 		}
 	}

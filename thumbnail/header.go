@@ -36,7 +36,8 @@ func readHeader(data []byte) (h header) {
 	return h
 }
 
-// readJPEGHeader reads the segments of a JPEG up to the one that describes the frame.
+// readJPEGHeader reads the sections of a JPEG up to the one that describes the frame. The specification
+// calls them marker segments.
 func readJPEGHeader(data []byte) (h header) {
 	const baselineFrame, progressiveFrame, app1 = 0xc0, 0xc2, 0xe1
 	for rest := data[2:]; len(rest) >= 4 && rest[0] == 0xff; {
@@ -45,15 +46,15 @@ func readJPEGHeader(data []byte) (h header) {
 		if !hasLength || end < 4 || end > len(rest) {
 			break
 		}
-		segment := rest[4:end]
+		section := rest[4:end]
 		if marker <= progressiveFrame {
-			if len(segment) >= 9 {
-				h.height, h.width = int(binary.BigEndian.Uint16(segment[1:])), int(binary.BigEndian.Uint16(segment[3:]))
-				h.progressive, h.samples = marker == progressiveFrame, samplesPerPixel(segment[6:])
+			if len(section) >= 9 {
+				h.height, h.width = int(binary.BigEndian.Uint16(section[1:])), int(binary.BigEndian.Uint16(section[3:]))
+				h.progressive, h.samples = marker == progressiveFrame, samplesPerPixel(section[6:])
 			}
 			break
 		}
-		if exif, ok := bytes.CutPrefix(segment, []byte("Exif\x00\x00")); ok && marker == app1 && h.exif == nil {
+		if exif, ok := bytes.CutPrefix(section, []byte("Exif\x00\x00")); ok && marker == app1 && h.exif == nil {
 			h.exif = exif
 		}
 		rest = rest[end:]

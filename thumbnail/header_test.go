@@ -63,7 +63,7 @@ func TestTIFFAndBMP(t *testing.T) {
 // grayJPEG returns a colour JPEG whose coefficients are all 0, which is much faster than encoding one. samples says
 // how many samples of brightness there are for one of each colour, across and down.
 func grayJPEG(width, height int, progressive bool, samples byte) []byte {
-	segment := func(marker byte, data ...byte) []byte {
+	section := func(marker byte, data ...byte) []byte {
 		return append(be.AppendUint16([]byte{0xff, marker}, uint16(2+len(data))), data...)
 	}
 	frame, lastCoefficient := byte(0xc0), byte(63)
@@ -71,9 +71,9 @@ func grayJPEG(width, height int, progressive bool, samples byte) []byte {
 		frame, lastCoefficient = 0xc2, 0
 	}
 	oneCode := append([]byte{1}, make([]byte, 16)...)
-	return slices.Concat([]byte{0xff, 0xd8}, segment(0xdb, make([]byte, 65)...),
-		segment(frame, 8, byte(height>>8), byte(height), byte(width>>8), byte(width), 3, 1, samples, 0, 2, 0x11, 0, 3, 0x11, 0),
-		segment(0xc4, slices.Concat([]byte{0}, oneCode, []byte{0x10}, oneCode)...), segment(0xda, 3, 1, 0, 2, 0, 3, 0, 0, lastCoefficient, 0),
+	return slices.Concat([]byte{0xff, 0xd8}, section(0xdb, make([]byte, 65)...),
+		section(frame, 8, byte(height>>8), byte(height), byte(width>>8), byte(width), 3, 1, samples, 0, 2, 0x11, 0, 3, 0x11, 0),
+		section(0xc4, slices.Concat([]byte{0}, oneCode, []byte{0x10}, oneCode)...), section(0xda, 3, 1, 0, 2, 0, 3, 0, 0, lastCoefficient, 0),
 		make([]byte, width*height/64), []byte{0xff, 0xd9})
 }
 

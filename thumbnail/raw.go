@@ -40,7 +40,7 @@ func RawPreview(photo *io.SectionReader, minSide int) []byte {
 	if readHeader(preview).exif.orientation() != 0 {
 		return preview
 	}
-	// This is an EXIF segment with one field, up to the last byte of its value.
+	// This is an EXIF section with one field, up to the last byte of its value.
 	exif := []byte("\xff\xe1\x00\x22Exif\x00\x00MM\x00*\x00\x00\x00\x08\x00\x01\x01\x12\x00\x03\x00\x00\x00\x01\x00")
 	return slices.Concat(preview[:2], exif, []byte{max(1, byte(directories[0].number(tagOrientation)))}, make([]byte, 6), preview[2:])
 }

@@ -63,7 +63,7 @@ func mfro(length uint32) string {
 
 const (
 	ebml     = "\x1a\x45\xdf\xa3"
-	segment  = "\x18\x53\x80\x67"
+	body     = "\x18\x53\x80\x67"
 	seekHead = "\x11\x4d\x9b\x74"
 	cues     = "\x1c\x53\xbb\x6b"
 	info     = "\x15\x49\xa9\x66"
@@ -83,7 +83,7 @@ func elementHeader(id string, length uint64) string {
 }
 
 // seekEntry returns an entry of a SeekHead. The entry says that the element with this id starts
-// position bytes after the beginning of the Segment's data.
+// position bytes after the beginning of the body's data.
 func seekEntry(id string, position uint64) string {
 	return element("\x4d\xbb", element("\x53\xab", id), element("\x53\xac", string(binary.BigEndian.AppendUint64(nil, position))))
 }

@@ -7,7 +7,7 @@ import (
 )
 
 // mp4 adds the index of an MP4 file to the found ranges. It reads the headers of the boxes from the
-// start of the file up to the first fragment (moof). A file without fragments usually has moov or
+// start of the file up to the first moof. A file without moofs usually has moov or
 // mdat as its last box, so the search jumps over only one large box.
 func (s *scanner) mp4() {
 	for kind, box := range s.Boxes(container.Span{End: s.Size}) {
@@ -21,7 +21,7 @@ func (s *scanner) mp4() {
 	}
 }
 
-// mfra adds the mfra box to the found ranges. This box is the index of the fragments and ends the
+// mfra adds the mfra box to the found ranges. This box is the index of the moofs and ends the
 // file. The last four bytes of the file contain the length of the mfra box.
 func (s *scanner) mfra() {
 	var mfro [16]byte

@@ -53,26 +53,26 @@ var longFilms = []struct {
 		4096<<20 - 16378 - 16: mfro(1<<20 - 16377 + 3),
 	}}, []teleplay.Range{{Start: 16, Length: 1<<20 - 20}, {Start: 4095<<20 - 4, Length: 1<<20 - 16377 + 3}}, 9, 6},
 	{"Cues last", film{size: big, pieces: map[int64]string{
-		0:           element(ebml) + elementHeader(segment, big-24) + element(seekHead, seekEntry(cues, big-15000-24)) + elementHeader(cluster, 1<<20),
+		0:           element(ebml) + elementHeader(body, big-24) + element(seekHead, seekEntry(cues, big-15000-24)) + elementHeader(cluster, 1<<20),
 		big - 15000: elementHeader(cues, 15000-12),
 	}}, []teleplay.Range{{Start: 24, Length: 54}, {Start: big - 15000, Length: 15000}}, 2, 2},
 	{"Cues by a second SeekHead", film{size: big, pieces: map[int64]string{
-		0:           element(ebml) + segment + unknown + element(seekHead, seekEntry(seekHead, big-54-24)) + elementHeader(cluster, 1<<20),
+		0:           element(ebml) + body + unknown + element(seekHead, seekEntry(seekHead, big-54-24)) + elementHeader(cluster, 1<<20),
 		big - 15000: elementHeader(cues, 15000-12-54),
 		big - 54:    element(seekHead, seekEntry(cues, big-15000-24)),
 	}}, []teleplay.Range{{Start: 24, Length: 54}, {Start: big - 15000, Length: 15000}}, 2, 2},
 	// Index follows only the first of the 101 SeekHeads, which refers to a position without Cues.
 	// Each of the others would cost another read.
 	{"many SeekHeads", film{size: big, pieces: map[int64]string{
-		0: element(ebml) + segment + unknown + element(seekHead, seekEntry(cues, 1<<30)) + strings.Repeat(element(seekHead, seekEntry(cues, 2<<30)), 100) + cluster + unknown,
+		0: element(ebml) + body + unknown + element(seekHead, seekEntry(cues, 1<<30)) + strings.Repeat(element(seekHead, seekEntry(cues, 2<<30)), 100) + cluster + unknown,
 	}}, []teleplay.Range{{Start: 24, Length: 54}}, 2, 2},
 	{"a second SeekHead that lists every cluster", film{size: big, pieces: map[int64]string{
-		0:       element(ebml) + segment + unknown + element(seekHead, seekEntry(seekHead, 1<<30-24)) + elementHeader(cluster, 1<<20),
+		0:       element(ebml) + body + unknown + element(seekHead, seekEntry(seekHead, 1<<30-24)) + elementHeader(cluster, 1<<20),
 		1 << 30: element(seekHead, seekEntry(cues, 2<<30-24), strings.Repeat(seekEntry(cluster, 54), 10_000)),
 		2 << 30: elementHeader(cues, 15000-12),
 	}}, []teleplay.Range{{Start: 24, Length: 54}, {Start: 1 << 30, Length: 420_054}, {Start: 2 << 30, Length: 15000}}, 4, 3},
 	{"no Cues", film{size: big, pieces: map[int64]string{
-		0:          element(ebml) + segment + unknown + elementHeader(cluster, 1<<30),
+		0:          element(ebml) + body + unknown + elementHeader(cluster, 1<<30),
 		36 + 1<<30: elementHeader(cluster, 1<<30),
 	}}, nil, 1, 1},
 	{"not a film", film{size: big}, nil, 1, 1},
@@ -116,19 +116,19 @@ var brokenFiles = []struct {
 	{"mfro that refers to another box", head + box("moov", 8) + box("moof", 8) + box("free", 24) + mfro(24), []teleplay.Range{{Start: 16, Length: 8}}},
 	{"sidx after moov", head + box("moov", 8) + box("sidx", 12, "0123") + box("moof", 8), []teleplay.Range{{Start: 16, Length: 20}}},
 
-	{"Segment missing", element(ebml), nil},
-	{"SeekHead refers to a position without Cues", element(ebml) + element(segment, element(seekHead, seekEntry(cues, 54)), element(info)), []teleplay.Range{{Start: 24, Length: 54}}},
-	{"SeekHead refers to a wrong position, Cues follow", element(ebml) + element(segment, element(seekHead, seekEntry(cues, 54)), element(info), element(cues, "0123")), []teleplay.Range{{Start: 24, Length: 54}, {Start: 90, Length: 16}}},
-	{"SeekHead refers to a position after the file", element(ebml) + element(segment, element(seekHead, seekEntry(cues, 1000))), []teleplay.Range{{Start: 24, Length: 54}}},
-	{"SeekHead with a position that overflows", element(ebml) + element(segment, element(seekHead, seekEntry(cues, math.MaxUint64-3))), []teleplay.Range{{Start: 24, Length: 54}}},
-	{"Cues longer than the file", element(ebml) + element(segment, element(seekHead, seekEntry(cues, 54)), elementHeader(cues, 5), "0123"), []teleplay.Range{{Start: 24, Length: 54}}},
-	{"Cues of unknown length", element(ebml) + element(segment, element(seekHead, seekEntry(cues, 54)), cues, unknown, "0123"), []teleplay.Range{{Start: 24, Length: 54}}},
-	{"Cues after a cluster of unknown length", element(ebml) + segment + unknown + cluster + unknown + element(cues), nil},
-	{"a SeekHead that refers to itself", element(ebml) + element(segment, element(seekHead, seekEntry(seekHead, 0))), []teleplay.Range{{Start: 24, Length: 54}}},
-	{"two SeekHeads that refer to each other", element(ebml) + element(segment, element(seekHead, seekEntry(seekHead, 66)), element(info), element(seekHead, seekEntry(seekHead, 0))), []teleplay.Range{{Start: 24, Length: 54}, {Start: 90, Length: 54}}},
-	{"an empty second SeekHead", element(ebml) + element(segment, element(seekHead, seekEntry(cues, 120), seekEntry(seekHead, 96)), element(seekHead), element(cluster), element(cues)), []teleplay.Range{{Start: 24, Length: 108}, {Start: 144, Length: 12}}},
-	{"a SeekHead within the Cues", element(ebml) + element(segment, element(seekHead, seekEntry(cues, 108), seekEntry(seekHead, 120)), element(info), element(cues, element(seekHead), "0123")), []teleplay.Range{{Start: 24, Length: 96}, {Start: 132, Length: 28}}},
-	{"Cues with an unknown length in one byte", element(ebml) + element(segment, cues+"\xff"+strings.Repeat("0", 200)), nil},
+	{"body missing", element(ebml), nil},
+	{"SeekHead refers to a position without Cues", element(ebml) + element(body, element(seekHead, seekEntry(cues, 54)), element(info)), []teleplay.Range{{Start: 24, Length: 54}}},
+	{"SeekHead refers to a wrong position, Cues follow", element(ebml) + element(body, element(seekHead, seekEntry(cues, 54)), element(info), element(cues, "0123")), []teleplay.Range{{Start: 24, Length: 54}, {Start: 90, Length: 16}}},
+	{"SeekHead refers to a position after the file", element(ebml) + element(body, element(seekHead, seekEntry(cues, 1000))), []teleplay.Range{{Start: 24, Length: 54}}},
+	{"SeekHead with a position that overflows", element(ebml) + element(body, element(seekHead, seekEntry(cues, math.MaxUint64-3))), []teleplay.Range{{Start: 24, Length: 54}}},
+	{"Cues longer than the file", element(ebml) + element(body, element(seekHead, seekEntry(cues, 54)), elementHeader(cues, 5), "0123"), []teleplay.Range{{Start: 24, Length: 54}}},
+	{"Cues of unknown length", element(ebml) + element(body, element(seekHead, seekEntry(cues, 54)), cues, unknown, "0123"), []teleplay.Range{{Start: 24, Length: 54}}},
+	{"Cues after a cluster of unknown length", element(ebml) + body + unknown + cluster + unknown + element(cues), nil},
+	{"a SeekHead that refers to itself", element(ebml) + element(body, element(seekHead, seekEntry(seekHead, 0))), []teleplay.Range{{Start: 24, Length: 54}}},
+	{"two SeekHeads that refer to each other", element(ebml) + element(body, element(seekHead, seekEntry(seekHead, 66)), element(info), element(seekHead, seekEntry(seekHead, 0))), []teleplay.Range{{Start: 24, Length: 54}, {Start: 90, Length: 54}}},
+	{"an empty second SeekHead", element(ebml) + element(body, element(seekHead, seekEntry(cues, 120), seekEntry(seekHead, 96)), element(seekHead), element(cluster), element(cues)), []teleplay.Range{{Start: 24, Length: 108}, {Start: 144, Length: 12}}},
+	{"a SeekHead within the Cues", element(ebml) + element(body, element(seekHead, seekEntry(cues, 108), seekEntry(seekHead, 120)), element(info), element(cues, element(seekHead), "0123")), []teleplay.Range{{Start: 24, Length: 96}, {Start: 132, Length: 28}}},
+	{"Cues with an unknown length in one byte", element(ebml) + element(body, cues+"\xff"+strings.Repeat("0", 200)), nil},
 }
 
 func TestIndexOfBrokenFiles(t *testing.T) {
@@ -149,7 +149,7 @@ func TestIndexStopsAfterMaxReads(t *testing.T) {
 	for at := int64(16); at < big; at += 64 << 20 {
 		boxes.pieces[at] = box("free", 64<<20)
 	}
-	elements := &film{size: big, pieces: map[int64]string{0: element(ebml) + segment + unknown}}
+	elements := &film{size: big, pieces: map[int64]string{0: element(ebml) + body + unknown}}
 	for at := int64(24); at < big; at += 64 << 20 {
 		elements.pieces[at] = elementHeader(info, 64<<20-12)
 	}

@@ -1,5 +1,8 @@
 package container
 
+// A fragmented MP4 file has its samples in moofs. A moof is a box of that type, which lists samples, and the box
+// mdat with their bytes. The specification calls it a movie fragment.
+
 // These flags say which fields a box tfhd or trun has (ISO/IEC 14496-12, 8.8.7 and 8.8.8).
 const (
 	tfhdBase, tfhdDescription         = 0x1, 0x2

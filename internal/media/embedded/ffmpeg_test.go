@@ -93,8 +93,8 @@ func TestTextTracksOfFFmpeg(t *testing.T) {
 	}
 }
 
-// In a film of fragments, ffmpeg lets each line last until the next one.
-func TestTextInFragments(t *testing.T) {
+// In a fragmented film, ffmpeg lets each line last until the next one.
+func TestTextInMoofs(t *testing.T) {
 	f := newFilm([]piece{{bytes: clips(t)["fragments.mp4"]}})
 	track := open(t, f, 0)
 	first, end := window(t, f, track, 0, 30)

@@ -29,7 +29,7 @@ func writeVTT(codec string, packets []packet, from float64) []byte {
 }
 
 // writePGS returns the display set that is on the screen at the second from, and the later ones. Matroska
-// stores their segments without the headers that have their times.
+// stores their sections without the headers that have their times.
 func writePGS(packets []packet, from float64) (out []byte) {
 	shown := math.Inf(-1)
 	for _, p := range packets {

@@ -16,8 +16,8 @@ func TestHostileFilms(t *testing.T) {
 	}
 	const trackTwo, manySamples = "\x00\x00\x00\x00\x00\x00\x00\x02", "\x00\x00\x00\x00\x00\x01\x00\x00"
 	moof := box("moof", box("traf", box("tfhd", trackTwo)+box("tfdt", "")+box("trun", manySamples)))
-	fragments := clips(t)["fragments.mp4"]
-	head := string(fragments[:bytes.Index(fragments, []byte("moof"))-4])
+	fragmented := clips(t)["fragments.mp4"]
+	head := string(fragmented[:bytes.Index(fragmented, []byte("moof"))-4])
 	large := []line{{1000, 2000, strings.Repeat("a", 1<<20) + "\n\n"}}
 
 	for name, f := range map[string]*film{

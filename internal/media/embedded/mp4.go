@@ -10,9 +10,9 @@ import (
 )
 
 const (
-	// maxFragments is how many fragments a window may have. Each one is in another chunk of a large film.
-	maxFragments = 6
-	// maxUnindexed is the size of the largest film of fragments that is searched from its beginning.
+	// maxMoofs is how many moofs a window may have. Each one is in another chunk of a large film.
+	maxMoofs = 6
+	// maxUnindexed is the size of the largest fragmented film that is searched from its beginning.
 	maxUnindexed = 64 << 20
 )
 
@@ -36,26 +36,26 @@ func readSample(s *container.Scanner, e entry, _ map[int64]bool) iter.Seq[packet
 	return slices.Values([]packet{{e.start, e.end, s.Head(e.at, e.at+e.size, maxPacket), e.at, int(e.size)}})
 }
 
-// search finds the subtitles of a window in a film of fragments, each of which lists its own. Without an
-// index of the fragments it begins at the first one.
+// search finds the subtitles of a window in a fragmented film, where each moof lists its own. Without an
+// index of the moofs it begins at the first one.
 func (m mp4) search(r *meter, from, to float64) (found packets, end float64) {
 	s := r.scanner()
-	fragments := container.Span{Data: startOfSearch(m.keyframes, from, m.First), End: r.size}
+	moofs := container.Span{Data: startOfSearch(m.keyframes, from, m.First), End: r.size}
 	next := sort.Search(len(m.keyframes), func(i int) bool { return m.keyframes[i].Time > from })
 	for i := next; i+1 < len(m.keyframes); i++ {
-		if k := m.keyframes[i]; k.Time >= to || i == next+maxFragments {
-			to, fragments.End = min(to, k.Time), m.keyframes[i+1].Offset // a subtitle may lie one fragment later than its pictures
+		if k := m.keyframes[i]; k.Time >= to || i == next+maxMoofs {
+			to, moofs.End = min(to, k.Time), m.keyframes[i+1].Offset // a subtitle may lie one moof later than its pictures
 			break
 		}
 	}
-	listed := 0 // a few bytes of a hostile fragment can list many samples
-	for kind, box := range s.Boxes(fragments) {
+	listed := 0 // a few bytes of a hostile moof can list many samples
+	for kind, box := range s.Boxes(moofs) {
 		if r.bytes() >= maxUnindexed || listed >= maxEntries {
 			break
 		} else if kind != "moof" {
 			continue
 		}
-		samples := m.Fragment(s, box)
+		samples := m.MoofSamples(s, box)
 		listed += len(samples)
 		for _, e := range m.entries(slices.Values(samples)) {
 			if e.start >= to {

@@ -172,7 +172,7 @@ func FuzzWindow(f *testing.F) {
 	f.Fuzz(readAnyFilm)
 }
 
-// ffmpeg 4 stores each segment of a picture in a block of its own.
+// ffmpeg 4 stores each section of a picture in a block of its own.
 func TestBlocksWithTheSameTimeKeepTheirOrder(t *testing.T) {
 	f := recipe{seconds: 4, index: everything, codec: "S_HDMV/PGS", lines: []line{{0, 0, "\x16\x00\x00"}, {0, 0, "\x80\x00\x00"}}}.make()
 	header := "PG" + strings.Repeat("\x00", 8)

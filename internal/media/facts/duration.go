@@ -21,25 +21,25 @@ func (m *mp4) statedDuration() float64 {
 	return duration
 }
 
-// fragmentsDuration returns the film time at which the last fragment with pictures ends, or 0.
-func (m *mp4) fragmentsDuration() float64 {
+// fragmentedDuration returns the film time at which the last moof with pictures ends, or 0.
+func (m *mp4) fragmentedDuration() float64 {
 	tracks := slices.Concat(m.video, m.audio)
 	if len(tracks) == 0 {
 		return 0
 	}
 	if m.end == 0 {
 		findLast(m.s, "moof\x00\x00\x00\x10mfhd", func(at int64) bool {
-			last, found := m.fragment(m.fragmentAt(at-4), tracks[0])
+			last, found := m.trackIn(m.moofAt(at-4), tracks[0])
 			if found {
 				m.end = tracks[0].clock(last.end)
 			}
 			return found
 		})
 	}
-	if m.end == 0 { // the last fragment is very large, or does not state its time
+	if m.end == 0 { // the last moof is very large, or does not state its time
 		if entries := m.indexEntries(tracks[0]); len(entries) > 0 {
 			entry := entries[len(entries)-1]
-			last, _ := m.fragment(m.fragmentAt(entry.at), tracks[0])
+			last, _ := m.trackIn(m.moofAt(entry.at), tracks[0])
 			m.end = tracks[0].clock(max(last.end, entry.time))
 		}
 	}
@@ -49,7 +49,7 @@ func (m *mp4) fragmentsDuration() float64 {
 
 // duration returns the stated duration of the film, or measures it if that is doubtful. keyframes are sorted.
 func (m *matroska) duration(keyframes []Keyframe) float64 {
-	stated := m.s.Float(m.s.Child(m.segment.Find(container.IDInfo), container.IDDuration))
+	stated := m.s.Float(m.s.Child(m.body.Find(container.IDInfo), container.IDDuration))
 	duration := inRange(stated*m.unit/1e9, 0, maxSeconds)
 	// For a film that begins late, some programs state the time of its end, and others its length. A subtitle
 	// without an end makes a film seem to last for weeks.

@@ -70,5 +70,5 @@ type Chapter struct {
 // Keyframe is a picture of the first video track at which decoding can begin.
 type Keyframe struct {
 	Time   float64 // the film time at which it is shown
-	Offset int64   // where it is in the file, or where its cluster or fragment begins
+	Offset int64   // where it is in the file, or where its cluster or moof begins
 }

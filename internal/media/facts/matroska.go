@@ -17,18 +17,18 @@ const (
 
 // matroska is a Matroska or WebM file.
 type matroska struct {
-	s       *container.Scanner
-	segment *container.Segment
-	unit    float64 // of its times, in nanoseconds
+	s    *container.Scanner
+	body *container.Body
+	unit float64 // of its times, in nanoseconds
 
 	video, audio, subtitles []container.Element // the descriptions of its tracks
 	start                   float64
 }
 
 func openMatroska(s *container.Scanner) *matroska {
-	m := &matroska{s: s, segment: s.Segment()}
-	m.unit = float64(cmp.Or(s.Uint(s.Child(m.segment.Find(container.IDInfo), container.IDTimestampScale)), 1e6))
-	for e := range s.Children(m.segment.Find(container.IDTracks)) {
+	m := &matroska{s: s, body: s.Body()}
+	m.unit = float64(cmp.Or(s.Uint(s.Child(m.body.Find(container.IDInfo), container.IDTimestampScale)), 1e6))
+	for e := range s.Children(m.body.Find(container.IDTracks)) {
 		// Like ffmpeg, this skips a track whose codec is of another kind than the track.
 		codec := m.text(e, idCodec)
 		switch kind := s.Uint(s.Child(e, idTrackType)); {
@@ -62,7 +62,7 @@ func (m *matroska) number(entry container.Element) uint64 {
 }
 
 func (m *matroska) firstBlocks() iter.Seq[container.Block] {
-	if first := m.segment.Find(container.IDCluster); first.ID != 0 {
+	if first := m.body.Find(container.IDCluster); first.ID != 0 {
 		return m.s.Blocks(first.At)
 	}
 	return func(func(container.Block) bool) {}
@@ -84,7 +84,7 @@ func (m *matroska) facts() (Facts, bool) {
 	}
 	keyframes, duration := m.index()
 	f.Indexed, f.Duration = len(keyframes) > 0, duration
-	return f, m.segment.Find(container.IDTracks).End != 0
+	return f, m.body.Find(container.IDTracks).End != 0
 }
 
 func (m *matroska) keyframes() []Keyframe {
@@ -95,7 +95,7 @@ func (m *matroska) keyframes() []Keyframe {
 // index returns the keyframes in the Cues if they are usable, and the duration of the film.
 func (m *matroska) index() (keyframes []Keyframe, duration float64) {
 	if len(m.video) > 0 {
-		for _, cue := range m.segment.Cues(m.number(m.video[0])) {
+		for _, cue := range m.body.Cues(m.number(m.video[0])) {
 			keyframes = append(keyframes, Keyframe{m.seconds(cue.Time) - m.start, cue.Cluster})
 		}
 		keyframes = sorted(keyframes, m.s.Size)
@@ -111,7 +111,7 @@ func (m *matroska) index() (keyframes []Keyframe, duration float64) {
 func (m *matroska) chapters() (chapters []Chapter) {
 	s := m.s
 	var edition container.Element
-	for e := range s.Children(m.segment.Find(container.IDChapters)) {
+	for e := range s.Children(m.body.Find(container.IDChapters)) {
 		if e.ID == idEdition && (edition.ID == 0 || s.Uint(s.Child(e, idEditionDefault)) > s.Uint(s.Child(edition, idEditionDefault))) {
 			edition = e
 		}

@@ -176,7 +176,7 @@ func TestMatroskaPictureAfterManyBlocksOfSound(t *testing.T) {
 
 func TestCuesAreBounded(t *testing.T) {
 	file := element(0x1A45DFA3) + element(0x18538067, element(idCues, element(0xBB, strings.Repeat("\xb7\x80", 1<<20+1))))
-	if n := len(container.NewScanner(strings.NewReader(file), int64(len(file)), 10).Segment().Cues(0)); n != 1<<20 {
+	if n := len(container.NewScanner(strings.NewReader(file), int64(len(file)), 10).Body().Cues(0)); n != 1<<20 {
 		t.Errorf("got %d entries, want 2^20", n)
 	}
 }

@@ -98,7 +98,7 @@ func (m *matroska) config(entry container.Element) []byte {
 
 // firstBlock returns the first block of a track, or the zero block.
 func (m *matroska) firstBlock(entry container.Element) container.Block {
-	number, start := m.number(entry), m.segment.Find(container.IDCluster).At
+	number, start := m.number(entry), m.body.Find(container.IDCluster).At
 	for block := range m.firstBlocks() {
 		if block.Track == number {
 			return block

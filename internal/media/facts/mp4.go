@@ -9,17 +9,17 @@ import (
 
 // mp4 is an MP4, QuickTime or 3GP file.
 type mp4 struct {
-	s             *container.Scanner
-	moov          container.Span
-	firstFragment container.Span   // the first box moof; zero = none
-	segmentIndex  []container.Span // the boxes sidx before it
-	isImage       bool             // whether it has a box meta, like a HEIC photo
-	rate          float64          // of the times in mvhd and in edit lists, in units a second
+	s          *container.Scanner
+	moov       container.Span
+	firstMoof  container.Span   // the first box moof; zero = none
+	indexBoxes []container.Span // the boxes sidx before it
+	isImage    bool             // whether it has a box meta, like a HEIC photo
+	rate       float64          // of the times in mvhd and in edit lists, in units a second
 
 	video, audio, subtitles []*mp4Track
 	chapterTrack            *mp4Track // or nil
 	start                   float64
-	end                     float64 // of the last fragment, in the clock of the file; 0 = not yet searched
+	end                     float64 // of the last moof, in the clock of the file; 0 = not yet searched
 }
 
 // mp4Track is a box trak.
@@ -49,9 +49,9 @@ func openMP4(s *container.Scanner) *mp4 {
 		case "meta":
 			m.isImage = true
 		case "sidx":
-			m.segmentIndex = append(m.segmentIndex, box)
+			m.indexBoxes = append(m.indexBoxes, box)
 		case "moof":
-			m.firstFragment = box
+			m.firstMoof = box
 		}
 		if kind == "moof" || kind == "moov" && s.Find(box, "mvex").End == 0 {
 			break
@@ -124,7 +124,7 @@ func (m *mp4) editOf(trak container.Span) (e edit) {
 
 // trackStart returns when a track begins, in the file's own clock.
 func (m *mp4) trackStart(t *mp4Track) float64 {
-	if first, found := m.fragment(m.firstFragment, t); found && m.sampleCount(t) == 0 {
+	if first, found := m.trackIn(m.firstMoof, t); found && m.sampleCount(t) == 0 {
 		return t.clock(first.time)
 	}
 	if t.edit.pieces == 0 { // the first sample is decoded at 0, and may be shown later
@@ -136,7 +136,7 @@ func (m *mp4) trackStart(t *mp4Track) float64 {
 // clock converts a time of the track to the file's own clock.
 func (t *mp4Track) clock(time int64) float64 { return float64(time-t.edit.from)/t.rate + t.edit.delay }
 
-// sampleCount returns the number of samples outside of fragments.
+// sampleCount returns the number of samples outside of moofs.
 func (m *mp4) sampleCount(t *mp4Track) int64 {
 	return bigEndian(m.s.Content(m.s.Find(t.stbl, "stsz"), 12), 8, 4)
 }
@@ -156,8 +156,8 @@ func (m *mp4) facts() (Facts, bool) {
 	for _, t := range m.subtitles {
 		f.Subtitles = append(f.Subtitles, m.subtitle(t))
 	}
-	if m.firstFragment.End != 0 {
-		f.Duration = m.fragmentsDuration()
+	if m.firstMoof.End != 0 {
+		f.Duration = m.fragmentedDuration()
 		f.Indexed = len(m.keyframes()) > 0
 	} else if len(m.video) > 0 { // its tables are large, and it is certain that they list all keyframes
 		t := m.video[0]
@@ -177,12 +177,12 @@ func (m *mp4) keyframes() []Keyframe {
 		if sample.Time >= t.edit.from {
 			firstShown = min(firstShown, sample.Time)
 		}
-		if time := t.clock(sample.Time); sample.Keyframe && (t.edit.duration == 0 || time < t.edit.delay+t.edit.duration || m.firstFragment.End != 0) {
+		if time := t.clock(sample.Time); sample.Keyframe && (t.edit.duration == 0 || time < t.edit.delay+t.edit.duration || m.firstMoof.End != 0) {
 			keyframes = append(keyframes, Keyframe{time - m.start, sample.At})
 		}
 	}
-	if m.firstFragment.End != 0 {
-		if keyframes = sorted(append(keyframes, m.fragmentKeyframes(t)...), m.s.Size); !covers(keyframes, m.fragmentsDuration()) {
+	if m.firstMoof.End != 0 {
+		if keyframes = sorted(append(keyframes, m.moofKeyframes(t)...), m.s.Size); !covers(keyframes, m.fragmentedDuration()) {
 			return nil
 		}
 	} else if t.edit.pieces == 1 { // if an edit begins between two pictures, ffmpeg moves the next one there

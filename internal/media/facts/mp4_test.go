@@ -108,8 +108,8 @@ func TestBoxesWithLengthsOf64Bits(t *testing.T) {
 	}
 }
 
-// A recording of 60 Mbit/s with a keyframe every 4 s has such fragments.
-func TestDurationWithALargeLastFragment(t *testing.T) {
+// A recording of 60 Mbit/s with a keyframe every 4 s has such moofs.
+func TestDurationWithALargeLastMoof(t *testing.T) {
 	file := run(t, "ffmpeg", strings.Fields("-f lavfi -i color=s=32x32:r=2:d=4 -c:v mpeg4 -g 4 -movflags frag_keyframe+empty_moov -f mp4 -")...)
 	mfra := bytes.LastIndex(file, []byte("mfra")) - 4
 	if f, keyframes := read(t, slices.Insert(file, mfra, []byte(box("mdat", zeros(17<<20)))...)); f.Duration != 4 || len(keyframes) != 2 {
@@ -117,8 +117,8 @@ func TestDurationWithALargeLastFragment(t *testing.T) {
 	}
 }
 
-// The fragments of Smooth Streaming state no times, so the length of the last one is missing.
-func TestDurationOfFragmentsWithoutTimes(t *testing.T) {
+// The moofs of Smooth Streaming state no times, so the length of the last one is missing.
+func TestDurationOfMoofsWithoutTimes(t *testing.T) {
 	if f, _ := read(t, run(t, "ffmpeg", strings.Fields("-f lavfi -i color=s=32x32:r=2:d=6 -c:v mpeg4 -g 4 -f ismv -")...)); f.Duration != 4 {
 		t.Errorf("the film has %v s, want the 4 s before its last fragment", f.Duration)
 	}

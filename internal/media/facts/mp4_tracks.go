@@ -53,7 +53,7 @@ func (m *mp4) firstFrame(t *mp4Track) func() []byte {
 	return func() []byte {
 		s := m.s
 		at := cmp.Or(bigEndian(s.Content(s.Find(t.stbl, "stco"), 12), 8, 4), bigEndian(s.Content(s.Find(t.stbl, "co64"), 16), 8, 8))
-		if first, found := m.fragment(m.firstFragment, t); found && at == 0 {
+		if first, found := m.trackIn(m.firstMoof, t); found && at == 0 {
 			at = first.at
 		}
 		return s.Head(at, s.Size, maxHeader)
@@ -89,7 +89,7 @@ func (m *mp4) picture(t *mp4Track) Track {
 	}
 
 	samples, duration := m.sampleCount(t), container.Field(s.Content(s.Find(t.mdia, "mdhd"), 32), 16, 24, 8)
-	if first, found := m.fragment(m.firstFragment, t); found {
+	if first, found := m.trackIn(m.firstMoof, t); found {
 		samples, duration = int64(len(first.samples)), first.duration
 	} else if runs := s.Content(s.Find(t.stbl, "stts"), 16); bigEndian(runs, 4, 4) == 1 { // all pictures are equally long
 		samples, duration = 1, bigEndian(runs, 12, 4)

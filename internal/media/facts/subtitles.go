@@ -12,7 +12,7 @@ import (
 type Storage struct {
 	// FilmTime converts a time of the track.
 	FilmTime func(time int64) float64
-	// First is the offset of the first Cluster or fragment; 0 = there is none.
+	// First is the offset of the first Cluster or moof; 0 = there is none.
 	First int64
 
 	// The track of a Matroska film has a number, entries in the index, and maybe a compression.
@@ -23,9 +23,9 @@ type Storage struct {
 	// IsWebM is true if two lines with a name and settings come before each text.
 	IsWebM bool
 
-	// The track of an MP4 film has samples in its index, or in each fragment.
-	Samples  iter.Seq[container.Sample]
-	Fragment func(s *container.Scanner, moof container.Span) []container.Sample
+	// The track of an MP4 film has samples in its index, or in each moof.
+	Samples     iter.Seq[container.Sample]
+	MoofSamples func(s *container.Scanner, moof container.Span) []container.Sample
 }
 
 // SubtitleStorage returns the storage of the subtitle track with this number, or false if the film has none.
@@ -48,8 +48,8 @@ func (m *matroska) storage(entry container.Element) Storage {
 	unit, start, number := m.unit, m.start, m.number(entry)
 	return Storage{
 		FilmTime: func(time int64) float64 { return float64(time)*unit/1e9 - start },
-		First:    m.segment.Find(container.IDCluster).At,
-		Number:   number, Cues: m.segment.Cues(number), Decode: m.decoder(entry, scopeFrames), IsWebM: strings.HasPrefix(m.text(entry, idCodec), "D_"),
+		First:    m.body.Find(container.IDCluster).At,
+		Number:   number, Cues: m.body.Cues(number), Decode: m.decoder(entry, scopeFrames), IsWebM: strings.HasPrefix(m.text(entry, idCodec), "D_"),
 	}
 }
 
@@ -57,10 +57,10 @@ func (m *mp4) storage(t *mp4Track) Storage {
 	moov, start := m.moov, m.start
 	return Storage{
 		FilmTime: func(time int64) float64 { return t.clock(time) - start },
-		First:    m.firstFragment.At,
+		First:    m.firstMoof.At,
 		Samples:  m.s.Samples(t.stbl),
-		Fragment: func(s *container.Scanner, moof container.Span) []container.Sample {
-			f, _ := (&mp4{s: s, moov: moov}).fragment(moof, t)
+		MoofSamples: func(s *container.Scanner, moof container.Span) []container.Sample {
+			f, _ := (&mp4{s: s, moov: moov}).trackIn(moof, t)
 			return f.samples
 		},
 	}

@@ -25,7 +25,7 @@ func (f *Film) Args(n int) (before, after []string) { return f.args(f.firstAttem
 func (f *Film) args(a attempt) (before, after []string) {
 	// All filters see film time.
 	before = []string{"-copyts", "-itsoffset", fmt.Sprintf("%.6f", 0-f.facts.Start)}
-	// ffmpeg reads the header of each fragment of a fragmented MP4. -use_mfra_for would spare that, but loses a fragment after a seek.
+	// ffmpeg reads the header of each moof of a fragmented MP4. -use_mfra_for would spare that, but loses a moof after a seek.
 	if f.facts.Indexed { // the header says everything; other films need the limits with which ffprobe found their tracks
 		before = append(before, "-probesize", "500k", "-analyzeduration", "500k")
 	}
@@ -50,7 +50,7 @@ func (f *Film) seek(a attempt) (float64, bool) {
 // sound does not come in time, and later it writes the picture alone. Both show that longestSilence has no sound.
 func (f *Film) waitArgs(a attempt) []string {
 	switch {
-	case a.soundLasts && f.copiesPicture(): // the sound after the picture gets fragments of its own, which the run skips
+	case a.soundLasts && f.copiesPicture(): // the sound after the picture gets moofs of its own, which the run skips
 		return []string{"-frag_duration", "20000000"}
 	case a.soundLasts: // ffmpeg repeats the last frame only at the end of the file, and must hold back the sound until then
 		return []string{"-max_interleave_delta", "0"}

@@ -34,7 +34,7 @@ const (
 	pictureIsLate fault = "the picture begins too late"
 	noPicture     fault = "there is no picture"
 	pictureEnds   fault = "the picture ends too early"
-	longFragment  fault = "a keyframe is missing for too long"
+	longMoof      fault = "a keyframe is missing for too long"
 	soundIsLate   fault = "the sound begins too late"
 	soundEnds     fault = "the sound ends too early"
 	soundRepeats  fault = "the sound begins again"
@@ -65,7 +65,7 @@ func (f *Film) end(a attempt) int {
 
 // repair returns the attempt that follows a fault in a segment, or an error if no attempt is left.
 func (f *Film) repair(failed attempt, segment int, fault fault) (attempt, error) {
-	if f.copiesPicture() && (fault == longFragment || failed.soundLasts) {
+	if f.copiesPicture() && (fault == longMoof || failed.soundLasts) {
 		if failed.soundLasts || segment+1 < f.Segments() {
 			return failed, filmError{ErrNoVersion, "The film has too few keyframes, so its picture must be converted. Choose a quality."}
 		}

@@ -254,7 +254,7 @@ func TestSilenceIsMadeOnlyForItsAttempt(t *testing.T) {
 }
 
 // ffmpeg writes this if it has minutes of sound and no picture.
-func TestAFragmentWithoutASizeMeansThatThePictureHasEnded(t *testing.T) {
+func TestAMoofWithoutASizeMeansThatThePictureHasEnded(t *testing.T) {
 	err := must(newFilm(600, "360-stereo0", software))(t).Run(250, func(_, _ []string) (io.ReadCloser, error) {
 		return io.NopCloser(strings.NewReader("\x00\x00\x00\x08ftyp\x00\x00\x00\x08moov\x00\x00\x00\x00moof")), nil
 	}, nil)

@@ -7,14 +7,14 @@ import (
 	"github.com/teleplay/teleplay/internal/media/container"
 )
 
-// largestHeader limits a box that is read into memory. An hour of sound in one fragment needs 1.4 MB.
+// largestHeader limits a box that is read into memory. An hour of sound in one moof needs 1.4 MB.
 const largestHeader = 16 << 20
 
 var errBadBox = errors.New("ffmpeg has written an invalid MP4 box")
 
-// errLongFragment means that a moof box has no size. ffmpeg cannot go back in a pipe to write the size of a box above
+// errLongMoof means that a moof box has no size. ffmpeg cannot go back in a pipe to write the size of a box above
 // 32 KiB. That takes about a minute without a keyframe, as when the sound continues after the picture.
-var errLongFragment = errors.New("ffmpeg has written a fragment without a size")
+var errLongMoof = errors.New("ffmpeg has written a fragment without a size")
 
 // readBoxHeader returns the header of the next box, and the size of its content. The error is io.EOF only before a box.
 func readBoxHeader(r io.Reader) (header []byte, size int64, err error) {
@@ -23,7 +23,7 @@ func readBoxHeader(r io.Reader) (header []byte, size int64, err error) {
 		return nil, 0, err
 	}
 	if string(header) == "\x00\x00\x00\x00moof" {
-		return nil, 0, errLongFragment
+		return nil, 0, errLongMoof
 	}
 	_, headerLength, length := container.BoxHeader(header)
 	if length < headerLength {
@@ -96,10 +96,10 @@ func timescale(trak []byte) float64 {
 	return float64(mdhd.Uint32())
 }
 
-// fragment describes the samples of a moof box.
-type fragment struct{ picture, sound span }
+// moofSamples describes the samples of a moof.
+type moofSamples struct{ picture, sound span }
 
-// span describes the samples of one track in a fragment, in film time.
+// span describes the samples of one track in a moof, in film time.
 type span struct {
 	samples                int
 	start, lastShown       float64 // when the first sample is shown, and the one that is shown last
@@ -107,23 +107,23 @@ type span struct {
 	longest                float64 // the duration of the longest sample
 }
 
-// readFragment reads a moof box and the header of its mdat box. It returns these bytes, and the number of those that follow.
-func readFragment(r io.Reader, t tracks) (header []byte, size int64, f fragment, err error) {
+// readMoof reads a moof box and the header of its mdat box. It returns these bytes, and the number of those that follow.
+func readMoof(r io.Reader, t tracks) (header []byte, size int64, m moofSamples, err error) {
 	moof, err := readBox(r, "moof")
 	if err != nil {
-		return nil, 0, f, err
+		return nil, 0, m, err
 	}
 	mdat, size, err := readBoxHeader(r)
 	if err == io.EOF || err == nil && string(mdat[4:]) != "mdat" {
 		err = errBadBox
 	}
 	if err != nil {
-		return nil, 0, f, err
+		return nil, 0, m, err
 	}
-	if err := eachSample(moof[8:], t, func(s sample) { [...]*span{&f.picture, &f.sound}[s.track].add(s, t[s.track]) }); err != nil {
-		return nil, 0, f, err
+	if err := eachSample(moof[8:], t, func(s sample) { [...]*span{&m.picture, &m.sound}[s.track].add(s, t[s.track]) }); err != nil {
+		return nil, 0, m, err
 	}
-	return append(moof, mdat...), size, f, nil
+	return append(moof, mdat...), size, m, nil
 }
 
 func (s *span) add(one sample, scale float64) {

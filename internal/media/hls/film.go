@@ -3,9 +3,9 @@
 //
 //  1. NewFilm places the cuts: at the film's keyframes if the picture is copied, else on a grid of frames.
 //     So the playlist is complete before anything is converted.
-//  2. A run of ffmpeg begins a little before its first segment, and writes one fragment for each keyframe.
+//  2. A run of ffmpeg begins a little before its first segment, and writes one moof for each keyframe.
 //     All runs give a frame the same time, and put the frames of the sound on the same grid.
-//  3. Film.Run sorts the fragments into segments by their times. If a segment lacks picture or sound, it
+//  3. Film.Run sorts the moofs into segments by their times. If a segment lacks picture or sound, it
 //     runs ffmpeg again with arguments that repair this (attempt.go).
 //  4. For players that need MPEG-TS, Film.TS puts the frames of a finished segment into that container (ts.go).
 //

@@ -140,7 +140,7 @@ func TestAStartInTheMiddleReadsLittle(t *testing.T) {
 	s := open(t, plain("a.mkv", 44, "-b:v 8M -minrate 8M -maxrate 8M -bufsize 1M -nal-hrd cbr").Make(t))
 	f := s.film(t, "copy-stereo0")
 	out := s.join(t, f, 5, 6)
-	// The count includes what waits in the buffers of sockets and pipes, and one further fragment that ffmpeg makes meanwhile.
+	// The count includes what waits in the buffers of sockets and pipes, and one further moof that ffmpeg makes meanwhile.
 	if size, read := len(slices.Concat(out.segments...)), s.read.Load(); size < 3_900_000 || read > 16<<20 {
 		t.Errorf("a segment of %d bytes needed %d bytes", size, read)
 	}

@@ -70,11 +70,11 @@ type run struct {
 	from    *bufio.Reader
 	tracks  tracks
 
-	segment   int       // the segment that is being made
-	fragment  fragment  // the last fragment whose header has been read
-	unread    io.Reader // the rest of its bytes
-	belongsTo int       // its segment
-	following int       // the least segment of the fragment after it
+	segment   int         // the segment that is being made
+	moof      moofSamples // the last moof whose header has been read
+	unread    io.Reader   // the rest of its bytes
+	belongsTo int         // its segment
+	following int         // the least segment of the moof after it
 }
 
 // split passes on segments until the film or the attempt ends, or until r.segment has a fault.
@@ -111,7 +111,7 @@ func (r *run) split(out Sink, hasInit *bool) error {
 	return nil
 }
 
-// begin reads the init segment and the header of the first fragment, and checks that the run began in time.
+// begin reads the init segment and the header of the first moof, and checks that the run began in time.
 func (r *run) begin() (init []byte, err error) {
 	f := r.film
 	if init, r.tracks, err = readInit(r.from); err == nil {
@@ -131,13 +131,13 @@ func (r *run) begin() (init []byte, err error) {
 		return nil, err
 	case f.copiesPicture() && seeks && r.belongsTo >= r.segment:
 		return nil, pictureIsLate
-	case !f.copiesPicture() && r.fragment.picture.start > f.picture.rate.seconds(f.picture.firstFrame(r.segment))+tolerance:
+	case !f.copiesPicture() && r.moof.picture.start > f.picture.rate.seconds(f.picture.firstFrame(r.segment))+tolerance:
 		return nil, pictureIsLate
 	}
 	return init, nil
 }
 
-// next skips the rest of the current fragment, and reads the header of the next one that has a picture.
+// next skips the rest of the current moof, and reads the header of the next one that has a picture.
 func (r *run) next() error {
 	for {
 		if r.unread != nil {
@@ -145,25 +145,25 @@ func (r *run) next() error {
 				return err
 			}
 		}
-		header, size, fragment, err := readFragment(r.from, r.tracks)
+		header, size, moof, err := readMoof(r.from, r.tracks)
 		switch {
-		case err == errLongFragment && r.film.copiesPicture():
-			return longFragment
-		case err == errLongFragment: // the picture has ended
+		case err == errLongMoof && r.film.copiesPicture():
+			return longMoof
+		case err == errLongMoof: // the picture has ended
 			return io.EOF
 		case err != nil:
 			return err
 		}
 		r.unread = io.MultiReader(bytes.NewReader(header), &payload{r.from, size})
-		r.fragment = fragment
-		if fragment.picture.samples > 0 {
+		r.moof = moof
+		if moof.picture.samples > 0 {
 			break
 		}
 	}
-	f, picture := r.film, r.fragment.picture
+	f, picture := r.film, r.moof.picture
 	r.belongsTo = max(r.following, f.SegmentAt(picture.start))
 	r.following = r.belongsTo
-	// ffmpeg writes the next fragment a whole GOP later, so a segment ends without it if no keyframe can be between.
+	// ffmpeg writes the next moof a whole GOP later, so a segment ends without it if no keyframe can be between.
 	if cut := f.Start(r.belongsTo + 1); r.belongsTo+1 < f.Segments() && lastUpTo(f.keyframes, picture.start)+1 >= lastUpTo(f.keyframes, cut) {
 		slack := reorderTime
 		if !f.copiesPicture() {
@@ -176,19 +176,19 @@ func (r *run) next() error {
 	return nil
 }
 
-// check returns the fault of the current fragment, or nil.
+// check returns the fault of the current moof, or nil.
 func (r *run) check() error {
-	f, picture, sound := r.film, r.fragment.picture, r.fragment.sound
+	f, picture, sound := r.film, r.moof.picture, r.moof.sound
 	last := r.segment+1 == f.Segments()
 	if !f.copiesPicture() && !last {
 		switch {
 		case picture.lastShown > f.Start(r.segment+1)-tolerance:
 			return fmt.Errorf("the encoder %s made no keyframe at %.3f s", f.abilities.Encoder, f.Start(r.segment+1))
 		case sound.samples > 0 && sound.decodeEnd > picture.decodeEnd+sound.longest+tolerance:
-			return pictureEnds // the last fragment of a run has all the remaining sound
+			return pictureEnds // the last moof of a run has all the remaining sound
 		}
 	}
-	// ffmpeg sorts the packets by their decode times. So the sound of a fragment begins and ends with its picture,
+	// ffmpeg sorts the packets by their decode times. So the sound of a moof begins and ends with its picture,
 	// or less than a frame later.
 	if sound.samples == 0 {
 		sound.decodeStart, sound.decodeEnd = picture.decodeStart, picture.decodeStart
@@ -222,7 +222,7 @@ func (r *run) Read(b []byte) (int, error) {
 			}
 			return n, err
 		}
-		if r.following > r.segment || r.fragment.picture.lastShown > r.film.duration+longestPadding {
+		if r.following > r.segment || r.moof.picture.lastShown > r.film.duration+longestPadding {
 			break
 		}
 		err := r.next()

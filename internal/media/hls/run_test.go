@@ -30,7 +30,7 @@ func box(kind string, content ...[]byte) []byte {
 // initSegment has one track that counts frames, ten a second.
 var initSegment = append(box("ftyp"), box("moov", box("trak", box("mdia", box("mdhd", numbers(0, 0, 0, 10)))))...)
 
-// gop returns a fragment with the frames from first to before end.
+// gop returns a moof with the frames from first to before end.
 func gop(first, end int) []byte {
 	traf := box("traf", box("tfhd", numbers(8, 1, 1)), box("tfdt", numbers(1<<24, 0, 100+first)), box("trun", numbers(0, end-first)))
 	return append(box("moof", traf), box("mdat", numbers(first))...)
@@ -50,7 +50,7 @@ func sort(first int, stdout []byte, failure error) (*output, error) {
 
 var wholeFilm = slices.Concat(initSegment, gop(0, 20), gop(20, 40), gop(40, 60), gop(60, 80), gop(80, 100), gop(100, 120))
 
-func TestASegmentEndsWithoutTheNextFragment(t *testing.T) {
+func TestASegmentEndsWithoutTheNextMoof(t *testing.T) {
 	killed := errors.New("killed")
 	out, err := sort(1, slices.Concat(initSegment, gop(20, 40), gop(40, 60), gop(60, 80)), killed)
 	if err != killed || len(out.segments) != 1 || !bytes.Equal(out.segments[0], append(gop(40, 60), gop(60, 80)...)) {
@@ -75,7 +75,7 @@ func TestAFailedProcessLeavesOnlyWholeSegments(t *testing.T) {
 }
 
 // The film may have keyframes that its index does not list.
-func TestEachFragmentGoesToOneSegment(t *testing.T) {
+func TestEachMoofGoesToOneSegment(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		keyframes := append(rapid.SliceOf(rapid.IntRange(1, 119)).Draw(t, "unlisted"), 0, 20, 40, 60, 80, 100, 120)
 		keyframes = slices.Compact(slices.Sorted(slices.Values(keyframes)))
@@ -94,7 +94,7 @@ func TestEachFragmentGoesToOneSegment(t *testing.T) {
 	})
 }
 
-// ffmpeg writes a fragment without a size for a GOP of a minute at 60 frames a second.
+// ffmpeg writes a moof without a size for a GOP of a minute at 60 frames a second.
 func TestAVeryLongGOPNeedsAConvertedPicture(t *testing.T) {
 	for first := range 3 {
 		before := wholeFilm[:bytes.Index(wholeFilm, gop(40*first, 40*first+20))]

@@ -25,7 +25,7 @@ type stream struct {
 	unread io.Reader
 
 	tracks tracks   // nil until the init segment is read
-	moov   []byte   // its content, until the first fragment is read
+	moov   []byte   // its content, until the first moof is read
 	shifts []uint64 // the ticks by which each track becomes earlier
 }
 
@@ -54,13 +54,13 @@ func (s *stream) next() error {
 		s.unread = bytes.NewReader(box("ftyp", container.FindIn(init, "ftyp")))
 		return err
 	}
-	header, size, fragment, err := readFragment(s.parts, s.tracks)
+	header, size, moof, err := readMoof(s.parts, s.tracks)
 	if err != nil {
 		return err
 	}
 	var moov []byte
 	if s.shifts == nil {
-		moov = s.begin(fragment)
+		moov = s.begin(moof)
 	}
 	for kind, traf := range container.BoxesIn(container.FindIn(header, "moof")) {
 		if kind == "traf" {
@@ -72,7 +72,7 @@ func (s *stream) next() error {
 }
 
 // begin sets the shifts, and returns the box moov with an edit list for each track.
-func (s *stream) begin(first fragment) []byte {
+func (s *stream) begin(first moofSamples) []byte {
 	var moov []byte
 	for kind, content := range container.BoxesIn(s.moov) {
 		if kind == "trak" {
@@ -89,7 +89,7 @@ func (s *stream) begin(first fragment) []byte {
 	return box("moov", moov)
 }
 
-// shift changes the decode time in a traf box that readFragment has accepted.
+// shift changes the decode time in a traf box that readMoof has accepted.
 func (s *stream) shift(traf []byte) {
 	shift := s.shifts[binary.BigEndian.Uint32(container.FindIn(traf, "tfhd")[4:])-1]
 	tfdt := container.FindIn(traf, "tfdt")

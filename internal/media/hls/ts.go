@@ -55,8 +55,8 @@ type tsReader struct {
 	codecs  []codec
 	streams []packetStream
 
-	start, end int64    // of the current fragment in the segment
-	samples    []sample // those of the fragment that have not been read, in the order of decoding
+	start, end int64    // of the current moof in the segment
+	samples    []sample // those of the moof that have not been read, in the order of decoding
 	unread     bytes.Buffer
 	raw, pes   []byte // the last sample and its PES packet, whose memory is used again
 }
@@ -79,7 +79,7 @@ func (r *tsReader) Read(b []byte) (int, error) {
 	for r.unread.Len() < len(b) && (len(r.samples) > 0 || r.end < r.segment.Size()) {
 		next := r.nextSample
 		if len(r.samples) == 0 {
-			next = r.nextFragment
+			next = r.nextMoof
 		}
 		if err := next(); err == io.EOF {
 			return 0, io.ErrUnexpectedEOF
@@ -90,8 +90,8 @@ func (r *tsReader) Read(b []byte) (int, error) {
 	return r.unread.Read(b)
 }
 
-func (r *tsReader) nextFragment() error {
-	header, size, _, err := readFragment(io.NewSectionReader(r.segment, r.end, r.segment.Size()-r.end), r.tracks)
+func (r *tsReader) nextMoof() error {
+	header, size, _, err := readMoof(io.NewSectionReader(r.segment, r.end, r.segment.Size()-r.end), r.tracks)
 	if err != nil {
 		return err
 	}

@@ -37,8 +37,8 @@ type tsFrame struct {
 
 const frameTicks = 3000
 
-// fragmentOf returns a fragment for tsInit. The frames of a track must be frameTicks apart.
-func fragmentOf(tracks ...[]tsFrame) []byte {
+// moofOf returns a moof for tsInit. The frames of a track must be frameTicks apart.
+func moofOf(tracks ...[]tsFrame) []byte {
 	var moof, data []byte
 	for range 2 { // the offsets depend on the size of the moof box
 		var trafs []byte
@@ -113,7 +113,7 @@ func TestMPEGTSHasTheFramesAndTimesOfItsSegments(t *testing.T) {
 		var want [2][]tsFrame
 		for n := range rapid.IntRange(1, 18).Draw(t, "segments") {
 			var segment []byte
-			for range rapid.IntRange(1, 2).Draw(t, "fragments") {
+			for range rapid.IntRange(1, 2).Draw(t, "moofs") {
 				var picture, sound []tsFrame
 				for i := range rapid.IntRange(1, 3).Draw(t, "frames") {
 					f := tsFrame{time, time + frameTicks*rapid.IntRange(0, 2).Draw(t, "delay"), i == 0, nil}
@@ -132,7 +132,7 @@ func TestMPEGTSHasTheFramesAndTimesOfItsSegments(t *testing.T) {
 					sound, want[1] = append(sound, tsFrame{time, time, true, data}), append(want[1], tsFrame{time & wrap, time & wrap, false, append(header, data...)})
 					time += frameTicks
 				}
-				segment = append(segment, fragmentOf(picture, sound)...)
+				segment = append(segment, moofOf(picture, sound)...)
 			}
 			b, err := toTS(n, tsInit(lengthSize), segment)
 			if err != nil {
@@ -146,11 +146,11 @@ func TestMPEGTSHasTheFramesAndTimesOfItsSegments(t *testing.T) {
 	})
 }
 
-// A player with a small buffer needs the sound beside its picture, and MP4 has it after the whole fragment.
+// A player with a small buffer needs the sound beside its picture, and MP4 has it after the whole moof.
 func TestMPEGTSHasPictureAndSoundInTurn(t *testing.T) {
 	frames := slices.Repeat([]tsFrame{{Data: append(numbers(96), bytes.Repeat([]byte{1}, 96)...)}}, 3)
 	var order []byte
-	for p := range slices.Chunk(must(toTS(0, tsInit(4), fragmentOf(frames, frames)))(t), 188) {
+	for p := range slices.Chunk(must(toTS(0, tsInit(4), moofOf(frames, frames)))(t), 188) {
 		if p[1] == 0x41 {
 			order = append(order, "PS"[p[2]])
 		}
@@ -163,8 +163,8 @@ func TestMPEGTSHasPictureAndSoundInTurn(t *testing.T) {
 func FuzzTS(f *testing.F) {
 	frames := []tsFrame{{Key: true, Data: append(numbers(200), bytes.Repeat([]byte{1}, 200)...)}, {Shown: 6000, Data: numbers(1, 2)}}
 	hevc := trak(1000, "hvc1", make([]byte, 78), box("hvcC", make([]byte, 21), []byte{3, 1, 32, 0, 1, 0, 2, 0x40, 1}))
-	f.Add(tsInit(4), fragmentOf(frames, frames))
-	f.Add(append(box("ftyp"), box("moov", hevc, aacTrack(0x11, 0x80, 0x04, 0xc4, 0x00, 0x00, 0x20, 0x00))...), fragmentOf(frames, frames))
+	f.Add(tsInit(4), moofOf(frames, frames))
+	f.Add(append(box("ftyp"), box("moov", hevc, aacTrack(0x11, 0x80, 0x04, 0xc4, 0x00, 0x00, 0x20, 0x00))...), moofOf(frames, frames))
 	f.Fuzz(func(t *testing.T, init, segment []byte) {
 		ts, _ := toTS(1, init, segment)
 		for p := range slices.Chunk(ts, 188) {

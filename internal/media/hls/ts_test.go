@@ -117,7 +117,7 @@ func TestMPEGTSDoesNotHoldOtherCodecs(t *testing.T) {
 
 func TestTheHeaderOfHEAACDescribesItsCore(t *testing.T) {
 	init := append(box("ftyp"), box("moov", h264Track(4), aacTrack(0x2b, 0x11, 0x88, 0x00))...) // stereo of 48 kHz, with a core of 24 kHz
-	ts := must(toTS(0, init, fragmentOf([]tsFrame{{Data: []byte{0}}}, []tsFrame{{Data: bytes.Repeat([]byte{7}, 100)}})))(t)
+	ts := must(toTS(0, init, moofOf([]tsFrame{{Data: []byte{0}}}, []tsFrame{{Data: bytes.Repeat([]byte{7}, 100)}})))(t)
 	if got, want := demux(t, ts)[1][0].Data[:7], []byte{0xff, 0xf1, 0x58, 0x80, 0x0d, 0x7f, 0xfc}; !bytes.Equal(got, want) {
 		t.Errorf("got the header %x, want %x", got, want)
 	}
@@ -126,7 +126,7 @@ func TestTheHeaderOfHEAACDescribesItsCore(t *testing.T) {
 func TestADamagedFrameDoesNotFailItsSegment(t *testing.T) {
 	picture := []tsFrame{{Data: slices.Concat(numbers(300), bytes.Repeat([]byte{0x65}, 300), numbers(math.MaxInt32, 1))}, {Data: []byte{0}}}
 	sound := []tsFrame{{Data: make([]byte, 9000)}, {Data: make([]byte, 100)}}
-	got := demux(t, must(toTS(0, tsInit(4), fragmentOf(picture, sound)))(t))
+	got := demux(t, must(toTS(0, tsInit(4), moofOf(picture, sound)))(t))
 	if len(got[0]) != 2 || !bytes.HasSuffix(got[0][0].Data, []byte{0x65}) || len(got[1]) != 1 {
 		t.Errorf("got %v", got)
 	}

@@ -9,7 +9,7 @@ import (
 )
 
 // mp4Duration returns the duration of an MP4 film in seconds. It is in the box mvhd. If the film consists
-// of fragments, mvhd has only the length of the first one, and the box mehd may have that of all.
+// of moofs, mvhd has only the length of the first one, and the box mehd may have that of all.
 func (s *scanner) mp4Duration() (seconds float64) {
 	perSecond := 0.0
 	for kind, box := range s.MovieBoxes() {

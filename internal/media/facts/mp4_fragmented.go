@@ -5,8 +5,8 @@ import (
 	"github.com/teleplay/teleplay/internal/media/container"
 )
 
-// fragment describes one track in a box moof. Its times are in the units of the track.
-type fragment struct {
+// moofTrack describes one track in a box moof. Its times are in the units of the track.
+type moofTrack struct {
 	time       int64 // when its first sample is shown
 	at         int64 // where its first sample is in the file
 	isKeyframe bool  // whether its first sample is one
@@ -16,8 +16,8 @@ type fragment struct {
 	end        int64 // until when its last sample is shown
 }
 
-// fragment reports false if the box has no samples of the track, or does not state their time.
-func (m *mp4) fragment(moof container.Span, t *mp4Track) (f fragment, found bool) {
+// trackIn describes a track in a moof. It reports false if the box has no samples of the track, or does not state their time.
+func (m *mp4) trackIn(moof container.Span, t *mp4Track) (f moofTrack, found bool) {
 	s := m.s
 	for kind, traf := range s.Boxes(moof) {
 		header, time := s.Content(s.Find(traf, "tfhd"), 32), s.Find(traf, "tfdt")
@@ -44,7 +44,7 @@ func (m *mp4) fragment(moof container.Span, t *mp4Track) (f fragment, found bool
 			}
 			list := track.Samples(s.Head(box.Data, box.End, 16*teleplay.PartSize), 0)
 			at := track.Base + int64(int32(list.Offset))
-			for range min(int64(list.Count), maxFragmentSamples-int64(len(f.samples))) {
+			for range min(int64(list.Count), maxMoofSamples-int64(len(f.samples))) {
 				next, _ := list.Next()
 				shown := decoded + f.duration + next.Delay
 				if len(f.samples) == 0 {
@@ -61,11 +61,11 @@ func (m *mp4) fragment(moof container.Span, t *mp4Track) (f fragment, found bool
 	return f, false
 }
 
-// maxFragmentSamples is more than the samples in a fragment of ten minutes.
-const maxFragmentSamples = 1 << 16
+// maxMoofSamples is more than the samples in a moof of ten minutes.
+const maxMoofSamples = 1 << 16
 
-// fragmentAt returns the first box moof at or shortly after an offset, or the zero span.
-func (m *mp4) fragmentAt(at int64) container.Span {
+// moofAt returns the first box moof at or shortly after an offset, or the zero span.
+func (m *mp4) moofAt(at int64) container.Span {
 	for kind, box := range m.s.Boxes(container.Span{Data: at, End: m.s.Size}) {
 		if kind == "moof" {
 			return box
@@ -76,22 +76,22 @@ func (m *mp4) fragmentAt(at int64) container.Span {
 	return container.Span{}
 }
 
-// indexEntry is a fragment in an index. Its time is in the units of its track.
+// indexEntry is a moof in an index. Its time is in the units of its track.
 type indexEntry struct{ time, at int64 }
 
-// checkedFragments is how many entries of an index are compared with their fragments.
-const checkedFragments = 5
+// checkedMoofs is how many entries of an index are compared with their moofs.
+const checkedMoofs = 5
 
-// fragmentKeyframes returns the keyframes with which the fragments in the film's index begin. Programs
-// write different times into an index, and some list fragments that begin with other pictures. Reading
-// all fragments would download the whole film, so only a few of them are checked.
-func (m *mp4) fragmentKeyframes(t *mp4Track) (keyframes []Keyframe) {
+// moofKeyframes returns the keyframes with which the moofs in the film's index begin. Programs
+// write different times into an index, and some list moofs that begin with other pictures. Reading
+// all moofs would download the whole film, so only a few of them are checked.
+func (m *mp4) moofKeyframes(t *mp4Track) (keyframes []Keyframe) {
 	entries := m.indexEntries(t)
 	var shift int64
-	for i := range min(len(entries), checkedFragments) {
-		entry := entries[max(i, i*(len(entries)-1)/(checkedFragments-1))]
-		f, found := m.fragment(m.fragmentAt(entry.at), t)
-		if i == 1 { // ffmpeg writes 0 for the first fragment
+	for i := range min(len(entries), checkedMoofs) {
+		entry := entries[max(i, i*(len(entries)-1)/(checkedMoofs-1))]
+		f, found := m.trackIn(m.moofAt(entry.at), t)
+		if i == 1 { // ffmpeg writes 0 for the first moof
 			shift = f.time - entry.time
 		}
 		if !found || !f.isKeyframe || f.isEarly || i > 0 && f.time-entry.time != shift {
@@ -108,15 +108,15 @@ func (m *mp4) fragmentKeyframes(t *mp4Track) (keyframes []Keyframe) {
 }
 
 func (m *mp4) indexEntries(t *mp4Track) []indexEntry {
-	if entries := m.sidxEntries(t); len(entries) > 1 { // a film with an index before each fragment has one entry here
+	if entries := m.sidxEntries(t); len(entries) > 1 { // a film with an index before each moof has one entry here
 		return entries
 	}
 	return m.mfraEntries(t)
 }
 
-// sidxEntries reads the index before the first fragment.
+// sidxEntries reads the index before the first moof.
 func (m *mp4) sidxEntries(t *mp4Track) (entries []indexEntry) {
-	for _, box := range m.segmentIndex {
+	for _, box := range m.indexBoxes {
 		header := m.s.Content(box, 32)
 		if bigEndian(header, 4, 4) != t.id || float64(bigEndian(header, 8, 4)) != t.rate {
 			continue

@@ -11,18 +11,18 @@ import (
 
 // The ids of Matroska elements include the bits that mark the length of the id.
 const (
-	IDSegment, IDSeekHead, IDInfo, IDTracks = 0x18538067, 0x114D9B74, 0x1549A966, 0x1654AE6B
-	IDChapters, IDCues, IDCluster           = 0x1043A770, 0x1C53BB6B, 0x1F43B675
-	IDSeek, IDSeekID, IDSeekPosition        = 0x4DBB, 0x53AB, 0x53AC
-	IDTimestampScale, IDDuration            = 0x2AD7B1, 0x4489
+	IDBody, IDSeekHead, IDInfo, IDTracks = 0x18538067, 0x114D9B74, 0x1549A966, 0x1654AE6B
+	IDChapters, IDCues, IDCluster        = 0x1043A770, 0x1C53BB6B, 0x1F43B675
+	IDSeek, IDSeekID, IDSeekPosition     = 0x4DBB, 0x53AB, 0x53AC
+	IDTimestampScale, IDDuration         = 0x2AD7B1, 0x4489
 
 	idCueTime, idCuePositions, idCueTrack, idCueCluster    = 0xB3, 0xB7, 0xF7, 0xF1
 	idCueBlock, idCueDuration, idBlockDuration, idChecksum = 0xF0, 0xB2, 0x9B, 0xBF
 	idClusterTime, idSimpleBlock, idBlockGroup, idBlock    = 0xE7, 0xA3, 0xA0, 0xA1
 )
 
-// Segment is the content of a Matroska file.
-type Segment struct {
+// Body is the content of a Matroska file. The specification calls this element Segment.
+type Body struct {
 	Data int64 // the offset from which the positions in the file count
 
 	s         *Scanner
@@ -30,42 +30,42 @@ type Segment struct {
 	second    int64            // the position of a SeekHead that has not been read yet; 0 = none
 }
 
-// Segment reads the elements before the first Cluster of a Matroska file.
-func (s *Scanner) Segment() *Segment {
-	g := &Segment{Data: s.Element(s.Element(0).End).Data, s: s, positions: map[uint64]int64{}}
-	for e := range s.Walk(g.Data, s.Size, 0) {
+// Body reads the elements before the first Cluster of a Matroska file.
+func (s *Scanner) Body() *Body {
+	body := &Body{Data: s.Element(s.Element(0).End).Data, s: s, positions: map[uint64]int64{}}
+	for e := range s.Walk(body.Data, s.Size, 0) {
 		if e.ID == IDSeekHead {
-			g.addSeekHead(e)
+			body.addSeekHead(e)
 		} else if e.ID > 1<<24 { // the ids of top elements have four bytes
-			g.positions[e.ID] = e.At
+			body.positions[e.ID] = e.At
 		}
 		if e.ID == IDCluster {
 			break
 		}
 	}
-	return g
+	return body
 }
 
 // addSeekHead reads only the first 16 KiB, because a SeekHead that lists every Cluster is longer.
-func (g *Segment) addSeekHead(head Element) {
+func (body *Body) addSeekHead(head Element) {
 	head.End = min(head.End, head.Data+teleplay.PartSize)
-	for seek := range g.s.Children(head) {
-		id, at := g.s.Uint(g.s.Child(seek, IDSeekID)), g.Data+int64(g.s.Uint(g.s.Child(seek, IDSeekPosition)))
+	for seek := range body.s.Children(head) {
+		id, at := body.s.Uint(body.s.Child(seek, IDSeekID)), body.Data+int64(body.s.Uint(body.s.Child(seek, IDSeekPosition)))
 		if id == IDSeekHead {
-			g.second = at
-		} else if id > 1<<24 && g.positions[id] == 0 {
-			g.positions[id] = at
+			body.second = at
+		} else if id > 1<<24 && body.positions[id] == 0 {
+			body.positions[id] = at
 		}
 	}
 }
 
 // Find returns the first top element with this id, or the zero element.
-func (g *Segment) Find(id uint64) Element {
-	if g.positions[id] == 0 && g.second != 0 {
-		g.addSeekHead(g.s.Element(g.second))
-		g.second = 0 // valid files have at most two SeekHeads, and hostile files could have a loop
+func (body *Body) Find(id uint64) Element {
+	if body.positions[id] == 0 && body.second != 0 {
+		body.addSeekHead(body.s.Element(body.second))
+		body.second = 0 // valid files have at most two SeekHeads, and hostile files could have a loop
 	}
-	if e := g.s.Element(g.positions[id]); e.ID == id {
+	if e := body.s.Element(body.positions[id]); e.ID == id {
 		return e
 	}
 	return Element{}
@@ -77,7 +77,7 @@ func (s *Scanner) InfoElements() iter.Seq[Element] {
 	return func(yield func(Element) bool) {
 		for at, end := int64(0), int64(math.MaxInt64); at < end; {
 			switch e := s.Element(at); e.ID {
-			case IDSegment:
+			case IDBody:
 				at = e.Data
 			case IDInfo:
 				at, end = e.Data, e.End
@@ -102,9 +102,9 @@ type Cue struct {
 const maxCues = 1 << 20
 
 // Cues returns the first maxCues entries of the index for the track with this number, in the order of the file.
-func (g *Segment) Cues(track uint64) (cues []Cue) {
-	e := g.Find(IDCues)
-	b := g.s.Bytes(e.Data, e.End)
+func (body *Body) Cues(track uint64) (cues []Cue) {
+	e := body.Find(IDCues)
+	b := body.s.Bytes(e.Data, e.End)
 	s := NewScanner(bytes.NewReader(b), int64(len(b)), len(b))
 	for point := range s.Children(Element{End: s.Size}) {
 		var time int64
@@ -115,7 +115,7 @@ func (g *Segment) Cues(track uint64) (cues []Cue) {
 				cues = append(cues, Cue{
 					Time:     time,
 					Duration: int64(s.Uint(s.Child(e, idCueDuration))),
-					Cluster:  g.Data + int64(s.Uint(s.Child(e, idCueCluster))),
+					Cluster:  body.Data + int64(s.Uint(s.Child(e, idCueCluster))),
 					Block:    int64(s.Uint(s.Child(e, idCueBlock))),
 				})
 			}
