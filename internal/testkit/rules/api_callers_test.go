@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-// Each route has a screen in the web app, or docs/API.md says who calls it.
+// Each route has a screen in the web app, or its description in openapi.json says who calls it.
 func TestEachRouteHasACaller(t *testing.T) {
 	inRoot(t)
 	read := func(path string) string {
@@ -35,16 +35,14 @@ func TestEachRouteHasACaller(t *testing.T) {
 	if err := json.Unmarshal([]byte(read("node/api/openapi.json")), &description); err != nil || len(description.Paths) == 0 {
 		t.Fatalf("the description of the API has no routes: %v", err)
 	}
-	docs := read("docs/API.md")
+	namesCaller := func(operation json.RawMessage) bool { return strings.Contains(string(operation), "Called by ") }
 	for path, methods := range description.Paths {
 		delete(methods, "parameters")
-		for method := range methods {
-			route, inDocs := strings.ToUpper(method)+" "+path, path
-			if method != "get" && method != "head" {
-				inDocs = route
-			}
-			if !strings.Contains(app.String(), "'"+route+"'") && !strings.Contains(docs, "`"+inDocs+"`") {
-				t.Errorf("the web app does not call %s, and docs/API.md does not say who does", route)
+		for method, operation := range methods {
+			route := strings.ToUpper(method) + " " + path
+			described := namesCaller(operation) || method == "head" && namesCaller(methods["get"])
+			if !described && !strings.Contains(app.String(), "'"+route+"'") {
+				t.Errorf(`the web app does not call %s: add "Called by ..." to its description in node/api/openapi.json`, route)
 			}
 		}
 	}
