@@ -3,7 +3,13 @@
 #   docker compose up -d --build
 #   docker compose logs backend    # shows the code for the set-up page
 #
-# Every setting of .env.example is passed on to the backend. docs/DEPLOYMENT.md has the details and other variants.
+# Every setting of .env.example is passed on to the backend. docs/INSTALL.md has the details and other variants.
+# A file that a setting names must be in the backend's volumes. DATABASE_URL_FILE works only in the variants without PostgreSQL.
+#
+# These variables are only for Docker Compose:
+#   WEB_PORT, BACKEND_PORT       the published ports; 127.0.0.1:8000 = only for this machine
+#   POSTGRES_USER, POSTGRES_DB   like the password, they count only when the database is created
+#   DOCKER_NETWORK               the first three numbers of the proxy's network; change them if that network is in use
 name: teleplay
 
 services:

@@ -1,4 +1,4 @@
-# One TelePlay node on Render, with its library on a disk. See docs/DEPLOYMENT.md.
+# One TelePlay node on Render, with its library on a disk. See docs/INSTALL.md.
 services:
   - type: web
     name: teleplay

@@ -64,7 +64,7 @@ func TestCapRoverOverride(t *testing.T) {
 			} `yaml:"ContainerSpec"`
 		} `yaml:"TaskTemplate"`
 	}
-	override := regexp.MustCompile(`(?m)^ +TaskTemplate:\n(?: +.+\n)+`).FindString(readFile(t, "../docs/DEPLOYMENT.md"))
+	override := regexp.MustCompile(`(?m)^ +TaskTemplate:\n(?: +.+\n)+`).FindString(readFile(t, "../docs/INSTALL.md"))
 	if err := yaml.Unmarshal([]byte(override), &c); err != nil || time.Duration(c.TaskTemplate.ContainerSpec.StopGracePeriod) != time.Minute {
 		t.Errorf("the override gives the node no minute to stop (error %v):\n%s", err, override)
 	}
@@ -72,8 +72,8 @@ func TestCapRoverOverride(t *testing.T) {
 
 // TestRailwaySteps checks that the docs ask for what railway.json has, because new services do not read this file.
 func TestRailwaySteps(t *testing.T) {
-	_, steps, _ := strings.Cut(readFile(t, "../docs/DEPLOYMENT.md"), "\n## Railway\n")
-	steps, _, _ = strings.Cut(steps, "\n## ")
+	_, steps, _ := strings.Cut(readFile(t, "../docs/INSTALL.md"), "\n### Railway\n")
+	steps, _, _ = strings.Cut(steps, "\n### ")
 	for _, want := range []string{"`" + dataDir + "`", "`" + healthPath + "`", "RAILWAY_DEPLOYMENT_DRAINING_SECONDS=60\n", "Serverless"} {
 		if !strings.Contains(steps, want) {
 			t.Errorf("the steps for Railway lack %q", want)

@@ -1,4 +1,5 @@
-# Builds the Android app. For a tag it must be signed with the release key. See docs/RELEASING.md.
+# Builds the Android app. For a tag it must be signed with the release key. See android/README.md.
+# A push to main gets a new debug key each time, so its APK updates no other.
 name: Android
 
 on:

@@ -1,5 +1,6 @@
 # Builds and tests the packages for a tag like v1.2.0, and attaches them to a draft of the release.
-# A run that is started by hand for a branch only builds and tests them. See docs/RELEASING.md.
+# A run that is started by hand for a branch only builds and tests them. See CONTRIBUTING.md.
+# A tag needs the secrets ANDROID_KEYSTORE (the release key in base64) and ANDROID_KEYSTORE_PASS.
 name: Release
 
 on:

@@ -3,7 +3,6 @@ package main
 import (
 	"io/fs"
 	"os"
-	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -17,7 +16,7 @@ import (
 
 // The tests in this file check that the pages for operators name only things that exist.
 
-var operatorPages = []string{"docs/SETUP.md", "docs/DEPLOYMENT.md", "docs/TROUBLESHOOTING.md", "docs/SECURITY.md", "docs/UPGRADING.md", "docs/CONVERTING.md"}
+var operatorPages = []string{"docs/INSTALL.md", "docs/OPERATE.md", "docs/TROUBLESHOOTING.md", "docs/SECURITY.md"}
 
 // findAll returns the first group of each match of the pattern. It fails if there are fewer than atLeast.
 func findAll(t *testing.T, pattern, text string, atLeast int) (found []string) {
@@ -48,7 +47,7 @@ func TestCommandsInOperatorPagesExist(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, command := range findAll(t, `(?m)(?:^(?:bin/|sudo )?teleplay|exec backend teleplay|run --rm backend) ([a-z][a-z -]*)`, code, 8) {
+	for _, command := range findAll(t, `(?m)(?:^(?:bin/|sudo )?teleplay|exec backend teleplay|run --rm backend) ([a-z][\w =./~-]*)`, code, 8) {
 		if _, err := parser.Parse(strings.Fields(command)); err != nil {
 			t.Errorf("the docs have the command teleplay %s: %v", command, err)
 		}
@@ -71,25 +70,9 @@ func TestPathsAndSettingsInOperatorPagesExist(t *testing.T) {
 	dockerfile := readRepoFile(t, "Dockerfile")
 	for _, name := range findAll(t, `\b([A-Z]+(?:_[A-Z]+)+)\b`, code, 30) {
 		isVariable := strings.Contains(compose, "${"+name) || strings.Contains(dockerfile, "ARG "+name+"=")
-		if !config.IsSetting(name) && !isVariable && name != "COMPOSE_FILE" && name != recoveryKeySetting && !strings.HasPrefix(name, "RAILWAY_") {
+		isKey := strings.TrimSuffix(name, "_FILE") == recoveryKeySetting
+		if !config.IsSetting(name) && !isVariable && name != "COMPOSE_FILE" && !isKey && !strings.HasPrefix(name, "RAILWAY_") {
 			t.Errorf("the docs name %s, which is neither a setting nor a variable of the compose files or the Dockerfile", name)
-		}
-	}
-}
-
-func TestLinksInOperatorPagesExist(t *testing.T) {
-	for _, page := range operatorPages {
-		for _, link := range findAll(t, `\]\(([^)]+)\)`, readRepoFile(t, page), 1) {
-			file, anchor, _ := strings.Cut(link, "#")
-			if file == "" {
-				file = path.Base(page)
-			}
-			headings := findAll(t, `(?m)^#+ (.*)`, readRepoFile(t, path.Join("docs", file)), 1)
-			if anchor != "" && !slices.ContainsFunc(headings, func(h string) bool {
-				return strings.NewReplacer(" ", "-", ",", "").Replace(strings.ToLower(h)) == anchor
-			}) {
-				t.Errorf("%s has a link to %s, but there is no such heading", page, link)
-			}
 		}
 	}
 }

@@ -17,8 +17,8 @@ import (
 // users have seen there. The test stands for the platform's nearest proxy.
 func TestClientAddressOnPlatforms(t *testing.T) {
 	const client = "203.0.113.7"
-	_, railway, _ := strings.Cut(readRepoFile(t, "docs/DEPLOYMENT.md"), "\n## Railway\n")
-	railway, _, _ = strings.Cut(railway, "\n## ")
+	_, railway, _ := strings.Cut(readRepoFile(t, "docs/INSTALL.md"), "\n### Railway\n")
+	railway, _, _ = strings.Cut(railway, "\n### ")
 	render := findAll(t, `key: TRUSTED_PROXIES\b.*\s+value: (?:>-\s+)?((?:[0-9a-f.:/]+,\s*)*[0-9a-f.:/]+)`, readRepoFile(t, "render.yaml"), 1)[0]
 	fix := newDoctorFixture(t)
 	for name, c := range map[string]struct {

@@ -121,11 +121,11 @@ func TestSetupInTerminal(t *testing.T) {
 	if tg.getJSON(t, "/stats", &stats); stats.Totals.Logins != 1 {
 		t.Errorf("the bot has logged in %d times, want once, because Telegram limits logins", stats.Totals.Logins)
 	}
-	for _, command := range findAll(t, `(?m)^    teleplay (.*)`, readRepoFile(t, "docs/SETUP.md"), 4) {
+	for _, command := range findAll(t, `(?m)^    teleplay (.*?)(?: +#.*)?$`, readRepoFile(t, "docs/INSTALL.md"), 4) {
 		refusal := map[string]string{"serve": "another process uses the data directory", "setup": "a node is running"}[command]
 		p := startProcess(t, env, strings.Fields(command)...)
 		if status := p.waitExit(); (status == 0) != (refusal == "") || !strings.Contains(p.log(), refusal) {
-			t.Errorf("beside the running node, the command teleplay %s of SETUP.md ended with %d: %s", command, status, p.log())
+			t.Errorf("beside the running node, the command teleplay %s of INSTALL.md ended with %d: %s", command, status, p.log())
 		}
 	}
 	s.kill()

@@ -4,6 +4,11 @@
 # The archives and packages of nodes get the Android app from SOURCE/bin/teleplay.apk, if "make apk" has built it.
 # "make package" runs it in the root of the repository.
 #
+# No node runs on Windows, because the locks of the data directory and the database are not ported.
+# Each package and archive has THIRD-PARTY-LICENSES.txt; the build fails if a dependency has no licence file.
+# Nothing is signed. To check a download: sha256sum --check --ignore-missing SHA256SUMS
+# The first build of each platform takes about 5 minutes of CPU time and several GB of memory.
+#
 #   build.sh SOURCE OUT VERSION PLATFORM...
 set -euo pipefail
 umask 022
@@ -48,7 +53,7 @@ for platform; do
   programs+=("$files/$program")
   "${target[@]}" node deploy/package/licenses.mjs "$source" $main >"$files/THIRD-PARTY-LICENSES.txt"
   if [ "$os" = windows ]; then
-    install -m 0644 LICENSE docs/UPLOADING.md "$files"
+    install -m 0644 LICENSE docs/USE.md "$files"
     touch -d "@$SOURCE_DATE_EPOCH" "$files"/*
     rm -f "$out/$name.zip"
     (cd "$work" && export LC_ALL=C TZ=UTC && zip -qX "$out/$name.zip" "$name"/*)

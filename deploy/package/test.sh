@@ -3,6 +3,9 @@
 # leaves the machine as it is: test-installed.sh installs the package in a copy-on-write view of the
 # root directory, with its own processes and without a network.
 #
+# It checks the contents of each file; installing, upgrading and removing the .deb; the unit; the archives for
+# other Linux machines in QEMU; and "go install" of the last commit.
+#
 #   test.sh DIRECTORY
 set -euo pipefail
 . deploy/package/test-helpers.sh

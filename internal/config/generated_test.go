@@ -52,49 +52,18 @@ func exampleFile() string {
 	return b.String()
 }
 
-// settingsTable returns the table of settings for docs/RUNNING.md. It leaves out the last group:
-// the settings whose defaults suit most nodes.
-func settingsTable() string {
-	b := strings.Builder{}
-	b.WriteString("| name | |\n|---|---|\n")
-	list := settingDocs()
-	for _, s := range list {
-		if s.part == list[len(list)-1].part {
-			break
-		}
-		_, value, _ := strings.Cut(s.value, "=")
-		if value != "" {
-			value = "; `" + value + "`"
-		}
-		fmt.Fprintf(&b, "| `%s` | %s%s |\n", s.name, s.about, value)
-	}
-	return b.String()
-}
-
-// TestGenerated checks that .env.example and the table in docs/RUNNING.md match the tags of the
-// type Settings. With TELEPLAY_GEN=1 it writes both instead; "make gen" does that.
+// TestGenerated checks that .env.example matches the tags of the type Settings. With TELEPLAY_GEN=1
+// it writes the file first; "make gen" does that.
 func TestGenerated(t *testing.T) {
-	running, err := os.ReadFile("../../docs/RUNNING.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	head, rest, _ := strings.Cut(string(running), "| name | |\n")
-	_, tail, found := strings.Cut(rest, "\n\n")
-	if !found {
-		t.Fatal("docs/RUNNING.md has no table of settings")
-	}
-	for file, want := range map[string]string{
-		"../../.env.example":    exampleFile(),
-		"../../docs/RUNNING.md": head + settingsTable() + "\n" + tail,
-	} {
-		have, err := os.ReadFile(file)
-		if cmp.Or(os.Getenv("TELEPLAY_GEN"), "0") != "0" {
-			err = os.WriteFile(file, []byte(want), 0o644)
-			have = []byte(want)
+	const file = "../../.env.example"
+	want := exampleFile()
+	if cmp.Or(os.Getenv("TELEPLAY_GEN"), "0") != "0" {
+		if err := os.WriteFile(file, []byte(want), 0o644); err != nil {
+			t.Fatal(err)
 		}
-		if err != nil || string(have) != want {
-			t.Errorf("%s does not match the tags of Settings: run make gen (%v)", file, err)
-		}
+	}
+	if have, err := os.ReadFile(file); err != nil || string(have) != want {
+		t.Errorf("%s does not match the tags of Settings: run make gen (%v)", file, err)
 	}
 }
 

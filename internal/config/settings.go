@@ -28,7 +28,7 @@ import (
 //	            "restart" = such a node uses a changed value only after a restart
 //	about       its description
 //
-// The file .env.example and the table in docs/RUNNING.md are generated from these tags.
+// The file .env.example is generated from these tags.
 type Settings struct {
 	_ struct{} `part:"Required settings"`
 
@@ -226,13 +226,16 @@ func (s *Settings) checkTogether(vars map[string]string) (problems []string) {
 		problems = append(problems, "CLUSTER_SECRET is missing: CLUSTER_SEEDS and CLUSTER_SECRET_NEXT have no effect without it")
 	}
 	if s.JoinsCluster() && len(s.ClusterSeeds) == 0 && !s.Announced() {
-		problems = append(problems, "CLUSTER_SEEDS is missing: this node has no TELEGRAM_BOT_TOKEN, so it must join another node, and from a loopback address in CLUSTER_BIND it cannot find one by itself")
+		problems = append(problems,
+			"CLUSTER_SEEDS is missing: this node has no TELEGRAM_BOT_TOKEN, so it must join another node, and from a loopback address in CLUSTER_BIND it cannot find one by itself")
 	}
 	_, cert := vars["TLS_CERT_FILE"]
 	_, certKey := vars["TLS_KEY_FILE"]
 	if cert != certKey {
 		problems = append(problems, "TLS_CERT_FILE and TLS_KEY_FILE go together: set both or neither")
-	} else if s.TLSCert != "" && s.TLSKey != "" && s.local == nil { // while the node runs, a certificate that does not match its key is no error: somebody may have replaced only one of the two files so far
+	} else if s.TLSCert != "" && s.TLSKey != "" && s.local == nil {
+		// While the node runs, a certificate that does not match its key is no error: somebody may have
+		// replaced only one of the two files so far.
 		if _, err := readCertificate(string(s.TLSCert), string(s.TLSKey)); err != nil {
 			problems = append(problems, "TLS_CERT_FILE and TLS_KEY_FILE "+reasonOf(err))
 		}
