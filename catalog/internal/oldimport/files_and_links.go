@@ -152,7 +152,7 @@ func (i *importRun) addFile(t *store.Tx, r *oldRow, f teleplay.File) (_ teleplay
 	return f, noteImported(t, "file", int64(f.Message), time.Time{}, f.ID)
 }
 
-// AddLink makes a public link of the old library work here for a limited time. The link has no salt
+// addLink makes a public link of the old library work here for a limited time. The link has no salt
 // from which its token could be computed, so apps cannot show its URL. If the user shares the file
 // here, it gets another link, and the old one still works.
 func (i *importRun) addLink(t *store.Tx, f teleplay.File, token string) error {

@@ -46,7 +46,7 @@ const joinProgress = `LEFT JOIN watch_progress p ON p.user_id = $1 AND p.file_id
 // SelectFileAsOwner is SelectFile for the bot's tasks, which have no user.
 var SelectFileAsOwner = strings.ReplaceAll(SelectFile, "$1", "f.user_id")
 
-// SelectFile is the constant of this name, but an adult's profile gets the public links of its person.
+// selectFile is the constant of this name, but an adult's profile gets the public links of its person.
 func (v *View) selectFile() string {
 	if v.User == v.Person || v.Child != nil {
 		return SelectFile
@@ -200,7 +200,7 @@ func (t *Tx) ChangeFile(user int32, f teleplay.File, c teleplay.FileChange) (err
 	})
 }
 
-// FilesByID returns the files with these ids, including files in the trash. The key of the map is the
+// filesByID returns the files with these ids, including files in the trash. The key of the map is the
 // id. The caller must have checked that the user may see them.
 func (t *Tx) filesByID(user int32, ids []int32) (map[int32]teleplay.File, error) {
 	return (&View{User: user, Person: user}).FilesByID(t, ids)

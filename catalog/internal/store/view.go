@@ -34,7 +34,7 @@ type FileRef struct {
 	ForChild          bool // the value of View.ForChild; a child sees no file for which it was not read
 }
 
-// ForChild returns an SQL expression: the user is a child, and the file f meets its condition.
+// forChild returns an SQL expression: the user is a child, and the file f meets its condition.
 func (v *View) forChild() string {
 	if v.Child == nil {
 		return `false`

@@ -118,7 +118,7 @@ func addWorkKeys(keys map[string]bool, owner int32, n works.Name) {
 	}
 }
 
-// KeysOf returns the keys of a work with these names.
+// keysOf returns the keys of a work with these names.
 func (j *workJoiner) keysOf(names map[works.Name]bool) []string {
 	keys := map[string]bool{}
 	for n := range names {
