@@ -73,12 +73,12 @@ var (
 		"dd5", "dd2", "flac2", "flac1", "hevc", "hdr10", "vorbis", "vostfr", "multisub",
 	}
 
-	wordUses = usesByWord(map[wordUse]string{
+	wordLists = map[wordUse]string{
 		technicalWord: `bdrip brrip dvdrip dvdr dvd5 dvd9 dvdscr webrip webdl webhd webcap hdtv ahdtv pdtv sdtv
 			dsrip tvrip hdrip hdtc hdts hdcam camrip camhd cam hddvd vhsrip brdrip ppvrip telecine telesync screener
 			remux uhdremux ultrahd avc aac ac3 ac3d eac3 dts dtshd truehd atmos flac ogg dd5 dd2 ddp hi10p hi10
 			hi444pp 10bits mpeg2 mpg2 divx divx5 xvidhd h263 dovi sdr bdremux amzn dsnp esub esubs msub msubs subbed
-			multisubs fansub fastsub tmdb imdb tvdb imdbid tmdbid tvdbid subforced hardsub hebsubs readnfo rerip www
+			multisubs fansub fastsub tmdb imdb tvdb imdbid tmdbid tvdbid subforced hardsub hebsubs readnfo www
 			mkv mp4 avi nfofix dvdmux`,
 		versionWord: `web dl nf hmax hulu multi proper repack rerip extended uncut unrated internal limited
 			remaster remastered theatrical edition criterion collectors dubbed dublado dub subtitle subtitles subs sub
@@ -86,7 +86,8 @@ var (
 		languageWord: `german french english spanish italian dutch danish swedish norwegian finnish polish russian
 			turkish arabic hebrew hindi tamil telugu malayalam japanese korean chinese mandarin castellano espanol
 			nordic vff vfq truefrench ger eng fre fra ita esp spa rus hun rom fr de en jp jap cht chs gb`,
-	})
+	}
+	wordUses = usesByWord(wordLists)
 )
 
 func usesByWord(words map[wordUse]string) map[string]wordUse {
