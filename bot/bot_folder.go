@@ -7,19 +7,12 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
-// BotFolders stores which folder receives the files of each person. catalog.BotFolders describes the methods. The
-// catalog puts new files there by itself.
-type BotFolders interface {
-	Get(ctx context.Context, user int32) (teleplay.BotFolder, error)
-	Set(ctx context.Context, user, folder int32) error
-}
-
 // botFolder lets people choose that folder, and tells them where their files are.
 type botFolder struct{ *Bot }
 
 // ask answers /saveto with one page of the folders.
 func (b botFolder) ask(ctx context.Context, user teleplay.User, page int) (teleplay.Outgoing, error) {
-	if b.o.BotFolders == nil {
+	if b.lacks.botFolders {
 		return say(whereFilesGo(teleplay.BotFolder{})), nil
 	}
 	chosen, err := b.o.BotFolders.Get(ctx, user.ID)
@@ -31,7 +24,7 @@ func (b botFolder) ask(ctx context.Context, user teleplay.User, page int) (telep
 }
 
 func (b botFolder) choose(ctx context.Context, user teleplay.User, folder int32) (teleplay.Outgoing, error) {
-	if b.o.BotFolders == nil {
+	if b.lacks.botFolders {
 		return teleplay.Outgoing{}, unknownButton
 	}
 	if b.summaries.bursts.hasWaiting(user.TelegramID) { // they may be private, and the new folder shared
@@ -93,7 +86,7 @@ func (b botFolder) note(ctx context.Context, chat int64, files []teleplay.File) 
 	if user, err = b.o.Library.UserByTelegram(ctx, chat); isRefusal(err) { // a program that uses the catalog may add files for any chat
 		return user, "", nil
 	}
-	if err != nil || b.o.BotFolders == nil {
+	if err != nil {
 		return user, "", err
 	}
 	chosen, err := b.o.BotFolders.Get(ctx, user.ID)

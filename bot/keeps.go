@@ -12,15 +12,6 @@ import (
 	"github.com/teleplay/teleplay/internal/keep/athome"
 )
 
-// Keeper adds, lists and ends what people keep at home; athome.Keeper describes the methods.
-type Keeper interface {
-	List(ctx context.Context, p athome.Person) ([]athome.Status, error)
-	Add(ctx context.Context, p athome.Person, t athome.Target) (athome.Status, error)
-	Remove(ctx context.Context, p athome.Person, id int32) error
-	Limit(ctx context.Context) (athome.Limit, error)
-	Targets(f teleplay.File) []athome.Target
-}
-
 // keeps has the bot's messages and buttons for "Keep at home". They show the progress at the leader's site.
 type keeps struct{ *Bot }
 
@@ -34,23 +25,17 @@ func (b keeps) person(user teleplay.User) athome.Person {
 
 // fileButtons returns the rows of buttons for a file of which nothing is kept.
 func (b keeps) fileButtons(f teleplay.File) [][]teleplay.Button {
-	if b.o.Keeper == nil {
-		return nil
-	}
 	return keepButtons(f.ID, b.o.Keeper.Targets(f), nil)
 }
 
 // addToFile adds to the message about a file the progress of its keeps, and the buttons to keep it or to stop.
 func (b keeps) addToFile(ctx context.Context, user teleplay.User, m teleplay.Outgoing, f teleplay.File) (teleplay.Outgoing, error) {
-	if b.o.Keeper == nil {
-		return m, nil
-	}
 	return b.addTo(ctx, user, m, f.ID, b.o.Keeper.Targets(f))
 }
 
 // addTo does that for the targets of any file or folder, which has the id item.
 func (b keeps) addTo(ctx context.Context, user teleplay.User, m teleplay.Outgoing, item int32, targets []athome.Target) (teleplay.Outgoing, error) {
-	if b.o.Keeper == nil {
+	if b.lacks.keeper {
 		return m, nil
 	}
 	own, err := b.o.Keeper.List(ctx, athome.Person{User: user.ID})
@@ -75,7 +60,10 @@ func keepButtons(item int32, targets []athome.Target, kept []athome.Status) [][]
 		}
 		all = append(all, button)
 	}
-	if len(all) == 1 {
+	switch len(all) {
+	case 0:
+		return nil
+	case 1:
 		return [][]teleplay.Button{all}
 	}
 	return [][]teleplay.Button{all[:1], all[1:]}
@@ -128,7 +116,7 @@ func progressText(p athome.Progress) (text string) {
 }
 
 func (b keeps) runButton(ctx context.Context, user teleplay.User, word string, n int32) (teleplay.Outgoing, error) {
-	if b.o.Keeper == nil {
+	if b.lacks.keeper {
 		return teleplay.Outgoing{}, unknownButton
 	}
 	switch word {
@@ -214,7 +202,7 @@ func lastRow(buttons []teleplay.Button) [][]teleplay.Button {
 
 // list returns a message with one page of the user's keeps, or of everybody's for an administrator.
 func (b keeps) list(ctx context.Context, user teleplay.User, page int) (teleplay.Outgoing, error) {
-	if b.o.Keeper == nil {
+	if b.lacks.keeper {
 		return say("This server cannot keep files at home."), nil
 	}
 	all, err := b.o.Keeper.List(ctx, b.person(user))

@@ -40,7 +40,7 @@ func (b *Bot) askAboutCode(ctx context.Context, user teleplay.User, text string,
 		m, err := b.answerLogin(ctx, user, c.ID, -1, false)
 		m.Text += "\n\nThis app's code came in a link. I accept it only if you type the six digits yourself."
 		return m, err
-	case c.Kind == teleplay.AppCode && b.o.AppLogins != nil:
+	case c.Kind == teleplay.AppCode && !b.lacks.appLogins:
 		return appLogins{b}.question(ctx, c)
 	}
 	return b.loginQuestion(c), nil
@@ -124,7 +124,7 @@ func (b *Bot) loginQuestion(c teleplay.LoginCode) teleplay.Outgoing {
 	}
 	m.Buttons = [][]teleplay.Button{full}
 	// The bot offers this for each device, because a name does not tell whether it is a television.
-	if b.o.AnswerCodeToWatch != nil && cmp.Or(c.Scope, teleplay.ScopeAll) == teleplay.ScopeAll {
+	if !b.lacks.watchLogins && cmp.Or(c.Scope, teleplay.ScopeAll) == teleplay.ScopeAll {
 		m.Text += "\n\nFor a television that others use too, choose \"only watch\". It can then play your files, but not change or delete them."
 		m.Buttons = append(m.Buttons, watch)
 	}
@@ -184,9 +184,6 @@ func (b *Bot) answerLogin(ctx context.Context, user teleplay.User, code int32, m
 	answer := b.o.Library.AnswerCode
 	if onlyWatch {
 		answer = b.o.AnswerCodeToWatch
-	}
-	if answer == nil {
-		return teleplay.Outgoing{}, unknownButton
 	}
 	c, err := answer(ctx, code, user.ID, match)
 	if err == nil && match < 0 && c.State == teleplay.CodeSpent {

@@ -7,13 +7,6 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
-// AppLogins confirms the logins of other projects' apps. Such a login keeps its profile, so the person chooses it here.
-type AppLogins interface {
-	Profiles(ctx context.Context, user int32) ([]teleplay.Profile, error)
-	// Approve confirms a login code for a profile, or for the user if profile is 0. The first answer counts.
-	Approve(ctx context.Context, code, user, profile int32) (teleplay.LoginCode, error)
-}
-
 // appLogins is the part of the bot that asks about the logins of other projects' apps.
 type appLogins struct{ *Bot }
 
@@ -39,9 +32,6 @@ func (a appLogins) question(ctx context.Context, c teleplay.LoginCode) (teleplay
 }
 
 func (a appLogins) approve(ctx context.Context, user teleplay.User, code, profile int32) (teleplay.Outgoing, error) {
-	if a.o.AppLogins == nil {
-		return teleplay.Outgoing{}, unknownButton
-	}
 	names, err := a.profileNames(ctx, user)
 	if err != nil {
 		return teleplay.Outgoing{}, err
@@ -57,9 +47,6 @@ func (a appLogins) approve(ctx context.Context, user teleplay.User, code, profil
 
 // profileNames returns the names of a user's profiles by their ids.
 func (a appLogins) profileNames(ctx context.Context, user teleplay.User) (map[int32]string, error) {
-	if a.o.AppLogins == nil {
-		return nil, nil
-	}
 	profiles, err := a.o.AppLogins.Profiles(ctx, user.ID)
 	names := map[int32]string{}
 	for _, p := range profiles {

@@ -8,15 +8,6 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
-// Postponed stores the messages whose files the bot tries again later.
-type Postponed interface {
-	// Postpone stores a message together with its position in Telegram's updates, or changes when it is due.
-	Postpone(ctx context.Context, u teleplay.Update, now, due time.Time) error
-	// NextPostponed returns the message that is due first, or fails with ErrNotFound. A message
-	// no longer counts when it has been handled.
-	NextPostponed(ctx context.Context) (teleplay.PostponedFile, error)
-}
-
 const (
 	// The bot postpones a file after maxFileErrors errors. It then waits as long as the file has waited so
 	// far, but between postponeMin and postponeMax. It gives up after postponeLimit.
@@ -28,7 +19,7 @@ const (
 
 // postpone stores a message for a later attempt, and tells its sender. It returns false if it could not store it.
 func (b *Bot) postpone(ctx context.Context, u teleplay.Update, cause error) bool {
-	if b.o.Postponed == nil {
+	if b.lacks.postponed {
 		return false
 	}
 	now := b.o.Now()
@@ -49,9 +40,7 @@ func (b *Bot) postpone(ctx context.Context, u teleplay.Update, cause error) bool
 
 // retryPostponed tries the next postponed file once if it is due, and sets when it must be called again.
 func (b *Bot) retryPostponed(ctx context.Context) {
-	if b.postponedDue = nil; b.o.Postponed == nil {
-		return
-	}
+	b.postponedDue = nil
 	p, err := b.o.Postponed.NextPostponed(ctx)
 	if errors.Is(err, teleplay.ErrNotFound) {
 		return

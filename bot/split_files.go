@@ -12,15 +12,6 @@ import (
 	"github.com/teleplay/teleplay/internal/ingest/pieces"
 )
 
-// SegmentSets joins and separates the pieces of split files. catalog.SegmentSets describes the methods. The catalog
-// joins a complete set by itself, when it adds the last piece.
-type SegmentSets interface {
-	Of(ctx context.Context, user, id int32) (pieces.Set, error)
-	Join(ctx context.Context, user, id int32, seen int) (teleplay.File, error)
-	Separate(ctx context.Context, user, id int32) ([]teleplay.File, error)
-	IsMetadata(ctx context.Context, user int32, name string, size int64) (bool, error)
-}
-
 const (
 	archiveNotice = "Pieces of an archive can't be played, and I don't join them. Unpack the archive on your computer and add its files."
 	// maxExplainedSets is how many split files one message explains.
@@ -44,7 +35,7 @@ func (s splitFiles) explainWith(ctx context.Context, m teleplay.Outgoing, data s
 	var seen []pieces.Name
 	for _, f := range files {
 		name, isPiece := pieces.Parse(f.Name)
-		if !isPiece || s.o.SegmentSets == nil || slices.ContainsFunc(seen, name.SameSet) || !pieces.IsPiece(f.Name) {
+		if !isPiece || s.lacks.segmentSets || slices.ContainsFunc(seen, name.SameSet) || !pieces.IsPiece(f.Name) {
 			continue
 		}
 		if seen = append(seen, name); len(seen) > maxExplainedSets {
@@ -94,7 +85,7 @@ func joinedNames(files []teleplay.File) string {
 // isMetadata reports whether the file in u is the metadata file of pieces that the user has, or of pieces among
 // earlier, which the bot will store before it.
 func (s splitFiles) isMetadata(ctx context.Context, user teleplay.User, u teleplay.Update, earlier []teleplay.Forward) (bool, error) {
-	if s.o.SegmentSets == nil || u.Media.Size > pieces.MaxMetadata {
+	if s.lacks.segmentSets || u.Media.Size > pieces.MaxMetadata {
 		return false, nil
 	}
 	for _, f := range earlier {
@@ -117,9 +108,6 @@ func (s splitFiles) skipMetadata(ctx context.Context, user teleplay.User, u tele
 
 // runButton is Bot.runButton for the buttons "join" and "separate".
 func (s splitFiles) runButton(ctx context.Context, user teleplay.User, word string, n []int32) (teleplay.Outgoing, error) {
-	if s.o.SegmentSets == nil {
-		return teleplay.Outgoing{}, unknownButton
-	}
 	if word == "separate" {
 		files, err := s.o.SegmentSets.Separate(ctx, user.ID, n[0])
 		if err != nil {
@@ -139,9 +127,6 @@ func (s splitFiles) runButton(ctx context.Context, user teleplay.User, word stri
 // join joins the set of a piece. It returns the zero File if the set has changed since the person has seen it. The
 // caller then shows the pieces as they are now.
 func (s splitFiles) join(ctx context.Context, user teleplay.User, piece, seen int32) (teleplay.File, error) {
-	if s.o.SegmentSets == nil {
-		return teleplay.File{}, unknownButton
-	}
 	f, err := s.o.SegmentSets.Join(ctx, user.ID, piece, int(seen))
 	switch {
 	case errors.Is(err, teleplay.ErrConflict):

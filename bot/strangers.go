@@ -48,7 +48,7 @@ func (b *Bot) ownRequest(r teleplay.JoinRequest) teleplay.Outgoing {
 	switch r.State {
 	case teleplay.JoinAllowed:
 		m := withHeading("You may now use this library.\n", b.welcome(r.Person.FirstName))
-		if b.o.BotFolders != nil {
+		if !b.lacks.botFolders {
 			m.Text += "\n\nFolders that others share with you appear under Folders. Your own files are private. To send them into a shared folder instead, choose it with /saveto."
 		}
 		return m

@@ -10,17 +10,6 @@ import (
 	"github.com/teleplay/teleplay/internal/sleep"
 )
 
-// Summaries stores the summaries that replace the replies to many files. catalog.Summaries describes the methods.
-type Summaries interface {
-	Begin(ctx context.Context, chat int64, first int32) (open bool, err error)
-	Unfinished(ctx context.Context) ([]teleplay.Summary, error)
-	Update(ctx context.Context, s teleplay.Summary) error
-	Finish(ctx context.Context, chat int64) error
-	Totals(ctx context.Context, s teleplay.Summary) (saved int, skipped []teleplay.SkippedFile, err error)
-	Files(ctx context.Context, s teleplay.Summary) ([]teleplay.File, error)
-	Move(ctx context.Context, s teleplay.Summary, folder int32) (int, error)
-}
-
 const (
 	// summaryTick is how often the bot looks at unfinished summaries.
 	summaryTick = time.Second
@@ -55,7 +44,7 @@ func (s *summaries) setWaiting(updates []teleplay.Update) {
 
 // count is called before the bot stores or refuses the file in u. It begins a summary if the file belongs to a burst.
 func (s *summaries) count(ctx context.Context, u teleplay.Update) error {
-	if s.o.Summaries == nil || s.retrying != nil {
+	if s.lacks.summaries || s.retrying != nil {
 		return nil
 	}
 	return s.bursts.add(u, s.groups.hasUnsent(u.From.ID), s.o.Now(), func(first int32) (bool, error) {

@@ -103,9 +103,6 @@ var errFilesGone = teleplay.Fail(teleplay.ErrNotFound, "", "These files are no l
 
 // runButton is Bot.runButton for the buttons of a summary. They find only files from the user's own chat.
 func (s *summaries) runButton(ctx context.Context, user teleplay.User, word string, n []int32) (teleplay.Outgoing, error) {
-	if s.o.Summaries == nil {
-		return teleplay.Outgoing{}, unknownButton
-	}
 	m := teleplay.Summary{Chat: user.TelegramID, First: n[0], Last: n[1]}
 	files, err := s.o.Summaries.Files(ctx, m)
 	if err != nil {

@@ -75,7 +75,7 @@ func (b *Bot) askEmptyTrash(ctx context.Context, user teleplay.User) (teleplay.O
 
 // emptyTrash empties the user's trash. It asks again if the trash no longer has the number of items that the user has seen.
 func (b *Bot) emptyTrash(ctx context.Context, user teleplay.User, seen int) (teleplay.Outgoing, error) {
-	if b.o.EmptyTrash == nil {
+	if b.lacks.emptyTrash {
 		return say("Empty the trash in the web app. /web opens it."), nil
 	}
 	_, total, err := b.o.Library.Trash(ctx, user.ID, 1, 1)

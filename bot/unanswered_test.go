@@ -15,7 +15,7 @@ func TestUnanswered(t *testing.T) {
 		return teleplay.ChatMessage{Update: teleplay.Update{From: teleplay.Person{ID: 1}, Text: m.Text, ReplyTo: m.ReplyTo}, FromBot: true}
 	}
 	card := func(to int32) teleplay.ChatMessage {
-		return reply(new(Bot).savedCard(teleplay.User{}, teleplay.File{Name: "a.zip"}, to))
+		return reply(New(Options{}).savedCard(teleplay.User{}, teleplay.File{Name: "a.zip"}, to))
 	}
 	cards := func(to int32) teleplay.ChatMessage { return reply(savedCards(make([]teleplay.File, 2), to)) }
 	type chats = []teleplay.ChatMessage

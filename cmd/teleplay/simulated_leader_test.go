@@ -47,8 +47,18 @@ func (l *simulatedLeader) start() {
 	var err error
 	index := inventory.New(inventory.Options{})
 	converter := &convert.Service{} // it has no ffmpeg
-	l.LeaderTasks, err = server.OpenLeader(ctx, &s, "", func() uint64 { return 0 }, tg, l.pool, l.engine, converter, api.New(api.Options{SharedOptions: server.SharedOptions(&s), Log: l.log}),
-		index, keep.Options{Inventory: index, NoFill: true}, l.log)
+	l.LeaderTasks, err = server.OpenLeader(ctx, server.LeaderOptions{
+		Settings:   &s,
+		KnownEpoch: func() uint64 { return 0 },
+		Telegram:   tg,
+		Pool:       l.pool,
+		Engine:     l.engine,
+		Converter:  converter,
+		API:        api.New(api.Options{SharedOptions: server.SharedOptions(&s), Log: l.log}),
+		Inventory:  index,
+		Planning:   keep.Options{Inventory: index, NoFill: true},
+		Log:        l.log,
+	})
 	l.must(err)
 	var running sync.WaitGroup
 	var poolErr, leaderErr error

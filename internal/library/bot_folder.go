@@ -14,16 +14,10 @@ type BotFolders interface {
 
 // BotFolder returns the folder that receives the viewer's files from the bot.
 func (v *View) BotFolder(ctx context.Context) (teleplay.BotFolder, error) {
-	if v.library.o.BotFolders == nil {
-		return teleplay.BotFolder{}, nil
-	}
 	return v.library.o.BotFolders.Get(ctx, v.owner)
 }
 
 // SetBotFolder chooses that folder; 0 is the root folder.
 func (e *Editor) SetBotFolder(ctx context.Context, folder int32) error {
-	if e.library.o.BotFolders == nil {
-		return teleplay.Fail(teleplay.ErrNotFound, "", "This server puts all files from the bot at the top of the library.")
-	}
 	return e.library.o.BotFolders.Set(ctx, e.user, folder)
 }

@@ -3,7 +3,6 @@ package library
 import (
 	"context"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
 )
 
@@ -14,8 +13,5 @@ type Corrections interface {
 
 // CorrectGrouping stores to which film or series some videos of the viewer belong.
 func (e *Editor) CorrectGrouping(ctx context.Context, c works.Correction) (work int32, err error) {
-	if e.library.o.Corrections == nil {
-		return 0, teleplay.Fail(teleplay.ErrNotFound, "", "This server does not group films and series.")
-	}
 	return e.library.o.Corrections.Correct(ctx, e.user, c)
 }

@@ -53,9 +53,6 @@ func (e *Editor) DeleteFolder(ctx context.Context, id int32, moveFilesTo *int32,
 
 // SeparateFile replaces a file that was joined from pieces by these pieces.
 func (e *Editor) SeparateFile(ctx context.Context, id int32) ([]teleplay.File, error) {
-	if e.library.o.SeparateFile == nil {
-		return nil, teleplay.Fail(teleplay.ErrConflict, "not_joined", "This server cannot separate files.")
-	}
 	return e.library.o.SeparateFile(ctx, e.user, id)
 }
 

@@ -24,10 +24,8 @@ func (l *Library) Facts(ctx context.Context, v access.Viewer, id int32) (facts.F
 
 // StoredFacts is like Facts, but never reads the film. The Container is empty if no facts are available.
 func (l *Library) StoredFacts(ctx context.Context, v access.Viewer, file teleplay.File) facts.Facts {
-	if l.o.StoredFacts != nil {
-		if f, err := l.o.StoredFacts(ctx, v.Watcher(), file); err == nil {
-			return f
-		}
+	if f, err := l.o.StoredFacts(ctx, v.Watcher(), file); err == nil {
+		return f
 	}
 	return facts.Facts{}
 }

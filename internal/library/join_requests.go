@@ -15,7 +15,7 @@ type JoinRequests interface {
 }
 
 func (l *Library) mayAnswerRequests(v access.Viewer) bool {
-	return l.o.JoinRequests != nil && v.Has(access.Manage) && l.o.Access.IsAdmin(v.User)
+	return v.Has(access.Manage) && l.o.Access.IsAdmin(v.User)
 }
 
 // WaitingPeople returns the join requests that have no answer yet. It is for administrators.

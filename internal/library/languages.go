@@ -19,7 +19,7 @@ type LanguageStore interface {
 
 // Languages returns the languages of a viewer. A guest has none: those of the link's owner are private.
 func (l *Library) Languages(ctx context.Context, v access.Viewer) (playback.Languages, error) {
-	if l.o.Languages == nil || v.Link != nil {
+	if v.Link != nil {
 		return playback.Languages{}, nil
 	}
 	return l.o.Languages.Of(ctx, v.Watcher())
@@ -28,7 +28,7 @@ func (l *Library) Languages(ctx context.Context, v access.Viewer) (playback.Lang
 // LanguagesFor returns the languages of a viewer, with the choice for the series of a film.
 func (l *Library) LanguagesFor(ctx context.Context, v access.Viewer, film teleplay.File) (playback.Languages, error) {
 	languages, err := l.Languages(ctx, v)
-	if series := seriesOf(film); err == nil && series != 0 && l.o.Languages != nil && v.Link == nil {
+	if series := seriesOf(film); err == nil && series != 0 && v.Link == nil {
 		languages.Series, err = l.o.Languages.OfSeries(ctx, v.Watcher(), series)
 	}
 	return languages, err
@@ -54,8 +54,5 @@ func (l *Library) chooseSubtitle(ctx context.Context, v access.Viewer, film tele
 
 // SetLanguages replaces the viewer's languages. The codes must come from playback.CleanLanguages.
 func (v *View) SetLanguages(ctx context.Context, to playback.Languages) error {
-	if v.library.o.Languages == nil {
-		return teleplay.Fail(teleplay.ErrNotFound, "", "This server cannot store languages.")
-	}
 	return v.library.o.Languages.Set(ctx, v.user, to)
 }

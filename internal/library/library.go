@@ -13,40 +13,17 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/access/limits"
-	"github.com/teleplay/teleplay/internal/ingest/readback"
-	"github.com/teleplay/teleplay/internal/ingest/sources"
-	"github.com/teleplay/teleplay/internal/keep"
-	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/node/media"
 )
 
-// Options configure the Library. api.Leader explains the functions.
+// Options configure the Library.
 type Options struct {
 	Catalog  Catalog
 	Access   *access.Checker
 	Streams  *Streams
 	LinkLife time.Duration // how long a public link is valid if its creator chooses no time
 	Now      func() time.Time
-
-	Prepare          func(f teleplay.File, at int64)
-	PrepareNext      func(messages []int32)
-	Watched          func(site string, v keep.Viewer, u teleplay.ProgressUpdate)
-	AddImportDetails func(ctx context.Context, f teleplay.File) teleplay.File
-	Receiver         Receiver
-	Languages        LanguageStore
-	WorkLists        WorkLists
-	WorkDetails      WorkDetails
-	Corrections      Corrections
-	Paths            Paths
-	BotFolders       BotFolders
-	JoinRequests     JoinRequests
-	WriteUpload      func(ctx context.Context, user, id int32, offset int64, data []byte) (teleplay.ResumableUpload, error)
-	SeparateFile     func(ctx context.Context, user, id int32) ([]teleplay.File, error)
-	StoredContents   func(ctx context.Context, user, file int32) (c media.Contents, found bool, err error)
-	StoredFacts      func(ctx context.Context, user int32, f teleplay.File) (facts.Facts, error)
-	Prober           facts.Prober
-	CheckUploads     func(ctx context.Context, user, folder int32, files []sources.File, dryRun bool) ([]sources.Result, error)
-	ReadBack         func(context.Context, teleplay.File) (readback.Progress, error)
+	Services
 }
 
 // Library is the catalog as viewers get it. Only the leader has it. Its own methods serve every viewer, also
@@ -59,18 +36,7 @@ type Library struct {
 
 // New returns a Library.
 func New(o Options) *Library {
-	if o.Prepare == nil {
-		o.Prepare = func(teleplay.File, int64) {}
-	}
-	if o.PrepareNext == nil {
-		o.PrepareNext = func([]int32) {}
-	}
-	if o.Watched == nil {
-		o.Watched = func(string, keep.Viewer, teleplay.ProgressUpdate) {}
-	}
-	if o.Receiver == nil {
-		o.Receiver = sequentialReceiver{o.Catalog, o.WriteUpload}
-	}
+	o.setDefaults()
 	listings := make(limits.Slots, maxListings)
 	l := &Library{o, &Library{o, nil, listings}, listings}
 	l.unprepared.o.PrepareNext, l.unprepared.unprepared = func([]int32) {}, l.unprepared
@@ -126,10 +92,8 @@ func (l *Library) Contents(ctx context.Context, v access.Viewer, id int32) (medi
 	if err != nil {
 		return media.Contents{}, err
 	}
-	if l.o.StoredContents != nil {
-		if c, found, err := l.o.StoredContents(ctx, v.Watcher(), id); found && err == nil && len(c.Tracks) > 0 {
-			return c, nil
-		}
+	if c, found, err := l.o.StoredContents(ctx, v.Watcher(), id); found && err == nil && len(c.Tracks) > 0 {
+		return c, nil
 	}
 	return media.ReadContents(l.o.Streams.Seekable(ctx, f), f.Size)
 }
@@ -137,7 +101,7 @@ func (l *Library) Contents(ctx context.Context, v access.Viewer, id int32) (medi
 // withDate returns the file f. If f was imported without a date, withDate first tries to load its
 // date.
 func (l *Library) withDate(ctx context.Context, f teleplay.File) teleplay.File {
-	if f.Date.IsZero() && l.o.AddImportDetails != nil {
+	if f.Date.IsZero() {
 		dated := l.o.AddImportDetails(ctx, f) // this is the file as its owner sees it
 		dated.Share, dated.Progress, dated.Favorite, dated.Link = f.Share, f.Progress, f.Favorite, f.Link
 		return dated

@@ -73,8 +73,10 @@ func TestTracksAndSubtitlesOfImportedFiles(t *testing.T) {
 			opened = append(opened, f.Size)
 			return failingStream{err: errOpened}
 		}, nil, nil),
-		AddImportDetails: func(_ context.Context, f teleplay.File) teleplay.File { f.Size = 5000; return f },
-		StoredContents:   func(context.Context, int32, int32) (media.Contents, bool, error) { return stored, true, storedErr },
+		Services: library.Services{
+			AddImportDetails: func(_ context.Context, f teleplay.File) teleplay.File { f.Size = 5000; return f },
+			StoredContents:   func(context.Context, int32, int32) (media.Contents, bool, error) { return stored, true, storedErr },
+		},
 	})
 	if f, err := lib.SubtitleFile(t.Context(), viewer, 1); err != nil || f.Size != 5000 {
 		t.Errorf("the subtitle file has %d bytes (error %v), want 5000", f.Size, err)

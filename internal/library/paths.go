@@ -18,18 +18,14 @@ const maxListings = 2
 // Path returns the file or folder at a path. With inside, the entries in a folder follow. It reads nothing from
 // Telegram. Callers must not change the files and folders.
 func (v *View) Path(ctx context.Context, path []string, inside bool) ([]paths.Entry, error) {
-	switch p := v.library.o.Paths; {
-	case p == nil:
-		return nil, paths.ErrNotFound
-	case inside:
-		release, err := v.library.listings.Wait(ctx)
-		if err != nil {
-			return nil, err
-		}
-		defer release()
-		return p.List(ctx, v.user, path)
-	default:
-		e, err := p.Find(ctx, v.user, path)
+	if !inside {
+		e, err := v.library.o.Paths.Find(ctx, v.user, path)
 		return []paths.Entry{e}, err
 	}
+	release, err := v.library.listings.Wait(ctx)
+	if err != nil {
+		return nil, err
+	}
+	defer release()
+	return v.library.o.Paths.List(ctx, v.user, path)
 }

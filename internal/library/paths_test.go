@@ -28,7 +28,7 @@ func TestFewFoldersAreListedAtOnce(t *testing.T) {
 	needs.RaceDetector(t)
 	synctest.Test(t, func(t *testing.T) {
 		slow := &slowPaths{done: make(chan struct{})}
-		view := &View{library: New(Options{Paths: slow}).Unprepared()}
+		view := &View{library: New(Options{Services: Services{Paths: slow}}).Unprepared()}
 		var lists sync.WaitGroup
 		for range 5 {
 			lists.Go(func() { _, _ = view.Path(t.Context(), nil, true) })

@@ -3,7 +3,6 @@ package library
 import (
 	"context"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest/readback"
 	"github.com/teleplay/teleplay/internal/ingest/sources"
 )
@@ -11,9 +10,6 @@ import (
 // CheckUploads returns what the library has of each of these files, whose sources are below a folder.
 // With dryRun, it records no sources.
 func (e *Editor) CheckUploads(ctx context.Context, folder int32, files []sources.File, dryRun bool) ([]sources.Result, error) {
-	if e.library.o.CheckUploads == nil {
-		return nil, teleplay.Fail(teleplay.ErrNotFound, "", "This server cannot tell which files it already has.")
-	}
 	for i := range files {
 		files[i].Login = e.viewer.Session
 	}
@@ -25,9 +21,6 @@ func (e *Editor) ReadBack(ctx context.Context, id int32) (readback.Progress, err
 	f, err := e.catalog.File(ctx, e.user, id)
 	if err != nil {
 		return readback.Progress{}, err
-	}
-	if e.library.o.ReadBack == nil {
-		return readback.Progress{}, teleplay.Fail(teleplay.ErrNotFound, "", "This server cannot read files back.")
 	}
 	return e.library.o.ReadBack(ctx, f)
 }

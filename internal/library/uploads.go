@@ -87,23 +87,23 @@ func (up Uploader) Finish(ctx context.Context, id int32) (receiver.Status, error
 	return up.receiver.Finish(ctx, up.user, id)
 }
 
-// sequentialReceiver is the Receiver of a program that gives the API only a function WriteUpload.
-type sequentialReceiver struct {
-	catalog Uploads
-	write   func(ctx context.Context, user, id int32, offset int64, data []byte) (teleplay.ResumableUpload, error)
+// SequentialReceiver is the Receiver of a program that gives the API only a function WriteUpload.
+type SequentialReceiver struct {
+	Catalog Uploads
+	Write   func(ctx context.Context, user, id int32, offset int64, data []byte) (teleplay.ResumableUpload, error)
 }
 
 const maxSequentialPiece = 1 << 20
 
 var errLargePiece = teleplay.Fail(teleplay.ErrInvalid, "too_large", "This server takes pieces of at most 1 MiB.")
 
-func (sequentialReceiver) Sizes() receiver.Sizes { return receiver.Sizes{Post: teleplay.MaxUploadSize} }
+func (SequentialReceiver) Sizes() receiver.Sizes { return receiver.Sizes{Post: teleplay.MaxUploadSize} }
 
-func (sequentialReceiver) Stop(user, id int32) {}
+func (SequentialReceiver) Stop(user, id int32) {}
 
 // Status lets the client send the last part again until the file is in the library, because only a piece finishes
 // an upload.
-func (sequentialReceiver) Status(u teleplay.ResumableUpload) receiver.Status {
+func (SequentialReceiver) Status(u teleplay.ResumableUpload) receiver.Status {
 	s := receiver.StoredStatus(u)
 	if s.Offset = s.Received; u.File == 0 {
 		s.Missing = []teleplay.Range{{Start: s.Offset, Length: u.Size - s.Offset}}
@@ -111,7 +111,7 @@ func (sequentialReceiver) Status(u teleplay.ResumableUpload) receiver.Status {
 	return s
 }
 
-func (r sequentialReceiver) Append(ctx context.Context, user, id int32, p receiver.Piece) (receiver.Status, error) {
+func (r SequentialReceiver) Append(ctx context.Context, user, id int32, p receiver.Piece) (receiver.Status, error) {
 	data, err := io.ReadAll(io.LimitReader(p.Body, maxSequentialPiece+1))
 	if err != nil {
 		return receiver.Status{}, err
@@ -119,17 +119,17 @@ func (r sequentialReceiver) Append(ctx context.Context, user, id int32, p receiv
 	if len(data) > maxSequentialPiece {
 		return receiver.Status{}, errLargePiece
 	}
-	u, err := r.write(ctx, user, id, p.Offset, data)
+	u, err := r.Write(ctx, user, id, p.Offset, data)
 	if err != nil {
 		return receiver.Status{}, err
 	}
 	return r.Status(u), nil
 }
 
-func (r sequentialReceiver) Put(ctx context.Context, user, id int32, p receiver.Piece) (receiver.Status, error) {
+func (r SequentialReceiver) Put(ctx context.Context, user, id int32, p receiver.Piece) (receiver.Status, error) {
 	return r.Append(ctx, user, id, p)
 }
 
-func (r sequentialReceiver) Finish(ctx context.Context, user, id int32) (receiver.Status, error) {
-	return Uploader{catalog: r.catalog, receiver: r, user: user}.Status(ctx, id)
+func (r SequentialReceiver) Finish(ctx context.Context, user, id int32) (receiver.Status, error) {
+	return Uploader{catalog: r.Catalog, receiver: r, user: user}.Status(ctx, id)
 }

@@ -14,16 +14,10 @@ type WorkDetails interface {
 
 // Picture returns a picture of a work, such as "poster".
 func (v WorkView) Picture(ctx context.Context, work int32, name string) (teleplay.Thumb, error) {
-	if v.library.o.WorkDetails == nil {
-		return teleplay.Thumb{}, teleplay.ErrNotFound
-	}
 	return v.library.o.WorkDetails.Picture(ctx, v.user, work, name)
 }
 
 // SetWorkAge sets the minimum age of a work; nil = the age of its rating counts again.
 func (e *Editor) SetWorkAge(ctx context.Context, work int32, age *int) error {
-	if e.library.o.WorkDetails == nil {
-		return teleplay.ErrNotFound
-	}
 	return e.library.o.WorkDetails.SetAge(ctx, e.user, work, age)
 }

@@ -18,8 +18,7 @@ type WorkLists interface {
 	Files(ctx context.Context, user int32, ids []int32) (map[int32]works.ViewFile, error)
 }
 
-// WorkView reads the films, series and albums that a logged-in viewer may see. Without
-// Options.WorkLists, all methods but FilmsIn fail with teleplay.ErrNotFound.
+// WorkView reads the films, series and albums that a logged-in viewer may see.
 type WorkView struct {
 	library *Library
 	lists   WorkLists
@@ -31,9 +30,6 @@ func (v *View) Works() WorkView { return WorkView{v.library, v.library.o.WorkLis
 
 // List returns one page of the works that match a query.
 func (v WorkView) List(ctx context.Context, q works.Query) (works.Page, error) {
-	if v.lists == nil {
-		return works.Page{}, teleplay.ErrNotFound
-	}
 	page, err := v.lists.List(ctx, v.user, q)
 	var shown []teleplay.File
 	for _, w := range page.Works[:min(len(page.Works), MaxPrepared)] {
@@ -45,17 +41,11 @@ func (v WorkView) List(ctx context.Context, q works.Query) (works.Page, error) {
 
 // Filters returns the genres and years of the works of one kind; "" = of all kinds.
 func (v WorkView) Filters(ctx context.Context, kind teleplay.WorkKind) (works.Filters, error) {
-	if v.lists == nil {
-		return works.Filters{}, teleplay.ErrNotFound
-	}
 	return v.lists.Filters(ctx, v.user, kind)
 }
 
 // View returns a work with its texts and files.
 func (v WorkView) View(ctx context.Context, id int32) (works.View, error) {
-	if v.lists == nil {
-		return works.View{}, teleplay.ErrNotFound
-	}
 	w, err := v.lists.View(ctx, v.user, id)
 	if err == nil {
 		v.library.notifyShown(w.Play)
@@ -65,32 +55,20 @@ func (v WorkView) View(ctx context.Context, id int32) (works.View, error) {
 
 // FilmsIn returns the film of each listed folder that contains only one film, by the id of the folder.
 func (v WorkView) FilmsIn(ctx context.Context, folders []teleplay.Folder) (map[int32]works.Work, error) {
-	if v.lists == nil {
-		return nil, nil
-	}
 	return v.lists.FilmsIn(ctx, v.user, folders)
 }
 
 // All returns the works of a kind, by title. If search is not "", they must have its words.
 func (v WorkView) All(ctx context.Context, kind teleplay.WorkKind, search string) ([]works.Listed, error) {
-	if v.lists == nil {
-		return nil, teleplay.ErrNotFound
-	}
 	return v.lists.All(ctx, v.user, kind, search)
 }
 
 // Outlines returns those of the works that the viewer sees, by their ids.
 func (v WorkView) Outlines(ctx context.Context, ids ...int32) (map[int32]works.Outline, error) {
-	if v.lists == nil {
-		return nil, teleplay.ErrNotFound
-	}
 	return v.lists.Outlines(ctx, v.user, ids)
 }
 
 // Files returns those of the files that the viewer sees, by their ids. They need not belong to a work.
 func (v WorkView) Files(ctx context.Context, ids ...int32) (map[int32]works.ViewFile, error) {
-	if v.lists == nil {
-		return nil, teleplay.ErrNotFound
-	}
 	return v.lists.Files(ctx, v.user, ids)
 }

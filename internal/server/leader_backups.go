@@ -12,8 +12,8 @@ import (
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/ingest/receiver"
+	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/sleep"
-	api "github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/telegram"
 )
 
@@ -35,10 +35,10 @@ func oldKeyProblem(s backup.Status) string {
 	return textIf(s.OldKeyCause != "", "The old recovery key may still open backups in the storage channel. "+s.OldKeyCause+" The node tries again by itself.")
 }
 
-func (l *LeaderTasks) backupStatus(ctx context.Context) (api.BackupStatus, error) {
+func (l *LeaderTasks) backupStatus(ctx context.Context) (apiparts.BackupStatus, error) {
 	now := l.Backups.Status() // it is read first, so that a finished backup has its time
 	state, err := l.DB.BackupState(ctx)
-	s := api.BackupStatus{
+	s := apiparts.BackupStatus{
 		RecoveryKey: backup.KeyOf(state).String(), Made: state.Made, Busy: now.Busy, ChangingKey: state.ChangingKey,
 		Problem: cmp.Or(backupProblem(now), oldKeyProblem(now)),
 	}

@@ -1,12 +1,9 @@
 package server
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"log/slog"
-	"path/filepath"
-	"time"
 
 	"golang.org/x/sync/errgroup"
 
@@ -27,7 +24,6 @@ import (
 	"github.com/teleplay/teleplay/internal/works/lookup"
 	"github.com/teleplay/teleplay/node"
 	api "github.com/teleplay/teleplay/node/api"
-	"github.com/teleplay/teleplay/tags"
 	"github.com/teleplay/teleplay/telegram"
 )
 
@@ -35,6 +31,7 @@ import (
 // connection for messages, the bot's chats with users, the backups, the ingest queue, the details of works, the planner,
 // and checking posts that may have lost their files.
 type LeaderTasks struct {
+	o           LeaderOptions
 	DB          *catalog.DB
 	bot         *telegram.MainBot
 	chatBot     *bot.Bot
@@ -42,7 +39,10 @@ type LeaderTasks struct {
 	Uploads     *receiver.Receiver
 	Watchers    *keep.Watchers
 	Planner     *keep.Planner
+	keeper      *athome.Keeper
+	contents    ingest.Contents
 	ingest      func(context.Context)
+	lookups     *lookup.Service
 	details     *details.Worker
 	posts       *postcheck.Checker
 	readBack    *readback.Reader
@@ -51,17 +51,28 @@ type LeaderTasks struct {
 	stopServing func() // makes the API stop using the catalog of this node; the API then forwards requests to the new leader
 }
 
+// LeaderOptions has the settings, and the parts of a node that run also while it does not lead. Only Self may be empty.
+type LeaderOptions struct {
+	Settings   *config.Settings
+	Self       string        // id of this node in its cluster
+	KnownEpoch func() uint64 // see catalog.Options
+	Telegram   telegram.Options
+	Pool       *telegram.Pool
+	Engine     *node.Engine
+	Converter  *convert.Service
+	API        *api.API
+	Inventory  *inventory.Index
+	Planning   keep.Options // those options of the planner that need no catalog
+	Log        *slog.Logger
+}
+
 // OpenLeader waits until no other node leads. Then it opens the catalog, which makes this node the
-// leader, and lets the API use the catalog. The caller must then call the method Run of the
-// returned leader, and close the catalog at the end. self is the id of this node in its cluster, or
-// "". knownEpoch is catalog.Options.KnownEpoch. planning has the planner's options that need no catalog.
-func OpenLeader(ctx context.Context, s *config.Settings, self string, knownEpoch func() uint64, tg telegram.Options, pool *telegram.Pool, engine *node.Engine, converter *convert.Service, apiServer *api.API, index *inventory.Index, planning keep.Options, log *slog.Logger) (_ *LeaderTasks, err error) {
-	l := &LeaderTasks{stopServing: func() {}}
-	l.DB, err = catalog.Lead(ctx, catalog.Options{
-		URL: s.CatalogURL(), Allowed: s.AuthUsers, TrashLife: time.Duration(s.TrashDays), TrustedTime: func() time.Time { return l.bot.ServerTime() },
-		Holder: cmp.Or(self, s.Name()), LeaseFile: filepath.Join(string(s.DataDir), config.LeaseFile), KnownEpoch: knownEpoch, Log: log,
-	})
-	if err != nil {
+// leader, and lets the API use the catalog. The caller must then call Run, and Close at the end.
+//
+// The steps are in leader_parts.go. Each one uses parts from the steps before it.
+func OpenLeader(ctx context.Context, o LeaderOptions) (_ *LeaderTasks, err error) {
+	l := &LeaderTasks{o: o, stopServing: func() {}}
+	if err := l.openCatalog(ctx); err != nil {
 		return nil, err
 	}
 	defer func() {
@@ -69,88 +80,26 @@ func OpenLeader(ctx context.Context, s *config.Settings, self string, knownEpoch
 			err = errors.Join(err, l.Close())
 		}
 	}()
-	l.database = l.DB.Name()
-	if err := l.DB.Bind(ctx, s.BotToken.Bot(), int64(s.Channel), func() error { return waitAccepted(ctx, pool, tg, s.BotToken) }); err != nil {
+	if err := l.applySettings(ctx); err != nil {
 		return nil, err
 	}
-	if err := l.DB.DropJoinRequests(ctx, s.AuthUsers); err != nil {
+	if err := l.addMainBot(ctx); err != nil {
 		return nil, err
 	}
-	if err := l.DB.NoteSettings(ctx, s.ForBackup()); err != nil {
+	l.addBackups()
+	l.addPostChecks()
+	l.addKeeping()
+	l.addChatBot()
+	l.addIngest()
+	l.addWorkDetails()
+	l.addUploads()
+	if err := l.serveAPI(ctx); err != nil {
 		return nil, err
 	}
-	if tg.Library, err = l.DB.Parts().LibraryID(ctx); err != nil {
-		return nil, err
-	}
-	if tg.Restored, err = l.DB.RestoredAt(ctx); err != nil {
-		return nil, err
-	}
-	l.bot = telegram.NewMainBot(tg, string(s.BotToken), l.DB)
-	replyInterval := time.Second // Telegram allows about one message a second in each chat
-	if s.DC != "" {
-		replyInterval = 0 // the server in TELEGRAM_DC_ADDR, which replaces Telegram, usually does not limit the number of messages
-	}
-	l.Backups = NewScheduler(s, l.DB, l.bot, log)
-	l.posts = postcheck.NewChecker(l.bot, l.DB, log)
-	l.rounds = postcheck.NewRounds(l.posts, l.DB.Parts().PostChecks)
-	l.Watchers = keep.NewWatchers(l.DB, log)
-	planning.Keeps, planning.KeepsChanged, planning.Epoch = l.DB.Keeps(), l.DB.Changed, l.DB.Epoch()
-	planning.Gone, planning.Confirm = l.DB.Parts().Keeps.Gone, l.rounds.Confirm
-	planning.Wishes, planning.Night = l.Watchers.Wishes, keep.NewNight(l.DB, l.DB.Profiles(), log).Wishes
-	l.Planner = keep.New(planning)
-	keeper := athome.New(athome.Options{Catalog: l.DB.Keeps(), Planner: homePlanner{l.Planner}, Inventory: index, Log: log})
-	l.chatBot = bot.New(bot.Options{
-		Feed: l.bot, Talk: l.bot, Storage: soleStorage{l.bot, l.Backups}, Library: preparingCatalog{l.DB, engine}, Share: apiServer.Share,
-		StoreFile: soleStoreFile(l.bot, l.Backups), Postponed: l.DB, Summaries: l.DB.Summaries(), SegmentSets: l.DB.SegmentSets(), EmptyTrash: l.DB.EmptyTrash, Keeper: keeper, Restored: tg.Restored,
-		BotFolders: l.DB.BotFolders(), AnswerCodeToWatch: l.DB.WatchLogins().AnswerCode, AppLogins: l.DB.Apps(),
-		Node: s.Name(), WebBase: string(s.WebBase), Allowed: s.AuthUsers, Admins: s.AdminUsers, NoCodes: s.LegacyApps&config.AllowBareCode == 0, ReplyInterval: replyInterval, Log: log,
-	})
-	contents := ingest.Contents{Files: engine, Catalog: l.DB, Prober: converter}
-	l.ingest = func(ctx context.Context) {
-		thumbnails := ingest.Thumbnails{Download: pool.Thumb, ReadFile: fileReader(engine), Skim: engine.Skim, Store: l.DB.SetThumb}
-		vips := ingest.Programs{IDs: converter.VipsIDs, RepeatFailed: l.DB.Parts().Frames.RepeatFailed}
-		ffmpeg := ingest.Programs{IDs: converter.FFmpegIDs, RepeatFailed: l.DB.Parts().Frames.RepeatFailed}
-		ingest.Run(ctx, l.DB, log, contents.Job(), thumbnails.Job(),
-			ingest.Photos{Thumbnails: thumbnails, HasVips: converter.ScalesPhotos, Programs: vips, Scale: converter.ThumbnailOf, Catalog: l.DB.Frames()}.Job(),
-			ingest.ClipDates{Skim: engine.Skim, Store: l.DB.SetTags}.Job(),
-			ingest.Frames{HasConverter: converter.CanProbe, Programs: ffmpeg, Frame: converter.FrameOf, Catalog: l.DB.Frames()}.Job(),
-			ingest.Tags{Skim: engine.Skim, Read: tags.Read, Store: l.DB.SetTags, SentThumb: pool.Thumb, Prober: converter, FromFFprobe: tags.FromFFprobe}.Job())
-	}
-	lookups := lookup.New(lookup.Options{Catalog: l.DB.Works().Lookups(), TMDB: string(s.TMDB), TMDBImages: string(s.TMDBImages), TVmaze: string(s.TVmaze)})
-	l.details = details.New(details.Options{Catalog: l.DB.Works().Details(), ReadFile: fileReader(engine), Lookup: lookups, Log: log})
-	l.Uploads = receiver.New(receiver.Options{
-		Channel: soleUploads{l.bot, l.Backups}, Catalog: l.DB, SegmentSize: int64(s.SegmentSize), Log: log,
-		PostInterval: l.bot.Uploads().PostInterval, Abandoned: l.DB.AbandonedDocuments(), FindPost: l.bot.Uploads().FindPost,
-		Thumbnail: ingest.LocalThumbnails{Scale: converter.LocalThumbnail}.Make, TempDir: string(s.DataDir),
-		Added: func(f teleplay.File) {
-			log.Info("file added to the library", "user", f.User, "file", f.ID)
-			prepareNew(engine, f)
-		},
-	})
-	l.readBack = readback.New(readback.Options{Telegram: pool, Check: l.posts.CheckFile, SetHash: l.DB.Parts().Sources.SetHash, Log: log})
-	resign, err := apiServer.Lead(ctx, api.Leader{
-		CheckUploads: l.DB.Sources().Check, Languages: l.DB.Languages(), WorkLists: l.DB.WorkLists(), Corrections: l.DB.Works(), WorkDetails: l.DB.Works().Details(), Keeper: keeper, Watched: l.Watchers.Progress, StoredFacts: contents.StoredFacts, Prober: converter,
-		Library: l.DB, TrashLife: time.Duration(s.TrashDays), Prepare: filePreparer(l.DB, engine), PrepareNext: pool.PrefetchReferences, StoredContents: contents.Stored, AddImportDetails: detailsLoader(l.DB, pool, log), Bot: l.bot.LastAccount,
-		Backup: l.backupStatus, BackUpNow: l.Backups.CopyNow, RecoveryKeys: keyChanger{s, l.Backups}, Receiver: l.Uploads, SeparateFile: l.DB.SegmentSets().Separate, Lookups: lookups, Profiles: l.DB.Profiles(),
-		BotFolders: l.DB.BotFolders(), Paths: l.DB.Paths(), Strangers: l.DB, Apps: l.DB.Apps(), ReadBack: l.readBack.Read,
-		Checks: map[string]func(context.Context) error{
-			"catalog": func(ctx context.Context) error { _, _, err := l.DB.Mark(ctx); return err },
-			"bot": func(context.Context) error {
-				return errorUnless(l.bot.Ready(), "The bot is not connected to Telegram.")
-			},
-			"channel": func(context.Context) error {
-				_, ok := l.bot.Channel()
-				return errorUnless(ok, "The bot cannot use the storage channel.")
-			},
-		},
-	})
-	if err != nil {
-		return nil, err
-	}
-	l.stopServing = resign
 	return l, nil
 }
 
+// Close makes the API stop using the catalog, and closes the catalog.
 func (l *LeaderTasks) Close() error {
 	l.stopServing()
 	return l.DB.Close()

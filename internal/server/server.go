@@ -172,7 +172,19 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 			g.Go(func() error { c.settings.compareSettings(ctx, &s); return nil })
 		}
 		e := &election{cluster: c, settings: &s, open: func(ctx context.Context) (*LeaderTasks, error) {
-			return OpenLeader(ctx, &s, c.self, c.knownEpoch, tg, pool, engine, converter, apiServer, chunkIndex, c.keeping.plannerOptions(&s, chunkIndex), log)
+			return OpenLeader(ctx, LeaderOptions{
+				Settings:   &s,
+				Self:       c.self,
+				KnownEpoch: c.knownEpoch,
+				Telegram:   tg,
+				Pool:       pool,
+				Engine:     engine,
+				Converter:  converter,
+				API:        apiServer,
+				Inventory:  chunkIndex,
+				Planning:   c.keeping.plannerOptions(&s, chunkIndex),
+				Log:        log,
+			})
 		}}
 		if c.ring == nil && s.UsesSQLite() { // no other node can take over the library, so this node continues to lead until the last stream has ended
 			streamTasks.Go(func() error { return e.leadRepeatedly(streamCtx) })

@@ -77,7 +77,7 @@ func (rt accountRoutes) currentUser(ctx context.Context, q *request) error {
 	me := rt.ownUserJSON(q.viewer.User, q.viewer.Scope, profile)
 	me.Admin = me.Admin && q.viewer.Has(access.Manage)
 	if needs, err := q.accounts().NeedsStart(ctx, q.viewer); needs && err == nil { // without a profile, the rest of the response needs no database
-		bot, _ := q.leader.o.Bot()
+		bot, _ := q.leader.parts.Bot()
 		me.StartBot = bot.Username
 	}
 	return q.respond(200, me, nil)

@@ -1,26 +1,6 @@
 package api
 
-import (
-	"context"
-	"time"
-)
-
-// BackupStatus is the state of the library's backups in the storage channel.
-type BackupStatus struct {
-	RecoveryKey string
-	Made        time.Time // when the newest backup was made; zero = one is due
-	Busy        bool
-	Problem     string
-	ChangingKey bool // the channel may still have backups that an older key opens
-}
-
-// RecoveryKeys changes the recovery key in two steps, so that the library never has a key that nobody has seen.
-type RecoveryKeys interface {
-	// NewKey returns a random key, and the names of the secret settings in the backups. It changes nothing.
-	NewKey() (key string, secrets []string)
-	// ChangeKey makes a key from NewKey the recovery key. The backups follow in the background.
-	ChangeKey(ctx context.Context, key string) error
-}
+import "context"
 
 // backupRoutes show and start backups, and change the recovery key.
 type backupRoutes struct{}
@@ -38,18 +18,16 @@ func (backupRoutes) getBackup(ctx context.Context, q *request) error { return wr
 
 // startBackup handles POST /api/admin/backup.
 func (backupRoutes) startBackup(ctx context.Context, q *request) error {
-	if q.leader.o.BackUpNow != nil {
-		q.leader.o.BackUpNow()
-	}
+	q.leader.parts.BackUpNow()
 	return writeBackup(ctx, q, 202)
 }
 
 // getNewKey handles GET /api/admin/backup/new-key.
 func (backupRoutes) getNewKey(_ context.Context, q *request) error {
-	if q.leader.o.RecoveryKeys == nil {
+	if q.leader.parts.RecoveryKeys == nil {
 		return errNotFound
 	}
-	key, secrets := q.leader.o.RecoveryKeys.NewKey()
+	key, secrets := q.leader.parts.RecoveryKeys.NewKey()
 	q.writeJSON(200, struct {
 		RecoveryKey string   `json:"recovery_key"`
 		Secrets     []string `json:"secrets"`
@@ -59,7 +37,7 @@ func (backupRoutes) getNewKey(_ context.Context, q *request) error {
 
 // changeKey handles PUT /api/admin/backup/key.
 func (backupRoutes) changeKey(ctx context.Context, q *request) error {
-	if q.leader.o.RecoveryKeys == nil {
+	if q.leader.parts.RecoveryKeys == nil {
 		return errNotFound
 	}
 	var in struct {
@@ -68,17 +46,14 @@ func (backupRoutes) changeKey(ctx context.Context, q *request) error {
 	if err := q.readBody(&in); err != nil {
 		return err
 	}
-	if err := q.leader.o.RecoveryKeys.ChangeKey(ctx, in.RecoveryKey); err != nil {
+	if err := q.leader.parts.RecoveryKeys.ChangeKey(ctx, in.RecoveryKey); err != nil {
 		return err
 	}
 	return writeBackup(ctx, q, 202)
 }
 
 func writeBackup(ctx context.Context, q *request, status int) error {
-	if q.leader.o.Backup == nil {
-		return errNotFound
-	}
-	s, err := q.leader.o.Backup(ctx)
+	s, err := q.leader.parts.Backup(ctx)
 	if err != nil {
 		return err
 	}

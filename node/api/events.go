@@ -193,7 +193,7 @@ func (f *eventStream) writeNewEvents() error {
 		more = len(list) == maxEventsPerQuery
 		c := libraryConverter{converter: f.converter}
 		if slices.ContainsFunc(list, func(e teleplay.Event) bool { return e.Kind == "file" || e.Kind == "folder" }) {
-			c.badges = f.leader.o.Keeper.Badges(f.ctx, f.person)
+			c.badges = f.leader.parts.Keeper.Badges(f.ctx, f.person)
 		}
 		for _, e := range mergeEvents(list) {
 			f.lastRevision = e.Rev

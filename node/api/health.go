@@ -61,7 +61,7 @@ func (rt nodeRoutes) runChecks(ctx context.Context) (ready bool, results map[str
 	}
 	checks := maps.Clone(rt.checks)
 	if l := rt.leader(); l != nil {
-		maps.Copy(checks, l.o.Checks)
+		maps.Copy(checks, l.parts.Checks)
 	}
 	for name, check := range checks {
 		ctx, cancel := context.WithTimeout(ctx, checkTimeout)

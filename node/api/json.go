@@ -31,7 +31,7 @@ type libraryConverter struct {
 // forViewer returns the converter for the response to a viewer who is logged in. After a change of
 // the library, call it again.
 func (c converter) forViewer(ctx context.Context, q *request) libraryConverter {
-	return libraryConverter{c, q.leader.o.Keeper.Badges(ctx, q.person())}
+	return libraryConverter{c, q.leader.parts.Keeper.Badges(ctx, q.person())}
 }
 
 // The types in this file are JSON objects that openapi.json describes. Every field is always

@@ -48,10 +48,10 @@ func (q *request) person() athome.Person { return q.view().Person(q.site()) }
 // withKeeper returns a handler that calls h with the leader's Keeper.
 func withKeeper(h func(context.Context, *request, *athome.Keeper) error) handler {
 	return func(ctx context.Context, q *request) error {
-		if q.leader.o.Keeper == nil {
+		if q.leader.parts.Keeper == nil {
 			return teleplay.Fail(teleplay.ErrNotFound, "", "This server cannot keep files at home.")
 		}
-		return h(ctx, q, q.leader.o.Keeper)
+		return h(ctx, q, q.leader.parts.Keeper)
 	}
 }
 

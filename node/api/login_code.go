@@ -52,7 +52,7 @@ func (rt loginRoutes) generateCode(ctx context.Context, q *request) error {
 	}
 	out.Code, out.ExpiresAt = c.Code, timestamp(c.Expires)
 	out.ExpiresIn = max(0, int(c.Expires.Sub(rt.now())/time.Second))
-	if bot, ok := q.leader.o.Bot(); ok { // without the bot's name, the response has no link to the bot, but the user can still type the login code in the chat with the bot
+	if bot, ok := q.leader.parts.Bot(); ok { // without the bot's name, the response has no link to the bot, but the user can still type the login code in the chat with the bot
 		link := "https://t.me/" + bot.Username + "?start=" + c.Code
 		out.BotUsername, out.BotName, out.Link = nullIfEmpty(bot.Username), nullIfEmpty(bot.FirstName), &link
 	}

@@ -153,7 +153,7 @@ func (rt loginRoutes) createFailoverToken(ctx context.Context, q *request) error
 // botInfo handles GET /api/auth/bot-info: it returns the name of the main bot and the version of
 // the server.
 func (rt loginRoutes) botInfo(_ context.Context, q *request) error {
-	bot, ok := q.leader.o.Bot()
+	bot, ok := q.leader.parts.Bot()
 	if !ok {
 		return errBotNotConnected
 	}

@@ -16,10 +16,10 @@ type lookupRoutes struct{}
 
 func withLookups(h func(context.Context, *request, *lookup.Service) error) handler {
 	return func(ctx context.Context, q *request) error {
-		if q.leader.o.Lookups == nil {
+		if q.leader.parts.Lookups == nil {
 			return teleplay.Fail(teleplay.ErrNotFound, "", "This server cannot look up films and series.")
 		}
-		return h(ctx, q, q.leader.o.Lookups)
+		return h(ctx, q, q.leader.parts.Lookups)
 	}
 }
 

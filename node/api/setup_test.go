@@ -123,10 +123,11 @@ func (srv *testServer) start(change []func(*options)) {
 			Grace:     2 * time.Second,
 			Drain:     func(context.Context, string) error { return nil },
 		},
-		api.Leader{Library: srv.db, Profiles: srv.db.Profiles(), Corrections: srv.db.Works(), Keeper: srv.disks.keeper(), SeparateFile: srv.db.SegmentSets().Separate, CheckUploads: srv.db.Sources().Check, ReadBack: readAtOnce, Languages: srv.db.Languages(), WorkLists: srv.db.WorkLists(), WorkDetails: srv.db.Works().Details(), Receiver: srv.receiver(0), Backup: backupStatus, BackUpNow: func() {}, RecoveryKeys: fixedKeys{}, TrashLife: 30 * 24 * time.Hour, Bot: func() (teleplay.Person, bool) {
+		api.Leader{Library: srv.db, Profiles: srv.db.Profiles(), Corrections: srv.db.Works(), Keeper: srv.disks.keeper(), SeparateFile: srv.db.SegmentSets().Separate, CheckUploads: srv.db.Sources().Check, Languages: srv.db.Languages(), WorkLists: srv.db.WorkLists(), WorkDetails: srv.db.Works().Details(), Receiver: srv.receiver(0), Backup: backupStatus, BackUpNow: func() {}, RecoveryKeys: fixedKeys{}, TrashLife: 30 * 24 * time.Hour, Bot: func() (teleplay.Person, bool) {
 			return teleplay.Person{Username: "judge_bot", FirstName: "Judge"}, true
 		}},
 	}
+	o.Parts.Services.ReadBack = readAtOnce
 	o.Lookups, o.Leader.Apps = srv.lookups(), srv.db.Apps()
 	o.BotFolders, o.Leader.Strangers = forgottenChoice{srv.db.BotFolders()}, srv.db
 	for _, c := range change {

@@ -39,7 +39,7 @@ func (trashRoutes) listTrash(ctx context.Context, q *request) error {
 		return q.invalid
 	}
 	items, total, err := q.view().Trash(ctx, page, perPage)
-	out := trashJSON{make([]trashedJSON, 0, len(items)), total, page, perPage, int(q.leader.o.TrashLife / (24 * time.Hour))}
+	out := trashJSON{make([]trashedJSON, 0, len(items)), total, page, perPage, int(q.leader.parts.TrashLife / (24 * time.Hour))}
 	for _, i := range items {
 		out.Items = append(out.Items, newTrashedJSON(i))
 	}

@@ -133,7 +133,7 @@ type uploadsJSON struct {
 // listUploads handles GET /api/uploads: it lists the user's unfinished uploads.
 func (uploadRoutes) listUploads(ctx context.Context, q *request) error {
 	uploads, err := q.editor().Uploads().Unfinished(ctx)
-	out := uploadsJSON{q.library().MaxUploadSize(), []uploadJSON{}, sources.IsNoTrash(q.leader.o.TrashLife)}
+	out := uploadsJSON{q.library().MaxUploadSize(), []uploadJSON{}, sources.IsNoTrash(q.leader.parts.TrashLife)}
 	for _, u := range uploads {
 		out.Uploads = append(out.Uploads, newUploadJSON(u))
 	}

@@ -1,0 +1,164 @@
+package library
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/apps/paths"
+	"github.com/teleplay/teleplay/internal/ingest/readback"
+	"github.com/teleplay/teleplay/internal/ingest/sources"
+	"github.com/teleplay/teleplay/internal/keep"
+	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/works"
+	"github.com/teleplay/teleplay/node/media"
+)
+
+// setDefaults replaces the missing services by ones that do nothing, find nothing or refuse. So no other code
+// checks for nil. A new service needs a default, because programs that use package api cannot set it.
+func (s *Services) setDefaults() {
+	if s.Prepare == nil {
+		s.Prepare = func(teleplay.File, int64) {}
+	}
+	if s.PrepareNext == nil {
+		s.PrepareNext = func([]int32) {}
+	}
+	if s.Watched == nil {
+		s.Watched = func(string, keep.Viewer, teleplay.ProgressUpdate) {}
+	}
+	if s.AddImportDetails == nil {
+		s.AddImportDetails = func(_ context.Context, f teleplay.File) teleplay.File {
+			return f
+		}
+	}
+	if s.SeparateFile == nil {
+		s.SeparateFile = func(context.Context, int32, int32) ([]teleplay.File, error) {
+			return nil, teleplay.Fail(teleplay.ErrConflict, "not_joined", "This server cannot separate files.")
+		}
+	}
+	if s.StoredContents == nil {
+		s.StoredContents = func(context.Context, int32, int32) (media.Contents, bool, error) {
+			return media.Contents{}, false, nil
+		}
+	}
+	if s.StoredFacts == nil {
+		s.StoredFacts = func(context.Context, int32, teleplay.File) (facts.Facts, error) {
+			return facts.Facts{}, nil
+		}
+	}
+	if s.CheckUploads == nil {
+		s.CheckUploads = func(context.Context, int32, int32, []sources.File, bool) ([]sources.Result, error) {
+			return nil, teleplay.Fail(teleplay.ErrNotFound, "", "This server cannot tell which files it already has.")
+		}
+	}
+	if s.ReadBack == nil {
+		s.ReadBack = func(context.Context, teleplay.File) (readback.Progress, error) {
+			return readback.Progress{}, teleplay.Fail(teleplay.ErrNotFound, "", "This server cannot read files back.")
+		}
+	}
+	s.Languages = cmp.Or[LanguageStore](s.Languages, noLanguages{})
+	s.WorkLists = cmp.Or[WorkLists](s.WorkLists, noWorks{})
+	s.WorkDetails = cmp.Or[WorkDetails](s.WorkDetails, noWorks{})
+	s.Corrections = cmp.Or[Corrections](s.Corrections, noWorks{})
+	s.Paths = cmp.Or[Paths](s.Paths, noPaths{})
+	s.BotFolders = cmp.Or[BotFolders](s.BotFolders, noBotFolders{})
+	s.JoinRequests = cmp.Or[JoinRequests](s.JoinRequests, noJoinRequests{})
+}
+
+func (s *Services) storesLanguages() bool { return s.Languages != noLanguages{} }
+
+// noLanguages gives nobody any preferred languages.
+type noLanguages struct{}
+
+func (noLanguages) Of(context.Context, int32) (playback.Languages, error) {
+	return playback.Languages{}, nil
+}
+
+func (noLanguages) Set(context.Context, int32, playback.Languages) error {
+	return teleplay.Fail(teleplay.ErrNotFound, "", "This server cannot store languages.")
+}
+
+func (noLanguages) OfSeries(context.Context, int32, int32) (playback.SeriesChoice, error) {
+	return playback.SeriesChoice{}, nil
+}
+
+func (noLanguages) ChangeSeries(context.Context, int32, int32, func(*playback.SeriesChoice)) error {
+	return nil
+}
+
+// noWorks finds no film, series or album.
+type noWorks struct{}
+
+func (noWorks) List(context.Context, int32, works.Query) (works.Page, error) {
+	return works.Page{}, teleplay.ErrNotFound
+}
+
+func (noWorks) Filters(context.Context, int32, teleplay.WorkKind) (works.Filters, error) {
+	return works.Filters{}, teleplay.ErrNotFound
+}
+
+func (noWorks) View(context.Context, int32, int32) (works.View, error) {
+	return works.View{}, teleplay.ErrNotFound
+}
+
+func (noWorks) FilmsIn(context.Context, int32, []teleplay.Folder) (map[int32]works.Work, error) {
+	return nil, nil
+}
+
+func (noWorks) All(context.Context, int32, teleplay.WorkKind, string) ([]works.Listed, error) {
+	return nil, teleplay.ErrNotFound
+}
+
+func (noWorks) Outlines(context.Context, int32, []int32) (map[int32]works.Outline, error) {
+	return nil, teleplay.ErrNotFound
+}
+
+func (noWorks) Files(context.Context, int32, []int32) (map[int32]works.ViewFile, error) {
+	return nil, teleplay.ErrNotFound
+}
+
+func (noWorks) Picture(context.Context, int32, int32, string) (teleplay.Thumb, error) {
+	return teleplay.Thumb{}, teleplay.ErrNotFound
+}
+
+func (noWorks) SetAge(context.Context, int32, int32, *int) error {
+	return teleplay.ErrNotFound
+}
+
+func (noWorks) Correct(context.Context, int32, works.Correction) (int32, error) {
+	return 0, teleplay.Fail(teleplay.ErrNotFound, "", "This server does not group films and series.")
+}
+
+// noPaths finds nothing at any path.
+type noPaths struct{}
+
+func (noPaths) Find(context.Context, int32, []string) (paths.Entry, error) {
+	return paths.Entry{}, paths.ErrNotFound
+}
+
+func (noPaths) List(context.Context, int32, []string) ([]paths.Entry, error) {
+	return nil, paths.ErrNotFound
+}
+
+// noBotFolders lets nobody choose a folder.
+type noBotFolders struct{}
+
+func (noBotFolders) Get(context.Context, int32) (teleplay.BotFolder, error) {
+	return teleplay.BotFolder{}, nil
+}
+
+func (noBotFolders) Set(context.Context, int32, int32) error {
+	return teleplay.Fail(teleplay.ErrNotFound, "", "This server puts all files from the bot at the top of the library.")
+}
+
+// noJoinRequests finds no request.
+type noJoinRequests struct{}
+
+func (noJoinRequests) JoinRequests(context.Context) ([]teleplay.JoinRequest, error) {
+	return nil, teleplay.ErrNotFound
+}
+
+func (noJoinRequests) DecideJoinRequest(context.Context, teleplay.JoinDecision) (teleplay.JoinRequest, bool, error) {
+	return teleplay.JoinRequest{}, false, teleplay.ErrNotFound
+}

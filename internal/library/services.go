@@ -1,0 +1,51 @@
+package library
+
+import (
+	"context"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/ingest/readback"
+	"github.com/teleplay/teleplay/internal/ingest/sources"
+	"github.com/teleplay/teleplay/internal/keep"
+	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/node/media"
+)
+
+// Services are the parts of the leader that the Library calls, besides the catalog. A node has all of them.
+// service_defaults.go says what happens in a program that leaves some nil.
+type Services struct {
+	// Prepare loads the beginning and the index of a film into the cache, in the background. at is the byte
+	// at which the player will start; if it is above 0, Prepare also loads the chunks around it.
+	Prepare func(f teleplay.File, at int64)
+	// PrepareNext gets the storage messages of files that a user sees and may play next. It returns immediately.
+	PrepareNext func(messages []int32)
+	// Watched is told of each progress report, with the site of the node that got it; "" = this node's site.
+	// It returns immediately.
+	Watched func(site string, v keep.Viewer, u teleplay.ProgressUpdate)
+
+	// AddImportDetails completes a file that was imported without a Date, or returns it unchanged.
+	AddImportDetails func(ctx context.Context, f teleplay.File) teleplay.File
+	// SeparateFile replaces a user's joined file by its pieces, and returns them.
+	SeparateFile func(ctx context.Context, user, id int32) ([]teleplay.File, error)
+	// StoredContents returns the tracks and chapters of a film that a user sees.
+	StoredContents func(ctx context.Context, user, file int32) (c media.Contents, found bool, err error)
+	// StoredFacts returns the facts of a film that a user sees. Their Container is empty if none are stored.
+	StoredFacts func(ctx context.Context, user int32, f teleplay.File) (facts.Facts, error)
+	// Prober finds the facts of films that are neither MP4 nor Matroska.
+	Prober facts.Prober
+
+	// Receiver takes the bytes of uploads. It has no default.
+	Receiver Receiver
+	// CheckUploads tells which files of a client the library already has.
+	CheckUploads func(ctx context.Context, user, folder int32, files []sources.File, dryRun bool) ([]sources.Result, error)
+	// ReadBack reads a file from Telegram again, and stores its hash.
+	ReadBack func(context.Context, teleplay.File) (readback.Progress, error)
+
+	Languages    LanguageStore
+	WorkLists    WorkLists
+	WorkDetails  WorkDetails
+	Corrections  Corrections
+	Paths        Paths
+	BotFolders   BotFolders
+	JoinRequests JoinRequests
+}

@@ -1,0 +1,62 @@
+// Package apiparts lists what the server gives the HTTP API while its node leads. Other programs cannot import
+// it, so a new field adds no public name. The interfaces get no new methods, because other programs implement them.
+package apiparts
+
+import (
+	"context"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/keep/athome"
+	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/internal/works/lookup"
+)
+
+// Parts is the field Parts of api.Leader. Package server fills it in leader_parts.go.
+type Parts struct {
+	Catalog Catalog
+	// Services are what handlers reach through package library, which applies the viewer's rights. Most new
+	// features belong there.
+	Services library.Services
+
+	// Bot returns the account of the main bot, or false while it is not known. It returns immediately.
+	Bot func() (teleplay.Person, bool)
+	// TrashLife is how long deleted files stay in the trash.
+	TrashLife time.Duration
+	// Checks are the leader's checks for GET /ready, by name.
+	Checks map[string]func(context.Context) error
+	// Backup returns the state of the backups. BackUpNow asks for a new one and returns immediately.
+	Backup    func(context.Context) (BackupStatus, error)
+	BackUpNow func()
+
+	// Each of these parts has its own routes, which refuse all requests if it is nil.
+	RecoveryKeys RecoveryKeys
+	Profiles     access.ProfileStore
+	Apps         access.AppStore
+	Lookups      *lookup.Service
+	Keeper       *athome.Keeper
+}
+
+// Catalog has the methods of the catalog that every leader needs.
+type Catalog interface {
+	access.Catalog
+	library.Catalog
+}
+
+// BackupStatus is the state of the library's backups in the storage channel.
+type BackupStatus struct {
+	RecoveryKey string
+	Made        time.Time // when the newest backup was made; zero = one is due
+	Busy        bool
+	Problem     string
+	ChangingKey bool // the channel may still have backups that an older key opens
+}
+
+// RecoveryKeys changes the recovery key in two steps, so that the library never has a key that nobody has seen.
+type RecoveryKeys interface {
+	// NewKey returns a random key, and the names of the secret settings in the backups. It changes nothing.
+	NewKey() (key string, secrets []string)
+	// ChangeKey makes a key from NewKey the recovery key. The backups follow in the background.
+	ChangeKey(ctx context.Context, key string) error
+}

@@ -1,0 +1,106 @@
+// Package botparts lists what the server gives the bot. Other programs cannot import it, so a new field adds
+// no public name. The interfaces get no new methods, because other programs implement them.
+package botparts
+
+import (
+	"context"
+	"log/slog"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/ingest/pieces"
+	"github.com/teleplay/teleplay/internal/keep/athome"
+)
+
+// Parts is the field Parts of bot.Options. Package server fills it in leader_parts.go. A new field needs a
+// default in bot/released_options.go, because other programs cannot set it.
+type Parts struct {
+	Feed        Feed
+	Talk        Talk
+	Storage     Storage
+	Library     Library
+	Postponed   Postponed
+	Summaries   Summaries
+	SegmentSets SegmentSets
+	BotFolders  BotFolders
+	AppLogins   AppLogins
+	Keeper      Keeper
+
+	// Share returns the public link of a user's file. It makes the link if the file has none.
+	Share func(ctx context.Context, user, file int32) (url string, err error)
+	// StoreFile is like Storage.Store, and can write the file's name into the post.
+	StoreFile func(ctx context.Context, chat int64, f teleplay.Forward) (teleplay.Stored, error)
+	// AnswerCodeToWatch is Library.AnswerCode for a login that may only watch.
+	AnswerCodeToWatch func(ctx context.Context, id, user int32, match int) (teleplay.LoginCode, error)
+	// EmptyTrash deletes everything in a user's trash for good.
+	EmptyTrash func(ctx context.Context, user int32) error
+	// Restored is when the library was last restored or rebuilt; zero = never. The bot then gets older
+	// messages again, and it may have handled them before.
+	Restored time.Time
+
+	Node    string
+	WebBase string  // scheme and host of the web app, without a slash at the end
+	Allowed []int64 // Telegram ids of the people who may use the bot without asking an administrator; empty = everybody
+	Admins  []int64 // Telegram ids of the administrators, who decide whether other people may join; default: the first of Allowed
+	// ReplyInterval is the shortest time between two replies to one chat. If files arrive faster,
+	// one reply can report several of them. 0 = no limit. Messages that the catalog does not store,
+	// such as notices about delays, do not wait.
+	ReplyInterval time.Duration
+	NoCodes       bool // true = the bot creates no login codes that users type on a device, because LEGACY_APPS does not allow them
+
+	Now  func() time.Time
+	Rand func([]byte)
+	Log  *slog.Logger
+}
+
+// Postponed stores the messages whose files the bot tries again later.
+type Postponed interface {
+	// Postpone stores a message together with its position in Telegram's updates, or changes when it is due.
+	Postpone(ctx context.Context, u teleplay.Update, now, due time.Time) error
+	// NextPostponed returns the message that is due first, or fails with ErrNotFound. A message
+	// no longer counts when it has been handled.
+	NextPostponed(ctx context.Context) (teleplay.PostponedFile, error)
+}
+
+// Summaries stores the summaries that replace the replies to many files. catalog.Summaries describes the methods.
+type Summaries interface {
+	Begin(ctx context.Context, chat int64, first int32) (open bool, err error)
+	Unfinished(ctx context.Context) ([]teleplay.Summary, error)
+	Update(ctx context.Context, s teleplay.Summary) error
+	Finish(ctx context.Context, chat int64) error
+	Totals(ctx context.Context, s teleplay.Summary) (saved int, skipped []teleplay.SkippedFile, err error)
+	Files(ctx context.Context, s teleplay.Summary) ([]teleplay.File, error)
+	Move(ctx context.Context, s teleplay.Summary, folder int32) (int, error)
+}
+
+// SegmentSets joins and separates the pieces of split files. catalog.SegmentSets describes the methods. The catalog
+// joins a complete set by itself, when it adds the last piece.
+type SegmentSets interface {
+	Of(ctx context.Context, user, id int32) (pieces.Set, error)
+	Join(ctx context.Context, user, id int32, seen int) (teleplay.File, error)
+	Separate(ctx context.Context, user, id int32) ([]teleplay.File, error)
+	IsMetadata(ctx context.Context, user int32, name string, size int64) (bool, error)
+}
+
+// BotFolders stores which folder receives the files of each person. catalog.BotFolders describes the methods. The
+// catalog puts new files there by itself.
+type BotFolders interface {
+	Get(ctx context.Context, user int32) (teleplay.BotFolder, error)
+	Set(ctx context.Context, user, folder int32) error
+}
+
+// AppLogins confirms the logins of other projects' apps. Such a login keeps its profile, so the person chooses it here.
+type AppLogins interface {
+	Profiles(ctx context.Context, user int32) ([]teleplay.Profile, error)
+	// Approve confirms a login code for a profile, or for the user if profile is 0. The first answer counts.
+	Approve(ctx context.Context, code, user, profile int32) (teleplay.LoginCode, error)
+}
+
+// Keeper adds, lists and ends what people keep at home; athome.Keeper describes the methods.
+type Keeper interface {
+	List(ctx context.Context, p athome.Person) ([]athome.Status, error)
+	Add(ctx context.Context, p athome.Person, t athome.Target) (athome.Status, error)
+	Remove(ctx context.Context, p athome.Person, id int32) error
+	Limit(ctx context.Context) (athome.Limit, error)
+	Targets(f teleplay.File) []athome.Target
+}

@@ -1,0 +1,279 @@
+package server
+
+import (
+	"cmp"
+	"context"
+	"path/filepath"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/bot"
+	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/ingest"
+	"github.com/teleplay/teleplay/internal/ingest/postcheck"
+	"github.com/teleplay/teleplay/internal/ingest/readback"
+	"github.com/teleplay/teleplay/internal/ingest/receiver"
+	"github.com/teleplay/teleplay/internal/keep"
+	"github.com/teleplay/teleplay/internal/keep/athome"
+	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/internal/server/apiparts"
+	"github.com/teleplay/teleplay/internal/server/botparts"
+	"github.com/teleplay/teleplay/internal/works/details"
+	"github.com/teleplay/teleplay/internal/works/lookup"
+	"github.com/teleplay/teleplay/node/api"
+	"github.com/teleplay/teleplay/tags"
+	"github.com/teleplay/teleplay/telegram"
+)
+
+// This file has the steps of OpenLeader, in their order. They connect the parts; LeaderTasks.Run starts them.
+
+func (l *LeaderTasks) openCatalog(ctx context.Context) (err error) {
+	s := l.o.Settings
+	l.DB, err = catalog.Lead(ctx, catalog.Options{
+		URL:         s.CatalogURL(),
+		Allowed:     s.AuthUsers,
+		TrashLife:   time.Duration(s.TrashDays),
+		TrustedTime: func() time.Time { return l.bot.ServerTime() },
+		Holder:      cmp.Or(l.o.Self, s.Name()),
+		LeaseFile:   filepath.Join(string(s.DataDir), config.LeaseFile),
+		KnownEpoch:  l.o.KnownEpoch,
+		Log:         l.o.Log,
+	})
+	if err != nil {
+		return err
+	}
+	l.database = l.DB.Name()
+	return nil
+}
+
+// applySettings binds the library to the bot and the channel, and tells the catalog the other settings.
+func (l *LeaderTasks) applySettings(ctx context.Context) error {
+	s := l.o.Settings
+	accepted := func() error { return waitAccepted(ctx, l.o.Pool, l.o.Telegram, s.BotToken) }
+	if err := l.DB.Bind(ctx, s.BotToken.Bot(), int64(s.Channel), accepted); err != nil {
+		return err
+	}
+	if err := l.DB.DropJoinRequests(ctx, s.AuthUsers); err != nil {
+		return err
+	}
+	return l.DB.NoteSettings(ctx, s.ForBackup())
+}
+
+// addMainBot adds the connection for messages and posts. It completes l.o.Telegram from the catalog.
+func (l *LeaderTasks) addMainBot(ctx context.Context) (err error) {
+	if l.o.Telegram.Library, err = l.DB.Parts().LibraryID(ctx); err != nil {
+		return err
+	}
+	if l.o.Telegram.Restored, err = l.DB.RestoredAt(ctx); err != nil {
+		return err
+	}
+	l.bot = telegram.NewMainBot(l.o.Telegram, string(l.o.Settings.BotToken), l.DB)
+	return nil
+}
+
+func (l *LeaderTasks) addBackups() {
+	l.Backups = NewScheduler(l.o.Settings, l.DB, l.bot, l.o.Log)
+}
+
+// addPostChecks adds the parts that find posts that have lost their files.
+func (l *LeaderTasks) addPostChecks() {
+	l.posts = postcheck.NewChecker(l.bot, l.DB, l.o.Log)
+	l.rounds = postcheck.NewRounds(l.posts, l.DB.Parts().PostChecks)
+}
+
+// addKeeping adds the parts that decide which files are on the disks at home.
+func (l *LeaderTasks) addKeeping() {
+	planning, log := l.o.Planning, l.o.Log
+	l.Watchers = keep.NewWatchers(l.DB, log)
+	planning.Keeps, planning.KeepsChanged, planning.Epoch = l.DB.Keeps(), l.DB.Changed, l.DB.Epoch()
+	planning.Gone, planning.Confirm = l.DB.Parts().Keeps.Gone, l.rounds.Confirm
+	planning.Wishes, planning.Night = l.Watchers.Wishes, keep.NewNight(l.DB, l.DB.Profiles(), log).Wishes
+	l.Planner = keep.New(planning)
+	l.keeper = athome.New(athome.Options{
+		Catalog:   l.DB.Keeps(),
+		Planner:   homePlanner{l.Planner},
+		Inventory: l.o.Inventory,
+		Log:       log,
+	})
+}
+
+// addChatBot adds the part that answers people in their chats.
+func (l *LeaderTasks) addChatBot() {
+	s := l.o.Settings
+	replyInterval := time.Second // Telegram allows about one message a second in each chat
+	if s.DC != "" {
+		// The server in TELEGRAM_DC_ADDR, which replaces Telegram, usually does not limit the number of messages.
+		replyInterval = 0
+	}
+	l.chatBot = bot.New(bot.Options{Parts: botparts.Parts{
+		Feed:              l.bot,
+		Talk:              l.bot,
+		Storage:           soleStorage{l.bot, l.Backups},
+		StoreFile:         soleStoreFile(l.bot, l.Backups),
+		Library:           preparingCatalog{l.DB, l.o.Engine},
+		Postponed:         l.DB,
+		Summaries:         l.DB.Summaries(),
+		SegmentSets:       l.DB.SegmentSets(),
+		BotFolders:        l.DB.BotFolders(),
+		AppLogins:         l.DB.Apps(),
+		AnswerCodeToWatch: l.DB.WatchLogins().AnswerCode,
+		EmptyTrash:        l.DB.EmptyTrash,
+		Keeper:            l.keeper,
+		Share:             l.o.API.Share,
+
+		Restored:      l.o.Telegram.Restored,
+		Node:          s.Name(),
+		WebBase:       string(s.WebBase),
+		Allowed:       s.AuthUsers,
+		Admins:        s.AdminUsers,
+		NoCodes:       s.LegacyApps&config.AllowBareCode == 0,
+		ReplyInterval: replyInterval,
+		Log:           l.o.Log,
+	}})
+}
+
+// addIngest adds the jobs that read each new file.
+func (l *LeaderTasks) addIngest() {
+	l.contents = ingest.Contents{Files: l.o.Engine, Catalog: l.DB, Prober: l.o.Converter}
+	l.ingest = func(ctx context.Context) { ingest.Run(ctx, l.DB, l.o.Log, l.ingestJobs()...) }
+}
+
+func (l *LeaderTasks) ingestJobs() []ingest.Job {
+	pool, engine, converter := l.o.Pool, l.o.Engine, l.o.Converter
+	thumbnails := ingest.Thumbnails{
+		Download: pool.Thumb,
+		ReadFile: fileReader(engine),
+		Skim:     engine.Skim,
+		Store:    l.DB.SetThumb,
+	}
+	photos := ingest.Photos{
+		Thumbnails: thumbnails,
+		HasVips:    converter.ScalesPhotos,
+		Programs:   ingest.Programs{IDs: converter.VipsIDs, RepeatFailed: l.DB.Parts().Frames.RepeatFailed},
+		Scale:      converter.ThumbnailOf,
+		Catalog:    l.DB.Frames(),
+	}
+	clipDates := ingest.ClipDates{Skim: engine.Skim, Store: l.DB.SetTags}
+	frames := ingest.Frames{
+		HasConverter: converter.CanProbe,
+		Programs:     ingest.Programs{IDs: converter.FFmpegIDs, RepeatFailed: l.DB.Parts().Frames.RepeatFailed},
+		Frame:        converter.FrameOf,
+		Catalog:      l.DB.Frames(),
+	}
+	fileTags := ingest.Tags{
+		Skim:        engine.Skim,
+		Read:        tags.Read,
+		Store:       l.DB.SetTags,
+		SentThumb:   pool.Thumb,
+		Prober:      converter,
+		FromFFprobe: tags.FromFFprobe,
+	}
+	return []ingest.Job{l.contents.Job(), thumbnails.Job(), photos.Job(), clipDates.Job(), frames.Job(), fileTags.Job()}
+}
+
+// addWorkDetails adds the parts that find the posters and texts of works.
+func (l *LeaderTasks) addWorkDetails() {
+	s := l.o.Settings
+	l.lookups = lookup.New(lookup.Options{
+		Catalog:    l.DB.Works().Lookups(),
+		TMDB:       string(s.TMDB),
+		TMDBImages: string(s.TMDBImages),
+		TVmaze:     string(s.TVmaze),
+	})
+	l.details = details.New(details.Options{
+		Catalog:  l.DB.Works().Details(),
+		ReadFile: fileReader(l.o.Engine),
+		Lookup:   l.lookups,
+		Log:      l.o.Log,
+	})
+}
+
+// addUploads adds the parts that take uploads and read them back from Telegram.
+func (l *LeaderTasks) addUploads() {
+	s, log := l.o.Settings, l.o.Log
+	l.Uploads = receiver.New(receiver.Options{
+		Channel:      soleUploads{l.bot, l.Backups},
+		Catalog:      l.DB,
+		SegmentSize:  int64(s.SegmentSize),
+		PostInterval: l.bot.Uploads().PostInterval,
+		Abandoned:    l.DB.AbandonedDocuments(),
+		FindPost:     l.bot.Uploads().FindPost,
+		Thumbnail:    ingest.LocalThumbnails{Scale: l.o.Converter.LocalThumbnail}.Make,
+		TempDir:      string(s.DataDir),
+		Log:          log,
+		Added: func(f teleplay.File) {
+			log.Info("file added to the library", "user", f.User, "file", f.ID)
+			prepareNew(l.o.Engine, f)
+		},
+	})
+	l.readBack = readback.New(readback.Options{
+		Telegram: l.o.Pool,
+		Check:    l.posts.CheckFile,
+		SetHash:  l.DB.Parts().Sources.SetHash,
+		Log:      log,
+	})
+}
+
+// serveAPI makes the API handle all requests with the parts of this leader.
+func (l *LeaderTasks) serveAPI(ctx context.Context) error {
+	end, err := l.o.API.Lead(ctx, api.Leader{Parts: apiparts.Parts{
+		Catalog:      l.DB,
+		Services:     l.libraryServices(),
+		Bot:          l.bot.LastAccount,
+		TrashLife:    time.Duration(l.o.Settings.TrashDays),
+		Checks:       l.readyChecks(),
+		Backup:       l.backupStatus,
+		BackUpNow:    l.Backups.CopyNow,
+		RecoveryKeys: keyChanger{l.o.Settings, l.Backups},
+		Profiles:     l.DB.Profiles(),
+		Apps:         l.DB.Apps(),
+		Lookups:      l.lookups,
+		Keeper:       l.keeper,
+	}})
+	if err != nil {
+		return err
+	}
+	l.stopServing = end
+	return nil
+}
+
+func (l *LeaderTasks) libraryServices() library.Services {
+	return library.Services{
+		Prepare:          filePreparer(l.DB, l.o.Engine),
+		PrepareNext:      l.o.Pool.PrefetchReferences,
+		Watched:          l.Watchers.Progress,
+		AddImportDetails: detailsLoader(l.DB, l.o.Pool, l.o.Log),
+		SeparateFile:     l.DB.SegmentSets().Separate,
+		StoredContents:   l.contents.Stored,
+		StoredFacts:      l.contents.StoredFacts,
+		Prober:           l.o.Converter,
+		Receiver:         l.Uploads,
+		CheckUploads:     l.DB.Sources().Check,
+		ReadBack:         l.readBack.Read,
+		Languages:        l.DB.Languages(),
+		WorkLists:        l.DB.WorkLists(),
+		WorkDetails:      l.DB.Works().Details(),
+		Corrections:      l.DB.Works(),
+		Paths:            l.DB.Paths(),
+		BotFolders:       l.DB.BotFolders(),
+		JoinRequests:     l.DB,
+	}
+}
+
+// readyChecks returns the leader's checks for GET /ready.
+func (l *LeaderTasks) readyChecks() map[string]func(context.Context) error {
+	return map[string]func(context.Context) error{
+		"catalog": func(ctx context.Context) error {
+			_, _, err := l.DB.Mark(ctx)
+			return err
+		},
+		"bot": func(context.Context) error {
+			return errorUnless(l.bot.Ready(), "The bot is not connected to Telegram.")
+		},
+		"channel": func(context.Context) error {
+			_, ok := l.bot.Channel()
+			return errorUnless(ok, "The bot cannot use the storage channel.")
+		},
+	}
+}
