@@ -112,7 +112,7 @@ func (b *Bot) albumForwards(ctx context.Context, album []teleplay.Update) (list 
 		if err != nil {
 			return nil, err
 		}
-		metadata, err := splitFiles{b}.isMetadata(ctx, user, u, list)
+		metadata, err := b.isMetadata(ctx, user, u, list)
 		if err != nil {
 			return nil, err
 		}

@@ -7,11 +7,10 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
-// botFolder lets people choose that folder, and tells them where their files are.
-type botFolder struct{ *Bot }
+// This file lets people choose the folder for the files that they send, and tells them where their files are.
 
-// ask answers /saveto with one page of the folders.
-func (b botFolder) ask(ctx context.Context, user teleplay.User, page int) (teleplay.Outgoing, error) {
+// askBotFolder answers /saveto with one page of the folders.
+func (b *Bot) askBotFolder(ctx context.Context, user teleplay.User, page int) (teleplay.Outgoing, error) {
 	if b.lacks.botFolders {
 		return say(whereFilesGo(teleplay.BotFolder{})), nil
 	}
@@ -23,7 +22,7 @@ func (b botFolder) ask(ctx context.Context, user teleplay.User, page int) (telep
 	return folderChoice(all, whereFilesGo(chosen)+" Which folder should receive them from now on?", page, "saveto", "savelist", "back_folders"), err
 }
 
-func (b botFolder) choose(ctx context.Context, user teleplay.User, folder int32) (teleplay.Outgoing, error) {
+func (b *Bot) chooseBotFolder(ctx context.Context, user teleplay.User, folder int32) (teleplay.Outgoing, error) {
 	if b.lacks.botFolders {
 		return teleplay.Outgoing{}, unknownButton
 	}
@@ -63,12 +62,12 @@ func botFolderName(chosen teleplay.BotFolder) string {
 }
 
 // savedReply returns the whole reply about one new file, or about several.
-func (b botFolder) savedReply(ctx context.Context, o teleplay.Owed) (teleplay.Outgoing, error) {
+func (b *Bot) savedReply(ctx context.Context, o teleplay.Owed) (teleplay.Outgoing, error) {
 	files := o.Files
 	if o.File != nil {
 		files = []teleplay.File{*o.File}
 	}
-	user, note, err := b.note(ctx, o.Chat, files)
+	user, note, err := b.botFolderNote(ctx, o.Chat, files)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
@@ -77,12 +76,12 @@ func (b botFolder) savedReply(ctx context.Context, o teleplay.Owed) (teleplay.Ou
 		m = b.savedCard(user, *o.File, o.Message)
 	}
 	m.Text += note
-	return splitFiles(b).explain(ctx, m, files...)
+	return b.explainPieces(ctx, m, files...)
 }
 
-// note returns the user of a chat, and a paragraph that says where the user's new files are. It is "" if the user has
+// botFolderNote returns the user of a chat, and a paragraph that says where the user's new files are. It is "" if the user has
 // chosen no folder.
-func (b botFolder) note(ctx context.Context, chat int64, files []teleplay.File) (user teleplay.User, text string, err error) {
+func (b *Bot) botFolderNote(ctx context.Context, chat int64, files []teleplay.File) (user teleplay.User, text string, err error) {
 	if user, err = b.o.Library.UserByTelegram(ctx, chat); isRefusal(err) { // a program that uses the catalog may add files for any chat
 		return user, "", nil
 	}

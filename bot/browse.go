@@ -105,7 +105,7 @@ func (b *Bot) showFolder(ctx context.Context, user teleplay.User, folder int32, 
 		m.Text += " You share this folder."
 	}
 	m.Buttons = append(m.Buttons, folderActions(v.Folder)...)
-	m, err = keeps{b}.addTo(ctx, user, m, folder, []athome.Target{{Folder: folder}})
+	m, err = b.addKeeps(ctx, user, m, folder, []athome.Target{{Folder: folder}})
 	m.Buttons = append(m.Buttons, []teleplay.Button{up})
 	return b.withLink(m, "Open the library", "/folder/"+id(folder)), err
 }

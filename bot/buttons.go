@@ -116,11 +116,11 @@ func (b *Bot) runButton(ctx context.Context, user teleplay.User, word string, n 
 	case "keepdup":
 		return b.keepDuplicate(ctx, user, n[0])
 	case "join", "separate":
-		return splitFiles{b}.runButton(ctx, user, word, n)
+		return b.runPiecesButton(ctx, user, word, n)
 	case "totals", "moveall", "moveallto", "joinin":
 		return b.summaries.runButton(ctx, user, word, n)
 	case "keepfile", "keepseason", "keepseries", "keepfolder", "kept", "unkeep":
-		return keeps{b}.runButton(ctx, user, word, n[0])
+		return b.runKeepButton(ctx, user, word, n[0])
 	case "emptytrash":
 		return b.askEmptyTrash(ctx, user)
 	case "confirmemptytrash":
@@ -152,13 +152,13 @@ func (b *Bot) runButton(ctx context.Context, user teleplay.User, word string, n 
 	case "page":
 		return b.showPage(ctx, user, n[0], int(n[1]))
 	case "savelist":
-		return botFolder{b}.ask(ctx, user, int(n[0]))
+		return b.askBotFolder(ctx, user, int(n[0]))
 	case "saveto":
-		return botFolder{b}.choose(ctx, user, n[0])
+		return b.chooseBotFolder(ctx, user, n[0])
 	case "login", "loginwatch":
 		return b.answerLogin(ctx, user, n[0], int(n[1]), word == "loginwatch")
 	case "loginapp":
-		return appLogins{b}.approve(ctx, user, n[0], n[1])
+		return b.approveAppLogin(ctx, user, n[0], n[1])
 	case "loginno":
 		return b.answerLogin(ctx, user, n[0], -1, false)
 	case "endsession":

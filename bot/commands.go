@@ -122,9 +122,9 @@ func (b *Bot) runCommand(ctx context.Context, user teleplay.User, word, rest str
 	case "/deletefolder":
 		return b.deleteFolderCommand(ctx, user, rest)
 	case "/saveto":
-		return botFolder{b}.ask(ctx, user, 1)
+		return b.askBotFolder(ctx, user, 1)
 	case "/kept":
-		return keeps{b}.list(ctx, user, 1)
+		return b.showKeeps(ctx, user, 1)
 	case "/trash":
 		return b.showTrash(ctx, user, 1)
 	case "/sessions":

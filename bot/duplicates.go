@@ -49,7 +49,7 @@ func (b *Bot) answerDuplicate(ctx context.Context, user teleplay.User, u telepla
 		}
 		line, skipped.Reason = "This file was in your trash. I restored it:", "Restored from your trash"
 	}
-	m, err := splitFiles{b}.explain(ctx, withHeading(line, b.card(user, f)), f)
+	m, err := b.explainPieces(ctx, withHeading(line, b.card(user, f)), f)
 	if err != nil {
 		return err
 	}

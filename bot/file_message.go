@@ -26,11 +26,11 @@ func (b *Bot) showFile(ctx context.Context, user teleplay.User, n int32) (telepl
 		}
 	}
 	if f.User == user.ID {
-		if m, err = (splitFiles{b}).explain(ctx, m, f); err != nil {
+		if m, err = b.explainPieces(ctx, m, f); err != nil {
 			return m, err
 		}
 	}
-	m, err = keeps{b}.addToFile(ctx, user, m, f)
+	m, err = b.addFileKeeps(ctx, user, m, f)
 	m.Buttons = append(m.Buttons, []teleplay.Button{{Text: "My files", Data: "show_files"}})
 	return m, err
 }
@@ -38,7 +38,7 @@ func (b *Bot) showFile(ctx context.Context, user teleplay.User, n int32) (telepl
 // savedCard returns the bot's reply to a user's message that has brought one new file.
 func (b *Bot) savedCard(user teleplay.User, f teleplay.File, message int32) teleplay.Outgoing {
 	m := withHeading("Saved", b.card(user, f))
-	m.ReplyTo, m.Buttons = message, append(m.Buttons, keeps{b}.fileButtons(f)...)
+	m.ReplyTo, m.Buttons = message, append(m.Buttons, b.keepFileButtons(f)...)
 	return m
 }
 

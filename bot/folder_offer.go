@@ -8,26 +8,25 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
-// folderOffer lets an administrator share own folders with a person who has just been allowed. A folder's button
+// This file lets an administrator share own folders with a person who has just been allowed. A folder's button
 // only opens a question, because a double tap on Allow may press it.
-type folderOffer struct{ *Bot }
 
-// runButton is Bot.runButton for an administrator's buttons that begin with "offer". The parameter n is a page or a folder.
-func (o folderOffer) runButton(ctx context.Context, admin teleplay.User, word string, request, n int32) (teleplay.Outgoing, error) {
-	r, err := findRequest(ctx, o.Bot, request)
+// runOfferButton is runButton for an administrator's buttons that begin with "offer". The parameter n is a page or a folder.
+func (b *Bot) runOfferButton(ctx context.Context, admin teleplay.User, word string, request, n int32) (teleplay.Outgoing, error) {
+	r, err := b.findRequest(ctx, request)
 	switch {
 	case err != nil:
 		return teleplay.Outgoing{}, err
 	case r.State != teleplay.JoinAllowed:
 		return withHeading("Nothing was shared:", decisionMessage(r)), nil
 	case word == "offer":
-		return o.list(ctx, admin, r, int(n))
+		return b.showFolderOffer(ctx, admin, r, int(n))
 	}
-	person, folders, err := o.read(ctx, admin, r)
+	person, folders, err := b.offeredFolders(ctx, admin, r)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
-	f, member, _, err := o.findMember(ctx, admin, n, person.ID)
+	f, member, _, err := b.findMember(ctx, admin, n, person.ID)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
@@ -39,26 +38,26 @@ func (o folderOffer) runButton(ctx context.Context, admin teleplay.User, word st
 	case "offerview", "offeradd":
 		share = &teleplay.Share{Member: person.ID, CanAdd: word == "offeradd"}
 	}
-	if err := setShare(ctx, o.Bot, admin, n, person.ID, share); err != nil {
+	if err := b.setShare(ctx, admin, n, person.ID, share); err != nil {
 		return teleplay.Outgoing{}, err
 	}
-	return o.list(ctx, admin, r, page)
+	return b.showFolderOffer(ctx, admin, r, page)
 }
 
-// read returns the allowed person as a user, and the administrator's own folders at the top of the library.
-func (o folderOffer) read(ctx context.Context, admin teleplay.User, r teleplay.JoinRequest) (person teleplay.User, folders []teleplay.Folder, err error) {
-	if person, err = o.o.Library.UserByTelegram(ctx, r.Person.ID); errors.Is(err, teleplay.ErrNotFound) { // an earlier version has allowed the person
-		person, err = o.o.Library.SaveUser(ctx, r.Person)
+// offeredFolders returns the allowed person as a user, and the administrator's own folders at the top of the library.
+func (b *Bot) offeredFolders(ctx context.Context, admin teleplay.User, r teleplay.JoinRequest) (person teleplay.User, folders []teleplay.Folder, err error) {
+	if person, err = b.o.Library.UserByTelegram(ctx, r.Person.ID); errors.Is(err, teleplay.ErrNotFound) { // an earlier version has allowed the person
+		person, err = b.o.Library.SaveUser(ctx, r.Person)
 	}
 	if err == nil {
-		folders, err = o.o.Library.Folders(ctx, admin.ID, new(int32(0)))
+		folders, err = b.o.Library.Folders(ctx, admin.ID, new(int32(0)))
 	}
 	return person, slices.DeleteFunc(folders, func(f teleplay.Folder) bool { return f.Access != teleplay.AccessOwner }), err
 }
 
-// list returns the decision with one page of the folders, each with what the person may do there.
-func (o folderOffer) list(ctx context.Context, admin teleplay.User, r teleplay.JoinRequest, page int) (teleplay.Outgoing, error) {
-	person, folders, err := o.read(ctx, admin, r)
+// showFolderOffer returns the decision with one page of the folders, each with what the person may do there.
+func (b *Bot) showFolderOffer(ctx context.Context, admin teleplay.User, r teleplay.JoinRequest, page int) (teleplay.Outgoing, error) {
+	person, folders, err := b.offeredFolders(ctx, admin, r)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
@@ -70,7 +69,7 @@ func (o folderOffer) list(ctx context.Context, admin teleplay.User, r teleplay.J
 	}
 	from, to, more := pageBounds(len(folders), page)
 	for _, f := range folders[from:to] {
-		shares, err := o.o.Library.Shares(ctx, admin.ID, f.ID)
+		shares, err := b.o.Library.Shares(ctx, admin.ID, f.ID)
 		if err != nil {
 			return teleplay.Outgoing{}, err
 		}

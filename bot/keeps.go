@@ -12,29 +12,28 @@ import (
 	"github.com/teleplay/teleplay/internal/keep/athome"
 )
 
-// keeps has the bot's messages and buttons for "Keep at home". They show the progress at the leader's site.
-type keeps struct{ *Bot }
+// This file has the bot's messages and buttons for "Keep at home". They show the progress at the leader's site.
 
 // keepWords has the word of the button that keeps each kind of target. Its argument is the id of the folder,
 // or of the file; for a season and a series, the id of one of their episodes.
 var keepWords = map[athome.Kind]string{athome.File: "keepfile", athome.Season: "keepseason", athome.Series: "keepseries", athome.Folder: "keepfolder"}
 
-func (b keeps) person(user teleplay.User) athome.Person {
+func (b *Bot) keepingPerson(user teleplay.User) athome.Person {
 	return athome.Person{User: user.ID, Admin: b.isAdmin(user)}
 }
 
-// fileButtons returns the rows of buttons for a file of which nothing is kept.
-func (b keeps) fileButtons(f teleplay.File) [][]teleplay.Button {
+// keepFileButtons returns the rows of buttons for a file of which nothing is kept.
+func (b *Bot) keepFileButtons(f teleplay.File) [][]teleplay.Button {
 	return keepButtons(f.ID, b.o.Keeper.Targets(f), nil)
 }
 
-// addToFile adds to the message about a file the progress of its keeps, and the buttons to keep it or to stop.
-func (b keeps) addToFile(ctx context.Context, user teleplay.User, m teleplay.Outgoing, f teleplay.File) (teleplay.Outgoing, error) {
-	return b.addTo(ctx, user, m, f.ID, b.o.Keeper.Targets(f))
+// addFileKeeps adds to the message about a file the progress of its keeps, and the buttons to keep it or to stop.
+func (b *Bot) addFileKeeps(ctx context.Context, user teleplay.User, m teleplay.Outgoing, f teleplay.File) (teleplay.Outgoing, error) {
+	return b.addKeeps(ctx, user, m, f.ID, b.o.Keeper.Targets(f))
 }
 
-// addTo does that for the targets of any file or folder, which has the id item.
-func (b keeps) addTo(ctx context.Context, user teleplay.User, m teleplay.Outgoing, item int32, targets []athome.Target) (teleplay.Outgoing, error) {
+// addKeeps does that for the targets of any file or folder, which has the id item.
+func (b *Bot) addKeeps(ctx context.Context, user teleplay.User, m teleplay.Outgoing, item int32, targets []athome.Target) (teleplay.Outgoing, error) {
 	if b.lacks.keeper {
 		return m, nil
 	}
@@ -115,16 +114,16 @@ func progressText(p athome.Progress) (text string) {
 	return text
 }
 
-func (b keeps) runButton(ctx context.Context, user teleplay.User, word string, n int32) (teleplay.Outgoing, error) {
+func (b *Bot) runKeepButton(ctx context.Context, user teleplay.User, word string, n int32) (teleplay.Outgoing, error) {
 	if b.lacks.keeper {
 		return teleplay.Outgoing{}, unknownButton
 	}
 	switch word {
 	case "kept":
-		s, err := b.find(ctx, user, n)
+		s, err := b.findKeep(ctx, user, n)
 		return keepMessage(user, s), err
 	case "unkeep":
-		return b.stop(ctx, user, n)
+		return b.stopKeeping(ctx, user, n)
 	}
 	targets := []athome.Target{{Folder: n}}
 	if word != keepWords[athome.Folder] {
@@ -138,15 +137,15 @@ func (b keeps) runButton(ctx context.Context, user teleplay.User, word string, n
 	if i < 0 {
 		return teleplay.Outgoing{}, teleplay.Fail(teleplay.ErrInvalid, "", "This file is no longer named as an episode. Open it again to keep it.")
 	}
-	s, err := b.o.Keeper.Add(ctx, b.person(user), targets[i])
+	s, err := b.o.Keeper.Add(ctx, b.keepingPerson(user), targets[i])
 	if e := (*teleplay.Error)(nil); errors.As(err, &e) && e.Code == "no_room" { // the figures may be too long for the answer to a press
 		return teleplay.Outgoing{Text: e.Detail, Buttons: lastRow(itemButton(targets[0]))}, nil
 	}
 	return keepMessage(user, s), err
 }
 
-func (b keeps) find(ctx context.Context, user teleplay.User, keep int32) (athome.Status, error) {
-	all, err := b.o.Keeper.List(ctx, b.person(user))
+func (b *Bot) findKeep(ctx context.Context, user teleplay.User, keep int32) (athome.Status, error) {
+	all, err := b.o.Keeper.List(ctx, b.keepingPerson(user))
 	i := slices.IndexFunc(all, func(s athome.Status) bool { return s.ID == keep })
 	if err != nil || i < 0 {
 		return athome.Status{}, cmp.Or[error](err, teleplay.Fail(teleplay.ErrNotFound, "", "This is no longer kept at home. Send /kept to see what is."))
@@ -167,10 +166,10 @@ func keepMessage(user teleplay.User, s athome.Status) teleplay.Outgoing {
 	return teleplay.Outgoing{Text: text + ".\n" + progressText(s.Progress), Buttons: append([][]teleplay.Button{row}, lastRow(keepItem(s.Keep))...)}
 }
 
-func (b keeps) stop(ctx context.Context, user teleplay.User, keep int32) (teleplay.Outgoing, error) {
-	s, err := b.find(ctx, user, keep)
+func (b *Bot) stopKeeping(ctx context.Context, user teleplay.User, keep int32) (teleplay.Outgoing, error) {
+	s, err := b.findKeep(ctx, user, keep)
 	if err == nil {
-		err = b.o.Keeper.Remove(ctx, b.person(user), keep)
+		err = b.o.Keeper.Remove(ctx, b.keepingPerson(user), keep)
 	}
 	text := keepName(s.Keep) + " is no longer kept at home for " + keptFor(user, s.Keep) + ". It stays in the library."
 	return teleplay.Outgoing{Text: text, Buttons: lastRow(keepItem(s.Keep))}, err
@@ -200,12 +199,12 @@ func lastRow(buttons []teleplay.Button) [][]teleplay.Button {
 	return [][]teleplay.Button{append(buttons, teleplay.Button{Text: "What is kept", Data: "page:kept:1"})}
 }
 
-// list returns a message with one page of the user's keeps, or of everybody's for an administrator.
-func (b keeps) list(ctx context.Context, user teleplay.User, page int) (teleplay.Outgoing, error) {
+// showKeeps returns a message with one page of the user's keeps, or of everybody's for an administrator.
+func (b *Bot) showKeeps(ctx context.Context, user teleplay.User, page int) (teleplay.Outgoing, error) {
 	if b.lacks.keeper {
 		return say("This server cannot keep files at home."), nil
 	}
-	all, err := b.o.Keeper.List(ctx, b.person(user))
+	all, err := b.o.Keeper.List(ctx, b.keepingPerson(user))
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}

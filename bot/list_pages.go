@@ -57,7 +57,7 @@ func (b *Bot) showPage(ctx context.Context, user teleplay.User, list int32, page
 	case trashList:
 		return b.showTrash(ctx, user, page)
 	case keepList:
-		return keeps{b}.list(ctx, user, page)
+		return b.showKeeps(ctx, user, page)
 	case sessionList:
 		return b.showSessions(ctx, user, page)
 	}

@@ -41,7 +41,7 @@ func (b *Bot) askAboutCode(ctx context.Context, user teleplay.User, text string,
 		m.Text += "\n\nThis app's code came in a link. I accept it only if you type the six digits yourself."
 		return m, err
 	case c.Kind == teleplay.AppCode && !b.lacks.appLogins:
-		return appLogins{b}.question(ctx, c)
+		return b.appLoginQuestion(ctx, c)
 	}
 	return b.loginQuestion(c), nil
 }

@@ -7,12 +7,11 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
-// appLogins is the part of the bot that asks about the logins of other projects' apps.
-type appLogins struct{ *Bot }
+// This file asks about the logins of other projects' apps.
 
-// question asks whether an app may log in, and with which profile.
-func (a appLogins) question(ctx context.Context, c teleplay.LoginCode) (teleplay.Outgoing, error) {
-	profiles, err := a.o.AppLogins.Profiles(ctx, c.User)
+// appLoginQuestion asks whether an app may log in, and with which profile.
+func (b *Bot) appLoginQuestion(ctx context.Context, c teleplay.LoginCode) (teleplay.Outgoing, error) {
+	profiles, err := b.o.AppLogins.Profiles(ctx, c.User)
 	m := appendApp(appendCode(teleplay.Outgoing{}, cmp.Or(teleplay.DeviceName(safeText(c.DeviceName)), "A device")), c.Client)
 	m.Text += wantsToLogIn(c) + loginWarning
 	yes := func(text string, profile int32) {
@@ -31,12 +30,12 @@ func (a appLogins) question(ctx context.Context, c teleplay.LoginCode) (teleplay
 	return m, err
 }
 
-func (a appLogins) approve(ctx context.Context, user teleplay.User, code, profile int32) (teleplay.Outgoing, error) {
-	names, err := a.profileNames(ctx, user)
+func (b *Bot) approveAppLogin(ctx context.Context, user teleplay.User, code, profile int32) (teleplay.Outgoing, error) {
+	names, err := b.profileNames(ctx, user)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
-	c, err := a.o.AppLogins.Approve(ctx, code, user.ID, profile)
+	c, err := b.o.AppLogins.Approve(ctx, code, user.ID, profile)
 	m, err := loginResult(c, err, true)
 	if name, has := names[c.Profile]; has && c.State != teleplay.CodeRefused { // after two taps, the profile may differ from the last one
 		m.Text += "\nProfile: "
@@ -46,8 +45,8 @@ func (a appLogins) approve(ctx context.Context, user teleplay.User, code, profil
 }
 
 // profileNames returns the names of a user's profiles by their ids.
-func (a appLogins) profileNames(ctx context.Context, user teleplay.User) (map[int32]string, error) {
-	profiles, err := a.o.AppLogins.Profiles(ctx, user.ID)
+func (b *Bot) profileNames(ctx context.Context, user teleplay.User) (map[int32]string, error) {
+	profiles, err := b.o.AppLogins.Profiles(ctx, user.ID)
 	names := map[int32]string{}
 	for _, p := range profiles {
 		names[p.ID] = safeText(p.Name)

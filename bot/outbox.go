@@ -157,10 +157,10 @@ func (b *Bot) sendReply(ctx context.Context, o teleplay.Owed) error {
 	switch {
 	case o.File != nil:
 		purpose = "card"
-		m, err = botFolder{b}.savedReply(ctx, o)
+		m, err = b.savedReply(ctx, o)
 	case len(o.Files) > 0:
 		purpose = "cards"
-		m, err = botFolder{b}.savedReply(ctx, o)
+		m, err = b.savedReply(ctx, o)
 	case o.RestoredTrash:
 		m = restoredTrashNotice()
 	case o.Stolen != nil:

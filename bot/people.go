@@ -48,7 +48,7 @@ func (b *Bot) runPeopleButton(ctx context.Context, user teleplay.User, word stri
 	case "removeperson":
 		return b.decide(ctx, user, n, teleplay.JoinAllowed, teleplay.JoinRefused)
 	case "offer", "offerfolder", "offerview", "offeradd", "offerend":
-		return folderOffer{b}.runButton(ctx, user, word, n, arguments[1])
+		return b.runOfferButton(ctx, user, word, n, arguments[1])
 	}
 	return b.showPeople(ctx, int(n))
 }
@@ -76,13 +76,13 @@ func (b *Bot) showPeople(ctx context.Context, page int) (teleplay.Outgoing, erro
 }
 
 func (b *Bot) showPerson(ctx context.Context, request int32) (teleplay.Outgoing, error) {
-	r, err := findRequest(ctx, b, request)
+	r, err := b.findRequest(ctx, request)
 	m := personMessage(r)
 	m.Buttons = append(m.Buttons, decisionMessage(r).Buttons...)
 	return m, err
 }
 
-func findRequest(ctx context.Context, b *Bot, request int32) (teleplay.JoinRequest, error) {
+func (b *Bot) findRequest(ctx context.Context, request int32) (teleplay.JoinRequest, error) {
 	requests, err := b.readJoinRequests(ctx)
 	i := slices.IndexFunc(requests, func(r teleplay.JoinRequest) bool { return r.ID == request })
 	if err != nil || i < 0 {
@@ -109,7 +109,7 @@ func (b *Bot) decide(ctx context.Context, admin teleplay.User, request int32, fr
 	}
 	b.o.Log.Info("an administrator decided whether a person may use the library", "administrator", admin.TelegramID, "user", r.Person.ID, "state", r.State)
 	if r.State == teleplay.JoinAllowed {
-		if m, err := (folderOffer{b}).list(ctx, admin, r, 1); err == nil { // otherwise the decision still counts, and its message has a button for this list
+		if m, err := b.showFolderOffer(ctx, admin, r, 1); err == nil { // otherwise the decision still counts, and its message has a button for this list
 			return m, nil
 		}
 	}

@@ -20,7 +20,7 @@ func (b *Bot) showSessions(ctx context.Context, user teleplay.User, page int) (t
 	if len(all) == 0 {
 		return say("You are not logged in on any device. Use /login or /web to log in."), nil
 	}
-	profiles, err := appLogins{b}.profileNames(ctx, user)
+	profiles, err := b.profileNames(ctx, user)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}

@@ -111,7 +111,7 @@ func accessQuestion(f teleplay.Folder, member member, word, arguments, cancel st
 func (b *Bot) changeShare(ctx context.Context, user teleplay.User, folder, who int32, share *teleplay.Share) (teleplay.Outgoing, error) {
 	_, _, at, err := b.findMember(ctx, user, folder, who)
 	if err == nil {
-		err = setShare(ctx, b, user, folder, who, share)
+		err = b.setShare(ctx, user, folder, who, share)
 	}
 	if err != nil {
 		return teleplay.Outgoing{}, err
@@ -119,7 +119,7 @@ func (b *Bot) changeShare(ctx context.Context, user teleplay.User, folder, who i
 	return b.showShares(ctx, user, folder, at/itemsPerPage+1)
 }
 
-func setShare(ctx context.Context, b *Bot, user teleplay.User, folder, who int32, share *teleplay.Share) error {
+func (b *Bot) setShare(ctx context.Context, user teleplay.User, folder, who int32, share *teleplay.Share) error {
 	b.sharing.Lock()
 	defer b.sharing.Unlock()
 	shares, err := b.o.Library.Shares(ctx, user.ID, folder)

@@ -18,31 +18,30 @@ const (
 	maxExplainedSets = 5
 )
 
-// splitFiles tells people what has become of the pieces that they have sent.
-type splitFiles struct{ *Bot }
+// This file tells people what has become of the pieces that they have sent.
 
-// explain adds to a message about files of one owner a paragraph for each set of pieces among them, and
+// explainPieces adds to a message about files of one owner a paragraph for each set of pieces among them, and
 // the buttons that join sets.
-func (s splitFiles) explain(ctx context.Context, m teleplay.Outgoing, files ...teleplay.File) (teleplay.Outgoing, error) {
-	return s.explainWith(ctx, m, "join", files)
+func (b *Bot) explainPieces(ctx context.Context, m teleplay.Outgoing, files ...teleplay.File) (teleplay.Outgoing, error) {
+	return b.explainPiecesWith(ctx, m, "join", files)
 }
 
-// explainWith is explain with another beginning of the buttons' callback data.
-func (s splitFiles) explainWith(ctx context.Context, m teleplay.Outgoing, data string, files []teleplay.File) (teleplay.Outgoing, error) {
+// explainPiecesWith is explainPieces with another beginning of the buttons' callback data.
+func (b *Bot) explainPiecesWith(ctx context.Context, m teleplay.Outgoing, data string, files []teleplay.File) (teleplay.Outgoing, error) {
 	if slices.ContainsFunc(files, func(f teleplay.File) bool { return pieces.IsArchive(f.Name) }) {
 		m.Text += "\n\n" + archiveNotice
 	}
 	var seen []pieces.Name
 	for _, f := range files {
 		name, isPiece := pieces.Parse(f.Name)
-		if !isPiece || s.lacks.segmentSets || slices.ContainsFunc(seen, name.SameSet) || !pieces.IsPiece(f.Name) {
+		if !isPiece || b.lacks.segmentSets || slices.ContainsFunc(seen, name.SameSet) || !pieces.IsPiece(f.Name) {
 			continue
 		}
 		if seen = append(seen, name); len(seen) > maxExplainedSets {
 			m.Text += "\n\nMore files are still in pieces. Open a piece in /myfiles to see why."
 			break
 		}
-		set, err := s.o.SegmentSets.Of(ctx, f.User, f.ID)
+		set, err := b.o.SegmentSets.Of(ctx, f.User, f.ID)
 		if isRefusal(err) || err == nil && len(set.Files) == 0 { // it was joined, deleted, renamed or given away meanwhile
 			continue
 		}
@@ -84,8 +83,8 @@ func joinedNames(files []teleplay.File) string {
 
 // isMetadata reports whether the file in u is the metadata file of pieces that the user has, or of pieces among
 // earlier, which the bot will store before it.
-func (s splitFiles) isMetadata(ctx context.Context, user teleplay.User, u teleplay.Update, earlier []teleplay.Forward) (bool, error) {
-	if s.lacks.segmentSets || u.Media.Size > pieces.MaxMetadata {
+func (b *Bot) isMetadata(ctx context.Context, user teleplay.User, u teleplay.Update, earlier []teleplay.Forward) (bool, error) {
+	if b.lacks.segmentSets || u.Media.Size > pieces.MaxMetadata {
 		return false, nil
 	}
 	for _, f := range earlier {
@@ -93,23 +92,23 @@ func (s splitFiles) isMetadata(ctx context.Context, user teleplay.User, u telepl
 			return true, nil
 		}
 	}
-	return s.o.SegmentSets.IsMetadata(ctx, user.ID, u.Media.FileName, u.Media.Size)
+	return b.o.SegmentSets.IsMetadata(ctx, user.ID, u.Media.FileName, u.Media.Size)
 }
 
 // skipMetadata finishes the message u without storing its file, if that is the metadata file of pieces.
-func (s splitFiles) skipMetadata(ctx context.Context, user teleplay.User, u teleplay.Update) (skipped bool, err error) {
-	if skipped, err = s.isMetadata(ctx, user, u, nil); !skipped || err != nil {
+func (b *Bot) skipMetadata(ctx context.Context, user teleplay.User, u teleplay.Update) (skipped bool, err error) {
+	if skipped, err = b.isMetadata(ctx, user, u, nil); !skipped || err != nil {
 		return false, err
 	}
 	const reason = "Skipped: rclone's metadata file isn't needed to join the pieces."
-	return true, s.o.Library.Reply(ctx, teleplay.Answer{Chat: u.From.ID, Message: u.Message, Mark: u.Mark,
+	return true, b.o.Library.Reply(ctx, teleplay.Answer{Chat: u.From.ID, Message: u.Message, Mark: u.Mark,
 		Reply: teleplay.Outgoing{Text: reason, ReplyTo: u.Message}, Skipped: &teleplay.SkippedFile{Name: ingest.FileName(u), Reason: reason}})
 }
 
-// runButton is Bot.runButton for the buttons "join" and "separate".
-func (s splitFiles) runButton(ctx context.Context, user teleplay.User, word string, n []int32) (teleplay.Outgoing, error) {
+// runPiecesButton is runButton for the buttons "join" and "separate".
+func (b *Bot) runPiecesButton(ctx context.Context, user teleplay.User, word string, n []int32) (teleplay.Outgoing, error) {
 	if word == "separate" {
-		files, err := s.o.SegmentSets.Separate(ctx, user.ID, n[0])
+		files, err := b.o.SegmentSets.Separate(ctx, user.ID, n[0])
 		if err != nil {
 			return teleplay.Outgoing{}, err
 		}
@@ -117,17 +116,17 @@ func (s splitFiles) runButton(ctx context.Context, user teleplay.User, word stri
 		m.Buttons = append(fileButtons(files[:min(len(files), itemsPerPage)]), []teleplay.Button{{Text: "Join them again", Data: "join:" + id(files[0].ID) + ":" + id(int32(len(files)))}})
 		return m, nil
 	}
-	f, err := s.join(ctx, user, n[0], n[1])
+	f, err := b.joinPieces(ctx, user, n[0], n[1])
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
-	return s.showFile(ctx, user, cmp.Or(f.ID, n[0]))
+	return b.showFile(ctx, user, cmp.Or(f.ID, n[0]))
 }
 
-// join joins the set of a piece. It returns the zero File if the set has changed since the person has seen it. The
+// joinPieces joins the set of a piece. It returns the zero File if the set has changed since the person has seen it. The
 // caller then shows the pieces as they are now.
-func (s splitFiles) join(ctx context.Context, user teleplay.User, piece, seen int32) (teleplay.File, error) {
-	f, err := s.o.SegmentSets.Join(ctx, user.ID, piece, int(seen))
+func (b *Bot) joinPieces(ctx context.Context, user teleplay.User, piece, seen int32) (teleplay.File, error) {
+	f, err := b.o.SegmentSets.Join(ctx, user.ID, piece, int(seen))
 	switch {
 	case errors.Is(err, teleplay.ErrConflict):
 		return teleplay.File{}, nil

@@ -35,7 +35,7 @@ func (s *summaries) totals(ctx context.Context, m teleplay.Summary) (out telepla
 	if len(skipped) > 0 {
 		out.Text = fmt.Sprintf("Saved %d of %s", saved, countOf(saved+len(skipped), "file"))
 	}
-	user, note, err := botFolder{s.Bot}.note(ctx, m.Chat, files)
+	user, note, err := s.botFolderNote(ctx, m.Chat, files)
 	if err != nil {
 		return out, err
 	}
@@ -46,7 +46,7 @@ func (s *summaries) totals(ctx context.Context, m teleplay.Summary) (out telepla
 	if len(skipped) == 0 { // this button replaces the text, and no other message names the skipped files
 		out.Buttons = append(out.Buttons, []teleplay.Button{{Text: "My files", Data: "show_files"}})
 	}
-	return splitFiles{s.Bot}.explainWith(ctx, out, rangeData("joinin", m), files)
+	return s.explainPiecesWith(ctx, out, rangeData("joinin", m), files)
 }
 
 // countOwn returns how many of the files belong to the user.
@@ -125,7 +125,7 @@ func (s *summaries) runButton(ctx context.Context, user teleplay.User, word stri
 
 // join joins a set, and keeps the totals and the buttons for other sets in the message.
 func (s *summaries) join(ctx context.Context, user teleplay.User, m teleplay.Summary, piece, seen int32) (teleplay.Outgoing, error) {
-	f, err := splitFiles{s.Bot}.join(ctx, user, piece, seen)
+	f, err := s.joinPieces(ctx, user, piece, seen)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}

@@ -22,7 +22,7 @@ func (b *Bot) handleUpload(ctx context.Context, user teleplay.User, u teleplay.U
 	if why := uploadProblem(u); why != "" {
 		return b.saveReply(ctx, u, teleplay.Outgoing{Text: why, ReplyTo: u.Message})
 	}
-	if skipped, err := (splitFiles{b}).skipMetadata(ctx, user, u); skipped || err != nil {
+	if skipped, err := b.skipMetadata(ctx, user, u); skipped || err != nil {
 		return err
 	}
 	old, kept, err := b.findDuplicate(ctx, user.ID, u.Media.Document)

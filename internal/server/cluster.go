@@ -87,7 +87,7 @@ func openCluster(s *config.Settings, version string, log *slog.Logger) (*cluster
 			return string(p.Owner) == c.self || string(p.Successor) == c.self || !c.ring.CanFetch(p.Owner) // any node may have to download for such an owner
 		},
 		Calls: map[string]peer.CallHandler{"ended": c.handleEnded, "people": c.handlePeople, "setup": c.settings.handleSetup, "status": c.handleStatus, "offer": c.handover.handleOffer, "holds": c.handleHolds, "drain": c.handleDrain,
-			"viewers": viewerCalls{c}.handleReport, "inventory": c.handleInventory, "keep": c.keeping.handleOrder, "links": c.handleLinks, "refresh": c.handleRefresh, "document": c.posts.handleDocument, "missing": c.posts.handleMissing},
+			"viewers": c.handleViewers, "inventory": c.handleInventory, "keep": c.keeping.handleOrder, "links": c.handleLinks, "refresh": c.handleRefresh, "document": c.posts.handleDocument, "missing": c.posts.handleMissing},
 		Streams: map[string]peer.StreamHandler{"convert": c.converts.handle},
 		API:     api.ForwardedHandler(c.api), Grace: requestGrace, Log: log,
 	})

@@ -197,7 +197,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 		log.Warn("this node uses another MTProto server instead of Telegram", "dc", string(s.DC))
 	}
 	streamTasks.Go(func() error { chunkIndex.Run(streamCtx); return nil })
-	g.Go(func() error { readings.Run(ctx, viewerCalls{c}.report); return nil })
+	g.Go(func() error { readings.Run(ctx, c.reportViewers); return nil })
 	g.Go(func() error { answerDiscovery(ctx, &s, log); return nil })
 	g.Go(func() error { mon.run(ctx, log); return nil })
 	g.Go(func() error { return withName("api", apiServer.Run(ctx, ln)) })

@@ -13,11 +13,8 @@ import (
 // viewersTimeout limits one report of viewers to the leader. The next report replaces a lost one.
 const viewersTimeout = 3 * time.Second
 
-// viewerCalls tells the leader which players read steadily at a node.
-type viewerCalls struct{ cluster *cluster }
-
-func (v viewerCalls) report(ctx context.Context, readings []keep.Reading) {
-	c := v.cluster
+// reportViewers tells the leader which players read steadily at this node.
+func (c *cluster) reportViewers(ctx context.Context, readings []keep.Reading) {
 	if l := c.leading(); l != nil {
 		l.Watchers.Read("", readings)
 	} else if leader, ok := c.leader(); ok && leader != c.self {
@@ -29,16 +26,16 @@ func (v viewerCalls) report(ctx context.Context, readings []keep.Reading) {
 	}
 }
 
-func (v viewerCalls) handleReport(_ context.Context, from [32]byte, body []byte) ([]byte, error) {
+func (c *cluster) handleViewers(_ context.Context, from [32]byte, body []byte) ([]byte, error) {
 	var readings []keep.Reading
 	if json.Unmarshal(body, &readings) != nil {
 		return nil, teleplay.Fail(teleplay.ErrInvalid, "", "The body must be a list of viewers.")
 	}
-	l := v.cluster.leading()
+	l := c.leading()
 	if l == nil {
 		return nil, errNotLeading
 	}
-	for _, m := range v.cluster.ring.Members() {
+	for _, m := range c.ring.Members() {
 		if m.Fingerprint == ring.Fingerprint(from) {
 			l.Watchers.Read(m.Site, readings)
 		}

@@ -64,7 +64,7 @@ type Mount struct {
 	OnFollowers bool
 }
 
-func mountRoute(a *API, p *Protocol, m Mount) *route {
+func (a *API) mountRoute(p *Protocol, m Mount) *route {
 	r := &route{protocol: p, method: m.Method, auth: authMounted, right: access.Watch, effect: m.Effect, takesGrants: m.OnFollowers, recent: true}
 	r.handle = func(ctx context.Context, q *request) error {
 		if m.OnFollowers && m.Login != ByTicket { // the grant only says who the viewer is
@@ -72,7 +72,7 @@ func mountRoute(a *API, p *Protocol, m Mount) *route {
 				return err
 			}
 		}
-		return m.Handle(ctx, newCall(a, q))
+		return m.Handle(ctx, a.newCall(q))
 	}
 	switch m.Login {
 	case ByPassword:
@@ -98,13 +98,13 @@ func mountRoute(a *API, p *Protocol, m Mount) *route {
 }
 
 // protocolHandler returns a handler that serves the paths of a protocol, and calls next for all others.
-func protocolHandler(a *API, p *Protocol, next fasthttp.RequestHandler) fasthttp.RequestHandler {
+func (a *API) protocolHandler(p *Protocol, next fasthttp.RequestHandler) fasthttp.RequestHandler {
 	routes := router.New()
 	for _, m := range p.Mounts {
-		routes.Handle(m.Method, m.Path, a.responses.count(m.Method, p.Prefix+m.Path, a.handleRequest(mountRoute(a, p, m))))
+		routes.Handle(m.Method, m.Path, a.responses.count(m.Method, p.Prefix+m.Path, a.handleRequest(a.mountRoute(p, m))))
 	}
 	log := unknownRoutes{log: a.o.Log, seen: map[string]bool{}}
-	unknown := a.responses.count("", "", a.handleRequest(mountRoute(a, p, Mount{Effect: Reads, Login: AnyNode, Handle: func(_ context.Context, c Call) error {
+	unknown := a.responses.count("", "", a.handleRequest(a.mountRoute(p, Mount{Effect: Reads, Login: AnyNode, Handle: func(_ context.Context, c Call) error {
 		if p.Unknown == nil {
 			log.add(string(c.Method()), string(c.URI().PathOriginal()))
 		}

@@ -24,7 +24,7 @@ type Call struct {
 	q   *request
 }
 
-func newCall(a *API, q *request) Call {
+func (a *API) newCall(q *request) Call {
 	c := Call{RequestCtx: q.RequestCtx, Viewer: q.viewer, api: a, q: q}
 	if q.leader != nil && q.viewer.IsLoggedIn() {
 		c.View = q.library().Unprepared().View(q.viewer)

@@ -319,7 +319,7 @@ func (a *API) handler() fasthttp.RequestHandler {
 	})
 	h := overrideMethod(r.Handler)
 	for _, p := range a.o.Protocols {
-		h = protocolHandler(a, &p, h)
+		h = a.protocolHandler(&p, h)
 	}
 	return h
 }
