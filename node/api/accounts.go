@@ -5,6 +5,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 
 // accountRoutes are about users, their login sessions and their app passwords.
@@ -58,7 +59,7 @@ func (accountRoutes) listSessions(ctx context.Context, q *request) error {
 	sessions, err := q.accounts().Sessions(ctx, q.viewer)
 	out := []sessionJSON{}
 	for _, s := range sessions {
-		out = append(out, sessionJSON{s.ID, teleplay.DeviceName(s.DeviceName), s.Client, s.Address, timestamp(s.Created), timestamp(s.LastSeen), s.ID == q.viewer.Session, s.Scope})
+		out = append(out, sessionJSON{s.ID, teleplay.DeviceName(s.DeviceName), s.Client, s.Address, shapes.Timestamp(s.Created), shapes.Timestamp(s.LastSeen), s.ID == q.viewer.Session, s.Scope})
 	}
 	return q.respond(200, out, err)
 }
@@ -92,7 +93,7 @@ type appPasswordJSON struct {
 }
 
 func describeAppPassword(p teleplay.AppPassword) appPasswordJSON {
-	out := appPasswordJSON{p.ID, p.Name, timestamp(p.Created), p.Scope, nil}
+	out := appPasswordJSON{p.ID, p.Name, shapes.Timestamp(p.Created), p.Scope, nil}
 	if p.Profile != 0 {
 		out.Profile = &p.Profile
 	}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"github.com/teleplay/teleplay/internal/apps/apk"
+	"github.com/teleplay/teleplay/node/api/internal/headers"
 )
 
 // androidRoutes offer the Android app. Each node answers them from its own file, without a login and without the leader.
@@ -37,22 +38,22 @@ func (rt androidRoutes) sendApp(_ context.Context, q *request) error {
 		return writeLinkPage(q, 200, "no app", problem)
 	}
 	const cache = "no-cache, no-transform"
-	e := validators{etag: fmt.Sprintf(`"%x"`, f.SHA256[:16])}
-	switch e.evaluate(q) {
-	case preconditionFailed:
-		return errPreconditionFailed
-	case notModified:
-		e.setHeaders(q, cache)
+	e := headers.Validators{ETag: fmt.Sprintf(`"%x"`, f.SHA256[:16])}
+	switch e.Evaluate(q.RequestCtx) {
+	case headers.PreconditionFailed:
+		return headers.ErrPreconditionFailed
+	case headers.NotModified:
+		e.Set(q.RequestCtx, cache)
 		q.SetStatusCode(304)
 		return nil
 	}
 	size := int64(len(f.Bytes))
-	part, status, err := e.requestedPart(q, size)
+	part, status, err := e.RequestedPart(q.RequestCtx, size)
 	if err != nil {
 		return err
 	}
-	setPartHeaders(q, status, part, size)
-	e.setHeaders(q, cache)
+	headers.SetPart(q.RequestCtx, status, part, size)
+	e.Set(q.RequestCtx, cache)
 	q.Response.Header.SetContentType("application/vnd.android.package-archive")
 	q.Response.Header.Set("Content-Disposition", `attachment; filename="`+apk.FileName+`"`) // Android's URLUtil finds the name only if nothing follows it
 	q.Response.SetBodyRaw(f.Bytes[part.Start:part.End()])

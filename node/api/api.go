@@ -3,20 +3,21 @@
 //
 // A request goes through these steps:
 //
-//  1. listener.go accepts the connection. stalled_connection.go closes it when the client accepts
+//  1. Package clientconn accepts the connection. It closes it when the client accepts
 //     no data for some time. There is no time limit for a whole response.
 //  2. middleware.go sets the request ID and the headers. If this node leads, or if every node can
 //     handle the request alone, it checks the rate limits, lets package access check the login
 //     (auth.go), and calls the handler of the route (routes.go). Otherwise follower.go sends the
 //     bytes of a file itself or forwards the request to the leader.
 //  3. The handler validates the request (request.go), asks package library or access for the viewer,
-//     and responds, usually with a type of json.go. error_response.go turns each error into a
+//     and responds, usually with objects of package shapes. error_response.go turns each error into a
 //     status, a code and a message.
-//  4. For a file, conditionals.go and range.go decide the status. The body is a Stream of exactly
+//  4. For a file, package headers decides the status. The body is a Stream of exactly
 //     the promised length (stream.go). Without TLS, the stream of a paused client keeps no chunk of
-//     the file in memory (pausable_writer.go). On Linux, the stream ends soon after the client has
+//     the file in memory. On Linux, the stream ends soon after the client has
 //     disconnected (disconnects.go).
 //
+// The parts that know no route are in internal/: addresses, clientconn, headers, httpbody and shapes.
 // The package imports neither a database nor a Telegram client.
 package api
 
@@ -26,10 +27,12 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/valyala/fasthttp"
+
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/access/limits"
 	"github.com/teleplay/teleplay/internal/library"
-	"github.com/valyala/fasthttp"
+	"github.com/teleplay/teleplay/node/api/internal/httpbody"
 )
 
 // Stream reads a range of a file; node.Reader implements it.
@@ -45,16 +48,16 @@ type API struct {
 	*origins
 	*lifetime
 	disconnects *disconnects
-	heldPieces  limits.Slots // see holdPiece
+	heldPieces  limits.Slots // see httpbody.Request.HoldPiece
 	streams     *streamRoutes
-	subtitles   *subtitleBodies
+	subtitles   *httpbody.Subtitles
 	openSockets sync.RWMutex // each open WebSocket holds a read lock, so that Run can wait for them
 	node        nodeRoutes
 	csp         string
 	handle      fasthttp.RequestHandler
 	responses   responseCounter
 
-	// These have the values of the constants with the same names, or others in tests.
+	// These have the values of the constants with such names here and in package clientconn, or others in tests.
 	leaderWait, refreshWait, responseStall, heartbeatInterval time.Duration
 }
 

@@ -8,6 +8,9 @@ import (
 
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/node/api/internal/clientconn"
+	"github.com/teleplay/teleplay/node/api/internal/headers"
+	"github.com/teleplay/teleplay/node/api/internal/httpbody"
 )
 
 // maxArchive is how many files a client may ask for in one archive. Their IDs fit into a URL that proxies accept.
@@ -37,8 +40,8 @@ func (rt *streamRoutes) downloadArchive(ctx context.Context, q *request) error {
 	reading, cancel := context.WithCancel(rt.whileRunning)
 	stopWatching := rt.disconnects.watch(q, cancel)
 	b := archiveBody{transfer.Archive(reading, paths), sync.OnceFunc(func() { stopWatching(); cancel(); transfer.End() })}
-	if c := deadlineConnOf(q); c != nil {
-		c.stallTimeout.Store(int64(streamStall))
+	if c := clientconn.Find(q.Conn()); c != nil {
+		c.SetStallTimeout(clientconn.StreamStall)
 	}
 	name := "TelePlay"
 	if given := q.queryParam("name"); given != nil && strings.TrimSpace(*given) != "" {
@@ -46,10 +49,10 @@ func (rt *streamRoutes) downloadArchive(ctx context.Context, q *request) error {
 	}
 	h := &q.Response.Header
 	h.SetContentType("application/zip")
-	h.Set("Content-Disposition", contentDisposition(library.SafeFileName(name)+".zip", false))
+	h.Set("Content-Disposition", headers.ContentDisposition(library.SafeFileName(name)+".zip", false))
 	h.Set("Cache-Control", "no-store")
 	h.Set("X-Accel-Buffering", "no")
-	q.setEndlessBody(b)
+	httpbody.SetEndless(q.RequestCtx, b)
 	return nil
 }
 

@@ -1,6 +1,10 @@
 package api
 
-import "context"
+import (
+	"context"
+
+	"github.com/teleplay/teleplay/node/api/internal/shapes"
+)
 
 // backupRoutes show and start backups, and change the recovery key.
 type backupRoutes struct{}
@@ -57,9 +61,9 @@ func writeBackup(ctx context.Context, q *request, status int) error {
 	if err != nil {
 		return err
 	}
-	out := backupJSON{RecoveryKey: s.RecoveryKey, Busy: s.Busy, Problem: nullIfEmpty(s.Problem), ChangingKey: s.ChangingKey}
+	out := backupJSON{RecoveryKey: s.RecoveryKey, Busy: s.Busy, Problem: shapes.NullIfEmpty(s.Problem), ChangingKey: s.ChangingKey}
 	if !s.Made.IsZero() {
-		out.MadeAt = new(timestamp(s.Made))
+		out.MadeAt = new(shapes.Timestamp(s.Made))
 	}
 	q.writeJSON(status, out)
 	return nil

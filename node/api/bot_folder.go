@@ -1,6 +1,10 @@
 package api
 
-import "context"
+import (
+	"context"
+
+	"github.com/teleplay/teleplay/node/api/internal/shapes"
+)
 
 // botFolderRoutes read and change the folder that receives the files which a person sends to the bot.
 type botFolderRoutes struct{}
@@ -15,7 +19,7 @@ type botFolderJSON struct {
 // getFolder handles GET /api/bot-folder.
 func (botFolderRoutes) getFolder(ctx context.Context, q *request) error {
 	f, err := q.view().BotFolder(ctx)
-	return q.respond(200, botFolderJSON{nullIfZero(f.ID), nullIfEmpty(f.Name), nullIfEmpty(f.OwnerName), f.Unavailable}, err)
+	return q.respond(200, botFolderJSON{shapes.NullIfZero(f.ID), shapes.NullIfEmpty(f.Name), shapes.NullIfEmpty(f.OwnerName), f.Unavailable}, err)
 }
 
 // setFolder handles PUT /api/bot-folder.

@@ -8,6 +8,8 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/node/api/internal/headers"
+	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 
 // This file contains the lists of a home screen. Apps can request all of them at once. They can
@@ -21,11 +23,11 @@ type browseRoutes struct{ converter }
 const maxTVFiles = 50
 
 type homeScreenJSON struct {
-	Continue []fileJSON   `json:"continue_watching"`
-	NextUp   []fileJSON   `json:"next_up"`
-	Recent   []fileJSON   `json:"recent"`
-	Folders  []folderJSON `json:"folders"`
-	Rev      int64        `json:"rev"`
+	Continue []shapes.File   `json:"continue_watching"`
+	NextUp   []shapes.File   `json:"next_up"`
+	Recent   []shapes.File   `json:"recent"`
+	Folders  []shapes.Folder `json:"folders"`
+	Rev      int64           `json:"rev"`
 }
 
 // homeScreen handles GET /api/tv/browse: it returns all lists of a home screen in one response.
@@ -53,7 +55,7 @@ func (rt browseRoutes) homeScreen(ctx context.Context, q *request) error {
 	}
 	folders, err := q.view().TopFolders(ctx, folderLimit)
 	c := rt.forViewer(ctx, q)
-	return q.respond(200, homeScreenJSON{c.filesJSON(started), c.filesJSON(next), c.filesJSON(recent), c.foldersJSON(folders), rev}, err)
+	return q.respond(200, homeScreenJSON{c.Files(started), c.Files(next), c.Files(recent), c.Folders(folders), rev}, err)
 }
 
 // nextFile handles GET /api/files/{id}/next: it returns the next episode or music track after a
@@ -66,7 +68,7 @@ func (rt browseRoutes) nextFile(ctx context.Context, q *request, id int32) error
 	if f == nil {
 		return q.respond(200, nil, nil)
 	}
-	return q.respond(200, rt.forViewer(ctx, q).fileJSON(*f), nil)
+	return q.respond(200, rt.forViewer(ctx, q).File(*f), nil)
 }
 
 // listPicked returns the handler for GET /api/files/recent or /api/files/continue-watching. It
@@ -77,7 +79,7 @@ func (rt browseRoutes) listPicked(pick filePicker) handler {
 		if err != nil {
 			return err
 		}
-		return q.respond(200, fileListJSON{rt.forViewer(ctx, q).filesJSON(files), len(files), 1, limit, nil, nil}, nil)
+		return q.respond(200, fileListJSON{rt.forViewer(ctx, q).Files(files), len(files), 1, limit, nil, nil}, nil)
 	}
 }
 
@@ -89,7 +91,7 @@ func (rt browseRoutes) listPickedForTV(pick filePicker) handler {
 		if err != nil {
 			return err
 		}
-		return q.respond(200, rt.forViewer(ctx, q).filesJSON(files), nil)
+		return q.respond(200, rt.forViewer(ctx, q).Files(files), nil)
 	}
 }
 
@@ -105,39 +107,9 @@ func pickFiles(ctx context.Context, q *request, pick filePicker, maxLimit int) (
 	return files, limit, err
 }
 
-type seriesJSON struct {
-	Key      string    `json:"key"`
-	WorkID   int32     `json:"work_id"`
-	Name     string    `json:"name"`
-	Episodes int       `json:"episodes"`
-	Seasons  int       `json:"seasons"`
-	Watched  int       `json:"watched"`
-	Cover    fileJSON  `json:"cover"`
-	Next     *fileJSON `json:"next"`
-	FileIDs  []int32   `json:"file_ids"`
-
-	AtHomeEpisodes int  `json:"at_home_episodes"`
-	Kept           bool `json:"kept"`
-}
-
 type seriesViewJSON struct {
-	Series seriesJSON `json:"series"`
-	Files  []fileJSON `json:"files"`
-}
-
-func (c libraryConverter) seriesJSON(ctx context.Context, series ...teleplay.Series) ([]seriesJSON, error) {
-	atHome, err := c.badges.EpisodesAtHome(ctx, series...)
-	if err != nil {
-		return nil, err
-	}
-	out := make([]seriesJSON, len(series))
-	for i, s := range series {
-		out[i] = seriesJSON{s.Key, s.Work, s.Name, s.Episodes, s.Seasons, s.Watched, c.fileJSON(s.Cover), nil, s.Files, atHome[i], c.badges.KeepsSeries(s.Key)}
-		if s.Next != nil {
-			out[i].Next = new(c.fileJSON(*s.Next))
-		}
-	}
-	return out, nil
+	Series shapes.Series `json:"series"`
+	Files  []shapes.File `json:"files"`
 }
 
 // listSeries handles GET /api/series: it lists the series in one folder, or in all that the user may see.
@@ -150,8 +122,8 @@ func (rt browseRoutes) listSeries(ctx context.Context, q *request) error {
 	if err != nil {
 		return err
 	}
-	out, err := rt.forViewer(ctx, q).seriesJSON(ctx, all...)
-	return q.respond(200, slices.DeleteFunc(out, func(s seriesJSON) bool { return atHome && s.AtHomeEpisodes == 0 }), err)
+	out, err := rt.forViewer(ctx, q).Series(ctx, all...)
+	return q.respond(200, slices.DeleteFunc(out, func(s shapes.Series) bool { return atHome && s.AtHomeEpisodes == 0 }), err)
 }
 
 // getSeries handles GET /api/series/{key}: it returns a series with its episodes.
@@ -162,11 +134,11 @@ func (rt browseRoutes) getSeries(ctx context.Context, q *request) error {
 		return err
 	}
 	c := rt.forViewer(ctx, q)
-	out, err := c.seriesJSON(ctx, s)
+	out, err := c.Series(ctx, s)
 	if err != nil {
 		return err
 	}
-	return q.respond(200, seriesViewJSON{out[0], c.filesJSON(files)}, nil)
+	return q.respond(200, seriesViewJSON{out[0], c.Files(files)}, nil)
 }
 
 type albumJSON struct {
@@ -181,7 +153,7 @@ type albumJSON struct {
 }
 
 func newAlbumJSON(a teleplay.Album) albumJSON {
-	out := albumJSON{a.Key, a.Work, nullIfEmpty(a.Name), nullIfEmpty(a.Artist), nullIfZero(a.Year), a.Songs, a.Duration, workPicturePath(a.Work, "poster", a.Poster)}
+	out := albumJSON{a.Key, a.Work, shapes.NullIfEmpty(a.Name), shapes.NullIfEmpty(a.Artist), shapes.NullIfZero(a.Year), a.Songs, a.Duration, shapes.WorkPicturePath(a.Work, "poster", a.Poster)}
 	if a.Cover != 0 { // older apps know only this route
 		out.ThumbnailURL = new("/api/thumbnail/" + strconv.Itoa(int(a.Cover)))
 	}
@@ -189,36 +161,20 @@ func newAlbumJSON(a teleplay.Album) albumJSON {
 }
 
 type albumViewJSON struct {
-	Album albumJSON  `json:"album"`
-	Files []fileJSON `json:"files"`
-}
-
-type songJSON struct {
-	Title  *string `json:"title"`
-	Artist *string `json:"artist"`
-	Album  *string `json:"album"`
-	Disc   *int    `json:"disc"`
-	Track  *int    `json:"track"`
-}
-
-// newSongJSON returns nil for a file without tags.
-func newSongJSON(t teleplay.Tags) *songJSON {
-	if t == (teleplay.Tags{}) {
-		return nil
-	}
-	return &songJSON{nullIfEmpty(t.Title), nullIfEmpty(t.Artist), nullIfEmpty(t.Album), nullIfZero(t.Disc), nullIfZero(t.Track)}
+	Album albumJSON     `json:"album"`
+	Files []shapes.File `json:"files"`
 }
 
 // listAlbums handles GET /api/albums.
 func (browseRoutes) listAlbums(ctx context.Context, q *request) error {
 	albums, err := q.view().Albums(ctx)
-	return q.respond(200, listJSON(albums, newAlbumJSON), err)
+	return q.respond(200, shapes.List(albums, newAlbumJSON), err)
 }
 
 // getAlbum handles GET /api/albums/{album}: it returns an album with its songs.
 func (rt browseRoutes) getAlbum(ctx context.Context, q *request) error {
 	album, files, err := q.view().AlbumSongs(ctx, q.UserValue("album").(string))
-	return q.respond(200, albumViewJSON{newAlbumJSON(album), rt.forViewer(ctx, q).filesJSON(files)}, err)
+	return q.respond(200, albumViewJSON{newAlbumJSON(album), rt.forViewer(ctx, q).Files(files)}, err)
 }
 
 type revisionJSON struct {
@@ -237,13 +193,13 @@ func (browseRoutes) revision(ctx context.Context, q *request) error {
 	}
 	// The ETag contains not only the revision but also times: after a library was restored from a
 	// backup, it may reach the same revision again with other contents.
-	e := validators{etag: fmt.Sprintf(`"%d-%x-%x-%x"`, r.Rev, r.FilesCreated.UnixMilli(), r.FilesUpdated.UnixMilli(), r.FoldersUpdated.UnixMilli())}
-	if e.evaluate(q) == notModified {
-		e.setHeaders(q, "no-store")
+	e := headers.Validators{ETag: fmt.Sprintf(`"%d-%x-%x-%x"`, r.Rev, r.FilesCreated.UnixMilli(), r.FilesUpdated.UnixMilli(), r.FoldersUpdated.UnixMilli())}
+	if e.Evaluate(q.RequestCtx) == headers.NotModified {
+		e.Set(q.RequestCtx, "no-store")
 		q.SetStatusCode(304)
 		return nil
 	}
-	q.writeJSON(200, revisionJSON{r.Rev, timestamp(r.FilesCreated), timestamp(r.FilesUpdated), timestamp(r.FoldersUpdated)})
-	e.setHeaders(q, "no-store")
+	q.writeJSON(200, revisionJSON{r.Rev, shapes.Timestamp(r.FilesCreated), shapes.Timestamp(r.FilesUpdated), shapes.Timestamp(r.FoldersUpdated)})
+	e.Set(q.RequestCtx, "no-store")
 	return nil
 }

@@ -7,71 +7,16 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/teleplay/teleplay/node/api/internal/addresses"
 )
 
-// clientAddress returns the IP address of the client. Behind a trusted proxy, this is the rightmost
-// address in X-Forwarded-For that does not belong to a trusted proxy: a client could have invented
-// the addresses to the left of it. Options.ClientIPHeader can name another header.
+// clientAddress returns the IP address of the client. A follower sends it with each request that it forwards.
 func (o *origins) clientAddress(q *request) netip.Addr {
 	if c, ok := q.forwardedClient(); ok {
 		return c.address
 	}
-	client := connectionAddress(q)
-	if !o.isTrustedProxy(client) {
-		return client
-	}
-	if o.clientIPHeader != "" {
-		value, _ := q.singleHeader(o.clientIPHeader)
-		if named, err := netip.ParseAddr(value); err == nil {
-			return named.Unmap()
-		}
-		return client
-	}
-	lines := q.Request.Header.PeekAll("X-Forwarded-For")
-	for i := len(lines) - 1; i >= 0; i-- {
-		hops := strings.Split(string(lines[i]), ",")
-		for j := len(hops) - 1; j >= 0; j-- {
-			hop, err := netip.ParseAddr(strings.TrimSpace(hops[j]))
-			if err != nil {
-				return client
-			}
-			if client = hop.Unmap(); !o.isTrustedProxy(client) {
-				return client
-			}
-		}
-	}
-	return client
-}
-
-// connectionAddress returns the IP address at the other end of the connection, or the zero Addr if
-// the connection does not use TCP.
-func connectionAddress(q *request) netip.Addr {
-	if t, ok := q.RemoteAddr().(*net.TCPAddr); ok {
-		return t.AddrPort().Addr().Unmap()
-	}
-	return netip.Addr{}
-}
-
-func (o *origins) isTrustedProxy(addr netip.Addr) bool {
-	for _, p := range o.proxies {
-		if p.Contains(addr) {
-			return true
-		}
-	}
-	return false
-}
-
-// addressKey returns the text by which rate limits and login codes identify a client: its IPv4
-// address, or the /64 network of its IPv6 address, because a home usually has a whole /64 network.
-func addressKey(addr netip.Addr) string {
-	if !addr.Is6() {
-		return addr.String()
-	}
-	p, err := addr.WithZone("").Prefix(64)
-	if err != nil {
-		return addr.String()
-	}
-	return p.String()
+	return o.proxies.Client(q.RequestCtx)
 }
 
 // clientUsesHTTPS reports whether the client sent its request by HTTPS. This is so if this
@@ -85,7 +30,7 @@ func (o *origins) clientUsesHTTPS(q *request) bool {
 	if base := o.shared().WebBase; q.IsTLS() || strings.HasPrefix(base, "https:") && BrowserOrigin("https://"+string(q.Host())) == base {
 		return true
 	}
-	if !o.isTrustedProxy(connectionAddress(q)) {
+	if !o.proxies.Trusts(q.RequestCtx) {
 		return false
 	}
 	proto, _ := q.singleHeader("X-Forwarded-Proto")
@@ -116,8 +61,8 @@ func (o *origins) clientOrigin(q *request) string {
 	if local, ok := q.LocalAddr().(*net.TCPAddr); ok && o.leader() == nil {
 		replaced = replaced && (strings.HasSuffix(asked, ":"+strconv.Itoa(local.Port)) || strings.HasPrefix(own, asked+":"))
 	}
-	onlyHere := isLocalOrigin(asked)
-	if own == "" || !replaced && !onlyHere || isLocalOrigin(own) && !(replaced && onlyHere) {
+	onlyHere := addresses.IsLocalOrigin(asked)
+	if own == "" || !replaced && !onlyHere || addresses.IsLocalOrigin(own) && !(replaced && onlyHere) {
 		return asked
 	}
 	return own
@@ -126,7 +71,7 @@ func (o *origins) clientOrigin(q *request) string {
 // askedOrigin returns the origin that the client has asked, according to the X-Forwarded-Host header
 // of a trusted proxy, or else to the Host header.
 func (o *origins) askedOrigin(q *request) string {
-	if host, _, _ := strings.Cut(string(q.Request.Header.Peek("X-Forwarded-Host")), ","); host != "" && o.isTrustedProxy(connectionAddress(q)) {
+	if host, _, _ := strings.Cut(string(q.Request.Header.Peek("X-Forwarded-Host")), ","); host != "" && o.proxies.Trusts(q.RequestCtx) {
 		return q.origin(host)
 	}
 	return q.origin(string(q.Host()))

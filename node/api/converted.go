@@ -18,6 +18,8 @@ import (
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/media/convert"
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/node/api/internal/clientconn"
+	"github.com/teleplay/teleplay/node/api/internal/headers"
 )
 
 // Converter does the work that needs ffmpeg, on any node; convert.Service implements it.
@@ -213,8 +215,8 @@ func (rt convertedRoutes) convert(ctx context.Context, q *request, r convert.Req
 	case err != nil:
 		return nil, fmt.Errorf("convert file %d: %w", r.File.ID, err)
 	}
-	if conn := deadlineConnOf(q); conn != nil {
-		conn.stallTimeout.Store(int64(streamStall))
+	if conn := clientconn.Find(q.Conn()); conn != nil {
+		conn.SetStallTimeout(clientconn.StreamStall)
 	}
 	ready = true
 	return c, nil
@@ -224,7 +226,7 @@ func (c *conversion) setHeaders(q *request, contentType string) {
 	h := &q.Response.Header
 	h.SetContentType(contentType)
 	h.Set("Cache-Control", "no-store, no-transform") // two runs may make different bytes for one URL
-	h.Set("Content-Security-Policy", mediaCSP(contentType))
+	h.Set("Content-Security-Policy", headers.MediaCSP(contentType))
 	h.Set("X-Accel-Buffering", "no")
 	h.Set(headerConvertedBy, url.PathEscape(c.Node))
 }

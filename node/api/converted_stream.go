@@ -7,6 +7,7 @@ import (
 
 	"github.com/teleplay/teleplay/internal/media/convert"
 	"github.com/teleplay/teleplay/internal/media/hls"
+	"github.com/teleplay/teleplay/node/api/internal/httpbody"
 )
 
 // sendStream responds with one fragmented MP4, from the segment that contains r.Time to the end of the film.
@@ -30,7 +31,7 @@ func (rt convertedRoutes) sendStream(ctx context.Context, q *request, r convert.
 	c.setHeaders(q, "video/mp4")
 	q.Response.Header.Set(headerStreamStart, strconv.FormatFloat(c.Start, 'f', 3, 64))
 	q.Response.Header.Set("Accept-Ranges", "none")
-	q.setEndlessBody(struct {
+	httpbody.SetEndless(q.RequestCtx, struct {
 		io.Reader
 		io.Closer
 	}{hls.Stream(s, c.Start), s})

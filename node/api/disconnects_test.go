@@ -15,10 +15,12 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 	"github.com/teleplay/teleplay/node/api"
+	"github.com/teleplay/teleplay/node/api/internal/clientconn"
 )
 
 // stalledStream is the stream of a file that sends some bytes and then waits until it is closed.
@@ -112,7 +114,7 @@ func TestStreamsMayPause(t *testing.T) {
 	a := srv.raw(call{method: "GET", path: fmt.Sprintf("/api/stream/%d", f.ID), token: srv.login(srv.ada).AccessToken})
 	defer a.Body.Close()
 	<-opened
-	if diff := cmp.Diff([]time.Duration{api.StreamStall}, api.StallTimeouts(srv.api)); diff != "" {
+	if diff := cmp.Diff([]time.Duration{clientconn.StreamStall}, api.StallTimeouts(srv.api)); diff != "" {
 		t.Errorf("wrong stall timeouts of the API (-want +got):\n%s", diff)
 	}
 }

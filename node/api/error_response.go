@@ -9,8 +9,11 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/teleplay/teleplay"
 	"github.com/valyala/fasthttp"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/node/api/internal/clientconn"
+	"github.com/teleplay/teleplay/node/api/internal/httpbody"
 )
 
 // statusOfCode maps each error code of the API to the HTTP status of the response.
@@ -139,16 +142,16 @@ func (a *API) writeUnreadableRequest(rc *fasthttp.RequestCtx, err error) {
 	var slow interface{ Timeout() bool }
 	switch {
 	case errors.Is(err, fasthttp.ErrBodyTooLarge):
-		err = errBodyTooLarge
-		if c := deadlineConnOf(q); c != nil {
-			c.lingers.Store(true)
+		err = httpbody.ErrTooLarge
+		if c := clientconn.Find(q.Conn()); c != nil {
+			c.Linger()
 		}
 	case errors.As(err, &small):
 		err = teleplay.Fail(teleplay.ErrInvalid, "header_too_large", "The request headers are larger than 16 KiB.")
 	case errors.As(err, &slow) && slow.Timeout():
-		err = errSlowRequest
+		err = httpbody.ErrSlowRequest
 	default:
-		err = errBadRequest
+		err = httpbody.ErrBadRequest
 	}
 	a.writeError(q, err)
 }

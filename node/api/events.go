@@ -17,6 +17,8 @@ import (
 	"github.com/teleplay/teleplay/internal/access/limits"
 	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/node/api/internal/httpbody"
+	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 
 // eventRoutes tell clients about changes.
@@ -74,7 +76,7 @@ func (rt eventRoutes) streamEvents(ctx context.Context, q *request) error {
 		release()
 	})
 	f.stopWatching = rt.disconnects.onDisconnect(q, f.cancel)
-	q.setEndlessBody(f)
+	httpbody.SetEndless(q.RequestCtx, f)
 	f.writeStart(q)
 	h := &q.Response.Header
 	h.SetContentType("text/event-stream")
@@ -191,9 +193,9 @@ func (f *eventStream) writeNewEvents() error {
 			return nil
 		}
 		more = len(list) == maxEventsPerQuery
-		c := libraryConverter{converter: f.converter}
+		c := f.withoutBadges()
 		if slices.ContainsFunc(list, func(e teleplay.Event) bool { return e.Kind == "file" || e.Kind == "folder" }) {
-			c.badges = f.leader.parts.Keeper.Badges(f.ctx, f.person)
+			c.Badges = f.leader.parts.Keeper.Badges(f.ctx, f.person)
 		}
 		for _, e := range mergeEvents(list) {
 			f.lastRevision = e.Rev
@@ -230,15 +232,15 @@ func mergeEvents(list []teleplay.Event) []teleplay.Event {
 }
 
 type fileEvent struct {
-	Action string    `json:"action"`
-	ID     int32     `json:"id"`
-	File   *fileJSON `json:"file"`
+	Action string       `json:"action"`
+	ID     int32        `json:"id"`
+	File   *shapes.File `json:"file"`
 }
 
 type folderEvent struct {
-	Action string      `json:"action"`
-	ID     int32       `json:"id"`
-	Folder *folderJSON `json:"folder"`
+	Action string         `json:"action"`
+	ID     int32          `json:"id"`
+	Folder *shapes.Folder `json:"folder"`
 }
 
 type sessionEvent struct {
@@ -249,7 +251,7 @@ type sessionEvent struct {
 // writeEvent writes one event to the buffer, with the current state of its object. If the event is
 // about a change of an object that no longer exists, it writes nothing: a "removed" event for the
 // object or its folder follows.
-func (f *eventStream) writeEvent(c libraryConverter, e teleplay.Event) error {
+func (f *eventStream) writeEvent(c shapes.Maker, e teleplay.Event) error {
 	if e.Kind != "session" && f.access.HasEnded(f.viewer) { // the login session may be a child's by now
 		return nil
 	}
@@ -262,7 +264,7 @@ func (f *eventStream) writeEvent(c libraryConverter, e teleplay.Event) error {
 			if file, err = f.view.File(f.ctx, e.ID); err != nil {
 				break
 			}
-			shape := c.fileJSON(file)
+			shape := c.File(file)
 			out.File = &shape
 		}
 		f.write("file", out)
@@ -273,7 +275,7 @@ func (f *eventStream) writeEvent(c libraryConverter, e teleplay.Event) error {
 			if folder, err = f.view.Folder(f.ctx, e.ID); err != nil {
 				break
 			}
-			shape := c.folderJSON(folder)
+			shape := c.Folder(folder)
 			out.Folder = &shape
 		}
 		f.write("folder", out)

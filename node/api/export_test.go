@@ -2,7 +2,6 @@ package api
 
 import (
 	"context"
-	"crypto/tls"
 	"io"
 	"log/slog"
 	"net"
@@ -11,19 +10,12 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/node/api/internal/clientconn"
 )
 
 var (
-	ParseRange         = parseRange
-	MediaType          = library.MediaType
-	ContentDisposition = contentDisposition
-	DownloadName       = library.DownloadName
-)
-
-const (
-	WholeFile     = wholeFile
-	PartOfFile    = partOfFile
-	BeyondTheFile = beyondTheFile
+	MediaType    = library.MediaType
+	DownloadName = library.DownloadName
 )
 
 // Routes lists all routes of the API in the form "METHOD path".
@@ -37,49 +29,21 @@ func Routes() []string {
 	return out
 }
 
-// WithDeadlines returns the connection c with the write timeout of the API: a write fails if the
-// client accepts no byte for the time stall.
-func WithDeadlines(c net.Conn, stall time.Duration) net.Conn {
-	w := &deadlineConn{Conn: c}
-	w.stallTimeout.Store(int64(stall))
-	return w
-}
-
-const (
-	ResponseStall           = responseStall
-	StreamStall             = streamStall
-	PauseAfter              = pauseAfter
-	DisconnectCheckInterval = disconnectCheckInterval
-)
-
-// StreamWriter returns the writer with which the API sends films over the connection c. The writer
-// implements node.Pauser, unless c uses TLS.
-func StreamWriter(c net.Conn, pause, stall time.Duration) io.Writer {
-	if _, above := c.(*tls.Conn); !above {
-		setSocketOptions(c)
-		c = WithDeadlines(c, stall)
-	}
-	return newStreamWriter(c, pause)
-}
-
-// TLSWriter returns the writer that sends a film over a TLS connection, which is above one from WithDeadlines.
-func TLSWriter(c *tls.Conn) io.Writer { return newStreamWriter(c, pauseAfter) }
-
 // SetPauseAfter lets a test choose how long a client must accept no byte of a film until the API
 // counts it as paused.
 func SetPauseAfter(a *API, pause time.Duration) { a.streams.pauseAfter = pause }
 
 // Listener wraps ln in the API's own listener, which waits while the system has no file descriptor
 // for a new connection.
-func Listener(ln net.Listener) net.Listener { return listener{ln, slog.New(slog.DiscardHandler)} }
+func Listener(ln net.Listener) net.Listener {
+	return clientconn.NewTracker(ln, nil, slog.New(slog.DiscardHandler))
+}
 
 // StallTimeouts returns, for each client with an open stream, how long it may accept no data before
 // the API closes its connection.
 func StallTimeouts(a *API) (list []time.Duration) {
-	a.disconnects.mu.Lock()
-	defer a.disconnects.mu.Unlock()
-	for c := range a.disconnects.open {
-		list = append(list, time.Duration(deadlineConnIn(c).stallTimeout.Load()))
+	for _, c := range a.disconnects.Watched() {
+		list = append(list, clientconn.Find(c).StallTimeout())
 	}
 	return list
 }

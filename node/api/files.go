@@ -7,6 +7,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 
 // fileRoutes list and change files.
@@ -15,7 +16,7 @@ type fileRoutes struct{ converter }
 // listFiles handles GET /api/files: it lists files that the user may see.
 func (rt fileRoutes) listFiles(ctx context.Context, q *request) error {
 	c := rt.forViewer(ctx, q)
-	query, err := fileQuery(q, c.badges)
+	query, err := fileQuery(q, c.Badges)
 	if err != nil {
 		return err
 	}
@@ -27,7 +28,7 @@ func (rt fileRoutes) listFiles(ctx context.Context, q *request) error {
 	if err != nil {
 		return err
 	}
-	out := fileListJSON{c.filesJSON(list.Files), list.Total, list.Page, list.PerPage, nullIfEmpty(list.NextCursor), nil}
+	out := fileListJSON{c.Files(list.Files), list.Total, list.Page, list.PerPage, shapes.NullIfEmpty(list.NextCursor), nil}
 	if query.IDsOnly {
 		out.IDs = new(append([]int32{}, list.IDs...))
 	}
@@ -69,7 +70,7 @@ func fileQuery(q *request, badges athome.Badges) (teleplay.FileQuery, error) {
 // length.
 func (rt fileRoutes) getFile(ctx context.Context, q *request, id int32) error {
 	f, err := q.view().Details(ctx, id)
-	return q.respond(200, rt.forViewer(ctx, q).fileJSON(f), err)
+	return q.respond(200, rt.forViewer(ctx, q).File(f), err)
 }
 
 // changeFile handles PATCH /api/files/{id}: it renames a file, moves it to another folder or marks it
@@ -88,7 +89,7 @@ func (rt fileRoutes) changeFile(ctx context.Context, q *request, id int32) error
 		return invalidFolder("folder_id")
 	}
 	f, err := q.editor().ChangeFile(ctx, id, teleplay.FileChange{Name: in.Name, Folder: in.Folder, Favorite: in.Favorite, WithSubtitles: in.WithSubtitles})
-	return q.respond(200, rt.forViewer(ctx, q).fileJSON(f), err)
+	return q.respond(200, rt.forViewer(ctx, q).File(f), err)
 }
 
 // deleteFile handles DELETE /api/files/{id}: it moves a file to the trash or deletes it
@@ -105,15 +106,15 @@ func (fileRoutes) deleteFile(ctx context.Context, q *request, id int32) error {
 // separateFile handles POST /api/files/{id}/separate: it replaces a joined file by its pieces.
 func (rt fileRoutes) separateFile(ctx context.Context, q *request, id int32) error {
 	files, err := q.editor().SeparateFile(ctx, id)
-	return q.respond(200, piecesJSON{rt.forViewer(ctx, q).filesJSON(files)}, err)
+	return q.respond(200, piecesJSON{rt.forViewer(ctx, q).Files(files)}, err)
 }
 
 type piecesJSON struct {
-	Files []fileJSON `json:"files"`
+	Files []shapes.File `json:"files"`
 }
 
 type duplicateJSON struct {
-	Files []fileJSON `json:"files"`
+	Files []shapes.File `json:"files"`
 }
 
 // duplicates handles GET /api/files/duplicates: it lists files that the user has more than once.
@@ -125,7 +126,7 @@ func (rt fileRoutes) duplicates(ctx context.Context, q *request) error {
 	groups, err := q.view().Duplicates(ctx, page, perPage)
 	c, out := rt.forViewer(ctx, q), make([]duplicateJSON, 0, len(groups))
 	for _, files := range groups {
-		out = append(out, duplicateJSON{c.filesJSON(files)})
+		out = append(out, duplicateJSON{c.Files(files)})
 	}
 	return q.respond(200, out, err)
 }
@@ -164,11 +165,11 @@ const maxFoundFolders = 20
 // searchJSON is the response to a search. It contains the found files twice, in results and in
 // files, because some apps read one of these fields and some the other.
 type searchJSON struct {
-	Query   string       `json:"query"`
-	Results []fileJSON   `json:"results"`
-	Total   int          `json:"total"`
-	Files   []fileJSON   `json:"files"`
-	Folders []folderJSON `json:"folders"`
+	Query   string          `json:"query"`
+	Results []shapes.File   `json:"results"`
+	Total   int             `json:"total"`
+	Files   []shapes.File   `json:"files"`
+	Folders []shapes.Folder `json:"folders"`
 }
 
 // search handles GET /api/tv/search: it finds files and folders by words from their names.
@@ -187,8 +188,8 @@ func (rt fileRoutes) search(ctx context.Context, q *request) error {
 	}
 	folders, err := q.view().FindFolders(ctx, part, maxFoundFolders)
 	c := rt.forViewer(ctx, q)
-	files := c.filesJSON(list.Files)
-	return q.respond(200, searchJSON{part, files, list.Total, files, c.foldersJSON(folders)}, err)
+	files := c.Files(list.Files)
+	return q.respond(200, searchJSON{part, files, list.Total, files, c.Folders(folders)}, err)
 }
 
 // prepareFile handles POST /api/files/{id}/prepare. Apps send this request for a file that the user

@@ -6,6 +6,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 
 // folderRoutes list, change and share folders.
@@ -28,19 +29,19 @@ func (rt folderRoutes) listFolders(ctx context.Context, q *request) error {
 		list, err = nil, nil // for a parent folder that does not exist, old apps expect an empty list of folders
 	}
 	if err != nil || all {
-		return q.respond(200, rt.forViewer(ctx, q).foldersJSON(list), err)
+		return q.respond(200, rt.forViewer(ctx, q).Folders(list), err)
 	}
-	out, err := rt.forViewer(ctx, q).subfoldersJSON(ctx, q, list)
+	out, err := subfoldersJSON(ctx, q, rt.forViewer(ctx, q), list)
 	return q.respond(200, out, err)
 }
 
 // subfoldersJSON converts the folders of one parent. A folder with one film also has that film.
-func (c libraryConverter) subfoldersJSON(ctx context.Context, q *request, folders []teleplay.Folder) ([]folderJSON, error) {
+func subfoldersJSON(ctx context.Context, q *request, c shapes.Maker, folders []teleplay.Folder) ([]shapes.Folder, error) {
 	films, err := q.view().Works().FilmsIn(ctx, folders)
-	out := c.foldersJSON(folders)
+	out := c.Folders(folders)
 	for i, f := range folders {
 		if film, found := films[f.ID]; found {
-			out[i].Work = new(c.workJSON(film))
+			out[i].Work = new(c.Work(film))
 		}
 	}
 	return out, err
@@ -57,15 +58,15 @@ func (rt folderRoutes) folderTree(ctx context.Context, q *request) error {
 	for _, f := range all {
 		below[f.Parent] = append(below[f.Parent], f)
 	}
-	return q.respond(200, rt.forViewer(ctx, q).subtrees(below, 0), nil)
+	return q.respond(200, subtrees(rt.forViewer(ctx, q), below, 0), nil)
 }
 
 // subtrees returns the folders in parent, each with all folders below it. below contains, for each
 // folder ID, the folders in that folder.
-func (c libraryConverter) subtrees(below map[int32][]teleplay.Folder, parent int32) []folderTreeJSON {
+func subtrees(c shapes.Maker, below map[int32][]teleplay.Folder, parent int32) []folderTreeJSON {
 	out := make([]folderTreeJSON, 0, len(below[parent]))
 	for _, f := range below[parent] {
-		out = append(out, folderTreeJSON{c.folderJSON(f), c.subtrees(below, f.ID)})
+		out = append(out, folderTreeJSON{c.Folder(f), subtrees(c, below, f.ID)})
 	}
 	return out
 }
@@ -90,7 +91,7 @@ func (rt folderRoutes) addFolder(ctx context.Context, q *request) error {
 		return invalidFolder("parent_id")
 	}
 	f, err := q.editor().AddFolder(ctx, *in.Name, parent)
-	return q.respond(201, rt.forViewer(ctx, q).folderJSON(f), err)
+	return q.respond(201, rt.forViewer(ctx, q).Folder(f), err)
 }
 
 // getFolder handles GET /api/folders/{id}: it returns a folder with its contents. The ID 0 is the
@@ -106,9 +107,9 @@ func (rt folderRoutes) getFolder(ctx context.Context, q *request) error {
 		return err
 	}
 	c := rt.forViewer(ctx, q)
-	subfolders, err := c.subfoldersJSON(ctx, q, v.Subfolders)
-	self := c.folderJSON(v.Folder)
-	return q.respond(200, folderViewJSON{self, self, subfolders, c.filesJSON(v.Files), c.foldersJSON(v.Path), nullIfEmpty(v.NextCursor)}, err)
+	subfolders, err := subfoldersJSON(ctx, q, c, v.Subfolders)
+	self := c.Folder(v.Folder)
+	return q.respond(200, folderViewJSON{self, self, subfolders, c.Files(v.Files), c.Folders(v.Path), shapes.NullIfEmpty(v.NextCursor)}, err)
 }
 
 // folderQuery reads which page of a folder the client wants. If the client sends no per_page, a
@@ -130,7 +131,7 @@ func (rt folderRoutes) changeFolder(ctx context.Context, q *request, id int32) e
 		return invalidFolder("parent_id")
 	}
 	f, err := q.editor().ChangeFolder(ctx, id, teleplay.FolderChange{Name: in.Name, Parent: in.Parent})
-	return q.respond(200, rt.forViewer(ctx, q).folderJSON(f), err)
+	return q.respond(200, rt.forViewer(ctx, q).Folder(f), err)
 }
 
 // deleteFolder handles DELETE /api/folders/{id}: it moves a folder with its contents to the trash
@@ -173,7 +174,7 @@ type shareJSON struct {
 func sharesJSON(shares []teleplay.Share) []shareJSON {
 	out := make([]shareJSON, 0, len(shares))
 	for _, s := range shares {
-		out = append(out, shareJSON{nullIfZero(s.Member), s.CanAdd})
+		out = append(out, shareJSON{shapes.NullIfZero(s.Member), s.CanAdd})
 	}
 	return out
 }

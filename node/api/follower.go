@@ -128,7 +128,7 @@ func (q *request) hasLogin() bool {
 // forwardToLeader sends a request to the leader, and waits for a leader if the request may wait. It
 // returns errThisNodeLeads if this node has become the leader.
 func (a *API) forwardToLeader(ctx context.Context, q *request) error {
-	release, err := holdPiece(q, a.heldPieces)
+	release, err := q.body.HoldPiece(q.RequestCtx, a.heldPieces)
 	defer release()
 	if err != nil {
 		return err

@@ -13,6 +13,8 @@ import (
 	"github.com/valyala/fasthttp"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/node/api/internal/clientconn"
+	"github.com/teleplay/teleplay/node/api/internal/httpbody"
 )
 
 const (
@@ -88,7 +90,7 @@ func (a *API) forward(ctx context.Context, node, client string, q *request) erro
 	if bytes.HasPrefix(response.Header.ContentType(), []byte("text/event-stream")) { // any other body is broken if it ends early
 		r.closed, stop = a.whileServing, context.AfterFunc(a.whileServing, cancel)
 	}
-	q.setEndlessBody(r)
+	httpbody.SetEndless(q.RequestCtx, r)
 	return nil
 }
 
@@ -118,7 +120,7 @@ func (a *API) watchLeader(node string, client net.Conn, pulses int, cancel func(
 			case <-tick.C:
 				if now, ok := a.currentLeader(); ok && now != node {
 					err = errLeaderChanged
-				} else if hasDisconnected(client) {
+				} else if clientconn.HasDisconnected(client) {
 					err = errClientGone
 				} else if !a.isSilent(waiting, node) {
 					missed = 0

@@ -7,9 +7,11 @@ import (
 	"strings"
 	"time"
 
+	"github.com/valyala/fasthttp"
+
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/library"
-	"github.com/valyala/fasthttp"
+	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 
 // guestRoutes serve people who have a public link.
@@ -40,10 +42,10 @@ func (rt guestRoutes) serveLink(ctx context.Context, q *request) error {
 		out.Folders = append(out.Folders, publicSubfolderJSON{f.ID, f.Name, fmt.Sprintf("%s?folder_id=%d", base, f.ID)})
 	}
 	for _, f := range v.Files {
-		out.Files = append(out.Files, publicFileJSON{f.ID, f.Name, f.Size, nullIfEmpty(library.ShownType(f)), string(f.Kind), wholeSeconds(f.Duration), fmt.Sprintf("%s/files/%d", base, f.ID)})
+		out.Files = append(out.Files, publicFileJSON{f.ID, f.Name, f.Size, shapes.NullIfEmpty(library.ShownType(f)), string(f.Kind), wholeSeconds(f.Duration), fmt.Sprintf("%s/files/%d", base, f.ID)})
 	}
 	if v.NextCursor != "" {
-		out.NextURL = nullIfEmpty(fmt.Sprintf("%s?folder_id=%d&per_page=%d&cursor=%s", base, v.Folder.ID, page.PerPage, v.NextCursor))
+		out.NextURL = shapes.NullIfEmpty(fmt.Sprintf("%s?folder_id=%d&per_page=%d&cursor=%s", base, v.Folder.ID, page.PerPage, v.NextCursor))
 	}
 	if acceptsHTML(q) {
 		return writeLinkPage(q, 200, "folder", out)
@@ -125,5 +127,5 @@ func (guestRoutes) unlockLink(ctx context.Context, q *request) error {
 		q.SetStatusCode(303)
 		return nil
 	}
-	return q.respond(200, unlockJSON{proof, timestamp(end)}, nil)
+	return q.respond(200, unlockJSON{proof, shapes.Timestamp(end)}, nil)
 }

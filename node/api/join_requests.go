@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 
 // joinRoutes let administrators answer the people who have asked the bot to join.
@@ -24,9 +25,9 @@ type joinRequestJSON struct {
 // listRequests handles GET /api/admin/join-requests.
 func (joinRoutes) listRequests(ctx context.Context, q *request) error {
 	waiting, err := q.library().WaitingPeople(ctx, q.viewer)
-	return q.respond(200, listJSON(waiting, func(r teleplay.JoinRequest) joinRequestJSON {
+	return q.respond(200, shapes.List(waiting, func(r teleplay.JoinRequest) joinRequestJSON {
 		name := teleplay.User{FirstName: r.Person.FirstName, LastName: r.Person.LastName}.Name()
-		return joinRequestJSON{r.ID, cleanText(name, maxDeviceName), nullIfEmpty(r.Person.Username), r.Person.ID}
+		return joinRequestJSON{r.ID, cleanText(name, maxDeviceName), shapes.NullIfEmpty(r.Person.Username), r.Person.ID}
 	}), err)
 }
 

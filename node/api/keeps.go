@@ -6,6 +6,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep/athome"
+	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 
 // keepRoutes list, add and end keeps.
@@ -30,8 +31,8 @@ type keepJSON struct {
 
 func newKeepJSON(s athome.Status) keepJSON {
 	t := s.Target
-	return keepJSON{s.ID, s.Kind, nullIfEmpty(s.Name), nullIfZero(t.File), nullIfZero(t.Folder), nullIfEmpty(t.Series), nullIfZero(t.Season),
-		s.User.ID, s.User.Name(), len(s.Files), s.Size, s.Stored, nullIfZero(int(math.Ceil(s.Left.Seconds()))), nullIfEmpty(s.Problem)}
+	return keepJSON{s.ID, s.Kind, shapes.NullIfEmpty(s.Name), shapes.NullIfZero(t.File), shapes.NullIfZero(t.Folder), shapes.NullIfEmpty(t.Series), shapes.NullIfZero(t.Season),
+		s.User.ID, s.User.Name(), len(s.Files), s.Size, s.Stored, shapes.NullIfZero(int(math.Ceil(s.Left.Seconds()))), shapes.NullIfEmpty(s.Problem)}
 }
 
 type keepListJSON struct {
@@ -62,7 +63,7 @@ func (keepRoutes) listKeeps(ctx context.Context, q *request, k *athome.Keeper) e
 		return err
 	}
 	l, err := k.Limit(ctx)
-	return q.respond(200, keepListJSON{listJSON(keeps, newKeepJSON), l.Bytes, l.Default, l.Max, l.Used}, err)
+	return q.respond(200, keepListJSON{shapes.List(keeps, newKeepJSON), l.Bytes, l.Default, l.Max, l.Used}, err)
 }
 
 // addKeep handles POST /api/keeps: it keeps a file, a folder, a season or a series at home.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 
 // languageRoutes read and change the languages that a person prefers for sound and subtitles.
@@ -25,7 +26,7 @@ type languageJSON struct {
 }
 
 func newLanguagesJSON(l playback.Languages) languagesJSON {
-	offered := listJSON(l.Offered(), func(code string) languageJSON { return languageJSON{code, playback.LanguageName(code)} })
+	offered := shapes.List(l.Offered(), func(code string) languageJSON { return languageJSON{code, playback.LanguageName(code)} })
 	return languagesJSON{append([]string{}, l.Audio...), append([]string{}, l.Subtitles...), cmp.Or(l.Mode, playback.OnlyForced), offered}
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 
 // linkRoutes let users list, create and change their public links.
@@ -24,14 +25,14 @@ func (rt linkRoutes) shareFile(ctx context.Context, q *request, id int32) error 
 		return err
 	}
 	f, err := q.editor().ShareFile(ctx, id, in.Rotate)
-	return q.respond(200, rt.forViewer(ctx, q).fileJSON(f), err)
+	return q.respond(200, rt.forViewer(ctx, q).File(f), err)
 }
 
 // unshareFile handles DELETE /api/files/{id}/share: it deletes the public link that shareFile has
 // created. It does not delete public links from POST /api/links.
 func (rt linkRoutes) unshareFile(ctx context.Context, q *request, id int32) error {
 	f, err := q.editor().UnshareFile(ctx, id)
-	return q.respond(200, rt.forViewer(ctx, q).fileJSON(f), err)
+	return q.respond(200, rt.forViewer(ctx, q).File(f), err)
 }
 
 type linkJSON struct {
@@ -46,9 +47,9 @@ type linkJSON struct {
 }
 
 func (rt linkRoutes) linkJSON(l teleplay.Link) linkJSON {
-	out := linkJSON{l.ID, nil, nullIfZero(l.File), nullIfZero(l.Folder), timestamp(l.Created), timestamp(l.Expires), l.Password != "", l.Name}
+	out := linkJSON{l.ID, nil, shapes.NullIfZero(l.File), shapes.NullIfZero(l.Folder), shapes.Timestamp(l.Created), shapes.Timestamp(l.Expires), l.Password != "", l.Name}
 	if token := rt.access.Keys().LinkToken(l); token != "" {
-		out.URL = nullIfEmpty(rt.linkURL(token))
+		out.URL = shapes.NullIfEmpty(rt.linkURL(token))
 	}
 	return out
 }
@@ -56,7 +57,7 @@ func (rt linkRoutes) linkJSON(l teleplay.Link) linkJSON {
 // listLinks handles GET /api/links: it lists the public links of the user.
 func (rt linkRoutes) listLinks(ctx context.Context, q *request) error {
 	links, err := q.view().Links(ctx)
-	return q.respond(200, listJSON(links, rt.linkJSON), err)
+	return q.respond(200, shapes.List(links, rt.linkJSON), err)
 }
 
 // maxLinkSeconds is the longest time, in seconds, for which the creator of a public link can make

@@ -9,6 +9,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/access/limits"
+	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 
 // maxVerifyWait is the longest time for which the server holds a request that asks whether a
@@ -50,11 +51,11 @@ func (rt loginRoutes) generateCode(ctx context.Context, q *request) error {
 	if secret != "" {
 		out.DeviceCode, out.Match, out.Interval = &secret, new(fmt.Sprintf("%02d", c.Match)), int(limits.DevicePollInterval/time.Second)
 	}
-	out.Code, out.ExpiresAt = c.Code, timestamp(c.Expires)
+	out.Code, out.ExpiresAt = c.Code, shapes.Timestamp(c.Expires)
 	out.ExpiresIn = max(0, int(c.Expires.Sub(rt.now())/time.Second))
 	if bot, ok := q.leader.parts.Bot(); ok { // without the bot's name, the response has no link to the bot, but the user can still type the login code in the chat with the bot
 		link := "https://t.me/" + bot.Username + "?start=" + c.Code
-		out.BotUsername, out.BotName, out.Link = nullIfEmpty(bot.Username), nullIfEmpty(bot.FirstName), &link
+		out.BotUsername, out.BotName, out.Link = shapes.NullIfEmpty(bot.Username), shapes.NullIfEmpty(bot.FirstName), &link
 	}
 	return q.respond(200, out, nil)
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 
 // loginRoutes give tokens to clients.
@@ -157,7 +158,7 @@ func (rt loginRoutes) botInfo(_ context.Context, q *request) error {
 	if !ok {
 		return errBotNotConnected
 	}
-	return q.respond(200, botJSON{bot.Username, nullIfEmpty(bot.FirstName), rt.version}, nil)
+	return q.respond(200, botJSON{bot.Username, shapes.NullIfEmpty(bot.FirstName), rt.version}, nil)
 }
 
 var errBotNotConnected = teleplay.Fail(teleplay.ErrUnavailable, "upstream_busy", "The bot is not connected to Telegram yet. Try again in a few seconds.")

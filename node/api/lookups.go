@@ -9,6 +9,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/works/lookup"
+	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 
 // lookupRoutes change what is looked up at TMDB and TVmaze, and the matches of works.
@@ -34,7 +35,7 @@ type lookupSettingsJSON struct {
 // getSettings handles GET /api/admin/lookups. It never returns the key.
 func (lookupRoutes) getSettings(ctx context.Context, q *request, l *lookup.Service) error {
 	s, problem, err := l.Settings(ctx)
-	return q.respond(200, lookupSettingsJSON{s.Enabled, s.Key != "", s.Language, s.Country, nullIfEmpty(problem)}, err)
+	return q.respond(200, lookupSettingsJSON{s.Enabled, s.Key != "", s.Language, s.Country, shapes.NullIfEmpty(problem)}, err)
 }
 
 // setSettings handles PUT /api/admin/lookups.
@@ -87,7 +88,7 @@ func (lookupRoutes) getConsent(ctx context.Context, q *request, l *lookup.Servic
 	if !q.viewer.Child { // it names folders that a child may not see
 		c, err = l.Consent(ctx, q.viewer.User.ID)
 	}
-	return q.respond(200, consentJSON{s.Enabled, s.Key != "", append([]int32{}, c.Folders...), c.Releases, nullIfEmpty(s.Logo)}, err)
+	return q.respond(200, consentJSON{s.Enabled, s.Key != "", append([]int32{}, c.Folders...), c.Releases, shapes.NullIfEmpty(s.Logo)}, err)
 }
 
 // setConsent handles PUT /api/lookups.
@@ -142,8 +143,8 @@ func (lookupRoutes) listCandidates(ctx context.Context, q *request, l *lookup.Se
 		return invalidField("query", "the query must have at most 200 characters")
 	}
 	chosen, found, err := l.Candidates(ctx, q.viewer.User.ID, id, in.Query)
-	return q.respond(200, candidatesJSON{chosen, listJSON(found, func(c lookup.Candidate) candidateJSON {
-		return candidateJSON{c.Match, c.Source.Provider, c.Source.URL, c.Title, nullIfEmpty(c.OriginalTitle), nullIfZero(c.Year), nullIfEmpty(strings.TrimSpace(c.Plot)), nullIfEmpty(c.Poster)}
+	return q.respond(200, candidatesJSON{chosen, shapes.List(found, func(c lookup.Candidate) candidateJSON {
+		return candidateJSON{c.Match, c.Source.Provider, c.Source.URL, c.Title, shapes.NullIfEmpty(c.OriginalTitle), shapes.NullIfZero(c.Year), shapes.NullIfEmpty(strings.TrimSpace(c.Plot)), shapes.NullIfEmpty(c.Poster)}
 	})}, err)
 }
 

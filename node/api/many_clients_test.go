@@ -20,6 +20,7 @@ import (
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 	"github.com/teleplay/teleplay/node"
 	"github.com/teleplay/teleplay/node/api"
+	"github.com/teleplay/teleplay/node/api/internal/clientconn"
 )
 
 // chunkBytes is the content of every chunk in the tests with many clients.
@@ -236,7 +237,7 @@ func TestManyClientsDisconnect(t *testing.T) {
 	}
 	disconnected := time.Now()
 	wait.Until(t, "all readers and queued chunks are gone", func() bool { s := c.engine.Stats(); return s.Readers == 0 && s.Queued == 0 })
-	if took := time.Since(disconnected); timed && took > 2*time.Second || api.DisconnectCheckInterval > 250*time.Millisecond {
+	if took := time.Since(disconnected); timed && took > 2*time.Second || clientconn.DisconnectCheckInterval > 250*time.Millisecond {
 		t.Errorf("readers of disconnected clients ended only after %v", took)
 	}
 	wait.Until(t, "the goroutines of disconnected clients have ended", func() bool { return runtime.NumGoroutine() <= before+c.engine.Stats().Running })

@@ -10,6 +10,8 @@ import (
 	"github.com/valyala/fasthttp"
 
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/node/api/internal/addresses"
+	"github.com/teleplay/teleplay/node/api/internal/clientconn"
 )
 
 // handlerTimeout is how long the handler of a request may take until the response begins. After
@@ -24,13 +26,13 @@ func (a *API) handleRequest(r *route) fasthttp.RequestHandler {
 	return func(rc *fasthttp.RequestCtx) {
 		q := &request{RequestCtx: rc, id: a.requestID(), route: r, members: a.o.Members}
 		q.https = a.clientUsesHTTPS(q)
-		q.address = addressKey(a.clientAddress(q))
+		q.address = addresses.Key(a.clientAddress(q))
 		a.setSecurityHeaders(q)
-		if c := deadlineConnOf(q); c != nil {
-			c.stallTimeout.Store(int64(a.responseStall))
+		if c := clientconn.Find(q.Conn()); c != nil {
+			c.SetStallTimeout(a.responseStall)
 		}
-		err := openBody(q)
-		defer closeBody(q)
+		err := q.body.Open(q.RequestCtx, q.route.streamsBody)
+		defer q.body.Close(q.RequestCtx)
 		if a.handleCORS(q) {
 			return
 		}

@@ -5,11 +5,14 @@ import (
 	"context"
 	"net/netip"
 
+	"github.com/valyala/fasthttp"
+
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/playback"
-	"github.com/valyala/fasthttp"
+	"github.com/teleplay/teleplay/node/api/internal/headers"
+	"github.com/teleplay/teleplay/node/api/internal/httpbody"
 )
 
 // Call is a request to a Mount whose login was accepted. The functions Token, IDs and WriteError get only its
@@ -64,7 +67,7 @@ func (c Call) Site() string   { return c.q.site() }
 func (c Call) Converters() playback.Converters { return c.api.o.Converter.Converters(c.Site()) }
 
 // ETag returns the ETag with which ServeFile sends a file, in quotes.
-func (c Call) ETag(f teleplay.File) string { return etag(c.api.streams.channel, f, "") }
+func (c Call) ETag(f teleplay.File) string { return headers.FileETag(c.api.streams.channel, f, "") }
 
 // ServeFile responds with a file if the viewer may open it, like GET /api/stream/{id}.
 func (c Call) ServeFile(ctx context.Context, id int32, download bool) error {
@@ -97,11 +100,11 @@ func (c Call) SendPieces(contentType string, next func(context.Context) ([]byte,
 	}
 	ctx, cancel := context.WithCancel(c.q.leader.whileLeading)
 	stopWatching := c.api.disconnects.watch(c.q, cancel)
-	c.q.setEndlessBody(&pieceReader{ctx: ctx, next: next, end: func() { stopWatching(); cancel(); transfer.End() }})
+	httpbody.SetEndless(c.q.RequestCtx, &pieceReader{ctx: ctx, next: next, end: func() { stopWatching(); cancel(); transfer.End() }})
 	h := &c.Response.Header
 	h.SetContentType(contentType)
 	h.Set("Cache-Control", "no-store")
-	h.Set("Content-Security-Policy", sandboxCSP)
+	h.Set("Content-Security-Policy", headers.SandboxCSP)
 	h.Set("X-Accel-Buffering", "no")
 	return nil
 }

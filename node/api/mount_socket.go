@@ -6,8 +6,10 @@ import (
 	"time"
 
 	"github.com/fasthttp/websocket"
-	"github.com/teleplay/teleplay"
 	"github.com/valyala/fasthttp"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/node/api/internal/clientconn"
 )
 
 const (
@@ -59,7 +61,7 @@ func answerMessages(socket *websocket.Conn, greeting []byte, answer func([]byte)
 		for tick := time.Tick(socketPing); ; {
 			select {
 			case <-tick:
-				_ = socket.WriteControl(websocket.PingMessage, nil, time.Now().Add(responseStall)) // after an error, reading fails too
+				_ = socket.WriteControl(websocket.PingMessage, nil, time.Now().Add(clientconn.ResponseStall)) // after an error, reading fails too
 			case <-done:
 				return
 			}

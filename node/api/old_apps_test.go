@@ -17,6 +17,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/node/api"
+	"github.com/teleplay/teleplay/node/api/internal/clientconn"
 )
 
 // The tests in this file imitate apps for the old TelePlay, which must continue to work. These apps
@@ -95,7 +96,7 @@ func TestSaveAfterClientDisconnects(t *testing.T) {
 	<-l.started
 	must(t, c.(*net.TCPConn).SetLinger(0)) // make Close send a TCP RST, like an app that cancels a request
 	must(t, c.Close())
-	<-time.After(2 * api.DisconnectCheckInterval)
+	<-time.After(2 * clientconn.DisconnectCheckInterval)
 	close(l.disconnected)
 	must(t, <-l.saved)
 	p, err := srv.db.Progress(t.Context(), srv.ada.ID, f)

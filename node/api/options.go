@@ -8,7 +8,6 @@ import (
 	"io/fs"
 	"log/slog"
 	"maps"
-	"net"
 	"net/netip"
 	"time"
 
@@ -18,6 +17,10 @@ import (
 	"github.com/teleplay/teleplay/internal/apps/apk"
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/node/api/internal/addresses"
+	"github.com/teleplay/teleplay/node/api/internal/clientconn"
+	"github.com/teleplay/teleplay/node/api/internal/headers"
+	"github.com/teleplay/teleplay/node/api/internal/httpbody"
 )
 
 // Options configure the HTTP API of one node, whether the node leads or not. Open, JWTSecret and
@@ -125,8 +128,8 @@ func New(o Options) *API {
 		o.Log = slog.New(slog.DiscardHandler)
 	}
 	a := &API{
-		o: o, lifetime: &lifetime{}, limits: limits.New(limits.Options(o.Limits), o.Now), csp: appCSP(o.StyleHashes, nil, "'none'"),
-		leaderWait: leaderWait, refreshWait: refreshWait, responseStall: responseStall, heartbeatInterval: heartbeatInterval,
+		o: o, lifetime: &lifetime{}, limits: limits.New(limits.Options(o.Limits), o.Now), csp: headers.AppCSP(o.StyleHashes, nil, "'none'"),
+		leaderWait: leaderWait, refreshWait: refreshWait, responseStall: clientconn.ResponseStall, heartbeatInterval: heartbeatInterval,
 	}
 	a.sharedState.Store(newSharedState(o.SharedOptions))
 	a.whileRunning, a.cutRequests = context.WithCancel(context.Background())
@@ -135,14 +138,14 @@ func New(o Options) *API {
 		Settings: o.accessSettings(), BotToken: o.BotToken, AccessLife: o.AccessLife, NoBareCodes: o.NoBareCodes, EndedSessionsFile: o.EndedSessionsFile,
 		Limits: a.limits, CallLeader: a.callLeader, CallFollowers: o.Peers.callOthers, Now: o.Now, Rand: o.Rand, Log: o.Log,
 	})
-	a.origins = &origins{proxies: o.TrustedProxies, clientIPHeader: o.ClientIPHeader, members: o.Members, shared: a.sharedState.Load, leader: a.leader.Load}
-	a.disconnects = &disconnects{access: a.access, open: map[net.Conn]func(){}}
+	a.origins = &origins{proxies: addresses.Proxies{Trusted: o.TrustedProxies, ClientHeader: o.ClientIPHeader}, members: o.Members, shared: a.sharedState.Load, leader: a.leader.Load}
+	a.disconnects = &disconnects{access: a.access}
 	open := func(client string, f teleplay.File, r teleplay.Range) library.Stream { return o.Open(client, f, r) }
-	a.streams = &streamRoutes{a.lifetime, library.NewStreams(open, a.access, a.limits), &a.access.Grants, a.disconnects, o.Channel, pauseAfter}
+	a.streams = &streamRoutes{a.lifetime, library.NewStreams(open, a.access, a.limits), &a.access.Grants, a.disconnects, o.Channel, clientconn.PauseAfter}
 	a.streams.streams.Playing = o.Playing
 	a.node = nodeRoutes{a.lifetime, a.origins, map[string]func(context.Context) error{"sessions": a.access.CheckLoaded, "leader": a.checkLeader}, o.Status, o.Drain, o.Now, o.Log}
 	maps.Copy(a.node.checks, o.Checks)
-	a.heldPieces, a.subtitles = make(limits.Slots, maxHeldPieces), &subtitleBodies{}
+	a.heldPieces, a.subtitles = make(limits.Slots, httpbody.MaxHeldPieces), &httpbody.Subtitles{}
 	a.responses.counts = map[ResponseKind]int64{}
 	a.handle = a.handler()
 	return a

@@ -7,6 +7,7 @@ import (
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 
 type playbackPlanJSON struct {
@@ -88,12 +89,12 @@ func playbackPlan(p library.Playback) playbackPlanJSON {
 		return &track
 	}
 	track := func(t facts.Track) trackJSON {
-		return trackJSON{t.Codec, nullIfEmpty(playback.LanguageCode(t.Language)), nullIfEmpty(playback.LanguageName(t.Language)), nullIfEmpty(t.Title)}
+		return trackJSON{t.Codec, shapes.NullIfEmpty(playback.LanguageCode(t.Language)), shapes.NullIfEmpty(playback.LanguageName(t.Language)), shapes.NullIfEmpty(t.Title)}
 	}
 	f := p.Facts
 	out := playbackPlanJSON{
-		Probe: "done", Container: nullIfEmpty(f.Container), Audio: []audioTrackJSON{}, Subtitles: []subtitleTrackJSON{},
-		ChosenAudio: number(p.Wish.Audio), ChosenSubtitle: number(p.Wish.Subtitle), ChosenFile: nullIfZero(p.SubtitleFile), Qualities: []qualityJSON{}, Advice: nullIfEmpty(p.Advice),
+		Probe: "done", Container: shapes.NullIfEmpty(f.Container), Audio: []audioTrackJSON{}, Subtitles: []subtitleTrackJSON{},
+		ChosenAudio: number(p.Wish.Audio), ChosenSubtitle: number(p.Wish.Subtitle), ChosenFile: shapes.NullIfZero(p.SubtitleFile), Qualities: []qualityJSON{}, Advice: shapes.NullIfEmpty(p.Advice),
 	}
 	if p.Damaged {
 		out.Probe = "damaged"
@@ -105,7 +106,7 @@ func playbackPlan(p library.Playback) playbackPlanJSON {
 	}
 	if len(f.Video) > 0 {
 		v := f.Video[0]
-		out.Video = &videoTrackJSON{v.Codec, v.Width, v.Height, v.BitDepth, v.FrameRate, nullIfEmpty(v.HDR)}
+		out.Video = &videoTrackJSON{v.Codec, v.Width, v.Height, v.BitDepth, v.FrameRate, shapes.NullIfEmpty(v.HDR)}
 	}
 	for _, t := range f.Audio {
 		out.Audio = append(out.Audio, audioTrackJSON{track(t), t.Channels, t.Default})

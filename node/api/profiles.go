@@ -6,6 +6,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 
 // profileRoutes are about profiles and the PIN.
@@ -65,7 +66,7 @@ func withProfiles(h func(context.Context, *request, *access.Profiles) error) han
 // listProfiles handles GET /api/profiles.
 func (profileRoutes) listProfiles(ctx context.Context, q *request, p *access.Profiles) error {
 	list, err := p.List(ctx, q.viewer)
-	return q.respond(200, listJSON(list, newProfileJSON), err)
+	return q.respond(200, shapes.List(list, newProfileJSON), err)
 }
 
 // addProfile handles POST /api/profiles.

@@ -12,7 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/node/api"
+	"github.com/teleplay/teleplay/node/api/internal/headers"
 )
 
 func FuzzRange(f *testing.F) {
@@ -32,7 +32,7 @@ func FuzzRange(f *testing.F) {
 	})
 }
 
-// Compares the results of parseRange with those of a second implementation, expectedRange, for
+// Compares the results of ParseRange with those of a second implementation, expectedRange, for
 // random Range headers, valid and invalid ones.
 func TestParseRandomRanges(t *testing.T) {
 	checks := flag.Lookup("rapid.checks").Value
@@ -70,9 +70,9 @@ func randomRangeHeader(size int64) *rapid.Generator[string] {
 
 func checkParseRange(t rapid.TB, header []byte, size int64) {
 	t.Helper()
-	got, answer := api.ParseRange(header, size)
+	got, answer := headers.ParseRange(header, size)
 	want, status := expectedRange(string(header), size)
-	if answer != status || answer != api.BeyondTheFile && got != want {
+	if answer != status || answer != headers.BeyondTheFile && got != want {
 		t.Fatalf("Range %q of a file with %d bytes: got %v %+v, want %v %+v", header, size, answer, got, status, want)
 	}
 }
@@ -82,13 +82,13 @@ var (
 	rangeSpec = regexp.MustCompile(`^([0-9]*)-([0-9]*)$`)
 )
 
-// expectedRange is a second implementation of parseRange, with regular expressions and numbers of
+// expectedRange is a second implementation of ParseRange, with regular expressions and numbers of
 // unlimited size.
 func expectedRange(header string, size int64) (teleplay.Range, any) {
 	whole := teleplay.Range{Length: size}
 	set := rangeSet.FindStringSubmatch(strings.Trim(header, " \t"))
 	if set == nil || size == 0 {
-		return whole, api.WholeFile
+		return whole, headers.WholeFile
 	}
 	valid := 0
 	var satisfiable []teleplay.Range
@@ -99,7 +99,7 @@ func expectedRange(header string, size int64) (teleplay.Range, any) {
 		}
 		spec := rangeSpec.FindStringSubmatch(element)
 		if spec == nil || element == "-" {
-			return whole, api.WholeFile
+			return whole, headers.WholeFile
 		}
 		end := big.NewInt(size)
 		first, hasFirst := new(big.Int).SetString(spec[1], 10)
@@ -113,7 +113,7 @@ func expectedRange(header string, size int64) (teleplay.Range, any) {
 		case !hasLast:
 			last = end
 		case last.Cmp(first) < 0:
-			return whole, api.WholeFile
+			return whole, headers.WholeFile
 		default:
 			last.Add(last, big.NewInt(1))
 		}
@@ -127,26 +127,9 @@ func expectedRange(header string, size int64) (teleplay.Range, any) {
 	}
 	switch {
 	case valid == 1 && len(satisfiable) == 1:
-		return satisfiable[0], api.PartOfFile
+		return satisfiable[0], headers.PartOfFile
 	case valid > 0 && len(satisfiable) == 0:
-		return whole, api.BeyondTheFile
+		return whole, headers.BeyondTheFile
 	}
-	return whole, api.WholeFile
-}
-
-func BenchmarkRange(b *testing.B) {
-	for name, header := range map[string]string{
-		"open":   "bytes=5242880-",
-		"closed": "bytes=5242880-6291455",
-		"8KB":    "bytes=" + strings.Repeat("0-0,", 2046),
-	} {
-		b.Run(name, func(b *testing.B) {
-			h := []byte(header)
-			b.ReportAllocs()
-			b.SetBytes(int64(len(h)))
-			for b.Loop() {
-				api.ParseRange(h, 1<<30)
-			}
-		})
-	}
+	return whole, headers.WholeFile
 }

@@ -7,20 +7,18 @@ import (
 	"errors"
 	"io"
 
+	"github.com/valyala/fasthttp"
+
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/library"
-	"github.com/valyala/fasthttp"
+	"github.com/teleplay/teleplay/node/api/internal/headers"
+	"github.com/teleplay/teleplay/node/api/internal/httpbody"
 )
 
-const (
-	// maxRequestBody is the maximum size of a request body, in bytes, except for the pieces of uploads.
-	// A larger request gets status 413.
-	maxRequestBody = 1 << 20
-	// maxHeader is the maximum size of the request headers, in bytes. A larger request gets status
-	// 431. This leaves room for a Range header of 8 KB.
-	maxHeader = 16 << 10
-)
+// maxHeader is the maximum size of the request headers, in bytes. A larger request gets status
+// 431. This leaves room for a Range header of 8 KB.
+const maxHeader = 16 << 10
 
 // request is one HTTP request. Its data is valid only while its handler runs: afterwards, fasthttp
 // uses the same memory for another request.
@@ -31,7 +29,7 @@ type request struct {
 	https   bool   // true = the client sent the request by HTTPS, to this node or to a proxy
 	route   *route
 	members func() []Member // Options.Members
-	body    requestBody
+	body    httpbody.Request
 	leader  *leaderState  // nil = this node does not lead, or the request does not need the library
 	invalid error         // the first invalid parameter that a handler has read; see parameters.go
 	viewer  access.Viewer // who sent the request; the zero value until the login is checked
@@ -99,12 +97,5 @@ func decodeJSON(b []byte, v any) error {
 // singleHeader returns the value of a request header, or "" if the request does not have the
 // header. ok is false if the request has the header more than once.
 func (q *request) singleHeader(name string) (value string, ok bool) {
-	all := q.Request.Header.PeekAll(name)
-	switch len(all) {
-	case 0:
-		return "", true
-	case 1:
-		return string(all[0]), true
-	}
-	return "", false
+	return headers.Single(q.RequestCtx, name)
 }

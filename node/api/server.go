@@ -2,7 +2,6 @@ package api
 
 import (
 	"context"
-	"crypto/tls"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -13,12 +12,13 @@ import (
 
 	"github.com/valyala/fasthttp"
 	"golang.org/x/sync/errgroup"
+
+	"github.com/teleplay/teleplay/node/api/internal/clientconn"
+	"github.com/teleplay/teleplay/node/api/internal/httpbody"
 )
 
 const (
-	// readTimeout is how long a request may take to arrive completely. idleTimeout is how long a
-	// connection may stay open after a response until the next request begins.
-	readTimeout = 10 * time.Second
+	// idleTimeout is how long a connection may stay open after a response until the next request begins.
 	idleTimeout = 120 * time.Second
 	// workerIdleTimeout is how long a goroutine that has served a connection waits for the next
 	// connection before it ends.
@@ -29,26 +29,22 @@ const (
 // ends all event streams. Other requests and streams may continue for Options.Grace, then their
 // connections are closed. Run returns when all its goroutines have ended.
 func (a *API) Run(ctx context.Context, ln net.Listener) error {
-	tracker := &connTracker{Listener: listener{ln, a.o.Log}, open: map[net.Conn]bool{}}
-	if a.o.TLS != nil { // deadlineConn must be below TLS, because a TLS write cannot be continued after a timeout
-		tracker.Listener = tls.NewListener(tracker.Listener, a.o.TLS)
-	}
-	tracker.Listener = requestListener{tracker.Listener}
+	tracker := clientconn.NewTracker(ln, a.o.TLS, a.o.Log)
 	server := &fasthttp.Server{
 		Handler:               a.handle,
 		ErrorHandler:          a.writeUnreadableRequest,
-		ReadTimeout:           readTimeout,
-		HeaderReceived:        hidePiece,
+		ReadTimeout:           httpbody.ReadTimeout,
+		HeaderReceived:        httpbody.HidePiece,
 		IdleTimeout:           idleTimeout,
 		MaxIdleWorkerDuration: workerIdleTimeout,
 		ReduceMemoryUsage:     true,
 		ReadBufferSize:        maxHeader,
-		MaxRequestBodySize:    maxRequestBody,
+		MaxRequestBodySize:    httpbody.MaxRequest,
 		NoDefaultServerHeader: true,
 		NoDefaultContentType:  true,
 		CloseOnShutdown:       true,
 		SecureErrorLogMessage: true, // stops fasthttp from logging invalid requests, which may contain tokens
-		ConnState:             tracker.setState,
+		ConnState:             tracker.SetState,
 		Logger:                debugLogger{a.o.Log},
 	}
 	group, inner := errgroup.WithContext(ctx)
@@ -74,14 +70,14 @@ func (a *API) Run(ctx context.Context, ln net.Listener) error {
 		}
 		a.cutRequests()
 		_ = tracker.Close() // fasthttp does not close the listener if its Shutdown was called before its Serve
-		tracker.closeAll()
+		tracker.CloseAll()
 		return err
 	})
 	err := group.Wait()
-	// Close the connections again: the first closeAll may have missed a connection that was
+	// Close the connections again: the first CloseAll may have missed a connection that was
 	// accepted while the listener closed.
-	tracker.closeAll()
-	tracker.wait()
+	tracker.CloseAll()
+	tracker.Wait()
 	a.openSockets.Lock()
 	defer a.openSockets.Unlock()
 	stop()
@@ -97,49 +93,9 @@ func (a *API) Run(ctx context.Context, ln net.Listener) error {
 func (a *API) runBackground(ctx context.Context) {
 	var tasks sync.WaitGroup
 	tasks.Go(func() { a.access.Run(ctx) })
-	tasks.Go(func() { a.disconnects.run(ctx) })
+	tasks.Go(func() { a.disconnects.Run(ctx) })
 	tasks.Wait()
 }
-
-// connTracker is a listener that remembers all open connections, so that Run can close them and
-// wait until fasthttp has finished with them.
-type connTracker struct {
-	net.Listener
-
-	mu     sync.Mutex
-	open   map[net.Conn]bool
-	closed sync.WaitGroup
-}
-
-// setState adds a new connection to the open ones or removes a closed one. fasthttp calls it when
-// the state of a connection changes.
-func (l *connTracker) setState(c net.Conn, s fasthttp.ConnState) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	switch s {
-	case fasthttp.StateNew:
-		l.open[c] = true
-		l.closed.Add(1)
-	case fasthttp.StateClosed, fasthttp.StateHijacked:
-		if l.open[c] {
-			delete(l.open, c)
-			l.closed.Done()
-		}
-	}
-}
-
-func (l *connTracker) closeAll() {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	for c := range l.open {
-		if inner := deadlineConnIn(c); inner != nil && inner.lingers.Load() {
-			_ = inner.Conn.Close()
-		}
-		_ = c.Close()
-	}
-}
-
-func (l *connTracker) wait() { l.closed.Wait() }
 
 // debugLogger writes fasthttp's messages to the log at debug level, because most of them are about
 // errors of clients.

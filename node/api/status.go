@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/media/convert"
+	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 
 // Status is the status of the whole cluster, as one node sees it.
@@ -171,7 +172,7 @@ type Jobs struct {
 // Time is a time that is written to JSON in UTC with milliseconds, like all times of the API.
 type Time struct{ time.Time }
 
-func (t Time) MarshalJSON() ([]byte, error) { return []byte(`"` + timestamp(t.Time) + `"`), nil }
+func (t Time) MarshalJSON() ([]byte, error) { return []byte(`"` + shapes.Timestamp(t.Time) + `"`), nil }
 
 // setSingleNodeDefaults sets Members, Drain and Status if they are nil, as on a node that runs
 // alone.

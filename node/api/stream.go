@@ -14,6 +14,9 @@ import (
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/node"
+	"github.com/teleplay/teleplay/node/api/internal/clientconn"
+	"github.com/teleplay/teleplay/node/api/internal/headers"
+	"github.com/teleplay/teleplay/node/api/internal/httpbody"
 	"github.com/teleplay/teleplay/node/media"
 )
 
@@ -24,7 +27,7 @@ type streamRoutes struct {
 	grants      *access.Grants
 	disconnects *disconnects
 	channel     int64         // Options.Channel
-	pauseAfter  time.Duration // the constant with this name, or a shorter time in tests
+	pauseAfter  time.Duration // clientconn.PauseAfter, or a shorter time in tests
 }
 
 var errStreamTimeout = teleplay.Fail(teleplay.ErrUnavailable, "upstream_timeout", "The file did not arrive from Telegram in time. Try again.")
@@ -97,20 +100,20 @@ func (rt *streamRoutes) sendFile(ctx context.Context, q *request, f teleplay.Fil
 	variant := string(q.QueryArgs().Peek("audio"))
 	if q.viewer.Link != nil {
 		mime, _ := library.MediaType(f)
-		variant += mediaCSP(mime)
+		variant += headers.MediaCSP(mime)
 	}
-	e := validators{etag: etag(rt.channel, f, variant), modified: f.Date.UTC().Truncate(time.Second)}
-	switch e.evaluate(q) {
-	case preconditionFailed:
-		return errPreconditionFailed
-	case notModified:
-		e.setHeaders(q, fileCacheControl(q))
+	e := headers.Validators{ETag: headers.FileETag(rt.channel, f, variant), Modified: f.Date.UTC().Truncate(time.Second)}
+	switch e.Evaluate(q.RequestCtx) {
+	case headers.PreconditionFailed:
+		return headers.ErrPreconditionFailed
+	case headers.NotModified:
+		e.Set(q.RequestCtx, fileCacheControl(q))
 		mime, _ := library.MediaType(f)
-		q.Response.Header.Set("Content-Security-Policy", mediaCSP(mime)) // caches copy the headers of a response with status 304 to the stored file, so the Content-Security-Policy must be the right one for the file
+		q.Response.Header.Set("Content-Security-Policy", headers.MediaCSP(mime)) // caches copy the headers of a response with status 304 to the stored file, so the Content-Security-Policy must be the right one for the file
 		q.SetStatusCode(304)
 		return nil
 	}
-	part, status, err := e.requestedPart(q, f.Size)
+	part, status, err := e.RequestedPart(q.RequestCtx, f.Size)
 	if err != nil {
 		return err
 	}
@@ -131,19 +134,19 @@ func (rt *streamRoutes) audioPatches(ctx context.Context, q *request, f teleplay
 }
 
 // writeStream sets the headers and the body of a response with the bytes of a file. fasthttp closes the body.
-func writeStream(q *request, f teleplay.File, body io.ReadCloser, e validators, part teleplay.Range, status int, download bool) {
+func writeStream(q *request, f teleplay.File, body io.ReadCloser, e headers.Validators, part teleplay.Range, status int, download bool) {
 	if part.Length <= math.MaxInt {
 		q.Response.SetBodyStream(body, int(part.Length))
 	} else {
-		q.setLargeBody(body, part.Length)
+		httpbody.SetLarge(q.RequestCtx, body, part.Length)
 	}
 	mime, inline := library.MediaType(f)
 	h := &q.Response.Header
-	setPartHeaders(q, status, part, f.Size)
+	headers.SetPart(q.RequestCtx, status, part, f.Size)
 	h.SetContentType(mime)
-	h.Set("Content-Disposition", contentDisposition(library.DownloadName(f), inline && !download))
-	h.Set("Content-Security-Policy", mediaCSP(mime))
-	e.setHeaders(q, fileCacheControl(q))
+	h.Set("Content-Disposition", headers.ContentDisposition(library.DownloadName(f), inline && !download))
+	h.Set("Content-Security-Policy", headers.MediaCSP(mime))
+	e.Set(q.RequestCtx, fileCacheControl(q))
 	h.Set("X-Accel-Buffering", "no") // without X-Accel-Buffering, nginx would buffer much of a film for a paused client
 	q.Response.ImmediateHeaderFlush = part.Length > smallBody
 }
@@ -179,9 +182,9 @@ func (rt *streamRoutes) openStream(q *request, f teleplay.File, part teleplay.Ra
 		}
 	}()
 	b.Stream = transfer.Open(part, patches, download)
-	conn := deadlineConnOf(q)
+	conn := clientconn.Find(q.Conn())
 	if conn != nil && part.Length > smallBody {
-		b.writeDirectly(newStreamWriter(q.Conn(), rt.pauseAfter))
+		b.writeDirectly(clientconn.NewStreamWriter(q.Conn(), rt.pauseAfter))
 	}
 	ctx, cancel := context.WithTimeout(rt.whileRunning, firstByteTimeout) // the context of the request is not used here: it ends when this node stops leading, but the stream can still start then
 	defer cancel()
@@ -205,8 +208,8 @@ func (rt *streamRoutes) openStream(q *request, f teleplay.File, part teleplay.Ra
 		return nil, fmt.Errorf("read the first byte of file %d: %w", f.ID, err)
 	}
 	if conn != nil {
-		conn.stallTimeout.Store(int64(streamStall))
-		conn.bodyFollows.Store(b.direct != nil)
+		conn.SetStallTimeout(clientconn.StreamStall)
+		conn.SetBodyFollows(b.direct != nil)
 	}
 	ready = true
 	return b, nil

@@ -16,6 +16,7 @@ import (
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/node"
 	"github.com/teleplay/teleplay/node/api"
+	"github.com/teleplay/teleplay/node/api/internal/headers"
 )
 
 // For any Range header and any file size, the response contains the requested bytes or the whole
@@ -30,7 +31,7 @@ func TestRandomRangesOverHTTP(t *testing.T) {
 			header := randomRangeHeader(size).Draw(t, "header")
 			a := srv.do(call{method: "GET", path: fmt.Sprintf("/api/stream/%d", f.ID), token: token, header: http.Header{"Range": {header}}})
 			want, answer := expectedRange(header, size)
-			if status := map[any]int{api.WholeFile: 200, api.PartOfFile: 206, api.BeyondTheFile: 416}[answer]; a.StatusCode != status {
+			if status := map[any]int{headers.WholeFile: 200, headers.PartOfFile: 206, headers.BeyondTheFile: 416}[answer]; a.StatusCode != status {
 				t.Fatalf("Range %q of a file with %d bytes: got status %d, want %d", header, size, a.StatusCode, status)
 			}
 			checkBytes(t, f, a, want.Start, want.End()-1)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access/limits"
+	"github.com/teleplay/teleplay/node/api/internal/headers"
 	"github.com/teleplay/teleplay/thumbnail"
 )
 
@@ -35,10 +36,10 @@ func (thumbnailRoutes) serveThumbnail(ctx context.Context, q *request, id int32)
 // sendJPEG responds with a picture, or with status 304 if the client has it.
 func sendJPEG(q *request, t teleplay.Thumb, cacheControl string) {
 	h := &q.Response.Header
-	e := validators{etag: `"` + t.ETag + `"`}
-	e.setHeaders(q, cacheControl)
-	h.Set("Content-Security-Policy", sandboxCSP)
-	if tags, present := listHeader(q, "If-None-Match"); present && e.matchesETag(tags, true) {
+	e := headers.Validators{ETag: `"` + t.ETag + `"`}
+	e.Set(q.RequestCtx, cacheControl)
+	h.Set("Content-Security-Policy", headers.SandboxCSP)
+	if tags, present := headers.List(q.RequestCtx, "If-None-Match"); present && e.MatchesETag(tags, true) {
 		q.SetStatusCode(304)
 		return
 	}
@@ -77,7 +78,7 @@ func (rt thumbnailRoutes) setThumbnail(ctx context.Context, q *request, id int32
 			return err
 		}
 	}
-	return q.respond(200, rt.forViewer(ctx, q).fileJSON(f), nil)
+	return q.respond(200, rt.forViewer(ctx, q).File(f), nil)
 }
 
 // thumbnailOf makes a thumbnail from a JPEG in base64. It decodes only one picture at a time, so that

@@ -11,6 +11,8 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/node/api/internal/headers"
+	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 
 // ticketRoutes give tickets to players that cannot log in, alone or in playlists.
@@ -59,7 +61,7 @@ func (rt ticketRoutes) createTicket(ctx context.Context, q *request, id int32) e
 	for i := range urls {
 		urls[i] += path + "?ticket=" + sealed
 	}
-	return q.respond(200, ticketJSON{sealed, timestamp(expires), urls}, nil)
+	return q.respond(200, ticketJSON{sealed, shapes.Timestamp(expires), urls}, nil)
 }
 
 // maxPlaylist is the maximum number of files in a playlist; further files are left out. Each file
@@ -121,7 +123,7 @@ func (rt ticketRoutes) writePlaylist(q *request, name string, files []teleplay.F
 	}
 	h := &q.Response.Header
 	h.SetContentType("audio/x-mpegurl")
-	h.Set("Content-Disposition", contentDisposition(name+".m3u8", false))
+	h.Set("Content-Disposition", headers.ContentDisposition(name+".m3u8", false))
 	h.Set("Cache-Control", "no-store")
 	q.SetStatusCode(200)
 	q.Response.SetBodyString(b.String())

@@ -5,18 +5,17 @@ import (
 	"crypto/tls"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
 	"net/http/httptest"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 	"github.com/teleplay/teleplay/node/api"
+	"github.com/teleplay/teleplay/node/api/internal/clientconn"
 )
 
 // testCertificate returns a certificate for 127.0.0.1 and a client that trusts it.
@@ -41,7 +40,7 @@ func TestHTTPS(t *testing.T) {
 	a, err := client.Do(req)
 	must(t, err)
 	defer a.Body.Close()
-	if diff := cmp.Diff([]time.Duration{api.StreamStall}, api.StallTimeouts(srv.api)); diff != "" {
+	if diff := cmp.Diff([]time.Duration{clientconn.StreamStall}, api.StallTimeouts(srv.api)); diff != "" {
 		t.Errorf("wrong stall timeouts of the API (-want +got):\n%s", diff)
 	}
 	got, err := io.ReadAll(a.Body)
@@ -68,32 +67,4 @@ func TestDisconnectOverTLS(t *testing.T) {
 	must(t, err)
 	must(t, c.Close())
 	wait.For(t, "the end of the stream", s.closed)
-}
-
-// A client that pauses for four minutes while it reads a film over TLS still gets the whole film.
-func TestPauseOverTLS(t *testing.T) {
-	needs.RaceDetector(t)
-	config, client := testCertificate(t)
-	trust := client.Transport.(*http.Transport).TLSClientConfig.Clone()
-	trust.ServerName = "example.com"
-	synctest.Test(t, func(t *testing.T) {
-		server, clientEnd := net.Pipe()
-		defer server.Close()
-		film := fileBytes(1, 0, 1<<20)
-		written := make(chan error, 1)
-		go func() {
-			_, err := tls.Server(api.WithDeadlines(server, api.StreamStall), config).Write(film)
-			written <- err
-		}()
-		c, got := tls.Client(clientEnd, trust), make([]byte, len(film))
-		for at := 0; at < len(got); at += len(got) / 4 {
-			_, err := io.ReadFull(c, got[at:at+len(got)/4])
-			must(t, err)
-			time.Sleep(4 * time.Minute)
-		}
-		must(t, <-written)
-		if !bytes.Equal(got, film) {
-			t.Error("a client that pauses while it reads a film over TLS got wrong bytes, want the bytes of the film")
-		}
-	})
 }

@@ -8,6 +8,9 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/node/api/internal/headers"
+	"github.com/teleplay/teleplay/node/api/internal/httpbody"
+	"github.com/teleplay/teleplay/node/api/internal/shapes"
 	"github.com/teleplay/teleplay/subtitle"
 )
 
@@ -22,7 +25,7 @@ type subtitleJSON struct {
 // trackRoutes give the tracks, chapters and subtitles of films.
 type trackRoutes struct {
 	streams *library.Streams
-	unread  *subtitleBodies
+	unread  *httpbody.Subtitles
 }
 
 // subtitlesOf returns the subtitles beside a film. Their URLs begin with base.
@@ -30,7 +33,7 @@ func subtitlesOf(ctx context.Context, q *request, film teleplay.File, base strin
 	list, err := q.library().Subtitles(ctx, q.viewer, film)
 	out := []subtitleJSON{}
 	for _, s := range list {
-		out = append(out, subtitleJSON{s.ID, s.Label, nullIfEmpty(s.Language), s.Forced, base + "/subtitles/" + strconv.Itoa(int(s.ID))})
+		out = append(out, subtitleJSON{s.ID, s.Label, shapes.NullIfEmpty(s.Language), s.Forced, base + "/subtitles/" + strconv.Itoa(int(s.ID))})
 	}
 	return out, err
 }
@@ -72,8 +75,8 @@ func (rt trackRoutes) sendSubtitles(q *request, contentType string, body []byte)
 	h := &q.Response.Header
 	h.SetContentType(contentType)
 	h.Set("Cache-Control", "no-store")
-	h.Set("Content-Security-Policy", sandboxCSP)
-	q.Response.SetBodyStream(rt.unread.add(body), len(body))
+	h.Set("Content-Security-Policy", headers.SandboxCSP)
+	q.Response.SetBodyStream(rt.unread.Add(body), len(body))
 }
 
 type tracksJSON struct {
@@ -100,7 +103,7 @@ func (trackRoutes) listTracks(ctx context.Context, q *request, id int32) error {
 	out := tracksJSON{[]trackJSON{}, []trackJSON{}, []chapterJSON{}}
 	for _, t := range c.Tracks {
 		code, name := subtitle.Language(t.Language)
-		track := trackJSON{t.Codec, nullIfEmpty(code), nullIfEmpty(name), nullIfEmpty(t.Title)}
+		track := trackJSON{t.Codec, shapes.NullIfEmpty(code), shapes.NullIfEmpty(name), shapes.NullIfEmpty(t.Title)}
 		if t.Kind == teleplay.Video {
 			out.Video = append(out.Video, track)
 		} else {
@@ -108,7 +111,7 @@ func (trackRoutes) listTracks(ctx context.Context, q *request, id int32) error {
 		}
 	}
 	for _, chapter := range c.Chapters {
-		out.Chapters = append(out.Chapters, chapterJSON{chapter.Start, nullIfEmpty(chapter.Title)})
+		out.Chapters = append(out.Chapters, chapterJSON{chapter.Start, shapes.NullIfEmpty(chapter.Title)})
 	}
 	return q.respond(200, out, err)
 }

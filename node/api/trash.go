@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 
 // trashRoutes list, empty and restore the trash.
@@ -47,7 +48,7 @@ func (trashRoutes) listTrash(ctx context.Context, q *request) error {
 }
 
 func newTrashedJSON(i teleplay.Trashed) trashedJSON {
-	out := trashedJSON{Name: i.Name, Files: i.Files, Size: i.Size, TrashedAt: timestamp(i.Deleted), PurgeAt: timestamp(i.Purge), OwnerName: nullIfEmpty(i.OwnerName), FromBackup: i.Restored, Replaced: i.Replaced}
+	out := trashedJSON{Name: i.Name, Files: i.Files, Size: i.Size, TrashedAt: shapes.Timestamp(i.Deleted), PurgeAt: shapes.Timestamp(i.Purge), OwnerName: shapes.NullIfEmpty(i.OwnerName), FromBackup: i.Restored, Replaced: i.Replaced}
 	if i.Folder {
 		out.FolderID = &i.ID
 	} else {

@@ -17,6 +17,8 @@ import (
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/ingest/receiver"
 	"github.com/teleplay/teleplay/internal/ingest/sources"
+	"github.com/teleplay/teleplay/node/api/internal/httpbody"
+	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 
 // uploadRoutes take files from clients, by the protocol tus 1.0.0 with its extensions creation, expiration and
@@ -38,21 +40,10 @@ var (
 	errUploadType = teleplay.Fail(teleplay.ErrInvalid, "unsupported_media_type", "The Content-Type of a piece of an upload must be application/offset+octet-stream.")
 )
 
-// overriddenMethod returns the method that a client of tus means with a POST, or "".
-func overriddenMethod(h *fasthttp.RequestHeader) string {
-	if h.IsPost() && isBelowUploads(h) {
-		switch method := string(h.Peek("X-Http-Method-Override")); method {
-		case "HEAD", "PATCH", "DELETE":
-			return method
-		}
-	}
-	return ""
-}
-
 // overrideMethod returns a handler that calls next with the method that the client means.
 func overrideMethod(next fasthttp.RequestHandler) fasthttp.RequestHandler {
 	return func(rc *fasthttp.RequestCtx) {
-		if method := overriddenMethod(&rc.Request.Header); method != "" {
+		if method := httpbody.OverriddenMethod(&rc.Request.Header); method != "" {
 			rc.Request.Header.SetMethod(method)
 			defer rc.Request.Header.SetMethod("POST") // the client expects a body also after HEAD
 		}
@@ -117,7 +108,7 @@ func newUploadJSON(u receiver.Status) uploadJSON {
 	for _, r := range u.Missing {
 		missing = append(missing, rangeJSON{r.Start, r.End()})
 	}
-	out := uploadJSON{u.ID, u.Folder, u.Name, u.Size, u.Fingerprint, u.Offset, timestamp(u.Expires), missing, u.File, u.PostsLeft, u.PostInterval.Seconds(), u.ReceivedHash, "", u.Doubt}
+	out := uploadJSON{u.ID, u.Folder, u.Name, u.Size, u.Fingerprint, u.Offset, shapes.Timestamp(u.Expires), missing, u.File, u.PostsLeft, u.PostInterval.Seconds(), u.ReceivedHash, "", u.Doubt}
 	if u.File != 0 {
 		out.Hash = u.Original.Hash
 	}
@@ -260,7 +251,7 @@ func (r uploadRoutes) putPiece(ctx context.Context, q *request, id int32) error 
 	if err != nil {
 		return invalidField("offset", "the offset must be a whole number of bytes")
 	}
-	if q.body.length < 0 {
+	if q.body.Length() < 0 {
 		return invalidField("Content-Length", "a piece must have the header Content-Length")
 	}
 	u, err := r.receive(ctx, q, id, receiver.Piece{Offset: int64(offset), Checksums: sentChecksums(q)}, q.editor().Uploads().Put)
@@ -275,7 +266,7 @@ func (r uploadRoutes) receive(ctx context.Context, q *request, id int32, p recei
 		return receiver.Status{}, err
 	}
 	defer unwatch()
-	p.Length, p.Body = q.body.length, q.RequestBodyStream()
+	p.Length, p.Body = q.body.Length(), q.RequestBodyStream()
 	return take(ctx, id, p)
 }
 

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/node/api/internal/headers"
 )
 
 // webApp serves the files of the web app.
@@ -59,7 +60,7 @@ func (w webApp) serveWebApp(_ context.Context, q *request) error {
 	if name == "auth" { // Telegram's website shows a Mini App in a frame, where nobody can log in; the page at /auth then only offers to open a new tab
 		frames = "https://web.telegram.org"
 	}
-	q.Response.Header.Set("Content-Security-Policy", appCSP(w.styleHashes, others, frames))
+	q.Response.Header.Set("Content-Security-Policy", headers.AppCSP(w.styleHashes, others, frames))
 	return writePage(q, b, "text/html; charset=utf-8", "no-cache")
 }
 

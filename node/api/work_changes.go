@@ -7,6 +7,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
+	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 
 type regroupedJSON struct {
@@ -38,7 +39,7 @@ func (workRoutes) regroupFiles(ctx context.Context, q *request) error {
 		}
 	}
 	work, err := q.editor().CorrectGrouping(ctx, c)
-	return q.respond(200, regroupedJSON{nullIfZero(work)}, err)
+	return q.respond(200, regroupedJSON{shapes.NullIfZero(work)}, err)
 }
 
 // correctionTo reads the field "to" of a correction.

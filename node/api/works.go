@@ -2,94 +2,19 @@ package api
 
 import (
 	"context"
-	"fmt"
-	"math"
-	"net/url"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/works"
+	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 
 // workRoutes list films, series and albums.
 type workRoutes struct{ converter }
 
-type workJSON struct {
-	ID              int32             `json:"id"`
-	Kind            teleplay.WorkKind `json:"kind"`
-	Title           string            `json:"title"`
-	Year            *int              `json:"year"`
-	Artist          *string           `json:"artist"`
-	Genres          []string          `json:"genres"`
-	MinAge          *int              `json:"min_age"`
-	Duration        *float64          `json:"duration"`
-	PosterURL       *string           `json:"poster_url"`
-	BackdropURL     *string           `json:"backdrop_url"`
-	ThumbnailURL    *string           `json:"thumbnail_url"`
-	Media           *mediaJSON        `json:"media"`
-	Watched         bool              `json:"watched"`
-	Seasons         int               `json:"seasons"`
-	Episodes        int               `json:"episodes"`
-	WatchedEpisodes int               `json:"watched_episodes"`
-	Songs           int               `json:"songs"`
-	ArtistAlbums    int               `json:"artist_albums,omitempty"`
-	Play            fileJSON          `json:"play"`
-}
-
-func (c libraryConverter) workJSON(w works.Work) workJSON {
-	out := workJSON{
-		ID: w.ID, Kind: w.Kind, Title: w.Title, Year: nullIfZero(w.Year), Artist: nullIfEmpty(w.Artist), Genres: append([]string{}, w.Genres...), MinAge: w.MinAge,
-		PosterURL: workPicturePath(w.ID, "poster", w.Poster), BackdropURL: workPicturePath(w.ID, "backdrop", w.Backdrop),
-		Watched: w.Watched, Seasons: w.Seasons, Episodes: w.Episodes, WatchedEpisodes: w.WatchedEpisodes, Songs: w.Songs, ArtistAlbums: w.ArtistAlbums, Play: c.fileJSON(w.Play),
-	}
-	out.Media = out.Play.Media
-	if d := w.Duration; d > 0 && !math.IsInf(d, 0) {
-		out.Duration = &d
-	}
-	if w.Cover != 0 {
-		out.ThumbnailURL = new(fmt.Sprint("/api/thumbnail/", w.Cover))
-	}
-	return out
-}
-
-// workPicturePath returns nil for a picture without an ETag. The path changes with the picture, so that
-// browsers may keep it.
-func workPicturePath(work int32, name, etag string) *string {
-	if etag == "" {
-		return nil
-	}
-	return new(fmt.Sprintf("/api/works/%d/pictures/%s?v=%s", work, name, url.QueryEscape(etag)))
-}
-
-type fileWorkJSON struct {
-	ID          int32             `json:"id"`
-	Kind        teleplay.WorkKind `json:"kind"`
-	Title       string            `json:"title"`
-	Year        *int              `json:"year"`
-	Role        teleplay.Role     `json:"role"`
-	Season      *int              `json:"season"`
-	Episode     *int              `json:"episode"`
-	Part        *int              `json:"part"`
-	Label       *string           `json:"label"`
-	BackdropURL *string           `json:"backdrop_url"`
-}
-
-// newFileWorkJSON returns nil for a file without a work.
-func newFileWorkJSON(w *teleplay.FileWork) *fileWorkJSON {
-	if w == nil {
-		return nil
-	}
-	out := &fileWorkJSON{w.ID, w.Kind, w.Title, nullIfZero(w.Year), w.Role, nullIfZero(w.Season), nullIfZero(w.Episode), nullIfZero(w.Part), nullIfEmpty(w.Label),
-		workPicturePath(w.ID, "backdrop", w.Backdrop)}
-	if w.Role == teleplay.RoleSpecial {
-		out.Season = new(0)
-	}
-	return out
-}
-
 type workListJSON struct {
-	Works      []workJSON `json:"works"`
-	NextCursor *string    `json:"next_cursor"`
+	Works      []shapes.Work `json:"works"`
+	NextCursor *string       `json:"next_cursor"`
 }
 
 func queryWorkKind(q *request) teleplay.WorkKind {
@@ -108,13 +33,13 @@ func (rt workRoutes) listWorks(ctx context.Context, q *request) error {
 		query.Artist = new(q.queryText("artist"))
 	}
 	if q.queryFlag("at_home") {
-		query.Posts = c.badges.Filter()
+		query.Posts = c.Badges.Filter()
 	}
 	if q.invalid != nil {
 		return q.invalid
 	}
 	page, err := q.view().Works().List(ctx, query)
-	return q.respond(200, workListJSON{listJSON(page.Works, c.workJSON), nullIfEmpty(page.NextCursor)}, err)
+	return q.respond(200, workListJSON{shapes.List(page.Works, c.Work), shapes.NullIfEmpty(page.NextCursor)}, err)
 }
 
 type workFiltersJSON struct {
@@ -133,7 +58,7 @@ func (workRoutes) listWorkFilters(ctx context.Context, q *request) error {
 }
 
 type workViewJSON struct {
-	workJSON
+	shapes.Work
 	OriginalTitle *string         `json:"original_title"`
 	Plot          *string         `json:"plot"`
 	Rating        *string         `json:"rating"`
@@ -151,7 +76,7 @@ type workSourceJSON struct {
 }
 
 type workFileJSON struct {
-	fileJSON
+	shapes.File
 	Plot string `json:"plot,omitempty"`
 }
 
@@ -163,14 +88,14 @@ func (rt workRoutes) getWork(ctx context.Context, q *request, id int32) error {
 	}
 	c := rt.forViewer(ctx, q)
 	out := workViewJSON{
-		workJSON: c.workJSON(w.Work), OriginalTitle: nullIfEmpty(w.OriginalTitle), Plot: nullIfEmpty(w.Plot), Rating: nullIfEmpty(w.Rating),
-		Notes: append([]string{}, w.Notes...), CanChange: w.User == q.viewer.User.ID && q.viewer.Has(access.Change), SeriesKey: nullIfEmpty(w.SeriesKey),
-		Files: listJSON(w.Files, func(f works.ViewFile) workFileJSON {
-			return workFileJSON{c.fileJSON(f.File), f.Plot}
+		Work: c.Work(w.Work), OriginalTitle: shapes.NullIfEmpty(w.OriginalTitle), Plot: shapes.NullIfEmpty(w.Plot), Rating: shapes.NullIfEmpty(w.Rating),
+		Notes: append([]string{}, w.Notes...), CanChange: w.User == q.viewer.User.ID && q.viewer.Has(access.Change), SeriesKey: shapes.NullIfEmpty(w.SeriesKey),
+		Files: shapes.List(w.Files, func(f works.ViewFile) workFileJSON {
+			return workFileJSON{c.File(f.File), f.Plot}
 		}),
 	}
 	if s := w.Source; s != (works.Source{}) {
-		out.Source = &workSourceJSON{s.Provider, nullIfEmpty(s.URL), s.DecidedBy}
+		out.Source = &workSourceJSON{s.Provider, shapes.NullIfEmpty(s.URL), s.DecidedBy}
 	}
 	return q.respond(200, out, nil)
 }

@@ -1,0 +1,51 @@
+// Package clientconn has the connections of the API's clients, below HTTP. It accepts them, ends those that stall,
+// notices disconnected clients, and sends films with few system calls.
+//
+// From the socket upwards, a connection consists of a Conn, perhaps TLS, and a RequestConn.
+package clientconn
+
+import (
+	"errors"
+	"log/slog"
+	"net"
+	"syscall"
+	"time"
+)
+
+// acceptRetry is how long the listener waits before it accepts connections again if the system
+// had no file descriptor or memory for a new one.
+const acceptRetry = 100 * time.Millisecond
+
+// listener accepts connections and wraps each one in a Conn.
+type listener struct {
+	net.Listener
+	log *slog.Logger
+}
+
+// Accept returns the next connection. While the system has no file descriptor or memory for a new
+// connection, Accept waits. If Accept returned an error instead, fasthttp would stop the server.
+func (l listener) Accept() (net.Conn, error) {
+	for full := false; ; full = true {
+		c, err := l.Listener.Accept()
+		if err == nil {
+			setSocketOptions(c)
+			w := &Conn{Conn: c}
+			w.SetStallTimeout(ResponseStall)
+			return w, nil
+		}
+		if !isOutOfResources(err) {
+			return nil, err
+		}
+		if !full {
+			l.log.Warn("no file descriptor or memory for new connections, waiting", slog.Any("err", err))
+		}
+		<-time.After(acceptRetry)
+	}
+}
+
+// isOutOfResources reports whether err means that the system has no free file descriptor or memory
+// now. It may have some again later.
+func isOutOfResources(err error) bool {
+	return errors.Is(err, syscall.EMFILE) || errors.Is(err, syscall.ENFILE) ||
+		errors.Is(err, syscall.ENOBUFS) || errors.Is(err, syscall.ENOMEM)
+}

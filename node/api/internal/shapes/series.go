@@ -1,0 +1,39 @@
+package shapes
+
+import (
+	"context"
+
+	"github.com/teleplay/teleplay"
+)
+
+// Series is a series without its episodes.
+type Series struct {
+	Key      string  `json:"key"`
+	WorkID   int32   `json:"work_id"`
+	Name     string  `json:"name"`
+	Episodes int     `json:"episodes"`
+	Seasons  int     `json:"seasons"`
+	Watched  int     `json:"watched"`
+	Cover    File    `json:"cover"`
+	Next     *File   `json:"next"`
+	FileIDs  []int32 `json:"file_ids"`
+
+	AtHomeEpisodes int  `json:"at_home_episodes"`
+	Kept           bool `json:"kept"`
+}
+
+// Series returns one object for each series.
+func (m Maker) Series(ctx context.Context, series ...teleplay.Series) ([]Series, error) {
+	atHome, err := m.Badges.EpisodesAtHome(ctx, series...)
+	if err != nil {
+		return nil, err
+	}
+	out := make([]Series, len(series))
+	for i, s := range series {
+		out[i] = Series{s.Key, s.Work, s.Name, s.Episodes, s.Seasons, s.Watched, m.File(s.Cover), nil, s.Files, atHome[i], m.Badges.KeepsSeries(s.Key)}
+		if s.Next != nil {
+			out[i].Next = new(m.File(*s.Next))
+		}
+	}
+	return out, nil
+}

@@ -1,0 +1,85 @@
+package shapes
+
+import (
+	"fmt"
+	"math"
+	"net/url"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/works"
+)
+
+// Work is a film, a series or an album in a list.
+type Work struct {
+	ID              int32             `json:"id"`
+	Kind            teleplay.WorkKind `json:"kind"`
+	Title           string            `json:"title"`
+	Year            *int              `json:"year"`
+	Artist          *string           `json:"artist"`
+	Genres          []string          `json:"genres"`
+	MinAge          *int              `json:"min_age"`
+	Duration        *float64          `json:"duration"`
+	PosterURL       *string           `json:"poster_url"`
+	BackdropURL     *string           `json:"backdrop_url"`
+	ThumbnailURL    *string           `json:"thumbnail_url"`
+	Media           *media            `json:"media"`
+	Watched         bool              `json:"watched"`
+	Seasons         int               `json:"seasons"`
+	Episodes        int               `json:"episodes"`
+	WatchedEpisodes int               `json:"watched_episodes"`
+	Songs           int               `json:"songs"`
+	ArtistAlbums    int               `json:"artist_albums,omitempty"`
+	Play            File              `json:"play"`
+}
+
+// Work returns the object for a work.
+func (m Maker) Work(w works.Work) Work {
+	out := Work{
+		ID: w.ID, Kind: w.Kind, Title: w.Title, Year: NullIfZero(w.Year), Artist: NullIfEmpty(w.Artist), Genres: append([]string{}, w.Genres...), MinAge: w.MinAge,
+		PosterURL: WorkPicturePath(w.ID, "poster", w.Poster), BackdropURL: WorkPicturePath(w.ID, "backdrop", w.Backdrop),
+		Watched: w.Watched, Seasons: w.Seasons, Episodes: w.Episodes, WatchedEpisodes: w.WatchedEpisodes, Songs: w.Songs, ArtistAlbums: w.ArtistAlbums, Play: m.File(w.Play),
+	}
+	out.Media = out.Play.Media
+	if d := w.Duration; d > 0 && !math.IsInf(d, 0) {
+		out.Duration = &d
+	}
+	if w.Cover != 0 {
+		out.ThumbnailURL = new(fmt.Sprint("/api/thumbnail/", w.Cover))
+	}
+	return out
+}
+
+// WorkPicturePath returns nil for a picture without an ETag. The path changes with the picture, so that
+// browsers may keep it.
+func WorkPicturePath(work int32, name, etag string) *string {
+	if etag == "" {
+		return nil
+	}
+	return new(fmt.Sprintf("/api/works/%d/pictures/%s?v=%s", work, name, url.QueryEscape(etag)))
+}
+
+type fileWork struct {
+	ID          int32             `json:"id"`
+	Kind        teleplay.WorkKind `json:"kind"`
+	Title       string            `json:"title"`
+	Year        *int              `json:"year"`
+	Role        teleplay.Role     `json:"role"`
+	Season      *int              `json:"season"`
+	Episode     *int              `json:"episode"`
+	Part        *int              `json:"part"`
+	Label       *string           `json:"label"`
+	BackdropURL *string           `json:"backdrop_url"`
+}
+
+// newFileWork returns nil for a file without a work.
+func newFileWork(w *teleplay.FileWork) *fileWork {
+	if w == nil {
+		return nil
+	}
+	out := &fileWork{w.ID, w.Kind, w.Title, NullIfZero(w.Year), w.Role, NullIfZero(w.Season), NullIfZero(w.Episode), NullIfZero(w.Part), NullIfEmpty(w.Label),
+		WorkPicturePath(w.ID, "backdrop", w.Backdrop)}
+	if w.Role == teleplay.RoleSpecial {
+		out.Season = new(0)
+	}
+	return out
+}
