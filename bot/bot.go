@@ -34,12 +34,14 @@ type Bot struct {
 
 	sharing sync.Mutex // held while the shares of a folder are read and replaced, because presses are handled in parallel
 
-	duplicates   chan duplicateToKeep
-	groups       cardGroups
-	chatLimits   chatLimits
-	sender       *sender
-	summaries    *summaries
-	earlyAnswers map[messageKey]teleplay.Outgoing // answers to commands that the bot has sent early, because an older message blocked the queue; only handleUpdates uses this map
+	duplicates chan duplicateToKeep
+	groups     cardGroups
+	chatLimits chatLimits
+	sender     *sender
+	summaries  *summaries
+	// earlyAnswers has the answers to commands that the bot has sent early, because an older message blocked the
+	// queue; only handleUpdates uses this map.
+	earlyAnswers map[messageKey]teleplay.Outgoing
 	// stored has the copies in the storage channel of files that the bot is about to add to the
 	// library. The key is the random id with which the bot forwarded the file. Only handleUpdates
 	// uses this map.
@@ -60,9 +62,14 @@ type Bot struct {
 func New(options Options) *Bot {
 	o, missing := options.parts()
 	b := &Bot{
-		o: o, lacks: missing, storeThumbnails: options.thumbnailLoop(o), buttonLinks: buttonCanOpen(o.WebBase),
-		duplicates: make(chan duplicateToKeep, maxParallelPresses), chatLimits: chatLimits{},
-		earlyAnswers: map[messageKey]teleplay.Outgoing{}, stored: map[int64]teleplay.Stored{},
+		o:               o,
+		lacks:           missing,
+		storeThumbnails: options.thumbnailLoop(o),
+		buttonLinks:     buttonCanOpen(o.WebBase),
+		duplicates:      make(chan duplicateToKeep, maxParallelPresses),
+		chatLimits:      chatLimits{},
+		earlyAnswers:    map[messageKey]teleplay.Outgoing{},
+		stored:          map[int64]teleplay.Stored{},
 	}
 	b.sender = &sender{talk: o.Talk, now: o.Now, log: o.Log}
 	b.summaries = &summaries{Bot: b, shown: map[int64]shownProgress{}}

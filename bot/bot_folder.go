@@ -27,7 +27,8 @@ func (b *Bot) chooseBotFolder(ctx context.Context, user teleplay.User, folder in
 		return teleplay.Outgoing{}, unknownButton
 	}
 	if b.summaries.bursts.hasWaiting(user.TelegramID) { // they may be private, and the new folder shared
-		return teleplay.Outgoing{}, teleplay.Fail(teleplay.ErrConflict, "", "I'm still saving files that you sent before. Choose the folder when they are saved.")
+		return teleplay.Outgoing{}, teleplay.Fail(teleplay.ErrConflict, "",
+			"I'm still saving files that you sent before. Choose the folder when they are saved.")
 	}
 	if err := b.o.BotFolders.Set(ctx, user.ID, folder); err != nil {
 		return teleplay.Outgoing{}, err

@@ -55,13 +55,10 @@ func (b *Bot) handlePress(ctx context.Context, p teleplay.Press) {
 	}
 	if timer.Stop() {
 		b.answerPress(ctx, p, text, err != nil)
-	} else if <-answeredLate; err != nil {
-		// Telegram accepts only one answer to each press, so the bot sends the error as a message.
-		err := retrySend(ctx, func(ctx context.Context) error {
-			return b.sendMessage(ctx, p.From.ID, say(text), randomID("late answer "+p.Data, p.From.ID, p.Message))
-		})
+	} else {
+		<-answeredLate
 		if err != nil {
-			b.o.Log.Warn("could not tell a user that handling a pressed button failed", "user", p.From.ID, "err", err)
+			b.sendLateError(ctx, p, text)
 		}
 	}
 	if err != nil || m.Text == "" {
@@ -115,4 +112,14 @@ func (b *Bot) runPress(ctx context.Context, p teleplay.Press) (teleplay.Outgoing
 		}
 	}
 	return b.runButton(ctx, user, word, n)
+}
+
+// sendLateError sends an error as a message, because Telegram accepts only one answer to each press.
+func (b *Bot) sendLateError(ctx context.Context, p teleplay.Press, text string) {
+	err := retrySend(ctx, func(ctx context.Context) error {
+		return b.sendMessage(ctx, p.From.ID, say(text), randomID("late answer "+p.Data, p.From.ID, p.Message))
+	})
+	if err != nil {
+		b.o.Log.Warn("could not tell a user that handling a pressed button failed", "user", p.From.ID, "err", err)
+	}
 }

@@ -164,7 +164,9 @@ func (b *Bot) welcome(firstName string) teleplay.Outgoing {
 
 func help(webBase string) teleplay.Outgoing {
 	var s strings.Builder
-	s.WriteString("Send me any file to add it to your library. If the name of a file says nothing about it, your caption becomes its name. Send a title, an artist or an album to search for it.\n")
+	s.WriteString(
+		"Send me any file to add it to your library. If the name of a file says nothing about it, your caption becomes its name. Send a title, an artist or an album to search for it.\n",
+	)
 	for _, c := range menu {
 		s.WriteString("\n/" + c.Name + " – " + c.Description)
 	}

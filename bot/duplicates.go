@@ -57,7 +57,14 @@ func (b *Bot) answerDuplicate(ctx context.Context, user teleplay.User, u telepla
 		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: "Keep a second copy", Data: "keepdup:" + id(u.Message)}})
 	}
 	m.ReplyTo = u.Message
-	return b.o.Library.Reply(ctx, teleplay.Answer{Chat: u.From.ID, Message: u.Message, Reply: m, Mark: u.Mark, Twin: postOf(f, u.Media.Document), Skipped: &skipped})
+	return b.o.Library.Reply(ctx, teleplay.Answer{
+		Chat:    u.From.ID,
+		Message: u.Message,
+		Reply:   m,
+		Mark:    u.Mark,
+		Twin:    postOf(f, u.Media.Document),
+		Skipped: &skipped,
+	})
 }
 
 // keepDuplicate tells handleUpdates to store a file a second time, although the library already has

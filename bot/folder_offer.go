@@ -65,7 +65,8 @@ func (b *Bot) showFolderOffer(ctx context.Context, admin teleplay.User, r telepl
 	if len(folders) == 0 {
 		m.Text += "\n\nYou have no folder to share with this person yet. Make one with /newfolder, and tap Share in it."
 	} else {
-		m.Text += "\n\nWhich of your folders may this person see? Tap a folder to share it with everything in it. To share only a subfolder, open it in /folders."
+		m.Text += "\n\nWhich of your folders may this person see? Tap a folder to share it with everything in it. " +
+			"To share only a subfolder, open it in /folders."
 	}
 	from, to, more := pageBounds(len(folders), page)
 	for _, f := range folders[from:to] {

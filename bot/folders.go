@@ -108,7 +108,10 @@ func (b *Bot) deleteFolder(ctx context.Context, user teleplay.User, folder int32
 	}
 	deleted := teleplay.Trashed{ID: folder, Folder: true, Name: f.Name}
 	if f.Access != teleplay.AccessOwner {
-		return teleplay.Outgoing{Text: folderName(f) + " is no longer on your list.", Buttons: [][]teleplay.Button{{{Text: "Undo", Data: undoData(deleted)}}}}, nil
+		return teleplay.Outgoing{
+			Text:    folderName(f) + " is no longer on your list.",
+			Buttons: [][]teleplay.Button{{{Text: "Undo", Data: undoData(deleted)}}},
+		}, nil
 	}
 	return b.deletedMessage(ctx, user, deleted)
 }

@@ -68,7 +68,9 @@ func (b *Bot) newLoginCode(ctx context.Context, user teleplay.User) (teleplay.Ou
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
-	return say("Type this code on your device within two minutes: " + c.Code + "\n\nThen I'll ask you here to confirm the login. If your device shows a code itself, send it to me like this: /login 482913"), nil
+	return say("Type this code on your device within two minutes: " + c.Code +
+		"\n\nThen I'll ask you here to confirm the login. " +
+		"If your device shows a code itself, send it to me like this: /login 482913"), nil
 }
 
 // askAboutTypedCodes asks users to confirm logins on devices where somebody has typed a login code
@@ -92,7 +94,8 @@ func (b *Bot) askAboutTypedCodes(ctx context.Context) (bool, error) {
 		if err != nil {
 			continue
 		}
-		if _, err := b.o.Library.ClaimCode(ctx, c.Code, c.User); err != nil && !errors.Is(err, teleplay.ErrNotFound) { // ErrNotFound: the user has already answered the question about this login, or the code has expired
+		// ErrNotFound: the user has already answered the question about this login, or the code has expired.
+		if _, err := b.o.Library.ClaimCode(ctx, c.Code, c.User); err != nil && !errors.Is(err, teleplay.ErrNotFound) {
 			return false, err
 		}
 	}
@@ -209,5 +212,8 @@ func loginResult(c teleplay.LoginCode, err error, onlyWatch bool) (teleplay.Outg
 		m.Buttons = [][]teleplay.Button{{{Text: "Log out this device", Data: "endsession:" + id(c.ID)}}}
 		return m, nil
 	}
-	return withCode(say(refused+": "+device+" was not logged in. If this was not you, someone tried to get into your library. You don't need to do anything else. If it was you, get a new code on your device, or log in with /web."), 0, device), nil
+	text := refused + ": " + device + " was not logged in. " +
+		"If this was not you, someone tried to get into your library. " +
+		"You don't need to do anything else. If it was you, get a new code on your device, or log in with /web."
+	return withCode(say(text), 0, device), nil
 }

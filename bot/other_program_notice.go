@@ -16,8 +16,11 @@ func (b *Bot) sendOtherProgramNotice(ctx context.Context, u teleplay.Update) {
 	if _, sent := b.otherProgramNotices.full(u.From.ID); sent {
 		return
 	}
-	m := say(teleplay.OtherProgramNotice + " Your file is saved, but each program has its own library, and they will differ. Probably TelePlay was installed on another computer or copied to it, and still runs on the old one. One of the two computers is " +
-		safeText(b.o.Node) + ". Stop TelePlay on the computer that you don't need, and restart it on the other one.")
+	m := say(teleplay.OtherProgramNotice +
+		" Your file is saved, but each program has its own library, and they will differ. " +
+		"Probably TelePlay was installed on another computer or copied to it, and still runs on the old one. " +
+		"One of the two computers is " + safeText(b.o.Node) +
+		". Stop TelePlay on the computer that you don't need, and restart it on the other one.")
 	err := retrySend(ctx, func(ctx context.Context) error {
 		return b.sendMessage(ctx, u.From.ID, m, randomID("other program", u.From.ID, u.Message))
 	})

@@ -35,7 +35,8 @@ func (b *Bot) processOutbox(ctx context.Context, name string, work func(context.
 			}
 			continue
 		}
-		if wait = 0; more {
+		wait = 0
+		if more {
 			continue
 		}
 		select {

@@ -11,7 +11,8 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
-const everybodyAllowed = "AUTH_USERS is empty, so everybody who finds me may use this library. To decide who may join, put your Telegram id into AUTH_USERS and restart TelePlay."
+const everybodyAllowed = "AUTH_USERS is empty, so everybody who finds me may use this library. " +
+	"To decide who may join, put your Telegram id into AUTH_USERS and restart TelePlay."
 
 var noSuchRequest = teleplay.Fail(teleplay.ErrNotFound, "", "This request no longer exists. Send /people to see the current list.")
 
@@ -71,7 +72,8 @@ func (b *Bot) showPeople(ctx context.Context, page int) (teleplay.Outgoing, erro
 		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: fmt.Sprintf("%d. %s", from+i+1, personName(r.Person)), Data: "person:" + id(r.ID)}})
 	}
 	m.Buttons = append(m.Buttons, pageButtons("people", page, more)...)
-	m.Text += fullNote(requests) + "\n\nAlways allowed, because they are in AUTH_USERS: " + strings.ReplaceAll(strings.Trim(fmt.Sprint(b.o.Allowed), "[]"), " ", ", ")
+	always := strings.ReplaceAll(strings.Trim(fmt.Sprint(b.o.Allowed), "[]"), " ", ", ")
+	m.Text += fullNote(requests) + "\n\nAlways allowed, because they are in AUTH_USERS: " + always
 	return m, nil
 }
 
@@ -179,7 +181,8 @@ func describeRequest(r teleplay.JoinRequest) teleplay.Outgoing {
 		teleplay.JoinAllowed: " may use the library.",
 		teleplay.JoinRefused: " may not use the library.",
 	}[r.State]
-	if m = appendAccount(m, r.Person, "\n"); r.DecidedBy != "" {
+	m = appendAccount(m, r.Person, "\n")
+	if r.DecidedBy != "" {
 		m.Text += "\nDecided by "
 		m = appendCode(m, shortName(oneLine(r.DecidedBy)))
 	}
@@ -194,7 +197,8 @@ func personName(p teleplay.Person) string {
 // appendAccount adds the username and the Telegram id of a person to a message, each after the
 // separator. Unlike the name, they belong to only one account.
 func appendAccount(m teleplay.Outgoing, p teleplay.Person, separator string) teleplay.Outgoing {
-	if m.Text += separator; p.Username == "" {
+	m.Text += separator
+	if p.Username == "" {
 		m.Text += "no username"
 	} else {
 		m = appendCode(m, "@"+shortName(oneLine(p.Username)))

@@ -29,7 +29,11 @@ func (b *Bot) postpone(ctx context.Context, u teleplay.Update, cause error) bool
 	}
 	b.o.Log.Warn("a file is postponed, because Telegram reports errors for it", "user", u.From.ID, "message", u.Message, "err", cause)
 	b.postponedDue = time.After(0)
-	m := teleplay.Outgoing{Text: "Not saved yet: Telegram reports an error for this file. I'll keep trying for a day and tell you the result. You don't need to send it again.", ReplyTo: u.Message}
+	m := teleplay.Outgoing{
+		Text: "Not saved yet: Telegram reports an error for this file. " +
+			"I'll keep trying for a day and tell you the result. You don't need to send it again.",
+		ReplyTo: u.Message,
+	}
 	if err := retrySend(ctx, func(ctx context.Context) error {
 		return b.sendMessage(ctx, u.From.ID, m, randomID("later", u.From.ID, u.Message))
 	}); err != nil {
@@ -76,7 +80,8 @@ func (b *Bot) tryPostponed(ctx context.Context, p teleplay.PostponedFile) (time.
 		b.o.Log.Error("file that a user sent was not stored", "user", u.From.ID, "message", u.Message, "err", err)
 		m := failureReply(u)
 		if isFileError(err) {
-			m.Text = "Not saved: Telegram has reported an error for this file for a whole day. Download the file and send it to me again, or upload it in the web app."
+			m.Text = "Not saved: Telegram has reported an error for this file for a whole day. " +
+				"Download the file and send it to me again, or upload it in the web app."
 		}
 		return 0, b.saveReply(ctx, u, m)
 	}

@@ -67,7 +67,9 @@ func (b *Bot) askNewFolder(ctx context.Context, user teleplay.User, parent int32
 
 // answerQuestion uses the user's text as the answer to the bot's question q, which asks for a name.
 // If the name is not allowed, the question stays open so that the user can send another name.
-func (b *Bot) answerQuestion(ctx context.Context, user teleplay.User, q teleplay.Question, text string) (m teleplay.Outgoing, question teleplay.Question, err error) {
+func (b *Bot) answerQuestion(
+	ctx context.Context, user teleplay.User, q teleplay.Question, text string,
+) (m teleplay.Outgoing, question teleplay.Question, err error) {
 	name, _, _ := strings.Cut(strings.TrimSpace(text), "\n")
 	name = ingest.CleanName(name)
 	switch q.Kind {
@@ -100,7 +102,8 @@ func (b *Bot) renameFile(ctx context.Context, user teleplay.User, file int32, na
 		return teleplay.Outgoing{}, err
 	}
 	ext := path.Ext(f.Name)
-	if name != "" && !ingest.IsVideoAudioOrImage(name) && !strings.EqualFold(path.Ext(name), ext) && (ingest.IsVideoAudioOrImage(f.Name) || !documentExtension.MatchString(name)) {
+	keepsType := ingest.IsVideoAudioOrImage(f.Name) || !documentExtension.MatchString(name)
+	if name != "" && !ingest.IsVideoAudioOrImage(name) && !strings.EqualFold(path.Ext(name), ext) && keepsType {
 		name = ingest.TruncateName(name+ext, ext)
 	}
 	if _, err = b.o.Library.ChangeFile(ctx, user.ID, file, teleplay.FileChange{Name: &name, WithSubtitles: true}); err != nil {

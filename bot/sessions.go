@@ -40,7 +40,8 @@ func (b *Bot) showSessions(ctx context.Context, user teleplay.User, page int) (t
 		if s.Scope != teleplay.ScopeAll {
 			m.Text += ", may " + s.Scope.Allows()
 		}
-		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: fmt.Sprintf("Log out device %d: %s", from+i+1, shortName(deviceName(s.DeviceName))), Data: "endsession:" + id(s.ID)}})
+		label := fmt.Sprintf("Log out device %d: %s", from+i+1, shortName(deviceName(s.DeviceName)))
+		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: label, Data: "endsession:" + id(s.ID)}})
 	}
 	m.Buttons = append(m.Buttons, pageButtons("page:sessions", page, more)...)
 	return m, nil
@@ -132,7 +133,11 @@ func (b *Bot) logOutAllWithPasswords(ctx context.Context, user teleplay.User) (t
 // clients used its refresh token.
 func stolenLoginNotice(s teleplay.Session) teleplay.Outgoing {
 	device := deviceName(s.DeviceName)
-	return withCode(say("I logged out "+device+" ("+s.Address+") because someone used a copy of its login. This can happen when you restore a device from a backup, but also when the login was stolen. Log in on this device again. If you can't explain the copy, check your other logins with /sessions, or log out everywhere with /logout_all."), 0, device)
+	text := "I logged out " + device + " (" + s.Address + ") because someone used a copy of its login. " +
+		"This can happen when you restore a device from a backup, but also when the login was stolen. " +
+		"Log in on this device again. " +
+		"If you can't explain the copy, check your other logins with /sessions, or log out everywhere with /logout_all."
+	return withCode(say(text), 0, device)
 }
 
 // deviceName returns the name of a device as the bot shows it, or "a device" if it has none.

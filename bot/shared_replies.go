@@ -12,10 +12,12 @@ import (
 // one new file. Only cards that this process has stored and never tried to send may be merged into
 // one reply. An older card may have been sent before a crash, and its file would be reported twice.
 type cardGroups struct {
-	mu        sync.Mutex
-	albumOf   map[messageKey]int64 // album id of each new file that the bot has not reported to its user yet, by the file's message; 0 = the file is in no album
-	openUntil map[int64]time.Time  // for each chat, until when the bot waits for further files of an album before it sends the shared reply
-	expected  map[int64]int        // for each chat, the number of files that the shared reply about an album will have; 0 = unknown
+	mu sync.Mutex
+	// albumOf has the album id of each new file that the bot has not reported to its user yet, by the file's
+	// message; 0 = the file is in no album.
+	albumOf   map[messageKey]int64
+	openUntil map[int64]time.Time // for each chat, until when the bot waits for further files of an album before it sends the shared reply
+	expected  map[int64]int       // for each chat, the number of files that the shared reply about an album will have; 0 = unknown
 }
 
 // setAlbumSize records that the library will get n more files from the album of the message u.

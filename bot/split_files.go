@@ -62,9 +62,10 @@ var setAdvice = map[pieces.State]string{
 	pieces.Incomplete: "The file can't be played yet. Send me the other pieces, in any order.",
 	pieces.Unsure:     "If there are more, send them. If these are all, and all of the same file, tap Join.",
 	pieces.Complete:   "Tap Join to make one file of them.",
-	pieces.Doubled:    "I can't join them, because two have the same number. Delete the extra pieces, or move each file's pieces into a folder of their own. Then open a piece in /myfiles.",
-	pieces.Uneven:     "I can't join them, because their sizes differ. They may be from different files.",
-	pieces.TooLarge:   "I can't join them, because a file can have at most 256 pieces and 128 GB.",
+	pieces.Doubled: "I can't join them, because two have the same number. " +
+		"Delete the extra pieces, or move each file's pieces into a folder of their own. Then open a piece in /myfiles.",
+	pieces.Uneven:   "I can't join them, because their sizes differ. They may be from different files.",
+	pieces.TooLarge: "I can't join them, because a file can have at most 256 pieces and 128 GB.",
 }
 
 // joinedNames returns a paragraph that names the joined files among files, or "".
@@ -113,7 +114,8 @@ func (b *Bot) runPiecesButton(ctx context.Context, user teleplay.User, word stri
 			return teleplay.Outgoing{}, err
 		}
 		m := say("Separated into " + countOf(len(files), "piece") + ".")
-		m.Buttons = append(fileButtons(files[:min(len(files), itemsPerPage)]), []teleplay.Button{{Text: "Join them again", Data: "join:" + id(files[0].ID) + ":" + id(int32(len(files)))}})
+		join := teleplay.Button{Text: "Join them again", Data: "join:" + id(files[0].ID) + ":" + id(int32(len(files)))}
+		m.Buttons = append(fileButtons(files[:min(len(files), itemsPerPage)]), []teleplay.Button{join})
 		return m, nil
 	}
 	f, err := b.joinPieces(ctx, user, n[0], n[1])

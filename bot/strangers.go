@@ -28,7 +28,9 @@ func (b *Bot) answerStranger(ctx context.Context, u teleplay.Update, requests []
 	}
 	b.allStrangerAnswers.add(0)
 	if own < 0 {
-		return b.saveReply(ctx, u, say(fmt.Sprintf("This library is private, and too many people are waiting to join. Ask its owner to answer them, and then send /start again. Your Telegram id is %d.", u.From.ID)))
+		return b.saveReply(ctx, u, say(fmt.Sprintf(
+			"This library is private, and too many people are waiting to join. Ask its owner to answer them, and then send /start again. Your Telegram id is %d.",
+			u.From.ID)))
 	}
 	return b.saveReply(ctx, u, b.ownRequest(requests[own]))
 }
@@ -49,13 +51,16 @@ func (b *Bot) ownRequest(r teleplay.JoinRequest) teleplay.Outgoing {
 	case teleplay.JoinAllowed:
 		m := withHeading("You may now use this library.\n", b.welcome(r.Person.FirstName))
 		if !b.lacks.botFolders {
-			m.Text += "\n\nFolders that others share with you appear under Folders. Your own files are private. To send them into a shared folder instead, choose it with /saveto."
+			m.Text += "\n\nFolders that others share with you appear under Folders. Your own files are private. " +
+				"To send them into a shared folder instead, choose it with /saveto."
 		}
 		return m
 	case teleplay.JoinRefused:
 		return say("An administrator has decided that you may not use this library. If this is a mistake, ask the owner of the library.")
 	}
-	return say(fmt.Sprintf("This library is private. I have passed on your request to join, and I'll tell you the answer here. Your Telegram id is %d.", r.Person.ID))
+	return say(fmt.Sprintf(
+		"This library is private. I have passed on your request to join, and I'll tell you the answer here. Your Telegram id is %d.",
+		r.Person.ID))
 }
 
 // joinNotice returns the message about a join request for a chat. The chat belongs to the person

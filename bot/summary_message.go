@@ -114,7 +114,8 @@ func (s *summaries) runButton(ctx context.Context, user teleplay.User, word stri
 	switch word {
 	case "moveall":
 		all, err := s.o.Library.Folders(ctx, user.ID, nil)
-		return folderChoice(all, "Move "+countOf(countOwn(user, files), "file")+" to which folder?", int(n[2]), rangeData("moveallto", m), rangeData("moveall", m), rangeData("totals", m)), err
+		question := "Move " + countOf(countOwn(user, files), "file") + " to which folder?"
+		return folderChoice(all, question, int(n[2]), rangeData("moveallto", m), rangeData("moveall", m), rangeData("totals", m)), err
 	case "moveallto":
 		return s.moveAll(ctx, user, m, n[2])
 	case "joinin":

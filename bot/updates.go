@@ -84,7 +84,9 @@ func addArrived(list []teleplay.Update, feed Feed) []teleplay.Update {
 // messages that wait behind u.
 func (b *Bot) finishUpdate(ctx context.Context, u teleplay.Update, waiting []teleplay.Update) []teleplay.Update {
 	var wait backoff
-	var nextNotice map[int64]time.Time // for each chat, when it may get its next notice that files will be saved later; nil = the bot must not send such notices yet
+	// nextNotice says for each chat when it may get its next notice that files will be saved later; nil = the bot
+	// must not send such notices yet.
+	var nextNotice map[int64]time.Time
 	permanentErrors, fileErrors := 0, 0
 	mayHavePosted := false // an attempt of this process may have made a post that is not visible yet
 	for try := 1; ; try++ {
@@ -125,7 +127,8 @@ func (b *Bot) finishUpdate(ctx context.Context, u teleplay.Update, waiting []tel
 				b.sendDelayNotice(ctx, u, nextNotice)
 			}
 		}
-		if waiting = b.collectUpdates(ctx, pause, waiting, nextNotice); ctx.Err() != nil {
+		waiting = b.collectUpdates(ctx, pause, waiting, nextNotice)
+		if ctx.Err() != nil {
 			return nil
 		}
 	}

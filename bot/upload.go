@@ -113,7 +113,8 @@ func notStoredText(err error) string {
 		case "channel_full":
 			return "Not saved. " + e.Detail
 		case "channel_admin_required":
-			return "Not saved: I'm not allowed to post in the storage channel. Ask the owner of this library to make me an admin there. Then send the file again."
+			return "Not saved: I'm not allowed to post in the storage channel. " +
+				"Ask the owner of this library to make me an admin there. Then send the file again."
 		}
 	}
 	if errors.Is(err, teleplay.ErrNotFound) {
@@ -146,7 +147,11 @@ func (b *Bot) sendDelayNotice(ctx context.Context, u teleplay.Update, nextNotice
 	if nextNotice == nil || u.Media == nil || u.Edited || b.o.Now().Before(nextNotice[u.From.ID]) || !b.isAllowed(u.From) {
 		return
 	}
-	m := teleplay.Outgoing{Text: "Not saved yet: the library is not available right now. I'll keep trying and tell you when the file is saved. You don't need to send it again.", ReplyTo: u.Message}
+	m := teleplay.Outgoing{
+		Text: "Not saved yet: the library is not available right now. " +
+			"I'll keep trying and tell you when the file is saved. You don't need to send it again.",
+		ReplyTo: u.Message,
+	}
 	err := retrySend(ctx, func(ctx context.Context) error {
 		return b.sendMessage(ctx, u.From.ID, m, randomID("later", u.From.ID, u.Message))
 	})

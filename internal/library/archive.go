@@ -53,7 +53,8 @@ func (v *View) ArchivePaths(ctx context.Context, files []teleplay.File) (Archive
 			}
 			chain = slices.Insert(chain, 0, id)
 		}
-		if chains[f.Folder] = chain; i == 0 {
+		chains[f.Folder] = chain
+		if i == 0 {
 			common = chain
 		}
 		for len(common) > len(chain) || !slices.Equal(common, chain[:len(common)]) {
@@ -129,7 +130,8 @@ func (b *archive) nextFile() error {
 	b.release()
 	_ = b.source.Close()
 	last := b.files[0]
-	if b.source, b.files = nil, b.files[1:]; len(b.files) > 0 {
+	b.source, b.files = nil, b.files[1:]
+	if len(b.files) > 0 {
 		return nil
 	}
 	if len(b.gone) > 0 {

@@ -83,7 +83,8 @@ func (e *Editor) SaveProgress(ctx context.Context, site string, file int32, u te
 		}
 	}
 	p, err := e.catalog.SaveProgress(ctx, e.viewer.Watcher(), file, u)
-	if p.User = e.viewer.User.ID; err == nil {
+	p.User = e.viewer.User.ID
+	if err == nil {
 		e.watched(site, file, u)
 	}
 	return p, err

@@ -44,7 +44,9 @@ func (l *Library) subtitleFiles(ctx context.Context, v access.Viewer, film telep
 }
 
 // chooseSubtitle returns the track inside a film, or else the file beside it, that suits a viewer's languages.
-func (l *Library) chooseSubtitle(ctx context.Context, v access.Viewer, film teleplay.File, f facts.Facts, languages playback.Languages, audio int) (track int, file int32, err error) {
+func (l *Library) chooseSubtitle(
+	ctx context.Context, v access.Viewer, film teleplay.File, f facts.Facts, languages playback.Languages, audio int,
+) (track int, file int32, err error) {
 	ids, described, err := l.subtitleFiles(ctx, v, film)
 	if track = playback.ChooseSubtitle(f, languages, audio, described...); track >= len(f.Subtitles) {
 		return playback.None, ids[track-len(f.Subtitles)], err

@@ -60,7 +60,8 @@ func (l *Library) File(ctx context.Context, v access.Viewer, id int32) (teleplay
 // FileToSend does what File does, and completes the date and the size of an imported file. The file of a ticket needs no
 // catalog, so l may then be nil.
 func (l *Library) FileToSend(ctx context.Context, v access.Viewer, id int32) (teleplay.File, error) {
-	if t := v.Ticket; t != nil && t.ID == id && (l == nil || !t.Date.IsZero()) { // if the ticket has no date, because the file was imported, the library may know the date by now
+	// If the ticket has no date, because the file was imported, the library may know the date by now.
+	if t := v.Ticket; t != nil && t.ID == id && (l == nil || !t.Date.IsZero()) {
 		return *t, nil
 	}
 	f, err := l.File(ctx, v, id)

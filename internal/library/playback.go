@@ -26,7 +26,9 @@ type Playback struct {
 }
 
 // Plan returns the playback of a file that the viewer may open.
-func (l *Library) Plan(ctx context.Context, v access.Viewer, id int32, client playback.Client, choice Choice, converters playback.Converters) (Playback, error) {
+func (l *Library) Plan(
+	ctx context.Context, v access.Viewer, id int32, client playback.Client, choice Choice, converters playback.Converters,
+) (Playback, error) {
 	f, err := l.Facts(ctx, v, id)
 	if errors.Is(err, facts.ErrDamaged) {
 		return Playback{Plan: playback.DamagedPlan(), Wish: playback.Wish{Audio: playback.None, Subtitle: playback.None}, Damaged: true}, nil

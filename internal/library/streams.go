@@ -42,7 +42,14 @@ type Streams struct {
 
 // NewStreams returns the Streams of a node. open is api.Options.Open.
 func NewStreams(open func(string, teleplay.File, teleplay.Range) Stream, checker *access.Checker, limit *limits.Set) *Streams {
-	return &Streams{open: open, access: checker, limits: limit, subtitles: make(limits.Slots, maxConversions), largeSubtitles: make(limits.Slots, maxLargeSubtitles), windows: make(limits.Slots, maxWindows)}
+	return &Streams{
+		open:           open,
+		access:         checker,
+		limits:         limit,
+		subtitles:      make(limits.Slots, maxConversions),
+		largeSubtitles: make(limits.Slots, maxLargeSubtitles),
+		windows:        make(limits.Slots, maxWindows),
+	}
 }
 
 // Seekable returns a file of which the node itself reads small parts while a viewer waits.
@@ -83,7 +90,12 @@ func (s *Streams) Begin(v access.Viewer, address string, stop func(), files ...t
 		release()
 		return nil, err
 	}
-	return &Transfer{s, keep.Viewer{Client: client + "@" + address, User: v.User.ID, Guest: v.Link != nil}, files, sync.OnceFunc(func() { stopWatching(); release() }), nil}, nil
+	return &Transfer{
+		streams:   s,
+		viewer:    keep.Viewer{Client: client + "@" + address, User: v.User.ID, Guest: v.Link != nil},
+		files:     files,
+		endAccess: sync.OnceFunc(func() { stopWatching(); release() }),
+	}, nil
 }
 
 // Open returns a range of the transfer's only file, in which the patches replace some bytes. Unless it is a download,

@@ -105,7 +105,8 @@ func (SequentialReceiver) Stop(user, id int32) {}
 // an upload.
 func (SequentialReceiver) Status(u teleplay.ResumableUpload) receiver.Status {
 	s := receiver.StoredStatus(u)
-	if s.Offset = s.Received; u.File == 0 {
+	s.Offset = s.Received
+	if u.File == 0 {
 		s.Missing = []teleplay.Range{{Start: s.Offset, Length: u.Size - s.Offset}}
 	}
 	return s

@@ -48,7 +48,9 @@ var alarmRules = []alarmRule{
 		return textIf(now.channel.Problem != "", fmt.Sprintf("The bot %s. To solve this, %s.", now.channel.Problem, now.channel.Hint))
 	}},
 	{"same_bot", 0, func(now, _ observation) string {
-		return textIf(now.otherProgram, "Another program uses the main bot of this library, so each file that people send is saved in two libraries. Probably a second installation or a copy of DATA_DIR runs on another machine. Stop TelePlay there, and then restart this node. Until then, this node deletes no files from the storage channel, because the other library may need them.")
+		return textIf(now.otherProgram,
+			"Another program uses the main bot of this library, so each file that people send is saved in two libraries. Probably a second installation or a copy of DATA_DIR runs on another machine. Stop TelePlay there, and then restart this node. Until then, this node deletes no files from the storage channel, because the other library may need them.",
+		)
 	}},
 	{"other_leader", 0, func(now, _ observation) string {
 		return textIf(now.backups.OtherLeader, backup.OtherLeaderText(now.name, now.backups.Yielding))
@@ -63,25 +65,33 @@ var alarmRules = []alarmRule{
 		return textIf(now.autoDelete != 0, AutoDeleteProblem(now.autoDelete)+". "+AutoDeleteCure)
 	}},
 	{"disk_full", 0, func(now, _ observation) string {
-		return textIf(now.disk.Full, fmt.Sprintf("The disk of the cache is full: %s are free, and TelePlay leaves %s free. Films still play and kept files stay, but this node stores nothing new. Free some space on that disk, or stop keeping some files. The cache is in CACHE_DISK_DIR, or else in DATA_DIR.",
+		return textIf(now.disk.Full, fmt.Sprintf(
+			"The disk of the cache is full: %s are free, and TelePlay leaves %s free. Films still play and kept files stay, but this node stores nothing new. Free some space on that disk, or stop keeping some files. The cache is in CACHE_DISK_DIR, or else in DATA_DIR.",
 			teleplay.FormatSize(now.disk.Free), teleplay.FormatSize(cache.DefaultDiskFree)))
 	}},
 	{"ids", 0, func(now, _ observation) string {
 		for _, m := range now.members {
 			if m.SameKeyAt.IsValid() {
-				return fmt.Sprintf("%s and the node at %v use the same key, because a data directory was copied. Stop one of the two nodes, delete node.key in its data directory and start it again.", m.Name, m.SameKeyAt)
+				return fmt.Sprintf(
+					"%s and the node at %v use the same key, because a data directory was copied. Stop one of the two nodes, delete node.key in its data directory and start it again.",
+					m.Name, m.SameKeyAt)
 			}
 		}
 		return ""
 	}},
 	{"views", settleTime, func(now, _ observation) string {
-		return textIf(now.ringStats.OtherRing != 0, "The nodes do not agree which node stores which part of a file, so they may download parts twice. Allow UDP and TCP between all nodes on the port of CLUSTER_BIND.")
+		return textIf(now.ringStats.OtherRing != 0,
+			"The nodes do not agree which node stores which part of a file, so they may download parts twice. Allow UDP and TCP between all nodes on the port of CLUSTER_BIND.",
+		)
 	}},
 	{"settings", settleTime, func(now, _ observation) string {
-		return textIf(len(now.differentSettings) > 0, fmt.Sprintf("The leader has another value of %s than this node, so a person may have access to only one of the two nodes. Set the same value on all nodes that have a TELEGRAM_BOT_TOKEN, and then restart them.", strings.Join(now.differentSettings, " and ")))
+		return textIf(len(now.differentSettings) > 0, fmt.Sprintf(
+			"The leader has another value of %s than this node, so a person may have access to only one of the two nodes. Set the same value on all nodes that have a TELEGRAM_BOT_TOKEN, and then restart them.",
+			strings.Join(now.differentSettings, " and ")))
 	}},
 	{"hops", 0, func(now, previous observation) string {
-		return textIf(now.wireStats.Loops > previous.wireStats.Loops, "A node forwarded a request that another node had already forwarded. Install the same version of TelePlay on all nodes.")
+		return textIf(now.wireStats.Loops > previous.wireStats.Loops,
+			"A node forwarded a request that another node had already forwarded. Install the same version of TelePlay on all nodes.")
 	}},
 	{"catalogs", 0, func(now, _ observation) string {
 		var first *ring.Member
@@ -91,7 +101,9 @@ var alarmRules = []alarmRule{
 			case first == nil:
 				first = &now.members[i]
 			case first.Leadership.Catalog != m.Leadership.Catalog:
-				return fmt.Sprintf("The nodes %s and %s both lead, each with its own library. Remove TELEGRAM_BOT_TOKEN from the settings of one of them, or set the same PostgreSQL database in DATABASE_URL of both.", first.Name, m.Name)
+				return fmt.Sprintf(
+					"The nodes %s and %s both lead, each with its own library. Remove TELEGRAM_BOT_TOKEN from the settings of one of them, or set the same PostgreSQL database in DATABASE_URL of both.",
+					first.Name, m.Name)
 			}
 		}
 		return ""
@@ -103,18 +115,24 @@ var alarmRules = []alarmRule{
 		}
 		for _, l := range now.wireStats.Peers {
 			if l.Blocks > struck[l.Node] {
-				return fmt.Sprintf("The node %s has sent wrong bytes several times, so this node requests nothing from it for a minute. The memory or the disk of %[1]s may be damaged.", now.nodeName(l.Node))
+				return fmt.Sprintf(
+					"The node %s has sent wrong bytes several times, so this node requests nothing from it for a minute. The memory or the disk of %[1]s may be damaged.",
+					now.nodeName(l.Node))
 			}
 		}
 		return ""
 	}},
 	{"renewals", 0, func(now, _ observation) string {
-		return textIf(now.leaseRenewal > slowRenewal, fmt.Sprintf("The database took %.1f s to renew this node's right to lead. If it gets slower, this node will lose that right again and again, and the library will often be unavailable. Check the load of the database.", now.leaseRenewal.Seconds()))
+		return textIf(now.leaseRenewal > slowRenewal, fmt.Sprintf(
+			"The database took %.1f s to renew this node's right to lead. If it gets slower, this node will lose that right again and again, and the library will often be unavailable. Check the load of the database.",
+			now.leaseRenewal.Seconds()))
 	}},
 	{"one_way", settleTime, func(now, _ observation) string {
 		for _, m := range now.members {
 			if m.State == ring.Suspect {
-				return fmt.Sprintf("The node %s is running but does not answer the pings of this node. Allow UDP between the two nodes in both directions, on the port of CLUSTER_BIND.", m.Name)
+				return fmt.Sprintf(
+					"The node %s is running but does not answer the pings of this node. Allow UDP between the two nodes in both directions, on the port of CLUSTER_BIND.",
+					m.Name)
 			}
 		}
 		return ""
@@ -202,4 +220,5 @@ func AutoDeleteProblem(after time.Duration) string {
 
 // AutoDeleteCure tells the operator what to do if Telegram deletes the files in the storage
 // channel.
-const AutoDeleteCure = "In Telegram, open the channel's menu and turn off Auto-Delete. Then send the bot again all files that were added while it was on, because Telegram will still delete those."
+const AutoDeleteCure = "In Telegram, open the channel's menu and turn off Auto-Delete. " +
+	"Then send the bot again all files that were added while it was on, because Telegram will still delete those."

@@ -26,7 +26,14 @@ func announcement(s *config.Settings) *ring.Announce {
 // newAnnouncer returns a ring without members, which lets apps find a node without CLUSTER_SECRET.
 // It returns nil if other machines cannot reach the node. A node also works without being announced.
 func newAnnouncer(s *config.Settings, version string, log *slog.Logger) *ring.Ring {
-	o := ring.Options{Bind: netip.AddrPort(s.ClusterBind), Advertise: netip.Addr(s.ClusterAdvertise), Name: s.Name(), Build: version, Announce: announcement(s), Log: log}
+	o := ring.Options{
+		Bind:      netip.AddrPort(s.ClusterBind),
+		Advertise: netip.Addr(s.ClusterAdvertise),
+		Name:      s.Name(),
+		Build:     version,
+		Announce:  announcement(s),
+		Log:       log,
+	}
 	host, err := netip.ParseAddr(string(s.Host))
 	if o.Announce == nil || host.IsLoopback() || s.Host == "localhost" {
 		return nil

@@ -70,9 +70,21 @@ func openCluster(s *config.Settings, version string, log *slog.Logger) (*cluster
 		return nil, fmt.Errorf("cannot open the port for requests of other nodes, which is the port of CLUSTER_BIND plus 1: %w", err)
 	}
 	c.ring, err = ring.New(ring.Options{
-		Identity: identity, Secrets: secrets, Seeds: s.ClusterSeeds, Dir: string(s.DataDir),
-		Bind: bind, Advertise: netip.Addr(s.ClusterAdvertise), Allowed: s.ClusterNetworks,
-		Site: s.Site, Name: s.Name(), URL: s.URL(), Build: version, MayLead: s.BotToken != "", Placement: string(s.RingPlacement), Announce: announcement(s), Log: log,
+		Identity:  identity,
+		Secrets:   secrets,
+		Seeds:     s.ClusterSeeds,
+		Dir:       string(s.DataDir),
+		Bind:      bind,
+		Advertise: netip.Addr(s.ClusterAdvertise),
+		Allowed:   s.ClusterNetworks,
+		Site:      s.Site,
+		Name:      s.Name(),
+		URL:       s.URL(),
+		Build:     version,
+		MayLead:   s.BotToken != "",
+		Placement: string(s.RingPlacement),
+		Announce:  announcement(s),
+		Log:       log,
 	})
 	if err != nil {
 		return nil, errors.Join(err, c.listener.Close())
@@ -86,8 +98,22 @@ func openCluster(s *config.Settings, version string, log *slog.Logger) (*cluster
 			p := c.ring.Snapshot().Owners(id)
 			return string(p.Owner) == c.self || string(p.Successor) == c.self || !c.ring.CanFetch(p.Owner) // any node may have to download for such an owner
 		},
-		Calls: map[string]peer.CallHandler{"ended": c.handleEnded, "people": c.handlePeople, "setup": c.settings.handleSetup, "status": c.handleStatus, "offer": c.handover.handleOffer, "holds": c.handleHolds, "drain": c.handleDrain,
-			"viewers": c.handleViewers, "inventory": c.handleInventory, "keep": c.keeping.handleOrder, "links": c.handleLinks, "refresh": c.handleRefresh, "document": c.posts.handleDocument, "missing": c.posts.handleMissing},
+		Calls: map[string]peer.CallHandler{
+			"ended":     c.handleEnded,
+			"people":    c.handlePeople,
+			"setup":     c.settings.handleSetup,
+			"status":    c.handleStatus,
+			"offer":     c.handover.handleOffer,
+			"holds":     c.handleHolds,
+			"drain":     c.handleDrain,
+			"viewers":   c.handleViewers,
+			"inventory": c.handleInventory,
+			"keep":      c.keeping.handleOrder,
+			"links":     c.handleLinks,
+			"refresh":   c.handleRefresh,
+			"document":  c.posts.handleDocument,
+			"missing":   c.posts.handleMissing,
+		},
 		Streams: map[string]peer.StreamHandler{"convert": c.converts.handle},
 		API:     api.ForwardedHandler(c.api), Grace: requestGrace, Log: log,
 	})
@@ -247,7 +273,8 @@ func (c *cluster) shareChunk(w teleplay.Want) (*teleplay.Chunk, peer.PendingChun
 type noBots struct{}
 
 func (noBots) Fetch(context.Context, teleplay.Want, teleplay.Sink) error {
-	return teleplay.Fail(teleplay.ErrUnavailable, "upstream_busy", "No other node has sent this part of the file in time, and this node has no bots to download it from Telegram.").After(time.Second)
+	return teleplay.Fail(teleplay.ErrUnavailable, "upstream_busy",
+		"No other node has sent this part of the file in time, and this node has no bots to download it from Telegram.").After(time.Second)
 }
 
 // openSource returns a source that gets each chunk from other nodes or from Telegram. The parameter

@@ -30,7 +30,9 @@ type nodeReport struct {
 	api.Node
 	Views    clusterView `json:"views"`
 	Database string      `json:"database"` // name of the database; "" = this node does not lead
-	Jobs     *api.Jobs   `json:"jobs"`     // numbers of replies, deletions and thumbnails that the bot still has to do; nil = this node does not lead, or the database does not respond
+	// Jobs has the numbers of replies, deletions and thumbnails that the bot still has to do; nil = this node does
+	// not lead, or the database does not respond.
+	Jobs *api.Jobs `json:"jobs"`
 	// Lease is how much longer the node may lead if it cannot renew its lease. It is a duration and
 	// not a time, because the clocks of nodes differ. 0 = the node does not lead, or may lead for
 	// ever.

@@ -58,7 +58,8 @@ func telegramAccess(bots []telegram.BotState, now time.Time) (o ring.TelegramAcc
 		switch {
 		case b.State == "ready", b.State == "resting" && b.Until.Sub(now) < time.Second:
 			o.Lanes += b.Lanes
-		case b.State == "resting" && !b.Local && !b.ReportedByPeer: // do not repeat a pause that another node has reported: it might circulate between the nodes for ever
+		case b.State == "resting" && !b.Local && !b.ReportedByPeer:
+			// Do not repeat a pause that another node has reported: it might circulate between the nodes for ever.
 			o.Blocked = append(o.Blocked, ring.Blocked{Bot: b.Bot, Until: b.Until})
 		}
 	}

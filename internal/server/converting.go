@@ -82,7 +82,8 @@ func (k *convertCalls) open(ctx context.Context, s *config.Settings, engine *nod
 	if err == nil {
 		k.announce(service.Can())
 		trial.Go(func() {
-			if a := programs.Trial(ctx); ctx.Err() == nil {
+			a := programs.Trial(ctx)
+			if ctx.Err() == nil {
 				k.announce(service.Can())
 				c.log.Info("this node converts films", "ffmpeg", a.Version, "encoder", a.Encoder, "pictures", service.Status().Pictures)
 			}
@@ -106,7 +107,8 @@ func (k *convertCalls) announce(c convert.Can) {
 // Others implements convert.Cluster.
 func (k *convertCalls) Others() (list []convert.Node) {
 	for _, m := range k.cluster.ring.Members() {
-		if c := m.Converts; m.State != ring.Gone && string(m.ID) != k.cluster.self {
+		c := m.Converts
+		if m.State != ring.Gone && string(m.ID) != k.cluster.self {
 			can := convert.Can{Sound: c.Sound, Picture: c.Picture, ToneMap: c.ToneMap, Speed: float64(c.Speed) / 100, Photos: m.ScalesPhotos}
 			can.Programs = convert.ProgramIDs(m.Programs)
 			list = append(list, convert.Node{ID: string(m.ID), Site: m.Site, Draining: m.State == ring.Draining, Can: can})

@@ -14,7 +14,9 @@ import (
 // deletes the chunks of an earlier run and returns nil.
 func OpenDiskCache(s *config.Settings, log *slog.Logger) (*cache.Disk, error) {
 	dir, size, on := s.DiskCache()
-	dir = filepath.Join(dir, strconv.FormatInt(-int64(s.Channel), 10)) // each storage channel has its own directory: the cache finds files by their message ids, and another channel has other files with the same ids
+	// Each storage channel has its own directory: the cache finds files by their message ids, and another channel
+	// has other files with the same ids.
+	dir = filepath.Join(dir, strconv.FormatInt(-int64(s.Channel), 10))
 	if !on {
 		if err := cache.ClearDisk(dir); err != nil {
 			log.Warn("the disk cache is turned off, but its old files cannot be deleted: delete the directory yourself", "dir", dir, "err", err)

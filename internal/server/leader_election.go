@@ -199,13 +199,17 @@ func (e *election) mayLead(ctx context.Context) bool {
 	if e.waitOtherLeader(discovery, func(ring.NodeID) bool { return true }) {
 		if noLibrary {
 			if err := os.WriteFile(marker, nil, 0o600); err != nil {
-				e.cluster.log.Warn("cannot record in the data directory that another node has the library: if this node starts first next time, it may create a second library", "err", err)
+				e.cluster.log.Warn(
+					"cannot record in the data directory that another node has the library: if this node starts first next time, it may create a second library",
+					"err", err)
 			}
 		}
 		return false
 	}
 	if _, err := os.Stat(marker); noLibrary && err == nil {
-		e.cluster.log.Error("this node waits for the node with the library and creates no library of its own: remove TELEGRAM_BOT_TOKEN from the settings of this node, or delete the file to create a new library", "file", marker)
+		e.cluster.log.Error(
+			"this node waits for the node with the library and creates no library of its own: remove TELEGRAM_BOT_TOKEN from the settings of this node, or delete the file to create a new library",
+			"file", marker)
 		return false
 	}
 	return true

@@ -44,8 +44,9 @@ func (c collector) Collect(to chan<- prometheus.Metric) {
 	edge := c.apiServer.Stats()
 	out.gauge("streams_open", "Open streams of files to clients.", int64(edge.Streams))
 	for a, n := range edge.Responses {
-		out.counter("answers_total", "Responses of the API by method, route and HTTP status. An empty route is the web app; status 499 is a client that disconnected early.", n,
-			"method", a.Method, "route", a.Route, "status", strconv.Itoa(a.StatusCode))
+		out.counter("answers_total",
+			"Responses of the API by method, route and HTTP status. An empty route is the web app; status 499 is a client that disconnected early.",
+			n, "method", a.Method, "route", a.Route, "status", strconv.Itoa(a.StatusCode))
 	}
 
 	engine := c.engine.Stats()
@@ -84,23 +85,28 @@ func (c collector) Collect(to chan<- prometheus.Metric) {
 	keys := c.keys.Stats()
 	out.counter("telegram_keys_made_total", "Auth keys that this node's bots have created with Telegram.", keys.Made)
 	out.counter("telegram_keys_dead_total", "Auth keys of this node's bots that Telegram has deleted.", keys.Dead)
-	out.counter("telegram_keys_duplicated_total", "Auth keys of this node's bots that Telegram deleted because they were used from two places.", keys.Duplicated)
+	out.counter("telegram_keys_duplicated_total",
+		"Auth keys of this node's bots that Telegram deleted because they were used from two places.",
+		keys.Duplicated)
 }
 
 func (s metricSink) diskCache(stats cache.DiskStats) {
 	s.cacheSize("disk", stats.Bytes, stats.Pinned)
 	s.gauge("disk_budget_bytes", "Size limit of the disk cache in bytes.", stats.Size)
 	s.boolGauge("disk_paused", "1 while the disk cache writes nothing because the disk is full or failing.", stats.Paused)
-	s.counter("disk_chunks_total", "Chunks of the disk cache that were read, written, dropped before writing, evicted or found damaged.", stats.Read, "what", "read")
-	s.counter("disk_chunks_total", "Chunks of the disk cache that were read, written, dropped before writing, evicted or found damaged.", stats.Written, "what", "written")
-	s.counter("disk_chunks_total", "Chunks of the disk cache that were read, written, dropped before writing, evicted or found damaged.", stats.Dropped, "what", "dropped")
-	s.counter("disk_chunks_total", "Chunks of the disk cache that were read, written, dropped before writing, evicted or found damaged.", stats.Evicted, "what", "evicted")
-	s.counter("disk_chunks_total", "Chunks of the disk cache that were read, written, dropped before writing, evicted or found damaged.", stats.Damaged, "what", "damaged")
+	const chunksHelp = "Chunks of the disk cache that were read, written, dropped before writing, evicted or found damaged."
+	s.counter("disk_chunks_total", chunksHelp, stats.Read, "what", "read")
+	s.counter("disk_chunks_total", chunksHelp, stats.Written, "what", "written")
+	s.counter("disk_chunks_total", chunksHelp, stats.Dropped, "what", "dropped")
+	s.counter("disk_chunks_total", chunksHelp, stats.Evicted, "what", "evicted")
+	s.counter("disk_chunks_total", chunksHelp, stats.Damaged, "what", "damaged")
 }
 
 func (s metricSink) cacheSize(tier string, bytes, pinned int64) {
 	s.gauge("cache_bytes", "Bytes of all chunks in the memory cache or the disk cache.", bytes, "tier", tier)
-	s.gauge("cache_pinned_bytes", "Bytes of the chunks in the memory cache or the disk cache that have the start or the index of a film, and so are evicted last.", pinned, "tier", tier)
+	s.gauge("cache_pinned_bytes",
+		"Bytes of the chunks in the memory cache or the disk cache that have the start or the index of a film, and so are evicted last.",
+		pinned, "tier", tier)
 }
 
 // metricSink sends single metrics to Prometheus. The argument labels of its methods has the names
@@ -143,19 +149,26 @@ func (m *monitor) Collect(to chan<- prometheus.Metric) {
 		raised[a.Kind] = true
 	}
 	for _, k := range alarmRules {
-		out.boolGauge("alarm", "1 while there is a problem of this kind that TelePlay cannot solve by itself. The command teleplay status says what to do.", raised[k.kind], "kind", k.kind)
+		out.boolGauge("alarm",
+			"1 while there is a problem of this kind that TelePlay cannot solve by itself. The command teleplay status says what to do.",
+			raised[k.kind], "kind", k.kind)
 	}
 	if l := m.leaderTasks.Load(); l != nil {
-		out.send(prometheus.GaugeValue, "lease_renew_seconds", "How many seconds the last renewal of the leader's lease in the database took.", l.DB.RenewalTime().Seconds(), nil)
+		out.send(prometheus.GaugeValue, "lease_renew_seconds",
+			"How many seconds the last renewal of the leader's lease in the database took.",
+			l.DB.RenewalTime().Seconds(), nil)
 		out.planner(l.Planner.Stats())
 	}
 	out.converter(m.converter.Status())
 	if m.peers != nil {
 		c := m.peers.Stats()
-		out.counter("origin_duplicates_total", "Chunks that this node downloaded from Telegram although it is the task of another node to download and store them.", c.Fallbacks)
+		out.counter("origin_duplicates_total",
+			"Chunks that this node downloaded from Telegram although it is the task of another node to download and store them.",
+			c.Fallbacks)
 		out.counter("handover_chunks_total", "Chunks that other nodes had after this node had offered these chunks to them.", c.HandedOver)
-		out.counter("hedges_total", "Second requests for a chunk that another node sent too late, by whether the second request was faster (won) or not (lost).", c.HedgesWon, "result", "won")
-		out.counter("hedges_total", "Second requests for a chunk that another node sent too late, by whether the second request was faster (won) or not (lost).", c.HedgesLost, "result", "lost")
+		const hedgesHelp = "Second requests for a chunk that another node sent too late, by whether the second request was faster (won) or not (lost)."
+		out.counter("hedges_total", hedgesHelp, c.HedgesWon, "result", "won")
+		out.counter("hedges_total", hedgesHelp, c.HedgesLost, "result", "lost")
 	}
 	if m.cluster.ring != nil {
 		_, epoch := m.cluster.ring.RingAndEpoch()

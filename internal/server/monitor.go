@@ -36,7 +36,9 @@ type monitor struct {
 
 // observation is what this node knows at one moment about itself, its bots and the other nodes.
 type observation struct {
-	differentSettings []string // which of the settings AUTH_USERS, ADMIN_USERS and JWT_SECRET differ between this node and the leader; empty = no difference is known
+	// differentSettings says which of the settings AUTH_USERS, ADMIN_USERS and JWT_SECRET differ between this node
+	// and the leader; empty = no difference is known.
+	differentSettings []string
 
 	members      []ring.Member
 	ringStats    ring.Stats

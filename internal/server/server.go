@@ -91,7 +91,9 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 		return err
 	}
 	if err := tg.Keys.Reseal(); err != nil {
-		log.Warn("the bots' auth keys are still encrypted with the old secret, because their file cannot be written: keep the old secret in the settings", "err", err)
+		log.Warn(
+			"the bots' auth keys are still encrypted with the old secret, because their file cannot be written: keep the old secret in the settings",
+			"err", err)
 	}
 	tg.Dial, tg.IsOriginal, tg.OnMissing = o.Dial, c.posts.isOriginal, c.posts.noteMissing
 	var apiServer *api.API
@@ -140,9 +142,22 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 		BotToken:          []byte(s.BotToken),
 		EndedSessionsFile: filepath.Join(string(s.DataDir), "ended"),
 		APKPlaces:         apk.Places(string(s.DataDir)),
-		SharedOptions:     SharedOptions(&s), AccessLife: s.AccessTokenLife(), LinkLife: time.Duration(s.LinkDays),
-		TLS: s.TLSConfig(log), NoBareCodes: s.LegacyApps&config.AllowBareCode == 0, URLTokens: s.LegacyApps&config.AllowURLToken != 0, TrustedProxies: s.Proxies, ClientIPHeader: string(s.IPHeader), Channel: int64(s.Channel),
-		Web: web.Files(), Version: o.Version, Name: s.Name(), Members: mon.clientNodes, Status: mon.clusterStatus, Limits: api.Limits{Off: o.NoLimits}, Log: log,
+		SharedOptions:     SharedOptions(&s),
+		AccessLife:        s.AccessTokenLife(),
+		LinkLife:          time.Duration(s.LinkDays),
+		TLS:               s.TLSConfig(log),
+		NoBareCodes:       s.LegacyApps&config.AllowBareCode == 0,
+		URLTokens:         s.LegacyApps&config.AllowURLToken != 0,
+		TrustedProxies:    s.Proxies,
+		ClientIPHeader:    string(s.IPHeader),
+		Channel:           int64(s.Channel),
+		Web:               web.Files(),
+		Version:           o.Version,
+		Name:              s.Name(),
+		Members:           mon.clientNodes,
+		Status:            mon.clusterStatus,
+		Limits:            api.Limits{Off: o.NoLimits},
+		Log:               log,
 		Checks: map[string]func(context.Context) error{
 			"telegram": func(context.Context) error { return c.checkTelegram(pool) },
 		},

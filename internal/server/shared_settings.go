@@ -61,7 +61,9 @@ func (ss *sharedSettings) receiveSettings(ctx context.Context, own *config.Setti
 		if !logged {
 			ss.cluster.log.Info("this node waits for the leader, from which it receives its settings", "err", err)
 			if len(own.ClusterSeeds) == 0 {
-				ss.cluster.log.Info("searching for the leader in this network: if it is elsewhere, set its address in CLUSTER_SEEDS; if this node must lead, set TELEGRAM_BOT_TOKEN")
+				ss.cluster.log.Info(
+					"searching for the leader in this network: if it is elsewhere, set its address in CLUSTER_SEEDS; if this node must lead, set TELEGRAM_BOT_TOKEN",
+				)
 			}
 			logged = true
 		}
@@ -98,7 +100,9 @@ func (ss *sharedSettings) updateSettings(ctx context.Context, own, s *config.Set
 func (ss *sharedSettings) changedOptions(own, s *config.Settings, shared []byte, current api.SharedOptions) api.SharedOptions {
 	next, err := own.Merge(shared)
 	if err != nil {
-		ss.cluster.log.Error("this node cannot use some of the leader's new settings, so it changes only the allowed users: install the same version of TelePlay on all nodes", "err", err)
+		ss.cluster.log.Error(
+			"this node cannot use some of the leader's new settings, so it changes only the allowed users: install the same version of TelePlay on all nodes",
+			"err", err)
 		if len(next.AuthUsers) > 0 {
 			current.AuthUsers = next.AuthUsers
 		}
@@ -145,6 +149,8 @@ func (ss *sharedSettings) requestSettings(ctx context.Context) ([]byte, error) {
 
 func (ss *sharedSettings) saveCopy(own *config.Settings, shared []byte) {
 	if err := own.WriteLeaderCopy(shared); err != nil {
-		ss.cluster.log.Warn("cannot save a copy of the leader's settings in the data directory: if no leader responds at the next start of this node, the node has only an older copy or none", "err", err)
+		ss.cluster.log.Warn(
+			"cannot save a copy of the leader's settings in the data directory: if no leader responds at the next start of this node, the node has only an older copy or none",
+			"err", err)
 	}
 }

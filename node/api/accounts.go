@@ -59,7 +59,16 @@ func (accountRoutes) listSessions(ctx context.Context, q *request) error {
 	sessions, err := q.accounts().Sessions(ctx, q.viewer)
 	out := []sessionJSON{}
 	for _, s := range sessions {
-		out = append(out, sessionJSON{s.ID, teleplay.DeviceName(s.DeviceName), s.Client, s.Address, shapes.Timestamp(s.Created), shapes.Timestamp(s.LastSeen), s.ID == q.viewer.Session, s.Scope})
+		out = append(out, sessionJSON{
+			ID:         s.ID,
+			DeviceName: teleplay.DeviceName(s.DeviceName),
+			Client:     s.Client,
+			Address:    s.Address,
+			CreatedAt:  shapes.Timestamp(s.Created),
+			LastSeen:   shapes.Timestamp(s.LastSeen),
+			Current:    s.ID == q.viewer.Session,
+			Scope:      s.Scope,
+		})
 	}
 	return q.respond(200, out, err)
 }

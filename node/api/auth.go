@@ -116,7 +116,8 @@ func (a *API) authByHeader(ctx context.Context, q *request) (v access.Viewer, er
 		}
 	}
 	if cookie != "" {
-		if bearer == "" && q.route.effect == Writes && !a.isOwnOrigin(q) { // the request has a cookie but no Authorization header, so a page of another website may have sent it
+		if bearer == "" && q.route.effect == Writes && !a.isOwnOrigin(q) {
+			// The request has a cookie but no Authorization header, so a page of another website may have sent it.
 			return v, errForeignOrigin
 		}
 		if v, c := a.access.ByAccessToken(ctx, q.accounts(), cookie, purpose); c == nil || bearer == "" {
@@ -162,7 +163,8 @@ func (a *API) countFailedAuth(q *request, err error) error {
 	if (code != "unauthenticated" && statusOfCode[code] != 404) || rule == authThumbnail || code == "authorization_pending" {
 		return err
 	}
-	if errors.Is(err, access.ErrLinkLocked) || rule == authAppPassword && code == "unauthenticated" && !q.hasLogin() && len(q.Request.Header.Peek("Authorization")) == 0 {
+	sentNoLogin := !q.hasLogin() && len(q.Request.Header.Peek("Authorization")) == 0
+	if errors.Is(err, access.ErrLinkLocked) || rule == authAppPassword && code == "unauthenticated" && sentNoLogin {
 		return err
 	}
 	if q.route.protocol != nil && (code != "unauthenticated" || errors.Is(err, errNoToken)) {

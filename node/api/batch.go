@@ -35,7 +35,12 @@ func (fileRoutes) deleteFiles(ctx context.Context, q *request) error {
 	}
 	r, err := q.editor().TrashFiles(ctx, in.IDs, in.WithSubtitles)
 	n := len(in.IDs) - len(r.Missing)
-	return q.respond(200, deletedJSON{fmt.Sprintf("Files moved to the trash: %d.", n), n, append([]int32{}, r.Missing...), append([]int32{}, r.Changed...)}, err)
+	return q.respond(200, deletedJSON{
+		Message: fmt.Sprintf("Files moved to the trash: %d.", n),
+		Deleted: n,
+		Missing: append([]int32{}, r.Missing...),
+		IDs:     append([]int32{}, r.Changed...),
+	}, err)
 }
 
 // moveFiles handles POST /api/files/batch-move: it moves several files to another folder.

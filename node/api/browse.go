@@ -100,7 +100,8 @@ func (rt browseRoutes) listPickedForTV(pick filePicker) handler {
 type filePicker func(v *library.View, ctx context.Context, limit int) ([]teleplay.File, error)
 
 func pickFiles(ctx context.Context, q *request, pick filePicker, maxLimit int) (files []teleplay.File, limit int, err error) {
-	if limit = q.queryInt("limit", 20, 1, maxLimit); q.invalid != nil {
+	limit = q.queryInt("limit", 20, 1, maxLimit)
+	if q.invalid != nil {
 		return nil, 0, q.invalid
 	}
 	files, err = pick(q.view(), ctx, limit)
@@ -153,7 +154,16 @@ type albumJSON struct {
 }
 
 func newAlbumJSON(a teleplay.Album) albumJSON {
-	out := albumJSON{a.Key, a.Work, shapes.NullIfEmpty(a.Name), shapes.NullIfEmpty(a.Artist), shapes.NullIfZero(a.Year), a.Songs, a.Duration, shapes.WorkPicturePath(a.Work, "poster", a.Poster)}
+	out := albumJSON{
+		Key:          a.Key,
+		WorkID:       a.Work,
+		Name:         shapes.NullIfEmpty(a.Name),
+		Artist:       shapes.NullIfEmpty(a.Artist),
+		Year:         shapes.NullIfZero(a.Year),
+		Songs:        a.Songs,
+		Duration:     a.Duration,
+		ThumbnailURL: shapes.WorkPicturePath(a.Work, "poster", a.Poster),
+	}
 	if a.Cover != 0 { // older apps know only this route
 		out.ThumbnailURL = new("/api/thumbnail/" + strconv.Itoa(int(a.Cover)))
 	}

@@ -13,7 +13,8 @@ import (
 // sendStream responds with one fragmented MP4, from the segment that contains r.Time to the end of the film.
 func (rt convertedRoutes) sendStream(ctx context.Context, q *request, r convert.Request) (err error) {
 	s := &singleStream{converter: rt.converter}
-	if r.Kind = convert.Init; q.queryText("viewer") == "" {
+	r.Kind = convert.Init
+	if q.queryText("viewer") == "" {
 		r.Viewer += " " + q.id
 		s.leaving = r.Viewer
 	}

@@ -34,7 +34,8 @@ var statusOfCode = map[string]int{
 	"rate_limited": 429, "slow_down": 429,
 	"header_too_large": 431,
 	"internal":         500,
-	"no_leader":        503, "catalog_down": 503, "upstream_busy": 503, "draining": 503, "no_converter": 503, "converter_busy": 503, "convert_failed": 503, "provider_down": 503,
+	"no_leader":        503, "catalog_down": 503, "upstream_busy": 503, "draining": 503,
+	"no_converter": 503, "converter_busy": 503, "convert_failed": 503, "provider_down": 503,
 	"upstream_timeout": 504, "converter_slow": 504,
 }
 

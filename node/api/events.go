@@ -55,7 +55,15 @@ func (rt eventRoutes) streamEvents(ctx context.Context, q *request) error {
 	if err != nil {
 		return err
 	}
-	f := &eventStream{eventRoutes: rt, view: q.view(), viewer: q.viewer, person: q.person(), leader: q.leader, lastRevision: rev, accessEnded: make(chan struct{}, 1)}
+	f := &eventStream{
+		eventRoutes:  rt,
+		view:         q.view(),
+		viewer:       q.viewer,
+		person:       q.person(),
+		leader:       q.leader,
+		lastRevision: rev,
+		accessEnded:  make(chan struct{}, 1),
+	}
 	// The event stream continues after the handler has returned, so its queries cannot use the
 	// context of the handler.
 	f.ctx, f.cancel = context.WithCancel(context.Background())
@@ -150,7 +158,9 @@ func (f *eventStream) waitForEvents() error {
 	defer timer.Stop()
 	for {
 		changed := f.view.Changed()
-		hasEnded := f.access.HasEnded(f.viewer) // HasEnded must be called before the query for new events: if the login session ended in between, the event stream would end without the event about it
+		// HasEnded must be called before the query for new events: if the login session ended in between, the event
+		// stream would end without the event about it.
+		hasEnded := f.access.HasEnded(f.viewer)
 		if err := f.writeNewEvents(); err != nil {
 			return err
 		}

@@ -38,9 +38,11 @@ const (
 )
 
 var (
-	errNoLeader      = access.ErrNoLeader
-	errOlderLeader   = teleplay.Fail(teleplay.ErrNotFound, "not_found", "The leader has an earlier version of TelePlay, which cannot do this. Upgrade that node.")
-	errThisNodeLeads = teleplay.Fail(teleplay.ErrUnavailable, "no_leader", "This node has become the leader and handles the request itself.") // only for use inside the API: clients never get errThisNodeLeads
+	errNoLeader    = access.ErrNoLeader
+	errOlderLeader = teleplay.Fail(teleplay.ErrNotFound, "not_found",
+		"The leader has an earlier version of TelePlay, which cannot do this. Upgrade that node.")
+	// errThisNodeLeads is only for use inside the API: clients never get it.
+	errThisNodeLeads = teleplay.Fail(teleplay.ErrUnavailable, "no_leader", "This node has become the leader and handles the request itself.")
 )
 
 // Peers gives the API access to the other nodes of the cluster. All fields but Others are required.
@@ -122,7 +124,10 @@ func (a *API) serveAsFollower(ctx context.Context, q *request) (err error) {
 func (q *request) hasLogin() bool {
 	token := q.queryParam("token")
 	_, basic := basicPassword(q)
-	return basic && q.route.auth == authAppPassword || bearerToken(q) != "" || len(q.Request.Header.Cookie(accessCookieName(q.https))) > 0 || token != nil && !access.IsTicket(*token)
+	return basic && q.route.auth == authAppPassword ||
+		bearerToken(q) != "" ||
+		len(q.Request.Header.Cookie(accessCookieName(q.https))) > 0 ||
+		token != nil && !access.IsTicket(*token)
 }
 
 // forwardToLeader sends a request to the leader, and waits for a leader if the request may wait. It
@@ -147,7 +152,9 @@ func (a *API) forwardToLeader(ctx context.Context, q *request) error {
 	switch {
 	case rule == authRefresh:
 		wait = a.refreshWait
-	case !writes, a.o.Peers == nil: // on a node that runs alone, a request that changes something may wait too: the library is not open, so nothing can be done twice
+	case !writes, a.o.Peers == nil:
+		// On a node that runs alone, a request that changes something may wait too: the library is not open, so
+		// nothing can be done twice.
 		wait = a.leaderWait
 	}
 	for deadline := time.Now().Add(wait); ; {
@@ -194,7 +201,8 @@ func (a *API) tryForward(ctx context.Context, q *request, client string) error {
 	switch q.Response.StatusCode() {
 	case fasthttp.StatusMisdirectedRequest:
 		a.resetResponse(q)
-		if q.route.recent && a.callLeader(ctx, "ended", nil, new(json.RawMessage)) == nil { // a node that does lead gives this status for routes that it does not know
+		if q.route.recent && a.callLeader(ctx, "ended", nil, new(json.RawMessage)) == nil {
+			// A node that does lead gives this status for routes that it does not know.
 			return errOlderLeader
 		}
 		return errNoLeader

@@ -31,7 +31,9 @@ const (
 )
 
 const (
-	headerClient = "Tp-Client" // header of a forwarded request that describes the client: its protocol, its IP address and the URL of the node that it asked, for example "https 203.0.113.7 http://10.0.0.2:8000"
+	// headerClient describes the client of a forwarded request: its protocol, its IP address and the URL of the
+	// node that it asked, for example "https 203.0.113.7 http://10.0.0.2:8000".
+	headerClient = "Tp-Client"
 	headerWrites = "Tp-Writes" // header of a forwarded request that must not be repeated, whatever its method is
 	headerOrigin = "Tp-Origin" // header of a forwarded request: the origin at which the client reaches the node that it asked
 )
@@ -41,8 +43,10 @@ const (
 type forwardedBody struct {
 	io.Reader
 	response *fasthttp.Response
-	release  func()          // stops the check whether the client has disconnected, and ends the request to the other node
-	closed   context.Context // context that ends the body when the shutdown of this node begins; nil = the body has a known length and may continue during the shutdown
+	release  func() // stops the check whether the client has disconnected, and ends the request to the other node
+	// closed ends the body when the shutdown of this node begins; nil = the body has a known length and may
+	// continue during the shutdown.
+	closed context.Context
 }
 
 // forward sends a client's request to another node and passes on the response. client is the value
@@ -100,7 +104,8 @@ var errLeaderChanged = teleplay.Fail(teleplay.ErrUnavailable, "no_leader", "Anot
 
 // errLeaderSilent means that the leader is frozen or not reachable, and has not responded to a
 // forwarded request. It is unknown whether the leader has carried out the request.
-var errLeaderSilent = teleplay.Fail(teleplay.ErrUnavailable, "no_leader", "The node with the library does not respond. Check whether your last change was saved.").After(2 * time.Second)
+var errLeaderSilent = teleplay.Fail(teleplay.ErrUnavailable, "no_leader",
+	"The node with the library does not respond. Check whether your last change was saved.").After(2 * time.Second)
 
 // watchLeader calls cancel if the client of a forwarded request disconnects, if another node
 // becomes the leader, or if the leader misses so many pulses in a row. These checks are needed because a
@@ -166,10 +171,12 @@ func (r *forwardedBody) Close() error {
 // forwardedClient describes the client of a request that another node has forwarded. The other node
 // has sent this description.
 type forwardedClient struct {
-	address  netip.Addr
-	https    bool
-	nodeURL  string // URL of the node that the client asked, as the other nodes know it
-	origin   string // origin at which the client reaches the node that it asked, for URLs in the response; "" = a node with an older version forwarded the request
+	address netip.Addr
+	https   bool
+	nodeURL string // URL of the node that the client asked, as the other nodes know it
+	// origin is where the client reaches the node that it asked, for URLs in the response; "" = a node with an
+	// older version forwarded the request.
+	origin   string
 	grantKey string // ID of the keys with which the leader must encrypt a ticket for the node that forwarded the request; "" = that node wants no ticket
 }
 
@@ -195,7 +202,12 @@ func ForwardedHandler(current func() *API) fasthttp.RequestHandler {
 		}
 		scheme, rest, _ := strings.Cut(string(rc.Request.Header.Peek(headerClient)), " ")
 		address, node, _ := strings.Cut(rest, " ")
-		c := forwardedClient{https: scheme == "https", nodeURL: node, origin: string(rc.Request.Header.Peek(headerOrigin)), grantKey: string(rc.Request.Header.Peek(headerGrant))}
+		c := forwardedClient{
+			https:    scheme == "https",
+			nodeURL:  node,
+			origin:   string(rc.Request.Header.Peek(headerOrigin)),
+			grantKey: string(rc.Request.Header.Peek(headerGrant)),
+		}
 		c.address, _ = netip.ParseAddr(address)
 		rc.SetUserValue(forwardedClientKey{}, c)
 		a.handle(rc)

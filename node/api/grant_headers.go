@@ -7,10 +7,16 @@ import (
 )
 
 const (
-	headerGrant    = "Tp-Grant"    // header with which a follower asks the leader for a ticket for a file: the request contains the ID of the keys that must encrypt the ticket, and the response contains the ticket
-	headerSegments = "Tp-Segments" // header with which a follower says that it can send a file that has several segments
-	headerDownload = "Tp-Save"     // header that the leader adds to a response with a ticket if the client wants to save the file instead of playing it
-	headerLinkUse  = "Tp-Link"     // header that the leader adds to a response with a ticket if the client uses a public link
+	// headerGrant is the header with which a follower asks the leader for a ticket for a file: the request contains
+	// the ID of the keys that must encrypt the ticket, and the response contains the ticket.
+	headerGrant = "Tp-Grant"
+	// headerSegments is the header with which a follower says that it can send a file that has several segments.
+	headerSegments = "Tp-Segments"
+	// headerDownload is the header that the leader adds to a response with a ticket if the client wants to save the
+	// file instead of playing it.
+	headerDownload = "Tp-Save"
+	// headerLinkUse is the header that the leader adds to a response with a ticket if the client uses a public link.
+	headerLinkUse = "Tp-Link"
 )
 
 // writeGrant responds to a follower that has forwarded a request for a file. It sends a ticket
@@ -29,13 +35,26 @@ func writeGrant(q *request, g access.Grant, download bool) {
 // readGrant returns the grant in the leader's response. Its Ticket is "" if there is none.
 func readGrant(q *request) access.Grant {
 	get := func(name string) string { return string(q.Response.Header.Peek(name)) }
-	return access.Grant{Ticket: get(headerGrant), LinkUse: get(headerLinkUse), Download: get(headerDownload) != "", CrossOrigin: get("Cross-Origin-Resource-Policy") == "cross-origin"}
+	return access.Grant{
+		Ticket:      get(headerGrant),
+		LinkUse:     get(headerLinkUse),
+		Download:    get(headerDownload) != "",
+		CrossOrigin: get("Cross-Origin-Resource-Policy") == "cross-origin",
+	}
 }
 
 // credentialHash returns a hash of the URL, the login, the address and the body of a request.
 func (q *request) credentialHash() access.RequestHash {
 	h := sha256.New()
-	for _, part := range [][]byte{q.RequestURI(), q.Request.Header.Peek("Authorization"), q.Request.Header.Peek("Cookie"), []byte(appToken(q)), []byte(q.address), q.PostBody()} {
+	parts := [][]byte{
+		q.RequestURI(),
+		q.Request.Header.Peek("Authorization"),
+		q.Request.Header.Peek("Cookie"),
+		[]byte(appToken(q)),
+		[]byte(q.address),
+		q.PostBody(),
+	}
+	for _, part := range parts {
 		h.Write(part)
 		h.Write([]byte{0})
 	}

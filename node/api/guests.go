@@ -42,7 +42,15 @@ func (rt guestRoutes) serveLink(ctx context.Context, q *request) error {
 		out.Folders = append(out.Folders, publicSubfolderJSON{f.ID, f.Name, fmt.Sprintf("%s?folder_id=%d", base, f.ID)})
 	}
 	for _, f := range v.Files {
-		out.Files = append(out.Files, publicFileJSON{f.ID, f.Name, f.Size, shapes.NullIfEmpty(library.ShownType(f)), string(f.Kind), wholeSeconds(f.Duration), fmt.Sprintf("%s/files/%d", base, f.ID)})
+		out.Files = append(out.Files, publicFileJSON{
+			ID:        f.ID,
+			FileName:  f.Name,
+			FileSize:  f.Size,
+			MIMEType:  shapes.NullIfEmpty(library.ShownType(f)),
+			FileType:  string(f.Kind),
+			Duration:  wholeSeconds(f.Duration),
+			StreamURL: fmt.Sprintf("%s/files/%d", base, f.ID),
+		})
 	}
 	if v.NextCursor != "" {
 		out.NextURL = shapes.NullIfEmpty(fmt.Sprintf("%s?folder_id=%d&per_page=%d&cursor=%s", base, v.Folder.ID, page.PerPage, v.NextCursor))
@@ -119,7 +127,9 @@ func (guestRoutes) unlockLink(ctx context.Context, q *request) error {
 	c.SetPath(path)
 	c.SetHTTPOnly(true)
 	c.SetSecure(q.https)
-	c.SetSameSite(fasthttp.CookieSameSiteLaxMode) // SameSite must be Lax: people open a public link from a chat, which is another website, and browsers must send the cookie then too
+	// SameSite must be Lax: people open a public link from a chat, which is another website, and browsers must
+	// send the cookie then too.
+	c.SetSameSite(fasthttp.CookieSameSiteLaxMode)
 	c.SetMaxAge(int(access.UnlockLife / time.Second))
 	q.Response.Header.SetCookie(c)
 	if form {

@@ -47,11 +47,14 @@ func idempotent(checker *access.Checker, h handler) handler {
 		if !ok {
 			return errResponseLost
 		}
-		if q.SetStatusCode(status); len(body) > 0 {
+		q.SetStatusCode(status)
+		if len(body) > 0 {
 			q.writeJSONBytes(status, body)
 		}
 		return nil
 	}
 }
 
-var errResponseLost = teleplay.Fail(teleplay.ErrInvalid, "", "The server has already carried out this request, but can no longer decrypt the response because JWT_SECRET has changed. Check whether your change was saved.")
+var errResponseLost = teleplay.Fail(teleplay.ErrInvalid, "",
+	"The server has already carried out this request, but can no longer decrypt the response because JWT_SECRET has changed. Check whether your change was saved.",
+)

@@ -31,8 +31,22 @@ type keepJSON struct {
 
 func newKeepJSON(s athome.Status) keepJSON {
 	t := s.Target
-	return keepJSON{s.ID, s.Kind, shapes.NullIfEmpty(s.Name), shapes.NullIfZero(t.File), shapes.NullIfZero(t.Folder), shapes.NullIfEmpty(t.Series), shapes.NullIfZero(t.Season),
-		s.User.ID, s.User.Name(), len(s.Files), s.Size, s.Stored, shapes.NullIfZero(int(math.Ceil(s.Left.Seconds()))), shapes.NullIfEmpty(s.Problem)}
+	return keepJSON{
+		ID:          s.ID,
+		Kind:        s.Kind,
+		Name:        shapes.NullIfEmpty(s.Name),
+		FileID:      shapes.NullIfZero(t.File),
+		FolderID:    shapes.NullIfZero(t.Folder),
+		SeriesKey:   shapes.NullIfEmpty(t.Series),
+		Season:      shapes.NullIfZero(t.Season),
+		UserID:      s.User.ID,
+		UserName:    s.User.Name(),
+		Files:       len(s.Files),
+		Size:        s.Size,
+		Stored:      s.Stored,
+		SecondsLeft: shapes.NullIfZero(int(math.Ceil(s.Left.Seconds()))),
+		Problem:     shapes.NullIfEmpty(s.Problem),
+	}
 }
 
 type keepListJSON struct {

@@ -68,12 +68,13 @@ func writeLinkError(q *request, err error) {
 		return
 	}
 	status := q.Response.StatusCode()
-	switch _, detail, _ := describeError(err); {
+	switch {
 	case errors.Is(err, access.ErrWrongPassword):
 		_ = writeLinkPage(q, status, "password", passwordPage{linkPath(q) + "/unlock", "This password is wrong. Try again."})
 	case status == 404:
 		_ = writeLinkPage(q, status, "problem", "It has expired, or its owner has removed it. Ask for a new link.")
 	default:
+		_, detail, _ := describeError(err)
 		_ = writeLinkPage(q, status, "problem", detail)
 	}
 }

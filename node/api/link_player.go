@@ -17,7 +17,8 @@ import (
 // linkPlanTimeout is how long the page of a public link waits for the facts of its film. Then it offers the file as it is.
 const linkPlanTimeout = 30 * time.Second
 
-var errGuestHeight = teleplay.Fail(teleplay.ErrDenied, "forbidden", fmt.Sprintf("Pictures are converted to at most %dp for a public link.", playback.GuestHeight))
+var errGuestHeight = teleplay.Fail(teleplay.ErrDenied, "forbidden",
+	fmt.Sprintf("Pictures are converted to at most %dp for a public link.", playback.GuestHeight))
 
 // linkPlayer says how the page of a public link plays its film. Without scripts, the guest asks for the next step of the
 // plan with a link, and for a later start with a form. The zero value plays the file as it is.

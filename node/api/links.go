@@ -47,7 +47,15 @@ type linkJSON struct {
 }
 
 func (rt linkRoutes) linkJSON(l teleplay.Link) linkJSON {
-	out := linkJSON{l.ID, nil, shapes.NullIfZero(l.File), shapes.NullIfZero(l.Folder), shapes.Timestamp(l.Created), shapes.Timestamp(l.Expires), l.Password != "", l.Name}
+	out := linkJSON{
+		ID:          l.ID,
+		FileID:      shapes.NullIfZero(l.File),
+		FolderID:    shapes.NullIfZero(l.Folder),
+		CreatedAt:   shapes.Timestamp(l.Created),
+		ExpiresAt:   shapes.Timestamp(l.Expires),
+		HasPassword: l.Password != "",
+		Name:        l.Name,
+	}
 	if token := rt.access.Keys().LinkToken(l); token != "" {
 		out.URL = shapes.NullIfEmpty(rt.linkURL(token))
 	}
@@ -109,7 +117,9 @@ func (rt linkRoutes) addLink(ctx context.Context, q *request) error {
 	if err != nil {
 		return err
 	}
-	return idempotent(rt.access, func(ctx context.Context, q *request) error { // the password of the link was already hashed above, because hashing is slow and this function runs in a database transaction
+	return idempotent(rt.access, func(ctx context.Context, q *request) error {
+		// The password of the link was already hashed above, because hashing is slow and this function runs in a
+		// database transaction.
 		l, err := q.editor().AddLink(ctx, in.File, in.Folder, terms)
 		if err != nil {
 			return err
@@ -129,7 +139,9 @@ func (rt linkRoutes) changeLink(ctx context.Context, q *request, id int32) error
 	if err != nil {
 		return err
 	}
-	return idempotent(rt.access, func(ctx context.Context, q *request) error { // the password of the link was already hashed above, because hashing is slow and this function runs in a database transaction
+	return idempotent(rt.access, func(ctx context.Context, q *request) error {
+		// The password of the link was already hashed above, because hashing is slow and this function runs in a
+		// database transaction.
 		l, err := q.editor().ChangeLink(ctx, id, c)
 		if err != nil {
 			return err

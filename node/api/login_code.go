@@ -53,7 +53,9 @@ func (rt loginRoutes) generateCode(ctx context.Context, q *request) error {
 	}
 	out.Code, out.ExpiresAt = c.Code, shapes.Timestamp(c.Expires)
 	out.ExpiresIn = max(0, int(c.Expires.Sub(rt.now())/time.Second))
-	if bot, ok := q.leader.parts.Bot(); ok { // without the bot's name, the response has no link to the bot, but the user can still type the login code in the chat with the bot
+	// Without the bot's name, the response has no link to the bot, but the user can still type the login code in
+	// the chat with the bot.
+	if bot, ok := q.leader.parts.Bot(); ok {
 		link := "https://t.me/" + bot.Username + "?start=" + c.Code
 		out.BotUsername, out.BotName, out.Link = shapes.NullIfEmpty(bot.Username), shapes.NullIfEmpty(bot.FirstName), &link
 	}

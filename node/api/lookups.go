@@ -144,7 +144,16 @@ func (lookupRoutes) listCandidates(ctx context.Context, q *request, l *lookup.Se
 	}
 	chosen, found, err := l.Candidates(ctx, q.viewer.User.ID, id, in.Query)
 	return q.respond(200, candidatesJSON{chosen, shapes.List(found, func(c lookup.Candidate) candidateJSON {
-		return candidateJSON{c.Match, c.Source.Provider, c.Source.URL, c.Title, shapes.NullIfEmpty(c.OriginalTitle), shapes.NullIfZero(c.Year), shapes.NullIfEmpty(strings.TrimSpace(c.Plot)), shapes.NullIfEmpty(c.Poster)}
+		return candidateJSON{
+			Match:         c.Match,
+			Provider:      c.Source.Provider,
+			URL:           c.Source.URL,
+			Title:         c.Title,
+			OriginalTitle: shapes.NullIfEmpty(c.OriginalTitle),
+			Year:          shapes.NullIfZero(c.Year),
+			Plot:          shapes.NullIfEmpty(strings.TrimSpace(c.Plot)),
+			Poster:        shapes.NullIfEmpty(c.Poster),
+		}
 	})}, err)
 }
 

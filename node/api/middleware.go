@@ -53,7 +53,9 @@ func (a *API) handleRequest(r *route) fasthttp.RequestHandler {
 		switch {
 		case err != nil && forwarded && a.notLeading(q, err):
 			rc.SetStatusCode(fasthttp.StatusMisdirectedRequest)
-		case errors.Is(err, errClientGone) && forwarded: // the connection to the node that forwarded the request stays open; that node closes its own connection to the client
+		case errors.Is(err, errClientGone) && forwarded:
+			// The connection to the node that forwarded the request stays open; that node closes its own connection to the
+			// client.
 			rc.SetStatusCode(statusClientGone)
 		case errors.Is(err, errClientGone):
 			_ = rc.Conn().Close()
@@ -69,7 +71,8 @@ func (a *API) handleRequest(r *route) fasthttp.RequestHandler {
 				if r.protocol != nil {
 					q.Response.Header.Del("WWW-Authenticate") // some WebDAV clients read only the first one
 				}
-				q.Response.Header.Add("WWW-Authenticate", `Basic realm="TelePlay", charset="UTF-8"`) // players ask the user for a password only if the response has this header
+				// Players ask the user for a password only if the response has this header.
+				q.Response.Header.Add("WWW-Authenticate", `Basic realm="TelePlay", charset="UTF-8"`)
 			}
 		}
 	}
@@ -100,7 +103,8 @@ func (a *API) recoverPanic(ctx context.Context, q *request) (err error) {
 // does not lead, dispatch returns errNoLeader, so that no request is forwarded twice.
 func (a *API) dispatch(ctx context.Context, q *request) error {
 	_, forwarded := q.forwardedClient()
-	if rule := q.route.auth; rule == authUnlimited || rule == authUserAnyNode { // routes with these rules do not need the library, so they also work while no node leads
+	// Routes with these rules do not need the library, so they also work while no node leads.
+	if rule := q.route.auth; rule == authUnlimited || rule == authUserAnyNode {
 		return a.authorize(ctx, q)
 	}
 	for {

@@ -76,7 +76,8 @@ func (a *API) mountRoute(p *Protocol, m Mount) *route {
 	}
 	switch m.Login {
 	case ByPassword:
-		if r.auth = authAppPassword; m.Effect == Writes { // browsers add Basic passwords to requests from other websites
+		r.auth = authAppPassword
+		if m.Effect == Writes { // browsers add Basic passwords to requests from other websites
 			r.auth, r.right = authUser, access.Change
 		}
 	case Anonymous:

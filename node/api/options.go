@@ -128,22 +128,50 @@ func New(o Options) *API {
 		o.Log = slog.New(slog.DiscardHandler)
 	}
 	a := &API{
-		o: o, lifetime: &lifetime{}, limits: limits.New(limits.Options(o.Limits), o.Now), csp: headers.AppCSP(o.StyleHashes, nil, "'none'"),
-		leaderWait: leaderWait, refreshWait: refreshWait, responseStall: clientconn.ResponseStall, heartbeatInterval: heartbeatInterval,
+		o:                 o,
+		lifetime:          &lifetime{},
+		limits:            limits.New(limits.Options(o.Limits), o.Now),
+		csp:               headers.AppCSP(o.StyleHashes, nil, "'none'"),
+		leaderWait:        leaderWait,
+		refreshWait:       refreshWait,
+		responseStall:     clientconn.ResponseStall,
+		heartbeatInterval: heartbeatInterval,
 	}
 	a.sharedState.Store(newSharedState(o.SharedOptions))
 	a.whileRunning, a.cutRequests = context.WithCancel(context.Background())
 	a.whileServing, a.startDrain = context.WithCancel(a.whileRunning)
 	a.access = access.New(access.Options{
-		Settings: o.accessSettings(), BotToken: o.BotToken, AccessLife: o.AccessLife, NoBareCodes: o.NoBareCodes, EndedSessionsFile: o.EndedSessionsFile,
-		Limits: a.limits, CallLeader: a.callLeader, CallFollowers: o.Peers.callOthers, Now: o.Now, Rand: o.Rand, Log: o.Log,
+		Settings:          o.accessSettings(),
+		BotToken:          o.BotToken,
+		AccessLife:        o.AccessLife,
+		NoBareCodes:       o.NoBareCodes,
+		EndedSessionsFile: o.EndedSessionsFile,
+		Limits:            a.limits,
+		CallLeader:        a.callLeader,
+		CallFollowers:     o.Peers.callOthers,
+		Now:               o.Now,
+		Rand:              o.Rand,
+		Log:               o.Log,
 	})
-	a.origins = &origins{proxies: addresses.Proxies{Trusted: o.TrustedProxies, ClientHeader: o.ClientIPHeader}, members: o.Members, shared: a.sharedState.Load, leader: a.leader.Load}
+	a.origins = &origins{
+		proxies: addresses.Proxies{Trusted: o.TrustedProxies, ClientHeader: o.ClientIPHeader},
+		members: o.Members,
+		shared:  a.sharedState.Load,
+		leader:  a.leader.Load,
+	}
 	a.disconnects = &disconnects{access: a.access}
 	open := func(client string, f teleplay.File, r teleplay.Range) library.Stream { return o.Open(client, f, r) }
 	a.streams = &streamRoutes{a.lifetime, library.NewStreams(open, a.access, a.limits), &a.access.Grants, a.disconnects, o.Channel, clientconn.PauseAfter}
 	a.streams.streams.Playing = o.Playing
-	a.node = nodeRoutes{a.lifetime, a.origins, map[string]func(context.Context) error{"sessions": a.access.CheckLoaded, "leader": a.checkLeader}, o.Status, o.Drain, o.Now, o.Log}
+	a.node = nodeRoutes{
+		lifetime:      a.lifetime,
+		origins:       a.origins,
+		checks:        map[string]func(context.Context) error{"sessions": a.access.CheckLoaded, "leader": a.checkLeader},
+		clusterStatus: o.Status,
+		drain:         o.Drain,
+		now:           o.Now,
+		log:           o.Log,
+	}
 	maps.Copy(a.node.checks, o.Checks)
 	a.heldPieces, a.subtitles = make(limits.Slots, httpbody.MaxHeldPieces), &httpbody.Subtitles{}
 	a.responses.counts = map[ResponseKind]int64{}

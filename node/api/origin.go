@@ -117,7 +117,8 @@ func (o *origins) handleCORS(q *request) bool {
 		return false
 	}
 	h.Set("Access-Control-Allow-Methods", "GET, HEAD, POST, PUT, PATCH, DELETE")
-	h.Set("Access-Control-Allow-Headers", "Authorization, Content-Type, Idempotency-Key, If-Match, If-Modified-Since, If-None-Match, If-Range, If-Unmodified-Since, Last-Event-ID, Range, "+
+	h.Set("Access-Control-Allow-Headers", "Authorization, Content-Type, Idempotency-Key, "+
+		"If-Match, If-Modified-Since, If-None-Match, If-Range, If-Unmodified-Since, Last-Event-ID, Range, "+
 		"Tus-Resumable, Upload-Checksums, Upload-Length, Upload-Metadata, Upload-Offset, X-HTTP-Method-Override")
 	h.Set("Access-Control-Max-Age", "600")
 	q.SetStatusCode(204)

@@ -89,12 +89,24 @@ func playbackPlan(p library.Playback) playbackPlanJSON {
 		return &track
 	}
 	track := func(t facts.Track) trackJSON {
-		return trackJSON{t.Codec, shapes.NullIfEmpty(playback.LanguageCode(t.Language)), shapes.NullIfEmpty(playback.LanguageName(t.Language)), shapes.NullIfEmpty(t.Title)}
+		return trackJSON{
+			Codec:        t.Codec,
+			Language:     shapes.NullIfEmpty(playback.LanguageCode(t.Language)),
+			LanguageName: shapes.NullIfEmpty(playback.LanguageName(t.Language)),
+			Title:        shapes.NullIfEmpty(t.Title),
+		}
 	}
 	f := p.Facts
 	out := playbackPlanJSON{
-		Probe: "done", Container: shapes.NullIfEmpty(f.Container), Audio: []audioTrackJSON{}, Subtitles: []subtitleTrackJSON{},
-		ChosenAudio: number(p.Wish.Audio), ChosenSubtitle: number(p.Wish.Subtitle), ChosenFile: shapes.NullIfZero(p.SubtitleFile), Qualities: []qualityJSON{}, Advice: shapes.NullIfEmpty(p.Advice),
+		Probe:          "done",
+		Container:      shapes.NullIfEmpty(f.Container),
+		Audio:          []audioTrackJSON{},
+		Subtitles:      []subtitleTrackJSON{},
+		ChosenAudio:    number(p.Wish.Audio),
+		ChosenSubtitle: number(p.Wish.Subtitle),
+		ChosenFile:     shapes.NullIfZero(p.SubtitleFile),
+		Qualities:      []qualityJSON{},
+		Advice:         shapes.NullIfEmpty(p.Advice),
 	}
 	if p.Damaged {
 		out.Probe = "damaged"

@@ -54,8 +54,12 @@ func (rt nodeRoutes) answerProxyCheck(q *request) {
 		return
 	}
 	report, err := json.Marshal(ProxyReport{
-		Peer: q.RemoteAddr().String(), Trusted: rt.proxies.Trusts(q.RequestCtx), HTTPS: q.https,
-		Forwarded: len(q.Request.Header.Peek(cmp.Or(rt.proxies.ClientHeader, "X-Forwarded-For"))) > 0, Origin: rt.clientOrigin(q), Client: rt.clientAddress(q).String(),
+		Peer:      q.RemoteAddr().String(),
+		Trusted:   rt.proxies.Trusts(q.RequestCtx),
+		HTTPS:     q.https,
+		Forwarded: len(q.Request.Header.Peek(cmp.Or(rt.proxies.ClientHeader, "X-Forwarded-For"))) > 0,
+		Origin:    rt.clientOrigin(q),
+		Client:    rt.clientAddress(q).String(),
 	})
 	if err == nil {
 		q.Response.Header.SetBytesV(ProxyReportHeader, report)

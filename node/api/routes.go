@@ -128,6 +128,7 @@ func (a *API) routes() []route {
 	}
 	once := func(h handler) handler { return idempotent(a.access, h) }
 	p := func(paths ...string) []string { return paths }
+	linkPaths := p("/api/public/{token}", "/api/public/{token}/{name}", "/api/stream/s/{token}", "/api/stream/s/{token}/{name}")
 	return []route{
 		r("GET", p("/api/auth/bot-info", "/api/auth/bot/info"), authAnonymous, access.NoLogin, Reads, logins.botInfo),
 		r("POST", p("/api/auth/code/generate", "/api/auth/generate-code"), authAnonymous, access.NoLogin, Writes, logins.generateCode),
@@ -246,8 +247,10 @@ func (a *API) routes() []route {
 		r("HEAD", p("/api/stream/{id}", "/api/stream/{id}/{name}"), authStream, access.Watch, Streams, withID(a.streams.streamFile)).takesTickets(),
 		r("GET", p("/api/download/{id}"), authStream, access.Watch, Streams, withID(a.streams.downloadFile)).takesTickets(),
 		r("HEAD", p("/api/download/{id}"), authStream, access.Watch, Streams, withID(a.streams.downloadFile)).takesTickets(),
-		r("GET", p("/api/files/{id}/converted/{version}/{part}"), authStream, access.Watch, Streams, nil).fromFile(a.streams, converted.serveConverted).takesTickets(),
-		r("HEAD", p("/api/files/{id}/converted/{version}/{part}"), authStream, access.Watch, Streams, nil).fromFile(a.streams, converted.serveConverted).takesTickets(),
+		r("GET", p("/api/files/{id}/converted/{version}/{part}"), authStream, access.Watch, Streams, nil).
+			fromFile(a.streams, converted.serveConverted).takesTickets(),
+		r("HEAD", p("/api/files/{id}/converted/{version}/{part}"), authStream, access.Watch, Streams, nil).
+			fromFile(a.streams, converted.serveConverted).takesTickets(),
 		r("POST", p("/api/files/{id}/converted/stop"), authStream, access.Watch, Streams, nil).fromFile(a.streams, converted.stopConverting).takesTickets(),
 		r("GET", p("/api/files/{id}/previews/{seconds}"), authStream, access.Watch, Streams, nil).fromFile(a.streams, converted.servePreview).takesTickets(),
 		r("GET", p("/api/files/{id}/picture"), authStream, access.Watch, Streams, nil).fromFile(a.streams, converted.servePicture).takesTickets(),
@@ -267,13 +270,14 @@ func (a *API) routes() []route {
 		r("PATCH", p("/api/links/{id}"), authUser, access.Change, Writes, withID(links.changeLink)),
 		r("DELETE", p("/api/links/{id}"), authUser, access.Change, Writes, once(withID(links.deleteLink))),
 
-		r("GET", p("/api/public/{token}", "/api/public/{token}/{name}", "/api/stream/s/{token}", "/api/stream/s/{token}/{name}"), authLink, access.NoLogin, Streams, guests.serveLink).withErrorPages(),
-		r("HEAD", p("/api/public/{token}", "/api/public/{token}/{name}", "/api/stream/s/{token}", "/api/stream/s/{token}/{name}"), authLink, access.NoLogin, Streams, guests.serveLink).withErrorPages(),
+		r("GET", linkPaths, authLink, access.NoLogin, Streams, guests.serveLink).withErrorPages(),
+		r("HEAD", linkPaths, authLink, access.NoLogin, Streams, guests.serveLink).withErrorPages(),
 		r("GET", p("/api/public/{token}/subtitles/{id}"), authLink, access.NoLogin, Reads, withID(tracks.serveSubtitle)).withErrorPages(),
 		r("GET", p("/api/public/{token}/thumbnail/{id}"), authLink, access.NoLogin, Reads, withID(thumbnails.serveThumbnail)).withErrorPages(),
 		r("GET", p("/api/public/{token}/files/{id}"), authLink, access.NoLogin, Streams, withID(guests.serveLinkedFile)).withErrorPages(),
 		r("HEAD", p("/api/public/{token}/files/{id}"), authLink, access.NoLogin, Streams, withID(a.streams.streamFile)).withErrorPages(),
-		r("GET", p("/api/public/{token}/files/{id}/converted/{version}/{part}"), authLink, access.NoLogin, Streams, nil).fromFile(a.streams, converted.serveConverted).withErrorPages(),
+		r("GET", p("/api/public/{token}/files/{id}/converted/{version}/{part}"), authLink, access.NoLogin, Streams, nil).
+			fromFile(a.streams, converted.serveConverted).withErrorPages(),
 		r("POST", p("/api/public/{token}/unlock"), authLinkUnlock, access.NoLogin, Writes, guests.unlockLink).withErrorPages(),
 
 		r("GET", p("/api/events"), authUser, access.Watch, Reads, events.streamEvents),

@@ -11,7 +11,9 @@ func (a *API) setSecurityHeaders(q *request) {
 	h.Set("Referrer-Policy", "no-referrer")
 	h.Set("Content-Security-Policy", a.csp)
 	h.Set("Cross-Origin-Resource-Policy", "same-origin")
-	if q.https && !hasPort(string(q.Host())) { // browsers apply Strict-Transport-Security to all ports of a host name, and another port may serve plain HTTP, for example on a NAS
+	// Browsers apply Strict-Transport-Security to all ports of a host name, and another port may serve plain HTTP,
+	// for example on a NAS.
+	if q.https && !hasPort(string(q.Host())) {
 		h.Set("Strict-Transport-Security", "max-age=31536000")
 	}
 	h.Set("Vary", "Authorization, Cookie, Origin")

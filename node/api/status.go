@@ -186,7 +186,10 @@ func (o *Options) setSingleNodeDefaults() {
 	}
 	if o.Status == nil {
 		o.Status = func(context.Context) Status {
-			return Status{Nodes: []NodeStatus{{Member: me, Version: o.Version}}, Cluster: ClusterStatus{Here: 1, Known: 1, Missing: []MissingNode{}, Hottest: []Extent{}, Incidents: []Incident{}}}
+			return Status{
+				Nodes:   []NodeStatus{{Member: me, Version: o.Version}},
+				Cluster: ClusterStatus{Here: 1, Known: 1, Missing: []MissingNode{}, Hottest: []Extent{}, Incidents: []Incident{}},
+			}
 		}
 	}
 }

@@ -109,7 +109,9 @@ func (rt *streamRoutes) sendFile(ctx context.Context, q *request, f teleplay.Fil
 	case headers.NotModified:
 		e.Set(q.RequestCtx, fileCacheControl(q))
 		mime, _ := library.MediaType(f)
-		q.Response.Header.Set("Content-Security-Policy", headers.MediaCSP(mime)) // caches copy the headers of a response with status 304 to the stored file, so the Content-Security-Policy must be the right one for the file
+		// Caches copy the headers of a response with status 304 to the stored file, so the Content-Security-Policy
+		// must be the right one for the file.
+		q.Response.Header.Set("Content-Security-Policy", headers.MediaCSP(mime))
 		q.SetStatusCode(304)
 		return nil
 	}
@@ -186,7 +188,9 @@ func (rt *streamRoutes) openStream(q *request, f teleplay.File, part teleplay.Ra
 	if conn != nil && part.Length > smallBody {
 		b.writeDirectly(clientconn.NewStreamWriter(q.Conn(), rt.pauseAfter))
 	}
-	ctx, cancel := context.WithTimeout(rt.whileRunning, firstByteTimeout) // the context of the request is not used here: it ends when this node stops leading, but the stream can still start then
+	// The context of the request is not used here: it ends when this node stops leading, but the stream can still
+	// start then.
+	ctx, cancel := context.WithTimeout(rt.whileRunning, firstByteTimeout)
 	defer cancel()
 	gone := make(chan struct{})
 	// If the client disconnects at any time before the end of the response, this callback closes

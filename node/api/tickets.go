@@ -38,7 +38,9 @@ func (rt ticketRoutes) createTicket(ctx context.Context, q *request, id int32) e
 	if !slices.Contains([]string{"", "play", "download", "cast"}, in.Purpose) {
 		return invalidField("purpose", "the purpose of a ticket must be play, download or cast")
 	}
-	f, err := q.library().FileToSend(ctx, q.viewer, id) // the ticket must contain the date of the file, otherwise each request with the ticket would ask Telegram for the date
+	// The ticket must contain the date of the file, otherwise each request with the ticket would ask Telegram for
+	// the date.
+	f, err := q.library().FileToSend(ctx, q.viewer, id)
 	if err != nil {
 		return err
 	}

@@ -48,7 +48,16 @@ func (trashRoutes) listTrash(ctx context.Context, q *request) error {
 }
 
 func newTrashedJSON(i teleplay.Trashed) trashedJSON {
-	out := trashedJSON{Name: i.Name, Files: i.Files, Size: i.Size, TrashedAt: shapes.Timestamp(i.Deleted), PurgeAt: shapes.Timestamp(i.Purge), OwnerName: shapes.NullIfEmpty(i.OwnerName), FromBackup: i.Restored, Replaced: i.Replaced}
+	out := trashedJSON{
+		Name:       i.Name,
+		Files:      i.Files,
+		Size:       i.Size,
+		TrashedAt:  shapes.Timestamp(i.Deleted),
+		PurgeAt:    shapes.Timestamp(i.Purge),
+		OwnerName:  shapes.NullIfEmpty(i.OwnerName),
+		FromBackup: i.Restored,
+		Replaced:   i.Replaced,
+	}
 	if i.Folder {
 		out.FolderID = &i.ID
 	} else {

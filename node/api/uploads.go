@@ -37,7 +37,8 @@ const (
 
 var (
 	errTusVersion = teleplay.Fail(teleplay.ErrInvalid, "precondition_failed", "This server supports only version 1.0.0 of tus.")
-	errUploadType = teleplay.Fail(teleplay.ErrInvalid, "unsupported_media_type", "The Content-Type of a piece of an upload must be application/offset+octet-stream.")
+	errUploadType = teleplay.Fail(teleplay.ErrInvalid, "unsupported_media_type",
+		"The Content-Type of a piece of an upload must be application/offset+octet-stream.")
 )
 
 // overrideMethod returns a handler that calls next with the method that the client means.
@@ -108,7 +109,21 @@ func newUploadJSON(u receiver.Status) uploadJSON {
 	for _, r := range u.Missing {
 		missing = append(missing, rangeJSON{r.Start, r.End()})
 	}
-	out := uploadJSON{u.ID, u.Folder, u.Name, u.Size, u.Fingerprint, u.Offset, shapes.Timestamp(u.Expires), missing, u.File, u.PostsLeft, u.PostInterval.Seconds(), u.ReceivedHash, "", u.Doubt}
+	out := uploadJSON{
+		ID:             u.ID,
+		FolderID:       u.Folder,
+		FileName:       u.Name,
+		FileSize:       u.Size,
+		Fingerprint:    u.Fingerprint,
+		Offset:         u.Offset,
+		ExpiresAt:      shapes.Timestamp(u.Expires),
+		Missing:        missing,
+		FileID:         u.File,
+		PostsLeft:      u.PostsLeft,
+		SecondsPerPost: u.PostInterval.Seconds(),
+		ReceivedHash:   u.ReceivedHash,
+		Doubt:          u.Doubt,
+	}
 	if u.File != 0 {
 		out.Hash = u.Original.Hash
 	}
@@ -258,9 +273,12 @@ func (r uploadRoutes) putPiece(ctx context.Context, q *request, id int32) error 
 	return q.respond(200, newUploadJSON(u), err)
 }
 
+// pieceTaker takes a piece for the upload with an ID.
+type pieceTaker func(context.Context, int32, receiver.Piece) (receiver.Status, error)
+
 // receive passes the body of a request to take, as a piece. That can last for hours, so the connection is closed when the
 // login ends.
-func (r uploadRoutes) receive(ctx context.Context, q *request, id int32, p receiver.Piece, take func(context.Context, int32, receiver.Piece) (receiver.Status, error)) (receiver.Status, error) {
+func (r uploadRoutes) receive(ctx context.Context, q *request, id int32, p receiver.Piece, take pieceTaker) (receiver.Status, error) {
 	unwatch, err := r.access.Watch(q.viewer, q.disconnector())
 	if err != nil {
 		return receiver.Status{}, err

@@ -33,7 +33,8 @@ func (workRoutes) regroupFiles(ctx context.Context, q *request) error {
 	if err != nil {
 		return err
 	}
-	if c.Files, c.Season, c.Episode = in.Files, in.Season, in.Episode; in.Role != nil {
+	c.Files, c.Season, c.Episode = in.Files, in.Season, in.Episode
+	if in.Role != nil {
 		if c.Role = *in.Role; c.Role == "" {
 			return invalidField("role", "role must be version, part, episode, special or extra")
 		}

@@ -16,9 +16,13 @@ var errRangeNotSatisfiable = teleplay.Fail(teleplay.ErrInvalid, "range_not_satis
 type RangeResult int
 
 const (
-	WholeFile     RangeResult = iota // the response has status 200 and the whole file, because the Range header is missing or invalid, or has several ranges or another unit than bytes
-	PartOfFile                       // the response has status 206 and the requested part of the file
-	BeyondTheFile                    // the response has status 416, because the file has no byte in the requested range
+	// WholeFile means status 200 and the whole file, because the Range header is missing or invalid, or has several
+	// ranges or another unit than bytes.
+	WholeFile RangeResult = iota
+	// PartOfFile means status 206 and the requested part of the file.
+	PartOfFile
+	// BeyondTheFile means status 416, because the file has no byte in the requested range.
+	BeyondTheFile
 )
 
 // RequestedPart returns the part of a file of size bytes that a request asks for, and the status of the response.

@@ -71,13 +71,29 @@ type media struct {
 func (m Maker) File(f teleplay.File) File {
 	id := strconv.Itoa(int(f.ID))
 	out := File{
-		ID: f.ID, UserID: f.User, FolderID: NullIfZero(f.Folder),
-		FileID: "file-" + id, FileUniqueID: "unique-" + id,
-		FileName: f.Name, FileSize: f.Size, MIMEType: NullIfEmpty(library.ShownType(f)), FileType: string(f.Kind),
-		Width: NullIfZero(f.Width), Height: NullIfZero(f.Height), CreatedAt: Timestamp(f.Created), UpdatedAt: Timestamp(f.Updated),
-		StreamURL: "/api/stream/" + id, DownloadURL: "/api/download/" + id,
-		ETag: headers.FileETag(m.Channel, f, ""), Favorite: f.Favorite, CanSeparate: f.Joined && f.Deleted.IsZero(), Missing: !f.Missing.IsZero(), Song: newSong(f.Tags),
-		Work: newFileWork(f.Work), AtHome: m.Badges.AtHome(f), Kept: m.Badges.KeepsFile(f),
+		ID:           f.ID,
+		UserID:       f.User,
+		FolderID:     NullIfZero(f.Folder),
+		FileID:       "file-" + id,
+		FileUniqueID: "unique-" + id,
+		FileName:     f.Name,
+		FileSize:     f.Size,
+		MIMEType:     NullIfEmpty(library.ShownType(f)),
+		FileType:     string(f.Kind),
+		Width:        NullIfZero(f.Width),
+		Height:       NullIfZero(f.Height),
+		CreatedAt:    Timestamp(f.Created),
+		UpdatedAt:    Timestamp(f.Updated),
+		StreamURL:    "/api/stream/" + id,
+		DownloadURL:  "/api/download/" + id,
+		ETag:         headers.FileETag(m.Channel, f, ""),
+		Favorite:     f.Favorite,
+		CanSeparate:  f.Joined && f.Deleted.IsZero(),
+		Missing:      !f.Missing.IsZero(),
+		Song:         newSong(f.Tags),
+		Work:         newFileWork(f.Work),
+		AtHome:       m.Badges.AtHome(f),
+		Kept:         m.Badges.KeepsFile(f),
 	}
 	if f.Work != nil {
 		out.PictureURL = WorkPicturePath(f.Work.ID, "file"+id, f.Work.Still)
@@ -96,7 +112,8 @@ func (m Maker) File(f teleplay.File) File {
 	}
 	if f.Kind == teleplay.Video {
 		t := f.Title()
-		out.Title, out.Series, out.Season, out.Episode, out.Year = NullIfEmpty(t.Title), NullIfEmpty(t.Series), NullIfZero(t.Season), NullIfZero(t.Episode), NullIfZero(t.Year)
+		out.Title, out.Series = NullIfEmpty(t.Title), NullIfEmpty(t.Series)
+		out.Season, out.Episode, out.Year = NullIfZero(t.Season), NullIfZero(t.Episode), NullIfZero(t.Year)
 		out.Label = t.Label() // f.Label would read the name a second time
 		if s := f.Summary; s.Resolution != "" {
 			out.Media = &media{s.Resolution, s.HDR, s.Channels, strings.Fields(s.Languages)}

@@ -22,8 +22,21 @@ type Folder struct {
 
 // Folder returns the object for a folder, without its Work.
 func (m Maker) Folder(f teleplay.Folder) Folder {
-	return Folder{f.ID, f.User, f.Name, NullIfZero(f.Parent), Timestamp(f.Created), Timestamp(f.Updated), f.Files, f.Total, m.Files(f.Preview),
-		f.Access, NullIfEmpty(f.OwnerName), f.Shared, m.Badges.KeepsFolder(f.ID), nil}
+	return Folder{
+		ID:           f.ID,
+		UserID:       f.User,
+		Name:         f.Name,
+		ParentID:     NullIfZero(f.Parent),
+		CreatedAt:    Timestamp(f.Created),
+		UpdatedAt:    Timestamp(f.Updated),
+		FileCount:    f.Files,
+		TotalCount:   f.Total,
+		PreviewFiles: m.Files(f.Preview),
+		Access:       f.Access,
+		OwnerName:    NullIfEmpty(f.OwnerName),
+		Shared:       f.Shared,
+		Kept:         m.Badges.KeepsFolder(f.ID),
+	}
 }
 
 // Folders never returns nil.

@@ -30,7 +30,18 @@ func (m Maker) Series(ctx context.Context, series ...teleplay.Series) ([]Series,
 	}
 	out := make([]Series, len(series))
 	for i, s := range series {
-		out[i] = Series{s.Key, s.Work, s.Name, s.Episodes, s.Seasons, s.Watched, m.File(s.Cover), nil, s.Files, atHome[i], m.Badges.KeepsSeries(s.Key)}
+		out[i] = Series{
+			Key:            s.Key,
+			WorkID:         s.Work,
+			Name:           s.Name,
+			Episodes:       s.Episodes,
+			Seasons:        s.Seasons,
+			Watched:        s.Watched,
+			Cover:          m.File(s.Cover),
+			FileIDs:        s.Files,
+			AtHomeEpisodes: atHome[i],
+			Kept:           m.Badges.KeepsSeries(s.Key),
+		}
 		if s.Next != nil {
 			out[i].Next = new(m.File(*s.Next))
 		}

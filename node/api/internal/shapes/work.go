@@ -35,9 +35,22 @@ type Work struct {
 // Work returns the object for a work.
 func (m Maker) Work(w works.Work) Work {
 	out := Work{
-		ID: w.ID, Kind: w.Kind, Title: w.Title, Year: NullIfZero(w.Year), Artist: NullIfEmpty(w.Artist), Genres: append([]string{}, w.Genres...), MinAge: w.MinAge,
-		PosterURL: WorkPicturePath(w.ID, "poster", w.Poster), BackdropURL: WorkPicturePath(w.ID, "backdrop", w.Backdrop),
-		Watched: w.Watched, Seasons: w.Seasons, Episodes: w.Episodes, WatchedEpisodes: w.WatchedEpisodes, Songs: w.Songs, ArtistAlbums: w.ArtistAlbums, Play: m.File(w.Play),
+		ID:              w.ID,
+		Kind:            w.Kind,
+		Title:           w.Title,
+		Year:            NullIfZero(w.Year),
+		Artist:          NullIfEmpty(w.Artist),
+		Genres:          append([]string{}, w.Genres...),
+		MinAge:          w.MinAge,
+		PosterURL:       WorkPicturePath(w.ID, "poster", w.Poster),
+		BackdropURL:     WorkPicturePath(w.ID, "backdrop", w.Backdrop),
+		Watched:         w.Watched,
+		Seasons:         w.Seasons,
+		Episodes:        w.Episodes,
+		WatchedEpisodes: w.WatchedEpisodes,
+		Songs:           w.Songs,
+		ArtistAlbums:    w.ArtistAlbums,
+		Play:            m.File(w.Play),
 	}
 	out.Media = out.Play.Media
 	if d := w.Duration; d > 0 && !math.IsInf(d, 0) {
@@ -76,8 +89,18 @@ func newFileWork(w *teleplay.FileWork) *fileWork {
 	if w == nil {
 		return nil
 	}
-	out := &fileWork{w.ID, w.Kind, w.Title, NullIfZero(w.Year), w.Role, NullIfZero(w.Season), NullIfZero(w.Episode), NullIfZero(w.Part), NullIfEmpty(w.Label),
-		WorkPicturePath(w.ID, "backdrop", w.Backdrop)}
+	out := &fileWork{
+		ID:          w.ID,
+		Kind:        w.Kind,
+		Title:       w.Title,
+		Year:        NullIfZero(w.Year),
+		Role:        w.Role,
+		Season:      NullIfZero(w.Season),
+		Episode:     NullIfZero(w.Episode),
+		Part:        NullIfZero(w.Part),
+		Label:       NullIfEmpty(w.Label),
+		BackdropURL: WorkPicturePath(w.ID, "backdrop", w.Backdrop),
+	}
 	if w.Role == teleplay.RoleSpecial {
 		out.Season = new(0)
 	}
