@@ -21,20 +21,20 @@ import (
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
-// runsOf returns the ids of the processes in which a node makes segments.
+// runsOf returns the ids of the processes in which a node makes fragments.
 func runsOf(node *process) (pids []string) {
 	entries, _ := os.ReadDir("/proc")
 	for _, e := range entries {
 		status, _ := os.ReadFile(filepath.Join("/proc", e.Name(), "status"))
-		if bytes.Contains(status, fmt.Appendf(nil, "\nPPid:\t%d\n", node.cmd.Process.Pid)) && makesSegments(e.Name()) {
+		if bytes.Contains(status, fmt.Appendf(nil, "\nPPid:\t%d\n", node.cmd.Process.Pid)) && makesFragments(e.Name()) {
 			pids = append(pids, e.Name())
 		}
 	}
 	return pids
 }
 
-// makesSegments is false for the trial of the encoders, and for a process that has ended.
-func makesSegments(pid string) bool {
+// makesFragments is false for the trial of the encoders, and for a process that has ended.
+func makesFragments(pid string) bool {
 	args, _ := os.ReadFile(filepath.Join("/proc", pid, "cmdline"))
 	return bytes.Contains(args, []byte("frag_keyframe"))
 }
@@ -82,7 +82,7 @@ func (p hlsPlayer) load(uri string) (body []byte, node string) {
 func TestConvertingNodeIsKilledAndSeeksLeaveOneProcess(t *testing.T) {
 	t.Parallel()
 	needs.Program(t, "ffmpeg")
-	const rate, segmentSeconds = 5, 4
+	const rate, fragmentSeconds = 5, 4
 	clip := clips.Clip{File: "Film.mkv", Size: "160x90", Rate: strconv.Itoa(rate), Seconds: 400, Args: "-c:v libx264 -preset ultrafast -g 10 -c:a ac3 -b:a 32k"}.Make(t)
 	s := newHomeSite(t, ":", 0)
 	s.settings = append(s.settings, "FFMPEG_PATH=")
@@ -94,14 +94,14 @@ func TestConvertingNodeIsKilledAndSeeksLeaveOneProcess(t *testing.T) {
 	p := hlsPlayer{s.fixture, s.url + "/api/files/" + id + "/converted/copy-stereo0/"}
 	playlist, _ := p.load("index.m3u8?viewer=tv")
 	uris := slices.DeleteFunc(strings.Fields(string(playlist)), func(line string) bool { return line[0] == '#' })
-	if len(uris) != 400/segmentSeconds {
+	if len(uris) != 400/fragmentSeconds {
 		t.Fatalf("the playlist is\n%s", playlist)
 	}
 	film, _ := p.load("init.mp4?viewer=tv")
 	played := 0
 	play := func() (node string) {
-		segment, node := p.load(uris[played])
-		film, played = append(film, segment...), played+1
+		fragment, node := p.load(uris[played])
+		film, played = append(film, fragment...), played+1
 		return node
 	}
 
@@ -113,17 +113,17 @@ func TestConvertingNodeIsKilledAndSeeksLeaveOneProcess(t *testing.T) {
 		orphans = runsOf(converters[killed].process)
 	}
 	converters[killed].kill()
-	wait.Until(t, "ffmpeg has ended with its node", func() bool { return !slices.ContainsFunc(orphans, makesSegments) })
+	wait.Until(t, "ffmpeg has ended with its node", func() bool { return !slices.ContainsFunc(orphans, makesFragments) })
 	other := converters[1-killed]
 	for range 3 {
 		if node := play(); node != other.name {
-			t.Fatalf("segment %d is from %s", played-1, node)
+			t.Fatalf("fragment %d is from %s", played-1, node)
 		}
 	}
 	ffprobe := exec.Command("ffprobe", "-v", "error", "-select_streams", "v", "-count_frames", "-show_entries", "stream=nb_read_frames", "-of", "csv=p=0", "-")
 	ffprobe.Stdin = bytes.NewReader(film)
-	if out, err := ffprobe.CombinedOutput(); err != nil || strings.TrimSpace(string(out)) != strconv.Itoa(played*segmentSeconds*rate) {
-		t.Errorf("ffprobe counts the frames of %d segments: %s %v", played, out, err)
+	if out, err := ffprobe.CombinedOutput(); err != nil || strings.TrimSpace(string(out)) != strconv.Itoa(played*fragmentSeconds*rate) {
+		t.Errorf("ffprobe counts the frames of %d fragments: %s %v", played, out, err)
 	}
 
 	for i := range 50 {
@@ -148,16 +148,16 @@ func TestConvertingNodeIsKilledAndSeeksLeaveOneProcess(t *testing.T) {
 	})
 
 	dataDir := other.env[slices.IndexFunc(other.env, func(s string) bool { return strings.HasPrefix(s, "DATA_DIR=") })]
-	segments := filepath.Join(strings.TrimPrefix(dataDir, "DATA_DIR="), "converted", "*.m4s")
-	wait.Until(t, "there are files like "+segments, func() bool {
+	fragments := filepath.Join(strings.TrimPrefix(dataDir, "DATA_DIR="), "converted", "*.m4s")
+	wait.Until(t, "there are files like "+fragments, func() bool {
 		p.load(uris[71])
-		files, _ := filepath.Glob(segments)
+		files, _ := filepath.Glob(fragments)
 		return len(files) > 0
 	})
 	stop := hlsPlayer{s.fixture, s.url + "/api/files/" + id + "/converted/"}
-	wait.Until(t, "the viewer has left no process and no segment", func() bool { // in less time than a job waits for a silent viewer
+	wait.Until(t, "the viewer has left no process and no fragment", func() bool { // in less time than a job waits for a silent viewer
 		_, _, _ = stop.request(t.Context(), http.MethodPost, "stop?viewer=tv")
-		files, _ := filepath.Glob(segments)
+		files, _ := filepath.Glob(fragments)
 		return len(runsOf(other.process)) == 0 && len(files) == 0
 	})
 }

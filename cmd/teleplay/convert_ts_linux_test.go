@@ -12,7 +12,7 @@ import (
 	"github.com/teleplay/teleplay/internal/testkit/clips"
 )
 
-func TestPlayersPlayMPEGTSSegments(t *testing.T) {
+func TestPlayersPlayMPEGTSFragments(t *testing.T) {
 	t.Parallel()
 	const seconds, rate, samplesPerSecond = 12, 5, 8000
 	clip := clips.Clip{File: "Film.mkv", Size: "160x90", Rate: "5", Seconds: seconds, Args: "-c:v libx264 -preset ultrafast -bf 2 -g 10 -c:a ac3 -b:a 32k"}.Make(t)

@@ -311,8 +311,8 @@ func (a *jellyfinApp) playDirectly(request, codecs string) {
 	a.wantCodecs(a.ask(request, "", nil), codecs)
 }
 
-// playConverted loads a playlist and the two segments from a minute on, and returns the segments.
-func (a *jellyfinApp) playConverted(request string) (segments []byte) {
+// playConverted loads a playlist and the two fragments from a minute on, and returns the fragments.
+func (a *jellyfinApp) playConverted(request string) (fragments []byte) {
 	a.t.Helper()
 	playlist := string(a.ask(request, "", nil))
 	resolve := func(uri string) string {
@@ -336,9 +336,9 @@ func (a *jellyfinApp) playConverted(request string) (segments []byte) {
 		uris = slices.Insert(uris, 0, init)
 	}
 	for _, uri := range uris {
-		segments = append(segments, a.ask(resolve(uri), "", nil)...)
+		fragments = append(fragments, a.ask(resolve(uri), "", nil)...)
 	}
-	return segments
+	return fragments
 }
 
 // wantCodecs decodes the beginning of a film, and compares its container and the codecs that give frames.

@@ -116,12 +116,12 @@ func (rt convertedRoutes) serveConverted(ctx context.Context, q *request, f tele
 	case part == "init.mp4" && !version.TS:
 		r.Kind = convert.Init
 	default:
-		digits, isSegment := strings.CutSuffix(part, extension)
+		digits, isFragment := strings.CutSuffix(part, extension)
 		n, ok := access.ParseID(digits)
-		if !isSegment || !ok {
+		if !isFragment || !ok {
 			return errNotFound
 		}
-		r.Kind, r.Number = convert.Segment, int(n)
+		r.Kind, r.Number = convert.Fragment, int(n)
 	}
 	return rt.send(ctx, q, r, contentType)
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/teleplay/teleplay/node/api/internal/httpbody"
 )
 
-// sendStream responds with one fragmented MP4, from the segment that contains r.Time to the end of the film.
+// sendStream responds with one fragmented MP4, from the fragment that contains r.Time to the end of the film.
 func (rt convertedRoutes) sendStream(ctx context.Context, q *request, r convert.Request) (err error) {
 	s := &singleStream{converter: rt.converter}
 	r.Kind = convert.Init
@@ -28,7 +28,7 @@ func (rt convertedRoutes) sendStream(ctx context.Context, q *request, r convert.
 	}
 	c := s.conversion
 	s.next = c.request
-	s.next.Kind, s.next.Number, s.next.Output = convert.Segment, c.Number, c.Output
+	s.next.Kind, s.next.Number, s.next.Output = convert.Fragment, c.Number, c.Output
 	c.setHeaders(q, "video/mp4")
 	q.Response.Header.Set(headerStreamStart, strconv.FormatFloat(c.Start, 'f', 3, 64))
 	q.Response.Header.Set("Accept-Ranges", "none")
@@ -39,8 +39,8 @@ func (rt convertedRoutes) sendStream(ctx context.Context, q *request, r convert.
 	return nil
 }
 
-// singleStream reads an init segment, and then one segment after the other. It asks for each only when the
-// client has taken the one before, so a paused client pauses the job. If a segment fails, the response ends
+// singleStream reads an init section, and then one fragment after the other. It asks for each only when the
+// client has taken the one before, so a paused client pauses the job. If a fragment fails, the response ends
 // without its last chunk, and the client can tell that from the end of the film.
 type singleStream struct {
 	converter  Converter
@@ -68,8 +68,8 @@ func (s *singleStream) Read(p []byte) (n int, _ error) {
 func (s *singleStream) openNext() error {
 	c := s.conversion
 	_ = c.Body.Close()
-	segment, err := s.converter.Get(c.ctx, s.next)
-	c.Body = segment.Body
+	fragment, err := s.converter.Get(c.ctx, s.next)
+	c.Body = fragment.Body
 	s.next.Number++
 	return err
 }

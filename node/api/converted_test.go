@@ -22,10 +22,10 @@ import (
 	"github.com/teleplay/teleplay/internal/media/playback"
 )
 
-// memoryConverter makes films of three segments of four seconds each. Each segment has a line of text.
+// memoryConverter makes films of three fragments of four seconds each. Each fragment has a line of text.
 type memoryConverter struct {
 	before func(context.Context, convert.Request) error // may delay or refuse a request
-	broken int                                          // a segment above 0 that fails after its first bytes
+	broken int                                          // a fragment above 0 that fails after its first bytes
 	left   chan string                                  // gets the viewers of Leave
 
 	mu       sync.Mutex
@@ -37,10 +37,10 @@ func mp4Box(kind string, content ...[]byte) []byte {
 	return slices.Concat(binary.BigEndian.AppendUint32(nil, uint32(8+len(all))), []byte(kind), all)
 }
 
-// initSegment has one track with 1000 ticks a second.
-var initSegment = append(mp4Box("ftyp", []byte("iso5")), mp4Box("moov", mp4Box("trak", mp4Box("mdia", mp4Box("mdhd", binary.BigEndian.AppendUint32(make([]byte, 12), 1000)))))...)
+// initSection has one track with 1000 ticks a second.
+var initSection = append(mp4Box("ftyp", []byte("iso5")), mp4Box("moov", mp4Box("trak", mp4Box("mdia", mp4Box("mdhd", binary.BigEndian.AppendUint32(make([]byte, 12), 1000)))))...)
 
-func textSegment(n int) []byte {
+func textFragment(n int) []byte {
 	return append(mp4Box("moof"), mp4Box("mdat", fmt.Appendf(nil, "segment %d\n", n))...)
 }
 
@@ -54,7 +54,7 @@ func (c *memoryConverter) Get(ctx context.Context, r convert.Request) (convert.R
 		}
 	}
 	out := convert.Response{Node: "Büro", Output: "o1", Number: min(int(r.Time/4), 2), Segments: 3}
-	body := initSegment
+	body := initSection
 	switch r.Kind {
 	case convert.Playlist:
 		body = []byte("#EXTM3U\n1.m4s?" + r.Query + "&output=o1\n")
@@ -62,13 +62,13 @@ func (c *memoryConverter) Get(ctx context.Context, r convert.Request) (convert.R
 		body = []byte(map[bool]string{true: "jpeg"}[r.Time >= 60])
 	case convert.Photo:
 		body = []byte("photo")
-	case convert.Segment:
-		if out.Number, body = r.Number, textSegment(r.Number); r.Number >= out.Segments {
+	case convert.Fragment:
+		if out.Number, body = r.Number, textFragment(r.Number); r.Number >= out.Segments {
 			return convert.Response{}, teleplay.ErrNotFound
 		}
 	}
 	out.Start, out.Size, out.Body = float64(4*out.Number), int64(len(body)), io.NopCloser(iotest.DataErrReader(bytes.NewReader(body)))
-	if r.Kind == convert.Segment && r.Number > 0 && r.Number == c.broken {
+	if r.Kind == convert.Fragment && r.Number > 0 && r.Number == c.broken {
 		out.Body = io.NopCloser(iotest.DataErrReader(io.MultiReader(bytes.NewReader(body[:3]), iotest.ErrReader(errOffline))))
 	}
 	return out, nil
@@ -110,9 +110,9 @@ func TestEachNodeSendsConvertedFilms(t *testing.T) {
 	for node, converter := range map[*testServer]*memoryConverter{srv: atLeader, follower: atFollower} {
 		for query, token := range map[string]string{"": token, "&ticket=" + srv.ticket(token, f.ID, "").Ticket: ""} {
 			playlist := node.wantStatus(200, call{method: "GET", path: base + "index.m3u8?viewer=v&start=5.5" + query, token: token})
-			segment := node.wantStatus(200, call{method: "GET", path: base + strings.Fields(string(playlist.body))[1], token: token})
-			if !bytes.Equal(segment.body, textSegment(1)) || segment.Header.Get("Converted-By") != "B%C3%BCro" {
-				t.Errorf("the playlist leads to %q, %v", segment.body, segment.Header)
+			fragment := node.wantStatus(200, call{method: "GET", path: base + strings.Fields(string(playlist.body))[1], token: token})
+			if !bytes.Equal(fragment.body, textFragment(1)) || fragment.Header.Get("Converted-By") != "B%C3%BCro" {
+				t.Errorf("the playlist leads to %q, %v", fragment.body, fragment.Header)
 			}
 			asked := converter.take()
 			if len(asked) != 2 || asked[0].Viewer != asked[1].Viewer || asked[1].Time != 5.5 || asked[1].Output != "o1" || asked[1].User != srv.bob.ID || asked[1].Guest ||
@@ -178,7 +178,7 @@ func TestSingleStream(t *testing.T) {
 		if a.Header.Get("Stream-Start") != "4.000" || !strings.Contains(a.Header.Get("Access-Control-Expose-Headers"), "Converted-By, Stream-Start") {
 			t.Errorf("%s: got the headers %v", method, a.Header)
 		}
-		init, complete := bytes.CutSuffix(a.body, append(textSegment(1), textSegment(2)...))
+		init, complete := bytes.CutSuffix(a.body, append(textFragment(1), textFragment(2)...))
 		if method == "GET" && (!bytes.Contains(init, []byte("elst")) || !complete) {
 			t.Errorf("the stream is %q", a.body)
 		}
@@ -191,8 +191,8 @@ func TestSingleStream(t *testing.T) {
 
 func TestAFailedStreamDoesNotEndLikeACompleteOne(t *testing.T) {
 	for name, converter := range map[string]*memoryConverter{
-		"a segment breaks off": {broken: 2},
-		"a segment is refused": {before: func(_ context.Context, r convert.Request) error {
+		"a fragment breaks off": {broken: 2},
+		"a fragment is refused": {before: func(_ context.Context, r convert.Request) error {
 			return map[int]error{2: convert.ErrOutputChanged}[r.Number]
 		}},
 	} {

@@ -19,7 +19,7 @@ import (
 type Protocol struct {
 	Prefix string // such as "/dav"; requests may have it in any case
 	Mounts []Mount
-	// IgnoresCase says that a request's path is put into lower case, and loses empty segments, before it is
+	// IgnoresCase says that a request's path is put into lower case, and loses empty elements, before it is
 	// compared with the paths of Mounts.
 	IgnoresCase bool
 	// AnyOrigin lets all web pages read the responses. No Mount may then take the login ByPassword, because
@@ -141,7 +141,7 @@ type unknownRoutes struct {
 
 const maxUnknownRoutes, maxLoggedPath = 100, 120
 
-// pathID matches the segments of a path that may be ids or secrets.
+// pathID matches the elements of a path that may be ids or secrets.
 var pathID = regexp.MustCompile(`[^/]*\d[^/]*\d[^/]*|[^/]{30,}`)
 
 func (u *unknownRoutes) add(method, path string) {

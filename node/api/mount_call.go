@@ -79,7 +79,7 @@ func (c Call) ServeConverted(ctx context.Context) error {
 	return route{}.fromFile(c.api.streams, convertedRoutes{c.api.streams, c.api.o.Converter}.serveConverted).handle(ctx, c.q)
 }
 
-// StopConverting says that the viewer's player with this parameter viewer needs no further segments.
+// StopConverting says that the viewer's player with this parameter viewer needs no further fragments.
 func (c Call) StopConverting(player string) { c.api.o.Converter.Leave(nameOfPlayer(c.Viewer, player)) }
 
 // SendPicture responds with a picture, or with status 304 if the client has it.

@@ -76,7 +76,7 @@ func TestEventsBehindNginx(t *testing.T) {
 	}
 }
 
-// nginx passes each segment of a single stream on at once, although it asks with HTTP/1.0.
+// nginx passes each fragment of a single stream on at once, although it asks with HTTP/1.0.
 func TestSingleStreamBehindNginx(t *testing.T) {
 	needs.NoRaceDetector(t)
 	rest := make(chan struct{})
@@ -98,7 +98,7 @@ func TestSingleStreamBehindNginx(t *testing.T) {
 		later = append(later, text)
 	}
 	if got := strings.Join(later, ", "); got != "segment 1, segment 2" || lines.Err() != nil || a.Header.Get("Stream-Start") != "0.000" {
-		t.Errorf("after the first segment came %q, %v; the headers are %v", got, lines.Err(), a.Header)
+		t.Errorf("after the first fragment came %q, %v; the headers are %v", got, lines.Err(), a.Header)
 	}
 }
 

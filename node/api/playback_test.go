@@ -86,7 +86,7 @@ func TestPageOfAPublicLinkPlaysAConvertedFilm(t *testing.T) {
 	open(find(`no sound\? <a href`)+"&minute=50", "Firefox/140.0")
 	wantSource("720-stereo0/stream.mp4?start=120&")
 
-	// The converter's last segment begins at second 8.
+	// The converter's last fragment begins at second 8.
 	if got := string(srv.wantStatus(200, getWith("", "%s&%s", find(`<track [^>]*src`), proof)).body); got != "WEBVTT\n\n00:00:00.000 --> 00:00:01.500\nLate\n" {
 		t.Errorf("the subtitles of the later start are %q", got)
 	}

@@ -44,7 +44,7 @@ var (
 		"The disk of the node that converts this film is full. Free some space in its data directory.")
 	errTooLarge = reworded(ErrFailed,
 		"The converted parts of this film do not fit into CONVERT_DISK_SIZE. Raise that setting, or choose a lower quality.")
-	errNoSegment = teleplay.Fail(teleplay.ErrNotFound, "not_found",
+	errNoFragment = teleplay.Fail(teleplay.ErrNotFound, "not_found",
 		"The film has no such segment. Load the film again.")
 	errLongQuery = teleplay.Fail(teleplay.ErrInvalid, "invalid",
 		"The parameters of this URL are too long for the playlist of this film. Send only those that are needed.")

@@ -22,11 +22,11 @@ import (
 	"github.com/teleplay/teleplay/internal/media/playback"
 )
 
-// Each film of these tests has 1000 segments of 4 s and 1000 bytes. A process makes one in a second, and needs
+// Each film of these tests has 1000 fragments of 4 s and 1000 bytes. A process makes one in a second, and needs
 // exitTime to end.
 const (
-	filmSegments, segmentSize = 1000, 1000
-	exitTime                  = 50 * time.Millisecond
+	filmFragments, fragmentSize = 1000, 1000
+	exitTime                    = 50 * time.Millisecond
 )
 
 var (
@@ -34,22 +34,22 @@ var (
 	converted = playback.Version{Height: 720, Sound: playback.Stereo, Burn: playback.None}
 )
 
-func segmentBytes(n int) []byte { return fmt.Appendf(nil, "%*d", segmentSize, n) }
+func fragmentBytes(n int) []byte { return fmt.Appendf(nil, "%*d", fragmentSize, n) }
 
 type testFilm struct{ output string }
 
-func (testFilm) Segments() int                 { return filmSegments }
-func (testFilm) Start(n int) float64           { return float64(4 * n) }
-func (testFilm) SegmentAt(seconds float64) int { return min(int(seconds/4), filmSegments-1) }
-func (f testFilm) Output() string              { return f.output }
+func (testFilm) Fragments() int                 { return filmFragments }
+func (testFilm) Start(n int) float64            { return float64(4 * n) }
+func (testFilm) FragmentAt(seconds float64) int { return min(int(seconds/4), filmFragments-1) }
+func (f testFilm) Output() string               { return f.output }
 
 func (testFilm) Playlist(query string, ts bool) []byte {
 	return []byte(map[bool]string{false: "0.m4s?", true: "0.ts?"}[ts] + query)
 }
 
-// TS puts the init segment before the segment.
-func (testFilm) TS(_ int, init []byte, segment *io.SectionReader) (io.Reader, int64, error) {
-	return io.MultiReader(bytes.NewReader(init), segment), int64(len(init)) + segment.Size(), nil
+// TS puts the init section before the fragment.
+func (testFilm) TS(_ int, init []byte, fragment *io.SectionReader) (io.Reader, int64, error) {
+	return io.MultiReader(bytes.NewReader(init), fragment), int64(len(init)) + fragment.Size(), nil
 }
 
 func (testFilm) run(ctx context.Context, s *source, n int, out hls.Sink) error {
@@ -58,8 +58,8 @@ func (testFilm) run(ctx context.Context, s *source, n int, out hls.Sink) error {
 		return err
 	}
 	defer p.Close()
-	for err = out.Init([]byte("init")); err == nil && n < filmSegments; n++ {
-		err = out.Segment(n, io.LimitReader(p, segmentSize))
+	for err = out.Init([]byte("init")); err == nil && n < filmFragments; n++ {
+		err = out.Fragment(n, io.LimitReader(p, fragmentSize))
 	}
 	return err
 }
@@ -84,7 +84,7 @@ func (p *process) Read(b []byte) (int, error) {
 		if err := p.node.faults[p.next]; err != nil {
 			return 0, err
 		}
-		p.unread.Reset(segmentBytes(p.next))
+		p.unread.Reset(fragmentBytes(p.next))
 		p.node.made = append(p.node.made, p.next)
 		p.next++
 	}
@@ -110,7 +110,7 @@ type testNode struct {
 
 	mu            sync.Mutex
 	running, most int   // processes
-	starts, made  []int // segments
+	starts, made  []int // fragments
 	faults        map[int]error
 	frozen        bool
 }
@@ -124,13 +124,13 @@ func (n *testNode) start(ctx context.Context, c ffmpeg.Command) (io.ReadCloser, 
 	return &process{node: n, ctx: ctx, next: first}, nil
 }
 
-func (n *testNode) failAt(segment int, err error) {
+func (n *testNode) failAt(fragment int, err error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	n.faults[segment] = err
+	n.faults[fragment] = err
 }
 
-// want checks how many processes run now, and at which segments all processes have started.
+// want checks how many processes run now, and at which fragments all processes have started.
 func (n *testNode) want(running int, starts ...int) {
 	n.t.Helper()
 	time.Sleep(2 * exitTime)
@@ -142,7 +142,7 @@ func (n *testNode) want(running int, starts ...int) {
 	}
 }
 
-// lastMade returns the segment that a process has made last.
+// lastMade returns the fragment that a process has made last.
 func (n *testNode) lastMade() int {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -248,20 +248,20 @@ func (p *player) get(ctx context.Context, kind Kind, number int) (Response, stri
 	}
 	defer response.Body.Close()
 	b, err := io.ReadAll(response.Body)
-	want := segmentBytes(response.Number)
+	want := fragmentBytes(response.Number)
 	if r.Version.TS {
 		want = append([]byte("init"), want...)
 	}
-	if int64(len(b)) != response.Size || kind == Segment && !bytes.Equal(b, want) {
+	if int64(len(b)) != response.Size || kind == Fragment && !bytes.Equal(b, want) {
 		p.node.t.Errorf("%s has got %q for %+v", p.Viewer, bytes.TrimSpace(b), response)
 	}
 	return response, string(b), err
 }
 
-// open loads the playlist for a start at a segment, and the init segment.
-func (p *player) open(segment int) *player {
+// open loads the playlist for a start at a fragment, and the init section.
+func (p *player) open(fragment int) *player {
 	p.node.t.Helper()
-	p.Time, p.Output = float64(4*segment), ""
+	p.Time, p.Output = float64(4*fragment), ""
 	for _, kind := range []Kind{Playlist, Init} {
 		response, _, err := p.get(p.node.t.Context(), kind, 0)
 		if err != nil {
@@ -272,35 +272,35 @@ func (p *player) open(segment int) *player {
 	return p
 }
 
-// play gets the segments from first to last, and returns the node that has made the last one.
+// play gets the fragments from first to last, and returns the node that has made the last one.
 func (p *player) play(first, last int) (node string) {
 	p.node.t.Helper()
 	for n := first; n <= last; n++ {
-		response, _, err := p.get(p.node.t.Context(), Segment, n)
+		response, _, err := p.get(p.node.t.Context(), Fragment, n)
 		if err != nil || response.Number != n {
-			p.node.t.Fatalf("%s, segment %d: got segment %d and the error %v", p.Viewer, n, response.Number, err)
+			p.node.t.Fatalf("%s, fragment %d: got fragment %d and the error %v", p.Viewer, n, response.Number, err)
 		}
 		node = response.Node
 	}
 	return node
 }
 
-// ask begins a request for a segment. The result of the request is sent to the channel.
-func (p *player) ask(segment int) (result <-chan error, giveUp func()) {
+// ask begins a request for a fragment. The result of the request is sent to the channel.
+func (p *player) ask(fragment int) (result <-chan error, giveUp func()) {
 	ctx, cancel := context.WithCancel(p.node.t.Context())
 	ended := make(chan error, 1)
 	go func() {
-		_, _, err := p.get(ctx, Segment, segment)
+		_, _, err := p.get(ctx, Fragment, fragment)
 		ended <- err
 	}()
 	time.Sleep(10 * time.Millisecond)
 	return ended, cancel
 }
 
-func (p *player) wantError(segment int, want *teleplay.Error) {
+func (p *player) wantError(fragment int, want *teleplay.Error) {
 	p.node.t.Helper()
-	_, _, err := p.get(p.node.t.Context(), Segment, segment)
+	_, _, err := p.get(p.node.t.Context(), Fragment, fragment)
 	if !HasCode(err, want) || !errors.Is(err, want.Kind) || !strings.Contains(err.Error(), want.Detail) {
-		p.node.t.Fatalf("%s, segment %d: got the error %v, want %v", p.Viewer, segment, err, want)
+		p.node.t.Fatalf("%s, fragment %d: got the error %v, want %v", p.Viewer, fragment, err, want)
 	}
 }

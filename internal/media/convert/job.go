@@ -13,12 +13,12 @@ type job struct {
 	output string // film.Output
 
 	// jobs.mu guards the other fields, and the callers of all methods hold it.
-	init     []byte // nil until a run has made it
-	segments map[int]*segment
-	viewers  []*viewer
-	runs     []*run        // those that a viewer needs
-	ending   []*run        // those that were stopped, until their process has ended
-	changed  chan struct{} // closed and replaced by update
+	init      []byte // nil until a run has made it
+	fragments map[int]*fragment
+	viewers   []*viewer
+	runs      []*run        // those that a viewer needs
+	ending    []*run        // those that were stopped, until their process has ended
+	changed   chan struct{} // closed and replaced by update
 }
 
 // viewer returns nil if the job has no viewer with this name.
@@ -30,7 +30,7 @@ func (j *job) viewer(name string) *viewer {
 }
 
 // update must follow each change of the job. It gives each viewer the run that makes the viewer's first missing
-// segment soonest, stops the runs that nobody needs, and wakes all who wait. It starts no run, because only a
+// fragment soonest, stops the runs that nobody needs, and wakes all who wait. It starts no run, because only a
 // request can be told that there is no room for one.
 func (j *job) update() {
 	for _, r := range j.runs {
@@ -38,13 +38,13 @@ func (j *job) update() {
 	}
 	for _, v := range j.viewers {
 		missing := v.position
-		for j.segments[missing] != nil {
+		for j.fragments[missing] != nil {
 			missing++
 		}
 		v.run = nil
 		for _, r := range j.runs {
-			// A new run needs about the time of one segment before it reaches its first one.
-			if (r.next == missing || r.next+1 == missing) && missing < j.film.Segments() && (v.run == nil || r.next > v.run.next) {
+			// A new run needs about the time of one fragment before it reaches its first one.
+			if (r.next == missing || r.next+1 == missing) && missing < j.film.Fragments() && (v.run == nil || r.next > v.run.next) {
 				v.run = r
 			}
 		}
@@ -72,7 +72,7 @@ func (j *job) wait(done <-chan struct{}) {
 	}
 }
 
-func (j *job) removeSegment(n int) {
-	j.all.store.remove(j.segments[n])
-	delete(j.segments, n)
+func (j *job) removeFragment(n int) {
+	j.all.store.remove(j.fragments[n])
+	delete(j.fragments, n)
 }

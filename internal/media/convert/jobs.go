@@ -41,7 +41,7 @@ type jobs struct {
 	draining bool
 }
 
-// fromJob answers a request for a playlist, an init segment or a segment.
+// fromJob answers a request for a playlist, an init section or a fragment.
 func fromJob(ctx context.Context, s *source, r Request) (_ Response, err error) {
 	all := s.service.jobs
 	f, output := all.filmOf(r.job())
@@ -52,20 +52,20 @@ func fromJob(ctx context.Context, s *source, r Request) (_ Response, err error) 
 		output = f.Output()
 	}
 	n := r.Number
-	if r.Kind != Segment || n == AtTime {
-		n = f.SegmentAt(r.Time)
+	if r.Kind != Fragment || n == AtTime {
+		n = f.FragmentAt(r.Time)
 	}
 	switch {
 	case r.Output != "" && r.Output != output:
 		return Response{}, ErrOutputChanged
-	case n < 0 || n >= f.Segments():
-		return Response{}, errNoSegment
-	case r.Kind == Playlist && len(r.Query) > maxPlaylist/f.Segments():
+	case n < 0 || n >= f.Fragments():
+		return Response{}, errNoFragment
+	case r.Kind == Playlist && len(r.Query) > maxPlaylist/f.Fragments():
 		return Response{}, errLongQuery
 	}
-	response, err := all.serve(ctx, &waiter{source: s, segment: n}, f, output)
-	if HasCode(err, ErrBusy) && r.Kind != Segment && all.waitForOwnRun(ctx, r.person()) {
-		response, err = all.serve(ctx, &waiter{source: s, segment: n}, f, output)
+	response, err := all.serve(ctx, &waiter{source: s, fragment: n}, f, output)
+	if HasCode(err, ErrBusy) && r.Kind != Fragment && all.waitForOwnRun(ctx, r.person()) {
+		response, err = all.serve(ctx, &waiter{source: s, fragment: n}, f, output)
 	}
 	if err == nil && r.Kind == Playlist {
 		query := "output=" + output
@@ -74,15 +74,15 @@ func fromJob(ctx context.Context, s *source, r Request) (_ Response, err error) 
 		}
 		response = response.withBytes(f.Playlist(query, r.Version.TS))
 	}
-	if segment, ok := response.Body.(openSegment); ok && r.Version.TS {
-		ts, size, err := f.TS(n, segment.init, io.NewSectionReader(segment, 0, response.Size))
+	if fragment, ok := response.Body.(openFragment); ok && r.Version.TS {
+		ts, size, err := f.TS(n, fragment.init, io.NewSectionReader(fragment, 0, response.Size))
 		if err != nil {
-			_ = segment.Close()
+			_ = fragment.Close()
 			return Response{}, err
 		}
-		response.Body, response.Size = readCloser{ts, segment.Close}, size
+		response.Body, response.Size = readCloser{ts, fragment.Close}, size
 	}
-	response.Output, response.Number, response.Start, response.Segments = output, n, f.Start(n), f.Segments()
+	response.Output, response.Number, response.Start, response.Segments = output, n, f.Start(n), f.Fragments()
 	return response, err
 }
 
@@ -112,7 +112,7 @@ func (all *jobs) serve(ctx context.Context, w *waiter, f film, output string) (R
 	case j == nil && all.draining:
 		return Response{}, errStopping
 	case j == nil:
-		j = &job{all: all, key: r.job(), file: r.File.ID, film: f, output: output, segments: map[int]*segment{}, changed: make(chan struct{})}
+		j = &job{all: all, key: r.job(), file: r.File.ID, film: f, output: output, fragments: map[int]*fragment{}, changed: make(chan struct{})}
 		all.byKey[j.key] = j
 	case j.output != output: // the trial of the encoders has ended between two requests
 		return Response{}, ErrOutputChanged
@@ -151,8 +151,8 @@ func (all *jobs) removeViewers(err error, chosen func(*viewer) bool) (ending []*
 		ending = append(ending, j.ending...)
 		if len(j.viewers) == 0 {
 			delete(all.byKey, j.key)
-			for n := range j.segments {
-				j.removeSegment(n)
+			for n := range j.fragments {
+				j.removeFragment(n)
 			}
 		}
 	}

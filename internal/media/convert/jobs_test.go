@@ -16,26 +16,26 @@ import (
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
-func TestStartNeedsOneProcessAndOneSegment(t *testing.T) {
+func TestStartNeedsOneProcessAndOneFragment(t *testing.T) {
 	onOneNode(t, func(t *testing.T, n *testNode) {
 		p, started := n.player("tv", 1, copied), time.Now()
 		p.Time, p.Query = 2001, "ticket=t"
 		response, playlist, err := p.get(t.Context(), Playlist, 0)
-		if playlist != "0.m4s?ticket=t&output=5.1" || response.Number != 500 || response.Start != 2000 || response.Segments != filmSegments || response.Node != "nas" || err != nil {
+		if playlist != "0.m4s?ticket=t&output=5.1" || response.Number != 500 || response.Start != 2000 || response.Segments != filmFragments || response.Node != "nas" || err != nil {
 			t.Fatalf("got %q, %+v, %v", playlist, response, err)
 		}
 		if _, init, err := p.get(t.Context(), Init, 0); init != "init" || err != nil {
 			t.Fatalf("got %q, %v", init, err)
 		}
-		if response, _, err = p.get(t.Context(), Segment, AtTime); response.Number != 500 || err != nil || time.Since(started) != time.Second {
-			t.Errorf("got segment %d and %v after %v, want 500 as soon as the process has made it", response.Number, err, time.Since(started))
+		if response, _, err = p.get(t.Context(), Fragment, AtTime); response.Number != 500 || err != nil || time.Since(started) != time.Second {
+			t.Errorf("got fragment %d and %v after %v, want 500 as soon as the process has made it", response.Number, err, time.Since(started))
 		}
 		time.Sleep(time.Minute)
 		if n.want(1, 500); n.lastMade() != 500 {
-			t.Errorf("the process has gone on to segment %d", n.lastMade())
+			t.Errorf("the process has gone on to fragment %d", n.lastMade())
 		}
-		p.wantError(filmSegments, errNoSegment)
-		p.wantError(-2, errNoSegment)
+		p.wantError(filmFragments, errNoFragment)
+		p.wantError(-2, errNoFragment)
 	})
 }
 
@@ -45,14 +45,14 @@ func TestRunStaysABoundedTimeAhead(t *testing.T) {
 		for _, step := range []struct{ first, last, want int }{{0, 2, 4}, {3, 50, 58}, {700, 700, 700}, {701, 999, 999}} {
 			p.play(step.first, step.last)
 			if time.Sleep(time.Minute); n.lastMade() != step.want {
-				t.Errorf("after segment %d the process has paused after %d, want %d", step.last, n.lastMade(), step.want)
+				t.Errorf("after fragment %d the process has paused after %d, want %d", step.last, n.lastMade(), step.want)
 			}
 		}
 		n.want(0, 0, 700)
 	})
 }
 
-func TestViewersShareSegmentsAndProcesses(t *testing.T) {
+func TestViewersShareFragmentsAndProcesses(t *testing.T) {
 	onOneNode(t, func(t *testing.T, n *testNode) {
 		a, b, far := n.player("a", 1, copied).open(0), n.player("b", 1, copied).open(0), n.player("far", 1, copied).open(30)
 		for i := range 10 {
@@ -92,7 +92,7 @@ func TestQuickSeeksLeaveOneProcess(t *testing.T) {
 				}
 			}
 			if n.want(1); n.most != 1 || n.made[0] != 900 {
-				t.Errorf("up to %d processes have made the segments %v", n.most, n.made)
+				t.Errorf("up to %d processes have made the fragments %v", n.most, n.made)
 			}
 		})
 	}
@@ -105,7 +105,7 @@ func TestLateRequestOfAnAbandonedSeekDoesNotWin(t *testing.T) {
 		p.play(0, 0)
 
 		wanted, _ := p.ask(100)
-		p.play(0, 0) // for a segment that is there
+		p.play(0, 0) // for a fragment that is there
 		if err := <-wanted; err != nil {
 			t.Fatal(err)
 		}
@@ -115,7 +115,7 @@ func TestLateRequestOfAnAbandonedSeekDoesNotWin(t *testing.T) {
 		time.Sleep(time.Millisecond)
 		wanted, _ = p.ask(200)
 		r := p.Request
-		r.Kind, r.Number = Segment, 150
+		r.Kind, r.Number = Fragment, 150
 		if _, err := n.answer(t.Context(), r, overtaken); !HasCode(err, errAbandoned) || <-wanted != nil {
 			t.Fatalf("the overtaken request has ended with %v", err)
 		}
@@ -124,7 +124,7 @@ func TestLateRequestOfAnAbandonedSeekDoesNotWin(t *testing.T) {
 		wanted, _ = p.ask(300)
 		_, giveUp := p.ask(250) // only its end shows that it is the older one
 		if giveUp(); <-wanted != nil || n.lastMade() != 300 || n.most != 1 {
-			t.Errorf("up to %d processes have made the segments %v", n.most, n.made)
+			t.Errorf("up to %d processes have made the fragments %v", n.most, n.made)
 		}
 	})
 }
@@ -188,7 +188,7 @@ func TestOvertakenRequestDoesNotKeepAJob(t *testing.T) {
 		n.player("other", 1, copied).play(50, 50)
 		p := n.player("tv", 1, copied)
 		p.play(0, 0)
-		p.Kind, p.Number = Segment, 50
+		p.Kind, p.Number = Fragment, 50
 		response, err := n.answer(t.Context(), p.Request, time.Now().Add(-time.Minute))
 		if err != nil {
 			t.Fatal(err)
@@ -286,15 +286,15 @@ func TestFailuresGetClearErrors(t *testing.T) {
 			p.play(0, 2)
 			p.wantError(3, want)
 			time.Sleep(time.Minute)
-			n.want(0, 0, 3) // the first process had made segments, so one more has tried
+			n.want(0, 0, 3) // the first process had made fragments, so one more has tried
 			n.failAt(3, nil)
 			p.play(3, 5)
 		})
 	}
 }
 
-func diskOf(segments int64) func(*testNode, *Options) {
-	return func(_ *testNode, o *Options) { o.DiskSize = segments * segmentSize }
+func diskOf(fragments int64) func(*testNode, *Options) {
+	return func(_ *testNode, o *Options) { o.DiskSize = fragments * fragmentSize }
 }
 
 func TestDirectoryIsBounded(t *testing.T) {
@@ -303,11 +303,11 @@ func TestDirectoryIsBounded(t *testing.T) {
 		for i := range 40 {
 			a.play(i, i)
 			b.play(i, i)
-			if time.Sleep(4*time.Second + time.Millisecond); n.bytesOnDisk() > 8*segmentSize {
+			if time.Sleep(4*time.Second + time.Millisecond); n.bytesOnDisk() > 8*fragmentSize {
 				t.Fatalf("the directory has %d bytes", n.bytesOnDisk())
 			}
 		}
-		n.want(2, 0, 0) // no segment was removed before it was played
+		n.want(2, 0, 0) // no fragment was removed before it was played
 		a.play(0, 1)
 		os.RemoveAll(n.o.Dir)
 		a.play(0, 5)
@@ -326,7 +326,7 @@ func TestDirectoryIsEmptiedAtTheStart(t *testing.T) {
 	}
 	Open(Options{Dir: dir}).Close()
 	if _, err := os.Stat(old); !os.IsNotExist(err) {
-		t.Errorf("the old segment is still there: %v", err)
+		t.Errorf("the old fragment is still there: %v", err)
 	}
 }
 
@@ -344,7 +344,7 @@ func TestFullDisk(t *testing.T) {
 	})
 }
 
-// Players seek, give up, pause and leave at random. A request that nothing replaces must get its segment.
+// Players seek, give up, pause and leave at random. A request that nothing replaces must get its fragment.
 func TestRandomViewers(t *testing.T) {
 	needs.RaceDetector(t)
 	for seed := range uint64(10) {
@@ -368,8 +368,8 @@ func TestRandomViewers(t *testing.T) {
 							n.Leave(p.Viewer)
 						default:
 							started := time.Now()
-							if _, _, err := p.get(t.Context(), Segment, at); err != nil || time.Since(started) > 5*time.Second {
-								t.Errorf("seed %d: segment %d took %v, error: %v", seed, at, time.Since(started), err)
+							if _, _, err := p.get(t.Context(), Fragment, at); err != nil || time.Since(started) > 5*time.Second {
+								t.Errorf("seed %d: fragment %d took %v, error: %v", seed, at, time.Since(started), err)
 							}
 							at++
 						}

@@ -12,14 +12,14 @@ type Kind string
 
 const (
 	Probe    Kind = "probe"    // ffprobe's JSON for the file, for facts.FromFFprobe
-	Playlist Kind = "playlist" // the HLS playlist of a version; the job begins to make the segment at Time
-	Init     Kind = "init"     // the init segment of a version; the job begins to make the segment at Time
-	Segment  Kind = "segment"  // one segment of a version
+	Playlist Kind = "playlist" // the HLS playlist of a version; the job begins to make the fragment at Time
+	Init     Kind = "init"     // the init section of a version; the job begins to make the fragment at Time
+	Fragment Kind = "segment"  // one fragment of a version
 )
 
-func (k Kind) hasJob() bool { return k == Playlist || k == Init || k == Segment }
+func (k Kind) hasJob() bool { return k == Playlist || k == Init || k == Fragment }
 
-// AtTime is the Number of a request for the segment that contains Request.Time.
+// AtTime is the Number of a request for the fragment that contains Request.Time.
 const AtTime = -1
 
 // Request asks for something that only a node with ffmpeg can make. Nodes send it to each other as JSON.
@@ -27,10 +27,10 @@ type Request struct {
 	Kind    Kind             `json:"kind"`
 	File    teleplay.File    `json:"-"`
 	Version playback.Version `json:"version,omitzero"`
-	Number  int              `json:"number"` // of a Segment, or AtTime
+	Number  int              `json:"number"` // of a Fragment, or AtTime
 	// Time is a film time in seconds. For Playlist and Init it is where the viewer will start.
 	Time float64 `json:"time"`
-	// Output is the Response.Output that the viewer has got before; "" = any. If no node can make segments
+	// Output is the Response.Output that the viewer has got before; "" = any. If no node can make fragments
 	// that fit it, the error is ErrOutputChanged.
 	Output string `json:"output"`
 	// Query is added to the URIs in a Playlist, followed by the parameter output.
@@ -50,9 +50,9 @@ type Response struct {
 	Size int64         `json:"size"` // of Body, in bytes
 	Node string        `json:"node"` // the name of the node that has made it
 
-	// The other fields are set for Playlist, Init and Segment.
-	Output   string  `json:"output"`   // segments with equal Output fit together
-	Number   int     `json:"number"`   // the segment that was asked for, or that contains Request.Time
-	Start    float64 `json:"start"`    // the film time at which that segment begins
-	Segments int     `json:"segments"` // how many segments the film has
+	// The other fields are set for Playlist, Init and Fragment.
+	Output   string  `json:"output"`   // fragments with equal Output fit together
+	Number   int     `json:"number"`   // the fragment that was asked for, or that contains Request.Time
+	Start    float64 `json:"start"`    // the film time at which that fragment begins
+	Segments int     `json:"segments"` // how many fragments the film has; the name is part of the public API
 }

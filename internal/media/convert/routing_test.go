@@ -33,7 +33,7 @@ func inCluster(t *testing.T, test func(t *testing.T, pi, desktop, laptop *testNo
 func (p *player) wantNode(first, last int, want string) {
 	p.node.t.Helper()
 	if got := p.play(first, last); got != want {
-		p.node.t.Fatalf("%s has got segment %d from %s, want %s", p.Viewer, last, got, want)
+		p.node.t.Fatalf("%s has got fragment %d from %s, want %s", p.Viewer, last, got, want)
 	}
 }
 
@@ -82,7 +82,7 @@ func TestAnotherNodeContinuesWithinTheRequest(t *testing.T) {
 	needs.RaceDetector(t)
 	for _, c := range []struct {
 		waiting, frozen bool
-		limit           time.Duration // beyond the second for the segment
+		limit           time.Duration // beyond the second for the fragment
 	}{{false, false, 0}, {true, false, exitTime}, {false, true, claimWait}, {true, true, 5*time.Second + exitTime}} {
 		inCluster(t, func(t *testing.T, pi, desktop, laptop *testNode) {
 			p := pi.player("tv", 1, converted).open(0)
@@ -100,7 +100,7 @@ func TestAnotherNodeContinuesWithinTheRequest(t *testing.T) {
 			}
 			started = time.Now()
 			if p.wantNode(2, 4, "laptop"); time.Since(started) != 3*time.Second {
-				t.Errorf("%+v: three more segments took %v", c, time.Since(started))
+				t.Errorf("%+v: three more fragments took %v", c, time.Since(started))
 			}
 			laptop.kill(c.frozen)
 			p.wantError(20, errSilent)

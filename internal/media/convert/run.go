@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// run makes the segments of a job in order. It is the hls.Sink of its film.
+// run makes the fragments of a job in order. It is the hls.Sink of its film.
 type run struct {
 	job    *job
 	ctx    context.Context
@@ -14,13 +14,13 @@ type run struct {
 	ended  chan struct{} // closed when its process has ended
 
 	// jobs.mu guards the other fields.
-	next    int // the segment that it is making, or that it has paused before
-	made    int // the number of its complete segments
+	next    int // the fragment that it is making, or that it has paused before
+	made    int // the number of its complete fragments
 	paused  bool
 	viewers []*viewer
 }
 
-// start starts a run at segment n. The caller holds jobs.mu.
+// start starts a run at fragment n. The caller holds jobs.mu.
 func (j *job) start(s *source, n int) {
 	r := &run{job: j, next: n, ended: make(chan struct{})}
 	r.ctx, r.cancel = context.WithCancel(context.Background())
@@ -56,14 +56,14 @@ func (r *run) stop() {
 	j.ending = append(j.ending, r)
 }
 
-// finish is called when the process has ended. If a run fails after it has made segments, the next request starts
+// finish is called when the process has ended. If a run fails after it has made fragments, the next request starts
 // another one: the process may have been killed, or its input may have failed during a long pause.
 func (r *run) finish(err error) {
 	j := r.job
 	j.all.mu.Lock()
 	defer j.all.mu.Unlock()
 	if r.ctx.Err() == nil {
-		if err == nil { // it has not made the segment that a viewer needs
+		if err == nil { // it has not made the fragment that a viewer needs
 			err = ErrDamaged
 		}
 		j.all.counts.Failed++
@@ -91,9 +91,9 @@ func (r *run) Init(b []byte) error {
 	return nil
 }
 
-// Segment implements hls.Sink. It returns only when a viewer wants the next segment. ffmpeg pauses meanwhile, because
+// Fragment implements hls.Sink. It returns only when a viewer wants the next fragment. ffmpeg pauses meanwhile, because
 // nobody reads its output.
-func (r *run) Segment(n int, from io.Reader) error {
+func (r *run) Fragment(n int, from io.Reader) error {
 	j := r.job
 	s, err := j.all.write(r.ctx, from)
 	if err != nil {
@@ -101,8 +101,8 @@ func (r *run) Segment(n int, from io.Reader) error {
 	}
 	j.all.mu.Lock()
 	defer j.all.mu.Unlock()
-	if r.ctx.Err() == nil && j.segments[n] == nil {
-		j.segments[n] = s
+	if r.ctx.Err() == nil && j.fragments[n] == nil {
+		j.fragments[n] = s
 		j.all.counts.Segments++
 	} else {
 		j.all.store.remove(s)
@@ -115,7 +115,7 @@ func (r *run) Segment(n int, from io.Reader) error {
 	return r.ctx.Err()
 }
 
-// wanted reports whether the run should make its next segment. The segments that all runs make ahead take about
+// wanted reports whether the run should make its next fragment. The fragments that all runs make ahead take about
 // half of the directory at most. The caller holds jobs.mu.
 func (r *run) wanted() bool {
 	j := r.job
@@ -126,7 +126,7 @@ func (r *run) wanted() bool {
 		}
 		var ahead int64
 		for n := v.position; n < r.next; n++ {
-			if s := j.segments[n]; s != nil {
+			if s := j.fragments[n]; s != nil {
 				ahead += s.size
 			}
 		}

@@ -2,9 +2,9 @@
 //
 //  1. Service.Get chooses the node for a request, and tries the next one if that node fails (routing.go, remote.go).
 //  2. That node reads the facts and keyframes from the file itself (source.go), so it needs no catalog and no leader.
-//  3. A job makes one version of one film for all its viewers (jobs.go). It keeps its segments on the disk (store.go).
-//  4. A run is one ffmpeg that makes a job's segments in order (run.go). Viewers that are near each other share it.
-//     It pauses when it is far enough ahead, and ends when no viewer needs its next segment (job.go).
+//  3. A job makes one version of one film for all its viewers (jobs.go). It keeps its fragments on the disk (store.go).
+//  4. A run is one ffmpeg that makes a job's fragments in order (run.go). Viewers that are near each other share it.
+//     It pauses when it is far enough ahead, and ends when no viewer needs its next fragment (job.go).
 package convert
 
 import (
@@ -35,7 +35,7 @@ type Options struct {
 	Pictures   *int // the most pictures that are converted at once; nil = Abilities decides
 	Programs   ProgramIDs
 
-	Dir      string // for the segments; Open empties it
+	Dir      string // for the fragments; Open empties it
 	DiskSize int64  // the most bytes in Dir
 
 	// Open reads a file for somebody who waits, Background for work that can wait, and Cached for previews. See node.Engine.
@@ -53,7 +53,7 @@ var kinds = map[Kind]func(context.Context, *source, Request) (Response, error){
 	Probe:          probe,
 	Playlist:       fromJob,
 	Init:           fromJob,
-	Segment:        fromJob,
+	Fragment:       fromJob,
 	Frame:          frame,
 	Preview:        preview,
 	Photo:          photo,
@@ -80,7 +80,7 @@ func Open(o Options) *Service {
 	s.previews.turn = make(chan struct{}, 1)
 	s.jobs = &jobs{byKey: map[jobKey]*job{}, store: openStore(o.Dir, o.DiskSize, o.Log), pictures: s.pictureLimit, log: o.Log}
 	if o.Start != nil || o.ScalePhoto != nil {
-		_ = os.MkdirAll(o.Dir, 0o700) // if this fails, the first segment reports it
+		_ = os.MkdirAll(o.Dir, 0o700) // if this fails, the first fragment reports it
 	}
 	return s
 }

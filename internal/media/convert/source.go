@@ -183,13 +183,13 @@ func (s *source) readHead(ctx context.Context) (f facts.Facts, keyframes []facts
 
 // film is one version of a film; see hls.Film.
 type film interface {
-	Segments() int
+	Fragments() int
 	Start(n int) float64
-	SegmentAt(seconds float64) int
+	FragmentAt(seconds float64) int
 	Playlist(query string, ts bool) []byte
-	TS(n int, init []byte, segment *io.SectionReader) (_ io.Reader, size int64, err error)
+	TS(n int, init []byte, fragment *io.SectionReader) (_ io.Reader, size int64, err error)
 	Output() string
-	// run makes the segments from n on, for the viewer of s.
+	// run makes the fragments from n on, for the viewer of s.
 	run(ctx context.Context, s *source, n int, out hls.Sink) error
 }
 

@@ -12,7 +12,7 @@ import (
 
 const cutOffAt = 500
 
-// cutOffFilm gives not even an init segment to a run that starts at or after cutOffAt.
+// cutOffFilm gives not even an init section to a run that starts at or after cutOffAt.
 type cutOffFilm struct{ testFilm }
 
 func (f cutOffFilm) run(ctx context.Context, s *source, n int, out hls.Sink) error {

@@ -29,7 +29,7 @@ type JobStatus struct {
 // Counts are the numbers of events since the node has started.
 type Counts struct {
 	Runs, Failed int64 // runs that have started, and those that have failed
-	Segments     int64 // complete ones
+	Segments     int64 // complete fragments; the name is part of the public API
 	Refused      int64 // requests, because of a limit
 }
 

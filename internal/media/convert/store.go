@@ -11,22 +11,22 @@ import (
 	"time"
 )
 
-// store is the directory with the segments of all jobs. jobs.mu guards it.
+// store is the directory with the fragments of all jobs. jobs.mu guards it.
 type store struct {
 	dir         string
-	limit, used int64 // bytes, with those of incomplete segments
+	limit, used int64 // bytes, with those of incomplete fragments
 	files       int   // the number of files that it has had; the last one has this name
 }
 
-// segment is a file in the store. A response that has opened it can still read it after its removal.
-type segment struct {
+// fragment is a file in the store. A response that has opened it can still read it after its removal.
+type fragment struct {
 	path string
 	size int64
 	used time.Time // when it was made or last asked for
 }
 
-// openSegment is the body of a response with a segment.
-type openSegment struct {
+// openFragment is the body of a response with a fragment.
+type openFragment struct {
 	*os.File
 	init []byte // of its job
 }
@@ -39,16 +39,16 @@ func openStore(dir string, limit int64, log *slog.Logger) *store {
 	return &store{dir: dir, limit: limit}
 }
 
-func (s *store) remove(f *segment) {
+func (s *store) remove(f *fragment) {
 	_ = os.Remove(f.path) // if this fails, the next start of the node removes the file
 	s.used -= f.size
 }
 
 // write stores all bytes of r, or none. It takes jobs.mu itself.
-func (all *jobs) write(ctx context.Context, r io.Reader) (*segment, error) {
+func (all *jobs) write(ctx context.Context, r io.Reader) (*fragment, error) {
 	all.mu.Lock()
 	all.store.files++
-	s := &segment{path: filepath.Join(all.store.dir, strconv.Itoa(all.store.files)+".m4s")}
+	s := &fragment{path: filepath.Join(all.store.dir, strconv.Itoa(all.store.files)+".m4s")}
 	all.mu.Unlock()
 	if err := os.MkdirAll(all.store.dir, 0o700); err != nil {
 		return nil, err
@@ -57,7 +57,7 @@ func (all *jobs) write(ctx context.Context, r io.Reader) (*segment, error) {
 	if err != nil {
 		return nil, err
 	}
-	_, err = io.CopyBuffer(segmentWriter{ctx, all, s, file}, r, make([]byte, 64<<10)) // a pipe holds so much
+	_, err = io.CopyBuffer(fragmentWriter{ctx, all, s, file}, r, make([]byte, 64<<10)) // a pipe holds so much
 	closeErr := file.Close()
 	if err == nil {
 		err = closeErr
@@ -72,15 +72,15 @@ func (all *jobs) write(ctx context.Context, r io.Reader) (*segment, error) {
 	return nil, err
 }
 
-// segmentWriter removes other segments when the store or the disk is full.
-type segmentWriter struct {
-	ctx     context.Context
-	all     *jobs
-	segment *segment
-	file    *os.File
+// fragmentWriter removes other fragments when the store or the disk is full.
+type fragmentWriter struct {
+	ctx      context.Context
+	all      *jobs
+	fragment *fragment
+	file     *os.File
 }
 
-func (w segmentWriter) Write(b []byte) (written int, err error) {
+func (w fragmentWriter) Write(b []byte) (written int, err error) {
 	if err = w.reserve(int64(len(b))); err != nil {
 		return 0, err
 	}
@@ -99,7 +99,7 @@ func (w segmentWriter) Write(b []byte) (written int, err error) {
 	}
 }
 
-func (w segmentWriter) reserve(n int64) error {
+func (w fragmentWriter) reserve(n int64) error {
 	w.all.mu.Lock()
 	defer w.all.mu.Unlock()
 	s := w.all.store
@@ -108,35 +108,35 @@ func (w segmentWriter) reserve(n int64) error {
 			return errTooLarge
 		}
 	}
-	s.used, w.segment.size = s.used+n, w.segment.size+n
+	s.used, w.fragment.size = s.used+n, w.fragment.size+n
 	return nil
 }
 
-// evict removes the segment that was used longest ago, and one that a viewer needs soon only if there is no other.
-// It returns false if requests wait for all segments. The caller holds jobs.mu.
+// evict removes the fragment that was used longest ago, and one that a viewer needs soon only if there is no other.
+// It returns false if requests wait for all fragments. The caller holds jobs.mu.
 func (all *jobs) evict() bool {
 	var from *job
 	var number int
 	var needed bool
 	for _, j := range all.byKey {
-		for n, s := range j.segments {
+		for n, s := range j.fragments {
 			waited, soon := j.needs(n)
-			if !waited && (from == nil || needed && !soon || needed == soon && s.used.Before(from.segments[number].used)) {
+			if !waited && (from == nil || needed && !soon || needed == soon && s.used.Before(from.fragments[number].used)) {
 				from, number, needed = j, n, soon
 			}
 		}
 	}
 	if from != nil {
-		from.removeSegment(number)
+		from.removeFragment(number)
 		from.update()
 	}
 	return from != nil
 }
 
-// needs reports whether a request waits for segment n, and whether a viewer will ask for it soon.
+// needs reports whether a request waits for fragment n, and whether a viewer will ask for it soon.
 func (j *job) needs(n int) (waited, soon bool) {
 	for _, v := range j.viewers {
-		waited = waited || slices.ContainsFunc(v.waiting, func(w *waiter) bool { return w.segment == n })
+		waited = waited || slices.ContainsFunc(v.waiting, func(w *waiter) bool { return w.fragment == n })
 		soon = soon || n >= v.position && v.wants(n)
 	}
 	return waited, soon

@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	// aheadTime is how many seconds of film a run makes after the segment that a viewer has asked for.
+	// aheadTime is how many seconds of film a run makes after the fragment that a viewer has asked for.
 	aheadTime = 30.0
 	// idleTime is how long a viewer stays in its job without a request. A paused player makes none, and has
 	// enough in its buffer to wait for a new run.
@@ -24,11 +24,11 @@ type viewer struct {
 	name string
 	person
 
-	position int       // the segment that the player needs now
-	since    int       // the player has asked for all segments from this one to position in order
+	position int       // the fragment that the player needs now
+	since    int       // the player has asked for all fragments from this one to position in order
 	asked    time.Time // the latest source.asked of its requests
 	waiting  []*waiter // its open requests, by source.asked
-	run      *run      // makes its first missing segment; may be nil
+	run      *run      // makes its first missing fragment; may be nil
 
 	answers int
 	seen    time.Time // when its last request has ended
@@ -38,8 +38,8 @@ type viewer struct {
 // waiter is an open request of a viewer.
 type waiter struct {
 	*source
-	segment int
-	err     error // why it must end without an answer
+	fragment int
+	err      error // why it must end without an answer
 }
 
 // join returns the viewer of a request.
@@ -47,7 +47,7 @@ func (j *job) join(w *waiter) *viewer {
 	r := w.request
 	v := j.viewer(r.Viewer)
 	if v == nil {
-		v = &viewer{job: j, name: r.Viewer, person: r.person(), position: w.segment, since: w.segment}
+		v = &viewer{job: j, name: r.Viewer, person: r.person(), position: w.fragment, since: w.fragment}
 		v.idle = time.AfterFunc(firstIdleTime, v.expire)
 		j.viewers = append(j.viewers, v)
 	}
@@ -74,17 +74,17 @@ func (v *viewer) idleTime() time.Duration {
 // wait returns the answer to a request as soon as the job has it.
 //
 // The newest open request decides where the viewer is. Older ones wait on, because the newest one may be a late
-// request that the player has already given up. They fail when the job has made the segment for a newer one.
+// request that the player has already given up. They fail when the job has made the fragment for a newer one.
 func (v *viewer) wait(ctx context.Context, w *waiter) (Response, error) {
 	j := v.job
-	// Time is where the viewer has started, and it may have moved since. Without an init segment it has played
+	// Time is where the viewer has started, and it may have moved since. Without an init section it has played
 	// nothing, and may be trying another start.
-	if w.request.Kind != Segment && j.init != nil {
-		w.segment = v.position
+	if w.request.Kind != Fragment && j.init != nil {
+		w.fragment = v.position
 	}
 	defer v.remove(w)
 	response, ok := v.answer(w)
-	if w.asked.Before(v.asked) && !near(w.segment, v.position) { // a newer request has overtaken it
+	if w.asked.Before(v.asked) && !near(w.fragment, v.position) { // a newer request has overtaken it
 		if !ok {
 			return Response{}, errAbandoned
 		}
@@ -101,11 +101,11 @@ func (v *viewer) wait(ctx context.Context, w *waiter) (Response, error) {
 		} else if w.err != nil {
 			break
 		}
-		if w == v.waiting[len(v.waiting)-1] && v.run == nil && j.segments[w.segment] == nil {
+		if w == v.waiting[len(v.waiting)-1] && v.run == nil && j.fragments[w.fragment] == nil {
 			if err := j.all.makeRoom(v); err != nil {
 				return Response{}, err
 			}
-			j.start(w.source, w.segment)
+			j.start(w.source, w.fragment)
 		}
 		if w.request.Kind == Playlist { // the run begins while the player reads the playlist
 			v.answers++
@@ -120,20 +120,20 @@ func near(a, b int) bool { return max(a-b, b-a) <= 1 }
 // answer returns false if the job does not have what w asks for.
 func (v *viewer) answer(w *waiter) (response Response, ok bool) {
 	j := v.job
-	switch s := j.segments[w.segment]; {
+	switch s := j.fragments[w.fragment]; {
 	case w.request.Kind == Init && j.init != nil:
 		response = response.withBytes(j.init)
-	case w.request.Kind == Segment && s != nil:
+	case w.request.Kind == Fragment && s != nil:
 		file, err := os.Open(s.path)
 		if err != nil {
-			if !os.IsNotExist(err) { // otherwise somebody has emptied the directory, and the segment is made again
+			if !os.IsNotExist(err) { // otherwise somebody has emptied the directory, and the fragment is made again
 				w.err = err
 			}
-			j.removeSegment(w.segment)
+			j.removeFragment(w.fragment)
 			j.update()
 			return response, false
 		}
-		response, s.used = Response{Body: openSegment{file, j.init}, Size: s.size}, time.Now()
+		response, s.used = Response{Body: openFragment{file, j.init}, Size: s.size}, time.Now()
 	default:
 		return response, false
 	}
@@ -143,7 +143,7 @@ func (v *viewer) answer(w *waiter) (response Response, ok bool) {
 
 func (v *viewer) failOlder(w *waiter) {
 	for _, older := range v.waiting[:slices.Index(v.waiting, w)] {
-		if !near(older.segment, w.segment) {
+		if !near(older.fragment, w.fragment) {
 			older.err = errAbandoned
 		}
 	}
@@ -177,10 +177,10 @@ func (v *viewer) follow() {
 		if w.err != nil {
 			continue
 		}
-		if w.segment != v.position && w.segment != v.position+1 {
-			v.since = w.segment
+		if w.fragment != v.position && w.fragment != v.position+1 {
+			v.since = w.fragment
 		}
-		v.position = w.segment
+		v.position = w.fragment
 		return
 	}
 }
@@ -191,8 +191,8 @@ func (v *viewer) fail(err error) {
 	}
 }
 
-// wants reports whether the viewer needs segment n now or soon. After a start or a seek that is only its own
-// segment, so that little is downloaded before the first picture. Each segment that it plays adds one.
+// wants reports whether the viewer needs fragment n now or soon. After a start or a seek that is only its own
+// fragment, so that little is downloaded before the first picture. Each fragment that it plays adds one.
 func (v *viewer) wants(n int) bool {
 	f := v.job.film
 	return n <= 2*v.position-v.since && f.Start(n)-f.Start(v.position+1) < aheadTime

@@ -73,7 +73,7 @@ func (p *Programs) candidates() (list []Abilities) {
 }
 
 // try returns the speed of an encoder. It fails unless the encoder makes all frames and exactly the keyframes that were asked
-// for, because segments are cut there.
+// for, because fragments are cut there.
 func (p *Programs) try(ctx context.Context, a Abilities) (speed float64, err error) {
 	if a.Encoder != software {
 		var cancel context.CancelFunc

@@ -10,7 +10,7 @@ import (
 )
 
 const (
-	// soundLead is the time before a segment from which a run encodes the sound. The segment's sound begins with
+	// soundLead is the time before a fragment from which a run encodes the sound. The fragment's sound begins with
 	// the decode time of its first picture, and encoders need some frames to settle.
 	soundLead = 0.5
 	// seekMargin is added to the time of a keyframe, because ffmpeg seeks 3/23 s earlier in some containers.
@@ -19,7 +19,7 @@ const (
 	longestSilence = 10.0
 )
 
-// Args returns the arguments before and after the input with which Run first starts ffmpeg for segment n.
+// Args returns the arguments before and after the input with which Run first starts ffmpeg for fragment n.
 func (f *Film) Args(n int) (before, after []string) { return f.args(f.firstAttempt(n)) }
 
 func (f *Film) args(a attempt) (before, after []string) {
@@ -38,7 +38,7 @@ func (f *Film) args(a attempt) (before, after []string) {
 
 // seek returns the time from which an attempt reads the film, or false if it reads from the beginning.
 func (f *Film) seek(a attempt) (float64, bool) {
-	at := f.Start(a.segment) - a.lead
+	at := f.Start(a.fragment) - a.lead
 	if !f.copiesPicture() {
 		return at, at > 0
 	}
@@ -65,11 +65,11 @@ func (f *Film) waitArgs(a attempt) []string {
 	// A copied picture begins with an earlier keyframe. ffmpeg's own limit of 50 MB must be reached, too: since
 	// version 7, it copies hundreds of frames while the encoder of the sound starts.
 	at, _ := f.seek(a)
-	wait += max(f.Start(a.segment)-at, 0)
+	wait += max(f.Start(a.fragment)-at, 0)
 	return strings.Fields(fmt.Sprintf("-max_interleave_delta %.0f -max_muxing_queue_size:v %.0f", (wait+2)*1e6, wait*max(f.facts.Video[0].FrameRate, 30)))
 }
 
-// delaysInit reports whether the init segment may need the first packet of the sound, as for AC-3 and for AAC from a broadcast.
+// delaysInit reports whether the init section may need the first packet of the sound, as for AC-3 and for AAC from a broadcast.
 func (f *Film) delaysInit() bool {
 	return f.hasSound() && (f.version.Sound == playback.Copy || f.version.Sound == playback.Dolby)
 }

@@ -7,18 +7,18 @@ import (
 )
 
 const (
-	// longestLead is the time before a segment up to which runs look for a keyframe.
+	// longestLead is the time before a fragment up to which runs look for a keyframe.
 	longestLead = 40.0
 	// longestPadding is the time in seconds for which a track that ends too early is continued. It is also the
 	// time for which a film may be longer than it says.
 	longestPadding = 60
 )
 
-// attempt is one run of ffmpeg. The first attempt for a segment suits most films and reads least. Each
+// attempt is one run of ffmpeg. The first attempt for a fragment suits most films and reads least. Each
 // further one repairs a fault of the one before.
 type attempt struct {
-	segment      int     // the first segment
-	lead         float64 // how long before the segment the run reads the film
+	fragment     int     // the first fragment
+	lead         float64 // how long before the fragment the run reads the film
 	padStart     bool    // the first frame is also shown before its time
 	padEnd       bool    // the last frame and silence continue to the end of the film
 	soundChanges bool    // the sound is not padded at its start, which ffmpeg would repeat after each change of its format
@@ -27,7 +27,7 @@ type attempt struct {
 	black        bool    // black frames replace the picture, which has ended long before
 }
 
-// fault says what is wrong with a segment.
+// fault says what is wrong with a fragment.
 type fault string
 
 const (
@@ -42,8 +42,8 @@ const (
 
 func (f fault) Error() string { return string(f) }
 
-func (f *Film) firstAttempt(segment int) attempt {
-	a := attempt{segment: segment, lead: soundLead}
+func (f *Film) firstAttempt(fragment int) attempt {
+	a := attempt{fragment: fragment, lead: soundLead}
 	switch {
 	case f.version.Burn != playback.None: // a subtitle that is still shown may have begun so long ago
 		a.lead = 8
@@ -55,29 +55,29 @@ func (f *Film) firstAttempt(segment int) attempt {
 	return a
 }
 
-// end returns the first segment that an attempt does not make.
+// end returns the first fragment that an attempt does not make.
 func (f *Film) end(a attempt) int {
 	if a.silent { // the attempt before has only shown that so much sound is missing
-		return max(a.segment+1, f.SegmentAt(f.Start(a.segment)+longestSilence-1))
+		return max(a.fragment+1, f.FragmentAt(f.Start(a.fragment)+longestSilence-1))
 	}
-	return f.Segments()
+	return f.Fragments()
 }
 
-// repair returns the attempt that follows a fault in a segment, or an error if no attempt is left.
-func (f *Film) repair(failed attempt, segment int, fault fault) (attempt, error) {
+// repair returns the attempt that follows a fault in a fragment, or an error if no attempt is left.
+func (f *Film) repair(failed attempt, fragment int, fault fault) (attempt, error) {
 	if f.copiesPicture() && (fault == longMoof || failed.soundLasts) {
-		if failed.soundLasts || segment+1 < f.Segments() {
+		if failed.soundLasts || fragment+1 < f.Fragments() {
 			return failed, filmError{ErrNoVersion, "The film has too few keyframes, so its picture must be converted. Choose a quality."}
 		}
-		failed.segment, failed.soundLasts = segment, true
+		failed.fragment, failed.soundLasts = fragment, true
 		return failed, nil
 	}
-	if failed.black && segment == failed.segment && fault != soundRepeats { // the sound has ended, too
-		return failed, f.damagedAt(segment, noPicture)
+	if failed.black && fragment == failed.fragment && fault != soundRepeats { // the sound has ended, too
+		return failed, f.damagedAt(fragment, noPicture)
 	}
 	a := failed
-	if segment != a.segment {
-		a = attempt{segment: segment, lead: a.lead, soundChanges: a.soundChanges}
+	if fragment != a.fragment {
+		a = attempt{fragment: fragment, lead: a.lead, soundChanges: a.soundChanges}
 	}
 	before := a
 	switch fault {
@@ -102,18 +102,18 @@ func (f *Film) repair(failed attempt, segment int, fault fault) (attempt, error)
 	}
 	if a == before && !f.copiesPicture() && f.hasSound() && (fault == pictureEnds || fault == noPicture) {
 		if a.soundLasts {
-			return attempt{segment: segment, lead: f.firstAttempt(segment).lead, soundChanges: a.soundChanges, black: true}, nil
+			return attempt{fragment: fragment, lead: f.firstAttempt(fragment).lead, soundChanges: a.soundChanges, black: true}, nil
 		}
 		a.soundLasts = true
 	}
-	if a == before && segment == failed.segment {
-		return a, f.damagedAt(segment, fault)
+	if a == before && fragment == failed.fragment {
+		return a, f.damagedAt(fragment, fault)
 	}
 	return a, nil
 }
 
-func (f *Film) damagedAt(segment int, fault fault) error {
-	at := int(f.Start(segment))
+func (f *Film) damagedAt(fragment int, fault fault) error {
+	at := int(f.Start(fragment))
 	return filmError{ErrDamaged, fmt.Sprintf("The film is damaged or incomplete at %d:%02d:%02d: %s. Try another position, or add the file again.",
 		at/3600, at/60%60, at%60, fault)}
 }

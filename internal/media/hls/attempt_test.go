@@ -33,11 +33,11 @@ func without(c clips.Clip, track string, from, to float64) clips.Clip {
 	return c
 }
 
-// variants calls test with the first version and one run, and in the long variant with all versions and also with a run for each segment.
+// variants calls test with the first version and one run, and in the long variant with all versions and also with a run for each fragment.
 func variants(t *testing.T, s *source, versions string, test func(t *testing.T, version string, f *hls.Film, out *output)) {
 	for i, version := range strings.Fields(versions) {
 		f := s.film(t, version)
-		for j, borders := range [][]int{{0, f.Segments()}, everyBorder(f)} {
+		for j, borders := range [][]int{{0, f.Fragments()}, everyBorder(f)} {
 			if i+j == 0 || needs.LongVariant() {
 				t.Run(fmt.Sprintf("%s in %d runs", version, len(borders)-1), func(t *testing.T) { test(t, version, f, s.join(t, f, borders...)) })
 			}
@@ -49,7 +49,7 @@ func TestSilenceReplacesMissingSound(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
 		from, to float64
-		lost     int // seconds of sound before a long gap that share a segment with it
+		lost     int // seconds of sound before a long gap that share a fragment with it
 		soak     bool
 	}{
 		"late start":      {-1, 4.5, 0, true},
@@ -76,7 +76,7 @@ func TestSilenceReplacesMissingSound(t *testing.T) {
 				}
 			})
 			f := s.film(t, "copy-copy0")
-			if _, err := s.run(t, f, 0, f.Segments()); !errors.Is(err, hls.ErrNoVersion) {
+			if _, err := s.run(t, f, 0, f.Fragments()); !errors.Is(err, hls.ErrNoVersion) {
 				t.Errorf("copying the sound: %v, want ErrNoVersion", err)
 			}
 		})
@@ -89,7 +89,7 @@ func TestSilenceReplacesAnEmptyTrack(t *testing.T) {
 	c := plain("a.ts", 4, "-bsf:a noise=drop=1")
 	s := open(t, c.Make(t))
 	f := s.film(t, "360-stereo0")
-	p := play(t, s.join(t, f, 0, f.Segments()).bytes(), 0, true)
+	p := play(t, s.join(t, f, 0, f.Fragments()).bytes(), 0, true)
 	p.checkFrames(t, 20, 0, 79, 0.05)
 	p.checkSound(t, 0, 4, 0.00002)
 }
@@ -129,7 +129,7 @@ func TestTheSoundMayLastMuchLongerThanThePicture(t *testing.T) {
 	for _, version := range versions {
 		t.Run(version, func(t *testing.T) {
 			f := s.film(t, version)
-			p := play(t, s.join(t, f, 0, f.SegmentAt(14)+1).bytes(), 0, true)
+			p := play(t, s.join(t, f, 0, f.FragmentAt(14)+1).bytes(), 0, true)
 			p.checkBeeps(t, p.checkFrames(t, 20, 0, 199, 0.05), 1, 9)
 		})
 	}
@@ -147,7 +147,7 @@ func TestASeekFarAfterTheEndOfThePicturePlaysTheSound(t *testing.T) {
 			t.Run(file+" "+version, func(t *testing.T) {
 				f := s.film(t, version)
 				at := float64(seconds - 6)
-				p := play(t, s.join(t, f, f.SegmentAt(at), f.Segments()).bytes(), 0, true)
+				p := play(t, s.join(t, f, f.FragmentAt(at), f.Fragments()).bytes(), 0, true)
 				p.checkSound(t, at, at+6, 0.002)
 				if p.checkBeeps(t, 0, seconds-5, seconds-1); len(p.frames) < 115 || math.Abs(p.frames[0].time-at) > 0.002 {
 					t.Errorf("%d frames from %.3f s", len(p.frames), p.frames[0].time)
@@ -157,7 +157,7 @@ func TestASeekFarAfterTheEndOfThePicturePlaysTheSound(t *testing.T) {
 	}
 }
 
-// At one frame a second, a keyframe is decoded two seconds before it is shown, and its segment has the sound from then on.
+// At one frame a second, a keyframe is decoded two seconds before it is shown, and its fragment has the sound from then on.
 func TestASlowPictureNeedsEarlierSound(t *testing.T) {
 	t.Parallel()
 	c := plain("a.mp4", 16, "-g 5")
@@ -165,7 +165,7 @@ func TestASlowPictureNeedsEarlierSound(t *testing.T) {
 	s := open(t, c.Make(t))
 	for _, version := range []string{"copy-stereo0", "copy-copy0"} {
 		f := s.film(t, version)
-		check(t, c, s, f, version, s.join(t, f, 0, 2, f.Segments()))
+		check(t, c, s, f, version, s.join(t, f, 0, 2, f.Fragments()))
 	}
 }
 
@@ -233,7 +233,7 @@ func TestAFilmThatIsCutOffIsDamaged(t *testing.T) {
 	s.facts.Duration = 3780
 	for _, version := range []string{"360-stereo0", "360"} {
 		f := s.film(t, version)
-		_, err := s.run(t, f, f.SegmentAt(3662), f.Segments())
+		_, err := s.run(t, f, f.FragmentAt(3662), f.Fragments())
 		if !errors.Is(err, hls.ErrDamaged) || !strings.Contains(err.Error(), "incomplete at 1:01:02") {
 			t.Errorf("%s: %v", version, err)
 		}
@@ -244,7 +244,7 @@ func TestAFilmThatIsCutOffIsDamaged(t *testing.T) {
 func TestSilenceIsMadeOnlyForItsAttempt(t *testing.T) {
 	f := must(newFilm(7200, "360-stereo0", software))(t)
 	var last string
-	err := f.Run(f.SegmentAt(100), func(_, after []string) (io.ReadCloser, error) {
+	err := f.Run(f.FragmentAt(100), func(_, after []string) (io.ReadCloser, error) {
 		last = strings.Join(after, " ")
 		return io.NopCloser(iotest.ErrReader(errors.New("Too many packets buffered"))), nil
 	}, nil)
@@ -268,7 +268,7 @@ func TestTheStreamBeginsAtZero(t *testing.T) {
 	t.Parallel()
 	s := open(t, plain("a.mp4", 10, "").Make(t))
 	f := s.film(t, "copy-stereo0")
-	out := s.join(t, f, 1, f.Segments())
+	out := s.join(t, f, 1, f.Fragments())
 	stream := must(io.ReadAll(hls.Stream(bytes.NewReader(out.bytes()), f.Start(1))))(t)
 	p := play(t, stream, 0, true)
 	if first := p.frames[0]; first.number != 80 || math.Abs(first.time+10) > 0.001 { // play subtracts 10 s

@@ -66,7 +66,7 @@ func (p *payload) Read(b []byte) (int, error) {
 // if there is one, has the id 2.
 type tracks []float64
 
-// readInit reads the init segment.
+// readInit reads the init section.
 func readInit(r io.Reader) ([]byte, tracks, error) {
 	init, err := readBox(r, "ftyp")
 	if err != nil {

@@ -15,7 +15,7 @@ import (
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
-// played describes segments after another ffmpeg process has decoded them. Times are film times.
+// played describes fragments after another ffmpeg process has decoded them. Times are film times.
 type played struct {
 	frames        []frame
 	sound         []packet
@@ -41,12 +41,12 @@ func ffmpegOn(t *testing.T, mp4 []byte, args string) string {
 	cmd := exec.Command("ffmpeg", strings.Fields("-nostdin -v error -threads 1 -copyts -i in.mp4 "+args)...)
 	cmd.Dir = dir
 	if out, err := cmd.CombinedOutput(); err != nil || len(out) > 0 {
-		t.Fatalf("decode the segments: %v\n%s", err, out)
+		t.Fatalf("decode the fragments: %v\n%s", err, out)
 	}
 	return dir
 }
 
-// play decodes segments of a clip whose picture is turned by so many degrees.
+// play decodes fragments of a clip whose picture is turned by so many degrees.
 func play(t *testing.T, mp4 []byte, rotation int, hasSound bool) played {
 	t.Helper()
 	const samplesPerSecond = 8000

@@ -1,15 +1,19 @@
-// Package hls cuts a version of a film into segments of fragmented MP4 that fit together, whichever run of
-// ffmpeg made them. It starts no process itself.
+// Package hls cuts a version of a film into fragments that fit together, whichever run of ffmpeg made them. It
+// starts no process itself.
+//
+// A fragment is a few seconds of the film, and one entry of its playlist; the specification of HLS calls it a media
+// segment. It consists of one or more moofs: pairs of the MP4 boxes moof and mdat. The init section describes the
+// tracks of all fragments.
 //
 //  1. NewFilm places the cuts: at the film's keyframes if the picture is copied, else on a grid of frames.
 //     So the playlist is complete before anything is converted.
-//  2. A run of ffmpeg begins a little before its first segment, and writes one moof for each keyframe.
+//  2. A run of ffmpeg begins a little before its first fragment, and writes one moof for each keyframe.
 //     All runs give a frame the same time, and put the frames of the sound on the same grid.
-//  3. Film.Run sorts the moofs into segments by their times. If a segment lacks picture or sound, it
+//  3. Film.Run sorts the moofs into fragments by their times. If a fragment lacks picture or sound, it
 //     runs ffmpeg again with arguments that repair this (attempt.go).
-//  4. For players that need MPEG-TS, Film.TS puts the frames of a finished segment into that container (ts.go).
+//  4. For players that need MPEG-TS, Film.TS puts the frames of a finished fragment into that container (ts.go).
 //
-// All times are film times in seconds. Inside the segments they are 10 seconds later.
+// All times are film times in seconds. Inside the fragments they are 10 seconds later.
 package hls
 
 import (
@@ -25,18 +29,18 @@ import (
 )
 
 const (
-	// timeOffset is added to all times in segments, because early decode times are negative and MP4 has no such times.
+	// timeOffset is added to all times in fragments, because early decode times are negative and MP4 has no such times.
 	timeOffset = 10.0
 	// tolerance covers the rounding of times. Matroska has milliseconds.
 	tolerance = 0.002
-	// copiedLength is the least length of a segment with a copied picture.
+	// copiedLength is the least length of a fragment with a copied picture.
 	copiedLength = 4.0
-	// convertedLength is shorter, because a viewer waits while the first segment is encoded.
+	// convertedLength is shorter, because a viewer waits while the first fragment is encoded.
 	convertedLength = 2.0
-	// shortestLast is the least length of the last segment. The picture often ends a little before the film does.
+	// shortestLast is the least length of the last fragment. The picture often ends a little before the film does.
 	shortestLast = 1.0
-	// largestSegment limits the bytes of the film between two cuts. A browser holds a whole segment in memory.
-	largestSegment = 256 << 20
+	// largestFragment limits the bytes of the film between two cuts. A browser holds a whole fragment in memory.
+	largestFragment = 256 << 20
 	// longestFilm limits the playlist of a film whose header is wrong.
 	longestFilm = 48 * 3600.0
 )
@@ -62,7 +66,7 @@ type Film struct {
 	version   playback.Version
 	abilities ffmpeg.Abilities
 	duration  float64
-	cuts      []float64 // the start of each segment; the first is 0
+	cuts      []float64 // the start of each fragment; the first is 0
 	keyframes []float64 // the known keyframes of the output
 	picture   picture   // zero if the picture is copied
 }
@@ -107,14 +111,14 @@ func (f *Film) cutAtKeyframes(keyframes []facts.Keyframe) error {
 	last := keyframes[0]
 	for _, k := range keyframes {
 		f.keyframes = append(f.keyframes, k.Time)
-		if k.Offset-last.Offset > largestSegment {
+		if k.Offset-last.Offset > largestFragment {
 			return errSparseIndex
 		}
 		if k.Time-max(last.Time, 0) >= copiedLength-tolerance && f.duration-k.Time >= shortestLast {
 			f.cuts, last = append(f.cuts, k.Time), k
 		}
 	}
-	if (f.duration-last.Time)*float64(f.facts.Bitrate)/8 > largestSegment {
+	if (f.duration-last.Time)*float64(f.facts.Bitrate)/8 > largestFragment {
 		return errSparseIndex
 	}
 	return nil
@@ -124,7 +128,7 @@ var errSparseIndex = filmError{ErrNoVersion, "The film's index lists too few key
 
 func (f *Film) cutOnGrid() {
 	for n := 1; ; n++ {
-		cut := f.picture.rate.seconds(n * f.picture.framesPerSegment())
+		cut := f.picture.rate.seconds(n * f.picture.framesPerFragment())
 		if f.duration-cut < shortestLast {
 			break
 		}
@@ -133,10 +137,10 @@ func (f *Film) cutOnGrid() {
 	f.keyframes = f.cuts
 }
 
-// Segments returns the number of segments, which is at least 1.
-func (f *Film) Segments() int { return len(f.cuts) }
+// Fragments returns the number of fragments, which is at least 1.
+func (f *Film) Fragments() int { return len(f.cuts) }
 
-// Start returns the time at which segment n begins. Start(Segments()) is the end of the film.
+// Start returns the time at which fragment n begins. Start(Fragments()) is the end of the film.
 func (f *Film) Start(n int) float64 {
 	if n >= len(f.cuts) {
 		return f.duration
@@ -144,8 +148,8 @@ func (f *Film) Start(n int) float64 {
 	return f.cuts[max(n, 0)]
 }
 
-// SegmentAt returns the segment that contains a time, or else the first or the last segment.
-func (f *Film) SegmentAt(seconds float64) int { return lastUpTo(f.cuts, seconds) }
+// FragmentAt returns the fragment that contains a time, or else the first or the last fragment.
+func (f *Film) FragmentAt(seconds float64) int { return lastUpTo(f.cuts, seconds) }
 
 // lastUpTo returns the index of the last of the sorted times that is not after t, or 0.
 func lastUpTo(times []float64, t float64) int {
@@ -174,7 +178,7 @@ func (f *Film) Playlist(query string, ts bool) []byte {
 		"%s%s#EXT-X-ENDLIST\n", version, longest, init, entries)
 }
 
-// Output returns a short name of the segments. Those of two nodes fit together if their names are equal.
+// Output returns a short name of the fragments. Those of two nodes fit together if their names are equal.
 func (f *Film) Output() string {
 	before, after := f.Args(0)
 	return fmt.Sprintf("%.6x", sha256.Sum256(fmt.Append(nil, f.abilities.Version, before, after, f.cuts)))

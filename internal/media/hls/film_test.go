@@ -57,8 +57,8 @@ func TestThePlaylistHasTheRealKeyframes(t *testing.T) {
 		t.Error(diff)
 	}
 	for time, want := range map[float64]int{-1: 0, 4.49: 0, 4.5: 1, 15: 2, 99: 2} {
-		if got := f.SegmentAt(time); got != want {
-			t.Errorf("%v s is in segment %d, want %d", time, got, want)
+		if got := f.FragmentAt(time); got != want {
+			t.Errorf("%v s is in fragment %d, want %d", time, got, want)
 		}
 	}
 }
@@ -80,7 +80,7 @@ func TestVersionsThatCannotBeMade(t *testing.T) {
 	}
 }
 
-func TestOutputDependsOnlyOnWhatMakesTheSegments(t *testing.T) {
+func TestOutputDependsOnlyOnWhatMakesTheFragments(t *testing.T) {
 	for _, c := range []struct {
 		version string
 		other   ffmpeg.Abilities
@@ -98,7 +98,7 @@ func TestOutputDependsOnlyOnWhatMakesTheSegments(t *testing.T) {
 	}
 }
 
-// The film has two hours and 20 seeks in the long variant. After each seek, one run makes two segments and another
+// The film has two hours and 20 seeks in the long variant. After each seek, one run makes two fragments and another
 // run the third, so there are borders of both kinds. The first seek goes to the end, where times would have drifted most.
 func TestALongFilmStaysInSyncAfterSeeks(t *testing.T) {
 	t.Parallel()
@@ -113,7 +113,7 @@ func TestALongFilmStaysInSyncAfterSeeks(t *testing.T) {
 		f := s.film(t, version)
 		frames, worst := 0, 0.0
 		for i := range seeks {
-			n := f.Segments() - 3
+			n := f.Fragments() - 3
 			if i > 0 {
 				n = 1 + random.IntN(n)
 			}
@@ -141,8 +141,8 @@ func TestAStartInTheMiddleReadsLittle(t *testing.T) {
 	f := s.film(t, "copy-stereo0")
 	out := s.join(t, f, 5, 6)
 	// The count includes what waits in the buffers of sockets and pipes, and one further moof that ffmpeg makes meanwhile.
-	if size, read := len(slices.Concat(out.segments...)), s.read.Load(); size < 3_900_000 || read > 16<<20 {
-		t.Errorf("a segment of %d bytes needed %d bytes", size, read)
+	if size, read := len(slices.Concat(out.fragments...)), s.read.Load(); size < 3_900_000 || read > 16<<20 {
+		t.Errorf("a fragment of %d bytes needed %d bytes", size, read)
 	}
 	t.Logf("read %.1f MiB", float64(s.read.Load())/(1<<20))
 }

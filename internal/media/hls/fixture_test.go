@@ -18,7 +18,7 @@ import (
 	"github.com/teleplay/teleplay/internal/media/playback"
 )
 
-// installed is the ffmpeg under test, which FFMPEG_PATH can choose. The one in PATH makes the clips and decodes the segments.
+// installed is the ffmpeg under test, which FFMPEG_PATH can choose. The one in PATH makes the clips and decodes the fragments.
 var installed = sync.OnceValues(func() (*ffmpeg.Programs, error) {
 	return ffmpeg.Find(context.Background(), ffmpeg.Options{Path: os.Getenv("FFMPEG_PATH")})
 })
@@ -72,41 +72,43 @@ func (s *source) film(t *testing.T, version string) *hls.Film {
 	return must(hls.NewFilm(s.facts, s.keyframes, v, must(installed())(t).Abilities()))(t)
 }
 
-// output is a sink that takes the segments before end.
+// output is a sink that takes the fragments before end.
 type output struct {
 	next, end int
 	init      []byte
-	segments  [][]byte
+	fragments [][]byte
 }
 
-var errEnough = errors.New("the test has all its segments")
+var errEnough = errors.New("the test has all its fragments")
 
 func (o *output) Init(b []byte) error {
 	if o.init != nil {
-		return errors.New("a second init segment")
+		return errors.New("a second init section")
 	}
 	o.init = b
 	return nil
 }
 
-func (o *output) Segment(n int, r io.Reader) error {
+func (o *output) Fragment(n int, r io.Reader) error {
 	if n != o.next || o.init == nil {
-		return errors.New("a segment is out of order")
+		return errors.New("a fragment is out of order")
 	}
 	b, err := io.ReadAll(r)
 	if err != nil {
 		return err
 	}
-	o.segments = append(o.segments, b)
+	o.fragments = append(o.fragments, b)
 	if o.next++; o.next == o.end {
 		return errEnough
 	}
 	return nil
 }
 
-func (o *output) bytes() []byte { return append(slices.Clone(o.init), slices.Concat(o.segments...)...) }
+func (o *output) bytes() []byte {
+	return append(slices.Clone(o.init), slices.Concat(o.fragments...)...)
+}
 
-// run makes the segments from first to before end with the real ffmpeg.
+// run makes the fragments from first to before end with the real ffmpeg.
 func (s *source) run(t *testing.T, f *hls.Film, first, end int) (*output, error) {
 	out := &output{next: first, end: end}
 	err := f.Run(first, func(before, after []string) (io.ReadCloser, error) {
@@ -121,31 +123,31 @@ func (s *source) run(t *testing.T, f *hls.Film, first, end int) (*output, error)
 	if err == errEnough {
 		return out, nil
 	} else if err == nil {
-		err = errors.New("the run has ended without all segments")
+		err = errors.New("the run has ended without all fragments")
 	}
 	return out, err
 }
 
-// join makes the segments from each of the borders to the next one in a run of their own, and joins them.
+// join makes the fragments from each of the borders to the next one in a run of their own, and joins them.
 func (s *source) join(t *testing.T, f *hls.Film, borders ...int) *output {
 	t.Helper()
 	joined := &output{}
 	for i, first := range borders[:len(borders)-1] {
 		out, err := s.run(t, f, first, borders[i+1])
 		if err != nil {
-			t.Fatalf("the run from segment %d: %v", first, err)
+			t.Fatalf("the run from fragment %d: %v", first, err)
 		}
 		if i == 0 {
 			joined.init = out.init
 		}
-		joined.segments = append(joined.segments, out.segments...)
+		joined.fragments = append(joined.fragments, out.fragments...)
 	}
 	return joined
 }
 
-// everyBorder returns the borders with which each segment has a run of its own.
+// everyBorder returns the borders with which each fragment has a run of its own.
 func everyBorder(f *hls.Film) (borders []int) {
-	for n := range f.Segments() + 1 {
+	for n := range f.Fragments() + 1 {
 		borders = append(borders, n)
 	}
 	return borders

@@ -49,7 +49,7 @@ func check(t *testing.T, c clips.Clip, s *source, f *hls.Film, version string, o
 
 // The short variant has one kind for each way through the arguments, and two runs. The long one has all kinds and
 // versions, and five runs.
-func TestSegmentsOfSeparateRunsFitTogether(t *testing.T) {
+func TestFragmentsOfSeparateRunsFitTogether(t *testing.T) {
 	t.Parallel()
 	short := map[string]string{
 		"download-h264-eac3.mkv":        "copy-surround0",
@@ -77,9 +77,9 @@ func TestSegmentsOfSeparateRunsFitTogether(t *testing.T) {
 				}
 				t.Run(version, func(t *testing.T) {
 					f := s.film(t, version)
-					borders := []int{0, f.Segments() / 2, f.Segments()}
+					borders := []int{0, f.Fragments() / 2, f.Fragments()}
 					if needs.LongVariant() {
-						borders = slices.Compact([]int{0, 1, f.Segments() / 2, f.Segments()/2 + 1, f.Segments() - 1, f.Segments()})
+						borders = slices.Compact([]int{0, 1, f.Fragments() / 2, f.Fragments()/2 + 1, f.Fragments() - 1, f.Fragments()})
 					}
 					s.processes = 0
 					check(t, c, s, f, version, s.join(t, f, borders...))

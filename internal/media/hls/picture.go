@@ -69,20 +69,22 @@ func constantRate(average, limit float64) rate {
 	return rate{30, 1}
 }
 
-func (p picture) framesPerSegment() int { return int(math.Round(convertedLength * p.rate.perSecond())) }
-
-// leadFrames is the number of frames that a run encodes before its first segment. They last a quarter of a
-// second, so the segment's first frame has the decode time that it has in an earlier run.
-func (p picture) leadFrames(segment int) int {
-	if segment == 0 {
-		return 0
-	}
-	return p.framesPerSegment() / 8
+func (p picture) framesPerFragment() int {
+	return int(math.Round(convertedLength * p.rate.perSecond()))
 }
 
-// firstFrame returns the number of the frame with which a run for the segment begins.
-func (p picture) firstFrame(segment int) int {
-	return segment*p.framesPerSegment() - p.leadFrames(segment)
+// leadFrames is the number of frames that a run encodes before its first fragment. They last a quarter of a
+// second, so the fragment's first frame has the decode time that it has in an earlier run.
+func (p picture) leadFrames(fragment int) int {
+	if fragment == 0 {
+		return 0
+	}
+	return p.framesPerFragment() / 8
+}
+
+// firstFrame returns the number of the frame with which a run for the fragment begins.
+func (p picture) firstFrame(fragment int) int {
+	return fragment*p.framesPerFragment() - p.leadFrames(fragment)
 }
 
 // pictureArgs returns the arguments that copy or convert the picture.
@@ -102,13 +104,13 @@ func (f *Film) pictureArgs(a attempt) (before, after []string) {
 	// With -r, ffmpeg also keeps the rate when a change of the picture's size has restarted the filters.
 	return encoding.Before, append([]string{
 		"-filter_complex", f.pictureFilters(a) + "," + encoding.Filter + "[picture]", "-map", "[picture]", "-r", p.rate.String(),
-		"-force_key_frames", fmt.Sprintf("expr:eq(mod(n,%d),%d)", p.framesPerSegment(), p.leadFrames(a.segment)),
+		"-force_key_frames", fmt.Sprintf("expr:eq(mod(n,%d),%d)", p.framesPerFragment(), p.leadFrames(a.fragment)),
 	}, encoding.After...)
 }
 
 func (f *Film) pictureFilters(a attempt) string {
 	t, p := f.facts.Video[0], f.picture
-	first := p.firstFrame(a.segment)
+	first := p.firstFrame(a.fragment)
 	if a.black {
 		return fmt.Sprintf("color=s=%dx%d:r=%v,setpts=N+%d,trim=end=%.6f,setrange=tv", p.width, p.height, p.rate, first, f.duration)
 	}

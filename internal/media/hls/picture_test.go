@@ -104,13 +104,13 @@ func TestACoverInTheFirstTrackIsSkipped(t *testing.T) {
 		t.Errorf("the plans have the versions %s", versions)
 	}
 	f := s.film(t, "360-stereo0")
-	check(t, c, s, f, "360-stereo0", s.join(t, f, 0, 2, f.Segments()))
+	check(t, c, s, f, "360-stereo0", s.join(t, f, 0, 2, f.Fragments()))
 }
 
 func TestSubtitlesAreBurntIn(t *testing.T) {
 	needs.Program(t, "ffmpeg")
 	t.Parallel()
-	// The subtitles have twice the size of the picture. The second one begins two segments before the last run does.
+	// The subtitles have twice the size of the picture. The second one begins two fragments before the last run does.
 	box := image.Rect(40, 60, 120, 90)
 	sup := filepath.Join(t.TempDir(), "a.sup")
 	os.WriteFile(sup, pgs.Encode(160, 96, []pgs.Cue{{Start: 1, End: 2.5, Box: box}, {Start: 7, End: 13, Box: box}}), 0o600)
@@ -149,7 +149,7 @@ func TestRoundedTimesDropNoFrame(t *testing.T) {
 			c := clips.Clip{File: file, Size: "80x48", Rate: "24000/1001", Seconds: 5, Args: h264 + "-bf 0 -c:a aac -aac_coder fast"} // AAC begins 21 ms earlier
 			s := open(t, c.Make(t))
 			f := s.film(t, "360-stereo0")
-			check(t, c, s, f, "360-stereo0", s.join(t, f, 0, f.Segments()))
+			check(t, c, s, f, "360-stereo0", s.join(t, f, 0, f.Fragments()))
 		})
 	}
 }

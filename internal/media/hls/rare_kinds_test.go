@@ -91,7 +91,7 @@ func TestEachPlannedVersionOfARareKindCanBeMade(t *testing.T) {
 			for _, version := range versions {
 				t.Run(version, func(t *testing.T) {
 					f := s.film(t, version)
-					check(t, c, s, f, version, s.join(t, f, slices.Compact([]int{0, f.Segments() * 2 / 3, f.Segments()})...))
+					check(t, c, s, f, version, s.join(t, f, slices.Compact([]int{0, f.Fragments() * 2 / 3, f.Fragments()})...))
 				})
 			}
 		})

@@ -25,36 +25,36 @@ var noSoundMessages = regexp.MustCompile(`Too many packets buffered|Cannot write
 
 // Sink takes the output of Film.Run. A method that blocks pauses ffmpeg, and one that fails ends the run.
 type Sink interface {
-	// Init takes the init segment. It is called once, before the first segment.
+	// Init takes the init section. It is called once, before the first fragment.
 	Init([]byte) error
-	// Segment reads segment n to its end. If r fails, Segment must discard the bytes and return that
-	// error. The same segment may then come again.
-	Segment(n int, r io.Reader) error
+	// Fragment reads fragment n to its end. If r fails, Fragment must discard the bytes and return that
+	// error. The same fragment may then come again.
+	Fragment(n int, r io.Reader) error
 }
 
 // Starter starts ffmpeg with these arguments before and after its input, and returns its standard output.
 // Close ends the process.
 type Starter func(before, after []string) (io.ReadCloser, error)
 
-// Run makes segment n and all later ones, with one process at a time. It returns nil after the last segment.
+// Run makes fragment n and all later ones, with one process at a time. It returns nil after the last fragment.
 // Errors of start, of a process and of out are returned unchanged. Errors about the film wrap ErrDamaged or ErrNoVersion.
 func (f *Film) Run(n int, start Starter, out Sink) error {
-	if n < 0 || n >= f.Segments() {
+	if n < 0 || n >= f.Fragments() {
 		return filmError{ErrNoVersion, "The film has no such segment. Load the film again."}
 	}
 	hasInit := false
-	for a := f.firstAttempt(n); a.segment < f.Segments(); {
+	for a := f.firstAttempt(n); a.fragment < f.Fragments(); {
 		process, err := start(f.args(a))
 		if err != nil {
 			return err
 		}
-		r := run{film: f, attempt: a, from: bufio.NewReader(process), segment: a.segment}
+		r := run{film: f, attempt: a, from: bufio.NewReader(process), fragment: a.fragment}
 		err = r.split(out, &hasInit)
 		process.Close()
 		if fault, ok := errors.AsType[fault](err); ok {
-			a, err = f.repair(a, r.segment, fault)
+			a, err = f.repair(a, r.fragment, fault)
 		} else {
-			a = f.firstAttempt(r.segment)
+			a = f.firstAttempt(r.fragment)
 		}
 		if err != nil {
 			return err
@@ -63,36 +63,36 @@ func (f *Film) Run(n int, start Starter, out Sink) error {
 	return nil
 }
 
-// run sorts the output of one process into segments. It is the reader of the current segment.
+// run sorts the output of one process into fragments. It is the reader of the current fragment.
 type run struct {
 	film    *Film
 	attempt attempt
 	from    *bufio.Reader
 	tracks  tracks
 
-	segment   int         // the segment that is being made
+	fragment  int         // the fragment that is being made
 	moof      moofSamples // the last moof whose header has been read
 	unread    io.Reader   // the rest of its bytes
-	belongsTo int         // its segment
-	following int         // the least segment of the moof after it
+	belongsTo int         // its fragment
+	following int         // the least fragment of the moof after it
 }
 
-// split passes on segments until the film or the attempt ends, or until r.segment has a fault.
+// split passes on fragments until the film or the attempt ends, or until r.fragment has a fault.
 func (r *run) split(out Sink, hasInit *bool) error {
 	f := r.film
 	init, err := r.begin()
 	if err != nil {
 		return err
 	}
-	for end := f.end(r.attempt); r.segment < end; r.segment++ {
-		for r.belongsTo < r.segment {
+	for end := f.end(r.attempt); r.fragment < end; r.fragment++ {
+		for r.belongsTo < r.fragment {
 			if err := r.next(); err == io.EOF {
 				return pictureEnds
 			} else if err != nil {
 				return err
 			}
 		}
-		if r.belongsTo > r.segment {
+		if r.belongsTo > r.fragment {
 			return noPicture
 		}
 		if err := r.check(); err != nil {
@@ -104,14 +104,14 @@ func (r *run) split(out Sink, hasInit *bool) error {
 			}
 			*hasInit = true
 		}
-		if err := out.Segment(r.segment, r); err != nil {
+		if err := out.Fragment(r.fragment, r); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// begin reads the init segment and the header of the first moof, and checks that the run began in time.
+// begin reads the init section and the header of the first moof, and checks that the run began in time.
 func (r *run) begin() (init []byte, err error) {
 	f := r.film
 	if init, r.tracks, err = readInit(r.from); err == nil {
@@ -129,9 +129,9 @@ func (r *run) begin() (init []byte, err error) {
 		return nil, soundEnds // ffmpeg has waited in vain for the first sound
 	case err != nil:
 		return nil, err
-	case f.copiesPicture() && seeks && r.belongsTo >= r.segment:
+	case f.copiesPicture() && seeks && r.belongsTo >= r.fragment:
 		return nil, pictureIsLate
-	case !f.copiesPicture() && r.moof.picture.start > f.picture.rate.seconds(f.picture.firstFrame(r.segment))+tolerance:
+	case !f.copiesPicture() && r.moof.picture.start > f.picture.rate.seconds(f.picture.firstFrame(r.fragment))+tolerance:
 		return nil, pictureIsLate
 	}
 	return init, nil
@@ -161,10 +161,10 @@ func (r *run) next() error {
 		}
 	}
 	f, picture := r.film, r.moof.picture
-	r.belongsTo = max(r.following, f.SegmentAt(picture.start))
+	r.belongsTo = max(r.following, f.FragmentAt(picture.start))
 	r.following = r.belongsTo
-	// ffmpeg writes the next moof a whole GOP later, so a segment ends without it if no keyframe can be between.
-	if cut := f.Start(r.belongsTo + 1); r.belongsTo+1 < f.Segments() && lastUpTo(f.keyframes, picture.start)+1 >= lastUpTo(f.keyframes, cut) {
+	// ffmpeg writes the next moof a whole GOP later, so a fragment ends without it if no keyframe can be between.
+	if cut := f.Start(r.belongsTo + 1); r.belongsTo+1 < f.Fragments() && lastUpTo(f.keyframes, picture.start)+1 >= lastUpTo(f.keyframes, cut) {
 		slack := reorderTime
 		if !f.copiesPicture() {
 			slack = f.picture.rate.seconds(1) + tolerance
@@ -179,11 +179,11 @@ func (r *run) next() error {
 // check returns the fault of the current moof, or nil.
 func (r *run) check() error {
 	f, picture, sound := r.film, r.moof.picture, r.moof.sound
-	last := r.segment+1 == f.Segments()
+	last := r.fragment+1 == f.Fragments()
 	if !f.copiesPicture() && !last {
 		switch {
-		case picture.lastShown > f.Start(r.segment+1)-tolerance:
-			return fmt.Errorf("the encoder %s made no keyframe at %.3f s", f.abilities.Encoder, f.Start(r.segment+1))
+		case picture.lastShown > f.Start(r.fragment+1)-tolerance:
+			return fmt.Errorf("the encoder %s made no keyframe at %.3f s", f.abilities.Encoder, f.Start(r.fragment+1))
 		case sound.samples > 0 && sound.decodeEnd > picture.decodeEnd+sound.longest+tolerance:
 			return pictureEnds // the last moof of a run has all the remaining sound
 		}
@@ -199,13 +199,13 @@ func (r *run) check() error {
 	}
 	switch {
 	case !f.hasSound():
-	case f.copiesPicture() && r.segment > 0 && r.attempt.lead < longestLead && picture.decodeStart < f.Start(r.attempt.segment)-r.attempt.lead+settleTime:
+	case f.copiesPicture() && r.fragment > 0 && r.attempt.lead < longestLead && picture.decodeStart < f.Start(r.attempt.fragment)-r.attempt.lead+settleTime:
 		return soundIsLate // with few frames a second, a keyframe is decoded long before it is shown
 	case !f.convertsSound():
 		if max(late, missing, sound.longest) > copiedGap {
 			return soundEnds
 		}
-	case missing > slack, late < -tolerance && r.segment > 0:
+	case missing > slack, late < -tolerance && r.fragment > 0:
 		return soundEnds
 	case float64(sound.samples*soundFormats[f.version.Sound].frame)/sampleRate > sound.decodeEnd-sound.decodeStart+soundSlack:
 		return soundRepeats
@@ -213,23 +213,23 @@ func (r *run) check() error {
 	return nil
 }
 
-// Read returns the bytes of the current segment.
+// Read returns the bytes of the current fragment.
 func (r *run) Read(b []byte) (int, error) {
-	for r.belongsTo == r.segment {
+	for r.belongsTo == r.fragment {
 		if n, err := r.unread.Read(b); n > 0 || err != io.EOF {
 			if err == io.EOF {
 				err = nil
 			}
 			return n, err
 		}
-		if r.following > r.segment || r.moof.picture.lastShown > r.film.duration+longestPadding {
+		if r.following > r.fragment || r.moof.picture.lastShown > r.film.duration+longestPadding {
 			break
 		}
 		err := r.next()
 		switch {
-		case err == io.EOF && r.segment+1 < r.film.Segments():
+		case err == io.EOF && r.fragment+1 < r.film.Fragments():
 			return 0, pictureEnds
-		case err == nil && r.belongsTo == r.segment:
+		case err == nil && r.belongsTo == r.fragment:
 			err = r.check()
 		}
 		if err != nil {

@@ -43,8 +43,8 @@ func (f *Film) soundArgs(a attempt) []string {
 	if f.copiesPicture() {
 		lead = a.lead
 	}
-	// Each run begins with a whole frame of the run from 0. Otherwise segments have gaps and overlaps.
-	first := int(math.Max(f.Start(a.segment)-lead, 0)*sampleRate) / format.frame * format.frame
+	// Each run begins with a whole frame of the run from 0. Otherwise fragments have gaps and overlaps.
+	first := int(math.Max(f.Start(a.fragment)-lead, 0)*sampleRate) / format.frame * format.frame
 	if a.silent {
 		// If the picture has ended, ffmpeg writes nothing until the silence ends.
 		end := min(f.Start(f.end(a)+1)+longestSilence, f.duration)

@@ -10,7 +10,7 @@ import (
 	"github.com/teleplay/teleplay/internal/media/container"
 )
 
-// Stream returns one continuous MP4 that shows start at its time 0. parts has an init segment, the segment whose Start is
+// Stream returns one continuous MP4 that shows start at its time 0. parts has an init section, the fragment whose Start is
 // start, and the later ones.
 //
 // The decode times of each track begin at 0, and its edit list skips only the samples before start. An edit list alone cannot
@@ -21,10 +21,10 @@ func Stream(parts io.Reader, start float64) io.Reader {
 
 type stream struct {
 	parts  io.Reader
-	start  float64 // in the times of segments
+	start  float64 // in the times of fragments
 	unread io.Reader
 
-	tracks tracks   // nil until the init segment is read
+	tracks tracks   // nil until the init section is read
 	moov   []byte   // its content, until the first moof is read
 	shifts []uint64 // the ticks by which each track becomes earlier
 }
@@ -43,7 +43,7 @@ func (s *stream) Read(b []byte) (int, error) {
 	}
 }
 
-// next fills unread. The box ftyp comes alone, so that a response can begin before its first segment is complete.
+// next fills unread. The box ftyp comes alone, so that a response can begin before its first fragment is complete.
 func (s *stream) next() error {
 	if s.tracks == nil {
 		init, t, err := readInit(s.parts)

@@ -21,13 +21,13 @@ const (
 	clockLead = clockRate / 2
 )
 
-// TS returns segment n as MPEG-TS with the same frames and times, and its size. init and segment are what a Sink got.
-// It reads the segment once to learn the size, and again while the result is read. It holds one frame in memory.
+// TS returns fragment n as MPEG-TS with the same frames and times, and its size. init and fragment are what a Sink got.
+// It reads the fragment once to learn the size, and again while the result is read. It holds one frame in memory.
 //
-// A player can begin with any segment: each has the tables first, and then a keyframe with its parameter sets. The
-// continuity counters also fit across segments, whichever run made them: each track has a multiple of 16 packets in a
-// segment, and the tables have one packet each, which counts the segments.
-func (*Film) TS(n int, init []byte, segment *io.SectionReader) (_ io.Reader, size int64, err error) {
+// A player can begin with any fragment: each has the tables first, and then a keyframe with its parameter sets. The
+// continuity counters also fit across fragments, whichever run made them: each track has a multiple of 16 packets in a
+// fragment, and the tables have one packet each, which counts the fragments.
+func (*Film) TS(n int, init []byte, fragment *io.SectionReader) (_ io.Reader, size int64, err error) {
 	_, t, err := readInit(bytes.NewReader(init))
 	if err != nil {
 		return nil, 0, err
@@ -36,7 +36,7 @@ func (*Film) TS(n int, init []byte, segment *io.SectionReader) (_ io.Reader, siz
 	if err != nil {
 		return nil, 0, err
 	}
-	first, second := newTSReader(n, t, codecs, segment), newTSReader(n, t, codecs, segment)
+	first, second := newTSReader(n, t, codecs, fragment), newTSReader(n, t, codecs, fragment)
 	if _, err := io.Copy(io.Discard, first); err != nil {
 		return nil, 0, err
 	}
@@ -48,21 +48,21 @@ func (*Film) TS(n int, init []byte, segment *io.SectionReader) (_ io.Reader, siz
 	return second, int64(packets) * packetSize, nil
 }
 
-// tsReader reads a segment of fragmented MP4 as MPEG-TS.
+// tsReader reads the moofs of a fragment as MPEG-TS.
 type tsReader struct {
-	segment *io.SectionReader
-	tracks  tracks
-	codecs  []codec
-	streams []packetStream
+	fragment *io.SectionReader
+	tracks   tracks
+	codecs   []codec
+	streams  []packetStream
 
-	start, end int64    // of the current moof in the segment
+	start, end int64    // of the current moof in the fragment
 	samples    []sample // those of the moof that have not been read, in the order of decoding
 	unread     bytes.Buffer
 	raw, pes   []byte // the last sample and its PES packet, whose memory is used again
 }
 
-func newTSReader(n int, t tracks, codecs []codec, segment *io.SectionReader) *tsReader {
-	r := &tsReader{segment: segment, tracks: t, codecs: codecs}
+func newTSReader(n int, t tracks, codecs []codec, fragment *io.SectionReader) *tsReader {
+	r := &tsReader{fragment: fragment, tracks: t, codecs: codecs}
 	program := []byte{0xe0 | picturePID>>8, picturePID & 0xff, 0xf0, 0} // the picture's packets have the clock
 	for i, c := range codecs {
 		r.streams = append(r.streams, packetStream{pid: picturePID + i})
@@ -76,7 +76,7 @@ func newTSReader(n int, t tracks, codecs []codec, segment *io.SectionReader) *ts
 
 // Read fills b, so that small frames do not become small writes to the network.
 func (r *tsReader) Read(b []byte) (int, error) {
-	for r.unread.Len() < len(b) && (len(r.samples) > 0 || r.end < r.segment.Size()) {
+	for r.unread.Len() < len(b) && (len(r.samples) > 0 || r.end < r.fragment.Size()) {
 		next := r.nextSample
 		if len(r.samples) == 0 {
 			next = r.nextMoof
@@ -91,7 +91,7 @@ func (r *tsReader) Read(b []byte) (int, error) {
 }
 
 func (r *tsReader) nextMoof() error {
-	header, size, _, err := readMoof(io.NewSectionReader(r.segment, r.end, r.segment.Size()-r.end), r.tracks)
+	header, size, _, err := readMoof(io.NewSectionReader(r.fragment, r.end, r.fragment.Size()-r.end), r.tracks)
 	if err != nil {
 		return err
 	}
@@ -103,7 +103,7 @@ func (r *tsReader) nextMoof() error {
 		}
 	})
 	r.start, r.end = r.end, r.end+int64(len(header))+size
-	if err != nil || total > size || r.end > r.segment.Size() {
+	if err != nil || total > size || r.end > r.fragment.Size() {
 		return errBadBox
 	}
 	if len(r.samples) > 0 { // the first sample is the keyframe, and it stays first
@@ -121,7 +121,7 @@ func (r *tsReader) ticks(track int, time int64) int64 {
 func (r *tsReader) nextSample() error {
 	s := r.samples[0]
 	r.samples, r.raw = r.samples[1:], slices.Grow(r.raw[:0], int(s.size))[:s.size]
-	if _, err := r.segment.ReadAt(r.raw, r.start+s.offset); err != nil {
+	if _, err := r.fragment.ReadAt(r.raw, r.start+s.offset); err != nil {
 		return err
 	}
 	c, stream, shown, decoded := r.codecs[s.track], &r.streams[s.track], r.ticks(s.track, s.shown), r.ticks(s.track, s.decoded)

@@ -12,7 +12,7 @@ var errNotInTS = filmError{ErrNoVersion, "MPEG-TS cannot hold the film's own pic
 type codec struct {
 	streamType, streamID byte
 	descriptor           string
-	// appendFrame appends a sample in the form that a decoder reads without the init segment, or nothing if it has none.
+	// appendFrame appends a sample in the form that a decoder reads without the init section, or nothing if it has none.
 	appendFrame func(b, sample []byte, key bool) []byte
 }
 
@@ -27,7 +27,7 @@ const (
 
 func appendUnchanged(b, sample []byte, _ bool) []byte { return append(b, sample...) }
 
-// readCodecs returns the codec of each track of an init segment.
+// readCodecs returns the codec of each track of an init section.
 func readCodecs(init []byte) (codecs []codec, _ error) {
 	for kind, trak := range container.BoxesIn(container.FindIn(init, "moov")) {
 		if kind != "trak" {

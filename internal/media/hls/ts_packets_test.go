@@ -58,7 +58,7 @@ func moofOf(tracks ...[]tsFrame) []byte {
 	return append(moof, box("mdat", data)...)
 }
 
-// demux returns the frames of the picture and of the sound in whole segments. It checks the packets, their counters
+// demux returns the frames of the picture and of the sound in whole fragments. It checks the packets, their counters
 // and their order.
 func demux(t interface{ Fatalf(string, ...any) }, ts []byte) (tracks [2][]tsFrame) {
 	time := func(b []byte) int {
@@ -78,7 +78,7 @@ func demux(t interface{ Fatalf(string, ...any) }, ts []byte) (tracks [2][]tsFram
 		}
 		key := len(field) > 0 && field[0]&0x40 != 0
 		if before == 0x1000 && (pid != 0x100 || !key) {
-			t.Fatalf("a segment does not begin with a keyframe: %x", p)
+			t.Fatalf("a fragment does not begin with a keyframe: %x", p)
 		}
 		if counters[pid], before = counters[pid]+1, pid; pid == 0 || pid == 0x1000 {
 			continue
@@ -104,15 +104,15 @@ func demux(t interface{ Fatalf(string, ...any) }, ts []byte) (tracks [2][]tsFram
 	return tracks
 }
 
-func TestMPEGTSHasTheFramesAndTimesOfItsSegments(t *testing.T) {
+func TestMPEGTSHasTheFramesAndTimesOfItsFragments(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		const startCode, wrap = "\x00\x00\x00\x01", 1<<33 - 1
 		lengthSize := rapid.SampledFrom([]int{2, 4}).Draw(t, "length size")
 		time := rapid.SampledFrom([]int{900000, 1<<33 - 4*frameTicks}).Draw(t, "start")
 		var ts []byte
 		var want [2][]tsFrame
-		for n := range rapid.IntRange(1, 18).Draw(t, "segments") {
-			var segment []byte
+		for n := range rapid.IntRange(1, 18).Draw(t, "fragments") {
+			var fragment []byte
 			for range rapid.IntRange(1, 2).Draw(t, "moofs") {
 				var picture, sound []tsFrame
 				for i := range rapid.IntRange(1, 3).Draw(t, "frames") {
@@ -132,9 +132,9 @@ func TestMPEGTSHasTheFramesAndTimesOfItsSegments(t *testing.T) {
 					sound, want[1] = append(sound, tsFrame{time, time, true, data}), append(want[1], tsFrame{time & wrap, time & wrap, false, append(header, data...)})
 					time += frameTicks
 				}
-				segment = append(segment, moofOf(picture, sound)...)
+				fragment = append(fragment, moofOf(picture, sound)...)
 			}
-			b, err := toTS(n, tsInit(lengthSize), segment)
+			b, err := toTS(n, tsInit(lengthSize), fragment)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -165,8 +165,8 @@ func FuzzTS(f *testing.F) {
 	hevc := trak(1000, "hvc1", make([]byte, 78), box("hvcC", make([]byte, 21), []byte{3, 1, 32, 0, 1, 0, 2, 0x40, 1}))
 	f.Add(tsInit(4), moofOf(frames, frames))
 	f.Add(append(box("ftyp"), box("moov", hevc, aacTrack(0x11, 0x80, 0x04, 0xc4, 0x00, 0x00, 0x20, 0x00))...), moofOf(frames, frames))
-	f.Fuzz(func(t *testing.T, init, segment []byte) {
-		ts, _ := toTS(1, init, segment)
+	f.Fuzz(func(t *testing.T, init, fragment []byte) {
+		ts, _ := toTS(1, init, fragment)
 		for p := range slices.Chunk(ts, 188) {
 			if len(p) != 188 || p[0] != 0x47 {
 				t.Fatalf("got the packet %x", p)

@@ -17,10 +17,10 @@ import (
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
-// toTS returns a segment as MPEG-TS, and checks the announced size. A wrong size panics, because the
-// tests with damaged segments accept errors.
-func toTS(n int, init, segment []byte) ([]byte, error) {
-	r, size, err := new(hls.Film).TS(n, init, io.NewSectionReader(bytes.NewReader(segment), 0, int64(len(segment))))
+// toTS returns a fragment as MPEG-TS, and checks the announced size. A wrong size panics, because the
+// tests with damaged fragments accept errors.
+func toTS(n int, init, fragment []byte) ([]byte, error) {
+	r, size, err := new(hls.Film).TS(n, init, io.NewSectionReader(bytes.NewReader(fragment), 0, int64(len(fragment))))
 	if err != nil {
 		return nil, err
 	}
@@ -40,8 +40,8 @@ func tables(ts []byte) (both string) {
 	return both
 }
 
-// Each segment comes from a run of its own, as after a seek or on another node.
-func TestSegmentsAsMPEGTS(t *testing.T) {
+// Each fragment comes from a run of its own, as after a seek or on another node.
+func TestFragmentsAsMPEGTS(t *testing.T) {
 	t.Parallel()
 	const (
 		h264 = "-c:v libx264 -preset ultrafast -bf 2 -g 20 "
@@ -73,13 +73,13 @@ func TestSegmentsAsMPEGTS(t *testing.T) {
 			s := open(t, clip.Make(t))
 			f := s.film(t, c.version)
 			mp4, ts := s.join(t, f, everyBorder(f)...), &output{}
-			for n, segment := range mp4.segments {
-				ts.segments = append(ts.segments, must(toTS(n, mp4.init, segment))(t))
+			for n, fragment := range mp4.fragments {
+				ts.fragments = append(ts.fragments, must(toTS(n, mp4.init, fragment))(t))
 			}
 			demux(t, ts.bytes()) // ffmpeg does not check the counters of the tables
 			// ffmpeg also finds tracks that the tables do not list, so they are compared with those that it writes itself.
 			dir := ffmpegOn(t, mp4.bytes(), "-c copy -map_metadata -1 -f mpegts out")
-			if got, want := tables(ts.segments[0]), tables(must(os.ReadFile(filepath.Join(dir, "out")))(t)); got != want {
+			if got, want := tables(ts.fragments[0]), tables(must(os.ReadFile(filepath.Join(dir, "out")))(t)); got != want {
 				t.Errorf("the tables are %x, want %x", got, want)
 			}
 			whole := check(t, clip, s, f, c.version, ts)
@@ -87,11 +87,11 @@ func TestSegmentsAsMPEGTS(t *testing.T) {
 				t.Errorf("%d frames, want %d", len(whole.frames), want)
 			}
 
-			last := f.Segments() - 1
-			alone := play(t, ts.segments[last], 0, len(whole.sound) > 0)
+			last := f.Fragments() - 1
+			alone := play(t, ts.fragments[last], 0, len(whole.sound) > 0)
 			first := slices.IndexFunc(whole.frames, func(one frame) bool { return one.time > f.Start(last)-0.002 })
 			if last == 0 || !slices.Equal(alone.frames, whole.frames[first:]) {
-				t.Errorf("segment %d alone has the frames %v, want %v", last, alone.frames, whole.frames[first:])
+				t.Errorf("fragment %d alone has the frames %v, want %v", last, alone.frames, whole.frames[first:])
 			}
 			if len(whole.sound) > 0 {
 				alone.checkBeeps(t, whole.frames[0].time, 5, 5)
@@ -123,7 +123,7 @@ func TestTheHeaderOfHEAACDescribesItsCore(t *testing.T) {
 	}
 }
 
-func TestADamagedFrameDoesNotFailItsSegment(t *testing.T) {
+func TestADamagedFrameDoesNotFailItsFragment(t *testing.T) {
 	picture := []tsFrame{{Data: slices.Concat(numbers(300), bytes.Repeat([]byte{0x65}, 300), numbers(math.MaxInt32, 1))}, {Data: []byte{0}}}
 	sound := []tsFrame{{Data: make([]byte, 9000)}, {Data: make([]byte, 100)}}
 	got := demux(t, must(toTS(0, tsInit(4), moofOf(picture, sound)))(t))

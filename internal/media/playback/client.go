@@ -50,7 +50,7 @@ func (c Client) soundProblem(t facts.Track) string {
 	return fmt.Sprintf("This device cannot play %s sound", displayName(t.Codec))
 }
 
-// Players accept these codecs in the segments of a version.
+// Players accept these codecs in the fragments of a version.
 var (
 	mp4Codecs = []string{"h264", "hevc", "av1", "vp9", "aac", "mp3", "ac3", "eac3", "opus", "flac"}
 	tsCodecs  = []string{"h264", "hevc", "aac", "mp3", "ac3", "eac3"}
@@ -61,12 +61,12 @@ var tsAAC = regexp.MustCompile(`^(mp4a\.40\.([1-5]|29))?$`)
 
 func (c Client) takesTS() bool { return c.can("ts-segments") }
 
-// takesInSegments reports whether the client's segments may have a track, provided that it can decode the track.
-func (c Client) takesInSegments(t facts.Track) bool {
+// takesInFragments reports whether the client's fragments may have a track, provided that it can decode the track.
+func (c Client) takesInFragments(t facts.Track) bool {
 	switch {
 	case c.can("hls-codecs") && !c.can("hls-"+t.Codec):
 		return false
-	case c.takesTS(): // these segments cannot say that a picture has Dolby Vision or must be turned
+	case c.takesTS(): // these fragments cannot say that a picture has Dolby Vision or must be turned
 		return slices.Contains(tsCodecs, t.Codec) && t.HDR != facts.DolbyVision && (t.Codec != "aac" || tsAAC.MatchString(t.CodecString)) && t.Rotation == 0
 	}
 	return slices.Contains(mp4Codecs, t.Codec)
@@ -87,7 +87,7 @@ func (c Client) convertedSound(t facts.Track) Sound {
 	switch {
 	case t.Channels <= 2 || !c.can("surround"):
 		return Stereo
-	case c.can("ac3") && c.takesInSegments(facts.Track{Codec: "ac3"}):
+	case c.can("ac3") && c.takesInFragments(facts.Track{Codec: "ac3"}):
 		return Dolby
 	}
 	return Surround

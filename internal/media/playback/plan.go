@@ -13,7 +13,7 @@ type Kind string
 
 const (
 	Direct           Kind = "direct"    // the client plays the file itself
-	NewContainer     Kind = "container" // picture and sound are copied into segments
+	NewContainer     Kind = "container" // picture and sound are copied into fragments
 	ConvertedSound   Kind = "sound"     // the picture is copied
 	ConvertedPicture Kind = "picture"
 	External         Kind = "external" // another program plays the file
@@ -136,7 +136,7 @@ type cheapStep struct {
 func (p planner) cheapSteps() []cheapStep {
 	direct := p.direct()
 	steps := []cheapStep{direct}
-	if !p.converters.Sound || !p.film.Indexed || !p.client.takesInSegments(p.video) {
+	if !p.converters.Sound || !p.film.Indexed || !p.client.takesInFragments(p.video) {
 		return steps
 	}
 	add := func(kind Kind, sound Sound, reason string) {
@@ -194,7 +194,7 @@ func (p planner) subtitleFlaw(direct bool) string {
 }
 
 func (p planner) copiesSound() bool {
-	return p.client.takesInSegments(p.audio) && p.client.can(p.audio.Codec)
+	return p.client.takesInFragments(p.audio) && p.client.can(p.audio.Codec)
 }
 
 // convertedSounds returns the best converted sound, and then stereo, which every client plays.

@@ -34,7 +34,7 @@ type Version struct {
 	Audio  int // the audio track, or None
 	Sound  Sound
 	Burn   int  // the subtitle track that is drawn into the converted picture, or None
-	TS     bool // true = the segments are MPEG-TS, and not fragmented MP4
+	TS     bool // true = the fragments are MPEG-TS, and not fragmented MP4
 }
 
 // Quality is a size of converted pictures.
