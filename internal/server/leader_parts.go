@@ -49,26 +49,28 @@ func (l *LeaderTasks) openCatalog(ctx context.Context) (err error) {
 
 // applySettings binds the library to the bot and the channel, and tells the catalog the other settings.
 func (l *LeaderTasks) applySettings(ctx context.Context) error {
+	db := l.DB.Parts()
 	s := l.o.Settings
 	accepted := func() error { return waitAccepted(ctx, l.o.Pool, l.o.Telegram, s.BotToken) }
-	if err := l.DB.Bind(ctx, s.BotToken.Bot(), int64(s.Channel), accepted); err != nil {
+	if err := db.Bind(ctx, s.BotToken.Bot(), int64(s.Channel), accepted); err != nil {
 		return err
 	}
-	if err := l.DB.DropJoinRequests(ctx, s.AuthUsers); err != nil {
+	if err := db.DropJoinRequests(ctx, s.AuthUsers); err != nil {
 		return err
 	}
-	return l.DB.NoteSettings(ctx, s.ForBackup())
+	return db.NoteSettings(ctx, s.ForBackup())
 }
 
 // addMainBot adds the connection for messages and posts. It completes l.o.Telegram from the catalog.
 func (l *LeaderTasks) addMainBot(ctx context.Context) (err error) {
-	if l.o.Telegram.Library, err = l.DB.Parts().LibraryID(ctx); err != nil {
+	db := l.DB.Parts()
+	if l.o.Telegram.Library, err = db.LibraryID(ctx); err != nil {
 		return err
 	}
-	if l.o.Telegram.Restored, err = l.DB.RestoredAt(ctx); err != nil {
+	if l.o.Telegram.Restored, err = db.RestoredAt(ctx); err != nil {
 		return err
 	}
-	l.bot = telegram.NewMainBot(l.o.Telegram, string(l.o.Settings.BotToken), l.DB)
+	l.bot = telegram.NewMainBot(l.o.Telegram, string(l.o.Settings.BotToken), db)
 	return nil
 }
 
@@ -78,20 +80,22 @@ func (l *LeaderTasks) addBackups() {
 
 // addPostChecks adds the parts that find posts that have lost their files.
 func (l *LeaderTasks) addPostChecks() {
-	l.posts = postcheck.NewChecker(l.bot, l.DB, l.o.Log)
-	l.rounds = postcheck.NewRounds(l.posts, l.DB.Parts().PostChecks)
+	db := l.DB.Parts()
+	l.posts = postcheck.NewChecker(l.bot, db, l.o.Log)
+	l.rounds = postcheck.NewRounds(l.posts, db.PostChecks)
 }
 
 // addKeeping adds the parts that decide which files are on the disks at home.
 func (l *LeaderTasks) addKeeping() {
+	db := l.DB.Parts()
 	planning, log := l.o.Planning, l.o.Log
-	l.Watchers = keep.NewWatchers(l.DB, log)
-	planning.Keeps, planning.KeepsChanged, planning.Epoch = l.DB.Keeps(), l.DB.Changed, l.DB.Epoch()
-	planning.Gone, planning.Confirm = l.DB.Parts().Keeps.Gone, l.rounds.Confirm
-	planning.Wishes, planning.Night = l.Watchers.Wishes, keep.NewNight(l.DB, l.DB.Profiles(), log).Wishes
+	l.Watchers = keep.NewWatchers(db, log)
+	planning.Keeps, planning.KeepsChanged, planning.Epoch = db.Keeps, db.Changed, db.Epoch()
+	planning.Gone, planning.Confirm = db.Keeps.Gone, l.rounds.Confirm
+	planning.Wishes, planning.Night = l.Watchers.Wishes, keep.NewNight(db, db.Profiles, log).Wishes
 	l.Planner = keep.New(planning)
 	l.keeper = athome.New(athome.Options{
-		Catalog:   l.DB.Keeps(),
+		Catalog:   db.Keeps,
 		Planner:   homePlanner{l.Planner},
 		Inventory: l.o.Inventory,
 		Log:       log,
@@ -100,6 +104,7 @@ func (l *LeaderTasks) addKeeping() {
 
 // addChatBot adds the part that answers people in their chats.
 func (l *LeaderTasks) addChatBot() {
+	db := l.DB.Parts()
 	s := l.o.Settings
 	replyInterval := time.Second // Telegram allows about one message a second in each chat
 	if s.DC != "" {
@@ -112,13 +117,13 @@ func (l *LeaderTasks) addChatBot() {
 		Storage:           soleStorage{l.bot, l.Backups},
 		StoreFile:         soleStoreFile(l.bot, l.Backups),
 		Library:           preparingCatalog{l.DB, l.o.Engine},
-		Postponed:         l.DB,
-		Summaries:         l.DB.Summaries(),
-		SegmentSets:       l.DB.SegmentSets(),
-		BotFolders:        l.DB.BotFolders(),
-		AppLogins:         l.DB.Apps(),
-		AnswerCodeToWatch: l.DB.WatchLogins().AnswerCode,
-		EmptyTrash:        l.DB.EmptyTrash,
+		Postponed:         db,
+		Summaries:         db.Summaries,
+		SegmentSets:       db.SegmentSets,
+		BotFolders:        db.BotFolders,
+		AppLogins:         db.Apps,
+		AnswerCodeToWatch: db.AnswerCodeToWatch,
+		EmptyTrash:        db.EmptyTrash,
 		Keeper:            l.keeper,
 		Share:             l.o.API.Share,
 
@@ -135,36 +140,38 @@ func (l *LeaderTasks) addChatBot() {
 
 // addIngest adds the jobs that read each new file.
 func (l *LeaderTasks) addIngest() {
-	l.contents = ingest.Contents{Files: l.o.Engine, Catalog: l.DB, Prober: l.o.Converter}
-	l.ingest = func(ctx context.Context) { ingest.Run(ctx, l.DB, l.o.Log, l.ingestJobs()...) }
+	db := l.DB.Parts()
+	l.contents = ingest.Contents{Files: l.o.Engine, Catalog: db, Prober: l.o.Converter}
+	l.ingest = func(ctx context.Context) { ingest.Run(ctx, db, l.o.Log, l.ingestJobs()...) }
 }
 
 func (l *LeaderTasks) ingestJobs() []ingest.Job {
+	db := l.DB.Parts()
 	pool, engine, converter := l.o.Pool, l.o.Engine, l.o.Converter
 	thumbnails := ingest.Thumbnails{
 		Download: pool.Thumb,
 		ReadFile: fileReader(engine),
 		Skim:     engine.Skim,
-		Store:    l.DB.SetThumb,
+		Store:    db.SetThumb,
 	}
 	photos := ingest.Photos{
 		Thumbnails: thumbnails,
 		HasVips:    converter.ScalesPhotos,
-		Programs:   ingest.Programs{IDs: converter.VipsIDs, RepeatFailed: l.DB.Parts().Frames.RepeatFailed},
+		Programs:   ingest.Programs{IDs: converter.VipsIDs, RepeatFailed: db.Frames.RepeatFailed},
 		Scale:      converter.ThumbnailOf,
-		Catalog:    l.DB.Frames(),
+		Catalog:    db.Frames,
 	}
-	clipDates := ingest.ClipDates{Skim: engine.Skim, Store: l.DB.SetTags}
+	clipDates := ingest.ClipDates{Skim: engine.Skim, Store: db.SetTags}
 	frames := ingest.Frames{
 		HasConverter: converter.CanProbe,
-		Programs:     ingest.Programs{IDs: converter.FFmpegIDs, RepeatFailed: l.DB.Parts().Frames.RepeatFailed},
+		Programs:     ingest.Programs{IDs: converter.FFmpegIDs, RepeatFailed: db.Frames.RepeatFailed},
 		Frame:        converter.FrameOf,
-		Catalog:      l.DB.Frames(),
+		Catalog:      db.Frames,
 	}
 	fileTags := ingest.Tags{
 		Skim:        engine.Skim,
 		Read:        tags.Read,
-		Store:       l.DB.SetTags,
+		Store:       db.SetTags,
 		SentThumb:   pool.Thumb,
 		Prober:      converter,
 		FromFFprobe: tags.FromFFprobe,
@@ -174,15 +181,16 @@ func (l *LeaderTasks) ingestJobs() []ingest.Job {
 
 // addWorkDetails adds the parts that find the posters and texts of works.
 func (l *LeaderTasks) addWorkDetails() {
+	db := l.DB.Parts()
 	s := l.o.Settings
 	l.lookups = lookup.New(lookup.Options{
-		Catalog:    l.DB.Works().Lookups(),
+		Catalog:    db.Lookups,
 		TMDB:       string(s.TMDB),
 		TMDBImages: string(s.TMDBImages),
 		TVmaze:     string(s.TVmaze),
 	})
 	l.details = details.New(details.Options{
-		Catalog:  l.DB.Works().Details(),
+		Catalog:  db.WorkDetails,
 		ReadFile: fileReader(l.o.Engine),
 		Lookup:   l.lookups,
 		Log:      l.o.Log,
@@ -191,13 +199,14 @@ func (l *LeaderTasks) addWorkDetails() {
 
 // addUploads adds the parts that take uploads and read them back from Telegram.
 func (l *LeaderTasks) addUploads() {
+	db := l.DB.Parts()
 	s, log := l.o.Settings, l.o.Log
 	l.Uploads = receiver.New(receiver.Options{
 		Channel:      soleUploads{l.bot, l.Backups},
-		Catalog:      l.DB,
+		Catalog:      db,
 		SegmentSize:  int64(s.SegmentSize),
 		PostInterval: l.bot.Uploads().PostInterval,
-		Abandoned:    l.DB.AbandonedDocuments(),
+		Abandoned:    db.AbandonedDocuments,
 		FindPost:     l.bot.Uploads().FindPost,
 		Thumbnail:    ingest.LocalThumbnails{Scale: l.o.Converter.LocalThumbnail}.Make,
 		TempDir:      string(s.DataDir),
@@ -210,15 +219,16 @@ func (l *LeaderTasks) addUploads() {
 	l.readBack = readback.New(readback.Options{
 		Telegram: l.o.Pool,
 		Check:    l.posts.CheckFile,
-		SetHash:  l.DB.Parts().Sources.SetHash,
+		SetHash:  db.Sources.SetHash,
 		Log:      log,
 	})
 }
 
 // serveAPI makes the API handle all requests with the parts of this leader.
 func (l *LeaderTasks) serveAPI(ctx context.Context) error {
+	db := l.DB.Parts()
 	end, err := l.o.API.Lead(ctx, api.Leader{Parts: apiparts.Parts{
-		Catalog:      l.DB,
+		Catalog:      db,
 		Services:     l.libraryServices(),
 		Bot:          l.bot.LastAccount,
 		TrashLife:    time.Duration(l.o.Settings.TrashDays),
@@ -226,8 +236,8 @@ func (l *LeaderTasks) serveAPI(ctx context.Context) error {
 		Backup:       l.backupStatus,
 		BackUpNow:    l.Backups.CopyNow,
 		RecoveryKeys: keyChanger{l.o.Settings, l.Backups},
-		Profiles:     l.DB.Profiles(),
-		Apps:         l.DB.Apps(),
+		Profiles:     db.Profiles,
+		Apps:         db.Apps,
 		Lookups:      l.lookups,
 		Keeper:       l.keeper,
 	}})
@@ -239,25 +249,26 @@ func (l *LeaderTasks) serveAPI(ctx context.Context) error {
 }
 
 func (l *LeaderTasks) libraryServices() library.Services {
+	db := l.DB.Parts()
 	return library.Services{
 		Prepare:          filePreparer(l.DB, l.o.Engine),
 		PrepareNext:      l.o.Pool.PrefetchReferences,
 		Watched:          l.Watchers.Progress,
 		AddImportDetails: detailsLoader(l.DB, l.o.Pool, l.o.Log),
-		SeparateFile:     l.DB.SegmentSets().Separate,
+		SeparateFile:     db.SegmentSets.Separate,
 		StoredContents:   l.contents.Stored,
 		StoredFacts:      l.contents.StoredFacts,
 		Prober:           l.o.Converter,
 		Receiver:         l.Uploads,
-		CheckUploads:     l.DB.Sources().Check,
+		CheckUploads:     db.Sources.Check,
 		ReadBack:         l.readBack.Read,
-		Languages:        l.DB.Languages(),
-		WorkLists:        l.DB.WorkLists(),
-		WorkDetails:      l.DB.Works().Details(),
-		Corrections:      l.DB.Works(),
-		Paths:            l.DB.Paths(),
-		BotFolders:       l.DB.BotFolders(),
-		JoinRequests:     l.DB,
+		Languages:        db.Languages,
+		WorkLists:        db.WorkLists,
+		WorkDetails:      db.WorkDetails,
+		Corrections:      db.Corrections,
+		Paths:            db.Paths,
+		BotFolders:       db.BotFolders,
+		JoinRequests:     db,
 	}
 }
 
@@ -265,7 +276,7 @@ func (l *LeaderTasks) libraryServices() library.Services {
 func (l *LeaderTasks) readyChecks() map[string]func(context.Context) error {
 	return map[string]func(context.Context) error{
 		"catalog": func(ctx context.Context) error {
-			_, _, err := l.DB.Mark(ctx)
+			_, _, err := l.DB.Parts().Mark(ctx)
 			return err
 		},
 		"bot": func(context.Context) error {
