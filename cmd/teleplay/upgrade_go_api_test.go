@@ -1,30 +1,154 @@
 package main
 
 import (
+	"go/types"
+	"maps"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
 	"golang.org/x/exp/apidiff"
 	"golang.org/x/tools/go/packages"
+	"golang.org/x/tools/go/types/typeutil"
 
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
-// TestExportedAPIStillCompiles checks that programs which import packages of the last release also compile with this version.
+const modulePath = "github.com/teleplay/teleplay"
+
+// addedNames has the public names that the newest release lacks, each with its reason. The entry of a type covers its
+// fields and methods. A public name must stay for good, so first try to put it into an internal package.
+var addedNames = map[string]string{
+	"catalog.DB.Parts":      "the server's one way to the catalog's parts, whose methods are not public",
+	"node/api.Leader.Parts": "the last field, which grows instead of Leader",
+	"bot.Options.Parts":     "the last field, which grows instead of Options",
+
+	"ring.Programs":         "says which ffmpeg and vips a node has, so that failed thumbnails are tried with a new one",
+	"ring.Member.Programs":  "gossip carries only the fields of Member",
+	"ring.Ring.SetPrograms": "a node finds its programs after it has joined",
+
+	"telegram.Options.Library":  "a bot must not take the post of another library for its own",
+	"telegram.Options.Restored": "a restored library still owns its older posts",
+	"telegram.Options.Watched":  "filling uses whole chunks only while nobody watches",
+
+	"teleplay.Original":                  "describes the client's file, by which the catalog decides about replacing",
+	"teleplay.ResumableUpload.Original":  "released interfaces pass an upload only as this type",
+	"teleplay.ResumableUpload.Parts":     "the sums of the parts take the same way to the catalog",
+	"teleplay.ResumableUpload.Doubt":     "says on the way back why both files stay",
+	"teleplay.ResumableUpload.Confirmed": "a person's decision overrules a doubt",
+	"teleplay.PostNote.Hash":             "a line of the caption, whose format this type defines",
+	"teleplay.PostNote.Library":          "a line of the caption, too",
+	"teleplay.Recovered.Hash":            "a file that is recovered from its post keeps its hash",
+	"teleplay.Trashed.Replaced":          "the trash says which files were replaced",
+}
+
+// TestExportedAPIStillCompiles checks that programs which import packages of a release also compile with this version,
+// and that no public name is added by accident.
 func TestExportedAPIStillCompiles(t *testing.T) {
 	needs.Processes(t)
 	t.Parallel()
-	for _, change := range apidiff.ModuleChanges(importablePackages(t, lastRelease.source(t)), importablePackages(t, "../..")).Changes {
-		if !change.Compatible {
-			t.Errorf("%s: keep the released name as a forwarder, and put new methods into a new interface", change.Message)
+	current, newest := importablePackages(t, "../.."), importablePackages(t, thirdRelease.source(t))
+	for _, released := range []*apidiff.Module{importablePackages(t, secondRelease.source(t)), newest} {
+		for _, change := range apidiff.ModuleChanges(released, current).Changes {
+			if !change.Compatible && !isOnlyMoved(change.Message) {
+				t.Errorf("%s: keep the released name as a forwarder, and put new methods into a new interface", change.Message)
+			}
 		}
 	}
+
+	before, now := publicNames(newest), publicNames(current)
+	for _, name := range slices.Sorted(maps.Keys(now)) {
+		owner := name[:strings.LastIndex(name, ".")]
+		if !before[name] && addedNames[name] == "" && addedNames[owner] == "" {
+			t.Errorf("%s is a new public name: move it into an internal package, or give its reason in addedNames", name)
+		}
+	}
+	for name := range addedNames {
+		if before[name] || !now[name] {
+			t.Errorf("%s is no new public name: remove it from addedNames", name)
+		}
+	}
+}
+
+var (
+	changedType     = regexp.MustCompile(`: changed from (.+) to (.+)$`)
+	internalFolders = regexp.MustCompile(regexp.QuoteMeta(modulePath) + `/internal/(\w+/)*`)
+)
+
+// isOnlyMoved reports whether apidiff's message is only about internal packages that have moved to other folders.
+// No outside program can name their paths.
+func isOnlyMoved(message string) bool {
+	m := changedType.FindStringSubmatch(message)
+	return m != nil && m[1] != m[2] &&
+		internalFolders.ReplaceAllString(m[1], "internal/") == internalFolders.ReplaceAllString(m[2], "internal/")
+}
+
+func TestOnlyMovesOfInternalPackagesAreExcused(t *testing.T) {
+	for change, want := range map[string]bool{
+		"changed from func(@/internal/facts.Film) to func(@/internal/media/facts.Film)":      true,
+		"changed from func(@/internal/facts.Film) to func(@/internal/media/facts.Film, int)": false,
+		"changed from @/internal/facts.Film to @/internal/media/facts.Track":                 false,
+		"changed from @/cache.Options to @/internal/cache.Options":                           false,
+		"changed from Options to Options":                                                    false,
+		"removed":                                                                            false,
+	} {
+		if got := isOnlyMoved("./node.Name: " + strings.ReplaceAll(change, "@", modulePath)); got != want {
+			t.Errorf("%s: excused = %v, want %v", change, got, want)
+		}
+	}
+}
+
+// publicNames returns the exported names of a module, with the fields and methods of its types, such as "node/api.Leader.Checks".
+func publicNames(m *apidiff.Module) map[string]bool {
+	names := map[string]bool{}
+	for _, p := range m.Packages {
+		folder := strings.TrimPrefix(p.Path(), modulePath+"/")
+		if folder == modulePath {
+			folder = p.Name()
+		}
+		for _, name := range p.Scope().Names() {
+			object := p.Scope().Lookup(name)
+			if !object.Exported() {
+				continue
+			}
+			names[folder+"."+name] = true
+			if _, isType := object.(*types.TypeName); !isType {
+				continue
+			}
+			for _, member := range membersOf(object.Type()) {
+				if member.Exported() {
+					names[folder+"."+name+"."+member.Name()] = true
+				}
+			}
+		}
+	}
+	return names
+}
+
+// membersOf returns the methods and fields of a type, also those of the types that it embeds.
+func membersOf(t types.Type) (members []types.Object) {
+	if pointer, ok := t.(*types.Pointer); ok {
+		t = pointer.Elem()
+	}
+	for _, method := range typeutil.IntuitiveMethodSet(t, nil) {
+		members = append(members, method.Obj())
+	}
+	if s, ok := t.Underlying().(*types.Struct); ok {
+		for field := range s.Fields() {
+			members = append(members, field)
+			if field.Embedded() {
+				members = append(members, membersOf(field.Type())...)
+			}
+		}
+	}
+	return members
 }
 
 // importablePackages returns the types of the module in a directory, without programs and internal packages.
 func importablePackages(t *testing.T, dir string) *apidiff.Module {
 	t.Helper()
-	m := &apidiff.Module{Path: "github.com/teleplay/teleplay"}
+	m := &apidiff.Module{Path: modulePath}
 	all, err := packages.Load(&packages.Config{Context: t.Context(), Dir: dir, Mode: packages.NeedName}, "./...")
 	var paths []string
 	for _, p := range all {

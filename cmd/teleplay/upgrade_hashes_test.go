@@ -14,8 +14,7 @@ import (
 // TestUploadsWithTheReleaseWithoutHashes mixes the command and the node of the last release that stored no hashes with today's.
 func TestUploadsWithTheReleaseWithoutHashes(t *testing.T) {
 	needs.Soak(t)
-	old := release{commit: "19e464d5bc0225090c792d6ba95cea2b671e744d", program: filepath.Join(t.TempDir(), "teleplay")}
-	sh(t, fmt.Sprintf(`cd '%s' && go build -buildvcs=false -ldflags='-s -w' -o '%s' ./cmd/teleplay`, old.source(t), old.program))
+	old := thirdRelease.built(t)
 	f, dir, date := newReleasedFixture(t, old), filepath.Join(t.TempDir(), "Films"), time.Unix(1e9, 0)
 	write := func(name, content string) {
 		name, date = filepath.Join(dir, name), date.Add(time.Hour)

@@ -21,29 +21,35 @@ type release struct {
 }
 
 var (
-	firstRelease = release{commit: "22dfa0131f3aad054ca8fa716e5b6f318b5952ea", schema: 9}
-	lastRelease  = release{commit: "a36416a53332c65d7c46035c3bae849899ddcdb8", schema: 14}
+	firstRelease  = release{commit: "22dfa0131f3aad054ca8fa716e5b6f318b5952ea", schema: 9}
+	secondRelease = release{commit: "a36416a53332c65d7c46035c3bae849899ddcdb8", schema: 14}
+	thirdRelease  = release{commit: "19e464d5bc0225090c792d6ba95cea2b671e744d", schema: 36}
 )
 
-// TestUpgrade builds the last release, and upgrades its nodes to the current version. "make soak" does the same with the first one.
+// TestUpgrade builds the releases, and upgrades their nodes to the current version. Only "make soak" builds the first one.
 func TestUpgrade(t *testing.T) {
 	needs.Processes(t)
 	t.Parallel()
-	releases := []release{lastRelease}
+	releases := []release{thirdRelease, secondRelease}
 	if needs.LongVariant() {
 		releases = append(releases, firstRelease)
 	}
 	for _, old := range releases {
-		tests := map[string]func(*testing.T, release){
-			"node by node": testUpgradeOfACluster, "SQLite": testUpgradeOfData, "PostgreSQL": testUpgradeOfDataInPostgreSQL, "changed posts": testUpgradeWithChangedPosts,
-			"segments": testUpgradeWithSegments, "keeping": testKeepingWithAReleasedFollower, "owner without a bot": testReleasedLeaderWithAnOwnerWithoutBot,
+		tests := map[string]func(*testing.T, release){"SQLite": testUpgradeOfData, "PostgreSQL": testUpgradeOfDataInPostgreSQL}
+		if old != thirdRelease { // these tests are about nodes that lack its features
+			tests["node by node"] = testUpgradeOfACluster
+			tests["changed posts"] = testUpgradeWithChangedPosts
+			tests["segments"] = testUpgradeWithSegments
+			tests["keeping"] = testKeepingWithAReleasedFollower
+			tests["owner without a bot"] = testReleasedLeaderWithAnOwnerWithoutBot
 		}
 		if old != firstRelease { // it made no backups, and took no uploads
 			tests["backup"] = testRestoreOfAReleasedBackup
+		}
+		if old == secondRelease {
 			tests["first upload"] = testUploadAfterAnUpgrade
 		}
-		old.program = filepath.Join(t.TempDir(), "teleplay")
-		sh(t, fmt.Sprintf(`cd '%s' && go build -buildvcs=false -ldflags='-s -w' -o '%s' ./cmd/teleplay`, old.source(t), old.program))
+		old = old.built(t)
 		for name, test := range tests {
 			t.Run(old.commit[:7]+" "+name, func(t *testing.T) {
 				t.Parallel()
@@ -51,6 +57,14 @@ func TestUpgrade(t *testing.T) {
 			})
 		}
 	}
+}
+
+// built returns the release with its program.
+func (r release) built(t *testing.T) release {
+	t.Helper()
+	r.program = filepath.Join(t.TempDir(), "teleplay")
+	sh(t, fmt.Sprintf(`cd '%s' && go build -buildvcs=false -ldflags='-s -w' -o '%s' ./cmd/teleplay`, r.source(t), r.program))
+	return r
 }
 
 // source returns a directory with the source of the release, from the git history of this repository. It is always the
