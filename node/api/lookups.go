@@ -56,7 +56,7 @@ func (rt lookupRoutes) setSettings(ctx context.Context, q *request, l *lookup.Se
 	switch {
 	case in.Enabled == nil:
 		return invalidField("enabled", "enabled must be true or false")
-	case !lookup.KeyPattern.MatchString(string(s.Key)):
+	case !lookup.KeyPattern().MatchString(string(s.Key)):
 		return invalidField("tmdb_key", "the key must be TMDB's API key, which has 32 characters, or its read access token")
 	case !lookup.LanguagePattern.MatchString(s.Language):
 		return invalidField("language", "the language must be a code such as en or pt-BR")

@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/teleplay/teleplay"
 )
@@ -39,7 +40,10 @@ func (w Work) hasConsent() bool { return w.InChosenFolder || w.Releases && w.Nam
 
 // These are the forms of the settings.
 var (
-	KeyPattern      = regexp.MustCompile(`^([0-9a-f]{32}|eyJ[\w-]{1,200}\.[\w-]{1,800}\.[\w-]{1,400})?$`)
+	// KeyPattern is compiled at its first use, because its long repetitions would delay the start of each command.
+	KeyPattern = sync.OnceValue(func() *regexp.Regexp {
+		return regexp.MustCompile(`^([0-9a-f]{32}|eyJ[\w-]{1,200}\.[\w-]{1,800}\.[\w-]{1,400})?$`)
+	})
 	LanguagePattern = regexp.MustCompile(`^[a-z]{2}(-[A-Z]{2})?$`)
 	CountryPattern  = regexp.MustCompile(`^[A-Z]{2}$`)
 )

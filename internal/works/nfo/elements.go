@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
 	"golang.org/x/text/unicode/norm"
 
@@ -166,12 +167,15 @@ func (e element) entry(kind Kind) Entry {
 	return out
 }
 
-var anyRating = regexp.MustCompile(`<(?:mpaa|certification|customrating|contentrating)(?:\s[^<>/]*)?>\s*(?:<!\[CDATA\[)?([^<\]]{1,1000})`)
+// anyRating is compiled at its first use, because its long repetition would delay the start of each command.
+var anyRating = sync.OnceValue(func() *regexp.Regexp {
+	return regexp.MustCompile(`<(?:mpaa|certification|customrating|contentrating)(?:\s[^<>/]*)?>\s*(?:<!\[CDATA\[)?([^<\]]{1,1000})`)
+})
 
 // withStrayRatings gives the first entry the ratings in the text that no entry has. They are in another element, or seem
 // to be, because an end tag is missing or misplaced.
 func withStrayRatings(entries []Entry, text string) []Entry {
-	for _, m := range anyRating.FindAllStringSubmatch(text, 4*maxElements) {
+	for _, m := range anyRating().FindAllStringSubmatch(text, 4*maxElements) {
 		rating := oneLine(norm.NFC.String(html.UnescapeString(m[1])))
 		if rating == "" || slices.ContainsFunc(entries, func(e Entry) bool { return e.Rating == rating || slices.Contains(e.OtherRatings, rating) }) {
 			continue
