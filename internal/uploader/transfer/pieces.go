@@ -6,12 +6,18 @@ import (
 	"io"
 	"sync"
 
+	"github.com/teleplay/teleplay/internal/ingest/fingerprint"
 	"github.com/teleplay/teleplay/internal/uploader/client"
 	"github.com/teleplay/teleplay/internal/uploader/originals"
 )
 
-// readSize is how many bytes pass the limit of speed at a time.
-const readSize = 32 << 10
+const (
+	// readSize is how many bytes pass the limit of speed at a time.
+	readSize = 32 << 10
+	// sumsAhead is for how many bytes the sums are computed before their piece begins. So few are still in the
+	// system's cache when they are sent.
+	sumsAhead = 3 * largestPiece
+)
 
 // sendMissing sends the bytes that the server lacks, in ascending pieces. After an error it begins no further
 // piece, but lets the others end, so that their bytes need not be sent again.
@@ -28,13 +34,17 @@ func (t *transfer) sendMissing(ctx context.Context) error {
 	defer stop()
 	id, missing := t.upload.ID, t.upload.Missing
 	for _, rest := range missing {
-		for rest.Start < rest.End && t.slots.Acquire(starting, 1) == nil {
+		for rest.Start < rest.End && t.awaitSlot(starting, rest) == nil {
 			f := t.line.next(rest, t.job.File.Size)
 			piece := client.Range{Start: rest.Start, End: rest.Start + f.size}
 			rest.Start = piece.End
+			sums, err := t.sums.Of(ctx, originals.Parts(piece.Start, piece.End))
 			pieces.Go(func() {
 				defer t.slots.Release(1)
-				u, err := t.sendPiece(ctx, id, piece)
+				var u client.Upload
+				if err == nil {
+					u, err = t.sendPiece(ctx, id, piece, sums)
+				}
 				mu.Lock()
 				defer mu.Unlock()
 				if err == nil {
@@ -60,6 +70,20 @@ func (t *transfer) sendMissing(ctx context.Context) error {
 	return failure
 }
 
+// awaitSlot takes a slot for the next piece of a range. While none is free, it computes the sums that the next pieces
+// need before their first byte leaves. Otherwise the line would run empty whenever several pieces end together.
+func (t *transfer) awaitSlot(ctx context.Context, rest client.Range) error {
+	for offset := range originals.Parts(rest.Start, min(rest.End, rest.Start+sumsAhead)) {
+		if ctx.Err() == nil && t.slots.TryAcquire(1) {
+			return nil
+		}
+		if _, err := t.sums.Of(ctx, originals.Parts(offset, offset+part)); err != nil {
+			break // the piece with this part meets the error again, and reports it
+		}
+	}
+	return t.slots.Acquire(ctx, 1)
+}
+
 // pieceArrived counts a piece, and takes the server's response unless a newer one has overtaken it.
 func (t *transfer) pieceArrived(f flight, u client.Upload) error {
 	t.line.arrived(f)
@@ -72,11 +96,7 @@ func (t *transfer) pieceArrived(f flight, u client.Upload) error {
 }
 
 // sendPiece returns the file's error, and not the network's, if the file cannot be read.
-func (t *transfer) sendPiece(ctx context.Context, id int32, piece client.Range) (client.Upload, error) {
-	sums, err := t.sums.Of(ctx, originals.Parts(piece.Start, piece.End))
-	if err != nil {
-		return client.Upload{}, err
-	}
+func (t *transfer) sendPiece(ctx context.Context, id int32, piece client.Range, sums []fingerprint.Sum) (client.Upload, error) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	return t.o.Client.SendPiece(ctx, id, piece, sums, func() io.Reader {
