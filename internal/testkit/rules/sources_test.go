@@ -27,6 +27,7 @@ func inRoot(t *testing.T) {
 type sourceFile struct {
 	pkg, name string
 	test      bool
+	text      string
 	file      *ast.File
 	fset      *token.FileSet
 }
@@ -59,20 +60,25 @@ var parseModule = sync.OnceValues(func() ([]sourceFile, error) {
 		if !strings.HasSuffix(p, ".go") {
 			return nil
 		}
-		fset := token.NewFileSet()
-		f, err := parser.ParseFile(fset, p, nil, parser.ParseComments)
+		text, err := os.ReadFile(p)
 		if err != nil {
 			return err
 		}
-		pkg := path.Dir(filepath.ToSlash(p))
-		if pkg == "." {
-			pkg = ""
-		}
-		list = append(list, sourceFile{pkg, p, strings.HasSuffix(p, "_test.go"), f, fset})
-		return nil
+		s, err := parseSource(p, string(text))
+		list = append(list, s)
+		return err
 	})
 	return list, err
 })
+
+func parseSource(name, text string) (s sourceFile, err error) {
+	s = sourceFile{name: name, test: strings.HasSuffix(name, "_test.go"), text: text, fset: token.NewFileSet()}
+	if folder := path.Dir(filepath.ToSlash(name)); folder != "." {
+		s.pkg = folder
+	}
+	s.file, err = parser.ParseFile(s.fset, name, text, parser.ParseComments)
+	return s, err
+}
 
 func (s sourceFile) imports() []string {
 	var list []string
@@ -83,3 +89,5 @@ func (s sourceFile) imports() []string {
 }
 
 func (s sourceFile) position(n ast.Node) string { return s.fset.Position(n.Pos()).String() }
+
+func (s sourceFile) line(n ast.Node) int { return s.fset.Position(n.Pos()).Line }
