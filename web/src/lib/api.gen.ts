@@ -853,7 +853,7 @@ export interface Schemas {
     /** true = a file that is replaced is deleted for good. Absent otherwise. */
     no_trash?: boolean
   }
-  /** Why a file does not replace its earlier version until a person confirms it. docs/LIBRARY.md explains the reasons. */
+  /** Why a file does not replace its earlier version until a person confirms it. zeros = more than half of it is blocks of zeros. smaller = it has less than half of the old size. same_date = it has changed or shrunk, but its date is the same. last_copy = the old file's post is gone, so a node may have its last copy. no_trash = TRASH_DAYS is 0. other_login = the old file came from another login. When that login has ended, a new one takes over the files that it has found unchanged. Files from the bot or an earlier version belong to the first login that finds or changes them; after a restore, so do those that were not sent with an app password. */
   Doubt: 'zeros' | 'smaller' | 'same_date' | 'other_login' | 'last_copy' | 'no_trash'
   ReadBack: {
     bytes: number
