@@ -21,6 +21,7 @@ type outageResult struct {
 
 // outage lets a player watch the beginning of an episode, cuts Telegram off, and measures what
 // still plays. The baseline runs at the same time, because it needs almost no CPU time.
+// Without Telegram, the viewer skips to each minute, and then reads the rest and the start of the next episode.
 func (r *eveningRun) outage(ctx context.Context) error {
 	least, memory := outageResult{skips: 100, rest: 100, next: math.Inf(1)}, math.Inf(-1)
 	for _, c := range []struct {

@@ -15,6 +15,7 @@ func (l figureLimit) metBy(value float64) bool {
 
 // These are the baselines of times and rates. The first three are computed for the simulated network
 // "bench" (network_profile.go). The others are measured in turn with the figure.
+// The connections' own time is one round trip plus the transfer at their full rate.
 const (
 	ofConnections = "× the connections' own time"
 	ofLanes       = "% of the lanes' rate"
@@ -30,6 +31,9 @@ const (
 
 // limits maps the name of a benchmark's figure to the figure's limit. A time or rate has a limit only
 // as a ratio to a baseline, so that the limit does not depend on the machine's speed.
+// Set a new limit about a third above the measured ratio.
+//
+// The limits that end in _filled show that the site was filling while the other viewer was measured.
 var limits = map[string]figureLimit{
 	"cold_2x4_first_byte_p50":      {limit: 1.1, unit: ofConnections},
 	"cold_2x4_first_byte_p95":      {limit: 1.4, unit: ofConnections},

@@ -9,6 +9,8 @@
 //
 // A benchmark prints a table of its figures. A run with at least the default load also compares
 // figures with their limits (limits.go), and fails if a figure misses its limit.
+//
+// The figures include neither a real network between viewer and node, nor Telegram's own speed and limits.
 package main
 
 import (

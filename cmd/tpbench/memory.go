@@ -13,6 +13,8 @@ import (
 // memoryCommand is the benchmark of a node's memory: while viewers pause or stop reading, and with
 // a full cache. It also measures when the node stops fetching from Telegram after a viewer has
 // left.
+//
+// Most parts simulate no network delays: the faster data arrives, the more a node that fetches too much would collect.
 type memoryCommand struct{ nodeBenchmark }
 
 // cacheMemory is the size of the node's cache in memory, in bytes.

@@ -16,6 +16,7 @@ type playerKind struct {
 	reports bool          // true = it reports its position; false = it has only a ticket
 }
 
+// appPlayer behaves like the web app, and ticketPlayer like VLC.
 var (
 	appPlayer    = playerKind{"an app that reports progress", 30 * time.Second, true}
 	ticketPlayer = playerKind{"a player with only a ticket", 2 * time.Second, false}

@@ -91,6 +91,7 @@ func (s *chunkSink) Put(part int, b []byte) {
 }
 
 // bytesPerSeek is how many bytes a viewer reads after a seek.
+// A browser needs more before it shows a picture.
 const bytesPerSeek = 64 << 10
 
 // seekDistance is the distance in bytes between the offsets of two seeks that must not influence

@@ -21,6 +21,7 @@ type serveCommand struct {
 
 // serveRun is one run of the benchmark serve. The measured servers have one CPU. The viewers and the
 // fake Telegram have another one.
+// A node runs without rate limits, but checks the viewer's login; nginx checks none.
 type serveRun struct {
 	*benchmarkRun
 	flags *serveCommand

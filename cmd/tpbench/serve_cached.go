@@ -140,6 +140,7 @@ func (r *serveRun) measureLoad(ctx context.Context, l load, s *cachedServer) (co
 
 // compareCosts reports a node's CPU time relative to the best of the baselines for each load, and checks the
 // limit with this name for their geometric mean.
+// The ratio for a load is the median of the pairs, because single pairs vary widely.
 func (r *serveRun) compareCosts(limit string, loads loads, node *cachedServer, baselines []*cachedServer) {
 	product := 1.0
 	for i, l := range loads {

@@ -57,6 +57,7 @@ func (c *uploadCommand) Run(ctx context.Context) error {
 }
 
 // uploadOnFastLine lets the command and gotd's uploader send the same files in turn. Each time ends when the file is posted.
+// gotd's client is connected before; the node opens its upload lanes during the first file.
 func (r *nodeRun) uploadOnFastLine(ctx context.Context) (err error) {
 	gotd, err := r.telegram.newGotdClient(ctx, 0, r.seed)
 	if err != nil {

@@ -30,6 +30,12 @@ import (
 var screenRounds = flag.Int("screen-rounds", 15, "how often BenchmarkScreens loads each screen at least")
 
 // maxScreenRatio is how many times as much CPU time a screen may take with 100,000 files as with 10,000.
+// The time is that of client, server and database together. The limit does not cover:
+//
+//   - the first list after a start or after ten idle minutes, which reads the owner's works into memory;
+//   - the first request after a move or a deleted folder, which reads the tree of folders again;
+//   - /api/series, /api/albums and /api/folders?all=1, which have no pages;
+//   - a member's /api/tv/revision, which the web app asks for only without an event stream.
 const maxScreenRatio = 2
 
 // screenRequest is a request that the web app makes. Its response must have this many works or files.
