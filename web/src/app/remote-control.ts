@@ -17,6 +17,8 @@ const BACK_CODES = [461, 10009]
  *
  * Parts of the page that do not scroll with the content have `data-region`: "rail" for the
  * navigation, "overlay" for toasts and the bar of a selection, and "bar" for the top bar.
+ *
+ * The app has its own arrow navigation, grid and menus, because they must run in Chrome 76 and follow a remote control.
  */
 export function startRemoteControl(goBack: () => void): () => void {
   const { dataset } = document.documentElement

@@ -12,7 +12,10 @@ const STARTED = 10
 /** In ms: a player reports its position more often than this. */
 const STILL_PLAYING = 60_000
 
-/** Reads what the screen shows again when the library has changed. That is a few pages at most. */
+/**
+ * Reads what the screen shows again when the library has changed, because only the server knows the order of a list.
+ * That is a few pages at most.
+ */
 export class LiveLibrary {
   private changed = false
   private timer?: ReturnType<typeof setTimeout>

@@ -33,7 +33,7 @@ export const NO_FILM: FilmState = { audioTracks: [], subtitles: [], delay: 0 }
 /** A film that waits for its plan and its tracks starts without them after so many ms. */
 const TRACKS_WITHIN = 10_000
 
-/** Reports whether it is worth loading a file before its plan is known. */
+/** Reports whether it is worth loading a file before its plan is known. Waiting would delay direct play. */
 function mayPlayDirectly(file: MediaFile): boolean {
   const { audio, subtitle } = choiceFor(file)
   if (audio || subtitle === null || remembered.quality) return false
@@ -83,7 +83,10 @@ export class Film {
       ]).catch(() => undefined)
   }
 
-  /** The number of the audio track that the server must put first; undefined = the browser takes it anyway. */
+  /**
+   * The number of the chosen audio track. A browser plays the first track that it can decode, so the server must
+   * move this one to the front. It is undefined if no track is chosen, or if the browser plays that track already.
+   */
   get audioNumber(): number | undefined {
     const { audioTracks, audio } = this.store.get()
     const usual = audioTracks.find((track) => track.decoded)

@@ -42,7 +42,7 @@ const RESTART_AFTER = 3
 /** The next episode is prepared when this part of a film has played. */
 const PREPARE_AT = 0.85
 
-/** Plays one film or one queue of songs, whichever screen is open. */
+/** Plays one film or one queue of songs. It lives outside React, so that it continues when its screen is left. */
 class Player {
   readonly current = new Store<Loaded | undefined>(undefined)
   readonly state = new Store(startOf(null, 0))
