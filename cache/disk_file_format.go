@@ -16,6 +16,7 @@ import (
 // (0 for parts that the chunk does not have), then the checksum, the length and the id of the
 // chunk, and a magic word. All numbers are big endian. The file is written under a temporary name,
 // renamed and never changed. If a power cut damages a file, the checksums show it.
+// A file must never be rewritten, because the kernel may still be sending its pages after sendfile has returned.
 const (
 	sumsSize    = teleplay.PartsPerChunk * sum.Size
 	trailerSize = sumsSize + 8 + 4 + 8 + len(diskMagic)

@@ -36,6 +36,7 @@ const (
 
 // diskIndex knows which chunks are in the disk cache without accessing the disk. Its lock is never
 // held during a disk operation.
+// It takes about 70 MiB of memory for each TiB of chunks.
 type diskIndex struct {
 	mu        sync.Mutex
 	entries   map[uint64]*diskEntry

@@ -11,6 +11,15 @@ import (
 	"github.com/teleplay/teleplay/cache"
 )
 
+// On Linux, the kernel sends a chunk's file to a client of plain HTTP with sendfile:
+//
+//  1. The whole file is compared with its checksums (cache/disk_check.go), so a seek waits for 1 MiB from the disk.
+//     The next files are checked ahead.
+//  2. While the check holds, the FileSender sends the file (node/api/internal/clientconn/send_file_linux.go).
+//  3. If the check or the FileSender fails, the Reader loads the chunk into memory. A damaged chunk is fetched again.
+//
+// Other systems, TLS, other nodes, and a disk cache on a network share or FUSE use chunks in memory.
+
 // ErrFileNotSent means that a FileSender could not read a file. The client is still there.
 var ErrFileNotSent = errors.New("the system cannot send this file")
 

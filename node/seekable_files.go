@@ -16,6 +16,7 @@ func (e *Engine) Background(ctx context.Context, f teleplay.File) *seekable.File
 // Skim is Background for reading a few bytes of each of thousands of files. It uses the chunks that
 // this node has. Of other chunks it downloads only small blocks, at most limit bytes, and caches
 // nothing. It asks no other node, because that node would fetch and cache the whole chunk.
+// The chunks of all these files would push the films out of the caches.
 func (e *Engine) Skim(ctx context.Context, f teleplay.File, limit int) *seekable.File {
 	source := e.source
 	if c, ok := source.(*ClusterSource); ok {

@@ -124,6 +124,7 @@ func (s *sourceOrder) addDownloader(k Owners, able bool) {
 // addGuesses adds nodes that may have the chunk although the inventory does not say so. The
 // successor owned the chunk before this node joined, and may have it only in memory. The owner is not
 // added, because the node that needs the chunk has asked it first.
+// With an inventory, an owner that is not new asks its successor too: uptime says nothing about a cache.
 func (s *sourceOrder) addGuesses(k Owners) {
 	c := s.cluster
 	if c.Self == k.Owner && (k.NewOwner || c.Inventory != nil) {
@@ -164,6 +165,7 @@ func peeksThenTelegram(list []candidate) []candidate {
 
 // relays returns whether this node gets a chunk from a third node for the node that has asked for it.
 // The asker cannot be that third node, because it cannot reach Telegram.
+// Older nodes need this: they ask only the owner and the successor, which always had bots in their version.
 func (c *ClusterSource) relays(w teleplay.Want) bool {
 	return w.OlderAsker && w.Asker != "" && w.Urgency < teleplay.HandOver && !c.canReachTelegram(c.Self) && !c.canReachTelegram(w.Asker)
 }

@@ -38,6 +38,7 @@ func limitWeights(weighted []weightedNode) []weightedNode {
 // SetWeight sets how many extents this node stores in relation to the other nodes: from 0 (none) to
 // 8, see Weight. The weight is 0 until the first call. A node needs no bot to own extents: other
 // nodes download them for it.
+// Nor does it need Telegram, so the ring is the same after a restart without internet.
 func (r *Ring) SetWeight(weight int) {
 	r.editMeta(func(m *meta) { m.weight = uint8(min(max(weight, 0), maxWeight)) })
 }

@@ -161,6 +161,7 @@ func (f *filler) mayUse(c candidate, size int, now time.Time) bool {
 
 // ping measures the round trip time on a lane that viewers use, while filling has requests in flight.
 // It keeps to its own times, because right after a response the line's queue is shorter than usual.
+// The time of a file response is not enough: it cannot tell a full line from a slow server or a slow connection.
 func (f *filler) ping(now time.Time) {
 	p, l := f.pool, f.pingLane
 	// Behind file bytes of its own lane, the answer would say nothing about the line.

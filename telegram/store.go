@@ -15,6 +15,7 @@ import (
 
 // The bot stores a person's file by posting the same Telegram document in the storage channel, without
 // another upload. It does not forward the message, because a forward cannot have a teleplay.PostNote.
+// Without that note only the chat would name the file's owner, and people can delete the chat.
 
 // StoreFile posts the file of a person's message in the storage channel, without a notification.
 // Repeated calls with the same random id make only one post: if it exists already, StoreFile searches for it.

@@ -23,6 +23,9 @@ const (
 
 // uploadLanes admits the parts of the main bot's uploads in the order of their arrival, backups first, and gives each a lane.
 // It opens lanes when parts need them, at the general addresses of the home data centre, and closes idle ones.
+//
+// Parts have lanes of their own, because replies must not wait behind them. They use the chat's lane only if
+// Telegram refuses all others.
 type uploadLanes struct {
 	client *botClient
 

@@ -27,6 +27,7 @@ const (
 var ErrLimited = errors.New("the task needs a program that no node has")
 
 // Job is something that the leader does once for each file. Its work for one file is a task.
+// A new job is added in internal/server/leader_parts.go.
 type Job struct {
 	Name string // stored in the catalog, so it never changes
 	// Version begins with 1. Raise it when Run has become better: the job then runs again over the old files, slowly.
@@ -45,7 +46,7 @@ type Job struct {
 	GiveUp func(ctx context.Context, f teleplay.File) error
 }
 
-// Tasks stores the queue, so that it outlasts the leader. catalog.DB implements it, and describes the methods.
+// Tasks stores the queue, so that it outlasts the leader. catalog/internal/tasks implements it, and describes the methods.
 type Tasks interface {
 	RegisterJob(ctx context.Context, job string, version int, kinds []teleplay.FileKind) error
 	NextTask(ctx context.Context, job string, slow bool) (f teleplay.File, tries int, wait time.Duration, err error)

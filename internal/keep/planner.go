@@ -8,6 +8,19 @@
 //     that the storage channel has lost.
 //  3. dispatch.go starts the jobs of both plans, as fast as throttle.go allows: first for viewers, then for kept
 //     files, then for the night.
+//
+// A missing chunk goes to a node that has it in its cache, else to its owner, else to the node with most room. So the room
+// of the nodes adds up, and a change of the ring moves nothing. Older nodes have no inventory and get no orders. Without a
+// leader nothing is fetched for later, but all that is stored still plays.
+//
+// The planner reacts to changes like this; throttle.go handles flood waits and failed downloads:
+//
+//   - A node is absent: its kept chunks and its room count for Options.Wait. Then the other nodes fetch these chunks.
+//     After its return, second copies stay until their room is needed.
+//   - A disk is full: other nodes store the chunks, or the progress names the problem. No file is given up.
+//   - A limit is lowered: files are released from the end of the list. Chunks above a node's own limit are first copied to
+//     a node with room.
+//   - A file leaves the list: its chunks become ordinary cached ones. A failed read of the list releases no file.
 package keep
 
 import (

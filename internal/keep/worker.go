@@ -86,6 +86,7 @@ func (w *Worker) Close() {
 }
 
 // Do carries out an order. It fails only if it refuses the order; the Result says why a fill has failed.
+// It refuses the orders of an earlier leader.
 func (w *Worker) Do(ctx context.Context, o Order) (Result, error) {
 	if !o.valid() {
 		return Result{}, errBadOrder

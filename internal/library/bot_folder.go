@@ -6,7 +6,7 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
-// BotFolders stores which folder receives the files that a person sends to the bot; catalog.BotFolders describes the methods.
+// BotFolders stores which folder receives the files that a person sends to the bot; catalog/internal/chat describes the methods.
 type BotFolders interface {
 	Get(ctx context.Context, user int32) (teleplay.BotFolder, error)
 	Set(ctx context.Context, user, folder int32) error

@@ -8,7 +8,7 @@ import (
 	"github.com/teleplay/teleplay/internal/access"
 )
 
-// JoinRequests stores the requests of strangers to use the library; catalog.DB describes the methods.
+// JoinRequests stores the requests of strangers to use the library; catalog/internal/logins describes the methods.
 type JoinRequests interface {
 	JoinRequests(ctx context.Context) ([]teleplay.JoinRequest, error)
 	DecideJoinRequest(ctx context.Context, d teleplay.JoinDecision) (r teleplay.JoinRequest, changed bool, err error)

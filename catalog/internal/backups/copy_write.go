@@ -18,6 +18,7 @@ import (
 
 // A copy of the catalog is a SQLite file, whichever database it was made from. It has the tables of the
 // library without indexes and constraints, and the table copy_info with the number of their schema.
+// So one way of restoring serves both databases and each later schema.
 
 // ownTables belong to one database. Neither a copy nor another database gets their rows.
 var ownTables = []string{"goose_db_version", "lease", "shelves", "kinds", "changed_folders", "work_changes"}

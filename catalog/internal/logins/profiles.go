@@ -98,6 +98,7 @@ func (ps Profiles) Change(ctx context.Context, user, id int32, c teleplay.Profil
 }
 
 // storeProfile checks and stores a new or changed profile. The person need not see the folders that it has had.
+// A chosen folder that is gone stays in the profile and shows nothing.
 func storeProfile(t *store.Tx, p teleplay.Profile, had []int32) (_ teleplay.Profile, err error) {
 	if p.Name, err = store.ValidName(p.Name); err != nil {
 		return p, err

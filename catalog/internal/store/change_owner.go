@@ -10,6 +10,7 @@ import (
 // as this owner's storage and duplicates, and only this owner can change or delete it. The public links
 // and shares that the member has made for it end. Playback positions and favourites stay, because they
 // belong to people and not to files.
+// The owner changes because a folder and its content must have the same one.
 
 // move calls update, which puts files or folders of the user into a folder of owner. If that is another
 // user, move then gives them to this user. It stores the events for everybody who saw or now sees them.

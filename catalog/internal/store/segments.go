@@ -10,6 +10,9 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 )
 
+// Each query for files returns their segments, so no caller can forget them. A post belongs to at most one file, so
+// deleting a file never takes bytes from another one.
+
 // selectSegments is the column of SelectFile that segmentList reads. It costs nothing for a file with one post.
 const selectSegments = `CASE WHEN f.segmented THEN (SELECT string_agg(number || ' ' || channel_message_id || ' ' || s.document_id || ' ' || size, ',')
 	FROM segments s WHERE s.file_id = f.id) END`

@@ -157,6 +157,7 @@ func (v *View) Shared(folder int32) (p place, ok bool) {
 }
 
 // SeesFile reports whether the user may see a file that is not in the trash.
+// It does not use a child's cached counts and folders, so a new rating or limit counts at once.
 func (v *View) SeesFile(f FileRef) bool {
 	if v.Child != nil && !f.ForChild {
 		return false

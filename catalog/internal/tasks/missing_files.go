@@ -19,9 +19,11 @@ func (ts Tasks) DocumentIn(ctx context.Context, post int32) (document int64, err
 	return document, err
 }
 
-// MarkMissing compares the files that are stored in the posts with these ids with the posts that
-// Telegram has returned for them. A file is missing if one of its posts is gone, has no document or has another
-// one. The other files are no longer missing. Nothing but the mark changes.
+// MarkMissing records which files the storage channel has lost. The caller has asked Telegram for the posts in ids,
+// and posts is the answer.
+//
+// A file is marked as missing if one of its posts is gone or no longer has the file's document. The mark is removed
+// when all its posts have their documents again. Nothing else about the file changes.
 func (ts Tasks) MarkMissing(ctx context.Context, ids []int32, posts []teleplay.Post) error {
 	return ts.DB.Write(ctx, "mark missing files", func(t *store.Tx) error {
 		return MarkMissing(t, posts, ts.DB.Dialect.InList("channel_message_id", "$1"), sqldb.JSONList(ids...))
@@ -64,7 +66,7 @@ func (d postedDocuments) have(p storedPost) bool {
 	return posted && (document == p.Document || document == 0 || p.Document == 0)
 }
 
-// MarkMissing does what MarkMissing does, for the posts that a condition for PostsWhere selects.
+// MarkMissing does what Tasks.MarkMissing does, for the posts that a condition for PostsWhere selects.
 func MarkMissing(t *store.Tx, posts []teleplay.Post, condition string, args ...any) error {
 	documents := documentsOf(posts)
 	stored, err := storedPosts(t, condition, args...)

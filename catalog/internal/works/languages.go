@@ -9,10 +9,10 @@ import (
 	"github.com/teleplay/teleplay/internal/media/playback"
 )
 
-// Languages is the part of the catalog that knows which languages each person prefers.
+// Languages stores which languages each person prefers for sound and subtitles.
 type Languages struct{ DB *store.DB }
 
-// Of returns the languages of a user. They are the zero value until the user has set them.
+// Of returns the languages that a user prefers, or the zero value if the user has chosen none.
 func (l Languages) Of(ctx context.Context, user int32) (found playback.Languages, err error) {
 	var audio, subtitles string
 	err = l.DB.Read(ctx, "read languages", func(t *store.Tx) error {

@@ -24,6 +24,7 @@ type Sum [sha256.Size]byte
 func SumOf(b []byte) Sum { return sha256.Sum256(b) }
 
 // Checksum returns the first 16 hex digits, which are enough to notice damage on the way.
+// Each part has its own checksum, because Telegram gets a part before the client's request has ended.
 func (s Sum) Checksum() string { return hex.EncodeToString(s[:8]) }
 
 // Part is what a node notes about a part that it has received.

@@ -21,7 +21,7 @@ const (
 	maxUnconfirmed = 30
 )
 
-// Library is what Rounds need of the catalog; catalog.PostChecks describes the methods.
+// Library is what Rounds need of the catalog; catalog/internal/tasks describes the methods.
 type Library interface {
 	Round(ctx context.Context) (began time.Time, next int32, err error)
 	SetRound(ctx context.Context, began time.Time, next int32) error

@@ -8,6 +8,9 @@ import (
 
 // Doubt is a reason why a file may be no better version of the one in the library; "" = there is none. Both then
 // stay until a person decides. The catalog stores these texts, and the API sends them.
+//
+// A doubtful file is not refused: it may be the only copy of another file, and holes show only when all its bytes have
+// arrived.
 type Doubt string
 
 const (

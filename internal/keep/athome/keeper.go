@@ -10,7 +10,7 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
-// Catalog stores the keeps; catalog.Keeps describes the methods.
+// Catalog stores the keeps; catalog/internal/keeps describes the methods.
 type Catalog interface {
 	List(ctx context.Context, user int32, everybody bool) ([]Keep, error)
 	Find(ctx context.Context, user int32, t Target) (Keep, error)

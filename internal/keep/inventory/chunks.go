@@ -60,6 +60,7 @@ const bucketCount = 1024
 
 // bucket has the posts whose ids give the same bucketOf, by their ids. Nodes send each other whole
 // buckets, so they need no list of changes and no record of removed posts.
+// After a restart, also with a wiped disk, all buckets count as changed.
 type bucket map[int32]Post
 
 func bucketOf(message int32) int { return int(uint32(message) % bucketCount) }

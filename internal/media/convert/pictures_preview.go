@@ -55,6 +55,7 @@ func (p *previews) add(m madePreview) {
 }
 
 // preview answers a request of the kind Preview. source.reader gives it only cached bytes, also for the head and the index.
+// A pointer that moves over the seek bar must start no download.
 func preview(ctx context.Context, s *source, r Request) (Response, error) {
 	b, err := s.preview(ctx, r.Time)
 	if errors.Is(err, seekable.ErrNotCached) || isFilmsFault(err) {

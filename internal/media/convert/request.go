@@ -31,7 +31,7 @@ type Request struct {
 	// Time is a film time in seconds. For Playlist and Init it is where the viewer will start.
 	Time float64 `json:"time"`
 	// Output is the Response.Output that the viewer has got before; "" = any. If no node can make fragments
-	// that fit it, the error is ErrOutputChanged.
+	// that fit it, the error is ErrOutputChanged, and the player loads the playlist again.
 	Output string `json:"output"`
 	// Query is added to the URIs in a Playlist, followed by the parameter output.
 	Query string `json:"query"`

@@ -47,6 +47,7 @@ func (s *Service) Get(ctx context.Context, r Request) (_ Response, failure error
 
 // choose returns the nodes that can answer a request, in the order in which to try them. A node that has no room
 // or is draining refuses a new job by itself.
+// The node that has the job comes first; see converters for the order of the others.
 func (s *Service) choose(ctx context.Context, r Request) ([]Node, error) {
 	if r.Kind.isPhoto() {
 		if nodes := s.photoNodes(); len(nodes) > 0 {

@@ -5,6 +5,9 @@
 //  3. A job makes one version of one film for all its viewers (jobs.go). It keeps its fragments on the disk (store.go).
 //  4. A run is one ffmpeg that makes a job's fragments in order (run.go). Viewers that are near each other share it.
 //     It pauses when it is far enough ahead, and ends when no viewer needs its next fragment (job.go).
+//
+// A client gets the names of the versions from the leader's plan (package playback). It can then ask any node for the
+// playlist and the fragments, because their URLs name the file and the version.
 package convert
 
 import (

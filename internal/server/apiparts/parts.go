@@ -13,7 +13,7 @@ import (
 	"github.com/teleplay/teleplay/internal/works/lookup"
 )
 
-// Parts is the field Parts of api.Leader. Package server fills it in leader_parts.go.
+// Parts is the field Parts of api.Leader. internal/server/leader_parts.go fills it.
 type Parts struct {
 	Catalog Catalog
 	// Services are what handlers reach through package library, which applies the viewer's rights. Most new

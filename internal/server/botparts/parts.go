@@ -12,7 +12,7 @@ import (
 	"github.com/teleplay/teleplay/internal/keep/athome"
 )
 
-// Parts is the field Parts of bot.Options. Package server fills it in leader_parts.go. A new field needs a
+// Parts is the field Parts of bot.Options. internal/server/leader_parts.go fills it. A new field needs a
 // default in bot/released_options.go, because other programs cannot set it.
 type Parts struct {
 	Feed        Feed
@@ -62,7 +62,7 @@ type Postponed interface {
 	NextPostponed(ctx context.Context) (teleplay.PostponedFile, error)
 }
 
-// Summaries stores the summaries that replace the replies to many files. catalog.Summaries describes the methods.
+// Summaries stores the summaries that replace the replies to many files. catalog/internal/chat describes the methods.
 type Summaries interface {
 	Begin(ctx context.Context, chat int64, first int32) (open bool, err error)
 	Unfinished(ctx context.Context) ([]teleplay.Summary, error)
@@ -73,7 +73,7 @@ type Summaries interface {
 	Move(ctx context.Context, s teleplay.Summary, folder int32) (int, error)
 }
 
-// SegmentSets joins and separates the pieces of split files. catalog.SegmentSets describes the methods. The catalog
+// SegmentSets joins and separates the pieces of split files. catalog/internal/chat describes the methods. The catalog
 // joins a complete set by itself, when it adds the last piece.
 type SegmentSets interface {
 	Of(ctx context.Context, user, id int32) (pieces.Set, error)
@@ -82,7 +82,7 @@ type SegmentSets interface {
 	IsMetadata(ctx context.Context, user int32, name string, size int64) (bool, error)
 }
 
-// BotFolders stores which folder receives the files of each person. catalog.BotFolders describes the methods. The
+// BotFolders stores which folder receives the files of each person. catalog/internal/chat describes the methods. The
 // catalog puts new files there by itself.
 type BotFolders interface {
 	Get(ctx context.Context, user int32) (teleplay.BotFolder, error)

@@ -1,4 +1,5 @@
 // Package postqueue orders the posts of the storage channel, and makes them at the pace that Telegram allows.
+// Telegram publishes no limit for channels, so the pace must be learned.
 package postqueue
 
 import (

@@ -75,6 +75,7 @@ func setCork(socket uintptr, on int) {
 
 // sendfile makes the system call of that name. It refuses if the kernel is known to have dropped some of the bytes from its
 // memory: no timeout could end the wait for the disk, and no checksum would be compared with what the disk returns.
+// If the kernel does not tell, a disk that hangs stops this stream until the kernel gives up.
 //
 // During a system call of this length, Go lets another thread take over. On a busy CPU the threads then compete, and
 // the slowest clients wait about 50 % longer. So if the kernel has all bytes in memory, a raw system call keeps this thread running.

@@ -9,6 +9,7 @@ const (
 	// recordSize is how many bytes of a response fit into one TLS record.
 	recordSize = 16 << 10
 	// gatherSize is how many bytes of TLS records go to the kernel with one system call.
+	// They stay in memory while the client is paused.
 	gatherSize = 256 << 10
 )
 
