@@ -3,6 +3,8 @@
 //
 // Every node has a Checker, which needs only keys and the access lists. The leader also has Accounts: the
 // logins, login sessions, app passwords and public links in the catalog.
+//
+// Package limits, below it, has the rate limits.
 package access
 
 import (

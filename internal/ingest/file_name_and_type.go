@@ -1,5 +1,13 @@
 // Package ingest takes new files into the library. It gives a file its name and its kind, and runs the
 // jobs that read it later (queue.go): thumbnails, tags, lengths and tracks.
+//
+// The packages below it:
+//
+//   - receiver passes uploads on to Telegram.
+//   - fingerprint computes checksums and hashes, and readback the hash of what Telegram has.
+//   - sources decides whether the library has an uploaded file already, or an earlier version of it.
+//   - pieces knows the names of split files.
+//   - postcheck finds posts that have lost their files.
 package ingest
 
 import (

@@ -21,6 +21,11 @@
 //   - A limit is lowered: files are released from the end of the list. Chunks above a node's own limit are first copied to
 //     a node with room.
 //   - A file leaves the list: its chunks become ordinary cached ones. A failed read of the list releases no file.
+//
+// The packages below it:
+//
+//   - athome has the rules of "Keep at home" for the API and the bot.
+//   - inventory knows which node has which chunks.
 package keep
 
 import (

@@ -4,6 +4,12 @@
 // Group decides for one unit: a folder together with those of its subfolders whose names only give
 // structure, such as "Season 1", "CD1" and "Subs". Join then says which works of different units are
 // the same.
+//
+// The packages below it:
+//
+//   - title reads one file name.
+//   - nfo reads NFO files, and lookup asks TMDB and TVmaze.
+//   - details makes the texts, ages and pictures of a work from both.
 package works
 
 import (
