@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/keep/athome"
+	"github.com/teleplay/teleplay/internal/works"
 )
 
 // testIsolation calls the methods of the catalog that take a user and the id of an object, such as
@@ -121,17 +121,22 @@ func testIsolation(t *testing.T, tc *testCatalog) {
 			{"folder", func(id int32) error { _, err := tc.Keeps().Add(ctx, tc.b, athome.Target{Folder: id}); return err }},
 			{"keep", func(id int32) error { return tc.Keeps().Remove(ctx, tc.b, id, false) }},
 		},
-		"BotFolders":      {{"folder", func(id int32) error { return tc.BotFolders().Set(ctx, tc.b, id) }}},
-		"WatchLogins":     {{"code", func(id int32) error { _, err := tc.WatchLogins().AnswerCode(ctx, id, tc.b, 47); return err }}},
-		"Apps":            {{"code", func(id int32) error { _, err := tc.Apps().Approve(ctx, id, tc.b, 0); return err }}},
-		"EndSession":      {{"session", func(id int32) error { return tc.EndSession(ctx, tc.b, id) }}},
-		"DropAppPassword": {{"password", func(id int32) error { return tc.DropAppPassword(ctx, tc.b, id) }}},
-		"AnswerCode":      {{"code", func(id int32) error { _, err := tc.AnswerCode(ctx, id, tc.b, 47); return err }}},
-		"ClaimCode":       {{"", func(int32) error { _, err := tc.ClaimCode(ctx, code.Code, tc.b); return err }}},
+		"BotFolders":        {{"folder", func(id int32) error { return tc.BotFolders().Set(ctx, tc.b, id) }}},
+		"WatchLogins":       {{"code", func(id int32) error { _, err := tc.WatchLogins().AnswerCode(ctx, id, tc.b, 47); return err }}},
+		"Apps":              {{"code", func(id int32) error { _, err := tc.Apps().Approve(ctx, id, tc.b, 0); return err }}},
+		"EndSession":        {{"session", func(id int32) error { return tc.EndSession(ctx, tc.b, id) }}},
+		"DropAppPassword":   {{"password", func(id int32) error { return tc.DropAppPassword(ctx, tc.b, id) }}},
+		"AnswerCode":        {{"code", func(id int32) error { _, err := tc.AnswerCode(ctx, id, tc.b, 47); return err }}},
+		"AnswerCodeToWatch": {{"code", func(id int32) error { _, err := tc.Parts().AnswerCodeToWatch(ctx, id, tc.b, 47); return err }}},
+		"Correct": {{"file", func(id int32) error {
+			_, err := tc.Parts().Correct(ctx, tc.b, works.Correction{Files: []int32{id}})
+			return err
+		}}},
+		"ClaimCode": {{"", func(int32) error { _, err := tc.ClaimCode(ctx, code.Code, tc.b); return err }}},
 		// The following methods take no id except that of the user.
 		"Events": nil, "Rev": nil, "User": nil, "AddKey": nil, "FindFolders": nil, "Usage": nil, "EndSessions": nil, "Links": nil, "AddBotCode": nil, "Sessions": nil, "AppPasswords": nil, "AddAppPassword": nil, "AddScopedAppPassword": nil,
 		"Duplicates": nil, "NextUp": nil, "Revision": nil, "Once": nil, "Albums": nil, "AlbumSongs": nil, "UnfinishedUploads": nil,
-		"Trash": nil, "EmptyTrash": nil, "OtherUsers": nil, "SeriesFiles": nil, "SearchEntries": nil, "DropCachedKeeps": nil,
+		"Trash": nil, "EmptyTrash": nil, "OtherUsers": nil, "SeriesFiles": nil, "CacheOf": nil, "ReadWithIndex": nil, "Purge": nil,
 		"TrashedSubtitles": nil, // testSubtitles checks that it returns nothing for the video of another user
 		// MoveFiles, TrashFiles, MoveFolders and TrashFolders take lists of ids. testBatch calls
 		// them with ids of another user.
@@ -148,7 +153,7 @@ func testIsolation(t *testing.T, tc *testCatalog) {
 		"StartTask": nil, "FinishTask": nil, // these take the id from NextTask
 		"DocumentIn": nil, // takes the id of a post, from a node
 	}
-	for m := range reflect.TypeFor[*catalog.DB]().Methods() {
+	for m := range reflect.TypeOf(tc.Parts()).Methods() {
 		for i := range m.Type.NumIn() {
 			if _, listed := calls[m.Name]; !listed && m.Type.In(i) == reflect.TypeFor[int32]() && m.Name != "Received" && m.Name != "ReplySent" {
 				t.Errorf("%s takes an id, but testIsolation does not check it", m.Name)
