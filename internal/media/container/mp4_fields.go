@@ -8,7 +8,7 @@ type Fields struct {
 
 // Bytes reads n bytes, or none if fewer are left.
 func (f *Fields) Bytes(n int) (b []byte) {
-	if n < 0 || n > len(f.Rest) {
+	if f.Short || n < 0 || n > len(f.Rest) {
 		f.Short = true
 		return nil
 	}
