@@ -76,7 +76,7 @@ func (a Apps) Approve(ctx context.Context, id, user, profile int32) (c teleplay.
 
 // Profiles returns the profiles that a user can choose for an app.
 func (a Apps) Profiles(ctx context.Context, user int32) ([]teleplay.Profile, error) {
-	return Profiles{DB: a.DB}.List(ctx, user)
+	return Profiles(a).List(ctx, user)
 }
 
 // LogIn starts the login session s for the user and the profile of the app password with this hash. It fails with

@@ -43,7 +43,7 @@ func (ls Logins) AddAppPassword(ctx context.Context, user int32, name string, ha
 // AddScopedAppPassword stores the hash of a new app password. The parameter name tells the user which
 // program the password is for.
 func (ls Logins) AddScopedAppPassword(ctx context.Context, user int32, name string, scope teleplay.Scope, hash []byte) (p teleplay.AppPassword, err error) {
-	return Apps{DB: ls.DB}.AddPassword(ctx, teleplay.AppPassword{User: user, Name: name, Scope: scope}, hash)
+	return Apps(ls).AddPassword(ctx, teleplay.AppPassword{User: user, Name: name, Scope: scope}, hash)
 }
 
 // AddPassword stores the hash of a new app password with the User, Name, Scope and Profile of p.

@@ -45,7 +45,7 @@ func (r workReader) albumsOf(rows ...works.Work) (albums []teleplay.Album, err e
 // Albums returns all albums that the user sees, sorted by artist, year and name. Lists.List has pages,
 // and is faster.
 func (sq Sequences) Albums(ctx context.Context, user int32) (albums []teleplay.Album, err error) {
-	err = Lists{DB: sq.DB}.read(ctx, "list albums", user, func(r workReader) error {
+	err = Lists(sq).read(ctx, "list albums", user, func(r workReader) error {
 		songs, err := r.t.PlayableIn(r.view, nil, `f.file_type = 'audio' AND f.role = 'song'`)
 		if err != nil {
 			return err
@@ -61,7 +61,7 @@ func (sq Sequences) Albums(ctx context.Context, user int32) (albums []teleplay.A
 
 // AlbumSongs returns an album and its first maxWorkFiles songs in their order.
 func (sq Sequences) AlbumSongs(ctx context.Context, user int32, key string) (album teleplay.Album, files []teleplay.File, err error) {
-	err = Lists{DB: sq.DB}.read(ctx, "read album", user, func(r workReader) error {
+	err = Lists(sq).read(ctx, "read album", user, func(r workReader) error {
 		id, err := r.albumWorkOf(key)
 		if err != nil {
 			return err

@@ -24,7 +24,7 @@ const (
 // album or, in a folder with several albums, the next song by name. Other videos with a number in their
 // name follow each other in their folder: after "Toy Story" comes "Toy Story 2", and then "Toy Story 3".
 func (sq Sequences) Next(ctx context.Context, user, id int32) (next *teleplay.File, err error) {
-	err = Lists{DB: sq.DB}.read(ctx, "find the file to play next", user, func(r workReader) error {
+	err = Lists(sq).read(ctx, "find the file to play next", user, func(r workReader) error {
 		f, err := r.t.File(user, id)
 		if err == nil {
 			next, err = r.next(f)
@@ -69,7 +69,7 @@ func (r workReader) continuesInWork(f teleplay.File) (bool, error) {
 // was played last. It leaves out files for which File.IsStarted is true, because they have a list of
 // their own. It returns at most most files.
 func (sq Sequences) NextUp(ctx context.Context, user int32, most int) (files []teleplay.File, err error) {
-	err = Lists{DB: sq.DB}.read(ctx, "find the episodes to play next", user, func(r workReader) error {
+	err = Lists(sq).read(ctx, "find the episodes to play next", user, func(r workReader) error {
 		ids, err := r.lastWatched()
 		if err != nil {
 			return err

@@ -18,7 +18,7 @@ type Sequences struct{ DB *store.DB }
 // Series returns the series with at least two episodes directly in a folder, sorted by name. If folder is
 // nil, it reads the episodes in all folders that the user sees. Lists.List has pages, and is faster.
 func (sq Sequences) Series(ctx context.Context, user int32, folder *int32) (all []teleplay.Series, err error) {
-	err = Lists{DB: sq.DB}.read(ctx, "list series", user, func(r workReader) error {
+	err = Lists(sq).read(ctx, "list series", user, func(r workReader) error {
 		episodes, err := r.t.EpisodesIn(r.view, folder)
 		if err == nil {
 			all, err = r.series(episodes)
@@ -31,7 +31,7 @@ func (sq Sequences) Series(ctx context.Context, user int32, folder *int32) (all 
 // SeriesFiles returns the series with this key, and its first maxWorkFiles episodes from all folders that
 // the user sees.
 func (sq Sequences) SeriesFiles(ctx context.Context, user int32, key string) (s teleplay.Series, files []teleplay.File, err error) {
-	err = Lists{DB: sq.DB}.read(ctx, "read series", user, func(r workReader) error {
+	err = Lists(sq).read(ctx, "read series", user, func(r workReader) error {
 		id, err := r.t.SeriesWorkOf(r.view, key)
 		if err != nil || id == 0 {
 			return cmp.Or[error](err, teleplay.Fail(teleplay.ErrNotFound, "", "There is no such series."))
