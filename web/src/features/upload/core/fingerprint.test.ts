@@ -4,7 +4,10 @@ import { expect, test, vi } from 'vitest'
 import { fingerprintOf, UnreadableError } from './fingerprint'
 import { hashOf } from './hash'
 
-const path = join(import.meta.dirname, '../../../../../internal/ingest/fingerprint/testdata/vectors.json')
+const path = join(
+  import.meta.dirname,
+  '../../../../../internal/ingest/fingerprint/testdata/vectors.json',
+)
 const { vectors, hashes } = JSON.parse(readFileSync(path, 'utf8')) as {
   vectors: { size: number; fingerprint: string }[]
   hashes: { size: number; hash: string }[]
