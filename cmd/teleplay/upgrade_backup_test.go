@@ -8,7 +8,7 @@ import (
 )
 
 // testRestoreOfAReleasedBackup restores a backup and later posts of the released program with the current version. The
-// machine is lost after the bot has forwarded a file, and before the library has it.
+// machine is lost after the bot has posted a file, and before the library has it.
 func testRestoreOfAReleasedBackup(t *testing.T, old release) {
 	f := newBackupFixtureUnder(t, old.instead(), 1, "")
 	f.sendAndWait(20)
@@ -24,7 +24,11 @@ func testRestoreOfAReleasedBackup(t *testing.T, old release) {
 		t.Fatalf("the upload has the status %d", status)
 	}
 	f.sendAndWait(3)
-	waitHeld := f.holdCall("messages.forwardMessages", 1, true)
+	post := "messages.sendMedia"
+	if old.commit == secondRelease.commit {
+		post = "messages.forwardMessages"
+	}
+	waitHeld := f.holdCall(post, 1, true)
 	f.send(2)
 	waitHeld()
 	f.node.kill()
