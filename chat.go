@@ -169,6 +169,9 @@ type Upload struct {
 	// message only once for the same random id.
 	Random int64
 	Mark   Mark
+	// ReadsAs is a file name that says what the post says about the file, such as "Glassroad (2017).mp4". Films and series
+	// are found by it instead of File.Name, until somebody renames the file. "" = the post adds nothing to the name.
+	ReadsAs string `json:",omitempty"`
 	// Replaces is the id of a file in the library whose message in the storage channel no longer
 	// exists, or will be deleted by Telegram. That file then uses the new message, unless the file
 	// is in the trash. 0 means that the upload is a new file.

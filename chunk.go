@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"iter"
 	"sync/atomic"
+
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 const (
@@ -30,18 +32,25 @@ const (
 // change. Nodes send ChunkIDs to each other as JSON, so the names in the field tags must not
 // change.
 type ChunkID struct {
-	Message int32  `json:"Message"` // id of the file's message in the storage channel, above 0
+	Message int32  `json:"Message"` // the post's number: above 0 the id of its message in the storage channel
 	Index   uint16 `json:"Index"`   // number of the chunk in its file; 0 = the first MiB
+	// Tag tells apart posts that have got the same negative number; see package internal/posts.
+	Tag uint16 `json:"Tag,omitempty"`
 }
 
-// Uint64 packs the ChunkID into one number: Index in the lower 16 bits, Message in the bits above.
+// Key returns the key of the chunk's post.
+func (id ChunkID) Key() posts.Key { return posts.Key{Number: id.Message, Tag: id.Tag} }
+
+// Uint64 packs the ChunkID into one number: Index in the lower 16 bits, Message in the next 32, then Tag.
 // Nodes compute from this number which node owns a chunk. They also store the number on disk. So
 // its format must not change.
-func (id ChunkID) Uint64() uint64 { return uint64(uint32(id.Message))<<16 | uint64(id.Index) }
+func (id ChunkID) Uint64() uint64 {
+	return uint64(id.Tag)<<48 | uint64(uint32(id.Message))<<16 | uint64(id.Index)
+}
 
 // UnpackChunkID returns the ChunkID that ChunkID.Uint64 packed.
 func UnpackChunkID(u uint64) ChunkID {
-	return ChunkID{Message: int32(uint32(u >> 16)), Index: uint16(u)}
+	return ChunkID{Message: int32(uint32(u >> 16)), Index: uint16(u), Tag: uint16(u >> 48)}
 }
 
 // Offset returns the position of the chunk's first byte in the file.

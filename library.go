@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"strings"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 // FileKind says whether apps show a file as a video, as audio, as a document or as an image.
@@ -20,15 +22,16 @@ const (
 // Size and Segments are enough to read them.
 type File struct {
 	ID      int32
-	User    int32 // id of the owner
-	Folder  int32 // id of the folder that contains the file; 0 = the root folder
-	Message int32 // id of the file's message in the storage channel
+	User    int32         // id of the owner
+	Folder  int32         // id of the folder that contains the file; 0 = the root folder
+	Message int32         // number of the file's post: without an Address, the id of its message in the storage channel
+	Address posts.Address `json:",omitzero"`
 	Size    int64
 	Date    time.Time // when the file's message was sent to the storage channel
 	// Document is Telegram's id of the file's content; 0 = unknown. If the message has another document,
 	// somebody has replaced its file.
 	Document int64
-	// Segments lists all posts of a file that has several, in order; nil = the file has one post. Message and Document
+	// Segments lists all posts of a file that has several, in order; nil = the file has one post. Message, Address and Document
 	// are then those of the first segment, and Size is the sum.
 	Segments []Segment
 	Joined   bool // true = the file was joined from pieces, and the user owns it and can separate it

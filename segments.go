@@ -1,6 +1,10 @@
 package teleplay
 
-import "iter"
+import (
+	"iter"
+
+	"github.com/teleplay/teleplay/internal/posts"
+)
 
 const (
 	// MaxSegments is the largest number of posts that one file can have.
@@ -11,13 +15,17 @@ const (
 	MaxSegmentedSize = MaxSegments * SegmentSize
 )
 
-// Segment is one of the posts in the storage channel that hold the bytes of a file. Each segment has its own
+// Segment is one of the posts that hold the bytes of a file. Each segment has its own
 // chunks, so the last chunk of any segment may be short.
 type Segment struct {
-	Message  int32
+	Message  int32 // the post's number
 	Document int64 // Telegram's id of the segment's content; 0 = unknown
 	Size     int64
+	Address  posts.Address `json:",omitzero"`
 }
+
+// Key returns the key of the segment's post.
+func (s Segment) Key() posts.Key { return posts.Key{Number: s.Message, Tag: s.Address.Tag} }
 
 // SegmentPlace says to which file a post belongs. The zero value means that the post has a whole file.
 type SegmentPlace struct {
@@ -31,13 +39,14 @@ func (f File) Posts() []Segment {
 	if len(f.Segments) > 0 {
 		return f.Segments
 	}
-	return []Segment{{f.Message, f.Document, f.Size}}
+	return []Segment{{f.Message, f.Document, f.Size, f.Address}}
 }
 
 // WithSegments returns the file with these segments, of which there must be at least one. It sets Message,
-// Document, Size and Segments.
+// Document, Address, Size and Segments.
 func (f File) WithSegments(segments []Segment) File {
-	f.Message, f.Document, f.Size, f.Segments = segments[0].Message, segments[0].Document, 0, nil
+	f.Message, f.Document, f.Address = segments[0].Message, segments[0].Document, segments[0].Address
+	f.Size, f.Segments = 0, nil
 	for _, s := range segments {
 		f.Size += s.Size
 	}
@@ -52,7 +61,7 @@ func CheckSegments(segments []Segment) error {
 	var size int64
 	seen := map[int32]bool{}
 	for _, s := range segments {
-		if s.Message <= 0 || seen[s.Message] || s.Size <= 0 || s.Size > MaxFileSize {
+		if !s.Key().Valid() || seen[s.Message] || s.Size <= 0 || s.Size > MaxFileSize {
 			return Fail(ErrInvalid, "", "Each segment of a file needs a post of its own, with 1 byte to 4 GiB.")
 		}
 		seen[s.Message], size = true, size+s.Size
@@ -86,14 +95,14 @@ func (c FileChunk) Trim(r Range) (from, to int) {
 // ChunkAt returns the chunk that has the byte at this offset, which must be in the file. Everything that reads a
 // file finds its chunks with ChunkAt or Chunks.
 func (f File) ChunkAt(offset int64) (c FileChunk) {
-	segment := Segment{Message: f.Message, Size: f.Size}
+	segment := Segment{Message: f.Message, Size: f.Size, Address: f.Address}
 	for _, segment = range f.Segments {
 		if offset < c.Start+segment.Size {
 			break
 		}
 		c.Start, c.Number = c.Start+segment.Size, c.Number+int((segment.Size+ChunkSize-1)/ChunkSize)
 	}
-	id := ChunkID{Message: segment.Message, Index: uint16((offset - c.Start) / ChunkSize)}
+	id := ChunkID{Message: segment.Message, Index: uint16((offset - c.Start) / ChunkSize), Tag: segment.Address.Tag}
 	return FileChunk{id, c.Number + int(id.Index), c.Start + id.Offset(), id.Length(segment.Size)}
 }
 

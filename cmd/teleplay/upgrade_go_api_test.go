@@ -41,6 +41,13 @@ var addedNames = map[string]string{
 	"teleplay.PostNote.Library":          "a line of the caption, too",
 	"teleplay.Recovered.Hash":            "a file that is recovered from its post keeps its hash",
 	"teleplay.Trashed.Replaced":          "the trash says which files were replaced",
+
+	"teleplay.ChunkID.Tag":     "all caches and checksums take a chunk's identity from this type",
+	"teleplay.ChunkID.Key":     "gives the number and the tag as one value",
+	"teleplay.Segment.Key":     "gives the number and the tag as one value",
+	"teleplay.Segment.Address": "a post may be in another channel than the storage channel",
+	"teleplay.File.Address":    "a file with one post has no Segments",
+	"teleplay.Upload.ReadsAs":  "released interfaces pass a new file only as this type",
 }
 
 // TestExportedAPIStillCompiles checks that programs which import packages of a release also compile with this version,

@@ -19,27 +19,29 @@ var allowedImports = map[string][]string{
 	"cache":         {"", "cache/sum"},
 	"cache/sum":     {""},
 	"cache/rival":   {"", "cache"},
-	"catalog":       {"", "catalog/lease", "internal/keep/athome", "internal/apps/paths", "internal/works/details", "internal/works/lookup", "internal/media/playback", "internal/ingest/pieces", "internal/ingest/sources", "internal/works"},
+	"catalog":       {"", "internal/attach", "catalog/lease", "internal/keep/athome", "internal/apps/paths", "internal/works/details", "internal/works/lookup", "internal/media/playback", "internal/ingest/pieces", "internal/ingest/sources", "internal/works"},
 	"catalog/lease": {},
 	"ring":          {"", "atomicfile"},
-	"telegram":      {"", "atomicfile", "internal/sealed", "telegram/ige"},
+	"telegram":      {"", "internal/attach", "atomicfile", "internal/sealed", "telegram/ige"},
 	"telegram/fake": {""},
 	"telegram/ige":  {},
 	"node":          {"", "cache", "cache/sum", "internal/media/seekable", "node/media", "internal/media/length"},
 	"node/media":    {"", "internal/media/container", "internal/media/facts", "internal/media/length"},
 	"node/peer":     {"", "cache/sum"},
 	"thumbnail":     {""},
-	"bot":           {"", "internal/access", "internal/keep/athome", "internal/ingest", "internal/ingest/pieces", "internal/server/botparts"},
+	"bot":           {"", "internal/attach", "internal/access", "internal/keep/athome", "internal/ingest", "internal/ingest/pieces", "internal/server/botparts"},
 	"backup":        {"", "internal/ingest"},
-	"node/api":      {"", "internal/access", "internal/apps/apk", "internal/keep/athome", "internal/media/convert", "internal/works/details", "internal/works/lookup", "internal/media/facts", "internal/media/hls", "internal/keep", "internal/library", "internal/access/limits", "internal/media/playback", "internal/ingest/readback", "internal/ingest/receiver", "internal/ingest/sources", "node", "node/media", "subtitle", "thumbnail", "internal/works", "internal/server/apiparts"},
+	"node/api":      {"", "internal/attach", "internal/access", "internal/apps/apk", "internal/keep/athome", "internal/media/convert", "internal/works/details", "internal/works/lookup", "internal/media/facts", "internal/media/hls", "internal/keep", "internal/library", "internal/access/limits", "internal/media/playback", "internal/ingest/readback", "internal/ingest/receiver", "internal/ingest/sources", "node", "node/media", "subtitle", "thumbnail", "internal/works", "internal/server/apiparts"},
 	"subtitle":      {"internal/media/charset"},
 	"tags":          {"", "internal/media/charset", "internal/media/container", "internal/ingest", "internal/media/seekable", "thumbnail"},
 	"upload":        {"", "internal/ingest/receiver"},
 	"web":           {},
-	"cmd/teleplay":  {"", "atomicfile", "backup", "bot", "cache", "catalog", "internal/config/envfile", "cmd/teleplay/setup", "freeport", "internal/config", "internal/media/ffmpeg", "internal/server", "internal/uploader", "node", "node/api", "ring", "telegram", "telegram/fake", "web"},
+	"cmd/teleplay":  {"", "internal/attach", "atomicfile", "backup", "bot", "cache", "catalog", "internal/config/envfile", "cmd/teleplay/setup", "freeport", "internal/config", "internal/media/ffmpeg", "internal/server", "internal/uploader", "node", "node/api", "ring", "telegram", "telegram/fake", "web"},
 	"cmd/tpbench":   {"", "cache", "cache/rival", "node", "telegram", "telegram/fake"},
 
 	"internal/access":             {"", "internal/access/limits", "internal/sealed"},
+	"internal/attach":             {""},
+	"internal/attach/follow":      {"", "internal/attach", "internal/ingest"},
 	"internal/apps/apk":           {""},
 	"internal/keep/athome":        {""},
 	"internal/media/charset":      {},
@@ -61,7 +63,7 @@ var allowedImports = map[string][]string{
 	"internal/keep/inventory":     {"", "atomicfile", "cache"},
 	"internal/apps/jellyfin":      {"", "internal/access", "internal/works/details", "internal/media/facts", "internal/library", "internal/access/limits", "internal/media/playback", "internal/works", "node/api"},
 	"internal/keep":               {"", "atomicfile", "cache", "internal/keep/inventory"},
-	"internal/library":            {"", "internal/access", "internal/apps/paths", "internal/keep/athome", "internal/media/embedded", "internal/media/facts", "internal/keep", "internal/access/limits", "internal/media/playback", "internal/ingest/readback", "internal/ingest/receiver", "internal/media/seekable", "internal/ingest/sources", "node/media", "subtitle", "internal/works"},
+	"internal/library":            {"", "internal/attach", "internal/access", "internal/apps/paths", "internal/keep/athome", "internal/media/embedded", "internal/media/facts", "internal/keep", "internal/access/limits", "internal/media/playback", "internal/ingest/readback", "internal/ingest/receiver", "internal/media/seekable", "internal/ingest/sources", "node/media", "subtitle", "internal/works"},
 	"internal/access/limits":      {""},
 	"internal/works/lookup":       {"", "internal/works/details", "internal/works", "thumbnail"},
 	"internal/ingest/pieces":      {""},
@@ -71,9 +73,10 @@ var allowedImports = map[string][]string{
 	"internal/ingest/receiver":    {"", "internal/ingest", "thumbnail"},
 	"internal/sealed":             {"atomicfile"},
 	"internal/media/seekable":     {""},
-	"internal/server":             {"", "backup", "bot", "cache", "catalog", "internal/apps/apk", "internal/apps/dav", "internal/keep/athome", "internal/works/details", "internal/works/lookup", "internal/config", "internal/media/convert", "internal/media/ffmpeg", "internal/ingest", "internal/keep/inventory", "internal/apps/jellyfin", "internal/keep", "internal/ingest/postcheck", "internal/ingest/readback", "internal/ingest/receiver", "internal/media/seekable", "node", "node/api", "node/peer", "ring", "tags", "telegram", "web", "internal/library", "internal/server/apiparts", "internal/server/botparts"},
+	"internal/server":             {"", "internal/attach", "backup", "bot", "cache", "catalog", "internal/apps/apk", "internal/apps/dav", "internal/keep/athome", "internal/works/details", "internal/works/lookup", "internal/config", "internal/media/convert", "internal/media/ffmpeg", "internal/ingest", "internal/keep/inventory", "internal/apps/jellyfin", "internal/keep", "internal/ingest/postcheck", "internal/ingest/readback", "internal/ingest/receiver", "internal/media/seekable", "node", "node/api", "node/peer", "ring", "tags", "telegram", "web", "internal/library", "internal/server/apiparts", "internal/server/botparts"},
 	"internal/server/apiparts":    {"", "internal/access", "internal/keep/athome", "internal/library", "internal/works/lookup"},
-	"internal/server/botparts":    {"", "internal/ingest/pieces", "internal/keep/athome"},
+	"internal/server/botparts":    {"", "internal/attach", "internal/ingest/pieces", "internal/keep/athome"},
+	"internal/posts":              {},
 	"internal/sleep":              {},
 	"internal/ingest/sources":     {""},
 	"internal/works/title":        {},
@@ -109,7 +112,7 @@ var allowedImports = map[string][]string{
 }
 
 // Each package may also import these small packages, which import no other package of this module.
-var importableByAll = []string{"internal/media/filetype", "internal/ingest/fingerprint", "internal/sleep", "internal/works/title"}
+var importableByAll = []string{"internal/media/filetype", "internal/ingest/fingerprint", "internal/posts", "internal/sleep", "internal/works/title"}
 
 // For each large dependency, dependencyUsers lists the packages of this module that may import it.
 // The list does not apply to test files.

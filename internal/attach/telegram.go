@@ -1,0 +1,50 @@
+package attach
+
+import (
+	"context"
+
+	"github.com/teleplay/teleplay"
+)
+
+// ErrNoAccess means that the bot is not in a channel. Telegram says the same about a channel that was deleted.
+var ErrNoAccess = teleplay.Fail(teleplay.ErrConflict, "bot_not_in_channel",
+	"The bot is not in this channel. Add it there as an administrator, and try again.")
+
+// Telegram reads channels with the main bot. No method repeats a request. During a flood wait they send nothing, and
+// fail with ErrUnavailable and the time that is left. Each fails with ErrNoAccess if the bot is not in the channel.
+type Telegram interface {
+	Describe(ctx context.Context, channel int64) (Description, error)
+	// IsAdmin reports whether a person has created or administers the channel.
+	IsAdmin(ctx context.Context, channel, person int64) (bool, error)
+	// Posts returns those of up to 200 posts that exist, in the order of their ids, and the channel's pts, which no
+	// id exceeds. It leaves out posts that the bot has emptied. A sticker is a post without text and without a file.
+	Posts(ctx context.Context, channel int64, ids []int32) (posts []teleplay.Post, pts int32, err error)
+	// Changes returns what has happened in a channel after pts.
+	Changes(ctx context.Context, channel int64, pts int32) (Changes, error)
+	// Listen sets the function that gets Telegram's updates about channels. It must not block.
+	Listen(func(Event))
+}
+
+// Description is what Telegram says about a channel.
+type Description struct {
+	Title     string
+	IsGroup   bool // Telegram calls large groups channels too
+	Protected bool
+}
+
+// Changes is one page of a channel's events.
+type Changes struct {
+	Posts   []teleplay.Post // new and edited ones as they are now, in the order of their ids
+	Deleted []int32         // none of them is in Posts
+	PTS     int32           // after these changes
+	More    bool
+	TooLong bool // true = Telegram no longer has all events, so the channel must be scanned again
+}
+
+// Event says that a channel's posts or settings, or the bot's role in it, may have changed. Telegram loses some events.
+type Event struct {
+	Channel int64
+	Title   string          // "" = not known
+	AddedBy teleplay.Person // who has just added the bot or changed its rights; ID 0 = another kind of event
+	Removed bool            // true = the bot is no longer in the channel
+}
