@@ -226,12 +226,14 @@ func TestPostgresRoundTrips(t *testing.T) {
 	p := postgres(t, true)
 	r := newRelay(t, server.Socket())
 	near := p.url
-	p.url = "postgres://postgres@" + r.addr + "/" + p.name
+	p.url = "postgres://postgres@" + r.addr + "/" + p.name + "?statement_timeout=0&idle_in_transaction_session_timeout=0"
 	tc := newTestCatalog(t, p)
+	tc.SetTimeouts(wait.Limit, wait.Limit)
 	ctx := t.Context()
 	tc.testDatabase.url = near
 	fillLibrary(t, tc.testDatabase, tc.a, many, 1, 10*many, 1)
 	ok(t, tc.RefreshKeys(t.Context()))
+	execute(t, tc.openRaw(t), `ANALYZE files`) // the statistics still say that all names have the same keys
 	all := must(tc.Files(ctx, tc.a, teleplay.FileQuery{IDsOnly: true}))(t).IDs
 	files, folders := all[:many], []int32{}
 	for i := range int32(many) {
@@ -263,6 +265,20 @@ func TestPostgresRoundTrips(t *testing.T) {
 		if n := r.roundTrips.Load() - before - 2*renewals; n > c.most {
 			t.Errorf("%s: this call needed %d round trips to the PostgreSQL server, want at most %d", c.name, n, c.most)
 		}
+	}
+}
+
+// A change to many files gets more time than the 2 s of other statements.
+func TestPostgresGivesLargeChangesMoreTime(t *testing.T) {
+	t.Parallel()
+	tc := newTestCatalog(t, postgres(t, true))
+	fillLibrary(t, tc.testDatabase, tc.a, 0, 1, 101, 1)
+	files := must(tc.Files(t.Context(), tc.a, teleplay.FileQuery{IDsOnly: true}))(t).IDs
+	must(tc.TrashFiles(t.Context(), tc.a, files, false))(t)
+	execute(t, tc.openRaw(t), `ALTER TABLE files ADD CHECK (deleted_at IS NOT NULL OR current_setting('statement_timeout') = '10s')`)
+	restored, _, err := tc.Restore(t.Context(), tc.a, files, nil)
+	if err != nil || len(restored) != 101 {
+		t.Errorf("Restore returned %d files and the error %v, want 101 files, changed with the longer time limit", len(restored), err)
 	}
 }
 

@@ -12,14 +12,22 @@ import (
 // changes up to BatchSize rows, so that the methods are fast even if the database server is far
 // away.
 
-// BatchSize is how many rows one SQL statement of UpdateRows changes at most. PostgreSQL cancels a
-// statement that takes longer than 2 s.
+// BatchSize is how many rows one SQL statement of UpdateRows changes at most, because PostgreSQL cancels a
+// statement that takes too long.
 const BatchSize = 2000
+
+// fewRows is how many rows a small or busy machine can change within the usual time limit of a statement.
+const fewRows = 100
 
 // UpdateRows runs an SQL statement, such as an UPDATE, on the user's files or folders with these
 // ids, batch by batch. In the statement, $1 is the user and $2 holds the ids, so the values in args
 // are $3, $4 and so on.
 func (t *Tx) UpdateRows(user int32, ids []int32, statement string, args ...any) error {
+	if len(ids) > fewRows {
+		if err := t.RaiseTimeout(); err != nil {
+			return err
+		}
+	}
 	for batch := range slices.Chunk(ids, BatchSize) {
 		query := statement + ` WHERE user_id = $1 AND ` + t.DB.Dialect.InList("id", "$2")
 		if _, err := t.Exec(query, append([]any{user, sqldb.JSONList(batch...)}, args...)...); err != nil {

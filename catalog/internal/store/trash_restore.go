@@ -55,11 +55,12 @@ func (d *DB) Restore(ctx context.Context, user int32, files, folders []int32) (g
 }
 
 // RestoreFiles keeps the time of a file that had its name before another file in its folder got it, because by this
-// time package paths decides to which of them the name leads.
+// time package paths decides to which of them the name leads. "IS TRUE" keeps the database from searching by that
+// time, which would read each recently changed file once for each restored one.
 func (t *Tx) RestoreFiles(user int32, ids []int32) error {
 	return t.UpdateRows(user, ids, `UPDATE files SET deleted_at = NULL, updated_at = CASE WHEN EXISTS (SELECT 1 FROM files o
 		WHERE o.user_id = files.user_id AND coalesce(o.folder_id, 0) = coalesce(files.folder_id, 0) AND o.name_sort = files.name_sort AND o.deleted_at IS NULL
-		AND o.updated_at BETWEEN files.updated_at AND files.deleted_at) THEN updated_at ELSE $3 END, folder_id = (SELECT d.id FROM folders d
+		AND (o.updated_at BETWEEN files.updated_at AND files.deleted_at) IS TRUE) THEN updated_at ELSE $3 END, folder_id = (SELECT d.id FROM folders d
 		WHERE d.user_id = files.user_id AND d.id = files.folder_id AND d.deleted_at IS NULL)`, sqldb.Time(t.Now))
 }
 
