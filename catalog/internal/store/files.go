@@ -22,7 +22,7 @@ const (
 // the public link of user $1. The table files has the alias f. SelectFile does not read the pictures of
 // the thumbnails.
 const SelectFile = `SELECT f.id, f.user_id, f.folder_id, f.channel_message_id, f.file_size,
-	f.message_date, coalesce(f.document_id, 0), ` + selectSegments + `, ` + selectJoined + `,
+	f.message_date, coalesce(f.document_id, 0), ` + selectPosts + `, ` + selectJoined + `,
 	f.file_name, f.mime_type, f.file_type, f.duration, f.width, f.height, f.summary,
 	f.created_at, f.updated_at, f.deleted_at, f.missing_at, f.placeholder, t.etag, f.tags, f.taken_at,
 	p.id, p.user_id, p.position, p.duration, p.completed, p.updated_at,
@@ -74,7 +74,7 @@ func FileScan() func(Scanner) (teleplay.File, error) {
 		}
 	)
 	p := &progress
-	into := []any{&f.ID, &f.User, (*sqldb.NullID)(&f.Folder), &f.Message, &f.Size, (*sqldb.Time)(&f.Date), &f.Document, (*segmentList)(&f.Segments), &f.Joined,
+	into := []any{&f.ID, &f.User, (*sqldb.NullID)(&f.Folder), &f.Message, &f.Size, (*sqldb.Time)(&f.Date), &f.Document, (*filePosts)(&f), &f.Joined,
 		&f.Name, &f.MIME, &f.Kind, &f.Duration, &f.Width, &f.Height, sqldb.AsJSON(&f.Summary),
 		(*sqldb.Time)(&f.Created), (*sqldb.Time)(&f.Updated), (*sqldb.Time)(&f.Deleted), (*sqldb.Time)(&f.Missing),
 		&f.Placeholder, (*sqldb.NullText)(&f.ThumbETag), sqldb.AsJSON(&f.Tags), (*sqldb.Time)(&f.Taken),
@@ -89,9 +89,6 @@ func FileScan() func(Scanner) (teleplay.File, error) {
 		f.Work = nil
 		if work.ID != 0 {
 			f.Work = new(work)
-		}
-		if f.Segments != nil {
-			f.Document = f.Segments[0].Document
 		}
 		if err == nil && p.id != 0 {
 			f.Progress = &teleplay.Progress{ID: int32(p.id), User: int32(p.user), File: f.ID,

@@ -123,11 +123,11 @@ func (r folderReader) Files(q paths.Query) ([]teleplay.File, error) {
 	return append(files, trashed...), err
 }
 
-const selectPathFile = `SELECT f.id, f.user_id, f.folder_id, f.channel_message_id, f.file_size, f.message_date, ` + selectSegments + `,
+const selectPathFile = `SELECT f.id, f.user_id, f.folder_id, f.channel_message_id, f.file_size, f.message_date, ` + selectPosts + `,
 	f.file_name, f.mime_type, f.file_type, f.created_at, f.updated_at, f.deleted_at FROM files f `
 
 func scanPathFile(s Scanner) (f teleplay.File, err error) {
-	err = s.Scan(&f.ID, &f.User, (*sqldb.NullID)(&f.Folder), &f.Message, &f.Size, (*sqldb.Time)(&f.Date), (*segmentList)(&f.Segments),
+	err = s.Scan(&f.ID, &f.User, (*sqldb.NullID)(&f.Folder), &f.Message, &f.Size, (*sqldb.Time)(&f.Date), (*filePosts)(&f),
 		&f.Name, &f.MIME, &f.Kind, (*sqldb.Time)(&f.Created), (*sqldb.Time)(&f.Updated), (*sqldb.Time)(&f.Deleted))
 	return f, err
 }

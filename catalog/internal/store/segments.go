@@ -4,38 +4,51 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
+	"strconv"
 	"strings"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 // Each query for files returns their segments, so no caller can forget them. A post belongs to at most one file, so
 // deleting a file never takes bytes from another one.
 
-// selectSegments is the column of SelectFile that segmentList reads. It costs nothing for a file with one post.
-const selectSegments = `CASE WHEN f.segmented THEN (SELECT string_agg(number || ' ' || channel_message_id || ' ' || s.document_id || ' ' || size, ',')
-	FROM segments s WHERE s.file_id = f.id) END`
+// selectPosts is the column of SelectFile that filePosts reads. It costs nothing for a file with one post and no address.
+const selectPosts = `CASE WHEN f.segmented THEN (SELECT string_agg(s.number || ' ' || s.channel_message_id || ' ' || s.document_id || ' ' || s.size
+		|| coalesce(` + addressText + `, ' 0 0 0 0'), ',')
+		FROM segments s LEFT JOIN post_addresses a ON a.number = s.channel_message_id WHERE s.file_id = f.id)
+	WHEN f.addressed THEN (SELECT '1 ' || a.number || ' ' || a.document || ' ' || f.file_size || ` + addressText + `
+		FROM post_addresses a WHERE a.number = f.channel_message_id) END`
 
-// segmentList reads the value of selectSegments, which has the segments in any order.
-type segmentList []teleplay.Segment
+const addressText = `' ' || a.channel || ' ' || a.message || ' ' || a.tag || ' ' || CAST(a.attached AS INTEGER)`
 
-func (l *segmentList) Scan(v any) error {
-	*l = nil
+// filePosts reads the value of selectPosts, which has the posts in any order, into a file. It must follow the
+// column document_id, which it corrects.
+type filePosts teleplay.File
+
+func (f *filePosts) Scan(v any) error {
+	f.Segments, f.Address = nil, posts.Address{}
 	text, ok := v.(string)
 	if !ok {
 		return nil
 	}
-	rows := strings.Split(text, ",")
-	*l = make(segmentList, len(rows))
-	for _, row := range rows {
-		var number int
-		var s teleplay.Segment
-		if _, err := fmt.Sscan(row, &number, &s.Message, &s.Document, &s.Size); err != nil || number < 1 || number > len(rows) {
-			return fmt.Errorf("the table segments has the invalid row %q for a file with %d segments", row, len(rows))
+	segments := make([]teleplay.Segment, strings.Count(text, ",")+1)
+	for row := range strings.SplitSeq(text, ",") {
+		var n [8]int64
+		var err error
+		for i, field, rest := 0, "", row; i < len(n) && err == nil; i++ {
+			field, rest, _ = strings.Cut(rest, " ")
+			n[i], err = strconv.ParseInt(field, 10, 64)
 		}
-		(*l)[number-1] = s
+		if err != nil || n[0] < 1 || n[0] > int64(len(segments)) {
+			return fmt.Errorf("the table segments has the invalid row %q for a file with %d segments", row, len(segments))
+		}
+		address := posts.Address{Channel: n[4], Message: int32(n[5]), Tag: uint16(n[6]), Attached: n[7] != 0}
+		segments[n[0]-1] = teleplay.Segment{Message: int32(n[1]), Document: n[2], Size: n[3], Address: address}
 	}
+	*f = filePosts(teleplay.File(*f).WithSegments(segments))
 	return nil
 }
 
@@ -54,14 +67,16 @@ var selectPostOfOther = `SELECT 1` + FromPost + ` WHERE file_id <> $2`
 
 // DocumentsWhere returns a query for the files that have the document $2 as their content or as a segment, and
 // that match a condition on the table files f. It has the columns file_id and missing, which is that of the document's post.
+// It leaves out attached files: their posts may vanish at any time, so they make no other copy needless.
 func DocumentsWhere(condition string) string {
+	condition = `NOT f.attached AND ` + condition
 	return `SELECT f.id AS file_id, f.missing_at IS NOT NULL AS missing FROM files f WHERE f.document_id = $2 AND ` + condition +
 		` UNION ALL SELECT f.id, s.missing FROM segments s CROSS JOIN files f WHERE s.document_id = $2 AND f.id = s.file_id AND ` + condition
 }
 
-// NewestPost is the SQL for the highest id of a post that a file has; 0 = there is none.
+// NewestPost is the SQL for the highest id of a post that the bot has made for a file; 0 = there is none.
 const NewestPost = `(SELECT coalesce(max(id), 0) FROM (SELECT max(channel_message_id) AS id FROM files
-	UNION ALL SELECT max(channel_message_id) FROM segments) newest)`
+	UNION ALL SELECT max(channel_message_id) FROM segments) newest WHERE id > 0)`
 
 // ContentID returns the value of files.document_id for a file with these segments; 0 = unknown. So files are
 // duplicates only if all their documents are the same, and the first segment alone is no duplicate of its file.
@@ -103,8 +118,9 @@ func (t *Tx) SetPosts(user, file int32, segments []teleplay.Segment) error {
 		return teleplay.Fail(teleplay.ErrConflict, "already_stored", "A segment of this file belongs to another file of the library.")
 	}
 	f, content := teleplay.File{ID: file}.WithSegments(segments), ContentID(segments)
-	if n, err := t.Exec(`UPDATE files SET channel_message_id = $3, document_id = $4, file_size = $5, segmented = $6, missing_at = NULL, updated_at = $7
-		WHERE user_id = $1 AND id = $2`, user, file, f.Message, sqldb.NullIfZero(content), f.Size, f.Segments != nil, sqldb.Time(t.Now)); err != nil {
+	if n, err := t.Exec(`UPDATE files SET channel_message_id = $3, document_id = $4, file_size = $5, segmented = $6, missing_at = NULL, updated_at = $7,
+		addressed = $8, attached = $9 WHERE user_id = $1 AND id = $2`,
+		user, file, f.Message, sqldb.NullIfZero(content), f.Size, f.Segments != nil, sqldb.Time(t.Now), !f.Address.IsZero(), f.Address.Attached); err != nil {
 		return err
 	} else if n == 0 {
 		return teleplay.Fail(teleplay.ErrNotFound, "", NoFile)
@@ -145,14 +161,15 @@ func (t *Tx) insertSegments(f teleplay.File) error {
 	return nil
 }
 
-// DeleteUnusedPosts schedules the deletion of those of these posts that no file has.
-func (t *Tx) DeleteUnusedPosts(posts []int32) error {
+// DeleteUnusedPosts schedules the deletion of those of these posts that no file has, and that are not attached.
+func (t *Tx) DeleteUnusedPosts(numbers []int32) error {
 	used, err := List(t, ScanID, `SELECT channel_message_id
-		FROM (`+PostsWhere(t.DB.Dialect.InList("channel_message_id", "$1"))+`) posts ORDER BY 1`, sqldb.JSONList(posts...))
+		FROM (`+PostsWhere(t.DB.Dialect.InList("channel_message_id", "$1"))+`) posts
+		UNION SELECT number FROM post_addresses WHERE attached AND `+t.DB.Dialect.InList("number", "$1")+` ORDER BY 1`, sqldb.JSONList(numbers...))
 	if err != nil {
 		return err
 	}
-	for _, post := range Without(posts, used) {
+	for _, post := range Without(numbers, used) {
 		if _, err := t.Exec(`INSERT INTO channel_deletes (message, due_at) VALUES ($1, $2) ON CONFLICT DO NOTHING`, post, sqldb.Time(t.Now)); err != nil {
 			return err
 		}
