@@ -6,6 +6,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/apps/paths"
+	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/ingest/readback"
 	"github.com/teleplay/teleplay/internal/ingest/sources"
 	"github.com/teleplay/teleplay/internal/keep"
@@ -64,6 +65,7 @@ func (s *Services) setDefaults() {
 	s.Paths = cmp.Or[Paths](s.Paths, noPaths{})
 	s.BotFolders = cmp.Or[BotFolders](s.BotFolders, noBotFolders{})
 	s.JoinRequests = cmp.Or[JoinRequests](s.JoinRequests, noJoinRequests{})
+	s.Channels = cmp.Or[Channels](s.Channels, noChannels{})
 }
 
 func (s *Services) storesLanguages() bool { return s.Languages != noLanguages{} }
@@ -161,4 +163,27 @@ func (noJoinRequests) JoinRequests(context.Context) ([]teleplay.JoinRequest, err
 
 func (noJoinRequests) DecideJoinRequest(context.Context, teleplay.JoinDecision) (teleplay.JoinRequest, bool, error) {
 	return teleplay.JoinRequest{}, false, teleplay.ErrNotFound
+}
+
+// noChannels lets nobody attach a channel.
+type noChannels struct{}
+
+func (noChannels) List(context.Context, teleplay.User) ([]attach.Channel, []attach.Candidate, error) {
+	return nil, nil, nil
+}
+
+func (noChannels) Attach(context.Context, teleplay.User, attach.Request) (attach.Channel, error) {
+	return attach.Channel{}, teleplay.Fail(teleplay.ErrNotFound, "", "This server cannot attach channels.")
+}
+
+func (noChannels) Channel(context.Context, teleplay.User, int32) (attach.Channel, error) {
+	return attach.Channel{}, teleplay.ErrNotFound
+}
+
+func (noChannels) Scan(context.Context, teleplay.User, int32) error {
+	return teleplay.ErrNotFound
+}
+
+func (noChannels) Detach(context.Context, teleplay.User, int32) error {
+	return teleplay.ErrNotFound
 }

@@ -48,4 +48,5 @@ type Services struct {
 	Paths        Paths
 	BotFolders   BotFolders
 	JoinRequests JoinRequests
+	Channels     Channels
 }

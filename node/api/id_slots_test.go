@@ -11,6 +11,7 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/keep/athome"
 )
 
@@ -41,7 +42,7 @@ func (p idSlot) with(id int32, token string) call {
 var objectKinds = []struct{ word, thing string }{
 	{"parent_id", "folder"}, {"folder_id", "folder"}, {"folder_ids", "folder"}, {"move_files_to", "folder"},
 	{"file_id", "file"}, {"file_ids", "file"}, {"profile_id", "profile"}, {"/profiles", "profile"},
-	{"view_folder_ids", "folder"}, {"add_folder_ids", "folder"}, {"/join-requests", "join request"},
+	{"view_folder_ids", "folder"}, {"add_folder_ids", "folder"}, {"/join-requests", "join request"}, {"/channels", "channel"},
 	{"/works", "work"}, {"/separate", "joined file"}, {"/uploads", "upload"}, {"/subtitles", "file"}, {"/admin/users", "user"}, {"/sessions", "session"}, {"/app-passwords", "app password"}, {"/links", "link"}, {"/keeps", "keep"}, {"/folder", "folder"}, {"/files", "file"}, {"/stream", "file"}, {"/download", "file"}, {"/thumbnail", "file"},
 }
 
@@ -105,6 +106,10 @@ func (srv *testServer) newObject(user teleplay.User, kind string) int32 {
 		return u.ID
 	case "join request":
 		return srv.askToJoin("U")
+	case "channel":
+		c, err := srv.channels.Attach(srv.t.Context(), user, attach.Request{Name: name})
+		must(srv.t, err)
+		return c.ID
 	case "keep":
 		k, err := srv.db.Keeps().Add(srv.t.Context(), user.ID, athome.Target{File: srv.newObject(user, "file")})
 		must(srv.t, err)

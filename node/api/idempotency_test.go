@@ -53,6 +53,9 @@ var withoutIdempotencyKey = map[string]string{
 	"PUT /api/uploads/{id}/pieces/{offset}": "a repeated piece changes nothing",
 	"POST /api/uploads/{id}/finish":         "each segment gets only one post",
 	"DELETE /api/uploads/{id}":              "an upload cannot be cancelled twice",
+	"POST /api/channels":                    "it waits for Telegram, and a channel cannot be attached twice",
+	"POST /api/channels/{id}/scan":          "a second scan does no harm",
+	"DELETE /api/channels/{id}":             "a channel cannot be detached twice",
 	"DELETE /api/trash":                     "emptying a full trash takes many transactions, and a file cannot be deleted twice",
 }
 

@@ -142,6 +142,8 @@ func (srv *testServer) readObject(user teleplay.User, kind string, id int32) any
 		v, err = srv.db.Profiles().Get(srv.t.Context(), user.ID, id)
 	case "upload":
 		v, err = srv.db.Upload(srv.t.Context(), user.ID, id)
+	case "channel":
+		v, err = srv.channels.Channel(srv.t.Context(), user, id)
 	case "keep":
 		v, err = srv.db.Keeps().List(srv.t.Context(), user.ID, false)
 	case "link":

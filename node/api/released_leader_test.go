@@ -28,6 +28,8 @@ func TestLeaderWithOnlyALibrary(t *testing.T) {
 				{200, "GET", "/api/stream/" + file},
 				{200, "GET", "/api/languages"},
 				{200, "GET", "/api/bot-folder"},
+				{200, "GET", "/api/channels"},
+				{404, "GET", "/api/channels/1"},
 				{200, "GET", "/api/uploads"},
 				{409, "POST", "/api/files/" + file + "/separate"},
 				{404, "GET", "/api/works"},

@@ -122,6 +122,7 @@ func (a *API) routes() []route {
 		backups    backupRoutes
 		keeps      keepRoutes
 		languages  languageRoutes
+		channels   channelRoutes
 	)
 	r := func(method string, paths []string, auth authRule, right access.Right, effect Effect, h handler) route {
 		return route{method: method, paths: paths, auth: auth, right: right, effect: effect, handle: h}
@@ -242,6 +243,12 @@ func (a *API) routes() []route {
 		r("GET", p("/api/bot-folder"), authUser, access.Change, Reads, botFolderRoutes{}.getFolder).isRecent(),
 		r("PUT", p("/api/bot-folder"), authUser, access.Change, Writes, botFolderRoutes{}.setFolder).isRecent(),
 		r("GET", p("/api/people"), authUser, access.Change, Reads, folders.listPeople),
+
+		r("GET", p("/api/channels"), authUser, access.Change, Reads, channels.listChannels).isRecent(),
+		r("POST", p("/api/channels"), authUser, access.Change, Writes, channels.attachChannel).isRecent(),
+		r("GET", p("/api/channels/{id}"), authUser, access.Change, Reads, withID(channels.getChannel)).isRecent(),
+		r("POST", p("/api/channels/{id}/scan"), authUser, access.Change, Writes, withID(channels.scanChannel)).isRecent(),
+		r("DELETE", p("/api/channels/{id}"), authUser, access.Change, Writes, withID(channels.detachChannel)).isRecent(),
 
 		r("GET", p("/api/stream/{id}", "/api/stream/{id}/{name}"), authStream, access.Watch, Streams, withID(a.streams.streamFile)).takesTickets(),
 		r("HEAD", p("/api/stream/{id}", "/api/stream/{id}/{name}"), authStream, access.Watch, Streams, withID(a.streams.streamFile)).takesTickets(),

@@ -48,6 +48,7 @@ type testServer struct {
 	objects  int // number of objects and values that the test has created so far, for unique names
 	posts    *memoryChannel
 	disks    *memoryDisks
+	channels *memoryChannels
 
 	needsTrack bool // whether the files from newObject need a subtitle track, for the route that is tested
 }
@@ -74,6 +75,7 @@ func newTestServerWithDB(t *testing.T, database string, change ...func(*options)
 	must(t, err)
 
 	srv.disks = &memoryDisks{keeps: srv.db.Keeps(), posts: map[string][]int32{}}
+	srv.channels = &memoryChannels{db: srv.db}
 	srv.chunks = cache.Open(cache.Options{Memory: 32 << 20})
 	srv.engine = node.New(node.Options{Source: srv.posts, Cache: srv.chunks})
 	t.Cleanup(func() {
@@ -128,6 +130,7 @@ func (srv *testServer) start(change []func(*options)) {
 		}},
 	}
 	o.Parts.Services.ReadBack = readAtOnce
+	o.Parts.Services.Channels = srv.channels
 	o.Lookups, o.Leader.Apps = srv.lookups(), srv.db.Apps()
 	o.BotFolders, o.Leader.Strangers = forgottenChoice{srv.db.BotFolders()}, srv.db
 	for _, c := range change {

@@ -33,7 +33,7 @@ type File struct {
 	PublicHash        *string   `json:"public_hash"`
 	PublicStreamURL   *string   `json:"public_stream_url"`
 	LastPos           *int      `json:"last_pos"`
-	ChannelMessageID  int       `json:"channel_message_id"` // always 0: the real ID of the storage message would show how many files other users have uploaded
+	ChannelMessageID  int32     `json:"channel_message_id"` // 0 unless Attached: the ID of a storage message would show how many files other users have uploaded
 	ThumbnailFileID   *string   `json:"thumbnail_file_id"`
 	Progress          *int      `json:"progress"`
 	ProgressUpdatedAt *string   `json:"progress_updated"`
@@ -58,6 +58,8 @@ type File struct {
 	PictureURL        *string   `json:"picture_url,omitempty"`
 	AtHome            bool      `json:"at_home"`
 	Kept              bool      `json:"kept"`
+	Attached          bool      `json:"attached"`
+	Encrypted         bool      `json:"encrypted"` // always false: TelePlay encrypts no files
 }
 
 type media struct {
@@ -94,6 +96,9 @@ func (m Maker) File(f teleplay.File) File {
 		Work:         newFileWork(f.Work),
 		AtHome:       m.Badges.AtHome(f),
 		Kept:         m.Badges.KeepsFile(f),
+	}
+	if f.Address.Attached {
+		out.Attached, out.ChannelMessageID = true, f.Address.Message
 	}
 	if f.Work != nil {
 		out.PictureURL = WorkPicturePath(f.Work.ID, "file"+id, f.Work.Still)
