@@ -39,6 +39,9 @@ func findAges(entries []*entry, videos []*video) {
 		if alone {
 			e.findVideoOfAge()
 		}
+		if alone && e.place.AgeOf == 0 && e.stem != e.realStem {
+			e.byRealName().findVideoOfAge()
+		}
 		if len(early) == 0 || slices.Contains(textExtensions, e.extension) || !alone && (!isExtra[e] || e.place.Role == teleplay.RoleExtra) {
 			continue
 		}

@@ -1,6 +1,7 @@
 package works
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strconv"
@@ -148,7 +149,7 @@ func (e *entry) placeArtwork() (placed bool) {
 // it. Group also guesses, and a wrong guess must not delete a photo. So the picture needs the name of the video or
 // a clear name of artwork. A name such as "poster.jpg" counts only in the work's own folder.
 func FollowsVideo(picture, video File, work Name) bool {
-	stem, _ := splitExtension(picture.Name)
+	stem, _ := splitExtension(cmp.Or(picture.ReadsAs, picture.Name))
 	videoStem, _ := splitExtension(video.Name)
 	a := readArtwork(stem)
 	if fold(stem) == fold(videoStem) || a.of != "" {

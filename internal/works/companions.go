@@ -16,6 +16,7 @@ type content struct {
 	work      Name                // the only work, or the one whose folder this is; empty = none
 	byTitle   map[string][]*video // films, by the key of the work and by that of the file
 	byEpisode map[episodeKey][]*video
+	series    map[string][]Name        // by their keys
 	seasons   map[int]*folder          // the first subfolder with episodes for each season
 	oneTitle  bool                     // the result of isOneTitle for all videos
 	found     map[description][]*video // earlier results of find, because thousands of companions can describe one title
@@ -42,7 +43,7 @@ func (f *folder) content() *content {
 		return f.cached
 	}
 	c := &content{byTitle: map[string][]*video{}, byEpisode: map[episodeKey][]*video{}, seasons: map[int]*folder{}}
-	c.oneTitle, c.found = isOneTitle(f.videos), map[description][]*video{}
+	c.oneTitle, c.found, c.series = isOneTitle(f.videos), map[description][]*video{}, map[string][]Name{}
 	works := map[Name]bool{}
 	for _, v := range f.videos {
 		switch p := v.place; p.Role {
@@ -52,6 +53,9 @@ func (f *folder) content() *content {
 				c.byTitle[key] = append(c.byTitle[key], v)
 			}
 		case teleplay.RoleEpisode, teleplay.RoleSpecial:
+			if !works[p.Work] {
+				c.series[p.Work.Key] = append(c.series[p.Work.Key], p.Work)
+			}
 			works[p.Work] = true
 			if s := v.folder; s.kind == ofSeason && s.parent == f && c.seasons[s.season] == nil {
 				c.seasons[s.season] = s

@@ -137,11 +137,13 @@ func (v *video) isFilm(inFilmFolder, described bool) bool {
 		return true
 	case v.isRecording():
 		return false
-	case v.Release || described || v.folder.companions[fold(v.stem)]:
+	case v.Release || described || v.folder.companions[fold(v.stem)] || v.folder.companions[fold(v.realStem)]:
 		return true
 	case v.Date != "" || !v.folder.mayHaveWorks():
 		return false
 	case v.folder.collection == films || v.Group || home.photos < manyPhotos && (v.YearInBrackets || inFilmFolder && v.key == home.key):
+		return true
+	case (v.Attached || v.ReadsAs != "") && v.namesWork(): // the pictures between such posts are adverts and stills
 		return true
 	case v.seemsHomeMade():
 		return false

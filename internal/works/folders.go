@@ -294,9 +294,8 @@ func (f *folder) newChild(path []string) *folder {
 	return c
 }
 
-// addName lets companions find a video that is directly in the folder.
-func (f *folder) addName(v *video) {
-	stem := fold(v.stem)
+// addName lets companions find a video that is directly in the folder, by a folded name.
+func (f *folder) addName(stem string, v *video) {
 	f.byStem[stem], f.byName[stem+v.extension] = append(f.byStem[stem], v), cmp.Or(f.byName[stem+v.extension], v)
 }
 

@@ -14,6 +14,7 @@ type entry struct {
 	File
 	folder          *folder
 	stem, extension string
+	realStem        string // of Name, while stem may be that of ReadsAs
 	place           *Place
 }
 
@@ -32,7 +33,7 @@ func Group(unit []File) []Place {
 	var rest []File
 	unplaced := map[int32]*Place{}
 	for _, e := range entries {
-		if e.Kind != teleplay.Video && !e.placeCompanion() {
+		if e.Kind != teleplay.Video && !e.placeByEitherName() {
 			rest, unplaced[e.ID] = append(rest, e.File), e.place
 			if e.Kind == teleplay.Image && !e.isStrayArtwork() {
 				e.place.Role = teleplay.RolePhoto
@@ -54,13 +55,11 @@ func readEntries(unit []File, places []Place) (entries []*entry) {
 	for i, f := range unit {
 		places[i] = Place{File: f.ID, Role: teleplay.RoleOther}
 		if !isAddedFile(f.Name) && !slices.ContainsFunc(f.Path, isAddedFolder) {
-			e := &entry{File: f, folder: root.at(f.Path), place: &places[i]}
-			e.stem, e.extension = splitExtension(f.Name)
-			entries = append(entries, e)
+			entries = append(entries, newEntry(f, root.at(f.Path), &places[i]))
 		}
 	}
 	slices.SortFunc(entries, func(a, b *entry) int {
-		return cmp.Or(slices.Compare(a.Path, b.Path), strings.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
+		return cmp.Or(slices.Compare(a.Path, b.Path), strings.Compare(cmp.Or(a.ReadsAs, a.Name), cmp.Or(b.ReadsAs, b.Name)), cmp.Compare(a.ID, b.ID))
 	})
 	return entries
 }
@@ -80,7 +79,9 @@ func isAddedFolder(name string) bool {
 func noteCompanions(entries []*entry) {
 	videos := map[string]bool{}
 	for _, e := range entries {
-		videos[fold(e.stem)] = videos[fold(e.stem)] || e.Kind == teleplay.Video
+		if e.Kind == teleplay.Video {
+			videos[fold(e.stem)], videos[fold(e.realStem)] = true, true
+		}
 	}
 	for _, e := range entries {
 		f, name := e.folder, fold(e.stem)

@@ -147,11 +147,11 @@ func placeVideos(videos []*video) {
 		}
 	}
 	placeMainVideos(alone)
+	extras = slices.DeleteFunc(extras, func(v *video) bool { return v.place.Role != teleplay.RoleExtra })
 	for _, v := range extras {
-		if v.place.Role == teleplay.RoleExtra {
-			v.folder.addName(v)
-		}
+		v.folder.addName(fold(v.stem), v)
 	}
+	addRealNames(extras)
 }
 
 func placeMainVideos(videos []*video) {
@@ -160,11 +160,12 @@ func placeMainVideos(videos []*video) {
 	joinVideos(videos)
 	numberEpisodes(videos)
 	for _, v := range videos {
-		v.folder.addName(v)
+		v.folder.addName(fold(v.stem), v)
 		for f := v.folder; f != nil; f = f.parent {
 			f.videos, f.cached = append(f.videos, v), nil
 		}
 	}
+	addRealNames(videos)
 }
 
 // workOfExtra returns the work whose name an extra has, or else the one in whose folder it is.

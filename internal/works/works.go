@@ -17,13 +17,15 @@ import (
 )
 
 // Version must be raised after each change of the rules, so that stored libraries are grouped again.
-const Version = 3
+const Version = 4
 
 // File is what Group needs to know about a file.
 type File struct {
 	ID       int32
 	Path     []string // names of the folders from the owner's root down to the file
 	Name     string
+	ReadsAs  string // counts instead of Name for films and series; see teleplay.Upload
+	Attached bool   // it is a post in somebody's channel
 	Kind     teleplay.FileKind
 	Duration float64 // in seconds; 0 = unknown
 	Tags     teleplay.Tags

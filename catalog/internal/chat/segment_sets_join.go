@@ -125,11 +125,13 @@ func joinSet(t *store.Tx, set pieces.Set) (f teleplay.File, err error) {
 		Name: set.Whole, Kind: cmp.Or(kind, teleplay.Document), MIME: filetype.MediaType(set.Whole)}
 	var newest teleplay.Upload
 	var former []formerPiece
+	var readsAs string
 	for _, p := range set.Files {
 		u, err := originOf(t, p.ID)
 		if err != nil {
 			return f, err
 		}
+		readsAs = cmp.Or(readsAs, u.ReadsAs)
 		if u.Source >= newest.Source {
 			newest = u
 		}
@@ -137,6 +139,10 @@ func joinSet(t *store.Tx, set pieces.Set) (f teleplay.File, err error) {
 			f.Created = p.Created
 		}
 		f.Segments, former = append(f.Segments, p.Posts()...), append(former, formerPiece{p.Name, p.MIME, u.Source, u.DC, p.Date})
+	}
+	newest.ReadsAs = readsAs
+	if name, isPiece := pieces.Parse(readsAs); isPiece {
+		newest.ReadsAs = name.Whole
 	}
 	age, err := removeFiles(t, set.Files...)
 	if err != nil {
@@ -228,7 +234,7 @@ func separateFile(t *store.Tx, f teleplay.File) (files []teleplay.File, err erro
 	for i, p := range former {
 		piece := p.file(f, i)
 		piece.Updated = t.Now
-		u := teleplay.Upload{Chat: origin.Chat, Document: piece.Document, DC: p.DC}
+		u := teleplay.Upload{Chat: origin.Chat, Document: piece.Document, DC: p.DC, ReadsAs: origin.ReadsAs}
 		if origin.Source != 0 { // otherwise the library has a new bot, which uses the old message ids again
 			u.Source = p.Source
 		}
@@ -244,9 +250,10 @@ func separateFile(t *store.Tx, f teleplay.File) (files []teleplay.File, err erro
 	return files, t.Announce(f.User, "file", "added", ids...)
 }
 
-// originOf returns the fields Chat, Source and DC with which a file was added.
+// originOf returns the fields Chat, Source, DC and ReadsAs of a file.
 func originOf(t *store.Tx, id int32) (u teleplay.Upload, err error) {
-	err = t.Row(`SELECT coalesce(source_chat, 0), coalesce(source_message, 0), coalesce(dc, 0) FROM files WHERE id = $1`, id).Scan(&u.Chat, &u.Source, &u.DC)
+	err = t.Row(`SELECT coalesce(source_chat, 0), coalesce(source_message, 0), coalesce(dc, 0), reads_as FROM files WHERE id = $1`,
+		id).Scan(&u.Chat, &u.Source, &u.DC, &u.ReadsAs)
 	return u, err
 }
 

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/works"
 )
 
 // keysPerTransaction is how many files or folders one transaction of RefreshKeys changes at most. With
@@ -30,7 +31,7 @@ func (d *DB) RefreshKeys(ctx context.Context) error {
 	began, names := time.Now(), 0
 	for _, table := range d.keyTables() {
 		for last, n := int32(0), keysPerTransaction; n == keysPerTransaction; names += n {
-			var changed []teleplay.File
+			var changed []works.File
 			if err := d.Write(ctx, "compute the keys of names", func(t *Tx) (err error) {
 				changed, err = t.refreshBatch(table, last)
 				return err
@@ -56,21 +57,21 @@ func (d *DB) RefreshKeys(ctx context.Context) error {
 
 // keyTable is a table with keys that RefreshKeys computes.
 type keyTable struct {
-	read   string                      // SQL that reads the id, the name and the kind of each row
-	update string                      // SQL that sets the keys of the row r to those in the JSON list j.value, which begins with the id
-	keys   func(f teleplay.File) []any // returns the new keys of a file or folder, in the order of this list
+	read   string                   // SQL that reads the id, the name, ReadsAs and the kind of each row
+	update string                   // SQL that sets the keys of the row r to those in the JSON list j.value, which begins with the id
+	keys   func(f works.File) []any // returns the new keys of a file or folder, in the order of this list
 }
 
 func (d *DB) keyTables() []keyTable {
 	nameSort := `name_sort = ` + d.Dialect.Unhex(`j.value ->> 1`)
 	return []keyTable{
-		{`SELECT id, name, '' FROM folders`, `UPDATE folders AS r SET ` + nameSort,
-			func(f teleplay.File) []any { return []any{hex.EncodeToString(SortKey(f.Name))} }},
-		{`SELECT id, file_name, file_type FROM files`, `UPDATE files AS r SET ` + nameSort + `,
+		{`SELECT id, name, '', '' FROM folders`, `UPDATE folders AS r SET ` + nameSort,
+			func(f works.File) []any { return []any{hex.EncodeToString(SortKey(f.Name))} }},
+		{`SELECT id, file_name, reads_as, file_type FROM files`, `UPDATE files AS r SET ` + nameSort + `,
 			name_key = j.value ->> 2, series = j.value ->> 3, episode = CAST(j.value ->> 4 AS BIGINT),
 			is_episode = (j.value ->> 5) = 'true', film_key = j.value ->> 6, subtitle_key = j.value ->> 7, subtitle_base = j.value ->> 8`,
-			func(f teleplay.File) []any {
-				k := KeysOf(f.Name, f.Kind)
+			func(f works.File) []any {
+				k := KeysReadAs(f.Name, f.ReadsAs, f.Kind)
 				return []any{hex.EncodeToString(k.Sort), k.Text, k.Series, k.Order, strconv.FormatBool(k.IsEpisode), k.Film, k.Subtitle, k.Base}
 			}},
 	}
@@ -80,9 +81,9 @@ func (d *DB) keyTables() []keyTable {
 // changes all of them with one statement: on PostgreSQL, triggers update the stored file counts after
 // each statement that changes files, which would take far longer than the changes themselves. It also
 // corrects the kind of the few documents whose extensions say that they are films, songs or images.
-func (t *Tx) refreshBatch(table keyTable, last int32) ([]teleplay.File, error) {
-	rows, err := List(t, func(s Scanner) (f teleplay.File, err error) {
-		err = s.Scan(&f.ID, &f.Name, &f.Kind)
+func (t *Tx) refreshBatch(table keyTable, last int32) ([]works.File, error) {
+	rows, err := List(t, func(s Scanner) (f works.File, err error) {
+		err = s.Scan(&f.ID, &f.Name, &f.ReadsAs, &f.Kind)
 		return f, err
 	}, table.read+` WHERE id > $1 ORDER BY id LIMIT $2`, last, keysPerTransaction)
 	if err != nil {

@@ -24,6 +24,7 @@ import (
 type companion struct {
 	id, folder  int32
 	name        string
+	readsAs     string
 	kind        teleplay.FileKind
 	role        teleplay.Role
 	label       string
@@ -55,11 +56,11 @@ func (t *Tx) companionsOf(ids []int32) (found []companion, err error) {
 	d := t.DB.Dialect
 	const columns = `SELECT c.id, coalesce(c.folder_id, 0), c.file_name, c.file_type, c.role,
 		c.label, c.companion_of IS NULL, v.id, v.file_name, v.user_id, coalesce(v.folder_id, 0),
-		c.work_order, v.work_name `
+		c.work_order, v.work_name, c.reads_as `
 	const usable = ` AND c.user_id = v.user_id AND c.deleted_at IS NULL AND c.` + IsCompanionRole
 	rows, err := List(t, func(s Scanner) (r companion, err error) {
 		err = s.Scan(&r.id, &r.folder, &r.name, &r.kind, &r.role, &r.label, &r.wholeFilm, &r.video, &r.videoName, &r.videoFolder.Owner, &r.videoFolder.ID,
-			&r.order, sqldb.AsJSON(&r.videoWork))
+			&r.order, sqldb.AsJSON(&r.videoWork), &r.readsAs)
 		return r, err
 	}, `WITH pair AS (`+t.selectCompanionCopies()+`) `+columns+`FROM pair CROSS JOIN files v
 		CROSS JOIN files c`+d.IndexedBy("files_companions")+`WHERE v.id = pair.video AND c.companion_of = pair.other`+usable+`
@@ -121,7 +122,7 @@ func (t *Tx) followingCompanions(ids []int32) (map[int32]companion, error) {
 			if err != nil {
 				return nil, err
 			}
-			if !works.FollowsVideo(works.File{Path: PathOfChain(chain), Name: c.name}, works.File{Name: c.videoName}, c.videoWork) {
+			if !works.FollowsVideo(works.File{Path: PathOfChain(chain), Name: c.name, ReadsAs: c.readsAs}, works.File{Name: c.videoName}, c.videoWork) {
 				continue
 			}
 		}
@@ -152,7 +153,7 @@ func (c companion) nameBeside(video string, moves bool) string {
 	switch {
 	case suffix == extension && moves && c.role == teleplay.RoleSubtitle && c.label != "": // as in "Subs/German/Film.srt"
 		suffix = "." + c.label + extension
-	case suffix != "" && video == c.videoName, suffix == "" && !moves && c.wholeFilm && c.role != teleplay.RoleSubtitle:
+	case suffix != "" && video == c.videoName, suffix == "" && !moves && c.wholeFilm && c.readsAs == "" && c.role != teleplay.RoleSubtitle:
 		return c.name
 	case suffix != "":
 		if rest, ok := strings.CutPrefix(suffix, path.Ext(c.videoName)+"."); ok && path.Ext(c.videoName) != "" { // as in "Film.mkv.en.srt"
@@ -211,6 +212,9 @@ func (t *Tx) renameCompanions(companions map[int32]companion, video string, targ
 		return cmp.Or(rank(a)-rank(b), cmp.Compare(a.order, b.order), cmp.Compare(a.folder, b.folder), cmp.Compare(a.id, b.id))
 	}) {
 		video, folder := cmp.Or(video, c.videoName), *cmp.Or(target, &FolderRef{c.videoFolder.Owner, c.folder})
+		if c.readsAs != "" && video == c.videoName { // its name does not count
+			continue
+		}
 		wanted := c.nameBeside(video, target != nil)
 		name := wanted
 		for n := 2; n <= maxNumberedNames; n++ {
@@ -242,9 +246,10 @@ func (t *Tx) filesNamed(folder FolderRef, name string) ([]int32, error) {
 		folder.Owner, folder.ID, FileSortKey(name))
 }
 
-// renameFile gives a file another name.
+// renameFile gives a file the name that a person has chosen. If that is a new one, what its post says never counts again.
 func (t *Tx) renameFile(id int32, name string, kind teleplay.FileKind) error {
-	_, err := t.Exec(`UPDATE files SET `+SetKeys+`, file_name = $10 WHERE id = $1`, KeysOf(name, kind).Values(id, name)...)
+	_, err := t.Exec(`UPDATE files SET `+SetKeys+`, file_name = $10, reads_as = '', renamed = true WHERE id = $1 AND file_name <> $10`,
+		KeysOf(name, kind).Values(id, name)...)
 	return err
 }
 

@@ -78,14 +78,15 @@ func (t *Tx) filesOfUnit(u unit) ([]storedFile, error) {
 		err = s.Scan(&f.ID, &folder, &f.Name, &f.Kind, &f.Duration, sqldb.AsJSON(&f.Tags),
 			&f.tagsRead, (*sqldb.NullID)(&p.WorkID), &f.workKind, sqldb.AsJSON(&p.Work),
 			&p.Role, (*sqldb.NullID)(&p.Of), &p.Label, &p.Season, &p.Episode, &p.LastEpisode, &p.Part,
-			&p.Order, sqldb.AsJSON(&p.Correction), sqldb.AsJSON(&f.Numbers))
+			&p.Order, sqldb.AsJSON(&p.Correction), sqldb.AsJSON(&f.Numbers), &f.ReadsAs, &f.Attached)
 		f.Path, p.File = u.paths[folder], f.ID
 		if p.Role != teleplay.RoleSubtitle && p.Role != teleplay.RoleArtwork && p.Role != teleplay.RoleNFO { // both have the same column
 			p.Of, p.AgeOf = 0, p.Of
 		}
 		return f, err
 	}, `SELECT f.id, coalesce(f.folder_id, 0), f.file_name, f.file_type, f.duration, f.tags, f.tags IS NOT NULL, f.work_id, coalesce(w.kind, ''), f.work_name,
-			f.role, f.companion_of, f.label, f.season, f.episode_number, f.last_episode, f.part, f.work_order, f.correction, f.nfo_numbers
+			f.role, f.companion_of, f.label, f.season, f.episode_number, f.last_episode, f.part, f.work_order, f.correction, f.nfo_numbers,
+			f.reads_as, f.attached
 		FROM files f`+d.IndexedBy("files_shelf")+`LEFT JOIN works w ON w.id = f.work_id
 		WHERE f.user_id = $1 AND f.deleted_at IS NULL AND `+d.InList("coalesce(f.folder_id, 0)", "$2"), u.top.Owner, sqldb.JSONList(u.folders()...))
 }

@@ -26,7 +26,11 @@ func (ts Tasks) AddDetected(ctx context.Context, f teleplay.File, found teleplay
 		if !changed {
 			return nil
 		}
-		f, k := store.SanitizeFile(f), store.KeysOf(f.Name, f.Kind)
+		readsAs, err := t.ReadName(f)
+		if err != nil {
+			return err
+		}
+		f, k := store.SanitizeFile(f), store.KeysReadAs(f.Name, readsAs, f.Kind)
 		update := `UPDATE files SET ` + store.SetKeys + `, duration = $10, mime_type = $11, file_type = $12 WHERE id = $1`
 		if _, err := t.Exec(update, k.Values(f.ID, f.Duration, f.MIME, f.Kind)...); err != nil {
 			return err

@@ -1,6 +1,7 @@
 package works
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"errors"
@@ -78,14 +79,17 @@ func taskFiles(t *store.Tx, owner, work int32) ([]details.File, error) {
 	if err != nil {
 		return nil, err
 	}
+	var readsAs []string
 	files, err := store.List(t, func(s store.Scanner) (f details.File, err error) {
+		var name string
 		p := &f.Place
 		err = s.Scan(&p.File, sqldb.AsJSON(&p.Work), &p.Role, (*sqldb.NullID)(&p.Of), &p.Label,
-			&p.Season, &p.Episode, &p.LastEpisode, &p.Part, &p.Order, &f.Member, &f.AgeChosen)
+			&p.Season, &p.Episode, &p.LastEpisode, &p.Part, &p.Order, &f.Member, &f.AgeChosen, &name)
+		readsAs = append(readsAs, name)
 		return f, err
 	}, `SELECT f.id, f.work_name, f.role, CASE WHEN f.`+store.IsCompanionRole+` THEN f.companion_of END,
 		f.label, f.season, f.episode_number, f.last_episode, f.part, f.work_order,
-		coalesce(nullif(f.source_chat, u.telegram_id), 0), f.age_basis = 'person' FROM files f JOIN users u ON u.id = f.user_id `+ofWork, work)
+		coalesce(nullif(f.source_chat, u.telegram_id), 0), f.age_basis = 'person', f.reads_as FROM files f JOIN users u ON u.id = f.user_id `+ofWork, work)
 	if err != nil {
 		return nil, err
 	}
@@ -107,7 +111,7 @@ func taskFiles(t *store.Tx, owner, work int32) ([]details.File, error) {
 		path := store.PathOfChain(chain)
 		depth := works.UnitDepth(path)
 		f.Unit = chain[depth].ID
-		f.Guessed = works.GuessesYear(path[max(0, depth-1):], f.Name, f.Place.Work)
+		f.Guessed = works.GuessesYear(path[max(0, depth-1):], cmp.Or(readsAs[i], f.Name), f.Place.Work)
 		f.MayLookUp = consent.Releases && f.Place.Work.Release
 		for level, d := range chain {
 			f.MayLookUp = f.MayLookUp || slices.Contains(consent.Folders, d.ID)

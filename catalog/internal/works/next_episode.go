@@ -78,11 +78,14 @@ func (sq Sequences) NextUp(ctx context.Context, user int32, most int) (files []t
 		if err == nil {
 			watched, err = r.view.SeenFiles(r.t, watched)
 		}
+		if err == nil {
+			watched, err = r.lastOfEachSeries(watched)
+		}
 		if err != nil {
 			return err
 		}
 		files = nil
-		for some := range slices.Chunk(lastOfEachSeries(watched), max(most, 1)) {
+		for some := range slices.Chunk(watched, max(most, 1)) {
 			found, err := r.continuations(some)
 			if files = append(files, slices.DeleteFunc(found, teleplay.File.IsStarted)...); err != nil || len(files) >= most {
 				files = files[:min(len(files), max(most, 0))]
@@ -118,14 +121,18 @@ func (r workReader) lastWatched() (ids []int32, err error) {
 
 // lastOfEachSeries returns those of the files that may have a continuation. Of videos
 // that only their numbers connect, it returns the first in the list, if the user has finished it.
-func lastOfEachSeries(watched []teleplay.File) (last []teleplay.File) {
+func (r workReader) lastOfEachSeries(watched []teleplay.File) (last []teleplay.File, err error) {
 	known := map[string]bool{}
 	for _, f := range watched {
 		if f.Work != nil && f.Work.IsEpisode() {
 			last = append(last, f)
 			continue
 		}
-		series, _, ok := store.EpisodeOf(teleplay.ParseTitle(f.Name))
+		name, err := r.t.ReadName(f)
+		if err != nil {
+			return nil, err
+		}
+		series, _, ok := store.EpisodeOf(teleplay.ParseTitle(name))
 		if series = fmt.Sprint(f.Folder, "/", series); ok && !known[series] {
 			known[series] = true
 			if f.Progress.Completed {
@@ -133,7 +140,7 @@ func lastOfEachSeries(watched []teleplay.File) (last []teleplay.File) {
 			}
 		}
 	}
-	return last
+	return last, nil
 }
 
 // continuations returns, for each file that has one, the first unfinished file from it on.
@@ -175,8 +182,11 @@ func (r workReader) continuations(last []teleplay.File) ([]teleplay.File, error)
 // nextFile returns the file that follows f by its name alone, or nil.
 func nextFile(t *store.Tx, user int32, f teleplay.File) (*teleplay.File, error) {
 	var id int32
-	var err error
-	title := teleplay.ParseTitle(f.Name)
+	name, err := t.ReadName(f)
+	if err != nil {
+		return nil, err
+	}
+	title := teleplay.ParseTitle(name)
 	series, episode, ok := store.EpisodeOf(title)
 	switch {
 	case f.Kind == teleplay.Video && ok && (series != "" || title.IsEpisode()):
