@@ -15,16 +15,6 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
-// The fake Telegram's names for a bot's roles and rights in the storage channel.
-const (
-	roleAdmin   = "admin"
-	roleMember  = "member"
-	roleNone    = "none"
-	rightPost   = "post"
-	rightEdit   = "edit"
-	rightDelete = "delete"
-)
-
 // user is a user of the fake Telegram. Tests act as the user through the control API.
 type user struct {
 	ID        int64  `json:"id"`
@@ -54,11 +44,8 @@ type bot struct {
 	Description string    `json:"description,omitempty"` // text that users see in an empty chat with the bot
 }
 
-// hasRight reports whether the bot is an admin of the storage channel and has the given right
-// there.
-func (b bot) hasRight(right string) bool {
-	return b.ChannelRole == roleAdmin && slices.Contains(b.Rights, right)
-}
+// inStorage returns the bot's role and rights in the storage channel.
+func (b bot) inStorage() membership { return membership{b.ChannelRole, b.Rights} }
 
 func (w *world) users() []user {
 	w.mu.Lock()
@@ -76,8 +63,8 @@ func (w *world) sortedBots() []bot {
 	return slices.SortedFunc(maps.Values(w.db.bots.rows), func(a, b bot) int { return cmp.Compare(a.ID, b.ID) })
 }
 
-// idTaken reports whether a user, a bot or the channel has the id. Their ids must all be different,
-// because the server looks up a user, a bot or the channel by the id alone.
+// idTaken reports whether a user, a bot or a channel has the id. Their ids must all be different,
+// because the server looks up a user, a bot or a channel by the id alone.
 func (w *world) idTaken(id int64) bool {
 	return w.db.users.rows[id].ID != 0 || w.db.bots.rows[id].ID != 0 || w.isChannel(id)
 }
@@ -133,7 +120,7 @@ func (w *world) addBot(b bot) (bot, error) {
 			b.ChannelRole = roleAdmin
 		}
 		if b.Rights == nil {
-			b.Rights = []string{rightPost, rightEdit, rightDelete}
+			b.Rights = allRights()
 		}
 		if err := b.check(); err != nil {
 			return err
@@ -144,17 +131,7 @@ func (w *world) addBot(b bot) (bot, error) {
 	return b, err
 }
 
-func (b bot) check() error {
-	if !slices.Contains([]string{roleAdmin, roleMember, roleNone}, b.ChannelRole) {
-		return invalid("a bot's channel_role must be admin, member or none, not %q", b.ChannelRole)
-	}
-	for _, r := range b.Rights {
-		if !slices.Contains([]string{rightPost, rightEdit, rightDelete}, r) {
-			return invalid("a bot's rights can be post, edit and delete, not %q", r)
-		}
-	}
-	return nil
-}
+func (b bot) check() error { return b.inStorage().check("a bot's channel_role", "a bot's rights") }
 
 func (w *world) newBot(b bot) bot {
 	for b.ID == 0 || (b.Token == "" && w.idTaken(b.ID)) {
@@ -194,7 +171,7 @@ func (w *world) changeBot(id int64, patch []byte) (bot, error) {
 		if b = w.db.bots.rows[id]; b.ID == 0 {
 			return notFound("bot")
 		}
-		defaults := botPatch{roleAdmin, []string{rightPost, rightEdit, rightDelete}, false, w.dcs[0]}
+		defaults := botPatch{roleAdmin, allRights(), false, w.dcs[0]}
 		p, err := merge(botPatch{b.ChannelRole, b.Rights, b.Revoked, b.DC}, defaults, patch)
 		if err != nil {
 			return err
@@ -208,9 +185,7 @@ func (w *world) changeBot(id int64, patch []byte) (bot, error) {
 			return err
 		}
 		w.db.bots.put(id, b)
-		if before.ChannelRole != b.ChannelRole || b.ChannelRole == roleAdmin && rightsOf(before) != rightsOf(b) {
-			w.addRoleChange(before, b)
-		}
+		w.addRoleChange(id, roleChange{memberKey: memberKey{channelID, id}, Actor: w.owner(channelID), Before: before.inStorage(), After: b.inStorage()})
 		if b.Revoked {
 			w.revokeLogins(id)
 		}

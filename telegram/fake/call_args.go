@@ -10,6 +10,8 @@ import (
 // callArgs has those arguments of an RPC call that the call log, the limits and the faults need.
 type callArgs struct {
 	Document  int64    `json:"document_id,string,omitempty"`
+	Thumb     string   `json:"thumb,omitempty"` // the size of a thumbnail or photo that a getFile asks for; "" = the document itself
+	Channel   int64    `json:"channel,omitempty"`
 	Offset    *int64   `json:"offset,omitempty"`
 	Limit     int      `json:"limit,omitempty"`
 	IDs       []int    `json:"ids,omitempty"`
@@ -34,9 +36,9 @@ func parseCallArgs(method uint32, body []byte) *callArgs {
 		a := &callArgs{Offset: &r.Offset, Limit: r.Limit, invalidPart: checkPart(r.Offset, r.Limit, r.Precise) != nil}
 		switch l := r.Location.(type) {
 		case *tg.InputDocumentFileLocation:
-			a.Document = l.ID
+			a.Document, a.Thumb, a.Channel = l.ID, l.ThumbSize, referenceChannel(l.FileReference)
 		case *tg.InputPhotoFileLocation:
-			a.Document = l.ID
+			a.Document, a.Thumb, a.Channel = l.ID, l.ThumbSize, referenceChannel(l.FileReference)
 		}
 		return a
 	case tg.UploadSaveFilePartRequestTypeID:
@@ -56,7 +58,8 @@ func parseCallArgs(method uint32, body []byte) *callArgs {
 		if r.Decode(b) != nil {
 			return nil
 		}
-		a := &callArgs{IDs: r.ID, messages: len(r.ID), chat: chatID(r.ToPeer)}
+		a := sendArgs(r.ToPeer, len(r.ID))
+		a.IDs = r.ID
 		for _, id := range r.RandomID {
 			a.RandomIDs = append(a.RandomIDs, strconv.FormatInt(id, 10))
 		}
@@ -66,32 +69,78 @@ func parseCallArgs(method uint32, body []byte) *callArgs {
 		if r.Decode(b) != nil {
 			return nil
 		}
-		return &callArgs{messages: 1, chat: chatID(r.Peer)}
+		return sendArgs(r.Peer, 1)
 	case tg.MessagesSendMediaRequestTypeID:
 		var r tg.MessagesSendMediaRequest
 		if r.Decode(b) != nil {
 			return nil
 		}
-		return &callArgs{messages: 1, chat: chatID(r.Peer)}
+		return sendArgs(r.Peer, 1)
 	case tg.MessagesSendMultiMediaRequestTypeID:
 		var r tg.MessagesSendMultiMediaRequest
 		if r.Decode(b) != nil {
 			return nil
 		}
-		return &callArgs{messages: len(r.MultiMedia), chat: chatID(r.Peer)}
+		return sendArgs(r.Peer, len(r.MultiMedia))
 	case tg.MessagesEditMessageRequestTypeID:
 		var r tg.MessagesEditMessageRequest
 		if r.Decode(b) != nil {
 			return nil
 		}
-		return &callArgs{messages: 1, chat: chatID(r.Peer)}
+		return sendArgs(r.Peer, 1)
+	}
+	return parseChannelArgs(method, b)
+}
+
+// channelRequests has the other methods that name a channel, each with a function that returns an empty request.
+var channelRequests = map[uint32]func() bin.Decoder{
+	tg.ChannelsGetChannelsRequestTypeID:         func() bin.Decoder { return &tg.ChannelsGetChannelsRequest{} },
+	tg.ChannelsGetFullChannelRequestTypeID:      func() bin.Decoder { return &tg.ChannelsGetFullChannelRequest{} },
+	tg.ChannelsGetParticipantRequestTypeID:      func() bin.Decoder { return &tg.ChannelsGetParticipantRequest{} },
+	tg.ChannelsGetMessagesRequestTypeID:         func() bin.Decoder { return &tg.ChannelsGetMessagesRequest{} },
+	tg.ChannelsDeleteMessagesRequestTypeID:      func() bin.Decoder { return &tg.ChannelsDeleteMessagesRequest{} },
+	tg.UpdatesGetChannelDifferenceRequestTypeID: func() bin.Decoder { return &tg.UpdatesGetChannelDifferenceRequest{} },
+	tg.MessagesUpdatePinnedMessageRequestTypeID: func() bin.Decoder { return &tg.MessagesUpdatePinnedMessageRequest{} },
+	tg.MessagesUploadMediaRequestTypeID:         func() bin.Decoder { return &tg.MessagesUploadMediaRequest{} },
+	tg.MessagesSetTypingRequestTypeID:           func() bin.Decoder { return &tg.MessagesSetTypingRequest{} },
+}
+
+// parseChannelArgs is parseCallArgs for the methods of channelRequests.
+func parseChannelArgs(method uint32, b *bin.Buffer) *callArgs {
+	newRequest, ok := channelRequests[method]
+	if !ok {
+		return nil
+	}
+	request := newRequest()
+	if request.Decode(b) != nil {
+		return nil
+	}
+	var channel any
+	switch r := request.(type) {
+	case interface{ GetChannel() tg.InputChannelClass }:
+		channel = r.GetChannel()
+	case interface{ GetPeer() tg.InputPeerClass }:
+		channel = r.GetPeer()
+	case *tg.ChannelsGetChannelsRequest:
+		if len(r.ID) > 0 {
+			channel = r.ID[0]
+		}
+	}
+	if named, ok := channel.(interface{ GetChannelID() int64 }); ok {
+		return &callArgs{Channel: named.GetChannelID()}
 	}
 	return nil
 }
 
+// sendArgs returns the arguments of a call that sends or edits messages in a chat.
+func sendArgs(to tg.InputPeerClass, messages int) *callArgs {
+	chat := chatID(to)
+	return &callArgs{Channel: max(-chat, 0), messages: messages, chat: chat}
+}
+
 // forLog returns the arguments of an RPC call if GET /calls shows them, and nil otherwise.
 func (a *callArgs) forLog() *callArgs {
-	if a == nil || a.Offset == nil && a.IDs == nil {
+	if a == nil || a.Offset == nil && a.IDs == nil && a.Channel == 0 {
 		return nil
 	}
 	return a

@@ -7,10 +7,18 @@ import (
 	"time"
 )
 
-// channel has the settings of the storage channel.
+// The kinds of channels. Telegram's API calls a supergroup a channel too.
+const (
+	kindChannel    = "channel"
+	kindSupergroup = "supergroup"
+)
+
+// channel has the settings of a channel. Owner and Kind are empty for the storage channel.
 type channel struct {
+	Owner     int64  `json:"owner,omitempty"`
+	Kind      string `json:"kind,omitempty"`
 	Title     string `json:"title"`
-	Protected bool   `json:"protected"` // messages of the storage channel cannot be forwarded
+	Protected bool   `json:"protected"` // messages of the channel cannot be forwarded
 	Date      int64  `json:"date"`
 	Username  string `json:"username,omitempty"` // the name by which everybody finds a public channel; "" = the channel is private
 	// AutoDelete is how long a new message stays in the channel; 0 = forever. A change does not
@@ -20,7 +28,47 @@ type channel struct {
 }
 
 func (c channel) view(id int64) channelView {
-	return channelView{ID: id, Peer: -1000000000000 - id, Title: c.Title, Username: c.Username, Protected: c.Protected, AutoDelete: c.AutoDelete}
+	return channelView{
+		ID: id, Peer: -1000000000000 - id, Title: c.Title, Owner: c.Owner, Kind: c.Kind,
+		Username: c.Username, Protected: c.Protected, AutoDelete: c.AutoDelete,
+	}
+}
+
+func (w *world) isSupergroup(id int64) bool { return w.db.channels.rows[id].Kind == kindSupergroup }
+
+// channelRequest is the body of POST /channels.
+type channelRequest struct {
+	Title     string `json:"title"`
+	Owner     int64  `json:"owner"` // 0 = the owner of the storage channel
+	Kind      string `json:"kind"`
+	Protected bool   `json:"protected"`
+}
+
+// addChannel creates a channel whose only member is its owner.
+func (w *world) addChannel(r channelRequest) (view channelView, err error) {
+	err = w.change(func() error {
+		c := channel{
+			Title: r.Title, Owner: cmp.Or(r.Owner, w.owner(channelID)), Kind: cmp.Or(r.Kind, kindChannel),
+			Protected: r.Protected, Date: w.now().Unix(),
+		}
+		switch {
+		case c.Title == "":
+			return invalid("the channel's title must not be empty")
+		case c.Kind != kindChannel && c.Kind != kindSupergroup:
+			return invalid("the channel's kind must be channel or supergroup, not %q", c.Kind)
+		case w.db.users.rows[c.Owner].ID == 0:
+			return notFound("user")
+		}
+		id := int64(channelID)
+		for w.idTaken(id) {
+			id = channelID + w.next("channel")
+		}
+		w.db.channels.put(id, c)
+		w.db.boxes.put(id, messageBox{PTS: 1})
+		view = c.view(id)
+		return nil
+	})
+	return view, err
 }
 
 func (w *world) channels() []channelView {
@@ -88,8 +136,8 @@ func (w *world) postView(m chatMessage) postView {
 	return postView{messageView: w.view(m), PostedBy: m.From, Random: m.Random, ForwardHeader: m.Origin != nil, Pinned: m.Pinned, PinOf: m.PinOf}
 }
 
-// post sends files or texts to the channel as the channel's owner. If one of them is invalid, none is sent.
-func (w *world) post(id int64, items []item) ([]postView, error) {
+// post sends files, albums or texts to a channel as the channel's owner. If one of them is invalid, none is sent.
+func (w *world) post(id int64, items []item, options ...changeOption) ([]postView, error) {
 	if len(items) == 0 || len(items) > 1000 {
 		return nil, invalid("one call can post 1 to 1000 items, not %d", len(items))
 	}
@@ -108,16 +156,16 @@ func (w *world) post(id int64, items []item) ([]postView, error) {
 		if err := check(); err != nil {
 			return err
 		}
-		for _, p := range drafts {
-			list = append(list, w.postView(w.add(id, w.storeDraft(p), 0)))
+		for _, m := range w.storeDrafts(drafts) {
+			list = append(list, w.postView(w.add(id, m, 0)))
 		}
 		return nil
-	})
+	}, options...)
 	return list, err
 }
 
 // deletePost deletes a message of the channel as the channel's owner.
-func (w *world) deletePost(id int64, m int32) error {
+func (w *world) deletePost(id int64, m int32, options ...changeOption) error {
 	return w.change(func() error {
 		if !w.isChannel(id) {
 			return notFound("channel")
@@ -126,5 +174,5 @@ func (w *world) deletePost(id int64, m int32) error {
 			return notFound("message")
 		}
 		return nil
-	})
+	}, options...)
 }

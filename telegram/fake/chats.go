@@ -83,17 +83,11 @@ func (w *world) sendToBot(userID, botID int64, l userMessage) (sentView, error) 
 		if err := check(); err != nil {
 			return err
 		}
-		group := int64(0)
-		if len(l.Album) > 0 {
-			group = w.newAlbumID()
-		}
 		k := chatKey{botID, userID}
 		c := w.db.chats.rows[k]
 		c.Started, c.Blocked = true, false
 		w.db.chats.put(k, c)
-		for _, p := range pieces {
-			m := w.storeDraft(p)
-			m.Grouped = group
+		for _, m := range w.storeDrafts(pieces) {
 			m.Chat, m.From, m.ReplyTo, m.Protected, m.Origin = userID, userID, l.ReplyTo, l.Protected, l.ForwardedFrom
 			if m.Origin != nil {
 				m.OriginAt = w.now().Unix()

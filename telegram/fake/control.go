@@ -28,6 +28,7 @@ func (s *Server) Handler() http.Handler {
 	s.faultRoutes(mux)
 	s.chatRoutes(mux)
 	s.channelRoutes(mux)
+	s.memberRoutes(mux)
 	s.skipRoute(mux)
 	s.documentRoutes(mux)
 	s.statsRoutes(mux)

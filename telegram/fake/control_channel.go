@@ -5,13 +5,38 @@ import (
 	"net/http"
 )
 
-// maxItems is how many messages one control API call can post to the channel.
+// maxItems is how many items one control API call can post to a channel.
 const maxItems = 1000
 
-// channelRoutes adds the control API calls that change the settings of the storage channel, and that
+// changeInChannel returns an action that passes the channel's id from the request's path and the query parameter silent to f.
+func changeInChannel(f func(r *http.Request, id int64, option changeOption) (any, error)) action {
+	return func(r *http.Request) (any, error) {
+		id, err := pathID(r, "channel")
+		if err != nil {
+			return nil, err
+		}
+		q, option := parseQuery(r), announced
+		if silent := q.flag("silent"); silent != nil && *silent {
+			option = silently
+		}
+		if q.err != nil {
+			return nil, q.err
+		}
+		return f(r, id, option)
+	}
+}
+
+// channelRoutes adds the control API calls that create a channel, change its settings, and
 // list, post, edit and delete its messages.
 func (s *Server) channelRoutes(mux *http.ServeMux) {
 	const channel = "/v1/channels/{channel}"
+	mux.Handle("POST /v1/channels", s.created(func(r *http.Request) (any, error) {
+		want, err := decodeBody[channelRequest](r)
+		if err != nil {
+			return nil, err
+		}
+		return s.world.addChannel(want)
+	}))
 	mux.Handle("PATCH "+channel, s.ok(func(r *http.Request) (any, error) {
 		id, err := pathID(r, "channel")
 		if err != nil {
@@ -35,11 +60,7 @@ func (s *Server) channelRoutes(mux *http.ServeMux) {
 		}
 		return s.world.posts(id, int32(after), limit)
 	}))
-	mux.Handle("POST "+channel+"/messages", s.created(func(r *http.Request) (any, error) {
-		id, err := pathID(r, "channel")
-		if err != nil {
-			return nil, err
-		}
+	mux.Handle("POST "+channel+"/messages", s.created(changeInChannel(func(r *http.Request, id int64, option changeOption) (any, error) {
 		list, err := decodeBody[struct {
 			Items []item `json:"items"`
 		}](r)
@@ -49,16 +70,12 @@ func (s *Server) channelRoutes(mux *http.ServeMux) {
 		if len(list.Items) == 0 || len(list.Items) > maxItems {
 			return nil, invalid("the field items must have 1 to %d entries", maxItems)
 		}
-		made, err := s.world.post(id, list.Items)
+		made, err := s.world.post(id, list.Items, option)
 		return struct {
 			Messages []postView `json:"messages"`
 		}{made}, err
-	}))
-	mux.Handle("PATCH "+channel+"/messages/{message}", s.ok(func(r *http.Request) (any, error) {
-		id, err := pathID(r, "channel")
-		if err != nil {
-			return nil, err
-		}
+	})))
+	mux.Handle("PATCH "+channel+"/messages/{message}", s.ok(changeInChannel(func(r *http.Request, id int64, option changeOption) (any, error) {
 		message, err := pathMessageID(r)
 		if err != nil {
 			return nil, err
@@ -67,17 +84,13 @@ func (s *Server) channelRoutes(mux *http.ServeMux) {
 		if err != nil {
 			return nil, err
 		}
-		return s.world.editPost(id, message, change)
-	}))
-	mux.Handle("DELETE "+channel+"/messages/{message}", s.ok(func(r *http.Request) (any, error) {
-		id, err := pathID(r, "channel")
-		if err != nil {
-			return nil, err
-		}
+		return s.world.editPost(id, message, change, option)
+	})))
+	mux.Handle("DELETE "+channel+"/messages/{message}", s.ok(changeInChannel(func(r *http.Request, id int64, option changeOption) (any, error) {
 		message, err := pathMessageID(r)
 		if err != nil {
 			return nil, err
 		}
-		return empty{}, s.world.deletePost(id, message)
-	}))
+		return empty{}, s.world.deletePost(id, message, option)
+	})))
 }

@@ -40,7 +40,7 @@ type source struct {
 
 // media describes a file that a test sends by the control API.
 type media struct {
-	Kind      string   `json:"kind"` // kind of file: video, audio, voice, document, photo, animation or video_note
+	Kind      string   `json:"kind"` // kind of file: video, audio, voice, document, photo, animation, video_note or sticker
 	Source    source   `json:"source"`
 	FileName  string   `json:"file_name,omitempty"`
 	MIME      string   `json:"mime_type,omitempty"`
@@ -131,7 +131,7 @@ type messageView struct {
 	Buttons       [][]button     `json:"buttons"`
 }
 
-// postView is a message of the storage channel in responses of the control API.
+// postView is a message of a channel in responses of the control API.
 type postView struct {
 	messageView
 	PostedBy      int64 `json:"posted_by"` // id of the bot that posted the message; 0 = the channel's owner
@@ -141,8 +141,9 @@ type postView struct {
 	PinOf         int32 `json:"pin_of,omitempty"` // if not 0, this is the service message that says that the post with this id was pinned
 }
 
-// item is one file with its caption, as a part of an album or as a post of the channel.
+// item is one file with its caption, as a part of an album or as a post of a channel. In a channel it can also be a text or a whole album.
 type item struct {
+	Album []item `json:"album,omitempty"`
 	Media *media `json:"media"`
 	Text  string `json:"text,omitempty"`
 }
@@ -211,11 +212,13 @@ type pressAnswer struct {
 	CacheTime int    `json:"cache_time"`
 }
 
-// channelView is the storage channel in responses of the control API.
+// channelView is a channel in responses of the control API.
 type channelView struct {
 	ID        int64  `json:"id"`
 	Peer      int64  `json:"peer_id"` // the channel's id as the Bot API writes it: -100 followed by ID
 	Title     string `json:"title"`
+	Owner     int64  `json:"owner,omitempty"`
+	Kind      string `json:"kind,omitempty"`
 	Username  string `json:"username,omitempty"`
 	Protected bool   `json:"protected"`
 	// AutoDelete is how long new messages stay in the channel; 0 = forever.

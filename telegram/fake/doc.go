@@ -1,5 +1,5 @@
 // Package fake is a Telegram server for tests and for the demo. Telegram clients connect to it by
-// MTProto, over TCP or in memory. It has data centres, bots, users, a storage channel and files.
+// MTProto, over TCP or in memory. It has data centres, bots, users, channels and files.
 // Through its control API, tests and people act as the users and cause errors. By default it has no
 // rate limits, because those of the real Telegram are unknown.
 //

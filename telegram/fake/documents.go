@@ -12,7 +12,7 @@ import (
 // defaultMIME has, for each kind of file, the MIME type of files whose sender names none.
 var defaultMIME = map[string]string{
 	"video": "video/mp4", "audio": "audio/mpeg", "voice": "audio/ogg", "document": "application/octet-stream",
-	"photo": "image/jpeg", "animation": "video/mp4", "video_note": "video/mp4",
+	"photo": "image/jpeg", "animation": "video/mp4", "video_note": "video/mp4", "sticker": "image/webp",
 }
 
 // The sizes in bytes of the largest file and the largest photo that the fake Telegram accepts.

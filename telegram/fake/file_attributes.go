@@ -1,6 +1,7 @@
 package fake
 
 import (
+	"cmp"
 	"path"
 	"regexp"
 	"strings"
@@ -77,6 +78,8 @@ func (d document) tlAttributes() []tg.DocumentAttributeClass {
 		if d.Kind == "animation" {
 			list = append(list, &tg.DocumentAttributeAnimated{})
 		}
+	case "sticker":
+		return d.stickerAttributes()
 	case "audio", "voice":
 		a := &tg.DocumentAttributeAudio{Voice: d.Kind == "voice", Duration: int(d.Duration)}
 		if d.Title != "" {
@@ -94,6 +97,21 @@ func (d document) tlAttributes() []tg.DocumentAttributeClass {
 		list = append(list, &tg.DocumentAttributeImageSize{W: d.Width, H: d.Height})
 	}
 	return list
+}
+
+// stickerAttributes returns the attributes of a sticker. Apart from one of them, it looks like a picture or a video with a name.
+func (d document) stickerAttributes() []tg.DocumentAttributeClass {
+	const side = 512 // pixels
+	width, height, name := cmp.Or(d.Width, side), cmp.Or(d.Height, side), "sticker.webp"
+	var size tg.DocumentAttributeClass = &tg.DocumentAttributeImageSize{W: width, H: height}
+	if d.MIME == "video/webm" {
+		size, name = &tg.DocumentAttributeVideo{Duration: d.Duration, W: width, H: height}, "sticker.webm"
+	}
+	return []tg.DocumentAttributeClass{
+		size,
+		&tg.DocumentAttributeSticker{Alt: "🎬", Stickerset: &tg.InputStickerSetEmpty{}},
+		&tg.DocumentAttributeFilename{FileName: cmp.Or(d.FileName, name)},
+	}
 }
 
 // maxNameStem is how many characters of a file name before its extension Telegram keeps.

@@ -8,17 +8,17 @@ import (
 )
 
 // messageBox is a sequence of message ids and of pts, Telegram's event numbers. Each bot has one
-// message box for all of its private chats, and the channel has one.
+// message box for all of its private chats, and each channel has one.
 type messageBox struct {
 	Last int32 `json:"last"` // id of the newest message in the message box
 	PTS  int   `json:"pts"`  // pts (number) of the newest event; starts at 1, because TDLib drops an update with pts ≤ pts_count
 	// Floor is the oldest pts from which getDifference can list all later events. POST /reset
 	// raises it.
 	Floor int `json:"floor,omitempty"`
-	// QTS is how often the role or the rights of the box's bot have changed. Telegram numbers these
+	// QTS is how many changes of roles in channels the box's bot was told. Telegram numbers these
 	// events separately from messages.
-	QTS        int         `json:"qts,omitempty"`
-	RoleChange *roleChange `json:"role_change,omitempty"` // the newest of these changes; nil = there is none
+	QTS         int          `json:"qts,omitempty"`
+	RoleChanges []roleChange `json:"role_changes,omitempty"` // the newest of these changes for each channel and member, oldest first
 }
 
 // messageKey identifies a message. Box is the id of the bot or channel whose message box has the
@@ -51,10 +51,10 @@ type boxEvent struct {
 	IDs  []int32 `json:"ids"`
 }
 
-// chatMessage is a message in a private chat of a bot or in the channel.
+// chatMessage is a message in a private chat of a bot or in a channel.
 type chatMessage struct {
 	ID        int32          `json:"id"`
-	Chat      int64          `json:"chat,omitempty"` // id of the private chat's user; 0 = the message is in the channel
+	Chat      int64          `json:"chat,omitempty"` // id of the private chat's user; 0 = the message is in a channel
 	From      int64          `json:"from,omitempty"` // id of the user or bot that sent the message; 0 = the channel's owner
 	Date      int64          `json:"date"`
 	Edited    int64          `json:"edited,omitempty"`
@@ -75,7 +75,7 @@ type chatMessage struct {
 	PinOf     int32          `json:"pin_of,omitempty"` // if not 0, this is a service message that says that the post with this id was pinned
 }
 
-// isChannel reports whether a message box belongs to the channel and not to a bot.
+// isChannel reports whether a message box belongs to a channel and not to a bot.
 func (w *world) isChannel(box int64) bool { _, ok := w.db.channels.rows[box]; return ok }
 
 // add stores a new message with the next id of the message box, and queues it as an update for all
@@ -155,7 +155,7 @@ func (w *world) updateRecipients(boxID int64) []int64 {
 	}
 	var ids []int64
 	for _, b := range w.sortedBots() {
-		if b.ChannelRole != roleNone && !b.Revoked {
+		if w.membership(boxID, b.ID).Role != roleNone && !b.Revoked {
 			ids = append(ids, b.ID)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 type draft struct {
 	message chatMessage
 	file    *document
+	inAlbum int // position of the message in its album, from 1; 0 = it is in none
 }
 
 // storeDraft stores the file of a draft, if it has one, and returns the draft's message, which then
@@ -17,6 +18,21 @@ func (w *world) storeDraft(p draft) chatMessage {
 		p.message.Document = w.storeDocument(*p.file)
 	}
 	return p.message
+}
+
+// storeDrafts calls storeDraft for each draft, and gives each album an id.
+func (w *world) storeDrafts(drafts []draft) (list []chatMessage) {
+	var album int64
+	for _, p := range drafts {
+		if p.inAlbum == 1 {
+			album = w.newAlbumID()
+		}
+		if p.inAlbum != 0 {
+			p.message.Grouped = album
+		}
+		list = append(list, w.storeDraft(p))
+	}
+	return list
 }
 
 // prepareDrafts calls the function check while it holds w.mu. If check returns no error, it then
@@ -31,14 +47,14 @@ func (w *world) prepareDrafts(check func() error, prepare func() ([]draft, error
 	return prepare()
 }
 
-// postDrafts prepares new posts of the channel, each with a file or only with a text. The caller must
+// postDrafts prepares new posts of a channel. Each item is a file, an album or a text. The caller must
 // not hold w.mu.
 func (w *world) postDrafts(items []item) (list []draft, err error) {
 	for i, it := range items {
-		if it.Media == nil && it.Text == "" {
+		if it.Media == nil && it.Text == "" && len(it.Album) == 0 {
 			return nil, invalid("item %d (counted from 0) has neither media nor a text", i)
 		}
-		drafts, err := w.messageDrafts(userMessage{Text: it.Text, Media: it.Media})
+		drafts, err := w.messageDrafts(userMessage{Text: it.Text, Media: it.Media, Album: it.Album})
 		if err != nil {
 			return nil, err
 		}
@@ -51,6 +67,9 @@ func (w *world) postDrafts(items []item) (list []draft, err error) {
 // because prepareDocument locks it.
 func (w *world) itemDrafts(items []item) ([]draft, error) {
 	for i, it := range items {
+		if it.Album != nil {
+			return nil, invalid("an album cannot contain an album")
+		}
 		if it.Media == nil {
 			return nil, invalid("item %d (counted from 0) has no media", i)
 		}
@@ -64,7 +83,7 @@ func (w *world) itemDrafts(items []item) ([]draft, error) {
 		if err != nil {
 			return nil, err
 		}
-		list = append(list, draft{chatMessage{Text: it.Text}, &d})
+		list = append(list, draft{message: chatMessage{Text: it.Text}, file: &d})
 	}
 	return list, nil
 }
@@ -78,7 +97,11 @@ func (w *world) messageDrafts(l userMessage) ([]draft, error) {
 		if len(l.Album) < 2 || len(l.Album) > 10 {
 			return nil, invalid("an album must have 2 to 10 items")
 		}
-		return w.itemDrafts(l.Album)
+		list, err := w.itemDrafts(l.Album)
+		for i := range list {
+			list[i].inAlbum = i + 1
+		}
+		return list, err
 	case l.Media != nil:
 		return w.itemDrafts([]item{{Media: l.Media, Text: l.Text}})
 	case strings.TrimSpace(l.Text) == "":

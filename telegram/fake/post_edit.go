@@ -9,7 +9,7 @@ type postPatch struct {
 }
 
 // editPost changes the file or the text of a post as the channel's owner, who may do so at any age.
-func (w *world) editPost(id int64, message int32, change postPatch) (view postView, err error) {
+func (w *world) editPost(id int64, message int32, change postPatch, options ...changeOption) (view postView, err error) {
 	if change.Media == nil && change.Text == nil {
 		return view, invalid("the body must have media, a text or both")
 	}
@@ -45,8 +45,8 @@ func (w *world) editPost(id int64, message int32, change postPatch) (view postVi
 		case !hasFile && strings.TrimSpace(m.Text) == "":
 			return refuse(400, "MESSAGE_EMPTY")
 		}
-		view = w.postView(w.edit(id, w.storeDraft(draft{m, file}), 0))
+		view = w.postView(w.edit(id, w.storeDraft(draft{message: m, file: file}), 0))
 		return nil
-	})
+	}, options...)
 	return view, err
 }

@@ -1,55 +1,52 @@
 package fake
 
 import (
+	"slices"
+
 	"github.com/gotd/td/tg"
 )
 
-// roleChange says that the channel's owner has changed the role or the rights of a bot.
+// roleChange says that the role or the rights of a user or a bot in a channel have changed.
 type roleChange struct {
-	Date   int64   `json:"date"`
-	Before botRole `json:"before"`
-	After  botRole `json:"after"`
+	memberKey
+	Actor  int64      `json:"actor"` // id of the user who has made the change
+	Before membership `json:"before"`
+	After  membership `json:"after"`
+	Date   int64      `json:"date"`
+	QTS    int        `json:"qts"`
 }
 
-type botRole struct {
-	Role   string   `json:"role"`
-	Rights []string `json:"rights"`
-}
-
-// addRoleChange stores a change of a bot's role or rights, and queues the updates for this bot.
-func (w *world) addRoleChange(before, after bot) {
-	box := w.db.boxes.rows[after.ID]
+// addRoleChange stores a change in the message box of a bot, and queues the updates for this bot.
+// It does nothing if the role and the rights are the same as before.
+func (w *world) addRoleChange(botID int64, c roleChange) {
+	if c.Before.equal(c.After) {
+		return
+	}
+	box := w.db.boxes.rows[botID]
 	box.QTS++
-	box.RoleChange = &roleChange{w.now().Unix(), botRole{before.ChannelRole, before.Rights}, botRole{after.ChannelRole, after.Rights}}
-	w.db.boxes.put(after.ID, box)
-	w.outbox = append(w.outbox, queuedUpdate{accounts: w.updateRecipients(after.ID), make: func(account int64) tg.UpdatesClass {
-		return w.updates(account, &tg.UpdateChannel{ChannelID: channelID}, w.roleUpdate(account, box))
+	c.Date, c.QTS = w.now().Unix(), box.QTS
+	box.RoleChanges = append(slices.DeleteFunc(box.RoleChanges, func(old roleChange) bool { return old.memberKey == c.memberKey }), c)
+	w.db.boxes.put(botID, box)
+	w.outbox = append(w.outbox, queuedUpdate{accounts: w.updateRecipients(botID), make: func(viewer int64) tg.UpdatesClass {
+		if viewer != c.Account {
+			return w.updates(viewer, w.roleUpdate(viewer, c))
+		}
+		return w.updates(viewer, &tg.UpdateChannel{ChannelID: c.Channel}, w.roleUpdate(viewer, c))
 	}})
 }
 
-// roleUpdate returns the newest change of a bot's role or rights as an update. box is the bot's message
-// box.
-func (w *world) roleUpdate(account int64, box messageBox) *tg.UpdateChannelParticipant {
-	date, owner := int(box.RoleChange.Date), w.owner()
-	participant := func(r botRole) tg.ChannelParticipantClass {
-		switch r.Role {
-		case roleAdmin:
-			return &tg.ChannelParticipantAdmin{
-				Self:        true,
-				UserID:      account,
-				InviterID:   owner,
-				PromotedBy:  owner,
-				Date:        date,
-				AdminRights: rightsOf(bot{ChannelRole: r.Role, Rights: r.Rights}),
-			}
-		case roleMember:
-			return &tg.ChannelParticipantSelf{UserID: account, InviterID: owner, Date: date}
-		}
-		return nil
-	}
+// roleChangesSince returns the stored changes that came after qts.
+func (b messageBox) roleChangesSince(qts int) []roleChange {
+	return slices.DeleteFunc(slices.Clone(b.RoleChanges), func(c roleChange) bool { return qts < 0 || c.QTS <= qts })
+}
+
+// roleUpdate returns a change as an update for the bot whose id is viewer.
+func (w *world) roleUpdate(viewer int64, c roleChange) *tg.UpdateChannelParticipant {
+	date := int(c.Date)
 	return &tg.UpdateChannelParticipant{
-		ChannelID: channelID, Date: date, ActorID: owner, UserID: account, Qts: box.QTS,
-		PrevParticipant: participant(box.RoleChange.Before), NewParticipant: participant(box.RoleChange.After),
+		ChannelID: c.Channel, Date: date, ActorID: c.Actor, UserID: c.Account, Qts: c.QTS,
+		PrevParticipant: w.tlParticipant(viewer, c.memberKey, c.Before, c.Actor, date),
+		NewParticipant:  w.tlParticipant(viewer, c.memberKey, c.After, c.Actor, date),
 	}
 }
 

@@ -21,7 +21,7 @@ func (w *world) checkChannelAccess(account, id, hash int64) error {
 	if hash != 0 && hash != w.accessHash(account, "channel", id) {
 		return refuse(400, "CHANNEL_INVALID")
 	}
-	if w.db.bots.rows[account].ChannelRole == roleNone {
+	if w.membership(id, account).Role == roleNone {
 		return refuse(406, "CHANNEL_PRIVATE")
 	}
 	return nil
@@ -49,16 +49,13 @@ func (w *world) getFullChannel(c *call, r *tg.ChannelsGetFullChannelRequest) (bi
 		return nil, err
 	}
 	full := &tg.ChannelFull{ID: id, ChatPhoto: &tg.PhotoEmpty{}, BotInfo: []tg.BotInfo{}, Pts: w.db.boxes.rows[id].PTS}
-	members, admins := 1, 1 // the channel's owner is a member and an admin
-	for _, b := range w.db.bots.rows {
-		if b.ChannelRole != roleNone {
-			members++
-		}
-		if b.ChannelRole == roleAdmin {
+	members, admins := w.members(id), 0
+	for _, m := range members {
+		if m.Role == roleAdmin {
 			admins++
 		}
 	}
-	full.SetParticipantsCount(members)
+	full.SetParticipantsCount(len(members))
 	full.SetAdminsCount(admins)
 	if pinned := w.newestPinned(id); pinned != 0 {
 		full.SetPinnedMsgID(int(pinned))
@@ -67,17 +64,6 @@ func (w *world) getFullChannel(c *call, r *tg.ChannelsGetFullChannelRequest) (bi
 		full.SetTTLPeriod(int(time.Duration(d) / time.Second))
 	}
 	return &tg.MessagesChatFull{FullChat: full, Chats: []tg.ChatClass{w.tlChannel(c.account, id)}, Users: []tg.UserClass{}}, nil
-}
-
-// owner returns the id of the channel's owner, who is the user with the lowest id.
-func (w *world) owner() int64 {
-	first := int64(0)
-	for id := range w.db.users.rows {
-		if first == 0 || id < first {
-			first = id
-		}
-	}
-	return first
 }
 
 func (w *world) getParticipant(c *call, r *tg.ChannelsGetParticipantRequest) (bin.Encoder, error) {
@@ -100,34 +86,19 @@ func (w *world) getParticipant(c *call, r *tg.ChannelsGetParticipantRequest) (bi
 	if err != nil {
 		return nil, err
 	}
-	if id != c.account && w.db.bots.rows[c.account].ChannelRole != roleAdmin {
+	if id != c.account && !w.isSupergroup(channel) && w.membership(channel, c.account).Role != roleAdmin {
 		return nil, refuse(400, "CHAT_ADMIN_REQUIRED")
 	}
-	b, owner, joined := w.db.bots.rows[id], w.owner(), int(w.db.channels.rows[channel].Date)
-	var n peerSet
-	n.user(id)
-	t := &tg.ChannelsChannelParticipant{}
-	switch {
-	case id == owner:
-		t.Participant = &tg.ChannelParticipantCreator{
-			UserID:      id,
-			AdminRights: rightsOf(bot{ChannelRole: roleAdmin, Rights: []string{rightPost, rightEdit, rightDelete}}),
-		}
-	case b.ChannelRole == roleAdmin:
-		n.user(owner)
-		p := &tg.ChannelParticipantAdmin{Self: id == c.account, UserID: id, PromotedBy: owner, Date: joined, AdminRights: rightsOf(b)}
-		if p.Self {
-			p.SetInviterID(owner)
-		}
-		t.Participant = p
-	case b.ChannelRole == roleMember && id == c.account:
-		n.user(owner)
-		t.Participant = &tg.ChannelParticipantSelf{UserID: id, InviterID: owner, Date: joined}
-	case b.ChannelRole == roleMember:
-		t.Participant = &tg.ChannelParticipant{UserID: id, Date: joined}
-	default:
+	m, owner, joined := w.membership(channel, id), w.owner(channel), int(w.db.channels.rows[channel].Date)
+	if m.Role == roleNone {
 		return nil, refuse(400, "USER_NOT_PARTICIPANT")
 	}
+	var n peerSet
+	n.user(id)
+	if m.Role == roleAdmin || id == c.account {
+		n.user(owner)
+	}
+	t := &tg.ChannelsChannelParticipant{Participant: w.tlParticipant(c.account, memberKey{channel, id}, m, owner, joined)}
 	t.Users, t.Chats = n.tlPeers(w, c.account)
 	return t, nil
 }

@@ -18,8 +18,8 @@ func (w *world) deleteChannelMessages(c *call, r *tg.ChannelsDeleteMessagesReque
 		if err != nil {
 			return err
 		}
-		b := w.db.bots.rows[c.account]
-		if b.ChannelRole != roleAdmin {
+		member := w.membership(id, c.account)
+		if member.Role != roleAdmin {
 			return refuse(400, "CHAT_ADMIN_REQUIRED")
 		}
 		var ids []int
@@ -30,7 +30,7 @@ func (w *world) deleteChannelMessages(c *call, r *tg.ChannelsDeleteMessagesReque
 				continue
 			case old && !w.settings().DeleteOldPosts:
 				return refuse(403, "MESSAGE_DELETE_FORBIDDEN")
-			case !ok || b.hasRight(rightDelete) || m.From == c.account && b.hasRight(rightPost):
+			case !ok || member.hasRight(rightDelete) || m.From == c.account && member.hasRight(rightPost):
 			case m.From == c.account:
 				return refuse(400, "CHAT_ADMIN_REQUIRED")
 			default:

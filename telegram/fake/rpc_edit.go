@@ -97,13 +97,13 @@ func (w *world) edited(to target, m chatMessage, r *tg.MessagesEditMessageReques
 // forward header. In a private chat a bot may edit only its own messages. In the channel a bot
 // needs the right to edit, or for its own posts the right to post.
 func (w *world) mayEdit(account int64, to target, m chatMessage) error {
-	b, own := w.db.bots.rows[account], m.From == account
+	member, own := w.membership(to.box, account), m.From == account
 	switch {
 	case m.Origin != nil, to.user != 0 && !own:
 		return refuse(403, "MESSAGE_AUTHOR_REQUIRED")
-	case to.user != 0, b.hasRight(rightEdit), own && b.hasRight(rightPost):
+	case to.user != 0, member.hasRight(rightEdit), own && member.hasRight(rightPost):
 		return nil
-	case own || b.ChannelRole != roleAdmin:
+	case own || member.Role != roleAdmin:
 		return refuse(400, "CHAT_ADMIN_REQUIRED")
 	}
 	return refuse(403, "MESSAGE_AUTHOR_REQUIRED")

@@ -9,7 +9,7 @@ import (
 	"github.com/gotd/td/tg"
 )
 
-// resolveUsername finds a user or bot by username for a bot. The channel has no username.
+// resolveUsername finds a user or bot by username for a bot. It finds no channels.
 func (w *world) resolveUsername(c *call, r *tg.ContactsResolveUsernameRequest) (bin.Encoder, error) {
 	if err := checkFlags(r.Flags); err != nil {
 		return nil, err
@@ -68,7 +68,7 @@ func (w *world) target(account int64, p tg.InputPeerClass) (target, error) {
 // mayWrite returns an error if the bot may not send messages to the chat.
 func (w *world) mayWrite(account int64, to target) error {
 	if to.user == 0 {
-		if !w.db.bots.rows[account].hasRight(rightPost) {
+		if !w.isSupergroup(to.box) && !w.membership(to.box, account).hasRight(rightPost) {
 			return refuse(400, "CHAT_ADMIN_REQUIRED")
 		}
 		return nil

@@ -23,7 +23,7 @@ func (w *world) updatePinnedMessage(c *call, r *tg.MessagesUpdatePinnedMessageRe
 		switch {
 		case to.user != 0:
 			return errNotImplemented
-		case !w.db.bots.rows[c.account].hasRight(rightEdit):
+		case !w.membership(to.box, c.account).hasRight(rightEdit):
 			return refuse(400, "CHAT_ADMIN_REQUIRED")
 		case !found || m.PinOf != 0:
 			return refuse(400, "MESSAGE_ID_INVALID")

@@ -1,6 +1,8 @@
 package fake
 
 import (
+	"cmp"
+
 	"github.com/gotd/td/bin"
 	"github.com/gotd/td/tg"
 )
@@ -8,6 +10,9 @@ import (
 // channelDifferenceMax is how many events one response to updates.getChannelDifference contains at
 // most.
 const channelDifferenceMax = 100
+
+// channelReach is how far back updates.getChannelDifference reaches, in steps of the pts (core.telegram.org/type/updates.ChannelDifference).
+const channelReach = 100_000
 
 func (w *world) state(pts, qts int) tg.UpdatesState {
 	return tg.UpdatesState{Pts: pts, Qts: qts, Date: int(w.now().Unix()), Seq: 1}
@@ -25,7 +30,7 @@ func (w *world) getDifference(c *call, r *tg.UpdatesGetDifferenceRequest) (bin.E
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	b := w.db.boxes.rows[c.account]
-	now, roleChanged := b.PTS, b.RoleChange != nil && 0 <= r.Qts && r.Qts < b.QTS
+	now, roleChanges := b.PTS, b.roleChangesSince(r.Qts)
 	switch {
 	case r.Pts <= 0:
 		return nil, refuse(400, "PERSISTENT_TIMESTAMP_EMPTY")
@@ -33,7 +38,7 @@ func (w *world) getDifference(c *call, r *tg.UpdatesGetDifferenceRequest) (bin.E
 		return nil, refuse(400, "DATE_EMPTY")
 	case r.Pts > now:
 		return nil, refuse(400, "PERSISTENT_TIMESTAMP_INVALID")
-	case r.Pts == now && !roleChanged:
+	case r.Pts == now && len(roleChanges) == 0:
 		return &tg.UpdatesDifferenceEmpty{Date: int(w.now().Unix()), Seq: 1}, nil
 	}
 	if limit, ok := r.GetPtsTotalLimit(); w.settings().DifferenceTooLong || r.Pts < b.Floor || (ok && now-r.Pts > limit) {
@@ -44,8 +49,8 @@ func (w *world) getDifference(c *call, r *tg.UpdatesGetDifferenceRequest) (bin.E
 		limit = min(limit, l)
 	}
 	fresh, other, n, end := w.eventsSince(c.account, c.account, r.Pts, limit)
-	if roleChanged {
-		u := w.roleUpdate(c.account, b)
+	for _, change := range roleChanges {
+		u := w.roleUpdate(c.account, change)
 		other = append(other, u)
 		n.roleChange(u)
 	}
@@ -77,7 +82,7 @@ func (w *world) getChannelDifference(c *call, r *tg.UpdatesGetChannelDifferenceR
 		return nil, refuse(400, "PERSISTENT_TIMESTAMP_INVALID")
 	case r.Pts == b.PTS:
 		return &tg.UpdatesChannelDifferenceEmpty{Final: true, Pts: b.PTS}, nil
-	case w.settings().DifferenceTooLong || r.Pts < b.Floor:
+	case w.settings().DifferenceTooLong || r.Pts < b.Floor || b.PTS-r.Pts > cmp.Or(w.settings().ChannelReach, channelReach):
 		return w.channelTooLong(c.account, id, b), nil
 	}
 	limit := min(channelDifferenceMax, r.Limit)

@@ -16,6 +16,7 @@ type settings struct {
 	QueryLife         jsonDuration `json:"query_life"`
 	DifferenceSlice   int          `json:"difference_slice"`
 	DifferenceTooLong bool         `json:"difference_too_long"`
+	ChannelReach      int          `json:"channel_reach,omitempty"`       // how many events getChannelDifference reaches back; 0 = channelReach
 	ExportToOwnDC     string       `json:"export_to_own_dc"`              // what auth.exportAuthorization does if a bot names the DC that it is calling: error or allow
 	DeleteOldPosts    bool         `json:"delete_old_posts"`              // bots may delete channel posts that are older than 48 hours
 	SkipOldPosts      bool         `json:"skip_old_posts"`                // a bot that deletes channel posts older than 48 hours gets no error, but these posts stay
@@ -53,6 +54,8 @@ func (s settings) check() error {
 		return invalid("the setting part_life must be a positive duration")
 	case s.SendTime < 0 || s.TmpSessions < 0:
 		return invalid("the settings send_time and tmp_sessions must not be negative")
+	case s.ChannelReach < 0:
+		return invalid("the setting channel_reach must not be negative")
 	case s.DifferenceSlice < 1:
 		return invalid("the setting difference_slice must be at least 1")
 	}

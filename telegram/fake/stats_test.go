@@ -239,9 +239,9 @@ func TestCallsShow(t *testing.T) {
 	date := jsonTime{clock.now()}
 	want := []callEntry{
 		{Seq: 2, Date: date, Method: "upload.getFile", Account: mainBot, DC: 2, Place: 1, Connection: 1, Result: "ok", Bytes: 10_000 - 8192,
-			Args: &callArgs{Document: file.Location.(*tg.InputDocumentFileLocation).ID, Offset: &offset, Limit: 4096}},
+			Args: &callArgs{Document: file.Location.(*tg.InputDocumentFileLocation).ID, Channel: channelID, Offset: &offset, Limit: 4096}},
 		{Seq: 3, Date: date, Method: "messages.forwardMessages", Account: mainBot, DC: 2, Place: 1, Connection: 1, Result: "ok",
-			Args: &callArgs{IDs: []int{1}, RandomIDs: []string{"-5"}}},
+			Args: &callArgs{Channel: channelID, IDs: []int{1}, RandomIDs: []string{"-5"}}},
 	}
 	for i := range list {
 		if list[i].Took < 0 {

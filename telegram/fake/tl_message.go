@@ -1,6 +1,10 @@
 package fake
 
-import "github.com/gotd/td/tg"
+import (
+	"cmp"
+
+	"github.com/gotd/td/tg"
+)
 
 // tlMessage returns a message as Telegram sends it to the bot whose id is viewer. In private chats
 // the bot's own messages have the flag out and the field from_id, and messages from the user have
@@ -10,12 +14,16 @@ func (w *world) tlMessage(viewer, boxID int64, m chatMessage) tg.MessageClass {
 		return tlPinNotice(viewer, boxID, m)
 	}
 	t := &tg.Message{ID: int(m.ID), Date: int(m.Date), Message: m.Text, Out: m.From == viewer, Silent: m.Silent, Pinned: m.Pinned}
-	if w.isChannel(boxID) {
+	t.Noforwards = m.Protected // the protection of a whole channel does not show in its posts
+	switch {
+	case w.isSupergroup(boxID):
+		t.PeerID = &tg.PeerChannel{ChannelID: boxID}
+		t.SetFromID(&tg.PeerUser{UserID: cmp.Or(m.From, w.owner(boxID))})
+	case w.isChannel(boxID):
 		t.Post, t.PeerID = true, &tg.PeerChannel{ChannelID: boxID}
-		t.Noforwards = w.db.channels.rows[boxID].Protected || m.Protected
 		t.SetViews(1)
-	} else {
-		t.PeerID, t.Noforwards = &tg.PeerUser{UserID: m.Chat}, m.Protected
+	default:
+		t.PeerID = &tg.PeerUser{UserID: m.Chat}
 		if t.Out {
 			t.SetFromID(&tg.PeerUser{UserID: viewer})
 		}

@@ -41,23 +41,45 @@ func (w *world) tlUser(viewer, id int64) tg.UserClass {
 // tlChannel returns the channel as Telegram sends it to the bot whose id is viewer. A bot that is
 // not in the channel gets channelForbidden.
 func (w *world) tlChannel(viewer, id int64) tg.ChatClass {
-	c, b := w.db.channels.rows[id], w.db.bots.rows[viewer]
-	if b.ChannelRole == roleNone {
-		return &tg.ChannelForbidden{Broadcast: true, ID: id, AccessHash: w.accessHash(viewer, "channel", id), Title: c.Title}
+	c, m, group := w.db.channels.rows[id], w.membership(id, viewer), w.isSupergroup(id)
+	if m.Role == roleNone {
+		return &tg.ChannelForbidden{Broadcast: !group, Megagroup: group, ID: id, AccessHash: w.accessHash(viewer, "channel", id), Title: c.Title}
 	}
-	t := &tg.Channel{ID: id, Title: c.Title, Username: c.Username, Broadcast: true, Noforwards: c.Protected, Photo: &tg.ChatPhotoEmpty{}, Date: int(c.Date)}
+	t := &tg.Channel{
+		ID: id, Title: c.Title, Username: c.Username, Broadcast: !group, Megagroup: group,
+		Noforwards: c.Protected, Photo: &tg.ChatPhotoEmpty{}, Date: int(c.Date),
+	}
 	t.SetAccessHash(w.accessHash(viewer, "channel", id))
-	if b.ChannelRole == roleAdmin {
-		t.SetAdminRights(rightsOf(b))
+	if m.Role == roleAdmin {
+		t.SetAdminRights(rightsOf(m))
 	}
 	return t
 }
 
-// rightsOf returns the admin rights of a bot in the channel. All admins have the right that
-// Telegram calls "other".
-func rightsOf(b bot) tg.ChatAdminRights {
+// tlParticipant returns a member of a channel as Telegram sends it to the bot whose id is viewer, or nil for the role none.
+// The user whose id is actor has given the role.
+func (w *world) tlParticipant(viewer int64, k memberKey, m membership, actor int64, date int) tg.ChannelParticipantClass {
+	switch {
+	case m.Role == roleNone:
+		return nil
+	case m.Role == roleAdmin && k.Account == w.owner(k.Channel):
+		return &tg.ChannelParticipantCreator{UserID: k.Account, AdminRights: rightsOf(m)}
+	case m.Role == roleAdmin:
+		p := &tg.ChannelParticipantAdmin{Self: k.Account == viewer, UserID: k.Account, PromotedBy: actor, Date: date, AdminRights: rightsOf(m)}
+		if p.Self {
+			p.SetInviterID(actor)
+		}
+		return p
+	case k.Account == viewer:
+		return &tg.ChannelParticipantSelf{UserID: k.Account, InviterID: actor, Date: date}
+	}
+	return &tg.ChannelParticipant{UserID: k.Account, Date: date}
+}
+
+// rightsOf returns the rights of an admin. All admins have the right that Telegram calls "other".
+func rightsOf(m membership) tg.ChatAdminRights {
 	return tg.ChatAdminRights{
-		Other: true, PostMessages: b.hasRight(rightPost), EditMessages: b.hasRight(rightEdit), DeleteMessages: b.hasRight(rightDelete),
+		Other: true, PostMessages: m.hasRight(rightPost), EditMessages: m.hasRight(rightEdit), DeleteMessages: m.hasRight(rightDelete),
 	}
 }
 
@@ -86,6 +108,9 @@ func (n *peerSet) message(w *world, boxID int64, m chatMessage) {
 	} else {
 		n.user(m.Chat)
 		n.user(boxID)
+	}
+	if w.isSupergroup(boxID) {
+		n.user(cmp.Or(m.From, w.owner(boxID)))
 	}
 	for _, e := range m.Entities {
 		n.user(e.User)

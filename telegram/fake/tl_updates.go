@@ -56,9 +56,9 @@ func (w *world) updates(viewer int64, list ...tg.UpdateClass) *tg.Updates {
 		case *tg.UpdateEditMessage:
 			w.addUsersAndChannels(&n, viewer, u.Message)
 		case *tg.UpdateNewChannelMessage:
-			w.addUsersAndChannels(&n, channelID, u.Message)
+			w.addUsersAndChannels(&n, channelOf(u.Message), u.Message)
 		case *tg.UpdateEditChannelMessage:
-			w.addUsersAndChannels(&n, channelID, u.Message)
+			w.addUsersAndChannels(&n, channelOf(u.Message), u.Message)
 		case *tg.UpdateDeleteChannelMessages:
 			n.channel(u.ChannelID)
 		case *tg.UpdatePinnedChannelMessages:
@@ -74,6 +74,16 @@ func (w *world) updates(viewer int64, list ...tg.UpdateClass) *tg.Updates {
 	t := &tg.Updates{Updates: list, Date: int(w.now().Unix())}
 	t.Users, t.Chats = n.tlPeers(w, viewer)
 	return t
+}
+
+// channelOf returns the id of the channel that has a message; 0 = it is in none.
+func channelOf(m tg.MessageClass) int64 {
+	if full, ok := m.AsNotEmpty(); ok {
+		if peer, ok := full.GetPeerID().(*tg.PeerChannel); ok {
+			return peer.ChannelID
+		}
+	}
+	return 0
 }
 
 func (w *world) addUsersAndChannels(n *peerSet, boxID int64, m tg.MessageClass) {

@@ -24,7 +24,7 @@ const (
 	channelTitle = "TelePlay storage"
 )
 
-// world has the state of the fake Telegram: users, bots, their private chats, the storage channel
+// world has the state of the fake Telegram: users, bots, their private chats, the channels
 // and the files. The control API acts for the users, and the handlers of RPC calls act for the
 // bots. The methods of world that lock w.mu themselves are safe for concurrent use. For the other
 // methods the caller must hold w.mu, unless their comment says otherwise. Errors with which the
@@ -72,6 +72,7 @@ type tables struct {
 	users     *table[int64, user]
 	bots      *table[int64, bot]
 	channels  *table[int64, channel]
+	members   *table[memberKey, membership]
 	boxes     *table[int64, messageBox] // for the id of each bot and channel, its message box
 	messages  *table[messageKey, chatMessage]
 	events    *table[eventKey, boxEvent]
@@ -139,6 +140,7 @@ func newWorld(o Options, s *Server) *world {
 		users:     newTable[int64, user](j, "user"),
 		bots:      newTable[int64, bot](j, "bot"),
 		channels:  newTable[int64, channel](j, "channel"),
+		members:   newTable[memberKey, membership](j, "member"),
 		boxes:     newTable[int64, messageBox](j, "box"),
 		messages:  newTable[messageKey, chatMessage](j, "message"),
 		events:    newTable[eventKey, boxEvent](j, "event"),
@@ -171,7 +173,7 @@ func (w *world) populate() {
 		if i > 0 {
 			name = fmt.Sprintf("teleplay_helper%d_bot", i)
 		}
-		w.newBot(bot{Username: name, ChannelRole: roleAdmin, Rights: []string{rightPost, rightEdit, rightDelete}})
+		w.newBot(bot{Username: name, ChannelRole: roleAdmin, Rights: allRights()})
 	}
 }
 
@@ -259,13 +261,14 @@ func (w *world) reset() error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	boxes, bots := maps.Clone(w.db.boxes.rows), w.sortedBots()
-	resets := w.db.counters.rows["reset"] + 1
+	resets, channels := w.db.counters.rows["reset"]+1, w.db.counters.rows["channel"]
 	w.clear()
 	clear(w.callbackQueries)
 	clear(w.exports)
 	w.dropUploads()
 	w.populate()
 	w.db.counters.put("reset", resets)
+	w.db.counters.put("channel", channels) // a new channel never gets the id of a deleted one
 	for id, now := range w.db.boxes.rows {
 		now.Last, now.PTS = boxes[id].Last, max(boxes[id].PTS, now.PTS)+1
 		now.Floor, now.QTS = now.PTS, boxes[id].QTS
@@ -283,10 +286,18 @@ func (w *world) reset() error {
 	return w.journal.rewrite(filepath.Join(w.dataDir, "world.jsonl"))
 }
 
+// changeOption says whether the bots get updates for a change. Without an option they do.
+type changeOption int
+
+const (
+	announced changeOption = iota
+	silently               // bots learn of the change only if they ask
+)
+
 // change runs f, which changes the world, while it holds w.mu. f must check everything before it
 // changes anything. If f succeeds, change also writes the changes to the journal and pushes the
 // queued updates to the bots, unless the setting withhold_updates is on.
-func (w *world) change(f func() error) error {
+func (w *world) change(f func() error, options ...changeOption) error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.outbox = w.outbox[:0]
@@ -296,7 +307,7 @@ func (w *world) change(f func() error) error {
 	if err := w.journal.commit(); err != nil {
 		return err
 	}
-	if w.settings().WithholdUpdates {
+	if w.settings().WithholdUpdates || slices.Contains(options, silently) {
 		w.outbox = w.outbox[:0]
 	}
 	for _, d := range w.outbox {
