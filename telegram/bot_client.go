@@ -41,7 +41,7 @@ type botClient struct {
 	self           *tg.User
 	pausedUntil    map[string]time.Time // for methodGetFile, when the bot may call it again; methodWaits has the other methods
 	reportedUntil  time.Time            // the bot downloads nothing until this time, because another node has reported a pause
-	noChannelUntil time.Time            // the bot is paused until this time, because it had no access to the storage channel
+	noChannelUntil time.Time            // until this time the bot reads only posts with an address, because it had no access to the storage channel
 	offlineUntil   time.Time            // the bot is offline and waits until this time before it tries to log in again
 	disabled       bool                 // whether the bot cannot log in until its settings change
 	lastError      error                // the error that last ended runLogin; nil = runLogin has not ended yet
@@ -54,6 +54,7 @@ type botClient struct {
 const (
 	methodGetFile     = "upload.getFile"
 	methodGetMessages = "channels.getMessages"
+	methodGetChannels = "channels.getChannels"
 )
 
 func newBotClient(c *connector, t token, onChange func()) (*botClient, error) {
@@ -82,6 +83,12 @@ type laneError struct {
 
 func (e *laneError) Error() string { return fmt.Sprintf("error of data centre %d: %v", e.dc, e.err) }
 func (e *laneError) Unwrap() error { return e.err }
+
+func (b *botClient) loggedIn() bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.ready
+}
 
 func (b *botClient) setReady(ready bool) {
 	b.mu.Lock()
@@ -204,7 +211,7 @@ func (b *botClient) api() *tg.Client { return tg.NewClient(b) }
 // applyError lets the bot react to the error of a request on lane l. Depending on the error, it
 // pauses the API method or the whole bot, closes connections, or only counts the error.
 func (b *botClient) applyError(method string, l *lane, err error) {
-	if errors.As(err, new(errpolicy.PausedError)) || errors.Is(err, errUnchecked) {
+	if errors.As(err, new(errpolicy.PausedError)) || errors.Is(err, errUnchecked) || errors.Is(err, errpolicy.ErrChannelClosed) {
 		return
 	}
 	do := errpolicy.Decide(err)

@@ -10,6 +10,7 @@ import (
 	"github.com/gotd/td/tg"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/telegram/internal/tgconv"
 )
@@ -75,7 +76,7 @@ func (c *connector) keepsFile(ctx context.Context, found tg.MessageClass) (bool,
 	if !exists || m.TTLPeriod != 0 {
 		return false, nil
 	}
-	_, err := c.storedDocument(ctx, m)
+	_, err := c.documentOf(ctx, storedPost(int32(m.ID)), m)
 	if err == errpolicy.ErrNoFile {
 		return false, nil
 	}
@@ -97,37 +98,37 @@ func uploadChanged(u teleplay.ResumableUpload) error {
 	return teleplay.Fail(teleplay.ErrInvalid, "refused", what+", so it was not stored. Put it into a ZIP archive, and upload that.")
 }
 
-// missingTime is how long a storage message that was not found, or had no file, counts as missing.
+// missingTime is how long a post that was not found, or had no file, counts as missing.
 const missingTime = time.Minute
 
-// isMissing reports whether a helper bot has found within the last minute that a storage message
+// isMissing reports whether a helper bot has found within the last minute that a post
 // does not exist or has no file. The caller must hold p.mu.
-func (p *Pool) isMissing(message int32) bool {
-	at, ok := p.missingSince[message]
+func (p *Pool) isMissing(key posts.Key) bool {
+	at, ok := p.missingSince[key]
 	return ok && time.Since(at) < missingTime
 }
 
-// markMissing remembers for a minute that a storage message does not exist or has no file, and ends
+// markMissing remembers for a minute that a post does not exist or has no file, and ends
 // all downloads of this file. The caller must hold p.mu.
-func (p *Pool) markMissing(message int32) {
+func (p *Pool) markMissing(key posts.Key) {
 	now := time.Now()
 	for m, at := range p.missingSince {
 		if now.Sub(at) >= missingTime {
 			delete(p.missingSince, m)
 		}
 	}
-	p.missingSince[message] = now
-	p.failDownloads(message, errpolicy.FileMissing())
+	p.missingSince[key] = now
+	p.failDownloads(key, errpolicy.FileMissing())
 	if p.connector.OnMissing != nil {
-		p.connector.OnMissing(message)
+		p.connector.OnMissing(key.Number)
 	}
 	p.wakeBy(now)
 }
 
-// failDownloads ends all downloads of the file in a storage message. The caller must hold p.mu.
-func (p *Pool) failDownloads(message int32, err error) {
+// failDownloads ends all downloads of the file in a post. The caller must hold p.mu.
+func (p *Pool) failDownloads(key posts.Key, err error) {
 	for _, j := range slices.Clone(p.jobs) {
-		if j.id.Message == message {
+		if j.post.key == key {
 			p.finishJob(j, err)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/teleplay/teleplay/telegram/internal/dial"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/membership"
 	"github.com/teleplay/teleplay/telegram/internal/wire"
 )
 
@@ -18,6 +19,7 @@ type connector struct {
 	firstDC    int                  // data centre for a bot whose home data centre is not known yet
 	frames     wire.FramePool
 	accepted   acceptedDocuments
+	members    membership.Table // for posts with an address
 }
 
 func newConnector(o Options) (*connector, error) {

@@ -8,12 +8,14 @@ import (
 	"image"
 	"image/jpeg"
 	"math/rand/v2"
+	"slices"
 	"time"
 
 	"github.com/gotd/td/tg"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/tgconv"
 )
 
 const (
@@ -32,7 +34,17 @@ var errNotDeleted = errors.New("the message was not deleted, although Telegram r
 // Telegram does not let bots delete messages older than 48 hours, so Delete replaces the files of
 // such messages by tiny ones. These messages count as gone too. If Telegram never allows this
 // replacement, Delete logs an error, and the message still counts as gone.
+// A number that is no message id, such as that of an attached post, gives ErrInvalid and is never sent.
 func (b *MainBot) Delete(ctx context.Context, messages []int32) (gone []int32, err error) {
+	ids := slices.DeleteFunc(slices.Clone(messages), func(number int32) bool { return number <= 0 })
+	gone, err = b.deleteAll(ctx, ids)
+	if len(ids) < len(messages) {
+		err = errors.Join(err, errpolicy.ErrNoMessageID)
+	}
+	return gone, err
+}
+
+func (b *MainBot) deleteAll(ctx context.Context, messages []int32) (gone []int32, err error) {
 	if len(messages) == 0 {
 		return nil, nil
 	}
@@ -122,7 +134,7 @@ func (b *MainBot) removeFile(ctx context.Context, m *tg.Message) error {
 		}
 		err = b.uploads.posts.PostLater(ctx, func() error {
 			_, err := api.MessagesEditMessage(ctx, &tg.MessagesEditMessageRequest{
-				Peer: &tg.InputPeerChannel{ChannelID: channel.ChannelID, AccessHash: channel.AccessHash}, ID: m.ID, Message: deletedCaption, Media: media,
+				Peer: peerOf(channel), ID: m.ID, Message: tgconv.EmptiedCaption, Media: media,
 			})
 			return err
 		})
@@ -137,14 +149,6 @@ func (b *MainBot) removeFile(ctx context.Context, m *tg.Message) error {
 		return nil
 	}
 	return err
-}
-
-// deletedCaption is the caption of a message whose file removeFile has replaced.
-const deletedCaption = "Deleted"
-
-// isRemoved reports whether removeFile has replaced the file of a message.
-func isRemoved(m *tg.Message, file *teleplay.Media) bool {
-	return m.Message == deletedCaption && m.EditDate != 0 && file != nil && file.Size < 4<<10
 }
 
 // uploadTinyFile uploads a tiny file that can replace the file old in a message. An album contains

@@ -9,12 +9,13 @@ import (
 
 	"github.com/gotd/td/tg"
 
+	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/telegram/internal/lazy"
 	"github.com/teleplay/teleplay/telegram/internal/tgconv"
 )
 
-// document is the file of a storage message as one bot sees it, with the state of its file reference.
+// document is the file of a post as one bot sees it, with the state of its file reference.
 type document struct {
 	tgconv.File
 	version int          // documentEntry.version when the cache got this document; if the versions differ, this document is outdated
@@ -28,11 +29,11 @@ type document struct {
 // cache is full, it forgets an arbitrary file for each new one.
 const maxDocuments = 100_000
 
-// documentCache remembers for each storage message where Telegram keeps its file, as one bot sees
+// documentCache remembers for each post where Telegram keeps its file, as one bot sees
 // it.
 type documentCache struct {
 	mu      sync.Mutex
-	entries map[int32]*documentEntry
+	entries map[posts.Key]*documentEntry
 }
 
 type documentEntry struct {
@@ -41,14 +42,14 @@ type documentEntry struct {
 	failingUntil time.Time // a refused file reference is not renewed before this time; guarded by documentCache.mu
 }
 
-func (c *documentCache) entry(message int32) *documentEntry {
+func (c *documentCache) entry(key posts.Key) *documentEntry {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if entry, ok := c.entries[message]; ok {
+	if entry, ok := c.entries[key]; ok {
 		return entry
 	}
 	if c.entries == nil {
-		c.entries = map[int32]*documentEntry{}
+		c.entries = map[posts.Key]*documentEntry{}
 	}
 	if len(c.entries) >= maxDocuments {
 		for old := range c.entries {
@@ -57,15 +58,15 @@ func (c *documentCache) entry(message int32) *documentEntry {
 		}
 	}
 	entry := &documentEntry{}
-	c.entries[message] = entry
+	c.entries[key] = entry
 	return entry
 }
 
-// get returns where Telegram keeps the file of a storage message, from the cache. It returns nil if
+// get returns where Telegram keeps the file of a post, from the cache. It returns nil if
 // the bot has not read the message yet or the entry was removed.
-func (c *documentCache) get(message int32) *document {
+func (c *documentCache) get(key posts.Key) *document {
 	c.mu.Lock()
-	entry, ok := c.entries[message]
+	entry, ok := c.entries[key]
 	c.mu.Unlock()
 	if !ok {
 		return nil
@@ -75,20 +76,20 @@ func (c *documentCache) get(message int32) *document {
 }
 
 // setDC stores that a file is in another data centre than Telegram said before.
-func (c *documentCache) setDC(message int32, d *document, dc int) {
+func (c *documentCache) setDC(key posts.Key, d *document, dc int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if entry, ok := c.entries[message]; ok && entry.version == d.version {
+	if entry, ok := c.entries[key]; ok && entry.version == d.version {
 		moved := *d
 		moved.DC = dc
 		entry.Set(&moved)
 	}
 }
 
-// add stores the document of a storage message, unless the cache already contains a document of
+// add stores the document of a post, unless the cache already contains a document of
 // this message, or the bot is just fetching it.
-func (c *documentCache) add(message int32, d *document) {
-	entry := c.entry(message)
+func (c *documentCache) add(key posts.Key, d *document) {
+	entry := c.entry(key)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	d.version = entry.version
@@ -97,10 +98,10 @@ func (c *documentCache) add(message int32, d *document) {
 
 // replace stores fresh, a document with a new file reference, in place of d. It also does so if d
 // was removed in the meantime, but not if another document has already replaced d.
-func (c *documentCache) replace(message int32, d, fresh *document) {
+func (c *documentCache) replace(key posts.Key, d, fresh *document) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	entry, ok := c.entries[message]
+	entry, ok := c.entries[key]
 	fresh.version = d.version + 1
 	switch {
 	case ok && entry.version == d.version:
@@ -111,15 +112,39 @@ func (c *documentCache) replace(message int32, d, fresh *document) {
 	}
 }
 
-// resolve returns where Telegram keeps the file of a storage message, as this bot sees it. If that
-// is not in the cache, the bot reads the message.
-func (b *botClient) resolve(ctx context.Context, message int32) (*document, error) {
-	entry := b.documents.entry(message)
+// remove removes the document d, unless another one has replaced it.
+func (c *documentCache) remove(key posts.Key, d *document) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if entry, ok := c.entries[key]; ok && entry.version == d.version {
+		entry.version++
+		entry.Forget()
+	}
+}
+
+// knownDocument returns a post's document from the cache, or nil if the bot must read the post. A bot that has lost
+// access to the channel forgets the document, although its file reference may still work.
+func (b *botClient) knownDocument(post locatedPost) *document {
+	d := b.documents.get(post.key)
+	if d != nil && !b.accessTo(post).MayDownload() {
+		b.documents.remove(post.key, d)
+		return nil
+	}
+	return d
+}
+
+// resolve returns where Telegram keeps the file of a post, as this bot sees it. If that
+// is not in the cache, the bot reads the post.
+func (b *botClient) resolve(ctx context.Context, post locatedPost) (*document, error) {
+	if d := b.knownDocument(post); d != nil {
+		return d, nil
+	}
+	entry := b.documents.entry(post.key)
 	return entry.Get(ctx, func(ctx context.Context) (*document, error) {
 		b.documents.mu.Lock()
 		version := entry.version
 		b.documents.mu.Unlock()
-		d, err := b.fetchDocument(ctx, message)
+		d, err := b.fetchDocument(ctx, post)
 		if err != nil {
 			return nil, err
 		}
@@ -128,26 +153,35 @@ func (b *botClient) resolve(ctx context.Context, message int32) (*document, erro
 	})
 }
 
-// fetchDocument reads a storage message and returns where Telegram keeps its file.
-func (b *botClient) fetchDocument(ctx context.Context, message int32) (*document, error) {
-	msgs, err := b.readMessages(ctx, message)
+// fetchDocument reads a post and returns where Telegram keeps its file.
+func (b *botClient) fetchDocument(ctx context.Context, post locatedPost) (*document, error) {
+	list, err := b.readPosts(ctx, post)
 	if err != nil {
-		return nil, fmt.Errorf("read storage message %d: %w", message, err)
+		return nil, fmt.Errorf("read post %d: %w", post.key.Number, err)
 	}
-	for _, m := range msgs {
-		if m.GetID() == int(message) {
-			return b.connector.storedDocument(ctx, m)
-		}
-	}
-	return nil, errpolicy.ErrNoFile
+	return b.connector.documentOf(ctx, post, messageOf(post, list))
 }
 
-// storedDocument returns where Telegram keeps the file of a storage message that a bot has just
+// messageOf returns the message of a post from a response about its channel, or nil.
+func messageOf(post locatedPost, list []tg.MessageClass) tg.MessageClass {
+	for _, m := range list {
+		if m.GetID() == int(post.message()) {
+			return m
+		}
+	}
+	return nil
+}
+
+// documentOf returns where Telegram keeps the file of a post whose message m a bot has just
 // read. It returns errpolicy.ErrNoFile also if somebody has replaced the file.
-func (c *connector) storedDocument(ctx context.Context, m tg.MessageClass) (*document, error) {
+func (c *connector) documentOf(ctx context.Context, post locatedPost, m tg.MessageClass) (*document, error) {
 	file, err := tgconv.FileOf(m)
-	if err == nil {
+	switch {
+	case err != nil:
+	case post.address.IsZero():
 		err = c.checkOriginal(ctx, m, file.ID)
+	case file.ID != post.document:
+		err = errpolicy.ErrNoFile
 	}
 	if err != nil {
 		return nil, err

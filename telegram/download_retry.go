@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
@@ -17,19 +18,22 @@ const (
 // handleFailure decides how the download of a chunk continues after a request for parts of it
 // failed. The caller must hold p.mu.
 func (p *Pool) handleFailure(req *partRequest, err error, now time.Time) {
+	if errpolicy.Decide(err).Action == errpolicy.ActionSkipChannel {
+		return // the scheduler leaves out a bot without access
+	}
 	j, h := req.job, req.helper
 	j.lastError = err
 	failures := j.failuresOf(h)
 	switch do := errpolicy.Decide(err); {
 	case do.Action == errpolicy.ActionMarkMissing:
-		p.markMissing(j.id.Message)
+		p.markMissing(j.post.key)
 	case do.Action == errpolicy.ActionPauseMethod, do.Action == errpolicy.ActionPauseBot:
 		// The helper bot is paused now, so other helper bots get the requests.
 	case do.Action == errpolicy.ActionReportBug:
 		p.connector.Log.Error("Telegram rejected a download request as invalid",
 			"chunk", j.id, "part", req.parts.First, "parts", req.parts.Count, "err", err.Error())
 		p.finishJob(j, err)
-	case p.canRetry(failures, h, j.id.Message, req.doc, err, now):
+	case p.canRetry(failures, h, j.post.key, req.doc, err, now):
 	case do.Action == errpolicy.ActionNewReference:
 		j.tried[h], failures.badReference = true, true
 		if n := j.countFailures(func(f *botFailures) bool { return f.badReference }); n >= min(maxBadReferenceBots, len(p.helpers)) {
@@ -69,18 +73,18 @@ func (p *Pool) applyError(h *botClient, l *lane, sent time.Time, err error) (wai
 // the refused reference from the cache, or stored the data centre. f holds the bot's earlier
 // failures. Another helper bot may still be asked first, so that the player need not wait for this
 // one. The caller must hold p.mu.
-func (p *Pool) canRetry(f *botFailures, h *botClient, message int32, d *document, err error, now time.Time) bool {
+func (p *Pool) canRetry(f *botFailures, h *botClient, key posts.Key, d *document, err error, now time.Time) bool {
 	switch do := errpolicy.Decide(err); {
 	case do.Action == errpolicy.ActionNewReference:
-		p.learnExpiry(message, d, err, now)
+		p.learnExpiry(key, d, err, now)
 		if f.refused != d {
 			f.refused = d
 			f.references++
 		}
-		return f.references <= maxNewReferences && h.documents.invalidate(message, d, h.connector.Now())
+		return f.references <= maxNewReferences && h.documents.invalidate(key, d, h.connector.Now())
 	case do.Action == errpolicy.ActionMigrate && f.migrations < maxMigrations:
 		f.migrations++
-		h.documents.setDC(message, d, do.DC)
+		h.documents.setDC(key, d, do.DC)
 		return true
 	}
 	return false
@@ -129,7 +133,7 @@ func (p *Pool) avoidSource(req *partRequest) {
 // parts of j's chunk since the download last paused.
 func (p *Pool) otherHelperReady(j *job, h *botClient) bool {
 	for _, other := range p.helpers {
-		if state, _ := other.state(); other != h && state == botReady && !j.tried[other] {
+		if state, _ := other.stateFor(j.post); other != h && state == botReady && !j.tried[other] {
 			return true
 		}
 	}

@@ -18,7 +18,8 @@ import (
 //
 // Its errors are ErrNotFound with code file_missing, ErrUnavailable with code upstream_timeout or
 // with code upstream_busy (all helper bots are paused; Retry says how long), and the error of ctx.
-// If Telegram rejects a request as invalid, Fetch returns Telegram's error.
+// If Telegram rejects a request as invalid, Fetch returns Telegram's error. For a post with an address, ErrUnavailable has
+// the code channel_unavailable if no bot may download from its channel. An id that no chunk can have gives ErrInvalid.
 //
 // A chunk with the urgency Fill gets only what viewers leave (fill.go). It may wait for its turn as long
 // as Telegram responds to other requests.
@@ -29,7 +30,14 @@ func (p *Pool) Fetch(ctx context.Context, w teleplay.Want, sink teleplay.Sink) e
 	if w.Size <= 0 {
 		return nil
 	}
-	j, changed, err := p.addJob(w, sink)
+	if !w.ID.Key().Valid() {
+		return fmt.Errorf("download chunk %v from Telegram: %w", w.ID, errInvalidKey)
+	}
+	post, err := p.locate(ctx, w.ID.Key())
+	if err != nil {
+		return err
+	}
+	j, changed, err := p.addJob(w, post, sink)
 	if err != nil {
 		return err
 	}
@@ -50,15 +58,13 @@ func (p *Pool) Fetch(ctx context.Context, w teleplay.Want, sink teleplay.Sink) e
 
 // addJob starts the download of a chunk for a call of Fetch. The channel changed is closed when w
 // changes.
-func (p *Pool) addJob(w teleplay.Want, sink teleplay.Sink) (j *job, changed <-chan struct{}, err error) {
+func (p *Pool) addJob(w teleplay.Want, post locatedPost, sink teleplay.Sink) (j *job, changed <-chan struct{}, err error) {
 	now := time.Now()
 	w, changed = w.Now()
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	switch {
-	case p.err != nil:
-		return nil, nil, p.fetchError(w.ID, p.err)
-	case p.isMissing(w.ID.Message):
+	case p.isMissing(post.key):
 		return nil, nil, errpolicy.FileMissing()
 	case p.ended:
 		return nil, nil, p.fetchError(w.ID, errpolicy.ErrClosed)
@@ -69,7 +75,7 @@ func (p *Pool) addJob(w teleplay.Want, sink teleplay.Sink) (j *job, changed <-ch
 			w.Urgency, w.From = u, from
 		}
 	}
-	j = newJob(w, sink, now)
+	j = newJob(w, post, sink, now)
 	j.changed = changed
 	p.jobs = slices.Insert(p.jobs, placeOf(j, p.jobs), j)
 	p.schedule(now)
@@ -125,6 +131,8 @@ func (p *Pool) fetchError(subject any, err error) error {
 	case errors.As(err, &busy):
 		wait := busy.Until.Sub(p.connector.Now())
 		return fmt.Errorf("download from Telegram (chunk or storage message %v): %w", subject, errpolicy.UpstreamBusy(wait))
+	case errors.Is(err, errpolicy.ErrChannelClosed):
+		return fmt.Errorf("download from Telegram (chunk or post %v): %w", subject, errpolicy.ChannelUnavailable())
 	case errors.Is(err, teleplay.ErrNotFound), errors.Is(err, errUnchecked),
 		errors.Is(err, context.Canceled), errors.Is(err, context.DeadlineExceeded):
 		return fmt.Errorf("download from Telegram (chunk or storage message %v): %w", subject, err)

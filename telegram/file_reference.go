@@ -6,7 +6,9 @@ import (
 	"slices"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/membership"
 )
 
 const (
@@ -27,12 +29,13 @@ const failingTime = time.Minute
 const freshReferenceTime = 10 * time.Second
 
 // shouldRenew reports whether a file reference is so old that it should be renewed, before it
-// expires. The caller must hold p.mu.
-func (p *Pool) shouldRenew(d *document, now time.Time) bool {
+// expires, or whether the bot should confirm its access to the channel. The caller must hold p.mu.
+func (p *Pool) shouldRenew(h *botClient, post locatedPost, d *document, now time.Time) bool {
 	// After a file reference has expired earlier than expected, the pool renews all file references
 	// at a younger age. Then this age slowly grows again.
 	life := min(p.referenceLife+now.Sub(p.referenceLifeAt)/16, p.connector.MaxReferenceAge)
-	return now.Sub(d.fetchedAt) > life && now.UnixNano() >= d.renewAfter.Load()
+	due := now.Sub(d.fetchedAt) > life || h.accessTo(post) == membership.Outdated
+	return due && now.UnixNano() >= d.renewAfter.Load()
 }
 
 // expiry records when a file reference was fetched, and when Telegram refused it as expired.
@@ -43,14 +46,14 @@ type expiry struct{ fetched, refused time.Time }
 // likelyExpired reports whether a helper bot's file reference is as old as one that Telegram has
 // refused as expired. Such a reference is renewed before it is used, because a request that fails
 // costs a round trip.
-func (p *Pool) likelyExpired(message int32, d *document) bool {
-	e, ok := p.expired[message]
+func (p *Pool) likelyExpired(key posts.Key, d *document) bool {
+	e, ok := p.expired[key]
 	return ok && d.fetchedAt.Before(e.refused) && d.fetchedAt.Before(e.fetched.Add(sameAgeTime))
 }
 
 // learnExpiry is called when Telegram refuses the file reference in d. If the reference has
 // expired, the pool learns at what age it must renew references. The caller must hold p.mu.
-func (p *Pool) learnExpiry(message int32, d *document, err error, now time.Time) {
+func (p *Pool) learnExpiry(key posts.Key, d *document, err error, now time.Time) {
 	if !errpolicy.IsReferenceExpired(err) {
 		return
 	}
@@ -59,20 +62,20 @@ func (p *Pool) learnExpiry(message int32, d *document, err error, now time.Time)
 			delete(p.expired, m)
 		}
 	}
-	if e, ok := p.expired[message]; !ok || d.fetchedAt.After(e.fetched.Add(sameAgeTime)) {
-		p.expired[message] = expiry{d.fetchedAt, now}
+	if e, ok := p.expired[key]; !ok || d.fetchedAt.After(e.fetched.Add(sameAgeTime)) {
+		p.expired[key] = expiry{d.fetchedAt, now}
 	}
 	if d.worked.Load() {
 		p.referenceLife, p.referenceLifeAt = max(now.Sub(d.fetchedAt)/10*7, minReferenceLife), now
 	}
 }
 
-// startResolve lets a helper bot read a storage message in the background, to find out where
+// startResolve lets a helper bot read a post in the background, to find out where
 // Telegram keeps its file. It does nothing if the bot is reading that message already. d is what
 // the bot knows about the file so far, and stays in the cache until it is replaced; nil means that
 // the bot knows nothing. The caller must hold p.mu.
-func (p *Pool) startResolve(h *botClient, message int32, d *document) {
-	key := resolveKey{h, message}
+func (p *Pool) startResolve(h *botClient, post locatedPost, d *document) {
+	key := resolveKey{h, post.key}
 	if _, ok := p.resolving[key]; ok || p.ended {
 		return
 	}
@@ -80,13 +83,15 @@ func (p *Pool) startResolve(h *botClient, message int32, d *document) {
 	p.runInBackground(func() {
 		ctx, cancel := context.WithTimeout(context.Background(), urgentTimeout)
 		defer cancel()
+		p.connector.Keys.reads.add(h.bot, 1)
+		defer p.connector.Keys.reads.add(h.bot, -1)
 		var err error
 		if d == nil {
-			_, err = h.resolve(ctx, message)
+			_, err = h.resolve(ctx, post)
 		} else {
 			var fresh *document
-			if fresh, err = h.fetchDocument(ctx, message); err == nil {
-				h.documents.replace(message, d, fresh)
+			if fresh, err = h.fetchDocument(ctx, post); err == nil {
+				h.documents.replace(post.key, d, fresh)
 			}
 		}
 		if err != nil && ctx.Err() != nil {
@@ -107,30 +112,30 @@ func (p *Pool) startResolve(h *botClient, message int32, d *document) {
 	})
 }
 
-// handleResolveError is called when a helper bot has tried to read a storage message. If the bot
+// handleResolveError is called when a helper bot has tried to read a post. If the bot
 // failed, the downloads of the file in that message record the error, and usually ask other helper
 // bots. The caller must hold p.mu.
 func (p *Pool) handleResolveError(key resolveKey, err error) {
-	if err == nil {
+	if err == nil || errors.Is(err, errpolicy.ErrChannelClosed) { // the scheduler leaves out a bot without access
 		return
 	}
 	action := errpolicy.Decide(err).Action
 	if action == errpolicy.ActionMarkMissing {
-		p.markMissing(key.message)
+		p.markMissing(key.post)
 		return
 	}
 	if errors.Is(err, errUnchecked) {
-		canDownload := func(h *botClient) bool { return p.hasUsableDocument(h, key.message) }
+		canDownload := func(h *botClient) bool { return p.hasUsableDocument(h, key.post) }
 		if canDownload(key.helper) {
 			return
 		}
 		if !slices.ContainsFunc(p.helpers, canDownload) { // other helper bots would get the same error
-			p.failDownloads(key.message, err)
+			p.failDownloads(key.post, err)
 			return
 		}
 	}
 	for _, j := range p.jobs {
-		if j.id.Message != key.message {
+		if j.post.key != key.post {
 			continue
 		}
 		j.lastError = err
@@ -140,12 +145,12 @@ func (p *Pool) handleResolveError(key resolveKey, err error) {
 	}
 }
 
-// hasUsableDocument reports whether a helper bot can download the file of a storage message without
+// hasUsableDocument reports whether a helper bot can download the file of a post without
 // reading the message again. The caller must hold p.mu.
-func (p *Pool) hasUsableDocument(h *botClient, message int32) bool {
+func (p *Pool) hasUsableDocument(h *botClient, key posts.Key) bool {
 	state, _ := h.state()
-	d := h.documents.get(message)
-	return state != botDisabled && d != nil && !p.likelyExpired(message, d)
+	d := h.documents.get(key)
+	return state != botDisabled && d != nil && !p.likelyExpired(key, d)
 }
 
 // invalidate removes the document d from the cache because Telegram refused its file reference,
@@ -153,8 +158,8 @@ func (p *Pool) hasUsableDocument(h *botClient, message int32) bool {
 // one is fetched only once. invalidate returns false and removes nothing if the bot must not renew
 // the reference now. This is so for failingTime (1 minute) after Telegram has refused a reference
 // that was just renewed and never worked.
-func (c *documentCache) invalidate(message int32, d *document, now time.Time) bool {
-	entry := c.entry(message)
+func (c *documentCache) invalidate(key posts.Key, d *document, now time.Time) bool {
+	entry := c.entry(key)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	switch {

@@ -3,21 +3,23 @@ package telegram
 import (
 	"context"
 	"errors"
+	"slices"
 	"sync"
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/sleep"
 )
 
 const (
 	prefetchDelay      = 250 * time.Millisecond // wait after a call of PrefetchReferences, so that one request reads the messages of several calls
-	prefetchInterval   = time.Second            // minimum time between two requests of one helper bot that prefetch file references
+	prefetchInterval   = time.Second            // minimum time between two requests of one helper bot that prefetch in the same channel
 	prefetchQueueMax   = 1000                   // maximum number of storage messages in the prefetch queue; beyond it the oldest are dropped
 	messagesPerRequest = 100                    // how many messages one request reads; Telegram allows 200
 )
 
-// PrefetchReferences is called when users may soon open the files of these storage messages. In the
+// PrefetchReferences is called when users may soon open the files of the posts with these numbers. In the
 // background all helper bots that are ready read the messages and store the file references. They
 // do so only while no player waits for data. Up to 1,000 messages can wait; beyond that the oldest
 // are dropped.
@@ -25,7 +27,7 @@ func (p *Pool) PrefetchReferences(messages []int32) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, m := range messages {
-		if m > 0 && !p.isMissing(m) {
+		if m != 0 && !p.isMissing(posts.Key{Number: m}) {
 			p.prefetchQueue = append(p.prefetchQueue, m)
 		}
 	}
@@ -46,33 +48,56 @@ func (p *Pool) prefetchLoop(ctx context.Context) {
 			return
 		}
 		for more := true; more && sleep.For(ctx, prefetchDelay) == nil; {
-			ready := p.readyHelpers()
-			if len(ready) == 0 || p.playerWaits() {
+			if !slices.ContainsFunc(p.helpers, (*botClient).canReadPosts) || p.playerWaits() {
 				continue
 			}
 			var page []int32
 			page, more = p.nextPage()
-			p.prefetchPage(ctx, ready[0], page) // only one helper bot reads the messages first, so that no other bot reads those that do not exist
-			var all sync.WaitGroup
-			for _, h := range ready[1:] {
-				all.Go(func() { p.prefetchPage(ctx, h, page) })
-			}
-			all.Wait()
-			if sleep.For(ctx, prefetchInterval-prefetchDelay) != nil {
-				return
+			for _, list := range p.locateByChannel(ctx, page) {
+				p.prefetchByAll(ctx, list)
+				if sleep.For(ctx, prefetchInterval-prefetchDelay) != nil {
+					return
+				}
 			}
 		}
 	}
 }
 
-// readyHelpers returns the helper bots that can read storage messages now.
-func (p *Pool) readyHelpers() (ready []*botClient) {
-	for _, h := range p.helpers {
-		if state, _ := h.state(); state == botReady && h.pauseLeft(methodGetMessages) <= 0 {
-			ready = append(ready, h)
+// canReadPosts reports whether the bot can now read posts in the channels that it is in.
+func (b *botClient) canReadPosts() bool {
+	state, _ := b.stateWith(false)
+	return state == botReady && b.pauseLeft(methodGetMessages) <= 0
+}
+
+// locateByChannel groups the posts with these numbers. It leaves out those that it cannot locate in time.
+func (p *Pool) locateByChannel(ctx context.Context, numbers []int32) map[int64][]locatedPost {
+	ctx, cancel := context.WithTimeout(ctx, urgentTimeout)
+	defer cancel()
+	byChannel := map[int64][]locatedPost{}
+	for _, number := range numbers {
+		if post, err := p.locate(ctx, posts.Key{Number: number}); err == nil {
+			byChannel[post.address.Channel] = append(byChannel[post.address.Channel], post)
 		}
 	}
-	return ready
+	return byChannel
+}
+
+// prefetchByAll lets all helper bots that are ready read posts of one channel. Only one reads them first, so that no
+// other bot reads those that do not exist.
+func (p *Pool) prefetchByAll(ctx context.Context, list []locatedPost) {
+	var all sync.WaitGroup
+	first := true
+	for _, h := range p.helpers {
+		switch state, _ := h.stateFor(list[0]); {
+		case state != botReady || !h.canReadPosts():
+		case first:
+			p.prefetchPage(ctx, h, list)
+			first = false
+		default:
+			all.Go(func() { p.prefetchPage(ctx, h, list) })
+		}
+	}
+	all.Wait()
 }
 
 func (p *Pool) playerWaits() bool {
@@ -103,45 +128,44 @@ func (p *Pool) nextPage() (page []int32, more bool) {
 	return page, len(p.prefetchQueue) > 0
 }
 
-// prefetchPage lets one helper bot read up to 100 storage messages with one request. It skips the
+// prefetchPage lets one helper bot read up to 100 posts of a channel with one request. It skips the
 // messages for which the bot already has a recent file reference.
-func (p *Pool) prefetchPage(ctx context.Context, h *botClient, page []int32) {
-	var ids []int32
-	previous := map[int32]*document{}
+func (p *Pool) prefetchPage(ctx context.Context, h *botClient, page []locatedPost) {
+	var wanted []locatedPost
+	previous := map[posts.Key]*document{}
 	now := time.Now()
 	p.mu.Lock()
-	for _, m := range page {
-		d := h.documents.get(m)
-		if !p.isMissing(m) && (d == nil || p.shouldRenew(d, now)) {
-			ids, previous[m] = append(ids, m), d
+	for _, post := range page {
+		d := h.knownDocument(post)
+		if !p.isMissing(post.key) && (d == nil || p.shouldRenew(h, post, d, now)) {
+			wanted, previous[post.key] = append(wanted, post), d
 		}
 	}
 	p.mu.Unlock()
-	if len(ids) == 0 {
+	if len(wanted) == 0 {
 		return
 	}
-	msgs, err := h.readMessages(ctx, ids...)
+	msgs, err := h.readPosts(ctx, wanted...)
 	if err != nil {
 		h.applyError(methodGetMessages, h.lane(0), err)
 		return
 	}
-	for _, m := range msgs {
-		message := int32(m.GetID())
-		before, requested := previous[message]
-		if !requested {
+	for _, post := range wanted {
+		m, before := messageOf(post, msgs), previous[post.key]
+		if m == nil {
 			continue
 		}
-		d, err := p.connector.storedDocument(ctx, m)
+		d, err := p.connector.documentOf(ctx, post, m)
 		switch {
 		case errors.Is(err, errUnchecked): // a download reads the message again
 		case err != nil:
 			p.mu.Lock()
-			p.markMissing(message)
+			p.markMissing(post.key)
 			p.mu.Unlock()
 		case before != nil:
-			h.documents.replace(message, before, d)
+			h.documents.replace(post.key, before, d)
 		default:
-			h.documents.add(message, d)
+			h.documents.add(post.key, d)
 		}
 	}
 	p.botChanged() // downloads that waited for these file references can continue now

@@ -48,7 +48,7 @@ type filler struct {
 func placeOf(j *job, jobs []*job) int {
 	const near = 2 * teleplay.ExtentChunks
 	for i, o := range jobs {
-		if j.urgency == teleplay.Fill && o.urgency == teleplay.Fill && o.id.Message == j.id.Message && o.id.Index > j.id.Index && o.id.Index-j.id.Index < near {
+		if j.urgency == teleplay.Fill && o.urgency == teleplay.Fill && o.post.key == j.post.key && o.id.Index > j.id.Index && o.id.Index-j.id.Index < near {
 			return i
 		}
 	}

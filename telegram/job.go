@@ -11,6 +11,7 @@ import (
 // job is the download of one chunk for one call of Pool.Fetch. Pool.mu guards its fields.
 type job struct {
 	id      teleplay.ChunkID
+	post    locatedPost
 	size    int
 	want    teleplay.Want
 	changed <-chan struct{} // this channel is closed when want changes; applyWant then replaces it
@@ -59,8 +60,8 @@ func (s *countedSink) Put(part int, b []byte) {
 	s.Sink.Put(part, b)
 }
 
-func newJob(w teleplay.Want, sink teleplay.Sink, now time.Time) *job {
-	j := &job{id: w.ID, size: w.Size, want: w, sink: &countedSink{Sink: sink}, done: make(chan struct{}), lastProgress: now,
+func newJob(w teleplay.Want, post locatedPost, sink teleplay.Sink, now time.Time) *job {
+	j := &job{id: w.ID, post: post, size: w.Size, want: w, sink: &countedSink{Sink: sink}, done: make(chan struct{}), lastProgress: now,
 		tried: map[*botClient]bool{}, avoidLanes: map[*lane]bool{}, failures: map[*botClient]*botFailures{}}
 	j.raise(w, now)
 	return j

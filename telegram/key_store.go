@@ -36,6 +36,7 @@ type KeyStore struct {
 	aead         cipher.AEAD   // cipher with the present secret, which encrypts the keys
 	exchangeSlot chan struct{} // holds a value while an auth key is made; only one is made at a time, because that takes much CPU time
 	waits        methodWaits
+	reads        downloadReads
 	sessions     mainSessions
 
 	mu             sync.Mutex

@@ -10,6 +10,7 @@ import (
 	"github.com/gotd/td/tg"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/telegram/internal/channels"
 	"github.com/teleplay/teleplay/telegram/internal/lazy"
 	"github.com/teleplay/teleplay/telegram/internal/tgconv"
 )
@@ -57,6 +58,7 @@ type MainBot struct {
 	feed      *feed
 	users     userCache
 	channels  seenChannels
+	reader    channels.Reader
 
 	other   otherProgram
 	uploads Uploads
@@ -85,6 +87,7 @@ func NewMainBot(o Options, mainToken string, state StateStore) *MainBot {
 	}
 	b.client.onUpdates, b.client.onHomeConnected = b.feed.receive, b.feed.onReconnected
 	b.client.uploads, b.uploads.lanes.client = &b.uploads.lanes, b.client
+	b.reader = channels.Reader{Bot: b.client.bot, Call: b.callOnce, AccessHash: b.users.accessHash, Yield: b.client.yieldToDownloads}
 	return b
 }
 
@@ -141,9 +144,7 @@ func (b *MainBot) botChanged() {
 	b.uploads.lanes.wake()
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.client.mu.Lock()
-	ready := b.client.ready
-	b.client.mu.Unlock()
+	ready := b.client.loggedIn()
 	select {
 	case <-b.loggedIn:
 		if !ready {

@@ -12,9 +12,11 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gotd/td/telegram/dcs"
 	"github.com/gotd/td/tg"
 
-	"github.com/gotd/td/telegram/dcs"
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 // Options configure a MainBot or a Pool. Both may use the same Options.
@@ -64,7 +66,11 @@ type Options struct {
 	// the channel may have replaced their file. Such a file counts as missing. It is not called for a
 	// document that was accepted before. nil accepts each file.
 	IsOriginal func(ctx context.Context, message int32, document int64) (bool, error)
-	// OnMissing is called when a Pool finds that a storage message has lost its file. It must
+	// Locate returns the Address of a post, and the Document that a post with an address must have. A Pool calls it for
+	// each chunk, so it should answer from memory. A negative number with the tag 0 means the post that has this number now.
+	// ErrNotFound makes the file missing; other errors are temporary. nil = only positive numbers exist, without addresses.
+	Locate func(context.Context, posts.Key) (teleplay.Segment, error)
+	// OnMissing gets the number of a post when a Pool finds that the post has lost its file. It must
 	// neither block nor call the Pool, and may be nil.
 	OnMissing func(message int32)
 	// Watched reports whether somebody may be watching a film over this line, also on another node. Only otherwise

@@ -108,6 +108,7 @@ func (p *Pool) send(req *partRequest, c candidate, offset int, decoder *wire.Par
 // timed out before.
 func (p *Pool) handleResponse(req *partRequest, err error) {
 	if err != nil {
+		err = req.helper.noteDownloadError(req.job.post, err)
 		p.applyError(req.helper, req.lane, req.sentAt, err)
 	}
 	now := time.Now()

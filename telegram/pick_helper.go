@@ -5,19 +5,21 @@ import (
 	"errors"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
 // withAnyHelper calls request with one helper bot after the other until a call succeeds. While no
 // helper bot is connected, it waits. It gives up after urgentStallTimeout (10 s). It gives up at
 // once when the file is missing, when the request has failed with each connected helper bot, or
-// when all helper bots are paused.
-func (p *Pool) withAnyHelper(ctx context.Context, message int32, request func(context.Context, *botClient) error) error {
-	if p.err != nil {
-		return p.fetchError(message, p.err)
+// when all helper bots are paused or have no access.
+func (p *Pool) withAnyHelper(ctx context.Context, message int32, request func(context.Context, *botClient, locatedPost) error) error {
+	post, err := p.locate(ctx, posts.Key{Number: message})
+	if err != nil {
+		return err
 	}
 	p.mu.Lock()
-	gone := p.isMissing(message)
+	gone := p.isMissing(post.key)
 	p.mu.Unlock()
 	if gone {
 		return errpolicy.FileMissing()
@@ -28,7 +30,7 @@ func (p *Pool) withAnyHelper(ctx context.Context, message int32, request func(co
 	var last error
 	for {
 		changed := p.nextChange()
-		h, err := p.pickHelper(message, tried)
+		h, err := p.pickHelper(post, tried)
 		switch {
 		case errors.As(err, new(errNoHelper)):
 			select {
@@ -42,16 +44,18 @@ func (p *Pool) withAnyHelper(ctx context.Context, message int32, request func(co
 		case err != nil:
 			return p.fetchError(message, errors.Join(err, last))
 		}
-		err = request(ctx, h)
+		err = request(ctx, h, post)
 		switch {
 		case err == nil:
 			return nil
+		case errors.Is(err, errpolicy.ErrChannelClosed) && ctx.Err() == nil:
+			continue // pickHelper leaves this bot out now
 		case ctx.Err() != nil:
 			return p.fetchError(message, errors.Join(context.Cause(ctx), err))
 		case errpolicy.Decide(err).Action == errpolicy.ActionMarkMissing:
 			p.mu.Lock()
 			defer p.mu.Unlock()
-			p.markMissing(message)
+			p.markMissing(post.key)
 			p.schedule(time.Now())
 			return errpolicy.FileMissing()
 		}
@@ -60,20 +64,22 @@ func (p *Pool) withAnyHelper(ctx context.Context, message int32, request func(co
 	}
 }
 
-// pickHelper returns a helper bot for a request about a storage message, but none of those in
-// tried. It prefers a bot that already knows where Telegram keeps the file of the message.
+// pickHelper returns a helper bot for a request about a post, but none of those in
+// tried. It prefers a bot that already knows where Telegram keeps the file, and then one that is known to be in the channel.
 // Otherwise the bots take turns.
-func (p *Pool) pickHelper(message int32, tried map[*botClient]bool) (*botClient, error) {
+func (p *Pool) pickHelper(post locatedPost, tried map[*botClient]bool) (*botClient, error) {
 	p.mu.Lock()
 	p.rotation++
 	turn := p.rotation
 	p.mu.Unlock()
 	var best *botClient
 	var earliest time.Time
-	skipped, connecting := false, false
+	skipped, connecting, lockedOut := false, false, false
 	for i := range p.helpers {
 		h := p.helpers[(turn+i)%len(p.helpers)]
-		switch state, until := h.state(); {
+		switch state, until := h.stateFor(post); {
+		case state == botLockedOut:
+			lockedOut = true
 		case state == botDisabled:
 		case state == botConnecting:
 			connecting = true
@@ -83,7 +89,9 @@ func (p *Pool) pickHelper(message int32, tried map[*botClient]bool) (*botClient,
 			}
 		case tried[h]:
 			skipped = true
-		case best == nil || best.documents.get(message) == nil && h.documents.get(message) != nil:
+		case best == nil,
+			best.knownDocument(post) == nil && h.knownDocument(post) != nil,
+			!best.accessTo(post).MayDownload() && h.accessTo(post).MayDownload():
 			best = h
 		}
 	}
@@ -94,6 +102,8 @@ func (p *Pool) pickHelper(message int32, tried map[*botClient]bool) (*botClient,
 		return nil, errTried
 	case !connecting && !earliest.IsZero():
 		return nil, errpolicy.BusyError{Until: earliest}
+	case !connecting && lockedOut:
+		return nil, errpolicy.ErrChannelClosed
 	}
 	return nil, errNoHelper{earliest}
 }

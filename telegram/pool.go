@@ -4,9 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"sync"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/telegram/internal/flow"
 	"github.com/teleplay/teleplay/telegram/internal/hedge"
@@ -27,15 +29,15 @@ type Pool struct {
 
 	mu           sync.Mutex
 	changed      chan struct{} // botChanged closes and replaces this channel, to wake callers that wait for a helper bot
-	missingSince map[int32]time.Time
+	missingSince map[posts.Key]time.Time
 	ended        bool
 	background   sync.WaitGroup // goroutines that read storage messages or copy logins; call Go only while mu is held and ended is false
 
 	jobs            []*job         // the running calls of Fetch, in the order in which they began
 	requests        []*partRequest // requests for parts of chunks without a response so far, in the order in which they were sent
 	resolving       map[resolveKey]time.Time
-	expired         map[int32]expiry
-	prefetchQueue   []int32 // ids of the storage messages whose file references prefetchLoop will fetch
+	expired         map[posts.Key]expiry
+	prefetchQueue   []int32 // numbers of the posts whose file references prefetchLoop will fetch
 	prefetchSignal  chan struct{}
 	lastResponse    time.Time // since when the pool has been waiting for responses without getting one on any connection
 	hedger          hedge.Policy
@@ -54,10 +56,10 @@ type Pool struct {
 	deadCandidates []candidate // lanes whose connection may be dead; they are used only if there are no other candidates
 }
 
-// resolveKey names a helper bot and a storage message that this bot is reading.
+// resolveKey names a helper bot and a post that this bot is reading.
 type resolveKey struct {
-	helper  *botClient
-	message int32
+	helper *botClient
+	post   posts.Key
 }
 
 // Stats contains the counters of a Pool since it was created, and some current values.
@@ -112,9 +114,9 @@ func (p *Pool) LineRate() int64 {
 func NewPool(o Options, tokens []string) *Pool {
 	p := &Pool{
 		changed:        make(chan struct{}),
-		missingSince:   map[int32]time.Time{},
+		missingSince:   map[posts.Key]time.Time{},
 		resolving:      map[resolveKey]time.Time{},
-		expired:        map[int32]expiry{},
+		expired:        map[posts.Key]expiry{},
 		prefetchSignal: make(chan struct{}, 1),
 		routes:         map[int]*flow.Route{},
 	}
@@ -179,15 +181,7 @@ func waitForEnd(ctx context.Context) error {
 
 // Ready reports whether at least one helper bot is logged in.
 func (p *Pool) Ready() bool {
-	for _, h := range p.helpers {
-		h.mu.Lock()
-		ready := h.ready
-		h.mu.Unlock()
-		if ready {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(p.helpers, (*botClient).loggedIn)
 }
 
 func (p *Pool) tick() {

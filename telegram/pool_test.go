@@ -39,7 +39,7 @@ func TestPickHelper(t *testing.T) {
 		{"nobody any more", []*botClient{over()}, "wait"},
 	} {
 		p := &Pool{connector: w, helpers: c.helpers}
-		h, err := p.pickHelper(1, nil)
+		h, err := p.pickHelper(storedPost(1), nil)
 		got := fmt.Sprint(err)
 		var busy errpolicy.BusyError
 		var none errNoHelper
@@ -64,7 +64,7 @@ func TestPickHelper(t *testing.T) {
 func TestScheduleAppliesChangedWant(t *testing.T) {
 	p := &Pool{timer: time.NewTimer(time.Hour)}
 	w, change := teleplay.Want{Size: teleplay.ChunkSize, Urgency: teleplay.ReadAhead}.Changeable()
-	j, _, err := p.addJob(w, noSink{})
+	j, _, err := p.addJob(w, storedPost(1), noSink{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -40,7 +40,7 @@ func (b *MainBot) Posts(ctx context.Context, ids []int32) (posts []teleplay.Post
 		return err
 	})
 	for _, m := range tgconv.SortedMessages(list) {
-		if post := (teleplay.Post{Update: tgconv.UpdateOf(m, teleplay.Person{}), Pinned: m.Pinned}); !isRemoved(m, post.Media) {
+		if post, ok := tgconv.PostOf(m); ok {
 			posts = append(posts, post)
 		}
 	}
@@ -63,7 +63,7 @@ func (b *MainBot) PinnedPost(ctx context.Context) (id int32, err error) {
 
 func readPinned(ctx context.Context, api *tg.Client, channel *tg.InputChannel) (id int32, err error) {
 	response, err := api.ChannelsGetMessages(ctx, &tg.ChannelsGetMessagesRequest{Channel: channel, ID: []tg.InputMessageClass{&tg.InputMessagePinned{}}})
-	if errpolicy.IsNothingPinned(err) {
+	if errpolicy.IsNoneFound(err) {
 		return 0, nil
 	}
 	if list, ok := response.(tg.ModifiedMessagesMessages); ok {
@@ -86,7 +86,7 @@ func (b *MainBot) PostIDBound(ctx context.Context) (bound int32, err error) {
 // readEventCount returns the channel's pts, which comes with any of its posts. Only if it is missing there, it asks for
 // the channel's settings, which Telegram limits much more.
 func readEventCount(ctx context.Context, api *tg.Client, channel *tg.InputChannel) (int32, error) {
-	response, err := api.ChannelsGetMessages(ctx, &tg.ChannelsGetMessagesRequest{Channel: channel, ID: inputMessages([]int32{1})})
+	response, err := api.ChannelsGetMessages(ctx, &tg.ChannelsGetMessagesRequest{Channel: channel, ID: tgconv.InputMessages([]int32{1})})
 	if m, ok := response.(*tg.MessagesChannelMessages); ok && m.Pts > 0 {
 		return int32(m.Pts), nil
 	}
@@ -99,6 +99,9 @@ func readEventCount(ctx context.Context, api *tg.Client, channel *tg.InputChanne
 
 // Pin pins a post without a notification.
 func (b *MainBot) Pin(ctx context.Context, id int32) error {
+	if id <= 0 {
+		return errpolicy.ErrNoMessageID
+	}
 	return b.inChannel(ctx, "pin a post", func(ctx context.Context, api *tg.Client, channel *tg.InputChannel) error {
 		_, err := api.MessagesUpdatePinnedMessage(ctx, &tg.MessagesUpdatePinnedMessageRequest{Silent: true, Peer: peerOf(channel), ID: int(id)})
 		return err
@@ -122,6 +125,9 @@ func (b *MainBot) WriteFile(ctx context.Context, id int32, caption, name string,
 var errPostUnknown = errors.New("the response to a new post of the storage channel was lost, so its id is not known")
 
 func (b *MainBot) writePost(ctx context.Context, id int32, text string, media tg.InputMediaClass) (int32, error) {
+	if id < 0 {
+		return 0, errpolicy.ErrNoMessageID
+	}
 	random := rand.Int64() | 1
 	var sent tg.UpdatesClass
 	err := b.inChannel(ctx, "write a post to the storage channel", func(ctx context.Context, api *tg.Client, channel *tg.InputChannel) error {

@@ -35,14 +35,14 @@ type seenChannels struct {
 
 // note remembers the channels to which updates refer. chats are the descriptions that Telegram has sent
 // with the updates. Groups do not count, although Telegram calls large ones channels too.
-func (s *seenChannels) note(updates []tg.UpdateClass, chats []tg.ChatClass, users []tg.UserClass) {
+func (s *seenChannels) note(bot int64, updates []tg.UpdateClass, chats []tg.ChatClass, users []tg.UserClass) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, chat := range chats {
 		if !slices.ContainsFunc(updates, func(u tg.UpdateClass) bool { return channelOf(u) == chat.GetID() }) {
 			continue // for example the channel from which a post was forwarded
 		}
-		id := -1_000_000_000_000 - chat.GetID()
+		id := tgconv.ChannelID(chat.GetID())
 		at := slices.IndexFunc(s.list, func(c SeenChannel) bool { return c.ID == id })
 		channel, ok := chat.(*tg.Channel)
 		if !ok || !channel.Broadcast || channel.Left {
@@ -55,7 +55,7 @@ func (s *seenChannels) note(updates []tg.UpdateClass, chats []tg.ChatClass, user
 		}
 		s.list[at].Title = channel.Title
 		for _, u := range updates {
-			if change, ok := u.(*tg.UpdateChannelParticipant); ok && change.ChannelID == channel.ID {
+			if change, ok := u.(*tg.UpdateChannelParticipant); ok && change.ChannelID == channel.ID && change.UserID == bot {
 				if actor, ok := tg.UserClassArray(users).UserToMap()[change.ActorID]; ok {
 					s.list[at].AddedBy = tgconv.PersonOf(actor)
 				}

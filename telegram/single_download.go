@@ -11,12 +11,12 @@ import (
 	"github.com/teleplay/teleplay/telegram/internal/wire"
 )
 
-// download runs a request for the file of a storage message through one helper bot, without the scheduler.
+// download runs a request for the file of a post through one helper bot, without the scheduler.
 // It tries again as long as Pool.canRetry returns true.
-func (p *Pool) download(ctx context.Context, h *botClient, message int32, request func(*lane, *document) error) error {
+func (p *Pool) download(ctx context.Context, h *botClient, post locatedPost, request func(*lane, *document) error) error {
 	failures := new(botFailures)
 	for {
-		d, err := h.resolve(ctx, message)
+		d, err := h.resolve(ctx, post)
 		if err != nil {
 			h.applyError(methodGetMessages, h.lane(0), err)
 			return err
@@ -25,7 +25,7 @@ func (p *Pool) download(ctx context.Context, h *botClient, message int32, reques
 		if end := (loginTransfer{h, d.DC}).waitEnd(); !end.IsZero() {
 			return errpolicy.BusyError{Until: end}
 		}
-		if err = request(l, d); err == nil {
+		if err = h.noteDownloadError(post, request(l, d)); err == nil {
 			return nil
 		}
 		if p.applyError(h, l, sent, err) {
@@ -37,7 +37,7 @@ func (p *Pool) download(ctx context.Context, h *botClient, message int32, reques
 			}
 		}
 		p.mu.Lock()
-		retry := p.canRetry(failures, h, message, d, err, time.Now())
+		retry := p.canRetry(failures, h, post.key, d, err, time.Now())
 		p.mu.Unlock()
 		if !retry {
 			return err

@@ -1,17 +1,22 @@
 package telegram
 
-import "time"
+import (
+	"time"
+
+	"github.com/teleplay/teleplay/telegram/internal/membership"
+)
 
 type botCondition int
 
 const (
 	botReady botCondition = iota
 	botConnecting
-	botPaused   // the bot is paused or offline until a known time
-	botDisabled // the bot cannot log in until its settings change
+	botPaused    // the bot is paused or offline until a known time
+	botDisabled  // the bot cannot log in until its settings change
+	botLockedOut // the bot may not download from the channel of a post; only stateFor returns it
 )
 
-var stateNames = [...]string{"ready", "connecting", "resting", "out"}
+var stateNames = [...]string{"ready", "connecting", "resting", "out", "locked out"}
 
 func (s botCondition) String() string { return stateNames[s] }
 
@@ -25,7 +30,9 @@ type BotState struct {
 	// Local is true if the bot rests because this node cannot use it: the bot is offline or has no access
 	// to the storage channel. Other nodes may be able to use it.
 	Local bool
-	Lanes int // number of the bot's open connections to Telegram
+	// OnlyStorageLost is true if the bot rests only for the storage channel, and downloads from other channels.
+	OnlyStorageLost bool
+	Lanes           int // number of the bot's open connections to Telegram
 }
 
 func (b *MainBot) Status() BotState { return b.client.status() }
@@ -39,19 +46,21 @@ func (p *Pool) Status() (list []BotState) {
 
 func (b *botClient) status() BotState {
 	state, until := b.state()
+	elsewhere, _ := b.stateWith(false)
 	names := b.names()
 	b.mu.Lock()
 	reported := state == botPaused && until.Equal(b.reportedUntil)
 	local := state == botPaused && !until.Equal(b.pausedUntil[methodGetFile])
 	b.mu.Unlock()
 	return BotState{
-		Bot:            names.Bot,
-		Username:       names.Username,
-		State:          state.String(),
-		Until:          until,
-		ReportedByPeer: reported,
-		Local:          local,
-		Lanes:          b.connectedLanes(),
+		Bot:             names.Bot,
+		Username:        names.Username,
+		State:           state.String(),
+		Until:           until,
+		ReportedByPeer:  reported,
+		Local:           local,
+		OnlyStorageLost: state == botPaused && elsewhere == botReady,
+		Lanes:           b.connectedLanes(),
 	}
 }
 
@@ -62,11 +71,25 @@ type stateSnapshot struct {
 	until time.Time
 }
 
-func (b *botClient) state() (state botCondition, until time.Time) {
+// state returns the bot's state for posts without an address.
+func (b *botClient) state() (state botCondition, until time.Time) { return b.stateWith(true) }
+
+// stateFor returns the bot's state for the download of a post.
+func (b *botClient) stateFor(post locatedPost) (state botCondition, until time.Time) {
+	if b.accessTo(post) == membership.Closed {
+		return botLockedOut, time.Time{}
+	}
+	return b.stateWith(post.address.IsZero())
+}
+
+func (b *botClient) stateWith(needsStorage bool) (state botCondition, until time.Time) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	now := b.connector.Now()
-	for _, t := range []time.Time{b.noChannelUntil, b.offlineUntil, b.pausedUntil[methodGetFile]} {
+	if needsStorage && b.noChannelUntil.After(now) {
+		until = b.noChannelUntil
+	}
+	for _, t := range []time.Time{b.offlineUntil, b.pausedUntil[methodGetFile]} {
 		if t.After(now) && t.After(until) {
 			until = t
 		}

@@ -2,7 +2,9 @@ package telegram
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/gotd/td/tg"
 	"github.com/gotd/td/tgerr"
@@ -73,7 +75,7 @@ func findCopyAfter(
 // storageChannel returns the storage channel with the access hash that is valid for this bot.
 func (b *botClient) storageChannel(ctx context.Context) (*tg.InputChannel, error) {
 	return b.channel.Get(ctx, func(ctx context.Context) (*tg.InputChannel, error) {
-		return inputChannel(ctx, b.api(), b.connector.apiChannelID())
+		return inputChannel(ctx, b.obeyingWaits(b), b.connector.apiChannelID())
 	})
 }
 
@@ -87,9 +89,13 @@ func inputChannel(ctx context.Context, api *tg.Client, id int64) (*tg.InputChann
 	return &tg.InputChannel{ChannelID: id, AccessHash: c.AccessHash}, nil
 }
 
-// readChannelMessages reads messages of a channel by their ids, at most 200.
+// readChannelMessages reads messages of a channel by their ids, at most 200. It refuses a negative number, because
+// its post would seem to be deleted.
 func readChannelMessages(ctx context.Context, api *tg.Client, channel *tg.InputChannel, ids ...int32) ([]tg.MessageClass, error) {
-	response, err := api.ChannelsGetMessages(ctx, &tg.ChannelsGetMessagesRequest{Channel: channel, ID: inputMessages(ids)})
+	if len(ids) > 0 && slices.Min(ids) < 0 {
+		return nil, errpolicy.ErrNoMessageID
+	}
+	response, err := api.ChannelsGetMessages(ctx, &tg.ChannelsGetMessagesRequest{Channel: channel, ID: tgconv.InputMessages(ids)})
 	if err != nil {
 		return nil, err
 	}
@@ -102,14 +108,6 @@ func readChannelMessages(ctx context.Context, api *tg.Client, channel *tg.InputC
 		return m.Messages, nil
 	}
 	return nil, fmt.Errorf("read channel messages: unexpected response %T", response)
-}
-
-func inputMessages(ids []int32) []tg.InputMessageClass {
-	inputs := make([]tg.InputMessageClass, len(ids))
-	for i, id := range ids {
-		inputs[i] = &tg.InputMessageID{ID: int(id)}
-	}
-	return inputs
 }
 
 // findChannel returns a channel with the bot's rights in it. A bot that is a member of the channel
@@ -128,22 +126,25 @@ func findChannel(ctx context.Context, api *tg.Client, id int64) (*tg.Channel, er
 	return nil, fmt.Errorf("find channel %d: %w", id, tgerr.New(400, "CHANNEL_FORBIDDEN"))
 }
 
-// readMessages reads messages of the storage channel by their ids. It fails at once while Telegram
+// readStorageMessages reads messages of the storage channel by their ids. It fails at once while Telegram
 // demands that the bot waits.
-func (b *botClient) readMessages(ctx context.Context, messages ...int32) ([]tg.MessageClass, error) {
+func (b *botClient) readStorageMessages(ctx context.Context, messages []int32) ([]tg.MessageClass, error) {
 	if wait := b.pauseLeft(methodGetMessages); wait > 0 {
 		return nil, errpolicy.PausedError{Wait: wait}
 	}
 	channel, err := b.storageChannel(ctx)
+	if errors.As(err, new(errpolicy.PausedError)) { // a wait for asking about channels stops no download: bots may send the access hash 0
+		channel, err = &tg.InputChannel{ChannelID: b.connector.apiChannelID()}, nil
+	}
 	if err != nil {
 		return nil, err
 	}
-	return readChannelMessages(ctx, b.api(), channel, messages...)
+	return readChannelMessages(ctx, b.obeyingWaits(b), channel, messages...)
 }
 
 // apiChannelID returns the id of the storage channel as MTProto uses it, without the prefix −100 of
 // the Bot API.
-func (o Options) apiChannelID() int64 { return -o.Channel - 1_000_000_000_000 }
+func (o Options) apiChannelID() int64 { return tgconv.APIChannelID(o.Channel) }
 
 // readFullChannel returns the settings of a channel.
 func readFullChannel(ctx context.Context, api *tg.Client, channel tg.InputChannelClass) (tg.ChannelFull, error) {

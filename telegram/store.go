@@ -177,7 +177,7 @@ func (s sentFiles) read(ctx context.Context, list []teleplay.Forward) (files []t
 	for _, f := range list {
 		ids = append(ids, f.Message)
 	}
-	response, err := s.api.MessagesGetMessages(ctx, inputMessages(ids))
+	response, err := s.api.MessagesGetMessages(ctx, tgconv.InputMessages(ids))
 	if err != nil {
 		return nil, err
 	}

@@ -8,20 +8,20 @@ import (
 	"github.com/teleplay/teleplay/telegram/internal/tgconv"
 )
 
-// Thumb returns the largest suitable thumbnail of the file in a storage message: a JPEG of at most
+// Thumb returns the largest suitable thumbnail of the file in the post with this number: a JPEG of at most
 // 640 × 640 px and 64 KiB. It returns nil without an error if Telegram has none. Its errors are of
 // the same kinds as those of Fetch.
 func (p *Pool) Thumb(ctx context.Context, message int32) (b []byte, err error) {
-	err = p.withAnyHelper(ctx, message, func(ctx context.Context, h *botClient) (err error) {
-		b, err = p.thumbFrom(ctx, h, message)
+	err = p.withAnyHelper(ctx, message, func(ctx context.Context, h *botClient, post locatedPost) (err error) {
+		b, err = p.thumbFrom(ctx, h, post)
 		return err
 	})
 	return b, err
 }
 
 // thumbFrom downloads the thumbnail of a file through one helper bot.
-func (p *Pool) thumbFrom(ctx context.Context, h *botClient, message int32) (b []byte, err error) {
-	err = p.download(ctx, h, message, func(l *lane, d *document) (err error) {
+func (p *Pool) thumbFrom(ctx context.Context, h *botClient, post locatedPost) (b []byte, err error) {
+	err = p.download(ctx, h, post, func(l *lane, d *document) (err error) {
 		switch {
 		case d.Thumb == nil:
 		case d.Thumb.Bytes != nil:

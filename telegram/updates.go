@@ -18,7 +18,7 @@ import (
 // feed carries updates from the main bot's connection to the channel that MainBot.Updates returns.
 // The updates pass these steps:
 //
-//	receive        is called by the connection; passes button presses on, drops updates of channels
+//	receive        is called by the connection; passes button presses and the events of channels on
 //	forward        passes the other updates to gotd's updates manager, which may block
 //	manager        sorts updates by their number (pts), and requests missing ones (getDifference)
 //	handleUpdates  is called by the manager for new messages and edits, and delivers them
@@ -164,14 +164,15 @@ func (f *feed) receive(b *bin.Buffer) error {
 	}
 	switch u := u.(type) {
 	case *tg.Updates:
-		f.bot.users.add(u.Users)
-		f.bot.channels.note(u.Updates, u.Chats, u.Users)
-		u.Updates = f.filter(u.Updates)
+		f.bot.noteChannels(u.Updates, u.Chats, u.Users)
+		if u.Updates = f.filter(u.Updates); len(u.Updates) == 0 && u.Seq == 0 {
+			return nil // a busy channel must not fill the queue
+		}
 	case *tg.UpdatesCombined:
-		f.bot.users.add(u.Users)
-		f.bot.channels.note(u.Updates, u.Chats, u.Users)
+		f.bot.noteChannels(u.Updates, u.Chats, u.Users)
 		u.Updates = f.filter(u.Updates)
 	case *tg.UpdateShort:
+		f.bot.noteChannels([]tg.UpdateClass{u.Update}, nil, nil)
 		if len(f.filter([]tg.UpdateClass{u.Update})) == 0 {
 			return nil
 		}
@@ -188,7 +189,7 @@ func (f *feed) receive(b *bin.Buffer) error {
 }
 
 // filter passes button presses on to the bot, and returns the updates that gotd's updates manager
-// needs. It drops updates of channels: the bot does not need them, and the manager would send
+// needs. It drops updates of channels: MainBot.noteChannels has seen them, and the manager would send
 // requests for them.
 func (f *feed) filter(list []tg.UpdateClass) []tg.UpdateClass {
 	rest := list[:0]

@@ -12,6 +12,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/tgconv"
 )
 
 // difference is the API client that gotd's updates manager uses to get missed updates
@@ -96,12 +97,12 @@ func (f *feed) emitDifference(ctx context.Context, d tg.UpdatesDifferenceClass) 
 	case *tg.UpdatesDifference:
 		messages, others := d.NewMessages, d.OtherUpdates
 		d.NewMessages, d.OtherUpdates = nil, nil
-		f.bot.channels.note(others, d.Chats, d.Users)
+		f.bot.noteChannels(others, d.Chats, d.Users)
 		return f.emitMessages(ctx, d.Users, messages, others, d.State)
 	case *tg.UpdatesDifferenceSlice:
 		messages, others := d.NewMessages, d.OtherUpdates
 		d.NewMessages, d.OtherUpdates = nil, nil
-		f.bot.channels.note(others, d.Chats, d.Users)
+		f.bot.noteChannels(others, d.Chats, d.Users)
 		return f.emitMessages(ctx, d.Users, messages, others, d.IntermediateState)
 	case *tg.UpdatesDifferenceTooLong:
 		return f.readMissedMessages(ctx, d.Pts)
@@ -180,7 +181,7 @@ func idRange(low, high int32) []int32 {
 // readPrivateMessages reads messages of the bot's private chats by their ids, at most 200. While
 // Telegram is not available, it waits and tries again.
 func (f *feed) readPrivateMessages(ctx context.Context, ids []int32) (list []tg.MessageClass, err error) {
-	inputs := inputMessages(ids)
+	inputs := tgconv.InputMessages(ids)
 	for {
 		err = f.bot.callOnce(ctx, "read missed messages of the private chats", func(ctx context.Context, api *tg.Client) error {
 			response, err := api.MessagesGetMessages(ctx, inputs)

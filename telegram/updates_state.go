@@ -110,7 +110,7 @@ func (s *updatesState) edit(change func(*teleplay.Mark)) error {
 	return nil
 }
 
-// The bot does not follow the updates of channels, so no position in them is stored.
+// gotd's updates manager does not follow the updates of channels, so no position in them is stored.
 
 func (s *updatesState) GetChannelPts(context.Context, int64, int64) (int, bool, error) {
 	return 0, false, nil

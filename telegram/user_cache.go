@@ -59,6 +59,13 @@ func (c *userCache) person(id int64) teleplay.Person {
 	return teleplay.Person{ID: id}
 }
 
+// accessHash returns 0 for an unknown user.
+func (c *userCache) accessHash(id int64) int64 {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.users[id].accessHash
+}
+
 // inputPeer returns a user's id and access hash, which requests for this user must contain. If the
 // user is not in the cache, it asks Telegram with access hash 0, which bots may do for users who
 // have written to them.

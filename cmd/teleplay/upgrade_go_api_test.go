@@ -32,6 +32,11 @@ var addedNames = map[string]string{
 	"telegram.Options.Restored": "a restored library still owns its older posts",
 	"telegram.Options.Watched":  "filling uses whole chunks only while nobody watches",
 
+	"telegram.Options.Locate":           "a chunk's id does not say in which channel its post is",
+	"telegram.MainBot.Channels":         "the one way to attached channels, whose methods are not public",
+	"telegram.Pool.BotsWithoutAccess":   "people must learn which bots to add to a channel",
+	"telegram.BotState.OnlyStorageLost": "such a bot still downloads from attached channels",
+
 	"teleplay.Original":                  "describes the client's file, by which the catalog decides about replacing",
 	"teleplay.ResumableUpload.Original":  "released interfaces pass an upload only as this type",
 	"teleplay.ResumableUpload.Parts":     "the sums of the parts take the same way to the catalog",

@@ -26,6 +26,9 @@ var ErrStore = errors.New("auth keys cannot be written to the disk")
 // library has stored in it.
 var ErrNoFile = errors.New("the storage message does not exist or has lost its file")
 
+// ErrChannelClosed has the kind KindChannelClosed.
+var ErrChannelClosed = errors.New("the bot is not in the channel, or the channel is protected")
+
 // These errors mean that a download does not get the expected bytes.
 var (
 	ErrLength = errors.New("wrong number of file bytes in Telegram's response")

@@ -49,6 +49,9 @@ const (
 	// KindNoRight means that the bot lacks a right in the storage channel. A helper bot is then
 	// paused for noChannelTime, and the log says which rights it needs.
 	KindNoRight Kind = "right"
+	// KindChannelClosed means that the bot is not in the channel of a post with an address, or that this channel is
+	// protected. Other helper bots are asked; package membership says when this one tries again. It is not counted.
+	KindChannelClosed Kind = "closed"
 	// KindLoginLost means that the bot's auth key is no longer logged in. The bot is offline at
 	// once and logs in again after a wait. This wait doubles each time, up to maxLoginBackoff. If
 	// the login is missing only in a data centre that is not the bot's home, it is copied there.
@@ -95,7 +98,7 @@ const (
 	// the log says what to do.
 	KindKeyStore Kind = "store"
 	// KindMark means that the stored position in the updates (Mark) does not belong to this
-	// account's updates. The bot continues from the current position.
+	// account's updates. The bot continues from the current position. A channel with such a position is scanned again.
 	KindMark Kind = "mark"
 	// KindDone means that a request was already carried out, or that nobody waits for its result
 	// any more. It counts as successful.
@@ -127,6 +130,7 @@ const (
 	ActionWaitForDisk // keep the bot offline until auth keys can be written to the disk
 	ActionMarkMissing // treat the file as missing, because its storage message does not exist or has no file
 	ActionPauseBot    // pause the bot for 5 minutes, because it has no access to the storage channel
+	ActionSkipChannel // use the bot only for other channels
 	ActionDisableBot  // keep the bot offline until the settings change
 	ActionReportBug   // log an error and do not repeat the request, because the request itself is wrong
 	ActionResetMark   // discard the stored position in the updates (Mark)
@@ -152,6 +156,7 @@ var actions = map[Kind]Action{
 	KindMigrate:       ActionMigrate,
 	KindNotInChannel:  ActionPauseBot,
 	KindNoRight:       ActionPauseBot,
+	KindChannelClosed: ActionSkipChannel,
 	KindLoginLost:     ActionLogin,
 	KindKeyUnknown:    ActionNewKey,
 	KindKeyDuplicated: ActionNewKey,
@@ -189,6 +194,8 @@ var errorPrefixes = []struct {
 	{"USER_MIGRATE", KindMigrate},
 	{"CHANNEL_PRIVATE", KindNotInChannel},
 	{"CHANNEL_INVALID", KindNotInChannel},
+	{"CHANNEL_PUBLIC_GROUP_NA", KindNotInChannel},
+	{"USER_BANNED_IN_CHANNEL", KindNotInChannel},
 	// The function findChannel returns this error when Telegram shows no such channel to the bot, or only as
 	// forbidden.
 	{"CHANNEL_FORBIDDEN", KindNotInChannel},
@@ -212,6 +219,7 @@ var errorPrefixes = []struct {
 	{"CONNECTION_API_ID_INVALID", KindBadToken},
 	{"CONNECTION_", KindConnection}, // for example CONNECTION_NOT_INITED: a new connection calls initConnection again
 	{"PERSISTENT_TIMESTAMP_INVALID", KindMark},
+	{"PERSISTENT_TIMESTAMP_EMPTY", KindMark},
 	{"MESSAGE_NOT_MODIFIED", KindDone},
 	{"CHAT_NOT_MODIFIED", KindDone}, // the post is pinned already
 	{"QUERY_ID_INVALID", KindDone},
@@ -245,6 +253,8 @@ func KindOf(err error) Kind {
 	switch {
 	case errors.Is(err, ErrNoFile):
 		return KindMissing
+	case errors.Is(err, ErrChannelClosed):
+		return KindChannelClosed
 	case errors.Is(err, ErrZeroMark):
 		return KindMark
 	case errors.Is(err, ErrStore):

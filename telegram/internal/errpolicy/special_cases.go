@@ -47,8 +47,21 @@ func IsBotMoved(err error) bool { return tgerr.Is(err, "USER_MIGRATE") }
 // IsExportRefused reports whether a data centre refuses a login that the home data centre has exported.
 func IsExportRefused(err error) bool { return tgerr.Is(err, "AUTH_BYTES_INVALID") }
 
-// IsNothingPinned reports whether Telegram refuses to read the pinned post because there is none.
-func IsNothingPinned(err error) bool { return tgerr.Is(err, "MESSAGE_IDS_EMPTY") }
+// IsNoneFound reports whether Telegram refuses to read messages because none of them exists, for example no pinned one.
+func IsNoneFound(err error) bool { return tgerr.Is(err, "MESSAGE_IDS_EMPTY") }
+
+// IsNoAccess reports whether the bot may not read the channel of a request.
+func IsNoAccess(err error) bool {
+	return err != nil && (Decide(err).Action == ActionPauseBot || errors.Is(err, ErrChannelClosed))
+}
+
+// IsNotParticipant reports whether the person about whom the bot has asked is not in the channel.
+func IsNotParticipant(err error) bool { return tgerr.Is(err, "USER_NOT_PARTICIPANT") }
+
+// IsUnknownPerson reports whether the bot may not name a person, because it lacks the access hash.
+func IsUnknownPerson(err error) bool {
+	return tgerr.Is(err, "USER_ID_INVALID", "PARTICIPANT_ID_INVALID", "PEER_ID_INVALID")
+}
 
 // IsPinnedRefused reports whether Telegram's error for the pinned post leaves open whether there is one.
 func IsPinnedRefused(err error) bool {

@@ -49,6 +49,19 @@ func FileMissing() error {
 	return teleplay.Fail(teleplay.ErrNotFound, "file_missing", "Telegram no longer has this file.")
 }
 
+// ErrNoMessageID refuses a number that must not be sent to Telegram, such as that of an attached post.
+var ErrNoMessageID = teleplay.Fail(teleplay.ErrInvalid, "", "This number is not the id of a message in the channel.")
+
+// ChannelRetry is how long the bots leave a channel alone from which none of them may download. It is short,
+// because somebody may be solving the problem and waiting for the film.
+const ChannelRetry = 3 * time.Second
+
+// ChannelUnavailable returns the error for a file in a channel from which no bot may download.
+func ChannelUnavailable() error {
+	return teleplay.Fail(teleplay.ErrUnavailable, "channel_unavailable",
+		"The channel of this file cannot be read. Check in Telegram that the bot is in it, and that it allows saving content.").After(ChannelRetry)
+}
+
 // ProtectedFile returns the error for a file that its sender has protected.
 func ProtectedFile() error {
 	return teleplay.Fail(teleplay.ErrDenied, "protected", "The sender does not allow this file to be forwarded.")

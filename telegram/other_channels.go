@@ -1,0 +1,84 @@
+package telegram
+
+import (
+	"context"
+	"sync"
+
+	"github.com/gotd/td/tg"
+
+	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/telegram/internal/channels"
+	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/telegram/internal/membership"
+)
+
+// A post with an address can be in any channel. A bot that is not in that channel is only left out for its posts:
+// unlike in the storage channel, that is no fault.
+
+// Channels reads the channels that the main bot is in. It needs no storage channel.
+func (b *MainBot) Channels() attach.Telegram { return &b.reader }
+
+// noteChannels gets all updates, pushed and missed ones, with the chats and users that have come with them.
+func (b *MainBot) noteChannels(updates []tg.UpdateClass, chats []tg.ChatClass, users []tg.UserClass) {
+	b.users.add(users) // a listener may ask about the person who has added the bot
+	b.channels.note(b.client.bot, updates, chats, users)
+	b.reader.NoteUpdates(updates, chats, users)
+}
+
+// BotsWithoutAccess asks Telegram for a channel with each bot, and returns the ids of those that are not in it.
+// For a bot that cannot ask now, its last answer counts. Downloads follow the answers at once, also those about protection.
+func (p *Pool) BotsWithoutAccess(ctx context.Context, channel int64) (bots []int64) {
+	if p.err != nil {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, urgentTimeout)
+	defer cancel()
+	var all sync.WaitGroup
+	for _, h := range p.helpers {
+		if h.loggedIn() {
+			all.Go(func() {
+				if _, err := h.channelClient(channel).Describe(ctx); err != nil && ctx.Err() == nil {
+					h.applyError(methodGetChannels, h.lane(0), err)
+				}
+			})
+		}
+	}
+	all.Wait()
+	p.botChanged()
+	for _, h := range p.helpers {
+		if p.connector.members.IsRefused(h.bot, channel) {
+			bots = append(bots, h.bot)
+		}
+	}
+	return bots
+}
+
+func (b *botClient) channelClient(channel int64) channels.Client {
+	return channels.Client{API: b.obeyingWaits(b), Table: &b.connector.members, Bot: b.bot, Channel: channel}
+}
+
+func (b *botClient) accessTo(post locatedPost) membership.State {
+	return b.connector.members.State(b.bot, post.address)
+}
+
+// noteDownloadError returns the error of a request for a post's bytes. If the post has an address, a refused access
+// becomes errpolicy.ErrChannelClosed, so that the bot is not paused.
+func (b *botClient) noteDownloadError(post locatedPost, err error) error {
+	return b.connector.members.NoteError(b.bot, post.address.Channel, err)
+}
+
+// readPosts reads the messages of posts that are all in one channel. It fails at once while Telegram demands that the bot waits.
+func (b *botClient) readPosts(ctx context.Context, list ...locatedPost) ([]tg.MessageClass, error) {
+	ids := make([]int32, len(list))
+	for i, post := range list {
+		ids[i] = post.message()
+	}
+	if list[0].address.IsZero() {
+		return b.readStorageMessages(ctx, ids)
+	}
+	messages, _, err := b.channelClient(list[0].address.Channel).Messages(ctx, ids)
+	if err == nil && b.accessTo(list[0]) == membership.Closed {
+		return nil, errpolicy.ErrChannelClosed // the channel is protected
+	}
+	return messages, err
+}
