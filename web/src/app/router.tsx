@@ -129,6 +129,7 @@ const tree = root.addChildren([
       screen(paths.trash, 'Trash'),
       screen(paths.duplicates, 'Duplicates'),
       screen(paths.settings, 'Settings'),
+      screen(paths.channels, 'Channels'),
       screen(paths.profiles, 'Profiles'),
       screen(paths.account, 'Account'),
       screen(paths.links, 'Links'),

@@ -18,6 +18,7 @@ export const paths = {
   trash: '/trash',
   duplicates: '/duplicates',
   settings: '/settings',
+  channels: '/settings/channels',
   profiles: '/settings/profiles',
   account: '/settings/account',
   links: '/settings/links',

@@ -29,7 +29,9 @@ export function noTelegram(): ApiError {
 
 /** A failure that another try may mend: nobody there, or a server that said "later". */
 export function isTransient(error: unknown): boolean {
-  return error instanceof ApiError && [0, 429, 502, 503, 504].includes(error.status)
+  // A channel returns only after a person has done something in Telegram.
+  if (!(error instanceof ApiError) || error.code === 'channel_unavailable') return false
+  return [0, 429, 502, 503, 504].includes(error.status)
 }
 
 /** Milliseconds until the server wants to be asked again; 0 = it did not say. */

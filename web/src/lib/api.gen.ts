@@ -67,7 +67,7 @@ export interface Schemas {
     public_stream_url: string | null
     /** The position in seconds; null = never opened. */
     last_pos: number | null
-    /** Always 0; for old apps. */
+    /** For an attached file, the ID of its post in its channel; otherwise 0. */
     channel_message_id: number
     thumbnail_file_id: string | null
     /** The same as last_pos. */
@@ -93,9 +93,13 @@ export interface Schemas {
     at_home: boolean
     /** One of the user's own keeps covers the file. */
     kept: boolean
+    /** The file is a post in an attached channel. Deleting the file leaves the post in Telegram. */
+    attached: boolean
+    /** Always false: Telegram has the bytes of each file as they are. */
+    encrypted: boolean
     /** Present only for the owner of a file that was joined from pieces: POST /api/files/{id}/separate brings them back. */
     can_separate?: boolean
-    /** The post of the file was deleted from the storage channel or has another file. TelePlay checks this again at least once an hour. */
+    /** The post of the file was deleted from its channel or has another file. TelePlay checks this again at least once an hour. */
     missing: boolean
     /** When a photo was taken: the time that the camera showed, written as if it were UTC. */
     taken_at: string | null
@@ -214,6 +218,42 @@ export interface Schemas {
   SetBotFolder: {
     /** null = the top of the user's library. */
     folder_id: number | null
+  }
+  Channel: {
+    id: number
+    /** Telegram's ID, which begins with -100. */
+    channel_id: number
+    title: string
+    /** The folder that gets new posts; null = it was deleted. */
+    folder_id: number | null
+    /** no_access: the bot was removed, or the channel was deleted. protected: the channel now forbids saving its content. In both states the files stay listed, and downloads give 503 channel_unavailable. */
+    state: 'scanning' | 'ready' | 'no_access' | 'protected'
+    files: number
+    /** Telegram's IDs of the server's bots that are not in the channel, and so cannot download its files. */
+    bots_without_access: Array<number>
+    /** During a scan: the message ID up to which the posts have been read. */
+    scanned: number
+    /** During a scan: the message ID at which it ends; 0 = not known yet. */
+    scan_end: number
+  }
+  ChannelCandidate: {
+    channel_id: number
+    title: string
+    /** Present only for the storage channel. Attaching it adds the files that people have posted there themselves. */
+    storage?: boolean
+  }
+  ChannelList: {
+    channels: Array<Schemas['Channel']>
+    /** Channels to which the user has added the bot, and which are not attached. */
+    candidates: Array<Schemas['ChannelCandidate']>
+  }
+  AttachChannel: {
+    /** Telegram's ID, which begins with -100. */
+    channel_id: number
+    /** One of the user's own folders, in which the new folder is made; null or 0 = the root folder. */
+    parent_id?: number | null
+    /** The name of the new folder; null or empty = the channel's title. */
+    name?: string | null
   }
   JoinRequest: {
     id: number
@@ -2304,6 +2344,41 @@ export interface Operations {
     query: undefined
     body: Schemas['SetBotFolder']
     answer: Schemas['BotFolder']
+  }
+  /** List the Telegram channels that the user has attached, and those that the user can attach. */
+  'GET /api/channels': {
+    path: undefined
+    query: undefined
+    body: undefined
+    answer: Schemas['ChannelList']
+  }
+  /** Show the files of a Telegram channel as a folder. */
+  'POST /api/channels': {
+    path: undefined
+    query: undefined
+    body: Schemas['AttachChannel']
+    answer: Schemas['Channel']
+  }
+  /** Get an attached channel. */
+  'GET /api/channels/{id}': {
+    path: { id: number }
+    query: undefined
+    body: undefined
+    answer: Schemas['Channel']
+  }
+  /** Detach a channel. */
+  'DELETE /api/channels/{id}': {
+    path: { id: number }
+    query: undefined
+    body: undefined
+    answer: undefined
+  }
+  /** Read all posts of a channel again. */
+  'POST /api/channels/{id}/scan': {
+    path: { id: number }
+    query: undefined
+    body: undefined
+    answer: Schemas['Channel']
   }
   /** List the other people who may use this library. */
   'GET /api/people': {

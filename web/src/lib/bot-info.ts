@@ -1,5 +1,6 @@
-import { queryOptions } from '@tanstack/react-query'
+import { queryOptions, useQuery } from '@tanstack/react-query'
 import { call } from './http'
+import { commonTexts } from './texts/common'
 
 /** The bot that takes files and confirms logins. */
 export const botInfoQuery = queryOptions({
@@ -7,3 +8,9 @@ export const botInfoQuery = queryOptions({
   queryFn: ({ signal }) => call('GET /api/auth/bot-info', { signal }),
   staleTime: Infinity,
 })
+
+/** Returns "@teleplay_bot", or "the bot" until its name is known. */
+export function useBotName(): string {
+  const bot = useQuery(botInfoQuery).data
+  return bot ? `@${bot.username}` : commonTexts.theBot
+}

@@ -39,6 +39,8 @@ function words(error: ApiError): ErrorWords {
       return errorTexts.folderCycle
     case 'file_missing':
       return errorTexts.fileMissing
+    case 'channel_unavailable':
+      return errorTexts.channelUnavailable
     case 'no_room':
       return errorTexts.noRoom(error.detail)
     case 'provider_down':

@@ -95,11 +95,28 @@ export function aFile(id: number, more: Partial<MediaFile> = {}): MediaFile {
     placeholder: null,
     favorite: false,
     missing: false,
+    attached: false,
+    encrypted: false,
     media: null,
     work: null,
     at_home: false,
     kept: false,
     trashed_at: null,
+    ...more,
+  }
+}
+
+export function aChannel(more: Partial<Schemas['Channel']> = {}): Schemas['Channel'] {
+  return {
+    id: 1,
+    channel_id: -1002000000001,
+    title: 'Cinema',
+    folder_id: 5,
+    state: 'ready',
+    files: 3_000,
+    bots_without_access: [],
+    scanned: 0,
+    scan_end: 0,
     ...more,
   }
 }

@@ -17,6 +17,7 @@ export const server = setupServer(
   answer('GET /api/works', { works: [], next_cursor: null }),
   answer('GET /api/works/filters', { genres: [], years: [] }),
   answer('GET /api/keeps', aKeepList([])),
+  answer('GET /api/channels', { channels: [], candidates: [] }),
   answer('GET /api/lookups', lookupsOff),
   answer('GET /api/app', { available: false, version: '', version_code: 0 }),
   answer('GET /api/bot-folder', {

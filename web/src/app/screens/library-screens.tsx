@@ -25,6 +25,7 @@ import { folderById } from '@/features/library/core/tree'
 import { MiniPlayer } from '@/features/player/components/mini-player'
 import { player } from '@/features/player/engine/player'
 import { Account as AccountSettings } from '@/features/settings/components/account'
+import { Channels as ChannelSettings } from '@/features/settings/components/channels'
 import { People as PeopleSettings } from '@/features/settings/components/people'
 import { Server as ServerSettings } from '@/features/settings/components/server'
 import { SettingsFrame, type SettingsTab } from '@/features/settings/components/settings-frame'
@@ -143,6 +144,11 @@ export function Account() {
   return <Tab tab="account">{me && <AccountSettings {...{ me, onLoggedOut }} />}</Tab>
 }
 
+export const Channels = () => (
+  <Tab tab="channels">
+    <ChannelSettings />
+  </Tab>
+)
 export const Links = () => (
   <Tab tab="links">
     <LinkList />

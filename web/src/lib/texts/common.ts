@@ -10,6 +10,7 @@ export const commonTexts = {
   details: 'Details',
   loading: 'Loading…',
   or: 'or',
+  theBot: 'the bot',
   notCopied: (text: string) => `This browser does not allow copying. Select and copy this: ${text}`,
   request: 'Request',
   messages: 'Messages',
@@ -73,6 +74,10 @@ export const errorTexts = {
   fileMissing: {
     title: 'The stored copy of this file is gone',
     next: 'It was deleted in Telegram. Send the file to the bot again.',
+  },
+  channelUnavailable: {
+    title: 'TelePlay cannot read the channel of this file',
+    next: 'The person who has attached it sees what to do under Settings, Channels.',
   },
   noRoom: (reason: string) => ({ title: 'There is not enough room at home', next: reason }),
   notFound: { title: 'It is not here any more', next: 'It may have been moved or deleted.' },

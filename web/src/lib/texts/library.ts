@@ -70,12 +70,12 @@ export const emptyTexts = {
   library: 'Your library is empty',
   nothingToWatch: 'Nothing to watch yet',
   folder: 'Nothing in this folder yet',
-  theBot: 'the bot',
   openBot: (bot: string) => `Open ${bot}`,
   sendFirst: (bot: string) =>
-    `Send a film, a song or any file to ${bot} in Telegram, or drop files on this page.`,
+    `If your films are in a Telegram channel already, attach it. You can also send any file to ${bot}, or drop files on this page.`,
   sendAndMove: (bot: string) =>
     `Drop files on this page, or send them to ${bot} and move them here.`,
+  postsAppear: 'The files of the channel appear here.',
   ownerAdds: (owner: string) => `Files that ${owner} adds appear here.`,
   filtered: 'No file matches these filters',
   favourites: 'No favourites yet',

@@ -1,3 +1,4 @@
+import { errorTexts } from './common'
 import { count } from './count'
 
 const seconds = (n: number) => count(n, { one: '# second', other: '# seconds' })
@@ -78,6 +79,15 @@ export const playerTexts = {
       title: 'The stored copy of this file is gone',
       text: 'It was deleted in Telegram. Send the file to the bot again.',
     },
+    'no-channel': {
+      title: errorTexts.channelUnavailable.title,
+      text: errorTexts.channelUnavailable.next,
+    },
+  },
+  /** Stands for `missing` if the file is from an attached channel. */
+  postDeleted: {
+    title: 'The post of this file is gone',
+    text: 'It was deleted from its channel, and TelePlay has no copy. Post the file there again.',
   },
 
   /** Why the player has taken another step. */
@@ -206,6 +216,7 @@ export const statsTexts = {
     'not-converted': 'The server could not convert the film',
     gone: playerTexts.trouble.gone.title,
     missing: playerTexts.trouble.missing.title,
+    'no-channel': errorTexts.channelUnavailable.title,
   },
   format: 'Format',
   picture: 'Picture',

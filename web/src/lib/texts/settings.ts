@@ -3,6 +3,7 @@ import { count } from './count'
 export const settingsTexts = {
   tabs: {
     settings: 'General',
+    channels: 'Channels',
     profiles: 'Profiles',
     account: 'Account',
     links: 'Public links',

@@ -47,6 +47,16 @@ test('stored copy gone', async () => {
   await heading('The stored copy of this file is gone')
 })
 
+test.each([
+  [410, 'file_missing', 'The post of this file is gone'],
+  [503, 'channel_unavailable', 'TelePlay cannot read the channel of this file'],
+])('an attached file that gets %i %s', async (status, code, title) => {
+  server.use(failing('GET /api/stream/{id}', status, code))
+  const { breaks } = await open(aFile(1, { attached: true }))
+  breaks(4)
+  await heading(title)
+})
+
 test('a server that is away and comes back: plays on at the same place by itself', async () => {
   const { media, load, started, play, at, breaks, opens } = await open(aFile(1))
   play()

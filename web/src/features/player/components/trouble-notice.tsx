@@ -21,8 +21,7 @@ interface TroubleNoticeProps {
 /** Why a file cannot be shown, and what to do. The player stays. */
 export function TroubleNotice({ trouble, advice, file, onRetry }: TroubleNoticeProps) {
   const exists = isUnplayable(trouble)
-  const { title, text } =
-    exists && file.file_type === 'image' ? photoTexts.notShown : playerTexts.trouble[trouble]
+  const { title, text } = wordsFor(trouble, file)
   const ref = useRef<HTMLDivElement>(null)
   useEffect(() => {
     if (ref.current) focusables(ref.current)[0]?.focus()
@@ -59,4 +58,10 @@ export function TroubleNotice({ trouble, advice, file, onRetry }: TroubleNoticeP
       </Notice>
     </div>
   )
+}
+
+function wordsFor(trouble: Trouble, file: MediaFile) {
+  if (isUnplayable(trouble) && file.file_type === 'image') return photoTexts.notShown
+  if (trouble === 'missing' && file.attached) return playerTexts.postDeleted
+  return playerTexts.trouble[trouble]
 }

@@ -1,24 +1,25 @@
 import { ApiError } from '@/lib/api-error'
 import { errorWords } from '@/lib/error-words'
 
+type Unplayable = 'cannot-decode' | 'damaged' | 'not-converted'
+
 /** Why a file cannot be shown, now or later. */
-export type Trouble = 'cannot-decode' | 'damaged' | 'not-converted' | 'gone' | 'missing'
+export type Trouble = Unplayable | 'gone' | 'missing' | 'no-channel'
 
 /** The trouble in an answer of the server; undefined = another try may do. */
 export function troubleOf(failure: unknown): Trouble | undefined {
   if (!(failure instanceof ApiError)) return undefined
   if (failure.code === 'damaged_film') return 'damaged'
   if (failure.code === 'convert_failed') return 'not-converted'
+  if (failure.code === 'channel_unavailable') return 'no-channel'
   if (failure.status === 404) return 'gone'
   if (failure.status === 410) return 'missing'
   return undefined
 }
 
 /** Reports whether the file exists, so that another step or another program may play it. */
-export function isUnplayable(
-  trouble: Trouble | undefined,
-): trouble is Exclude<Trouble, 'gone' | 'missing'> {
-  return trouble !== undefined && trouble !== 'gone' && trouble !== 'missing'
+export function isUnplayable(trouble: Trouble | undefined): trouble is Unplayable {
+  return trouble === 'cannot-decode' || trouble === 'damaged' || trouble === 'not-converted'
 }
 
 export function isNoTelegram(failure: unknown): boolean {

@@ -9,7 +9,7 @@ import { useWatchOnly } from '@/lib/viewer'
 
 export type SettingsTab = keyof typeof texts.tabs
 
-const OWN: SettingsTab[] = ['settings', 'profiles', 'account', 'links', 'keeps']
+const OWN: SettingsTab[] = ['settings', 'profiles', 'account', 'channels', 'links', 'keeps']
 const FOR_ADMINS: SettingsTab[] = ['people', 'server']
 
 interface SettingsFrameProps {

@@ -25,6 +25,10 @@ export interface Step {
   report?: string[]
   /** An answer in place of the fields or choices. */
   other?: { value: string; label: string }
+  /** That answer is the recommended one. */
+  other_first?: boolean
+  /** The question may still change, so the page reads it again. */
+  changing?: boolean
   no_back?: boolean
   /** The progress of an answer that the server tests in the background. */
   working?: string

@@ -45,7 +45,7 @@ export function SetupPage({ linkKey, afterSave }: SetupPageProps) {
     retry: false,
     enabled: ({ state }) => !state.data?.saved && !(linkKey !== undefined && opening.isIdle),
     refetchInterval: ({ state: { data, error } }) =>
-      (data?.waiting ?? data?.working) && !isRefusal(error) ? POLL : false,
+      (data?.waiting ?? data?.working ?? data?.changing) && !isRefusal(error) ? POLL : false,
   })
   const showStep = async (next: Step) => {
     await client.cancelQueries({ queryKey }) // an older response must not replace this step

@@ -21,10 +21,19 @@ export function StepForm({ step, onStep }: { step: Step; onStep: (next: Step) =>
   const heading = useRef<HTMLHeadingElement>(null)
   useEffect(() => heading.current?.focus(), [])
 
-  const { other, working } = step
+  const { other, other_first: otherFirst, working } = step
   const busy = send.isPending || working !== undefined
   const values: Record<string, string> = {}
   for (const { name, value } of step.fields ?? []) values[name] = typed[name] ?? value
+  const otherButton = other && !working && (
+    <Button
+      look={otherFirst ? 'primary' : 'quiet'}
+      disabled={busy}
+      onClick={() => send.mutate({ choice: other.value })}
+    >
+      {other.label}
+    </Button>
+  )
   return (
     <form
       className={styles.page}
@@ -79,16 +88,13 @@ export function StepForm({ step, onStep }: { step: Step; onStep: (next: Step) =>
       )}
       {!send.isPending && <Problem error={send.error ?? step.problem} />}
       <div className={styles.buttons}>
+        {otherFirst && otherButton}
         {step.button && (
-          <Button type="submit" look="primary" disabled={busy}>
+          <Button type="submit" look={otherFirst ? 'quiet' : 'primary'} disabled={busy}>
             {send.isPending ? setupTexts.testing : step.button}
           </Button>
         )}
-        {other && !working && (
-          <Button disabled={busy} onClick={() => send.mutate({ choice: other.value })}>
-            {other.label}
-          </Button>
-        )}
+        {!otherFirst && otherButton}
         {step.step > 1 && !step.no_back && (
           <Button disabled={send.isPending} onClick={() => send.mutate('back')}>
             {working ? setupTexts.stop : setupTexts.back}

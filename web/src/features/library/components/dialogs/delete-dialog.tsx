@@ -1,5 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
+import { useChannels } from '@/lib/channels'
 import { errorLine } from '@/lib/error-words'
+import { channelTexts } from '@/lib/texts/channels'
 import { dialogTexts as texts } from '@/lib/texts/library'
 import { trashDaysQuery } from '../../api/trash'
 import { isReceived } from '../../core/item'
@@ -16,7 +18,8 @@ export function DeleteDialog({ target, onClose }: { target: Target; onClose: () 
       sum + (item.type === 'folder' && !isReceived(item) ? item.folder.total_count : 0),
     idsOf(target).files.length,
   )
-  const fate = days === 0 ? texts.goesForGood(files) : texts.goesToTrash(files, days ?? 0)
+  const note = useChannels().length > 0 ? ` ${channelTexts.postsStay}` : ''
+  const fate = days === 0 ? texts.goesForGood(files) + note : texts.goesToTrash(files, days ?? 0)
   return (
     <ConfirmDialog
       title={texts.deleteTitle(describe(target))}

@@ -1,23 +1,30 @@
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { FolderOpen, FolderX, ListFilter, Popcorn, Send } from 'lucide-react'
+import { FolderOpen, FolderX, ListFilter, Megaphone, Popcorn, Send } from 'lucide-react'
 import { buttonClass, ButtonLink } from '@/components/ui/button'
 import { Notice } from '@/components/ui/notice'
 import { Page } from '@/components/ui/page'
 import { paths } from '@/config/paths'
 import type { Folder } from '@/lib/media-file'
-import { botInfoQuery } from '@/lib/bot-info'
+import { botInfoQuery, useBotName } from '@/lib/bot-info'
+import { channelTexts } from '@/lib/texts/channels'
 import { appTexts } from '@/lib/texts/common'
 import { emptyTexts as texts } from '@/lib/texts/library'
 import { useWatchOnly } from '@/lib/viewer'
 
 /** Says that a folder is empty, and how something gets there. Without a folder: the whole library. */
-export function EmptyFolder({ folder }: { folder?: Folder }) {
+export function EmptyFolder({ folder, ofChannel }: { folder?: Folder; ofChannel?: boolean }) {
   const bot = useQuery(botInfoQuery).data
-  const name = bot ? `@${bot.username}` : texts.theBot
+  const name = useBotName()
   if (useWatchOnly())
     return (
       <Notice icon={<Popcorn size={30} />} title={folder ? texts.folder : texts.nothingToWatch} />
+    )
+  if (ofChannel)
+    return (
+      <Notice icon={<Megaphone size={30} />} title={texts.folder}>
+        {texts.postsAppear}
+      </Notice>
     )
   if (folder?.access === 'view')
     return (
@@ -30,17 +37,25 @@ export function EmptyFolder({ folder }: { folder?: Folder }) {
       icon={folder ? <FolderOpen size={30} /> : <Popcorn size={30} />}
       title={folder ? texts.folder : texts.library}
       actions={
-        bot && (
-          <ButtonLink
-            look="primary"
-            href={`https://t.me/${bot.username}`}
-            target="_blank"
-            rel="noreferrer"
-          >
-            <Send size={18} aria-hidden="true" />
-            <span>{texts.openBot(name)}</span>
-          </ButtonLink>
-        )
+        <>
+          {!folder && (
+            <Link to={paths.channels} className={buttonClass({ look: 'primary' })}>
+              <Megaphone size={18} aria-hidden="true" />
+              <span>{channelTexts.attachTitle}</span>
+            </Link>
+          )}
+          {bot && (
+            <ButtonLink
+              look={folder ? 'primary' : 'quiet'}
+              href={`https://t.me/${bot.username}`}
+              target="_blank"
+              rel="noreferrer"
+            >
+              <Send size={18} aria-hidden="true" />
+              <span>{texts.openBot(name)}</span>
+            </ButtonLink>
+          )}
+        </>
       }
     >
       {folder ? texts.sendAndMove(name) : texts.sendFirst(name)}

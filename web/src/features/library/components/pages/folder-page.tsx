@@ -4,6 +4,7 @@ import { ChevronRight, FolderPlus, Tv, Users } from 'lucide-react'
 import { useMemo } from 'react'
 import { Button, buttonClass } from '@/components/ui/button'
 import { paths, ROOT } from '@/config/paths'
+import { useChannels } from '@/lib/channels'
 import { keepProgress } from '@/lib/keeps'
 import type { Folder } from '@/lib/media-file'
 import { screenNames } from '@/lib/texts/common'
@@ -24,6 +25,7 @@ import { ListPage } from '../lists/list-page'
 import { useStable } from '../lists/use-stable'
 import { useView } from '../lists/use-view'
 import { useTools } from '../tools/tools'
+import { ChannelNotice } from './channel-notice'
 import styles from './folder-page.module.css'
 
 /** What a folder has: its folders, its series and its files. 0 = the root. */
@@ -34,6 +36,7 @@ export function FolderPage({ id }: { id: number }) {
   const series = useQuery(seriesListQuery(id))
   const changes = usePendingChanges()
   const keep = findKeep(useKeepsOf(tools.me), { folder_id: id })
+  const channels = useChannels().filter(({ folder_id }) => folder_id === id)
   const path = pathTo(folders, id)
   const folder = path?.at(-1)
   const filtered = isFiltered(view)
@@ -74,40 +77,49 @@ export function FolderPage({ id }: { id: number }) {
       {...{ name, leading, query }}
       folder={id}
       sources={[foldersQuery, series]}
-      empty={filtered ? <NothingMatches /> : <EmptyFolder folder={folder} />}
+      empty={
+        filtered ? (
+          <NothingMatches />
+        ) : (
+          <EmptyFolder folder={folder} ofChannel={channels.length > 0} />
+        )
+      }
       header={(count) => (
-        <ListHeader
-          title={name}
-          above={path && folder && <Breadcrumb above={path.slice(0, -1)} />}
-          below={[count, owner, keep && keepProgress(keep)].filter(Boolean).join(' · ')}
-          usualSort={usualSort}
-        >
-          {onlySeries && (
-            <Link
-              to={paths.seriesByKey}
-              params={{ key: onlySeries.key }}
-              className={buttonClass({})}
-            >
-              <Tv size={18} aria-hidden="true" />
-              <span>{seriesTexts.open}</span>
-            </Link>
-          )}
-          {!tools.watchOnly && folder?.access === 'owner' && (
-            <Button aria-label={share} onClick={() => tools.ask({ ask: 'share', folder })}>
-              <Users size={18} aria-hidden="true" />
-              <span className="not-on-phones">{share}</span>
-            </Button>
-          )}
-          {!tools.watchOnly && folder?.access !== 'view' && (
-            <Button
-              aria-label={commandTexts.newFolder}
-              onClick={() => tools.ask({ ask: 'new-folder', parent: id })}
-            >
-              <FolderPlus size={18} aria-hidden="true" />
-              <span className="not-on-phones">{commandTexts.newFolder}</span>
-            </Button>
-          )}
-        </ListHeader>
+        <>
+          <ListHeader
+            title={name}
+            above={path && folder && <Breadcrumb above={path.slice(0, -1)} />}
+            below={[count, owner, keep && keepProgress(keep)].filter(Boolean).join(' · ')}
+            usualSort={usualSort}
+          >
+            {onlySeries && (
+              <Link
+                to={paths.seriesByKey}
+                params={{ key: onlySeries.key }}
+                className={buttonClass({})}
+              >
+                <Tv size={18} aria-hidden="true" />
+                <span>{seriesTexts.open}</span>
+              </Link>
+            )}
+            {!tools.watchOnly && folder?.access === 'owner' && (
+              <Button aria-label={share} onClick={() => tools.ask({ ask: 'share', folder })}>
+                <Users size={18} aria-hidden="true" />
+                <span className="not-on-phones">{share}</span>
+              </Button>
+            )}
+            {!tools.watchOnly && folder?.access !== 'view' && (
+              <Button
+                aria-label={commandTexts.newFolder}
+                onClick={() => tools.ask({ ask: 'new-folder', parent: id })}
+              >
+                <FolderPlus size={18} aria-hidden="true" />
+                <span className="not-on-phones">{commandTexts.newFolder}</span>
+              </Button>
+            )}
+          </ListHeader>
+          <ChannelNotice channels={channels} />
+        </>
       )}
     />
   )

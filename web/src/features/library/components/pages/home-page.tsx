@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { Page } from '@/components/ui/page'
 import { paths, ROOT } from '@/config/paths'
+import { isScanning, useChannels } from '@/lib/channels'
 import { screenNames } from '@/lib/texts/common'
 import { homeTexts as texts } from '@/lib/texts/library'
 import { usePendingChanges } from '../../api/changes'
@@ -16,6 +17,7 @@ import { CardRow, ShortRows } from '../cards/card-row'
 import { EmptyFolder } from '../lists/empty'
 import { isLoading, Loaded } from '../lists/loaded'
 import { Featured } from '../works/featured'
+import { ChannelNotice } from './channel-notice'
 import { OfflineNotice } from './offline-notice'
 
 const favouritesQuery = filesQuery({
@@ -33,6 +35,7 @@ export function HomePage() {
   const series = useQuery(newWorksQuery('series'))
   const albums = useQuery(newWorksQuery('album'))
   const changes = usePendingChanges()
+  const scanning = useChannels().filter(isScanning)
   const sources = [home, favourites, films, series, albums]
 
   const started = filesAfter(home.data?.continue_watching ?? [], changes)
@@ -85,6 +88,7 @@ export function HomePage() {
       <h1 className="visually-hidden">{screenNames.home}</h1>
       <Loaded sources={sources}>
         <OfflineNotice />
+        <ChannelNotice channels={scanning} />
         {featured && <Featured work={featured} />}
         <ShortRows>{drawn.slice(0, 2)}</ShortRows>
         <ShortRows>{drawn.slice(2, 5)}</ShortRows>

@@ -7,7 +7,9 @@ import { Buttons, Page, PageHeader } from '@/components/ui/page'
 import { Row, Rows } from '@/components/ui/rows'
 import { toastError } from '@/components/ui/toast'
 import type { Schemas } from '@/lib/api.gen'
+import { useChannels } from '@/lib/channels'
 import { formatDay, formatSize } from '@/lib/format'
+import { channelTexts } from '@/lib/texts/channels'
 import { screenNames } from '@/lib/texts/common'
 import { cardTexts, dialogTexts, toastTexts, trashTexts as texts } from '@/lib/texts/library'
 import { usePendingChanges } from '../../api/changes'
@@ -29,6 +31,7 @@ export function TrashPage() {
   const [page, setPage] = useState(1)
   const trash = useQuery({ ...trashQuery(page), placeholderData: keepPreviousData })
   const [asked, setAsked] = useState<Trashed | 'all'>()
+  const note = useChannels().length > 0 ? ` ${channelTexts.postsStay}` : ''
   const leaving = usePendingChanges().filter((one) => one.do === 'restore' || one.do === 'purge')
   const { items: all = [], total = 0, per_page = 1, days } = trash.data ?? {}
   const pages = Math.max(1, Math.ceil(total / per_page))
@@ -86,7 +89,7 @@ export function TrashPage() {
               ? texts.emptyTitle
               : dialogTexts.deleteTitle(dialogTexts.quoted(asked.name))
           }
-          text={asked === 'all' ? texts.emptyText : dialogTexts.goesForGood(asked.files)}
+          text={(asked === 'all' ? texts.emptyText : dialogTexts.goesForGood(asked.files)) + note}
           confirm={dialogTexts.forGood}
           danger
           onClose={close}

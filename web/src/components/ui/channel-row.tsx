@@ -1,0 +1,30 @@
+import { Megaphone, TriangleAlert } from 'lucide-react'
+import type { ReactNode } from 'react'
+import { useBotName } from '@/lib/bot-info'
+import type { Channel } from '@/lib/channels'
+import { channelTexts as texts } from '@/lib/texts/channels'
+import { Meter } from './meter'
+import { Row } from './rows'
+
+/** An attached channel with its state: the progress of its scan, or what to do so that it plays again. */
+export function ChannelRow({ channel, children }: { channel: Channel; children?: ReactNode }) {
+  const { title, state, files, scanned, scan_end, bots_without_access: bots } = channel
+  const bot = useBotName()
+  const broken = state === 'no_access' || state === 'protected'
+  return (
+    <Row
+      icon={broken ? TriangleAlert : Megaphone}
+      name={title}
+      facts={[texts.states[state], texts.files(files)]}
+      below={
+        <>
+          {state === 'scanning' && <Meter label={texts.scanOf(title)} part={scanned / scan_end} />}
+          {state === 'ready' && bots.length > 0 && <p>{texts.botsWithoutAccess(bots)}</p>}
+          {broken && <p>{texts.remedies[state](bot)}</p>}
+        </>
+      }
+    >
+      {children}
+    </Row>
+  )
+}

@@ -1,0 +1,33 @@
+import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { toast, toastError } from '@/components/ui/toast'
+import { type Channel, channelsQuery } from '@/lib/channels'
+import { call } from '@/lib/http'
+import { refreshLibrary } from '@/lib/library-key'
+import { channelTexts } from '@/lib/texts/channels'
+
+export function useAttachChannel() {
+  const client = useQueryClient()
+  return useMutation({
+    mutationFn: (channel_id: number) => call('POST /api/channels', { body: { channel_id } }),
+    onSuccess: () => refreshLibrary(client),
+  })
+}
+
+export function useScanChannel({ id }: Channel) {
+  const client = useQueryClient()
+  return useMutation({
+    mutationFn: () => call('POST /api/channels/{id}/scan', { path: { id } }),
+    onError: toastError,
+    onSettled: () => client.invalidateQueries(channelsQuery),
+  })
+}
+
+export function useDetachChannel({ id, title }: Channel) {
+  const client = useQueryClient()
+  return useMutation({
+    mutationFn: () => call('DELETE /api/channels/{id}', { path: { id } }),
+    onSuccess: () => toast({ text: channelTexts.detached(title) }),
+    onError: toastError,
+    onSettled: () => refreshLibrary(client),
+  })
+}
