@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/ingest"
 )
 
 // Channel reads and writes posts of the storage channel.
@@ -30,8 +31,8 @@ const postsPerRequest = 200
 // The text of each post begins with a heading. Each further line has a name, a colon and a value. Later
 // versions must read these texts, so the headings and the names must not change.
 const (
-	copyHeading = "TelePlay backup. Do not delete this post."
-	listHeading = "TelePlay's list of backups. Do not delete or unpin this post."
+	copyHeading = ingest.BackupHeading
+	listHeading = ingest.BackupListHeading
 )
 
 // fieldsOf returns the values in the text of a post by their names, or nil if the post has another heading.

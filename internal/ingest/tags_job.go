@@ -79,7 +79,7 @@ func (t Tags) run(ctx context.Context, f teleplay.File) (string, error) {
 	if found.Song.Title == "" || found.Song.Artist == "" {
 		found.Song = cmp.Or(t.FromFFprobe(probed.Tags), found.Song)
 	}
-	if probeErr != nil { // what an earlier run has got from ffprobe stays
+	if probeErr != nil || f.Address.Attached { // what an earlier run has got from ffprobe stays, and so do Telegram's tags
 		found.Song = cmp.Or(found.Song, f.Tags)
 	}
 	if f.Duration == 0 {

@@ -35,10 +35,8 @@ func (t Thumbnails) Job() Job {
 }
 
 func (t Thumbnails) run(ctx context.Context, f teleplay.File) (_ string, err error) {
-	download, cancel := context.WithTimeout(ctx, 30*time.Second)
-	defer cancel()
 	var thumb teleplay.Thumb
-	thumb.Bytes, err = t.Download(download, f.Message)
+	thumb.Bytes, err = downloadThumb(ctx, t.Download, f)
 	if errors.Is(err, teleplay.ErrUnavailable) || errors.Is(err, context.DeadlineExceeded) || ctx.Err() != nil {
 		return "", errors.Join(err, ctx.Err())
 	}
@@ -51,6 +49,12 @@ func (t Thumbnails) run(ctx context.Context, f teleplay.File) (_ string, err err
 		return "", errors.Join(teleplay.ErrInvalid, err) // Telegram will refuse again
 	}
 	return "", t.Store(ctx, f.ID, thumb)
+}
+
+func downloadThumb(ctx context.Context, download func(context.Context, int32) ([]byte, error), f teleplay.File) ([]byte, error) {
+	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
+	defer cancel()
+	return download(ctx, f.Message)
 }
 
 func (t Thumbnails) fromPhoto(ctx context.Context, f teleplay.File) (thumb teleplay.Thumb, err error) {

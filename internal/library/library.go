@@ -68,6 +68,7 @@ func (l *Library) FileToSend(ctx context.Context, v access.Viewer, id int32) (te
 	if err != nil {
 		return f, err
 	}
+	l.o.Opened(ctx, f)
 	return l.withDate(ctx, f), nil
 }
 

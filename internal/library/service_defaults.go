@@ -25,6 +25,9 @@ func (s *Services) setDefaults() {
 	if s.PrepareNext == nil {
 		s.PrepareNext = func([]int32) {}
 	}
+	if s.Opened == nil {
+		s.Opened = func(context.Context, teleplay.File) {}
+	}
 	if s.Watched == nil {
 		s.Watched = func(string, keep.Viewer, teleplay.ProgressUpdate) {}
 	}

@@ -19,6 +19,8 @@ type Services struct {
 	Prepare func(f teleplay.File, at int64)
 	// PrepareNext gets the storage messages of files that a user sees and may play next. It returns immediately.
 	PrepareNext func(messages []int32)
+	// Opened is told of each file that a viewer plays or downloads. Only then is an attached file read and prepared.
+	Opened func(ctx context.Context, f teleplay.File)
 	// Watched is told of each progress report, with the site of the node that got it; "" = this node's site.
 	// It returns immediately.
 	Watched func(site string, v keep.Viewer, u teleplay.ProgressUpdate)

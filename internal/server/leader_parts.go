@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"path/filepath"
+	"sync"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -89,7 +90,7 @@ func (l *LeaderTasks) addPostChecks() {
 func (l *LeaderTasks) addKeeping() {
 	db := l.DB.Parts()
 	planning, log := l.o.Planning, l.o.Log
-	l.Watchers = keep.NewWatchers(db, log)
+	l.Watchers = keep.NewWatchers(watchedFilms{db, l.noteOpened}, log)
 	planning.Keeps, planning.KeepsChanged, planning.Epoch = db.Keeps, db.Changed, db.Epoch()
 	planning.Gone, planning.Confirm = db.Keeps.Gone, l.rounds.Confirm
 	planning.Wishes, planning.Night = l.Watchers.Wishes, keep.NewNight(db, db.Profiles, log).Wishes
@@ -142,7 +143,19 @@ func (l *LeaderTasks) addChatBot() {
 func (l *LeaderTasks) addIngest() {
 	db := l.DB.Parts()
 	l.contents = ingest.Contents{Files: l.o.Engine, Catalog: db, Prober: l.o.Converter}
-	l.ingest = func(ctx context.Context) { ingest.Run(ctx, db, l.o.Log, l.ingestJobs()...) }
+	attached := ingest.AttachedThumbnails{
+		Catalog:  db.Unopened,
+		Changed:  db.Changed,
+		Prefetch: l.o.Pool.PrefetchReferences,
+		Download: l.o.Pool.Thumb,
+		Log:      l.o.Log,
+	}
+	l.ingest = func(ctx context.Context) {
+		var running sync.WaitGroup
+		running.Go(func() { attached.Run(ctx) })
+		ingest.Run(ctx, db, l.o.Log, l.ingestJobs()...)
+		running.Wait()
+	}
 }
 
 func (l *LeaderTasks) ingestJobs() []ingest.Job {
@@ -253,6 +266,7 @@ func (l *LeaderTasks) libraryServices() library.Services {
 	return library.Services{
 		Prepare:          filePreparer(l.DB, l.o.Engine),
 		PrepareNext:      l.o.Pool.PrefetchReferences,
+		Opened:           l.noteOpened,
 		Watched:          l.Watchers.Progress,
 		AddImportDetails: detailsLoader(l.DB, l.o.Pool, l.o.Log),
 		SeparateFile:     db.SegmentSets.Separate,

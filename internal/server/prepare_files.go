@@ -7,14 +7,18 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/node"
 	"github.com/teleplay/teleplay/telegram"
 )
 
 // filePreparer returns a function that prepares a file for a viewer. If the ingest queue has not found the
-// file's length yet, it finds it at once.
+// file's length yet, it finds it at once. Screens prepare the files that they only show, so it skips unopened ones.
 func filePreparer(db *catalog.DB, engine *node.Engine) func(f teleplay.File, at int64) {
 	return func(f teleplay.File, at int64) {
+		if unopened, err := db.Parts().Unopened.Has(context.Background(), f); unopened || err != nil {
+			return
+		}
 		var store func(teleplay.Detected)
 		if f.Duration == 0 {
 			store = func(found teleplay.Detected) {
@@ -24,6 +28,36 @@ func filePreparer(db *catalog.DB, engine *node.Engine) func(f teleplay.File, at 
 		}
 		engine.PrepareAndDetect(f, at, store)
 	}
+}
+
+// openTimeout is how long a player waits at most while the catalog records that an attached file was opened.
+const openTimeout = time.Second
+
+// noteOpened lets the ingest jobs read an attached file that somebody plays or downloads.
+func (l *LeaderTasks) noteOpened(ctx context.Context, f teleplay.File) {
+	if !f.Address.Attached {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, openTimeout)
+	defer cancel()
+	if err := l.DB.Parts().Unopened.Open(ctx, f); err != nil {
+		l.o.Log.Debug("cannot record that a file was opened, trying again at its next request", "file", f.ID, "err", err)
+	}
+}
+
+// watchedFilms is the catalog for keep.Watchers, which ask for each file that is being watched. If its ticket is
+// from a playlist, the leader has no other sign that it was opened.
+type watchedFilms struct {
+	keep.Films
+	opened func(context.Context, teleplay.File)
+}
+
+func (w watchedFilms) File(ctx context.Context, user, id int32) (teleplay.File, error) {
+	f, err := w.Films.File(ctx, user, id)
+	if err == nil {
+		w.opened(ctx, f)
+	}
+	return f, err
 }
 
 // fileReader returns a function that reads a whole file into memory.

@@ -36,9 +36,10 @@ var notInCopy = []string{
 var columnsInCopy = map[string]map[string]string{
 	"files": {
 		"name_key": "''", "name_sort": "''", "series": "", "episode": "", "is_episode": "", "film_key": "",
-		"subtitle_key": "", "subtitle_base": "", "placeholder": "", "tags": "", "taken_at": "",
+		"subtitle_key": "", "subtitle_base": "", "placeholder": "", "taken_at": "",
 		"role": "", "companion_of": "", "label": "", "season": "", "episode_number": "", "last_episode": "",
 		"part": "", "work_order": "",
+		"tags": "CASE WHEN channel_message_id < 0 THEN tags END", // nothing would read those of unopened files again
 	},
 	"works":       {"has_details": "", "details_due": ""},
 	"sources":     {"login": "CASE WHEN login < 0 THEN login ELSE 0 END"}, // a restore ends all sessions, so their files count as from any login

@@ -131,6 +131,9 @@ func (ch Chat) AddFile(ctx context.Context, u teleplay.Upload) (f teleplay.File,
 		}
 		post := sqldb.NullID(f.Message)
 		if stored && !replaced {
+			if err := ClaimPost(t, f); err != nil {
+				return err
+			}
 			if f, err = AddPiece(t, f, u); err != nil {
 				return err
 			}
@@ -175,7 +178,8 @@ func ReplaceCopy(t *store.Tx, f teleplay.File, document int64, id int32) (bool, 
 		return false, err
 	}
 	n, err := t.Exec(`UPDATE files SET channel_message_id = $3, message_date = $4, updated_at = $5, missing_at = NULL
-		WHERE user_id = $1 AND id = $2 AND deleted_at IS NULL AND NOT segmented`, f.User, id, f.Message, sqldb.Time(f.Date), sqldb.Time(f.Updated))
+		WHERE user_id = $1 AND id = $2 AND deleted_at IS NULL AND NOT segmented AND NOT attached`,
+		f.User, id, f.Message, sqldb.Time(f.Date), sqldb.Time(f.Updated))
 	replaced := n > 0
 	if err == nil && !replaced {
 		replaced, err = t.ReplaceSegment(f.User, id, f.Message, document)

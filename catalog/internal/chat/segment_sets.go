@@ -16,8 +16,8 @@ import (
 // them again. Both give the results new ids, so an id never stands for other bytes. Neither changes a post.
 type SegmentSets struct{ DB *store.DB }
 
-// Of returns the set to which a file of the user belongs: the pieces in its folder, from its sender. The set has no
-// files if the name is not that of a piece.
+// Of returns the set to which a file of the user belongs: the pieces in its folder, from its sender or its attached
+// channel. The set has no files if the name is not that of a piece.
 func (s SegmentSets) Of(ctx context.Context, user, id int32) (set pieces.Set, err error) {
 	err = s.DB.Read(ctx, "find the pieces of a split file", func(t *store.Tx) error {
 		set, err = setOf(t, user, id)
@@ -79,7 +79,7 @@ func (s SegmentSets) IsMetadata(ctx context.Context, user int32, name string, si
 		if err != nil {
 			return err
 		}
-		files, err := store.List(t, store.ScanFile, selectSetFiles+`AND (f.user_id = $2 OR f.folder_id = $4) AND f.created_at > $3`,
+		files, err := store.List(t, store.ScanFile, selectSetFiles+`AND (f.user_id = $2 OR f.folder_id = $4) AND f.created_at > $3 AND NOT f.attached`,
 			name, user, sqldb.Time(t.Now.Add(-metadataDelay)), to.folder)
 		for _, f := range files {
 			former, e := piecesOf(t, f)

@@ -27,21 +27,22 @@ type formerPiece struct {
 // selectSetFiles selects the waiting pieces and the joined files with the whole name $1.
 var selectSetFiles = store.SelectFileAsOwner + `WHERE f.id IN (SELECT file_id FROM segment_sets WHERE whole = $1) AND f.deleted_at IS NULL `
 
-// AddPiece is called for each new file. If the file was sent to the bot and is the last missing piece of a set, add joins
-// the set and returns the joined file; otherwise it returns f. The caller announces the result.
+// AddPiece is called for each new file. If the file was sent to the bot or is attached, and is the last missing piece of a set,
+// it joins the set and returns the joined file; otherwise it returns f. The caller announces the result.
 func AddPiece(t *store.Tx, f teleplay.File, u teleplay.Upload) (teleplay.File, error) {
 	name, isPiece := pieces.Parse(f.Name)
-	if !isPiece || u.Source == 0 || u.Again || f.Segments != nil {
+	if !isPiece || u.Source == 0 && !f.Address.Attached || u.Again || f.Segments != nil {
 		return f, nil
 	}
 	if err := awaitPieces(t, name.Whole, f); err != nil {
 		return f, err
 	}
-	found, err := store.List(t, store.ScanFile, selectSetFiles+`AND f.user_id = $2 AND coalesce(f.folder_id, 0) = $3 AND f.source_chat = $4
-		AND f.missing_at IS NULL ORDER BY f.source_message DESC`, name.Whole, f.User, f.Folder, u.Chat)
+	found, err := store.List(t, store.ScanFile, selectSetFiles+`AND f.user_id = $2 AND coalesce(f.folder_id, 0) = $3 AND (f.source_chat = $4 OR f.attached)
+		AND f.missing_at IS NULL ORDER BY f.source_message DESC, f.message_date DESC`, name.Whole, f.User, f.Folder, u.Chat)
 	if err != nil {
 		return f, err
 	}
+	found = joinableWith(f, found)
 	set := pieces.SetOf(name, slices.DeleteFunc(slices.Clone(found), func(f teleplay.File) bool { return f.Joined }))
 	if i := slices.IndexFunc(found, func(f teleplay.File) bool { return f.Joined }); i >= 0 && len(set.Files) == 1 {
 		set, err = extendSet(t, found[i], name, set)
@@ -50,6 +51,13 @@ func AddPiece(t *store.Tx, f teleplay.File, u teleplay.Upload) (teleplay.File, e
 		return f, err
 	}
 	return joinSet(t, set)
+}
+
+// joinableWith removes the files that cannot be one file with f: all its posts are stored, or attached in one channel.
+func joinableWith(f teleplay.File, files []teleplay.File) []teleplay.File {
+	return slices.DeleteFunc(files, func(other teleplay.File) bool {
+		return other.Address.Attached != f.Address.Attached || f.Address.Attached && other.Address.Channel != f.Address.Channel
+	})
 }
 
 // awaitPieces records that pieces are to be joined when their set is complete.
@@ -89,7 +97,7 @@ func setOf(t *store.Tx, user, id int32) (pieces.Set, error) {
 	files, err := store.List(t, store.ScanFile, store.SelectFile+`WHERE f.user_id = $1 AND coalesce(f.folder_id, 0) = $2 AND f.deleted_at IS NULL
 		AND substr(f.file_name, 1, $3) = $4 AND NOT f.segmented AND f.missing_at IS NULL
 		AND coalesce(f.source_chat = (SELECT source_chat FROM files WHERE id = $5), true)`, user, f.Folder, utf8.RuneCountInString(name.Whole), name.Whole, id)
-	return pieces.SetOf(name, files), err
+	return pieces.SetOf(name, joinableWith(f, files)), err
 }
 
 // setToJoin does what setOf does. The set may also be in another person's folder that receives the user's files from the

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/chat"
 	"github.com/teleplay/teleplay/catalog/internal/logins"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 )
@@ -143,6 +144,9 @@ func (i *importRun) addFile(t *store.Tx, r *oldRow, f teleplay.File) (_ teleplay
 		return f, err
 	}
 	if _, err := t.InsertFile(f, teleplay.Upload{Thumb: r.text("thumbnail_file_id") != ""}); err != nil {
+		return f, err
+	}
+	if err := chat.ClaimPost(t, f); err != nil {
 		return f, err
 	}
 	if err := i.addLink(t, f, r.text("public_hash")); err != nil {

@@ -43,6 +43,7 @@ type Parts struct {
 	SegmentSets        chat.SegmentSets
 	Sources            uploads.Sources
 	Summaries          chat.Summaries
+	Unopened           tasks.Unopened
 	WorkDetails        works.Details
 	WorkLists          works.Lists
 }
@@ -72,6 +73,7 @@ func partsOf(db *store.DB) *Parts {
 		SegmentSets:        chat.SegmentSets{DB: db},
 		Sources:            uploads.Sources{DB: db},
 		Summaries:          chat.Summaries{DB: db},
+		Unopened:           tasks.Unopened{DB: db},
 		WorkDetails:        works.Details{DB: db},
 		WorkLists:          works.Lists{DB: db},
 	}

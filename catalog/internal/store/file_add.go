@@ -44,6 +44,11 @@ func (t *Tx) InsertFile(f teleplay.File, u teleplay.Upload) (bool, error) {
 	if err := t.insertSegments(f); err != nil {
 		return false, err
 	}
+	if f.Address.Attached && f.Tags != (teleplay.Tags{}) { // Telegram's, until the song is opened
+		if _, err := t.Exec(`UPDATE files SET tags = $2 WHERE id = $1`, f.ID, sqldb.AsJSON(&f.Tags)); err != nil {
+			return false, err
+		}
+	}
 	if err = t.NoteDuplicate(f.User, u.Document); err == nil && u.Thumb {
 		err = t.RequestThumb(f.ID)
 	}

@@ -14,8 +14,9 @@ import (
 const ThumbnailJob, TagsJob, ClipDateJob = "thumbnail", "tags", "clip_date"
 
 // MakeDue gives a job a task for each file that matches an SQL condition, whose parameters begin with $4.
+// Unopened files get none: see tasks.Unopened.
 func (t *Tx) MakeDue(job string, due time.Time, slow bool, where string, args ...any) error {
-	_, err := t.Exec(`INSERT INTO ingest_tasks (file_id, job, due_at, slow) SELECT id, $1, $2, $3 FROM files WHERE `+where+`
+	_, err := t.Exec(`INSERT INTO ingest_tasks (file_id, job, due_at, slow) SELECT id, $1, $2, $3 FROM files WHERE NOT unopened AND (`+where+`)
 		ON CONFLICT (file_id, job) DO UPDATE SET due_at = excluded.due_at, slow = excluded.slow, tries = 0`,
 		append([]any{job, sqldb.Time(due), slow}, args...)...)
 	return err

@@ -142,7 +142,7 @@ func (t *Tx) SetPosts(user, file int32, segments []teleplay.Segment) error {
 func (t *Tx) ReplaceSegment(user, file, post int32, document int64) (bool, error) {
 	if n, err := t.Exec(`UPDATE segments SET channel_message_id = $3, missing = false WHERE file_id = $2 AND number = (
 		SELECT s.number FROM segments s JOIN files f ON f.id = s.file_id
-		WHERE f.user_id = $1 AND f.id = $2 AND f.deleted_at IS NULL AND s.document_id = $4
+		WHERE f.user_id = $1 AND f.id = $2 AND f.deleted_at IS NULL AND NOT f.attached AND s.document_id = $4
 		ORDER BY s.missing DESC, s.number LIMIT 1)`, user, file, post, document); err != nil || n == 0 {
 		return false, err
 	}

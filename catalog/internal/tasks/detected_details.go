@@ -2,6 +2,7 @@ package tasks
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"github.com/teleplay/teleplay"
@@ -21,6 +22,9 @@ func (ts Tasks) AddDetected(ctx context.Context, f teleplay.File, found teleplay
 		old, err := store.ScanFile(t.Row(store.SelectFileAsOwner+`WHERE f.id = $1`, f.ID)) // it may have been deleted or given away meanwhile
 		if err != nil {
 			return sqldb.MapNoRows(err, store.NoFile)
+		}
+		if old.Address.Attached && !slices.Equal(old.Posts(), f.Posts()) { // it was replaced meanwhile
+			return nil
 		}
 		f, changed := withDetected(old, found)
 		if !changed {

@@ -10,6 +10,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 // PostChecks is the part of the catalog for the leader's search for posts that have lost their files.
@@ -47,6 +48,22 @@ func (c PostChecks) PostsFrom(ctx context.Context, first int32, n int) (ids []in
 	return ids, err
 }
 
+// Addresses returns the addresses of those posts that have one and belong to a file.
+func (c PostChecks) Addresses(ctx context.Context, numbers []int32) (map[int32]posts.Address, error) {
+	addresses := map[int32]posts.Address{}
+	err := c.DB.Read(ctx, "read the addresses of posts", func(t *store.Tx) error {
+		_, err := store.List(t, func(s store.Scanner) (number int32, err error) {
+			var a posts.Address
+			err = s.Scan(&number, &a.Channel, &a.Message, &a.Tag, &a.Attached)
+			addresses[number] = a
+			return number, err
+		}, `SELECT number, channel, message, tag, attached FROM (`+store.PostsWhere(c.DB.Dialect.InList("channel_message_id", "$1"))+`) p
+			JOIN post_addresses ON number = channel_message_id`, sqldb.JSONList(numbers...))
+		return err
+	})
+	return addresses, err
+}
+
 // Suspects returns those of the ids whose files Tasks.MarkMissing would newly mark. It changes nothing.
 func (c PostChecks) Suspects(ctx context.Context, ids []int32, posts []teleplay.Post) (suspects []int32, err error) {
 	err = c.DB.Read(ctx, "compare posts with their files", func(t *store.Tx) error {
@@ -64,8 +81,9 @@ func (c PostChecks) Suspects(ctx context.Context, ids []int32, posts []teleplay.
 	return suspects, err
 }
 
-// untoldFiles is the condition for missing files whose owners do not know that yet.
-const untoldFiles = `missing_at IS NOT NULL AND deleted_at IS NULL AND (told_missing_at IS NULL OR told_missing_at <> missing_at)`
+// untoldFiles is the condition for missing files whose owners do not know that yet. People tidy up their own
+// channels, so attached files need no notice.
+const untoldFiles = `missing_at IS NOT NULL AND deleted_at IS NULL AND NOT attached AND (told_missing_at IS NULL OR told_missing_at <> missing_at)`
 
 // TellOwners stores one notice for each owner of missing files that no notice has counted yet. It waits until none of
 // an owner's files has been marked for the time quiet, but at most for the time longest. text gets the names of

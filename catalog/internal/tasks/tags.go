@@ -13,7 +13,8 @@ import (
 func (ts Tasks) TagsDue(ctx context.Context, after int32, limit int) (files []teleplay.File, err error) {
 	err = ts.DB.Read(ctx, "list files with unread tags", func(t *store.Tx) error {
 		files, err = store.List(t, store.ScanFile, store.SelectFileAsOwner+`WHERE f.id IN (SELECT id FROM files`+ts.DB.Dialect.IndexedBy("files_tags_due")+`
-			WHERE tags IS NULL AND file_type IN ('audio', 'image') AND deleted_at IS NULL AND id > $1 ORDER BY id LIMIT $2) ORDER BY f.id`, after, limit)
+			WHERE tags IS NULL AND file_type IN ('audio', 'image') AND deleted_at IS NULL AND NOT unopened
+			AND id > $1 ORDER BY id LIMIT $2) ORDER BY f.id`, after, limit)
 		return err
 	})
 	return files, err

@@ -14,8 +14,8 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/store"
 )
 
-// QueueQueries run for each ingest job after each commit, so they are prepared.
-var QueueQueries = []string{selectDueTask, selectNextDueTime}
+// QueueQueries run for each ingest job after each commit, or for each request for an attached file, so they are prepared.
+var QueueQueries = []string{selectDueTask, selectNextDueTime, selectUnopened}
 
 // Tasks stores the tasks of ingest jobs, and their results. It implements ingest.Tasks.
 type Tasks struct{ DB *store.DB }
@@ -53,7 +53,8 @@ func (ts Tasks) RegisterJob(ctx context.Context, job string, version int, kinds 
 		}
 	}
 	for rank, kind := range kinds {
-		queue(rank, `SELECT id FROM files WHERE file_type = $2 AND NOT EXISTS (SELECT 1 FROM ingest_tasks WHERE file_id = id AND job = $1)`, kind)
+		queue(rank, `SELECT id FROM files WHERE file_type = $2 AND NOT unopened
+			AND NOT EXISTS (SELECT 1 FROM ingest_tasks WHERE file_id = id AND job = $1)`, kind)
 	}
 	queue(len(kinds), `SELECT file_id FROM ingest_tasks WHERE job = $1 AND version < $2 AND due_at IS NULL`, version)
 	return err

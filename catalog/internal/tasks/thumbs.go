@@ -112,7 +112,7 @@ func SetThumb(t *store.Tx, owner, file int32, th teleplay.Thumb) error {
 func (ts Tasks) ThumbsDue(ctx context.Context, limit int) (files []teleplay.File, err error) {
 	err = ts.DB.Read(ctx, "list missing thumbnails", func(t *store.Tx) error {
 		files, err = store.List(t, store.ScanFile, store.SelectFileAsOwner+`WHERE f.id IN (SELECT file_id FROM thumbs WHERE bytes IS NULL)
-			ORDER BY f.file_type = 'image', f.created_at, f.id LIMIT $1`, limit)
+			AND NOT f.unopened ORDER BY f.file_type = 'image', f.created_at, f.id LIMIT $1`, limit)
 		return err
 	})
 	return files, err

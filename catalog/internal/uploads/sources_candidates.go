@@ -145,6 +145,7 @@ type namedFile struct {
 }
 
 // findByName adds the candidates that have the files' folders and names in the library, or in the user's trash.
+// An attached file is never one: it does not keep the original safe, and an upload must not replace it.
 func (l *sourceLookup) findByName(files []*sourceFile) error {
 	wanted, folders, sizes := [][3]any{}, []int32{}, [][1]int64{}
 	for _, f := range files {
@@ -177,9 +178,9 @@ func (l *sourceLookup) findByName(files []*sourceFile) error {
 		return f, err
 	}, columns+d.JSONRows("$2")+` CROSS JOIN files f`+d.IndexedBy("files_name")+`
 			WHERE f.user_id = `+sqldb.JSONInt(0)+` AND coalesce(f.folder_id, 0) = `+sqldb.JSONInt(1)+`
-			AND f.name_sort = `+d.Unhex("j.value ->> 2")+` AND f.deleted_at IS NULL
+			AND f.name_sort = `+d.Unhex("j.value ->> 2")+` AND f.deleted_at IS NULL AND NOT f.attached
 		UNION `+columns+`files f`+d.IndexedBy("files_trash")+`WHERE f.user_id = $1
-		AND f.deleted_at IS NOT NULL AND `+d.InList("coalesce(f.folder_id, 0)", "$3")+`
+		AND f.deleted_at IS NOT NULL AND NOT f.attached AND `+d.InList("coalesce(f.folder_id, 0)", "$3")+`
 			AND f.file_size IN (SELECT CAST(j.value ->> 0 AS BIGINT) FROM `+d.JSONRows("$4")+`) ORDER BY 6 DESC, 1`,
 		l.view.User, sqldb.JSONTable(wanted), sqldb.JSONList(folders...), sqldb.JSONTable(sizes))
 	byName := map[nameIn][]namedFile{}

@@ -149,7 +149,7 @@ func RepairRecovered(t *store.Tx, owner int32, r teleplay.Recovered) (f teleplay
 	}
 	err = t.Row(`SELECT coalesce(min(id), 0)
 		FROM files`+t.DB.Dialect.IndexedBy("files_missing")+`WHERE missing_at IS NOT NULL
-		AND user_id = $1 AND content_hash = $2 AND deleted_at IS NULL`,
+		AND user_id = $1 AND content_hash = $2 AND deleted_at IS NULL AND NOT attached`,
 		owner, r.Hash).Scan(&f.ID)
 	if err != nil || f.ID == 0 {
 		return f, err

@@ -1,6 +1,6 @@
 // Package postcheck deals with posts of the storage channel that somebody has deleted, or whose files
 // somebody has replaced. Telegram does not announce all such changes, so nodes find them when they download, and the
-// leader reads all posts once a week.
+// leader reads all posts once a week. Attached posts are checked in the same way, but not weekly: their channels are scanned.
 package postcheck
 
 import (
@@ -38,6 +38,8 @@ type Catalog interface {
 // Checker runs on the leader and tells the catalog which files are missing. It reads each reported post
 // itself, so one wrong answer of Telegram marks no file.
 type Checker struct {
+	Addressed Addressed // must be set before Run; without it, posts with an address are not checked
+
 	channel Channel
 	catalog Catalog
 	log     *slog.Logger
@@ -45,7 +47,7 @@ type Checker struct {
 }
 
 func NewChecker(channel Channel, catalog Catalog, log *slog.Logger) *Checker {
-	return &Checker{channel, catalog, log, make(chan int32, maxReports)}
+	return &Checker{channel: channel, catalog: catalog, log: log, reports: make(chan int32, maxReports)}
 }
 
 // Report says that a download has not found the file of a post. It does not block.
@@ -120,9 +122,8 @@ func (c *Checker) check(ctx context.Context, ids []int32) error {
 		return nil
 	}
 	slices.Sort(ids)
-	ids = slices.Compact(ids)
-	posts, err := c.channel.Posts(ctx, ids)
-	if err != nil {
+	ids, posts, err := c.read(ctx, slices.Compact(ids))
+	if err != nil || len(ids) == 0 {
 		return err
 	}
 	return c.catalog.MarkMissing(ctx, ids, posts)

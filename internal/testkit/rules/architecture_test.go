@@ -68,7 +68,7 @@ var allowedImports = map[string][]string{
 	"internal/works/lookup":       {"", "internal/works/details", "internal/works", "thumbnail"},
 	"internal/ingest/pieces":      {""},
 	"internal/media/playback":     {"", "subtitle", "internal/media/facts"},
-	"internal/ingest/postcheck":   {""},
+	"internal/ingest/postcheck":   {"", "internal/attach"},
 	"internal/ingest/readback":    {"", "internal/media/seekable"},
 	"internal/ingest/receiver":    {"", "internal/ingest", "thumbnail"},
 	"internal/sealed":             {"atomicfile"},

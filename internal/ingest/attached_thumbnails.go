@@ -1,0 +1,94 @@
+package ingest
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/sleep"
+)
+
+const (
+	thumbsPerPage = 100 // one request reads the posts of that many files
+	// prefetchTime is how long the bots need to read the posts of a page. It is also the rest after finding no work.
+	prefetchTime = 2 * time.Second
+	// thumbInterval is the pause before each download, so 20,000 thumbnails take about an hour.
+	thumbInterval = 100 * time.Millisecond
+	// After maxThumbFailures in one page, the other files of that channel are skipped. A channel with failures
+	// and no success rests for channelRest, so that it does not hold up the others.
+	maxThumbFailures, channelRest = 10, time.Minute
+)
+
+// AttachedThumbnails downloads Telegram's thumbnails of the attached files that nobody has opened. It is no Job, because
+// it reads the posts of many files with one request, and no uploaded file should wait behind a whole channel.
+type AttachedThumbnails struct {
+	Catalog interface { // catalog/internal/tasks.Unopened
+		ThumbsDue(ctx context.Context, without []int64, limit int) ([]teleplay.File, error)
+		SetThumbs(ctx context.Context, files []teleplay.File, pictures [][]byte) error
+	}
+	Changed  func() <-chan struct{}
+	Prefetch func(posts []int32) // reads posts in the background, so that Download need not
+	Download func(ctx context.Context, post int32) ([]byte, error)
+	Log      *slog.Logger
+}
+
+// Run works until ctx ends.
+func (a AttachedThumbnails) Run(ctx context.Context) {
+	restsUntil := map[int64]time.Time{}
+	sleep.Loop(ctx, a.Log, a.Changed, func(ctx context.Context) (worked bool, wait time.Duration, err error) {
+		maps.DeleteFunc(restsUntil, func(_ int64, end time.Time) bool { return !time.Now().Before(end) })
+		files, err := a.Catalog.ThumbsDue(ctx, slices.Collect(maps.Keys(restsUntil)), thumbsPerPage)
+		if err != nil {
+			return false, 0, err
+		}
+		if len(files) > 0 {
+			return true, 0, a.downloadPage(ctx, files, restsUntil)
+		}
+		if len(restsUntil) > 0 {
+			wait = channelRest
+		}
+		return false, wait, sleep.For(ctx, prefetchTime)
+	})
+}
+
+func (a AttachedThumbnails) downloadPage(ctx context.Context, files []teleplay.File, restsUntil map[int64]time.Time) error {
+	var posts []int32
+	for _, f := range files {
+		posts = append(posts, f.Message)
+	}
+	a.Prefetch(posts)
+	if err := sleep.For(ctx, prefetchTime); err != nil {
+		return err
+	}
+
+	var done []teleplay.File
+	var pictures [][]byte
+	failures := map[int64]int{}
+	for _, f := range files {
+		channel := f.Address.Channel
+		if failures[channel] >= maxThumbFailures {
+			continue
+		}
+		if err := sleep.For(ctx, thumbInterval); err != nil {
+			return err
+		}
+		picture, err := downloadThumb(ctx, a.Download, f)
+		if errors.Is(err, teleplay.ErrUnavailable) || errors.Is(err, context.DeadlineExceeded) || ctx.Err() != nil {
+			failures[channel]++
+			restsUntil[channel] = time.Now().Add(channelRest)
+			continue
+		}
+		done, pictures = append(done, f), append(pictures, picture) // after other errors, Telegram would refuse again
+	}
+	for _, f := range done {
+		delete(restsUntil, f.Address.Channel)
+	}
+	if len(done) == 0 {
+		return nil
+	}
+	return a.Catalog.SetThumbs(ctx, done, pictures)
+}
