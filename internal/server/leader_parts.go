@@ -10,6 +10,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/bot"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/internal/attach/follow"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/ingest"
 	"github.com/teleplay/teleplay/internal/ingest/postcheck"
@@ -77,6 +78,19 @@ func (l *LeaderTasks) addMainBot(ctx context.Context) (err error) {
 
 func (l *LeaderTasks) addBackups() {
 	l.Backups = NewScheduler(l.o.Settings, l.DB, l.bot, l.o.Log)
+}
+
+// addChannels adds the part that scans and follows attached channels.
+func (l *LeaderTasks) addChannels() {
+	db := l.DB.Parts()
+	l.channels = follow.New(follow.Options{
+		Catalog:           db.Channels,
+		Changed:           db.Changed,
+		Telegram:          l.bot.Channels(),
+		Storage:           int64(l.o.Settings.Channel),
+		BotsWithoutAccess: l.o.Pool.BotsWithoutAccess,
+		Log:               l.o.Log,
+	})
 }
 
 // addPostChecks adds the parts that find posts that have lost their files.
@@ -282,6 +296,7 @@ func (l *LeaderTasks) libraryServices() library.Services {
 		Corrections:      db.Corrections,
 		Paths:            db.Paths,
 		BotFolders:       db.BotFolders,
+		Channels:         l.channels,
 		JoinRequests:     db,
 	}
 }

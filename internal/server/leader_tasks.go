@@ -11,6 +11,7 @@ import (
 	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/bot"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/internal/attach/follow"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/ingest"
 	"github.com/teleplay/teleplay/internal/ingest/postcheck"
@@ -34,6 +35,7 @@ type LeaderTasks struct {
 	o           LeaderOptions
 	DB          *catalog.DB
 	bot         *telegram.MainBot
+	channels    *follow.Service
 	chatBot     *bot.Bot
 	Backups     *backup.Scheduler
 	Uploads     *receiver.Receiver
@@ -87,6 +89,7 @@ func OpenLeader(ctx context.Context, o LeaderOptions) (_ *LeaderTasks, err error
 		return nil, err
 	}
 	l.addBackups()
+	l.addChannels()
 	l.addPostChecks()
 	l.addKeeping()
 	l.addChatBot()
@@ -139,6 +142,7 @@ func (l *LeaderTasks) Run(ctx context.Context) error {
 	g.Go(func() error { l.details.Run(ctx); return nil })
 	g.Go(func() error { l.Uploads.Run(ctx); return nil })
 	g.Go(func() error { l.readBack.Run(ctx); return nil })
+	g.Go(func() error { l.channels.Run(ctx); return nil })
 	g.Go(func() error { l.posts.Run(ctx); return nil })
 	g.Go(func() error { l.rounds.Run(ctx); return nil })
 	g.Go(func() error { l.Planner.Run(ctx); return nil })

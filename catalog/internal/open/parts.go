@@ -7,6 +7,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/backups"
+	"github.com/teleplay/teleplay/catalog/internal/channels"
 	"github.com/teleplay/teleplay/catalog/internal/chat"
 	"github.com/teleplay/teleplay/catalog/internal/keeps"
 	"github.com/teleplay/teleplay/catalog/internal/logins"
@@ -33,6 +34,7 @@ type Parts struct {
 	AbandonedDocuments uploads.AbandonedDocuments
 	Apps               logins.Apps
 	BotFolders         chat.BotFolders
+	Channels           *channels.Channels
 	Frames             tasks.Frames
 	Keeps              keeps.Keeps
 	Languages          works.Languages
@@ -63,6 +65,7 @@ func partsOf(db *store.DB) *Parts {
 		AbandonedDocuments: uploads.AbandonedDocuments{DB: db},
 		Apps:               logins.Apps{DB: db},
 		BotFolders:         chat.BotFolders{DB: db},
+		Channels:           &channels.Channels{DB: db},
 		Frames:             tasks.Frames{DB: db},
 		Keeps:              keeps.Keeps{DB: db},
 		Languages:          works.Languages{DB: db},

@@ -158,7 +158,7 @@ func (d *DB) PurgeFolder(ctx context.Context, user, id int32, moveFilesTo *int32
 		if !exists {
 			return t.leaveShare(user, id, moveFilesTo, PurgeAtOnce)
 		}
-		return t.removeFolder(user, id, moveFilesTo, PurgeAtOnce)
+		return t.RemoveFolder(user, id, moveFilesTo, PurgeAtOnce)
 	})
 	if err != nil {
 		return err

@@ -112,11 +112,11 @@ func (d *DB) TrashFolder(ctx context.Context, user, id int32, moveFilesTo *int32
 		} else if err != nil {
 			return err
 		}
-		return t.removeFolder(user, id, moveFilesTo, t.Now)
+		return t.RemoveFolder(user, id, moveFilesTo, t.Now)
 	})
 }
 
-func (t *Tx) removeFolder(user, id int32, moveFilesTo *int32, when time.Time) error {
+func (t *Tx) RemoveFolder(user, id int32, moveFilesTo *int32, when time.Time) error {
 	if moveFilesTo != nil {
 		owner, err := t.TargetOwner(user, *moveFilesTo)
 		if err != nil {

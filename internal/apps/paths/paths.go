@@ -83,7 +83,7 @@ func fileNamed(r Reader, name string) (*teleplay.File, error) {
 }
 
 func byArrival(a, b *teleplay.File) int {
-	return cmp.Or(a.Updated.Compare(b.Updated), cmp.Compare(a.Message, b.Message))
+	return cmp.Or(a.Updated.Compare(b.Updated), cmp.Compare(a.Address.Message, b.Address.Message), cmp.Compare(a.Message, b.Message))
 }
 
 // keeperOfName returns which of the folders with the same name is shown without its id, or nil.

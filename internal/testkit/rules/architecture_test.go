@@ -73,7 +73,7 @@ var allowedImports = map[string][]string{
 	"internal/ingest/receiver":    {"", "internal/ingest", "thumbnail"},
 	"internal/sealed":             {"atomicfile"},
 	"internal/media/seekable":     {""},
-	"internal/server":             {"", "internal/attach", "backup", "bot", "cache", "catalog", "internal/apps/apk", "internal/apps/dav", "internal/keep/athome", "internal/works/details", "internal/works/lookup", "internal/config", "internal/media/convert", "internal/media/ffmpeg", "internal/ingest", "internal/keep/inventory", "internal/apps/jellyfin", "internal/keep", "internal/ingest/postcheck", "internal/ingest/readback", "internal/ingest/receiver", "internal/media/seekable", "node", "node/api", "node/peer", "ring", "tags", "telegram", "web", "internal/library", "internal/server/apiparts", "internal/server/botparts"},
+	"internal/server":             {"", "internal/attach", "internal/attach/follow", "backup", "bot", "cache", "catalog", "internal/apps/apk", "internal/apps/dav", "internal/keep/athome", "internal/works/details", "internal/works/lookup", "internal/config", "internal/media/convert", "internal/media/ffmpeg", "internal/ingest", "internal/keep/inventory", "internal/apps/jellyfin", "internal/keep", "internal/ingest/postcheck", "internal/ingest/readback", "internal/ingest/receiver", "internal/media/seekable", "node", "node/api", "node/peer", "ring", "tags", "telegram", "web", "internal/library", "internal/server/apiparts", "internal/server/botparts"},
 	"internal/server/apiparts":    {"", "internal/access", "internal/keep/athome", "internal/library", "internal/works/lookup"},
 	"internal/server/botparts":    {"", "internal/attach", "internal/ingest/pieces", "internal/keep/athome"},
 	"internal/posts":              {},

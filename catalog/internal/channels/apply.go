@@ -1,0 +1,137 @@
+package channels
+
+import (
+	"context"
+	"database/sql"
+	"maps"
+	"slices"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/catalog/internal/tasks"
+	"github.com/teleplay/teleplay/internal/attach"
+)
+
+// Apply stores a batch of a user's channel together with its position. A post that has not changed causes no write and
+// no event. Apply fails with ErrNotFound if the channel has been detached.
+func (cs *Channels) Apply(ctx context.Context, user, id int32, b attach.Batch) error {
+	return cs.DB.Write(ctx, "store the posts of an attached channel", func(t *store.Tx) error {
+		c, err := channelOf(t, user, id)
+		if err != nil {
+			return err
+		}
+		if err := t.RaiseTimeout(); err != nil {
+			return err
+		}
+		if err := (&writer{t: t, channel: c}).apply(b); err != nil {
+			return err
+		}
+		return advance(t, c, b)
+	})
+}
+
+// writer stores one batch.
+type writer struct {
+	t              *store.Tx
+	channel        channel
+	rows           map[int32]postRow // by message id
+	present        map[int32]int32   // see presentPosts
+	added, changed []int32           // ids of files
+}
+
+func (w *writer) apply(b attach.Batch) error {
+	old, err := readRows(w.t, w.channel.TelegramID, slices.Concat(idsOf(b.Posts), idsOf(b.Neighbours), b.Deleted))
+	if err != nil {
+		return err
+	}
+	w.rows = maps.Clone(old)
+	if w.present, err = presentPosts(w.t, w.channel, idsOf(b.Posts)); err != nil {
+		return err
+	}
+	for _, p := range b.Posts {
+		if w.rows[p.Message], err = w.storePost(p, old[p.Message]); err != nil {
+			return err
+		}
+		w.t.ResetTimeout()
+	}
+	for _, p := range b.Neighbours {
+		if w.rows[p.Message], err = w.rename(p, old[p.Message]); err != nil {
+			return err
+		}
+	}
+	for _, id := range b.Deleted {
+		row := old[id]
+		row.content = sql.NullString{}
+		w.rows[id] = row
+	}
+	if err := writeRows(w.t, w.channel.TelegramID, old, w.rows); err != nil {
+		return err
+	}
+	if err := w.markMissing(b); err != nil {
+		return err
+	}
+	return w.announce()
+}
+
+func idsOf(posts []attach.Post) (ids []int32) {
+	for _, p := range posts {
+		ids = append(ids, p.Message)
+	}
+	return ids
+}
+
+// storePost adds or changes the file of a post, and returns the post's new row.
+func (w *writer) storePost(p attach.Post, row postRow) (_ postRow, err error) {
+	before := row.content
+	if row.content, err = contentOf(p.Update); err != nil || p.File == nil {
+		return row, err
+	}
+	if !row.number.Valid {
+		number, isPresent := w.present[p.Message]
+		row.number, row.name = sql.NullInt32{Int32: number, Valid: true}, store.SanitizeName(p.File.File.Name)
+		if !isPresent {
+			row.readsAs = p.File.ReadsAs
+			row.number.Int32, err = w.addFile(p)
+			return row, err
+		}
+	}
+	if row.content != before {
+		if row.number.Int32, err = w.replaceFile(p, row.number.Int32); err != nil {
+			return row, err
+		}
+	}
+	return w.rename(p, row)
+}
+
+// markMissing marks the files whose posts are gone or have no file any more, and takes the mark from the others.
+func (w *writer) markMissing(b attach.Batch) error {
+	var numbers []int32
+	for _, id := range slices.Concat(idsOf(b.Posts), b.Deleted) {
+		numbers = append(numbers, w.rows[id].number.Int32)
+	}
+	var found []teleplay.Post
+	for i, p := range b.Posts {
+		found = append(found, teleplay.Post{Update: teleplay.Update{Message: numbers[i], Media: p.Media}})
+	}
+	return tasks.MarkMissing(w.t, found, w.t.DB.Dialect.InList("channel_message_id", "$1"), sqldb.JSONList(numbers...))
+}
+
+// announce stores the events of the whole batch at once. New files of a folder in the trash go there too, and return with it.
+func (w *writer) announce() error {
+	t, c := w.t, w.channel
+	if !c.trashed.IsZero() {
+		if err := t.UpdateRows(c.owner, w.added, `UPDATE files SET deleted_at = $3`, sqldb.Time(c.trashed)); err != nil {
+			return err
+		}
+	}
+	announce := func(action string, ids []int32) error {
+		return forEachOwner(t, `deleted_at IS NULL AND `+t.DB.Dialect.InList("id", "$1"), ids, func(owner int32, files []int32) error {
+			return t.Announce(owner, "file", action, files...)
+		})
+	}
+	if err := announce("added", w.added); err != nil {
+		return err
+	}
+	return announce("changed", w.changed)
+}

@@ -1,0 +1,99 @@
+package channels
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/catalog/internal/store"
+)
+
+// postsPerRemoval is how many posts one commit takes out of the library, so that other writers do not wait long.
+const postsPerRemoval = 500
+
+// Detach marks a channel as detached, and returns its Telegram id for RemoveDetached.
+func (cs *Channels) Detach(ctx context.Context, user, id int32) (telegramID int64, err error) {
+	err = cs.DB.Write(ctx, "detach a channel", func(t *store.Tx) error {
+		c, err := channelOf(t, user, id)
+		if err != nil {
+			return err
+		}
+		telegramID = c.TelegramID
+		return t.NoteUrgentIf(t.Exec(`UPDATE attached_channels SET detached = true WHERE id = $1`, id))
+	})
+	return telegramID, err
+}
+
+// RemoveDetached calls RemoveSome until nothing is left.
+func (cs *Channels) RemoveDetached(ctx context.Context, telegramID int64) (err error) {
+	for more := true; more && err == nil; {
+		more, err = cs.RemoveSome(ctx, telegramID)
+	}
+	return err
+}
+
+// RemoveSome removes some files of a detached channel, wherever they are. If none is left, it removes the channel, and
+// its folder if that is empty. It does nothing to a channel that is not detached.
+func (cs *Channels) RemoveSome(ctx context.Context, telegramID int64) (more bool, err error) {
+	err = cs.DB.Write(ctx, "remove the files of a detached channel", func(t *store.Tx) error {
+		found, err := channelsWhere(t, `c.channel = $1`, telegramID)
+		if err != nil || len(found) == 0 || !found[0].Detached {
+			return err
+		}
+		if err := t.RaiseTimeout(); err != nil {
+			return err
+		}
+		numbers, err := store.List(t, store.ScanID, `DELETE FROM attached_posts WHERE channel = $1 AND message IN (
+			SELECT message FROM attached_posts WHERE channel = $1 ORDER BY message LIMIT $2) RETURNING coalesce(number, 0)`, telegramID, postsPerRemoval)
+		if err != nil {
+			return err
+		}
+		if more = len(numbers) > 0; more {
+			return removeFiles(t, numbers)
+		}
+		return removeChannel(t, found[0])
+	})
+	return more, err
+}
+
+func removeFiles(t *store.Tx, numbers []int32) error {
+	withPosts := `attached AND id IN (SELECT file_id FROM (` + store.PostsWhere(t.DB.Dialect.InList("channel_message_id", "$1")) + `) posts)`
+	return forEachOwner(t, withPosts, numbers, func(owner int32, files []int32) error {
+		if err := t.Announce(owner, "file", "removed", files...); err != nil {
+			return err
+		}
+		return t.DeleteFileRows(owner, files)
+	})
+}
+
+func removeChannel(t *store.Tx, c channel) error {
+	if err := t.NoteUrgentIf(t.Exec(`DELETE FROM attached_channels WHERE id = $1`, c.ID)); err != nil || c.Folder == 0 {
+		return err
+	}
+	used, err := t.Exists(`SELECT 1 FROM files WHERE user_id = $1 AND folder_id = $2
+		UNION ALL SELECT 1 FROM folders WHERE user_id = $1 AND parent_id = $2 LIMIT 1`, c.owner, c.Folder)
+	if err != nil || used {
+		return err
+	}
+	return t.RemoveFolder(c.owner, c.Folder, nil, store.PurgeAtOnce)
+}
+
+// forEachOwner calls f with each owner's files that meet a condition, in which $1 is the list.
+func forEachOwner(t *store.Tx, condition string, list []int32, f func(owner int32, files []int32) error) error {
+	files := map[int32][]int32{}
+	if _, err := store.List(t, func(s store.Scanner) (id int32, err error) {
+		var owner int32
+		err = s.Scan(&id, &owner)
+		files[owner] = append(files[owner], id)
+		return id, err
+	}, `SELECT id, user_id FROM files WHERE `+condition+` ORDER BY id`, sqldb.JSONList(list...)); err != nil {
+		return err
+	}
+	for _, owner := range slices.Sorted(maps.Keys(files)) {
+		if err := f(owner, files[owner]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
