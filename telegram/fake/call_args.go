@@ -97,6 +97,7 @@ var channelRequests = map[uint32]func() bin.Decoder{
 	tg.ChannelsGetChannelsRequestTypeID:         func() bin.Decoder { return &tg.ChannelsGetChannelsRequest{} },
 	tg.ChannelsGetFullChannelRequestTypeID:      func() bin.Decoder { return &tg.ChannelsGetFullChannelRequest{} },
 	tg.ChannelsGetParticipantRequestTypeID:      func() bin.Decoder { return &tg.ChannelsGetParticipantRequest{} },
+	tg.ChannelsGetParticipantsRequestTypeID:     func() bin.Decoder { return &tg.ChannelsGetParticipantsRequest{} },
 	tg.ChannelsGetMessagesRequestTypeID:         func() bin.Decoder { return &tg.ChannelsGetMessagesRequest{} },
 	tg.ChannelsDeleteMessagesRequestTypeID:      func() bin.Decoder { return &tg.ChannelsDeleteMessagesRequest{} },
 	tg.UpdatesGetChannelDifferenceRequestTypeID: func() bin.Decoder { return &tg.UpdatesGetChannelDifferenceRequest{} },

@@ -30,6 +30,7 @@ func (w *world) methods() map[uint32]handler {
 		tg.ChannelsGetChannelsRequestTypeID:          atHomeDC(w, w.getChannels),
 		tg.ChannelsGetFullChannelRequestTypeID:       atHomeDC(w, w.getFullChannel),
 		tg.ChannelsGetParticipantRequestTypeID:       atHomeDC(w, w.getParticipant),
+		tg.ChannelsGetParticipantsRequestTypeID:      atHomeDC(w, w.getParticipants),
 		tg.ContactsResolveUsernameRequestTypeID:      atHomeDC(w, w.resolveUsername),
 		tg.ChannelsGetMessagesRequestTypeID:          atHomeDC(w, w.getChannelMessages),
 		tg.ChannelsDeleteMessagesRequestTypeID:       atHomeDC(w, w.deleteChannelMessages),

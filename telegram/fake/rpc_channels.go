@@ -86,7 +86,7 @@ func (w *world) getParticipant(c *call, r *tg.ChannelsGetParticipantRequest) (bi
 	if err != nil {
 		return nil, err
 	}
-	if id != c.account && !w.isSupergroup(channel) && w.membership(channel, c.account).Role != roleAdmin {
+	if id != c.account && !w.seesMembers(channel, c.account) {
 		return nil, refuse(400, "CHAT_ADMIN_REQUIRED")
 	}
 	m, owner, joined := w.membership(channel, id), w.owner(channel), int(w.db.channels.rows[channel].Date)
@@ -101,4 +101,43 @@ func (w *world) getParticipant(c *call, r *tg.ChannelsGetParticipantRequest) (bi
 	t := &tg.ChannelsChannelParticipant{Participant: w.tlParticipant(c.account, memberKey{channel, id}, m, owner, joined)}
 	t.Users, t.Chats = n.tlPeers(w, c.account)
 	return t, nil
+}
+
+// maxParticipants is how many members one response to channels.getParticipants has at most.
+const maxParticipants = 200
+
+// getParticipants lists the admins of a channel. Other filters are not implemented.
+func (w *world) getParticipants(c *call, r *tg.ChannelsGetParticipantsRequest) (bin.Encoder, error) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	channel, err := w.resolveChannel(c.account, r.Channel)
+	if err != nil {
+		return nil, err
+	}
+	if _, ok := r.Filter.(*tg.ChannelParticipantsAdmins); !ok || r.Hash != 0 {
+		return nil, errNotImplemented
+	}
+	if !w.seesMembers(channel, c.account) {
+		return nil, refuse(400, "CHAT_ADMIN_REQUIRED")
+	}
+	owner, joined := w.owner(channel), int(w.db.channels.rows[channel].Date)
+	var n peerSet
+	n.user(owner)
+	t := &tg.ChannelsChannelParticipants{}
+	for _, m := range w.members(channel) {
+		if m.Role != roleAdmin {
+			continue
+		}
+		if t.Count++; t.Count > r.Offset && len(t.Participants) < min(r.Limit, maxParticipants) {
+			n.user(m.Account)
+			t.Participants = append(t.Participants, w.tlParticipant(c.account, memberKey{channel, m.Account}, m.membership, owner, joined))
+		}
+	}
+	t.Users, t.Chats = n.tlPeers(w, c.account)
+	return t, nil
+}
+
+// seesMembers reports whether a bot that is in a channel may ask who else is.
+func (w *world) seesMembers(channel, account int64) bool {
+	return w.isSupergroup(channel) || w.membership(channel, account).Role == roleAdmin
 }

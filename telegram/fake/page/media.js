@@ -3,7 +3,7 @@
 import { $, bytes, el, icon, length, toast } from './parts.js';
 
 export const icons = { video: 'play', animation: 'play', video_note: 'play', audio: 'audio', voice: 'audio', photo: 'photo', text: 'text' };
-export const label = { video: 'Video', animation: 'Animation', video_note: 'Video note', audio: 'Audio', voice: 'Voice message', photo: 'Photo', document: 'File' };
+export const label = { video: 'Video', animation: 'Animation', video_note: 'Video note', audio: 'Audio', voice: 'Voice message', photo: 'Photo', sticker: 'Sticker', document: 'File' };
 export const facts = (s) => [label[s.kind], bytes(s.size), s.duration > 0 && length(s.duration), s.width > 0 && `${s.width}×${s.height}`, s.source?.seed !== undefined && s.kind !== 'photo' && 'generated'].filter(Boolean).join(' · ');
 export const fileLink = (s) => `/v1/documents/${s.document_id}/bytes`;
 

@@ -2,7 +2,7 @@
 // This file selects the user and the open chat or channel, and keeps loading new
 // messages.
 
-import { followChannel } from './channel.js';
+import { followChannel, switchBots } from './channel.js';
 import { editLast, followChat, openChat } from './chat.js';
 import { forgetThumbs } from './media.js';
 import { $, api, count, el, showError, sleep } from './parts.js';
@@ -13,6 +13,8 @@ let stop = new AbortController(); // stops the updates of the open chat or chann
 
 // ——— the list of chats ———
 
+const ownedBy = (channel) => `${channel.kind} of ${nameOf(channel.owner)}`;
+
 function drawSide() {
   const { info } = state, [first, ...helpers] = info.bots;
   $('user').replaceChildren(...info.users.map((u) => el('option', { value: u.id, selected: u.id === state.user }, userName(u))));
@@ -20,7 +22,7 @@ function drawSide() {
   $('helpers').replaceChildren(...helpers.map((b) => entry('bot', b.id, `@${b.username}`, [b.revoked ? 'its token was revoked' : 'only downloads files'], b.username)));
   $('helperbox').hidden = !helpers.length;
   $('helpercount').textContent = count(helpers.length, 'helper bot');
-  $('channels').replaceChildren(...info.channels.map((c) => entry('channel', c.id, c.title, ['files that the bots stored', c.protected && 'protected'], c.title)));
+  $('channels').replaceChildren(...info.channels.map((c) => entry('channel', c.id, c.title, [c.owner ? ownedBy(c) : 'files that the bots stored', c.protected && 'protected'], c.title)));
   $('foot').textContent = `Seed ${info.seed} · data centres ${[...new Set(info.dcs.map((d) => d.id))].join(', ')}`;
   markCurrent();
 }
@@ -69,11 +71,11 @@ function open(kind, id) {
   document.body.dataset.view = 'talk';
   const chat = kind === 'bot', name = chat ? botOf(id)?.username : channelOf(id)?.title;
   $('title').textContent = chat ? `@${name ?? id}` : name ?? id;
-  $('subtitle').textContent = chat ? `you are ${nameOf(state.user)}` : 'storage channel, read-only';
+  $('subtitle').textContent = chat ? `you are ${nameOf(state.user)}` : channelOf(id)?.owner ? ownedBy(channelOf(id)) : 'storage channel, read-only';
   face($('face'), id, name ?? '?');
   document.title = `${$('title').textContent} · Fake Telegram`;
   $('composer').hidden = $('chatmenubutton').hidden = !chat;
-  $('blocked').hidden = true;
+  $('blocked').hidden = $('channelbots').hidden = true;
   $('login').hidden = !chat || id !== state.info.bots[0]?.id;
   $('login').href = `/login?user=${state.user}&bot=${id}`;
   $('log').replaceChildren();
@@ -131,6 +133,11 @@ $('person').addEventListener('close', async () => {
 });
 $('block').addEventListener('click', () => { $('chatmenu').hidePopover(); block(!$('block').dataset.blocked); });
 $('unblock').addEventListener('click', () => block(false));
+$('channelbots').addEventListener('click', async () => {
+  try {
+    if (await switchBots()) go('bot', state.info.bots[0].id); // the main bot writes to the user who has added it
+  } catch (err) { showError(err); }
+});
 $('back').addEventListener('click', () => { location.hash = ''; });
 for (const b of document.querySelectorAll('[data-close]')) b.addEventListener('click', () => b.closest('dialog').close(''));
 addEventListener('hashchange', route);
