@@ -118,7 +118,7 @@ func (s *Service) renewChecks(ctx context.Context, person int64, channels []atta
 		if time.Now().Before(answer.expires) {
 			return
 		}
-		title, err := s.inspect(ctx, c.TelegramID, person)
+		title, err := Inspect(ctx, s.telegram, c.TelegramID, person)
 		life := shortCheckLife
 		if title != "" || isRefusal(err) { // a protected channel is listed, so that the person learns why it is refused
 			answer, life = check{title: title, refused: title == ""}, checkLife
@@ -128,7 +128,7 @@ func (s *Service) renewChecks(ctx context.Context, person int64, channels []atta
 	}
 }
 
-// isRefusal reports whether an error of inspect means attach.NoAccess.
+// isRefusal reports whether an error of Inspect means attach.NoAccess.
 func isRefusal(err error) bool {
 	return errors.Is(err, attach.ErrNoAccess) || errors.Is(err, errNotAdmin) || errors.Is(err, errNotAChannel)
 }

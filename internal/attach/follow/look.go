@@ -36,7 +36,7 @@ func (s *Service) checkAccess(ctx context.Context, c attach.Followed) (readable 
 		return false, s.setAccess(ctx, c, c.Title, attach.NoAccess)
 	}
 	var refusal attach.State
-	title, err := s.inspect(ctx, c.TelegramID, c.Person)
+	title, err := Inspect(ctx, s.telegram, c.TelegramID, c.Person)
 	switch {
 	case isRefusal(err):
 		refusal = attach.NoAccess

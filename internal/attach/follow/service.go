@@ -137,16 +137,16 @@ var (
 // channelIDsBelow is above the id of each channel, as the Bot API writes them.
 const channelIDsBelow = -1_000_000_000_000
 
-// inspect returns the title of a channel, and an error if the person cannot have it attached. For a person who does
+// Inspect returns the title of a channel, and an error if the person cannot have it attached. For a person who does
 // not administer it, neither result says anything about the channel.
-func (s *Service) inspect(ctx context.Context, channel, person int64) (title string, err error) {
+func Inspect(ctx context.Context, tg attach.Telegram, channel, person int64) (title string, err error) {
 	if channel >= channelIDsBelow {
 		return "", errNotAChannel
 	}
-	if isAdmin, err := s.telegram.IsAdmin(ctx, channel, person); err != nil || !isAdmin {
+	if isAdmin, err := tg.IsAdmin(ctx, channel, person); err != nil || !isAdmin {
 		return "", cmp.Or[error](err, errNotAdmin)
 	}
-	d, err := s.telegram.Describe(ctx, channel)
+	d, err := tg.Describe(ctx, channel)
 	switch {
 	case err != nil:
 		return "", err
@@ -162,7 +162,7 @@ func cleanTitle(title string) string { return cmp.Or(ingest.CleanName(title), "C
 
 // Attach makes a channel that the user administers a folder of the user, and begins its scan.
 func (s *Service) Attach(ctx context.Context, user teleplay.User, r attach.Request) (attach.Channel, error) {
-	title, err := s.inspect(ctx, r.TelegramID, user.TelegramID)
+	title, err := Inspect(ctx, s.telegram, r.TelegramID, user.TelegramID)
 	if err != nil {
 		return attach.Channel{}, err
 	}
