@@ -14,7 +14,8 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
-// WithSubtitles returns the files with these IDs, each followed by its subtitles, and none twice.
+// WithSubtitles returns the files with these IDs, each followed by its subtitles, and none twice. It is for
+// sending them, so it fails as Services.Available does.
 func (v *View) WithSubtitles(ctx context.Context, ids []int32) (files []teleplay.File, err error) {
 	for _, id := range ids {
 		f, err := v.File(ctx, id)
@@ -26,6 +27,9 @@ func (v *View) WithSubtitles(ctx context.Context, ids []int32) (files []teleplay
 			return nil, err
 		}
 		for _, f := range append([]teleplay.File{f}, subtitles...) {
+			if err := v.library.o.Available(ctx, f); err != nil {
+				return nil, err
+			}
 			if !slices.ContainsFunc(files, func(other teleplay.File) bool { return other.ID == f.ID }) {
 				files = append(files, f)
 			}

@@ -58,18 +58,37 @@ func (l *Library) File(ctx context.Context, v access.Viewer, id int32) (teleplay
 }
 
 // FileToSend does what File does, and completes the date and the size of an imported file. The file of a ticket needs no
-// catalog, so l may then be nil.
+// catalog, so l may then be nil. Otherwise it also fails as Services.Available does.
 func (l *Library) FileToSend(ctx context.Context, v access.Viewer, id int32) (teleplay.File, error) {
 	// If the ticket has no date, because the file was imported, the library may know the date by now.
 	if t := v.Ticket; t != nil && t.ID == id && (l == nil || !t.Date.IsZero()) {
-		return *t, nil
+		if l == nil {
+			return *t, nil
+		}
+		return *t, l.availableToTicket(ctx, *t)
 	}
 	f, err := l.File(ctx, v, id)
 	if err != nil {
 		return f, err
 	}
 	l.o.Opened(ctx, f)
-	return l.withDate(ctx, f), nil
+	return l.withDate(ctx, f), l.o.Available(ctx, f)
+}
+
+// ticketCheckWait is how long a request with a ticket waits for the catalog.
+const ticketCheckWait = time.Second
+
+// availableToTicket is like Services.Available, but ignores a catalog that does not answer, so that films continue.
+func (l *Library) availableToTicket(ctx context.Context, f teleplay.File) error {
+	if !f.Address.Attached {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, ticketCheckWait)
+	defer cancel()
+	if e, ok := errors.AsType[*teleplay.Error](l.o.Available(ctx, f)); ok && e.Code == "channel_unavailable" {
+		return e
+	}
+	return nil
 }
 
 // Thumb returns the thumbnail of a file. A file without one gives the same error as a file of another user,

@@ -31,6 +31,11 @@ func (s *Services) setDefaults() {
 	if s.Watched == nil {
 		s.Watched = func(string, keep.Viewer, teleplay.ProgressUpdate) {}
 	}
+	if s.Available == nil {
+		s.Available = func(context.Context, teleplay.File) error {
+			return nil
+		}
+	}
 	if s.AddImportDetails == nil {
 		s.AddImportDetails = func(_ context.Context, f teleplay.File) teleplay.File {
 			return f

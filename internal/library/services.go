@@ -25,6 +25,8 @@ type Services struct {
 	// It returns immediately.
 	Watched func(site string, v keep.Viewer, u teleplay.ProgressUpdate)
 
+	// Available fails while the bytes of a file may not be sent, because its attached channel is lost or protected.
+	Available func(ctx context.Context, f teleplay.File) error
 	// AddImportDetails completes a file that was imported without a Date, or returns it unchanged.
 	AddImportDetails func(ctx context.Context, f teleplay.File) teleplay.File
 	// SeparateFile replaces a user's joined file by its pieces, and returns them.

@@ -282,6 +282,7 @@ func (l *LeaderTasks) libraryServices() library.Services {
 		PrepareNext:      l.o.Pool.PrefetchReferences,
 		Opened:           l.noteOpened,
 		Watched:          l.Watchers.Progress,
+		Available:        db.Channels.Available,
 		AddImportDetails: detailsLoader(l.DB, l.o.Pool, l.o.Log),
 		SeparateFile:     db.SegmentSets.Separate,
 		StoredContents:   l.contents.Stored,

@@ -39,9 +39,9 @@ const firstByteTimeout = 10 * time.Second
 const mediaCacheControl = "private, max-age=86400, immutable, no-transform"
 
 // fileCacheControl returns the Cache-Control for the bytes of a file. A URL of another protocol may later lead to
-// another file.
-func fileCacheControl(q *request) string {
-	if q.route.protocol != nil {
+// another file, and an attached file keeps its URL when its post gets other bytes.
+func fileCacheControl(q *request, f teleplay.File) string {
+	if q.route.protocol != nil || f.Address.Attached {
 		return "private, no-cache, no-transform"
 	}
 	return mediaCacheControl
@@ -107,7 +107,7 @@ func (rt *streamRoutes) sendFile(ctx context.Context, q *request, f teleplay.Fil
 	case headers.PreconditionFailed:
 		return headers.ErrPreconditionFailed
 	case headers.NotModified:
-		e.Set(q.RequestCtx, fileCacheControl(q))
+		e.Set(q.RequestCtx, fileCacheControl(q, f))
 		mime, _ := library.MediaType(f)
 		// Caches copy the headers of a response with status 304 to the stored file, so the Content-Security-Policy
 		// must be the right one for the file.
@@ -148,7 +148,7 @@ func writeStream(q *request, f teleplay.File, body io.ReadCloser, e headers.Vali
 	h.SetContentType(mime)
 	h.Set("Content-Disposition", headers.ContentDisposition(library.DownloadName(f), inline && !download))
 	h.Set("Content-Security-Policy", headers.MediaCSP(mime))
-	e.Set(q.RequestCtx, fileCacheControl(q))
+	e.Set(q.RequestCtx, fileCacheControl(q, f))
 	h.Set("X-Accel-Buffering", "no") // without X-Accel-Buffering, nginx would buffer much of a film for a paused client
 	q.Response.ImmediateHeaderFlush = part.Length > smallBody
 }

@@ -93,7 +93,7 @@ export interface Schemas {
     at_home: boolean
     /** One of the user's own keeps covers the file. */
     kept: boolean
-    /** The file is a post in an attached channel. Deleting the file leaves the post in Telegram. */
+    /** The file is a post in an attached channel. Deleting the file leaves the post in Telegram. If the post gets another file, the ID stays and the etag changes. So its bytes are sent with Cache-Control: no-cache. */
     attached: boolean
     /** Always false: Telegram has the bytes of each file as they are. */
     encrypted: boolean

@@ -29,7 +29,7 @@ export const channelTexts = {
   scanOf: (title: string) => `Scan of ${title}`,
   remedies: {
     no_access: (bot: string) =>
-      `Its files do not play, because ${bot} was removed or the channel was deleted. Add the bot as an administrator again.`,
+      `Its files do not play, because TelePlay can no longer read it. Check in Telegram that both ${bot} and you are its administrators.`,
     protected: () =>
       'Its files do not play, because the channel forbids saving them. In Telegram, switch off “Restrict saving content” under Channel Type.',
   },
@@ -46,5 +46,6 @@ export const channelTexts = {
     'Its files leave the library, also those that you have moved to other folders. Their progress, favourites and public links are lost. All posts stay in Telegram, and you can attach the channel again.',
   detached: (title: string) => `Detached “${title}”.`,
 
-  postsStay: 'Files from an attached channel only leave the library: their posts stay in Telegram.',
+  postsStay:
+    'Files from an attached channel only leave the library: their posts stay in Telegram. Deleting a channel’s folder for good detaches the channel.',
 }

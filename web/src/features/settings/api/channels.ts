@@ -1,15 +1,18 @@
-import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { type QueryClient, useMutation, useQueryClient } from '@tanstack/react-query'
 import { toast, toastError } from '@/components/ui/toast'
 import { type Channel, channelsQuery } from '@/lib/channels'
 import { call } from '@/lib/http'
 import { refreshLibrary } from '@/lib/library-key'
 import { channelTexts } from '@/lib/texts/channels'
 
+const refresh = (client: QueryClient) =>
+  Promise.all([client.invalidateQueries(channelsQuery), refreshLibrary(client)])
+
 export function useAttachChannel() {
   const client = useQueryClient()
   return useMutation({
     mutationFn: (channel_id: number) => call('POST /api/channels', { body: { channel_id } }),
-    onSuccess: () => refreshLibrary(client),
+    onSuccess: () => refresh(client),
   })
 }
 
@@ -28,6 +31,6 @@ export function useDetachChannel({ id, title }: Channel) {
     mutationFn: () => call('DELETE /api/channels/{id}', { path: { id } }),
     onSuccess: () => toast({ text: channelTexts.detached(title) }),
     onError: toastError,
-    onSettled: () => refreshLibrary(client),
+    onSettled: () => refresh(client),
   })
 }

@@ -52,7 +52,7 @@ test('a lost channel has a remedy, is scanned again, and is detached after a que
     answer('DELETE /api/channels/{id}', () => void channels.pop(), 204),
   )
   const { user } = renderApp('/settings/channels')
-  await screen.findByText(/because @teleplay_bot was removed/)
+  await screen.findByText(/both @teleplay_bot and you are its administrators/)
   await user.click(await button('Scan again: Cinema'))
   await screen.findByText(/2 helper bots are not in this channel \(id 41, 42\)/)
 

@@ -16,7 +16,7 @@ import styles from './channels.module.css'
 
 /** The person's attached channels, and the way to attach another one. */
 export function Channels() {
-  const query = useQuery({ ...channelsQuery, staleTime: 0, refetchInterval: POLL_CHANNELS })
+  const query = useQuery({ ...channelsQuery, refetchInterval: POLL_CHANNELS })
   return (
     <Answered query={query}>
       {({ channels, candidates }) => (
