@@ -47,6 +47,7 @@ type guide struct {
 	restoring *guidedRestore // nil unless a recovery key has opened a backup
 
 	channelWarning string // what the set-up could not check in the chosen channel
+	titleToAttach  string // of that channel; "" = its files are not added
 
 	restored     bool          // true when a restored library is stored
 	needsProxy   bool          // true if Telegram has not responded
@@ -183,16 +184,19 @@ func (g *guide) library(ctx context.Context) (catalog.Checkup, error) {
 }
 
 func (g *guide) askSave(string) setup.Question {
-	return setup.Question{Title: "Save", Button: "Save and start", Text: []string{
+	return g.bot.counter.withOffer(setup.Question{Title: "Save", Button: "Save and start", Text: []string{
 		"TelePlay saves your answers in " + g.file() + ". Keep this file private: it also has the secret that protects all logins.",
 		"To change an answer later, stop TelePlay and run “teleplay setup”. The library keeps its channel as soon as the first file is stored.",
 		"When you are logged in, open the settings and keep the recovery key in a safe place. With it you get the library back if this machine is lost.",
-	}}
+	}})
 }
 
 // save writes the settings. The library is created after them, because a library without settings would
 // keep the set-up from opening again.
 func (g *guide) save(ctx context.Context, a setup.Answer) (string, error) {
+	if err := g.takeOffer(ctx, a); err != nil {
+		return "", err
+	}
 	if err := config.Save(g.file(), g.chosen); err != nil {
 		return "", setup.Refusef("The settings cannot be saved: %v. Check that the disk has free space.", err)
 	}
@@ -250,6 +254,7 @@ func (g *guide) prepareLibrary(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
+	g.attachChannel(ctx, db, user.ID)
 	key := config.NewSecret()
 	hash := sha256.Sum256([]byte(key))
 	if err = db.AddKey(ctx, hash[:], user.ID, time.Now().Add(loginKeyLife)); err == nil {

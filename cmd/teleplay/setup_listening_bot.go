@@ -27,6 +27,7 @@ type listeningBot struct {
 	start      teleplay.Mark // the position in Telegram's updates from which it listens
 	cancel     context.CancelFunc
 	running    sync.WaitGroup
+	counter    *fileCounter // of the present connection's channel; nil = its files are not offered
 
 	mu       sync.Mutex
 	senders  []teleplay.Person
@@ -112,6 +113,8 @@ func (b *listeningBot) people() []teleplay.Person {
 // stop disconnects the bot. b may be nil.
 func (b *listeningBot) stop() {
 	if b != nil {
+		b.counter.stop()
+		b.counter = nil
 		b.cancel()
 		b.running.Wait()
 	}

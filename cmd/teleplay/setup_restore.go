@@ -88,6 +88,7 @@ func (g *guide) askKey(string) setup.Question {
 func (g *guide) takeKey(ctx context.Context, a setup.Answer) (string, error) {
 	g.dropRestore()
 	if a.Choice == newLibrary.Value && !g.offer.newest.IsZero() {
+		g.countFiles()
 		return "Library: a new one", nil
 	}
 	key, err := backup.ParseKey(a.Values["key"])

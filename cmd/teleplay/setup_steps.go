@@ -155,7 +155,7 @@ func (g *guide) askChannel(string) setup.Question {
 		Title: "Your channel",
 		Text: []string{
 			"TelePlay stores your files in a private Telegram channel. To restore a library, create no channel, but choose “" + haveKey.Label + "”.",
-			"In Telegram, create a new channel, not a group, and make it private.",
+			"In Telegram, create a new channel, not a group, and make it private. A private channel that has your films already works too.",
 			fmt.Sprintf(
 				"Make @%s an administrator of your channel: %s. Leave the rights to post, edit and delete messages on.",
 				g.bot.username, aboutAdministrators),
@@ -200,6 +200,9 @@ func (g *guide) takeChannel(ctx context.Context, a setup.Answer) (string, error)
 	g.offer = restoreOffer{}
 	if !library.HasFiles {
 		g.findBackups(ctx)
+	}
+	if !library.HasFiles && !g.offer.made {
+		g.countFiles()
 	}
 	for _, c := range g.bot.SeenChannels() {
 		if c.ID == int64(g.settings.Channel) {

@@ -67,7 +67,7 @@ func (s *setupTerminal) answer(lines, text string) {
 }
 
 // TestSetupInTerminal sets a node up with a channel that the bot was in before. Then it runs the set-up
-// again on the same library.
+// again on the same library. Only the second run knows the offer to add the channel's film.
 func TestSetupInTerminal(t *testing.T) {
 	t.Parallel()
 	tg, dir, port := startTelegram(t, "--dcs=2", "--users=2"), t.TempDir(), freeport.For(t)
@@ -91,7 +91,8 @@ func TestSetupInTerminal(t *testing.T) {
 	s.answer("@teleplay_bot", "This is not the token of a bot")
 	s.answer(token, "Waiting for the bot to be added")
 	inTelegram("PATCH", channel, map[string]any{"username": "films", "auto_delete": "24h"})
-	inTelegram("POST", channel+"/messages", map[string]any{"items": []any{map[string]any{"text": "hello"}}})
+	film := map[string]any{"kind": "video", "file_name": "Dust.2014.mp4", "source": map[string]any{"seed": 1, "size": 9}}
+	inTelegram("POST", channel+"/messages", map[string]any{"items": []any{map[string]any{"text": "hello"}, map[string]any{"media": film}}})
 	s.want("Type 1 for")
 	s.answer("1", "This channel is public")
 	inTelegram("PATCH", channel, map[string]any{"username": nil})
@@ -144,11 +145,30 @@ func TestSetupInTerminal(t *testing.T) {
 	inTelegram("PATCH", fmt.Sprintf("/bots/%d", tg.Bots[0].ID), map[string]any{"rights": []string{"post"}})
 	inTelegram("PATCH", fmt.Sprintf("/bots/%d", tg.Bots[0].ID), map[string]any{"rights": nil})
 	s.want("Type 2 for")
-	s.answer("2\n1\n\n\n\nn", "Start the service")
+	s.answer("2\n1\n\n", `Or type "add" for: Add the 1 file of this channel`)
+	inTelegram("PATCH", channel, map[string]any{"protected": true})
+	s.answer("add", "forbids saving its content")
+	inTelegram("PATCH", channel, map[string]any{"protected": false})
+	s.answer("add", "The files of the channel appear when the node runs")
+	s.answer("n", "Start the service")
 	after, _, problems := config.Read(env, t.TempDir())
 	if s.waitExit() != 0 || len(problems) > 0 || int64(after.Channel) != tg.ChannelID || after.JWTSecret != before.JWTSecret || fmt.Sprint(after.AuthUsers) != fmt.Sprint([]int64{tg.Users[0].ID}) {
 		t.Errorf("after the second set-up the channel is %d and the users are %v, or the secret has changed; problems %q\n%s", after.Channel, after.AuthUsers, problems, s.log())
 	}
+
+	waitNode(t, startProcess(t, env, "serve"), port)
+	var login struct {
+		Token string `json:"access_token"`
+	}
+	key = regexp.MustCompile(`#k=(\w+)`).FindStringSubmatch(s.printed)[1]
+	if err := callJSON(t.Context(), http.MethodPost, url+"/api/auth/web-link", "", map[string]any{"key": key}, &login); err != nil {
+		t.Fatal(err)
+	}
+	wait.Until(t, "the node has added the film", func() bool {
+		var list struct{ Channels []struct{ Files int } }
+		err := callJSON(t.Context(), http.MethodGet, url+"/api/channels", login.Token, nil, &list)
+		return err == nil && len(list.Channels) == 1 && list.Channels[0].Files == 1
+	})
 }
 
 func TestSetupWithoutInputSavesNothing(t *testing.T) {

@@ -47,6 +47,9 @@ var addedNames = map[string]string{
 	"teleplay.Recovered.Hash":            "a file that is recovered from its post keeps its hash",
 	"teleplay.Trashed.Replaced":          "the trash says which files were replaced",
 
+	"cmd/teleplay/setup.Question.OtherFirst": "a question reaches the page only as this type",
+	"cmd/teleplay/setup.Question.Changing":   "a question reaches the page only as this type",
+
 	"teleplay.ChunkID.Tag":     "all caches and checksums take a chunk's identity from this type",
 	"teleplay.ChunkID.Key":     "gives the number and the tag as one value",
 	"teleplay.Segment.Key":     "gives the number and the tag as one value",

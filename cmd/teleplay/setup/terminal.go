@@ -117,7 +117,11 @@ func (t *Terminal) ask(ctx context.Context, w *Wizard, s snapshot) (a Answer, er
 		return a, err
 	}
 	if len(s.Fields) == 0 {
-		_, err = t.Prompt(ctx, s.Button+": press Enter")
+		line, err := t.Prompt(ctx, s.Button+": press Enter")
+		if s.Other != nil && strings.EqualFold(line, s.Other.Value) {
+			a.Choice = s.Other.Value
+		}
+		return a, err
 	}
 	for _, f := range s.Fields {
 		label := f.Label

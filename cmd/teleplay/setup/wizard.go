@@ -42,7 +42,9 @@ type Question struct {
 	Warning string   `json:"warning,omitempty"` // what the operator must know before answering
 	Report  []string `json:"report,omitempty"`  // lines about what was done; those that begin with a space are details
 	// Other is an answer in place of the fields or choices. In a terminal, the operator types its Value.
-	Other *Choice `json:"other,omitempty"`
+	Other      *Choice `json:"other,omitempty"`
+	OtherFirst bool    `json:"other_first,omitempty"` // a page recommends Other
+	Changing   bool    `json:"changing,omitempty"`    // the question may still change, so a page asks for it again
 	// Slow makes Step.Take run in the background, unless the answer is Other. It is the first line about the progress.
 	Slow   string `json:"-"`
 	NoBack bool   `json:"no_back,omitempty"` // the step before this one cannot be undone

@@ -36,7 +36,7 @@ var allowedImports = map[string][]string{
 	"tags":          {"", "internal/media/charset", "internal/media/container", "internal/ingest", "internal/media/seekable", "thumbnail"},
 	"upload":        {"", "internal/ingest/receiver"},
 	"web":           {},
-	"cmd/teleplay":  {"", "internal/attach", "atomicfile", "backup", "bot", "cache", "catalog", "internal/config/envfile", "cmd/teleplay/setup", "freeport", "internal/config", "internal/media/ffmpeg", "internal/server", "internal/uploader", "node", "node/api", "ring", "telegram", "telegram/fake", "web"},
+	"cmd/teleplay":  {"", "internal/attach", "internal/attach/follow", "atomicfile", "backup", "bot", "cache", "catalog", "internal/config/envfile", "cmd/teleplay/setup", "freeport", "internal/config", "internal/media/ffmpeg", "internal/server", "internal/uploader", "node", "node/api", "ring", "telegram", "telegram/fake", "web"},
 	"cmd/tpbench":   {"", "cache", "cache/rival", "node", "telegram", "telegram/fake"},
 
 	"internal/access":             {"", "internal/access/limits", "internal/sealed"},
