@@ -69,7 +69,7 @@ func (id ChunkID) Extent() ChunkID {
 	return id
 }
 
-func (id ChunkID) String() string { return fmt.Sprintf("%d/%d", id.Message, id.Index) }
+func (id ChunkID) String() string { return fmt.Sprintf("%v/%d", id.Key(), id.Index) }
 
 // Parts returns the number of parts in a chunk of length bytes. The last part may be shorter than
 // PartSize.

@@ -62,7 +62,7 @@ func parseChunkFile(folder uint8, name string) (e diskEntry, ok bool) {
 	if len(name) < 16 {
 		return e, false
 	}
-	key, err := strconv.ParseUint(name[:16], 16, 48)
+	key, err := strconv.ParseUint(name[:16], 16, 64)
 	largest := uint16(SpaceFor(teleplay.ChunkSize) / blockSize)
 	e = diskEntry{id: teleplay.UnpackChunkID(key), blocks: largest}
 	for class, suffix := range classSuffix {
@@ -71,7 +71,8 @@ func parseChunkFile(folder uint8, name string) (e diskEntry, ok bool) {
 			e.class, e.named, e.blocks = class, class, uint16(blocks)
 		}
 	}
-	return e, err == nil && folderOf(e.id) == folder && e.blocks > 0 && e.blocks <= largest && e.fileName() == name
+	validID := err == nil && (e.id.Tag == 0 || e.id.Key().Valid())
+	return e, validID && folderOf(e.id) == folder && e.blocks > 0 && e.blocks <= largest && e.fileName() == name
 }
 
 // appendTrailer appends the trailer of a chunk file to b: checksums, length and id of the chunk.

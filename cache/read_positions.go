@@ -40,7 +40,7 @@ func (r *readPositions) record(to teleplay.ChunkID) bool {
 	from := &r.list[0]
 	for i := range r.list {
 		p := &r.list[i]
-		if p.chunk.Message == to.Message && p.chunk.Index <= to.Index && to.Index-p.chunk.Index <= maxSkip {
+		if p.chunk.Key() == to.Key() && p.chunk.Index <= to.Index && to.Index-p.chunk.Index <= maxSkip {
 			if p.chunk == to && r.isActive(p) {
 				return false
 			}
@@ -63,7 +63,7 @@ func (r *readPositions) approaching(to teleplay.ChunkID) bool {
 	defer r.mu.Unlock()
 	for i := range r.list {
 		p := &r.list[i]
-		if p.chunk.Message == to.Message && p.chunk.Index < to.Index && r.isActive(p) {
+		if p.chunk.Key() == to.Key() && p.chunk.Index < to.Index && r.isActive(p) {
 			return true
 		}
 	}

@@ -8,6 +8,8 @@ import (
 
 // chunkOrigin records which sources were asked for a chunk, and which nodes have asked for it.
 type chunkOrigin struct {
+	ownReader atomic.Bool // whether this node itself has wanted the chunk, and not only other nodes
+
 	source   atomic.Bool // whether the engine has asked its Source
 	peers    atomic.Bool // whether another node was asked
 	telegram atomic.Bool // whether this node has asked Telegram

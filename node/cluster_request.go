@@ -44,6 +44,7 @@ type clusterRequest struct {
 	overdue    bool // whether another node is late and no hedged request has been sent because of that yet
 	hedges     int64
 	rescue     rescue
+	access     channelAccess
 }
 
 // result says how a request for the chunk to another node or to Telegram has ended.
@@ -85,10 +86,11 @@ func (r *clusterRequest) run(ctx context.Context) error {
 				}
 				return nil
 			}
+			noAccess := r.lacksAccess(e)
 			// A fill can be tried again later. A second node that downloads would not share the
 			// download with viewers, and would evade a flood wait. A chunk that a busy node has
 			// needs no download at all.
-			if now, _ := r.want.Now(); now.Urgency == teleplay.Fill && (!e.peek || e.listed && nodeIsBusy(e.err)) {
+			if now, _ := r.want.Now(); now.Urgency == teleplay.Fill && !noAccess && (!e.peek || e.listed && nodeIsBusy(e.err)) {
 				return e.err
 			}
 			if e.node == "" {
@@ -101,9 +103,9 @@ func (r *clusterRequest) run(ctx context.Context) error {
 				r.tracker.telegramFailed(e.err)
 			case len(r.active) > 0:
 			case telegram != nil:
-				return telegram.err
+				return r.access.errorOr(telegram.err)
 			default:
-				return e.err
+				return r.access.errorOr(e.err)
 			}
 		case <-r.late:
 			r.overdue = true
@@ -186,7 +188,7 @@ func (r *clusterRequest) asksUsualSource() bool {
 // store the chunk are asked once more, even if their bots cannot download now. These last requests
 // get more time to open a connection. retryOwners returns false if no node is asked again.
 func (r *clusterRequest) retryOwners(flood error) bool {
-	if r.want.Shared || r.want.Last || retryAfter(flood) < peerTimeout || !r.playerWaits() {
+	if r.want.Shared || r.want.Last || r.access.refused || retryAfter(flood) < peerTimeout || !r.playerWaits() {
 		return false
 	}
 	r.want.Last = true

@@ -28,7 +28,7 @@
 // source is asked if a node fails or is slow. If a player still waits, each node that may have the chunk
 // is asked (rescue.go), and a disk that has been too slow is read (slow_disk.go). Other nodes answer with Engine.ChunkForPeer
 // (serve_peers.go). A node that has downloaded a chunk for an owner without Telegram offers it to
-// that owner (owner_offer.go).
+// that owner (owner_offer.go). If the chosen bots are not in the channel of a post, all others are tried (channel_access.go).
 //
 // Chunks never change, so all Readers of a chunk share the same memory.
 package node
@@ -42,6 +42,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 // Source delivers chunks that this node has not cached, for example from Telegram.
@@ -147,9 +148,9 @@ type Engine struct {
 	// task is to store it. The chunk is cached here only after the second fetch. So the caches of
 	// all nodes together hold more different chunks.
 	peerChunks  recentCounts
-	missing     map[int32]missingFile // files that were recently found to be missing in Telegram, by the id of the message that contained the file
-	memoryReads recentCounts          // how often Readers that prefer files have recently sent a chunk from memory
-	extentReads recentCounts          // how often viewers have recently read chunks of each extent
+	missing     map[posts.Key]missingFile // files that were recently found to be missing in Telegram, by their posts
+	memoryReads recentCounts              // how often Readers that prefer files have recently sent a chunk from memory
+	extentReads recentCounts              // how often viewers have recently read chunks of each extent
 }
 
 // New creates an Engine. It starts no goroutines.
@@ -180,7 +181,7 @@ func New(o Options) *Engine {
 		spare:           make(spareBuffer, 1),
 		fetches:         make(map[teleplay.ChunkID]*fetch),
 		viewings:        make(map[viewingKey][]*viewing),
-		missing:         make(map[int32]missingFile),
+		missing:         make(map[posts.Key]missingFile),
 	}
 }
 

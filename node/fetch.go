@@ -101,6 +101,9 @@ func (e *Engine) joinWant(w teleplay.Want) (*fetch, *teleplay.Chunk, error) {
 	}
 	f.refs++
 	f.buffer.origin.addAsker(w.Asker)
+	if !other {
+		f.buffer.origin.ownReader.Store(true)
+	}
 	f.ownFill = f.ownFill || u == teleplay.Fill && !other
 	if f.onlyFill && u != teleplay.Fill {
 		f.onlyFill = false
@@ -206,7 +209,7 @@ func (e *Engine) start(f *fetch) {
 		if f.buffer.Missing() != 0 && listedOnDisk(e.disk, f.id) {
 			source = slowDiskSource{source, e.disk}
 		}
-		e.finish(ctx, f, f.load(ctx, source, w))
+		e.finish(ctx, f, e.load(ctx, f, source, w))
 	})
 }
 

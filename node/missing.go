@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 // missingTime is how long an engine remembers that a file is missing in Telegram.
@@ -28,8 +29,8 @@ func (e *Engine) noteMissing(id teleplay.ChunkID, err error) {
 		return
 	}
 	now := time.Now()
-	maps.DeleteFunc(e.missing, func(_ int32, f missingFile) bool { return now.After(f.until) })
-	e.missing[id.Message] = missingFile{err, id, now.Add(missingTime)}
+	maps.DeleteFunc(e.missing, func(_ posts.Key, f missingFile) bool { return now.After(f.until) })
+	e.missing[id.Key()] = missingFile{err, id, now.Add(missingTime)}
 }
 
 // missingError returns the error that noteMissing has recorded within missingTime for a chunk in a range of a file.
@@ -39,7 +40,7 @@ func (e *Engine) missingError(f teleplay.File, r teleplay.Range) error {
 	defer e.mu.Unlock()
 	start := int64(0) // of the post in the file
 	for _, s := range f.Posts() {
-		m, ok := e.missing[s.Message]
+		m, ok := e.missing[s.Key()]
 		from, to := teleplay.Range{Start: r.Start - start, Length: r.Length}.Trim(m.chunk)
 		start += s.Size
 		if !ok || from == to || r.Start >= start || !time.Now().Before(m.until) {

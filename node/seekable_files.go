@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/media/seekable"
 )
 
@@ -16,10 +17,12 @@ func (e *Engine) Background(ctx context.Context, f teleplay.File) *seekable.File
 // Skim is Background for reading a few bytes of each of thousands of files. It uses the chunks that
 // this node has. Of other chunks it downloads only small blocks, at most limit bytes, and caches
 // nothing. It asks no other node, because that node would fetch and cache the whole chunk.
-// The chunks of all these files would push the films out of the caches.
+// The chunks of all these files would push the films out of the caches. Only if this node's bots are not in the
+// file's channel, it reads as Background does.
 func (e *Engine) Skim(ctx context.Context, f teleplay.File, limit int) *seekable.File {
 	source := e.source
-	if c, ok := source.(*ClusterSource); ok {
+	c, inCluster := source.(*ClusterSource)
+	if inCluster {
 		source = c.TelegramSource
 	}
 	chunks, blocks := e.backgroundLoader(ctx, f), seekable.Blocks(ctx, f, source, limit)
@@ -27,7 +30,11 @@ func (e *Engine) Skim(ctx context.Context, f teleplay.File, limit int) *seekable
 		if e.has(f.ChunkAt(offset).ID) {
 			return chunks(p, offset)
 		}
-		return blocks(p, offset)
+		n, err := blocks(p, offset)
+		if inCluster && attach.IsUnavailable(err) {
+			return chunks(p, offset)
+		}
+		return n, err
 	})
 }
 

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 const (
@@ -28,8 +29,8 @@ const (
 // viewingKey identifies a client and a file. A client can have several positions in a file, and all
 // of them have the same viewingKey.
 type viewingKey struct {
-	client  string
-	message int32
+	client string
+	post   posts.Key // the first one of the file
 }
 
 // viewing is the position of one client in one file, over several connections. Players do not tell
@@ -73,7 +74,7 @@ func (e *Engine) View(client string, f teleplay.File, r teleplay.Range) *Reader 
 	if client == "" || reader.err != nil || r.Length == 0 {
 		return reader
 	}
-	key := viewingKey{client, f.Message}
+	key := viewingKey{client, f.Posts()[0].Key()}
 	first := f.ChunkAt(r.Start)
 	e.mu.Lock()
 	defer e.mu.Unlock()

@@ -13,8 +13,18 @@ import (
 // told these bots to wait. The first one that reaches Telegram downloads the extent of the chunk when
 // its owner and its successor cannot. All nodes compute the same order, which differs from extent to
 // extent, so that the bots share the work.
+//
+// For a chunk with a tag, the members of other sites follow, because only their bots may be in its channel.
 func (r *Ring) Downloaders(id teleplay.ChunkID) []string {
-	list := r.members.withBots(r.o.Site)
+	list := r.downloadersWhere(id, func(n *memberRecord) bool { return n.site == r.o.Site && (id.Tag == 0 || n.addresses) })
+	if id.Tag == 0 {
+		return list
+	}
+	return append(list, r.downloadersWhere(id, func(n *memberRecord) bool { return n.site != r.o.Site && n.addresses })...)
+}
+
+func (r *Ring) downloadersWhere(id teleplay.ChunkID, match func(*memberRecord) bool) []string {
+	list := r.members.withBots(match)
 	seed := extentHash(id)
 	rank := func(node string) uint64 {
 		h := xxhash.NewWithSeed(seed)
@@ -25,14 +35,14 @@ func (r *Ring) Downloaders(id teleplay.ChunkID) []string {
 	return list
 }
 
-// withBots returns the present members of a site that have bots according to their meta or their last
+// withBots returns the present members that match and have bots according to their meta or their last
 // report.
-func (r *memberTable) withBots(site string) (list []string) {
+func (r *memberTable) withBots(match func(*memberRecord) bool) (list []string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for id, n := range r.byID {
 		access := n.report.telegram
-		if n.present && n.site == site && (n.mayLead || access.Lanes > 0 || len(access.Blocked) > 0) {
+		if n.present && match(n) && (n.mayLead || access.Lanes > 0 || len(access.Blocked) > 0) {
 			list = append(list, string(id))
 		}
 	}

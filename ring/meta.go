@@ -22,6 +22,7 @@ type meta struct {
 	converts          Converts
 	scalesPhotos      bool
 	programs          Programs
+	addresses         bool // see Ring.KnowsAddresses
 }
 
 // Converts says what a node can do with ffmpeg. The zero value means nothing; older nodes announce it.
@@ -43,9 +44,18 @@ func (r *Ring) SetConverts(c Converts) { r.editMeta(func(m *meta) { m.converts =
 // SetScalesPhotos tells the other nodes that this node has vips.
 func (r *Ring) SetScalesPhotos() { r.editMeta(func(m *meta) { m.scalesPhotos = true }) }
 
+// KnowsAddresses reports whether a member's version can read posts outside the first storage channel. Other members
+// cannot even name a chunk that has a tag, and are never its owners or Downloaders.
+func (r *Ring) KnowsAddresses(node string) bool {
+	r.members.mu.Lock()
+	defer r.members.mu.Unlock()
+	n := r.members.byID[NodeID(node)]
+	return n != nil && n.addresses
+}
+
 func (m *meta) encode() []byte {
 	flags, hasPrograms := uint64(0), m.programs != Programs{}
-	for bit, set := range []bool{m.mayLead, m.draining, m.converts.Sound, m.converts.Picture, m.converts.ToneMap, m.scalesPhotos, hasPrograms} {
+	for bit, set := range []bool{m.mayLead, m.draining, m.converts.Sound, m.converts.Picture, m.converts.ToneMap, m.scalesPhotos, hasPrograms, m.addresses} {
 		if set {
 			flags |= 1 << bit
 		}
@@ -76,7 +86,7 @@ func decodeMeta(id NodeID, b []byte) (m meta, ok bool) {
 	m.site, m.name, m.url, m.build = string(r.text()), string(r.text()), string(r.text()), string(r.text())
 	m.peerPort, m.weight, m.placement = uint16(r.number()), uint8(min(r.number(), maxWeight)), uint8(r.number())
 	flags := r.number()
-	m.mayLead, m.draining, m.scalesPhotos = flags&1 != 0, flags&2 != 0, flags&32 != 0
+	m.mayLead, m.draining, m.scalesPhotos, m.addresses = flags&1 != 0, flags&2 != 0, flags&32 != 0, flags&128 != 0
 	if flags&4 != 0 {
 		m.converts = Converts{Sound: true, Picture: flags&8 != 0, ToneMap: flags&16 != 0, Speed: uint16(r.number())}
 	}

@@ -1,6 +1,7 @@
 package ring
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -51,17 +52,18 @@ func (r *Ring) rebuild() (next time.Time) {
 	}
 	old, s := r.snapshot.Load(), &Snapshot{sites: map[string]siteRing{}}
 	for site, list := range sites {
-		weighted, since := make([]weightedNode, len(list)), make([]time.Time, len(list))
 		for i, m := range list {
-			weighted[i] = m.weightedNode
-			if newUntil := m.since.Add(previousOwnerTime); newUntil.After(now) {
-				since[i] = m.since
-				if next.IsZero() || newUntil.Before(next) {
-					next = newUntil
-				}
+			if newUntil := m.since.Add(previousOwnerTime); !newUntil.After(now) {
+				list[i].since = time.Time{}
+			} else if next.IsZero() || newUntil.Before(next) {
+				next = newUntil
 			}
 		}
-		s.sites[site] = siteRing{ownerTable: placementOf(id).reuseOrBuild(old, site, weighted), since: since}
+		var before *siteRing
+		if old != nil {
+			before = new(old.sites[site])
+		}
+		s.sites[site] = placementOf(id).ringOf(list, before)
 	}
 	s.own = s.sites[r.o.Site]
 	r.snapshot.Store(s)
@@ -71,13 +73,23 @@ func (r *Ring) rebuild() (next time.Time) {
 	return next
 }
 
-// reuseOrBuild returns the table of owners of a site from the old snapshot if the nodes and their
-// weights have not changed, and otherwise a new table.
-func (p placement) reuseOrBuild(old *Snapshot, site string, weighted []weightedNode) *ownerTable {
-	if old != nil {
-		if c := old.sites[site].ownerTable; c != nil && c.hash == p.hash(limitWeights(weighted)) {
-			return c
+// ringOf returns the ring of a site with these members. It reuses the tables of the ring before, which may be nil, if the
+// nodes and their weights have not changed.
+func (p placement) ringOf(members []ringMember, before *siteRing) (r siteRing) {
+	before = cmp.Or(before, &siteRing{})
+	var weighted []weightedNode
+	var withAddresses []ringMember
+	for _, m := range members {
+		weighted, r.since = append(weighted, m.weightedNode), append(r.since, m.since)
+		if m.addresses {
+			withAddresses = append(withAddresses, m)
 		}
 	}
-	return p.build(weighted)
+	if r.ownerTable = before.ownerTable; r.ownerTable == nil || r.hash != p.hash(limitWeights(weighted)) {
+		r.ownerTable = p.build(weighted)
+	}
+	if len(withAddresses) < len(members) {
+		r.tagged = new(p.ringOf(withAddresses, before.tagged))
+	}
+	return r
 }

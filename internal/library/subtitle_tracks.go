@@ -7,6 +7,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/embedded"
+	"github.com/teleplay/teleplay/internal/media/seekable"
 )
 
 const (
@@ -30,7 +31,7 @@ func (s *Streams) SubtitleWindow(ctx context.Context, f teleplay.File, number in
 		return SubtitleWindow{}, err
 	}
 	defer release()
-	film, key := s.Seekable(ctx, f), trackKey{f.Message, f.Size, number}
+	film, key := s.Seekable(ctx, f), trackKey{seekable.KeyOf(f), number}
 	track := s.tracks.find(key)
 	if track == nil {
 		if track, err = embedded.Open(film, f.Size, number); err != nil {
@@ -42,11 +43,10 @@ func (s *Streams) SubtitleWindow(ctx context.Context, f teleplay.File, number in
 	return SubtitleWindow{body, track.IsPGS(), end}, err
 }
 
-// trackKey names a track. The size tells a joined file from its first piece.
+// trackKey names a track.
 type trackKey struct {
-	message int32
-	size    int64
-	number  int
+	file   seekable.Key
+	number int
 }
 
 // openTracks has the tracks that were used last. The zero value is ready, and any goroutine may use it.

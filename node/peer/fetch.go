@@ -169,7 +169,7 @@ func (r *request) run() {
 
 // query returns the parameters of the request: which chunks the other node must send.
 func (r *request) query() chunkQuery {
-	q := chunkQuery{message: r.key.message, extent: r.key.extent, peek: r.key.peek}
+	q := chunkQuery{post: r.key.post, extent: r.key.extent, peek: r.key.peek}
 	urgent := teleplay.Fill + 1
 	for slot, f := range r.fetches {
 		if f == nil {
@@ -213,6 +213,7 @@ func (r *request) send() error {
 		req.Header.Set(headerLast, "1")
 	}
 	p := r.peer
+	p.wire.setAddress(req, q.post)
 	r.startLateTimer()
 	defer r.lateTimer.Stop()
 	c, err := p.roundTrip(r.ctx, r.urgency > teleplay.FirstWindow || r.lastResort, frameTimeout, req)

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 // batchTime is how long a request for chunks is delayed, so that more chunks of the same extent can
@@ -16,7 +17,7 @@ const batchTime = time.Millisecond
 // share a request only with other fills, because a request has one urgency.
 type extentKey struct {
 	node               string
-	message            int32
+	post               posts.Key
 	extent             uint16
 	peek, listed, fill bool
 }
@@ -26,7 +27,7 @@ func (k extentKey) guess() bool { return k.peek && !k.listed }
 
 // join adds the fetch of a chunk to a request that is not sent yet, or to a new request.
 func (w *Wire) join(p *peer, f *fetch, deadline time.Time) (*request, error) {
-	key := extentKey{p.node, f.want.ID.Message, f.want.ID.Index / extentChunks, f.want.Peek, f.want.Listed, f.want.Urgency == teleplay.Fill}
+	key := extentKey{p.node, f.want.ID.Key(), f.want.ID.Index / extentChunks, f.want.Peek, f.want.Listed, f.want.Urgency == teleplay.Fill}
 	slot := f.want.ID.Index % extentChunks
 	w.mu.Lock()
 	defer w.mu.Unlock()

@@ -11,6 +11,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache/sum"
+	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
@@ -19,6 +20,8 @@ import (
 func FuzzParseQuery(f *testing.F) {
 	f.Add("1000/3", "want=f&from=131072")
 	f.Add("2147483647/1023", "want=8&size=1&peek=1")
+	f.Add("-2147483647_65535/3", "want=1")
+	f.Add("7_1/3", "want=1")
 	f.Add("1/1024", "want=0")
 	f.Add("-1/", "want=10&from=4194304&size=0")
 	f.Fuzz(func(t *testing.T, path, query string) {
@@ -28,7 +31,7 @@ func FuzzParseQuery(f *testing.F) {
 		if !ok {
 			return
 		}
-		if a.message <= 0 || a.wanted == 0 || a.wanted >= 1<<extentChunks || a.size < 1 || a.size > teleplay.ChunkSize || a.from < 0 || a.extent >= maxExtents {
+		if !a.post.Valid() || a.wanted == 0 || a.wanted >= 1<<extentChunks || a.size < 1 || a.size > teleplay.ChunkSize || a.from < 0 || a.extent >= maxExtents {
 			t.Fatalf("path %s and query %s were parsed as the invalid query %+v", path, query, a)
 		}
 		if slot, from := a.start(); a.wanted>>slot&1 == 0 || from >= a.sizes()[slot] {
@@ -92,7 +95,7 @@ func FuzzFrames(f *testing.F) {
 	w := New(Options{})
 	f.Fuzz(func(t *testing.T, b []byte) {
 		a := &fetch{want: teleplay.Want{ID: ch.ID, Size: len(ch.Bytes)}, sink: compareSink{t, ch.Bytes}, done: make(chan error, 1)}
-		r := &request{peer: &peer{wire: w}, key: extentKey{message: 7}, fetches: [extentChunks]*fetch{1: a}}
+		r := &request{peer: &peer{wire: w}, key: extentKey{post: posts.Key{Number: 7}}, fetches: [extentChunks]*fetch{1: a}}
 		r.startLateTimer()
 		defer r.lateTimer.Stop()
 		err := r.readFrames(new(receiveBuffer), r.query(), bytes.NewReader(b), false)

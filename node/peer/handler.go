@@ -98,7 +98,7 @@ func (w *Wire) serveChunks(rc *fasthttp.RequestCtx, c *serverConn, path []byte) 
 	from := c.peerKey
 	q, ok := parseQuery(path, rc.QueryArgs())
 	u, valid := parseUrgency(&rc.Request)
-	if !ok || !valid {
+	if !ok || !valid || !w.learnAddress(&rc.Request, q.post) {
 		rc.SetStatusCode(fasthttp.StatusBadRequest)
 		return
 	}

@@ -34,6 +34,9 @@ type Options struct {
 	// OwnsChunk reports whether this node is the owner or successor of the chunk. It is only used
 	// for Stats and a response header. nil = this node owns all chunks.
 	OwnsChunk func(teleplay.ChunkID) bool
+	// Posts gives the addresses that this node sends with its requests for chunks, and gets those that other nodes
+	// send. It may be nil.
+	Posts postBook
 
 	// RingAndEpoch returns the hash of this node's ring and the highest leader epoch that this node
 	// knows. If the function is not set, both count as 0.

@@ -8,6 +8,7 @@ import (
 	"github.com/valyala/fasthttp"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 const (
@@ -20,17 +21,17 @@ const (
 // chunkQuery contains the parameters of a request for chunks of one extent. All requested chunks
 // are 1 MiB long, except the last one, which may be the end of the file.
 type chunkQuery struct {
-	message int32
-	extent  uint16 // index of the extent in the file
-	wanted  uint8  // the requested chunks: bit i for chunk i of the extent
-	from    int    // offset in the extent of the byte that is needed first
-	size    int    // length of the last requested chunk in bytes
-	peek    bool   // whether the other node must send only chunks that it already has or is loading
+	post   posts.Key
+	extent uint16 // index of the extent in the file
+	wanted uint8  // the requested chunks: bit i for chunk i of the extent
+	from   int    // offset in the extent of the byte that is needed first
+	size   int    // length of the last requested chunk in bytes
+	peek   bool   // whether the other node must send only chunks that it already has or is loading
 }
 
 // chunk returns the id of the chunk with number slot in the extent.
 func (q chunkQuery) chunk(slot int) teleplay.ChunkID {
-	return teleplay.ChunkID{Message: q.message, Index: q.extent*extentChunks + uint16(slot)}
+	return teleplay.ChunkID{Message: q.post.Number, Tag: q.post.Tag, Index: q.extent*extentChunks + uint16(slot)}
 }
 
 func (q chunkQuery) count() int { return bits.OnesCount8(q.wanted) }
@@ -58,7 +59,7 @@ func (q chunkQuery) start() (slot, from int) {
 // append adds the path and the query of the request for chunks to b, for example
 // /peer/v1/chunks/1000/3?want=f&from=131072.
 func (q chunkQuery) append(b []byte) []byte {
-	b = strconv.AppendInt(append(b, chunksPath...), int64(q.message), 10)
+	b = q.post.Append(append(b, chunksPath...))
 	b = strconv.AppendUint(append(b, '/'), uint64(q.extent), 10)
 	b = strconv.AppendUint(append(b, "?want="...), uint64(q.wanted), 16)
 	b = strconv.AppendInt(append(b, "&from="...), int64(q.from), 10)
@@ -74,10 +75,9 @@ func (q chunkQuery) append(b []byte) []byte {
 // parseQuery parses the path after chunksPath and the query of a request for chunks. It returns
 // false if they are invalid.
 func parseQuery(path []byte, args *fasthttp.Args) (q chunkQuery, ok bool) {
-	message, number, ok := bytes.Cut(path, []byte("/"))
-	q.message = int32(parseNumber(message, 1<<31-1))
+	post, number, ok := bytes.Cut(path, []byte("/"))
 	q.extent = uint16(parseNumber(number, maxExtents-1))
-	ok = ok && q.message > 0 && parseNumber(number, maxExtents-1) >= 0
+	ok = ok && q.post.UnmarshalText(post) == nil && q.post.Valid() && parseNumber(number, maxExtents-1) >= 0
 	if want := args.Peek("want"); len(want) == 1 {
 		n, err := strconv.ParseUint(string(want), 16, extentChunks)
 		q.wanted, ok = uint8(n), ok && err == nil && n > 0

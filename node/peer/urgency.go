@@ -58,7 +58,7 @@ func (r *request) sendUrgency(want teleplay.Want) {
 	defer cancel()
 	slot := int(want.ID.Index % extentChunks)
 	q := chunkQuery{
-		message: want.ID.Message, extent: want.ID.Index / extentChunks, wanted: 1 << slot,
+		post: want.ID.Key(), extent: want.ID.Index / extentChunks, wanted: 1 << slot,
 		from: slot*teleplay.ChunkSize + want.From, size: want.Size, peek: want.Peek,
 	}
 	req := fasthttp.AcquireRequest()

@@ -80,6 +80,7 @@ const (
 	headerDirect   = "Tp-Direct"   // in requests for chunks: 1 = the sender itself finds a node with a bot; older nodes do not
 	headerLast     = "Tp-Last"     // in requests for chunks: 1 = teleplay.Want.Last is set; older nodes ignore it
 	headerDeadline = "Tp-Deadline" // in requests for chunks: how many milliseconds the sender waits for the chunks
+	headerPost     = "Tp-Post"     // in requests for chunks: their post as a teleplay.Segment in JSON, if the sender knows an address for it
 	headerClient   = "Tp-Client"   // in forwarded client requests: information about the client, which only package api reads
 
 	// headerState is in responses with chunks: hit (all requested chunks are complete) or filling (some are still being

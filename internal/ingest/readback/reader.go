@@ -52,7 +52,7 @@ type Reader struct {
 	running sync.WaitGroup
 
 	mu   sync.Mutex
-	jobs map[int32]*job // by the first post of the file
+	jobs map[seekable.Key]*job
 }
 
 // job is the reading of one file.
@@ -65,7 +65,7 @@ type job struct {
 
 // New returns a Reader.
 func New(o Options) *Reader {
-	r := &Reader{o: o, jobs: map[int32]*job{}}
+	r := &Reader{o: o, jobs: map[seekable.Key]*job{}}
 	r.life, r.stop = context.WithCancel(context.Background())
 	return r
 }
@@ -103,7 +103,7 @@ func (r *Reader) Read(ctx context.Context, f teleplay.File) (Progress, error) {
 func (r *Reader) jobFor(f teleplay.File) (*job, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	switch j := r.jobs[f.Message]; {
+	switch j := r.jobs[seekable.KeyOf(f)]; {
 	case j != nil:
 		j.idle.Reset(holdTime + idleLimit)
 		return j, nil
@@ -118,7 +118,7 @@ func (r *Reader) jobFor(f teleplay.File) (*job, error) {
 		r.forget(f, j)
 		cancel()
 	})
-	r.jobs[f.Message] = j
+	r.jobs[seekable.KeyOf(f)] = j
 	r.running.Go(func() {
 		defer cancel()
 		j.err = r.read(ctx, f, &j.bytes)
@@ -131,7 +131,7 @@ func (r *Reader) forget(f teleplay.File, j *job) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	j.idle.Stop()
-	if r.jobs[f.Message] == j {
-		delete(r.jobs, f.Message)
+	if r.jobs[seekable.KeyOf(f)] == j {
+		delete(r.jobs, seekable.KeyOf(f))
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/media/seekable"
 )
 
 // leaveWait limits how long Leave waits for the end of processes, and for other nodes.
@@ -18,14 +19,14 @@ const leaveWait = 3 * time.Second
 const maxPlaylist = 32 << 20
 
 type jobKey struct {
-	file    fileKey
+	file    seekable.Key
 	version playback.Version
 }
 
 // job leaves out Version.TS: a job makes fragmented MP4, and each answer is put into the container that was asked for.
 func (r Request) job() jobKey {
 	r.Version.TS = false
-	return jobKey{keyOf(r.File), r.Version}
+	return jobKey{seekable.KeyOf(r.File), r.Version}
 }
 
 // jobs are all jobs of this node.

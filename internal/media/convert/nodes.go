@@ -6,6 +6,7 @@ import (
 	"io"
 	"slices"
 
+	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/playback"
 )
 
@@ -19,9 +20,10 @@ type Cluster interface {
 
 // Node is a member of the cluster.
 type Node struct {
-	ID       string // "" = this node
-	Site     string
-	Draining bool
+	ID          string // "" = this node
+	Site        string
+	Draining    bool
+	NoAddresses bool // true = its version cannot read posts that have an address
 	Can
 }
 
@@ -46,6 +48,17 @@ func (s *Service) Can() Can {
 }
 
 func (c Can) does(r Request) bool { return c.Sound && (c.Picture || r.Version.Height == 0) }
+
+// readersOf returns those of the nodes that can read a file, and fails if there are none.
+func readersOf(f teleplay.File, nodes []Node) ([]Node, error) {
+	if slices.ContainsFunc(f.Posts(), func(s teleplay.Segment) bool { return !s.Address.IsZero() }) {
+		nodes = slices.DeleteFunc(nodes, func(n Node) bool { return n.NoAddresses })
+	}
+	if len(nodes) == 0 {
+		return nil, reworded(ErrNoConverter, "The nodes that could convert this file have an earlier version of TelePlay, which cannot read it. Upgrade them.")
+	}
+	return nodes, nil
+}
 
 func (s *Service) nodes() []Node {
 	list := []Node{{Site: s.o.Site, Can: s.Can()}}

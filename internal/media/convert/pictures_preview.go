@@ -31,12 +31,12 @@ type previews struct {
 }
 
 type madePreview struct {
-	file fileKey
+	file seekable.Key
 	at   shot
 	jpeg []byte
 }
 
-func (p *previews) get(file fileKey, at shot) []byte {
+func (p *previews) get(file seekable.Key, at shot) []byte {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if i := slices.IndexFunc(p.list, func(m madePreview) bool { return m.file == file && m.at == at }); i >= 0 {
@@ -69,7 +69,7 @@ func (s *source) preview(ctx context.Context, t float64) ([]byte, error) {
 	if err != nil || !s.showsColours(f) || f.Duration > 0 && t > f.Duration+1 {
 		return nil, err
 	}
-	made, file := &s.service.previews, keyOf(s.request.File)
+	made, file := &s.service.previews, seekable.KeyOf(s.request.File)
 	at := keyframeNear(previewStep * math.Floor(t/previewStep))
 	if len(keyframes) > 0 {
 		k, found := s.cachedKeyframe(ctx, keyframes, t)

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 // message is the JSON request to a converting node. The answer is a reply as one line of JSON, followed
@@ -31,6 +32,7 @@ type remoteFile struct {
 	Document int64              `json:"document"`
 	Size     int64              `json:"size"`
 	Segments []teleplay.Segment `json:"segments,omitempty"`
+	Address  posts.Address      `json:"address,omitzero"`
 }
 
 type reply struct {
@@ -75,7 +77,7 @@ func (s *Service) Handle(ctx context.Context, body []byte) io.ReadCloser {
 	var out reply
 	err := json.Unmarshal(body, &m)
 	f, r := m.File, m.Request
-	r.File = teleplay.File{ID: f.ID, Message: f.Message, Document: f.Document, Size: f.Size, Segments: f.Segments}
+	r.File = teleplay.File{ID: f.ID, Message: f.Message, Document: f.Document, Size: f.Size, Segments: f.Segments, Address: f.Address}
 	switch {
 	case err == nil && m.Action == actionGet:
 		out.Response, err = s.answer(ctx, r, time.Now().Add(-m.Age))
@@ -99,7 +101,7 @@ func (s *Service) Handle(ctx context.Context, body []byte) io.ReadCloser {
 // exchange sends a message to another node. It returns errSilent if that node gives no answer.
 func (s *Service) exchange(ctx context.Context, node string, m message) (in reply, err error) {
 	f := m.Request.File
-	m.File = remoteFile{f.ID, f.Message, f.Document, f.Size, f.Segments}
+	m.File = remoteFile{f.ID, f.Message, f.Document, f.Size, f.Segments, f.Address}
 	body, err := json.Marshal(m)
 	if err != nil {
 		return in, err

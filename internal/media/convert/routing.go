@@ -51,7 +51,7 @@ func (s *Service) Get(ctx context.Context, r Request) (_ Response, failure error
 func (s *Service) choose(ctx context.Context, r Request) ([]Node, error) {
 	if r.Kind.isPhoto() {
 		if nodes := s.photoNodes(); len(nodes) > 0 {
-			return nodes, nil
+			return readersOf(r.File, nodes)
 		}
 		return nil, errNoVips
 	}
@@ -61,6 +61,10 @@ func (s *Service) choose(ctx context.Context, r Request) ([]Node, error) {
 	}
 	if nodes = slices.DeleteFunc(nodes, func(n Node) bool { return !n.does(r) }); len(nodes) == 0 {
 		return nil, errNoEncoder
+	}
+	nodes, err := readersOf(r.File, nodes)
+	if err != nil {
+		return nil, err
 	}
 	var claims map[string]claim
 	if r.Kind.hasJob() && len(nodes) > 1 {

@@ -35,14 +35,6 @@ type source struct {
 	asked   time.Time // when the request has reached the first node
 }
 
-// fileKey identifies the bytes of a file. A joined file has the message of its first piece, but another size.
-type fileKey struct {
-	message int32
-	size    int64
-}
-
-func keyOf(f teleplay.File) fileKey { return fileKey{f.Message, f.Size} }
-
 // reader returns the file for this node's own parsers.
 func (s *source) reader(ctx context.Context) *seekable.File {
 	if s.request.Kind == Preview {
@@ -115,7 +107,7 @@ func (s *source) ffprobe(ctx context.Context) ([]byte, error) {
 
 // head has the data from the beginning and the index of a film.
 type head struct {
-	file fileKey
+	file seekable.Key
 	lock chan struct{} // guards the other fields; a channel, so that a request can stop waiting for it
 
 	known     bool
@@ -129,7 +121,7 @@ type heads struct {
 	list []*head
 }
 
-func (c *heads) get(file fileKey) *head {
+func (c *heads) get(file seekable.Key) *head {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	h := &head{file: file, lock: make(chan struct{}, 1)}
@@ -148,7 +140,7 @@ func (s *source) facts(ctx context.Context) (_ facts.Facts, _ []facts.Keyframe, 
 	if s.request.Background { // a viewer must not wait for these slow reads, nor lose its head to thousands of old films
 		return s.readHead(ctx)
 	}
-	h := s.service.heads.get(keyOf(s.request.File))
+	h := s.service.heads.get(seekable.KeyOf(s.request.File))
 	select {
 	case h.lock <- struct{}{}:
 		defer func() { <-h.lock }()

@@ -115,7 +115,7 @@ func (e Validators) MatchesETag(tags string, weak bool) bool {
 func FileETag(channel int64, f teleplay.File, policy string) string {
 	content := fmt.Append(nil, channel)
 	for _, s := range f.Posts() {
-		content = fmt.Appendf(content, "/%d/%d", s.Message, s.Size)
+		content = fmt.Appendf(s.Key().Append(append(content, '/')), "/%d", s.Size)
 	}
 	sum := sha256.Sum256(append(content, policy...))
 	return `"` + base64.RawURLEncoding.EncodeToString(sum[:15]) + `"`
