@@ -38,6 +38,9 @@ func (g Grant) use() linkUse {
 	return linkUse(g.LinkUse)
 }
 
+// MayBeOutdated reports whether the grant is for an attached file, whose bytes the channel's owner can replace at any time.
+func (g Grant) MayBeOutdated() bool { return g.content.Address.Attached }
+
 // Grants makes grants on the leader, and stores those that a follower has recently got.
 type Grants struct {
 	checker *Checker

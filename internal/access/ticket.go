@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 // A ticket is the permission to read one file for some hours. It is for players that cannot log in,
@@ -29,6 +30,9 @@ const (
 	// A child's ticket begins with childTicketPrefix, unless it has segments. Older nodes would not ask whether the
 	// child still sees the file.
 	childTicketPrefix = "tpt4"
+	// Each ticket for a file of which a post has an address begins with addressesTicketPrefix, whatever else it has.
+	// Older nodes would look for that post in the storage channel.
+	addressesTicketPrefix = "tpt5"
 	// minTicketLife is how long a ticket that a client gets is valid at least. The ticket for a
 	// long film is valid for twice the length of the film, but at most for MaxTicketLife. If the
 	// length is unknown, it is valid for MaxTicketLife.
@@ -49,7 +53,7 @@ type Ticket struct {
 	Share      int32   `json:"h,omitempty"` // ID of the share through which the user sees the file; 0 = the user is the owner
 	Expires    int64   `json:"e"`           // when the ticket expires, in seconds since 1970
 	File       int32   `json:"f"`
-	Message    int32   `json:"m"`           // ID of the file's message in the storage channel
+	Message    int32   `json:"m"`           // number of the file's first post
 	Document   int64   `json:"o,omitempty"` // Telegram's ID of the file's content; 0 = unknown
 	Size       int64   `json:"z"`
 	Date       int64   `json:"d"` // date of the file in seconds since 1970; used in the Last-Modified header
@@ -61,7 +65,9 @@ type Ticket struct {
 	Profile int32 `json:"r,omitempty"`
 	Child   bool  `json:"c,omitempty"`
 
-	Segments []teleplay.Segment `json:"-"` // packed, after the JSON and a line break
+	// These are packed, after the JSON and a line break.
+	Address  posts.Address      `json:"-"`
+	Segments []teleplay.Segment `json:"-"`
 }
 
 func (t Ticket) file() teleplay.File {
@@ -70,6 +76,7 @@ func (t Ticket) file() teleplay.File {
 		User:     t.User,
 		Message:  t.Message,
 		Document: t.Document,
+		Address:  t.Address,
 		Segments: t.Segments,
 		Size:     t.Size,
 		Date:     time.Unix(t.Date, 0),
@@ -88,13 +95,15 @@ func (t Ticket) viewer() Viewer {
 }
 
 // sealTicket encrypts a ticket and returns "prefix.kid.ciphertext". kid is the ID of the keys in k. A ticket with
-// segments always gets segmentsTicketPrefix.
+// addresses or segments always gets the prefix for these.
 func (k keySet) sealTicket(prefix string, t Ticket) (string, error) {
 	b, err := json.Marshal(t)
 	if err != nil {
 		return "", err
 	}
-	if len(t.Segments) > 0 {
+	if f := t.file(); HasAddresses(f) {
+		prefix, b = addressesTicketPrefix, appendPosts(append(b, '\n'), f.Posts())
+	} else if len(t.Segments) > 0 {
 		prefix, b = segmentsTicketPrefix, appendSegments(append(b, '\n'), t.Segments)
 	}
 	head := prefix + "." + k.id
@@ -104,7 +113,7 @@ func (k keySet) sealTicket(prefix string, t Ticket) (string, error) {
 // IsTicket reports whether a text begins like a ticket.
 func IsTicket(s string) bool {
 	prefix, _, ok := strings.Cut(s, ".")
-	return ok && slices.Contains([]string{ticketPrefix, sharedTicketPrefix, segmentsTicketPrefix, childTicketPrefix}, prefix)
+	return ok && slices.Contains([]string{ticketPrefix, sharedTicketPrefix, segmentsTicketPrefix, childTicketPrefix, addressesTicketPrefix}, prefix)
 }
 
 // openTicket decrypts a ticket. ok is false if the ticket was not made with the current or the
@@ -121,12 +130,24 @@ func (r Keyring) openTicket(s string) (t Ticket, ok bool) {
 	}
 	b, err = k.ticket.Open(nil, nil, b, []byte(part[0]+"."+part[1]))
 	b, packed, _ := bytes.Cut(b, []byte{'\n'})
-	if ok = err == nil && json.Unmarshal(b, &t) == nil; ok && part[0] == segmentsTicketPrefix {
-		if t.Segments, ok = unpackSegments(packed); ok {
-			t.Segments[0].Document = t.Document
-		}
+	if err != nil || json.Unmarshal(b, &t) != nil {
+		return t, false
 	}
-	return t, ok
+	switch part[0] {
+	case segmentsTicketPrefix:
+		if t.Segments, ok = unpackSegments(packed); !ok {
+			return t, false
+		}
+		t.Segments[0].Document = t.Document
+	case addressesTicketPrefix:
+		list, ok := unpackPosts(packed)
+		if !ok {
+			return t, false
+		}
+		f := t.file().WithSegments(list)
+		t.Address, t.Segments = f.Address, f.Segments
+	}
+	return t, true
 }
 
 // NewTicket creates a ticket for a file. until is how many seconds the client needs to play or
@@ -169,6 +190,7 @@ func newTicket(v Viewer, f teleplay.File, expires time.Time) Ticket {
 		File:       f.ID,
 		Message:    f.Message,
 		Document:   f.Document,
+		Address:    f.Address,
 		Segments:   f.Segments,
 		Size:       f.Size,
 		Date:       f.Date.Unix(),

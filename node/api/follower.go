@@ -92,20 +92,9 @@ func (a *API) serveAsFollower(ctx context.Context, q *request) (err error) {
 			return err
 		}
 	}
-	g, ok := a.access.Grants.Find(q.credentialHash())
-	if !ok {
-		q.Request.Header.Set(headerGrant, a.access.Keys().ID())
-		q.Request.Header.Set(headerSegments, "1")
-		err := a.forwardToLeader(ctx, q)
-		q.Request.Header.Del(headerGrant)
-		q.Request.Header.Del(headerSegments)
-		if g = readGrant(q); err != nil || g.Ticket == "" {
-			return err // if the leader has sent no ticket, the client gets the leader's response, for example an error
-		}
-		a.resetResponse(q)
-		if g, err = a.access.Grants.Add(ctx, q.credentialHash(), g); err != nil {
-			return err
-		}
+	g, err := a.grantFor(ctx, q)
+	if err != nil || g.Ticket == "" {
+		return err // if the leader has sent no ticket, the client gets the leader's response, for example an error
 	}
 	if q.viewer, err = a.access.Grants.Viewer(g); err != nil {
 		return err
@@ -117,6 +106,25 @@ func (a *API) serveAsFollower(ctx context.Context, q *request) (err error) {
 		return q.route.handle(ctx, q)
 	}
 	return a.streams.sendFile(ctx, q, *q.viewer.Ticket, g.Download)
+}
+
+// grantFor returns the grant that this node has stored for a request, or else asks the leader. A grant that may be
+// outdated is used again only while no leader answers.
+func (a *API) grantFor(ctx context.Context, q *request) (access.Grant, error) {
+	stored, found := a.access.Grants.Find(q.credentialHash())
+	if found && (!stored.MayBeOutdated() || a.checkLeader(ctx) != nil) {
+		return stored, nil
+	}
+	g, err := a.askForGrant(ctx, q)
+	switch {
+	case found && errors.Is(err, errNoLeader):
+		a.resetResponse(q)
+		return stored, nil
+	case err != nil || g.Ticket == "":
+		return g, err
+	}
+	a.resetResponse(q)
+	return a.access.Grants.Add(ctx, q.credentialHash(), g)
 }
 
 // hasLogin reports whether a request for a file contains an access token or an app password, alone or in

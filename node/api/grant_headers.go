@@ -1,8 +1,10 @@
 package api
 
 import (
+	"context"
 	"crypto/sha256"
 
+	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 )
 
@@ -12,12 +14,30 @@ const (
 	headerGrant = "Tp-Grant"
 	// headerSegments is the header with which a follower says that it can send a file that has several segments.
 	headerSegments = "Tp-Segments"
+	// headerAddresses says the same about a file whose posts have addresses.
+	headerAddresses = "Tp-Addresses"
 	// headerDownload is the header that the leader adds to a response with a ticket if the client wants to save the
 	// file instead of playing it.
 	headerDownload = "Tp-Save"
 	// headerLinkUse is the header that the leader adds to a response with a ticket if the client uses a public link.
 	headerLinkUse = "Tp-Link"
 )
+
+// askForGrant forwards a request for a file to the leader. If the grant's Ticket is "", q has the leader's response.
+func (a *API) askForGrant(ctx context.Context, q *request) (access.Grant, error) {
+	for name, value := range map[string]string{headerGrant: a.access.Keys().ID(), headerSegments: "1", headerAddresses: "1"} {
+		q.Request.Header.Set(name, value)
+		defer q.Request.Header.Del(name)
+	}
+	err := a.forwardToLeader(ctx, q)
+	return readGrant(q), err
+}
+
+// followerCanSend reports whether the follower that has forwarded a request can read a grant for this file.
+func followerCanSend(q *request, f teleplay.File) bool {
+	knows := func(header string) bool { return len(q.Request.Header.Peek(header)) > 0 }
+	return (len(f.Segments) == 0 || knows(headerSegments)) && (!access.HasAddresses(f) || knows(headerAddresses))
+}
 
 // writeGrant responds to a follower that has forwarded a request for a file. It sends a ticket
 // instead of the bytes, so that the follower sends the file itself.

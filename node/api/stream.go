@@ -80,7 +80,7 @@ func (rt *streamRoutes) grant(q *request, f teleplay.File, download bool) (grant
 	if c.grantKey == "" || q.route.effect != Streams { // for other routes, the header can only come from the client
 		return false, nil
 	}
-	if len(f.Segments) > 0 && len(q.Request.Header.Peek(headerSegments)) == 0 { // an older follower cannot read the grant, but passes any other response on
+	if !followerCanSend(q, f) { // an older follower passes any other response on
 		return false, nil
 	}
 	g, err := rt.grants.New(q.viewer, f, c.grantKey)
