@@ -7,6 +7,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep/inventory"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 func TestTerabytesCostNothingWhileIdleAndLittleAfterAChange(t *testing.T) {
@@ -49,8 +50,8 @@ type fullIndex struct {
 	whole inventory.Post
 }
 
-func (x fullIndex) Chunks(node string, post int32) inventory.Post {
-	if chunks := x.countingIndex.Chunks(node, post); post > x.last {
+func (x fullIndex) Chunks(node string, post posts.Key) inventory.Post {
+	if chunks := x.countingIndex.Chunks(node, post); post.Number > x.last {
 		return chunks
 	}
 	return x.whole
@@ -58,9 +59,9 @@ func (x fullIndex) Chunks(node string, post int32) inventory.Post {
 
 // BenchmarkPlanKeeping plans 4 TiB on three nodes.
 func BenchmarkPlanKeeping(b *testing.B) {
-	nodes, l := equalNodes(3, 64, 5<<20), &list{posts: map[int32]bool{}}
+	nodes, l := equalNodes(3, 64, 5<<20), &list{posts: map[posts.Key]bool{}}
 	for _, f := range filesOf(2048, 2048*mib) {
-		l.files, l.posts[f.Message] = append(l.files, f.Posts()), true
+		l.files, l.posts[firstPost(f)] = append(l.files, f.Posts()), true
 	}
 	index := countingIndex{inventory.NewMemory(nodes[0]).Index, &new(simulation).lookups}
 	s := newSite("home", &Options{Inventory: fullIndex{index, 2000, slices.Repeat([]byte{0xff}, 512)}})

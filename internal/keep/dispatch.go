@@ -57,6 +57,7 @@ func (s *site) nextJob(queues ...*queue) (next *queue, index int) {
 		for i, j := range q.jobs {
 			f, failed := s.throttle.failed[j.Post]
 			switch {
+			case !j.local && s.throttle.isLost(j.channel):
 			case !failed || j.local:
 				if j.local || len(s.throttle.failed) == 0 || !s.throttle.mayRetry() {
 					return q, i
@@ -217,11 +218,15 @@ func (p *Planner) protectAndRelease(ctx context.Context, s *site, n *node) {
 		return
 	}
 	n.busy, n.releasing = true, o.Release != nil
-	id, began := n.ID, time.Now()
+	id, addresses, began := n.ID, n.addresses, time.Now()
 	p.calls.Go(func() {
+		sent := o
+		if !addresses {
+			sent = o.withoutTags()
+		}
 		var unconfirmed error
-		o.Release, unconfirmed = p.withoutLastCopies(ctx, o.Release)
-		_, err := p.o.Send(ctx, id, o)
+		sent.Release, unconfirmed = p.withoutLastCopies(ctx, p.withholdLost(ctx, s, sent.Release))
+		_, err := p.o.Send(ctx, id, sent)
 		p.mu.Lock()
 		defer p.mu.Unlock()
 		n.busy, n.releasing = false, false

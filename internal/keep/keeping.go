@@ -7,6 +7,7 @@ import (
 	"github.com/bits-and-blooms/bitset"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 // maxReleases bounds the spans that one plan releases on a node. The next plan releases the next ones.
@@ -20,14 +21,14 @@ type keeping struct {
 	grown   bool // the kept bytes or the free space of a node have changed, as they do with each job
 	strict  bool // an administrator has changed the limit while this planner runs
 
-	used        int64          // the size of the files that have room
-	noRoom      map[int32]bool // the posts of the other files
+	used        int64              // the size of the files that have room
+	noRoom      map[posts.Key]bool // the posts of the other files
 	noRoomBytes int64
-	missing     int64           // bytes that are neither kept nor ordered
-	before      map[int32]int64 // for each post with such bytes: those of the posts before it
-	started     int64           // those of the missing bytes that were ordered after the plan was made
-	unplaced    map[int32]bool  // posts with chunks that no node can take at the moment
-	local       queue           // jobs for chunks that are in the cache
+	missing     int64               // bytes that are neither kept nor ordered
+	before      map[posts.Key]int64 // for each post with such bytes: those of the posts before it
+	started     int64               // those of the missing bytes that were ordered after the plan was made
+	unplaced    map[posts.Key]bool  // posts with chunks that no node can take at the moment
+	local       queue               // jobs for chunks that are in the cache
 	downloads   queue
 }
 
@@ -61,7 +62,7 @@ func (s *site) planKeeping(l *list) {
 	newLimit := s.keeping.list != nil && s.keeping.list.limit != l.limit
 	s.keeping = keeping{
 		list: l, planned: time.Now(), strict: s.keeping.strict || newLimit,
-		noRoom: map[int32]bool{}, before: map[int32]int64{}, unplaced: map[int32]bool{},
+		noRoom: map[posts.Key]bool{}, before: map[posts.Key]int64{}, unplaced: map[posts.Key]bool{},
 	}
 	k := &s.keeping
 	kept, begun := s.countKept(l)
@@ -111,7 +112,7 @@ func (s *site) planKeeping(l *list) {
 }
 
 // keptOn returns the chunks of a post that a node keeps or was told to keep.
-func (s *site) keptOn(n *node, post int32) *bitset.BitSet {
+func (s *site) keptOn(n *node, post posts.Key) *bitset.BitSet {
 	_, kept := s.chunks(n, post)
 	if len(s.jobs[post]) == 0 {
 		return kept
@@ -122,10 +123,10 @@ func (s *site) keptOn(n *node, post int32) *bitset.BitSet {
 // countKept returns how many bytes of the list each node keeps, and of which files the site keeps any.
 func (s *site) countKept(l *list) (kept []int64, begun []bool) {
 	kept, begun = make([]int64, len(s.nodes)), make([]bool, len(l.files))
-	for f, posts := range l.files {
-		for _, post := range posts {
+	for f, file := range l.files {
+		for _, post := range file {
 			for i, n := range s.nodes {
-				bytes := bytesOf(s.keptOn(n, post.Message), post)
+				bytes := bytesOf(s.keptOn(n, post.Key()), post)
 				kept[i], begun[f] = kept[i]+bytes, begun[f] || bytes > 0
 			}
 		}
@@ -135,15 +136,15 @@ func (s *site) countKept(l *list) (kept []int64, begun []bool) {
 
 // choose gives room, up to limit, to the files that are begun, or to those that are not.
 func (k *keeping) choose(begun []bool, which bool, limit int64) {
-	for f, posts := range k.list.files {
-		switch size := sizeOf(posts); {
+	for f, file := range k.list.files {
+		switch size := sizeOf(file); {
 		case begun[f] != which:
 		case k.used+size <= limit:
 			k.used += size
 		default:
 			k.noRoomBytes += size
-			for _, post := range posts {
-				k.noRoom[post.Message] = true
+			for _, post := range file {
+				k.noRoom[post.Key()] = true
 			}
 		}
 	}
@@ -154,13 +155,13 @@ func (k *keeping) choose(begun []bool, which bool, limit int64) {
 // become second copies when another node has them. counted has the bytes that each node keeps besides.
 func (s *site) findGaps(counted []int64) (gaps []gap, spare []copyOn) {
 	k := &s.keeping
-	for _, posts := range k.list.files {
-		for _, post := range posts {
-			missing := Span{post.Message, 0, chunksIn(post)}.set()
+	for _, file := range k.list.files {
+		for _, post := range file {
+			missing := Span{post.Key(), 0, chunksIn(post)}.set()
 			var rest []copyOn
 			for i, n := range s.nodes {
-				kept := s.keptOn(n, post.Message)
-				if !k.noRoom[post.Message] {
+				kept := s.keptOn(n, post.Key())
+				if !k.noRoom[post.Key()] {
 					// A node takes a chunk while it has any room, so it may be above its limit by less than one.
 					needed := firstBytes(kept.Intersection(missing), post, n.held+teleplay.ChunkSize-1-counted[i])
 					counted[i] += bytesOf(needed, post)
@@ -171,12 +172,12 @@ func (s *site) findGaps(counted []int64) (gaps []gap, spare []copyOn) {
 					rest = append(rest, copyOn{i, post, kept})
 				}
 			}
-			if !k.noRoom[post.Message] && len(rest) > 0 {
+			if !k.noRoom[post.Key()] && len(rest) > 0 {
 				s.leaveOnlyCopies(rest, missing)
 			}
 			spare = append(spare, rest...)
-			if !k.noRoom[post.Message] && missing.Any() {
-				gaps, k.before[post.Message] = append(gaps, gap{post, missing}), k.missing
+			if !k.noRoom[post.Key()] && missing.Any() {
+				gaps, k.before[post.Key()] = append(gaps, gap{post, missing}), k.missing
 				k.missing += bytesOf(missing, post)
 			}
 		}
@@ -202,7 +203,7 @@ func firstBytes(chunks *bitset.BitSet, post teleplay.Segment, limit int64) *bits
 func (s *site) leaveOnlyCopies(rest []copyOn, missing *bitset.BitSet) {
 	certain := new(bitset.BitSet)
 	for i, n := range s.nodes {
-		_, kept := s.chunks(n, rest[0].post.Message)
+		_, kept := s.chunks(n, rest[0].post.Key())
 		if n.reachable {
 			if at := slices.IndexFunc(rest, func(c copyOn) bool { return c.node == i }); at >= 0 {
 				kept = kept.Difference(rest[at].chunks)
@@ -234,25 +235,26 @@ func (s *site) planReleases(spare []copyOn, kept []int64, need int64) {
 			continue
 		}
 		for _, post := range s.o.Inventory.KeptPosts(n.ID) {
-			if !k.list.posts[post] && !k.list.isLastCopy(post) && len(n.release) < maxReleases {
+			if !k.list.posts[post] && !k.list.isLastCopy(post) && !s.withholds(post) && len(n.release) < maxReleases {
 				_, chunks := s.chunks(n, post)
 				n.release = appendSpans(n.release, post, chunks)
 			}
 		}
 	}
+	spare = slices.DeleteFunc(spare, func(c copyOn) bool { return s.withholds(c.post.Key()) })
 	slices.Reverse(spare)
-	slices.SortStableFunc(spare, func(a, b copyOn) int { return compareBool(k.noRoom[a.post.Message], k.noRoom[b.post.Message]) })
-	var dropped int32 // the last released post without room; its chunks on the other nodes are useless too
+	slices.SortStableFunc(spare, func(a, b copyOn) int { return compareBool(k.noRoom[a.post.Key()], k.noRoom[b.post.Key()]) })
+	var dropped posts.Key // the last released post without room; its chunks on the other nodes are useless too
 	for _, c := range spare {
 		n := s.nodes[c.node]
-		if need > 0 && k.noRoom[c.post.Message] && !k.strict && time.Now().Before(s.firstCut) {
+		if need > 0 && k.noRoom[c.post.Key()] && !k.strict && time.Now().Before(s.firstCut) {
 			need, k.stale = 0, true
 		}
-		if (need > 0 || kept[c.node] >= n.held+teleplay.ChunkSize || c.post.Message == dropped) && len(n.release) < maxReleases {
-			if k.noRoom[c.post.Message] {
-				dropped = c.post.Message
+		if (need > 0 || kept[c.node] >= n.held+teleplay.ChunkSize || c.post.Key() == dropped) && len(n.release) < maxReleases {
+			if k.noRoom[c.post.Key()] {
+				dropped = c.post.Key()
 			}
-			n.release = appendSpans(n.release, c.post.Message, c.chunks)
+			n.release = appendSpans(n.release, c.post.Key(), c.chunks)
 			bytes := bytesOf(c.chunks, c.post)
 			need, kept[c.node] = need-bytes, kept[c.node]-bytes
 		}
@@ -265,7 +267,7 @@ func (s *site) keepCached(g gap, room []int64) {
 		if room[i] <= 0 {
 			continue
 		}
-		all, _ := s.chunks(n, g.post.Message)
+		all, _ := s.chunks(n, g.post.Key())
 		for index := range all.Intersection(g.chunks).EachSet() {
 			if room[i] <= 0 {
 				break
@@ -281,17 +283,17 @@ func (s *site) keepCached(g gap, room []int64) {
 func (s *site) keepMissing(g gap, room []int64) {
 	k := &s.keeping
 	for index := range g.chunks.EachSet() {
-		if k.downloads.full() {
+		if k.downloads.full() || s.throttle.isLost(g.post.Address.Channel) {
 			return
 		}
-		i := s.place(teleplay.ChunkID{Message: g.post.Message, Index: uint16(index)}, room)
+		i := s.place(g.post, index, room)
 		if i < 0 {
-			k.unplaced[g.post.Message] = true
+			k.unplaced[g.post.Key()] = true
 			return
 		}
 		s.add(&k.downloads, s.nodes[i], g.post, index, teleplay.ClassKept, false)
 		room[i] -= chunkLength(g.post, index)
-		if _, failed := s.throttle.failed[g.post.Message]; failed {
+		if _, failed := s.throttle.failed[g.post.Key()]; failed {
 			return
 		}
 	}

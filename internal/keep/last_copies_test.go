@@ -130,7 +130,7 @@ func TestKeepingAMissingFileRescuesItFromTheCache(t *testing.T) {
 		c.keep()
 		c.wantChunks(0, 0, 0, 0)
 		c.editCatalog(func() {
-			for id := range (Span{5, 0, 8}).ids() {
+			for id := range (Span{key(5), 0, 8}).ids() {
 				c.nodes[1].put(id, teleplay.ClassRead)
 			}
 			c.counts.tries = 0

@@ -6,6 +6,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 // Limit says how many bytes of files a site may keep.
@@ -44,11 +45,11 @@ func (p *Planner) Fit(ctx context.Context, files []teleplay.File) error {
 	if err != nil {
 		return err
 	}
-	listed, counted := p.list.last.Load().posts, map[int32]bool{}
+	listed, counted := p.list.last.Load().posts, map[posts.Key]bool{}
 	var need int64
 	for _, f := range files {
-		if !listed[f.Message] && !counted[f.Message] {
-			counted[f.Message] = true
+		if !listed[firstPost(f)] && !counted[firstPost(f)] {
+			counted[firstPost(f)] = true
 			need += f.Size
 		}
 	}

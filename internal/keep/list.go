@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 // The catalog changes with each report of a player, so the planner reads the list at most once in
@@ -24,11 +25,11 @@ type Keeps interface {
 // list has the files to keep and their limit, from one read of Keeps. It never changes.
 type list struct {
 	files [][]teleplay.Segment // the posts of each file
-	posts map[int32]bool
+	posts map[posts.Key]bool
 	limit int64
 
-	lastCopies map[int32]teleplay.Segment // the posts of all missing files
-	keptGone   [][]teleplay.Segment       // the posts of each missing file that somebody keeps
+	lastCopies map[posts.Key]teleplay.Segment // the posts of all missing files
+	keptGone   [][]teleplay.Segment           // the posts of each missing file that somebody keeps
 }
 
 // listReader reads the list again after the catalog has changed.
@@ -82,7 +83,7 @@ func (r *listReader) read(ctx context.Context) (*list, error) {
 	if err != nil {
 		return nil, fmt.Errorf("read the kept files: %w", err)
 	}
-	l := &list{posts: map[int32]bool{}}
+	l := &list{posts: map[posts.Key]bool{}}
 	if l.limit, err = r.keeps.Limit(ctx); err != nil {
 		return nil, fmt.Errorf("read the limit for kept files: %w", err)
 	}
@@ -94,10 +95,10 @@ func (r *listReader) read(ctx context.Context) (*list, error) {
 		l.addGone(kept, others)
 	}
 	for _, f := range files {
-		if !l.posts[f.Message] && !l.isLastCopy(f.Message) && storable(f) {
+		if !l.posts[firstPost(f)] && !l.isLastCopy(firstPost(f)) && storable(f) {
 			l.files = append(l.files, f.Posts())
 			for _, post := range f.Posts() {
-				l.posts[post.Message] = true
+				l.posts[post.Key()] = true
 			}
 		}
 	}
@@ -112,11 +113,13 @@ func (r *listReader) read(ctx context.Context) (*list, error) {
 
 // storable reports whether a file has bytes, and posts that can have them.
 func storable(f teleplay.File) bool {
-	return f.Message > 0 && f.Size > 0 && f.Has(teleplay.Range{})
+	return firstPost(f).Valid() && f.Size > 0 && f.Has(teleplay.Range{})
 }
 
-func sizeOf(posts []teleplay.Segment) (n int64) {
-	for _, post := range posts {
+func firstPost(f teleplay.File) posts.Key { return f.Posts()[0].Key() }
+
+func sizeOf(file []teleplay.Segment) (n int64) {
+	for _, post := range file {
 		n += post.Size
 	}
 	return n

@@ -2,11 +2,13 @@ package keep
 
 import (
 	"iter"
+	"slices"
 	"time"
 
 	"github.com/bits-and-blooms/bitset"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 // Order tells a node what to do with its disk. Carrying it out twice does no harm. Orders and results
@@ -17,6 +19,18 @@ type Order struct {
 	Protect *[]Span `json:"protect,omitempty"`
 	Release []Span  `json:"release,omitempty"` // chunks that the node no longer keeps
 	Fill    *Fill   `json:"fill,omitempty"`
+}
+
+// withoutTags returns the order for a node that does not know addresses. It would refuse the whole order for one tag.
+func (o Order) withoutTags() Order {
+	untagged := func(spans []Span) []Span {
+		return slices.DeleteFunc(slices.Clone(spans), func(s Span) bool { return s.Post.Tag != 0 })
+	}
+	if o.Protect != nil {
+		o.Protect = new(untagged(*o.Protect))
+	}
+	o.Release = untagged(o.Release)
+	return o
 }
 
 // Fill names chunks of one extent that a node must put on its disk.
@@ -32,6 +46,8 @@ type Result struct {
 	Downloaded int64         `json:"downloaded,omitempty"` // bytes that came from Telegram
 	Failure    Failure       `json:"failure,omitempty"`
 	Retry      time.Duration `json:"retry,omitempty"` // the length of a flood wait
+	// ChannelLost adds to DownloadFailed that no bot may download from the channel of the post.
+	ChannelLost bool `json:"channel_lost,omitempty"`
 }
 
 // Failure says why a node has not stored all chunks of a Fill; "" = it has stored them.
@@ -48,24 +64,28 @@ const (
 
 // Span is the chunks of a post from the index First to the one before End.
 type Span struct {
-	Post  int32 `json:"post"`
-	First uint  `json:"first"`
-	End   uint  `json:"end"`
+	Post  posts.Key `json:"post"`
+	First uint      `json:"first"`
+	End   uint      `json:"end"`
 }
 
 func (s Span) count() int { return int(s.End - s.First) }
 
 func (s Span) valid() bool {
-	return s.Post > 0 && s.First < s.End && s.End <= teleplay.MaxFileSize/teleplay.ChunkSize
+	return s.Post.Valid() && s.First < s.End && s.End <= teleplay.MaxFileSize/teleplay.ChunkSize
 }
 
 func (s Span) overlaps(o Span) bool { return s.Post == o.Post && s.First < o.End && o.First < s.End }
 
 func (s Span) ids() iter.Seq[teleplay.ChunkID] {
 	return func(yield func(teleplay.ChunkID) bool) {
-		for i := s.First; i < s.End && yield(teleplay.ChunkID{Message: s.Post, Index: uint16(i)}); i++ {
+		for i := s.First; i < s.End && yield(chunkOf(s.Post, i)); i++ {
 		}
 	}
+}
+
+func chunkOf(post posts.Key, index uint) teleplay.ChunkID {
+	return teleplay.ChunkID{Message: post.Number, Tag: post.Tag, Index: uint16(index)}
 }
 
 // set returns the indexes of the span's chunks.
@@ -89,7 +109,7 @@ func bytesOf(chunks *bitset.BitSet, post teleplay.Segment) int64 {
 }
 
 // appendSpans appends the spans that make up these chunks of a post.
-func appendSpans(spans []Span, post int32, chunks *bitset.BitSet) []Span {
+func appendSpans(spans []Span, post posts.Key, chunks *bitset.BitSet) []Span {
 	for i := range chunks.EachSet() {
 		if last := len(spans) - 1; last >= 0 && spans[last].Post == post && spans[last].End == i {
 			spans[last].End++

@@ -20,6 +20,7 @@
 //   - A disk is full: other nodes store the chunks, or the progress names the problem. No file is given up.
 //   - A limit is lowered: files are released from the end of the list. Chunks above a node's own limit are first copied to
 //     a node with room.
+//   - A channel is lost: its chunks are neither fetched nor released, and nothing waits for them.
 //   - A file leaves the list: its chunks become ordinary cached ones. A failed read of the list releases no file.
 //
 // The packages below it:
@@ -39,6 +40,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep/inventory"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 // passInterval is the time between two passes, in which the planner looks at what has changed. It starts the
@@ -49,8 +51,8 @@ const passInterval = time.Second
 type Inventory interface {
 	Self() string
 	Nodes() []inventory.Node
-	Chunks(node string, post int32) inventory.Post
-	KeptPosts(node string) []int32
+	Chunks(node string, post posts.Key) inventory.Post
+	KeptPosts(node string) []posts.Key
 	Changed() <-chan struct{}
 }
 
@@ -62,7 +64,9 @@ type Options struct {
 	// Gone returns the missing files of which nothing may be released: those that people keep, and the others.
 	Gone func(context.Context) (kept, others []teleplay.File, err error)
 	// Confirm returns nil if each of these posts can still be downloaded, or Gone knows about it. nil = no post is ever lost.
-	Confirm func(ctx context.Context, posts []int32) error
+	Confirm func(ctx context.Context, numbers []int32) error
+	// InLostChannel reports whether the channel of a post cannot be read now, so that Confirm would fail. nil = none is.
+	InLostChannel func(ctx context.Context, post posts.Key) bool
 	// Wishes returns what the viewers need, and Night what every site should have for the next day. The planner
 	// calls both in each pass.
 	Wishes func(context.Context) []Wish
@@ -71,8 +75,10 @@ type Options struct {
 	Owner func(site string, id teleplay.ChunkID) string
 	// Fills reports whether a node stores filled chunks for its site. nil = all do.
 	Fills func(node string) bool
-	Send  func(ctx context.Context, node string, o Order) (Result, error)
-	Epoch uint64 // of this leader
+	// KnowsAddresses reports whether a node can store posts that have an address. nil = all can.
+	KnowsAddresses func(node string) bool
+	Send           func(ctx context.Context, node string, o Order) (Result, error)
+	Epoch          uint64 // of this leader
 
 	NoFill  bool          // ignore Wishes and Night
 	Rate    int64         // the most bytes a second that a site downloads; 0 = no limit

@@ -23,6 +23,7 @@ type shortfall struct {
 	noRoom                 int   // number of files
 	noRoomBytes            int64
 	unplaced, failed, gone bool
+	lost, addresses        bool  // whether the channel of a missing post is lost, and whether one has an address
 	download               int64 // bytes that the site must download until it has the files
 }
 
@@ -43,7 +44,7 @@ func (p *Planner) Progress(site string, files []teleplay.File) (progress Progres
 			here, missing := s.inspect(post, &lack)
 			stored, own = stored+here, own+missing
 		}
-		if s.keeping.noRoom[f.Message] && stored < f.Size {
+		if s.keeping.noRoom[firstPost(f)] && stored < f.Size {
 			lack.noRoom, lack.noRoomBytes = lack.noRoom+1, lack.noRoomBytes+f.Size
 		}
 		progress.Size, progress.Stored = progress.Size+f.Size, progress.Stored+stored
@@ -68,7 +69,7 @@ func (p *Planner) Progress(site string, files []teleplay.File) (progress Progres
 func (s *site) inspect(post teleplay.Segment, lack *shortfall) (stored, missing int64) {
 	have := new(bitset.BitSet)
 	for _, n := range s.nodes {
-		_, kept := s.chunks(n, post.Message)
+		_, kept := s.chunks(n, post.Key())
 		if !n.Present && !have.IsSuperSet(kept) {
 			lack.absent = n
 		}
@@ -77,26 +78,29 @@ func (s *site) inspect(post teleplay.Segment, lack *shortfall) (stored, missing 
 			stored = bytesOf(have, post)
 		}
 	}
-	if missing = post.Size - bytesOf(have, post); missing <= 0 || s.keeping.noRoom[post.Message] {
+	if missing = post.Size - bytesOf(have, post); missing <= 0 || s.keeping.noRoom[post.Key()] {
 		return stored, 0
 	}
-	f, failed := s.throttle.failed[post.Message]
+	f, failed := s.throttle.failed[post.Key()]
 	lack.failed, lack.gone = lack.failed || failed && !f.gone, lack.gone || f.gone
-	lack.unplaced = lack.unplaced || s.keeping.unplaced[post.Message]
-	lack.download = max(lack.download, max(s.keeping.before[post.Message]-s.keeping.started, 0)+missing)
+	lack.unplaced = lack.unplaced || s.keeping.unplaced[post.Key()]
+	lack.lost, lack.addresses = lack.lost || s.throttle.isLost(post.Address.Channel), lack.addresses || !post.Address.IsZero()
+	lack.download = max(lack.download, max(s.keeping.before[post.Key()]-s.keeping.started, 0)+missing)
 	return stored, missing
 }
 
 // problem returns a message for people that says why the site does not have all of the kept files yet. If lack holds
 // several reasons, the first case below decides. It returns "" if nothing hinders the download.
 func (p *Planner) problem(s *site, lack shortfall) string {
-	var full, away *node
+	var full, away, older *node
 	for _, n := range s.nodes {
 		switch {
 		case n.Present && (n.Room.Full || n.noKeeping.active()):
 			full = n
 		case !n.Present || n.pause.length > 0:
 			away = n
+		case !n.addresses:
+			older = n
 		}
 	}
 	switch downloads := lack.download > 0; {
@@ -106,8 +110,12 @@ func (p *Planner) problem(s *site, lack shortfall) string {
 		return fmt.Sprintf("The disk of %s is full. Free some space there, or stop keeping other files.", full.Name)
 	case lack.unplaced && away != nil:
 		return fmt.Sprintf("Only %s has room for the rest, and it does not answer. Check that it is running.", away.Name)
+	case lack.unplaced && lack.addresses && older != nil:
+		return fmt.Sprintf("%s has an earlier version of TelePlay, which cannot keep these files, and no other node has room. Upgrade it.", older.Name)
 	case lack.unplaced:
 		return "The disks are too full for the rest. Free some space, or stop keeping other files."
+	case lack.lost:
+		return "No bot can download from the channel of a file. The download continues when a bot has access again."
 	case lack.failed || downloads && s.throttle.pause.length > minPause:
 		return "The download from Telegram fails at the moment. It continues by itself."
 	case downloads && s.runningChunks(false) == 0 && !p.dayAllows(s, &s.keeping.downloads, min(lack.download, teleplay.ExtentChunks*teleplay.ChunkSize)):

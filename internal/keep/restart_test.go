@@ -38,7 +38,7 @@ func TestANewLeaderWaitsForTheInventoryOfAStartingNode(t *testing.T) {
 		s.wait(20 * time.Second)
 		b.change(func(state *inventory.Node) {
 			*state = nodes[1]
-			for id := range (Span{1, 0, 8}).ids() {
+			for id := range (Span{key(1), 0, 8}).ids() {
 				b.put(id, teleplay.ClassKept)
 			}
 		})

@@ -17,6 +17,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/internal/keep/inventory"
+	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/sleep"
 )
 
@@ -81,6 +82,8 @@ func equalNodes(n int, cacheMiB, keepMiB int64) (nodes []inventory.Node) {
 	return nodes
 }
 
+func key(number int32) posts.Key { return posts.Key{Number: number} }
+
 func fileOf(post int32, size int64) teleplay.File { return teleplay.File{Message: post, Size: size} }
 
 // filesOf returns files of equal size with the posts 1 to n.
@@ -123,7 +126,7 @@ type countingIndex struct {
 	lookups *atomic.Int64
 }
 
-func (x countingIndex) Chunks(node string, post int32) inventory.Post {
+func (x countingIndex) Chunks(node string, post posts.Key) inventory.Post {
 	x.lookups.Add(1)
 	return x.Index.Chunks(node, post)
 }

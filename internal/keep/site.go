@@ -11,6 +11,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep/inventory"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 const (
@@ -37,12 +38,14 @@ type site struct {
 	firstCut time.Time
 	// nextRelease is when the planner may ask again whether chunks can be released; see postponeReleases.
 	nextRelease time.Time
+	// withheld has the posts that are not released because their channel is lost, with the time to ask again.
+	withheld map[posts.Key]time.Time
 
 	keeping  keeping
 	window   window
 	throttle throttle
 	running  []*job
-	jobs     map[int32][]*job // by post: the running jobs, and the finished ones that are still remembered
+	jobs     map[posts.Key][]*job // by post: the running jobs, and the finished ones that are still remembered
 }
 
 // node is a node that is present, or whose return the planner waits for.
@@ -63,19 +66,23 @@ type node struct {
 }
 
 // usable says which orders a node may get now.
-type usable struct{ reachable, keeps, fills bool }
+type usable struct{ reachable, keeps, fills, addresses bool }
 
 // job is a Fill for a node.
 type job struct {
 	Fill
 	node              *node
-	local             bool // the node has the chunks, and only their class changes
+	channel           int64 // of the post's address; 0 = it has none
+	local             bool  // the node has the chunks, and only their class changes
 	started, finished time.Time
 }
 
 func newSite(name string, o *Options) *site {
 	waited := time.Now().Add(o.Wait)
-	return &site{name: name, o: o, firstRelease: waited, firstCut: waited, throttle: newThrottle(o.Rate), jobs: map[int32][]*job{}}
+	return &site{
+		name: name, o: o, firstRelease: waited, firstCut: waited, throttle: newThrottle(o.Rate),
+		withheld: map[posts.Key]time.Time{}, jobs: map[posts.Key][]*job{},
+	}
 }
 
 // update takes the current state of the nodes, and marks the plans that it outdates.
@@ -92,6 +99,7 @@ func (s *site) update(states []inventory.Node) {
 		u.reachable = state.Present && state.HasInventory && state.Room.Size > 0 && !n.pause.active()
 		u.keeps = u.reachable && !state.Draining && !n.noKeeping.active()
 		u.fills = u.reachable && !state.Draining && !n.noFilling.active() && (s.o.Fills == nil || s.o.Fills(state.ID))
+		u.addresses = s.o.KnowsAddresses == nil || s.o.KnowsAddresses(state.ID)
 		changed = changed || n.ID != state.ID || u != n.usable || state.Present != n.Present || state.Pending != n.Pending ||
 			state.Room.FilledLimit != n.Room.FilledLimit
 		// The free space matters only if something has no room.
@@ -124,7 +132,7 @@ func compareBool(a, b bool) int {
 
 func (s *site) outdate() { s.keeping.stale, s.window.stale = true, true }
 
-// forgetOld forgets the finished jobs and the failed posts that no longer matter.
+// forgetOld forgets the finished jobs and the failures that no longer matter.
 func (s *site) forgetOld() {
 	s.forgetJobs(func(j *job) bool {
 		if j.Class == teleplay.ClassFilled {
@@ -138,13 +146,16 @@ func (s *site) forgetOld() {
 		_, kept := s.chunks(j.node, j.Post)
 		return kept.IsSuperSet(j.set())
 	})
-	maps.DeleteFunc(s.throttle.failed, func(_ int32, f failedPost) bool {
-		old := time.Since(f.at) > failureMemory
-		if old {
+	expired := func(end time.Time) bool {
+		over := time.Now().After(end)
+		if over {
 			s.outdate()
 		}
-		return old
-	})
+		return over
+	}
+	maps.DeleteFunc(s.throttle.failed, func(_ posts.Key, f failedPost) bool { return expired(f.at.Add(failureMemory)) })
+	maps.DeleteFunc(s.throttle.lost, func(_ int64, end time.Time) bool { return expired(end) })
+	maps.DeleteFunc(s.withheld, func(_ posts.Key, end time.Time) bool { return expired(end) })
 }
 
 // forgetJobs forgets the finished jobs for which forget returns true.
@@ -154,7 +165,7 @@ func (s *site) forgetJobs(forget func(*job) bool) {
 	}
 }
 
-func (s *site) setJobs(post int32, jobs []*job) {
+func (s *site) setJobs(post posts.Key, jobs []*job) {
 	s.jobs[post] = jobs
 	if len(jobs) == 0 {
 		delete(s.jobs, post)
@@ -162,7 +173,7 @@ func (s *site) setJobs(post int32, jobs []*job) {
 }
 
 // chunks returns the indexes of the chunks of a post that a node has, and of those that it keeps.
-func (s *site) chunks(n *node, post int32) (all, kept *bitset.BitSet) {
+func (s *site) chunks(n *node, post posts.Key) (all, kept *bitset.BitSet) {
 	states := s.o.Inventory.Chunks(n.ID, post)
 	anyBit, bothBits := make([]uint64, (len(states)+15)/16), make([]uint64, (len(states)+15)/16)
 	for i := 0; i*8 < len(states); i++ { // 32 chunks at a time, with two bits each
@@ -187,7 +198,7 @@ func evenBits(w uint64) uint64 {
 
 // ordered returns the chunks of a post that a node was told to store with this class, as far as the planner
 // remembers the jobs.
-func (s *site) ordered(n *node, post int32, class teleplay.ChunkClass) *bitset.BitSet {
+func (s *site) ordered(n *node, post posts.Key, class teleplay.ChunkClass) *bitset.BitSet {
 	chunks := new(bitset.BitSet)
 	for _, j := range s.jobs[post] {
 		if j.node == n && j.Class == class {
@@ -201,15 +212,15 @@ func (s *site) ordered(n *node, post int32, class teleplay.ChunkClass) *bitset.B
 
 // place returns the index of the node that gets a chunk: its owner, or else the node with most room. room has
 // the room of each node. It returns -1 if no node has any.
-func (s *site) place(id teleplay.ChunkID, room []int64) int {
+func (s *site) place(post teleplay.Segment, index uint, room []int64) int {
 	var owner string
 	if s.o.Owner != nil {
-		owner = s.o.Owner(s.name, id)
+		owner = s.o.Owner(s.name, chunkOf(post.Key(), index))
 	}
 	best := -1
 	for i, n := range s.nodes {
 		switch {
-		case room[i] <= 0:
+		case room[i] <= 0, !n.addresses && !post.Address.IsZero():
 		case n.ID == owner:
 			return i
 		case best < 0 || room[i]/extentUnit > room[best]/extentUnit:
@@ -225,7 +236,7 @@ const extentUnit = 16 * teleplay.ExtentChunks * teleplay.ChunkSize
 // queue has jobs that are not started yet, the most urgent first.
 type queue struct {
 	jobs   []*job
-	failed map[int32]bool // the failed posts that have a job in the queue
+	failed map[posts.Key]bool // the failed posts that have a job in the queue
 }
 
 func (q *queue) full() bool { return len(q.jobs)-len(q.failed) >= maxQueue }
@@ -234,7 +245,7 @@ func (q *queue) full() bool { return len(q.jobs)-len(q.failed) >= maxQueue }
 // whether it works again.
 func (s *site) add(q *queue, n *node, post teleplay.Segment, index uint, class teleplay.ChunkClass, local bool) {
 	if len(q.jobs) > 0 {
-		if j := q.jobs[len(q.jobs)-1]; j.node == n && j.Post == post.Message && j.End == index && index%teleplay.ExtentChunks != 0 {
+		if j := q.jobs[len(q.jobs)-1]; j.node == n && j.Post == post.Key() && j.End == index && index%teleplay.ExtentChunks != 0 {
 			j.End++
 			return
 		}
@@ -242,14 +253,14 @@ func (s *site) add(q *queue, n *node, post teleplay.Segment, index uint, class t
 	if q.full() {
 		return
 	}
-	if f, failed := s.throttle.failed[post.Message]; failed && !local {
-		if f.gone || q.failed[post.Message] {
+	if f, failed := s.throttle.failed[post.Key()]; failed && !local {
+		if f.gone || q.failed[post.Key()] {
 			return
 		}
 		if q.failed == nil {
-			q.failed = map[int32]bool{}
+			q.failed = map[posts.Key]bool{}
 		}
-		q.failed[post.Message] = true
+		q.failed[post.Key()] = true
 	}
-	q.jobs = append(q.jobs, &job{Fill: Fill{Span{post.Message, index, index + 1}, post.Size, class}, node: n, local: local})
+	q.jobs = append(q.jobs, &job{Fill: Fill{Span{post.Key(), index, index + 1}, post.Size, class}, node: n, channel: post.Address.Channel, local: local})
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 const (
@@ -21,6 +22,8 @@ const (
 	minPause, maxPause, maxDiskPause = time.Second, 30 * time.Second, 10 * time.Minute
 	// failureMemory is how long a post counts as failed. A deleted post is not tried in this time.
 	failureMemory = time.Hour
+	// lostTime is how long no post of a channel is tried after all bots were refused there.
+	lostTime = time.Minute
 	// rateMemory is the time after which the measured rate has mostly forgotten a download.
 	rateMemory = 20 * time.Second
 )
@@ -29,15 +32,16 @@ const (
 //
 // An error does not say whether only one post fails or all of Telegram. So a post's first failure pauses the
 // whole site, and from then on the failed posts are tried one at a time, with pauses of their own that delay no
-// other post. When one of them works again, all get a new chance.
+// other post. When one of them works again, all get a new chance. A lost channel pauses only its own posts.
 type throttle struct {
 	rate      int64     // Options.Rate
 	chunks    int       // how many may be on their way
 	next      time.Time // when the rate allows the next download
 	slowUntil time.Time
 
-	failed       map[int32]failedPost
-	pause, retry backoff // before the next download, and before the next one of a failed post
+	failed       map[posts.Key]failedPost
+	lost         map[int64]time.Time // when each lost channel is tried again; 0 = that of the posts without an address
+	pause, retry backoff             // before the next download, and before the next one of a failed post
 	retrying     *job
 
 	bytes, seconds float64   // recent downloads, and the time that they took
@@ -50,8 +54,10 @@ type failedPost struct {
 }
 
 func newThrottle(rate int64) throttle {
-	return throttle{rate: rate, chunks: 2 * minChunks, failed: map[int32]failedPost{}}
+	return throttle{rate: rate, chunks: 2 * minChunks, failed: map[posts.Key]failedPost{}, lost: map[int64]time.Time{}}
 }
+
+func (t *throttle) isLost(channel int64) bool { return !t.lost[channel].IsZero() }
 
 func (t *throttle) slow() bool { return time.Now().Before(t.slowUntil) }
 
@@ -101,7 +107,7 @@ func (t *throttle) finished(j *job, r Result) (recovered bool) {
 		t.measure(j, r.Downloaded)
 		if retried {
 			t.retry = backoff{}
-			maps.DeleteFunc(t.failed, func(_ int32, f failedPost) bool { return !f.gone })
+			maps.DeleteFunc(t.failed, func(_ posts.Key, f failedPost) bool { return !f.gone })
 		}
 		return retried
 	case FloodWait:
@@ -112,6 +118,10 @@ func (t *throttle) finished(j *job, r Result) (recovered bool) {
 	case PostGone:
 		t.failed[j.Post] = failedPost{now, true}
 	case DownloadFailed:
+		if r.ChannelLost {
+			t.lost[j.channel] = now.Add(lostTime)
+			break
+		}
 		if _, before := t.failed[j.Post]; !before {
 			t.pause.fail(j.started, maxPause)
 			t.chunks = minChunks

@@ -9,6 +9,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 // maxBehind is how many chunks before a viewer's wish stay protected. A wish begins after what the viewer has
@@ -24,7 +25,7 @@ type wishes struct {
 func (w wishes) equal(o wishes) bool {
 	same := func(a, b Wish) bool {
 		return slices.EqualFunc(a.Stretches, b.Stretches, func(a, b Stretch) bool {
-			return a.File.Message == b.File.Message && a.Range == b.Range && a.Step == b.Step
+			return slices.Equal(a.File.Posts(), b.File.Posts()) && a.Range == b.Range && a.Step == b.Step
 		})
 	}
 	return w.fetchNight == o.fetchNight && slices.EqualFunc(w.viewers, o.viewers, same) && slices.EqualFunc(w.night, o.night, same)
@@ -37,7 +38,7 @@ type window struct {
 	stale          bool
 	spans          []Span
 	viewers, night queue
-	had            map[int32]*bitset.BitSet // for the posts of the viewers' files: the chunks that were stored in a window
+	had            map[posts.Key]*bitset.BitSet // for the posts of the viewers' files: the chunks that were stored in a window
 }
 
 // wishedPost says which nodes have which chunks of a post that a wish names.
@@ -52,7 +53,7 @@ type wishedPost struct {
 // windowPlan is the state of planWindow.
 type windowPlan struct {
 	*site
-	posts   map[int32]*wishedPost
+	posts   map[posts.Key]*wishedPost
 	left    int     // chunks that still fit into the window
 	room    []int64 // for each node: the bytes that it can still fill
 	missing []wishedChunk
@@ -66,16 +67,16 @@ type wishedChunk struct {
 
 // planWindow cuts the wishes to the site's room, and finds nodes for the missing chunks.
 func (s *site) planWindow(w wishes) {
-	had := map[int32]*bitset.BitSet{}
+	had := map[posts.Key]*bitset.BitSet{}
 	for _, wish := range w.viewers {
 		for _, stretch := range wish.Stretches {
 			for _, post := range stretch.File.Posts() {
-				had[post.Message] = cmp.Or(had[post.Message], s.window.had[post.Message], new(bitset.BitSet))
+				had[post.Key()] = cmp.Or(had[post.Key()], s.window.had[post.Key()], new(bitset.BitSet))
 			}
 		}
 	}
 	s.window = window{wishes: w, had: had}
-	p := windowPlan{site: s, posts: map[int32]*wishedPost{}, room: make([]int64, len(s.nodes))}
+	p := windowPlan{site: s, posts: map[posts.Key]*wishedPost{}, room: make([]int64, len(s.nodes))}
 	for i, n := range s.nodes {
 		if n.fills {
 			chunks := n.Room.FilledLimit / cache.SpaceFor(teleplay.ChunkSize)
@@ -100,7 +101,7 @@ func (s *site) planWindow(w wishes) {
 	}
 	// All stored chunks of the window have their room now, so no missing one pushes them out.
 	for _, c := range p.missing {
-		if i := s.place(teleplay.ChunkID{Message: c.post.Message, Index: uint16(c.index)}, p.room); i >= 0 {
+		if i := s.place(c.post.Segment, c.index, p.room); i >= 0 {
 			s.add(c.queue, s.nodes[i], c.post.Segment, c.index, teleplay.ClassFilled, false)
 			p.room[i] -= teleplay.ChunkSize
 		}
@@ -123,8 +124,8 @@ func (p *windowPlan) takeInTurns(wishes []Wish, q *queue, night bool) {
 // take adds a chunk to the window. If it is missing, it goes into the queue q, unless that is nil. Kept chunks
 // need no room. Only a viewer needs a second copy of what an absent node keeps.
 func (p *windowPlan) take(s *Stretch, id teleplay.ChunkID, q *queue, night bool) {
-	post, index := p.post(s.File, id.Message), uint(id.Index)
-	if post.wished.Test(index) || post.kept.Test(index) || night && post.absent.Test(index) || p.throttle.failed[id.Message].gone {
+	post, index := p.post(s.File, id.Key()), uint(id.Index)
+	if post.wished.Test(index) || post.kept.Test(index) || night && post.absent.Test(index) || p.throttle.failed[id.Key()].gone {
 		return
 	}
 	stored := false
@@ -134,9 +135,12 @@ func (p *windowPlan) take(s *Stretch, id teleplay.ChunkID, q *queue, night bool)
 			stored = true
 		}
 	}
+	if !stored && p.throttle.isLost(post.Address.Channel) { // it must not take the room of other films
+		return
+	}
 	if !night {
 		// The last step includes what a viewer has watched. A small cache has evicted that, and must not fetch it again.
-		had := p.window.had[id.Message]
+		had := p.window.had[id.Key()]
 		if !stored && (q == nil || s.Step == NextRest && had.Test(index)) {
 			return
 		}
@@ -149,7 +153,7 @@ func (p *windowPlan) take(s *Stretch, id teleplay.ChunkID, q *queue, night bool)
 	if spans := p.window.spans; post.lastSpan > 0 && spans[post.lastSpan-1].End == index {
 		spans[post.lastSpan-1].End++
 	} else {
-		p.window.spans = append(spans, Span{id.Message, index, index + 1})
+		p.window.spans = append(spans, Span{id.Key(), index, index + 1})
 		post.lastSpan = len(p.window.spans)
 	}
 	if !stored && q != nil {
@@ -157,27 +161,27 @@ func (p *windowPlan) take(s *Stretch, id teleplay.ChunkID, q *queue, night bool)
 	}
 }
 
-func (p *windowPlan) post(f teleplay.File, message int32) *wishedPost {
-	if post := p.posts[message]; post != nil {
+func (p *windowPlan) post(f teleplay.File, key posts.Key) *wishedPost {
+	if post := p.posts[key]; post != nil {
 		return post
 	}
-	posts := f.Posts()
+	segments := f.Posts()
 	post := &wishedPost{
-		Segment: posts[slices.IndexFunc(posts, func(s teleplay.Segment) bool { return s.Message == message })],
+		Segment: segments[slices.IndexFunc(segments, func(s teleplay.Segment) bool { return s.Key() == key })],
 		kept:    new(bitset.BitSet), absent: new(bitset.BitSet), wished: new(bitset.BitSet),
 	}
 	for _, n := range p.nodes {
 		cached := new(bitset.BitSet)
 		if n.Present {
-			all, _ := p.chunks(n, message)
-			cached = all.Union(p.ordered(n, message, teleplay.ClassFilled))
-			post.kept.InPlaceUnion(p.keptOn(n, message))
+			all, _ := p.chunks(n, key)
+			cached = all.Union(p.ordered(n, key, teleplay.ClassFilled))
+			post.kept.InPlaceUnion(p.keptOn(n, key))
 		} else {
-			post.absent.InPlaceUnion(p.keptOn(n, message))
+			post.absent.InPlaceUnion(p.keptOn(n, key))
 		}
 		post.cached = append(post.cached, cached)
 	}
-	p.posts[message] = post
+	p.posts[key] = post
 	return post
 }
 

@@ -11,6 +11,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/attach"
 )
 
 const (
@@ -192,6 +193,7 @@ func (w *Worker) fill(ctx context.Context, f Fill) (result Result) {
 			if err != nil && result.Failure != FloodWait {
 				w.o.Log.Debug("fetching a chunk for later failed", "chunk", id, "err", err)
 				result.Failure, result.Retry = failureOf(ctx, downloaded, err)
+				result.ChannelLost = attach.IsUnavailable(err)
 			}
 		})
 	}

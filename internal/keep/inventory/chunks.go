@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 // Post says which chunks of a post a node has, with two bits for each chunk: 0 if the chunk is
@@ -58,21 +59,21 @@ func (p Post) kept() Post {
 // bucketCount is the number of buckets. With 100,000 posts, a bucket has 100.
 const bucketCount = 1024
 
-// bucket has the posts whose ids give the same bucketOf, by their ids. Nodes send each other whole
+// bucket has the posts whose keys give the same bucketOf. Nodes send each other whole
 // buckets, so they need no list of changes and no record of removed posts.
 // After a restart, also with a wiped disk, all buckets count as changed.
-type bucket map[int32]Post
+type bucket map[posts.Key]Post
 
-func bucketOf(message int32) int { return int(uint32(message) % bucketCount) }
+func bucketOf(key posts.Key) int { return int(uint32(key.Number) % bucketCount) }
 
 // kept returns a new bucket with only the kept chunks, or nil if there are none.
 func (b bucket) kept() (kept bucket) {
-	for message, p := range b {
+	for key, p := range b {
 		if p = p.kept(); len(p) > 0 {
 			if kept == nil {
 				kept = bucket{}
 			}
-			kept[message] = p
+			kept[key] = p
 		}
 	}
 	return kept
@@ -81,26 +82,26 @@ func (b bucket) kept() (kept bucket) {
 // chunks has all chunks on the disk of one node.
 type chunks [bucketCount]bucket
 
-func (c *chunks) post(message int32) Post { return c[bucketOf(message)][message] }
+func (c *chunks) post(key posts.Key) Post { return c[bucketOf(key)][key] }
 
 func (c *chunks) set(id teleplay.ChunkID, class teleplay.ChunkClass, present bool) {
-	b := &c[bucketOf(id.Message)]
-	switch p := (*b)[id.Message].with(id.Index, class, present); {
+	b := &c[bucketOf(id.Key())]
+	switch p := (*b)[id.Key()].with(id.Index, class, present); {
 	case len(p) == 0:
-		delete(*b, id.Message)
+		delete(*b, id.Key())
 	case *b == nil:
-		*b = bucket{id.Message: p}
+		*b = bucket{id.Key(): p}
 	default:
-		(*b)[id.Message] = p
+		(*b)[id.Key()] = p
 	}
 }
 
-// posts returns all posts with their ids, in no particular order.
-func (c *chunks) posts() iter.Seq2[int32, Post] {
-	return func(yield func(int32, Post) bool) {
+// posts returns all posts with their keys, in no particular order.
+func (c *chunks) posts() iter.Seq2[posts.Key, Post] {
+	return func(yield func(posts.Key, Post) bool) {
 		for _, b := range c {
-			for message, p := range b {
-				if !yield(message, p) {
+			for key, p := range b {
+				if !yield(key, p) {
 					return
 				}
 			}

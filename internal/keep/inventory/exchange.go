@@ -37,6 +37,8 @@ type request struct {
 	Run     string `json:"run"`     // from the last answer; another value asks for all buckets
 	Version uint64 `json:"version"` // from the last answer
 	Wait    bool   `json:"wait"`    // whether the answer may wait for a change
+	// Tags says that the answer may have posts with tags. An older node would refuse such an answer as a whole.
+	Tags bool `json:"tags"`
 }
 
 // answer has the buckets that have changed since the request's version, the oldest change first.
@@ -74,13 +76,13 @@ func (x *Index) Handle(ctx context.Context, body []byte) ([]byte, error) {
 			return nil, ctx.Err()
 		}
 	}
-	a := x.changesSince(r.Version)
+	a := x.changesSince(r.Version, r.Tags)
 	a.room = x.ownRoom()
 	return json.Marshal(a)
 }
 
 // changesSince returns copies of this node's buckets that have changed since a version.
-func (x *Index) changesSince(version uint64) answer {
+func (x *Index) changesSince(version uint64, withTags bool) answer {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
 	var changed []int
@@ -96,9 +98,11 @@ func (x *Index) changesSince(version uint64) answer {
 			break
 		}
 		a.Buckets[i], a.Version = bucket{}, x.versions[i]
-		for message, p := range x.self.chunks[i] {
-			a.Buckets[i][message] = slices.Clone(p)
-			size += 16 + len(p)*4/3
+		for key, p := range x.self.chunks[i] {
+			if withTags || key.Tag == 0 {
+				a.Buckets[i][key] = slices.Clone(p)
+				size += 16 + len(p)*4/3
+			}
 		}
 	}
 	return a
@@ -119,7 +123,7 @@ func (x *Index) follow(ctx context.Context, n *node, id string) {
 			x.apply(n, a)
 			// After a restart, a node with much on its disk sends several answers.
 			n.setPresent(!a.More || n.Present && a.Run == r.Run)
-			r = request{a.Run, a.Version, n.Present}
+			r = request{Run: a.Run, Version: a.Version, Wait: n.Present}
 		case errors.Is(err, teleplay.ErrNotFound):
 			x.unsaved = x.unsaved || n.HasInventory
 			n.Node, n.chunks = Node{Member: n.Member, Present: true}, chunks{}
@@ -150,6 +154,7 @@ func (x *Index) follow(ctx context.Context, n *node, id string) {
 
 // ask makes one call. It returns the zero answer with an error.
 func (x *Index) ask(ctx context.Context, id string, r request) (answer, error) {
+	r.Tags = true
 	body, err := json.Marshal(r)
 	if err == nil {
 		body, err = x.o.Call(ctx, id, body)
@@ -176,9 +181,9 @@ func checkBuckets(buckets map[int]bucket) error {
 		if i < 0 || i >= bucketCount {
 			return fmt.Errorf("there is no bucket %d", i)
 		}
-		for message, p := range b {
-			if bucketOf(message) != i || len(p) == 0 || len(p) > maxPostBytes || p[len(p)-1] == 0 {
-				return fmt.Errorf("post %d in bucket %d is invalid", message, i)
+		for key, p := range b {
+			if bucketOf(key) != i || len(p) == 0 || len(p) > maxPostBytes || p[len(p)-1] == 0 {
+				return fmt.Errorf("post %v in bucket %d is invalid", key, i)
 			}
 		}
 	}

@@ -221,7 +221,7 @@ func TestNodesAgreeAfterRandomChanges(t *testing.T) {
 			wait(30 * time.Second)
 			for i := range 6 * 9 {
 				ch := id(post(i/9), i%9)
-				class, ok := a.Chunks("b", ch.Message).Class(ch.Index)
+				class, ok := a.Chunks("b", ch.Key()).Class(ch.Index)
 				if want, has := model[ch]; class != want || ok != has {
 					t.Errorf("seed %d: chunk %v has the class %d (%v), want %d (%v)", seed, ch, class, ok, want, has)
 				}
@@ -252,7 +252,7 @@ func TestFormats(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		a := receive(t, goodAnswer)
 		room, _ := json.Marshal(a.about("c").Room)
-		if n, p := a.about("c"), a.Chunks("c", 1031); string(room) != goodAnswer[8:8+len(room)] || n.KeepSize != 8 || !n.KeepSizeSet || p.Count(read) != 1 || p.Count(filled) != 1 {
+		if n, p := a.about("c"), a.Chunks("c", key(1031)); string(room) != goodAnswer[8:8+len(room)] || n.KeepSize != 8 || !n.KeepSizeSet || p.Count(read) != 1 || p.Count(filled) != 1 {
 			t.Errorf("the answer was read as %+v with the chunks %v", n, p)
 		}
 		want(t, "kept chunks of the answer", a.Kept("c"), id(1031, 2))
@@ -279,8 +279,8 @@ func FuzzAnswerAndFile(f *testing.F) {
 			want(t, "chunks of the node itself", a.KeptPosts("a"))
 			for _, n := range a.Nodes() {
 				for _, post := range a.KeptPosts(n.ID) {
-					if !slices.ContainsFunc(a.Kept(n.ID), func(id teleplay.ChunkID) bool { return id.Message == post }) {
-						t.Errorf("node %s keeps post %d, but none of its chunks", n.ID, post)
+					if !slices.ContainsFunc(a.Kept(n.ID), func(id teleplay.ChunkID) bool { return id.Key() == post }) {
+						t.Errorf("node %s keeps post %v, but none of its chunks", n.ID, post)
 					}
 				}
 			}

@@ -9,11 +9,11 @@ func SetOwnChunk(x *Index, id teleplay.ChunkID, class teleplay.ChunkClass, prese
 
 // Kept returns the kept chunks of a node, in order. The node may be absent.
 func (x *Index) Kept(node string) (list []teleplay.ChunkID) {
-	for _, message := range x.KeptPosts(node) {
-		p := x.Chunks(node, message)
+	for _, key := range x.KeptPosts(node) {
+		p := x.Chunks(node, key)
 		for i := range 4 * len(p) {
 			if class, _ := p.Class(uint16(i)); class == teleplay.ClassKept {
-				list = append(list, teleplay.ChunkID{Message: message, Index: uint16(i)})
+				list = append(list, teleplay.ChunkID{Message: key.Number, Tag: key.Tag, Index: uint16(i)})
 			}
 		}
 	}

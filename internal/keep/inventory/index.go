@@ -112,7 +112,7 @@ func (x *Index) setOwnChunk(id teleplay.ChunkID, class teleplay.ChunkClass, pres
 	defer x.mu.Unlock()
 	x.self.chunks.set(id, class, present)
 	x.version++
-	x.versions[bucketOf(id.Message)] = x.version
+	x.versions[bucketOf(id.Key())] = x.version
 	x.ownDisk.send()
 	x.changed.send()
 }

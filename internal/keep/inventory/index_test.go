@@ -9,6 +9,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/internal/keep/inventory"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 const (
@@ -19,6 +20,8 @@ const (
 func id(message, index int) teleplay.ChunkID {
 	return teleplay.ChunkID{Message: int32(message), Index: uint16(index)}
 }
+
+func key(number int32) posts.Key { return posts.Key{Number: number} }
 
 func want[T comparable](t *testing.T, what string, got []T, want ...T) {
 	t.Helper()
@@ -59,9 +62,9 @@ func TestQueries(t *testing.T) {
 	want(t, "ranges of the other site", m.Ranges("vps", film), teleplay.Range{Length: mib})
 	want(t, "posts", m.Posts(""), 7, 9)
 	want(t, "kept chunks", m.Kept("c"), id(7, 0), id(7, 1), id(8, 65535))
-	want(t, "kept posts", m.KeptPosts("a"), 7)
-	want(t, "chunks of an absent node that it does not keep", m.Chunks("c", 9))
-	want(t, "numbers of chunks", []int{m.Chunks("c", 7).Count(kept), m.Chunks("b", 7).Count(filled), m.Chunks("a", 9).Count(read), m.Chunks("a", 9).Count(kept), m.Chunks("x", 9).Count(read)}, 2, 1, 1, 0, 0)
+	want(t, "kept posts", m.KeptPosts("a"), key(7))
+	want(t, "chunks of an absent node that it does not keep", m.Chunks("c", key(9)))
+	want(t, "numbers of chunks", []int{m.Chunks("c", key(7)).Count(kept), m.Chunks("b", key(7)).Count(filled), m.Chunks("a", key(9)).Count(read), m.Chunks("a", key(9)).Count(kept), m.Chunks("x", key(9)).Count(read)}, 2, 1, 1, 0, 0)
 	if m.HasAll("", film) || m.HasAll("", teleplay.File{}) {
 		t.Error("HasAll is true for a file with chunks on an absent node, or for an empty file")
 	}

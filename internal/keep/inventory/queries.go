@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 // Holder is a node that has a chunk on its disk.
@@ -23,7 +24,7 @@ func (x *Index) Holders(site string, id teleplay.ChunkID) (list []Holder) {
 		if !x.inSite(n, site) {
 			continue
 		}
-		if class, ok := n.chunks.post(id.Message).Class(id.Index); ok && (n.Present || class == teleplay.ClassKept) {
+		if class, ok := n.chunks.post(id.Key()).Class(id.Index); ok && (n.Present || class == teleplay.ClassKept) {
 			list = append(list, Holder{n.ID, class, n.Present})
 		}
 	}
@@ -63,30 +64,30 @@ func (x *Index) HasAll(site string, f teleplay.File) (all bool) {
 func (x *Index) eachChunk(site string, f teleplay.File, visit func(c teleplay.FileChunk, stored bool) bool) {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
-	var message int32
-	posts := make([]Post, 0, 8) // what each node has of message
+	var key posts.Key
+	copies := make([]Post, 0, 8) // what each node has of that post
 	for c := range f.Chunks(teleplay.Range{Length: f.Size}) {
-		if c.ID.Message != message {
-			message, posts = c.ID.Message, posts[:0]
+		if c.ID.Key() != key {
+			key, copies = c.ID.Key(), copies[:0]
 			for _, n := range x.nodes {
 				if n.Present && x.inSite(n, site) {
-					posts = append(posts, n.chunks.post(message))
+					copies = append(copies, n.chunks.post(key))
 				}
 			}
 		}
-		if !visit(c, slices.ContainsFunc(posts, func(p Post) bool { _, ok := p.Class(c.ID.Index); return ok })) {
+		if !visit(c, slices.ContainsFunc(copies, func(p Post) bool { _, ok := p.Class(c.ID.Index); return ok })) {
 			return
 		}
 	}
 }
 
-// Posts returns the posts of which a present node of the site has any chunk, in order.
+// Posts returns the numbers of the posts of which a present node of the site has any chunk, in order.
 func (x *Index) Posts(site string) (list []int32) {
 	x.mu.RLock()
 	for _, n := range x.nodes {
 		if n.Present && x.inSite(n, site) {
-			for message := range n.chunks.posts() {
-				list = append(list, message)
+			for key := range n.chunks.posts() {
+				list = append(list, key.Number)
 			}
 		}
 	}
@@ -96,30 +97,30 @@ func (x *Index) Posts(site string) (list []int32) {
 }
 
 // Chunks returns which chunks of a post a node has. Of an absent node it returns only the kept ones.
-func (x *Index) Chunks(node string, message int32) Post {
+func (x *Index) Chunks(node string, key posts.Key) Post {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
 	switch n := x.find(node); {
 	case n == nil:
 		return nil
 	case n.Present:
-		return slices.Clone(n.chunks.post(message))
+		return slices.Clone(n.chunks.post(key))
 	default:
-		return n.chunks.post(message).kept()
+		return n.chunks.post(key).kept()
 	}
 }
 
 // KeptPosts returns the posts of which a node keeps chunks, in order. The node may be absent.
-func (x *Index) KeptPosts(node string) (list []int32) {
+func (x *Index) KeptPosts(node string) (list []posts.Key) {
 	x.mu.RLock()
 	if n := x.find(node); n != nil {
-		for message, p := range n.chunks.posts() {
+		for key, p := range n.chunks.posts() {
 			if p.Count(teleplay.ClassKept) > 0 {
-				list = append(list, message)
+				list = append(list, key)
 			}
 		}
 	}
 	x.mu.RUnlock()
-	slices.Sort(list)
+	slices.SortFunc(list, posts.Key.Compare)
 	return list
 }

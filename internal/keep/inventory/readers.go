@@ -41,7 +41,7 @@ func (r Readers) Everywhere(id teleplay.ChunkID) (holders, others []string) {
 			if n == x.self || !n.running || x.inSite(n, "") != near {
 				continue
 			}
-			if _, ok := n.chunks.post(id.Message).Class(id.Index); ok {
+			if _, ok := n.chunks.post(id.Key()).Class(id.Index); ok {
 				holders = append(holders, n.ID)
 			} else {
 				others = append(others, n.ID)
