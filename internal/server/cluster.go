@@ -93,6 +93,7 @@ func openCluster(s *config.Settings, version string, log *slog.Logger) (*cluster
 		Certificate: identity.Certificate(),
 		Trusted:     c.ring.Trusted, Find: c.ring.Find, RingAndEpoch: c.ring.RingAndEpoch, ComparePeer: c.ring.ComparePeer,
 		GetChunk: c.shareChunk,
+		Posts:    &c.posts.book,
 		NodeID:   func(key [32]byte) string { return string(ring.Fingerprint(key).ID()) },
 		OwnsChunk: func(id teleplay.ChunkID) bool {
 			p := c.ring.Snapshot().Owners(id)
@@ -112,6 +113,8 @@ func openCluster(s *config.Settings, version string, log *slog.Logger) (*cluster
 			"links":     c.handleLinks,
 			"refresh":   c.handleRefresh,
 			"document":  c.posts.handleDocument,
+			"locate":    c.posts.handleLocate,
+			"channel":   c.handleChannel,
 			"missing":   c.posts.handleMissing,
 		},
 		Streams: map[string]peer.StreamHandler{"convert": c.converts.handle},
@@ -281,7 +284,7 @@ func (noBots) Fetch(context.Context, teleplay.Want, teleplay.Sink) error {
 // telegram is the source that downloads with the bots of this node. openInventory must be called first.
 func (c *cluster) openSource(telegram node.Source) *node.ClusterSource {
 	c.source = &node.ClusterSource{
-		Self: c.self, Peers: c.wire, TelegramSource: telegram, Offer: c.handover.sendOffer,
+		Self: c.self, Peers: mixedPeers{c.wire, c}, TelegramSource: telegram, Offer: c.handover.sendOffer,
 		Inventory: c.inventory.Load().ForReaders(), Downloaders: c.ring.Downloaders,
 		CanFetch: func(node string) bool { return c.ring.CanFetch(ring.NodeID(node)) },
 		Owners: func(id teleplay.ChunkID) node.Owners {

@@ -41,6 +41,7 @@ func (k *convertCalls) open(ctx context.Context, s *config.Settings, engine *nod
 			return openStream(client, f, r)
 		},
 		Background: func(ctx context.Context, f teleplay.File) *seekable.File {
+			c.posts.book.Add(f.Posts()...)
 			if c.ring != nil && !c.ring.CanFetch(ring.NodeID(c.self)) { // only the node's own bots can skim
 				return engine.Background(ctx, f)
 			}
@@ -111,7 +112,8 @@ func (k *convertCalls) Others() (list []convert.Node) {
 		if m.State != ring.Gone && string(m.ID) != k.cluster.self {
 			can := convert.Can{Sound: c.Sound, Picture: c.Picture, ToneMap: c.ToneMap, Speed: float64(c.Speed) / 100, Photos: m.ScalesPhotos}
 			can.Programs = convert.ProgramIDs(m.Programs)
-			list = append(list, convert.Node{ID: string(m.ID), Site: m.Site, Draining: m.State == ring.Draining, Can: can})
+			older := !k.cluster.ring.KnowsAddresses(string(m.ID))
+			list = append(list, convert.Node{ID: string(m.ID), Site: m.Site, Draining: m.State == ring.Draining, NoAddresses: older, Can: can})
 		}
 	}
 	return list

@@ -88,7 +88,7 @@ func (l *LeaderTasks) addChannels() {
 		Changed:           db.Changed,
 		Telegram:          l.bot.Channels(),
 		Storage:           int64(l.o.Settings.Channel),
-		BotsWithoutAccess: l.o.Pool.BotsWithoutAccess,
+		BotsWithoutAccess: l.botsWithoutAccess,
 		Log:               l.o.Log,
 	})
 }
@@ -106,7 +106,7 @@ func (l *LeaderTasks) addKeeping() {
 	planning, log := l.o.Planning, l.o.Log
 	l.Watchers = keep.NewWatchers(watchedFilms{db, l.noteOpened}, log)
 	planning.Keeps, planning.KeepsChanged, planning.Epoch = db.Keeps, db.Changed, db.Epoch()
-	planning.Gone, planning.Confirm = db.Keeps.Gone, l.rounds.Confirm
+	planning.Gone, planning.Confirm, planning.InLostChannel = db.Keeps.Gone, l.rounds.Confirm, l.inLostChannel
 	planning.Wishes, planning.Night = l.Watchers.Wishes, keep.NewNight(db, db.Profiles, log).Wishes
 	l.Planner = keep.New(planning)
 	l.keeper = athome.New(athome.Options{

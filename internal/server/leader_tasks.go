@@ -66,6 +66,9 @@ type LeaderOptions struct {
 	Inventory  *inventory.Index
 	Planning   keep.Options // those options of the planner that need no catalog
 	Log        *slog.Logger
+
+	// OtherBotsWithoutAccess returns the bots of the other nodes that are not in a channel. It may be nil.
+	OtherBotsWithoutAccess func(ctx context.Context, channel int64) []int64
 }
 
 // OpenLeader waits until no other node leads. Then it opens the catalog, which makes this node the

@@ -4,23 +4,24 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"strconv"
+	"fmt"
 	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest/postcheck"
+	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/node"
 	api "github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/node/peer"
 )
 
-// postCalls connects the downloads of a node with the leader, for posts that somebody has deleted or
-// edited. The body of both calls between nodes is the id of a post.
+// postCalls connects the downloads of a node with the leader, for posts that have an address, or that somebody has
+// deleted or edited. The body of each call between nodes is the key of a post, which may lack its tag.
 type postCalls struct {
-	cluster   *cluster
-	originals postcheck.Originals
-	missing   chan int32 // posts that have lost their files, and that this node must report to the leader
+	cluster *cluster
+	book    postcheck.Book
+	missing chan int32 // posts that have lost their files, and that this node must report to the leader
 }
 
 // A node repeats a call about a post every postCallRetry for at most postCallTimeout, because the leader
@@ -32,25 +33,47 @@ var (
 	errNoSuchPost = teleplay.Fail(teleplay.ErrNotFound, "no_such_post", "No file of the library has this post.")
 )
 
-// streamOpener returns the function that opens streams for the API. The node remembers the document of
-// each file, so a stream with a ticket needs no leader even if its post was edited.
+// streamOpener returns the function that opens streams for the API. The node remembers the posts of
+// each file, so a stream with a ticket needs no leader even if its post has an address or was edited.
 func (p *postCalls) streamOpener(engine *node.Engine) func(string, teleplay.File, teleplay.Range) api.Stream {
 	return func(client string, f teleplay.File, r teleplay.Range) api.Stream {
-		for _, s := range f.Posts() {
-			p.originals.Add(s.Message, s.Document)
-		}
+		p.book.Add(f.Posts()...)
 		return engine.View(client, f, r)
 	}
 }
 
+// locate implements telegram.Options.Locate.
+func (p *postCalls) locate(ctx context.Context, key posts.Key) (teleplay.Segment, error) {
+	return p.book.Locate(ctx, key, p.locateInLibrary)
+}
+
+// locateInLibrary asks the library, on this node or on the leader, where a post is. Only the library's own answer is
+// ErrNotFound, which makes a file missing, and not that of an older leader without this call.
+func (p *postCalls) locateInLibrary(ctx context.Context, key posts.Key) (s teleplay.Segment, err error) {
+	err = p.callLeader(ctx, "locate", p.handleLocate, key, &s)
+	if e, ok := errors.AsType[*teleplay.Error](err); ok && e.Code != errNoSuchPost.Code {
+		return s, fmt.Errorf("ask the leader: %v", err)
+	}
+	return s, err
+}
+
+// handleLocate tells another node the address and the document of a post.
+func (p *postCalls) handleLocate(ctx context.Context, _ [32]byte, body []byte) ([]byte, error) {
+	l, post, err := p.readPostCall(body)
+	if err != nil {
+		return nil, err
+	}
+	return postAnswer(l.DB.Parts().Locate(ctx, post))
+}
+
 // isOriginal implements telegram.Options.IsOriginal.
 func (p *postCalls) isOriginal(ctx context.Context, post int32, document int64) (bool, error) {
-	return p.originals.Is(ctx, post, document, p.documentIn)
+	return p.book.IsOriginal(ctx, post, document, p.documentIn)
 }
 
 // documentIn asks the library, on this node or on the leader, which document it has stored in a post.
 func (p *postCalls) documentIn(ctx context.Context, post int32) (document int64, err error) {
-	err = p.callLeader(ctx, "document", p.handleDocument, post, &document)
+	err = p.callLeader(ctx, "document", p.handleDocument, posts.Key{Number: post}, &document)
 	if e, ok := errors.AsType[*teleplay.Error](err); ok && e.Kind == teleplay.ErrNotFound && e.Code != errNoSuchPost.Code {
 		return 0, nil // a leader with an older version does not have this call
 	}
@@ -58,11 +81,11 @@ func (p *postCalls) documentIn(ctx context.Context, post int32) (document int64,
 }
 
 // callLeader makes a call about a post at the leader. If this node leads, it uses the call's own handler.
-func (p *postCalls) callLeader(ctx context.Context, name string, own peer.CallHandler, post int32, response any) error {
+func (p *postCalls) callLeader(ctx context.Context, name string, own peer.CallHandler, post posts.Key, response any) error {
 	ctx, cancel := context.WithTimeout(ctx, postCallTimeout)
 	defer cancel()
 	for {
-		body := strconv.AppendInt(nil, int64(post), 10)
+		body := post.Append(nil)
 		answer, err := own(ctx, [32]byte{}, body)
 		if leader, ok := p.cluster.leader(); ok && err == errNotLeading {
 			answer, err = p.cluster.wire.Call(ctx, leader, name, body)
@@ -82,14 +105,18 @@ func (p *postCalls) handleDocument(ctx context.Context, _ [32]byte, body []byte)
 	if err != nil {
 		return nil, err
 	}
-	document, err := l.DB.DocumentIn(ctx, post)
+	return postAnswer(l.DB.DocumentIn(ctx, post.Number))
+}
+
+// postAnswer encodes what the catalog has said about a post.
+func postAnswer(answer any, err error) ([]byte, error) {
 	if errors.Is(err, teleplay.ErrNotFound) {
 		return nil, errNoSuchPost
 	}
 	if err != nil {
 		return nil, err
 	}
-	return json.Marshal(document)
+	return json.Marshal(answer)
 }
 
 // noteMissing implements telegram.Options.OnMissing. A report that is lost is made again by a later download.
@@ -109,7 +136,7 @@ func (p *postCalls) reportMissing(ctx context.Context) {
 	for {
 		select {
 		case post := <-p.missing:
-			if err := p.callLeader(ctx, "missing", p.handleMissing, post, nil); err != nil {
+			if err := p.callLeader(ctx, "missing", p.handleMissing, posts.Key{Number: post}, nil); err != nil {
 				p.cluster.log.Debug("reporting a missing file to the leader failed", "message", post, "err", err)
 			}
 		case <-ctx.Done():
@@ -122,17 +149,17 @@ func (p *postCalls) reportMissing(ctx context.Context) {
 func (p *postCalls) handleMissing(_ context.Context, _ [32]byte, body []byte) ([]byte, error) {
 	l, post, err := p.readPostCall(body)
 	if err == nil {
-		l.posts.Report(post)
+		l.posts.Report(post.Number)
 	}
 	return nil, err
 }
 
-func (p *postCalls) readPostCall(body []byte) (l *LeaderTasks, post int32, err error) {
-	if json.Unmarshal(body, &post) != nil || post <= 0 {
-		return nil, 0, teleplay.Fail(teleplay.ErrInvalid, "", "The body must be the id of a post.")
+func (p *postCalls) readPostCall(body []byte) (l *LeaderTasks, post posts.Key, err error) {
+	if post.UnmarshalText(body) != nil || post.Number == 0 {
+		return nil, post, teleplay.Fail(teleplay.ErrInvalid, "", "The body must be the id of a post.")
 	}
 	if l = p.cluster.leading(); l == nil {
-		return nil, 0, errNotLeading
+		return nil, post, errNotLeading
 	}
 	return l, post, nil
 }

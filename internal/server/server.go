@@ -95,7 +95,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 			"the bots' auth keys are still encrypted with the old secret, because their file cannot be written: keep the old secret in the settings",
 			"err", err)
 	}
-	tg.Dial, tg.IsOriginal, tg.OnMissing = o.Dial, c.posts.isOriginal, c.posts.noteMissing
+	tg.Dial, tg.Locate, tg.IsOriginal, tg.OnMissing = o.Dial, c.posts.locate, c.posts.isOriginal, c.posts.noteMissing
 	var apiServer *api.API
 	tg.Watched = func() bool { return c.ring != nil || apiServer.Stats().Streams > 0 } // a node does not know the viewers of other nodes
 	bots := s.BotTokens()
@@ -110,7 +110,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 		defer func() { err = errors.Join(err, disk.Close()) }()
 	}
 	chunkIndex := c.openInventory(&s, disk)
-	source := node.Source(pool)
+	source := node.Source(ownBots{pool, &c.posts})
 	if len(bots) == 0 {
 		source = noBots{}
 	}
@@ -199,6 +199,8 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 				Inventory:  chunkIndex,
 				Planning:   c.keeping.plannerOptions(&s, chunkIndex),
 				Log:        log,
+
+				OtherBotsWithoutAccess: c.otherBotsWithoutAccess,
 			})
 		}}
 		if c.ring == nil && s.UsesSQLite() { // no other node can take over the library, so this node continues to lead until the last stream has ended

@@ -2,7 +2,6 @@ package postcheck
 
 import (
 	"context"
-	"errors"
 	"log/slog"
 	"slices"
 	"sync"
@@ -135,32 +134,4 @@ func TestFailedRequestMarksNothingAndObeysTheWait(t *testing.T) {
 			}
 		})
 	})
-}
-
-func TestOriginals(t *testing.T) {
-	var o Originals
-	o.Add(1, 10)
-	o.Add(2, 0)
-	down, asked := errors.New("no leader"), 0
-	ask := func(_ context.Context, post int32) (int64, error) {
-		asked++
-		return map[int32]int64{2: 20}[post], map[int32]error{4: teleplay.ErrNotFound, 5: down}[post]
-	}
-	for _, c := range []struct {
-		post     int32
-		document int64
-		want     bool
-		err      error
-		asked    int
-	}{{1, 10, true, nil, 0}, {1, 11, false, nil, 0}, {2, 21, false, nil, 1}, {2, 20, true, nil, 1}, {3, 30, true, nil, 2}, {4, 40, false, nil, 3}, {5, 50, false, down, 4}} {
-		if got, err := o.Is(t.Context(), c.post, c.document, ask); got != c.want || err != c.err || asked != c.asked {
-			t.Errorf("got %t and the error %v after %d questions, want %+v", got, err, asked, c)
-		}
-	}
-	for post := range int32(2 * maxOriginals) {
-		o.Add(post, 1)
-	}
-	if len(o.documents) != maxOriginals {
-		t.Errorf("%d posts are remembered, want %d", len(o.documents), maxOriginals)
-	}
 }

@@ -1,0 +1,119 @@
+package server
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/node"
+	"github.com/teleplay/teleplay/telegram"
+)
+
+// mixedPeers asks no older node for the chunks of a post that has an address. Such a node counts as one whose bots
+// are not in the post's channel.
+type mixedPeers struct {
+	node.Peers
+	cluster *cluster
+}
+
+func (p mixedPeers) Fetch(ctx context.Context, node string, w teleplay.Want, s teleplay.Sink, late func()) error {
+	if p.cluster.posts.hasAddress(w.ID) && !p.cluster.ring.KnowsAddresses(node) {
+		return attach.ErrUnavailable
+	}
+	return p.Peers.Fetch(ctx, node, w, s, late)
+}
+
+// hasAddress reports whether this node knows that the post of a chunk has an address.
+func (p *postCalls) hasAddress(id teleplay.ChunkID) bool {
+	return id.Tag != 0 || !p.book.Find(id.Key()).Address.IsZero()
+}
+
+// ownBots downloads with the bots of this node. The pool reports a lost storage channel like an outage, which would
+// pause the fills of all channels. So a fill gets the error of any other lost channel.
+type ownBots struct {
+	*telegram.Pool
+	posts *postCalls
+}
+
+func (b ownBots) Fetch(ctx context.Context, w teleplay.Want, s teleplay.Sink) error {
+	err := b.Pool.Fetch(ctx, w, s)
+	now, _ := w.Now()
+	if now.Urgency == teleplay.Fill && errors.Is(err, teleplay.ErrUnavailable) && !b.posts.hasAddress(w.ID) && haveLostStorage(b.Status()) {
+		return attach.ErrUnavailable
+	}
+	return err
+}
+
+// haveLostStorage reports whether all bots that can log in are refused in the storage channel.
+func haveLostStorage(bots []telegram.BotState) (lost bool) {
+	for _, b := range bots {
+		if !b.OnlyStorageLost && b.State != "out" {
+			return false
+		}
+		lost = lost || b.OnlyStorageLost
+	}
+	return lost
+}
+
+// inLostChannel implements keep.Options.InLostChannel.
+func (l *LeaderTasks) inLostChannel(ctx context.Context, key posts.Key) bool {
+	db := l.DB.Parts()
+	if post, err := db.Locate(ctx, key); err == nil && !post.Address.IsZero() {
+		return attach.IsUnavailable(db.Channels.Available(ctx, teleplay.File{Address: post.Address}))
+	}
+	storage, usable := l.bot.Channel()
+	return key.Tag == 0 && !usable && storage.Problem != ""
+}
+
+// botsWithoutAccess returns the bots of all nodes that are not in a channel, in order.
+func (l *LeaderTasks) botsWithoutAccess(ctx context.Context, channel int64) []int64 {
+	bots := l.o.Pool.BotsWithoutAccess(ctx, channel)
+	if l.o.OtherBotsWithoutAccess != nil {
+		bots = append(bots, l.o.OtherBotsWithoutAccess(ctx, channel)...)
+	}
+	slices.Sort(bots)
+	return slices.Compact(bots)
+}
+
+// channelCallTimeout is how long another node may take to check the access of its bots.
+const channelCallTimeout = 3 * time.Second
+
+// otherBotsWithoutAccess asks all other nodes at once. It leaves out those that are older or do not answer.
+func (c *cluster) otherBotsWithoutAccess(ctx context.Context, channel int64) []int64 {
+	if c.ring == nil {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, channelCallTimeout)
+	defer cancel()
+	nodes := slices.DeleteFunc(c.otherNodes(), func(node string) bool { return !c.ring.KnowsAddresses(node) })
+	answers := make([][]int64, len(nodes))
+	var calls sync.WaitGroup
+	for i, node := range nodes {
+		calls.Go(func() {
+			if err := c.call(ctx, node, "channel", channel, &answers[i]); err != nil {
+				c.log.Debug("another node did not say which of its bots are in a channel", "peer", node, "err", err)
+			}
+		})
+	}
+	calls.Wait()
+	return slices.Concat(answers...)
+}
+
+// handleChannel tells the leader which bots of this node are not in a channel.
+func (c *cluster) handleChannel(ctx context.Context, _ [32]byte, body []byte) ([]byte, error) {
+	var channel int64
+	if json.Unmarshal(body, &channel) != nil || channel >= 0 {
+		return nil, teleplay.Fail(teleplay.ErrInvalid, "", "The body must be the id of a channel.")
+	}
+	mon := c.monitor.Load()
+	if mon == nil {
+		return nil, errStarting
+	}
+	return json.Marshal(mon.pool.BotsWithoutAccess(ctx, channel))
+}
