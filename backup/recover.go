@@ -5,6 +5,7 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -32,7 +33,7 @@ type Recovery struct {
 	// post below AddFrom also becomes a file, if it has a teleplay.PostNote and its owner lacks the file.
 	Made time.Time
 	// Replaced has the owners' Telegram ids by their posts, for the files of a library that the restored one replaces.
-	// These posts become files, too.
+	// These posts become files, too. Its attached posts stay attached: see catalog.Reader.Owners.
 	Replaced map[int32]int64
 	// Progress is called after each step, when all posts up to the id done have been read.
 	Progress func(done, all int32) error
@@ -43,7 +44,7 @@ type Recovery struct {
 
 // Result says what a Recovery has found.
 type Result struct {
-	WithSender, WithoutSender int // how many files were added
+	WithSender, WithoutSender int // how many files were added; those without a sender are attached
 	Repaired                  int // how many posts have replaced the lost post of a file
 	// NotInChannel are files that users have sent and that the bot has handled, but that they do not have now.
 	// Somebody has deleted them for good, or the bot has refused them.
@@ -51,7 +52,8 @@ type Result struct {
 	Incomplete   []IncompleteFile // their posts stay in the channel, and become no files
 }
 
-// Run marks the files whose posts are gone as missing, and makes files of the posts that have none.
+// Run marks the files whose posts are gone as missing, and makes files of the posts that have none. These are
+// attached files, unless the bot has provably made their posts.
 func (r Recovery) Run(ctx context.Context) (Result, error) {
 	var result Result
 	newest, err := NewestPost(ctx, r.Channel)
@@ -59,6 +61,7 @@ func (r Recovery) Run(ctx context.Context) (Result, error) {
 		return result, err
 	}
 	senders := senders{library: r.Library, unused: map[int64][]teleplay.Update{}}
+	senders.forwards = sync.OnceValues(func() (*forwards, error) { return r.readForwards(ctx, newest) })
 	for _, u := range r.Received {
 		senders.unused[u.Media.Document] = append(senders.unused[u.Media.Document], u)
 	}
@@ -87,6 +90,7 @@ func (r Recovery) step(ctx context.Context, first, last int32, senders *senders,
 	if err != nil {
 		return err
 	}
+	peoples := &peoplesPosts{channel: r.Channel, first: first, last: last, posts: slices.Clone(posts)}
 	posts = slices.DeleteFunc(posts, func(p teleplay.Post) bool { return p.Media == nil })
 	unknown, err := r.Library.ComparePosts(ctx, first, last, posts)
 	if err != nil {
@@ -107,12 +111,14 @@ func (r Recovery) step(ctx context.Context, first, last int32, senders *senders,
 		for i, f := range files {
 			switch {
 			case err != nil:
+			case f.File.Address.Attached:
+				if isNew[i] {
+					result.WithoutSender++
+				}
 			case !isNew[i]:
 				result.Repaired++
-			case f.Sender.ID != 0, f.Owner != 0:
-				result.WithSender++
 			default:
-				result.WithoutSender++
+				result.WithSender++
 			}
 		}
 		return err
@@ -127,7 +133,7 @@ func (r Recovery) step(ctx context.Context, first, last int32, senders *senders,
 			}
 			continue
 		}
-		if known || isOwnPost(p) {
+		if known || isServicePost(p) {
 			continue
 		}
 		if documents[p.Media.Document] { // take asks the library which people have this document, so the earlier post is added first
@@ -141,13 +147,38 @@ func (r Recovery) step(ctx context.Context, first, last int32, senders *senders,
 		} else if !lacking {
 			continue
 		}
-		sent, err := senders.take(ctx, p)
+		file, err := r.fileOfPost(ctx, p, senders, peoples, nearby)
 		if err != nil {
 			return err
 		}
-		files = append(files, withOwner(recoveredFile(p, sent, nearby), r.Replaced[p.Message]))
+		files = append(files, file)
 	}
 	return add()
+}
+
+// fileOfPost decides whether a post becomes a stored file or an attached one.
+func (r Recovery) fileOfPost(ctx context.Context, p teleplay.Post, s *senders, peoples *peoplesPosts, nearby []teleplay.Update) (teleplay.Recovered, error) {
+	if owner := r.Replaced[-p.Message]; owner != 0 {
+		return peoples.file(ctx, p, owner)
+	}
+	owner := r.Replaced[p.Message]
+	isOwn := owner != 0 || ingest.IsOwnPost(p)
+	sent, err := s.take(ctx, p, isOwn)
+	if err == nil && !isOwn && sent.Message == 0 {
+		return peoples.file(ctx, p, 0)
+	}
+	file := recoveredFile(p, sent, nearby)
+	if sent.Message != 0 {
+		file.ReadsAs = ingest.ReadPost(sent, r.sentAround(sent), "")
+	}
+	return withOwner(file, owner), err
+}
+
+// sentAround returns the files that the sender of a message has sent to the bot just before and after it.
+func (r Recovery) sentAround(sent teleplay.Update) []teleplay.Update {
+	i, _ := slices.BinarySearchFunc(r.Received, sent, func(a, b teleplay.Update) int { return cmp.Compare(a.Message, b.Message) })
+	around := r.Received[max(0, i-ingest.NearbyPosts):min(len(r.Received), i+1+ingest.NearbyPosts)]
+	return slices.DeleteFunc(slices.Clone(around), func(u teleplay.Update) bool { return u.From.ID != sent.From.ID })
 }
 
 // withOwner returns the file with the owner from Recovery.Replaced; 0 = it keeps the one from its post.
@@ -158,11 +189,11 @@ func withOwner(file teleplay.Recovered, owner int64) teleplay.Recovered {
 	return file
 }
 
-// isOwnPost reports whether a post has a backup or the file of a live check. A sender's caption can begin with
+// isServicePost reports whether a post has a backup or the file of a live check. A sender's caption can begin with
 // the same words, but then the post has a note.
-func isOwnPost(p teleplay.Post) bool {
+func isServicePost(p teleplay.Post) bool {
 	_, hasNote := p.Note()
-	return !hasNote && (fieldsOf(p, copyHeading) != nil || fieldsOf(p, teleplay.LiveCheckHeading) != nil)
+	return !hasNote && p.Uploader() == 0 && ingest.IsOwnPost(p)
 }
 
 // maxAddDelay is how long after its post a file may be added: an upload or a postponed file is tried for a day.
@@ -170,6 +201,9 @@ const maxAddDelay = 25 * time.Hour
 
 // lacks reports whether a post that belongs to no file must become one.
 func (r Recovery) lacks(ctx context.Context, p teleplay.Post) (bool, error) {
+	if owner, wasAttached := r.Replaced[-p.Message]; wasAttached && r.Replaced[p.Message] == 0 {
+		return owner != 0, nil
+	}
 	if p.Message >= r.AddFrom || r.Replaced[p.Message] != 0 {
 		return true, nil
 	}
@@ -218,12 +252,15 @@ type senders struct {
 	library Library
 	unused  map[int64][]teleplay.Update // by their documents
 	last    int32                       // the highest id of a message that take has returned
+	// forwards reads the channel a second time, which only a post without a note that was also sent to the bot needs.
+	forwards func() (*forwards, error)
 }
 
 // take returns the message that the file of a post came from, or the zero value. The post's note names it. Without a
 // note, take must choose among the messages with the same document. The bot has forwarded none from strangers, and
 // usually none from people who had the document already. It forwards messages in their order, and usually at once.
-func (s *senders) take(ctx context.Context, p teleplay.Post) (teleplay.Update, error) {
+// Unless the post is known to be the bot's own, only a message counts that the bot has provably forwarded.
+func (s *senders) take(ctx context.Context, p teleplay.Post, isOwn bool) (teleplay.Update, error) {
 	document := p.Media.Document
 	note, hasNote := p.Note()
 	best, bestRank := -1, 0
@@ -237,6 +274,13 @@ func (s *senders) take(ctx context.Context, p teleplay.Post) (teleplay.Update, e
 		isUser, has, err := s.library.HasDocument(ctx, u.From.ID, document)
 		if err != nil {
 			return teleplay.Update{}, err
+		}
+		if !isOwn {
+			if forwards, err := s.forwards(); err != nil {
+				return teleplay.Update{}, err
+			} else if !forwards.made(p, u, has) {
+				continue
+			}
 		}
 		rank := 1
 		for _, sign := range []bool{!has, isUser, p.Date.Sub(u.Date) < usualDelay, u.Message > s.last} { // the strongest sign is first

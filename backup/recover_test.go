@@ -46,8 +46,7 @@ func TestWhoGetsARecoveredFile(t *testing.T) {
 			check(t, err)
 			var owners []int64
 			for _, person := range []int64{ada, bob, stranger, admin} {
-				_, has, err := l.HasDocument(t.Context(), person, 7)
-				if check(t, err); has {
+				if len(l.filesOf(person)) > 0 {
 					owners = append(owners, person)
 				}
 			}
@@ -70,8 +69,8 @@ func TestUploadGoesToItsUploader(t *testing.T) {
 	_, err := Recovery{Channel: l.channel, Library: l, Admin: admin, Progress: func(_, _ int32) error { return nil }}.Run(t.Context())
 	check(t, err)
 	for person, document := range map[int64]int64{uploader: 7, admin: 8} {
-		if _, has, err := l.HasDocument(t.Context(), person, document); err != nil || !has {
-			t.Errorf("person %d lacks document %d: %v", person, document, err)
+		if files := l.filesOf(person); len(files) != 1 || files[0].Document != document || files[0].Address.Attached != (person == admin) {
+			t.Errorf("person %d has the files %+v, want document %d, attached only for the administrator", person, files, document)
 		}
 	}
 }

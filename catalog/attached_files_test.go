@@ -5,16 +5,19 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/catalog/internal/chat"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/catalog/internal/tasks"
-	"github.com/teleplay/teleplay/catalog/internal/uploads"
+	"github.com/teleplay/teleplay/internal/ingest/sources"
 	"github.com/teleplay/teleplay/internal/posts"
 )
 
 func TestAttachedFiles(t *testing.T) {
 	onBothDatabases(t, map[string]func(*testing.T, *testCatalog){
 		"beside stored ones": testAttachedBesideStored,
+		"recovered":          testRecoveredAttachedFiles,
+		"uploads":            testUploadIgnoresAttachedFile,
 		"pieces":             testAttachedPieces,
 		"unopened":           testUnopenedFiles,
 	})
@@ -48,12 +51,6 @@ func testAttachedBesideStored(t *testing.T, tc *testCatalog) {
 
 	ok(t, tc.PurgeFile(ctx, tc.a, attached.ID))
 	equal(t, len(must(tc.ChannelDeletes(ctx, 9))(t)), 0)
-	ok(t, tc.PurgeFile(ctx, tc.a, tc.file(t, tc.a, "purged.mkv", 0).ID))
-	tc.inTransaction(t, func(tx *store.Tx) error {
-		own, err := uploads.OwnPosts(tx, []teleplay.Post{postWith(501, 9), postWith(502, 9), postWith(503, 9)})
-		equal(t, own, map[int32]bool{502: true, 503: true})
-		return err
-	})
 }
 
 func testAttachedPieces(t *testing.T, tc *testCatalog) {
@@ -83,7 +80,7 @@ func testAttachedPieces(t *testing.T, tc *testCatalog) {
 	equal(t, len(must(tc.ChannelDeletes(ctx, 9))(t)), 0)
 }
 
-// No job gets an attached file before it is opened, and none again after it was replaced.
+// No job gets an attached file before it is opened, also in a restored library.
 func testUnopenedFiles(t *testing.T, tc *testCatalog) {
 	ctx, unopened, videos := t.Context(), tc.Parts().Unopened, []teleplay.FileKind{teleplay.Video}
 	jobsIn := func(queue tasks.Tasks) (jobs string) {
@@ -114,17 +111,43 @@ func testUnopenedFiles(t *testing.T, tc *testCatalog) {
 
 	ok(t, unopened.Open(ctx, f))
 	equal(t, jobsIn(tc.Parts().Tasks), "contents;frame;")
-	ok(t, tc.StartTask(ctx, "contents", f.ID, 0))
-	ok(t, tc.FinishTask(ctx, "contents", f.ID, 1, "facts"))
+	ok(t, unopened.SetThumbs(ctx, due, [][]byte{[]byte("too late")}))
+	equal(t, string(must(tc.Thumb(ctx, tc.a, f.ID))(t).Bytes), "jpeg")
+	ok(t, restored.Parts().Unopened.Open(ctx, f))
+	equal(t, jobsIn(restored.Parts().Tasks), "thumbnail;")
+}
 
-	other := tc.numberedPost(t, foreignChannel, 1, 10)
-	tc.inTransaction(t, func(tx *store.Tx) error {
-		return tasks.ReplacePost(tx, f.Message, other, teleplay.Upload{File: teleplay.File{Kind: teleplay.Video, Duration: 7}, Thumb: true})
-	})
-	ok(t, unopened.SetThumbs(ctx, due, [][]byte{[]byte("of the old film")}))
-	f = must(tc.File(ctx, tc.a, f.ID))(t)
-	equal(t, []any{f.Posts()[0], f.Duration, f.ThumbETag, must(tc.TaskResult(ctx, "contents", tc.a, f.ID))(t)}, []any{other, 7.0, "", ""})
-	equal(t, jobsIn(tc.Parts().Tasks), "")
-	ok(t, unopened.Open(ctx, f))
-	equal(t, jobsIn(tc.Parts().Tasks), "contents;frame;thumbnail;")
+// A rebuild takes three posts for a person's. One is purged, and one turns out to be the bot's.
+func testRecoveredAttachedFiles(t *testing.T, tc *testCatalog) {
+	ctx := t.Context()
+	ok(t, tc.Bind(ctx, 7000001, -1001700000001, nil))
+	var found []teleplay.Recovered
+	for i, name := range []string{"claimed", "kept", "purged"} {
+		f := teleplay.File{Name: name, Kind: teleplay.Video, Size: 5, Date: tc.clock.Now(), Address: posts.Address{Message: 501 + int32(i), Attached: true}}
+		found = append(found, teleplay.Recovered{Upload: teleplay.Upload{File: f, Document: 9}})
+	}
+	equal(t, must(tc.AddRecovered(ctx, found, 1001))(t), []bool{true, true, true})
+	list := func() []teleplay.File {
+		return must(tc.Files(ctx, tc.a, teleplay.FileQuery{Sort: "name", Asc: true}))(t).Files
+	}
+	ok(t, tc.PurgeFile(ctx, tc.a, list()[2].ID))
+	must(tc.SaveProgress(ctx, tc.a, list()[0].ID, teleplay.ProgressUpdate{Position: 42}))(t)
+	equal(t, tc.file(t, tc.a, "stored", 0).Progress.Position, 42.0)
+	equal(t, fileNames(list()), []string{"kept", "stored"})
+
+	equal(t, len(must(tc.ComparePosts(ctx, 1, 999, []teleplay.Post{postWith(501, 9), postWith(502, 10), postWith(503, 9)}))(t)), 0)
+	equal(t, fileNames(must(tc.MissingFiles(ctx))(t)), []string{"kept"})
+
+	tc.fileOfPosts(t, "of another channel", tc.numberedPost(t, foreignChannel, 7, 9))
+	reader := must(catalog.OpenReader(ctx, tc.url))(t)
+	defer reader.Close()
+	equal(t, must(reader.Owners(ctx))(t), map[int32]int64{501: 1001, -501: 0, -502: 1001, -503: 0})
+}
+
+func testUploadIgnoresAttachedFile(t *testing.T, tc *testCatalog) {
+	tc.fileOfPosts(t, "attached.mkv", tc.numberedPost(t, foreignChannel, 1, 9))
+	stored := tc.file(t, tc.a, "stored.mkv", 0)
+	originals := []sources.File{{Source: "attached.mkv", Size: stored.Size}, {Source: "stored.mkv", Size: stored.Size}}
+	results := must(tc.Parts().Sources.Check(t.Context(), tc.a, 0, originals, false))(t)
+	equal(t, []int32{results[0].File, results[1].File}, []int32{0, stored.ID})
 }

@@ -49,6 +49,7 @@ func rebuild(ctx context.Context, p *program, s *config.Settings, db *catalog.DB
 	if err := printRecovered(ctx, p.stdout, db, result); err != nil {
 		return err
 	}
+	fmt.Fprintln(p.stdout, "A rebuild reads only the storage channel. If a lost library had attached other channels, attach them again under Settings.")
 	fmt.Fprintln(p.stdout, "The library has each file of the channel. Start the node with: teleplay serve")
 	return nil
 }

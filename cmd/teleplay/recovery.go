@@ -132,6 +132,8 @@ func printRecovered(ctx context.Context, w io.Writer, db *catalog.DB, result bac
 	if err != nil {
 		return err
 	}
+	all := len(missing)
+	missing = slices.DeleteFunc(missing, func(f teleplay.File) bool { return f.Address.Attached })
 	kept, _, err := db.Parts().Keeps.Gone(ctx)
 	if err != nil {
 		return err
@@ -145,8 +147,14 @@ func printRecovered(ctx context.Context, w io.Writer, db *catalog.DB, result bac
 	}
 	fmt.Fprintf(w, "Files from the channel that are back with their senders: %d\n", result.WithSender)
 	fmt.Fprintf(w, "Files with unknown senders, in the administrator's folder %q: %d\n", teleplay.RecoveredFolder, result.WithoutSender)
+	if result.WithoutSender > 0 {
+		fmt.Fprintln(w, "  These files are attached: a person may have posted them, so TelePlay never deletes their posts.")
+	}
 	if result.Repaired > 0 {
 		fmt.Fprintf(w, "Files whose posts were gone, and which now use another post with the same content: %d\n", result.Repaired)
+	}
+	if all > len(missing) {
+		fmt.Fprintf(w, "Attached files whose posts were deleted or changed: %d\n", all-len(missing))
 	}
 	fmt.Fprintf(w, "Files that the channel no longer has: %d\n", len(missing)+len(result.NotInChannel)+len(result.Incomplete))
 	isKept := map[int32]bool{}

@@ -237,11 +237,13 @@ func (r *restore) finish(ctx context.Context) (err error) {
 	}
 	fmt.Fprintln(out,
 		"Changes since the backup are lost: moves, new names, playback positions, shares, links, and people who were allowed or removed. Everybody must log in again.")
+	fmt.Fprintln(out, "Attached channels catch up when the node starts. Attach those again that were attached after the backup.")
 	if newBot {
 		account, _ := r.bot.LastAccount()
 		fmt.Fprintf(out,
 			"The library has a new bot: everybody must press Start in @%s. Files that were sent to the old bot and not confirmed must be sent again.\n",
 			account.Username)
+		fmt.Fprintln(out, "Add the new bot to each attached channel.")
 	}
 	return nil
 }

@@ -46,6 +46,7 @@ func countFiles(ctx context.Context, s *config.Settings, c catalog.Checkup) (pre
 func (l presentLibrary) warning() string {
 	return fmt.Sprintf(
 		"This node has a library with files (%d), and the restore replaces it. These files stay, but lose the moves, new names, progress, shares and links that the backup lacks. "+
+			"Channels that only this library has attached must be attached again. "+
 			"A copy of the replaced library is kept in the data directory.", l.files)
 }
 

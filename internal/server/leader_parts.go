@@ -97,6 +97,7 @@ func (l *LeaderTasks) addChannels() {
 func (l *LeaderTasks) addPostChecks() {
 	db := l.DB.Parts()
 	l.posts = postcheck.NewChecker(l.bot, db, l.o.Log)
+	l.posts.Addressed = postcheck.Addressed{Addresses: db.PostChecks.Addresses, Posts: l.channels.Telegram().Posts}
 	l.rounds = postcheck.NewRounds(l.posts, db.PostChecks)
 }
 

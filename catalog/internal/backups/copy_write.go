@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/chat"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 )
@@ -204,10 +205,11 @@ func (r *Reader) CountFiles(ctx context.Context) (n int, err error) {
 	return n, err
 }
 
-// segmentsMigration is the number of the migration that creates the table segments.
-const segmentsMigration = 18
+// These migrations create the tables segments and post_addresses.
+const segmentsMigration, addressesMigration = 18, 42
 
-// Owners returns the Telegram id of each file's owner, by the ids of the file's posts. Files in the trash count, too.
+// Owners returns the Telegram id of each file's owner, by the ids of the file's posts in the storage channel. Files in
+// the trash count, too. An attached post has its id with a minus, and the owner 0 if its file has left the library.
 func (r *Reader) Owners(ctx context.Context) (map[int32]int64, error) {
 	schema, _, err := sqldb.SchemaOf(ctx, r.dialect, r.check)
 	if err != nil {
@@ -216,6 +218,11 @@ func (r *Reader) Owners(ctx context.Context) (map[int32]int64, error) {
 	query := `SELECT channel_message_id, telegram_id FROM files JOIN users u ON u.id = user_id`
 	if schema >= segmentsMigration {
 		query += ` UNION ALL SELECT s.channel_message_id, telegram_id FROM segments s JOIN files f ON f.id = s.file_id JOIN users u ON u.id = f.user_id`
+	}
+	if schema >= addressesMigration {
+		query = `WITH owners AS (` + query + `) SELECT * FROM owners WHERE channel_message_id > 0
+			UNION ALL SELECT -message, coalesce(max(telegram_id), 0) FROM (SELECT number, message` + chat.AttachedInStorage + `) posts
+			LEFT JOIN owners ON channel_message_id = number GROUP BY message`
 	}
 	rows, err := r.check.QueryContext(ctx, query)
 	if err != nil {

@@ -17,7 +17,7 @@ import (
 
 // ComparePosts compares the library with the posts of the storage channel from the id first to the id
 // last. files are all posts with a file among them. ComparePosts marks files as MarkMissing does, and gives
-// the others their placeholders if they have none. It returns the posts that belong to no file and that
+// the others their placeholders if they have none. It returns the posts that belong to no file, were never attached, and that
 // the bot need not delete.
 func (bs Backups) ComparePosts(ctx context.Context, first, last int32, files []teleplay.Post) (unknown []teleplay.Post, err error) {
 	err = bs.DB.Write(ctx, "compare the library with the storage channel", func(t *store.Tx) error {
@@ -29,7 +29,11 @@ func (bs Backups) ComparePosts(ctx context.Context, first, last int32, files []t
 		if err := tasks.MarkMissing(t, files, `channel_message_id BETWEEN $1 AND $2`, first, last); err != nil {
 			return err
 		}
-		unknown = nil
+		attached, err := compareAttached(t, first, last, files)
+		if err != nil {
+			return err
+		}
+		known, unknown = append(known, attached...), nil
 		for _, p := range files {
 			if !slices.Contains(known, p.Message) {
 				unknown = append(unknown, p)
@@ -50,10 +54,17 @@ func (bs Backups) ComparePosts(ctx context.Context, first, last int32, files []t
 // its post names, or else into the root folder of its sender. If the sender is not known, it goes into the folder
 // teleplay.RecoveredFolder of the administrator with this Telegram id. A missing file with the same content gets
 // the post instead; isNew says for each post whether it has become a new file. The bot sends no replies.
+// For a file whose Address is Attached and has the id of its post, see addAttached.
 func (bs Backups) AddRecovered(ctx context.Context, files []teleplay.Recovered, admin int64) (isNew []bool, err error) {
 	isNew = make([]bool, len(files))
 	err = bs.DB.Write(ctx, "add recovered files", func(t *store.Tx) error {
 		for i, r := range files {
+			if r.File.Address.Attached {
+				if isNew[i], err = addAttached(t, r, admin); err != nil {
+					return err
+				}
+				continue
+			}
 			f, action, err := addRecovered(t, r, admin)
 			if err != nil {
 				return err

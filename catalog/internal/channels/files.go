@@ -129,17 +129,20 @@ func replaceDetails(t *store.Tx, f teleplay.File, u teleplay.Upload) error {
 			to.Placeholder, sqldb.NullIfZero(u.DC), sqldb.Time(t.Now), sqldb.Time(f.Updated))...); err != nil {
 		return err
 	}
+	const describedWork = `(SELECT work_id FROM files WHERE id = $1 AND file_type <> 'video')` // it remembers artwork and NFOs by their ids
 	for _, statement := range []string{
 		`DELETE FROM thumbs WHERE file_id = $1`,
 		`DELETE FROM ingest_tasks WHERE file_id = $1`,
+		`UPDATE work_pictures SET origin = '' WHERE work_id = ` + describedWork,
+		`UPDATE work_details SET memo = NULL WHERE work_id = ` + describedWork,
 		`UPDATE works SET details_due = details_due + 1 WHERE id = (SELECT work_id FROM files WHERE id = $1)`,
 	} {
 		if _, err := t.Exec(statement, f.ID); err != nil {
 			return err
 		}
 	}
-	if err := t.AddTasks(f); err != nil || !u.Thumb {
-		return err
+	if !u.Thumb {
+		return nil
 	}
 	return t.RequestThumb(f.ID)
 }

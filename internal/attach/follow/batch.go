@@ -85,8 +85,6 @@ func read(u teleplay.Update, nearby []teleplay.Update, folder string) attach.Pos
 	if !hasFile(u) {
 		return attach.Post{Update: u}
 	}
-	file := ingest.UploadAmong(u, teleplay.Stored{Date: u.Date}, nearby)
-	file.ReadsAs = ingest.ReadPost(u, nearby, folder)
-	file.Thumb = u.Media.Thumb // any other thumbnail would need the file's bytes
+	file := ingest.AttachedUpload(u, nearby, folder)
 	return attach.Post{Update: u, File: &file}
 }

@@ -1,0 +1,46 @@
+package postcheck
+
+import (
+	"context"
+	"fmt"
+	"testing"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/posts"
+)
+
+// emptyStorage is a storage channel without posts, and a catalog. It records their calls.
+type emptyStorage struct {
+	Catalog
+	calls string
+}
+
+func (s *emptyStorage) Posts(_ context.Context, ids []int32) ([]teleplay.Post, error) {
+	s.calls += fmt.Sprint("read ", ids)
+	return nil, nil
+}
+
+func (s *emptyStorage) MarkMissing(_ context.Context, ids []int32, found []teleplay.Post) error {
+	s.calls += fmt.Sprint(", mark ", ids, " but ", found[0].Message)
+	return nil
+}
+
+// The post −1 exists, −2 is in a lost channel, and −3 belongs to no file.
+func TestPostsAreReadInTheirOwnChannels(t *testing.T) {
+	storage := &emptyStorage{}
+	c := NewChecker(storage, storage, nil)
+	c.Addressed.Addresses = func(context.Context, []int32) (map[int32]posts.Address, error) {
+		return map[int32]posts.Address{-1: {Channel: 1, Message: 57}, -2: {Channel: 2, Message: 58}}, nil
+	}
+	c.Addressed.Posts = func(_ context.Context, channel int64, ids []int32) ([]teleplay.Post, int32, error) {
+		if channel == 2 {
+			return nil, 0, attach.ErrNoAccess
+		}
+		return []teleplay.Post{{Update: teleplay.Update{Message: ids[0]}}}, 0, nil
+	}
+	const want = "read [57], mark [57 -1] but -1"
+	if err := c.check(t.Context(), []int32{57, -1, -2, -3}); err != nil || storage.calls != want {
+		t.Errorf("the calls are %q (%v), want %q", storage.calls, err, want)
+	}
+}
