@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { expect, test } from '@playwright/test'
+import { check } from './axe'
 import { Films, freePort } from './demo'
 import { answers } from './lone-node'
 import { plays } from './screen'
@@ -74,6 +75,12 @@ test('from an empty folder to a playing film, with a mistake at each step', asyn
     inTelegram('POST', `/users/${users[user].id}/chats/${bots[bot].id}/messages`, message)
   await inTelegram('PATCH', '/settings', { api_hash: API_HASH })
   await inTelegram('PATCH', '/channels/1700000001', { title: '<b>Our films</b>' })
+  const film = films.describe(films.indexLast())
+  const postFilm = (channel: number, file_name: string) =>
+    inTelegram('POST', `/channels/${channel}/messages`, {
+      items: [{ text: 'Tonight' }, { media: { ...film, file_name } }],
+    })
+  await postFilm(1700000001, '@CineBay_Salt_Meadow_2019_720p.mp4')
   await setRole(0, { channel_role: 'none' })
   await setRole(1, { channel_role: 'none' })
 
@@ -152,7 +159,7 @@ test('from an empty folder to a playing film, with a mistake at each step', asyn
     await expect(page.getByRole('button', { name: /^User 1/ })).toBeVisible()
     await page.screenshot({ path: test.info().outputPath('4-account.png'), fullPage: true })
     await press(/^User 1/)
-    await write(0, { media: films.describe(films.indexLast()) }) // too early, but it is not lost
+    await write(0, { media: film }) // too early, but it is not lost
   })
 
   await test.step('helper bots', async () => {
@@ -170,16 +177,53 @@ test('from an empty folder to a playing film, with a mistake at each step', asyn
     await at('Save')
     await page.setViewportSize({ width: 390, height: 800 })
     await page.screenshot({ path: test.info().outputPath('7-save.png'), fullPage: true })
-    await press('Save and start')
+    await press('Add the 1 file of this channel')
   })
 
-  await test.step('the film plays, and the page has ended', async () => {
+  await test.step('the film that was in the channel before plays', async () => {
+    await page.getByRole('link', { name: '<b>Our films</b>' }).click()
+    await at('<b>Our films</b>')
+    await page.getByRole('link', { name: 'Salt Meadow' }).click()
+    await plays(page)
+  })
+
+  await test.step('the film from the chat plays, and the page has ended', async () => {
+    await page.goto(address)
     await at('Recently added')
     await page.getByRole('link', { name: 'Harbour at night' }).click()
     await plays(page)
     expect(statSync(join(dir, 'data/settings.env')).mode & 0o777).toBe(0o600)
     await page.goto(link)
     await at('TelePlay is set up')
+  })
+
+  await test.step('a second channel is attached, lost and detached', async () => {
+    const second = 1700000002
+    const setMember = (role: object) =>
+      inTelegram('PUT', `/channels/${second}/members/${bots[0].id}`, role)
+    await inTelegram('POST', '/channels', { title: 'Cinema' })
+    await postFilm(second, 'Iron.Orchard.2021.mp4')
+    await inTelegram('POST', `/channels/${second}/skip`, { last_id: 1_000_000 }) // the scan lasts
+    await setMember({ role: 'admin', rights: [] })
+    await page.goto(`${address}/settings/channels`)
+    await expect(page.getByRole('button', { name: 'Attach Cinema' })).toBeVisible()
+    await check(page, 'channels')
+    await press('Attach Cinema')
+    await page.getByRole('link', { name: 'Open folder of Cinema' }).click()
+    await expect(page.getByRole('link', { name: 'Iron Orchard' })).toBeVisible()
+    await expect(page.getByRole('progressbar', { name: 'Scan of Cinema' })).toBeVisible()
+    await check(page, 'the folder of a channel')
+
+    await setMember({ role: 'none' })
+    await expect(page.getByText('No access')).toBeVisible()
+    await page.getByRole('link', { name: 'Iron Orchard' }).click()
+    await at('TelePlay cannot read the channel of this file')
+    await page.goto(`${address}/settings/channels`)
+    await press('Detach Cinema')
+    await page.screenshot({ path: test.info().outputPath('detach.png') })
+    await press(/^Detach$/)
+    await expect(page.getByText('Detached “Cinema”.')).toBeVisible()
+    await expect(page.getByText('No access')).toBeHidden()
   })
 
   await test.step('the recovery key, and a backup', async () => {
