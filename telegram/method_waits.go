@@ -72,6 +72,10 @@ func (b *botClient) rememberWait(method string, err error) {
 	}
 }
 
+func (b *botClient) pausePosts(wait time.Duration) {
+	b.connector.Keys.waits.extend(botMethod{b.bot, methodGetMessages}, b.connector.Now().Add(wait))
+}
+
 // waitKey names the flood wait that holds for a request. That is its API method, and for a message to a person also
 // the chat, because such a wait may hold only for this chat.
 func waitKey(request bin.Encoder) string {

@@ -2,6 +2,7 @@ package attach
 
 import (
 	"context"
+	"time"
 
 	"github.com/teleplay/teleplay"
 )
@@ -21,8 +22,16 @@ type Telegram interface {
 	Posts(ctx context.Context, channel int64, ids []int32) (posts []teleplay.Post, pts int32, err error)
 	// Changes returns what has happened in a channel after pts.
 	Changes(ctx context.Context, channel int64, pts int32) (Changes, error)
+	// PausePosts makes the bot read no posts of any channel for a time, also for other purposes.
+	PausePosts(time.Duration)
 	// Listen sets the function that gets Telegram's updates about channels. It must not block.
 	Listen(func(Event))
+}
+
+// FloodWait is a wait that Telegram has demanded.
+type FloodWait struct {
+	End      time.Time
+	ForPosts bool // true = it was the answer to Telegram.Posts
 }
 
 // Description is what Telegram says about a channel.

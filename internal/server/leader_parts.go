@@ -81,7 +81,7 @@ func (l *LeaderTasks) addBackups() {
 }
 
 // addChannels adds the part that scans and follows attached channels.
-func (l *LeaderTasks) addChannels() {
+func (l *LeaderTasks) addChannels(ctx context.Context) error {
 	db := l.DB.Parts()
 	l.channels = follow.New(follow.Options{
 		Catalog:           db.Channels,
@@ -91,6 +91,7 @@ func (l *LeaderTasks) addChannels() {
 		BotsWithoutAccess: l.botsWithoutAccess,
 		Log:               l.o.Log,
 	})
+	return l.channels.ResumeFloodWait(ctx)
 }
 
 // addPostChecks adds the parts that find posts that have lost their files.

@@ -92,7 +92,9 @@ func OpenLeader(ctx context.Context, o LeaderOptions) (_ *LeaderTasks, err error
 		return nil, err
 	}
 	l.addBackups()
-	l.addChannels()
+	if err := l.addChannels(ctx); err != nil {
+		return nil, err
+	}
 	l.addPostChecks()
 	l.addKeeping()
 	l.addChatBot()

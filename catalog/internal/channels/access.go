@@ -39,21 +39,23 @@ func (cs *Channels) Available(ctx context.Context, f teleplay.File) error {
 	if err != nil || refusal == "" {
 		return err
 	}
-	return teleplay.Fail(teleplay.ErrUnavailable, "channel_unavailable", refusalTexts[refusal]).After(time.Minute)
+	return teleplay.Fail(teleplay.ErrUnavailable, attach.ErrUnavailable.Code, refusalTexts[refusal]).After(time.Minute)
 }
 
 // FloodWait returns what SetFloodWait has stored last; zero = nothing.
-func (cs *Channels) FloodWait(ctx context.Context) (end time.Time, err error) {
+func (cs *Channels) FloodWait(ctx context.Context) (w attach.FloodWait, err error) {
 	err = cs.DB.Read(ctx, "read the flood wait for channels", func(t *store.Tx) error {
-		return t.Row(`SELECT (SELECT ends_at FROM channel_flood_wait)`).Scan((*sqldb.Time)(&end))
+		return t.Row(`SELECT (SELECT ends_at FROM channel_flood_wait), EXISTS (SELECT 1 FROM channel_flood_wait WHERE for_posts)`).
+			Scan((*sqldb.Time)(&w.End), &w.ForPosts)
 	})
-	return end, err
+	return w, err
 }
 
 // SetFloodWait stores until when no channel may be read.
-func (cs *Channels) SetFloodWait(ctx context.Context, end time.Time) error {
+func (cs *Channels) SetFloodWait(ctx context.Context, w attach.FloodWait) error {
 	return cs.DB.Write(ctx, "store the flood wait for channels", func(t *store.Tx) error {
-		_, err := t.Exec(`INSERT INTO channel_flood_wait VALUES (1, $1) ON CONFLICT (id) DO UPDATE SET ends_at = excluded.ends_at`, sqldb.Time(end))
+		_, err := t.Exec(`INSERT INTO channel_flood_wait VALUES (1, $1, $2)
+			ON CONFLICT (id) DO UPDATE SET ends_at = excluded.ends_at, for_posts = excluded.for_posts`, sqldb.Time(w.End), w.ForPosts)
 		return err
 	})
 }

@@ -40,6 +40,7 @@ CREATE TABLE channel_candidates (
 
 -- The last flood wait that Telegram has demanded when a channel was read.
 CREATE TABLE channel_flood_wait (
-    id      INTEGER PRIMARY KEY CHECK (id = 1),
-    ends_at {time}  NOT NULL
+    id        INTEGER PRIMARY KEY CHECK (id = 1),
+    ends_at   {time}  NOT NULL,
+    for_posts BOOLEAN NOT NULL
 );

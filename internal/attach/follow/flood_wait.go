@@ -10,8 +10,8 @@ import (
 )
 
 type waitStore interface {
-	FloodWait(ctx context.Context) (end time.Time, err error)
-	SetFloodWait(ctx context.Context, end time.Time) error
+	FloodWait(ctx context.Context) (attach.FloodWait, error)
+	SetFloodWait(ctx context.Context, w attach.FloodWait) error
 }
 
 const (
@@ -31,19 +31,36 @@ type waitingTelegram struct {
 	waits waitStore
 }
 
-func call[T any](ctx context.Context, waits waitStore, request func(context.Context) (T, error)) (result T, err error) {
-	end, err := waits.FloodWait(ctx)
+// ResumeFloodWait tells the bot about a wait that an earlier leader's scan has got, because backups, thumbnails and
+// downloads read posts too. Call it before they start.
+func (s *Service) ResumeFloodWait(ctx context.Context) error {
+	w, err := s.o.Catalog.FloodWait(ctx)
+	if left := timeLeft(w); left > 0 && w.ForPosts {
+		s.o.Telegram.PausePosts(left)
+	}
+	return err
+}
+
+func timeLeft(w attach.FloodWait) time.Duration {
+	if left := time.Until(w.End); left < maxFloodWait {
+		return left
+	}
+	return 0
+}
+
+func call[T any](ctx context.Context, waits waitStore, forPosts bool, request func(context.Context) (T, error)) (result T, err error) {
+	w, err := waits.FloodWait(ctx)
 	if err != nil {
 		return result, err
 	}
-	if left := time.Until(end); left > 0 && left < maxFloodWait {
+	if left := timeLeft(w); left > 0 {
 		return result, errFloodWait.After(left)
 	}
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	if result, err = request(ctx); teleplay.IsFloodWait(err) {
 		end := time.Now().Add(retryAfter(err) + time.Millisecond) // the catalog rounds times down
-		err = errors.Join(err, waits.SetFloodWait(context.WithoutCancel(ctx), end))
+		err = errors.Join(err, waits.SetFloodWait(context.WithoutCancel(ctx), attach.FloodWait{End: end, ForPosts: forPosts}))
 	}
 	return result, err
 }
@@ -57,19 +74,19 @@ func retryAfter(err error) time.Duration {
 }
 
 func (w waitingTelegram) Describe(ctx context.Context, channel int64) (attach.Description, error) {
-	return call(ctx, w.waits, func(ctx context.Context) (attach.Description, error) { return w.Telegram.Describe(ctx, channel) })
+	return call(ctx, w.waits, false, func(ctx context.Context) (attach.Description, error) { return w.Telegram.Describe(ctx, channel) })
 }
 
 func (w waitingTelegram) IsAdmin(ctx context.Context, channel, person int64) (bool, error) {
-	return call(ctx, w.waits, func(ctx context.Context) (bool, error) { return w.Telegram.IsAdmin(ctx, channel, person) })
+	return call(ctx, w.waits, false, func(ctx context.Context) (bool, error) { return w.Telegram.IsAdmin(ctx, channel, person) })
 }
 
 func (w waitingTelegram) Changes(ctx context.Context, channel int64, pts int32) (attach.Changes, error) {
-	return call(ctx, w.waits, func(ctx context.Context) (attach.Changes, error) { return w.Telegram.Changes(ctx, channel, pts) })
+	return call(ctx, w.waits, false, func(ctx context.Context) (attach.Changes, error) { return w.Telegram.Changes(ctx, channel, pts) })
 }
 
 func (w waitingTelegram) Posts(ctx context.Context, channel int64, ids []int32) (posts []teleplay.Post, pts int32, err error) {
-	posts, err = call(ctx, w.waits, func(ctx context.Context) (posts []teleplay.Post, err error) {
+	posts, err = call(ctx, w.waits, true, func(ctx context.Context) (posts []teleplay.Post, err error) {
 		posts, pts, err = w.Telegram.Posts(ctx, channel, ids)
 		return posts, err
 	})

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"time"
 
 	"github.com/gotd/td/tg"
 
@@ -23,6 +24,8 @@ type Reader struct {
 	AccessHash func(person int64) int64
 	// Yield waits for a limited time while the bot reads posts for downloads.
 	Yield func(context.Context)
+	// Pause begins a flood wait for all the bot's requests for posts.
+	Pause func(time.Duration)
 
 	table  membership.Table
 	events eventQueue
@@ -40,6 +43,8 @@ func (r *Reader) call(ctx context.Context, what string, channel int64, request f
 		return err
 	})
 }
+
+func (r *Reader) PausePosts(wait time.Duration) { r.Pause(wait) }
 
 func (r *Reader) Describe(ctx context.Context, channel int64) (d attach.Description, err error) {
 	err = r.call(ctx, "ask for a channel", channel, func(ctx context.Context, c Client) error {
