@@ -1,0 +1,106 @@
+package follow_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/attach"
+)
+
+func TestChangesWithoutEvents(t *testing.T) {
+	run(t, func(f *fixture) {
+		c := f.attach(f.films)
+		f.films.silent = true
+		f.films.skipTo(250) // several pages
+		id := f.films.post(film("silent.mkv"))
+		pass(time.Minute)
+		f.wantFiles("silent.mkv")
+		f.equal(len(f.tg.times("Posts")), 1)
+
+		f.films.post(film("too old.mkv"))
+		f.films.change(func() { f.films.oldest = int32(len(f.films.log)) })
+		pass(3 * time.Minute)
+		f.wantFiles("silent.mkv", "too old.mkv")
+		f.equal(len(f.tg.times("Posts")), 3)
+
+		f.films.change(func() { delete(f.films.posts, id) }) // as auto-delete does
+		f.restartAfter(6 * 24 * time.Hour)
+		pass(soon)
+		f.wantFiles("silent.mkv", "too old.mkv")
+		f.restartAfter(24 * time.Hour)
+		pass(soon)
+		f.wantFiles("silent.mkv is missing", "too old.mkv")
+		f.wantState(c, attach.Ready)
+	})
+}
+
+// Each loss changes only the state, which returns by itself together with the posts that were made meanwhile.
+func TestLostAccess(t *testing.T) {
+	for name, loss := range map[string]struct {
+		state attach.State
+		set   func(f *fixture, lost bool)
+	}{
+		"bot":        {attach.NoAccess, func(f *fixture, lost bool) { f.tg.set(func() { f.films.noBot = lost }) }},
+		"protection": {attach.Protected, func(f *fixture, lost bool) { f.tg.set(func() { f.films.Protected = lost }) }},
+		"role":       {attach.NoAccess, func(f *fixture, _ bool) { f.tg.set(func() { f.films.admins[0] ^= 8 }) }},
+		"library": {attach.NoAccess, func(f *fixture, _ bool) {
+			f.stop()
+			f.options.Allowed[0] ^= 8
+			f.start()
+		}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			run(t, func(f *fixture) {
+				f.films.post(film("a.mkv"))
+				c := f.attach(f.films)
+				loss.set(f, true)
+				f.films.change(func() { f.films.Title = "Secret" })
+				f.films.post(film("b.mkv"))
+				pass(soon)
+				f.wantState(c, loss.state)
+				f.rescan(c)
+				f.wantState(c, loss.state)
+				f.wantFiles("a.mkv")
+				f.wantCode(f.db.Parts().Channels.Available(f.ctx, f.files()[0]), "channel_unavailable")
+				f.equal(must(f.Channel(f.ctx, f.ann, c.ID))(f).Title == "Secret", loss.state == attach.Protected)
+
+				loss.set(f, false)
+				pass(time.Minute)
+				f.wantState(c, attach.Ready)
+				f.wantFiles("a.mkv", "b.mkv")
+				f.ok(f.db.Parts().Channels.Available(f.ctx, f.files()[0]))
+			})
+		})
+	}
+}
+
+func TestAnOutageIsNoLoss(t *testing.T) {
+	run(t, func(f *fixture) {
+		c := f.attach(f.films)
+		f.tg.set(func() { f.tg.down = true })
+		f.films.post(film("a.mkv"))
+		pass(time.Hour)
+		f.wantState(c, attach.Ready)
+		f.tg.set(func() { f.tg.down = false })
+		pass(2 * time.Minute)
+		f.wantFiles("a.mkv")
+	})
+}
+
+func TestPurgingTheFolderDetaches(t *testing.T) {
+	run(t, func(f *fixture) {
+		f.films.post(film("moved.mkv"), film("stays.mkv"))
+		c := f.attach(f.films)
+		must(f.db.ChangeFile(f.ctx, f.ann.ID, f.files()[0].ID, teleplay.FileChange{Folder: new(int32)}))(f)
+		f.ok(f.db.PurgeFolder(f.ctx, f.ann.ID, c.Folder, nil))
+		pass(soon)
+		f.wantFiles()
+		calls := len(f.tg.times(""))
+		f.films.post(film("new.mkv"))
+		pass(time.Hour)
+		f.equal(len(f.tg.times("")), calls)
+		f.attach(f.films)
+		f.wantFiles("moved.mkv", "new.mkv", "stays.mkv")
+	})
+}

@@ -1,0 +1,83 @@
+package follow_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/attach/follow"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
+)
+
+func TestScanContinuesAfterAFloodWaitAndARestart(t *testing.T) {
+	run(t, func(f *fixture) {
+		animation := film("wave.mp4")
+		animation.Media.Kind = teleplay.MediaAnimation
+		f.films.post(film("first.mkv"), teleplay.Update{}, animation, file("empty.mkv", 0, ""))
+		f.films.skipTo(3900)
+		f.films.post(film("last.mkv"))
+		c := f.attach(f.films)
+		f.wantState(c, attach.Scanning)
+
+		f.tg.set(func() { f.tg.flood = time.Minute })
+		pass(time.Second)
+		calls := len(f.tg.times(""))
+		f.restartAfter(0)
+		f.films.post(film("new.mkv"))
+		f.wantCandidates(f.ann)
+		pass(59 * time.Second)
+		f.equal(len(f.tg.times("")), calls)
+
+		pass(20 * time.Second)
+		f.wantState(c, attach.Ready)
+		f.wantFiles("first.mkv", "last.mkv", "new.mkv")
+		f.equal(len(f.tg.times("Posts")), 20+1)
+		f.equal(f.files()[0].Created, postDate)
+
+		f.rescan(c)
+		f.wantState(c, attach.Scanning)
+		pass(20 * time.Second)
+		replies := must(f.db.UnsentReplies(f.ctx, 9))(f)
+		f.equal(len(replies), 1)
+		f.equal(replies[0].Reply.Text, "Films: 3")
+	})
+}
+
+func TestNewPostsArriveDuringLongScans(t *testing.T) {
+	needs.RaceDetector(t)
+	run(t, func(f *fixture) {
+		channels := []*channel{f.films, f.newChannel("B"), f.newChannel("C")}
+		for _, c := range channels {
+			c.skipTo(10_000)
+			f.attach(c)
+		}
+		for _, c := range channels {
+			c.post(film(c.Title + ".mkv"))
+		}
+		pass(2 * time.Second)
+		f.wantFiles("B.mkv", "C.mkv", "Films.mkv")
+		times := f.tg.times("Posts")
+		for i := 1; i < len(times); i++ {
+			f.equal(times[i].Sub(times[i-1]), time.Second)
+		}
+	})
+}
+
+func TestStorageChannel(t *testing.T) {
+	run(t, func(f *fixture) {
+		note, _ := teleplay.PostNote{Sender: 1, Owner: 1, Document: 5}.Caption("")
+		f.storage.post(file("uncommitted.mkv", 5, note), file("check.bin", 6, teleplay.LiveCheckHeading), film("by hand.mkv"))
+		f.storage.skipTo(500)
+		f.storage.post(film("later.mkv"))
+		f.tg.flood = time.Minute
+		f.equal(must(follow.Count(f.ctx, f.tg, f.storage.id, nil))(f), 2)
+		times := f.tg.times("Posts")
+		f.equal([]any{len(times), times[3].Sub(times[0])}, []any{4, 62 * time.Second})
+
+		f.films.post(file("forwarded.mkv", 5, note))
+		f.attach(f.storage)
+		f.attach(f.films)
+		f.wantFiles("by hand.mkv", "forwarded.mkv", "later.mkv")
+	})
+}
