@@ -8,10 +8,11 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest"
+	"github.com/teleplay/teleplay/internal/ingest/words"
 )
 
 // The chat shows texts from other people by the rules for the names of files.
-var safeText, isVisible, oneLine = ingest.SafeText, ingest.IsVisible, ingest.OneLine
+var safeText, isVisible, oneLine = ingest.SafeText, words.IsVisible, ingest.OneLine
 
 // maxButtonRunes is how many characters of a name a button shows at most.
 const maxButtonRunes = 48

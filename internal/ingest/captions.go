@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/ingest/words"
 	"github.com/teleplay/teleplay/internal/works/title"
 )
 
@@ -19,10 +20,10 @@ const minCutName = 55
 // extension: it has all words of the name and another one, or the whole of a word that was cut. If
 // the name says nothing, as "IMG_1234" does, any caption that says something says more.
 func saysMore(caption, name string) bool {
-	if !saysSomething(caption) || !saysSomething(name) {
-		return saysSomething(caption)
+	if !words.SaySomething(caption) || !words.SaySomething(name) {
+		return words.SaySomething(caption)
 	}
-	more, all := wordsOf(caption), wordsOf(name)
+	more, all := words.Of(caption), words.Of(name)
 	for i, word := range all {
 		if slices.Contains(more, word) {
 			continue
@@ -32,22 +33,22 @@ func saysMore(caption, name string) bool {
 	}
 	return slices.ContainsFunc(more, func(word string) bool {
 		isNumber := strings.Trim(word, "0123456789") == "" // such as the year of a film
-		return !slices.Contains(all, word) && (isContent(word) || isNumber)
+		return !slices.Contains(all, word) && (words.IsContent(word) || isNumber)
 	})
 }
 
 // withCutEpisode returns a name for a file whose episode Telegram may have cut off, if a line of the caption has it.
 // That is the line itself if it names the series. Otherwise the line is added to the name.
 func withCutEpisode(name, caption string) (whole string, ok bool) {
-	start := strings.LastIndexFunc(name, func(r rune) bool { return !isWordRune(r) })
+	start := strings.LastIndexFunc(name, func(r rune) bool { return !words.IsWordRune(r) })
 	if len(name) < minCutName || start < 0 || title.Read(name[:start]).Form >= title.EpisodeWord {
 		return "", false
 	}
-	last := strings.Join(wordsOf(name[start:]), "")
+	last := strings.Join(words.Of(name[start:]), "")
 	for line := range strings.Lines(caption) {
 		line = captionTitle(line)
 		told := title.Read(line)
-		wasCut := slices.ContainsFunc(wordsOf(line), func(word string) bool { return word != last && strings.HasPrefix(word, last) })
+		wasCut := slices.ContainsFunc(words.Of(line), func(word string) bool { return word != last && strings.HasPrefix(word, last) })
 		switch {
 		case told.Form < title.EpisodeWord, title.Read(name).Form >= title.EpisodeWord && !wasCut:
 		case told.Episode.Series != "":
@@ -67,10 +68,10 @@ func withCutEpisode(name, caption string) (whole string, ok bool) {
 func captionTitle(caption string) string {
 	for line := range strings.Lines(caption) {
 		text := OneLine(urlsAndTags.ReplaceAllString(line, " "))
-		text = strings.TrimLeftFunc(text, func(r rune) bool { return !isWordRune(r) && !strings.ContainsRune(`([{"'„“«¿¡`, r) })
-		text = strings.TrimRightFunc(text, func(r rune) bool { return !isWordRune(r) && !strings.ContainsRune(`)]}"'“”»!?.…`, r) })
+		text = strings.TrimLeftFunc(text, func(r rune) bool { return !words.IsWordRune(r) && !strings.ContainsRune(`([{"'„“«¿¡`, r) })
+		text = strings.TrimRightFunc(text, func(r rune) bool { return !words.IsWordRune(r) && !strings.ContainsRune(`)]}"'“”»!?.…`, r) })
 		text = titlePrefix.ReplaceAllString(text, "")
-		if saysSomething(text) && !isAdvert(text, urlsAndTags.MatchString(line)) && !fileDescription.MatchString(text) {
+		if words.SaySomething(text) && !words.AreAdvert(text, urlsAndTags.MatchString(line)) && !fileDescription.MatchString(text) {
 			return strings.ReplaceAll(text, "/", "-")
 		}
 	}
@@ -89,64 +90,6 @@ var titlePrefix = regexp.MustCompile(`(?i)^(name|title|movie|film|titel|título|
 var fileDescription = regexp.MustCompile(`(?i)^(file )?(size|quality|audio|languages?|sub(title)?s?|` +
 	`duration|runtime|length|format|resolution|codec|source|imdb|rating|genres?|` +
 	`größe|qualität|sprachen?|untertitel|dauer|качество|размер|язык|tamaño|calidad|idiomas?|duración|taille|qualité|langues?|durée)( ?[:：=]| - )`)
-
-// isAdvert reports whether a line of a caption is an advert, such as "Join our channel". The
-// parameter hasURL says whether the line had a web address or a tag, which is no longer in it.
-func isAdvert(line string, hasURL bool) bool {
-	words := wordsOf(line)
-	slices.Sort(words)
-	sum, suspicious := 0, hasURL
-	if hasURL {
-		sum = 1
-	}
-	for _, word := range slices.Compact(words) {
-		weight, ok := advertWords[word]
-		sum, suspicious = sum+weight, suspicious || ok
-	}
-	return sum > 1 || suspicious && !slices.ContainsFunc(words, isContent)
-}
-
-// isContent reports whether a word can say what a file shows. The words in advertWords and smallWords
-// cannot.
-func isContent(word string) bool {
-	_, advert := advertWords[word]
-	return isMeaningful(word) && !advert && !smallWords[word]
-}
-
-var (
-	// advertWords has words of adverts. A line with a word of weight 2 is an advert, and so is a line
-	// with two words of weight 1, or with one of them and a link. A line with only words of advertWords
-	// and smallWords is an advert, too.
-	advertWords = wordMap(map[string]int{
-		`new latest full quality subtitle subtitles sharing caring source via`: 0,
-		`visit follow channel channels group groups share like support download downloaded watch upload link links
-			click website site backup admin request requests thanks credit credits encoded ripped kanal gruppe folgt
-			teilen herunterladen канал группа скачать смотреть canal grupo descargar baixar chaîne groupe canale
-			kanalımıza کانال القناة قناتنا चैनल`: 1,
-		`join powered subscribe subscribed subscribers uploaded uploader reuploaded telegram whatsapp instagram
-			abonnieren abonniert abonniere подписывайтесь подпишись подписаться suscríbete suscribete únete unete inscreva
-			abonnez iscriviti katılın gabung عضو انضم اشترك اشتركوا`: 2,
-	})
-
-	// smallWords has words that say nothing beside a word of advertWords.
-	smallWords = wordSet(`our us the this that a an to for more high low best good original and or in on of here
-		now by with your you all my me from free please release get daily updates it is it's movies series films unser
-		unseren unserem für mehr hier jetzt den die und auf von mit на для здесь больше наш de la el para más aquí por
-		شوید في`)
-)
-
-// wordMap returns a map with all words of the given lists. The value of a word is that of its list.
-func wordMap[V any](lists map[string]V) map[string]V {
-	all := map[string]V{}
-	for list, value := range lists {
-		for _, word := range strings.Fields(list) {
-			all[word] = value
-		}
-	}
-	return all
-}
-
-func wordSet(words string) map[string]bool { return wordMap(map[string]bool{words: true}) }
 
 // HaveOwnCaptions reports whether the captions in an album belong to single files. That is so if at
 // least two of its files have captions, and all captions differ. A single caption describes the
@@ -180,17 +123,10 @@ func SafeText(s string) string {
 	}, s))
 }
 
-// IsVisible reports whether people can see a character. Some bots send captions that have only
-// invisible characters.
-func IsVisible(r rune) bool {
-	return unicode.IsGraphic(r) && !unicode.IsSpace(r) && r != '\u2800' &&
-		!unicode.In(r, unicode.Other_Default_Ignorable_Code_Point, unicode.Variation_Selector)
-}
-
 // OneLine returns a text as one line without control characters and repeated spaces. It returns ""
 // if nothing in the text is visible.
 func OneLine(s string) string {
-	if !strings.ContainsFunc(s, IsVisible) {
+	if !strings.ContainsFunc(s, words.IsVisible) {
 		return ""
 	}
 	return strings.Join(strings.Fields(SafeText(s)), " ")

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/ingest/words"
 	"github.com/teleplay/teleplay/internal/media/container"
 	"github.com/teleplay/teleplay/internal/media/seekable"
 )
@@ -25,7 +26,7 @@ func (c ClipDates) Job() Job {
 
 // cameraName matches a name such as IMG_1234.MOV, GX010042.MP4 or C0001.MP4, and those that iPhones give to exported videos.
 var cameraName = regexp.MustCompile(`(?i)^((img|mvi|mov|vid|dsc|dscf|dscn|dji|gopr|gh|gx|c|p)_?e?\d{4}|fullsizerender|rpreplay|(trim\.)?` +
-	uuid.String() + `).*\.(mov|mp4|m4v|3gp)$`)
+	words.UUID.String() + `).*\.(mov|mp4|m4v|3gp)$`)
 
 func (c ClipDates) run(ctx context.Context, f teleplay.File) (string, error) {
 	taken := dateInName(f.Name) // it has the local time, and most files have UTC
@@ -51,7 +52,7 @@ var withoutSeparators = strings.NewReplacer("-", "", "_", "", ".", "", ":", "", 
 
 // dateInName returns the time in a name such as IMG-20190714-WA0007.jpg or photo_2019-07-14_10-20-30.jpg, or the zero time.
 func dateInName(name string) time.Time {
-	m := datePattern.FindStringSubmatch(uuid.ReplaceAllString(name, " "))
+	m := datePattern.FindStringSubmatch(words.UUID.ReplaceAllString(name, " "))
 	if m == nil {
 		return time.Time{}
 	}

@@ -6,6 +6,7 @@
 //   - receiver passes uploads on to Telegram.
 //   - fingerprint computes checksums and hashes, and readback the hash of what Telegram has.
 //   - sources decides whether the library has an uploaded file already, or an earlier version of it.
+//   - reading finds the film or episode that a post names, and words the words that say nothing.
 //   - pieces knows the names of split files.
 //   - postcheck finds posts that have lost their files.
 package ingest
@@ -19,6 +20,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest/pieces"
+	"github.com/teleplay/teleplay/internal/ingest/words"
 	"github.com/teleplay/teleplay/internal/media/filetype"
 	"github.com/teleplay/teleplay/thumbnail"
 )
@@ -79,7 +81,7 @@ func FileName(u teleplay.Update) string {
 	if ext == "" {
 		ext = extensionByKind[m.Kind]
 	}
-	if tags := OneLine(strings.ReplaceAll(songTitle(m), "/", "-")); !saysSomething(name) && saysSomething(tags) {
+	if tags := OneLine(strings.ReplaceAll(songTitle(m), "/", "-")); !words.SaySomething(name) && words.SaySomething(tags) {
 		name = tags
 	}
 	title := captionTitle(u.Text)
@@ -121,15 +123,12 @@ func pieceName(sent, caption string) string {
 		if !isPiece || !ok || named.Number != piece.Number {
 			continue
 		}
-		if saysMore(named.Whole, piece.Whole) || wasCut && strings.HasPrefix(lettersOf(line), lettersOf(piece.Whole)) {
+		if saysMore(named.Whole, piece.Whole) || wasCut && strings.HasPrefix(words.Letters(line), words.Letters(piece.Whole)) {
 			return TruncateName(line, named.Suffix)
 		}
 	}
 	return TruncateName(sent, extensionOf(sent))
 }
-
-// lettersOf returns the letters and digits of a name, which stay when an app replaces its spaces and signs.
-func lettersOf(name string) string { return strings.Join(wordsOf(name), "") }
 
 // extensionOf returns the extension of a file name, such as ".mp4". Names such as "S01E02. Pilot" and
 // ".gitignore" have none.

@@ -292,7 +292,7 @@ func (e *episode) isEpisode(inList bool) bool {
 		return true
 	case e.YearIsLast && !(inList && e.form == title.PlainNumber), e.key == home.key && !inList, home.hasFilmNFO && home.collection == films:
 		return false // as in "Star Wars Episode 4 (1977)"
-	case e.series.Key != "" && e.Group:
+	case e.series.Key != "" && (e.Group || e.ReadsAs != "" && e.form == title.EpisodeWord):
 		return true
 	case home.collection == films: // "Rocky - 1" and "Rocky - 2" are films, unless they are too short
 		return inList && (e.form == title.EpisodeWord && (e.series.Key == "" || e.title == "") || e.lastsLikeEpisode())

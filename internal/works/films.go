@@ -143,7 +143,7 @@ func (v *video) isFilm(inFilmFolder, described bool) bool {
 		return false
 	case v.folder.collection == films || v.Group || home.photos < manyPhotos && (v.YearInBrackets || inFilmFolder && v.key == home.key):
 		return true
-	case (v.Attached || v.ReadsAs != "") && v.namesWork(): // the pictures between such posts are adverts and stills
+	case v.ReadsAs != "" || v.Attached && v.namesWork(): // the pictures between such posts are adverts and stills
 		return true
 	case v.seemsHomeMade():
 		return false

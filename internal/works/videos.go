@@ -140,7 +140,7 @@ func placeVideos(videos []*video) {
 	for _, v := range extras {
 		if work := v.workOfExtra(); work.Kind != "" {
 			*v.place = Place{File: v.ID, Work: work, Role: teleplay.RoleExtra, Label: v.extraLabel(work)}
-		} else if v.isOnDisc() || v.extraOf != "" && readLabel(v.extraOf).namesWork() {
+		} else if v.isOnDisc() || v.extraOf != "" && (v.ReadsAs != "" || readLabel(v.extraOf).namesWork()) {
 			v.place.Role = teleplay.RoleOther // as the trailer of a film that is not there
 		} else {
 			alone = append(alone, v)
@@ -175,7 +175,7 @@ func (v *video) workOfExtra() Name {
 	}
 	f := v.folder.withVideos()
 	work := f.content().work
-	if f.isOwnFolderOf(work) || !f.general && !v.isRecording() && !v.namesWork() {
+	if f.isOwnFolderOf(work) || !f.general && !v.isRecording() && !v.namesWork() && v.ReadsAs == "" {
 		return work
 	}
 	return Name{}

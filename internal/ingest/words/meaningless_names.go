@@ -1,4 +1,4 @@
-package ingest
+package words
 
 import (
 	"regexp"
@@ -9,10 +9,10 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
-// saysSomething reports whether a name or a caption says what a file shows. Names that cameras and
+// SaySomething reports whether a name or a caption says what a file shows. Names that cameras and
 // apps make, such as "VID-20240712-WA0003", do not.
-func saysSomething(name string) bool {
-	words := wordsOf(uuid.ReplaceAllString(name, " "))
+func SaySomething(name string) bool {
+	words := Of(UUID.ReplaceAllString(name, " "))
 	if len(words) == 1 && len(words[0]) >= 3 && len(words[0]) <= 4 && strings.Trim(words[0], "0123456789") == "" {
 		return words[0][0] != '0' // the number can be the title of a film, such as "1984"
 	}
@@ -22,16 +22,8 @@ func saysSomething(name string) bool {
 	})
 }
 
-// uuid matches names such as "3F2504E0-4F89-41D3-9A0C-0305E82C3301", which iPhones give to videos.
-var uuid = regexp.MustCompile(`(?i)[0-9a-f]{8}-([0-9a-f]{4}-){3}[0-9a-f]{12}`)
-
-func wordsOf(s string) []string {
-	return strings.FieldsFunc(strings.ToLower(s), func(r rune) bool { return !isWordRune(r) })
-}
-
-func isWordRune(r rune) bool {
-	return (unicode.IsLetter(r) || unicode.IsMark(r) || unicode.IsDigit(r)) && IsVisible(r)
-}
+// UUID matches names such as "3F2504E0-4F89-41D3-9A0C-0305E82C3301", which iPhones give to videos.
+var UUID = regexp.MustCompile(`(?i)[0-9a-f]{8}-([0-9a-f]{4}-){3}[0-9a-f]{12}`)
 
 // isMeaningful reports whether a word can say what a file shows. The parameter word is in lower
 // case.
@@ -59,13 +51,13 @@ func isRandom(word string) bool {
 
 var (
 	// fileWords has words that say nothing about what a file shows.
-	fileWords = wordSet(`video videos vid film movie clip img image photo picture pic file document doc audio
+	fileWords = Set(`video videos vid film movie clip img image photo picture pic file document doc audio
 		voice music track recording animation gif untitled unnamed unknown foto fotos bild datei aufnahme vídeo vidéo
 		imagen imagem фото видео hq lq sd fhd mb kb min mins`)
 
 	// appWords has further words in the names that cameras and apps make. They say nothing in a name
 	// with a number, as "Screen Recording 2024-07-12 at 18.30" is.
-	appWords = wordSet(`whatsapp telegram signal snapchat received screen screenrecording screenshot
+	appWords = Set(`whatsapp telegram signal snapchat received screen screenrecording screenshot
 		bildschirmaufnahme bildschirmfoto capture camera cam rpreplay fullsizerender inshot trim copy kopie final new
 		output temp tmp giphy tenor scan wa ptt aud dsc dscn dscf mvi mov gopr gh gx gp dji pxl mvimg ls lv utc at um
 		a à às las alle ore uhr am pm`)

@@ -1,0 +1,136 @@
+package reading
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+)
+
+// maxCaption is how many bytes of a text are read. A title stands near the beginning.
+const maxCaption = 2000
+
+// captionReader collects what the phrases of a caption say.
+type captionReader struct {
+	tags    tags
+	titles  []claim
+	facts   claim  // from the phrases without a title
+	pending label  // the last phrase was this label, so the next one is its value
+	counter string // the last phrase was only this word, such as "Episode"
+	inPlot  bool
+	linked  bool // the current line has a link
+}
+
+func readCaption(text string, t tags) claim {
+	text = plain(strings.ToValidUTF8(text[:min(len(text), maxCaption)], ""))
+	r := captionReader{tags: t}
+	for line := range strings.Lines(text) {
+		r.readLine(strings.Join(strings.Fields(line), " "))
+	}
+	c := r.bestTitle()
+	c.fill(r.facts)
+	c.otherTitle = cmp.Or(c.otherTitle, r.facts.otherTitle)
+	c.chatty = (c.chatty || r.facts.chatty && c.rank < formal) && !c.published && c.episode == 0
+	c.published = c.published || strings.ContainsAny(text, "🎬🍿🎞📽📺") && !c.chatty && !r.facts.advert ||
+		c.year > 0 && (c.resolution > 0 || strings.ContainsAny(text, "@🎥"))
+	c.series = c.series || strings.Contains(text, "📺") && c.year == 0
+	if c.advert = r.facts.advert && !c.isSure(); c.advert && c.year == 0 {
+		c.title = ""
+	}
+	c.upcoming = r.facts.upcoming && (c.title == "" || r.pending == otherWorkLabel && !r.inPlot)
+	return c
+}
+
+func (r *captionReader) readLine(line string) {
+	var phrases []string
+	phrases, r.linked = splitLine(line, r.tags)
+	if r.pending == otherWorkLabel && r.inPlot && len(phrases) == 0 { // a list of other films ends
+		r.pending, r.inPlot = noLabel, false
+	}
+	last := noLabel
+	for i, phrase := range phrases {
+		l, value := cutLabel(phrase)
+		if phrase[0] == '#' {
+			l, value = noLabel, phrase
+		}
+		r.facts.series = r.facts.series || count(strings.TrimSuffix(phrase, value), seriesWords) > 0
+		switch {
+		case l == otherWorkLabel || l != titleLabel && hasPhrase(phrase, otherWorkPhrases):
+			r.facts.upcoming = r.facts.upcoming || count(phrase, soonWords) > 0
+			if i == len(phrases)-1 && (value == "" || strings.HasSuffix(phrase, ":")) && !r.linked {
+				r.pending, r.inPlot = otherWorkLabel, !isOnly(phrase, soonWords)
+			}
+			return
+		case r.pending == otherWorkLabel:
+			r.inPlot = r.inPlot || phrase[0] != '#'
+		case l != noLabel && value == "":
+			r.pending = l
+			if l == titleLabel && count(phrase, bannerWords) > 1 || r.linked && i == len(phrases)-1 {
+				r.pending = noLabel
+			}
+		case l == noLabel && r.pending == noLabel && last >= factLabel && !strings.ContainsAny(phrase, "0123456789"):
+			r.readValue(last, value) // a list continues
+		default:
+			last, r.pending = cmp.Or(l, r.pending), noLabel
+			r.readValue(last, value)
+		}
+	}
+}
+
+func (r *captionReader) readValue(l label, value string) {
+	switch l {
+	case noLabel:
+		r.readUnlabelled(value)
+	case titleLabel, otherTitleLabel:
+		c := readHeading(value)
+		if c.title == "" && !c.series && c.resolution == 0 {
+			c = claim{title: strings.Trim(value, punctuation+"#")} // such as "1917"
+		}
+		c.rank, c.chatty = labelled, false
+		if l == otherTitleLabel {
+			c.rank, r.facts.otherTitle = plainly, c.title
+		}
+		r.add(c)
+	case yearLabel:
+		r.facts.fill(claim{year: findYear(value), published: true})
+	case versionLabel:
+		c := claim{published: true}
+		c.readVersion(value)
+		r.facts.fill(c)
+	case factLabel, plotLabel:
+		r.facts.published, r.inPlot = true, r.inPlot || l == plotLabel
+	}
+}
+
+func (r *captionReader) add(c claim) {
+	if c.title == "" {
+		r.facts.fill(c)
+	} else if !isProse(c.title) || c.rank == labelled && len(c.title) < 2*maxTitleLength {
+		r.titles = append(r.titles, c)
+	}
+}
+
+// bestTitle returns the first of the surest titles. A list of several films has none.
+func (r *captionReader) bestTitle() (best claim) {
+	var films []string
+	for _, c := range r.titles {
+		if c.rank == formal && c.year > 0 && !slices.Contains(films, key(c.title)) {
+			films = append(films, key(c.title))
+		}
+		isRemark := best.rank >= plainly && c.rank < labelled && lowerWords(c.title) > 1 && lowerWords(c.title) > lowerWords(best.title) ||
+			best.rank == hashtag && c.rank == plainly && lowerWords(c.title) > 1
+		if c.rank > best.rank && !isRemark {
+			best = c
+		}
+	}
+	if len(films) > 2 && best.rank < labelled {
+		return claim{}
+	}
+	for _, c := range r.titles {
+		if c.sameTitle(best) {
+			best.fill(c)
+		} else if c.rank > hashtag && isLatin(c.title) != isLatin(best.title) {
+			best.otherTitle = cmp.Or(best.otherTitle, c.title)
+		}
+	}
+	return best
+}

@@ -1,0 +1,104 @@
+package reading
+
+import (
+	"cmp"
+	"strings"
+	"unicode"
+
+	"golang.org/x/text/unicode/norm"
+
+	"github.com/teleplay/teleplay/internal/ingest/words"
+)
+
+// claim is what a text says about a video. Zero values mean that it says nothing.
+type claim struct {
+	title        string // of the film or the series
+	otherTitle   string // in another language
+	rank         rank
+	year         int
+	season       int
+	episode      int
+	lastEpisode  int
+	episodeTitle string
+	number       int // it stands alone, as in "07.mp4", and may be that of an episode
+	part         int
+	resolution   int
+	version      []string // words about the edition and the quality
+
+	published bool // it has signs of a film channel, such as a genre, a rating or a quality
+	series    bool // it speaks of a series
+	trailer   bool
+	upcoming  bool // it names something that is not there yet
+	advert    bool
+	chatty    bool // it reads like a message to the family
+	shared    bool // it is about several files
+}
+
+// rank says how surely a text is a title.
+type rank uint8
+
+const (
+	hashtag  rank = iota + 1
+	plainly       // "Low Tide"
+	withYear      // "Low Tide 2020"
+	formal        // "Low Tide (2020)" and "Tinvale S02E05"
+	labelled      // "Title: Low Tide"
+)
+
+// isSure reports whether the claim alone shows that its title is that of a film or a series.
+func (c claim) isSure() bool {
+	return c.title != "" && !c.chatty && (c.rank >= formal || c.episode > 0 || c.season > 0 || c.published && (c.year > 0 || c.rank > hashtag))
+}
+
+// fill adds what c lacks from another claim about the same video, except for the title.
+func (c *claim) fill(o claim) {
+	if c.episode == 0 {
+		c.episode, c.lastEpisode = o.episode, o.lastEpisode
+	}
+	if c.episode == o.episode {
+		c.episodeTitle = cmp.Or(c.episodeTitle, o.episodeTitle)
+	}
+	c.year, c.season, c.number = cmp.Or(c.year, o.year), cmp.Or(c.season, o.season), cmp.Or(c.number, o.number)
+	c.part, c.resolution = cmp.Or(c.part, o.part), cmp.Or(c.resolution, o.resolution)
+	c.version = append(c.version[:len(c.version):len(c.version)], o.version...)
+	c.published, c.series, c.trailer = c.published || o.published, c.series || o.series, c.trailer || o.trailer
+}
+
+// ofWork returns what the claim says about all files of its film or season.
+func (c claim) ofWork() claim {
+	c.episode, c.lastEpisode, c.episodeTitle, c.number = 0, 0, "", 0
+	c.part, c.resolution, c.version = 0, 0, nil
+	return c
+}
+
+// sameTitle reports whether two claims have a title in common.
+func (c claim) sameTitle(o claim) bool {
+	a, b := key(c.title), key(o.title)
+	return a != "" && b != "" && (a == b || a == key(o.otherTitle) || b == key(c.otherTitle))
+}
+
+// key returns the form in which titles are compared.
+func key(text string) string {
+	return strings.Map(func(r rune) rune {
+		if unicode.IsLetter(r) || unicode.IsDigit(r) {
+			return unicode.ToLower(r)
+		}
+		return -1
+	}, norm.NFD.String(strings.ReplaceAll(strings.ReplaceAll(text, "&", "and"), "ı", "i")))
+}
+
+func agree(a, b int) bool { return a == b || a == 0 || b == 0 }
+
+func hasWord(text string) bool { return strings.ContainsFunc(text, isLetterOrDigit) }
+
+func isLetterOrDigit(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
+
+// count returns how many words of a text are in a set.
+func count(text string, set map[string]bool) (n int) {
+	for _, word := range words.Of(text) {
+		if set[word] {
+			n++
+		}
+	}
+	return n
+}

@@ -1,0 +1,84 @@
+package reading
+
+import (
+	"regexp"
+	"strings"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/ingest/words"
+	"github.com/teleplay/teleplay/internal/works/title"
+)
+
+var (
+	link       = regexp.MustCompile(`[(\[]?((https?://|\b[wW]{3}\.|\bt\.me/)[^\s)\]]+|@\w+|\b[\w-]+\.([a-z]{2,}/\S+|(` + domains + `)\b))[)\]]?`)
+	hashtagged = regexp.MustCompile(`#((19|20)\d\d\b|[\pN_]*\pL[\pL\pM\pN_\x{200c}]*)`)
+	labelEnd   = regexp.MustCompile(` ?[:=»】]+-?| [-–—] |[-–—] `)
+)
+
+// splitLine cuts a line of a caption into phrases: at emoji, bars, links and hashtags. A hashtag keeps its sign.
+func splitLine(line string, t tags) (phrases []string, linked bool) {
+	for _, part := range strings.FieldsFunc(strings.ReplaceAll(line, " · ", "|"), isDecoration) {
+		part = strings.TrimSpace(part)
+		if kind, _ := teleplay.KindByName(part); kind == teleplay.Video || aboutFile.MatchString(mention.FindString(part)) {
+			if l, value := cutLabel(part); l == titleLabel {
+				part = value
+			}
+			if kind == teleplay.Video {
+				part = title.WithoutExtension(part)
+			}
+			part = t.cutFrom(part)
+		}
+		if strings.ContainsAny(part, "@./") && link.MatchString(part) {
+			part, linked = link.ReplaceAllString(part, "|"), true
+		}
+		for phrase := range strings.SplitSeq(hashtagged.ReplaceAllString(part, "|$0|"), "|") {
+			if hasWord(phrase) {
+				phrases = append(phrases, strings.TrimSpace(strings.TrimLeft(phrase, punctuation+"»")))
+			}
+		}
+	}
+	return phrases, linked
+}
+
+// label says what follows a word such as "Title:". Of the words in one label, the one with the highest value decides.
+type label uint8
+
+const (
+	noLabel label = iota
+	titleLabel
+	otherTitleLabel
+	yearLabel
+	factLabel // a fact that only films and series have, such as a genre
+	versionLabel
+	ignoredLabel
+	plotLabel
+	otherWorkLabel // "Next:"
+)
+
+// cutLabel splits "Year: 2017". A label can also stand alone. "Love Story: Part 2" has none, because of its first word.
+func cutLabel(phrase string) (l label, value string) {
+	name := phrase
+	if at := labelEnd.FindStringIndex(phrase); at != nil {
+		name, value = phrase[:at[0]], strings.TrimLeft(phrase[at[1]:], punctuation)
+	}
+	counts := false
+	for _, word := range words.Of(name) {
+		switch {
+		case labels[word] != noLabel:
+			l = max(l, labels[word])
+		case seriesWords[word]:
+			l = max(l, titleLabel)
+		case countingWords[word] != 0:
+			counts = true
+		case !bannerWords[word] && !joiningWords[word]:
+			return noLabel, phrase
+		}
+	}
+	switch {
+	case counts && l == noLabel, name == phrase && l == noLabel, count(name, trailerWords) > 0:
+		return noLabel, phrase
+	case counts: // as in "Episode title"
+		return max(l, factLabel), value
+	}
+	return l, value
+}

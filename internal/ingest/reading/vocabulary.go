@@ -1,0 +1,120 @@
+package reading
+
+import (
+	"strings"
+
+	"github.com/teleplay/teleplay/internal/ingest/words"
+)
+
+// counted is what a number counts.
+type counted uint8
+
+const (
+	seasons counted = iota + 1
+	episodes
+)
+
+// All words are in lower case.
+var (
+	countingWords = words.Map(map[string]counted{
+		`s t season staffel saison сезон сезона temporada temp stagione sezon seizoen musim mùa fasl mavsum الموسم موسم فصل עונה सीजन सीज़न 시즌 シーズン`: seasons,
+		`e ep eps epi episode episod folge épisode ép серия серія серии эпизод выпуск episodio episódio capítulo capitulo cap puntata odcinek
+			aflevering bölüm bolum tập qism seriya seria الحلقة الحلقه حلقة قسمت פרק एपिसोड ตอนที่ 화 회`: episodes,
+	})
+	ordinalEndings = words.Set(`st nd rd th й я ая ой ый ª º ère ème ra da`)
+	numberSigns    = words.Set(`no nr nº n number رقم ke`)
+	numberWords    = words.Map(map[string]int{
+		`one first primera primeira prima erste première первый первая الأول الاول الأولى الاولى الحادية اول`: 1,
+		`two second segunda seconda zweite deuxième второй вторая الثاني الثانى الثانية دوم`:                  2,
+		`three third tercera terceira terza dritte troisième третий третья الثالث الثالثة سوم`:                3,
+		`four fourth cuarta quarta vierte четвертый четвертая الرابع الرابعة چهارم`:                           4,
+		`five fifth quinta пятый пятая الخامس الخامسة پنجم`:                                                   5,
+		`six sixth sexta السادس السادسة ششم`:                                                                  6,
+		`seven seventh السابع السابعة هفتم`:                                                                   7,
+		`eight eighth الثامن الثامنة هشتم`:                                                                    8,
+		`nine ninth التاسع التاسعة نهم`:                                                                       9,
+		`ten tenth العاشر العاشرة دهم`:                                                                        10,
+	})
+
+	labels = words.Map(map[string]label{
+		`title name movie film filename titel título titulo nombre nome película pelicula filme titre nom titolo judul nama adı ismi isim tytuł phim tên
+			nomi название назва фильм фільм фильма сериала мультфильм اسم الاسم الفيلم فيلم العنوان نام عنوان فیلم नाम फिल्म फ़िल्म
+			片名 名称 剧名 标题 电影 译名 제목 タイトル`: titleLabel,
+		`original originale originaltitel orijinal aka known оригинальное оригинал 原名 又名`: otherTitleLabel,
+		`year release released aired jahr erscheinungsjahr año ano estreno lançamento lanzamiento année sortie anno uscita tahun rilis yıl yılı yili
+			yapım rok năm год выпуска выхода рік سنة السنة الإنتاج الانتاج سال ساخت انتشار تولید वर्ष साल 年份 年代 上映 연도 개봉`: yearLabel,
+		`genre genres rating ratings imdb score cast stars starring actors director directed writer country runtime duration studio status type
+			episodes seasons total regie darsteller land laufzeit género genero géneros gênero gêneros reparto elenco dirección direção diretor país
+			duración duração nota episodios episódios capítulos réalisateur acteurs pays durée genere regia paese durata negara durasi sutradara
+			pemain tür yönetmen oyuncular ülke süre жанр жанры страна режиссер режиссёр ролях актеры рейтинг кинопоиск серий продолжительность
+			النوع التصنيف التقييم بطولة البلد ژانر امتیاز کارگردان بازیگران محصول کشور 类型 导演 主演 评分 地区 产地 장르`: factLabel,
+		`quality audio language languages lang subtitle subtitles subs format resolution codec version edition print qualität sprache calidad idioma
+			subtítulos qualidade áudio legenda qualité langue qualità lingua kualitas bahasa kalite dil качество перевод озвучка язык
+			الجودة اللغة الترجمة کیفیت زبان 画质 语言 字幕`: versionLabel,
+		`size source link channel uploaded uploader powered credit credits requested encoded note tags größe tamaño tamanho taille размер
+			الحجم حجم 大小 链接 标签 频道`: ignoredLabel,
+		`plot story storyline synopsis overview description summary handlung inhalt sinopsis sinopse résumé trama konu özet описание сюжет
+			القصة قصة خلاصه داستان 简介 描述 剧情`: plotLabel,
+		`next coming soon upcoming tomorrow previous previously prequel sequel similar related recommended demnächst morgen nächster próximamente
+			próximo próxima siguiente mañana breve amanhã bientôt prochainement demain prossimamente segera selanjutnya yakında sıradaki
+			скоро далее завтра следующий следующая похожие قريبا قريباً التالي بزودی بعدی 即将上映`: otherWorkLabel,
+	})
+	soonWords = words.Set(`coming soon upcoming tomorrow next demnächst próximamente em breve bientôt prochainement prossimamente segera yakında
+		скоро завтра قريبا قريباً بزودی زودی 即将上映`)
+	// otherWorkPhrases show that a phrase is not about the file of its post.
+	otherWorkPhrases = strings.Split("coming soon,coming next,coming tomorrow,coming on,coming this,up next,next week,next episode,stay tuned,"+
+		"also watch,watch also,see also,also see,also check,check out,also available,also like,if you liked,if you like,don t miss,fans of,"+
+		"director of,makers of,creators of,sequel to,sequel of,prequel to,remake of,based on,better than,similar to,"+
+		"смотрите также,от создателей,от режиссера,скоро на,скоро в,próximamente,em breve,veja também,ver también,director de,diretor de,"+
+		"demnächst,prochainement,prossimamente,yakında,به زودی,قريبا,قريباً", ",")
+
+	// leadingWords and seriesWords can stand before a title without a colon.
+	leadingWords = words.Set(`watch download movie film filme película pelicula ver assistir baixar descargar nonton phim смотреть скачать фильм фільм
+		мультфильм فيلم فلم مشاهدة تحميل دانلود فیلم سینمایی انیمیشن 电影`)
+	seriesWords = words.Set(`series serie série serial show anime webseries kdrama dorama drakor dizi episodes episodios episódios capítulos
+		сериал серіал серий мультсериал аниме дорама مسلسل المسلسل انمي سریال انیمه 电视剧 剧名 动漫`)
+	// bannerWords make up lines such as "New movie added".
+	bannerWords = words.Set(`new latest movie movies film films file files tv web added now out available streaming showing exclusive official premiere
+		today tonight s hot trending must watch watching enjoy here is it up also as info date alert upload update request full free download below all
+		neu neuer offizieller nuevo nueva novo nova oficial estreno lançamento disponible fecha data nouveau officielle nuovo ufficiale baru terbaru
+		yeni новинка новинки новый новая премьера официальный русский дата кино фильмы приятного просмотра جديد حصريا جدید`)
+	presentsWords = words.Set(`presents presenta apresenta präsentiert présente представляет`)
+	genres        = words.Set(`action adventure animation biography comedy crime documentary drama fantasy history horror musical mystery romance
+		sci fi scifi thriller war western bollywood hollywood netflix komödie krimi acción accion ação aventura comedia comédia terror suspenso suspense
+		comédie drame horreur azione commedia drammatico aksi horor komedi aksiyon dram korku gerilim боевик драма комедия триллер ужасы фантастика
+		фэнтези мелодрама детектив криминал приключения اكشن أكشن دراما رعب كوميدي اکشن درام کمدی ترسناک 剧情 动作 喜剧 爱情 科幻 悬疑`)
+
+	// dubbingWords are in no title. versionWords can be.
+	dubbingWords = words.Set(dubbing)
+	versionWords = words.Set(dubbing + ` full movie hd fhd hq online free complete combined completa completo complet dual multi audio áudio sub subs
+		subtitle subtitles org hindi tamil telugu malayalam kannada bengali english eng korean japanese español indonesia türkçe deutsch ita película
+		filme quality end онлайн كامل كاملة فارسی چسبیده کیفیت بجودة`)
+	trailerWords = words.Set(`trailer teaser promo sample tráiler avance fragman fragmanı annonce bande трейлер тизер анонс اعلان إعلان برومو
+		تریلر تیزر 预告 预告片 예고편`)
+	joiningWords = words.Set(`the a an of in on at to for from by with and since de del la el los las en y do da em e du le les des et di il nel
+		der die das im von und в на из с и في با`)
+
+	advertWords = words.Set(`earn earning daily income profit crypto bitcoin usdt invest investment trading forex signals casino bet bets betting bonus
+		jackpot promo promotion discount offer sale buy vip premium vpn giveaway win cash money loan sponsored ad ads advertisement deposit register
+		реклама заработок зарабатывай ставки казино бонус промокод скидка gana dinero apuestas publicidad ganhe dinheiro apostas bônus werbung
+		slot gacor iklan bahis reklam تبلیغات تبلیغ اربح 广告`)
+	// advertNames make up the names of files that are about the channel.
+	advertNames = words.Set(`ad ads advert advertisement sponsor sponsored intro outro reklama реклама join us our channel subscribe how download`)
+	homeWords   = words.Set(`our my we us me birthday bday wedding holiday holidays vacation trip beach christmas xmas easter party family grandma grandpa
+		granny mum mom dad baby kids steps school graduation anniversary summer ski garden weekend happy look lol haha
+		unser unsere wir oma opa mama papa urlaub geburtstag hochzeit weihnachten familie nuestro nuestra mi cumpleaños cumple boda vacaciones abuela
+		abuelo playa navidad familia nosso nossa aniversário férias casamento vovó praia família notre anniversaire vacances mariage mamie noël
+		compleanno vacanze nonna liburan ulang keluarga tatil doğum düğün мы наш наша наши рождения свадьба отпуск дача даче море бабушка бабушки
+		мама мамы утренник семья ميلاد زفاف تولد عروسی 生日`)
+
+	// channelWords are typical of the names of channels. placeWords often follow them there.
+	channelWords = words.Set(`movie movies moviez film films filme filmes filmy cine cinema cinemas kino flix series serial serials shows tv anime animes ani
+		pelis peliculas películas dramas hd official channel links linkz rockers uploads team tamil hindi telugu malayalam mallu videos кино фильмы сериалы`)
+	placeWords = words.Set(`bay hub club zone world house box land city planet time center point adda villa company factory store vault base mania
+		hunt king plus max pro net den station empire galaxy`)
+	posterWords  = words.Set(`poster cover`)
+	artworkWords = words.Set(`fanart backdrop background banner logo clearlogo clearart landscape thumb discart`)
+)
+
+const dubbing = `dubbed dub dublado legendado latino castellano subtitulado subtitulada vose vf vostfr indo dublaj altyazılı izle vietsub
+	مترجم مترجمة مدبلج مدبلجة دوبله زیرنویس 中字 中文字幕 国语中字`
