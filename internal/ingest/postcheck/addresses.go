@@ -19,8 +19,8 @@ type Addressed struct {
 	Posts func(ctx context.Context, channel int64, ids []int32) (posts []teleplay.Post, pts int32, err error)
 }
 
-// read asks for each post in its own channel, and returns those that exist with their numbers as Message. answered lacks
-// the posts of channels that the bot cannot read: nothing is known about them, and they must not hold up the others.
+// read asks for each post in its own channel, and returns those that exist with their numbers as Message. answered has
+// the numbers about which Telegram has said something. With attach.ErrNoAccess, the results are those of the other channels.
 func (c *Checker) read(ctx context.Context, numbers []int32) (answered []int32, found []teleplay.Post, err error) {
 	var addresses map[int32]posts.Address
 	if c.Addressed.Addresses != nil {
@@ -44,9 +44,11 @@ func (c *Checker) read(ctx context.Context, numbers []int32) (answered []int32, 
 			return nil, nil, err
 		}
 	}
+	var lost error
 	for channel, numberOf := range channels {
 		there, _, err := c.Addressed.Posts(ctx, channel, slices.Sorted(maps.Keys(numberOf)))
 		if errors.Is(err, attach.ErrNoAccess) {
+			lost = err
 			continue
 		} else if err != nil {
 			return nil, nil, err
@@ -57,5 +59,5 @@ func (c *Checker) read(ctx context.Context, numbers []int32) (answered []int32, 
 			found = append(found, p)
 		}
 	}
-	return answered, found, nil
+	return answered, found, lost
 }

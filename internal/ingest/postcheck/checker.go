@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/sleep"
 )
 
@@ -123,6 +124,9 @@ func (c *Checker) check(ctx context.Context, ids []int32) error {
 	}
 	slices.Sort(ids)
 	ids, posts, err := c.read(ctx, slices.Compact(ids))
+	if errors.Is(err, attach.ErrNoAccess) { // a lost channel marks no file, and must not hold up the others
+		err = nil
+	}
 	if err != nil || len(ids) == 0 {
 		return err
 	}

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/attach"
 )
 
 // CheckFile reads the posts of one file now, and reports whether the file is whole. Otherwise it has the file marked as
@@ -17,12 +16,9 @@ func (c *Checker) CheckFile(ctx context.Context, f teleplay.File) (whole bool, e
 		for _, s := range segments {
 			ids = append(ids, s.Message)
 		}
-		answered, posts, err := c.read(ctx, ids)
+		_, posts, err := c.read(ctx, ids)
 		if err == nil && !hasAll(posts, segments) {
-			answered, posts, err = c.read(ctx, ids)
-		}
-		if err == nil && len(answered) < len(ids) {
-			err = attach.ErrNoAccess
+			_, posts, err = c.read(ctx, ids)
 		}
 		if err != nil {
 			return false, err

@@ -118,8 +118,8 @@ func (r *Rounds) suspects(ctx context.Context, ids []int32) ([]int32, error) {
 
 var errSuspect = teleplay.Fail(teleplay.ErrUnavailable, "", "A post seems to have lost its file, and is being checked.")
 
-// Confirm returns nil if each of these posts has its file, is marked as missing, belongs to no file, or is in an attached
-// channel that the bot has lost. Otherwise it lets the Checker read the others again, so a later call succeeds.
+// Confirm returns nil if each of these posts has its file, is marked as missing, or belongs to no file. Otherwise
+// it lets the Checker read the others again, so a later call succeeds.
 func (r *Rounds) Confirm(ctx context.Context, posts []int32) error {
 	for ids := range slices.Chunk(posts, postsPerRequest) {
 		suspects, err := r.suspects(ctx, ids)
