@@ -4,6 +4,7 @@ import (
 	"database/sql"
 	"errors"
 	"slices"
+	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/chat"
@@ -122,11 +123,15 @@ func replaceDetails(t *store.Tx, f teleplay.File, u teleplay.Upload) error {
 	}
 	to := store.SanitizeFile(u.File)
 	f.Kind = to.Kind
+	date := f.Date.Add(time.Second) // HTTP compares whole seconds
+	if t.Now.After(date) {
+		date = t.Now
+	}
 	if _, err := t.Exec(`UPDATE files SET `+store.SetKeys+`, mime_type = $10, file_type = $11, duration = $12, width = $13, height = $14,
 		placeholder = $15, dc = $16, message_date = $17, updated_at = $18, unopened = true,
 		summary = NULL, tags = NULL, taken_at = NULL, content_hash = NULL, nfo_numbers = NULL, nfo_read = false WHERE id = $1`,
 		store.KeysReadAs(f.Name, readsAs, f.Kind).Values(f.ID, to.MIME, to.Kind, to.Duration, to.Width, to.Height,
-			to.Placeholder, sqldb.NullIfZero(u.DC), sqldb.Time(t.Now), sqldb.Time(f.Updated))...); err != nil {
+			to.Placeholder, sqldb.NullIfZero(u.DC), sqldb.Time(date), sqldb.Time(f.Updated))...); err != nil {
 		return err
 	}
 	const describedWork = `(SELECT work_id FROM files WHERE id = $1 AND file_type <> 'video')` // it remembers artwork and NFOs by their ids
