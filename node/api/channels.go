@@ -14,7 +14,7 @@ type channelJSON struct {
 	ID                int32        `json:"id"`
 	ChannelID         int64        `json:"channel_id"`
 	Title             string       `json:"title"`
-	FolderID          *int32       `json:"folder_id"`
+	FolderID          int32        `json:"folder_id"`
 	State             attach.State `json:"state"`
 	Files             int          `json:"files"`
 	BotsWithoutAccess []int64      `json:"bots_without_access"`
@@ -27,7 +27,7 @@ func newChannelJSON(c attach.Channel) channelJSON {
 		ID:                c.ID,
 		ChannelID:         c.TelegramID,
 		Title:             c.Title,
-		FolderID:          shapes.NullIfZero(c.Folder),
+		FolderID:          c.Folder,
 		State:             c.State,
 		Files:             c.Files,
 		BotsWithoutAccess: append([]int64{}, c.BotsWithoutAccess...),

@@ -47,7 +47,8 @@ func (m *memoryChannels) Attach(ctx context.Context, user teleplay.User, r attac
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	c := attach.Channel{ID: firstChannel + int32(len(m.channels)), User: user.ID, TelegramID: r.TelegramID, Title: r.Name, Folder: r.Parent, State: attach.Ready}
+	c := attach.Channel{ID: firstChannel + int32(len(m.channels)), User: user.ID, TelegramID: r.TelegramID, Title: r.Name, State: attach.Ready}
+	c.Folder = max(r.Parent, 1)
 	m.channels = append(m.channels, c)
 	return c, nil
 }

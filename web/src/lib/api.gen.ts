@@ -224,9 +224,9 @@ export interface Schemas {
     /** Telegram's ID, which begins with -100. */
     channel_id: number
     title: string
-    /** The folder that gets new posts; null = it was deleted. */
-    folder_id: number | null
-    /** no_access: the bot was removed, or the channel was deleted. protected: the channel now forbids saving its content. In both states the files stay listed, and downloads give 503 channel_unavailable. */
+    /** The folder that gets new posts. Deleting it for good detaches the channel. */
+    folder_id: number
+    /** no_access: the bot was removed, the user is no administrator any more, or the channel was deleted. protected: the channel now forbids saving its content. In both states the files stay listed, and downloads give 503 channel_unavailable. */
     state: 'scanning' | 'ready' | 'no_access' | 'protected'
     files: number
     /** Telegram's IDs of the server's bots that are not in the channel, and so cannot download its files. */

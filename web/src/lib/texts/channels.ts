@@ -7,7 +7,7 @@ export const channelTexts = {
     'A Telegram channel that you administer becomes a folder, and new posts appear by themselves. Nothing is copied, and TelePlay never changes or deletes your posts.',
   steps: (bot: string) => [
     'In Telegram, tap the channel’s name, then Administrators and Add Admin.',
-    `Search for ${bot} and add it. You can switch all its rights off.`,
+    `Search for ${bot} and add it. It needs no right to post, edit or delete.`,
     'The channel then appears here. Press “Attach”.',
   ],
   attach: 'Attach',

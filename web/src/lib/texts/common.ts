@@ -73,7 +73,7 @@ export const errorTexts = {
   folderCycle: { title: 'A folder cannot go into itself', next: 'Choose another place.' },
   fileMissing: {
     title: 'The stored copy of this file is gone',
-    next: 'It was deleted in Telegram. Send the file to the bot again.',
+    next: 'It was deleted in Telegram. Send the file to the bot again, or post it in its attached channel.',
   },
   channelUnavailable: {
     title: 'TelePlay cannot read the channel of this file',

@@ -45,16 +45,14 @@ function Attached({ channel }: { channel: Channel }) {
   return (
     <ChannelRow channel={channel}>
       <Buttons>
-        {folder_id !== null && (
-          <Link
-            to={paths.folder}
-            params={{ folderId: folder_id }}
-            aria-label={texts.openNamed(title)}
-            className={buttonClass({})}
-          >
-            {texts.open}
-          </Link>
-        )}
+        <Link
+          to={paths.folder}
+          params={{ folderId: folder_id }}
+          aria-label={texts.openNamed(title)}
+          className={buttonClass({})}
+        >
+          {texts.open}
+        </Link>
         <Button
           aria-label={texts.scanNamed(title)}
           disabled={isScanning(channel) || scan.isPending}
