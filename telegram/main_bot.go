@@ -87,7 +87,13 @@ func NewMainBot(o Options, mainToken string, state StateStore) *MainBot {
 	}
 	b.client.onUpdates, b.client.onHomeConnected = b.feed.receive, b.feed.onReconnected
 	b.client.uploads, b.uploads.lanes.client = &b.uploads.lanes, b.client
-	b.reader = channels.Reader{Bot: b.client.bot, Call: b.callOnce, AccessHash: b.users.accessHash, Yield: b.client.yieldToDownloads, Pause: b.client.pausePosts}
+	b.reader = channels.Reader{
+		Bot:        b.client.bot,
+		Call:       b.callOnce,
+		AccessHash: b.users.accessHash,
+		Yield:      b.client.yieldToDownloads,
+		Pause:      b.client.pausePosts,
+	}
 	return b
 }
 
