@@ -16,6 +16,14 @@ type libraryFile struct {
 	seed fileSeed
 }
 
+// fileMessage returns a message with a synthetic file in the bots' home data centre, as the control API expects it.
+func (t *fakeTelegram) fileMessage(name string, seed uint32, size int64) jsonObject {
+	return jsonObject{"media": jsonObject{
+		"kind": "document", "file_name": name, "mime_type": "application/octet-stream",
+		"source": jsonObject{"seed": seed, "size": size}, "dc": t.HomeDC,
+	}}
+}
+
 // uploadFile sends a synthetic file to the bot, as a user would, and waits until the bot has added
 // the file to the library. The link in the bot's reply contains the file's id.
 func (n *nodeProcess) uploadFile(ctx context.Context, seed uint32, size int64) (*libraryFile, error) {
@@ -36,10 +44,7 @@ func (n *nodeProcess) uploadNamedFile(ctx context.Context, name string, seed uin
 		Rev      int64     `json:"rev"`
 	}
 	chat := fmt.Sprintf("/users/%d/chats/%d", n.telegram.Users[0].ID, n.telegram.Bots[0].ID)
-	if err := n.telegram.call(ctx, http.MethodPost, chat+"/messages", jsonObject{"media": jsonObject{
-		"kind": "document", "file_name": name, "mime_type": "application/octet-stream",
-		"source": jsonObject{"seed": seed, "size": size}, "dc": n.telegram.HomeDC,
-	}}, &sent); err != nil {
+	if err := n.telegram.call(ctx, http.MethodPost, chat+"/messages", n.telegram.fileMessage(name, seed, size), &sent); err != nil {
 		return nil, err
 	}
 	if len(sent.Messages) != 1 {

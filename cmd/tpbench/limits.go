@@ -56,6 +56,7 @@ var limits = map[string]figureLimit{
 	"storm_cached_first_byte_p95":  {limit: 2.3, unit: ofPlainServer},
 	"storm_cold_first_byte_p50":    {limit: 1.15, unit: ofConnections},
 	"storm_cold_first_byte_p95":    {limit: 1.45, unit: ofConnections},
+	"storm_attached_seek_p50":      {limit: 1.1, unit: "× a stored film"},
 	"storm_open_range":             {limit: 5, unit: "MiB"},
 	"storm_one_film":               {limit: 1.01, unit: "× the film"},
 	"storm_one_chunk":              {limit: 1, unit: "× the chunk"},
