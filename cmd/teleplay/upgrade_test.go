@@ -46,6 +46,9 @@ func TestUpgrade(t *testing.T) {
 		if old != firstRelease { // it made no backups, and took no uploads
 			tests["backup"] = testRestoreOfAReleasedBackup
 		}
+		if old == thirdRelease {
+			tests["attached files"] = testUpgradeWithAttachedFiles
+		}
 		if old == secondRelease {
 			tests["first upload"] = testUploadAfterAnUpgrade
 		}

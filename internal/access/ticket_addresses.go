@@ -27,7 +27,7 @@ func usualKey(s teleplay.Segment) posts.Key {
 
 // appendPosts packs the posts of a ticket with their addresses. Each has its document in 8 bytes, and then varints: its
 // flags, how its size, channel and message id differ from those of the post before, and perhaps the same for its number
-// and its tag. That is 12 bytes for most posts, so a URL with 256 of them passes the 8 KiB of proxies.
+// and its tag. That is 12 bytes for most posts, so a URL with 256 of them fits into the 8 KiB that proxies allow.
 func appendPosts(b []byte, list []teleplay.Segment) []byte {
 	var before teleplay.Segment
 	for _, s := range list {

@@ -17,7 +17,7 @@ func sealAndOpen(t rapid.TB, segments []teleplay.Segment) string {
 	f := teleplay.File{ID: math.MaxInt32, Name: strings.Repeat("\n", 9) + strings.Repeat("ä", 123), Share: 7}.WithSegments(segments)
 	sealed, err := keys[0].sealTicket(sharedTicketPrefix, newTicket(Viewer{}, f, f.Date))
 	opened, ok := keys.openTicket(sealed)
-	if err != nil || !ok || strings.HasPrefix(sealed, "tpt3.") != (len(segments) > 1) {
+	if err != nil || !ok || strings.HasPrefix(sealed, "tpt3.") != (len(segments) > 1 && !HasAddresses(f)) {
 		t.Fatalf("the ticket %q for %d segments: error %v, valid: %v", sealed, len(segments), err, ok)
 	}
 	if diff := cmp.Diff(segments, opened.file().Posts()); diff != "" {

@@ -12,6 +12,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/cache/sum"
+	"github.com/teleplay/teleplay/internal/attach"
 )
 
 const (
@@ -89,6 +90,7 @@ func (t *telegram) count(id teleplay.ChunkID, bytes int, first bool) {
 type bots struct {
 	telegram *telegram
 	node     int
+	outside  atomic.Bool // whether the bots are not in the channel of the posts with tags
 
 	mu   sync.Mutex
 	rand *rand.Rand
@@ -205,6 +207,9 @@ func (b *bots) Fetch(ctx context.Context, w teleplay.Want, s teleplay.Sink) erro
 	}
 	if err != nil {
 		return err
+	}
+	if id.Tag != 0 && b.outside.Load() {
+		return attach.ErrUnavailable
 	}
 	if b.telegram.takeDelay(id) {
 		wait += queueDelay

@@ -302,3 +302,24 @@ func TestWhatAnotherNodeKeepsIsSavedAtOnce(t *testing.T) {
 		}
 	})
 }
+
+func TestOnlyNewerNodesHearOfTags(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := newCluster(t)
+		a, b := c.start("a", nil), c.start("b", nil)
+		chunks := []teleplay.ChunkID{{Message: -7, Tag: 1}, {Message: -7, Tag: 2, Index: 1}, id(7, 0)}
+		for _, chunk := range chunks {
+			b.put(chunk, kept)
+		}
+		wait(time.Minute)
+		want(t, "kept chunks", a.Kept("b"), chunks...)
+		restarted := inventory.New(inventory.Options{Self: member("a"), Members: c.members, File: c.file("a")})
+		want(t, "saved chunks", restarted.Kept("b"), chunks...)
+
+		var released struct{ Buckets map[int]map[int32][]byte }
+		answer, _ := b.Handle(t.Context(), []byte(`{"run":"","version":0,"wait":false}`))
+		if err := json.Unmarshal(answer, &released); err != nil || len(released.Buckets[7]) != 1 {
+			t.Errorf("an older node reads the posts %v, with the error %v", released.Buckets[7], err)
+		}
+	})
+}

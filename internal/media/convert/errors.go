@@ -28,6 +28,8 @@ var (
 var (
 	errNoEncoder = reworded(ErrNoConverter,
 		"The picture of this film must be converted, but no node does that. Install an ffmpeg that has libx264, and do not set CONVERT_PICTURES to 0.")
+	errNoReader = reworded(ErrNoConverter,
+		"The nodes that could convert this file have an earlier version of TelePlay, which cannot read it. Upgrade them.")
 	errOlderNode = reworded(ErrNoConverter,
 		"This device needs MPEG-TS, but the nodes that convert films have an older version of TelePlay. Update them.")
 	errPersonBusy = reworded(ErrBusy,

@@ -106,7 +106,7 @@ type testNode struct {
 	site      *testCluster
 	abilities ffmpeg.Abilities
 	dead      chan struct{}
-	older     bool // it does not know the names of MPEG-TS versions
+	older     bool // it knows neither addresses nor the names of MPEG-TS versions
 
 	mu            sync.Mutex
 	running, most int   // processes
@@ -182,7 +182,7 @@ func (c *testCluster) add(name string, changes ...func(*testNode, *Options)) *te
 func (n *testNode) Others() (list []Node) {
 	for _, other := range n.site.nodes {
 		if other != n {
-			list = append(list, Node{ID: other.o.Name, Site: other.o.Site, Can: other.Can()})
+			list = append(list, Node{ID: other.o.Name, Site: other.o.Site, NoAddresses: other.older, Can: other.Can()})
 		}
 	}
 	return list

@@ -55,7 +55,7 @@ func readersOf(f teleplay.File, nodes []Node) ([]Node, error) {
 		nodes = slices.DeleteFunc(nodes, func(n Node) bool { return n.NoAddresses })
 	}
 	if len(nodes) == 0 {
-		return nil, reworded(ErrNoConverter, "The nodes that could convert this file have an earlier version of TelePlay, which cannot read it. Upgrade them.")
+		return nil, errNoReader
 	}
 	return nodes, nil
 }

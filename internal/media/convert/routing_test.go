@@ -11,6 +11,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
@@ -174,5 +175,20 @@ func FuzzHandle(f *testing.F) {
 		if in, err := readReply(io.NopCloser(bytes.NewReader(message))); err == nil {
 			_, _ = io.ReadAll(in.Body)
 		}
+	})
+}
+
+func TestAttachedFilmsGoToNewerNodesWithTheirTags(t *testing.T) {
+	inCluster(t, func(t *testing.T, pi, desktop, laptop *testNode) {
+		attached := func(name string, tag uint16) *player {
+			p := pi.player(name, -7, converted)
+			p.File.Address = posts.Address{Channel: -1001, Message: 1, Tag: tag}
+			return p
+		}
+		desktop.older = true
+		attached("a", 1).open(0).wantNode(0, 1, "laptop")
+		attached("b", 2).wantError(0, ErrBusy) // it is another film, so it cannot share the job
+		laptop.older = true
+		attached("c", 1).wantError(0, errNoReader)
 	})
 }

@@ -1,0 +1,96 @@
+package keep
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/posts"
+)
+
+func attachedFile(number int32, tag uint16, size int64) teleplay.File {
+	return teleplay.File{Message: number, Size: size, Address: posts.Address{Channel: -1001, Message: 1, Tag: tag, Attached: true}}
+}
+
+func TestAPostWithAForgottenNumberIsAnotherPost(t *testing.T) {
+	simulate(t, equalNodes(2, 64, 40), func(s *simulation) {
+		s.start()
+		for tag := range uint16(2) {
+			s.keep(attachedFile(-7, 1+tag, 20*mib))
+			s.wait(time.Minute)
+			s.wantKept(-7)
+			s.wantKeptChunks(20)
+		}
+		s.wantDownloads(40)
+	})
+}
+
+func TestOlderNodesGetNoOrdersForAttachedPosts(t *testing.T) {
+	simulate(t, equalNodes(2, 200, 40), func(s *simulation) {
+		s.options.KnowsAddresses = func(node string) bool { return node == "a" }
+		s.options.Send = func(ctx context.Context, node string, o Order) (Result, error) {
+			var released struct {
+				Protect, Release []struct{ Post uint32 }
+				Fill             struct{ Post uint32 }
+			}
+			if b, _ := json.Marshal(o); node == "b" && json.Unmarshal(b, &released) != nil {
+				s.t.Errorf("the older node cannot read %s", b)
+			}
+			return s.send(ctx, node, o)
+		}
+		watched := []Stretch{stretchOf(attachedFile(-3, 1, 30*mib), 0, 30, Soon), stretchOf(fileOf(3, 30*mib), 0, 30, Soon)}
+		tooMuch := attachedFile(-2, 1, 30*mib)
+		s.keep(attachedFile(-1, 1, 30*mib), tooMuch, fileOf(1, 20*mib))
+		s.wish(Wish{Stretches: watched})
+		s.start()
+		s.wait(time.Minute)
+		s.wantKept(-1, 1)
+		s.wantCached(watched[0])
+		s.wantCached(watched[1])
+		s.wantProblem("node b has an earlier version", tooMuch)
+	})
+}
+
+// The lost channel has a kept film, one that nobody keeps any more, and hundreds that wait before a film of another channel.
+func TestALostChannelHoldsUpNothingAndLosesNothing(t *testing.T) {
+	simulate(t, equalNodes(2, 64, 1000), func(s *simulation) {
+		var lost atomic.Bool
+		refusal := func(number int32) error {
+			if lost.Load() && number < 0 {
+				return attach.ErrUnavailable
+			}
+			return nil
+		}
+		s.refuse = func(id teleplay.ChunkID) error { return refusal(id.Message) }
+		s.options.Confirm = func(_ context.Context, numbers []int32) error { return refusal(slices.Min(numbers)) }
+		s.options.InLostChannel = func(_ context.Context, post posts.Key) bool { return refusal(post.Number) != nil }
+		files := []teleplay.File{attachedFile(-1, 1, 20*mib)}
+		s.keep(files[0], attachedFile(-2, 1, 20*mib), fileOf(1, 20*mib))
+		s.start()
+		s.wait(time.Minute)
+
+		lost.Store(true)
+		for n := range int32(300) {
+			files = append(files, attachedFile(-3-n, 1, mib))
+		}
+		s.keep(append(files, fileOf(2, 20*mib))...)
+		s.wait(10 * time.Second)
+		s.wantKept(-1, 2)
+		s.wantProblem("No bot can download", files...)
+		before := s.tries()
+		s.wait(15 * time.Minute)
+		s.wantKeptChunks(60)
+		if n := s.tries() - before; n > 15*maxChunks {
+			s.t.Errorf("the lost channel got %d requests in 15 minutes", n)
+		}
+
+		lost.Store(false)
+		s.wait(withholdTime + time.Minute)
+		s.wantKeptChunks(340)
+	})
+}
