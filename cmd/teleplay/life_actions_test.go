@@ -25,6 +25,7 @@ var lifeActions = []lifeAction{
 	{5, renameFile}, {8, moveFile}, {1, takeFromChild}, {1, addFolder}, {3, moveFolder}, {1, share}, {2, endShare},
 	{3, trashFile}, {2, trashNFO}, {1, trashFolder}, {3, rescueFile}, {2, rescueFolder}, {2, deleteForGood},
 	{4, correct}, {4, rate}, {2, keepFile}, {3, watchFilm},
+	{8, attachChannel}, {3, detachChannel}, {3, postFilm}, {4, editCaption}, {5, replacePostsFile}, {2, deletePeoplesPost},
 	{3, deletePost}, {1, restart}, {1, backUp}, {1, loseMachine}, {1, letTrashExpire},
 }
 
@@ -296,7 +297,7 @@ func watchFilm(h *household, a *adult) bool {
 
 // deletePost is what an administrator of the channel can do by mistake. The node mostly loses its cache then, so that it notices.
 func deletePost(h *household, a *adult) bool {
-	f, ok := h.ownFile(a, func(f *lifeFile) bool { return !f.mayBeGone })
+	f, ok := h.ownFile(a, func(f *lifeFile) bool { return !f.mayBeGone && f.post == nil })
 	if !ok {
 		return false
 	}

@@ -37,12 +37,13 @@ func newLifeModel() *lifeModel {
 
 // content is one version of an original, or what somebody has sent to the bot.
 type content struct {
-	serial int
-	bytes  []byte
-	title  *lifeTitle // nil = it belongs to no film or series
-	video  bool
-	nfo    bool
-	broken bool // a damaged NFO file
+	serial   int
+	bytes    []byte
+	title    *lifeTitle // nil = it belongs to no film or series
+	video    bool
+	nfo      bool
+	broken   bool      // a damaged NFO file
+	postedIn *lifePost // nil = no person has posted it in a channel
 }
 
 // lifeTitle is a film or a series as its owner thinks of it. Two of them may have the same name.
@@ -60,17 +61,19 @@ type lifeRow struct {
 	size, document         int64
 	posts                  string // their ids
 	trashed, missing       bool
+	attached               bool
 }
 
 type lifeFile struct {
 	lifeRow
 	*content
-	exists    bool    // the library has the row
-	deleted   bool    // a person has deleted or replaced it
-	mayBeGone bool    // a person has deleted one of its posts, or a restore has brought it back without them
-	renamed   bool    // a person has renamed it in the library
-	owners    []int32 // everybody who has owned it
-	positions [2]int  // where each adult has stopped watching
+	post      *lifePost // nil = the node has stored it
+	exists    bool      // the library has the row
+	deleted   bool      // a person has deleted or replaced it
+	mayBeGone bool      // a person has deleted one of its posts, or a restore has brought it back without them
+	renamed   bool      // a person has renamed it in the library
+	owners    []int32   // everybody who has owned it
+	positions [2]int    // where each adult has stopped watching
 	lifeAge
 }
 
@@ -86,7 +89,11 @@ func (f *lifeFile) String() string {
 func (f *lifeFile) path() string { return fmt.Sprint("/api/files/", f.id) }
 func (f *lifeFile) isLive() bool { return f.exists && !f.trashed }
 
+// postIDs returns the posts that the node has made for a file.
 func (f *lifeFile) postIDs() (ids []int32) {
+	if f.attached {
+		return nil
+	}
 	for post := range strings.SplitSeq(f.posts, ",") {
 		id, _ := strconv.Atoi(post)
 		ids = append(ids, int32(id))
@@ -136,6 +143,7 @@ func (h *household) newContent(c content) *content {
 func (h *household) observe() {
 	h.observed, h.acted = time.Now(), false
 	h.readFolders()
+	h.readChannels()
 	h.readFiles()
 	h.concludeAges()
 }
@@ -162,22 +170,18 @@ func (h *household) readFiles() {
 	}
 	h.fresh = nil
 	h.eachRow(`SELECT id, user_id, coalesce(folder_id, 0), coalesce(work_id, 0), file_name, file_size, coalesce(document_id, 0), deleted_at IS NOT NULL, missing_at IS NOT NULL,
-		coalesce((SELECT group_concat(s.channel_message_id ORDER BY number) FROM segments s WHERE file_id = f.id), channel_message_id) FROM files f`, func(rows *sql.Rows) {
+		attached, coalesce((SELECT group_concat(s.channel_message_id ORDER BY number) FROM segments s WHERE file_id = f.id), channel_message_id) FROM files f`, func(rows *sql.Rows) {
 		var r lifeRow
-		h.must(rows.Scan(&r.id, &r.user, &r.folder, &r.work, &r.name, &r.size, &r.document, &r.trashed, &r.missing, &r.posts))
+		h.must(rows.Scan(&r.id, &r.user, &r.folder, &r.work, &r.name, &r.size, &r.document, &r.trashed, &r.missing, &r.attached, &r.posts))
 		f := byPosts[r.posts]
 		if f == nil {
-			f = &lifeFile{content: cmp.Or(h.byDocument[r.document], h.bySize[r.size])}
-			if old := byID[r.id]; old != nil && old.content == f.content { // it was sent again into its old place
-				*f = *old
-				f.mayBeGone, f.owners, old.deleted = false, slices.Clone(old.owners), true
-			}
-			if f.content == nil {
-				h.t.Fatalf("the library has the file %+v, which nobody has added", r)
-			}
+			f = h.newFile(r, byID[r.id])
 			h.fresh = append(h.fresh, f)
 		} else if f.exists {
 			h.t.Fatalf("the library has two files with the post %s", r.posts)
+		}
+		if f.post != nil {
+			f.post.hadFile = true
 		}
 		if r.document != 0 {
 			h.byDocument[r.document] = f.content
@@ -186,6 +190,29 @@ func (h *household) readFiles() {
 	})
 	slices.SortFunc(h.fresh, func(a, b *lifeFile) int { return a.serial - b.serial }) // ids depend on which upload ends first
 	h.files = append(h.files, h.fresh...)
+}
+
+// newFile returns the file for a row with new posts. old is the file that had its id, or nil.
+func (h *household) newFile(r lifeRow, old *lifeFile) *lifeFile {
+	c := cmp.Or(h.byDocument[r.document], h.bySize[r.size])
+	if c == nil || r.attached && c.postedIn == nil {
+		h.t.Fatalf("the library has the file %+v, which nobody has added", r)
+	}
+	f := &lifeFile{}
+	if old != nil && (old.content == c || r.attached && old.post == c.postedIn) { // it was sent again, or replaced in its post
+		*f = *old
+		f.mayBeGone, f.owners, old.deleted = false, slices.Clone(old.owners), true
+		for _, o := range slices.Concat(h.adults[0].originals, h.adults[1].originals) {
+			if i := slices.Index(o.earlier, old); i >= 0 {
+				o.earlier = slices.Insert(o.earlier, i+1, f)
+			}
+		}
+	}
+	f.content = c
+	if r.attached {
+		f.post = c.postedIn
+	}
+	return f
 }
 
 func (h *household) eachRow(query string, scan func(*sql.Rows)) {

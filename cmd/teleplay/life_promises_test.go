@@ -11,6 +11,8 @@ var lifePromises = []func(*household){
 	noFileIsLost,
 	adultsOpenTheirOwnAndSharedFiles,
 	childOpensWhatItsLimitsAllow,
+	peoplesPostsStayUntouched,
+	eachPostIsOneFile,
 }
 
 // noFileIsLost: each file that a person has added and not deleted is in the library, and its posts are in the channel.
@@ -61,6 +63,7 @@ func (h *household) checkViewer(who, token string, allowed func(*lifeFile) verdi
 		case !listed && status != 404:
 			h.t.Errorf("%s does not list %v, but its stream has the status %d", who, f, status)
 		case !listed, status == 200 && bytes.Equal(body, f.bytes):
+		case status == 503 && f.post != nil && f.post.channel.attachment != 0 && !f.post.channel.readable:
 		case !f.mayBeGone || status == 200 || status == 0 && !bytes.HasPrefix(f.bytes, body):
 			h.t.Errorf("%s does not get the original's %d bytes of %v: status %d, %d bytes: %.100q", who, len(f.bytes), f, status, len(body), body)
 		default:

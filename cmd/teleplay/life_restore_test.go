@@ -85,7 +85,7 @@ func loseMachine(h *household, a *adult) bool {
 	for _, a := range h.adults {
 		a.token, a.user = h.logIn(a.person)
 	}
-	h.wait(settleTime)
+	h.wait(followTime)
 	h.adoptRestored(quiet)
 	h.checkNoSecondFiles(before)
 	if quiet {
@@ -187,6 +187,9 @@ func (h *household) checkNoNewAccess(before atLoss) {
 func (h *household) checkFilesAreBack(before atLoss) {
 	for _, f := range before.files {
 		if slices.ContainsFunc(f.postIDs(), func(id int32) bool { return before.channel[id].ID == 0 }) {
+			continue
+		}
+		if f.post != nil { // eachPostIsOneFile checks it, if the backup has its channel
 			continue
 		}
 		if !f.exists || !slices.Contains(before.owners[f], f.user) {

@@ -46,8 +46,9 @@ type household struct {
 	*lifeModel
 	random   *rand.Rand
 	adults   [2]*adult
-	child    string // its app password
-	serial   int    // makes names and sizes unique
+	channels []*lifeChannel // the first is the storage channel
+	child    string         // its app password
+	serial   int            // makes names and sizes unique
 	messages []sentMessage
 	key      *backup.Key
 	backupAt int               // the step of the last backup that a person has made
@@ -97,12 +98,13 @@ func newHousehold(t *testing.T, seed uint64) *household {
 	h.childsFolders = []int32{add(parent, "/api/folders", map[string]any{"name": "Kids"}), family}
 	profile := add(parent, "/api/profiles", map[string]any{"name": "Child", "folder_ids": h.childsFolders, "max_age": childsLimit})
 	h.child = password(parent, map[string]any{"name": "television", "scope": "watch", "profile_id": profile})
+	h.addChannels()
 	h.observe()
 	return h
 }
 
 func (h *household) live() {
-	steps := 10 + h.random.IntN(12)
+	steps := 12 + h.random.IntN(12)
 	backupAt := h.random.IntN(steps)
 	var weighted []lifeAction
 	for _, action := range lifeActions {

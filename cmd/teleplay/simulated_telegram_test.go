@@ -29,6 +29,7 @@ type simulatedTelegram struct {
 		}
 		Users    []struct{ ID int64 }
 		Channels []struct {
+			ID   int64
 			Peer int64 `json:"peer_id"`
 		}
 	}

@@ -1,0 +1,258 @@
+package main
+
+import (
+	"database/sql"
+	"fmt"
+	"slices"
+	"time"
+)
+
+// These actions are about the posts that people make themselves, and about attaching their channels.
+
+// lifeChannel is a channel that an adult administers.
+type lifeChannel struct {
+	id, peer   int64 // its id for the fake's control API, and for the node
+	owner      *adult
+	posts      []*lifePost
+	attachment int32 // 0 = it is not attached
+	folder     int32
+	readable   bool // it is attached, and its owner may still add to its folder
+}
+
+// lifePost is a post with a film.
+type lifePost struct {
+	sentMessage
+	channel *lifeChannel
+	content *content
+	caption string
+	deleted bool
+	hadFile bool // since its channel was attached; people may have deleted that file
+}
+
+// followTime is how long the node has for a change that Telegram reports, and silentTime for one that it does not.
+const followTime, silentTime = 5 * time.Second, 70 * time.Second
+
+func (c *lifeChannel) messages() string { return fmt.Sprintf("/channels/%d/messages", c.id) }
+func (p *lifePost) path() string        { return fmt.Sprint(p.channel.messages(), "/", p.ID) }
+func (p *lifePost) String() string      { return fmt.Sprintf("post %d of channel %d", p.ID, p.channel.id) }
+
+// addChannels gives each adult a channel with the bot. The first adult also owns the storage channel.
+func (h *household) addChannels() {
+	storage := h.info.Channels[0]
+	h.channels = []*lifeChannel{{id: storage.ID, peer: storage.Peer, owner: h.adults[0]}}
+	for _, a := range h.adults {
+		var made struct {
+			ID   int64
+			Peer int64 `json:"peer_id"`
+		}
+		h.control("POST", "/channels", map[string]any{"title": fmt.Sprint("Cinema ", a.person), "owner": h.info.Users[a.person].ID}, &made)
+		h.control("PUT", fmt.Sprintf("/channels/%d/members/%d?silent=true", made.ID, h.info.Bots[0].ID), map[string]any{"role": "admin"}, nil)
+		h.channels = append(h.channels, &lifeChannel{id: made.ID, peer: made.Peer, owner: a})
+	}
+}
+
+// readChannels notes which channels are attached. The files of one that is no longer attached may leave the library.
+func (h *household) readChannels() {
+	for _, c := range h.channels {
+		before := c.attachment
+		c.attachment = 0
+		h.eachRow(fmt.Sprint(`SELECT id, coalesce(folder_id, 0) FROM attached_channels WHERE channel = `, c.peer), func(rows *sql.Rows) {
+			h.must(rows.Scan(&c.attachment, &c.folder))
+		})
+		folder := h.folders[c.folder]
+		c.readable = c.attachment != 0 && (folder.user == c.owner.user || !folder.trashed && h.seesFolder(c.owner, c.folder))
+		if before != 0 && c.attachment == 0 {
+			h.forgetChannel(c)
+		}
+	}
+}
+
+// forgetChannel forgets what people have done with the files of a channel. A restore may bring it back.
+func (h *household) forgetChannel(c *lifeChannel) {
+	for _, p := range c.posts {
+		p.hadFile = false
+	}
+	for _, f := range where(h.files, func(f *lifeFile) bool { return f.post != nil && f.post.channel == c }) {
+		f.deleted, f.positions, f.lifeAge = true, [2]int{}, lifeAge{doubtful: true, byHand: true}
+	}
+}
+
+func (h *household) filesOf(p *lifePost) []*lifeFile {
+	return where(h.files, func(f *lifeFile) bool { return f.exists && f.post == p })
+}
+
+func attachChannel(h *household, a *adult) bool {
+	c, ok := pick(h.random, where(h.channels, func(c *lifeChannel) bool { return c.owner == a && c.attachment == 0 }))
+	if !ok {
+		return false
+	}
+	for len(c.posts) < 2 {
+		h.addPost(c)
+	}
+	parent, _ := h.pickFolder(func(f lifeFolder) bool { return f.user == a.user && !f.trashed && f.parent == 0 })
+	h.say(a, "attaches channel %d in %v", c.id, parent)
+	if status, _ := h.request(h.adults[1-a.person].token, "POST", "/api/channels", map[string]any{"channel_id": c.peer}); status != 403 {
+		h.t.Errorf("the other adult attaches it with the status %d, want 403", status)
+	}
+	h.call(a.token, "POST", "/api/channels", map[string]any{"channel_id": c.peer, "parent_id": parent.id}, nil)
+	h.wait(followTime)
+	return true
+}
+
+func detachChannel(h *household, a *adult) bool {
+	c, ok := pick(h.random, where(h.channels, func(c *lifeChannel) bool { return c.owner == a && c.attachment != 0 }))
+	if !ok {
+		return false
+	}
+	h.say(a, "detaches channel %d", c.id)
+	h.call(a.token, "DELETE", fmt.Sprint("/api/channels/", c.attachment), nil, nil)
+	h.settle()
+	for _, p := range where(c.posts, func(p *lifePost) bool { return len(h.filesOf(p)) > 0 }) {
+		h.t.Errorf("%v is still in the library", p)
+	}
+	return true
+}
+
+// changeChannel makes a call of the fake, sometimes without an update, and gives the node the time to follow.
+func (h *household) changeChannel(c *lifeChannel, method, path string, body, into any) {
+	wait := followTime
+	if c.readable && (method == "DELETE" || h.oneIn(8)) { // Telegram reports only some deletions
+		h.say(c.owner, "does so without an update")
+		path, wait = path+"?silent=true", silentTime
+	}
+	h.control(method, path, body, into)
+	if c.readable {
+		h.wait(wait)
+	}
+}
+
+// newMedia gives a post a new content, and returns it for the fake.
+func (h *household) newMedia(p *lifePost) map[string]any {
+	p.content = h.newVideo(nil, 30_000)
+	p.content.postedIn = p
+	size := len(p.content.bytes)
+	return map[string]any{"kind": "document", "file_name": fmt.Sprint(size, ".mkv"), "source": map[string]any{"seed": size, "size": size}}
+}
+
+func (h *household) newCaption(p *lifePost) string {
+	n := h.next()
+	p.caption = fmt.Sprintf("🎬 Title: Meadow%c%c\n📅 Year: 2001", 'a'+n/26%26, 'a'+n%26)
+	return p.caption
+}
+
+func (h *household) addPost(c *lifeChannel) {
+	p := &lifePost{channel: c}
+	var out struct{ Messages []sentMessage }
+	h.say(c.owner, "posts a film in channel %d", c.id)
+	item := map[string]any{"media": h.newMedia(p), "text": h.newCaption(p)}
+	h.changeChannel(c, "POST", c.messages(), map[string]any{"items": []any{item}}, &out)
+	p.sentMessage = out.Messages[0]
+	c.posts = append(c.posts, p)
+}
+
+func postFilm(h *household, a *adult) bool {
+	c, _ := pick(h.random, where(h.channels, func(c *lifeChannel) bool { return c.owner == a }))
+	h.addPost(c)
+	return true
+}
+
+// followedPost picks a post in one of the adult's attached channels.
+func (h *household) followedPost(a *adult) (*lifePost, bool) {
+	c, ok := pick(h.random, where(h.channels, func(c *lifeChannel) bool { return c.owner == a && c.readable }))
+	if !ok {
+		return nil, false
+	}
+	return pick(h.random, where(c.posts, func(p *lifePost) bool { return !p.deleted }))
+}
+
+func editCaption(h *household, a *adult) bool {
+	p, ok := h.followedPost(a)
+	if ok {
+		h.say(a, "writes another title into %v", p)
+		h.changeChannel(p.channel, "PATCH", p.path(), map[string]any{"text": h.newCaption(p)}, nil)
+	}
+	return ok
+}
+
+func replacePostsFile(h *household, a *adult) bool {
+	p, ok := h.followedPost(a)
+	if !ok {
+		return false
+	}
+	h.say(a, "replaces the file of %v", p)
+	h.losePostsBytes(p)
+	before := where(h.filesOf(p), (*lifeFile).isLive)
+	h.changeChannel(p.channel, "PATCH", p.path(), map[string]any{"media": h.newMedia(p)}, &p.sentMessage)
+	h.settle()
+	for _, old := range before {
+		if p.channel.attachment != 0 && !slices.ContainsFunc(h.filesOf(p), func(f *lifeFile) bool { return f.id == old.id }) {
+			h.t.Errorf("%v has not kept its id", old)
+		}
+	}
+	return true
+}
+
+func deletePeoplesPost(h *household, a *adult) bool {
+	p, ok := h.followedPost(a)
+	if ok {
+		h.say(a, "deletes %v", p)
+		p.deleted = true
+		h.losePostsBytes(p)
+		h.changeChannel(p.channel, "DELETE", p.path(), nil, nil)
+	}
+	return ok
+}
+
+func (h *household) losePostsBytes(p *lifePost) {
+	for _, f := range where(h.files, func(f *lifeFile) bool { return f.post == p }) {
+		f.mayBeGone = true
+	}
+}
+
+// peoplesPostsStayUntouched: the node neither changes nor deletes them, and posts only in the storage channel.
+func peoplesPostsStayUntouched(h *household) {
+	for i, c := range h.channels {
+		var out struct {
+			Messages []struct {
+				sentMessage
+				Text string
+			}
+		}
+		h.control("GET", c.messages()+"?limit=1000", nil, &out)
+		captions := map[sentMessage]string{}
+		for _, m := range out.Messages {
+			captions[m.sentMessage] = m.Text
+		}
+		posts := where(c.posts, func(p *lifePost) bool { return !p.deleted })
+		for _, p := range where(posts, func(p *lifePost) bool { return captions[p.sentMessage] != p.caption }) {
+			h.t.Errorf("the node has changed or deleted %v", p)
+		}
+		if i > 0 && len(out.Messages) > len(posts) {
+			h.t.Errorf("the node has posted in channel %d", c.id)
+		}
+	}
+}
+
+// eachPostIsOneFile: no post is in the library twice, and the files of an attached channel follow their posts.
+func eachPostIsOneFile(h *household) {
+	for _, p := range h.channels[0].posts {
+		for _, f := range where(h.files, func(f *lifeFile) bool { return f.exists && slices.Contains(f.postIDs(), p.ID) }) {
+			h.t.Errorf("the node takes %v for its own, as %v", p, f)
+		}
+	}
+	for _, c := range h.channels {
+		for _, p := range c.posts {
+			switch files := h.filesOf(p); {
+			case len(files) > 1:
+				h.t.Errorf("%v has the files %v", p, files)
+			case !c.readable:
+			case len(files) == 0:
+				if !p.deleted && !p.hadFile {
+					h.t.Errorf("%v is not in the library", p)
+				}
+			case files[0].missing != p.deleted, !p.deleted && files[0].content != p.content:
+				h.t.Errorf("%v has not followed %v, which is deleted: %v", files[0], p, p.deleted)
+			}
+		}
+	}
+}
