@@ -49,6 +49,7 @@ fun Problem.toFailure(): Failure = when (code) {
     "no_version", "damaged_film", "convert_failed" -> Failure.NotConverted(message)
     "converter_busy" -> Failure.Upstream(message, converterBusy = true)
     "no_converter" -> Failure.NoConverter(message)
+    "channel_unavailable" -> Failure.Refused(message)
     else -> failureOfKind()
 }
 

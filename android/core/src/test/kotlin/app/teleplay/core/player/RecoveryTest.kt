@@ -131,6 +131,12 @@ class RecoveryTest {
     }
 
     @Test
+    fun `a lost channel stops the film with the reason`() {
+        val problem = Problem(Problem.Kind.Unavailable, "The bot is not in the channel.", "channel_unavailable")
+        assertEquals(Failure.Refused("The bot is not in the channel."), problem.toFailure())
+    }
+
+    @Test
     fun `an outage of Telegram is named, and the player tries again however long it lasts`() {
         val outage = Problem(Problem.Kind.Unavailable, "The file did not arrive from Telegram in time. Try again.", "upstream_timeout").toFailure()
         val driver = Driver().play(film(1))
