@@ -21,7 +21,7 @@ func TestAgesOfFiles(t *testing.T) {
 		"renames": testAgeAfterRenames, "moves": testAgeAfterMoves, "lost NFO files": testAgeAfterLostNFO, "replacements": testAgeAfterReplacement,
 		"strictest": testStrictestRating, "doubtful NFO files": testDoubtfulNFOs, "described videos": testDescribedVideos, "look-ups": testVideosOfLookups,
 		"a person's age": testAgeOfPerson, "members": testRatingsOfMembers, "restores": testAgeAfterRestore, "upgrade": testAgesAfterUpgrade, "uploads": testFilesBeforeTheirFilm,
-		"early backups": testEarlyBackupsForChildren, "harmless NFO files": testHarmlessNFOs, "stray ratings": testStrayRatings,
+		"early backups": testEarlyBackupsForChildren, "harmless NFO files": testHarmlessNFOs, "stray ratings": testStrayRatings, "captions": testAgeAfterNewCaption,
 	} {
 		tests[name] = func(t *testing.T, tc *testCatalog) {
 			// The other tests need no further kind of query.

@@ -17,6 +17,9 @@ func findAges(entries []*entry, videos []*video) {
 	isExtra, hasMain := map[*entry]bool{}, map[*folder]bool{}
 	for _, v := range videos {
 		isExtra[v.entry] = v.isExtra
+		if top := v.folder.trace.top; top != nil && !v.isExtra {
+			top.noteAny("main videos", v.entry)
+		}
 		for f := v.folder; f != nil && !v.isExtra && !hasMain[f]; f = f.parent {
 			hasMain[f] = true
 		}
@@ -29,24 +32,31 @@ func findAges(entries []*entry, videos []*video) {
 	for _, e := range entries {
 		if stem, f := fold(e.stem), e.folder; e.extension == ".nfo" && e.place.Role == teleplay.RoleOther && len(f.byStem[stem]) == 0 {
 			early[name{f, stem}] = e.ID
+			e.offer(stemTie, stem)
 			if !hasMain[f] && (stem == "movie" || stem == "tvshow" || !f.general && readLabel(e.stem).key == f.key) {
 				early[name{f, ""}] = e.ID
+			}
+			if early[name{f, ""}] == e.ID {
+				f.note("NFO files without videos", eachValue, e.position(), e)
 			}
 		}
 	}
 	for _, e := range entries {
 		alone := e.place.Role == teleplay.RoleOther || e.place.Role == teleplay.RolePhoto
+		e.beginSearch()
 		if alone {
 			e.findVideoOfAge()
 		}
 		if alone && e.place.AgeOf == 0 && e.stem != e.realStem {
 			e.byRealName().findVideoOfAge()
 		}
-		if len(early) == 0 || slices.Contains(textExtensions, e.extension) || !alone && (!isExtra[e] || e.place.Role == teleplay.RoleExtra) {
+		if len(early) == 0 && e.folder.trace.top == nil ||
+			slices.Contains(textExtensions, e.extension) || !alone && (!isExtra[e] || e.place.Role == teleplay.RoleExtra) {
 			continue
 		}
 		for f := e.folder; f != nil && e.place.AgeOf == 0; f = f.parent {
 			for stem := range e.beginnings {
+				e.ask(stemTie, stem)
 				e.place.AgeOf = cmp.Or(e.place.AgeOf, early[name{f, stem}])
 			}
 			e.place.AgeOf = cmp.Or(e.place.AgeOf, early[name{f, ""}])
@@ -70,7 +80,7 @@ func (e *entry) findVideoOfAge() {
 	}
 	var videos []*video
 	for stem := range e.beginnings {
-		if videos = f.byStem[stem]; len(videos) > 0 {
+		if videos = f.withStem(stem); len(videos) > 0 {
 			break
 		}
 	}

@@ -44,7 +44,7 @@ func groupSongs(unit []File) (places []Place) {
 		return nil
 	}
 	slices.SortFunc(songs, func(a, b song) int {
-		return cmp.Or(cmp.Compare(a.order(), b.order()), strings.Compare(a.Name, b.Name), slices.Compare(a.Path, b.Path))
+		return cmp.Or(cmp.Compare(a.order(), b.order()), strings.Compare(a.Name, b.Name), slices.Compare(a.Path, b.Path), cmp.Compare(a.ID, b.ID))
 	})
 	folder := songs[0].Path[:UnitDepth(songs[0].Path)]
 	var names []Name

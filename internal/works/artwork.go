@@ -62,12 +62,12 @@ const maxNumberedPosters = 5
 func (e *entry) videosOfPoster(f *folder) []*video {
 	name := fold(e.stem)
 	for _, f := range []*folder{e.folder, f} {
-		if videos := f.byStem[name]; len(videos) > 0 {
+		if videos := f.withStem(name); len(videos) > 0 {
 			return videos
 		}
 	}
 	name = numberedPicture.ReplaceAllString(name, "")
-	if videos := f.byStem[name]; len(videos) > 0 && (videos[0].namesWork() || videos[0].place.Work.Release) && e.folder.numbered[name] <= maxNumberedPosters {
+	if videos := f.withStem(name); len(videos) > 0 && (videos[0].namesWork() || videos[0].place.Work.Release) && e.folder.numbered[name] <= maxNumberedPosters {
 		return videos
 	}
 	return nil

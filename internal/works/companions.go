@@ -16,10 +16,10 @@ type content struct {
 	work      Name                // the only work, or the one whose folder this is; empty = none
 	byTitle   map[string][]*video // films, by the key of the work and by that of the file
 	byEpisode map[episodeKey][]*video
-	series    map[string][]Name        // by their keys
-	seasons   map[int]*folder          // the first subfolder with episodes for each season
-	oneTitle  bool                     // the result of isOneTitle for all videos
-	found     map[description][]*video // earlier results of find, because thousands of companions can describe one title
+	series    map[string][]Name     // by their keys
+	seasons   map[int]*folder       // the first subfolder with episodes for each season
+	oneTitle  bool                  // the result of isOneTitle for all videos
+	found     map[description]match // earlier results of find, because thousands of companions can describe one title
 }
 
 // description has the title, year, ids and numbers from the name of a companion. They select its video.
@@ -30,6 +30,14 @@ type description struct {
 	film               string // the key of the title
 	year, part         int
 	ids                teleplay.ProviderIDs
+}
+
+func (d description) isEpisode() bool { return d.form != title.NoNumber }
+
+// match has the videos that fit a description.
+type match struct {
+	videos []*video // the files of one film or episode
+	rivals []*video // or else two different episodes that both fit
 }
 
 // episodeKey is the number of an episode with the key of its series or of its file's series, or with "".
@@ -43,7 +51,7 @@ func (f *folder) content() *content {
 		return f.cached
 	}
 	c := &content{byTitle: map[string][]*video{}, byEpisode: map[episodeKey][]*video{}, seasons: map[int]*folder{}}
-	c.oneTitle, c.found, c.series = isOneTitle(f.videos), map[description][]*video{}, map[string][]Name{}
+	c.oneTitle, c.found, c.series = isOneTitle(f.videos), map[description]match{}, map[string][]Name{}
 	works := map[Name]bool{}
 	for _, v := range f.videos {
 		switch p := v.place; p.Role {
@@ -96,7 +104,7 @@ func (f *folder) isOwnFolderOf(work Name) bool {
 // videosNamed returns the videos that a companion in f can mean by a name. They are the videos with that
 // name, or else the files of the one film or episode that the name describes.
 func (f *folder) videosNamed(name string) []*video {
-	if found := f.byStem[fold(name)]; len(found) > 0 || name == "" {
+	if found := f.withStem(fold(name)); len(found) > 0 || name == "" {
 		return found
 	}
 	l, c := readLabel(name), f.content()
@@ -113,18 +121,23 @@ func (f *folder) videosNamed(name string) []*video {
 	if _, known := c.found[d]; !known {
 		c.found[d] = c.find(d)
 	}
-	return c.found[d]
+	f.trace.asker.askFor(d, c.found[d].rivals)
+	return c.found[d].videos
 }
 
-// find returns the files of the one film or episode that fits a description, or nil.
-func (c *content) find(d description) (found []*video) {
-	if d.form != title.NoNumber {
+// find returns the files of the one film or episode that fits a description.
+func (c *content) find(d description) match {
+	var found []*video
+	if d.isEpisode() {
 		for _, v := range c.byEpisode[d.episode] {
 			p := v.place
 			yearFits := sameOrUnknown(d.seriesYear, p.Work.Year) || d.seriesYear == v.Episode.Year
 			seasonFits := d.form != title.SeasonAndEpisode || d.season == p.Season
 			if yearFits && seasonFits {
 				found = append(found, v)
+				if p.Work != found[0].place.Work && d.ids == (teleplay.ProviderIDs{}) {
+					return match{rivals: []*video{found[0], v}}
+				}
 			}
 		}
 	}
@@ -139,14 +152,14 @@ func (c *content) find(d description) (found []*video) {
 		found = slices.DeleteFunc(found, func(v *video) bool { return v.place.Work.IDs == teleplay.ProviderIDs{} })
 	}
 	if !isOneTitle(found) {
-		return nil
+		return match{}
 	}
-	return found
+	return match{videos: found}
 }
 
 // videosMeant does what f.videosNamed does, but also finds an extra beside the file.
 func (e *entry) videosMeant(f *folder, name string) []*video {
-	if found := e.folder.byStem[fold(name)]; len(found) > 0 {
+	if found := e.folder.withStem(fold(name)); len(found) > 0 {
 		return found
 	}
 	return f.videosNamed(name)
@@ -165,6 +178,7 @@ func isOneTitle(videos []*video) bool {
 // accompany makes the file a companion of these files of one film, episode or clip.
 func (e *entry) accompany(videos []*video, role teleplay.Role, label string) {
 	v := videos[0].place
+	e.ask(stemTie, fold(videos[0].stem))
 	*e.place = Place{File: e.ID, Work: v.Work, Role: role, Label: label, Of: v.File}
 	if v.Work.Kind == teleplay.WorkSeries {
 		e.place.Season, e.place.Episode, e.place.Order = v.Season, v.Episode, v.Order
@@ -177,7 +191,7 @@ func (e *entry) accompany(videos []*video, role teleplay.Role, label string) {
 func (e *entry) videosWithTags() (videos []*video, tags string) {
 	f := e.folder.base()
 	for end := len(e.stem); end > 0; end = strings.LastIndexAny(e.stem[:end], ".-_ ([") {
-		videos, tags = f.byStem[fold(e.stem[:end])], e.stem[end:]
+		videos, tags = f.withStem(fold(e.stem[:end])), e.stem[end:]
 		if len(videos) == 0 {
 			continue
 		}

@@ -29,12 +29,13 @@ type episode struct {
 }
 
 // placeEpisodes places the videos that are episodes, and returns the others.
-func placeEpisodes(videos []*video) (others []*video) {
+func placeEpisodes(t *trace, videos []*video) (others []*video) {
 	var found []*episode
 	var unnumbered []*video
 	for _, v := range videos {
 		if e := readEpisode(v); e != nil {
 			found = append(found, e)
+			e.share(titleTie, e.series.Key)
 		} else {
 			unnumbered = append(unnumbered, v)
 		}
@@ -67,6 +68,7 @@ func placeEpisodes(videos []*video) (others []*video) {
 			seriesIn[e.folder], seriesIn[e.folder.home] = name, name
 		}
 	}
+	t.noteLastEpisode(found)
 	for _, v := range unnumbered {
 		if !v.placeWithoutNumber(seriesIn) {
 			others = append(others, v)
@@ -231,23 +233,34 @@ func findShows(found []*episode) {
 		home           *folder
 		season, number int
 	}
-	keys, firstKey := map[slot]string{}, map[*folder]string{}
+	first, firstKey := map[slot]*episode{}, map[*folder]string{}
 	mixed, varied := map[*folder]bool{}, map[*folder]bool{}
 	for _, e := range found {
-		if key := e.series.Key; key != "" {
+		if key := e.series.Key; key != "" && !e.folder.home.general {
 			home := e.folder.home
 			s := slot{home, e.season, e.number}
-			keys[s], firstKey[home] = cmp.Or(keys[s], key), cmp.Or(firstKey[home], key)
-			mixed[home], varied[home] = mixed[home] || keys[s] != key, varied[home] || firstKey[home] != key
+			first[s], firstKey[home] = cmp.Or(first[s], e), cmp.Or(firstKey[home], key)
+			mixed[home], varied[home] = mixed[home] || first[s].series.Key != key, varied[home] || firstKey[home] != key
+			if first[s].series.Key != key && home.mayBeShow() {
+				home.note("mixed series", 1, e.ID, e.entry, first[s].entry)
+			}
+			if home.YearInBrackets {
+				home.note("series", 2, key, e.entry)
+			}
 		}
 	}
 	for _, e := range found {
 		f := e.folder.home
+		if f.mayBeShow() && !mixed[f] {
+			e.share(episodeTie, strconv.Itoa(e.season)+" "+strconv.Itoa(e.number))
+		}
 		if !f.general && (f.hasID() || f.hasShowNFO || f.hasSeasons && !mixed[f] || f.YearInBrackets && !varied[f] && e.form == title.SeasonAndEpisode) {
 			f.isShow = true
+			f.noteAny("show", e.entry)
 		}
 		if f.collection == shows && !f.general && f.parent.general && !mixed[f] && e.series.Title == strings.ToLower(e.series.Title) {
 			e.series.Key = "" // the folder says more than a short form such as "grp-hbr"
+			e.share(titleTie, "")
 		}
 	}
 }

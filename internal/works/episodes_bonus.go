@@ -33,7 +33,9 @@ func placeBonuses(videos []*video) {
 		}
 	}
 	for v, m := range bonuses {
-		work, ok := series[named{v.folder.home, readLabel(m[1]).key}]
+		key := readLabel(m[1]).key
+		v.ask(titleTie, key)
+		work, ok := series[named{v.folder.home, key}]
 		number, _ := strconv.Atoi(m[4])
 		label := strings.TrimSpace(m[2] + m[3] + " " + m[4])
 		switch {

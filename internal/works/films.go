@@ -15,7 +15,7 @@ const filmLength = 60 * 60
 
 // placeFilms decides which of the videos that are no episodes are films, and which are clips.
 func placeFilms(videos []*video) {
-	titles, filmIn := map[*folder]map[string]bool{}, map[*folder]Name{}
+	titles, filmIn := map[*folder]map[string]bool{}, map[*folder]*video{}
 	for _, v := range videos {
 		home := v.filmFolder()
 		if rest, part, _ := cutPart(v.text); part > 0 && v.part == 0 && readLabel(rest).key == home.key {
@@ -25,8 +25,9 @@ func placeFilms(videos []*video) {
 		if titles[home] == nil {
 			titles[home] = map[string]bool{}
 		}
-		if !v.isGeneric() {
+		if !v.isGeneric() && !home.general {
 			titles[home][v.key] = true
+			home.note("film titles", 2, v.key, v.entry)
 		}
 	}
 	for _, v := range videos {
@@ -58,11 +59,16 @@ func placeFilms(videos []*video) {
 			v.place.Role = teleplay.RolePart
 		}
 		if byFolder && home.namesWork() {
-			filmIn[home] = name
+			filmIn[home] = v
 		}
 	}
+	own := map[*folder]Name{}
+	for home, v := range filmIn {
+		own[home] = v.place.Work
+		home.note("own film", eachValue, v.place.Work, v.entry)
+	}
 	for _, v := range videos { // "Heat (1995)/Making of.mp4" is an extra, but "Heat (1995)/Heat 2.mp4" another film
-		if film, ok := filmIn[v.filmFolder()]; ok && v.place.Work.Key != film.Key && !v.namesWork() && !strings.HasPrefix(v.key, film.Key) && !v.isRecording() {
+		if film, ok := own[v.filmFolder()]; ok && v.place.Work.Key != film.Key && !v.namesWork() && !strings.HasPrefix(v.key, film.Key) && !v.isRecording() {
 			*v.place = Place{File: v.ID, Work: film, Role: teleplay.RoleExtra, Label: v.stem}
 		}
 	}

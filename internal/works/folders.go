@@ -199,6 +199,7 @@ func UnitDepth(path []string) int {
 // folder is a folder of a unit, or one above it.
 type folder struct {
 	label
+	trace      *trace // the same for all folders
 	name       string
 	parent     *folder // nil for the root
 	children   map[string]*folder
@@ -231,8 +232,14 @@ const manyPhotos = 3
 // mayHaveWorks reports whether a video in the folder can be a film or an episode without a sure sign in its name.
 func (f *folder) mayHaveWorks() bool { return f.collection != homeVideos && f.collection != music }
 
+// mayBeShow reports whether the folder names its episodes, unless two series in it have the same numbers.
+func (f *folder) mayBeShow() bool {
+	return !f.general && (f.hasSeasons || f.collection == shows && f.parent.general)
+}
+
 func newRoot() *folder {
 	root := &folder{
+		trace:      &trace{},
 		general:    true,
 		children:   map[string]*folder{},
 		byStem:     map[string][]*video{},
@@ -258,7 +265,7 @@ func (f *folder) at(path []string) *folder {
 func (f *folder) newChild(path []string) *folder {
 	c, name, kind := newRoot(), path[len(path)-1], kindOfFolder(path)
 	c.label, c.parent, c.kind, c.within, c.collection = readLabel(name), f, kind, f.within, f.collection
-	c.name, c.asShow = name, c.showName()
+	c.name, c.asShow, c.trace = name, c.showName(), f.trace
 	own := collectionOf(name)
 	if own == homeVideos && collections[Key(name)] == 0 && f.collection > anything { // "Movies/Lost Photos (2019)" is a film
 		own = 0

@@ -19,9 +19,11 @@ type entry struct {
 }
 
 // Group returns the place of each file of a unit, in the order of the files.
-func Group(unit []File) []Place {
+func Group(unit []File) []Place { return group(newRoot(), unit) }
+
+func group(root *folder, unit []File) []Place {
 	places := make([]Place, len(unit))
-	entries := readEntries(unit, places)
+	entries := readEntries(root, unit, places)
 	var videos []*video
 	for _, e := range entries {
 		if e.Kind == teleplay.Video {
@@ -29,29 +31,34 @@ func Group(unit []File) []Place {
 		}
 	}
 	noteCompanions(entries)
-	placeVideos(slices.Clone(videos))
+	placeVideos(root.trace, slices.Clone(videos))
+	for _, v := range videos {
+		v.folder.home.content() // before NFO files change the numbers, whichever file asks first
+	}
 	var rest []File
-	unplaced := map[int32]*Place{}
+	unplaced := map[int32]*entry{}
 	for _, e := range entries {
+		e.beginSearch()
 		if e.Kind != teleplay.Video && !e.placeByEitherName() {
-			rest, unplaced[e.ID] = append(rest, e.File), e.place
+			rest, unplaced[e.ID] = append(rest, e.File), e
 			if e.Kind == teleplay.Image && !e.isStrayArtwork() {
 				e.place.Role = teleplay.RolePhoto
 			}
 		}
 	}
 	renumberByNFOs(entries)
-	for _, p := range groupSongs(rest) {
-		*unplaced[p.File] = p
+	inAlbums := groupSongs(rest)
+	for _, p := range inAlbums {
+		*unplaced[p.File].place = p
 	}
+	root.trace.noteAlbums(unplaced, inAlbums)
 	findAges(entries, videos)
 	return places
 }
 
 // readEntries sorts the files by path, so that no later step depends on their order. It leaves out the files
 // that operating systems, media servers and release groups add.
-func readEntries(unit []File, places []Place) (entries []*entry) {
-	root := newRoot()
+func readEntries(root *folder, unit []File, places []Place) (entries []*entry) {
 	for i, f := range unit {
 		places[i] = Place{File: f.ID, Role: teleplay.RoleOther}
 		if !isAddedFile(f.Name) && !slices.ContainsFunc(f.Path, isAddedFolder) {
@@ -81,6 +88,8 @@ func noteCompanions(entries []*entry) {
 	for _, e := range entries {
 		if e.Kind == teleplay.Video {
 			videos[fold(e.stem)], videos[fold(e.realStem)] = true, true
+			e.offer(stemTie, fold(e.stem))
+			e.offer(stemTie, fold(e.realStem))
 		}
 	}
 	for _, e := range entries {
@@ -88,18 +97,40 @@ func noteCompanions(entries []*entry) {
 		switch {
 		case e.extension == ".nfo":
 			f.hasShowNFO, f.hasFilmNFO, f.companions[name] = f.hasShowNFO || name == "tvshow", f.hasFilmNFO || name == "movie", true
+			e.ask(stemTie, name)
+			if name == "tvshow" || name == "movie" {
+				f.noteAny(name+".nfo", e)
+			}
 		case e.Kind == teleplay.Image:
-			if base := numberedPicture.ReplaceAllString(name, ""); base != name {
-				f.numbered[base]++
-			}
-			if a := readArtwork(e.stem); a.word == "poster" || a.word == "fanart" {
-				f.hasFilmNFO, f.companions[a.of] = f.hasFilmNFO || a.of == "", true
-			} else if a.label == "" && cameraName.MatchString(name) {
-				f.photos += manyPhotos
-			} else if a.label == "" && !videos[name] {
-				f.photos++
-			}
+			e.ask(stemTie, name)
+			e.notePicture(name, videos[name])
 		}
+	}
+}
+
+// notePicture does that for a picture with this folded name. ofVideo says that a video has the same name.
+func (e *entry) notePicture(name string, ofVideo bool) {
+	f := e.folder
+	if base := numberedPicture.ReplaceAllString(name, ""); base != name {
+		f.numbered[base]++
+		e.ask(stemTie, base)
+	}
+	switch a := readArtwork(e.stem); {
+	case a.word == "poster" || a.word == "fanart":
+		f.hasFilmNFO, f.companions[a.of] = f.hasFilmNFO || a.of == "", true
+		e.ask(stemTie, a.of)
+		if a.of == "" {
+			f.noteAny("movie.nfo", e)
+		}
+	case a.label != "" || e.Attached: // the adverts and stills of a channel do not make home videos of its films
+	case cameraName.MatchString(name):
+		f.photos += manyPhotos
+		for i := range int32(manyPhotos) {
+			f.note("photos", manyPhotos, [2]int32{e.ID, i}, e)
+		}
+	case !ofVideo:
+		f.photos++
+		f.note("photos", manyPhotos, e.ID, e)
 	}
 }
 

@@ -67,9 +67,9 @@ func (e *entry) placePostedPoster() (placed bool) {
 	if videos := e.videosMeant(f, a.of); len(videos) > 0 {
 		work = videos[0].place.Work
 	}
-	if len(f.byStem[a.of]) == 0 {
+	if len(f.withStem(a.of)) == 0 {
 		l := readLabel(a.of)
-		if series := f.content().seriesNamed(l); work.Kind == "" || series.Kind != "" && work.Year != l.Film.Year {
+		if series := e.seriesNamed(f.content(), l); work.Kind == "" || series.Kind != "" && work.Year != l.Film.Year {
 			work = series
 		}
 	}
@@ -80,8 +80,9 @@ func (e *entry) placePostedPoster() (placed bool) {
 }
 
 // seriesNamed returns the one series that a label names, with or without an episode; empty = none.
-func (c *content) seriesNamed(l label) Name {
+func (e *entry) seriesNamed(c *content, l label) Name {
 	for _, n := range []Name{l.showName(), l.seriesName(l.Episode)} {
+		e.ask(titleTie, n.Key)
 		found := slices.DeleteFunc(slices.Clone(c.series[n.Key]), func(s Name) bool { return !sameOrUnknown(s.Year, n.Year) })
 		if len(found) == 1 {
 			return found[0]

@@ -101,6 +101,7 @@ func readDiscs(videos []*video) []*video {
 		if !v.isOnDisc() {
 			return false
 		}
+		v.share(discTie, "")
 		t := discTitle{v.folder, v.stem}
 		v.label = label{part: v.part}
 		if m := dvdFile.FindStringSubmatch(v.Name); m != nil {
@@ -127,7 +128,7 @@ func readDiscs(videos []*video) []*video {
 }
 
 // placeVideos gives each video its work and its role.
-func placeVideos(videos []*video) {
+func placeVideos(t *trace, videos []*video) {
 	var main, extras, alone []*video
 	for _, v := range readDiscs(videos) {
 		if v.isExtra {
@@ -136,8 +137,9 @@ func placeVideos(videos []*video) {
 			main = append(main, v)
 		}
 	}
-	placeMainVideos(main)
+	placeMainVideos(t, main)
 	for _, v := range extras {
+		v.beginSearch()
 		if work := v.workOfExtra(); work.Kind != "" {
 			*v.place = Place{File: v.ID, Work: work, Role: teleplay.RoleExtra, Label: v.extraLabel(work)}
 		} else if v.isOnDisc() || v.extraOf != "" && (v.ReadsAs != "" || readLabel(v.extraOf).namesWork()) {
@@ -146,7 +148,7 @@ func placeVideos(videos []*video) {
 			alone = append(alone, v)
 		}
 	}
-	placeMainVideos(alone)
+	placeMainVideos(t, alone)
 	extras = slices.DeleteFunc(extras, func(v *video) bool { return v.place.Role != teleplay.RoleExtra })
 	for _, v := range extras {
 		v.folder.addName(fold(v.stem), v)
@@ -154,18 +156,24 @@ func placeVideos(videos []*video) {
 	addRealNames(extras)
 }
 
-func placeMainVideos(videos []*video) {
-	placeFilms(placeEpisodes(videos))
+func placeMainVideos(t *trace, videos []*video) {
+	t.round++
+	placeFilms(placeEpisodes(t, videos))
+	for _, v := range videos {
+		v.tieToWork()
+	}
 	joinSeasons(videos)
 	joinVideos(videos)
 	numberEpisodes(videos)
 	for _, v := range videos {
 		v.folder.addName(fold(v.stem), v)
+		v.offerToCompanions()
 		for f := v.folder; f != nil; f = f.parent {
 			f.videos, f.cached = append(f.videos, v), nil
 		}
 	}
 	addRealNames(videos)
+	t.noteContent()
 }
 
 // workOfExtra returns the work whose name an extra has, or else the one in whose folder it is.

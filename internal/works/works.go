@@ -3,7 +3,7 @@
 //
 // Group decides for one unit: a folder together with those of its subfolders whose names only give
 // structure, such as "Season 1", "CD1" and "Subs". Join then says which works of different units are
-// the same.
+// the same. Regroup gives the result of Group for a change in a large unit, and reads only a few files.
 //
 // The packages below it:
 //
@@ -30,6 +30,9 @@ type File struct {
 	Duration float64 // in seconds; 0 = unknown
 	Tags     teleplay.Tags
 	Numbers  Numbers // of an NFO file that has been read
+	// ChosenWork is the work to which the owner has moved a video; -1 = to none; 0 = its name decides. It changes no place,
+	// but makes Regroup return the files that follow the video.
+	ChosenWork int32
 }
 
 // Numbers has what an NFO file says about the place of its episode. The zero value says nothing.

@@ -19,14 +19,20 @@ const BatchSize = 2000
 // fewRows is how many rows a small or busy machine can change within the usual time limit of a statement.
 const fewRows = 100
 
+// raiseTimeoutFor calls RaiseTimeout if these rows are more than a few.
+func (t *Tx) raiseTimeoutFor(ids []int32) error {
+	if len(ids) > fewRows {
+		return t.RaiseTimeout()
+	}
+	return nil
+}
+
 // UpdateRows runs an SQL statement, such as an UPDATE, on the user's files or folders with these
 // ids, batch by batch. In the statement, $1 is the user and $2 holds the ids, so the values in args
 // are $3, $4 and so on.
 func (t *Tx) UpdateRows(user int32, ids []int32, statement string, args ...any) error {
-	if len(ids) > fewRows {
-		if err := t.RaiseTimeout(); err != nil {
-			return err
-		}
+	if err := t.raiseTimeoutFor(ids); err != nil {
+		return err
 	}
 	for batch := range slices.Chunk(ids, BatchSize) {
 		query := statement + ` WHERE user_id = $1 AND ` + t.DB.Dialect.InList("id", "$2")

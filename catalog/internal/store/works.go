@@ -20,7 +20,7 @@ import (
 //  3. The names are joined across units, and each work gets its id (works_regroup_ids.go).
 //
 // RunGrouping does steps 2 and 3 in the background. A call that needs roles first does them itself for small
-// units, so that people see their own changes at once.
+// units and small changes in large ones (works_regroup_large.go), so that people see their own changes at once.
 
 const (
 	// regroupFiles and regroupFolders are how many files and changed folders one transaction groups.
@@ -28,8 +28,8 @@ const (
 	regroupFiles, regroupFolders = 1000, 200
 	// regroupDelay is how long RunGrouping collects changes before it groups them.
 	regroupDelay = time.Second
-	// regroupRest is how many times longer RunGrouping rests than it has worked. So the time for grouping a
-	// large folder into which files keep arriving does not grow with the square of their number.
+	// regroupRest is how many times longer RunGrouping rests than it has worked. So it leaves time for
+	// requests while files keep arriving.
 	regroupRest = 4
 	// maxRegroupPause is the longest rest, and the pause after a failure.
 	maxRegroupPause = time.Minute
@@ -71,7 +71,7 @@ func (d *DB) Regroup(ctx context.Context) error {
 		return ctx.Err()
 	}
 	var done []FolderRef // a large unit is grouped only once, even if it keeps changing
-	for {
+	for first := true; ; first = false {
 		var due backlog
 		if err := d.Read(ctx, "look for files to group", func(t *Tx) (err error) {
 			due, err = t.groupingBacklog()
@@ -93,46 +93,10 @@ func (d *DB) Regroup(ctx context.Context) error {
 			}
 			done = append(done, u.top)
 		}
-		if !due.more && len(large) == 0 {
+		if !due.more && len(large) == 0 && (len(due.partial) == 0 || !first) { // CatchUp may have left a partial unit
 			return nil
 		}
 	}
-}
-
-// regroupLarge groups a unit that is too large for one transaction. Other writes continue meanwhile. A
-// folder that they change stays marked, and is grouped again later.
-func (d *DB) regroupLarge(ctx context.Context, top FolderRef) error {
-	const what = "group the files of a large folder"
-	var u unit
-	if err := d.Write(ctx, what, func(t *Tx) (err error) {
-		if u, err = NewUnitFinder(t).unitOf(top); err != nil {
-			return err
-		}
-		return t.MarkFolders(top.Owner, u.folders(), `true`, `UPDATE SET started = true`)
-	}); err != nil {
-		return err
-	}
-	var files []storedFile
-	if err := d.Read(ctx, what, func(t *Tx) (err error) {
-		files, err = t.filesOfUnit(u)
-		return err
-	}); err != nil {
-		return err
-	}
-	for _, batch := range batchesOf(regroup(files)) {
-		if err := d.Write(ctx, what, func(t *Tx) error { return t.storeGrouping(top.Owner, batch, nil) }); err != nil {
-			return err
-		}
-	}
-	return d.Write(ctx, what, func(t *Tx) error {
-		// If a mark is gone, CatchUp has grouped that folder, and the batches may have replaced its newer result.
-		if err := t.MarkFolders(top.Owner, u.folders(), `false`, `NOTHING`); err != nil {
-			return err
-		}
-		_, err := t.Exec(`DELETE FROM changed_folders WHERE user_id = $1 AND started
-			AND `+t.DB.Dialect.InList("folder_id", "$2"), top.Owner, sqldb.JSONList(u.folders()...))
-		return err
-	})
 }
 
 // RunGrouping groups changed files in the background until ctx ends.
@@ -166,6 +130,9 @@ func (d *DB) markAllAfterUpgrade(ctx context.Context) error {
 	}
 	return d.Write(ctx, "mark all folders for grouping", func(t *Tx) error {
 		if _, err := t.Exec(`UPDATE stored_keys SET works_version = $1`, works.Version); err != nil {
+			return err
+		}
+		if _, err := t.Exec(`UPDATE large_units SET summary = NULL`); err != nil {
 			return err
 		}
 		if err := t.RaiseTimeout(); err != nil {

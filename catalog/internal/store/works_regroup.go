@@ -46,8 +46,24 @@ func (t *Tx) CatchUp() error {
 			return err
 		}
 		owner := u.top.Owner
-		changes[owner], folders[owner] = append(changes[owner], regroup(files)...), append(folders[owner], u.folders()...)
+		changes[owner] = append(changes[owner], placeChanges(files, works.Group(inputOf(files)))...)
+		folders[owner] = append(folders[owner], u.folders()...)
 		t.ResetTimeout()
+	}
+	for owner, small := range folders {
+		if err := t.dropLargeUnits(owner, small); err != nil {
+			return err
+		}
+	}
+	for _, u := range due.partial {
+		some, done, err := t.regroupRelatives(u, regroupFiles/len(due.partial))
+		if err != nil {
+			return err
+		}
+		if done {
+			owner := u.top.Owner
+			changes[owner], folders[owner] = append(changes[owner], some...), append(folders[owner], u.folders()...)
+		}
 	}
 	for _, owner := range slices.Sorted(maps.Keys(changes)) {
 		if err := t.storeGrouping(owner, changes[owner], due.works[owner]); err != nil {
@@ -72,32 +88,42 @@ func (t *Tx) filesOfUnit(u unit) ([]storedFile, error) {
 		}
 	}
 	d := t.DB.Dialect
-	return listSized(t, u.files, func(s Scanner) (f storedFile, err error) {
-		var folder int32
-		p := &f.filePlace
-		err = s.Scan(&f.ID, &folder, &f.Name, &f.Kind, &f.Duration, sqldb.AsJSON(&f.Tags),
-			&f.tagsRead, (*sqldb.NullID)(&p.WorkID), &f.workKind, sqldb.AsJSON(&p.Work),
-			&p.Role, (*sqldb.NullID)(&p.Of), &p.Label, &p.Season, &p.Episode, &p.LastEpisode, &p.Part,
-			&p.Order, sqldb.AsJSON(&p.Correction), sqldb.AsJSON(&f.Numbers), &f.ReadsAs, &f.Attached)
-		f.Path, p.File = u.paths[folder], f.ID
-		if p.Role != teleplay.RoleSubtitle && p.Role != teleplay.RoleArtwork && p.Role != teleplay.RoleNFO { // both have the same column
-			p.Of, p.AgeOf = 0, p.Of
-		}
-		return f, err
-	}, `SELECT f.id, coalesce(f.folder_id, 0), f.file_name, f.file_type, f.duration, f.tags, f.tags IS NOT NULL, f.work_id, coalesce(w.kind, ''), f.work_name,
-			f.role, f.companion_of, f.label, f.season, f.episode_number, f.last_episode, f.part, f.work_order, f.correction, f.nfo_numbers,
-			f.reads_as, f.attached
-		FROM files f`+d.IndexedBy("files_shelf")+`LEFT JOIN works w ON w.id = f.work_id
+	return listSized(t, u.files, u.scanFile, selectStoredFile+d.IndexedBy("files_shelf")+`
 		WHERE f.user_id = $1 AND f.deleted_at IS NULL AND `+d.InList("coalesce(f.folder_id, 0)", "$2"), u.top.Owner, sqldb.JSONList(u.folders()...))
 }
 
-// regroup returns how the places of a unit's files must change.
-func regroup(files []storedFile) (changes []placeChange) {
+const selectStoredFile = `SELECT f.id, coalesce(f.folder_id, 0), f.file_name, f.file_type, f.duration, f.tags, f.tags IS NOT NULL,
+	f.work_id, coalesce((SELECT kind FROM works WHERE id = f.work_id), ''), f.work_name, f.role, f.companion_of, f.label,
+	f.season, f.episode_number, f.last_episode, f.part, f.work_order, f.correction, f.nfo_numbers, f.reads_as, f.attached FROM files f`
+
+func (u unit) scanFile(s Scanner) (f storedFile, err error) {
+	var folder int32
+	p := &f.filePlace
+	err = s.Scan(&f.ID, &folder, &f.Name, &f.Kind, &f.Duration, sqldb.AsJSON(&f.Tags),
+		&f.tagsRead, (*sqldb.NullID)(&p.WorkID), &f.workKind, sqldb.AsJSON(&p.Work),
+		&p.Role, (*sqldb.NullID)(&p.Of), &p.Label, &p.Season, &p.Episode, &p.LastEpisode, &p.Part,
+		&p.Order, sqldb.AsJSON(&p.Correction), sqldb.AsJSON(&f.Numbers), &f.ReadsAs, &f.Attached)
+	f.Path, p.File = u.paths[folder], f.ID
+	if p.Role != teleplay.RoleSubtitle && p.Role != teleplay.RoleArtwork && p.Role != teleplay.RoleNFO { // both have the same column
+		p.Of, p.AgeOf = 0, p.Of
+	}
+	if p.Correction.Role != "" {
+		f.ChosenWork = cmp.Or(p.WorkID, -1)
+	}
+	return f, err
+}
+
+func inputOf(files []storedFile) []works.File {
 	input := make([]works.File, len(files))
 	for i, f := range files {
 		input[i] = f.File
 	}
-	for i, to := range withCorrections(files, works.Group(input)) {
+	return input
+}
+
+// placeChanges returns how the places of files must change, if the rules give them these.
+func placeChanges(files []storedFile, automatic []works.Place) (changes []placeChange) {
+	for i, to := range withCorrections(files, automatic) {
 		f := files[i]
 		// A backup has no tags. A restored song stays in its album until they are read, so that the album keeps its id.
 		waits := f.filePlace.Role == "" && f.workKind == teleplay.WorkAlbum && f.Kind == teleplay.Audio && !f.tagsRead

@@ -22,15 +22,28 @@ type unit struct {
 
 func (u unit) folders() []int32 { return slices.Sorted(maps.Keys(u.paths)) }
 
+func (u unit) subfolders() []int32 { return Without(u.folders(), []int32{u.top.ID}) }
+
 // backlog lists the units and works that must be grouped next.
 type backlog struct {
-	batch []unit            // units that one transaction can group together
-	works map[int32][]int32 // works with regroup_due for this transaction, by owner
-	large []unit            // units that are too large for one transaction
-	more  bool              // further folders or works wait behind the batch
+	batch   []unit            // units that one transaction can group together
+	works   map[int32][]int32 // works with regroup_due for this transaction, by owner
+	partial []unit            // large units of which this transaction tries to group only a part
+	large   []unit            // units that are too large for one transaction
+	more    bool              // further folders or works wait behind the batch
 }
 
-func (b backlog) hasBatch() bool { return len(b.batch)+len(b.works) > 0 }
+func (b backlog) hasBatch() bool { return len(b.batch)+len(b.partial)+len(b.works) > 0 }
+
+func (b *backlog) addLarge(t *Tx, u unit) error {
+	ready, err := t.Exists(`SELECT 1 FROM large_units WHERE id = $1 AND summary IS NOT NULL AND NOT slow`, u.top.unitID())
+	if ready {
+		b.partial = append(b.partial, u)
+	} else {
+		b.large = append(b.large, u)
+	}
+	return err
+}
 
 // groupingBacklog reads no files, and needs a single query if nothing has changed.
 func (t *Tx) groupingBacklog() (b backlog, err error) {
@@ -68,7 +81,9 @@ func (t *Tx) groupingBacklog() (b backlog, err error) {
 				seen[FolderRef{folder.Owner, id}] = true
 			}
 			if u.files > regroupFiles {
-				b.large = append(b.large, u)
+				if err := b.addLarge(t, u); err != nil {
+					return b, err
+				}
 			} else if files += u.files; files <= regroupFiles {
 				b.batch = append(b.batch, u)
 			} else {
