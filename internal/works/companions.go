@@ -1,6 +1,7 @@
 package works
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strconv"
@@ -14,7 +15,7 @@ import (
 // content has the videos in and below a folder, in the forms in which companions look for them.
 type content struct {
 	work      Name                // the only work, or the one whose folder this is; empty = none
-	byTitle   map[string][]*video // films, by the key of the work and by that of the file
+	byTitle   map[string][]*video // films, by their filmKeys
 	byEpisode map[episodeKey][]*video
 	series    map[string][]Name     // by their keys
 	seasons   map[int]*folder       // the first subfolder with episodes for each season
@@ -57,7 +58,7 @@ func (f *folder) content() *content {
 		switch p := v.place; p.Role {
 		case teleplay.RoleVersion, teleplay.RolePart:
 			works[p.Work] = true
-			for _, key := range slices.Compact([]string{p.Work.Key, v.key}) {
+			for _, key := range v.filmKeys() {
 				c.byTitle[key] = append(c.byTitle[key], v)
 			}
 		case teleplay.RoleEpisode, teleplay.RoleSpecial:
@@ -86,6 +87,13 @@ func (f *folder) content() *content {
 	}
 	f.cached = c
 	return c
+}
+
+// filmKeys returns the titles by which companions find a film.
+func (v *video) filmKeys() []string {
+	keys := []string{v.place.Work.Key, v.key, cmp.Or(v.realKey, v.key)}
+	slices.Sort(keys)
+	return slices.Compact(keys)
 }
 
 // withVideos returns the nearest folder from f upwards that has videos, or the folder of the unit.

@@ -16,6 +16,16 @@ func newEntry(f File, in *folder, place *Place) *entry {
 	return e
 }
 
+// readRealKey returns video.realKey. By it "Metel.2015.nfo" finds "Metel.2015.1080p.mkv", whose post has another title.
+func (e *entry) readRealKey() string {
+	if e.realStem != e.stem {
+		if l := readLabel(e.realStem); l.Film.Year > 0 && l.Date == "" {
+			return l.key
+		}
+	}
+	return ""
+}
+
 // addRealNames lets companions find videos by their real names too. A name that several titles have, such as
 // "video.mp4", finds none of them.
 func addRealNames(videos []*video) {

@@ -31,6 +31,8 @@ func TestPostsOfAChannel(t *testing.T) {
 		hd_rip.de.srt=Enjoy.srt => subtitle Glassroad (2017) <German> of 1
 		hd_rip.nfo => nfo Glassroad (2017) of 1
 		hd_rip-fanart.jpg => artwork Glassroad (2017) <backdrop> of 1
+		Metel.2015.1080p.mkv=Snow (2015).mkv => version Snow (2015)
+		Metel.2015.nfo => nfo Snow (2015) of 15
 		video.srt => other
 		notes.txt=Fargo (1996).nfo => other
 		photo_2024-01-01.jpg => photo`)

@@ -94,6 +94,8 @@ func (v *video) offerToCompanions() {
 		v.offer(titleTie, Key(v.Episode.Series))
 		v.offer(numberTie, strconv.Itoa(v.place.Episode))
 	} else if v.place.Work.Kind == teleplay.WorkFilm {
-		v.offer(titleTie, v.key)
+		for _, key := range v.filmKeys() {
+			v.offer(titleTie, key)
+		}
 	}
 }

@@ -15,6 +15,7 @@ import (
 type video struct {
 	*entry
 	label
+	realKey   string // of the title in its real name, if that has a year and is not the name that counts
 	isExtra   bool   // its name or its folder says so; it is one only if a work is there
 	extraOf   string // its name without a suffix such as "-trailer"
 	extraName string // what its name says behind the title and the year; "" = its suffix or its folder decides
@@ -26,7 +27,7 @@ var extraSuffix = regexp.MustCompile(`(?i)(?:(?:^|[ ._-]+)(trailer|sample)` +
 	`|^(sample)[._-]`)
 
 func newVideo(e *entry) *video {
-	v := &video{entry: e, label: readLabel(e.stem), isExtra: e.folder.within == ofExtras}
+	v := &video{entry: e, label: readLabel(e.stem), realKey: e.readRealKey(), isExtra: e.folder.within == ofExtras}
 	// "The Long Trailer" is a film in a folder of that name, and "Show S01E01 - The Sample" an episode.
 	if m := extraSuffix.FindStringSubmatchIndex(e.stem); m != nil && (v.key != e.folder.key || v.Film.Year > 0 || v.Resolution > 0 || v.Release) {
 		isTitle := v.Episode.IsEpisode() && e.stem[m[0]] == ' ' && v.Episode.Title != "" &&
