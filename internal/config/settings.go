@@ -177,6 +177,7 @@ func Parse(vars map[string]string, problems []string, local *Settings) (s Settin
 			s.ForFollowers[name] = vars[name]
 		}
 	}
+	s.UseFirstChannel()
 	if s.ProxyLink.OnlyLocal() {
 		delete(s.ForFollowers, "TELEGRAM_PROXY") // the proxy has a loopback address, which other machines cannot reach
 	}
