@@ -31,7 +31,7 @@ func (c *Channel) findAnnouncement(i int) (a announcement) {
 	}
 	numbered := p.own.episode > 0 || p.own.number > 0
 	divided := false
-	for k := i - 1; k >= 0 && (a.title == "" || p.caption.shared && c.Posts[k].Album == p.Album); k-- {
+	for k := i - 1; k >= 0 && (!a.isComplete() || p.caption.shared && c.Posts[k].Album == p.Album); k-- {
 		o := c.at(k)
 		if !numbered && c.Posts[k+1].Date.Sub(o.Date) > maxPause {
 			break
@@ -43,8 +43,12 @@ func (c *Channel) findAnnouncement(i int) (a announcement) {
 		case o.Kind == Other, o.caption.upcoming && !numbered, o.Kind == Video && divided && !numbered && !a.series:
 			return a
 		case o.Kind != Video:
-			a.add(o.caption, p)
+			if !a.isComplete() {
+				a.add(o.caption, p)
+			}
 			divided = true
+		case a.title != "" && !o.inAlbumOf(p):
+			return a
 		case o.own.title == "" || o.own.sameTitle(p.own) || o.caption.shared && o.inAlbumOf(p):
 			if !a.series || o.inAlbumOf(p) {
 				a.earlier = append(a.earlier, o)
@@ -59,10 +63,13 @@ func (c *Channel) findAnnouncement(i int) (a announcement) {
 	return a
 }
 
+// isComplete is false for a text such as "Enjoy, friends", before which the real announcement may stand.
+func (a announcement) isComplete() bool { return a.isSure() || a.title != "" && a.year > 0 }
+
 // add takes what an earlier text says. A text such as "Season 2" leaves the title to a still earlier one.
 func (a *announcement) add(text claim, p *post) {
 	isSmallTalk := !text.isSure() && text.title != "" && !text.sameTitle(p.own) && (lowerWords(text.title) > 1 || text.chatty)
-	if a.title != "" || text.upcoming || text.advert || isSmallTalk {
+	if a.title != "" && !text.isSure() || text.upcoming || text.advert || isSmallTalk {
 		return
 	}
 	a.title, a.otherTitle, a.rank = text.title, text.otherTitle, text.rank
@@ -73,7 +80,7 @@ func (a *announcement) add(text claim, p *post) {
 func (p *post) continues(o *post) bool {
 	own, other := p.own, o.own
 	switch {
-	case own.title != "" || !other.isSure():
+	case own.title != "" || !other.isSure(), p.name.tagged && p.name.episodeTitle != "": // that may be its series
 		return false
 	case other.episode > 0:
 		return own.episode >= other.episode || own.season > other.season || own.number > other.episode && o.name.number > 0
@@ -93,13 +100,16 @@ func (c *Channel) announced(i int) claim {
 	if p.name.title == "" && a.isSure() && !a.sameTitle(own) && own.rank <= plainly && own.year == 0 && (own.number > 0 && a.series || !own.isSure()) {
 		own.title = "" // the caption is a remark, or the title of an episode
 	}
+	if a.isSure() && len(a.earlier) == 0 && own.title != "" && own.rank == plainly && isLatin(own.title) && !isLatin(a.title) {
+		a.otherTitle = own.title // the name spells the title in Latin letters
+	}
 	told := merge(own, a.claim)
 	switch {
 	case own.title != "" && !told.sameTitle(a.claim) && (a.title != "" || own.episode+own.number == 0), own.advert && p.isShort():
 		return own
 	case own.episode > 0:
-		if told.season > 1 && told.season == a.season || own.title != "" && p.name.season > 0 {
-			told.year = own.year // all episodes must get the same year, and most are far from the announcement
+		if told.season > 1 && own.title != "" {
+			told.year = own.year // the year of a later season would begin another series
 		}
 	case own.number > 0 && (a.episode == 0 || a.lastEpisode > 0) && (told.series || a.title != "" && c.isInList(i)):
 		told.episode = own.number

@@ -2,12 +2,18 @@ package reading
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 )
 
 // maxCaption is how many bytes of a text are read. A title stands near the beginning.
 const maxCaption = 2000
+
+const filmSigns = "🎬🍿🎞📽📺"
+
+// spacedLabel matches the labels of Chinese posts, such as "◎片 名 ".
+var spacedLabel = regexp.MustCompile(`◎(\p{Han}) *(\p{Han}) +`)
 
 // captionReader collects what the phrases of a caption say.
 type captionReader struct {
@@ -22,6 +28,7 @@ type captionReader struct {
 
 func readCaption(text string, t tags) claim {
 	text = plain(strings.ToValidUTF8(text[:min(len(text), maxCaption)], ""))
+	text = spacedLabel.ReplaceAllString(text, "$1$2: ")
 	r := captionReader{tags: t}
 	for line := range strings.Lines(text) {
 		r.readLine(strings.Join(strings.Fields(line), " "))
@@ -30,7 +37,7 @@ func readCaption(text string, t tags) claim {
 	c.fill(r.facts)
 	c.otherTitle = cmp.Or(c.otherTitle, r.facts.otherTitle)
 	c.chatty = (c.chatty || r.facts.chatty && c.rank < formal) && !c.published && c.episode == 0
-	c.published = c.published || strings.ContainsAny(text, "🎬🍿🎞📽📺") && !c.chatty && !r.facts.advert ||
+	c.published = c.published || strings.ContainsAny(text, filmSigns) && !c.chatty && !r.facts.advert ||
 		c.year > 0 && (c.resolution > 0 || strings.ContainsAny(text, "@🎥"))
 	c.series = c.series || strings.Contains(text, "📺") && c.year == 0
 	if c.advert = r.facts.advert && !c.isSure(); c.advert && c.year == 0 {
@@ -64,13 +71,17 @@ func (r *captionReader) readLine(line string) {
 			r.inPlot = r.inPlot || phrase[0] != '#'
 		case l != noLabel && value == "":
 			r.pending = l
-			if l == titleLabel && count(phrase, bannerWords) > 1 || r.linked && i == len(phrases)-1 {
+			isBanner := l != plotLabel && !labelEnd.MatchString(phrase+" ") && (i == len(phrases)-1 || count(phrase, bannerWords) > 1)
+			if isBanner || r.linked && i == len(phrases)-1 {
 				r.pending = noLabel
 			}
 		case l == noLabel && r.pending == noLabel && last >= factLabel && !strings.ContainsAny(phrase, "0123456789"):
 			r.readValue(last, value) // a list continues
 		default:
 			last, r.pending = cmp.Or(l, r.pending), noLabel
+			if last == yearLabel && count(strings.TrimSuffix(phrase, value), bannerWords) > 0 && readHeading(value).rank == formal {
+				last = titleLabel // as in "New release: Dust (2014)"
+			}
 			r.readValue(last, value)
 		}
 	}
@@ -118,7 +129,8 @@ func (r *captionReader) bestTitle() (best claim) {
 		}
 		isRemark := best.rank >= plainly && c.rank < labelled && lowerWords(c.title) > 1 && lowerWords(c.title) > lowerWords(best.title) ||
 			best.rank == hashtag && c.rank == plainly && lowerWords(c.title) > 1
-		if c.rank > best.rank && !isRemark {
+		isBetterTag := c.rank == hashtag && best.rank == hashtag && c.published && !best.published
+		if c.rank > best.rank && !isRemark || isBetterTag {
 			best = c
 		}
 	}

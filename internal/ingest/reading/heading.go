@@ -9,9 +9,12 @@ import (
 )
 
 var (
-	quoted = regexp.MustCompile(`^(.{0,40}?)[«《「『“„"]([^»》」』”“"]+)[»》」』”“"](.*)`)
-	rating = regexp.MustCompile(`(?i)^(imdb|кп|кинопоиск|rating|豆瓣)?[ :]*\d[.,]\d( ?/ ?10)?( imdb)?$`)
-	digits = regexp.MustCompile(`\d+`)
+	quoted       = regexp.MustCompile(`^(.{0,40}?)[«《「『“„"]([^»》」』”“"]+)[»》」』”“"](.*)`)
+	rating       = regexp.MustCompile(`(?i)^(imdb|кп|кинопоиск|rating|豆瓣)?[ :]*\d[.,]\d( ?/ ?10)?( imdb)?$`)
+	newEpisodeOf = regexp.MustCompile(`(?i)^(?:new episode of|nuevo (?:episodio|capítulo) de|novo episódio de|новая серия сериала) ([^!]+)!?`)
+	// ofSeries matches the word before the series in "Episode 7 of Tinvale".
+	ofSeries = regexp.MustCompile(`^(of|de|von|di|сериала|من|از|سریال|مسلسل) `)
+	digits   = regexp.MustCompile(`\d+`)
 )
 
 // readHeading reads a phrase of a caption that may have the title.
@@ -29,11 +32,14 @@ func readHeading(text string) claim {
 			lead, text = cut, rest
 		}
 	}
-	c := readPhrase(text)
+	c := readPhrase(newEpisodeOf.ReplaceAllString(text, "$1"))
+	if of := ofSeries.FindString(c.episodeTitle); c.title == "" && of != "" {
+		c.title, c.episodeTitle = c.episodeTitle[len(of):], ""
+	}
 	c.trimTitle()
 	c.trailer, c.series = c.trailer || count(lead, trailerWords) > 0, c.series || count(lead, seriesWords) > 0
 	c.published = c.published || count(lead, leadingWords) > 0 || c.series && lead != ""
-	c.chatty = isChatty(c.title) && (c.rank < formal || count(c.title, homeWords) > 1 || c.season > 0)
+	c.chatty = isChatty(c.title) && (c.rank < formal || count(c.title, homeWords) > 1 && lowerWords(c.title) > 0 || c.season > 0)
 	if _, after, ok := strings.Cut(text, strconv.Itoa(c.year)); ok && c.year > 0 {
 		c.published = c.published || count(after, genres) > 0
 		if c.rank < formal && !c.published && lowerWords(after) > 1 { // a sentence continues
@@ -70,9 +76,12 @@ func (r *captionReader) readUnlabelled(text string) {
 	case c.series && isOnly(c.title, bannerWords), c.rank < formal && isBanner && (hasWord(name) || c.year == 0):
 		c.title, c.year, c.published = "", findYear(text), count(text, genres)+count(text, leadingWords)+count(text, versionWords) > 0
 		c.series = c.series || count(text, seriesWords) > 0
+		if c.chatty && text[0] != '#' { // "Family" is a genre only in a list
+			c.published = count(text, genres) > 1
+		}
 		r.add(c)
 	case c.rank < formal && isAdvert(c.title, r.linked && c.year == 0), count(c.title, advertWords) > 1:
-		r.facts.advert = r.facts.advert || count(text, advertWords) > 0
+		r.facts.advert = r.facts.advert || count(text, advertWords) > 0 || hasPrice(text)
 	case c.rank < withYear && (r.tags[key(c.title)] && isChannelName(c.title) || count(text, presentsWords) > 0):
 	case r.inPlot && c.rank != hashtag && (len(r.titles) > 0 || c.rank < formal):
 	default:

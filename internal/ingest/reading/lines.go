@@ -62,8 +62,10 @@ func cutLabel(phrase string) (l label, value string) {
 		name, value = phrase[:at[0]], strings.TrimLeft(phrase[at[1]:], punctuation)
 	}
 	counts := false
-	for _, word := range words.Of(name) {
+	for i, word := range words.Of(name) {
 		switch {
+		case i == 0 && (labels[word] == otherWorkLabel || word == "also") && strings.HasPrefix(phrase[len(name):], ":"):
+			return otherWorkLabel, value // as in "Coming Friday:"
 		case labels[word] != noLabel:
 			l = max(l, labels[word])
 		case seriesWords[word]:

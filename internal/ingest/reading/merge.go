@@ -18,6 +18,8 @@ func merge(name, text claim) claim {
 		c.year, c.upcoming, c.advert = cmp.Or(text.year, name.year), text.upcoming, name.advert || text.advert
 	case name.year > 0 && key(text.title) == key(name.title)+strconv.Itoa(name.year): // the year of "Summer.1993.mkv" belongs to the title
 		c.title, c.year, c.rank = text.title, text.year, text.rank
+	case text.title != "" && key(name.title) == key(text.title)+strconv.Itoa(cmp.Or(text.episode, text.number)):
+		c.title, c.episode = text.title, cmp.Or(text.episode, text.number)
 	case key(name.title) == key(text.title):
 		c.rank, c.otherTitle, c.chatty = max(name.rank, text.rank), text.otherTitle, text.chatty && !name.isSure()
 		if text.rank > hashtag && text.title != strings.ToUpper(text.title) && text.title != strings.ToLower(text.title) {
@@ -25,6 +27,7 @@ func merge(name, text claim) claim {
 		}
 	case hasBetterTitle(name, text):
 		c.title, c.otherTitle, c.rank = text.title, name.title, max(name.rank, text.rank)
+		c.published = c.published || name.year > 0 && text.year > 0 && !text.shared
 	case text.title != "" && text.rank > plainly && !strings.HasPrefix(key(text.title), key(name.title)):
 		return name // the text is about something else
 	}
@@ -55,8 +58,10 @@ func hasBetterTitle(name, text claim) bool {
 		return !leadingWords[strings.TrimSuffix(short, long)]
 	case isLatin(name.title) != isLatin(text.title):
 		return text.year > 0 && (name.year > 0 || !text.shared) || text.series && name.series || !name.isSure() && !text.shared
-	case text.shared:
+	case text.shared, name.year > 0 && strings.Contains(text.title, ":") && !strings.Contains(long, short): // an unknown label
 		return false
+	case name.year > 0 && strings.HasSuffix(long, short): // words stand before the title
+		return isOnly(strings.TrimSuffix(long, short), joiningWords)
 	case name.episode > 0:
 		return text.episode == name.episode && text.rank >= formal && !strings.HasPrefix(long, short)
 	}

@@ -3,6 +3,8 @@ package reading
 import (
 	"regexp"
 	"strings"
+
+	"github.com/teleplay/teleplay/internal/ingest/words"
 )
 
 // fileName is what the name of a file says.
@@ -21,14 +23,18 @@ var (
 )
 
 func readName(name string, t tags) (n fileName) {
+	hasSign := strings.ContainsAny(name, filmSigns)
 	name = strings.Trim(strings.Join(strings.FieldsFunc(plain(name), isDecoration), " "), " _")
 	if name == "" {
 		return n
 	}
 	n.text = strings.Trim(t.cutFrom(name), " _")
 	n.claim, n.tagged, n.fromCamera = readPhrase(n.text), n.text != name, cameraName.MatchString(name)
-	if n.fromCamera && n.title == "" {
+	if n.fromCamera && n.title == "" || n.rank == plainly && !words.SaySomething(n.text) && beginsWithLetter(n.title) {
 		n.claim = claim{}
+	}
+	if n.tagged && n.title == "" && n.number > 0 && strings.HasPrefix(n.text, "[") { // as in "[045] Courier"
+		n.title, n.episode, n.episodeTitle = n.episodeTitle, n.number, ""
 	}
 	if n.tagged && n.title == "" && n.season > 0 { // Telegram has removed the brackets of "[S1-E04] Courier"
 		n.title, n.episodeTitle = cutLast(n.episodeTitle, versionWords), ""
@@ -40,6 +46,6 @@ func readName(name string, t tags) (n fileName) {
 		}
 	}
 	n.trimEnd()
-	n.published = n.published || n.tagged
+	n.published = n.published || n.tagged || hasSign && n.year > 0
 	return n
 }

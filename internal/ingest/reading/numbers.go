@@ -62,13 +62,13 @@ func (t tokens) numberOf(i int) (n, first, last int) {
 	word, next := t[i].word, t.at(i+1)
 	switch {
 	case len(word) == 1: // as in "S02", but not in a checksum
-		if next.gap == "" && (i == 0 || t[i].gap != "" || countingWords[t.at(i-2).word] != 0) {
+		if (next.gap == "" || strings.TrimSpace(next.gap) == ":") && (i == 0 || t[i].gap != "" || countingWords[t.at(i-2).word] != 0) {
 			n = t.value(i + 1)
 		}
 		return n, i, i + 1
 	case ordinalEndings[t.at(i-1).word] && t.value(i-2) > 0:
 		return t.value(i - 2), i - 2, i
-	case t.value(i+1) > 0 && !strings.ContainsAny(next.gap, ",()]"):
+	case t.value(i+1) > 0 && (word == "ep" || !strings.Contains(next.gap, "(")) && !strings.ContainsAny(next.gap, ",)]"):
 		if t.at(i+2).word == "عشر" || t.at(i+2).word == "عشرة" { // 11 to 19 in Arabic
 			return t.value(i+1) + 10, i, i + 2
 		}

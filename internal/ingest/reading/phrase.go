@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"github.com/teleplay/teleplay/internal/ingest/words"
 	"github.com/teleplay/teleplay/internal/works/title"
@@ -19,6 +20,7 @@ var (
 	numberedFilm = regexp.MustCompile(`(?i)\pL.*[ .](episode|эпизод|cap[ií]tulo)[ .][1-9]\b.*\b(19|20)\d\d\b`)
 	partNumber   = regexp.MustCompile(`(?i)(?:^|[ .(\[-])(?:cd|dis[ck]|part|parte|partie|pt|teil|часть|الجزء)[ .:]*0*([1-9])(?:$|[ .)\]/])`)
 	yearsOnAir   = regexp.MustCompile(`\(((?:19|20)\d\d) ?[-–] ?(?:\d{4}|\.*) ?\)`)
+	onlyTags     = regexp.MustCompile(`^(\[[^\]]*\] ?)?[(\[] ?$`)
 	yearFirst    = regexp.MustCompile(`^[(\[]((?:19|20)\d\d)[)\]][ .-]*(\pL[^(\[]*)`)
 )
 
@@ -30,7 +32,7 @@ func readPhrase(text string) claim {
 	if c.season == 0 && c.episode > 0 && numberedFilm.MatchString(text) {
 		c, before, after = claim{}, text, ""
 	}
-	if opening := strings.TrimSpace(before); opening == "[" || opening == "(" { // as in "[S1-E04] Courier"
+	if onlyTags.MatchString(before) && beginsWithLetter(strings.TrimLeft(after, "]) .-")) { // as in "[S1-E04] Courier"
 		before, after = strings.TrimLeft(after, "]) .-"), ""
 	}
 	c.readTitle(strings.TrimRight(before, " .-–—,:[("))
@@ -88,6 +90,8 @@ func namesSomething(text string) bool {
 		return words.SaySomething(word) && !versionWords[word] && !joiningWords[word] && strings.Trim(word, "0123456789") != ""
 	})
 }
+
+func beginsWithLetter(text string) bool { return strings.IndexFunc(text, unicode.IsLetter) == 0 }
 
 func episodeTitle(text string) string {
 	found := title.Read("S01E01 " + text).Episode.Title

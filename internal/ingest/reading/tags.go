@@ -23,8 +23,10 @@ var (
 	aboutFile = regexp.MustCompile(`(?i)_((19|20)\d\d|\d{3,4}p|s\d+_?(ep?\d+)?|ep?_?\d+|episode)(_|$)`)
 	siteFirst = regexp.MustCompile(`^[\[( ]*((?i:www[._ ][a-z0-9-]+[._ ](co[._]|com\.br)?[a-z]{2,8}|t[._]me[_/][a-z0-9]+)|[A-Za-z0-9-]+\.(` + domains +
 		`)|[A-Za-z0-9]+[_.](?i:com|org|xyz))[\]) _.-]+`)
-	siteLater  = regexp.MustCompile(`(?i)[ _.(\[-]+(www[._]|t[._]me[_/])[^ \])]+[\])]?`)
-	shortTag   = regexp.MustCompile(`^[({][A-Z][A-Za-z]?[A-Z]{1,3}[)}][ _.-]*`)
+	siteLater = regexp.MustCompile(`(?i)[ _.(\[-]+(www[._]|t[._]me[_/])[^ \])]+[\])]?`)
+	shortTag  = regexp.MustCompile(`^(\([A-Z][A-Za-z]?[A-Z]{1,3}\)|\{\w+\}|[A-Z0-9]\w*[a-z][A-Z]\w*\.[a-z]{2,6}[ _]-)[ _.-]*`)
+	// smallTag matches a tag in small letters before a title that has capitals.
+	smallTag   = regexp.MustCompile(`^(@[a-z0-9]+(?:_[a-z]+){1,2})_\p{Lu}\p{Ll}`)
 	laterTag   = regexp.MustCompile(`(?i)([ _.-](join|(uploaded[ _])?by)[ _.]*)?[\[({]?@[a-z]\w*[\])}]?`)
 	wordInName = regexp.MustCompile(`[\pL\pM\pN]+`)
 )
@@ -111,10 +113,14 @@ func (t tags) endOfFirst(name string) int {
 	if isWhole && (first == splitCamelCase(first) || !strings.ContainsAny(name[len(tag):][:1], ".-'")) {
 		return len(tag)
 	}
+	if m := smallTag.FindStringSubmatch(name); m != nil && beginsWithTitle(name[len(m[1]):]) {
+		return len(m[1])
+	}
 	isOpen := channelWords[strings.ToLower(first)] // "@Cine" alone is hardly the name of a channel
 	for _, w := range at[1:] {
 		word := strings.ToLower(name[w[0]:w[1]])
-		if name[end:w[0]] != "_" || !channelWords[word] && !(isOpen && placeWords[word] && beginsWithTitle(name[w[1]:])) {
+		isPlace := isOpen && placeWords[word] && beginsWithTitle(name[w[1]:]) && !continuesTitle(name[w[1]:])
+		if name[end:w[0]] != "_" || !channelWords[word] && !isPlace {
 			break
 		}
 		end, isOpen = w[1], channelWords[word]

@@ -13,14 +13,19 @@ import (
 // video returns all that is known about the video i, and whether that shows it to be a film or an episode.
 func (c *Channel) video(i int) (v claim, isWork bool) {
 	p, v := c.at(i), c.announced(i)
-	if v.episode == 0 && v.number > 0 && (v.season > 0 || v.title != "" && (v.series || p.name.tagged && p.name.title != "")) {
+	if v.episode == 0 && v.number > 0 && (v.season > 0 || v.title != "" && (v.series || p.name.tagged && p.name.title != "" || v.published && v.year == 0)) {
 		v.episode = v.number
 	}
 	if v.title == "" && (v.episode > 0 || v.number > 0 && !p.isShort() && c.isInList(i)) {
 		if series := readCaption(c.Name, nil); series.title != "" && !series.chatty && !isChannelName(series.title) {
 			v.title, v.episode = series.title, cmp.Or(v.episode, v.number)
 			v.fill(series.ofWork())
+		} else if p.name.tagged { // Telegram has removed the brackets of "[E04] Courier"
+			v.title, v.episodeTitle = cutLast(p.name.episodeTitle, versionWords), ""
 		}
+	}
+	if v.episode == 0 && v.number > 0 && v.year == 0 && p.name.title != "" {
+		return v, false // package works compares it with its neighbours
 	}
 	switch {
 	case v.title == "" || v.trailer || v.upcoming && !p.seemsFilm():
@@ -33,7 +38,18 @@ func (c *Channel) video(i int) (v claim, isWork bool) {
 	case p.seemsFilm():
 		return v, !v.chatty && v.number == 0
 	}
-	return v, v.year > 0 && !p.isShort() && !p.name.fromCamera && count(v.title, homeWords) == 0 && isChannelName(plain(c.Name))
+	return v, v.year > 0 && c.suggestsFilm(p, v)
+}
+
+// suggestsFilm decides about a title and a year such as "Low Tide 2020", which a home video can have too.
+func (c *Channel) suggestsFilm(p *post, v claim) bool {
+	name := plain(c.Name)
+	if v.chatty || p.name.fromCamera || count(name, homeWords) > 0 {
+		return false
+	}
+	isWritten := p.name.title == "" || p.caption.year > 0 // somebody has typed it for this post
+	isAmongFilms := isChannelName(name) && (!p.isShort() || lowerWords(v.title) == 0) && !isChatty(v.title)
+	return isAmongFilms || isWritten && !p.isShort() && count(v.title, homeWords) == 0
 }
 
 func (c *Channel) videoName(i int) string {
@@ -44,14 +60,14 @@ func (c *Channel) videoName(i int) string {
 	case isWork:
 		return p.workName(v, inLibrary, c.Name != "")
 	case p.Media.Duration >= filmLength && !v.upcoming:
-	case c.Name == "" && p.Text == "" && !p.name.tagged: // a person's own file
+	case c.Name == "" && p.Text == "" && !p.name.tagged && (!v.trailer || v.year == 0): // a person's own file
 	case v.title != "" && (v.trailer || v.upcoming):
 		return v.titleAndYear() + "-trailer"
 	case v.episode > 0 && v.season > 0 && !v.trailer:
 		return v.fileName()
-	case v.title == "" && (v.advert || v.trailer || v.upcoming):
+	case p.name.advert, p.caption.advert && v.year+v.number == 0 && v.title == strings.ToLower(v.title), v.title == "" && (v.advert || v.trailer || v.upcoming):
 		return "Advert-other"
-	case p.name.title == "" && inLibrary != p.Name && p.Text != "" && (v.chatty || v.title == "" || p.name.fromCamera && p.isShort()):
+	case p.name.title == "" && inLibrary != p.Name && p.Text != "" && (v.chatty || v.title == "" || p.isShort()):
 		return "video " + p.Date.UTC().Format(time.DateOnly) // its caption has become its name, but is no title
 	}
 	return ""
@@ -77,7 +93,7 @@ func (p *post) workName(v claim, inLibrary string, inChannel bool) string {
 		return v.fileName()
 	case isUntouched && (own.Release || own.Group || own.YearInBrackets || own.Form == title.SeasonAndEpisode):
 		return ""
-	case isUntouched && p.Text == "" && v.rank == p.name.rank && (!inChannel || v.year+v.episode == 0):
+	case isUntouched && p.Text == "" && v.rank == p.name.rank && (!inChannel && !v.published || v.year+v.episode == 0):
 		return ""
 	case v.episode > 0 && own.Form < title.EpisodeWord:
 		return v.fileName()

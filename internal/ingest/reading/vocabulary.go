@@ -79,7 +79,7 @@ var (
 		neu neuer offizieller nuevo nueva novo nova oficial estreno lançamento disponible fecha data nouveau officielle nuovo ufficiale baru terbaru
 		yeni новинка новинки новый новая премьера официальный русский дата кино фильмы приятного просмотра جديد حصريا جدید`)
 	presentsWords = words.Set(`presents presenta apresenta präsentiert présente представляет`)
-	genres        = words.Set(`action adventure animation biography comedy crime documentary drama fantasy history horror musical mystery romance
+	genres        = words.Set(`action adventure animation biography comedy crime documentary drama family fantasy history horror musical mystery romance
 		sci fi scifi thriller war western bollywood hollywood netflix komödie krimi acción accion ação aventura comedia comédia terror suspenso suspense
 		comédie drame horreur azione commedia drammatico aksi horor komedi aksiyon dram korku gerilim боевик драма комедия триллер ужасы фантастика
 		фэнтези мелодрама детектив криминал приключения اكشن أكشن دراما رعب كوميدي اکشن درام کمدی ترسناک 剧情 动作 喜剧 爱情 科幻 悬疑`)
@@ -89,32 +89,40 @@ var (
 	versionWords = words.Set(dubbing + ` full movie hd fhd hq online free complete combined completa completo complet dual multi audio áudio sub subs
 		subtitle subtitles org hindi tamil telugu malayalam kannada bengali english eng korean japanese español indonesia türkçe deutsch ita película
 		filme quality end онлайн كامل كاملة فارسی چسبیده کیفیت بجودة`)
-	trailerWords = words.Set(`trailer teaser promo sample tráiler avance fragman fragmanı annonce bande трейлер тизер анонс اعلان إعلان برومو
+	// indianLanguages often stand between a title and its year.
+	indianLanguages = words.Set(`hindi tamil telugu malayalam kannada bengali marathi punjabi`)
+	trailerWords    = words.Set(`trailer teaser promo sample tráiler avance fragman fragmanı annonce bande трейлер тизер анонс اعلان إعلان برومو
 		تریلر تیزر 预告 预告片 예고편`)
 	joiningWords = words.Set(`the a an of in on at to for from by with and since de del la el los las en y do da em e du le les des et di il nel
 		der die das im von und в на из с и في با`)
 
 	advertWords = words.Set(`earn earning daily income profit crypto bitcoin usdt invest investment trading forex signals casino bet bets betting bonus
-		jackpot promo promotion discount offer sale buy vip premium vpn giveaway win cash money loan sponsored ad ads advertisement deposit register
+		jackpot promo promotion discount offer sale buy vip premium vpn giveaway win cash money loan sponsored
+		airdrop claim prize coins ad ads advertisement deposit register
 		реклама заработок зарабатывай ставки казино бонус промокод скидка gana dinero apuestas publicidad ganhe dinheiro apostas bônus werbung
 		slot gacor iklan bahis reklam تبلیغات تبلیغ اربح 广告`)
 	// advertNames make up the names of files that are about the channel.
-	advertNames = words.Set(`ad ads advert advertisement sponsor sponsored intro outro reklama реклама join us our channel subscribe how download`)
-	homeWords   = words.Set(`our my we us me birthday bday wedding holiday holidays vacation trip beach christmas xmas easter party family grandma grandpa
+	advertNames = words.Set(`offer promotion ad ads advert advertisement sponsor sponsored intro outro reklama реклама join
+		us our channel subscribe how download`)
+	homeWords = words.Set(`our my we us me birthday bday wedding holiday holidays vacation trip beach christmas xmas easter party family grandma grandpa
 		granny mum mom dad baby kids steps school graduation anniversary summer ski garden weekend happy look lol haha
 		unser unsere wir oma opa mama papa urlaub geburtstag hochzeit weihnachten familie nuestro nuestra mi cumpleaños cumple boda vacaciones abuela
 		abuelo playa navidad familia nosso nossa aniversário férias casamento vovó praia família notre anniversaire vacances mariage mamie noël
 		compleanno vacanze nonna liburan ulang keluarga tatil doğum düğün мы наш наша наши рождения свадьба отпуск дача даче море бабушка бабушки
 		мама мамы утренник семья ميلاد زفاف تولد عروسی 生日`)
 
+	greetings = strings.Split("happy new year,happy birthday,merry christmas,good morning,thank you,eid mubarak,happy diwali,новым годом,"+
+		"feliz año,feliz ano,feliz navidad,feliz natal,frohes neues,bonne année,buon anno", ",")
+
 	// channelWords are typical of the names of channels. placeWords often follow them there.
-	channelWords = words.Set(`movie movies moviez film films filme filmes filmy cine cinema cinemas kino flix series serial serials shows tv anime animes ani
+	channelWords = words.Set(`movie movies moviez film films filme filmes filmy cine cinema cinemas kino flix flick flicks reel toon
+		series serial serials shows tv anime animes ani
 		pelis peliculas películas dramas hd official channel links linkz rockers uploads team tamil hindi telugu malayalam mallu videos кино фильмы сериалы`)
 	placeWords = words.Set(`bay hub club zone world house box land city planet time center point adda villa company factory store vault base mania
-		hunt king plus max pro net den station empire galaxy`)
+		hunt king plus max pro net den station empire galaxy nest dock spot corner cloud arena`)
 	posterWords  = words.Set(`poster cover`)
 	artworkWords = words.Set(`fanart backdrop background banner logo clearlogo clearart landscape thumb discart`)
 )
 
-const dubbing = `dubbed dub dublado legendado latino castellano subtitulado subtitulada vose vf vostfr indo dublaj altyazılı izle vietsub
+const dubbing = `dubbed dub esub esubs predvd dublado legendado latino castellano subtitulado subtitulada vose vf vostfr indo dublaj altyazılı izle vietsub
 	مترجم مترجمة مدبلج مدبلجة دوبله زیرنویس 中字 中文字幕 国语中字`

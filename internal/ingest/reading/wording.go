@@ -27,13 +27,19 @@ func isProse(text string) bool {
 // isAdvert reports whether a phrase asks people to join, to pay or to bet. linked says that a link stands beside it.
 func isAdvert(text string, linked bool) bool {
 	n := count(text, advertWords)
+	if hasPrice(text) {
+		n++
+	}
 	return n > 1 || n > 0 && linked || words.AreAdvert(text, linked)
 }
+
+func hasPrice(text string) bool { return strings.ContainsAny(text, "$£%") }
 
 // isChatty reports whether a phrase is about the family's life. "The Wedding Guest" is not, as its capitals show.
 func isChatty(text string) bool {
 	n := count(text, homeWords)
-	return n > 0 && (lowerWords(text) > count(text, joiningWords) || len(words.Of(text)) == n)
+	saysNoMore := isOnly(text, homeWords, joiningWords) && !strings.HasPrefix(text, "The ")
+	return hasPhrase(text, greetings) || n > 0 && (lowerWords(text) > count(text, joiningWords) || saysNoMore)
 }
 
 // hasPhrase reports whether a text has one of the phrases, which are in lower case.
@@ -96,7 +102,7 @@ func (c *claim) trimTitle() {
 // trimEnd leaves a single language, as in "Johnny English".
 func (c *claim) trimEnd() {
 	rest := cutLast(c.title, versionWords, dubbingWords)
-	if cut := c.title[len(rest):]; rest != "" && (count(cut, dubbingWords) > 0 || len(words.Of(cut)) > 1) {
+	if cut := c.title[len(rest):]; rest != "" && (count(cut, dubbingWords)+count(cut, indianLanguages) > 0 || len(words.Of(cut)) > 1) {
 		c.title, c.published = rest, true
 	}
 }
