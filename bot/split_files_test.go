@@ -220,3 +220,11 @@ func TestPieceFromTheTrashOffersJoin(t *testing.T) {
 		h.wantNames("Dune.mkv")
 	})
 }
+
+func TestPiecesOfTeldriveAreJoined(t *testing.T) {
+	withBot(t, func(t *testing.T, h *testBot) {
+		h.replyToPiece("Dune (2020).mkv.part.003", 4, 0, "I have 1 piece")
+		h.replyToPiece("Dune (2020).mkv.part.002", 9, 0, "The file can't be played yet")
+		h.replyToPiece("Dune (2020).mkv.part.001", 9, 0, "Saved\nDune (2020).mkv\nvideo, 22 bytes")
+	})
+}

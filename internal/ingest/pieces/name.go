@@ -24,16 +24,17 @@ type Name struct {
 type scheme int
 
 const (
-	digits  scheme = iota // Film.mkv.001, Film.mkv.00
-	letters               // Film.mkv.aa
-	part                  // Film.mkv.part1
-	rclone                // Film.mkv.rclone_chunk.001, perhaps with a suffix such as _4fz9
+	digits   scheme = iota // Film.mkv.001, Film.mkv.00
+	letters                // Film.mkv.aa
+	part                   // Film.mkv.part1
+	teldrive               // Film.mkv.part.001
+	rclone                 // Film.mkv.rclone_chunk.001, perhaps with a suffix such as _4fz9
 )
 
 var (
-	pieceName = regexp.MustCompile(`(?s)^(.+?)\.(?:rclone_chunk\.(\d{3})(_[0-9a-z]{4,9})?|(?i:part)(\d{1,3})|(\d{1,3})|([a-j][a-z]))$`)
+	pieceName = regexp.MustCompile(`(?s)^(.+?)\.(?:rclone_chunk\.(\d{3})(_[0-9a-z]{4,9})?|(?i:part)\.?(\d{1,3})|(\d{1,3})|([a-j][a-z]))$`)
 	// archiveName matches the ends of pieces that only an archive program can put together, or whose whole is an archive.
-	archiveName = regexp.MustCompile(`(?i)\.([rz]\d\d|part\d+\.(rar|zip|7z|exe)|(zip|7z|rar|tar|t?gz|bz2|xz|zst)\.((part)?\d{1,3}|[a-c][a-z]))$`)
+	archiveName = regexp.MustCompile(`(?i)\.([rz]\d\d|part\d+\.(rar|zip|7z|exe)|(zip|7z|rar|tar|t?gz|bz2|xz|zst)\.((part\.?)?\d{1,3}|[a-c][a-z]))$`)
 )
 
 // IsArchive reports whether a name is that of a piece of an archive, such as "Film.part1.rar". They are never joined.
@@ -51,6 +52,8 @@ func Parse(name string) (n Name, ok bool) {
 	switch {
 	case m[2] != "":
 		n.scheme = rclone
+	case m[4] != "" && strings.Count(n.Suffix, ".") == 2:
+		n.scheme = teldrive
 	case m[4] != "":
 		n.scheme = part
 	case m[6] != "":
@@ -59,9 +62,9 @@ func Parse(name string) (n Name, ok bool) {
 	switch {
 	case n.Number > teleplay.MaxSegments, strings.Trim(n.Whole, ". ") == "", IsArchive(n.Whole+".001") && n.scheme != rclone:
 		return Name{}, false
-	case strings.HasSuffix(n.Whole, ".part"): // teldrive's first piece has no number
+	case n.scheme == teldrive && len(m[4]) != 3, strings.HasSuffix(n.Whole, ".part"): // "Dune.Part.2" is a title
 		return Name{}, false
-	case !n.hasType() && n.scheme != part && len(m[5]) != 3: // "Version 1.2" and "Readme.de" are no pieces
+	case !n.hasType() && n.scheme != part && n.scheme != teldrive && len(m[5]) != 3: // "Version 1.2" and "Readme.de" are no pieces
 		return Name{}, false
 	}
 	return n, true

@@ -18,7 +18,8 @@ func TestParse(t *testing.T) {
 		"a.zip.rclone_chunk.001": "a.zip 1", "notes.rclone_chunk.120_4fz9": "notes 120",
 		"Film.part1.rar": "archive", "Film.r00": "archive", "Film.z01": "archive", "Film.7z.001": "archive", "Film.zip.002": "archive", "a.tar.gz.ab": "archive",
 		"Film.part1.mkv": "", "Film CD1.avi": "", "Film.mkv": "", "Film.mkv.257": "", "Film.x.264": "", "Version 1.2": "", "Readme.de": "",
-		"Film.mkv.part.002": "", ".001": "", "..001": "", "": "", "Film.mkv.-1": "", "Film.mkv.٠٠١": "",
+		"Film.mkv.part.002": "Film.mkv 2", "Film.zip.part.001": "archive", "Dune.Part.2": "", ".part.001": "",
+		".001": "", "..001": "", "": "", "Film.mkv.-1": "", "Film.mkv.٠٠١": "",
 	} {
 		got := ""
 		if n, ok := pieces.Parse(name); ok {
