@@ -169,7 +169,9 @@ func (r Recovery) fileOfPost(ctx context.Context, p teleplay.Post, s *senders, p
 	}
 	file := recoveredFile(p, sent, nearby)
 	if sent.Message != 0 {
-		file.ReadsAs = ingest.ReadPost(sent, r.sentAround(sent), "")
+		file.ReadsAs = ingest.ReadMessage(sent, r.sentAround(sent))
+	} else {
+		file.ReadsAs = ingest.ReadOwnPost(p, nearby)
 	}
 	return withOwner(file, owner), err
 }
