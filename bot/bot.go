@@ -46,6 +46,7 @@ type Bot struct {
 	// library. The key is the random id with which the bot forwarded the file. Only handleUpdates
 	// uses this map.
 	stored map[int64]teleplay.Stored
+	recent recentMessages // only handleUpdates uses it
 	// postponedDue gets a value when a postponed file may be due, and retrying is the one that the bot
 	// is trying now. Only handleUpdates uses both.
 	postponedDue <-chan time.Time
@@ -54,6 +55,7 @@ type Bot struct {
 	strangerAnswers    limiter // counts the answers to each stranger
 	allStrangerAnswers limiter // counts the answers to all strangers together, under the key 0
 	wrongCodes         limiter
+	channelOffers      limiter
 	// otherProgramNotices limits how often a person is told that another program uses the same bot.
 	otherProgramNotices limiter
 }
@@ -67,6 +69,7 @@ func New(options Options) *Bot {
 		storeThumbnails: options.thumbnailLoop(o),
 		buttonLinks:     buttonCanOpen(o.WebBase),
 		duplicates:      make(chan duplicateToKeep, maxParallelPresses),
+		recent:          recentMessages{},
 		chatLimits:      chatLimits{},
 		earlyAnswers:    map[messageKey]teleplay.Outgoing{},
 		stored:          map[int64]teleplay.Stored{},
@@ -77,6 +80,10 @@ func New(options Options) *Bot {
 	b.allStrangerAnswers = limiter{limit: maxStrangerAnswers, length: strangerAnswerInterval, now: o.Now}
 	b.otherProgramNotices = limiter{limit: 1, length: otherProgramInterval, now: o.Now}
 	b.wrongCodes = limiter{limit: maxWrongCodes, length: wrongCodeWindow, now: o.Now}
+	b.channelOffers = limiter{limit: maxChannelOffers, length: time.Hour, now: o.Now}
+	if o.ChannelMessages != nil {
+		*o.ChannelMessages = botparts.ChannelMessages{Offer: b.offerChannel, Summary: b.channelSummary}
+	}
 	return b
 }
 

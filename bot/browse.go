@@ -24,7 +24,7 @@ func (b *Bot) newestFiles(ctx context.Context, user teleplay.User, page int) (te
 		return teleplay.Outgoing{}, err
 	}
 	if l.Total == 0 {
-		return say("Your library is empty. Send me a video, music, a photo or any other file."), nil
+		return say("Your library is empty. Send me a video, music, a photo or any other file." + b.channelHint()), nil
 	}
 	text, seen := "Your newest files:", (page-1)*newestFilesPerPage+len(l.Files)
 	if l.Total > newestFilesPerPage {

@@ -52,6 +52,8 @@ var buttons = map[string][]string{
 	"savelist":         {"page"},
 	"saveto":           {"folder"},
 
+	"attach": {"digits", "digits"}, // see attachButton
+
 	"keepfile":   {"id"},
 	"keepseason": {"id"}, // one of its episodes
 	"keepseries": {"id"}, // one of its episodes
@@ -121,6 +123,8 @@ func (b *Bot) runButton(ctx context.Context, user teleplay.User, word string, n 
 		return b.summaries.runButton(ctx, user, word, n)
 	case "keepfile", "keepseason", "keepseries", "keepfolder", "kept", "unkeep":
 		return b.runKeepButton(ctx, user, word, n[0])
+	case "attach":
+		return b.attachChannel(ctx, user, channelOfButton(n))
 	case "emptytrash":
 		return b.askEmptyTrash(ctx, user)
 	case "confirmemptytrash":
@@ -215,6 +219,8 @@ func parseArgument(kind, s string) (int32, bool) {
 	switch kind {
 	case "match": // the two-digit number that the user chooses to confirm a login
 		return int32(n), n >= 10 && n <= 99
+	case "digits":
+		return int32(n), true
 	case "list", "folder", "member", "profile": // 0 is the id of the root folder; the member 0 is everybody, and the profile 0 the person
 		return int32(n), true
 	}

@@ -20,6 +20,7 @@ var menu = []teleplay.Command{
 	{Name: "newfolder", Description: "create a folder: /newfolder Films"},
 	{Name: "deletefolder", Description: "delete a folder: /deletefolder Films"},
 	{Name: "saveto", Description: "choose the folder for the files that you send me"},
+	{Name: "channels", Description: "add the films of your Telegram channels"},
 	{Name: "kept", Description: "see what is kept at home"},
 	{Name: "trash", Description: "restore deleted files and folders"},
 	{Name: "login", Description: "log in on a device: /login 482913, or get a code to type there"},
@@ -45,6 +46,7 @@ func (b *Bot) answerText(ctx context.Context, user teleplay.User, text string) (
 		return m, question, err
 	}
 	if q.Kind != "" {
+		delete(b.recent, user.TelegramID) // a new name for one file does not announce the next one
 		return b.answerQuestion(ctx, user, q, text)
 	}
 	if _, ok := loginCode(text); ok {
@@ -93,7 +95,7 @@ func (b *Bot) runCommand(ctx context.Context, user teleplay.User, word, rest str
 		}
 		return b.askAboutCode(ctx, user, rest, true)
 	case "/help":
-		return help(b.o.WebBase), nil
+		return b.help(), nil
 	case "/login":
 		if rest == "" {
 			return b.newLoginCode(ctx, user)
@@ -123,6 +125,8 @@ func (b *Bot) runCommand(ctx context.Context, user teleplay.User, word, rest str
 		return b.deleteFolderCommand(ctx, user, rest)
 	case "/saveto":
 		return b.askBotFolder(ctx, user, 1)
+	case "/channels":
+		return b.showChannels(ctx, user, 1)
 	case "/kept":
 		return b.showKeeps(ctx, user, 1)
 	case "/trash":
@@ -154,7 +158,8 @@ func (b *Bot) welcome(firstName string) teleplay.Outgoing {
 		name = "there"
 	}
 	return b.withLink(teleplay.Outgoing{
-		Text: "Hello " + name + "!\n\nSend me a film, music, a photo or any other file. Seconds later you can open it in your browser or on your TV.",
+		Text: "Hello " + name + "!\n\nSend me a film, music, a photo or any other file. Seconds later you can open it in your browser or on your TV." +
+			b.channelHint(),
 		Buttons: [][]teleplay.Button{
 			{{Text: "My files", Data: "show_files"}, {Text: "Folders", Data: "back_folders"}},
 			{{Text: "Log in to the web app", Data: "get_web_link"}},
@@ -162,15 +167,16 @@ func (b *Bot) welcome(firstName string) teleplay.Outgoing {
 	}, "Open the library", "")
 }
 
-func help(webBase string) teleplay.Outgoing {
+func (b *Bot) help() teleplay.Outgoing {
 	var s strings.Builder
 	s.WriteString(
-		"Send me any file to add it to your library. If the name of a file says nothing about it, your caption becomes its name. Send a title, an artist or an album to search for it.\n",
+		"Send me any file to add it to your library. If the name of a file says nothing about it, your caption becomes its name. Send a title, an artist or an album to search for it.",
 	)
+	s.WriteString(b.channelHint() + "\n")
 	for _, c := range menu {
 		s.WriteString("\n/" + c.Name + " – " + c.Description)
 	}
-	return say(s.String() + "\n\n" + installSteps(webBase))
+	return say(s.String() + "\n\n" + installSteps(b.o.WebBase))
 }
 
 // setCommands sends the bot's menu of commands to Telegram after each start, and tries again until

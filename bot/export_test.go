@@ -9,3 +9,6 @@ var (
 	LoginCode   = loginCode
 	TimeAgo     = timeAgo
 )
+
+// UseParts moves the options into the field Parts, where a test can add what only the server sets.
+func (o *Options) UseParts() { o.copyTo(&o.Parts) }

@@ -73,6 +73,9 @@ func (b *Bot) describe(f teleplay.File) teleplay.Outgoing {
 		text += ", " + formatDuration(f.Duration)
 	}
 	text += "\nid " + id(f.ID)
+	if f.Address.Attached {
+		text += "\nFrom an attached channel"
+	}
 	if f.Joined {
 		text += "\nJoined from " + countOf(len(f.Segments), "piece")
 	}
@@ -133,5 +136,9 @@ func (b *Bot) deleteFile(ctx context.Context, user teleplay.User, file int32) (t
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
-	return b.deletedMessage(ctx, user, teleplay.Trashed{ID: file, Name: f.Name})
+	m, err := b.deletedMessage(ctx, user, teleplay.Trashed{ID: file, Name: f.Name})
+	if f.Address.Attached {
+		m.Text += " This only removes it from the library: its post stays in the channel."
+	}
+	return m, err
 }

@@ -46,9 +46,10 @@ const (
 	trashList   int32 = -2
 	sessionList int32 = -3
 	keepList    int32 = -4
+	channelList int32 = -5
 )
 
-var listIDs = map[string]int32{"files": fileList, "trash": trashList, "sessions": sessionList, "kept": keepList}
+var listIDs = map[string]int32{"files": fileList, "trash": trashList, "sessions": sessionList, "kept": keepList, "channels": channelList}
 
 func (b *Bot) showPage(ctx context.Context, user teleplay.User, list int32, page int) (teleplay.Outgoing, error) {
 	switch list {
@@ -58,6 +59,8 @@ func (b *Bot) showPage(ctx context.Context, user teleplay.User, list int32, page
 		return b.showTrash(ctx, user, page)
 	case keepList:
 		return b.showKeeps(ctx, user, page)
+	case channelList:
+		return b.showChannels(ctx, user, page)
 	case sessionList:
 		return b.showSessions(ctx, user, page)
 	}

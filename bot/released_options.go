@@ -121,6 +121,7 @@ func (o Options) parts() (botparts.Parts, missingParts) {
 		botFolders:  p.BotFolders == nil,
 		appLogins:   p.AppLogins == nil,
 		keeper:      p.Keeper == nil,
+		channels:    p.Channels == nil,
 		watchLogins: p.AnswerCodeToWatch == nil,
 		emptyTrash:  p.EmptyTrash == nil,
 	}
@@ -131,7 +132,7 @@ func (o Options) parts() (botparts.Parts, missingParts) {
 // missingParts says which optional parts a program has left out, so that the bot does not offer their
 // features. A node has all parts.
 type missingParts struct {
-	postponed, summaries, segmentSets, botFolders, appLogins, keeper, watchLogins, emptyTrash bool
+	postponed, summaries, segmentSets, botFolders, appLogins, keeper, channels, watchLogins, emptyTrash bool
 }
 
 // copyTo sets those parts for which Options has a field of its own.
@@ -165,6 +166,9 @@ func setDefaults(p *botparts.Parts) {
 	p.BotFolders = cmp.Or[botparts.BotFolders](p.BotFolders, noBotFolders{})
 	p.AppLogins = cmp.Or[botparts.AppLogins](p.AppLogins, noAppLogins{})
 	p.Keeper = cmp.Or[botparts.Keeper](p.Keeper, noKeeper{})
+	if p.SetReadsAs == nil {
+		p.SetReadsAs = func(context.Context, int32, string) error { return nil }
+	}
 	if p.StoreFile == nil {
 		p.StoreFile = func(ctx context.Context, chat int64, f teleplay.Forward) (teleplay.Stored, error) {
 			return p.Storage.Store(ctx, chat, f.Message, f.Document, f.Random)

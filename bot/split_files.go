@@ -49,7 +49,11 @@ func (b *Bot) explainPiecesWith(ctx context.Context, m teleplay.Outgoing, data s
 			return m, err
 		}
 		whole, count := safeText(set.Whole), countOf(len(set.Files), "piece")
-		m.Text += fmt.Sprintf("\n\n%s: I have %s. %s", whole, count, setAdvice[set.State])
+		advice := setAdvice[set.State]
+		if f.Address.Attached {
+			advice = cmp.Or(attachedSetAdvice[set.State], advice)
+		}
+		m.Text += fmt.Sprintf("\n\n%s: I have %s. %s", whole, count, advice)
 		if set.State.CanJoin() {
 			join := teleplay.Button{Text: shortName("Join " + count + ": " + whole), Data: data + ":" + id(f.ID) + ":" + id(int32(len(set.Files)))}
 			m.Buttons = append(m.Buttons, []teleplay.Button{join})
@@ -66,6 +70,12 @@ var setAdvice = map[pieces.State]string{
 		"Delete the extra pieces, or move each file's pieces into a folder of their own. Then open a piece in /myfiles.",
 	pieces.Uneven:   "I can't join them, because their sizes differ. They may be from different files.",
 	pieces.TooLarge: "I can't join them, because a file can have at most 256 pieces and 128 GB.",
+}
+
+// attachedSetAdvice differs because the pieces of one file must be in one channel.
+var attachedSetAdvice = map[pieces.State]string{
+	pieces.Incomplete: "The file can't be played yet. Post the other pieces in the same channel, in any order.",
+	pieces.Unsure:     "If there are more, post them in the same channel. If these are all, and all of the same file, tap Join.",
 }
 
 // joinedNames returns a paragraph that names the joined files among files, or "".

@@ -16,10 +16,14 @@ func (b *Bot) handleUpdates(ctx context.Context) error {
 	var lastAlbum int64
 	var ownCaptions bool // whether each caption in this album belongs to one file
 	next := func(u teleplay.Update, after []teleplay.Update) {
+		if b.isAllowed(u.From) {
+			b.recent.add(u)
+		}
 		if b.addsFile(u) {
 			if u.Album != 0 && u.Album != lastAlbum {
 				b.summaries.setWaiting(append([]teleplay.Update{u}, after...))
 				after = b.forwardAlbum(ctx, u, after)
+				b.recent.addAlbum(u, after)
 				ownCaptions = ingest.HaveOwnCaptions(append([]teleplay.Update{u}, after...), u.Album)
 			}
 			if lastAlbum = u.Album; lastAlbum != 0 && !ownCaptions {

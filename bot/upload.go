@@ -48,6 +48,7 @@ func (b *Bot) handleUpload(ctx context.Context, user teleplay.User, u teleplay.U
 	upload := ingest.UploadOf(u, stored)
 	upload.File.User, upload.Chat, upload.Source = user.ID, u.From.ID, u.Message
 	upload.Random, upload.Mark, upload.Replaces = forward.Random, u.Mark, old.ID
+	upload.ReadsAs = b.recent.read(u)
 	f, err := b.o.Library.AddFile(ctx, upload)
 	if err != nil {
 		b.groups.remove(messageKey{u.From.ID, u.Message})
@@ -60,6 +61,7 @@ func (b *Bot) handleUpload(ctx context.Context, user teleplay.User, u teleplay.U
 	}
 	if err == nil {
 		b.o.Log.Info("file added to the library", "user", user.ID, "file", f.ID)
+		b.readEarlierFiles(ctx, u, f)
 		if b.o.Storage.OtherProgram() {
 			b.sendOtherProgramNotice(ctx, u)
 		}

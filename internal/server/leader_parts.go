@@ -10,6 +10,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/bot"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/attach/follow"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/ingest"
@@ -84,6 +85,11 @@ func (l *LeaderTasks) addBackups() {
 func (l *LeaderTasks) addChannels(ctx context.Context) error {
 	db := l.DB.Parts()
 	l.channels = follow.New(follow.Options{
+		Offer: func(ctx context.Context, p teleplay.Person, c attach.Candidate) error {
+			return l.channelMessages.Offer(ctx, p, c)
+		},
+		Summary: func(c attach.Channel) teleplay.Outgoing { return l.channelMessages.Summary(c) },
+
 		Catalog:           db.Channels,
 		Changed:           db.Changed,
 		Telegram:          l.bot.Channels(),
@@ -142,6 +148,10 @@ func (l *LeaderTasks) addChatBot() {
 		AnswerCodeToWatch: db.AnswerCodeToWatch,
 		EmptyTrash:        db.EmptyTrash,
 		Keeper:            l.keeper,
+		Channels:          l.channels,
+		ChannelMessages:   &l.channelMessages,
+		SetReadsAs:        db.SetReadsAs,
+		AddNotice:         db.AddNotice,
 		Share:             l.o.API.Share,
 
 		Restored:      l.o.Telegram.Restored,

@@ -21,6 +21,7 @@ import (
 	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/keep/inventory"
 	"github.com/teleplay/teleplay/internal/media/convert"
+	"github.com/teleplay/teleplay/internal/server/botparts"
 	"github.com/teleplay/teleplay/internal/works/details"
 	"github.com/teleplay/teleplay/internal/works/lookup"
 	"github.com/teleplay/teleplay/node"
@@ -32,25 +33,26 @@ import (
 // connection for messages, the bot's chats with users, the backups, the ingest queue, the details of works, the planner,
 // and checking posts that may have lost their files.
 type LeaderTasks struct {
-	o           LeaderOptions
-	DB          *catalog.DB
-	bot         *telegram.MainBot
-	channels    *follow.Service
-	chatBot     *bot.Bot
-	Backups     *backup.Scheduler
-	Uploads     *receiver.Receiver
-	Watchers    *keep.Watchers
-	Planner     *keep.Planner
-	keeper      *athome.Keeper
-	contents    ingest.Contents
-	ingest      func(context.Context)
-	lookups     *lookup.Service
-	details     *details.Worker
-	posts       *postcheck.Checker
-	readBack    *readback.Reader
-	rounds      *postcheck.Rounds
-	database    string // name of the database that people see in the status; it contains no password
-	stopServing func() // makes the API stop using the catalog of this node; the API then forwards requests to the new leader
+	o               LeaderOptions
+	DB              *catalog.DB
+	bot             *telegram.MainBot
+	channels        *follow.Service
+	chatBot         *bot.Bot
+	channelMessages botparts.ChannelMessages // chatBot fills it
+	Backups         *backup.Scheduler
+	Uploads         *receiver.Receiver
+	Watchers        *keep.Watchers
+	Planner         *keep.Planner
+	keeper          *athome.Keeper
+	contents        ingest.Contents
+	ingest          func(context.Context)
+	lookups         *lookup.Service
+	details         *details.Worker
+	posts           *postcheck.Checker
+	readBack        *readback.Reader
+	rounds          *postcheck.Rounds
+	database        string // name of the database that people see in the status; it contains no password
+	stopServing     func() // makes the API stop using the catalog of this node; the API then forwards requests to the new leader
 }
 
 // LeaderOptions has the settings, and the parts of a node that run also while it does not lead. Only Self may be empty.

@@ -64,7 +64,7 @@ func (ch Chat) DuplicateUpload(ctx context.Context, user int32, chat int64, mess
 			u.File, u.Document, u.Thumb = piece.WithSegments(f.Segments[i:i+1]), f.Segments[i].Document, false
 			return nil
 		}
-		return t.Row(`SELECT document_id, dc FROM files WHERE id = $1`, f.ID).Scan(&u.Document, &u.DC)
+		return t.Row(`SELECT document_id, dc, reads_as FROM files WHERE id = $1`, f.ID).Scan(&u.Document, &u.DC, &u.ReadsAs)
 	})
 	return u, err
 }
@@ -164,6 +164,11 @@ func (ch Chat) AddFile(ctx context.Context, u teleplay.Upload) (f teleplay.File,
 		return teleplay.File{}, err
 	}
 	return f, nil
+}
+
+// SetReadsAs changes the Upload.ReadsAs of a file, unless a person has renamed it.
+func (ch Chat) SetReadsAs(ctx context.Context, file int32, readsAs string) error {
+	return ch.DB.Write(ctx, "store what a post says about its file", func(t *store.Tx) error { return t.SetReadsAs(file, readsAs) })
 }
 
 // ReplaceCopy gives the file with this id another message in the storage channel, which has a new

@@ -16,6 +16,11 @@ func (d *DB) Notify(ctx context.Context, chats []int64, text string) error {
 	return d.Write(ctx, "store a notice", func(t *Tx) error { return t.Notify(chats, text) })
 }
 
+// AddNotice stores a message that the bot must send to a chat.
+func (d *DB) AddNotice(ctx context.Context, chat int64, m teleplay.Outgoing) error {
+	return d.Write(ctx, "store a notice", func(t *Tx) error { return t.AddNotice(chat, StoredReply{Reply: &m}) })
+}
+
 func (t *Tx) Notify(chats []int64, text string) error {
 	for _, chat := range chats {
 		if err := t.AddNotice(chat, StoredReply{Reply: &teleplay.Outgoing{Text: text}}); err != nil {

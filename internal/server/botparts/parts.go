@@ -25,6 +25,9 @@ type Parts struct {
 	BotFolders  BotFolders
 	AppLogins   AppLogins
 	Keeper      Keeper
+	Channels    Channels
+	// ChannelMessages is filled by bot.New, unless it is nil.
+	ChannelMessages *ChannelMessages
 
 	// Share returns the public link of a user's file. It makes the link if the file has none.
 	Share func(ctx context.Context, user, file int32) (url string, err error)
@@ -34,6 +37,10 @@ type Parts struct {
 	AnswerCodeToWatch func(ctx context.Context, id, user int32, match int) (teleplay.LoginCode, error)
 	// EmptyTrash deletes everything in a user's trash for good.
 	EmptyTrash func(ctx context.Context, user int32) error
+	// SetReadsAs changes the Upload.ReadsAs of a file.
+	SetReadsAs func(ctx context.Context, file int32, readsAs string) error
+	// AddNotice stores a message that the bot must send, and that replies to none.
+	AddNotice func(ctx context.Context, chat int64, m teleplay.Outgoing) error
 	// Restored is when the library was last restored or rebuilt; zero = never. The bot then gets older
 	// messages again, and it may have handled them before.
 	Restored time.Time
