@@ -7,6 +7,7 @@ import (
 	"unicode/utf16"
 
 	"github.com/teleplay/teleplay/internal/ingest/fingerprint"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 // PostNote is what the caption of a file's post says about the file. The bot writes it once, when it
@@ -20,6 +21,7 @@ import (
 //	Shared: yes
 //	Segment 2 of 17, set 8431
 //	Hash: h1:5f70bf18…
+//	Post: 57
 //	Name: Alien (1979).mkv.002
 //
 // Later versions must read this text, so its words must not change. Unknown lines are ignored.
@@ -39,6 +41,8 @@ type PostNote struct {
 	Hash    string // of the whole file; "" = it was not uploaded, or not all its segments had arrived
 	// Library is the id of the library that has posted a file which was sent to the bot; "" = not known.
 	Library string
+	// Key is set if the post takes the place of an earlier one with the same bytes. A backup may have that key.
+	Key posts.Key
 }
 
 // FolderName is the id and the name of a folder.
@@ -57,6 +61,7 @@ const (
 	nameLine    = "Name"
 	hashLine    = "Hash"
 	libraryLine = "Library"
+	keyLine     = "Post"
 	segmentLine = "Segment %d of %d, set %d"
 	// maxCaption is the length of the longest caption that Telegram accepts from a bot, in UTF-16 code units.
 	maxCaption = 1024
@@ -108,6 +113,9 @@ func (n PostNote) text() string {
 	}
 	if n.Library != "" {
 		lines = append(lines, libraryLine+": "+n.Library)
+	}
+	if n.Key.Valid() {
+		lines = append(lines, keyLine+": "+n.Key.String())
 	}
 	if n.Name != "" {
 		lines = append(lines, nameLine+": "+n.Name)
@@ -163,6 +171,8 @@ func cutNote(caption string, document int64) (sendersCaption string, n PostNote)
 				n.Hash = value
 			} else if label == libraryLine {
 				n.Library = value
+			} else if label == keyLine {
+				n.Key = parseKey(value)
 			} else if line == sharedLine {
 				n.Shared = true
 			} else if place, ok := parseSegmentLine(line); ok {
@@ -172,6 +182,14 @@ func cutNote(caption string, document int64) (sendersCaption string, n PostNote)
 		return strings.Join(lines[:first], "\n"), n
 	}
 	return caption, PostNote{}
+}
+
+// parseKey returns the zero value if the text is no valid key.
+func parseKey(text string) (k posts.Key) {
+	if k.UnmarshalText([]byte(text)) != nil || !k.Valid() {
+		return posts.Key{}
+	}
+	return k
 }
 
 func parseSegmentLine(line string) (s SegmentPlace, ok bool) {

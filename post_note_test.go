@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 func postWith(caption string, document int64) teleplay.Post {
@@ -29,6 +30,7 @@ func TestPostNoteFormat(t *testing.T) {
 	}{
 		{upload, "", uploadText, 2},
 		{teleplay.PostNote{Sender: 2, Document: -5, Owner: 2, Hash: hash}, "", "Uploaded to TelePlay by 2, document -5, owner 2, message 0\nHash: " + hash, 2},
+		{teleplay.PostNote{Sender: 2, Document: -5, Owner: 2, Key: posts.Key{Number: -7, Tag: 9}}, "", "Uploaded to TelePlay by 2, document -5, owner 2, message 0\nPost: -7_9", 2},
 		{sent, "Seen twice 🎬", "Seen twice 🎬\n\n" + sentText, 0},
 		{sent, "A post\n\n" + uploadText, "A post\n\n" + sentText, 0},
 		{sent, uploadText, sentText, 0},
@@ -78,6 +80,7 @@ func TestRandomPostNotes(t *testing.T) {
 	}
 	for range 2000 {
 		n := teleplay.PostNote{Sender: 1 + random.Int64N(1<<52), Document: 5, Owner: 1 + random.Int64N(1<<52), Message: random.Int32(), Shared: random.IntN(2) == 0, Name: text(255)}
+		n.Key = posts.NewKey(n.Sender, n.Message, n.Owner, 0)
 		for range random.IntN(8) {
 			n.Folders = append(n.Folders, teleplay.FolderName{ID: 1 + random.Int32N(1<<30), Name: text(255)})
 		}

@@ -47,6 +47,7 @@ var addedNames = map[string]string{
 	"teleplay.ResumableUpload.Confirmed": "a person's decision overrules a doubt",
 	"teleplay.PostNote.Hash":             "a line of the caption, whose format this type defines",
 	"teleplay.PostNote.Library":          "a line of the caption, too",
+	"teleplay.PostNote.Key":              "a line of the caption, by which a restore finds the file of a moved post",
 	"teleplay.Recovered.Hash":            "a file that is recovered from its post keeps its hash",
 	"teleplay.Trashed.Replaced":          "the trash says which files were replaced",
 
