@@ -27,6 +27,8 @@ var addedNames = map[string]string{
 	"ring.Ring.KnowsAddresses": "older nodes must get no work for posts in other channels",
 	"node/peer.Options.Posts":  "a request for chunks says where their post is, so that the download needs no leader",
 
+	"catalog.Checkup.LaterChannels": "doctor must check the bots in the channel that is in use",
+
 	"ring.Programs":         "says which ffmpeg and vips a node has, so that failed thumbnails are tried with a new one",
 	"ring.Member.Programs":  "gossip carries only the fields of Member",
 	"ring.Ring.SetPrograms": "a node finds its programs after it has joined",

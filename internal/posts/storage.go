@@ -21,3 +21,11 @@ func (s Storage) Current() int64 {
 func (s Storage) Has(channel int64) bool {
 	return channel == s.First || slices.Contains(s.Later, channel)
 }
+
+// Locate returns where the post with this number and address is. The result is never zero.
+func (s Storage) Locate(number int32, a Address) Address {
+	if a.IsZero() {
+		return Address{Channel: s.First, Message: number}
+	}
+	return a
+}

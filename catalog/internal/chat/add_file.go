@@ -94,7 +94,11 @@ func addSecondReply(t *store.Tx, u teleplay.Upload, o store.StoredReply) (bool, 
 // folder. If the file completes a set of pieces, the reply and the result are about the joined file (see SegmentSets).
 func (ch Chat) AddFile(ctx context.Context, u teleplay.Upload) (f teleplay.File, err error) {
 	err = ch.DB.Write(ctx, "add file", func(t *store.Tx) error {
-		f = store.SanitizeFile(u.File)
+		numbered, err := t.NumberUpload(u)
+		if err != nil {
+			return err
+		}
+		f = store.SanitizeFile(numbered.File)
 		if f.Date.IsZero() {
 			f.Date = t.Now
 		}
@@ -129,7 +133,6 @@ func (ch Chat) AddFile(ctx context.Context, u teleplay.Upload) (f teleplay.File,
 			}
 			action = "added"
 		}
-		post := sqldb.NullID(f.Message)
 		if stored && !replaced {
 			if err := ClaimPost(t, f); err != nil {
 				return err
@@ -142,7 +145,7 @@ func (ch Chat) AddFile(ctx context.Context, u teleplay.Upload) (f teleplay.File,
 			if u.Again {
 				stored, err = addSecondReply(t, u, store.StoredReply{File: f.ID})
 			} else {
-				stored, err = t.AddInboxRow(u.Chat, u.Source, post, &u.Random, store.StoredReply{File: f.ID})
+				stored, err = t.AddInboxRow(u.Chat, u.Source, sqldb.NullID(u.File.Message), &u.Random, store.StoredReply{File: f.ID})
 			}
 			if err != nil {
 				return err
@@ -172,7 +175,7 @@ func (ch Chat) SetReadsAs(ctx context.Context, file int32, readsAs string) error
 }
 
 // ReplaceCopy gives the file with this id another message in the storage channel, which has a new
-// copy of its content, or of the segment with this document. The parameter f has the user and the new message.
+// copy of its content, or of the segment with this document. The parameter f has the user and the new post, from NumberUpload.
 // ReplaceCopy changes nothing and returns false if the user has no file with this id outside the trash, or
 // if the new message already belongs to a file.
 func ReplaceCopy(t *store.Tx, f teleplay.File, document int64, id int32) (bool, error) {
@@ -182,9 +185,9 @@ func ReplaceCopy(t *store.Tx, f teleplay.File, document int64, id int32) (bool, 
 	if used, err := t.PostsUsedByOther(0, f.Posts()); err != nil || used {
 		return false, err
 	}
-	n, err := t.Exec(`UPDATE files SET channel_message_id = $3, message_date = $4, updated_at = $5, missing_at = NULL
+	n, err := t.Exec(`UPDATE files SET channel_message_id = $3, message_date = $4, updated_at = $5, missing_at = NULL, addressed = $6
 		WHERE user_id = $1 AND id = $2 AND deleted_at IS NULL AND NOT segmented AND NOT attached`,
-		f.User, id, f.Message, sqldb.Time(f.Date), sqldb.Time(f.Updated))
+		f.User, id, f.Message, sqldb.Time(f.Date), sqldb.Time(f.Updated), !f.Address.IsZero())
 	replaced := n > 0
 	if err == nil && !replaced {
 		replaced, err = t.ReplaceSegment(f.User, id, f.Message, document)

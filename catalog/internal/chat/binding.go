@@ -12,10 +12,10 @@ import (
 // Bind stores which bot and which storage channel the library belongs to, and makes its id and recovery key.
 // It fails with ErrConflict if the library belongs to another channel, because the message ids in the library
 // are valid only there. The channel can still be changed until the first file is stored, because its id in
-// the settings may have been wrong.
+// the settings may have been wrong. A library that has moved accepts each of its storage channels, and stays bound to the first.
 //
 // If the library belongs to another bot, Bind replaces that bot, unless accept fails. accept must check that
-// the new bot is an administrator of the channel. A bot that was replaced is never accepted again: a node that
+// the new bot is an administrator of the current channel. A bot that was replaced is never accepted again: a node that
 // still has its token would take the library back.
 func (ch Chat) Bind(ctx context.Context, bot, channel int64, accept func() error) error {
 	var ownBot int64
@@ -24,7 +24,16 @@ func (ch Chat) Bind(ctx context.Context, bot, channel int64, accept func() error
 		if ownBot, ownChannel, err = store.BoundTo(t.Ctx, t); err != nil {
 			return err
 		}
-		if ownChannel != 0 && ownChannel != channel {
+		storage, err := t.Storage()
+		if err != nil {
+			return err
+		}
+		if len(storage.Later) > 0 {
+			ownChannel = storage.Current()
+		}
+		if storage.Has(channel) {
+			channel = storage.First
+		} else if ownChannel != 0 {
 			return teleplay.Fail(teleplay.ErrConflict, "foreign_storage_channel", fmt.Sprintf(
 				"This library belongs to the storage channel with the id %d, not to the one with the id %d. Use the old one again in the settings, or start a new library in another data directory.",
 				ownChannel, channel))

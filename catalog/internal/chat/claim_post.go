@@ -5,14 +5,15 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/store"
 )
 
-// AttachedInStorage is the end of a query for the addresses a of people's own posts in the storage channel.
-const AttachedInStorage = ` FROM post_addresses a WHERE a.attached AND a.channel = (SELECT channel FROM bound_to)`
+// AttachedInStorage is the end of a query for the addresses a of people's own posts in the current storage channel.
+const AttachedInStorage = ` FROM post_addresses a WHERE a.attached AND a.channel = ` + store.CurrentChannel
 
 // ClaimPost is called for a new stored file whose post may have no note, because an old version has made it. A scan or a
 // rebuild has then taken the post for a person's. The stored file takes the place of that attached one, so the post is
-// in the library only once.
+// in the library only once. Old versions have posted only in the first channel.
 func ClaimPost(t *store.Tx, stored teleplay.File) error {
-	numbers, err := store.List(t, store.ScanID, `SELECT number`+AttachedInStorage+` AND message = $1`, stored.Message)
+	const query = `SELECT number FROM post_addresses WHERE attached AND channel = ` + store.FirstChannel + ` AND message = $1`
+	numbers, err := store.List(t, store.ScanID, query, stored.Message)
 	if err != nil {
 		return err
 	}

@@ -27,7 +27,7 @@ const maxOvertaking = 500
 // is the highest id of a message in the storage channel that belongs to a file of the library, or
 // belonged to one that was deleted. 0 = there is no such message. The last maxOvertaking posts count
 // only if they did not come from clients: the bot searches after storage for a file that it has
-// forwarded, and that may come before them.
+// forwarded, and that may come before them. In a later storage channel they never count.
 func (ch Chat) Newest(ctx context.Context) (chat, storage int32, err error) {
 	err = ch.DB.Read(ctx, "find newest messages", func(t *store.Tx) error {
 		var imported, files, uploaded, forwarded int32
@@ -42,7 +42,14 @@ func (ch Chat) Newest(ctx context.Context) (chat, storage int32, err error) {
 		}
 		err := t.Row(`SELECT coalesce((SELECT -1 - pts FROM bot_state WHERE pts < 0), max(source_message), 0),
 			coalesce(max(channel_message_id), 0) FROM bot_inbox WHERE source_message > 0`).Scan(&chat, &storage)
+		if err != nil {
+			return err
+		}
 		storage = max(storage, imported, forwarded)
+		channels, err := t.Storage()
+		if len(channels.Later) > 0 { // only these two are sure to be ids of the current channel
+			storage = max(0, files-maxOvertaking, uploaded-maxOvertaking)
+		}
 		return err
 	})
 	return chat, storage, err

@@ -19,6 +19,8 @@ type Checkup struct {
 
 	HasFiles     bool
 	ReplacedBots []int64 // ids of the bots that the library once belonged to
+	// LaterChannels are the channels to which the library has moved from Channel. The last one is in use.
+	LaterChannels []int64
 }
 
 // Check inspects a database without changing its data. It fails if it finds a reason why Open could
@@ -57,6 +59,13 @@ func (c *Checkup) inspect(ctx context.Context, sqlDialect sqldb.Dialect) (err er
 	}
 	if c.Bot, c.Channel, err = BoundTo(ctx, db); err != nil {
 		return err
+	}
+	if have >= StorageMigration {
+		if s, err := ScanStorage(db.QueryRowContext(ctx, SelectStorage)); err != nil {
+			return err
+		} else if len(s.Later) > 0 {
+			c.Channel, c.LaterChannels = s.First, s.Later
+		}
 	}
 	if err := db.QueryRowContext(ctx, `SELECT EXISTS (SELECT 1 FROM files)`).Scan(&c.HasFiles); err != nil || have < BackupsMigration {
 		return err

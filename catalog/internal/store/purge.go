@@ -176,7 +176,7 @@ func (d *DB) PurgeFolder(ctx context.Context, user, id int32, moveFilesTo *int32
 // channel, the longest waiting first.
 func (d *DB) ChannelDeletes(ctx context.Context, limit int) (messages []int32, err error) {
 	err = d.Read(ctx, "list messages to delete from the storage channel", func(t *Tx) error {
-		messages, err = List(t, ScanID, `SELECT message FROM channel_deletes ORDER BY due_at, message LIMIT $1`, limit)
+		messages, err = List(t, ScanID, `SELECT message FROM channel_deletes WHERE channel = `+deletesChannel+` ORDER BY due_at, message LIMIT $1`, limit)
 		return err
 	})
 	return messages, err

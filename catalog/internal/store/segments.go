@@ -74,10 +74,6 @@ func DocumentsWhere(condition string) string {
 		` UNION ALL SELECT f.id, s.missing FROM segments s CROSS JOIN files f WHERE s.document_id = $2 AND f.id = s.file_id AND ` + condition
 }
 
-// NewestPost is the SQL for the highest id of a post that the bot has made for a file; 0 = there is none.
-const NewestPost = `(SELECT coalesce(max(id), 0) FROM (SELECT max(channel_message_id) AS id FROM files
-	UNION ALL SELECT max(channel_message_id) FROM segments) newest WHERE id > 0)`
-
 // ContentID returns the value of files.document_id for a file with these segments; 0 = unknown. So files are
 // duplicates only if all their documents are the same, and the first segment alone is no duplicate of its file.
 func ContentID(segments []teleplay.Segment) int64 {
@@ -155,22 +151,6 @@ func (t *Tx) insertSegments(f teleplay.File) error {
 	for i, s := range f.Segments {
 		if _, err := t.Exec(`INSERT INTO segments (file_id, number, channel_message_id, document_id, size) VALUES ($1, $2, $3, $4, $5)`,
 			f.ID, i+1, s.Message, s.Document, s.Size); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// DeleteUnusedPosts schedules the deletion of those of these posts that no file has, and that are not attached.
-func (t *Tx) DeleteUnusedPosts(numbers []int32) error {
-	used, err := List(t, ScanID, `SELECT channel_message_id
-		FROM (`+PostsWhere(t.DB.Dialect.InList("channel_message_id", "$1"))+`) posts
-		UNION SELECT number FROM post_addresses WHERE attached AND `+t.DB.Dialect.InList("number", "$1")+` ORDER BY 1`, sqldb.JSONList(numbers...))
-	if err != nil {
-		return err
-	}
-	for _, post := range Without(numbers, used) {
-		if _, err := t.Exec(`INSERT INTO channel_deletes (message, due_at) VALUES ($1, $2) ON CONFLICT DO NOTHING`, post, sqldb.Time(t.Now)); err != nil {
 			return err
 		}
 	}

@@ -9,15 +9,16 @@ import (
 )
 
 // Unopened is the part of the catalog for attached files that nobody has opened yet. They come in thousands, and
-// most are never played. So they have no tasks, and get only the thumbnail that Telegram has.
+// most are never played. So they have no tasks, and get only the thumbnail that Telegram has. This stays so
+// when they move into the storage channel.
 type Unopened struct{ DB *store.DB }
 
 // selectUnopened has a row if the file $1 is unopened, and still has the post $2.
 const selectUnopened = `SELECT 1 FROM files WHERE id = $1 AND channel_message_id = $2 AND unopened`
 
-// Has reports whether a file is unopened. It reads nothing for a stored file.
+// Has reports whether a file is unopened. It reads nothing for a file that cannot have been attached.
 func (u Unopened) Has(ctx context.Context, f teleplay.File) (unopened bool, err error) {
-	if !f.Address.Attached {
+	if f.Message > 0 {
 		return false, nil
 	}
 	err = u.DB.Read(ctx, "check whether a file was opened", func(t *store.Tx) error {

@@ -67,7 +67,7 @@ func deleteAbandonedPost(t *store.Tx, document int64, message int32) error {
 	if _, err := t.Exec(`DELETE FROM abandoned_documents WHERE document = $1`, document); err != nil || message == 0 {
 		return err
 	}
-	return t.DeleteUnusedPosts([]int32{message})
+	return t.DeleteUnusedMessages([]int32{message})
 }
 
 // AbandonedDocuments are the documents of dropped uploads of which it is unknown whether they have a post.

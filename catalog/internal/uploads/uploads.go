@@ -244,7 +244,11 @@ func (us Uploads) FinishUpload(ctx context.Context, u teleplay.ResumableUpload, 
 		if _, err := t.Exec(`UPDATE newest_upload SET message = $1 WHERE message < $1`, posted.File.Message); err != nil {
 			return err
 		}
-		if f, err = place.store(t, posted); err != nil {
+		numbered, err := t.NumberUpload(posted)
+		if err != nil {
+			return err
+		}
+		if f, err = place.store(t, numbered); err != nil {
 			return err
 		}
 		if err := StoreHash(t, f.ID, c.hash); err != nil {
