@@ -135,8 +135,8 @@ func (r demoReady) controlBase() string { return strings.TrimSuffix(r.ControlURL
 // String returns the text that the demo prints when it is ready: its addresses, and what to try.
 func (r demoReady) String() string {
 	b := new(strings.Builder)
-	fmt.Fprintf(b, "library    %s  (click \"Log in as …\")\nchat page  %s/  (send a file to the bot here)\ndata       %s\n",
-		r.LoginURL, r.controlBase(), r.Data)
+	fmt.Fprintf(b, "library    %s  (click \"Log in as …\")\nchat page  %s/  (send a file to the bot here, or add the bots to the channel %q)\ndata       %s\n",
+		r.LoginURL, r.controlBase(), demoChannelTitle, r.Data)
 	if len(r.Nodes) == 1 {
 		return b.String()
 	}
@@ -180,13 +180,17 @@ type demo struct {
 	portLocks []io.Closer
 }
 
-// start starts the fake Telegram and the nodes, and fills the library.
+// start starts the fake Telegram and the nodes, and fills the library and a channel that can be attached.
 func (d *demo) start(ctx context.Context) (demoReady, error) {
 	tg, err := d.startTelegram(ctx)
 	if err != nil {
 		return demoReady{}, err
 	}
 	if err := d.startNodes(ctx, tg); err != nil {
+		return demoReady{}, err
+	}
+	// The channel comes after the library, so that its films are the newest.
+	if err := fillDemoChannel(ctx, controlAPI{tg.ControlURL}); err != nil {
 		return demoReady{}, err
 	}
 	r := demoReady{

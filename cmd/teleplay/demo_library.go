@@ -28,7 +28,7 @@ import (
 //go:embed sample
 var sampleFiles embed.FS
 
-// coverPictures are the thumbnails of the sample files. For a real file, the Telegram app that
+// coverPictures are the thumbnails of the sample files, and the poster in the demo's channel. For a real file, the Telegram app that
 // sends it makes the thumbnail.
 //
 //go:embed covers
