@@ -8,7 +8,8 @@
 // key.go has the recovery key, file.go the format of a copy, and posts.go the texts of the posts. scheduler.go
 // makes copies as schedule.go says, list.go writes the pinned post, and other_leader.go notices a second leader.
 // key_change.go replaces the key. other_library.go notices the backups of an earlier library, and channel_size.go a channel
-// that gets too long. find.go and recover.go are for the commands restore and rebuild.
+// that gets too long. find.go and recover.go are for the commands restore and rebuild. home.go saves copies on the
+// leader's disk, and moved.go leads from a former channel to the next one.
 package backup
 
 import (
@@ -16,7 +17,6 @@ import (
 	"crypto/sha256"
 	"encoding/base32"
 	"encoding/binary"
-	"encoding/hex"
 	"slices"
 	"strings"
 	"unicode"
@@ -24,6 +24,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/move/homecopy"
 )
 
 // Key is the recovery key of a library. It says where the copies are, and decrypts them.
@@ -81,7 +82,4 @@ func ParseKey(text string) (Key, error) {
 }
 
 // library returns the public name of the key. It tells the posts of libraries and keys in the same channel apart.
-func (k Key) library() string {
-	sum := sha256.Sum256(append([]byte("library name/"), k.Secret[:]...))
-	return hex.EncodeToString(sum[:6])
-}
+func (k Key) library() string { return homecopy.KeyName(k.Secret) }

@@ -33,7 +33,9 @@ func (s *Scheduler) readPosts(ctx context.Context) (list, error) {
 // checkList reads the list, and notices another leader. Then it makes sure that the list exists, is pinned, and has
 // the posts of the copies and the run of this leader. The copies are useful also if that fails.
 func (s *Scheduler) checkList(ctx context.Context) {
-	s.warn(ctx, "checking the list of backups failed, retrying in a minute", s.tryCheckList(ctx))
+	err := s.tryCheckList(ctx)
+	s.listFailed = err != nil
+	s.warn(ctx, "checking the list of backups failed, retrying in a minute", err)
 }
 
 func (s *Scheduler) tryCheckList(ctx context.Context) error {
@@ -52,7 +54,7 @@ func (s *Scheduler) tryCheckList(ctx context.Context) error {
 	if len(s.copies) == 0 || s.copies[0].Made.Before(posts.Made) { // somebody has deleted the newest copy, or changed the key
 		posts.Made = time.Time{}
 	}
-	if text := listText(s.state, posts.Copies, s.own); text != l.Text {
+	if text := listText(s.state, posts.Copies, s.own) + movedLine(s.movingTo.Load()); text != l.Text {
 		if posts.List, err = s.replacePost(ctx, l.Message, func(id int32) (int32, error) { return s.o.Channel.WriteText(ctx, id, text) }); err != nil {
 			return err
 		}

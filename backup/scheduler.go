@@ -6,10 +6,9 @@ import (
 	"errors"
 	"io"
 	"log/slog"
-	"os"
-	"path/filepath"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -69,8 +68,9 @@ type Status struct {
 
 // Scheduler makes the copies of a leader's catalog, and watches the pinned post for another leader.
 type Scheduler struct {
-	o     Options
-	asked chan struct{}
+	o        Options
+	asked    chan struct{}
+	movingTo atomic.Int64 // see AnnounceMove
 
 	mu     sync.Mutex
 	status Status
@@ -82,6 +82,8 @@ type Scheduler struct {
 	abandoned    int32  // a post that could not be edited, so that a new one has taken its place
 	retryAt      time.Time
 	wait         time.Time // the end of a wait that Telegram has demanded during a copy
+	homeAt       time.Time // before it, copyAtHome makes no copy by itself
+	listFailed   bool      // the last check of the list has failed
 	search       copySearch
 	own          run
 	signedAt     time.Time // when this leader has first written its run into the list; zero = not yet
@@ -123,6 +125,7 @@ const checkInterval = time.Minute
 func (s *Scheduler) Run(ctx context.Context) error {
 	tick := time.NewTicker(checkInterval)
 	defer tick.Stop()
+	s.homeAt = time.Now().Add(startPause + checkInterval) // a copy that is due comes first
 	asked := len(s.asked) > 0
 	if asked {
 		<-s.asked
@@ -143,7 +146,7 @@ func (s *Scheduler) Run(ctx context.Context) error {
 // step checks the channel, makes a copy if one is due or was asked for, and continues a change of the key.
 func (s *Scheduler) step(ctx context.Context, asked bool) {
 	defer s.update(func(status *Status) { status.Busy = len(s.asked) > 0 })
-	now, err := s.o.Now(ctx)
+	now, asked, err := s.waitForTime(ctx, asked)
 	if err != nil {
 		return
 	}
@@ -165,6 +168,7 @@ func (s *Scheduler) step(ctx context.Context, asked bool) {
 	}
 	if !due || s.Status().Yielding || now.Before(s.wait) {
 		s.warn(ctx, "checking whether a backup is due failed, retrying in a minute", err)
+		s.copyAtHome(ctx, now, asked, !s.Status().Failed && s.listFailed || now.Before(s.wait))
 		return
 	}
 	s.update(func(status *Status) { status.Busy = true })
@@ -207,16 +211,19 @@ func (s *Scheduler) isDue(ctx context.Context, now time.Time) (bool, error) {
 
 // makeCopy stores a new copy in the channel. Each step leaves the newest complete copy as it is.
 func (s *Scheduler) makeCopy(ctx context.Context, now time.Time) error {
+	s.homeAt = time.Now().Add(retryPause)
 	if _, err := s.readPosts(ctx); err != nil {
+		s.copyAtHome(ctx, now, true, true)
 		return err
 	}
-	next, key := nextCopy(s.copies, now.Local()), KeyOf(s.state)
+	next, state := nextCopy(s.copies, now.Local()), s.state
 	var id int32
 	done := make(chan error, 1)
 	go func() {
-		var err error
-		id, err = s.writeCopy(ctx, next, key)
-		done <- err
+		done <- s.withFile(ctx, state, next.Made, func(file *io.SectionReader) (err error) {
+			id, err = s.writeCopy(ctx, next, KeyOf(state), file)
+			return err
+		})
 	}()
 	tick := time.NewTicker(checkInterval)
 	defer tick.Stop()
@@ -243,24 +250,8 @@ func (s *Scheduler) makeCopy(ctx context.Context, now time.Time) error {
 }
 
 // writeCopy writes a backup file into the post of next, and returns the id of the post that has it.
-func (s *Scheduler) writeCopy(ctx context.Context, next Copy, key Key) (int32, error) {
-	dir, err := TempDir(s.o.DataDir)
-	if err != nil {
-		return 0, err
-	}
-	defer os.RemoveAll(dir)
-	file, err := os.Create(filepath.Join(dir, "encrypted"))
-	if err != nil {
-		return 0, err
-	}
-	defer file.Close()
-	if err := Write(ctx, file, s.o.Catalog, key, teleplay.CopyInfo{Made: next.Made, Settings: s.o.Settings}, dir); err != nil {
-		return 0, err
-	}
-	size, err := file.Seek(0, io.SeekCurrent)
-	if err != nil {
-		return 0, err
-	}
+func (s *Scheduler) writeCopy(ctx context.Context, next Copy, key Key, file *io.SectionReader) (int32, error) {
+	size := file.Size()
 	id, err := s.replacePost(ctx, next.Message, func(id int32) (int32, error) {
 		return s.o.Channel.WriteFile(ctx, id, next.caption(key), next.fileName(), io.NewSectionReader(file, 0, size))
 	})

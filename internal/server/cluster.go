@@ -16,6 +16,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/keep/inventory"
+	"github.com/teleplay/teleplay/internal/move/homecopy"
 	"github.com/teleplay/teleplay/node"
 	api "github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/node/peer"
@@ -44,6 +45,7 @@ type cluster struct {
 	settings sharedSettings
 	keeping  keepCalls
 	converts convertCalls
+	backups  *homecopy.Leader
 }
 
 // openCluster prepares the connection to the other nodes and opens the TCP port for their requests,
@@ -51,6 +53,7 @@ type cluster struct {
 func openCluster(s *config.Settings, version string, log *slog.Logger) (*cluster, error) {
 	c := &cluster{version: version, log: log}
 	c.handover.cluster, c.posts.cluster, c.settings.cluster, c.keeping.cluster, c.converts.cluster = c, c, c, c, c
+	c.backups = &homecopy.Leader{Dir: homecopy.In(string(s.DataDir)), Node: s.Name(), State: c.backupState}
 	if s.ClusterSecret == "" {
 		c.announcer = newAnnouncer(s, version, log)
 		return c, nil
@@ -110,6 +113,7 @@ func openCluster(s *config.Settings, version string, log *slog.Logger) (*cluster
 			"viewers":   c.handleViewers,
 			"inventory": c.handleInventory,
 			"keep":      c.keeping.handleOrder,
+			"backup":    c.backups.Handle,
 			"links":     c.handleLinks,
 			"refresh":   c.handleRefresh,
 			"document":  c.posts.handleDocument,
@@ -158,6 +162,7 @@ func (c *cluster) run(ctx context.Context) error {
 	failed := make(chan error, 2)
 	tasks.Go(func() { failed <- withName("cluster", c.ring.Run(ctx)) })
 	tasks.Go(func() { failed <- withName("port for other nodes", c.wire.Run(ctx, c.listener)) })
+	tasks.Go(func() { c.fetchBackups(ctx) })
 	tasks.Go(func() { c.posts.reportMissing(ctx) })
 	select {
 	case err := <-failed:

@@ -42,10 +42,32 @@ func (l *LeaderTasks) backupStatus(ctx context.Context) (apiparts.BackupStatus, 
 		RecoveryKey: backup.KeyOf(state).String(), Made: state.Made, Busy: now.Busy, ChangingKey: state.ChangingKey,
 		Problem: cmp.Or(backupProblem(now), oldKeyProblem(now)),
 	}
+	if l.o.NodesWithBackup != nil {
+		s.Nodes = l.o.NodesWithBackup(state)
+	}
 	if now.Yielding {
 		s.Problem = "Another machine runs this library, too. This one makes no backups until you stop one of them."
 	}
 	return s, err
+}
+
+// backUp asks for a backup, and returns nil when the storage channel has one that was begun after the call.
+func (l *LeaderTasks) backUp(ctx context.Context) error {
+	backups := l.Backups
+	since, err := l.bot.WaitServerTime(ctx)
+	if err != nil {
+		return err
+	}
+	backups.CopyNow()
+	for backups.Status().Busy {
+		if err := sleep.For(ctx, 100*time.Millisecond); err != nil {
+			return err
+		}
+	}
+	if state, err := l.DB.BackupState(ctx); err != nil || !state.Made.Before(since.Truncate(time.Millisecond)) {
+		return err
+	}
+	return teleplay.Fail(teleplay.ErrUnavailable, "", cmp.Or(backupProblem(backups.Status()), "The storage channel has no new backup yet."))
 }
 
 // keyChanger lets the API change the recovery key.

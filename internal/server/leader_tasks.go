@@ -71,6 +71,8 @@ type LeaderOptions struct {
 
 	// OtherBotsWithoutAccess returns the bots of the other nodes that are not in a channel. It may be nil.
 	OtherBotsWithoutAccess func(ctx context.Context, channel int64) []int64
+	// NodesWithBackup returns the names of the nodes that have the newest backup. It may be nil.
+	NodesWithBackup func(teleplay.BackupState) []string
 }
 
 // OpenLeader waits until no other node leads. Then it opens the catalog, which makes this node the

@@ -201,6 +201,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 				Log:        log,
 
 				OtherBotsWithoutAccess: c.otherBotsWithoutAccess,
+				NodesWithBackup:        c.backups.Nodes,
 			})
 		}}
 		if c.ring == nil && s.UsesSQLite() { // no other node can take over the library, so this node continues to lead until the last stream has ended

@@ -113,6 +113,9 @@ func (k Keeps) Add(ctx context.Context, user int32, target athome.Target) (whole
 			keep.ID, user, sqldb.NullID(target.File), sqldb.NullID(target.Folder), keep.series, target.Season); err != nil {
 			return err
 		}
+		if err := t.NoteUrgent(); err != nil { // without the channel, only a backup says which files the kept chunks are
+			return err
+		}
 		if err := setReleased(t, whole.Gone, false); err != nil {
 			return err
 		}

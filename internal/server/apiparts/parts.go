@@ -50,7 +50,8 @@ type BackupStatus struct {
 	Made        time.Time // when the newest backup was made; zero = one is due
 	Busy        bool
 	Problem     string
-	ChangingKey bool // the channel may still have backups that an older key opens
+	ChangingKey bool     // the channel may still have backups that an older key opens
+	Nodes       []string // the names of the nodes that have the newest backup on their disks
 }
 
 // RecoveryKeys changes the recovery key in two steps, so that the library never has a key that nobody has seen.
