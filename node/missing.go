@@ -19,6 +19,8 @@ type missingFile struct {
 	err   error
 	chunk teleplay.ChunkID // the chunk whose fetch has failed last
 	until time.Time
+	// copy is the latest address of ours with which the file was opened. Another one means that it was posted again.
+	copy posts.Address
 }
 
 // noteMissing is called when a fetch has failed with err. If err says that the file is missing in
@@ -28,19 +30,23 @@ func (e *Engine) noteMissing(id teleplay.ChunkID, err error) {
 	if !errors.As(err, &reason) || reason.Code != "file_missing" {
 		return
 	}
-	now := time.Now()
+	now, before := time.Now(), e.missing[id.Key()]
 	maps.DeleteFunc(e.missing, func(_ posts.Key, f missingFile) bool { return now.After(f.until) })
-	e.missing[id.Key()] = missingFile{err, id, now.Add(missingTime)}
+	e.missing[id.Key()] = missingFile{err, id, now.Add(missingTime), before.copy}
 }
 
 // missingError returns the error that noteMissing has recorded within missingTime for a chunk in a range of a file.
-// It returns nil if there is none, or if a node has that chunk by now.
+// It returns nil if there is none, if a node has that chunk by now, or if the post has a new address.
 func (e *Engine) missingError(f teleplay.File, r teleplay.Range) error {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	start := int64(0) // of the post in the file
 	for _, s := range f.Posts() {
 		m, ok := e.missing[s.Key()]
+		if a := s.Address; ok && !a.IsZero() && !a.Attached && a != m.copy {
+			m = missingFile{copy: a}
+			e.missing[s.Key()] = m
+		}
 		from, to := teleplay.Range{Start: r.Start - start, Length: r.Length}.Trim(m.chunk)
 		start += s.Size
 		if !ok || from == to || r.Start >= start || !time.Now().Before(m.until) {

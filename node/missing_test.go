@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 // TestDeletedFileWithCachedBeginning: a file was deleted from the storage channel, but its
@@ -51,6 +52,16 @@ func TestDeletedFileWithCachedBeginning(t *testing.T) {
 		time.Sleep(time.Minute + time.Second)
 		if n, err := play(f, whole(f)); n != mib || !errors.Is(err, missing) {
 			t.Errorf("a minute later, the stream had %d bytes and error %v, want the cached beginning and then file_missing", n, err)
+		}
+		f.Address = posts.Address{Channel: -1001, Message: 8}
+		for _, want := range []int64{mib, 0} {
+			if n, _ := play(f, whole(f)); n != want {
+				t.Errorf("a stream of a copy that is deleted too had %d bytes, want %d", n, want)
+			}
+		}
+		deleted, f.Address.Message = false, 9
+		if _, err := play(f, whole(f)); err != nil {
+			t.Errorf("the file was posted again, but its stream fails: %v", err)
 		}
 	})
 }

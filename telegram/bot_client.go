@@ -41,7 +41,7 @@ type botClient struct {
 	self           *tg.User
 	pausedUntil    map[string]time.Time // for methodGetFile, when the bot may call it again; methodWaits has the other methods
 	reportedUntil  time.Time            // the bot downloads nothing until this time, because another node has reported a pause
-	noChannelUntil time.Time            // until this time the bot reads only posts with an address, because it had no access to the storage channel
+	noChannelUntil time.Time            // until this time the bot reads only posts that are elsewhere, because it had no access to the storage channel
 	offlineUntil   time.Time            // the bot is offline and waits until this time before it tries to log in again
 	disabled       bool                 // whether the bot cannot log in until its settings change
 	lastError      error                // the error that last ended runLogin; nil = runLogin has not ended yet

@@ -58,7 +58,7 @@ func (b *botClient) pauseAsReported(until time.Time) {
 const noChannelTime = 5 * time.Minute
 
 // pauseForChannel pauses the bot for noChannelTime (5 minutes), because the bot has no access to
-// the storage channel. The pause does not hold for posts with an address.
+// the storage channel. The pause does not hold for posts that are elsewhere.
 func (b *botClient) pauseForChannel(err error) {
 	now := b.connector.Now()
 	b.mu.Lock()

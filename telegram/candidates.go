@@ -78,7 +78,7 @@ func (p *Pool) findCandidates(j *job, now time.Time) (o obstacles) {
 			o.notePause(end)
 			continue
 		}
-		if p.likelyExpired(post.key, d) {
+		if p.likelyExpired(post, d) {
 			if wait := h.pauseLeft(methodGetMessages); wait > 0 {
 				o.notePause(p.connector.Now().Add(wait))
 				continue
@@ -120,7 +120,7 @@ func (p *Pool) findCandidates(j *job, now time.Time) (o obstacles) {
 // storage message. It records in the obstacles o why that is so, or that the bot could read the
 // message now.
 func (p *Pool) noteUnresolved(o *obstacles, h *botClient, post locatedPost) {
-	if since, ok := p.resolving[resolveKey{h, post.key}]; ok {
+	if since, ok := p.resolving[resolveKey{h, post}]; ok {
 		if o.resolvingSince.IsZero() || since.After(o.resolvingSince) {
 			o.resolvingSince = since
 		}
@@ -149,7 +149,7 @@ func readsSooner(h, other *botClient, post locatedPost) bool {
 
 // stateOf returns the state of the helper bot with the index i for the download of a post.
 func (p *Pool) stateOf(i int, post locatedPost) (s stateSnapshot) {
-	if post.address.IsZero() {
+	if p.connector.elsewhere(post).IsZero() {
 		return p.states[i]
 	}
 	s.state, s.until = p.helpers[i].stateFor(post)

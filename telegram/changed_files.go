@@ -10,7 +10,6 @@ import (
 	"github.com/gotd/td/tg"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/telegram/internal/tgconv"
 )
@@ -103,32 +102,32 @@ const missingTime = time.Minute
 
 // isMissing reports whether a helper bot has found within the last minute that a post
 // does not exist or has no file. The caller must hold p.mu.
-func (p *Pool) isMissing(key posts.Key) bool {
-	at, ok := p.missingSince[key]
+func (p *Pool) isMissing(post locatedPost) bool {
+	at, ok := p.missingSince[post]
 	return ok && time.Since(at) < missingTime
 }
 
 // markMissing remembers for a minute that a post does not exist or has no file, and ends
 // all downloads of this file. The caller must hold p.mu.
-func (p *Pool) markMissing(key posts.Key) {
+func (p *Pool) markMissing(post locatedPost) {
 	now := time.Now()
 	for m, at := range p.missingSince {
 		if now.Sub(at) >= missingTime {
 			delete(p.missingSince, m)
 		}
 	}
-	p.missingSince[key] = now
-	p.failDownloads(key, errpolicy.FileMissing())
+	p.missingSince[post] = now
+	p.failDownloads(post, errpolicy.FileMissing())
 	if p.connector.OnMissing != nil {
-		p.connector.OnMissing(key.Number)
+		p.connector.OnMissing(post.key.Number)
 	}
 	p.wakeBy(now)
 }
 
 // failDownloads ends all downloads of the file in a post. The caller must hold p.mu.
-func (p *Pool) failDownloads(key posts.Key, err error) {
+func (p *Pool) failDownloads(post locatedPost, err error) {
 	for _, j := range slices.Clone(p.jobs) {
-		if j.post.key == key {
+		if j.post == post {
 			p.finishJob(j, err)
 		}
 	}

@@ -1,8 +1,11 @@
 package telegram
 
 import (
+	"sync/atomic"
+
 	"github.com/gotd/td/exchange"
 
+	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/telegram/internal/dial"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/telegram/internal/membership"
@@ -19,7 +22,8 @@ type connector struct {
 	firstDC    int                  // data centre for a bot whose home data centre is not known yet
 	frames     wire.FramePool
 	accepted   acceptedDocuments
-	members    membership.Table // for posts with an address
+	members    membership.Table              // for the posts that are elsewhere
+	moved      atomic.Pointer[posts.Storage] // from Pool.SetStorage; nil = Options.Channel is the only storage channel
 }
 
 func newConnector(o Options) (*connector, error) {

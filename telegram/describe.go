@@ -38,6 +38,6 @@ func (b *botClient) describe(ctx context.Context, post locatedPost) (teleplay.Me
 	if err != nil {
 		return teleplay.Media{}, time.Time{}, err
 	}
-	b.documents.add(post.key, d)
+	b.documents.add(post, d)
 	return *tgconv.MediaOf(msg), time.Unix(int64(msg.Date), 0).UTC(), nil
 }

@@ -9,7 +9,6 @@ import (
 
 	"github.com/gotd/td/tg"
 
-	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/telegram/internal/lazy"
 	"github.com/teleplay/teleplay/telegram/internal/tgconv"
@@ -33,7 +32,7 @@ const maxDocuments = 100_000
 // it.
 type documentCache struct {
 	mu      sync.Mutex
-	entries map[posts.Key]*documentEntry
+	entries map[locatedPost]*documentEntry
 }
 
 type documentEntry struct {
@@ -42,14 +41,14 @@ type documentEntry struct {
 	failingUntil time.Time // a refused file reference is not renewed before this time; guarded by documentCache.mu
 }
 
-func (c *documentCache) entry(key posts.Key) *documentEntry {
+func (c *documentCache) entry(post locatedPost) *documentEntry {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if entry, ok := c.entries[key]; ok {
+	if entry, ok := c.entries[post]; ok {
 		return entry
 	}
 	if c.entries == nil {
-		c.entries = map[posts.Key]*documentEntry{}
+		c.entries = map[locatedPost]*documentEntry{}
 	}
 	if len(c.entries) >= maxDocuments {
 		for old := range c.entries {
@@ -58,15 +57,15 @@ func (c *documentCache) entry(key posts.Key) *documentEntry {
 		}
 	}
 	entry := &documentEntry{}
-	c.entries[key] = entry
+	c.entries[post] = entry
 	return entry
 }
 
 // get returns where Telegram keeps the file of a post, from the cache. It returns nil if
 // the bot has not read the message yet or the entry was removed.
-func (c *documentCache) get(key posts.Key) *document {
+func (c *documentCache) get(post locatedPost) *document {
 	c.mu.Lock()
-	entry, ok := c.entries[key]
+	entry, ok := c.entries[post]
 	c.mu.Unlock()
 	if !ok {
 		return nil
@@ -76,10 +75,10 @@ func (c *documentCache) get(key posts.Key) *document {
 }
 
 // setDC stores that a file is in another data centre than Telegram said before.
-func (c *documentCache) setDC(key posts.Key, d *document, dc int) {
+func (c *documentCache) setDC(post locatedPost, d *document, dc int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if entry, ok := c.entries[key]; ok && entry.version == d.version {
+	if entry, ok := c.entries[post]; ok && entry.version == d.version {
 		moved := *d
 		moved.DC = dc
 		entry.Set(&moved)
@@ -88,8 +87,8 @@ func (c *documentCache) setDC(key posts.Key, d *document, dc int) {
 
 // add stores the document of a post, unless the cache already contains a document of
 // this message, or the bot is just fetching it.
-func (c *documentCache) add(key posts.Key, d *document) {
-	entry := c.entry(key)
+func (c *documentCache) add(post locatedPost, d *document) {
+	entry := c.entry(post)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	d.version = entry.version
@@ -98,10 +97,10 @@ func (c *documentCache) add(key posts.Key, d *document) {
 
 // replace stores fresh, a document with a new file reference, in place of d. It also does so if d
 // was removed in the meantime, but not if another document has already replaced d.
-func (c *documentCache) replace(key posts.Key, d, fresh *document) {
+func (c *documentCache) replace(post locatedPost, d, fresh *document) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	entry, ok := c.entries[key]
+	entry, ok := c.entries[post]
 	fresh.version = d.version + 1
 	switch {
 	case ok && entry.version == d.version:
@@ -113,10 +112,10 @@ func (c *documentCache) replace(key posts.Key, d, fresh *document) {
 }
 
 // remove removes the document d, unless another one has replaced it.
-func (c *documentCache) remove(key posts.Key, d *document) {
+func (c *documentCache) remove(post locatedPost, d *document) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if entry, ok := c.entries[key]; ok && entry.version == d.version {
+	if entry, ok := c.entries[post]; ok && entry.version == d.version {
 		entry.version++
 		entry.Forget()
 	}
@@ -125,9 +124,9 @@ func (c *documentCache) remove(key posts.Key, d *document) {
 // knownDocument returns a post's document from the cache, or nil if the bot must read the post. A bot that has lost
 // access to the channel forgets the document, although its file reference may still work.
 func (b *botClient) knownDocument(post locatedPost) *document {
-	d := b.documents.get(post.key)
+	d := b.documents.get(post)
 	if d != nil && !b.accessTo(post).MayDownload() {
-		b.documents.remove(post.key, d)
+		b.documents.remove(post, d)
 		return nil
 	}
 	return d
@@ -139,7 +138,7 @@ func (b *botClient) resolve(ctx context.Context, post locatedPost) (*document, e
 	if d := b.knownDocument(post); d != nil {
 		return d, nil
 	}
-	entry := b.documents.entry(post.key)
+	entry := b.documents.entry(post)
 	return entry.Get(ctx, func(ctx context.Context) (*document, error) {
 		b.documents.mu.Lock()
 		version := entry.version

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
@@ -26,14 +25,14 @@ func (p *Pool) handleFailure(req *partRequest, err error, now time.Time) {
 	failures := j.failuresOf(h)
 	switch do := errpolicy.Decide(err); {
 	case do.Action == errpolicy.ActionMarkMissing:
-		p.markMissing(j.post.key)
+		p.markMissing(j.post)
 	case do.Action == errpolicy.ActionPauseMethod, do.Action == errpolicy.ActionPauseBot:
 		// The helper bot is paused now, so other helper bots get the requests.
 	case do.Action == errpolicy.ActionReportBug:
 		p.connector.Log.Error("Telegram rejected a download request as invalid",
 			"chunk", j.id, "part", req.parts.First, "parts", req.parts.Count, "err", err.Error())
 		p.finishJob(j, err)
-	case p.canRetry(failures, h, j.post.key, req.doc, err, now):
+	case p.canRetry(failures, h, j.post, req.doc, err, now):
 	case do.Action == errpolicy.ActionNewReference:
 		j.tried[h], failures.badReference = true, true
 		if n := j.countFailures(func(f *botFailures) bool { return f.badReference }); n >= min(maxBadReferenceBots, len(p.helpers)) {
@@ -73,18 +72,18 @@ func (p *Pool) applyError(h *botClient, l *lane, sent time.Time, err error) (wai
 // the refused reference from the cache, or stored the data centre. f holds the bot's earlier
 // failures. Another helper bot may still be asked first, so that the player need not wait for this
 // one. The caller must hold p.mu.
-func (p *Pool) canRetry(f *botFailures, h *botClient, key posts.Key, d *document, err error, now time.Time) bool {
+func (p *Pool) canRetry(f *botFailures, h *botClient, post locatedPost, d *document, err error, now time.Time) bool {
 	switch do := errpolicy.Decide(err); {
 	case do.Action == errpolicy.ActionNewReference:
-		p.learnExpiry(key, d, err, now)
+		p.learnExpiry(post, d, err, now)
 		if f.refused != d {
 			f.refused = d
 			f.references++
 		}
-		return f.references <= maxNewReferences && h.documents.invalidate(key, d, h.connector.Now())
+		return f.references <= maxNewReferences && h.documents.invalidate(post, d, h.connector.Now())
 	case do.Action == errpolicy.ActionMigrate && f.migrations < maxMigrations:
 		f.migrations++
-		h.documents.setDC(key, d, do.DC)
+		h.documents.setDC(post, d, do.DC)
 		return true
 	}
 	return false

@@ -33,10 +33,10 @@ func (p *Pool) Fetch(ctx context.Context, w teleplay.Want, sink teleplay.Sink) e
 	if !w.ID.Key().Valid() {
 		return fmt.Errorf("download chunk %v from Telegram: %w", w.ID, errInvalidKey)
 	}
-	post, err := p.locate(ctx, w.ID.Key())
-	if err != nil {
-		return err
-	}
+	return p.withPost(ctx, w.ID.Key(), func(post locatedPost) error { return p.fetchFrom(ctx, post, w, sink) })
+}
+
+func (p *Pool) fetchFrom(ctx context.Context, post locatedPost, w teleplay.Want, sink teleplay.Sink) error {
 	j, changed, err := p.addJob(w, post, sink)
 	if err != nil {
 		return err
@@ -64,7 +64,7 @@ func (p *Pool) addJob(w teleplay.Want, post locatedPost, sink teleplay.Sink) (j 
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	switch {
-	case p.isMissing(post.key):
+	case p.isMissing(post):
 		return nil, nil, errpolicy.FileMissing()
 	case p.ended:
 		return nil, nil, p.fetchError(w.ID, errpolicy.ErrClosed)

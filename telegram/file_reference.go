@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/telegram/internal/membership"
 )
@@ -46,14 +45,14 @@ type expiry struct{ fetched, refused time.Time }
 // likelyExpired reports whether a helper bot's file reference is as old as one that Telegram has
 // refused as expired. Such a reference is renewed before it is used, because a request that fails
 // costs a round trip.
-func (p *Pool) likelyExpired(key posts.Key, d *document) bool {
-	e, ok := p.expired[key]
+func (p *Pool) likelyExpired(post locatedPost, d *document) bool {
+	e, ok := p.expired[post]
 	return ok && d.fetchedAt.Before(e.refused) && d.fetchedAt.Before(e.fetched.Add(sameAgeTime))
 }
 
 // learnExpiry is called when Telegram refuses the file reference in d. If the reference has
 // expired, the pool learns at what age it must renew references. The caller must hold p.mu.
-func (p *Pool) learnExpiry(key posts.Key, d *document, err error, now time.Time) {
+func (p *Pool) learnExpiry(post locatedPost, d *document, err error, now time.Time) {
 	if !errpolicy.IsReferenceExpired(err) {
 		return
 	}
@@ -62,8 +61,8 @@ func (p *Pool) learnExpiry(key posts.Key, d *document, err error, now time.Time)
 			delete(p.expired, m)
 		}
 	}
-	if e, ok := p.expired[key]; !ok || d.fetchedAt.After(e.fetched.Add(sameAgeTime)) {
-		p.expired[key] = expiry{d.fetchedAt, now}
+	if e, ok := p.expired[post]; !ok || d.fetchedAt.After(e.fetched.Add(sameAgeTime)) {
+		p.expired[post] = expiry{d.fetchedAt, now}
 	}
 	if d.worked.Load() {
 		p.referenceLife, p.referenceLifeAt = max(now.Sub(d.fetchedAt)/10*7, minReferenceLife), now
@@ -75,7 +74,7 @@ func (p *Pool) learnExpiry(key posts.Key, d *document, err error, now time.Time)
 // the bot knows about the file so far, and stays in the cache until it is replaced; nil means that
 // the bot knows nothing. The caller must hold p.mu.
 func (p *Pool) startResolve(h *botClient, post locatedPost, d *document) {
-	key := resolveKey{h, post.key}
+	key := resolveKey{h, post}
 	if _, ok := p.resolving[key]; ok || p.ended {
 		return
 	}
@@ -91,7 +90,7 @@ func (p *Pool) startResolve(h *botClient, post locatedPost, d *document) {
 		} else {
 			var fresh *document
 			if fresh, err = h.fetchDocument(ctx, post); err == nil {
-				h.documents.replace(post.key, d, fresh)
+				h.documents.replace(post, d, fresh)
 			}
 		}
 		if err != nil && ctx.Err() != nil {
@@ -135,7 +134,7 @@ func (p *Pool) handleResolveError(key resolveKey, err error) {
 		}
 	}
 	for _, j := range p.jobs {
-		if j.post.key != key.post {
+		if j.post != key.post {
 			continue
 		}
 		j.lastError = err
@@ -147,10 +146,10 @@ func (p *Pool) handleResolveError(key resolveKey, err error) {
 
 // hasUsableDocument reports whether a helper bot can download the file of a post without
 // reading the message again. The caller must hold p.mu.
-func (p *Pool) hasUsableDocument(h *botClient, key posts.Key) bool {
+func (p *Pool) hasUsableDocument(h *botClient, post locatedPost) bool {
 	state, _ := h.state()
-	d := h.documents.get(key)
-	return state != botDisabled && d != nil && !p.likelyExpired(key, d)
+	d := h.documents.get(post)
+	return state != botDisabled && d != nil && !p.likelyExpired(post, d)
 }
 
 // invalidate removes the document d from the cache because Telegram refused its file reference,
@@ -158,8 +157,8 @@ func (p *Pool) hasUsableDocument(h *botClient, key posts.Key) bool {
 // one is fetched only once. invalidate returns false and removes nothing if the bot must not renew
 // the reference now. This is so for failingTime (1 minute) after Telegram has refused a reference
 // that was just renewed and never worked.
-func (c *documentCache) invalidate(key posts.Key, d *document, now time.Time) bool {
-	entry := c.entry(key)
+func (c *documentCache) invalidate(post locatedPost, d *document, now time.Time) bool {
+	entry := c.entry(post)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	switch {

@@ -27,7 +27,7 @@ func (p *Pool) PrefetchReferences(messages []int32) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, m := range messages {
-		if m != 0 && !p.isMissing(posts.Key{Number: m}) {
+		if m != 0 {
 			p.prefetchQueue = append(p.prefetchQueue, m)
 		}
 	}
@@ -70,13 +70,14 @@ func (b *botClient) canReadPosts() bool {
 }
 
 // locateByChannel groups the posts with these numbers. It leaves out those that it cannot locate in time.
-func (p *Pool) locateByChannel(ctx context.Context, numbers []int32) map[int64][]locatedPost {
+func (p *Pool) locateByChannel(ctx context.Context, numbers []int32) map[posts.Address][]locatedPost {
 	ctx, cancel := context.WithTimeout(ctx, urgentTimeout)
 	defer cancel()
-	byChannel := map[int64][]locatedPost{}
+	byChannel := map[posts.Address][]locatedPost{}
 	for _, number := range numbers {
 		if post, err := p.locate(ctx, posts.Key{Number: number}); err == nil {
-			byChannel[post.address.Channel] = append(byChannel[post.address.Channel], post)
+			group := posts.Address{Channel: post.channel, Attached: post.address.Attached}
+			byChannel[group] = append(byChannel[group], post)
 		}
 	}
 	return byChannel
@@ -132,13 +133,13 @@ func (p *Pool) nextPage() (page []int32, more bool) {
 // messages for which the bot already has a recent file reference.
 func (p *Pool) prefetchPage(ctx context.Context, h *botClient, page []locatedPost) {
 	var wanted []locatedPost
-	previous := map[posts.Key]*document{}
+	previous := map[locatedPost]*document{}
 	now := time.Now()
 	p.mu.Lock()
 	for _, post := range page {
 		d := h.knownDocument(post)
-		if !p.isMissing(post.key) && (d == nil || p.shouldRenew(h, post, d, now)) {
-			wanted, previous[post.key] = append(wanted, post), d
+		if !p.isMissing(post) && (d == nil || p.shouldRenew(h, post, d, now)) {
+			wanted, previous[post] = append(wanted, post), d
 		}
 	}
 	p.mu.Unlock()
@@ -151,7 +152,7 @@ func (p *Pool) prefetchPage(ctx context.Context, h *botClient, page []locatedPos
 		return
 	}
 	for _, post := range wanted {
-		m, before := messageOf(post, msgs), previous[post.key]
+		m, before := messageOf(post, msgs), previous[post]
 		if m == nil {
 			continue
 		}
@@ -160,12 +161,12 @@ func (p *Pool) prefetchPage(ctx context.Context, h *botClient, page []locatedPos
 		case errors.Is(err, errUnchecked): // a download reads the message again
 		case err != nil:
 			p.mu.Lock()
-			p.markMissing(post.key)
+			p.markMissing(post)
 			p.mu.Unlock()
 		case before != nil:
-			h.documents.replace(post.key, before, d)
+			h.documents.replace(post, before, d)
 		default:
-			h.documents.add(post.key, d)
+			h.documents.add(post, d)
 		}
 	}
 	p.botChanged() // downloads that waited for these file references can continue now

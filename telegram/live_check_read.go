@@ -76,13 +76,13 @@ func (c *liveCheck) read(ctx context.Context, b liveBot, id int32, content []byt
 	for _, r := range liveRanges {
 		offset, limit := r.offset<<10, r.limit<<10
 		want := content[offset:min(offset+limit, len(content))]
-		if err := c.call(ctx, b, methodGetMessages, func() error { _, err := b.resolve(ctx, storedPost(id)); return err }); err != nil {
+		if err := c.call(ctx, b, methodGetMessages, func() error { _, err := b.resolve(ctx, b.connector.newPost(id)); return err }); err != nil {
 			return err
 		}
 		var got []byte
 		var took time.Duration
 		if err := c.call(ctx, b, methodGetFile, func() error {
-			return c.pool.download(ctx, b.botClient, storedPost(id), func(l *lane, d *document) (err error) {
+			return c.pool.download(ctx, b.botClient, b.connector.newPost(id), func(l *lane, d *document) (err error) {
 				began := time.Now()
 				request := &tg.UploadGetFileRequest{Precise: true, Location: d.Location, Offset: int64(offset), Limit: limit}
 				got, err = fetchBytes(ctx, l, backgroundStallTimeout, request, len(want))
@@ -127,7 +127,7 @@ func (c *liveCheck) loginElsewhere(ctx context.Context, b liveBot, id int32) err
 		return nil
 	}
 	var d *document
-	if err := c.call(ctx, b, methodGetMessages, func() (err error) { d, err = b.resolve(ctx, storedPost(id)); return err }); err != nil {
+	if err := c.call(ctx, b, methodGetMessages, func() (err error) { d, err = b.resolve(ctx, b.connector.newPost(id)); return err }); err != nil {
 		return err
 	}
 	dc := servers[i].ID

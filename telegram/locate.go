@@ -11,10 +11,12 @@ import (
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 )
 
-// locatedPost is a post of the library with its place in Telegram.
+// locatedPost is a post of the library with its place in Telegram. What a Pool remembers about a post, such as file
+// references or that it is missing, holds only for this place.
 type locatedPost struct {
 	key      posts.Key
 	address  posts.Address
+	channel  int64 // also of a post without an address; 0 = the current storage channel
 	document int64 // that a post with an address must have
 }
 
@@ -41,19 +43,26 @@ func (p *Pool) locate(ctx context.Context, key posts.Key) (locatedPost, error) {
 	if p.err != nil {
 		return locatedPost{}, p.fetchError(key.Number, p.err)
 	}
+	return p.locateWith(ctx, key, p.connector.Locate)
+}
+
+func (p *Pool) locateWith(ctx context.Context, key posts.Key, ask func(context.Context, posts.Key) (teleplay.Segment, error)) (locatedPost, error) {
 	var s teleplay.Segment
-	if p.connector.Locate != nil {
+	if ask != nil {
 		limited, cancel := context.WithTimeout(ctx, urgentTimeout)
 		defer cancel()
 		var err error
-		if s, err = p.connector.Locate(limited, key); err != nil {
+		if s, err = ask(limited, key); err != nil {
 			return locatedPost{}, fmt.Errorf("locate post %d: %w", key.Number, locateError(ctx, err))
 		}
 	}
 	if key.Tag == 0 {
 		key.Tag = s.Address.Tag
 	}
-	post := locatedPost{key, s.Address, s.Document}
+	post := locatedPost{key, s.Address, s.Address.Channel, s.Document}
+	if s.Address.IsZero() {
+		post.channel, post.document = p.connector.storage().First, 0
+	}
 	if !key.Valid() || key.Tag != s.Address.Tag || post.message() <= 0 {
 		return locatedPost{}, errpolicy.FileMissing()
 	}

@@ -70,6 +70,9 @@ type Options struct {
 	// each chunk, so it should answer from memory. A negative number with the tag 0 means the post that has this number now.
 	// ErrNotFound makes the file missing; other errors are temporary. nil = only positive numbers exist, without addresses.
 	Locate func(context.Context, posts.Key) (teleplay.Segment, error)
+	// Relocate is like Locate, but must ask the library. A Pool calls it when a post is missing or its channel refuses
+	// the bots, and tries again if the post has another address by now. It may be nil.
+	Relocate func(context.Context, posts.Key) (teleplay.Segment, error)
 	// OnMissing gets the number of a post when a Pool finds that the post has lost its file. It must
 	// neither block nor call the Pool, and may be nil.
 	OnMissing func(message int32)

@@ -1,6 +1,7 @@
 package telegram
 
 import (
+	"cmp"
 	"context"
 	"sync"
 
@@ -58,13 +59,13 @@ func (b *botClient) channelClient(channel int64) channels.Client {
 }
 
 func (b *botClient) accessTo(post locatedPost) membership.State {
-	return b.connector.members.State(b.bot, post.address)
+	return b.connector.members.State(b.bot, b.connector.elsewhere(post))
 }
 
-// noteDownloadError returns the error of a request for a post's bytes. If the post has an address, a refused access
+// noteDownloadError returns the error of a request for a post's bytes. If the post is elsewhere, a refused access
 // becomes errpolicy.ErrChannelClosed, so that the bot is not paused.
 func (b *botClient) noteDownloadError(post locatedPost, err error) error {
-	return b.connector.members.NoteError(b.bot, post.address.Channel, err)
+	return b.connector.members.NoteError(b.bot, b.connector.elsewhere(post).Channel, err)
 }
 
 // readPosts reads the messages of posts that are all in one channel. It fails at once while Telegram demands that the bot waits.
@@ -73,10 +74,11 @@ func (b *botClient) readPosts(ctx context.Context, list ...locatedPost) ([]tg.Me
 	for i, post := range list {
 		ids[i] = post.message()
 	}
-	if list[0].address.IsZero() {
-		return b.readStorageMessages(ctx, ids)
+	if b.connector.elsewhere(list[0]).IsZero() {
+		messages, err := b.readStorageMessages(ctx, cmp.Or(list[0].channel, b.connector.storage().Current()), ids)
+		return messages, b.noteDownloadError(list[0], err) // the library may have moved during the request
 	}
-	messages, _, err := b.channelClient(list[0].address.Channel).Messages(ctx, ids)
+	messages, _, err := b.channelClient(list[0].channel).Messages(ctx, ids)
 	if err == nil && b.accessTo(list[0]) == membership.Closed {
 		return nil, errpolicy.ErrChannelClosed // the channel is protected
 	}

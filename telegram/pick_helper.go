@@ -14,12 +14,12 @@ import (
 // once when the file is missing, when the request has failed with each connected helper bot, or
 // when all helper bots are paused or have no access.
 func (p *Pool) withAnyHelper(ctx context.Context, message int32, request func(context.Context, *botClient, locatedPost) error) error {
-	post, err := p.locate(ctx, posts.Key{Number: message})
-	if err != nil {
-		return err
-	}
+	return p.withPost(ctx, posts.Key{Number: message}, func(post locatedPost) error { return p.tryHelpers(ctx, post, request) })
+}
+
+func (p *Pool) tryHelpers(ctx context.Context, post locatedPost, request func(context.Context, *botClient, locatedPost) error) error {
 	p.mu.Lock()
-	gone := p.isMissing(post.key)
+	gone := p.isMissing(post)
 	p.mu.Unlock()
 	if gone {
 		return errpolicy.FileMissing()
@@ -39,10 +39,10 @@ func (p *Pool) withAnyHelper(ctx context.Context, message int32, request func(co
 			case <-p.retryTimer(err):
 				continue
 			case <-ctx.Done():
-				return p.fetchError(message, errors.Join(context.Cause(ctx), last))
+				return p.fetchError(post.key, errors.Join(context.Cause(ctx), last))
 			}
 		case err != nil:
-			return p.fetchError(message, errors.Join(err, last))
+			return p.fetchError(post.key, errors.Join(err, last))
 		}
 		err = request(ctx, h, post)
 		switch {
@@ -51,11 +51,11 @@ func (p *Pool) withAnyHelper(ctx context.Context, message int32, request func(co
 		case errors.Is(err, errpolicy.ErrChannelClosed) && ctx.Err() == nil:
 			continue // pickHelper leaves this bot out now
 		case ctx.Err() != nil:
-			return p.fetchError(message, errors.Join(context.Cause(ctx), err))
+			return p.fetchError(post.key, errors.Join(context.Cause(ctx), err))
 		case errpolicy.Decide(err).Action == errpolicy.ActionMarkMissing:
 			p.mu.Lock()
 			defer p.mu.Unlock()
-			p.markMissing(post.key)
+			p.markMissing(post)
 			p.schedule(time.Now())
 			return errpolicy.FileMissing()
 		}

@@ -8,7 +8,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/telegram/internal/flow"
 	"github.com/teleplay/teleplay/telegram/internal/hedge"
@@ -29,14 +28,14 @@ type Pool struct {
 
 	mu           sync.Mutex
 	changed      chan struct{} // botChanged closes and replaces this channel, to wake callers that wait for a helper bot
-	missingSince map[posts.Key]time.Time
+	missingSince map[locatedPost]time.Time
 	ended        bool
 	background   sync.WaitGroup // goroutines that read storage messages or copy logins; call Go only while mu is held and ended is false
 
 	jobs            []*job         // the running calls of Fetch, in the order in which they began
 	requests        []*partRequest // requests for parts of chunks without a response so far, in the order in which they were sent
 	resolving       map[resolveKey]time.Time
-	expired         map[posts.Key]expiry
+	expired         map[locatedPost]expiry
 	prefetchQueue   []int32 // numbers of the posts whose file references prefetchLoop will fetch
 	prefetchSignal  chan struct{}
 	lastResponse    time.Time // since when the pool has been waiting for responses without getting one on any connection
@@ -59,7 +58,7 @@ type Pool struct {
 // resolveKey names a helper bot and a post that this bot is reading.
 type resolveKey struct {
 	helper *botClient
-	post   posts.Key
+	post   locatedPost
 }
 
 // Stats contains the counters of a Pool since it was created, and some current values.
@@ -114,9 +113,9 @@ func (p *Pool) LineRate() int64 {
 func NewPool(o Options, tokens []string) *Pool {
 	p := &Pool{
 		changed:        make(chan struct{}),
-		missingSince:   map[posts.Key]time.Time{},
+		missingSince:   map[locatedPost]time.Time{},
 		resolving:      map[resolveKey]time.Time{},
-		expired:        map[posts.Key]expiry{},
+		expired:        map[locatedPost]expiry{},
 		prefetchSignal: make(chan struct{}, 1),
 		routes:         map[int]*flow.Route{},
 	}

@@ -37,7 +37,7 @@ func (p *Pool) download(ctx context.Context, h *botClient, post locatedPost, req
 			}
 		}
 		p.mu.Lock()
-		retry := p.canRetry(failures, h, post.key, d, err, time.Now())
+		retry := p.canRetry(failures, h, post, d, err, time.Now())
 		p.mu.Unlock()
 		if !retry {
 			return err

@@ -71,7 +71,7 @@ type stateSnapshot struct {
 	until time.Time
 }
 
-// state returns the bot's state for posts without an address.
+// state returns the bot's state for our posts in the storage channel.
 func (b *botClient) state() (state botCondition, until time.Time) { return b.stateWith(true) }
 
 // stateFor returns the bot's state for the download of a post.
@@ -79,7 +79,7 @@ func (b *botClient) stateFor(post locatedPost) (state botCondition, until time.T
 	if b.accessTo(post) == membership.Closed {
 		return botLockedOut, time.Time{}
 	}
-	return b.stateWith(post.address.IsZero())
+	return b.stateWith(b.connector.elsewhere(post).IsZero())
 }
 
 func (b *botClient) stateWith(needsStorage bool) (state botCondition, until time.Time) {

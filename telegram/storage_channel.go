@@ -128,7 +128,7 @@ func findChannel(ctx context.Context, api *tg.Client, id int64) (*tg.Channel, er
 
 // readStorageMessages reads messages of the storage channel by their ids. It fails at once while Telegram
 // demands that the bot waits.
-func (b *botClient) readStorageMessages(ctx context.Context, messages []int32) ([]tg.MessageClass, error) {
+func (b *botClient) readStorageMessages(ctx context.Context, storage int64, messages []int32) ([]tg.MessageClass, error) {
 	if wait := b.pauseLeft(methodGetMessages); wait > 0 {
 		return nil, errpolicy.PausedError{Wait: wait}
 	}
@@ -139,12 +139,15 @@ func (b *botClient) readStorageMessages(ctx context.Context, messages []int32) (
 	if err != nil {
 		return nil, err
 	}
+	if id := tgconv.APIChannelID(storage); channel.ChannelID != id { // the library has just moved, and the other channel has the same message ids
+		channel = &tg.InputChannel{ChannelID: id}
+	}
 	return readChannelMessages(ctx, b.obeyingWaits(b), channel, messages...)
 }
 
 // apiChannelID returns the id of the storage channel as MTProto uses it, without the prefix −100 of
 // the Bot API.
-func (o Options) apiChannelID() int64 { return tgconv.APIChannelID(o.Channel) }
+func (c *connector) apiChannelID() int64 { return tgconv.APIChannelID(c.storage().Current()) }
 
 // readFullChannel returns the settings of a channel.
 func readFullChannel(ctx context.Context, api *tg.Client, channel tg.InputChannelClass) (tg.ChannelFull, error) {

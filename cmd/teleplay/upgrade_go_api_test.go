@@ -41,6 +41,8 @@ var addedNames = map[string]string{
 	"telegram.Options.Watched":  "filling uses whole chunks only while nobody watches",
 
 	"telegram.Options.Locate":           "a chunk's id does not say in which channel its post is",
+	"telegram.Options.Relocate":         "a post can move while its film plays",
+	"telegram.Pool.SetStorage":          "the library moves to another channel without a restart",
 	"telegram.MainBot.Channels":         "the one way to attached channels, whose methods are not public",
 	"telegram.Pool.BotsWithoutAccess":   "people must learn which bots to add to a channel",
 	"telegram.BotState.OnlyStorageLost": "such a bot still downloads from attached channels",

@@ -12,9 +12,9 @@ import (
 	"github.com/teleplay/teleplay/internal/posts"
 )
 
-// storageFile is the file in the data directory with the library's storage channels. It is only a copy of what the
+// StorageFile is the file in the data directory with the library's storage channels. It is only a copy of what the
 // catalog knows, so a node that cannot read it learns them again.
-const storageFile = "storage.json"
+const StorageFile = "storage.json"
 
 const channelSetting = "TELEGRAM_STORAGE_CHANNEL_ID"
 
@@ -26,9 +26,11 @@ func (s *Settings) Storage() posts.Storage {
 
 // SavedStorage is Storage. saved is false if the channel is only known from the setting, and so may not be the first one.
 func (s *Settings) SavedStorage() (storage posts.Storage, saved bool) {
-	b, err := os.ReadFile(filepath.Join(string(s.DataDir), storageFile))
-	if err != nil || json.Unmarshal(b, &storage) != nil || storage.First >= 0 || !storage.Has(int64(s.Channel)) {
-		return posts.Storage{First: int64(s.Channel)}, false
+	b, err := os.ReadFile(filepath.Join(string(s.DataDir), StorageFile))
+	readable := err == nil && json.Unmarshal(b, &storage) == nil && storage.First < 0
+	channel := int64(s.Channel)
+	if !readable || !storage.Has(channel) || s.local != nil && storage.First != channel { // a leader always sends the first channel
+		return posts.Storage{First: channel}, false
 	}
 	return storage, true
 }
@@ -39,7 +41,7 @@ func (s *Settings) SaveStorage(storage posts.Storage) error {
 		return nil
 	}
 	b, _ := json.Marshal(storage) // numbers cannot fail
-	if err := atomicfile.Write(filepath.Join(string(s.DataDir), storageFile), b); err != nil {
+	if err := atomicfile.Write(filepath.Join(string(s.DataDir), StorageFile), b); err != nil {
 		return fmt.Errorf("remember the storage channel in DATA_DIR: %w", err)
 	}
 	return nil

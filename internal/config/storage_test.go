@@ -28,8 +28,10 @@ func TestSettingNamesAnyStorageChannel(t *testing.T) {
 	for _, setting := range []int64{first, second, third} {
 		check(setting, first, third)
 	}
-	check(other, other, other)
-	if err := os.WriteFile(filepath.Join(dir, storageFile), []byte(`{"later":[-1001000000002]}`), 0o600); err != nil {
+	if s, _ := check(other, other, other).Merge(fmt.Appendf(nil, `{%q:"%d"}`, channelSetting, third)); s.Channel != third || s.Storage().First != third {
+		t.Errorf("the leader's library has begun in %d, but the follower takes %d for its first channel", third, s.Channel)
+	}
+	if err := os.WriteFile(filepath.Join(dir, StorageFile), []byte(`{"later":[-1001000000002]}`), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	check(second, second, second)

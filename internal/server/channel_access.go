@@ -15,18 +15,44 @@ import (
 	"github.com/teleplay/teleplay/telegram"
 )
 
-// mixedPeers asks no older node for the chunks of a post that has an address. Such a node counts as one whose bots
-// are not in the post's channel.
+// mixedPeers asks no older node to download a post that may have an address. Such a node counts as one whose bots
+// are not in the post's channel. It still sends the chunks that it has from before a post was moved.
 type mixedPeers struct {
 	node.Peers
 	cluster *cluster
 }
 
 func (p mixedPeers) Fetch(ctx context.Context, node string, w teleplay.Want, s teleplay.Sink, late func()) error {
-	if p.cluster.posts.hasAddress(w.ID) && !p.cluster.ring.KnowsAddresses(node) {
-		return attach.ErrUnavailable
+	calls := &p.cluster.posts
+	switch {
+	case p.cluster.ring.KnowsAddresses(node), w.Peek && w.ID.Tag == 0:
+		return p.Peers.Fetch(ctx, node, w, s, late)
+	case !calls.mayHaveAddress(w.ID):
+		err := p.Peers.Fetch(ctx, node, w, s, late)
+		if !errors.Is(err, teleplay.ErrNotFound) || calls.book.Relocate(ctx, w.ID.Key(), calls.locateIfLed).Address.IsZero() {
+			return err
+		}
+	case w.Listed && w.ID.Tag == 0:
+		w.Peek = true
+		if p.Peers.Fetch(ctx, node, w, s, late) == nil {
+			return nil
+		}
 	}
-	return p.Peers.Fetch(ctx, node, w, s, late)
+	return attach.ErrUnavailable
+}
+
+// downloaders is ring.Ring.Downloaders, which knows a post with an address only by its tag.
+func (p *postCalls) downloaders(id teleplay.ChunkID) []string {
+	if id.Tag == 0 && p.mayHaveAddress(id) {
+		id.Tag = 1
+	}
+	return p.cluster.ring.Downloaders(id)
+}
+
+// mayHaveAddress is like hasAddress, but is true for all posts of a library that has moved.
+func (p *postCalls) mayHaveAddress(id teleplay.ChunkID) bool {
+	storage, _ := p.cluster.storage.get()
+	return len(storage.Later) > 0 || p.hasAddress(id)
 }
 
 // hasAddress reports whether this node knows that the post of a chunk has an address.

@@ -43,6 +43,7 @@ type cluster struct {
 	handover handover
 	posts    postCalls
 	settings sharedSettings
+	storage  storageChannels
 	keeping  keepCalls
 	converts convertCalls
 	backups  *homecopy.Leader
@@ -54,6 +55,7 @@ func openCluster(s *config.Settings, version string, log *slog.Logger) (*cluster
 	c := &cluster{version: version, log: log}
 	c.handover.cluster, c.posts.cluster, c.settings.cluster, c.keeping.cluster, c.converts.cluster = c, c, c, c, c
 	c.backups = &homecopy.Leader{Dir: homecopy.In(string(s.DataDir)), Node: s.Name(), State: c.backupState}
+	c.storage.cluster, c.storage.changed = c, make(chan struct{}, 1)
 	if s.ClusterSecret == "" {
 		c.announcer = newAnnouncer(s, version, log)
 		return c, nil
@@ -118,6 +120,8 @@ func openCluster(s *config.Settings, version string, log *slog.Logger) (*cluster
 			"refresh":   c.handleRefresh,
 			"document":  c.posts.handleDocument,
 			"locate":    c.posts.handleLocate,
+			"storage":   c.storage.handleStorage,
+			"moved":     c.storage.handleMoved,
 			"channel":   c.handleChannel,
 			"missing":   c.posts.handleMissing,
 		},
@@ -290,7 +294,7 @@ func (noBots) Fetch(context.Context, teleplay.Want, teleplay.Sink) error {
 func (c *cluster) openSource(telegram node.Source) *node.ClusterSource {
 	c.source = &node.ClusterSource{
 		Self: c.self, Peers: mixedPeers{c.wire, c}, TelegramSource: telegram, Offer: c.handover.sendOffer,
-		Inventory: c.inventory.Load().ForReaders(), Downloaders: c.ring.Downloaders,
+		Inventory: c.inventory.Load().ForReaders(), Downloaders: c.posts.downloaders,
 		CanFetch: func(node string) bool { return c.ring.CanFetch(ring.NodeID(node)) },
 		Owners: func(id teleplay.ChunkID) node.Owners {
 			p := c.ring.Snapshot().Owners(id)

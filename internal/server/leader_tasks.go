@@ -21,6 +21,7 @@ import (
 	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/keep/inventory"
 	"github.com/teleplay/teleplay/internal/media/convert"
+	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/server/botparts"
 	"github.com/teleplay/teleplay/internal/works/details"
 	"github.com/teleplay/teleplay/internal/works/lookup"
@@ -69,6 +70,8 @@ type LeaderOptions struct {
 	Planning   keep.Options // those options of the planner that need no catalog
 	Log        *slog.Logger
 
+	// OnStorage gets the storage channels that the catalog has. It may be nil.
+	OnStorage func(posts.Storage) error
 	// OtherBotsWithoutAccess returns the bots of the other nodes that are not in a channel. It may be nil.
 	OtherBotsWithoutAccess func(ctx context.Context, channel int64) []int64
 	// NodesWithBackup returns the names of the nodes that have the newest backup. It may be nil.

@@ -44,7 +44,34 @@ func (p *postCalls) streamOpener(engine *node.Engine) func(string, teleplay.File
 
 // locate implements telegram.Options.Locate.
 func (p *postCalls) locate(ctx context.Context, key posts.Key) (teleplay.Segment, error) {
-	return p.book.Locate(ctx, key, p.locateInLibrary)
+	if key.Number < 0 {
+		return p.book.Locate(ctx, key, p.locateInLibrary)
+	}
+	s, err := p.book.Locate(ctx, key, p.locateIfLed)
+	if err != nil || !s.Address.IsZero() {
+		return s, err
+	}
+	return p.cluster.storage.inFirstChannel(ctx, s)
+}
+
+// relocate implements telegram.Options.Relocate.
+func (p *postCalls) relocate(ctx context.Context, key posts.Key) (teleplay.Segment, error) {
+	storage, _ := p.cluster.storage.get()
+	if s := p.book.Find(key); s.Address.Attached && !storage.Has(s.Address.Channel) {
+		return s, nil // only the posts of storage channels move
+	}
+	if s := p.book.Relocate(ctx, key, p.locateIfLed); !s.Address.IsZero() || key.Number < 0 {
+		return s, nil
+	}
+	return p.locate(ctx, key)
+}
+
+// locateIfLed is locateInLibrary for callers that can do without an answer. It does not wait until a node leads.
+func (p *postCalls) locateIfLed(ctx context.Context, key posts.Key) (teleplay.Segment, error) {
+	if _, ok := p.cluster.leader(); !ok && p.cluster.leading() == nil {
+		return teleplay.Segment{}, errNotLeading
+	}
+	return p.locateInLibrary(ctx, key)
 }
 
 // locateInLibrary asks the library, on this node or on the leader, where a post is. Only the library's own answer is

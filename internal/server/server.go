@@ -54,13 +54,28 @@ var (
 // has no TELEGRAM_BOT_TOKEN, and runs the node until ctx ends. The node stays connected to the
 // other nodes until its last stream to a client has ended.
 func Run(ctx context.Context, s config.Settings, ln net.Listener, o Options) error {
+	err := runOnce(ctx, s, ln, o)
+	if err != errOtherIdentity {
+		return err
+	}
+	s.UseFirstChannel()
+	ln.Close()
+	if ln, err = config.Listen(ln.Addr().String()); err != nil {
+		return err
+	}
+	defer ln.Close()
+	return runOnce(ctx, s, ln, o)
+}
+
+// runOnce is Run. It returns errOtherIdentity if the node has stopped in order to start with the library's first channel.
+func runOnce(outer context.Context, s config.Settings, ln net.Listener, o Options) error {
 	clu, err := openCluster(&s, o.Version, o.Log)
 	if err != nil {
 		return err
 	}
-	life, leave := context.WithCancel(context.WithoutCancel(ctx))
+	life, leave := context.WithCancel(context.WithoutCancel(outer))
 	defer leave()
-	ctx, stop := context.WithCancel(ctx)
+	ctx, stop := context.WithCancel(outer)
 	defer stop()
 	clu.stop = stop
 	if clu.ring != nil {
@@ -79,7 +94,10 @@ func Run(ctx context.Context, s config.Settings, ln net.Listener, o Options) err
 		err = runNode(ctx, own, s, clu, ln, o)
 	}
 	leave()
-	return errors.Join(err, <-ended)
+	if err = errors.Join(err, <-ended); err == nil && outer.Err() == nil && clu.storage.restarts.Load() {
+		return errOtherIdentity
+	}
+	return err
 }
 
 // runNode runs the node until ctx ends. It returns only when the streams to clients have also
@@ -96,10 +114,12 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 			"err", err)
 	}
 	tg.Dial, tg.Locate, tg.IsOriginal, tg.OnMissing = o.Dial, c.posts.locate, c.posts.isOriginal, c.posts.noteMissing
+	tg.Relocate = c.posts.relocate
 	var apiServer *api.API
 	tg.Watched = func() bool { return c.ring != nil || apiServer.Stats().Streams > 0 } // a node does not know the viewers of other nodes
 	bots := s.BotTokens()
 	pool := telegram.NewPool(tg, bots)
+	c.storage.open(&s, pool)
 	chunks := cache.Open(cache.Options{Memory: s.MemoryCacheSize(), Log: log})
 	defer chunks.Close()
 	disk, err := OpenDiskCache(&s, log)
@@ -173,6 +193,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 	g, ctx := errgroup.WithContext(ctx)
 	if c.ring != nil {
 		c.engine.Store(engine)
+		g.Go(func() error { c.storage.run(ctx); return nil })
 		g.Go(func() error { <-ctx.Done(); c.handover.handOver(engine); return nil })
 		g.Go(func() error { c.handover.copyPins(ctx, engine); return nil })
 		g.Go(func() error { c.announceTelegramAccess(ctx, pool, storageWeight(&s, disk)); return nil })
@@ -200,6 +221,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 				Planning:   c.keeping.plannerOptions(&s, chunkIndex),
 				Log:        log,
 
+				OnStorage:              c.storage.announce,
 				OtherBotsWithoutAccess: c.otherBotsWithoutAccess,
 				NodesWithBackup:        c.backups.Nodes,
 			})

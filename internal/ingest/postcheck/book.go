@@ -3,6 +3,7 @@ package postcheck
 import (
 	"context"
 	"errors"
+	"slices"
 	"sync"
 
 	"github.com/teleplay/teleplay"
@@ -15,30 +16,56 @@ const maxBookPosts = 10_000
 // Book remembers on one node where posts are and which documents the library has in them, so that a download needs
 // no leader. The zero value is ready, and any goroutine may use it.
 type Book struct {
-	mu    sync.Mutex
-	posts map[posts.Key]teleplay.Segment
+	mu       sync.Mutex
+	posts    map[posts.Key]teleplay.Segment
+	channels []int64 // the storage channels, the current one first
 }
 
-// Add remembers posts, for example from a ticket. A post without an address never replaces one that has it.
+// SetStorage tells the book in which order posts move through the channels.
+func (b *Book) SetStorage(storage posts.Storage) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.channels = append([]int64{storage.First}, storage.Later...)
+	slices.Reverse(b.channels)
+}
+
+// Add remembers posts, for example from a ticket. A former address of a post does not replace a later one.
 func (b *Book) Add(list ...teleplay.Segment) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
+	for _, s := range list {
+		saysNothing := s.Address.IsZero() && (s.Document == 0 || s.Message < 0)
+		if !saysNothing && !b.isFormer(s.Address, b.posts[s.Key()].Address) {
+			b.set(s)
+		}
+	}
+}
+
+// isFormer reports whether a post has had the address a before the known one. The caller must hold b.mu.
+func (b *Book) isFormer(a, known posts.Address) bool {
+	switch {
+	case a.IsZero() || known.IsZero():
+		return !known.IsZero()
+	case a.Attached != known.Attached: // a copy is ours
+		return a.Attached
+	case a.Channel == known.Channel:
+		return a.Message < known.Message
+	}
+	return slices.Index(b.channels, a.Channel) > slices.Index(b.channels, known.Channel) // a channel that is not known yet is the newest
+}
+
+// set stores a post. The caller must hold b.mu.
+func (b *Book) set(s teleplay.Segment) {
 	if b.posts == nil {
 		b.posts = map[posts.Key]teleplay.Segment{}
 	}
-	for _, s := range list {
-		before, known := b.posts[s.Key()]
-		if s.Address.IsZero() && (s.Document == 0 || s.Message < 0 || !before.Address.IsZero()) {
-			continue
+	if _, known := b.posts[s.Key()]; !known && len(b.posts) >= maxBookPosts {
+		for old := range b.posts {
+			delete(b.posts, old)
+			break
 		}
-		if !known && len(b.posts) >= maxBookPosts {
-			for old := range b.posts {
-				delete(b.posts, old)
-				break
-			}
-		}
-		b.posts[s.Key()] = s
 	}
+	b.posts[s.Key()] = s
 }
 
 // Find returns what the book knows about a post, or the zero value. The size may be missing.
@@ -48,9 +75,17 @@ func (b *Book) Find(key posts.Key) teleplay.Segment {
 	return b.posts[key]
 }
 
-// Locate works as telegram.Options.Locate. It calls ask only for a negative number that it does not remember.
+// Locate works as telegram.Options.Locate. It calls ask only for a post that it does not remember, and for a positive
+// number only if the library has moved.
 func (b *Book) Locate(ctx context.Context, key posts.Key, ask func(context.Context, posts.Key) (teleplay.Segment, error)) (teleplay.Segment, error) {
-	if s := b.Find(key); key.Number > 0 || !s.Address.IsZero() {
+	b.mu.Lock()
+	s, known := b.posts[key]
+	moved := len(b.channels) > 1
+	b.mu.Unlock()
+	if key.Number > 0 && !known && moved {
+		return b.Relocate(ctx, key, ask), nil
+	}
+	if key.Number > 0 || !s.Address.IsZero() {
 		s.Message = key.Number
 		return s, nil
 	}
@@ -59,6 +94,22 @@ func (b *Book) Locate(ctx context.Context, key posts.Key, ask func(context.Conte
 		b.Add(s)
 	}
 	return s, err
+}
+
+// Relocate asks where a post is now. The answer replaces each other address, because a restored library may have gone
+// back to a former one. Without an answer, Relocate returns what the book knows.
+func (b *Book) Relocate(ctx context.Context, key posts.Key, ask func(context.Context, posts.Key) (teleplay.Segment, error)) teleplay.Segment {
+	s, err := ask(ctx, key)
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if err != nil {
+		s = b.posts[key]
+		s.Message = key.Number
+	}
+	if s.Key() == key { // also without an answer, so that not each chunk waits for a silent leader
+		b.set(s)
+	}
+	return s
 }
 
 // IsOriginal reports whether a document is the one that the library has stored in a post without an address. For a post

@@ -66,3 +66,41 @@ func TestLocate(t *testing.T) {
 		}
 	}
 }
+
+func TestFormerAddressesDisplaceNoLaterOnes(t *testing.T) {
+	var life []teleplay.Segment
+	for _, a := range []posts.Address{
+		{}, {Channel: -1, Message: 5, Attached: true}, {Channel: -1, Message: 8}, {Channel: -1, Message: 9}, {Channel: -3, Message: 2}, {Channel: -2, Message: 1},
+	} {
+		life = append(life, teleplay.Segment{Message: 5, Document: 1, Address: a})
+	}
+	for i, one := range life {
+		for j, other := range life {
+			var b Book
+			b.SetStorage(posts.Storage{First: -1, Later: []int64{-3}})
+			b.Add(one, other)
+			if got := b.Find(one.Key()); got != life[max(i, j)] {
+				t.Errorf("after %v and %v the book has %v", one, other, got)
+			}
+			b.Relocate(t.Context(), one.Key(), func(context.Context, posts.Key) (teleplay.Segment, error) { return one, nil })
+			if got := b.Find(one.Key()); got != one {
+				t.Errorf("the library has said %v, but the book has %v", one, got)
+			}
+		}
+	}
+}
+
+func TestMovedLibraryIsAskedOnceForEachPost(t *testing.T) {
+	moved := teleplay.Segment{Message: 5, Address: posts.Address{Channel: -2, Message: 1}}
+	for want, failure := range map[teleplay.Segment]error{moved: nil, {Message: 5}: errors.New("no leader")} {
+		var b Book
+		b.SetStorage(posts.Storage{First: -1, Later: []int64{-2}})
+		asked := 0
+		for range 2 {
+			got, err := b.Locate(t.Context(), moved.Key(), func(context.Context, posts.Key) (teleplay.Segment, error) { asked++; return moved, failure })
+			if got != want || err != nil || asked != 1 {
+				t.Errorf("got %v and the error %v after %d questions, want %v after one", got, err, asked, want)
+			}
+		}
+	}
+}
