@@ -24,7 +24,8 @@ type channel struct {
 	// AutoDelete is how long a new message stays in the channel; 0 = forever. A change does not
 	// affect messages that were posted before.
 	AutoDelete jsonDuration `json:"auto_delete,omitempty"`
-	Pinned     []int32      `json:"pinned,omitempty"` // ids of the posts that are pinned or once were
+	Pinned     []int32      `json:"pinned,omitempty"`  // ids of the posts that are pinned or once were
+	Deleted    bool         `json:"deleted,omitempty"` // the channel has no members, and only its id stays known
 }
 
 func (c channel) view(id int64) channelView {
@@ -71,12 +72,30 @@ func (w *world) addChannel(r channelRequest) (view channelView, err error) {
 	return view, err
 }
 
+// hasChannel reports whether a channel exists and is not deleted.
+func (w *world) hasChannel(id int64) bool { return w.isChannel(id) && !w.db.channels.rows[id].Deleted }
+
+// deleteChannel deletes a channel. The bots get no update, because Telegram promises none.
+func (w *world) deleteChannel(id int64) error {
+	return w.change(func() error {
+		if !w.hasChannel(id) {
+			return notFound("channel")
+		}
+		c := w.db.channels.rows[id]
+		c.Deleted = true
+		w.db.channels.put(id, c)
+		return nil
+	})
+}
+
 func (w *world) channels() []channelView {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	var list []channelView
+	list := []channelView{}
 	for _, id := range slices.SortedFunc(maps.Keys(w.db.channels.rows), cmp.Compare) {
-		list = append(list, w.db.channels.rows[id].view(id))
+		if w.hasChannel(id) {
+			list = append(list, w.db.channels.rows[id].view(id))
+		}
 	}
 	return list
 }
@@ -95,7 +114,7 @@ func (w *world) changeChannel(id int64, patch []byte) (channelView, error) {
 	var c channel
 	err := w.change(func() error {
 		var ok bool
-		if c, ok = w.db.channels.rows[id]; !ok {
+		if c, ok = w.db.channels.rows[id]; !ok || c.Deleted {
 			return notFound("channel")
 		}
 		p, err := merge(channelPatch{c.Title, c.Protected, c.AutoDelete, c.Username}, channelPatch{Title: channelTitle}, patch)
@@ -120,7 +139,7 @@ func (w *world) changeChannel(id int64, patch []byte) (channelView, error) {
 func (w *world) posts(id int64, after int32, limit int) (channelPage, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if !w.isChannel(id) {
+	if !w.hasChannel(id) {
 		return channelPage{}, notFound("channel")
 	}
 	p := channelPage{Messages: []postView{}, LastID: w.db.boxes.rows[id].Last}
@@ -142,7 +161,7 @@ func (w *world) post(id int64, items []item, options ...changeOption) ([]postVie
 		return nil, invalid("one call can post 1 to 1000 items, not %d", len(items))
 	}
 	check := func() error {
-		if !w.isChannel(id) {
+		if !w.hasChannel(id) {
 			return notFound("channel")
 		}
 		return nil
@@ -167,7 +186,7 @@ func (w *world) post(id int64, items []item, options ...changeOption) ([]postVie
 // deletePost deletes a message of the channel as the channel's owner.
 func (w *world) deletePost(id int64, m int32, options ...changeOption) error {
 	return w.change(func() error {
-		if !w.isChannel(id) {
+		if !w.hasChannel(id) {
 			return notFound("channel")
 		}
 		if w.remove(id, []int32{m}, 0) == 0 {

@@ -26,7 +26,7 @@ func changeInChannel(f func(r *http.Request, id int64, option changeOption) (any
 	}
 }
 
-// channelRoutes adds the control API calls that create a channel, change its settings, and
+// channelRoutes adds the control API calls that create and delete a channel, change its settings, and
 // list, post, edit and delete its messages.
 func (s *Server) channelRoutes(mux *http.ServeMux) {
 	const channel = "/v1/channels/{channel}"
@@ -48,6 +48,9 @@ func (s *Server) channelRoutes(mux *http.ServeMux) {
 		}
 		return s.world.changeChannel(id, patch)
 	}))
+	mux.Handle("DELETE "+channel, s.ok(changeInChannel(func(_ *http.Request, id int64, _ changeOption) (any, error) {
+		return empty{}, s.world.deleteChannel(id)
+	})))
 	mux.Handle("GET "+channel+"/messages", s.ok(func(r *http.Request) (any, error) {
 		id, err := pathID(r, "channel")
 		if err != nil {

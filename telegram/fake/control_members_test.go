@@ -32,3 +32,16 @@ func TestNewChannel(t *testing.T) {
 	p.want("POST", "/v1/channels", `{"title":"a"}`, 201, `"*"`)
 	p.refused("GET", base+"/members", "", 404, "not_found")
 }
+
+func TestNewBotAndChannelReplaceDeletedOnes(t *testing.T) {
+	p := newPort(t)
+	const first = "/v1/channels/1700000001"
+	p.want("DELETE", first, "", 200, `{}`)
+	p.refused("DELETE", first, "", 404, "not_found")
+	p.refused("GET", first+"/messages", "", 404, "not_found")
+	p.refused("PUT", first+"/members/7000001", `{"role":"admin"}`, 404, "not_found")
+	p.want("PATCH", "/v1/bots/7000001", `{"revoked":true}`, 200, `"*"`)
+	p.want("POST", "/v1/bots", `{"token":"55:new"}`, 201, `"*"`)
+	p.want("POST", "/v1/channels", `{"title":"New"}`, 201, `"*"`)
+	p.want("PUT", "/v1/channels/1700000002/members/55", `{"role":"admin"}`, 200, `"*"`)
+}

@@ -34,7 +34,7 @@ func (s *Server) skipRoute(mux *http.ServeMux) {
 // skipPosts uses up the channel's ids up to last, as if there had been so many posts.
 func (w *world) skipPosts(id int64, last int32) error {
 	return w.change(func() error {
-		if !w.isChannel(id) {
+		if !w.hasChannel(id) {
 			return notFound("channel")
 		}
 		b := w.db.boxes.rows[id]

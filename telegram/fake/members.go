@@ -67,6 +67,9 @@ func (w *world) owner(channel int64) int64 {
 
 // membership returns the role of a user or a bot in a channel. A bot's role in the storage channel is a part of the bot.
 func (w *world) membership(channel, account int64) membership {
+	if w.db.channels.rows[channel].Deleted {
+		return membership{Role: roleNone}
+	}
 	if b, ok := w.db.bots.rows[account]; ok && channel == channelID {
 		return b.inStorage()
 	}
@@ -110,7 +113,7 @@ func (w *world) members(channel int64) []memberView {
 func (w *world) listMembers(channel int64) ([]memberView, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if !w.isChannel(channel) {
+	if !w.hasChannel(channel) {
 		return nil, notFound("channel")
 	}
 	return w.members(channel), nil
@@ -131,7 +134,7 @@ func (w *world) setMember(k memberKey, r memberRequest, options ...changeOption)
 	}
 	err := w.change(func() error {
 		switch {
-		case !w.isChannel(k.Channel):
+		case !w.hasChannel(k.Channel):
 			return notFound("channel")
 		case w.db.users.rows[k.Account].ID == 0 && w.db.bots.rows[k.Account].ID == 0:
 			return notFound("user or bot")

@@ -167,3 +167,26 @@ func TestSilentChangesAreInTheDifference(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyCopiesOutliveADeletedChannel(t *testing.T) {
+	b := newTestWorld(t, Options{DCs: []int{2}})
+	in := channelWithBot(b, channelRequest{})
+	setRole(b, in.ChannelID, mainBot, membership{roleAdmin, allRights()})
+	must(b.post(channelID, []item{{Media: film(1, 10)}}))(t)
+	old := channelDocument(b, mainBot, 1)
+	repost := &tg.MessagesSendMediaRequest{Peer: &tg.InputPeerChannel{ChannelID: in.ChannelID}, Media: &tg.InputMediaDocument{ID: old.AsInput()}, RandomID: 1}
+	must(do[bin.Encoder](b, mainBot, 2, repost))(t)
+	if err := b.deleteChannel(channelID); err != nil {
+		t.Fatal(err)
+	}
+
+	_, err := readFirstPost(b, mainBot, &tg.InputChannel{ChannelID: channelID})
+	refused(t, err, 406, "CHANNEL_PRIVATE")
+	_, err = getFilePart(b, mainBot, 2, old.AsInputDocumentFileLocation(""), 0, 4096)
+	refused(t, err, 400, "CHANNEL_PRIVATE")
+	repost.RandomID++
+	_, err = do[bin.Encoder](b, mainBot, 2, repost)
+	refused(t, err, 400, "CHANNEL_PRIVATE")
+	copied := firstDocument(must(readFirstPost(b, mainBot, in))(t))
+	must(getFilePart(b, mainBot, 2, copied.AsInputDocumentFileLocation(""), 0, 4096))(t)
+}

@@ -22,7 +22,7 @@ func (w *world) editPost(id int64, message int32, change postPatch, options ...c
 		file = &d
 	}
 	err = w.change(func() error {
-		if !w.isChannel(id) {
+		if !w.hasChannel(id) {
 			return notFound("channel")
 		}
 		m, ok := w.find(id, message)

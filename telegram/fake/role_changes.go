@@ -19,7 +19,7 @@ type roleChange struct {
 // addRoleChange stores a change in the message box of a bot, and queues the updates for this bot.
 // It does nothing if the role and the rights are the same as before.
 func (w *world) addRoleChange(botID int64, c roleChange) {
-	if c.Before.equal(c.After) {
+	if c.Before.equal(c.After) || !w.hasChannel(c.Channel) {
 		return
 	}
 	box := w.db.boxes.rows[botID]
