@@ -3,6 +3,7 @@ package library
 import (
 	"cmp"
 	"context"
+	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/apps/paths"
@@ -12,6 +13,8 @@ import (
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/move"
+	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/node/media"
 )
@@ -66,6 +69,21 @@ func (s *Services) setDefaults() {
 			return readback.Progress{}, teleplay.Fail(teleplay.ErrNotFound, "", "This server cannot read files back.")
 		}
 	}
+	if s.Storage == nil {
+		s.Storage = func(context.Context) (posts.Storage, error) {
+			return posts.Storage{}, nil
+		}
+	}
+	if s.ChannelRefused == nil {
+		s.ChannelRefused = func() (time.Time, bool) {
+			return time.Time{}, false
+		}
+	}
+	if s.Safety == nil {
+		s.Safety = func(context.Context, int32) (move.Safety, error) {
+			return move.Safety{}, teleplay.Fail(teleplay.ErrNotFound, "", "This server cannot keep files at home.")
+		}
+	}
 	s.Languages = cmp.Or[LanguageStore](s.Languages, noLanguages{})
 	s.WorkLists = cmp.Or[WorkLists](s.WorkLists, noWorks{})
 	s.WorkDetails = cmp.Or[WorkDetails](s.WorkDetails, noWorks{})
@@ -74,6 +92,7 @@ func (s *Services) setDefaults() {
 	s.BotFolders = cmp.Or[BotFolders](s.BotFolders, noBotFolders{})
 	s.JoinRequests = cmp.Or[JoinRequests](s.JoinRequests, noJoinRequests{})
 	s.Channels = cmp.Or[Channels](s.Channels, noChannels{})
+	s.Mover = cmp.Or[Mover](s.Mover, noMover{})
 }
 
 func (s *Services) storesLanguages() bool { return s.Languages != noLanguages{} }
@@ -194,4 +213,29 @@ func (noChannels) Scan(context.Context, teleplay.User, int32) error {
 
 func (noChannels) Detach(context.Context, teleplay.User, int32) error {
 	return teleplay.ErrNotFound
+}
+
+// noMover leaves each file in its post.
+type noMover struct{}
+
+var errNoMover = teleplay.Fail(teleplay.ErrNotFound, "", "This server cannot post files again.")
+
+func (noMover) Status(context.Context) (move.Status, error) {
+	return move.Status{State: move.Idle}, nil
+}
+
+func (noMover) Preview(context.Context, int64) (move.Preview, error) {
+	return move.Preview{}, errNoMover
+}
+
+func (noMover) Start(context.Context, int64) error {
+	return errNoMover
+}
+
+func (noMover) SendAgain(context.Context, teleplay.File) error {
+	return errNoMover
+}
+
+func (noMover) Lost(context.Context, int32, int, int) ([]move.LostFile, int, error) {
+	return nil, 0, nil
 }

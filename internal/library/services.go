@@ -2,12 +2,15 @@ package library
 
 import (
 	"context"
+	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest/readback"
 	"github.com/teleplay/teleplay/internal/ingest/sources"
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/move"
+	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/node/media"
 )
 
@@ -45,6 +48,13 @@ type Services struct {
 	// ReadBack reads a file from Telegram again, and stores its hash.
 	ReadBack func(context.Context, teleplay.File) (readback.Progress, error)
 
+	// Storage says which channels are or were the storage channel.
+	Storage func(context.Context) (posts.Storage, error)
+	// ChannelRefused says since when the storage channel refuses all bots, and whether it counts as lost. It returns immediately.
+	ChannelRefused func() (since time.Time, lost bool)
+	// Safety counts the files that have a copy at home, and suggests folders that a user should keep.
+	Safety func(ctx context.Context, user int32) (move.Safety, error)
+
 	Languages    LanguageStore
 	WorkLists    WorkLists
 	WorkDetails  WorkDetails
@@ -53,4 +63,5 @@ type Services struct {
 	BotFolders   BotFolders
 	JoinRequests JoinRequests
 	Channels     Channels
+	Mover        Mover
 }

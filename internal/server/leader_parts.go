@@ -303,6 +303,7 @@ func (l *LeaderTasks) libraryServices() library.Services {
 		Receiver:         l.Uploads,
 		CheckUploads:     db.Sources.Check,
 		ReadBack:         l.readBack.Read,
+		Storage:          db.Storage,
 		Languages:        db.Languages,
 		WorkLists:        db.WorkLists,
 		WorkDetails:      db.WorkDetails,

@@ -68,13 +68,17 @@ func (channelRoutes) attachChannel(ctx context.Context, q *request) error {
 		return err
 	}
 	if in.Channel == nil {
-		return invalidField("channel_id", "the ID of the channel is required; it begins with -100")
+		return missingChannelID()
 	}
 	if in.Parent < 0 {
 		return invalidFolder("parent_id")
 	}
 	c, err := q.library().AttachChannel(ctx, q.viewer, attach.Request{TelegramID: *in.Channel, Parent: in.Parent, Name: in.Name})
 	return q.respond(201, newChannelJSON(c), err)
+}
+
+func missingChannelID() error {
+	return invalidField("channel_id", "the ID of the channel is required; it begins with -100")
 }
 
 // getChannel handles GET /api/channels/{id}.

@@ -42,7 +42,7 @@ func (p idSlot) with(id int32, token string) call {
 var objectKinds = []struct{ word, thing string }{
 	{"parent_id", "folder"}, {"folder_id", "folder"}, {"folder_ids", "folder"}, {"move_files_to", "folder"},
 	{"file_id", "file"}, {"file_ids", "file"}, {"profile_id", "profile"}, {"/profiles", "profile"},
-	{"view_folder_ids", "folder"}, {"add_folder_ids", "folder"}, {"/join-requests", "join request"}, {"/channels", "channel"},
+	{"view_folder_ids", "folder"}, {"add_folder_ids", "folder"}, {"/join-requests", "join request"}, {"/channels", "channel"}, {"/send-again", "missing file"},
 	{"/works", "work"}, {"/separate", "joined file"}, {"/uploads", "upload"}, {"/subtitles", "file"}, {"/admin/users", "user"}, {"/sessions", "session"}, {"/app-passwords", "app password"}, {"/links", "link"}, {"/keeps", "keep"}, {"/folder", "folder"}, {"/files", "file"}, {"/stream", "file"}, {"/download", "file"}, {"/thumbnail", "file"},
 }
 
@@ -77,6 +77,8 @@ func (srv *testServer) newObject(user teleplay.User, kind string) int32 {
 		return srv.givePoster(srv.workOf(srv.add(user, teleplay.File{Name: fmt.Sprintf("Tide%d (2001).mkv", srv.objects), Duration: 6000})))
 	case "joined file":
 		return srv.addJoined(user, name+".mkv").ID
+	case "missing file":
+		return srv.addMissing(user, teleplay.File{Name: name}).ID
 	case "folder":
 		f, err := srv.db.AddFolder(srv.t.Context(), user.ID, name, 0)
 		must(srv.t, err)

@@ -56,6 +56,9 @@ var withoutIdempotencyKey = map[string]string{
 	"POST /api/channels":                    "it waits for Telegram, and a channel cannot be attached twice",
 	"POST /api/channels/{id}/scan":          "a second scan does no harm",
 	"DELETE /api/channels/{id}":             "a channel cannot be detached twice",
+	"POST /api/admin/channel":               "it waits for Telegram, and the library cannot move to a channel twice",
+	"POST /api/admin/channel/preview":       "it changes nothing",
+	"POST /api/files/{id}/send-again":       "a missing file is sent only once",
 	"DELETE /api/trash":                     "emptying a full trash takes many transactions, and a file cannot be deleted twice",
 }
 

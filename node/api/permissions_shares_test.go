@@ -57,6 +57,7 @@ func (srv *testServer) newSharedLibrary() (l sharedLibrary) {
 		joined, err := srv.db.ChangeFile(srv.t.Context(), srv.ada.ID, srv.newObject(srv.ada, "joined file"), teleplay.FileChange{Folder: &folder})
 		must(srv.t, err)
 		objects["joined file"] = joined.ID
+		objects["missing file"] = srv.addMissing(srv.ada, teleplay.File{Name: "Gone", Folder: folder}).ID
 	}
 	link, err := srv.leader.Share(srv.t.Context(), srv.ada.ID, l.shared["file"])
 	must(srv.t, err)

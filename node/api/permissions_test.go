@@ -130,7 +130,7 @@ func (srv *testServer) readObject(user teleplay.User, kind string, id int32) any
 	var v any
 	var err error
 	switch kind {
-	case "file":
+	case "file", "missing file":
 		v, err = srv.db.File(srv.t.Context(), user.ID, id)
 	case "folder":
 		v, err = srv.db.Folder(srv.t.Context(), user.ID, id)

@@ -123,6 +123,7 @@ func (a *API) routes() []route {
 		keeps      keepRoutes
 		languages  languageRoutes
 		channels   channelRoutes
+		storage    storageRoutes
 	)
 	r := func(method string, paths []string, auth authRule, right access.Right, effect Effect, h handler) route {
 		return route{method: method, paths: paths, auth: auth, right: right, effect: effect, handle: h}
@@ -249,6 +250,14 @@ func (a *API) routes() []route {
 		r("GET", p("/api/channels/{id}"), authUser, access.Change, Reads, withID(channels.getChannel)).isRecent(),
 		r("POST", p("/api/channels/{id}/scan"), authUser, access.Change, Writes, withID(channels.scanChannel)).isRecent(),
 		r("DELETE", p("/api/channels/{id}"), authUser, access.Change, Writes, withID(channels.detachChannel)).isRecent(),
+
+		r("GET", p("/api/storage-channel"), authUser, access.Watch, Reads, storage.getChannelState).isRecent(),
+		r("GET", p("/api/lost-files"), authUser, access.Change, Reads, storage.listLostFiles).isRecent(),
+		r("POST", p("/api/files/{id}/send-again"), authUser, access.Change, Writes, withID(storage.sendAgain)).isRecent(),
+		r("GET", p("/api/admin/safety"), authUser, access.Manage, Reads, a.adminOnly(storage.getSafety)).isRecent(),
+		r("GET", p("/api/admin/channel"), authUser, access.Manage, Reads, a.adminOnly(storage.getMove)).isRecent(),
+		r("POST", p("/api/admin/channel"), authUser, access.Manage, Writes, a.adminOnly(storage.startMove)).isRecent(),
+		r("POST", p("/api/admin/channel/preview"), authUser, access.Manage, Writes, a.adminOnly(storage.previewMove)).isRecent(),
 
 		r("GET", p("/api/stream/{id}", "/api/stream/{id}/{name}"), authStream, access.Watch, Streams, withID(a.streams.streamFile)).takesTickets(),
 		r("HEAD", p("/api/stream/{id}", "/api/stream/{id}/{name}"), authStream, access.Watch, Streams, withID(a.streams.streamFile)).takesTickets(),

@@ -255,6 +255,77 @@ export interface Schemas {
     /** The name of the new folder; null or empty = the channel's title. */
     name?: string | null
   }
+  Storage: {
+    /** Total size in bytes, without the trash. */
+    total_size: number
+    /** Always -1: there is no limit. */
+    limit: number
+    /** Number of files. */
+    files: number
+    by_type: {
+      video: number
+      audio: number
+      document: number
+      image: number
+    }
+    trash_size: number
+  }
+  Amount: {
+    files: number
+    bytes: number
+  }
+  Safety: {
+    all: Schemas['Amount']
+    at_home: Schemas['Amount']
+    /** The bytes that the other files would need on the disks. */
+    room_needed: number
+    /** The user's largest folders with photos and home videos that nobody keeps. */
+    suggested: Array<Schemas['SuggestedFolder']>
+  }
+  SuggestedFolder: {
+    folder_id: number
+    name: string
+    files: number
+    bytes: number
+  }
+  NewChannel: {
+    /** Telegram's ID, which begins with -100. */
+    channel_id: number
+  }
+  MovePreview: {
+    /** The title of the new channel. */
+    title: string
+    reposted: Schemas['Amount']
+    from_home: Schemas['Amount']
+    lost: Schemas['Amount']
+  }
+  Move: {
+    /** idle: the library has never moved. done: no file is left, and the new channel has a backup. */
+    state: 'idle' | 'moving' | 'done'
+    /** The files that have arrived in the new channel. */
+    moved: number
+    left: number
+    /** The files that are neither in the old channel nor at home. They stay in the library as missing. */
+    lost: number
+    /** The storage channel; during a move, the new one. */
+    channel_id: number
+    /** Why the move does not advance, and what to do. */
+    problem: string | null
+  }
+  LostFile: {
+    id: number
+    /** The folders and the name in the library. */
+    path: string
+    /** The path from which the file was uploaded; null = not known. */
+    source: string | null
+    size: number
+  }
+  LostFileList: {
+    files: Array<Schemas['LostFile']>
+    total: number
+    page: number
+    per_page: number
+  }
   JoinRequest: {
     id: number
     /** Everybody can choose any name in Telegram. */
@@ -1006,21 +1077,6 @@ export interface Schemas {
     missing: Array<number>
     /** All files that were moved, with their subtitles. Files that were in the folder already are left out. */
     ids: Array<number>
-  }
-  Storage: {
-    /** Total size in bytes, without the trash. */
-    total_size: number
-    /** Always -1: there is no limit. */
-    limit: number
-    /** Number of files. */
-    files: number
-    by_type: {
-      video: number
-      audio: number
-      document: number
-      image: number
-    }
-    trash_size: number
   }
   BotInfo: {
     username: string
@@ -2636,6 +2692,55 @@ export interface Operations {
     query: undefined
     body: undefined
     answer: Schemas['Message']
+  }
+  /** Find out whether the storage channel is lost. */
+  'GET /api/storage': {
+    path: undefined
+    query: undefined
+    body: undefined
+    answer: Schemas['Storage']
+  }
+  /** List the user's missing files that only their originals can bring back. */
+  'GET /api/lost-files': {
+    path: undefined
+    query: { page?: number; per_page?: number }
+    body: undefined
+    answer: Schemas['LostFileList']
+  }
+  /** Post a missing file again, from the disks at home. */
+  'POST /api/files/{id}/send-again': {
+    path: { id: number }
+    query: undefined
+    body: undefined
+    answer: Record<string, unknown>
+  }
+  /** Count the files that have a copy at home. */
+  'GET /api/admin/safety': {
+    path: undefined
+    query: undefined
+    body: undefined
+    answer: Schemas['Safety']
+  }
+  /** Get the state of the move to a new storage channel. */
+  'GET /api/admin/channel': {
+    path: undefined
+    query: undefined
+    body: undefined
+    answer: Schemas['Move']
+  }
+  /** Move the library to a new storage channel. */
+  'POST /api/admin/channel': {
+    path: undefined
+    query: undefined
+    body: Schemas['NewChannel']
+    answer: Schemas['Move']
+  }
+  /** Find out what a move to a channel would do. */
+  'POST /api/admin/channel/preview': {
+    path: undefined
+    query: undefined
+    body: Schemas['NewChannel']
+    answer: Schemas['MovePreview']
   }
   /** Get the recovery key and the state of the backups in the storage channel. */
   'GET /api/admin/backup': {

@@ -1,0 +1,103 @@
+package library
+
+import (
+	"context"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/move"
+)
+
+// Mover gives files new posts; package mover describes the methods. They may call Telegram, so they must not run
+// inside Editor.Once.
+type Mover interface {
+	Status(ctx context.Context) (move.Status, error)
+	Preview(ctx context.Context, channel int64) (move.Preview, error)
+	Start(ctx context.Context, channel int64) error
+	SendAgain(ctx context.Context, f teleplay.File) error
+	Lost(ctx context.Context, user int32, page, perPage int) (files []move.LostFile, total int, err error)
+}
+
+var (
+	errNotOwnerOfMissing = teleplay.Fail(teleplay.ErrDenied, "forbidden", "Only the owner of a file can send it again.")
+	errNotMissing        = teleplay.Fail(teleplay.ErrConflict, "not_missing", "Telegram has this file, so it need not be sent again.")
+	errAttachedElsewhere = teleplay.Fail(teleplay.ErrConflict, "attached_file",
+		"This file belongs to an attached channel, in which TelePlay never posts. Post it there again, or upload it.")
+)
+
+// ChannelLost reports whether the storage channel was deleted or has removed the bots. Children are not told.
+func (l *Library) ChannelLost(v access.Viewer) bool {
+	_, lost := l.o.ChannelRefused()
+	return lost && !v.Child
+}
+
+// SendAgain starts to post one of the viewer's missing files from the disks at home.
+func (l *Library) SendAgain(ctx context.Context, v access.Viewer, id int32) error {
+	if err := v.Check(access.Change); err != nil {
+		return err
+	}
+	f, err := l.o.Catalog.File(ctx, v.User.ID, id)
+	if err != nil {
+		return err
+	}
+	storage, err := l.o.Storage(ctx)
+	switch {
+	case err != nil:
+		return err
+	case f.User != v.User.ID:
+		return errNotOwnerOfMissing
+	case f.Missing.IsZero():
+		return errNotMissing
+	case f.Address.Attached && !storage.Has(f.Address.Channel):
+		return errAttachedElsewhere
+	}
+	return l.o.Mover.SendAgain(ctx, f)
+}
+
+// LostFiles returns a page of the viewer's files that only their originals can bring back. Administrators also get
+// only their own, because the names of other people's files are private.
+func (l *Library) LostFiles(ctx context.Context, v access.Viewer, page, perPage int) (files []move.LostFile, total int, err error) {
+	if err := v.Check(access.Change); err != nil {
+		return nil, 0, err
+	}
+	return l.o.Mover.Lost(ctx, v.User.ID, page, perPage)
+}
+
+// Safety tells an administrator how much of the library has a copy at home.
+func (l *Library) Safety(ctx context.Context, v access.Viewer) (move.Safety, error) {
+	if err := l.checkAdmin(v); err != nil {
+		return move.Safety{}, err
+	}
+	return l.o.Safety(ctx, v.User.ID)
+}
+
+// MoveStatus tells an administrator how far the newest move is.
+func (l *Library) MoveStatus(ctx context.Context, v access.Viewer) (move.Status, error) {
+	if err := l.checkAdmin(v); err != nil {
+		return move.Status{}, err
+	}
+	return l.o.Mover.Status(ctx)
+}
+
+// PreviewMove tells an administrator what StartMove would do.
+func (l *Library) PreviewMove(ctx context.Context, v access.Viewer, channel int64) (move.Preview, error) {
+	if err := l.checkAdmin(v); err != nil {
+		return move.Preview{}, err
+	}
+	return l.o.Mover.Preview(ctx, channel)
+}
+
+// StartMove lets an administrator move the library to a new storage channel.
+func (l *Library) StartMove(ctx context.Context, v access.Viewer, channel int64) error {
+	if err := l.checkAdmin(v); err != nil {
+		return err
+	}
+	return l.o.Mover.Start(ctx, channel)
+}
+
+func (l *Library) checkAdmin(v access.Viewer) error {
+	if !l.o.Access.IsAdmin(v.User) {
+		return teleplay.ErrNotFound
+	}
+	return v.Check(access.Manage)
+}
