@@ -201,8 +201,8 @@ type Answer struct {
 	// Ask is the question that the bot asks with this reply. It replaces an earlier question. With an empty Kind, no
 	// question is open after this reply.
 	Ask Question
-	// Twin is set if the library already has the file in the person's message. It is the id of that
-	// file's message in the storage channel.
+	// Twin is set if the library already has the file in the person's message. It is the number of that
+	// file's post.
 	Twin int32
 	// Skipped is set if the message has a file. A summary names this file instead of sending Reply.
 	Skipped *SkippedFile

@@ -120,7 +120,7 @@ func (b *Bot) albumForwards(ctx context.Context, album []teleplay.Update) (list 
 			continue
 		}
 		documents[u.Media.Document] = true
-		list = append(list, forwardOf(u))
+		list = append(list, b.forwardOf(u))
 	}
 	return list, nil
 }

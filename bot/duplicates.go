@@ -20,18 +20,21 @@ func (b *Bot) findDuplicate(ctx context.Context, user int32, document int64) (f 
 	if err != nil || !f.Missing.IsZero() {
 		return f, false, err
 	}
-	stored, err = b.o.Storage.Keeps(ctx, postOf(f, document))
+	post, channels := postOf(f, document), b.o.StorageChannels
+	if at := channels.Locate(post.Message, post.Address); at.Channel == channels.Current() { // an earlier channel may be gone
+		stored, err = b.o.Storage.Keeps(ctx, at.Message)
+	}
 	return f, stored, err
 }
 
 // postOf returns the post of a file that has this document.
-func postOf(f teleplay.File, document int64) int32 {
+func postOf(f teleplay.File, document int64) teleplay.Segment {
 	for _, s := range f.Segments {
 		if s.Document == document {
-			return s.Message
+			return s
 		}
 	}
-	return f.Message
+	return f.Posts()[0]
 }
 
 // answerDuplicate replies that the user's library already has the file in u, as f. If f is in the
@@ -62,7 +65,7 @@ func (b *Bot) answerDuplicate(ctx context.Context, user teleplay.User, u telepla
 		Message: u.Message,
 		Reply:   m,
 		Mark:    u.Mark,
-		Twin:    postOf(f, u.Media.Document),
+		Twin:    postOf(f, u.Media.Document).Message,
 		Skipped: &skipped,
 	})
 }

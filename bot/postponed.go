@@ -70,7 +70,7 @@ func (b *Bot) tryPostponed(ctx context.Context, p teleplay.PostponedFile) (time.
 	b.retrying = &p
 	err := b.handleUpdate(ctx, u)
 	b.retrying = nil
-	delete(b.stored, forwardOf(u).Random)
+	delete(b.stored, b.forwardOf(u).Random)
 	if err == nil {
 		return 0, nil
 	}

@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"errors"
+	"strconv"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -32,7 +33,7 @@ func (b *Bot) handleUpload(ctx context.Context, user teleplay.User, u teleplay.U
 	if kept {
 		return b.answerDuplicate(ctx, user, u, old)
 	}
-	forward := forwardOf(u)
+	forward := b.forwardOf(u)
 	if p := b.retrying; p != nil {
 		forward.Postponed, forward.After = true, p.After
 	}
@@ -75,9 +76,14 @@ func UploadOf(u teleplay.Update, stored teleplay.Stored, nearby []teleplay.Updat
 	return ingest.UploadAmong(u, stored, nearby)
 }
 
-// forwardOf returns the request that posts the file of a message.
-func forwardOf(u teleplay.Update) teleplay.Forward {
-	return teleplay.Forward{Message: u.Message, Random: randomID("forward", u.From.ID, u.Message), Document: u.Media.Document, Name: ingest.FileName(u)}
+// forwardOf returns the request that posts the file of a message. Its random id is another one in each storage
+// channel, because Telegram would answer a repeated id with the post in the old channel.
+func (b *Bot) forwardOf(u teleplay.Update) teleplay.Forward {
+	purpose := "forward"
+	if channels := b.o.StorageChannels; len(channels.Later) > 0 {
+		purpose += strconv.FormatInt(channels.Current(), 10)
+	}
+	return teleplay.Forward{Message: u.Message, Random: randomID(purpose, u.From.ID, u.Message), Document: u.Media.Document, Name: ingest.FileName(u)}
 }
 
 // forwardOnce posts a person's file in the storage channel, or returns the post if the bot has

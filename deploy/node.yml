@@ -41,6 +41,7 @@ services:
       TRASH_DAYS:
       LINK_DAYS:
       UPLOAD_SEGMENT_SIZE:
+      TELEGRAM_NEW_CHANNEL_ID:
       SERVER_HOST:
       PORT:
       PRIVATE_BIND:

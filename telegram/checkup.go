@@ -75,6 +75,11 @@ func (b *MainBot) Check(ctx context.Context) Checkup {
 	return c
 }
 
+// CheckIn does what Check does, for a channel that is to become the storage channel.
+func (b *MainBot) CheckIn(ctx context.Context, channel int64) Checkup {
+	return b.client.checkIn(ctx, tgconv.APIChannelID(channel), true)
+}
+
 // Check asks Telegram for the rights of each helper bot in the storage channel. The results have
 // the order of the tokens that NewPool got.
 func (p *Pool) Check(ctx context.Context) []Checkup {
@@ -90,6 +95,10 @@ func (p *Pool) Check(ctx context.Context) []Checkup {
 // check asks Telegram which rights the bot has in the storage channel. For the main bot it also
 // asks for the channel's auto-delete period.
 func (b *botClient) check(ctx context.Context, main bool) Checkup {
+	return b.checkIn(ctx, b.connector.apiChannelID(), main)
+}
+
+func (b *botClient) checkIn(ctx context.Context, apiChannelID int64, main bool) Checkup {
 	b.mu.Lock()
 	ready, why := b.ready, b.lastError
 	b.mu.Unlock()
@@ -102,7 +111,7 @@ func (b *botClient) check(ctx context.Context, main bool) Checkup {
 	ctx, cancel := context.WithTimeoutCause(ctx, urgentTimeout, errpolicy.ErrTimeout)
 	defer cancel()
 	api := b.obeyingWaits(b)
-	channel, err := findChannel(ctx, api, b.connector.apiChannelID())
+	channel, err := findChannel(ctx, api, apiChannelID)
 	if err != nil {
 		return b.explain(err)
 	}

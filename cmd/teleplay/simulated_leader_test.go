@@ -76,11 +76,11 @@ func (l *simulatedLeader) start() {
 
 // backUp makes a backup, and returns the recovery key.
 func (l *simulatedLeader) backUp() backup.Key {
-	for l.Backups.CopyNow(); l.Backups.Status().Busy; {
+	for l.Current().Backups.CopyNow(); l.Current().Backups.Status().Busy; {
 		l.wait(10 * time.Millisecond)
 	}
 	state, err := l.DB.BackupState(l.t.Context())
-	if l.must(err); l.Backups.Status().Failed {
+	if l.must(err); l.Current().Backups.Status().Failed {
 		l.t.Fatal("the backup has failed")
 	}
 	return backup.KeyOf(state)
@@ -106,7 +106,7 @@ func (l *simulatedLeader) upload(person int, folder int32, name string, size int
 	user := l.user(person)
 	u, err := l.DB.AddUpload(l.t.Context(), teleplay.ResumableUpload{User: user, Folder: folder, Name: name, Size: size})
 	if err == nil {
-		_, err = l.Uploads.Append(l.t.Context(), user, u.ID, receiver.Piece{Length: size, Body: bytes.NewReader(contentOfSize(size))})
+		_, err = l.Current().Uploads.Append(l.t.Context(), user, u.ID, receiver.Piece{Length: size, Body: bytes.NewReader(contentOfSize(size))})
 	}
 	return err
 }

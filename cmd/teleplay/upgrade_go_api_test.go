@@ -28,6 +28,7 @@ var addedNames = map[string]string{
 	"node/peer.Options.Posts":  "a request for chunks says where their post is, so that the download needs no leader",
 
 	"catalog.Checkup.LaterChannels": "doctor must check the bots in the channel that is in use",
+	"telegram.MainBot.CheckIn":      "the leader checks a new storage channel on the connection that it has",
 
 	"backup.Scheduler.AnnounceMove": "the list in a former channel must say that its backups are outdated",
 	"backup.MovedTo":                "a restore reads that",

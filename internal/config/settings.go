@@ -65,6 +65,7 @@ type Settings struct {
 	TrashDays   Days          `env:"TRASH_DAYS" shared:"yes" envDefault:"30" about:"days until a deleted file leaves the trash; 0 = there is no trash"`
 	LinkDays    Days          `env:"LINK_DAYS" shared:"yes" envDefault:"30" about:"days until a public link expires"`
 	SegmentSize segmentSize   `env:"UPLOAD_SEGMENT_SIZE" shared:"yes" about:"uploaded files above this size are stored in segments of this size, at most 256 for a file; a multiple of 512KiB. Default: files above 2000MiB get segments of 512MiB"`
+	NewChannel  channelID     `env:"TELEGRAM_NEW_CHANNEL_ID" about:"the library moves to this channel when the node starts; needed only if both the storage channel and the main bot were deleted"`
 	Host        listenHost    `env:"SERVER_HOST" envDefault:"0.0.0.0" about:"the address to listen on; 127.0.0.1 = only this machine can connect"`
 	PaaSPort    port          `env:"PORT" about:"another name of SERVER_PORT, which hosting platforms use"`
 	MetricsBind listenAddress `env:"PRIVATE_BIND" envDefault:"127.0.0.1:8001" about:"the address of the metrics port, with /metrics for Prometheus, /status and /debug/pprof; it has no login"`

@@ -99,6 +99,7 @@ func (e *election) leadOnce(ctx context.Context, l *LeaderTasks, shared []byte) 
 	e.cluster.log.Info("this node leads", "epoch", l.DB.Epoch())
 	mon := e.cluster.monitor.Load()
 	mon.leaderTasks.Store(l)
+	l.term.replaced = mon.leaderTasks.Store
 	e.cluster.settings.offered.Store(&shared)
 	e.announceLead(ring.Leadership{Epoch: uint64(l.DB.Epoch()), Catalog: l.DB.Catalog()})
 	termCtx, stop := context.WithCancel(ctx)
@@ -106,7 +107,7 @@ func (e *election) leadOnce(ctx context.Context, l *LeaderTasks, shared []byte) 
 	watchers.Go(func() {
 		select {
 		case <-l.DB.Lost(): // stop using the catalog at once: l.Run needs some time to end, and another node may already lead
-			l.stopServing()
+			l.term.stopServing()
 			e.announceLead(ring.Leadership{})
 		case <-termCtx.Done():
 		}
@@ -121,7 +122,7 @@ func (e *election) leadOnce(ctx context.Context, l *LeaderTasks, shared []byte) 
 	watchers.Wait()
 	e.cluster.settings.offered.Store(nil)
 	mon.leaderTasks.Store(nil)
-	l.stopServing()
+	l.term.stopServing()
 	e.announceLead(ring.Leadership{})
 	err = errors.Join(err, l.DB.Close())
 	select {
@@ -149,7 +150,7 @@ const (
 func (e *election) waitTelegramLost(ctx context.Context, l *LeaderTasks) bool {
 	for connected := time.Now(); ctx.Err() == nil; sleep.For(ctx, time.Second) {
 		switch {
-		case l.bot.Ready():
+		case l.Current().bot.Ready():
 			connected = time.Now()
 		case time.Since(connected) > telegramTimeout && time.Since(e.handedOverAt) > handoverInterval && l.DB.LeaseLeft() > 0 && e.hasCandidate():
 			e.handedOverAt = time.Now()

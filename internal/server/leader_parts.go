@@ -20,6 +20,7 @@ import (
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/server/botparts"
 	"github.com/teleplay/teleplay/internal/works/details"
@@ -29,7 +30,7 @@ import (
 	"github.com/teleplay/teleplay/telegram"
 )
 
-// This file has the steps of OpenLeader, in their order. They connect the parts; LeaderTasks.Run starts them.
+// This file has the steps of OpenLeader. They connect the parts; LeaderTasks.Run starts them.
 
 func (l *LeaderTasks) openCatalog(ctx context.Context) (err error) {
 	s := l.o.Settings
@@ -37,7 +38,7 @@ func (l *LeaderTasks) openCatalog(ctx context.Context) (err error) {
 		URL:         s.CatalogURL(),
 		Allowed:     s.AuthUsers,
 		TrashLife:   time.Duration(s.TrashDays),
-		TrustedTime: func() time.Time { return l.bot.ServerTime() },
+		TrustedTime: func() time.Time { return l.Current().bot.ServerTime() },
 		Holder:      cmp.Or(l.o.Self, s.Name()),
 		LeaseFile:   filepath.Join(string(s.DataDir), config.LeaseFile),
 		KnownEpoch:  l.o.KnownEpoch,
@@ -54,8 +55,7 @@ func (l *LeaderTasks) openCatalog(ctx context.Context) (err error) {
 func (l *LeaderTasks) applySettings(ctx context.Context) error {
 	db := l.DB.Parts()
 	s := l.o.Settings
-	accepted := func() error { return waitAccepted(ctx, l.o.Pool, l.o.Telegram, s.BotToken) }
-	if err := db.Bind(ctx, s.BotToken.Bot(), int64(s.Channel), accepted); err != nil {
+	if err := l.bind(ctx); err != nil {
 		return err
 	}
 	if err := db.DropJoinRequests(ctx, s.AuthUsers); err != nil {
@@ -67,6 +67,10 @@ func (l *LeaderTasks) applySettings(ctx context.Context) error {
 // addMainBot adds the connection for messages and posts. It completes l.o.Telegram from the catalog.
 func (l *LeaderTasks) addMainBot(ctx context.Context) (err error) {
 	db := l.DB.Parts()
+	if l.storage, err = l.readStorage(ctx); err != nil {
+		return err
+	}
+	l.o.Telegram.Channel, l.o.Telegram.IsOriginal = l.storage.Current(), db.PostChecks.IsOriginal
 	if l.o.Telegram.Library, err = db.LibraryID(ctx); err != nil {
 		return err
 	}
@@ -93,7 +97,8 @@ func (l *LeaderTasks) addChannels(ctx context.Context) error {
 		Catalog:           db.Channels,
 		Changed:           db.Changed,
 		Telegram:          l.bot.Channels(),
-		Storage:           int64(l.o.Settings.Channel),
+		Storage:           l.storage.Current(),
+		StorageChannels:   l.storage,
 		BotsWithoutAccess: l.botsWithoutAccess,
 		Log:               l.o.Log,
 	})
@@ -114,7 +119,9 @@ func (l *LeaderTasks) addKeeping() {
 	planning, log := l.o.Planning, l.o.Log
 	l.Watchers = keep.NewWatchers(watchedFilms{db, l.noteOpened}, log)
 	planning.Keeps, planning.KeepsChanged, planning.Epoch = db.Keeps, db.Changed, db.Epoch()
-	planning.Gone, planning.Confirm, planning.InLostChannel = db.Keeps.Gone, l.rounds.Confirm, l.inLostChannel
+	planning.Gone = db.Keeps.Gone
+	planning.Confirm = func(ctx context.Context, numbers []int32) error { return l.Current().rounds.Confirm(ctx, numbers) }
+	planning.InLostChannel = func(ctx context.Context, key posts.Key) bool { return l.Current().inLostChannel(ctx, key) }
 	planning.Wishes, planning.Night = l.Watchers.Wishes, keep.NewNight(db, db.Profiles, log).Wishes
 	l.Planner = keep.New(planning)
 	l.keeper = athome.New(athome.Options{
@@ -138,6 +145,7 @@ func (l *LeaderTasks) addChatBot() {
 		Feed:              l.bot,
 		Talk:              l.bot,
 		Storage:           soleStorage{l.bot, l.Backups},
+		StorageChannels:   l.storage,
 		StoreFile:         soleStoreFile(l.bot, l.Backups),
 		Library:           preparingCatalog{l.DB, l.o.Engine},
 		Postponed:         db,
@@ -240,9 +248,10 @@ func (l *LeaderTasks) addWorkDetails() {
 func (l *LeaderTasks) addUploads() {
 	db := l.DB.Parts()
 	s, log := l.o.Settings, l.o.Log
+	l.uploadStates.Catalog = db
 	l.Uploads = receiver.New(receiver.Options{
 		Channel:      soleUploads{l.bot, l.Backups},
-		Catalog:      db,
+		Catalog:      &l.uploadStates,
 		SegmentSize:  int64(s.SegmentSize),
 		PostInterval: l.bot.Uploads().PostInterval,
 		Abandoned:    db.AbandonedDocuments,
@@ -269,7 +278,7 @@ func (l *LeaderTasks) serveAPI(ctx context.Context) error {
 	end, err := l.o.API.Lead(ctx, api.Leader{Parts: apiparts.Parts{
 		Catalog:      db,
 		Services:     l.libraryServices(),
-		Bot:          l.bot.LastAccount,
+		Bot:          l.botAccount,
 		TrashLife:    time.Duration(l.o.Settings.TrashDays),
 		Checks:       l.readyChecks(),
 		Backup:       l.backupStatus,
@@ -283,8 +292,7 @@ func (l *LeaderTasks) serveAPI(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	l.stopServing = end
-	return nil
+	return l.term.addAPIEnd(end)
 }
 
 func (l *LeaderTasks) libraryServices() library.Services {
@@ -323,11 +331,11 @@ func (l *LeaderTasks) readyChecks() map[string]func(context.Context) error {
 			return err
 		},
 		"bot": func(context.Context) error {
-			return errorUnless(l.bot.Ready(), "The bot is not connected to Telegram.")
+			return errorUnless(l.bot.Ready() || l.hasJustSwitched(), "The bot is not connected to Telegram.")
 		},
 		"channel": func(context.Context) error {
 			_, ok := l.bot.Channel()
-			return errorUnless(ok, "The bot cannot use the storage channel.")
+			return errorUnless(ok || l.hasJustSwitched(), "The bot cannot use the storage channel.")
 		},
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"time"
 
 	"golang.org/x/sync/errgroup"
 
@@ -53,7 +54,13 @@ type LeaderTasks struct {
 	readBack        *readback.Reader
 	rounds          *postcheck.Rounds
 	database        string // name of the database that people see in the status; it contains no password
-	stopServing     func() // makes the API stop using the catalog of this node; the API then forwards requests to the new leader
+
+	// See leader_switch.go.
+	term          *term
+	storage       posts.Storage
+	uploadStates  uploadStates
+	switchedAt    time.Time       // zero = these are the first parts of the term
+	formerAccount teleplay.Person // of the main bot
 }
 
 // LeaderOptions has the settings, and the parts of a node that run also while it does not lead. Only Self may be empty.
@@ -83,7 +90,8 @@ type LeaderOptions struct {
 //
 // The steps are in leader_parts.go. Each one uses parts from the steps before it.
 func OpenLeader(ctx context.Context, o LeaderOptions) (_ *LeaderTasks, err error) {
-	l := &LeaderTasks{o: o, stopServing: func() {}}
+	l := &LeaderTasks{o: o, term: &term{switches: make(chan channelSwitch), ended: make(chan struct{})}}
+	l.term.current.Store(l)
 	if err := l.openCatalog(ctx); err != nil {
 		return nil, err
 	}
@@ -95,28 +103,34 @@ func OpenLeader(ctx context.Context, o LeaderOptions) (_ *LeaderTasks, err error
 	if err := l.applySettings(ctx); err != nil {
 		return nil, err
 	}
-	if err := l.addMainBot(ctx); err != nil {
-		return nil, err
-	}
-	l.addBackups()
-	if err := l.addChannels(ctx); err != nil {
-		return nil, err
-	}
-	l.addPostChecks()
 	l.addKeeping()
-	l.addChatBot()
 	l.addIngest()
 	l.addWorkDetails()
-	l.addUploads()
-	if err := l.serveAPI(ctx); err != nil {
+	if err := l.addChannelParts(ctx); err != nil {
 		return nil, err
 	}
 	return l, nil
 }
 
+// addChannelParts adds the parts that use the storage channel, and gives them to the API. Each new channel gets new ones.
+func (l *LeaderTasks) addChannelParts(ctx context.Context) error {
+	if err := l.addMainBot(ctx); err != nil {
+		return err
+	}
+	l.addBackups()
+	if err := l.addChannels(ctx); err != nil {
+		return err
+	}
+	l.addPostChecks()
+	l.addChatBot()
+	l.addUploads()
+	l.term.current.Store(l)
+	return l.serveAPI(ctx)
+}
+
 // Close makes the API stop using the catalog, and closes the catalog.
 func (l *LeaderTasks) Close() error {
-	l.stopServing()
+	l.term.stopServing()
 	return l.DB.Close()
 }
 
@@ -147,17 +161,24 @@ func (l *LeaderTasks) Run(ctx context.Context) error {
 		return nil
 	})
 	g.Go(func() error { return withName("catalog", l.DB.Run(ctx)) })
+	g.Go(func() error { l.ingest(ctx); return nil })
+	g.Go(func() error { l.details.Run(ctx); return nil })
+	g.Go(func() error { l.Planner.Run(ctx); return nil })
+	g.Go(func() error { return l.runStorageChannels(ctx) })
+	return g.Wait()
+}
+
+// runChannelParts runs the parts of addChannelParts until ctx ends.
+func (l *LeaderTasks) runChannelParts(ctx context.Context) error {
+	g, ctx := errgroup.WithContext(ctx)
 	g.Go(func() error { return withName("main bot", l.bot.Run(ctx)) })
 	g.Go(func() error { return withName("bot", l.chatBot.Run(ctx)) })
 	g.Go(func() error { return withName("backups", l.Backups.Run(ctx)) })
-	g.Go(func() error { l.ingest(ctx); return nil })
-	g.Go(func() error { l.details.Run(ctx); return nil })
 	g.Go(func() error { l.Uploads.Run(ctx); return nil })
 	g.Go(func() error { l.readBack.Run(ctx); return nil })
 	g.Go(func() error { l.channels.Run(ctx); return nil })
 	g.Go(func() error { l.posts.Run(ctx); return nil })
 	g.Go(func() error { l.rounds.Run(ctx); return nil })
-	g.Go(func() error { l.Planner.Run(ctx); return nil })
 	return g.Wait()
 }
 

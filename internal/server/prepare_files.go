@@ -35,7 +35,7 @@ const openTimeout = time.Second
 
 // noteOpened lets the ingest jobs read an attached file that somebody plays or downloads.
 func (l *LeaderTasks) noteOpened(ctx context.Context, f teleplay.File) {
-	if !f.Address.Attached {
+	if f.Message > 0 { // it has never been attached
 		return
 	}
 	ctx, cancel := context.WithTimeout(ctx, openTimeout)

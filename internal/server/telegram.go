@@ -47,20 +47,28 @@ func CheckBot(ctx context.Context, o telegram.Options, token config.BotToken, ma
 	return telegram.Check(ctx, o, string(token), main)
 }
 
-// waitAccepted is CheckMainBot for a running node. It lets the pool log the bot in, which is the first one there. Unless Telegram
-// says that the bot lacks a right, the error is ErrUnavailable, so the node tries again.
+// waitAccepted is CheckMainBot for a running node. Unless Telegram says that the bot lacks a right, the error is
+// ErrUnavailable, so the node tries again.
 func waitAccepted(ctx context.Context, pool *telegram.Pool, o telegram.Options, token config.BotToken) error {
-	for end := time.Now().Add(LoginTimeout); pool.Status()[0].State != "ready" && ctx.Err() == nil && time.Now().Before(end); {
-		sleep.For(ctx, 100*time.Millisecond)
-	}
-	c := pool.Check(ctx)[0]
-	if c.Problem == "" {
-		c = CheckBot(ctx, o, token, true)
-	}
+	c := checkWithPool(ctx, pool, o, token)
 	if c.LacksRights {
+		c.Hint += "; if the channel was deleted, create a new one and set TELEGRAM_NEW_CHANNEL_ID"
 		return botError(c, teleplay.ErrConflict)
 	}
 	return botError(c, teleplay.ErrUnavailable)
+}
+
+// checkWithPool checks the main bot in the channel of o. It lets the pool log the bot in, which is the first one there.
+func checkWithPool(ctx context.Context, pool *telegram.Pool, o telegram.Options, token config.BotToken) telegram.Checkup {
+	for end := time.Now().Add(LoginTimeout); ctx.Err() == nil && time.Now().Before(end); sleep.For(ctx, 100*time.Millisecond) {
+		if bot := pool.Status()[0]; bot.State == "ready" || bot.OnlyStorageLost {
+			break
+		}
+	}
+	if c := pool.Check(ctx)[0]; c.Problem != "" && !c.LacksRights { // the pool may have another channel
+		return c
+	}
+	return CheckBot(ctx, o, token, true)
 }
 
 func botError(c telegram.Checkup, kind error) error {

@@ -34,6 +34,9 @@ func (p *Parts) SwitchChannel(ctx context.Context, channel int64) error {
 				return err
 			}
 		}
+		if _, err := t.Exec(`DELETE FROM channel_candidates WHERE channel = $1`, channel); err != nil {
+			return err
+		}
 		if err := uploads.ForgetPosts(t); err != nil {
 			return err
 		}

@@ -38,17 +38,22 @@ func (c PostChecks) SetRound(ctx context.Context, began time.Time, next int32) e
 	})
 }
 
-// PostsFrom returns the ids of the first n posts of files and segments from the id first on, also of those in the trash.
+// PostsFrom returns the numbers of the first n posts of files and segments from the number first on, also of those in the
+// trash. It leaves out attached posts.
 func (c PostChecks) PostsFrom(ctx context.Context, first int32, n int) (ids []int32, err error) {
 	err = c.DB.Read(ctx, "list the posts of files", func(t *store.Tx) error {
+		if err := t.RaiseTimeout(); err != nil {
+			return err
+		}
+		const own = `channel_message_id >= $1 AND NOT EXISTS (SELECT 1 FROM post_addresses a WHERE a.number = channel_message_id AND a.attached)`
 		ids, err = store.List(t, store.ScanID, `SELECT channel_message_id
-			FROM (`+store.PostsWhere(`channel_message_id >= $1`)+` ORDER BY 1`+store.Limit(0, n)+`) posts ORDER BY 1`, first)
+			FROM (`+store.PostsWhere(own)+` ORDER BY 1`+store.Limit(0, n)+`) posts ORDER BY 1`, first)
 		return err
 	})
 	return ids, err
 }
 
-// Addresses returns the addresses of those posts that have one and belong to a file.
+// Addresses returns the addresses of those posts that belong to a file, and whose number is not their id in the current channel.
 func (c PostChecks) Addresses(ctx context.Context, numbers []int32) (map[int32]posts.Address, error) {
 	addresses := map[int32]posts.Address{}
 	err := c.DB.Read(ctx, "read the addresses of posts", func(t *store.Tx) error {
@@ -57,11 +62,24 @@ func (c PostChecks) Addresses(ctx context.Context, numbers []int32) (map[int32]p
 			err = s.Scan(&number, &a.Channel, &a.Message, &a.Tag, &a.Attached)
 			addresses[number] = a
 			return number, err
-		}, `SELECT number, channel, message, tag, attached FROM (`+store.PostsWhere(c.DB.Dialect.InList("channel_message_id", "$1"))+`) p
-			JOIN post_addresses ON number = channel_message_id`, sqldb.JSONList(numbers...))
+		}, `SELECT channel_message_id, coalesce(channel, `+store.FirstChannel+`), coalesce(message, channel_message_id),
+			coalesce(tag, 0), coalesce(attached, false) FROM (`+store.PostsWhere(c.DB.Dialect.InList("channel_message_id", "$1"))+`) p
+			LEFT JOIN post_addresses ON number = channel_message_id
+			WHERE number IS NOT NULL OR EXISTS (SELECT 1 FROM later_channels)`, sqldb.JSONList(numbers...))
 		return err
 	})
 	return addresses, err
+}
+
+// IsOriginal returns false if the library has stored another document in this message of the current channel.
+func (c PostChecks) IsOriginal(ctx context.Context, message int32, document int64) (original bool, err error) {
+	err = c.DB.Read(ctx, "compare the document of a post", func(t *store.Tx) error {
+		other := store.CurrentPosts(`message = $1 AND NOT attached AND document_id <> 0 AND document_id <> $2`)
+		replaced, err := t.Exists(`SELECT 1 FROM (`+other+`) posts`, message, document)
+		original = !replaced
+		return err
+	})
+	return original, err
 }
 
 // Suspects returns those of the ids whose files Tasks.MarkMissing would newly mark. It changes nothing.

@@ -20,7 +20,7 @@ func (s *Service) batchOf(ctx context.Context, c attach.Followed, posts []telepl
 	var all []teleplay.Update
 	changed := slices.Clone(deleted)
 	for _, p := range posts {
-		if c.TelegramID != s.o.Storage || !ingest.IsOwnPost(p) {
+		if c.TelegramID != s.o.Storage && !s.o.StorageChannels.Has(c.TelegramID) || !ingest.IsOwnPost(p) {
 			p.Edited = false // there is only one version of each post here
 			all, changed = append(all, p.Update), append(changed, p.Message)
 		}

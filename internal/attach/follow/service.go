@@ -19,6 +19,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/ingest"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 // Catalog stores the channels; the catalog's part Channels implements it.
@@ -46,6 +47,8 @@ type Options struct {
 	Changed  func() <-chan struct{} // its result is closed at the catalog's next commit
 	Telegram attach.Telegram
 	Storage  int64 // id of the storage channel
+	// StorageChannels also has the earlier ones, in which the bot's own posts remain.
+	StorageChannels posts.Storage
 
 	// Offer asks a person who has added the bot to a channel whether to attach it.
 	Offer func(ctx context.Context, person teleplay.Person, c attach.Candidate) error

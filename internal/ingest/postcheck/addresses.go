@@ -13,7 +13,7 @@ import (
 
 // Addressed lets a Checker read the posts that have an address.
 type Addressed struct {
-	// Addresses returns the addresses of those posts that have one and belong to a file.
+	// Addresses returns the addresses of those posts that belong to a file, and whose number is not their id in the Channel.
 	Addresses func(ctx context.Context, numbers []int32) (map[int32]posts.Address, error)
 	// Posts is attach.Telegram.Posts.
 	Posts func(ctx context.Context, channel int64, ids []int32) (posts []teleplay.Post, pts int32, err error)
@@ -58,6 +58,13 @@ func (c *Checker) read(ctx context.Context, numbers []int32) (answered []int32, 
 			p.Message = numberOf[p.Message]
 			found = append(found, p)
 		}
+	}
+	if c.Addressed.Addresses != nil { // the old message says nothing about a post that has moved meanwhile
+		now, err := c.Addressed.Addresses(ctx, numbers)
+		if err != nil {
+			return nil, nil, err
+		}
+		answered = slices.DeleteFunc(answered, func(number int32) bool { return now[number] != addresses[number] })
 	}
 	return answered, found, lost
 }

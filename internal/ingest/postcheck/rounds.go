@@ -1,11 +1,15 @@
 package postcheck
 
 import (
+	"cmp"
 	"context"
+	"errors"
+	"math"
 	"slices"
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/sleep"
 )
 
@@ -56,7 +60,7 @@ func (r *Rounds) Run(ctx context.Context) {
 func (r *Rounds) work(ctx context.Context) error {
 	began, next, err := r.library.Round(ctx)
 	if next == 0 && time.Since(began).Abs() >= roundInterval { // a wrong clock may have stored a day in the future
-		began, next = time.Now(), 1
+		began, next = time.Now(), math.MinInt32
 	}
 	for next != 0 && err == nil {
 		if next, err = r.compareFrom(ctx, next); err == nil {
@@ -80,13 +84,13 @@ func (r *Rounds) compareFrom(ctx context.Context, first int32) (next int32, err 
 		}
 		next = 0
 		if len(ids) == postsPerRequest {
-			next = ids[len(ids)-1] + 1
+			next = cmp.Or(ids[len(ids)-1]+1, 1)
 		}
 		if err := sleep.For(ctx, roundPause); err != nil {
 			return 0, err
 		}
 		found, err := r.suspects(ctx, ids)
-		if err != nil {
+		if err != nil && !errors.Is(err, attach.ErrNoAccess) { // an earlier storage channel may be gone for good
 			return 0, err
 		}
 		suspects = append(suspects, found...)
@@ -105,15 +109,17 @@ func (r *Rounds) compareFrom(ctx context.Context, first int32) (next int32, err 
 }
 
 // suspects reads up to postsPerRequest posts, and returns those that seem to have lost their files and are not marked.
+// With attach.ErrNoAccess, the result is that of the other channels.
 func (r *Rounds) suspects(ctx context.Context, ids []int32) ([]int32, error) {
 	if len(ids) == 0 {
 		return nil, nil
 	}
-	ids, posts, err := r.checker.read(ctx, ids)
-	if err != nil {
-		return nil, err
+	ids, posts, unread := r.checker.read(ctx, ids)
+	if len(ids) == 0 {
+		return nil, unread
 	}
-	return r.library.Suspects(ctx, ids, posts)
+	suspects, err := r.library.Suspects(ctx, ids, posts)
+	return suspects, cmp.Or(err, unread)
 }
 
 var errSuspect = teleplay.Fail(teleplay.ErrUnavailable, "", "A post seems to have lost its file, and is being checked.")

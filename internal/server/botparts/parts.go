@@ -10,6 +10,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest/pieces"
 	"github.com/teleplay/teleplay/internal/keep/athome"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 // Parts is the field Parts of bot.Options. internal/server/leader_parts.go fills it. A new field needs a
@@ -41,6 +42,8 @@ type Parts struct {
 	SetReadsAs func(ctx context.Context, file int32, readsAs string) error
 	// AddNotice stores a message that the bot must send, and that replies to none.
 	AddNotice func(ctx context.Context, chat int64, m teleplay.Outgoing) error
+	// StorageChannels says in which channel Storage posts. It may be empty for a library that has never moved.
+	StorageChannels posts.Storage
 	// Restored is when the library was last restored or rebuilt; zero = never. The bot then gets older
 	// messages again, and it may have handled them before.
 	Restored time.Time
