@@ -6,6 +6,7 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/attach"
@@ -20,7 +21,12 @@ type channelAccess struct {
 	failed  []string // the nodes that were asked to download the chunk, and have not delivered it
 	refused bool     // whether any of them has no access to the channel
 	failure error    // what Telegram has said to one that may have access
+	unheard bool     // whether a node that may have access was busy or out of reach
 }
+
+// errUnheard is temporary, whereas apps give up at attach.ErrUnavailable.
+var errUnheard = teleplay.Fail(teleplay.ErrUnavailable, "upstream_busy",
+	"A node whose bots may be in the channel of this file does not answer. Try again.").After(time.Second)
 
 // lacksAccess records a request that has ended without the chunk. It returns true if that only means that another
 // node must download the chunk, and adds these nodes to the candidates.
@@ -42,6 +48,8 @@ func (r *clusterRequest) lacksAccess(e result) bool {
 		return a.refused
 	case isAboutTelegram(e.err):
 		a.failure = e.err
+	case slices.Contains(downloaders, cmp.Or(e.node, c.Self)):
+		a.unheard = true
 	}
 	return false
 }
@@ -54,7 +62,9 @@ func (r *clusterRequest) addDownloaders(nodes []string) {
 		downloads := func(w candidate) bool { return w.node == node && !w.peek }
 		asked := slices.Contains(r.access.failed, node) || slices.ContainsFunc(r.active, downloads) || slices.ContainsFunc(r.candidates, downloads)
 		switch {
-		case asked || !r.cluster.usable(node):
+		case asked, node == r.cluster.Self:
+		case !r.cluster.usable(node):
+			r.access.unheard = true
 		case r.cluster.canReachTelegram(node):
 			r.candidates = append(r.candidates, candidate{node: node})
 		default:
@@ -73,6 +83,9 @@ func isAboutTelegram(err error) bool {
 func (a *channelAccess) errorOr(err error) error {
 	if !a.refused {
 		return err
+	}
+	if a.unheard {
+		return cmp.Or[error](a.failure, errUnheard)
 	}
 	return cmp.Or[error](a.failure, attach.ErrUnavailable)
 }

@@ -65,3 +65,19 @@ func TestTheNodeWithAccessDownloadsForAll(t *testing.T) {
 		c.download(c.members[4], film(1, 4))
 	})
 }
+
+func TestChannelIsNotLostWhileItsOnlyNodeIsOutOfReach(t *testing.T) {
+	runMachines(t, testSeed(t), []machine{{}, {}}, func(t *testing.T, c *cluster) {
+		m := c.members[1]
+		m.bots.outside.Store(true)
+		settle()
+		m.makeFailed(c.members[0])
+		f := attachedFilm(-1, 1)
+		m.open(f)
+		r := m.engine.View("viewer", f, teleplay.Range{Length: f.Size})
+		defer r.Close()
+		if err := r.Ready(t.Context()); attach.IsUnavailable(err) {
+			t.Errorf("the viewer gets %v, want the film or an error after which apps try again", err)
+		}
+	})
+}
