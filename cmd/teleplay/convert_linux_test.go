@@ -161,3 +161,25 @@ func TestConvertingNodeIsKilledAndSeeksLeaveOneProcess(t *testing.T) {
 		return len(runsOf(other.process)) == 0 && len(files) == 0
 	})
 }
+
+// Only the follower has ffmpeg, and only the leader has a bot.
+func TestAttachedFilmIsConverted(t *testing.T) {
+	t.Parallel()
+	needs.Program(t, "ffmpeg")
+	clip := clips.Clip{File: "Film.mkv", Size: "160x90", Rate: "5", Seconds: 8, Args: "-c:v libx264 -preset ultrafast -g 10 -c:a ac3 -b:a 32k"}.Make(t)
+	s := newHomeSite(t, ":", 0)
+	s.settings = append(s.settings, "FFMPEG_PATH=")
+	converter, channel := s.join(":"), newScannedChannel(s.fixture, "Films")
+	channel.post(false, map[string]any{"media": map[string]any{"kind": "video", "file_name": "Film.mkv", "source": map[string]any{"path": clip}}})
+	channel.attach()
+	channel.waitFor("ready", 1)
+	p := hlsPlayer{s.fixture, s.url + "/api/files/" + channel.fileIDs()[0] + "/converted/copy-stereo0/"}
+	playlist, _ := p.load("index.m3u8?viewer=tv")
+	uris := slices.DeleteFunc(strings.Fields(string(playlist)), func(line string) bool { return line[0] == '#' })
+	if len(uris) != 2 {
+		t.Fatalf("the playlist is\n%s", playlist)
+	}
+	if fragment, node := p.load(uris[1]); node != converter.name || !bytes.Contains(fragment, []byte("moof")) {
+		t.Errorf("the node %q has made the fragment %.40q", node, fragment)
+	}
+}

@@ -78,6 +78,13 @@ func (g *Grants) Find(request RequestHash) (Grant, bool) {
 	return found, ok && g.checker.o.Now().Before(found.until) && !g.checker.ended.hasShare(found.content.Share)
 }
 
+// Forget removes the grant for a request that the leader has refused.
+func (g *Grants) Forget(request RequestHash) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	delete(g.byRequest, request)
+}
+
 // Add opens a grant from the leader, and stores it.
 func (g *Grants) Add(ctx context.Context, request RequestHash, grant Grant) (Grant, error) {
 	c, ok := g.checker, false

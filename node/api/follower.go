@@ -1,6 +1,7 @@
 package api
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -109,22 +110,31 @@ func (a *API) serveAsFollower(ctx context.Context, q *request) (err error) {
 }
 
 // grantFor returns the grant that this node has stored for a request, or else asks the leader. A grant that may be
-// outdated is used again only while no leader answers.
+// outdated is used again only while no leader can decide.
 func (a *API) grantFor(ctx context.Context, q *request) (access.Grant, error) {
 	stored, found := a.access.Grants.Find(q.credentialHash())
 	if found && (!stored.MayBeOutdated() || a.checkLeader(ctx) != nil) {
 		return stored, nil
 	}
+	q.granted = found
 	g, err := a.askForGrant(ctx, q)
 	switch {
-	case found && errors.Is(err, errNoLeader):
+	case found && (errors.Is(err, errNoLeader) || err == nil && isCatalogDown(&q.Response)):
 		a.resetResponse(q)
 		return stored, nil
-	case err != nil || g.Ticket == "":
+	case err != nil:
 		return g, err
+	case g.Ticket == "":
+		a.access.Grants.Forget(q.credentialHash())
+		return g, nil
 	}
 	a.resetResponse(q)
 	return a.access.Grants.Add(ctx, q.credentialHash(), g)
+}
+
+// isCatalogDown reports whether the leader has answered that it cannot read the library now.
+func isCatalogDown(r *fasthttp.Response) bool {
+	return r.StatusCode() == fasthttp.StatusServiceUnavailable && bytes.Contains(r.Body(), []byte(`"catalog_down"`))
 }
 
 // hasLogin reports whether a request for a file contains an access token or an app password, alone or in
@@ -158,6 +168,7 @@ func (a *API) forwardToLeader(ctx context.Context, q *request) error {
 	}
 	wait := time.Duration(0)
 	switch {
+	case q.granted:
 	case rule == authRefresh:
 		wait = a.refreshWait
 	case !writes, a.o.Peers == nil:

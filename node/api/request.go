@@ -33,6 +33,7 @@ type request struct {
 	leader  *leaderState  // nil = this node does not lead, or the request does not need the library
 	invalid error         // the first invalid parameter that a handler has read; see parameters.go
 	viewer  access.Viewer // who sent the request; the zero value until the login is checked
+	granted bool          // true = this node has a grant for the request, and so waits for no leader
 }
 
 // library returns nil if q.leader is nil.

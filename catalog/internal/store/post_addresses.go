@@ -33,7 +33,7 @@ func (t *Tx) NumberPost(a posts.Address, document int64) (teleplay.Segment, erro
 }
 
 // Locate returns the address and the document of a post, but not its size. The tag 0 stands for any tag. Locate fails
-// with ErrNotFound unless a file has the post, also in the trash, so a ticket fetches nothing from a detached channel.
+// with ErrNotFound unless a file has the post, also in the trash. A ticket has its addresses, and works without Locate.
 func (d *DB) Locate(ctx context.Context, key posts.Key) (s teleplay.Segment, err error) {
 	err = d.Read(ctx, "find the address of a post", func(t *Tx) error {
 		s, err = scanAddress(t.Row(`SELECT channel_message_id, coalesce(a.document, document_id), coalesce(a.channel, 0), coalesce(a.message, 0),
