@@ -67,7 +67,8 @@ var suite = map[string]func(*testing.T, *testCatalog){
 	"adult's profile": testAdultsProfile, "child's view": testChildsView, "child's folders": testChildsFolders, "child after changes": testChildAfterChanges, "child's events": testChildsEvents,
 	"child waits for an NFO": testChildWaitsForNFO, "child waits for a look-up": testChildWaitsForLookup, "length from a profile": testLengthFromProfile,
 
-	"keeps": testKeeps, "keeps and the trash": testKeepsAndTrash, "keeps of members": testKeepsOfMembers, "keeps of removed people": testKeepsOfRemovedPeople,
+	"safety": testSafety,
+	"keeps":  testKeeps, "keeps and the trash": testKeepsAndTrash, "keeps of members": testKeepsOfMembers, "keeps of removed people": testKeepsOfRemovedPeople,
 	"kept series": testKeptSeries, "kept season": testKeptSeason, "keeps in a copy": testKeepsInCopy, "post filter": testPostFilter, "cached keeps": testCachedKeeps,
 	"languages":      testLanguages,
 	"search by tags": testSearchByTags, "search with a wrong letter": testSearchWithWrongLetter, "search for works": testSearchForWorks, "search with each mistake": testSearchWithEachMistake,

@@ -128,6 +128,7 @@ func (l *LeaderTasks) addKeeping() {
 		Catalog:   db.Keeps,
 		Planner:   homePlanner{l.Planner},
 		Inventory: l.o.Inventory,
+		Safety:    db.Keeps.Safety,
 		Log:       log,
 	})
 }

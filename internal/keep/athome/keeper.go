@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/move"
 )
 
 // Catalog stores the keeps; catalog/internal/keeps describes the methods.
@@ -41,6 +42,7 @@ type Options struct {
 	Catalog   Catalog
 	Planner   Planner
 	Inventory Inventory
+	Safety    func(ctx context.Context, user int32, atHome *teleplay.PostFilter) (move.Safety, error) // of the catalog
 	Log       *slog.Logger
 }
 
@@ -147,4 +149,9 @@ func (k *Keeper) SetLimit(ctx context.Context, p Person, bytes int64) error {
 			fmt.Sprintf("The disks have room for at most %s of kept files. Choose a lower limit, or free some disk space.", teleplay.FormatSize(limit.Max)))
 	}
 	return k.o.Catalog.SetLimit(ctx, bytes)
+}
+
+// Safety says how much of the library is on the disks of the leader's site, and which folders a user should keep.
+func (k *Keeper) Safety(ctx context.Context, user int32) (move.Safety, error) {
+	return k.o.Safety(ctx, user, Badges{keeper: k}.Filter())
 }
