@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/sleep"
 )
 
 const (
@@ -58,6 +59,28 @@ func (e *Engine) Fill(ctx context.Context, id teleplay.ChunkID, size int, class 
 		return downloaded, sizeMismatch(id, size)
 	}
 	return downloaded, e.disk.Store(ctx, ch, class)
+}
+
+// KeepCopy copies a chunk that another node has to this node's disk, as a kept chunk. It causes no download, and the
+// chunk enters no other cache.
+func (e *Engine) KeepCopy(ctx context.Context, from string, peers Peers, id teleplay.ChunkID, size int) error {
+	if e.disk == nil {
+		return errNoDisk
+	}
+	b := new(chunkBuffer)
+	b.setSize(id, size)
+	want := teleplay.Want{ID: id, Size: size, Urgency: teleplay.Fill, Peek: true, Listed: true}
+	err := peers.Fetch(ctx, from, want, b, nil)
+	for nodeIsBusy(err) && sleep.For(ctx, busyRetry) == nil {
+		err = peers.Fetch(ctx, from, want, b, nil)
+	}
+	if err != nil {
+		return err
+	}
+	if !b.complete() {
+		return errNotHere
+	}
+	return e.disk.Store(ctx, &teleplay.Chunk{ID: id, Bytes: b.bytes, Sums: b.sums}, teleplay.ClassKept)
 }
 
 // storeAbandoned stores the chunk of a fill whose caller has left, so that its download is not wasted.

@@ -33,6 +33,8 @@ var addedNames = map[string]string{
 	"backup.Scheduler.AnnounceMove": "the list in a former channel must say that its backups are outdated",
 	"backup.MovedTo":                "a restore reads that",
 
+	"node.Engine.KeepCopy": "a spare copy must never cost a download",
+
 	"ring.Programs":         "says which ffmpeg and vips a node has, so that failed thumbnails are tried with a new one",
 	"ring.Member.Programs":  "gossip carries only the fields of Member",
 	"ring.Ring.SetPrograms": "a node finds its programs after it has joined",

@@ -94,3 +94,18 @@ func TestALostChannelHoldsUpNothingAndLosesNothing(t *testing.T) {
 		s.wantKeptChunks(340)
 	})
 }
+
+func TestNothingIsFetchedFromAForbiddenChannel(t *testing.T) {
+	simulate(t, equalNodes(1, 64, 100), func(s *simulation) {
+		var allowed atomic.Bool
+		s.options.Forbidden = func(context.Context, posts.Key) bool { return !allowed.Load() }
+		s.night, s.fetchNight = []Wish{wishFrom(attachedFile(-2, 1, 8*mib), 0)}, true
+		s.keep(attachedFile(-1, 1, 8*mib), fileOf(1, 4*mib))
+		s.start()
+		s.wait(3 * time.Minute)
+		s.wantDownloads(4)
+		allowed.Store(true)
+		s.wait(3 * time.Minute)
+		s.wantDownloads(20)
+	})
+}

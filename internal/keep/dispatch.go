@@ -10,7 +10,7 @@ import (
 )
 
 const (
-	maxLocalChunks = 4 * teleplay.ExtentChunks // chunks of a site whose class is being changed at once
+	maxLocalChunks = 4 * teleplay.ExtentChunks // chunks of a site that are copied or change their class at once
 	releaseBatch   = 1024                      // chunks that one order releases, so that it ends within seconds
 	releaseSpans   = 100                       // spans that one order releases, so that one request to Telegram confirms their posts
 	renewInterval  = time.Minute               // a node that has restarted unnoticed protects the window again after this time
@@ -26,7 +26,7 @@ func (p *Planner) start(ctx context.Context, s *site) {
 		p.protectAndRelease(ctx, s, n)
 	}
 	for s.runningChunks(true) < maxLocalChunks {
-		q, i := s.nextJob(&s.keeping.local)
+		q, i := s.nextJob(&s.keeping.local, &s.keeping.spares)
 		if q == nil || !p.startJob(ctx, s, q, i) {
 			break
 		}
@@ -96,13 +96,17 @@ func (p *Planner) startJob(ctx context.Context, s *site, q *queue, i int) bool {
 	if !j.local {
 		s.throttle.started(j, s.runningChunks(false))
 	}
-	if j.Class == teleplay.ClassKept {
+	if j.Class == teleplay.ClassKept && j.From == "" {
 		s.keeping.started += j.bytes()
+		s.arriving[j.Post] = true
 	}
 	s.running, s.jobs[j.Post] = append(s.running, j), append(s.jobs[j.Post], j)
 	id := n.ID
 	p.calls.Go(func() {
-		result := p.fill(ctx, id, j.Fill)
+		result := Result{Failure: DownloadFailed, ChannelLost: true}
+		if j.local || j.channel == 0 || p.o.Forbidden == nil || !p.o.Forbidden(ctx, j.Post) {
+			result = p.fill(ctx, id, j.Fill)
+		}
 		p.mu.Lock()
 		defer p.mu.Unlock()
 		p.finish(s, j, result)
@@ -157,7 +161,10 @@ func (p *Planner) finish(s *site, j *job, r Result) {
 			p.o.Log.Warn("Telegram has asked a bot to wait, so downloads for later are slow for a while", "site", s.name, "slow_for", slowTime)
 		}
 	case DownloadFailed, PostGone:
-		if !j.local {
+		if j.From != "" {
+			s.nextSpare, s.keeping.spares = time.Now().Add(spareRetry), queue{}
+		}
+		if !j.local || j.From != "" {
 			break
 		}
 		fallthrough // the disk did not have the chunks after all
@@ -166,6 +173,9 @@ func (p *Planner) finish(s *site, j *job, r Result) {
 	}
 	if !j.local && s.throttle.finished(j, r) {
 		s.outdate()
+	}
+	if s.arriving[j.Post] && len(s.running) == 0 && s.makesSpares() {
+		s.keeping.stale = true
 	}
 	if r.Failure != "" {
 		p.stats.Failures[r.Failure]++

@@ -30,6 +30,7 @@ type keeping struct {
 	unplaced    map[posts.Key]bool  // posts with chunks that no node can take at the moment
 	local       queue               // jobs for chunks that are in the cache
 	downloads   queue
+	spares      queue
 }
 
 // due reports whether the site needs a new plan for the same list.
@@ -89,12 +90,13 @@ func (s *site) planKeeping(l *list) {
 	}
 	k.choose(begun, true, held)
 	k.choose(begun, false, limit.Bytes)
-	gaps, spare := s.findGaps(lastCopies)
+	gaps, surplus := s.findGaps(lastCopies)
 	gaps = append(s.rescueGaps(l), gaps...)
-	if slices.ContainsFunc(s.nodes, func(n *node) bool { return n.Pending }) { // it may keep what seems to be missing
-		gaps, spare = nil, nil
+	pending := slices.ContainsFunc(s.nodes, func(n *node) bool { return n.Pending })
+	if pending { // it may keep what seems to be missing
+		gaps, surplus = nil, nil
 	}
-	s.planReleases(spare, kept, stored+k.missing-held)
+	surplus = s.planReleases(surplus, kept, stored+k.missing-held)
 
 	room := make([]int64, len(s.nodes))
 	for i, n := range s.nodes {
@@ -108,6 +110,10 @@ func (s *site) planKeeping(l *list) {
 	}
 	for _, g := range gaps {
 		s.keepMissing(g, room)
+	}
+	if !pending {
+		s.planSpares(room, min(held, limit.Bytes)-stored-k.missing)
+		s.giveWay(surplus)
 	}
 }
 
@@ -153,7 +159,7 @@ func (k *keeping) choose(begun []bool, which bool, limit int64) {
 // findGaps returns what is missing of the files that have room, and the kept chunks that the site can do
 // without: second copies, and those of the other files. Chunks above a node's own limit count as missing, and
 // become second copies when another node has them. counted has the bytes that each node keeps besides.
-func (s *site) findGaps(counted []int64) (gaps []gap, spare []copyOn) {
+func (s *site) findGaps(counted []int64) (gaps []gap, surplus []copyOn) {
 	k := &s.keeping
 	for _, file := range k.list.files {
 		for _, post := range file {
@@ -175,14 +181,14 @@ func (s *site) findGaps(counted []int64) (gaps []gap, spare []copyOn) {
 			if !k.noRoom[post.Key()] && len(rest) > 0 {
 				s.leaveOnlyCopies(rest, missing)
 			}
-			spare = append(spare, rest...)
+			surplus = append(surplus, rest...)
 			if !k.noRoom[post.Key()] && missing.Any() {
 				gaps, k.before[post.Key()] = append(gaps, gap{post, missing}), k.missing
 				k.missing += bytesOf(missing, post)
 			}
 		}
 	}
-	return gaps, spare
+	return gaps, surplus
 }
 
 // firstBytes removes chunks from the end of the set until it has at most limit bytes.
@@ -198,8 +204,8 @@ func firstBytes(chunks *bitset.BitSet, post teleplay.Segment, limit int64) *bits
 	return chunks
 }
 
-// leaveOnlyCopies reduces the spare chunks of a post to those that a present node keeps for certain, and not as
-// a spare chunk itself.
+// leaveOnlyCopies reduces the surplus chunks of a post to those that a present node keeps for certain, and not as
+// a surplus chunk itself.
 func (s *site) leaveOnlyCopies(rest []copyOn, missing *bitset.BitSet) {
 	certain := new(bitset.BitSet)
 	for i, n := range s.nodes {
@@ -217,10 +223,10 @@ func (s *site) leaveOnlyCopies(rest []copyOn, missing *bitset.BitSet) {
 	}
 }
 
-// planReleases releases what is not in the list. It also releases spare chunks: on nodes that are above their
+// planReleases releases what is not in the list. It also releases surplus chunks: on nodes that are above their
 // limit, and until the site has gained need bytes; second copies first, then files from the end of the list. It
-// subtracts them from kept.
-func (s *site) planReleases(spare []copyOn, kept []int64, need int64) {
+// subtracts them from kept, and returns the surplus chunks that it could release too.
+func (s *site) planReleases(surplus []copyOn, kept []int64, need int64) (left []copyOn) {
 	k := &s.keeping
 	if len(k.list.posts) > 0 {
 		s.firstRelease = time.Time{}
@@ -241,11 +247,11 @@ func (s *site) planReleases(spare []copyOn, kept []int64, need int64) {
 			}
 		}
 	}
-	spare = slices.DeleteFunc(spare, func(c copyOn) bool { return s.withholds(c.post.Key()) })
-	slices.Reverse(spare)
-	slices.SortStableFunc(spare, func(a, b copyOn) int { return compareBool(k.noRoom[a.post.Key()], k.noRoom[b.post.Key()]) })
+	surplus = slices.DeleteFunc(surplus, func(c copyOn) bool { return s.withholds(c.post.Key()) })
+	slices.Reverse(surplus)
+	slices.SortStableFunc(surplus, func(a, b copyOn) int { return compareBool(k.noRoom[a.post.Key()], k.noRoom[b.post.Key()]) })
 	var dropped posts.Key // the last released post without room; its chunks on the other nodes are useless too
-	for _, c := range spare {
+	for _, c := range surplus {
 		n := s.nodes[c.node]
 		if need > 0 && k.noRoom[c.post.Key()] && !k.strict && time.Now().Before(s.firstCut) {
 			need, k.stale = 0, true
@@ -257,8 +263,11 @@ func (s *site) planReleases(spare []copyOn, kept []int64, need int64) {
 			n.release = appendSpans(n.release, c.post.Key(), c.chunks)
 			bytes := bytesOf(c.chunks, c.post)
 			need, kept[c.node] = need-bytes, kept[c.node]-bytes
+		} else {
+			left = append(left, c)
 		}
 	}
+	return left
 }
 
 // keepCached lets nodes keep the chunks of a gap that they have in their caches, and removes them from the gap.

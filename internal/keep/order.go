@@ -38,6 +38,7 @@ type Fill struct {
 	Span
 	PostSize int64               `json:"post_size"`
 	Class    teleplay.ChunkClass `json:"class"`
+	From     string              `json:"from,omitempty"` // the node from which to copy the chunks, without any download; "" = any source
 }
 
 // Result is a node's answer to an order with a Fill.

@@ -5,7 +5,7 @@
 //
 //  1. window.go cuts the wishes to the room for filled chunks, and the nodes protect that window.
 //  2. keeping.go decides which kept files have room, and what the nodes release. last_copies.go protects the files
-//     that the storage channel has lost.
+//     that the storage channel has lost. spares.go copies the kept chunks of the leader to other nodes.
 //  3. dispatch.go starts the jobs of both plans, as fast as throttle.go allows: first for viewers, then for kept
 //     files, then for the night.
 //
@@ -67,6 +67,8 @@ type Options struct {
 	Confirm func(ctx context.Context, numbers []int32) error
 	// InLostChannel reports whether the channel of a post cannot be read now, so that Confirm would fail. nil = none is.
 	InLostChannel func(ctx context.Context, post posts.Key) bool
+	// Forbidden reports whether a post with an address must not be downloaded, even if a bot could. nil = none is.
+	Forbidden func(ctx context.Context, post posts.Key) bool
 	// Wishes returns what the viewers need, and Night what every site should have for the next day. The planner
 	// calls both in each pass.
 	Wishes func(context.Context) []Wish
@@ -80,6 +82,7 @@ type Options struct {
 	Send           func(ctx context.Context, node string, o Order) (Result, error)
 	Epoch          uint64 // of this leader
 
+	Spares  bool          // give the kept chunks of the leader a copy on another node
 	NoFill  bool          // ignore Wishes and Night
 	Rate    int64         // the most bytes a second that a site downloads; 0 = no limit
 	PerDay  int64         // the most bytes that a site downloads from midnight to midnight; 0 = no limit

@@ -12,7 +12,7 @@ import (
 
 // Progress says how far a site is with keeping some files.
 type Progress struct {
-	Size, Stored int64         // Stored counts the kept bytes on present nodes
+	Size, Stored int64         // Stored counts the kept bytes on present nodes; the last one counts when the spares are made
 	Left         time.Duration // until all is stored; 0 = it is, or the time is unknown
 	Problem      string        // why the rest does not arrive, as sentences for people; "" = nothing is wrong
 }
@@ -38,11 +38,13 @@ func (p *Planner) Progress(site string, files []teleplay.File) (progress Progres
 	}
 	var lack shortfall
 	var own int64
+	var copying bool
 	for _, f := range files {
 		var stored int64
 		for _, post := range f.Posts() {
 			here, missing := s.inspect(post, &lack)
 			stored, own = stored+here, own+missing
+			copying = copying || s.awaitsSpares(post.Key())
 		}
 		if s.keeping.noRoom[firstPost(f)] && stored < f.Size {
 			lack.noRoom, lack.noRoomBytes = lack.noRoom+1, lack.noRoomBytes+f.Size
@@ -50,6 +52,9 @@ func (p *Planner) Progress(site string, files []teleplay.File) (progress Progres
 		progress.Size, progress.Stored = progress.Size+f.Size, progress.Stored+stored
 	}
 	if progress.Stored >= progress.Size {
+		if copying {
+			progress.Stored--
+		}
 		return progress
 	}
 	lack.download = max(lack.download, own)

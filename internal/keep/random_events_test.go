@@ -28,7 +28,7 @@ func TestASiteSettlesAfterRandomEvents(t *testing.T) {
 				nodes[i] = nodeWith(n.ID, 64, 5+random.Int64N(40))
 			}
 			simulate(t, nodes, func(s *simulation) {
-				s.options.Wait = 2 * time.Minute
+				s.options.Wait, s.options.Spares = 2*time.Minute, seed%3 != 0
 				s.start()
 				var files []teleplay.File
 				for post := range int32(12) {

@@ -144,7 +144,7 @@ func read[T any](s *simulation, f func() T) (v T) {
 
 func (s *simulation) add(state inventory.Node) *simNode {
 	n := &simNode{sim: s, Node: state, chunks: map[teleplay.ChunkID]teleplay.ChunkClass{}, keptLimit: int(state.Room.KeptLimit / cache.SpaceFor(mib))}
-	n.worker = OpenWorker(WorkerOptions{Disk: n, Fill: n.fill, Epoch: func() uint64 { return 1 }})
+	n.worker = OpenWorker(WorkerOptions{Disk: n, Fill: n.fill, Copy: n.copy, Epoch: func() uint64 { return 1 }})
 	s.do(func() { s.nodes = append(s.nodes, n) })
 	s.index.SetNode(state)
 	return n

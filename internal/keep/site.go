@@ -29,7 +29,7 @@ const (
 type site struct {
 	name  string
 	o     *Options
-	nodes []*node // the present ones first
+	nodes []*node // the leader first, then the other present ones
 	// A leader that has never seen a kept file may have lost its library, and a restore would bring the keeps back.
 	// So the site releases nothing before firstRelease, or before a list has a file.
 	firstRelease time.Time
@@ -39,7 +39,9 @@ type site struct {
 	// nextRelease is when the planner may ask again whether chunks can be released; see postponeReleases.
 	nextRelease time.Time
 	// withheld has the posts that are not released because their channel is lost, with the time to ask again.
-	withheld map[posts.Key]time.Time
+	withheld  map[posts.Key]time.Time
+	arriving  map[posts.Key]bool // see awaitsSpares
+	nextSpare time.Time          // the end of the pause after a spare could not be copied; zero = there is none
 
 	keeping  keeping
 	window   window
@@ -73,7 +75,7 @@ type job struct {
 	Fill
 	node              *node
 	channel           int64 // of the post's address; 0 = it has none
-	local             bool  // the node has the chunks, and only their class changes
+	local             bool  // nothing is downloaded: the node has the chunks, or copies them from the leader
 	started, finished time.Time
 }
 
@@ -81,7 +83,7 @@ func newSite(name string, o *Options) *site {
 	waited := time.Now().Add(o.Wait)
 	return &site{
 		name: name, o: o, firstRelease: waited, firstCut: waited, throttle: newThrottle(o.Rate),
-		withheld: map[posts.Key]time.Time{}, jobs: map[posts.Key][]*job{},
+		withheld: map[posts.Key]time.Time{}, jobs: map[posts.Key][]*job{}, arriving: map[posts.Key]bool{},
 	}
 }
 
@@ -112,8 +114,9 @@ func (s *site) update(states []inventory.Node) {
 		n.Node, n.usable = state, u
 		s.nodes = append(s.nodes, n)
 	}
+	self := s.o.Inventory.Self()
 	slices.SortFunc(s.nodes, func(a, b *node) int {
-		return cmp.Or(cmp.Compare(a.Absent, b.Absent), compareBool(b.Present, a.Present), cmp.Compare(a.ID, b.ID))
+		return cmp.Or(compareBool(b.ID == self, a.ID == self), cmp.Compare(a.Absent, b.Absent), compareBool(b.Present, a.Present), cmp.Compare(a.ID, b.ID))
 	})
 	if changed {
 		s.outdate()
@@ -152,6 +155,9 @@ func (s *site) forgetOld() {
 			s.outdate()
 		}
 		return over
+	}
+	if !s.nextSpare.IsZero() && expired(s.nextSpare) {
+		s.nextSpare = time.Time{}
 	}
 	maps.DeleteFunc(s.throttle.failed, func(_ posts.Key, f failedPost) bool { return expired(f.at.Add(failureMemory)) })
 	maps.DeleteFunc(s.throttle.lost, func(_ int64, end time.Time) bool { return expired(end) })
@@ -262,5 +268,6 @@ func (s *site) add(q *queue, n *node, post teleplay.Segment, index uint, class t
 		}
 		q.failed[post.Key()] = true
 	}
-	q.jobs = append(q.jobs, &job{Fill: Fill{Span{post.Key(), index, index + 1}, post.Size, class}, node: n, channel: post.Address.Channel, local: local})
+	fill := Fill{Span: Span{post.Key(), index, index + 1}, PostSize: post.Size, Class: class}
+	q.jobs = append(q.jobs, &job{Fill: fill, node: n, channel: post.Address.Channel, local: local})
 }

@@ -47,7 +47,8 @@ type FillFunc func(ctx context.Context, id teleplay.ChunkID, size int, class tel
 type WorkerOptions struct {
 	Disk  Disk
 	Fill  FillFunc
-	Epoch func() uint64 // returns the epoch of the current leader; 0 = unknown
+	Copy  func(ctx context.Context, from string, id teleplay.ChunkID, size int) error // keeps a chunk that another node has
+	Epoch func() uint64                                                               // returns the epoch of the current leader; 0 = unknown
 	Log   *slog.Logger
 }
 
@@ -184,7 +185,7 @@ func (w *Worker) fill(ctx context.Context, f Fill) (result Result) {
 	for id := range f.ids() {
 		chunks.Go(func() {
 			size := id.Length(f.PostSize)
-			downloaded, err := w.o.Fill(ctx, id, size, f.Class)
+			downloaded, err := w.store(ctx, f, id, size)
 			mu.Lock()
 			defer mu.Unlock()
 			if downloaded {
@@ -199,6 +200,13 @@ func (w *Worker) fill(ctx context.Context, f Fill) (result Result) {
 	}
 	chunks.Wait()
 	return result
+}
+
+func (w *Worker) store(ctx context.Context, f Fill, id teleplay.ChunkID, size int) (downloaded bool, err error) {
+	if f.From != "" {
+		return false, w.o.Copy(ctx, f.From, id, size)
+	}
+	return w.o.Fill(ctx, id, size, f.Class)
 }
 
 func failureOf(ctx context.Context, downloaded bool, err error) (Failure, time.Duration) {

@@ -19,7 +19,7 @@ func TestAWorkerRefusesAnOldLeaderAndReleasesOnlyKeptChunks(t *testing.T) {
 			n.put(teleplay.ChunkID{Message: 1}, teleplay.ClassKept)
 			n.put(teleplay.ChunkID{Message: 1, Index: 1}, teleplay.ClassRead)
 		})
-		o := Order{Release: []Span{{key(1), 0, 9}}, Fill: &Fill{Span{key(2), 0, 2}, mib + 7, teleplay.ClassKept}}
+		o := Order{Release: []Span{{key(1), 0, 9}}, Fill: &Fill{Span{key(2), 0, 2}, mib + 7, teleplay.ClassKept, ""}}
 		if _, err := n.worker.Do(s.t.Context(), o); !errors.Is(err, teleplay.ErrConflict) || n.keptChunks() != 1 {
 			t.Errorf("an order of an old leader returned %v, and left %v", err, n.chunks)
 		}
@@ -41,7 +41,7 @@ func TestAWorkerEndsAFillThatNobodyAsksFor(t *testing.T) {
 		}})
 		defer w.Close()
 		for range 5 {
-			if r, err := w.Do(s.t.Context(), Order{Fill: &Fill{Span{key(1), 0, 1}, 1, teleplay.ClassKept}}); err != nil || !r.Pending || started.Load() != 1 || ended.Load() != 0 {
+			if r, err := w.Do(s.t.Context(), Order{Fill: &Fill{Span{key(1), 0, 1}, 1, teleplay.ClassKept, ""}}); err != nil || !r.Pending || started.Load() != 1 || ended.Load() != 0 {
 				t.Fatalf("the order returned %+v and %v; %d fills have started and %d ended", r, err, started.Load(), ended.Load())
 			}
 		}
@@ -72,7 +72,7 @@ func TestAWorkerRefusesWrongOrders(t *testing.T) {
 	pick := func(values ...int64) int64 { return values[random.IntN(len(values))] }
 	for range 5000 {
 		span := Span{key(int32(pick(-1, 0, 1))), uint(pick(-1, 0, 3, 4095)), uint(pick(-1, 0, 1, 4, 5, 4096, 4097))}
-		if checkOrder(t, Order{Fill: &Fill{span, pick(-1, 0, 1, 3*mib, 4096*mib, 1<<62), teleplay.ChunkClass(pick(0, 1, 2, 3))}}) {
+		if checkOrder(t, Order{Fill: &Fill{span, pick(-1, 0, 1, 3*mib, 4096*mib, 1<<62), teleplay.ChunkClass(pick(0, 1, 2, 3)), ""}}) {
 			accepted++
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/keep/inventory"
+	"github.com/teleplay/teleplay/node"
 	"github.com/teleplay/teleplay/ring"
 )
 
@@ -23,11 +24,14 @@ type keepCalls struct {
 }
 
 // openWorker lets this node take orders until the returned function is called.
-func (k *keepCalls) openWorker(disk *cache.Disk, fill keep.FillFunc) (closeWorker func()) {
+func (k *keepCalls) openWorker(disk *cache.Disk, engine *node.Engine) (closeWorker func()) {
 	if disk == nil {
 		return func() {}
 	}
-	w := keep.OpenWorker(keep.WorkerOptions{Disk: disk, Fill: fill, Epoch: k.leaderEpoch, Log: k.cluster.log})
+	keepCopy := func(ctx context.Context, from string, id teleplay.ChunkID, size int) error {
+		return engine.KeepCopy(ctx, from, k.cluster.wire, id, size)
+	}
+	w := keep.OpenWorker(keep.WorkerOptions{Disk: disk, Fill: engine.Fill, Copy: keepCopy, Epoch: k.leaderEpoch, Log: k.cluster.log})
 	k.worker.Store(w)
 	return w.Close
 }
@@ -50,7 +54,7 @@ func (k *keepCalls) plannerOptions(s *config.Settings, index *inventory.Index) k
 	}
 	if r := k.cluster.ring; r != nil {
 		o.Owner = func(site string, id teleplay.ChunkID) string { return string(r.Snapshot().OwnerAt(site, id)) }
-		o.KnowsAddresses = r.KnowsAddresses
+		o.KnowsAddresses, o.Spares = r.KnowsAddresses, true
 		o.Fills = func(node string) bool {
 			return slices.ContainsFunc(r.Members(), func(m ring.Member) bool { return string(m.ID) == node && m.Weight > 0 })
 		}

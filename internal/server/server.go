@@ -142,7 +142,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 		ReadAhead: node.DefaultReadAhead * max(1, len(bots)), Pinned: c.handover.queuePins, Log: log,
 	})
 	defer engine.Close()
-	defer c.keeping.openWorker(disk, engine.Fill)()
+	defer c.keeping.openWorker(disk, engine)()
 	mon := &monitor{
 		collector: collector{nil, engine, chunks, disk, pool, tg.Keys, c.source}, mainBot: s.BotToken.Bot(), liveCheck: o.LiveCheck(pool),
 		info:   Status{Version: o.Version, Started: time.Now(), DataDir: config.RealPath(s.DataDir), Address: ln.Addr().String()},
