@@ -11,6 +11,15 @@ import (
 // Cached returns a seekable file that has only the chunks in the caches of this node's site. A read of another
 // chunk fails with seekable.ErrNotCached. It downloads nothing, and adds nothing to this node's caches.
 func (e *Engine) Cached(ctx context.Context, f teleplay.File) *seekable.File {
+	return e.cachedFile(ctx, f, false)
+}
+
+// CachedAnywhere is like Cached, but also has the chunks on the disks of other sites.
+func (e *Engine) CachedAnywhere(ctx context.Context, f teleplay.File) *seekable.File {
+	return e.cachedFile(ctx, f, true)
+}
+
+func (e *Engine) cachedFile(ctx context.Context, f teleplay.File, allSites bool) *seekable.File {
 	return seekable.New(f, chunkLoader(f, func(id teleplay.ChunkID, size int) (*teleplay.Chunk, error) {
 		if ch, ok := e.cache.Peek(id); ok && len(ch.Bytes) == size {
 			return ch, nil
@@ -21,7 +30,7 @@ func (e *Engine) Cached(ctx context.Context, f teleplay.File) *seekable.File {
 			_ = e.disk.Copy(ctx, id, size, 0, b) // another node may have the parts that are damaged
 		}
 		if c, ok := e.source.(*ClusterSource); ok {
-			c.peek(ctx, id, size, b)
+			c.peek(ctx, id, size, b, allSites)
 		}
 		switch {
 		case b.complete():
@@ -35,9 +44,11 @@ func (e *Engine) Cached(ctx context.Context, f teleplay.File) *seekable.File {
 
 // peek asks other nodes for a chunk until b is complete, and starts no download there. The owner may have it
 // only in memory, which the inventory does not list.
-func (c *ClusterSource) peek(ctx context.Context, id teleplay.ChunkID, size int, b *chunkBuffer) {
+func (c *ClusterSource) peek(ctx context.Context, id teleplay.ChunkID, size int, b *chunkBuffer, allSites bool) {
 	var holders []string
-	if c.Inventory != nil {
+	if allSites {
+		holders, _ = c.everywhere(id)
+	} else if c.Inventory != nil {
 		holders = c.Inventory.Holders(id)
 	}
 	for i, node := range append(slices.Clip(holders), c.Owners(id).Owner) {

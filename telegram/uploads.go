@@ -15,6 +15,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/move/repost"
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/telegram/internal/flow"
@@ -182,11 +183,15 @@ func (u *Uploads) uploadThumbnail(ctx context.Context, jpeg []byte) tg.InputFile
 // made. It waits for its turn among all posts, for short flood waits, and up to maxPostingTime for an earlier call that
 // Telegram is still running. It fails with ErrPartsLost if there is no post and Telegram refuses to make one.
 func (b *MainBot) PostDocument(ctx context.Context, u teleplay.ResumableUpload) (teleplay.Stored, error) {
+	return b.uploads.postOrFind(ctx, repost.Draft{Random: u.Random, Document: repost.Document{UploadedDocument: u.Document}}, u.Caption())
+}
+
+func (u *Uploads) postOrFind(ctx context.Context, d repost.Draft, caption string) (teleplay.Stored, error) {
 	end := time.Now().Add(maxPostingTime)
 	for wait := time.Second; ; wait = min(2*wait, maxPostingPause) {
-		post, posting, err := b.uploads.post(ctx, u)
+		post, posting, err := u.post(ctx, d, caption)
 		if err == nil && post.Message == 0 {
-			post, err = b.uploads.findPost(ctx, u.Document)
+			post, err = u.findPost(ctx, d)
 		}
 		switch {
 		case err != nil || post.Message != 0:
@@ -201,8 +206,12 @@ func (b *MainBot) PostDocument(ctx context.Context, u teleplay.ResumableUpload) 
 }
 
 // post asks Telegram for the post of an upload. made is the zero value if the response has none.
-func (u *Uploads) post(ctx context.Context, file teleplay.ResumableUpload) (made teleplay.Post, posting bool, err error) {
+func (u *Uploads) post(ctx context.Context, file repost.Draft, caption string) (made teleplay.Post, posting bool, err error) {
 	b, d := u.bot, file.Document
+	var media tg.InputMediaClass = &tg.InputMediaDocument{ID: &tg.InputDocument{ID: d.ID, AccessHash: d.AccessHash, FileReference: d.Reference}}
+	if d.Photo {
+		media = &tg.InputMediaPhoto{ID: &tg.InputPhoto{ID: d.ID, AccessHash: d.AccessHash, FileReference: d.Reference}}
+	}
 	post := func(ctx context.Context, api *tg.Client) error {
 		channel, err := b.storageChannel(ctx, api)
 		if err != nil {
@@ -212,8 +221,8 @@ func (u *Uploads) post(ctx context.Context, file teleplay.ResumableUpload) (made
 			Silent:   true,
 			Peer:     peerOf(channel),
 			RandomID: file.Random,
-			Message:  file.Caption(),
-			Media:    &tg.InputMediaDocument{ID: &tg.InputDocument{ID: d.ID, AccessHash: d.AccessHash, FileReference: d.Reference}},
+			Message:  caption,
+			Media:    media,
 		})
 		b.noteAutoDelete(sent)
 		made, _ = tgconv.SentPost(sent, file.Random, d.ID)
@@ -234,17 +243,20 @@ func (u *Uploads) post(ctx context.Context, file teleplay.ResumableUpload) (made
 
 // FindPost returns the id of the post that has the document of an upload; 0 = there is none.
 func (u *Uploads) FindPost(ctx context.Context, d teleplay.UploadedDocument) (message int32, err error) {
-	post, err := u.findPost(ctx, d)
+	post, err := u.findPost(ctx, repost.Draft{Document: repost.Document{UploadedDocument: d}})
 	return post.Message, err
 }
 
-func (u *Uploads) findPost(ctx context.Context, d teleplay.UploadedDocument) (post teleplay.Post, err error) {
+func (u *Uploads) findPost(ctx context.Context, d repost.Draft) (post teleplay.Post, err error) {
 	err = u.bot.callOnce(ctx, "find the post of an uploaded file", func(ctx context.Context, api *tg.Client) error {
 		channel, err := u.bot.storageChannel(ctx, api)
 		if err != nil {
 			return err
 		}
-		post, err = findCopyAfter(ctx, api, channel, d.ID, d.After, func(teleplay.Post) bool { return true })
+		post, err = findCopyAfter(ctx, api, channel, d.Document.ID, d.Document.After, func(p teleplay.Post) bool {
+			note, _ := p.Note()
+			return note.Key == d.Key // several files that move can have the same document
+		})
 		return err
 	})
 	return post, err

@@ -32,6 +32,8 @@ var addedNames = map[string]string{
 
 	"backup.Scheduler.AnnounceMove": "the list in a former channel must say that its backups are outdated",
 	"backup.MovedTo":                "a restore reads that",
+	"telegram.Uploads.Reposts":      "the one way to post a library's files again, whose methods are not public",
+	"node.Engine.CachedAnywhere":    "the last copy of a file may be at another site",
 
 	"node.Engine.KeepCopy": "a spare copy must never cost a download",
 

@@ -320,6 +320,7 @@ func (l *LeaderTasks) libraryServices() library.Services {
 		Paths:            db.Paths,
 		BotFolders:       db.BotFolders,
 		Channels:         l.channels,
+		Mover:            l.mover,
 		JoinRequests:     db,
 	}
 }

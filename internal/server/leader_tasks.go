@@ -22,6 +22,7 @@ import (
 	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/keep/inventory"
 	"github.com/teleplay/teleplay/internal/media/convert"
+	"github.com/teleplay/teleplay/internal/move/mover"
 	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/server/botparts"
 	"github.com/teleplay/teleplay/internal/works/details"
@@ -51,6 +52,7 @@ type LeaderTasks struct {
 	lookups         *lookup.Service
 	details         *details.Worker
 	posts           *postcheck.Checker
+	mover           *mover.Mover
 	readBack        *readback.Reader
 	rounds          *postcheck.Rounds
 	database        string // name of the database that people see in the status; it contains no password
@@ -124,6 +126,7 @@ func (l *LeaderTasks) addChannelParts(ctx context.Context) error {
 	l.addPostChecks()
 	l.addChatBot()
 	l.addUploads()
+	l.addMover()
 	l.term.current.Store(l)
 	return l.serveAPI(ctx)
 }
@@ -175,6 +178,7 @@ func (l *LeaderTasks) runChannelParts(ctx context.Context) error {
 	g.Go(func() error { return withName("bot", l.chatBot.Run(ctx)) })
 	g.Go(func() error { return withName("backups", l.Backups.Run(ctx)) })
 	g.Go(func() error { l.Uploads.Run(ctx); return nil })
+	g.Go(func() error { l.mover.Run(ctx); return nil })
 	g.Go(func() error { l.readBack.Run(ctx); return nil })
 	g.Go(func() error { l.channels.Run(ctx); return nil })
 	g.Go(func() error { l.posts.Run(ctx); return nil })

@@ -44,9 +44,13 @@ var columnsInCopy = map[string]map[string]string{
 	},
 	"works":       {"has_details": "", "details_due": ""},
 	"sources":     {"login": "CASE WHEN login < 0 THEN login ELSE 0 END"}, // a restore ends all sessions, so their files count as from any login
+	"moves":       {"saved": noFileLeft, "told": "told OR " + noFileLeft},
 	"thumbs":      {"etag": "", "bytes": ""},
 	"stored_keys": {"version": "0"},
 }
+
+// noFileLeft is true in the copy that ends a move.
+const noFileLeft = `NOT EXISTS (SELECT 1 FROM moving_files WHERE former AND NOT lost)`
 
 // inboxInCopy reads what a copy needs of the handled messages: the newest one of each chat.
 const inboxInCopy = `SELECT source_chat, max(source_message) AS source_message, 0 AS random_id,

@@ -11,6 +11,7 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/chat"
 	"github.com/teleplay/teleplay/catalog/internal/keeps"
 	"github.com/teleplay/teleplay/catalog/internal/logins"
+	"github.com/teleplay/teleplay/catalog/internal/moves"
 	"github.com/teleplay/teleplay/catalog/internal/oldimport"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/catalog/internal/tasks"
@@ -39,6 +40,7 @@ type Parts struct {
 	Keeps              keeps.Keeps
 	Languages          works.Languages
 	Lookups            works.Lookups
+	Moves              moves.Moves
 	Paths              store.Paths
 	PostChecks         tasks.PostChecks
 	Profiles           logins.Profiles
@@ -70,6 +72,7 @@ func partsOf(db *store.DB) *Parts {
 		Keeps:              keeps.Keeps{DB: db},
 		Languages:          works.Languages{DB: db},
 		Lookups:            works.Lookups{DB: db},
+		Moves:              moves.Moves{DB: db},
 		Paths:              store.Paths{DB: db},
 		PostChecks:         tasks.PostChecks{DB: db},
 		Profiles:           logins.Profiles{DB: db},

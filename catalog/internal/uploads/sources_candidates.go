@@ -72,6 +72,9 @@ const isSentByOther = `NOT s.sent AND EXISTS (SELECT 1 FROM sources o WHERE o.fi
 	EXISTS (SELECT 1 FROM sessions WHERE id = o.login AND revoked_at IS NULL AND expires_at > $3) OR
 	EXISTS (SELECT 1 FROM app_passwords WHERE id = -o.login AND revoked_at IS NULL)))`
 
+// needsOriginal is the SQL for Candidate.Missing of the file f. A file that waits for new posts needs no upload.
+const needsOriginal = `f.missing_at IS NOT NULL AND NOT EXISTS (SELECT 1 FROM moving_files q WHERE q.file_id = f.id AND NOT q.lost)`
+
 // noteKept sets Kept of the candidates.
 func (l *sourceLookup) noteKept() error {
 	var unproven []*sources.Candidate
@@ -115,7 +118,7 @@ func (l *sourceLookup) findRecords(wanted [][]any, condition string, found func(
 		found(i, c)
 		return none, nil
 	}, `SELECT `+sqldb.JSONInt(0)+`, s.path, s.folder_id, s.file_id, s.file_size, s.fingerprint, s.replaced, s.sent, s.login, s.local_path, s.modified,
-			coalesce(f.content_hash, s.content_hash), f.user_id, f.folder_id, f.missing_at IS NOT NULL, `+selectDoubt("f.id")+`, `+isSentByOther+`,
+			coalesce(f.content_hash, s.content_hash), f.user_id, f.folder_id, `+needsOriginal+`, `+selectDoubt("f.id")+`, `+isSentByOther+`,
 			coalesce(f.content_hash <> s.content_hash, false)
 		FROM `+l.DB.Dialect.JSONRows("$2")+` CROSS JOIN sources s LEFT JOIN files f ON f.id = s.file_id AND f.deleted_at IS NULL
 		WHERE s.user_id = $1 AND `+condition+` ORDER BY s.replaced, f.created_at DESC, f.id, s.path`, l.view.User, sqldb.JSONTable(wanted), sqldb.Time(l.Now))
@@ -145,7 +148,7 @@ type namedFile struct {
 }
 
 // findByName adds the candidates that have the files' folders and names in the library, or in the user's trash.
-// An attached file is never one: it does not keep the original safe, and an upload must not replace it.
+// An attached file is one only if a move has lost it: it does not keep the original safe, and an upload must not replace it.
 func (l *sourceLookup) findByName(files []*sourceFile) error {
 	wanted, folders, sizes := [][3]any{}, []int32{}, [][1]int64{}
 	for _, f := range files {
@@ -169,7 +172,7 @@ func (l *sourceLookup) findByName(files []*sourceFile) error {
 		coalesce((SELECT s.fingerprint FROM sources s
 		WHERE s.file_id = f.id AND (s.sent OR s.user_id = $1) ORDER BY s.sent DESC, s.fingerprint DESC LIMIT 1), ''),
 		coalesce((SELECT min(CASE WHEN s.user_id = $1 THEN 1 WHEN s.sent THEN 2 END) FROM sources s WHERE s.file_id = f.id), 0), f.user_id <> $1,
-		f.missing_at IS NOT NULL, coalesce(f.content_hash, '') FROM `
+		` + needsOriginal + `, coalesce(f.content_hash, '') FROM `
 	d := l.DB.Dialect
 	found, err := store.List(l.Tx, func(s store.Scanner) (f namedFile, err error) {
 		var sender int
@@ -178,7 +181,8 @@ func (l *sourceLookup) findByName(files []*sourceFile) error {
 		return f, err
 	}, columns+d.JSONRows("$2")+` CROSS JOIN files f`+d.IndexedBy("files_name")+`
 			WHERE f.user_id = `+sqldb.JSONInt(0)+` AND coalesce(f.folder_id, 0) = `+sqldb.JSONInt(1)+`
-			AND f.name_sort = `+d.Unhex("j.value ->> 2")+` AND f.deleted_at IS NULL AND NOT f.attached
+			AND f.name_sort = `+d.Unhex("j.value ->> 2")+` AND f.deleted_at IS NULL
+			AND (NOT f.attached OR EXISTS (SELECT 1 FROM moving_files q WHERE q.file_id = f.id AND q.lost))
 		UNION `+columns+`files f`+d.IndexedBy("files_trash")+`WHERE f.user_id = $1
 		AND f.deleted_at IS NOT NULL AND NOT f.attached AND `+d.InList("coalesce(f.folder_id, 0)", "$3")+`
 			AND f.file_size IN (SELECT CAST(j.value ->> 0 AS BIGINT) FROM `+d.JSONRows("$4")+`) ORDER BY 6 DESC, 1`,

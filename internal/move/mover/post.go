@@ -1,0 +1,132 @@
+package mover
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/move/repost"
+)
+
+var (
+	errNeedsUpload = errors.New("the file must come from home")
+	errNoCopying   = teleplay.Fail(teleplay.ErrConflict, "refused", "Telegram does not let the bot post it again. "+
+		"Switch off \"Restrict saving content\" in the old channel, or keep the file at home.")
+)
+
+// goneError says that the bytes of some posts are neither in Telegram nor at home.
+type goneError struct {
+	posts   []int32
+	damaged bool // the copy at home does not have the file's hash
+}
+
+func (e goneError) Error() string { return fmt.Sprintf("the posts %v are nowhere", e.posts) }
+
+// isRefusal reports whether Telegram has certainly made no post, because of the document.
+func isRefusal(err error) bool {
+	e, ok := errors.AsType[*teleplay.Error](err)
+	return ok && (e == teleplay.ErrPartsLost || e.Code == "protected" || e.Code == "refused" || e.Code == "file_missing")
+}
+
+// moveFile gives a file its new posts. If Telegram refuses a document, its reference may be too old, so moveFile
+// reads the old posts again. After a second refusal only the copy at home helps.
+func (w *worker) moveFile(ctx context.Context, f repost.File, found sources, mayUpload bool) (err error) {
+	if err := w.try(ctx, f, found, mayUpload); !isRefusal(err) {
+		return err
+	}
+	if found, err = w.readSources(ctx, f); err != nil {
+		return err
+	}
+	if err := w.try(ctx, f, found, mayUpload); !isRefusal(err) || len(found) == 0 {
+		return err
+	}
+	for _, s := range f.Posts() {
+		if s.Address.Attached || w.storage.Locate(s.Message, s.Address).Channel != w.storage.Current() {
+			delete(found, s.Message)
+		}
+	}
+	if err = w.try(ctx, f, found, mayUpload); errors.As(err, new(goneError)) {
+		return errNoCopying // the file still plays from its old posts, so it is not lost
+	}
+	return err
+}
+
+func (w *worker) try(ctx context.Context, f repost.File, found sources, mayUpload bool) error {
+	p, err := w.plan(ctx, f, found)
+	if err != nil {
+		return err
+	}
+	needed := p.neededFromHome()
+	var gone goneError
+	for _, s := range needed {
+		gone.posts = append(gone.posts, s.Message)
+	}
+	if needed != nil && !w.isAtHome(f, needed) {
+		return gone
+	}
+	if f.Lost {
+		if err := w.o.Catalog.Ask(ctx, f.ID); err != nil {
+			return err
+		}
+	}
+	var sums checksums
+	if needed != nil {
+		if !mayUpload {
+			return errNeedsUpload
+		}
+		sums, err = w.verify(ctx, p)
+		if gone.damaged = errors.Is(err, errDamaged); gone.damaged {
+			return cmp.Or[error](w.reportDamage(ctx, f), gone)
+		} else if err != nil {
+			return err
+		}
+	}
+	var made []repost.Posted
+	for _, s := range p.steps {
+		if s.Message == 0 {
+			if s.Posted, err = w.post(ctx, p, s, sums); err != nil {
+				return err
+			}
+		}
+		made = append(made, s.Posted)
+	}
+	return w.o.Catalog.Finish(ctx, f, made)
+}
+
+// reportDamage tells the owner who has asked for a file. A move only counts it as lost.
+func (w *worker) reportDamage(ctx context.Context, f repost.File) error {
+	w.o.Log.Error("the copy at home does not have the hash of its file, so it is not sent; upload the original again", "file", f.ID)
+	if f.Former {
+		return nil
+	}
+	return w.o.Catalog.GiveUp(ctx, f.File, fmt.Sprintf("I have not sent “%s” again, because its copy at home is damaged. Upload the original again.", f.Name))
+}
+
+// post makes the post of a step.
+func (w *worker) post(ctx context.Context, p plan, s step, sums checksums) (made repost.Posted, err error) {
+	s.Random = cmp.Or(s.Random, rand.Int64()|1)
+	if s.needsUpload() {
+		if s.Document.UploadedDocument, err = w.upload(ctx, p, s, sums); err != nil {
+			return made, err
+		}
+	}
+	made.Draft = s.Draft
+	err = w.patiently(ctx, func() (err error) {
+		var note teleplay.PostNote
+		if made.Draft, note, err = w.o.Catalog.SaveDraft(ctx, p.file.File, made.Draft); err != nil {
+			return err
+		}
+		note.Document, note.Key, note.Hash = s.Document.ID, s.Key, p.file.Hash
+		note.Name, note.Segment = p.label(s, note.Name)
+		caption, _ := note.Caption("")
+		made.Message, err = w.o.Telegram.Post(ctx, made.Draft, caption)
+		return err
+	})
+	if isRefusal(err) {
+		err = cmp.Or(w.o.Catalog.DropDraft(ctx, made), err)
+	}
+	return made, err
+}

@@ -1,0 +1,75 @@
+package server
+
+import (
+	"context"
+	"io"
+	"slices"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/backup"
+	"github.com/teleplay/teleplay/internal/keep/inventory"
+	"github.com/teleplay/teleplay/internal/move/mover"
+	"github.com/teleplay/teleplay/internal/move/repost"
+	"github.com/teleplay/teleplay/node"
+)
+
+// addMover adds the part that gives files new posts.
+func (l *LeaderTasks) addMover() {
+	s := l.o.Settings
+	l.mover = mover.New(mover.Options{
+		Catalog:       l.DB.Parts().Moves,
+		Telegram:      soleReposts{l.bot.Uploads().Reposts(), l.Backups},
+		Uploads:       soleUploads{l.bot, l.Backups},
+		Home:          homeDisks{l.o.Inventory, l.o.Engine, time.Now()},
+		Watched:       func() bool { return l.o.API.Stats().Streams > 0 || l.Watchers.Any() },
+		BackUp:        l.backUp,
+		BackUpSoon:    l.Backups.CopyNow,
+		CheckChannel:  l.CheckChannel,
+		SwitchChannel: l.SwitchChannel,
+		Admins:        teleplay.Administrators(s.AdminUsers, s.AuthUsers),
+		Log:           l.o.Log,
+	})
+}
+
+// soleReposts makes no post when soleUploads makes none.
+type soleReposts struct {
+	repost.Telegram
+	backups *backup.Scheduler
+}
+
+func (s soleReposts) Post(ctx context.Context, d repost.Draft, caption string) (int32, error) {
+	if err := mayPost(ctx, s.backups); err != nil {
+		return 0, err
+	}
+	return s.Telegram.Post(ctx, d, caption)
+}
+
+// A new leader expects further nodes for joinTime, and for returnTime those that it knows to keep files.
+const joinTime, returnTime = 5 * time.Second, time.Minute
+
+// homeDisks implements mover.Home.
+type homeDisks struct {
+	index   *inventory.Index
+	engine  *node.Engine
+	started time.Time
+}
+
+func (h homeDisks) Has(f teleplay.File) bool { return h.index.HasAllAnywhere(f) }
+
+func (h homeDisks) Open(ctx context.Context, f teleplay.File) io.ReaderAt {
+	return h.engine.CachedAnywhere(ctx, f)
+}
+
+func (h homeDisks) Nodes() (ids []string, complete bool) {
+	complete = time.Since(h.started) >= joinTime
+	for _, n := range h.index.Nodes() {
+		if n.Present {
+			ids = append(ids, n.ID)
+		} else if n.Pending || n.Absent < returnTime {
+			complete = false
+		}
+	}
+	slices.Sort(ids)
+	return ids, complete
+}
