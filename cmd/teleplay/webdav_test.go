@@ -84,6 +84,7 @@ func startInBackground(t *testing.T, cmd *exec.Cmd) {
 }
 
 // TestRcloneChecksWebDAV compares the library with a tree on the disk: at the leader, and at a follower behind each proxy.
+// Then it copies the library as the manual says.
 func TestRcloneChecksWebDAV(t *testing.T) {
 	t.Parallel()
 	seed := fmt.Sprintf("127.0.0.1:%d", freeport.For(t))
@@ -121,6 +122,7 @@ func TestRcloneChecksWebDAV(t *testing.T) {
 			t.Errorf("at %s, rclone found %d equal files, want 9:\n%s", name, equal, report)
 		}
 	}
+	f.checkLeaving(tree, password)
 }
 
 // TestDLNARecipe runs the recipe of docs/DEVICES.md. It finds, lists and reads the library as a television does.
