@@ -48,7 +48,7 @@ func TestCommandsInOperatorPagesExist(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, command := range findAll(t, `(?m)(?:^(?:bin/|sudo )?teleplay|exec backend teleplay|run --rm backend) ([a-z][\w =./~-]*)`, code, 8) {
-		if _, err := parser.Parse(strings.Fields(command)); err != nil {
+		if _, err := parser.Parse(protectChannelID(strings.Fields(command))); err != nil {
 			t.Errorf("the docs have the command teleplay %s: %v", command, err)
 		}
 	}

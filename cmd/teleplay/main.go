@@ -1,6 +1,6 @@
 // Command teleplay is the program of TelePlay. Its command serve runs a node, setup asks for its settings,
 // status shows all nodes, doctor finds problems in the settings and on the machine, import copies the library of an
-// older TelePlay, and demo starts a sample library. backup, restore, rebuild and recovery-key keep a library
+// older TelePlay, and demo starts a sample library. backup, restore, rebuild, move and recovery-key keep a library
 // from being lost. upload sends files from any machine. fake-telegram runs the fake Telegram server that the demo and the tests use.
 //
 // This package has only the commands. The settings are in internal/config, and the running node is
@@ -42,6 +42,7 @@ type commands struct {
 	Backup       backupCommand      `cmd:"" help:"Write an encrypted backup of the library into a file, also while the node runs. The leader stores such backups in the channel by itself."`
 	Restore      restoreCommand     `cmd:"" help:"Bring a library back on an empty machine, from a backup in the channel or from a file. It asks for the recovery key."`
 	Rebuild      rebuildCommand     `cmd:"" help:"Make a file of each post in the channel that has none, if there is no backup, while no node runs."`
+	Move         moveCommand        `cmd:"" help:"Move the library to a new storage channel, also if the old one was deleted. Run it on the leader, while the node runs."`
 	RecoveryKey  recoveryKeyCommand `cmd:"" help:"Print the recovery key, which restore needs. Keep it outside this machine. With --change, replace it."`
 	Demo         demoCommand        `cmd:"" help:"Start a sample library with a fake Telegram, to try TelePlay."`
 	FakeTelegram fakeCommand        `cmd:"" help:"Run the fake Telegram that the demo and the tests use."`
@@ -80,7 +81,7 @@ func (p *program) run(ctx context.Context) int {
 		fmt.Fprintln(p.stderr, err)
 		return 1
 	}
-	parsed, err := parser.Parse(p.args)
+	parsed, err := parser.Parse(protectChannelID(p.args))
 	if exited {
 		return 0
 	}

@@ -97,6 +97,7 @@ func (m *monitor) handler() http.Handler {
 		writeJSON(w, list)
 	})
 	mux.Handle("POST "+LiveCheckPath, m.liveCheck)
+	mux.Handle(MovePath, MoveHandler(m.secret, m.mover))
 	mux.HandleFunc("GET /debug/pprof/", pprof.Index)
 	mux.HandleFunc("GET /debug/pprof/profile", pprof.Profile)
 	mux.HandleFunc("GET /debug/pprof/symbol", pprof.Symbol)

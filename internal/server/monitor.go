@@ -18,7 +18,7 @@ import (
 
 // monitor collects what a node reports about itself: metrics, status, alarms and incidents. It
 // serves them at the address in PRIVATE_BIND, the metrics port. This port needs no login, so its
-// data contains no names of users or files.
+// data contains no names of users or files, except for callers with a MoveToken.
 type monitor struct {
 	collector
 	cluster     *cluster
@@ -29,6 +29,7 @@ type monitor struct {
 	mainBot     int64                       // id of the main bot; 0 = this node does not have the main bot's token
 	info        Status
 	liveCheck   http.Handler // see Options.LiveCheck
+	secret      string       // JWT_SECRET; see MoveToken
 	name        string
 	url         string
 	memory      int64 // size of the memory cache in bytes

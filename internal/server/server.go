@@ -146,7 +146,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 	mon := &monitor{
 		collector: collector{nil, engine, chunks, disk, pool, tg.Keys, c.source}, mainBot: s.BotToken.Bot(), liveCheck: o.LiveCheck(pool),
 		info:   Status{Version: o.Version, Started: time.Now(), DataDir: config.RealPath(s.DataDir), Address: ln.Addr().String()},
-		memory: s.MemoryCacheSize(), cluster: c, name: s.Name(), url: s.URL(),
+		memory: s.MemoryCacheSize(), cluster: c, name: s.Name(), url: s.URL(), secret: string(s.JWTSecret),
 	}
 	var readings keep.Readings
 	converter, closeConverter := c.converts.open(ctx, &s, engine, &readings)
