@@ -144,7 +144,8 @@ func (j *workJoiner) votes(groups []*nameGroup) (votes []vote) {
 		return 1
 	}
 	slices.SortStableFunc(votes, func(a, b vote) int {
-		return cmp.Or(b.files-a.files, renamed(a)-renamed(b), a.work.added.Compare(b.work.added), cmp.Compare(a.work.ID, b.work.ID))
+		return cmp.Or(b.files-a.files, renamed(a)-renamed(b), a.work.added.Compare(b.work.added), cmp.Compare(a.work.ID, b.work.ID),
+			cmp.Compare(a.group.name.Key, b.group.name.Key), a.group.name.Year-b.group.name.Year)
 	})
 	return votes
 }
