@@ -2,6 +2,7 @@ package catalog_test
 
 import (
 	"context"
+	"database/sql"
 	"fmt"
 	"slices"
 	"strings"
@@ -16,7 +17,7 @@ import (
 )
 
 // BenchmarkLargeFolder compares a change in a folder of 20,000 files with the same change in a folder of 200. Half of the files
-// are films, and half are episodes of series with 20 each. Nothing updates the statistics of the database.
+// are films, and half are episodes of series with 20 each. PostgreSQL gets its first statistics only after the scan.
 func BenchmarkLargeFolder(b *testing.B) {
 	var limits ratioLimits
 	for _, database := range []string{"sqlite", "postgres"} {
@@ -74,6 +75,7 @@ func madeUpTitle(n int) string {
 type flatFolder struct {
 	b            *testing.B
 	url          string
+	postgres     *sql.DB // nil for SQLite
 	db           *catalog.DB
 	user, folder int32
 	files        []int32
@@ -82,7 +84,11 @@ type flatFolder struct {
 func newFlatFolder(b *testing.B, database, folder string) *flatFolder {
 	f := &flatFolder{b: b, url: sqlite(b, false).url}
 	if database == "postgres" {
-		f.url = postgres(b, true).url
+		p := postgres(b, true)
+		f.url, f.postgres = p.url, p.openRaw(b)
+		for _, table := range []string{"files", "works", "work_keys", "file_ties"} {
+			execute(b, f.postgres, `ALTER TABLE `+table+` SET (autovacuum_enabled = false)`)
+		}
 	}
 	f.open()
 	b.Cleanup(func() { f.db.Close() })
@@ -149,6 +155,9 @@ func (f *flatFolder) scan(files int) (took []float64) {
 	}
 	for batch := range slices.Chunk(names, 200) {
 		took = append(took, f.timed(func() { f.add(batch...) }, f.describe))
+	}
+	if f.postgres != nil {
+		execute(f.b, f.postgres, `ANALYZE`) // it would do that by itself within a minute
 	}
 	return took
 }

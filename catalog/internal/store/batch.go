@@ -19,6 +19,10 @@ const BatchSize = 2000
 // fewRows is how many rows a small or busy machine can change within the usual time limit of a statement.
 const fewRows = 100
 
+// withoutIndex returns an SQL condition that only filters the rows that other conditions have found. Until PostgreSQL has
+// new statistics, it may expect an owner to have one file outside the trash, and then reads all of them.
+func withoutIndex(condition string) string { return `coalesce(` + condition + `, false)` }
+
 // raiseTimeoutFor calls RaiseTimeout if these rows are more than a few.
 func (t *Tx) raiseTimeoutFor(ids []int32) error {
 	if len(ids) > fewRows {
@@ -35,7 +39,7 @@ func (t *Tx) UpdateRows(user int32, ids []int32, statement string, args ...any) 
 		return err
 	}
 	for batch := range slices.Chunk(ids, BatchSize) {
-		query := statement + ` WHERE user_id = $1 AND ` + t.DB.Dialect.InList("id", "$2")
+		query := statement + ` WHERE user_id + 0 = $1 AND ` + t.DB.Dialect.InList("id", "$2")
 		if _, err := t.Exec(query, append([]any{user, sqldb.JSONList(batch...)}, args...)...); err != nil {
 			return err
 		}

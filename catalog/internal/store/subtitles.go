@@ -45,9 +45,10 @@ const (
 // video in its folder with the same name or the same episode.
 func (t *Tx) selectCompanionCopies() string {
 	d := t.DB.Dialect
-	same := `WHERE ` + d.InList("v.id", "$1") + ` AND o.user_id = v.user_id AND coalesce(o.folder_id, 0) = coalesce(v.folder_id, 0) AND o.deleted_at IS NULL`
-	return `SELECT v.id AS video, o.id AS other FROM files v CROSS JOIN files o` + d.IndexedBy("files_films") + same + ` AND o.film_key = v.film_key
-		UNION SELECT v.id, o.id FROM files v CROSS JOIN files o` + d.IndexedBy("files_work") + same + `
+	const beside = `o.user_id = v.user_id AND coalesce(o.folder_id, 0) = coalesce(v.folder_id, 0) AND o.deleted_at IS NULL`
+	return `WITH v AS MATERIALIZED (SELECT id, user_id, folder_id, film_key, role, work_id, work_order FROM files WHERE ` + d.InList("id", "$1") + `)
+		SELECT v.id AS video, o.id AS other FROM v CROSS JOIN files o` + d.IndexedBy("files_films") + `WHERE ` + beside + ` AND o.film_key = v.film_key
+		UNION SELECT v.id, o.id FROM v CROSS JOIN files o` + d.IndexedBy("files_work") + `WHERE ` + withoutIndex(beside) + `
 			AND v.role IN ('episode', 'special') AND o.work_id = v.work_id AND o.work_order = v.work_order AND o.role = v.role`
 }
 
@@ -57,7 +58,7 @@ func (t *Tx) companionsOf(ids []int32) (found []companion, err error) {
 	const columns = `SELECT c.id, coalesce(c.folder_id, 0), c.file_name, c.file_type, c.role,
 		c.label, c.companion_of IS NULL, v.id, v.file_name, v.user_id, coalesce(v.folder_id, 0),
 		c.work_order, v.work_name, c.reads_as `
-	const usable = ` AND c.user_id = v.user_id AND c.deleted_at IS NULL AND c.` + IsCompanionRole
+	usable := ` AND ` + withoutIndex(`c.user_id = v.user_id AND c.deleted_at IS NULL AND c.`+IsCompanionRole)
 	rows, err := List(t, func(s Scanner) (r companion, err error) {
 		err = s.Scan(&r.id, &r.folder, &r.name, &r.kind, &r.role, &r.label, &r.wholeFilm, &r.video, &r.videoName, &r.videoFolder.Owner, &r.videoFolder.ID,
 			&r.order, sqldb.AsJSON(&r.videoWork), &r.readsAs)
@@ -103,7 +104,8 @@ func (t *Tx) followingCompanions(ids []int32) (map[int32]companion, error) {
 	d := t.DB.Dialect
 	videos, err := List(t, ScanID, `SELECT other FROM (`+t.selectCompanionCopies()+`) pair
 		UNION SELECT o.id FROM files v CROSS JOIN files o`+d.IndexedBy("files_work")+`
-		WHERE `+d.InList("v.id", "$1")+` AND v.`+isFilmRole+` AND o.work_id = v.work_id AND o.deleted_at IS NULL AND o.`+isFilmRole, sqldb.JSONList(ids...))
+		WHERE `+d.InList("v.id", "$1")+` AND v.`+isFilmRole+` AND o.work_id = v.work_id
+		AND `+withoutIndex(`o.deleted_at IS NULL AND o.`+isFilmRole), sqldb.JSONList(ids...))
 	if err != nil {
 		return nil, err
 	}

@@ -57,8 +57,8 @@ func (a FileAges) Bring(files []int32) error {
 	}
 	_, err := a.t.Exec(`UPDATE works AS w SET min_age = brought.age FROM (SELECT f.work_id, max(f.min_age) AS age FROM files f
 		WHERE `+a.t.DB.Dialect.InList("f.id", "$1")+` AND f.min_age IS NOT NULL
-		AND f.deleted_at IS NULL AND f.role NOT IN ('subtitle', 'artwork', 'nfo') GROUP BY 1) brought
-		WHERE w.id = brought.work_id AND w.min_age IS NULL`, sqldb.JSONList(files...))
+		AND `+withoutIndex(`f.deleted_at IS NULL`)+` AND f.role NOT IN ('subtitle', 'artwork', 'nfo') GROUP BY 1) brought
+		WHERE w.id = brought.work_id AND `+withoutIndex(`w.min_age IS NULL`), sqldb.JSONList(files...))
 	return err
 }
 
@@ -69,7 +69,7 @@ func (a FileAges) settle(files []int32) (raised []int32, err error) {
 	for _, step := range [][2]string{
 		{`w.min_age`, `files f CROSS JOIN works w WHERE w.id = f.work_id AND ` + in("f.id", "$1")},
 		{`v.min_age`, `files f CROSS JOIN files v WHERE v.id = f.companion_of AND f.age_basis <> 'person' AND ` + in("f.id", "$1")},
-		{`v.min_age`, `files v CROSS JOIN files f WHERE v.id = f.companion_of AND f.age_basis <> 'person' AND ` + in("v.id", "$1")},
+		{`v.min_age`, `files f CROSS JOIN files v WHERE v.id = f.companion_of AND f.age_basis <> 'person' AND ` + in("f.companion_of", "$1")},
 	} {
 		for batch := range slices.Chunk(files, BatchSize) {
 			ids, err := a.raise(step[0], step[1], sqldb.JSONList(batch...))

@@ -219,9 +219,13 @@ func (t *Tx) UpdateGroupedFiles(owner int32, rows [][]any, set, condition string
 		if err != nil {
 			return err
 		}
-		// The addition keeps the database from reading all files of the owner.
-		if _, err := t.Exec(`UPDATE files AS f SET `+set+` FROM `+t.DB.Dialect.JSONRows("$2")+`
-			WHERE f.id = CAST(j.value ->> 0 AS INTEGER) AND f.user_id + 0 = $1`+condition, owner, string(text)); err != nil {
+		ids := make([]any, len(batch))
+		for i, row := range batch {
+			ids[i] = row[0]
+		}
+		d := t.DB.Dialect
+		if _, err := t.Exec(`UPDATE files AS f SET `+set+` FROM `+d.JSONRows("$2")+` WHERE f.id = CAST(j.value ->> 0 AS INTEGER)
+			AND `+d.InList("f.id", "$3")+` AND `+withoutIndex(`f.user_id = $1`+condition), owner, string(text), sqldb.AsJSON(&ids)); err != nil {
 			return err
 		}
 		t.ResetTimeout()

@@ -42,10 +42,9 @@ func readBatches[T any](r *unitReader, numbers []int32, query func(t *Tx, list s
 
 func (r *unitReader) Files(ids []int32) ([]works.File, error) {
 	files, err := readBatches(r, ids, func(t *Tx, list string) ([]storedFile, error) {
-		// "IS TRUE" leaves the database only the index of the ids.
 		in := t.DB.Dialect.InList
 		return List(t, r.scanFile, selectStoredFile+` WHERE `+in("f.id", "$3")+`
-			AND (f.user_id = $1 AND f.deleted_at IS NULL AND `+in("coalesce(f.folder_id, 0)", "$2")+`) IS TRUE`,
+			AND `+withoutIndex(`f.user_id = $1 AND f.deleted_at IS NULL AND `+in("coalesce(f.folder_id, 0)", "$2")),
 			r.top.Owner, sqldb.JSONList(r.folders()...), list)
 	})
 	r.stored = append(r.stored, files...)
