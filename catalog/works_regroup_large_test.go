@@ -70,8 +70,10 @@ func testChangeInLargeUnit(t *testing.T, tc *testCatalog) {
 // Two users make the same changes. The folder of the second is small, so it is always grouped as a whole.
 func testRandomChangesInLargeUnit(t *testing.T, tc *testCatalog, seed uint64) {
 	ctx, top := t.Context(), []string{"Oak/", "", "Club/"}[seed%3]
+	// Trailers have years, so that none becomes a film while its film is in the trash. It could keep the id of that film
+	// if the restore has to wait for the background.
 	forms := strings.Split("@ (200#).mkv|@ (200#).mp4|@.mkv|@ S01E0#.mkv|@ S01E0#.mkv|@ - 0#.mp4|@ (200#).en.srt|@ S01E0#.srt|@ (200#)-poster.jpg|"+
-		"@-trailer.mp4|@.iso|@.nfo|fanart.jpg", "|")
+		"@ (200#)-trailer.mp4|@.iso|@.nfo|fanart.jpg", "|")
 	steps := 30
 	if needs.LongVariant() {
 		steps = 150
@@ -116,7 +118,7 @@ func testRandomChangesInLargeUnit(t *testing.T, tc *testCatalog, seed uint64) {
 				err = tc.TrashFile(ctx, user, id)
 			case action == 3:
 				tc.setReadsAs(t, f, name(path.Ext(f.Name)))
-			case action == 4 && f.Work != nil:
+			case action == 4 && f.Work != nil && works.IsMain(f.Work.Role):
 				err = tc.Works().Details().SetAge(ctx, user, f.Work.ID, new(random.IntN(19)))
 			case action <= 6 && f.Kind == teleplay.Video:
 				c := []works.Correction{{NoWork: true}, {Automatic: true}, {Kind: teleplay.WorkFilm, Title: "One"}, {Kind: teleplay.WorkFilm, Title: "Two"},

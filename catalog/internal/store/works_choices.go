@@ -1,6 +1,9 @@
 package store
 
 import (
+	"cmp"
+	"slices"
+
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/internal/works/lookup"
@@ -69,6 +72,11 @@ func withCorrections(files []storedFile, automatic []works.Place) []FilePlace {
 		} else {
 			moved[p.Work] = append(others, i)
 		}
+	}
+	for _, videos := range moved { // the order in which the files were read must not matter
+		slices.SortFunc(videos, func(a, b int) int {
+			return cmp.Or(files[a].added.Compare(files[b].added), cmp.Compare(files[a].ID, files[b].ID))
+		})
 	}
 	for i, p := range automatic {
 		if siblings := moved[p.Work]; works.IsMain(p.Role) && isNew(i) && siblings != nil && files[siblings[0]].workKind != teleplay.WorkFilm {

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
@@ -23,6 +24,7 @@ type FilePlace struct {
 type storedFile struct {
 	works.File
 	filePlace FilePlace
+	added     time.Time
 	tagsRead  bool
 	workKind  teleplay.WorkKind
 }
@@ -94,7 +96,7 @@ func (t *Tx) filesOfUnit(u unit) ([]storedFile, error) {
 
 const selectStoredFile = `SELECT f.id, coalesce(f.folder_id, 0), f.file_name, f.file_type, f.duration, f.tags, f.tags IS NOT NULL,
 	f.work_id, coalesce((SELECT kind FROM works WHERE id = f.work_id), ''), f.work_name, f.role, f.companion_of, f.label,
-	f.season, f.episode_number, f.last_episode, f.part, f.work_order, f.correction, f.nfo_numbers, f.reads_as, f.attached FROM files f`
+	f.season, f.episode_number, f.last_episode, f.part, f.work_order, f.correction, f.nfo_numbers, f.reads_as, f.attached, f.created_at FROM files f`
 
 func (u unit) scanFile(s Scanner) (f storedFile, err error) {
 	var folder int32
@@ -102,7 +104,7 @@ func (u unit) scanFile(s Scanner) (f storedFile, err error) {
 	err = s.Scan(&f.ID, &folder, &f.Name, &f.Kind, &f.Duration, sqldb.AsJSON(&f.Tags),
 		&f.tagsRead, (*sqldb.NullID)(&p.WorkID), &f.workKind, sqldb.AsJSON(&p.Work),
 		&p.Role, (*sqldb.NullID)(&p.Of), &p.Label, &p.Season, &p.Episode, &p.LastEpisode, &p.Part,
-		&p.Order, sqldb.AsJSON(&p.Correction), sqldb.AsJSON(&f.Numbers), &f.ReadsAs, &f.Attached)
+		&p.Order, sqldb.AsJSON(&p.Correction), sqldb.AsJSON(&f.Numbers), &f.ReadsAs, &f.Attached, (*sqldb.Time)(&f.added))
 	f.Path, p.File = u.paths[folder], f.ID
 	if p.Role != teleplay.RoleSubtitle && p.Role != teleplay.RoleArtwork && p.Role != teleplay.RoleNFO { // both have the same column
 		p.Of, p.AgeOf = 0, p.Of
