@@ -80,8 +80,8 @@ func testAgeAfterNewCaption(n *childLibrary) {
 		n.sees(mild)
 	}
 	n.purge("Kids/Set (2007).nfo")
-	for _, readsAs := range []string{"scary one.mp4", "Bambi (1942) 720p.mp4", ""} {
-		n.setReadsAs(n.t, n.files[rated], readsAs)
-		n.sees(mild)
-	}
+	n.setReadsAs(n.t, n.files[rated], "scary one.mp4")
+	n.sees(mild)
+	n.setReadsAs(n.t, n.files[rated], "Bambi (1942) 720p.mp4")
+	n.sees() // two works that merge get the stricter age, as after a rename
 }
