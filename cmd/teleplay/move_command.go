@@ -46,7 +46,10 @@ func (c *moveCommand) Run(ctx context.Context, p *program) error {
 		fmt.Fprint(p.stdout, moveStatusText(status))
 		return listLostFiles(ctx, p.stdout, leader)
 	}
-	if status.State == move.Idle || status.Channel != channel { // otherwise an earlier run has started this move
+	if status.Channel == channel && status.State == move.Idle {
+		return &exitError{2, "teleplay: this is the storage channel already. Create a new channel, and name that one."}
+	}
+	if status.Channel != channel { // otherwise an earlier run has started this move
 		if err := c.start(ctx, p, leader, channel); err != nil {
 			return err
 		}

@@ -26,7 +26,7 @@ type instantMover struct {
 
 func (m *instantMover) Status(context.Context) (move.Status, error) {
 	if m.channel.Load() == 0 {
-		return move.Status{State: move.Idle}, nil
+		return move.Status{State: move.Idle, Channel: -1001000000001}, nil
 	}
 	return move.Status{State: move.Done, Channel: m.channel.Load(), Moved: 7}, nil
 }
@@ -68,6 +68,7 @@ func TestMoveCommand(t *testing.T) {
 		}
 	}
 	run("move @films", "", 2, "begins with -100")
+	run("move -1001000000001 --yes", "", 2, "the storage channel already")
 	run("move -1002000000002 --yes", "", 1, "teleplay: Add the bot.")
 	run("move -1002000000001", "no\n", 2, `will move to the channel "New"`)
 	run("move -1002000000001", "", 2, "add --yes")
