@@ -10,11 +10,12 @@ import (
 type backupRoutes struct{}
 
 type backupJSON struct {
-	RecoveryKey string  `json:"recovery_key"`
-	MadeAt      *string `json:"made_at"`
-	Busy        bool    `json:"busy"`
-	Problem     *string `json:"problem"`
-	ChangingKey bool    `json:"changing_key"`
+	RecoveryKey string   `json:"recovery_key"`
+	MadeAt      *string  `json:"made_at"`
+	Busy        bool     `json:"busy"`
+	Problem     *string  `json:"problem"`
+	ChangingKey bool     `json:"changing_key"`
+	Nodes       []string `json:"nodes"`
 }
 
 // getBackup handles GET /api/admin/backup.
@@ -62,6 +63,7 @@ func writeBackup(ctx context.Context, q *request, status int) error {
 		return err
 	}
 	out := backupJSON{RecoveryKey: s.RecoveryKey, Busy: s.Busy, Problem: shapes.NullIfEmpty(s.Problem), ChangingKey: s.ChangingKey}
+	out.Nodes = append([]string{}, s.Nodes...)
 	if !s.Made.IsZero() {
 		out.MadeAt = new(shapes.Timestamp(s.Made))
 	}

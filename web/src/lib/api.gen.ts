@@ -255,20 +255,9 @@ export interface Schemas {
     /** The name of the new folder; null or empty = the channel's title. */
     name?: string | null
   }
-  Storage: {
-    /** Total size in bytes, without the trash. */
-    total_size: number
-    /** Always -1: there is no limit. */
-    limit: number
-    /** Number of files. */
-    files: number
-    by_type: {
-      video: number
-      audio: number
-      document: number
-      image: number
-    }
-    trash_size: number
+  StorageChannel: {
+    /** Telegram has refused all bots for ten minutes: the channel was deleted, or the bots were removed from it. Always false for a child. */
+    channel_lost: boolean
   }
   Amount: {
     files: number
@@ -1078,6 +1067,21 @@ export interface Schemas {
     /** All files that were moved, with their subtitles. Files that were in the folder already are left out. */
     ids: Array<number>
   }
+  Storage: {
+    /** Total size in bytes, without the trash. */
+    total_size: number
+    /** Always -1: there is no limit. */
+    limit: number
+    /** Number of files. */
+    files: number
+    by_type: {
+      video: number
+      audio: number
+      document: number
+      image: number
+    }
+    trash_size: number
+  }
   BotInfo: {
     username: string
     name: string | null
@@ -1384,6 +1388,8 @@ export interface Schemas {
     problem: string | null
     /** The storage channel may still have backups that an older key opens. */
     changing_key: boolean
+    /** The names of the nodes that have the newest backup on their disks. An older leader leaves it out. */
+    nodes?: Array<string>
   }
   NewKey: {
     recovery_key: string
@@ -2694,11 +2700,11 @@ export interface Operations {
     answer: Schemas['Message']
   }
   /** Find out whether the storage channel is lost. */
-  'GET /api/storage': {
+  'GET /api/storage-channel': {
     path: undefined
     query: undefined
     body: undefined
-    answer: Schemas['Storage']
+    answer: Schemas['StorageChannel']
   }
   /** List the user's missing files that only their originals can bring back. */
   'GET /api/lost-files': {

@@ -26,6 +26,7 @@ import { MiniPlayer } from '@/features/player/components/mini-player'
 import { player } from '@/features/player/engine/player'
 import { Account as AccountSettings } from '@/features/settings/components/account'
 import { Channels as ChannelSettings } from '@/features/settings/components/channels'
+import { LostFiles } from '@/features/settings/components/lost-files'
 import { People as PeopleSettings } from '@/features/settings/components/people'
 import { Server as ServerSettings } from '@/features/settings/components/server'
 import { SettingsFrame, type SettingsTab } from '@/features/settings/components/settings-frame'
@@ -157,6 +158,7 @@ export const Links = () => (
 export const Keeps = () => (
   <Tab tab="keeps">
     <KeepList admin={useQuery(meQuery).data?.admin === true} />
+    <LostFiles />
   </Tab>
 )
 export const People = () => (
@@ -170,7 +172,7 @@ export const Server = () => (
   </Tab>
 )
 
-export const Home = () => <HomePage />
+export const Home = () => <HomePage admin={useQuery(meQuery).data?.admin === true} />
 export const Films = () => <WallPage kind="film" />
 export const Series = () => <WallPage kind="series" />
 export const SeriesByKey = () => <ByKey kind="series" />

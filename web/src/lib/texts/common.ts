@@ -73,11 +73,11 @@ export const errorTexts = {
   folderCycle: { title: 'A folder cannot go into itself', next: 'Choose another place.' },
   fileMissing: {
     title: 'The stored copy of this file is gone',
-    next: 'It was deleted in Telegram. Send the file to the bot again, or post it in its attached channel.',
+    next: 'It was deleted in Telegram. Upload the original, send it to the bot again, or post it in its attached channel.',
   },
   channelUnavailable: {
     title: 'TelePlay cannot read the channel of this file',
-    next: 'The person who has attached it sees what to do under Settings, Channels.',
+    next: 'The person who has attached it sees what to do under Settings, Channels. For the storage channel, an administrator sees it under Settings, Server.',
   },
   noRoom: (reason: string) => ({ title: 'There is not enough room at home', next: reason }),
   notFound: { title: 'It is not here any more', next: 'It may have been moved or deleted.' },

@@ -77,7 +77,7 @@ export const playerTexts = {
     },
     missing: {
       title: 'The stored copy of this file is gone',
-      text: 'It was deleted in Telegram. Send the file to the bot again.',
+      text: 'It was deleted in Telegram. Upload the original or send it to the bot again, and it returns to its place.',
     },
     'no-channel': {
       title: errorTexts.channelUnavailable.title,

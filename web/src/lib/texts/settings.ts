@@ -101,7 +101,7 @@ export const languageTexts = {
 export const backupTexts = {
   backup: 'Backup',
   backupHint:
-    'Every night TelePlay stores an encrypted copy of the library’s people, folders, names and progress in the channel.',
+    'Every night TelePlay stores an encrypted copy of the library’s people, folders, names and progress in the channel, and on the nodes’ disks.',
   loading: 'Asking for the last backup…',
   busy: 'Making a backup…',
   due: 'The next backup follows in a few minutes, if the library has files.',

@@ -6,6 +6,7 @@ import {
   CircleOff,
   Clapperboard,
   CirclePlay,
+  CloudUpload,
   Download,
   FolderInput,
   FolderOpen,
@@ -30,6 +31,7 @@ import { folderPath, paths, ROOT } from '@/config/paths'
 import { keepTexts } from '@/lib/texts/keeps'
 import { commandTexts as texts } from '@/lib/texts/library'
 import { externalTexts, trackTexts } from '@/lib/texts/player'
+import { sendAgainTexts } from '@/lib/texts/storage'
 import { correctionTexts } from '@/lib/texts/works'
 import type { Actions, Command, InGroup, Situation } from './command'
 import { addressOf, fileOf, isOwn, isReceived, type Item, nameOf, parentOf } from './item'
@@ -343,6 +345,16 @@ export const itemCommands: InGroup[] = [
       (item, { actions }) =>
         item.type === 'file' && (() => actions.ask({ ask: 'details', file: item.file })),
     ),
+  },
+  {
+    id: 'send-again',
+    changes: true,
+    label: sendAgainTexts.command,
+    icon: CloudUpload,
+    when: onItem((item, { actions, me }) => {
+      const file = isOwn(item, me) ? fileOf(item) : undefined
+      return file?.missing === true && file.at_home && (() => actions.sendAgain(file))
+    }),
   },
   {
     id: 'separate',

@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
+import { useLocation } from '@tanstack/react-router'
 import { CircleAlert, CircleCheck, History, ListTodo } from 'lucide-react'
 import { Answered } from '@/components/ui/answered'
 import { Group, Row, Rows } from '@/components/ui/rows'
@@ -8,13 +9,28 @@ import { formatMoment } from '@/lib/format'
 import { serverTexts as texts } from '@/lib/texts/settings'
 import { statusQuery } from '../api/admin'
 import { SAMPLES } from '../core/history'
+import { Move } from './move'
 import { NodeCard } from './node-card'
+import { Safety } from './safety'
 import styles from './server.module.css'
 
 const SHOWN_EVENTS = 10
 
-/** For administrators: what is wrong, what the nodes do now, and what has happened. */
+/** For administrators. The alarm on Home links to `#move`, which puts the move first. */
 export function Server() {
+  const moveAsked = useLocation({ select: ({ hash }) => hash === 'move' })
+  return (
+    <>
+      {moveAsked && <Move asked />}
+      <Status />
+      <Safety />
+      {!moveAsked && <Move asked={false} />}
+    </>
+  )
+}
+
+/** What is wrong, what the nodes do now, and what has happened. */
+function Status() {
   const query = useQuery(statusQuery)
   return (
     <Answered query={query}>

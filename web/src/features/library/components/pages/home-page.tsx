@@ -7,6 +7,7 @@ import { homeTexts as texts } from '@/lib/texts/library'
 import { usePendingChanges } from '../../api/changes'
 import { filesQuery } from '../../api/files'
 import { homeQuery } from '../../api/home'
+import { storageQuery } from '../../api/storage'
 import { newWorksQuery } from '../../api/works'
 import { filesAfter, foldersAfter } from '../../core/change'
 import { fileEntries, ROW_LENGTH, watchEntries } from '../../core/home-rows'
@@ -18,6 +19,7 @@ import { EmptyFolder } from '../lists/empty'
 import { isLoading, Loaded } from '../lists/loaded'
 import { Featured } from '../works/featured'
 import { ChannelNotice } from './channel-notice'
+import { LostChannelNotice } from './lost-channel-notice'
 import { OfflineNotice } from './offline-notice'
 
 const favouritesQuery = filesQuery({
@@ -28,7 +30,7 @@ const favouritesQuery = filesQuery({
 })
 
 /** What to watch next, and what is new. */
-export function HomePage() {
+export function HomePage({ admin }: { admin: boolean }) {
   const home = useQuery(homeQuery)
   const favourites = useQuery(favouritesQuery)
   const films = useQuery(newWorksQuery('film'))
@@ -36,6 +38,7 @@ export function HomePage() {
   const albums = useQuery(newWorksQuery('album'))
   const changes = usePendingChanges()
   const scanning = useChannels().filter(isScanning)
+  const lost = useQuery(storageQuery).data?.channel_lost
   const sources = [home, favourites, films, series, albums]
 
   const started = filesAfter(home.data?.continue_watching ?? [], changes)
@@ -87,7 +90,8 @@ export function HomePage() {
     <Page name={screenNames.home} busy={isLoading(sources)}>
       <h1 className="visually-hidden">{screenNames.home}</h1>
       <Loaded sources={sources}>
-        <OfflineNotice />
+        {lost && <LostChannelNotice admin={admin} />}
+        <OfflineNotice channelLost={lost} />
         <ChannelNotice channels={scanning} />
         {featured && <Featured work={featured} />}
         <ShortRows>{drawn.slice(0, 2)}</ShortRows>

@@ -13,10 +13,10 @@ import { recentEntries, ROW_LENGTH } from '../../core/home-rows'
 import { CardRow } from '../cards/card-row'
 import styles from './home-page.module.css'
 
-/** Says that no node reaches Telegram, and offers the films that play all the same. */
-export function OfflineNotice() {
+/** Says that no node reaches Telegram, and offers the films that play all the same. A lost channel has its own notice. */
+export function OfflineNotice({ channelLost = false }) {
   const connection = useQuery(connectionQuery)
-  const offline = connection.isSuccess && !connection.data.telegram
+  const offline = channelLost || (connection.isSuccess && !connection.data.telegram)
   const files = useQuery({ ...atHomeFilesQuery, enabled: offline, staleTime: 0 }).data?.files
   const series = useQuery({ ...atHomeSeriesQuery, enabled: offline, staleTime: 0 }).data ?? []
   const changes = usePendingChanges()
@@ -24,13 +24,15 @@ export function OfflineNotice() {
   const entries = recentEntries(filesAfter(files ?? [], changes), series).slice(0, ROW_LENGTH)
   return (
     <>
-      <div role="status" className={styles.offline}>
-        <CloudOff size={24} aria-hidden="true" />
-        <p>
-          <b>{errorTexts.noTelegram.title}.</b>{' '}
-          {files?.length === 0 ? texts.nothingAtHome : texts.atHomePlays}
-        </p>
-      </div>
+      {!channelLost && (
+        <div role="status" className={styles.offline}>
+          <CloudOff size={24} aria-hidden="true" />
+          <p>
+            <b>{errorTexts.noTelegram.title}.</b>{' '}
+            {files?.length === 0 ? texts.nothingAtHome : texts.atHomePlays}
+          </p>
+        </div>
+      )}
       <CardRow
         title={keepTexts.atHome}
         entries={entries}

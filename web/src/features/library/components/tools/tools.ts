@@ -15,12 +15,14 @@ import { screenNames } from '@/lib/texts/common'
 import { keepTexts } from '@/lib/texts/keeps'
 import { dialogTexts, toastTexts } from '@/lib/texts/library'
 import { externalTexts } from '@/lib/texts/player'
+import { sendAgainTexts } from '@/lib/texts/storage'
 import { applyChange } from '../../api/changes'
 import { downloadAll } from '../../api/download-all'
 import { foldersQuery } from '../../api/folders'
 import { removeKeep } from '../../api/keeps'
 import { trashDaysQuery } from '../../api/trash'
 import { workQuery } from '../../api/works'
+import { sendFileAgain } from '../../api/storage'
 import type { Change } from '../../core/change'
 import type { Actions, List, Situation } from '../../core/command'
 import { type Entry, isReceived, type Item, keepEnding } from '../../core/item'
@@ -206,6 +208,11 @@ export class Tools implements Actions {
           ? this.ask({ ask: 'no-room', what, reason: error.detail })
           : toastError(error),
     )
+  }
+
+  sendAgain({ id, label }: MediaFile): void {
+    const text = sendAgainTexts.started(dialogTexts.quoted(label))
+    sendFileAgain(id).then(() => toast({ text }), toastError)
   }
 
   stopKeeping(keep: Keep): void {
