@@ -71,7 +71,8 @@ func (l *LeaderTasks) runStorageChannels(ctx context.Context) error {
 		l.Current().uploadStates.close()
 		refusal := l.DB.Parts().SwitchChannel(ctx, request.channel)
 		// A commit can succeed although it reports an error, so the new parts ask the catalog for their channel.
-		if err := l.Current().replace(ctx); ctx.Err() != nil {
+		err = l.Current().replace(ctx)
+		if ctx.Err() != nil {
 			return nil
 		} else if err != nil {
 			return err

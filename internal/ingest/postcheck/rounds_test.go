@@ -41,7 +41,7 @@ func (l *library) SetRound(_ context.Context, began time.Time, next int32) error
 }
 
 func (l *library) PostsFrom(_ context.Context, first int32, n int) (ids []int32, _ error) {
-	for id := first; id <= l.size && len(ids) < n; id++ {
+	for id := max(first, 1); id <= l.size && len(ids) < n; id++ {
 		ids = append(ids, id)
 	}
 	return ids, nil
