@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strconv"
 	"strings"
+	"unicode"
 )
 
 // merge returns what the name of a file and a text about it say together.
@@ -73,7 +74,8 @@ const maxAbbreviation = 6
 
 // abbreviates reports whether short is a form such as "NF" or "nrthfld" of a title such as "Northfield".
 func abbreviates(short, long string) bool {
-	isWord := short != strings.ToUpper(short) && short != strings.ToLower(short) || len(short) > maxAbbreviation
+	endsInCapital := strings.TrimRightFunc(short, unicode.IsUpper) != short && !strings.Contains(short, " ") // as "WoG" does
+	isWord := !endsInCapital && short != strings.ToUpper(short) && short != strings.ToLower(short) || len(short) > maxAbbreviation
 	if isWord && strings.ContainsAny(strings.ToLower(short[1:]), "aeiouy") || !isLatin(short) {
 		return false
 	}

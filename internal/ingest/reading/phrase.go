@@ -35,6 +35,9 @@ func readPhrase(text string) claim {
 	if onlyTags.MatchString(before) && beginsWithLetter(strings.TrimLeft(after, "]) .-")) { // as in "[S1-E04] Courier"
 		before, after = strings.TrimLeft(after, "]) .-"), ""
 	}
+	if c.episode > 0 && strings.Count(text, "-") > 2 && !strings.ContainsAny(text, " .") { // as in "Kings-Row-S02-E10"
+		before = strings.ReplaceAll(before, "-", " ")
+	}
 	c.readTitle(strings.TrimRight(before, " .-–—,:[("))
 	if c.episode > 0 && after != "" {
 		c.episodeTitle = episodeTitle(after)

@@ -21,10 +21,10 @@ var (
 	mention = regexp.MustCompile(`@\w+`)
 	// aboutFile matches what shows that "@CineBay_Dust_2014" is more than the name of a channel.
 	aboutFile = regexp.MustCompile(`(?i)_((19|20)\d\d|\d{3,4}p|s\d+_?(ep?\d+)?|ep?_?\d+|episode)(_|$)`)
-	siteFirst = regexp.MustCompile(`^[\[( ]*((?i:www[._ ][a-z0-9-]+[._ ](co[._]|com\.br)?[a-z]{2,8}|t[._]me[_/][a-z0-9]+)|[A-Za-z0-9-]+\.(` + domains +
-		`)|[A-Za-z0-9]+[_.](?i:com|org|xyz))[\]) _.-]+`)
+	siteFirst = regexp.MustCompile(`^[\[( ]*((?i:www[._ ][a-z0-9-]+[._ ](co[._]|com\.br)?[a-z]{2,8}|t[._]me[_/][a-z0-9]+)|` +
+		`(www?\d+\.)?[A-Za-z0-9-]+\.(` + domains + `)|[A-Za-z0-9]+[_.](?i:com|org|xyz))[\]) _.-]+`)
 	siteLater = regexp.MustCompile(`(?i)[ _.(\[-]+(www[._]|t[._]me[_/])[^ \])]+[\])]?`)
-	shortTag  = regexp.MustCompile(`^(\([A-Z][A-Za-z]?[A-Z]{1,3}\)|\{\w+\}|[A-Z0-9]\w*[a-z][A-Z]\w*\.[a-z]{2,6}[ _]-)[ _.-]*`)
+	shortTag  = regexp.MustCompile(`^(\([A-Z][A-Za-z]?[A-Z]{1,3}[a-z]?\)|\{\w+\}|[A-Z0-9]\w*[a-z][A-Z]\w*\.[a-z]{2,6}[ _]-)[ _.-]*`)
 	// smallTag matches a tag in small letters before a title that has capitals.
 	smallTag   = regexp.MustCompile(`^(@[a-z0-9]+(?:_[a-z]+){1,2})_\p{Lu}\p{Ll}`)
 	laterTag   = regexp.MustCompile(`(?i)([ _.-](join|(uploaded[ _])?by)[ _.]*)?[\[({]?@[a-z]\w*[\])}]?`)
