@@ -35,6 +35,7 @@ var errLater = errors.New("left for a later pass")
 // pass computes the result of one task.
 type pass struct {
 	Options
+	pace         *pace
 	task         Task
 	paused       bool // true = no provider may be called
 	memo         Memo // has only what the work still needs
@@ -46,8 +47,8 @@ type pass struct {
 	filesFail    bool  // true = that was the download of a file, so the next file would probably fail too
 }
 
-func newPass(o Options, t Task, paused bool) *pass {
-	return &pass{Options: o, task: t, paused: paused, memo: Memo{Answer: t.Memo.Answer}}
+func newPass(o Options, pace *pace, t Task, paused bool) *pass {
+	return &pass{Options: o, pace: pace, task: t, paused: paused, memo: Memo{Answer: t.Memo.Answer}}
 }
 
 func (p *pass) run(ctx context.Context) (r Result) {
@@ -158,6 +159,9 @@ func download[T any](ctx context.Context, p *pass, origin string, get func(conte
 		switch value, err = limited(ctx, get); {
 		case err == nil:
 			return value, nil
+		case errors.Is(err, errLater):
+			p.postponed = true
+			return value, err
 		case errors.Is(err, teleplay.ErrInvalid), !isFile && (errors.Is(err, teleplay.ErrNotFound) || errors.Is(err, teleplay.ErrDenied)):
 			reason = err.Error()
 		case errors.Is(err, teleplay.ErrNotFound):

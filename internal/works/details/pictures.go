@@ -102,6 +102,8 @@ func (p *pass) picture(ctx context.Context, w wantedPicture) (_ Picture, ok bool
 				data, err = p.Lookup.Picture(ctx, origin)
 			case f.Size > maxArtworkBytes:
 				err = errArtworkTooLarge
+			case f.Address.Attached && !p.pace.take(ctx, p.task.Changes == 0): // the ages of other changed works must not wait
+				err = errLater
 			default:
 				data, err = p.ReadFile(ctx, f.File)
 			}

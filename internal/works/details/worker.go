@@ -34,6 +34,7 @@ type Options struct {
 type Worker struct {
 	o           Options
 	pausedUntil time.Time
+	pace        pace
 }
 
 // New returns a Worker.
@@ -55,7 +56,7 @@ func (w *Worker) Step(ctx context.Context) (worked bool, wait time.Duration, err
 	if err != nil || t.Work == 0 {
 		return false, cmp.Or(pause, wait), err
 	}
-	p := newPass(w.o, t, pause > 0)
+	p := newPass(w.o, &w.pace, t, pause > 0)
 	r := p.run(ctx)
 	if ctx.Err() != nil {
 		return false, 0, ctx.Err()

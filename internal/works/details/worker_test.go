@@ -331,3 +331,19 @@ func TestALongSeriesIsReadInSeveralPassesAndOnlyOnce(t *testing.T) {
 		l.want("downloads after a change", l.reads, 46)
 	})
 }
+
+func TestAttachedPicturesArePaced(t *testing.T) {
+	withWork(t, teleplay.WorkSeries, func(l *library) {
+		for i := range 60 {
+			episode := l.add(fmt.Sprint(i, ".mkv"), "", works.Place{Role: teleplay.RoleEpisode, Season: 1, Episode: i + 1})
+			l.addArtwork(fmt.Sprint(i, ".jpg"), "picture", works.ArtworkThumb, episode)
+			l.task.Files[len(l.task.Files)-1].Address.Attached = true
+		}
+		l.change()
+		l.wait(9 * time.Second)
+		early := l.reads
+		if l.wait(time.Minute); early != 30 || l.reads != 60 {
+			l.t.Errorf("%d pictures were read in 10 seconds and %d in all, want 30 and 60", early, l.reads)
+		}
+	})
+}
