@@ -24,6 +24,7 @@ func TestFilesOfALostChannelAreListedButNotSent(t *testing.T) {
 	ticket := access.Viewer{Ticket: &teleplay.File{ID: 1, Date: time.Unix(1, 0), Address: posts.Address{Attached: true}}}
 	lib := library.New(library.Options{Catalog: subtitledCatalog{}, Services: library.Services{
 		Available: func(context.Context, teleplay.File) error { return lost },
+		Opened:    func(context.Context, teleplay.File) { t.Error("a file that cannot be read counts as opened") },
 	}})
 	person := access.Viewer{Session: 1}
 	if _, err := lib.File(ctx, person, 1); err != nil {

@@ -60,6 +60,15 @@ func (l *Library) File(ctx context.Context, v access.Viewer, id int32) (teleplay
 // FileToSend does what File does, and completes the date and the size of an imported file. The file of a ticket needs no
 // catalog, so l may then be nil. Otherwise it also fails as Services.Available does.
 func (l *Library) FileToSend(ctx context.Context, v access.Viewer, id int32) (teleplay.File, error) {
+	return l.fileToSend(ctx, v, id, true)
+}
+
+// FileForHeaders does what FileToSend does, for a response without the file's bytes. The file does not count as opened.
+func (l *Library) FileForHeaders(ctx context.Context, v access.Viewer, id int32) (teleplay.File, error) {
+	return l.fileToSend(ctx, v, id, false)
+}
+
+func (l *Library) fileToSend(ctx context.Context, v access.Viewer, id int32, opens bool) (teleplay.File, error) {
 	// If the ticket has no date, because the file was imported, the library may know the date by now.
 	if t := v.Ticket; t != nil && t.ID == id && (l == nil || !t.Date.IsZero()) {
 		if l == nil {
@@ -71,8 +80,10 @@ func (l *Library) FileToSend(ctx context.Context, v access.Viewer, id int32) (te
 	if err != nil {
 		return f, err
 	}
-	l.o.Opened(ctx, f)
-	return l.withDate(ctx, f), l.o.Available(ctx, f)
+	if err = l.o.Available(ctx, f); err == nil && opens {
+		l.o.Opened(ctx, f)
+	}
+	return l.withDate(ctx, f), err
 }
 
 // ticketCheckWait is how long a request with a ticket waits for the catalog.

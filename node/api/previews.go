@@ -29,7 +29,7 @@ func (rt convertedRoutes) servePreview(ctx context.Context, q *request, f telepl
 		q.SetStatusCode(204)
 		return nil
 	}
-	c.sendJPEG(q)
+	c.sendJPEG(q, f)
 	return nil
 }
 
@@ -37,13 +37,13 @@ func (rt convertedRoutes) servePreview(ctx context.Context, q *request, f telepl
 func (rt convertedRoutes) servePicture(ctx context.Context, q *request, f teleplay.File) error {
 	c, err := rt.convert(ctx, q, convert.Request{Kind: convert.Photo, File: f})
 	if err == nil {
-		c.sendJPEG(q)
+		c.sendJPEG(q, f)
 	}
 	return err
 }
 
-func (c *conversion) sendJPEG(q *request) {
+func (c *conversion) sendJPEG(q *request, f teleplay.File) {
 	c.setHeaders(q, "image/jpeg")
-	q.Response.Header.Set("Cache-Control", "private, max-age=3600")
+	q.Response.Header.Set("Cache-Control", pictureCacheControl(f, "private, max-age=3600"))
 	q.Response.SetBodyStream(c, int(c.Size))
 }

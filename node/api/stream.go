@@ -64,7 +64,11 @@ func (rt *streamRoutes) downloadFile(ctx context.Context, q *request, id int32) 
 
 // serveFile responds with a file that the viewer may open, or with a grant if a follower asks for one.
 func (rt *streamRoutes) serveFile(ctx context.Context, q *request, id int32, download bool) error {
-	f, err := q.library().FileToSend(ctx, q.viewer, id)
+	find := q.library().FileToSend
+	if q.IsHead() {
+		find = q.library().FileForHeaders
+	}
+	f, err := find(ctx, q.viewer, id)
 	if err != nil {
 		return err
 	}

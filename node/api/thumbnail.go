@@ -29,8 +29,19 @@ func (thumbnailRoutes) serveThumbnail(ctx context.Context, q *request, id int32)
 	if err != nil {
 		return err
 	}
-	sendJPEG(q, t, "private, max-age=604800")
-	return nil
+	f, err := q.library().File(ctx, q.viewer, id)
+	if err == nil {
+		sendJPEG(q, t, pictureCacheControl(f, "private, max-age=604800"))
+	}
+	return err
+}
+
+// pictureCacheControl lets browsers keep the pictures of an attached file only briefly, because its post can get another file.
+func pictureCacheControl(f teleplay.File, usual string) string {
+	if f.Address.Attached {
+		return "private, max-age=60"
+	}
+	return usual
 }
 
 // sendJPEG responds with a picture, or with status 304 if the client has it.
