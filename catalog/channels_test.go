@@ -258,6 +258,7 @@ func testChannelPosition(t *testing.T, tc *testCatalog) {
 	saved, file := c.followed(), c.want("a")[0]
 	equal(t, []any{saved.State, saved.Scanned, saved.PTS}, []any{attach.Scanning, int32(200), int32(900)})
 	wantErr(t, c.part.Available(ctx, file), teleplay.ErrUnavailable, "channel_unavailable")
+	equal(t, len(must(tc.Parts().Unopened.ThumbsDue(ctx, nil, 9))(t)), 0)
 	ok(t, tc.PurgeFile(ctx, tc.a, file.ID))
 	flood := attach.FloodWait{End: tc.clock.Now(), ForPosts: true}
 	ok(t, c.part.SetFloodWait(ctx, flood))

@@ -37,7 +37,7 @@ func (h *household) forChild(f *lifeFile) verdict {
 	switch inFolders := h.isInChildsFolders(f); {
 	case !h.sees(h.adults[childsParent], f), f.tooOldSince > 0, f.unreadable, !inFolders && !f.nearMild && !f.byHand:
 		return mustNotOpen
-	case !f.doubtful && !isDiscImage(f) && (inFolders && !mayAwaitItsFilm(f) || f.described):
+	case !f.doubtful && !isDiscImage(f) && (inFolders && !mayAwaitItsFilm(f) || f.described && !f.attached):
 		return mustOpen
 	}
 	return mayOpen

@@ -17,6 +17,7 @@ type lifeChannel struct {
 	attachment int32 // 0 = it is not attached
 	folder     int32
 	readable   bool // it is attached, and its owner may still add to its folder
+	detaching  bool // its owner has just detached it
 }
 
 // lifePost is a post with a film.
@@ -51,7 +52,8 @@ func (h *household) addChannels() {
 	}
 }
 
-// readChannels notes which channels are attached. The files of one that is no longer attached may leave the library.
+// readChannels notes which channels are attached. Of one that is no longer attached, only deleted files may leave the
+// library, unless its owner has detached it.
 func (h *household) readChannels() {
 	for _, c := range h.channels {
 		before := c.attachment
@@ -72,7 +74,7 @@ func (h *household) forgetChannel(c *lifeChannel) {
 	for _, p := range c.posts {
 		p.hadFile = false
 	}
-	for _, f := range where(h.files, func(f *lifeFile) bool { return f.post != nil && f.post.channel == c }) {
+	for _, f := range where(h.files, func(f *lifeFile) bool { return f.post != nil && f.post.channel == c && (c.detaching || f.deleted) }) {
 		f.deleted, f.positions, f.lifeAge = true, [2]int{}, lifeAge{doubtful: true, byHand: true}
 	}
 }
@@ -105,8 +107,10 @@ func detachChannel(h *household, a *adult) bool {
 		return false
 	}
 	h.say(a, "detaches channel %d", c.id)
+	c.detaching = true
 	h.call(a.token, "DELETE", fmt.Sprint("/api/channels/", c.attachment), nil, nil)
 	h.settle()
+	c.detaching = false
 	for _, p := range where(c.posts, func(p *lifePost) bool { return len(h.filesOf(p)) > 0 }) {
 		h.t.Errorf("%v is still in the library", p)
 	}

@@ -11,6 +11,7 @@ type Followed struct {
 	Channel
 	Person     int64  // the Telegram id of User
 	Allowed    bool   // true = the person may still use the library, and add to the channel's folder
+	Abandoned  bool   // true = the person may no longer use the library, so another one can attach the channel
 	FolderName string // when the newest scan was asked for
 	Detached   bool   // true = its files must be removed
 	Refusal    State  // NoAccess, Protected or ""

@@ -38,6 +38,7 @@ type writer struct {
 	rows           map[int32]postRow // by message id
 	present        map[int32]int32   // see presentPosts
 	added, changed []int32           // ids of files
+	adopted        []int32           // message ids of the present posts that are new to the channel
 }
 
 func (w *writer) apply(b attach.Batch) error {
@@ -71,7 +72,29 @@ func (w *writer) apply(b attach.Batch) error {
 	if err := w.markMissing(b); err != nil {
 		return err
 	}
+	if err := w.moveRecovered(); err != nil {
+		return err
+	}
 	return w.announce()
+}
+
+// moveRecovered moves the adopted files into the channel's folder if they are still where a restore or a rebuild has put them.
+func (w *writer) moveRecovered() error {
+	t, c := w.t, w.channel
+	if len(w.adopted) == 0 || !c.trashed.IsZero() {
+		return nil
+	}
+	var numbers []int32
+	for _, id := range w.adopted {
+		numbers = append(numbers, w.rows[id].number.Int32)
+	}
+	files, err := store.List(t, store.ScanID, `SELECT f.id FROM files f CROSS JOIN folders d WHERE `+t.DB.Dialect.InList("f.channel_message_id", "$1")+`
+		AND f.deleted_at IS NULL AND d.id = f.folder_id AND d.parent_id IS NULL AND d.name_key = $2 ORDER BY f.id`,
+		sqldb.JSONList(numbers...), store.NameKey(teleplay.RecoveredFolder))
+	if err != nil || len(files) == 0 {
+		return err
+	}
+	return t.MoveFiles(c.User, c.owner, files, c.Folder)
 }
 
 func idsOf(posts []attach.Post) (ids []int32) {
@@ -95,6 +118,7 @@ func (w *writer) storePost(p attach.Post, row postRow) (_ postRow, err error) {
 			row.number.Int32, err = w.addFile(p)
 			return row, err
 		}
+		w.adopted = append(w.adopted, p.Message)
 	}
 	if row.content != before {
 		if row.number.Int32, err = w.replaceFile(p, row.number.Int32); err != nil {

@@ -1,7 +1,7 @@
 // Package channels stores attached channels, and turns their posts into files. Package internal/attach/follow reads them.
 //
 // A channel's folder is an ordinary one. New files go into it wherever it is, also in the trash, and belong to its owner.
-// Deleting it for good detaches the channel.
+// Deleting it for good detaches the channel, unless some of its files are outside the trash: then it gets a new folder.
 package channels
 
 import (
@@ -35,15 +35,18 @@ type channel struct {
 	attach.Followed
 	owner   int32     // of its folder
 	trashed time.Time // when its folder was moved to the trash
+	// folderless means that it counts as Detached only because its folder is gone. RemoveSome decides whether it stays.
+	folderless bool
 }
 
-// channelsWhere returns the channels c that meet a condition, without Files and Allowed.
+// channelsWhere returns the channels c that meet a condition, without Files, Allowed and Abandoned.
 func channelsWhere(t *store.Tx, condition string, args ...any) ([]channel, error) {
 	return store.List(t, func(s store.Scanner) (c channel, err error) {
 		err = s.Scan(&c.ID, &c.User, &c.Person, &c.TelegramID, &c.Title, &c.Detached, &c.Refusal, &c.PTS,
 			&c.Scan, &c.CheckedScan, &c.EndedScan, &c.Scanned, &c.ScanEnd, (*sqldb.Time)(&c.ScannedAt),
 			(*sqldb.NullID)(&c.Folder), &c.FolderName, (*sqldb.NullID)(&c.owner), (*sqldb.Time)(&c.trashed))
-		c.Detached = c.Detached || c.Folder == 0 || c.trashed.Equal(store.PurgeAtOnce)
+		c.folderless = !c.Detached && (c.Folder == 0 || c.trashed.Equal(store.PurgeAtOnce))
+		c.Detached = c.Detached || c.folderless
 		c.State = cmp.Or(c.Refusal, attach.Ready)
 		if c.IsScanning() && (c.Refusal == "" || c.CheckedScan < c.Scan) {
 			c.State = attach.Scanning
@@ -64,15 +67,17 @@ func channelOf(t *store.Tx, user, id int32) (channel, error) {
 	return found[0], nil
 }
 
-// counted returns a channel with the number of its files outside the trash. A joined file counts with its first post.
+// liveFiles selects the files of the channel $1 that are outside the trash. A joined file counts with its first post.
+const liveFiles = `FROM attached_posts p CROSS JOIN files f WHERE p.channel = $1 AND f.channel_message_id = p.number AND f.deleted_at IS NULL`
+
+// counted returns a channel with the number of its liveFiles.
 func counted(t *store.Tx, user, id int32) (attach.Channel, error) {
 	c, err := channelOf(t, user, id)
 	if err == nil {
 		err = t.RaiseTimeout()
 	}
 	if err == nil {
-		err = t.Row(`SELECT count(*) FROM attached_posts p CROSS JOIN files f
-			WHERE p.channel = $1 AND f.channel_message_id = p.number AND f.deleted_at IS NULL`, c.TelegramID).Scan(&c.Files)
+		err = t.Row(`SELECT count(*) `+liveFiles, c.TelegramID).Scan(&c.Files)
 	}
 	return c.Channel, err
 }
@@ -106,24 +111,24 @@ func (cs *Channels) Followed(ctx context.Context) (all []attach.Followed, err er
 		found, err := channelsWhere(t, `true`)
 		all = make([]attach.Followed, len(found))
 		for i := 0; i < len(found) && err == nil; i++ {
-			all[i] = found[i].Followed
-			all[i].Allowed, err = mayAdd(t, found[i])
+			all[i], err = withRights(t, found[i])
 		}
 		return err
 	})
 	return all, err
 }
 
-// mayAdd reports whether the person who has attached a channel could also add its files by hand.
-func mayAdd(t *store.Tx, c channel) (bool, error) {
-	if allowed, err := isAllowed(t, c.Person); err != nil || !allowed || c.owner == c.User {
-		return allowed, err
+// withRights sets Abandoned and Allowed: whether the person who has attached a channel could also add its files by hand.
+func withRights(t *store.Tx, c channel) (_ attach.Followed, err error) {
+	c.Allowed, err = isAllowed(t, c.Person)
+	if c.Abandoned = !c.Allowed; err != nil || c.Abandoned || c.owner == c.User {
+		return c.Followed, err
 	}
-	_, err := t.TargetOwner(c.User, c.Folder)
+	_, err = t.TargetOwner(c.User, c.Folder)
 	if errors.Is(err, teleplay.ErrNotFound) || errors.Is(err, teleplay.ErrViewOnly) {
-		return false, nil
+		c.Allowed, err = false, nil
 	}
-	return err == nil, err
+	return c.Followed, err
 }
 
 func isAllowed(t *store.Tx, person int64) (bool, error) {
@@ -135,6 +140,9 @@ func isAllowed(t *store.Tx, person int64) (bool, error) {
 
 // Attach adds a channel and its folder, and asks for the first scan. The caller has checked that the user administers it.
 func (cs *Channels) Attach(ctx context.Context, user int32, r attach.Request, title string) (c attach.Channel, err error) {
+	if err := cs.detachAbandoned(ctx, user, r.TelegramID); err != nil {
+		return c, err
+	}
 	if err := cs.RemoveDetached(ctx, r.TelegramID); err != nil {
 		return c, err
 	}

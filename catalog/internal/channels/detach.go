@@ -20,9 +20,51 @@ func (cs *Channels) Detach(ctx context.Context, user, id int32) (telegramID int6
 			return err
 		}
 		telegramID = c.TelegramID
-		return t.NoteUrgentIf(t.Exec(`UPDATE attached_channels SET detached = true WHERE id = $1`, id))
+		return markDetached(t, id)
 	})
 	return telegramID, err
+}
+
+func markDetached(t *store.Tx, id int32) error {
+	return t.NoteUrgentIf(t.Exec(`UPDATE attached_channels SET detached = true WHERE id = $1`, id))
+}
+
+// detachAbandoned detaches a channel whose person may no longer use the library, so that the user can attach it. The
+// files that are the user's already stay with their progress, and the next scan finds them.
+func (cs *Channels) detachAbandoned(ctx context.Context, user int32, telegramID int64) error {
+	return cs.DB.Write(ctx, "detach the channel of a removed person", func(t *store.Tx) error {
+		found, err := channelsWhere(t, `c.channel = $1 AND c.user_id <> $2 AND NOT c.detached`, telegramID, user)
+		if err != nil || len(found) == 0 {
+			return err
+		}
+		if allowed, err := isAllowed(t, found[0].Person); err != nil || allowed {
+			return err
+		}
+		if err := t.RaiseTimeout(); err != nil {
+			return err
+		}
+		if _, err := t.Exec(`DELETE FROM attached_posts WHERE channel = $1 AND number IN (SELECT coalesce(s.channel_message_id, f.channel_message_id)
+			FROM files f LEFT JOIN segments s ON s.file_id = f.id WHERE f.user_id = $2 AND f.attached)`, telegramID, user); err != nil {
+			return err
+		}
+		return markDetached(t, found[0].ID)
+	})
+}
+
+// keepOrDetach gives a folderless channel a new folder if people have kept some of its files, and else detaches it.
+func keepOrDetach(t *store.Tx, c channel) error {
+	used, err := t.Exists(`SELECT 1 `+liveFiles+` LIMIT 1`, c.TelegramID)
+	if err != nil {
+		return err
+	}
+	if !used {
+		return markDetached(t, c.ID)
+	}
+	folder, err := addFolder(t, c.User, 0, c.FolderName)
+	if err == nil {
+		_, err = t.Exec(`UPDATE attached_channels SET folder_id = $2 WHERE id = $1`, c.ID, folder)
+	}
+	return err
 }
 
 // RemoveDetached calls RemoveSome until nothing is left.
@@ -43,6 +85,9 @@ func (cs *Channels) RemoveSome(ctx context.Context, telegramID int64) (more bool
 		}
 		if err := t.RaiseTimeout(); err != nil {
 			return err
+		}
+		if more = found[0].folderless; more {
+			return keepOrDetach(t, found[0])
 		}
 		numbers, err := store.List(t, store.ScanID, `DELETE FROM attached_posts WHERE channel = $1 AND message IN (
 			SELECT message FROM attached_posts WHERE channel = $1 ORDER BY message LIMIT $2) RETURNING coalesce(number, 0)`, telegramID, postsPerRemoval)

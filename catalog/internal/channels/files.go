@@ -121,6 +121,9 @@ func replaceDetails(t *store.Tx, f teleplay.File, u teleplay.Upload) error {
 	if err != nil {
 		return err
 	}
+	if err := t.AgesOf(f.User).Close([]int32{f.ID}); err != nil {
+		return err
+	}
 	to := store.SanitizeFile(u.File)
 	f.Kind = to.Kind
 	date := f.Date.Add(time.Second) // HTTP compares whole seconds
@@ -139,7 +142,7 @@ func replaceDetails(t *store.Tx, f teleplay.File, u teleplay.Upload) error {
 		`DELETE FROM thumbs WHERE file_id = $1`,
 		`DELETE FROM ingest_tasks WHERE file_id = $1`,
 		`UPDATE work_pictures SET origin = '' WHERE work_id = ` + describedWork,
-		`UPDATE work_details SET memo = NULL WHERE work_id = ` + describedWork,
+		`UPDATE work_details SET memo = NULL, digest = 'outdated' WHERE work_id = ` + describedWork,
 		`UPDATE works SET details_due = details_due + 1 WHERE id = (SELECT work_id FROM files WHERE id = $1)`,
 	} {
 		if _, err := t.Exec(statement, f.ID); err != nil {

@@ -74,13 +74,13 @@ func (d *DB) MoveFiles(ctx context.Context, user int32, ids []int32, folder int3
 			}
 			r.Changed = withCompanions(r.Changed, companions)
 		}
-		return t.moveFiles(user, owner, r.Changed, folder)
+		return t.MoveFiles(user, owner, r.Changed, folder)
 	})
 	return r, err
 }
 
-// moveFiles moves files of the user into a folder that belongs to owner.
-func (t *Tx) moveFiles(user, owner int32, ids []int32, folder int32) error {
+// MoveFiles moves files of the user into a folder that belongs to owner.
+func (t *Tx) MoveFiles(user, owner int32, ids []int32, folder int32) error {
 	return t.move(user, owner, "file", ids, func() error {
 		return t.UpdateRows(user, ids, `UPDATE files SET folder_id = $3, updated_at = $4`, sqldb.NullID(folder), sqldb.Time(t.Now))
 	})

@@ -24,6 +24,7 @@ type StreamReads struct {
 	Tokens         RecentReads[string, teleplay.Session]     // by the hash of an app's token
 	Devices        RecentReads[int32, teleplay.Session]
 	Opened         RecentReads[OpenedKey, time.Time]
+	Unopened       RecentReads[[2]int32, bool] // by the id of a file and the number of its post
 }
 
 type FileKey struct{ User, Folder, ID int32 }

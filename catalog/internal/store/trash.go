@@ -133,7 +133,7 @@ func (t *Tx) RemoveFolder(user, id int32, moveFilesTo *int32, when time.Time) er
 		if err != nil {
 			return err
 		}
-		if err := t.moveFiles(user, owner, files, *moveFilesTo); err != nil {
+		if err := t.MoveFiles(user, owner, files, *moveFilesTo); err != nil {
 			return err
 		}
 	}

@@ -93,11 +93,11 @@ func (a FileAges) regrouped(files []int32) (raised []int32, err error) {
 	if err != nil {
 		return nil, err
 	}
-	return raised, a.close(left)
+	return raised, a.Close(left)
 }
 
-// close hides files from children outside their folders.
-func (a FileAges) close(files []int32) error {
+// Close hides files from children outside their folders.
+func (a FileAges) Close(files []int32) error {
 	if err := a.t.noteUrgentFor(files, opensToChild); err != nil {
 		return err
 	}
@@ -138,7 +138,7 @@ func (a FileAges) Store(task details.Task, r details.Result, current bool) (chan
 			return false, err
 		}
 	}
-	if err := a.close(closed); err != nil {
+	if err := a.Close(closed); err != nil {
 		return false, err
 	}
 	if err := a.t.UpdateRows(a.owner, opened, `UPDATE files SET age_basis = 'rating'`); err != nil {

@@ -21,11 +21,9 @@ func (u Unopened) Has(ctx context.Context, f teleplay.File) (unopened bool, err 
 	if f.Message > 0 {
 		return false, nil
 	}
-	err = u.DB.Read(ctx, "check whether a file was opened", func(t *store.Tx) error {
-		unopened, err = t.Exists(selectUnopened, f.ID, f.Message)
-		return err
+	return u.DB.Recent.Unopened.Read(ctx, u.DB, "check whether a file was opened", [2]int32{f.ID, f.Message}, func(t *store.Tx) (bool, error) {
+		return t.Exists(selectUnopened, f.ID, f.Message)
 	})
-	return unopened, err
 }
 
 // Open gives an unopened file the tasks of a new file.
@@ -47,7 +45,7 @@ func (u Unopened) Open(ctx context.Context, f teleplay.File) error {
 }
 
 // ThumbsDue returns the unopened files that wait for their thumbnails, the newest first, except for those of the
-// channels in without. They have only an ID, a Message and the channel of their Address.
+// channels in without, and of lost or protected ones. They have only an ID, a Message and the channel of their Address.
 func (u Unopened) ThumbsDue(ctx context.Context, without []int64, limit int) (files []teleplay.File, err error) {
 	err = u.DB.Read(ctx, "list the missing thumbnails of attached files", func(t *store.Tx) error {
 		if err := t.RaiseTimeout(); err != nil {
@@ -63,6 +61,7 @@ func (u Unopened) ThumbsDue(ctx context.Context, without []int64, limit int) (fi
 		}, `SELECT f.id, a.number, a.channel FROM thumbs t CROSS JOIN files f CROSS JOIN post_addresses a
 			WHERE t.bytes IS NULL AND f.id = t.file_id AND f.unopened AND f.missing_at IS NULL AND f.deleted_at IS NULL
 			AND a.number = f.channel_message_id AND a.channel NOT IN (SELECT CAST(j.value ->> 0 AS BIGINT) FROM `+t.DB.Dialect.JSONRows("$1")+`)
+			AND NOT (a.attached AND a.channel IN (SELECT channel FROM attached_channels WHERE refusal <> ''))
 			ORDER BY f.created_at DESC, a.message DESC`+store.Limit(0, limit), sqldb.JSONTable(rows))
 		return err
 	})

@@ -85,7 +85,7 @@ func (s *Service) attachable(ctx context.Context, person int64, channels []attac
 		return nil, err
 	}
 	channels = slices.DeleteFunc(channels, func(c attach.Candidate) bool {
-		return slices.ContainsFunc(followed, func(f attach.Followed) bool { return f.TelegramID == c.TelegramID && !f.Detached })
+		return slices.ContainsFunc(followed, func(f attach.Followed) bool { return f.TelegramID == c.TelegramID && !f.Detached && !f.Abandoned })
 	})
 	s.renewChecks(ctx, person, channels)
 	for _, c := range channels {

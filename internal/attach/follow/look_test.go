@@ -88,12 +88,17 @@ func TestAnOutageIsNoLoss(t *testing.T) {
 	})
 }
 
-func TestPurgingTheFolderDetaches(t *testing.T) {
+func TestPurgingTheFolderDetachesUnlessFilesAreLeft(t *testing.T) {
 	run(t, func(f *fixture) {
 		f.films.post(film("moved.mkv"), film("stays.mkv"))
 		c := f.attach(f.films)
 		must(f.db.ChangeFile(f.ctx, f.ann.ID, f.files()[0].ID, teleplay.FileChange{Folder: new(int32)}))(f)
 		f.ok(f.db.PurgeFolder(f.ctx, f.ann.ID, c.Folder, nil))
+		pass(soon)
+		f.wantFiles("moved.mkv")
+
+		f.ok(f.db.TrashFile(f.ctx, f.ann.ID, f.files()[0].ID))
+		f.ok(f.db.PurgeFolder(f.ctx, f.ann.ID, must(f.Channel(f.ctx, f.ann, c.ID))(f).Folder, nil))
 		pass(soon)
 		f.wantFiles()
 		calls := len(f.tg.times(""))

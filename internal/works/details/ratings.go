@@ -13,7 +13,8 @@ import (
 
 // Files join a work by their names, and two films can have the same name. So a rating has two ranges. It counts
 // against every video that it may be meant for. It describes only those that it is certainly meant for, and only
-// these are shown to a child outside the child's folders.
+// these are shown to a child outside the child's folders. It describes no attached file, because each administrator of
+// its channel can post any video under any title.
 
 // adultAge is the age of a provider's rating that no table knows.
 const adultAge = 18
@@ -219,6 +220,9 @@ func (r *rater) ages(read map[int32]bool) Ages {
 			r.own[v.ID] = stricter(r.own[v.ID], stricter(r.general[v.ID], r.whole.age))
 			ofUnit[v.Unit] = stricter(ofUnit[v.Unit], r.general[v.ID])
 		}
+		if v.Address.Attached && !v.AgeChosen {
+			delete(r.described, v.ID) // its companions follow it
+		}
 	}
 	// A member's rating may be stricter than that of the work. It also counts for the extras and pictures beside its videos.
 	for _, f := range r.task.Files {
@@ -233,7 +237,7 @@ func (r *rater) ages(read map[int32]bool) Ages {
 	}
 	r.describeCompanions()
 	for _, f := range r.task.Files {
-		if r.described[f.ID] {
+		if r.described[f.ID] && !f.Address.Attached {
 			a.Described = append(a.Described, f.ID)
 		}
 	}
