@@ -71,7 +71,8 @@ func (s *Scheduler) ChangeKey(ctx context.Context, key Key) error {
 // OldKeyText tells what a replaced key has opened. secrets are the names of the secret settings in the backups.
 func OldKeyText(secrets []string) string {
 	return "The old key had opened the library's database and these secrets: " + strings.Join(secrets, ", ") +
-		". If a stranger may have had the key, change them, too. Backup files that were saved earlier still open with the old key."
+		". If a stranger may have had the key, change them, too. Backup files that were saved earlier still open with the old key. " +
+		"So do the backups in a channel from which the library has moved."
 }
 
 // copySearch is the search for the copies of former keys. After a restart it begins again.
@@ -160,9 +161,17 @@ func (s *Scheduler) removeFound(ctx context.Context) error {
 	if s.search.found = idsOf(copiesIn(posts, s.state.FormerKeys...)); deleteErr != nil || len(s.search.found) == 0 {
 		return deleteErr
 	}
+	channel := s.state.Channel
+	if moved, ok := s.o.Store.(storageChannels); ok {
+		storage, err := moved.Storage(ctx)
+		if err != nil {
+			return err
+		}
+		channel = storage.Current()
+	}
 	return teleplay.Fail(teleplay.ErrDenied, "", fmt.Sprintf(
 		"Telegram lets the bot neither delete nor replace these posts, so delete them yourself: https://t.me/c/%d/%s",
-		channelOffset-s.state.Channel, strings.ReplaceAll(idsText(s.search.found), " ", ", ")))
+		channelOffset-channel, strings.ReplaceAll(idsText(s.search.found), " ", ", ")))
 }
 
 // deletePosts sits out short waits, because Telegram allows only about one edit a second. It gives up when the waits

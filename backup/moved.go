@@ -4,12 +4,19 @@ import (
 	"context"
 	"fmt"
 	"strconv"
+
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 // A former storage channel keeps its backups, and the recovery key still names it. So the last change of its list says
 // where the library has gone. Otherwise a restore would silently take an outdated backup.
 
 const movedField = "Moved to"
+
+// storageChannels is a Store whose library can move.
+type storageChannels interface {
+	Storage(ctx context.Context) (posts.Storage, error)
+}
 
 func movedLine(channel int64) string {
 	if channel == 0 {

@@ -9,6 +9,7 @@ import (
 	"maps"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -29,18 +30,39 @@ type recoveryBot struct {
 	*telegram.MainBot
 	options telegram.Options
 	token   config.BotToken
+	checkup telegram.Checkup
 	stop    func()
+}
+
+// botRefused is the error of a bot that has failed its check.
+type botRefused struct {
+	error
+	checkup telegram.Checkup
+}
+
+func (e botRefused) Unwrap() error { return e.error }
+
+// isOutside reports whether the bot is not in the channel at all, which may have been deleted.
+func (e botRefused) isOutside() bool {
+	return strings.HasPrefix(e.checkup.Problem, "is not in the storage channel")
+}
+
+// lacksRights reports whether a bot has logged in, but cannot use the channel.
+func lacksRights(err error) bool {
+	refused, _ := errors.AsType[botRefused](err)
+	return refused.checkup.LacksRights
 }
 
 // startRecoveryBot fails if the bot is no administrator of the channel. Otherwise the caller must call stop.
 func startRecoveryBot(ctx context.Context, o telegram.Options, token config.BotToken) (*recoveryBot, error) {
-	if err := server.CheckMainBot(ctx, o, token); err != nil {
-		return nil, err
+	c := server.CheckBot(ctx, o, token, true)
+	if err := server.MainBotError(c); err != nil {
+		return nil, botRefused{err, c}
 	}
-	b := &recoveryBot{MainBot: telegram.NewMainBot(o, string(token), noState{}), options: o, token: token}
+	b := &recoveryBot{MainBot: telegram.NewMainBot(o, string(token), noState{}), options: o, token: token, checkup: c}
 	ctx, cancel := context.WithCancel(ctx)
 	var running sync.WaitGroup
-	running.Go(func() { _ = b.Run(ctx) }) // Run fails only for wrong options, and server.CheckMainBot has accepted them
+	running.Go(func() { _ = b.Run(ctx) }) // Run fails only for wrong options, and server.CheckBot has accepted them
 	running.Go(func() {
 		for ctx.Err() == nil {
 			select {
@@ -66,6 +88,16 @@ func withLibraryAndBot(ctx context.Context, s *config.Settings, log *slog.Logger
 		return fmt.Errorf("%w%s", err, whileRunning)
 	}
 	defer func() { err = errors.Join(err, db.Close()) }()
+	storage, err := db.Parts().Storage(ctx)
+	if err != nil {
+		return err
+	}
+	if len(storage.Later) > 0 && storage.Has(int64(s.Channel)) { // this node may have been off during the move
+		if err := s.SaveStorage(storage); err != nil {
+			return err
+		}
+		s.UseFirstChannel()
+	}
 	o, err := server.OpenTelegram(s, log)
 	if err != nil {
 		return err

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"log/slog"
 	"os"
 	"path/filepath"
@@ -15,13 +14,12 @@ import (
 	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/config"
-	"github.com/teleplay/teleplay/internal/server"
 	"github.com/teleplay/teleplay/telegram"
 )
 
 type restoreCommand struct {
-	File   string `arg:"" optional:"" help:"A file from teleplay backup. Without it, restore takes the newest backup in the channel."`
-	Before string `placeholder:"DATE" help:"Take the newest backup in the channel that was made before this day, like 2026-03-31."`
+	File   string `arg:"" optional:"" help:"A file from teleplay backup or from DATA_DIR/backups of a node. Without it, restore takes the newest backup there or in the channel."`
+	Before string `placeholder:"DATE" help:"Take the newest backup that was made before this day, like 2026-03-31."`
 }
 
 // restore is one restore, by teleplay restore or in the guided set-up. It builds the whole library in a temporary
@@ -31,8 +29,15 @@ type restore struct {
 	settings *restoreSettings
 	log      *slog.Logger
 	dir      string
-	bot      *recoveryBot // nil before the first connection to Telegram
-	posts    teleplay.BackupPosts
+	bot      *recoveryBot // nil before the first connection to Telegram, and after a refusal
+	botName  string
+	telegram telegram.Options // for logIn
+
+	startBot func(ctx context.Context, channel int64) (*recoveryBot, error) // nil = logIn
+
+	onlyFile bool // the operator has chosen the backup
+	found    foundBackup
+	channels []visitedChannel // in the order in which the library has used them
 	replaced presentLibrary
 }
 
@@ -63,19 +68,27 @@ func (c *restoreCommand) Run(ctx context.Context, p *program) error {
 	if err := settings.askToReplace(ctx, present); err != nil {
 		return err
 	}
-	r := &restore{program: p, settings: settings, log: commandLog(p, s), replaced: present}
+	r := &restore{program: p, settings: settings, log: commandLog(p, s), replaced: present, onlyFile: c.File != ""}
 	if r.dir, err = backup.TempDir(string(s.DataDir)); err != nil {
 		return err
 	}
 	defer r.close()
 	if c.File != "" {
-		err = r.readFile(pastedPath(c.File))
+		err = r.readFile(ctx, pastedPath(c.File), before)
 	} else {
-		err = r.readChannel(ctx, before)
+		err = r.readHome(ctx, before)
 	}
-	if errors.Is(err, errNoBackup) {
+	if err == nil {
+		err = r.askForChannel(ctx, before)
+	}
+	if errors.Is(err, errWrongChannel) {
+		return &exitError{2, fmt.Sprintf(
+			"teleplay: the recovery key is for the channel %d, but TELEGRAM_STORAGE_CHANNEL_ID is %d. Remove this setting, or use the key of that channel's library.",
+			settings.key.Channel, settings.named)}
+	} else if errors.Is(err, errNoBackup) {
 		return fmt.Errorf(
-			"%w. If the key was changed, try the other one. To get the files back without names and folders, run teleplay setup and then teleplay rebuild",
+			"%w. If the key was changed, try the other one. If the library has moved, set TELEGRAM_STORAGE_CHANNEL_ID to its last channel. "+
+				"Its other nodes have backups in DATA_DIR/backups. To get the files back without names and folders, run teleplay setup and then teleplay rebuild",
 			err)
 	} else if err != nil {
 		return err
@@ -113,109 +126,35 @@ func (r *restore) close() {
 	os.RemoveAll(r.dir)
 }
 
-func (r *restore) copyPath() string { return filepath.Join(r.dir, "copy.db") }
-
-// connect asks for the settings for Telegram that are missing, and starts the bot unless it runs. Its auth keys
-// are temporary, because the secret that encrypts those of the node may still be in the copy.
-func (r *restore) connect(ctx context.Context) error {
-	if r.bot != nil {
-		return nil
-	}
-	if err := r.settings.askTelegram(ctx); err != nil {
-		return err
-	}
-	keys, err := telegram.OpenKeys(filepath.Join(r.dir, config.KeyStoreFile), [][]byte{config.SealingKey(config.NewSecret())}, config.KeyStoreName)
-	if err != nil {
-		return err
-	}
-	s := &r.settings.settings
-	for try := 1; ; try++ {
-		r.bot, err = startRecoveryBot(ctx, server.TelegramOptions(s, keys, r.log), s.BotToken)
-		e := (*teleplay.Error)(nil)
-		if !errors.As(err, &e) || e.Hint == "" || try == maxAnswers {
-			return err
-		}
-		fmt.Fprintf(r.program.stderr, "teleplay: %v\nteleplay: %s\n", err, e.Hint)
-		if err := errors.Join(keys.Forget(s.BotToken.Bot()), r.settings.askSetting(ctx, "TELEGRAM_BOT_TOKEN")); err != nil {
-			return err
-		}
-	}
-}
-
-func (r *restore) readFile(path string) error {
-	f, err := os.Open(path)
-	if err != nil {
-		return err
-	}
-	defer f.Close()
-	if err := backup.Read(f, r.settings.key, r.copyPath()); err != nil {
-		return fmt.Errorf("%s: %w", path, err)
-	}
-	return nil
-}
-
-var errNoBackup = errors.New("the channel has no whole backup for this recovery key")
-
-// readChannel downloads the newest copy that is whole.
-func (r *restore) readChannel(ctx context.Context, before time.Time) error {
-	if err := r.connect(ctx); err != nil {
-		return err
-	}
-	copies, list, err := backup.Find(ctx, r.bot, r.settings.key, progressLines(r.program.stderr, "looking for the backups: read %d of %d posts"))
-	if err != nil {
-		return err
-	}
-	r.posts.List = list
-	for _, c := range copies {
-		r.posts.Copies = append(r.posts.Copies, c.Message)
-	}
-	if len(copies) > 0 && !before.IsZero() {
-		oldest := copies[len(copies)-1].Made
-		if copies = slices.DeleteFunc(copies, func(c backup.Copy) bool { return !c.Made.Before(before) }); len(copies) == 0 {
-			return &exitError{1, "teleplay: the oldest backup in the channel was made on " + localTime(oldest) + ". Choose a later day."}
-		}
-	}
-	for _, c := range copies {
-		err := r.bot.download(ctx, c.File, func(content io.Reader) error { return backup.Read(content, r.settings.key, r.copyPath()) })
-		if err == nil {
-			return nil
-		} else if !errors.Is(err, backup.ErrDamaged) && !errors.Is(err, backup.ErrOtherKey) && !errors.Is(err, teleplay.ErrNotFound) {
-			return fmt.Errorf("download the backup: %w", err)
-		}
-		fmt.Fprintf(r.program.stdout, "The backup of %s is damaged.\n", localTime(c.Made))
-	}
-	return errNoBackup
-}
-
 // openCopy makes a temporary library from the copy, in place of that of an earlier call.
-func (r *restore) openCopy(ctx context.Context) (*catalog.DB, teleplay.CopyInfo, error) {
+func (r *restore) openCopy(ctx context.Context, path string) (*catalog.DB, teleplay.CopyInfo, error) {
 	dir := filepath.Join(r.dir, "library")
 	if err := errors.Join(os.RemoveAll(dir), os.Mkdir(dir, 0o700)); err != nil {
 		return nil, teleplay.CopyInfo{}, err
 	}
-	return catalog.OpenCopy(ctx, r.copyPath(), catalog.Options{URL: "sqlite:///" + filepath.Join(dir, config.DefaultDatabase)})
+	return catalog.OpenCopy(ctx, path, catalog.Options{URL: "sqlite:///" + filepath.Join(dir, config.DefaultDatabase)})
 }
 
 // finish opens the copy, compares it with the channel, and stores the settings and the library.
 func (r *restore) finish(ctx context.Context) (err error) {
-	db, info, err := r.openCopy(ctx)
+	db, info, err := r.openCopy(ctx, r.copyPath())
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, db.Close()) }()
 	out, s := r.program.stdout, &r.settings.settings
 	fmt.Fprintf(out, "Restoring the backup of %s.\n", localTime(info.Made))
-	if err := r.settings.addFromBackup(info.Settings); err != nil {
-		return err
+	if r.found.file != "" && !r.onlyFile {
+		fmt.Fprintf(out, "It is the file %s.\n", r.found.file)
 	}
-	if err := r.connect(ctx); err != nil {
+	if err := r.settings.addFromBackup(info.Settings); err != nil {
 		return err
 	}
 	newBot := false
 	if err := db.Bind(ctx, s.BotToken.Bot(), int64(s.Channel), func() error { newBot = true; return nil }); err != nil { // connect has checked the bot
 		return err
 	}
-	result, err := r.compare(ctx, db, info.Made, newBot)
+	result, err := r.compareChannels(ctx, db, info.Made, newBot)
 	if err != nil {
 		return fmt.Errorf("nothing was restored, so try again: %w", err)
 	}
@@ -232,17 +171,21 @@ func (r *restore) finish(ctx context.Context) (err error) {
 		fmt.Fprintln(out, "Important: this library has another recovery key than the one that you have entered, and only that key opens its next backups. "+
 			"Keep it outside this machine. An administrator finds it in the web app under Settings, or with the command teleplay recovery-key.")
 	}
-	if err := printRecovered(ctx, out, db, result); err != nil {
-		return err
+	if r.target().refusal == nil {
+		if err := printRecovered(ctx, out, db, result); err != nil {
+			return err
+		}
+	}
+	if warning := r.channelWarning(); warning != "" {
+		fmt.Fprintln(out, "Important:", warning)
 	}
 	fmt.Fprintln(out,
 		"Changes since the backup are lost: moves, new names, playback positions, shares, links, and people who were allowed or removed. Everybody must log in again.")
 	fmt.Fprintln(out, "Attached channels catch up when the node starts. Attach those again that were attached after the backup.")
 	if newBot {
-		account, _ := r.bot.LastAccount()
 		fmt.Fprintf(out,
 			"The library has a new bot: everybody must press Start in @%s. Files that were sent to the old bot and not confirmed must be sent again.\n",
-			account.Username)
+			r.botName)
 		fmt.Fprintln(out, "Add the new bot to each attached channel.")
 	}
 	return nil
@@ -250,10 +193,14 @@ func (r *restore) finish(ctx context.Context) (err error) {
 
 // store saves the settings, and copies db into the node's database.
 func (r *restore) store(ctx context.Context, db *catalog.DB) error {
-	if err := r.settings.save(); err != nil {
+	s := &r.settings.settings
+	storage, err := db.Parts().Storage(ctx)
+	if err != nil {
 		return err
 	}
-	s := &r.settings.settings
+	if err := errors.Join(r.settings.save(), s.SaveStorage(storage)); err != nil {
+		return err
+	}
 	target, err := catalog.Open(ctx, catalog.Options{URL: s.CatalogURL(), LeaseFile: filepath.Join(string(s.DataDir), config.LeaseFile), Log: r.log})
 	if err != nil {
 		return err
@@ -265,16 +212,54 @@ func (r *restore) store(ctx context.Context, db *catalog.DB) error {
 	return errors.Join(replace(ctx, db), target.Close())
 }
 
+// compareChannels takes the library from the channel of its backup to the target. It leaves the files of a channel that
+// refuses the bot as they are.
+func (r *restore) compareChannels(ctx context.Context, db *catalog.DB, made time.Time, newBot bool) (all backup.Result, err error) {
+	storage, err := db.Parts().Storage(ctx)
+	if err != nil {
+		return all, err
+	}
+	first := slices.IndexFunc(r.channels, func(c visitedChannel) bool { return c.id == storage.Current() })
+	for _, c := range r.channels[max(0, first):] {
+		if c.id != storage.Current() && storage.Has(c.id) {
+			continue
+		}
+		if err := db.Parts().SwitchChannel(ctx, c.id); err != nil {
+			return all, err
+		}
+		if c.refusal != nil {
+			continue
+		}
+		result, err := r.compare(ctx, db, c, made, newBot)
+		if err != nil {
+			return all, err
+		}
+		all.WithSender += result.WithSender
+		all.WithoutSender += result.WithoutSender
+		all.Repaired += result.Repaired
+		all.NotInChannel, all.Incomplete = append(all.NotInChannel, result.NotInChannel...), append(all.Incomplete, result.Incomplete...)
+	}
+	if t := r.target(); t.refusal == nil && !storage.Has(t.id) {
+		fmt.Fprintf(r.program.stdout, "The storage channel is now %d. Keep this id with the recovery key, and add the helper bots to the channel.\n"+
+			"When the node starts, it moves the files there. Start all other nodes too, because they have parts of the files. "+
+			"The Server page lists the files that are lost.\n", t.id)
+	}
+	return all, nil
+}
+
 // compare adds the files that were stored since the copy, and marks those that are gone.
-func (r *restore) compare(ctx context.Context, db *catalog.DB, made time.Time, newBot bool) (backup.Result, error) {
+func (r *restore) compare(ctx context.Context, db *catalog.DB, c visitedChannel, made time.Time, newBot bool) (backup.Result, error) {
+	if err := r.connect(ctx, c.id); err != nil {
+		return backup.Result{}, err
+	}
 	state, err := db.BackupState(ctx)
 	if err != nil {
 		return backup.Result{}, err
 	}
-	if r.posts.Copies == nil {
-		r.posts = teleplay.BackupPosts{List: state.List, Copies: state.Copies}
+	if c.posts.Copies == nil {
+		c.posts = teleplay.BackupPosts{List: state.List, Copies: state.Copies}
 	}
-	if err := db.SetBackupPosts(ctx, r.posts); err != nil {
+	if err := db.SetBackupPosts(ctx, c.posts); err != nil {
 		return backup.Result{}, err
 	}
 	message, post, err := db.Newest(ctx)
@@ -295,7 +280,8 @@ func (r *restore) compare(ctx context.Context, db *catalog.DB, made time.Time, n
 	}
 	report := progressLines(r.program.stderr, "comparing with the channel: read %d of %d posts")
 	result, err := r.bot.recoverPosts(ctx, &r.settings.settings, db, backup.Recovery{
-		Received: received, AddFrom: post + 1, Made: made, Replaced: r.replaced.owners, Progress: func(done, all int32) error { report(done, all); return nil },
+		Received: received, AddFrom: post + 1, Made: made, Replaced: r.replaced.ownersIn(c.id),
+		Progress: func(done, all int32) error { report(done, all); return nil },
 	})
 	if err != nil {
 		return result, err

@@ -15,6 +15,7 @@ import (
 	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/posts"
 )
 
 // presentLibrary is what the node's database has before a restore. People often try a new installation with a file before
@@ -40,6 +41,14 @@ func countFiles(ctx context.Context, s *config.Settings, c catalog.Checkup) (pre
 		l.owners, err = reader.Owners(ctx)
 	}
 	return l, errors.Join(err, reader.Close())
+}
+
+// ownersIn returns the owners of the library's posts in a channel.
+func (l presentLibrary) ownersIn(channel int64) map[int32]int64 {
+	if channel != (posts.Storage{First: l.Channel, Later: l.LaterChannels}).Current() {
+		return nil
+	}
+	return l.owners
 }
 
 // warning says what a restore does to a library with files.

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"encoding/base64"
 	"errors"
@@ -29,6 +30,7 @@ const recoveryKeySetting = "RECOVERY_KEY"
 type restoreSettings struct {
 	settings config.Settings
 	key      backup.Key
+	named    int64             // a channel other than that of the key, which the operator has named; 0 = none
 	added    map[string]string // the settings that this machine did not have
 	terminal *setup.Terminal
 	messages io.Writer
@@ -101,7 +103,7 @@ func (r *restoreSettings) ask(ctx context.Context, label, name string, take func
 	return &exitError{2, "teleplay: nothing was restored."}
 }
 
-// askKey reads the recovery key, which also says which channel the library has.
+// askKey reads the recovery key, which also says which channel the library had first.
 func (r *restoreSettings) askKey(ctx context.Context) (err error) {
 	take := func(text string) (err error) {
 		r.key, err = backup.ParseKey(text)
@@ -114,15 +116,28 @@ func (r *restoreSettings) askKey(ctx context.Context) (err error) {
 	} else {
 		err = r.ask(ctx, "Recovery key", recoveryKeySetting, take)
 	}
-	switch channel := int64(r.settings.Channel); {
-	case err != nil, channel == r.key.Channel:
+	if err != nil {
 		return err
-	case channel != 0:
-		return &exitError{2, fmt.Sprintf(
-			"teleplay: the recovery key is for the channel %d, but TELEGRAM_STORAGE_CHANNEL_ID is %d. Remove this setting, or use the key of that channel's library.",
-			r.key.Channel, channel)}
 	}
+	if channel := cmp.Or(int64(r.settings.NewChannel), int64(r.settings.Channel)); channel != r.key.Channel {
+		r.named = channel
+	}
+	return r.useChannelOfKey()
+}
+
+// useChannelOfKey puts the library's first channel, which stays its identity, into the settings.
+func (r *restoreSettings) useChannelOfKey() error {
 	return r.add(map[string]string{"TELEGRAM_STORAGE_CHANNEL_ID": strconv.FormatInt(r.key.Channel, 10)})
+}
+
+// nameChannel takes the operator's answer to the question for a new channel.
+func (r *restoreSettings) nameChannel(text string) error {
+	channel := r.settings.Channel
+	if channel.UnmarshalText([]byte(text)) != nil {
+		return errors.New("the id of a channel looks like -1001234567890")
+	}
+	r.named = int64(channel)
+	return nil
 }
 
 // telegramSettings are what a bot needs to log in, with the questions for them.

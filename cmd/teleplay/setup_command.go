@@ -38,7 +38,7 @@ func (setupCommand) Run(ctx context.Context, p *program) error {
 			"teleplay: the environment or the file .env sets %s, and has priority over the set-up. Remove it there, or set all settings there and check them with: teleplay doctor",
 			strings.Join(names, ", "))}
 	}
-	if s.JoinsCluster() {
+	if s.JoinsCluster() && !hasHomeBackups(&s) { // with backups, it can take the place of a lost leader
 		return &exitError{2,
 			"teleplay: this node has CLUSTER_SECRET and no bot, so it gets its settings from the leader and needs no set-up. For a first node, set CLUSTER_SECRET after the set-up."}
 	}
@@ -50,6 +50,9 @@ func (setupCommand) Run(ctx context.Context, p *program) error {
 		}
 	}
 	fmt.Fprintf(p.stdout, "This is the set-up of the node with the data directory %s.\n", config.RealPath(s.DataDir))
+	if s.JoinsCluster() {
+		fmt.Fprintln(p.stdout, "This node follows a leader, and needs no set-up for that. Continue only to restore the library of a lost leader.")
+	}
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	terminal, g := setup.NewTerminal(ctx, p.stdin, p.stdout), newGuide(s, fixed)

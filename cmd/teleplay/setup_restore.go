@@ -16,6 +16,8 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/cmd/teleplay/setup"
+	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/move/homecopy"
 	"github.com/teleplay/teleplay/internal/server"
 )
 
@@ -29,8 +31,9 @@ var (
 
 // restoreOffer says whether and why the set-up asks for a recovery key.
 type restoreOffer struct {
-	made   bool
-	newest time.Time // the newest backup in the chosen channel; zero = the operator has chosen no channel, but has a key
+	made    bool
+	newest  time.Time // the newest backup in the chosen channel; zero = it has none
+	channel int64     // the chosen channel; 0 = the operator has chosen none, but has a key
 }
 
 // guidedRestore is a restore whose backup the set-up has read.
@@ -42,7 +45,7 @@ type guidedRestore struct {
 	address, helpers string            // its WEB_BASE_URL and TELEGRAM_HELPER_BOT_TOKENS
 }
 
-// findBackups looks at the pinned post of the chosen channel. A failure is only a warning, because a new library
+// findBackups looks at the pinned post of the chosen channel, and into DATA_DIR. A failure is only a warning, because a new library
 // leaves older backups alone.
 func (g *guide) findBackups(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, server.LoginTimeout)
@@ -53,7 +56,10 @@ func (g *guide) findBackups(ctx context.Context) {
 			"%s TelePlay cannot see whether the channel has backups (%v). To restore a library, go back and choose “%s”.",
 			g.channelWarning, err, haveKey.Label))
 	}
+	g.offer.made, g.offer.channel = g.offer.made || hasHomeBackups(&g.settings), g.settings.Storage().Current()
 }
+
+func hasHomeBackups(s *config.Settings) bool { return len(homecopy.In(string(s.DataDir)).All()) > 0 }
 
 func (g *guide) dropRestore() {
 	if g.restoring != nil {
@@ -78,6 +84,9 @@ func (g *guide) askKey(string) setup.Question {
 			". With its recovery key you get the library back."
 		q.Text = append(q.Text, "A new library shows none of the files that the channel has now. They and the backups stay in the channel.")
 		q.Other = newLibrary
+	} else if g.offer.channel != 0 {
+		q.Text[0] = "This machine has backups of a library. With its recovery key you get the library back, also if its old channel is gone."
+		q.Other = newLibrary
 	}
 	if g.restoring != nil {
 		q.Fields[0].Value = g.restoring.settings.key.String()
@@ -87,7 +96,10 @@ func (g *guide) askKey(string) setup.Question {
 
 func (g *guide) takeKey(ctx context.Context, a setup.Answer) (string, error) {
 	g.dropRestore()
-	if a.Choice == newLibrary.Value && !g.offer.newest.IsZero() {
+	if a.Choice == newLibrary.Value && g.offer.channel != 0 {
+		if _, err := g.useChannel(ctx, fmt.Sprint(g.offer.channel)); err != nil { // a key may have led the bot to another channel
+			return "", err
+		}
 		g.countFiles()
 		return "Library: a new one", nil
 	}
@@ -95,29 +107,22 @@ func (g *guide) takeKey(ctx context.Context, a setup.Answer) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	if !g.offer.newest.IsZero() && key.Channel != int64(g.settings.Channel) {
-		return "", setup.Refusef(
-			"This is the key of a library in another channel (%d). Use the key of this channel's library, or go back and choose “%s”.",
-			key.Channel, haveKey.Label)
-	}
 	if g.chosen["TELEGRAM_HELPER_BOT_TOKENS"] == "" { // the operator may have answered this for a new library
 		delete(g.chosen, "TELEGRAM_HELPER_BOT_TOKENS")
+	}
+	s, err := g.with("TELEGRAM_STORAGE_CHANNEL_ID", fmt.Sprint(key.Channel))
+	if err != nil {
+		return "", err
 	}
 	r, err := g.newRestore(ctx, key, a.Progress)
 	if err != nil {
 		return "", err
 	}
-	if err = r.readChannel(ctx, time.Time{}); err == nil {
-		err = g.inspectCopy(ctx, r)
-	}
-	if err != nil {
+	if err := g.readBackup(ctx, r); err != nil {
 		r.close()
-		if errors.Is(err, errNoBackup) {
-			return "", setup.Refusal(
-				"The channel has no whole backup for this recovery key. The key may belong to another library in this channel. If the key was changed, try the other one.")
-		}
 		return "", err
 	}
+	g.choose(s, "TELEGRAM_STORAGE_CHANNEL_ID")
 	g.restoring = r
 	if len(r.admins) > 0 {
 		g.admin = r.admins[0]
@@ -125,23 +130,81 @@ func (g *guide) takeKey(ctx context.Context, a setup.Answer) (string, error) {
 	return "Backup: " + localTime(r.info.Made), nil
 }
 
-// newRestore tests the key's channel, and returns a restore that uses the set-up's bot. The caller must close it.
-func (g *guide) newRestore(ctx context.Context, key backup.Key, progress func(string)) (*guidedRestore, error) {
-	library, err := g.useChannel(ctx, fmt.Sprint(key.Channel), true)
+// readBackup reads the newest backup at home or in the library's channels.
+func (g *guide) readBackup(ctx context.Context, r *guidedRestore) error {
+	if err := r.readHome(ctx, time.Time{}); err != nil {
+		return err
+	}
+	err := r.readChannel(ctx, time.Time{})
+	switch refused, isRefused := errors.AsType[botRefused](err); {
+	case err == nil:
+		if err := g.checkAutoDelete(r.bot.checkup); err != nil {
+			return err
+		}
+		return g.inspectCopy(ctx, r)
+	case isRefused && r.mayGoWithoutChannel():
+		return g.inspectCopy(ctx, r)
+	case isRefused:
+		return setup.Refusef(
+			"This key is for the channel %d. The bot %s. Make @%s an administrator of that channel, with the rights to post, edit and delete messages: %s. "+
+				"Then try again. If the library has moved, go back and choose its new channel. "+aboutHomeBackups,
+			r.target().id, refused.checkup.Problem, g.bot.username, aboutAdministrators)
+	case errors.Is(err, errWrongChannel):
+		return setup.Refusef(
+			"This is the key of a library in another channel (%d). Use the key of this channel's library, or go back and choose “%s”.",
+			r.settings.key.Channel, haveKey.Label)
+	case errors.Is(err, errNoBackup):
+		return setup.Refusal("The channel has no whole backup for this recovery key. The key may belong to another library in this channel. " +
+			"If the key was changed, try the other one. " + aboutHomeBackups)
+	}
+	return err
+}
+
+const aboutHomeBackups = "If the library's channel is gone, copy the folder DATA_DIR/backups from one of its nodes to this one."
+
+// startRestoreBot lets the set-up's bot read a channel.
+func (g *guide) startRestoreBot(ctx context.Context, channel int64, log *slog.Logger) (*recoveryBot, error) {
+	o, err := g.telegram(g.settings)
 	if err != nil {
 		return nil, err
+	}
+	o.Channel = channel
+	c, err := g.checkBot(ctx, o, g.settings.BotToken, true)
+	switch {
+	case err != nil:
+		return nil, err
+	case c.LacksRights:
+		return nil, botRefused{server.MainBotError(c), c}
+	case c.Problem != "":
+		return nil, botRefusal("The bot", c)
+	}
+	g.bot.useChannel(o)
+	o.Log = log
+	return &recoveryBot{MainBot: g.bot.MainBot, options: o, token: g.settings.BotToken, checkup: c, stop: func() {}}, nil
+}
+
+// newRestore returns a restore that uses the set-up's bot. The caller must close it.
+func (g *guide) newRestore(ctx context.Context, key backup.Key, progress func(string)) (*guidedRestore, error) {
+	library, err := g.library(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if library.Channel != 0 && library.Channel != key.Channel {
+		return nil, setup.Refusef(
+			"This node has a library whose files are in another channel (%d), so it cannot be replaced. Restore with another DATA_DIR, and an empty database if DATABASE_URL is set.",
+			library.Channel)
 	}
 	output := &restoreOutput{progress: progress}
 	r := &guidedRestore{output: output, restore: &restore{program: output.program(), log: output.log(), settings: g.restoreSettings(key)}}
 	if r.replaced, err = countFiles(ctx, &g.settings, library); err != nil {
 		return nil, err
 	}
-	o, err := g.telegram(g.settings)
-	if err != nil {
+	if err := r.settings.useChannelOfKey(); err != nil {
 		return nil, err
 	}
-	o.Log = r.log
-	r.bot = &recoveryBot{MainBot: g.bot.MainBot, options: o, token: g.settings.BotToken, stop: func() {}}
+	r.startBot = func(ctx context.Context, channel int64) (*recoveryBot, error) {
+		return g.startRestoreBot(ctx, channel, r.log)
+	}
 	r.dir, err = backup.TempDir(string(g.settings.DataDir))
 	return r, err
 }
@@ -150,6 +213,9 @@ func (g *guide) newRestore(ctx context.Context, key backup.Key, progress func(st
 // replace those of an earlier set-up, which would lock them out.
 func (g *guide) restoreSettings(key backup.Key) *restoreSettings {
 	r := &restoreSettings{settings: g.settings, key: key, added: maps.Clone(g.chosen)}
+	if g.offer.channel != key.Channel {
+		r.named = g.offer.channel
+	}
 	r.settings.Vars = maps.Clone(g.settings.Vars)
 	askedForAccount := g.restoring != nil && len(g.restoring.admins) == 0
 	for name, fromBackup := range map[string]bool{"JWT_SECRET": g.newSecret, "AUTH_USERS": !g.isFixed("AUTH_USERS") && !askedForAccount} {
@@ -163,7 +229,7 @@ func (g *guide) restoreSettings(key backup.Key) *restoreSettings {
 
 // inspectCopy reads what the following steps need from the backup, and checks that its library accepts the bot.
 func (g *guide) inspectCopy(ctx context.Context, r *guidedRestore) (err error) {
-	db, info, err := r.openCopy(ctx)
+	db, info, err := r.openCopy(ctx, r.copyPath())
 	if err != nil {
 		return err
 	}
@@ -174,7 +240,7 @@ func (g *guide) inspectCopy(ctx context.Context, r *guidedRestore) (err error) {
 	s := &r.settings.settings
 	address, _ := base64.StdEncoding.DecodeString(info.Settings["WEB_BASE_URL"]) // addFromBackup has checked it
 	r.info, r.address, r.helpers = info, string(address), s.Vars["TELEGRAM_HELPER_BOT_TOKENS"]
-	err = db.Bind(ctx, s.BotToken.Bot(), int64(s.Channel), func() error { return nil }) // useChannel has checked the bot
+	err = db.Bind(ctx, s.BotToken.Bot(), int64(s.Channel), func() error { return nil }) // readChannel has checked the bot
 	if e := (*teleplay.Error)(nil); errors.As(err, &e) && e.Code == "foreign_bot" {
 		return setup.Refusef(
 			"Another bot has replaced @%s in this library. Go back, and use the token of the library's last bot, or that of a new bot.",
@@ -220,6 +286,7 @@ func (g *guide) askRestore(string) setup.Question {
 			", and adds the files that were stored since. With many files this takes some minutes.",
 		"It saves your answers and the library's other settings in " + g.file() + ". Keep this file private.",
 	}}
+	q.Warning = strings.TrimSpace(q.Warning + " " + g.restoring.channelWarning())
 	if g.restoring.replaced.HasFiles {
 		q.Warning, q.Button = strings.TrimSpace(q.Warning+" "+g.restoring.replaced.warning()), "Replace and restore"
 	}

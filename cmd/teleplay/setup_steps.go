@@ -14,6 +14,7 @@ import (
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/cmd/teleplay/setup"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/server"
 	"github.com/teleplay/teleplay/telegram"
 )
@@ -154,7 +155,8 @@ func (g *guide) askChannel(string) setup.Question {
 	q := setup.Question{
 		Title: "Your channel",
 		Text: []string{
-			"TelePlay stores your files in a private Telegram channel. To restore a library, create no channel, but choose “" + haveKey.Label + "”.",
+			"TelePlay stores your files in a private Telegram channel. To restore a library, create no channel, but choose “" + haveKey.Label + "”. " +
+				"Only if its first channel is gone, choose the new one.",
 			"In Telegram, create a new channel, not a group, and make it private. A private channel that has your films already works too.",
 			fmt.Sprintf(
 				"Make @%s an administrator of your channel: %s. Leave the rights to post, edit and delete messages on.",
@@ -180,7 +182,7 @@ func (g *guide) askChannel(string) setup.Question {
 
 // channels returns the channels that the operator can choose.
 func (g *guide) channels() []telegram.SeenChannel {
-	list, present := g.bot.SeenChannels(), int64(g.settings.Channel)
+	list, present := g.bot.SeenChannels(), g.settings.Storage().Current()
 	if present != 0 && !slices.ContainsFunc(list, func(c telegram.SeenChannel) bool { return c.ID == present }) {
 		list = slices.Insert(list, 0, telegram.SeenChannel{ID: present, Title: "The present channel"})
 	}
@@ -193,7 +195,7 @@ func (g *guide) takeChannel(ctx context.Context, a setup.Answer) (string, error)
 		g.offer = restoreOffer{made: true}
 		return "Channel: the one of your recovery key", nil
 	}
-	library, err := g.useChannel(ctx, a.Choice, false)
+	library, err := g.useChannel(ctx, a.Choice)
 	if err != nil {
 		return "", err
 	}
@@ -205,32 +207,32 @@ func (g *guide) takeChannel(ctx context.Context, a setup.Answer) (string, error)
 		g.countFiles()
 	}
 	for _, c := range g.bot.SeenChannels() {
-		if c.ID == int64(g.settings.Channel) {
+		if c.ID == g.settings.Storage().Current() {
 			return "Channel: " + c.Title, nil
 		}
 	}
 	return "Channel: " + a.Choice, nil
 }
 
-// useChannel tests a channel, and lets the bot read it. restoring says that the channel is that of a recovery key. It
-// returns the library that this node has now.
-func (g *guide) useChannel(ctx context.Context, id string, restoring bool) (library catalog.Checkup, err error) {
+// useChannel tests a channel, and lets the bot read it. It returns the library that this node has now.
+func (g *guide) useChannel(ctx context.Context, id string) (library catalog.Checkup, err error) {
 	s, err := g.with("TELEGRAM_STORAGE_CHANNEL_ID", id)
 	if err != nil {
 		return library, err
 	}
 	library, err = g.library(ctx)
-	switch other := library.Channel != 0 && library.Channel != int64(s.Channel); {
+	storage := posts.Storage{First: library.Channel, Later: library.LaterChannels}
+	switch other := library.Channel != 0 && !storage.Has(int64(s.Channel)); {
 	case err != nil:
 		return library, err
-	case other && restoring:
-		return library, setup.Refusef(
-			"This node has a library whose files are in another channel (%d), so it cannot be replaced. Restore with another DATA_DIR, and an empty database if DATABASE_URL is set.",
-			library.Channel)
 	case other:
 		return library, setup.Refusef(
 			"The files of the library are in the channel %d, so the channel cannot be changed any more. Choose that one.",
-			library.Channel)
+			storage.Current())
+	case len(storage.Later) > 0: // this node may have been off during the move
+		if err := s.SaveStorage(storage); err != nil {
+			return library, err
+		}
 	}
 	o, err := g.telegram(s)
 	if err != nil {
@@ -242,28 +244,33 @@ func (g *guide) useChannel(ctx context.Context, id string, restoring bool) (libr
 		return library, err
 	case c.Problem != "" && !c.LacksRights:
 		return library, botRefusal("The bot", c)
-	case c.Problem != "" && restoring:
-		return library, setup.Refusef(
-			"This key is for the channel %s. The bot %s. Make @%s an administrator of that channel, with the rights to post, edit and delete messages: %s. Then try again.",
-			id, c.Problem, g.bot.username, aboutAdministrators)
 	case c.Problem != "":
 		return library, setup.Refusef(
 			"The bot %s. In the channel's list of administrators, give @%s the rights to post, edit and delete messages. Then choose the channel again.",
 			c.Problem, g.bot.username)
-	case c.PublicChannel && library.Channel == 0 && !restoring:
+	case c.PublicChannel && library.Channel == 0:
 		return library, setup.Refusal(
 			"This channel is public, so everybody could see your files. Change its type to private in the channel's settings. Then choose it again.")
-	case c.AutoDelete > 0:
-		return library, setup.Refusal(server.AutoDeleteProblem(c.AutoDelete) + ". Turn off Auto-Delete in the channel's menu. Then try again.")
+	}
+	if err := g.checkAutoDelete(c); err != nil {
+		return library, err
+	}
+	g.bot.useChannel(o)
+	g.choose(s, "TELEGRAM_STORAGE_CHANNEL_ID")
+	return library, nil
+}
+
+// checkAutoDelete fails if Telegram deletes the posts of a channel, and notes a warning if that is not known.
+func (g *guide) checkAutoDelete(c telegram.Checkup) error {
+	if c.AutoDelete > 0 {
+		return setup.Refusal(server.AutoDeleteProblem(c.AutoDelete) + ". Turn off Auto-Delete in the channel's menu. Then try again.")
 	}
 	g.channelWarning = ""
 	if c.AutoDeleteUnchecked {
 		g.channelWarning =
 			"Telegram does not tell the channel's settings now. Check in the channel's menu that Auto-Delete is off, or Telegram will delete your files."
 	}
-	g.bot.useChannel(o)
-	g.choose(s, "TELEGRAM_STORAGE_CHANNEL_ID")
-	return library, nil
+	return nil
 }
 
 func (g *guide) askAccount(string) setup.Question {
@@ -370,6 +377,9 @@ func (g *guide) takeHelpers(ctx context.Context, a setup.Answer) (string, error)
 	o, err := g.telegram(s)
 	if err != nil {
 		return "", err
+	}
+	if g.restoring != nil {
+		o.Channel = g.restoring.usableChannel()
 	}
 	var names []string
 	for i, token := range s.HelperTokens {

@@ -3,6 +3,7 @@ package server
 import (
 	"cmp"
 	"context"
+	"errors"
 	"log/slog"
 	"time"
 
@@ -20,7 +21,8 @@ import (
 // NewScheduler returns the scheduler for the backups of a library.
 func NewScheduler(s *config.Settings, db *catalog.DB, mainBot *telegram.MainBot, log *slog.Logger) *backup.Scheduler {
 	return backup.NewScheduler(backup.Options{
-		Channel: mainBot, Catalog: db, Store: db, Settings: s.ForBackup(), Secrets: s.SecretsInBackup(), DataDir: string(s.DataDir), Node: s.Name(),
+		Channel: mainBot, Catalog: db, Store: db.Parts(),
+		Settings: s.ForBackup(), Secrets: s.SecretsInBackup(), DataDir: string(s.DataDir), Node: s.Name(),
 		Admins: teleplay.Administrators(s.AdminUsers, s.AuthUsers), Now: mainBot.WaitServerTime, Log: log,
 	})
 }
@@ -68,6 +70,22 @@ func (l *LeaderTasks) backUp(ctx context.Context) error {
 		return err
 	}
 	return teleplay.Fail(teleplay.ErrUnavailable, "", cmp.Or(backupProblem(backups.Status()), "The storage channel has no new backup yet."))
+}
+
+// announceTimeout is how long a move waits for the old channel, which may be gone.
+const announceTimeout = 3 * time.Second
+
+// announceMove leaves the id of the next storage channel in the present one, for a restore.
+func (l *LeaderTasks) announceMove(ctx context.Context, channel int64) {
+	ctx, cancel := context.WithTimeout(ctx, announceTimeout)
+	defer cancel()
+	err := l.Backups.AnnounceMove(ctx, channel)
+	if e, ok := errors.AsType[*teleplay.Error](err); ok && e.Retry > 0 && e.Retry < announceTimeout && sleep.For(ctx, e.Retry) == nil {
+		err = l.Backups.AnnounceMove(ctx, channel)
+	}
+	if err != nil {
+		l.o.Log.Warn("the old storage channel does not name the new one: keep its id with the recovery key", "channel", channel, "err", err)
+	}
 }
 
 // keyChanger lets the API change the recovery key.

@@ -35,7 +35,7 @@ func (l *LeaderTasks) CheckChannel(ctx context.Context, channel int64) (title st
 	case found.IsGroup:
 		return "", unsuitableChannel("This is a group. Create a private channel.")
 	}
-	if err := newChannelError(mainBot.CheckIn(ctx, channel)); err != nil {
+	if err := NewChannelError(mainBot.CheckIn(ctx, channel)); err != nil {
 		return "", err
 	}
 	if bots := l.botsWithoutAccess(ctx, channel); len(bots) > 0 {
@@ -46,8 +46,8 @@ func (l *LeaderTasks) CheckChannel(ctx context.Context, channel int64) (title st
 	return found.Title, nil
 }
 
-// newChannelError says why the channel in which the main bot was checked cannot become the storage channel.
-func newChannelError(c telegram.Checkup) error {
+// NewChannelError says why the channel in which the main bot was checked cannot become the storage channel.
+func NewChannelError(c telegram.Checkup) error {
 	switch {
 	case c.LacksRights:
 		return teleplay.Fail(teleplay.ErrConflict, "bot_not_in_channel",
@@ -87,7 +87,7 @@ func (l *LeaderTasks) bind(ctx context.Context) error {
 	}
 	tg.Channel = next
 	if err = db.CanSwitchChannel(ctx, next); err == nil {
-		err = newChannelError(checkWithPool(ctx, l.o.Pool, tg, s.BotToken))
+		err = NewChannelError(checkWithPool(ctx, l.o.Pool, tg, s.BotToken))
 	}
 	if err != nil {
 		return fmt.Errorf("move to the channel in TELEGRAM_NEW_CHANNEL_ID: %w", err)

@@ -96,6 +96,7 @@ func (l *LeaderTasks) runUntilSwitch(ctx context.Context) (channelSwitch, error)
 				request.result <- nil
 				continue
 			}
+			l.announceMove(ctx, request.channel)
 			stop()
 			if err := <-ended; err != nil { // the part was still starting
 				l.o.Log.Debug("a part of the leader was interrupted for the new storage channel", "err", err)

@@ -37,8 +37,11 @@ const LoginTimeout = 30 * time.Second
 
 // CheckMainBot logs in the main bot, and fails if it cannot be the library's bot. No node may run.
 func CheckMainBot(ctx context.Context, o telegram.Options, token config.BotToken) error {
-	return botError(CheckBot(ctx, o, token, true), teleplay.ErrInvalid)
+	return MainBotError(CheckBot(ctx, o, token, true))
 }
+
+// MainBotError returns an error if the bot of a check cannot be the library's bot.
+func MainBotError(c telegram.Checkup) error { return botError(c, teleplay.ErrInvalid) }
 
 // CheckBot is telegram.Check with the time limit LoginTimeout.
 func CheckBot(ctx context.Context, o telegram.Options, token config.BotToken, main bool) telegram.Checkup {

@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/catalog/internal/chat"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 )
@@ -212,7 +211,7 @@ func (r *Reader) CountFiles(ctx context.Context) (n int, err error) {
 // These migrations create the tables segments and post_addresses.
 const segmentsMigration, addressesMigration = 18, 42
 
-// Owners returns the Telegram id of each file's owner, by the ids of the file's posts in the storage channel. Files in
+// Owners returns the Telegram id of each file's owner, by the ids of the file's posts in the current storage channel. Files in
 // the trash count, too. An attached post has its id with a minus, and the owner 0 if its file has left the library.
 func (r *Reader) Owners(ctx context.Context) (map[int32]int64, error) {
 	schema, _, err := sqldb.SchemaOf(ctx, r.dialect, r.check)
@@ -224,8 +223,15 @@ func (r *Reader) Owners(ctx context.Context) (map[int32]int64, error) {
 		query += ` UNION ALL SELECT s.channel_message_id, telegram_id FROM segments s JOIN files f ON f.id = s.file_id JOIN users u ON u.id = f.user_id`
 	}
 	if schema >= addressesMigration {
-		query = `WITH owners AS (` + query + `) SELECT * FROM owners WHERE channel_message_id > 0
-			UNION ALL SELECT -message, coalesce(max(telegram_id), 0) FROM (SELECT number, message` + chat.AttachedInStorage + `) posts
+		channel := store.FirstChannel
+		if schema >= store.StorageMigration {
+			channel = store.CurrentChannel
+		}
+		query = `WITH owners AS (` + query + `) SELECT coalesce(a.message, channel_message_id), telegram_id
+			FROM owners LEFT JOIN post_addresses a ON a.number = channel_message_id
+			WHERE NOT coalesce(a.attached, false) AND coalesce(a.channel, ` + store.FirstChannel + `) = ` + channel + `
+			UNION ALL SELECT -message, coalesce(max(telegram_id), 0)
+			FROM (SELECT number, message FROM post_addresses WHERE attached AND channel = ` + channel + `) posts
 			LEFT JOIN owners ON channel_message_id = number GROUP BY message`
 	}
 	rows, err := r.check.QueryContext(ctx, query)

@@ -15,32 +15,39 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/uploads"
 )
 
-// ComparePosts compares the library with the posts of the storage channel from the id first to the id
+// ComparePosts compares the library with the posts of the current storage channel from the id first to the id
 // last. files are all posts with a file among them. ComparePosts marks files as MarkMissing does, and gives
 // the others their placeholders if they have none. It returns the posts that belong to no file, were never attached, and that
-// the bot need not delete.
+// the bot need not delete. A post that has taken the place of another one gets its file again: see adoptMoved.
 func (bs Backups) ComparePosts(ctx context.Context, first, last int32, files []teleplay.Post) (unknown []teleplay.Post, err error) {
 	err = bs.DB.Write(ctx, "compare the library with the storage channel", func(t *store.Tx) error {
-		known, err := store.List(t, store.ScanID, `SELECT channel_message_id FROM (`+store.PostsWhere(`channel_message_id BETWEEN $1 AND $2`)+`) posts
-			UNION ALL SELECT message FROM channel_deletes WHERE message BETWEEN $1 AND $2`, first, last)
+		known, err := store.List(t, store.ScanID, `SELECT message FROM channel_deletes WHERE message BETWEEN $1 AND $2
+			UNION ALL SELECT message FROM left_posts WHERE channel = `+store.CurrentChannel+` AND message BETWEEN $1 AND $2`, first, last)
 		if err != nil {
 			return err
 		}
-		if err := tasks.MarkMissing(t, files, `channel_message_id BETWEEN $1 AND $2`, first, last); err != nil {
-			return err
-		}
-		attached, err := compareAttached(t, first, last, files)
+		stored, err := compareListed(t, `SELECT number, message FROM (`+store.CurrentPosts(`NOT attached AND message BETWEEN $1 AND $2`)+`) posts`,
+			first, last, files)
 		if err != nil {
 			return err
 		}
-		known, unknown = append(known, attached...), nil
+		// These are all that the library has ever had, so that a purged or detached one stays away, and none becomes a stored file.
+		attached, err := compareListed(t, `SELECT number, message`+chat.AttachedInStorage+` AND message BETWEEN $1 AND $2`, first, last, files)
+		if err != nil {
+			return err
+		}
+		unknown = nil
 		for _, p := range files {
-			if !slices.Contains(known, p.Message) {
-				unknown = append(unknown, p)
+			if stored[p.Message] == 0 && attached[p.Message] == 0 && !slices.Contains(known, p.Message) {
+				if adopted, err := adoptMoved(t, p); err != nil {
+					return err
+				} else if !adopted {
+					unknown = append(unknown, p)
+				}
 			} else if picture := p.Media.Placeholder; len(picture) > 0 && len(picture) <= store.MaxPlaceholder {
 				const update = `UPDATE files SET placeholder = $2
 					WHERE channel_message_id = $1 AND placeholder IS NULL AND missing_at IS NULL`
-				if _, err := t.Exec(update, p.Message, picture); err != nil {
+				if _, err := t.Exec(update, stored[p.Message], picture); err != nil {
 					return err
 				}
 			}
@@ -48,6 +55,25 @@ func (bs Backups) ComparePosts(ctx context.Context, first, last int32, files []t
 		return nil
 	})
 	return unknown, err
+}
+
+// compareListed marks the files of the posts whose numbers and message ids a query selects. It returns the numbers by these ids.
+func compareListed(t *store.Tx, query string, first, last int32, files []teleplay.Post) (map[int32]int32, error) {
+	var numbered []teleplay.Post
+	byID := map[int32]int32{}
+	numbers, err := store.List(t, func(s store.Scanner) (number int32, err error) {
+		var id int32
+		err = s.Scan(&number, &id)
+		byID[id] = number
+		if i := slices.IndexFunc(files, func(p teleplay.Post) bool { return p.Message == id }); i >= 0 {
+			numbered = append(numbered, teleplay.Post{Update: teleplay.Update{Message: number, Media: files[i].Media}})
+		}
+		return number, err
+	}, query, first, last)
+	if err != nil || len(numbers) == 0 {
+		return nil, err
+	}
+	return byID, tasks.MarkMissing(t, numbered, t.DB.Dialect.InList("channel_message_id", "$1"), sqldb.JSONList(numbers...))
 }
 
 // AddRecovered adds files for posts that ComparePosts has returned. A file goes to the owner and the folder that
@@ -65,11 +91,14 @@ func (bs Backups) AddRecovered(ctx context.Context, files []teleplay.Recovered, 
 				}
 				continue
 			}
+			post := r.File.Message
+			if r.Upload, err = t.NumberUpload(r.Upload); err != nil {
+				return err
+			}
 			f, action, err := addRecovered(t, r, admin)
 			if err != nil {
 				return err
 			}
-			post := f.Message
 			if isNew[i] = action == "added"; isNew[i] {
 				if f, err = chat.AddPiece(t, f, r.Upload); err != nil {
 					return err
