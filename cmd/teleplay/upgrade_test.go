@@ -48,6 +48,7 @@ func TestUpgrade(t *testing.T) {
 		}
 		if old == thirdRelease {
 			tests["attached files"] = testUpgradeWithAttachedFiles
+			tests["moved files"] = testUpgradeWithMovedFiles
 		}
 		if old == secondRelease {
 			tests["first upload"] = testUploadAfterAnUpgrade
