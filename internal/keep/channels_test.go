@@ -109,3 +109,18 @@ func TestNothingIsFetchedFromAForbiddenChannel(t *testing.T) {
 		s.wantDownloads(20)
 	})
 }
+
+func TestADeletedPostIsFetchedAtItsNewAddress(t *testing.T) {
+	simulate(t, equalNodes(1, 64, 100), func(s *simulation) {
+		s.refuseWith(func(teleplay.ChunkID) error { return teleplay.ErrNotFound })
+		file := fileOf(1, 4*mib)
+		s.keep(file)
+		s.start()
+		s.wait(time.Minute)
+		s.refuseWith(nil)
+		file.Address = posts.Address{Channel: -1002, Message: 7}
+		s.keep(file)
+		s.wait(10 * time.Second)
+		s.wantKept(1)
+	})
+}

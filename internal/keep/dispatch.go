@@ -57,7 +57,7 @@ func (s *site) nextJob(queues ...*queue) (next *queue, index int) {
 		for i, j := range q.jobs {
 			f, failed := s.throttle.failed[j.Post]
 			switch {
-			case !j.local && s.throttle.isLost(j.channel):
+			case !j.local && s.throttle.isLost(j.address.Channel):
 			case !failed || j.local:
 				if j.local || len(s.throttle.failed) == 0 || !s.throttle.mayRetry() {
 					return q, i
@@ -104,7 +104,7 @@ func (p *Planner) startJob(ctx context.Context, s *site, q *queue, i int) bool {
 	id := n.ID
 	p.calls.Go(func() {
 		result := Result{Failure: DownloadFailed, ChannelLost: true}
-		if j.local || j.channel == 0 || p.o.Forbidden == nil || !p.o.Forbidden(ctx, j.Post) {
+		if j.local || j.address.IsZero() || p.o.Forbidden == nil || !p.o.Forbidden(ctx, j.Post) {
 			result = p.fill(ctx, id, j.Fill)
 		}
 		p.mu.Lock()

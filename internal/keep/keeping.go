@@ -291,6 +291,7 @@ func (s *site) keepCached(g gap, room []int64) {
 // keepMissing finds nodes for the chunks of a gap.
 func (s *site) keepMissing(g gap, room []int64) {
 	k := &s.keeping
+	s.throttle.noteAddress(g.post)
 	for index := range g.chunks.EachSet() {
 		if k.downloads.full() || s.throttle.isLost(g.post.Address.Channel) {
 			return

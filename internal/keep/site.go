@@ -74,8 +74,8 @@ type usable struct{ reachable, keeps, fills, addresses bool }
 type job struct {
 	Fill
 	node              *node
-	channel           int64 // of the post's address; 0 = it has none
-	local             bool  // nothing is downloaded: the node has the chunks, or copies them from the leader
+	address           posts.Address
+	local             bool // nothing is downloaded: the node has the chunks, or copies them from the leader
 	started, finished time.Time
 }
 
@@ -269,5 +269,5 @@ func (s *site) add(q *queue, n *node, post teleplay.Segment, index uint, class t
 		q.failed[post.Key()] = true
 	}
 	fill := Fill{Span: Span{post.Key(), index, index + 1}, PostSize: post.Size, Class: class}
-	q.jobs = append(q.jobs, &job{Fill: fill, node: n, channel: post.Address.Channel, local: local})
+	q.jobs = append(q.jobs, &job{Fill: fill, node: n, address: post.Address, local: local})
 }

@@ -49,12 +49,20 @@ type throttle struct {
 }
 
 type failedPost struct {
-	at   time.Time
-	gone bool // the post was deleted
+	at      time.Time
+	gone    bool          // the post was deleted
+	address posts.Address // where it has failed
 }
 
 func newThrottle(rate int64) throttle {
 	return throttle{rate: rate, chunks: 2 * minChunks, failed: map[posts.Key]failedPost{}, lost: map[int64]time.Time{}}
+}
+
+// noteAddress forgets the failure of a post that has moved since.
+func (t *throttle) noteAddress(post teleplay.Segment) {
+	if !post.Address.IsZero() && t.failed[post.Key()].address != post.Address {
+		delete(t.failed, post.Key())
+	}
 }
 
 func (t *throttle) isLost(channel int64) bool { return !t.lost[channel].IsZero() }
@@ -116,10 +124,10 @@ func (t *throttle) finished(j *job, r Result) (recovered bool) {
 	case DiskFull, DiskFailed:
 		t.chunks = minChunks
 	case PostGone:
-		t.failed[j.Post] = failedPost{now, true}
+		t.failed[j.Post] = failedPost{now, true, j.address}
 	case DownloadFailed:
 		if r.ChannelLost {
-			t.lost[j.channel] = now.Add(lostTime)
+			t.lost[j.address.Channel] = now.Add(lostTime)
 			break
 		}
 		if _, before := t.failed[j.Post]; !before {
@@ -127,7 +135,7 @@ func (t *throttle) finished(j *job, r Result) (recovered bool) {
 			t.chunks = minChunks
 		}
 		t.retry.fail(j.started, maxPause)
-		t.failed[j.Post] = failedPost{at: now}
+		t.failed[j.Post] = failedPost{at: now, address: j.address}
 	}
 	return false
 }

@@ -181,6 +181,7 @@ func (p *windowPlan) post(f teleplay.File, key posts.Key) *wishedPost {
 		}
 		post.cached = append(post.cached, cached)
 	}
+	p.throttle.noteAddress(post.Segment)
 	p.posts[key] = post
 	return post
 }
