@@ -66,7 +66,7 @@ func (d *Disk) makeRoom(size int64, class teleplay.ChunkClass) error {
 	if err := d.evict(keep, last); err != nil {
 		return err
 	}
-	if class == teleplay.ClassFilled && d.index.usage().cache > keep {
+	if class != teleplay.ClassKept && size > 0 && d.index.usage().cache > keep && (class == teleplay.ClassFilled || lacks <= 0) {
 		return ErrDiskFull
 	}
 	if lacks <= 0 {
@@ -80,8 +80,11 @@ func (d *Disk) makeRoom(size int64, class teleplay.ChunkClass) error {
 
 // evict deletes the files of damaged chunks, then chunks of the lists up to last until the disk
 // cache has at most keep bytes. While the disk cache is being closed, evict stops after about
-// evictBatch bytes.
+// evictBatch bytes. During a hold it deletes only damaged chunks.
 func (d *Disk) evict(keep int64, last diskList) error {
+	if d.hold != nil && d.index.usage().cache > keep && d.hold() {
+		last = listDeleting
+	}
 	for deleted := int64(0); ; {
 		if deleted > evictBatch {
 			select {

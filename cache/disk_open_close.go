@@ -34,6 +34,9 @@ type DiskOptions struct {
 	// Queue is how many bytes may wait in memory to be written to the disk; 0 means
 	// DefaultDiskQueue.
 	Queue int64
+	// Hold reports whether the chunks may be last copies. The disk cache then evicts none, whatever Size and Free
+	// are, and takes only chunks for which it has room. nil means never.
+	Hold func() bool
 	// Log receives the log lines of the disk cache; nil means that nothing is logged.
 	Log *slog.Logger
 }
@@ -47,6 +50,7 @@ type Disk struct {
 
 	dir        string
 	size, free int64
+	hold       func() bool
 	log        *slog.Logger
 	// pieceTimeout and closeTimeout have the values of the constants of the same names; tests set
 	// other values.
@@ -86,7 +90,7 @@ func OpenDisk(o DiskOptions) (*Disk, error) {
 		o.Log = slog.New(slog.DiscardHandler)
 	}
 	d := &Disk{
-		dir: o.Dir, size: o.Size, free: o.Free, log: o.Log, pieceTimeout: pieceTimeout, closeTimeout: closeTimeout,
+		dir: o.Dir, size: o.Size, free: o.Free, hold: o.Hold, log: o.Log, pieceTimeout: pieceTimeout, closeTimeout: closeTimeout,
 		readSlots:  make(chan struct{}, maxDiskReads),
 		buffers:    sync.Pool{New: func() any { return new(diskBuffer) }},
 		queue:      make(chan writeJob, max(o.Queue/teleplay.ChunkSize, 1)),

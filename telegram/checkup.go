@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/telegram/internal/tgconv"
 )
@@ -148,7 +149,7 @@ func (b *botClient) explain(err error) Checkup {
 	c.Hint = errpolicy.OperatorHint(err)
 	switch errpolicy.KindOf(err) {
 	case errpolicy.KindNotInChannel:
-		c.Problem, c.LacksRights = "is not in the storage channel", true
+		c.Problem, c.LacksRights = posts.NotInStorage, true
 	case errpolicy.KindBadToken:
 		c.Problem = "cannot log in: Telegram does not know its token"
 		if errpolicy.IsWrongApp(err) {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"sync"
+	"time"
 
 	"github.com/gotd/td/tg"
 
@@ -32,26 +33,55 @@ func (p *Pool) BotsWithoutAccess(ctx context.Context, channel int64) (bots []int
 	if p.err != nil {
 		return nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, urgentTimeout)
-	defer cancel()
-	var all sync.WaitGroup
-	for _, h := range p.helpers {
-		if h.loggedIn() {
-			all.Go(func() {
-				if _, err := h.channelClient(channel).Describe(ctx); err != nil && ctx.Err() == nil {
-					h.applyError(methodGetChannels, h.lane(0), err)
-				}
-			})
-		}
-	}
-	all.Wait()
-	p.botChanged()
+	p.Admitted(ctx, channel)
 	for _, h := range p.helpers {
 		if p.connector.members.IsRefused(h.bot, channel) {
 			bots = append(bots, h.bot)
 		}
 	}
 	return bots
+}
+
+// Admitted asks Telegram for a channel with each bot, and returns by their ids whether they are in it. It leaves out
+// the bots that get no answer now.
+func (p *Pool) Admitted(ctx context.Context, channel int64) map[int64]bool {
+	if p.err != nil {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, urgentTimeout)
+	defer cancel()
+	var all sync.WaitGroup
+	var mu sync.Mutex
+	admitted := map[int64]bool{}
+	for _, h := range p.helpers {
+		if h.loggedIn() {
+			all.Go(func() {
+				if err := h.askChannel(ctx, channel); err == nil || errpolicy.IsNoAccess(err) {
+					mu.Lock()
+					defer mu.Unlock()
+					admitted[h.bot] = err == nil
+				}
+			})
+		}
+	}
+	all.Wait()
+	p.botChanged()
+	return admitted
+}
+
+// askChannel returns nil if the bot is in a channel. A bot that is back in the storage channel downloads again at once.
+func (b *botClient) askChannel(ctx context.Context, channel int64) error {
+	wasRefused := b.connector.members.IsRefused(b.bot, channel)
+	_, err := b.channelClient(channel).Describe(ctx)
+	switch {
+	case err != nil && ctx.Err() == nil:
+		b.applyError(methodGetChannels, b.lane(0), err)
+	case err == nil && wasRefused && channel == b.connector.storage().Current():
+		b.mu.Lock()
+		defer b.mu.Unlock()
+		b.noChannelUntil = time.Time{}
+	}
+	return err
 }
 
 func (b *botClient) channelClient(channel int64) channels.Client {

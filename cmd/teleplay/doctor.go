@@ -45,6 +45,7 @@ type doctor struct {
 	report   func(finding)
 	log      *slog.Logger
 
+	channel  int64 // the current storage channel according to the library; 0 = unknown
 	dirInUse bool
 	node     *server.Status // status of the running node that uses the data directory; nil = there is none, or it does not respond
 }

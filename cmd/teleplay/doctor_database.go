@@ -10,6 +10,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/server"
 	"github.com/teleplay/teleplay/telegram"
 )
@@ -18,6 +19,10 @@ func (d *doctor) checkDatabase(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
 	c, err := catalog.Check(ctx, d.settings.CatalogURL())
+	storage := posts.Storage{First: c.Channel, Later: c.LaterChannels}
+	if storage.Has(int64(d.settings.Channel)) {
+		d.channel = storage.Current()
+	}
 	switch {
 	case err != nil && d.settings.UsesSQLite():
 		d.faultOf("database", err, "")
@@ -30,7 +35,7 @@ func (d *doctor) checkDatabase(ctx context.Context) {
 			fmt.Sprintf("the library in the database belongs to the bot %d, which has replaced the one in TELEGRAM_BOT_TOKEN",
 				c.Bot),
 			"set TELEGRAM_BOT_TOKEN to the token of that bot, or to that of a new one")
-	case c.Channel != 0 && c.Channel != int64(d.settings.Channel):
+	case c.Channel != 0 && !storage.Has(int64(d.settings.Channel)):
 		d.fault("database",
 			fmt.Sprintf("the library in the database belongs to the channel %d, but TELEGRAM_STORAGE_CHANNEL_ID is another channel",
 				c.Channel),

@@ -1,12 +1,16 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net/http"
 	"slices"
+	"time"
 
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/move/refusal"
+	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/server"
 	"github.com/teleplay/teleplay/telegram"
 )
@@ -18,7 +22,9 @@ func (d *doctor) checkTelegram(ctx context.Context) {
 		d.faultOf("telegram", err, "")
 		return
 	}
-	switch skew, err := telegram.Skew(ctx, o); {
+	o.Channel = cmp.Or(d.channel, o.Channel)
+	skew, err := telegram.Skew(ctx, o)
+	switch {
 	case err != nil && o.Proxy != telegram.Proxy{}:
 		d.fault("telegram",
 			fmt.Sprintf("Telegram does not respond through the proxy in TELEGRAM_PROXY, the %v: %v", o.Proxy, err),
@@ -39,7 +45,9 @@ func (d *doctor) checkTelegram(ctx context.Context) {
 		d.ok("telegram", "Telegram responds, and the clock of this machine is right")
 	}
 	if !d.dirInUse {
-		d.logInBots(ctx, o)
+		if allRefused := d.logInBots(ctx, o); allRefused && d.channel != 0 {
+			d.reportRefusal(time.Now().Add(skew))
+		}
 		return
 	}
 	var list []server.BotCheck
@@ -60,17 +68,28 @@ func (d *doctor) checkTelegram(ctx context.Context) {
 // logInBots logs in each bot with the auth keys in the data directory, and reports whether the bot
 // can be used. Call it only while no node is running with this directory: a second connection with
 // the same auth key could make Telegram delete the key.
-func (d *doctor) logInBots(ctx context.Context, o telegram.Options) {
-	mainReady := false
+func (d *doctor) logInBots(ctx context.Context, o telegram.Options) (allRefused bool) {
+	mainReady, allRefused := false, true
 	for _, token := range d.settings.BotTokens() {
 		main := token == string(d.settings.BotToken)
 		c := server.CheckBot(ctx, o, config.BotToken(token), main)
 		d.reportBot(server.BotCheck{Main: main, Checkup: c})
 		mainReady = mainReady || main && c.Problem == ""
+		allRefused = allRefused && c.Problem == posts.NotInStorage
 	}
 	if mainReady {
 		d.checkOtherLibrary(ctx, o)
 	}
+	return allRefused
+}
+
+// reportRefusal is for a stopped node whose bots are all refused now. A running node raises an alarm.
+func (d *doctor) reportRefusal(now time.Time) {
+	if refusal.Load(string(d.settings.DataDir), d.channel).IsLostAt(now) {
+		d.fault("channel", refusal.Problem, refusal.Remedies)
+		return
+	}
+	d.warn("channel", "Telegram refuses all bots in the storage channel", refusal.Remedies)
 }
 
 func (d *doctor) reportBot(b server.BotCheck) {

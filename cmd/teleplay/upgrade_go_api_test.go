@@ -35,7 +35,9 @@ var addedNames = map[string]string{
 	"telegram.Uploads.Reposts":      "the one way to post a library's files again, whose methods are not public",
 	"node.Engine.CachedAnywhere":    "the last copy of a file may be at another site",
 
-	"node.Engine.KeepCopy": "a spare copy must never cost a download",
+	"cache.DiskOptions.Hold": "the chunks of a lost channel are last copies",
+	"telegram.Pool.Admitted": "an outage must not count as a refusal",
+	"node.Engine.KeepCopy":   "a spare copy must never cost a download",
 
 	"ring.Programs":         "says which ffmpeg and vips a node has, so that failed thumbnails are tried with a new one",
 	"ring.Member.Programs":  "gossip carries only the fields of Member",

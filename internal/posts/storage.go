@@ -29,3 +29,6 @@ func (s Storage) Locate(number int32, a Address) Address {
 	}
 	return a
 }
+
+// NotInStorage is the problem of a bot that Telegram refuses in the storage channel.
+const NotInStorage = "is not in the storage channel"

@@ -10,6 +10,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/backup"
 	"github.com/teleplay/teleplay/cache"
+	"github.com/teleplay/teleplay/internal/move/refusal"
 	api "github.com/teleplay/teleplay/node/api"
 	"github.com/teleplay/teleplay/ring"
 )
@@ -43,7 +44,11 @@ type alarmRule struct {
 // new files in the storage channel after some time.
 const AlarmChannel, AlarmAutoDelete = "channel", "auto_delete"
 
+// alarmChannelLost ends without alarmHold, because its advice would mislead after a move.
+const alarmChannelLost = "channel_lost"
+
 var alarmRules = []alarmRule{
+	{alarmChannelLost, 0, func(now, _ observation) string { return textIf(now.channelLost, refusal.Alarm) }},
 	{AlarmChannel, 0, func(now, _ observation) string {
 		return textIf(now.channel.Problem != "", fmt.Sprintf("The bot %s. To solve this, %s.", now.channel.Problem, now.channel.Hint))
 	}},
@@ -171,7 +176,7 @@ func (a *alarms) update(s observation, now time.Time, log *slog.Logger) {
 		active, text := a.active[rule.kind], rule.check(s, a.previous)
 		switch {
 		case text == "" && active == nil:
-		case text == "" && (!active.raised || now.Sub(active.last) > alarmHold):
+		case text == "" && (!active.raised || rule.kind == alarmChannelLost || now.Sub(active.last) > alarmHold):
 			delete(a.active, rule.kind)
 			if active.raised {
 				log.Info("alarm ended", "alarm", rule.kind)

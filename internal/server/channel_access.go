@@ -10,7 +10,6 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/attach"
-	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/node"
 	"github.com/teleplay/teleplay/telegram"
 )
@@ -87,16 +86,6 @@ func haveLostStorage(bots []telegram.BotState) (lost bool) {
 	return lost
 }
 
-// inLostChannel implements keep.Options.InLostChannel.
-func (l *LeaderTasks) inLostChannel(ctx context.Context, key posts.Key) bool {
-	db := l.DB.Parts()
-	if post, err := db.Locate(ctx, key); err == nil && !post.Address.IsZero() {
-		return attach.IsUnavailable(db.Channels.Available(ctx, teleplay.File{Address: post.Address}))
-	}
-	storage, usable := l.bot.Channel()
-	return key.Tag == 0 && !usable && storage.Problem != ""
-}
-
 // botsWithoutAccess returns the bots of all nodes that are not in a channel, in order.
 func (l *LeaderTasks) botsWithoutAccess(ctx context.Context, channel int64) []int64 {
 	bots := l.o.Pool.BotsWithoutAccess(ctx, channel)
@@ -133,13 +122,20 @@ func (c *cluster) otherBotsWithoutAccess(ctx context.Context, channel int64) []i
 
 // handleChannel tells the leader which bots of this node are not in a channel.
 func (c *cluster) handleChannel(ctx context.Context, _ [32]byte, body []byte) ([]byte, error) {
-	var channel int64
+	channel, pool, err := c.readChannelCall(body)
+	if err != nil {
+		return nil, err
+	}
+	return json.Marshal(pool.BotsWithoutAccess(ctx, channel))
+}
+
+func (c *cluster) readChannelCall(body []byte) (channel int64, pool *telegram.Pool, err error) {
 	if json.Unmarshal(body, &channel) != nil || channel >= 0 {
-		return nil, teleplay.Fail(teleplay.ErrInvalid, "", "The body must be the id of a channel.")
+		return 0, nil, teleplay.Fail(teleplay.ErrInvalid, "", "The body must be the id of a channel.")
 	}
 	mon := c.monitor.Load()
 	if mon == nil {
-		return nil, errStarting
+		return 0, nil, errStarting
 	}
-	return json.Marshal(mon.pool.BotsWithoutAccess(ctx, channel))
+	return channel, mon.pool, nil
 }

@@ -41,6 +41,7 @@ type cluster struct {
 	stop      context.CancelFunc              // stops this node as the signal SIGTERM does
 
 	handover handover
+	hold     evictionHold
 	posts    postCalls
 	settings sharedSettings
 	storage  storageChannels
@@ -56,6 +57,7 @@ func openCluster(s *config.Settings, version string, log *slog.Logger) (*cluster
 	c.handover.cluster, c.posts.cluster, c.settings.cluster, c.keeping.cluster, c.converts.cluster = c, c, c, c, c
 	c.backups = &homecopy.Leader{Dir: homecopy.In(string(s.DataDir)), Node: s.Name(), State: c.backupState}
 	c.storage.cluster, c.storage.changed = c, make(chan struct{}, 1)
+	c.hold.cluster = c
 	if s.ClusterSecret == "" {
 		c.announcer = newAnnouncer(s, version, log)
 		return c, nil
@@ -123,6 +125,9 @@ func openCluster(s *config.Settings, version string, log *slog.Logger) (*cluster
 			"storage":   c.storage.handleStorage,
 			"moved":     c.storage.handleMoved,
 			"channel":   c.handleChannel,
+			"admitted":  c.handleAdmitted,
+			"refused":   c.hold.handleRefused,
+			"safe":      c.hold.handleSafe,
 			"missing":   c.posts.handleMissing,
 		},
 		Streams: map[string]peer.StreamHandler{"convert": c.converts.handle},

@@ -10,9 +10,14 @@ import (
 	"github.com/teleplay/teleplay/internal/config"
 )
 
-// OpenDiskCache opens the disk cache. If the settings turn the disk cache off, OpenDiskCache
-// deletes the chunks of an earlier run and returns nil.
+// OpenDiskCache is openDiskCache for a command. It evicts nothing, because only a running node knows whether that is safe.
 func OpenDiskCache(s *config.Settings, log *slog.Logger) (*cache.Disk, error) {
+	return openDiskCache(s, func() bool { return true }, log)
+}
+
+// openDiskCache opens the disk cache. If the settings turn the disk cache off, openDiskCache
+// deletes the chunks of an earlier run and returns nil.
+func openDiskCache(s *config.Settings, hold func() bool, log *slog.Logger) (*cache.Disk, error) {
 	dir, size, on := s.DiskCache()
 	// Each storage channel has its own directory: the cache finds files by their message ids, and another channel
 	// has other files with the same ids.
@@ -24,7 +29,7 @@ func OpenDiskCache(s *config.Settings, log *slog.Logger) (*cache.Disk, error) {
 		return nil, nil
 	}
 	d, err := cache.OpenDisk(cache.DiskOptions{
-		Dir: dir, Size: size, Log: log,
+		Dir: dir, Size: size, Hold: hold, Log: log,
 		// Queue limits the memory for chunks that wait to be written to the disk
 		Queue: min(cache.DefaultDiskQueue, s.MemoryCacheSize()/4),
 	})

@@ -122,6 +122,7 @@ func (l *LeaderTasks) addKeeping() {
 	planning.Gone = db.Keeps.Gone
 	planning.Confirm = func(ctx context.Context, numbers []int32) error { return l.Current().rounds.Confirm(ctx, numbers) }
 	planning.InLostChannel = func(ctx context.Context, key posts.Key) bool { return l.Current().inLostChannel(ctx, key) }
+	planning.Forbidden = l.isForbidden
 	planning.Wishes, planning.Night = l.Watchers.Wishes, keep.NewNight(db, db.Profiles, log).Wishes
 	l.Planner = keep.New(planning)
 	l.keeper = athome.New(athome.Options{
@@ -303,7 +304,9 @@ func (l *LeaderTasks) libraryServices() library.Services {
 		PrepareNext:      l.o.Pool.PrefetchReferences,
 		Opened:           l.noteOpened,
 		Watched:          l.Watchers.Progress,
-		Available:        db.Channels.Available,
+		Available:        l.available,
+		Safety:           l.keeper.Safety,
+		ChannelRefused:   l.ChannelRefused,
 		AddImportDetails: detailsLoader(l.DB, l.o.Pool, l.o.Log),
 		SeparateFile:     db.SegmentSets.Separate,
 		StoredContents:   l.contents.Stored,

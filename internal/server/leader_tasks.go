@@ -23,6 +23,7 @@ import (
 	"github.com/teleplay/teleplay/internal/keep/inventory"
 	"github.com/teleplay/teleplay/internal/media/convert"
 	"github.com/teleplay/teleplay/internal/move/mover"
+	"github.com/teleplay/teleplay/internal/move/refusal"
 	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/server/botparts"
 	"github.com/teleplay/teleplay/internal/works/details"
@@ -55,6 +56,7 @@ type LeaderTasks struct {
 	mover           *mover.Mover
 	readBack        *readback.Reader
 	rounds          *postcheck.Rounds
+	refusals        *refusal.Watch
 	database        string // name of the database that people see in the status; it contains no password
 
 	// See leader_switch.go.
@@ -83,6 +85,8 @@ type LeaderOptions struct {
 	OnStorage func(posts.Storage) error
 	// OtherBotsWithoutAccess returns the bots of the other nodes that are not in a channel. It may be nil.
 	OtherBotsWithoutAccess func(ctx context.Context, channel int64) []int64
+	// AskOtherBots adds what Telegram says to the bots of the other nodes about a channel. It may be nil.
+	AskOtherBots func(ctx context.Context, channel int64, answers refusal.Answers)
 	// NodesWithBackup returns the names of the nodes that have the newest backup. It may be nil.
 	NodesWithBackup func(teleplay.BackupState) []string
 }
@@ -124,6 +128,7 @@ func (l *LeaderTasks) addChannelParts(ctx context.Context) error {
 		return err
 	}
 	l.addPostChecks()
+	l.addRefusals()
 	l.addChatBot()
 	l.addUploads()
 	l.addMover()
@@ -182,6 +187,7 @@ func (l *LeaderTasks) runChannelParts(ctx context.Context) error {
 	g.Go(func() error { l.readBack.Run(ctx); return nil })
 	g.Go(func() error { l.channels.Run(ctx); return nil })
 	g.Go(func() error { l.posts.Run(ctx); return nil })
+	g.Go(func() error { l.refusals.Run(ctx); return nil })
 	g.Go(func() error { l.rounds.Run(ctx); return nil })
 	return g.Wait()
 }

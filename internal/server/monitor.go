@@ -49,6 +49,7 @@ type observation struct {
 	disk         cache.Room       // the zero value if this node has no disk cache
 	unusable     map[int64]bool   // whether a bot cannot be used, by the bot's id
 	channel      telegram.Checkup // result of the main bot's last check of the storage channel; empty if this node does not lead or has not checked yet
+	channelLost  bool             // see LeaderTasks.ChannelRefused
 	otherProgram bool             // true if this node leads and has noticed that another program uses the main bot
 	backups      backup.Status    // the zero value if this node does not lead
 	name         string           // name of this node
@@ -103,6 +104,7 @@ func (m *monitor) observe() (s observation) {
 	if l := m.leaderTasks.Load(); l != nil {
 		s.leaseRenewal, s.autoDelete = l.DB.RenewalTime(), l.bot.AutoDelete()
 		s.channel, _ = l.bot.Channel()
+		_, s.channelLost = l.ChannelRefused()
 		s.otherProgram = l.bot.OtherProgram()
 		s.backups, s.name = l.Backups.Status(), m.name
 		bots = append(bots, l.bot.Status())

@@ -122,7 +122,8 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 	c.storage.open(&s, pool)
 	chunks := cache.Open(cache.Options{Memory: s.MemoryCacheSize(), Log: log})
 	defer chunks.Close()
-	disk, err := OpenDiskCache(&s, log)
+	c.hold.open(&s, pool)
+	disk, err := openDiskCache(&s, c.hold.isOn, log)
 	if err != nil {
 		return err
 	}
@@ -223,6 +224,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 
 				OnStorage:              c.storage.announce,
 				OtherBotsWithoutAccess: c.otherBotsWithoutAccess,
+				AskOtherBots:           c.askOtherBots,
 				NodesWithBackup:        c.backups.Nodes,
 			})
 		}}
@@ -239,6 +241,7 @@ func runNode(ctx context.Context, own, s config.Settings, c *cluster, ln net.Lis
 	streamTasks.Go(func() error { chunkIndex.Run(streamCtx); return nil })
 	g.Go(func() error { readings.Run(ctx, c.reportViewers); return nil })
 	g.Go(func() error { answerDiscovery(ctx, &s, log); return nil })
+	g.Go(func() error { c.hold.run(ctx); return nil })
 	g.Go(func() error { mon.run(ctx, log); return nil })
 	g.Go(func() error { return withName("api", apiServer.Run(ctx, ln)) })
 	if metrics := listenMetrics(string(s.MetricsBind), log); metrics != nil {

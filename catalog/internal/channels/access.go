@@ -26,8 +26,13 @@ var refusalTexts = map[attach.State]string{
 }
 
 // Available fails with ErrUnavailable channel_unavailable while the channel of an attached file is lost or protected.
-// It must be fast, because each request for a part of a film calls it.
 func (cs *Channels) Available(ctx context.Context, f teleplay.File) error {
+	return cs.AvailableOr(ctx, f, func() bool { return false })
+}
+
+// AvailableOr is Available, but a lost channel is no obstacle if playsFromHome returns true.
+// It must be fast, because each request for a part of a film calls it.
+func (cs *Channels) AvailableOr(ctx context.Context, f teleplay.File, playsFromHome func() bool) error {
 	if !f.Address.Attached {
 		return nil
 	}
@@ -36,7 +41,7 @@ func (cs *Channels) Available(ctx context.Context, f teleplay.File) error {
 			WHERE c.channel = $1 AND p.message = $2 AND p.number <> 0`, f.Address.Channel, f.Address.Message).Scan(&s)
 		return s, err
 	})
-	if err != nil || refusal == "" {
+	if err != nil || refusal == "" || refusal == attach.NoAccess && playsFromHome() {
 		return err
 	}
 	return teleplay.Fail(teleplay.ErrUnavailable, attach.ErrUnavailable.Code, refusalTexts[refusal]).After(time.Minute)

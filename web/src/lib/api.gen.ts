@@ -1301,6 +1301,7 @@ export interface Schemas {
         | 'other_library'
         | 'channel_size'
         | 'disk_full'
+        | 'channel_lost'
       /** What is wrong and what to do. */
       text: string
       since: string

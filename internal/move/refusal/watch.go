@@ -1,0 +1,184 @@
+// Package refusal notices on the leader that a storage channel refuses all bots. It decides when the channel counts as
+// lost, and when the disks at home may have the last copies of its files.
+package refusal
+
+import (
+	"context"
+	"log/slog"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/sleep"
+)
+
+// askInterval is the time between two questions to Telegram while there is a doubt. Without one, a Watch asks nothing.
+const askInterval = 15 * time.Second
+
+// Answer is what Telegram has said to a bot about a channel. Nodes send the values to each other, so they must not change.
+type Answer int
+
+const (
+	Silent   Answer = iota // nothing, as during an outage or a flood wait
+	Refused                // the bot is not in the channel, or there is no such channel
+	Admitted               // the bot may read, whatever its other rights are
+)
+
+// Answers has the answer of each bot that can log in.
+type Answers map[int64]Answer
+
+// Together is Admitted if any bot is, and Refused if all are.
+func (answers Answers) Together() Answer {
+	lowest, highest := Refused, Silent
+	for _, a := range answers {
+		lowest, highest = min(lowest, a), max(highest, a)
+	}
+	if highest == Refused {
+		return lowest
+	}
+	return highest
+}
+
+// Options configure a Watch. All are required.
+type Options struct {
+	Storage posts.Storage
+	MainBot func() Answer                                    // what the main bot knows about the current channel without asking
+	Ask     func(ctx context.Context, channel int64) Answers // asks Telegram with the bots of all nodes
+	Unmoved func(context.Context) ([]int64, error)           // the former channels that files still need
+	Now     func() time.Time                                 // Telegram's time
+	Tell    func(ctx context.Context, text string) error     // sends a message to the administrators
+	DataDir string
+	Log     *slog.Logger
+}
+
+// Watch watches one current storage channel, and the former ones until all files have left them.
+type Watch struct {
+	o       Options
+	turn    chan struct{} // has a value during a check, and so guards askedAt and all changes of state
+	askedAt time.Time
+
+	mu     sync.Mutex
+	state  state
+	doubts int // calls of Doubt that no check has answered yet
+}
+
+type state struct {
+	Record
+	safe    bool    // whether each channel that files need admits a bot
+	unmoved []int64 // see Options.Unmoved
+}
+
+// New returns a Watch that continues the record in the data directory.
+func New(o Options) *Watch {
+	all := append([]int64{o.Storage.First}, o.Storage.Later...)
+	return &Watch{o: o, turn: make(chan struct{}, 1), state: state{Record: Load(o.DataDir, o.Storage.Current()), unmoved: all[:len(all)-1]}}
+}
+
+func (w *Watch) read() (s state, doubts int) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.state, w.doubts
+}
+
+// Record returns the record of the current channel.
+func (w *Watch) Record() Record {
+	s, _ := w.read()
+	return s.Record
+}
+
+// IsSafe reports whether the storage channels can replace what a disk gives up. It is false until that is known.
+func (w *Watch) IsSafe() bool {
+	s, doubts := w.read()
+	return s.safe && doubts == 0
+}
+
+// IsUnmoved reports whether files may still have to leave this former storage channel.
+func (w *Watch) IsUnmoved(channel int64) bool {
+	s, _ := w.read()
+	return slices.Contains(s.unmoved, channel)
+}
+
+// Doubt says that the bots of a node were refused. IsSafe is false until a bot is admitted after this call.
+func (w *Watch) Doubt() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.doubts++
+}
+
+// IsRefusedNow reports whether the current channel refuses all bots. It asks Telegram if it knows of no refusal.
+func (w *Watch) IsRefusedNow(ctx context.Context) bool {
+	if w.Record().Since.IsZero() {
+		w.check(ctx, true)
+	}
+	return !w.Record().Since.IsZero()
+}
+
+// Run watches until ctx ends.
+func (w *Watch) Run(ctx context.Context) {
+	for began := time.Now(); sleep.For(ctx, time.Second) == nil; {
+		if main := w.o.MainBot(); main != Silent || time.Since(began) >= askInterval { // the bots need a moment to log in
+			w.check(ctx, main != Admitted)
+		}
+	}
+}
+
+func (w *Watch) check(ctx context.Context, suspect bool) {
+	select {
+	case w.turn <- struct{}{}:
+		defer func() { <-w.turn }()
+	case <-ctx.Done():
+		return
+	}
+	s, doubts := w.read()
+	if doubts == 0 && time.Since(w.askedAt) < askInterval {
+		return
+	}
+	previous := w.askedAt
+	current := Admitted
+	if suspect || doubts > 0 || !s.Since.IsZero() || !s.safe && !previous.IsZero() {
+		current = w.ask(ctx, w.o.Storage.Current())
+	}
+	if len(s.unmoved) > 0 {
+		if unmoved, err := w.o.Unmoved(ctx); err == nil {
+			s.unmoved = unmoved
+		}
+	}
+	s.safe = current == Admitted && !slices.ContainsFunc(s.unmoved, func(channel int64) bool { return w.ask(ctx, channel) != Admitted })
+	if ctx.Err() != nil {
+		return
+	}
+	s.Record = w.note(ctx, s.Record, current, previous)
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.state, w.doubts = s, w.doubts-doubts
+}
+
+func (w *Watch) ask(ctx context.Context, channel int64) Answer {
+	answers := w.o.Ask(ctx, channel)
+	w.askedAt = time.Now()
+	return answers.Together()
+}
+
+// note saves and returns the record after an answer. previous is the time of the answer before it.
+func (w *Watch) note(ctx context.Context, before Record, answer Answer, previous time.Time) Record {
+	r := before
+	switch refused := !r.Since.IsZero(); {
+	case answer == Admitted && refused:
+		w.o.Log.Info("the storage channel admits a bot again")
+		r = Record{}
+	case answer == Silent && refused && !r.Lost && !previous.IsZero():
+		r.Silent += time.Since(previous)
+	case answer == Refused && !refused:
+		w.o.Log.Warn("the storage channel refuses all bots, so the disk caches give up nothing")
+		r = Record{Channel: w.o.Storage.Current(), Since: w.o.Now()}
+	case answer == Refused && r.IsLostAt(w.o.Now()):
+		r.Lost, r.Told = true, r.Told || w.o.Tell(ctx, Alarm) == nil
+	}
+	if r != before {
+		if err := r.save(w.o.DataDir); err != nil {
+			w.o.Log.Warn("saving the state of the storage channel failed", "err", err)
+		}
+	}
+	return r
+}

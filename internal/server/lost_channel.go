@@ -1,0 +1,143 @@
+package server
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"sync"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/move/refusal"
+	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/telegram"
+)
+
+// addRefusals adds the part that notices the loss of a storage channel.
+func (l *LeaderTasks) addRefusals() {
+	db, s := l.DB.Parts(), l.o.Settings
+	l.refusals = refusal.New(refusal.Options{
+		Storage: l.storage,
+		MainBot: l.mainBotAnswer,
+		Ask:     l.askAllBots,
+		Unmoved: db.Keeps.UnmovedChannels,
+		Now:     func() time.Time { return time.Now().Add(l.o.Pool.Stats().Skew) },
+		Tell: func(ctx context.Context, text string) error {
+			return db.Notify(ctx, teleplay.Administrators(s.AdminUsers, s.AuthUsers), text)
+		},
+		DataDir: string(s.DataDir),
+		Log:     l.o.Log,
+	})
+}
+
+// ChannelRefused returns since when the storage channel refuses all bots; zero = it does not. lost is true after ten minutes of that.
+func (l *LeaderTasks) ChannelRefused() (since time.Time, lost bool) {
+	r := l.Current().refusals.Record()
+	return r.Since, r.Lost
+}
+
+// mainBotAnswer implements refusal.Options.MainBot.
+func (l *LeaderTasks) mainBotAnswer() refusal.Answer {
+	check, canPost := l.bot.Channel()
+	switch state := l.bot.Status(); {
+	case check.Problem == posts.NotInStorage, state.OnlyStorageLost:
+		return refusal.Refused
+	case state.State == "out", !canPost && check.Problem == "":
+		return refusal.Silent
+	}
+	return refusal.Admitted
+}
+
+func (l *LeaderTasks) askAllBots(ctx context.Context, channel int64) refusal.Answers {
+	answers := askBots(ctx, l.o.Pool, channel)
+	if answers.Together() != refusal.Admitted && l.o.AskOtherBots != nil {
+		l.o.AskOtherBots(ctx, channel, answers)
+	}
+	return answers
+}
+
+func askBots(ctx context.Context, pool *telegram.Pool, channel int64) refusal.Answers {
+	answers, admitted := refusal.Answers{}, pool.Admitted(ctx, channel)
+	for _, b := range pool.Status() {
+		switch in, answered := admitted[b.Bot]; {
+		case in:
+			answers[b.Bot] = refusal.Admitted
+		case answered:
+			answers[b.Bot] = refusal.Refused
+		case b.State != "out":
+			answers[b.Bot] = refusal.Silent
+		}
+	}
+	return answers
+}
+
+// askOtherBots adds the answers of the other nodes' bots. It leaves out nodes that are older or do not answer.
+func (c *cluster) askOtherBots(ctx context.Context, channel int64, answers refusal.Answers) {
+	var mu sync.Mutex
+	c.withOtherNodes(ctx, func(ctx context.Context, node string) {
+		var theirs refusal.Answers
+		if c.call(ctx, node, "admitted", channel, &theirs) != nil {
+			return
+		}
+		mu.Lock()
+		defer mu.Unlock()
+		for bot, answer := range theirs {
+			answers[bot] = max(answers[bot], answer)
+		}
+	})
+}
+
+// withOtherNodes runs call for all other nodes at once, for at most channelCallTimeout.
+func (c *cluster) withOtherNodes(ctx context.Context, call func(ctx context.Context, node string)) {
+	if c.ring == nil {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, channelCallTimeout)
+	defer cancel()
+	var calls sync.WaitGroup
+	for _, node := range c.otherNodes() {
+		calls.Go(func() { call(ctx, node) })
+	}
+	calls.Wait()
+}
+
+// handleAdmitted tells the leader what Telegram says to the bots of this node about a channel.
+func (c *cluster) handleAdmitted(ctx context.Context, _ [32]byte, body []byte) ([]byte, error) {
+	channel, pool, err := c.readChannelCall(body)
+	if err != nil {
+		return nil, err
+	}
+	return json.Marshal(askBots(ctx, pool, channel))
+}
+
+// inLostChannel implements keep.Options.InLostChannel. A post that has not moved yet counts too, as its channel may end any time.
+func (l *LeaderTasks) inLostChannel(ctx context.Context, key posts.Key) bool {
+	post, err := l.DB.Parts().Locate(ctx, key)
+	if err != nil { // the backup of a restored library may lack the file
+		return errors.Is(err, teleplay.ErrNotFound) && (!l.refusals.Record().Since.IsZero() || l.refusals.IsUnmoved(l.storage.First))
+	}
+	channel := cmp.Or(post.Address.Channel, l.storage.First)
+	unreadable := l.mainBotAnswer() == refusal.Refused || !l.refusals.Record().Since.IsZero()
+	return channel == l.storage.Current() && unreadable || l.refusals.IsUnmoved(channel) || l.isForbidden(ctx, key)
+}
+
+// isForbidden implements keep.Options.Forbidden.
+func (l *LeaderTasks) isForbidden(ctx context.Context, key posts.Key) bool {
+	db := l.DB.Parts()
+	post, err := db.Locate(ctx, key)
+	return err == nil && attach.IsUnavailable(db.Channels.Available(ctx, teleplay.File{Address: post.Address}))
+}
+
+// available implements library.Services.Available. A file that is wholly at home plays without its channel if
+// somebody keeps it, or if that is a storage channel that is lost or was left.
+func (l *LeaderTasks) available(ctx context.Context, f teleplay.File) error {
+	return l.DB.Parts().Channels.AvailableOr(ctx, f, func() bool {
+		l, channel := l.Current(), f.Address.Channel
+		if !l.o.Inventory.HasAll("", f) {
+			return false
+		}
+		return l.Planner.Keeps(ctx, f) || l.storage.Has(channel) && (channel != l.storage.Current() || l.refusals.IsRefusedNow(ctx))
+	})
+}
