@@ -21,12 +21,16 @@ const (
 	withholdTime   = 10 * time.Minute // until the planner asks again whether the channel of a post is lost
 )
 
-// countLastCopies returns how many bytes of missing files each node keeps.
+// countLastCopies returns how many bytes of missing files each node keeps. Their second copies stay too, but count
+// for no limit, because a spare must not take the room of a file.
 func (s *site) countLastCopies(l *list) []int64 {
 	kept := make([]int64, len(s.nodes))
 	for _, post := range l.lastCopies {
+		uncounted := Span{post.Key(), 0, chunksIn(post)}.set()
 		for i, n := range s.nodes {
-			kept[i] += bytesOf(s.keptOn(n, post.Key()), post)
+			first := s.keptOn(n, post.Key()).Intersection(uncounted)
+			kept[i] += bytesOf(first, post)
+			uncounted.InPlaceDifference(first)
 		}
 	}
 	return kept
