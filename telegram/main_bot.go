@@ -70,13 +70,14 @@ type MainBot struct {
 	loggedIn chan struct{} // this channel is closed while the bot is logged in; a new one replaces it when the login ends
 
 	channel    lazy.Value[*tg.InputChannel]
+	refused    chan struct{}                // brings the next check of the storage channel forward; one signal stands for any number
 	lastCheck  atomic.Pointer[channelCheck] // result of the last check of the storage channel; nil = none yet
 	autoDelete atomic.Int64                 // the storage channel's auto-delete period in ns; 0 = none, or not known yet
 }
 
 // NewMainBot creates the main bot. The bot is connected to Telegram only while Run is running.
 func NewMainBot(o Options, mainToken string, state StateStore) *MainBot {
-	b := &MainBot{state: state, selfKnown: make(chan struct{}), loggedIn: make(chan struct{}),
+	b := &MainBot{state: state, selfKnown: make(chan struct{}), loggedIn: make(chan struct{}), refused: make(chan struct{}, 1),
 		updates: make(chan teleplay.Update, updatesBuffer), presses: make(chan teleplay.Press, pressesBuffer)}
 	b.connector, b.err = newConnector(o)
 	b.feed, b.uploads.bot = newFeed(b), b

@@ -60,6 +60,10 @@ func (b *MainBot) callError(ctx context.Context, what string, l *lane, err error
 	default:
 		if do.Action == errpolicy.ActionPauseBot {
 			b.channel.Forget()
+			select {
+			case b.refused <- struct{}{}:
+			default:
+			}
 		}
 		err = errpolicy.UserError(err)
 	}

@@ -9,7 +9,6 @@ import (
 	"github.com/gotd/td/tg"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/telegram/internal/tgconv"
 )
@@ -42,20 +41,29 @@ type channelCheck struct {
 	canPost bool
 }
 
-// watchChannel checks the storage channel after the first login, and then regularly until ctx ends.
+// watchChannel checks the storage channel after the first login, and then regularly and after a refusal, until ctx ends.
 func (b *MainBot) watchChannel(ctx context.Context) {
 	refusalLogged := false
-	for wait := time.Duration(0); sleep.For(ctx, wait) == nil; {
+	for ctx.Err() == nil {
+		select {
+		case <-b.refused:
+		default:
+		}
 		err := b.callOnce(ctx, "check the storage channel", b.checkChannel)
-		wait = channelInterval
+		wait, early := channelInterval, b.refused
 		if err != nil || b.lastCheck.Load().Problem != "" {
-			wait = channelRetry
+			wait, early = channelRetry, nil
 		}
 		refused := err != nil && !errors.Is(err, teleplay.ErrUnavailable) && ctx.Err() == nil
 		if refused && !refusalLogged {
 			b.connector.Log.Warn("Telegram refused a check of the storage channel, trying again", "err", err)
 		}
 		refusalLogged = refused || refusalLogged && err != nil
+		select {
+		case <-time.After(wait):
+		case <-early:
+		case <-ctx.Done():
+		}
 	}
 }
 

@@ -7,7 +7,6 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -30,7 +29,7 @@ func TestALostChannelRaisesOneAlarmAndCostsNoCachedFile(t *testing.T) {
 			t.Helper()
 			n.wait(after)
 			_, status := n.request(token, "GET", "/api/admin/status", nil)
-			_, home := n.request(token, "GET", "/api/storage", nil)
+			_, home := n.request(token, "GET", "/api/storage-channel", nil)
 			if bytes.Contains(status, []byte("teleplay move")) != alarm || bytes.Contains(home, []byte("true")) != alarm {
 				t.Fatalf("the alarm must be %t: %s %s", alarm, home, status)
 			}
@@ -49,7 +48,7 @@ func TestALostChannelRaisesOneAlarmAndCostsNoCachedFile(t *testing.T) {
 		want(9*time.Minute, false, 0)
 		n.stop()
 		n.start()
-		want(7*time.Minute, true, 1)
+		want(150*time.Second, true, 1)
 		setRole("member") // it may read, but not post
 		want(20*time.Second, false, 1)
 
@@ -58,7 +57,7 @@ func TestALostChannelRaisesOneAlarmAndCostsNoCachedFile(t *testing.T) {
 		n.start()
 		want(time.Minute, false, 1)
 		n.control("PUT", "/clock", map[string]any{"skew": "11m"}, nil)
-		want(40*time.Second, true, 2)
+		want(2*time.Minute, true, 2)
 	})
 }
 
@@ -88,10 +87,12 @@ func TestAFollowerGivesUpNoCachedFilmOfALostChannel(t *testing.T) {
 	s.node.kill()
 
 	s.asChannelOwner(http.MethodPut, "/clock", map[string]any{"skew": "11m"})
-	_, findings := runDoctor(t, append(s.tg.nodeSettings(s.data, s.port), s.leaderSettings()...))
-	if !slices.ContainsFunc(findings, func(f finding) bool { return f.State == stateFault && strings.Contains(f.Cure, "teleplay move") }) {
-		t.Errorf("doctor does not name the lost channel: %+v", findings)
+	var report bytes.Buffer
+	env := append(s.tg.nodeSettings(s.data, s.port), s.leaderSettings()...)
+	if err := new(doctorCommand).Run(t.Context(), &program{env: env, stdout: &report, stderr: t.Output()}); err == nil {
+		t.Error("doctor has found no problem")
 	}
+	wantText(t, report.String(), "for ten minutes", "add the bot", "teleplay move")
 	s.startLeader()
 	s.startFollower(follower)
 	s.waitAtHome(cached)

@@ -23,7 +23,7 @@ func (l *LeaderTasks) addRefusals() {
 		MainBot: l.mainBotAnswer,
 		Ask:     l.askAllBots,
 		Unmoved: db.Keeps.UnmovedChannels,
-		Now:     func() time.Time { return time.Now().Add(l.o.Pool.Stats().Skew) },
+		Now:     func() time.Time { return cmp.Or(l.bot.ServerTime(), time.Now()) },
 		Tell: func(ctx context.Context, text string) error {
 			return db.Notify(ctx, teleplay.Administrators(s.AdminUsers, s.AuthUsers), text)
 		},
