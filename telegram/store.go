@@ -236,10 +236,32 @@ func (s sentFiles) find(ctx context.Context, f teleplay.Forward, ownOnly bool) (
 	if f.Postponed {
 		after = min(after, f.After)
 	}
-	return findCopyAfter(ctx, s.api, channel, f.Document, after, func(p teleplay.Post) bool {
+	var unnoted []teleplay.Post
+	post, err := findCopyAfter(ctx, s.api, channel, f.Document, after, func(p teleplay.Post) bool {
 		if note, ok := p.Note(); ok {
 			return note.Sender == s.chat && note.Message == f.Message && p.Message != newest && !(ownOnly && s.bot.connector.isForeign(p))
 		}
-		return p.Message > newest // an earlier version has forwarded the message
+		if p.Message > newest {
+			unnoted = append(unnoted, p)
+		}
+		return false
 	})
+	if err != nil || post.Message != 0 || unnoted == nil {
+		return post, err
+	}
+	return s.forwardAmong(ctx, f, unnoted)
+}
+
+// forwardAmong returns the post that an earlier version has made without a note. A post that is older than the
+// message is the person's own, which they have forwarded to the bot.
+func (s sentFiles) forwardAmong(ctx context.Context, f teleplay.Forward, unnoted []teleplay.Post) (teleplay.Post, error) {
+	response, err := s.api.MessagesGetMessages(ctx, tgconv.InputMessages([]int32{f.Message}))
+	if found, ok := response.(tg.ModifiedMessagesMessages); ok {
+		for _, m := range tgconv.SortedMessages(found.GetMessages()) {
+			if i := slices.IndexFunc(unnoted, func(p teleplay.Post) bool { return p.Date.Unix() >= int64(m.Date) }); i >= 0 {
+				return unnoted[i], nil
+			}
+		}
+	}
+	return teleplay.Post{}, err
 }

@@ -1,6 +1,7 @@
 package telegram_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -70,6 +71,29 @@ func TestStoreFileErrors(t *testing.T) {
 		f.Postponed = postponed
 		if stored, err := later.StoreFile(t.Context(), u.From.ID, f); err != nil || stored.Message != 1 {
 			t.Errorf("after post %d the file has the post %d (%v), want the one from its first attempt", newest, stored.Message, err)
+		}
+	}
+}
+
+func TestStoreFileDoesNotTakeThePersonsOwnPost(t *testing.T) {
+	w := newTestTelegram(t, fake.Options{Bots: 1})
+	w.control("PUT", "/clock", jsonObject{"skew": "-5s"}, nil)
+	own := int32(w.storeFiles(syntheticFile(1, 10))[0])
+	w.control("PUT", "/clock", jsonObject{"skew": "0s"}, nil)
+	b, _ := w.runMainBot(fixedState{})
+	in := newInbox(t, b)
+	posts, err := b.Posts(t.Context(), []int32{own})
+	if err != nil {
+		t.Fatal(err)
+	}
+	w.userSends(jsonObject{"media": jsonObject{"kind": "document", "source": jsonObject{"document_id": fmt.Sprint(posts[0].Media.Document)}}})
+	u := in.next(t)
+	f := teleplay.Forward{Message: u.Message, Random: 1, Document: u.Media.Document}
+	duplicate := jsonObject{"error": jsonObject{"code": 500, "message": "RANDOM_ID_DUPLICATE"}}
+	for _, want := range []int32{0, own + 1} {
+		w.addFault(jsonObject{"method": "messages.sendMedia", "count": 1, "executed": want != 0, "do": duplicate})
+		if stored, err := b.StoreFile(t.Context(), u.From.ID, f); stored.Message != want {
+			t.Errorf("the file has the post %d (%v), want %d", stored.Message, err, want)
 		}
 	}
 }
