@@ -125,16 +125,16 @@ func (l *simulatedTelegram) connection(s *config.Settings, dir string) telegram.
 }
 
 // restore does what teleplay restore does on a new machine, and returns the report.
-func (l *simulatedTelegram) restore(key backup.Key) string {
+func (l *simulatedTelegram) restore(key backup.Key, env ...string) string {
 	l.data = l.t.TempDir()
 	var report bytes.Buffer
-	ctx, p := l.t.Context(), &program{env: l.environment(), stdin: &bytes.Buffer{}, stdout: &report, stderr: io.Discard}
+	env = append(append(l.environment(), recoveryKeySetting+"="+key.String()), env...)
+	ctx, p := l.t.Context(), &program{env: env, stdin: &bytes.Buffer{}, stdout: &report, stderr: io.Discard}
 	settings, err := newRestoreSettings(ctx, p)
 	l.must(err)
-	settings.key = key
+	l.must(settings.askKey(ctx))
 	r := &restore{program: p, settings: settings, log: l.log, dir: l.t.TempDir()}
-	r.bot, err = startRecoveryBot(ctx, l.connection(&settings.settings, l.t.TempDir()), settings.settings.BotToken)
-	l.must(err)
+	r.telegram = l.connection(&settings.settings, l.t.TempDir())
 	if err = r.readChannel(ctx, time.Time{}); err == nil {
 		err = r.finish(ctx)
 	}

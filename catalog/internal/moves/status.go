@@ -17,7 +17,8 @@ func (m Moves) Status(ctx context.Context) (s move.Status, err error) {
 	err = m.DB.Read(ctx, "count the files of the move", func(t *store.Tx) error {
 		s = move.Status{State: move.Idle}
 		storage, err := t.Storage()
-		if s.Channel = storage.Current(); err != nil || len(storage.Later) == 0 {
+		s.Channel = storage.Current()
+		if err != nil || len(storage.Later) == 0 {
 			return err
 		}
 		s.State = move.Moving

@@ -71,7 +71,8 @@ func readAt(ctx context.Context, content io.ReaderAt, b []byte, offset int64) er
 func (w *worker) upload(ctx context.Context, p plan, s step, sums checksums) (d teleplay.UploadedDocument, err error) {
 	const partSize = teleplay.UploadPartSize
 	u := teleplay.ResumableUpload{Size: s.Length, Random: s.Random}
-	if u.Name, u.Segment = p.label(s, p.file.Name); p.count == 1 {
+	u.Name, u.Segment = p.label(s, p.file.Name)
+	if p.count == 1 {
 		u.MIME = p.file.MIME
 	}
 	content, buffer := w.o.Home.Open(ctx, p.file.File), make([]byte, min(maxSending, u.Size))
@@ -89,7 +90,8 @@ func (w *worker) upload(ctx context.Context, p plan, s step, sums checksums) (d 
 		return w.patiently(ctx, func() error { return w.o.Uploads.SaveParts(ctx, u, data) })
 	}
 	for start, length := int64(0), int64(0); start < u.Size; start += length {
-		if length = maxSending; w.o.Watched() {
+		length = maxSending
+		if w.o.Watched() {
 			length = maxSendingWatched
 		}
 		if err := send(start, length); err != nil {
