@@ -84,6 +84,13 @@ func (l *Library) PreviewMove(ctx context.Context, v access.Viewer, channel int6
 	if err := l.checkAdmin(v); err != nil {
 		return move.Preview{}, err
 	}
+	status, err := l.o.Mover.Status(ctx)
+	if err != nil {
+		return move.Preview{}, err
+	}
+	if status.Channel == channel {
+		return move.Preview{}, teleplay.Fail(teleplay.ErrConflict, "unsuitable_channel", "This is the storage channel already. Create a new channel.")
+	}
 	return l.o.Mover.Preview(ctx, channel)
 }
 

@@ -89,6 +89,7 @@ func TestOnlyAdministratorsMoveTheLibrary(t *testing.T) {
 			t.Errorf("%s %s returned %s, want %s", c.method, c.path, got, step.want)
 		}
 	}
+	srv.wantError(409, "unsuitable_channel", call{method: "POST", path: "/api/admin/channel/preview", token: ada, body: target})
 	for _, body := range []string{`{}`, `{"channel_id":"@films"}`} {
 		srv.wantError(422, "invalid", call{method: "POST", path: "/api/admin/channel", token: ada, body: body})
 	}
