@@ -76,12 +76,27 @@ export class LoneNode {
     this.owner = await this.logIn(bots[0])
   }
 
+  /** Calls the control API of the fake. */
+  readonly inTelegram = async <T>(method: string, path: string, body?: object): Promise<T> => {
+    const response = await fetch(this.fake.control_url + path, {
+      method,
+      body: JSON.stringify(body),
+    })
+    const text = await response.text()
+    expect(response.ok, text).toBe(true)
+    return JSON.parse(text || 'null') as T
+  }
+
+  async restart(changed: Record<string, string>): Promise<void> {
+    await this.kill()
+    Object.assign(this.settings, changed)
+    await this.serve()
+  }
+
   /** Restarts the node with another main bot. Returns a function that lets the owner write to that bot. */
   async changeBot(): Promise<() => Promise<Person>> {
     const [, bot] = this.fake.bots
-    await this.kill()
-    this.settings.TELEGRAM_BOT_TOKEN = bot.token
-    await this.serve()
+    await this.restart({ TELEGRAM_BOT_TOKEN: bot.token })
     return () => this.logIn(bot)
   }
 
@@ -137,7 +152,8 @@ export class LoneNode {
     await this.kill(this.telegram)
   }
 
-  private launch(args: string[]) {
+  /** Runs a command with the settings of the node. */
+  launch(args: string[]) {
     return launch(this.dir, this.settings, args)
   }
 }

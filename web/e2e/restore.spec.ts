@@ -17,18 +17,11 @@ test.afterAll(async () => {
   films.remove()
 })
 
-async function inTelegram<T>(method: string, path: string, body?: object): Promise<T> {
-  const response = await fetch(node.fake.control_url + path, { method, body: JSON.stringify(body) })
-  const text = await response.text()
-  expect(response.ok, text).toBe(true)
-  return JSON.parse(text || 'null') as T
-}
-
 test('from an empty folder through the set-up page to the restored library and a playing film', async ({
   page,
   faults,
 }) => {
-  const { owner, fake } = node
+  const { owner, fake, inTelegram } = node
   const posts = '/channels/1700000001/messages'
   const readBackup = () =>
     owner.call<{ busy: boolean; recovery_key: string }>('GET /api/admin/backup')

@@ -224,7 +224,7 @@ export interface Schemas {
     /** Telegram's ID, which begins with -100. */
     channel_id: number
     title: string
-    /** The folder that gets new posts. Deleting it for good detaches the channel. */
+    /** The folder that gets new posts. Deleting it for good detaches the channel, unless some of its files are in other folders. */
     folder_id: number
     /** no_access: the bot was removed, the user is no administrator any more, or the channel was deleted. protected: the channel now forbids saving its content. In both states the files stay listed, and downloads give 503 channel_unavailable. */
     state: 'scanning' | 'ready' | 'no_access' | 'protected'

@@ -14,7 +14,7 @@ export const channelTexts = {
   attachNamed: (title: string) => `Attach ${title}`,
   botIsThere: 'The bot is in this channel',
   storage: 'The storage channel: adds the files that people have posted there themselves',
-  notListed: 'If it does not appear: the link of one of its posts, or its id',
+  notListed: 'If it does not appear: its id, or the link of a post',
   example: 'https://t.me/c/1234567890/5',
   noId: 'Paste a link that begins with https://t.me/c/, or an id that begins with -100. The links of a public channel have no id: remove the bot there, and add it again.',
 
@@ -47,5 +47,5 @@ export const channelTexts = {
   detached: (title: string) => `Detached “${title}”.`,
 
   postsStay:
-    'Files from an attached channel only leave the library: their posts stay in Telegram. Deleting a channel’s folder for good detaches the channel.',
+    'Files from an attached channel only leave the library: their posts stay in Telegram. Deleting a channel’s folder for good detaches the channel, unless some of its files are in other folders.',
 }

@@ -5,7 +5,8 @@ const files = (n: number) => count(n, { one: '# file', other: '# files' })
 /** What Home says when Telegram refuses the storage channel. */
 export const lostChannelTexts = {
   title: 'The storage channel is lost',
-  effect: 'Files that are at home still play. The others do not, and no new files can be added.',
+  effect:
+    'Files that are at home still play. Its other files do not, and no new files can be added.',
   removed: (bot: string) =>
     `If ${bot} was removed from the channel, add it again as an administrator. Everything then works as before.`,
   deleted:
@@ -31,7 +32,7 @@ export const safetyTexts = {
 
 export const moveTexts = {
   title: 'Storage channel',
-  hint: 'The library can move to a new channel, also after the old one was deleted. Progress, shares and links stay.',
+  hint: 'The library can move to a new channel, also from a deleted one. Progress, shares and links stay.',
   open: 'Move to a new channel',
   steps: (bot: string) => [
     'In Telegram, create a new private channel.',
@@ -52,7 +53,7 @@ export const moveTexts = {
   fateHints: {
     reposted: 'Nothing has to be uploaded',
     from_home: 'This takes as long as an upload',
-    lost: 'They stay listed until you upload the originals',
+    lost: 'Until you upload the originals',
   },
   addBotFirst:
     'If the old channel still exists, first add the bot to it again. Its files then move too.',
