@@ -12,7 +12,7 @@ func TestAKeptSeasonOutlivesTheLeadersChunks(t *testing.T) {
 	s := newHomeSite(t, ":", 0, "KEEP_SIZE=32MiB", "CACHE_DISK_DIR="+disk)
 	leaders := s.settings
 	s.settings = append([]string{"RING_WEIGHT=0"}, leaders[:len(leaders)-1]...)
-	s.join(":")
+	follower := s.join(":")
 	s.settings = leaders
 	episodes := s.sendSeason()
 	s.waitLimit(64 << 20)
@@ -21,10 +21,12 @@ func TestAKeptSeasonOutlivesTheLeadersChunks(t *testing.T) {
 
 	s.setTelegram(false)
 	s.node.kill()
+	follower.kill()
 	if err := os.RemoveAll(disk); err != nil {
 		t.Fatal(err)
 	}
 	s.startLeader()
+	s.startFollower(follower)
 	for _, e := range episodes {
 		s.waitAtHome(e)
 		s.playAt(s.url, e)
