@@ -9,7 +9,6 @@ import (
 	"maps"
 	"path/filepath"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -19,6 +18,7 @@ import (
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/server"
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/node"
@@ -43,9 +43,7 @@ type botRefused struct {
 func (e botRefused) Unwrap() error { return e.error }
 
 // isOutside reports whether the bot is not in the channel at all, which may have been deleted.
-func (e botRefused) isOutside() bool {
-	return strings.HasPrefix(e.checkup.Problem, "is not in the storage channel")
-}
+func (e botRefused) isOutside() bool { return e.checkup.Problem == posts.NotInStorage }
 
 // lacksRights reports whether a bot has logged in, but cannot use the channel.
 func lacksRights(err error) bool {

@@ -93,7 +93,8 @@ func (r *restore) visitAll(ctx context.Context, ids []int64, before time.Time) e
 		if err != nil {
 			return err
 		}
-		if r.channels, ids = append(r.channels, c), ids[1:]; len(ids) == 0 && c.movedTo != 0 && !r.hasVisited(c.movedTo) {
+		r.channels, ids = append(r.channels, c), ids[1:]
+		if len(ids) == 0 && c.movedTo != 0 && !r.hasVisited(c.movedTo) {
 			fmt.Fprintf(r.program.stdout, "The library has moved from the channel %d to the channel %d.\n", c.id, c.movedTo)
 			ids = []int64{c.movedTo}
 		}
@@ -116,11 +117,14 @@ func (r *restore) visit(ctx context.Context, id int64, before time.Time) (c visi
 			return c, err
 		}
 	}
-	if c.movedTo, err = backup.MovedTo(ctx, r.bot, r.settings.key, c.posts.List); err != nil {
-		return c, err
+	if len(copies) == 0 || c.posts.List != 0 { // otherwise Find has read all posts, and met no list
+		if c.movedTo, err = backup.MovedTo(ctx, r.bot, r.settings.key, c.posts.List); err != nil {
+			fmt.Fprintf(r.program.stdout, "Telegram does not tell whether the library has moved (%v). If it has, restore again with its new channel.\n", err)
+		}
 	}
 	for _, b := range copies {
-		if c.posts.Copies, c.oldest = append(c.posts.Copies, b.Message), b.Made; !r.onlyFile && r.prefers(b.Made, before) {
+		c.posts.Copies, c.oldest = append(c.posts.Copies, b.Message), b.Made
+		if !r.onlyFile && r.prefers(b.Made, before) {
 			if err := r.readPost(ctx, b); err != nil {
 				return c, err
 			}

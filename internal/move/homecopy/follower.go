@@ -40,7 +40,8 @@ func (f Follower) Run(ctx context.Context) {
 		switch err := f.fetch(ctx, c, o); {
 		case ctx.Err() != nil:
 		case err != nil:
-			if pause = min(2*pause, maxPause); c.Name != failed {
+			pause = min(2*pause, maxPause)
+			if c.Name != failed {
 				pause = askInterval
 			}
 			has, failed, retryAt = "", c.Name, time.Now().Add(pause)
