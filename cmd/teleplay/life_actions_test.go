@@ -3,9 +3,7 @@ package main
 import (
 	"fmt"
 	"maps"
-	"os"
 	"path"
-	"path/filepath"
 	"slices"
 	"strings"
 	"time"
@@ -26,7 +24,7 @@ var lifeActions = []lifeAction{
 	{3, trashFile}, {2, trashNFO}, {1, trashFolder}, {3, rescueFile}, {2, rescueFolder}, {2, deleteForGood},
 	{4, correct}, {4, rate}, {2, keepFile}, {3, watchFilm},
 	{8, attachChannel}, {3, detachChannel}, {3, postFilm}, {4, editCaption}, {5, replacePostsFile}, {2, deletePeoplesPost},
-	{3, deletePost}, {1, restart}, {1, backUp}, {1, loseMachine}, {1, letTrashExpire},
+	{3, deletePost}, {1, restart}, {1, backUp}, {1, loseMachine}, {1, letTrashExpire}, {2, leaveChannel}, {2, loseChannel},
 }
 
 // ownFile picks one of the adult's files outside the trash. It prefers those that a fault would show to the child.
@@ -303,12 +301,9 @@ func deletePost(h *household, a *adult) bool {
 	}
 	post, _ := pick(h.random, f.postIDs())
 	h.say(a, "deletes the post %d of %v in the channel", post, f)
-	h.control("DELETE", fmt.Sprint(channelPosts, "/", post), nil, nil)
+	h.control("DELETE", fmt.Sprint(h.channels[0].messages(), "/", post), nil, nil)
 	if f.mayBeGone = true; !h.oneIn(4) {
-		h.say(a, "deletes the node's cache")
-		h.stop()
-		h.must(os.RemoveAll(filepath.Join(h.data, "cache")))
-		h.start()
+		h.deleteCache(a)
 	}
 	return true
 }

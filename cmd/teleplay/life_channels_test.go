@@ -42,14 +42,19 @@ func (h *household) addChannels() {
 	storage := h.info.Channels[0]
 	h.channels = []*lifeChannel{{id: storage.ID, peer: storage.Peer, owner: h.adults[0]}}
 	for _, a := range h.adults {
-		var made struct {
-			ID   int64
-			Peer int64 `json:"peer_id"`
-		}
-		h.control("POST", "/channels", map[string]any{"title": fmt.Sprint("Cinema ", a.person), "owner": h.info.Users[a.person].ID}, &made)
-		h.control("PUT", fmt.Sprintf("/channels/%d/members/%d?silent=true", made.ID, h.info.Bots[0].ID), map[string]any{"role": "admin"}, nil)
-		h.channels = append(h.channels, &lifeChannel{id: made.ID, peer: made.Peer, owner: a})
+		h.channels = append(h.channels, h.newChannel(a, fmt.Sprint("Cinema ", a.person)))
 	}
+	h.leftChannels = map[*lifeChannel]map[int32]sentMessage{}
+}
+
+func (h *household) newChannel(a *adult, title string) *lifeChannel {
+	var made struct {
+		ID   int64
+		Peer int64 `json:"peer_id"`
+	}
+	h.control("POST", "/channels", map[string]any{"title": title, "owner": h.info.Users[a.person].ID}, &made)
+	h.control("PUT", fmt.Sprintf("/channels/%d/members/%d?silent=true", made.ID, h.info.Bots[0].ID), map[string]any{"role": "admin"}, nil)
+	return &lifeChannel{id: made.ID, peer: made.Peer, owner: a}
 }
 
 // readChannels notes which channels are attached. Of one that is no longer attached, only deleted files may leave the

@@ -59,7 +59,8 @@ type lifeRow struct {
 	id, user, folder, work int32
 	name                   string
 	size, document         int64
-	posts                  string // their ids
+	posts                  string // their numbers
+	messages               string // their ids in the storage channel; 0 = the post is in another one
 	trashed, missing       bool
 	attached               bool
 }
@@ -94,7 +95,7 @@ func (f *lifeFile) postIDs() (ids []int32) {
 	if f.attached {
 		return nil
 	}
-	for post := range strings.SplitSeq(f.posts, ",") {
+	for post := range strings.SplitSeq(f.messages, ",") {
 		id, _ := strconv.Atoi(post)
 		ids = append(ids, int32(id))
 	}
@@ -169,10 +170,15 @@ func (h *household) readFiles() {
 		f.exists = false
 	}
 	h.fresh = nil
+	messageOf := func(table string) string {
+		return fmt.Sprintf(`coalesce((SELECT message * (channel = %[1]d) FROM post_addresses a WHERE a.number = %[2]s.channel_message_id),
+			%[2]s.channel_message_id * (SELECT channel = %[1]d FROM bound_to))`, h.channels[0].peer, table)
+	}
 	h.eachRow(`SELECT id, user_id, coalesce(folder_id, 0), coalesce(work_id, 0), file_name, file_size, coalesce(document_id, 0), deleted_at IS NOT NULL, missing_at IS NOT NULL,
-		attached, coalesce((SELECT group_concat(s.channel_message_id ORDER BY number) FROM segments s WHERE file_id = f.id), channel_message_id) FROM files f`, func(rows *sql.Rows) {
+		attached, coalesce((SELECT group_concat(s.channel_message_id ORDER BY number) FROM segments s WHERE file_id = f.id), channel_message_id),
+		coalesce((SELECT group_concat(`+messageOf("s")+` ORDER BY number) FROM segments s WHERE file_id = f.id), `+messageOf("f")+`) FROM files f`, func(rows *sql.Rows) {
 		var r lifeRow
-		h.must(rows.Scan(&r.id, &r.user, &r.folder, &r.work, &r.name, &r.size, &r.document, &r.trashed, &r.missing, &r.attached, &r.posts))
+		h.must(rows.Scan(&r.id, &r.user, &r.folder, &r.work, &r.name, &r.size, &r.document, &r.trashed, &r.missing, &r.attached, &r.posts, &r.messages))
 		f := byPosts[r.posts]
 		if f == nil {
 			f = h.newFile(r, byID[r.id])
@@ -180,8 +186,10 @@ func (h *household) readFiles() {
 		} else if f.exists {
 			h.t.Fatalf("the library has two files with the post %s", r.posts)
 		}
-		if f.post != nil {
+		if r.attached {
 			f.post.hadFile = true
+		} else {
+			f.post = nil // a move gives an attached file a post of its own
 		}
 		if r.document != 0 {
 			h.byDocument[r.document] = f.content
@@ -238,9 +246,11 @@ func (h *household) closeDatabase() {
 }
 
 // channel returns the posts of the storage channel by their ids.
-func (h *household) channel() map[int32]sentMessage {
+func (h *household) channel() map[int32]sentMessage { return h.postsOf(h.channels[0]) }
+
+func (h *household) postsOf(c *lifeChannel) map[int32]sentMessage {
 	var out struct{ Messages []sentMessage }
-	h.control("GET", channelPosts+"?limit=1000", nil, &out)
+	h.control("GET", c.messages()+"?limit=1000", nil, &out)
 	posts := map[int32]sentMessage{}
 	for _, post := range out.Messages {
 		posts[post.ID] = post

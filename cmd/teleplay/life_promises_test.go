@@ -13,6 +13,7 @@ var lifePromises = []func(*household){
 	childOpensWhatItsLimitsAllow,
 	peoplesPostsStayUntouched,
 	eachPostIsOneFile,
+	leftChannelsStayUntouched,
 }
 
 // noFileIsLost: each file that a person has added and not deleted is in the library, and its posts are in the channel.

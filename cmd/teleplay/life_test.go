@@ -53,6 +53,8 @@ type household struct {
 	key      *backup.Key
 	backupAt int               // the step of the last backup that a person has made
 	opened   map[string]string // see isDue
+
+	leftChannels map[*lifeChannel]map[int32]sentMessage // the posts of the former storage channels that still exist
 }
 
 type adult struct {
