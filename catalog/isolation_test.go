@@ -150,7 +150,8 @@ func testIsolation(t *testing.T, tc *testCatalog) {
 		"SetThumb": nil, "SetTags": nil, "TagsDue": nil, "Session": nil, "RotateSession": nil, "EndStolen": nil, "SpendCode": nil,
 		"ComparePosts": nil, "SetRebuiltTo": nil, // these take ids of posts, from the commands restore and rebuild
 		"ReadAgain": nil, "SetOtherList": nil, // these take the id of a message or a post, from a restore or the backups
-		"StartTask": nil, "FinishTask": nil, // these take the id from NextTask
+		"SetReadsAs": nil,                    // it takes the id of a file that the bot has just added
+		"StartTask":  nil, "FinishTask": nil, // these take the id from NextTask
 		"DocumentIn": nil, // takes the id of a post, from a node
 	}
 	for m := range reflect.TypeOf(tc.Parts()).Methods() {
