@@ -31,6 +31,7 @@ type testBot struct {
 	telegram *fakeTelegram
 	db       *catalog.DB
 	options  bot.Options
+	running  *bot.Bot
 	pts      int
 	stop     func()
 	idleTime time.Duration // how much time of the fake clock waitIdle lets pass; 0 = 10 minutes
@@ -80,7 +81,9 @@ func withBot(t *testing.T, test func(*testing.T, *testBot), change ...func(*bot.
 func (h *testBot) run() {
 	ctx, cancel := context.WithCancel(h.t.Context())
 	done := make(chan error, 1)
-	go func() { done <- bot.New(h.options).Run(ctx) }()
+	b := bot.New(h.options)
+	h.running = b
+	go func() { done <- b.Run(ctx) }()
 	h.stop = func() {
 		cancel()
 		if err := <-done; err != nil {

@@ -33,7 +33,9 @@ func (b *Bot) handleUpdates(ctx context.Context) error {
 		b.summaries.setWaiting(append([]teleplay.Update{u}, after...))
 		waiting = b.finishUpdate(ctx, u, after)
 		b.summaries.setWaiting(waiting)
-		delete(b.stored, randomID("forward", u.From.ID, u.Message))
+		if u.Media != nil {
+			delete(b.stored, b.forwardOf(u).Random)
+		}
 	}
 	b.postponedDue = time.After(0)
 	var busySince time.Time

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/bot"
 )
 
 func TestFileNameAndKind(t *testing.T) {
@@ -98,5 +99,18 @@ func TestOtherProgramNotice(t *testing.T) {
 		if len(h.telegram.deleted) != 0 {
 			t.Errorf("the bot deleted the messages %v from the storage channel, although another program may need them", h.telegram.deleted)
 		}
+	})
+}
+
+func TestForwardsAreForgottenAfterAMove(t *testing.T) {
+	withBot(t, func(t *testing.T, h *testBot) {
+		h.receive(teleplay.Update{From: person(ann), Message: 1, Media: film()})
+		h.say(ann, "/help")
+		if n := h.running.RememberedForwards(); n != 0 {
+			t.Errorf("the bot still remembers %d forwards", n)
+		}
+	}, func(o *bot.Options) {
+		o.UseParts()
+		o.Parts.StorageChannels.Later = []int64{-1001000000002}
 	})
 }
