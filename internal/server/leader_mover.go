@@ -21,7 +21,7 @@ func (l *LeaderTasks) addMover() {
 		Catalog:       l.DB.Parts().Moves,
 		Telegram:      soleReposts{l.bot.Uploads().Reposts(), l.Backups},
 		Uploads:       soleUploads{l.bot, l.Backups},
-		Home:          homeDisks{l.o.Inventory, l.o.Engine, time.Now()},
+		Home:          homeDisks{l.o.Inventory, l.o.Engine, time.Now(), s.ClusterSecret != ""},
 		Watched:       func() bool { return l.o.API.Stats().Streams > 0 || l.Watchers.Any() },
 		BackUp:        l.backUp,
 		BackUpSoon:    l.Backups.CopyNow,
@@ -45,14 +45,15 @@ func (s soleReposts) Post(ctx context.Context, d repost.Draft, caption string) (
 	return s.Telegram.Post(ctx, d, caption)
 }
 
-// A new leader expects further nodes for joinTime, and for returnTime those that it knows to keep files.
-const joinTime, returnTime = 5 * time.Second, time.Minute
+// A new leader calls no file lost for startTime. In a cluster it expects unknown nodes for joinTime, and known ones for returnTime.
+const startTime, joinTime, returnTime = 5 * time.Second, 30 * time.Second, time.Minute
 
 // homeDisks implements mover.Home.
 type homeDisks struct {
-	index   *inventory.Index
-	engine  *node.Engine
-	started time.Time
+	index     *inventory.Index
+	engine    *node.Engine
+	started   time.Time
+	inCluster bool
 }
 
 func (h homeDisks) Has(f teleplay.File) bool { return h.index.HasAllAnywhere(f) }
@@ -62,7 +63,8 @@ func (h homeDisks) Open(ctx context.Context, f teleplay.File) io.ReaderAt {
 }
 
 func (h homeDisks) Nodes() (ids []string, complete bool) {
-	complete = time.Since(h.started) >= joinTime
+	waited := time.Since(h.started)
+	complete = waited >= joinTime || !h.inCluster && waited >= startTime
 	for _, n := range h.index.Nodes() {
 		if n.Present {
 			ids = append(ids, n.ID)
