@@ -36,6 +36,21 @@ func (m Moves) Finish(ctx context.Context, f repost.File, made []repost.Posted) 
 	})
 }
 
+// Rescue is like Finish for a file of which only some posts can move. The file still waits, or stays lost.
+func (m Moves) Rescue(ctx context.Context, f teleplay.File, made []repost.Posted) error {
+	return m.DB.Write(ctx, "give a lost file some new posts", func(t *store.Tx) error {
+		before, err := unchanged(t, f)
+		if err != nil {
+			return err
+		}
+		if err := adopt(t, before, made); err != nil {
+			return err
+		}
+		_, err = t.Exec(`UPDATE moves SET saved = false`)
+		return err
+	})
+}
+
 func markFound(t *store.Tx, f teleplay.File) error {
 	if f.Missing.IsZero() {
 		return nil
@@ -70,10 +85,18 @@ func adopt(t *store.Tx, f teleplay.File, made []repost.Posted) error {
 	switch {
 	case len(cut) > 0:
 		return replacePosts(t, f.ID, cut)
-	case uploaded && f.Document != 0:
+	case uploaded && f.Posts()[0].Document != 0 || !f.Missing.IsZero():
 		return t.RepeatTasks(f.ID) // they may have failed while the file had no post
 	}
-	return nil
+	return repeatFailedTasks(t, f.ID)
+}
+
+// repeatFailedTasks is for a file whose channel may have refused the bots for a while. Repeating all tasks would read the whole library.
+func repeatFailedTasks(t *store.Tx, file int32) error {
+	_, err := t.Exec(`UPDATE ingest_tasks SET due_at = $2, slow = true, tries = 0 WHERE file_id = $1
+		AND (tries > 0 OR due_at IS NULL AND (version = 0 OR job = $3 AND NOT EXISTS (SELECT 1 FROM thumbs WHERE file_id = $1)))`,
+		file, sqldb.Time(t.Now), store.ThumbnailJob)
+	return err
 }
 
 // replacePosts puts several segments in the place of some posts of a file.

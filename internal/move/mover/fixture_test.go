@@ -194,7 +194,7 @@ func (w *world) SaveParts(ctx context.Context, u teleplay.ResumableUpload, data 
 }
 
 func (w *world) JoinParts(ctx context.Context, u teleplay.ResumableUpload) (d teleplay.UploadedDocument, err error) {
-	err = w.request(ctx, "join", func() { d.ID = w.addDocument(w.parts[u.Random]) })
+	err = w.request(ctx, "join"+u.MIME, func() { d.ID = w.addDocument(w.parts[u.Random]) })
 	return d, err
 }
 
@@ -227,7 +227,7 @@ func (w *world) add(sizes ...int64) teleplay.File {
 		document := w.addDocument(b)
 		segments, content = append(segments, teleplay.Segment{Message: w.addPost(document, ""), Document: document, Size: size}), append(content, b...)
 	}
-	f := teleplay.File{User: w.user, Name: fmt.Sprint(len(w.contents), ".zip"), Kind: "document"}.WithSegments(segments)
+	f := teleplay.File{User: w.user, Name: fmt.Sprint(len(w.contents), ".zip"), Kind: "document", MIME: "application/zip"}.WithSegments(segments)
 	f = must(w.db.Parts().AddFile(w.t.Context(), teleplay.Upload{File: f, Document: f.Document, Chat: person, Source: f.Message, Random: f.Document}))
 	must(w.db.Parts().Sources.SetHash(w.t.Context(), f, hashOf(content)))
 	w.contents[f.ID] = content

@@ -3,7 +3,7 @@
 //
 //  1. A round goes through the waiting files, and reads their old posts (round.go).
 //  2. Each new post gets the document of the old one, or else its bytes from the nodes' disks (plan.go, upload.go). A file
-//     for which neither is possible is lost, until a node or the old channel comes back.
+//     for which neither is possible is lost, until a node or the old channel comes back. Its surviving posts move (rescue.go).
 //  3. The catalog has a draft before Telegram has the post, so the post is found after a crash. One commit gives a file
 //     all its new posts (post.go).
 //  4. The move ends with a backup (end.go).
@@ -43,6 +43,7 @@ type Catalog interface {
 	DropDraft(ctx context.Context, p repost.Posted) error
 
 	Finish(ctx context.Context, f repost.File, made []repost.Posted) error
+	Rescue(ctx context.Context, f teleplay.File, made []repost.Posted) error
 	Lose(ctx context.Context, numbers []int32) error
 	GiveUp(ctx context.Context, f teleplay.File, text string) error
 }

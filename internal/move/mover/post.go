@@ -19,8 +19,8 @@ var (
 
 // goneError says that the bytes of some posts are neither in Telegram nor at home.
 type goneError struct {
-	posts   []int32
-	damaged bool // the copy at home does not have the file's hash
+	posts    []int32
+	unusable bool // they are at home, but cannot be sent
 }
 
 func (e goneError) Error() string { return fmt.Sprintf("the posts %v are nowhere", e.posts) }
@@ -78,31 +78,43 @@ func (w *worker) try(ctx context.Context, f repost.File, found sources, mayUploa
 			return errNeedsUpload
 		}
 		sums, err = w.verify(ctx, p)
-		if gone.damaged = errors.Is(err, errDamaged); gone.damaged {
-			return cmp.Or[error](w.reportDamage(ctx, f), gone)
-		} else if err != nil {
-			return err
-		}
 	}
 	var made []repost.Posted
-	for _, s := range p.steps {
-		if s.Message == 0 {
-			if s.Posted, err = w.post(ctx, p, s, sums); err != nil {
-				return err
-			}
-		}
-		made = append(made, s.Posted)
+	if err == nil {
+		made, err = w.postAll(ctx, p, sums)
+	}
+	if gone.unusable = errors.Is(err, errDamaged) || errors.Is(err, errNotTaken); gone.unusable {
+		return cmp.Or[error](w.reportUnusable(ctx, f, err), gone)
+	} else if err != nil {
+		return err
 	}
 	return w.o.Catalog.Finish(ctx, f, made)
 }
 
-// reportDamage tells the owner who has asked for a file. A move only counts it as lost.
-func (w *worker) reportDamage(ctx context.Context, f repost.File) error {
-	w.o.Log.Error("the copy at home does not have the hash of its file, so it is not sent; upload the original again", "file", f.ID)
+// reportUnusable tells the owner who has asked for a file. A move only counts it as lost.
+func (w *worker) reportUnusable(ctx context.Context, f repost.File, cause error) error {
+	reason := "its copy at home is damaged. Upload the original again."
+	if errors.Is(cause, errNotTaken) {
+		reason = "Telegram does not store it unchanged. Download it, put it into a ZIP archive, and upload that."
+	}
+	w.o.Log.Error("a file cannot be sent from home", "file", f.ID, "reason", reason, "err", cause)
 	if f.Former {
 		return nil
 	}
-	return w.o.Catalog.GiveUp(ctx, f.File, fmt.Sprintf("I have not sent “%s” again, because its copy at home is damaged. Upload the original again.", f.Name))
+	return w.o.Catalog.GiveUp(ctx, f.File, fmt.Sprintf("I have not sent “%s” again, because %s", f.Name, reason))
+}
+
+// postAll returns the posts of all steps, and makes those that do not exist yet.
+func (w *worker) postAll(ctx context.Context, p plan, sums checksums) (made []repost.Posted, err error) {
+	for _, s := range p.steps {
+		if s.Message == 0 {
+			if s.Posted, err = w.post(ctx, p, s, sums); err != nil {
+				return nil, err
+			}
+		}
+		made = append(made, s.Posted)
+	}
+	return made, nil
 }
 
 // post makes the post of a step.

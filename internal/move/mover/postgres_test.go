@@ -29,6 +29,11 @@ func TestMoveWithPostgres(t *testing.T) {
 		}()
 		w.stop()
 		w.wantStatus(move.Done, 2, 0, 1)
+		survivor := w.now(lost).Segments[1].Address
+		if survivor.Channel != second {
+			t.Fatalf("the surviving post of the lost file is at %+v", survivor)
+		}
+		w.deletePost(second, survivor.Message) // wantPosted knows only whole files
 		w.wantPosted(plain, mixed)
 		if list, _, err := w.Lost(ctx, w.user, 1, 10); len(list) != 1 {
 			t.Errorf("the lost files are %v (%v)", list, err)

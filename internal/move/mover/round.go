@@ -104,14 +104,17 @@ func (w *worker) moveBatch(ctx context.Context, ids []int32, mayUpload bool) (fr
 	for _, f := range files {
 		err := w.moveFile(ctx, f, sources, mayUpload)
 		gone, isGone := errors.AsType[goneError](err)
+		if isGone {
+			err = w.rescue(ctx, f, sources)
+		}
 		switch {
 		case ctx.Err() != nil:
 			return nil, ctx.Err()
 		case errors.Is(err, errNeedsUpload):
 			fromHome = append(fromHome, f.ID)
-		case isGone:
+		case isGone && err == nil:
 			delete(w.failed, f.ID)
-			if gone.damaged || w.complete && (!f.Lost || f.Missing.IsZero()) {
+			if gone.unusable || w.complete && (!f.Lost || f.Missing.IsZero()) {
 				lost = append(lost, gone.posts...)
 			}
 		case err != nil:

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"hash/crc32"
 	"io"
+	"math/rand/v2"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest/fingerprint"
@@ -17,6 +18,7 @@ const maxSending, maxSendingWatched = 16 * teleplay.UploadPartSize, 2 * teleplay
 
 var (
 	errDamaged    = errors.New("the copy at home does not have the file's hash")
+	errNotTaken   = errors.New("no exact copy can be made from the uploaded parts")
 	errUnreadable = teleplay.Fail(teleplay.ErrUnavailable, "not_at_home", "Its copy at home cannot be read. Check that all nodes run.")
 )
 
@@ -67,14 +69,22 @@ func readAt(ctx context.Context, content io.ReaderAt, b []byte, offset int64) er
 	return ctx.Err()
 }
 
-// upload makes a document from the bytes of a step.
+// upload makes a document from the bytes of a step. If Telegram refuses or converts them, it sends them once more without their type.
 func (w *worker) upload(ctx context.Context, p plan, s step, sums checksums) (d teleplay.UploadedDocument, err error) {
-	const partSize = teleplay.UploadPartSize
 	u := teleplay.ResumableUpload{Size: s.Length, Random: s.Random}
 	u.Name, u.Segment = p.label(s, p.file.Name)
 	if p.count == 1 {
 		u.MIME = p.file.MIME
 	}
+	if d, err = w.uploadAs(ctx, u, p, s, sums); !errors.Is(err, errNotTaken) {
+		return d, err
+	}
+	u.MIME, u.Random = "", rand.Int64()|1
+	return w.uploadAs(ctx, u, p, s, sums)
+}
+
+func (w *worker) uploadAs(ctx context.Context, u teleplay.ResumableUpload, p plan, s step, sums checksums) (d teleplay.UploadedDocument, err error) {
+	const partSize = teleplay.UploadPartSize
 	content, buffer := w.o.Home.Open(ctx, p.file.File), make([]byte, min(maxSending, u.Size))
 	send := func(start, length int64) error {
 		u.Received = start
@@ -103,6 +113,9 @@ func (w *worker) upload(ctx context.Context, p plan, s step, sums checksums) (d 
 			d, err = w.o.Uploads.JoinParts(ctx, u)
 			return err
 		})
+		if e, ok := errors.AsType[*teleplay.Error](err); ok && e.Code == "refused" {
+			return d, fmt.Errorf("%w: %v", errNotTaken, err)
+		}
 		missing, ok := errors.AsType[teleplay.PartMissingError](err)
 		if !ok || repeated >= u.Size {
 			return d, err
