@@ -43,7 +43,12 @@ func TestPostsAreReadInTheirOwnChannels(t *testing.T) {
 	if err := c.check(t.Context(), []int32{57, -1, -2, -3}); err != nil || storage.calls != want {
 		t.Errorf("the calls are %q (%v), want %q", storage.calls, err, want)
 	}
-	if NewRounds(c, nil).Confirm(t.Context(), []int32{-2}) == nil {
+	l := newLibrary(0)
+	if NewRounds(c, l).Confirm(t.Context(), []int32{-2}) == nil {
 		t.Error("a post of a lost channel is confirmed, so its last copy would be released")
+	}
+	l.missing[-2] = true
+	if err := NewRounds(c, l).Confirm(t.Context(), []int32{-2}); err != nil {
+		t.Errorf("a missing post of a lost channel holds up the releases: %v", err)
 	}
 }

@@ -128,7 +128,11 @@ var errSuspect = teleplay.Fail(teleplay.ErrUnavailable, "", "A post seems to hav
 // it lets the Checker read the others again, so a later call succeeds.
 func (r *Rounds) Confirm(ctx context.Context, posts []int32) error {
 	for ids := range slices.Chunk(posts, postsPerRequest) {
-		suspects, err := r.suspects(ctx, ids)
+		unmarked, err := r.library.Suspects(ctx, ids, nil) // the channel of the others may be gone for good
+		if err != nil {
+			return err
+		}
+		suspects, err := r.suspects(ctx, unmarked)
 		for _, id := range suspects {
 			r.checker.Report(id)
 			err = errSuspect
