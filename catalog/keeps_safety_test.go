@@ -28,4 +28,14 @@ func testSafety(t *testing.T, tc *testCatalog) {
 		Irreplaceable: []move.Folder{{ID: holiday, Name: "Holiday", Amount: amount(2)}},
 	})
 	equal(t, len(must(tc.Parts().Keeps.UnmovedChannels(t.Context()))(t)), 0)
+
+	f, db := add(tc.a, "Lost", clip), tc.Parts()
+	wantUnsent := func(err error, want bool) {
+		t.Helper()
+		equal(t, err, nil)
+		equal(t, must(db.Keeps.HasUnsent(t.Context()))(t), want)
+	}
+	wantUnsent(db.Moves.Ask(t.Context(), f.ID), false)
+	wantUnsent(db.Moves.Lose(t.Context(), []int32{f.Message}), false)
+	wantUnsent(db.Moves.Ask(t.Context(), f.ID), true)
 }

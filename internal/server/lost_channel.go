@@ -23,6 +23,8 @@ func (l *LeaderTasks) addRefusals() {
 		MainBot: l.mainBotAnswer,
 		Ask:     l.askAllBots,
 		Unmoved: db.Keeps.UnmovedChannels,
+		Unsent:  db.Keeps.HasUnsent,
+		BackUp:  l.Backups.CopyNow,
 		Now:     func() time.Time { return cmp.Or(l.bot.ServerTime(), time.Now()) },
 		Tell: func(ctx context.Context, text string) error {
 			return db.Notify(ctx, teleplay.Administrators(s.AdminUsers, s.AuthUsers), text)

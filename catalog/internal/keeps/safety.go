@@ -84,3 +84,12 @@ func (k Keeps) UnmovedChannels(ctx context.Context) (channels []int64, err error
 	})
 	return channels, err
 }
+
+// HasUnsent reports whether a missing file waits to be sent from home.
+func (k Keeps) HasUnsent(ctx context.Context) (has bool, err error) {
+	err = k.DB.Read(ctx, "look for files that wait to be sent from home", func(t *store.Tx) error {
+		has, err = t.Exists(`SELECT 1 FROM moving_files q CROSS JOIN files f WHERE f.id = q.file_id AND q.lost = false AND f.missing_at IS NOT NULL`)
+		return err
+	})
+	return has, err
+}

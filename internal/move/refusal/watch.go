@@ -46,6 +46,8 @@ type Options struct {
 	MainBot func() Answer                                    // what the main bot knows about the current channel without asking
 	Ask     func(ctx context.Context, channel int64) Answers // asks Telegram with the bots of all nodes
 	Unmoved func(context.Context) ([]int64, error)           // the former channels that files still need
+	Unsent  func(context.Context) (bool, error)              // whether a missing file waits to be sent from home
+	BackUp  func()                                           // asks for a backup, which the nodes get also without a channel
 	Now     func() time.Time                                 // Telegram's time
 	Tell    func(ctx context.Context, text string) error     // sends a message to the administrators
 	DataDir string
@@ -55,8 +57,9 @@ type Options struct {
 // Watch watches one current storage channel, and the former ones until all files have left them.
 type Watch struct {
 	o       Options
-	turn    chan struct{} // has a value during a check, and so guards askedAt and all changes of state
+	turn    chan struct{} // has a value during a check, and so guards the times and all changes of state
 	askedAt time.Time
+	readAt  time.Time // when Options.Unsent was last called
 
 	mu     sync.Mutex
 	state  state
@@ -67,6 +70,7 @@ type state struct {
 	Record
 	safe    bool    // whether each channel that files need admits a bot
 	unmoved []int64 // see Options.Unmoved
+	unsent  bool    // see Options.Unsent
 }
 
 // New returns a Watch that continues the record in the data directory.
@@ -90,7 +94,7 @@ func (w *Watch) Record() Record {
 // IsSafe reports whether the storage channels can replace what a disk gives up. It is false until that is known.
 func (w *Watch) IsSafe() bool {
 	s, doubts := w.read()
-	return s.safe && doubts == 0
+	return s.safe && !s.unsent && doubts == 0
 }
 
 // IsUnmoved reports whether files may still have to leave this former storage channel.
@@ -144,6 +148,10 @@ func (w *Watch) check(ctx context.Context, suspect bool) {
 			s.unmoved = unmoved
 		}
 	}
+	if time.Since(w.readAt) >= askInterval || !s.safe {
+		unsent, err := w.o.Unsent(ctx)
+		s.unsent, w.readAt = unsent || err != nil, time.Now()
+	}
 	s.safe = current == Admitted && !slices.ContainsFunc(s.unmoved, func(channel int64) bool { return w.ask(ctx, channel) != Admitted })
 	if ctx.Err() != nil {
 		return
@@ -172,6 +180,7 @@ func (w *Watch) note(ctx context.Context, before Record, answer Answer, previous
 	case answer == Refused && !refused:
 		w.o.Log.Warn("the storage channel refuses all bots, so the disk caches give up nothing")
 		r = Record{Channel: w.o.Storage.Current(), Since: w.o.Now()}
+		w.o.BackUp()
 	case answer == Refused && r.IsLostAt(w.o.Now()):
 		r.Lost, r.Told = true, r.Told || w.o.Tell(ctx, Alarm) == nil
 	}

@@ -20,7 +20,9 @@ type world struct {
 	t           *testing.T
 	answers     map[int64]Answers
 	unmoved     []int64
+	unsent      bool
 	asked, told int
+	backups     int
 }
 
 func simulate(t *testing.T, storage posts.Storage, test func(*world)) {
@@ -31,6 +33,8 @@ func simulate(t *testing.T, storage posts.Storage, test func(*world)) {
 			MainBot: func() Answer { return w.answers[storage.Current()][1] },
 			Ask:     func(_ context.Context, channel int64) Answers { w.asked++; return w.answers[channel] },
 			Unmoved: func(context.Context) ([]int64, error) { return w.unmoved, nil },
+			Unsent:  func(context.Context) (bool, error) { return w.unsent, nil },
+			BackUp:  func() { w.backups++ },
 			Tell:    func(context.Context, string) error { w.told++; return nil },
 		})
 		test(w)
@@ -97,6 +101,23 @@ func TestAFormerChannelMattersUntilItsFilesHaveMoved(t *testing.T) {
 		w.wait(time.Hour, Refused, Refused, "safe")
 		if w.asked != 0 || w.IsUnmoved(first) {
 			t.Errorf("after the move the former channel still counts, with %d requests", w.asked)
+		}
+	})
+}
+
+func TestAFileThatWaitsForItsUploadIsHeld(t *testing.T) {
+	simulate(t, posts.Storage{First: first}, func(w *world) {
+		for _, want := range []string{"safe", "held", "safe"} {
+			w.unsent = want == "held"
+			w.wait(askInterval, Admitted, Admitted, want)
+		}
+	})
+}
+
+func TestTheFirstRefusalAsksForABackup(t *testing.T) {
+	simulate(t, posts.Storage{First: first}, func(w *world) {
+		if w.wait(time.Minute, Refused, Refused, "held"); w.backups != 1 {
+			t.Errorf("%d backups were asked for, want 1", w.backups)
 		}
 	})
 }
