@@ -65,6 +65,13 @@ func (r *restore) readChannel(ctx context.Context, before time.Time) error {
 			}
 		}
 	}
+	if t := r.target(); t.refusal == nil && t.posts.Copies == nil && !r.onlyFile && before.IsZero() {
+		if has, _, err := backup.HasBackups(ctx, r.bot); err != nil {
+			return err
+		} else if has { // they have another key, so what this one opens elsewhere is probably outdated
+			return errNoBackup
+		}
+	}
 	if err := r.target().refusal; err != nil || !r.found.made.IsZero() {
 		return err
 	}

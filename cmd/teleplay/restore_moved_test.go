@@ -1,6 +1,7 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -67,6 +68,10 @@ func TestRestoreFollowsAMove(t *testing.T) {
 		state, err = l.DB.BackupState(t.Context())
 		if s := l.Backups.Status(); err != nil || state.ChangingKey || !s.Alone || !s.OtherLibrary.IsZero() {
 			t.Errorf("after a change of the key the status is %+v (%v)", s, err)
+		}
+		l.stop()
+		if report, err := l.tryRestore(key); !errors.Is(err, errNoBackup) {
+			t.Errorf("the old key restores the outdated backup of the old channel (%v): %s", err, report)
 		}
 	})
 }

@@ -155,7 +155,7 @@ func (g *guide) readBackup(ctx context.Context, r *guidedRestore) error {
 			r.settings.key.Channel, haveKey.Label)
 	case errors.Is(err, errNoBackup):
 		return setup.Refusal("The channel has no whole backup for this recovery key. The key may belong to another library in this channel. " +
-			"If the key was changed, try the other one. " + aboutHomeBackups)
+			"If the key was changed, try the other one. If the library has moved, go back and choose its new channel. " + aboutHomeBackups)
 	}
 	return err
 }

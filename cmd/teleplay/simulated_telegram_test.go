@@ -126,6 +126,12 @@ func (l *simulatedTelegram) connection(s *config.Settings, dir string) telegram.
 
 // restore does what teleplay restore does on a new machine, and returns the report.
 func (l *simulatedTelegram) restore(key backup.Key, env ...string) string {
+	report, err := l.tryRestore(key, env...)
+	l.must(err)
+	return report
+}
+
+func (l *simulatedTelegram) tryRestore(key backup.Key, env ...string) (string, error) {
 	l.data = l.t.TempDir()
 	var report bytes.Buffer
 	env = append(append(l.environment(), recoveryKeySetting+"="+key.String()), env...)
@@ -139,6 +145,5 @@ func (l *simulatedTelegram) restore(key backup.Key, env ...string) string {
 		err = r.finish(ctx)
 	}
 	r.close()
-	l.must(err)
-	return report.String()
+	return report.String(), err
 }
