@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strconv"
 
+	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/posts"
 )
 
@@ -53,4 +54,13 @@ func MovedTo(ctx context.Context, channel Channel, key Key, listID int32) (to in
 		return 0, err
 	}
 	return to, err
+}
+
+// MovedText returns the text that a post of a former channel must have after the library has moved from there. Only the
+// library's list changes, and only if AnnounceMove has not reached it.
+func MovedText(p teleplay.Post, state teleplay.BackupState, to int64) string {
+	if listOf(p).library != libraryName(state) || fieldsOf(p, listHeading)[movedField] != "" {
+		return p.Text
+	}
+	return p.Text + movedLine(to)
 }

@@ -51,14 +51,18 @@ func (b *MainBot) Posts(ctx context.Context, ids []int32) (posts []teleplay.Post
 // if Telegram refuses the request for this post, so a flood wait for those does not stop it.
 func (b *MainBot) PinnedPost(ctx context.Context) (id int32, err error) {
 	err = b.inChannel(ctx, "find the pinned post", func(ctx context.Context, api *tg.Client, channel *tg.InputChannel) (err error) {
-		if id, err = readPinned(ctx, api, channel); !errpolicy.IsPinnedRefused(err) {
-			return err
-		}
-		full, err := readFullChannel(ctx, api, channel)
-		id = int32(full.PinnedMsgID)
+		id, err = findPinned(ctx, api, channel)
 		return err
 	})
 	return id, err
+}
+
+func findPinned(ctx context.Context, api *tg.Client, channel *tg.InputChannel) (int32, error) {
+	if id, err := readPinned(ctx, api, channel); !errpolicy.IsPinnedRefused(err) {
+		return id, err
+	}
+	full, err := readFullChannel(ctx, api, channel)
+	return int32(full.PinnedMsgID), err
 }
 
 func readPinned(ctx context.Context, api *tg.Client, channel *tg.InputChannel) (id int32, err error) {
@@ -72,6 +76,28 @@ func readPinned(ctx context.Context, api *tg.Client, channel *tg.InputChannel) (
 		}
 	}
 	return id, err
+}
+
+// EditPinnedIn gives the newest pinned post of any channel the text that edit returns for it.
+func (b *MainBot) EditPinnedIn(ctx context.Context, channelID int64, edit func(teleplay.Post) string) error {
+	return b.callUntilDone(ctx, "edit the pinned post of a channel", func(ctx context.Context, api *tg.Client) error {
+		channel, err := inputChannel(ctx, api, tgconv.APIChannelID(channelID))
+		if err != nil {
+			return err
+		}
+		id, err := findPinned(ctx, api, channel)
+		if err != nil || id == 0 {
+			return err
+		}
+		list, err := readChannelMessages(ctx, api, channel, id)
+		for _, m := range tgconv.SortedMessages(list) {
+			post, ok := tgconv.PostOf(m)
+			if text := edit(post); ok && text != post.Text {
+				_, err = api.MessagesEditMessage(ctx, &tg.MessagesEditMessageRequest{Peer: peerOf(channel), ID: m.ID, Message: text})
+			}
+		}
+		return err
+	})
 }
 
 // PostIDBound returns a number that no id of a post exceeds. It is the channel's count of events, and each post is one.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -181,6 +182,24 @@ func TestLeaderStartsWithoutItsChannelAndItsBot(t *testing.T) {
 			c.wait(5 * time.Second)
 			c.wantStreamOf(contentOfSize(int64(10 + i)))
 			c.stop()
+		}
+	})
+}
+
+func TestMoveBySettingIsAnnouncedOnce(t *testing.T) {
+	withCollection(t, func(c *collection) {
+		c.send(0, 1, 0)
+		c.wait(10 * time.Minute) // for the first backup
+		next := makeNextChannel(c.control, c.info.Bots[0].ID)
+		for range 2 {
+			c.stop()
+			c.start(fmt.Sprint("TELEGRAM_NEW_CHANNEL_ID=", next.Peer))
+			c.wait(10 * time.Second)
+			var page struct{ Messages []struct{ Text string } }
+			c.control("GET", fmt.Sprintf("/channels/%d/messages", c.info.Channels[0].ID), nil, &page)
+			if strings.Count(fmt.Sprint(page), fmt.Sprint("Moved to: ", next.Peer)) != 1 {
+				c.t.Fatalf("the old channel has the posts %q, want one line with the new channel", page)
+			}
 		}
 	})
 }

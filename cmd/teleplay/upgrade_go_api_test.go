@@ -31,6 +31,8 @@ var addedNames = map[string]string{
 	"telegram.MainBot.CheckIn":      "the leader checks a new storage channel on the connection that it has",
 
 	"backup.Scheduler.AnnounceMove": "the list in a former channel must say that its backups are outdated",
+	"backup.MovedText":              "the leader says so later if it could not before the move",
+	"telegram.MainBot.EditPinnedIn": "the same",
 	"backup.MovedTo":                "a restore reads that",
 	"telegram.Uploads.Reposts":      "the one way to post a library's files again, whose methods are not public",
 	"node.Engine.CachedAnywhere":    "the last copy of a file may be at another site",

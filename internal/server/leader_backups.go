@@ -84,7 +84,25 @@ func (l *LeaderTasks) announceMove(ctx context.Context, channel int64) {
 		err = l.Backups.AnnounceMove(ctx, channel)
 	}
 	if err != nil {
-		l.o.Log.Warn("the old storage channel does not name the new one: keep its id with the recovery key", "channel", channel, "err", err)
+		l.o.Log.Warn("the old storage channel does not name the new one yet: keep its id with the recovery key", "channel", channel, "err", err)
+	}
+}
+
+// announceEarlierMoves does what announceMove has not done, in each former channel in which the main bot may still edit.
+func (l *LeaderTasks) announceEarlierMoves(ctx context.Context) {
+	from := l.storage.First
+	for _, to := range l.storage.Later {
+		for pause := announceTimeout; sleep.For(ctx, pause) == nil; pause = min(4*pause, time.Hour) {
+			state, err := l.DB.BackupState(ctx)
+			if err == nil {
+				err = l.bot.EditPinnedIn(ctx, from, func(p teleplay.Post) string { return backup.MovedText(p, state, to) })
+			}
+			if err == nil || l.bot.CheckIn(ctx, from).LacksRights {
+				break
+			}
+			l.o.Log.Debug("naming the new storage channel in the old one failed, retrying", "err", err)
+		}
+		from = to
 	}
 }
 

@@ -183,6 +183,7 @@ func (l *LeaderTasks) runChannelParts(ctx context.Context) error {
 	g.Go(func() error { return withName("bot", l.chatBot.Run(ctx)) })
 	g.Go(func() error { return withName("backups", l.Backups.Run(ctx)) })
 	g.Go(func() error { l.Uploads.Run(ctx); return nil })
+	g.Go(func() error { l.announceEarlierMoves(ctx); return nil })
 	g.Go(func() error { l.mover.Run(ctx); return nil })
 	g.Go(func() error { l.readBack.Run(ctx); return nil })
 	g.Go(func() error { l.channels.Run(ctx); return nil })

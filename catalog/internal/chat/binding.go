@@ -35,7 +35,8 @@ func (ch Chat) Bind(ctx context.Context, bot, channel int64, accept func() error
 			channel = storage.First
 		} else if ownChannel != 0 {
 			return teleplay.Fail(teleplay.ErrConflict, "foreign_storage_channel", fmt.Sprintf(
-				"This library belongs to the storage channel with the id %d, not to the one with the id %d. Use the old one again in the settings, or start a new library in another data directory.",
+				"This library belongs to the storage channel with the id %d, not to the one with the id %d. Use the old one again in the settings, or start a new library in another data directory. "+
+					"To move the library, keep the old id there, and set TELEGRAM_NEW_CHANNEL_ID to the new one.",
 				ownChannel, channel))
 		}
 		replaced, err := t.Exists(`SELECT 1 FROM replaced_bots WHERE bot = $1`, bot)
