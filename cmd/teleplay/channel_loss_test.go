@@ -177,7 +177,6 @@ func TestLossOfChannelBotAndLeader(t *testing.T) {
 	restore.wantEnd(0, "it moves the files there")
 	s.data, s.url, next.env = next.dataDir(), next.url, append(next.env, "WEB_BASE_URL="+next.url)
 
-	wait.Until(t, "the old leader is known to be gone", func() bool { return strings.Count(other.log(), "node left the cluster or died") >= 2 })
 	start := func(n *homeNode) { n.process = startProcess(t, n.env, "serve", "--no-limits") }
 	for _, method := range []string{"messages.sendMedia", "messages.uploadMedia"} { // Telegram does it, but the leader never learns that
 		waitHeld := s.holdCall(method, count/5, true)

@@ -197,7 +197,7 @@ func (e *election) mayLead(ctx context.Context) bool {
 	}
 	discovery, cancel := context.WithTimeout(ctx, discoveryTime)
 	defer cancel()
-	if e.waitOtherLeader(discovery, func(ring.NodeID) bool { return true }) {
+	if e.waitOtherLeader(discovery, func(id ring.NodeID) bool { return noLibrary || !e.hasDied(ctx, id) }) {
 		if noLibrary {
 			if err := os.WriteFile(marker, nil, 0o600); err != nil {
 				e.cluster.log.Warn(
@@ -214,6 +214,23 @@ func (e *election) mayLead(ctx context.Context) bool {
 		return false
 	}
 	return true
+}
+
+// deathNoticeTime is how long the other nodes may need to notice that a node has died.
+const deathNoticeTime = 30 * time.Second
+
+// hasDied waits until a node responds or counts as gone. Gossip still names a leader for some seconds after its
+// death, and its library may have been restored on this node meanwhile.
+func (e *election) hasDied(ctx context.Context, id ring.NodeID) bool {
+	ctx, cancel := context.WithTimeout(ctx, deathNoticeTime)
+	defer cancel()
+	isMember := func(m ring.Member) bool { return m.ID == id && m.State != ring.Gone }
+	for slices.ContainsFunc(e.cluster.ring.Members(), isMember) {
+		if _, err := e.cluster.wire.Call(ctx, string(id), "pulse", nil); err == nil || sleep.For(ctx, 200*time.Millisecond) != nil {
+			break
+		}
+	}
+	return !slices.ContainsFunc(e.cluster.ring.Members(), isMember)
 }
 
 // waitPreferredLeader returns true when this node must stop leading, because it has met another
