@@ -82,7 +82,7 @@ func (d *Disk) makeRoom(size int64, class teleplay.ChunkClass) error {
 // cache has at most keep bytes. While the disk cache is being closed, evict stops after about
 // evictBatch bytes. During a hold it deletes only damaged chunks.
 func (d *Disk) evict(keep int64, last diskList) error {
-	if d.hold != nil && d.index.usage().cache > keep && d.hold() {
+	if d.hold != nil && d.index.usage().cache > keep && d.hold.IsOn() {
 		last = listDeleting
 	}
 	for deleted := int64(0); ; {

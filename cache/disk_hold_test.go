@@ -12,8 +12,8 @@ import (
 
 func TestNothingIsEvictedDuringAHold(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		var ended atomic.Bool
-		o := cache.DiskOptions{Dir: t.TempDir(), Size: 4 * small, Hold: func() bool { return !ended.Load() }}
+		var ended endOfHold
+		o := cache.DiskOptions{Dir: t.TempDir(), Size: 4 * small, Hold: &ended}
 		d := openDisk(t, o)
 		store(t, d, read, 1, 0, 2)
 		store(t, d, filled, 1, 2, 4)
@@ -39,3 +39,8 @@ func TestNothingIsEvictedDuringAHold(t *testing.T) {
 		wantClasses(t, d, 1, "----k-", "after the hold")
 	})
 }
+
+// endOfHold is a hold that is on until it is set.
+type endOfHold struct{ atomic.Bool }
+
+func (e *endOfHold) IsOn() bool { return !e.Load() }

@@ -34,9 +34,9 @@ type DiskOptions struct {
 	// Queue is how many bytes may wait in memory to be written to the disk; 0 means
 	// DefaultDiskQueue.
 	Queue int64
-	// Hold reports whether the chunks may be last copies. The disk cache then evicts none, whatever Size and Free
+	// Hold is on while the chunks may be last copies. The disk cache then evicts none, whatever Size and Free
 	// are, and takes only chunks for which it has room. nil means never.
-	Hold func() bool
+	Hold interface{ IsOn() bool }
 	// Log receives the log lines of the disk cache; nil means that nothing is logged.
 	Log *slog.Logger
 }
@@ -50,7 +50,7 @@ type Disk struct {
 
 	dir        string
 	size, free int64
-	hold       func() bool
+	hold       interface{ IsOn() bool }
 	log        *slog.Logger
 	// pieceTimeout and closeTimeout have the values of the constants of the same names; tests set
 	// other values.

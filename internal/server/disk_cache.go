@@ -15,9 +15,14 @@ func OpenDiskCache(s *config.Settings, log *slog.Logger) (*cache.Disk, error) {
 	return openDiskCache(s, func() bool { return true }, log)
 }
 
+// holdFunc is a function as cache.DiskOptions.Hold.
+type holdFunc func() bool
+
+func (f holdFunc) IsOn() bool { return f() }
+
 // openDiskCache opens the disk cache. If the settings turn the disk cache off, openDiskCache
 // deletes the chunks of an earlier run and returns nil.
-func openDiskCache(s *config.Settings, hold func() bool, log *slog.Logger) (*cache.Disk, error) {
+func openDiskCache(s *config.Settings, hold holdFunc, log *slog.Logger) (*cache.Disk, error) {
 	dir, size, on := s.DiskCache()
 	// Each storage channel has its own directory: the cache finds files by their message ids, and another channel
 	// has other files with the same ids.
