@@ -55,6 +55,12 @@ func testSplitFilm(t *testing.T, tc *testCatalog) {
 	equal(t, tc.correct(t, works.Correction{Kind: teleplay.WorkFilm, Title: "HEAT", Year: 1995, Role: teleplay.RolePart}, other, stays), id)
 	equal(t, tc.storedNumber(t, `SELECT part FROM files WHERE id = $1`, stays.ID), int32(2))
 	equal(t, tc.storedWorks(t, tc.a), map[string]string{"film Heat 1995": "part part", "film Heat 1986": "version"})
+
+	extra := tc.addAt(t, tc.a, "C/Heat.1986.1080p.BluRay-trailer.mkv")
+	tc.correct(t, works.Correction{Work: split}, extra)
+	equal(t, tc.storedWorks(t, tc.a)["film Heat 1986"], "extra version")
+	tc.correct(t, works.Correction{Kind: teleplay.WorkFilm, Title: "The Trailer", Year: 1990}, extra)
+	equal(t, tc.storedWorks(t, tc.a)["film The Trailer 1990"], "version")
 }
 
 func testNotAFilm(t *testing.T, tc *testCatalog) {
