@@ -167,7 +167,9 @@ func (r corrector) places(c works.Correction, work int32, videos []correctedVide
 		return p, err
 	}, `SELECT role, season, max(episode_number), max(part) FROM files WHERE work_id = $1 AND deleted_at IS NULL
 		AND `+r.t.DB.Dialect.NotInList("id", "$2")+` GROUP BY 1, 2`, work, sqldb.JSONList(ids...))
-	plays := func(p store.Correction) bool { return p.Role != teleplay.RoleExtra && slices.Contains(rolesOf[c.Kind], p.Role) }
+	plays := func(p store.Correction) bool {
+		return p.Role != teleplay.RoleExtra && slices.Contains(rolesOf[c.Kind], p.Role)
+	}
 	if err == nil && c.Role == "" && !slices.ContainsFunc(append(others, chosen...), plays) {
 		c.Role = rolesOf[c.Kind][0] // no list shows a work that has only extras
 		return r.places(c, work, videos)
