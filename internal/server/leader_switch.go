@@ -23,6 +23,8 @@ type term struct {
 	switches chan channelSwitch
 	ended    chan struct{} // closed by stopServing
 
+	switchedAt atomic.Pointer[time.Time] // when the last switch began to stop the parts; nil = never
+
 	mu      sync.Mutex
 	apiEnds []func() // one for each LeaderTasks, because requests stay with the one with which they began
 }
@@ -97,6 +99,7 @@ func (l *LeaderTasks) runUntilSwitch(ctx context.Context) (channelSwitch, error)
 				continue
 			}
 			l.announceMove(ctx, request.channel)
+			l.term.switchedAt.Store(new(time.Now()))
 			stop()
 			if err := <-ended; err != nil { // the part was still starting
 				l.o.Log.Debug("a part of the leader was interrupted for the new storage channel", "err", err)
@@ -109,7 +112,7 @@ func (l *LeaderTasks) runUntilSwitch(ctx context.Context) (channelSwitch, error)
 // replace makes the successor of l, whose parts have stopped.
 func (l *LeaderTasks) replace(ctx context.Context) error {
 	next := &LeaderTasks{
-		o: l.o, term: l.term, DB: l.DB, database: l.database, switchedAt: time.Now(),
+		o: l.o, term: l.term, DB: l.DB, database: l.database,
 		Watchers: l.Watchers, Planner: l.Planner, keeper: l.keeper, contents: l.contents, lookups: l.lookups,
 	}
 	next.formerAccount, _ = l.botAccount()
@@ -140,7 +143,10 @@ func (l *LeaderTasks) botAccount() (teleplay.Person, bool) {
 }
 
 // hasJustSwitched reports whether the main bot may still be connecting again. A load balancer must not drop the node for that.
-func (l *LeaderTasks) hasJustSwitched() bool { return time.Since(l.switchedAt) < telegramTimeout }
+func (l *LeaderTasks) hasJustSwitched() bool {
+	at := l.term.switchedAt.Load()
+	return at != nil && time.Since(*at) < telegramTimeout
+}
 
 // addAPIEnd takes the result of API.Lead. It calls end at once if the term has ended meanwhile.
 func (t *term) addAPIEnd(end func()) error {

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"log/slog"
-	"time"
 
 	"golang.org/x/sync/errgroup"
 
@@ -63,7 +62,6 @@ type LeaderTasks struct {
 	term          *term
 	storage       posts.Storage
 	uploadStates  uploadStates
-	switchedAt    time.Time       // zero = these are the first parts of the term
 	formerAccount teleplay.Person // of the main bot
 }
 
