@@ -209,11 +209,10 @@ func TestSendAgainKeepsAllAboutAFile(t *testing.T) {
 		n.call(n.token, "POST", path+"/share", nil, &link)
 		etag := n.etagOf(f)
 		n.wait(10 * time.Second)
+		n.call(n.token, "POST", path+"/send-again", nil, nil) // Telegram still has it, so this posts nothing
+		n.wait(15 * time.Second)
 		n.control("DELETE", channelPosts+"/1", nil, nil)
-		n.control("DELETE", channelPosts+"/2", nil, nil)
-		for end := time.Now().Add(time.Hour); !n.bySize(n.token)[size].Missing && time.Now().Before(end); {
-			n.wait(time.Minute)
-		}
+		n.control("DELETE", channelPosts+"/2", nil, nil) // the node does not know that yet
 
 		n.loseAnAnswer()
 		n.call(n.token, "POST", path+"/send-again", nil, nil)

@@ -20,7 +20,6 @@ type Mover interface {
 
 var (
 	errNotOwnerOfMissing = teleplay.Fail(teleplay.ErrDenied, "forbidden", "Only the owner of a file can send it again.")
-	errNotMissing        = teleplay.Fail(teleplay.ErrConflict, "not_missing", "Telegram has this file, so it need not be sent again.")
 	errAttachedElsewhere = teleplay.Fail(teleplay.ErrConflict, "attached_file",
 		"This file belongs to an attached channel, in which TelePlay never posts. Post it there again, or upload it.")
 )
@@ -31,7 +30,8 @@ func (l *Library) ChannelLost(v access.Viewer) bool {
 	return lost && !v.Child
 }
 
-// SendAgain starts to post one of the viewer's missing files from the disks at home.
+// SendAgain starts to post one of the viewer's missing files from the disks at home. The file need not be marked as missing,
+// because no download notices that a kept file has lost its post. Posts that still exist stay as they are.
 func (l *Library) SendAgain(ctx context.Context, v access.Viewer, id int32) error {
 	if err := v.Check(access.Change); err != nil {
 		return err
@@ -46,8 +46,6 @@ func (l *Library) SendAgain(ctx context.Context, v access.Viewer, id int32) erro
 		return err
 	case f.User != v.User.ID:
 		return errNotOwnerOfMissing
-	case f.Missing.IsZero():
-		return errNotMissing
 	case f.Address.Attached && !storage.Has(f.Address.Channel):
 		return errAttachedElsewhere
 	}

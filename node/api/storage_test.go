@@ -121,7 +121,7 @@ func TestSendAgain(t *testing.T) {
 		return call{method: "POST", path: "/api/files/" + itoa(f.ID) + "/send-again", token: token}
 	}
 	srv.wantStatus(202, send(gone))
-	srv.wantError(409, "not_missing", send(srv.add(srv.ada, teleplay.File{})))
+	srv.wantError(409, "not_at_home", send(srv.add(srv.ada, teleplay.File{Name: "Nowhere"})))
 	srv.wantError(409, "not_at_home", send(srv.addMissing(srv.ada, teleplay.File{Name: "Nowhere"})))
 	if got := mover.sent.Load(); got != gone.ID {
 		t.Errorf("file %d was sent, want %d", got, gone.ID)
