@@ -37,6 +37,15 @@ func (s *Scheduler) withFile(ctx context.Context, state teleplay.BackupState, ma
 
 const homeFailed = "the backup cannot be saved in DATA_DIR, so the nodes keep only their older ones"
 
+// NoteRefusal says that the channel may be lost, and returns at once. The nodes then get a backup with the newest files.
+// It is not posted, so it does not count as failed.
+func (s *Scheduler) NoteRefusal() {
+	select {
+	case s.refused <- struct{}{}:
+	default:
+	}
+}
+
 // copyAtHome makes a backup that is not posted: if one was asked for, if the key has none at home, and every
 // retryPause while the channel cannot be used. The leader's disk may be the next thing that is lost.
 func (s *Scheduler) copyAtHome(ctx context.Context, now time.Time, asked, noChannel bool) {

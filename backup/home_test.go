@@ -45,6 +45,21 @@ func TestBackupsAreSavedAtHome(t *testing.T) {
 	}
 }
 
+func TestRefusalGivesABackupAtHomeAndNoFailure(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		l, data := newLibrary(t, &memoryChannel{posts: map[int32]teleplay.Post{}}), t.TempDir()
+		k, _ := l.leadWith(t.Context(), func(o *Options) { o.DataDir, o.Channel = data, lostChannel{o.Channel} })
+		for files := range 2 {
+			k.NoteRefusal()
+			pass(time.Second)
+			if saved := homecopy.In(data).All(); len(saved) != files || k.Status().Failed {
+				t.Errorf("with %d files the node has the backups %v, and the status %+v", files, saved, k.Status())
+			}
+			l.addFiles(1)
+		}
+	})
+}
+
 func TestBackupIsPostedIfHomeTakesNone(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l := newLibrary(t, &memoryChannel{posts: map[int32]teleplay.Post{}})

@@ -70,7 +70,8 @@ type Status struct {
 type Scheduler struct {
 	o        Options
 	asked    chan struct{}
-	movingTo atomic.Int64 // see AnnounceMove
+	refused  chan struct{} // see NoteRefusal
+	movingTo atomic.Int64  // see AnnounceMove
 
 	mu     sync.Mutex
 	status Status
@@ -93,7 +94,9 @@ type Scheduler struct {
 	toldOlderKey bool
 }
 
-func NewScheduler(o Options) *Scheduler { return &Scheduler{o: o, asked: make(chan struct{}, 1)} }
+func NewScheduler(o Options) *Scheduler {
+	return &Scheduler{o: o, asked: make(chan struct{}, 1), refused: make(chan struct{}, 1)}
+}
 
 func (s *Scheduler) Status() Status {
 	s.mu.Lock()
@@ -130,11 +133,13 @@ func (s *Scheduler) Run(ctx context.Context) error {
 	if asked {
 		<-s.asked
 	}
-	for ctx.Err() == nil {
-		s.step(ctx, asked)
+	for refused := false; ctx.Err() == nil; {
+		s.step(ctx, asked, refused)
+		asked, refused = false, false
 		select {
 		case <-tick.C:
-			asked = false
+		case <-s.refused:
+			refused, s.homeAt = true, time.Time{}
 		case <-s.asked:
 			asked = true
 		case <-ctx.Done():
@@ -144,7 +149,7 @@ func (s *Scheduler) Run(ctx context.Context) error {
 }
 
 // step checks the channel, makes a copy if one is due or was asked for, and continues a change of the key.
-func (s *Scheduler) step(ctx context.Context, asked bool) {
+func (s *Scheduler) step(ctx context.Context, asked, refused bool) {
 	defer s.update(func(status *Status) { status.Busy = len(s.asked) > 0 })
 	now, asked, err := s.waitForTime(ctx, asked)
 	if err != nil {
@@ -168,7 +173,7 @@ func (s *Scheduler) step(ctx context.Context, asked bool) {
 	}
 	if !due || s.Status().Yielding || now.Before(s.wait) {
 		s.warn(ctx, "checking whether a backup is due failed, retrying in a minute", err)
-		s.copyAtHome(ctx, now, asked, !s.Status().Failed && s.listFailed || now.Before(s.wait))
+		s.copyAtHome(ctx, now, asked, refused || !s.Status().Failed && s.listFailed || now.Before(s.wait))
 		return
 	}
 	s.update(func(status *Status) { status.Busy = true })

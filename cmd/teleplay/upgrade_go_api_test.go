@@ -37,8 +37,9 @@ var addedNames = map[string]string{
 	"telegram.Uploads.Reposts":      "the one way to post a library's files again, whose methods are not public",
 	"node.Engine.CachedAnywhere":    "the last copy of a file may be at another site",
 
-	"backup.Copy.Address":        "comes from the embedded File",
-	"teleplay.Recovered.ReadsAs": "comes from the embedded Upload",
+	"backup.Scheduler.NoteRefusal": "the nodes need a backup at once when the channel may be lost",
+	"backup.Copy.Address":          "comes from the embedded File",
+	"teleplay.Recovered.ReadsAs":   "comes from the embedded Upload",
 
 	"cache.DiskOptions.Hold": "the chunks of a lost channel are last copies",
 	"telegram.Pool.Admitted": "an outage must not count as a refusal",

@@ -24,7 +24,7 @@ func (l *LeaderTasks) addRefusals() {
 		Ask:     l.askAllBots,
 		Unmoved: db.Keeps.UnmovedChannels,
 		Unsent:  db.Keeps.HasUnsent,
-		BackUp:  l.Backups.CopyNow,
+		BackUp:  l.Backups.NoteRefusal,
 		Now:     func() time.Time { return cmp.Or(l.bot.ServerTime(), time.Now()) },
 		Tell: func(ctx context.Context, text string) error {
 			return db.Notify(ctx, teleplay.Administrators(s.AdminUsers, s.AuthUsers), text)
