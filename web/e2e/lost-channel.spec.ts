@@ -53,7 +53,6 @@ test('the channel is deleted: from the alarm through a move to a playing film', 
     // The ten minutes begin when the leader has noted the refusal, and pass on Telegram's clock.
     await expect.poll(() => existsSync(join(media.dir, 'node/refused.json'))).toBe(true)
     await inTelegram('PUT', '/clock', { skew: '11m' })
-    await node.restart({}) // a new connection tells the node that time at once
     const state = () => owner.call<Schemas['StorageChannel']>('GET /api/storage-channel')
     await expect.poll(state).toEqual({ channel_lost: true })
     await owner.open(page, '/')
