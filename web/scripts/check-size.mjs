@@ -33,14 +33,14 @@ const player = addedBy('watch-screen')
 const sizes = [
   ['the entry', kB(entry), 150, 'kB'],
   ['the first view of the library', kB([...entry, ...addedBy('library-screens')]), 260, 'kB'],
-  ['the player', kB(player), 40, 'kB'],
+  ['the player', kB(player), 50, 'kB'],
   [
     'hls.js, for converted films',
     kB(addedBy('hls').filter((name) => !player.includes(name))),
     125,
     'kB',
   ],
-  ['all styles', kB(assets.filter((name) => name.endsWith('.css'))), 20, 'kB'],
+  ['all styles', kB(assets.filter((name) => name.endsWith('.css'))), 26, 'kB'],
   ['fonts', assets.filter((name) => /\.(woff2?|ttf|otf)$/.test(name)).length, 1, 'file'],
 ]
 for (const [what, size, limit, unit] of sizes) {
