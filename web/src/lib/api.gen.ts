@@ -74,7 +74,7 @@ export interface Schemas {
     progress: number | null
     progress_updated: string | null
     completed: boolean
-    /** The position in seconds at which a player should start the file: where the user has stopped, or 0 for songs, short clips and files that were watched to the end. */
+    /** The position in seconds at which a player should start the file: where the user has stopped, or 0 for songs, short clips and files that were watched to the end. In a second viewing it is above 0, while completed stays true. */
     start_at: number
     /** The title of a video, derived from the file name. So are series, season, episode and year. */
     title: string | null
@@ -2022,8 +2022,15 @@ export interface Operations {
     body: Schemas['SaveProgress']
     answer: Schemas['Progress']
   }
-  /** Delete the saved position. */
+  /** Delete the saved position, and make all versions of the film or episode unwatched. */
   'DELETE /api/files/{id}/progress': {
+    path: { id: number }
+    query: undefined
+    body: undefined
+    answer: undefined
+  }
+  /** Remove the film, series or book of a file from Continue watching and Next up, until it is played again. */
+  'POST /api/files/{id}/dismiss': {
     path: { id: number }
     query: undefined
     body: undefined
