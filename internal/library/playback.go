@@ -8,6 +8,7 @@ import (
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/media/skips"
 )
 
 // Preferred is the number of a track that the viewer's languages choose.
@@ -22,6 +23,7 @@ type Playback struct {
 	Facts        facts.Facts
 	Wish         playback.Wish
 	SubtitleFile int32 // the subtitle file beside the film that the viewer gets instead of a track; 0 = none
+	Skips        []skips.Skip
 	Damaged      bool
 }
 
@@ -55,5 +57,5 @@ func (l *Library) Plan(
 			return Playback{}, err
 		}
 	}
-	return Playback{Plan: playback.NewPlan(f, client, w, converters), Facts: f, Wish: w, SubtitleFile: subtitleFile}, nil
+	return Playback{Plan: playback.NewPlan(f, client, w, converters), Facts: f, Wish: w, SubtitleFile: subtitleFile, Skips: l.skipsOf(ctx, film, f)}, nil
 }

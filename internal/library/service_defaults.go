@@ -13,6 +13,7 @@ import (
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/media/skips"
 	"github.com/teleplay/teleplay/internal/move"
 	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/works"
@@ -57,6 +58,11 @@ func (s *Services) setDefaults() {
 	if s.StoredFacts == nil {
 		s.StoredFacts = func(context.Context, int32, teleplay.File) (facts.Facts, error) {
 			return facts.Facts{}, nil
+		}
+	}
+	if s.FoundSkips == nil {
+		s.FoundSkips = func(context.Context, teleplay.File) ([]skips.Skip, error) {
+			return nil, nil
 		}
 	}
 	if s.CheckUploads == nil {

@@ -9,6 +9,7 @@ import (
 	"github.com/teleplay/teleplay/internal/ingest/sources"
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/media/skips"
 	"github.com/teleplay/teleplay/internal/move"
 	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/node/media"
@@ -38,6 +39,8 @@ type Services struct {
 	StoredContents func(ctx context.Context, user, file int32) (c media.Contents, found bool, err error)
 	// StoredFacts returns the facts of a film that a user sees. Their Container is empty if none are stored.
 	StoredFacts func(ctx context.Context, user int32, f teleplay.File) (facts.Facts, error)
+	// FoundSkips returns the intro and the credits that were found in the sound of an episode.
+	FoundSkips func(ctx context.Context, f teleplay.File) ([]skips.Skip, error)
 	// Prober finds the facts of films that are neither MP4 nor Matroska.
 	Prober facts.Prober
 

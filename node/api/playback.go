@@ -7,6 +7,7 @@ import (
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/media/skips"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 
@@ -23,6 +24,7 @@ type playbackPlanJSON struct {
 	Qualities      []qualityJSON       `json:"qualities"`
 	Steps          []stepJSON          `json:"steps"`
 	Advice         *string             `json:"advice"`
+	Skips          []skips.Skip        `json:"skips"`
 }
 
 type videoTrackJSON struct {
@@ -107,6 +109,7 @@ func playbackPlan(p library.Playback) playbackPlanJSON {
 		ChosenFile:     shapes.NullIfZero(p.SubtitleFile),
 		Qualities:      []qualityJSON{},
 		Advice:         shapes.NullIfEmpty(p.Advice),
+		Skips:          append([]skips.Skip{}, p.Skips...),
 	}
 	if p.Damaged {
 		out.Probe = "damaged"

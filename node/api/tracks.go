@@ -8,6 +8,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/internal/media/skips"
 	"github.com/teleplay/teleplay/node/api/internal/headers"
 	"github.com/teleplay/teleplay/node/api/internal/httpbody"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
@@ -83,6 +84,7 @@ type tracksJSON struct {
 	Video    []trackJSON   `json:"video"`
 	Audio    []trackJSON   `json:"audio"`
 	Chapters []chapterJSON `json:"chapters"`
+	Skips    []skips.Skip  `json:"skips"`
 }
 
 type trackJSON struct {
@@ -97,10 +99,14 @@ type chapterJSON struct {
 	Title *string `json:"title"`
 }
 
-// listTracks handles GET /api/files/{id}/tracks: it returns the tracks and the chapters of a film.
+// listTracks handles GET /api/files/{id}/tracks: it returns the tracks, the chapters and the skips of a film.
 func (trackRoutes) listTracks(ctx context.Context, q *request, id int32) error {
 	c, err := q.library().Contents(ctx, q.viewer, id)
-	out := tracksJSON{[]trackJSON{}, []trackJSON{}, []chapterJSON{}}
+	if err != nil {
+		return err
+	}
+	skippable, err := q.library().Skips(ctx, q.viewer, id)
+	out := tracksJSON{[]trackJSON{}, []trackJSON{}, []chapterJSON{}, append([]skips.Skip{}, skippable...)}
 	for _, t := range c.Tracks {
 		code, name := subtitle.Language(t.Language)
 		track := trackJSON{t.Codec, shapes.NullIfEmpty(code), shapes.NullIfEmpty(name), shapes.NullIfEmpty(t.Title)}

@@ -31,10 +31,12 @@ func TestTracksAndChoiceOfAudio(t *testing.T) {
 		must(t, err)
 		id := itoa(srv.upload(token, name, film))
 		want := `{"video":[{"codec":"h264","language":null,"language_name":null,"title":null}],"audio":[{"codec":"ac3","language":"de","language_name":"German","title":null},` +
-			`{"codec":"aac","language":"fr","language_name":"French","title":null}],"chapters":[{"start":0,"title":"Intro"},{"start":0.5,"title":"Später"}]}`
+			`{"codec":"aac","language":"fr","language_name":"French","title":null}],"chapters":[{"start":0,"title":"Intro"},{"start":0.5,"title":"Später"}],` +
+			`"skips":[{"kind":"intro","start":0,"end":0.5}]}`
 		if got := string(srv.wantStatus(200, call{method: "GET", path: "/api/files/" + id + "/tracks", token: token}).body); got != want {
 			t.Errorf("%s has\n%s, want\n%s", name, got, want)
 		}
+		srv.wantFields(token, "/api/files/"+id+"/playback-plan", "skips.# skips.0.kind skips.0.end", `1 "intro" 0.5`)
 
 		c := call{method: "GET", path: "/api/stream/" + id + "?audio=1", token: token}
 		changed := srv.wantStatus(200, c)

@@ -739,7 +739,15 @@ export interface Schemas {
     start: number
     title: string | null
   }
+  /** An intro or credits, in seconds. It comes from a chapter with such a name, or from sound that neighbouring episodes share, and can appear while the episode plays. Credits with a scene between them are two skips. */
+  Skip: {
+    kind: 'intro' | 'credits'
+    start: number
+    end: number
+  }
   PlaybackPlan: {
+    /** In order. Older servers leave it out. */
+    skips?: Array<Schemas['Skip']>
     /** pending: the server cannot tell what the file contains, so the client can only try it. */
     probe: 'done' | 'pending' | 'damaged'
     /** In seconds. */
@@ -808,6 +816,8 @@ export interface Schemas {
     bitrate: number
   }
   Tracks: {
+    /** In order. Older servers leave it out. */
+    skips?: Array<Schemas['Skip']>
     video: Array<Schemas['Track']>
     audio: Array<Schemas['Track']>
     chapters: Array<Schemas['Chapter']>

@@ -1,0 +1,31 @@
+package library
+
+import (
+	"context"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/media/skips"
+)
+
+// Skips returns the intro and the credits of a file that the viewer may open. Only videos have any.
+func (l *Library) Skips(ctx context.Context, v access.Viewer, id int32) ([]skips.Skip, error) {
+	file, err := l.File(ctx, v, id)
+	if err != nil {
+		return nil, err
+	}
+	var f facts.Facts
+	if file.Kind == teleplay.Video {
+		f, _ = l.Facts(ctx, v, id) // a film that cannot be read has no chapters
+	}
+	return l.skipsOf(ctx, file, f), nil
+}
+
+func (l *Library) skipsOf(ctx context.Context, file teleplay.File, f facts.Facts) []skips.Skip {
+	if file.Kind != teleplay.Video {
+		return nil
+	}
+	found, _ := l.o.FoundSkips(ctx, file) // the film plays without them, and players ask again
+	return skips.Of(f, found)
+}
