@@ -78,7 +78,9 @@ type FileWork struct {
 	Season, Episode int    // 0 = the file has none
 	Part            int    // the part of a film, or the disc of a song; 0 = none
 	Label           string // the name of a version or an extra, or the title of an episode
+	Book            bool   // true = the file is a song of an album that is an audiobook
 
+	Cover    string // ETag of the cover of a song's album; "" = it has none
 	Backdrop string // ETag of the work's backdrop; "" = it has none
 	Still    string // ETag of the work's picture of this episode; "" = it has none
 }
@@ -287,6 +289,7 @@ type Tags struct {
 	Year        int    `json:"year,omitempty"`
 	Disc        int    `json:"disc,omitempty"`
 	Track       int    `json:"track,omitempty"`
+	Genre       string `json:"genre,omitempty"`
 }
 
 // FileTags has the tags and the cover of a song, or the time at which a photo was taken.

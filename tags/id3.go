@@ -162,5 +162,6 @@ func readID3v1(r *io.SectionReader) (s song, found bool) {
 	if b[125] == 0 && b[126] != 0 {
 		s.add("track", strconv.Itoa(int(b[126])))
 	}
+	s.add("genre", strconv.Itoa(int(b[127])))
 	return s, true
 }

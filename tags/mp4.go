@@ -8,6 +8,9 @@ import (
 	"github.com/teleplay/teleplay/internal/media/container"
 )
 
+// audiobookKind is the "media kind" of a book in iTunes.
+const audiobookKind = 2
+
 // readMP4 reads the tags that iTunes has introduced. Each has a box "data" for each of its values.
 func readMP4(r *io.SectionReader) (s song) {
 	scanner := container.NewScanner(r, r.Size(), maxScannerReads)
@@ -26,6 +29,10 @@ func readMP4(r *io.SectionReader) (s song) {
 				}
 			case name == "trkn", name == "disk":
 				s.add(name, strconv.Itoa(int(binary.BigEndian.Uint16(scanner.Content(data, 4)[2:]))))
+			case name == "gnre": // the number in ID3v1, plus 1
+				s.add("genre", strconv.Itoa(int(scanner.Content(data, 2)[1]-1)))
+			case name == "stik" && scanner.Content(data, 1)[0] == audiobookKind:
+				s.add("genre", "Audiobook")
 			case name == "cpil":
 				s.add(name, strconv.Itoa(int(scanner.Content(data, 1)[0])))
 			case fieldOf(name) != 0:

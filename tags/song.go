@@ -43,6 +43,7 @@ const (
 	disc
 	track
 	compilation
+	genre
 )
 
 // fieldNames has the names of the fields in ID3v2, MP4, RIFF and AIFF, and then those in Vorbis comments, APE,
@@ -57,6 +58,7 @@ var fieldNames = map[string]field{
 	"tpos": disc, "tpa": disc, "disk": disc, "discnumber": disc, "disc": disc,
 	"trck": track, "trk": track, "trkn": track, "iprt": track, "itrk": track, "tracknumber": track, "track": track, "part_number": track,
 	"tcmp": compilation, "tcp": compilation, "cpil": compilation, "compilation": compilation,
+	"tcon": genre, "tco": genre, "\xa9gen": genre, "ignr": genre, "genre": genre,
 }
 
 // frontCover and otherPicture are types of pictures in ID3 and FLAC. Many programs give a cover the second one.
@@ -91,6 +93,9 @@ func (s *song) add(name, value string) {
 		value = value[:end]
 	}
 	f, value := fieldOf(name), strings.Trim(value, " \x00")
+	if f == genre {
+		value = genreName(value)
+	}
 	if f == 0 || value == "" || len(s.values[f]) == maxValues || slices.Contains(s.values[f], value) {
 		return
 	}
@@ -131,7 +136,7 @@ func (s *song) complete(other song) {
 }
 
 func (s *song) tags() teleplay.Tags {
-	decode := decoderFor(slices.Concat(s.values[title], s.values[artist], s.values[album], s.values[albumArtist]))
+	decode := decoderFor(slices.Concat(s.values[title], s.values[artist], s.values[album], s.values[albumArtist], s.values[genre]))
 	text := func(f field, most int) string {
 		var values []string
 		for _, value := range s.values[f] {
@@ -150,7 +155,7 @@ func (s *song) tags() teleplay.Tags {
 		return n
 	}
 	t := teleplay.Tags{
-		Title: text(title, 1), Artist: text(artist, maxValues), Album: text(album, 1), AlbumArtist: text(albumArtist, maxValues),
+		Title: text(title, 1), Artist: text(artist, maxValues), Album: text(album, 1), AlbumArtist: text(albumArtist, maxValues), Genre: text(genre, maxValues),
 		Compilation: number(compilation, firstNumber) == 1, Year: number(date, yearInDate), Disc: number(disc, firstNumber), Track: number(track, firstNumber),
 	}
 	if m := onRecordSide.FindStringSubmatch(strings.ToUpper(text(track, 1))); m != nil { // each side counts as a disc

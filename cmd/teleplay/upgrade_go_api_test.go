@@ -24,6 +24,10 @@ var addedNames = map[string]string{
 	"node/api.Leader.Parts": "the last field, which grows instead of Leader",
 	"bot.Options.Parts":     "the last field, which grows instead of Options",
 
+	"teleplay.Tags.Genre":     "tells a book from music",
+	"teleplay.FileWork.Book":  "players and the rules of progress treat a book differently",
+	"teleplay.FileWork.Cover": "a song shows the cover of its album",
+
 	"ring.Ring.KnowsAddresses": "older nodes must get no work for posts in other channels",
 	"node/peer.Options.Posts":  "a request for chunks says where their post is, so that the download needs no leader",
 

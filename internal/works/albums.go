@@ -51,8 +51,12 @@ func groupSongs(unit []File) (places []Place) {
 	for _, a := range findAlbums(songs, len(folder) == 0) {
 		name := a.name(folder)
 		names = append(names, name)
+		label := ""
+		if a.isBook(folder) {
+			label = LabelBook
+		}
 		for _, s := range a.songs {
-			places = append(places, Place{File: s.ID, Work: name, Role: teleplay.RoleSong, Episode: s.track, Part: s.disc, Order: s.order()})
+			places = append(places, Place{File: s.ID, Work: name, Role: teleplay.RoleSong, Episode: s.track, Part: s.disc, Order: s.order(), Label: label})
 		}
 	}
 	return append(places, albumCompanions(unit, names, folder)...)
@@ -63,6 +67,9 @@ func songOf(f File) song {
 	s.albumTitle, s.disc = cutDiscOfAlbum(f.Tags.Album)
 	if s.albumTitle == "" && strings.HasPrefix(Key(f.Tags.Album), "disco") { // "Disco 2" is an album, but as a folder a disc
 		s.albumTitle, s.disc = f.Tags.Album, 0
+	}
+	if f.Tags.Album == "" {
+		s.albumTitle = s.ownBookTitle()
 	}
 	disc, track := numbersOfSong(f.Name)
 	s.album, s.disc, s.track = Key(s.albumTitle), cmp.Or(s.disc, f.Tags.Disc, disc), cmp.Or(f.Tags.Track, track)

@@ -22,7 +22,7 @@ func musicFiles(lines string) (files []File) {
 		f.Tags = teleplay.Tags{Album: field[1], Artist: field[2], AlbumArtist: field[3], Track: number(4), Disc: number(5), Year: number(6)}
 		if strings.HasSuffix(f.Name, ".jpg") {
 			f.Kind = teleplay.Image
-		} else if !strings.HasSuffix(f.Name, ".mp3") && !strings.HasSuffix(f.Name, ".flac") {
+		} else if !strings.HasSuffix(f.Name, ".mp3") && !strings.HasSuffix(f.Name, ".flac") && !strings.HasSuffix(f.Name, ".m4b") {
 			f.Kind = teleplay.Document
 		}
 		files = append(files, f)

@@ -116,7 +116,7 @@ func (r workReader) stepDetails(ids []int32) (map[int32]stepDetail, error) {
 		f.title = cmp.Or(tags.Title, f.title)
 		all[id] = f
 		return id, err
-	}, `SELECT f.id, coalesce(nullif(f.label, ''), f.file_name), f.tags,
+	}, `SELECT f.id, coalesce(nullif(`+store.ShownLabel+`, ''), f.file_name), f.tags,
 		coalesce((SELECT t.etag FROM thumbs t WHERE t.file_id = f.id AND t.kind = 'thumbnail'), ''), f.created_at,
 		EXISTS (SELECT 1 FROM favorites v WHERE v.user_id = $1 AND v.file_id = f.id)
 		FROM files f `+d.IndexedBy("files_work")+`

@@ -91,7 +91,7 @@ func (r workReader) contentTitles(files []int32) ([]workText, error) {
 		}
 		w.text = store.IndexTexts(append(titles, episode)...)
 		return w, err
-	}, `SELECT w.id, `+selectWorkTitles+`, f.role, f.file_name, f.tags, coalesce(e.title || ' ', '') || f.label
+	}, `SELECT w.id, `+selectWorkTitles+`, f.role, f.file_name, f.tags, coalesce(e.title || ' ', '') || `+store.ShownLabel+`
 		FROM files f JOIN works w ON w.id = f.work_id LEFT JOIN work_details d ON d.work_id = w.id
 		LEFT JOIN work_episodes e ON e.file_id = f.id AND e.work_id = w.id
 		WHERE `+r.t.DB.Dialect.InList("f.id", "$1")+` AND f.deleted_at IS NULL AND f.role IN ('episode', 'special', 'song')`, sqldb.JSONList(files...))

@@ -607,6 +607,8 @@ export interface Schemas {
   Work: {
     id: number
     kind: 'film' | 'series' | 'album'
+    /** True for an album that is an audiobook; otherwise absent. */
+    book?: boolean
     /** Empty for songs that name no album. */
     title: string
     year: number | null
@@ -655,6 +657,8 @@ export interface Schemas {
   WorkView: {
     id: number
     kind: 'film' | 'series' | 'album'
+    /** True for an album that is an audiobook; otherwise absent. */
+    book?: boolean
     /** Empty for songs that name no album. */
     title: string
     year: number | null
@@ -698,6 +702,10 @@ export interface Schemas {
   FileWork: {
     id: number
     kind: 'film' | 'series' | 'album'
+    /** True for an album that is an audiobook; otherwise absent. */
+    book?: boolean
+    /** Only for a song whose album has a cover. */
+    cover_url?: string
     title: string
     year: number | null
     role:

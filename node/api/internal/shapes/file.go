@@ -158,7 +158,7 @@ type song struct {
 
 // newSong returns nil for a file without tags.
 func newSong(t teleplay.Tags) *song {
-	if t == (teleplay.Tags{}) {
+	if t == (teleplay.Tags{Genre: t.Genre}) {
 		return nil
 	}
 	return &song{NullIfEmpty(t.Title), NullIfEmpty(t.Artist), NullIfEmpty(t.Album), NullIfZero(t.Disc), NullIfZero(t.Track)}

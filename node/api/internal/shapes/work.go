@@ -29,6 +29,7 @@ type Work struct {
 	WatchedEpisodes int               `json:"watched_episodes"`
 	Songs           int               `json:"songs"`
 	ArtistAlbums    int               `json:"artist_albums,omitempty"`
+	Book            bool              `json:"book,omitempty"`
 	Play            File              `json:"play"`
 }
 
@@ -50,6 +51,7 @@ func (m Maker) Work(w works.Work) Work {
 		WatchedEpisodes: w.WatchedEpisodes,
 		Songs:           w.Songs,
 		ArtistAlbums:    w.ArtistAlbums,
+		Book:            w.Play.Work != nil && w.Play.Work.Book,
 		Play:            m.File(w.Play),
 	}
 	out.Media = out.Play.Media
@@ -82,6 +84,8 @@ type fileWork struct {
 	Part        *int              `json:"part"`
 	Label       *string           `json:"label"`
 	BackdropURL *string           `json:"backdrop_url"`
+	CoverURL    *string           `json:"cover_url,omitempty"`
+	Book        bool              `json:"book,omitempty"`
 }
 
 // newFileWork returns nil for a file without a work.
@@ -100,6 +104,8 @@ func newFileWork(w *teleplay.FileWork) *fileWork {
 		Part:        NullIfZero(w.Part),
 		Label:       NullIfEmpty(w.Label),
 		BackdropURL: WorkPicturePath(w.ID, "backdrop", w.Backdrop),
+		CoverURL:    WorkPicturePath(w.ID, "poster", w.Cover),
+		Book:        w.Book,
 	}
 	if w.Role == teleplay.RoleSpecial {
 		out.Season = new(0)
