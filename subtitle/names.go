@@ -32,10 +32,15 @@ func Describe(film, name string) Description {
 // DescribeTags reads tags such as "en.forced" or "2_English (CC)".
 func DescribeTags(tags string) (d Description) {
 	var notes []string
+	// "hi" is Hindi only without another language. Otherwise it stands for "hearing impaired".
+	hasOtherLanguage := slices.ContainsFunc(splitTags(tags), func(word string) bool {
+		code, _ := languageOfTag(word)
+		return code != "" && !isFlag(word)
+	})
 	for words := splitTags(tags); len(words) > 0; words = words[1:] {
 		word := words[0]
 		code, label := languageOfTag(word)
-		if code == "" || d.Language != "" {
+		if code == "" || d.Language != "" || hasOtherLanguage && isFlag(word) {
 			notes, d.Forced = append(notes, word), d.Forced || strings.EqualFold(word, "forced") || strings.EqualFold(word, "foreign")
 			continue
 		}

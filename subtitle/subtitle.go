@@ -90,7 +90,7 @@ func normalize(text string) string {
 	return b.String()
 }
 
-var timePattern = regexp.MustCompile(`^\s*-?(?:(\d{1,3}): ?)?(\d{1,2}): ?(\d{1,2})(?:[.,:] ?(\d+))?(?:[\s-]|$)`)
+var timePattern = regexp.MustCompile(`^\s*-?(?:(\d{1,4}): ?)?(\d{1,4}): ?(\d{1,4})(?:[.,:] ?(\d+))?(?:[\s-]|$)`)
 
 // parseTime reads a time such as "01:02:03,450", "1:02:03.45" or "02:03.450". A negative time counts as 0.
 func parseTime(s string) (ms int64, ok bool) {
