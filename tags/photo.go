@@ -4,12 +4,13 @@ import (
 	"bytes"
 	"encoding/binary"
 	"io"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/bep/imagemeta"
+
+	"github.com/teleplay/teleplay/internal/ingest/photodate"
 )
 
 // timeTags has the tags that say when a photo was taken, the most reliable one first.
@@ -44,7 +45,7 @@ func readTaken(r io.ReadSeeker, head string) time.Time {
 			},
 		})
 		for _, tag := range timeTags {
-			if t := parseTaken(texts[tag]); !t.IsZero() {
+			if t := photodate.ParseTime(texts[tag]); !t.IsZero() {
 				return t
 			}
 		}
@@ -61,22 +62,6 @@ func xmpAsJPEG(png io.ReadSeeker) io.ReadSeeker {
 	section := append([]byte("http://ns.adobe.com/xap/1.0/\x00"), xmp...) // the reader stops at the end of the XML
 	return bytes.NewReader(append(binary.BigEndian.AppendUint16([]byte("\xff\xd8\xff\xe1"), uint16(2+len(section))), section...))
 }
-
-// parseTaken reads a time that may lack its seconds or all but the day. It ignores the time zone.
-func parseTaken(text string) time.Time {
-	text = strings.NewReplacer("-", ":", "/", ":", ".", ":", "T", " ").Replace(zoneSuffix.ReplaceAllString(strings.TrimSpace(text), "$1"))
-	for _, layout := range []string{"2006:01:02 15:04:05", "2006:01:02 15:04", "2006:01:02"} {
-		if t, err := time.Parse(layout, text[:min(len(text), len(layout))]); err == nil {
-			if t.Year() <= 1800 || t.Year() >= 2200 || t.Unix() == 0 { // a camera whose clock was never set writes zeros, or 1970
-				break
-			}
-			return t
-		}
-	}
-	return time.Time{}
-}
-
-var zoneSuffix = regexp.MustCompile(`(:\d\d)[-+]\d\d:\d\d$`)
 
 func imageFormat(head string) (_ imagemeta.ImageFormat, ok bool) {
 	switch {

@@ -9,38 +9,52 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/ingest/photodate"
 	"github.com/teleplay/teleplay/internal/ingest/words"
 	"github.com/teleplay/teleplay/internal/media/container"
 	"github.com/teleplay/teleplay/internal/media/seekable"
 )
 
-// ClipDates finds out when a phone or a camera has recorded a video. It downloads nothing of other videos.
-type ClipDates struct {
-	Skim  func(ctx context.Context, f teleplay.File, limit int) *seekable.File
-	Store func(ctx context.Context, file int32, found teleplay.FileTags) error
+// Dates finds out when a phone or a camera has recorded a video, and reads the sidecars of photos and videos.
+// It downloads nothing of other files.
+type Dates struct {
+	Skim     func(ctx context.Context, f teleplay.File, limit int) *seekable.File
+	Store    func(ctx context.Context, file int32, found photodate.Found) error
+	ReadFile func(ctx context.Context, f teleplay.File) ([]byte, error)
 }
 
-func (c ClipDates) Job() Job {
-	return Job{Name: "clip_date", Version: 1, Kinds: []teleplay.FileKind{teleplay.Video}, Run: c.run}
+func (d Dates) Job() Job {
+	return Job{Name: "clip_date", Version: 1, Kinds: []teleplay.FileKind{teleplay.Video, teleplay.Document}, Run: d.run}
 }
 
 // cameraName matches a name such as IMG_1234.MOV, GX010042.MP4 or C0001.MP4, and those that iPhones give to exported videos.
 var cameraName = regexp.MustCompile(`(?i)^((img|mvi|mov|vid|dsc|dscf|dscn|dji|gopr|gh|gx|c|p)_?e?\d{4}|fullsizerender|rpreplay|(trim\.)?` +
 	words.UUID.String() + `).*\.(mov|mp4|m4v|3gp)$`)
 
-func (c ClipDates) run(ctx context.Context, f teleplay.File) (string, error) {
+func (d Dates) run(ctx context.Context, f teleplay.File) (string, error) {
+	if f.Kind == teleplay.Document {
+		return "", d.readSidecar(ctx, f)
+	}
 	taken := dateInName(f.Name) // it has the local time, and most files have UTC
 	if taken.IsZero() && cameraName.MatchString(f.Name) {
-		r := c.Skim(ctx, f, maxPhotoBytes)
+		r := d.Skim(ctx, f, maxPhotoBytes)
 		taken = recordedAt(r.SectionReader)
 		if r.Err() != nil {
 			return "", r.Err()
 		}
 	}
-	if taken.IsZero() {
-		return "", nil
+	return "", d.Store(ctx, f.ID, photodate.Found{Taken: taken})
+}
+
+func (d Dates) readSidecar(ctx context.Context, f teleplay.File) error {
+	if !photodate.IsSidecar(f.Name) || f.Size > photodate.MaxSize {
+		return nil
 	}
-	return "", c.Store(ctx, f.ID, teleplay.FileTags{Song: f.Tags, Taken: taken})
+	data, err := d.ReadFile(ctx, f)
+	if err != nil {
+		return err
+	}
+	return d.Store(ctx, f.ID, photodate.ReadSidecar(data))
 }
 
 // datePattern matches a day, and perhaps a time. That has six digits, or separators and perhaps AM or PM. A word such as

@@ -17,6 +17,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest"
+	"github.com/teleplay/teleplay/internal/ingest/photodate"
 	"github.com/teleplay/teleplay/internal/media/seekable"
 )
 
@@ -143,7 +144,7 @@ func TestDatesOfPhotosAndClips(t *testing.T) {
 			}
 			return found
 		}
-		defer l.lead(ingest.Tags{Skim: p.skim, Read: read, Store: l.SetTags}.Job(), ingest.ClipDates{Skim: p.skim, Store: l.SetTags}.Job())()
+		defer l.lead(ingest.Tags{Skim: p.skim, Read: read, Store: l.SetTags}.Job(), ingest.Dates{Skim: p.skim, Store: l.Parts().Dates.Set}.Job())()
 		for name, want := range map[string]string{
 			"IMG-20190714-WA0007.jpg": day, "photo_2019-07-14_10-20-30.jpg": moment, "Screenshot_20190714-102030.jpg": moment, "EXIF 2001-01-01.jpg": moment,
 			"PXL_20190714_102030123.jpg": moment, "IMG20190714102030.jpg": moment, "Screenshot 2019-07-14 at 10.20.30.png": moment, "2019-07-14 999999.jpg": day,
@@ -178,7 +179,7 @@ func TestOldPhotosAndClipsGetTheirDates(t *testing.T) {
 		old := []teleplay.File{p.addFile("IMG-20190714-WA0007.jpg", "image/jpeg"), p.addFile("VID-20190714-WA0008.mp4", "video/mp4")}
 		stop()
 		read := func(context.Context, *io.SectionReader, teleplay.FileKind) (found teleplay.FileTags) { return found }
-		defer l.lead(ingest.Tags{Skim: p.skim, Read: read, Store: l.SetTags}.Job(), ingest.ClipDates{Skim: p.skim, Store: l.SetTags}.Job())()
+		defer l.lead(ingest.Tags{Skim: p.skim, Read: read, Store: l.SetTags}.Job(), ingest.Dates{Skim: p.skim, Store: l.Parts().Dates.Set}.Job())()
 		l.after(time.Minute)
 		for _, f := range old {
 			if f, err := l.File(t.Context(), l.user, f.ID); err != nil || f.Taken.UTC().Format(time.DateOnly) != "2019-07-14" {
@@ -225,8 +226,8 @@ func FuzzClipDates(f *testing.F) {
 	f.Add("IMG_0001.MOV", box("moov", box("mvhd", make([]byte, 20)), box("meta", []byte("com.apple.quicktime.creationdate1999-07-14T10:20:30-0700"))))
 	f.Add("Screen Recording 1999-07-14 at 3.04.05 PM.mov", []byte{})
 	f.Fuzz(func(t *testing.T, name string, clip []byte) {
-		job := ingest.ClipDates{Skim: photoLibrary{contents: map[string][]byte{name: clip}}.skim, Store: func(_ context.Context, _ int32, found teleplay.FileTags) error {
-			if found.Taken.Year() <= 1970 || time.Until(found.Taken) > 24*time.Hour {
+		job := ingest.Dates{Skim: photoLibrary{contents: map[string][]byte{name: clip}}.skim, Store: func(_ context.Context, _ int32, found photodate.Found) error {
+			if !found.Taken.IsZero() && found.Taken.Year() <= 1970 || time.Until(found.Taken) > 24*time.Hour {
 				t.Errorf("the clip has the date %v", found.Taken)
 			}
 			return nil

@@ -210,7 +210,7 @@ func (l *LeaderTasks) ingestJobs() []ingest.Job {
 		Scale:      converter.ThumbnailOf,
 		Catalog:    db.Frames,
 	}
-	clipDates := ingest.ClipDates{Skim: engine.Skim, Store: db.SetTags}
+	dates := ingest.Dates{Skim: engine.Skim, ReadFile: fileReader(engine), Store: db.Dates.Set}
 	frames := ingest.Frames{
 		HasConverter: converter.CanProbe,
 		Programs:     ingest.Programs{IDs: converter.FFmpegIDs, RepeatFailed: db.Frames.RepeatFailed},
@@ -225,7 +225,7 @@ func (l *LeaderTasks) ingestJobs() []ingest.Job {
 		Prober:      converter,
 		FromFFprobe: tags.FromFFprobe,
 	}
-	return []ingest.Job{l.contents.Job(), thumbnails.Job(), photos.Job(), clipDates.Job(), frames.Job(), fileTags.Job()}
+	return []ingest.Job{l.contents.Job(), thumbnails.Job(), photos.Job(), dates.Job(), frames.Job(), fileTags.Job()}
 }
 
 // addWorkDetails adds the parts that find the posters and texts of works.

@@ -36,7 +36,7 @@ var notInCopy = []string{
 var columnsInCopy = map[string]map[string]string{
 	"files": {
 		"name_key": "''", "name_sort": "''", "series": "", "episode": "", "is_episode": "", "film_key": "",
-		"subtitle_key": "", "subtitle_base": "", "placeholder": "", "taken_at": "",
+		"subtitle_key": "", "subtitle_base": "", "placeholder": "",
 		"role": "", "companion_of": "", "label": "", "season": "", "episode_number": "", "last_episode": "",
 		"part": "", "work_order": "",
 		"tags": "CASE WHEN channel_message_id < 0 THEN tags END", // nothing would read those of unopened files again

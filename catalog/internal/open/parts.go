@@ -36,6 +36,7 @@ type Parts struct {
 	Apps               logins.Apps
 	BotFolders         chat.BotFolders
 	Channels           *channels.Channels
+	Dates              tasks.Dates
 	Frames             tasks.Frames
 	Keeps              keeps.Keeps
 	Languages          works.Languages
@@ -68,6 +69,7 @@ func partsOf(db *store.DB) *Parts {
 		Apps:               logins.Apps{DB: db},
 		BotFolders:         chat.BotFolders{DB: db},
 		Channels:           &channels.Channels{DB: db},
+		Dates:              tasks.Dates{DB: db},
 		Frames:             tasks.Frames{DB: db},
 		Keeps:              keeps.Keeps{DB: db},
 		Languages:          works.Languages{DB: db},

@@ -21,15 +21,21 @@ func (ts Tasks) TagsDue(ctx context.Context, after int32, limit int) (files []te
 }
 
 // SetTags stores what the node has read from a file. The cover counts only if the file has no thumbnail,
-// or if it must replace that.
+// or if it must replace that. A photo without a date keeps the one that it has got from a sidecar.
 func (ts Tasks) SetTags(ctx context.Context, file int32, found teleplay.FileTags) error {
 	return ts.DB.Write(ctx, "store tags", func(t *store.Tx) error {
 		var owner int32
-		const update = `UPDATE files SET tags = $2, taken_at = $3,
-			duration = coalesce(nullif(CAST($4 AS DOUBLE PRECISION), 0), duration) WHERE id = $1 RETURNING user_id`
+		var kind teleplay.FileKind
+		const update = `UPDATE files SET tags = $2, taken_at = coalesce($3, taken_at),
+			duration = coalesce(nullif(CAST($4 AS DOUBLE PRECISION), 0), duration) WHERE id = $1 RETURNING user_id, file_type`
 		if err := t.Row(update,
-			file, sqldb.AsJSON(&found.Song), sqldb.Time(found.Taken), found.Duration).Scan(&owner); err != nil {
+			file, sqldb.AsJSON(&found.Song), sqldb.Time(found.Taken), found.Duration).Scan(&owner, &kind); err != nil {
 			return sqldb.MapNoRows(err, store.NoFile)
+		}
+		if kind == teleplay.Image {
+			if err := passDates(t, file, ""); err != nil {
+				return err
+			}
 		}
 		hasThumb, err := t.Exists(`SELECT 1 FROM thumbs WHERE file_id = $1 AND bytes IS NOT NULL`, file)
 		switch {
