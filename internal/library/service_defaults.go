@@ -91,6 +91,7 @@ func (s *Services) setDefaults() {
 		}
 	}
 	s.Languages = cmp.Or[LanguageStore](s.Languages, noLanguages{})
+	s.PlaybackSettings = cmp.Or[PlaybackSettingsStore](s.PlaybackSettings, noPlaybackSettings{})
 	s.WorkLists = cmp.Or[WorkLists](s.WorkLists, noWorks{})
 	s.WorkDetails = cmp.Or[WorkDetails](s.WorkDetails, noWorks{})
 	s.Corrections = cmp.Or[Corrections](s.Corrections, noWorks{})

@@ -58,6 +58,8 @@ type Services struct {
 	// Safety counts the files that have a copy at home, and suggests folders that a user should keep.
 	Safety func(ctx context.Context, user int32) (move.Safety, error)
 
+	PlaybackSettings PlaybackSettingsStore
+
 	Languages    LanguageStore
 	WorkLists    WorkLists
 	WorkDetails  WorkDetails

@@ -317,6 +317,7 @@ func (l *LeaderTasks) libraryServices() library.Services {
 		ReadBack:         l.readBack.Read,
 		Storage:          db.Storage,
 		Languages:        db.Languages,
+		PlaybackSettings: db.PlaybackSettings,
 		WorkLists:        db.WorkLists,
 		WorkDetails:      db.WorkDetails,
 		Corrections:      db.Corrections,

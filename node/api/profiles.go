@@ -6,7 +6,6 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
-	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 
 // profileRoutes are about profiles and the PIN.
@@ -22,6 +21,28 @@ type profileJSON struct {
 
 func newProfileJSON(p teleplay.Profile) profileJSON {
 	return profileJSON{p.ID, p.Name, p.IsChild(), append([]int32{}, p.Folders...), p.MaxAge}
+}
+
+// fullProfileJSON describes a profile in the routes below /api/profiles.
+type fullProfileJSON struct {
+	Autoplay bool `json:"autoplay"`
+	profileJSON
+}
+
+func newFullProfileJSON(ctx context.Context, q *request, p teleplay.Profile) (fullProfileJSON, error) {
+	autoplay, err := q.library().Autoplay(ctx, p)
+	return fullProfileJSON{autoplay, newProfileJSON(p)}, err
+}
+
+// finishProfile stores the autoplay of an added or changed profile, if the request has one, and responds with the profile.
+func finishProfile(ctx context.Context, q *request, status int, p teleplay.Profile, autoplay *bool) error {
+	if autoplay != nil {
+		if err := q.library().SetAutoplay(ctx, p, *autoplay); err != nil {
+			return err
+		}
+	}
+	out, err := newFullProfileJSON(ctx, q, p)
+	return q.respond(status, out, err)
 }
 
 // ownUserJSON describes the logged-in user.
@@ -66,21 +87,34 @@ func withProfiles(h func(context.Context, *request, *access.Profiles) error) han
 // listProfiles handles GET /api/profiles.
 func (profileRoutes) listProfiles(ctx context.Context, q *request, p *access.Profiles) error {
 	list, err := p.List(ctx, q.viewer)
-	return q.respond(200, shapes.List(list, newProfileJSON), err)
+	if err != nil {
+		return err
+	}
+	out := make([]fullProfileJSON, len(list))
+	for i, profile := range list {
+		if out[i], err = newFullProfileJSON(ctx, q, profile); err != nil {
+			return err
+		}
+	}
+	return q.respond(200, out, nil)
 }
 
 // addProfile handles POST /api/profiles.
 func (profileRoutes) addProfile(ctx context.Context, q *request, p *access.Profiles) error {
 	var in struct {
-		Name    string  `json:"name"`
-		Folders []int32 `json:"folder_ids"`
-		MaxAge  *int    `json:"max_age"`
+		Name     string  `json:"name"`
+		Folders  []int32 `json:"folder_ids"`
+		MaxAge   *int    `json:"max_age"`
+		Autoplay *bool   `json:"autoplay"`
 	}
 	if err := q.readBody(&in); err != nil {
 		return err
 	}
 	profile, err := p.Add(ctx, q.viewer, teleplay.Profile{Name: in.Name, Folders: in.Folders, MaxAge: in.MaxAge})
-	return q.respond(201, newProfileJSON(profile), err)
+	if err != nil {
+		return err
+	}
+	return finishProfile(ctx, q, 201, profile, in.Autoplay)
 }
 
 // changeProfile handles PATCH /api/profiles/{id}.
@@ -90,9 +124,10 @@ func (profileRoutes) changeProfile(ctx context.Context, q *request, p *access.Pr
 		return err
 	}
 	var in struct {
-		Name    *string       `json:"name"`
-		Folders *[]int32      `json:"folder_ids"`
-		MaxAge  optional[int] `json:"max_age"`
+		Name     *string       `json:"name"`
+		Folders  *[]int32      `json:"folder_ids"`
+		MaxAge   optional[int] `json:"max_age"`
+		Autoplay *bool         `json:"autoplay"`
 	}
 	if err := q.readBody(&in); err != nil {
 		return err
@@ -102,7 +137,10 @@ func (profileRoutes) changeProfile(ctx context.Context, q *request, p *access.Pr
 		change.MaxAge = &in.MaxAge.value
 	}
 	profile, err := p.Change(ctx, q.viewer, id, change)
-	return q.respond(200, newProfileJSON(profile), err)
+	if err != nil {
+		return err
+	}
+	return finishProfile(ctx, q, 200, profile, in.Autoplay)
 }
 
 // deleteProfile handles DELETE /api/profiles/{id}.

@@ -189,6 +189,8 @@ func (a *API) routes() []route {
 
 		r("GET", p("/api/languages"), authUser, access.Watch, Reads, languages.getLanguages).isRecent(),
 		r("PUT", p("/api/languages"), authUser, access.SetLanguages, Writes, languages.setLanguages).isRecent(),
+		r("GET", p("/api/playback-settings"), authUser, access.Watch, Reads, getPlaybackSettings).isRecent(),
+		r("PATCH", p("/api/playback-settings"), authUser, access.Watch, Writes, changePlaybackSettings).isRecent(),
 
 		r("GET", p("/api/works"), authUser, access.Watch, Reads, works.listWorks).isRecent(),
 		r("GET", p("/api/works/filters"), authUser, access.Watch, Reads, works.listWorkFilters).isRecent(),

@@ -131,6 +131,7 @@ func (srv *testServer) start(change []func(*options)) {
 	}
 	o.Parts.Services.ReadBack = readAtOnce
 	o.Parts.Services.Channels = srv.channels
+	o.Parts.Services.PlaybackSettings = srv.db.Parts().PlaybackSettings
 	o.Parts.Services.Mover, o.Parts.Services.Safety = &memoryMover{}, fixedSafety
 	o.Lookups, o.Leader.Apps = srv.lookups(), srv.db.Apps()
 	o.BotFolders, o.Leader.Strangers = forgottenChoice{srv.db.BotFolders()}, srv.db

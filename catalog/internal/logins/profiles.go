@@ -10,6 +10,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/media/playback"
 	"github.com/teleplay/teleplay/internal/works/details"
 )
 
@@ -44,7 +45,7 @@ func (ps Profiles) Get(ctx context.Context, user, id int32) (p teleplay.Profile,
 	return p, err
 }
 
-// Add stores a new profile of the person p.User, and returns it with its id.
+// Add stores a new profile of the person p.User, and returns it with its id. Autoplay is off for a child.
 func (ps Profiles) Add(ctx context.Context, p teleplay.Profile) (added teleplay.Profile, err error) {
 	err = ps.DB.Write(ctx, "add profile", func(t *store.Tx) error {
 		if err := t.RequireUser(p.User); err != nil {
@@ -61,6 +62,9 @@ func (ps Profiles) Add(ctx context.Context, p teleplay.Profile) (added teleplay.
 		// The column telegram_id must be unique. No Telegram account has a negative id.
 		if _, err := t.Exec(`INSERT INTO users (id, telegram_id, username, first_name, last_name, created_at, last_active, is_profile)
 			VALUES ($1, $2, '', '', '', $3, $3, true)`, p.ID, -int64(p.ID), sqldb.Time(t.Now)); err != nil {
+			return err
+		}
+		if _, err := changePlaybackSettings(t, p.ID, playback.SettingsChange{Autoplay: new(!p.IsChild())}); err != nil {
 			return err
 		}
 		added, err = storeProfile(t, p, nil)

@@ -44,6 +44,7 @@ type Parts struct {
 	Moves              moves.Moves
 	Paths              store.Paths
 	PostChecks         tasks.PostChecks
+	PlaybackSettings   logins.PlaybackSettings
 	Profiles           logins.Profiles
 	SegmentSets        chat.SegmentSets
 	Sources            uploads.Sources
@@ -77,6 +78,7 @@ func partsOf(db *store.DB) *Parts {
 		Moves:              moves.Moves{DB: db},
 		Paths:              store.Paths{DB: db},
 		PostChecks:         tasks.PostChecks{DB: db},
+		PlaybackSettings:   logins.PlaybackSettings{DB: db},
 		Profiles:           logins.Profiles{DB: db},
 		SegmentSets:        chat.SegmentSets{DB: db},
 		Sources:            uploads.Sources{DB: db},

@@ -3,6 +3,7 @@ package jellyfin
 import (
 	"cmp"
 	"context"
+	"maps"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -68,17 +69,23 @@ func userID(q *request, v access.Viewer) string {
 func userJSON(ctx context.Context, q *request, v access.Viewer) (object, error) {
 	name := v.User.Name()
 	profile, err := q.Accounts().Profiles.Current(ctx, v)
+	if err != nil {
+		return nil, err
+	}
 	if profile != nil {
 		name = profile.Name
 	}
+	settings, err := q.Library().PlaybackSettings(ctx, v)
+	configuration := maps.Clone(userConfiguration)
+	configuration["EnableNextEpisodeAutoPlay"] = settings.Autoplay
 	return object{
-		"Id": userID(q, v), "Name": name, "ServerId": q.reader.server, "Configuration": userConfiguration, "Policy": userPolicy,
+		"Id": userID(q, v), "Name": name, "ServerId": q.reader.server, "Configuration": configuration, "Policy": userPolicy,
 		"HasPassword": true, "HasConfiguredPassword": true, "HasConfiguredEasyPassword": false,
 	}, err
 }
 
 var userConfiguration = object{
-	"PlayDefaultAudioTrack": true, "RememberAudioSelections": true, "RememberSubtitleSelections": true, "EnableNextEpisodeAutoPlay": true,
+	"PlayDefaultAudioTrack": true, "RememberAudioSelections": true, "RememberSubtitleSelections": true,
 	"DisplayMissingEpisodes": false, "DisplayCollectionsView": false, "EnableLocalPassword": false, "HidePlayedInLatest": false,
 	"SubtitleMode": "Default", "SubtitleLanguagePreference": "", "AudioLanguagePreference": "",
 	"GroupedFolders": []any{}, "OrderedViews": []any{}, "LatestItemsExcludes": []any{}, "MyMediaExcludes": []any{},

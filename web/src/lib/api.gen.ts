@@ -523,12 +523,16 @@ export interface Schemas {
     folder_ids: Array<number>
     /** In years. A child sees the works that are rated within it, wherever they are. null = a child sees only the folders. */
     max_age: number | null
+    /** As in PlaybackSettings. Only the routes below /api/profiles send it. */
+    autoplay?: boolean
   }
   /** A profile with folder_ids or max_age is a child's. */
   AddProfile: {
     name: string
     folder_ids?: Array<number>
     max_age?: number | null
+    /** If it is missing, autoplay is off for a child and on for an adult. */
+    autoplay?: boolean
   }
   /** Fields that are missing stay unchanged. A profile without folders and without an age limit becomes an adult's. */
   ChangeProfile: {
@@ -536,6 +540,7 @@ export interface Schemas {
     folder_ids?: Array<number>
     /** null removes the age limit. */
     max_age?: number | null
+    autoplay?: boolean
   }
   SwitchProfile: {
     /** null = the user themself. */
@@ -910,6 +915,19 @@ export interface Schemas {
     subtitle?: number | null
     /** A subtitle file of the episode. It goes before subtitle. */
     subtitle_file?: number | null
+  }
+  PlaybackSettings: {
+    /** true = the next episode starts after a countdown. Songs and books always continue. */
+    autoplay: boolean
+    /** true = players skip intros without asking. */
+    skip_intros: boolean
+    /** false for a child, whose autoplay an adult changes with PATCH /api/profiles/{id}. */
+    can_change_autoplay: boolean
+  }
+  /** Fields that are missing stay unchanged. A child who sends autoplay gets status 403. */
+  ChangePlaybackSettings: {
+    autoplay?: boolean
+    skip_intros?: boolean
   }
   SetLanguages: {
     /** Codes of BCP 47 or ISO 639-2, the best language first. */
@@ -1997,6 +2015,20 @@ export interface Operations {
     query: { from?: number; to?: number }
     body: undefined
     answer: undefined
+  }
+  /** Get what players do by themselves for the login's profile. */
+  'GET /api/playback-settings': {
+    path: undefined
+    query: undefined
+    body: undefined
+    answer: Schemas['PlaybackSettings']
+  }
+  /** Change the playback settings of the login's profile. */
+  'PATCH /api/playback-settings': {
+    path: undefined
+    query: undefined
+    body: Schemas['ChangePlaybackSettings']
+    answer: Schemas['PlaybackSettings']
   }
   /** Get the languages that the user prefers for sound and subtitles. */
   'GET /api/languages': {

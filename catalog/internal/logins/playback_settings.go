@@ -1,0 +1,49 @@
+package logins
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/media/playback"
+)
+
+// PlaybackSettings stores the playback settings of each person and profile.
+type PlaybackSettings struct{ DB *store.DB }
+
+// Of returns the settings of a person or a profile.
+func (ps PlaybackSettings) Of(ctx context.Context, user int32) (s playback.Settings, err error) {
+	err = ps.DB.Read(ctx, "read playback settings", func(t *store.Tx) error {
+		s, err = readPlaybackSettings(t, user)
+		return err
+	})
+	return s, err
+}
+
+// Change changes the settings of a person or a profile, and returns all of them.
+func (ps PlaybackSettings) Change(ctx context.Context, user int32, c playback.SettingsChange) (s playback.Settings, err error) {
+	err = ps.DB.Write(ctx, "change playback settings", func(t *store.Tx) error {
+		s, err = changePlaybackSettings(t, user, c)
+		return err
+	})
+	return s, err
+}
+
+func readPlaybackSettings(t *store.Tx, user int32) (playback.Settings, error) {
+	s := playback.DefaultSettings()
+	err := t.Row(`SELECT coalesce(s.autoplay, $2), coalesce(s.skip_intros, $3)
+		FROM users u LEFT JOIN playback_settings s ON s.user_id = u.id WHERE u.id = $1`, user, s.Autoplay, s.SkipIntros).Scan(&s.Autoplay, &s.SkipIntros)
+	return s, sqldb.MapNoRows(err, "There is no such profile.")
+}
+
+func changePlaybackSettings(t *store.Tx, user int32, c playback.SettingsChange) (playback.Settings, error) {
+	old, err := readPlaybackSettings(t, user)
+	s := playback.Settings{Autoplay: *cmp.Or(c.Autoplay, &old.Autoplay), SkipIntros: *cmp.Or(c.SkipIntros, &old.SkipIntros)}
+	if err != nil || s == old {
+		return old, err
+	}
+	_, err = t.Exec(`INSERT INTO playback_settings (user_id, autoplay, skip_intros) VALUES ($1, $2, $3)
+		ON CONFLICT (user_id) DO UPDATE SET autoplay = excluded.autoplay, skip_intros = excluded.skip_intros`, user, s.Autoplay, s.SkipIntros)
+	return s, err
+}
