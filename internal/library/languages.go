@@ -2,6 +2,7 @@ package library
 
 import (
 	"context"
+	"regexp"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
@@ -34,11 +35,15 @@ func (l *Library) LanguagesFor(ctx context.Context, v access.Viewer, film telepl
 	return languages, err
 }
 
+// defaultTag matches the label of a file such as "Film.en.default.srt".
+var defaultTag = regexp.MustCompile(`(?i)\bdefault\b`)
+
 // subtitleFiles describes the subtitle files beside a film as tracks.
 func (l *Library) subtitleFiles(ctx context.Context, v access.Viewer, film teleplay.File) (ids []int32, described []facts.Track, err error) {
 	files, err := l.Subtitles(ctx, v, film)
 	for _, s := range files {
-		ids, described = append(ids, s.ID), append(described, facts.Track{Language: s.Language, Title: s.Label, Forced: s.Forced})
+		t := facts.Track{Language: s.Language, Title: s.Label, Forced: s.Forced, Default: defaultTag.MatchString(s.Label)}
+		ids, described = append(ids, s.ID), append(described, t)
 	}
 	return ids, described, err
 }

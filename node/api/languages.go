@@ -17,6 +17,7 @@ type languagesJSON struct {
 	Audio     []string              `json:"audio"`
 	Subtitles []string              `json:"subtitles"`
 	Mode      playback.SubtitleMode `json:"subtitle_mode"`
+	Defaults  bool                  `json:"default_subtitles"`
 	Offered   []languageJSON        `json:"offered"`
 }
 
@@ -27,7 +28,8 @@ type languageJSON struct {
 
 func newLanguagesJSON(l playback.Languages) languagesJSON {
 	offered := shapes.List(l.Offered(), func(code string) languageJSON { return languageJSON{code, playback.LanguageName(code)} })
-	return languagesJSON{append([]string{}, l.Audio...), append([]string{}, l.Subtitles...), cmp.Or(l.Mode, playback.OnlyForced), offered}
+	mode := cmp.Or(l.Mode, playback.OnlyForced) // older apps know only three modes
+	return languagesJSON{append([]string{}, l.Audio...), append([]string{}, l.Subtitles...), mode, l.Mode == playback.AsMarked, offered}
 }
 
 // getLanguages handles GET /api/languages.
@@ -42,6 +44,7 @@ func (languageRoutes) setLanguages(ctx context.Context, q *request) error {
 		Audio     []string              `json:"audio"`
 		Subtitles []string              `json:"subtitles"`
 		Mode      playback.SubtitleMode `json:"subtitle_mode"`
+		Defaults  bool                  `json:"default_subtitles"`
 	}
 	if err := q.readBody(&in); err != nil {
 		return err
@@ -61,6 +64,9 @@ func (languageRoutes) setLanguages(ctx context.Context, q *request) error {
 	}
 	if q.invalid != nil {
 		return q.invalid
+	}
+	if in.Defaults && l.Mode == playback.OnlyForced {
+		l.Mode = playback.AsMarked
 	}
 	return q.respond(200, newLanguagesJSON(l), q.view().SetLanguages(ctx, l))
 }

@@ -103,3 +103,16 @@ func TestPageOfAPublicLinkPlaysAConvertedFilm(t *testing.T) {
 	srv.wantStatus(404, getWith("", "%s/files/%d/converted/720/stream.mp4?%s", link, srv.newObject(srv.ada, "file"), proof))
 	srv.wantStatus(401, getWith("", "%sstream.mp4?%s", convertedPath(film), proof))
 }
+
+func TestDefaultSubtitlesCountUntilAPersonChooses(t *testing.T) {
+	srv := newTestServer(t)
+	token := srv.login(srv.ada).AccessToken
+	path := fmt.Sprintf("/api/files/%d/playback-plan", srv.upload(token, "Film.mkv", twoLanguages(t)))
+	marked := fmt.Sprint(srv.upload(token, "Film.en.default.srt", []byte("1\n00:00:01,000 --> 00:00:02,000\nEarly\n")))
+	srv.wantFields(token, "/api/languages", "subtitle_mode default_subtitles", `"forced" true`)
+	srv.wantFields(token, path, "chosen_subtitle_file", marked)
+	for more, want := range map[string]string{`,"default_subtitles":true`: marked, "": "null"} {
+		srv.wantStatus(200, call{method: "PUT", path: "/api/languages", token: token, body: `{"audio":["ja"],"subtitles":[],"subtitle_mode":"forced"` + more + "}"})
+		srv.wantFields(token, path, "chosen_subtitle_file", want)
+	}
+}

@@ -54,6 +54,11 @@ func isForced(t facts.Track) bool {
 // ChooseTracks returns the numbers of the audio track and the subtitle track with which a film starts for a person.
 // Each may be None.
 func ChooseTracks(f facts.Facts, l Languages) (audio, subtitle int) {
+	audio = chooseAudio(f, l)
+	return audio, ChooseSubtitle(f, l, audio)
+}
+
+func chooseAudio(f facts.Facts, l Languages) (audio int) {
 	var tracks candidates
 	for n, t := range f.Audio {
 		tracks = append(tracks, candidate{t, n, 0})
@@ -67,7 +72,7 @@ func ChooseTracks(f facts.Facts, l Languages) (audio, subtitle int) {
 	if audio == None {
 		audio = tracks.best()
 	}
-	return audio, ChooseSubtitle(f, l, audio)
+	return audio
 }
 
 // ChooseSubtitle returns the number of the subtitle track that a person gets with an audio track, or None. files
@@ -100,6 +105,13 @@ func ChooseSubtitle(f facts.Facts, l Languages, audio int, files ...facts.Track)
 			return n
 		}
 	}
+	if l.Mode == AsMarked {
+		usual := chooseAudio(f, Languages{})
+		isDub := audio != None && !isAmong(spoken, f.Audio[usual].Language)
+		if n := tracks.marked(l, spoken, isDub); n != None {
+			return n
+		}
+	}
 	forced := tracks.where(isForced)
 	if n := forced.bestIn(append([]string{spoken}, l.Subtitles...)...); n != None {
 		return n
@@ -119,6 +131,23 @@ type candidates []candidate
 
 func (c candidates) where(keep func(facts.Track) bool) candidates {
 	return slices.DeleteFunc(slices.Clone(c), func(one candidate) bool { return !keep(one.Track) })
+}
+
+// marked returns the subtitles with all lines if the film marks some as its default, or None. Those in a language of
+// the person go first. The mark is meant for the film's usual sound, so a dub gets no subtitles in its own language.
+func (c candidates) marked(l Languages, spoken string, isDub bool) int {
+	full := c.where(func(t facts.Track) bool { return !isForced(t) && !(isDub && isAmong(t.Language, spoken)) })
+	defaults := full.where(func(t facts.Track) bool { return t.Default })
+	// Some programs mark every track. The forced one for the sound is then enough.
+	if len(defaults) == 0 || c.where(func(t facts.Track) bool { return t.Default && isForced(t) }).bestIn(spoken) != None {
+		return None
+	}
+	for _, n := range []int{defaults.bestIn(l.Subtitles...), full.bestIn(l.Subtitles...)} {
+		if n != None {
+			return n
+		}
+	}
+	return defaults.best()
 }
 
 // bestFull returns the best subtitles with all lines that a person may be able to read.

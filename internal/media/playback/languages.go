@@ -16,10 +16,10 @@ import (
 )
 
 // Languages are the languages that a person prefers, as BCP 47 codes, the best one first. With the zero
-// value, a film plays with its default sound and its forced subtitles.
+// value, a film plays with its default sound and subtitles.
 type Languages struct {
 	Audio, Subtitles []string
-	Mode             SubtitleMode // "" = OnlyForced
+	Mode             SubtitleMode
 	Series           SeriesChoice // for an episode
 }
 
@@ -27,6 +27,7 @@ type Languages struct {
 type SubtitleMode string
 
 const (
+	AsMarked     SubtitleMode = "" // when the film marks some as its default
 	OnlyForced   SubtitleMode = "forced"
 	ForeignSound SubtitleMode = "foreign" // when the sound is in none of the languages for subtitles
 	Always       SubtitleMode = "always"

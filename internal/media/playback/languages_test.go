@@ -60,7 +60,15 @@ func TestChooseTracks(t *testing.T) {
 		wantAudio, wantSubtitle int
 	}{
 		{"no tracks", "", "", wish("en", "en", playback.Always), -1, -1},
-		{"the default sound and no subtitles", "eng, ger*", "eng*", nothing, 1, -1},
+		{"the default sound and no subtitles", "eng, ger*", "eng", nothing, 1, -1},
+		{"the default subtitles", "jpn", "ger, eng* ass", nothing, 0, 1},
+		{"the default subtitles of a silent film", "", "eng*", nothing, -1, 0},
+		{"the default subtitles before the signs", "jpn*, eng", "eng! Signs, eng*", nothing, 0, 1},
+		{"only the signs for a dub", "jpn*, eng", "eng! Signs, eng*", wish("en", "", ""), 1, 0},
+		{"the person's language in place of the default", "jpn", "eng*, ger", wish("", "de", ""), 0, 1},
+		{"every track is marked", "ger*", "ger*, ger*!, eng*", nothing, 0, 1},
+		{"the person wants only forced ones", "jpn", "eng*", wish("", "", playback.OnlyForced), 0, -1},
+		{"switched off for the series", "jpn", "eng*", playback.Languages{Series: playback.SeriesChoice{SubtitlesOff: true}}, 0, -1},
 		{"the first language that the film has", "ger*, eng, jpn", "", wish("ko ja en", "", ""), 2, -1},
 		{"none of the languages", "ger, fre*", "", wish("en", "", ""), 1, -1},
 		{"no commentary for the sake of its language", "jpn, eng Director's Commentary", "", wish("en", "", ""), 0, -1},

@@ -714,7 +714,16 @@ export interface Schemas {
     title: string
     year: number | null
     role:
-      'version' | 'part' | 'episode' | 'special' | 'extra' | 'song' | 'subtitle' | 'artwork' | 'nfo'
+      | 'version'
+      | 'part'
+      | 'episode'
+      | 'special'
+      | 'extra'
+      | 'song'
+      | 'subtitle'
+      | 'artwork'
+      | 'nfo'
+      | 'sound'
     /** 0 for specials; null = the episode has none. */
     season: number | null
     episode: number | null
@@ -791,6 +800,8 @@ export interface Schemas {
     version: string | null
     /** The film plays with the fault that `reason` names. */
     flawed: boolean
+    /** true: this flawed step has no sound, because the server cannot decode it. */
+    silent?: boolean
   }
   VideoTrack: {
     codec: string
@@ -811,8 +822,12 @@ export interface Schemas {
     title: string | null
     channels: number
     default: boolean
+    /** true: the track is in a file beside the film, and only converted steps play it. Such tracks come last. */
+    external?: boolean
   }
   SubtitleTrack: {
+    /** true: the track is a language of a VobSub file beside the film, which only a node can draw. Such tracks come last. */
+    external?: boolean
     codec: string
     /** A BCP 47 code. */
     language: string | null
@@ -934,12 +949,16 @@ export interface Schemas {
     audio: Array<string>
     subtitles: Array<string>
     subtitle_mode: Schemas['SubtitleMode']
+    /** With the mode forced, films also start with the subtitles that they mark as their default. */
+    default_subtitles?: boolean
   }
   Languages: {
     /** BCP 47 codes, the best language first. */
     audio: Array<string>
     subtitles: Array<string>
     subtitle_mode: Schemas['SubtitleMode']
+    /** See SetLanguages. It is true until the user has chosen. Older servers leave it out. */
+    default_subtitles?: boolean
     /** The common languages and those of the user, sorted by their English names, for a menu. */
     offered: Array<{
       code: string

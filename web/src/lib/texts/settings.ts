@@ -90,8 +90,14 @@ export const languageTexts = {
   add: 'Add a language',
   remove: 'Remove',
   mode: 'Show subtitles',
-  modes: { forced: 'Only forced', foreign: 'With foreign sound', always: 'Always' },
+  modes: {
+    marked: 'Default',
+    forced: 'Only forced',
+    foreign: 'With foreign sound',
+    always: 'Always',
+  },
   modeHints: {
+    marked: 'Subtitles appear when a film marks them as default or as forced.',
     forced: 'Forced subtitles translate only signs and the few lines in another language.',
     foreign: 'Subtitles appear when the sound is in none of your languages for subtitles.',
     always: 'Subtitles appear whenever a film has them in one of your languages.',

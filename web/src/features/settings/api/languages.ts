@@ -15,8 +15,8 @@ export function useChangeLanguages(): (change: Partial<Schemas['SetLanguages']>)
   const { queryKey } = languagesQuery
   const { mutate } = useMutation({
     scope: { id: 'languages' },
-    mutationFn: ({ audio, subtitles, subtitle_mode }: Schemas['SetLanguages']) =>
-      call('PUT /api/languages', { body: { audio, subtitles, subtitle_mode } }),
+    mutationFn: ({ audio, subtitles, subtitle_mode, default_subtitles }: Schemas['SetLanguages']) =>
+      call('PUT /api/languages', { body: { audio, subtitles, subtitle_mode, default_subtitles } }),
     onError: (error) => {
       toastError(error)
       void client.invalidateQueries({ queryKey })

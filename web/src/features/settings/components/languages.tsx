@@ -22,7 +22,7 @@ export function Languages() {
         <p>{texts.hint}</p>
       </div>
       <Answered query={query}>
-        {({ audio, subtitles, subtitle_mode, offered }) => (
+        {({ audio, subtitles, subtitle_mode, default_subtitles, offered }) => (
           <div className={styles.rows}>
             <LanguageList
               label={texts.audio}
@@ -38,12 +38,19 @@ export function Languages() {
               <h3>{texts.mode}</h3>
               <Choice
                 label={texts.mode}
-                options={optionsOf(texts.modes)}
-                value={subtitle_mode}
-                onChange={(subtitle_mode) => change({ subtitle_mode })}
+                options={optionsOf(texts.modes).slice(default_subtitles === undefined ? 1 : 0)}
+                value={default_subtitles ? 'marked' : subtitle_mode}
+                onChange={(mode) =>
+                  change({
+                    subtitle_mode: mode === 'marked' ? 'forced' : mode,
+                    // An older server lacks the first mode.
+                    default_subtitles:
+                      default_subtitles === undefined ? undefined : mode === 'marked',
+                  })
+                }
               />
             </div>
-            <p>{texts.modeHints[subtitle_mode]}</p>
+            <p>{texts.modeHints[default_subtitles ? 'marked' : subtitle_mode]}</p>
           </div>
         )}
       </Answered>
