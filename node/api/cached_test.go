@@ -32,6 +32,7 @@ func TestCachedRangesAndConnection(t *testing.T) {
 			t.Errorf("GET %s returns %s, want %s", path, got, want)
 		}
 	}
+	srv.wantFields("", "/api/auth/bot-info", "telegram", "false")
 	srv.wantError(404, "not_found", call{method: "GET", path: cached(srv.bob, "Private.mp4"), token: token})
 }
 

@@ -16,11 +16,17 @@ type fileRoutes struct{ converter }
 // listFiles handles GET /api/files: it lists files that the user may see.
 func (rt fileRoutes) listFiles(ctx context.Context, q *request) error {
 	c := rt.forViewer(ctx, q)
+	keptFirst := q.queryFlag("kept_first")
 	query, err := fileQuery(q, c.Badges)
 	if err != nil {
 		return err
 	}
-	list, err := q.view().Files(ctx, query)
+	var list teleplay.FileList
+	if keptFirst && query.Posts != nil {
+		list, err = q.view().FilesKeptFirst(ctx, query, c.Badges.KeepsFile)
+	} else {
+		list, err = q.view().Files(ctx, query)
+	}
 	if errors.Is(err, teleplay.ErrNotFound) {
 		// For a folder that does not exist, old apps expect an empty list of files.
 		list, err = teleplay.FileList{Page: query.Page, PerPage: query.PerPage}, nil

@@ -76,6 +76,7 @@ type botJSON struct {
 	Username      string  `json:"username"`
 	Name          *string `json:"name"`
 	ServerVersion string  `json:"server_version"`
+	Telegram      bool    `json:"telegram"`
 }
 
 type codeJSON struct {

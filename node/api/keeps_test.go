@@ -192,3 +192,18 @@ func TestInvalidKeeps(t *testing.T) {
 	without.wantFields(token, "/api/files?at_home=1", "total", "0")
 	without.wantFields(token, "/api/series", "0.at_home_episodes", "0")
 }
+
+func TestKeptFilesComeFirstAtHome(t *testing.T) {
+	srv := newTestServer(t)
+	ada := srv.login(srv.ada).AccessToken
+	for _, name := range []string{"A.mp4", "B.mp4", "Dark S01E01.mkv", "Dark S01E02.mkv"} {
+		srv.disks.put("", srv.add(srv.ada, teleplay.File{Name: name, Size: 100}))
+	}
+	srv.add(srv.ada, teleplay.File{Name: "Dark S01E03.mkv", Size: 100})
+	srv.addKeep(ada, map[string]any{"series_key": "ZGFyaw"})
+	const list = "/api/files?at_home=1&kept_first=1&sort=name&per_page=3"
+	srv.wantFields(ada, list, "total files.0.file_name files.1.file_name files.2.file_name", `4 "Dark S01E01.mkv" "Dark S01E02.mkv" "A.mp4"`)
+	srv.wantFields(ada, list+"&page=2", "files.# files.0.file_name", `1 "B.mp4"`)
+	srv.wantFields(ada, list+"&page=3", "total files.#", "4 0")
+	srv.wantFields(srv.login(srv.bob).AccessToken, list, "total files.#", "0 0")
+}

@@ -20,6 +20,7 @@ type loginRoutes struct {
 
 	noBareCodes, urlTokens bool // as in Options
 	version                string
+	connection             func(site string) Connection
 }
 
 // writeLogin responds to a successful login with the tokens, the user, and the ID and the scope of
@@ -158,7 +159,7 @@ func (rt loginRoutes) botInfo(_ context.Context, q *request) error {
 	if !ok {
 		return errBotNotConnected
 	}
-	return q.respond(200, botJSON{bot.Username, shapes.NullIfEmpty(bot.FirstName), rt.version}, nil)
+	return q.respond(200, botJSON{bot.Username, shapes.NullIfEmpty(bot.FirstName), rt.version, rt.connection("").Telegram}, nil)
 }
 
 var errBotNotConnected = teleplay.Fail(teleplay.ErrUnavailable, "upstream_busy", "The bot is not connected to Telegram yet. Try again in a few seconds.")

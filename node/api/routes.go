@@ -100,7 +100,7 @@ func (a *API) routes() []route {
 	var (
 		o          = a.o
 		json       = converter{a.access, o.Channel, o.Now}
-		logins     = loginRoutes{json, a.origins, a.lifetime, a.disconnects, o.Log, o.NoBareCodes, o.URLTokens, o.Version}
+		logins     = loginRoutes{json, a.origins, a.lifetime, a.disconnects, o.Log, o.NoBareCodes, o.URLTokens, o.Version, newCacheRoutes(o).connection}
 		accounts   = accountRoutes{json}
 		profiles   = profileRoutes{logins}
 		files      = fileRoutes{json}

@@ -80,6 +80,10 @@ test('without Telegram, Home offers what is at home, and a film plays what is ca
   await cache(id, 2_000_000)
   await setTelegram('refuse')
 
+  await page.goto(`${node.url}/login`)
+  await expect(page.getByRole('alert')).toContainText('TelePlay can’t reach Telegram')
+  await check(page, 'login without Telegram')
+
   await node.owner.open(page, '/')
   const notice = page.getByRole('status').filter({ hasText: 'TelePlay can’t reach Telegram' })
   await expect(notice).toBeVisible()

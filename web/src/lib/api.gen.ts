@@ -1141,6 +1141,8 @@ export interface Schemas {
     username: string
     name: string | null
     server_version: string
+    /** false = the server does not reach Telegram, so the bot confirms no login. Older servers do not say. */
+    telegram?: boolean
   }
   Code: {
     /** Six digits. */
@@ -1856,6 +1858,7 @@ export interface Operations {
       search?: string
       favorite?: '0' | '1'
       watched?: '0' | '1'
+      kept_first?: '0' | '1'
       at_home?: '0' | '1'
       min_size?: number
       max_size?: number
@@ -2031,7 +2034,7 @@ export interface Operations {
   /** Get some seconds of a subtitle track inside a film. Any node responds, also without ffmpeg. */
   'GET /api/files/{id}/subtitles/{track}': {
     path: { id: number; track: number }
-    query: { from?: number; to?: number }
+    query: { styled?: '0' | '1'; from?: number; to?: number }
     body: undefined
     answer: undefined
   }
@@ -2066,7 +2069,7 @@ export interface Operations {
   /** Get a subtitle file of at most 8 MB as WebVTT, whichever format and encoding it has. */
   'GET /api/subtitles/{id}': {
     path: { id: number }
-    query: { start?: number }
+    query: { start?: number; styled?: '0' | '1' }
     body: undefined
     answer: undefined
   }
@@ -2716,7 +2719,7 @@ export interface Operations {
   /** Get a subtitle of a film behind a public link as WebVTT. */
   'GET /api/public/{token}/subtitles/{id}': {
     path: { token: string; id: number }
-    query: { ticket?: string; start?: number }
+    query: { ticket?: string; start?: number; styled?: '0' | '1' }
     body: undefined
     answer: undefined
   }

@@ -7,6 +7,8 @@ export const authTexts = {
   profileOf: (name: string) => `A profile of ${name}`,
   logOut: 'Log out',
   logInWithCode: 'Log in with a code',
+  outage:
+    'You can log in here when the connection is back. Devices that are logged in still play what is at home.',
 
   shownCode: {
     title: 'Log in with Telegram',

@@ -1,9 +1,12 @@
-import { Smartphone, ShieldX, TimerReset, Unplug } from 'lucide-react'
+import { useQuery } from '@tanstack/react-query'
+import { CloudOff, Smartphone, ShieldX, TimerReset, Unplug } from 'lucide-react'
 import { useState } from 'react'
 import { Button } from '@/components/ui/button'
 import { Notice } from '@/components/ui/notice'
 import { WithCode } from '@/components/ui/with-code'
 import { authTexts } from '@/lib/texts/auth'
+import { errorTexts } from '@/lib/texts/common'
+import { outageQuery } from '../api/outage'
 import type { LoginState } from '../core/login-by-code'
 import { CodePanel, CodeSkeleton } from './code-panel'
 import { Countdown } from './countdown'
@@ -20,8 +23,17 @@ export function LoginPage({ next }: { next?: string }) {
   const enter = useEnter(next)
   const { state, again } = useLoginByCode(enter)
   const [typing, setTyping] = useState(false)
+  const outage = useQuery(outageQuery).data
   return (
     <Entrance>
+      {outage && (
+        <div role="alert" className={styles.outage}>
+          <CloudOff size={24} aria-hidden="true" />
+          <p>
+            <b>{errorTexts.noTelegram.title}.</b> {authTexts.outage}
+          </p>
+        </div>
+      )}
       {typing ? (
         <TypedCodeForm onLogin={enter} onBack={() => setTyping(false)} />
       ) : (

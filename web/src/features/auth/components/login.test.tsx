@@ -35,6 +35,15 @@ test('shows the code, the number and the ways to the bot', async () => {
   expect(screen.getByRole('timer')).toHaveTextContent('10:00')
 })
 
+test.each([
+  ['has lost Telegram', answer('GET /api/auth/bot-info', { ...aBot, telegram: false })],
+  ['has started without Telegram', failing('GET /api/auth/bot-info', 503, 'upstream_busy')],
+])('says so when the server %s', async (_, handler) => {
+  server.use(handler)
+  renderApp('/login')
+  expect(await screen.findByRole('alert')).toHaveTextContent(/can’t reach Telegram.*still play/)
+})
+
 test('tells the server what this device is called', async () => {
   let body: unknown
   server.use(

@@ -18,12 +18,15 @@ export const filesQuery = (query: FileQuery, page = 1) =>
     ...(query.search !== undefined && { gcTime: 30 * 60_000, meta: { stored: false } }),
   })
 
-/** The newest films and episodes that play without Telegram. */
-export const atHomeFilesQuery = filesQuery({
-  ...queryOf({ home: true, type: 'video' }, 'new'),
-  folder_id: ROOT,
-  recursive: '1',
-})
+/** The films and episodes that play without Telegram: the kept ones, then the newest. */
+export const atHomeFilesQuery = (more?: FileQuery) =>
+  filesQuery({
+    ...queryOf({ home: true, type: 'video' }, 'new'),
+    folder_id: ROOT,
+    recursive: '1',
+    kept_first: '1',
+    ...more,
+  })
 
 /** The ids of a list of files in its order: the first 10,000. */
 export const fileIdsQuery = (query: FileQuery) =>

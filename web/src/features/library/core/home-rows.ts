@@ -29,3 +29,15 @@ export function recentEntries(files: MediaFile[], all: Series[]): Entry[] {
   })
   return [...new Map(entries.map((entry) => [entry.key, entry])).values()]
 }
+
+/** Returns the cards of some files at home and of the other series there, the kept ones first. */
+export function atHomeEntries(files: MediaFile[], all: Series[]): Entry[] {
+  const listed = new Map(files.map((file) => [file.id, file]))
+  const others = all.filter(({ file_ids }) => !file_ids.some((id) => listed.has(id)))
+  const entries = [...recentEntries([...listed.values()], all), ...others.map(seriesEntry)]
+  const isKept = ({ item }: Entry) =>
+    item.type === 'series'
+      ? item.series.kept || item.series.file_ids.some((id) => listed.get(id)?.kept)
+      : item.type === 'file' && item.file.kept
+  return [...entries.filter(isKept), ...entries.filter((entry) => !isKept(entry))]
+}

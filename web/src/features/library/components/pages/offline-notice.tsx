@@ -6,10 +6,10 @@ import { keepTexts } from '@/lib/texts/keeps'
 import { homeTexts as texts } from '@/lib/texts/library'
 import { usePendingChanges } from '../../api/changes'
 import { connectionQuery } from '../../api/connection'
-import { atHomeFilesQuery } from '../../api/files'
+import { atHomeFilesQuery, PAGE_SIZE } from '../../api/files'
 import { atHomeSeriesQuery } from '../../api/series'
 import { filesAfter } from '../../core/change'
-import { recentEntries, ROW_LENGTH } from '../../core/home-rows'
+import { atHomeEntries, ROW_LENGTH } from '../../core/home-rows'
 import { CardRow } from '../cards/card-row'
 import styles from './home-page.module.css'
 
@@ -17,11 +17,19 @@ import styles from './home-page.module.css'
 export function OfflineNotice({ channelLost = false }) {
   const connection = useQuery(connectionQuery)
   const offline = channelLost || (connection.isSuccess && !connection.data.telegram)
-  const files = useQuery({ ...atHomeFilesQuery, enabled: offline, staleTime: 0 }).data?.files
+  const files = useQuery({ ...atHomeFilesQuery(), enabled: offline, staleTime: 0 }).data?.files
+  // The episodes of one long series can fill that list.
+  const films = useQuery({
+    ...atHomeFilesQuery({ hide_episodes: '1' }),
+    enabled: offline && files?.length === PAGE_SIZE,
+    staleTime: 0,
+  }).data?.files
   const series = useQuery({ ...atHomeSeriesQuery, enabled: offline, staleTime: 0 }).data ?? []
   const changes = usePendingChanges()
   if (!offline) return null
-  const entries = recentEntries(filesAfter(files ?? [], changes), series).slice(0, ROW_LENGTH)
+  const entries = files
+    ? atHomeEntries(filesAfter([...files, ...(films ?? [])], changes), series).slice(0, ROW_LENGTH)
+    : []
   return (
     <>
       {!channelLost && (
