@@ -1,35 +1,8 @@
 package subtitle
 
-import (
-	"path"
-	"slices"
-	"strings"
-	"unicode"
-
-	"github.com/teleplay/teleplay/internal/media/charset"
-)
+import "github.com/teleplay/teleplay/internal/media/charset"
 
 // decode returns the text of a file in this language; "" = the language is unknown.
 func decode(data []byte, language string) string {
 	return charset.Decode(data, charset.Hints{Language: language, Frequent: ':', MaxBytes: maxText}) // each time has colons
-}
-
-// subtitleNotes are words that may follow the language in the name of a file.
-var subtitleNotes = strings.Fields("forced sdh cc hi sub subs default full foreign sync synced")
-
-// languageAtEnd returns the language with which the name of a file ends, or "". A word further ahead belongs to the title, as
-// in The.Italian.Job.srt.
-func languageAtEnd(name string) string {
-	name = strings.ToLower(strings.TrimSuffix(name, path.Ext(name)))
-	if code, _ := Language(strings.TrimPrefix(path.Ext(name), ".")); strings.Contains(code, "-") { // it has a region, as in zh-TW
-		return code
-	}
-	words := strings.FieldsFunc(name, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
-	for _, word := range slices.Backward(words) {
-		if isCounter := len(word) == 1 && unicode.IsDigit(rune(word[0])); !isCounter && !slices.Contains(subtitleNotes, word) {
-			code, _ := Language(word)
-			return code
-		}
-	}
-	return ""
 }

@@ -13,6 +13,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/media/charset"
 )
 
 // MaxSize is the size in bytes of the largest subtitle file.
@@ -46,7 +48,7 @@ func ToVTT(name string, data []byte) []byte { return ToVTTFrom(name, data, 0) }
 
 // ToVTTFrom does what ToVTT does, for a player whose time 0 is at start in the film.
 func ToVTTFrom(name string, data []byte, start time.Duration) []byte {
-	text := normalize(decode(data, languageAtEnd(name)))
+	text := normalize(decode(data, charset.LanguageAtEnd(name, Language)))
 	cues := parseASS(text)
 	if len(cues) == 0 {
 		cues = parseSRT(text)

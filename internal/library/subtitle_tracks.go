@@ -20,12 +20,13 @@ const (
 // SubtitleWindow has the subtitles of a track inside a film that are shown from some second until End.
 type SubtitleWindow struct {
 	Body  []byte
-	IsPGS bool // false = WebVTT
+	IsPGS bool // false = text
 	End   float64
 }
 
 // SubtitleWindow reads the subtitle track with this number between two seconds of film time. The window may end earlier.
-func (s *Streams) SubtitleWindow(ctx context.Context, f teleplay.File, number int, from, to float64) (SubtitleWindow, error) {
+// With styled, a track that has styles comes as ASS instead of WebVTT.
+func (s *Streams) SubtitleWindow(ctx context.Context, f teleplay.File, number int, from, to float64, styled bool) (SubtitleWindow, error) {
 	release, err := s.windows.Wait(ctx)
 	if err != nil {
 		return SubtitleWindow{}, err
@@ -39,7 +40,11 @@ func (s *Streams) SubtitleWindow(ctx context.Context, f teleplay.File, number in
 		}
 	}
 	s.tracks.use(key, track)
-	body, end, err := track.Window(film, from, to)
+	read := track.Window
+	if styled {
+		read = track.StyledWindow
+	}
+	body, end, err := read(film, from, to)
 	return SubtitleWindow{body, track.IsPGS(), end}, err
 }
 

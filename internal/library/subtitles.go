@@ -75,6 +75,10 @@ var ErrLargeSubtitle = teleplay.Fail(teleplay.ErrInvalid, "", "a subtitle file m
 
 // WebVTT converts a subtitle file, for a player whose time 0 is at start in the film.
 func (s *Streams) WebVTT(ctx context.Context, f teleplay.File, start time.Duration) ([]byte, error) {
+	return s.convertSubtitles(ctx, f, func(data []byte) []byte { return subtitle.ToVTTFrom(f.Name, data, start) })
+}
+
+func (s *Streams) convertSubtitles(ctx context.Context, f teleplay.File, convert func(data []byte) []byte) ([]byte, error) {
 	if f.Size > subtitle.MaxSize {
 		return nil, ErrLargeSubtitle
 	}
@@ -91,5 +95,5 @@ func (s *Streams) WebVTT(ctx context.Context, f teleplay.File, start time.Durati
 	if _, err := io.ReadFull(s.Seekable(ctx, f), data); err != nil {
 		return nil, err
 	}
-	return subtitle.ToVTTFrom(f.Name, data, start), nil
+	return convert(data), nil
 }

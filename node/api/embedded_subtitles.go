@@ -21,7 +21,7 @@ func (rt trackRoutes) serveWindow(ctx context.Context, q *request, f teleplay.Fi
 	if !ok || track > maxTrack {
 		q.refuse(invalidField("track", "track must be an integer from 0 to 99"))
 	}
-	from := querySeconds(q, "from")
+	from, styled := querySeconds(q, "from"), q.queryFlag("styled")
 	to := from + usualWindow
 	if q.queryParam("to") != nil {
 		to = max(querySeconds(q, "to"), from+1)
@@ -29,11 +29,11 @@ func (rt trackRoutes) serveWindow(ctx context.Context, q *request, f teleplay.Fi
 	if q.invalid != nil {
 		return q.invalid
 	}
-	w, err := rt.streams.SubtitleWindow(ctx, f, int(track), from, to)
+	w, err := rt.streams.SubtitleWindow(ctx, f, int(track), from, to, styled)
 	if err != nil {
 		return err
 	}
-	contentType := webVTT
+	contentType := subtitleType(w.Body)
 	if w.IsPGS {
 		contentType = "application/octet-stream"
 	}

@@ -24,7 +24,7 @@ func subtitledFilm(t *testing.T) []byte {
 	needs.Program(t, "ffmpeg")
 	path := filepath.Join(t.TempDir(), "film.mkv")
 	command := exec.Command("ffmpeg", append(strings.Fields("-v error -copyts -f lavfi -i color=black:160x90:1:d=20 -f lavfi -i anullsrc=r=8000:d=20 -f srt -i - -fix_sub_duration "+
-		"-i ../../internal/testkit/clips/pgs/testdata/boxes.sup -map 0 -map 1 -map 2 -map 2 -map 3 -map 3 -c:v libx264 -preset ultrafast -pix_fmt yuv420p -g 2 -c:a flac -c:s copy -c:s:3 dvdsub "+
+		"-i ../../internal/testkit/clips/pgs/testdata/boxes.sup -map 0 -map 1 -map 2 -map 2 -map 3 -map 3 -c:v libx264 -preset ultrafast -pix_fmt yuv420p -g 2 -c:a flac -c:s copy -c:s:1 ass -c:s:3 dvdsub "+
 		"-metadata:s:a language=eng -metadata:s:s language=eng -metadata:s:s:2 language=fre -disposition:s:1 forced"), path)...)
 	command.Stdin = strings.NewReader("1\n00:00:01,000 --> 00:00:12,000\nLong <b>&</b>\n\n2\n00:00:15,000 --> 00:00:16,000\nLate\n")
 	if out, err := command.CombinedOutput(); err != nil {
@@ -48,11 +48,14 @@ func TestSubtitlesInsideAFilm(t *testing.T) {
 		follower.t = t
 		follower.wantStatus(200, call{method: "GET", path: "/ready"})
 		for query, token := range map[string]string{"": token, "&ticket=" + srv.ticket(token, film.ID, "").Ticket: ""} {
+			styled := follower.wantStatus(200, call{method: "GET", path: base + "subtitles/1?styled=1&from=13" + query, token: token})
+			wantScript(t, styled.body, "0,0:00:15.00,0:00:16.00,Default,,0,0,0,,Late")
 			for window, want := range map[string]string{
-				"0?from=4.5":         "14.5 WEBVTT\n\n00:00:01.000 --> 00:00:12.000\nLong <b>&amp;</b>\n",
-				"0?from=13&to=99999": "73 WEBVTT\n\n00:00:15.000 --> 00:00:16.000\nLate\n",
-				"0?from=13&to=0":     "14 WEBVTT\n",
-				"2?from=1.5&to=2":    "2.5 PG\x00\x01\x5f\x90",
+				"0?from=4.5":              "14.5 WEBVTT\n\n00:00:01.000 --> 00:00:12.000\nLong <b>&amp;</b>\n",
+				"0?from=13&to=99999":      "73 WEBVTT\n\n00:00:15.000 --> 00:00:16.000\nLate\n",
+				"0?from=13&to=0&styled=1": "14 WEBVTT\n",
+				"0?from=13&to=0":          "14 WEBVTT\n",
+				"2?from=1.5&to=2":         "2.5 PG\x00\x01\x5f\x90",
 			} {
 				a := follower.wantStatus(200, call{method: "GET", path: base + "subtitles/" + window + query, token: token})
 				if got := a.Header.Get("Window-End") + " " + string(a.body); got != want && !(window[0] == '2' && strings.HasPrefix(got, want)) {
@@ -61,7 +64,7 @@ func TestSubtitlesInsideAFilm(t *testing.T) {
 			}
 		}
 	})
-	for _, bad := range []string{"x", "100", "0?from=-1", "0?to=NaN"} {
+	for _, bad := range []string{"x", "100", "0?from=-1", "0?to=NaN", "1?styled=x"} {
 		srv.wantError(422, "invalid", getWith(token, "%ssubtitles/%s", base, bad))
 	}
 	srv.wantError(404, "not_found", getWith(token, "%ssubtitles/3", base))
@@ -75,4 +78,12 @@ func TestSubtitlesInsideAFilm(t *testing.T) {
 		srv.wantFields(token, plan+"&subtitle=-1", chosen, `null null "direct"`)
 	}
 	srv.wantFields(token, plan+",pgs&subtitle=2", chosen, `2 null "direct"`)
+}
+
+// wantScript checks that a script has a style and only this dialogue.
+func wantScript(t *testing.T, script []byte, dialogue string) {
+	t.Helper()
+	if got := string(script); !strings.Contains(got, "\nStyle: Default,") || !strings.HasSuffix(got, "Text\nDialogue: "+dialogue+"\n") {
+		t.Errorf("want a style and only %q in\n%s", dialogue, got)
+	}
 }

@@ -72,3 +72,20 @@ func TestSlowReadersOfSubtitlesBlockNobody(t *testing.T) {
 		_ = a.Body.Close()
 	}
 }
+
+func TestSubtitleFilesKeepTheirStyles(t *testing.T) {
+	srv := newTestServer(t)
+	token := srv.login(srv.ada).AccessToken
+	get := func(text, query string) []byte {
+		f := srv.add(srv.ada, teleplay.File{Name: "Film.ru.ass", Kind: "document", Size: int64(len(text))})
+		srv.posts.given.Store(f.Message, []byte(text))
+		return srv.wantStatus(200, getWith(token, "/api/subtitles/%d%s", f.ID, query)).body
+	}
+	const style, dialogue = "Style: Default,Arial,20\r\n", "Dialogue: 0,0:00:01.00,0:00:02.00,,,0,0,0,,{\\pos(1,2)}\xcf\xf0\xe8\xe2\xe5\xf2\r\n"
+	wantScript(t, get(style+dialogue, "?styled=1"), `0,0:00:01.00,0:00:02.00,Default,,0,0,0,,{\pos(1,2)}Привет`)
+	for text, query := range map[string]string{style + dialogue: "", dialogue: "?styled=1", "0:0:1 --> 0:0:2\nПривет": "?styled=1"} {
+		if got := string(get(text, query)); got != "WEBVTT\n\n00:00:01.000 --> 00:00:02.000\nПривет\n" {
+			t.Errorf("%q with %q gave %q", text, query, got)
+		}
+	}
+}

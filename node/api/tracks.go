@@ -1,6 +1,7 @@
 package api
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"strconv"
@@ -50,9 +51,10 @@ func (trackRoutes) listSubtitles(ctx context.Context, q *request, id int32) erro
 }
 
 // serveSubtitle handles GET /api/subtitles/{id} and /api/public/{token}/subtitles/{id}: it sends a subtitle
-// file as WebVTT.
+// file as WebVTT, or with its styles.
 func (rt trackRoutes) serveSubtitle(ctx context.Context, q *request, id int32) error {
 	start := time.Duration(querySeconds(q, "start") * float64(time.Second))
+	styled := q.queryFlag("styled") && start == 0
 	if q.invalid != nil {
 		return q.invalid
 	}
@@ -60,17 +62,27 @@ func (rt trackRoutes) serveSubtitle(ctx context.Context, q *request, id int32) e
 	if err != nil {
 		return err
 	}
-	text, err := rt.streams.WebVTT(ctx, f, start)
+	var text []byte
+	if styled {
+		text, err = rt.streams.StyledSubtitles(ctx, f)
+	} else {
+		text, err = rt.streams.WebVTT(ctx, f, start)
+	}
 	if errors.Is(err, library.ErrLargeSubtitle) {
 		return invalidField("id", err.Error())
 	} else if err != nil {
 		return err
 	}
-	rt.sendSubtitles(q, webVTT, text)
+	rt.sendSubtitles(q, subtitleType(text), text)
 	return nil
 }
 
-const webVTT = "text/vtt; charset=utf-8"
+func subtitleType(text []byte) string {
+	if bytes.HasPrefix(text, []byte("WEBVTT")) {
+		return "text/vtt; charset=utf-8"
+	}
+	return "text/x-ssa; charset=utf-8"
+}
 
 func (rt trackRoutes) sendSubtitles(q *request, contentType string, body []byte) {
 	h := &q.Response.Header

@@ -138,7 +138,7 @@ func sendTrack(ctx context.Context, q *request, s source, index int, w *subtitle
 	}
 	streams, head, from, skipped := q.Streams(), []byte(w.format.head), w.start.Seconds(), time.Duration(0)
 	return q.SendPieces(w.format.contentType, func(ctx context.Context) (piece []byte, err error) {
-		window, err := streams.SubtitleWindow(ctx, s.file, number, from, s.facts.Duration+1)
+		window, err := streams.SubtitleWindow(ctx, s.file, number, from, s.facts.Duration+1, false)
 		piece, head = w.write(head, window.Body, skipped), nil
 		from = window.End
 		skipped = time.Duration(window.End * float64(time.Second)).Round(time.Millisecond)

@@ -5,6 +5,8 @@ import (
 	"encoding/binary"
 	"math"
 
+	"github.com/teleplay/teleplay/internal/media/ass"
+	"github.com/teleplay/teleplay/internal/media/charset"
 	"github.com/teleplay/teleplay/internal/media/container"
 	"github.com/teleplay/teleplay/subtitle"
 )
@@ -26,6 +28,17 @@ func writeVTT(codec string, packets []packet, from float64) []byte {
 		}
 	}
 	return subtitle.CuesToVTT(cues)
+}
+
+// writeASS returns a script with the dialogues that have not ended at the second from, or nil if the header has no styles.
+func writeASS(header string, packets []packet, from float64) []byte {
+	script := ass.Parse(header)
+	for _, p := range packets {
+		if p.end > from {
+			script.AddBlock(p.start, p.end, charset.Decode(p.data, charset.Hints{MaxBytes: maxPacket}))
+		}
+	}
+	return script.Bytes()
 }
 
 // writePGS returns the display set that is on the screen at the second from, and the later ones. Matroska

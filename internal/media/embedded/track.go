@@ -15,6 +15,7 @@ import (
 	"sort"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/media/charset"
 	"github.com/teleplay/teleplay/internal/media/container"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/playback"
@@ -44,8 +45,9 @@ var (
 
 // Track is a subtitle track of a film. It never changes, so any goroutine may use it.
 type Track struct {
-	codec string // as in facts.Track
-	size  int64  // of the film
+	codec  string // as in facts.Track
+	size   int64  // of the film
+	header string // of ASS
 	// index lists the subtitles by their start, and search finds those that it does not list.
 	index  []entry
 	read   func(s *container.Scanner, e entry, seen map[int64]bool) iter.Seq[packet] // seen has the offsets that it has read
@@ -95,6 +97,9 @@ func Open(r io.ReaderAt, size int64, number int) (*Track, error) {
 		return nil, cmp.Or(s.Err, error(errNoTrack))
 	}
 	t := &Track{codec: about.Codec, size: size}
+	if t.codec == "ass" {
+		t.header = charset.Decode(storage.Header, charset.Hints{MaxBytes: maxPacket})
+	}
 	if f.Container == "mp4" {
 		m := mp4{Storage: storage}
 		t.index, t.read = m.entries(m.Samples), readSample
@@ -134,6 +139,15 @@ func (t *Track) IsPGS() bool { return t.codec == "pgs" }
 // Window returns all subtitles that are shown at some moment between two seconds of film time. It may
 // end before the second to, so that it reads only a bounded part of the film, but always after from.
 func (t *Track) Window(r io.ReaderAt, from, to float64) (body []byte, end float64, err error) {
+	return t.window(r, from, to, false)
+}
+
+// StyledWindow does what Window does, but returns a whole ASS script if the track has styles.
+func (t *Track) StyledWindow(r io.ReaderAt, from, to float64) (body []byte, end float64, err error) {
+	return t.window(r, from, to, true)
+}
+
+func (t *Track) window(r io.ReaderAt, from, to float64, styled bool) (body []byte, end float64, err error) {
 	m := &meter{r: r, size: t.size, chunks: map[int64]bool{}}
 	found, end := t.lookUp(m, from, min(to, from+MaxWindow))
 	if t.search != nil {
@@ -148,6 +162,11 @@ func (t *Track) Window(r io.ReaderAt, from, to float64) (body []byte, end float6
 	slices.SortFunc(list, func(a, b packet) int { return cmp.Or(cmp.Compare(a.start, b.start), cmp.Compare(a.at, b.at)) })
 	if t.IsPGS() {
 		return writePGS(list, from), end, nil
+	}
+	if styled && t.header != "" {
+		if script := writeASS(t.header, list, from); script != nil {
+			return script, end, nil
+		}
 	}
 	return writeVTT(t.codec, list, from), end, nil
 }

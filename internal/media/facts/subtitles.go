@@ -7,6 +7,9 @@ import (
 	"github.com/teleplay/teleplay/internal/media/container"
 )
 
+// maxStyles is how many bytes of the header of a subtitle track are read. Fonts may follow the styles.
+const maxStyles = 256 << 10
+
 // Storage says how a film stores a subtitle track. Package embedded reads the subtitles with it. Its functions
 // read nothing of the head of the film, so they may be kept, and any goroutine may call them.
 type Storage struct {
@@ -22,6 +25,8 @@ type Storage struct {
 	Decode func(block []byte, limit int64) []byte
 	// IsWebM is true if two lines with a name and settings come before each text.
 	IsWebM bool
+	// Header has the styles of ASS.
+	Header []byte
 
 	// The track of an MP4 film has samples in its index, or in each moof.
 	Samples     iter.Seq[container.Sample]
@@ -46,9 +51,11 @@ func SubtitleStorage(s *container.Scanner, number int) (Storage, bool) {
 
 func (m *matroska) storage(entry container.Element) Storage {
 	unit, start, number := m.unit, m.start, m.number(entry)
+	header := m.s.Child(entry, idCodecConfig)
 	return Storage{
 		FilmTime: func(time int64) float64 { return float64(time)*unit/1e9 - start },
 		First:    m.body.Find(container.IDCluster).At,
+		Header:   m.decoder(entry, scopeConfig)(m.s.Head(header.Data, header.End, maxStyles), maxStyles),
 		Number:   number, Cues: m.body.Cues(number), Decode: m.decoder(entry, scopeFrames), IsWebM: strings.HasPrefix(m.text(entry, idCodec), "D_"),
 	}
 }
