@@ -1,3 +1,4 @@
+import { writeFileSync } from 'node:fs'
 import { expect, test } from '@playwright/test'
 import { Demo, Films } from './demo'
 import { HAS_OLD_BROWSER, OldBrowser } from './old-browser'
@@ -88,6 +89,12 @@ test('Chromium 77 with a remote control: log in, find a film and play it', async
   await test.step('a new film appears without a reload', async () => {
     await demo.send({ media: films.withoutThumbnail(films.webm()) })
     await shows('Sunrise')
+    const script = test.info().outputPath('Sunrise.en.ass')
+    writeFileSync(
+      script,
+      'Style: Default,Arial,20\nDialogue: 0,0:00:00.00,0:10:00.00,,,0,0,0,,Good morning',
+    )
+    await demo.send({ media: films.withoutThumbnail(script) })
   })
 
   await test.step('the film plays', async () => {
@@ -102,6 +109,14 @@ test('Chromium 77 with a remote control: log in, find a film and play it', async
     await expect.poll(async () => (await video()).time).toBeGreaterThan(time + 9)
     await expect.poll(async () => (await newestFile()).last_pos).toBeGreaterThan(9)
     await picture('player')
+  })
+
+  await test.step('ASS appears as plain text', async () => {
+    await tv.type('c')
+    await expect
+      .poll(() => tv.evaluate(() => document.querySelector('[data-subtitles] p')?.textContent))
+      .toBe('Good morning')
+    await picture('subtitles')
   })
 
   await test.step('the film gets a thumbnail', async () => {

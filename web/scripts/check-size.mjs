@@ -40,6 +40,12 @@ const sizes = [
     125,
     'kB',
   ],
+  [
+    'assjs, for styled subtitles',
+    kB(scripts.filter((name) => name.startsWith('subtitle-styled'))),
+    20,
+    'kB',
+  ],
   ['all styles', kB(assets.filter((name) => name.endsWith('.css'))), 26, 'kB'],
   ['fonts', assets.filter((name) => /\.(woff2?|ttf|otf)$/.test(name)).length, 1, 'file'],
 ]

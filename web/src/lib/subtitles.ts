@@ -14,6 +14,8 @@ export interface Subtitle extends TrackName {
   file?: number
   url?: string
   track?: number
+  /** The track is ASS. Of a file, only its content tells. */
+  styled?: boolean
 }
 
 export const readSubtitles = ({ id }: MediaFile, signal: AbortSignal) =>
@@ -27,14 +29,22 @@ export function subtitlesOf(files: Schemas['Subtitle'][], plan: Plan | undefined
     file: file.id,
     kind: 'text',
   }))
-  plan?.subtitles.forEach(({ kind, language, language_name, title, forced }, track) => {
+  plan?.subtitles.forEach(({ kind, codec, language, language_name, title, forced }, track) => {
     if (kind === 'other') return
     const names = title?.includes(language_name ?? '') ? [title] : [language_name, title]
     let words = names.filter(Boolean).join(' · ')
     if (forced && !/forced/i.test(words)) words = trackTexts.forced(words)
     const isTaken = words === '' || all.some(({ label }) => label === words)
     const label = isTaken ? trackTexts.numbered(words, track + 1) : words
-    all.push({ id: `track ${track}`, kind, language, label, forced, track })
+    all.push({
+      id: `track ${track}`,
+      kind,
+      language,
+      label,
+      forced,
+      track,
+      styled: codec === 'ass',
+    })
   })
   return all
 }

@@ -68,6 +68,7 @@ function OneToast({ toast: one }: { toast: Toast }) {
     <div
       role={one.failure ? 'alert' : undefined}
       className={styles.toast}
+      data-covers
       onPointerEnter={() => setHeld(true)}
       onPointerLeave={() => setHeld(false)}
       onFocus={() => setHeld(true)}

@@ -149,7 +149,7 @@ export function MediaStage({ loaded }: { loaded: Loaded }) {
       {!ended && !trouble && <SkipNote />}
 
       <div className={styles.bottom} data-bare={idle}>
-        <div className={styles.notes}>
+        <div className={styles.notes} data-covers-each>
           {why !== undefined && <RetryNote why={why} loaded={loaded} />}
           {method && !trouble && !state.verdict && (
             <StepNote key={`${file.id} ${method.version} ${method.reason}`} step={method} />

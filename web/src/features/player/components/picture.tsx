@@ -14,12 +14,12 @@ export function Picture({
 }: { media: HTMLMediaElement } & ComponentProps<'div'>) {
   const ref = useRef<HTMLDivElement>(null)
   const { subtitleSize, subtitleColour } = useStore(preferences)
-  const { canvas } = useStore(player.film)
+  const { overlay } = useStore(player.film)
   useLayoutEffect(() => (ref.current ? showIn(ref.current, media) : undefined), [media])
   useLayoutEffect(() => {
-    if (canvas) ref.current?.append(canvas)
-    return () => canvas?.remove()
-  }, [canvas])
+    if (overlay) ref.current?.append(overlay)
+    return () => overlay?.remove()
+  }, [overlay])
   return (
     <div
       {...rest}

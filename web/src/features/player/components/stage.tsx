@@ -23,7 +23,7 @@ export function Stage({ file, children, bare, ...handlers }: StageProps) {
   return (
     <main className={styles.stage} data-cinema data-bare={bare} {...handlers}>
       <title>{playerTexts.pageTitle(titleOf(file))}</title>
-      <header className={styles.top}>
+      <header className={styles.top} data-covers-each>
         <BackLink folder={file.folder_id ?? ROOT} />
         <div className={styles.name}>
           <h1 className={styles.title}>

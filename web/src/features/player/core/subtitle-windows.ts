@@ -35,7 +35,8 @@ export interface Cue {
   atTop: boolean
 }
 
-const secondsOf = (time: string) => time.split(':').reduce((sum, part) => sum * 60 + +part, 0)
+export const secondsOf = (time: string) =>
+  time.split(':').reduce((sum, part) => sum * 60 + +part, 0)
 
 /** Reads the WebVTT of a window, as the server writes it. */
 export function cuesOf(vtt: string): Cue[] {

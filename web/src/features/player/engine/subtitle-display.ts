@@ -1,29 +1,91 @@
 import { search } from '@/lib/request'
 import type { Subtitle } from '@/lib/subtitles'
 import type { Span } from '../core/subtitle-windows'
+import { SubtitleLayer } from './subtitle-layer'
 import { showPictures } from './subtitle-pictures'
-import { type SetDelay, showFile, showText } from './subtitle-track'
+import type { StyledLines } from './subtitle-styled'
+import { isScript, type SetDelay, showFile, showText } from './subtitle-track'
+import { type SubtitleWindow, SubtitleWindows } from './subtitle-windows'
 
 interface Options {
   file: number
   ticket: () => string | undefined
-  /** Given: the subtitles are pictures, and are drawn on it. */
-  canvas?: HTMLCanvasElement
+  /** The subtitles are drawn on it. It is a canvas if they are pictures. */
+  overlay: HTMLElement
   /** The pictures cannot be drawn. */
   onFailure: () => void
 }
 
-/** Shows subtitles until the signal is aborted. The player loads this module only for films that have some. */
+/** Chrome has what assjs needs since version 87, Safari since 16.4, and Firefox since 128. */
+const drawsStyles = () =>
+  'adoptedStyleSheets' in document &&
+  'registerProperty' in CSS &&
+  'fontBoundingBoxAscent' in TextMetrics.prototype
+
+/**
+ * Shows subtitles until the signal is aborted. The player loads this module only for films that have some.
+ * ASS is loaded as plain text too, which appears whenever its styles cannot be drawn.
+ */
 export function showSubtitle(
   media: HTMLMediaElement,
-  { label, url, track }: Subtitle,
+  { label, url, track, styled }: Subtitle,
   signal: AbortSignal,
-  { file, ticket, canvas, onFailure }: Options,
+  { file, ticket, overlay, onFailure }: Options,
 ): SetDelay {
-  if (url !== undefined) return showFile(media, label, url, signal)
   const urlOf = (span: Span) =>
     `/api/files/${file}/subtitles/${track}${search({ ...span, ticket: ticket() })}`
-  return canvas
-    ? showPictures(media, canvas, urlOf, signal, onFailure)
-    : showText(media, label, urlOf, signal)
+  if (overlay instanceof HTMLCanvasElement)
+    return showPictures(media, overlay, urlOf, signal, onFailure)
+
+  const layer = new SubtitleLayer(media as HTMLVideoElement, overlay, signal)
+  const scripts = drawsStyles() ? new Scripts(layer, signal) : undefined
+  if (styled) scripts?.follow((span) => `${urlOf(span)}&styled=1`)
+  const delayText =
+    url === undefined
+      ? showText(layer, label, urlOf, signal)
+      : showFile(layer, label, url, signal, scripts && ((text) => scripts.show([text])))
+  return (seconds) => {
+    delayText(seconds)
+    scripts?.setDelay(seconds)
+  }
+}
+
+/** Loads the code that draws ASS when the first script arrives. */
+class Scripts {
+  private lines?: Promise<StyledLines | undefined>
+  private windows?: SubtitleWindows
+  private delay = 0
+
+  constructor(
+    private readonly layer: SubtitleLayer,
+    private readonly signal: AbortSignal,
+  ) {}
+
+  /** Reads a track inside the film. An older node sends WebVTT instead. */
+  follow(urlOf: (span: Span) => string): void {
+    const show = (all: SubtitleWindow[]) => {
+      const texts = all.map(({ body }) => new TextDecoder().decode(body))
+      this.show(texts.every(isScript) ? texts : [])
+    }
+    this.windows = new SubtitleWindows(this.layer.media, urlOf, show, this.signal, () =>
+      this.show([]),
+    )
+  }
+
+  show(texts: string[]): void {
+    if (texts.length > 0)
+      this.lines ??= import('./subtitle-styled')
+        .then(({ StyledLines }) => new StyledLines(this.layer, this.signal))
+        .catch(() => undefined)
+    void this.lines?.then((lines) => {
+      lines?.setDelay(this.delay)
+      lines?.show(texts)
+    })
+  }
+
+  setDelay(seconds: number): void {
+    this.delay = seconds
+    this.windows?.setDelay(seconds)
+    void this.lines?.then((lines) => lines?.setDelay(seconds))
+  }
 }

@@ -18,7 +18,12 @@ async function messagesFor(cues: { startTime: number; endTime: number }[]) {
   vi.spyOn(track, 'addEventListener').mockImplementation((_, loaded) => {
     if (typeof loaded === 'function') loaded(new Event('load'))
   })
-  showFile(media, 'English', '/api/subtitles/1', new AbortController().signal)
+  showFile(
+    { media, showCues: () => undefined },
+    'English',
+    '/api/subtitles/1',
+    new AbortController().signal,
+  )
   await waitFor(() => expect(media).toContainElement(track))
   return toasts.get()
 }

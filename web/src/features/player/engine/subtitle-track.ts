@@ -2,19 +2,24 @@ import { toast, toastError } from '@/components/ui/toast'
 import { read } from '@/lib/http'
 import { trackTexts } from '@/lib/texts/player'
 import { cuesOf, type Span } from '../core/subtitle-windows'
+import type { SubtitleLayer } from './subtitle-layer'
 import { type SubtitleWindow, SubtitleWindows } from './subtitle-windows'
 
 /** Sets by how many seconds the subtitles on the screen come later. */
 export type SetDelay = (seconds: number) => void
 
-/** A text track of an element, which the browser draws until the signal is aborted. */
+type Layer = Pick<SubtitleLayer, 'media' | 'showCues'>
+
+export const isScript = (text: string) => text.startsWith('[Script Info]')
+
+/** A text track of a film. The browser times its cues, and the layer draws them until the signal is aborted. */
 class Cues {
   private readonly element = document.createElement('track')
   private readonly times = new Map<TextTrackCue, [start: number, end: number]>()
   private delay = 0
 
   constructor(
-    private readonly media: HTMLMediaElement,
+    private readonly layer: Layer,
     label: string,
     private readonly signal: AbortSignal,
   ) {
@@ -26,7 +31,8 @@ class Cues {
     const { element, signal } = this
     signal.throwIfAborted()
     element.src = URL.createObjectURL(vtt)
-    this.media.append(element)
+    this.layer.media.append(element)
+    element.addEventListener('cuechange', () => this.draw(), { signal })
     element.track.mode = 'showing'
     signal.addEventListener('abort', () => {
       element.track.mode = 'disabled'
@@ -53,20 +59,32 @@ class Cues {
       cue.startTime = start + seconds
       cue.endTime = end + seconds
     }
+    if (this.times.size > 0) this.draw()
+  }
+
+  private draw(): void {
+    this.layer.showCues(Array.from(this.element.track.activeCues ?? []) as VTTCue[])
   }
 }
 
 /** Shows a subtitle file until the signal is aborted. Its text is fetched once, so it outlives the node. */
 export function showFile(
-  media: HTMLMediaElement,
+  layer: Layer,
   label: string,
   url: string,
   signal: AbortSignal,
+  /** Given: it gets the file with its styles, if it has some. */
+  showScript?: (text: string) => void,
 ): SetDelay {
-  const cues = new Cues(media, label, signal)
-  read(url, signal)
-    .then(async (response) => {
-      if ((await cues.open(await response.blob())) === 0)
+  const cues = new Cues(layer, label, signal)
+  const textAt = async (url: string) => (await read(url, signal)).text()
+  textAt(showScript ? `${url}?styled=1` : url)
+    .catch(() => textAt(url))
+    .then(async (text) => {
+      const styled = isScript(text)
+      if (styled) showScript?.(text)
+      const vtt = new Blob([styled ? await textAt(url) : text], { type: 'text/vtt' })
+      if ((await cues.open(vtt)) === 0 && !styled)
         toast({ text: trackTexts.unreadable, failure: true })
     })
     .catch((error: unknown) => {
@@ -77,12 +95,12 @@ export function showFile(
 
 /** Shows a text track from inside the film until the signal is aborted. */
 export function showText(
-  media: HTMLMediaElement,
+  layer: Layer,
   label: string,
   urlOf: (span: Span) => string,
   signal: AbortSignal,
 ): SetDelay {
-  const cues = new Cues(media, label, signal)
+  const cues = new Cues(layer, label, signal)
   // A browser removes the cues that a track gets before it has loaded.
   const opened = cues.open(new Blob(['WEBVTT\n'], { type: 'text/vtt' }))
   // Each window has all cues that reach into it.
@@ -96,7 +114,7 @@ export function showText(
     }
   }
   const show = (all: SubtitleWindow[]) => void opened.then(() => all.slice(-1).forEach(add))
-  const windows = new SubtitleWindows(media, urlOf, show, signal)
+  const windows = new SubtitleWindows(layer.media, urlOf, show, signal)
   return (seconds) => {
     cues.setDelay(seconds)
     windows.setDelay(seconds)

@@ -26,6 +26,8 @@ export class SubtitleWindows {
     /** Gets all windows, without gaps between them, each time that one has arrived. */
     private readonly show: (windows: SubtitleWindow[]) => void,
     private readonly signal: AbortSignal,
+    /** Gets an error that asking again would not mend. */
+    private readonly fail: (error: unknown) => void = toastError,
   ) {
     for (const type of ['timeupdate', 'seeking', 'seeked', 'loadeddata', 'canplay'])
       media.addEventListener(type, () => this.look(), { signal })
@@ -80,7 +82,7 @@ export class SubtitleWindows {
       if (!isTransient(error)) {
         // The next minute counts as asked for, so that the message does not come again at once.
         this.asking = { span: { ...span, to: span.from + 60 }, ended }
-        toastError(error)
+        this.fail(error)
         return
       }
       const rest = Math.max(retryPause(this.failures++), restOf(error))

@@ -20,8 +20,8 @@ export interface SubtitleState {
   subtitle?: Subtitle
   /** Subtitles appear so many seconds later than the film or their file says. */
   delay: number
-  /** It belongs on top of the film, if the subtitles are pictures that the browser draws. */
-  canvas?: HTMLCanvasElement
+  /** It belongs on top of the film, and has the subtitles that the browser draws. */
+  overlay?: HTMLElement
 }
 
 /** Reports whether a node must draw these subtitles into the picture. */
@@ -113,18 +113,18 @@ export class Subtitles {
     this.shown?.abort()
     this.shown = new AbortController()
     this.setDelay = undefined
-    this.change({ delay: 0, canvas: undefined })
+    this.change({ delay: 0, overlay: undefined })
     if (subtitle === undefined || isBurntIn(subtitle)) return
     const signal = AbortSignal.any([this.signal, this.shown.signal])
-    const canvas = subtitle.kind === 'pgs' ? document.createElement('canvas') : undefined
-    this.change({ canvas })
+    const overlay = document.createElement(subtitle.kind === 'pgs' ? 'canvas' : 'div')
+    this.change({ overlay })
     const onFailure = () => {
       pgs.failed = true
       this.asked ??= -1
       this.show(subtitle)
       void this.askToBurn()
     }
-    const options = { file: this.file.id, ticket: () => this.ticket, canvas, onFailure }
+    const options = { file: this.file.id, ticket: () => this.ticket, overlay, onFailure }
     loadDisplay().then(({ showSubtitle }) => {
       if (signal.aborted) return
       this.setDelay = showSubtitle(this.media, subtitle, signal, options)

@@ -53,7 +53,7 @@ export function Controls({
   const { tracks, plan } = useStore(player.film)
   const { media, film } = loaded
   return (
-    <div className={styles.controls} dir="ltr" role="group" aria-label={texts.controls}>
+    <div className={styles.controls} data-covers dir="ltr" role="group" aria-label={texts.controls}>
       <div className={styles.row} data-arrows-seek>
         <PlayButton
           ref={playButton}
