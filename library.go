@@ -76,6 +76,7 @@ type FileWork struct {
 
 	Role            Role
 	Season, Episode int    // 0 = the file has none
+	LastEpisode     int    // of a file with several episodes; 0 = it has at most one
 	Part            int    // the part of a film, or the disc of a song; 0 = none
 	Label           string // the name of a version or an extra, or the title of an episode
 	Book            bool   // true = the file is a song of an album that is an audiobook

@@ -58,7 +58,11 @@ func (f File) Label() string {
 		return f.Name
 	}
 	if f.Kind == Video {
-		if label := f.Title().Label(); label != "" {
+		t, last := f.Title(), 0
+		if f.Work != nil && f.Work.Episode == t.Episode {
+			last = f.Work.LastEpisode
+		}
+		if label := title.Title(t).LabelUpTo(last); label != "" {
 			return label
 		}
 	}

@@ -24,7 +24,9 @@ var addedNames = map[string]string{
 	"node/api.Leader.Parts": "the last field, which grows instead of Leader",
 	"bot.Options.Parts":     "the last field, which grows instead of Options",
 
-	"teleplay.Tags.Genre":     "tells a book from music",
+	"teleplay.Tags.Genre":           "tells a book from music",
+	"teleplay.FileWork.LastEpisode": "the label of a file with several episodes names them all",
+
 	"teleplay.FileWork.Book":  "players and the rules of progress treat a book differently",
 	"teleplay.FileWork.Cover": "a song shows the cover of its album",
 

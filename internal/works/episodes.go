@@ -30,6 +30,7 @@ type episode struct {
 
 // placeEpisodes places the videos that are episodes, and returns the others.
 func placeEpisodes(t *trace, videos []*video) (others []*video) {
+	readRunningNumbers(videos)
 	var found []*episode
 	var unnumbered []*video
 	for _, v := range videos {
@@ -40,6 +41,7 @@ func placeEpisodes(t *trace, videos []*video) (others []*video) {
 			unnumbered = append(unnumbered, v)
 		}
 	}
+	countWithinYears(found)
 	cutSeasons(found)
 	findShows(found)
 	type list struct {
@@ -91,9 +93,11 @@ func readEpisode(v *video) *episode {
 		(season != nil && strconv.Itoa(season.season) == m[2] || season == nil && m[1] == "" && v.folder.collection == shows) {
 		l.Readings = read(m[1] + "S" + m[2] + "E" + m[3])
 	}
+	isDoubtful := v.readDoubtfulWords(&l)
 	t := l.Episode
 	e := &episode{video: v, series: l.seriesName(t), form: l.Form, season: t.Season, number: t.Episode, last: l.LastEpisode, title: t.Title}
 	e.series.IDs = teleplay.ProviderIDs{} // an id in the name of an episode can be that of the episode
+	e.needsList = isDoubtful && !v.folder.promisesEpisodes()
 	e.special = l.Form == title.SeasonAndEpisode && t.Season == 0
 	if day, err := time.Parse(time.DateOnly, l.Date); err == nil && l.Form < title.EpisodeWord {
 		e.dated, e.season, e.number = true, day.Year(), int(day.Month())*100+day.Day()
@@ -147,7 +151,7 @@ func (v *video) lastsLikeEpisode() bool {
 // "Season 1/7.mkv" and "Harbour/Harbour 102.mkv".
 func (e *episode) readBareNumber(season *folder) bool {
 	home := e.folder.home
-	text, show := e.text, home.asShow
+	text, show := strings.Map(teleplay.PlainDigit, e.text), home.asShow
 	if season != nil && season.series.Key != "" {
 		show = season.series
 		if e.key == season.key {
@@ -297,6 +301,8 @@ func (e *episode) isEpisode(inList bool) bool {
 		return true
 	case !home.mayHaveWorks() || e.needsList && !inList:
 		return false
+	case e.isCounted:
+		return true
 	case e.folder.nearest(ofSeason) != nil:
 		return e.season > 0 || e.series.Key != "" || home.hasSeasons || home.collection == shows
 	case e.dated:
@@ -350,7 +356,7 @@ func (v *video) placeWithoutNumber(seriesIn map[*folder]Name) bool {
 	switch {
 	case v.isRecording() || !home.mayHaveWorks():
 		return false
-	case season == nil && v.namesWork() && v.Film.Year > 0:
+	case (season == nil || season.key == v.key && v.YearInBrackets) && v.namesWork() && v.Film.Year > 0:
 		return false // a film can lie in the folder of its series
 	case season != nil && season.series.Key != "" && !home.isShow:
 		series = seriesIn[v.folder]

@@ -6,13 +6,14 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/works/title"
 )
 
 const (
 	// seasonStep and episodeStep leave room between two episodes for parts, and for episode 12.5.
-	seasonStep, episodeStep = 1_000_000, 10
-	specialsSeason          = 10_000 // higher than every season, also where seasons are years
-	firstUnnumbered         = 50_000 // episodes without a number follow the others of their season
+	seasonStep, episodeStep = 100_000_000_000, 10
+	specialsSeason          = 10_000               // higher than every season, also where seasons are years
+	firstUnnumbered         = title.MaxEpisode + 1 // episodes without a number follow the others of their season
 )
 
 // EpisodeOrder returns the Order of an episode. Specials come after all seasons.

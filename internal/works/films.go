@@ -41,7 +41,7 @@ func placeFilms(videos []*video) {
 			edition = cmp.Or(v.edition, home.edition, rest, v.Film.Rest)
 			v.part, v.Resolution = cmp.Or(v.part, home.part), cmp.Or(v.Resolution, home.Resolution)
 		}
-		if name.Key == "" || !v.isFilm(byFolder && home.namesWork(), alone && home.hasFilmNFO && !home.general) {
+		if name.Key == "" || !v.isFilm(byFolder && home.namesWork(), alone && home.hasFilmNFO && !home.general || v.isDescribed(name)) {
 			if v.folder.collection != music { // a music video is not the household's own
 				v.place.Role = teleplay.RoleClip
 			}
@@ -114,11 +114,8 @@ func (v *video) isNamedBy(f *folder, alone bool) (rest string, ok bool) {
 		}
 		return v.Film.Title, true
 	}
-	// "Heat - Director's Cut" is a version of "Heat", but "Alien - Covenant" is not one of "Alien".
-	before, after, found := strings.Cut(v.Film.Title, " - ")
-	if found && Key(before) == f.key && sameYear &&
-		(f.namesWork() && v.Film.Year == 0 || readLabel(after).isGeneric()) {
-		return after, true
+	if version, ok := v.versionIn(f); ok && sameYear {
+		return version, true
 	}
 	isSequel := strings.HasPrefix(v.key, f.key) && !f.Release
 	return "", alone && (f.hasID() || f.namesWork() && v.Film.Year == 0 && !isSequel && !v.seemsHomeMade() && !v.isRecording() && v.fitsFilmFolder(f))
@@ -143,7 +140,7 @@ func (v *video) isFilm(inFilmFolder, described bool) bool {
 		return true
 	case v.isRecording():
 		return false
-	case v.Release || described || v.folder.companions[fold(v.stem)] || v.folder.companions[fold(v.realStem)]:
+	case v.Release || described:
 		return true
 	case v.Date != "" || !v.folder.mayHaveWorks():
 		return false

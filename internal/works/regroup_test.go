@@ -90,6 +90,7 @@ var (
 	randomSubs = strings.Split("Season #/|Subs/|Extras/|@.S0#.1080p/|Subs/@ S01E0#/|CD#/|Specials/|@.S01E0#/|Extras/@/|Scans/", "|")
 	randomStem = strings.Split("@|@|@ (200#)|@ (200#)|@.200#.1080p.BluRay|@ (200#) cd#|@ [tmdbid-#]|@ 200#|@ #|@ Part #|@ - Final Cut|"+
 		"@ S0#E0#|@ S01E0#|@ (200#) S0#E0#|@ - 0#|@ 10#|[G] @ - 0#|@ - OVA|@ - NCOP#|@ 2011-04-1#|@ Episode #|@ 1x#|@ S01E01 part#|@ special|"+
+		"0#. @ (200#)|#.@.2001.BluRay|@ (2001) #|@ 0# (2001)|@ # серия 200#|@ S01E0# - Trailer|Episode # - Sample|@ del #|@.3D.HSBS|@ - Open Matte|"+
 		"S01E0#|0#|#|0# - @|Episode #|video|movie|tvshow|poster|cover|back|theme|album|trailer|season0#|IMG_000#|VTS_0#_#|en|", "|")
 	randomEnds = strings.Fields(".mkv .mkv .mkv .mp4 .mp4 .mp4 .vob -trailer.mp4 -sample.mkv .srt .en.srt .mkv.de.srt .nfo .nfo " +
 		".jpg .jpg -poster.jpg -thumb.jpg -#.jpg .iso .extra.zip .mp3 .mp3 .de.ac3")

@@ -16,6 +16,7 @@ type video struct {
 	*entry
 	label
 	realKey   string // of the title in its real name, if that has a year and is not the name that counts
+	isCounted bool   // its neighbours show that the number in its name is that of an episode
 	isExtra   bool   // its name or its folder says so; it is one only if a work is there
 	extraOf   string // its name without a suffix such as "-trailer"
 	extraName string // what its name says behind the title and the year; "" = its suffix or its folder decides
@@ -131,7 +132,9 @@ func readDiscs(videos []*video) []*video {
 // placeVideos gives each video its work and its role.
 func placeVideos(t *trace, videos []*video) {
 	var main, extras, alone []*video
-	for _, v := range readDiscs(videos) {
+	videos = readDiscs(videos)
+	keepEpisodesNamedLikeExtras(videos)
+	for _, v := range videos {
 		if v.isExtra {
 			extras = append(extras, v)
 		} else {

@@ -15,7 +15,7 @@ import (
 
 // SeasonStep and EpisodeStep are the steps by which the number of an episode grows in the column
 // episode, so that all episodes of a series sort in one order: 12.5 comes between 12 and 13.
-const SeasonStep, EpisodeStep = 1_000_000, 10
+const SeasonStep, EpisodeStep = 100_000_000_000, 10
 
 // EpisodeOf returns the series to which a video belongs, and its place there. Videos with numbers
 // in their titles also form a series, for example "Toy Story 2" and "Toy Story 3", and so do the

@@ -41,7 +41,7 @@ const (
 )
 
 // selectFileWork selects the columns of teleplay.FileWork.
-const selectFileWork = `wk.id, wk.kind, wk.title, coalesce(wk.year, 0), f.role, f.season, f.episode_number, f.part,
+const selectFileWork = `wk.id, wk.kind, wk.title, coalesce(wk.year, 0), f.role, f.season, f.episode_number, f.last_episode, f.part,
 	coalesce((SELECT nullif(e.title, '') FROM work_episodes e WHERE e.file_id = f.id AND e.work_id = f.work_id), ` + ShownLabel + `), ` + IsBook + `,
 	(SELECT etag FROM work_pictures WHERE f.role = 'song' AND work_id = f.work_id AND name = 'poster'),
 	(SELECT etag FROM work_pictures WHERE work_id = f.work_id AND name = 'backdrop'),
@@ -88,7 +88,7 @@ func FileScan() func(Scanner) (teleplay.File, error) {
 		&p.id, &p.user, &p.position, &p.duration, &p.completed, &p.updated,
 		(*sqldb.NullID)(&link.ID), &link.Salt, &link.Hash, (*sqldb.Time)(&link.Expires), &f.Favorite,
 		(*sqldb.NullID)(&work.ID), (*sqldb.NullText)(&work.Kind), (*sqldb.NullText)(&work.Title), &work.Year,
-		&work.Role, &work.Season, &work.Episode, &work.Part, &work.Label, &work.Book, (*sqldb.NullText)(&work.Cover),
+		&work.Role, &work.Season, &work.Episode, &work.LastEpisode, &work.Part, &work.Label, &work.Book, (*sqldb.NullText)(&work.Cover),
 		(*sqldb.NullText)(&work.Backdrop), (*sqldb.NullText)(&work.Still)}
 	return func(s Scanner) (teleplay.File, error) {
 		f.Progress, f.Link, f.Tags, f.Summary = nil, nil, teleplay.Tags{}, teleplay.FilmSummary{}

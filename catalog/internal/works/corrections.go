@@ -13,10 +13,11 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/works"
+	"github.com/teleplay/teleplay/internal/works/title"
 )
 
-// maxEpisodeNumber is the highest year, season and episode of a correction.
-const maxEpisodeNumber = 9999
+// maxYear is the highest year and season of a correction.
+const maxYear = 9999
 
 // rolesOf has the roles that a person can give a video of each kind of work. The first one is the default.
 var rolesOf = map[teleplay.WorkKind][]teleplay.Role{
@@ -33,10 +34,13 @@ type Corrections struct{ DB *store.DB }
 // decide. It ignores files that are no videos, because companions follow their videos. It fails with
 // ErrOwnerOnly for a shared file.
 func (cs Corrections) Correct(ctx context.Context, user int32, c works.Correction) (work int32, err error) {
-	for _, n := range []*int{&c.Year, c.Season, c.Episode} {
-		if n != nil && (*n < 0 || *n > maxEpisodeNumber) {
-			return 0, invalidCorrection("A year, a season and an episode must be numbers from 0 to 9999.")
+	for _, n := range []*int{&c.Year, c.Season} {
+		if n != nil && (*n < 0 || *n > maxYear) {
+			return 0, invalidCorrection("A year and a season must be numbers from 0 to 9999.")
 		}
+	}
+	if n := c.Episode; n != nil && (*n < 0 || *n > title.MaxEpisode) {
+		return 0, invalidCorrection("An episode must be a number from 0 to 2099999999.")
 	}
 	err = cs.DB.Write(ctx, "correct the grouping of files", func(t *store.Tx) error {
 		r := corrector{t, user}

@@ -228,7 +228,8 @@ func nextEpisode(t *store.Tx, f teleplay.File, series string, episode int64) (in
 	if err != nil || folder == 0 {
 		return 0, err
 	}
-	return firstEpisode(t, f, folder, series, fmt.Sprintf(`(episode < %d OR episode >= $4)`, store.SeasonStep), (episode/store.SeasonStep+1)*store.SeasonStep)
+	return firstEpisode(t, f, folder, series, fmt.Sprintf(`(episode < %d OR episode >= $4)`, int64(store.SeasonStep)),
+		(episode/store.SeasonStep+1)*store.SeasonStep)
 }
 
 // firstEpisode returns the id of the first video of a series in a folder that meets the condition,

@@ -278,6 +278,7 @@ func (d *describer) file(ctx context.Context, f works.ViewFile, sources bool) (i
 		season := seasonItem(w.ID, step)
 		out.ParentID, out.SeasonID, out.SeasonName, out.Overview = d.id(season), d.id(season), seasonName(season), f.Plot
 		out.ParentIndexNumber, out.IndexNumber = new(e.season), positive(e.number)
+		out.IndexNumberEnd = positive(f.Work.LastEpisode)
 		d.addSeries(&out, w)
 		out.setPictures(cmp.Or(ownPicture(f.File), backdropOf(w), posterOf(w)), picture{})
 	case e.kind == typeAudio:

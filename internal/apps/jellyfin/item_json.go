@@ -29,6 +29,7 @@ type item struct {
 	ProviderIDs                     struct{} `json:"ProviderIds"`
 
 	IndexNumber        *int   `json:",omitempty"`
+	IndexNumberEnd     *int   `json:",omitempty"`
 	ParentIndexNumber  *int   `json:",omitempty"`
 	ChildCount         int    `json:",omitempty"`
 	RecursiveItemCount int    `json:",omitempty"`

@@ -56,7 +56,7 @@ func readHeading(text string) claim {
 // readUnlabelled reads a phrase that can be anything: a title, a number, a list of genres, an advert or a sentence.
 func (r *captionReader) readUnlabelled(text string) {
 	text, r.counter = r.counter+text, ""
-	if all := words.Of(text); len(all) == 1 && countingWords[all[0]] != 0 {
+	if all := words.Of(text); len(all) == 1 && countedBy(all[0]) != 0 {
 		r.counter = all[0] + " "
 		return
 	}

@@ -70,7 +70,7 @@ func cutLabel(phrase string) (l label, value string) {
 			l = max(l, labels[word])
 		case seriesWords[word]:
 			l = max(l, titleLabel)
-		case countingWords[word] != 0:
+		case countedBy(word) != 0:
 			counts = true
 		case !bannerWords[word] && !joiningWords[word]:
 			return noLabel, phrase

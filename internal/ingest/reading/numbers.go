@@ -11,6 +11,29 @@ import (
 	"github.com/teleplay/teleplay/internal/works/title"
 )
 
+// counted is what a number counts.
+type counted uint8
+
+const (
+	seasons counted = iota + 1
+	episodes
+)
+
+// countedBy returns what the number beside a word in lower case counts, or 0.
+func countedBy(word string) counted {
+	switch m := title.MeaningOf(word); {
+	case strings.ContainsFunc(word, isChinese): // "40集" can be a total, so withLatinNumbers reads these
+		return 0
+	case word == "s" || word == "t" || m.Season >= title.InCaption:
+		return seasons
+	case word == "e" || m.Episode >= title.InCaption:
+		return episodes
+	}
+	return 0
+}
+
+func isChinese(r rune) bool { return unicode.Is(unicode.Han, r) }
+
 // token is a run of letters or of digits.
 type token struct {
 	word       string // in lower case
@@ -47,10 +70,10 @@ func (t tokens) at(i int) token {
 func (t tokens) value(i int) int {
 	n, err := strconv.Atoi(t.at(i).word)
 	if err != nil {
-		n = numberWords[t.at(i).word]
+		n = int(title.MeaningOf(t.at(i).word).Number)
 	}
 	next := t.at(i + 1)
-	hasUnit := next.gap == "" && !ordinalEndings[next.word] && countingWords[next.word] == 0 && next.word != "v"
+	hasUnit := next.gap == "" && !title.MeaningOf(next.word).Ending && countedBy(next.word) == 0 && next.word != "v"
 	if t.at(i).used || n >= firstYear || hasUnit {
 		return 0
 	}
@@ -62,20 +85,23 @@ func (t tokens) numberOf(i int) (n, first, last int) {
 	word, next := t[i].word, t.at(i+1)
 	switch {
 	case len(word) == 1: // as in "S02", but not in a checksum
-		if (next.gap == "" || strings.TrimSpace(next.gap) == ":") && (i == 0 || t[i].gap != "" || countingWords[t.at(i-2).word] != 0) {
+		if (next.gap == "" || strings.TrimSpace(next.gap) == ":") && (i == 0 || t[i].gap != "" || countedBy(t.at(i-2).word) != 0) {
 			n = t.value(i + 1)
 		}
 		return n, i, i + 1
-	case ordinalEndings[t.at(i-1).word] && t.value(i-2) > 0:
+	case title.MeaningOf(t.at(i-1).word).Ending && t.value(i-2) > 0 && (t[i-1].gap != " " || t[i-1].word[0] > unicode.MaxASCII):
 		return t.value(i - 2), i - 2, i
 	case t.value(i+1) > 0 && (word == "ep" || !strings.Contains(next.gap, "(")) && !strings.ContainsAny(next.gap, ",)]"):
-		if t.at(i+2).word == "عشر" || t.at(i+2).word == "عشرة" { // 11 to 19 in Arabic
-			return t.value(i+1) + 10, i, i + 2
+		if n, words := title.SpelledNumber(next.word, t.at(i+2).word, t.at(i+3).word); words > 1 {
+			return n, i, i + words
 		}
 		return t.value(i + 1), i, i + 1
-	case numberSigns[next.word]:
+	case title.MeaningOf(next.word).Filler && t.value(i+2) > 0:
 		return t.value(i + 2), i, i + 2
 	case strings.Trim(t[i].gap, " .°") == "":
+		if n, words := title.SpelledNumber(t.at(i-2).word, t.at(i-1).word, ""); words > 1 {
+			return n, i - words, i
+		}
 		return t.value(i - 1), i - 1, i
 	}
 	return 0, i, i
@@ -86,7 +112,10 @@ func (t tokens) numberOf(i int) (n, first, last int) {
 func cutNumbers(text string) (c claim, before, after string) {
 	t, start, end := tokenize(text), len(text), 0
 	for i := range slices.Backward(t) {
-		counted := countingWords[t[i].word]
+		counted := countedBy(t[i].word)
+		if c.episode > 0 && c.season == 0 && title.MeaningOf(t[i].word).Season == title.InSeries { // as in "Phần 2 Tập 1"
+			counted = seasons
+		}
 		if counted == 0 {
 			continue
 		}
@@ -100,7 +129,7 @@ func cutNumbers(text string) (c claim, before, after string) {
 				c.episode, last = t.value(last+1), last+1 // as in "S2 - 05"
 			}
 			c.season = n
-		case isBrief && i > 0 && countingWords[t.at(i-2).word] == 0, t.at(i-1).word == "img":
+		case isBrief && i > 0 && countedBy(t.at(i-2).word) == 0, t.at(i-1).word == "img":
 			continue
 		default:
 			c.episode, c.lastEpisode = n, max(c.episode, c.lastEpisode)
@@ -121,14 +150,16 @@ func cutNumbers(text string) (c claim, before, after string) {
 	return c, text[:start], text[end:]
 }
 
-var chineseNumber = regexp.MustCompile(`第 ?([0-9一二三四五六七八九十]+) ?([季期集话話])`)
+var chineseNumber = regexp.MustCompile(`第 ?([0-9一二三四五六七八九十百零]+) ?(\p{Han})`)
 
 // withLatinNumbers replaces "第二季" by "S02", and "第5集" by "E05".
 func withLatinNumbers(text string) string {
 	return chineseNumber.ReplaceAllStringFunc(text, func(found string) string {
 		m, letter := chineseNumber.FindStringSubmatch(found), "E"
-		if m[2] == "季" || m[2] == "期" {
+		if sign := title.MeaningOf(m[2]); sign.Season == title.Always {
 			letter = "S"
+		} else if sign.Episode != title.Always {
+			return found
 		}
 		return fmt.Sprintf(" %s%02d ", letter, title.Read("第"+m[1]+"集").Episode.Episode)
 	})

@@ -6,36 +6,8 @@ import (
 	"github.com/teleplay/teleplay/internal/ingest/words"
 )
 
-// counted is what a number counts.
-type counted uint8
-
-const (
-	seasons counted = iota + 1
-	episodes
-)
-
 // All words are in lower case.
 var (
-	countingWords = words.Map(map[string]counted{
-		`s t season staffel saison сезон сезона temporada temp stagione sezon seizoen musim mùa fasl mavsum الموسم موسم فصل עונה सीजन सीज़न 시즌 シーズン`: seasons,
-		`e ep eps epi episode episod folge épisode ép серия серія серии эпизод выпуск episodio episódio capítulo capitulo cap puntata odcinek
-			aflevering bölüm bolum tập qism seriya seria الحلقة الحلقه حلقة قسمت פרק एपिसोड ตอนที่ 화 회`: episodes,
-	})
-	ordinalEndings = words.Set(`st nd rd th й я ая ой ый ª º ère ème ra da`)
-	numberSigns    = words.Set(`no nr nº n number رقم ke`)
-	numberWords    = words.Map(map[string]int{
-		`one first primera primeira prima erste première первый первая الأول الاول الأولى الاولى الحادية اول`: 1,
-		`two second segunda seconda zweite deuxième второй вторая الثاني الثانى الثانية دوم`:                  2,
-		`three third tercera terceira terza dritte troisième третий третья الثالث الثالثة سوم`:                3,
-		`four fourth cuarta quarta vierte четвертый четвертая الرابع الرابعة چهارم`:                           4,
-		`five fifth quinta пятый пятая الخامس الخامسة پنجم`:                                                   5,
-		`six sixth sexta السادس السادسة ششم`:                                                                  6,
-		`seven seventh السابع السابعة هفتم`:                                                                   7,
-		`eight eighth الثامن الثامنة هشتم`:                                                                    8,
-		`nine ninth التاسع التاسعة نهم`:                                                                       9,
-		`ten tenth العاشر العاشرة دهم`:                                                                        10,
-	})
-
 	labels = words.Map(map[string]label{
 		`title name movie film filename titel título titulo nombre nome película pelicula filme titre nom titolo judul nama adı ismi isim tytuł phim tên
 			nomi название назва фильм фільм фильма сериала мультфильм اسم الاسم الفيلم فيلم العنوان نام عنوان فیلم नाम फिल्म फ़िल्म

@@ -4,6 +4,7 @@ import (
 	"math"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 )
 
 // episodeNumber is the part of a file name that says which episode a video is: the words start ≤ i <
@@ -11,40 +12,36 @@ import (
 type episodeNumber struct {
 	start, end      int
 	season, episode int
+	last, total     int  // as in "Episode 1-2 of 8"; 0 = none
 	between         bool // see Title.Between
 	form            Form
 }
 
-var (
-	seasons = []string{"season", "staffel", "saison", "сезон", "temporada", "stagione", "sezon", "säsong", "seizoen", "עונה", "الموسم", "فصل",
-		"sæson", "sesong", "kausi", "évad", "sezona", "sezonul", "řada", "σεζόν", "시즌", "シーズン", "sa\u0308song"}
-	episodes = []string{
-		"episode", "ep", "folge", "épisode", "серия", "серія", "сер", "эпизод",
-		"episodio", "episódio", "capítulo", "capitulo", "cap", "odcinek", "avsnitt", "aflevering", "bölüm", "blm",
-		"odc", "díl", "epizoda", "episodul", "rész", "afsnit", "jakso", "επεισόδιο", "פרק", "الحلقة", "حلقة", "قسمت", "एपिसोड", "পর্ব", "ตอนที่", "tập",
-		"e\u0301pisode", "capi\u0301tulo", "bo\u0308lu\u0308m", // macOS stores an accent as a character of its own after the letter
-	}
-	ordinals = []string{"st", "nd", "rd", "th", "й", "я", "ая", "ª", "º"}
-
-	// numberedWords has words whose number belongs to the title of a film, as in "Blue Submarine No. 6".
-	numberedWords = []string{"no", "vol", "part", "teil", "tag", "day", "movie", "chapter", "cd", "disc", "disk"}
+const (
+	// MaxEpisode is the highest number of an episode. Archives of video channels make it of a day, as in "s2023e2023031501". It fits 32 bits.
+	MaxEpisode = 2_099_999_999
+	// MaxEpisodesInFile limits ranges such as "101-103", so that other numbers are not taken for their end.
+	MaxEpisodesInFile = 30
+	// maxShortNumber is the highest number of an episode without another sign of a series.
+	maxShortNumber = 9999
 )
+
+// numberedWords has words whose number belongs to the title of a film, as in "Blue Submarine No. 6".
+var numberedWords = []string{"no", "vol", "part", "teil", "tag", "day", "movie", "chapter", "cd", "disc", "disk"}
 
 // findEpisode finds the episode in the file name. Forms that surely mean an episode, as S01E02 does,
 // take precedence over those that only probably do, as in "01 Pilot", even if they come later. In a
 // name with a date, a plain number is no episode.
 func (n *fileName) findEpisode(hasDate bool) (m episodeNumber, ok bool) {
-	for k, find := range []func(int) (episodeNumber, bool){n.seasonAndEpisode, n.episodeAfterWord, n.episodeBeforeWord} {
-		for i := range n.words {
-			if m, ok = find(i); ok {
-				m.form = EpisodeWord
-				if k == 0 {
-					m.form = SeasonAndEpisode
-				} else {
-					n.skipMore(&m)
-				}
-				return n.withSeason(m), true
-			}
+	for i := range n.words {
+		if m, ok = n.seasonAndEpisode(i); ok {
+			m.form = SeasonAndEpisode
+			return n.withSeason(m), true
+		}
+	}
+	for _, n.takesDoubtful = range []bool{false, true} {
+		if m, ok = n.findEpisodeWord(); ok {
+			return n.withSeason(m), true
 		}
 	}
 	if hasDate && !n.group {
@@ -67,6 +64,27 @@ func (n *fileName) findEpisode(hasDate bool) (m episodeNumber, ok bool) {
 	return m, false
 }
 
+// findEpisodeWord finds an episode that a word names, as in "Episode 3" and "1 серия из 8".
+func (n *fileName) findEpisodeWord() (m episodeNumber, ok bool) {
+	for _, find := range []func(int) (episodeNumber, bool){n.episodeAfterWord, n.episodeBeforeWord} {
+		for i := range n.words {
+			if m, ok = find(i); !ok {
+				continue
+			}
+			m.form = EpisodeWord
+			if number(n.word(m.end-1)) > 0 && n.isRangeEnd(m.end, m.episode) {
+				m.last, m.end = number(n.word(m.end)), m.end+1
+			}
+			n.skipMore(&m)
+			if m.total = n.totalAt(m.end, m.episode); m.total > 0 {
+				m.end += 2
+			}
+			return m, true
+		}
+	}
+	return m, false
+}
+
 // isEpisodeEnd reports whether the word after m belongs to the episode's number, as in "101-102", "104
 // v2" and "26 END".
 func (n *fileName) isEpisodeEnd(m episodeNumber) bool {
@@ -79,16 +97,24 @@ func (n *fileName) isEpisodeEnd(m episodeNumber) bool {
 // The result then begins at the first word that says the season or an episode.
 func (n *fileName) withSeason(m episodeNumber) episodeNumber {
 	for i := range m.start {
-		if season, ok := n.seasonAt(i); ok && (m.season == 0 || m.season == season) {
-			m.season, m.start = season, i
+		if c, ok := n.seasonAt(i, m.start); ok && (m.season == 0 || m.season == c.value) && !n.isSeasonInTitle(c, i) {
+			m.season, m.start = c.value, i
 			break
 		}
-		if _, ok := n.episodeAfterWord(i); ok {
+		if _, ok := n.episodeAfterWord(i); ok || readSign(n.word(i)).Episode != Never {
 			m.start = i
 			break
 		}
 	}
+	if c, ok := n.seasonAt(m.end, -1); ok && m.season == 0 && m.form == EpisodeWord && c.value < 100 && (n.endsAfter(c.end-1) || n.isYear(c.end)) {
+		m.season, m.end = c.value, c.end // as in "Folge 3 Staffel 2"
+	}
 	return m
+}
+
+// isSeasonInTitle reports whether the season at word i belongs to a title, as in "The Fifth Season" and "La quinta stagione".
+func (n *fileName) isSeasonInTitle(c count, i int) bool {
+	return c.spelled && (i == 1 && oneOf(n.word(0), []string{"the", "a", "la", "die", "de", "het"}) || i > 0 && c.Season != Always && n.isYear(c.end))
 }
 
 // seasonAndEpisode returns the number at word i that has both numbers, as S01E02, 1x02 and "Season 1
@@ -102,14 +128,15 @@ func (n *fileName) seasonAndEpisode(i int) (m episodeNumber, ok bool) {
 		found = found && (rest != "" || len(b) > 1 && strings.EqualFold(b[:1], "e"))
 	}
 	if found {
-		if rest == "" && len(a) == 5 { // S0615 is episode 15 of season 6
+		_, _, episodeFollows := cutEpisode(b)
+		if rest == "" && len(a) == 5 && !episodeFollows && n.meaning(i+1).Episode != Always { // S0615 is episode 15 of season 6
 			m.season, m.episode = s/100, s%100
 			return m, true
 		}
 		if rest == "" && i+1 < len(n.words) {
 			rest, m.end = b, i+2
-			if oneOf(b, episodes) && number(n.word(i+2)) > 0 {
-				rest, m.end = "e"+n.word(i+2), i+3
+			if c := n.wordThenNumber(i + 1); c.Episode == Always && c.value > 0 && !c.spelled {
+				rest, m.end = "e"+n.word(c.end-1), c.end
 			} else if e := number(b); e > 0 && e < 100 && len(b) == 2 && (n.gap(i+1) == " " || n.gap(i+1) == "-") {
 				rest = "e" + b
 			}
@@ -125,9 +152,9 @@ func (n *fileName) seasonAndEpisode(i int) (m episodeNumber, ok bool) {
 		}
 	}
 	if s, rest, ok := cutNumber(a, ""); ok && n.words[i].use != technicalWord && (s < 100 || s >= firstYear && s < lastYear) { // 1x02 is episode 2 of season 1
-		e, more, ok := cutNumber(rest, "x")
+		e, more, ok := cutLongNumber(rest, "x")
 		onlyEpisodesFollow := more == "" || len(rest) >= 6 && strings.Trim(more, "x0123456789") == ""
-		if ok && onlyEpisodesFollow && (len(rest) >= 3 || len(a) <= 4 && i > 0) && e < 1000 {
+		if ok && onlyEpisodesFollow && (len(rest) >= 3 || len(a) <= 4 && i > 0) && (e < 1000 || s >= firstYear && e > maxShortNumber) {
 			m.season, m.episode = s, e
 			n.skipMore(&m)
 			return m, true
@@ -147,7 +174,7 @@ func (n *fileName) skipMore(m *episodeNumber) {
 		if !ok && len(w) == 3 { // as in "2x03 - x04"
 			_, rest, ok = cutNumber(w, "x")
 		}
-		if n.gap(m.end) == "-" && len(w) == 2 && number(w) > m.episode {
+		if n.gap(m.end) == "-" && len(w) == 2 && number(w) > m.episode || len(w) > 1 && n.isRangeEnd(m.end, m.episode) {
 			rest, ok = "", true
 		}
 		if !ok || rest != "" {
@@ -159,81 +186,6 @@ func (n *fileName) skipMore(m *episodeNumber) {
 		}
 		m.end++
 	}
-}
-
-// seasonAt returns the season that word i and the words after it name without an episode, as "S2",
-// "2nd Season" and "第二季" do.
-func (n *fileName) seasonAt(i int) (season int, ok bool) {
-	a, b := n.word(i), n.word(i+1)
-	if s, rest, ok := cutNumber(a, "s"); ok && rest == "" && s < 100 && i > 0 {
-		return s, s > 0
-	}
-	if s := number(b); s > 0 && oneOf(a, seasons) && !strings.Contains(n.gap(i+1), "-") {
-		return s, true
-	}
-	if s, rest, ok := cutNumber(a, ""); ok && s > 0 {
-		// "5-й сезон" is Russian for season 5
-		c, d := n.word(i+2), n.word(i+3)
-		countsSeason := oneOf(rest, ordinals) ||
-			rest == "" && (number(c) == 0 || oneOf(d, episodes) || strings.HasPrefix(n.gap(i+1), "."))
-		return s, oneOf(b, seasons) && countsSeason || oneOf(c, seasons) && oneOf(b, ordinals)
-	}
-	after, ok := strings.CutPrefix(a, "第")
-	if !ok {
-		return 0, false
-	}
-	s, rest, ok := cutChineseNumber(after)
-	return s, ok && (strings.HasPrefix(rest, "季") || strings.HasPrefix(rest, "期"))
-}
-
-// episodeAfterWord returns the number at word i that names an episode without a season, as "Episode
-// 3", E02 and 第02話 do.
-func (n *fileName) episodeAfterWord(i int) (m episodeNumber, ok bool) {
-	a := n.word(i)
-	m.start, m.end = i, i+1
-	if e, _, ok := cutNumber(n.word(i+1), ""); ok && e > 0 && (e < firstYear || e > lastYear) && oneOf(a, episodes) && !strings.Contains(n.gap(i+1), "(") {
-		m.end, m.episode = i+2, e
-		return m, true
-	}
-	// IMG_E1234 is no episode, but the name that an iPhone gives an edited video.
-	e, rest, ok := cutEpisode(a)
-	if ok && rest == "" && e > 0 && (len(a) >= 3 || len(n.words) == 1) && !strings.EqualFold(n.word(i-1), "img") {
-		m.episode = e
-		return m, true
-	}
-	for _, word := range []string{"episode", "folge"} {
-		if e, rest, ok := cutNumber(a, word); ok && rest == "" && e > 0 {
-			m.episode = e
-			return m, true
-		}
-	}
-	e, rest, ok = cutChineseNumber(strings.TrimPrefix(a, "第"))
-	m.episode = e
-	if ok && e > 0 {
-		for _, sign := range []string{"話", "话", "集", "回", "회", "화"} {
-			if strings.HasPrefix(rest, sign) {
-				return m, true
-			}
-		}
-	}
-	return m, false
-}
-
-// episodeBeforeWord returns the number at word i that names an episode without a season, as "7 серия"
-// and "[20 of 25]" do.
-func (n *fileName) episodeBeforeWord(i int) (m episodeNumber, ok bool) {
-	e := number(n.word(i))
-	m = episodeNumber{start: i, end: i + 2, episode: e}
-	switch b, c := n.word(i+1), n.word(i+2); {
-	case e == 0 || e >= firstYear:
-		return m, false
-	case oneOf(b, episodes):
-		return m, true
-	case oneOf(c, episodes) && oneOf(b, ordinals), strings.ContainsAny(n.gap(i), "([") && strings.EqualFold(b, "of") && number(c) >= e:
-		m.end++
-		return m, true
-	}
-	return m, false
 }
 
 // looseNumber returns the value of word i if it could be the number of an episode, as in "05",
@@ -260,7 +212,7 @@ func (n *fileName) looseNumber(i int) (e int, ok bool) {
 func (n *fileName) isListNumber(i int) bool {
 	after := n.gap(i + 1)
 	return i == 0 && len(n.words) > 1 && !n.group && n.findYear(len(n.words)) < 0 &&
-		(n.word(0)[0] == '0' || strings.Contains(after, " -") || strings.Contains(after, "- ") || after == ". " || after == ") " && n.words[0].bracket == 0)
+		(beginsWithZero(n.word(0)) || strings.Contains(after, " -") || strings.Contains(after, "- ") || after == ". " || after == ") " && n.words[0].bracket == 0)
 }
 
 // isSeparateNumber reports whether the number in word i is that of an episode because it stands
@@ -290,7 +242,7 @@ func (n *fileName) isLastNumber(i int) bool {
 	if i == 0 || n.words[i].bracket > 0 || isResolution(w) || n.findYear(len(n.words)) > i {
 		return false
 	}
-	if w[0] == '0' && len(w) == 2 {
+	if beginsWithZero(w) && utf8.RuneCountInString(w) == 2 {
 		return number(n.word(i+1)) == 0 || isResolution(n.word(i+1)) // the 01 in "VTS_01_2" is no episode
 	}
 	if !n.group || !n.endsAfter(i) {
@@ -302,6 +254,11 @@ func (n *fileName) isLastNumber(i int) bool {
 		}
 	}
 	return true
+}
+
+func beginsWithZero(word string) bool {
+	r, _ := utf8.DecodeRuneInString(word)
+	return unicode.IsDigit(r) && digitValue(r) == 0
 }
 
 func isResolution(word string) bool { return oneOf(word, []string{"480", "576", "720", "1080"}) }
@@ -324,8 +281,8 @@ func (n *fileName) endsAfter(i int) bool {
 }
 
 func cutEpisode(s string) (n int, rest string, ok bool) {
-	if n, rest, ok = cutNumber(s, "ep"); !ok {
-		n, rest, ok = cutNumber(s, "e")
+	if n, rest, ok = cutLongNumber(s, "ep"); !ok {
+		n, rest, ok = cutLongNumber(s, "e")
 	}
 	return n, rest, ok
 }
@@ -339,8 +296,11 @@ func cutChineseNumber(s string) (n int, rest string, ok bool) {
 	for i, r := range s {
 		digit := strings.IndexRune("一二三四五六七八九", r)
 		switch {
+		case r == '百':
+			n = max(n%10, 1) * 100
+		case r == '零':
 		case r == '十':
-			n = max(n, 1) * 10
+			n += max(n%10, 1)*10 - n%10
 		case digit >= 0:
 			n += digit/len("一") + 1
 		default:

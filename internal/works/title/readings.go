@@ -2,7 +2,6 @@ package title
 
 import (
 	"regexp"
-	"slices"
 	"strings"
 )
 
@@ -24,6 +23,7 @@ type Readings struct {
 	Form    Form
 
 	LastEpisode    int    // as in "S01E01-E02"; 0 = the name has at most one episode
+	Total          int    // of the episodes, as in "Episode 1 of 8"; 0 = unknown
 	YearIsLast     bool   // Episode.Year stands behind the number, so it is not the year in which the series began
 	YearInBrackets bool   // of Film.Year
 	Date           string // as in "2024-07-12", "2024-07" or "12.07.24"; "" = none
@@ -33,8 +33,16 @@ type Readings struct {
 }
 
 // Read reads the name of a folder, or the name of a file without its extension.
-func Read(stem string) (r Readings) {
+func Read(stem string) Readings { return splitName(stem).read() }
+
+// ReadInSeries is Read for a file that probably is an episode. It also takes "Del 2", "Episode Two" and "e031501" for one.
+func ReadInSeries(stem string) Readings {
 	n := splitName(stem)
+	n.inSeries = true
+	return n.read()
+}
+
+func (n *fileName) read() (r Readings) {
 	date := n.findDate()
 	r.Film, r.Date, r.Group = n.film(date), date.text, n.group
 	if year := n.findYear(len(n.words)); year >= 0 && r.Film.Year > 0 {
@@ -45,7 +53,7 @@ func Read(stem string) (r Readings) {
 		r.Resolution = max(r.Resolution, lines(n.word(i)))
 	}
 	found, ok := n.findEpisode(date.end > 0)
-	if !ok || found.end == found.start+2 && found.form == PlainNumber && oneOf(n.word(found.start), seasons) { // "Season 02" has no episode
+	if !ok || found.end == found.start+2 && found.form == PlainNumber && n.meaning(found.start).Season == Always { // "Season 02" has no episode
 		return r
 	}
 	if found.start == 0 && found.end == 1 && n.isYear(1) && strings.ContainsAny(n.word(0), "xX") {
@@ -56,21 +64,24 @@ func Read(stem string) (r Readings) {
 	if found.season > 0 {
 		r.Form = SeasonAndEpisode
 	}
-	if oneOf(r.Episode.Series, episodes) {
+	if MeaningOf(r.Episode.Series).Episode == Always {
 		r.Episode.Series = "" // as in "Episode S01E01"
 	}
 	if year := n.findYear(found.start); year > 0 && n.words[year].bracket > 0 {
 		r.Episode.Series = n.text(0, min(year, n.titleEnd(0))) // Parse keeps the year in "Show (2005) - 04"
 	}
 	r.YearIsLast = r.Episode.Year > 0 && n.findYear(found.end) < 0
-	if m := lastEpisode.FindStringSubmatch(n.s[n.words[found.start].start:n.words[found.end-1].end]); m != nil && number(m[1]) > found.episode {
-		r.LastEpisode = number(m[1])
+	r.LastEpisode, r.Total = found.last, found.total
+	if m := lastEpisode.FindStringSubmatch(n.s[n.words[found.start].start:n.words[found.end-1].end]); m != nil {
+		if last, _, _ := cutLongNumber(m[1], ""); last > found.episode {
+			r.LastEpisode = last
+		}
 	}
 	return r
 }
 
 var (
-	lastEpisode = regexp.MustCompile(`(?i)\d[ ._+&-]*(?:ep?|x|-)(\d{1,4})$`)
+	lastEpisode = regexp.MustCompile(`(?i)\d[ ._+&-]*(?:ep?|[x+–-])(\d{1,10})(?:v\d)?$`)
 	releaseWord = regexp.MustCompile(`(?i)^((bd|br|brd|dvd|web|hd|tv|ds|ppv|cam)rip|dvd[r59]|dvdscr|web(dl|hd|cap)|[ps]dtv|` +
 		`hd(tc|ts|cam|dvd)|camhd|tele(cine|sync)|e?ac3d?|dts(hd)?|truehd|amzn|dsnp|divx)$|` +
 		`bluray|hdtv|remux|x26[45]|xvid`)
@@ -111,39 +122,20 @@ func SeasonOfFolder(name string) (t Title, ok bool) {
 	return Title{}, false
 }
 
-var (
-	numberWords  = strings.Fields("one two three four five six seven eight nine ten")
-	ordinalWords = strings.Fields("first second third fourth fifth sixth seventh eighth ninth tenth")
-	romanNumbers = strings.Fields("i ii iii iv v vi vii viii ix x")
-)
-
 func (n *fileName) seasonOfFolderAt(i int) (season int, ok bool) {
 	w := n.word(i)
 	if s, rest, ok := cutNumber(w, "s"); ok && rest == "" {
 		// "Audi S4" and "Galaxy S21" are no seasons.
 		return s, s < 100 && (i == 0 || w[1] == '0' || n.titleEnd(0) < len(n.words))
 	}
-	for _, word := range seasons {
-		if s, rest, ok := cutNumber(w, word); ok && rest == "" {
-			return s, true
-		}
+	c := n.wordThenNumber(i)
+	if c.Season == Never {
+		c, ok = n.seasonAt(i, -1)
+		return c.value, ok && c.value < 100 && !n.isSeasonInTitle(c, i)
 	}
-	if s, rest, ok := cutNumber(n.word(i+1), ""); ok && rest == "" {
-		switch {
-		case oneOf(w, seasons):
-			return s, s < 100 || i == 0 // "Open Season 2006" is a film, but a daily show can count by years
-		case strings.EqualFold(w, "series"): // the British word
-			return s, s < 100
-		}
+	if c.spelled {
+		return c.value, c.end == len(n.words) || i == 0 && c.Season == Always
 	}
-	next := strings.ToLower(n.word(i + 1))
-	if oneOf(w, seasons) && (i == 0 || i+2 == len(n.words)) {
-		if s := max(slices.Index(numberWords, next), slices.Index(romanNumbers, next)); s >= 0 {
-			return s + 1, true
-		}
-	} else if s := slices.Index(ordinalWords, strings.ToLower(w)); s >= 0 && next == "season" {
-		return s + 1, true
-	}
-	season, ok = n.seasonAt(i)
-	return season, ok && season < 100
+	// "Open Season 2006" is a film, but a daily show can count by years.
+	return c.value, c.value < 100 || i == 0 && c.Season == Always && c.value <= maxShortNumber
 }

@@ -171,6 +171,9 @@ func (n *fileName) titleEnd(from int) int {
 		if w.use == technicalWord && (end > 0 || n.group) {
 			return n.withoutVersion(from, end)
 		}
+		if end > 0 && w.use == versionWord && w.bracket == 0 && n.isReleaseWord(end) { // as in "WEB-DL"
+			return n.withoutVersion(from, end)
+		}
 		opens := w.bracket > 0 && (end == 0 || n.words[end-1].bracket != w.bracket) && strings.ContainsAny(n.gap(end), "[{")
 		if end > from && (opens && !n.continues(end) || isDisc(n.word(end), n.word(end+1))) {
 			return end
@@ -215,4 +218,22 @@ func (n *fileName) continues(i int) bool {
 		i++
 	}
 	return i < len(n.words) && n.words[i].bracket == 0 && n.words[i].use == titleWord && number(n.word(i)) == 0 && !strings.Contains(n.gap(i), "-")
+}
+
+// stereoTags returns where tags such as "3D HSBS" begin in the title from ≤ i < to, or else to. "3D" alone can belong to a title.
+func (n *fileName) stereoTags(from, to int) int {
+	for i := from + 1; i < to; i++ {
+		at := i
+		if strings.EqualFold(n.word(at), "3d") {
+			at++
+		}
+		if oneOf(n.word(at), []string{"half", "full", "h", "f"}) {
+			at++
+		}
+		isLayout := oneOf(n.word(at), []string{"sbs", "tab", "ou", "hou", "mvc", "anaglyph"}) && (at > i || strings.EqualFold(n.word(at+1), "3d"))
+		if isLayout || oneOf(n.word(at), []string{"hsbs", "fsbs", "htab", "ftab", "halfsbs", "halfou", "3dsbs", "sbs3d"}) {
+			return i
+		}
+	}
+	return to
 }

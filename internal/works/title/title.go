@@ -25,7 +25,10 @@ func (t Title) IsEpisode() bool { return t.Episode > 0 || t.Season > 0 || t.Seri
 
 // Label returns a title for people, such as "Dark · S1 E2 · Lies" or "Total Recall (1990) CD1". It
 // is empty if the file name says nothing about the video.
-func (t Title) Label() string {
+func (t Title) Label() string { return t.LabelUpTo(0) }
+
+// LabelUpTo is Label for a file that ends with another episode, as in "Dark · S1 E1–3".
+func (t Title) LabelUpTo(last int) string {
 	if !t.IsEpisode() {
 		label := t.Title
 		if t.Year > 0 && label != "" {
@@ -36,6 +39,9 @@ func (t Title) Label() string {
 	number := fmt.Sprintf("E%d", t.Episode)
 	if t.Between {
 		number += "½"
+	}
+	if last > t.Episode {
+		number += fmt.Sprintf("–%d", last)
 	}
 	if t.Season > 0 {
 		number = fmt.Sprintf("S%d %s", t.Season, number)
@@ -108,6 +114,9 @@ func (n *fileName) film(date dateInName) (t Title) {
 		rest = end
 	}
 	t.Title, t.Rest = n.text(start, end), strings.TrimSpace(n.discAndEdition(end, rest)+" "+n.rest(rest))
+	if tags := n.stereoTags(start, end); tags < end {
+		t.Title, t.Rest = n.text(start, tags), strings.TrimSpace(n.text(tags, end)+" "+t.Rest)
+	}
 	return t
 }
 

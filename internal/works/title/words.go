@@ -11,6 +11,9 @@ type fileName struct {
 	s     string
 	words []nameWord
 	group bool // the name begins with the name of a release group, as in "[Group] Frieren"
+
+	inSeries      bool // the caller expects an episode
+	takesDoubtful bool // no sure word names an episode, so the search also tries the others
 }
 
 // nameWord is a run of letters, digits, apostrophes and ampersands in a file name.
@@ -18,6 +21,7 @@ type nameWord struct {
 	start, end int     // the word is fileName.s[start:end]
 	bracket    int     // number of the bracket that the word is in; 0 = none
 	use        wordUse // whether the word is about the film or about the file
+	meaning    Meaning
 }
 
 // splitName splits a file name without its extension into words. It leaves out adverts and the names of release
@@ -36,7 +40,8 @@ func splitName(stem string) *fileName {
 				continue // a mark such as an accent cannot begin a word; in ❤️, it belongs to the emoji
 			}
 			if start >= 0 && beginsEpisode(r, n.s[i:]) {
-				n.words, start = append(n.words, nameWord{start: start, end: i, bracket: bracket}), i
+				n.addWord(start, i, bracket)
+				start = i
 			}
 			if start < 0 {
 				start = i
@@ -44,7 +49,8 @@ func splitName(stem string) *fileName {
 			continue
 		}
 		if start >= 0 {
-			n.words, start = append(n.words, nameWord{start: start, end: i, bracket: bracket}), -1
+			n.addWord(start, i, bracket)
+			start = -1
 		}
 		switch r {
 		case '(', '[', '{', '【', '（':
@@ -66,7 +72,7 @@ func beginsEpisode(r rune, s string) bool {
 	switch r {
 	case 'S', 's':
 		_, rest, season := cutNumber(s, "s")
-		_, _, episode := cutNumber(rest, "e")
+		_, _, episode := cutLongNumber(rest, "e")
 		return season && episode
 	case '第':
 		_, _, ok := cutChineseNumber(s[len("第"):])
@@ -259,7 +265,17 @@ func number(word string) int {
 // cutNumber removes prefix, in upper or lower case, and the number after it from the start of s. It
 // returns the number and the rest of s. ok is false if s does not begin with prefix and a number of
 // one to four digits. The digits can be of any script.
-func cutNumber(s, prefix string) (n int, rest string, ok bool) {
+func cutNumber(s, prefix string) (n int, rest string, ok bool) { return cutDigits(s, prefix, 4) }
+
+// cutLongNumber is cutNumber for an episode, which can have up to ten digits. Only another episode may follow a long number.
+func cutLongNumber(s, prefix string) (n int, rest string, ok bool) {
+	if n, rest, ok = cutDigits(s, prefix, 10); ok && (rest == "" || rest[0] == 'e' || rest[0] == 'E') {
+		return n, rest, true
+	}
+	return cutNumber(s, prefix)
+}
+
+func cutDigits(s, prefix string, most int) (n int, rest string, ok bool) {
 	if len(s) < len(prefix) || !strings.EqualFold(s[:len(prefix)], prefix) {
 		return 0, s, false
 	}
@@ -269,7 +285,7 @@ func cutNumber(s, prefix string) (n int, rest string, ok bool) {
 		if r > unicode.MaxASCII && !unicode.IsDigit(r) || r <= unicode.MaxASCII && (r < '0' || r > '9') {
 			return n, s[i:], digits > 0
 		}
-		if digits++; digits > 4 {
+		if digits++; digits > most || n > MaxEpisode/10 {
 			return 0, s, false
 		}
 		n = n*10 + digitValue(r)

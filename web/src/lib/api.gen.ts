@@ -727,6 +727,8 @@ export interface Schemas {
     /** 0 for specials; null = the episode has none. */
     season: number | null
     episode: number | null
+    /** Only for a file with several episodes: the number of the last one. */
+    last_episode?: number
     /** The part of a film, or the disc of a song. */
     part: number | null
     /** The name of a version or an extra, or the title of an episode. */

@@ -81,6 +81,7 @@ type fileWork struct {
 	Role        teleplay.Role     `json:"role"`
 	Season      *int              `json:"season"`
 	Episode     *int              `json:"episode"`
+	LastEpisode int               `json:"last_episode,omitempty"`
 	Part        *int              `json:"part"`
 	Label       *string           `json:"label"`
 	BackdropURL *string           `json:"backdrop_url"`
@@ -101,6 +102,7 @@ func newFileWork(w *teleplay.FileWork) *fileWork {
 		Role:        w.Role,
 		Season:      NullIfZero(w.Season),
 		Episode:     NullIfZero(w.Episode),
+		LastEpisode: w.LastEpisode,
 		Part:        NullIfZero(w.Part),
 		Label:       NullIfEmpty(w.Label),
 		BackdropURL: WorkPicturePath(w.ID, "backdrop", w.Backdrop),

@@ -110,8 +110,8 @@ export const seriesTexts = {
   seasons: 'Seasons',
   season: (n: number) => (n === 0 ? 'Specials' : `Season ${n}`),
   watched: (n: number) => count(n, { other: '# watched' }),
-  code: (season: number | null, episode: number) =>
-    season === null ? `E${episode}` : `S${season} E${episode}`,
+  code: (season: number | null, episode: number, last?: number) =>
+    `${season === null ? '' : `S${season} `}E${episode}${last ? `–${last}` : ''}`,
 }
 
 export const searchTexts = {

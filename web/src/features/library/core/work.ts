@@ -42,7 +42,7 @@ export const seasonOf = ({ work }: MediaFile) =>
 /** Returns "S1 E2", or "" for a file without an episode number. */
 export function codeOf({ work }: MediaFile): string {
   const episode = work?.episode ?? null
-  return episode === null ? '' : seriesTexts.code(work?.season ?? null, episode)
+  return episode === null ? '' : seriesTexts.code(work?.season ?? null, episode, work?.last_episode)
 }
 
 /** Returns what tells a file from the others of its work: "S1 E2 · The Ferry", "Part 2", "4K". */

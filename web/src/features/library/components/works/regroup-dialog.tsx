@@ -48,7 +48,7 @@ export function RegroupDialog({ files, shown, onClose }: RegroupDialogProps) {
     <Field
       label={texts[name]}
       inputMode="numeric"
-      maxLength={4}
+      maxLength={name === 'episode' ? 10 : 4}
       value={form[name]}
       onChange={({ target }) =>
         change({
