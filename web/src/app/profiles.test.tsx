@@ -180,13 +180,13 @@ test('unsent progress waits for its own viewer, also if a renewal brings another
   )
   saveProgress(5, { position: 60 })
   await button('Account, Mia')
-  await progressSaved(5)
+  await progressSaved()
   expect(savedFor).toEqual([])
 
   state.profile = undefined
   act(() => preferViewer('7'))
   await button('Account, Ada Lovelace')
-  await progressSaved(5)
+  await progressSaved()
   expect(savedFor).toEqual(['Ada'])
 })
 
@@ -263,4 +263,16 @@ test('a child needs a limit, and keeps a folder that is no longer available', as
   await user.keyboard('{Backspace}{Enter}')
   await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull())
   expect(sent).toEqual([{ name: 'Mia', folder_ids: [99], max_age: 4 }])
+})
+
+test('a profile that becomes a child’s loses autoplay, unless the adult switches it on', async () => {
+  family({ profiles: [{ ...tom, autoplay: true }] })
+  const sent: unknown[] = []
+  server.use(answer('PATCH /api/profiles/{id}', ({ body }) => (sent.push(body.autoplay), tom)))
+  const { user } = renderChosen('/settings/profiles')
+  await user.click(await button('Edit Tom'))
+  await user.click(screen.getByRole('button', { name: /child/i }))
+  await user.click(screen.getByRole('button', { name: 'On', pressed: false }))
+  await user.type(screen.getByRole('textbox', { name: /Age limit/ }), '6{Enter}')
+  await waitFor(() => expect(sent).toEqual([true]))
 })

@@ -54,8 +54,10 @@ function withDifferingWords(files: Named[]): string[] {
 
 /** How much of it was watched, 0 to 1; undefined where there is nothing to show. */
 export function watchedPart(
-  file: Pick<MediaFile, 'duration' | 'last_pos' | 'completed'>,
+  file: Pick<MediaFile, 'duration' | 'last_pos' | 'completed' | 'start_at'>,
 ): number | undefined {
+  // In a second viewing, the file is watched and has a place.
+  if (file.start_at > 0 && file.duration) return Math.min(1, file.start_at / file.duration)
   if (file.completed) return 1
   if (!file.last_pos || !file.duration) return undefined
   return Math.min(1, file.last_pos / file.duration)

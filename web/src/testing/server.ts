@@ -43,6 +43,11 @@ export const server = setupServer(
   answer('GET /api/connection', { telegram: true }),
   answer('GET /api/files/{id}/subtitles', []),
   answer('GET /api/files/{id}/next', null),
+  answer('GET /api/playback-settings', {
+    autoplay: true,
+    skip_intros: false,
+    can_change_autoplay: true,
+  }),
   answer('GET /api/uploads', { max_size: 2_097_152_000, uploads: [] }),
   answer('GET /health', { status: 'healthy' }),
   http.get('/api/events', () => new FakeNews().answer),

@@ -107,11 +107,7 @@ export const homeTexts = {
 
 export const seriesTexts = {
   open: 'All seasons',
-  seasons: 'Seasons',
-  season: (n: number) => (n === 0 ? 'Specials' : `Season ${n}`),
   watched: (n: number) => count(n, { other: '# watched' }),
-  code: (season: number | null, episode: number, last?: number) =>
-    `${season === null ? '' : `S${season} `}E${episode}${last ? `–${last}` : ''}`,
 }
 
 export const searchTexts = {
@@ -138,6 +134,7 @@ export const commandTexts = {
   watched: 'Mark as watched',
   unwatched: 'Mark as not watched',
   forgetPosition: 'Remove from Continue watching',
+  dismissNext: 'Remove from Next up',
   rename: 'Rename',
   move: 'Move to…',
   share: 'Share…',
@@ -230,6 +227,7 @@ export const toastTexts = {
   separated: (what: string) => `Separated ${what} into its pieces.`,
   restored: (what: string) => `Restored ${what}.`,
   positionForgotten: (what: string) => `Removed ${what} from Continue watching.`,
+  nextDismissed: (what: string) => `Removed ${what} from Next up.`,
   shared: (name: string) => `Saved who can see “${name}”.`,
   copied: 'Copied the link. It opens for people who can see this in their library.',
   queued: (n: number) =>

@@ -247,3 +247,11 @@ export const serverTexts = {
   ],
   events: 'Recent events',
 }
+
+export const playbackTexts = {
+  playback: 'Playback',
+  hint: 'For series, on all your devices. Music and audiobooks always continue.',
+  autoplay: 'Autoplay the next episode',
+  setByAdult: (on: boolean) => `${on ? 'On' : 'Off'}. An adult can change this.`,
+  skipIntros: 'Skip intros automatically',
+}

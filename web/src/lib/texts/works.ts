@@ -40,7 +40,6 @@ export const workTexts = {
   readMore: 'Read more',
   versions: 'Versions',
   parts: 'Parts',
-  part: (n: number) => `Part ${n}`,
   extras: 'Extras',
   more: (genre?: string) => (genre === undefined ? 'More films' : `More in ${genre}`),
   facts: {

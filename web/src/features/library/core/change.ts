@@ -10,6 +10,8 @@ export type Change = Ids &
     | { do: 'move'; to: number }
     | { do: 'mark'; favorite?: boolean; watched?: boolean }
     | { do: 'set-position'; position: number }
+    /** Takes a work out of Continue watching and Next up. */
+    | { do: 'dismiss'; started: boolean }
     | { do: 'delete'; keepSubtitles?: boolean }
     | { do: 'purge' | 'restore' | 'separate' }
   )
@@ -25,14 +27,26 @@ export function fileAfter(file: MediaFile, changes: Change[]): MediaFile | undef
     if (change.do === 'mark') {
       const { favorite = after.favorite, watched } = change
       after = { ...after, favorite }
-      if (watched !== undefined) after = { ...after, completed: watched, last_pos: null }
+      if (watched !== undefined)
+        after = { ...after, completed: watched, last_pos: null, start_at: 0 }
     }
+    if (change.do === 'dismiss') after = { ...after, last_pos: null, start_at: 0 }
   }
   return after
 }
 
 export function filesAfter(files: MediaFile[], changes: Change[]): MediaFile[] {
   return files.flatMap((file) => fileAfter(file, changes) ?? [])
+}
+
+/** Returns what stays in Continue watching or Next up. In a second viewing, these rows have watched files. */
+export function offersAfter(files: MediaFile[], changes: Change[]): MediaFile[] {
+  const leaving = changes.filter(
+    (one) => one.do === 'dismiss' || (one.do === 'mark' && one.watched !== undefined),
+  )
+  return filesAfter(files, changes).filter(
+    ({ id }) => !leaving.some((one) => one.files.includes(id)),
+  )
 }
 
 export function foldersAfter(folders: Folder[], changes: Change[]): Folder[] {

@@ -2,7 +2,7 @@ import type { LucideIcon } from 'lucide-react'
 import type { Keep, Keepable } from '@/lib/keeps'
 import type { Folder, MediaFile } from '@/lib/media-file'
 import type { Preferences } from '@/lib/preferences'
-import type { Entry, Item } from './item'
+import type { Entry, Item, Offer } from './item'
 import type { Question } from './question'
 import type { Target } from './target'
 
@@ -27,7 +27,7 @@ export interface Actions {
   ask: (question: Question) => void
   remove: (target: Target) => void
   mark: (target: Target, marks: { favorite?: boolean; watched?: boolean }) => void
-  forgetPosition: (file: MediaFile) => void
+  dismiss: (file: MediaFile, offer: Offer) => void
   copyLink: (address: string) => void
   download: (target: Target) => void
   keep: (wanted: Keepable, name: string) => void

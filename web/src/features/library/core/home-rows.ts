@@ -1,5 +1,5 @@
 import { cardTitles, type MediaFile } from '@/lib/media-file'
-import { type Entry, fileEntry, type Series, seriesEntry } from './item'
+import { type Entry, fileEntry, type Offer, type Series, seriesEntry } from './item'
 import { titleWithWork } from './work'
 
 /** A row of Home has so many cards at most. */
@@ -13,6 +13,11 @@ export function fileEntries(files: MediaFile[], labelOf = titleWithWork): Entry[
 /** Returns cards that show a length and a plot instead of a size and a date. */
 export function watchEntries(files: MediaFile[], labelOf = titleWithWork): Entry[] {
   return fileEntries(files, labelOf).map((entry, i) => ({ ...entry, plot: files[i]?.plot ?? '' }))
+}
+
+/** Returns the cards of Continue watching or of Next up. */
+export function offerEntries(files: MediaFile[], offer: Offer): Entry[] {
+  return watchEntries(files).map((entry) => ({ ...entry, item: { ...entry.item, offer } }))
 }
 
 /** Returns the cards of new files. Several new episodes of one series are one card. */

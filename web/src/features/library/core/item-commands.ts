@@ -34,7 +34,16 @@ import { externalTexts, trackTexts } from '@/lib/texts/player'
 import { sendAgainTexts } from '@/lib/texts/storage'
 import { correctionTexts } from '@/lib/texts/works'
 import type { Actions, Command, InGroup, Situation } from './command'
-import { addressOf, fileOf, isOwn, isReceived, type Item, nameOf, parentOf } from './item'
+import {
+  addressOf,
+  fileOf,
+  isOwn,
+  isReceived,
+  type Item,
+  nameOf,
+  type Offer,
+  parentOf,
+} from './item'
 import { findKeep, isKept, keepableOf } from './keeps'
 import { idsOf, onlyFile, onlyItem, type Target } from './target'
 
@@ -56,6 +65,17 @@ function plays(item: Item): boolean {
   if (item.type === 'work') return item.work.kind !== 'album'
   return item.type === 'file' ? /video|audio/.test(item.file.file_type) : item.type === 'series'
 }
+
+/** Removes a card from its row of Home. A started file has the command on other screens too. */
+function onOffer(offer: Offer): Command['when'] {
+  return ({ target, actions }) => {
+    const item = onlyItem(target)
+    if (item?.type !== 'file') return undefined
+    const row = item.offer ?? (item.file.start_at > 0 ? 'started' : undefined)
+    return row === offer ? () => actions.dismiss(item.file, offer) : undefined
+  }
+}
+
 const isArtist = (item: Item) => item.type === 'work' && item.artist === true
 function isWatched(item: Item): boolean {
   if (item.type === 'series') return item.series.watched === item.series.episodes
@@ -190,11 +210,9 @@ export const itemCommands: InGroup[] = [
     id: 'forget-position',
     label: texts.forgetPosition,
     icon: ListX,
-    when: ({ target, actions }) => {
-      const file = onlyFile(target)
-      return file && file.start_at > 0 ? () => actions.forgetPosition(file) : undefined
-    },
+    when: onOffer('started'),
   },
+  { id: 'dismiss-next', label: texts.dismissNext, icon: ListX, when: onOffer('next') },
   {
     id: 'keep',
     changes: true,

@@ -7,9 +7,12 @@ import { artistAddress, artistOf, titleOfWork, type Work, workAddress } from './
 
 export type Series = Schemas['Series']
 
+/** The row of Home that offers a file: Continue watching or Next up. */
+export type Offer = 'started' | 'next'
+
 /** What a card stands for. */
 export type Item =
-  | { type: 'file'; file: MediaFile }
+  | { type: 'file'; file: MediaFile; offer?: Offer }
   /** With `film`, the card looks like that film and opens its page. */
   | { type: 'folder'; folder: Folder; film?: Work }
   | { type: 'series'; series: Series }

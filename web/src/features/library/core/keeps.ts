@@ -1,6 +1,6 @@
 import type { Keep, Keepable } from '@/lib/keeps'
 import { keepTexts } from '@/lib/texts/keeps'
-import { seriesTexts } from '@/lib/texts/library'
+import { episodeTexts } from '@/lib/texts/episodes'
 import { fileOf, type Item } from './item'
 
 export function keepableOf(item: Item): Keepable | undefined {
@@ -33,5 +33,5 @@ export function isKept(item: Item): boolean | undefined {
 /** Returns the name of a keep. Administrators get no names of what they may not see. */
 export function keepName({ kind, name, season }: Keep): string {
   if (!name) return keepTexts.hidden[kind]
-  return season === null ? name : `${name} · ${seriesTexts.season(season)}`
+  return season === null ? name : `${name} · ${episodeTexts.season(season)}`
 }

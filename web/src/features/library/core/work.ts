@@ -1,9 +1,10 @@
 import { defaultStringifySearch } from '@tanstack/react-router'
 import { paths } from '@/config/paths'
 import type { Operations, Schemas } from '@/lib/api.gen'
+import { titleInWork } from '@/lib/episodes'
 import type { MediaFile } from '@/lib/media-file'
 import type { Answer } from '@/lib/request'
-import { musicTexts, seriesTexts } from '@/lib/texts/library'
+import { musicTexts } from '@/lib/texts/library'
 import { workTexts } from '@/lib/texts/works'
 import type { View } from './view'
 
@@ -34,22 +35,6 @@ export function artistAddress({ artist }: Work): string {
 export const titleOfWork = (work: Work) => work.title || musicTexts.otherSongs
 
 export const artistOf = (album: Work) => album.artist ?? musicTexts.unknownArtist
-
-/** Episodes without a season count as the first one. */
-export const seasonOf = ({ work }: MediaFile) =>
-  work?.role === 'special' ? 0 : (work?.season ?? 1)
-
-/** Returns "S1 E2", or "" for a file without an episode number. */
-export function codeOf({ work }: MediaFile): string {
-  const episode = work?.episode ?? null
-  return episode === null ? '' : seriesTexts.code(work?.season ?? null, episode, work?.last_episode)
-}
-
-/** Returns what tells a file from the others of its work: "S1 E2 · The Ferry", "Part 2", "4K". */
-export function titleInWork(file: MediaFile): string {
-  const part = file.work?.part ? workTexts.part(file.work.part) : ''
-  return [codeOf(file), file.work?.label, part].filter(Boolean).join(' · ') || file.label
-}
 
 /** Returns a title that names the film or the series of a file, whatever the file is called. */
 export function titleWithWork(file: MediaFile): string {

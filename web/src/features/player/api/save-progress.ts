@@ -28,7 +28,10 @@ export function saveProgress(id: number, place: Place): void {
   outbox.put(place)
 }
 
-/** Waits for what is on its way, so that a file read after this resumes at the right place. */
-export async function progressSaved(id: number): Promise<void> {
-  await outboxes.get(keyOf(id))?.flush()
+/**
+ * Waits for the reports that are on their way, so that a file read after this resumes at the right
+ * place. Those of other files count too, because the versions of a film share their place.
+ */
+export async function progressSaved(): Promise<void> {
+  await Promise.all([...outboxes.values()].map((outbox) => outbox.flush()))
 }

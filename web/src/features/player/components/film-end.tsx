@@ -4,35 +4,42 @@ import { Button } from '@/components/ui/button'
 import { KindIcon } from '@/components/ui/kind-icon'
 import { Buttons } from '@/components/ui/page'
 import { Poster } from '@/components/ui/poster'
+import { namesInWork } from '@/lib/episodes'
 import { focusables } from '@/lib/focus'
 import { useStore } from '@/lib/store'
 import { commonTexts } from '@/lib/texts/common'
 import { playerTexts as texts } from '@/lib/texts/player'
+import { headingOf, isLaterPart } from '../core/episodes'
+import { unattended } from '../engine/attention'
 import { player } from '../engine/player'
 import styles from './film-end.module.css'
 import { useCountdown } from './use-countdown'
 
-/** What follows a film: the next episode after a countdown, or the way back. */
-export function FilmEnd({ onLeave }: { onLeave: () => void }) {
+/** What follows a film: the next episode after a countdown, or the way back. `held` stops the countdown. */
+export function FilmEnd({ held, onLeave }: { held: boolean; onLeave: () => void }) {
   const { next } = useStore(player.film)
   const [cancelled, setCancelled] = useState(false)
-  const counting = next !== undefined && !cancelled
-  const left = useCountdown(counting)
+  // The question stays until it is answered, also after another key.
+  const [alone] = useState(() => unattended.get())
+  const asks = alone && next !== undefined && !isLaterPart(next)
+  const left = useCountdown(!cancelled && !asks && !held)
+  const counting = left !== undefined
+  const name = next && [headingOf(next), ...namesInWork(next)].join(' · ')
   const ref = useRef<HTMLElement>(null)
   useEffect(() => {
-    if (ref.current) focusables(ref.current)[0]?.focus()
-  }, [next, cancelled])
+    if (ref.current && !held) focusables(ref.current)[0]?.focus()
+  }, [next, cancelled, held])
 
   return (
     <section
       ref={ref}
       className={styles.end}
-      aria-label={next ? texts.nextEpisode : texts.finished}
+      aria-label={asks ? texts.stillWatching : next ? texts.nextEpisode : texts.finished}
     >
       {next && (
         <div className={styles.poster}>
           <Poster
-            src={next.thumbnail_url}
+            src={next.picture_url ?? next.thumbnail_url}
             placeholder={next.placeholder}
             seed={next.id}
             icon={<KindIcon kind="video" size={40} />}
@@ -41,14 +48,18 @@ export function FilmEnd({ onLeave }: { onLeave: () => void }) {
         </div>
       )}
       <h2>
-        <bdi>{next?.label ?? texts.finished}</bdi>
+        <bdi>{asks ? texts.stillWatching : (name ?? texts.finished)}</bdi>
       </h2>
-      {next && <p role="timer">{counting ? texts.startsIn(left) : texts.nextEpisode}</p>}
+      {next && (
+        <p role="timer">
+          {counting ? texts.startsIn(left) : asks ? <bdi>{name}</bdi> : texts.nextEpisode}
+        </p>
+      )}
       <Buttons>
         {next && (
           <Button look="primary" onClick={() => player.next()}>
             <Play size={18} fill="currentColor" aria-hidden="true" />
-            <span>{texts.playNow}</span>
+            <span>{asks ? texts.keepWatching : texts.playNow}</span>
           </Button>
         )}
         {counting ? (

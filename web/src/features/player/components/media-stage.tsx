@@ -5,6 +5,7 @@ import { useAway } from '@/lib/nodes'
 import { useStore } from '@/lib/store'
 import { playerTexts } from '@/lib/texts/player'
 import { useDelayed } from '@/lib/use-delayed'
+import { isEpisode } from '../core/episodes'
 import type { Command } from '../core/keymap'
 import { slowWay } from '../core/playback'
 import type { Verdict } from '../core/verdict'
@@ -16,11 +17,13 @@ import { useHeldKey } from '../skin/use-held-key'
 import { useIdle } from '../skin/use-idle'
 import { useKeys } from '../skin/use-keys'
 import { sideOf, useTaps } from '../skin/use-taps'
+import { EpisodesPanel } from './episodes-panel'
 import { FilmEnd } from './film-end'
 import styles from './media-stage.module.css'
-import { ResumeNote, RetryNote, SkipNote, StepNote, VerdictNote } from './notes'
+import { ResumeNote, RetryNote, StepNote, VerdictNote } from './notes'
 import { HelpPanel, SubtitlePanel } from './panels'
 import { Picture } from './picture'
+import { SkipOffer } from './skip-offer'
 import { SlowNote } from './slow-note'
 import { SongView } from './song-view'
 import { Stage } from './stage'
@@ -43,13 +46,18 @@ export function MediaStage({ loaded }: { loaded: Loaded }) {
   const [slowRead, setSlowRead] = useState<Loaded>()
   const way =
     slowRead === loaded || why !== undefined || trouble || ended ? undefined : slowWay(state)
-  const [panel, setPanel] = useState<'stats' | 'help' | 'subtitles'>()
+  const [panel, setPanel] = useState<'stats' | 'help' | 'subtitles' | 'episodes'>()
   const calm =
     step === 'here' && playing && !verdict && why === undefined && panel === undefined && !way
   // The focus returns to the play button when the controls hide, and after each click. There, OK and
   // the space bar pause, and Left and Right seek.
   const focusPlay = () => playButton.current?.focus({ preventScroll: true })
-  const { idle, waking } = useIdle(film !== undefined && calm, 5_000, focusPlay)
+  // An offer to skip stays when the controls hide, and OK takes it.
+  const rest = () =>
+    (document.querySelector<HTMLElement>('[data-resting-focus]') ?? playButton.current)?.focus({
+      preventScroll: true,
+    })
+  const { idle, waking } = useIdle(film !== undefined && calm, 5_000, rest)
   const slow = useDelayed(state.waiting, 250)
   const taps = useTaps((seconds) => player.skip(seconds))
   const leave = useLeave(file.folder_id)
@@ -62,9 +70,9 @@ export function MediaStage({ loaded }: { loaded: Loaded }) {
     if (command.do === 'mini') {
       player.keepPlaying = true
       leave()
-    } else if (command.do === 'stats' || command.do === 'help') {
+    } else if (command.do === 'stats' || command.do === 'help' || command.do === 'episodes') {
       if (panel === command.do) closePanel()
-      else setPanel(command.do)
+      else if (command.do !== 'episodes' || isEpisode(file)) setPanel(command.do)
     } else {
       if (command.do === 'delay' && player.film.get().subtitle) setPanel('subtitles')
       run(command)
@@ -118,7 +126,7 @@ export function MediaStage({ loaded }: { loaded: Loaded }) {
           onRetry={() => engine.send({ type: 'again' })}
         />
       ) : film && ended ? (
-        <FilmEnd key={file.id} onLeave={leave} />
+        <FilmEnd key={file.id} held={panel === 'episodes'} onLeave={leave} />
       ) : (
         <div className={styles.middle} role="status">
           {taps.skipped !== 0 ? (
@@ -146,7 +154,8 @@ export function MediaStage({ loaded }: { loaded: Loaded }) {
       {panel === 'stats' && <StatsPanel key={file.id} loaded={loaded} onClose={closePanel} />}
       {panel === 'help' && <HelpPanel onClose={closePanel} />}
       {panel === 'subtitles' && film && <SubtitlePanel film={film} onClose={closePanel} />}
-      {!ended && !trouble && <SkipNote />}
+      {panel === 'episodes' && <EpisodesPanel file={file} onClose={closePanel} />}
+      {!ended && !trouble && <SkipOffer hidden={panel === 'episodes'} />}
 
       <div className={styles.bottom} data-bare={idle}>
         <div className={styles.notes} data-covers-each>

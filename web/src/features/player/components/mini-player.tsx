@@ -9,6 +9,7 @@ import { titleOf } from '@/lib/media-file'
 import { useStore } from '@/lib/store'
 import { playerTexts as texts } from '@/lib/texts/player'
 import { causeOf } from '../core/recovery'
+import { unattended } from '../engine/attention'
 import { type Loaded, player } from '../engine/player'
 import { NextButton, PlayButton, PreviousButton } from '../skin/controls'
 import styles from './mini-player.module.css'
@@ -24,7 +25,7 @@ export function MiniPlayer() {
 function Bar({ loaded: { file, media, film } }: { loaded: Loaded }) {
   const { time, duration, ended, trouble, why } = useStore(player.state)
   const { next } = useStore(player.film)
-  const left = useCountdown(ended && next !== undefined)
+  const left = useCountdown(ended)
   useEffect(() => {
     const { dataset } = document.documentElement
     dataset.miniPlayer = ''
@@ -36,7 +37,8 @@ function Bar({ loaded: { file, media, film } }: { loaded: Loaded }) {
   function state(): string {
     if (trouble) return texts.trouble[trouble].title
     if (why !== undefined) return causeOf(why)
-    if (ended && next) return texts.startsIn(left)
+    if (left !== undefined) return texts.startsIn(left)
+    if (ended && next && unattended.get()) return texts.stillWatching
     return [file.song?.artist, `${formatTime(time)} / ${formatTime(duration)}`]
       .filter(Boolean)
       .join(' · ')

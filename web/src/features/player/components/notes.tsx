@@ -5,7 +5,6 @@ import { classes } from '@/lib/classes'
 import { formatTime } from '@/lib/format'
 import { useStore } from '@/lib/store'
 import { externalTexts, playerTexts } from '@/lib/texts/player'
-import { skippable } from '../core/chapters'
 import type { Step } from '../core/ladder'
 import { causeOf, isNoTelegram, lacksConverter } from '../core/recovery'
 import type { Verdict } from '../core/verdict'
@@ -97,20 +96,6 @@ export function VerdictNote({
         <X size={18} />
       </IconButton>
     </Note>
-  )
-}
-
-/** Offers to skip the intro or the credits while they play. */
-export function SkipNote() {
-  const { time, duration } = useStore(player.state)
-  const { tracks } = useStore(player.film)
-  const skip = skippable(tracks?.chapters ?? [], time, duration)
-  return (
-    skip && (
-      <Button look="chosen" className={styles.skip} onClick={() => player.seek(skip.end)}>
-        {playerTexts.skip[skip.kind]}
-      </Button>
-    )
   )
 }
 

@@ -36,10 +36,10 @@ test('error: another try brings it', async () => {
   await heading('Film 1')
 })
 
-test('a film: name, size, controls', async () => {
+test('a film: name and controls, but no size', async () => {
   const { media } = await open(aFile(1))
   expect(media).toHaveAttribute('src', '/api/stream/1')
-  expect(screen.getByText('700 MB · 10:00 · 1920 × 1080 · MP4')).toBeInTheDocument()
+  expect(screen.queryByText(/700 MB|MP4/)).toBeNull()
   expect(screen.getByRole('link', { name: 'Download' })).toHaveAttribute('href', '/api/download/1')
   expect(screen.getByRole('slider', { name: 'Seek' })).toBeEnabled()
   expect(screen.queryByText(/Resumed/)).toBeNull()

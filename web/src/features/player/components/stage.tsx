@@ -1,9 +1,11 @@
 import { Download } from 'lucide-react'
 import type { ComponentProps, ReactNode } from 'react'
 import { ROOT } from '@/config/paths'
+import { codeOf, namesInWork } from '@/lib/episodes'
 import { formatSize, formatTaken, formatTime } from '@/lib/format'
 import { type MediaFile, titleOf } from '@/lib/media-file'
 import { playerTexts } from '@/lib/texts/player'
+import { headingOf } from '../core/episodes'
 import { BackLink } from './back-link'
 import { DownloadLink } from './download-link'
 import styles from './stage.module.css'
@@ -18,16 +20,17 @@ interface StageProps extends Pick<
   bare?: boolean
 }
 
-/** The dark room that a file is shown in, with its name, its size and the way back. */
+/** The dark room that a file is shown in, with its name and the way back. */
 export function Stage({ file, children, bare, ...handlers }: StageProps) {
+  const title = file.file_type === 'video' ? headingOf(file) : titleOf(file)
   return (
     <main className={styles.stage} data-cinema data-bare={bare} {...handlers}>
-      <title>{playerTexts.pageTitle(titleOf(file))}</title>
+      <title>{playerTexts.pageTitle(title)}</title>
       <header className={styles.top} data-covers-each>
         <BackLink folder={file.folder_id ?? ROOT} />
         <div className={styles.name}>
           <h1 className={styles.title}>
-            <bdi>{titleOf(file)}</bdi>
+            <bdi>{title}</bdi>
           </h1>
           <p className={styles.facts}>
             <bdi>{factsOf(file).join(' · ')}</bdi>
@@ -46,6 +49,11 @@ export function Stage({ file, children, bare, ...handlers }: StageProps) {
 function factsOf(file: MediaFile): string[] {
   const tags = [file.song?.artist, file.song?.album].filter((tag) => typeof tag === 'string')
   if (tags.length > 0) return tags
+  if (file.file_type === 'video') {
+    const taken = file.work || file.taken_at === null ? [] : [formatTaken(file.taken_at, true)]
+    const shown = codeOf(file) ? '' : file.label
+    return [...taken, ...namesInWork(file).filter((name) => !shown.includes(name))]
+  }
   const facts = [formatSize(file.file_size)]
   if (file.taken_at !== null) facts.unshift(formatTaken(file.taken_at, true))
   if (file.duration !== null) facts.push(formatTime(file.duration))

@@ -4,6 +4,7 @@ import { Button } from '@/components/ui/button'
 import { Choice, optionsOf } from '@/components/ui/choice'
 import { copyAndSay } from '@/components/ui/copy'
 import { Buttons } from '@/components/ui/page'
+import { formatSize } from '@/lib/format'
 import { call } from '@/lib/http'
 import { useNode } from '@/lib/nodes'
 import { useStore } from '@/lib/store'
@@ -41,6 +42,7 @@ export function StatsPanel({ loaded, onClose }: { loaded: Loaded; onClose: () =>
     [texts.method]:
       direct && film?.audioNumber !== undefined ? texts.otherAudio : texts.methods[step.kind],
     [texts.reason]: failure ? texts.reasons[failure] : reason,
+    [texts.size]: formatSize(file.file_size),
     [texts.format]: [file.mime_type, ...codecs.map((track) => track?.codec)]
       .filter(Boolean)
       .join(', '),

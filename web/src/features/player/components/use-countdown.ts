@@ -1,10 +1,19 @@
 import { useEffect, useState } from 'react'
+import { useStore } from '@/lib/store'
+import { isLaterPart } from '../core/episodes'
+import { unattended } from '../engine/attention'
 import { player } from '../engine/player'
 
 const SECONDS = 10
 
-/** Counts down while `on`, and then plays the next episode. Returns the seconds that are left. */
-export function useCountdown(on: boolean): number {
+/**
+ * Counts down while `wanted`, and then plays the next episode. Returns the seconds that are left, or
+ * undefined if nothing will start by itself. The parts of one film follow each other without autoplay too.
+ */
+export function useCountdown(wanted: boolean): number | undefined {
+  const { next, settings } = useStore(player.film)
+  const alone = useStore(unattended)
+  const on = wanted && next !== undefined && (isLaterPart(next) || (settings?.autoplay && !alone))
   const [left, setLeft] = useState(SECONDS)
   useEffect(() => {
     if (!on) return
@@ -23,5 +32,5 @@ export function useCountdown(on: boolean): number {
       setLeft(SECONDS)
     }
   }, [on])
-  return left
+  return on ? left : undefined
 }

@@ -3,7 +3,7 @@ import { keyTexts as texts } from '@/lib/texts/player'
 /** What the player can be told to do. */
 export type Command =
   | { do: 'toggle' | 'mute' | 'fullscreen' | 'next' | 'previous' | 'subtitles' | 'audio' }
-  | { do: 'pip' | 'mini' | 'stats' | 'help' }
+  | { do: 'pip' | 'mini' | 'stats' | 'help' | 'episodes' }
   /** Seconds, back if negative. */
   | { do: 'skip' | 'delay'; by: number }
   /** A part of the whole, 0 to 1. */
@@ -30,6 +30,7 @@ export const keymap: { keys: string[]; label: string; command: Command }[] = [
   { keys: ['>'], label: texts.faster, command: { do: 'speed', by: 1 } },
   { keys: ['n'], label: texts.next, command: { do: 'next' } },
   { keys: ['p'], label: texts.previous, command: { do: 'previous' } },
+  { keys: ['e'], label: texts.episodes, command: { do: 'episodes' } },
   { keys: ['c'], label: texts.subtitles, command: { do: 'subtitles' } },
   { keys: ['['], label: texts.earlier, command: { do: 'delay', by: -DELAY_STEP } },
   { keys: [']'], label: texts.later, command: { do: 'delay', by: DELAY_STEP } },

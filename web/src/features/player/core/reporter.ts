@@ -16,7 +16,7 @@ export interface Place {
  * the server's decision.
  */
 export class Reporter {
-  private last = { at: -Infinity, position: -1 }
+  private last = { at: -Infinity, position: -1, ended: false }
   private keptAlive = -Infinity
 
   constructor(
@@ -45,8 +45,9 @@ export class Reporter {
 
   /** Pause, seek, end and leaving. */
   now(place: Place): void {
-    if (this.last.at === -Infinity || place.position === this.last.position) return
-    this.last = { at: this.clock(), position: place.position }
+    const { at, position, ended } = this.last
+    if (at === -Infinity || (place.position === position && (ended || !place.ended))) return
+    this.last = { at: this.clock(), position: place.position, ended: place.ended }
     this.send(this.reportOf(place))
   }
 

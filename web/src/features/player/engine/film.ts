@@ -1,6 +1,7 @@
 import { toastError } from '@/components/ui/toast'
 import { plays } from '@/lib/abilities'
 import type { Schemas } from '@/lib/api.gen'
+import { isTransient } from '@/lib/api-error'
 import { call } from '@/lib/http'
 import type { MediaFile } from '@/lib/media-file'
 import { pause } from '@/lib/pause'
@@ -17,6 +18,9 @@ import {
 } from '@/lib/tracks'
 import { persist } from '../api/persist'
 import { Previews } from '../api/previews'
+import { isEpisode } from '../core/episodes'
+import type { Playback } from '../core/playback'
+import { newIntroAt, type Skip } from '../core/skips'
 import { Ladder, type LadderState, remembered } from './ladder'
 import { Subtitles, type SubtitleState } from './subtitles'
 
@@ -26,12 +30,18 @@ export interface FilmState extends LadderState, SubtitleState {
   audioTracks: AudioTrack[]
   audio?: AudioTrack
   next?: MediaFile
+  skips: Skip[]
+  /** While they are unknown, the player does nothing by itself. */
+  settings?: Omit<Schemas['PlaybackSettings'], 'can_change_autoplay'>
 }
 
-export const NO_FILM: FilmState = { audioTracks: [], subtitles: [], delay: 0 }
+export const NO_FILM: FilmState = { audioTracks: [], subtitles: [], delay: 0, skips: [] }
 
 /** A film that waits for its plan and its tracks starts without them after so many ms. */
 const TRACKS_WITHIN = 10_000
+
+/** Returns the ms before the n-th new question for skips, from 0: 10 s for five minutes, then 30 s. */
+const skipsPause = (asked: number) => (asked < 30 ? 10_000 : 30_000)
 
 /** Reports whether it is worth loading a file before its plan is known. Waiting would delay direct play. */
 function mayPlayDirectly(file: MediaFile): boolean {
@@ -51,6 +61,8 @@ export class Film {
 
   private readonly ended = new AbortController()
   private prepared = false
+  /** The latest second at which the film has been since it was opened. */
+  private furthest = 0
 
   constructor(
     private readonly file: MediaFile,
@@ -66,7 +78,11 @@ export class Film {
     })
     this.subtitles = new Subtitles(file, media, this.ladder, signal, (state) => this.change(state))
     const tracks = persist(() => readTracks(file, signal), signal).then(
-      (tracks) => this.changeWithAudio({ tracks }),
+      (tracks) => {
+        this.changeWithAudio({ tracks, skips: tracks.skips ?? [] })
+        // An older leader has no skips.
+        if (tracks.skips && isEpisode(file)) this.awaitSkips(media).catch(() => undefined)
+      },
       () => undefined,
     )
     const chosen = this.ladder.planned.then((plan) =>
@@ -75,6 +91,12 @@ export class Film {
     persist(() => call('GET /api/files/{id}/next', { path: { id: file.id }, signal }), signal).then(
       (next) => this.change({ next: next ?? undefined }),
       () => undefined,
+    )
+    persist(() => call('GET /api/playback-settings', { signal }), signal).then(
+      (settings) => this.change({ settings }),
+      // An older leader refuses the request, and has autoplay for everybody.
+      (error: unknown) =>
+        this.change({ settings: { autoplay: !isTransient(error), skip_intros: false } }),
     )
     if (!mayPlayDirectly(file))
       this.ready = Promise.race([
@@ -107,8 +129,31 @@ export class Film {
     call('POST /api/files/{id}/prepare', { path: { id: next.id } }).catch(() => undefined)
   }
 
+  /** Follows the film, and returns an intro that is to be skipped now. It returns each only once. */
+  introToSkip({ time, playing, step }: Playback): Skip | undefined {
+    const { skips, settings } = this.store.get()
+    const wanted = settings?.skip_intros && playing && step === 'here'
+    const intro = wanted ? newIntroAt(skips, time, this.furthest) : undefined
+    this.furthest = Math.max(this.furthest, intro?.end ?? time)
+    return intro
+  }
+
   leave(): void {
     this.ended.abort()
+  }
+
+  /** Asks again while an episode plays without its intro or its credits. The server finds them as the bytes arrive. */
+  private async awaitSkips(media: HTMLMediaElement): Promise<void> {
+    const { signal } = this.ended
+    const has = (kind: Skip['kind']) => this.store.get().skips.some((one) => one.kind === kind)
+    let asked = 0
+    while (!signal.aborted && !(has('intro') && has('credits'))) {
+      await pause(skipsPause(asked), signal)
+      if (media.paused) continue
+      asked++
+      const tracks = await readTracks(this.file, signal).catch(() => undefined)
+      if (tracks?.skips) this.change({ skips: tracks.skips })
+    }
   }
 
   /** Asks for the audio track that was chosen for the film's folder, if the plan has another one. */

@@ -1,5 +1,6 @@
 import { type MediaFile, titleOf } from '@/lib/media-file'
 import type { Playback } from '../core/playback'
+import { attend } from './attention'
 
 // Lock screens, headphones and media keys control the player through the media session.
 
@@ -7,10 +8,18 @@ export type SessionHandlers = Partial<Record<MediaSessionAction, MediaSessionAct
 
 const session = () => ('mediaSession' in navigator ? navigator.mediaSession : undefined)
 
+/** A media key shows, like any other key, that somebody is watching. */
+function attended(handler: MediaSessionActionHandler): MediaSessionActionHandler {
+  return (details) => {
+    attend()
+    handler(details)
+  }
+}
+
 export function setHandlers(handlers: SessionHandlers): void {
   for (const [action, handler] of Object.entries(handlers))
     try {
-      session()?.setActionHandler(action as MediaSessionAction, handler)
+      session()?.setActionHandler(action as MediaSessionAction, handler && attended(handler))
     } catch {
       // This browser does not know the action.
     }

@@ -6,6 +6,7 @@ import { Store } from '@/lib/store'
 import { playerTexts } from '@/lib/texts/player'
 import type { AudioTrack } from '@/lib/tracks'
 import { songsAround } from '../api/songs'
+import { isLaterPart } from '../core/episodes'
 import { type Playback, startOf } from '../core/playback'
 import {
   following,
@@ -16,6 +17,8 @@ import {
   toggleShuffle,
   withSongs,
 } from '../core/queue'
+import { isClosing } from '../core/skips'
+import { countEpisode } from './attention'
 import { hasAirPlay, makeElement } from './elements'
 import { Film, NO_FILM } from './film'
 import { setHandlers, showFile, showState } from './media-session'
@@ -116,10 +119,16 @@ class Player {
   next(): void {
     const { next } = this.film.get()
     if (next === undefined) this.jumpTo(placeAfter(this.queue.get(), 1))
-    else {
-      this.play(next, next.start_at)
-      this.onAdvance?.(next)
-    }
+    else this.playEpisode(next)
+  }
+
+  /** Changes to another episode. The present one counts as watched if its credits have begun. */
+  playEpisode(file: MediaFile): void {
+    const { time, duration } = this.state.get()
+    if (isClosing(this.film.get().skips, time, duration))
+      this.current.get()?.engine.send({ type: 'ended' })
+    this.play(file, file.start_at)
+    this.onAdvance?.(file)
   }
 
   previous(): void {
@@ -195,6 +204,7 @@ class Player {
     const loaded = isLoaded ? ahead : this.load(file, startOf(file.duration, start), kept, whenSeen)
     this.state.set(loaded.engine.state)
     this.current.set(loaded)
+    if (loaded.film && !isLaterPart(file)) countEpisode()
     running.add('player')
     showFile(file)
     this.listenToMediaKeys(loaded)
@@ -223,6 +233,8 @@ class Player {
     showState(state)
     if (film) {
       if (state.time > state.duration * PREPARE_AT && state.duration > 0) film.prepareNext()
+      const intro = film.introToSkip(state)
+      if (intro) queueMicrotask(() => this.skipIntro(film, intro.end))
       return
     }
     if (state.time > 0) this.failures = 0
@@ -233,6 +245,12 @@ class Player {
     else if (state.trouble && !before.trouble) queueMicrotask(() => this.skipBrokenSong())
     else if (state.playing && state.step === 'here' && state.duration - state.time < LOAD_AHEAD)
       this.loadAhead()
+  }
+
+  private skipIntro(film: Film, end: number): void {
+    if (this.current.get()?.film !== film) return
+    this.seek(end)
+    toast({ text: playerTexts.introSkipped })
   }
 
   /** Starts the next song just before the present one ends. Takes that back after a pause or a seek. */

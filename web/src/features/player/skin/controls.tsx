@@ -1,5 +1,6 @@
 import {
   Gauge,
+  GalleryVerticalEnd,
   Maximize,
   Pause,
   Play,
@@ -20,7 +21,8 @@ import { Menu } from '@/components/ui/menu'
 import { formatTime } from '@/lib/format'
 import { converts } from '@/lib/plan'
 import { useStore } from '@/lib/store'
-import { playerTexts as texts } from '@/lib/texts/player'
+import { keyTexts, playerTexts as texts } from '@/lib/texts/player'
+import { isEpisode } from '../core/episodes'
 import { type Command, speeds } from '../core/keymap'
 import { nextRepeat, placeAfter, toggleShuffle } from '../core/queue'
 import { type Loaded, player } from '../engine/player'
@@ -88,6 +90,16 @@ export function Controls({
           <RotateCw size={21} />
         </IconButton>
         <NextButton />
+        {isEpisode(loaded.file) && (
+          <IconButton
+            label={keyTexts.episodes}
+            aria-keyshortcuts="e"
+            aria-haspopup="dialog"
+            onClick={() => onCommand({ do: 'episodes' })}
+          >
+            <GalleryVerticalEnd size={21} />
+          </IconButton>
+        )}
         <p className={styles.time}>
           <span>{formatTime(state.time)}</span>
           <span className={styles.total}> / {formatTime(state.duration)}</span>

@@ -1,4 +1,14 @@
-import { type SyntheticEvent, useEffect, useEffectEvent, useRef, useState } from 'react'
+import {
+  type PointerEvent,
+  type SyntheticEvent,
+  useEffect,
+  useEffectEvent,
+  useRef,
+  useState,
+} from 'react'
+
+const isIn = ({ target }: Event | SyntheticEvent, selector: string) =>
+  target instanceof Element && target.closest(selector) !== null
 
 /**
  * Idle when nobody has moved, pressed or typed for `ms`, while `on`; `onIdle` is called then. The
@@ -19,6 +29,8 @@ export function useIdle(on: boolean, ms: number, onIdle: () => void) {
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout>
     const wake = (event: Event) => {
+      // An offer to skip takes the focus and gives it back without a person.
+      if (event.type === 'focusin' && isIn(event, '[data-offer], [data-first-focus]')) return
       if (event.type !== 'focusin')
         tabbing.current = event instanceof KeyboardEvent && event.key === 'Tab'
       setStill(false)
@@ -35,8 +47,8 @@ export function useIdle(on: boolean, ms: number, onIdle: () => void) {
   }, [on, ms])
 
   const waking = {
-    onPointerDownCapture: (event: { pointerType: string }) => {
-      woke.current = idle && event.pointerType === 'touch'
+    onPointerDownCapture: (event: PointerEvent) => {
+      woke.current = idle && event.pointerType === 'touch' && !isIn(event, '[data-offer]')
     },
     onClickCapture: (event: SyntheticEvent) => {
       if (!woke.current) return

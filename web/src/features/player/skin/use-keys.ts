@@ -28,5 +28,10 @@ export function useKeys(
 function takes(target: Element, key: string): boolean {
   if (target.closest('[role=menu], dialog, input:not([type=range]), textarea, select')) return true
   if (key.startsWith('Arrow')) return !target.matches('body, [data-arrows-seek] *')
-  return key === ' ' && target.closest('button, a, summary') !== null
+  // An offer takes the focus unasked, so the space bar must still pause there.
+  return (
+    key === ' ' &&
+    target.closest('button, a, summary') !== null &&
+    !target.matches('[data-resting-focus]')
+  )
 }

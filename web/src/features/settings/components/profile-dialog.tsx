@@ -11,9 +11,11 @@ import type { Folder } from '@/lib/media-file'
 import type { Profile } from '@/lib/profiles'
 import { commonTexts } from '@/lib/texts/common'
 import { profileTexts as texts } from '@/lib/texts/profiles'
+import { playbackTexts } from '@/lib/texts/settings'
 import { useProfileChange } from '../api/profiles'
 import { whatItSees } from '../core/profile-words'
 import { FolderChoices, YesOrNo } from './folder-choices'
+import { OnOrOff } from './playback'
 import styles from './settings-page.module.css'
 
 /** The server takes no higher age limit. */
@@ -32,6 +34,9 @@ export function ProfileDialog({ profile, folders, onClose }: Props) {
   const [child, setChild] = useState(profile?.child ?? true)
   const [age, setAge] = useState(String(profile?.max_age ?? ''))
   const [chosen, setChosen] = useState(profile?.folder_ids ?? [])
+  const [switched, setSwitched] = useState<boolean>()
+  // Until somebody switches it, autoplay follows the kind of the profile. An older leader has none.
+  const autoplay = switched ?? (child === profile?.child ? profile.autoplay : !child)
   const [tried, setTried] = useState(false)
   const save = useProfileChange()
 
@@ -39,6 +44,7 @@ export function ProfileDialog({ profile, folders, onClose }: Props) {
     name: name.trim(),
     folder_ids: child ? chosen : [],
     max_age: child && age !== '' ? Number(age) : null,
+    autoplay,
   }
   const badAge = (body.max_age ?? 0) > OLDEST
   // The server would make an adult's profile of it.
@@ -88,6 +94,11 @@ export function ProfileDialog({ profile, folders, onClose }: Props) {
             onChange={(kind) => setChild(kind === 'child')}
           />
         </div>
+        {autoplay !== undefined && (
+          <div className={styles.rows}>
+            <OnOrOff label={playbackTexts.autoplay} value={autoplay} onChange={setSwitched} />
+          </div>
+        )}
         {child && (
           <>
             <Field

@@ -15,6 +15,7 @@ import { ConnectDevice } from './connect-device'
 import { Languages } from './languages'
 import { Lookups } from './lookups'
 import { Opening } from './opening'
+import { Playback } from './playback'
 import styles from './settings-page.module.css'
 
 /** The preferences of this browser, the person's languages, and for administrators the backups. */
@@ -50,6 +51,7 @@ export function SettingsPage({ me, onHelp }: { me: Schemas['User']; onHelp: () =
       {setting('textSize', texts.textSizes, texts.textSizeHint)}
       {setting('singleKeys', texts.switched, texts.singleKeysHint)}
       <Opening me={me} />
+      <Playback />
       {(!watchOnly || me.profile) && <Languages />}
       {!watchOnly && <Lookups admin={admin} />}
       {!watchOnly && <BotFolder />}

@@ -37,9 +37,9 @@ export function factsOf(item: Item, row = false): string[] {
 }
 
 /** Returns the time that is left of a started file, in words. */
-export function leftOf({ duration, start_at, last_pos }: MediaFile): string | undefined {
-  if (duration === null || start_at === 0 || last_pos === null) return undefined
-  return cardTexts.left(Math.max(1, Math.round((duration - last_pos) / 60)))
+export function leftOf({ duration, start_at }: MediaFile): string | undefined {
+  if (duration === null || start_at === 0) return undefined
+  return cardTexts.left(Math.max(1, Math.round((duration - start_at) / 60)))
 }
 
 /** Returns the month of a photo, or "" if the photo before it has the same. */

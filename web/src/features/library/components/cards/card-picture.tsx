@@ -33,7 +33,11 @@ export function CardPicture({ item, small = false, plain = false, label }: CardP
         <WorkPoster work={work} />
         {film?.kept && <HomeBadge item={item} />}
         {work.kind !== 'album' && (
-          <Marks watched={work.watched ? 1 : part} favourite={film?.favorite} />
+          <Marks
+            watched={work.watched && !film?.start_at ? 1 : part}
+            completed={work.watched}
+            favourite={film?.favorite}
+          />
         )}
       </div>
     )
@@ -86,7 +90,7 @@ export function CardPicture({ item, small = false, plain = false, label }: CardP
         </span>
       )}
       <HomeBadge item={item} />
-      <Marks watched={watchedPart(file)} favourite={file.favorite} />
+      <Marks watched={watchedPart(file)} completed={file.completed} favourite={file.favorite} />
     </div>
   )
 }
@@ -119,8 +123,15 @@ function Mosaic({ folder, small }: { folder: Folder; small: boolean }) {
   )
 }
 
-/** `watched` is from 0 to 1. */
-function Marks({ watched = 0, favourite }: { watched?: number; favourite?: boolean }) {
+interface MarksProps {
+  /** From 0 to 1. */
+  watched?: number
+  /** In a second viewing, the card has both the mark and a bar. */
+  completed?: boolean
+  favourite?: boolean
+}
+
+function Marks({ watched = 0, completed = watched === 1, favourite }: MarksProps) {
   if (watched === 0 && !favourite) return null
   const percent = Math.round(watched * 100)
   return (
@@ -131,7 +142,7 @@ function Marks({ watched = 0, favourite }: { watched?: number; favourite?: boole
             <Heart size={14} fill="currentColor" aria-hidden="true" />
           </span>
         )}
-        {watched === 1 && (
+        {completed && (
           <span role="img" aria-label={cardTexts.watched}>
             <Check size={14} strokeWidth={3} aria-hidden="true" />
           </span>

@@ -2,6 +2,7 @@ import { House } from 'lucide-react'
 import { Menu } from '@/components/ui/menu'
 import type { MenuItem } from '@/components/ui/menu-panel'
 import { type Keepable, keepProgress } from '@/lib/keeps'
+import { episodeTexts } from '@/lib/texts/episodes'
 import { keepTexts as texts } from '@/lib/texts/keeps'
 import { seriesTexts } from '@/lib/texts/library'
 import { useKeepsOf } from '../../api/keeps'
@@ -29,7 +30,7 @@ export function SeriesKeepMenu({ seriesKey: series_key, name, season = 1 }: Seri
       : { label: texts.keepSeason(words), onSelect: () => tools.keep(wanted, name) }
   }
 
-  const seasonName = `${name} · ${seriesTexts.season(season)}`
+  const seasonName = `${name} · ${episodeTexts.season(season)}`
   const items = [
     // Specials are kept only with the whole series.
     ...(season > 0 ? [itemFor({ series_key, season }, texts.season(season), seasonName)] : []),
@@ -49,7 +50,7 @@ export function SeriesKeeps({ seriesKey }: { seriesKey: string }) {
     .filter((keep) => keep.series_key === seriesKey)
     .map((keep) => (
       <div key={keep.id} className={styles.state}>
-        {keep.season === null ? seriesTexts.open : seriesTexts.season(keep.season)}
+        {keep.season === null ? seriesTexts.open : episodeTexts.season(keep.season)}
         {` · ${keepProgress(keep)}`}
         <KeepMeter keep={keep} />
       </div>

@@ -9,8 +9,8 @@ import { filesQuery } from '../../api/files'
 import { homeQuery } from '../../api/home'
 import { storageQuery } from '../../api/storage'
 import { newWorksQuery } from '../../api/works'
-import { filesAfter, foldersAfter } from '../../core/change'
-import { fileEntries, ROW_LENGTH, watchEntries } from '../../core/home-rows'
+import { filesAfter, foldersAfter, offersAfter } from '../../core/change'
+import { fileEntries, offerEntries, ROW_LENGTH } from '../../core/home-rows'
 import { folderEntry, isReceived, workEntry } from '../../core/item'
 import { childrenOf } from '../../core/tree'
 import { queryOf } from '../../core/view'
@@ -41,16 +41,16 @@ export function HomePage({ admin }: { admin: boolean }) {
   const lost = useQuery(storageQuery).data?.channel_lost
   const sources = [home, favourites, films, series, albums]
 
-  const started = filesAfter(home.data?.continue_watching ?? [], changes)
-  const nextUp = filesAfter(home.data?.next_up ?? [], changes)
+  const started = offersAfter(home.data?.continue_watching ?? [], changes)
+  const nextUp = offersAfter(home.data?.next_up ?? [], changes)
   const liked = filesAfter(favourites.data?.files ?? [], changes)
   const newest = filesAfter(home.data?.recent ?? [], changes)
   const pictured = [...(films.data ?? []), ...(series.data ?? [])].filter((one) => one.backdrop_url)
   const featured = pictured.find((one) => !one.watched) ?? pictured[0]
   const top = childrenOf(foldersAfter(home.data?.folders ?? [], changes), ROOT).map(folderEntry)
   const rows: Parameters<typeof CardRow>[0][] = [
-    { title: texts.continueWatching, entries: watchEntries(started.filter((one) => one.last_pos)) },
-    { title: texts.nextUp, entries: watchEntries(nextUp.filter((one) => !one.completed)) },
+    { title: texts.continueWatching, entries: offerEntries(started, 'started') },
+    { title: texts.nextUp, entries: offerEntries(nextUp, 'next') },
     {
       title: texts.films,
       entries: films.data?.map(workEntry) ?? [],

@@ -25,7 +25,7 @@ import { workQuery } from '../../api/works'
 import { sendFileAgain } from '../../api/storage'
 import type { Change } from '../../core/change'
 import type { Actions, List, Situation } from '../../core/command'
-import { type Entry, isReceived, type Item, keepEnding } from '../../core/item'
+import { type Entry, isReceived, type Item, keepEnding, type Offer } from '../../core/item'
 import { keepableIn, keepName } from '../../core/keeps'
 import type { Question } from '../../core/question'
 import { describe, type Ids, idsOf, onlyFile, originOf, type Target } from '../../core/target'
@@ -180,11 +180,12 @@ export class Tools implements Actions {
     }, toastError)
   }
 
-  forgetPosition({ id, label, last_pos }: MediaFile): void {
+  dismiss({ id, label, last_pos }: MediaFile, offer: Offer): void {
+    const started = offer === 'started'
     this.change(
-      { do: 'mark', watched: false, files: [id], folders: [] },
-      toastTexts.positionForgotten(dialogTexts.quoted(label)),
-      (ids) => ({ do: 'set-position', position: last_pos ?? 0, ...ids }),
+      { do: 'dismiss', started, files: [id], folders: [] },
+      toastTexts[started ? 'positionForgotten' : 'nextDismissed'](dialogTexts.quoted(label)),
+      started ? (ids) => ({ do: 'set-position', position: last_pos ?? 0, ...ids }) : undefined,
     )
   }
 

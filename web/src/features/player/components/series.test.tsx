@@ -1,0 +1,179 @@
+import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import type { Schemas } from '@/lib/api.gen'
+import { aFile, aWork } from '@/testing/fixtures'
+import { open, saved } from '@/testing/player'
+import { answer, failing, server } from '@/testing/server'
+import type { Skip } from '../core/skips'
+import { attend } from '../engine/attention'
+import { player } from '../engine/player'
+
+const INTRO: Skip = { kind: 'intro', start: 20, end: 50 }
+const CREDITS: Skip = { kind: 'credits', start: 500, end: 600 }
+
+function anEpisode(id: number, more: Partial<Schemas['FileWork']> = {}) {
+  const series = {
+    id: 9,
+    kind: 'series',
+    title: 'Harbour',
+    year: null,
+    backdrop_url: null,
+  } as const
+  const place = { role: 'episode', season: 1, episode: id, part: null, label: `Day ${id}` } as const
+  return aFile(id, { work: { ...series, ...place, ...more } })
+}
+
+const withSkips = (...skips: Skip[]) =>
+  answer('GET /api/files/{id}/tracks', { video: [], audio: [], chapters: [], skips })
+const withSettings = (autoplay: boolean, skip_intros = false) =>
+  answer('GET /api/playback-settings', { autoplay, skip_intros, can_change_autoplay: true })
+
+const button = (name: string) => screen.queryByRole('button', { name })
+const playing = () => player.current.get()?.file.id
+const wait = (seconds: number) => act(() => vi.advanceTimersByTimeAsync(seconds * 1_000))
+const answered = () =>
+  waitFor(() => {
+    const { next, settings, tracks } = player.film.get()
+    expect(next && settings && tracks).toBeDefined()
+  })
+
+async function watch(...handlers: Parameters<typeof server.use>) {
+  server.use(
+    ...handlers,
+    withSkips(INTRO, CREDITS),
+    answer('GET /api/files/{id}/next', ({ path }) => anEpisode(Number(path.id) + 1)),
+  )
+  const film = await open(anEpisode(1))
+  await answered()
+  film.opens()
+  film.play()
+  return film
+}
+
+beforeEach(() => {
+  attend()
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] })
+})
+afterEach(() => void vi.useRealTimers())
+
+test('the head names the episode; OK skips its intro, and the space bar still pauses', async () => {
+  const { at, media, user } = await watch()
+  expect(screen.getByRole('heading', { level: 1 }).parentElement).toHaveTextContent(
+    /^Harbour · S1 E1Day 1$/,
+  )
+  expect(button('Skip intro')).toBeNull()
+  at(20)
+  await user.keyboard(' ')
+  expect([media.currentTime, player.state.get().playing]).toEqual([20, false])
+  await user.keyboard('{Enter}')
+  expect(media.currentTime).toBe(50)
+  expect(button('Skip intro')).toBeNull()
+})
+
+test('an intro is skipped automatically only once', async () => {
+  const { at, media } = await watch(withSettings(true, true))
+  at(20)
+  await screen.findByText('Skipped the intro.')
+  expect(media.currentTime).toBe(50)
+  at(10)
+  at(21)
+  await wait(1)
+  expect(media.currentTime).toBe(21)
+  expect(button('Skip intro')).not.toBeNull()
+})
+
+test('an intro that the server finds later gets its button', async () => {
+  vi.useRealTimers()
+  vi.useFakeTimers({ shouldAdvanceTime: true })
+  const { at } = await watch(withSkips())
+  at(25)
+  expect(button('Skip intro')).toBeNull()
+  server.use(withSkips(INTRO))
+  await wait(10)
+  await screen.findByRole('button', { name: 'Skip intro' })
+})
+
+test('the countdown runs while the credits play, and leaves the episode watched', async () => {
+  const { at, pause, play } = await watch()
+  at(500)
+  expect(button('Play now')).toHaveFocus()
+  pause()
+  await wait(11)
+  expect(playing()).toBe(1)
+  play()
+  await wait(11)
+  expect(playing()).toBe(2)
+  await waitFor(() =>
+    expect(saved).toContainEqual(expect.objectContaining({ position: 500, completed: true })),
+  )
+})
+
+test('Back lets the credits play', async () => {
+  const { at, user } = await watch()
+  at(500)
+  await user.keyboard('{Escape}')
+  await wait(11)
+  expect([playing(), button('Play now')]).toEqual([1, null])
+})
+
+test('neither the countdown nor OK skips a scene after the credits', async () => {
+  const { at, media, user } = await watch(withSkips({ ...CREDITS, end: 590 }))
+  at(500)
+  await wait(11)
+  expect(button('Play now')).not.toBeNull()
+  await user.keyboard('{Enter}')
+  expect([playing(), media.currentTime]).toEqual([1, 590])
+})
+
+const secondPart = answer('GET /api/files/{id}/next', anEpisode(2, { episode: 1, part: 2 }))
+
+test.each([
+  ['without autoplay, the next episode waits', [withSettings(false)], 1],
+  ['without autoplay, a second part follows', [withSettings(false), secondPart], 2],
+  ['an older leader has autoplay', [failing('GET /api/playback-settings', 404, 'not_found')], 2],
+])('%s', async (_, handlers, id) => {
+  const { fire } = await watch(...handlers)
+  fire('ended')
+  await wait(11)
+  expect(playing()).toBe(id)
+})
+
+test('after three episodes without a key, the player asks before it continues', async () => {
+  const { fire, opens, user } = await watch()
+  const finish = async () => {
+    await answered()
+    opens()
+    fire('ended')
+    await wait(11)
+    return playing()
+  }
+  expect([await finish(), await finish(), await finish()]).toEqual([2, 3, 3])
+  fireEvent.keyDown(document.body, { key: 'Shift' })
+  await wait(11)
+  const question = within(screen.getByRole('region', { name: 'Still watching?' }))
+  await user.click(question.getByRole('button', { name: 'Keep watching' }))
+  expect(await finish()).toBe(5)
+})
+
+test('the list has one row for each episode of the season, and resumes the chosen one', async () => {
+  const files = [
+    anEpisode(11, { episode: 1 }),
+    anEpisode(1),
+    { ...anEpisode(12, { episode: 2, last_episode: 3 }), missing: true },
+    { ...anEpisode(2, { last_episode: 3 }), completed: true, start_at: 150 },
+    anEpisode(4, { season: 2 }),
+    anEpisode(5, { role: 'subtitle' }),
+  ]
+  const { user } = await watch(answer('GET /api/works/{id}', aWork(9, { files })))
+  await user.keyboard('e')
+  const rows = await screen.findAllByRole('button', { name: /^S\d/ })
+  expect(rows.map((row) => row.textContent)).toEqual([
+    'S1 E1 · Day 1Now playing',
+    'S1 E2–3 · Day 210:00',
+  ])
+  expect(rows[0]).toHaveFocus()
+  await user.keyboard('{Tab}{Enter}')
+  await screen.findByText('Resumed at 2:30')
+  expect(playing()).toBe(2)
+  expect(saved.filter((one) => one.completed)).toEqual([])
+})

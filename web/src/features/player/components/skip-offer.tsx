@@ -1,0 +1,79 @@
+import { Play, X } from 'lucide-react'
+import { useEffect, useRef, useState } from 'react'
+import { Button, IconButton } from '@/components/ui/button'
+import { Buttons } from '@/components/ui/page'
+import { classes } from '@/lib/classes'
+import { titleInWork } from '@/lib/episodes'
+import { useStore } from '@/lib/store'
+import { playerTexts as texts } from '@/lib/texts/player'
+import { hasSceneAfter, isClosing, type Skip, skipAt } from '../core/skips'
+import { player } from '../engine/player'
+import styles from './skip-offer.module.css'
+import { useCountdown } from './use-countdown'
+
+/** Offers to skip the intro or the credits while they play, and with the credits the next episode. */
+export function SkipOffer({ hidden }: { hidden: boolean }) {
+  const { time } = useStore(player.state)
+  const { skips } = useStore(player.film)
+  const [declined, setDeclined] = useState(false)
+  const skip = skipAt(skips, time)
+  if (!skip && declined) setDeclined(false)
+  if (!skip || declined || hidden) return null
+  return <Offer key={skip.kind} skip={skip} onDecline={() => setDeclined(true)} />
+}
+
+function Offer({ skip, onDecline }: { skip: Skip; onDecline: () => void }) {
+  const { time, duration, playing, opened } = useStore(player.state)
+  const film = useStore(player.film)
+  const next = opened && isClosing([skip], time, duration) ? film.next : undefined
+  const leaves = next !== undefined && !hasSceneAfter(skip, duration)
+  const left = useCountdown(leaves && playing)
+
+  // One press of OK takes the offer. A person who is using another control keeps the focus.
+  const main = useRef<HTMLButtonElement>(null)
+  useEffect(() => {
+    if (playing && document.activeElement?.matches('body, [data-first-focus], [data-offer] *'))
+      main.current?.focus({ preventScroll: true })
+  }, [playing, leaves, next])
+  const first = { ref: main, look: 'chosen', 'data-resting-focus': true } as const
+
+  const skipButton = (
+    <Button {...(leaves ? {} : first)} onClick={() => player.seek(skip.end)}>
+      {texts.skip[skip.kind]}
+    </Button>
+  )
+  if (!next)
+    return (
+      <div className={styles.offer} data-offer data-covers data-arrows-seek>
+        {skipButton}
+      </div>
+    )
+  return (
+    <section
+      className={classes(styles.offer, styles.card)}
+      aria-label={texts.nextEpisode}
+      data-offer
+      data-covers
+      onKeyDown={(event) => {
+        if (event.key !== 'Escape') return
+        event.preventDefault()
+        onDecline()
+      }}
+    >
+      <p role="timer">{left === undefined ? texts.nextEpisode : texts.startsIn(left)}</p>
+      <h2>
+        <bdi>{titleInWork(next)}</bdi>
+      </h2>
+      <Buttons>
+        <Button {...(leaves ? first : {})} onClick={() => player.next()}>
+          <Play size={18} fill="currentColor" aria-hidden="true" />
+          <span>{texts.playNow}</span>
+        </Button>
+        {skipButton}
+        <IconButton label={texts.watchCredits} onClick={onDecline}>
+          <X size={18} />
+        </IconButton>
+      </Buttons>
+    </section>
+  )
+}

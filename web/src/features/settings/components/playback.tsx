@@ -1,0 +1,59 @@
+import { useQuery } from '@tanstack/react-query'
+import { Answered } from '@/components/ui/answered'
+import { Choice, optionsOf } from '@/components/ui/choice'
+import { isNotFound } from '@/lib/api-error'
+import { playbackTexts as texts, settingsTexts } from '@/lib/texts/settings'
+import { playbackQuery, useChangePlayback } from '../api/playback'
+import styles from './settings-page.module.css'
+
+/** What the player does by itself for this profile, on all devices. */
+export function Playback() {
+  const query = useQuery(playbackQuery)
+  const change = useChangePlayback()
+  if (isNotFound(query.error)) return null // an older leader
+  return (
+    <section className={styles.setting}>
+      <div>
+        <h2>{texts.playback}</h2>
+        <p>{texts.hint}</p>
+      </div>
+      <Answered query={query}>
+        {({ autoplay, skip_intros, can_change_autoplay }) => (
+          <div className={styles.rows}>
+            {can_change_autoplay ? (
+              <OnOrOff
+                label={texts.autoplay}
+                value={autoplay}
+                onChange={(autoplay) => change({ autoplay })}
+              />
+            ) : (
+              <div>
+                <h3>{texts.autoplay}</h3>
+                <p>{texts.setByAdult(autoplay)}</p>
+              </div>
+            )}
+            <OnOrOff
+              label={texts.skipIntros}
+              value={skip_intros}
+              onChange={(skip_intros) => change({ skip_intros })}
+            />
+          </div>
+        )}
+      </Answered>
+    </section>
+  )
+}
+
+export function OnOrOff(props: { label: string; value: boolean; onChange: (on: boolean) => void }) {
+  return (
+    <div>
+      <h3>{props.label}</h3>
+      <Choice
+        label={props.label}
+        options={optionsOf(settingsTexts.switched)}
+        value={props.value ? 'on' : 'off'}
+        onChange={(value) => props.onChange(value === 'on')}
+      />
+    </div>
+  )
+}
