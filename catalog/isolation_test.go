@@ -41,6 +41,7 @@ func testIsolation(t *testing.T, tc *testCatalog) {
 	}
 	calls := map[string][]call{
 		"File":           {{"file", func(id int32) error { _, err := tc.File(ctx, tc.b, id); return err }}},
+		"TrackFiles":     {{"file", func(id int32) error { _, err := tc.Parts().TrackFiles(ctx, tc.b, id); return err }}},
 		"Subtitles":      {{"file", func(id int32) error { _, err := tc.Subtitles(ctx, tc.b, id); return err }}},
 		"Upload":         {{"upload", func(id int32) error { _, err := tc.Upload(ctx, tc.b, id); return err }}},
 		"DropUpload":     {{"upload", func(id int32) error { return tc.DropUpload(ctx, tc.b, id) }}},

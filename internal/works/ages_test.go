@@ -25,7 +25,7 @@ func TestFilesThatTakeTheAgeOfAVideo(t *testing.T) {
 			names := strings.Split(p, "/")
 			unit = append(unit, works.File{ID: int32(i + 1), Path: names[:len(names)-1], Name: path.Base(p), Kind: kind})
 		}
-		if got := works.Group(unit)[1]; (got.AgeOf == 1) != c.takes {
+		if got := works.Group(unit)[1]; (got.AgeOf == 1 || got.Of == 1) != c.takes {
 			t.Errorf("%s beside %s: %+v", c.file, c.video, got)
 		}
 	}

@@ -46,7 +46,7 @@ func groupSongs(unit []File) (places []Place) {
 	slices.SortFunc(songs, func(a, b song) int {
 		return cmp.Or(cmp.Compare(a.order(), b.order()), strings.Compare(a.Name, b.Name), slices.Compare(a.Path, b.Path), cmp.Compare(a.ID, b.ID))
 	})
-	folder := songs[0].Path[:UnitDepth(songs[0].Path)]
+	folder := songs[0].Path[:OwnDepth(songs[0].Path)]
 	var names []Name
 	for _, a := range findAlbums(songs, len(folder) == 0) {
 		name := a.name(folder)

@@ -34,7 +34,7 @@ func musicFiles(lines string) (files []File) {
 func albumsOf(files []File) string {
 	units, names := map[string][]File{}, map[int32]string{}
 	for _, f := range files {
-		unit := strings.Join(f.Path[:UnitDepth(f.Path)], "/")
+		unit := strings.Join(f.Path[:OwnDepth(f.Path)], "/")
 		units[unit], names[f.ID] = append(units[unit], f), f.Name
 	}
 	albums := map[string][]Place{}

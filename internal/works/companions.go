@@ -244,10 +244,22 @@ func (e *entry) placeSubtitle() {
 	e.accompany(videos, teleplay.RoleSubtitle, tags)
 }
 
-// SubtitleNotes tells the owner of a work which of its subtitle files are too large to be shown.
+// LargestTextSub is the size above which a .sub file has the pictures of a DVD's subtitles.
+const LargestTextSub = 1 << 20
+
+// SubtitleNotes tells the owner of a work which of its subtitle files cannot be shown.
 func SubtitleNotes(files []ViewFile) (notes []string) {
+	names := map[string]bool{}
 	for _, f := range files {
-		// A large .sub file has pictures, which players such as VLC can show.
+		names[strings.ToLower(f.Name)] = true
+	}
+	for _, f := range files {
+		switch stem, extension := splitExtension(f.Name); {
+		case extension == ".idx" && !names[strings.ToLower(stem)+".sub"]:
+			notes = append(notes, "“"+f.Name+"” is not used. Add “"+stem+".sub”, which has its pictures.")
+		case extension == ".sub" && f.Size > LargestTextSub && !names[strings.ToLower(stem)+".idx"]:
+			notes = append(notes, "“"+f.Name+"” is not used. Add “"+stem+".idx”, which has its times.")
+		}
 		if _, extension := splitExtension(f.Name); subtitle.IsText(f.Name) && extension != ".sub" && f.Size > subtitle.MaxSize {
 			notes = append(notes, "“"+f.Name+"” is not used. It is larger than 8 MiB. Replace it with a smaller file.")
 		}
@@ -312,19 +324,4 @@ func (e *entry) placeNFO() {
 	} else if f.isOwnFolderOf(work) {
 		*e.place = Place{File: e.ID, Work: work, Role: teleplay.RoleNFO, Label: ArtworkOther}
 	}
-}
-
-// placeSound places the theme song of a work and the separate sound of a video, which are no songs of an album.
-func (e *entry) placeSound() (placed bool) {
-	videos, tags := e.videosWithTags()
-	seemsVideoSound := tags != "" || slices.Contains([]string{".ac3", ".eac3", ".dts", ".mka"}, e.extension)
-	if len(videos) > 0 && videos[0].place.Work.Kind != "" && e.Tags.Album == "" && seemsVideoSound {
-		return true
-	}
-	f := e.folder.withVideos()
-	if work := f.content().work; f.isOwnFolderOf(work) && (fold(e.stem) == "theme" || Key(e.folder.name) == "thememusic") {
-		*e.place = Place{File: e.ID, Work: work, Role: teleplay.RoleExtra, Label: e.stem}
-		return true
-	}
-	return false
 }

@@ -181,8 +181,8 @@ func kindOfFolder(path []string) folderKind {
 	return inSeason
 }
 
-// UnitDepth returns how many leading folders of a path name the unit of its files.
-func UnitDepth(path []string) int {
+// OwnDepth is like UnitDepth, but a folder for sound counts as a unit of its own, as it does for all files but the sound of videos.
+func OwnDepth(path []string) int {
 	depth := len(path)
 	for i, name := range path {
 		if containers[Key(name)] != named && kindOfFolder(path[:i+1]) != named {

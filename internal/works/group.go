@@ -21,7 +21,8 @@ type entry struct {
 // Group returns the place of each file of a unit, in the order of the files.
 func Group(unit []File) []Place { return group(newRoot(), unit) }
 
-func group(root *folder, unit []File) []Place {
+// groupOwn groups files that have the same OwnDepth.
+func groupOwn(root *folder, unit []File) []Place {
 	places := make([]Place, len(unit))
 	entries := readEntries(root, unit, places)
 	var videos []*video

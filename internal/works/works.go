@@ -69,7 +69,7 @@ type Place struct {
 	Order int64
 	// Label is the name of a version or an extra, or the title of an episode. For artwork it is one of the
 	// Artwork constants or SeasonArtwork. An NFO file that does not describe its work has ArtworkOther. For a
-	// subtitle file it has the tags, as in "en.forced". For a song it is LabelBook or empty.
+	// subtitle or sound file it has the tags, as in "en.forced". For a song it is LabelBook or empty.
 	Label string
 	Of    int32 // id of the video that a companion is for; 0 = it is for the whole work
 	// AgeOf is for a file that is no companion, but may show a film or an episode. It is the id of the video whose age the

@@ -178,9 +178,9 @@ func activate(t *store.Tx, user int32, rows []keepRow) (keeps []*activeKeep, err
 			series.addEpisodes(row, k)
 		}
 		if err == nil && len(k.ids) > 0 {
-			var subtitles []int32
-			subtitles, err = t.SubtitlesOf(k.ids)
-			k.ids = append(subtitles, k.ids...)
+			var tracks []int32
+			tracks, err = t.TrackFilesOf(k.ids)
+			k.ids = append(tracks, k.ids...)
 		}
 		if err != nil {
 			return nil, err

@@ -27,8 +27,8 @@ func (r FileRequest) hasFilters() bool {
 }
 
 const (
-	IsPhoto     = `f.role IN ('photo', 'clip')`              // the condition of the index files_photos
-	isCompanion = `f.role IN ('subtitle', 'artwork', 'nfo')` // the condition of the index files_companion_roles
+	IsPhoto     = `f.role IN ('photo', 'clip')`                       // the condition of the index files_photos
+	isCompanion = `f.role IN ('subtitle', 'artwork', 'nfo', 'sound')` // the condition of the index files_companion_roles
 )
 
 // maxBegun is how many files FileQuery.Begun selects from.

@@ -43,8 +43,8 @@ func (d *DB) Playlist(ctx context.Context, user, folder int32, deep bool, most i
 			p, _ := v.Shared(id)
 			s := t.FilesIn(user, v.Part(cmp.Or(p.Owner, v.Person), id), false)
 			more, err := List(t, ScanFile, v.selectFile()+`WHERE f.id IN (
-				SELECT id FROM (SELECT f.id, f.file_type FROM files f `+s.Where+` ORDER BY f.name_sort, f.id`+Limit(0, playlistNames)+`) names
-				WHERE file_type IN ('video', 'audio'))
+				SELECT id FROM (SELECT f.id, f.file_type, f.role FROM files f `+s.Where+` ORDER BY f.name_sort, f.id`+Limit(0, playlistNames)+`) names
+				WHERE file_type IN ('video', 'audio') AND role <> 'sound')
 				ORDER BY f.name_sort, f.id LIMIT $`+strconv.Itoa(len(s.Args)+1), append(s.Args, most-len(files))...)
 			if err != nil {
 				return err

@@ -16,7 +16,7 @@ import (
 	"github.com/teleplay/teleplay/internal/works"
 )
 
-// Subtitles, artwork and NFO files are the companions of videos. Grouping stores one video for each of them in
+// Subtitles, sound, artwork and NFO files are the companions of videos. Grouping stores one video for each of them in
 // the column companion_of. The companion also serves the other copies of this video in its folder. A companion
 // of a film without companion_of serves all files of the film in its unit.
 
@@ -37,9 +37,14 @@ type companion struct {
 }
 
 const (
-	IsCompanionRole = `role IN ('subtitle', 'artwork', 'nfo')`
+	IsCompanionRole = `role IN ('subtitle', 'artwork', 'nfo', 'sound')`
 	isFilmRole      = `role IN ('version', 'part')`
 )
+
+// isTrack reports whether players offer a companion with this role as a track.
+func isTrack(role teleplay.Role) bool {
+	return role == teleplay.RoleSubtitle || role == works.RoleSound
+}
 
 // selectCompanionCopies returns a query for pairs of a video in the list $1 and a copy of it: the video itself, or a
 // video in its folder with the same name or the same episode.
@@ -83,11 +88,11 @@ func (t *Tx) companionsOf(ids []int32) (found []companion, err error) {
 	return found, err
 }
 
-// SubtitlesOf returns the ids of the subtitle files of these videos, in ascending order.
-func (t *Tx) SubtitlesOf(videos []int32) (ids []int32, err error) {
+// TrackFilesOf returns the ids of the subtitle and sound files of these videos, in ascending order.
+func (t *Tx) TrackFilesOf(videos []int32) (ids []int32, err error) {
 	all, err := t.companionsOf(videos)
 	for _, c := range all {
-		if c.role == teleplay.RoleSubtitle {
+		if isTrack(c.role) {
 			ids = append(ids, c.id)
 		}
 	}
@@ -153,9 +158,10 @@ func (c companion) suffix() string {
 func (c companion) nameBeside(video string, moves bool) string {
 	suffix, extension := c.suffix(), path.Ext(c.name)
 	switch {
-	case suffix == extension && moves && c.role == teleplay.RoleSubtitle && c.label != "": // as in "Subs/German/Film.srt"
+	case c.role == works.RoleSound && moves && c.folder != c.videoFolder.ID && c.label != "", // its folder may name the studio
+		suffix == extension && moves && isTrack(c.role) && c.label != "": // as in "Subs/German/Film.srt"
 		suffix = "." + c.label + extension
-	case suffix != "" && video == c.videoName, suffix == "" && !moves && c.wholeFilm && c.readsAs == "" && c.role != teleplay.RoleSubtitle:
+	case suffix != "" && video == c.videoName, suffix == "" && !moves && c.wholeFilm && c.readsAs == "" && !isTrack(c.role):
 		return c.name
 	case suffix != "":
 		if rest, ok := strings.CutPrefix(suffix, path.Ext(c.videoName)+"."); ok && path.Ext(c.videoName) != "" { // as in "Film.mkv.en.srt"
@@ -163,7 +169,7 @@ func (c companion) nameBeside(video string, moves bool) string {
 		}
 	case c.label == "":
 		suffix = extension
-	case c.role == teleplay.RoleSubtitle:
+	case isTrack(c.role):
 		suffix = "." + c.label + extension
 	case c.label == works.ArtworkOther:
 		suffix = "-" + c.name
@@ -179,7 +185,7 @@ func (c companion) numbered(name, video string, n int) string {
 	switch plain := NameKey(base) == NameKey(stem(video)); {
 	case c.role == teleplay.RoleArtwork && plain:
 		number = "-" + works.ArtworkPoster + number
-	case c.role == teleplay.RoleSubtitle && plain:
+	case isTrack(c.role) && plain:
 		number = ".und." + number // the code of an unknown language; "Film.2" would be a sequel
 	case c.role == teleplay.RoleArtwork:
 		base = strings.TrimRight(base, "0123456789")
@@ -289,13 +295,19 @@ func (t *Tx) subtitlesIn(user int32, p Part) ([]int32, error) {
 }
 
 // Subtitles returns the subtitle files that belong to a file that the user sees, sorted by name.
-func (d *DB) Subtitles(ctx context.Context, user, id int32) (files []teleplay.File, err error) {
+func (d *DB) Subtitles(ctx context.Context, user, id int32) ([]teleplay.File, error) {
+	files, err := d.TrackFiles(ctx, user, id)
+	return slices.DeleteFunc(files, func(f teleplay.File) bool { return !filetype.IsSubtitle(f.Name) }), err
+}
+
+// TrackFiles is like Subtitles, but also returns the sound files.
+func (d *DB) TrackFiles(ctx context.Context, user, id int32) (files []teleplay.File, err error) {
 	d.CatchUp(ctx)
 	err = d.Read(ctx, "list subtitles", func(t *Tx) error {
 		if f, err := t.File(user, id); err != nil || f.Kind != teleplay.Video {
 			return err
 		}
-		ids, err := t.SubtitlesOf([]int32{id})
+		ids, err := t.TrackFilesOf([]int32{id})
 		if err == nil && len(ids) > 0 {
 			files, err = t.VisibleFiles(user, ids)
 		}

@@ -28,7 +28,7 @@ func (v *View) PrivateDetails(t *Tx, ids ...int32) (map[int32]bool, error) {
 		return work, err
 	}, `SELECT DISTINCT f.work_id, f.user_id, f.folder_id, f.role, coalesce(f.source_chat = (SELECT telegram_id FROM users WHERE id = $1), false)
 		FROM files f`+t.DB.Dialect.IndexedBy("files_work")+`WHERE `+t.DB.Dialect.InList("f.work_id", "$2")+`
-		AND f.user_id + 0 <> $1 AND f.deleted_at IS NULL AND f.role NOT IN ('subtitle', 'extra')`,
+		AND f.user_id + 0 <> $1 AND f.deleted_at IS NULL AND f.role NOT IN ('subtitle', 'sound', 'extra')`,
 		v.Person, sqldb.JSONList(ids...))
 	for work := range private {
 		private[work] = !shared[work]

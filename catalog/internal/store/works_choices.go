@@ -117,7 +117,7 @@ func follow(p works.Place, video FilePlace) FilePlace {
 	}
 	alone := works.Place{File: p.File, Role: teleplay.RoleOther}
 	switch p.Role {
-	case teleplay.RoleSubtitle:
+	case teleplay.RoleSubtitle, works.RoleSound:
 		alone.Role, alone.Label, alone.Of = p.Role, p.Label, video.File
 	case teleplay.RoleArtwork:
 		alone.Role = teleplay.RolePhoto

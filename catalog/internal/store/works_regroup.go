@@ -106,7 +106,7 @@ func (u unit) scanFile(s Scanner) (f storedFile, err error) {
 		&p.Role, (*sqldb.NullID)(&p.Of), &p.Label, &p.Season, &p.Episode, &p.LastEpisode, &p.Part,
 		&p.Order, sqldb.AsJSON(&p.Correction), sqldb.AsJSON(&f.Numbers), &f.ReadsAs, &f.Attached, (*sqldb.Time)(&f.added))
 	f.Path, p.File = u.paths[folder], f.ID
-	if p.Role != teleplay.RoleSubtitle && p.Role != teleplay.RoleArtwork && p.Role != teleplay.RoleNFO { // both have the same column
+	if !isTrack(p.Role) && p.Role != teleplay.RoleArtwork && p.Role != teleplay.RoleNFO { // both have the same column
 		p.Of, p.AgeOf = 0, p.Of
 	}
 	if p.Correction.Role != "" {

@@ -109,7 +109,7 @@ func taskFiles(t *store.Tx, owner, work int32) ([]details.File, error) {
 			return nil, err
 		}
 		path := store.PathOfChain(chain)
-		depth := works.UnitDepth(path)
+		depth := works.OwnDepth(path)
 		f.Unit = chain[depth].ID
 		f.Guessed = works.GuessesYear(path[max(0, depth-1):], cmp.Or(readsAs[i], f.Name), f.Place.Work)
 		f.MayLookUp = consent.Releases && f.Place.Work.Release
