@@ -30,6 +30,8 @@ var addedNames = map[string]string{
 	"teleplay.FileWork.Book":  "players and the rules of progress treat a book differently",
 	"teleplay.FileWork.Cover": "a song shows the cover of its album",
 
+	"node/api.API.FilesBeside": "a ticket has only the film, so followers ask the leader for its sound files",
+
 	"ring.Ring.KnowsAddresses": "older nodes must get no work for posts in other channels",
 	"node/peer.Options.Posts":  "a request for chunks says where their post is, so that the download needs no leader",
 

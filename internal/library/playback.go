@@ -48,9 +48,16 @@ func (l *Library) Plan(
 	if v.Link != nil {
 		converters.MaxHeight = min(cmp.Or(converters.MaxHeight, playback.GuestHeight), playback.GuestHeight)
 	}
+	inside := l.withDecoders(ctx, film, f)
+	if f, err = l.withTracksBeside(ctx, v, film, inside); err != nil {
+		return Playback{}, err
+	}
 	w, subtitleFile := playback.Wish(choice), int32(0)
 	if w.Audio < 0 || w.Audio >= len(f.Audio) {
 		w.Audio, _ = playback.ChooseTracks(f, languages)
+	}
+	if w.Audio >= len(inside.Audio) && !playback.NewPlan(f, client, playback.Wish{Audio: w.Audio, Subtitle: playback.None}, converters).Converts() {
+		w.Audio, _ = playback.ChooseTracks(inside, languages)
 	}
 	if w.Subtitle < playback.None || w.Subtitle >= len(f.Subtitles) {
 		if w.Subtitle, subtitleFile, err = l.chooseSubtitle(ctx, v, film, f, languages, w.Audio); err != nil {

@@ -51,6 +51,9 @@ func (l *Library) nameTracks(ctx context.Context, v access.Viewer, episode telep
 	c.SubtitlesOff = change.Subtitle != nil && *change.Subtitle == playback.None
 	if inside := change.Subtitle != nil && !c.SubtitlesOff; inside || change.Audio != nil {
 		f, err := l.Facts(ctx, v, episode.ID)
+		if err == nil {
+			f, err = l.withTracksBeside(ctx, v, episode, f)
+		}
 		switch {
 		case err != nil:
 			return c, err

@@ -65,6 +65,11 @@ func (s *Services) setDefaults() {
 			return nil, nil
 		}
 	}
+	if s.TrackFiles == nil {
+		s.TrackFiles = func(context.Context, int32, int32) ([]teleplay.File, error) {
+			return nil, nil
+		}
+	}
 	if s.CheckUploads == nil {
 		s.CheckUploads = func(context.Context, int32, int32, []sources.File, bool) ([]sources.Result, error) {
 			return nil, teleplay.Fail(teleplay.ErrNotFound, "", "This server cannot tell which files it already has.")

@@ -41,6 +41,8 @@ type Services struct {
 	StoredFacts func(ctx context.Context, user int32, f teleplay.File) (facts.Facts, error)
 	// FoundSkips returns the intro and the credits that were found in the sound of an episode.
 	FoundSkips func(ctx context.Context, f teleplay.File) ([]skips.Skip, error)
+	// TrackFiles returns the subtitle and sound files that a user sees beside a film.
+	TrackFiles func(ctx context.Context, user, film int32) ([]teleplay.File, error)
 	// Prober finds the facts of films that are neither MP4 nor Matroska.
 	Prober facts.Prober
 

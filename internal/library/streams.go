@@ -11,6 +11,8 @@ import (
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/access/limits"
 	"github.com/teleplay/teleplay/internal/keep"
+	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/media/playback"
 	"github.com/teleplay/teleplay/internal/media/seekable"
 	"github.com/teleplay/teleplay/node/media"
 )
@@ -38,6 +40,8 @@ type Streams struct {
 	subtitles, largeSubtitles limits.Slots // the subtitle files that are being converted
 	windows                   limits.Slots // the windows of subtitle tracks that are being read
 	tracks                    openTracks
+	probed                    recent[seekable.Key, facts.Facts] // see Library.probed
+	beside                    recent[BesideQuestion, playback.Beside]
 }
 
 // NewStreams returns the Streams of a node. open is api.Options.Open.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/subtitle"
 )
 
@@ -54,7 +55,8 @@ func (l *Library) Subtitles(ctx context.Context, v access.Viewer, film teleplay.
 // is larger than any text.
 func isVobSub(f teleplay.File, others []teleplay.File) bool {
 	base, isSub := strings.CutSuffix(strings.ToLower(f.Name), ".sub")
-	return isSub && (f.Size > 1<<20 || slices.ContainsFunc(others, func(other teleplay.File) bool { return strings.ToLower(other.Name) == base+".idx" }))
+	isIndex := func(other teleplay.File) bool { return strings.ToLower(other.Name) == base+".idx" }
+	return isSub && (f.Size > works.LargestTextSub || slices.ContainsFunc(others, isIndex))
 }
 
 // SubtitleFile does what FileToSend does, but the public link of a film also opens the subtitles of that film.

@@ -119,6 +119,7 @@ func openCluster(s *config.Settings, version string, log *slog.Logger) (*cluster
 			"keep":      c.keeping.handleOrder,
 			"backup":    c.backups.Handle,
 			"links":     c.handleLinks,
+			"beside":    c.handleBeside,
 			"refresh":   c.handleRefresh,
 			"document":  c.posts.handleDocument,
 			"locate":    c.posts.handleLocate,
@@ -216,6 +217,14 @@ func (c *cluster) api() *api.API {
 func (c *cluster) handleEnded(ctx context.Context, _ [32]byte, _ []byte) ([]byte, error) {
 	if apiServer := c.api(); apiServer != nil {
 		return apiServer.EndedSessions(ctx)
+	}
+	return nil, errStarting
+}
+
+// handleBeside tells another node which files beside a film a viewer may play.
+func (c *cluster) handleBeside(ctx context.Context, _ [32]byte, body []byte) ([]byte, error) {
+	if apiServer := c.api(); apiServer != nil {
+		return apiServer.FilesBeside(ctx, body)
 	}
 	return nil, errStarting
 }

@@ -311,6 +311,7 @@ func (l *LeaderTasks) libraryServices() library.Services {
 		SeparateFile:     db.SegmentSets.Separate,
 		StoredContents:   l.contents.Stored,
 		StoredFacts:      l.contents.StoredFacts,
+		TrackFiles:       db.TrackFiles,
 		Prober:           l.o.Converter,
 		Receiver:         l.Uploads,
 		CheckUploads:     db.Sources.Check,

@@ -16,6 +16,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/convert"
 	"github.com/teleplay/teleplay/internal/media/playback"
 	"github.com/teleplay/teleplay/node/api/internal/clientconn"
@@ -42,6 +43,7 @@ func (noConverter) Converters(string) playback.Converters { return playback.Conv
 type convertedRoutes struct {
 	*streamRoutes
 	converter Converter
+	askBeside func(context.Context, library.BesideQuestion) (playback.Beside, error)
 }
 
 const (
@@ -102,6 +104,9 @@ func (rt convertedRoutes) serveConverted(ctx context.Context, q *request, f tele
 	r := convert.Request{File: f, Version: version, Time: querySeconds(q, "start"), Output: q.queryText("output"), Viewer: playerName(q)}
 	if q.invalid != nil {
 		return q.invalid
+	}
+	if r.Beside, err = rt.streams.FilesBeside(ctx, q.viewer, f.ID, version, rt.askBeside); err != nil {
+		return err
 	}
 	extension, contentType := ".m4s", "video/mp4"
 	if version.TS {

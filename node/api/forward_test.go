@@ -34,6 +34,7 @@ func connectToLeader(t *testing.T, leaderAPI *api.API) *api.Peers {
 		Calls: map[string]peer.CallHandler{
 			"ended":  func(ctx context.Context, _ [32]byte, _ []byte) ([]byte, error) { return leaderAPI.EndedSessions(ctx) },
 			"people": func(ctx context.Context, _ [32]byte, _ []byte) ([]byte, error) { return leaderAPI.JoinedPeople(ctx) },
+			"beside": func(ctx context.Context, _ [32]byte, b []byte) ([]byte, error) { return leaderAPI.FilesBeside(ctx, b) },
 			"links":  func(ctx context.Context, _ [32]byte, b []byte) ([]byte, error) { return leaderAPI.EndedLinks(ctx, b) },
 		},
 	})

@@ -2,9 +2,11 @@ package api
 
 import (
 	"context"
+	"encoding/json"
 
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/internal/media/playback"
 	"github.com/teleplay/teleplay/internal/server/apiparts"
 )
 
@@ -92,4 +94,34 @@ func (a *API) EndedLinks(ctx context.Context, body []byte) ([]byte, error) {
 		return l.accounts.AnswerLinks(ctx, body)
 	}
 	return nil, errNoLeader
+}
+
+// FilesBeside handles the call "beside" from other nodes, which only the leader can answer. It returns the files with
+// sound and subtitles that a converted film needs.
+func (a *API) FilesBeside(ctx context.Context, body []byte) ([]byte, error) {
+	l := a.leader.Load()
+	if l == nil {
+		return nil, errNoLeader
+	}
+	var q library.BesideQuestion
+	if err := json.Unmarshal(body, &q); err != nil {
+		return nil, err
+	}
+	files, err := l.library.FilesBeside(ctx, q)
+	if err != nil {
+		return nil, err
+	}
+	return json.Marshal(files)
+}
+
+// askBeside asks the leader, which may be this node.
+func (a *API) askBeside(ctx context.Context, q library.BesideQuestion) (files playback.Beside, _ error) {
+	if l := a.leader.Load(); l != nil {
+		return l.library.FilesBeside(ctx, q)
+	}
+	body, _ := json.Marshal(q) // it has only numbers
+	if a.callLeader(ctx, "beside", body, &files) != nil {
+		return files, errNoLeader
+	}
+	return files, nil
 }

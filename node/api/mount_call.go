@@ -76,7 +76,7 @@ func (c Call) ServeFile(ctx context.Context, id int32, download bool) error {
 
 // ServeConverted responds like GET /api/files/{id}/converted/{version}/{part}, whose parameters the path must have.
 func (c Call) ServeConverted(ctx context.Context) error {
-	return route{}.fromFile(c.api.streams, convertedRoutes{c.api.streams, c.api.o.Converter}.serveConverted).handle(ctx, c.q)
+	return route{}.fromFile(c.api.streams, convertedRoutes{c.api.streams, c.api.o.Converter, c.api.askBeside}.serveConverted).handle(ctx, c.q)
 }
 
 // StopConverting says that the viewer's player with this parameter viewer needs no further fragments.

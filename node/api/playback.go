@@ -40,13 +40,15 @@ type audioTrackJSON struct {
 	trackJSON
 	Channels int  `json:"channels"`
 	Default  bool `json:"default"`
+	External bool `json:"external"`
 }
 
 type subtitleTrackJSON struct {
 	trackJSON
-	Kind    string `json:"kind"`
-	Default bool   `json:"default"`
-	Forced  bool   `json:"forced"`
+	Kind     string `json:"kind"`
+	Default  bool   `json:"default"`
+	Forced   bool   `json:"forced"`
+	External bool   `json:"external"`
 }
 
 type qualityJSON struct {
@@ -59,6 +61,7 @@ type stepJSON struct {
 	Reason  string            `json:"reason"`
 	Version *playback.Version `json:"version"`
 	Flawed  bool              `json:"flawed"`
+	Silent  bool              `json:"silent,omitempty"`
 }
 
 const (
@@ -124,10 +127,10 @@ func playbackPlan(p library.Playback) playbackPlanJSON {
 		out.Video = &videoTrackJSON{v.Codec, v.Width, v.Height, v.BitDepth, v.FrameRate, shapes.NullIfEmpty(v.HDR)}
 	}
 	for _, t := range f.Audio {
-		out.Audio = append(out.Audio, audioTrackJSON{track(t), t.Channels, t.Default})
+		out.Audio = append(out.Audio, audioTrackJSON{track(t), t.Channels, t.Default, t.File != 0})
 	}
 	for _, t := range f.Subtitles {
-		out.Subtitles = append(out.Subtitles, subtitleTrackJSON{track(t), cmp.Or(playback.SubtitleKind(f, t), "other"), t.Default, t.Forced})
+		out.Subtitles = append(out.Subtitles, subtitleTrackJSON{track(t), cmp.Or(playback.SubtitleKind(f, t), "other"), t.Default, t.Forced, t.File != 0})
 	}
 	for _, quality := range p.Qualities {
 		out.Qualities = append(out.Qualities, qualityJSON(quality))

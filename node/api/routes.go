@@ -108,7 +108,7 @@ func (a *API) routes() []route {
 		browse     = browseRoutes{json}
 		works      = workRoutes{json}
 		links      = linkRoutes{json, a.origins}
-		converted  = convertedRoutes{a.streams, o.Converter}
+		converted  = convertedRoutes{a.streams, o.Converter, a.askBeside}
 		guests     = guestRoutes{converted}
 		tickets    = ticketRoutes{a.origins, a.access}
 		tracks     = trackRoutes{a.streams.streams, a.subtitles}

@@ -130,6 +130,7 @@ func (srv *testServer) start(change []func(*options)) {
 		}},
 	}
 	o.Parts.Services.ReadBack = readAtOnce
+	o.Parts.Services.TrackFiles = srv.db.Parts().TrackFiles
 	o.Parts.Services.Channels = srv.channels
 	o.Parts.Services.PlaybackSettings = srv.db.Parts().PlaybackSettings
 	o.Parts.Services.Mover, o.Parts.Services.Safety = &memoryMover{}, fixedSafety

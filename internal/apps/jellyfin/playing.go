@@ -70,11 +70,11 @@ func (p player) plan(ctx context.Context, id int32, first bool) (mediaSource, er
 	if first {
 		q.Library().Prepare(f, new(q.seconds("starttimeticks")))
 	}
-	// A first plan without a client gives the tracks, because the client's words depend on them.
+	// A first plan for any client gives the tracks, because the client's words depend on them.
 	planned := library.Playback{Wish: playback.Wish{Audio: playback.None, Subtitle: playback.None}}
 	if f.Kind == teleplay.Video {
 		choice := library.Choice{Audio: library.Preferred, Subtitle: library.Preferred}
-		if planned, err = q.Library().Plan(ctx, q.Viewer, id, nil, choice, playback.Converters{}); err != nil {
+		if planned, err = q.Library().Plan(ctx, q.Viewer, id, playback.Client{"hls"}, choice, q.Converters()); err != nil {
 			return mediaSource{}, err
 		}
 	}
@@ -86,7 +86,11 @@ func (p player) plan(ctx context.Context, id int32, first bool) (mediaSource, er
 	version := p.version(s.facts, wish)
 	out := s.describe(p.device, version == nil)
 	if wish.Audio != playback.None {
-		out.chooseAudio(s.firstAudio() + wish.Audio)
+		if version == nil && s.facts.Audio[wish.Audio].File != 0 { // the app has refused converting
+			wish.Audio = 0
+		}
+		audio, _ := s.indexes()
+		out.chooseAudio(audio[wish.Audio])
 	}
 	out.DefaultSubtitleStreamIndex = &subtitles
 	if version == nil {
@@ -109,20 +113,21 @@ func (p player) plan(ctx context.Context, id int32, first bool) (mediaSource, er
 // stream with the subtitles; -1 = none.
 func (p player) choose(s source, preferred library.Playback, named bool) (w playback.Wish, subtitles int) {
 	w, subtitles = preferred.Wish, slices.IndexFunc(s.beside, func(file library.Subtitle) bool { return file.ID == preferred.SubtitleFile })
+	ofAudio, ofSubtitles := s.indexes()
 	if w.Subtitle != playback.None {
-		subtitles = s.firstSubtitle() + w.Subtitle
+		subtitles = ofSubtitles[w.Subtitle]
 	}
 	if !named {
 		return w, subtitles
 	}
-	if n := p.q.number("audiostreamindex", -1) - int64(s.firstAudio()); n >= 0 && n < int64(len(s.facts.Audio)) {
-		w.Audio = int(n)
+	if n := slices.Index(ofAudio, int(p.q.number("audiostreamindex", -1))); n >= 0 {
+		w.Audio = n
 	}
 	switch index := p.q.number("subtitlestreamindex", int64(subtitles)); {
 	case index < int64(len(s.beside)):
 		w.Subtitle, subtitles = playback.None, int(max(index, -1))
-	case index >= int64(s.firstSubtitle()) && index < int64(s.firstSubtitle()+len(s.facts.Subtitles)):
-		w.Subtitle, subtitles = int(index)-s.firstSubtitle(), int(index)
+	case slices.Contains(ofSubtitles, int(index)):
+		w.Subtitle, subtitles = slices.Index(ofSubtitles, int(index)), int(index)
 	}
 	return w, subtitles
 }

@@ -23,7 +23,7 @@ const videoFile = "VideoFile"
 
 // source is a file with its tracks and the subtitle files beside it. Apps number all of them together, and find
 // a track in their player only if the subtitle files come first. The tracks follow in the order that nearly all
-// films have: pictures, sounds, subtitles.
+// films have: pictures, sounds, subtitles. Tracks that a node adds from other files come last, because only a plan has them.
 type source struct {
 	id     string
 	file   teleplay.File
@@ -39,8 +39,26 @@ func (r reader) source(ctx context.Context, f teleplay.File, known facts.Facts) 
 	return s, err
 }
 
-func (s source) firstAudio() int    { return len(s.beside) + len(s.facts.Video) }
-func (s source) firstSubtitle() int { return s.firstAudio() + len(s.facts.Audio) }
+func (s source) firstAudio() int { return len(s.beside) + len(s.facts.Video) }
+
+// indexes returns the index of the stream of each audio and subtitle track.
+func (s source) indexes() (audio, subtitles []int) {
+	add := func(to *[]int, tracks []facts.Track, external bool) {
+		for range tracksWhere(tracks, external) {
+			*to = append(*to, s.firstAudio()+len(audio)+len(subtitles))
+		}
+	}
+	for _, external := range []bool{false, true} {
+		add(&audio, s.facts.Audio, external)
+		add(&subtitles, s.facts.Subtitles, external)
+	}
+	return audio, subtitles
+}
+
+// tracksWhere returns the tracks in other files, or those in the film.
+func tracksWhere(tracks []facts.Track, external bool) []facts.Track {
+	return slices.DeleteFunc(slices.Clone(tracks), func(t facts.Track) bool { return (t.File != 0) != external })
+}
 
 // storedSource describes a file for an app that plays everything, without reading from Telegram. Roku asks for the
 // default sound of this description, so it must be the one that the viewer prefers.
@@ -110,11 +128,15 @@ func (s source) describe(device *deviceProfile, direct bool) mediaSource {
 	for _, t := range s.facts.Video {
 		add(videoStream(t))
 	}
-	for _, t := range s.facts.Audio {
-		add(audioStream(t))
-	}
-	for _, t := range s.facts.Subtitles {
-		add(subtitleStream(t, playback.SubtitleKind(s.facts, t), direct && device.embeds(t.Codec)))
+	for _, external := range []bool{false, true} {
+		for _, t := range tracksWhere(s.facts.Audio, external) {
+			stream := audioStream(t)
+			stream.IsExternal = external
+			add(stream)
+		}
+		for _, t := range tracksWhere(s.facts.Subtitles, external) {
+			add(subtitleStream(t, playback.SubtitleKind(s.facts, t), direct && !external && device.embeds(t.Codec)))
+		}
 	}
 	switch { // apps need one stream also if the tracks are unknown
 	case len(out.MediaStreams) > len(s.beside):

@@ -8,6 +8,7 @@ import (
 	"html"
 	"io"
 	"iter"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -132,8 +133,9 @@ func sendTrack(ctx context.Context, q *request, s source, index int, w *subtitle
 	if s.facts, err = q.Library().Facts(ctx, q.Viewer, s.file.ID); err != nil {
 		return err
 	}
-	number := index - s.firstSubtitle()
-	if number < 0 || number >= len(s.facts.Subtitles) || playback.SubtitleKind(s.facts, s.facts.Subtitles[number]) != playback.TextSubtitle {
+	_, indexes := s.indexes()
+	number := slices.Index(indexes, index)
+	if number < 0 || playback.SubtitleKind(s.facts, s.facts.Subtitles[number]) != playback.TextSubtitle {
 		return teleplay.ErrNotFound
 	}
 	streams, head, from, skipped := q.Streams(), []byte(w.format.head), w.start.Seconds(), time.Duration(0)

@@ -106,7 +106,7 @@ type testNode struct {
 	site      *testCluster
 	abilities ffmpeg.Abilities
 	dead      chan struct{}
-	older     bool // it knows neither addresses nor the names of MPEG-TS versions
+	older     bool // it knows neither addresses nor the names of versions with MPEG-TS or other files
 
 	mu            sync.Mutex
 	running, most int   // processes
@@ -191,6 +191,7 @@ func (n *testNode) Others() (list []Node) {
 func (n *testNode) Send(ctx context.Context, node string, message []byte) (io.ReadCloser, error) {
 	to := n.site.nodes[slices.IndexFunc(n.site.nodes, func(n *testNode) bool { return n.o.Name == node })]
 	if to.older {
+		message = bytes.Replace(message, []byte("stereo0of"), []byte("unknown"), 1)
 		message = bytes.Replace(message, []byte(`-ts"`), []byte(`-unknown"`), 1)
 	}
 	isDead := func() bool {

@@ -21,12 +21,13 @@ const maxPlaylist = 32 << 20
 type jobKey struct {
 	file    seekable.Key
 	version playback.Version
+	beside  string // see Request.besideKey
 }
 
 // job leaves out Version.TS: a job makes fragmented MP4, and each answer is put into the container that was asked for.
 func (r Request) job() jobKey {
 	r.Version.TS = false
-	return jobKey{seekable.KeyOf(r.File), r.Version}
+	return jobKey{seekable.KeyOf(r.File), r.Version, r.besideKey()}
 }
 
 // jobs are all jobs of this node.
@@ -50,7 +51,7 @@ func fromJob(ctx context.Context, s *source, r Request) (_ Response, err error) 
 		if f, err = s.service.newFilm(s, ctx); err != nil {
 			return Response{}, err
 		}
-		output = f.Output()
+		output = f.Output() + r.besideKey()
 	}
 	n := r.Number
 	if r.Kind != Fragment || n == AtTime {

@@ -27,6 +27,7 @@ type Request struct {
 	Kind    Kind             `json:"kind"`
 	File    teleplay.File    `json:"-"`
 	Version playback.Version `json:"version,omitzero"`
+	Beside  playback.Beside  `json:"beside,omitzero"`
 	Number  int              `json:"number"` // of a Fragment, or AtTime
 	// Time is a film time in seconds. For Playlist and Init it is where the viewer will start.
 	Time float64 `json:"time"`

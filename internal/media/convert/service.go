@@ -110,7 +110,7 @@ func (s *Service) answer(ctx context.Context, r Request, asked time.Time) (Respo
 	if kind == nil || !r.Kind.isPhoto() && !s.Can().does(r) {
 		return Response{}, ErrNoConverter
 	}
-	response, err := kind(ctx, &source{s, r, asked}, r)
+	response, err := kind(ctx, &source{service: s, request: r, asked: asked}, r)
 	if err != nil {
 		return Response{}, s.explain(ctx, r, err)
 	}

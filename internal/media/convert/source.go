@@ -30,9 +30,10 @@ const (
 
 // source is the file of one request on the node that answers it.
 type source struct {
-	service *Service
-	request Request
-	asked   time.Time // when the request has reached the first node
+	service  *Service
+	request  Request
+	asked    time.Time // when the request has reached the first node
+	isBeside bool      // true = the file only has tracks for the film that the viewer watches
 }
 
 // reader returns the file for this node's own parsers.
@@ -55,7 +56,7 @@ func (s *source) input(f facts.Facts) ffmpeg.Input {
 			return io.NopCloser(io.NewSectionReader(s.reader(ctx), span.Start, span.Length)), nil
 		}
 		stream, endPlaying := o.Open(r.Viewer, file, span), func() {}
-		if p, ok := stream.(interface{ Position() int64 }); ok && o.Playing != nil && r.Kind.hasJob() {
+		if p, ok := stream.(interface{ Position() int64 }); ok && o.Playing != nil && r.Kind.hasJob() && !s.isBeside {
 			endPlaying = o.Playing(keep.Viewer{Client: r.Viewer, User: r.User, File: file.ID, Guest: r.Guest}, file, p.Position)
 		}
 		stop := context.AfterFunc(ctx, func() { _ = stream.Close() })
@@ -187,7 +188,8 @@ type film interface {
 
 type hlsFilm struct {
 	*hls.Film
-	facts facts.Facts
+	facts  facts.Facts
+	beside besideTracks
 }
 
 func (s *source) newFilm(ctx context.Context) (film, error) {
@@ -195,12 +197,16 @@ func (s *source) newFilm(ctx context.Context) (film, error) {
 	if err != nil {
 		return nil, err
 	}
+	beside, err := s.readBeside(ctx)
+	if err != nil {
+		return nil, err
+	}
 	cut, err := hls.NewFilm(f, keyframes, s.request.Version, s.service.o.Abilities())
-	return hlsFilm{cut, f}, err
+	return hlsFilm{cut, f, beside}, err
 }
 
 func (f hlsFilm) run(ctx context.Context, s *source, n int, out hls.Sink) error {
-	return f.Run(n, func(before, after []string) (io.ReadCloser, error) {
-		return s.service.o.Start(ctx, ffmpeg.Command{Input: s.input(f.facts), Before: before, After: after})
+	return f.Run(n, func(before, after []string, from float64) (io.ReadCloser, error) {
+		return s.service.o.Start(ctx, ffmpeg.Command{Input: s.input(f.facts), Before: before, After: after, Beside: f.inputsBeside(ctx, s, from)})
 	}, out)
 }

@@ -39,6 +39,12 @@ type Track struct {
 	Default     bool   `json:"default,omitempty"`
 	Forced      bool   `json:"forced,omitempty"`
 
+	// File is the id of the file beside the film that has this track, and Number its number there; 0 = it is in the film.
+	File   int32 `json:"-"`
+	Number int   `json:"-"`
+	// NoDecoder is true for sound of which ffprobe has said that it cannot decode it. An upgrade can change that, so it is not stored.
+	NoDecoder bool `json:"-"`
+
 	Channels   int `json:"channels,omitempty"`
 	SampleRate int `json:"sample_rate,omitempty"` // in Hz
 

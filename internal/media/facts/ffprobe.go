@@ -43,6 +43,7 @@ type ffprobeStream struct {
 	Width, Height int
 	Channels      int
 	SampleRate    number `json:"sample_rate"`
+	SampleFormat  string `json:"sample_fmt"` // only a decoder knows it
 	PixelAspect   number `json:"sample_aspect_ratio"`
 	AverageRate   number `json:"avg_frame_rate"`
 	BaseRate      number `json:"r_frame_rate"`
@@ -94,6 +95,7 @@ func FromFFprobe(output []byte) (Facts, error) {
 			f.Video = append(f.Video, s.picture(t))
 		case s.Type == "audio":
 			t.Channels, t.SampleRate = s.Channels, int(s.SampleRate.value())
+			t.NoDecoder = s.SampleFormat == ""
 			f.Audio = append(f.Audio, t)
 		case s.Type == "subtitle":
 			f.Subtitles = append(f.Subtitles, t)

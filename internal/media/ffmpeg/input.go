@@ -43,24 +43,34 @@ const (
 	longRequest = 16 << 20
 )
 
-// inputServer serves one Input to one process by HTTP, because ffmpeg cannot seek in a pipe. Other users of the machine
+// inputServer serves the inputs of one process by HTTP, because ffmpeg cannot seek in a pipe. Other users of the machine
 // can reach the port, so the path is a secret.
 type inputServer struct {
-	Input
 	listener net.Listener
-	path     string
-	sent     atomic.Int64
+	inputs   []*servedInput
 }
 
-func listen(in Input) (*inputServer, error) {
+type servedInput struct {
+	Input
+	path string
+	sent atomic.Int64
+}
+
+func listen(inputs []Input) (*inputServer, error) {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		return nil, fmt.Errorf("open a port for ffmpeg: %w", err)
 	}
-	return &inputServer{Input: in, listener: l, path: "/" + rand.Text()}, nil
+	s := &inputServer{listener: l}
+	for _, in := range inputs {
+		s.inputs = append(s.inputs, &servedInput{Input: in, path: "/" + rand.Text()})
+	}
+	return s, nil
 }
 
-func (s *inputServer) url() string { return "http://" + s.listener.Addr().String() + s.path }
+func (s *inputServer) url(input int) string {
+	return "http://" + s.listener.Addr().String() + s.inputs[input].path
+}
 
 // serve answers requests until ctx ends, and returns when all readers are closed. It calls fail if the input fails.
 func (s *inputServer) serve(ctx context.Context, fail func(error)) {
@@ -98,10 +108,16 @@ func (s *inputServer) serve(ctx context.Context, fail func(error)) {
 
 // answer returns an error only if the input has failed, not if ffmpeg has dropped the request.
 func (s *inputServer) answer(w http.ResponseWriter, r *http.Request) error {
-	if r.Method != http.MethodGet || subtle.ConstantTimeCompare([]byte(r.URL.Path), []byte(s.path)) != 1 {
-		w.WriteHeader(http.StatusNotFound)
-		return nil
+	for _, in := range s.inputs {
+		if r.Method == http.MethodGet && subtle.ConstantTimeCompare([]byte(r.URL.Path), []byte(in.path)) == 1 {
+			return in.answer(w, r)
+		}
 	}
+	w.WriteHeader(http.StatusNotFound)
+	return nil
+}
+
+func (s *servedInput) answer(w http.ResponseWriter, r *http.Request) error {
 	want, ok := parseRange(r.Header.Get("Range"), s.Size)
 	if !ok {
 		w.Header().Set("Content-Range", fmt.Sprintf("bytes */%d", s.Size))
@@ -134,7 +150,7 @@ func nextPiece(want teleplay.Range, at int64) teleplay.Range {
 	return teleplay.Range{Start: at, Length: end - at}
 }
 
-func (s *inputServer) send(ctx context.Context, w http.ResponseWriter, piece teleplay.Range, buffer []byte) (dropped bool, err error) {
+func (s *servedInput) send(ctx context.Context, w http.ResponseWriter, piece teleplay.Range, buffer []byte) (dropped bool, err error) {
 	if s.MaxBytes > 0 && s.sent.Load() >= s.MaxBytes {
 		return false, ErrReadLimit
 	}

@@ -110,7 +110,7 @@ func wait(ctx context.Context, cmd *exec.Cmd, in *inputServer, kill func(error),
 	case in == nil:
 		return fmt.Errorf("%w: %s", err, stderr.text(""))
 	}
-	return failure(cmd.ProcessState, stderr.text(in.url()))
+	return failure(cmd.ProcessState, stderr.text(in.url(0)))
 }
 
 func environment() []string {

@@ -1,7 +1,7 @@
 // Package ffmpeg finds ffmpeg, ffprobe and vips, and is the only package that starts them.
 //
 // Anybody may have made a film, so a process gets as little as possible: no shell, none of the node's
-// settings, an empty directory, one input from a port of its own, only demuxers that open nothing else,
+// settings, an empty directory, its inputs from a port of its own, only demuxers that open nothing else,
 // and limited memory, threads and time. It has a lower priority than the node, and ends with it.
 package ffmpeg
 

@@ -244,7 +244,7 @@ func TestAFilmThatIsCutOffIsDamaged(t *testing.T) {
 func TestSilenceIsMadeOnlyForItsAttempt(t *testing.T) {
 	f := must(newFilm(7200, "360-stereo0", software))(t)
 	var last string
-	err := f.Run(f.FragmentAt(100), func(_, after []string) (io.ReadCloser, error) {
+	err := f.Run(f.FragmentAt(100), func(_, after []string, _ float64) (io.ReadCloser, error) {
 		last = strings.Join(after, " ")
 		return io.NopCloser(iotest.ErrReader(errors.New("Too many packets buffered"))), nil
 	}, nil)
@@ -255,7 +255,7 @@ func TestSilenceIsMadeOnlyForItsAttempt(t *testing.T) {
 
 // ffmpeg writes this if it has minutes of sound and no picture.
 func TestAMoofWithoutASizeMeansThatThePictureHasEnded(t *testing.T) {
-	err := must(newFilm(600, "360-stereo0", software))(t).Run(250, func(_, _ []string) (io.ReadCloser, error) {
+	err := must(newFilm(600, "360-stereo0", software))(t).Run(250, func(_, _ []string, _ float64) (io.ReadCloser, error) {
 		return io.NopCloser(strings.NewReader("\x00\x00\x00\x08ftyp\x00\x00\x00\x08moov\x00\x00\x00\x00moof")), nil
 	}, nil)
 	if !errors.Is(err, hls.ErrDamaged) {

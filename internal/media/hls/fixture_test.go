@@ -40,6 +40,7 @@ type source struct {
 	input     ffmpeg.Input
 	read      atomic.Int64 // bytes that processes have read
 	processes int
+	beside    func(f *hls.Film, from float64) []ffmpeg.Beside // may be nil
 }
 
 func open(t *testing.T, path string) *source {
@@ -111,14 +112,18 @@ func (o *output) bytes() []byte {
 // run makes the fragments from first to before end with the real ffmpeg.
 func (s *source) run(t *testing.T, f *hls.Film, first, end int) (*output, error) {
 	out := &output{next: first, end: end}
-	err := f.Run(first, func(before, after []string) (io.ReadCloser, error) {
+	err := f.Run(first, func(before, after []string, from float64) (io.ReadCloser, error) {
 		s.processes++
 		t.Cleanup(func() {
 			if t.Failed() {
 				t.Log("ffmpeg", before, after)
 			}
 		})
-		return must(installed())(t).Start(t.Context(), ffmpeg.Command{Input: s.input, Before: before, After: after})
+		c := ffmpeg.Command{Input: s.input, Before: before, After: after}
+		if s.beside != nil {
+			c.Beside = s.beside(f, from)
+		}
+		return must(installed())(t).Start(t.Context(), c)
 	}, out)
 	if err == errEnough {
 		return out, nil

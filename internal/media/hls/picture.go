@@ -142,8 +142,12 @@ func (f *Film) pictureFilters(a attempt) string {
 	}
 	graph := fmt.Sprintf("[0:V:%d]%s", f.track, strings.Join(filters, ","))
 	if f.version.Burn != playback.None {
+		track := fmt.Sprintf("0:s:%d", f.version.Burn)
+		if f.version.BurnFile != 0 {
+			track = fmt.Sprintf("%d:s:0", f.soundInput()+1)
+		}
 		// Subtitles are stretched to the picture, so that none is cut off when the film's black bars were.
-		graph += fmt.Sprintf("[plain];[0:s:%d]scale=%d:%d[subtitles];[plain][subtitles]overlay=eof_action=pass", f.version.Burn, p.width, p.height)
+		graph += fmt.Sprintf("[plain];[%s]scale=%d:%d[subtitles];[plain][subtitles]overlay=eof_action=pass", track, p.width, p.height)
 	}
 	return graph
 }

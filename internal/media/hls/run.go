@@ -23,6 +23,8 @@ const (
 // noSoundMessages are those of a process that got no sound. The filter abuffer fails if only packets could have told the format.
 var noSoundMessages = regexp.MustCompile(`Too many packets buffered|Cannot write moov atom before E?AC3 packets|\[abuffer @`)
 
+var noDecoderMessages = regexp.MustCompile(`Decoder \(codec .*\) not found|no decoder found`)
+
 // Sink takes the output of Film.Run. A method that blocks pauses ffmpeg, and one that fails ends the run.
 type Sink interface {
 	// Init takes the init section. It is called once, before the first fragment.
@@ -33,8 +35,9 @@ type Sink interface {
 }
 
 // Starter starts ffmpeg with these arguments before and after its input, and returns its standard output.
-// Close ends the process.
-type Starter func(before, after []string) (io.ReadCloser, error)
+// Close ends the process. The version's sound file and the one track of its subtitle file must follow as further inputs,
+// in film time and at least from the second from on.
+type Starter func(before, after []string, from float64) (io.ReadCloser, error)
 
 // Run makes fragment n and all later ones, with one process at a time. It returns nil after the last fragment.
 // Errors of start, of a process and of out are returned unchanged. Errors about the film wrap ErrDamaged or ErrNoVersion.
@@ -44,7 +47,8 @@ func (f *Film) Run(n int, start Starter, out Sink) error {
 	}
 	hasInit := false
 	for a := f.firstAttempt(n); a.fragment < f.Fragments(); {
-		process, err := start(f.args(a))
+		before, after := f.args(a)
+		process, err := start(before, after, max(f.Start(a.fragment)-a.lead, 0))
 		if err != nil {
 			return err
 		}
@@ -125,6 +129,8 @@ func (r *run) begin() (init []byte, err error) {
 	switch {
 	case err == io.EOF:
 		return nil, noPicture
+	case err != nil && noDecoderMessages.MatchString(err.Error()):
+		return nil, filmError{ErrNoVersion, "The server's ffmpeg has no decoder for a track of this film. Choose another track, or install a newer ffmpeg."}
 	case err != nil && noSoundMessages.MatchString(err.Error()):
 		return nil, soundEnds // ffmpeg has waited in vain for the first sound
 	case err != nil:

@@ -43,7 +43,7 @@ func sort(first int, stdout []byte, failure error) (*output, error) {
 		return nil, err
 	}
 	out := &output{next: first}
-	return out, f.Run(first, func(_, _ []string) (io.ReadCloser, error) {
+	return out, f.Run(first, func(_, _ []string, _ float64) (io.ReadCloser, error) {
 		return io.NopCloser(io.MultiReader(bytes.NewReader(stdout), iotest.ErrReader(failure))), nil
 	}, out)
 }

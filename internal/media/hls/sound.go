@@ -26,12 +26,20 @@ var soundFormats = map[playback.Sound]soundFormat{
 func (f *Film) hasSound() bool      { return f.version.Audio != playback.None }
 func (f *Film) convertsSound() bool { return f.hasSound() && f.version.Sound != playback.Copy }
 
+// soundInput returns the number of ffmpeg's input with the sound; see Starter.
+func (f *Film) soundInput() int {
+	if f.version.AudioFile == 0 {
+		return 0
+	}
+	return 1
+}
+
 // soundArgs returns the arguments that copy or convert the sound.
 func (f *Film) soundArgs(a attempt) []string {
 	if !f.hasSound() {
 		return nil
 	}
-	track := fmt.Sprintf("0:a:%d", f.version.Audio)
+	track := fmt.Sprintf("%d:a:%d", f.soundInput(), f.version.Audio)
 	if !f.convertsSound() {
 		if f.facts.Audio[f.version.Audio].Codec == "aac" { // a broadcast has a header in each packet
 			return []string{"-map", track, "-c:a", "copy", "-bsf:a", "aac_adtstoasc"}
@@ -59,7 +67,9 @@ func (f *Film) soundArgs(a attempt) []string {
 	} else {
 		filters += fmt.Sprintf(":first_pts=%d", first)
 	}
-	if a.padEnd {
+	if f.version.AudioFile != 0 { // such a file can be much shorter or longer than the film
+		filters += fmt.Sprintf(",apad,atrim=end=%.6f", f.duration)
+	} else if a.padEnd {
 		filters += fmt.Sprintf(",apad=pad_dur=%v,atrim=end=%.6f", longestPadding, f.duration)
 	}
 	return append([]string{"-map", track, "-af", filters}, strings.Fields(format.encoder)...)

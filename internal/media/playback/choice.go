@@ -44,7 +44,7 @@ func WithoutCovers(f facts.Facts) (facts.Facts, int) {
 var (
 	forcedTitle = regexp.MustCompile(`(?i)\b(forced|signs)\b`)
 	fullTitle   = regexp.MustCompile(`(?i)\b(no[nt]?[- ]forced|full|dialog(ue)?s?)\b`)
-	extraTitle  = regexp.MustCompile(`(?i)\b(commentary|descriptive|description|sdh|cc)\b`)
+	extraTitle  = regexp.MustCompile(`(?i)\b(commentary|commentaries|descriptive|description|sdh|cc)\b`)
 )
 
 func isForced(t facts.Track) bool {
@@ -61,10 +61,14 @@ func ChooseTracks(f facts.Facts, l Languages) (audio, subtitle int) {
 func chooseAudio(f facts.Facts, l Languages) (audio int) {
 	var tracks candidates
 	for n, t := range f.Audio {
-		tracks = append(tracks, candidate{t, n, 0})
+		one := candidate{t, n, 0}
+		if t.NoDecoder {
+			one.cost = 1
+		}
+		tracks = append(tracks, one)
 	}
-	if used := tracks.where(func(t facts.Track) bool { return t.Channels > 0 }); len(used) > 0 {
-		tracks = used // a broadcast lists tracks that have no packets
+	if slices.ContainsFunc(f.Audio, func(t facts.Track) bool { return t.Channels > 0 && t.File == 0 }) {
+		tracks = tracks.where(func(t facts.Track) bool { return t.Channels > 0 || t.File != 0 }) // a broadcast lists tracks that have no packets
 	}
 	if audio = tracks.named(l.Series.Audio); audio == None {
 		audio = tracks.where(func(t facts.Track) bool { return !extraTitle.MatchString(t.Title) }).bestIn(l.Audio...)
@@ -124,7 +128,7 @@ func ChooseSubtitle(f facts.Facts, l Languages, audio int, files ...facts.Track)
 type candidate struct {
 	facts.Track
 	number int
-	cost   int // higher for a kind that is harder to show
+	cost   int // higher for a kind that is harder to show or to play
 }
 
 type candidates []candidate

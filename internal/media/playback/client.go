@@ -44,6 +44,9 @@ func (c Client) pictureProblem(t facts.Track) string {
 }
 
 func (c Client) soundProblem(t facts.Track) string {
+	if t.File != 0 {
+		return "This track is in a separate file"
+	}
 	if c.can(t.Codec) {
 		return ""
 	}

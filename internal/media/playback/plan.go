@@ -25,6 +25,7 @@ type Step struct {
 	Reason  string   // a sentence for people
 	Version *Version // nil for Direct and External
 	Flawed  bool     // true = the film plays with the fault that Reason names
+	Silent  bool     // true = that fault is that the version has no sound
 }
 
 // Wish has a person's choices for one film. Its tracks must exist in the film, or be None.
@@ -59,6 +60,33 @@ var (
 
 // NewPlan returns the plan for a film. If the facts have no picture, the client can only try the file.
 func NewPlan(f facts.Facts, c Client, w Wish, converters Converters) Plan {
+	plan := newPlan(f, c, w, converters)
+	if w.Audio == None || len(f.Video) == 0 || !f.Audio[w.Audio].NoDecoder {
+		return plan
+	}
+	// The client may still decode the sound itself. After that, the picture alone is better than nothing.
+	reason := fmt.Sprintf("The server's ffmpeg cannot decode the sound (%s), so the film plays without sound. Install a newer ffmpeg, or use VLC.",
+		displayName(cmp.Or(f.Audio[w.Audio].Codec, "?")))
+	steps := slices.DeleteFunc(plan.Steps, func(s Step) bool { return s.Kind == External || s.Version != nil && s.Version.Sound != Copy })
+	w.Audio = None
+	for _, s := range newPlan(f, c, w, converters).Steps {
+		if s.Kind == NewContainer {
+			s.Kind = ConvertedSound // clients take this kind when they have heard nothing
+		}
+		if s.Version != nil {
+			steps = append(steps, Step{Kind: s.Kind, Reason: reason, Version: s.Version, Flawed: true, Silent: true})
+		}
+	}
+	plan.Steps = append(steps, externalStep)
+	return plan
+}
+
+// Converts reports whether a step of the plan is made by a node.
+func (p Plan) Converts() bool {
+	return slices.ContainsFunc(p.Steps, func(s Step) bool { return s.Version != nil })
+}
+
+func newPlan(f facts.Facts, c Client, w Wish, converters Converters) Plan {
 	if len(f.Video) == 0 {
 		plan := Plan{Steps: []Step{directStep, externalStep}}
 		if f.Container == "" && !converters.Sound { // ffprobe might know the file
@@ -92,7 +120,7 @@ func NewPlan(f facts.Facts, c Client, w Wish, converters Converters) Plan {
 		case problem == "":
 			plan.Steps = append(plan.Steps, s.Step)
 		case s.problem == "":
-			flawed = append(flawed, Step{s.Kind, s.flaw + ".", s.Version, true})
+			flawed = append(flawed, Step{Kind: s.Kind, Reason: s.flaw + ".", Version: s.Version, Flawed: true})
 		}
 	}
 	if obstacle == "" {
@@ -140,7 +168,7 @@ func (p planner) cheapSteps() []cheapStep {
 		return steps
 	}
 	add := func(kind Kind, sound Sound, reason string) {
-		step := Step{Kind: kind, Reason: reason, Version: &Version{Audio: p.wish.Audio, Sound: sound, Burn: None, TS: p.client.takesTS()}}
+		step := Step{Kind: kind, Reason: reason, Version: p.version(0, sound, None)}
 		steps = append(steps, cheapStep{step, p.client.pictureProblem(p.video), cmp.Or(p.subtitleFlaw(false), p.hdrFlaw())})
 	}
 	if p.wish.Audio == None || p.copiesSound() {
@@ -185,7 +213,7 @@ func (p planner) subtitleFlaw(direct bool) string {
 	}
 	t := p.film.Subtitles[p.wish.Subtitle]
 	switch kind := SubtitleKind(p.film, t); {
-	case kind == TextSubtitle, kind == "", direct && p.client.can("tracks") && p.client.can(t.Codec):
+	case kind == TextSubtitle, kind == "", direct && t.File == 0 && p.client.can("tracks") && p.client.can(t.Codec):
 		return ""
 	case kind == PGSSubtitle && p.client.can("pgs") && (direct || p.client.can("hls")): // a client of the single stream draws only what is in the stream
 		return ""
@@ -194,7 +222,7 @@ func (p planner) subtitleFlaw(direct bool) string {
 }
 
 func (p planner) copiesSound() bool {
-	return p.client.takesInFragments(p.audio) && p.client.can(p.audio.Codec)
+	return p.client.takesInFragments(p.audio) && p.client.soundProblem(p.audio) == ""
 }
 
 // convertedSounds returns the best converted sound, and then stereo, which every client plays.
@@ -240,10 +268,23 @@ func (p planner) pictureSteps(problem string) (steps []Step) {
 		burn = p.wish.Subtitle
 	}
 	for _, sound := range sounds {
-		version := Version{Height: p.height(), Audio: p.wish.Audio, Sound: sound, Burn: burn, TS: p.client.takesTS()}
-		steps = append(steps, Step{Kind: ConvertedPicture, Reason: problem + ", so the server converts the picture.", Version: &version})
+		version := p.version(p.height(), sound, burn)
+		steps = append(steps, Step{Kind: ConvertedPicture, Reason: problem + ", so the server converts the picture.", Version: version})
 	}
 	return steps
+}
+
+// version returns a version with the chosen audio track. It names a track beside the film by its file, because the
+// numbers in the plan change when files come and go.
+func (p planner) version(height int, sound Sound, burn int) *Version {
+	v := Version{Height: height, Audio: p.wish.Audio, Sound: sound, Burn: burn, TS: p.client.takesTS()}
+	if p.audio.File != 0 {
+		v.AudioFile, v.Audio = p.audio.File, p.audio.Number
+	}
+	if burn != None && p.film.Subtitles[burn].File != 0 {
+		v.BurnFile, v.Burn = p.film.Subtitles[burn].File, p.film.Subtitles[burn].Number
+	}
+	return &v
 }
 
 // height returns the Height of the converted picture.

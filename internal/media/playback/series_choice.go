@@ -16,11 +16,12 @@ type TrackName struct {
 	Language string `json:"language"`
 	Title    string `json:"title"`
 	Forced   bool   `json:"forced"`
+	External bool   `json:"external,omitempty"`
 }
 
 // NameOf returns the name of a track.
 func NameOf(t facts.Track) *TrackName {
-	return &TrackName{LanguageCode(t.Language), t.Title, isForced(t)}
+	return &TrackName{LanguageCode(t.Language), t.Title, isForced(t), t.File != 0}
 }
 
 // named returns the number of the track with this name, or else of the best similar track in its language, or None.

@@ -35,7 +35,13 @@ type Version struct {
 	Sound  Sound
 	Burn   int  // the subtitle track that is drawn into the converted picture, or None
 	TS     bool // true = the fragments are MPEG-TS, and not fragmented MP4
+	// AudioFile and BurnFile are the ids of the files beside the film in which Audio and Burn count; 0 = the film itself.
+	// Older nodes refuse the name of such a version.
+	AudioFile, BurnFile int32
 }
+
+// NeedsFiles reports whether the version takes a track from a file beside the film.
+func (v Version) NeedsFiles() bool { return v.AudioFile != 0 || v.BurnFile != 0 }
 
 // Quality is a size of converted pictures.
 type Quality struct {
@@ -56,17 +62,23 @@ func (v Version) Bitrate() int64 {
 	return 0
 }
 
-// String returns the version as one element of a path, for example "copy-stereo0" or "720-copy1-burn2-ts".
+// String returns the version as one element of a path, for example "copy-stereo0", "copy-stereo0of17" or "720-copy1-burn2-ts".
 func (v Version) String() string {
+	of := func(file int32) string {
+		if file == 0 {
+			return ""
+		}
+		return fmt.Sprint("of", file)
+	}
 	s := "copy"
 	if v.Height != 0 {
 		s = strconv.Itoa(v.Height)
 	}
 	if v.Audio != None {
-		s += fmt.Sprintf("-%s%d", soundNames[v.Sound], v.Audio)
+		s += fmt.Sprintf("-%s%d", soundNames[v.Sound], v.Audio) + of(v.AudioFile)
 	}
 	if v.Burn != None {
-		s += fmt.Sprintf("-burn%d", v.Burn)
+		s += fmt.Sprintf("-burn%d", v.Burn) + of(v.BurnFile)
 	}
 	if v.TS {
 		s += "-ts"
@@ -74,8 +86,11 @@ func (v Version) String() string {
 	return s
 }
 
+// trackPattern matches the number of a track, and the id of its file.
+const trackPattern = `(\d{1,2})(?:of(\d{1,10}))?`
+
 var (
-	versionPattern = regexp.MustCompile(`^(copy|\d{3,4})(?:-(copy|stereo|surround|dolby)(\d{1,2}))?(?:-burn(\d{1,2}))?(-ts)?$`)
+	versionPattern = regexp.MustCompile(`^(copy|\d{3,4})(?:-(copy|stereo|surround|dolby)` + trackPattern + `)?(?:-burn` + trackPattern + `)?(-ts)?$`)
 	errNoVersion   = teleplay.Fail(teleplay.ErrNotFound, "not_found", "This is no version of a film. Take the version from the playback plan.")
 )
 
@@ -91,8 +106,12 @@ func ParseVersion(s string) (Version, error) {
 		}
 		return otherwise
 	}
-	v := Version{number(m[1], 0), number(m[3], None), Sound(max(slices.Index(soundNames, m[2]), 0)), number(m[4], None), m[5] != ""}
-	if v.String() != s || v.Bitrate() == 0 && (v.Height != 0 || v.Burn != None) {
+	v := Version{
+		Height: number(m[1], 0), TS: m[7] != "",
+		Sound: Sound(max(slices.Index(soundNames, m[2]), 0)), Audio: number(m[3], None), AudioFile: int32(number(m[4], 0)),
+		Burn: number(m[5], None), BurnFile: int32(number(m[6], 0)),
+	}
+	if v.String() != s || v.Bitrate() == 0 && (v.Height != 0 || v.Burn != None) || v.AudioFile != 0 && v.Sound == Copy {
 		return Version{}, errNoVersion
 	}
 	return v, nil
@@ -105,4 +124,16 @@ func (v Version) MarshalText() ([]byte, error) { return []byte(v.String()), nil 
 func (v *Version) UnmarshalText(text []byte) (err error) {
 	*v, err = ParseVersion(string(text))
 	return err
+}
+
+// Beside has the files beside a film that a version needs. The others are zero. Nodes send it to each other as JSON.
+type Beside struct {
+	Sound    teleplay.File `json:"sound,omitzero"`
+	Index    teleplay.File `json:"index,omitzero"`    // the .idx file of VobSub, which Version.BurnFile names
+	Pictures teleplay.File `json:"pictures,omitzero"` // its .sub file
+}
+
+// Files returns those that are not zero.
+func (b Beside) Files() []teleplay.File {
+	return slices.DeleteFunc([]teleplay.File{b.Sound, b.Index, b.Pictures}, func(f teleplay.File) bool { return f.ID == 0 })
 }
