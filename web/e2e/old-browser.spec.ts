@@ -95,6 +95,8 @@ test('Chromium 77 with a remote control: log in, find a film and play it', async
       'Style: Default,Arial,20\nDialogue: 0,0:00:00.00,0:10:00.00,,,0,0,0,,Good morning',
     )
     await demo.send({ media: films.withoutThumbnail(script) })
+    const found = () => tv.evaluate(async () => (await fetch('/api/files?search=Sunrise')).text())
+    await expect.poll(found).toContain('Sunrise.en.ass')
   })
 
   await test.step('the film plays', async () => {

@@ -27,7 +27,7 @@ export function showIn(place: HTMLElement, media: HTMLMediaElement): () => void 
 
 /** What Safari has instead of the standard, or in addition. */
 export type WebKitMedia = HTMLMediaElement & {
-  webkitDisplayingFullscreen?: boolean
+  webkitPresentationMode?: string
   webkitEnterFullscreen?: () => void
   webkitShowPlaybackTargetPicker?: () => void
 }

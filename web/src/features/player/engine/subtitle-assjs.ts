@@ -29,11 +29,18 @@ export class Drawing {
       cancelVideoFrameCallback: { value: () => undefined },
     })
     element.append(box)
+    // Its observer would fire once, and draw all lines again after they have been placed.
+    const Observer = ResizeObserver
+    window.ResizeObserver = class extends Observer {
+      override observe = () => undefined
+    }
     try {
       this.ass = new ASS(script, video as unknown as HTMLVideoElement, { container: box })
     } catch (error) {
       box.remove()
       throw error
+    } finally {
+      window.ResizeObserver = Observer
     }
     video.dispatchEvent(new Event('play'))
     // Such outlines are in pixels of the film, and not of the screen.

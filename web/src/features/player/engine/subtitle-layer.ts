@@ -46,7 +46,7 @@ export class SubtitleLayer {
       this.place()
     }
     const timer = setInterval(update, LOOK_AGAIN)
-    addEventListener('resize', update, { signal })
+    window.addEventListener('resize', update, { signal })
     signal.addEventListener('abort', () => {
       clearInterval(timer)
       media.removeAttribute('data-own-lines')
@@ -78,7 +78,7 @@ export class SubtitleLayer {
     element.hidden =
       document.pictureInPictureElement === media ||
       document.fullscreenElement === media ||
-      media.webkitDisplayingFullscreen === true
+      (media.webkitPresentationMode ?? 'inline') !== 'inline'
     media.toggleAttribute('data-own-lines', !element.hidden)
 
     const shape = media.videoWidth / media.videoHeight || 16 / 9

@@ -7,6 +7,8 @@ import type { SubtitleLayer } from './subtitle-layer'
 const STRETCH = 5
 /** More lines in a stretch, or on the screen at once, would stop the page. */
 const [MOST_LINES, MOST_AT_ONCE] = [4_000, 300]
+/** assjs computes each frame of a change in advance, also if a wrong time lets it last for days. */
+const ENDLESS = /\\t\([^\\)]*,\s*\d{7}/
 
 /** Draws ASS on a layer until the signal is aborted. For a stretch that cannot be drawn, the layer shows its cues. */
 export class StyledLines {
@@ -63,6 +65,7 @@ export class StyledLines {
       dialogues.filter((one) => covers(one, at)).length > MOST_AT_ONCE
     if (
       dialogues.length > MOST_LINES ||
+      dialogues.some(({ line }) => ENDLESS.test(line)) ||
       [...new Set(dialogues.map(({ from }) => from))].some(isCrowded)
     )
       return
