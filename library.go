@@ -91,11 +91,11 @@ func (w FileWork) IsEpisode() bool { return w.Role == RoleEpisode || w.Role == R
 
 // IsStarted reports whether a file belongs in the list of started files: it lasts at least 5
 // minutes, the user has watched at least 5 % of it but not to the end, and apps do not start it from
-// the beginning again, as they do with songs.
+// the beginning again, as they do with songs. A watched file belongs there during a second viewing.
 func (f File) IsStarted() bool {
 	p := f.Progress
 	if p == nil || p.Completed {
-		return false
+		return p != nil && p.Start > 0
 	}
 	length := cmp.Or(p.Duration, f.Duration)
 	return length >= 300 && p.Start >= 0.05*length
@@ -254,7 +254,7 @@ type Progress struct {
 	Position  float64 // the user's playback position in the file, in seconds
 	Start     float64 // the position at which apps start the file next; 0 for songs, short clips and files that were watched to the end
 	Duration  float64 // length of the film or song in seconds; 0 = unknown
-	Completed bool    // true if the file counts as watched to its end
+	Completed bool    // true if the film or episode was once watched to its end; in a second viewing, Start is above 0
 	Updated   time.Time
 }
 

@@ -129,7 +129,8 @@ func newBenchLibrary(b *testing.B, p testDatabase, files int) benchLibrary {
 	}
 	createIndexes()
 	execute(b, raw, `DELETE FROM changed_folders`) // grouping so many files would take long; BenchmarkScreens measures works
-	execute(b, raw, `INSERT INTO watch_progress SELECT id, user_id, id, 5, 100, false, created_at, created_at FROM files WHERE channel_message_id % 200 = 0`)
+	execute(b, raw, `INSERT INTO watch_progress SELECT id, user_id, id, 5, 100, false, created_at, created_at, false FROM files WHERE channel_message_id % 200 = 0`)
+	execute(b, raw, addMissingPlays)
 	execute(b, raw, `INSERT INTO bot_inbox (source_chat, source_message, random_id, channel_message_id, received_at) SELECT source_chat, source_message, id, channel_message_id, created_at FROM files`)
 	execute(b, raw, `UPDATE files SET document_id = document_id - 1 WHERE channel_message_id % 100 = 0`)
 	execute(b, raw, `INSERT INTO doubles SELECT user_id, document_id FROM files GROUP BY 1, 2 HAVING count(*) > 1`)

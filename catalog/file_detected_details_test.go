@@ -55,7 +55,7 @@ func testDetected(t *testing.T, tc *testCatalog) {
 	}
 	equal(t, must(tc.File(ctx, tc.a, f.ID))(t).Duration, 3000.0)
 	progress := teleplay.Event{Kind: "progress", Action: "changed", ID: f.ID}
-	equal(t, tc.eventsSince(t, tc.a, rev), []teleplay.Event{{Kind: "file", Action: "changed", ID: f.ID}, progress, progress})
+	equal(t, tc.eventsSince(t, tc.a, rev), []teleplay.Event{progress, {Kind: "file", Action: "changed", ID: f.ID}, progress})
 	for _, length := range [][2]float64{{3000.5, 3000.5}, {4000, 4000}, {12, 4000}} { // a longer length corrects the stored one, a shorter one does not
 		must(tc.SaveProgress(ctx, tc.a, f.ID, teleplay.ProgressUpdate{Position: 10, Duration: length[0]}))(t)
 		equal(t, must(tc.File(ctx, tc.a, f.ID))(t).Duration, length[1])

@@ -52,6 +52,8 @@ func testIsolation(t *testing.T, tc *testCatalog) {
 		"PurgeFile":      {{"purge file", func(id int32) error { return tc.PurgeFile(ctx, tc.b, id) }}},
 		"Progress":       {{"file", func(id int32) error { _, err := tc.Progress(ctx, tc.b, id); return err }}},
 		"Complete":       {{"file", func(id int32) error { _, err := tc.Complete(ctx, tc.b, id, teleplay.Media{}, time.Now()); return err }}},
+		"Dismiss":        {{"file", func(id int32) error { return tc.Parts().Dismiss(ctx, tc.b, id) }}},
+		"ChosenVersion":  {{"file", func(id int32) error { _, err := tc.Parts().ChosenVersion(ctx, tc.b, id); return err }}},
 		"ForgetProgress": {{"file", func(id int32) error { return tc.ForgetProgress(ctx, tc.b, id) }}},
 		"SaveProgress": {{"file", func(id int32) error {
 			_, err := tc.SaveProgress(ctx, tc.b, id, teleplay.ProgressUpdate{Position: 99})
@@ -136,7 +138,7 @@ func testIsolation(t *testing.T, tc *testCatalog) {
 		"ClaimCode": {{"", func(int32) error { _, err := tc.ClaimCode(ctx, code.Code, tc.b); return err }}},
 		// The following methods take no id except that of the user.
 		"Events": nil, "Rev": nil, "User": nil, "AddKey": nil, "FindFolders": nil, "Usage": nil, "EndSessions": nil, "Links": nil, "AddBotCode": nil, "Sessions": nil, "AppPasswords": nil, "AddAppPassword": nil, "AddScopedAppPassword": nil,
-		"Duplicates": nil, "NextUp": nil, "Revision": nil, "Once": nil, "Albums": nil, "AlbumSongs": nil, "UnfinishedUploads": nil,
+		"Duplicates": nil, "NextUp": nil, "Started": nil, "Revision": nil, "Once": nil, "Albums": nil, "AlbumSongs": nil, "UnfinishedUploads": nil,
 		"Trash": nil, "EmptyTrash": nil, "OtherUsers": nil, "SeriesFiles": nil, "CacheOf": nil, "ReadWithIndex": nil, "Purge": nil,
 		"TrashedSubtitles": nil, // testSubtitles checks that it returns nothing for the video of another user
 		// MoveFiles, TrashFiles, MoveFolders and TrashFolders take lists of ids. testBatch calls

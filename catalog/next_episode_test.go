@@ -120,8 +120,7 @@ func testNextSeason(t *testing.T, tc *testCatalog) {
 	}
 }
 
-// If the next episode exists in two qualities, Next chooses the file whose size is closer to that
-// of the current episode.
+// If the next episode exists in two qualities, Next chooses the better one.
 func testNextQuality(t *testing.T, tc *testCatalog) {
 	add := func(name string, size int64) int32 {
 		u := tc.upload(tc.a, name)
@@ -131,7 +130,7 @@ func testNextQuality(t *testing.T, tc *testCatalog) {
 	small, big := add("Kite S01E01 480p.mkv", 300e6), add("Kite S01E01 1080p.mkv", 3000e6)
 	add("Kite S01E02 1080p.mkv", 2500e6)
 	add("Kite S01E02 480p.mkv", 350e6)
-	equal(t, tc.nextName(t, small), "Kite S01E02 480p.mkv")
+	equal(t, tc.nextName(t, small), "Kite S01E02 1080p.mkv")
 	equal(t, tc.nextName(t, big), "Kite S01E02 1080p.mkv")
 }
 

@@ -8,6 +8,12 @@ import (
 	"github.com/teleplay/teleplay"
 )
 
+// addMissingPlays adds the plays for rows that a test has written into watch_progress.
+const addMissingPlays = `INSERT INTO plays (id, user_id, origin_id, file_id, position, duration, completed, ended, client_at, updated_at, work_id, kind)
+	SELECT p.id, p.user_id, f.id, f.id, p.position, p.duration, p.completed, p.completed, p.client_at, p.updated_at,
+		CASE WHEN f.role = 'episode' THEN f.work_id END, CASE WHEN f.role = 'episode' THEN f.role ELSE '' END
+	FROM watch_progress p JOIN files f ON f.id = p.file_id WHERE NOT EXISTS (SELECT 1 FROM plays WHERE file_id = f.id)`
+
 func testProgress(t *testing.T, tc *testCatalog) {
 	ctx := t.Context()
 	type save struct {
@@ -27,8 +33,8 @@ func testProgress(t *testing.T, tc *testCatalog) {
 		"completed, then not completed when the player closes":  {100, []save{{99, 0, yes, true}, {99, 0, no, true}}},
 		"completed early by the player":                         {100, []save{{30, 0, yes, true}}},
 		"not completed according to the player, but at the end": {100, []save{{95, 0, no, true}}},
-		"watched again from the start":                          {100, []save{{95, 0, nil, true}, {10, 0, nil, false}}},
-		"unknown duration, completed by the player":             {0, []save{{50, 0, yes, true}, {50, 0, no, true}, {10, 0, no, false}}},
+		"watched again from the start":                          {100, []save{{95, 0, nil, true}, {70, 0, nil, true}}},
+		"unknown duration, completed by the player":             {0, []save{{500, 0, yes, true}, {500, 0, no, true}, {70, 0, no, true}}},
 		"unknown duration":                                      {0, []save{{5000, 0, nil, false}}},
 		"position at the end":                                   {100, []save{{100, 0, nil, true}}},
 	} {

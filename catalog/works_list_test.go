@@ -165,7 +165,9 @@ func testHomeAfterManyMarks(t *testing.T, tc *testCatalog) {
 	execute(t, raw, `UPDATE files SET role = 'episode', work_id = $1 WHERE channel_message_id > 10210`, must(tc.File(ctx, tc.a, ids["Coast S01E01.mkv"]))(t).Work.ID)
 	execute(t, raw, `UPDATE files SET file_type = 'audio' WHERE channel_message_id BETWEEN 10001 AND 10210`)
 	execute(t, raw, `DELETE FROM changed_folders`)
-	execute(t, raw, `INSERT INTO watch_progress SELECT id, user_id, id, 50, 100, file_type = 'video', created_at, `+tc.sqlTime("4000000000000")+` FROM files WHERE channel_message_id > 10000`)
+	execute(t, raw, `INSERT INTO watch_progress SELECT id, user_id, id, 50, 100, file_type = 'video', created_at, `+tc.sqlTime("4000000000000")+`, false FROM files WHERE channel_message_id > 10000`)
+	execute(t, raw, addMissingPlays)
+	equal(t, fileNames(must(tc.Parts().Started(ctx, tc.a, 20))(t)), []string{"Tide (2001).mkv"})
 	if next := fileNames(must(tc.NextUp(ctx, tc.a, 20))(t)); !slices.Contains(next, "Kite S01E02.mkv") {
 		t.Errorf("the next episodes are %q, want Kite S01E02.mkv among them", next)
 	}
@@ -281,7 +283,7 @@ func testWorkSummaries(t *testing.T, tc *testCatalog) {
 		{"Tide (2001) CD1.avi", 7200, "Tide (2001) CD2.avi, 4 h, 0 of 0 in 0, false"},
 		{"Tide (2001) CD2.avi", 7200, "Tide (2001) CD1.avi, 4 h, 0 of 0 in 0, true"},
 		{"Moon (2005) 2160p.mkv", 60, "Moon (2005) 2160p.mkv, 2 h, 0 of 0 in 0, false"},
-		{"Moon (2005) 1080p.mkv", 7200, "Moon (2005) 1080p.mkv, 2 h, 0 of 0 in 0, true"},
+		{"Moon (2005) 1080p.mkv", 7200, "Moon (2005) 2160p.mkv, 2 h, 0 of 0 in 0, true"},
 	} {
 		if row.position > 0 {
 			tc.watchUntil(t, tc.a, ids[row.file], row.position)

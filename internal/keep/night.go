@@ -28,6 +28,7 @@ type History interface {
 	Films
 	Users(ctx context.Context, page, perPage int) (users []teleplay.User, total int, err error)
 	Files(ctx context.Context, user int32, q teleplay.FileQuery) (teleplay.FileList, error)
+	ChosenVersion(ctx context.Context, user, id int32) (teleplay.File, error)
 }
 
 // Profiles lists the profiles of a user. History takes their ids in place of the user.
@@ -110,7 +111,7 @@ func (n *Night) filmsOf(ctx context.Context, user int32) (films []film, err erro
 	}
 	listed := map[int32]bool{}
 	add := func(f film) {
-		if f.Size > 0 && !listed[f.ID] && (f.Progress == nil || !f.Progress.Completed) && len(films) < nightUserFiles {
+		if f.Size > 0 && !listed[f.ID] && (f.Progress == nil || !f.Progress.Completed || isStarted(f.File)) && len(films) < nightUserFiles {
 			listed[f.ID], films = true, append(films, f)
 		}
 	}
@@ -121,8 +122,11 @@ func (n *Night) filmsOf(ctx context.Context, user int32) (films []film, err erro
 		if !f.Progress.Completed && !isStarted(f) {
 			continue
 		}
-		started, err := withSubtitles(ctx, n.history, user, f)
-		var next film
+		var started, next film
+		f, err := n.history.ChosenVersion(ctx, user, f.ID) // all versions have the position, but only one is needed
+		if err == nil {
+			started, err = withSubtitles(ctx, n.history, user, f)
+		}
 		if err == nil {
 			next, err = nextFilm(ctx, n.history, user, f.ID)
 		}

@@ -23,7 +23,8 @@ func TestNightListsNextEpisodesAndStartedFilms(t *testing.T) {
 			4: {Start: 600, Updated: daysAgo(1)},
 			6: {Start: 20, Updated: daysAgo(0)},   // only opened
 			8: {Start: 600, Updated: daysAgo(20)}, // given up
-		}}
+			7: {Start: 600, Updated: daysAgo(1)},
+		}, chosen: map[int32]int32{7: 4}}
 		n := NewNight(c, someProfiles{}, slog.New(slog.DiscardHandler))
 		want := []string{
 			"NextRest: file 4, 0-6 s",

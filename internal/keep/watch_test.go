@@ -23,6 +23,7 @@ const episodeRate = 600_000
 type showCatalog struct {
 	progress map[int32]*teleplay.Progress
 	hidden   map[int32]bool
+	chosen   map[int32]int32 // the version that plays instead of a file
 	err      error
 }
 
@@ -31,6 +32,13 @@ func (c *showCatalog) File(_ context.Context, _, id int32) (teleplay.File, error
 		return teleplay.File{}, teleplay.ErrNotFound
 	}
 	return teleplay.File{ID: id, Message: id, Kind: teleplay.Video, Size: 1200 * episodeRate, Duration: 1200, Progress: c.progress[id]}, c.err
+}
+
+func (c *showCatalog) ChosenVersion(ctx context.Context, user, id int32) (teleplay.File, error) {
+	if chosen, ok := c.chosen[id]; ok {
+		id = chosen
+	}
+	return c.File(ctx, user, id)
 }
 
 func (c *showCatalog) Next(ctx context.Context, user, id int32) (*teleplay.File, error) {

@@ -75,10 +75,15 @@ func (e *Editor) ChangeFile(ctx context.Context, id int32, c teleplay.FileChange
 
 // SaveProgress saves how far the viewer has watched a file. It ignores position 0 from an old app if another
 // position is saved: old apps report 0 while a film loads, also if the user closes it then or if it fails.
-// site is that of the node that the player talks to.
+// It also ignores a short look at a watched file. site is that of the node that the player talks to.
 func (e *Editor) SaveProgress(ctx context.Context, site string, file int32, u teleplay.ProgressUpdate) (teleplay.Progress, error) {
 	if e.viewer.OldApp && u.Position == 0 && (u.Completed == nil || !*u.Completed) {
 		if p, err := e.library.View(e.viewer).Progress(ctx, file); err != nil || p.Position != 0 {
+			return p, err
+		}
+	}
+	if e.library.looks.isShort(e.lookKey(), file, u, e.library.o.Now()) {
+		if p, err := e.KeepAlive(ctx, site, file, u); err != nil || p.Completed && p.Start == 0 && !reachesEnd(u, p) {
 			return p, err
 		}
 	}
@@ -95,10 +100,13 @@ func (e *Editor) SaveProgress(ctx context.Context, site string, file int32, u te
 func (e *Editor) KeepAlive(ctx context.Context, site string, file int32, u teleplay.ProgressUpdate) (teleplay.Progress, error) {
 	p, err := e.library.View(e.viewer).Progress(ctx, file)
 	if err == nil {
+		e.library.looks.open(e.lookKey(), p, u.Position, e.library.o.Now())
 		e.watched(site, file, u)
 	}
 	return p, err
 }
+
+func (e *Editor) lookKey() lookKey { return lookKey{e.viewer.Session, e.viewer.Watcher()} }
 
 func (e *Editor) watched(site string, file int32, u teleplay.ProgressUpdate) {
 	e.library.o.Watched(site, keep.Viewer{Client: strconv.Itoa(int(e.viewer.Session)), User: e.viewer.User.ID, File: file}, u)

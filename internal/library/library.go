@@ -32,13 +32,17 @@ type Library struct {
 	o          Options
 	unprepared *Library
 	listings   limits.Slots
+	looks      *looks
 }
 
 // New returns a Library.
 func New(o Options) *Library {
-	o.setDefaults()
-	listings := make(limits.Slots, maxListings)
-	l := &Library{o, &Library{o, nil, listings}, listings}
+	o.setDefaults(o.Catalog)
+	if o.Now == nil {
+		o.Now = time.Now
+	}
+	listings, looks := make(limits.Slots, maxListings), &looks{}
+	l := &Library{o, &Library{o, nil, listings, looks}, listings, looks}
 	l.unprepared.o.PrepareNext, l.unprepared.unprepared = func([]int32) {}, l.unprepared
 	return l
 }

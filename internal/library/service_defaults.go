@@ -22,7 +22,7 @@ import (
 
 // setDefaults replaces the missing services by ones that do nothing, find nothing or refuse. So no other code
 // checks for nil. A new service needs a default, because programs that use package api cannot set it.
-func (s *Services) setDefaults() {
+func (s *Services) setDefaults(catalog Catalog) {
 	if s.Prepare == nil {
 		s.Prepare = func(teleplay.File, int64) {}
 	}
@@ -104,6 +104,7 @@ func (s *Services) setDefaults() {
 	s.BotFolders = cmp.Or[BotFolders](s.BotFolders, noBotFolders{})
 	s.JoinRequests = cmp.Or[JoinRequests](s.JoinRequests, noJoinRequests{})
 	s.Channels = cmp.Or[Channels](s.Channels, noChannels{})
+	s.Home = cmp.Or[Home](s.Home, begunFiles{catalog})
 	s.Mover = cmp.Or[Mover](s.Mover, noMover{})
 }
 

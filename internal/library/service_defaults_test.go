@@ -8,7 +8,7 @@ import (
 // Programs that use package api cannot set a new service, so its routes would panic without a default.
 func TestEachServiceHasADefault(t *testing.T) {
 	var s Services
-	s.setDefaults()
+	s.setDefaults(nil)
 	for field, value := range reflect.ValueOf(s).Fields() {
 		// Package api supplies the Receiver, and package facts accepts a nil Prober.
 		if value.IsZero() && field.Name != "Receiver" && field.Name != "Prober" {

@@ -70,5 +70,6 @@ type Services struct {
 	BotFolders   BotFolders
 	JoinRequests JoinRequests
 	Channels     Channels
+	Home         Home
 	Mover        Mover
 }

@@ -195,23 +195,6 @@ func (v *View) Revision(ctx context.Context) (teleplay.Revision, error) {
 	return v.catalog.Revision(ctx, v.user)
 }
 
-// maxStartedFiles is how many of the last watched files that are not finished are checked for the
-// list of started files.
-const maxStartedFiles = 100
-
-// Started returns the files that the viewer has begun to watch but not finished, the last watched first.
-func (v *View) Started(ctx context.Context, limit int) ([]teleplay.File, error) {
-	list, err := v.catalog.Files(ctx, v.user, teleplay.FileQuery{Begun: true, Sort: "watched_at", PerPage: maxStartedFiles, WithoutTotal: true})
-	var files []teleplay.File
-	for _, f := range list.Files {
-		if f.IsStarted() && len(files) < limit {
-			files = append(files, f)
-		}
-	}
-	v.library.notifyShown(files...)
-	return files, err
-}
-
 // NextUp returns the next episodes of the series that the viewer watches.
 func (v *View) NextUp(ctx context.Context, limit int) ([]teleplay.File, error) {
 	files, err := v.catalog.NextUp(ctx, v.user, limit)

@@ -326,6 +326,7 @@ func (l *LeaderTasks) libraryServices() library.Services {
 		BotFolders:       db.BotFolders,
 		Channels:         l.channels,
 		Mover:            l.mover,
+		Home:             db,
 		JoinRequests:     db,
 	}
 }

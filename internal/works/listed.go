@@ -23,6 +23,7 @@ type Work struct {
 	Cover            int32  // id of one of its playable files that has a thumbnail; 0 = none has
 
 	Watched                            bool // true = the user has watched the film, or all episodes, to the end
+	OnHome                             bool // true = Continue watching or Next up has Play of this film or series
 	Seasons, Episodes, WatchedEpisodes int  // without specials
 	Songs                              int
 	ArtistAlbums                       int           // only for Query.OnePerArtist: how many matching works the artist has
@@ -102,3 +103,6 @@ type Step struct {
 	Favorite, Watched bool      // true if that is so for one of its files
 	Played            time.Time // when the user last played one of its files; zero = never
 }
+
+// ShortLook is for how many seconds a person can play something that is watched, before a second viewing begins.
+const ShortLook = 60

@@ -105,13 +105,14 @@ type progressJSON struct {
 	Position  int    `json:"position"`
 	Duration  *int   `json:"duration"`
 	Completed bool   `json:"completed"`
+	StartAt   int    `json:"start_at"`
 	UpdatedAt string `json:"updated_at"`
 }
 
 // newProgressJSON returns how far a user has watched a file, for a response. If the user has not begun
 // the file, the duration is 0 and not null, because old apps read it as a number.
 func newProgressJSON(p teleplay.Progress) progressJSON {
-	out := progressJSON{p.ID, p.User, p.File, int(p.Position), wholeSeconds(p.Duration), p.Completed, shapes.Timestamp(p.Updated)}
+	out := progressJSON{p.ID, p.User, p.File, int(p.Position), wholeSeconds(p.Duration), p.Completed, int(p.Start), shapes.Timestamp(p.Updated)}
 	if p.ID == 0 {
 		out.Duration = new(int)
 	}

@@ -81,8 +81,12 @@ func (progressRoutes) storeProgress(ctx context.Context, q *request, id int32, i
 	return q.respond(200, newProgressJSON(p), err)
 }
 
-// deleteProgress handles DELETE /api/files/{id}/progress: it deletes the saved playback position of
-// a file.
+// deleteProgress handles DELETE /api/files/{id}/progress: it makes all versions of a file unwatched.
 func (progressRoutes) deleteProgress(ctx context.Context, q *request, id int32) error {
 	return q.respondEmpty(q.editor().ForgetProgress(ctx, id))
+}
+
+// dismiss handles POST /api/files/{id}/dismiss: it removes a work from Continue watching and Next up.
+func (progressRoutes) dismiss(ctx context.Context, q *request, id int32) error {
+	return q.respondEmpty(q.editor().Dismiss(ctx, id))
 }

@@ -180,6 +180,7 @@ func (a *API) routes() []route {
 		r("PUT", p("/api/files/{id}/progress"), authUser, access.Watch, Writes, once(withID(progress.saveProgress))),
 		r("POST", p("/api/files/{id}/progress"), authUser, access.Watch, Writes, once(withID(progress.saveProgress))),
 		r("DELETE", p("/api/files/{id}/progress"), authUser, access.Watch, Writes, once(withID(progress.deleteProgress))),
+		r("POST", p("/api/files/{id}/dismiss"), authUser, access.Watch, Writes, once(withID(progress.dismiss))).isRecent(),
 		r("POST", p("/api/tv/progress"), authUser, access.Watch, Writes, once(progress.saveTVProgress)),
 		r("POST", p("/api/files/{id}/prepare"), authUser, access.Watch, Writes, withID(files.prepareFile)),
 		r("POST", p("/api/files/{id}/ticket"), authUser, access.Watch, Writes, withID(tickets.createTicket)),

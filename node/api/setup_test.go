@@ -129,6 +129,7 @@ func (srv *testServer) start(change []func(*options)) {
 			return teleplay.Person{Username: "judge_bot", FirstName: "Judge"}, true
 		}},
 	}
+	o.Parts.Services.Home = srv.db.Parts()
 	o.Parts.Services.ReadBack = readAtOnce
 	o.Parts.Services.TrackFiles = srv.db.Parts().TrackFiles
 	o.Parts.Services.Channels = srv.channels

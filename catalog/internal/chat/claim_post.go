@@ -37,7 +37,10 @@ func claimNumber(t *store.Tx, stored teleplay.File, number int32) error {
 		}
 		return claimNumber(t, stored, number)
 	}
-	for _, table := range []string{"watch_progress", "favorites", "keeps"} {
+	if err := t.Plays().Replace(attached.ID, stored.ID); err != nil {
+		return err
+	}
+	for _, table := range []string{"favorites", "keeps"} {
 		if _, err := t.Exec(`UPDATE `+table+` SET file_id = $2 WHERE file_id = $1`, attached.ID, stored.ID); err != nil {
 			return err
 		}

@@ -160,7 +160,8 @@ func (ps Profiles) Delete(ctx context.Context, user, id int32) error {
 		if err := releaseSessions(t, p); err != nil {
 			return err
 		}
-		for _, rows := range []string{"watch_progress WHERE user_id", "favorites WHERE user_id", "languages WHERE user_id", "series_choices WHERE user_id",
+		for _, rows := range []string{"plays WHERE user_id", "watch_progress WHERE user_id",
+			"favorites WHERE user_id", "languages WHERE user_id", "series_choices WHERE user_id",
 			"events WHERE user_id", "answers WHERE user_id", "profile_folders WHERE profile_id", "profiles WHERE id", "users WHERE id"} {
 			if _, err := t.Exec(`DELETE FROM `+rows+` = $1`, id); err != nil {
 				return err

@@ -55,6 +55,9 @@ func (i *importRun) importProgress(t *store.Tx, r *oldRow, f teleplay.File) (boo
 	if _, err := t.Exec(insert, p.ID, f.User, f.ID, p.Position, p.Duration, p.Completed, sqldb.Time(p.Updated)); err != nil {
 		return false, err
 	}
+	if err := t.Plays().Import(p.ID); err != nil {
+		return false, err
+	}
 	i.result.Progress.Added++
 	return true, noteImported(t, "progress", int64(f.Message), time.Time{}, f.ID)
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/progress"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 )
 
@@ -115,8 +116,8 @@ func (t *Tx) idFilter(v *View, parts []Part, q teleplay.FileQuery) (f IDFilter, 
 		{q.Favorite, `SELECT file_id FROM favorites WHERE user_id = $1 ORDER BY 1`},
 		{q.Watched, `SELECT file_id FROM watch_progress WHERE user_id = $1 AND completed ORDER BY 1`},
 		{begun, `SELECT file_id FROM (SELECT p.file_id FROM watch_progress p CROSS JOIN files f
-			WHERE p.user_id = $1 AND NOT p.completed AND f.id = p.file_id AND f.deleted_at IS NULL
-			AND NOT (f.file_type = 'audio' AND coalesce(nullif(p.duration, 0), f.duration) < ` + fmt.Sprint(shortestResumedAudio) + `)
+			WHERE p.user_id = $1 AND (p.again OR NOT p.completed) AND f.id = p.file_id AND f.deleted_at IS NULL
+			AND NOT (f.file_type = 'audio' AND coalesce(nullif(p.duration, 0), f.duration) < ` + fmt.Sprint(progress.ShortestResumedAudio) + `)
 			ORDER BY p.updated_at DESC, p.file_id DESC` + Limit(0, maxBegun) + `) begun ORDER BY 1`},
 	} {
 		if mark.wanted == nil {

@@ -7,9 +7,9 @@ import (
 	"errors"
 	"fmt"
 	"strings"
-	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/progress"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 )
 
@@ -25,7 +25,7 @@ const SelectFile = `SELECT f.id, f.user_id, f.folder_id, f.channel_message_id, f
 	f.message_date, coalesce(f.document_id, 0), ` + selectPosts + `, ` + selectJoined + `,
 	f.file_name, f.mime_type, f.file_type, f.duration, f.width, f.height, f.summary,
 	f.created_at, f.updated_at, f.deleted_at, f.missing_at, f.placeholder, t.etag, f.tags, f.taken_at,
-	p.id, p.user_id, p.position, p.duration, p.completed, p.updated_at,
+	p.id, p.user_id, ` + selectState + `,
 	l.id, l.salt, l.token_hash, l.expires_at,
 	EXISTS (SELECT 1 FROM favorites v WHERE v.user_id = $1 AND v.file_id = f.id),
 	` + selectFileWork + `
@@ -46,6 +46,9 @@ const selectFileWork = `wk.id, wk.kind, wk.title, coalesce(wk.year, 0), f.role, 
 	(SELECT etag FROM work_pictures WHERE f.role = 'song' AND work_id = f.work_id AND name = 'poster'),
 	(SELECT etag FROM work_pictures WHERE work_id = f.work_id AND name = 'backdrop'),
 	(SELECT etag FROM work_pictures WHERE work_id = f.work_id AND name = 'file' || f.id)`
+
+// selectState selects the columns of progress.State that lists need.
+const selectState = `coalesce(p.position, 0), coalesce(p.duration, 0), coalesce(p.completed, false), coalesce(p.again, false), p.updated_at`
 
 // joinProgress joins the files f with the playback positions p of user $1.
 const joinProgress = `LEFT JOIN watch_progress p ON p.user_id = $1 AND p.file_id = f.id `
@@ -70,22 +73,17 @@ func ScanFile(s Scanner) (teleplay.File, error) { return FileScan()(s) }
 // read many rows: it allocates its buffers only once.
 func FileScan() func(Scanner) (teleplay.File, error) {
 	var (
-		f        teleplay.File
-		link     teleplay.Link
-		work     teleplay.FileWork
-		progress struct {
-			id, user           sqldb.NullID
-			position, duration *float64
-			completed          *bool
-			updated            sqldb.Time
-		}
+		f     teleplay.File
+		link  teleplay.Link
+		work  teleplay.FileWork
+		p     teleplay.Progress
+		state progress.State
 	)
-	p := &progress
 	into := []any{&f.ID, &f.User, (*sqldb.NullID)(&f.Folder), &f.Message, &f.Size, (*sqldb.Time)(&f.Date), &f.Document, (*filePosts)(&f), &f.Joined,
 		&f.Name, &f.MIME, &f.Kind, &f.Duration, &f.Width, &f.Height, sqldb.AsJSON(&f.Summary),
 		(*sqldb.Time)(&f.Created), (*sqldb.Time)(&f.Updated), (*sqldb.Time)(&f.Deleted), (*sqldb.Time)(&f.Missing),
 		&f.Placeholder, (*sqldb.NullText)(&f.ThumbETag), sqldb.AsJSON(&f.Tags), (*sqldb.Time)(&f.Taken),
-		&p.id, &p.user, &p.position, &p.duration, &p.completed, &p.updated,
+		(*sqldb.NullID)(&p.ID), (*sqldb.NullID)(&p.User), &state.Position, &state.Duration, &state.Completed, &state.Again, (*sqldb.Time)(&state.Updated),
 		(*sqldb.NullID)(&link.ID), &link.Salt, &link.Hash, (*sqldb.Time)(&link.Expires), &f.Favorite,
 		(*sqldb.NullID)(&work.ID), (*sqldb.NullText)(&work.Kind), (*sqldb.NullText)(&work.Title), &work.Year,
 		&work.Role, &work.Season, &work.Episode, &work.LastEpisode, &work.Part, &work.Label, &work.Book, (*sqldb.NullText)(&work.Cover),
@@ -97,10 +95,10 @@ func FileScan() func(Scanner) (teleplay.File, error) {
 		if work.ID != 0 {
 			f.Work = new(work)
 		}
-		if err == nil && p.id != 0 {
-			f.Progress = &teleplay.Progress{ID: int32(p.id), User: int32(p.user), File: f.ID,
-				Position: *p.position, Duration: *p.duration, Completed: *p.completed, Updated: time.Time(p.updated)}
-			f.Progress.Start = startPosition(f.Kind, f.Duration, *f.Progress)
+		if err == nil && p.ID != 0 {
+			p.File, p.Position, p.Duration, p.Completed, p.Updated = f.ID, state.Position, state.Duration, state.Completed, state.Updated
+			p.Start = state.Start(f.Kind, work.Book, f.Duration)
+			f.Progress = new(p)
 		}
 		if err == nil && link.ID != 0 {
 			shared := link

@@ -1,20 +1,17 @@
 package store
 
 import (
-	"cmp"
 	"context"
-	"slices"
-	"strings"
-	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/progress"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 )
 
 // MarkFiles sets the user's own marks on files. It ignores ids of files that the user does not see.
 func (d *DB) MarkFiles(ctx context.Context, user int32, ids []int32, m teleplay.Marks) error {
 	return d.Write(ctx, "mark files", func(t *Tx) error {
-		files, err := t.VisibleFiles(user, ids)
+		files, err := t.groupedFiles(user, ids...)
 		if err == nil && m.Favorite != nil {
 			err = t.setFavorite(user, files, *m.Favorite)
 		}
@@ -22,9 +19,9 @@ func (d *DB) MarkFiles(ctx context.Context, user int32, ids []int32, m teleplay.
 		case err != nil || m.Watched == nil:
 			return err
 		case *m.Watched:
-			return t.setWatched(user, files)
+			return t.Plays().Change(user, withVersions(files...), func(h *progress.History, ids []int32) { h.MarkWatched(ids, t.Now) })
 		}
-		return t.forgetProgress(user, files)
+		return t.Plays().Change(user, withVersions(files...), (*progress.History).Forget)
 	})
 }
 
@@ -48,30 +45,4 @@ func (t *Tx) setFavorite(user int32, files []teleplay.File, favorite bool) error
 		return err
 	}
 	return t.AddOwnEvents(user, "file", "changed", ids...)
-}
-
-// setWatched marks files as watched to the end. They count as watched in their order, a millisecond
-// apart, so that the episode after the last one comes next.
-func (t *Tx) setWatched(user int32, files []teleplay.File) error {
-	files = slices.DeleteFunc(slices.Clone(files), func(f teleplay.File) bool { return progressOf(user, f).Completed })
-	at := t.Now.Add(-time.Duration(len(files)) * time.Millisecond)
-	var ids []int32
-	for batch := range slices.Chunk(files, 500) {
-		fresh, err := t.newIDs("watch_progress", len(batch))
-		if err != nil {
-			return err
-		}
-		var rows []string
-		var args []any
-		for i, f := range batch {
-			length := cmp.Or(progressOf(user, f).Duration, f.Duration)
-			at, ids = at.Add(time.Millisecond), append(ids, f.ID)
-			rows = append(rows, "("+sqldb.Placeholders(len(args)+1, 8)+")")
-			args = append(args, fresh[i], user, f.ID, length, length, true, sqldb.Time(t.Now), sqldb.Time(at))
-		}
-		if _, err := t.Exec(insertProgress+strings.Join(rows, ", ")+orUpdateProgress, args...); err != nil {
-			return err
-		}
-	}
-	return t.AddOwnEvents(user, "progress", "changed", ids...)
 }

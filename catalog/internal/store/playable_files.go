@@ -1,10 +1,12 @@
 package store
 
 import (
+	"encoding/json"
 	"maps"
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/progress"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 )
 
@@ -40,24 +42,45 @@ type Playable struct {
 	Role                  teleplay.Role
 	Order                 int64 // see works.Place; 0 for the files of a film
 	Season, Episode, Part int
+	LastEpisode           int
 	Size                  int64
 	Duration              float64
+	HasThumb, Book        bool
 
-	HasThumb, Completed bool
-	Watched             time.Time // when the user last watched the file; zero = never
+	// These fields tell versions apart.
+	Name    string
+	Rank    int64 // the Order of works.Place, also for a film
+	Height  int
+	Missing bool
+	Added   time.Time
+	summary sqldb.NullText
+
+	progress.State
+	Start float64 // see teleplay.Progress
+}
+
+// Summary returns the summary of the file's tracks. It is parsed only here, because few files have versions.
+func (f Playable) Summary() (s teleplay.FilmSummary) {
+	_ = json.Unmarshal([]byte(f.summary), &s) // an empty text leaves it unknown
+	return s
 }
 
 // PlayableFiles returns those playable files of a selection that the user sees, by their works and in
 // their order there. A work without an entry is not visible.
 func (t *Tx) PlayableFiles(v *View, s Selection) (map[int32][]Playable, error) {
 	files, err := List(t, func(s Scanner) (f Playable, err error) {
+		var kind teleplay.FileKind
 		err = s.Scan(&f.ID, &f.Owner, (*sqldb.NullID)(&f.Folder), &f.ForChild, &f.Work, &f.Role, &f.Order, &f.Season,
-			&f.Episode, &f.Part, &f.Size, &f.Duration, &f.HasThumb, &f.Completed, (*sqldb.Time)(&f.Watched))
+			&f.Episode, &f.Part, &f.Size, &f.Duration, &f.HasThumb, &f.Book, &kind, &f.LastEpisode,
+			&f.Name, &f.Rank, &f.Height, &f.Missing, (*sqldb.Time)(&f.Added), &f.summary,
+			&f.Position, &f.State.Duration, &f.Completed, &f.Again, (*sqldb.Time)(&f.Updated))
+		f.Start = f.State.Start(kind, f.Book, f.Duration)
 		return f, err
 	}, `SELECT f.id, f.user_id, f.folder_id, `+v.forChild()+`, f.work_id, f.role,
 		CASE WHEN f.role IN ('version', 'part') THEN 0 ELSE f.work_order END AS place,
 		f.season, f.episode_number, f.part, f.file_size, f.duration,
-		EXISTS (SELECT 1 FROM thumbs t WHERE t.file_id = f.id AND t.kind = 'thumbnail' AND t.etag IS NOT NULL), coalesce(p.completed, false), p.updated_at
+		EXISTS (SELECT 1 FROM thumbs t WHERE t.file_id = f.id AND t.kind = 'thumbnail' AND t.etag IS NOT NULL), `+IsBook+`, f.file_type, f.last_episode,
+		f.file_name, f.work_order, f.height, f.missing_at IS NOT NULL, f.created_at, f.summary, `+selectState+`
 		FROM files f `+s.Index+joinProgress+s.Where+` AND `+IsPlayable+` ORDER BY place, f.part, f.work_order, f.name_sort, f.id`, s.Args...)
 	byWork := map[int32][]Playable{}
 	for _, f := range files {

@@ -39,8 +39,8 @@ func (t *Tx) NewID(table string) (int32, error) {
 	}
 }
 
-// newIDs returns n different ids, as NewID would, but with a few queries for all of them.
-func (t *Tx) newIDs(table string, n int) (ids []int32, err error) {
+// NewIDs returns n different ids, as NewID would, but with a few queries for all of them.
+func (t *Tx) NewIDs(table string, n int) (ids []int32, err error) {
 	var used int64
 	const insert = `INSERT INTO given_ids AS g VALUES ($1, $2)
 		ON CONFLICT (kind) DO UPDATE SET given = g.given + excluded.given RETURNING given`

@@ -167,6 +167,7 @@ func (t *Tx) DeleteFileRows(user int32, ids []int32) error {
 		`UPDATE bot_inbox SET owed = NULL WHERE owed IN (SELECT '{"file":' || id || '}'` + fromFiles + `)`,
 		`DELETE FROM links WHERE user_id = $1 AND file_id IN (SELECT id` + fromFiles + `)`,
 		`DELETE FROM thumbs WHERE file_id IN (SELECT id` + fromFiles + `)`,
+		`DELETE FROM plays WHERE kind = '' AND file_id IN (SELECT id` + fromFiles + `)`, // the others count for later versions
 		`DELETE` + fromFiles, // the database also deletes the segments, and the playback positions and favourites of all users
 	} {
 		if _, err := t.Exec(query, user, sqldb.JSONList(ids...)); err != nil {

@@ -217,7 +217,7 @@ func (t *Tx) Exists(query string, args ...any) (bool, error) {
 
 type Scanner interface{ Scan(dest ...any) error }
 
-func (t *Tx) queryRows(query string, args ...any) (*sql.Rows, error) {
+func (t *Tx) Rows(query string, args ...any) (*sql.Rows, error) {
 	if prepared := t.prepared(query); prepared != nil {
 		return prepared.QueryContext(t.Ctx, sqldb.ValidTexts(args)...)
 	}
@@ -232,7 +232,7 @@ func List[T any](t *Tx, scan func(Scanner) (T, error), query string, args ...any
 // listSized does what List does for a query that returns about n rows. It allocates the memory for
 // n rows at once.
 func listSized[T any](t *Tx, n int, scan func(Scanner) (T, error), query string, args ...any) ([]T, error) {
-	rows, err := t.queryRows(query, args...)
+	rows, err := t.Rows(query, args...)
 	if err != nil {
 		return nil, err
 	}

@@ -133,6 +133,9 @@ func (t *Tx) KeepChoices(from, to int32) error {
 		WHERE work_id = $1 ON CONFLICT DO NOTHING`, from, to); err != nil {
 		return err
 	}
+	if err := t.Plays().Merge(from, to); err != nil {
+		return err
+	}
 	if err := t.keepMatch(from, to); err != nil {
 		return err
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/plays"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/internal/works"
 )
@@ -180,6 +181,9 @@ func (t *Tx) storeGrouping(owner int32, changes []placeChange, due []int32) erro
 		if err := t.Announce(owner, "file", "changed", slices.Sorted(maps.Keys(j.changedFiles))...); err != nil {
 			return err
 		}
+	}
+	if err := t.Plays().Regrouped(plays.Scope{Files: slices.Sorted(maps.Keys(j.files)), Works: slices.Sorted(maps.Keys(j.works))}); err != nil {
+		return err
 	}
 	return t.RaiseWorksRevision(owner)
 }

@@ -174,7 +174,7 @@ func (j *workJoiner) addWorks(groups []*nameGroup) error {
 	if len(groups) == 0 {
 		return nil
 	}
-	ids, err := j.t.newIDs("works", len(groups))
+	ids, err := j.t.NewIDs("works", len(groups))
 	if err != nil {
 		return err
 	}

@@ -96,7 +96,7 @@ func (r replacer) replace(id int32) error {
 		`UPDATE files AS f SET work_id = o.work_id, correction = o.correction FROM files o
 			WHERE o.id = $1 AND f.id = $2 AND f.user_id = o.user_id AND o.correction IS NOT NULL`,
 	}
-	for _, table := range []string{"watch_progress", "favorites", "keeps"} {
+	for _, table := range []string{"favorites", "keeps"} {
 		statements = append(statements, `UPDATE `+table+` SET file_id = $2
 			WHERE file_id = $1 AND user_id NOT IN (SELECT user_id FROM `+table+` WHERE file_id = $2)`)
 	}
@@ -104,6 +104,9 @@ func (r replacer) replace(id int32) error {
 		if _, err := t.Exec(statement, id, r.file); err != nil {
 			return err
 		}
+	}
+	if err := t.Plays().Replace(id, r.file); err != nil {
+		return err
 	}
 	if err := t.AgesOf(r.user).Inherit(id, r.file); err != nil {
 		return err

@@ -74,7 +74,9 @@ func (r workReader) addOutlines(all map[int32]works.Outline, ids []int32) error 
 	rows := make([]works.Work, len(views))
 	for i, w := range views {
 		rows[i] = w.Work
-		summarizeFiles(&rows[i], files[w.ID])
+	}
+	if rows, err = r.summarizeFrom(files, rows...); err != nil {
+		return err
 	}
 	if rows, err = r.complete(rows); err != nil {
 		return err
@@ -129,7 +131,7 @@ func (s step) outline(details map[int32]stepDetail) works.Step {
 	return works.Step{
 		Files: store.PlayableIDs(s), Role: first.Role, Season: first.Season, Episode: first.Episode, Part: first.Part,
 		Title: details[first.ID].title, Duration: first.Duration, Added: details[first.ID].added,
-		Favorite: slices.ContainsFunc(s, func(f store.Playable) bool { return details[f.ID].favorite }), Watched: s.completed(), Played: lastPlayed(s).Watched,
+		Favorite: slices.ContainsFunc(s, func(f store.Playable) bool { return details[f.ID].favorite }), Watched: s.completed(), Played: s.played(),
 	}
 }
 

@@ -58,8 +58,11 @@ func (r workReader) work(id int32) (w works.Work, files []store.Playable, err er
 		return w, nil, cmp.Or[error](err, errUnknownWork)
 	}
 	w, err = scanListedWork(r.t.Row(`SELECT `+workColumns+` FROM works w WHERE w.id = $1`, id))
-	summarizeFiles(&w, files)
-	return w, files, err
+	if err != nil {
+		return w, nil, err
+	}
+	rows, err := r.summarizeFrom(byWork, w)
+	return rows[0], files, err
 }
 
 func (r workReader) addTexts(w *works.View) error {

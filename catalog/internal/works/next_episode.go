@@ -11,13 +11,8 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/store"
 )
 
-const (
-	// maxQualities is how many files of the same episode Next compares.
-	maxQualities = 20
-	// recentSeries is how many series and numbered videos NextUp considers, and recentVideos how many of the
-	// videos that the user has watched last it reads at most to find them.
-	recentSeries, recentVideos = 100, 10_000
-)
+// maxQualities is how many files of the same numbered video Next compares.
+const maxQualities = 20
 
 // Next returns the file to play after the file id, or nil if there is none. After an episode or a part of
 // a film, it is the next one of its work that the user sees. After a song, it is the next song of its
@@ -38,15 +33,22 @@ func (r workReader) next(f teleplay.File) (*teleplay.File, error) {
 	if inWork, err := r.continuesInWork(f); err != nil {
 		return nil, err
 	} else if !inWork {
-		return nextFile(r.t, r.view.User, f)
+		next, err := nextFile(r.t, r.view.User, f)
+		if err == nil && next != nil && next.Work != nil && (f.Work == nil || f.Work.ID != next.Work.ID) {
+			*next, err = r.chosenVersion(*next)
+		}
+		return next, err
 	}
 	files, err := r.filesOf(f.Work.ID)
-	all := stepsOf(f.Work.Role, files[f.Work.ID])
-	at := all.index(f.ID) + 1
-	if err != nil || at == 0 || at == len(all) {
+	all, at := stepsAround(f.ID, f.Work.Role, files[f.Work.ID])
+	if err != nil || at < 0 {
 		return nil, err
 	}
-	next, err := r.t.File(r.view.User, all[at].choose(store.Playable{Size: f.Size}).ID)
+	played := all[at][slices.IndexFunc(all[at], func(v store.Playable) bool { return v.ID == f.ID })]
+	if at = all.after(at, played.LastEpisode); at == len(all) {
+		return nil, nil
+	}
+	next, err := r.t.File(r.view.User, all[at].choose(played).ID)
 	return &next, err
 }
 
@@ -55,6 +57,8 @@ func (r workReader) continuesInWork(f teleplay.File) (bool, error) {
 	switch {
 	case f.Work == nil:
 		return false, nil
+	case f.Work.Book:
+		return true, nil
 	case f.Work.Role != teleplay.RoleSong:
 		return f.Work.Role == teleplay.RolePart || f.Work.IsEpisode(), nil
 	case f.Folder == 0: // all new files arrive there, so only their tags connect songs
@@ -65,118 +69,32 @@ func (r workReader) continuesInWork(f teleplay.File) (bool, error) {
 	return !mixed, err
 }
 
-// NextUp returns the episode with which the user continues each series, beginning with the series that
-// was played last. It leaves out files for which File.IsStarted is true, because they have a list of
-// their own. It returns at most most files.
-func (sq Sequences) NextUp(ctx context.Context, user int32, most int) (files []teleplay.File, err error) {
-	err = Lists(sq).read(ctx, "find the episodes to play next", user, func(r workReader) error {
-		ids, err := r.lastWatched()
-		if err != nil {
-			return err
+// ChosenVersion returns the version of a file in which the user would play it.
+func (sq Sequences) ChosenVersion(ctx context.Context, user, id int32) (f teleplay.File, err error) {
+	err = Lists(sq).read(ctx, "find the version to play", user, func(r workReader) error {
+		if f, err = r.t.File(user, id); err == nil {
+			f, err = r.chosenVersion(f)
 		}
-		watched, err := r.filesInOrder(ids)
-		if err == nil {
-			watched, err = r.view.SeenFiles(r.t, watched)
-		}
-		if err == nil {
-			watched, err = r.lastOfEachSeries(watched)
-		}
-		if err != nil {
-			return err
-		}
-		files = nil
-		for some := range slices.Chunk(watched, max(most, 1)) {
-			found, err := r.continuations(some)
-			if files = append(files, slices.DeleteFunc(found, teleplay.File.IsStarted)...); err != nil || len(files) >= most {
-				files = files[:min(len(files), max(most, 0))]
-				return err
-			}
-		}
-		return nil
+		return err
 	})
-	return files, err
+	return f, err
 }
 
-// lastWatched returns the episode of each series that the user has played last, and the other played videos
-// with a number in their name, beginning with the latest.
-func (r workReader) lastWatched() (ids []int32, err error) {
-	known := map[int32]bool{}
-	for skip, take := 0, 2*recentSeries; skip < recentVideos && len(ids) < recentSeries; skip, take = skip+take, 2*take {
-		read, err := store.List(r.t, func(s store.Scanner) (id int32, err error) {
-			var series int32
-			err = s.Scan(&id, &series)
-			if !known[series] && len(ids) < recentSeries {
-				ids, known[series] = append(ids, id), true
-			}
-			return id, err
-		}, `SELECT f.id, CASE WHEN `+store.IsEpisode+` THEN f.work_id ELSE -f.id END FROM watch_progress p CROSS JOIN files f
-			WHERE p.user_id = $1 AND f.id = p.file_id AND f.deleted_at IS NULL AND (`+store.IsEpisode+` OR f.series IS NOT NULL)
-			ORDER BY p.updated_at DESC, p.file_id DESC`+store.Limit(skip, take), r.view.User)
-		if err != nil || len(read) < take {
-			return ids, err
-		}
+func (r workReader) chosenVersion(f teleplay.File) (teleplay.File, error) {
+	if f.Work == nil || f.Work.Role == teleplay.RoleSong {
+		return f, nil
 	}
-	return ids, nil
-}
-
-// lastOfEachSeries returns those of the files that may have a continuation. Of videos
-// that only their numbers connect, it returns the first in the list, if the user has finished it.
-func (r workReader) lastOfEachSeries(watched []teleplay.File) (last []teleplay.File, err error) {
-	known := map[string]bool{}
-	for _, f := range watched {
-		if f.Work != nil && f.Work.IsEpisode() {
-			last = append(last, f)
-			continue
-		}
-		name, err := r.t.ReadName(f)
-		if err != nil {
-			return nil, err
-		}
-		series, _, ok := store.EpisodeOf(teleplay.ParseTitle(name))
-		if series = fmt.Sprint(f.Folder, "/", series); ok && !known[series] {
-			known[series] = true
-			if f.Progress.Completed {
-				last = append(last, f)
-			}
-		}
+	work := f.Work.ID
+	files, err := r.filesOf(work)
+	all, at := stepsAround(f.ID, f.Work.Role, files[work])
+	if err != nil || at < 0 {
+		return f, err
 	}
-	return last, nil
-}
-
-// continuations returns, for each file that has one, the first unfinished file from it on.
-func (r workReader) continuations(last []teleplay.File) ([]teleplay.File, error) {
-	var series, ids []int32
-	for _, f := range last {
-		if f.Work != nil && f.Work.IsEpisode() {
-			series = append(series, f.Work.ID)
-		}
-	}
-	episodes, err := r.filesOf(series...)
+	latest, err := r.t.Plays().Latest(r.view.User, work)
 	if err != nil {
-		return nil, err
+		return f, err
 	}
-	for _, f := range last {
-		if f.Work == nil || !f.Work.IsEpisode() {
-			next, err := r.next(f)
-			if err != nil {
-				return nil, err
-			}
-			if next != nil && (next.Progress == nil || !next.Progress.Completed) {
-				ids = append(ids, next.ID)
-			}
-			continue
-		}
-		if f.Work.Role == teleplay.RoleSpecial && !f.Progress.Completed {
-			ids = append(ids, f.ID)
-			continue
-		}
-		all := stepsFor(store.Playable{Role: f.Work.Role}, episodes[f.Work.ID])
-		rest := all[max(0, all.index(f.ID)):]
-		if i := slices.IndexFunc(rest, func(s step) bool { return !s.completed() }); i >= 0 {
-			ids = append(ids, rest[i].choose(store.Playable{Size: f.Size}).ID)
-		}
-	}
-	return r.filesInOrder(ids)
+	return r.t.File(r.view.User, all[at].choose(playedFile(files[work], latest[work])).ID)
 }
 
 // nextFile returns the file that follows f by its name alone, or nil.
@@ -234,8 +152,11 @@ func nextEpisode(t *store.Tx, f teleplay.File, series string, episode int64) (in
 
 // firstEpisode returns the id of the first video of a series in a folder that meets the condition,
 // or 0. If this episode exists in several qualities, the file whose size is closest to that of the
-// file f wins.
+// file f wins. An extra never follows a film.
 func firstEpisode(t *store.Tx, f teleplay.File, folder int32, series, condition string, value int64) (id int32, err error) {
+	if f.Work != nil && f.Work.Role != teleplay.RoleExtra {
+		condition += ` AND role <> 'extra'`
+	}
 	type candidate struct {
 		id            int32
 		size, episode int64

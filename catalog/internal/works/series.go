@@ -20,6 +20,9 @@ type Sequences struct{ DB *store.DB }
 func (sq Sequences) Series(ctx context.Context, user int32, folder *int32) (all []teleplay.Series, err error) {
 	err = Lists(sq).read(ctx, "list series", user, func(r workReader) error {
 		episodes, err := r.t.EpisodesIn(r.view, folder)
+		for _, files := range episodes {
+			sortVersions(files)
+		}
 		if err == nil {
 			all, err = r.series(episodes)
 		}
@@ -56,10 +59,10 @@ func (r workReader) rowsOf(files map[int32][]store.Playable, order string) ([]wo
 	rows, err := store.List(r.t, scanListedWork, `SELECT `+workColumns+` FROM works w
 		WHERE `+r.t.DB.Dialect.InList("w.id", "$1")+` ORDER BY `+order+`, w.id`,
 		sqldb.JSONList(slices.Collect(maps.Keys(files))...))
-	for i := range rows {
-		summarizeFiles(&rows[i], files[rows[i].ID])
+	if err != nil {
+		return nil, err
 	}
-	return rows, err
+	return r.summarizeFrom(files, rows...)
 }
 
 // series describes the series that some episodes belong to, sorted by name.
@@ -76,7 +79,7 @@ func (r workReader) series(episodes map[int32][]store.Playable) (all []teleplay.
 	for i, w := range rows {
 		s := teleplay.Series{Key: store.WorkSeriesKey(w.ID), Work: w.ID, Name: w.Title, Episodes: w.Episodes, Seasons: w.Seasons, Watched: w.WatchedEpisodes,
 			Cover: files[shown[2*i]], Files: store.PlayableIDs(episodes[w.ID])}
-		if !w.Watched {
+		if !w.Watched || w.OnHome {
 			s.Next = new(files[w.Play.ID])
 		}
 		all = append(all, s)

@@ -254,7 +254,7 @@ func nextEpisodes(ctx context.Context, q *request) ([]teleplay.File, error) {
 		return nil, err
 	}
 	w, err := q.reader.outline(ctx, series)
-	if err != nil || w.Watched {
+	if err != nil || w.Watched && !w.OnHome {
 		return nil, err
 	}
 	return []teleplay.File{w.Play}, nil

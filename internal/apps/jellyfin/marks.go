@@ -116,6 +116,11 @@ func setUserData(ctx context.Context, q *request) (any, error) {
 		return nil, q.invalid
 	}
 	if file, err := parseFile(q.reader.keys, q.Param("id")); err == nil && start > 0 && m.Watched == nil {
+		if q.has("played") { // it is false, and a position alone would keep the mark
+			if err := q.Editor.ForgetProgress(ctx, file); err != nil {
+				return nil, err
+			}
+		}
 		if _, err := q.Editor.SaveProgress(ctx, q.Site(), file, teleplay.ProgressUpdate{Position: start}); err != nil {
 			return nil, err
 		}

@@ -19,7 +19,7 @@ var allowedImports = map[string][]string{
 	"cache":         {"", "cache/sum"},
 	"cache/sum":     {""},
 	"cache/rival":   {"", "cache"},
-	"catalog":       {"", "internal/ingest/photodate", "internal/move/repost", "internal/move", "internal/attach", "catalog/lease", "internal/keep/athome", "internal/apps/paths", "internal/works/details", "internal/works/lookup", "internal/media/playback", "internal/ingest/pieces", "internal/ingest/sources", "internal/works", "internal/media/skips"},
+	"catalog":       {"", "internal/works/title", "internal/ingest/photodate", "internal/move/repost", "internal/move", "internal/attach", "catalog/lease", "internal/keep/athome", "internal/apps/paths", "internal/works/details", "internal/works/lookup", "internal/media/playback", "internal/ingest/pieces", "internal/ingest/sources", "internal/works", "internal/media/skips"},
 	"catalog/lease": {},
 	"ring":          {"", "atomicfile"},
 	"telegram":      {"", "internal/move/repost", "internal/attach", "atomicfile", "internal/sealed", "telegram/ige"},

@@ -464,6 +464,8 @@ export interface Schemas {
     /** In seconds; null = unknown, 0 = no position saved yet. */
     duration: number | null
     completed: boolean
+    /** The same as in File. Older servers leave it out. */
+    start_at?: number
     updated_at: string
   }
   Ticket: {

@@ -1,0 +1,65 @@
+package library
+
+import (
+	"sync"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/works"
+)
+
+// looks counts for how long each login has played a watched file. The catalog knows only positions, so it would take a look
+// that begins with a seek for a second viewing. The zero value is ready.
+type looks struct {
+	mu      sync.Mutex
+	byLogin map[lookKey]look
+}
+
+type lookKey struct{ session, watcher int32 }
+
+type look struct {
+	file             int32
+	position, played float64 // in seconds
+	at               time.Time
+}
+
+const (
+	// maxLooks is the size at which looks forgets all. Positions alone then decide.
+	maxLooks = 1000
+	// lookMargin is how many seconds count as the beginning and as the very end of a file.
+	lookMargin = 5
+)
+
+// open notes that a player is open at a position of a file with the progress p.
+func (l *looks) open(key lookKey, p teleplay.Progress, position float64, now time.Time) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if k, ok := l.byLogin[key]; ok && k.file == p.File && position == k.position { // the player pauses
+		k.at = now
+		l.byLogin[key] = k
+	} else if p.Completed && p.Start == 0 && position < lookMargin {
+		if l.byLogin == nil || len(l.byLogin) >= maxLooks {
+			l.byLogin = map[lookKey]look{}
+		}
+		l.byLogin[key] = look{file: p.File, position: position, at: now}
+	}
+}
+
+// isShort adds a report to the login's look, and reports whether that has lasted less than works.ShortLook.
+func (l *looks) isShort(key lookKey, file int32, u teleplay.ProgressUpdate, now time.Time) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	k := l.byLogin[key]
+	if k.file != file {
+		return false
+	}
+	k.played += max(0, min(u.Position-k.position, now.Sub(k.at).Seconds()))
+	k.position, k.at = u.Position, now
+	l.byLogin[key] = k
+	return k.played < works.ShortLook
+}
+
+// reachesEnd reports whether a player has played to the very end of a file with the progress p.
+func reachesEnd(u teleplay.ProgressUpdate, p teleplay.Progress) bool {
+	return u.Completed != nil && *u.Completed || p.Duration > 0 && u.Position > p.Duration-lookMargin
+}

@@ -1,0 +1,76 @@
+package api_test
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/teleplay/teleplay"
+)
+
+// A look at a watched episode changes nothing, also after a seek and a long pause. A minute of playing begins a second viewing.
+func TestShortLookAndSecondViewing(t *testing.T) {
+	srv := newTestServer(t)
+	token := srv.login(srv.ada).AccessToken
+	path := fmt.Sprint("/api/files/", srv.add(srv.ada, teleplay.File{Name: "Kite S01E01.mkv", Duration: 1500}).ID)
+	srv.add(srv.ada, teleplay.File{Name: "Kite S01E02.mkv", Duration: 1500})
+	const untouched = "[] [{Kite · S1 E2 false 0}]"
+	wantRows := func(after any, want string) {
+		t.Helper()
+		type card struct {
+			Label     string
+			Completed bool
+			Start     int `json:"start_at"`
+		}
+		home := decode[struct {
+			Started []card `json:"continue_watching"`
+			NextUp  []card `json:"next_up"`
+		}](t, srv.wantStatus(200, call{method: "GET", path: "/api/tv/browse", token: token}))
+		if got := fmt.Sprint(home.Started, home.NextUp); got != want {
+			t.Errorf("after %v the rows are %s, want %s", after, got, want)
+		}
+	}
+	for _, row := range []struct {
+		seconds   time.Duration
+		position  int
+		keepalive bool
+		want      string
+	}{
+		{0, 1500, false, untouched},
+		{90, 0, true, untouched},
+		{2, 900, false, untouched},
+		{4, 904, false, untouched},
+		{120, 904, true, untouched},
+		{1, 1000, false, untouched},
+		{50, 1050, false, untouched},
+		{10, 1060, false, "[{Kite · S1 E1 true 1060}] []"},
+	} {
+		srv.clock.advance(row.seconds * time.Second)
+		srv.wantStatus(200, call{method: "PUT", path: path + "/progress", token: token, body: map[string]any{"position": row.position, "keepalive": row.keepalive}})
+		wantRows(row.position, row.want)
+	}
+	srv.wantStatus(204, call{method: "POST", path: path + "/dismiss", token: token})
+	wantRows("dismissing", "[] []")
+	if !decode[struct{ Completed bool }](t, srv.wantStatus(200, call{method: "GET", path: path + "/progress", token: token})).Completed {
+		t.Error("dismissing has removed the mark")
+	}
+}
+
+func TestJellyfinOffersASecondViewing(t *testing.T) {
+	app, _, _ := newJellyfinLibrary(t)
+	var episodes []int32
+	for _, name := range []string{"Moss S01E01 - Rain.mkv", "Moss S01E02 - Snow.mkv"} {
+		episodes = append(episodes, app.add(app.ada, teleplay.File{Name: name, Duration: 1500}).ID)
+	}
+	watch := func(episode int, position float64) {
+		app.clock.advance(time.Second)
+		_, err := app.db.SaveProgress(t.Context(), app.ada.ID, episodes[episode-1], teleplay.ProgressUpdate{Position: position})
+		must(t, err)
+	}
+	for _, episode := range []int{1, 2, 1} {
+		watch(episode, 1500)
+	}
+	app.wantLists(nil, map[string]string{"/Shows/NextUp": "Snow", "/UserItems/Resume": ""})
+	watch(2, 600)
+	app.wantLists(nil, map[string]string{"/Shows/NextUp": "", "/UserItems/Resume": "Snow"})
+}
