@@ -9,7 +9,7 @@ import (
 
 func TestNumbersInNames(t *testing.T) {
 	onBothDatabases(t, map[string]func(*testing.T, *testCatalog){
-		"labels and order": testLabelsAndOrder, "long correction": testLongCorrection, "older rules": testWorksOfOlderRules,
+		"labels and order": testLabelsAndOrder, "long correction": testLongCorrection, "older rules": testWorksOfOlderRules, "disc": testNoExtraFollowsFilm,
 	})
 }
 
@@ -38,6 +38,13 @@ func testLabelsAndOrder(t *testing.T, tc *testCatalog) {
 			}
 		}
 	}
+}
+
+func testNoExtraFollowsFilm(t *testing.T, tc *testCatalog) {
+	film := tc.addAt(t, tc.a, "Heat (1995)/BDMV/STREAM/00800.m2ts")
+	tc.addAt(t, tc.a, "Heat (1995)/BDMV/STREAM/00801.m2ts")
+	equal(t, tc.storedWorks(t, tc.a), map[string]string{"film Heat 1995": "extra version"})
+	equal(t, tc.nextName(t, film.ID), "")
 }
 
 func testLongCorrection(t *testing.T, tc *testCatalog) {

@@ -117,7 +117,7 @@ func (a *jellyfinApp) wantMissing(request string) {
 type jellyfinItem struct {
 	ID, Name, Type, MediaType, CollectionType, Overview string
 	SeriesID, SeasonID, DisplayPreferencesID            string
-	IndexNumber, ParentIndexNumber                      int
+	IndexNumber, IndexNumberEnd, ParentIndexNumber      int
 	RunTimeTicks                                        int64
 	ImageTags                                           map[string]string
 	BackdropImageTags                                   []string

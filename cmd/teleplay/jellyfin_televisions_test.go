@@ -173,7 +173,10 @@ func testSwiftfin(f *fixture) {
 	a.wantTracks(source, tracksEmbedded)
 	a.player().playDirectly("/Videos/"+episode.ID+"/stream?static=true&playSessionId="+session+"&mediaSourceId="+source.ID, "matroska h264 eac3")
 	a.wantSubtitles(source.MediaStreams[0].DeliveryURL, "Beside the film")
-	a.want("/Shows/"+episode.SeriesID+"/Episodes?limit=3&adjacentTo="+episode.ID+"&"+common, "S1E1", "S1E2", "S2E1")
+	adjacent := a.want("/Shows/"+episode.SeriesID+"/Episodes?limit=3&adjacentTo="+episode.ID+"&"+common, "S1E1", "S1E2", "S2E1")
+	if single, triple := adjacent[1].IndexNumberEnd, adjacent[2].IndexNumberEnd; single != 0 || triple != 3 {
+		a.t.Errorf("the files end with the episodes %d and %d, want none and 3", single, triple)
+	}
 	a.watch(episode, fmt.Sprintf(`"ItemId": %q, "MediaSourceId": %q, "PlaySessionId": %q, "SessionId": %[3]q, "AudioStreamIndex": 2, "SubtitleStreamIndex": -1`, episode.ID, source.ID, session), 80, resume)
 
 	source, _ = open(appleProfile, false)

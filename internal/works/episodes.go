@@ -85,7 +85,7 @@ func readEpisode(v *video) *episode {
 	l, season := v.label, v.folder.nearest(ofSeason)
 	release := v.folder.nearest(ofEpisode)
 	if release != nil && l.Form < release.Form {
-		l = release.label
+		l = v.labelIn(release)
 	} else if v.isRecording() && l.Form != title.SeasonAndEpisode || season == nil && v.hasSize() {
 		return nil
 	}
@@ -273,7 +273,8 @@ func findShows(found []*episode) {
 func (e *episode) seriesOfFolders() Name {
 	name, home := e.series, e.folder.home
 	n := numberOfFolder(home.name)
-	isSeason := n > 0 && !home.parent.general &&
+	isYear := e.form == title.SeasonAndEpisode && e.season >= 100 && home.name == strconv.Itoa(e.season) // as in "Shop/2023/s2023e01"
+	isSeason := (n > 0 || isYear) && !home.parent.general &&
 		(name.Key == "" || name.Key == home.parent.asShow.Key) && !home.hasSeasons && !home.isShow
 	if isSeason {
 		home = home.parent
@@ -360,7 +361,7 @@ func (v *video) placeWithoutNumber(seriesIn map[*folder]Name) bool {
 		return false // a film can lie in the folder of its series
 	case season != nil && season.series.Key != "" && !home.isShow:
 		series = seriesIn[v.folder]
-	case home.general:
+	case home.general, season != nil && season.mayBeSet() && !hasEpisodes && !home.hasShowNFO && home.collection != shows:
 		return false
 	case hasEpisodes && series.Key == home.asShow.Key && !v.seemsHomeMade():
 	case home.hasShowNFO || home.collection == shows && !hasEpisodes || season != nil && season.season > 0 && season.season < 100 && !v.seemsHomeMade():

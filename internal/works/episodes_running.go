@@ -15,12 +15,13 @@ import (
 // "01. Harbour (2023) WEB-DL". Only the neighbours can show that.
 type runningNumber struct {
 	*video
-	list        runningList
-	first, last int
-	padded      bool   // it has a leading zero
-	bracketed   bool   // browsers number copies in this way
-	frame       string // the name without the number and without the title of the episode
-	episode     title.Title
+	list         runningList
+	first, last  int
+	padded       bool // it has a leading zero
+	needsPadding bool // without leading zeros, such numbers count sequels or copies
+	hasEdition   bool
+	frame        string // the name without the number and without the title of the episode
+	episode      title.Title
 }
 
 // runningList identifies the videos of one folder that have the same title and year, and their number at the same position.
@@ -66,7 +67,17 @@ func readRunningNumbers(videos []*video) {
 	for f, numbers := range frames {
 		isSeries[f.runningList] = isSeries[f.runningList] || countEpisodes(numbers)
 	}
+	findMixedLists(all, isSeries)
+	lowest, highest := map[runningList]int{}, map[runningList]int{}
 	for _, n := range all {
+		lowest[n.list], highest[n.list] = min(cmp.Or(lowest[n.list], n.first), n.first), max(highest[n.list], n.first)
+	}
+	for _, n := range all {
+		earlier := n.list
+		earlier.year--
+		if isSeries[earlier] && lowest[n.list] > highest[earlier] { // the season goes on after New Year
+			n.list, n.episode.Year = earlier, earlier.year
+		}
 		if !isSeries[n.list] || n.isCounted {
 			continue
 		}
@@ -77,13 +88,30 @@ func readRunningNumbers(videos []*video) {
 	}
 }
 
+// findMixedLists adds the series whose episodes all come from different releases. Two such videos can also be numbered
+// versions of a film, so their length decides.
+func findMixedLists(all []runningNumber, isSeries map[runningList]bool) {
+	numbers, short := map[runningList]map[int]bool{}, map[runningList]bool{}
+	for _, n := range all {
+		l := n.list
+		if l.position != beforeTitle || !n.padded || n.hasEdition || n.Duration >= filmLength || l.folder.collection == films {
+			continue
+		}
+		if numbers[l] == nil {
+			numbers[l] = map[int]bool{}
+		}
+		numbers[l][n.first], short[l] = true, short[l] || n.lastsLikeEpisode()
+		isSeries[l] = isSeries[l] || len(numbers[l]) > 2 || len(numbers[l]) == 2 && short[l]
+	}
+}
+
 // countEpisodes reports whether the numbers of otherwise equal names are those of episodes.
 func countEpisodes(numbers []runningNumber) bool {
 	has := map[int]bool{}
-	var padded, bracketed, adjacent, short, long bool
+	var padded, needsPadding, adjacent, short, long bool
 	for _, n := range numbers {
 		has[n.first] = true
-		padded, bracketed, adjacent = padded || n.padded, bracketed || n.bracketed, adjacent || has[n.first-1] || has[n.first+1]
+		padded, needsPadding, adjacent = padded || n.padded, needsPadding || n.needsPadding, adjacent || has[n.first-1] || has[n.first+1]
 		short, long = short || n.lastsLikeEpisode(), long || n.Duration >= filmLength
 	}
 	switch l := numbers[0].list; {
@@ -93,7 +121,7 @@ func countEpisodes(numbers []runningNumber) bool {
 		return false
 	case l.position == beforeTitle:
 		return true
-	case bracketed:
+	case needsPadding:
 		return false
 	case l.folder.promisesEpisodes():
 		return true
@@ -121,8 +149,8 @@ func (v *video) runningNumbers() (found []runningNumber) {
 
 // seemsPublished tells "01 Harbour 2023.mkv" from "01 Holiday 2023.mp4".
 func (v *video) seemsPublished() bool {
-	return v.folder.mayHaveWorks() && !v.isRecording() && (v.Release || !v.seemsHomeMade() &&
-		(v.namesWork() || v.folder.home.Release || v.folder.promisesEpisodes() || v.extension == ".avi" || slices.Contains(filmExtensions, v.extension)))
+	home := v.folder.home
+	return v.folder.mayHaveWorks() && (v.isFilm(home.Release, false) || v.folder.promisesEpisodes() && !v.isRecording() && !v.seemsHomeMade())
 }
 
 // readRunningNumber reads the digits between two parts of the video's name.
@@ -138,7 +166,7 @@ func (v *video) readRunningNumber(before, digits, after string) (n runningNumber
 		rest = head + strings.TrimLeft(after, ")]")
 	}
 	r := read(rest)
-	n = runningNumber{video: v, padded: first[0] == '0', bracketed: strings.HasSuffix(before, "("), frame: Key(rest)}
+	n = runningNumber{video: v, padded: first[0] == '0', needsPadding: strings.HasSuffix(before, "("), frame: Key(rest)}
 	n.first, _ = strconv.Atoi(first)
 	n.last, _ = strconv.Atoi(last)
 	n.episode = title.Title{Series: r.Film.Title, Year: r.Film.Year, Episode: n.first}
@@ -147,6 +175,7 @@ func (v *video) readRunningNumber(before, digits, after string) (n runningNumber
 	} else if r.Film.Rest != "" && !namesVersion(r.Film.Rest) {
 		n.episode.Title, n.frame = r.Film.Rest, strings.Replace(n.frame, Key(r.Film.Rest), "", 1)
 	}
+	n.hasEdition = v.edition != "" || n.episode.Title == "" && r.Film.Rest != "" && !read("x "+r.Film.Rest).Release
 	n.list = runningList{folder: v.folder, key: Key(n.episode.Series), year: r.Film.Year}
 	switch {
 	case n.first == 0 || last != "" && n.last <= n.first || r.Film.Year != v.Film.Year || (label{Readings: r}).isGeneric():
@@ -161,7 +190,10 @@ func (v *video) readRunningNumber(before, digits, after string) (n runningNumber
 	}
 	n.list.position = beforeYear
 	home := v.folder.home
-	return n, Key(head) == Key(r.Film.Title) && (!home.general && home.asShow.Key == n.list.key || home.collection == shows || v.Release && len(first) == 2)
+	fitsFolder := !home.general && home.asShow.Key == n.list.key || home.collection == shows
+	n.needsPadding = n.needsPadding || !fitsFolder
+	isSet := home.collection == films && !v.Release || genericWord.MatchString(n.list.key) // as in "Film 01 (2001)"
+	return n, Key(head) == Key(r.Film.Title) && (fitsFolder || len(first) == 2 && !isSet)
 }
 
 // promisesEpisodes reports whether the folder is that of a series or a season, whatever its videos are called.
@@ -188,27 +220,4 @@ func countWithinYears(found []*episode) {
 	for _, e := range found {
 		e.isCounted = isSeries[runningList{folder: e.folder, key: e.series.Key}] || e.Total > maxParts && e.Duration < filmLength
 	}
-}
-
-// readDoubtfulWords reads "Del 2" and "Episode Two" as an episode if the folder or the length of the video speaks for one.
-// It reports whether it has changed the label.
-func (v *video) readDoubtfulWords(l *label) bool {
-	if l.Form > title.PlainNumber || v.isCounted || !title.MayHaveSeasonOrEpisode(l.text) {
-		return false
-	}
-	r := title.ReadInSeries(l.text)
-	if r.Form < title.EpisodeWord || l.Form == title.PlainNumber && l.Episode.Episode != r.Episode.Episode || l.Date != "" {
-		return false
-	}
-	key := Key(r.Episode.Series)
-	isOwn := key == "" || key == v.folder.home.asShow.Key
-	if l.Form == title.PlainNumber && !isOwn && !strings.HasPrefix(Key(l.Episode.Series), key) {
-		return false // the word is in the title of the episode, as in "02 - Storm del 2"
-	}
-	mayBeSeries := v.folder.collection != films && l.Film.Year == 0 && !v.seemsHomeMade()
-	if !v.folder.promisesEpisodes() && !(mayBeSeries && (v.lastsLikeEpisode() || isOwn && v.Duration < filmLength && v.extension == ".mkv")) {
-		return false
-	}
-	l.Readings = r
-	return true
 }

@@ -40,8 +40,9 @@ func (v *video) versionIn(f *folder) (version string, ok bool) {
 			continue
 		}
 		version = strings.TrimLeft(text[i:], " .-–")
-		if strings.EqualFold(text[i:], " 3D") {
-			return "", false // "Jaws 3D" is a sequel
+		if text[i:] == " "+version && !strings.HasPrefix(version, "(") { // "Jaws 3D" and "Johnny English" are other films
+			isTag := strings.EqualFold(version, "imax") || strings.EqualFold(version, "3d") && strings.HasPrefix(v.text, f.text+".")
+			return version, isTag || versionPhrase.MatchString(Key(version))
 		}
 		return version, strings.HasPrefix(text[i:], " - ") && f.namesWork() && v.Film.Year == 0 || namesVersion(version) && !sequelName.MatchString(version)
 	}

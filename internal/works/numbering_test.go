@@ -27,6 +27,10 @@ func TestRunningNumbersAreEpisodes(t *testing.T) {
 		"%d Oak (2020).mp4":                                                    "Oak (2020) S0",
 		"[%02d] Oak (2020).mkv":                                                "Oak (2020) S0",
 		"%03d_Oak_2020_BDRip.avi":                                              "Oak (2020) S0",
+		"%02d.Oak.2020.mp4":                                                    "Oak (2020) S0",
+		"Oak %02d (2020).mkv":                                                  "Oak (2020) S0",
+		"Oak/Сезон 1 (серии 1-12)/%02d.mkv":                                    "Oak S1",
+		"Oak/Säsong 1 del 2/%02d.mkv":                                          "Oak S1",
 		"%02d.Oak.2020.avi":                                                    "Oak (2020) S0",
 		"%02d.Oak.WEB-DL.1080p.mkv":                                            "Oak S0",
 		"Movies/Oak (2020)/%02d - Oak (2020).mkv":                              "Oak (2020) S0",
@@ -53,6 +57,10 @@ func TestRunningNumbersAreEpisodes(t *testing.T) {
 		03-04. Oak (2020) HDTV.mkv => episode Oak (2020) S0E3-4
 		01. Oak (2020) WEB-DL 1080p.en.srt => subtitle Oak (2020) <English> of 1
 		05. Elm (2020) WEB-DL 1080p.mkv => version Elm (2020) <1080p>`, `
+		01. Oak (2020) WEB-DL 1080p.mkv => episode Oak (2020) S0E1
+		02. Oak (2020) WEB-DL.mkv => episode Oak (2020) S0E2
+		03. Oak (2020) HDTV.mkv => episode Oak (2020) S0E3
+		04. Oak (2021) HDTV.mkv => episode Oak (2020) S0E4`, `
 		01. Oak (2020) - Roots.mkv => episode Oak (2020) S0E1 <Roots>
 		02. Oak (2020) - Leaves.mkv => episode Oak (2020) S0E2 <Leaves>`, `
 		Shows/Oak (2020)/03 Oak (2020).mkv => episode Oak (2020) S0E3
@@ -62,24 +70,27 @@ func TestRunningNumbersAreEpisodes(t *testing.T) {
 
 func TestNumberedFilmsStayFilms(t *testing.T) {
 	for library, want := range map[string]int{
-		"01. Crow (1994)|02. Crow (2024)":                           2,
-		"01. Crow (1994)|02. Heat (1994)":                           2,
-		"01. Crow (1994) 1080p|02. Crow (1994) 2160p":               1,
-		"01. Crow (1994) Theatrical|02. Crow (1994) Director's Cut": 1,
-		"Crow (1994)/01. Crow (1994)":                               1,
-		"13 Days (2000)|28 Days (2000)":                             2,
-		"Crow 1 (1994) BluRay|Crow 2 (1994) BluRay":                 2,
-		"Crow/Crow 1 (1994)|Crow/Crow 2 (1994)":                     2,
-		"Crow Vol. 01 (1994) BluRay|Crow Vol. 02 (1994) BluRay":     2,
-		"Crow (1994)|Crow (1994) (1)|Crow (1994) (2)":               1,
-		"Crow (1994)|Crow (1994) 2|Crow (1994) 3":                   1,
-		"Crow (1994) CD 01|Crow (1994) CD 02":                       1,
-		"Crow (1994) Version 1|Crow (1994) Version 2":               1,
-		"Crow.1994.BluRay.H.264|Crow.1994.BluRay.H.265":             1,
-		"Crow.1994.BluRay.AAC.1.0|Crow.1994.BluRay.AAC.2.0":         1,
-		"Crow Episode 4 (1977)|Crow Episode 5 (1980)":               2,
-		"Crow Episode I|Crow Episode II|Crow Episode One":           3,
-		"Spinal Tap 2|Dil 2|Cast 3|Arn del 1|Arn del 2":             5,
+		"01. Crow (1994)|02. Crow (2024)":                                                          2,
+		"01. Crow (1994)|02. Heat (1994)":                                                          2,
+		"01. Crow (1994) 1080p|02. Crow (1994) 2160p":                                              1,
+		"01. Crow (1994) Theatrical|02. Crow (1994) Director's Cut":                                1,
+		"Crow (1994)/01. Crow (1994)":                                                              1,
+		"Stuff/temp 2/Alien|Stuff/Série 2/Up (2009)|Stuff/Temporada dos Patos/Temporada dos Patos": 3,
+		"Jaws/Jaws|Jaws/Jaws 3D|Jaws/Jaws English|Jaws/Jaws 2 Fan Edit":                            4,
+		"Crow 10 (1994)|Crow 11 (1994)|Crow 12 (1994)|Movies/Elm 01 (1994)|Movies/Elm 02 (1994)":   5,
+		"13 Days (2000)|28 Days (2000)":                                                            2,
+		"Crow 1 (1994) BluRay|Crow 2 (1994) BluRay":                                                2,
+		"Crow/Crow 1 (1994)|Crow/Crow 2 (1994)":                                                    2,
+		"Crow Vol. 01 (1994) BluRay|Crow Vol. 02 (1994) BluRay":                                    2,
+		"Crow (1994)|Crow (1994) (1)|Crow (1994) (2)":                                              1,
+		"Crow (1994)|Crow (1994) 2|Crow (1994) 3":                                                  1,
+		"Crow (1994) CD 01|Crow (1994) CD 02":                                                      1,
+		"Crow (1994) Version 1|Crow (1994) Version 2":                                              1,
+		"Crow.1994.BluRay.H.264|Crow.1994.BluRay.H.265":                                            1,
+		"Crow.1994.BluRay.AAC.1.0|Crow.1994.BluRay.AAC.2.0":                                        1,
+		"Crow Episode 4 (1977)|Crow Episode 5 (1980)":                                              2,
+		"Crow Episode I|Crow Episode II|Crow Episode One":                                          3,
+		"Spinal Tap 2|Dil 2|Cast 3|Arn del 1|Arn del 2":                                            5,
 		"Lật Mặt Phần 2 (2016)/Lật Mặt Phần 2 (2016)|Lật Mặt Phần 3|Lật Mặt Phần 4/Lật Mặt Phần 4":                             3,
 		"La quinta stagione (2012)/movie|The Fifth Season/The Fifth Season|Série noire (1979)":                                 3,
 		"Series 7 (2001)/Series 7 (2001)|Movies/Series 8/Series 8|Drama/Series 9 The Rivals (2001)/Series 9 The Rivals (2001)": 3,
@@ -121,6 +132,7 @@ func TestLongEpisodeNumbers(t *testing.T) {
 		Wood Shop/Season 2024/s2024e010100.mp4 => episode Wood Shop S2024E10100
 		Wood Shop/Specials/s00e01.mp4 => special Wood Shop S0E1
 		Wood Shop/Season 2023/s2023.e031501 - Weave-thumb.jpg => artwork Wood Shop <thumb> of 2
+		Forge/2023/s2023e031501.mp4 => episode Forge S2023E31501
 		s2023e9999999999.mp4 => clip`,
 	})
 }
@@ -132,7 +144,7 @@ func TestSeasonsAndEpisodesInOtherLanguages(t *testing.T) {
 		" Sezon2Bölüm8|/İkinci Sezon/8. Bölüm| 2-ci mövsüm 8-ci bölüm|/Второй сезон/Восьмая серия| 8 серия 2 сезон| 2сезон 8серия| Folge 8 Staffel 2|"+
 		" Series 2 Episode 8| Season Two Episode Eight|-season-2-episode-8|/الموسم الثاني/الحلقة الثامنة| فصل ۲ قسمت ۸|/सीज़न २/भाग ८|/২য় সিজন/৮ম পর্ব|"+
 		" ซีซั่น๒ ตอนที่๘|シーズン２ 第８話|/第2シーズン/8話| 第 2 季 第 8 集|/第二季/第八集|/Musim ke-2/Episode 8|/Msimu wa Pili/Sehemu ya 8|/მე-2 სეზონი/სერია 8|"+
-		"/سیزن ۲/۰۸|/Sezoni i dytë/8|/Sezonul II/Episodul 8", "|") {
+		"/سیزن ۲/۰۸|/Sezoni i dytë/8|/Temporada Dos/08|/Sezonul II/Episodul 8", "|") {
 		for _, encoding := range []norm.Form{norm.NFC, norm.NFD} {
 			runCases(t, []string{"Oak" + encoding.String(form) + ".mp4 => episode Oak S2E8"})
 		}
@@ -144,6 +156,7 @@ func TestSeasonsAndEpisodesInOtherLanguages(t *testing.T) {
 		Kamenný dům/Sezóna 1/Díl 8.mkv => episode Kamenný dům S1E8
 		Most/1. série/02 - Bouře část 2.mkv => episode Most S1E2 <Bouře část 2>
 		Most/1. série/08.mkv => episode Most S1E8
+		Ash 5 серия 720.mkv => episode Ash S0E5 <720>
 		Zone 2 Season 1 Episode 3.mkv => episode Zone 2 S1E3
 		Oak الحلقة الثانية عشر.mkv => episode Oak S0E12
 		Oak قسمت بیست و دوم.mkv => episode Oak S0E22

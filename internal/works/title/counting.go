@@ -5,8 +5,6 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
-
-	"golang.org/x/text/unicode/norm"
 )
 
 // count is a number with the word that says what it counts, as in "Season 2", "2-й сезон" and "第二季".
@@ -15,7 +13,7 @@ type count struct {
 	value   int
 	end     int  // index of the first word behind both
 	spelled bool // the number has no digits
-	ordinal bool // it has an ending or a dot, so it belongs to the word behind it
+	ordinal bool // it has an ending, so it belongs to the word behind it
 }
 
 func (n *fileName) meaning(i int) Meaning {
@@ -33,9 +31,9 @@ func (n *fileName) spelledAt(i int) (value, end int) {
 		return value, i + words
 	}
 	if w := n.word(i); i+1 < len(n.words) && w != strings.ToUpper(w) {
-		return first, i + 1 // "i" and "v" are also prepositions
+		return first, i + 1 // "i", "v" and "dos" are also prepositions
 	}
-	return cmp.Or(first, int(n.meaning(i).roman)), i + 1
+	return cmp.Or(first, int(n.meaning(i).doubtfulNumber)), i + 1
 }
 
 // wordThenNumber reads a count that begins with its word at i.
@@ -44,7 +42,7 @@ func (n *fileName) wordThenNumber(i int) count {
 	if !c.counts() || isSign(n.word(i)) {
 		return count{}
 	}
-	if m := n.meaning(at); m.Filler && (n.meaning(at+1).Number > 0 || m.roman == 0 && number(n.word(at+1)) > 0) {
+	if m := n.meaning(at); m.Filler && (n.meaning(at+1).Number > 0 || m.doubtfulNumber == 0 && number(n.word(at+1)) > 0) {
 		at++
 	}
 	if value, rest, ok := cutLongNumber(n.word(at), ""); ok && useOf(n.word(at)) != technicalWord {
@@ -69,7 +67,7 @@ func (n *fileName) numberThenWord(i int) count {
 		c.end = at
 		return c
 	}
-	if w == "第" || w == "제" || w == "მე" { // these stand before an ordinal
+	if oneOf(w, []string{"第", "제", "\u110c\u1166", "მე"}) { // these stand before an ordinal
 		w, at = n.word(at), at+1
 		if c := readSign("第" + w); c.counts() {
 			c.end = at
@@ -90,7 +88,7 @@ func (n *fileName) numberThenWord(i int) count {
 	if c.value == 0 || c.spelled && len(n.gap(at)) > 2 {
 		return count{}
 	}
-	c.Meaning, c.end, c.ordinal = n.meaning(at), at+1, c.ordinal || strings.HasPrefix(n.gap(at), ".")
+	c.Meaning, c.end = n.meaning(at), at+1
 	return c
 }
 
@@ -99,7 +97,7 @@ func readSign(word string) count {
 	if !strings.ContainsFunc(word, isUnspaced) {
 		return count{}
 	}
-	word = norm.NFC.String(word)
+	word = foldWord(word)
 	digits := strings.TrimLeft(word, "第제")
 	value, rest, ok := cutChineseNumber(digits)
 	if !ok || value == 0 {
@@ -126,8 +124,8 @@ func (n *fileName) seasonAt(i, taken int) (c count, ok bool) {
 	c = n.numberThenWord(i)
 	// In "Zone 2 Season 1 Episode 3", the 2 belongs to the title.
 	next := number(n.word(c.end))
-	isEpisode := c.end == taken && (c.ordinal || n.numberThenWord(c.end).Episode != Never || n.isRangeEnd(c.end+1, next))
-	hasOwnNumber := next > 0 && next < 100 && !isEpisode
+	isEpisode := c.end == taken && (strings.HasPrefix(n.gap(i+1), ".") || n.numberThenWord(c.end).Episode != Never || n.isRangeEnd(c.end+1, next))
+	hasOwnNumber := next > 0 && next < 100 && !isEpisode && !c.ordinal && n.gap(i+1) != ". "
 	return c, c.Season != Never && !hasOwnNumber && (c.value < 100 || c.Season == Always && next == 0)
 }
 
@@ -158,7 +156,9 @@ func (n *fileName) isInSeries(i int) bool {
 func (n *fileName) episodeAfterWord(i int) (m episodeNumber, ok bool) {
 	if c := n.wordThenNumber(i); n.countsEpisode(c, i) && !strings.Contains(n.gap(i+1), "(") {
 		_, countsSeason := n.seasonAt(i+1, -1) // as in "5 серия 2 сезон"
-		return episodeNumber{start: i, end: c.end, episode: c.value}, !countsSeason || number(n.word(i-1)) == 0
+		hasNumberBefore := number(n.word(i-1)) > 0 && !n.isYear(i-1) && n.meaning(i-2).Season == Never
+		isOther := hasNumberBefore && (countsSeason || isResolution(n.word(i+1)) || n.findDate().start == i+1 && n.gap(i+1) != n.gap(i+2))
+		return episodeNumber{start: i, end: c.end, episode: c.value}, !isOther
 	}
 	a := n.word(i)
 	e, rest, ok := cutEpisode(a)

@@ -106,7 +106,8 @@ func (n *fileName) withSeason(m episodeNumber) episodeNumber {
 			break
 		}
 	}
-	if c, ok := n.seasonAt(m.end, -1); ok && m.season == 0 && m.form == EpisodeWord && c.value < 100 && (n.endsAfter(c.end-1) || n.isYear(c.end)) {
+	c, ok := n.seasonAt(m.end, -1)
+	if ok && !c.spelled && m.season == 0 && m.form == EpisodeWord && c.value < 100 && (n.endsAfter(c.end-1) || n.isYear(c.end)) {
 		m.season, m.end = c.value, c.end // as in "Folge 3 Staffel 2"
 	}
 	return m
@@ -212,7 +213,8 @@ func (n *fileName) looseNumber(i int) (e int, ok bool) {
 func (n *fileName) isListNumber(i int) bool {
 	after := n.gap(i + 1)
 	return i == 0 && len(n.words) > 1 && !n.group && n.findYear(len(n.words)) < 0 &&
-		(beginsWithZero(n.word(0)) || strings.Contains(after, " -") || strings.Contains(after, "- ") || after == ". " || after == ") " && n.words[0].bracket == 0)
+		(beginsWithZero(n.word(0)) || strings.Contains(after, " -") || strings.Contains(after, "- ") ||
+			after == ". " || after == ") " && n.words[0].bracket == 0)
 }
 
 // isSeparateNumber reports whether the number in word i is that of an episode because it stands

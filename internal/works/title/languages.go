@@ -5,12 +5,12 @@ package title
 type language struct {
 	name string
 	// A word that ends with "?" also occurs in the titles of films, often in the sense of "part". It needs another sign of a
-	// series. A word with "*" needs that only in the name of a file, and not in the caption of a post.
+	// series. A word with "*" needs that only in the name of a file, and not in the caption of a post. It names no folder.
 	seasons, episodes string
 	endings           string // of ordinals in digits, as in "2nd" and "2-й"
 	fillers           string // between a word and its number, as in "Episode No 2"
 	of                string // between a number and the total, as in "2 of 8"
-	numbers           string // the words for 1, 2 and so on; "/" separates the forms of one number
+	numbers           string // the words for 1, 2 and so on; "/" separates the forms of one number; with "?" it must end a name
 }
 
 // languages is the only list of such words: folders, file names and captions are all read by it. It has the national languages of
@@ -33,7 +33,7 @@ var languages = []language{
 	{"Estonian", "hooaeg", "episood osa? jagu?", "", "", "", "esimene teine kolmas neljas viies"},
 	{"Finnish", "kausi tuotantokausi", "jakso osa?", "", "", "", "ensimmäinen toinen kolmas neljäs viides kuudes seitsemäs kahdeksas yhdeksäs kymmenes"},
 	{"French", "saison", "épisode ép", "e er re ère ème nde", "n nº", "sur",
-		"première/premier deuxième/seconde troisième quatrième cinquième sixième septième huitième neuvième dixième"},
+		"première/premier/un? deuxième/seconde/deux troisième/trois quatrième/quatre cinquième/cinq sixième septième huitième neuvième dixième"},
 	{"Galician", "tempada", "episodio capítulo", "ª º", "", "de", ""},
 	{"Georgian", "სეზონი", "სერია ეპიზოდი", "ლი", "", "", "პირველი მეორე მესამე მეოთხე მეხუთე"},
 	{"German", "staffel", "folge episode", "te", "nr", "von", "erste/eins zweite/zwei dritte/drei vierte/vier fünfte/fünf sechste siebte achte neunte zehnte"},
@@ -62,10 +62,11 @@ var languages = []language{
 	{"Slovak", "sezóna séria?", "epizóda časť? diel?", "", "č", "z zo", "prvá druhá tretia štvrtá piata"},
 	{"Slovene", "sezona", "epizoda del?", "", "", "od", "prva druga tretja četrta peta"},
 	{"Spanish", "temporada temp*", "episodio capítulo cap", "a ª º ra da ta era", "nº", "de",
-		"primera/primer segunda tercera/tercer cuarta quinta sexta séptima octava novena décima"},
+		"primera/primer/uno segunda/dos? tercera/tercer/tres cuarta/cuatro quinta/cinco sexta/seis séptima/siete octava/ocho novena/nueve décima/diez"},
 	{"Swedish", "säsong säsongen", "avsnitt avsnittet del?", "a e", "nr", "av", "första andra tredje fjärde femte sjätte sjunde åttonde nionde tionde"},
 	{"Turkish", "sezon", "bölüm blm", "inci nci üncü uncu ncı", "", "", "birinci ikinci üçüncü dördüncü beşinci altıncı yedinci sekizinci dokuzuncu onuncu"},
-	{"Ukrainian", "сезон", "серія серії епізод випуск*", "й а ий ша га тя", "", "з із", "перший/перша другий/друга третій/третя четвертий/четверта п'ятий/п'ята"},
+	{"Ukrainian", "сезон", "серія серії епізод випуск*", "й а ий ша га тя", "", "з із",
+		"перший/перша другий/друга третій/третя четвертий/четверта п'ятий/п'ята"},
 	{"Welsh", "cyfres tymor", "pennod", "", "", "", ""},
 
 	{"Amharic", "ምዕራፍ ሲዝን", "ክፍል", "ኛ", "", "", "አንድ ሁለት ሶስት አራት አምስት"},
@@ -96,7 +97,7 @@ var languages = []language{
 	{"Thai", "ซีซั่น ซีซัน ซีซั่นที่ ซีซันที่ ฤดูกาล ฤดูกาลที่ ภาค?", "ตอนที่ ตอน?", "", "ที่", "", ""},
 	{"Urdu", "سیزن", "قسط", "", "نمبر", "", "پہلا/پہلی دوسرا/دوسری تیسرا/تیسری چوتھا/چوتھی پانچواں/پانچویں"},
 	{"Uzbek", "fasl mavsum", "qism", "", "", "", "birinchi ikkinchi uchinchi"},
-	{"Vietnamese", "mùa phần?", "tập", "", "thứ số", "", ""},
+	{"Vietnamese", "mùa phần?", "tập", "", "thứ số", "", "một/nhất hai? ba? bốn"},
 }
 
 // tens has the words for 10, 20 and so on that form one number with a neighbour, as in "Twenty First".

@@ -1,6 +1,7 @@
 package title
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -21,9 +22,13 @@ func TestEachWordOfEachLanguageIsRead(t *testing.T) {
 		return texts
 	}
 	for _, l := range languages {
+		if all := fmt.Sprint(l, tens); foldWord(norm.NFC.String(all)) != foldWord(norm.NFD.String(all)) {
+			t.Errorf("%s: add its letters to lettersWithMark", l.name)
+		}
 		for _, encode := range []func(string) string{norm.NFC.String, norm.NFD.String, strings.ToUpper} {
 			for i, season := range counts(encode(l.seasons), "2") {
-				if got, _ := SeasonOfFolder(season); got != (Title{Season: 2}) || !MayHaveSeasonOrEpisode(season) {
+				namesFolder := !strings.HasSuffix(strings.Fields(l.seasons)[i/2], "*")
+				if got, _ := SeasonOfFolder(season); (got == Title{Season: 2}) != namesFolder || !MayHaveSeasonOrEpisode(season) {
 					t.Errorf("%s: folder %q is %+v", l.name, season, got)
 				}
 				for k, episode := range counts(encode(l.episodes), "8") {
@@ -35,7 +40,7 @@ func TestEachWordOfEachLanguageIsRead(t *testing.T) {
 			}
 			for i, forms := range strings.Fields(encode(l.numbers)) {
 				for form := range strings.SplitSeq(forms, "/") {
-					if got, _ := SeasonOfFolder(form + " Season"); got.Season != i+1 {
+					if got, _ := SeasonOfFolder("Season " + strings.TrimSuffix(form, "?")); got.Season != i+1 {
 						t.Errorf("%s: %q is %d, want %d", l.name, form, got.Season, i+1)
 					}
 				}

@@ -24,6 +24,7 @@ type Readings struct {
 
 	LastEpisode    int    // as in "S01E01-E02"; 0 = the name has at most one episode
 	Total          int    // of the episodes, as in "Episode 1 of 8"; 0 = unknown
+	Doubtful       bool   // the word for the episode can also mean a part, as in "Säsong 1 del 2"
 	YearIsLast     bool   // Episode.Year stands behind the number, so it is not the year in which the series began
 	YearInBrackets bool   // of Film.Year
 	Date           string // as in "2024-07-12", "2024-07" or "12.07.24"; "" = none
@@ -71,7 +72,7 @@ func (n *fileName) read() (r Readings) {
 		r.Episode.Series = n.text(0, min(year, n.titleEnd(0))) // Parse keeps the year in "Show (2005) - 04"
 	}
 	r.YearIsLast = r.Episode.Year > 0 && n.findYear(found.end) < 0
-	r.LastEpisode, r.Total = found.last, found.total
+	r.LastEpisode, r.Total, r.Doubtful = found.last, found.total, found.form == EpisodeWord && n.takesDoubtful
 	if m := lastEpisode.FindStringSubmatch(n.s[n.words[found.start].start:n.words[found.end-1].end]); m != nil {
 		if last, _, _ := cutLongNumber(m[1], ""); last > found.episode {
 			r.LastEpisode = last
@@ -131,7 +132,10 @@ func (n *fileName) seasonOfFolderAt(i int) (season int, ok bool) {
 	c := n.wordThenNumber(i)
 	if c.Season == Never {
 		c, ok = n.seasonAt(i, -1)
-		return c.value, ok && c.value < 100 && !n.isSeasonInTitle(c, i)
+		return c.value, ok && c.value < 100 && c.Season != InCaption && !n.isSeasonInTitle(c, i)
+	}
+	if c.Season == InCaption { // "Temp 2" has temporary files
+		return 0, false
 	}
 	if c.spelled {
 		return c.value, c.end == len(n.words) || i == 0 && c.Season == Always

@@ -4,8 +4,6 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
-
-	"golang.org/x/text/unicode/norm"
 )
 
 // Certainty says how surely a word counts seasons or episodes.
@@ -24,7 +22,7 @@ type Meaning struct {
 	Number          uint8 // as of "two" and "second"; 0 = none
 	Ending          bool  // of an ordinal, as in "2nd"
 	Filler          bool  // it can stand between a word and its number
-	roman           uint8
+	doubtfulNumber  uint8 // as of "V" and "dos"
 	of              bool
 }
 
@@ -57,23 +55,6 @@ func SpelledNumber(a, b, c string) (value, words int) {
 	}
 	return first, 1
 }
-
-// foldWord goes through upper case, so that "ς" equals "σ", and "ı" equals "i".
-func foldWord(word string) string {
-	return strings.Map(func(r rune) rune { return unicode.ToLower(unicode.ToUpper(r)) }, norm.NFC.String(word))
-}
-
-// withoutAccents returns a word as people type it without their own keyboard.
-func withoutAccents(word string) string {
-	return norm.NFC.String(strings.Map(func(r rune) rune {
-		if r >= '\u0300' && r <= '\u036f' {
-			return -1
-		}
-		return r
-	}, norm.NFD.String(plainLetters.Replace(word))))
-}
-
-var plainLetters = strings.NewReplacer("æ", "ae", "ø", "o", "þ", "th", "ð", "d", "ə", "e")
 
 func newVocabulary() map[string]Meaning {
 	const shortWord = 4 // without its accents, a word of so few letters is often another one, as in "Spinal Tap 2"
@@ -108,11 +89,13 @@ func newVocabulary() map[string]Meaning {
 		add(l.numbers, func(m *Meaning, c Certainty, n uint8) {
 			if c == Always {
 				m.Number = n
+			} else {
+				m.doubtfulNumber = n
 			}
 		})
 	}
 	add(tens, func(m *Meaning, _ Certainty, n uint8) { m.Number = 10 * n })
-	add(romanNumbers, func(m *Meaning, _ Certainty, n uint8) { m.roman = n })
+	add(romanNumbers, func(m *Meaning, _ Certainty, n uint8) { m.doubtfulNumber = n })
 	return all
 }
 
@@ -122,7 +105,7 @@ func isUnspaced(r rune) bool {
 }
 
 // isSign reports whether a word is one character, such as "話". It counts only behind its number.
-func isSign(word string) bool { return utf8.RuneCountInString(norm.NFC.String(word)) == 1 }
+func isSign(word string) bool { return utf8.RuneCountInString(foldWord(word)) == 1 }
 
 // countingSuffix returns where a word for season or episode begins that ends a run of letters, or -1. It leaves out signs and
 // short abbreviations, which also occur in "S01EP02" and "cap001".

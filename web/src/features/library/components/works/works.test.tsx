@@ -4,6 +4,7 @@ import type { Schemas } from '@/lib/api.gen'
 import { aFile, aFolder, aWork } from '@/testing/fixtures'
 import { renderApp } from '@/testing/render-app'
 import { answer, failing, server } from '@/testing/server'
+import { titleInWork } from '../../core/work'
 
 const link = (name: string) => screen.findByRole('link', { name })
 const button = (name: string | RegExp) => screen.findByRole('button', { name })
@@ -35,6 +36,11 @@ const film = aWork(1, {
     fileOf(13, { role: 'extra', label: 'Trailer' }),
     fileOf(14, { role: 'subtitle', label: 'de.forced' }),
   ],
+})
+
+test('a file with several episodes names the first and the last', () => {
+  const file = fileOf(1, { role: 'episode', season: 1, episode: 1, last_episode: 3 })
+  expect(titleInWork(file)).toBe('S1 E1–3')
 })
 
 test('a wall reads its next page when the end is near, and then knows its size', async () => {
