@@ -20,12 +20,12 @@ func (srv *testServer) giveTrack(f teleplay.File) {
 }
 
 // subtitledFilm returns a film of 20 s with English sound, and these subtitles: English, English forced, French PGS, VobSub.
-func subtitledFilm(t *testing.T) []byte {
+func subtitledFilm(t *testing.T, forcedCodec string) []byte {
 	needs.Program(t, "ffmpeg")
 	path := filepath.Join(t.TempDir(), "film.mkv")
 	command := exec.Command("ffmpeg", append(strings.Fields("-v error -copyts -f lavfi -i color=black:160x90:1:d=20 -f lavfi -i anullsrc=r=8000:d=20 -f srt -i - -fix_sub_duration "+
-		"-i ../../internal/testkit/clips/pgs/testdata/boxes.sup -map 0 -map 1 -map 2 -map 2 -map 3 -map 3 -c:v libx264 -preset ultrafast -pix_fmt yuv420p -g 2 -c:a flac -c:s copy -c:s:1 ass -c:s:3 dvdsub "+
-		"-metadata:s:a language=eng -metadata:s:s language=eng -metadata:s:s:2 language=fre -disposition:s:1 forced"), path)...)
+		"-i ../../internal/testkit/clips/pgs/testdata/boxes.sup -map 0 -map 1 -map 2 -map 2 -map 3 -map 3 -c:v libx264 -preset ultrafast -pix_fmt yuv420p -g 2 -c:a flac -c:s copy -c:s:3 dvdsub "+
+		"-metadata:s:a language=eng -metadata:s:s language=eng -metadata:s:s:2 language=fre -disposition:s:1 forced -c:s:1 "+forcedCodec), path)...)
 	command.Stdin = strings.NewReader("1\n00:00:01,000 --> 00:00:12,000\nLong <b>&</b>\n\n2\n00:00:15,000 --> 00:00:16,000\nLate\n")
 	if out, err := command.CombinedOutput(); err != nil {
 		t.Fatalf("ffmpeg: %v: %s", err, out)
@@ -37,7 +37,7 @@ func subtitledFilm(t *testing.T) []byte {
 
 func TestSubtitlesInsideAFilm(t *testing.T) {
 	srv := newTestServer(t)
-	data, shared := subtitledFilm(t), srv.shareWithBob()
+	data, shared := subtitledFilm(t, "ass"), srv.shareWithBob()
 	film := srv.add(srv.ada, teleplay.File{Name: "Film.mkv", Folder: shared, Size: int64(len(data))})
 	file := srv.add(srv.ada, teleplay.File{Name: "Film.de.srt", Folder: shared, Kind: "document", Size: 9})
 	srv.posts.given.Store(film.Message, data)

@@ -23,7 +23,7 @@ func (srv *testServer) addContent(name string, kind teleplay.FileKind, content [
 func TestJellyfinPlaysAsTheProfileSays(t *testing.T) {
 	converter := &memoryConverter{left: make(chan string, 1)}
 	srv := newTestServer(t).followerOverNetwork(func(o *options) { withJellyfin(o); converter.use(o) })
-	content := subtitledFilm(t)
+	content := subtitledFilm(t, "copy")
 	srv.addContent("Tide (2001).mkv", teleplay.Video, content)
 	srv.addContent("Tide (2001).de.srt", teleplay.Document, []byte("1\n00:00:01,000 --> 00:00:02,500\nEbbe & <i>Flut</i>\n"))
 	app := srv.quickConnect(srv.ada, 0, "tv")
