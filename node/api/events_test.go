@@ -191,8 +191,8 @@ func TestEventsAfterManyOutdatedOnes(t *testing.T) {
 	folder, err := srv.db.AddFolder(t.Context(), srv.ada.ID, "Films", 0)
 	must(t, err)
 	var files []teleplay.File
-	for range 120 {
-		files = append(files, srv.add(srv.ada, teleplay.File{Size: 10, Folder: folder.ID}))
+	for i := range 120 {
+		files = append(files, srv.add(srv.ada, teleplay.File{Name: "Kite S01E" + strconv.Itoa(i+1) + ".mkv", Size: 10, Folder: folder.ID}))
 	}
 	start := srv.openEvents(token, "").next()
 	for _, f := range files {

@@ -16,7 +16,8 @@ import (
 // listed here.
 var (
 	forMembers = []string{
-		"PUT /api/files/{id}/progress", "POST /api/files/{id}/progress", "DELETE /api/files/{id}/progress", "POST /api/tv/progress", "PATCH /api/files/{id}/tracks",
+		"PUT /api/files/{id}/progress", "POST /api/files/{id}/progress", "DELETE /api/files/{id}/progress", "POST /api/files/{id}/dismiss",
+		"POST /api/tv/progress", "PATCH /api/files/{id}/tracks",
 		"POST /api/files/{id}/prepare", "POST /api/stream/prefetch", "POST /api/files/{id}/ticket", "POST /api/files/batch-mark",
 		"PUT /api/thumbnail/{id}", "POST /api/trash/restore", "POST /api/uploads/check", "POST /api/uploads/read-back", "POST /api/keeps", "POST /api/files/{id}/converted/stop",
 		"POST /api/profiles", "PATCH /api/profiles/{id}",
