@@ -42,6 +42,7 @@ type Playable struct {
 	Role                  teleplay.Role
 	Order                 int64 // see works.Place; 0 for the files of a film
 	Season, Episode, Part int
+	AirsBefore            int64 // only for a special; see details.Text
 	LastEpisode           int
 	Size                  int64
 	Duration              float64
@@ -71,7 +72,7 @@ func (t *Tx) PlayableFiles(v *View, s Selection) (map[int32][]Playable, error) {
 	files, err := List(t, func(s Scanner) (f Playable, err error) {
 		var kind teleplay.FileKind
 		err = s.Scan(&f.ID, &f.Owner, (*sqldb.NullID)(&f.Folder), &f.ForChild, &f.Work, &f.Role, &f.Order, &f.Season,
-			&f.Episode, &f.Part, &f.Size, &f.Duration, &f.HasThumb, &f.Book, &kind, &f.LastEpisode,
+			&f.Episode, &f.Part, &f.Size, &f.Duration, &f.HasThumb, &f.Book, &kind, &f.LastEpisode, &f.AirsBefore,
 			&f.Name, &f.Rank, &f.Height, &f.Missing, (*sqldb.Time)(&f.Added), &f.summary,
 			&f.Position, &f.State.Duration, &f.Completed, &f.Again, (*sqldb.Time)(&f.Updated))
 		f.Start = f.State.Start(kind, f.Book, f.Duration)
@@ -80,6 +81,7 @@ func (t *Tx) PlayableFiles(v *View, s Selection) (map[int32][]Playable, error) {
 		CASE WHEN f.role IN ('version', 'part') THEN 0 ELSE f.work_order END AS place,
 		f.season, f.episode_number, f.part, f.file_size, f.duration,
 		EXISTS (SELECT 1 FROM thumbs t WHERE t.file_id = f.id AND t.kind = 'thumbnail' AND t.etag IS NOT NULL), `+IsBook+`, f.file_type, f.last_episode,
+		coalesce(CASE WHEN f.role = 'special' THEN (SELECT e.airs_before FROM work_episodes e WHERE e.file_id = f.id) END, 0),
 		f.file_name, f.work_order, f.height, f.missing_at IS NOT NULL, f.created_at, f.summary, `+selectState+`
 		FROM files f `+s.Index+joinProgress+s.Where+` AND `+IsPlayable+` ORDER BY place, f.part, f.work_order, f.name_sort, f.id`, s.Args...)
 	byWork := map[int32][]Playable{}

@@ -149,11 +149,12 @@ func storeWorkLists(t *store.Tx, task details.Task, r details.Result) error {
 	}
 	for _, e := range r.Texts {
 		if _, exists := slices.BinarySearch(files, e.File); exists {
-			episodes = append(episodes, []any{e.File, task.Work, e.Title, e.Plot})
+			episodes = append(episodes, []any{e.File, task.Work, e.Title, e.Plot, e.AirsBefore})
 		}
 	}
-	if err := t.InsertRows(`INSERT INTO work_episodes (file_id, work_id, title, plot) VALUES `, episodes,
-		` ON CONFLICT (file_id) DO UPDATE SET work_id = excluded.work_id, title = excluded.title, plot = excluded.plot`); err != nil {
+	if err := t.InsertRows(`INSERT INTO work_episodes (file_id, work_id, title, plot, airs_before) VALUES `, episodes,
+		` ON CONFLICT (file_id) DO UPDATE SET work_id = excluded.work_id, title = excluded.title, plot = excluded.plot,
+		airs_before = excluded.airs_before`); err != nil {
 		return err
 	}
 	kept := map[string]bool{}

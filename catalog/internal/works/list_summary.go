@@ -82,6 +82,9 @@ func summarizeFiles(w *works.Work, files []store.Playable, last progress.Play) {
 	}
 	finished, seasons := map[[2]int64]bool{}, map[int]bool{}
 	for _, s := range all {
+		if s[0].Role != files[0].Role { // a special between episodes
+			continue
+		}
 		episode := [2]int64{-1, s[0].Order}
 		if s[0].Part > 0 { // the parts of an episode have different orders
 			episode = [2]int64{int64(s[0].Season), int64(s[0].Episode)}

@@ -18,12 +18,20 @@ type step []store.Playable
 type steps []step
 
 // stepsFor returns the steps that a work consists of for a user who plays a file with this role. A film is played
-// either whole or in parts. Specials count only in a series that has nothing else.
+// either whole or in parts. Specials count if they have a place between the episodes, or if the series has nothing else.
 func stepsFor(role teleplay.Role, files []store.Playable) steps {
 	if role == teleplay.RoleSpecial && slices.ContainsFunc(files, func(f store.Playable) bool { return f.Role == teleplay.RoleEpisode }) {
 		role = teleplay.RoleEpisode
 	}
-	return stepsOf(role, files)
+	if role != teleplay.RoleEpisode {
+		return stepsOf(role, files)
+	}
+	placed := slices.DeleteFunc(stepsOf(teleplay.RoleSpecial, files), func(s step) bool { return s[0].AirsBefore == 0 })
+	all := append(placed, stepsOf(role, files)...)
+	slices.SortStableFunc(all, func(a, b step) int {
+		return cmp.Compare(cmp.Or(a[0].AirsBefore, a[0].Order), cmp.Or(b[0].AirsBefore, b[0].Order))
+	})
+	return all
 }
 
 // stepsAround returns the steps that a file plays among, and the position of its own; -1 = it is not among the files.

@@ -50,13 +50,20 @@ func (p *pass) episodes(ctx context.Context, found Details) (texts []Text, wante
 		}
 		title := cmp.Or(join(titles[0], " / "), join(titles[1], " / "))
 		plot := cmp.Or(join(plots[0], "\n\n"), join(plots[1], "\n\n"))
-		t := Text{f.ID, plain(title, maxTitle), plain(plot, maxPlot)}
+		t := Text{f.ID, plain(title, maxTitle), plain(plot, maxPlot), airsBefore(local)}
 		wanted = append(wanted, picture)
-		if t.Title+t.Plot != "" {
+		if t != (Text{File: f.ID}) {
 			texts = append(texts, t)
 		}
 	}
 	return texts, wanted
+}
+
+func airsBefore(entries []nfo.Entry) int64 {
+	if len(entries) == 0 || entries[0].Airs.Season > maxSeason {
+		return 0
+	}
+	return works.EpisodeOrder(entries[0].Airs.Season, entries[0].Airs.Episode, false)
 }
 
 // episodeFiles returns the videos of a series, and the companions of each. The versions of an episode share theirs.

@@ -46,7 +46,8 @@ type File struct {
 
 // Memo has the worker's earlier results for a work, so that it downloads nothing twice. The catalog stores it as JSON.
 type Memo struct {
-	NFOs     map[int32][]nfo.Entry `json:"ReadNFOs,omitempty"` // by the ids of the files; with a new name in JSON, all are read again
+	NFOs     map[int32][]nfo.Entry `json:"ReadNFOs,omitempty"` // by the ids of the files
+	Versions map[int32]int         `json:",omitempty"`         // the nfo.Version that has read each of NFOs
 	Broken   map[string]string     `json:",omitempty"`         // why a file or a URL cannot be used, by its origin
 	Answer   Answer                `json:",omitzero"`
 	Fetched  map[string]time.Time  `json:",omitempty"` // when the provider's pictures were downloaded, by their names
@@ -85,6 +86,7 @@ type Ages struct {
 type Text struct {
 	File        int32
 	Title, Plot string
+	AirsBefore  int64 `json:",omitempty"` // a special plays before the episodes from this Order on; 0 = it plays apart
 }
 
 // Picture is a picture of a work.

@@ -22,37 +22,48 @@ var nfoKinds = map[teleplay.WorkKind]nfo.Kind{teleplay.WorkFilm: nfo.Movie, tele
 
 // loadNFO returns all entries of a file. It fails with errLater, or with the reason why the file cannot be used.
 func (p *pass) loadNFO(ctx context.Context, f File) (entries []nfo.Entry, err error) {
-	entries, known := p.memo.NFOs[f.ID]
-	if !known {
-		entries, known = p.task.Memo.NFOs[f.ID]
+	if entries, loaded := p.memo.NFOs[f.ID]; loaded {
+		return entries, nil
 	}
-	if !known {
-		entries, err = download(ctx, p, originOf(f), func(ctx context.Context) ([]nfo.Entry, error) {
-			if f.Size > nfo.MaxSize {
-				return nil, nfo.ErrTooLarge
-			}
-			data, err := p.ReadFile(ctx, f.File)
-			if err != nil {
-				return nil, err
-			}
-			return nfo.Parse(data)
-		})
-		if err != nil {
-			if !errors.Is(err, errLater) {
+	entries, known := p.task.Memo.NFOs[f.ID]
+	version := p.task.Memo.Versions[f.ID]
+	if !known || version < nfo.Version {
+		read, err := p.downloadNFO(ctx, f)
+		switch later := errors.Is(err, errLater); {
+		case err == nil:
+			entries, version = read, nfo.Version
+		case !known:
+			if !later {
 				p.note(f, err.Error())
 			}
 			return nil, err
+		case !later: // the entries of the earlier version stay for good
+			version = nfo.Version
+			delete(p.memo.Broken, originOf(f))
 		}
 	}
 	if p.memo.NFOs == nil {
-		p.memo.NFOs = map[int32][]nfo.Entry{}
+		p.memo.NFOs, p.memo.Versions = map[int32][]nfo.Entry{}, map[int32]int{}
 	}
-	p.memo.NFOs[f.ID] = entries
+	p.memo.NFOs[f.ID], p.memo.Versions[f.ID] = entries, version
 	for i := range entries {
 		e := &entries[i]
 		e.Title, e.OriginalTitle, e.Plot = plain(e.Title, maxTitle), plain(e.OriginalTitle, maxTitle), plain(e.Plot, maxPlot)
 	}
 	return entries, nil
+}
+
+func (p *pass) downloadNFO(ctx context.Context, f File) ([]nfo.Entry, error) {
+	return download(ctx, p, originOf(f), func(ctx context.Context) ([]nfo.Entry, error) {
+		if f.Size > nfo.MaxSize {
+			return nil, nfo.ErrTooLarge
+		}
+		data, err := p.ReadFile(ctx, f.File)
+		if err != nil {
+			return nil, err
+		}
+		return nfo.Parse(data)
+	})
 }
 
 // readNFO returns the entries of a file that have this kind, or none.

@@ -347,3 +347,17 @@ func TestAttachedPicturesArePaced(t *testing.T) {
 		}
 	})
 }
+
+func TestNFOsOfAnEarlierVersionAreReadAgain(t *testing.T) {
+	for failure, want := range map[error]string{nil: "New", teleplay.ErrUnavailable: "Old", teleplay.ErrNotFound: "Old"} {
+		withWork(t, teleplay.WorkFilm, func(l *library) {
+			id := l.add("Tide.nfo", "<movie><title>Old</title><mpaa>G</mpaa></movie>", works.Place{Role: teleplay.RoleNFO})
+			l.change()
+			l.task.Memo.Versions, l.contents[id], l.fileErr = nil, "<movie><title>New</title><mpaa>G</mpaa></movie>", failure
+			l.change()
+			if r := l.result; r.Title != want || r.MinAge == nil || len(r.Notes) > 0 {
+				l.t.Errorf("after %v: title %q, age %v, notes %q", failure, r.Title, r.MinAge, r.Notes)
+			}
+		})
+	}
+}

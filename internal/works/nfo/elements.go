@@ -137,7 +137,8 @@ func (e element) entry(kind Kind) Entry {
 		Kind: kind, Title: e.line("title", "localtitle"), OriginalTitle: e.line("originaltitle"),
 		Plot:   paragraphs(cmp.Or(append(slices.Concat(e["plot"], e["review"], e["outline"]), "")...)),
 		Season: e.number("season"), Episode: e.number("episode"), Special: kind == Episode && slices.Contains([]string{"0", "00"}, e.line("season")),
-		IDs: teleplay.ProviderIDs{TMDB: e.number("tmdbid"), TVDB: e.number("tvdbid"), TVmaze: e.number("tvmazeid")},
+		IDs:  teleplay.ProviderIDs{TMDB: e.number("tmdbid"), TVDB: e.number("tvdbid"), TVmaze: e.number("tvmazeid")},
+		Airs: e.airing(),
 	}
 	for _, rating := range slices.Concat(e["mpaa"], e["certification"], e["customrating"], e["contentrating"]) {
 		rating = oneLine(rating)
@@ -165,6 +166,19 @@ func (e element) entry(kind Kind) Entry {
 		}
 	}
 	return out
+}
+
+// airing reads the fields of Jellyfin, or else those of Kodi. Jellyfin also writes Kodi's, but cannot say "after" in them.
+func (e element) airing() Airing {
+	if season := cmp.Or(e.number("airsafterseason"), e.number("displayafterseason")); season > 0 {
+		return Airing{Season: season + 1}
+	}
+	for _, prefix := range []string{"airsbefore", "display"} {
+		if season := e.number(prefix + "season"); season > 0 {
+			return Airing{season, e.number(prefix + "episode")}
+		}
+	}
+	return Airing{}
 }
 
 // anyRating is compiled at its first use, because its long repetition would delay the start of each command.

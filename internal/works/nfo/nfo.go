@@ -14,6 +14,9 @@ import (
 // MaxSize is the size in bytes of the largest file that Parse reads. A file with 500 actors has about 150 KiB.
 const MaxSize = 1 << 20
 
+// Version rises when Parse reads more fields. The files of each work that becomes due are then read again.
+const Version = 1
+
 // Kind is the name of the XML element of an Entry.
 type Kind string
 
@@ -36,7 +39,11 @@ type Entry struct {
 	Season, Episode            int
 	Special                    bool // true = the season is 0, and not only unknown
 	IDs                        teleplay.ProviderIDs
+	Airs                       Airing `json:",omitzero"`
 }
+
+// Airing says before which episode a special is shown. The episode 0 is the start of the season.
+type Airing struct{ Season, Episode int }
 
 // ErrTooLarge is the error for a file with more than MaxSize bytes.
 var ErrTooLarge = invalid("It is larger than 1 MiB. Replace it with a smaller file.")

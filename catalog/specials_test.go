@@ -1,0 +1,33 @@
+package catalog_test
+
+import "testing"
+
+func TestSpecialsBetweenEpisodes(t *testing.T) {
+	onBothDatabases(t, map[string]func(*testing.T, *testCatalog){"order": testSpecialsBetweenEpisodes})
+}
+
+func testSpecialsBetweenEpisodes(t *testing.T, tc *testCatalog) {
+	texts, paths := map[string]string{}, []string{"Kite S11E10.mkv", "Kite S12E01.mkv", "Kite S12E02.mkv", "Kite S12E03.mkv"}
+	for name, fields := range map[string]string{
+		"Kite S00E01": "<airsafter_season>11</airsafter_season><displayseason>11</displayseason>",
+		"Kite S00E02": "<displayseason>12</displayseason><displayepisode>3</displayepisode>",
+		"Kite S00E03": "<airsbefore_season>12</airsbefore_season><airsbefore_episode>2</airsbefore_episode>",
+		"Kite S00E04": "<displayseason>-1</displayseason><displayepisode>-1</displayepisode>",
+		"Kite S00E05": "<airsbefore_season>12</airsbefore_season>",
+		"Kite S00E06": "<displayseason>12</displayseason><displayepisode>4096</displayepisode>",
+	} {
+		texts[name+".nfo"], paths = "<episodedetails>"+fields+"</episodedetails>", append(paths, name+".mkv", name+".nfo")
+	}
+	ids := tc.addPaths(t, tc.a, paths...)
+	tc.describe(t, texts)
+	name := "Kite S11E10.mkv"
+	for _, next := range []string{"S00E01", "S00E05", "S12E01", "S00E03", "S12E02", "S00E02", "S12E03", "S00E06"} {
+		next = "Kite " + next + ".mkv"
+		equal(t, tc.nextName(t, ids[name]), next)
+		tc.watchUntil(t, tc.a, ids[name], 7200)
+		equal(t, must(tc.NextUp(t.Context(), tc.a, 5))(t)[0].Name, next)
+		equal(t, tc.workOfFile(t, tc.a, ids[name]).Episodes, 4)
+		name = next
+	}
+	equal(t, tc.nextName(t, ids[name]), "")
+}
