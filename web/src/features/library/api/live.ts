@@ -33,11 +33,12 @@ export class LiveLibrary {
    * The start and the end of a file change lists and counts. Between them only its position
    * changes, and the cards get that from the event.
    */
-  onProgress({ file_id, position, completed }: Schemas['Progress']): void {
+  onProgress({ file_id, position, completed, start_at = 0 }: Schemas['Progress']): void {
     const now = Date.now()
     for (const [id, at] of this.playing) if (now - at > STILL_PLAYING) this.playing.delete(id)
     const played = this.playing.delete(file_id)
-    const plays = position >= STARTED && !completed
+    // In a second viewing, the file is watched and has a place.
+    const plays = completed ? start_at > 0 : position >= STARTED
     if (plays) this.playing.set(file_id, now)
     if (!played || !plays) {
       this.onChange()

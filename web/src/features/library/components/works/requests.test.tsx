@@ -48,13 +48,13 @@ test.each(['/', '/films', '/series', '/music', '/music?show=artists', '/music/wo
   },
 )
 
-test('while a film plays elsewhere, Home reads only its first rows again', async () => {
+test.each(['first', 'second'])('during a %s viewing, Home reads only its rows', async (viewing) => {
   vi.spyOn(Date, 'now').mockReturnValue(Date.now()) // the player makes no pause
   let playing = fileOf(11, 1, { duration: 6_000, last_pos: 600, start_at: 600 })
   server.use(
     answer('GET /api/tv/browse', () => ({
       ...nothing,
-      continue_watching: playing.completed ? [] : [playing],
+      continue_watching: playing.start_at > 0 ? [playing] : [],
     })),
     answer('GET /api/works', ({ query }) =>
       query.get('kind') === 'film' ? listOf(aWork(1, { play: playing })) : listOf(),
@@ -64,10 +64,11 @@ test('while a film plays elsewhere, Home reads only its first rows again', async
   await link('Salt') // the title of the film, and not the name of its file
   await screen.findByText('1 h 30 min left')
   await waitFor(() => expect(FakeNews.opened).toHaveLength(1))
-  const report = (position: number, completed = false) => {
-    playing = { ...playing, last_pos: position, start_at: position, completed }
+  const report = (position: number, ended = false) => {
+    const [completed, start_at] = [ended || viewing === 'second', ended ? 0 : position]
+    playing = { ...playing, last_pos: position, start_at, completed }
     const progress = { id: 1, user_id: 7, file_id: 11, duration: 6_000, updated_at: '' }
-    FakeNews.latest.say('progress', { ...progress, position, completed })
+    FakeNews.latest.say('progress', { ...progress, position, completed, start_at })
   }
   await waitFor(() => expect(client.isFetching()).toBe(0))
   report(1_200)
