@@ -224,7 +224,6 @@ export const statsTexts = {
     missing: playerTexts.trouble.missing.title,
     'no-channel': errorTexts.channelUnavailable.title,
   },
-  size: 'Size',
   format: 'Format',
   picture: 'Picture',
   node: 'Node',

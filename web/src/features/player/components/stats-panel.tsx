@@ -42,8 +42,11 @@ export function StatsPanel({ loaded, onClose }: { loaded: Loaded; onClose: () =>
     [texts.method]:
       direct && film?.audioNumber !== undefined ? texts.otherAudio : texts.methods[step.kind],
     [texts.reason]: failure ? texts.reasons[failure] : reason,
-    [texts.size]: formatSize(file.file_size),
-    [texts.format]: [file.mime_type, ...codecs.map((track) => track?.codec)]
+    [texts.format]: [
+      formatSize(file.file_size),
+      file.mime_type,
+      ...codecs.map((track) => track?.codec),
+    ]
       .filter(Boolean)
       .join(', '),
     [texts.picture]: video?.videoWidth ? `${video.videoWidth} × ${video.videoHeight}` : '',
