@@ -47,6 +47,7 @@ async function arrives(page: Page) {
 
 test('OK skips the intro, also of a converted episode, and the credits lead to the next one', async ({
   page,
+  faults,
 }) => {
   await home().owner.call('PATCH /api/playback-settings', { autoplay: false })
   await play(page, 1)
@@ -74,6 +75,8 @@ test('OK skips the intro, also of a converted episode, and the credits lead to t
   await check(page, 'episodes')
   await press(page, 'ArrowUp', 'Enter')
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Harbour · S1 E1')
+  // A fragment that is on its way when the converted episode is left can get an error.
+  faults.splice(0, Infinity, ...faults.filter((one) => !/status of 503 .*\.m4s/.test(one)))
 })
 
 test('a person chooses to skip intros, and is asked after three episodes @long', async ({

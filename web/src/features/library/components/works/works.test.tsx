@@ -1,10 +1,10 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { expect, test, vi } from 'vitest'
 import type { Schemas } from '@/lib/api.gen'
+import { titleInWork } from '@/lib/episodes'
 import { aFile, aFolder, aWork } from '@/testing/fixtures'
 import { renderApp } from '@/testing/render-app'
 import { answer, failing, server } from '@/testing/server'
-import { titleInWork } from '../../core/work'
 
 const link = (name: string) => screen.findByRole('link', { name })
 const button = (name: string | RegExp) => screen.findByRole('button', { name })
