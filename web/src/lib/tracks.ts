@@ -9,7 +9,7 @@ import { trackTexts } from './texts/player'
 
 export interface AudioTrack extends TrackName {
   number: number
-  /** This browser has a decoder for it. */
+  /** It is inside the film, and this browser has a decoder for it. */
   decoded: boolean
   /** It is decoded, or a node converts it. */
   playable: boolean
@@ -30,7 +30,7 @@ export function audioTracksOf(tracks?: Schemas['Tracks'], plan?: Plan): AudioTra
     const label = words === '' || labels.includes(words) ? trackTexts.numbered(words, i + 1) : words
     labels.push(label)
     const rare = RARE.find((word) => word === codec)
-    const decoded = rare === undefined || plays(rare)
+    const decoded = !plan?.audio[i]?.external && (rare === undefined || plays(rare))
     return { number: i, language, label, decoded, playable: decoded || converts(plan) }
   })
 }

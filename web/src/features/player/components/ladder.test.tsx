@@ -263,3 +263,17 @@ test('a held key moves the seek bar, and the film follows when it is released', 
   fireEvent.keyUp(document.body, { key: 'l' })
   expect(media.currentTime).toBe(210)
 })
+
+test('a step whose sound the server cannot decode plays on, and names the cause', async () => {
+  const plan = aPlan(['sound copy', 'picture 1080'])
+  const lacks = { flawed: true, silent: true, reason: 'No decoder.' }
+  const { media, at } = await playing({
+    ...plan,
+    steps: plan.steps.map((step) => ({ ...step, ...lacks })),
+  })
+  silence(media)
+  at(2.5)
+  await screen.findByText('No decoder.')
+  expect(player.state.get().verdict).toBeUndefined()
+  expect(media).toHaveAttribute('data-step', 'sound')
+})

@@ -12,6 +12,8 @@ export interface Step {
   reason?: string
   /** It plays with the fault that the reason names. */
   flawed?: boolean
+  /** That fault is that it has no sound. */
+  silent?: boolean
 }
 
 export const DIRECT: Step = { kind: 'direct', version: null }

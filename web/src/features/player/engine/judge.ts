@@ -1,5 +1,5 @@
 import type { Plan } from '@/lib/plan'
-import { isHeavy } from '../core/ladder'
+import { isHeavy, type Step } from '../core/ladder'
 import type { Playback } from '../core/playback'
 import {
   HEAVY_AFTER,
@@ -19,10 +19,11 @@ export class Judge {
   constructor(private readonly media: HTMLMediaElement) {}
 
   /** Judges the first seconds. It is called whenever the film has moved. */
-  tracks({ time, from }: Playback, plan: Plan | undefined): Verdict | undefined {
+  tracks({ time, from }: Playback, plan: Plan | undefined, step?: Step): Verdict | undefined {
     if (this.judged || document.hidden) return undefined
     const known = plan?.probe === 'done'
-    const expected = known ? { picture: plan.video !== null, sound: plan.audio.length > 0 } : {}
+    const sound = plan?.chosen_audio !== null && !step?.silent
+    const expected = known ? { picture: plan.video !== null, sound } : {}
     const verdict = verdictOf(signsOf(this.media, time - from), expected)
     this.judged = time - from >= 3 || verdict !== undefined
     return verdict

@@ -268,7 +268,7 @@ export function playNative(
   on(['timeupdate'], () => {
     if (media.paused || state.step !== 'here') return
     reporter.playing(placeOf(state))
-    conclude(judge.tracks(state, plan))
+    conclude(judge.tracks(state, plan, film?.store.get().step))
   })
   on(['waiting'], passFailure)
   window.addEventListener('pagehide', leaving, { signal })
