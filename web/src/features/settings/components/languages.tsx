@@ -36,7 +36,7 @@ export function Languages() {
             />
             <div>
               <h3>{texts.mode}</h3>
-              <Choice
+              <Choice<keyof typeof texts.modes>
                 label={texts.mode}
                 options={optionsOf(texts.modes).slice(default_subtitles === undefined ? 1 : 0)}
                 value={default_subtitles ? 'marked' : subtitle_mode}
