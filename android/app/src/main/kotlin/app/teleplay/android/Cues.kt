@@ -1,5 +1,6 @@
 package app.teleplay.android
 
+import android.text.SpannableStringBuilder
 import androidx.media3.common.text.Cue
 import androidx.media3.extractor.text.SubtitleParser
 import androidx.media3.extractor.text.webvtt.WebvttParser
@@ -13,4 +14,21 @@ internal fun parseCues(webVtt: ByteArray): List<Timed<List<Cue>>> = buildList {
     } catch (_: RuntimeException) {
         throw Problem(Problem.Kind.Refused, "These subtitles are damaged. Choose others.")
     }
+}
+
+/** The part of the picture's height that stays free above the first line. */
+private const val TOP_MARGIN = 0.05f
+
+/**
+ * Media3 draws cues with line numbers at the very edge of the picture, and cues without a place on top of each other. So the texts at each edge
+ * become one cue with a margin. Pictures and placed signs stay where they are.
+ */
+internal fun List<Cue>.withMargins(): List<Cue> {
+    val (atEdge, placed) = partition { it.text != null && (it.line == Cue.DIMEN_UNSET || it.lineType == Cue.LINE_TYPE_NUMBER) }
+    val (top, bottom) = atEdge.sortedBy { it.line }.partition { it.line >= 0 }
+    fun List<Cue>.joined() = firstOrNull()?.buildUpon()?.setText(mapNotNull { it.text }.joinTo(SpannableStringBuilder(), "\n"))
+    return placed + listOfNotNull(
+        top.joined()?.setLine(TOP_MARGIN, Cue.LINE_TYPE_FRACTION)?.setLineAnchor(Cue.ANCHOR_TYPE_START)?.build(),
+        bottom.joined()?.setLine(Cue.DIMEN_UNSET, Cue.TYPE_UNSET)?.build(),
+    )
 }

@@ -113,13 +113,19 @@ class Media3Engine(private val context: Context, isTv: Boolean, private val scop
         song?.let { (file, media) -> player.addMediaSource(sourceOf(file, media, emptyList(), converted = null)) }
     }
 
+    override fun showCover(fileId: Int, picture: ByteArray) {
+        val item = player.currentMediaItem?.takeIf { it.mediaId == fileId.toString() } ?: return
+        val metadata = item.mediaMetadata.buildUpon().setArtworkData(picture, MediaMetadata.PICTURE_TYPE_FRONT_COVER).build()
+        player.replaceMediaItem(player.currentMediaItemIndex, item.buildUpon().setMediaMetadata(metadata).build())
+    }
+
     private fun sourceOf(file: MediaFile, media: Media, beside: List<Subtitle>, converted: ConvertedSource?): MediaSource {
         val subtitles = beside.associateBy { Uri.parse("teleplay://subtitle/${it.file.id}") }
         val film = Uri.parse("teleplay://file").buildUpon().appendPath(file.fileName).build()
         val item = MediaItem.Builder()
             .setMediaId(file.id.toString())
             .setUri(film)
-            .setMediaMetadata(MediaMetadata.Builder().setTitle(file.label).build())
+            .setMediaMetadata(MediaMetadata.Builder().setTitle(file.label).setArtist(file.song?.artist).setAlbumTitle(file.work?.title).build())
             .setSubtitleConfigurations(subtitles.map { (uri, subtitle) -> configuration(uri, subtitle) })
             .build()
         val data = DataSource.Factory { CoreDataSource { uri -> subtitles[uri]?.let(media::open) ?: converted ?: media.open() } }

@@ -11,6 +11,7 @@ import androidx.core.view.WindowCompat
 import androidx.core.view.WindowInsetsCompat
 import androidx.core.view.WindowInsetsControllerCompat
 import androidx.media3.common.Player
+import app.teleplay.core.player.Phase
 import app.teleplay.core.screen.PhotoScreen
 import app.teleplay.core.screen.PlayerScreen
 import app.teleplay.core.state.AppState
@@ -28,7 +29,8 @@ internal class PlayerWindow(private val activity: ComponentActivity, private val
     fun follow(state: AppState) {
         val screen = state.fullScreen.screen
         val film = state.playback?.takeIf { it.isVideo && screen == PlayerScreen }
-        val playing = film?.playing == true
+        // The screen may go to sleep while a question waits at the end of an episode.
+        val playing = film != null && film.playing && (film.phase != Phase.Ended || film.nextAt != null)
         val frameRate = film?.frameRate?.takeIf { state.preferences.matchFrameRate }
         val slideShow = screen is PhotoScreen && screen.nextAt != null
         val new = Needs(film != null || screen is PhotoScreen, film != null, playing, playing || slideShow, player.videoSize.ratio, frameRate)

@@ -85,7 +85,8 @@ fun AppView(
                 positions.SaveableStateProvider(entry.id) { ScreenView(state, entry, covered, subtitles) }
             }
             DialogView(if (covered) PageView(state.page, state.top.focus, state.usesKeys) else null, state.top.id, positions)
-            state.notice?.let { NoticeView(it, Modifier.align(Alignment.BottomCenter)) }
+            // A film has its subtitles at the bottom.
+            state.notice?.let { NoticeView(it, Modifier.align(if (state.playback?.isVideo == true) Alignment.TopCenter else Alignment.BottomCenter)) }
         }
     }
 }

@@ -6,7 +6,6 @@ import androidx.compose.foundation.layout.Arrangement
 import androidx.compose.foundation.layout.Box
 import androidx.compose.foundation.layout.Column
 import androidx.compose.foundation.layout.Row
-import androidx.compose.foundation.layout.Spacer
 import androidx.compose.foundation.layout.WindowInsets
 import androidx.compose.foundation.layout.WindowInsetsSides
 import androidx.compose.foundation.layout.fillMaxWidth
@@ -33,7 +32,7 @@ import app.teleplay.core.state.Icon
 import app.teleplay.core.state.Key
 import app.teleplay.core.state.PageRow
 
-private val transport = setOf(Icon.Play, Icon.Pause, Icon.Previous, Icon.Next)
+private val transport = setOf(Icon.Play, Icon.Pause, Icon.Previous, Icon.Next, Icon.Rewind, Icon.Forward)
 
 /** The timeline, and below it the buttons: those that play on the left, and those with choices on the right. */
 @Composable
@@ -44,8 +43,10 @@ internal fun PlayerBar(view: PageView, controls: PageRow, playback: Playback, mo
         Timeline(playback, view.shown && view.focus.row == PlayerScreen.TIMELINE)
         Row(horizontalArrangement = Arrangement.spacedBy(if (sizes.isTv) 8.dp else 0.dp), verticalAlignment = Alignment.CenterVertically) {
             left.forEach { PlayerButton(it, titled = false) }
-            Spacer(Modifier.weight(1f))
-            right.forEach { PlayerButton(it, titled = sizes.isTv) }
+            Row(Modifier.weight(1f), Arrangement.spacedBy(if (sizes.isTv) 4.dp else 0.dp, Alignment.End)) {
+                // On an upright phone they share the width that is left.
+                right.forEach { PlayerButton(it, titled = sizes.isTv, if (sizes.isTv) Modifier else Modifier.weight(1f, fill = false)) }
+            }
         }
     }
 }
@@ -57,7 +58,7 @@ internal fun Modifier.playerEdge(side: WindowInsetsSides): Modifier =
 
 /** A button that leaves the picture visible until it has the focus. Its size never changes, so its neighbours do not move. */
 @Composable
-private fun PlayerButton(control: Control, titled: Boolean) {
+private fun PlayerButton(control: Control, titled: Boolean, modifier: Modifier = Modifier) {
     val item = control.item
     val color = when {
         control.focused -> Colors.background
@@ -70,7 +71,7 @@ private fun PlayerButton(control: Control, titled: Boolean) {
         else -> Color.Transparent
     }
     Row(
-        Modifier.clip(CircleShape).background(background).touchable(control)
+        modifier.clip(CircleShape).background(background).touchable(control)
             .semantics { if (!titled) contentDescription = item.title }
             .sizeIn(minWidth = 46.dp, minHeight = 46.dp)
             .padding(horizontal = if (titled) 16.dp else 0.dp),

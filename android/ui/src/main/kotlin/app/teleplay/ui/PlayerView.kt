@@ -42,6 +42,7 @@ import app.teleplay.core.api.thumbnail
 import app.teleplay.core.player.Phase
 import app.teleplay.core.player.Playback
 import app.teleplay.core.screen.PlayerScreen
+import app.teleplay.core.screen.titles
 import app.teleplay.core.state.CardShape
 import app.teleplay.core.state.Icon
 import app.teleplay.core.state.PageRow
@@ -71,7 +72,7 @@ private val shade = Brush.verticalGradient(
     1f to Color(0xEC000000),
 )
 
-/** The subtitles lie on the shade, between the title and the timeline. */
+/** The subtitles lie on the shade, between the title and the buttons or the timeline. */
 @Composable
 private fun FilmControls(view: PageView, playback: Playback, now: Long, subtitles: @Composable (PaddingValues) -> Unit) {
     val sizes = LocalSizes.current
@@ -85,17 +86,18 @@ private fun FilmControls(view: PageView, playback: Playback, now: Long, subtitle
     var top by remember { mutableStateOf(0.dp) }
     var bottom by remember { mutableStateOf(0.dp) }
     val fading = Modifier.graphicsLayer { alpha = opacity }
+    val prompt = view.page.row(PlayerScreen.PROMPT)?.takeIf { !playback.locked || playback.showsControls(now) }
+    val belowPrompt = maxOf(bottom * opacity, sizes.topMargin) + 12.dp
+    val covered = PaddingValues(top = top * opacity, bottom = if (prompt == null) bottom * opacity else belowPrompt + sizes.button)
     Box(Modifier.fillMaxSize()) {
         if (controls != null) Box(fading.fillMaxSize().background(shade))
         // The preview of a seek takes their place.
-        Box(Modifier.alpha(if (playback.seek?.pending == true) 0f else 1f)) { subtitles(PaddingValues(top = top * opacity, bottom = bottom * opacity)) }
-        view.page.row(PlayerScreen.PROMPT)?.takeIf { !playback.locked || playback.showsControls(now) }?.let {
+        Box(Modifier.alpha(if (playback.seek?.pending == true) 0f else 1f)) { subtitles(covered) }
+        if (prompt != null) {
             val corner = Modifier.align(Alignment.BottomEnd).windowInsetsPadding(WindowInsets.safeDrawing)
-            Button(
-                view.control(it, 0),
-                corner.padding(end = sizes.margin, bottom = maxOf(bottom * opacity, sizes.topMargin) + 12.dp),
-                background = Colors.shade,
-            )
+            Row(corner.padding(end = sizes.margin, bottom = belowPrompt), Arrangement.spacedBy(8.dp)) {
+                view.controls(prompt).forEach { Button(it, background = Colors.raised) }
+            }
         }
         if (controls != null) {
             Box(fading.fillMaxSize()) {
@@ -110,12 +112,11 @@ private fun FilmControls(view: PageView, playback: Playback, now: Long, subtitle
 @Composable
 private fun FilmTitle(view: PageView, playback: Playback, modifier: Modifier) {
     val sizes = LocalSizes.current
-    val parts = playback.file.label.split(" · ", limit = 2)
-    val detail = listOfNotNull(parts.getOrNull(1), playback.chapterAt(playback.positionMs)?.title).joinToString(" · ")
+    val (title, detail) = playback.titles
     Row(modifier.playerEdge(WindowInsetsSides.Top).padding(top = sizes.topMargin), Arrangement.spacedBy(sizes.gap), Alignment.Top) {
         if (!sizes.isTv) BackButton()
         Column(Modifier.weight(1f).sizeIn(minHeight = sizes.button), Arrangement.Center) {
-            Label(parts[0], size = if (sizes.isTv) sizes.title else sizes.heading, bold = true, maxLines = 1)
+            Label(title, size = if (sizes.isTv) sizes.title else sizes.heading, bold = true, maxLines = 1)
             if (detail.isNotEmpty()) Label(detail, color = Colors.soft, maxLines = 1)
         }
         if (sizes.isTv) view.page.row(PlayerScreen.TIMELINE)?.text?.let { Label(it, Modifier.padding(top = 8.dp), color = Colors.soft) }

@@ -14,7 +14,7 @@ import androidx.compose.ui.Alignment
 import androidx.compose.ui.Modifier
 import androidx.compose.ui.graphics.Brush
 import androidx.compose.ui.unit.dp
-import app.teleplay.core.api.thumbnail
+import app.teleplay.core.api.cover
 import app.teleplay.core.player.Playback
 import app.teleplay.core.screen.PlayerScreen
 
@@ -29,32 +29,32 @@ internal fun SongView(view: PageView, playback: Playback) {
             if (maxWidth > maxHeight * 1.4f) {
                 val side = minOf(maxHeight, 300.dp)
                 Row(horizontalArrangement = Arrangement.spacedBy(40.dp), verticalAlignment = Alignment.CenterVertically) {
-                    Cover(playback.file.thumbnail, album, side)
-                    SongTitle(playback, Modifier.width(400.dp))
+                    Cover(playback.file.cover, album, side)
+                    SongTitle(view, playback, Modifier.width(400.dp))
                 }
             } else {
                 val side = minOf(maxWidth - 32.dp, maxHeight * 0.6f)
                 Column(Modifier.width(side), Arrangement.spacedBy(28.dp)) {
-                    Cover(playback.file.thumbnail, album, side)
-                    SongTitle(playback)
+                    Cover(playback.file.cover, album, side)
+                    SongTitle(view, playback)
                 }
             }
             if (!sizes.isTv) BackButton(Modifier.align(Alignment.TopStart))
         }
-        view.page.row(PlayerScreen.PROMPT)?.let { Button(view.control(it, 0), Modifier.align(Alignment.End).padding(horizontal = sizes.margin)) }
         view.page.row(PlayerScreen.CONTROLS)?.let { PlayerBar(view, it, playback) }
     }
 }
 
 @Composable
-private fun SongTitle(playback: Playback, modifier: Modifier = Modifier) {
+private fun SongTitle(view: PageView, playback: Playback, modifier: Modifier = Modifier) {
     val sizes = LocalSizes.current
     val songs = playback.queue?.songs.orEmpty()
     Column(modifier, Arrangement.spacedBy(6.dp)) {
         if (songs.size > 1) Label("${songs.indexOfFirst { it.id == playback.file.id } + 1} of ${songs.size}", color = Colors.accent, bold = true)
         Label(playback.file.label, size = sizes.title, bold = true, maxLines = 3)
-        playback.file.work?.let { Label(it.title, size = sizes.heading, color = Colors.soft, maxLines = 1) }
+        playback.file.work?.takeIf { it.title != playback.file.label }?.let { Label(it.title, size = sizes.heading, color = Colors.soft, maxLines = 1) }
         playback.chapterAt(playback.positionMs)?.title?.let { Label(it, maxLines = 1) }
         playback.following(1)?.let { Label("Next: ${it.label}", color = Colors.muted, maxLines = 1) }
+        view.page.row(PlayerScreen.TIMELINE)?.text?.let { Label(it, color = Colors.accent, maxLines = 1) }
     }
 }

@@ -7,6 +7,7 @@ import app.teleplay.core.api.Keep
 import app.teleplay.core.api.LoginCode
 import app.teleplay.core.api.LoginStep
 import app.teleplay.core.api.Logo
+import app.teleplay.core.api.PlaybackSettings
 import app.teleplay.core.api.Problem
 import app.teleplay.core.api.Query
 import app.teleplay.core.api.Work
@@ -20,10 +21,12 @@ import app.teleplay.core.player.Chapter
 import app.teleplay.core.player.Failure
 import app.teleplay.core.player.Phase
 import app.teleplay.core.player.PlayerEvent
+import app.teleplay.core.player.SleepTimer
 import app.teleplay.core.player.Track
 import app.teleplay.core.player.Tracks
 import app.teleplay.core.screen.AccountsDialog
 import app.teleplay.core.screen.DownloadsScreen
+import app.teleplay.core.screen.EpisodesDialog
 import app.teleplay.core.screen.FileMenu
 import app.teleplay.core.screen.FolderEvent
 import app.teleplay.core.screen.FolderScreen
@@ -36,9 +39,11 @@ import app.teleplay.core.screen.SearchScreen
 import app.teleplay.core.screen.SeriesScreen
 import app.teleplay.core.screen.ServerScreen
 import app.teleplay.core.screen.SettingsScreen
+import app.teleplay.core.screen.SleepDialog
 import app.teleplay.core.screen.SubtitlesDialog
 import app.teleplay.core.screen.WallScreen
 import app.teleplay.core.screen.WorkScreen
+import app.teleplay.core.state.AccountEvent
 import app.teleplay.core.state.Answer
 import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.Effect
@@ -47,6 +52,7 @@ import app.teleplay.core.state.LibraryEvent
 import app.teleplay.core.store.TrackName
 import app.teleplay.core.testing.Driver
 import app.teleplay.core.testing.albumWork
+import app.teleplay.core.testing.bookWork
 import app.teleplay.core.testing.episode
 import app.teleplay.core.testing.film
 import app.teleplay.core.testing.filmWork
@@ -107,7 +113,7 @@ class ScreensTest {
     private fun content(query: Query) = when (query) {
         Query.Home, Query.AllFolders -> sampleHome.copy(works = works.take(9) + seriesWork + albumWork)
         is Query.Wall -> Content(total = works.size, works = works)
-        is Query.Details -> Content(works = (works + seriesWork + albumWork).filter { it.id == query.work }.map(::withTexts))
+        is Query.Details -> Content(works = (works + seriesWork + albumWork + bookWork).filter { it.id == query.work }.map(::withTexts))
         is Query.Genres -> Content(genres = listOf("Drama"))
         Query.Keeps -> Content(keeps = listOf(Keep(1, 1, size = 100, stored = 42, seriesKey = "harbour")))
         is Query.Children -> Content(folders = sampleHome.folders, series = listOf(sampleSeries))
@@ -195,17 +201,34 @@ class ScreensTest {
         },
     )
 
+    private fun Driver.inCredits() =
+        play(seriesWork.files[2]).send(PlayerEvent.TracksFound(102, tracks), PlayerEvent.NextFound(102, episode(3))).status(2_500_000)
+
+    private fun Driver.inBook() =
+        play(bookWork.files[1], 600_000).send(PlayerEvent.AlbumFound(702, bookWork.files), PlayerEvent.SetSleepTimer(SleepTimer.After(30)))
+
+    /** These screens have no empty or failed form. */
+    private val fullScreens: Map<String, Driver.(Case) -> Driver> = mapOf(
+        "credits" to { inCredits().send(PlayerEvent.ShowControls(true)).press("Up") },
+        "episodes" to { inCredits().open(EpisodesDialog(seriesWork.id)) },
+        "still-watching" to { inCredits().apply { state = state.copy(playback = playback.copy(unattended = 2)) }.status(2_700_000, Phase.Ended) },
+        "book" to { open(WorkScreen(bookWork)) },
+        "book-player" to { inBook().press("Down") },
+        "sleep-timer" to { inBook().open(SleepDialog) },
+        "playback-settings" to { send(AccountEvent.SettingsFound(PlaybackSettings())).open(SettingsScreen) },
+    )
+
     private fun driver(screen: String, isTv: Boolean, case: Case): Driver {
         val driver = Driver(isTv) { listOf(Content(), null, content(it))[case.ordinal] }.press("Subtitles")
-        screens.getValue(screen)(driver, case)
+        (screens + fullScreens).getValue(screen)(driver, case)
         if (case == Case.Error) driver.state.queries.forEach { driver.send(LibraryEvent.Answered(it, Answer(null, Problem.unreachable(), 0))) }
         return driver
     }
 
     @TestFactory
-    fun `each screen shows its focus on a television, and on a phone with a keyboard`() = screens.keys.flatMap { screen ->
+    fun `each screen shows its focus on a television, and on a phone with a keyboard`() = (screens + fullScreens).keys.flatMap { screen ->
         listOf("tv", "phone").flatMap { device ->
-            Case.entries.filter { device == "tv" || it == Case.Full || System.getenv("TELEPLAY_SOAK") != null }.map { case ->
+            Case.entries.filter { it == Case.Full || (screen in screens && (device == "tv" || System.getenv("TELEPLAY_SOAK") != null)) }.map { case ->
                 val name = "$device-$screen-${case.name.lowercase()}"
                 DynamicTest.dynamicTest(name) {
                     onScene(driver(screen, device == "tv", case), photoProblem = case == Case.Error) { scene ->

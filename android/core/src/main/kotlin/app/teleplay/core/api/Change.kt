@@ -14,7 +14,8 @@ sealed interface Change {
 
     data class Watched(val ids: Set<Int>, val value: Boolean) : Change
 
-    data class ForgetPosition(val id: Int) : Change
+    /** Removes a file's work from Continue watching and Next up. What was watched stays watched. */
+    data class Dismiss(val file: MediaFile) : Change
 
     data class Rename(val id: Int, val name: String) : Change
 
@@ -54,7 +55,7 @@ internal fun Change.toCall(): Call {
 
         is Change.Restore -> post("trash/restore") { putIds(ids, "file_ids") }
 
-        is Change.ForgetPosition -> Call("DELETE", "/api/files/$id/progress")
+        is Change.Dismiss -> Call("POST", "/api/files/${file.id}/dismiss")
 
         is Change.Rename -> post("files/$id") {
             put("file_name", name)
@@ -80,7 +81,7 @@ internal fun Change.toCall(): Call {
 fun Change.applyTo(query: Query, content: Content): Content = when (this) {
     is Change.Favourite -> content.mapFiles { if (it.id in ids) it.copy(favorite = value) else it }
     is Change.Watched -> content.mapFiles { if (it.id in ids) it.copy(completed = value, startAt = 0) else it }
-    is Change.ForgetPosition -> content.copy(continueWatching = content.continueWatching.filter { it.id != id })
+    is Change.Dismiss -> content.run { copy(continueWatching = continueWatching.filter { it.id != file.id }, nextUp = nextUp.filter { it.id != file.id }) }
     is Change.Rename -> content.mapFiles { if (it.id == id) it.copy(fileName = name, label = name) else it }
     is Change.Move -> content.mapFiles { it.takeUnless { it.id in ids && it.folderId != folder && (query is Query.Files || query is Query.Album) } }
     is Change.Trash -> content.mapFiles { it.takeUnless { it.id in ids } }

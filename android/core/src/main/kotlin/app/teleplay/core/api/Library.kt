@@ -27,7 +27,7 @@ private class Node(val url: String)
 private class FilmChapter(val start: Double, val title: String? = null)
 
 @Serializable
-private class FilmTracks(val chapters: List<FilmChapter>)
+private class FilmTracks(val chapters: List<FilmChapter>, val skips: List<Skippable>? = null)
 
 @Serializable
 private class Deleted(val ids: Set<Int>)
@@ -132,7 +132,20 @@ class Library(private val session: Session) {
         null
     }
 
-    suspend fun chapters(id: Int): List<Chapter> = get<FilmTracks>("files/$id/tracks").chapters.map { Chapter((it.start * 1_000).toLong(), it.title) }
+    /** The skips are null if the server is too old for them. */
+    suspend fun chaptersAndSkips(id: Int): Pair<List<Chapter>, List<Skippable>?> =
+        get<FilmTracks>("files/$id/tracks").run { chapters.map { Chapter((it.start * 1_000).toLong(), it.title) } to skips }
+
+    suspend fun playbackSettings(): PlaybackSettings = get("playback-settings")
+
+    /** Changes the settings that are not null, and returns all. */
+    suspend fun changePlaybackSettings(autoplay: Boolean?, skipIntros: Boolean?): PlaybackSettings {
+        val body = buildJsonObject {
+            autoplay?.let { put("autoplay", it) }
+            skipIntros?.let { put("skip_intros", it) }
+        }
+        return session.send(Call("PATCH", "/api/playback-settings", body = body)).decode()
+    }
 
     suspend fun ticket(id: Int, purpose: String): Ticket =
         session.send(Call("POST", "/api/files/$id/ticket", body = buildJsonObject { put("purpose", purpose) }, repeatable = true)).decode()
@@ -146,10 +159,29 @@ class Library(private val session: Session) {
         session.send(Call("POST", "/api/tv/progress", body = json.encodeToJsonElement(report).jsonObject, repeatable = true))
     }
 
+    /** Says that the player is open at the beginning of a file. The server saves no position. */
+    suspend fun beginLook(id: Int) {
+        val body = buildJsonObject {
+            put("position", 0)
+            put("keepalive", true)
+        }
+        session.send(Call("PUT", "/api/files/$id/progress", body = body, repeatable = true))
+    }
+
     /** Returns the change that undoes a deletion, and null for other changes. */
     suspend fun change(change: Change): Change? {
-        val response = session.send(change.toCall())
+        val response = try {
+            session.send(change.toCall())
+        } catch (e: Problem) {
+            if (change is Change.Dismiss && e.kind == Problem.Kind.Gone) dismissOnOldServer(file(change.file.id)) else throw e
+        }
         return if (change is Change.Trash) Change.Restore(response.decode<Deleted>().ids) else null
+    }
+
+    /** An older server can only forget a position, and it forgets the watched mark with it. */
+    private suspend fun dismissOnOldServer(file: MediaFile): ByteArray {
+        if (file.completed || file.startAt == 0) throw Problem(Problem.Kind.Refused, "The server cannot remove this. Update TelePlay on your server.")
+        return session.send(Call("DELETE", "/api/files/${file.id}/progress"))
     }
 
     /** Only one node is asked at a time, because a second copy would slow down the first. */

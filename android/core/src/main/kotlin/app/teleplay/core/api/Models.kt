@@ -68,6 +68,8 @@ data class MediaFile(
 ) {
     val durationMs: Long get() = (duration * 1_000).toLong()
     val playable: Boolean get() = fileType == FileType.Video || fileType == FileType.Audio
+    val isInBook: Boolean get() = fileType == FileType.Audio && work?.book == true
+    val isEpisode: Boolean get() = work?.role == "episode" || work?.role == "special"
 }
 
 /** [resolution] is "4K", "1080p", "720p" or "SD". [channels] are those of the best sound track. */
@@ -124,6 +126,10 @@ data class User(
 @Serializable
 data class Profile(val id: Int, val name: String, val child: Boolean = false, val folderIds: Set<Int> = emptySet(), val maxAge: Int? = null)
 
+/** What a profile has chosen for all its devices. */
+@Serializable
+data class PlaybackSettings(val autoplay: Boolean = true, val skipIntros: Boolean = false, val canChangeAutoplay: Boolean = true)
+
 @Serializable
 data class Tokens(val accessToken: String, val refreshToken: String)
 
@@ -136,5 +142,11 @@ data class LoginCode(val code: String, val deviceCode: String, val match: String
 data class Report(val fileId: Int, val position: Double, val duration: Double?, val completed: Boolean?, val at: String)
 
 /** The file as it is after a report, until the server has applied its own rules. */
-internal fun MediaFile.after(report: Report) =
-    copy(startAt = if (report.completed == true || fileType != FileType.Video) 0 else report.position.toInt(), completed = report.completed ?: completed)
+internal fun MediaFile.after(report: Report): MediaFile {
+    val isShortLook = completed && report.position < SHORT_LOOK_SECONDS
+    val resumes = report.completed != true && !isShortLook && (fileType == FileType.Video || isInBook)
+    return copy(startAt = if (resumes) report.position.toInt() else 0, completed = report.completed ?: completed)
+}
+
+/** A shorter look at a watched film does not begin a second viewing. */
+private const val SHORT_LOOK_SECONDS = 60

@@ -9,5 +9,8 @@ data class Picture(val path: String, val version: String = "", val placeholder: 
 
 val MediaFile.thumbnail: Picture? get() = thumbnailUrl?.let { Picture(it, etag + placeholder, placeholder) }
 
+/** The cover of a song's album, or else the file's own picture. */
+val MediaFile.cover: Picture? get() = work?.coverUrl?.takeIf { it != thumbnailUrl }?.let(::Picture) ?: thumbnail
+
 /** A frame of a video, or the cover of a song. */
 val Work.thumbnail: Picture? get() = play?.thumbnail?.takeIf { it.path == thumbnailUrl } ?: thumbnailUrl?.let(::Picture)

@@ -1,6 +1,7 @@
 package app.teleplay.core.api
 
 import kotlinx.serialization.Serializable
+import kotlin.math.roundToLong
 
 /** The number that stands for no track. */
 const val NO_TRACK = -1
@@ -24,6 +25,8 @@ data class Plan(
     /** What the server lacks to play the film properly. */
     val advice: String? = null,
     val video: PlanPicture? = null,
+    /** It is null if the server is too old for skips. */
+    val skips: List<Skippable>? = null,
 ) {
     val durationMs: Long get() = (duration * 1_000).toLong()
 
@@ -51,6 +54,8 @@ data class PlanTrack(
     val title: String? = null,
     val channels: Int = 0,
     val forced: Boolean = false,
+    /** Whether the track is in a file beside the film. Such tracks come last, and play only through the converter. */
+    val external: Boolean = false,
 ) {
     /** The server sends text subtitles by themselves. */
     val isText: Boolean get() = kind == "text"
@@ -62,3 +67,16 @@ data class PlanTrack(
 /** [bitrate] is in bits a second. */
 @Serializable
 data class Quality(val height: Int, val bitrate: Long)
+
+/** A part of a film that is not its story, in seconds. */
+@Serializable
+data class Skippable(val kind: String, val start: Double, val end: Double) {
+    val startMs: Long get() = (start * 1_000).roundToLong()
+    val endMs: Long get() = (end * 1_000).roundToLong()
+
+    companion object {
+        const val INTRO = "intro"
+        const val CREDITS = "credits"
+        const val RECAP = "recap"
+    }
+}

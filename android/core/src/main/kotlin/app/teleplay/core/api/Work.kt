@@ -40,6 +40,8 @@ data class Work(
     val seriesKey: String? = null,
     val files: List<MediaFile> = emptyList(),
     val source: WorkSource? = null,
+    /** Whether the album is an audiobook. */
+    val book: Boolean = false,
 ) {
     /** The files that are the work itself, in their order. */
     val mainFiles: List<MediaFile> get() = filesAs("version", "part", "episode", "special", "song")
@@ -69,8 +71,13 @@ data class FileWork(
     val part: Int? = null,
     val label: String? = null,
     val backdropUrl: String? = null,
+    /** Only a file with several episodes has it. */
+    val lastEpisode: Int? = null,
+    val book: Boolean = false,
+    /** The cover of a song's album. */
+    val coverUrl: String? = null,
 ) {
-    fun toWork() = Work(id, kind, title, year, backdropUrl = backdropUrl)
+    fun toWork() = Work(id, kind, title, year, posterUrl = coverUrl, backdropUrl = backdropUrl, book = book)
 }
 
 /** The tags of a song. */

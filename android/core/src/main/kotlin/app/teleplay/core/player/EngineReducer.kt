@@ -2,6 +2,7 @@ package app.teleplay.core.player
 
 import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.Report
+import app.teleplay.core.api.Skippable
 import app.teleplay.core.api.after
 import app.teleplay.core.download.DownloadState
 import app.teleplay.core.screen.PlayerScreen
@@ -16,7 +17,6 @@ import app.teleplay.core.state.step
 import kotlin.time.Instant
 
 private const val REPORT_INTERVAL_MS = 10_000
-private const val COUNTDOWN_MS = 10_000
 
 /** About two minutes. Music must not start by itself hours later. */
 private const val RETRIES_IN_BACKGROUND = 16
@@ -27,7 +27,9 @@ private const val NEAR_END = 0.85
 internal fun reduceResult(state: AppState, playback: Playback, event: PlayerEvent.Result): Step = when (event) {
     is PlayerEvent.Prepared -> if (playback.phase == Phase.Preparing) prepared(state, playback, event) else state.step()
 
-    is PlayerEvent.ChaptersFound -> state.withPlayback(playback.copy(serverChapters = event.chapters)).step()
+    is PlayerEvent.ChaptersFound -> state.withPlayback(playback.copy(serverChapters = event.chapters).withSkips(event.skips)).step()
+
+    is PlayerEvent.EpisodeTitleFound -> state.withPlayback(playback.copy(episodeTitle = event.title)).step()
 
     is PlayerEvent.FrameRateFound -> frameRateFound(state, playback, event.rate)
 
@@ -55,6 +57,8 @@ internal fun reduceResult(state: AppState, playback: Playback, event: PlayerEven
     }
 }
 
+private fun Playback.withSkips(skips: List<Skippable>?) = copy(skipping = skipping.copy(fromServer = skips ?: skipping.fromServer))
+
 /** Sound that is passed to a receiver cannot change its speed. */
 internal fun AppState.passesSound(playback: Playback) =
     preferences.passthrough && !playback.recovery.decodesSound && history.choiceFor(playback.file).speed == 1f
@@ -66,7 +70,7 @@ private fun prepared(state: AppState, before: Playback, event: PlayerEvent.Prepa
     val choiceChanged = if (planned == null) ladder.outdated && ladder.plan != null else planned.wish != ladder.wish
     if (choiceChanged) return state.step(state.prepare(playback, reload = false))
     if (planned == null || planned.failed) return load(state, playback)
-    val current = playback.copy(ladder = ladder.copy(plan = planned.plan, outdated = false, busy = false))
+    val current = playback.copy(ladder = ladder.copy(plan = planned.plan, outdated = false, busy = false)).withSkips(planned.plan?.skips)
     val chosen = current.copy(ladder = current.plannedTracks?.withRemembered(state.history.choiceFor(playback.file)) ?: current.ladder)
     return if (chosen.ladder.outdated) state.withPlayback(chosen).step(state.prepare(chosen, reload = false)) else load(state, chosen)
 }
@@ -83,7 +87,6 @@ internal fun load(state: AppState, before: Playback): Step {
     return state.withPlayback(playback.copy(phase = Phase.Buffering, loadAt = null, queuedId = null)).step(
         playback.run { Load(file, subtitles, positionMs, playing, speed, recovery.software, state.passesSound(playback), version, durationMs) },
         EngineCommand.DelaySubtitles(playback.subtitleDelayMs),
-        ServerEffect.FindChapters(playback.file).takeIf { version != null && playback.serverChapters == null },
     )
 }
 
@@ -102,20 +105,22 @@ private fun status(state: AppState, before: Playback, status: PlayerEvent.Status
     // The search for the next episode is repeated, because the first one may have failed.
     val prepareNext = next?.let(ServerEffect::Warm) ?: ServerEffect.FindNext(playback.file).takeIf { playback.isVideo }
     val updated = state.withPlayback(playback.copy(nearEnd = playback.nearEnd || nearEnd)).step(prepareNext?.takeIf { nearEnd })
-    return when {
-        status.phase == Phase.Ended && before.phase != Phase.Ended -> updated.then { report(it, ended = true) }.then { ended(it, next) }
-        ready && playback.playing && state.now - (playback.reportedAt ?: 0) >= REPORT_INTERVAL_MS -> updated.then { report(it) }
-        else -> updated
+    if (status.phase == Phase.Ended) {
+        return if (before.phase == Phase.Ended) updated else updated.then { report(it, ended = true) }.then { ended(it, next) }
     }
+    val reportIsDue = ready && playback.playing && state.now - (playback.reportedAt ?: 0) >= REPORT_INTERVAL_MS
+    return updated.then { if (reportIsDue) report(it) else it.step() }
+        .then(::askForSkips)
+        .then { if (ready) followSkips(it) else it.step() }
+        .then { if (playback.isVideo) followCredits(it) else followSleepTimer(it, before.positionMs) }
 }
 
 private fun ended(state: AppState, next: MediaFile?): Step {
     val playback = state.playback ?: return state.step()
-    val nextAt = (state.now + COUNTDOWN_MS).takeIf { state.preferences.playNextEpisode }
     return when {
         next == null -> handle(state, PlayerEvent.Stop)
-        !playback.isVideo -> openInPlayer(state, next, 0, playback.queue)
-        else -> state.withPlayback(playback.copy(seek = null, nextAt = nextAt)).withPrompt().step()
+        !playback.isVideo -> openInPlayer(state, next, 0, playback.queue).then(::sleepBetweenFiles)
+        else -> state.withPlayback(playback.atEndOfEpisode(state)).withPrompt().step()
     }
 }
 
@@ -195,7 +200,7 @@ internal fun tickPlayer(state: AppState): Step {
         seek != null -> state.withPlayback(playback.copy(seek = null)).step()
         state.retryAt?.let { state.now >= it } == true -> reload(state, playback)
         playback.loadAt?.let { state.now >= it } == true -> displayIsBack(state, playback)
-        playback.nextAt?.let { state.now >= it } == true -> handle(state, PlayerEvent.Skip(1))
+        playback.nextAt?.let { state.now >= it } == true -> endCountdown(state, playback)
         else -> state.step()
     }
 }

@@ -15,8 +15,9 @@ internal fun queueNextSong(state: AppState): Step {
 /** Follows the engine to the next song, which already plays. */
 internal fun advanced(state: AppState, before: Playback, songId: Int): Step {
     val song = before.queue?.songs?.find { it.id == songId } ?: return handle(state, PlayerEvent.Stop)
-    val playback = Playback(song, 0, phase = Phase.Ready, playing = before.playing, queue = before.queue)
+    val playback = Playback(song, 0, phase = Phase.Ready, playing = before.playing, queue = before.queue, sleepTimer = before.sleepTimer)
     val speed = state.history.choiceFor(song).speed.takeIf { it != state.history.choiceFor(before.file).speed }
     return report(state.withPlayback(before.copy(positionMs = before.durationMs)), ended = true)
         .then { it.withPlayback(playback).step(speed?.let(EngineCommand::SetSpeed)) }
+        .then(::sleepBetweenFiles)
 }

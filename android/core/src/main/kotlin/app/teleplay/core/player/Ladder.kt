@@ -35,7 +35,7 @@ data class Ladder(
     /** Why a flawed step plays. */
     val advice: String? get() = if (busy) "The server is too busy to convert the picture." else plan?.advice
 
-    /** The server knows only the tracks inside the film. */
+    /** The server knows only the tracks that the plan lists. */
     val wish: Wish get() = Wish(audio, subtitle?.let { if (it < plan?.subtitles.orEmpty().size) it else NO_TRACK }, quality)
 
     /** The subtitle track that the server draws into the picture, or null. */

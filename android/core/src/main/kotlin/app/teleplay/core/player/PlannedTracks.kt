@@ -18,7 +18,8 @@ internal class PlannedTracks(private val playback: Playback, private val plan: P
     private val foundFiles = playback.tracks.subtitles.takeLast(playback.subtitles.size)
     private val foundInFilm = playback.tracks.subtitles.dropLast(playback.subtitles.size)
 
-    private val wantedAudio = ladder.audio ?: plan.chosenAudio
+    /** Without a converter, the server chooses a track of the film in place of one beside it. */
+    private val wantedAudio = ladder.audio?.takeUnless { plan.audio.getOrNull(it)?.external == true } ?: plan.chosenAudio
     private val chosenFile = playback.subtitles.withIndex().find { it.value.file.id == plan.chosenSubtitleFile }
     private val wantedSubtitle = ladder.subtitle ?: chosenFile?.let { plan.subtitles.size + it.index } ?: plan.chosenSubtitle
 
@@ -80,7 +81,9 @@ internal class PlannedTracks(private val playback: Playback, private val plan: P
 }
 
 /** The engine leaves out tracks whose codec it does not know. Then a track is recognised by its place among those of its language. */
-private fun List<Track>.counterpart(planned: List<PlanTrack>, number: Int): Track? {
+private fun List<Track>.counterpart(all: List<PlanTrack>, number: Int): Track? {
+    val planned = all.dropLastWhile { it.external }
+    if (number !in planned.indices) return null
     if (size == planned.size) return get(number)
     val language = planned[number].name.language
     val same = filter { it.name.language?.substringBefore('-') == language?.substringBefore('-') }

@@ -30,6 +30,8 @@ data class Playback(
     val ladder: Ladder = Ladder(),
     /** The chapters as the server has read them. A converted stream has none. */
     val serverChapters: List<Chapter>? = null,
+    val skipping: Skipping = Skipping(),
+    val episodeTitle: String? = file.work?.label,
     /** 0 = unknown. */
     val frameRate: Float = 0f,
     /** The subtitle files beside the film. */
@@ -39,6 +41,11 @@ data class Playback(
     /** The next episode. It starts by itself at [nextAt]. */
     val next: MediaFile? = null,
     val nextAt: Long? = null,
+    /** How many episodes have started by themselves since the last key or touch. */
+    val unattended: Int = 0,
+    /** Whether the episode has ended with the question "Still watching?". */
+    val asksIfWatching: Boolean = false,
+    val sleepTimer: SleepTimer? = null,
     /** Whether the position has come near the end, where the next file is prepared. */
     val nearEnd: Boolean = false,
     /** Only music has a queue. */
@@ -82,13 +89,9 @@ data class Playback(
     /** The file after this one, or with [by] = -1 the one before it. */
     fun following(by: Int): MediaFile? = if (queue != null) queue.following(file, by) else next.takeIf { by > 0 }
 
-    /** The title of the button that skips the current chapter, and the position to which it leads. */
-    val skippable: Pair<String, Long>?
-        get() {
-            val chapter = chapterAt(positionMs) ?: return null
-            val end = chapters.find { it.startMs > chapter.startMs }?.startMs ?: durationMs
-            return chapter.skipTitle?.takeIf { end - positionMs > 2_000 }?.let { it to end }
-        }
+    /** The chapter after the current one, or with [by] = -1 the one before it. Only books and music go by chapter. */
+    fun followingChapter(by: Int): Chapter? =
+        chapters.getOrNull(chapters.indexOfLast { it.startMs <= positionMs } + by).takeUnless { isVideo || recovery.stopped }
 }
 
 /** The songs in the order in which they play. [unshuffled] has their earlier order while they are shuffled. */

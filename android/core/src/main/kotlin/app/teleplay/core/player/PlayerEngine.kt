@@ -16,6 +16,9 @@ interface PlayerEngine {
     /** Sets the song that follows the loaded one without a gap, or with null none. An engine that cannot do this reports the end as usual. */
     fun loadNext(song: Pair<MediaFile, Media>?) = Unit
 
+    /** Gives the system the picture that the lock screen shows for a loaded song. */
+    fun showCover(fileId: Int, picture: ByteArray) = Unit
+
     fun run(command: EngineCommand)
 }
 

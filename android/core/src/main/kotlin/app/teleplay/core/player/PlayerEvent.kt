@@ -2,6 +2,7 @@ package app.teleplay.core.player
 
 import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.Plan
+import app.teleplay.core.api.Skippable
 import app.teleplay.core.api.Subtitle
 import app.teleplay.core.api.Wish
 import app.teleplay.core.state.Event
@@ -33,8 +34,13 @@ sealed interface PlayerEvent : Event {
 
     data object CancelSeek : PlayerEvent
 
-    /** Plays the next file, or with [by] = -1 the previous one. */
+    /** Plays the next file, or with [by] = -1 the previous one. Books and music with chapters go by chapter. */
     data class Skip(val by: Int) : PlayerEvent
+
+    /** Ends the countdown that the credits have started. */
+    data object WatchCredits : PlayerEvent
+
+    data class SetSleepTimer(val timer: SleepTimer?) : PlayerEvent
 
     data class PlayFromQueue(val song: MediaFile) : PlayerEvent
 
@@ -78,7 +84,9 @@ sealed interface PlayerEvent : Event {
         override val fileId: Int get() = file.id
     }
 
-    data class ChaptersFound(override val fileId: Int, val chapters: List<Chapter>) : Result
+    data class ChaptersFound(override val fileId: Int, val chapters: List<Chapter>, val skips: List<Skippable>? = null) : Result
+
+    data class EpisodeTitleFound(override val fileId: Int, val title: String) : Result
 
     data class NextFound(override val fileId: Int, val next: MediaFile?) : Result
 

@@ -18,7 +18,7 @@ import kotlin.random.Random
 
 private const val CONTROLS_MS = 5_000
 
-/** After this much of a song, Previous goes to its beginning. */
+/** After this much of a song or chapter, Previous goes to its beginning. */
 private const val RESTART_MS = 5_000
 
 internal fun AppState.withPlayback(playback: Playback) = copy(playback = playback)
@@ -62,10 +62,11 @@ private fun reduceEvent(state: AppState, event: PlayerEvent): Step {
 
         PlayerEvent.CancelSeek -> playback.seek?.let { handle(state, PlayerEvent.SeekTo(it.originMs)) }
 
-        is PlayerEvent.Skip -> when (val file = playback.following(event.by).takeUnless { event.by < 0 && playback.positionMs > RESTART_MS }) {
-            null -> if (event.by < 0) handle(state, PlayerEvent.SeekTo(0)) else null
-            else -> openInPlayer(state, file, file.startAt * 1_000L, queue)
-        }
+        is PlayerEvent.Skip -> skip(state, playback, event.by)
+
+        PlayerEvent.WatchCredits -> state.withPlayback(playback.copy(nextAt = null, skipping = playback.skipping.copy(watchesCredits = true))).step()
+
+        is PlayerEvent.SetSleepTimer -> state.withPlayback(playback.copy(sleepTimer = event.timer?.started(state.now))).step()
 
         is PlayerEvent.PlayFromQueue -> openInPlayer(state, event.song, 0, queue)
 
@@ -118,6 +119,19 @@ private fun reduceEvent(state: AppState, event: PlayerEvent): Step {
     } ?: state.step()
 }
 
+private fun skip(state: AppState, playback: Playback, by: Int): Step {
+    val startMs = playback.followingChapter(0)?.startMs ?: 0
+    val chapter = playback.followingChapter(by)
+    val file = playback.following(by)
+    return when {
+        by < 0 && playback.positionMs - startMs > RESTART_MS -> handle(state, PlayerEvent.SeekTo(startMs))
+        chapter != null -> handle(state, PlayerEvent.SeekTo(chapter.startMs))
+        file != null -> openInPlayer(state, file, if (file.isInBook) 0 else file.startAt * 1_000L, playback.queue)
+        by < 0 -> handle(state, PlayerEvent.SeekTo(0))
+        else -> state.step()
+    }
+}
+
 internal fun pressMediaKey(state: AppState, key: Key): Step? {
     val playback = state.playback ?: return null
     val event = when (key) {
@@ -146,14 +160,20 @@ private fun play(state: AppState, file: MediaFile, startMs: Long): Step {
     return openInPlayer(below.push(PlayerScreen), file, startMs, queue).then { it.step(queue?.let { ServerEffect.FindAlbum(file) }) }
 }
 
+/** An episode that is left for another one in its credits counts as watched. */
+private fun reportLeaving(state: AppState) = report(state, ended = state.playback?.run { reachedCredits && phase != Phase.Ended } == true)
+
 /** Replaces the open file. The screens stay, so that music continues behind them. */
-internal fun openInPlayer(state: AppState, file: MediaFile, startMs: Long, queue: Queue?): Step = report(state).then {
+internal fun openInPlayer(state: AppState, file: MediaFile, startMs: Long, queue: Queue?): Step = reportLeaving(state).then {
     val ladder = Ladder(quality = state.playback?.ladder?.quality)
     val locked = state.playback?.locked == true && queue == null
-    val playback = Playback(file, startMs, ladder = ladder, queue = queue, locked = locked, zoom = state.playback?.zoom ?: Zoom.Fit)
+    val timer = state.playback?.sleepTimer?.takeUnless { timer -> queue == null || timer.isOver(state.now) }
+    val playback = Playback(file, startMs, ladder = ladder, queue = queue, locked = locked, zoom = state.playback?.zoom ?: Zoom.Fit, sleepTimer = timer)
     val pausePrevious = EngineCommand.SetPlaying(false).takeIf { state.playback?.let { old -> old.phase != Phase.Ended } == true }
     val findNext = ServerEffect.FindNext(file).takeIf { queue == null }
-    it.withPlayback(playback).withControls().step(pausePrevious, it.prepare(playback, reload = false), findNext)
+    val findTitle = file.work?.takeIf { file.isEpisode }?.let { work -> ServerEffect.FindEpisodeTitle(file.id, work.id) }
+    val look = ServerEffect.BeginLook(file.id).takeIf { playback.isVideo && file.completed && startMs == 0L }
+    it.withPlayback(playback).withControls().step(pausePrevious, it.prepare(playback, reload = false), findNext, findTitle, look)
 }
 
 internal fun reload(state: AppState, playback: Playback): Step = state
@@ -193,6 +213,9 @@ private fun setPlaying(state: AppState, playback: Playback, playing: Boolean): S
     playing && playback.phase == Phase.Ended -> openInPlayer(state, playback.file, 0, playback.queue)
 
     playing == playback.playing -> state.step()
+
+    // The timer has run out during a pause.
+    playback.sleepTimer?.isOver(state.now) == true -> setPlaying(state, playback.copy(sleepTimer = null), playing)
 
     else -> state.withPlayback(playback.copy(playing = playing, nextAt = null, restored = false)).withControls()
         .step(EngineCommand.SetPlaying(playing).takeIf { playback.phase != Phase.Preparing })

@@ -1,5 +1,6 @@
 package app.teleplay.core.player
 
+import app.teleplay.core.api.Skippable
 import app.teleplay.core.store.TrackName
 
 /** [id] is the engine's name for the track, or null if only the server can deliver it. [format] is for people, such as "DTS 5.1". */
@@ -16,12 +17,12 @@ data class Track(
 )
 
 data class Chapter(val startMs: Long, val title: String?) {
-    /** The title of the button that skips this chapter, or null if it is part of the story. */
-    val skipTitle: String?
+    /** The [Skippable.kind] of this chapter, or null if it is part of the story. */
+    val skipKind: String?
         get() = when (title?.lowercase()?.trim { !it.isLetter() }) {
-            "intro", "opening", "op", "opening credits", "opening titles", "title sequence", "vorspann" -> "Skip intro"
-            "recap", "previously", "previously on" -> "Skip recap"
-            "credits", "end credits", "ending", "ed", "outro", "abspann" -> "Skip credits"
+            "intro", "opening", "op", "opening credits", "opening titles", "title sequence", "vorspann" -> Skippable.INTRO
+            "recap", "previously", "previously on" -> Skippable.RECAP
+            "credits", "end credits", "ending", "ed", "outro", "abspann" -> Skippable.CREDITS
             else -> null
         }
 }

@@ -11,6 +11,7 @@ import app.teleplay.core.api.Problem
 import app.teleplay.core.api.Server
 import app.teleplay.core.api.ServerAddress
 import app.teleplay.core.api.Session
+import app.teleplay.core.api.cover
 import app.teleplay.core.api.findServer
 import app.teleplay.core.api.orNull
 import app.teleplay.core.download.DownloadState
@@ -18,6 +19,7 @@ import app.teleplay.core.followLog
 import app.teleplay.core.player.EngineCommand
 import app.teleplay.core.player.Load
 import app.teleplay.core.player.LoadNext
+import app.teleplay.core.player.Phase
 import app.teleplay.core.player.PlayerEngine
 import app.teleplay.core.player.retryAt
 import app.teleplay.core.screen.AboutScreen
@@ -101,6 +103,7 @@ class App(
         val server = Server(http, Nodes(listOf(address.origin)))
         Login({ server.send(it) }, device.name, clock) { current.first { it.visible } }.steps().collect { dispatch(LoginProgress(it)) }
     }
+    private val covers = KeyedJobs<MediaFile>(scope) { song -> song.cover?.let { picture(it) }?.let { engine.showCover(song.id, it) } }
 
     init {
         scope.coroutineContext.job.invokeOnCompletion { log.close() }
@@ -142,6 +145,7 @@ class App(
         addressCheck.want((screen as? ServerScreen)?.takeIf { it.checking }?.typed)
         discovery.want(state.top.id.takeIf { state.top.screen is ServerScreen && state.visible })
         login.want((screen as? LoginScreen)?.let { it.server to it.attempt })
+        covers.want(state.playback?.takeIf { !it.isVideo && it.phase != Phase.Preparing }?.file)
         connection?.follow(state)
     }
 

@@ -13,6 +13,7 @@ import app.teleplay.core.api.orNull
 import app.teleplay.core.backoffMs
 import app.teleplay.core.player.PlayerEvent
 import app.teleplay.core.screen.FolderEvent
+import app.teleplay.core.screen.SettingsScreen
 import app.teleplay.core.screen.countOf
 import app.teleplay.core.state.AccountEvent
 import app.teleplay.core.state.Answer
@@ -31,6 +32,7 @@ import app.teleplay.core.store.Outbox
 import app.teleplay.core.store.StoredLogin
 import app.teleplay.core.store.Thumbnails
 import app.teleplay.core.store.jsonFile
+import kotlinx.coroutines.CompletableDeferred
 import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.SupervisorJob
 import kotlinx.coroutines.cancel
@@ -83,6 +85,15 @@ internal class Connection(login: StoredLogin, private val services: Services) {
         orNull { library.warm(file) }
     }
 
+    /** The stored history must not replace newer settings from the server. */
+    private val restored = CompletableDeferred<Unit>()
+
+    /** The settings are read again for each film and for their screen, because another device may have changed them. */
+    private val settings = KeyedJobs<Triple<Boolean, Int?, Boolean>>(scope) {
+        restored.await()
+        orNull { dispatch(AccountEvent.SettingsFound(library.playbackSettings())) }
+    }
+
     init {
         scope.launch { keepStored() }
         scope.launch(threads.io) { services.removeFromWatchNext { !it.startsWith(playLinkStart(account)) } }
@@ -106,6 +117,8 @@ internal class Connection(login: StoredLogin, private val services: Services) {
         queries.want(if (runningChanges > 0) emptySet() else state.queries.map { it to changes }.toSet())
         updates.want((state.online to state.onWifi).takeIf { state.visible })
         downloadsCheck.want(state.online.takeIf { state.visible })
+        val film = state.playback?.takeIf { it.isVideo }?.file?.id
+        settings.want(Triple(state.online, film, state.fullScreen.screen == SettingsScreen).takeIf { state.visible })
         warming.want(state.focusedFile?.takeIf { state.usesKeys && state.visible })
     }
 
@@ -168,6 +181,7 @@ internal class Connection(login: StoredLogin, private val services: Services) {
         val home = jsonFile<Content>(File(directory, if (account.isChild) "home-${account.viewKey}.json" else "home.json"))
         dispatch(withContext(threads.disk) { AccountEvent.Restored(history.read() ?: History(), home.read()) })
         launch { services.state.map { it.history }.distinctUntilChanged().drop(1).collect { withContext(threads.disk) { history.write(it) } } }
+        restored.complete(Unit)
         // Home changes with each report of a position. It is stored when the film has stopped.
         services.state.filter { it.playback?.playing != true }.mapNotNull { it.content(Query.Home) }.distinctUntilChanged().collect {
             withContext(threads.disk) { home.write(it) }
@@ -211,9 +225,20 @@ internal class Connection(login: StoredLogin, private val services: Services) {
 
             is ServerEffect.Warm -> scope.launch { orNull { library.warm(effect.file) } }
 
+            is ServerEffect.BeginLook -> scope.launch { orNull { library.beginLook(effect.fileId) } }
+
             is ServerEffect.Prepare -> request { files.prepare(effect) }
 
-            is ServerEffect.FindChapters -> request { orNull { PlayerEvent.ChaptersFound(effect.file.id, library.chapters(effect.file.id)) } }
+            is ServerEffect.ChangeSettings -> request { AccountEvent.SettingsFound(library.changePlaybackSettings(effect.autoplay, effect.skipIntros)) }
+
+            is ServerEffect.FindEpisodeTitle -> request {
+                val episode = orNull { library.load(Query.Details(effect.workId)) }?.allFiles?.find { it.id == effect.fileId }
+                episode?.work?.label?.let { PlayerEvent.EpisodeTitleFound(effect.fileId, it) }
+            }
+
+            is ServerEffect.FindChapters -> request {
+                orNull { library.chaptersAndSkips(effect.file.id) }?.let { (chapters, skips) -> PlayerEvent.ChaptersFound(effect.file.id, chapters, skips) }
+            }
 
             is ServerEffect.FindNext -> request { PlayerEvent.NextFound(effect.file.id, files.next(effect.file)) }
 

@@ -8,9 +8,11 @@ import app.teleplay.core.api.Query
 import app.teleplay.core.api.Server
 import app.teleplay.core.api.Subtitle
 import app.teleplay.core.api.Wish
+import app.teleplay.core.api.cover
 import app.teleplay.core.api.orNull
 import app.teleplay.core.api.subtitleOf
 import app.teleplay.core.api.subtitleToUtf8
+import app.teleplay.core.api.thumbnail
 import app.teleplay.core.backoffMs
 import app.teleplay.core.download.DownloadLimits
 import app.teleplay.core.download.DownloadSource
@@ -53,7 +55,7 @@ internal class Files(
     private val scope: CoroutineScope,
 ) {
     private val source = object : DownloadSource {
-        override suspend fun file(id: Int) = library.file(id).also { thumbnails.get(it) }
+        override suspend fun file(id: Int) = library.file(id).also { file -> setOfNotNull(file.thumbnail, file.cover).forEach { thumbnails.get(it) } }
 
         override suspend fun subtitles(film: MediaFile) = library.subtitles(film)
 
@@ -129,8 +131,7 @@ internal class Files(
     suspend fun next(file: MediaFile): MediaFile? = try {
         library.next(file.id)
     } catch (_: Problem) {
-        val episodes = downloaded().filter { file.series != null && it.series == file.series }.associateBy { it.season to it.episode }
-        episodes[file.season to file.episode?.plus(1)]?.takeIf { it.id != file.id }
+        nextEpisodeAmong(downloaded(), file)
     }
 
     /** Returns the songs of the album in their order, or else those of the folder. */
@@ -169,5 +170,14 @@ internal class Files(
     suspend fun location(file: MediaFile): String = if (downloads.finished(file.id) != null) downloads.path(file.id).path else remote(file).url()
 }
 
+/** Returns the episode that follows [file], or null if [files] lacks it. Only numbers that stand for dates may have gaps. */
+internal fun nextEpisodeAmong(files: List<MediaFile>, file: MediaFile): MediaFile? {
+    val last = file.work?.lastEpisode ?: file.episode ?: return null
+    val later = files.filter { file.series != null && it.series == file.series && it.season == file.season && (it.episode ?: 0) > last }
+    return later.minByOrNull { it.episode ?: 0 }?.takeIf { it.episode == last + 1 || last >= FIRST_DATE_NUMBER }
+}
+
+/** "e010100" is the first video of 1 January. */
+private const val FIRST_DATE_NUMBER = 10_100
 private const val PATIENCE_MS = 1_500L
 private const val CHECK_INTERVAL_MS = 600_000L

@@ -12,6 +12,7 @@ import app.teleplay.core.api.Series
 import app.teleplay.core.api.Work
 import app.teleplay.core.api.WorkFilter
 import app.teleplay.core.api.WorkKind
+import app.teleplay.core.api.cover
 import app.teleplay.core.api.thumbnail
 import app.teleplay.core.download.DownloadState
 import app.teleplay.core.player.PlayerEvent
@@ -64,7 +65,7 @@ internal fun AppState.fileCard(file: MediaFile, title: String = file.label) = It
         file.fileType == FileType.Image -> null
         else -> formatSize(file.fileSize)
     },
-    picture = file.thumbnail ?: file.work?.backdropUrl?.takeIf { file.playable }?.let(::Picture),
+    picture = file.cover ?: file.work?.backdropUrl?.takeIf { file.playable }?.let(::Picture),
     file = file,
     progress = file.progress,
     marks = listOfNotNull(
@@ -95,11 +96,11 @@ internal fun workCard(work: Work) = Item(
     file = work.play,
     work = work,
     progress = when {
-        work.watched -> null
-        work.kind == WorkKind.Series -> (work.watchedEpisodes.toFloat() / work.episodes).takeIf { work.watchedEpisodes > 0 }
+        work.book && work.songs > 1 -> null
+        work.kind == WorkKind.Series -> (work.watchedEpisodes.toFloat() / work.episodes).takeIf { work.watchedEpisodes > 0 && !work.watched }
         else -> work.play?.progress
     },
-    marks = listOfNotNull(Icon.Check.takeIf { work.watched && work.kind != WorkKind.Album }),
+    marks = listOfNotNull(Icon.Check.takeIf { work.watched && (work.book || work.kind != WorkKind.Album) }),
     menu = WorkMenu(work),
 )
 

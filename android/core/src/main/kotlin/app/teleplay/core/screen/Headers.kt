@@ -7,6 +7,7 @@ import app.teleplay.core.api.Work
 import app.teleplay.core.api.WorkKind
 import app.teleplay.core.api.WorkSource
 import app.teleplay.core.api.thumbnail
+import app.teleplay.core.player.Playback
 import app.teleplay.core.state.AppState
 import app.teleplay.core.state.Credit
 import app.teleplay.core.state.Focus
@@ -17,11 +18,12 @@ import app.teleplay.core.state.Page
 /** Only the songs that name no album have no title. */
 internal val Work.shownTitle: String get() = title.ifEmpty { "Other songs" }
 
-/** Returns "S1 E2" for an episode, "Part 2" for a part of a film, and else null. */
+/** Returns "S1 E2" for an episode, "S1 E1–3" for several, "Part 2" for a part of a film, and else null. */
 internal val MediaFile.placeInWork: String?
     get() = work?.run {
+        val range = lastEpisode?.takeIf { it > (episode ?: 0) }?.let { "–$it" }.orEmpty()
         when {
-            kind == WorkKind.Series && episode != null -> listOfNotNull(season?.let { "S$it" }, "E$episode").joinToString(" ")
+            kind == WorkKind.Series && episode != null -> listOfNotNull(season?.let { "S$it" }, "E$episode$range").joinToString(" ")
             role == "part" && part != null -> "Part $part"
             else -> null
         }
@@ -29,6 +31,19 @@ internal val MediaFile.placeInWork: String?
 
 /** What tells a file from the others of its work: "S1 E2 · The Ferry", "Part 2", "Director's Cut". */
 internal val MediaFile.titleInWork: String get() = song?.title ?: listOfNotNull(placeInWork, work?.label).joinToString(" · ").ifEmpty { label }
+
+/** Specials are season 0. */
+internal val MediaFile.seasonInWork: Int get() = if (work?.role == "special") 0 else work?.season ?: 1
+
+internal fun seasonTitle(season: Int) = if (season == 0) "Specials" else "Season $season"
+
+/** The name of the film or series, and the line below it with the episode and the chapter. */
+val Playback.titles: Pair<String, String>
+    get() {
+        val ofEpisode = file.work?.takeIf { file.isEpisode }?.let { listOfNotNull(it.title, file.placeInWork, episodeTitle) }
+        val parts = ofEpisode?.takeIf { it.size > 1 } ?: file.label.split(" · ")
+        return parts.first() to (parts.drop(1) + listOfNotNull(chapterAt(positionMs)?.title)).joinToString(" · ")
+    }
 
 /** The query that has the plot of a card. */
 internal val Item.detailsQuery: Query? get() = (work?.id ?: file?.work?.id)?.let(Query::Details)
@@ -56,14 +71,14 @@ fun Work.header(): Header {
     val amount = when (kind) {
         WorkKind.Film -> listOfNotNull(lengthOf(duration))
         WorkKind.Series -> listOfNotNull(countOf(seasons, "season").takeIf { seasons > 1 }, countOf(episodes, "episode").takeIf { episodes > 0 })
-        WorkKind.Album -> listOfNotNull(countOf(songs, "song").takeIf { songs > 0 }, lengthOf(duration))
+        WorkKind.Album -> listOfNotNull(if (book) "Audiobook" else countOf(songs, "song").takeIf { songs > 0 }, lengthOf(duration))
     }
     val cover = (posterUrl?.let(::Picture) ?: thumbnail).takeIf { kind == WorkKind.Album }
     return Header(
         title = shownTitle,
         subtitle = artist,
         age = minAge?.let { "$it+" },
-        facts = listOfNotNull(year?.toString()) + amount + genres.take(MAX_GENRES),
+        facts = (listOfNotNull(year?.toString()) + amount + genres.take(MAX_GENRES)).distinct(),
         badges = play?.badges.orEmpty(),
         plot = plot,
         backdrop = backdropUrl?.let(::Picture) ?: thumbnail.takeIf { cover == null },
@@ -81,6 +96,6 @@ private fun WorkSource.credit() = when (provider) {
     else -> null
 }
 
-private fun lengthOf(seconds: Double) = formatLength((seconds * 1_000).toLong()).takeIf { seconds > 0 }
+internal fun lengthOf(seconds: Double) = formatLength((seconds * 1_000).toLong()).takeIf { seconds > 0 }
 
 private const val MAX_GENRES = 2

@@ -46,7 +46,8 @@ data object HomeScreen : Screen {
 
     private fun card(state: AppState, file: MediaFile): Item {
         val card = state.playCard(file, file.work?.title?.ifEmpty { null } ?: file.label)
-        return card.copy(detail = listOfNotNull(file.placeInWork, card.detail).joinToString(" · "))
+        val place = if (file.isInBook) file.titleInWork.takeIf { it != card.title } else file.placeInWork
+        return card.copy(detail = listOfNotNull(place, card.detail).joinToString(" · "))
     }
 
     /** A phone has no room for the walls among its tabs, and no focus that a header could describe. */

@@ -28,18 +28,24 @@ data class FileMenu(val file: MediaFile) : Dialog {
         val ids = setOf(file.id)
         val owned = state.canChange && file.userId == state.account?.userId
         val screen = state.fullScreen.screen
+        val home = state.content(Query.Home).takeIf { screen == HomeScreen }
+        val row = when {
+            file.startAt > 0 || home?.continueWatching.orEmpty().any { it.id == file.id } -> "Continue watching"
+            home?.nextUp.orEmpty().any { it.id == file.id } -> "Next up"
+            else -> null
+        }
         val items = listOf(
             Item("Select", FolderEvent.Toggle(file)).takeIf { screen is FolderScreen && !state.isTv },
             Item("Play from the beginning", PlayerEvent.Play(file, 0)).takeIf { file.playable },
             file.work?.takeIf {
                 it.id != (screen as? WorkScreen)?.work?.id
-            }?.let { Item("Go to the ${it.kind.name.lowercase()}", AppEvent.Open(WorkScreen(it.toWork()))) },
+            }?.let { Item("Go to the ${if (it.book) "book" else it.kind.name.lowercase()}", AppEvent.Open(WorkScreen(it.toWork()))) },
             state.keepItem(KeepTarget(fileId = file.id), file.label, file.kept)?.copy(icon = null).takeIf { file.playable },
             Item("Add to the queue", PlayerEvent.Enqueue(file)).takeIf { file.fileType == FileType.Audio && state.playback?.queue != null },
             Item(if (file.favorite) "Remove from favourites" else "Add to favourites", change(Change.Favourite(ids, !file.favorite)), "favourite"),
             Item(if (file.completed) "Mark as not watched" else "Mark as watched", change(Change.Watched(ids, !file.completed)), "watched")
                 .takeIf { file.fileType == FileType.Video },
-            Item("Remove from Continue watching", change(Change.ForgetPosition(file.id))).takeIf { file.startAt > 0 },
+            row?.let { Item("Remove from $it", change(Change.Dismiss(file))) },
             Item("Download", startDownloads(listOf(file))).takeIf { !state.isTv && state.downloads.none { it.file.id == file.id } },
             Item("Open in another app", AppEvent.Run(ServerEffect.OpenElsewhere(file, file.startAt * 1_000L))),
             Item("Jump to a letter", AppEvent.Open(LettersDialog)).takeIf { screen is FolderScreen && screen.hasLetters(state) },

@@ -1,12 +1,17 @@
 package app.teleplay.core.screen
 
+import app.teleplay.core.api.MediaFile
+import app.teleplay.core.api.Query
 import app.teleplay.core.player.PlayerEvent
+import app.teleplay.core.player.SleepTimer
 import app.teleplay.core.player.Track
 import app.teleplay.core.player.Zoom
+import app.teleplay.core.player.isOver
 import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.AppState
 import app.teleplay.core.state.Dialog
 import app.teleplay.core.state.Event
+import app.teleplay.core.state.Focus
 import app.teleplay.core.state.Icon
 import app.teleplay.core.state.Item
 import app.teleplay.core.state.Page
@@ -44,6 +49,7 @@ data object DelayDialog : Dialog {
     }
 }
 
+/** The chapters of the open file. In a book, the other files stand before and after them. */
 data object ChaptersDialog : Dialog {
     override fun page(state: AppState): Page {
         val playback = state.playback
@@ -57,7 +63,65 @@ data object ChaptersDialog : Dialog {
                 selected = current,
             )
         }
-        return menuPage("Chapters", items.ifEmpty { listOf(Item("Close", AppEvent.Close)) })
+        val all = playback?.queue?.songs?.takeIf { playback.file.isInBook }?.flatMap {
+            if (it.id == playback.file.id && items.isNotEmpty()) items else listOf(state.queueItem(it, it.titleInWork))
+        } ?: items
+        return menuPage("Chapters", all.ifEmpty { listOf(Item("Close", AppEvent.Close)) })
+    }
+}
+
+/** The episodes of the season that is playing, each once. */
+data class EpisodesDialog(val workId: Int) : Dialog {
+    private val query = Query.Details(workId)
+
+    override fun queries(focus: Focus) = listOf(query)
+
+    override fun page(state: AppState): Page {
+        val open = state.playback?.file
+        val season = open?.seasonInWork ?: 1
+        val files = state.details(query)?.mainFiles.orEmpty().filter { it.seasonInWork == season }
+        val items = files.oneVersionEach(open).map {
+            val isOpen = it.id == open?.id
+            val detail = if (isOpen) "Playing" else it.timeLeft ?: if (it.completed) "Watched" else lengthOf(it.duration)
+            Item(it.titleInWork, if (isOpen) AppEvent.Close else resume(it), "file ${it.id}", detail = detail, selected = isOpen)
+        }
+        val note = if (query in state.answers) state.answers[query]?.problem?.message else "Loading…"
+        return menuPage(seasonTitle(season), items.ifEmpty { listOf(Item("Close", AppEvent.Close)) }, note)
+    }
+}
+
+/** Of the versions of an episode, it keeps [preferred] or else the first, which is the best. */
+private fun List<MediaFile>.oneVersionEach(preferred: MediaFile?) = groupBy { (it.placeInWork ?: "file ${it.id}") to it.work?.part }.values
+    .map { versions -> versions.find { it.id == preferred?.id } ?: versions.first() }
+
+internal val AppState.speed: Float get() = playback?.let { history.choiceFor(it.file).speed } ?: 1f
+
+private fun formatSpeed(speed: Float) = "${speed.toString().removeSuffix(".0")} ×"
+
+data object SpeedDialog : Dialog {
+    override fun page(state: AppState): Page {
+        val speeds = listOf(0.5f, 0.75f, 1f, 1.25f, 1.5f, 1.75f, 2f)
+        return menuPage("Speed", speeds.map { Item(formatSpeed(it), PlayerEvent.SetSpeed(it), selected = it == state.speed) })
+    }
+}
+
+private val AppState.endOfChapter: String get() = if (playback?.file?.isInBook == true) "End of the chapter" else "End of the song"
+
+private val AppState.sleepTimer: SleepTimer? get() = playback?.sleepTimer?.takeUnless { it.isOver(now) }
+
+/** When the sleep timer pauses, or null if it is off. */
+internal val AppState.sleepNote: String?
+    get() = sleepTimer?.let { if (it is SleepTimer.After) "${(it.endsAt - now + 59_999) / 60_000} min" else endOfChapter }
+
+data object SleepDialog : Dialog {
+    override fun page(state: AppState): Page {
+        val timer = state.sleepTimer
+        val off = Item("Off", PlayerEvent.SetSleepTimer(null), selected = timer == null)
+        val times = listOf(5, 15, 30, 45, 60).map {
+            Item("$it minutes", PlayerEvent.SetSleepTimer(SleepTimer.After(it)), selected = it == (timer as? SleepTimer.After)?.minutes)
+        }
+        val atEnd = Item(state.endOfChapter, PlayerEvent.SetSleepTimer(SleepTimer.EndOfChapter), selected = timer == SleepTimer.EndOfChapter)
+        return menuPage("Sleep timer", listOf(off) + times + atEnd)
     }
 }
 
@@ -74,26 +138,25 @@ data object QualityDialog : Dialog {
     }
 }
 
+private fun AppState.queueItem(song: MediaFile, title: String) =
+    Item(title, PlayerEvent.PlayFromQueue(song), "file ${song.id}", detail = formatTime(song.durationMs), selected = song.id == playback?.file?.id)
+
 data object QueueDialog : Dialog {
     override fun page(state: AppState): Page {
-        val items = state.playback?.queue?.songs.orEmpty().map {
-            Item(it.label, PlayerEvent.PlayFromQueue(it), "file ${it.id}", detail = formatTime(it.durationMs), selected = it.id == state.playback?.file?.id)
-        }
+        val items = state.playback?.queue?.songs.orEmpty().map { state.queueItem(it, it.label) }
         return menuPage("Queue", items.ifEmpty { listOf(Item("Close", AppEvent.Close)) })
     }
 }
 
 data object PlayerMenu : Dialog {
     override fun page(state: AppState): Page {
-        fun name(speed: Float) = "${speed.toString().removeSuffix(".0")} ×"
-        val speed = state.playback?.let { state.history.choiceFor(it.file).speed } ?: 1f
-        val speeds = listOf(0.5f, 0.75f, 1f, 1.25f, 1.5f, 1.75f, 2f).map { Item(name(it), PlayerEvent.SetSpeed(it), selected = it == speed) }
         val ladder = state.playback?.ladder
         val quality = ladder?.quality?.let { "${it}p" } ?: "Best"
         val zoom = state.playback?.takeIf { it.isVideo }?.zoom
         val zooms = Zoom.entries.map { Item(it.title, PlayerEvent.SetZoom(it), selected = it == zoom) }
         val items = listOf(
-            Item("Speed", AppEvent.Open(Choice("Speed", speeds)), icon = Icon.Speed, detail = name(speed)),
+            Item("Speed", AppEvent.Open(SpeedDialog), icon = Icon.Speed, detail = formatSpeed(state.speed)),
+            Item("Sleep timer", AppEvent.Open(SleepDialog), icon = Icon.Sleep, detail = state.sleepNote ?: "Off").takeIf { state.playback?.isVideo == false },
             Item("Quality", AppEvent.Open(QualityDialog), icon = Icon.Film, detail = quality).takeIf { ladder?.plan != null },
             zoom?.let { Item("Zoom", AppEvent.Open(Choice("Zoom", zooms)), icon = Icon.Photo, detail = it.title) },
             Item("Open in another player", PlayerEvent.OpenElsewhere, icon = Icon.Play),

@@ -3,6 +3,11 @@ package app.teleplay.core.screen
 import app.teleplay.core.player.Phase
 import app.teleplay.core.player.Playback
 import app.teleplay.core.player.PlayerEvent
+import app.teleplay.core.player.hasNextEpisode
+import app.teleplay.core.player.inLastCredits
+import app.teleplay.core.player.reachedCredits
+import app.teleplay.core.player.seekPast
+import app.teleplay.core.player.skippable
 import app.teleplay.core.player.withControls
 import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.AppState
@@ -31,7 +36,7 @@ data object PlayerScreen : Screen {
 
     override fun page(state: AppState): Page {
         val playback = state.playback ?: return Page(null, listOf(PageRow(PROMPT, RowStyle.Buttons, listOf(Item("Back", AppEvent.Close)))))
-        val skip = playback.skippable?.let { PageRow(PROMPT, RowStyle.Buttons, listOf(Item(it.first, PlayerEvent.SeekTo(it.second)))) }
+        val skip = skipButtons(state, playback).takeIf { it.isNotEmpty() }?.let { PageRow(PROMPT, RowStyle.Buttons, it) }
         val timeline = PageRow(TIMELINE, RowStyle.Buttons, listOf(Item("Position", PlayerEvent.SetPlaying(!playback.playing))), text = endTime(state, playback))
         val unlock = PageRow(PROMPT, RowStyle.Buttons, listOf(Item("Unlock", PlayerEvent.Lock(false), icon = Icon.Lock)))
         val rows = when {
@@ -44,9 +49,26 @@ data object PlayerScreen : Screen {
         return Page(playback.file.label, rows, playback.recovery.note.takeUnless { playback.recovery.stopped })
     }
 
+    /** Before a scene after the credits, the first button leads to that scene. */
+    private fun skipButtons(state: AppState, playback: Playback): List<Item> {
+        val part = playback.skippable ?: return emptyList()
+        val skip = Item("Skip ${part.kind}", playback.seekPast(part))
+        val seconds = playback.countdown(state.now)
+        val next = Item(if (seconds == null) "Next episode" else "Next in $seconds s", PlayerEvent.Skip(1), "next", Icon.Next)
+        return when {
+            !playback.hasNextEpisode || !(playback.reachedCredits || playback.inLastCredits) -> listOf(skip)
+            !playback.inLastCredits -> listOf(skip, next)
+            playback.skipping.watchesCredits -> emptyList()
+            else -> listOf(next, Item("Watch credits", PlayerEvent.WatchCredits))
+        }
+    }
+
+    private fun Playback.countdown(now: Long): Long? = nextAt?.let { (it - now + 999) / 1_000 }
+
     private fun endTime(state: AppState, playback: Playback): String? {
-        if (!playback.isVideo || playback.durationMs <= 0 || !playback.showsControls(state.now)) return null
-        val leftMs = (playback.durationMs - playback.shownMs) / state.history.choiceFor(playback.file).speed
+        if (!playback.isVideo) return state.sleepNote?.let { "Sleep timer: $it" }
+        if (playback.durationMs <= 0 || !playback.showsControls(state.now)) return null
+        val leftMs = (playback.durationMs - playback.shownMs) / state.speed
         return "Ends at " + DateFormat.getTimeInstance(DateFormat.SHORT).format(Date(state.now + leftMs.toLong()))
     }
 
@@ -62,21 +84,39 @@ data object PlayerScreen : Screen {
     }
 
     private fun ending(state: AppState, playback: Playback): PageRow {
-        val seconds = playback.nextAt?.let { (it - state.now + 999) / 1_000 }
-        val buttons = listOf(Item("Play now", PlayerEvent.Skip(1), icon = Icon.Play), Item("Close", PlayerEvent.Stop))
-        return PageRow(PROMPT, RowStyle.Message, buttons, if (seconds == null) "Next" else "Next in $seconds s", playback.next?.label)
+        val title = if (playback.asksIfWatching) "Still watching?" else playback.countdown(state.now)?.let { "Next in $it s" } ?: "Next"
+        val play = Item(if (playback.asksIfWatching) "Keep watching" else "Play now", PlayerEvent.Skip(1), icon = Icon.Play)
+        return PageRow(PROMPT, RowStyle.Message, listOf(play, Item("Close", PlayerEvent.Stop)), title, playback.next?.label)
     }
 
+    private fun opens(title: String, icon: Icon, dialog: Dialog) = Item(title, AppEvent.Open(dialog), icon = icon)
+
+    private fun Playback.playButton() = Item(if (playing) "Pause" else "Play", PlayerEvent.SetPlaying(!playing), "play", if (playing) Icon.Pause else Icon.Play)
+
+    private fun Playback.nextButton() = Item("Next", PlayerEvent.Skip(1), icon = Icon.Next).takeIf { following(1) != null || followingChapter(1) != null }
+
+    /** A finger cannot find a sentence on a timeline of ten hours, so a phone has buttons for short jumps. A remote control has its arrows. */
+    private fun bookControls(state: AppState, playback: Playback) = listOfNotNull(
+        playback.playButton(),
+        if (state.isTv) Item("Previous", PlayerEvent.Skip(-1), icon = Icon.Previous) else Item("30 s back", PlayerEvent.SeekBy(-30_000), icon = Icon.Rewind),
+        if (state.isTv) playback.nextButton() else Item("30 s forward", PlayerEvent.SeekBy(30_000), icon = Icon.Forward),
+        opens("Chapters", Icon.Chapters, ChaptersDialog).takeIf { playback.chapters.isNotEmpty() || playback.queue?.songs.orEmpty().size > 1 },
+        opens("Speed", Icon.Speed, SpeedDialog).copy(selected = state.speed != 1f),
+        opens("Sleep timer", Icon.Sleep, SleepDialog).copy(selected = state.sleepNote != null),
+        opens("More", Icon.More, PlayerMenu),
+    )
+
     private fun controls(state: AppState, playback: Playback): List<Item> {
-        fun opens(title: String, icon: Icon, dialog: Dialog) = Item(title, AppEvent.Open(dialog), icon = icon)
+        if (playback.file.isInBook) return bookControls(state, playback)
         val queue = playback.queue
         return listOfNotNull(
-            Item(if (playback.playing) "Pause" else "Play", PlayerEvent.SetPlaying(!playback.playing), "play", if (playback.playing) Icon.Pause else Icon.Play),
+            playback.playButton(),
             queue?.let { Item("Previous", PlayerEvent.Skip(-1), icon = Icon.Previous) },
-            playback.following(1)?.let { Item("Next", PlayerEvent.Skip(1), icon = Icon.Next) },
+            playback.nextButton(),
             queue?.let { Item("Shuffle", PlayerEvent.ToggleShuffle, icon = Icon.Shuffle, selected = it.shuffled) },
             queue?.let { Item("Repeat", PlayerEvent.ToggleRepeat, icon = Icon.Repeat, selected = it.repeats) },
             queue?.let { opens("Queue", Icon.Chapters, QueueDialog) },
+            playback.file.work?.takeIf { playback.file.isEpisode }?.let { opens("Episodes", Icon.Series, EpisodesDialog(it.id)) },
             opens("Subtitles", Icon.Subtitles, SubtitlesDialog).takeIf { playback.isVideo },
             opens("Sound", Icon.Sound, SoundDialog).takeIf { playback.audioTracks.size > 1 },
             opens("Chapters", Icon.Chapters, ChaptersDialog).takeIf { playback.chapters.isNotEmpty() },
@@ -92,12 +132,15 @@ data object PlayerScreen : Screen {
         val asks = playback.locked || state.page.rows.first().style == RowStyle.Message
         val shown = playback.showsControls(state.now)
         val row = state.top.focus.row
+        val neighbour = state.top.focus.move(state.page, key).takeIf { row == PROMPT && it.row == PROMPT && it.index != state.top.focus.index }
         return when {
             key == Key.Back -> back(state, playback, asks)
 
             asks -> null
 
             key == Key.Menu -> state.push(PlayerMenu).step()
+
+            neighbour != null && playback.seek == null -> state.withFocus(neighbour).step()
 
             (key == Key.Left || key == Key.Right) && row != CONTROLS ->
                 handle(state, PlayerEvent.SeekStep(if (key == Key.Left) -1 else 1)).then { it.focusOn(TIMELINE).step() }

@@ -12,6 +12,7 @@ import app.teleplay.core.state.PageRow
 import app.teleplay.core.state.ProfileEvent
 import app.teleplay.core.state.RowStyle
 import app.teleplay.core.state.Screen
+import app.teleplay.core.state.ServerEffect
 import app.teleplay.core.store.Account
 import app.teleplay.core.store.Preferences
 import app.teleplay.core.store.SubtitleStyle
@@ -21,8 +22,10 @@ data object SettingsScreen : Screen {
         val now = state.preferences
         fun switch(title: String, value: Boolean, changed: Preferences) = Item(title, AppEvent.SetPreferences(changed), detail = onOff(value))
         fun limitName(gb: Int) = if (gb == 0) "No limit" else "$gb GB"
+        val settings = state.history.settings
         val playing = subtitleSettings(now) + listOfNotNull(
-            switch("Play the next episode", now.playNextEpisode, now.copy(playNextEpisode = !now.playNextEpisode)),
+            Item("Play the next episode", setAutoplay(state), detail = onOff(state.autoplay)),
+            settings?.skipIntros?.let { Item("Skip intros automatically", AppEvent.Run(ServerEffect.ChangeSettings(skipIntros = !it)), detail = onOff(it)) },
             switch("Match the film's frame rate", now.matchFrameRate, now.copy(matchFrameRate = !now.matchFrameRate)).takeIf { state.isTv },
             switch("Pass surround sound to the receiver", now.passthrough, now.copy(passthrough = !now.passthrough)).takeIf { state.isTv },
         )
@@ -49,6 +52,11 @@ data object SettingsScreen : Screen {
         )
         return Page("Settings", rows, state.account?.let { "${it.shownName} at ${it.server.origin}" })
     }
+}
+
+private fun setAutoplay(state: AppState) = when (state.history.settings?.canChangeAutoplay) {
+    false -> AppEvent.Notify("An adult can change this in the web app, in this profile's settings.")
+    else -> AccountEvent.SetAutoplay(!state.autoplay)
 }
 
 private fun accountItems(state: AppState): List<Item> {

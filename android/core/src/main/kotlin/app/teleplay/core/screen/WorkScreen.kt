@@ -63,12 +63,11 @@ data class WorkScreen(val work: Work, val season: Int? = null) : Screen {
 
     /** The page opens at the season and the episode that come next. Specials come last. */
     private fun episodes(state: AppState, series: Work): List<PageRow> {
-        fun seasonOf(file: MediaFile) = if (file.work?.role == "special") 0 else file.work?.season ?: 1
-        val seasons = series.mainFiles.groupBy(::seasonOf)
+        val seasons = series.mainFiles.groupBy { it.seasonInWork }
         val numbers = seasons.keys.sortedBy { if (it == 0) Int.MAX_VALUE else it }
-        val open = (listOfNotNull(season, series.play?.let(::seasonOf)) + numbers).find { it in seasons } ?: return emptyList()
+        val open = (listOfNotNull(season, series.play?.seasonInWork) + numbers).find { it in seasons } ?: return emptyList()
         val files = seasons.getValue(open)
-        val buttons = numbers.map { Item(if (it == 0) "Specials" else "Season $it", ShowSeason(it), selected = it == open) }
+        val buttons = numbers.map { Item(seasonTitle(it), ShowSeason(it), selected = it == open) }
         val next = files.indexOfFirst { it.id == series.play?.id }.coerceAtLeast(0)
         return listOf(
             PageRow("seasons", RowStyle.Tools, buttons, start = numbers.indexOf(open)),
@@ -97,7 +96,10 @@ data class WorkMenu(val work: Work) : Dialog {
 private fun AppState.commands(work: Work): List<Item> {
     val file = work.play ?: return emptyList()
     val isFilm = work.kind == WorkKind.Film
-    val play = listOfNotNull(if (file.startAt > 0) "Resume" else "Play", file.placeInWork).joinToString(" ")
+    val first = work.mainFiles.firstOrNull()?.takeIf { work.book } ?: file
+    val started = file.startAt > 0 || first.id != file.id
+    val left = if (work.book) work.timeLeftFrom(file).takeIf { started } else file.timeLeft
+    val play = listOfNotNull(if (started) "Resume" else "Play", file.placeInWork).joinToString(" ")
     val versions = work.filesAs("version").map {
         Item(
             it.work?.label ?: it.fileName,
@@ -115,8 +117,8 @@ private fun AppState.commands(work: Work): List<Item> {
     val download =
         Question("Download ${countOf(missing.size, "file")}?", formatSize(missing.sumOf { it.fileSize }), "Download", startDownloads(missing), risky = false)
     return listOfNotNull(
-        Item(play, resume(file), "play", Icon.Play, file.timeLeft, file = file),
-        Item("From the start", PlayerEvent.Play(file, 0), icon = Icon.Previous).takeIf { file.startAt > 0 },
+        Item(play, resume(file), "play", Icon.Play, left, file = file),
+        Item("From the start", PlayerEvent.Play(first, 0), icon = Icon.Previous).takeIf { started },
         Item("Versions", AppEvent.Open(Choice("Versions", versions)), icon = Icon.Versions).takeIf { versions.size > 1 },
         watchedItem(work, ids).takeIf { ids.isNotEmpty() && work.kind != WorkKind.Album },
         Item(
@@ -131,6 +133,9 @@ private fun AppState.commands(work: Work): List<Item> {
         work.plot?.takeIf { isTv && it.length > SHOWN_PLOT_LENGTH }?.let { Item("Plot", AppEvent.Open(Information(work.title, it)), icon = Icon.Chapters) },
     )
 }
+
+/** The rest of a book, or null until its details have arrived. */
+private fun Work.timeLeftFrom(file: MediaFile) = lengthOf(mainFiles.dropWhile { it.id != file.id }.sumOf { it.duration } - file.startAt)?.let { "$it left" }
 
 /** A series asks first, because the marks of its episodes cannot be restored. */
 private fun watchedItem(work: Work, ids: Set<Int>): Item {

@@ -33,6 +33,14 @@ internal fun reduceAccount(state: AppState, event: AccountEvent): Step = when (e
         state.copy(history = event.history, answers = answers).step()
     }
 
+    is AccountEvent.SettingsFound -> state.copy(history = state.history.copy(settings = event.settings)).step()
+
+    is AccountEvent.SetAutoplay -> {
+        val onServer = state.history.settings != null
+        state.copy(preferences = state.preferences.copy(playNextEpisode = event.on || onServer))
+            .step(ServerEffect.ChangeSettings(autoplay = event.on).takeIf { onServer })
+    }
+
     is AccountEvent.Moved -> {
         val text = "@${event.server.bot} responds at ${event.server.origin}. Agree only on your own network, because this address gets your login."
         state.push(Question("Use a new address?", text, "Use it", AppEvent.Run(ServerEffect.UseAddress(event.server.origin)))).step()

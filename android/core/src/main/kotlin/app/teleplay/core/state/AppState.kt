@@ -72,6 +72,9 @@ data class AppState(
     /** Whether the server lets this login change the library. Every login may change its own positions, marks and favourites. */
     val canChange: Boolean get() = account?.watchOnly != true
 
+    /** Whether the next episode starts by itself. */
+    val autoplay: Boolean get() = preferences.playNextEpisode && history.settings?.autoplay != false
+
     val downloadsAllowed: Boolean get() = online && (onWifi || !preferences.wifiOnly)
 
     fun content(query: Query): Content? = answers[query]?.content

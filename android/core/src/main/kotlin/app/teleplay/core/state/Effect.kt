@@ -38,9 +38,19 @@ sealed interface ServerEffect : Effect {
 
     data class SaveProgress(val report: Report) : ServerEffect
 
+    /** Says that a watched film begins to play. The server then counts the seconds that really play, so that a short look with a seek changes nothing. */
+    data class BeginLook(val fileId: Int) : ServerEffect
+
     /** Finds the subtitles of a file. With [reload] it also reads the file's details again, and with a [wish] it asks for a plan. */
     data class Prepare(val file: MediaFile, val reload: Boolean, val wish: Wish?, val passthrough: Boolean) : ServerEffect
 
+    /** Changes the profile's settings that are not null. */
+    data class ChangeSettings(val autoplay: Boolean? = null, val skipIntros: Boolean? = null) : ServerEffect
+
+    /** Only the details of a series have the titles from NFO files and look-ups. */
+    data class FindEpisodeTitle(val fileId: Int, val workId: Int) : ServerEffect
+
+    /** Finds the chapters and the skips of a file. */
     data class FindChapters(val file: MediaFile) : ServerEffect
 
     data class FindNext(val file: MediaFile) : ServerEffect

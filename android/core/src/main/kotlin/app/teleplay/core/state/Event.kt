@@ -3,6 +3,7 @@ package app.teleplay.core.state
 import app.teleplay.core.api.Change
 import app.teleplay.core.api.Content
 import app.teleplay.core.api.MediaFile
+import app.teleplay.core.api.PlaybackSettings
 import app.teleplay.core.api.Query
 import app.teleplay.core.api.ServerAddress
 import app.teleplay.core.download.Download
@@ -76,6 +77,10 @@ sealed interface AccountEvent : Event {
 
     /** What was stored for the current profile has been read. */
     data class Restored(val history: History, val home: Content?) : AccountEvent
+
+    data class SettingsFound(val settings: PlaybackSettings) : AccountEvent
+
+    data class SetAutoplay(val on: Boolean) : AccountEvent
 
     /** The server does not respond, and a machine on this network says that it is the server. Anybody could say so. */
     data class Moved(val server: ServerAddress) : AccountEvent

@@ -3,6 +3,7 @@ package app.teleplay.core.state
 import app.teleplay.core.api.MediaFile
 import app.teleplay.core.player.PlayerEvent
 import app.teleplay.core.player.followVisibility
+import app.teleplay.core.player.noteInput
 import app.teleplay.core.player.pressMediaKey
 import app.teleplay.core.player.reducePlayer
 import app.teleplay.core.player.tickPlayer
@@ -14,7 +15,7 @@ import app.teleplay.core.store.Preferences
 
 /** Returns what follows from an event. Before and afterwards the focus is on an item of the top page, which also depends on the time. */
 fun reduce(state: AppState, event: Event, now: Long): Step =
-    noteAbsence(state.copy(now = now), event).then { handle(it.settled(), event) }.then { it.settled().step() }
+    noteAbsence(state.copy(now = now), event).then { handle(it.noteInput(event).settled(), event) }.then { it.settled().step() }
 
 fun initialState(isTv: Boolean, accounts: List<Account>, preferences: Preferences): AppState {
     val account = accounts.find { !it.locked }

@@ -1,6 +1,7 @@
 package app.teleplay.core.store
 
 import app.teleplay.core.api.MediaFile
+import app.teleplay.core.api.PlaybackSettings
 import kotlinx.serialization.Serializable
 
 @Serializable
@@ -11,6 +12,7 @@ enum class SubtitleStyle(val title: String) { Outline("White with outline"), Box
 data class Preferences(
     val subtitlePercent: Int = 100,
     val subtitleStyle: SubtitleStyle = SubtitleStyle.Outline,
+    /** With false, this device never plays the next episode by itself. Settings sets that only if the server is too old for [PlaybackSettings]. */
     val playNextEpisode: Boolean = true,
     val matchFrameRate: Boolean = false,
     val passthrough: Boolean = true,
@@ -33,17 +35,25 @@ data class TrackChoice(val audio: TrackName? = null, val subtitle: TrackName? = 
 
 /** What the app remembers for one profile. */
 @Serializable
-data class History(val searches: List<String> = emptyList(), val choices: Map<String, TrackChoice> = emptyMap()) {
+data class History(
+    val searches: List<String> = emptyList(),
+    val choices: Map<String, TrackChoice> = emptyMap(),
+    /** The server's last answer, which also holds for downloads without a network. It is null if the server is too old for these settings. */
+    val settings: PlaybackSettings? = null,
+) {
     fun withSearch(text: String) = copy(searches = (listOf(text) + searches).distinctBy { it.lowercase() }.take(MAX_SEARCHES))
 
-    fun choiceFor(file: MediaFile): TrackChoice = choices[keyOf(file)] ?: TrackChoice()
+    fun choiceFor(file: MediaFile): TrackChoice = choices[keyOf(file)] ?: choices[groupOf(file)] ?: TrackChoice()
 
     fun withChoice(file: MediaFile, change: (TrackChoice) -> TrackChoice): History {
         val all = choices - keyOf(file) + (keyOf(file) to change(choiceFor(file)))
         return copy(choices = all.toList().takeLast(MAX_CHOICES).toMap())
     }
 
-    private fun keyOf(file: MediaFile) = file.series?.let { "series " + it.lowercase() } ?: "${file.fileType} ${file.folderId}"
+    /** A book may have several folders, or share one with other books. */
+    private fun keyOf(file: MediaFile) = if (file.isInBook) "book ${file.work?.title}" else groupOf(file)
+
+    private fun groupOf(file: MediaFile) = file.series?.let { "series " + it.lowercase() } ?: "${file.fileType} ${file.folderId}"
 }
 
 private const val MAX_SEARCHES = 6

@@ -5,6 +5,7 @@ import app.teleplay.core.testing.Demo
 import app.teleplay.core.testing.Driver
 import app.teleplay.core.testing.FakeNode
 import app.teleplay.core.testing.errorResponse
+import app.teleplay.core.testing.film
 import app.teleplay.core.testing.test
 import kotlinx.coroutines.flow.produceIn
 import kotlinx.coroutines.runBlocking
@@ -13,6 +14,8 @@ import org.junit.jupiter.api.Assertions.assertFalse
 import org.junit.jupiter.api.Assertions.assertNull
 import org.junit.jupiter.api.Assertions.assertTrue
 import org.junit.jupiter.api.Test
+import org.junit.jupiter.api.assertThrows
+import java.util.concurrent.ConcurrentLinkedQueue
 
 class WorksOnNodesTest {
     private fun libraryOf(node: FakeNode) = Library(Session(Server(Http(), Nodes(listOf(node.origin))), "bot", Tokens("access", "refresh"), {}, {}))
@@ -41,6 +44,25 @@ class WorksOnNodesTest {
             targets.forEach { target -> library.change(Change.StopKeeping(keeps.single { it.isOf(target) }.id)) }
             assertEquals(emptyList<Keep>(), library.load(Query.Keeps).keeps)
             changes.cancel()
+        }
+    }
+
+    @Test
+    fun `an older node forgets a position, but is never asked to forget a watched mark`() = test {
+        FakeNode(ByteArray(0)).use { node ->
+            val deleted = ConcurrentLinkedQueue<String>()
+            node.respond = { exchange ->
+                val path = exchange.requestURI.path
+                when (exchange.requestMethod) {
+                    "GET" -> 200 to """{"id":${path.last()},"file_name":"Dune.mkv","file_size":9,"start_at":600,"completed":${path.last() == '2'}}"""
+                    "DELETE" -> (200 to "{}").also { deleted += path }
+                    else -> errorResponse(404, "not_found")
+                }
+            }
+            val library = libraryOf(node)
+            library.change(Change.Dismiss(film(1)))
+            assertTrue("Update TelePlay" in assertThrows<Problem> { library.change(Change.Dismiss(film(2))) }.message)
+            assertEquals(listOf("/api/files/1/progress"), deleted.toList())
         }
     }
 

@@ -152,9 +152,7 @@ class AppTest {
             library.find(name).id
         }
         val all = ids.toSet()
-        listOf(Change.Move(all, folder), Change.Favourite(all, true), Change.Watched(setOf(ids[6]), true), Change.ForgetPosition(ids[7])).forEach {
-            library.change(it)
-        }
+        listOf(Change.Move(all, folder), Change.Favourite(all, true), Change.Watched(setOf(ids[6]), true)).forEach { library.change(it) }
         listOf(Change.Rename(ids[2], "Carillon.mp3"), Change.RenameFolder(folder, "Mixed"), Change.AddFolder(folder, "Inner")).forEach { library.change(it) }
         library.change(checkNotNull(library.change(Change.Trash(all))))
 
@@ -167,6 +165,8 @@ class AppTest {
         assertEquals(ids[7], library.load(Query.Episodes(children.series.single().key)).series.single().next?.id)
         assertEquals(listOf(ids[7], null), ids.takeLast(2).map { library.next(it)?.id })
         assertTrue(library.load(Query.Home).nextUp.any { it.id == ids[7] })
+        library.change(Change.Dismiss(library.file(ids[7])))
+        assertTrue(library.load(Query.Home).nextUp.none { it.id == ids[7] } && library.file(ids[6]).completed)
         library.warm(library.file(ids[7]))
         assertEquals(Problem.Kind.Refused, assertThrows<Problem> { library.change(Change.AddFolder(folder, "Inner")) }.kind)
         library.change(Change.TrashFolder(children.folders.single().id))

@@ -74,7 +74,7 @@ class LibraryTest {
 
     @Test
     fun `a member cannot rename, move or delete the files of a shared folder`() {
-        val titles = Driver().open(FileMenu(film(1).copy(userId = 2))).titles
+        val titles = Driver().open(FileMenu(film(3).copy(userId = 2))).titles
         assertEquals(listOf("Play from the beginning", "Add to favourites", "Mark as watched", "Open in another app"), titles)
     }
 

@@ -73,3 +73,10 @@ val seriesWork: Work = run {
 val albumWork: Work = (1..9).map { song(it).copy(work = FileWork(600, WorkKind.Album, "Tides", "song", episode = it)) }.let {
     Work(600, WorkKind.Album, "Tides", 2024, "The Waves", thumbnailUrl = "/t/4", songs = it.size, play = it.first(), files = it)
 }
+
+/** A book of three files of 25 minutes. The second one is started. */
+val bookWork: Work = run {
+    val place = FileWork(700, WorkKind.Album, "The Long Road", "song", book = true, coverUrl = "/cover/7")
+    val files = (1..3).map { song(700 + it).copy(label = "Part $it", duration = 1_500.0, startAt = if (it == 2) 600 else 0, work = place) }
+    place.toWork().copy(duration = 4_500.0, songs = files.size, play = files[1], files = files)
+}
