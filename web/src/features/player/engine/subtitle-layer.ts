@@ -47,6 +47,7 @@ export class SubtitleLayer {
     }
     const timer = setInterval(update, LOOK_AGAIN)
     window.addEventListener('resize', update, { signal })
+    signal.addEventListener('abort', preferences.subscribe(update))
     signal.addEventListener('abort', () => {
       clearInterval(timer)
       media.removeAttribute('data-own-lines')
