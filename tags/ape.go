@@ -5,6 +5,8 @@ import (
 	"encoding/binary"
 	"io"
 	"strings"
+
+	"github.com/teleplay/teleplay/internal/media/container"
 )
 
 // readEnd reads the tags at the end of a file: APE, which WavPack, Monkey's Audio and some MP3 files have, and
@@ -32,7 +34,7 @@ func readAPEItems(b []byte) (s song) {
 		name, rest, _ := bytes.Cut(b[8:], []byte{0})
 		size := min(int64(binary.LittleEndian.Uint32(b)), int64(len(rest)))
 		if side, isPicture := strings.CutPrefix(strings.ToLower(string(name)), "cover art "); isPicture {
-			_, picture := cutText(inUTF8, rest[:size]) // the name of its file comes first
+			_, picture := container.CutID3Text(inUTF8, rest[:size]) // the name of its file comes first
 			s.addPicture(pictureKind(side == "(front)"), picture)
 		} else {
 			s.addValues(string(name), inUTF8, rest[:size])

@@ -132,6 +132,28 @@ func TestTagsOfOtherPrograms(t *testing.T) {
 	}
 }
 
+func TestGenres(t *testing.T) {
+	mp4 := func(name, value string) string {
+		item := mp4Box(name, mp4Box("data", strings.Repeat("\x00", 8)+value))
+		return mp4Box("ftyp", "M4A ") + mp4Box("moov", mp4Box("udta", mp4Box("meta", bigEndian(0)+mp4Box("ilst", item))))
+	}
+	for file, want := range map[string]string{
+		id3v2(3, "TCON\x00H\xf6rbuch"): "Hörbuch",
+		id3v2(3, "TCON\x00(101)"):      "Speech",
+		id3v2(4, "TCON\x00183"):        "Audiobook",
+		id3v2(3, "TCON\x00(17)Rock"):   "Rock",
+		id3v2(3, "TCON\x00(32)"):       "Music",
+		id3v2(3, "TCON\x00(255)"):      "",
+		mp4("gnre", "\x00\x66"):        "Speech",
+		mp4("stik", "\x02"):            "Audiobook",
+		mp4("stik", "\x01"):            "",
+	} {
+		if got := read([]byte(file), teleplay.Audio).Song.Genre; got != want {
+			t.Errorf("%q has the genre %q, want %q", file, got, want)
+		}
+	}
+}
+
 func TestOldEncodings(t *testing.T) {
 	for name, texts := range map[string][]string{
 		"windows-1251": {"Зимняя дорога"}, "gbk": {"北方乐队"}, "utf-8": {"Trio Süd", "Зимняя дорога"}, "windows-1252": {"Don’t Stop – Live", "Motörhead", "Sigur Rós"},

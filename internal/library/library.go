@@ -13,6 +13,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/access/limits"
+	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/node/media"
 )
 
@@ -121,7 +122,7 @@ func (l *Library) Thumb(ctx context.Context, v access.Viewer, id int32) (telepla
 	return t, err
 }
 
-// Contents returns the tracks and the chapters of a film. It reads them from the film if no tracks are
+// Contents returns the tracks and the chapters of a film or of audio. It reads them from the file if no tracks are
 // stored: the job may have seen an imported film while its size was wrong.
 func (l *Library) Contents(ctx context.Context, v access.Viewer, id int32) (media.Contents, error) {
 	f, err := l.FileToSend(ctx, v, id)
@@ -131,7 +132,15 @@ func (l *Library) Contents(ctx context.Context, v access.Viewer, id int32) (medi
 	if c, found, err := l.o.StoredContents(ctx, v.Watcher(), id); found && err == nil && len(c.Tracks) > 0 {
 		return c, nil
 	}
-	return media.ReadContents(l.o.Streams.Seekable(ctx, f), f.Size)
+	c, err := media.ReadContents(l.o.Streams.Seekable(ctx, f), f.Size)
+	if err != nil || f.Kind != teleplay.Audio || len(c.Chapters) > 1 {
+		return c, err
+	}
+	list, err := l.audioChapters(ctx, v, f)
+	if len(list) > 0 {
+		c.Chapters = media.ContentsOf(facts.Facts{Chapters: list}).Chapters
+	}
+	return c, err
 }
 
 // withDate returns the file f. If f was imported without a date, withDate first tries to load its

@@ -39,6 +39,7 @@ type Streams struct {
 
 	subtitles, largeSubtitles limits.Slots // the subtitle files that are being converted
 	windows                   limits.Slots // the windows of subtitle tracks that are being read
+	chapters                  limits.Slots // the audio files whose chapters are being read
 	tracks                    openTracks
 	probed                    recent[seekable.Key, facts.Facts] // see Library.probed
 	beside                    recent[BesideQuestion, playback.Beside]
@@ -53,6 +54,7 @@ func NewStreams(open func(string, teleplay.File, teleplay.Range) Stream, checker
 		subtitles:      make(limits.Slots, maxConversions),
 		largeSubtitles: make(limits.Slots, maxLargeSubtitles),
 		windows:        make(limits.Slots, maxWindows),
+		chapters:       make(limits.Slots, maxChapterReads),
 	}
 }
 

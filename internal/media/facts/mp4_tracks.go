@@ -146,9 +146,11 @@ func (m *mp4) chapters() (chapters []Chapter) {
 		chapters = append(chapters, Chapter{start - m.start, string(title)})
 	}
 	t := m.chapterTrack
-	if len(chapters) > 0 || t == nil {
+	const mostInBox = 255 // a long book has more, and only the track has them all
+	if len(chapters) > 0 && len(chapters) != mostInBox || t == nil {
 		return chapters
 	}
+	chapters = nil
 	var first int64
 	for sample := range m.s.Samples(t.stbl) {
 		var title []byte
