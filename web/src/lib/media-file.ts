@@ -6,6 +6,19 @@ export type Folder = Schemas['Folder']
 /** The title in the tags of a song, or else the label of the file. */
 export const titleOf = (file: MediaFile) => file.song?.title ?? file.label
 
+export const isBook = (file: MediaFile | undefined) => file?.work?.book === true
+
+/** The picture in a song, or else the cover of its album. */
+export const coverOf = (file: MediaFile) => file.thumbnail_url ?? file.work?.cover_url ?? null
+
+/** The songs of an album. If it has no cover, the picture in one of them stands for it. */
+export function songsOf(album: { files: MediaFile[]; thumbnail_url: string | null }): MediaFile[] {
+  const cover_url = album.thumbnail_url ?? undefined
+  return album.files.flatMap((file) =>
+    file.work?.role === 'song' ? { ...file, work: { cover_url, ...file.work } } : [],
+  )
+}
+
 type Named = Pick<MediaFile, 'label' | 'file_name'>
 
 /**

@@ -42,6 +42,8 @@ export type Preferences = {
     others: Own[]
     /** The viewer who has said that nobody else uses this browser. */
     owner?: string
+    /** The speed of audiobooks. */
+    bookSpeed?: number
   }
 
 const KEY = 'teleplay-preferences'
@@ -70,6 +72,7 @@ export function parsePreferences(text: string | null, userAgent: string): Prefer
     ...parseOwn(stored),
     others: listOf(stored.others).map((one) => parseOwn({ ...(one as object) })),
     owner: typeof stored.owner === 'string' ? stored.owner : undefined,
+    bookSpeed: typeof stored.bookSpeed === 'number' ? stored.bookSpeed : undefined,
   }
 }
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { formatTime } from '@/lib/format'
-import { type MediaFile, titleOf } from '@/lib/media-file'
+import { coverOf, type MediaFile, titleOf } from '@/lib/media-file'
 import { KindIcon } from './kind-icon'
 import { Poster } from './poster'
 import styles from './song.module.css'
@@ -9,7 +9,7 @@ import styles from './song.module.css'
 export function SongCover({ file, size }: { file: MediaFile; size: number }) {
   return (
     <Poster
-      src={file.thumbnail_url}
+      src={coverOf(file)}
       placeholder={file.placeholder}
       seed={file.id}
       icon={<KindIcon kind="audio" size={size} />}
@@ -20,22 +20,26 @@ export function SongCover({ file, size }: { file: MediaFile; size: number }) {
 
 interface SongRowProps {
   file: MediaFile
+  /** Given for a row that is only a chapter of the file. */
+  chapter?: { title: string; duration: number | null }
   number: number
   current: boolean
   onPlay: () => void
   /** The button at the end. */
-  children: ReactNode
+  children?: ReactNode
 }
 
-export function SongRow({ file, number, current, onPlay, children }: SongRowProps) {
+export function SongRow({ file, chapter, number, current, onPlay, children }: SongRowProps) {
+  const { duration } = chapter ?? file
   return (
     <li className={styles.song} aria-current={current || undefined}>
       <button type="button" className={styles.play} data-item onClick={onPlay}>
         <span className={styles.quiet}>{number}</span>
         <span className={styles.name}>
-          <bdi>{titleOf(file)}</bdi> <bdi className={styles.quiet}>{file.song?.artist}</bdi>
+          <bdi>{chapter?.title ?? titleOf(file)}</bdi>{' '}
+          <bdi className={styles.quiet}>{!chapter && file.song?.artist}</bdi>
         </span>
-        <span className={styles.quiet}>{file.duration !== null && formatTime(file.duration)}</span>
+        <span className={styles.quiet}>{duration !== null && formatTime(duration)}</span>
       </button>
       {children}
     </li>

@@ -32,6 +32,7 @@ export const playerTexts = {
 
   previous: 'Previous',
   nextEpisode: 'Next episode',
+  nextChapter: 'Next chapter',
   nextSong: 'Next song',
   more: 'More',
   pictureInPicture: 'Picture in picture',
@@ -253,4 +254,11 @@ export const photoTexts = {
   slideShow: 'Slide show',
   stopShow: 'Stop the slide show',
   place: (n: number, all: number) => `${n} of ${all}`,
+}
+
+export const sleepTexts = {
+  menu: (state: string) => `Sleep timer: ${state}`,
+  minutes: (n: number) => `${n} min`,
+  endOfChapter: 'End of chapter',
+  endOfSong: 'End of song',
 }

@@ -62,7 +62,8 @@ const hasOnly = (kind: 'audio' | 'video', target: Target) =>
 const hasOnlySongs = (target: Target) => hasOnly('audio', target)
 
 function plays(item: Item): boolean {
-  if (item.type === 'work') return item.work.kind !== 'album'
+  if (item.type === 'work')
+    return item.work.kind !== 'album' || (item.work.book === true && !item.artist)
   return item.type === 'file' ? /video|audio/.test(item.file.file_type) : item.type === 'series'
 }
 
@@ -133,7 +134,7 @@ export const itemCommands: InGroup[] = [
     label: texts.play,
     icon: CirclePlay,
     when: onItem((item, { actions }) => {
-      const file = item.type === 'work' && item.work.kind !== 'album' ? item.work.play : null
+      const file = item.type === 'work' && plays(item) ? item.work.play : null
       return file !== null && (() => actions.go(addressOf({ type: 'file', file })))
     }),
   },

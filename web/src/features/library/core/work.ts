@@ -2,7 +2,7 @@ import { defaultStringifySearch } from '@tanstack/react-router'
 import { paths } from '@/config/paths'
 import type { Operations, Schemas } from '@/lib/api.gen'
 import { titleInWork } from '@/lib/episodes'
-import type { MediaFile } from '@/lib/media-file'
+import { type MediaFile, titleOf } from '@/lib/media-file'
 import type { Answer } from '@/lib/request'
 import { musicTexts } from '@/lib/texts/library'
 import { workTexts } from '@/lib/texts/works'
@@ -36,9 +36,11 @@ export const titleOfWork = (work: Work) => work.title || musicTexts.otherSongs
 
 export const artistOf = (album: Work) => album.artist ?? musicTexts.unknownArtist
 
-/** Returns a title that names the film or the series of a file, whatever the file is called. */
+/** Returns a title that names the film, the series or the book of a file, whatever the file is called. */
 export function titleWithWork(file: MediaFile): string {
   const { work } = file
+  if (work?.book)
+    return titleOf(file).includes(work.title) ? titleOf(file) : `${work.title} · ${titleOf(file)}`
   if (!work || work.kind === 'album') return file.label
   if (work.kind === 'series') return `${work.title} · ${titleInWork(file)}`
   const film = work.year === null ? work.title : `${work.title} (${work.year})`

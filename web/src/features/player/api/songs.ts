@@ -1,12 +1,17 @@
 import { call } from '@/lib/http'
-import type { MediaFile } from '@/lib/media-file'
+import { type MediaFile, songsOf } from '@/lib/media-file'
 import { listAround } from '@/lib/neighbours'
+import { persist } from './persist'
 
 const PAGE_SIZE = 100
 const PAGES = 3
 
-/** Returns the songs of the list that a song was opened from: its page and the following ones. */
+/** Returns the files of a book, or the songs of the list that a song was opened from: its page and the following ones. */
 export async function songsAround(song: MediaFile, signal: AbortSignal): Promise<MediaFile[]> {
+  if (song.work?.book) {
+    const path = { id: song.work.id }
+    return songsOf(await persist(() => call('GET /api/works/{id}', { path, signal }), signal))
+  }
   const { query, ids } = await listAround(song, signal)
   if (ids.length === 1) return [song]
   const first = Math.floor(ids.indexOf(song.id) / PAGE_SIZE)

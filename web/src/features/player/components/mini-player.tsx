@@ -8,6 +8,7 @@ import { formatTime } from '@/lib/format'
 import { titleOf } from '@/lib/media-file'
 import { useStore } from '@/lib/store'
 import { playerTexts as texts } from '@/lib/texts/player'
+import { chapterAt } from '../core/chapters'
 import { causeOf } from '../core/recovery'
 import { unattended } from '../engine/attention'
 import { type Loaded, player } from '../engine/player'
@@ -26,6 +27,7 @@ function Bar({ loaded: { file, media, film } }: { loaded: Loaded }) {
   const { time, duration, ended, trouble, why } = useStore(player.state)
   const { next } = useStore(player.film)
   const left = useCountdown(ended)
+  const chapters = useStore(player.chapters)
   useEffect(() => {
     const { dataset } = document.documentElement
     dataset.miniPlayer = ''
@@ -61,7 +63,7 @@ function Bar({ loaded: { file, media, film } }: { loaded: Loaded }) {
         {film ? <Picture media={media} /> : <SongCover file={file} size={20} />}
       </Link>
       <Link {...link} className={styles.name} title={texts.openPlayer}>
-        <bdi>{titleOf(file)}</bdi>
+        <bdi>{chapters[chapterAt(chapters, time)]?.title ?? titleOf(file)}</bdi>
         <span>{state()}</span>
       </Link>
       <div className={styles.buttons} dir="ltr">

@@ -1,11 +1,13 @@
 import { X } from 'lucide-react'
-import { memo, useEffect, useRef } from 'react'
+import { memo, useEffect, useRef, useSyncExternalStore } from 'react'
 import { IconButton } from '@/components/ui/button'
 import { SongCover, SongRow } from '@/components/ui/song'
 import { type MediaFile, titleOf } from '@/lib/media-file'
 import { useStore } from '@/lib/store'
-import { playerTexts as texts } from '@/lib/texts/player'
+import { playerTexts as texts, trackTexts } from '@/lib/texts/player'
+import { chapterAt } from '../core/chapters'
 import { withoutSong } from '../core/queue'
+import { isSameBook } from '../engine/audio'
 import { player } from '../engine/player'
 import styles from './song-view.module.css'
 
@@ -13,19 +15,43 @@ import styles from './song-view.module.css'
 const BEFORE = 20
 const AFTER = 100
 
-/** The cover of a song, and the queue. */
+/** The cover of a song, and the queue. A file that plays alone shows its chapters instead. */
 export const SongView = memo(function SongView({ file }: { file: MediaFile }) {
   const { songs, at } = useStore(player.queue)
+  const chapters = useStore(player.chapters)
+  const chapter = useSyncExternalStore(player.state.subscribe, () =>
+    chapterAt(chapters, player.state.get().time),
+  )
   const list = useRef<HTMLOListElement>(null)
   useEffect(() => {
     list.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' })
-  }, [at, songs])
+  }, [at, songs, chapter])
   const first = Math.max(0, at - BEFORE)
   return (
     <div className={styles.view}>
       <div className={styles.cover}>
         <SongCover file={file} size={72} />
       </div>
+      {songs.length === 1 && chapters.length > 0 && (
+        <ol ref={list} className={styles.queue} aria-label={trackTexts.chapters}>
+          {chapters.map(({ start, title }, i) => {
+            const end = chapters[i + 1]?.start ?? file.duration
+            return (
+              <SongRow
+                key={i}
+                file={file}
+                chapter={{
+                  title: title ?? trackTexts.chapter(i + 1),
+                  duration: end && end - start,
+                }}
+                number={i + 1}
+                current={i === chapter}
+                onPlay={() => player.seek(start)}
+              />
+            )
+          })}
+        </ol>
+      )}
       {songs.length > 1 && (
         <ol ref={list} className={styles.queue} aria-label={texts.queue}>
           {songs.slice(first, at + AFTER).map((song, i) => {
@@ -38,13 +64,15 @@ export const SongView = memo(function SongView({ file }: { file: MediaFile }) {
                 current={place === at}
                 onPlay={() => player.jumpTo(place)}
               >
-                <IconButton
-                  label={texts.removeFromQueue(titleOf(song.file))}
-                  disabled={place === at}
-                  onClick={() => player.changeQueue((queue) => withoutSong(queue, place))}
-                >
-                  <X size={16} />
-                </IconButton>
+                {!isSameBook(file, song.file) && (
+                  <IconButton
+                    label={texts.removeFromQueue(titleOf(song.file))}
+                    disabled={place === at}
+                    onClick={() => player.changeQueue((queue) => withoutSong(queue, place))}
+                  >
+                    <X size={16} />
+                  </IconButton>
+                )}
               </SongRow>
             )
           })}

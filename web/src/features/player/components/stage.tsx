@@ -47,7 +47,9 @@ export function Stage({ file, children, bare, ...handlers }: StageProps) {
 }
 
 function factsOf(file: MediaFile): string[] {
-  const tags = [file.song?.artist, file.song?.album].filter((tag) => typeof tag === 'string')
+  const tags = [file.song?.artist, file.work?.book ? file.work.title : file.song?.album].filter(
+    (tag) => typeof tag === 'string',
+  )
   if (tags.length > 0) return tags
   if (file.file_type === 'video') {
     const taken = file.work || file.taken_at === null ? [] : [formatTaken(file.taken_at, true)]

@@ -1,4 +1,4 @@
-import type { MediaFile } from '@/lib/media-file'
+import { isBook, type MediaFile } from '@/lib/media-file'
 
 /** A song in the queue. The same song may be there twice. */
 export interface Queued {
@@ -20,7 +20,7 @@ export const NO_QUEUE: Queue = { songs: [], at: 0, repeat: 'off' }
 const LONGEST = 2_000
 
 export function queueOf(files: MediaFile[], at: number, repeat: Queue['repeat']): Queue {
-  return { songs: files.map((file) => ({ file })), at, repeat }
+  return { songs: files.map((file) => ({ file })), at, repeat: isBook(files[at]) ? 'off' : repeat }
 }
 
 /** Returns the place of the song that is `by` songs away, or undefined if there is none. */

@@ -1,4 +1,5 @@
-import { type MediaFile, titleOf } from '@/lib/media-file'
+import { read } from '@/lib/http'
+import { coverOf, type MediaFile, titleOf } from '@/lib/media-file'
 import type { Playback } from '../core/playback'
 import { attend } from './attention'
 
@@ -28,14 +29,27 @@ export function setHandlers(handlers: SessionHandlers): void {
 export function showFile(file: MediaFile | undefined): void {
   const shown = session()
   if (shown === undefined) return
+  const cover = file && coverOf(file)
   shown.metadata = file
     ? new MediaMetadata({
         title: titleOf(file),
         artist: file.song?.artist ?? file.series ?? '',
-        album: file.song?.album ?? '',
-        artwork: file.thumbnail_url === null ? [] : [{ src: file.thumbnail_url }],
+        album: file.song?.album ?? (file.work?.kind === 'album' ? file.work.title : ''),
+        artwork: cover ? [{ src: cover }] : [],
       })
     : null
+  if (cover && shown.metadata && file.file_type === 'audio')
+    embedCover(shown.metadata, cover).catch(() => undefined) // the path stays
+}
+
+/** Replaces the path of a cover by its bytes, because a lock screen may ask for it without the login. */
+async function embedCover(metadata: MediaMetadata, path: string): Promise<void> {
+  const picture = await (await read(path, AbortSignal.timeout(30_000))).blob()
+  const reader = new FileReader()
+  reader.onload = () => {
+    metadata.artwork = [{ src: reader.result as string, type: picture.type }]
+  }
+  reader.readAsDataURL(picture)
 }
 
 export function showState(state: Playback | undefined): void {

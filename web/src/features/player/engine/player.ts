@@ -1,11 +1,12 @@
 import { toast } from '@/components/ui/toast'
-import { type MediaFile, titleOf } from '@/lib/media-file'
+import { isBook, type MediaFile, titleOf } from '@/lib/media-file'
 import { running } from '@/lib/running'
 import { onViewerLeave } from '@/lib/session'
 import { Store } from '@/lib/store'
 import { playerTexts } from '@/lib/texts/player'
 import type { AudioTrack } from '@/lib/tracks'
 import { songsAround } from '../api/songs'
+import { chapterAt, playsIntoChapter } from '../core/chapters'
 import { isLaterPart } from '../core/episodes'
 import { type Playback, startOf } from '../core/playback'
 import {
@@ -18,7 +19,9 @@ import {
   withSongs,
 } from '../core/queue'
 import { isClosing } from '../core/skips'
+import { SleepTimer } from '../core/sleep-timer'
 import { countEpisode } from './attention'
+import { AudioChapters, fitSpeed, isSameBook } from './audio'
 import { hasAirPlay, makeElement } from './elements'
 import { Film, NO_FILM } from './film'
 import { setHandlers, showFile, showState } from './media-session'
@@ -51,6 +54,8 @@ class Player {
   readonly state = new Store(startOf(null, 0))
   readonly film = new Store(NO_FILM)
   readonly queue = new Store(NO_QUEUE)
+  readonly chapters = new AudioChapters([])
+  readonly sleep = new SleepTimer(() => performance.now())
   /** The film continues in the mini player when its screen is left. */
   keepPlaying = false
   /** Called when the player has gone on to another file. */
@@ -85,6 +90,7 @@ class Player {
 
   /** Replaces the queue. Without `at`, the songs are shuffled. */
   playSongs(songs: MediaFile[], at?: number): void {
+    if (isBook(songs[0])) this.places.clear() // the book may have continued on another device
     const queue = queueOf(
       songs,
       at ?? Math.floor(Math.random() * songs.length),
@@ -106,19 +112,23 @@ class Player {
     this.queue.set(change(this.queue.get()))
   }
 
-  /** Plays the song at a place of the queue. */
-  jumpTo(at: number | undefined): void {
+  /** Plays the song at a place of the queue. The present file of a book only continues. */
+  jumpTo(at: number | undefined, start?: number): void {
     const queue = this.queue.get()
     const file = queue.songs[at ?? -1]?.file
     if (file === undefined || at === undefined) return
     this.queue.set({ ...queue, at })
-    this.play(file, this.placeIn(file))
+    if (!isBook(file) || this.current.get()?.file.id !== file.id || this.isOver())
+      this.play(file, start ?? this.placeIn(file))
+    else if (!this.state.get().playing) this.toggle()
     this.onAdvance?.(file)
   }
 
   next(): void {
     const { next } = this.film.get()
-    if (next === undefined) this.jumpTo(placeAfter(this.queue.get(), 1))
+    const chapter = this.chapterStart(1)
+    if (chapter !== undefined) this.seek(chapter)
+    else if (next === undefined) this.jumpTo(placeAfter(this.queue.get(), 1))
     else this.playEpisode(next)
   }
 
@@ -133,8 +143,16 @@ class Player {
 
   previous(): void {
     const before = placeAfter(this.queue.get(), -1)
-    if (before === undefined || this.state.get().time > RESTART_AFTER) this.seek(0)
+    const [start = 0, earlier] = [this.chapterStart(0), this.chapterStart(-1)]
+    if (this.state.get().time > start + RESTART_AFTER) this.seek(start)
+    else if (earlier !== undefined || before === undefined) this.seek(earlier ?? 0)
     else this.jumpTo(before)
+  }
+
+  /** Returns where the chapter of an audio file begins that is `by` chapters away. */
+  chapterStart(by: number): number | undefined {
+    const chapters = this.chapters.get()
+    return chapters[chapterAt(chapters, this.state.get().time) + by]?.start
   }
 
   toggle(): void {
@@ -171,6 +189,8 @@ class Player {
     this.ahead = undefined
     this.keepPlaying = false
     this.places.clear()
+    this.chapters.follow()
+    this.sleep.set()
     this.current.set(undefined)
     this.queue.set(NO_QUEUE)
     this.film.set(NO_FILM)
@@ -184,9 +204,11 @@ class Player {
     return ended || trouble !== undefined
   }
 
-  /** The second at which a file of the queue starts. */
-  private placeIn(file: MediaFile): number {
-    return this.current.get()?.file.id === file.id ? 0 : (this.places.get(file.id) ?? file.start_at)
+  /** The second at which a file of the queue starts. A book that plays on by itself leaves nothing out. */
+  private placeIn(file: MediaFile, byItself = false): number {
+    const now = this.current.get()?.file
+    const restarts = isSameBook(file, now) ? byItself : now?.id === file.id
+    return restarts ? 0 : (this.places.get(file.id) ?? file.start_at)
   }
 
   private play(file: MediaFile, start: number, whenSeen = false): void {
@@ -202,6 +224,9 @@ class Player {
     unload(before, kept)
     this.film.set(NO_FILM)
     const loaded = isLoaded ? ahead : this.load(file, startOf(file.duration, start), kept, whenSeen)
+    fitSpeed(loaded.media, file, before?.file)
+    this.chapters.follow(file)
+    if (loaded.film) this.sleep.set()
     this.state.set(loaded.engine.state)
     this.current.set(loaded)
     if (loaded.film && !isLaterPart(file)) countEpisode()
@@ -239,10 +264,15 @@ class Player {
     }
     if (state.time > 0) this.failures = 0
     this.planStart(state)
-    if (state.duration >= LONG_AUDIO) this.places.set(file.id, state.ended ? 0 : state.time)
+    if (state.duration >= LONG_AUDIO || isBook(file))
+      this.places.set(file.id, state.ended ? 0 : state.time)
+    const ends = state.ended && !before.ended
+    const chapterEnds = ends || playsIntoChapter(this.chapters.get(), before, state)
+    const sleeps = this.sleep.isDue(state.playing, chapterEnds)
     // The engine first finishes its own step.
-    if (state.ended && !before.ended) queueMicrotask(() => this.jumpTo(following(this.queue.get())))
-    else if (state.trouble && !before.trouble) queueMicrotask(() => this.skipBrokenSong())
+    if (ends || sleeps) queueMicrotask(() => this.finish(ends, sleeps))
+    else if (state.trouble && !before.trouble && !isBook(file))
+      queueMicrotask(() => this.skipBrokenSong())
     else if (state.playing && state.step === 'here' && state.duration - state.time < LOAD_AHEAD)
       this.loadAhead()
   }
@@ -253,13 +283,21 @@ class Player {
     toast({ text: playerTexts.introSkipped })
   }
 
+  /** Goes to the next song if one has ended, and pauses if the sleep timer is due. */
+  private finish(ended: boolean, sleeps: boolean): void {
+    const at = following(this.queue.get())
+    const next = this.queue.get().songs[at ?? -1]
+    if (ended && next) this.jumpTo(at, this.placeIn(next.file, true))
+    if (sleeps && this.state.get().playing) this.toggle()
+  }
+
   /** Starts the next song just before the present one ends. Takes that back after a pause or a seek. */
   private planStart({ playing, ended, step }: Playback): void {
     clearTimeout(this.startTimer)
     const [now, ahead, queue] = [this.current.get(), this.ahead, this.queue.get()]
     if (!now || !ahead || ended || now.media.ended) return
     const left = (1_000 * (now.media.duration - now.media.currentTime)) / now.media.playbackRate
-    if (playing && step === 'here' && left < 1_000) {
+    if (playing && step === 'here' && left < 1_000 && this.sleep.choice.get() !== 'chapter') {
       if (queue.songs[following(queue) ?? -1]?.file.id === ahead.file.id)
         this.startTimer = setTimeout(() => startAfter(now, ahead), left - START_EARLY)
     } else if (ahead.engine.state.playing) {
@@ -282,16 +320,19 @@ class Player {
     // Safari lets only the element play by itself that a person has started.
     if (file === undefined || this.ahead?.file.id === file.id || hasAirPlay()) return
     unload(this.ahead)
-    this.ahead = this.load(file, { ...startOf(file.duration, this.placeIn(file)), playing: false })
+    this.ahead = this.load(file, {
+      ...startOf(file.duration, this.placeIn(file, true)),
+      playing: false,
+    })
   }
 
-  private listenToMediaKeys({ engine, film }: Loaded): void {
+  private listenToMediaKeys({ engine, film, file }: Loaded): void {
     const want = (playing: boolean) => () => {
       if (engine.state.playing !== playing) this.toggle()
     }
     // A lock screen shows either the buttons that skip seconds or those that change the song.
     const skip: (by: number) => MediaSessionActionHandler | null = (by) =>
-      film ? ({ seekOffset }) => this.skip(by * (seekOffset ?? 10)) : null
+      film || isBook(file) ? ({ seekOffset }) => this.skip(by * (seekOffset ?? 10)) : null
     setHandlers({
       play: want(true),
       pause: want(false),

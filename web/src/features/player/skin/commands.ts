@@ -1,4 +1,6 @@
 import { toast } from '@/components/ui/toast'
+import { isBook } from '@/lib/media-file'
+import { prefer } from '@/lib/preferences'
 import { trackTexts } from '@/lib/texts/player'
 import { type Command, nextSpeed } from '../core/keymap'
 import { toggleFullscreen, togglePictureInPicture } from '../engine/elements'
@@ -55,10 +57,11 @@ export function run(command: Command): void {
   }
 }
 
-/** A speed that outlives a load. */
+/** A speed that outlives a load. That of a book is remembered for all books. */
 export function setSpeed(media: HTMLMediaElement, speed: number): void {
   media.defaultPlaybackRate = speed
   media.playbackRate = speed
+  if (isBook(player.current.get()?.file)) prefer({ bookSpeed: speed })
 }
 
 function nextSubtitle(): void {

@@ -19,6 +19,7 @@ import type { ComponentProps, CSSProperties, Ref } from 'react'
 import { IconButton } from '@/components/ui/button'
 import { Menu } from '@/components/ui/menu'
 import { formatTime } from '@/lib/format'
+import { isBook } from '@/lib/media-file'
 import { converts } from '@/lib/plan'
 import { useStore } from '@/lib/store'
 import { keyTexts, playerTexts as texts } from '@/lib/texts/player'
@@ -26,6 +27,7 @@ import { isEpisode } from '../core/episodes'
 import { type Command, speeds } from '../core/keymap'
 import { nextRepeat, placeAfter, toggleShuffle } from '../core/queue'
 import { type Loaded, player } from '../engine/player'
+import { AudioChapterMenu, SleepMenu } from './audio-menus'
 import { setSpeed } from './commands'
 import styles from './controls.module.css'
 import { FilmMenus, MoreMenu } from './menus'
@@ -53,7 +55,9 @@ export function Controls({
 }: ControlsProps) {
   const state = useStore(player.state)
   const { tracks, plan } = useStore(player.film)
-  const { media, film } = loaded
+  const chapters = useStore(player.chapters)
+  const { media, film, file } = loaded
+  const jumpClass = isBook(file) ? undefined : styles.notByTouch
   return (
     <div className={styles.controls} data-covers dir="ltr" role="group" aria-label={texts.controls}>
       <div className={styles.row} data-arrows-seek>
@@ -67,14 +71,14 @@ export function Controls({
           {...state}
           aim={aim}
           previews={converts(plan) ? film?.previews : undefined}
-          chapters={tracks?.chapters}
+          chapters={tracks?.chapters ?? chapters}
           onSeek={(to) => player.seek(to)}
         />
       </div>
-      <div className={styles.lower}>
+      <div className={styles.lower} data-audio={!film}>
         {!film && <PreviousButton />}
         <IconButton
-          className={styles.notByTouch}
+          className={jumpClass}
           label={texts.skipBack(10)}
           aria-keyshortcuts="j"
           onClick={() => player.skip(-10)}
@@ -82,7 +86,7 @@ export function Controls({
           <RotateCcw size={21} />
         </IconButton>
         <IconButton
-          className={styles.notByTouch}
+          className={jumpClass}
           label={texts.skipForward(10)}
           aria-keyshortcuts="l"
           onClick={() => player.skip(10)}
@@ -107,7 +111,11 @@ export function Controls({
         {film ? (
           <FilmMenus film={film} onSubtitleSettings={onSubtitleSettings} />
         ) : (
-          <QueueButtons />
+          <>
+            <QueueButtons />
+            <AudioChapterMenu file={file} />
+            <SleepMenu file={file} />
+          </>
         )}
         <Menu
           label={texts.speedMenu(state.speed)}
@@ -165,16 +173,20 @@ export function PreviousButton() {
 export function NextButton() {
   const { next } = useStore(player.film)
   const queue = useStore(player.queue)
-  if (next === undefined && placeAfter(queue, 1) === undefined) return null
+  const hasChapter = useStore(player.chapters).length > 0 && player.chapterStart(1) !== undefined
+  if (next === undefined && placeAfter(queue, 1) === undefined && !hasChapter) return null
+  const inAudio = isBook(queue.songs[queue.at]?.file) ? texts.nextChapter : texts.nextSong
   return (
-    <IconButton label={next ? texts.nextEpisode : texts.nextSong} onClick={() => player.next()}>
+    <IconButton label={next ? texts.nextEpisode : inAudio} onClick={() => player.next()}>
       <SkipForward size={21} />
     </IconButton>
   )
 }
 
+/** A book has them only to switch them off, after it was added to a queue of songs. */
 function QueueButtons() {
-  const { unshuffled, repeat } = useStore(player.queue)
+  const { songs, at, unshuffled, repeat } = useStore(player.queue)
+  if (isBook(songs[at]?.file) && !unshuffled && repeat === 'off') return null
   const Icon = repeat === 'one' ? Repeat1 : Repeat
   return (
     <>

@@ -3,7 +3,7 @@ import { KindIcon } from '@/components/ui/kind-icon'
 import { Poster } from '@/components/ui/poster'
 import { classes } from '@/lib/classes'
 import { formatTime, spokenTime } from '@/lib/format'
-import { type Folder, type MediaFile, watchedPart } from '@/lib/media-file'
+import { coverOf, type Folder, type MediaFile, watchedPart } from '@/lib/media-file'
 import { cardTexts } from '@/lib/texts/library'
 import type { Item } from '../../core/item'
 import { trackFactsOf } from './card-facts'
@@ -98,7 +98,7 @@ export function CardPicture({ item, small = false, plain = false, label }: CardP
 export function FilePoster({ file, small = false }: { file: MediaFile; small?: boolean }) {
   return (
     <Poster
-      src={file.picture_url ?? file.thumbnail_url ?? file.work?.backdrop_url ?? null}
+      src={file.picture_url ?? coverOf(file) ?? file.work?.backdrop_url ?? null}
       placeholder={file.placeholder}
       seed={file.id}
       icon={<KindIcon kind={file.file_type} size={small ? 20 : 34} />}

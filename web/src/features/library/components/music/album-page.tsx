@@ -1,15 +1,17 @@
 import { Link } from '@tanstack/react-router'
 import { Ellipsis, ListEnd, Play, Shuffle } from 'lucide-react'
 import { Button, IconButton } from '@/components/ui/button'
+import { Meter } from '@/components/ui/meter'
 import { Buttons, Page } from '@/components/ui/page'
 import { SongRow } from '@/components/ui/song'
 import { paths } from '@/config/paths'
-import { type MediaFile, titleOf } from '@/lib/media-file'
+import { type MediaFile, songsOf, titleOf } from '@/lib/media-file'
 import { cardTexts, commandTexts, musicTexts as texts } from '@/lib/texts/library'
+import { workTexts } from '@/lib/texts/works'
 import { usePendingChanges } from '../../api/changes'
 import { filesAfter } from '../../core/change'
 import { fileEntry } from '../../core/item'
-import { artistOf, lengthOf, titleOfWork, withRole, type WorkDetails } from '../../core/work'
+import { artistOf, lengthOf, titleOfWork, type WorkDetails } from '../../core/work'
 import { RowTitle } from '../cards/card-row'
 import { Loaded, type Source } from '../lists/loaded'
 import { useTools } from '../tools/tools'
@@ -25,13 +27,30 @@ interface AlbumPageProps {
 
 const discOf = (file: MediaFile) => file.song?.disc ?? 1
 
-/** An album with its songs. */
+/** An album with its songs, or a book with its chapters. */
 export function AlbumPage({ album, source, playing }: AlbumPageProps) {
   const tools = useTools()
-  const files = filesAfter(withRole(album.files, 'song'), usePendingChanges())
+  const files = filesAfter(songsOf(album), usePendingChanges())
   // The songs that name no album are from discs of different albums.
   const discs = album.title === '' ? [] : [...new Set(files.map(discOf))]
-  const facts = [album.year, texts.songs(album.songs), lengthOf(album.duration)]
+  const { book, duration } = album
+  const at = book
+    ? Math.max(
+        0,
+        files.findIndex(({ id }) => id === album.play?.id),
+      )
+    : 0
+  const position = book ? (files[at]?.start_at ?? 0) : 0
+  const begun = at > 0 || position > 0
+  const heard = files.slice(0, at).reduce((sum, file) => sum + (file.duration ?? 0), position)
+  const facts = [
+    album.year,
+    book ? album.songs > 1 && texts.chapters(album.songs) : texts.songs(album.songs),
+    lengthOf(duration),
+    begun
+      ? duration && cardTexts.left(Math.max(1, Math.round((duration - heard) / 60)))
+      : book && album.watched && texts.finished,
+  ]
 
   const list = (label: string, songs: MediaFile[]) => (
     <ol aria-label={label}>
@@ -40,7 +59,7 @@ export function AlbumPage({ album, source, playing }: AlbumPageProps) {
           key={file.id}
           file={file}
           number={file.song?.track ?? i + 1}
-          current={file.id === playing}
+          current={file.id === playing || (begun && playing === undefined && file === files[at])}
           onPlay={() => tools.music.playSongs(files, files.indexOf(file))}
         >
           <IconButton
@@ -66,21 +85,28 @@ export function AlbumPage({ album, source, playing }: AlbumPageProps) {
           </Link>
           {['', ...facts.filter(Boolean)].join(' · ')}
         </p>
+        {begun && duration !== null && (
+          <div className={styles.heard}>
+            <Meter label={texts.heard} part={heard / duration} />
+          </div>
+        )}
         <Buttons>
           <Button
             look="primary"
             className={styles.play}
             data-first-focus
-            onClick={() => tools.music.playSongs(files, 0)}
+            onClick={() => tools.music.playSongs(files, at)}
           >
             <Play size={18} fill="currentColor" aria-hidden="true" />
-            <span>{texts.play}</span>
+            <span>{begun ? workTexts.resume : texts.play}</span>
           </Button>
-          <Button onClick={() => tools.music.playSongs(files)}>
-            <Shuffle size={18} aria-hidden="true" />
-            <span>{texts.shuffle}</span>
-          </Button>
-          <Button onClick={() => tools.queue(files, 'last')}>
+          {!book && (
+            <Button onClick={() => tools.music.playSongs(files)}>
+              <Shuffle size={18} aria-hidden="true" />
+              <span>{texts.shuffle}</span>
+            </Button>
+          )}
+          <Button onClick={() => tools.queue(files.slice(at), 'last')}>
             <ListEnd size={18} aria-hidden="true" />
             <span>{commandTexts.addToQueue}</span>
           </Button>
@@ -88,7 +114,7 @@ export function AlbumPage({ album, source, playing }: AlbumPageProps) {
       </PosterBanner>
       <Loaded sources={[source]}>
         {discs.length < 2
-          ? list(texts.songList, files)
+          ? list(book ? texts.chapterList : texts.songList, files)
           : discs.map((disc) => (
               <div key={disc}>
                 <RowTitle>{texts.disc(disc)}</RowTitle>

@@ -1,0 +1,35 @@
+import { isBook, type MediaFile } from '@/lib/media-file'
+import { preferences } from '@/lib/preferences'
+import { Store } from '@/lib/store'
+import { readTracks } from '@/lib/tracks'
+import { persist } from '../api/persist'
+import type { Chapter } from '../core/chapters'
+import { speeds } from '../core/keymap'
+
+/** The chapters inside the audio file that plays: none, or at least two. */
+export class AudioChapters extends Store<Chapter[]> {
+  private request?: AbortController
+
+  follow(file?: MediaFile): void {
+    this.request?.abort()
+    this.set([])
+    if (file?.file_type !== 'audio') return
+    this.request = new AbortController()
+    const { signal } = this.request
+    persist(() => readTracks(file, signal), signal).then(
+      ({ chapters }) => {
+        if (!signal.aborted && chapters.length > 1) this.set(chapters)
+      },
+      () => undefined, // the file plays without them
+    )
+  }
+}
+
+/** Gives a book the speed of books, and the song after a book the normal one. */
+export function fitSpeed(media: HTMLMediaElement, file: MediaFile, before?: MediaFile): void {
+  if (!isBook(file) && !isBook(before)) return
+  const speed = speeds.find((one) => isBook(file) && one === preferences.get().bookSpeed) ?? 1
+  Object.assign(media, { playbackRate: speed, defaultPlaybackRate: speed })
+}
+
+export const isSameBook = (a?: MediaFile, b?: MediaFile) => isBook(a) && a?.work?.id === b?.work?.id
