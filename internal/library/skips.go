@@ -22,6 +22,11 @@ func (l *Library) Skips(ctx context.Context, v access.Viewer, id int32) ([]skips
 	return l.skipsOf(ctx, file, f), nil
 }
 
+// StoredSkips is like Skips, but never reads the film.
+func (l *Library) StoredSkips(ctx context.Context, v access.Viewer, file teleplay.File) []skips.Skip {
+	return l.skipsOf(ctx, file, l.StoredFacts(ctx, v, file))
+}
+
 func (l *Library) skipsOf(ctx context.Context, file teleplay.File, f facts.Facts) []skips.Skip {
 	if file.Kind != teleplay.Video {
 		return nil

@@ -47,7 +47,7 @@ func (k *convertCalls) open(ctx context.Context, s *config.Settings, engine *nod
 			}
 			return engine.Skim(ctx, f, maxSkimmed)
 		},
-		Cached: engine.Cached, Playing: readings.Add, Log: c.log,
+		Cached: engine.Cached, AtHome: engine.CachedAnywhere, Playing: readings.Add, Log: c.log,
 	}
 	if c.ring != nil {
 		o.Cluster = k

@@ -20,6 +20,7 @@ import (
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/internal/media/skips/finder"
 	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/server/apiparts"
 	"github.com/teleplay/teleplay/internal/server/botparts"
@@ -246,6 +247,12 @@ func (l *LeaderTasks) addWorkDetails() {
 	})
 }
 
+// addSkips adds the part that finds the intros and credits of episodes.
+func (l *LeaderTasks) addSkips() {
+	db := l.DB.Parts()
+	l.skips = finder.New(finder.Options{Catalog: db.Sounds, Changed: db.Changed, Inventory: l.o.Inventory, Decoder: l.o.Converter, Log: l.o.Log})
+}
+
 // addUploads adds the parts that take uploads and read them back from Telegram.
 func (l *LeaderTasks) addUploads() {
 	db := l.DB.Parts()
@@ -312,6 +319,7 @@ func (l *LeaderTasks) libraryServices() library.Services {
 		StoredContents:   l.contents.Stored,
 		StoredFacts:      l.contents.StoredFacts,
 		TrackFiles:       db.TrackFiles,
+		FoundSkips:       l.skips.Skips,
 		Prober:           l.o.Converter,
 		Receiver:         l.Uploads,
 		CheckUploads:     db.Sources.Check,

@@ -21,6 +21,7 @@ import (
 	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/keep/inventory"
 	"github.com/teleplay/teleplay/internal/media/convert"
+	"github.com/teleplay/teleplay/internal/media/skips/finder"
 	"github.com/teleplay/teleplay/internal/move/mover"
 	"github.com/teleplay/teleplay/internal/move/refusal"
 	"github.com/teleplay/teleplay/internal/posts"
@@ -49,6 +50,7 @@ type LeaderTasks struct {
 	keeper          *athome.Keeper
 	contents        ingest.Contents
 	ingest          func(context.Context)
+	skips           *finder.Finder
 	lookups         *lookup.Service
 	details         *details.Worker
 	posts           *postcheck.Checker
@@ -110,6 +112,7 @@ func OpenLeader(ctx context.Context, o LeaderOptions) (_ *LeaderTasks, err error
 	l.addKeeping()
 	l.addIngest()
 	l.addWorkDetails()
+	l.addSkips()
 	if err := l.addChannelParts(ctx); err != nil {
 		return nil, err
 	}
@@ -169,6 +172,7 @@ func (l *LeaderTasks) Run(ctx context.Context) error {
 	g.Go(func() error { return withName("catalog", l.DB.Run(ctx)) })
 	g.Go(func() error { l.ingest(ctx); return nil })
 	g.Go(func() error { l.details.Run(ctx); return nil })
+	g.Go(func() error { l.skips.Run(ctx); return nil })
 	g.Go(func() error { l.Planner.Run(ctx); return nil })
 	g.Go(func() error { return l.runStorageChannels(ctx) })
 	return g.Wait()

@@ -13,6 +13,7 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/logins"
 	"github.com/teleplay/teleplay/catalog/internal/moves"
 	"github.com/teleplay/teleplay/catalog/internal/oldimport"
+	"github.com/teleplay/teleplay/catalog/internal/sounds"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/catalog/internal/tasks"
 	"github.com/teleplay/teleplay/catalog/internal/uploads"
@@ -47,6 +48,7 @@ type Parts struct {
 	PlaybackSettings   logins.PlaybackSettings
 	Profiles           logins.Profiles
 	SegmentSets        chat.SegmentSets
+	Sounds             sounds.Sounds
 	Sources            uploads.Sources
 	Summaries          chat.Summaries
 	Unopened           tasks.Unopened
@@ -81,6 +83,7 @@ func partsOf(db *store.DB) *Parts {
 		PlaybackSettings:   logins.PlaybackSettings{DB: db},
 		Profiles:           logins.Profiles{DB: db},
 		SegmentSets:        chat.SegmentSets{DB: db},
+		Sounds:             sounds.Sounds{DB: db},
 		Sources:            uploads.Sources{DB: db},
 		Summaries:          chat.Summaries{DB: db},
 		Unopened:           tasks.Unopened{DB: db},

@@ -72,6 +72,7 @@ func (s *server) routes() (all []api.Mount) {
 	route(api.ByPictureID, api.Reads)("GET HEAD", "/items/{id}/images/{type} /items/{id}/images/{type}/{number}", sendPicture)
 
 	read("GET POST", "/items/{id}/playbackinfo", playbackInfo)
+	read("GET", "/mediasegments/{id}", listSegments)
 	file := func(download bool) api.Mount {
 		return api.Mount{Login: api.ByFileID, Effect: api.Streams, IDs: itemIDs, Handle: sendFile(download)}
 	}
@@ -92,7 +93,7 @@ func (s *server) routes() (all []api.Mount) {
 
 	// TelePlay has none of these things.
 	read("GET", `/items/{id}/intros /users/{user}/items/{id}/intros /items/{id}/similar /movies/{id}/similar /shows/{id}/similar /albums/{id}/similar
-		/artists/{id}/similar /items/{id}/instantmix /mediasegments/{id} /items/suggestions /users/{user}/suggestions /shows/upcoming /persons /studios
+		/artists/{id}/similar /items/{id}/instantmix /items/suggestions /users/{user}/suggestions /shows/upcoming /persons /studios
 		/musicgenres /years /livetv/programs/recommended /livetv/programs /livetv/channels /livetv/recordings`, constant(page{Items: []item{}}))
 	// The library has extras and trailers, but they are not passed on to the apps: these lists are always empty.
 	read("GET", `/items/{id}/specialfeatures /users/{user}/items/{id}/specialfeatures

@@ -103,6 +103,7 @@ func (s source) describe(device *deviceProfile, direct bool) mediaSource {
 	}
 	if f.Kind == teleplay.Video {
 		out.VideoType = videoFile
+		out.HasSegments = true // apps ask for them only then
 	}
 	if w := f.Work; w != nil && w.Role == teleplay.RoleVersion && w.Label != "" {
 		out.Name = w.Label

@@ -10,6 +10,7 @@ import (
 	"image/png"
 	"io"
 	"strings"
+	"sync/atomic"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/facts"
@@ -76,7 +77,7 @@ func (s *source) picture(ctx context.Context, f facts.Facts, at shot, side int) 
 		filters = append(filters, ffmpeg.ToneMapFilter(video.HDR))
 	}
 	in := s.input(f)
-	in.MaxBytes, in.Open = maxPictureBytes, withGaps(in.Open)
+	in.MaxBytes, in.Open = maxPictureBytes, withGaps(in.Open, new(atomic.Bool))
 	after := "-map 0:V:0 -vf " + strings.Join(filters, ",") +
 		" -fps_mode passthrough -frames:v 1 -pix_fmt rgb24 -c:v png -compression_level 0 -f image2pipe pipe:1"
 	b, err := s.output(ctx, ffmpeg.Command{Input: in, Before: strings.Fields(before), After: strings.Fields(after)})
@@ -86,19 +87,26 @@ func (s *source) picture(ctx context.Context, f facts.Facts, at shot, side int) 
 	return nil, err
 }
 
-// withGaps lets ffmpeg continue where the cache lacks bytes.
-func withGaps(open func(context.Context, teleplay.Range) (io.ReadCloser, error)) func(context.Context, teleplay.Range) (io.ReadCloser, error) {
+// opener is ffmpeg.Input.Open.
+type opener = func(context.Context, teleplay.Range) (io.ReadCloser, error)
+
+// withGaps lets ffmpeg continue where the cache lacks bytes, and then sets found.
+func withGaps(open opener, found *atomic.Bool) opener {
 	return func(ctx context.Context, span teleplay.Range) (io.ReadCloser, error) {
 		r, err := open(ctx, span)
-		return gapReader{r}, err
+		return gapReader{r, found}, err
 	}
 }
 
-type gapReader struct{ io.ReadCloser }
+type gapReader struct {
+	io.ReadCloser
+	found *atomic.Bool
+}
 
 func (r gapReader) Read(p []byte) (int, error) {
 	n, err := r.ReadCloser.Read(p)
 	if errors.Is(err, seekable.ErrNotCached) {
+		r.found.Store(true)
 		err = ffmpeg.ErrGap
 	}
 	return n, err

@@ -2,7 +2,6 @@ package convert
 
 import (
 	"context"
-	"io"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/facts"
@@ -11,18 +10,13 @@ import (
 // Probe returns the facts of a film as ffprobe on any node tells them. Their Container is empty if no node
 // has ffprobe. background is Request.Background.
 func (s *Service) Probe(ctx context.Context, f teleplay.File, background bool) (facts.Facts, error) {
-	response, err := s.Get(ctx, Request{Kind: Probe, File: f, Background: background})
+	answer, err := s.getBytes(ctx, Request{Kind: Probe, File: f, Background: background})
 	switch {
 	case HasCode(err, ErrNoConverter):
 		return facts.Facts{}, nil
 	case HasCode(err, ErrDamaged):
 		return facts.Facts{}, facts.ErrDamaged
 	case err != nil:
-		return facts.Facts{}, err
-	}
-	defer response.Body.Close()
-	answer, err := io.ReadAll(io.LimitReader(response.Body, maxTaskOutput))
-	if err != nil {
 		return facts.Facts{}, err
 	}
 	return facts.FromFFprobe(answer)

@@ -30,7 +30,8 @@ type Request struct {
 	Beside  playback.Beside  `json:"beside,omitzero"`
 	Number  int              `json:"number"` // of a Fragment, or AtTime
 	// Time is a film time in seconds. For Playlist and Init it is where the viewer will start.
-	Time float64 `json:"time"`
+	Time   float64 `json:"time"`
+	Length float64 `json:"length,omitzero"` // of a sound, in seconds
 	// Output is the Response.Output that the viewer has got before; "" = any. If no node can make fragments
 	// that fit it, the error is ErrOutputChanged, and the player loads the playlist again.
 	Output string `json:"output"`

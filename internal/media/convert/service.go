@@ -45,6 +45,8 @@ type Options struct {
 	Open       func(client string, f teleplay.File, r teleplay.Range) seekable.Stream
 	Background func(context.Context, teleplay.File) *seekable.File
 	Cached     func(context.Context, teleplay.File) *seekable.File
+	// AtHome is node.Engine.CachedAnywhere.
+	AtHome func(context.Context, teleplay.File) *seekable.File
 	// Playing is keep.Readings.Add; nil = nothing is fetched ahead for viewers.
 	Playing func(v keep.Viewer, f teleplay.File, position func() int64) (end func())
 
@@ -61,6 +63,8 @@ var kinds = map[Kind]func(context.Context, *source, Request) (Response, error){
 	Preview:        preview,
 	Photo:          photo,
 	PhotoThumbnail: photo,
+	homeFacts:      fromHome,
+	homeSound:      fromHome,
 }
 
 // Service answers requests for converted films. All methods are safe for concurrent use.

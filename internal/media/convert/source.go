@@ -38,6 +38,9 @@ type source struct {
 
 // reader returns the file for this node's own parsers.
 func (s *source) reader(ctx context.Context) *seekable.File {
+	if s.request.Kind.readsHome() {
+		return s.service.o.AtHome(ctx, s.request.File)
+	}
 	if s.request.Kind == Preview {
 		return s.service.o.Cached(ctx, s.request.File)
 	}

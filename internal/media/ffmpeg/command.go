@@ -32,6 +32,8 @@ type Command struct {
 	Before []string // global options, and options of the input
 	After  []string // options of the output, which end with pipe:1 for ffmpeg
 	Beside []Beside // the inputs from number 1 on
+	// Background gives the process a lower priority than those that convert for viewers.
+	Background bool
 }
 
 // Beside is a file with further tracks for the film.
@@ -63,7 +65,7 @@ func (p *Programs) Start(ctx context.Context, c Command) (*Process, error) {
 	if c.Probe {
 		program = p.ffprobe
 	}
-	process, err := p.start(ctx, program, p.arguments(c, in.url), in)
+	process, err := p.start(ctx, program, p.arguments(c, in.url), in, c.Background)
 	if err != nil {
 		in.listener.Close()
 	}

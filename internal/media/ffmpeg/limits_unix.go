@@ -19,7 +19,11 @@ func isolate(cmd *exec.Cmd) {
 	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
 }
 
-func limit(pid int) {
-	syscall.Setpriority(syscall.PRIO_PGRP, pid, min(ownNice()+lowerPriority, 19)) // for all threads; the process may have ended
+func limit(pid int, background bool) {
+	nice := ownNice() + lowerPriority
+	if background {
+		nice += lowerPriority
+	}
+	syscall.Setpriority(syscall.PRIO_PGRP, pid, min(nice, 19)) // for all threads; the process may have ended
 	limitMemory(pid)
 }

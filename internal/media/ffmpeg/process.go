@@ -34,18 +34,19 @@ type Process struct {
 }
 
 // start starts ffmpeg or ffprobe. in may be nil.
-func (p *Programs) start(ctx context.Context, program string, args []string, in *inputServer) (*Process, error) {
-	return launch{program: program, args: args, in: in, parent: p.options.Dir, maxWait: p.maxWait}.start(ctx)
+func (p *Programs) start(ctx context.Context, program string, args []string, in *inputServer, background bool) (*Process, error) {
+	return launch{program: program, args: args, in: in, parent: p.options.Dir, maxWait: p.maxWait, background: background}.start(ctx)
 }
 
 // launch describes a process.
 type launch struct {
-	program   string
-	args, env []string
-	in        *inputServer // may be nil
-	stdin     io.Reader    // nil, or an *os.File
-	parent    string       // of its working directory
-	maxWait   time.Duration
+	program    string
+	args, env  []string
+	in         *inputServer // may be nil
+	stdin      io.Reader    // nil, or an *os.File
+	parent     string       // of its working directory
+	maxWait    time.Duration
+	background bool // see Command
 }
 
 func (l launch) start(ctx context.Context) (*Process, error) {
@@ -75,8 +76,8 @@ func (l launch) start(ctx context.Context) (*Process, error) {
 			return
 		}
 		process.pid = cmd.Process.Pid
-		limit(process.pid) // before ffmpeg gets a byte of the film, and while vips loads its libraries
-		remove()           // the process can now create no file there, and a killed node leaves nothing; Windows refuses this
+		limit(process.pid, l.background) // before ffmpeg gets a byte of the film, and while vips loads its libraries
+		remove()                         // the process can now create no file there, and a killed node leaves nothing; Windows refuses this
 		started <- nil
 		process.err = wait(ctx, cmd, l.in, kill, &stderr)
 		if state := cmd.ProcessState; state != nil {

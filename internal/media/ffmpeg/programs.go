@@ -128,7 +128,7 @@ func absolute(program string) (string, error) {
 
 // output runs ffmpeg without a film and returns what it prints and how much time of the processors it has used.
 func (p *Programs) output(ctx context.Context, args ...string) (out string, cpu time.Duration, err error) {
-	process, err := p.start(ctx, p.ffmpeg, args, nil)
+	process, err := p.start(ctx, p.ffmpeg, args, nil, false)
 	if err != nil {
 		return "", 0, err
 	}

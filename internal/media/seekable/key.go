@@ -1,6 +1,10 @@
 package seekable
 
-import "github.com/teleplay/teleplay"
+import (
+	"strconv"
+
+	"github.com/teleplay/teleplay"
+)
 
 // Key identifies the bytes of a file, for caches of what was read from them. The file's id does not, and neither does
 // its first post: files are joined, and the owner of an attached channel can replace the file of any post.
@@ -17,3 +21,6 @@ func KeyOf(f teleplay.File) Key {
 	}
 	return Key{string(posts), f.Size}
 }
+
+// String returns the key as a text that can be stored.
+func (k Key) String() string { return k.posts + strconv.FormatInt(k.size, 10) }
