@@ -22,7 +22,8 @@ var lifeActions = []lifeAction{
 	{2, sendToBot}, {2, forwardToBot}, {1, deleteMessage},
 	{5, renameFile}, {8, moveFile}, {1, takeFromChild}, {1, addFolder}, {3, moveFolder}, {1, share}, {2, endShare},
 	{3, trashFile}, {2, trashNFO}, {1, trashFolder}, {3, rescueFile}, {2, rescueFolder}, {2, deleteForGood},
-	{4, correct}, {4, rate}, {2, keepFile}, {3, watchFilm},
+	{4, correct}, {4, rate}, {2, keepFile},
+	{6, watchFilm}, {7, addBetterVersion}, {4, deleteVersion}, {4, lookShortly}, {2, dismiss},
 	{8, attachChannel}, {3, detachChannel}, {3, postFilm}, {4, editCaption}, {5, replacePostsFile}, {2, deletePeoplesPost},
 	{3, deletePost}, {1, restart}, {1, backUp}, {1, loseMachine}, {1, letTrashExpire}, {2, leaveChannel}, {2, loseChannel},
 }
@@ -275,22 +276,6 @@ func keepFile(h *household, a *adult) bool {
 		h.try(a, "POST", "/api/keeps", map[string]any{"file_id": f.id})
 	}
 	return ok
-}
-
-// watchFilm lets the adult watch a video, and the child too if it may.
-func watchFilm(h *household, a *adult) bool {
-	f, ok := pick(h.random, where(h.files, func(f *lifeFile) bool { return f.video && h.sees(a, f) }))
-	if !ok {
-		return false
-	}
-	f.positions[a.person] = 600 + h.step
-	h.say(a, "watches %v up to second %d", f, f.positions[a.person])
-	h.call(a.token, "PUT", f.path()+"/progress", map[string]any{"position": f.positions[a.person], "duration": 6000}, nil)
-	status, _ := h.request(h.child, "PUT", f.path()+"/progress", map[string]any{"position": 300, "duration": 6000})
-	if want := h.forChild(f); want != mayOpen && (status/100 == 2) != (want == mustOpen) {
-		h.t.Errorf("the child saves a position in %v with the status %d; the model has %+v", f, status, f.lifeAge)
-	}
-	return true
 }
 
 // deletePost is what an administrator of the channel can do by mistake. The node mostly loses its cache then, so that it notices.

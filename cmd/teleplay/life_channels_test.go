@@ -80,7 +80,7 @@ func (h *household) forgetChannel(c *lifeChannel) {
 		p.hadFile = false
 	}
 	for _, f := range where(h.files, func(f *lifeFile) bool { return f.post != nil && f.post.channel == c && (c.detaching || f.deleted) }) {
-		f.deleted, f.positions, f.lifeAge = true, [2]int{}, lifeAge{doubtful: true, byHand: true}
+		f.deleted, f.lifeAge = true, lifeAge{doubtful: true, byHand: true}
 	}
 }
 

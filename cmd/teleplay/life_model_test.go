@@ -25,6 +25,7 @@ type lifeModel struct {
 	childsFolders []int32
 	bySize        map[int64]*content // the newest content of each size
 	byDocument    map[int64]*content
+	places        map[lifePlaceKey]lifePlace
 
 	db       *sql.DB
 	observed time.Time
@@ -32,7 +33,7 @@ type lifeModel struct {
 }
 
 func newLifeModel() *lifeModel {
-	return &lifeModel{shared: map[int32]bool{}, bySize: map[int64]*content{}, byDocument: map[int64]*content{}}
+	return &lifeModel{shared: map[int32]bool{}, bySize: map[int64]*content{}, byDocument: map[int64]*content{}, places: map[lifePlaceKey]lifePlace{}}
 }
 
 // content is one version of an original, or what somebody has sent to the bot.
@@ -58,6 +59,7 @@ type lifeTitle struct {
 type lifeRow struct {
 	id, user, folder, work int32
 	name                   string
+	item                   string // the same for all versions of a film or an episode
 	size, document         int64
 	posts                  string // their numbers
 	messages               string // their ids in the storage channel; 0 = the post is in another one
@@ -74,7 +76,6 @@ type lifeFile struct {
 	mayBeGone bool      // a person has deleted one of its posts, or a restore has brought it back without them
 	renamed   bool      // a person has renamed it in the library
 	owners    []int32   // everybody who has owned it
-	positions [2]int    // where each adult has stopped watching
 	lifeAge
 }
 
@@ -89,6 +90,9 @@ func (f *lifeFile) String() string {
 }
 func (f *lifeFile) path() string { return fmt.Sprint("/api/files/", f.id) }
 func (f *lifeFile) isLive() bool { return f.exists && !f.trashed }
+
+// isMain reports whether the file is a film or an episode.
+func (f *lifeFile) isMain() bool { return strings.HasPrefix(f.item, "work") }
 
 // postIDs returns the posts that the node has made for a file.
 func (f *lifeFile) postIDs() (ids []int32) {
@@ -145,7 +149,12 @@ func (h *household) observe() {
 	h.observed, h.acted = time.Now(), false
 	h.readFolders()
 	h.readChannels()
+	before := map[*lifeFile]lifeRow{}
+	for _, f := range where(h.files, func(f *lifeFile) bool { return f.exists }) {
+		before[f] = f.lifeRow
+	}
 	h.readFiles()
+	h.followPlaces(before)
 	h.concludeAges()
 }
 
@@ -175,10 +184,12 @@ func (h *household) readFiles() {
 			%[2]s.channel_message_id * (SELECT channel = %[1]d FROM bound_to))`, h.channels[0].peer, table)
 	}
 	h.eachRow(`SELECT id, user_id, coalesce(folder_id, 0), coalesce(work_id, 0), file_name, file_size, coalesce(document_id, 0), deleted_at IS NOT NULL, missing_at IS NOT NULL,
+		CASE WHEN role = 'version' OR role = 'episode' AND episode_number > 0
+			THEN 'work ' || work_id || ' ' || season || ' ' || episode_number ELSE 'file ' || id END,
 		attached, coalesce((SELECT group_concat(s.channel_message_id ORDER BY number) FROM segments s WHERE file_id = f.id), channel_message_id),
 		coalesce((SELECT group_concat(`+messageOf("s")+` ORDER BY number) FROM segments s WHERE file_id = f.id), `+messageOf("f")+`) FROM files f`, func(rows *sql.Rows) {
 		var r lifeRow
-		h.must(rows.Scan(&r.id, &r.user, &r.folder, &r.work, &r.name, &r.size, &r.document, &r.trashed, &r.missing, &r.attached, &r.posts, &r.messages))
+		h.must(rows.Scan(&r.id, &r.user, &r.folder, &r.work, &r.name, &r.size, &r.document, &r.trashed, &r.missing, &r.item, &r.attached, &r.posts, &r.messages))
 		f := byPosts[r.posts]
 		if f == nil {
 			f = h.newFile(r, byID[r.id])

@@ -9,6 +9,7 @@ import (
 // lifePromises are checked after each step. What must hold only after one action is checked by that action.
 var lifePromises = []func(*household){
 	noFileIsLost,
+	noPlaceIsLost,
 	adultsOpenTheirOwnAndSharedFiles,
 	childOpensWhatItsLimitsAllow,
 	peoplesPostsStayUntouched,

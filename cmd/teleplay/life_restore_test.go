@@ -137,7 +137,7 @@ func (h *household) hiddenFrom(f *lifeFile) [3]bool {
 func (h *household) adoptRestored(quiet bool) {
 	for _, f := range h.files {
 		// Ids are given out again, and each file that is back counts as wanted.
-		f.mayBeGone, f.exists, f.deleted, f.positions = f.mayBeGone || f.deleted, false, true, [2]int{}
+		f.mayBeGone, f.exists, f.deleted = f.mayBeGone || f.deleted, false, true
 		if !quiet && f.tooOldSince >= h.backupAt {
 			f.tooOldSince = 0
 		}
@@ -147,6 +147,7 @@ func (h *household) adoptRestored(quiet bool) {
 			o.forgotten = o.forgotten || o.sentAt >= h.backupAt
 		}
 	}
+	h.doubtPlaces(func(p lifePlace) bool { return p.step >= h.backupAt })
 	clear(h.opened)
 	clear(h.shared)
 	h.folders = nil

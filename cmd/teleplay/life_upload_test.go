@@ -77,7 +77,7 @@ func (h *household) expect(a *adult, o *original, run lifeUpload) (check func(ou
 			h.t.Errorf("the command does not name %q, which waits for a decision", o.path)
 		}
 		if replaces && certain && o.file != nil {
-			h.checkReplaced(a, last, o.file, isNew)
+			h.checkReplaced(last, o.file, isNew)
 		}
 		if isNew && last != nil && o.file != nil {
 			o.file.doubtful, o.file.byHand = o.file.doubtful || last.doubtful, o.file.byHand || last.byHand
@@ -108,19 +108,14 @@ func (h *household) checkSent(a *adult, o *original, run lifeUpload, sendsAgain 
 }
 
 // checkReplaced checks that the old file is in the trash, and that a file which has replaced it at once has its position and age.
-func (h *household) checkReplaced(a *adult, old, next *lifeFile, atOnce bool) {
+func (h *household) checkReplaced(old, next *lifeFile, atOnce bool) {
 	if old.isLive() {
 		h.t.Errorf("%v has not replaced %v", next, old)
 	}
 	if !atOnce {
 		return
 	}
-	if next.positions = old.positions; old.positions[a.person] > 0 {
-		var progress struct{ Position float64 }
-		if h.call(a.token, "GET", next.path()+"/progress", nil, &progress); int(progress.Position) != old.positions[a.person] {
-			h.t.Errorf("%v has the position %v, want %d of the file that it has replaced", next, progress.Position, old.positions[a.person])
-		}
-	}
+	h.movePlaces(old.item, next.item, !old.isMain())
 	if old.tooOldSince > 0 {
 		next.tooOldSince = h.step
 	}

@@ -48,6 +48,7 @@ func TestUpgrade(t *testing.T) {
 		}
 		if old == thirdRelease {
 			tests["attached files"] = testUpgradeWithAttachedFiles
+			tests["progress"] = testUpgradeOfProgress
 			tests["moved files"] = testUpgradeWithMovedFiles
 		}
 		if old == secondRelease {
