@@ -21,6 +21,7 @@ func placeFilms(videos []*video) {
 		if rest, part, _ := cutPart(v.text); part > 0 && v.part == 0 && readLabel(rest).key == home.key {
 			v.takePart(rest, part) // the folder shows that "Part 1" does not belong to the title
 		}
+		v.readPartBehindTitle()
 		v.readNumber(home)
 		if titles[home] == nil {
 			titles[home] = map[string]bool{}

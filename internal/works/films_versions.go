@@ -64,3 +64,16 @@ func (v *video) isDescribed(film Name) bool {
 	v.offer(stemTie, fold(film.Title))
 	return names[fold(film.Title)]
 }
+
+var partBehindTitle = regexp.MustCompile(`(?i)^[(\[]?(?:part|pt|teil)[ .]+(\pL+|\d)[)\]]?$`)
+
+// readPartBehindTitle reads "Dune [Part One]" and "Heat (1995) Part II", which name no versions.
+func (v *video) readPartBehindTitle() {
+	m := partBehindTitle.FindStringSubmatch(v.Film.Rest)
+	if m == nil || v.part > 0 {
+		return
+	}
+	if t, _ := title.SeasonOfFolder("Season " + m[1]); t.Season > 0 {
+		v.part, v.Film.Rest = t.Season, ""
+	}
+}

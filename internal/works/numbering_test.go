@@ -206,3 +206,13 @@ func TestVersionsWithoutYear(t *testing.T) {
 			Deep Cave/Deep Cave.nfo => nfo Deep Cave of 5`, tags, label)})
 	}
 }
+
+func TestSpelledPartsAreNoVersions(t *testing.T) {
+	runCases(t, []string{`
+		Dune [Part One].mkv => part Dune part 1
+		Dune [Part Two].mkv => part Dune part 2
+		Heat (1995) Part I.mkv => part Heat (1995) part 1
+		Heat (1995) Part II.mkv => part Heat (1995) part 2
+		Dust Part Two (2024).mkv => version Dust Part Two (2024)`,
+	})
+}
