@@ -1,6 +1,7 @@
 package library
 
 import (
+	"math"
 	"sync"
 	"time"
 
@@ -34,10 +35,16 @@ const (
 func (l *looks) open(key lookKey, p teleplay.Progress, position float64, now time.Time) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if k, ok := l.byLogin[key]; ok && k.file == p.File && position == k.position { // the player pauses
+	k, atStart := l.byLogin[key], position < lookMargin
+	continues := k.file == p.File && k.played < works.ShortLook
+	switch {
+	case continues && position == k.position: // the player pauses
 		k.at = now
 		l.byLogin[key] = k
-	} else if p.Completed && p.Start == 0 && position < lookMargin {
+	case !p.Completed || p.Start > 0:
+	case !atStart && continues && now.Sub(k.at).Seconds() < works.ShortLook: // the next report counts what was played
+	case !atStart && math.Abs(position-p.Position) < lookMargin: // the viewing that set the mark pauses in the credits
+	default:
 		if l.byLogin == nil || len(l.byLogin) >= maxLooks {
 			l.byLogin = map[lookKey]look{}
 		}

@@ -1,4 +1,5 @@
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
+import { http, HttpResponse } from 'msw'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import type { Schemas } from '@/lib/api.gen'
 import { aFile, aWork } from '@/testing/fixtures'
@@ -68,6 +69,23 @@ test('the head names the episode; OK skips its intro, and the space bar still pa
   await user.keyboard('{Enter}')
   expect(media.currentTime).toBe(50)
   expect(button('Skip intro')).toBeNull()
+})
+
+test('the server learns of a look at a watched episode as soon as it plays', async () => {
+  const film = await open({ ...anEpisode(1), completed: true })
+  const first = new Promise((resolve) =>
+    server.use(
+      http.put('/api/files/1/progress', async ({ request }) => {
+        resolve(await request.json())
+        return HttpResponse.json({})
+      }),
+    ),
+  )
+  film.opens()
+  film.play()
+  film.at(300)
+  film.pause()
+  expect(await first).toMatchObject({ position: 0, keepalive: true })
 })
 
 test('an intro is skipped automatically only once', async () => {

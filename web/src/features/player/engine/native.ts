@@ -268,6 +268,8 @@ export function playNative(
   on(['timeupdate'], () => {
     if (media.paused || state.step !== 'here') return
     reporter.playing(placeOf(state))
+    // The server must know of a look before its first seek, which would begin a second viewing.
+    if (film && file.completed) reporter.open(placeOf(state))
     conclude(judge.tracks(state, plan, film?.store.get().step))
   })
   on(['waiting'], passFailure)
