@@ -30,6 +30,20 @@ var progressStories = map[string]string{
 	"short looks and a deleted episode": `add 1 Moss S01E01.mkv; add 2 Moss S01E02.mkv; add 3 Moss S01E03.mkv; add 4 Moss S01E04.mkv
 		play 1 1500; play 2 1500; play 1 4; events; play 1 59; shows 1* 2*; home | 3; trash 1 2; home | 3; purge 1 2; home | 3
 		play 3 600; play 4 4; home 3 |; play 4 600; home 4 |`,
+	"several short looks": `add 1 Moss S01E01.mkv; add 2 Moss S01E02.mkv; add 3 Moss S01E03.mkv; add s Moss S00E01.mkv
+		play 1 600; play 2 4; play 3 30; home 1 |; play s 4; home 1 |; play s 600; play 2 5; home s |; play 1 1500; play 2 6; home | 2`,
+	"short look at another cut": `add a Tide (2001) - 720p.mkv; length 1900; add long Tide (2001) - Extended.mkv
+		play a 600; play long 30; home a |; play long 900; home long |`,
+	"only a half episode is left": `add 1 Moss S01E01.mkv; add 2 Moss S01E02.mkv; add 3 Moss S01E03.mkv
+		play 2 600; play 3 1500; home 2 |`,
+	"length that grows": `length 0; add a Tide (2001).mp4; report a 19 20; report a 29 30; report a 39 1500; shows a@39
+		report a 1400 1500; report a 19 20; report a 29 1500; shows a*`,
+	"book under another name": `length 36000; add a Audiobooks/Tide/Tide.m4b; play a 9000; add b Audiobooks/Tide/Tide Unabridged.m4b
+		purge a; shows b@9000; home b |`,
+	"deleted half of a book": `length 36000; add a Audiobooks/Tide/Ebb.m4b; add b Audiobooks/Tide/Flood.m4b
+		play a 36000; purge a; shows`,
+	"dated episodes": `add a News/News - 2023-03-15 [720p].mkv; add c News/News - 2023-03-16 [720p].mkv; play a 600
+		add b News/News - 2023-03-15 [1080p].mkv; shows a@600 b@600; purge a; home b |`,
 	"second viewing": `add 1 Moss S01E01.mkv; add 2 Moss S01E02.mkv; add 3 Moss S01E03.mkv
 		play 2 1500; play 3 1500; play 1 1400; play 1 1500; home |; play 3 1500; play 1 1400; play 1 1500; home | 2
 		play 2 70; shows 1* 2*@70 3*; home 2 |; add 4 Moss S01E04.mkv; play 2 1500; home | 3; play 3 1500; home | 4
@@ -122,6 +136,9 @@ func (s *storyRun) do(verb string, args []string) {
 	case "play":
 		s.rev = tc.rev(t, s.viewer)
 		must(tc.SaveProgress(ctx, s.viewer, ids[0], teleplay.ProgressUpdate{Position: seconds}))(t)
+	case "report": // a position, and the length that the player knows
+		position := must(strconv.ParseFloat(args[1], 64))(t)
+		must(tc.SaveProgress(ctx, s.viewer, ids[0], teleplay.ProgressUpdate{Position: position, Duration: seconds}))(t)
 	case "late":
 		must(tc.SaveProgress(ctx, s.viewer, ids[0], teleplay.ProgressUpdate{Position: seconds, At: tc.clock.Now().Add(-time.Hour)}))(t)
 	case "mark":

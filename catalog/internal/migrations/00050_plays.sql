@@ -52,6 +52,14 @@ CREATE INDEX plays_file ON plays (file_id);
 CREATE INDEX plays_origin ON plays (origin_id);
 CREATE INDEX plays_former ON plays (former_owner, substr(former_key, 1, 100)) WHERE former_owner IS NOT NULL;
 
+-- A new version used to start at its beginning. A short look at it must not replace the position in another version, so it
+-- becomes the earlier play. The id orders plays with the same time.
+UPDATE plays SET id = -plays.id, updated_at = looks.updated_at
+    FROM (SELECT p.id, min(o.updated_at) AS updated_at FROM plays p JOIN plays o ON o.work_id = p.work_id AND o.user_id = p.user_id
+        WHERE NOT p.completed AND p.position < 60 AND NOT o.completed AND o.position >= 60 AND o.updated_at <= p.updated_at
+        AND o.kind = p.kind AND o.season = p.season AND o.episode = p.episode AND o.name = p.name AND o.part = p.part GROUP BY p.id) looks
+    WHERE looks.id = plays.id;
+
 ALTER TABLE watch_progress ADD COLUMN again BOOLEAN NOT NULL DEFAULT false; -- the position is that of a second viewing
 
 -- Grouping a work shares its progress. The length of a file decides whether it shares positions.

@@ -37,6 +37,12 @@ func (h *History) Report(id int32, u teleplay.ProgressUpdate, latest map[int32]P
 		}
 	}
 	p.Position = min(p.Position, cmp.Or(p.Duration, p.Position))
+	for _, old := range h.playsOf(f) {
+		if old.Origin == id && old.endedTooEarly(p) {
+			old.Completed, old.Ended = false, false
+			before = h.State(id)
+		}
+	}
 	// A player that has reported the end in the credits reports once more when it closes.
 	staysAtEnd := before.ended() && before.Position > 0 && p.Position >= before.Position &&
 		(p.Duration == 0 || p.Position < before.Position+shortLook && now.Sub(before.Updated).Seconds() < shortLook)
@@ -45,11 +51,20 @@ func (h *History) Report(id int32, u teleplay.ProgressUpdate, latest map[int32]P
 		return false
 	}
 	p.Again = before.Completed
-	if last := latest[f.Work]; p.Ended && last.Ended && last.File == id { // the same viewing continues in the credits
+	// The same viewing continues in the credits.
+	if last := latest[f.Work]; p.Ended && last.Ended && last.File == id && p.Duration >= completedPart*last.Duration {
 		p.Again = last.Again
 	}
 	h.record(f, p)
 	return true
+}
+
+// endedTooEarly reports whether a first viewing got its mark only because the player did not know the whole length yet, as in
+// an MP4 film in fragments. next is the following report.
+func (p *Play) endedTooEarly(next Play) bool {
+	continues := next.Position >= p.Position && next.Updated.Sub(p.Updated).Seconds() < shortLook
+	nearEnd := p.Position >= completedPart*p.Duration && p.Position < p.Duration
+	return p.Ended && !p.Again && continues && nearEnd && p.Position < completedPart*next.Duration
 }
 
 // MarkWatched marks files as watched, in their order, so that the episode after the last one comes next.

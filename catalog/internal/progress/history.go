@@ -2,6 +2,7 @@ package progress
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"time"
 )
@@ -40,9 +41,9 @@ func (s State) ended() bool { return s.Completed && !s.Again }
 
 // History has some files, and all plays of one person that count for them.
 type History struct {
-	files      map[int32]*File
-	versions   map[Item][]*File
-	lastOfWork map[int32]*File
+	files    map[int32]*File
+	versions map[Item][]*File
+	byWork   map[int32][]*File
 
 	plays     map[*Play]bool
 	byFile    map[int32][]*Play // both indexes also have removed plays
@@ -54,11 +55,11 @@ type History struct {
 // get ids above lastID.
 func NewHistory(files []File, plays []Play, lastID int64) *History {
 	h := &History{
-		files: map[int32]*File{}, versions: map[Item][]*File{}, lastOfWork: map[int32]*File{},
+		files: map[int32]*File{}, versions: map[Item][]*File{}, byWork: map[int32][]*File{},
 		plays: map[*Play]bool{}, byFile: map[int32][]*Play{}, byEpisode: map[Item][]*Play{}, lastID: lastID,
 	}
 	for _, f := range files {
-		h.files[f.ID], h.lastOfWork[f.Work], h.versions[f.Item] = &f, &f, append(h.versions[f.Item], &f)
+		h.files[f.ID], h.byWork[f.Work], h.versions[f.Item] = &f, append(h.byWork[f.Work], &f), append(h.versions[f.Item], &f)
 	}
 	for _, versions := range h.versions {
 		measureParts(versions)
@@ -85,10 +86,20 @@ func (h *History) fileOf(p Play) *File {
 		return h.files[p.File]
 	}
 	left := slices.DeleteFunc(slices.Clone(h.versions[p.Item]), func(f *File) bool { return f.Part != p.Part && f.Part != 0 })
+	if book := h.byWork[p.Work]; len(book) == 1 && book[0].replacesBook(p) {
+		left = book
+	}
 	if len(left) == 1 && (p.hasVersions() || left[0].Length > 0 && sameCut(p.Length, left[0].Length)) {
 		return left[0]
 	}
 	return nil
+}
+
+// replacesBook reports whether f, the only file of a book, is a newer copy of the deleted file of p, whatever its name is.
+func (f *File) replacesBook(p Play) bool {
+	const sameRecording = 10 // seconds by which two encodings may differ
+	return p.Kind == Chapter && f.Kind == Chapter && f.Season == p.Season && f.First == p.First && f.Added.After(p.Updated) &&
+		math.Abs(f.Length-cmp.Or(p.Length, p.Duration)) <= sameRecording
 }
 
 func (p *Play) follow(f *File) {

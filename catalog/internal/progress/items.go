@@ -9,6 +9,7 @@ import (
 	"cmp"
 	"math"
 	"strconv"
+	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
@@ -59,14 +60,15 @@ type Extent struct {
 
 // File is a file outside the trash.
 type File struct {
-	ID int32
+	ID    int32
+	Added time.Time
 	Item
 	Extent
 }
 
 // NewFile returns the file that grouping has given the place p in a work.
-func NewFile(work int32, p works.Place, name string, length float64) File {
-	f := File{ID: p.File, Extent: Extent{Length: length}}
+func NewFile(work int32, p works.Place, name string, length float64, added time.Time) File {
+	f := File{ID: p.File, Added: added, Extent: Extent{Length: length}}
 	switch {
 	case work == 0:
 	case p.Role == teleplay.RoleVersion, p.Role == teleplay.RolePart:

@@ -37,12 +37,12 @@ func (s State) Start(kind teleplay.FileKind, book bool, length float64) float64 
 
 // isEnd reports whether a position counts as the end of a file with this duration.
 func (h *History) isEnd(f *File, position, duration float64) bool {
-	switch {
+	switch book := h.byWork[f.Work]; {
 	case duration == 0 || position < completedPart*duration:
 		return false
 	case f.Kind != Chapter:
 		return true
-	case h.lastOfWork[f.Work] == f:
+	case book[len(book)-1] == f:
 		return duration-position <= bookRest
 	}
 	return duration-position <= chapterRest

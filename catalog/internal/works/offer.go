@@ -32,6 +32,12 @@ func offerOf(files []store.Playable, last progress.Play) offer {
 	}
 	played := playedFile(files, last)
 	s, follows := nextStep(files, played, last)
+	// Short looks at other episodes do not replace the one that the user is in the middle of.
+	if !last.Ended && !last.Dismissed && last.Position < works.ShortLook && isBarelyBegun(s.choose(played)) {
+		if begun := interrupted(append(stepsOf(teleplay.RoleSpecial, files), stepsFor(played.Role, files)...), played); begun != nil {
+			s, follows = begun, true
+		}
+	}
 	o := offer{play: s.choose(played)}
 	switch {
 	case last.Dismissed:
@@ -51,6 +57,20 @@ func isStarted(f store.Playable) bool {
 	return teleplay.File{Duration: f.Duration, Progress: &teleplay.Progress{Start: f.Start, Duration: f.State.Duration, Completed: f.Completed}}.IsStarted()
 }
 
+// isBarelyBegun reports whether the user has had at most a short look at an unwatched video.
+func isBarelyBegun(f store.Playable) bool {
+	return !f.Book && !f.Completed && f.Position < works.ShortLook && !isStarted(f)
+}
+
+// interrupted returns the step that the user is in the middle of, if only short looks have followed it, or else nil.
+func interrupted(all steps, played store.Playable) step {
+	all = slices.DeleteFunc(slices.Clone(all), func(s step) bool { return isBarelyBegun(s.choose(played)) })
+	if at := all.playedLast(-1); at >= 0 && isStarted(all[at].choose(played)) {
+		return all[at]
+	}
+	return nil
+}
+
 // playedFile returns the file of a play. If that is gone, or is a part of a film that has arrived whole since, the result has only a role.
 func playedFile(files []store.Playable, p progress.Play) store.Playable {
 	best := files[0]
@@ -62,7 +82,7 @@ func playedFile(files []store.Playable, p progress.Play) store.Playable {
 }
 
 // nextStep returns the step to play after the play last. follows is false if the user has reached the end of the work. The
-// step is then the first one that the user has left out, or else the very first.
+// step is then the first one that the user has left in the middle, or else left out, or else the very first.
 func nextStep(files []store.Playable, played store.Playable, last progress.Play) (_ step, follows bool) {
 	isOpen := func(s step) bool { return !s.completed() || s.choose(played).Again }
 	all := stepsFor(played.Role, files)
@@ -74,20 +94,14 @@ func nextStep(files []store.Playable, played store.Playable, last progress.Play)
 		}
 		at, last.Again = max(0, all.playedLast(-1)), false
 	}
-	before := all.playedLast(at)
 	if found && isOpen(all[at]) {
-		// A short look at another episode does not replace the one that the user is in the middle of.
-		onlyLooked := last.Position < works.ShortLook && !last.Dismissed && !played.Book && !isStarted(all[at].choose(played))
-		if onlyLooked && before >= 0 && isStarted(all[before].choose(played)) {
-			at = before
-		}
 		return all[at], true
 	}
 	next := at
 	if found {
 		next = all.after(at, last.Last)
 	}
-	unfinished := all.firstUnfinished(next)
+	before, unfinished := all.playedLast(at), all.firstUnfinished(next)
 	// A second viewing continues with watched episodes. While new ones wait, a single repeated episode does not begin one.
 	repeats := last.Again && (unfinished < 0 || before >= 0 && before == at-1)
 	switch {
@@ -97,6 +111,9 @@ func nextStep(files []store.Playable, played store.Playable, last progress.Play)
 		return all[unfinished], true
 	case files[0].Book:
 		return all[0], false
+	}
+	if begun := slices.IndexFunc(all, func(s step) bool { return !s.completed() && isStarted(s.choose(played)) }); begun >= 0 {
+		return all[begun], false
 	}
 	return all[max(0, all.firstUnfinished(0))], false
 }

@@ -157,6 +157,12 @@ func (s step) played() time.Time {
 // choose returns the best version. A step that is begun continues in its cut, and in the very file that was played
 // last, unless a better one has arrived since. The parts of a film continue in about the size of that file.
 func (s step) choose(last store.Playable) store.Playable {
+	if len(s) == 1 {
+		return s[0]
+	}
+	if slices.ContainsFunc(s, isStarted) { // a short look at another cut does not count
+		s = slices.DeleteFunc(slices.Clone(s), isBarelyBegun)
+	}
 	played := s.played()
 	begun := slices.DeleteFunc(slices.Clone(s), func(f store.Playable) bool { return f.Start == 0 || f.Updated.Before(played) })
 	own := slices.IndexFunc(begun, func(f store.Playable) bool { return f.ID == last.ID && !f.Missing })
