@@ -9,6 +9,7 @@ import (
 	"unicode"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/internal/works/nfo"
 )
 
@@ -27,7 +28,8 @@ func (p *pass) loadNFO(ctx context.Context, f File) (entries []nfo.Entry, err er
 	}
 	entries, known := p.task.Memo.NFOs[f.ID]
 	version := p.task.Memo.Versions[f.ID]
-	if !known || version < nfo.Version {
+	ofSpecial := f.Place.Order >= works.EpisodeOrder(0, 0, true) // no other file needs the fields that an earlier version lacks
+	if !known || version < nfo.Version && ofSpecial {
 		read, err := p.downloadNFO(ctx, f)
 		switch later := errors.Is(err, errLater); {
 		case err == nil:

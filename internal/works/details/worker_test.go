@@ -348,15 +348,22 @@ func TestAttachedPicturesArePaced(t *testing.T) {
 	})
 }
 
-func TestNFOsOfAnEarlierVersionAreReadAgain(t *testing.T) {
+func TestOnlyNFOsOfSpecialsAreReadAgain(t *testing.T) {
 	for failure, want := range map[error]string{nil: "New", teleplay.ErrUnavailable: "Old", teleplay.ErrNotFound: "Old"} {
-		withWork(t, teleplay.WorkFilm, func(l *library) {
-			id := l.add("Tide.nfo", "<movie><title>Old</title><mpaa>G</mpaa></movie>", works.Place{Role: teleplay.RoleNFO})
+		withWork(t, teleplay.WorkSeries, func(l *library) {
+			for _, role := range []teleplay.Role{teleplay.RoleEpisode, teleplay.RoleSpecial} {
+				order := works.EpisodeOrder(2023, 1, role == teleplay.RoleSpecial)
+				video := l.add("Tide.mkv", "", works.Place{Role: role, Episode: 1, Order: order})
+				l.add("Tide.nfo", "<episodedetails><title>Old</title></episodedetails>", works.Place{Role: teleplay.RoleNFO, Of: video, Order: order})
+			}
 			l.change()
-			l.task.Memo.Versions, l.contents[id], l.fileErr = nil, "<movie><title>New</title><mpaa>G</mpaa></movie>", failure
+			for id, text := range l.contents {
+				l.contents[id] = strings.Replace(text, "Old", "New", 1)
+			}
+			l.task.Memo.Versions, l.fileErr = nil, failure
 			l.change()
-			if r := l.result; r.Title != want || r.MinAge == nil || len(r.Notes) > 0 {
-				l.t.Errorf("after %v: title %q, age %v, notes %q", failure, r.Title, r.MinAge, r.Notes)
+			if r := l.result; len(r.Texts) != 2 || r.Texts[0].Title != "Old" || r.Texts[1].Title != want || len(r.Notes) > 0 || !r.Ages.NFOs[4] {
+				l.t.Errorf("after %v: texts %v, notes %q, read %v", failure, r.Texts, r.Notes, r.Ages.NFOs)
 			}
 		})
 	}

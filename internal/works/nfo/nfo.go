@@ -14,7 +14,7 @@ import (
 // MaxSize is the size in bytes of the largest file that Parse reads. A file with 500 actors has about 150 KiB.
 const MaxSize = 1 << 20
 
-// Version rises when Parse reads more fields. The files of each work that becomes due are then read again.
+// Version rises when Parse reads more fields. Version 1 has added Entry.Airs.
 const Version = 1
 
 // Kind is the name of the XML element of an Entry.
