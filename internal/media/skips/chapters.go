@@ -9,6 +9,10 @@ import (
 	"github.com/teleplay/teleplay/internal/media/facts"
 )
 
+// maxSong is the length of the longest opening or ending song, in seconds. A longer chapter with such a name also has a part of
+// the story, as the first and the last chapter of a DVD often do.
+const maxSong = 5 * 60
+
 var (
 	chapterNumber = regexp.MustCompile(`^(chapter )?\d+ ?[-–.:)]? `)
 	// songTitle matches the title of the song in `OP - Title` and `ED2 "Title"`.
@@ -64,6 +68,9 @@ func fromChapters(film facts.Facts) (list []Skip) {
 			continue
 		}
 		if s.Kind == Intro && i == len(names)-1 { // no chapter says where it ends
+			continue
+		}
+		if s.End-s.Start > maxSong && (s.Kind == Intro || name == "ending") {
 			continue
 		}
 		if last := len(list) - 1; last >= 0 && list[last].Kind == s.Kind && list[last].End == s.Start {

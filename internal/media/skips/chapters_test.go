@@ -41,3 +41,12 @@ func TestChaptersWinOverFoundSkips(t *testing.T) {
 		t.Errorf("the skips are %s", got)
 	}
 }
+
+func TestLongChaptersOfTheStoryAreNoSkips(t *testing.T) {
+	film := facts.Facts{Duration: 6000, Chapters: []facts.Chapter{
+		{Title: "Opening"}, {Start: 700, Title: "The Storm"}, {Start: 4800, Title: "Ending"}, {Start: 5400, Title: "End Credits"},
+	}}
+	if got := fmt.Sprint(skips.Of(film, nil)); got != "[{credits 5400 6000}]" {
+		t.Errorf("the skips are %s", got)
+	}
+}
