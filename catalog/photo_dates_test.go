@@ -11,6 +11,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/ingest"
+	"github.com/teleplay/teleplay/internal/media/seekable"
 )
 
 func TestDatesBesidePhotos(t *testing.T) {
@@ -38,7 +39,10 @@ func (tc *testCatalog) addDated(t *testing.T, folder int32, d datedFile, photo s
 		return tc.tagged(t, d.name, teleplay.Image, folder, &teleplay.FileTags{Taken: taken})
 	}
 	f := tc.tagged(t, d.name, kind, folder, nil)
-	job := ingest.Dates{Store: tc.Parts().Dates.Set, ReadFile: func(context.Context, teleplay.File) ([]byte, error) { return []byte(text), nil }}
+	f.Size = int64(len(text))
+	job := ingest.Dates{Store: tc.Parts().Dates.Set, Skim: func(context.Context, teleplay.File, int) *seekable.File {
+		return seekable.New(f, strings.NewReader(text).ReadAt)
+	}}
 	must(job.Job().Run(t.Context(), f))(t)
 	return f
 }

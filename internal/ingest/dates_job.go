@@ -18,9 +18,8 @@ import (
 // Dates finds out when a phone or a camera has recorded a video, and reads the sidecars of photos and videos.
 // It downloads nothing of other files.
 type Dates struct {
-	Skim     func(ctx context.Context, f teleplay.File, limit int) *seekable.File
-	Store    func(ctx context.Context, file int32, found photodate.Found) error
-	ReadFile func(ctx context.Context, f teleplay.File) ([]byte, error)
+	Skim  func(ctx context.Context, f teleplay.File, limit int) *seekable.File
+	Store func(ctx context.Context, file int32, found photodate.Found) error
 }
 
 func (d Dates) Job() Job {
@@ -47,10 +46,10 @@ func (d Dates) run(ctx context.Context, f teleplay.File) (string, error) {
 }
 
 func (d Dates) readSidecar(ctx context.Context, f teleplay.File) error {
-	if !photodate.IsSidecar(f.Name) || f.Size > photodate.MaxSize {
+	if !photodate.IsSidecar(f.Name, f.Size) {
 		return nil
 	}
-	data, err := d.ReadFile(ctx, f)
+	data, err := io.ReadAll(d.Skim(ctx, f, photodate.MaxSize))
 	if err != nil {
 		return err
 	}

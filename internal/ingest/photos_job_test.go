@@ -236,3 +236,21 @@ func FuzzClipDates(f *testing.F) {
 		check(t, err)
 	})
 }
+
+func TestOnlySidecarsAreDownloadedForDates(t *testing.T) {
+	var read []string
+	job := ingest.Dates{
+		Store: func(context.Context, int32, photodate.Found) error { return nil },
+		Skim: func(ctx context.Context, f teleplay.File, limit int) *seekable.File {
+			read = append(read, f.Name)
+			return photoLibrary{}.skim(ctx, f, limit)
+		},
+	}.Job()
+	for name, size := range map[string]int64{"a.jpg.json": 900, "a.xmp": 500_000, "b.xmp": 2 << 20, "Bench.info.json": 9000, "chat.json": 500_000, "a.pdf": 900} {
+		_, err := job.Run(t.Context(), teleplay.File{Name: name, Size: size, Kind: teleplay.Document})
+		check(t, err)
+	}
+	if slices.Sort(read); !slices.Equal(read, []string{"a.jpg.json", "a.xmp"}) {
+		t.Errorf("the job has read %q", read)
+	}
+}

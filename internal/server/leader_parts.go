@@ -211,7 +211,7 @@ func (l *LeaderTasks) ingestJobs() []ingest.Job {
 		Scale:      converter.ThumbnailOf,
 		Catalog:    db.Frames,
 	}
-	dates := ingest.Dates{Skim: engine.Skim, ReadFile: fileReader(engine), Store: db.Dates.Set}
+	dates := ingest.Dates{Skim: engine.Skim, Store: db.Dates.Set}
 	frames := ingest.Frames{
 		HasConverter: converter.CanProbe,
 		Programs:     ingest.Programs{IDs: converter.FFmpegIDs, RepeatFailed: db.Frames.RepeatFailed},

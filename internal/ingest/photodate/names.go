@@ -12,13 +12,17 @@ const (
 	// Takeout cuts the name of a sidecar to takeoutLength letters before ".json", and that of a photo to one more.
 	takeoutLength = 46
 	editedSuffix  = "-edited" // an edited photo shares the sidecar of its original
+	// maxTakeoutSize leaves room for many comments. A sidecar of Takeout usually has 1 kB.
+	maxTakeoutSize = 64 << 10
 )
 
 // copyNumber matches the number that Takeout gives to files with equal names. The sidecar of "a(1).jpg" is "a.jpg(1).json".
 var copyNumber = regexp.MustCompile(`\(\d+\)$`)
 
-// IsSidecar reports whether a file with this name may be a sidecar.
-func IsSidecar(name string) bool { return hasExtension(name, ".xmp", ".json") }
+// IsSidecar reports whether a file with this name and size may be a sidecar. Downloaders of videos write the ".info.json" files.
+func IsSidecar(name string, size int64) bool {
+	return hasExtension(name, ".xmp") && size <= MaxSize || hasExtension(name, ".json") && size <= maxTakeoutSize && !hasExtension(stemOf(name), ".info")
+}
 
 // Corrects reports whether the date of a source replaces a photo's own date. People correct dates with programs that write XMP.
 func Corrects(source string) bool { return hasExtension(source, ".xmp") }
@@ -41,7 +45,7 @@ func Sources(name string) []string {
 // file itself. photo is Found.Photo.
 func Targets(name, photo string) []string {
 	stem, number := stemOf(name), copyNumber.FindString(stemOf(name))
-	if !IsSidecar(name) {
+	if !hasExtension(name, ".xmp", ".json") {
 		return []string{stem}
 	}
 	stems := []string{stem}
