@@ -15,9 +15,10 @@ func (l *Library) Skips(ctx context.Context, v access.Viewer, id int32) ([]skips
 	if err != nil {
 		return nil, err
 	}
-	var f facts.Facts
-	if file.Kind == teleplay.Video {
-		f, _ = l.Facts(ctx, v, id) // a film that cannot be read has no chapters
+	f := l.StoredFacts(ctx, v, file)
+	if file.Kind == teleplay.Video && f.Container == "" { // players ask again and again, so ffprobe would cost too much
+		r := l.o.Streams.Seekable(ctx, l.withDate(ctx, file))
+		f, _ = facts.Read(r, r.Size()) // a film that cannot be read has no chapters
 	}
 	return l.skipsOf(ctx, file, f), nil
 }

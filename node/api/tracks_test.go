@@ -2,6 +2,7 @@ package api_test
 
 import (
 	"bytes"
+	"context"
 	"fmt"
 	"net/http"
 	"os"
@@ -11,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
@@ -73,4 +75,20 @@ func TestListsHaveTheSummaryOfAFilm(t *testing.T) {
 		must(t, srv.db.AddDetected(t.Context(), film, teleplay.Detected{Summary: summary}))
 		srv.wantFields(token, "/api/files", "files.0.media.resolution files.0.media.hdr files.0.media.channels files.0.media.languages", want)
 	}
+}
+
+// unwantedProber fails its test when it is used.
+type unwantedProber struct{ t *testing.T }
+
+func (unwantedProber) CanProbe() bool { return true }
+
+func (p unwantedProber) Probe(_ context.Context, f teleplay.File, _ bool) (facts.Facts, error) {
+	p.t.Errorf("ffprobe has read %s", f.Name)
+	return facts.Facts{}, nil
+}
+
+func TestAskingForSkipsStartsNoFFprobe(t *testing.T) {
+	srv := newTestServer(t, func(o *options) { o.Prober = unwantedProber{t} })
+	film := srv.addContent("Tide S01E01.avi", teleplay.Video, append([]byte("RIFF\x00\x04\x00\x00AVI "), make([]byte, 1020)...))
+	srv.wantFields(srv.login(srv.ada).AccessToken, fmt.Sprintf("/api/files/%d/tracks", film.ID), "skips.#", "0")
 }
