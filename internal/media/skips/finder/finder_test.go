@@ -111,3 +111,13 @@ func TestRequestOfAPlayerFindsBytesInMemory(t *testing.T) {
 	}
 	h.want(files[1], bothSkips)
 }
+
+func TestFileWhoseIndexDidNotArriveIsReadAgain(t *testing.T) {
+	t.Parallel()
+	h := newHome(t)
+	first, _ := h.addEpisode("Show S01E01.mov", 1), h.addEpisode("Show S01E02.mov", 1)
+	h.unreadable = first.ChunkAt(first.Size - 1).ID.Index
+	h.want(first, "")
+	h.unreadable = 0
+	h.want(first, bothSkips)
+}

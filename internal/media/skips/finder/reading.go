@@ -78,10 +78,14 @@ var errUnread = errors.New("a node has not sent its chunks, or the sound is dama
 func (e episodes) readAndRecord(ctx context.Context, at int, chunks uint64) error {
 	f := &e.files[at]
 	whole := e.o.Inventory.HasAllAnywhere(f.File)
-	if err := e.readWithNeighbours(ctx, at); err != nil || f.Home == chunks {
+	own, unsuitable, err := e.open(ctx, *f)
+	if own != nil {
+		err = e.readWithNeighbours(ctx, at, own)
+	}
+	if err != nil || f.Home == chunks {
 		return err
 	}
-	if whole && hasSound(*f) && !f.Complete {
+	if whole && !unsuitable && !f.Complete {
 		return errUnread
 	}
 	f.Home = chunks
@@ -89,18 +93,14 @@ func (e episodes) readAndRecord(ctx context.Context, at int, chunks uint64) erro
 }
 
 // readWithNeighbours reads a file, and of its neighbours what their comparison lacks.
-func (e episodes) readWithNeighbours(ctx context.Context, at int) error {
-	own, err := e.open(ctx, e.files[at])
-	if own == nil {
-		return err
-	}
+func (e episodes) readWithNeighbours(ctx context.Context, at int, own *skips.Sound) error {
 	// A file that was read can be without its sound: the catalog keeps only the newest ones, and a backup none.
 	others := e.neighbours(at, maxNeighbours, func(f skips.File) bool { return hasSound(f) || f.Compared != nil && e.atHome(f) != 0 })
 	for n, i := range others {
 		if n >= 2 && !hasSound(e.files[i]) {
 			continue
 		}
-		other, err := e.open(ctx, e.files[i])
+		other, _, err := e.open(ctx, e.files[i])
 		if other != nil {
 			own.Need(other)
 			if other.Need(own) || !hasSound(e.files[i]) {
@@ -114,16 +114,18 @@ func (e episodes) readWithNeighbours(ctx context.Context, at int) error {
 	return e.read(ctx, &e.files[at], own)
 }
 
-// open returns the stored sound of a file, or a new one. It returns nil if the file has no tracks, or they are unknown.
-func (e episodes) open(ctx context.Context, f skips.File) (*skips.Sound, error) {
+// open returns the stored sound of a file, or a new one. It returns nil if the file's tracks are unknown, or if it is
+// unsuitable for skips.NewSound.
+func (e episodes) open(ctx context.Context, f skips.File) (sound *skips.Sound, unsuitable bool, _ error) {
 	if stored, err := e.sound(ctx, f); stored != nil || err != nil {
-		return stored, err
+		return stored, false, err
 	}
 	film, err := e.o.Decoder.HomeFacts(ctx, f.File)
-	if err != nil {
-		return nil, err
+	if err != nil || film.Container == "" {
+		return nil, false, err
 	}
-	return skips.NewSound(film), nil
+	sound = skips.NewSound(film)
+	return sound, sound == nil, nil
 }
 
 // read adds to a sound what is at home, and stores it.
