@@ -13,6 +13,7 @@ import android.view.View
 import android.view.ViewGroup
 import android.view.accessibility.AccessibilityEvent
 import android.view.accessibility.AccessibilityManager
+import androidx.collection.IntObjectMap
 import androidx.compose.ui.platform.ViewRootForTest
 import androidx.compose.ui.semantics.SemanticsNode
 import androidx.compose.ui.semantics.getAllSemanticsNodes
@@ -60,6 +61,7 @@ import org.robolectric.annotation.Config
 import org.robolectric.annotation.GraphicsMode
 import org.robolectric.shadow.api.Shadow
 import org.robolectric.shadows.ShadowAccessibilityRecord
+import org.robolectric.util.ReflectionHelpers
 import java.io.File
 import java.time.Duration
 import java.time.Instant
@@ -119,6 +121,12 @@ class LooksTest {
         return nodes.singleOrNull { view.accessibilityNodeProvider?.createAccessibilityNodeInfo(it.id)?.isFocused == true }
     }
 
+    /** Compose compares its nodes every 100 ms of real time, and reports only the changes of nodes that it knows from then. */
+    private fun isKnownToCompose(node: SemanticsNode): Boolean {
+        val delegate = ReflectionHelpers.getField<Any>(views().first { it is ViewRootForTest }, "composeAccessibilityDelegate")
+        return node.id in ReflectionHelpers.getField<IntObjectMap<*>>(delegate, "previousSemanticsNodes")
+    }
+
     /** The id of the node that the last event about the focus names. */
     private fun announced(manager: AccessibilityManager): Int? = shadowOf(manager).sentAccessibilityEvents
         .lastOrNull { it.eventType == AccessibilityEvent.TYPE_VIEW_FOCUSED }?.let { Shadow.extract<ShadowAccessibilityRecord>(it).virtualDescendantId }
@@ -135,11 +143,8 @@ class LooksTest {
         val steps = List(3) { KeyEvent.KEYCODE_DPAD_RIGHT } +
             listOf(KeyEvent.KEYCODE_MENU, KeyEvent.KEYCODE_DPAD_DOWN, KeyEvent.KEYCODE_ESCAPE, KeyEvent.KEYCODE_DPAD_UP)
         for (key in steps) {
-            // Compose compares its nodes every 100 ms, and reports only the changes of nodes that it has seen.
-            repeat(10) {
-                focusedNode()
-                shadowOf(Looper.getMainLooper()).idleFor(Duration.ofMillis(50))
-            }
+            shadowOf(Looper.getMainLooper()).idleFor(Duration.ofMillis(500))
+            await("the nodes before key $key") { focusedNode()?.takeIf(::isKnownToCompose) }
             press(key)
             val node = await("the focus after key $key") { focusedNode()?.takeIf { checkNotNull(state.focusedItem).title in it.config.toString() } }
             if (key !in changesOfPage) await("the event after key $key") { announced(manager)?.takeIf { it == node.id } }
