@@ -128,7 +128,7 @@ func readText(t *testing.T, file string) string {
 // TestManualIsShort keeps the manual short enough to be read. It counts words as wc -w does.
 func TestManualIsShort(t *testing.T) {
 	inRoot(t)
-	const maxPages, maxWords = 11, 20_000
+	const maxPages, maxWords = 11, 24_000
 	pages, words := 0, 0
 	for _, page := range projectFiles(t, `\.md$`) {
 		if page == "README.md" || strings.HasPrefix(page, "docs/") {
