@@ -28,7 +28,9 @@ func listSegments(ctx context.Context, q *request) (any, error) {
 	for _, s := range found {
 		kind, id := segmentTypes[s.Kind], sha256.Sum256(fmt.Append(nil, itemID, s))
 		if len(wanted) == 0 || slices.Contains(wanted, strings.ToLower(kind)) {
-			list = append(list, object{"Id": hex.EncodeToString(id[:16]), "ItemId": itemID, "Type": kind, "StartTicks": ticks(s.Start), "EndTicks": ticks(s.End)})
+			list = append(list, object{
+				"Id": hex.EncodeToString(id[:16]), "ItemId": itemID, "Type": kind, "StartTicks": ticks(s.Start), "EndTicks": ticks(s.End),
+			})
 		}
 	}
 	return object{"Items": list, "TotalRecordCount": len(list), "StartIndex": 0}, nil
