@@ -50,7 +50,8 @@ func ParseSheet(name string, data []byte) Sheet {
 		}
 	}
 	endFile := func() {
-		if endTrack(); len(file.tracks) > 0 { // a track of which only the pause has begun continues in the next file
+		endTrack()
+		if len(file.tracks) > 0 { // a track of which only the pause has begun continues in the next file
 			s.files = append(s.files, sheetFile{file.name, cleaned(file.tracks)})
 		}
 	}
@@ -60,13 +61,15 @@ func ParseSheet(name string, data []byte) Sheet {
 		if m == nil {
 			continue
 		}
-		switch word, value := strings.ToUpper(m[1]), m[2]; {
+		word, value := strings.ToUpper(m[1]), m[2]
+		switch {
 		case word == "FILE":
 			endFile()
 			file = sheetFile{name: path.Base(strings.ReplaceAll(unquoted(fileType.ReplaceAllString(value, "")), `\`, "/"))}
 		case word == "TRACK":
 			endTrack()
-			if track = nil; !strings.Contains(strings.ToUpper(value), "MODE") { // such a track has data
+			track = nil
+			if !strings.Contains(strings.ToUpper(value), "MODE") { // such a track has data
 				track = &facts.Chapter{Start: -1}
 			}
 		case word == "TITLE" && track != nil:

@@ -111,7 +111,8 @@ func Speech(seed uint64, seconds float64) Sound {
 		pitch, glide, phase := between(100, 220), between(-0.2, 0.2), 0.0
 		for i := range syllable {
 			progress, pulse := float64(i)/float64(len(syllable)), 0.0
-			if phase += pitch * (1 + glide*progress) / Rate; kind == 1 {
+			phase += pitch * (1 + glide*progress) / Rate
+			if kind == 1 {
 				pulse = between(-0.1, 0.1)
 			} else if phase >= 1 {
 				phase, pulse = phase-1, 1
