@@ -304,7 +304,10 @@ test('the palette runs commands and finds folders; ? lists the keys; single keys
   await press(page, '?')
   await expect(page.getByRole('dialog')).toContainText('Move to…M')
   await press(page, 'Escape', 'g', 's')
-  await button(page, 'Off').click()
+  await page
+    .getByRole('group', { name: 'Single-key shortcuts' })
+    .getByRole('button', { name: 'Off' })
+    .click()
   await press(page, 'g', 'h', 'Control+k')
   await expect(heading(page, 'All commands')).toBeVisible()
   await expect(page).toHaveURL(/\/settings$/)
