@@ -19,6 +19,8 @@ type Work struct {
 	MinAge   *int    // in years; nil = unknown
 	Duration float64 // in seconds: of the film, of all songs, or of one episode; 0 = unknown
 
+	AudienceRating float64 // up to 10; 0 = unknown
+
 	Poster, Backdrop string // ETags of the pictures; "" = the work has none
 	Cover            int32  // id of one of its playable files that has a thumbnail; 0 = none has
 
@@ -37,12 +39,17 @@ type Query struct {
 	YearFrom, YearTo int                  // 0 = no limit
 	Unwatched        bool                 // true = leave out the works that the user has watched to the end
 	Posts            *teleplay.PostFilter // select only works with such a playable file; nil = all works
-	Search           string               // words that must all be in the title, the original title or the artist
+	Search           string               // words that must all be in the titles, the artist, the genres, the collection or one name
 	Artist           *string              // nil = any; "" = works without an artist
 	OnePerArtist     bool                 // true = only the first matching work of each artist, sorted by artist
 	Sort             string               // title (the default), added, year or artist; added and year begin with the newest
 	Cursor           string               // Page.NextCursor of the previous page, whose order then counts; "" = the first page
 	Limit            int                  // at most 100; 0 = 50
+
+	// A query has at most one of these. Each has an order of its own, which counts if Sort is "".
+	Person     string // a name; the newest work first
+	Collection int32  // the oldest work first
+	Like       int32  // a work; the most similar first
 }
 
 // Page has the works that a Query selects.
@@ -61,6 +68,9 @@ type Filters struct {
 type View struct {
 	Work
 	OriginalTitle, Plot, Rating string
+	Tagline                     string
+	People                      []Person // the directors, and then the actors
+	Collection                  Collection
 	Source                      Source
 	Notes                       []string // problems with NFO files and artwork; only the owner gets them
 	SeriesKey                   string   // "" = the work is no series
@@ -84,7 +94,7 @@ type Listed struct {
 }
 
 // Outline is a work with its texts and pictures, and with the steps that a user sees, but without their files. It has
-// no Source, Notes and SeriesKey.
+// no Tagline, People, Collection, Source, Notes and SeriesKey.
 type Outline struct {
 	View
 	CoverETag string // of the thumbnail of the file Cover

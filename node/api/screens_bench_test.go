@@ -58,6 +58,7 @@ var screens = []struct {
 	{"music", []screenRequest{{"/api/works?kind=album&sort=artist&limit=100", 100}}},
 	{"artists", []screenRequest{{"/api/works?kind=album&group=artist&limit=100", 100}}},
 	{"album", []screenRequest{{"/api/works/{album}", 10}}},
+	{"person", []screenRequest{{"/api/works?person=Star&limit=100", 20}}},
 	{"frame", []screenRequest{{"/api/auth/me", 0}, {"/api/auth/bot-info", 0}, {"/api/trash?per_page=1", 0}, {"/api/keeps", 0}}},
 	{"pictures", []screenRequest{{"/api/works/{film}/pictures/poster", 0}, {"/api/thumbnail/{file}", 0}}},
 }

@@ -110,9 +110,14 @@ func writeCollection(b *testing.B, d benchDatabase, user int32, count int) map[s
 	return ids
 }
 
-// writeDetails gives each work two genres and a poster.
+// writeDetails gives each work two genres and a poster, and each film two actors. One more actor is in 20 films.
 func writeDetails(b *testing.B, d benchDatabase) {
 	_, err := d.raw.Exec(`INSERT INTO work_genres (work_id, position, genre) SELECT id, 0, 'Genre ' || (id % 10) FROM works UNION ALL SELECT id, 1, 'Other ' || (id % 7) FROM works`)
+	noError(b, err)
+	_, err = d.raw.Exec(`INSERT INTO work_people (work_id, position, name, name_key, job, role)
+		SELECT id, 0, 'Lead ' || (id % 300), 'lead' || (id % 300), 'actor', '' FROM works WHERE kind = 'film'
+		UNION ALL SELECT id, 1, 'Guest ' || id, 'guest' || id, 'actor', '' FROM works WHERE kind = 'film'
+		UNION ALL SELECT id, 2, 'Star', 'star', 'actor', '' FROM (SELECT id FROM works WHERE kind = 'film' ORDER BY id LIMIT 20) starring`)
 	noError(b, err)
 	_, err = d.raw.Exec(`INSERT INTO work_pictures (work_id, name, etag, bytes) SELECT id, 'poster', 'etag', $1 FROM works`, []byte("JPEG"))
 	noError(b, err)

@@ -2,6 +2,8 @@ package api
 
 import (
 	"context"
+	"math"
+	"strconv"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
@@ -21,6 +23,18 @@ func queryWorkKind(q *request) teleplay.WorkKind {
 	return teleplay.WorkKind(q.queryEnum("kind", "film", "series", "album"))
 }
 
+func queryCollection(q *request) int32 {
+	text := q.queryParam("collection")
+	if text == nil {
+		return 0
+	}
+	id, err := strconv.ParseInt(*text, 10, 32)
+	if err != nil || id >= 0 {
+		q.refuse(invalidField("collection", "collection must be the id of a collection, which is a negative integer"))
+	}
+	return int32(id)
+}
+
 // listWorks handles GET /api/works: it returns one page of the works that the user sees.
 func (rt workRoutes) listWorks(ctx context.Context, q *request) error {
 	c := rt.forViewer(ctx, q)
@@ -29,6 +43,7 @@ func (rt workRoutes) listWorks(ctx context.Context, q *request) error {
 		Unwatched: q.queryFlag("unwatched"), Search: q.querySearch("search"), OnePerArtist: q.queryEnum("group", "artist") != "",
 		Sort: q.queryEnum("sort", "title", "added", "year", "artist"), Cursor: q.queryText("cursor"), Limit: q.queryInt("limit", 50, 1, 100),
 	}
+	query.Person, query.Collection, query.Like = q.queryText("person"), queryCollection(q), int32(q.queryInt("like", 0, 1, math.MaxInt32))
 	if q.QueryArgs().Has("artist") {
 		query.Artist = new(q.queryText("artist"))
 	}
@@ -62,11 +77,25 @@ type workViewJSON struct {
 	OriginalTitle *string         `json:"original_title"`
 	Plot          *string         `json:"plot"`
 	Rating        *string         `json:"rating"`
+	Tagline       *string         `json:"tagline"`
+	People        []creditJSON    `json:"people"`
+	Collection    *collectionJSON `json:"collection"`
 	Source        *workSourceJSON `json:"source"`
 	Notes         []string        `json:"notes"`
 	CanChange     bool            `json:"can_change"`
 	SeriesKey     *string         `json:"series_key"`
 	Files         []workFileJSON  `json:"files"`
+}
+
+type creditJSON struct {
+	Name string  `json:"name"`
+	Job  string  `json:"job"`
+	Role *string `json:"role"`
+}
+
+type collectionJSON struct {
+	ID   int32  `json:"id"`
+	Name string `json:"name"`
 }
 
 type workSourceJSON struct {
@@ -90,9 +119,14 @@ func (rt workRoutes) getWork(ctx context.Context, q *request, id int32) error {
 	out := workViewJSON{
 		Work: c.Work(w.Work), OriginalTitle: shapes.NullIfEmpty(w.OriginalTitle), Plot: shapes.NullIfEmpty(w.Plot), Rating: shapes.NullIfEmpty(w.Rating),
 		Notes: append([]string{}, w.Notes...), CanChange: w.User == q.viewer.User.ID && q.viewer.Has(access.Change), SeriesKey: shapes.NullIfEmpty(w.SeriesKey),
+		Tagline: shapes.NullIfEmpty(w.Tagline),
+		People:  shapes.List(w.People, func(p works.Person) creditJSON { return creditJSON{p.Name, p.Job, shapes.NullIfEmpty(p.Role)} }),
 		Files: shapes.List(w.Files, func(f works.ViewFile) workFileJSON {
 			return workFileJSON{c.File(f.File), f.Plot}
 		}),
+	}
+	if w.Collection.ID != 0 {
+		out.Collection = new(collectionJSON(w.Collection))
 	}
 	if s := w.Source; s != (works.Source{}) {
 		out.Source = &workSourceJSON{s.Provider, shapes.NullIfEmpty(s.URL), s.DecidedBy}

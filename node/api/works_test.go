@@ -32,8 +32,11 @@ func TestWorks(t *testing.T) {
 		"/api/works?at_home=1":            `{"works":[],"next_cursor":null}`,
 		"/api/works?artist=Kites":         `{"works":[],"next_cursor":null}`,
 		"/api/works?artist=&group=artist": `"artist_albums":2,`,
+		"/api/works?person=Nobody":        `{"works":[],`,
+		"/api/works?collection=-5":        `{"works":[],`,
+		"/api/works?like=" + film:         `{"works":[],`,
 		"/api/works/filters":              `{"genres":[],"years":[2001]}`,
-		"/api/works/" + film:              `"source":null,"notes":[],"can_change":true,"series_key":null,"files":[{`,
+		"/api/works/" + film:              `"tagline":null,"people":[],"collection":null,"source":null,"notes":[],"can_change":true,"series_key":null,"files":[{`,
 		"/api/works/" + series:            `"seasons":1,"episodes":1,"watched_episodes":0,`,
 		"/api/files?hide_companions=1":    `"work":{"id":` + series + `,"kind":"series","title":"Kite","year":null,"role":"episode","season":2,"episode":3,`,
 		"/api/files?photos=1&sort=name":   `{"files":[],"total":0,`,
@@ -43,6 +46,9 @@ func TestWorks(t *testing.T) {
 		}
 	}
 	for _, query := range []string{"?kind=song", "?limit=101", "?sort=size", "?year_to=0", "?cursor=x", "?group=year", "?unwatched=yes", "/filters?kind=song"} {
+		srv.wantError(422, "invalid", call{method: "GET", path: "/api/works" + query, token: token})
+	}
+	for _, query := range []string{"?collection=5", "?like=x", "?like=1&person=A"} {
 		srv.wantError(422, "invalid", call{method: "GET", path: "/api/works" + query, token: token})
 	}
 	srv.wantError(404, "not_found", call{method: "GET", path: "/api/works/" + film, token: srv.login(srv.bob).AccessToken})

@@ -28,7 +28,7 @@ var ownTables = []string{"goose_db_version", "lease", "shelves", "kinds", "chang
 var notInCopy = []string{
 	"sessions", "replaced_token_ids", "opened_files", "login_codes", "one_time_keys", "used_words", "answers",
 	"dialogs", "events", "bot_state", "bot_summaries", "uploads", "upload_parts", "abandoned_documents",
-	"newest_upload", "work_details", "work_genres", "work_episodes", "work_pictures", "episode_sounds",
+	"newest_upload", "work_details", "work_genres", "work_people", "work_episodes", "work_pictures", "episode_sounds",
 }
 
 // columnsInCopy has the columns that a copy does not take as they are. The value is the SQL for what the copy
@@ -41,7 +41,7 @@ var columnsInCopy = map[string]map[string]string{
 		"part": "", "work_order": "",
 		"tags": "CASE WHEN channel_message_id < 0 THEN tags END", // nothing would read those of unopened files again
 	},
-	"works":       {"has_details": "", "details_due": ""},
+	"works":       {"has_details": "", "details_due": "", "audience_rating": ""},
 	"sources":     {"login": "CASE WHEN login < 0 THEN login ELSE 0 END"}, // a restore ends all sessions, so their files count as from any login
 	"moves":       {"saved": noFileLeft, "told": "told OR " + noFileLeft},
 	"thumbs":      {"etag": "", "bytes": ""},

@@ -41,6 +41,15 @@ func (w typedWord) matcher() func(text string) bool {
 // TextMatcher returns a function that reports whether a text in the form of indexText has all words of a search,
 // of which there must be one.
 func TextMatcher(search string, forgiving bool) func(text string) bool {
+	return textMatcher(search, forgiving, "")
+}
+
+// WordStartMatcher does what TextMatcher does, but each word must follow a space in the text.
+func WordStartMatcher(search string, forgiving bool) func(text string) bool {
+	return textMatcher(search, forgiving, " ")
+}
+
+func textMatcher(search string, forgiving bool, before string) func(text string) bool {
 	words := searchWords(search)
 	words = words[:min(len(words), maxSearchWords)]
 	similar := make([]func(string) bool, len(words))
@@ -48,6 +57,7 @@ func TextMatcher(search string, forgiving bool) func(text string) bool {
 		if typed := typedWord(word); forgiving && typed.mayBeWrong() {
 			similar[i] = typed.matcher()
 		}
+		words[i] = before + word
 	}
 	return func(text string) bool {
 		for i, word := range words {

@@ -54,10 +54,10 @@ func (d Details) Store(ctx context.Context, task details.Task, r details.Result)
 			shown.minAge = sql.Null[int]{V: *r.MinAge, Valid: true}
 		}
 		if _, err := t.Exec(`UPDATE works SET title = $2, title_sort = $3, year = $4, min_age = $5, has_details = $6,
-			rating_age = coalesce($8, CASE WHEN $9 THEN rating_age END),
+			rating_age = coalesce($8, CASE WHEN $9 THEN rating_age END), audience_rating = $10,
 			details_due = CASE WHEN details_due = $7 THEN 0 ELSE details_due END WHERE id = $1`,
 			task.Work, shown.title, store.TextSortKey(shown.title), shown.year, shown.minAge,
-			shown.title != name.title || shown.year != name.year, task.Changes, r.MinAge, keep); err != nil {
+			shown.title != name.title || shown.year != name.year, task.Changes, r.MinAge, keep, r.AudienceRating); err != nil {
 			return err
 		}
 		digest := digestOf(r)
@@ -121,20 +121,25 @@ func storeWorkTexts(t *store.Tx, work int32, r details.Result, digest string) er
 		due = t.Now.Add(r.Again)
 	}
 	notes := append([]string{}, r.Notes...)
-	_, err := t.Exec(`INSERT INTO work_details (work_id, original_title, plot, rating, provider, url, decided_by, notes, digest, due_at, memo)
-		VALUES (`+sqldb.Placeholders(1, 11)+`) ON CONFLICT (work_id) DO UPDATE SET original_title = $2, plot = $3, rating = $4,
-		provider = $5, url = $6, decided_by = $7, notes = $8, digest = $9, due_at = $10, memo = $11`,
+	_, err := t.Exec(`INSERT INTO work_details (work_id, original_title, plot, rating, provider, url, decided_by, notes, digest, due_at, memo,
+		tagline, collection, collection_id)
+		VALUES (`+sqldb.Placeholders(1, 14)+`) ON CONFLICT (work_id) DO UPDATE SET original_title = $2, plot = $3, rating = $4,
+		provider = $5, url = $6, decided_by = $7, notes = $8, digest = $9, due_at = $10, memo = $11, tagline = $12, collection = $13, collection_id = $14`,
 		work, r.OriginalTitle, r.Plot, r.Rating, r.Source.Provider, r.Source.URL, r.Source.DecidedBy,
-		sqldb.AsJSON(&notes), digest, sqldb.Time(due), sqldb.AsJSON(&r.Memo))
+		sqldb.AsJSON(&notes), digest, sqldb.Time(due), sqldb.AsJSON(&r.Memo),
+		r.Tagline, r.Collection, sqldb.NullIfZero(works.CollectionNamed(r.Collection).ID))
 	return err
 }
 
-// storeWorkLists replaces the genres of a work, the texts of its episodes, and its pictures.
+// storeWorkLists replaces the genres and people of a work, the texts of its episodes, and its pictures.
 func storeWorkLists(t *store.Tx, task details.Task, r details.Result) error {
-	for _, table := range []string{"work_genres", "work_episodes"} {
+	for _, table := range []string{"work_genres", "work_people", "work_episodes"} {
 		if _, err := t.Exec(`DELETE FROM `+table+` WHERE work_id = $1`, task.Work); err != nil {
 			return err
 		}
+	}
+	if err := insertPeople(t, task.Work, r.People); err != nil {
+		return err
 	}
 	var genres, episodes [][]any
 	for i, genre := range r.Genres {

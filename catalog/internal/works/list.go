@@ -46,6 +46,7 @@ func (l Lists) read(ctx context.Context, what string, user int32, f func(workRea
 type workCursor struct {
 	Sort      string `json:"s"`
 	Forgiving bool   `json:"f,omitempty"` // true = each search word may have one wrong letter
+	Ranked    bool   `json:"r,omitempty"` // true = the query names no order, so selected chooses one
 	workPosition
 }
 
@@ -62,6 +63,7 @@ func startOf(q works.Query) (c workCursor, err error) {
 		} else if q.OnePerArtist {
 			c.Sort = "artist"
 		}
+		c.Ranked = q.Sort == "" && !q.OnePerArtist
 		return c, err
 	}
 	b, err := base64.RawURLEncoding.DecodeString(q.Cursor)
@@ -97,7 +99,7 @@ func (l Lists) List(ctx context.Context, user int32, q works.Query) (page works.
 		}
 		forgiving, err := r.needsForgiving(q.Search)
 		if forgiving {
-			page, err = r.page(q, workCursor{Sort: from.Sort, Forgiving: true})
+			page, err = r.page(q, workCursor{Sort: from.Sort, Ranked: from.Ranked, Forgiving: true})
 		}
 		return err
 	})
@@ -110,7 +112,7 @@ func (r workReader) page(q works.Query, from workCursor) (page works.Page, err e
 	if err != nil {
 		return page, err
 	}
-	all, err := r.sortedAfter(q.Kind, from, matches)
+	all, order, err := r.selected(q, from, matches)
 	if err != nil {
 		return page, err
 	}
@@ -141,14 +143,14 @@ func (r workReader) page(q works.Query, from workCursor) (page works.Page, err e
 	}
 	if len(found) > q.Limit {
 		found = found[:q.Limit]
-		from.workPosition = workOrders[from.Sort](ends[found[q.Limit-1].ID])
+		from.workPosition = order(ends[found[q.Limit-1].ID])
 		page.NextCursor = from.String()
 	}
 	page.Works, err = r.complete(found)
 	return page, err
 }
 
-// matcher returns a function that reports whether a work meets all conditions of a query except Kind and Unwatched.
+// matcher returns a function that reports whether a work meets all conditions of a query except Kind, Unwatched and those of isRelated.
 func (r workReader) matcher(q works.Query, forgiving bool) (func(*indexedWork) bool, error) {
 	var withPosts []int32
 	if q.Posts != nil {
@@ -166,7 +168,7 @@ func (r workReader) matcher(q works.Query, forgiving bool) (func(*indexedWork) b
 	if q.Artist != nil {
 		artist = store.TextSortKey(*q.Artist)
 	}
-	hasWords, err := r.searchMatcher(q.Search, forgiving)
+	hasWords, err := r.wordMatcher(q.Search, forgiving)
 	return func(w *indexedWork) bool {
 		_, hasPosts := slices.BinarySearch(withPosts, w.id)
 		return (q.Genre == "" || slices.Contains(w.genres, q.Genre)) &&

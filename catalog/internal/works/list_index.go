@@ -41,9 +41,11 @@ type indexedWork struct {
 	kind                  teleplay.WorkKind
 	title, artist         string
 	year                  int
+	rating                float64 // of the audience
 	minAge                *int
 	genres                []string
 	text                  string // its titles and its artist, in the form that indexText returns
+	names                 string // see readNames
 	titleSort, artistSort []byte
 	added                 time.Time
 	files                 []store.FileRef // one playable file from each folder that has some
@@ -60,6 +62,8 @@ type workPosition struct {
 	Num      int64  `json:"n,omitempty"`
 	Title    []byte `json:"k,omitempty"`
 	ID       int32  `json:"w"`
+
+	Later bool `json:"l,omitempty"` // true = in the second list of titlesFirst; it is not compared
 }
 
 func (p workPosition) compare(q workPosition) int {
@@ -200,13 +204,14 @@ func readIndexedWorks(t *store.Tx, owner int32, ids []int32) ([]*indexedWork, er
 	d, byID := t.DB.Dialect, map[int32]*indexedWork{}
 	all, err := store.List(t, func(s store.Scanner) (*indexedWork, error) {
 		w, name, original := &indexedWork{owner: owner}, "", ""
-		err := s.Scan(&w.id, &w.kind, &w.title, &name, &original, &w.artist, &w.year, &w.minAge, &w.titleSort, &w.artistSort, (*sqldb.Time)(&w.added))
+		err := s.Scan(&w.id, &w.kind, &w.title, &name, &original, &w.artist, &w.year, &w.minAge, &w.rating,
+			&w.titleSort, &w.artistSort, (*sqldb.Time)(&w.added))
 		w.text, byID[w.id] = store.IndexTexts(w.title, name, original, w.artist), w
 		if article := leadingArticle.FindString(w.title); article != "" {
 			w.titleSort = store.TextSortKey(w.title[len(article):])
 		}
 		return w, err
-	}, `SELECT w.id, w.kind, `+selectWorkTitles+`, w.year, w.min_age, w.title_sort, w.artist_sort, w.added_at
+	}, `SELECT w.id, w.kind, `+selectWorkTitles+`, w.year, w.min_age, w.audience_rating, w.title_sort, w.artist_sort, w.added_at
 		FROM works w LEFT JOIN work_details d ON d.work_id = w.id WHERE w.user_id + 0 = $1 AND `+d.InList("w.id", "$2"), owner, sqldb.JSONList(ids...))
 	if err != nil {
 		return nil, err
@@ -219,6 +224,9 @@ func readIndexedWorks(t *store.Tx, owner int32, ids []int32) ([]*indexedWork, er
 		}
 		return id, err
 	}, `SELECT work_id, genre FROM work_genres WHERE `+d.InList("work_id", "$1"), sqldb.JSONList(ids...)); err != nil {
+		return nil, err
+	}
+	if err := readNames(t, ids, byID); err != nil {
 		return nil, err
 	}
 	_, err = store.List(t, func(s store.Scanner) (id int32, err error) {

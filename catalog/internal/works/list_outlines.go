@@ -22,7 +22,7 @@ func (l Lists) All(ctx context.Context, user int32, kind teleplay.WorkKind, sear
 		read = l.readWithIndex
 	}
 	err = read(ctx, "list all works", user, func(r workReader) error {
-		matches, err := r.matcher(works.Query{Search: search}, false)
+		matches, err := r.searchMatcher(search, false)
 		if err != nil {
 			return err
 		}

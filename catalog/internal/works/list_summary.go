@@ -100,7 +100,7 @@ func summarizeFiles(w *works.Work, files []store.Playable, last progress.Play) {
 	}
 }
 
-// complete adds the files to play, the genres and the pictures to summarized works.
+// complete adds the files to play, the genres, the audience ratings and the pictures to summarized works.
 func (r workReader) complete(rows []works.Work) ([]works.Work, error) {
 	all, byID := make([]works.Work, len(rows)), map[int32]*works.Work{}
 	var play []int32
@@ -121,18 +121,21 @@ func (r workReader) complete(rows []works.Work) ([]works.Work, error) {
 	listed := r.t.DB.Dialect.InList("work_id", "$1")
 	_, err = store.List(r.t, func(s store.Scanner) (id int32, err error) {
 		var name, value string
-		var position int
-		switch err = s.Scan(&id, &name, &value, &position); {
+		var number float64
+		switch err = s.Scan(&id, &name, &value, &number); {
 		case err != nil, private[id]:
 		case name == "poster":
 			byID[id].Poster = value
 		case name == "backdrop":
 			byID[id].Backdrop = value
+		case name == "rating":
+			byID[id].AudienceRating = number
 		default:
 			byID[id].Genres = append(byID[id].Genres, value)
 		}
 		return id, err
 	}, `SELECT work_id, 'genre', genre, position FROM work_genres WHERE `+listed+`
+		UNION ALL SELECT id, 'rating', '', audience_rating FROM works WHERE audience_rating > 0 AND `+r.t.DB.Dialect.InList("id", "$1")+`
 		UNION ALL SELECT work_id, name, etag, 0 FROM work_pictures WHERE `+listed+` AND name IN ('poster', 'backdrop') ORDER BY 4`,
 		sqldb.JSONList(workIDs(rows)...))
 	return all, err

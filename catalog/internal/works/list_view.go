@@ -66,8 +66,10 @@ func (r workReader) work(id int32) (w works.Work, files []store.Playable, err er
 }
 
 func (r workReader) addTexts(w *works.View) error {
-	err := r.t.Row(`SELECT original_title, plot, rating, provider, url, decided_by, notes FROM work_details WHERE work_id = $1`, w.ID).
-		Scan(&w.OriginalTitle, &w.Plot, &w.Rating, &w.Source.Provider, &w.Source.URL, &w.Source.DecidedBy, sqldb.AsJSON(&w.Notes))
+	err := r.t.Row(`SELECT original_title, plot, rating, provider, url, decided_by, notes, tagline, collection FROM work_details WHERE work_id = $1`, w.ID).
+		Scan(&w.OriginalTitle, &w.Plot, &w.Rating, &w.Source.Provider, &w.Source.URL, &w.Source.DecidedBy, sqldb.AsJSON(&w.Notes),
+			&w.Tagline, &w.Collection.Name)
+	w.Collection = works.CollectionNamed(w.Collection.Name)
 	if w.Source.Provider == "" {
 		w.Source = works.Source{}
 	}
@@ -76,6 +78,8 @@ func (r workReader) addTexts(w *works.View) error {
 	}
 	if errors.Is(err, sql.ErrNoRows) {
 		return nil
+	} else if err == nil {
+		w.People, err = peopleOf(r.t, w.ID)
 	}
 	return err
 }

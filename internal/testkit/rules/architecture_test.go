@@ -49,7 +49,7 @@ var allowedImports = map[string][]string{
 	"internal/apps/dav":           {"", "internal/library", "internal/apps/paths", "node/api"},
 	"internal/apps/paths":         {""},
 	"internal/works/details":      {"", "internal/works/nfo", "internal/works", "thumbnail"},
-	"internal/works/nfo":          {"", "internal/media/charset"},
+	"internal/works/nfo":          {"", "internal/works", "internal/media/charset"},
 	"internal/config":             {"", "atomicfile", "catalog", "internal/config/envfile", "internal/sealed", "ring", "telegram"},
 	"internal/media/facts":        {"", "internal/media/container"},
 	"internal/media/chapters":     {"internal/media/charset", "internal/media/container", "internal/media/facts"},

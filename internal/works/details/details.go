@@ -17,6 +17,9 @@ type Details struct {
 	Rating                     string // the age rating as its source writes it, such as "PG-13"
 	MinAge                     *int   // see the function MinAge
 	Genres                     []string
+	People                     []works.Person
+	Tagline, Collection        string
+	AudienceRating             float64 // up to 10
 	IDs                        teleplay.ProviderIDs
 	Seasons                    int // how many the series has, without specials; episodes without a season get texts only if it is 1
 	Episodes                   []Episode

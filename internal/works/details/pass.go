@@ -15,6 +15,8 @@ import (
 )
 
 const (
+	// answerVersion rises when providers are asked for more fields, so that the stored answers are renewed.
+	answerVersion = 1
 	// A provider's answer is renewed after refreshAge. It is deleted after expiryAge, even if no new one can be
 	// had: TMDB allows six months.
 	refreshAge, expiryAge = 30 * 24 * time.Hour, 150 * 24 * time.Hour
@@ -95,7 +97,8 @@ func (p *pass) ask(ctx context.Context, local Details) {
 	if p.Lookup != nil && hasVideo {
 		conditions, err = p.Lookup.Conditions(ctx, q)
 	}
-	hash := fmt.Sprintf("%x", sha256.Sum256(fmt.Appendln(nil, conditions, q.Name, local.Title, local.Year, local.IDs, q.Duration, q.Seasons, q.Episodes)))
+	asked := fmt.Appendln(nil, answerVersion, conditions, q.Name, local.Title, local.Year, local.IDs, q.Duration, q.Seasons, q.Episodes)
+	hash := fmt.Sprintf("%x", sha256.Sum256(asked))
 	switch answer := &p.memo.Answer; {
 	case err != nil:
 	case conditions == "":
@@ -106,6 +109,9 @@ func (p *pass) ask(ctx context.Context, local Details) {
 	default:
 		var found *Details
 		if found, err = limited(ctx, func(ctx context.Context) (*Details, error) { return p.Lookup.Find(ctx, q) }); err == nil {
+			if found != nil {
+				found.People = cleanPeople(found.People)
+			}
 			*answer = Answer{hash, found, time.Now()}
 		}
 	}

@@ -9,7 +9,6 @@ import (
 	"unicode"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/internal/works/nfo"
 )
 
@@ -28,8 +27,7 @@ func (p *pass) loadNFO(ctx context.Context, f File) (entries []nfo.Entry, err er
 	}
 	entries, known := p.task.Memo.NFOs[f.ID]
 	version := p.task.Memo.Versions[f.ID]
-	ofSpecial := f.Place.Order >= works.EpisodeOrder(0, 0, true) // no other file needs the fields that an earlier version lacks
-	if !known || version < nfo.Version && ofSpecial {
+	if !known || version < nfo.Version {
 		read, err := p.downloadNFO(ctx, f)
 		switch later := errors.Is(err, errLater); {
 		case err == nil:
@@ -51,6 +49,7 @@ func (p *pass) loadNFO(ctx context.Context, f File) (entries []nfo.Entry, err er
 	for i := range entries {
 		e := &entries[i]
 		e.Title, e.OriginalTitle, e.Plot = plain(e.Title, maxTitle), plain(e.OriginalTitle, maxTitle), plain(e.Plot, maxPlot)
+		e.People, e.Tagline, e.Collection = cleanPeople(e.People), plain(e.Tagline, maxTitle), plain(e.Collection, maxTitle)
 	}
 	return entries, nil
 }
@@ -86,8 +85,11 @@ func (p *pass) readWorkNFOs(ctx context.Context) (d Details) {
 	var described, links []Details // a link in the text of a release group counts least
 	for _, f := range p.companions(teleplay.RoleNFO) {
 		for _, e := range p.readNFO(ctx, f, nfoKinds[p.task.Name.Kind]) {
-			one := Details{Title: e.Title, OriginalTitle: e.OriginalTitle, Plot: e.Plot, Year: e.Year, Genres: e.Genres, IDs: e.IDs}
-			if e.Title+e.Plot+e.Rating == "" && len(e.Genres) == 0 {
+			one := Details{
+				Title: e.Title, OriginalTitle: e.OriginalTitle, Plot: e.Plot, Year: e.Year, Genres: e.Genres, IDs: e.IDs,
+				People: e.People, Tagline: e.Tagline, Collection: e.Collection, AudienceRating: e.AudienceRating,
+			}
+			if e.Title+e.Plot+e.Rating+e.Tagline+e.Collection == "" && len(e.Genres)+len(e.People) == 0 {
 				links = append(links, one)
 			} else {
 				one.Source.Provider = FromNFO
@@ -122,6 +124,8 @@ func merge(local, found Details, named bool) Details {
 		d.Title, d.Year = "", 0
 	}
 	d.Title, d.OriginalTitle, d.Plot = plain(d.Title, maxTitle), plain(d.OriginalTitle, maxTitle), plain(d.Plot, maxPlot)
+	d.Tagline, d.Collection = plainLine(d.Tagline, maxTitle), plainLine(d.Collection, maxTitle)
+	d.People, d.AudienceRating = cleanPeople(d.People), cleanRating(d.AudienceRating)
 	var genres []string
 	for _, genre := range d.Genres {
 		letters := []rune(plain(genre, maxLabel))
@@ -141,6 +145,8 @@ func merge(local, found Details, named bool) Details {
 func complete(d, other Details) Details {
 	d.Title, d.OriginalTitle, d.Plot = cmp.Or(d.Title, other.Title), cmp.Or(d.OriginalTitle, other.OriginalTitle), cmp.Or(d.Plot, other.Plot)
 	d.Year, d.Source = cmp.Or(d.Year, other.Year), cmp.Or(d.Source, other.Source)
+	d.Tagline, d.Collection = cmp.Or(d.Tagline, other.Tagline), cmp.Or(d.Collection, other.Collection)
+	d.People, d.AudienceRating = completePeople(d.People, other.People), cmp.Or(d.AudienceRating, other.AudienceRating)
 	if len(d.Genres) == 0 {
 		d.Genres = other.Genres
 	}

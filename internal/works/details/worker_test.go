@@ -348,7 +348,7 @@ func TestAttachedPicturesArePaced(t *testing.T) {
 	})
 }
 
-func TestOnlyNFOsOfSpecialsAreReadAgain(t *testing.T) {
+func TestNFOsOfAnEarlierVersionAreReadAgain(t *testing.T) {
 	for failure, want := range map[error]string{nil: "New", teleplay.ErrUnavailable: "Old", teleplay.ErrNotFound: "Old"} {
 		withWork(t, teleplay.WorkSeries, func(l *library) {
 			for _, role := range []teleplay.Role{teleplay.RoleEpisode, teleplay.RoleSpecial} {
@@ -362,7 +362,7 @@ func TestOnlyNFOsOfSpecialsAreReadAgain(t *testing.T) {
 			}
 			l.task.Memo.Versions, l.fileErr = nil, failure
 			l.change()
-			if r := l.result; len(r.Texts) != 2 || r.Texts[0].Title != "Old" || r.Texts[1].Title != want || len(r.Notes) > 0 || !r.Ages.NFOs[4] {
+			if r := l.result; len(r.Texts) != 2 || r.Texts[0].Title != want || r.Texts[1].Title != want || len(r.Notes) > 0 || !r.Ages.NFOs[4] {
 				l.t.Errorf("after %v: texts %v, notes %q, read %v", failure, r.Texts, r.Notes, r.Ages.NFOs)
 			}
 		})

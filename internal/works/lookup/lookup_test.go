@@ -117,6 +117,19 @@ func TestDetails(t *testing.T) {
 			t.Error(diff)
 		}
 	})
+	run(t, "with people", func(t *testing.T, s setup) {
+		cast := [][2]string{{"Actor A", "Keeper"}}
+		s.TMDB = []entry{{ID: 7, Title: "Tide", Year: 2001, Cast: cast, Director: "Director A", Average: 7.5, Tagline: "Run.", Collection: "Seas"}}
+		s.TVmaze = []entry{{ID: 7, Title: "Kite", Year: 2001, Seasons: []int{1}, Cast: cast, Average: 8}}
+		for want, d := range map[string]*details.Details{
+			"[{Director A director } {Actor A actor Keeper}] 7.5 Run. Seas": s.find(film("Tide", 2001, 0)),
+			"[{Actor A actor Keeper}] 8  ":                                  s.find(series("Kite", 2001, 1)),
+		} {
+			if got := fmt.Sprintf("%v %v %s %s", d.People, d.AudienceRating, d.Tagline, d.Collection); got != want {
+				t.Errorf("got %q, want %q", got, want)
+			}
+		}
+	})
 	run(t, "of a series at TMDB", func(t *testing.T, s setup) {
 		s.TMDB = []entry{{ID: 7, Title: "Tide", German: "Flut", Year: 2001, NoPoster: true, Seasons: []int{0, 1, 2}, Ratings: map[string]string{"US": "TV-14"}}}
 		s.catalog.settings.Language = "de"

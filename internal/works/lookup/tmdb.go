@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/internal/works/details"
 )
 
@@ -58,6 +59,14 @@ type tmdbWork struct {
 	}
 	FilmRatings   struct{ Results []tmdbRating } `json:"release_dates"`
 	SeriesRatings struct{ Results []tmdbRating } `json:"content_ratings"`
+
+	Tagline    string
+	Average    float64               `json:"vote_average"`
+	Collection struct{ Name string } `json:"belongs_to_collection"`
+	Credits    struct {
+		Cast []struct{ Name, Character string }
+		Crew []struct{ Name, Job string }
+	}
 }
 
 type tmdbRating struct {
@@ -140,7 +149,7 @@ func (t tmdb) resolve(ctx context.Context, ids teleplay.ProviderIDs) (int, error
 
 func (t tmdb) entry(ctx context.Context, id int) (entry, error) {
 	var w tmdbWork
-	more := "alternative_titles,translations,external_ids," + t.forKind("release_dates", "content_ratings")
+	more := "alternative_titles,translations,external_ids,credits," + t.forKind("release_dates", "content_ratings")
 	err := t.get(ctx, t.path(id), url.Values{"append_to_response": {more}}, &w)
 	if err == nil && w.ID == 0 {
 		err = t.client.unreadable()
@@ -160,6 +169,15 @@ func (t tmdb) convert(w tmdbWork) entry {
 	}}
 	e.addPicture(details.Poster, t.picture("w500", w.Poster))
 	e.addPicture(details.Backdrop, t.picture("w1280", w.Backdrop))
+	e.Tagline, e.Collection, e.AudienceRating = w.Tagline, w.Collection.Name, w.Average
+	for _, p := range w.Credits.Crew {
+		if p.Job == "Director" {
+			e.People = append(e.People, works.Person{Name: p.Name, Job: works.Director})
+		}
+	}
+	for _, p := range w.Credits.Cast {
+		e.People = append(e.People, works.Person{Name: p.Name, Job: works.Actor, Role: p.Character})
+	}
 	for _, s := range w.Seasons {
 		e.addSeason(s.Number)
 	}

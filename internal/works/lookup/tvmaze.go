@@ -9,6 +9,7 @@ import (
 	"golang.org/x/net/html"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/internal/works/details"
 )
 
@@ -22,11 +23,13 @@ type tvmazeShow struct {
 	Name, Premiered, Summary string
 	Genres                   []string
 	Image                    tvmazeImage
+	Rating                   struct{ Average float64 }
 	Externals                struct {
 		IMDb    string
 		TheTVDB int
 	}
 	Embedded struct {
+		Cast    []struct{ Person, Character struct{ Name string } }
 		AKAs    []struct{ Name string }
 		Seasons []struct{ Number int }
 		Images  []struct {
@@ -68,7 +71,7 @@ func (t tvmaze) resolve(ctx context.Context, ids teleplay.ProviderIDs) (int, err
 
 func (t tvmaze) entry(ctx context.Context, id int) (entry, error) {
 	var show tvmazeShow
-	err := t.client.getJSON(ctx, "/shows/"+strconv.Itoa(id), url.Values{"embed[]": {"akas", "seasons", "images"}}, "", &show)
+	err := t.client.getJSON(ctx, "/shows/"+strconv.Itoa(id), url.Values{"embed[]": {"akas", "seasons", "images", "cast"}}, "", &show)
 	if err == nil && show.ID == 0 {
 		err = t.client.unreadable()
 	}
@@ -77,7 +80,7 @@ func (t tvmaze) entry(ctx context.Context, id int) (entry, error) {
 
 func (s tvmazeShow) convert() entry {
 	e := entry{id: s.ID, preview: s.Image.Medium, Details: details.Details{
-		Title: s.Name, Plot: withoutHTML(s.Summary), Year: yearOf(s.Premiered), Genres: s.Genres,
+		Title: s.Name, Plot: withoutHTML(s.Summary), Year: yearOf(s.Premiered), Genres: s.Genres, AudienceRating: s.Rating.Average,
 		IDs:      teleplay.ProviderIDs{TVmaze: s.ID, TVDB: s.Externals.TheTVDB, IMDb: imdbID.FindString(s.Externals.IMDb)},
 		Source:   details.Source{Provider: "tvmaze", URL: "https://www.tvmaze.com/shows/" + strconv.Itoa(s.ID)},
 		Pictures: map[string]string{},
@@ -90,6 +93,9 @@ func (s tvmazeShow) convert() entry {
 	}
 	for _, season := range s.Embedded.Seasons {
 		e.addSeason(season.Number)
+	}
+	for _, p := range s.Embedded.Cast {
+		e.People = append(e.People, works.Person{Name: p.Person.Name, Job: works.Actor, Role: p.Character.Name})
 	}
 	for _, aka := range s.Embedded.AKAs {
 		e.otherTitles = append(e.otherTitles, aka.Name)

@@ -51,37 +51,54 @@ func repairMarkup(text string) string {
 
 // readElement reads the element at the start of text, and returns how many bytes it has read. It accepts what
 // people type: a bare "&", entities of HTML, and <br> without an end.
-func readElement(text string) (e element, length int, err error) {
+func readElement(text string) (root field, length int, err error) {
 	d := xml.NewDecoder(strings.NewReader(text))
 	d.Strict, d.Entity, d.AutoClose = false, xml.HTMLEntity, []string{"br"}
-	e = element{}
-	var name string
-	var value strings.Builder
-	for depth := 0; ; {
+	var open []field
+	var starts []int // where the text of each open field begins
+	var texts strings.Builder
+	for {
 		token, err := d.Token()
 		if err != nil {
-			return nil, int(d.InputOffset()), err
+			return field{}, int(d.InputOffset()), err
 		}
+		last := len(open) - 1
 		switch t := token.(type) {
 		case xml.StartElement:
-			if depth++; depth == 2 {
-				name = nameOf(t)
-				value.Reset()
-			} else if slices.Contains([]string{"br", "p"}, nameOf(t)) {
-				value.WriteByte('\n')
-			} else if depth > 2 && slices.Contains(textFields, name) && slices.Contains(textFields, nameOf(t)) {
-				return nil, int(d.InputOffset()), teleplay.ErrInvalid
+			name := nameOf(t)
+			if name == "br" || name == "p" {
+				texts.WriteByte('\n')
+			} else if last > 0 && slices.Contains(textFields, open[1].name) && slices.Contains(textFields, name) {
+				return field{}, int(d.InputOffset()), teleplay.ErrInvalid
 			}
+			open, starts = append(open, field{name: name, attributes: t.Attr}), append(starts, texts.Len())
 		case xml.CharData:
-			value.Write(t)
-		case xml.EndElement:
-			if depth--; depth == 0 {
-				return e, int(d.InputOffset()), nil
-			} else if v := strings.TrimSpace(value.String()); depth == 1 && v != "" {
-				e[name] = append(e[name], norm.NFC.String(v))
+			if last >= 0 && open[last].name != "script" {
+				texts.Write(t)
 			}
+		case xml.EndElement:
+			open[last].text = texts.String()[starts[last]:]
+			if last == 0 {
+				return open[0], int(d.InputOffset()), nil
+			}
+			open[last-1].children = append(open[last-1].children, open[last])
+			open, starts = open[:last], starts[:last]
 		}
 	}
+}
+
+func entryOf(root field, kind Kind) Entry {
+	e := element{}
+	for _, child := range root.children {
+		if text := strings.TrimSpace(child.text); text != "" {
+			e[child.name] = append(e[child.name], norm.NFC.String(text))
+		}
+	}
+	out := e.entry(kind)
+	if kind == Movie || kind == Show {
+		out.People, out.Tagline, out.Collection, out.AudienceRating = root.people(), root.plainOf("tagline"), root.collection(), root.audienceRating()
+	}
+	return out
 }
 
 // textFields contain no other field. If one seems to, its end tag is missing.
@@ -138,7 +155,7 @@ func (e element) entry(kind Kind) Entry {
 		Plot:   paragraphs(cmp.Or(append(slices.Concat(e["plot"], e["review"], e["outline"]), "")...)),
 		Season: e.number("season"), Episode: e.number("episode"), Special: kind == Episode && slices.Contains([]string{"0", "00"}, e.line("season")),
 		IDs:  teleplay.ProviderIDs{TMDB: e.number("tmdbid"), TVDB: e.number("tvdbid"), TVmaze: e.number("tvmazeid")},
-		Airs: e.airing(),
+		Airs: e.airing(), Watched: e.watched(), LastPlayed: e.lastPlayed(),
 	}
 	for _, rating := range slices.Concat(e["mpaa"], e["certification"], e["customrating"], e["contentrating"]) {
 		rating = oneLine(rating)

@@ -5,17 +5,19 @@ package nfo
 import (
 	"regexp"
 	"strings"
+	"time"
 	"unicode"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/charset"
+	"github.com/teleplay/teleplay/internal/works"
 )
 
 // MaxSize is the size in bytes of the largest file that Parse reads. A file with 500 actors has about 150 KiB.
 const MaxSize = 1 << 20
 
-// Version rises when Parse reads more fields. Version 1 has added Entry.Airs.
-const Version = 1
+// Version rises when Parse reads more fields. Version 1 has added Entry.Airs, and version 2 the fields after it.
+const Version = 2
 
 // Kind is the name of the XML element of an Entry.
 type Kind string
@@ -40,6 +42,14 @@ type Entry struct {
 	Special                    bool // true = the season is 0, and not only unknown
 	IDs                        teleplay.ProviderIDs
 	Airs                       Airing `json:",omitzero"`
+
+	// Only films and series have these.
+	People              []works.Person `json:",omitempty"`
+	Tagline, Collection string         `json:",omitempty"`
+	AudienceRating      float64        `json:",omitempty"` // up to 10
+
+	Watched    bool      `json:",omitzero"`
+	LastPlayed time.Time `json:",omitzero"` // in UTC, because the files name no time zone
 }
 
 // Airing says before which episode a special is shown. The episode 0 is the start of the season.
@@ -77,12 +87,12 @@ func Parse(data []byte) (entries []Entry, err error) {
 			break
 		}
 		outside.WriteString(rest[:at[0]] + "\n")
-		e, length, err := readElement(rest[at[0]:])
+		root, length, err := readElement(rest[at[0]:])
 		if err != nil {
 			return nil, brokenAt(text[:len(text)-len(rest)+at[0]+length])
 		}
 		if kind := Kind(rest[at[2]:at[3]]); kind == Movie || kind == Show || kind == Episode || kind == Album {
-			entries = append(entries, e.entry(kind))
+			entries = append(entries, entryOf(root, kind))
 		}
 		rest, elements = rest[at[0]+length:], elements+1
 	}

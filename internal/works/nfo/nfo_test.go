@@ -3,6 +3,7 @@ package nfo_test
 import (
 	"encoding/xml"
 	"errors"
+	"fmt"
 	"math/rand/v2"
 	"os"
 	"strings"
@@ -84,6 +85,7 @@ func TestFilesAsWindowsAndEditorsSaveThem(t *testing.T) {
 			Kind: nfo.Movie, Title: "Café am Fluß", OriginalTitle: "Le Café & la Rivière", Year: 2019, Rating: "DE:FSK 12",
 			Plot:   "Zoë opens a café by the river.\nThen the water rises – and “everybody” stays.",
 			Genres: []string{"Komödie", "Drama"}, IDs: ids{TMDB: 9001, IMDb: "tt9000001"},
+			Collection: "Rivers", People: people{actor("Ann Other", "")},
 		})
 	}
 }
@@ -209,7 +211,7 @@ func FuzzParse(f *testing.F) {
 			t.Errorf("error %v is not ErrInvalid", err)
 		}
 		for _, e := range entries {
-			if text := e.Title + e.Plot; !utf8.ValidString(text) || strings.Contains(text, "\x00") || strings.Contains(e.Title, "\n") {
+			if text := fmt.Sprint(e.Title, e.Plot, e.Tagline, e.Collection, e.People); !utf8.ValidString(text) || strings.Contains(text, "\x00") || strings.Contains(e.Title, "\n") {
 				t.Errorf("entry %+v has a text that cannot be stored", e)
 			}
 		}

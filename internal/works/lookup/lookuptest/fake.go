@@ -40,6 +40,10 @@ type Entry struct {
 	TVDB              int
 	Seasons           []int // each has two episodes
 	NoPoster          bool
+
+	Cast                          [][2]string // names and roles
+	Average                       float64     // of the audience's votes
+	Director, Tagline, Collection string      // only TMDB has these
 }
 
 // Fake answers for both providers and for their pictures. Set its fields while no request runs.

@@ -120,6 +120,17 @@ func (e Entry) tmdbDetails(language string, appended []string) object {
 	for _, n := range e.Seasons {
 		seasons = append(seasons, object{"season_number": n, "episode_count": 2, "poster_path": fmt.Sprintf("/season%d-%d.jpg", e.ID, n)})
 	}
+	cast, crew := []object{}, []object{{"name": "Sample Photographer", "department": "Camera", "job": "Director of Photography"}}
+	for i, actor := range e.Cast {
+		cast = append(cast, object{"name": actor[0], "character": actor[1], "order": i})
+	}
+	if e.Director != "" {
+		crew = append(crew, object{"name": e.Director, "department": "Directing", "job": "Director"})
+	}
+	o["tagline"], o["vote_average"], o["belongs_to_collection"] = e.Tagline, e.Average, nil
+	if e.Collection != "" {
+		o["belongs_to_collection"] = object{"id": 1, "name": e.Collection}
+	}
 	ids := object{"imdb_id": orNull(e.IMDb)}
 	if e.Seasons == nil {
 		o["runtime"] = e.Minutes
@@ -128,7 +139,7 @@ func (e Entry) tmdbDetails(language string, appended []string) object {
 	}
 	for name, part := range (object{
 		"alternative_titles": object{pick(e, "titles", "results"): titles}, "translations": object{"translations": translations},
-		"external_ids": ids, pick(e, "release_dates", "content_ratings"): object{"results": ratings},
+		"external_ids": ids, pick(e, "release_dates", "content_ratings"): object{"results": ratings}, "credits": object{"cast": cast, "crew": crew},
 	}) {
 		if slices.Contains(appended, name) {
 			o[name] = part

@@ -53,14 +53,17 @@ func tvmazeImage(origin, name string, id int) object {
 
 func (e Entry) tvmazeShow(origin string, embed []string) object {
 	o := object{
-		"id": e.ID, "name": e.Title, "genres": []string{"Drama"}, "premiered": nil, "image": nil,
+		"id": e.ID, "name": e.Title, "genres": []string{"Drama"}, "premiered": nil, "image": nil, "rating": object{"average": orNull(e.Average)},
 		"summary":   "<p><b>" + html.EscapeString(e.Title) + "</b> is a show.</p><p>Cats &amp; dogs.</p>",
 		"externals": object{"tvrage": nil, "thetvdb": orNull(e.TVDB), "imdb": orNull(e.IMDb)},
 	}
 	if e.Year != 0 {
 		o["premiered"] = e.aired(1, 1)
 	}
-	embedded := map[string][]object{"akas": {}, "seasons": {}, "images": {}}
+	embedded := map[string][]object{"akas": {}, "seasons": {}, "images": {}, "cast": {}}
+	for _, actor := range e.Cast {
+		embedded["cast"] = append(embedded["cast"], object{"person": object{"name": actor[0]}, "character": object{"name": actor[1]}})
+	}
 	if !e.NoPoster {
 		o["image"] = tvmazeImage(origin, "poster", e.ID)
 		for _, kind := range []string{"banner", "background"} {

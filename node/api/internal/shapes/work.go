@@ -23,6 +23,7 @@ type Work struct {
 	BackdropURL     *string           `json:"backdrop_url"`
 	ThumbnailURL    *string           `json:"thumbnail_url"`
 	Media           *media            `json:"media"`
+	AudienceRating  float64           `json:"audience_rating"`
 	Watched         bool              `json:"watched"`
 	Seasons         int               `json:"seasons"`
 	Episodes        int               `json:"episodes"`
@@ -43,6 +44,7 @@ func (m Maker) Work(w works.Work) Work {
 		Artist:          NullIfEmpty(w.Artist),
 		Genres:          append([]string{}, w.Genres...),
 		MinAge:          w.MinAge,
+		AudienceRating:  w.AudienceRating,
 		PosterURL:       WorkPicturePath(w.ID, "poster", w.Poster),
 		BackdropURL:     WorkPicturePath(w.ID, "backdrop", w.Backdrop),
 		Watched:         w.Watched,

@@ -1,0 +1,97 @@
+package catalog_test
+
+import (
+	"fmt"
+	"path"
+	"strings"
+	"testing"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/works"
+)
+
+func TestPeople(t *testing.T) {
+	onBothDatabases(t, map[string]func(*testing.T, *testCatalog){"found": testWorksOfPeople, "hidden": testPeopleOfHiddenWorks})
+}
+
+// addCreditedFilms adds six films with NFO files, and returns them by their titles.
+func (tc *testCatalog) addCreditedFilms(t *testing.T) map[string]works.View {
+	const lead, seas, drama = "<actor><name>Léad One</name><role>Keeper</role></actor>", "<set>Seas</set>", "<genre>Drama</genre>"
+	var files []teleplay.File
+	texts, films := map[string]string{}, map[string]works.View{}
+	for name, fields := range map[string]string{
+		"Open/Tide (2001)":      lead + seas + drama + "<director>Maker Two</director><rating>7.3</rating><tagline>Run.</tagline><mpaa>G</mpaa>",
+		"Open/Oak (2005)":       lead + "<mpaa>G</mpaa>",
+		"Open/Ash (1980)":       drama + "<mpaa>G</mpaa>",
+		"Open/Night (2002)":     drama + "<mpaa>R</mpaa>",
+		"Open/Zoo Drama (2003)": "<mpaa>G</mpaa>",
+		"Closed/Ebb (2010)":     seas + "<actor><name>Secret Three</name></actor><rating>9</rating><mpaa>R</mpaa>",
+	} {
+		files = append(files, tc.addAt(t, tc.a, name+".mkv"))
+		tc.addAt(t, tc.a, name+".nfo")
+		texts[path.Base(name)+".nfo"] = "<movie>" + fields + "</movie>"
+	}
+	tc.describe(t, texts)
+	for _, f := range files {
+		w := tc.viewOfWork(t, f)
+		films[w.Title] = w
+	}
+	return films
+}
+
+func (tc *testCatalog) wantTitlesOf(t *testing.T, user int32, q works.Query, want string) {
+	t.Helper()
+	for _, q.Limit = range []int{1, 50} {
+		if got := strings.Join(tc.listedWorks(t, user, q), ", "); got != want {
+			t.Errorf("%+v lists %q, want %q", q, got, want)
+		}
+	}
+}
+
+func testWorksOfPeople(t *testing.T, tc *testCatalog) {
+	tide := tc.addCreditedFilms(t)["Tide"]
+	equal(t, fmt.Sprintln(tide.People, tide.AudienceRating, tide.Tagline, tide.Collection.Name), "[{Maker Two director } {Léad One actor Keeper}] 7.3 Run. Seas\n")
+	tc.wantTitlesOf(t, tc.a, works.Query{Person: "LÉAD  one"}, "Oak, Tide")
+	tc.wantTitlesOf(t, tc.a, works.Query{Person: "Léad One", Genre: "Drama"}, "Tide")
+	tc.wantTitlesOf(t, tc.a, works.Query{Person: "Léad One", Kind: teleplay.WorkSeries}, "")
+	tc.wantTitlesOf(t, tc.a, works.Query{Person: "\x00\xff"}, "")
+	tc.wantTitlesOf(t, tc.a, works.Query{Collection: tide.Collection.ID}, "Tide, Ebb")
+	tc.wantTitlesOf(t, tc.a, works.Query{Collection: tide.Collection.ID, Sort: "title"}, "Ebb, Tide")
+	tc.wantTitlesOf(t, tc.a, works.Query{Like: tide.ID}, "Ebb, Oak, Night, Ash")
+	for search, want := range map[string]string{
+		"lead": "Oak, Tide", "two mak": "Tide", "oak lead": "Oak", "seas": "Ebb, Tide", "secrat": "Ebb",
+		"drama": "Zoo Drama, Ash, Night, Tide", "lead two": "", "ead": "",
+	} {
+		tc.wantTitlesOf(t, tc.a, works.Query{Search: search}, want)
+	}
+
+	ok(t, tc.TrashFile(t.Context(), tc.a, tide.Files[1].ID)) // its NFO file
+	tc.describe(t, nil)
+	tc.wantTitlesOf(t, tc.a, works.Query{Person: "Léad One"}, "Oak")
+	tc.wantTitlesOf(t, tc.a, works.Query{Search: "seas"}, "Ebb")
+}
+
+func testPeopleOfHiddenWorks(t *testing.T, tc *testCatalog) {
+	films := tc.addCreditedFilms(t)
+	tide, ebb := films["Tide"], films["Ebb"]
+	wantHidden := func(user int32, similar string) {
+		t.Helper()
+		for _, q := range []works.Query{{Person: "Secret Three"}, {Search: "secret"}, {Search: "secrat"}, {Like: ebb.ID}} {
+			tc.wantTitlesOf(t, user, q, "")
+		}
+		tc.wantTitlesOf(t, user, works.Query{Collection: tide.Collection.ID}, "Tide")
+		tc.wantTitlesOf(t, user, works.Query{Search: "seas"}, "Tide")
+		tc.wantTitlesOf(t, user, works.Query{Like: tide.ID}, similar)
+	}
+	wantHidden(tc.profile(t, tc.a, new(6)), "Oak, Ash")
+	tc.wantTitlesOf(t, tc.b, works.Query{Person: "Léad One"}, "")
+	tc.share(t, tc.a, tide.Play.Folder, teleplay.Share{Member: tc.b})
+	wantHidden(tc.b, "Oak, Night, Ash")
+
+	// A member's own file with the name of a hidden film joins its work.
+	own := tc.addAt(t, tc.a, "Open/Ebb (2010).mkv")
+	execute(t, tc.openRaw(t), `UPDATE files SET source_chat = (SELECT telegram_id FROM users WHERE id = $1) WHERE id = $2`, tc.b, own.ID)
+	w := must(tc.WorkLists().View(t.Context(), tc.b, ebb.ID))(t)
+	equal(t, fmt.Sprint(w.People, w.AudienceRating, w.Collection), "[] 0 {0 }")
+	wantHidden(tc.b, "Oak, Night, Ash")
+}
