@@ -90,7 +90,7 @@ var workOrders = map[string]workOrder{
 		return workPosition{Num: -w.added.UnixMilli(), Title: w.titleSort, ID: w.id}
 	},
 	"artist": func(w *indexedWork) workPosition {
-		p := workPosition{w.artist == "", w.artistSort, int64(w.year), w.titleSort, w.id}
+		p := workPosition{NoArtist: w.artist == "", Artist: w.artistSort, Num: int64(w.year), Title: w.titleSort, ID: w.id}
 		if w.title == "" { // the songs that name no album follow the albums of their artist
 			p.Num = 1 << 31
 		}

@@ -623,6 +623,8 @@ export interface Schemas {
     genres: Array<string>
     /** In years; null = unknown. */
     min_age: number | null
+    /** 0 = unknown. */
+    audience_rating?: number
     /** In seconds: of the film, of all songs, or of one episode; null = unknown. */
     duration: number | null
     poster_url: string | null
@@ -654,6 +656,17 @@ export interface Schemas {
     /** The newest first. */
     years: Array<number>
   }
+  WorkPerson: {
+    name: string
+    job: 'actor' | 'director'
+    /** The character that an actor plays. */
+    role: string | null
+  }
+  /** A set of films, such as a film and its sequels. */
+  WorkCollection: {
+    id: number
+    name: string
+  }
   /** Where the texts of a work come from. */
   WorkSource: {
     provider: string
@@ -673,6 +686,8 @@ export interface Schemas {
     genres: Array<string>
     /** In years; null = unknown. */
     min_age: number | null
+    /** 0 = unknown. */
+    audience_rating?: number
     /** In seconds: of the film, of all songs, or of one episode; null = unknown. */
     duration: number | null
     poster_url: string | null
@@ -695,6 +710,10 @@ export interface Schemas {
     plot: string | null
     /** The age rating as its source wrote it, such as PG-13. */
     rating: string | null
+    tagline?: string | null
+    /** At most 10 directors, and then the first 50 actors. */
+    people?: Array<Schemas['WorkPerson']>
+    collection?: Schemas['WorkCollection'] | null
     source: Schemas['WorkSource'] | null
     /** Problems with the NFO files and the artwork. Only the owner gets them. */
     notes: Array<string>
@@ -2186,6 +2205,9 @@ export interface Operations {
       unwatched?: '0' | '1'
       at_home?: '0' | '1'
       search?: string
+      person?: string
+      collection?: number
+      like?: number
       artist?: string
       group?: 'artist'
       sort?: 'title' | 'added' | 'year' | 'artist'
