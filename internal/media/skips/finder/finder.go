@@ -25,6 +25,8 @@ import (
 const (
 	// interval is how often the finder looks for changes.
 	interval = 2 * time.Second
+	// A scan of the inventory reads all posts at home, so the pause after it grows with their number.
+	scanPausePerPost, maxScanPause = 20 * time.Millisecond, 20 * time.Second
 	// retryTime is the pause of a series after a failure.
 	retryTime = time.Minute
 	// turnTimeout ends a turn whose node has frozen.
@@ -69,6 +71,7 @@ type Finder struct {
 
 	// Run owns the rest.
 	looked         time.Time
+	nextScan       time.Time
 	disks, catalog <-chan struct{} // closed if they have changed since; nil before the first look
 	home           map[posts.Key]inventory.Amount
 	regrouped      map[int32]int64
@@ -169,7 +172,7 @@ func (f *Finder) look(ctx context.Context) error {
 		f.catalog, f.regrouped = changed, now
 		f.putFirst(series...)
 	}
-	if hasChanged(f.disks) {
+	if hasChanged(f.disks) && !f.looked.Before(f.nextScan) {
 		changed, home := f.o.Inventory.Changed(), f.o.Inventory.Amounts()
 		var numbers []int32
 		for key, amount := range home {
@@ -182,6 +185,7 @@ func (f *Finder) look(ctx context.Context) error {
 			return err
 		}
 		f.disks, f.home = changed, home
+		f.nextScan = f.looked.Add(min(time.Duration(len(home))*scanPausePerPost, maxScanPause))
 		f.putFirst(series...)
 	}
 	f.mu.Lock()

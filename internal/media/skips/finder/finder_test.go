@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep/inventory"
@@ -120,4 +121,25 @@ func TestFileWhoseIndexDidNotArriveIsReadAgain(t *testing.T) {
 	h.want(first, "")
 	h.unreadable = 0
 	h.want(first, bothSkips)
+}
+
+func TestLargeInventoryIsScannedRarely(t *testing.T) {
+	t.Parallel()
+	h := newHome(t)
+	for n := range int32(2000) {
+		h.fetch(teleplay.File{Message: 100 + n, Size: 1}, 1)
+	}
+	var scans []int32
+	for second := int32(0); second < 60; second += 2 {
+		h.fetch(teleplay.File{Message: 1 + second, Size: 1}, 1)
+		known := len(h.home)
+		h.looked = time.Unix(int64(second), 0)
+		h.check(h.look(t.Context()))
+		if len(h.home) > known {
+			scans = append(scans, second)
+		}
+	}
+	if want := []int32{0, 20, 40}; !slices.Equal(scans, want) {
+		t.Errorf("the scans were at the seconds %v, want %v", scans, want)
+	}
 }

@@ -97,7 +97,7 @@ func (h *home) fetch(f teleplay.File, share float64) {
 // settle ends the finder's pauses, and lets it do all that is due.
 func (h *home) settle() {
 	h.db.Parts().CatchUp(h.t.Context())
-	h.looked = time.Time{}
+	h.looked, h.nextScan = time.Time{}, time.Time{}
 	clear(h.paused)
 	for _, series := range h.due {
 		series.after = time.Time{}
