@@ -31,11 +31,24 @@ var progressStories = map[string]string{
 		play 1 1500; play 2 1500; play 1 4; events; play 1 59; shows 1* 2*; home | 3; trash 1 2; home | 3; purge 1 2; home | 3
 		play 3 600; play 4 4; home 3 |; play 4 600; home 4 |`,
 	"several short looks": `add 1 Moss S01E01.mkv; add 2 Moss S01E02.mkv; add 3 Moss S01E03.mkv; add s Moss S00E01.mkv
-		play 1 600; play 2 4; play 3 30; home 1 |; play s 4; home 1 |; play s 600; play 2 5; home s |; play 1 1500; play 2 6; home | 2`,
+		play 1 600; play 2 4; play 3 30; home 1 |; play s 4; home 1 |; play s 600; play 2 5; home s |; mark s; play 1 1500; play 2 6; home | 2`,
 	"short look at another cut": `add a Tide (2001) - 720p.mkv; length 1900; add long Tide (2001) - Extended.mkv
 		play a 600; play long 30; home a |; play long 900; home long |`,
 	"only a half episode is left": `add 1 Moss S01E01.mkv; add 2 Moss S01E02.mkv; add 3 Moss S01E03.mkv
 		play 2 600; play 3 1500; home 2 |`,
+	"half episode before a finished one": `add 2 Moss S01E02.mkv; add 3 Moss S01E03.mkv; add 4 Moss S01E04.mkv
+		play 2 600; play 3 1500; home 2 |; play 2 1500; home | 4`,
+	"last running number": `add 1 01. Harbour (2023).mkv; add 2 02. Harbour (2023).mkv; play 1 1500
+		trash 1; shows; home | 2; purge 1; shows; home | 2`,
+	"one running number at a time": `add 1 01. Harbour (2023).mkv; play 1 1500; trash 1; add 2 02. Harbour (2023).mkv; shows
+		purge 1; shows; play 2 600; purge 2; add 3 03. Harbour (2023).mkv; shows; purge 3; add b 02. Harbour (2023) 1080p.mkv; shows b@600`,
+	"book in one file and in several": `add 1 Audiobooks/Tide/01.mp3; add 2 Audiobooks/Tide/02.mp3; add 3 Audiobooks/Tide/03.mp3; play 1 1500
+		length 4503; add w Audiobooks/Tide/Tide.m4b; play 2 600; purge 1; shows 2@600; trash 2; shows; purge 3; shows w@2100; home w |
+		play w 3000; purge w 2; length 2250; add a Audiobooks/Tide/01.mp3; shows; add b Audiobooks/Tide/02.mp3; shows b@750; home b |
+		play b 2250; trash a b; length 4500; add x Audiobooks/Tide/Tide.m4b; shows x*; home |; forget x; shows`,
+	"book in another folder": `add 1 A/Audiobooks/Tide/01.mp3; add 2 A/Audiobooks/Tide/02.mp3; play 1 1500; trash 1 2; shows
+		length 3000; add b B/Audiobooks/Tide/Tide.m4b; shows b@1500; add c C/Audiobooks/Tide/Tide.m4b; shows b@1500; trash b; shows c@1500
+		purge c; shows; add d D/Audiobooks/Tide/Tide.m4b; home d |; purge d; length 3300; add e D/Audiobooks/Tide/Tide.m4b; shows`,
 	"length that grows": `length 0; add a Tide (2001).mp4; report a 19 20; report a 29 30; report a 39 1500; shows a@39
 		report a 1400 1500; report a 19 20; report a 29 1500; shows a*`,
 	"book under another name": `length 36000; add a Audiobooks/Tide/Tide.m4b; play a 9000; add b Audiobooks/Tide/Tide Unabridged.m4b

@@ -65,7 +65,7 @@ func readRunningNumbers(videos []*video) {
 	}
 	isSeries := map[runningList]bool{}
 	for f, numbers := range frames {
-		isSeries[f.runningList] = isSeries[f.runningList] || countEpisodes(numbers)
+		isSeries[f.runningList] = isSeries[f.runningList] || countEpisodes(numbers) || slices.ContainsFunc(numbers, runningNumber.staysEpisode)
 	}
 	findMixedLists(all, isSeries)
 	lowest, highest := map[runningList]int{}, map[runningList]int{}
@@ -86,6 +86,11 @@ func readRunningNumbers(videos []*video) {
 			n.Form, n.Episode, n.LastEpisode, n.YearIsLast = title.PlainNumber, n.episode, n.last, false
 		}
 	}
+}
+
+// staysEpisode reports whether the video is already a later episode of the series that its name says.
+func (n runningNumber) staysEpisode() bool {
+	return n.first > 1 && n.ChosenWork == 0 && n.InSeries == n.list.key+" "+strconv.Itoa(n.list.year)
 }
 
 // findMixedLists adds the series whose episodes all come from different releases. Two such videos can also be numbered

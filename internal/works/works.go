@@ -33,6 +33,9 @@ type File struct {
 	// ChosenWork is the work to which the owner has moved a video; -1 = to none; 0 = its name decides. It changes no place,
 	// but makes Regroup return the files that follow the video.
 	ChosenWork int32
+	// InSeries has the Key and the Year of the series in which the file is so far, as in "harbour 2023". An episode that only its
+	// neighbours have shown to be one stays there when they are deleted.
+	InSeries string
 }
 
 // Numbers has what an NFO file says about the place of its episode. The zero value says nothing.

@@ -1,6 +1,7 @@
 package plays
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 
@@ -13,8 +14,13 @@ func (t Tables) Regrouped(s Scope) error {
 	if err := t.adopt(s.Works); err != nil {
 		return err
 	}
+	copies, err := t.passToCopies(s.Works)
+	if err != nil {
+		return err
+	}
+	s.Works = append(s.Works, copies...)
 	in, files, played := t.Dialect.InList, sqldb.JSONList(s.Files...), false
-	err := t.each([]any{&played}, func() {}, `SELECT EXISTS (SELECT 1 FROM watch_progress WHERE `+in("file_id", "$1")+`)
+	err = t.each([]any{&played}, func() {}, `SELECT EXISTS (SELECT 1 FROM watch_progress WHERE `+in("file_id", "$1")+`)
 		OR EXISTS (SELECT 1 FROM plays WHERE `+in("origin_id", "$1")+`) OR EXISTS (SELECT 1 FROM plays WHERE `+in("work_id", "$2")+`)`,
 		files, sqldb.JSONList(s.Works...))
 	if err != nil || !played {
@@ -33,12 +39,42 @@ func (t Tables) Regrouped(s Scope) error {
 	return t.share(s)
 }
 
+// passToCopies passes the plays of books in the trash to books with the same title and author, and returns those. One of
+// each pair is among the works.
+func (t Tables) passToCopies(ids []int32) (copies []int32, _ error) {
+	const hasSound = `EXISTS (SELECT 1 FROM files f WHERE f.work_id = %s.id AND f.file_type = 'audio' AND f.deleted_at IS NULL)`
+	var from, to int32
+	var deleted []int32
+	for _, pair := range [][2]string{{"a", "b"}, {"b", "a"}} {
+		old, other := pair[0], pair[1]
+		if err := t.each([]any{&from, &to}, func() { deleted, copies = append(deleted, from), append(copies, to) },
+			`SELECT `+old+`.id, `+other+`.id FROM works a CROSS JOIN works b WHERE `+t.Dialect.InList("a.id", "$1")+`
+			AND a.kind || '' = 'album' AND a.name <> '' AND EXISTS (SELECT 1 FROM files f WHERE f.work_id = a.id AND f.label = $2)
+			AND substr(b.name, 1, 100) = substr(a.name, 1, 100) AND b.kind = 'album' AND b.user_id + 0 = a.user_id + 0
+			AND b.name = a.name AND b.artist = a.artist
+			AND NOT `+fmt.Sprintf(hasSound, old)+` AND `+fmt.Sprintf(hasSound, other)+` ORDER BY `+other+`.added_at DESC`,
+			sqldb.JSONList(ids...), works.LabelBook); err != nil {
+			return nil, err
+		}
+	}
+	for i := range deleted {
+		if err := t.Merge(deleted[i], copies[i]); err != nil {
+			return nil, err
+		}
+	}
+	return copies, nil
+}
+
+// formerKey is the name by which a work w gets the plays of a deleted one. The key of a book would not do, because it
+// depends on the folder and on the number of files.
+const formerKey = `w.kind || ' ' || CASE WHEN w.kind = 'album' AND w.name <> '' THEN w.name || ' / ' || w.artist ELSE w.name_key END`
+
 // KeepNames is called before works are deleted. Their plays then wait for works with the same names.
 func (t Tables) KeepNames(ids []int32) error {
 	if len(ids) == 0 {
 		return nil
 	}
-	_, err := t.Exec(`UPDATE plays SET former_owner = w.user_id, former_key = w.kind || ' ' || w.name_key, former_year = w.name_year, former_ids = w.name_ids
+	_, err := t.Exec(`UPDATE plays SET former_owner = w.user_id, former_key = `+formerKey+`, former_year = w.name_year, former_ids = w.name_ids
 		FROM works w WHERE w.id = plays.work_id AND `+t.Dialect.InList("w.id", "$1"), sqldb.JSONList(ids...))
 	return err
 }
@@ -55,7 +91,7 @@ func (t Tables) adopt(ids []int32) error {
 		clear(names)
 	}, `SELECT p.id, w.id, p.former_year, p.former_ids, w.name_year, w.name_ids FROM works w CROSS JOIN plays p
 		WHERE `+t.Dialect.InList("w.id", "$1")+` AND p.former_owner = w.user_id
-		AND substr(p.former_key, 1, 100) = substr(w.kind || ' ' || w.name_key, 1, 100) AND p.former_key = w.kind || ' ' || w.name_key`, sqldb.JSONList(ids...))
+		AND substr(p.former_key, 1, 100) = substr(`+formerKey+`, 1, 100) AND p.former_key = `+formerKey+``, sqldb.JSONList(ids...))
 	if err != nil {
 		return err
 	}

@@ -5,7 +5,6 @@ import (
 	"math"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/teleplay/teleplay/catalog/internal/progress"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
@@ -88,11 +87,10 @@ func (t Tables) filesOf(user int32, s Scope) (files []progress.File, err error) 
 		work   sqldb.NullID
 		name   string
 		length float64
-		added  sqldb.Time
 	)
-	err = t.each([]any{&p.File, &work, &p.Role, &p.Season, &p.Episode, &p.LastEpisode, &p.Part, &p.Order, &p.Label, &name, &length, &added},
-		func() { files = append(files, progress.NewFile(int32(work), p, name, length, time.Time(added))) },
-		`SELECT id, work_id, role, season, episode_number, last_episode, part, work_order, label, file_name, duration, created_at FROM files
+	err = t.each([]any{&p.File, &work, &p.Role, &p.Season, &p.Episode, &p.LastEpisode, &p.Part, &p.Order, &p.Label, &name, &length},
+		func() { files = append(files, progress.NewFile(int32(work), p, name, length)) },
+		`SELECT id, work_id, role, season, episode_number, last_episode, part, work_order, label, file_name, duration FROM files
 		WHERE id IN (SELECT id FROM files WHERE `+in("id", "$1")+` UNION ALL `+ofWorks+`) AND deleted_at IS NULL AND (role <> '' OR $3)
 		ORDER BY role <> 'special', work_order, part, name_sort, id`, args...)
 	return files, err
@@ -110,7 +108,7 @@ func (t Tables) load(user int32, s Scope) (c contents, err error) {
 	in, files := t.Dialect.InList, sqldb.JSONList(ids...)
 	// A play whose file has left the work counts there no more, even if that file was not grouped yet.
 	c.plays, err = t.read(`p.id IN (SELECT id FROM plays WHERE `+in("file_id", "$2")+` UNION ALL
-			SELECT id FROM plays WHERE `+in("work_id", "$3")+` AND $1 IN (0, user_id) AND last_episode >= $4 AND episode <= $5)
+			SELECT id FROM plays WHERE `+in("work_id", "$3")+` AND $1 IN (0, user_id) AND (last_episode >= $4 AND episode <= $5 OR kind = 'chapter'))
 		AND $1 IN (0, p.user_id) AND (f.id IS NULL OR f.work_id = p.work_id OR `+in("f.id", "$2")+`)`,
 		user, files, sqldb.JSONList(s.Works...), first, last)
 	if err != nil {

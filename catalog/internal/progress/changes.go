@@ -19,7 +19,7 @@ func (h *History) record(f *File, p Play) {
 	}
 	h.lastID++
 	p.ID, p.Origin, p.File, p.Item, p.Extent = h.lastID, f.ID, f.ID, f.Item, f.Extent
-	p.Completed = p.Completed || p.Ended
+	p.FileName, p.Completed = f.FileName, p.Completed || p.Ended
 	h.add(&p)
 }
 

@@ -2,9 +2,11 @@ package progress
 
 import (
 	"cmp"
-	"math"
 	"slices"
 	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/works"
 )
 
 // Play is what one person has done with one file.
@@ -15,6 +17,7 @@ type Play struct {
 	Gone   bool  // File is in the trash or deleted
 	Item
 	Extent
+	FileName string // of Origin
 
 	Position, Duration float64
 	Completed          bool      // Origin was once played to its end, or marked as watched
@@ -64,19 +67,46 @@ func NewHistory(files []File, plays []Play, lastID int64) *History {
 	for _, versions := range h.versions {
 		measureParts(versions)
 	}
-	hasLater := map[int32]bool{}
+	for _, ofWork := range h.byWork {
+		measureBook(ofWork)
+	}
+	hasLater, joined := map[int32]bool{}, map[*File]bool{}
 	for _, p := range slices.Backward(slices.SortedFunc(slices.Values(plays), Play.Compare)) {
 		if f := h.fileOf(p); f != nil {
 			// Until the file was known as a book's, the rule for films has decided.
 			if f.Kind == Chapter && p.Kind != Chapter && !hasLater[f.Work] && p.Duration > 0 && !h.isEnd(f, p.Position, p.Duration) {
 				p.Completed, p.Ended = p.Completed && p.Again, false
 			}
+			if p.Work == 0 && f.hasVersions() {
+				joined[f] = true
+			}
 			p.follow(f)
+		} else if book := h.byWork[p.Work]; replacesBook(book, &p) {
+			h.moveInto(book, &p)
 		}
 		hasLater[p.Work] = true
 		h.add(&p)
 	}
+	for f := range joined {
+		putLooksFirst(h.playsOf(f))
+	}
 	return h
+}
+
+// putLooksFirst is for the sorted plays of files that were not known as versions, as in an old backup. Each file started at its
+// beginning then, so a short look at one must not replace the position in another.
+func putLooksFirst(plays []*Play) {
+	var begun *Play
+	for _, p := range plays {
+		switch {
+		case p.Completed || p.Dismissed:
+			begun = nil
+		case p.Position >= shortLook:
+			begun = p
+		case begun != nil && begun.Item == p.Item && begun.Part == p.Part:
+			p.Updated = begun.Updated.Add(-time.Millisecond)
+		}
+	}
 }
 
 // fileOf returns the file that a play follows, or nil. It passes from a deleted file to the only version that is left.
@@ -85,28 +115,36 @@ func (h *History) fileOf(p Play) *File {
 	if !p.Gone || p.Work == 0 {
 		return h.files[p.File]
 	}
-	left := slices.DeleteFunc(slices.Clone(h.versions[p.Item]), func(f *File) bool { return f.Part != p.Part && f.Part != 0 })
-	if book := h.byWork[p.Work]; len(book) == 1 && book[0].replacesBook(p) {
-		left = book
-	}
+	left := slices.DeleteFunc(slices.Clone(h.versions[p.Item]), func(f *File) bool { return f.Part != p.Part && f.Part != 0 || p.isOtherEpisode(f) })
 	if len(left) == 1 && (p.hasVersions() || left[0].Length > 0 && sameCut(p.Length, left[0].Length)) {
 		return left[0]
 	}
 	return nil
 }
 
-// replacesBook reports whether f, the only file of a book, is a newer copy of the deleted file of p, whatever its name is.
-func (f *File) replacesBook(p Play) bool {
-	const sameRecording = 10 // seconds by which two encodings may differ
-	return p.Kind == Chapter && f.Kind == Chapter && f.Season == p.Season && f.First == p.First && f.Added.After(p.Updated) &&
-		math.Abs(f.Length-cmp.Or(p.Length, p.Duration)) <= sameRecording
+// isOtherEpisode reports whether the deleted file of p and f would be two episodes if both were there. Alone, each of
+// "01. Harbour (2023)" and "02. Harbour (2023)" counts as the same film.
+func (p *Play) isOtherEpisode(f *File) bool {
+	if !p.Gone || p.Kind != Film {
+		return false
+	}
+	both := works.Group([]works.File{
+		{ID: 1, Name: p.FileName, Kind: teleplay.Video, Duration: p.Length},
+		{ID: 2, Name: f.FileName, Kind: teleplay.Video, Duration: f.Length},
+	})
+	return both[0].Role == teleplay.RoleEpisode && both[1].Role == teleplay.RoleEpisode && both[0].Order != both[1].Order
 }
 
 func (p *Play) follow(f *File) {
 	// A part does not become the whole film when the other parts are deleted.
 	lostParts := p.Item == f.Item && p.Parts > 0 && (f.Parts < p.Parts || f.Whole == 0)
-	if p.Origin == f.ID && !lostParts {
+	// A chapter keeps its place in the book while the files around it are replaced.
+	isMeasured := p.Kind == Chapter && f.Kind == Chapter && p.Whole > 0 && p.Length == f.Length
+	if p.Origin == f.ID && !lostParts && !isMeasured {
 		p.Extent = f.Extent
+	}
+	if p.Origin == f.ID {
+		p.FileName = f.FileName
 	}
 	p.File, p.Item, p.Gone = f.ID, f.Item, false
 }
@@ -134,7 +172,7 @@ func (h *History) playsOf(f *File) []*Play {
 		all = append(all, h.byEpisode[e]...)
 	}
 	all = slices.DeleteFunc(all, func(p *Play) bool {
-		return !h.plays[p] || p.File != f.ID && p.Part > 0 && f.Part > 0 && p.Part != f.Part
+		return !h.plays[p] || p.File != f.ID && p.Part > 0 && f.Part > 0 && p.Part != f.Part || p.isOtherEpisode(f)
 	})
 	slices.SortFunc(all, func(a, b *Play) int { return a.Compare(*b) })
 	return slices.Compact(all)

@@ -8,8 +8,9 @@ package progress
 import (
 	"cmp"
 	"math"
+	"path"
 	"strconv"
-	"time"
+	"strings"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
@@ -55,20 +56,20 @@ func (a Item) episodes() (all []Item) {
 type Extent struct {
 	Part, Parts  int // 0 = the file has the whole item
 	Length       float64
-	Start, Whole float64 // only for a part: the length of the parts before it, and of all parts
+	Start, Whole float64 // only for a part or a chapter: the length of those before it, and of all
 }
 
 // File is a file outside the trash.
 type File struct {
-	ID    int32
-	Added time.Time
+	ID       int32
+	FileName string
 	Item
 	Extent
 }
 
 // NewFile returns the file that grouping has given the place p in a work.
-func NewFile(work int32, p works.Place, name string, length float64, added time.Time) File {
-	f := File{ID: p.File, Added: added, Extent: Extent{Length: length}}
+func NewFile(work int32, p works.Place, name string, length float64) File {
+	f := File{ID: p.File, FileName: name, Extent: Extent{Length: length}}
 	switch {
 	case work == 0:
 	case p.Role == teleplay.RoleVersion, p.Role == teleplay.RolePart:
@@ -88,6 +89,8 @@ func NewFile(work int32, p works.Place, name string, length float64, added time.
 	}
 	return f
 }
+
+func (f *File) format() string { return strings.ToLower(path.Ext(f.FileName)) }
 
 // measureParts completes the extents of the parts among the files of one item.
 func measureParts(files []*File) {

@@ -34,8 +34,15 @@ func offerOf(files []store.Playable, last progress.Play) offer {
 	s, follows := nextStep(files, played, last)
 	// Short looks at other episodes do not replace the one that the user is in the middle of.
 	if !last.Ended && !last.Dismissed && last.Position < works.ShortLook && isBarelyBegun(s.choose(played)) {
-		if begun := interrupted(append(stepsOf(teleplay.RoleSpecial, files), stepsFor(played.Role, files)...), played); begun != nil {
+		if begun := interrupted(withSpecials(played.Role, files), played); begun != nil {
 			s, follows = begun, true
+		}
+	}
+	// A series stays in Continue watching while one of its episodes is half watched.
+	if store.IsEpisodeRole(played.Role) && !last.Dismissed && !isStarted(s.choose(played)) {
+		begun := slices.DeleteFunc(withSpecials(played.Role, files), func(s step) bool { return s.completed() || !isStarted(s.choose(played)) })
+		if at := begun.playedLast(-1); at >= 0 {
+			s = begun[at]
 		}
 	}
 	o := offer{play: s.choose(played)}
@@ -51,6 +58,10 @@ func offerOf(files []store.Playable, last progress.Play) offer {
 		o.row = nextUp
 	}
 	return o
+}
+
+func withSpecials(role teleplay.Role, files []store.Playable) steps {
+	return append(stepsOf(teleplay.RoleSpecial, files), stepsFor(role, files)...)
 }
 
 func isStarted(f store.Playable) bool {
