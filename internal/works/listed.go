@@ -42,9 +42,11 @@ type Query struct {
 	Search           string               // words that must all be in the titles, the artist, the genres, the collection or one name
 	Artist           *string              // nil = any; "" = works without an artist
 	OnePerArtist     bool                 // true = only the first matching work of each artist, sorted by artist
-	Sort             string               // title (the default), added, year or artist; added and year begin with the newest
+	Sort             string               // title (the default), artist, or with the highest first: added, year, rating or length
 	Cursor           string               // Page.NextCursor of the previous page, whose order then counts; "" = the first page
 	Limit            int                  // at most 100; 0 = 50
+	Offset           int                  // how many works come before the page; not with a Cursor
+	Sections         bool                 // true = also count and divide the whole list; not with a Cursor
 
 	// A query has at most one of these. Each has an order of its own, which counts if Sort is "".
 	Person     string // a name; the newest work first
@@ -56,6 +58,15 @@ type Query struct {
 type Page struct {
 	Works      []Work
 	NextCursor string // "" = this is the last page
+	Total      int    // of all pages; only for Query.Sections
+	Sections   []Section
+}
+
+// Section is a run of works in a list that share a first letter, a year, a month, or a range of ratings or lengths.
+type Section struct {
+	Label         string // "" = the works lack the value
+	Offset, Count int
+	Parts         []Section // of a long section in alphabetical order; the label of each is its first title or artist
 }
 
 // Filters has the values for a Query that select at least one work.

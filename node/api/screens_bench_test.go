@@ -40,7 +40,7 @@ const maxScreenRatio = 2
 
 // screenRequest is a request that the web app makes. Its response must have this many works or files.
 type screenRequest struct {
-	path  string // {film}, {album} and {file} stand for ids
+	path  string // {film}, {album} and {file} stand for ids, and {last} for the offset of the last 100 films
 	count int
 }
 
@@ -53,10 +53,11 @@ var screens = []struct {
 	{"home", []screenRequest{{"/api/tv/browse?folder_limit=20", 44}, {"/api/works?kind=film&sort=added&limit=20", 20}, {"/api/works?kind=series&sort=added&limit=20", 20},
 		{"/api/works?kind=album&sort=added&limit=20", 20}, {"/api/works/{film}", 3},
 		{"/api/files?folder_id=0&recursive=1&hide_companions=1&sort=created_at&order=desc&per_page=20&favorite=1", 20}}},
-	{"films", []screenRequest{{"/api/works?kind=film&sort=title&limit=100", 100}, {"/api/works/filters?kind=film", 0}}},
-	{"series", []screenRequest{{"/api/works?kind=series&sort=title&limit=100", 100}, {"/api/works/filters?kind=series", 0}}},
-	{"music", []screenRequest{{"/api/works?kind=album&sort=artist&limit=100", 100}}},
-	{"artists", []screenRequest{{"/api/works?kind=album&group=artist&limit=100", 100}}},
+	{"films", []screenRequest{{"/api/works?kind=film&sort=title&limit=100&sections=1", 100}, {"/api/works/filters?kind=film", 0}}},
+	{"jump-to-letter", []screenRequest{{"/api/works?kind=film&sort=title&limit=100&offset={last}", 100}}},
+	{"series", []screenRequest{{"/api/works?kind=series&sort=title&limit=100&sections=1", 100}, {"/api/works/filters?kind=series", 0}}},
+	{"music", []screenRequest{{"/api/works?kind=album&sort=artist&limit=100&sections=1", 100}}},
+	{"artists", []screenRequest{{"/api/works?kind=album&group=artist&limit=100&sections=1", 100}}},
 	{"album", []screenRequest{{"/api/works/{album}", 10}}},
 	{"person", []screenRequest{{"/api/works?person=Star&limit=100", 20}}},
 	{"frame", []screenRequest{{"/api/auth/me", 0}, {"/api/auth/bot-info", 0}, {"/api/trash?per_page=1", 0}, {"/api/keeps", 0}}},
@@ -196,7 +197,7 @@ func newScreenServer(b *testing.B, d benchDatabase, files int) *screenServer {
 		noError(b, err)
 		return itoa(f.Work.ID)
 	}
-	s.paths = strings.NewReplacer("{film}", workOf(s.film), "{album}", workOf(s.ids[hundredFiles(0)[35].path]), "{file}", itoa(s.film))
+	s.paths = strings.NewReplacer("{last}", fmt.Sprint(files/20-100), "{film}", workOf(s.film), "{album}", workOf(s.ids[hundredFiles(0)[35].path]), "{file}", itoa(s.film))
 	s.serve(b)
 	return s
 }

@@ -15,8 +15,21 @@ import (
 type workRoutes struct{ converter }
 
 type workListJSON struct {
-	Works      []shapes.Work `json:"works"`
-	NextCursor *string       `json:"next_cursor"`
+	Works      []shapes.Work     `json:"works"`
+	NextCursor *string           `json:"next_cursor"`
+	Total      *int              `json:"total,omitempty"`
+	Sections   []workSectionJSON `json:"sections,omitzero"`
+}
+
+type workSectionJSON struct {
+	Label  string            `json:"label"`
+	Offset int               `json:"offset"`
+	Count  int               `json:"count"`
+	Parts  []workSectionJSON `json:"parts,omitempty"`
+}
+
+func workSection(s works.Section) workSectionJSON {
+	return workSectionJSON{s.Label, s.Offset, s.Count, shapes.List(s.Parts, workSection)}
 }
 
 func queryWorkKind(q *request) teleplay.WorkKind {
@@ -41,7 +54,8 @@ func (rt workRoutes) listWorks(ctx context.Context, q *request) error {
 	query := works.Query{
 		Kind: queryWorkKind(q), Genre: q.querySearch("genre"), YearFrom: q.queryInt("year_from", 0, 1, 9999), YearTo: q.queryInt("year_to", 0, 1, 9999),
 		Unwatched: q.queryFlag("unwatched"), Search: q.querySearch("search"), OnePerArtist: q.queryEnum("group", "artist") != "",
-		Sort: q.queryEnum("sort", "title", "added", "year", "artist"), Cursor: q.queryText("cursor"), Limit: q.queryInt("limit", 50, 1, 100),
+		Sort: q.queryEnum("sort", "title", "added", "year", "artist", "rating", "length"), Sections: q.queryFlag("sections"),
+		Cursor: q.queryText("cursor"), Offset: q.queryInt("offset", 0, 0, math.MaxInt32), Limit: q.queryInt("limit", 50, 1, 100),
 	}
 	query.Person, query.Collection, query.Like = q.queryText("person"), queryCollection(q), int32(q.queryInt("like", 0, 1, math.MaxInt32))
 	if q.QueryArgs().Has("artist") {
@@ -54,7 +68,11 @@ func (rt workRoutes) listWorks(ctx context.Context, q *request) error {
 		return q.invalid
 	}
 	page, err := q.view().Works().List(ctx, query)
-	return q.respond(200, workListJSON{shapes.List(page.Works, c.Work), shapes.NullIfEmpty(page.NextCursor)}, err)
+	out := workListJSON{Works: shapes.List(page.Works, c.Work), NextCursor: shapes.NullIfEmpty(page.NextCursor)}
+	if query.Sections {
+		out.Total, out.Sections = &page.Total, shapes.List(page.Sections, workSection)
+	}
+	return q.respond(200, out, err)
 }
 
 type workFiltersJSON struct {

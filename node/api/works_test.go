@@ -27,6 +27,10 @@ func TestWorks(t *testing.T) {
 	series := itoa(srv.workOf(srv.add(srv.ada, teleplay.File{Name: "Kite S02E03 Wind.mkv", Duration: 1500})))
 	for path, want := range map[string]string{
 		"/api/works?kind=film":            `{"works":[{"id":` + film + `,"kind":"film","title":"Tide","year":2001,"artist":null,"genres":[],"min_age":null,"duration":6000,"poster_url":null,`,
+		"/api/works?kind=film&sections=1": `"total":1,"sections":[{"label":"T","offset":0,"count":1}]}`,
+		"/api/works?at_home=1&sections=1": `"total":0,"sections":[]}`,
+		"/api/works?sort=length&offset=9": `{"works":[],"next_cursor":null}`,
+		"/api/works?sort=rating&offset=0": `"title":"Tide"`,
 		"/api/works?limit=1":              `"next_cursor":"`,
 		"/api/works?year_from=2002":       `{"works":[],"next_cursor":null}`,
 		"/api/works?at_home=1":            `{"works":[],"next_cursor":null}`,

@@ -57,9 +57,12 @@ func (c workCursor) String() string {
 
 // startOf returns the position after which the page of a query begins.
 func startOf(q works.Query) (c workCursor, err error) {
+	if q.Offset < 0 || q.Cursor != "" && (q.Offset > 0 || q.Sections) {
+		return c, teleplay.Fail(teleplay.ErrInvalid, "", "An offset and sections count from the start of a list. Ask for them without a cursor.")
+	}
 	if q.Cursor == "" {
 		if c.Sort = cmp.Or(q.Sort, "title"); workOrders[c.Sort] == nil {
-			err = teleplay.Fail(teleplay.ErrInvalid, "", "Works can be sorted by title, added, year or artist.")
+			err = teleplay.Fail(teleplay.ErrInvalid, "", "Works can be sorted by title, added, year, artist, rating or length.")
 		} else if q.OnePerArtist {
 			c.Sort = "artist"
 		}
@@ -116,6 +119,20 @@ func (r workReader) page(q works.Query, from workCursor) (page works.Page, err e
 	if err != nil {
 		return page, err
 	}
+	groups := groupsOf(all, q.OnePerArtist)
+	if q.Sections || q.Offset > 0 && q.Unwatched {
+		whole, err := r.wholeList(groups, q.Unwatched)
+		if err != nil {
+			return page, err
+		}
+		if q.Sections {
+			page.Total = len(whole)
+			if hasOwnOrder := from.Ranked && (isRelated(q) || q.Search != ""); !hasOwnOrder {
+				page.Sections = sectionsOf(whole, from.Sort)
+			}
+		}
+		groups = slices.Values(whole)
+	}
 	// Only its files tell whether the user has watched a work, so the works are summarized a page at a time.
 	var found, waiting []works.Work
 	summarize := func() error {
@@ -123,13 +140,17 @@ func (r workReader) page(q works.Query, from workCursor) (page works.Page, err e
 		found, waiting = append(found, slices.DeleteFunc(seen, func(w works.Work) bool { return q.Unwatched && w.Watched })...), nil
 		return err
 	}
-	ends := map[int32]*indexedWork{}
-	for group := range groupsOf(all, q.OnePerArtist) {
-		w := group[0].work()
-		if q.OnePerArtist {
-			w.ArtistAlbums = len(group)
+	ends, skipped := map[int32]*indexedWork{}, 0
+	for group := range groups {
+		if skipped < q.Offset {
+			skipped++
+			continue
 		}
-		waiting, ends[w.ID] = append(waiting, w), group[len(group)-1]
+		w := group.first.work()
+		if q.OnePerArtist {
+			w.ArtistAlbums = group.size
+		}
+		waiting, ends[w.ID] = append(waiting, w), group.last
 		if len(waiting) > q.Limit {
 			if err := summarize(); err != nil {
 				return page, err
@@ -184,7 +205,7 @@ func (r workReader) sortedAfter(kind teleplay.WorkKind, from workCursor, matches
 	order := workOrders[from.Sort]
 	var lists [][]*indexedWork
 	for _, owner := range r.view.Owners() {
-		list, err := fromSeenWorks(r, "list", owner, kind, from.Sort, slices.Collect)
+		list, err := r.seenInOrder(owner, kind, from.Sort)
 		if err != nil {
 			return nil, err
 		}
@@ -215,20 +236,26 @@ func (r workReader) sortedAfter(kind teleplay.WorkKind, from workCursor, matches
 	}, nil
 }
 
+// workGroup is one entry of a list: a work, or the works of an artist.
+type workGroup struct {
+	first, last *indexedWork
+	size        int
+}
+
 // groupsOf returns each work alone or, if byArtist is true, together with the following works of its artist.
-func groupsOf(all iter.Seq[*indexedWork], byArtist bool) iter.Seq[[]*indexedWork] {
-	return func(yield func([]*indexedWork) bool) {
-		var group []*indexedWork
+func groupsOf(all iter.Seq[*indexedWork], byArtist bool) iter.Seq[workGroup] {
+	return func(yield func(workGroup) bool) {
+		var group workGroup
 		for w := range all {
-			if group != nil && (!byArtist || !bytes.Equal(w.artistSort, group[0].artistSort)) {
+			if group.size > 0 && (!byArtist || !bytes.Equal(w.artistSort, group.first.artistSort)) {
 				if !yield(group) {
 					return
 				}
-				group = nil
+				group = workGroup{}
 			}
-			group = append(group, w)
+			group = workGroup{cmp.Or(group.first, w), w, group.size + 1}
 		}
-		if group != nil {
+		if group.size > 0 {
 			yield(group)
 		}
 	}

@@ -19,7 +19,7 @@ import (
 // worksPerQuery is how many works one query reads into a workIndex.
 const worksPerQuery = 1000
 
-// workIndex has the works of one owner that have a playable file, in each order of lists. It stays in memory
+// workIndex has the works of one owner that have a playable file, in the usual orders. It stays in memory
 // while the owner's library is used, because no index of the database knows which works are below a shared
 // folder. Before each use it reads the works that have changed. Triggers note them in the table work_changes.
 type workIndex struct {
@@ -29,7 +29,7 @@ type workIndex struct {
 	sorted *sortedWorks
 }
 
-// sortedWorks has the same works in each order of workOrders. It is never modified, only replaced.
+// sortedWorks has the same works in each of indexedOrders. It is never modified, only replaced.
 type sortedWorks struct {
 	byOrder map[string][]*indexedWork
 	derived sync.Map // see fromSeenWorks
@@ -48,8 +48,15 @@ type indexedWork struct {
 	names                 string // see readNames
 	titleSort, artistSort []byte
 	added                 time.Time
-	files                 []store.FileRef // one playable file from each folder that has some
+	files                 []store.FileRef // one playable file from each folder that has some, for each part
+	lengths               []fileLengths   // of the files for which each of these stands
+	length                float64         // in seconds; only the copies that asSeen makes have it
+	titleLetter           string
+	artistLetter          string
 }
+
+// sortedTitle returns the title without a leading article.
+func (w *indexedWork) sortedTitle() string { return w.title[len(leadingArticle.FindString(w.title)):] }
 
 func (w *indexedWork) work() works.Work {
 	return works.Work{ID: w.id, User: w.owner, Kind: w.kind, Title: w.title, Year: w.year, Artist: w.artist, MinAge: w.minAge}
@@ -81,6 +88,9 @@ type workOrder func(*indexedWork) workPosition
 
 func (order workOrder) compare(a, b *indexedWork) int { return order(a).compare(order(b)) }
 
+// indexedOrders are the orders that are the same for all users.
+var indexedOrders = []string{"title", "year", "added", "artist"}
+
 var workOrders = map[string]workOrder{
 	"title": func(w *indexedWork) workPosition { return workPosition{Title: w.titleSort, ID: w.id} },
 	"year": func(w *indexedWork) workPosition {
@@ -88,6 +98,12 @@ var workOrders = map[string]workOrder{
 	},
 	"added": func(w *indexedWork) workPosition {
 		return workPosition{Num: -w.added.UnixMilli(), Title: w.titleSort, ID: w.id}
+	},
+	"rating": func(w *indexedWork) workPosition {
+		return workPosition{Num: -int64(w.rating * 1000), Title: w.titleSort, ID: w.id}
+	},
+	"length": func(w *indexedWork) workPosition {
+		return workPosition{Num: -int64(w.length * 1000), Title: w.titleSort, ID: w.id}
 	},
 	"artist": func(w *indexedWork) workPosition {
 		p := workPosition{NoArtist: w.artist == "", Artist: w.artistSort, Num: int64(w.year), Title: w.titleSort, ID: w.id}
@@ -178,8 +194,8 @@ func fromSeenWorks[T any](
 // replaced returns the works without the outdated ones, and with the added ones.
 func (old *sortedWorks) replaced(outdated, added []*indexedWork) *sortedWorks {
 	next := &sortedWorks{byOrder: map[string][]*indexedWork{}}
-	for name, order := range workOrders {
-		kept := slices.Clone(old.byOrder[name])
+	for _, name := range indexedOrders {
+		order, kept := workOrders[name], slices.Clone(old.byOrder[name])
 		for _, w := range outdated {
 			at, _ := slices.BinarySearchFunc(old.byOrder[name], w, order.compare)
 			kept[at] = nil
@@ -207,9 +223,11 @@ func readIndexedWorks(t *store.Tx, owner int32, ids []int32) ([]*indexedWork, er
 		err := s.Scan(&w.id, &w.kind, &w.title, &name, &original, &w.artist, &w.year, &w.minAge, &w.rating,
 			&w.titleSort, &w.artistSort, (*sqldb.Time)(&w.added))
 		w.text, byID[w.id] = store.IndexTexts(w.title, name, original, w.artist), w
-		if article := leadingArticle.FindString(w.title); article != "" {
-			w.titleSort = store.TextSortKey(w.title[len(article):])
+		title := w.sortedTitle()
+		if title != w.title {
+			w.titleSort = store.TextSortKey(title)
 		}
+		w.titleLetter, w.artistLetter = indexLetter(title, w.titleSort), indexLetter(w.artist, w.artistSort)
 		return w, err
 	}, `SELECT w.id, w.kind, `+selectWorkTitles+`, w.year, w.min_age, w.audience_rating, w.title_sort, w.artist_sort, w.added_at
 		FROM works w LEFT JOIN work_details d ON d.work_id = w.id WHERE w.user_id + 0 = $1 AND `+d.InList("w.id", "$2"), owner, sqldb.JSONList(ids...))
@@ -230,14 +248,14 @@ func readIndexedWorks(t *store.Tx, owner int32, ids []int32) ([]*indexedWork, er
 		return nil, err
 	}
 	_, err = store.List(t, func(s store.Scanner) (id int32, err error) {
-		f := store.FileRef{Owner: owner}
-		err = s.Scan(&id, (*sqldb.NullID)(&f.Folder), &f.ID)
+		f, l := store.FileRef{Owner: owner}, fileLengths{}
+		err = s.Scan(&id, (*sqldb.NullID)(&f.Folder), &l.part, &f.ID, &l.count, &l.longest, &l.sum)
 		if byID[id] != nil {
-			byID[id].files = append(byID[id].files, f)
+			byID[id].files, byID[id].lengths = append(byID[id].files, f), append(byID[id].lengths, l)
 		}
 		return id, err
-	}, `SELECT f.work_id, f.folder_id, min(f.id)
+	}, `SELECT f.work_id, f.folder_id, f.part, min(f.id), count(nullif(f.duration, 0)), max(f.duration), sum(f.duration)
 		FROM files f`+d.IndexedBy("files_work_roles")+`WHERE `+d.InList("f.work_id", "$1")+`
-		AND f.deleted_at IS NULL AND `+store.IsPlayable+` GROUP BY 1, 2`, sqldb.JSONList(ids...))
+		AND f.deleted_at IS NULL AND `+store.IsPlayable+` GROUP BY 1, 2, 3`, sqldb.JSONList(ids...))
 	return slices.DeleteFunc(all, func(w *indexedWork) bool { return len(w.files) == 0 }), err
 }

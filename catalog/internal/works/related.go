@@ -82,8 +82,9 @@ func (r workReader) related(q works.Query, from workCursor) (list []*indexedWork
 	if err == nil && len(ids) > 0 {
 		list, err = r.withSeenDetails(ids...)
 	}
-	if !from.Ranked {
+	if err == nil && !from.Ranked {
 		ranking = workOrders[from.Sort]
+		list, err = r.asSeen(list, from.Sort, nil)
 	}
 	return list, ranking, err
 }

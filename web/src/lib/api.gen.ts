@@ -649,6 +649,24 @@ export interface Schemas {
     works: Array<Schemas['Work']>
     /** null = this is the last page. */
     next_cursor: string | null
+    /** The number of works on all pages. Only with sections=1. */
+    total?: number
+    /** They cover the whole list, in its order. Only with sections=1. Empty for search, person, collection and like without sort. */
+    sections?: Array<Schemas['WorkSection']>
+  }
+  WorkSection: {
+    /** By the order: a letter (# for digits and signs), a year, a month in UTC (2024-05), the lowest rating (7.5), or the least minutes (90). Empty = the works lack the value. */
+    label: string
+    offset: number
+    count: number
+    /** Up to 64 equal parts of at least 16 works, in the orders title, artist and year. */
+    parts?: Array<Schemas['WorkSectionPart']>
+  }
+  WorkSectionPart: {
+    /** The first title without its article, or the first artist. */
+    label: string
+    offset: number
+    count: number
   }
   WorkFilters: {
     /** Sorted by name. */
@@ -2210,7 +2228,9 @@ export interface Operations {
       like?: number
       artist?: string
       group?: 'artist'
-      sort?: 'title' | 'added' | 'year' | 'artist'
+      sort?: 'title' | 'added' | 'year' | 'artist' | 'rating' | 'length'
+      sections?: '0' | '1'
+      offset?: number
       cursor?: string
       limit?: number
     }

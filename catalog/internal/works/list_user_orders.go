@@ -1,0 +1,103 @@
+package works
+
+import (
+	"slices"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/store"
+)
+
+// The index lacks the orders by length and by rating, because they differ between users: a member may see only some
+// files of a work, or none of its details.
+
+// fileLengths sums up the known lengths of some files, in seconds.
+type fileLengths struct {
+	part, count  int
+	longest, sum float64
+}
+
+// seenInOrder returns an owner's works of a kind that the user sees. Callers must not change the list.
+func (r workReader) seenInOrder(owner int32, kind teleplay.WorkKind, order string) ([]*indexedWork, error) {
+	if slices.Contains(indexedOrders, order) {
+		return fromSeenWorks(r, "list", owner, kind, order, slices.Collect)
+	}
+	byTitle, err := r.seenInOrder(owner, kind, "title")
+	if err != nil {
+		return nil, err
+	}
+	private, err := r.privateWorks()
+	if err != nil {
+		return nil, err
+	}
+	list, err := r.asSeen(byTitle, order, private)
+	slices.SortFunc(list, workOrders[order].compare)
+	return list, err
+}
+
+// asSeen returns copies of works without the ratings of the private ones, and with their lengths if the order needs them.
+func (r workReader) asSeen(all []*indexedWork, order string, private map[int32]bool) (list []*indexedWork, err error) {
+	for some := range slices.Chunk(all, store.MaxPageSize) {
+		var lengths map[int32][]fileLengths
+		if order == "length" {
+			if lengths, err = r.seenLengths(some); err != nil {
+				return nil, err
+			}
+		}
+		for _, w := range some {
+			seen := *w
+			seen.length = lengthOf(w.kind, lengths[w.id])
+			if private[w.id] {
+				seen.rating = 0
+			}
+			list = append(list, &seen)
+		}
+	}
+	return list, nil
+}
+
+// seenLengths returns the lengths of the files that the user sees, by work.
+func (r workReader) seenLengths(all []*indexedWork) (map[int32][]fileLengths, error) {
+	lengths, unread := map[int32][]fileLengths{}, []int32(nil)
+	for _, w := range all {
+		if r.view.Child != nil { // a child may see only some files of a folder
+			unread = append(unread, w.id)
+			continue
+		}
+		for i, f := range w.files {
+			if r.view.SeesFile(f) {
+				lengths[w.id] = append(lengths[w.id], w.lengths[i])
+			}
+		}
+	}
+	files, err := r.filesOf(unread...)
+	r.t.ResetTimeout()
+	for id, ofWork := range files {
+		for _, f := range ofWork {
+			if f.Duration > 0 {
+				lengths[id] = append(lengths[id], fileLengths{f.Part, 1, f.Duration, f.Duration})
+			}
+		}
+	}
+	return lengths, err
+}
+
+// lengthOf returns the seconds of a film's longest version, of a series' average episode, or of a whole album.
+func lengthOf(kind teleplay.WorkKind, files []fileLengths) float64 {
+	var sum, ofParts float64
+	count, longest := 0, map[int]float64{}
+	for _, l := range files {
+		sum, count, longest[l.part] = sum+l.sum, count+l.count, max(longest[l.part], l.longest)
+	}
+	switch kind {
+	case teleplay.WorkAlbum:
+		return sum
+	case teleplay.WorkSeries:
+		return sum / float64(max(count, 1))
+	}
+	for part, length := range longest {
+		if part > 0 {
+			ofParts += length
+		}
+	}
+	return max(longest[0], ofParts)
+}
