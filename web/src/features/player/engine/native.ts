@@ -51,7 +51,7 @@ interface Options {
  */
 export function playNative(
   media: HTMLMediaElement,
-  file: Pick<MediaFile, 'id' | 'stream_url' | 'file_size'>,
+  file: Pick<MediaFile, 'id' | 'stream_url' | 'file_size'> & { completed?: boolean },
   start: Playback,
   show: (state: Playback) => void,
   { whenSeen, film }: Options,
