@@ -99,6 +99,12 @@ type Outgoing struct {
 	// to the web app. The link works once. The bot creates it when it sends the message, so the
 	// catalog never stores the link itself.
 	WebLink bool `json:"WebLink,omitempty"`
+	// PosterOf is the id of a work. The bot sets Photo to its poster when it sends the message.
+	PosterOf int32 `json:"PosterOf,omitempty"`
+	// Photo is a JPEG above the text, which can then have 1,024 UTF-16 code units. An edit does not change it.
+	Photo []byte `json:"-"`
+	// Following are the further messages of a stored reply.
+	Following []Outgoing `json:"Following,omitempty"`
 }
 
 // Entity formats a part of a message's text as bold, italic or code. Offset and Length count UTF-16

@@ -39,6 +39,8 @@ type Bot struct {
 	chatLimits chatLimits
 	sender     *sender
 	summaries  *summaries
+	// partsSent counts the sent messages of each unfinished reply that has several. Only sendReplies uses this map.
+	partsSent map[messageKey]int
 	// earlyAnswers has the answers to commands that the bot has sent early, because an older message blocked the
 	// queue; only handleUpdates uses this map.
 	earlyAnswers map[messageKey]teleplay.Outgoing
@@ -71,6 +73,7 @@ func New(options Options) *Bot {
 		duplicates:      make(chan duplicateToKeep, maxParallelPresses),
 		recent:          recentMessages{},
 		chatLimits:      chatLimits{},
+		partsSent:       map[messageKey]int{},
 		earlyAnswers:    map[messageKey]teleplay.Outgoing{},
 		stored:          map[int64]teleplay.Stored{},
 	}

@@ -2,19 +2,14 @@ package bot
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/keep/athome"
 )
 
-const (
-	// newestFilesPerPage is how many files /myfiles shows at most on one page. maxFoundFolders is
-	// how many folders /search shows at most.
-	newestFilesPerPage = 10
-	maxFoundFolders    = 10
-)
+// newestFilesPerPage is how many files /myfiles shows at most on one page.
+const newestFilesPerPage = 10
 
 // newestFiles returns a message with one page of the list of the user's files, the newest first.
 // Each file has a button.
@@ -32,45 +27,6 @@ func (b *Bot) newestFiles(ctx context.Context, user teleplay.User, page int) (te
 	}
 	rows := append(fileButtons(l.Files), pageButtons("page:files", page, seen < l.Total)...)
 	return b.withLink(teleplay.Outgoing{Text: text, Buttons: rows}, "Open the library", ""), nil
-}
-
-// search answers the command /search.
-func (b *Bot) search(ctx context.Context, user teleplay.User, words string) (teleplay.Outgoing, error) {
-	if words == "" {
-		return say("To search, send a part of the name: /search night"), nil
-	}
-	m, found, err := b.find(ctx, user, words)
-	if e := (*teleplay.Error)(nil); errors.As(err, &e) && errors.Is(err, teleplay.ErrInvalid) { // Files returns ErrInvalid if the search text is too long
-		return say(e.Detail), nil
-	}
-	if err == nil && !found {
-		return say("No results for " + safeText(words) + "."), nil
-	}
-	return m, err
-}
-
-// find returns a message with the user's files and folders that match a search text. Each has a button.
-// It lists the subtitles, artwork and NFO files of works only if no other file matches.
-func (b *Bot) find(ctx context.Context, user teleplay.User, words string) (m teleplay.Outgoing, found bool, err error) {
-	if words == "" { // as in a message with only a location
-		return m, false, nil
-	}
-	l, err := b.o.Library.Files(ctx, user.ID, teleplay.FileQuery{Search: words, PerPage: itemsPerPage, HideCompanions: true})
-	if err == nil && l.Total == 0 {
-		l, err = b.o.Library.Files(ctx, user.ID, teleplay.FileQuery{Search: words, PerPage: itemsPerPage})
-	}
-	if err != nil {
-		return m, false, err
-	}
-	folders, err := b.o.Library.FindFolders(ctx, user.ID, words, maxFoundFolders)
-	if err != nil || l.Total+len(folders) == 0 {
-		return m, false, err
-	}
-	text := "Found:"
-	if l.Total > len(l.Files) {
-		text = fmt.Sprintf("Found %d files. Here are the newest %d. Add more words to narrow the search.", l.Total, len(l.Files))
-	}
-	return teleplay.Outgoing{Text: text, Buttons: append(folderButtons(folders), fileButtons(l.Files)...)}, true, nil
 }
 
 // showFolder returns a message with one page of the subfolders and files in a folder. Each

@@ -54,6 +54,12 @@ var buttons = map[string][]string{
 
 	"attach": {"digits", "digits"}, // see attachButton
 
+	"sendwork":  {"id"},
+	"episodes":  {"id", "page"},
+	"sendfiles": {"id"}, // of a work
+	"workfiles": {"id", "page"},
+	"sendfile":  {"id"},
+
 	"keepfile":   {"id"},
 	"keepseason": {"id"}, // one of its episodes
 	"keepseries": {"id"}, // one of its episodes
@@ -123,6 +129,8 @@ func (b *Bot) runButton(ctx context.Context, user teleplay.User, word string, n 
 		return b.summaries.runButton(ctx, user, word, n)
 	case "keepfile", "keepseason", "keepseries", "keepfolder", "kept", "unkeep":
 		return b.runKeepButton(ctx, user, word, n[0])
+	case "sendwork", "episodes", "sendfiles", "workfiles", "sendfile":
+		return b.runWorkButton(ctx, user, word, n)
 	case "attach":
 		return b.attachChannel(ctx, user, channelOfButton(n))
 	case "emptytrash":

@@ -15,7 +15,7 @@ var menu = []teleplay.Command{
 	{Name: "start", Description: "welcome message and a link to the web app"},
 	{Name: "myfiles", Description: "your ten newest files"},
 	{Name: "folders", Description: "browse and share your folders"},
-	{Name: "search", Description: "find files by name: /search night"},
+	{Name: "search", Description: "find a title or a file: /search night"},
 	{Name: "file", Description: "show the file with this id: /file 4821903"},
 	{Name: "newfolder", Description: "create a folder: /newfolder Films"},
 	{Name: "deletefolder", Description: "delete a folder: /deletefolder Films"},

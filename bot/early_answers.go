@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/sleep"
 )
 
 func (b *Bot) answerAllEarly(ctx context.Context, waiting []teleplay.Update) {
@@ -43,9 +44,14 @@ func (b *Bot) answerEarly(ctx context.Context, u teleplay.Update, before []telep
 		return
 	}
 	b.earlyAnswers[l] = m
-	err = retrySend(ctx, func(ctx context.Context) error {
-		return b.sendReply(ctx, teleplay.Owed{Chat: l.chat, Message: l.message, Reply: m})
-	})
+	for part := 0; part <= len(m.Following) && err == nil; part++ {
+		if part > 0 && sleep.For(ctx, b.o.ReplyInterval) != nil {
+			return
+		}
+		err = retrySend(ctx, func(ctx context.Context) error {
+			return b.sendReply(ctx, teleplay.Owed{Chat: l.chat, Message: l.message, Reply: m}, part)
+		})
+	}
 	if err != nil {
 		b.o.Log.Debug("answer to a command could not be sent at once, sending it later", "user", l.chat, "err", err)
 	}

@@ -2,6 +2,7 @@ package bot
 
 import (
 	"context"
+	"strconv"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -106,6 +107,14 @@ func (b *Bot) sendReplies(ctx context.Context) (bool, error) {
 			}
 			continue
 		}
+		key := messageKey{o.Chat, o.Message}
+		if b.partsSent[key] < len(o.Reply.Following) {
+			b.partsSent[key]++
+			blocked[q] = true
+			retryAt(b.o.Now())
+			continue
+		}
+		delete(b.partsSent, key)
 		if err := b.o.Library.ReplySent(ctx, o.Chat, o.Message); err != nil {
 			return false, err
 		}
@@ -140,7 +149,7 @@ func (b *Bot) sendGroup(ctx context.Context, group []teleplay.Owed) error {
 		}
 		o.File = nil
 	}
-	if err := b.sendReply(ctx, o); err != nil {
+	if err := b.sendReply(ctx, o, b.partsSent[messageKey{o.Chat, o.Message}]); err != nil {
 		return err
 	}
 	b.chatLimits.noteSent(first, b.o.Now(), b.o.ReplyInterval)
@@ -148,14 +157,17 @@ func (b *Bot) sendGroup(ctx context.Context, group []teleplay.Owed) error {
 }
 
 // sendReply sends one reply of the bot. The text of a reply about files, a stolen login, a join
-// request or a login link is not stored, so sendReply writes it first.
-func (b *Bot) sendReply(ctx context.Context, o teleplay.Owed) error {
+// request or a login link is not stored, so sendReply writes it first. If the reply has several
+// messages, part selects one, counted from 0.
+func (b *Bot) sendReply(ctx context.Context, o teleplay.Owed, part int) error {
 	if err := b.sender.floodWaits.check(o.Chat, b.o.Now()); err != nil { // the bot creates no login link while Telegram accepts no message to this chat
 		return err
 	}
 	m, purpose := o.Reply, "reply"
 	var err error
 	switch {
+	case part > 0:
+		m, purpose = m.Following[part-1], "reply "+strconv.Itoa(part)
 	case o.File != nil:
 		purpose = "card"
 		m, err = b.savedReply(ctx, o)
@@ -183,6 +195,9 @@ func (b *Bot) sendReply(ctx context.Context, o teleplay.Owed) error {
 	}
 	if m.Text == "" { // the files or the join request that the reply is about have been deleted
 		return nil
+	}
+	if m.Photo, err = b.poster(ctx, o.Chat, m.PosterOf); err != nil {
+		return err
 	}
 	return b.sendMessage(ctx, o.Chat, m, randomID(purpose, o.Chat, o.Message))
 }

@@ -122,6 +122,7 @@ func (o Options) parts() (botparts.Parts, missingParts) {
 		appLogins:   p.AppLogins == nil,
 		keeper:      p.Keeper == nil,
 		channels:    p.Channels == nil,
+		works:       p.Works == nil,
 		watchLogins: p.AnswerCodeToWatch == nil,
 		emptyTrash:  p.EmptyTrash == nil,
 	}
@@ -132,7 +133,7 @@ func (o Options) parts() (botparts.Parts, missingParts) {
 // missingParts says which optional parts a program has left out, so that the bot does not offer their
 // features. A node has all parts.
 type missingParts struct {
-	postponed, summaries, segmentSets, botFolders, appLogins, keeper, channels, watchLogins, emptyTrash bool
+	postponed, summaries, segmentSets, botFolders, appLogins, keeper, channels, works, watchLogins, emptyTrash bool
 }
 
 // copyTo sets those parts for which Options has a field of its own.

@@ -82,14 +82,21 @@ func truncateMessage(m teleplay.Outgoing) teleplay.Outgoing {
 	if utf16Len(m.Text) <= maxTextLength {
 		return m
 	}
-	n, end := 0, 0
-	for i, r := range m.Text {
-		if n += utf16.RuneLen(r); n >= maxTextLength {
-			end = i
-			break
-		}
-	}
-	m.Text = m.Text[:end] + "…"
+	m.Text = truncateText(m.Text, maxTextLength)
 	m.Entities = slices.DeleteFunc(slices.Clone(m.Entities), func(e teleplay.Entity) bool { return e.Offset+e.Length > utf16Len(m.Text) })
 	return m
+}
+
+// truncateText shortens a text to at most limit UTF-16 code units.
+func truncateText(text string, limit int) string {
+	if utf16Len(text) <= limit {
+		return text
+	}
+	n := 0
+	for i, r := range text {
+		if n += utf16.RuneLen(r); n >= limit {
+			return text[:i] + "…"
+		}
+	}
+	return text
 }

@@ -13,8 +13,9 @@ import (
 // Send sends a message to a person. Repeated calls with the same random id send the message only
 // once. message is the id of the sent message. It is 0 if an earlier call has sent the message and
 // Telegram does not say its id. If Telegram refuses a reply, Send sends the message without the
-// reference to the other message.
+// reference to the other message. It leaves out a photo that Telegram does not take.
 func (b *MainBot) Send(ctx context.Context, chat int64, m teleplay.Outgoing, random int64) (message int32, err error) {
+	photo := b.uploads.uploadThumbnail(ctx, m.Photo) // Telegram cannot fetch a URL from a node at home
 	err = b.callOnce(ctx, "send a message", func(ctx context.Context, api *tg.Client) error {
 		peer, err := b.users.inputPeer(ctx, api, chat)
 		if err != nil {
@@ -27,7 +28,7 @@ func (b *MainBot) Send(ctx context.Context, chat int64, m teleplay.Outgoing, ran
 		if m.ReplyTo != 0 {
 			q.ReplyTo = &tg.InputReplyToMessage{ReplyToMsgID: int(m.ReplyTo)}
 		}
-		u, err := api.MessagesSendMessage(ctx, q)
+		u, err := sendWithPhoto(ctx, api, q, photo)
 		if kind := errpolicy.KindOf(err); q.ReplyTo != nil && (kind == errpolicy.KindRefused || kind == errpolicy.KindMissing) {
 			// The person has probably deleted the message that the bot replies to.
 			q.ReplyTo, q.Flags = nil, 0 // Flags still marks the message as a reply; encoding the request sets the flags again
@@ -41,6 +42,20 @@ func (b *MainBot) Send(ctx context.Context, chat int64, m teleplay.Outgoing, ran
 		return nil
 	})
 	return message, err
+}
+
+// sendWithPhoto sends a message as the caption of a photo, or alone if the photo is nil or refused.
+func sendWithPhoto(ctx context.Context, api *tg.Client, q *tg.MessagesSendMessageRequest, photo tg.InputFileClass) (tg.UpdatesClass, error) {
+	if photo != nil {
+		u, err := api.MessagesSendMedia(ctx, &tg.MessagesSendMediaRequest{
+			Media: &tg.InputMediaUploadedPhoto{File: photo},
+			Peer:  q.Peer, Message: q.Message, RandomID: q.RandomID, Entities: q.Entities, ReplyMarkup: q.ReplyMarkup, ReplyTo: q.ReplyTo,
+		})
+		if !errpolicy.IsRefusal(err) || errpolicy.KindOf(err) == errpolicy.KindDone {
+			return u, err
+		}
+	}
+	return api.MessagesSendMessage(ctx, q)
 }
 
 // Edit changes a message that the bot has sent. It also succeeds if the message already has the new

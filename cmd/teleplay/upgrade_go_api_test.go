@@ -32,6 +32,10 @@ var addedNames = map[string]string{
 
 	"node/api.API.FilesBeside": "a ticket has only the film, so followers ask the leader for its sound files",
 
+	"teleplay.Outgoing.Photo":     "released interfaces pass a message only as this type",
+	"teleplay.Outgoing.PosterOf":  "a stored reply names its picture, and does not contain it",
+	"teleplay.Outgoing.Following": "one commit stores all results of a search",
+
 	"ring.Ring.KnowsAddresses": "older nodes must get no work for posts in other channels",
 	"node/peer.Options.Posts":  "a request for chunks says where their post is, so that the download needs no leader",
 

@@ -11,6 +11,7 @@ import (
 	"github.com/teleplay/teleplay/internal/ingest/pieces"
 	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/works"
 )
 
 // Parts is the field Parts of bot.Options. internal/server/leader_parts.go fills it. A new field needs a
@@ -29,6 +30,11 @@ type Parts struct {
 	Channels    Channels
 	// ChannelMessages is filled by bot.New, unless it is nil.
 	ChannelMessages *ChannelMessages
+
+	// Works needs WorkPicture, Thumbnail and AddNotice; nil = a search finds only files and folders.
+	Works       Works
+	WorkPicture func(ctx context.Context, user, work int32, name string) (teleplay.Thumb, error)
+	Thumbnail   func(ctx context.Context, user, file int32) (teleplay.Thumb, error)
 
 	// Share returns the public link of a user's file. It makes the link if the file has none.
 	Share func(ctx context.Context, user, file int32) (url string, err error)
@@ -113,4 +119,13 @@ type Keeper interface {
 	Remove(ctx context.Context, p athome.Person, id int32) error
 	Limit(ctx context.Context) (athome.Limit, error)
 	Targets(f teleplay.File) []athome.Target
+}
+
+// Works reads the films, series and albums that a user sees. catalog/internal/works describes the methods.
+type Works interface {
+	All(ctx context.Context, user int32, kind teleplay.WorkKind, search string) ([]works.Listed, error)
+	List(ctx context.Context, user int32, q works.Query) (works.Page, error)
+	View(ctx context.Context, user, id int32) (works.View, error)
+	Outlines(ctx context.Context, user int32, ids []int32) (map[int32]works.Outline, error)
+	Files(ctx context.Context, user int32, ids []int32) (map[int32]works.ViewFile, error)
 }

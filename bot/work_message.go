@@ -1,0 +1,171 @@
+package bot
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/works"
+	"github.com/teleplay/teleplay/internal/works/details"
+)
+
+const (
+	// maxCardLine limits each of a card's two lines, in UTF-16 code units. Telegram allows 1,024 below a photo.
+	maxCardLine   = 300
+	maxCardGenres = 3
+)
+
+var (
+	workIcon = map[teleplay.WorkKind]string{teleplay.WorkFilm: "🎬", teleplay.WorkSeries: "📺", teleplay.WorkAlbum: "💿"}
+	workPage = map[teleplay.WorkKind]string{teleplay.WorkFilm: "/films/", teleplay.WorkSeries: "/series/work/", teleplay.WorkAlbum: "/music/work/"}
+
+	errWorkGone = teleplay.Fail(teleplay.ErrNotFound, "", "It is no longer in your library under this title. Search for it again.")
+)
+
+// runWorkButton handles the buttons of works. Those that begin with "send" answer with a new message, because
+// an edited message would keep its poster and the limit for a caption.
+func (b *Bot) runWorkButton(ctx context.Context, user teleplay.User, word string, n []int32) (m teleplay.Outgoing, err error) {
+	if b.lacks.works {
+		return m, unknownButton
+	}
+	switch word {
+	case "episodes":
+		return b.workCard(ctx, user, n[0], int(n[1]))
+	case "workfiles":
+		return b.workFiles(ctx, user, n[0], int(n[1]))
+	case "sendwork":
+		m, err = b.workCard(ctx, user, n[0], 0)
+	case "sendfiles":
+		m, err = b.workFiles(ctx, user, n[0], 1)
+	case "sendfile":
+		m, err = b.showFile(ctx, user, n[0])
+	}
+	if err == nil {
+		err = b.o.AddNotice(ctx, user.TelegramID, m)
+	}
+	return teleplay.Outgoing{}, err
+}
+
+func (b *Bot) outline(ctx context.Context, user, work int32) (works.Outline, error) {
+	found, err := b.o.Works.Outlines(ctx, user, []int32{work})
+	if len(found) == 0 {
+		err = cmp.Or[error](err, errWorkGone)
+	}
+	return found[work], err
+}
+
+// workCard returns the message about a film, a series or an album. page selects the episodes; 0 = those around the next one.
+func (b *Bot) workCard(ctx context.Context, user teleplay.User, work int32, page int) (teleplay.Outgoing, error) {
+	w, err := b.outline(ctx, user.ID, work)
+	if err != nil {
+		return teleplay.Outgoing{}, err
+	}
+	name := truncateText(workName(w.Work), maxCardLine)
+	m := teleplay.Outgoing{
+		Text:     name + "\n" + truncateText(workFacts(w.Work), maxCardLine),
+		Entities: []teleplay.Entity{{Kind: "bold", Length: utf16Len(name)}},
+		PosterOf: work,
+	}
+	m = b.withLink(m, playLabel(w.Play), "/watch/"+id(w.Play.ID))
+	if w.Kind == teleplay.WorkSeries {
+		rows, err := b.episodeButtons(ctx, user, w, page)
+		if err != nil {
+			return m, err
+		}
+		m.Buttons = append(m.Buttons, rows...)
+	}
+	var last []teleplay.Button
+	if b.buttonLinks {
+		last = append(last, teleplay.Button{Text: "Details", URL: b.o.WebBase + workPage[w.Kind] + id(work)})
+	}
+	m.Buttons = append(m.Buttons, append(last, teleplay.Button{Text: "Files", Data: "sendfiles:" + id(work)}))
+	return m, nil
+}
+
+func workName(w works.Work) string {
+	name := cmp.Or(oneLine(w.Title), "Untitled")
+	if w.Year != 0 {
+		name += fmt.Sprintf(" (%d)", w.Year)
+	}
+	return name
+}
+
+// workFacts returns a line such as "Film · 1:57:00 · Horror · Watched".
+func workFacts(w works.Work) string {
+	var facts []string
+	switch {
+	case w.Kind == teleplay.WorkFilm:
+		facts = []string{"Film"}
+	case w.Kind == teleplay.WorkSeries:
+		facts = []string{countOf(w.Seasons, "season"), countOf(w.Episodes, "episode")}
+	case w.Play.Work != nil && w.Play.Work.Book:
+		facts = []string{w.Artist, "Audiobook"}
+	default:
+		facts = []string{w.Artist, countOf(w.Songs, "song")}
+	}
+	if w.Duration > 0 && w.Kind != teleplay.WorkSeries {
+		facts = append(facts, formatDuration(w.Duration))
+	}
+	facts = append(facts, strings.Join(w.Genres[:min(len(w.Genres), maxCardGenres)], ", "))
+	if w.Watched && w.Kind != teleplay.WorkAlbum {
+		facts = append(facts, "Watched")
+	}
+	return joinFacts(facts...)
+}
+
+func joinFacts(facts ...string) string {
+	return oneLine(strings.Join(slices.DeleteFunc(facts, func(s string) bool { return s == "" }), " · "))
+}
+
+func playLabel(f teleplay.File) string {
+	label := "▶ Play "
+	if f.Progress != nil && f.Progress.Start > 0 {
+		label = "▶ Resume "
+	}
+	return strings.TrimSpace(label + episodeNumber(f.Work))
+}
+
+// workFiles returns one page of all files of a work, with its extras and subtitles, and a button for their folder.
+func (b *Bot) workFiles(ctx context.Context, user teleplay.User, work int32, page int) (teleplay.Outgoing, error) {
+	w, err := b.o.Works.View(ctx, user.ID, work)
+	if err != nil {
+		return teleplay.Outgoing{}, err
+	}
+	m := say(workName(w.Work) + " has " + countOf(len(w.Files), "file") + ":")
+	from, to, more := pageBounds(len(w.Files), page)
+	var files []teleplay.File
+	for _, f := range w.Files[from:to] {
+		files = append(files, f.File)
+	}
+	m.Buttons = append(fileButtons(files), pageButtons("workfiles:"+id(work), page, more)...)
+	if w.Play.Folder != 0 {
+		m.Buttons = append(m.Buttons, []teleplay.Button{{Text: "📁 Folder", Data: "folder:" + id(w.Play.Folder)}})
+	}
+	return m, nil
+}
+
+// poster returns the poster of a work, or else the thumbnail of one of its files, or nil.
+func (b *Bot) poster(ctx context.Context, chat int64, work int32) ([]byte, error) {
+	if work == 0 || b.lacks.works {
+		return nil, nil
+	}
+	user, err := b.o.Library.UserByTelegram(ctx, chat)
+	var w works.Outline
+	if err == nil {
+		w, err = b.outline(ctx, user.ID, work)
+	}
+	var picture teleplay.Thumb
+	if w.Poster != "" {
+		picture, err = b.o.WorkPicture(ctx, user.ID, work, details.Poster)
+	} else if w.Cover != 0 {
+		picture, err = b.o.Thumbnail(ctx, user.ID, w.Cover)
+	}
+	if errors.Is(err, teleplay.ErrNotFound) {
+		return nil, nil
+	}
+	return picture.Bytes, err
+}
