@@ -67,6 +67,7 @@ type Services struct {
 	WorkDetails  WorkDetails
 	Corrections  Corrections
 	Paths        Paths
+	NFOMarks     NFOMarks
 	BotFolders   BotFolders
 	JoinRequests JoinRequests
 	Channels     Channels

@@ -333,6 +333,7 @@ func (l *LeaderTasks) libraryServices() library.Services {
 		WorkLists:        db.WorkLists,
 		WorkDetails:      db.WorkDetails,
 		Corrections:      db.Corrections,
+		NFOMarks:         db.NFOMarks,
 		Paths:            db.Paths,
 		BotFolders:       db.BotFolders,
 		Channels:         l.channels,

@@ -47,6 +47,7 @@ var withoutIdempotencyKey = map[string]string{
 	"PUT /api/works/{id}/match":             "setting the current match changes nothing",
 	"PUT /api/lookups":                      "choosing the current folders changes nothing",
 	"PUT /api/bot-folder":                   "choosing the current folder changes nothing",
+	"POST /api/progress/from-nfo":           "it skips what has a mark already",
 	"PUT /api/admin/join-requests/{id}":     "giving the same answer changes nothing",
 	"PUT /api/admin/lookups":                "setting the current values changes nothing",
 	"POST /api/files/{id}/converted/stop":   "a player that has left cannot leave again",

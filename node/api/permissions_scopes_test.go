@@ -85,7 +85,7 @@ func TestNarrowScopesStayNarrow(t *testing.T) {
 		last := path[strings.LastIndex(path, "/")+1:]
 		logout, reads := path == "/api/auth/logout", method == "GET" || method == "HEAD"
 		own := logout || path == "/api/auth/me"
-		plays := slices.Contains([]string{"progress", "dismiss", "batch-mark", "ticket", "prepare", "prefetch", "stop", "tracks"}, last) || method+path == "PATCH/api/files/{id}"
+		plays := slices.Contains([]string{"progress", "from-nfo", "dismiss", "batch-mark", "ticket", "prepare", "prefetch", "stop", "tracks"}, last) || method+path == "PATCH/api/files/{id}"
 		want := map[teleplay.Scope]bool{
 			teleplay.ScopeAll:       true,
 			teleplay.ScopeUpload:    own || under("/api/uploads"),

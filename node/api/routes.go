@@ -181,6 +181,8 @@ func (a *API) routes() []route {
 		r("POST", p("/api/files/{id}/progress"), authUser, access.Watch, Writes, once(withID(progress.saveProgress))),
 		r("DELETE", p("/api/files/{id}/progress"), authUser, access.Watch, Writes, once(withID(progress.deleteProgress))),
 		r("POST", p("/api/files/{id}/dismiss"), authUser, access.Watch, Writes, once(withID(progress.dismiss))).isRecent(),
+		r("GET", p("/api/progress/from-nfo"), authUser, access.Watch, Reads, progress.countNFOMarks).isRecent(),
+		r("POST", p("/api/progress/from-nfo"), authUser, access.Watch, Writes, progress.takeOverNFOMarks).isRecent(),
 		r("POST", p("/api/tv/progress"), authUser, access.Watch, Writes, once(progress.saveTVProgress)),
 		r("POST", p("/api/files/{id}/prepare"), authUser, access.Watch, Writes, withID(files.prepareFile)),
 		r("POST", p("/api/files/{id}/ticket"), authUser, access.Watch, Writes, withID(tickets.createTicket)),

@@ -131,6 +131,7 @@ func (srv *testServer) start(change []func(*options)) {
 	}
 	o.Parts.Services.Home = srv.db.Parts()
 	o.Parts.Services.ReadBack = readAtOnce
+	o.Parts.Services.NFOMarks = srv.db.Parts().NFOMarks
 	o.Parts.Services.TrackFiles = srv.db.Parts().TrackFiles
 	o.Parts.Services.Channels = srv.channels
 	o.Parts.Services.PlaybackSettings = srv.db.Parts().PlaybackSettings

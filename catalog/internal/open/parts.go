@@ -43,6 +43,7 @@ type Parts struct {
 	Languages          works.Languages
 	Lookups            works.Lookups
 	Moves              moves.Moves
+	NFOMarks           works.NFOMarks
 	Paths              store.Paths
 	PostChecks         tasks.PostChecks
 	PlaybackSettings   logins.PlaybackSettings
@@ -78,6 +79,7 @@ func partsOf(db *store.DB) *Parts {
 		Languages:          works.Languages{DB: db},
 		Lookups:            works.Lookups{DB: db},
 		Moves:              moves.Moves{DB: db},
+		NFOMarks:           works.NFOMarks{DB: db},
 		Paths:              store.Paths{DB: db},
 		PostChecks:         tasks.PostChecks{DB: db},
 		PlaybackSettings:   logins.PlaybackSettings{DB: db},

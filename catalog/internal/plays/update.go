@@ -42,6 +42,19 @@ func (t Tables) Change(user int32, s Scope, change func(h *progress.History, fil
 	if err != nil {
 		return err
 	}
+	return t.save(user, c, c.changed(user, s, change))
+}
+
+// Try is Change without storing anything.
+func (t Tables) Try(user int32, s Scope, change func(h *progress.History, files []int32)) error {
+	c, err := t.load(user, s)
+	if err == nil {
+		c.changed(user, s, change)
+	}
+	return err
+}
+
+func (c contents) changed(user int32, s Scope, change func(h *progress.History, files []int32)) *progress.History {
 	var ids []int32
 	wanted := slices.Sorted(slices.Values(s.Files))
 	for _, f := range c.files {
@@ -51,7 +64,7 @@ func (t Tables) Change(user int32, s Scope, change func(h *progress.History, fil
 	}
 	h := progress.NewHistory(c.files, c.plays[user], c.lastID)
 	change(h, ids)
-	return t.save(user, c, h)
+	return h
 }
 
 // share updates everybody's progress in a scope.
