@@ -24,7 +24,7 @@ const (
 )
 
 // ownTestButtons need other objects. TestMoveAll, TestJoinAndSeparate, TestButtonsKeepTheSummary,
-// TestKeepEpisodesInTheChat and TestAppLoginButtons check who can use them. Package follow decides who may attach a channel.
+// TestSearchAnswersWithWorks, TestKeepEpisodesInTheChat and TestAppLoginButtons check who can use them. Package follow decides who may attach a channel.
 var ownTestButtons = []string{"attach", "totals", "moveall", "moveallto", "join", "joinin", "separate", "keepseason", "keepseries", "loginapp", "sendwork", "episodes", "sendfiles", "workfiles", "sendfile"}
 
 type ownedObjects struct {

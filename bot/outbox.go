@@ -196,8 +196,8 @@ func (b *Bot) sendReply(ctx context.Context, o teleplay.Owed, part int) error {
 	if m.Text == "" { // the files or the join request that the reply is about have been deleted
 		return nil
 	}
-	if m.Photo, err = b.poster(ctx, o.Chat, m.PosterOf); err != nil {
-		return err
+	if m.Photo, err = b.poster(ctx, o.Chat, m.PosterOf); err != nil && ctx.Err() == nil {
+		b.o.Log.Warn("a poster could not be read, sending only the text", "user", o.Chat, "err", err)
 	}
 	return b.sendMessage(ctx, o.Chat, m, randomID(purpose, o.Chat, o.Message))
 }

@@ -17,6 +17,7 @@ const (
 	maxFoundCards   = 5
 	maxFurtherWorks = 10
 	maxFoundFolders = 10
+	maxFoundWorks   = 100 // a search ignores all others
 	// A search reads at most this many pages of files to find those outside its works.
 	maxSearchPages, filesPerSearchPage = 30, 100
 )
@@ -40,6 +41,7 @@ func (b *Bot) search(ctx context.Context, user teleplay.User, words string) (tel
 type searchResults struct {
 	text        string
 	works       []works.Work // the best match first
+	byTitle     int          // how many works match by a title; the others match by a person, a genre or with a wrong letter
 	workFolders map[int32]bool
 	folders     []teleplay.Folder
 	files       []teleplay.File
@@ -56,7 +58,7 @@ func (b *Bot) find(ctx context.Context, user teleplay.User, text string) (m tele
 		return m, false, err
 	}
 	var all []teleplay.Outgoing
-	for _, w := range r.works[:min(len(r.works), maxFoundCards)] {
+	for _, w := range r.works[:r.cards()] {
 		if card, err := b.workCard(ctx, user, w.ID, 0); err == nil {
 			all = append(all, card)
 		} else if !errors.Is(err, teleplay.ErrNotFound) {
@@ -73,7 +75,7 @@ func (b *Bot) find(ctx context.Context, user teleplay.User, text string) (m tele
 	return all[0], true, nil
 }
 
-// searchLibrary lists the subtitles, artwork and NFO files of works only if nothing else matches.
+// searchLibrary lists the subtitles, artwork and NFO files of works only if no title and no other file matches.
 func (b *Bot) searchLibrary(ctx context.Context, user teleplay.User, text string) (*searchResults, error) {
 	r := &searchResults{text: text, workFolders: map[int32]bool{}}
 	q := teleplay.FileQuery{Search: text, PerPage: filesPerSearchPage, HideCompanions: true}
@@ -81,10 +83,10 @@ func (b *Bot) searchLibrary(ctx context.Context, user teleplay.User, text string
 	if err != nil {
 		return nil, err
 	}
-	if r.works, err = b.findWorks(ctx, user, text, l.Files); err != nil {
+	if err := b.findWorks(ctx, user, r, l.Files); err != nil {
 		return nil, err
 	}
-	if l.Total+len(r.works) == 0 {
+	if l.Total+r.byTitle == 0 {
 		q.HideCompanions = false
 		l, err = b.o.Library.Files(ctx, user.ID, q)
 	}
@@ -105,29 +107,36 @@ func (b *Bot) searchLibrary(ctx context.Context, user teleplay.User, text string
 	return r, err
 }
 
-// findWorks returns the works that match a text. files are the files that match it.
-func (b *Bot) findWorks(ctx context.Context, user teleplay.User, text string, files []teleplay.File) (found []works.Work, err error) {
-	words := plainWords(text)
+// findWorks adds the works to r. files are the files that match its text.
+func (b *Bot) findWorks(ctx context.Context, user teleplay.User, r *searchResults, files []teleplay.File) error {
+	words := plainWords(r.text)
 	if b.lacks.works || words == "" {
-		return nil, nil
+		return nil
 	}
-	exact, err := b.o.Works.All(ctx, user.ID, "", text)
+	all, err := b.o.Works.All(ctx, user.ID, "", r.text) // one page might lack a short title such as "It"
 	if err != nil {
-		return nil, err
+		return err
 	}
-	for _, w := range exact {
-		found = append(found, w.Work)
+	for _, w := range all {
+		r.works = append(r.works, w.Work)
 	}
-	if len(found) == 0 {
-		found = filmsNamed(files, text)
+	if len(all) == 0 {
+		r.works = filmsNamed(files, r.text)
 	}
-	if len(found) == 0 {
-		withTypo, err := b.o.Works.List(ctx, user.ID, works.Query{Search: text})
-		if err != nil {
-			return nil, err
+	r.works = bestFirst(r.works, words)
+	r.byTitle = min(len(r.works), maxFoundWorks)
+	r.works = r.works[:r.byTitle]
+	page, err := b.o.Works.List(ctx, user.ID, works.Query{Search: r.text})
+	for _, w := range page.Works {
+		if w.Title != "" && !slices.ContainsFunc(r.works, func(known works.Work) bool { return known.ID == w.ID }) {
+			r.works = append(r.works, w)
 		}
-		found = withTypo.Works
 	}
+	return err
+}
+
+// bestFirst sorts works by how well their titles match some plainWords.
+func bestFirst(found []works.Work, words string) []works.Work {
 	var same, similar, others []works.Work
 	for _, w := range found {
 		switch title := plainWords(w.Title); {
@@ -140,7 +149,7 @@ func (b *Bot) findWorks(ctx context.Context, user teleplay.User, text string, fi
 			others = append(others, w)
 		}
 	}
-	return slices.Concat(same, similar, others), nil
+	return slices.Concat(same, similar, others)
 }
 
 // filmsNamed returns the films of the files whose own names have a word of the text, such as "Alien 1979".
@@ -175,13 +184,21 @@ func (r *searchResults) isFolderOfWork(d teleplay.Folder) bool {
 	})
 }
 
+// cards returns how many works get a message of their own. Works that match by no title must not hide other results.
+func (r *searchResults) cards() int {
+	if r.byTitle+len(r.files)+len(r.folders) == 0 && len(r.works) <= maxFoundCards {
+		return len(r.works)
+	}
+	return min(r.byTitle, maxFoundCards)
+}
+
 // list returns the message for the results that get none of their own.
 func (r *searchResults) list() teleplay.Outgoing {
 	m := say("Found:")
-	if len(r.works) > 0 {
+	if r.cards() > 0 {
 		m.Text = "Also found:"
 	}
-	further := r.works[min(len(r.works), maxFoundCards):]
+	further := r.works[r.cards():]
 	if r.moreFiles || len(further) > maxFurtherWorks || len(r.folders) > maxFoundFolders {
 		m.Text = "Found more than I can show. Add more words to narrow the search."
 	}

@@ -104,10 +104,11 @@ func filmResult(title string) string {
 func TestSearchAnswersWithWorks(t *testing.T) {
 	const best = "Tide (2001)/Tide (2001) 1080p.mkv"
 	paths := []string{best, "Tide (2001)/Tide (2001) 720p.mkv", "Tide (2001)/Tide (2001)-trailer.mp4", "Tide (2001)/Tide (2001) 720p.en.srt",
-		"High Tide (2001).mkv", "Tide tables/May.pdf", "Long (2001).mkv", "Road/01 Dawn.mp3", "Road/02 Noon.mp3"}
+		"High Tide (2001).mkv", "Tide tables/May.pdf", "Long (2001).mkv", "Song.pdf", "Road/01 Dawn.mp3", "Road/02 Noon.mp3"}
 	withWorks(t, paths, func(t *testing.T, h *testBot, files map[string]teleplay.File) {
 		h.wantResults("tide", filmResult("Tide"), filmResult("High Tide"), "|Also found:|📁 Tide tables|📄 May.pdf")
 		h.wantResults("/search hihg tide", filmResult("High Tide"))
+		h.wantResults("song", "|Found:|🎬 Long "+strings.Repeat("🎞", 30)+"…🎞🎞🎞🎞🎞 (2001)|📄 Song.pdf")
 		h.wantResults("tide trailer", "|Found:|🎬 Tide (2001)-trailer.mp4")
 		h.wantResults("tide srt", "|Found:|📄 Tide (2001) 720p.en.srt")
 		h.wantResults("noon", "Road|Road\n2 songs|▶ Play|Details|Files", "|Also found:|🎵 02 Noon.mp3")
