@@ -206,6 +206,10 @@ export interface Schemas {
     /** Android's versionCode; 0 without an APK. A higher one is newer. */
     version_code: number
   }
+  NFOMarks: {
+    /** Films and episodes. */
+    count: number
+  }
   BotFolder: {
     /** null = the top of the user's library. */
     folder_id: number | null
@@ -2148,6 +2152,20 @@ export interface Operations {
     query: undefined
     body: undefined
     answer: undefined
+  }
+  /** Count the watched marks that can be taken over from NFO files. */
+  'GET /api/progress/from-nfo': {
+    path: undefined
+    query: undefined
+    body: undefined
+    answer: Schemas['NFOMarks']
+  }
+  /** Take over watched marks from NFO files, for the current profile. */
+  'POST /api/progress/from-nfo': {
+    path: undefined
+    query: undefined
+    body: undefined
+    answer: Schemas['NFOMarks']
   }
   /** Replace a file that was joined from pieces by these pieces. They get new IDs, and are not joined again by themselves. */
   'POST /api/files/{id}/separate': {

@@ -22,6 +22,7 @@ export const server = setupServer(
   answer('GET /api/lost-files', { files: [], total: 0, page: 1, per_page: 20 }),
   answer('GET /api/lookups', lookupsOff),
   answer('GET /api/app', { available: false, version: '', version_code: 0 }),
+  answer('GET /api/progress/from-nfo', { count: 0 }),
   answer('GET /api/bot-folder', {
     folder_id: null,
     name: null,

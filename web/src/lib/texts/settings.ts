@@ -65,6 +65,18 @@ export const botFolderTexts = {
   useNamed: (path: string) => `Use ${path}`,
 }
 
+const videos = (n: number) => count(n, { one: '# film or episode', other: '# films and episodes' })
+
+export const nfoMarksTexts = {
+  title: 'Take over watched marks from NFO files',
+  offer: (n: number) =>
+    `NFO files from Kodi or Jellyfin mark ${videos(n)} as watched. Only you get these marks, and your progress in TelePlay stays.`,
+  takeOver: (n: number) => count(n, { one: 'Take over # mark', other: 'Take over # marks' }),
+  working: 'Taking over…',
+  done: 'Done',
+  result: (n: number) => `TelePlay has marked ${videos(n)} as watched.`,
+}
+
 export const joinTexts = {
   title: 'Waiting to join',
   hint: 'Everybody can choose any name in Telegram. Allow only people whom you expect.',

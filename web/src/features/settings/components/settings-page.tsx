@@ -14,6 +14,7 @@ import { BotFolder } from './bot-folder'
 import { ConnectDevice } from './connect-device'
 import { Languages } from './languages'
 import { Lookups } from './lookups'
+import { NfoMarks } from './nfo-marks'
 import { Opening } from './opening'
 import { Playback } from './playback'
 import styles from './settings-page.module.css'
@@ -54,6 +55,7 @@ export function SettingsPage({ me, onHelp }: { me: Schemas['User']; onHelp: () =
       <Playback />
       {(!watchOnly || me.profile) && <Languages />}
       {!watchOnly && <Lookups admin={admin} />}
+      {!me.profile?.child && <NfoMarks />}
       {!watchOnly && <BotFolder />}
       <ConnectDevice me={me} />
       {admin && <Backup />}

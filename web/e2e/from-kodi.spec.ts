@@ -1,0 +1,42 @@
+import { join } from 'node:path'
+import { expect } from '@playwright/test'
+import { button, household, test } from './app'
+import { check } from './axe'
+import { SAMPLES } from './demo'
+import { film, sentFile } from './household'
+import { Media } from './media'
+
+const media = new Media()
+test.afterAll(() => media.remove())
+
+const home = household(async ({ owner }) => {
+  const nfo = '<episodedetails><title>Roots</title><playcount>1</playcount></episodedetails>'
+  const files = [
+    ...['S01E01', 'S01E02', 'S02E01'].map((number) => film(`Moss ${number}.mp4`)),
+    sentFile(media.write('Moss S01E01.nfo', nfo)),
+    sentFile(join(SAMPLES, 'Pictures/Dusk.jpg'), 'poster.jpg'),
+  ]
+  await owner.send(files, await owner.addFolder('Moss'))
+  await expect
+    .poll(() => owner.call('GET /api/works?kind=series'))
+    .toMatchObject({ works: [{ poster_url: expect.stringContaining('poster') }] })
+  await expect.poll(() => owner.call('GET /api/progress/from-nfo')).toEqual({ count: 1 })
+})
+
+test('a person takes over a watched mark, and the bot offers the next episode', async ({
+  page,
+}) => {
+  const { owner, demo } = home()
+  await owner.open(page, '/settings')
+  await button(page, 'Take over 1 mark').focus()
+  await check(page, 'watched marks')
+  await page.keyboard.press('Enter')
+  await expect(button(page, 'Done')).toBeFocused()
+
+  const card = await demo.say('moss')
+  expect(card).toMatchObject({ media: { kind: 'photo' } })
+  expect(card.buttons?.flat().map(({ text }) => text)).toContain('✓ S1 E1 · Roots')
+  expect(JSON.stringify(card)).toContain('▶ Play S1 E2')
+  await demo.press(card, 'S2')
+  await expect.poll(async () => JSON.stringify(await demo.again(card))).toContain('S2 E1')
+})
