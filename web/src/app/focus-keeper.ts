@@ -3,6 +3,9 @@ import { firstFocus, keepFocus } from '@/lib/focus'
 /** For so many entries of the history, the card that had the focus is remembered. */
 const REMEMBERED = 100
 
+/** A link with data-remember gets the focus back like a card. */
+const nameOf = ({ dataset }: HTMLElement) => dataset.card ?? dataset.remember
+
 /**
  * Makes sure that something has the focus: the first element of a new screen, the same card after
  * Back, or the neighbour of a card that is gone. `entry` names the current entry of the history.
@@ -17,10 +20,10 @@ export function startFocusKeeper(entry: () => string): () => void {
     if (!(target instanceof HTMLElement)) return
     holder = target
     giveBack = keepFocus()
-    const { card } = target.dataset
+    const card = nameOf(target)
     if (card === undefined) return
     document.querySelector('[data-active]')?.removeAttribute('data-active')
-    target.setAttribute('data-active', '')
+    target.toggleAttribute('data-active', 'card' in target.dataset)
     cards.delete(entry())
     cards.set(entry(), card)
     for (const old of [...cards.keys()].slice(0, -REMEMBERED)) cards.delete(old)
@@ -36,8 +39,8 @@ export function startFocusKeeper(entry: () => string): () => void {
     // A person who has pressed on an empty place wants the focus nowhere, or the keyboard hidden.
     if (holder?.isConnected && !holder.matches(':disabled')) return
     if (document.querySelector('main[aria-busy=true]') || giveBack()) return
-    const all = [...document.querySelectorAll<HTMLElement>('[data-card]')]
-    const remembered = all.find((one) => one.dataset.card === cards.get(entry()))
+    const all = [...document.querySelectorAll<HTMLElement>('[data-card], [data-remember]')]
+    const remembered = all.find((one) => nameOf(one) === cards.get(entry()))
     ;(remembered ?? firstFocus() ?? outsideScreen())?.focus({ preventScroll: true })
   }
 

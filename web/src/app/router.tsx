@@ -119,6 +119,7 @@ const tree = root.addChildren([
       screen(paths.series, 'Series'),
       work(paths.show),
       screen(paths.seriesByKey, 'SeriesByKey'),
+      screen(paths.person, 'Person'),
       screen(paths.music, 'Music'),
       work(paths.album),
       screen(paths.albumByKey, 'AlbumByKey'),

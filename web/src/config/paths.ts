@@ -8,6 +8,7 @@ export const paths = {
   series: '/series',
   show: '/series/work/$workId',
   seriesByKey: '/series/$key',
+  person: '/person',
   music: '/music',
   album: '/music/work/$workId',
   albumByKey: '/music/$key',

@@ -19,6 +19,7 @@ import { FolderTree } from '@/features/library/components/tools/folder-tree'
 import { LibraryTools } from '@/features/library/components/tools/library-tools'
 import { SearchField } from '@/features/library/components/tools/search-field'
 import { useTools } from '@/features/library/components/tools/tools'
+import { PersonPage } from '@/features/library/components/works/person-page'
 import { WallPage } from '@/features/library/components/works/wall-page'
 import { WorkByKey, WorkPage } from '@/features/library/components/works/work-page'
 import { folderById } from '@/features/library/core/tree'
@@ -177,6 +178,7 @@ export const Films = () => <WallPage kind="film" />
 export const Series = () => <WallPage kind="series" />
 export const SeriesByKey = () => <ByKey kind="series" />
 export const AlbumByKey = () => <ByKey kind="album" />
+export const Person = () => <PersonPage />
 export const Music = () => <MusicPage />
 export const Photos = () => <AllFilesPage list="photos" />
 export const Recent = () => <AllFilesPage list="recent" />

@@ -39,8 +39,17 @@ const firstWorksQuery = (query: WorkQuery) =>
   })
 
 /** The works that were added last, for one row. */
-export const newWorksQuery = (kind: Work['kind'], genre?: string) =>
-  firstWorksQuery({ kind, genre, sort: 'added', limit: ROW_LENGTH })
+export const newWorksQuery = (kind: Work['kind']) =>
+  firstWorksQuery({ kind, sort: 'added', limit: ROW_LENGTH })
+
+/** The works of a collection, the oldest first. */
+export const collectionQuery = (collection?: number) => ({
+  ...firstWorksQuery({ collection, limit: 100 }),
+  enabled: collection !== undefined,
+})
+
+/** The works that are most like one work: enough for a row without those of its collection. */
+export const similarWorksQuery = (like: number) => firstWorksQuery({ like, limit: 2 * ROW_LENGTH })
 
 /** The first works that match a search: enough for a row of each kind. */
 export const foundWorksQuery = (search: string, kind?: Work['kind']) => ({

@@ -46,6 +46,8 @@ export interface View {
   /** What the music shows: a list, or the albums of one artist; "" = those that name none. */
   show?: 'albums' | 'artists'
   artist?: string
+  /** The actor or director whose works are shown. */
+  name?: string
 }
 
 /** The server takes no longer search. */
@@ -77,6 +79,7 @@ export function parseView(search: Record<string, unknown>): View {
     to: whole(search.to),
     show: oneOf(['albums', 'artists'] as const, search.show),
     artist: text(search.artist),
+    name: text(search.name),
   }
 }
 

@@ -43,6 +43,8 @@ interface ListPageProps extends Pick<ComponentProps<'main'>, 'onClickCapture'> {
   onMore?: () => void
   /** Stands in the place of a list without items. */
   empty: ReactNode
+  /** Stands below the list. */
+  footer?: ReactNode
 }
 
 /** A screen with one list: first the `leading` cards, then the files of a query. */
@@ -94,6 +96,7 @@ export function ListPage(props: ListPageProps) {
           leading={leading.length}
         />
       </Loaded>
+      {props.footer}
     </Page>
   )
 }

@@ -1,6 +1,6 @@
 import { Link } from '@tanstack/react-router'
-import { Play } from 'lucide-react'
-import type { ComponentProps, ReactNode } from 'react'
+import { Play, Star } from 'lucide-react'
+import { type ComponentProps, Fragment, type ReactNode } from 'react'
 import { buttonClass } from '@/components/ui/button'
 import { Poster } from '@/components/ui/poster'
 import { paths } from '@/config/paths'
@@ -61,8 +61,16 @@ export function PosterBanner({ work, children }: PosterBannerProps) {
   )
 }
 
-/** The line below the title: age, year, length and genres. `onAge` lets a parent set the age. */
-export function WorkFacts({ work, onAge }: { work: Work; onAge?: () => void }) {
+interface WorkFactsProps {
+  work: Work
+  /** Each genre leads to its works. */
+  linked?: boolean
+  /** Lets a parent set the age. */
+  onAge?: () => void
+}
+
+/** The line below the title: age, audience rating, year, length and genres. */
+export function WorkFacts({ work, linked, onAge }: WorkFactsProps) {
   const { kind, year, seasons, episodes, watched_episodes, min_age, genres } = work
   const size =
     kind === 'film'
@@ -72,6 +80,9 @@ export function WorkFacts({ work, onAge }: { work: Work; onAge?: () => void }) {
           cardTexts.episodes(episodes),
           watched_episodes > 0 && seriesTexts.watched(watched_episodes),
         ]
+  const facts = [year, ...size].filter(Boolean).join(' · ')
+  const rating = work.audience_rating ? work.audience_rating.toFixed(1) : undefined
+  const wall = kind === 'film' ? paths.films : paths.series
   return (
     <p className={styles.facts}>
       {onAge && (
@@ -85,7 +96,25 @@ export function WorkFacts({ work, onAge }: { work: Work; onAge?: () => void }) {
           {texts.age(min_age)}
         </span>
       )}
-      {[year, ...size, genres.slice(0, 3).join(', ')].filter(Boolean).join(' · ')}
+      {rating && (
+        <span role="img" aria-label={texts.audience(rating)} className={styles.rating}>
+          <Star size="0.9em" fill="currentColor" aria-hidden="true" />
+          {rating}
+        </span>
+      )}
+      {facts}
+      {genres.slice(0, linked ? 5 : 3).map((genre, i) => (
+        <Fragment key={genre}>
+          {i > 0 ? ', ' : facts && ' · '}
+          {linked ? (
+            <Link to={wall} search={{ genre }}>
+              {genre}
+            </Link>
+          ) : (
+            genre
+          )}
+        </Fragment>
+      ))}
     </p>
   )
 }

@@ -1,4 +1,3 @@
-import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { Captions, Check, Heart, RotateCcw } from 'lucide-react'
 import { buttonClass, IconButton } from '@/components/ui/button'
@@ -13,15 +12,16 @@ import { cardTexts } from '@/lib/texts/library'
 import { trackTexts } from '@/lib/texts/player'
 import { workTexts as texts } from '@/lib/texts/works'
 import { usePendingChanges } from '../../api/changes'
-import { newWorksQuery } from '../../api/works'
 import { filesAfter } from '../../core/change'
 import { fileEntries, watchEntries } from '../../core/home-rows'
-import { type Item, workEntry } from '../../core/item'
+import type { Item } from '../../core/item'
 import { withRole, type WorkDetails } from '../../core/work'
 import { leftOf } from '../cards/card-facts'
 import { CardRow } from '../cards/card-row'
 import { Loaded, type Source } from '../lists/loaded'
 import { useTools } from '../tools/tools'
+import { People } from './people'
+import { RelatedWorks } from './related-works'
 import { WorkHeader } from './work-header'
 import styles from './works.module.css'
 
@@ -43,6 +43,7 @@ export function FilmPage({ work, source }: { work: WorkDetails; source: Source }
         )}
       </WorkHeader>
       <Loaded sources={[source]}>
+        <People work={work} />
         {play && <Tracks work={work} file={play} />}
         {versions.length > 1 && (
           <CardRow
@@ -54,26 +55,9 @@ export function FilmPage({ work, source }: { work: WorkDetails; source: Source }
           title={texts.extras}
           entries={watchEntries(withRole(files, 'extra'), titleInWork)}
         />
-        <MoreFilms id={work.id} genre={work.genres[0]} />
+        <RelatedWorks work={work} />
       </Loaded>
     </Page>
-  )
-}
-
-/** With fewer films, a genre makes no row. */
-const FEW = 4
-
-/** The newest other films of a genre, or of all genres if that one has few. */
-function MoreFilms({ id, genre }: { id: number; genre?: string }) {
-  const { data = [], isSuccess } = useQuery(newWorksQuery('film', genre))
-  if (genre !== undefined && isSuccess && data.length < FEW) return <MoreFilms id={id} />
-  return (
-    <CardRow
-      title={texts.more(genre)}
-      entries={data.filter((film) => film.id !== id).map(workEntry)}
-      all={paths.films}
-      view={{ genre }}
-    />
   )
 }
 

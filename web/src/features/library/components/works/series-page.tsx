@@ -13,6 +13,8 @@ import { LookMenu } from '../lists/list-header'
 import { ListPage } from '../lists/list-page'
 import type { Source } from '../lists/loaded'
 import { useView } from '../lists/use-view'
+import { People } from './people'
+import { RelatedWorks } from './related-works'
 import { WorkHeader } from './work-header'
 import styles from './works.module.css'
 
@@ -49,6 +51,12 @@ export function SeriesPage({ work, source }: { work: WorkDetails; source: Source
       shape={leading.some((entry) => entry.plot) ? 'episode' : undefined}
       sources={[source]}
       empty={null}
+      footer={
+        <>
+          <People work={work} />
+          <RelatedWorks work={work} />
+        </>
+      }
       header={() => (
         <>
           <WorkHeader

@@ -34,9 +34,15 @@ export function WorkHeader({ work, buttons, children }: WorkHeaderProps) {
     <>
       <PosterBanner work={work}>
         <WorkFacts
+          linked
           work={work}
           onAge={canChange && hasChild ? () => tools.ask({ ask: 'age', work }) : undefined}
         />
+        {work.tagline && (
+          <p className={styles.tagline} dir="auto">
+            {work.tagline}
+          </p>
+        )}
         {plot && <Plot title={title} plot={plot} />}
         {children}
         <Buttons>

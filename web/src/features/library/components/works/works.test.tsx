@@ -98,17 +98,12 @@ test('marking a poster marks the versions of its film, but not the extras', asyn
 })
 
 test('the page of a film has its plot as text, age, versions, tracks, extras and Resume', async () => {
-  server.use(
-    answer('GET /api/works/{id}', film),
-    answer('GET /api/works', ({ query }) =>
-      query.has('genre') ? listOf(film) : listOf(film, aWork(2)),
-    ),
-  )
+  server.use(answer('GET /api/works/{id}', film), answer('GET /api/works', listOf(film, aWork(2))))
   renderApp('/films/1')
   expect(await link('Resume')).toHaveAttribute('href', '/watch/11')
   expect(await link('From the start')).toHaveAttribute('href', '/watch/11?t=0')
   expect(screen.getByRole('img', { name: 'From age 12' })).toBeInTheDocument()
-  for (const text of ['2019 · 1 h 40 min · Drama', film.plot, 'German', ...film.notes])
+  for (const text of ['2019 · 1 h 40 min ·', 'Drama', film.plot, 'German', ...film.notes])
     expect(screen.getByText(text ?? '')).toBeInTheDocument()
   const cards = (name: string) =>
     within(screen.getByRole('region', { name }))
