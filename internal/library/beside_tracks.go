@@ -35,6 +35,9 @@ func (l *Library) probed(ctx context.Context, file teleplay.File, read func(cont
 	if f, ok := known.get(key, probeLife); ok {
 		return f
 	}
+	if l.o.Streams.CutOff(file) {
+		return facts.Facts{}
+	}
 	ctx, cancel := context.WithTimeout(ctx, probeWait)
 	defer cancel()
 	f, err := read(ctx)
@@ -67,10 +70,10 @@ func (l *Library) withDecoders(ctx context.Context, film teleplay.File, f facts.
 }
 
 // withTracksBeside adds the tracks of the sound files and VobSub files that a viewer sees beside a film. A guest gets
-// none, because the page of a public link offers no choice.
-func (l *Library) withTracksBeside(ctx context.Context, v access.Viewer, film teleplay.File, f facts.Facts) (facts.Facts, error) {
+// none, because the page of a public link offers no choice. cutOff has the files whose tracks cannot play during an outage.
+func (l *Library) withTracksBeside(ctx context.Context, v access.Viewer, film teleplay.File, f facts.Facts) (_ facts.Facts, cutOff []int32, _ error) {
 	if v.Link != nil || len(f.Video) == 0 {
-		return f, nil
+		return f, nil, nil
 	}
 	all, err := l.trackFiles(ctx, v.Watcher(), film.ID)
 	files := slices.DeleteFunc(slices.Clone(all), func(file teleplay.File) bool { return file.Kind != teleplay.Audio && picturesOf(file, all).ID == 0 })
@@ -84,8 +87,11 @@ func (l *Library) withTracksBeside(ctx context.Context, v access.Viewer, film te
 	reads.Wait()
 	for i, more := range found {
 		f.Audio, f.Subtitles = addTracks(f.Audio, more.Audio, film, files[i]), addTracks(f.Subtitles, more.Subtitles, film, files[i])
+		if pictures := picturesOf(files[i], all); l.o.Streams.CutOff(files[i]) || pictures.ID != 0 && l.o.Streams.CutOff(pictures) {
+			cutOff = append(cutOff, files[i].ID)
+		}
 	}
-	return f, err
+	return f, cutOff, err
 }
 
 // tracksIn returns the tracks of a sound file or an .idx file.

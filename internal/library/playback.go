@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/media/facts"
@@ -49,12 +50,16 @@ func (l *Library) Plan(
 		converters.MaxHeight = min(cmp.Or(converters.MaxHeight, playback.GuestHeight), playback.GuestHeight)
 	}
 	inside := l.withDecoders(ctx, film, f)
-	if f, err = l.withTracksBeside(ctx, v, film, inside); err != nil {
+	f, cutOff, err := l.withTracksBeside(ctx, v, film, inside)
+	if err != nil {
 		return Playback{}, err
 	}
 	w, subtitleFile := playback.Wish(choice), int32(0)
 	if w.Audio < 0 || w.Audio >= len(f.Audio) {
 		w.Audio, _ = playback.ChooseTracks(f, languages)
+		if w.Audio != playback.None && slices.Contains(cutOff, f.Audio[w.Audio].File) {
+			w.Audio, _ = playback.ChooseTracks(inside, languages)
+		}
 	}
 	if w.Audio >= len(inside.Audio) && !playback.NewPlan(f, client, playback.Wish{Audio: w.Audio, Subtitle: playback.None}, converters).Converts() {
 		w.Audio, _ = playback.ChooseTracks(inside, languages)
@@ -62,6 +67,9 @@ func (l *Library) Plan(
 	if w.Subtitle < playback.None || w.Subtitle >= len(f.Subtitles) {
 		if w.Subtitle, subtitleFile, err = l.chooseSubtitle(ctx, v, film, f, languages, w.Audio); err != nil {
 			return Playback{}, err
+		}
+		if w.Subtitle != playback.None && slices.Contains(cutOff, f.Subtitles[w.Subtitle].File) {
+			w.Subtitle = playback.None
 		}
 	}
 	return Playback{Plan: playback.NewPlan(f, client, w, converters), Facts: f, Wish: w, SubtitleFile: subtitleFile, Skips: l.skipsOf(ctx, film, f)}, nil

@@ -52,7 +52,7 @@ func (l *Library) nameTracks(ctx context.Context, v access.Viewer, episode telep
 	if inside := change.Subtitle != nil && !c.SubtitlesOff; inside || change.Audio != nil {
 		f, err := l.Facts(ctx, v, episode.ID)
 		if err == nil {
-			f, err = l.withTracksBeside(ctx, v, episode, f)
+			f, _, err = l.withTracksBeside(ctx, v, episode, f)
 		}
 		switch {
 		case err != nil:

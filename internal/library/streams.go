@@ -32,6 +32,8 @@ type Stream interface {
 type Streams struct {
 	// Playing is api.Options.Playing. It must be set before the first stream.
 	Playing func(v keep.Viewer, f teleplay.File, position func() int64) (end func())
+	// CutOff reports whether Telegram is unreachable, and bytes of a file are not at home. It returns immediately.
+	CutOff func(teleplay.File) bool
 
 	open   func(client string, f teleplay.File, r teleplay.Range) Stream
 	access *access.Checker
@@ -48,6 +50,7 @@ type Streams struct {
 // NewStreams returns the Streams of a node. open is api.Options.Open.
 func NewStreams(open func(string, teleplay.File, teleplay.Range) Stream, checker *access.Checker, limit *limits.Set) *Streams {
 	return &Streams{
+		CutOff:         func(teleplay.File) bool { return false },
 		open:           open,
 		access:         checker,
 		limits:         limit,

@@ -18,6 +18,7 @@ import (
 	"github.com/teleplay/teleplay/internal/media/seekable"
 	"github.com/teleplay/teleplay/internal/testkit/clips"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/node/api"
 )
 
 // japaneseFilms gives each video the same tracks.
@@ -79,6 +80,48 @@ func TestPlanOffersTheTracksBesideAFilm(t *testing.T) {
 		t.Fatalf("Jellyfin's app gets %+v", source)
 	}
 	srv.wantRaw(200, withoutToken(source.TranscodingURL))
+}
+
+func TestPlanInAnOutageTakesOnlySoundAtHome(t *testing.T) {
+	srv := newTestServer(t, japaneseFilms)
+	token, film := srv.login(srv.ada).AccessToken, srv.addContent("Far Shore S01E01.mkv", teleplay.Video, []byte("film")).ID
+	srv.addContent("Far Shore S01E01.fr.ac3", teleplay.Audio, []byte("unknown bytes"))
+	srv.wantFields(token, planPath(film), "audio.# chosen_audio", "2 0")
+	srv.wantStatus(204, call{method: "PATCH", path: fmt.Sprintf("/api/files/%d/tracks", film), token: token, body: `{"audio":1}`})
+	for missing, want := range map[int64]string{0: "2 1", 1: "2 0"} {
+		srv.anotherNode(japaneseFilms, func(o *options) {
+			o.Connection = func(string) api.Connection { return api.Connection{} }
+			o.Cached = func(_ string, f teleplay.File) []teleplay.Range { return []teleplay.Range{{Length: f.Size - missing}} }
+			o.Open = func(client string, f teleplay.File, r teleplay.Range) api.Stream {
+				if missing > 0 {
+					t.Errorf("the plan waits for %s", f.Name)
+				}
+				return srv.engine.View(client, f, r)
+			}
+		}).wantFields(token, planPath(film), "audio.# chosen_audio", want)
+	}
+}
+
+func TestDefaultPictureSubtitlesNeedNoConverter(t *testing.T) {
+	srv := newTestServer(t, japaneseFilms, withJellyfin, func(o *options) {
+		stored := o.StoredFacts
+		o.Converter = nil
+		o.StoredFacts = func(ctx context.Context, user int32, file teleplay.File) (facts.Facts, error) {
+			f, err := stored(ctx, user, file)
+			f.Subtitles = []facts.Track{{Codec: "dvbsub", Language: "eng", Default: true}}
+			return f, err
+		}
+	})
+	film := srv.addContent("Tide (2001).mkv", teleplay.Video, []byte("film")).ID
+	srv.wantFields(srv.login(srv.ada).AccessToken, planPath(film), "steps.0.kind steps.0.reason", `"direct" "This device cannot draw these subtitles."`)
+	app := srv.quickConnect(srv.ada, 0, "tv")
+	info := decodeRaw[struct {
+		MediaSources []struct{ SupportsDirectPlay bool }
+	}](srv,
+		app.request("POST", "/Items/"+app.ids()["Tide"]+"/PlaybackInfo", `{"DeviceProfile":{"DirectPlayProfiles":[{"Type":"Video"}]}}`))
+	if len(info.MediaSources) != 1 || !info.MediaSources[0].SupportsDirectPlay {
+		t.Errorf("Jellyfin's app gets %+v", info)
+	}
 }
 
 func TestSoundFileFollowsItsVideo(t *testing.T) {

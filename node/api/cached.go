@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"slices"
 
 	"github.com/teleplay/teleplay"
 )
@@ -27,6 +28,11 @@ func newCacheRoutes(o Options) cacheRoutes {
 		rt.connection = func(string) Connection { return Connection{Telegram: true} }
 	}
 	return rt
+}
+
+// isCutOff implements library.Streams.CutOff for the site of this node.
+func (rt cacheRoutes) isCutOff(f teleplay.File) bool {
+	return !rt.connection("").Telegram && !slices.Contains(rt.ranges("", f), teleplay.Range{Length: f.Size})
 }
 
 type connectionJSON struct {

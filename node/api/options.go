@@ -163,6 +163,7 @@ func New(o Options) *API {
 	open := func(client string, f teleplay.File, r teleplay.Range) library.Stream { return o.Open(client, f, r) }
 	a.streams = &streamRoutes{a.lifetime, library.NewStreams(open, a.access, a.limits), &a.access.Grants, a.disconnects, o.Channel, clientconn.PauseAfter}
 	a.streams.streams.Playing = o.Playing
+	a.streams.streams.CutOff = newCacheRoutes(o).isCutOff
 	a.node = nodeRoutes{
 		lifetime:      a.lifetime,
 		origins:       a.origins,
