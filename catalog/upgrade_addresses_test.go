@@ -90,6 +90,7 @@ func TestNegativeNumbersLoseNothing(t *testing.T) {
 		restored, _ := tc.restoreCopy(t, path)
 		ok(t, tc.Overwrite(ctx, restored))
 		checkKept("objects", "files", "segments", "segment_sets", "watch_progress", "favorites", "ingest_tasks", "keeps", "keep_episodes", "links", "sources")
+		equal(t, tc.storedNumber(t, `SELECT count(*) FROM favorites WHERE position = 0`), int32(0))
 	})
 }
 

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net/http"
 	"path"
+	"slices"
 	"strings"
 	"time"
 
@@ -204,6 +205,31 @@ func (c *demoClient) folderID(ctx context.Context, name string) (int32, error) {
 	}
 	c.folders[fold(name)] = out.ID
 	return out.ID, nil
+}
+
+// addPlaylist makes a playlist of three films, or completes the one of an interrupted start.
+func (c *demoClient) addPlaylist(ctx context.Context, name string) error {
+	type object struct {
+		ID   int32
+		Name string
+	}
+	var found struct{ Lists, Works []object }
+	for _, address := range []string{"/api/lists", "/api/works?kind=film&sort=year&limit=3"} {
+		if err := c.api(ctx, http.MethodGet, address, nil, &found); err != nil {
+			return err
+		}
+	}
+	var list object
+	if i := slices.IndexFunc(found.Lists, func(l object) bool { return l.Name == name }); i >= 0 {
+		list = found.Lists[i]
+	} else if err := c.api(ctx, http.MethodPost, "/api/lists", map[string]any{"name": name}, &list); err != nil {
+		return err
+	}
+	films := []int32{}
+	for _, film := range found.Works {
+		films = append(films, film.ID)
+	}
+	return c.api(ctx, http.MethodPost, fmt.Sprintf("/api/lists/%d/items", list.ID), map[string]any{"work_ids": films}, nil)
 }
 
 // api sends a request of the user to the node's API. It sends the request up to 10 times: again

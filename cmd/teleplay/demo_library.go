@@ -89,6 +89,11 @@ func (d *demo) fillLibrary(ctx context.Context, control controlAPI, tg fakeReady
 			return err
 		}
 	}
+	if d.command.Library == "" {
+		if err := l.addPlaylist(ctx, "Film night"); err != nil {
+			return err
+		}
+	}
 	return os.WriteFile(marker, []byte(filled), 0o600)
 }
 

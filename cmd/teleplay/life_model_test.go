@@ -26,6 +26,7 @@ type lifeModel struct {
 	bySize        map[int64]*content // the newest content of each size
 	byDocument    map[int64]*content
 	places        map[lifePlaceKey]lifePlace
+	lists         []*lifeList // of the adults and the child
 
 	db       *sql.DB
 	observed time.Time

@@ -12,6 +12,7 @@ var lifePromises = []func(*household){
 	noPlaceIsLost,
 	adultsOpenTheirOwnAndSharedFiles,
 	childOpensWhatItsLimitsAllow,
+	noEntryIsLost,
 	peoplesPostsStayUntouched,
 	eachPostIsOneFile,
 	leftChannelsStayUntouched,

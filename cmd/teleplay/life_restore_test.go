@@ -148,6 +148,7 @@ func (h *household) adoptRestored(quiet bool) {
 		}
 	}
 	h.doubtPlaces(func(p lifePlace) bool { return p.step >= h.backupAt })
+	h.forgetEntries(h.backupAt)
 	clear(h.opened)
 	clear(h.shared)
 	h.folders = nil

@@ -101,6 +101,7 @@ func newHousehold(t *testing.T, seed uint64) *household {
 	profile := add(parent, "/api/profiles", map[string]any{"name": "Child", "folder_ids": h.childsFolders, "max_age": childsLimit})
 	h.child = password(parent, map[string]any{"name": "television", "scope": "watch", "profile_id": profile})
 	h.addChannels()
+	h.addLists()
 	h.observe()
 	return h
 }

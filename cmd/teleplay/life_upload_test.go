@@ -78,6 +78,8 @@ func (h *household) expect(a *adult, o *original, run lifeUpload) (check func(ou
 		}
 		if replaces && certain && o.file != nil {
 			h.checkReplaced(last, o.file, isNew)
+		} else if last != nil && (replaces || o.forgotten) {
+			h.doubtEntries(o)
 		}
 		if isNew && last != nil && o.file != nil {
 			o.file.doubtful, o.file.byHand = o.file.doubtful || last.doubtful, o.file.byHand || last.byHand
@@ -112,6 +114,7 @@ func (h *household) checkReplaced(old, next *lifeFile, atOnce bool) {
 	if old.isLive() {
 		h.t.Errorf("%v has not replaced %v", next, old)
 	}
+	h.replaceInLists(old, next)
 	if !atOnce {
 		return
 	}

@@ -18,7 +18,7 @@ const (
 	LogOut              // end the login session that is used
 	Upload              // add files
 	Playlists           // read playlists, which contain tickets
-	Watch               // list, play and download files; save the user's own progress and favourites
+	Watch               // list, play and download files; save the user's own progress and lists
 	ListNodes           // read the addresses of the nodes, which each node answers without the catalog
 	SwitchProfile       // choose the profile of the login session that is used
 	SetLanguages        // set the preferred languages; a login that uses a profile may set those of the profile, whatever its scope

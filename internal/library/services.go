@@ -53,6 +53,9 @@ type Services struct {
 	// ReadBack reads a file from Telegram again, and stores its hash.
 	ReadBack func(context.Context, teleplay.File) (readback.Progress, error)
 
+	// Lists stores Watch later, the favourites and playlists. It has no default.
+	Lists ListStore
+
 	// Storage says which channels are or were the storage channel.
 	Storage func(context.Context) (posts.Storage, error)
 	// ChannelRefused says since when the storage channel refuses all bots, and whether it counts as lost. It returns immediately.

@@ -331,6 +331,7 @@ func (l *LeaderTasks) libraryServices() library.Services {
 		Languages:        db.Languages,
 		PlaybackSettings: db.PlaybackSettings,
 		WorkLists:        db.WorkLists,
+		Lists:            db.Lists,
 		WorkDetails:      db.WorkDetails,
 		Corrections:      db.Corrections,
 		NFOMarks:         db.NFOMarks,

@@ -24,6 +24,8 @@ type Work struct {
 	Poster, Backdrop string // ETags of the pictures; "" = the work has none
 	Cover            int32  // id of one of its playable files that has a thumbnail; 0 = none has
 
+	Favorite, WatchLater bool // true = that list of the user has the work
+
 	Watched                            bool // true = the user has watched the film, or all episodes, to the end
 	OnHome                             bool // true = Continue watching or Next up has Play of this film or series
 	Seasons, Episodes, WatchedEpisodes int  // without specials

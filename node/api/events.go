@@ -253,6 +253,11 @@ type folderEvent struct {
 	Folder *shapes.Folder `json:"folder"`
 }
 
+type listEvent struct {
+	Action string `json:"action"`
+	ID     int32  `json:"id"`
+}
+
 type sessionEvent struct {
 	ID    int32 `json:"id"`
 	Ended bool  `json:"ended"`
@@ -295,6 +300,8 @@ func (f *eventStream) writeEvent(c shapes.Maker, e teleplay.Event) error {
 			break
 		}
 		f.write("progress", newProgressJSON(p))
+	case "list":
+		f.write("list", listEvent{e.Action, e.ID})
 	case "session":
 		f.write("session", sessionEvent{e.ID, true})
 		f.ended = f.ended || e.ID == f.viewer.Session

@@ -40,14 +40,18 @@ func (p idSlot) with(id int32, token string) call {
 // objectKinds tells the tests which kind of object to create for an ID in a request, by the name of
 // the ID's field or by a part of the request's path.
 var objectKinds = []struct{ word, thing string }{
+	{"work_id", "work"}, {"work_ids", "work"}, {"list_id", "list"}, {"/entries", "playlist file"},
 	{"parent_id", "folder"}, {"folder_id", "folder"}, {"folder_ids", "folder"}, {"move_files_to", "folder"},
 	{"file_id", "file"}, {"file_ids", "file"}, {"profile_id", "profile"}, {"/profiles", "profile"},
 	{"view_folder_ids", "folder"}, {"add_folder_ids", "folder"}, {"/join-requests", "join request"}, {"/channels", "channel"}, {"/send-again", "missing file"},
-	{"/works", "work"}, {"/separate", "joined file"}, {"/uploads", "upload"}, {"/subtitles", "file"}, {"/admin/users", "user"}, {"/sessions", "session"}, {"/app-passwords", "app password"}, {"/links", "link"}, {"/keeps", "keep"}, {"/folder", "folder"}, {"/files", "file"}, {"/stream", "file"}, {"/download", "file"}, {"/thumbnail", "file"},
+	{"/lists", "list"}, {"/works", "work"}, {"/separate", "joined file"}, {"/uploads", "upload"}, {"/subtitles", "file"}, {"/admin/users", "user"}, {"/sessions", "session"}, {"/app-passwords", "app password"}, {"/links", "link"}, {"/keeps", "keep"}, {"/folder", "folder"}, {"/files", "file"}, {"/stream", "file"}, {"/download", "file"}, {"/thumbnail", "file"},
 }
 
 func objectKind(t *testing.T, path, field string) string {
 	t.Helper()
+	if path == "/api/lists" && field == "file_id" {
+		return "playlist file"
+	}
 	for _, row := range objectKinds {
 		if field == row.word || row.word[0] == '/' && strings.Contains(path, row.word) {
 			return row.thing
@@ -75,6 +79,12 @@ func (srv *testServer) newObject(user teleplay.User, kind string) int32 {
 		return f.ID
 	case "work":
 		return srv.givePoster(srv.workOf(srv.add(user, teleplay.File{Name: fmt.Sprintf("Tide%d (2001).mkv", srv.objects), Duration: 6000})))
+	case "list":
+		l, err := srv.db.Parts().Lists.Create(srv.t.Context(), user.ID, name)
+		must(srv.t, err)
+		return l.ID
+	case "playlist file":
+		return srv.add(user, teleplay.File{Name: name + ".m3u", Kind: teleplay.Document, Size: 10}).ID
 	case "joined file":
 		return srv.addJoined(user, name+".mkv").ID
 	case "missing file":
@@ -199,12 +209,16 @@ func (srv *testServer) fillSlots(user teleplay.User, at string, all []string, pa
 	fields := map[string]string{}
 	for _, name := range all {
 		in, field, _ := strings.Cut(name, " ")
-		if in == "" || in == "query" && name != at {
+		needed := name == "query file_id" && at == "path id" && strings.HasSuffix(path, "/items")      // the entry to remove
+		unneeded := in == "body" && name != at && at != "path id" && strings.HasSuffix(path, "/items") // a child would not see these further entries
+		if in == "" || in == "query" && name != at && !needed || unneeded {
 			continue
 		}
 		kind, id := objectKind(srv.t, path, field), slotID
 		if name == at {
 			p.kind = kind
+		} else if kind == "list" {
+			id = "2" // the favourites, which each profile has
 		} else {
 			id = itoa(srv.newObject(user, kind))
 		}

@@ -258,7 +258,7 @@ func TestJellyfinSharesProgressAndMarks(t *testing.T) {
 		"/Shows/NextUp": "Calm",
 		"/Items?IncludeItemTypes=Season,Episode&IsPlayed=true":          "Season 1|Wind|Rain",
 		"/Items?ParentId={Kite}&Filters=IsUnplayed":                     "Season 2|Specials",
-		"/Items?Recursive=true&Filters=IsFavorite":                      "Zone 10|Night|Sunrise",
+		"/Items?Recursive=true&Filters=IsFavorite":                      "Zone 10|Night",
 		"/Items?Recursive=true&Filters=IsFavorite,IsNotFolder&Limit=00": "",
 	})
 	if left := app.item(ids["Kite"]).UserData.UnplayedItemCount; left != 1 {

@@ -20,6 +20,7 @@ type keepJSON struct {
 	FolderID    *int32      `json:"folder_id"`
 	SeriesKey   *string     `json:"series_key"`
 	Season      *int        `json:"season"`
+	ListID      int32       `json:"list_id,omitempty"`
 	UserID      int32       `json:"user_id"`
 	UserName    string      `json:"user_name"`
 	Files       int         `json:"files"`
@@ -29,8 +30,11 @@ type keepJSON struct {
 	Problem     *string     `json:"problem"`
 }
 
-func newKeepJSON(s athome.Status) keepJSON {
+func (q *request) keepJSON(s athome.Status) keepJSON {
 	t := s.Target
+	if t.ListUser != q.viewer.Watcher() { // the ID would mean another list
+		t.List = 0
+	}
 	return keepJSON{
 		ID:          s.ID,
 		Kind:        s.Kind,
@@ -39,6 +43,7 @@ func newKeepJSON(s athome.Status) keepJSON {
 		FolderID:    shapes.NullIfZero(t.Folder),
 		SeriesKey:   shapes.NullIfEmpty(t.Series),
 		Season:      shapes.NullIfZero(t.Season),
+		ListID:      t.List,
 		UserID:      s.User.ID,
 		UserName:    s.User.Name(),
 		Files:       len(s.Files),
@@ -77,22 +82,28 @@ func (keepRoutes) listKeeps(ctx context.Context, q *request, k *athome.Keeper) e
 		return err
 	}
 	l, err := k.Limit(ctx)
-	return q.respond(200, keepListJSON{shapes.List(keeps, newKeepJSON), l.Bytes, l.Default, l.Max, l.Used}, err)
+	return q.respond(200, keepListJSON{shapes.List(keeps, q.keepJSON), l.Bytes, l.Default, l.Max, l.Used}, err)
 }
 
-// addKeep handles POST /api/keeps: it keeps a file, a folder, a season or a series at home.
+// addKeep handles POST /api/keeps: it keeps a file, a folder, a season, a series or a list at home.
 func (keepRoutes) addKeep(ctx context.Context, q *request, k *athome.Keeper) error {
 	var in struct {
 		File   *int32  `json:"file_id"`
 		Folder *int32  `json:"folder_id"`
 		Series *string `json:"series_key"`
 		Season *int16  `json:"season"`
+		List   *int32  `json:"list_id"`
 	}
 	if err := q.readBody(&in); err != nil {
 		return err
 	}
 	var t athome.Target
 	switch {
+	case in.List != nil:
+		if *in.List == 0 || in.File != nil || in.Folder != nil || in.Series != nil {
+			return invalidField("list_id", "list_id must be the ID of a list, without file_id, folder_id and series_key")
+		}
+		t.List, t.ListUser = *in.List, q.viewer.Watcher()
 	case in.File != nil && in.Folder == nil && in.Series == nil:
 		if t.File = *in.File; t.File < 1 {
 			return invalidField("file_id", "file_id must be the ID of a file")
@@ -104,7 +115,7 @@ func (keepRoutes) addKeep(ctx context.Context, q *request, k *athome.Keeper) err
 	case in.Series != nil && in.File == nil && in.Folder == nil:
 		t.Series = *in.Series
 	default:
-		return invalidField("body", "exactly one of file_id, folder_id and series_key is required")
+		return invalidField("body", "exactly one of file_id, folder_id, series_key and list_id is required")
 	}
 	if in.Season != nil {
 		if t.Season = int(*in.Season); t.Season < 1 || in.Series == nil {
@@ -112,7 +123,7 @@ func (keepRoutes) addKeep(ctx context.Context, q *request, k *athome.Keeper) err
 		}
 	}
 	s, err := k.Add(ctx, q.person(), t)
-	return q.respond(201, newKeepJSON(s), err)
+	return q.respond(201, q.keepJSON(s), err)
 }
 
 // removeKeep handles DELETE /api/keeps/{id}.

@@ -31,7 +31,7 @@ var openAPISpec = sync.OnceValues(func() (*openapi3.T, error) {
 })
 
 // eventSchemas maps the names of server-sent events to the names of their schemas in openapi.json.
-var eventSchemas = map[string]string{"file": "FileEvent", "folder": "FolderEvent", "progress": "Progress", "session": "SessionEvent"}
+var eventSchemas = map[string]string{"file": "FileEvent", "folder": "FolderEvent", "progress": "Progress", "session": "SessionEvent", "list": "ListEvent"}
 
 // checkEvent checks the data of a server-sent event against openapi.json.
 func checkEvent(t *testing.T, e event) {

@@ -14,6 +14,7 @@ import (
 	"github.com/golang-jwt/jwt/v5"
 	"github.com/google/go-cmp/cmp"
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/works/lists"
 )
 
 // Tests every operation of openapi.json that needs a login. For each ID in its requests,
@@ -144,6 +145,8 @@ func (srv *testServer) readObject(user teleplay.User, kind string, id int32) any
 		v, err = srv.db.Upload(srv.t.Context(), user.ID, id)
 	case "channel":
 		v, err = srv.channels.Channel(srv.t.Context(), user, id)
+	case "list":
+		v, err = srv.db.Parts().Lists.Page(srv.t.Context(), user.ID, id, lists.Query{Limit: 10})
 	case "keep":
 		v, err = srv.db.Keeps().List(srv.t.Context(), user.ID, false)
 	case "link":

@@ -67,6 +67,9 @@ func (srv *testServer) newHints(path string) schemaHints {
 		known["seconds"] = []any{0, 60}
 	}
 	kinds := []string{"file", "folder"}
+	if strings.HasPrefix(path, "/api/lists") || path == "/api/keeps" {
+		kinds = append(kinds, "list", "work", "playlist file")
+	}
 	if strings.Contains(path, "{id}") {
 		if own := objectKind(srv.t, path, ""); !slices.Contains(kinds, own) {
 			kinds = append(kinds, own)

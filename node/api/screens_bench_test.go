@@ -133,6 +133,7 @@ func compareScreens(b *testing.B, create func(name string) benchDatabase) {
 			}
 		}
 	}
+	b.Run("list", func(b *testing.B) { compareLists(b, servers[1]) })
 	if missed != nil {
 		b.Errorf("screens were too slow in the large library:\n%s", strings.Join(missed, "\n"))
 	}
@@ -213,8 +214,10 @@ func (s *screenServer) serve(b *testing.B) {
 	ctx, stop := context.WithCancel(context.Background())
 	done := make(chan error, 1)
 	go func() { done <- server.Run(ctx, ln) }()
-	end, err := server.Lead(ctx, api.Leader{Library: s.db, Keeper: disks.keeper(), WorkLists: s.db.WorkLists(), WorkDetails: s.db.Works().Details(),
-		Bot: func() (teleplay.Person, bool) { return teleplay.Person{Username: "screens_bot"}, true }})
+	leader := api.Leader{Library: s.db, Keeper: disks.keeper(), WorkLists: s.db.WorkLists(), WorkDetails: s.db.Works().Details(),
+		Bot: func() (teleplay.Person, bool) { return teleplay.Person{Username: "screens_bot"}, true }}
+	leader.Parts.Services.Lists = s.db.Parts().Lists
+	end, err := server.Lead(ctx, leader)
 	noError(b, err)
 	b.Cleanup(func() { stop(); <-done; end() })
 	s.url = "http://" + ln.Addr().String()

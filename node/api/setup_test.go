@@ -134,6 +134,7 @@ func (srv *testServer) start(change []func(*options)) {
 	o.Parts.Services.NFOMarks = srv.db.Parts().NFOMarks
 	o.Parts.Services.TrackFiles = srv.db.Parts().TrackFiles
 	o.Parts.Services.Channels = srv.channels
+	o.Parts.Services.Lists = srv.db.Parts().Lists
 	o.Parts.Services.PlaybackSettings = srv.db.Parts().PlaybackSettings
 	o.Parts.Services.Mover, o.Parts.Services.Safety = &memoryMover{}, fixedSafety
 	o.Lookups, o.Leader.Apps = srv.lookups(), srv.db.Apps()

@@ -40,6 +40,9 @@ func claimNumber(t *store.Tx, stored teleplay.File, number int32) error {
 	if err := t.Plays().Replace(attached.ID, stored.ID); err != nil {
 		return err
 	}
+	if err := t.Entries().Replace(attached.ID, stored.ID); err != nil {
+		return err
+	}
 	for _, table := range []string{"favorites", "keeps"} {
 		if _, err := t.Exec(`UPDATE `+table+` SET file_id = $2 WHERE file_id = $1`, attached.ID, stored.ID); err != nil {
 			return err

@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/lists"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/keep/athome"
@@ -29,7 +30,7 @@ type activeKeep struct {
 	position    int64
 	places      []teleplay.File // the owners and folders of the target; a person who sees one of them sees the target
 
-	ids       []int32    // the file or the episodes, and their subtitle files
+	ids       []int32    // the file, the episodes or the files of the list, and their subtitle files
 	folders   store.Part // the folder and all folders below it
 	inFolders int        // number of files in them
 
@@ -46,6 +47,8 @@ type userKeeps struct {
 	grouped int64 // sum of the revisions of everybody's works at that time
 	keeps   []*activeKeep
 	covered athome.Covered
+	rows    int           // number of stored keeps; that of an empty list is added without an event about a file
+	lists   []lists.Stamp // of the kept lists
 }
 
 // activeKeeps returns the active keeps of a user or of everybody, the oldest first.
@@ -91,9 +94,10 @@ func everybodysKeeps(t *store.Tx) (all []*activeKeep, err error) {
 }
 
 // keepsOfUser returns the keeps of an allowed user. It reads them again only after an event about a file or a folder,
-// or after files were grouped.
+// after files were grouped, or after a kept list has changed.
 func keepsOfUser(t *store.Tx, user int32) (*userKeeps, error) {
-	if has, err := t.Exists(`SELECT 1 FROM keeps WHERE user_id = $1 LIMIT 1`, user); err != nil || !has {
+	var stored int
+	if err := t.Row(`SELECT count(*) FROM keeps WHERE user_id = $1`, user).Scan(&stored); err != nil || stored == 0 {
 		return &userKeeps{}, err
 	}
 	rev, err := t.Rev(user)
@@ -106,27 +110,38 @@ func keepsOfUser(t *store.Tx, user int32) (*userKeeps, error) {
 	}
 	cache := store.Cached[atomic.Pointer[userKeeps]](t.DB, user)
 	cached := cache.Load()
-	if cached != nil && cached.grouped == grouped && cached.rev <= rev && rev-cached.rev < store.MaxEvents {
-		if changed, err := t.Exists(store.SelectLibraryEvent, user, cached.rev); err != nil || !changed {
+	if cached != nil && cached.rows == stored && cached.grouped == grouped && cached.rev <= rev && rev-cached.rev < store.MaxEvents {
+		if changed, err := cached.changed(t, user); err != nil || !changed {
 			return cached, err
 		}
 	}
 	rows, err := store.List(t, func(s store.Scanner) (k keepRow, err error) {
-		err = s.Scan(&k.id, &k.position, (*sqldb.NullID)(&k.target.File), (*sqldb.NullID)(&k.target.Folder), &k.series, &k.target.Season)
+		err = s.Scan(&k.id, &k.position, (*sqldb.NullID)(&k.target.File), (*sqldb.NullID)(&k.target.Folder), &k.series, &k.target.Season,
+			(*sqldb.NullID)(&k.target.ListUser), &k.target.List)
 		return k, err
-	}, `SELECT id, position, file_id, folder_id, series, season FROM keeps WHERE user_id = $1 ORDER BY position`, user)
+	}, `SELECT id, position, file_id, folder_id, series, season, list_user, list_id FROM keeps WHERE user_id = $1 ORDER BY position`, user)
 	if err != nil {
 		return nil, err
 	}
-	keeps, err := activate(t, user, rows)
+	keeps, stamps, err := activate(t, user, rows)
 	if err != nil {
 		return nil, err
 	}
-	own := &userKeeps{rev, grouped, keeps, coveredBy(keeps)}
-	if !t.Writes && (cached == nil || cached.rev < rev || cached.grouped < grouped) {
+	own := &userKeeps{rev, grouped, keeps, coveredBy(keeps), stored, stamps}
+	if !t.Writes && (cached == nil || cached.rev <= rev || cached.grouped < grouped) {
 		cache.CompareAndSwap(cached, own)
 	}
 	return own, nil
+}
+
+// changed reports whether a file, a folder or a kept list has changed since the keeps were read.
+func (own *userKeeps) changed(t *store.Tx, user int32) (bool, error) {
+	for _, stamp := range own.lists {
+		if holds, err := stamp.Holds(t); err != nil || !holds {
+			return true, err
+		}
+	}
+	return t.Exists(store.SelectLibraryEvent, user, own.rev)
 }
 
 func coveredBy(keeps []*activeKeep) athome.Covered {
@@ -145,15 +160,15 @@ func coveredBy(keeps []*activeKeep) athome.Covered {
 	return c
 }
 
-// activate returns those of a user's keeps whose targets the user sees.
-func activate(t *store.Tx, user int32, rows []keepRow) (keeps []*activeKeep, err error) {
+// activate returns those of a user's keeps whose targets the user sees, and the stamps of all kept lists.
+func activate(t *store.Tx, user int32, rows []keepRow) (keeps []*activeKeep, stamps []lists.Stamp, err error) {
 	v, err := t.PersonView(user)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	series, err := readKeptSeries(t, v, rows)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	var ids []int32
 	for _, row := range rows {
@@ -162,7 +177,7 @@ func activate(t *store.Tx, user int32, rows []keepRow) (keeps []*activeKeep, err
 	files, err := store.List(t, store.ScanBareFile, store.SelectBareFile+`WHERE f.deleted_at IS NULL
 		AND `+t.DB.Dialect.InList("f.id", "$1")+` ORDER BY f.id`, sqldb.JSONList(ids...))
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	for _, row := range rows {
 		k := &activeKeep{Keep: athome.Keep{ID: row.id, User: teleplay.User{ID: user}, Kind: row.target.Kind(), Target: row.target}, position: row.position}
@@ -174,6 +189,12 @@ func activate(t *store.Tx, user int32, rows []keepRow) (keeps []*activeKeep, err
 			}
 		case athome.Folder:
 			err = addKeptFolders(t, v, k)
+		case athome.List:
+			var l lists.Kept
+			if l, err = lists.ToKeep(t, row.target.ListUser, row.target.List, maxKeptFiles); l.Name != "" {
+				k.Name, k.series, k.ids, k.places = l.Name, l.Name, l.Files, []teleplay.File{{User: user}}
+			}
+			stamps = append(stamps, l.Stamp)
 		default:
 			series.addEpisodes(row, k)
 		}
@@ -183,14 +204,14 @@ func activate(t *store.Tx, user int32, rows []keepRow) (keeps []*activeKeep, err
 			k.ids = append(tracks, k.ids...)
 		}
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 		if len(k.places) > 0 {
 			keeps = append(keeps, k)
 		}
 		t.ResetTimeout()
 	}
-	return keeps, nil
+	return keeps, stamps, nil
 }
 
 // addKeptFolders completes the keep of a folder if the user sees the folder.
@@ -226,6 +247,13 @@ func withFiles(t *store.Tx, k *activeKeep) (whole athome.Keep, err error) {
 	}
 	files, err := store.List(t, store.ScanBareFile, store.SelectBareFile+s.Where+
 		` ORDER BY f.subtitle_key IS NULL, f.series IS NULL, f.series, f.episode, f.name_sort, f.id`+store.Limit(0, maxKeptFiles), s.Args...)
+	if k.Kind == athome.List { // what plays first is fetched first
+		place := map[int32]int{}
+		for i, id := range k.ids {
+			place[id] = i
+		}
+		slices.SortFunc(files, func(a, b store.BareFile) int { return place[a.ID] - place[b.ID] })
+	}
 	for _, f := range files {
 		if f.Missing.IsZero() {
 			whole.Files = append(whole.Files, f.File)

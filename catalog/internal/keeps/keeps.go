@@ -108,9 +108,10 @@ func (k Keeps) Add(ctx context.Context, user int32, target athome.Target) (whole
 			return err
 		}
 		whole.ID = keep.ID
-		if _, err := t.Exec(`INSERT INTO keeps (id, user_id, file_id, folder_id, series, season, position)
-			VALUES ($1, $2, $3, $4, $5, $6, (SELECT coalesce(max(position), 0) + 1 FROM keeps))`,
-			keep.ID, user, sqldb.NullID(target.File), sqldb.NullID(target.Folder), keep.series, target.Season); err != nil {
+		if _, err := t.Exec(`INSERT INTO keeps (id, user_id, file_id, folder_id, series, season, list_user, list_id, position)
+			VALUES ($1, $2, $3, $4, $5, $6, $7, $8, (SELECT coalesce(max(position), 0) + 1 FROM keeps))`,
+			keep.ID, user, sqldb.NullID(target.File), sqldb.NullID(target.Folder), keep.series, target.Season,
+			sqldb.NullID(target.ListUser), target.List); err != nil {
 			return err
 		}
 		if err := t.NoteUrgent(); err != nil { // without the channel, only a backup says which files the kept chunks are
@@ -131,23 +132,33 @@ func (k Keeps) Add(ctx context.Context, user int32, target athome.Target) (whole
 func (k Keeps) Remove(ctx context.Context, user, id int32, everybody bool) error {
 	k.DB.CatchUp(ctx)
 	return k.DB.Write(ctx, "remove keep", func(t *store.Tx) error {
-		keeps, err := activeKeeps(t, user, everybody)
-		i := slices.IndexFunc(keeps, func(keep *activeKeep) bool { return keep.ID == id })
-		if err != nil || i < 0 {
-			return cmp.Or[error](err, errNoKeep)
-		}
-		if err := releaseLastCopies(t, keeps[i]); err != nil {
-			return err
-		}
-		if _, err := t.Exec(`DELETE FROM keeps WHERE id = $1`, id); err != nil {
-			return err
-		}
-		return keeps[i].announce(t)
+		return End(t, user, id, everybody)
 	})
+}
+
+// End does what Keeps.Remove does, in a transaction.
+func End(t *store.Tx, user, id int32, everybody bool) error {
+	keeps, err := activeKeeps(t, user, everybody)
+	i := slices.IndexFunc(keeps, func(keep *activeKeep) bool { return keep.ID == id })
+	if err != nil || i < 0 {
+		return cmp.Or[error](err, errNoKeep)
+	}
+	if err := releaseLastCopies(t, keeps[i]); err != nil {
+		return err
+	}
+	if _, err := t.Exec(`DELETE FROM keeps WHERE id = $1`, id); err != nil {
+		return err
+	}
+	return keeps[i].announce(t)
 }
 
 // announce stores events for the user of a keep that was added or removed. They also end the user's cached keeps.
 func (k *activeKeep) announce(t *store.Tx) error {
+	if k.Kind == athome.List {
+		if err := t.AddOwnEvents(k.Target.ListUser, "list", "changed", k.Target.List); err != nil {
+			return err
+		}
+	}
 	if k.Kind == athome.Folder {
 		return t.AddEvents(k.User.ID, "folder", "changed", k.Target.Folder)
 	}
@@ -192,7 +203,7 @@ func findKeep(t *store.Tx, user int32, target athome.Target) (*activeKeep, error
 	if i := slices.IndexFunc(own.keeps, func(k *activeKeep) bool { return k.Target == target }); i >= 0 {
 		return own.keeps[i], nil
 	}
-	found, err := activate(t, user, []keepRow{{target: target}})
+	found, _, err := activate(t, user, []keepRow{{target: target}})
 	switch {
 	case err != nil:
 		return nil, err

@@ -34,7 +34,7 @@ func readKeptSeries(t *store.Tx, v *store.View, rows []keepRow) (k keptSeries, e
 	for _, row := range rows {
 		var work int32
 		switch {
-		case row.target.File != 0 || row.target.Folder != 0:
+		case row.target.File != 0 || row.target.Folder != 0 || row.target.List != 0:
 			continue
 		case row.id == 0:
 			work, err = t.SeriesWorkOf(v, row.target.Series)

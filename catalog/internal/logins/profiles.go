@@ -147,7 +147,7 @@ func storeProfile(t *store.Tx, p teleplay.Profile, had []int32) (_ teleplay.Prof
 	return p, t.NoteUrgent() // a restore must not undo a limit
 }
 
-// Delete deletes a profile of a person with its progress, favourites, languages and app passwords.
+// Delete deletes a profile of a person with its progress, lists, languages and app passwords.
 func (ps Profiles) Delete(ctx context.Context, user, id int32) error {
 	return ps.DB.Write(ctx, "delete profile", func(t *store.Tx) error {
 		p, err := t.ReadProfile(user, id)

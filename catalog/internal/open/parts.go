@@ -10,6 +10,7 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/channels"
 	"github.com/teleplay/teleplay/catalog/internal/chat"
 	"github.com/teleplay/teleplay/catalog/internal/keeps"
+	"github.com/teleplay/teleplay/catalog/internal/lists"
 	"github.com/teleplay/teleplay/catalog/internal/logins"
 	"github.com/teleplay/teleplay/catalog/internal/moves"
 	"github.com/teleplay/teleplay/catalog/internal/oldimport"
@@ -41,6 +42,7 @@ type Parts struct {
 	Frames             tasks.Frames
 	Keeps              keeps.Keeps
 	Languages          works.Languages
+	Lists              lists.Lists
 	Lookups            works.Lookups
 	Moves              moves.Moves
 	NFOMarks           works.NFOMarks
@@ -77,6 +79,7 @@ func partsOf(db *store.DB) *Parts {
 		Frames:             tasks.Frames{DB: db},
 		Keeps:              keeps.Keeps{DB: db},
 		Languages:          works.Languages{DB: db},
+		Lists:              lists.Lists{DB: db, EndKeep: keeps.End},
 		Lookups:            works.Lookups{DB: db},
 		Moves:              moves.Moves{DB: db},
 		NFOMarks:           works.NFOMarks{DB: db},

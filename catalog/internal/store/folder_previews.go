@@ -47,7 +47,7 @@ func (t *Tx) fillFolders(v *View, folders []teleplay.Folder) error {
 			if tr.Folders[f.ID] == nil {
 				return teleplay.Fail(teleplay.ErrNotFound, "", noFolder)
 			}
-			f.OwnerName, f.Parent, f.Files, f.Total = name, v.parentOf(tr, f.ID), tr.Folders[f.ID].files, tr.Folders[f.ID].Total
+			f.OwnerName, f.Parent, f.Files, f.Total = name, v.ParentOf(tr, f.ID), tr.Folders[f.ID].files, tr.Folders[f.ID].Total
 			switch p, shared := v.Shared(f.ID); {
 			case v.Child != nil:
 				f.Access = teleplay.AccessView

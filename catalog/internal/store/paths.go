@@ -72,6 +72,9 @@ func (t *Tx) followPath(user int32, path []string) (e paths.Entry, in folderRead
 	return e, in, nil
 }
 
+// Reader returns the reader for a folder that the user sees.
+func (v *View) Reader(t *Tx, folder FolderRef) paths.Reader { return folderReader{t, v, folder} }
+
 // folderReader is the paths.Reader for a folder that the user sees.
 type folderReader struct {
 	t      *Tx

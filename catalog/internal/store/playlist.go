@@ -78,7 +78,7 @@ func (t *Tx) foldersInOrder(v *View, folder int32) (all []int32, err error) {
 		if err != nil {
 			return nil, err
 		}
-		parent := v.parentOf(tr, f.ID)
+		parent := v.ParentOf(tr, f.ID)
 		children[parent], files[f.ID] = append(children[parent], f.ID), tr.Folders[f.ID].files
 	}
 	for next := []int32{folder}; len(next) > 0; {

@@ -122,6 +122,9 @@ func (d *DB) SaveProgress(ctx context.Context, user, file int32, u teleplay.Prog
 		}
 		f, err = t.File(user, file)
 		p = progressOf(user, f)
+		if err == nil && changed && p.Completed {
+			return t.Entries().Played(user, file)
+		}
 		return err
 	})
 	return p, err

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
@@ -42,9 +43,9 @@ func (v *View) forChild() string {
 	return `coalesce(` + v.Child.condition + `, false)`
 }
 
-// SelectRefs selects the columns that ScanFileRef reads. The table files has the alias f.
-func (v *View) SelectRefs() string {
-	return `SELECT f.id, f.user_id, f.folder_id, ` + v.forChild() + ` FROM files f `
+// SelectRefs selects the columns that ScanFileRef reads, and then further ones. The table files has the alias f.
+func (v *View) SelectRefs(more ...string) string {
+	return `SELECT f.id, f.user_id, f.folder_id, ` + strings.Join(append([]string{v.forChild()}, more...), ", ") + ` FROM files f `
 }
 
 func ScanFileRef(s Scanner) (f FileRef, err error) {

@@ -157,7 +157,7 @@ func (v *View) hideEvents(t *Tx, events []teleplay.Event) (complete bool, err er
 	}
 	complete = true
 	for i, e := range events {
-		if e.Kind != "session" && !slices.Contains(seen[e.Kind], e.ID) {
+		if e.Kind != "session" && e.Kind != "list" && !slices.Contains(seen[e.Kind], e.ID) {
 			complete = complete && e.Action == "added"
 			events[i] = teleplay.Event{Rev: e.Rev, User: e.User}
 		}

@@ -20,8 +20,8 @@ func (v *View) Tree(t *Tx, owner int32) (tr *FolderTree, err error) {
 	return tr, err
 }
 
-// parentOf returns the folder in which the user finds a folder of a tree from View.Tree.
-func (v *View) parentOf(tr *FolderTree, id int32) int32 {
+// ParentOf returns the folder in which the user finds a folder of a tree from View.Tree.
+func (v *View) ParentOf(tr *FolderTree, id int32) int32 {
 	if p, _ := v.Shared(id); p.Top == id {
 		return 0
 	}

@@ -136,6 +136,9 @@ func (t *Tx) KeepChoices(from, to int32) error {
 	if err := t.Plays().Merge(from, to); err != nil {
 		return err
 	}
+	if err := t.Entries().Merge(from, to); err != nil {
+		return err
+	}
 	if err := t.keepMatch(from, to); err != nil {
 		return err
 	}

@@ -186,6 +186,9 @@ func (t *Tx) storeGrouping(owner int32, changes []placeChange, due []int32) erro
 	if err := t.Plays().Regrouped(plays.Scope{Files: slices.Sorted(maps.Keys(j.files)), Works: slices.Sorted(maps.Keys(j.works))}); err != nil {
 		return err
 	}
+	if err := t.Entries().Regrouped(slices.Sorted(maps.Keys(j.files)), slices.Sorted(maps.Keys(j.works))); err != nil {
+		return err
+	}
 	return t.RaiseWorksRevision(owner)
 }
 

@@ -286,6 +286,9 @@ func (j *workJoiner) write(successors map[int32]*nameGroup) error {
 	if err := j.t.UpdateRows(j.owner, changed, `UPDATE works SET details_due = details_due + 1, regroup_due = false`); err != nil {
 		return err
 	}
+	if err := j.t.Entries().KeepNames(empty); err != nil {
+		return err
+	}
 	if err := j.t.Plays().KeepNames(empty); err != nil {
 		return err
 	}

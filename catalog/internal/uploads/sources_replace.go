@@ -78,7 +78,7 @@ func takeDoubt(t *store.Tx, user, file int32) (old int32, reason sources.Doubt, 
 }
 
 // replace moves an old file to the trash. The file gets its name and folder, its links, its correction and its age, and everybody's
-// playback positions, favourites and keeps, except those that the file has already.
+// playback positions, entries of lists, favourites and keeps, except those that the file has already.
 func (r replacer) replace(id int32) error {
 	t := r.t
 	old, err := t.OwnFile(r.user, id)
@@ -104,6 +104,9 @@ func (r replacer) replace(id int32) error {
 		if _, err := t.Exec(statement, id, r.file); err != nil {
 			return err
 		}
+	}
+	if err := t.Entries().Replace(id, r.file); err != nil {
+		return err
 	}
 	if err := t.Plays().Replace(id, r.file); err != nil {
 		return err

@@ -114,6 +114,9 @@ func (r workReader) complete(rows []works.Work) ([]works.Work, error) {
 	for i := range all {
 		all[i].Play = files[all[i].Play.ID]
 	}
+	if err := r.addListMarks(byID); err != nil {
+		return nil, err
+	}
 	private, err := r.view.PrivateDetails(r.t, workIDs(rows)...)
 	if err != nil {
 		return nil, err

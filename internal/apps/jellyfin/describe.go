@@ -264,7 +264,7 @@ func (d *describer) file(ctx context.Context, f works.ViewFile, sources bool) (i
 	}
 	if w.ID != 0 {
 		e = e.withMarksOf([]works.Step{step})
-		e.work = &w.Work
+		e.work, e.favorite = &w.Work, e.favorite || e.kind == typeMovie && w.Favorite
 	}
 	out := d.newItem(e)
 	out.ParentID, out.CanDownload, out.Path, out.Width, out.Height = d.id(folderItem(f.Folder)), true, "/"+f.Name, f.Width, f.Height

@@ -11,6 +11,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/works"
+	"github.com/teleplay/teleplay/internal/works/lists"
 )
 
 // entry has the values by which a list selects and sorts an item.
@@ -136,13 +137,20 @@ func (r reader) workEntries(ctx context.Context, kind teleplay.WorkKind, s selec
 	return append(all, found...), nil
 }
 
-// withFavorites returns those of the works that have a favourite file. Roku asks for favourites on each home screen.
+// withFavorites returns those of the works that are favourites or have a favourite file. Roku asks for favourites on each home screen.
 func (r reader) withFavorites(ctx context.Context, listed []works.Listed) ([]works.Listed, error) {
 	favorites, err := r.foundEntries(ctx, teleplay.FileQuery{Marks: teleplay.Marks{Favorite: new(true)}})
 	has := map[int32]bool{}
 	for _, e := range favorites {
 		if e.work != nil {
 			has[e.work.ID] = true
+		}
+	}
+	if own := r.view.Lists(); own != nil && err == nil {
+		var refs []lists.Ref
+		refs, err = own.Refs(ctx, lists.Favorites)
+		for _, ref := range refs {
+			has[ref.Work] = true
 		}
 	}
 	return slices.DeleteFunc(listed, func(w works.Listed) bool { return !has[w.ID] }), err
@@ -160,7 +168,7 @@ func mapped[T, U any](list []T, f func(T) U) []U {
 // describe replaces by that of its file.
 func workEntry(w *works.Work, outline works.Outline) entry {
 	e := entry{item: workItem(w.ID), kind: workTypes[w.Kind].work, name: workName(*w), work: w}.withMarksOf(outline.Steps)
-	e.duration = outline.Duration
+	e.duration, e.favorite = outline.Duration, e.favorite || outline.Favorite
 	e.watched = outline.Watched || w.Kind == teleplay.WorkAlbum && e.watched
 	if outline.Kind == teleplay.WorkFilm {
 		e.item, e.files = fileItem(outline.Steps[0].Files[0]), filesOf(outline.Steps)
@@ -177,8 +185,8 @@ func filesOf(steps []works.Step) (files []int32) {
 	return files
 }
 
-// withMarksOf returns the entry of a group of steps. Only files can be favourites, so a group is one if its first
-// step is.
+// withMarksOf returns the entry of a group of steps. A group is a favourite if its first step is. Seasons are
+// marked so, and earlier versions have marked series and albums so.
 func (e entry) withMarksOf(steps []works.Step) entry {
 	e.watched, e.favorite = len(steps) > 0, len(steps) > 0 && steps[0].Favorite
 	for _, s := range steps {

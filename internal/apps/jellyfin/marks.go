@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/works/lists"
 )
 
 func (s *server) reportProgress(ctx context.Context, q *request) (any, error) {
@@ -77,24 +78,37 @@ func markFavorite(ctx context.Context, q *request) (any, error) {
 	return q.mark(ctx, teleplay.Marks{Favorite: new(q.IsPost())})
 }
 
-// mark marks the files of the item in the path, and returns its marks. To become a favourite, a film with several
-// versions needs the mark only on the first.
+// mark marks the files of the item in the path, and returns its marks.
 func (q *request) mark(ctx context.Context, m teleplay.Marks) (any, error) {
 	it, err := q.describeItem(ctx, false)
 	if err == nil && m.Watched != nil {
 		err = q.Editor.MarkFiles(ctx, it.watched, teleplay.Marks{Watched: m.Watched})
 	}
 	if err == nil && m.Favorite != nil && *m.Favorite != it.UserData.IsFavorite {
-		files := it.favorite
-		if *m.Favorite {
-			files = files[:min(len(files), 1)]
-		}
-		err = q.Editor.MarkFiles(ctx, files, teleplay.Marks{Favorite: m.Favorite})
+		err = q.setFavorite(ctx, it, *m.Favorite)
 	}
 	if err != nil {
 		return nil, err
 	}
 	return getUserData(ctx, q)
+}
+
+// setFavorite marks a series or an album itself, and otherwise the first file of an item. It takes the mark from all of them.
+func (q *request) setFavorite(ctx context.Context, it item, favorite bool) error {
+	if own := q.reader.view.Lists(); own != nil && (it.Type == typeSeries || it.Type == typeAlbum) {
+		ref := lists.Ref{Work: it.entry.work.ID}
+		if favorite {
+			return own.Add(ctx, lists.Favorites, ref)
+		}
+		if err := own.Remove(ctx, lists.Favorites, ref); err != nil {
+			return err
+		}
+	}
+	files := it.favorite
+	if favorite {
+		files = files[:min(len(files), 1)]
+	}
+	return q.Editor.MarkFiles(ctx, files, teleplay.Marks{Favorite: &favorite})
 }
 
 func getUserData(ctx context.Context, q *request) (any, error) {

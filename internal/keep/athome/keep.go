@@ -1,7 +1,7 @@
 // Package athome has the rules of "Keep at home" for the HTTP API and the bot: who may keep what, and who
 // sees which keeps. It also tells lists which files are kept, and which are on the disks of a site.
 //
-// A keep is a person's wish that the nodes store a file, a folder, a season or a series. The catalog
+// A keep is a person's wish that the nodes store a file, a folder, a season, a series or a list. The catalog
 // stores the keeps and finds their files. Package keep fetches these files.
 package athome
 
@@ -19,14 +19,18 @@ const (
 	Folder Kind = "folder"
 	Season Kind = "season"
 	Series Kind = "series"
+	List   Kind = "list"
 )
 
-// Target names the file, folder or series to keep. Exactly one of File, Folder and Series is set.
+// Target names the file, folder, series or list to keep. Exactly one of File, Folder, Series and List is set.
 type Target struct {
 	File   int32
 	Folder int32
 	Series string // see teleplay.Series.Key
 	Season int    // 0 = the whole series; season 1 includes the episodes without a season
+
+	List     int32
+	ListUser int32 // the person who keeps the list, or the profile of theirs that has it
 }
 
 // Kind returns the kind of a valid target.
@@ -36,6 +40,8 @@ func (t Target) Kind() Kind {
 		return File
 	case t.Folder != 0:
 		return Folder
+	case t.List != 0:
+		return List
 	case t.Season != 0:
 		return Season
 	}

@@ -25,6 +25,8 @@ type Work struct {
 	Media           *media            `json:"media"`
 	AudienceRating  float64           `json:"audience_rating"`
 	Watched         bool              `json:"watched"`
+	Favorite        bool              `json:"favorite,omitempty"`
+	WatchLater      bool              `json:"watch_later,omitempty"`
 	Seasons         int               `json:"seasons"`
 	Episodes        int               `json:"episodes"`
 	WatchedEpisodes int               `json:"watched_episodes"`
@@ -48,6 +50,8 @@ func (m Maker) Work(w works.Work) Work {
 		PosterURL:       WorkPicturePath(w.ID, "poster", w.Poster),
 		BackdropURL:     WorkPicturePath(w.ID, "backdrop", w.Backdrop),
 		Watched:         w.Watched,
+		Favorite:        w.Favorite,
+		WatchLater:      w.WatchLater,
 		Seasons:         w.Seasons,
 		Episodes:        w.Episodes,
 		WatchedEpisodes: w.WatchedEpisodes,

@@ -1,0 +1,129 @@
+package library
+
+import (
+	"context"
+	"io"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/works/lists"
+	"github.com/teleplay/teleplay/internal/works/m3u"
+)
+
+// ListStore stores the lists of each person and profile.
+type ListStore interface {
+	All(ctx context.Context, user int32, ref lists.Ref) ([]lists.List, error)
+	Page(ctx context.Context, user, id int32, q lists.Query) (lists.List, error)
+	Refs(ctx context.Context, user, id int32) ([]lists.Ref, error)
+	Queue(ctx context.Context, user, id int32, o lists.Order) ([]teleplay.File, error)
+	Find(ctx context.Context, user, playlist int32, entries []m3u.Entry) ([]*teleplay.File, error)
+
+	Create(ctx context.Context, user int32, name string, refs ...lists.Ref) (lists.List, error)
+	Rename(ctx context.Context, user, id int32, name string) (lists.List, error)
+	Delete(ctx context.Context, user, id int32, mayEndKeep bool) error
+	Add(ctx context.Context, user, id int32, refs ...lists.Ref) error
+	Remove(ctx context.Context, user, id int32, ref lists.Ref) error
+	Move(ctx context.Context, user, id int32, ref lists.Ref, to int) error
+}
+
+// Lists are the lists of a viewer's current profile. Everybody who may watch may change them.
+type Lists struct {
+	store ListStore
+	view  *View
+}
+
+// Lists returns the viewer's lists; nil = this server has none.
+func (v *View) Lists() *Lists {
+	if v.library.o.Lists == nil {
+		return nil
+	}
+	return &Lists{v.library.o.Lists, v}
+}
+
+// All returns the lists with their first entries. Each says whether it contains ref, which may be zero.
+func (l *Lists) All(ctx context.Context, ref lists.Ref) ([]lists.List, error) {
+	return l.store.All(ctx, l.view.user, ref)
+}
+
+// Page returns a list with one page of its entries.
+func (l *Lists) Page(ctx context.Context, id int32, q lists.Query) (lists.List, error) {
+	return l.store.Page(ctx, l.view.user, id, q)
+}
+
+// Refs returns all entries of a list.
+func (l *Lists) Refs(ctx context.Context, id int32) ([]lists.Ref, error) {
+	return l.store.Refs(ctx, l.view.user, id)
+}
+
+// Queue returns the files that play for a list.
+func (l *Lists) Queue(ctx context.Context, id int32, o lists.Order) ([]teleplay.File, error) {
+	files, err := l.store.Queue(ctx, l.view.user, id, o)
+	l.view.library.notifyShown(files...)
+	return files, err
+}
+
+// Create makes a playlist with these entries.
+func (l *Lists) Create(ctx context.Context, name string, refs ...lists.Ref) (lists.List, error) {
+	return l.store.Create(ctx, l.view.user, name, refs...)
+}
+
+// Rename gives a playlist another name.
+func (l *Lists) Rename(ctx context.Context, id int32, name string) (lists.List, error) {
+	return l.store.Rename(ctx, l.view.user, id, name)
+}
+
+// Delete deletes a playlist. One that is kept at home needs the right to end keeps.
+func (l *Lists) Delete(ctx context.Context, id int32) error {
+	return l.store.Delete(ctx, l.view.user, id, l.view.viewer.Has(access.Change))
+}
+
+// Add adds works and files at the end of a list, except those that it has.
+func (l *Lists) Add(ctx context.Context, id int32, refs ...lists.Ref) error {
+	return l.store.Add(ctx, l.view.user, id, refs...)
+}
+
+// Remove takes a work or a file out of a list.
+func (l *Lists) Remove(ctx context.Context, id int32, ref lists.Ref) error {
+	return l.store.Remove(ctx, l.view.user, id, ref)
+}
+
+// Move gives an entry another position.
+func (l *Lists) Move(ctx context.Context, id int32, ref lists.Ref, to int) error {
+	return l.store.Move(ctx, l.view.user, id, ref, to)
+}
+
+// PlaylistEntry is an entry of an .m3u file.
+type PlaylistEntry struct {
+	Title string
+	File  *teleplay.File // nil = not found
+}
+
+// ReadFile reads an .m3u file, and finds the files that it names. more is true if it has further entries.
+func (l *Lists) ReadFile(ctx context.Context, s *Streams, id int32) (all []PlaylistEntry, more bool, err error) {
+	f, err := l.view.library.FileToSend(ctx, l.view.viewer, id)
+	if err != nil {
+		return nil, false, err
+	}
+	if !m3u.IsPlaylist(f.Name) || f.Size > m3u.MaxSize {
+		return nil, false, teleplay.Fail(teleplay.ErrInvalid, "", "A playlist must be an .m3u or .m3u8 file of at most 8 MB.")
+	}
+	release, err := s.largeSubtitles.Wait(ctx) // both need about the same memory
+	if err != nil {
+		return nil, false, err
+	}
+	defer release()
+	data := make([]byte, f.Size)
+	if _, err := io.ReadFull(s.Seekable(ctx, f), data); err != nil {
+		return nil, false, err
+	}
+	entries, more := m3u.Read(data)
+	files, err := l.store.Find(ctx, l.view.user, id, entries)
+	for i, file := range files {
+		e := PlaylistEntry{entries[i].Title, file}
+		if file != nil {
+			e.Title = lists.Entry{File: file}.Title()
+		}
+		all = append(all, e)
+	}
+	return all, more, err
+}
