@@ -31,7 +31,7 @@ export const SAMPLES = join(import.meta.dirname, '../../cmd/teleplay/sample')
 
 /** The real program: a fake Telegram and a node, with the person who talks to the bot. */
 export class Demo {
-  private readonly data = mkdtempSync(join(tmpdir(), 'teleplay-e2e-'))
+  readonly data = mkdtempSync(join(tmpdir(), 'teleplay-e2e-'))
   private process!: ChildProcess
   ready!: Ready
 

@@ -174,8 +174,8 @@ export const Server = () => (
 )
 
 export const Home = () => <HomePage admin={useQuery(meQuery).data?.admin === true} />
-export const Films = () => <WallPage kind="film" />
-export const Series = () => <WallPage kind="series" />
+export const Films = () => <WallPage kind="film" me={useQuery(meQuery).data} />
+export const Series = () => <WallPage kind="series" me={useQuery(meQuery).data} />
 export const SeriesByKey = () => <ByKey kind="series" />
 export const AlbumByKey = () => <ByKey kind="album" />
 export const Person = () => <PersonPage />

@@ -60,6 +60,7 @@ export const listTexts = {
   clearFilters: 'Clear filters',
   selection: 'Selection',
   selected: (n: number) => count(n, { other: '# selected' }),
+  onlyLoaded: 'Only the titles that have been loaded are selected.',
   selectionLimit: (n: number) => count(n, { other: 'Only the first # files can be selected.' }),
   dragging: (what: string) =>
     `Moving ${what}. Choose a folder with Tab and press Enter. Escape cancels.`,

@@ -1,28 +1,42 @@
 import { infiniteQueryOptions, type QueryClient, queryOptions } from '@tanstack/react-query'
 import { isNotFound } from '@/lib/api-error'
+import type { Schemas } from '@/lib/api.gen'
 import { call } from '@/lib/http'
 import { libraryKey, refreshLibrary } from '@/lib/library-key'
 import type { Regrouping } from '../core/grouping'
 import { ROW_LENGTH } from '../core/home-rows'
 import type { Work, WorkQuery } from '../core/work'
+import { PAGE_SIZE } from './files'
 
-const PAGE_SIZE = 100
-
-/** A list of works, which is read page after page. */
+/** The start of a list of works, with its total. Without a total, it is read page after page. */
 export const worksQuery = (query: WorkQuery) =>
   infiniteQueryOptions({
     queryKey: [...libraryKey, 'works', query],
     queryFn: ({ pageParam: cursor, signal }) =>
-      call('GET /api/works', { query: { ...query, limit: PAGE_SIZE, cursor }, signal }),
+      call('GET /api/works', {
+        query: { ...query, limit: PAGE_SIZE, cursor, sections: cursor ? undefined : '1' },
+        signal,
+      }),
     initialPageParam: undefined as string | undefined,
-    getNextPageParam: (page) => page.next_cursor,
+    getNextPageParam: (page) => (page.total === undefined ? page.next_cursor : null),
     select: allOf,
   })
 
 /** Two pages that were read at different times may have the same work. */
-function allOf({ pages }: { pages: { works: Work[] }[] }): Work[] {
-  return [...new Map(pages.flatMap((page) => page.works).map((one) => [one.id, one])).values()]
+function allOf({ pages }: { pages: Schemas['WorkList'][] }) {
+  const byId = new Map(pages.flatMap((page) => page.works).map((one) => [one.id, one]))
+  return { works: [...byId.values()], total: pages[0]?.total, sections: pages[0]?.sections }
 }
+
+/** The works of a list from any place on. */
+export const worksFromQuery = (query: WorkQuery, offset: number, limit = PAGE_SIZE) =>
+  queryOptions({
+    queryKey: [...libraryKey, 'works', query, offset, limit],
+    queryFn: async ({ signal }) => {
+      const page = await call('GET /api/works', { query: { ...query, offset, limit }, signal })
+      return { offset, works: page.works }
+    },
+  })
 
 /** The first works of a list. A leader of an older version has none, and the screen works without them. */
 const firstWorksQuery = (query: WorkQuery) =>

@@ -92,6 +92,12 @@ export function rangeOf(layout: Layout, scrolled: number, windowHeight: number):
   return [first, first + Math.min(rows * layout.columns, MOST_CARDS)]
 }
 
+/** Returns the place that a person looks at: the active one, unless it was scrolled out of the range. */
+export function placeInSight(layout: Layout, first: number, end: number, active: number): number {
+  if (active >= first && active < end) return active
+  return first === 0 ? 0 : first + (EXTRA_ROWS + 1) * layout.columns
+}
+
 /**
  * Returns the keys of the `loaded` cards that were drawn `before`, and of a few more from the
  * middle of the window. If nothing changes, it returns `before` itself.
@@ -125,6 +131,14 @@ export function cardsIn(layout: Layout, count: number, box: Box): number[] {
   }
   return touched
 }
+
+const mirrored: Partial<Record<string, string>> = {
+  ArrowLeft: 'ArrowRight',
+  ArrowRight: 'ArrowLeft',
+}
+
+/** Returns the key that does the same in a page that is written from left to right. */
+export const arrowOf = (key: string, dir: string) => (dir === 'rtl' ? (mirrored[key] ?? key) : key)
 
 /** Returns the card that a key leads to; undefined if it leads out of the list. */
 export function nextCard(

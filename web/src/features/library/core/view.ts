@@ -25,8 +25,8 @@ export type Sort = keyof typeof orders
 
 /** How a list is shown. All of it is in the address. */
 export interface View {
-  /** Only walls of posters are sorted by year. */
-  sort?: Sort | 'year'
+  /** Only walls of posters are sorted by year or rating. */
+  sort?: Sort | 'year' | 'rating'
   view?: Preferences['view']
   density?: Preferences['density']
   type?: MediaFile['file_type']
@@ -63,7 +63,7 @@ export function parseView(search: Record<string, unknown>): View {
       ? String(value).slice(0, LONGEST_SEARCH)
       : undefined
   return {
-    sort: oneOf([...keysOf(orders), 'year'] as const, search.sort),
+    sort: oneOf([...keysOf(orders), 'year', 'rating'] as const, search.sort),
     view: oneOf(choices.view, search.view),
     density: oneOf(choices.density, search.density),
     type: oneOf(['video', 'audio', 'image', 'document'] as const, search.type),
@@ -101,7 +101,7 @@ export function isFiltered(view: View): boolean {
 
 /** Returns the order of a list of files. */
 export function sortOf({ sort }: View, usualSort: Sort): Sort {
-  return sort === undefined || sort === 'year' ? usualSort : sort
+  return sort === undefined || sort === 'year' || sort === 'rating' ? usualSort : sort
 }
 
 /** Returns the order and the filters of a view as the server takes them. */

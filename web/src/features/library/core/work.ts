@@ -3,6 +3,7 @@ import { paths } from '@/config/paths'
 import type { Operations, Schemas } from '@/lib/api.gen'
 import { titleInWork } from '@/lib/episodes'
 import { type MediaFile, titleOf } from '@/lib/media-file'
+import { oneOf } from '@/lib/one-of'
 import type { Answer } from '@/lib/request'
 import { musicTexts } from '@/lib/texts/library'
 import { workTexts } from '@/lib/texts/works'
@@ -51,15 +52,23 @@ export function lengthOf(seconds: number | null): string {
   return seconds ? workTexts.length(Math.max(1, Math.round(seconds / 60))) : ''
 }
 
+const WALL_ORDERS = {
+  name: 'title',
+  new: 'added',
+  year: 'year',
+  rating: 'rating',
+  length: 'length',
+} as const
+
 export function wallSortOf({ sort }: View) {
-  return sort === 'new' || sort === 'year' ? sort : 'name'
+  return oneOf(['new', 'year', 'rating', 'length'] as const, sort) ?? 'name'
 }
 
 /** Returns the order and the filters of a wall as the server takes them. */
 export function wallQueryOf(kind: Work['kind'], view: View): WorkQuery {
   return {
     kind,
-    sort: ({ name: 'title', new: 'added', year: 'year' } as const)[wallSortOf(view)],
+    sort: WALL_ORDERS[wallSortOf(view)],
     genre: view.genre,
     year_from: view.from,
     year_to: view.to,

@@ -19,6 +19,8 @@ export function Lookups({ admin }: { admin: boolean }) {
   const [open, setOpen] = useState<'settings' | 'folders'>()
   const onClose = () => setOpen(undefined)
   const lookups = query.data
+  // A wall without posters leads here.
+  const linked = location.hash === '#lookups'
   return (
     <>
       <section className={styles.setting}>
@@ -37,8 +39,16 @@ export function Lookups({ admin }: { admin: boolean }) {
           )}
         </div>
         <Buttons>
-          {lookups?.enabled && <Button onClick={() => setOpen('folders')}>{texts.choose}</Button>}
-          {settings && <Button onClick={() => setOpen('settings')}>{texts.setUp}</Button>}
+          {lookups?.enabled && (
+            <Button autoFocus={linked} onClick={() => setOpen('folders')}>
+              {texts.choose}
+            </Button>
+          )}
+          {settings && (
+            <Button autoFocus={linked && !settings.enabled} onClick={() => setOpen('settings')}>
+              {texts.setUp}
+            </Button>
+          )}
         </Buttons>
       </section>
       {open === 'settings' && settings && <LookupSettingsDialog {...{ settings, onClose }} />}

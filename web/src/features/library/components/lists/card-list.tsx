@@ -1,6 +1,8 @@
 import {
   type CSSProperties,
   type KeyboardEvent,
+  lazy,
+  Suspense,
   useCallback,
   useEffect,
   useLayoutEffect,
@@ -9,10 +11,11 @@ import {
 } from 'react'
 import { listTexts } from '@/lib/texts/library'
 import type { Entry } from '../../core/item'
-import { type Look, nextCard, placeOf } from '../../core/layout'
+import { arrowOf, type Look, nextCard, placeInSight, placeOf } from '../../core/layout'
 import { Card, LoadingCard } from '../cards/card'
 import { newMonth } from '../cards/card-facts'
 import styles from './card-list.module.css'
+import type { Bar } from './section-bar'
 import { useActiveCard } from './use-active-card'
 import { useDrawnCards } from './use-drawn-cards'
 import { useLayout } from './use-layout'
@@ -30,15 +33,21 @@ interface CardListProps {
   onWanted: (places: number[]) => void
   /** Returns the place of the first card whose folded title starts like this. */
   find: (start: string) => Promise<number | undefined>
+  /** Given: the list has a bar of letters. */
+  bar?: Bar
 }
 
-const mirrored: Partial<Record<string, string>> = {
-  ArrowLeft: 'ArrowRight',
-  ArrowRight: 'ArrowLeft',
-}
+// If its script cannot be loaded, the list works without the bar.
+const SectionBar = lazy(async () => {
+  const loaded = await import('./section-bar').catch(() => undefined)
+  return { default: loaded?.SectionBar ?? (() => <></>) }
+})
+
+/** A jump leaves this part of the window above its row, for the top bar. */
+const ABOVE_JUMP = 0.16
 
 /** A grid or a list of any length. Only the cards in and near the window are in the page. */
-export function CardList({ entries, look, words, selection, onWanted, find }: CardListProps) {
+export function CardList({ entries, look, words, selection, onWanted, find, bar }: CardListProps) {
   const list = useRef<HTMLUListElement>(null)
   const count = entries.length
   const { layout, first, end } = useLayout(list, look)
@@ -72,7 +81,7 @@ export function CardList({ entries, look, words, selection, onWanted, find }: Ca
       return
     }
     if (event.altKey || event.ctrlKey || event.metaKey) return
-    const key = document.dir === 'rtl' ? (mirrored[event.key] ?? event.key) : event.key
+    const key = arrowOf(event.key, document.dir)
     const pageRows = Math.max(1, Math.floor(innerHeight / layout.stepY) - 1)
     const next = nextCard(key, active.index, { columns: layout.columns, count, pageRows })
     if (next === undefined) return
@@ -80,6 +89,13 @@ export function CardList({ entries, look, words, selection, onWanted, find }: Ca
     if (event.shiftKey) selection.extend(next, active.index)
     else selection.dropAnchor()
     active.focus(next)
+  }
+
+  function scrollTo(place: number) {
+    const top = (list.current?.getBoundingClientRect().top ?? 0) + placeOf(layout, place).y
+    window.scrollBy(0, top - innerHeight * ABOVE_JUMP)
+    selection.dropAnchor()
+    active.activate(place)
   }
 
   const size = {
@@ -124,6 +140,18 @@ export function CardList({ entries, look, words, selection, onWanted, find }: Ca
           )
         })}
       </ul>
+      {bar && (
+        <Suspense>
+          <SectionBar
+            {...bar}
+            list={{
+              place: Math.min(placeInSight(layout, first, end, active.index), last),
+              scrollTo,
+              enter: active.enter,
+            }}
+          />
+        </Suspense>
+      )}
       {marquee && (
         <div
           className={styles.marquee}

@@ -17,6 +17,7 @@ import { isWall, type Look, type Shape } from '../../core/layout'
 import { useTools } from '../tools/tools'
 import { CardList } from './card-list'
 import { Loaded, type Source } from './loaded'
+import type { Bar } from './section-bar'
 import { SelectionBar } from './selection-bar'
 import { pagesWith, useFileEntries } from './use-file-entries'
 import { useSelection } from './use-selection'
@@ -29,7 +30,7 @@ interface ListPageProps extends Pick<ComponentProps<'main'>, 'onClickCapture'> {
   /** The queries that `leading` and `query` are made from. */
   sources: Source[]
   /** The cards before the files. Like `query`, it must stay the same object while it is unchanged. */
-  leading: Entry[]
+  leading: (Entry | undefined)[]
   query?: FileQuery
   /** The works that the header shows. If the files fit into one page, theirs are left out. */
   shownWorks?: number[]
@@ -41,6 +42,11 @@ interface ListPageProps extends Pick<ComponentProps<'main'>, 'onClickCapture'> {
   shape?: Shape
   /** Given: `leading` has more cards, which this function reads when its end is near. */
   onMore?: () => void
+  /** For a `leading` with cards that are not loaded: says which places are needed. */
+  onPlaces?: (places: number[]) => void
+  /** Returns the place of the first card of such a list whose folded title starts like this. */
+  findUnloaded?: (start: string) => Promise<number | undefined>
+  bar?: Bar
   /** Stands in the place of a list without items. */
   empty: ReactNode
   /** Stands below the list. */
@@ -51,7 +57,7 @@ interface ListPageProps extends Pick<ComponentProps<'main'>, 'onClickCapture'> {
 export function ListPage(props: ListPageProps) {
   const { name, header, sources, leading, query, folder, part, words, empty, onClickCapture } =
     props
-  const { shape, shownWorks, onMore } = props
+  const { shape, shownWorks, onMore, onPlaces, findUnloaded, bar } = props
   const chosen = useView().look
   const look: Look = { ...chosen, shape, view: isWall(shape) ? 'grid' : chosen.view }
   const queryKey = hashKey([query, part])
@@ -60,8 +66,9 @@ export function ListPage(props: ListPageProps) {
     (places: number[]) => {
       setWanted(pagesWith(places.map((place) => place - leading.length)))
       if (places.includes(leading.length - 1)) onMore?.()
+      onPlaces?.(places)
     },
-    [leading.length, onMore],
+    [leading.length, onMore, onPlaces],
   )
   const files = useFileEntries(query, wanted, look.view === 'list')
 
@@ -85,13 +92,14 @@ export function ListPage(props: ListPageProps) {
     <Page
       name={name}
       busy={fresh === undefined && all.every((source) => source.error === null)}
+      data-edge-bar={bar && ''}
       onClickCapture={onClickCapture}
     >
       {header(entries?.length ? listTexts.count(entries.length) : '', entries?.length ?? 0)}
       <Loaded sources={all}>
         <Items
           key={last.queryKey}
-          {...{ query, folder, words, empty, look, onWanted }}
+          {...{ query, folder, words, empty, look, onWanted, findUnloaded, bar }}
           entries={entries ?? leading}
           leading={leading.length}
         />
@@ -109,14 +117,18 @@ function without(works: number[] | undefined, files: (Entry | undefined)[]) {
   )
 }
 
-interface ItemsProps extends Pick<ListPageProps, 'query' | 'folder' | 'words' | 'empty'> {
+interface ItemsProps extends Pick<
+  ListPageProps,
+  'query' | 'folder' | 'words' | 'empty' | 'findUnloaded' | 'bar'
+> {
   entries: (Entry | undefined)[]
   leading: number
   look: Look
   onWanted: (places: number[]) => void
 }
 
-function Items({ entries, leading, query, folder, words, empty, look, onWanted }: ItemsProps) {
+function Items(props: ItemsProps) {
+  const { entries, leading, query, folder, words, empty, look, onWanted, findUnloaded, bar } = props
   const client = useQueryClient()
   const tools = useTools()
   const { changeView } = useView()
@@ -130,7 +142,13 @@ function Items({ entries, leading, query, folder, words, empty, look, onWanted }
   async function find(start: string): Promise<number | undefined> {
     const starts = (title: string) => fold(title).startsWith(start)
     const place = entries.findIndex((entry) => entry === undefined || starts(entry.title))
-    if (place < 0 || query === undefined || entries[place]) return place < 0 ? undefined : place
+    if (place < 0) return undefined
+    // A wall ignores articles, so "T" must not stop at "The Abyss" on its first page.
+    if (findUnloaded && entries.includes(undefined)) {
+      const loaded = entries.findIndex((entry) => entry && starts(entry.title))
+      return (await findUnloaded(start)) ?? (loaded < 0 ? undefined : loaded)
+    }
+    if (query === undefined || entries[place]) return place
     const search = [query.search, start].join(' ')
     const { files } = await client.query(filesQuery({ ...query, search }))
     const file = files.find((one) => starts(one.label) || starts(one.file_name))
@@ -156,7 +174,7 @@ function Items({ entries, leading, query, folder, words, empty, look, onWanted }
   if (entries.length === 0) return empty
   return (
     <>
-      <CardList {...{ entries, look, words, selection, onWanted, find }} />
+      <CardList {...{ entries, look, words, selection, onWanted, find, bar }} />
       <SelectionBar />
     </>
   )

@@ -56,6 +56,11 @@ export function useActiveCard(list: RefObject<HTMLElement | null>, entries: (Ent
       focusing.current = to !== index
       activate(to)
     },
+    /** Brings the focus from outside the list to the active card. */
+    enter: () => {
+      focusing.current = true
+      setActive((now) => ({ ...now }))
+    },
     /** The focus has gone elsewhere, and is not fetched back. */
     release: () => (focusing.current = false),
   }

@@ -11,7 +11,7 @@ import type { FileQuery } from '@/lib/neighbours'
 import { stillMatches } from '../../core/view'
 
 /** Pages that are scrolled past in less than so many ms are not read. */
-const PASSING = 80
+export const PASSING = 80
 
 type Page = Schemas['FileList']
 

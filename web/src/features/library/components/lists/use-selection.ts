@@ -60,6 +60,8 @@ export function useSelection(
         set(withIds(ids))
         if (places.some((place) => place >= ids.length && !entries[place]))
           toast({ text: listTexts.selectionLimit(ids.filter(Boolean).length) })
+        else if (places.some((place) => !entries[place] && ids[place] === undefined))
+          toast({ text: listTexts.onlyLoaded })
       },
       (error: unknown) => {
         if (turn.current === mine) setWaiting(false)

@@ -16,7 +16,7 @@ export function MusicPage() {
   const { artist, show = 'albums' } = view
   const all = artist === undefined
   const artists = all && show === 'artists'
-  const { list, total } = useWall(
+  const { list, total, jumpButton } = useWall(
     { kind: 'album', sort: 'artist', artist, group: artists ? 'artist' : undefined },
     artists ? artistEntry : workEntry,
   )
@@ -34,12 +34,15 @@ export function MusicPage() {
       header={() => (
         <PageHeader title={name} below={total ? texts[artists ? 'artists' : 'albums'](total) : ''}>
           {all && total !== 0 && (
-            <Choice
-              label={texts.show}
-              options={optionsOf(texts.lists)}
-              value={show}
-              onChange={(next) => changeView({ show: next })}
-            />
+            <>
+              {jumpButton}
+              <Choice
+                label={texts.show}
+                options={optionsOf(texts.lists)}
+                value={show}
+                onChange={(next) => changeView({ show: next })}
+              />
+            </>
           )}
         </PageHeader>
       )}

@@ -4,6 +4,7 @@ import { Button } from '@/components/ui/button'
 import { Menu } from '@/components/ui/menu'
 import { Notice } from '@/components/ui/notice'
 import { PageHeader } from '@/components/ui/page'
+import type { Schemas } from '@/lib/api.gen'
 import { screenNames } from '@/lib/texts/common'
 import { listTexts } from '@/lib/texts/library'
 import { wallTexts } from '@/lib/texts/works'
@@ -15,14 +16,16 @@ import { HowToAdd } from '../lists/empty'
 import { ListPage } from '../lists/list-page'
 import { useView } from '../lists/use-view'
 import { useWall } from './use-wall'
+import { PosterOffer, SurpriseButton } from './wall-offers'
 import styles from './works.module.css'
 
 type Kind = 'film' | 'series'
 
 /** The posters of all films or of all series. */
-export function WallPage({ kind }: { kind: Kind }) {
+export function WallPage({ kind, me }: { kind: Kind; me?: Schemas['User'] }) {
   const { view, changeView } = useView()
-  const { list, total } = useWall(wallQueryOf(kind, view))
+  const query = wallQueryOf(kind, view)
+  const { list, total, works, jumpButton, olderServer } = useWall(query)
   const texts = wallTexts[kind]
   const name = kind === 'film' ? screenNames.films : screenNames.series
   const Icon = kind === 'film' ? Clapperboard : Tv
@@ -48,8 +51,22 @@ export function WallPage({ kind }: { kind: Kind }) {
         )
       }
       header={() => (
-        <PageHeader title={name} below={total ? texts.count(total) : ''}>
-          {(filtered || total !== 0) && <WallButtons kind={kind} />}
+        <PageHeader
+          title={name}
+          below={
+            <>
+              {total ? texts.count(total) : ''}
+              {me && <PosterOffer {...{ me, works }} />}
+            </>
+          }
+        >
+          {(filtered || total !== 0) && (
+            <>
+              {jumpButton}
+              <WallButtons {...{ kind, olderServer }} />
+              {works.length > 1 && <SurpriseButton {...{ query, works }} />}
+            </>
+          )}
         </PageHeader>
       )}
     />
@@ -59,11 +76,12 @@ export function WallPage({ kind }: { kind: Kind }) {
 const spanName = (from: number, to?: number) =>
   from === to ? String(from) : wallTexts.decade(from)
 
-function WallButtons({ kind }: { kind: Kind }) {
+function WallButtons({ kind, olderServer }: { kind: Kind; olderServer: boolean }) {
   const { view, changeView } = useView()
   const { genres = [], years = [] } = useQuery(workFiltersQuery(kind)).data ?? {}
   const sort = wallSortOf(view)
   const unwatched = view.watched === 'no'
+  const lacking = olderServer ? [wallTexts.sorts.rating, wallTexts.sorts.length] : []
   return (
     <>
       <Filter
@@ -89,7 +107,9 @@ function WallButtons({ kind }: { kind: Kind }) {
         className={styles.filter}
         look="quiet"
         label={listTexts.sort(wallTexts.sorts[sort])}
-        items={choiceItems(wallTexts.sorts, sort, (next) => changeView({ sort: next }))}
+        items={choiceItems(wallTexts.sorts, sort, (next) => changeView({ sort: next })).filter(
+          ({ label }) => !lacking.includes(label),
+        )}
       >
         <ArrowDownUp size={16} aria-hidden="true" />
         <span className="not-on-phones">{wallTexts.sorts[sort]}</span>
