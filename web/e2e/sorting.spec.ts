@@ -293,6 +293,8 @@ test('the palette runs commands and finds folders; ? lists the keys; single keys
   await press(page, 'Enter')
   await expect(tile(page, 'Lamp').getByRole('img', { name: 'Favourite' })).toBeVisible()
   await press(page, 'g', 'f')
+  await expect(heading(page, 'Favourites')).toBeVisible()
+  await expect(card(page, 'Lamp')).toBeFocused()
   await expect(titles(page)).toHaveText(['Lamp'])
   await press(page, 'f')
   await expect(heading(page, 'No favourites yet')).toBeVisible()

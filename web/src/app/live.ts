@@ -20,6 +20,7 @@ export function useLive() {
     const news: { [K in keyof LiveEvents]: (data: LiveEvents[K]) => void } = {
       file: () => library.onChange(),
       folder: () => library.onChange(),
+      list: () => library.onChange(),
       progress: (progress) => library.onProgress(progress),
       changed: () => library.onChange(),
       session: () => void client.invalidateQueries({ queryKey: ['me'] }),

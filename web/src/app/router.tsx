@@ -63,7 +63,10 @@ const member = createRoute({
   component: Member,
 })
 
-type LibraryScreen = keyof Awaited<ReturnType<typeof loadLibraryScreens>>
+type LibraryScreen = Exclude<
+  keyof Awaited<ReturnType<typeof loadLibraryScreens>>,
+  'loadListScreens'
+>
 const libraryScreen = (name: LibraryScreen) =>
   lazyRouteComponent(() => loadLibraryScreens().catch(away), name)
 
@@ -96,6 +99,40 @@ const folder = createRoute({
   component: libraryScreen('Folder'),
 })
 
+const listScreen = (name: 'Favourites' | 'List' | 'PlaylistFile') =>
+  lazyRouteComponent(
+    () =>
+      loadLibraryScreens()
+        .then((screens) => screens.loadListScreens())
+        .catch(away),
+    name,
+  )
+
+const favourites = createRoute({
+  getParentRoute: () => shell,
+  path: paths.favourites,
+  component: listScreen('Favourites'),
+})
+
+const list = createRoute({
+  getParentRoute: () => shell,
+  path: paths.list,
+  // A collection has a negative id.
+  params: {
+    parse: ({ listId: id }) => ({
+      listId: id.startsWith('-') ? -parseId(id.slice(1)) : parseId(id),
+    }),
+  },
+  component: listScreen('List'),
+})
+
+const playlistFile = createRoute({
+  getParentRoute: () => shell,
+  path: paths.playlistFile,
+  params: { parse: ({ fileId }) => ({ fileId: parseId(fileId) }) },
+  component: listScreen('PlaylistFile'),
+})
+
 const watch = createRoute({
   getParentRoute: () => member,
   path: paths.watch,
@@ -125,7 +162,6 @@ const tree = root.addChildren([
       screen(paths.albumByKey, 'AlbumByKey'),
       screen(paths.photos, 'Photos'),
       screen(paths.recent, 'Recent'),
-      screen(paths.favourites, 'Favourites'),
       screen(paths.search, 'Search'),
       screen(paths.trash, 'Trash'),
       screen(paths.duplicates, 'Duplicates'),
@@ -138,6 +174,9 @@ const tree = root.addChildren([
       screen(paths.people, 'People'),
       screen(paths.server, 'Server'),
       folder,
+      favourites,
+      list,
+      playlistFile,
     ]),
     watch,
   ]),

@@ -15,6 +15,8 @@ export const paths = {
   photos: '/photos',
   recent: '/recent',
   favourites: '/favourites',
+  list: '/favourites/lists/$listId',
+  playlistFile: '/playlist/$fileId',
   search: '/search',
   trash: '/trash',
   duplicates: '/duplicates',
@@ -39,3 +41,5 @@ export const ROOT = 0
 export function folderPath(id: number): string {
   return id === ROOT ? paths.library : paths.folder.replace('$folderId', String(id))
 }
+
+export const listPath = (id: number) => paths.list.replace('$listId', String(id))

@@ -368,11 +368,99 @@ export interface Schemas {
     next: Schemas['File'] | null
     file_ids: Array<number>
   }
+  /** An ordered list of works and files, which belongs to a profile. Nobody can change a collection. */
+  List: {
+    /** 1 = Watch later, 2 = the favourites; negative for a collection. */
+    id: number
+    kind: 'watch_later' | 'favorites' | 'playlist' | 'collection'
+    name: string
+    /** The entries that the user sees. */
+    count: number
+    /** null = the list is not kept at home. */
+    keep_id: number | null
+    /** Only in Lists: posters or thumbnails of up to four of its first entries. */
+    picture_urls?: Array<string>
+    /** Only in Lists, with work_id or file_id. */
+    contains?: boolean
+  }
+  Lists: {
+    lists: Array<Schemas['List']>
+  }
+  ListView: {
+    /** 1 = Watch later, 2 = the favourites; negative for a collection. */
+    id: number
+    kind: 'watch_later' | 'favorites' | 'playlist' | 'collection'
+    name: string
+    /** The entries that the user sees. */
+    count: number
+    /** null = the list is not kept at home. */
+    keep_id: number | null
+    items: Array<Schemas['ListItem']>
+    next_cursor: string | null
+  }
+  /** Either a work or a file. A list has each only once. */
+  ListItem: {
+    /** Among the entries that the user sees, from 0. */
+    position: number
+    title: string
+    work_id: number | null
+    file_id: number | null
+    work: Schemas['Work'] | null
+    file: Schemas['File'] | null
+  }
+  ListQueue: {
+    files: Array<Schemas['File']>
+  }
+  AddList: {
+    name: string
+    /** An .m3u file. The list gets those of its entries that are found. */
+    file_id?: number
+  }
+  RenameList: {
+    name: string
+  }
+  AddListItems:
+    | {
+        work_id: number
+      }
+    | {
+        file_id: number
+      }
+    | {
+        work_ids?: Array<number>
+        file_ids?: Array<number>
+      }
+  /** position is that of the entry afterwards. A higher one than the last means the end. */
+  MoveListItem:
+    | {
+        work_id: number
+        position: number
+      }
+    | {
+        file_id: number
+        position: number
+      }
+  PlaylistFile: {
+    entries: Array<{
+      title: string
+      /** null = not found. */
+      file: Schemas['File'] | null
+    }>
+    /** The file has more than these 5,000 entries. */
+    truncated: boolean
+  }
+  /** Data of the event `list`. The events `file` and `folder` can change what a list shows, too. */
+  ListEvent: {
+    action: 'added' | 'changed' | 'removed'
+    id: number
+  }
   /** Something that a person keeps at home. For an administrator who may not see it, name, file_id, folder_id, series_key and season are null. */
   Keep: {
     id: number
-    kind: 'file' | 'folder' | 'season' | 'series'
-    /** The label of the file, or the name of the folder or of the series. */
+    kind: 'file' | 'folder' | 'season' | 'series' | 'list'
+    /** Only for a list of the current profile. */
+    list_id?: number
+    /** The label of the file, or the name of the folder, the series or the list. */
     name: string | null
     file_id: number | null
     folder_id: number | null
@@ -403,8 +491,11 @@ export interface Schemas {
     /** The bytes of everybody's keeps. */
     used: number
   }
-  /** Exactly one of file_id, folder_id and series_key. */
+  /** Exactly one of file_id, folder_id, series_key and list_id. */
   AddKeep:
+    | {
+        list_id: number
+      }
     | {
         file_id: number
       }
@@ -639,6 +730,10 @@ export interface Schemas {
     media: Schemas['FilmSummary'] | null
     /** The user has watched the film, or all episodes, to the end. */
     watched: boolean
+    /** True if it is among the favourites; otherwise absent. */
+    favorite?: boolean
+    /** True if it is in Watch later; otherwise absent. */
+    watch_later?: boolean
     /** Specials count neither here nor as episodes. */
     seasons: number
     episodes: number
@@ -720,6 +815,10 @@ export interface Schemas {
     media: Schemas['FilmSummary'] | null
     /** The user has watched the film, or all episodes, to the end. */
     watched: boolean
+    /** True if it is among the favourites; otherwise absent. */
+    favorite?: boolean
+    /** True if it is in Watch later; otherwise absent. */
+    watch_later?: boolean
     /** Specials count neither here nor as episodes. */
     seasons: number
     episodes: number
@@ -2346,6 +2445,76 @@ export interface Operations {
     body: Schemas['SetLookupSettings']
     answer: Schemas['LookupSettings']
   }
+  /** List the lists of the current profile. */
+  'GET /api/lists': {
+    path: undefined
+    query: { work_id?: number; file_id?: number }
+    body: undefined
+    answer: Schemas['Lists']
+  }
+  /** Make a playlist, empty or from an .m3u file. */
+  'POST /api/lists': {
+    path: undefined
+    query: undefined
+    body: Schemas['AddList']
+    answer: Schemas['List']
+  }
+  /** Get a list with one page of its entries, in their order. */
+  'GET /api/lists/{id}': {
+    path: { id: number }
+    query: { series_and_albums?: boolean; cursor?: string; limit?: number }
+    body: undefined
+    answer: Schemas['ListView']
+  }
+  /** Rename a playlist. */
+  'PATCH /api/lists/{id}': {
+    path: { id: number }
+    query: undefined
+    body: Schemas['RenameList']
+    answer: Schemas['List']
+  }
+  /** Delete a playlist. Its files stay. */
+  'DELETE /api/lists/{id}': {
+    path: { id: number }
+    query: undefined
+    body: undefined
+    answer: undefined
+  }
+  /** Add works or files at the end of a list. */
+  'POST /api/lists/{id}/items': {
+    path: { id: number }
+    query: undefined
+    body: Schemas['AddListItems']
+    answer: Schemas['Message']
+  }
+  /** Move an entry to another position. */
+  'PATCH /api/lists/{id}/items': {
+    path: { id: number }
+    query: undefined
+    body: Schemas['MoveListItem']
+    answer: undefined
+  }
+  /** Remove a work or a file from a list. */
+  'DELETE /api/lists/{id}/items': {
+    path: { id: number }
+    query: { work_id?: number; file_id?: number }
+    body: undefined
+    answer: undefined
+  }
+  /** Get the files that play for a list, at most 500. */
+  'GET /api/lists/{id}/queue': {
+    path: { id: number }
+    query: { from?: number; shuffle?: boolean }
+    body: undefined
+    answer: Schemas['ListQueue']
+  }
+  /** Read an .m3u or .m3u8 file, and find the files that it names in the library. */
+  'GET /api/files/{id}/entries': {
+    path: { id: number }
+    query: undefined
+    body: undefined
+    answer: Schemas['PlaylistFile']
+  }
   /** List what the user keeps at home, with its progress. */
   'GET /api/keeps': {
     path: undefined
@@ -2353,7 +2522,7 @@ export interface Operations {
     body: undefined
     answer: Schemas['KeepList']
   }
-  /** Keep a file, a folder, a season or a series at home. */
+  /** Keep a file, a folder, a season, a series or a list at home. */
   'POST /api/keeps': {
     path: undefined
     query: undefined
@@ -2808,7 +2977,7 @@ export interface Operations {
     body: Schemas['Unlock']
     answer: Schemas['Unlocked']
   }
-  /** Get the user's events as server-sent events. The ID of an event is the revision. Events: file (FileEvent), folder (FolderEvent), progress (Progress), session (SessionEvent), resync (`{}`: read everything again), beat (`{}`, without an ID, after 15 s without other events). */
+  /** Get the user's events as server-sent events. The ID of an event is the revision. Events: file (FileEvent), folder (FolderEvent), progress (Progress), list (ListEvent), session (SessionEvent), resync (`{}`: read everything again), beat (`{}`, without an ID, after 15 s without other events). */
   'GET /api/events': {
     path: undefined
     query: undefined

@@ -8,6 +8,7 @@ import { poll, type PollOptions } from './polling'
 export interface LiveEvents {
   file: Schemas['FileEvent']
   folder: Schemas['FolderEvent']
+  list: Schemas['ListEvent']
   progress: Schemas['Progress']
   session: Schemas['SessionEvent']
   /** Something may have been missed: read everything anew. */
@@ -28,7 +29,7 @@ export interface LiveOptions {
   onRefused: (why: unknown) => void
 }
 
-const kinds: readonly string[] = ['file', 'folder', 'progress', 'session', 'resync']
+const kinds: readonly string[] = ['file', 'folder', 'list', 'progress', 'session', 'resync']
 
 /** The server says something each 15 s; a stream that is silent for so long is dead. */
 const SILENT_FOR = 40_000

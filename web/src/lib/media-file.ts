@@ -8,6 +8,10 @@ export const titleOf = (file: MediaFile) => file.song?.title ?? file.label
 
 export const isBook = (file: MediaFile | undefined) => file?.work?.book === true
 
+export const isPlaylistFile = (file: MediaFile) => /\.m3u8?$/i.test(file.file_name)
+
+export const isPlayable = (file: MediaFile) => /video|audio/.test(file.file_type)
+
 /** The picture in a song, or else the cover of its album. */
 export const coverOf = (file: MediaFile) => file.thumbnail_url ?? file.work?.cover_url ?? null
 

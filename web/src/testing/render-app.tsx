@@ -9,10 +9,12 @@ import { makeRouter } from '@/app/router'
 import { followViewer } from '@/app/viewer-change'
 // The app loads these screens on demand. On a busy machine that would take longer than a test waits.
 import '@/app/screens/library-screens'
+import '@/app/screens/list-screens'
 import '@/app/screens/login-screen'
 import '@/app/screens/watch-screen'
 import '@/features/auth/components/link-page'
 import '@/features/auth/components/who-is-watching'
+import '@/features/library/components/playlists/add-to-list-dialog'
 import '@/features/settings/components/profiles'
 
 /** The whole app at an address, without the pauses between tries. */

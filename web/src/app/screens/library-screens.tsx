@@ -128,6 +128,9 @@ export function Settings() {
   )
 }
 
+/** An import in the router would split the shared code into more files, which compress less well. */
+export const loadListScreens = () => import('./list-screens')
+
 const ProfileSettings = lazy(async () => ({
   default: (await import('@/features/settings/components/profiles').catch(away)).Profiles,
 }))
@@ -182,7 +185,6 @@ export const Person = () => <PersonPage />
 export const Music = () => <MusicPage />
 export const Photos = () => <AllFilesPage list="photos" />
 export const Recent = () => <AllFilesPage list="recent" />
-export const Favourites = () => <AllFilesPage list="favourites" />
 export const Search = () => <SearchPage />
 
 const toHome = <Navigate to={paths.home} replace />

@@ -42,6 +42,7 @@ export const keepTexts = {
     folder: 'A private folder',
     season: 'A season of a private series',
     series: 'A private series',
+    list: 'A private list',
   },
   forYou: 'for you',
   forPerson: (name: string) => `for ${name}`,

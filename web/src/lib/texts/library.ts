@@ -80,7 +80,8 @@ export const emptyTexts = {
   ownerAdds: (owner: string) => `Files that ${owner} adds appear here.`,
   filtered: 'No file matches these filters',
   favourites: 'No favourites yet',
-  favouritesHint: 'Open the menu of a file and choose “Add to favourites”.',
+  favouritesHint:
+    'Open the menu of a film, a series, an album or a file, and choose “Add to favourites”.',
   photos: 'No photos yet',
   photosHint: 'Drop photos on this page, or send them to the bot.',
   folderGone: 'This folder is not here any more',
@@ -88,6 +89,7 @@ export const emptyTexts = {
 }
 
 export const homeTexts = {
+  watchLater: 'Watch later',
   continueWatching: 'Continue watching',
   nextUp: 'Next up',
   atHomePlays: 'What is at home still plays. Everything else returns with the connection.',
@@ -131,6 +133,7 @@ export const commandTexts = {
   play: 'Play',
   select: 'Select',
   favourite: 'Add to favourites',
+  addToList: 'Add to list…',
   unfavourite: 'Remove from favourites',
   watched: 'Mark as watched',
   unwatched: 'Mark as not watched',

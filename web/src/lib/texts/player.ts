@@ -31,6 +31,7 @@ export const playerTexts = {
   percent: (percent: number) => `${percent} %`,
 
   previous: 'Previous',
+  nextInList: 'Next in the list',
   nextEpisode: 'Next episode',
   nextChapter: 'Next chapter',
   nextSong: 'Next song',

@@ -110,7 +110,7 @@ function unlessGone(error: unknown): void {
   if (!isNotFound(error)) throw error
 }
 
-function batches(ids: number[]): number[][] {
+export function batches(ids: number[]): number[][] {
   return Array.from({ length: Math.ceil(ids.length / BATCH) }, (_, i) =>
     ids.slice(i * BATCH, (i + 1) * BATCH),
   )

@@ -27,11 +27,11 @@ function situationOf(items: Item[]): Situation {
 test.each([
   [
     'an own film',
-    'open tracks favourite watched keep rename move regroup public-link copy-link vlc stream-link download details delete',
+    'open tracks favourite add-to-list watched keep rename move regroup public-link copy-link vlc stream-link download details delete',
   ],
   [
     'a film of another person',
-    'open tracks favourite watched keep copy-link vlc stream-link download details',
+    'open tracks favourite add-to-list watched keep copy-link vlc stream-link download details',
   ],
   ['an own folder', 'open keep rename move share public-link copy-link vlc download delete'],
   ['a folder that was shared with me', 'open keep copy-link vlc download leave'],
@@ -47,7 +47,7 @@ test('a login that can only watch has no command that changes the library', () =
     available({ ...situationOf(items), watchOnly: true }).map((one) => one.id),
   )
   expect([...new Set(ids)].filter((id) => !id.startsWith('go-')).join(' ')).toBe(
-    'open tracks favourite watched copy-link vlc stream-link download details palette help unfavourite unwatched',
+    'open tracks favourite add-to-list watched copy-link vlc stream-link download details palette help unfavourite unwatched',
   )
   expect(ids).not.toContain('go-trash')
 })

@@ -18,6 +18,7 @@ import {
   Info,
   Link2,
   ListEnd,
+  ListPlus,
   ListStart,
   ListX,
   PencilLine,
@@ -45,15 +46,18 @@ import {
   parentOf,
 } from './item'
 import { findKeep, isKept, keepableOf } from './keeps'
+import { listedAs, seriesOrAlbumOf } from './lists'
 import { idsOf, onlyFile, onlyItem, type Target } from './target'
 
 const filesOf = (target: Target) =>
   target.items.flatMap((item) => (item.type === 'file' ? [item.file] : []))
 const allOwn = (target: Target, me: number) => target.items.every((item) => isOwn(item, me))
 const hasOnlyFiles = (target: Target) => filesOf(target).length === target.items.length
-const canBeFavourite = (target: Target) => target.items.every(fileOf)
+const canBeFavourite = (target: Target) =>
+  target.items.every((item) => fileOf(item) ?? seriesOrAlbumOf(item))
 const allFavourites = (target: Target) =>
-  target.unloaded.length === 0 && target.items.every((item) => fileOf(item)?.favorite)
+  target.unloaded.length === 0 &&
+  target.items.every((item) => (fileOf(item) ?? seriesOrAlbumOf(item))?.favorite)
 
 const hasOnly = (kind: 'audio' | 'video', target: Target) =>
   target.unloaded.length === 0 &&
@@ -185,6 +189,15 @@ export const itemCommands: InGroup[] = [
     when: onTarget(
       (target) => canBeFavourite(target) && allFavourites(target),
       (target, actions) => actions.mark(target, { favorite: false }),
+    ),
+  },
+  {
+    id: 'add-to-list',
+    label: texts.addToList,
+    icon: ListPlus,
+    when: onTarget(
+      (target) => target.items.every(listedAs),
+      (target, actions) => actions.ask({ ask: 'list', target }),
     ),
   },
   {

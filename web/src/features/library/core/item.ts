@@ -1,6 +1,6 @@
 import { folderPath, paths, ROOT } from '@/config/paths'
 import type { Schemas } from '@/lib/api.gen'
-import type { Folder, MediaFile } from '@/lib/media-file'
+import { type Folder, isPlaylistFile, type MediaFile } from '@/lib/media-file'
 import { hasWords, wordsOf } from '@/lib/words'
 import { ENDINGS } from './endings.gen'
 import { artistAddress, artistOf, titleOfWork, type Work, workAddress } from './work'
@@ -80,7 +80,10 @@ export function nameOf(item: Item): string {
 
 /** Returns the address of the screen that shows the item. */
 export function addressOf(item: Item): string {
-  if (item.type === 'file') return paths.watch.replace('$fileId', String(item.file.id))
+  if (item.type === 'file') {
+    const path = isPlaylistFile(item.file) ? paths.playlistFile : paths.watch
+    return path.replace('$fileId', String(item.file.id))
+  }
   if (item.type === 'folder') return item.film ? workAddress(item.film) : folderPath(item.folder.id)
   if (item.type === 'work') return (item.artist ? artistAddress : workAddress)(item.work)
   return paths.seriesByKey.replace('$key', encodeURIComponent(item.series.key))

@@ -11,7 +11,8 @@ export function keepableOf(item: Item): Keepable | undefined {
 }
 
 /** Returns what a keep names, to make it again. */
-export function keepableIn({ file_id, folder_id, series_key, season }: Keep): Keepable {
+export function keepableIn({ file_id, folder_id, series_key, season, list_id }: Keep): Keepable {
+  if (list_id !== undefined) return { list_id }
   if (file_id !== null) return { file_id }
   if (folder_id !== null) return { folder_id }
   return { series_key: series_key ?? '', season: season ?? undefined }

@@ -7,7 +7,7 @@ import type { Work } from './work'
 /** A dialog that is open. */
 export type Question =
   | { ask: 'rename'; item: Item }
-  | { ask: 'move' | 'delete'; target: Target }
+  | { ask: 'move' | 'delete' | 'list'; target: Target }
   /** Files that move into another person's folder become theirs. */
   | { ask: 'give'; target: Target; to: Folder }
   | { ask: 'new-folder'; parent: number }

@@ -17,7 +17,8 @@ import { useCountdown } from './use-countdown'
 
 /** What follows a film: the next episode after a countdown, or the way back. `held` stops the countdown. */
 export function FilmEnd({ held, onLeave }: { held: boolean; onLeave: () => void }) {
-  const { next } = useStore(player.film)
+  const { next, listed } = useStore(player.film)
+  const label = listed ? texts.nextInList : texts.nextEpisode
   const [cancelled, setCancelled] = useState(false)
   // The question stays until it is answered, also after another key.
   const [alone] = useState(() => unattended.get())
@@ -34,7 +35,7 @@ export function FilmEnd({ held, onLeave }: { held: boolean; onLeave: () => void 
     <section
       ref={ref}
       className={styles.end}
-      aria-label={asks ? texts.stillWatching : next ? texts.nextEpisode : texts.finished}
+      aria-label={asks ? texts.stillWatching : next ? label : texts.finished}
     >
       {next && (
         <div className={styles.poster}>
@@ -51,9 +52,7 @@ export function FilmEnd({ held, onLeave }: { held: boolean; onLeave: () => void 
         <bdi>{asks ? texts.stillWatching : (name ?? texts.finished)}</bdi>
       </h2>
       {next && (
-        <p role="timer">
-          {counting ? texts.startsIn(left) : asks ? <bdi>{name}</bdi> : texts.nextEpisode}
-        </p>
+        <p role="timer">{counting ? texts.startsIn(left) : asks ? <bdi>{name}</bdi> : label}</p>
       )}
       <Buttons>
         {next && (

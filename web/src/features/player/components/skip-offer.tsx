@@ -6,6 +6,7 @@ import { classes } from '@/lib/classes'
 import { titleInWork } from '@/lib/episodes'
 import { useStore } from '@/lib/store'
 import { playerTexts as texts } from '@/lib/texts/player'
+import { headingOf } from '../core/episodes'
 import { hasSceneAfter, isClosing, type Skip, skipAt } from '../core/skips'
 import { player } from '../engine/player'
 import styles from './skip-offer.module.css'
@@ -26,6 +27,7 @@ function Offer({ skip, onDecline }: { skip: Skip; onDecline: () => void }) {
   const { time, duration, playing, opened } = useStore(player.state)
   const film = useStore(player.film)
   const next = opened && isClosing([skip], time, duration) ? film.next : undefined
+  const label = film.listed ? texts.nextInList : texts.nextEpisode
   const leaves = next !== undefined && !hasSceneAfter(skip, duration)
   const left = useCountdown(leaves && playing)
 
@@ -51,7 +53,7 @@ function Offer({ skip, onDecline }: { skip: Skip; onDecline: () => void }) {
   return (
     <section
       className={classes(styles.offer, styles.card)}
-      aria-label={texts.nextEpisode}
+      aria-label={label}
       data-offer
       data-covers
       onKeyDown={(event) => {
@@ -60,9 +62,9 @@ function Offer({ skip, onDecline }: { skip: Skip; onDecline: () => void }) {
         onDecline()
       }}
     >
-      <p role="timer">{left === undefined ? texts.nextEpisode : texts.startsIn(left)}</p>
+      <p role="timer">{left === undefined ? label : texts.startsIn(left)}</p>
       <h2>
-        <bdi>{titleInWork(next)}</bdi>
+        <bdi>{film.listed ? headingOf(next) : titleInWork(next)}</bdi>
       </h2>
       <Buttons>
         <Button {...(leaves ? first : {})} onClick={() => player.next()}>

@@ -1,12 +1,12 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
-import { Link, useNavigate } from '@tanstack/react-router'
+import { Link, Navigate, useNavigate } from '@tanstack/react-router'
 import { FileX, LoaderCircle } from 'lucide-react'
 import { type ReactNode, useEffect, useEffectEvent, useLayoutEffect, useState } from 'react'
 import { buttonClass } from '@/components/ui/button'
 import { ErrorNotice, Notice } from '@/components/ui/notice'
 import { paths, ROOT } from '@/config/paths'
 import { isNotFound } from '@/lib/api-error'
-import type { MediaFile } from '@/lib/media-file'
+import { isPlaylistFile, type MediaFile } from '@/lib/media-file'
 import { useStore } from '@/lib/store'
 import { playerTexts } from '@/lib/texts/player'
 import { useDelayed } from '@/lib/use-delayed'
@@ -90,6 +90,8 @@ export function WatchPage({ id, startAt }: WatchPageProps) {
         )}
       </Waiting>
     )
+  if (isPlaylistFile(fresh))
+    return <Navigate to={paths.playlistFile} params={{ fileId: id }} replace />
   return <DocumentStage key={id} file={fresh} />
 }
 

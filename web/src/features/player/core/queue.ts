@@ -13,6 +13,8 @@ export interface Queue {
   /** Given while the songs are shuffled: their order before. */
   unshuffled?: Queued[]
   repeat: 'off' | 'all' | 'one'
+  /** Given while a list plays: its files after these songs, or after the present film. */
+  rest?: MediaFile[]
 }
 
 export const NO_QUEUE: Queue = { songs: [], at: 0, repeat: 'off' }
@@ -63,17 +65,27 @@ export function withoutSong(queue: Queue, place: number): Queue {
 
 /** Shuffles the songs, or restores their order. The present song plays on. */
 export function toggleShuffle(queue: Queue, random: () => number): Queue {
-  const { songs, unshuffled, repeat } = queue
+  const { songs, unshuffled, ...same } = queue
   const present = songs[queue.at]
   if (present === undefined) return queue
-  if (unshuffled) return { songs: unshuffled, at: unshuffled.indexOf(present), repeat }
+  if (unshuffled) return { ...same, songs: unshuffled, at: unshuffled.indexOf(present) }
   const others = songs
     .filter((song) => song !== present)
     .map((song) => ({ song, rank: random() }))
     .sort((a, b) => a.rank - b.rank)
-  return { songs: [present, ...others.map(({ song }) => song)], at: 0, unshuffled: songs, repeat }
+  return { ...same, songs: [present, ...others.map(({ song }) => song)], at: 0, unshuffled: songs }
 }
 
 export function nextRepeat(queue: Queue): Queue {
   return { ...queue, repeat: ({ off: 'all', all: 'one', one: 'off' } as const)[queue.repeat] }
+}
+
+/** Splits a list at a place: into the songs around it, which are none for a film, and the files after them. */
+export function splitList(files: MediaFile[], at: number) {
+  const isSong = (place: number) => files[place]?.file_type === 'audio'
+  if (!isSong(at)) return { songs: [], at: 0, rest: files.slice(at + 1) }
+  let [start, end] = [at, at + 1]
+  while (isSong(start - 1) && at - start < LONGEST / 2) start--
+  while (isSong(end) && end - start < LONGEST) end++
+  return { songs: files.slice(start, end), at: at - start, rest: files.slice(end) }
 }

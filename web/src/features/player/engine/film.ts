@@ -30,6 +30,8 @@ export interface FilmState extends LadderState, SubtitleState {
   audioTracks: AudioTrack[]
   audio?: AudioTrack
   next?: MediaFile
+  /** A list decides what is next. */
+  listed?: boolean
   skips: Skip[]
   /** While they are unknown, the player does nothing by itself. */
   settings?: Omit<Schemas['PlaybackSettings'], 'can_change_autoplay'>
@@ -68,6 +70,8 @@ export class Film {
     private readonly file: MediaFile,
     media: HTMLMediaElement,
     readonly store: Store<FilmState>,
+    /** Given while a list plays: its files after this one. */
+    rest?: MediaFile[],
   ) {
     const { signal } = this.ended
     store.set(NO_FILM)
@@ -88,10 +92,15 @@ export class Film {
     const chosen = this.ladder.planned.then((plan) =>
       plan?.probe === 'done' ? this.wishFolderAudio(plan) : tracks,
     )
-    persist(() => call('GET /api/files/{id}/next', { path: { id: file.id }, signal }), signal).then(
-      (next) => this.change({ next: next ?? undefined }),
-      () => undefined,
-    )
+    if (rest) this.change({ next: rest[0], listed: true })
+    else
+      persist(
+        () => call('GET /api/files/{id}/next', { path: { id: file.id }, signal }),
+        signal,
+      ).then(
+        (next) => this.change({ next: next ?? undefined }),
+        () => undefined,
+      )
     persist(() => call('GET /api/playback-settings', { signal }), signal).then(
       (settings) => this.change({ settings }),
       // An older leader refuses the request, and has autoplay for everybody.

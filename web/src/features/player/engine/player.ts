@@ -15,6 +15,7 @@ import {
   placeAfter,
   type Queue,
   queueOf,
+  splitList,
   toggleShuffle,
   withSongs,
 } from '../core/queue'
@@ -48,7 +49,7 @@ const RESTART_AFTER = 3
 /** The next episode is prepared when this part of a film has played. */
 const PREPARE_AT = 0.85
 
-/** Plays one film or one queue of songs. It lives outside React, so that it continues when its screen is left. */
+/** Plays a film, a queue of songs or a list of both. It lives outside React, so that it continues when its screen is left. */
 class Player {
   readonly current = new Store<Loaded | undefined>(undefined)
   readonly state = new Store(startOf(null, 0))
@@ -71,11 +72,12 @@ class Player {
 
   /** Plays a file that a person has opened. Without `startAt`, one that plays already just continues. */
   open(file: MediaFile, startAt?: number): void {
-    if (this.current.get()?.file.id === file.id && startAt === undefined && !this.isOver()) return
+    const same = this.current.get()?.file.id === file.id
+    if (same && startAt === undefined && !this.isOver()) return
     const valid = startAt !== undefined && startAt < (file.duration ?? Infinity)
     const queue =
       file.file_type === 'audio' ? queueOf([file], 0, this.queue.get().repeat) : NO_QUEUE
-    this.queue.set(queue)
+    if (!same || !this.queue.get().rest) this.queue.set(queue)
     this.play(file, valid ? startAt : file.start_at, true)
     if (queue === NO_QUEUE) return
     songsAround(file, AbortSignal.timeout(30_000)).then(
@@ -98,6 +100,20 @@ class Player {
     )
     this.queue.set(at === undefined ? toggleShuffle(queue, Math.random) : queue)
     this.jumpTo(this.queue.get().at)
+  }
+
+  /** Plays films and songs one after the other. Songs that follow each other form the queue. */
+  playList(files: MediaFile[], from: number): void {
+    const file = files[from]
+    if (file === undefined) return
+    const { songs, at, rest } = splitList(files, from)
+    this.places.clear()
+    this.queue.set({
+      ...queueOf(songs, at, rest.length > 0 ? 'off' : this.queue.get().repeat),
+      rest,
+    })
+    this.play(file, file.start_at)
+    this.onAdvance?.(file)
   }
 
   addSongs(songs: MediaFile[], where: 'next' | 'last'): void {
@@ -127,9 +143,11 @@ class Player {
   next(): void {
     const { next } = this.film.get()
     const chapter = this.chapterStart(1)
+    const song = placeAfter(this.queue.get(), 1)
     if (chapter !== undefined) this.seek(chapter)
-    else if (next === undefined) this.jumpTo(placeAfter(this.queue.get(), 1))
-    else this.playEpisode(next)
+    else if (next) this.playEpisode(next)
+    else if (song === undefined) this.playList(this.queue.get().rest ?? [], 0)
+    else this.jumpTo(song)
   }
 
   /** Changes to another episode. The present one counts as watched if its credits have begun. */
@@ -137,8 +155,14 @@ class Player {
     const { time, duration } = this.state.get()
     if (isClosing(this.film.get().skips, time, duration))
       this.current.get()?.engine.send({ type: 'ended' })
-    this.play(file, file.start_at)
-    this.onAdvance?.(file)
+    const { rest = [] } = this.queue.get()
+    const place = rest.findIndex(({ id }) => id === file.id)
+    if (place >= 0) this.playList([file, ...rest.slice(place + 1)], 0)
+    else {
+      this.queue.set(NO_QUEUE)
+      this.play(file, file.start_at)
+      this.onAdvance?.(file)
+    }
   }
 
   previous(): void {
@@ -244,7 +268,7 @@ class Player {
     const video = file.file_type === 'video'
     const media = kept ?? makeElement(video ? 'video' : 'audio')
     media.setAttribute('aria-label', file.file_name)
-    const film = video ? new Film(file, media, this.film) : undefined
+    const film = video ? new Film(file, media, this.film, this.queue.get().rest) : undefined
     const onState = (state: Playback) => {
       if (this.current.get()?.engine === engine) this.onState(state, file, film)
     }
@@ -288,6 +312,7 @@ class Player {
     const at = following(this.queue.get())
     const next = this.queue.get().songs[at ?? -1]
     if (ended && next) this.jumpTo(at, this.placeIn(next.file, true))
+    else if (ended && !sleeps) this.playList(this.queue.get().rest ?? [], 0)
     if (sleeps && this.state.get().playing) this.toggle()
   }
 
@@ -309,9 +334,11 @@ class Player {
   private skipBrokenSong(): void {
     const queue = this.queue.get()
     const [song, next] = [queue.songs[queue.at], placeAfter(queue, 1)]
-    if (song === undefined || next === undefined || ++this.failures >= queue.songs.length) return
+    const stops = next === undefined ? !queue.rest?.length : ++this.failures >= queue.songs.length
+    if (song === undefined || stops) return
     toast({ text: playerTexts.skipped(titleOf(song.file)), failure: true })
-    this.jumpTo(next)
+    if (next === undefined) this.playList(queue.rest ?? [], 0)
+    else this.jumpTo(next)
   }
 
   private loadAhead(): void {

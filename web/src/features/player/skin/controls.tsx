@@ -171,13 +171,17 @@ export function PreviousButton() {
 
 /** It is missing if nothing follows. */
 export function NextButton() {
-  const { next } = useStore(player.film)
+  const { next, listed } = useStore(player.film)
   const queue = useStore(player.queue)
   const hasChapter = useStore(player.chapters).length > 0 && player.chapterStart(1) !== undefined
-  if (next === undefined && placeAfter(queue, 1) === undefined && !hasChapter) return null
+  const hasAudio = hasChapter || placeAfter(queue, 1) !== undefined
+  if (next === undefined && !hasAudio && !queue.rest?.length) return null
   const inAudio = isBook(queue.songs[queue.at]?.file) ? texts.nextChapter : texts.nextSong
   return (
-    <IconButton label={next ? texts.nextEpisode : inAudio} onClick={() => player.next()}>
+    <IconButton
+      label={hasAudio ? inAudio : next && !listed ? texts.nextEpisode : texts.nextInList}
+      onClick={() => player.next()}
+    >
       <SkipForward size={21} />
     </IconButton>
   )

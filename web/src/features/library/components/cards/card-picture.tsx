@@ -32,11 +32,13 @@ export function CardPicture({ item, small = false, plain = false, label }: CardP
       <div className={card.frame} data-round={item.artist}>
         <WorkPoster work={work} />
         {film?.kept && <HomeBadge item={item} />}
-        {work.kind !== 'album' && (
+        {work.kind === 'album' ? (
+          <Marks favourite={!item.artist && work.favorite} />
+        ) : (
           <Marks
             watched={work.watched && !film?.start_at ? 1 : part}
             completed={work.watched}
-            favourite={film?.favorite}
+            favourite={(film ?? work).favorite}
           />
         )}
       </div>

@@ -2,7 +2,7 @@ import { Link } from '@tanstack/react-router'
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { type ComponentProps, type ReactNode, useId, useRef, useState } from 'react'
 import { IconButton } from '@/components/ui/button'
-import type { paths } from '@/config/paths'
+import { paths } from '@/config/paths'
 import { homeTexts } from '@/lib/texts/library'
 import type { Entry } from '../../core/item'
 import type { View } from '../../core/view'
@@ -14,6 +14,8 @@ interface CardRowProps {
   entries: Entry[]
   /** The screen that shows all of them. */
   all?: (typeof paths)['recent' | 'library' | 'favourites' | 'films' | 'series' | 'music']
+  /** The id of the list that has all of them. */
+  listId?: number
   /** The filters of that screen. */
   view?: View
   /** The words of a search, which are marked in the titles. */
@@ -21,11 +23,17 @@ interface CardRowProps {
 }
 
 /** A row of cards that scrolls sideways. An empty one is not shown. */
-export function CardRow({ title, entries, all, view, words }: CardRowProps) {
+export function CardRow({ title, entries, all, listId, view, words }: CardRowProps) {
   const id = useId()
   const list = useRef<HTMLUListElement>(null)
   const [active, setActive] = useState(0)
   if (entries.length === 0) return null
+  const hasWorks = entries.some(({ item }) => item.type === 'work')
+  const toAll = {
+    'aria-label': homeTexts.allOf(title),
+    className: styles.all,
+    children: homeTexts.all,
+  }
   const scroll = (pages: number) =>
     list.current?.scrollBy({ left: pages * 0.8 * list.current.clientWidth, behavior: 'smooth' })
 
@@ -44,16 +52,13 @@ export function CardRow({ title, entries, all, view, words }: CardRowProps) {
             </IconButton>
           </span>
         )}
-        {all && (
-          <Link to={all} search={view} aria-label={homeTexts.allOf(title)} className={styles.all}>
-            {homeTexts.all}
-          </Link>
-        )}
+        {all && <Link to={all} search={view} {...toAll} />}
+        {listId !== undefined && <Link to={paths.list} params={{ listId }} {...toAll} />}
       </div>
       <ul
         ref={list}
         className={styles.cards}
-        data-works={entries[0]?.item.type === 'work' || undefined}
+        data-works={hasWorks || undefined}
         onFocus={({ target }) => setActive(Number(target.closest('li')?.dataset.index ?? 0))}
       >
         {entries.map((entry, i) => (
@@ -61,6 +66,7 @@ export function CardRow({ title, entries, all, view, words }: CardRowProps) {
             key={entry.key}
             name={`${title} ${entry.key}`}
             entry={entry}
+            shape={hasWorks && entry.item.type === 'file' ? 'poster' : undefined}
             words={words}
             index={i}
             count={entries.length}

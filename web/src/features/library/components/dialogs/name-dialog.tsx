@@ -12,6 +12,8 @@ interface NameDialogProps {
   name: string
   /** Only the part of the name before its ending is selected. */
   hasEnding?: boolean
+  /** The name is only a suggestion, so it is submitted unchanged too. */
+  suggested?: boolean
   busy?: boolean
   error?: Error | null
   onSubmit: (name: string) => void
@@ -27,7 +29,7 @@ export function NameDialog(props: NameDialogProps) {
       title={title}
       onClose={onClose}
       onSubmit={() => {
-        if (value.trim() === name) onClose()
+        if (value.trim() === name && !props.suggested) onClose()
         else if (!busy) onSubmit(value.trim())
       }}
       actions={

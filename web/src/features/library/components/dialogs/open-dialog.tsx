@@ -1,3 +1,5 @@
+import { lazy, Suspense } from 'react'
+import { unreachable } from '@/lib/api-error'
 import { useStore } from '@/lib/store'
 import { commandTexts, dialogTexts as texts, toastTexts } from '@/lib/texts/library'
 import { useAddFolder } from '../../api/add-folder'
@@ -17,6 +19,13 @@ import { MoveDialog } from './move-dialog'
 import { NameDialog } from './name-dialog'
 import { ShareDialog } from './share-dialog'
 import { TracksDialog } from './tracks-dialog'
+
+const AddToListDialog = lazy(() =>
+  import('../playlists/add-to-list-dialog').then(
+    (loaded) => ({ default: loaded.AddToListDialog }),
+    () => Promise.reject(unreachable()),
+  ),
+)
 
 /** The dialog that is open, if any. */
 export function OpenDialog() {
@@ -71,6 +80,12 @@ export function OpenDialog() {
     }
     case 'move':
       return <MoveDialog target={question.target} onClose={onClose} />
+    case 'list':
+      return (
+        <Suspense>
+          <AddToListDialog target={question.target} onClose={onClose} />
+        </Suspense>
+      )
     case 'delete':
       return <DeleteDialog target={question.target} onClose={onClose} />
     case 'new-folder':

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { File, Folder, HardDrive, House, Tv } from 'lucide-react'
+import { File, Folder, HardDrive, House, ListVideo, Tv } from 'lucide-react'
 import { useState } from 'react'
 import { Answered } from '@/components/ui/answered'
 import { Button, buttonClass } from '@/components/ui/button'
@@ -20,7 +20,7 @@ import { useTools } from '../tools/tools'
 import { KeepMeter } from './keep-meter'
 import { LimitDialog } from './limit-dialog'
 
-const icons = { file: File, folder: Folder, season: Tv, series: Tv }
+const icons = { file: File, folder: Folder, season: Tv, series: Tv, list: ListVideo }
 
 /** What is kept at home and for whom, with the room that it takes. */
 export function KeepList({ admin }: { admin: boolean }) {

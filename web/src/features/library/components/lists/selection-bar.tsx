@@ -11,6 +11,7 @@ const SHOWN = [
   'queue',
   'favourite',
   'unfavourite',
+  'add-to-list',
   'watched',
   'unwatched',
   'move',

@@ -1,5 +1,5 @@
 import { Link } from '@tanstack/react-router'
-import { Ellipsis, ListEnd, Play, Shuffle } from 'lucide-react'
+import { Ellipsis, ListEnd, ListPlus, Play, Shuffle } from 'lucide-react'
 import { Button, IconButton } from '@/components/ui/button'
 import { Meter } from '@/components/ui/meter'
 import { Buttons, Page } from '@/components/ui/page'
@@ -10,12 +10,13 @@ import { cardTexts, commandTexts, musicTexts as texts } from '@/lib/texts/librar
 import { workTexts } from '@/lib/texts/works'
 import { usePendingChanges } from '../../api/changes'
 import { filesAfter } from '../../core/change'
-import { fileEntry } from '../../core/item'
+import { fileEntry, workEntry } from '../../core/item'
 import { artistOf, lengthOf, titleOfWork, type WorkDetails } from '../../core/work'
 import { RowTitle } from '../cards/card-row'
 import { Loaded, type Source } from '../lists/loaded'
 import { useTools } from '../tools/tools'
 import { PosterBanner } from '../works/banner'
+import { FavouriteButton } from '../works/work-menu'
 import styles from '../works/works.module.css'
 
 interface AlbumPageProps {
@@ -110,6 +111,16 @@ export function AlbumPage({ album, source, playing }: AlbumPageProps) {
             <ListEnd size={18} aria-hidden="true" />
             <span>{commandTexts.addToQueue}</span>
           </Button>
+          <FavouriteButton work={album} />
+          <IconButton
+            label={commandTexts.addToList}
+            className={styles.round}
+            onClick={() =>
+              tools.ask({ ask: 'list', target: { items: [workEntry(album).item], unloaded: [] } })
+            }
+          >
+            <ListPlus size={20} aria-hidden="true" />
+          </IconButton>
         </Buttons>
       </PosterBanner>
       <Loaded sources={[source]}>

@@ -1,14 +1,16 @@
 import { Heart, Images } from 'lucide-react'
+import type { ReactNode } from 'react'
 import { Notice } from '@/components/ui/notice'
 import { ROOT } from '@/config/paths'
 import { screenNames } from '@/lib/texts/common'
-import { emptyTexts } from '@/lib/texts/library'
+import { emptyTexts, listTexts } from '@/lib/texts/library'
 import type { Entry } from '../../core/item'
 import type { FileQuery } from '@/lib/neighbours'
 import { isFiltered, queryOf } from '../../core/view'
 import { EmptyFolder, HowToAdd, NothingMatches } from '../lists/empty'
 import { ListHeader } from '../lists/list-header'
 import { ListPage } from '../lists/list-page'
+import type { Source } from '../lists/loaded'
 import { useStable } from '../lists/use-stable'
 import { useView } from '../lists/use-view'
 
@@ -36,8 +38,18 @@ const LISTS = {
   },
 } as const
 
+interface AllFilesPageProps {
+  list: keyof typeof LISTS
+  /** Draws what stands between the title and so many files. */
+  above?: (files: number) => ReactNode
+  /** The queries that `above` shows. */
+  sources?: Source[]
+  /** So many items of `above` count with the files. */
+  others?: number
+}
+
 /** The files of all folders: all of them, the favourites or the photos. */
-export function AllFilesPage({ list }: { list: keyof typeof LISTS }) {
+export function AllFilesPage({ list, above, sources = [], others = 0 }: AllFilesPageProps) {
   const { view } = useView()
   const { only, usualSort, empty } = LISTS[list]
   const name = screenNames[list]
@@ -50,13 +62,20 @@ export function AllFilesPage({ list }: { list: keyof typeof LISTS }) {
   })
   return (
     <ListPage
-      {...{ name, query }}
+      {...{ name, query, sources }}
       shape={list === 'photos' ? 'photo' : undefined}
-      sources={[]}
       leading={NONE}
-      empty={isFiltered(view) ? <NothingMatches /> : empty}
-      header={(count) => (
-        <ListHeader title={name} below={count} usualSort={usualSort} fixed={only} />
+      empty={isFiltered(view) ? <NothingMatches /> : others === 0 && empty}
+      header={(count, files) => (
+        <>
+          <ListHeader
+            title={name}
+            below={others > 0 ? listTexts.count(files + others) : count}
+            usualSort={usualSort}
+            fixed={only}
+          />
+          {above?.(files)}
+        </>
       )}
     />
   )

@@ -7,11 +7,13 @@ import { homeTexts as texts } from '@/lib/texts/library'
 import { usePendingChanges } from '../../api/changes'
 import { filesQuery } from '../../api/files'
 import { homeQuery } from '../../api/home'
+import { listRowQuery } from '../../api/lists'
 import { storageQuery } from '../../api/storage'
 import { newWorksQuery } from '../../api/works'
 import { filesAfter, foldersAfter, offersAfter } from '../../core/change'
 import { fileEntries, offerEntries, ROW_LENGTH } from '../../core/home-rows'
 import { folderEntry, isReceived, workEntry } from '../../core/item'
+import { listEntries, WATCH_LATER } from '../../core/lists'
 import { childrenOf } from '../../core/tree'
 import { queryOf } from '../../core/view'
 import { CardRow, ShortRows } from '../cards/card-row'
@@ -33,13 +35,14 @@ const favouritesQuery = filesQuery({
 export function HomePage({ admin }: { admin: boolean }) {
   const home = useQuery(homeQuery)
   const favourites = useQuery(favouritesQuery)
+  const later = useQuery(listRowQuery(WATCH_LATER, { limit: ROW_LENGTH }))
   const films = useQuery(newWorksQuery('film'))
   const series = useQuery(newWorksQuery('series'))
   const albums = useQuery(newWorksQuery('album'))
   const changes = usePendingChanges()
   const scanning = useChannels().filter(isScanning)
   const lost = useQuery(storageQuery).data?.channel_lost
-  const sources = [home, favourites, films, series, albums]
+  const sources = [home, favourites, later, films, series, albums]
 
   const started = offersAfter(home.data?.continue_watching ?? [], changes)
   const nextUp = offersAfter(home.data?.next_up ?? [], changes)
@@ -51,6 +54,7 @@ export function HomePage({ admin }: { admin: boolean }) {
   const rows: Parameters<typeof CardRow>[0][] = [
     { title: texts.continueWatching, entries: offerEntries(started, 'started') },
     { title: texts.nextUp, entries: offerEntries(nextUp, 'next') },
+    { title: texts.watchLater, entries: listEntries(later.data ?? []), listId: WATCH_LATER },
     {
       title: texts.films,
       entries: films.data?.map(workEntry) ?? [],
@@ -95,8 +99,8 @@ export function HomePage({ admin }: { admin: boolean }) {
         <ChannelNotice channels={scanning} />
         {featured && <Featured work={featured} />}
         <ShortRows>{drawn.slice(0, 2)}</ShortRows>
-        <ShortRows>{drawn.slice(2, 5)}</ShortRows>
-        {drawn.slice(5)}
+        <ShortRows>{drawn.slice(2, 6)}</ShortRows>
+        {drawn.slice(6)}
         {rows.every((row) => row.entries.length === 0) && <EmptyFolder />}
       </Loaded>
     </Page>

@@ -20,6 +20,7 @@ import { applyChange } from '../../api/changes'
 import { downloadAll } from '../../api/download-all'
 import { foldersQuery } from '../../api/folders'
 import { removeKeep } from '../../api/keeps'
+import { markFavouriteWorks } from '../../api/lists'
 import { trashDaysQuery } from '../../api/trash'
 import { workQuery } from '../../api/works'
 import { sendFileAgain } from '../../api/storage'
@@ -27,6 +28,7 @@ import type { Change } from '../../core/change'
 import type { Actions, List, Situation } from '../../core/command'
 import { type Entry, isReceived, type Item, keepEnding, type Offer } from '../../core/item'
 import { keepableIn, keepName } from '../../core/keeps'
+import { seriesOrAlbumOf } from '../../core/lists'
 import type { Question } from '../../core/question'
 import { describe, type Ids, idsOf, onlyFile, originOf, type Target } from '../../core/target'
 import { folderById } from '../../core/tree'
@@ -36,6 +38,8 @@ import { MAIN_ROLES, withRole } from '../../core/work'
 export interface MusicPlayer {
   /** Replaces the queue. Without `at`, the songs are shuffled. */
   playSongs: (songs: MediaFile[], at?: number) => void
+  /** Plays films and songs one after the other, from the place `at`. */
+  playList: (files: MediaFile[], at: number) => void
   addSongs: (songs: MediaFile[], where: 'next' | 'last') => void
 }
 
@@ -164,7 +168,16 @@ export class Tools implements Actions {
   mark(target: Target, marks: { favorite?: boolean; watched?: boolean }): void {
     // A mark may take the files out of a filtered list.
     this.list.get()?.selectNone()
-    this.withFiles(target, (all) => this.change({ do: 'mark', ...marks, ...idsOf(all) }))
+    // A series or an album is a favourite itself, and its files are not.
+    const { favorite } = marks
+    const items = target.items.filter((item) => favorite === undefined || !seriesOrAlbumOf(item))
+    const works = target.items.flatMap((item) => seriesOrAlbumOf(item)?.id ?? [])
+    if (favorite !== undefined && works.length > 0)
+      markFavouriteWorks(this.client, works, favorite).catch(toastError)
+    if (items.length + target.unloaded.length > 0)
+      this.withFiles({ ...target, items }, (all) =>
+        this.change({ do: 'mark', ...marks, ...idsOf(all) }),
+      )
   }
 
   /** Calls `run` with the target, to which the files of its works are added. */
@@ -218,12 +231,14 @@ export class Tools implements Actions {
 
   stopKeeping(keep: Keep): void {
     const name = keepName(keep)
+    // The list of another profile comes without its id.
+    const own = keep.user_id === this.me && (keep.kind !== 'list' || keep.list_id !== undefined)
     const undo = { label: toastTexts.undo, run: () => this.keep(keepableIn(keep), name) }
     removeKeep(this.client, keep.id).then(
       () =>
         toast({
           text: keepTexts.stopped(dialogTexts.quoted(name)),
-          action: keep.user_id === this.me ? undo : undefined,
+          action: own ? undo : undefined,
         }),
       toastError,
     )

@@ -28,7 +28,7 @@ export function RelatedWorks({ work }: { work: WorkDetails }) {
   return (
     <>
       {collection && members.length > 1 && (
-        <CardRow title={collection.name} entries={members.map(workEntry)} />
+        <CardRow title={collection.name} entries={members.map(workEntry)} listId={collection.id} />
       )}
       <CardRow title={texts.similar} entries={similar} />
       {showNewest && <CardRow title={texts.more} entries={others(newest.data)} all={paths.films} />}

@@ -16,6 +16,7 @@ import { useView } from '../lists/use-view'
 import { People } from './people'
 import { RelatedWorks } from './related-works'
 import { WorkHeader } from './work-header'
+import { FavouriteButton } from './work-menu'
 import styles from './works.module.css'
 
 /** In the address and among the seasons, the extras have this number. */
@@ -62,11 +63,14 @@ export function SeriesPage({ work, source }: { work: WorkDetails; source: Source
           <WorkHeader
             work={work}
             buttons={
-              <SeriesKeepMenu
-                seriesKey={key}
-                name={work.title}
-                season={part === EXTRAS ? 0 : part}
-              />
+              <>
+                <SeriesKeepMenu
+                  seriesKey={key}
+                  name={work.title}
+                  season={part === EXTRAS ? 0 : part}
+                />
+                <FavouriteButton work={work} />
+              </>
             }
           >
             <SeriesKeeps seriesKey={key} />

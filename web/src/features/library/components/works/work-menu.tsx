@@ -1,4 +1,4 @@
-import { Ellipsis, PencilLine } from 'lucide-react'
+import { Ellipsis, Heart, PencilLine } from 'lucide-react'
 import { IconButton } from '@/components/ui/button'
 import { Menu } from '@/components/ui/menu'
 import { cardTexts } from '@/lib/texts/library'
@@ -26,6 +26,22 @@ export function WorkMenu({ work }: { work: WorkDetails }) {
       }
     >
       <Ellipsis size={20} aria-hidden="true" />
+    </IconButton>
+  )
+}
+
+/** The heart of a series or an album. */
+export function FavouriteButton({ work }: { work: WorkDetails }) {
+  const tools = useTools()
+  const target = { items: [workEntry(work).item], unloaded: [] }
+  return (
+    <IconButton
+      label={cardTexts.favourite}
+      className={styles.round}
+      aria-pressed={work.favorite === true}
+      onClick={() => tools.mark(target, { favorite: !work.favorite })}
+    >
+      <Heart size={20} aria-hidden="true" />
     </IconButton>
   )
 }

@@ -1,0 +1,18 @@
+import { Play, Shuffle } from 'lucide-react'
+import { Button } from '@/components/ui/button'
+import { musicTexts as texts } from '@/lib/texts/library'
+
+export function PlayButtons({ onPlay }: { onPlay: (shuffle: boolean) => void }) {
+  return (
+    <>
+      <Button look="primary" data-first-focus onClick={() => onPlay(false)}>
+        <Play size={18} fill="currentColor" aria-hidden="true" />
+        <span>{texts.play}</span>
+      </Button>
+      <Button onClick={() => onPlay(true)}>
+        <Shuffle size={18} aria-hidden="true" />
+        <span>{texts.shuffle}</span>
+      </Button>
+    </>
+  )
+}

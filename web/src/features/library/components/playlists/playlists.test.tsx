@@ -1,0 +1,143 @@
+import { screen, waitFor, within } from '@testing-library/react'
+import { expect, test, vi } from 'vitest'
+import type { Schemas } from '@/lib/api.gen'
+import { aFile, aWork } from '@/testing/fixtures'
+import { renderApp } from '@/testing/render-app'
+import { answer, failing, server } from '@/testing/server'
+import { listedAs } from '../../core/lists'
+
+const NIGHT = { id: 5, kind: 'playlist', name: 'Night', count: 3, keep_id: null } as const
+
+const button = (name: string | RegExp) => screen.findByRole('button', { name })
+const order = () =>
+  [...document.querySelectorAll('[data-place] bdi')].map((one) => one.textContent.slice(5)).join()
+
+/** Serves a list of works, and returns their ids as the server has them. */
+function serveList(more: Partial<Schemas['List']> = {}, perPage = 100) {
+  const ids = [1, 2, 3]
+  const take = (id: unknown) => ids.splice(ids.indexOf(Number(id)), 1)
+  server.use(
+    answer('GET /api/lists/{id}', ({ query }) => {
+      const from = Number(query.get('cursor'))
+      const end = from + perPage
+      const items = ids.map((id, position) => ({
+        position,
+        title: '',
+        work_id: id,
+        work: aWork(id),
+        file_id: null,
+        file: null,
+      }))
+      return {
+        ...NIGHT,
+        ...more,
+        count: ids.length,
+        items: items.slice(from, end),
+        next_cursor: end < ids.length ? String(end) : null,
+      }
+    }),
+    answer(
+      'PATCH /api/lists/{id}/items',
+      ({ body }) => void ids.splice(body.position, 0, ...take('work_id' in body && body.work_id)),
+      204,
+    ),
+    answer('DELETE /api/lists/{id}/items', ({ query }) => void take(query.get('work_id')), 204),
+    answer('POST /api/lists/{id}/items', ({ body }) => {
+      if ('work_ids' in body) ids.push(...(body.work_ids ?? []))
+      return { message: '' }
+    }),
+  )
+  return ids
+}
+
+async function choose({ user }: ReturnType<typeof renderApp>, title: string, name: string) {
+  await user.click(await button(`Actions for ${title}`))
+  await user.click(screen.getByRole('menuitem', { name }))
+}
+
+test('Escape cancels a move, and a refused move is taken back', async () => {
+  serveList()
+  server.use(failing('PATCH /api/lists/{id}/items', 400, 'invalid'))
+  const { user } = renderApp('/favourites/lists/5')
+  const grip = await button('Move Work 1')
+  grip.focus()
+  await user.keyboard('{Enter}{End}')
+  expect(order()).toBe('2,3,1')
+  await user.keyboard('{Escape}')
+  expect(order()).toBe('1,2,3')
+  await user.keyboard('{Enter}{ArrowDown}{Enter}')
+  await screen.findByText(/It is invalid/)
+  await waitFor(() => expect(order()).toBe('1,2,3'))
+})
+
+test('Undo puts a removed entry back at its place', async () => {
+  serveList()
+  const app = renderApp('/favourites/lists/5')
+  await choose(app, 'Work 2', 'Remove from this list')
+  expect(order()).toBe('1,3')
+  await app.user.click(await button('Undo'))
+  await waitFor(() => expect(order()).toBe('1,2,3'))
+})
+
+test('an entry moves to the end of a page that is not loaded yet', async () => {
+  vi.stubGlobal(
+    'IntersectionObserver',
+    class {
+      observe = vi.fn()
+      disconnect = vi.fn()
+    },
+  )
+  serveList({}, 2)
+  const app = renderApp('/favourites/lists/5')
+  await choose(app, 'Work 1', 'Move to the end')
+  await waitFor(() => expect(order()).toBe('2,3'))
+  await app.user.click(await button('Show more'))
+  await waitFor(() => expect(order()).toBe('2,3,1'))
+})
+
+test('a collection cannot be edited', async () => {
+  serveList({ id: -4, kind: 'collection' })
+  const { user } = renderApp('/favourites/lists/-4')
+  await user.click(await button('Actions for Work 2'))
+  expect(screen.getAllByRole('menuitem').map((one) => one.textContent)).toEqual([
+    'Open',
+    'Add to list…',
+  ])
+  expect(screen.queryByRole('button', { name: /^Move|Night/ })).toBeNull()
+})
+
+test('a ticked list loses the entry, and Home shows that', async () => {
+  const ids = serveList()
+  server.use(
+    answer('GET /api/lists', ({ query }) => ({
+      lists: [{ ...NIGHT, contains: query.get('work_id') === '2' }],
+    })),
+  )
+  const app = renderApp('/')
+  await choose(app, 'Work 2', 'Add to list…')
+  await app.user.click(await button(/^Night/))
+  const row = within(screen.getByRole('region', { name: 'Watch later' }))
+  await waitFor(() => expect(row.getAllByRole('listitem')).toHaveLength(2))
+  expect(ids).toEqual([1, 3])
+})
+
+test('Favourites works with a leader that has no lists', async () => {
+  server.use(
+    failing('GET /api/lists', 404, 'not_found'),
+    failing('GET /api/lists/{id}', 404, 'not_found'),
+  )
+  renderApp('/favourites')
+  await screen.findByText('No favourites yet')
+  expect(screen.queryByText('New list')).toBeNull()
+})
+
+test('the file of a film is listed as the film, an extra as itself, and a photo not at all', () => {
+  const of = (role: string) =>
+    aFile(1, { work: { id: 9, kind: 'film', role } as Schemas['FileWork'] })
+  const files = [of('part'), of('extra'), aFile(1, { file_type: 'image' })]
+  expect(files.map((file) => listedAs({ type: 'file', file }))).toEqual([
+    { work_id: 9 },
+    { file_id: 1 },
+    undefined,
+  ])
+})

@@ -1,0 +1,33 @@
+import { count } from './count'
+
+export const playlistTexts = {
+  lists: 'Lists',
+  allFavourites: 'All favourites',
+  favouriteWorks: 'Series and albums',
+  favouriteFiles: 'Films, songs and other files',
+  newList: 'New list',
+  more: 'Show more',
+  entries: 'Entries',
+  empty: 'This list is empty',
+  emptyHint: 'Open the menu of a film, a series, an album or a song, and choose “Add to list…”.',
+  gone: 'This list is not there',
+  goneHint: 'It was deleted, or it belongs to another profile.',
+  nothingPlays: 'This list has nothing to play.',
+  addTitle: (what: string) => `Add ${what} to a list`,
+  added: (what: string, list: string) => `Added ${what} to “${list}”.`,
+  removed: (what: string, list: string) => `Removed ${what} from “${list}”.`,
+  remove: 'Remove from this list',
+  rename: 'Rename list',
+  delete: 'Delete list',
+  deleteTitle: (list: string) => `Delete the list “${list}”?`,
+  deleteText: 'Its films and songs stay in the library. The list cannot be restored.',
+  move: (title: string) => `Move ${title}`,
+  moves: { top: 'Move to the top', up: 'Move up', down: 'Move down', end: 'Move to the end' },
+  moving: (place: number, all: number) =>
+    `Place ${place} of ${all}. Move it with Up and Down, then press OK or Enter.`,
+  playlist: 'Playlist',
+  save: 'Save as list',
+  notFound: 'Not found in the library',
+  missing: (n: number) => count(n, { other: '# not found' }),
+  truncated: 'The file has more entries than can be shown',
+}
