@@ -26,6 +26,9 @@ type ListStore interface {
 	Move(ctx context.Context, user, id int32, ref lists.Ref, to int) error
 }
 
+// noLists marks a server without lists. Its methods are never called, because View.Lists returns nil.
+type noLists struct{ ListStore }
+
 // Lists are the lists of a viewer's current profile. Everybody who may watch may change them.
 type Lists struct {
 	store ListStore
@@ -34,7 +37,7 @@ type Lists struct {
 
 // Lists returns the viewer's lists; nil = this server has none.
 func (v *View) Lists() *Lists {
-	if v.library.o.Lists == nil {
+	if v.library.o.Lists == (noLists{}) {
 		return nil
 	}
 	return &Lists{v.library.o.Lists, v}

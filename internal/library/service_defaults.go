@@ -102,6 +102,7 @@ func (s *Services) setDefaults(catalog Catalog) {
 	s.Corrections = cmp.Or[Corrections](s.Corrections, noWorks{})
 	s.Paths = cmp.Or[Paths](s.Paths, noPaths{})
 	s.BotFolders = cmp.Or[BotFolders](s.BotFolders, noBotFolders{})
+	s.Lists = cmp.Or[ListStore](s.Lists, noLists{})
 	s.NFOMarks = cmp.Or[NFOMarks](s.NFOMarks, noNFOMarks{})
 	s.JoinRequests = cmp.Or[JoinRequests](s.JoinRequests, noJoinRequests{})
 	s.Channels = cmp.Or[Channels](s.Channels, noChannels{})

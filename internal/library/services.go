@@ -53,7 +53,7 @@ type Services struct {
 	// ReadBack reads a file from Telegram again, and stores its hash.
 	ReadBack func(context.Context, teleplay.File) (readback.Progress, error)
 
-	// Lists stores Watch later, the favourites and playlists. It has no default.
+	// Lists stores Watch later, the favourites and playlists.
 	Lists ListStore
 
 	// Storage says which channels are or were the storage channel.
