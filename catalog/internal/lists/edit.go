@@ -3,6 +3,7 @@ package lists
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/entries"
@@ -101,13 +102,19 @@ func (t userTx) makeRoom(id int32, n int) error {
 	if err != nil || refusal == nil {
 		return err
 	}
+	if err := t.RaiseTimeout(); err != nil {
+		return err
+	}
 	c, err := t.contents(id)
 	if err != nil {
 		return err
 	}
-	remove := `DELETE FROM list_entries WHERE user_id = $1 AND list_id = $2 AND ` + t.DB.Dialect.InList("position", "$3")
-	if _, err := t.Exec(remove, t.view.User, id, sqldb.JSONList(c.positions(lists.Ref{})...)); err != nil {
-		return err
+	// Without the range, PostgreSQL may compare each entry with each position.
+	remove := `DELETE FROM list_entries WHERE user_id = $1 AND list_id = $2 AND position BETWEEN $4 AND $5 AND ` + t.DB.Dialect.InList("position", "$3")
+	for hidden := range slices.Chunk(c.positions(lists.Ref{}), store.BatchSize) {
+		if _, err := t.Exec(remove, t.view.User, id, sqldb.JSONList(hidden...), slices.Min(hidden), slices.Max(hidden)); err != nil {
+			return err
+		}
 	}
 	refusal, err = t.refusal(id, n)
 	return cmp.Or(err, refusal)
