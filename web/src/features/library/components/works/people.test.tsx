@@ -41,7 +41,7 @@ test('a film leads to its genre, its collection, similar films and the works of 
   expect(await link('Drama')).toHaveAttribute('href', '/films?genre=Drama')
   expect(screen.getByRole('img', { name: 'Rated 8.0 out of 10' })).toBeInTheDocument()
   expect(screen.getByText('Run.')).toBeInTheDocument()
-  expect(await linksIn('Seas')).toEqual(['Work 1', 'Work 2'])
+  expect(await linksIn('Seas')).toEqual(['See all', 'Work 1', 'Work 2'])
   expect(await linksIn('More like this')).toEqual(['Work 3'])
   expect(await linksIn('Cast and crew')).toHaveLength(8)
   await user.click(screen.getByRole('button', { name: 'Show all 12' }))
