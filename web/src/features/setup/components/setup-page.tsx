@@ -35,6 +35,8 @@ export function SetupPage({ linkKey, afterSave }: SetupPageProps) {
     if (linkKey !== undefined) mutate({ key: linkKey })
   }, [linkKey, mutate])
 
+  // Without the cookie, the server would take this browser for another one.
+  const awaitsCookie = linkKey !== undefined && (opening.isIdle || opening.isPending)
   const {
     data: step,
     error,
@@ -43,7 +45,7 @@ export function SetupPage({ linkKey, afterSave }: SetupPageProps) {
     queryKey,
     queryFn: readStep,
     retry: false,
-    enabled: ({ state }) => !state.data?.saved && !(linkKey !== undefined && opening.isIdle),
+    enabled: ({ state }) => !state.data?.saved && !awaitsCookie,
     refetchInterval: ({ state: { data, error } }) =>
       (data?.waiting ?? data?.working ?? data?.changing) && !isRefusal(error) ? POLL : false,
   })
