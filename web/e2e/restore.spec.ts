@@ -52,7 +52,9 @@ test('from an empty folder through the set-up page to the restored library and a
   }
 
   await test.step('the terms, the bot and the channel', async () => {
+    const firstRead = page.waitForRequest('**/api/setup/step')
     await page.goto(link)
+    expect(await (await firstRead).headerValue('cookie')).not.toBeNull()
     await expect(page.getByText('forbid using bots as cloud storage')).toBeVisible()
     await check(page, 'set-up terms')
     await page.getByLabel('API id').fill(String(fake.api_id))
