@@ -75,7 +75,7 @@ func readRunningNumbers(videos []*video) {
 	for _, n := range all {
 		earlier := n.list
 		earlier.year--
-		if isSeries[earlier] && lowest[n.list] > highest[earlier] { // the season goes on after New Year
+		if isSeries[earlier] && lowest[n.list] > highest[earlier] { // the season continues after New Year
 			n.list, n.episode.Year = earlier, earlier.year
 		}
 		if !isSeries[n.list] || n.isCounted {

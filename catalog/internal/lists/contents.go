@@ -12,7 +12,7 @@ import (
 	"github.com/teleplay/teleplay/internal/works/lists"
 )
 
-// contents is what a user sees of a list. It is never modified. It stays in memory, so that a page and the count of a long
+// contents has the visible part of a list. It is never modified. It stays in memory, so that a page and the count of a long
 // list cost no more than those of a short one.
 type contents struct {
 	stamp  Stamp

@@ -9,7 +9,7 @@ import (
 	"github.com/teleplay/teleplay/internal/works"
 )
 
-// Play is what one person has done with one file.
+// Play records one person's position and mark in one file.
 type Play struct {
 	ID     int64 // orders plays with the same time; 0 = it is not stored yet
 	Origin int32 // the file that was played; 0 = it was deleted for good

@@ -9,7 +9,7 @@ import (
 	"github.com/teleplay/teleplay/internal/media/playback"
 )
 
-// Sound is what is known of the sound of an episode. The catalog stores it with encoding/gob, so the names must stay.
+// Sound has the fingerprints of an episode. The catalog stores it with encoding/gob, so the names must stay.
 type Sound struct {
 	Duration float64
 	Tracks   []Track // one for each language, the main one first
