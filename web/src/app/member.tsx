@@ -16,7 +16,7 @@ import { isWatchOnly, shownViewer, viewerOf, WatchOnly } from '@/lib/viewer'
 import { useLive } from './live'
 import styles from './member.module.css'
 import { OwnHistory } from './own-history'
-import { away, loadChooser, loadLibraryScreens, loadWatchScreen } from './screens/load'
+import { away, loadChooser, loadSettingsScreens, loadWatchScreen } from './screens/load'
 import { ShellFrame } from './shell'
 import { useFreshPage } from './use-fresh-page'
 import { viewOf } from './viewer-change'
@@ -99,8 +99,8 @@ function Live({ viewer }: { viewer: string }) {
   const watching = useMatchRoute()({ to: paths.watch })
   const lost = useDelayed(!connected && !watching, 3_000)
   useEffect(() => {
-    // The player and the library must open even if the page's node is gone by then.
-    const load = () => void Promise.allSettled([loadWatchScreen(), loadLibraryScreens()])
+    // The player, the library and its settings must open even if the page's node is gone by then.
+    const load = () => void Promise.allSettled([loadWatchScreen(), loadSettingsScreens()])
     const timer = setTimeout(load, AT_LEISURE)
     return () => clearTimeout(timer)
   }, [])

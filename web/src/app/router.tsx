@@ -15,7 +15,7 @@ import { nodes } from '@/lib/nodes'
 import { running } from '@/lib/running'
 import { BrokenScreen, NoScreen } from './broken'
 import { Member } from './member'
-import { away, loadLibraryScreens, loadWatchScreen } from './screens/load'
+import { away, loadLibraryScreens, loadSettingsScreens, loadWatchScreen } from './screens/load'
 
 const root = createRootRoute({
   notFoundComponent: NoScreen,
@@ -63,10 +63,7 @@ const member = createRoute({
   component: Member,
 })
 
-type LibraryScreen = Exclude<
-  keyof Awaited<ReturnType<typeof loadLibraryScreens>>,
-  'loadListScreens'
->
+type LibraryScreen = Exclude<keyof Awaited<ReturnType<typeof loadLibraryScreens>>, `load${string}`>
 const libraryScreen = (name: LibraryScreen) =>
   lazyRouteComponent(() => loadLibraryScreens().catch(away), name)
 
@@ -80,6 +77,13 @@ const shell = createRoute({
 /** A screen beside the navigation. */
 function screen<Path extends string>(path: Path, name: LibraryScreen) {
   return createRoute({ getParentRoute: () => shell, path, component: libraryScreen(name) })
+}
+
+type SettingsScreen = keyof Awaited<ReturnType<typeof loadSettingsScreens>>
+
+function settings<Path extends string>(path: Path, name: SettingsScreen) {
+  const component = lazyRouteComponent(() => loadSettingsScreens().catch(away), name)
+  return createRoute({ getParentRoute: () => shell, path, component })
 }
 
 /** The page of a film, a series or an album. Its address starts with that of its tab. */
@@ -165,14 +169,14 @@ const tree = root.addChildren([
       screen(paths.search, 'Search'),
       screen(paths.trash, 'Trash'),
       screen(paths.duplicates, 'Duplicates'),
-      screen(paths.settings, 'Settings'),
-      screen(paths.channels, 'Channels'),
-      screen(paths.profiles, 'Profiles'),
-      screen(paths.account, 'Account'),
-      screen(paths.links, 'Links'),
-      screen(paths.keeps, 'Keeps'),
-      screen(paths.people, 'People'),
-      screen(paths.server, 'Server'),
+      settings(paths.settings, 'Settings'),
+      settings(paths.channels, 'Channels'),
+      settings(paths.profiles, 'Profiles'),
+      settings(paths.account, 'Account'),
+      settings(paths.links, 'Links'),
+      settings(paths.keeps, 'Keeps'),
+      settings(paths.people, 'People'),
+      settings(paths.server, 'Server'),
       folder,
       favourites,
       list,

@@ -1,13 +1,9 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { Navigate, Outlet, useMatchRoute, useParams } from '@tanstack/react-router'
-import { lazy, type ReactNode, Suspense } from 'react'
 import { paths, ROOT } from '@/config/paths'
 import { meQuery } from '@/features/auth/api/me'
 import { AccountMenu } from '@/features/auth/components/account-menu'
-import { useLoggedOut } from '@/features/auth/components/use-logged-out'
 import { foldersQuery } from '@/features/library/api/folders'
-import { KeepList } from '@/features/library/components/keeps/keep-list'
-import { LinkList } from '@/features/library/components/links/link-list'
 import { MusicPage } from '@/features/library/components/music/music-page'
 import { AllFilesPage } from '@/features/library/components/pages/all-files-page'
 import { DuplicatesPage } from '@/features/library/components/pages/duplicates-page'
@@ -18,20 +14,12 @@ import { TrashPage } from '@/features/library/components/pages/trash-page'
 import { FolderTree } from '@/features/library/components/tools/folder-tree'
 import { LibraryTools } from '@/features/library/components/tools/library-tools'
 import { SearchField } from '@/features/library/components/tools/search-field'
-import { useTools } from '@/features/library/components/tools/tools'
 import { PersonPage } from '@/features/library/components/works/person-page'
 import { WallPage } from '@/features/library/components/works/wall-page'
 import { WorkByKey, WorkPage } from '@/features/library/components/works/work-page'
 import { folderById } from '@/features/library/core/tree'
 import { MiniPlayer } from '@/features/player/components/mini-player'
 import { player } from '@/features/player/engine/player'
-import { Account as AccountSettings } from '@/features/settings/components/account'
-import { Channels as ChannelSettings } from '@/features/settings/components/channels'
-import { LostFiles } from '@/features/settings/components/lost-files'
-import { People as PeopleSettings } from '@/features/settings/components/people'
-import { Server as ServerSettings } from '@/features/settings/components/server'
-import { SettingsFrame, type SettingsTab } from '@/features/settings/components/settings-frame'
-import { SettingsPage } from '@/features/settings/components/settings-page'
 import { uploadsOf } from '@/features/upload/api/uploads'
 import { DropZone } from '@/features/upload/components/drop-zone'
 import { UploadMenu } from '@/features/upload/components/upload-menu'
@@ -44,7 +32,6 @@ import { useWatchOnly } from '@/lib/viewer'
 import { NewBot } from '../new-bot'
 import { ShellFrame } from '../shell'
 import styles from '../shell.module.css'
-import { away } from './load'
 
 /** Only the screens on which files are sorted have the tree, because it needs all folders. */
 const WITH_TREE = ['library', 'folder', 'photos', 'recent', 'favourites', 'search'] as const
@@ -110,71 +97,9 @@ function ByKey({ kind }: { kind: 'series' | 'album' }) {
   )
 }
 
-function Tab({ tab, children }: { tab: SettingsTab; children: ReactNode }) {
-  return (
-    <SettingsFrame tab={tab} admin={useQuery(meQuery).data?.admin === true}>
-      {children}
-    </SettingsFrame>
-  )
-}
-
-export function Settings() {
-  const tools = useTools()
-  const me = useQuery(meQuery).data
-  return (
-    <Tab tab="settings">
-      {me && <SettingsPage me={me} onHelp={() => tools.ask({ ask: 'help' })} />}
-    </Tab>
-  )
-}
-
 /** An import in the router would split the shared code into more files, which compress less well. */
 export const loadListScreens = () => import('./list-screens')
-
-const ProfileSettings = lazy(async () => ({
-  default: (await import('@/features/settings/components/profiles').catch(away)).Profiles,
-}))
-
-export const Profiles = () => (
-  <Tab tab="profiles">
-    <Suspense>
-      <ProfileSettings hasPin={useQuery(meQuery).data?.has_pin === true} />
-    </Suspense>
-  </Tab>
-)
-
-export function Account() {
-  const me = useQuery(meQuery).data
-  const onLoggedOut = useLoggedOut()
-  return <Tab tab="account">{me && <AccountSettings {...{ me, onLoggedOut }} />}</Tab>
-}
-
-export const Channels = () => (
-  <Tab tab="channels">
-    <ChannelSettings />
-  </Tab>
-)
-export const Links = () => (
-  <Tab tab="links">
-    <LinkList />
-  </Tab>
-)
-export const Keeps = () => (
-  <Tab tab="keeps">
-    <KeepList admin={useQuery(meQuery).data?.admin === true} />
-    <LostFiles />
-  </Tab>
-)
-export const People = () => (
-  <Tab tab="people">
-    <PeopleSettings me={useQuery(meQuery).data?.id ?? 0} />
-  </Tab>
-)
-export const Server = () => (
-  <Tab tab="server">
-    <ServerSettings />
-  </Tab>
-)
+export const loadSettingsScreens = () => import('./settings-screens')
 
 export const Home = () => <HomePage admin={useQuery(meQuery).data?.admin === true} />
 export const Films = () => <WallPage kind="film" me={useQuery(meQuery).data} />

@@ -4,6 +4,9 @@ import { unreachable } from '@/lib/api-error'
 
 export const loadLibraryScreens = () => import('./library-screens')
 
+export const loadSettingsScreens = () =>
+  loadLibraryScreens().then((screens) => screens.loadSettingsScreens())
+
 export const loadChooser = () => import('@/features/auth/components/who-is-watching')
 
 export const loadWatchScreen = () => import('./watch-screen')

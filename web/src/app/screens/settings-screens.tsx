@@ -1,0 +1,78 @@
+import { useQuery } from '@tanstack/react-query'
+import { lazy, type ReactNode, Suspense } from 'react'
+import { meQuery } from '@/features/auth/api/me'
+import { useLoggedOut } from '@/features/auth/components/use-logged-out'
+import { KeepList } from '@/features/library/components/keeps/keep-list'
+import { LinkList } from '@/features/library/components/links/link-list'
+import { useTools } from '@/features/library/components/tools/tools'
+import { Account as AccountSettings } from '@/features/settings/components/account'
+import { Channels as ChannelSettings } from '@/features/settings/components/channels'
+import { LostFiles } from '@/features/settings/components/lost-files'
+import { People as PeopleSettings } from '@/features/settings/components/people'
+import { Server as ServerSettings } from '@/features/settings/components/server'
+import { SettingsFrame, type SettingsTab } from '@/features/settings/components/settings-frame'
+import { SettingsPage } from '@/features/settings/components/settings-page'
+import { away } from './load'
+
+function Tab({ tab, children }: { tab: SettingsTab; children: ReactNode }) {
+  return (
+    <SettingsFrame tab={tab} admin={useQuery(meQuery).data?.admin === true}>
+      {children}
+    </SettingsFrame>
+  )
+}
+
+export function Settings() {
+  const tools = useTools()
+  const me = useQuery(meQuery).data
+  return (
+    <Tab tab="settings">
+      {me && <SettingsPage me={me} onHelp={() => tools.ask({ ask: 'help' })} />}
+    </Tab>
+  )
+}
+
+const ProfileSettings = lazy(async () => ({
+  default: (await import('@/features/settings/components/profiles').catch(away)).Profiles,
+}))
+
+export const Profiles = () => (
+  <Tab tab="profiles">
+    <Suspense>
+      <ProfileSettings hasPin={useQuery(meQuery).data?.has_pin === true} />
+    </Suspense>
+  </Tab>
+)
+
+export function Account() {
+  const me = useQuery(meQuery).data
+  const onLoggedOut = useLoggedOut()
+  return <Tab tab="account">{me && <AccountSettings {...{ me, onLoggedOut }} />}</Tab>
+}
+
+export const Channels = () => (
+  <Tab tab="channels">
+    <ChannelSettings />
+  </Tab>
+)
+export const Links = () => (
+  <Tab tab="links">
+    <LinkList />
+  </Tab>
+)
+export const Keeps = () => (
+  <Tab tab="keeps">
+    <KeepList admin={useQuery(meQuery).data?.admin === true} />
+    <LostFiles />
+  </Tab>
+)
+export const People = () => (
+  <Tab tab="people">
+    <PeopleSettings me={useQuery(meQuery).data?.id ?? 0} />
+  </Tab>
+)
+export const Server = () => (
+  <Tab tab="server">
+    <ServerSettings />
+  </Tab>
+)
