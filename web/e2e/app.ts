@@ -91,7 +91,19 @@ export const toasts = (page: Page) => row(page, 'Messages')
 /** Opens the menu of a card with the right mouse button and chooses a command. */
 export async function command(page: Page, on: Locator, name: string): Promise<void> {
   await on.click({ button: 'right' })
-  await page.getByRole('menuitem', { name, exact: true }).click()
+  await chooseFromMenu(page, name)
+}
+
+/** Chooses an entry of the open menu, through a submenu such as More if needed. */
+export async function chooseFromMenu(page: Page, name: string): Promise<void> {
+  const entry = (name: string) => page.getByRole('menuitem', { name, exact: true })
+  await expect(page.getByRole('menu')).toBeVisible()
+  for (const submenu of await page.getByRole('menu').locator('[aria-haspopup]').all()) {
+    if (await entry(name).isVisible()) break
+    await submenu.click()
+    if (await entry(name).isHidden()) await entry('Back').click()
+  }
+  await entry(name).click()
 }
 
 /** Opens a menu by its button and chooses an option. */

@@ -1,4 +1,4 @@
-import { Check } from 'lucide-react'
+import { Check, ChevronLeft, ChevronRight } from 'lucide-react'
 import {
   type KeyboardEvent,
   type ReactNode,
@@ -11,6 +11,7 @@ import {
 import { createPortal } from 'react-dom'
 import { classes } from '@/lib/classes'
 import { keepFocus } from '@/lib/focus'
+import { commonTexts } from '@/lib/texts/common'
 import styles from './menu.module.css'
 import { Shortcut } from './shortcut'
 
@@ -23,7 +24,9 @@ export interface MenuItem {
   /** A line stands above this item. */
   separated?: boolean
   shortcut?: string
-  onSelect: () => void
+  /** Given: choosing this item shows these in the place of the menu. They have no submenus. */
+  items?: MenuItem[]
+  onSelect?: () => void
 }
 
 /** The element below which a menu opens, or the point at which it opens. */
@@ -37,10 +40,19 @@ interface MenuPanelProps {
   onClose: () => void
 }
 
-/** An open menu. Up, Down, Home and End move in it; Escape, Tab, Left and Right close it. */
+/**
+ * An open menu. Up, Down, Home and End move in it. Right opens a submenu, and Left or Escape leaves it.
+ * Otherwise these keys and Tab close the menu.
+ */
 export function MenuPanel({ label, items, header, anchor, onClose }: MenuPanelProps) {
   const panel = useRef<HTMLDivElement>(null)
   const [giveBack] = useState(keepFocus)
+  /** The submenu that is open, or that was left last. */
+  const [submenu, setSubmenu] = useState<{ at: number; open: boolean }>()
+  const parent = submenu?.open ? items[submenu.at] : undefined
+  const leave = () => setSubmenu(submenu && { ...submenu, open: false })
+  const back: MenuItem = { label: commonTexts.back, icon: <ChevronLeft size={18} /> }
+  const rows = parent?.items ? [back, ...parent.items] : items
   const close = () => {
     giveBack()
     onClose()
@@ -56,14 +68,16 @@ export function MenuPanel({ label, items, header, anchor, onClose }: MenuPanelPr
     const follow = () => place(element, anchor)
     follow()
     const checked = element.querySelector<HTMLElement>('[aria-checked=true]')
-    ;(checked ?? rowsOf(element)[0])?.focus({ preventScroll: true })
+    const all = rowsOf(element)
+    const first = submenu?.open === false ? all[submenu.at] : (checked ?? all[submenu ? 1 : 0])
+    first?.focus({ preventScroll: true })
     window.addEventListener('scroll', follow, { passive: true })
     window.addEventListener('resize', follow)
     return () => {
       window.removeEventListener('scroll', follow)
       window.removeEventListener('resize', follow)
     }
-  }, [anchor])
+  }, [anchor, submenu])
 
   useEffect(() => {
     const listener = (event: Event) => onPress(event)
@@ -75,32 +89,40 @@ export function MenuPanel({ label, items, header, anchor, onClose }: MenuPanelPr
     <div
       ref={panel}
       className={styles.menu}
-      onKeyDown={(event) => onKey(event, close)}
+      onKeyDown={(event) => onKey(event, close, parent ? leave : close)}
       onContextMenu={(event) => event.preventDefault()}
     >
       {header && <div className={styles.header}>{header}</div>}
-      <div role="menu" aria-label={label}>
-        {items.map((item, i) => (
+      <div key={parent?.label} role="menu" aria-label={parent?.label ?? label}>
+        {rows.map((item, i) => (
           <button
             key={i}
             type="button"
             role={item.checked === undefined ? 'menuitem' : 'menuitemradio'}
+            aria-haspopup={item.items && 'menu'}
             aria-checked={item.checked}
             aria-keyshortcuts={item.shortcut?.includes(' ') ? undefined : item.shortcut}
             tabIndex={i === 0 ? 0 : -1}
             className={classes(
               styles.item,
               item.danger && styles.danger,
-              item.separated && styles.separated,
+              (rows[i - 1] === back || item.separated) && styles.separated,
             )}
-            onClick={() => {
-              close()
-              item.onSelect()
+            onClick={({ detail }) => {
+              // The second click of a double click would hit an item that has just appeared.
+              if (submenu && detail > 1) return
+              if (item === back) leave()
+              else if (item.items) setSubmenu({ at: i, open: true })
+              else {
+                close()
+                item.onSelect?.()
+              }
             }}
           >
             {item.icon}
             <span className={styles.label}>{item.label}</span>
             {item.checked && <Check size={18} />}
+            {item.items && <ChevronRight size={18} />}
             {item.shortcut !== undefined && <Shortcut keys={item.shortcut} decorative />}
           </button>
         ))}
@@ -131,7 +153,7 @@ function rowsOf(panel: HTMLElement): HTMLElement[] {
   return [...panel.querySelectorAll<HTMLElement>('[role^=menuitem]')]
 }
 
-function onKey(event: KeyboardEvent<HTMLElement>, close: () => void): void {
+function onKey(event: KeyboardEvent<HTMLElement>, close: () => void, leave: () => void): void {
   const rows = rowsOf(event.currentTarget)
   const at = rows.indexOf(document.activeElement as HTMLElement)
   const targets: Partial<Record<string, number>> = {
@@ -142,7 +164,9 @@ function onKey(event: KeyboardEvent<HTMLElement>, close: () => void): void {
   }
   const target = targets[event.key]
   if (target !== undefined) rows.at(target)?.focus()
-  else if (/^(Escape|Tab|ArrowLeft|ArrowRight)$/.test(event.key)) close()
+  else if (event.key === 'ArrowRight' && rows[at]?.hasAttribute('aria-haspopup')) rows[at].click()
+  else if (/^(Escape|ArrowLeft)$/.test(event.key)) leave()
+  else if (/^(Tab|ArrowRight)$/.test(event.key)) close()
   else return
   event.preventDefault()
 }

@@ -5,6 +5,7 @@ export const commonTexts = {
   product: 'TelePlay',
   pageTitle: (name: string) => `${name} · TelePlay`,
   cancel: 'Cancel',
+  back: 'Back',
   close: 'Close',
   tryAgain: 'Try again',
   details: 'Details',
