@@ -3,8 +3,10 @@ package catalog_test
 import (
 	"fmt"
 	"path"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
@@ -25,7 +27,7 @@ func (tc *testCatalog) addCreditedFilms(t *testing.T) map[string]works.View {
 		"Open/Ash (1980)":       drama + "<mpaa>G</mpaa>",
 		"Open/Night (2002)":     drama + "<mpaa>R</mpaa>",
 		"Open/Zoo Drama (2003)": "<mpaa>G</mpaa>",
-		"Closed/Ebb (2010)":     seas + "<actor><name>Secret Three</name></actor><rating>9</rating><mpaa>R</mpaa>",
+		"Closed/Ebb (2010)":     seas + "<actor><name>Secret Three</name></actor><rating>9</rating><mpaa>R</mpaa><genre>Horror</genre><originaltitle>Reflux</originaltitle>",
 	} {
 		files = append(files, tc.addAt(t, tc.a, name+".mkv"))
 		tc.addAt(t, tc.a, name+".nfo")
@@ -76,9 +78,19 @@ func testPeopleOfHiddenWorks(t *testing.T, tc *testCatalog) {
 	tide, ebb := films["Tide"], films["Ebb"]
 	wantHidden := func(user int32, similar string) {
 		t.Helper()
-		for _, q := range []works.Query{{Person: "Secret Three"}, {Search: "secret"}, {Search: "secrat"}, {Like: ebb.ID}} {
+		for _, q := range []works.Query{
+			{Person: "Secret Three"}, {Search: "secret"}, {Search: "secrat"}, {Like: ebb.ID},
+			{Genre: "Horror"}, {Genre: "Horror", Sort: "rating"}, {Search: "horror"}, {Search: "reflux"},
+		} {
 			tc.wantTitlesOf(t, user, q, "")
+			q.Sections = true
+			equal(t, must(tc.WorkLists().List(t.Context(), user, q))(t).Total, 0)
 		}
+		equal(t, must(tc.WorkLists().Filters(t.Context(), user, ""))(t).Genres, []string{"Drama"})
+		for _, w := range must(tc.WorkLists().All(t.Context(), user, teleplay.WorkFilm, ""))(t) {
+			equal(t, slices.Contains(w.Genres, "Horror"), false)
+		}
+		tc.wantList(t, user, tide.Collection.ID, "Tide")
 		tc.wantTitlesOf(t, user, works.Query{Collection: tide.Collection.ID}, "Tide")
 		tc.wantTitlesOf(t, user, works.Query{Search: "seas"}, "Tide")
 		tc.wantTitlesOf(t, user, works.Query{Like: tide.ID}, similar)
@@ -89,9 +101,25 @@ func testPeopleOfHiddenWorks(t *testing.T, tc *testCatalog) {
 	wantHidden(tc.b, "Oak, Night, Ash")
 
 	// A member's own file with the name of a hidden film joins its work.
+	tc.clock.advance(time.Hour)
 	own := tc.addAt(t, tc.a, "Open/Ebb (2010).mkv")
 	execute(t, tc.openRaw(t), `UPDATE files SET source_chat = (SELECT telegram_id FROM users WHERE id = $1) WHERE id = $2`, tc.b, own.ID)
 	w := must(tc.WorkLists().View(t.Context(), tc.b, ebb.ID))(t)
 	equal(t, fmt.Sprint(w.People, w.AudienceRating, w.Collection), "[] 0 {0 }")
+	wantHidden(tc.b, "Oak, Night, Ash")
+	tc.wantTitlesOf(t, tc.b, works.Query{Search: "ebb"}, "Ebb")
+	tc.wantTitlesOf(t, tc.a, works.Query{Genre: "Horror", Search: "reflux"}, "Ebb")
+	tc.wantTitlesOf(t, tc.b, works.Query{Sort: "added", YearFrom: 2005}, "Ebb, Oak")
+	equal(t, must(tc.WorkLists().All(t.Context(), tc.b, teleplay.WorkFilm, "ebb"))(t)[0].Added.Equal(own.Created), true)
+	execute(t, tc.openRaw(t), `INSERT INTO work_episodes (file_id, work_id, title, plot) VALUES ($1, $2, '', 'Secret')`, own.ID, ebb.ID)
+	for user, plot := range map[int32]string{tc.a: "Secret", tc.b: ""} {
+		equal(t, must(tc.WorkLists().Files(t.Context(), user, []int32{own.ID}))(t)[own.ID].Plot, plot)
+	}
+
+	// The details are open while the member sees their NFO file.
+	nfo := []int32{ebb.Files[1].ID}
+	must(tc.MoveFiles(t.Context(), tc.a, nfo, own.Folder, false))(t)
+	tc.wantTitlesOf(t, tc.b, works.Query{Genre: "Horror"}, "Ebb")
+	must(tc.MoveFiles(t.Context(), tc.a, nfo, ebb.Play.Folder, false))(t)
 	wantHidden(tc.b, "Oak, Night, Ash")
 }

@@ -24,7 +24,6 @@ const worksPerQuery = 1000
 // folder. Before each use it reads the works that have changed. Triggers note them in the table work_changes.
 type workIndex struct {
 	mu     sync.Mutex
-	change int64 // number of the newest change that the index includes
 	byID   map[int32]*indexedWork
 	sorted *sortedWorks
 }
@@ -32,6 +31,7 @@ type workIndex struct {
 // sortedWorks has the same works in each of indexedOrders. It is never modified, only replaced.
 type sortedWorks struct {
 	byOrder map[string][]*indexedWork
+	change  int64    // number of the newest change that they include
 	derived sync.Map // see fromSeenWorks
 }
 
@@ -123,14 +123,14 @@ func indexedWorks(t *store.Tx, owner int32) (*sortedWorks, error) {
 	}
 	index.mu.Lock()
 	defer index.mu.Unlock()
-	newest := index.change
 	if index.sorted == nil {
 		index.byID, index.sorted = map[int32]*indexedWork{}, &sortedWorks{}
 	}
+	newest := index.sorted.change
 	changed, err := store.List(t, func(s store.Scanner) (id int32, err error) {
 		err = s.Scan(&id, &newest)
 		return id, err
-	}, `SELECT work_id, number FROM work_changes WHERE user_id = $1 AND number > $2 ORDER BY number`, owner, index.change)
+	}, `SELECT work_id, number FROM work_changes WHERE user_id = $1 AND number > $2 ORDER BY number`, owner, index.sorted.change)
 	if err != nil || len(changed) == 0 {
 		return index.sorted, err
 	}
@@ -152,7 +152,7 @@ func indexedWorks(t *store.Tx, owner int32) (*sortedWorks, error) {
 	for _, w := range current {
 		index.byID[w.id] = w
 	}
-	index.change, index.sorted = newest, index.sorted.replaced(outdated, current)
+	index.sorted = index.sorted.replaced(outdated, current, newest)
 	return index.sorted, nil
 }
 
@@ -165,35 +165,45 @@ func fromSeenWorks[T any](
 	if err != nil {
 		return result, err
 	}
-	seenWorks := func(sees func(*indexedWork) bool) T {
+	seenWorks := func(sees func(*indexedWork) bool) (T, error) {
+		all, err := r.withoutPrivateDetails(owner, sorted.byOrder[order], order)
 		return compute(func(yield func(*indexedWork) bool) {
-			for _, w := range sorted.byOrder[order] {
+			for _, w := range all {
 				if (kind == "" || w.kind == kind) && sees(w) && !yield(w) {
 					return
 				}
 			}
-		})
+		}), err
 	}
 	if r.view.Child != nil {
 		seen, err := r.view.ChildWorks(r.t, owner)
-		return seenWorks(func(w *indexedWork) bool { return seen[w.id] }), err
+		if err != nil {
+			return result, err
+		}
+		return seenWorks(func(w *indexedWork) bool { return seen[w.id] })
 	}
 	type entry struct {
 		tree   *store.FolderTree // nil for the user's own works
 		result T
 	}
-	key, tree := fmt.Sprint(name, kind, order, owner == r.view.Person, r.view.Tops()), r.view.Trees[owner]
+	key, tree := fmt.Sprint(name, kind, order, r.view.Person, r.view.Tops()), r.view.Trees[owner]
 	if known, ok := sorted.derived.Load(key); ok && known.(entry).tree == tree {
 		return known.(entry).result, nil
 	}
-	result = seenWorks(func(w *indexedWork) bool { return r.view.SeesAny(w.files) })
-	sorted.derived.Store(key, entry{tree, result})
-	return result, nil
+	if result, err = seenWorks(func(w *indexedWork) bool { return r.view.SeesAny(w.files) }); err != nil {
+		return result, err
+	}
+	// A transaction that is older than the index may not know all private works.
+	current, err := r.t.Exists(`SELECT 1 FROM work_changes WHERE user_id = $1 AND number >= $2 LIMIT 1`, owner, sorted.change)
+	if current {
+		sorted.derived.Store(key, entry{tree, result})
+	}
+	return result, err
 }
 
 // replaced returns the works without the outdated ones, and with the added ones.
-func (old *sortedWorks) replaced(outdated, added []*indexedWork) *sortedWorks {
-	next := &sortedWorks{byOrder: map[string][]*indexedWork{}}
+func (old *sortedWorks) replaced(outdated, added []*indexedWork, change int64) *sortedWorks {
+	next := &sortedWorks{byOrder: map[string][]*indexedWork{}, change: change}
 	for _, name := range indexedOrders {
 		order, kept := workOrders[name], slices.Clone(old.byOrder[name])
 		for _, w := range outdated {

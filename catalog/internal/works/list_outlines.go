@@ -143,13 +143,21 @@ func (l Lists) Files(ctx context.Context, user int32, ids []int32) (all map[int3
 			return err
 		}
 		all = make(map[int32]works.ViewFile, len(files))
+		var ofFiles []int32
 		for _, f := range files {
 			all[f.ID] = works.ViewFile{File: f}
+			if f.Work != nil {
+				ofFiles = append(ofFiles, f.Work.ID)
+			}
+		}
+		private, err := r.view.PrivateDetails(r.t, ofFiles...)
+		if err != nil {
+			return err
 		}
 		_, err = store.List(r.t, func(s store.Scanner) (id int32, err error) {
 			var plot string
 			err = s.Scan(&id, &plot)
-			if f, seen := all[id]; seen {
+			if f, seen := all[id]; seen && f.Work != nil && !private[f.Work.ID] {
 				all[id] = works.ViewFile{File: f.File, Plot: plot}
 			}
 			return id, err

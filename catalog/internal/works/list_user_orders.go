@@ -25,17 +25,13 @@ func (r workReader) seenInOrder(owner int32, kind teleplay.WorkKind, order strin
 	if err != nil {
 		return nil, err
 	}
-	private, err := r.privateWorks()
-	if err != nil {
-		return nil, err
-	}
-	list, err := r.asSeen(byTitle, order, private)
+	list, err := r.asSeen(byTitle, order)
 	slices.SortFunc(list, workOrders[order].compare)
 	return list, err
 }
 
-// asSeen returns copies of works without the ratings of the private ones, and with their lengths if the order needs them.
-func (r workReader) asSeen(all []*indexedWork, order string, private map[int32]bool) (list []*indexedWork, err error) {
+// asSeen returns copies of works, with their lengths if the order needs them.
+func (r workReader) asSeen(all []*indexedWork, order string) (list []*indexedWork, err error) {
 	for some := range slices.Chunk(all, store.MaxPageSize) {
 		var lengths map[int32][]fileLengths
 		if order == "length" {
@@ -46,9 +42,6 @@ func (r workReader) asSeen(all []*indexedWork, order string, private map[int32]b
 		for _, w := range some {
 			seen := *w
 			seen.length = lengthOf(w.kind, lengths[w.id])
-			if private[w.id] {
-				seen.rating = 0
-			}
 			list = append(list, &seen)
 		}
 	}

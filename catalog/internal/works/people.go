@@ -75,20 +75,5 @@ func (r workReader) wordMatcher(search string, forgiving bool) (func(*indexedWor
 		return hasTitle, err
 	}
 	hasName := nameMatcher(search, forgiving)
-	private, err := r.privateWorks()
-	return func(w *indexedWork) bool { return hasTitle(w) || hasName(w) && !private[w.id] }, err
-}
-
-// privateWorks does what View.PrivateDetails does, for all works that the user sees. Only a work of somebody else to which
-// the user has added a file can be private.
-func (r workReader) privateWorks() (map[int32]bool, error) {
-	if len(r.view.Trees) == 0 {
-		return nil, nil
-	}
-	ids, err := store.List(r.t, store.ScanID, `SELECT DISTINCT work_id + 0 FROM files
-		WHERE source_chat = (SELECT telegram_id FROM users WHERE id = $1) AND user_id + 0 <> $1 AND work_id + 0 > 0`, r.view.Person)
-	if err != nil {
-		return nil, err
-	}
-	return r.view.PrivateDetails(r.t, ids...)
+	return func(w *indexedWork) bool { return hasTitle(w) || hasName(w) }, nil
 }

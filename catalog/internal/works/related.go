@@ -84,7 +84,7 @@ func (r workReader) related(q works.Query, from workCursor) (list []*indexedWork
 	}
 	if err == nil && !from.Ranked {
 		ranking = workOrders[from.Sort]
-		list, err = r.asSeen(list, from.Sort, nil)
+		list, err = r.asSeen(list, from.Sort)
 	}
 	return list, ranking, err
 }

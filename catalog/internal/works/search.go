@@ -52,8 +52,11 @@ func (r workReader) searchMatcher(search string, forgiving bool) (func(*indexedW
 	}
 	matches, byContent := store.TextMatcher(search, forgiving), map[int32]bool{}
 	request := store.FileRequest{FileQuery: teleplay.FileQuery{Search: search}, View: r.view, Forgiving: forgiving}
+	private, err := r.privateWorks()
+	if err != nil {
+		return nil, err
+	}
 	for _, p := range r.view.AllParts() {
-		var err error
 		if request.Named, err = r.view.Folders(r.t, p.Owner); err != nil {
 			return nil, err
 		}
@@ -66,7 +69,7 @@ func (r workReader) searchMatcher(search string, forgiving bool) (func(*indexedW
 		}
 		files := n.NewestMedia(request, p)
 		n.Mu.Unlock()
-		contents, err := r.contentTitles(files)
+		contents, err := r.contentTitles(files, private)
 		if err != nil {
 			return nil, err
 		}
@@ -79,13 +82,16 @@ func (r workReader) searchMatcher(search string, forgiving bool) (func(*indexedW
 
 // contentTitles returns a text for each song and episode among some files. The search index also finds them by
 // extensions and folders such as "Music", which must not find their works.
-func (r workReader) contentTitles(files []int32) ([]workText, error) {
+func (r workReader) contentTitles(files []int32, private map[int32]bool) ([]workText, error) {
 	return store.List(r.t, func(s store.Scanner) (w workText, err error) {
 		var name, episode string
 		var tags teleplay.Tags
 		var role teleplay.Role
 		titles := make([]string, 4)
 		err = s.Scan(&w.work, &titles[0], &titles[1], &titles[2], &titles[3], &role, &name, sqldb.AsJSON(&tags), &episode)
+		if private[w.work] {
+			titles[2] = "" // the original title
+		}
 		if role == teleplay.RoleSong {
 			titles = append(titles, cmp.Or(tags.Title, strings.TrimSuffix(name, path.Ext(name))), tags.Artist)
 		}
