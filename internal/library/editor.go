@@ -7,6 +7,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/keep"
+	"github.com/teleplay/teleplay/internal/works/lists"
 )
 
 // Editor changes the library for a viewer who is logged in. The caller checks the right that its
@@ -58,6 +59,9 @@ func (e *Editor) SeparateFile(ctx context.Context, id int32) ([]teleplay.File, e
 
 // ChangeFile renames or moves a file, or marks it as a favourite. Only the last needs no right to change the library.
 func (e *Editor) ChangeFile(ctx context.Context, id int32, c teleplay.FileChange) (teleplay.File, error) {
+	if err := e.checkFavorite(ctx, c.Favorite); err != nil {
+		return teleplay.File{}, err
+	}
 	if c != (teleplay.FileChange{Favorite: c.Favorite, WithSubtitles: c.WithSubtitles}) {
 		if err := e.viewer.Check(access.Change); err != nil {
 			return teleplay.File{}, err
@@ -123,7 +127,18 @@ func (e *Editor) TrashFiles(ctx context.Context, ids []int32, subtitles bool) (t
 }
 
 func (e *Editor) MarkFiles(ctx context.Context, ids []int32, m teleplay.Marks) error {
+	if err := e.checkFavorite(ctx, m.Favorite); err != nil {
+		return err
+	}
 	return e.catalog.MarkFiles(ctx, e.viewer.Watcher(), ids, m)
+}
+
+// checkFavorite fails if a mark is given and the viewer may not change the list of favourites.
+func (e *Editor) checkFavorite(ctx context.Context, mark *bool) error {
+	if mark == nil {
+		return nil
+	}
+	return e.library.View(e.viewer).Lists().checkKeep(ctx, lists.Favorites)
 }
 
 func (e *Editor) AddThumb(ctx context.Context, file int32, t teleplay.Thumb) (teleplay.File, error) {

@@ -15,32 +15,37 @@ type ListStore interface {
 	All(ctx context.Context, user int32, ref lists.Ref) ([]lists.List, error)
 	Page(ctx context.Context, user, id int32, q lists.Query) (lists.List, error)
 	Refs(ctx context.Context, user, id int32) ([]lists.Ref, error)
+	IsKept(ctx context.Context, user, id int32) (bool, error)
 	Queue(ctx context.Context, user, id int32, o lists.Order) ([]teleplay.File, error)
 	Find(ctx context.Context, user, playlist int32, entries []m3u.Entry) ([]*teleplay.File, error)
 
 	Create(ctx context.Context, user int32, name string, refs ...lists.Ref) (lists.List, error)
 	Rename(ctx context.Context, user, id int32, name string) (lists.List, error)
-	Delete(ctx context.Context, user, id int32, mayEndKeep bool) error
+	Delete(ctx context.Context, user, id int32) error
 	Add(ctx context.Context, user, id int32, refs ...lists.Ref) error
 	Remove(ctx context.Context, user, id int32, ref lists.Ref) error
 	Move(ctx context.Context, user, id int32, ref lists.Ref, to int) error
 }
 
-// noLists marks a server without lists. Its methods are never called, because View.Lists returns nil.
-type noLists struct{ ListStore }
-
-// Lists are the lists of a viewer's current profile. Everybody who may watch may change them.
+// Lists are the lists of a viewer's current profile. Everybody who may watch may change them, but see checkKeep.
 type Lists struct {
 	store ListStore
 	view  *View
 }
 
-// Lists returns the viewer's lists; nil = this server has none.
-func (v *View) Lists() *Lists {
-	if v.library.o.Lists == (noLists{}) {
+// Lists returns the viewer's lists.
+func (v *View) Lists() *Lists { return &Lists{v.library.o.Lists, v} }
+
+// checkKeep fails if a list is kept at home and the viewer may not change keeps. Its entries decide what the disks store.
+func (l *Lists) checkKeep(ctx context.Context, id int32) error {
+	if l.view.viewer.Has(access.Change) {
 		return nil
 	}
-	return &Lists{v.library.o.Lists, v}
+	kept, err := l.store.IsKept(ctx, l.view.user, id)
+	if kept {
+		return teleplay.Fail(teleplay.ErrDenied, "forbidden", "This list is kept at home. Change it on a device that may change the library.")
+	}
+	return err
 }
 
 // All returns the lists with their first entries. Each says whether it contains ref, which may be zero.
@@ -75,18 +80,27 @@ func (l *Lists) Rename(ctx context.Context, id int32, name string) (lists.List, 
 	return l.store.Rename(ctx, l.view.user, id, name)
 }
 
-// Delete deletes a playlist. One that is kept at home needs the right to end keeps.
+// Delete deletes a playlist, and ends its keep.
 func (l *Lists) Delete(ctx context.Context, id int32) error {
-	return l.store.Delete(ctx, l.view.user, id, l.view.viewer.Has(access.Change))
+	if err := l.checkKeep(ctx, id); err != nil {
+		return err
+	}
+	return l.store.Delete(ctx, l.view.user, id)
 }
 
 // Add adds works and files at the end of a list, except those that it has.
 func (l *Lists) Add(ctx context.Context, id int32, refs ...lists.Ref) error {
+	if err := l.checkKeep(ctx, id); err != nil {
+		return err
+	}
 	return l.store.Add(ctx, l.view.user, id, refs...)
 }
 
 // Remove takes a work or a file out of a list.
 func (l *Lists) Remove(ctx context.Context, id int32, ref lists.Ref) error {
+	if err := l.checkKeep(ctx, id); err != nil {
+		return err
+	}
 	return l.store.Remove(ctx, l.view.user, id, ref)
 }
 

@@ -17,6 +17,8 @@ import (
 	"github.com/teleplay/teleplay/internal/move"
 	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/works"
+	"github.com/teleplay/teleplay/internal/works/lists"
+	"github.com/teleplay/teleplay/internal/works/m3u"
 	"github.com/teleplay/teleplay/node/media"
 )
 
@@ -172,6 +174,59 @@ func (noWorks) SetAge(context.Context, int32, int32, *int) error {
 
 func (noWorks) Correct(context.Context, int32, works.Correction) (int32, error) {
 	return 0, teleplay.Fail(teleplay.ErrNotFound, "", "This server does not group films and series.")
+}
+
+// noLists finds no list, and makes none.
+type noLists struct{}
+
+var errNoLists = teleplay.Fail(teleplay.ErrNotFound, "", "This server has no lists.")
+
+func (noLists) All(context.Context, int32, lists.Ref) ([]lists.List, error) {
+	return nil, errNoLists
+}
+
+func (noLists) Page(context.Context, int32, int32, lists.Query) (lists.List, error) {
+	return lists.List{}, errNoLists
+}
+
+func (noLists) Refs(context.Context, int32, int32) ([]lists.Ref, error) {
+	return nil, errNoLists
+}
+
+func (noLists) IsKept(context.Context, int32, int32) (bool, error) {
+	return false, nil
+}
+
+func (noLists) Queue(context.Context, int32, int32, lists.Order) ([]teleplay.File, error) {
+	return nil, errNoLists
+}
+
+func (noLists) Find(context.Context, int32, int32, []m3u.Entry) ([]*teleplay.File, error) {
+	return nil, errNoLists
+}
+
+func (noLists) Create(context.Context, int32, string, ...lists.Ref) (lists.List, error) {
+	return lists.List{}, errNoLists
+}
+
+func (noLists) Rename(context.Context, int32, int32, string) (lists.List, error) {
+	return lists.List{}, errNoLists
+}
+
+func (noLists) Delete(context.Context, int32, int32) error {
+	return errNoLists
+}
+
+func (noLists) Add(context.Context, int32, int32, ...lists.Ref) error {
+	return errNoLists
+}
+
+func (noLists) Remove(context.Context, int32, int32, lists.Ref) error {
+	return errNoLists
+}
+
+func (noLists) Move(context.Context, int32, int32, lists.Ref, int) error {
+	return errNoLists
 }
 
 // noPaths finds nothing at any path.

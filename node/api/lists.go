@@ -8,7 +8,6 @@ import (
 	"math/rand/v2"
 	"strconv"
 
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/works/lists"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
@@ -23,26 +22,16 @@ type listRoutes struct {
 // maxAddedEntries is how many works, and how many files, one request adds to a list.
 const maxAddedEntries = 1000
 
-// needsLists returns a handler that calls h only if the server has lists.
-func needsLists(h handler) handler {
-	return func(ctx context.Context, q *request) error {
-		if q.view().Lists() == nil {
-			return teleplay.Fail(teleplay.ErrNotFound, "", "This server has no lists.")
-		}
-		return h(ctx, q)
-	}
-}
-
 // withList is withID for the ID of a list, which may be negative.
 func withList(h func(context.Context, *request, int32) error) handler {
-	return needsLists(func(ctx context.Context, q *request) error {
+	return func(ctx context.Context, q *request) error {
 		text, _ := q.UserValue("id").(string)
 		id, err := strconv.ParseInt(text, 10, 32)
 		if err != nil || strconv.FormatInt(id, 10) != text {
 			return invalidField("id", "the ID of a list must be an integer of 32 bits")
 		}
 		return h(ctx, q, int32(id))
-	})
+	}
 }
 
 // refJSON is a lists.Ref in a request.

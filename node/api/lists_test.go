@@ -44,10 +44,40 @@ func TestListRoutes(t *testing.T) {
 
 	ask(403, "POST", "/api/keeps", map[string]any{"list_id": id})
 	srv.wantFields(tv, path, "keep_id", itoa(srv.addKeep(parent, map[string]any{"list_id": id})))
-	ask(204, "DELETE", path+"/items?file_id="+itoa(song), nil)
+	ask(403, "DELETE", path+"/items?file_id="+itoa(song), nil)
+	srv.wantStatus(204, call{method: "DELETE", path: path + "/items?file_id=" + itoa(song), token: parent})
+	ask(403, "POST", path+"/items", map[string]any{"file_id": song})
+	ask(201, "POST", "/api/lists/1/items", map[string]any{"file_id": song})
 	ask(403, "DELETE", path, nil)
 	srv.wantFields(tv, "/api/keeps", "keeps.0.name keeps.0.files keeps.0.list_id", `"Trip" 1 `+itoa(id))
 	srv.wantStatus(204, call{method: "DELETE", path: path, token: parent})
 	srv.wantFields(tv, "/api/keeps", "keeps.#", "0")
 	ask(404, "GET", path, nil)
+}
+
+func TestKeptFavouritesNeedTheScopeAll(t *testing.T) {
+	srv := newTestServer(t)
+	parent, tv := srv.login(srv.ada).AccessToken, srv.loginWithScope(srv.ada, teleplay.ScopeWatch).AccessToken
+	film := srv.add(srv.ada, teleplay.File{Name: "Tide (2001).mkv", Duration: 6000}).ID
+	srv.addKeep(parent, map[string]any{"list_id": 2})
+	mark := func(status int, token, name string) {
+		t.Helper()
+		srv.wantStatus(status, call{method: "POST", path: "/api/files/batch-mark", token: token, body: map[string]any{"ids": []int32{film}, name: true}})
+	}
+	mark(403, tv, "favorite")
+	mark(200, tv, "watched")
+	srv.wantStatus(403, call{method: "PATCH", path: "/api/files/" + itoa(film), token: tv, body: `{"favorite":true}`})
+	srv.wantFields(tv, "/api/keeps", "keeps.0.files", "0")
+	mark(200, parent, "favorite")
+	srv.wantFields(tv, "/api/keeps", "keeps.0.files", "1")
+}
+
+func TestServerWithoutLists(t *testing.T) {
+	srv := newTestServer(t, func(o *options) { o.Parts.Services.Lists = nil })
+	tv, film := srv.loginWithScope(srv.ada, teleplay.ScopeWatch).AccessToken, srv.add(srv.ada, teleplay.File{Name: "Tide (2001).mkv"}).ID
+	for _, path := range []string{"/api/lists", "/api/lists/1", "/api/lists/1/queue"} {
+		srv.wantStatus(404, call{method: "GET", path: path, token: tv})
+	}
+	srv.wantStatus(404, call{method: "POST", path: "/api/lists/1/items", token: tv, body: map[string]any{"file_id": film}})
+	srv.wantStatus(200, call{method: "PATCH", path: "/api/files/" + itoa(film), token: tv, body: `{"favorite":true}`})
 }

@@ -214,8 +214,8 @@ func (a *API) routes() []route {
 		r("GET", p("/api/admin/lookups"), authUser, access.Manage, Reads, a.adminOnly(withLookups(lookupRoutes{}.getSettings))).isRecent(),
 		r("PUT", p("/api/admin/lookups"), authUser, access.Manage, Writes, a.adminOnly(withLookups(lookupRoutes{}.setSettings))).isRecent(),
 
-		r("GET", p("/api/lists"), authUser, access.Watch, Reads, needsLists(lists.listLists)).isRecent(),
-		r("POST", p("/api/lists"), authUser, access.Watch, Writes, needsLists(lists.addList)).isRecent(),
+		r("GET", p("/api/lists"), authUser, access.Watch, Reads, lists.listLists).isRecent(),
+		r("POST", p("/api/lists"), authUser, access.Watch, Writes, lists.addList).isRecent(),
 		r("GET", p("/api/lists/{id}"), authUser, access.Watch, Reads, withList(lists.getList)).isRecent(),
 		r("PATCH", p("/api/lists/{id}"), authUser, access.Watch, Writes, once(withList(lists.renameList))).isRecent(),
 		r("DELETE", p("/api/lists/{id}"), authUser, access.Watch, Writes, once(withList(lists.deleteList))).isRecent(),
@@ -223,7 +223,7 @@ func (a *API) routes() []route {
 		r("PATCH", p("/api/lists/{id}/items"), authUser, access.Watch, Writes, once(withList(lists.moveItem))).isRecent(),
 		r("DELETE", p("/api/lists/{id}/items"), authUser, access.Watch, Writes, once(withList(lists.removeItem))).isRecent(),
 		r("GET", p("/api/lists/{id}/queue"), authUser, access.Watch, Reads, withList(lists.getQueue)).isRecent(),
-		r("GET", p("/api/files/{id}/entries"), authUser, access.Watch, Reads, needsLists(withID(lists.getPlaylistFile))).isRecent(),
+		r("GET", p("/api/files/{id}/entries"), authUser, access.Watch, Reads, withID(lists.getPlaylistFile)).isRecent(),
 
 		r("GET", p("/api/keeps"), authUser, access.Watch, Reads, withKeeper(keeps.listKeeps)),
 		r("POST", p("/api/keeps"), authUser, access.Change, Writes, withKeeper(keeps.addKeep)),

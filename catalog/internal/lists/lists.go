@@ -98,6 +98,22 @@ func (ls Lists) Refs(ctx context.Context, user, id int32) (refs []lists.Ref, err
 	return refs, err
 }
 
+// IsKept reports whether a list of the user is kept at home.
+func (ls Lists) IsKept(ctx context.Context, user, id int32) (kept bool, err error) {
+	err = ls.DB.Read(ctx, "read the keep of a list", withView(user, func(t userTx) error {
+		keep, err := t.keepOf(id)
+		kept = keep != 0
+		return err
+	}))
+	return kept, err
+}
+
+// keepOf returns the id of a list's keep, or 0.
+func (t userTx) keepOf(id int32) (keep int32, err error) {
+	err = t.Row(`SELECT coalesce(max(id), 0) FROM keeps WHERE user_id = $1 AND list_user = $2 AND list_id = $3`, t.view.Person, t.view.User, id).Scan(&keep)
+	return keep, err
+}
+
 func (t userTx) page(id int32, q lists.Query) (l lists.List, c *contents, err error) {
 	if c, err = t.contents(id); err != nil {
 		return l, nil, err
@@ -107,8 +123,7 @@ func (t userTx) page(id int32, q lists.Query) (l lists.List, c *contents, err er
 		refs = c.groups
 	}
 	l = lists.List{ID: id, Name: c.name, Count: len(refs)}
-	const keep = `SELECT coalesce(max(id), 0) FROM keeps WHERE user_id = $1 AND list_user = $2 AND list_id = $3`
-	if err := t.Row(keep, t.view.Person, t.view.User, id).Scan(&l.Keep); err != nil {
+	if l.Keep, err = t.keepOf(id); err != nil {
 		return l, nil, err
 	}
 	rest := refs[min(q.From, l.Count):]

@@ -62,18 +62,15 @@ func (ls Lists) Rename(ctx context.Context, user, id int32, name string) (l list
 	return l, err
 }
 
-// Delete deletes a playlist. If it is kept at home, its keep ends too, which needs mayEndKeep.
-func (ls Lists) Delete(ctx context.Context, user, id int32, mayEndKeep bool) error {
+// Delete deletes a playlist. If it is kept at home, its keep ends too.
+func (ls Lists) Delete(ctx context.Context, user, id int32) error {
 	return ls.write(ctx, "delete playlist", user, func(t userTx) error {
 		if err := t.requirePlaylist(id); err != nil {
 			return err
 		}
-		l, _, err := t.page(id, lists.Query{})
-		if err == nil && l.Keep != 0 {
-			if !mayEndKeep {
-				return teleplay.Fail(teleplay.ErrDenied, "forbidden", "This list is kept at home. Only a login that may change the library can delete it.")
-			}
-			err = ls.EndKeep(t.Tx, t.view.Person, l.Keep, false)
+		keep, err := t.keepOf(id)
+		if err == nil && keep != 0 {
+			err = ls.EndKeep(t.Tx, t.view.Person, keep, false)
 		}
 		if err != nil {
 			return err

@@ -146,9 +146,9 @@ func (r reader) withFavorites(ctx context.Context, listed []works.Listed) ([]wor
 			has[e.work.ID] = true
 		}
 	}
-	if own := r.view.Lists(); own != nil && err == nil {
+	if err == nil {
 		var refs []lists.Ref
-		refs, err = own.Refs(ctx, lists.Favorites)
+		refs, err = r.view.Lists().Refs(ctx, lists.Favorites)
 		for _, ref := range refs {
 			has[ref.Work] = true
 		}

@@ -95,8 +95,8 @@ func (q *request) mark(ctx context.Context, m teleplay.Marks) (any, error) {
 
 // setFavorite marks a series or an album itself, and otherwise the first file of an item. It takes the mark from all of them.
 func (q *request) setFavorite(ctx context.Context, it item, favorite bool) error {
-	if own := q.reader.view.Lists(); own != nil && (it.Type == typeSeries || it.Type == typeAlbum) {
-		ref := lists.Ref{Work: it.entry.work.ID}
+	if it.Type == typeSeries || it.Type == typeAlbum {
+		own, ref := q.reader.view.Lists(), lists.Ref{Work: it.entry.work.ID}
 		if favorite {
 			return own.Add(ctx, lists.Favorites, ref)
 		}
