@@ -25,7 +25,7 @@ const (
 // Entry is a line that names something to play.
 type Entry struct {
 	Title string
-	Paths []Path // what the line may mean, the most probable first; none for a URL
+	Paths []Path // what the line may mean, the most probable first; none for a URL, unless it begins with "file:"
 }
 
 // Path leads to a file.
@@ -42,9 +42,10 @@ func IsPlaylist(name string) bool {
 }
 
 var (
-	scheme = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9+.-]+:/`)
-	drive  = regexp.MustCompile(`^[A-Za-z]:/`)
-	info   = regexp.MustCompile(`^(?i:#EXTINF):(?:[^",]|"[^"]*")*,`) // the title follows
+	scheme  = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9+.-]+:/`)
+	fileURL = regexp.MustCompile(`^(?i:file):/+`)
+	drive   = regexp.MustCompile(`^[A-Za-z]:/`)
+	info    = regexp.MustCompile(`^(?i:#EXTINF):(?:[^",]|"[^"]*")*,`) // the title follows
 )
 
 // Read returns the entries of a playlist. more is true if it has more than MaxEntries.
@@ -76,6 +77,7 @@ func entryOf(line string) Entry {
 		line = line[1 : len(line)-1]
 	}
 	line = strings.ReplaceAll(line, `\`, "/")
+	line = fileURL.ReplaceAllString(line, "/") // a host or a drive becomes the first name
 	if scheme.MatchString(line) {
 		return Entry{Title: line}
 	}

@@ -38,7 +38,8 @@ func TestPaths(t *testing.T) {
 	for line, want := range map[string]string{
 		`"C:\Music\a.mp3"`: "[{true 0 [C: Music a.mp3]}]", `.\x\..\..\a.mp3`: "[{false 1 [a.mp3]}]", "100%.mp3": "[{false 0 [100%.mp3]}]",
 		"a%2Bb.mp3": "[{false 0 [a%2Bb.mp3]} {false 0 [a+b.mp3]}]", "Live: a.mp3": "[{false 0 [Live: a.mp3]}]",
-		"https://radio.invalid/a.mp3": "[]", "file:///Music/a.mp3": "[]", "/../a.mp3": "[]", "..": "[]", "/": "[]",
+		"https://radio.invalid/a.mp3": "[]", "/../a.mp3": "[]", "..": "[]", "/": "[]", "file:///../a.mp3": "[]", "file://": "[]",
+		"file:///C:/M/a%20b.mp3": "[{true 0 [C: M a%20b.mp3]} {true 0 [C: M a b.mp3]}]", `FILE:\\nas\a.mp3`: "[{true 0 [nas a.mp3]}]",
 	} {
 		if got, _ := m3u.Read([]byte(line)); len(got) != 1 || fmt.Sprint(got[0].Paths) != want {
 			t.Errorf("%s gives %v, want %s", line, got, want)
@@ -68,7 +69,7 @@ func checkEntries(t *testing.T, data []byte) {
 
 func TestRandomPlaylists(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
-	pieces := []string{"..", ".", "/", `\`, "%2F", "%2e", "%ff", "\n", "C:", "é", "a", `"`, "#EXTINF:", ",", "\x00"}
+	pieces := []string{"..", ".", "/", `\`, "%2F", "%2e", "%ff", "\n", "C:", "file:", "é", "a", `"`, "#EXTINF:", ",", "\x00"}
 	for range 2000 {
 		var data []byte
 		for range r.IntN(20) {
