@@ -48,3 +48,17 @@ func testLastCopies(t *testing.T, tc *testCatalog) {
 	ok(t, tc.PurgeFile(ctx, tc.a, film.ID))
 	want("[] []")
 }
+
+func testLastCopiesOfADeletedProfile(t *testing.T, tc *testCatalog) {
+	ctx, profile := t.Context(), tc.profile(t, tc.a, nil)
+	tide, heat := tc.addAt(t, tc.a, "Tide (2001).mkv"), tc.addAt(t, tc.a, "Heat (1995).mkv")
+	for range 2 {
+		tc.keep(t, tc.a, athome.Target{List: tc.listOfWorks(t, profile, tide, heat), ListUser: profile})
+	}
+	tc.keep(t, tc.a, athome.Target{List: tc.listOfWorks(t, tc.a, heat), ListUser: tc.a})
+	ok(t, tc.MarkMissing(ctx, []int32{tide.Message, heat.Message}, nil))
+	ok(t, tc.Profiles().Delete(ctx, tc.a, profile))
+	kept, others, err := tc.Parts().Keeps.Gone(ctx)
+	ok(t, err)
+	equal(t, fmt.Sprint(fileNames(kept), fileNames(others)), "[Heat (1995).mkv] []")
+}

@@ -143,13 +143,34 @@ func End(t *store.Tx, user, id int32, everybody bool) error {
 	if err != nil || i < 0 {
 		return cmp.Or[error](err, errNoKeep)
 	}
-	if err := releaseLastCopies(t, keeps[i]); err != nil {
+	return keeps[i].end(t)
+}
+
+// EndOfProfile ends a person's keeps of the lists of one profile.
+func EndOfProfile(t *store.Tx, user, profile int32) error {
+	own, err := keepsOfUser(t, user)
+	if err != nil {
 		return err
 	}
-	if _, err := t.Exec(`DELETE FROM keeps WHERE id = $1`, id); err != nil {
+	for _, k := range own.keeps {
+		if k.Target.ListUser != profile {
+			continue
+		}
+		if err := k.end(t); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (k *activeKeep) end(t *store.Tx) error {
+	if err := releaseLastCopies(t, k); err != nil {
 		return err
 	}
-	return keeps[i].announce(t)
+	if _, err := t.Exec(`DELETE FROM keeps WHERE id = $1`, k.ID); err != nil {
+		return err
+	}
+	return k.announce(t)
 }
 
 // announce stores events for the user of a keep that was added or removed. They also end the user's cached keeps.

@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/keeps"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/media/playback"
@@ -147,7 +148,7 @@ func storeProfile(t *store.Tx, p teleplay.Profile, had []int32) (_ teleplay.Prof
 	return p, t.NoteUrgent() // a restore must not undo a limit
 }
 
-// Delete deletes a profile of a person with its progress, lists, languages and app passwords.
+// Delete deletes a profile of a person with its progress, lists, languages and app passwords. The keeps of its lists end.
 func (ps Profiles) Delete(ctx context.Context, user, id int32) error {
 	return ps.DB.Write(ctx, "delete profile", func(t *store.Tx) error {
 		p, err := t.ReadProfile(user, id)
@@ -158,6 +159,9 @@ func (ps Profiles) Delete(ctx context.Context, user, id int32) error {
 			return err
 		}
 		if err := releaseSessions(t, p); err != nil {
+			return err
+		}
+		if err := keeps.EndOfProfile(t, user, id); err != nil {
 			return err
 		}
 		for _, rows := range []string{"plays WHERE user_id", "watch_progress WHERE user_id",
