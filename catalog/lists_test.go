@@ -19,6 +19,7 @@ func TestLists(t *testing.T) {
 	onBothDatabases(t, map[string]func(*testing.T, *testCatalog){
 		"order": testListOrder, "works": testListsFollowWorks, "hidden": testHiddenEntries, "favourites": testFavoritesList,
 		"playing": testPlayingLists, "keeps": testKeptLists, "m3u": testPlaylistPaths, "full": testFullList, "collection": testCollectionAsList,
+		"deleted profile": testLastCopiesOfADeletedProfile, "upgrade": testFavoritesOfJellyfinApps,
 	})
 }
 
@@ -202,6 +203,7 @@ func testPlaylistPaths(t *testing.T, tc *testCatalog) {
 	for line, path := range map[string]string{
 		"b.mp3": beside, `..\été\01 WIND.mp3`: song, "../E\u0301te\u0301/01%20Wind.mp3": song, `D:\Songs\Été\01 Wind.mp3`: song, "/srv/" + song: song,
 		"../../" + private: private, "/" + private: private, "../../../" + song: "", "/other/b.mp3": "", "http://radio.invalid/" + song: "", "a.m3u": "",
+		"file:///D:/Songs/%C3%89t%C3%A9/01%20Wind.mp3": song, "file://nas/" + private: private, "file:///other/b.mp3": "",
 	} {
 		entries, _ := m3u.Read([]byte(line))
 		for _, user := range []int32{tc.a, tc.b} {
