@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+
+	"github.com/teleplay/teleplay/internal/works"
 )
 
 // lifeList is a playlist to which a viewer adds each video that they see, and its work.
@@ -54,6 +56,29 @@ func noEntryIsLost(h *household) {
 			l.files = append(l.files, lifeEntry{id: f.id, step: h.step})
 		}
 		h.checkListedWorks(token, l, where(seen, (*lifeFile).isMain), works)
+		h.checkFoundWorks(token, seen)
+	}
+}
+
+// checkFoundWorks asks for works in another way at each step. Only those of seen files may be listed or counted.
+func (h *household) checkFoundWorks(token string, seen []*lifeFile) {
+	queries := []string{"sort=rating", "genre=Drama", "person=Lead", "search=lead", fmt.Sprint("collection=", works.CollectionNamed("Seas").ID)}
+	if main := where(seen, func(f *lifeFile) bool { return f.isMain() && f.work != 0 }); len(main) > 0 {
+		queries = append(queries, fmt.Sprint("like=", main[0].work))
+	}
+	var page struct {
+		Total int
+		Works []struct{ ID int32 }
+	}
+	path := "/api/works?sections=1&limit=100&" + queries[h.step%len(queries)]
+	h.call(token, "GET", path, nil, &page)
+	if page.Total != len(page.Works) {
+		h.t.Errorf("%s counts %d works, but shows %d", path, page.Total, len(page.Works))
+	}
+	for _, w := range page.Works {
+		if !slices.ContainsFunc(seen, func(f *lifeFile) bool { return f.work == w.ID }) {
+			h.t.Errorf("%s shows the hidden work %d", path, w.ID)
+		}
 	}
 }
 

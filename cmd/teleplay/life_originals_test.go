@@ -61,7 +61,8 @@ func (h *household) addNFO(a *adult, dir string, title *lifeTitle) {
 		element, name = "tvshow", "tvshow.nfo"
 	}
 	h.say(a, "rates %q with %s", title.name, title.rating)
-	text := fmt.Sprintf("<%s><plot>%s</plot>%s</%[1]s>", element, strings.Repeat("x", 3000+h.next()-2*len(element)-len(title.rating)), title.rating)
+	fields := title.rating + "<genre>Drama</genre><set>Seas</set><actor><name>Lead</name></actor>"
+	text := fmt.Sprintf("<%s><plot>%s</plot>%s</%[1]s>", element, strings.Repeat("x", 3000+h.next()-2*len(element)-len(fields)), fields)
 	h.write(a, &original{path: dir + "/" + name}, h.newContent(content{bytes: []byte(text), title: title, nfo: true}))
 }
 
