@@ -33,6 +33,10 @@ var buttons = map[string][]string{
 	"moveallto": {"id", "id", "folder"},
 	"joinin":    {"id", "id", "id", "count"}, // the other two are those of "join"
 
+	"help":          nil,
+	"help_commands": nil,
+	"help_app":      nil,
+
 	"emptytrash":        nil,
 	"confirmemptytrash": {"count"},
 	"canceldel":         nil,
@@ -105,6 +109,12 @@ func (b *Bot) runButton(ctx context.Context, user teleplay.User, word string, n 
 		return b.newestFiles(ctx, user, 1)
 	case "get_web_link":
 		return b.webLink(ctx, user)
+	case "help":
+		return b.help(), nil
+	case "help_commands":
+		return helpPage(allCommands()), nil
+	case "help_app":
+		return helpPage(installSteps(b.o.WebBase)), nil
 	case "file":
 		return b.showFile(ctx, user, n[0])
 	case "renamefile":

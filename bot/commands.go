@@ -167,18 +167,6 @@ func (b *Bot) welcome(firstName string) teleplay.Outgoing {
 	}, "Open the library", "")
 }
 
-func (b *Bot) help() teleplay.Outgoing {
-	var s strings.Builder
-	s.WriteString(
-		"Send me any file to add it to your library. If the name of a file says nothing about it, your caption becomes its name. Send a title, an artist or an album to search for it.",
-	)
-	s.WriteString(b.channelHint() + "\n")
-	for _, c := range menu {
-		s.WriteString("\n/" + c.Name + " – " + c.Description)
-	}
-	return say(s.String() + "\n\n" + installSteps(b.o.WebBase))
-}
-
 // setCommands sends the bot's menu of commands to Telegram after each start, and tries again until
 // that succeeds.
 func (b *Bot) setCommands(ctx context.Context) error {

@@ -13,8 +13,8 @@ func TestCommands(t *testing.T) {
 	withBot(t, func(t *testing.T, h *testBot) {
 		for _, c := range []struct{ say, want string }{
 			{"/start", "Hello Ann"},
-			{"/help", "/newfolder"},
-			{"/help@teleplay_bot", "/newfolder"},
+			{"/help", "/myfiles"},
+			{"/help@teleplay_bot", "/myfiles"},
 			{"/myfiles", "empty"},
 			{"/newfolder", "name"},
 			{"/newfolder Films", "Films"},
@@ -90,9 +90,26 @@ func TestCommandForms(t *testing.T) {
 
 func TestHelpSaysHowToInstallTheApp(t *testing.T) {
 	withBot(t, func(t *testing.T, h *testBot) {
-		h.wantText(h.say(ann, "/help"), "is at https://tv.example/app\n\n", "Downloader", "Fire TV:", "Google TV:", "adb connect", "Fire OS 5 or Vega OS")
+		_, steps := h.press(ann, h.say(ann, "/help").Buttons[0][1].Data)
+		h.wantText(steps, "is at https://tv.example/app\n\n", "Downloader", "Fire TV:", "Google TV:", "adb connect", "Fire OS 5 or Vega OS")
 	})
 	withBot(t, func(t *testing.T, h *testBot) {
-		h.wantText(h.say(ann, "/help"), "http://localhost:8000/app", "instead of localhost")
+		_, steps := h.press(ann, h.say(ann, "/help").Buttons[0][1].Data)
+		h.wantText(steps, "http://localhost:8000/app", "instead of localhost")
 	}, func(o *bot.Options) { o.WebBase = "http://localhost:8000" })
+}
+
+func TestHelpIsShortAndLeadsToAllCommands(t *testing.T) {
+	withBot(t, func(t *testing.T, h *testBot) {
+		help := h.say(ann, "/help")
+		if strings.Count(help.Text, "\n/") != 4 || strings.Contains(help.Text, "adb") {
+			t.Errorf("/help got the answer %q, want four commands and no steps for installing", help.Text)
+		}
+		_, all := h.press(ann, help.Buttons[0][0].Data)
+		for _, c := range h.telegram.commands {
+			h.wantText(all, "\n/"+c.Name+" – ")
+		}
+		_, back := h.press(ann, all.Buttons[0][0].Data)
+		h.wantText(back, help.Text)
+	})
 }
