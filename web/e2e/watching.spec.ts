@@ -269,6 +269,14 @@ test('AirPlay: in a browser that has it, the film is loaded by an address that n
 test.describe(() => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
+  test('phone: the buttons of an episode fit one row', async ({ page }) => {
+    await play(page)
+    await expect(button(page, 'Chapters')).toBeVisible()
+    const [first, last] = [button(page, 'Next episode'), button(page, 'Full screen')]
+    expect((await first.boundingBox())?.y).toBe((await last.boundingBox())?.y)
+    await expect(last).toBeInViewport({ ratio: 1 })
+  })
+
   test('phone: a double tap skips and does not pause @long', async ({ page }) => {
     await play(page)
     const touch = await page.context().newCDPSession(page)

@@ -44,7 +44,9 @@ export const playerTexts = {
   watchCredits: 'Watch the credits',
   watched: 'Watched',
 
-  startsIn: (n: number) => `The next episode starts in ${seconds(n)}`,
+  startsIn: (n: number, listed = false) =>
+    listed ? `Next title in ${n} s` : `The next episode starts in ${seconds(n)}`,
+  upNext: (title: string) => `Next: ${title}`,
   playNow: 'Play now',
   stillWatching: 'Still watching?',
   keepWatching: 'Keep watching',

@@ -52,7 +52,9 @@ export function FilmEnd({ held, onLeave }: { held: boolean; onLeave: () => void 
         <bdi>{asks ? texts.stillWatching : (name ?? texts.finished)}</bdi>
       </h2>
       {next && (
-        <p role="timer">{counting ? texts.startsIn(left) : asks ? <bdi>{name}</bdi> : label}</p>
+        <p role="timer">
+          {counting ? texts.startsIn(left, listed) : asks ? <bdi>{name}</bdi> : label}
+        </p>
       )}
       <Buttons>
         {next && (

@@ -1,15 +1,17 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useNavigate } from '@tanstack/react-router'
-import { ChevronLeft, ChevronRight, Pause, Play, ZoomIn, ZoomOut } from 'lucide-react'
+import { ChevronLeft, ChevronRight, Download, Pause, Play, ZoomIn, ZoomOut } from 'lucide-react'
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
 import { IconButton } from '@/components/ui/button'
 import { ErrorNotice } from '@/components/ui/notice'
+import { toastError } from '@/components/ui/toast'
 import { paths } from '@/config/paths'
 import { isNotConverted } from '@/lib/api-error'
+import { download } from '@/lib/download'
 import type { MediaFile } from '@/lib/media-file'
 import { listAround } from '@/lib/neighbours'
 import { HOME, nodes } from '@/lib/nodes'
-import { photoTexts as texts } from '@/lib/texts/player'
+import { photoTexts as texts, playerTexts } from '@/lib/texts/player'
 import { usePicture } from '@/lib/use-picture'
 import { fileQuery } from '../api/file'
 import { troubleOf } from '../core/recovery'
@@ -117,6 +119,12 @@ export function ImageStage({ id, file, gone }: { id: number; file: MediaFile; go
             <ZoomIn size={20} />
           </IconButton>
           <span>{texts.place(at + 1, ids.length)}</span>
+          <IconButton
+            label={playerTexts.download}
+            onClick={() => void download(file).catch(toastError)}
+          >
+            <Download size={20} />
+          </IconButton>
           <IconButton
             label={showing ? texts.stopShow : texts.slideShow}
             onClick={() => setShowing(!showing)}

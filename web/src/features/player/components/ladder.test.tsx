@@ -183,7 +183,8 @@ test('a film that reaches the device too slowly offers the next lower quality', 
     const quality = query.get('quality')
     return aPlan(quality ? [`picture ${quality}-stereo0`] : ALL, { qualities })
   })
-  await screen.findByRole('img', { name: '100 % of this film is at home' })
+  await waitFor(() => expect(player.state.get().supply).toBeDefined())
+  expect(screen.queryByRole('img', { name: /is at home/ })).toBeNull()
   const stallAt = (...times: number[]) =>
     times.forEach((time) => {
       at(time)

@@ -38,7 +38,9 @@ export function MediaStage({ loaded }: { loaded: Loaded }) {
   const byTouch = useRef(false)
   const state = useStore(player.state)
   const { step, playing, trouble, ended } = state
-  const { plan, step: method } = useStore(player.film)
+  const { plan, step: method, next } = useStore(player.film)
+  // A song has a next film only when it has ended or failed.
+  const atEnd = film ? ended && !trouble : next !== undefined
   const away = useAway()
   const why = state.why ?? (away ? unreachable() : undefined)
   const [read, setRead] = useState<[Loaded, Verdict]>()
@@ -109,10 +111,10 @@ export function MediaStage({ loaded }: { loaded: Loaded }) {
           }}
         />
       ) : (
-        <SongView file={file} />
+        !atEnd && <SongView file={file} />
       )}
 
-      {trouble ? (
+      {trouble && !atEnd ? (
         <TroubleNotice
           trouble={trouble === 'cannot-decode' && plan?.probe === 'damaged' ? 'damaged' : trouble}
           advice={
@@ -125,7 +127,7 @@ export function MediaStage({ loaded }: { loaded: Loaded }) {
           file={file}
           onRetry={() => engine.send({ type: 'again' })}
         />
-      ) : film && ended ? (
+      ) : atEnd ? (
         <FilmEnd key={file.id} held={panel === 'episodes'} onLeave={leave} />
       ) : (
         <div className={styles.middle} role="status">

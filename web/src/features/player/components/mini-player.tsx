@@ -1,6 +1,6 @@
-import { Link } from '@tanstack/react-router'
+import { Link, useNavigate } from '@tanstack/react-router'
 import { X } from 'lucide-react'
-import { useEffect } from 'react'
+import { useEffect, useRef } from 'react'
 import { IconButton } from '@/components/ui/button'
 import { SongCover } from '@/components/ui/song'
 import { paths } from '@/config/paths'
@@ -9,6 +9,7 @@ import { titleOf } from '@/lib/media-file'
 import { useStore } from '@/lib/store'
 import { playerTexts as texts } from '@/lib/texts/player'
 import { chapterAt } from '../core/chapters'
+import { headingOf } from '../core/episodes'
 import { causeOf } from '../core/recovery'
 import { unattended } from '../engine/attention'
 import { type Loaded, player } from '../engine/player'
@@ -20,13 +21,21 @@ import { useCountdown } from './use-countdown'
 /** The bar at the bottom of the library while something plays. A film has a small picture above it. */
 export function MiniPlayer() {
   const loaded = useStore(player.current)
+  const navigate = useNavigate()
+  const hadSong = useRef(false)
+  // A film that follows a song gets the whole screen.
+  useEffect(() => {
+    if (loaded?.film && hadSong.current)
+      void navigate({ to: paths.watch, params: { fileId: loaded.file.id } })
+    hadSong.current = loaded !== undefined && !loaded.film
+  }, [loaded, navigate])
   return loaded && <Bar loaded={loaded} />
 }
 
 function Bar({ loaded: { file, media, film } }: { loaded: Loaded }) {
   const { time, duration, ended, trouble, why } = useStore(player.state)
-  const { next } = useStore(player.film)
-  const left = useCountdown(ended)
+  const { next, listed } = useStore(player.film)
+  const left = useCountdown(ended || !film)
   const chapters = useStore(player.chapters)
   useEffect(() => {
     const { dataset } = document.documentElement
@@ -37,10 +46,11 @@ function Bar({ loaded: { file, media, film } }: { loaded: Loaded }) {
   }, [])
 
   function state(): string {
+    if (left !== undefined) return texts.startsIn(left, listed)
     if (trouble) return texts.trouble[trouble].title
     if (why !== undefined) return causeOf(why)
-    if (left !== undefined) return texts.startsIn(left)
     if (ended && next && unattended.get()) return texts.stillWatching
+    if (!film && next) return texts.upNext(headingOf(next))
     return [file.song?.artist, `${formatTime(time)} / ${formatTime(duration)}`]
       .filter(Boolean)
       .join(' · ')

@@ -36,11 +36,13 @@ test('error: another try brings it', async () => {
   await heading('Film 1')
 })
 
-test('a film: name and controls, but no size', async () => {
-  const { media } = await open(aFile(1))
+test('a film: name and controls, but no size, and Download only in the menu', async () => {
+  const { media, user } = await open(aFile(1))
   expect(media).toHaveAttribute('src', '/api/stream/1')
   expect(screen.queryByText(/700 MB|MP4/)).toBeNull()
-  expect(screen.getByRole('link', { name: 'Download' })).toHaveAttribute('href', '/api/download/1')
+  expect(screen.queryByText('Download')).toBeNull()
+  await user.click(screen.getByRole('button', { name: 'More' }))
+  expect(screen.getByRole('menuitem', { name: 'Download' })).toBeVisible()
   expect(screen.getByRole('slider', { name: 'Seek' })).toBeEnabled()
   expect(screen.queryByText(/Resumed/)).toBeNull()
 })

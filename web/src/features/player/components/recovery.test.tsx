@@ -36,7 +36,7 @@ test('cannot decode: says so, offers the download, and stays', async () => {
   await waitFor(() => expect(load).toHaveBeenCalledTimes(1))
   breaks(4)
   await heading('This browser cannot play this file')
-  expect(screen.getAllByRole('link', { name: 'Download' })).toHaveLength(2)
+  expect(screen.getByRole('link', { name: 'Download' })).toHaveAttribute('href', '/api/download/1')
   expect(screen.getByRole('button', { name: 'Try again' })).toBeInTheDocument()
 })
 

@@ -62,7 +62,7 @@ function Offer({ skip, onDecline }: { skip: Skip; onDecline: () => void }) {
         onDecline()
       }}
     >
-      <p role="timer">{left === undefined ? label : texts.startsIn(left)}</p>
+      <p role="timer">{left === undefined ? label : texts.startsIn(left, film.listed)}</p>
       <h2>
         <bdi>{film.listed ? headingOf(next) : titleInWork(next)}</bdi>
       </h2>

@@ -1,13 +1,11 @@
-import { Download } from 'lucide-react'
 import type { ComponentProps, ReactNode } from 'react'
 import { ROOT } from '@/config/paths'
 import { codeOf, namesInWork } from '@/lib/episodes'
-import { formatSize, formatTaken, formatTime } from '@/lib/format'
+import { formatTaken } from '@/lib/format'
 import { type MediaFile, titleOf } from '@/lib/media-file'
 import { playerTexts } from '@/lib/texts/player'
 import { headingOf } from '../core/episodes'
 import { BackLink } from './back-link'
-import { DownloadLink } from './download-link'
 import styles from './stage.module.css'
 
 interface StageProps extends Pick<
@@ -36,10 +34,6 @@ export function Stage({ file, children, bare, ...handlers }: StageProps) {
             <bdi>{factsOf(file).join(' · ')}</bdi>
           </p>
         </div>
-        <DownloadLink file={file} className={styles.download} aria-label={playerTexts.download}>
-          <Download size={18} aria-hidden="true" />
-          <span>{playerTexts.download}</span>
-        </DownloadLink>
       </header>
       {children}
     </main>
@@ -51,16 +45,8 @@ function factsOf(file: MediaFile): string[] {
     (tag) => typeof tag === 'string',
   )
   if (tags.length > 0) return tags
-  if (file.file_type === 'video') {
-    const taken = file.work || file.taken_at === null ? [] : [formatTaken(file.taken_at, true)]
-    const shown = codeOf(file) ? '' : file.label
-    return [...taken, ...namesInWork(file).filter((name) => !shown.includes(name))]
-  }
-  const facts = [formatSize(file.file_size)]
-  if (file.taken_at !== null) facts.unshift(formatTaken(file.taken_at, true))
-  if (file.duration !== null) facts.push(formatTime(file.duration))
-  if (file.width !== null && file.height !== null) facts.push(`${file.width} × ${file.height}`)
-  const ending = /\.([A-Za-z0-9]{1,5})$/.exec(file.file_name)?.[1]
-  if (ending) facts.push(ending.toUpperCase())
-  return facts
+  const taken = file.work || file.taken_at === null ? [] : [formatTaken(file.taken_at, true)]
+  if (file.file_type !== 'video') return taken
+  const shown = codeOf(file) ? '' : file.label
+  return [...taken, ...namesInWork(file).filter((name) => !shown.includes(name))]
 }

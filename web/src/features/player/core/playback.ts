@@ -294,6 +294,11 @@ export function slowWay(state: Playback): 'telegram' | 'device' | undefined {
   return stalled && supply && isLineTooSlow(supply, state) ? 'telegram' : undefined
 }
 
+/** Reports whether only the cached parts play well now, because Telegram is unreachable or too slow. */
+export function dependsOnCache(state: Playback): boolean {
+  return isCutOff(state.supply) || isNoTelegram(state.why) || slowWay(state) === 'telegram'
+}
+
 function supplied(state: Playback, supply: Supply | undefined): [Playback, ...Act[]] {
   const before = state.supply
   // A node that has the missing bytes may have come back.

@@ -1,7 +1,6 @@
 import { toastError } from '@/components/ui/toast'
 import { plays } from '@/lib/abilities'
 import type { Schemas } from '@/lib/api.gen'
-import { isTransient } from '@/lib/api-error'
 import { call } from '@/lib/http'
 import type { MediaFile } from '@/lib/media-file'
 import { pause } from '@/lib/pause'
@@ -17,6 +16,7 @@ import {
   readTracks,
 } from '@/lib/tracks'
 import { persist } from '../api/persist'
+import { type PlaybackSettings, readPlaybackSettings } from '../api/playback-settings'
 import { Previews } from '../api/previews'
 import { isEpisode } from '../core/episodes'
 import type { Playback } from '../core/playback'
@@ -34,7 +34,7 @@ export interface FilmState extends LadderState, SubtitleState {
   listed?: boolean
   skips: Skip[]
   /** While they are unknown, the player does nothing by itself. */
-  settings?: Omit<Schemas['PlaybackSettings'], 'can_change_autoplay'>
+  settings?: PlaybackSettings
 }
 
 export const NO_FILM: FilmState = { audioTracks: [], subtitles: [], delay: 0, skips: [] }
@@ -101,12 +101,7 @@ export class Film {
         (next) => this.change({ next: next ?? undefined }),
         () => undefined,
       )
-    persist(() => call('GET /api/playback-settings', { signal }), signal).then(
-      (settings) => this.change({ settings }),
-      // An older leader refuses the request, and has autoplay for everybody.
-      (error: unknown) =>
-        this.change({ settings: { autoplay: !isTransient(error), skip_intros: false } }),
-    )
+    void readPlaybackSettings(signal).then((settings) => this.change({ settings }))
     if (!mayPlayDirectly(file))
       this.ready = Promise.race([
         Promise.all([chosen, this.subtitles.planned]),

@@ -5,6 +5,7 @@ import { onViewerLeave } from '@/lib/session'
 import { Store } from '@/lib/store'
 import { playerTexts } from '@/lib/texts/player'
 import type { AudioTrack } from '@/lib/tracks'
+import { readPlaybackSettings } from '../api/playback-settings'
 import { songsAround } from '../api/songs'
 import { chapterAt, playsIntoChapter } from '../core/chapters'
 import { isLaterPart } from '../core/episodes'
@@ -25,6 +26,7 @@ import { countEpisode } from './attention'
 import { AudioChapters, fitSpeed, isSameBook } from './audio'
 import { hasAirPlay, makeElement } from './elements'
 import { Film, NO_FILM } from './film'
+import { startAfter, unload } from './loaded'
 import { setHandlers, showFile, showState } from './media-session'
 import { type Engine, playNative } from './native'
 
@@ -145,9 +147,9 @@ class Player {
     const chapter = this.chapterStart(1)
     const song = placeAfter(this.queue.get(), 1)
     if (chapter !== undefined) this.seek(chapter)
+    else if (song !== undefined) this.jumpTo(song)
     else if (next) this.playEpisode(next)
-    else if (song === undefined) this.playList(this.queue.get().rest ?? [], 0)
-    else this.jumpTo(song)
+    else this.playList(this.queue.get().rest ?? [], 0)
   }
 
   /** Changes to another episode. The present one counts as watched if its credits have begun. */
@@ -286,6 +288,7 @@ class Player {
       if (intro) queueMicrotask(() => this.skipIntro(film, intro.end))
       return
     }
+    if (this.film.get().next && !this.isOver()) this.film.set(NO_FILM)
     if (state.time > 0) this.failures = 0
     this.planStart(state)
     if (state.duration >= LONG_AUDIO || isBook(file))
@@ -312,8 +315,22 @@ class Player {
     const at = following(this.queue.get())
     const next = this.queue.get().songs[at ?? -1]
     if (ended && next) this.jumpTo(at, this.placeIn(next.file, true))
-    else if (ended && !sleeps) this.playList(this.queue.get().rest ?? [], 0)
+    else if (ended && !sleeps) this.continueList()
     if (sleeps && this.state.get().playing) this.toggle()
+  }
+
+  /** Continues a list after the last song of the queue. A film is offered like a next episode. */
+  private continueList(): void {
+    const { rest = [] } = this.queue.get()
+    if (rest[0]?.file_type !== 'video') {
+      this.playList(rest, 0)
+      return
+    }
+    const offer = { ...NO_FILM, next: rest[0], listed: true }
+    this.film.set(offer)
+    void readPlaybackSettings(AbortSignal.timeout(30_000)).then((settings) => {
+      if (this.film.get() === offer) this.film.set({ ...offer, settings })
+    })
   }
 
   /** Starts the next song just before the present one ends. Takes that back after a pause or a seek. */
@@ -337,7 +354,7 @@ class Player {
     const stops = next === undefined ? !queue.rest?.length : ++this.failures >= queue.songs.length
     if (song === undefined || stops) return
     toast({ text: playerTexts.skipped(titleOf(song.file)), failure: true })
-    if (next === undefined) this.playList(queue.rest ?? [], 0)
+    if (next === undefined) this.continueList()
     else this.jumpTo(next)
   }
 
@@ -371,22 +388,6 @@ class Player {
       previoustrack: () => this.previous(),
     })
   }
-}
-
-/** Plays a song that was loaded ahead, with the volume and the speed of the one before it. */
-function startAfter(before: Loaded, song: Loaded): void {
-  const { volume, muted, playbackRate } = before.media
-  Object.assign(song.media, { volume, muted, playbackRate, defaultPlaybackRate: playbackRate })
-  if (!song.engine.state.playing) song.engine.send({ type: 'toggle' })
-}
-
-/** Stops a file, and removes its element unless it is the one to keep. */
-function unload(loaded: Loaded | undefined, keep?: HTMLMediaElement): void {
-  loaded?.film?.leave()
-  loaded?.engine.leave()
-  if (loaded === undefined || loaded.media === keep) return
-  if (document.pictureInPictureElement === loaded.media) void document.exitPictureInPicture()
-  loaded.media.remove()
 }
 
 export const player = new Player()

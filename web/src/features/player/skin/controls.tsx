@@ -25,6 +25,7 @@ import { useStore } from '@/lib/store'
 import { keyTexts, playerTexts as texts } from '@/lib/texts/player'
 import { isEpisode } from '../core/episodes'
 import { type Command, speeds } from '../core/keymap'
+import { dependsOnCache } from '../core/playback'
 import { nextRepeat, placeAfter, toggleShuffle } from '../core/queue'
 import { type Loaded, player } from '../engine/player'
 import { AudioChapterMenu, SleepMenu } from './audio-menus'
@@ -69,6 +70,7 @@ export function Controls({
         />
         <SeekBar
           {...state}
+          supply={dependsOnCache(state) ? state.supply : undefined}
           aim={aim}
           previews={converts(plan) ? film?.previews : undefined}
           chapters={tracks?.chapters ?? chapters}
@@ -220,7 +222,6 @@ function Volume({ media }: { media: HTMLMediaElement }) {
   return (
     <div className={styles.volume}>
       <IconButton
-        className={styles.notByTouch}
         label={muted ? texts.unmute : texts.mute}
         aria-keyshortcuts="m"
         onClick={() => Object.assign(media, { muted: !media.muted })}

@@ -9,7 +9,8 @@ import {
 import { copyStreamLink, playInVLC } from '@/components/ui/external-player'
 import { Menu } from '@/components/ui/menu'
 import type { MenuItem } from '@/components/ui/menu-panel'
-import { toast } from '@/components/ui/toast'
+import { toast, toastError } from '@/components/ui/toast'
+import { download } from '@/lib/download'
 import { formatTime } from '@/lib/format'
 import { useStore } from '@/lib/store'
 import { externalTexts, keyTexts, playerTexts, trackTexts as texts } from '@/lib/texts/player'
@@ -114,6 +115,7 @@ export function MoreMenu({
     },
     { label: externalTexts.vlc, onSelect: () => leaveToVLC(loaded) },
     { label: externalTexts.copyLink, onSelect: () => copyStreamLink(file) },
+    { label: playerTexts.download, onSelect: () => void download(file).catch(toastError) },
     { ...item(keyTexts.stats, { do: 'stats' }, 'i'), separated: true },
     item(keyTexts.help, { do: 'help' }, '?'),
   ]
