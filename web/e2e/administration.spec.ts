@@ -119,6 +119,8 @@ test('W16, what is wrong: nodes, bots with their waits, cache, streams and jobs;
   const { owner, demo } = home()
   await owner.open(page, '/settings/server')
   await expect(page.getByText('No problems found')).toBeVisible()
+  await expect(page.getByRole('main')).not.toContainText(/epoch|leader|Drain/)
+  await button(page, 'Details').click()
   const nodes = page.getByRole('article')
   await expect(nodes).toHaveText([/leader.*Cache in memory.*\(main\)/, /Running/])
   await expect(row(page, 'Jobs')).toContainText('Thumbnails 0')

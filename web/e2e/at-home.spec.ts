@@ -72,7 +72,7 @@ test.describe('the screens', () => {
     await button(toasts(page), 'Undo').click()
     await expect(badge(page, 'Harbour', 'Kept at home')).toBeVisible()
 
-    await owner.open(page, '/settings/server')
+    await owner.open(page, '/settings/server#details')
     await expect(page.getByRole('article')).toContainText(/Filled ahead.*Kept at home80 MB/)
     await check(page, 'server with kept files')
   })

@@ -19,7 +19,7 @@ test.afterAll(async () => {
 test('backup, restore, move: the settings show the last backup and the recovery key', async ({
   page,
 }) => {
-  await node.owner.open(page, '/settings')
+  await node.owner.open(page, '/settings#backup')
   await button(page, 'Back up now').click()
   await expect(page.getByText(/^Last backup: /)).toBeVisible()
   await button(page, 'Show key').click()
@@ -31,7 +31,7 @@ test('the recovery key changes only when the administrator has kept the new one'
 }) => {
   const anyKey = /^(\w{5}-){7}\w{5}$/
   const dialog = page.getByRole('dialog')
-  await node.owner.open(page, '/settings')
+  await node.owner.open(page, '/settings#backup')
   await button(page, 'Show key').click()
   const old = await page.getByText(anyKey).innerText()
   await button(page, 'Change key').click()

@@ -18,6 +18,7 @@ test('the keyboard creates a password for a child in "Connect a device", and it 
   await expect(heading(page, 'Who is watching?')).toBeVisible()
   await press(page, 'Enter')
 
+  await button(page, 'Connect a device').press('Enter')
   await button(page, 'Kodi').press('Enter')
   const dialog = page.getByRole('dialog', { name: 'Kodi' })
   await expect(button(dialog, 'Mia')).toBeVisible()

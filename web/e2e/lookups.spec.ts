@@ -48,7 +48,7 @@ test('look-ups are switched on for a folder, and the owner changes a match', asy
   const hosts = new Set<string>()
   page.on('request', (request) => hosts.add(new URL(request.url()).host))
   await owner.send([film('Tide (2001).mkv')], await owner.addFolder('Films'))
-  await owner.open(page, '/settings')
+  await owner.open(page, '/settings#lookups')
   await button(page, 'Set up look-ups').click()
   const dialog = page.getByRole('dialog')
   await button(dialog, 'On').click()

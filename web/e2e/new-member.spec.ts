@@ -51,7 +51,7 @@ test('a new member starts with a folder, and sends files to the bot into it', as
   const carol = await Person.logIn({ ready }, id)
   expect(await carol.call<Schemas['Folder'][]>('GET /api/folders')).toMatchObject([{ id: films }])
   const hers = await browser.newPage()
-  await carol.open(hers, '/settings')
+  await carol.open(hers, '/settings#lookups')
   await button(hers, 'Choose a folder').click()
   await expect(button(hers, 'Use Films for the family')).toBeVisible()
   await check(hers, 'folder for the bot')
@@ -66,7 +66,7 @@ test('a new member starts with a folder, and sends files to the bot into it', as
 test('the node offers an APK that is copied into its data directory', async ({ page }) => {
   const apk = join(import.meta.dirname, '../../internal/apps/apk/testdata/teleplay.apk')
   copyFileSync(apk, join(media.dir, 'node/teleplay.apk'))
-  await node.owner.open(page, '/settings')
+  await node.owner.open(page, '/settings#devices')
   await button(page, 'Fire TV').click()
   await expect(page.getByRole('dialog')).toContainText('offers version 1.2.0')
   await expect(page.getByRole('dialog')).toContainText(`${node.url}/app`)

@@ -112,7 +112,7 @@ test('from an empty folder through the set-up page to the restored library and a
     await at('Recently added')
     for (const title of ['After the backup', 'While it was off', 'Only a trial'])
       await expect(titles(page).getByText(title).first()).toBeVisible()
-    await page.goto(new URL('/settings', link).href)
+    await page.goto(new URL('/settings#backup', link).href)
     await button(page, 'Show key').click()
     await expect(page.getByText(key)).toBeVisible()
     await page.goto(new URL('/library', link).href)

@@ -188,7 +188,8 @@ test('W17: the focus is visible, nothing overflows at 200 % zoom, motion can be 
       '/settings',
       '/settings/account',
       '/settings/people',
-      '/settings/server',
+      '/settings/server#details',
+      '/settings#languages',
       `/folder/${sample?.classics ?? 0}`,
     ]) {
       await go(page, path)

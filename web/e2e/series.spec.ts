@@ -82,7 +82,7 @@ test('OK skips the intro, also of a converted episode, and the credits lead to t
 test('a person chooses to skip intros, and is asked after three episodes @long', async ({
   page,
 }) => {
-  await home().owner.open(page, '/settings')
+  await home().owner.open(page, '/settings#playback')
   for (const name of ['Autoplay the next episode', 'Skip intros automatically'])
     await button(page.getByRole('group', { name }), 'On').click()
   await expect

@@ -227,7 +227,7 @@ test('from an empty folder to a playing film, with a mistake at each step', asyn
   })
 
   await test.step('the recovery key, and a backup', async () => {
-    await page.goto(`${address}/settings`)
+    await page.goto(`${address}/settings#backup`)
     const key = page.getByText(/^(\w{5}-){7}\w{5}$/)
     await expect(page.getByText('The next backup follows')).toBeVisible()
     await expect(key).toBeHidden()

@@ -306,6 +306,7 @@ test('the palette runs commands and finds folders; ? lists the keys; single keys
   await press(page, '?')
   await expect(page.getByRole('dialog')).toContainText('Move to…M')
   await press(page, 'Escape', 'g', 's')
+  await button(page, 'Keyboard').click()
   await page
     .getByRole('group', { name: 'Single-key shortcuts' })
     .getByRole('button', { name: 'Off' })
@@ -319,7 +320,7 @@ test('duplicates: keep one of them', async ({ page }) => {
   const { owner } = home()
   const folder = await owner.addFolder('Twice')
   const [kept] = await owner.sendTwice(note('Poster.txt'), folder)
-  await owner.open(page, '/settings')
+  await owner.open(page, '/settings#lookups')
   await page.getByRole('link', { name: 'Find duplicates' }).click()
   await expect(page.getByRole('heading', { level: 2 })).toContainText('2 copies')
   await button(page, /^Keep only this/)

@@ -118,7 +118,7 @@ for (const step of ['direct', 'sound']) {
 test('VobSub is burnt in, and the choice for a folder goes before the languages @long', async ({
   page,
 }) => {
-  await home().owner.open(page, '/settings')
+  await home().owner.open(page, '/settings#languages')
   await choose(page, 'Subtitles: Add a language', 'German')
   const stored = page.waitForResponse((r) => r.request().postData()?.includes('always') ?? false)
   await button(page, 'Always').click()

@@ -207,6 +207,8 @@ test('a child is offered nothing that changes the library', async () => {
     act(() => router.history.push(to))
     await waitFor(() => expect(router.state.resolvedLocation?.href).toBe(instead))
   }
+  await heading('Keyboard')
+  expect(screen.queryByText('Connect a device')).toBeNull()
   expect(screen.queryByRole('link', { name: /Account|Profiles|duplicates/ })).toBeNull()
   expect(
     state.asked.filter((path) => /trash|keeps|sessions|lookups|dupl|bot-?folder/.test(path)),

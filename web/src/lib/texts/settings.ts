@@ -12,7 +12,6 @@ export const settingsTexts = {
     server: 'Server',
   },
   onlyAdmins: 'Only administrators can see this page.',
-  thisDevice: 'Theme, text size and shortcuts are stored in this browser.',
   opening: 'Who is watching?',
   openingHint: (name: string) => `TelePlay need not ask if only ${name} uses this browser.`,
   ask: 'Ask at the start',
@@ -20,12 +19,13 @@ export const settingsTexts = {
   theme: 'Theme',
   themes: { system: 'Like the system', dark: 'Dark', light: 'Light' },
   textSize: 'Text size',
-  textSizeHint: 'Large text is for reading from a sofa.',
   textSizes: { normal: 'Normal', large: 'Large' },
   singleKeys: 'Single-key shortcuts',
   singleKeysHint: 'Switch them off if you use speech input, or press keys by accident.',
   switched: { on: 'On', off: 'Off' },
-  tools: 'Tools',
+  library: 'Posters and files',
+  keyboard: 'Keyboard',
+  backup: 'Backup and recovery key',
   duplicates: 'Find duplicates',
   shortcuts: 'Keyboard shortcuts',
 }
@@ -206,6 +206,7 @@ export const serverTexts = {
   fromTelegram: 'From Telegram',
   rate: (megabytes: number) => `${megabytes.toFixed(1)} MB/s`,
   highest: (value: string) => `Highest value of the last two minutes: ${value}`,
+  details: 'Details',
   nodeList: 'Nodes',
   states: {
     alive: 'Running',
@@ -262,7 +263,7 @@ export const serverTexts = {
 
 export const playbackTexts = {
   playback: 'Playback',
-  hint: 'For series, on all your devices. Music and audiobooks always continue.',
+  hint: 'For series and lists, on all your devices. Music and audiobooks always continue.',
   autoplay: 'Autoplay the next episode',
   setByAdult: (on: boolean) => `${on ? 'On' : 'Off'}. An adult can change this.`,
   skipIntros: 'Skip intros automatically',

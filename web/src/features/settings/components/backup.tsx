@@ -36,7 +36,7 @@ export function Backup() {
     <>
       <section className={styles.setting}>
         <div className={styles.explanation}>
-          <h2>{texts.backup}</h2>
+          <h3>{texts.backup}</h3>
           <p>{texts.backupHint}</p>
           <p role="status">{state()}</p>
         </div>
@@ -46,7 +46,7 @@ export function Backup() {
       </section>
       <section className={styles.setting}>
         <div className={styles.explanation}>
-          <h2>{texts.key}</h2>
+          <h3>{texts.key}</h3>
           <p>{texts.keyHint}</p>
           {shown && data && <code className={styles.key}>{data.recovery_key}</code>}
           {data && (data.changing_key || change === 'begun') && (

@@ -20,7 +20,7 @@ export function BotFolder() {
     <>
       <section className={styles.setting}>
         <div className={styles.explanation}>
-          <h2>{texts.title}</h2>
+          <h3>{texts.title}</h3>
           {query.data?.unavailable && <p className={styles.problem}>{texts.unavailable}</p>}
           <Answered query={query}>{(chosen) => <p>{whereFilesGo(chosen)}</p>}</Answered>
         </div>

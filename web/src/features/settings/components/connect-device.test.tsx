@@ -45,7 +45,7 @@ function family({ olderLeader = false } = {}) {
 }
 
 async function open(device: string) {
-  const { user } = renderApp('/settings')
+  const { user } = renderApp('/settings#devices')
   await user.click(await button(device))
   return { user, dialog: await screen.findByRole('dialog', { name: device }) }
 }

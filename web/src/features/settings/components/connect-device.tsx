@@ -22,7 +22,6 @@ export function ConnectDevice({ me }: { me: Schemas['User'] }) {
     <>
       <section className={styles.setting}>
         <div className={styles.explanation}>
-          <h2>{texts.title}</h2>
           <p>{texts.hint}</p>
           <Buttons role="group" aria-label={texts.title}>
             {optionsOf(texts.devices).map(({ value, text }) => (

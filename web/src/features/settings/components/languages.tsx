@@ -17,10 +17,7 @@ export function Languages() {
   const change = useChangeLanguages()
   return (
     <section className={styles.setting}>
-      <div>
-        <h2>{texts.languages}</h2>
-        <p>{texts.hint}</p>
-      </div>
+      <p>{texts.hint}</p>
       <Answered query={query}>
         {({ audio, subtitles, subtitle_mode, default_subtitles, offered }) => (
           <div className={styles.rows}>

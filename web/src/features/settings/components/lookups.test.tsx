@@ -22,7 +22,7 @@ test('an administrator sees why a key is not stored, and keeps the stored one', 
     answer('GET /api/admin/lookups', settings),
     failing('PUT /api/admin/lookups', 503, 'provider_down'),
   )
-  const { user } = renderApp('/settings')
+  const { user } = renderApp('/settings#lookups')
   await user.click(await button('Set up look-ups'))
   const dialog = within(screen.getByRole('dialog'))
   await user.click(dialog.getByRole('button', { name: 'On' }))
@@ -47,7 +47,7 @@ test('an owner chooses among their own folders, also deep ones', async () => {
     ]),
     answer('PUT /api/lookups', ({ body }) => ((sent = body), { ...on, ...body })),
   )
-  const { user } = renderApp('/settings')
+  const { user } = renderApp('/settings#lookups')
   await user.click(await button('Choose folders'))
   await screen.findByRole('group', { name: 'Videos' })
   expect(screen.queryByRole('group', { name: /Shared|Cinema/ })).toBeNull()

@@ -25,7 +25,7 @@ export function Lookups({ admin }: { admin: boolean }) {
     <>
       <section className={styles.setting}>
         <div className={styles.explanation}>
-          <h2>{texts.title}</h2>
+          <h3>{texts.title}</h3>
           <Answered query={query}>{(lookups) => <p>{stateOf(lookups, admin)}</p>}</Answered>
           {lookups?.enabled && (
             <p>

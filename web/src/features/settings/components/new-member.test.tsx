@@ -64,7 +64,7 @@ test('a person whose folder for the bot is gone chooses a shared one', async () 
       unavailable: false,
     })),
   )
-  const { user } = renderApp('/settings')
+  const { user } = renderApp('/settings#lookups')
   await screen.findByText(/The folder that you chose is deleted/)
   await user.click(await button('Choose a folder'))
   const family = await button('Use Family')

@@ -4,6 +4,7 @@ import { Choice, optionsOf } from '@/components/ui/choice'
 import { isNotFound } from '@/lib/api-error'
 import { playbackTexts as texts, settingsTexts } from '@/lib/texts/settings'
 import { playbackQuery, useChangePlayback } from '../api/playback'
+import { Entry } from './entry'
 import styles from './settings-page.module.css'
 
 /** What the player does by itself for this profile, on all devices. */
@@ -12,35 +13,34 @@ export function Playback() {
   const change = useChangePlayback()
   if (isNotFound(query.error)) return null // an older leader
   return (
-    <section className={styles.setting}>
-      <div>
-        <h2>{texts.playback}</h2>
+    <Entry title={texts.playback} hash="playback">
+      <div className={styles.setting}>
         <p>{texts.hint}</p>
-      </div>
-      <Answered query={query}>
-        {({ autoplay, skip_intros, can_change_autoplay }) => (
-          <div className={styles.rows}>
-            {can_change_autoplay ? (
+        <Answered query={query}>
+          {({ autoplay, skip_intros, can_change_autoplay }) => (
+            <div className={styles.rows}>
+              {can_change_autoplay ? (
+                <OnOrOff
+                  label={texts.autoplay}
+                  value={autoplay}
+                  onChange={(autoplay) => change({ autoplay })}
+                />
+              ) : (
+                <div>
+                  <h3>{texts.autoplay}</h3>
+                  <p>{texts.setByAdult(autoplay)}</p>
+                </div>
+              )}
               <OnOrOff
-                label={texts.autoplay}
-                value={autoplay}
-                onChange={(autoplay) => change({ autoplay })}
+                label={texts.skipIntros}
+                value={skip_intros}
+                onChange={(skip_intros) => change({ skip_intros })}
               />
-            ) : (
-              <div>
-                <h3>{texts.autoplay}</h3>
-                <p>{texts.setByAdult(autoplay)}</p>
-              </div>
-            )}
-            <OnOrOff
-              label={texts.skipIntros}
-              value={skip_intros}
-              onChange={(skip_intros) => change({ skip_intros })}
-            />
-          </div>
-        )}
-      </Answered>
-    </section>
+            </div>
+          )}
+        </Answered>
+      </div>
+    </Entry>
   )
 }
 

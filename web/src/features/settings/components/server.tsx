@@ -9,6 +9,7 @@ import { formatMoment } from '@/lib/format'
 import { serverTexts as texts } from '@/lib/texts/settings'
 import { statusQuery } from '../api/admin'
 import { SAMPLES } from '../core/history'
+import { Entry } from './entry'
 import { Move } from './move'
 import { NodeCard } from './node-card'
 import { Safety } from './safety'
@@ -35,19 +36,12 @@ function Status() {
   return (
     <Answered query={query}>
       {({ status, history }) => {
-        const { nodes, cluster, jobs, database } = status
         const problems = query.error ? [errorLine(query.error)] : problemsOf(status)
         return (
           <>
             <div role="status">
               <Rows>
-                {problems.length === 0 && (
-                  <Row
-                    icon={CircleCheck}
-                    name={texts.fine}
-                    facts={[texts.nodes(cluster.here), database]}
-                  />
-                )}
+                {problems.length === 0 && <Row icon={CircleCheck} name={texts.fine} facts={[]} />}
                 {problems.map((problem, i) => (
                   <Row key={i} icon={CircleAlert} name={problem} facts={[]} />
                 ))}
@@ -70,44 +64,52 @@ function Status() {
                 words={texts.rate}
               />
             </div>
-            <Group title={texts.nodeList}>
-              <div className={styles.nodes}>
-                {nodes.map((node) => (
-                  <NodeCard key={node.id} node={node} alone={cluster.here === 1} />
-                ))}
-              </div>
-            </Group>
-            <Group title={texts.jobs}>
-              <Rows>
-                <Row
-                  icon={ListTodo}
-                  name={
-                    jobs
-                      ? texts.waitingJobs(jobs.replies + jobs.deletions + jobs.thumbnails)
-                      : texts.jobsUnknown
-                  }
-                  facts={jobs ? texts.jobKinds(jobs.replies, jobs.deletions, jobs.thumbnails) : []}
-                />
-              </Rows>
-            </Group>
-            {cluster.events.length > 0 && (
-              <Group title={texts.events}>
-                <Rows>
-                  {cluster.events.slice(0, SHOWN_EVENTS).map(({ at, text }, i) => (
-                    <Row
-                      key={i}
-                      icon={History}
-                      name={text}
-                      facts={[formatMoment(at, new Date())]}
-                    />
-                  ))}
-                </Rows>
-              </Group>
-            )}
+            <Entry title={texts.details} hash="details" className={styles.details}>
+              <Details status={status} />
+            </Entry>
           </>
         )
       }}
     </Answered>
+  )
+}
+
+function Details({ status: { nodes, cluster, jobs, database } }: { status: Schemas['Status'] }) {
+  return (
+    <>
+      <Group
+        title={texts.nodeList}
+        hint={[texts.nodes(cluster.here), database].filter(Boolean).join(' · ')}
+      >
+        <div className={styles.nodes}>
+          {nodes.map((node) => (
+            <NodeCard key={node.id} node={node} alone={cluster.here === 1} />
+          ))}
+        </div>
+      </Group>
+      <Group title={texts.jobs}>
+        <Rows>
+          <Row
+            icon={ListTodo}
+            name={
+              jobs
+                ? texts.waitingJobs(jobs.replies + jobs.deletions + jobs.thumbnails)
+                : texts.jobsUnknown
+            }
+            facts={jobs ? texts.jobKinds(jobs.replies, jobs.deletions, jobs.thumbnails) : []}
+          />
+        </Rows>
+      </Group>
+      {cluster.events.length > 0 && (
+        <Group title={texts.events}>
+          <Rows>
+            {cluster.events.slice(0, SHOWN_EVENTS).map(({ at, text }, i) => (
+              <Row key={i} icon={History} name={text} facts={[formatMoment(at, new Date())]} />
+            ))}
+          </Rows>
+        </Group>
+      )}
+    </>
   )
 }
 

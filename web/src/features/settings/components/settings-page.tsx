@@ -2,16 +2,16 @@ import { Link } from '@tanstack/react-router'
 import { Copy, Keyboard } from 'lucide-react'
 import { Button, buttonClass } from '@/components/ui/button'
 import { Choice, optionsOf } from '@/components/ui/choice'
-import { Buttons } from '@/components/ui/page'
 import { paths } from '@/config/paths'
 import type { Schemas } from '@/lib/api.gen'
 import { prefer, type Preferences, preferences } from '@/lib/preferences'
 import { useStore } from '@/lib/store'
-import { settingsTexts as texts } from '@/lib/texts/settings'
+import { connectTexts, languageTexts, settingsTexts as texts } from '@/lib/texts/settings'
 import { useWatchOnly } from '@/lib/viewer'
 import { Backup } from './backup'
 import { BotFolder } from './bot-folder'
 import { ConnectDevice } from './connect-device'
+import { Entry } from './entry'
 import { Languages } from './languages'
 import { Lookups } from './lookups'
 import { NfoMarks } from './nfo-marks'
@@ -19,7 +19,7 @@ import { Opening } from './opening'
 import { Playback } from './playback'
 import styles from './settings-page.module.css'
 
-/** The preferences of this browser, the person's languages, and for administrators the backups. */
+/** The look of this browser, and an entry for each other subject. */
 export function SettingsPage({ me, onHelp }: { me: Schemas['User']; onHelp: () => void }) {
   const { admin } = me
   const watchOnly = useWatchOnly()
@@ -30,10 +30,11 @@ export function SettingsPage({ me, onHelp }: { me: Schemas['User']; onHelp: () =
     names: Record<Preferences[K], string>,
     hint?: string,
   ) {
+    const Heading = key === 'singleKeys' ? 'h3' : 'h2'
     return (
       <section className={styles.setting}>
         <div>
-          <h2>{texts[key]}</h2>
+          <Heading>{texts[key]}</Heading>
           {hint !== undefined && <p>{hint}</p>}
         </div>
         <Choice
@@ -48,32 +49,47 @@ export function SettingsPage({ me, onHelp }: { me: Schemas['User']; onHelp: () =
 
   return (
     <div className={styles.settings}>
-      {setting('theme', texts.themes, texts.thisDevice)}
-      {setting('textSize', texts.textSizes, texts.textSizeHint)}
-      {setting('singleKeys', texts.switched, texts.singleKeysHint)}
+      {setting('theme', texts.themes)}
+      {setting('textSize', texts.textSizes)}
       <Opening me={me} />
       <Playback />
-      {(!watchOnly || me.profile) && <Languages />}
-      {!watchOnly && <Lookups admin={admin} />}
-      {!me.profile?.child && <NfoMarks />}
-      {!watchOnly && <BotFolder />}
-      <ConnectDevice me={me} />
-      {admin && <Backup />}
-      <section className={styles.setting}>
-        <h2>{texts.tools}</h2>
-        <Buttons>
-          {!watchOnly && (
+      {(!watchOnly || me.profile) && (
+        <Entry title={languageTexts.languages} hash="languages">
+          <Languages />
+        </Entry>
+      )}
+      {!watchOnly && (
+        <Entry title={texts.library} hash="lookups">
+          <Lookups admin={admin} />
+          <BotFolder />
+          <div className={styles.setting}>
             <Link to={paths.duplicates} className={buttonClass({})}>
               <Copy size={18} aria-hidden="true" />
               <span>{texts.duplicates}</span>
             </Link>
-          )}
+          </div>
+        </Entry>
+      )}
+      {!me.profile?.child && (
+        <Entry title={connectTexts.title} hash="devices">
+          <ConnectDevice me={me} />
+        </Entry>
+      )}
+      <Entry title={texts.keyboard} hash="keyboard">
+        {setting('singleKeys', texts.switched, texts.singleKeysHint)}
+        <div className={styles.setting}>
           <Button onClick={onHelp}>
             <Keyboard size={18} aria-hidden="true" />
             <span>{texts.shortcuts}</span>
           </Button>
-        </Buttons>
-      </section>
+        </div>
+      </Entry>
+      {admin && (
+        <Entry title={texts.backup} hash="backup">
+          <Backup />
+        </Entry>
+      )}
+      {!me.profile?.child && <NfoMarks />}
     </div>
   )
 }
