@@ -236,7 +236,8 @@ test('W15, a format for VLC: stats, a playlist and a stream link that need no lo
   await press(page, 'k')
   await plays(page, -0.5)
   await press(page, 'Escape')
-  await more(page, 'Copy stream link')
+  await more(page, 'Share')
+  await page.getByRole('menuitem', { name: 'Copy stream link' }).click()
   await expect(toasts(page)).toContainText('Copied the link')
   const stranger = await request.newContext()
   for (const link of [

@@ -6,6 +6,7 @@ import {
   ListOrdered,
   SlidersHorizontal,
 } from 'lucide-react'
+import { copyAndSay } from '@/components/ui/copy'
 import { copyStreamLink, playInVLC } from '@/components/ui/external-player'
 import { Menu } from '@/components/ui/menu'
 import type { MenuItem } from '@/components/ui/menu-panel'
@@ -114,7 +115,17 @@ export function MoreMenu({
       onSelect: () => media.webkitShowPlaybackTargetPicker?.(),
     },
     { label: externalTexts.vlc, onSelect: () => leaveToVLC(loaded) },
-    { label: externalTexts.copyLink, onSelect: () => copyStreamLink(file) },
+    {
+      label: playerTexts.share,
+      items: [
+        {
+          label: playerTexts.copyLink,
+          onSelect: () =>
+            void copyAndSay(location.origin + location.pathname, playerTexts.linkCopied),
+        },
+        { label: externalTexts.copyLink, onSelect: () => copyStreamLink(file) },
+      ],
+    },
     { label: playerTexts.download, onSelect: () => void download(file).catch(toastError) },
     { ...item(keyTexts.stats, { do: 'stats' }, 'i'), separated: true },
     item(keyTexts.help, { do: 'help' }, '?'),
