@@ -1,0 +1,189 @@
+package api_test
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/base64"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"path"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/internal/apps/dav"
+	"github.com/teleplay/teleplay/internal/apps/jellyfin"
+	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/internal/server/apiparts"
+	"github.com/teleplay/teleplay/node/api"
+)
+
+// screenServer is the API with a screenLibrary.
+type screenServer struct {
+	screenLibrary
+	db       *catalog.DB
+	address  string
+	clients  map[string]*screenClient // by person
+	changes  int32
+	newFilms []int32 // their folders
+	moved    bool
+}
+
+func newScreenServer(b *testing.B, l screenLibrary) *screenServer {
+	db, err := catalog.Open(b.Context(), catalog.Options{URL: l.url})
+	noError(b, err)
+	b.Cleanup(func() { _ = db.Close() })
+	noError(b, db.Works().Regroup(b.Context())) // a migration may have asked for it
+	l.analyze(b)
+	s := &screenServer{screenLibrary: l, db: db, clients: map[string]*screenClient{}}
+	s.serve(b)
+	return s
+}
+
+func (s *screenServer) serve(b *testing.B) {
+	o := api.Options{SharedOptions: api.SharedOptions{JWTSecret: []byte("a secret of at least thirty-two bytes")}, Channel: channel}
+	began := time.Now()
+	o.Limits.Off, o.Now = true, func() time.Time { return began } // no token expires
+	o.Protocols = []api.Protocol{dav.Protocol(), jellyfin.Protocol(channel)}
+	server, disks := api.New(o), &memoryDisks{keeps: s.db.Keeps(), posts: map[string][]int32{}}
+	ln, err := net.Listen("tcp", "127.0.0.1:0")
+	noError(b, err)
+	ctx, stop := context.WithCancel(context.Background())
+	done := make(chan error, 1)
+	go func() { done <- server.Run(ctx, ln) }()
+	db := s.db.Parts()
+	end, err := server.Lead(ctx, api.Leader{Parts: apiparts.Parts{
+		Catalog:  db,
+		Services: library.Services{WorkLists: db.WorkLists, WorkDetails: db.WorkDetails, Lists: db.Lists, Paths: db.Paths, Home: db},
+		Profiles: db.Profiles,
+		Apps:     db.Apps,
+		Keeper:   disks.keeper(),
+		Bot:      func() (teleplay.Person, bool) { return teleplay.Person{Username: "screens_bot"}, true },
+	}})
+	noError(b, err)
+	b.Cleanup(func() { stop(); <-done; end() })
+	s.address = "http://" + ln.Addr().String()
+}
+
+// change changes the library, and groups its files. So the constant time for that hides no growth of a screen.
+func (s *screenServer) change(b *testing.B, change, person string) {
+	ctx, owner := b.Context(), s.Users["adult"]
+	switch s.changes++; change {
+	case "unchanged":
+	case "progress":
+		_, err := s.db.SaveProgress(ctx, s.Users[person], s.fileID(0, firstFilm), teleplay.ProgressUpdate{Position: float64(1000 + s.changes%1000)})
+		noError(b, err)
+	case "new-film":
+		name, message := fmt.Sprintf("Arrival %d (2019)", s.changes), 2_000_000+s.changes
+		folder, err := s.db.AddFolder(ctx, owner, name, s.IDs["Films"])
+		noError(b, err)
+		s.newFilms = append(s.newFilms, folder.ID)
+		_, err = s.db.AddFile(ctx, teleplay.Upload{Chat: 2, Source: message,
+			File: teleplay.File{User: owner, Folder: folder.ID, Message: message, Name: name + ".mkv", Kind: teleplay.Video, Duration: 6000}})
+		noError(b, errors.Join(err, s.db.Works().Regroup(ctx)))
+	case "move":
+		folder, parent := path.Dir(hundredFiles(7)[firstFilm].path), "Films"
+		if s.moved = !s.moved; s.moved {
+			parent = "Unshared"
+		}
+		noError(b, errors.Join(s.db.MoveFolders(ctx, owner, []int32{s.IDs[folder]}, s.IDs[parent]), s.db.Works().Regroup(ctx)))
+	default:
+		b.Fatalf("-screen-changes has the unknown change %q", change)
+	}
+}
+
+// undoChanges gives the next screen the same files.
+func (s *screenServer) undoChanges(b *testing.B) {
+	for _, folder := range s.newFilms {
+		noError(b, s.db.PurgeFolder(b.Context(), s.Users["adult"], folder, nil))
+	}
+	if s.newFilms = nil; s.moved {
+		s.change(b, "move", "adult")
+	}
+	noError(b, s.db.Works().Regroup(b.Context()))
+}
+
+// screenClient has the logins of one person.
+type screenClient struct {
+	address                        string
+	token, password, jellyfinToken string
+	values                         []string // pairs of a name in braces and its value
+}
+
+func (s *screenServer) client(b *testing.B, person string) *screenClient {
+	if s.clients[person] == nil {
+		s.clients[person] = s.logIn(b, person)
+	}
+	return s.clients[person]
+}
+
+func (s *screenServer) logIn(b *testing.B, person string) *screenClient {
+	c, user, profile, films := &screenClient{address: s.address}, s.Users[person], "", s.Files*8/100
+	if person == "child" {
+		user, profile, films = s.Users["adult"], `,"profile_id":`+itoa(user), films*2/5
+	}
+	key := base64.RawURLEncoding.EncodeToString(fmt.Appendf(nil, "%32s", person))
+	sum := sha256.Sum256([]byte(key))
+	noError(b, s.db.AddKey(b.Context(), sum[:], user, time.Now().Add(time.Minute)))
+	c.token = decodeAnswer[login](b, c.send(b, "POST", "/api/auth/web-link", `{"key":"`+key+`"}`)).AccessToken
+	c.password = decodeAnswer[struct{ Password string }](b, c.send(b, "POST", "/api/auth/app-passwords", `{"name":"TV","scope":"watch"`+profile+`}`)).Password
+	if profile != "" {
+		c.token = decodeAnswer[login](b, c.send(b, "POST", "/api/auth/profile", `{"profile_id":`+itoa(s.Users[person])+`}`)).AccessToken
+	}
+	workOf := func(place int) string {
+		f, err := s.db.File(b.Context(), s.Users["adult"], s.fileID(0, place))
+		noError(b, err)
+		return itoa(f.Work.ID)
+	}
+	c.values = []string{
+		"{film}", workOf(firstFilm), "{series}", workOf(firstEpisode), "{album}", workOf(firstSong), "{file}", itoa(s.fileID(0, firstFilm)),
+		"{films-folder}", itoa(s.IDs["Films"]), "{flat-folder}", itoa(s.IDs["Inbox"]), "{playlist}", itoa(s.Playlists[person]),
+		"{late-offset}", fmt.Sprint(films - 110),
+	}
+	return c
+}
+
+// fillIn replaces the names in braces.
+func (c *screenClient) fillIn(b *testing.B, target string) string {
+	if strings.HasPrefix(target, "/jellyfin/") && c.jellyfinToken == "" {
+		answer := c.send(b, "POST", "/jellyfin/Users/AuthenticateByName", `{"Pw":"`+c.password+`"}`)
+		c.jellyfinToken = decodeAnswer[struct{ AccessToken string }](b, answer).AccessToken
+		c.values = append(c.values, findJellyfinItems(b, c)...)
+	}
+	return strings.NewReplacer(c.values...).Replace(target)
+}
+
+func (c *screenClient) read(b *testing.B, target string) []byte {
+	if strings.HasPrefix(target, "/dav/") {
+		return c.send(b, "PROPFIND", target, "")
+	}
+	return c.send(b, "GET", target, "")
+}
+
+func (c *screenClient) send(b *testing.B, method, target, body string) []byte {
+	req, err := http.NewRequestWithContext(b.Context(), method, c.address+target, strings.NewReader(body))
+	noError(b, err)
+	req.Header.Set("Content-Type", "application/json")
+	switch {
+	case method == "PROPFIND":
+		req.SetBasicAuth("teleplay", c.password)
+		req.Header.Set("Depth", "1")
+	case strings.HasPrefix(target, "/jellyfin/"):
+		req.Header.Set("Authorization", `MediaBrowser Client="Test", Device="TV", DeviceId="tv", Token="`+c.jellyfinToken+`"`)
+	case c.token != "":
+		req.Header.Set("Authorization", "Bearer "+c.token)
+	}
+	res, err := http.DefaultClient.Do(req)
+	noError(b, err)
+	defer res.Body.Close()
+	answer, err := io.ReadAll(res.Body)
+	if err != nil || res.StatusCode/100 != 2 {
+		b.Fatalf("%s: status %d, %v: %s", target, res.StatusCode, err, answer)
+	}
+	return answer
+}
