@@ -233,9 +233,12 @@ func (t *Tx) UpdateGroupedFiles(owner int32, rows [][]any, set, condition string
 		for i, row := range batch {
 			ids[i] = row[0]
 		}
+		// Without statistics, PostgreSQL needs the ids to find the files. The cast hides them from SQLite, which would otherwise
+		// read all rows for each file.
 		d := t.DB.Dialect
+		listed := d.InList("CAST(f.id AS INTEGER)", "$3")
 		if _, err := t.Exec(`UPDATE files AS f SET `+set+` FROM `+d.JSONRows("$2")+` WHERE f.id = CAST(j.value ->> 0 AS INTEGER)
-			AND `+d.InList("f.id", "$3")+` AND `+withoutIndex(`f.user_id = $1`+condition), owner, string(text), sqldb.AsJSON(&ids)); err != nil {
+			AND `+listed+` AND `+withoutIndex(`f.user_id = $1`+condition), owner, string(text), sqldb.AsJSON(&ids)); err != nil {
 			return err
 		}
 		t.ResetTimeout()
