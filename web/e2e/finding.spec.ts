@@ -3,6 +3,7 @@ import {
   button,
   card,
   choose,
+  chooseFromMenu,
   command,
   forgiveFailedRequests,
   heading,
@@ -37,7 +38,7 @@ test('W1: the navigation is a rail, on a phone a bottom bar; a breadcrumb leads 
   await expect(heading(page, 'Films')).toBeVisible()
 
   const tabs = ['Home', 'Films', 'Series', 'Music']
-  const more = ['Photos', 'Library', 'Recent', 'Favourites', 'Trash', 'Settings']
+  const more = ['Photos', 'Library', 'Favourites', 'Trash', 'Settings']
   await expect(rail(page).getByRole('link')).toHaveText([...tabs, ...more])
   expect(await rail(page).boundingBox()).toMatchObject({ x: 12 })
   await page.setViewportSize({ width: 639, height: 800 })
@@ -199,6 +200,7 @@ test('W9, find something: search as you type, with marks, filters and recent sea
     await page.getByRole('searchbox').fill('the')
     await expect(titles(row(page, 'Films'))).toHaveCount(5)
     await expect(card(page, 'Harbour Lights · S1 E2 · The Ferry')).toBeVisible()
+    await button(page, 'Filter').click()
     await button(page, 'Folder').click()
     await button(page.getByRole('dialog'), 'Films').click()
     await expect(titles(page)).toHaveCount(5)
@@ -268,8 +270,8 @@ test('W10: error with another try, offline with the last list, an ended login @l
     let refreshes = 0
     page.on('request', (request) => (refreshes += Number(request.url().endsWith('/refresh'))))
     await context.clearCookies()
-    await rail(page).getByRole('link', { name: 'Recent' }).click()
-    await expect(page).toHaveURL(/\/login\?next=%2Frecent$/)
+    await rail(page).getByRole('link', { name: 'Photos' }).click()
+    await expect(page).toHaveURL(/\/login\?next=%2Fphotos$/)
     expect(refreshes).toBe(1)
   })
   forgiveFailedRequests(faults)
@@ -308,7 +310,6 @@ test('W12, continue watching and next episode: the rows of Home', async ({ page 
     'New films',
     'New series',
     'Recently added',
-    'Folders',
     'Favourites',
   ]
   await expect(page.getByRole('heading', { level: 2 })).toHaveText(rows)
@@ -319,7 +320,6 @@ test('W12, continue watching and next episode: the rows of Home', async ({ page 
   await expect(titles(row(page, 'Next up'))).toHaveText(['Harbour Lights · S1 E2 · The Ferry'])
   await expect(titles(row(page, 'New series'))).toHaveText(['Harbour Lights'])
   await expect(titles(row(page, 'Recently added')).filter({ hasText: 'Harbour' })).toHaveCount(0)
-  await expect(titles(row(page, 'Folders'))).toHaveText(['Films', 'Holidays', 'Papers'])
   await expect(titles(row(page, 'Favourites'))).toHaveCount(2)
 
   await command(page, titles(started).first(), 'Remove from Continue watching')
@@ -367,12 +367,12 @@ test('films are a wall of posters, and each has a page', async ({ page }) => {
   await expect(page.getByText('29 min left')).toBeVisible()
   await check(page, 'film')
   for (const name of ['Film or series…', 'Minimum age…']) {
-    await button(page, 'Correct').click()
-    await page.getByRole('menuitem', { name }).click()
+    await button(page, 'Actions for Northern Passage').click()
+    await chooseFromMenu(page, name)
     await expect(page.getByRole('dialog')).toBeVisible()
     await check(page, name)
     await press(page, 'Escape')
-    await expect(button(page, 'Correct')).toBeFocused()
+    await expect(button(page, 'Actions for Northern Passage')).toBeFocused()
   }
   await page.goBack()
   await expect(card(page, 'Northern Passage')).toBeFocused()

@@ -106,7 +106,12 @@ test('a parent adds a child, who sees only her films until the PIN is given', as
     await card(page, 'Little Fox').click()
     await button(page, 'Actions for Little Fox').click()
     await expect(menuItem(page, 'Mark as')).toHaveText(/unwatched|not watched/)
-    await expect(page.getByRole('menu')).not.toContainText(/Delete|Rename|Move|Keep|Public/)
+    await expect(page.getByRole('menu')).not.toContainText('Keep')
+    for (const submenu of ['Share', 'More']) {
+      await menuItem(page, submenu).click()
+      await expect(page.getByRole('menu')).not.toContainText(/Delete|Rename|Move|Public/)
+      await press(page, 'Escape')
+    }
     await press(page, 'Escape')
   })
 

@@ -156,7 +156,7 @@ test('TV browser, arrow keys: from folders down to files, a menu by holding OK, 
     await back(page)
     await expect(film).toBeFocused()
     await holdOk(page)
-    await press(page, 'ArrowUp', 'Enter')
+    await press(page, 'ArrowUp', 'Enter', 'ArrowUp', 'ArrowUp', 'Enter')
     await expect(card(page, 'First Steps')).toBeFocused()
     await expect(button(toasts(page), 'Undo')).toBeVisible()
     await press(page, 'ArrowDown', 'Enter')
@@ -166,7 +166,7 @@ test('TV browser, arrow keys: from folders down to files, a menu by holding OK, 
   await test.step('select two, and Back clears the selection', async () => {
     await film.focus()
     await holdOk(page)
-    await press(page, 'ArrowDown', 'ArrowDown', 'Enter', 'ArrowLeft', 'Enter')
+    await press(page, 'ArrowUp', 'Enter', 'Enter', 'ArrowLeft', 'Enter')
     await expect(page.getByRole('group', { name: 'Selection' })).toContainText('2 selected')
     expect(await explore(page)).toEqual(WELL)
     await back(page)
@@ -218,7 +218,7 @@ test('Chromium 77 has every screen, and searches, selects, moves and undoes @lon
 
     await tv.type('/harb')
     await shows('1 item')
-    await tv.press('ArrowDown', 'ArrowDown', 'ArrowDown')
+    await tv.press('ArrowDown', 'ArrowDown')
     await hasFocus('Harbour Lights')
     await picture('search')
 

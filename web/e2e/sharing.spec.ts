@@ -68,12 +68,12 @@ test('several people: one library for the family, each with their own progress',
 
   await test.step('the member watches and marks for themselves, and changes nothing', async () => {
     const poster = card(row(page, 'Films'), 'Long way home')
-    await poster.click({ button: 'right' })
-    await expect(page.getByRole('menuitem', { name: /Rename|Move|Delete/ })).toHaveCount(0)
+    await command(page, poster, 'More')
+    await expect(page.getByRole('menuitem', { name: /Rename|Move|Delete|Minimum/ })).toHaveCount(0)
+    await press(page, 'Escape')
     await page.getByRole('menuitem', { name: 'Add to favourites' }).click()
     await poster.click()
     await expect(heading(page, 'Long way home')).toBeVisible()
-    await expect(button(page, 'Correct')).toHaveCount(0)
     await page.getByRole('link', { name: 'Play' }).click()
     await plays(page)
     await press(page, '5')

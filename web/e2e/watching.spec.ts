@@ -194,7 +194,7 @@ test('W13: chapters, media keys, picture in picture and the mini player', async 
       film.addEventListener('emptied', () => film.setAttribute('data-loaded-again', '')),
     )
   await more(page, 'Mini player')
-  await page.getByRole('link', { name: 'Recent' }).click()
+  await page.getByRole('link', { name: 'Photos' }).click()
   await expect(row(page, 'Now playing').locator('video')).toBeVisible()
   await plays(page, await time(page))
   await check(page, 'mini player')

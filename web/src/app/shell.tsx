@@ -1,7 +1,6 @@
 import { Link, useMatchRoute, useNavigate } from '@tanstack/react-router'
 import {
   Clapperboard,
-  Clock,
   Ellipsis,
   Heart,
   House,
@@ -28,7 +27,6 @@ const SCREENS = [
   ['music', Music],
   ['photos', Images],
   ['library', Library],
-  ['recent', Clock],
   ['favourites', Heart],
   ['trash', Trash2],
   ['settings', Settings],
@@ -49,7 +47,8 @@ interface ShellFrameProps {
 
 /** The navigation at the side and the bar at the top. */
 export function ShellFrame({ tree, bar, children }: ShellFrameProps) {
-  const inFolder = useMatchRoute()({ to: paths.folder }) !== false
+  const matches = useMatchRoute()
+  const inLibrary = [paths.folder, paths.recent].some((to) => matches({ to }) !== false)
   const screens = useScreens()
   return (
     <div className={styles.shell}>
@@ -74,7 +73,7 @@ export function ShellFrame({ tree, bar, children }: ShellFrameProps) {
               draggable={false}
               data-more={i >= PHONE_TABS || undefined}
               data-drop={screen === 'library' ? ROOT : undefined}
-              {...(screen === 'library' && inFolder && { 'aria-current': true })}
+              {...(screen === 'library' && inLibrary && { 'aria-current': true })}
             >
               <Icon size={20} aria-hidden="true" />
               <span>{screenNames[screen]}</span>

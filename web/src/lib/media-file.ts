@@ -10,6 +10,8 @@ export const isBook = (file: MediaFile | undefined) => file?.work?.book === true
 
 export const isPlaylistFile = (file: MediaFile) => /\.m3u8?$/i.test(file.file_name)
 
+export const isCueSheet = (file: MediaFile) => /\.cue$/i.test(file.file_name)
+
 export const isPlayable = (file: MediaFile) => /video|audio/.test(file.file_type)
 
 /** The picture in a song, or else the cover of its album. */

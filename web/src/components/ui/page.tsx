@@ -25,9 +25,11 @@ interface PageHeaderProps {
   below?: ReactNode
   /** The buttons beside the title. */
   children?: ReactNode
+  /** On a phone, the buttons are narrower and do not wrap. */
+  oneLine?: true
 }
 
-export function PageHeader({ title, above, below, children }: PageHeaderProps) {
+export function PageHeader({ title, above, below, children, oneLine }: PageHeaderProps) {
   return (
     <div className={styles.header}>
       <div className={styles.name}>
@@ -37,7 +39,7 @@ export function PageHeader({ title, above, below, children }: PageHeaderProps) {
         </h1>
         {below !== undefined && <div className={styles.below}>{below}</div>}
       </div>
-      {children && <Buttons>{children}</Buttons>}
+      {children && <Buttons data-one-line={oneLine}>{children}</Buttons>}
     </div>
   )
 }

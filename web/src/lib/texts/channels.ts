@@ -44,7 +44,7 @@ export const channelTexts = {
   detachTitle: (title: string) => `Detach “${title}”?`,
   detachText:
     'Its files leave the library, also those that you have moved to other folders. Their progress, favourites and public links are lost. All posts stay in Telegram, and you can attach the channel again.',
-  detached: (title: string) => `Detached “${title}”.`,
+  wasDetached: (title: string) => `Detached “${title}”.`,
 
   postsStay:
     'Files from an attached channel only leave the library: their posts stay in Telegram. Deleting a channel’s folder for good detaches the channel, unless some of its files are in other folders.',

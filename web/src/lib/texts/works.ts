@@ -57,7 +57,6 @@ export const workTexts = {
     picture: 'Picture',
     sound: 'Sound',
     subtitles: 'Subtitle files',
-    file: 'File',
     original: 'Original title',
   },
   channels: (n: number) => ({ 1: 'Mono', 2: 'Stereo', 6: '5.1', 7: '6.1', 8: '7.1' })[n],
@@ -68,7 +67,6 @@ export const workTexts = {
 }
 
 export const correctionTexts = {
-  correct: 'Correct',
   regroup: 'Film or series…',
   regroupTitle: (what: string) => `What is ${what}?`,
   regroupTitleOfSeveral: (n: number) => count(n, { other: 'What are these # videos?' }),

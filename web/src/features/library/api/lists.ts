@@ -3,7 +3,7 @@ import type { Operations, Schemas } from '@/lib/api.gen'
 import { isNotFound } from '@/lib/api-error'
 import { call } from '@/lib/http'
 import { libraryKey, refreshLibrary } from '@/lib/library-key'
-import { FAVOURITES, type Listed } from '../core/lists'
+import { FAVOURITES, type Listed, WATCH_LATER } from '../core/lists'
 import { batches } from './changes'
 
 /** An older leader lacks the routes for lists, and the screens work without them. */
@@ -11,6 +11,20 @@ export function noneIfNotFound(error: unknown): never[] {
   if (!isNotFound(error)) throw error
   return []
 }
+
+/** Whether the leader is such an older one. */
+export const lacksListsQuery = queryOptions({
+  queryKey: ['lacks-lists'],
+  queryFn: async ({ signal }) => {
+    const list = call('GET /api/lists/{id}', {
+      path: { id: WATCH_LATER },
+      query: { limit: 1 },
+      signal,
+    })
+    return Array.isArray(await list.catch(noneIfNotFound))
+  },
+  staleTime: 10 * 60_000,
+})
 
 /** The first entries of a list, for a row of cards. */
 export const listRowQuery = (id: number, query: Operations['GET /api/lists/{id}']['query']) =>
@@ -22,6 +36,8 @@ export const listRowQuery = (id: number, query: Operations['GET /api/lists/{id}'
         noneIfNotFound,
       ),
   })
+
+export const favouriteWorksQuery = listRowQuery(FAVOURITES, { limit: 100, series_and_albums: true })
 
 /** Changes lists, and reads the screen again. A change waits for those before it, because places depend on them. */
 export function changeLists<T>(client: QueryClient, send: () => Promise<T>): Promise<T> {

@@ -3,6 +3,7 @@ import { http, HttpResponse } from 'msw'
 import { beforeEach, expect, test, vi } from 'vitest'
 import { FakeNews } from '@/testing/fake-news'
 import { aFile, aFolder, aList, tokens } from '@/testing/fixtures'
+import { chooseAction } from '@/testing/menu'
 import { renderApp } from '@/testing/render-app'
 import { answer, failing, hanging, server, unreachable } from '@/testing/server'
 
@@ -17,11 +18,6 @@ beforeEach(() => {
 
 const film = () => screen.findByRole('link', { name: 'Film 1' })
 const heading = (name: string) => screen.findByRole('heading', { name })
-
-async function choose(user: ReturnType<typeof renderApp>['user'], of: string, command: string) {
-  await user.click(await screen.findByRole('button', { name: `Actions for ${of}` }))
-  await user.click(screen.getByRole('menuitem', { name: command }))
-}
 
 test('while it is not known who asks, the shape of the library is shown', async () => {
   server.use(hanging('GET /api/auth/me'))
@@ -69,7 +65,7 @@ test('without a trash, even one file is deleted only after a question, and has n
     answer('POST /api/files/batch-delete', { message: '', deleted: 1, missing: [], ids: [1] }),
   )
   const { user } = renderApp('/library')
-  await choose(user, 'Film 1.mp4', 'Delete')
+  await chooseAction(user, 'Film 1.mp4', 'Delete')
   await user.click(await screen.findByRole('button', { name: 'Delete for good' }))
   await screen.findByText('Deleted “Film 1.mp4” for good.')
   expect(screen.queryByRole('button', { name: 'Undo' })).toBeNull()
@@ -85,10 +81,10 @@ test('only a joined file can be separated, after a question', async () => {
     }),
   )
   const { user } = renderApp('/library')
-  await user.click(await screen.findByRole('button', { name: 'Actions for Film 2.mp4' }))
+  await chooseAction(user, 'Film 2.mp4', 'More')
   expect(screen.queryByRole('menuitem', { name: /Separate/ })).toBeNull()
-  await user.keyboard('{Escape}')
-  await choose(user, 'Film 1.mp4', 'Separate into pieces…')
+  await user.keyboard('{Escape}{Escape}')
+  await chooseAction(user, 'Film 1.mp4', 'Separate into pieces…')
   await user.click(await screen.findByRole('button', { name: 'Separate' }))
   await screen.findByText('Separated “Film 1.mp4” into its pieces.')
   expect(await screen.findByRole('link', { name: 'Film 4' })).toBeInTheDocument()
@@ -100,7 +96,7 @@ test('a name that is taken: a rename rolls back, and the dialog for a new folder
     failing('POST /api/folders', 409, 'name_taken'),
   )
   const { user } = renderApp('/library')
-  await choose(user, 'Films', 'Rename')
+  await chooseAction(user, 'Films', 'Rename')
   await user.type(screen.getByRole('textbox', { name: 'Name' }), '2{Enter}')
   expect(await screen.findByRole('alert')).toHaveTextContent('a folder with this name already')
   await waitFor(() => expect(screen.getAllByRole('link', { name: 'Films' })).toHaveLength(3))
@@ -115,12 +111,12 @@ test('a download that the server refuses has words, and the page stays', async (
   const click = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue()
   server.use(http.get('/api/download/1', () => HttpResponse.json({}, { status: 503 })))
   const { user } = renderApp('/library')
-  await choose(user, 'Film 1.mp4', 'Download')
+  await chooseAction(user, 'Film 1.mp4', 'Download')
   expect(await screen.findByRole('alert')).toHaveTextContent('TelePlay has a problem')
   await user.click(screen.getByRole('button', { name: 'Close' }))
   expect(screen.queryByRole('alert')).toBeNull()
   server.use(http.get('/api/download/1', () => new HttpResponse(null, { status: 206 })))
-  await choose(user, 'Film 1.mp4', 'Download')
+  await chooseAction(user, 'Film 1.mp4', 'Download')
   await waitFor(() => expect(click).toHaveBeenCalledTimes(1))
   expect(click.mock.contexts[0]).toHaveAttribute('href', '/api/download/1?ticket=tpt1.a.b')
 })

@@ -2,9 +2,10 @@ import type { LucideIcon } from 'lucide-react'
 import type { Keep, Keepable } from '@/lib/keeps'
 import type { Folder, MediaFile } from '@/lib/media-file'
 import type { Preferences } from '@/lib/preferences'
-import type { Entry, Item, Offer } from './item'
+import { type Entry, fileOf, type Item, type Offer } from './item'
 import type { Question } from './question'
-import type { Target } from './target'
+import { onlyItem, type Target } from './target'
+import type { WorkDetails } from './work'
 
 /** The list that is on the screen. */
 export interface List {
@@ -25,6 +26,10 @@ export interface List {
 export interface Actions {
   go: (address: string) => void
   ask: (question: Question) => void
+  /** Calls `run` once the work is read with its files. */
+  withWork: (id: number, run: (work: WorkDetails) => void) => void
+  playSongs: (songs: MediaFile[]) => void
+  askWhereTo: (target: Target) => void
   remove: (target: Target) => void
   mark: (target: Target, marks: { favorite?: boolean; watched?: boolean }) => void
   dismiss: (file: MediaFile, offer: Offer) => void
@@ -45,6 +50,10 @@ export interface Situation {
   me: number
   /** The login can only watch. */
   watchOnly?: boolean
+  /** The leader is too old for lists, and so for favourite series and albums. */
+  lacksLists?: boolean
+  /** The work whose page is open, if it is the target. */
+  shown?: number
   /** What this person keeps at home. */
   keeps: Keep[]
   /** The card that has the focus, or whose menu is open. */
@@ -72,3 +81,30 @@ export interface Command {
 }
 
 export type InGroup = Omit<Command, 'group'>
+
+/** Builds `when` of a command that acts on a target. */
+export const onTarget =
+  (
+    available: (target: Target, situation: Situation) => boolean,
+    run: (target: Target, actions: Actions) => void,
+  ): Command['when'] =>
+  (situation) => {
+    const { target, actions } = situation
+    return target && available(target, situation) ? () => run(target, actions) : undefined
+  }
+
+/** Builds `when` of a command that acts on exactly one item. */
+export const onItem =
+  (when: (item: Item, situation: Situation) => (() => void) | false): Command['when'] =>
+  (situation) => {
+    const item = onlyItem(situation.target)
+    const run = item && when(item, situation)
+    return run === false ? undefined : run
+  }
+
+/** Builds `when` of a command that acts on one file, or on the file of one film. */
+export const onFile = (when: (file: MediaFile, situation: Situation) => (() => void) | false) =>
+  onItem((item, situation) => {
+    const file = fileOf(item)
+    return file !== undefined && when(file, situation)
+  })

@@ -27,15 +27,15 @@ function situationOf(items: Item[]): Situation {
 test.each([
   [
     'an own film',
-    'open tracks favourite add-to-list watched keep rename move regroup public-link copy-link vlc stream-link download details delete',
+    'open tracks favourite add-to-list watched keep copy-link public-link stream-link download vlc details rename move regroup delete',
   ],
   [
     'a film of another person',
-    'open tracks favourite add-to-list watched keep copy-link vlc stream-link download details',
+    'open tracks favourite add-to-list watched keep copy-link stream-link download vlc details',
   ],
-  ['an own folder', 'open keep rename move share public-link copy-link vlc download delete'],
-  ['a folder that was shared with me', 'open keep copy-link vlc download leave'],
-  ['a folder inside that one', 'open keep copy-link vlc download'],
+  ['an own folder', 'open keep share copy-link public-link download vlc rename move delete'],
+  ['a folder that was shared with me', 'open keep copy-link download vlc leave'],
+  ['a folder inside that one', 'open keep copy-link download vlc'],
   ['an own film and a shared folder', 'download delete'],
 ])('the menu of %s has: %s', (name, ids) => {
   const menu = available(situationOf(targets[name] ?? [])).filter((one) => one.group === 'item')
@@ -47,7 +47,7 @@ test('a login that can only watch has no command that changes the library', () =
     available({ ...situationOf(items), watchOnly: true }).map((one) => one.id),
   )
   expect([...new Set(ids)].filter((id) => !id.startsWith('go-')).join(' ')).toBe(
-    'open tracks favourite add-to-list watched copy-link vlc stream-link download details palette help unfavourite unwatched',
+    'open tracks favourite add-to-list watched copy-link stream-link download vlc details palette help unfavourite unwatched',
   )
   expect(ids).not.toContain('go-trash')
 })

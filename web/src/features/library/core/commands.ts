@@ -3,7 +3,8 @@ import { paths } from '@/config/paths'
 import { screenNames } from '@/lib/texts/common'
 import { commandTexts as texts } from '@/lib/texts/library'
 import type { Command, InGroup, Situation } from './command'
-import { itemCommands } from './item-commands'
+import { fileCommands } from './file-commands'
+import { watchCommands } from './watch-commands'
 
 const listCommands: InGroup[] = [
   {
@@ -99,7 +100,7 @@ const appCommands: InGroup[] = [
 const inGroup = (group: Command['group'], all: InGroup[]) => all.map((one) => ({ ...one, group }))
 
 export const commands: Command[] = [
-  ...inGroup('item', itemCommands),
+  ...inGroup('item', [...watchCommands, ...fileCommands]),
   ...inGroup('list', listCommands),
   ...inGroup('app', appCommands),
 ]

@@ -1,11 +1,11 @@
 import { folderPath, paths, ROOT } from '@/config/paths'
 import type { Schemas } from '@/lib/api.gen'
-import { type Folder, isPlaylistFile, type MediaFile } from '@/lib/media-file'
+import { type Folder, isPlayable, isPlaylistFile, type MediaFile } from '@/lib/media-file'
 import { hasWords, wordsOf } from '@/lib/words'
 import { ENDINGS } from './endings.gen'
 import { artistAddress, artistOf, titleOfWork, type Work, workAddress } from './work'
 
-export type Series = Schemas['Series']
+export type Series = Schemas['Series'] & { favorite?: boolean }
 
 /** The row of Home that offers a file: Continue watching or Next up. */
 export type Offer = 'started' | 'next'
@@ -63,13 +63,31 @@ export function artistEntry(album: Work): Entry {
   return { key: `artist:${album.artist ?? ''}`, item, title: artistOf(album) }
 }
 
+/** Returns the work that a card stands for. An episode, a song or an extra stands only for itself. */
+export function workOf(item: Item): Pick<Work, 'id' | 'kind' | 'favorite'> | undefined {
+  if (item.type === 'work') return item.artist ? undefined : item.work
+  if (item.type === 'folder') return item.film
+  if (item.type === 'series')
+    return { id: item.series.work_id, kind: 'series', favorite: item.series.favorite }
+  const { work } = item.file
+  return work?.kind === 'film' && /version|part/.test(work.role) ? work : undefined
+}
+
+/** Returns the file itself, or the file of a work that Play starts. */
+export function firstFileOf(item: Item): MediaFile | undefined {
+  if (item.type === 'file') return item.file
+  if (item.type === 'series') return item.series.next ?? item.series.cover
+  if (item.type === 'folder') return item.film?.play ?? undefined
+  return item.artist ? undefined : (item.work.play ?? undefined)
+}
+
 /** Returns the file itself, or the file of a film that Play starts. */
 export function fileOf(item: Item): MediaFile | undefined {
-  if (item.type === 'file') return item.file
-  return item.type === 'work' && item.work.kind === 'film'
-    ? (item.work.play ?? undefined)
-    : undefined
+  return item.type === 'file' || workOf(item)?.kind === 'film' ? firstFileOf(item) : undefined
 }
+
+export const plays = (item: Item) =>
+  item.type === 'file' ? isPlayable(item.file) : workOf(item) !== undefined
 
 /** Returns the whole name, as it is stored. */
 export function nameOf(item: Item): string {
@@ -86,7 +104,7 @@ export function addressOf(item: Item): string {
   }
   if (item.type === 'folder') return item.film ? workAddress(item.film) : folderPath(item.folder.id)
   if (item.type === 'work') return (item.artist ? artistAddress : workAddress)(item.work)
-  return paths.seriesByKey.replace('$key', encodeURIComponent(item.series.key))
+  return workAddress({ id: item.series.work_id, kind: 'series' })
 }
 
 /** Returns the folder that has the item; undefined for a series or a work, which may be in several. */
@@ -95,11 +113,8 @@ export function parentOf(item: Item): number | undefined {
   return (item.type === 'file' ? item.file.folder_id : item.folder.parent_id) ?? ROOT
 }
 
-/** A work is nobody's own here: its files are moved and deleted on its page, or in their folders. */
 export function isOwn(item: Item, me: number): boolean {
-  if (item.type === 'work') return false
-  if (item.type === 'folder') return item.folder.access === 'owner'
-  return (item.type === 'file' ? item.file : item.series.cover).user_id === me
+  return item.type === 'folder' ? item.folder.access === 'owner' : firstFileOf(item)?.user_id === me
 }
 
 /** Reports whether this is a folder that somebody has shared with the person. */

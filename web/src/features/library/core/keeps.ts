@@ -1,12 +1,18 @@
 import type { Keep, Keepable } from '@/lib/keeps'
 import { keepTexts } from '@/lib/texts/keeps'
 import { episodeTexts } from '@/lib/texts/episodes'
-import { fileOf, type Item } from './item'
+import { fileOf, type Item, workOf } from './item'
+
+/** Lists of works lack the key of a series. The server makes it the same way, in WorkSeriesKey. */
+const seriesKeyOf = (work: number) => btoa(`#${work}`).replace(/=+$/, '')
 
 export function keepableOf(item: Item): Keepable | undefined {
-  if (item.type === 'folder') return { folder_id: item.folder.id }
+  const [file, work] = [fileOf(item), workOf(item)]
+  // The film of a folder may be kept without the folder.
+  if (item.type === 'folder' && (item.folder.kept || !file?.kept))
+    return { folder_id: item.folder.id }
   if (item.type === 'series') return { series_key: item.series.key }
-  const file = fileOf(item)
+  if (work?.kind === 'series') return { series_key: seriesKeyOf(work.id) }
   return file && { file_id: file.id }
 }
 
@@ -27,7 +33,7 @@ export function findKeep(keeps: Keep[], wanted?: Partial<Keep>): Keep | undefine
 
 /** Reports whether a keep covers the item. Undefined for a work that is no film, and if the leader is too old to keep files. */
 export function isKept(item: Item): boolean | undefined {
-  if (item.type === 'folder') return item.folder.kept
+  if (item.type === 'folder') return fileOf(item)?.kept === true || item.folder.kept
   return item.type === 'series' ? item.series.kept : fileOf(item)?.kept
 }
 

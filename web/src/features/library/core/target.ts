@@ -73,3 +73,14 @@ export function mayMoveTo(target: Target, folders: Folder[]): (id: number) => bo
     return !path.some((folder) => moved.has(folder.id))
   }
 }
+
+/** Returns the files of a target that has only loaded files of this type. */
+export function onlyFilesOf(
+  type: MediaFile['file_type'],
+  target?: Target,
+): MediaFile[] | undefined {
+  const files = target?.items.flatMap((item) =>
+    item.type === 'file' && item.file.file_type === type ? item.file : [],
+  )
+  return target && files?.length === sizeOf(target) ? files : undefined
+}

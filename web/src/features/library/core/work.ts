@@ -48,6 +48,12 @@ export function titleWithWork(file: MediaFile): string {
   return work.role === 'version' ? film : `${film} · ${titleInWork(file)}`
 }
 
+/** Returns the place among its songs at which an album starts. Only a book continues where it was left. */
+export function resumeIndexOf({ book, play }: Work, songs: MediaFile[]): number {
+  const at = songs.findIndex(({ id }) => id === play?.id)
+  return book && at > 0 ? at : 0
+}
+
 export function lengthOf(seconds: number | null): string {
   return seconds ? workTexts.length(Math.max(1, Math.round(seconds / 60))) : ''
 }

@@ -29,7 +29,7 @@ export function useDetachChannel({ id, title }: Channel) {
   const client = useQueryClient()
   return useMutation({
     mutationFn: () => call('DELETE /api/channels/{id}', { path: { id } }),
-    onSuccess: () => toast({ text: channelTexts.detached(title) }),
+    onSuccess: () => toast({ text: channelTexts.wasDetached(title) }),
     onError: toastError,
     onSettled: () => refresh(client),
   })

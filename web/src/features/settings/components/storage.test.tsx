@@ -2,6 +2,7 @@ import { screen, waitFor, within } from '@testing-library/react'
 import { beforeEach, expect, test } from 'vitest'
 import type { Schemas } from '@/lib/api.gen'
 import { aFile, aKeep, aList, aUser } from '@/testing/fixtures'
+import { chooseAction } from '@/testing/menu'
 import { renderApp } from '@/testing/render-app'
 import { answer, failing, hanging, server } from '@/testing/server'
 
@@ -144,10 +145,8 @@ test('only a missing file that is at home can be sent again', async () => {
     answer('POST /api/files/{id}/send-again', {}, 202),
   )
   const { user } = renderApp('/library')
-  await user.click(await button('Actions for Film 1.mp4'))
+  await chooseAction(user, 'Film 1.mp4', 'More')
   expect(await screen.findByRole('menu')).not.toHaveTextContent('Send again')
-  await user.keyboard('{Escape}')
-  await user.click(await button('Actions for Film 2.mp4'))
-  await user.click(await screen.findByText('Send again from home'))
+  await chooseAction(user, 'Film 2.mp4', 'Send again from home')
   await screen.findByText(/Sending “Film 2.*” to Telegram again/)
 })

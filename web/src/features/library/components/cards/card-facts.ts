@@ -1,11 +1,10 @@
 import { formatDay, formatMonth, formatSize, formatTaken, formatTime } from '@/lib/format'
 import type { MediaFile } from '@/lib/media-file'
-import { keepTexts } from '@/lib/texts/keeps'
 import { cardTexts, musicTexts } from '@/lib/texts/library'
 import type { Entry, Item } from '../../core/item'
 import { artistOf, lengthOf, type Work } from '../../core/work'
 
-/** Returns what a card says below its title. A row of a list has room for more. */
+/** Returns what a card says below its title. Only a row of a list has the size of a file. */
 export function factsOf(item: Item, row = false): string[] {
   if (item.type === 'work')
     return item.artist ? [musicTexts.albums(item.work.artist_albums ?? 1)] : workFactsOf(item.work)
@@ -17,16 +16,12 @@ export function factsOf(item: Item, row = false): string[] {
     return [size, owner_name === null ? cardTexts.shared : cardTexts.from(owner_name)]
   }
   if (item.type === 'series') {
-    const { seasons, episodes, at_home_episodes: atHome } = item.series
-    return [
-      ...(seasons > 1 ? [cardTexts.seasons(seasons)] : []),
-      cardTexts.episodes(episodes),
-      ...(atHome > 0 && atHome < episodes ? [keepTexts.episodesAtHome(atHome)] : []),
-    ]
+    const { seasons, episodes } = item.series
+    return [...(seasons > 1 ? [cardTexts.seasons(seasons)] : []), cardTexts.episodes(episodes)]
   }
   const { duration, file_size, created_at, taken_at } = item.file
   const usual = [
-    formatSize(file_size),
+    ...(row ? [formatSize(file_size)] : []),
     taken_at === null ? formatDay(created_at, new Date()) : formatTaken(taken_at),
     ...(row ? trackFactsOf(item.file) : []),
   ]

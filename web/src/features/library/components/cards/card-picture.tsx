@@ -31,14 +31,14 @@ export function CardPicture({ item, small = false, plain = false, label }: CardP
     return (
       <div className={card.frame} data-round={item.artist}>
         <WorkPoster work={work} />
-        {film?.kept && <HomeBadge item={item} />}
+        <HomeBadge item={item} />
         {work.kind === 'album' ? (
           <Marks favourite={!item.artist && work.favorite} />
         ) : (
           <Marks
             watched={work.watched && !film?.start_at ? 1 : part}
             completed={work.watched}
-            favourite={(film ?? work).favorite}
+            favourite={work.favorite ?? film?.favorite}
           />
         )}
       </div>
@@ -63,6 +63,13 @@ export function CardPicture({ item, small = false, plain = false, label }: CardP
           <Icon size={15} aria-hidden="true" />
         </span>
         <HomeBadge item={item} />
+        {item.film?.play && (
+          <Marks
+            watched={watchedPart(item.film.play)}
+            completed={item.film.watched}
+            favourite={item.film.play.favorite}
+          />
+        )}
       </div>
     )
   }
@@ -75,7 +82,7 @@ export function CardPicture({ item, small = false, plain = false, label }: CardP
           <Tv size={15} aria-hidden="true" />
         </span>
         <HomeBadge item={item} />
-        <Marks watched={watched / episodes} />
+        <Marks watched={watched / episodes} favourite={item.series.favorite} />
       </div>
     )
   }

@@ -13,7 +13,7 @@ interface CardRowProps {
   title: string
   entries: Entry[]
   /** The screen that shows all of them. */
-  all?: (typeof paths)['recent' | 'library' | 'favourites' | 'films' | 'series' | 'music']
+  all?: (typeof paths)['recent' | 'favourites' | 'films' | 'series' | 'music']
   /** The id of the list that has all of them. */
   listId?: number
   /** The filters of that screen. */
@@ -31,6 +31,7 @@ export function CardRow({ title, entries, all, listId, view, words }: CardRowPro
   const hasWorks = entries.some(({ item }) => item.type === 'work')
   const toAll = {
     'aria-label': homeTexts.allOf(title),
+    'data-remember': homeTexts.allOf(title),
     className: styles.all,
     children: homeTexts.all,
   }

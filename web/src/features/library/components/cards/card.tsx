@@ -51,7 +51,8 @@ export const Card = memo(function Card(props: CardProps) {
   const { item, plot } = entry
   const tools = useTools()
   const name = nameOf(item)
-  const movable = onSelect !== undefined && !tools.watchOnly && isOwn(item, tools.me)
+  const movable =
+    onSelect !== undefined && !tools.watchOnly && item.type !== 'work' && isOwn(item, tools.me)
   const tabIndex = active ? 0 : -1
   const file = item.type === 'file' ? item.file : undefined
 
@@ -74,9 +75,7 @@ export const Card = memo(function Card(props: CardProps) {
   const usual = item.type === 'work' ? (item.work.kind === 'album' ? 'cover' : 'poster') : undefined
   const shape = props.shape ?? usual
   const facts =
-    plot !== undefined && file && !row
-      ? [leftOf(file) ?? lengthOf(file.duration)]
-      : factsOf(item, row)
+    plot !== undefined && file ? [leftOf(file) ?? lengthOf(file.duration)] : factsOf(item, row)
   const place: CSSProperties | undefined = y === undefined ? y : { top: y, marginInlineStart: x }
   return (
     <li
@@ -132,7 +131,7 @@ export const Card = memo(function Card(props: CardProps) {
           </bdi>
         </a>
         <p className={styles.facts}>
-          {isKept(item) ? <KeptFacts item={item} row={row} /> : facts.join(' · ')}
+          {isKept(item) ? <KeptFacts item={item} facts={facts} /> : facts.join(' · ')}
         </p>
         {plot && !row && (
           <p className={styles.plot} dir="auto">

@@ -1,58 +1,74 @@
+import { useQuery } from '@tanstack/react-query'
 import { ArrowDownToLine, House } from 'lucide-react'
 import { classes } from '@/lib/classes'
-import { isComplete, type Keep, keepPercent, keepProgress, keepState } from '@/lib/keeps'
+import { isComplete, type Keep, keepPercent, keepState } from '@/lib/keeps'
 import { keepTexts as texts } from '@/lib/texts/keeps'
+import { connectionQuery } from '../../api/connection'
 import { useKeepsOf } from '../../api/keeps'
-import { fileOf, type Item } from '../../core/item'
+import { storageQuery } from '../../api/storage'
+import { fileOf, firstFileOf, type Item, plays } from '../../core/item'
 import { findKeep, isKept, keepableOf } from '../../core/keeps'
 import { useTools } from '../tools/tools'
-import { factsOf } from './card-facts'
 import styles from './card-picture.module.css'
 
-// Only the cards of kept items follow the list of keeps, so that other cards cost no more.
+// Only the cards of items that are kept or at home follow queries, so that other cards cost no more.
 
-/** Says on a picture that the item is at home, or how much of it is. */
+/** In ms: badges learn of an outage within this time. */
+const ASK_AGAIN = 30_000
+
+/** Says on a picture that the item is kept. During an outage it also marks what else plays. */
 export function HomeBadge({ item }: { item: Item }) {
-  if (isKept(item)) return <KeptBadge item={item} />
-  // Each photo that was looked at is at home, which is not worth a badge.
-  const plays = item.type !== 'file' || /video|audio/.test(item.file.file_type)
-  return plays && isAtHome(item) && <Badge label={texts.atHome} />
+  if (isKept(item) ?? firstFileOf(item)?.kept) return <KeptBadge item={item} />
+  if (plays(item) && isAtHome(item)) return <OutageBadge label={texts.atHome} />
+  const episodes = item.type === 'series' ? item.series.at_home_episodes : 0
+  return episodes > 0 && <OutageBadge label={texts.episodesAtHome(episodes)} partly />
+}
+
+function OutageBadge({ label, partly }: { label: string; partly?: boolean }) {
+  const connection = useQuery({
+    ...connectionQuery,
+    staleTime: ASK_AGAIN,
+    refetchInterval: ASK_AGAIN,
+    retryOnMount: false,
+  }).data
+  const lost = useQuery({ ...storageQuery, enabled: false }).data?.channel_lost
+  return (
+    (connection?.telegram === false || lost) && (
+      <Badge label={label} text={partly ? label : undefined} />
+    )
+  )
 }
 
 function KeptBadge({ item }: { item: Item }) {
   const keep = useKeepOf(item)
+  // One kept episode or song says nothing about the others.
+  if (!keep && !isKept(item)) return null
   if (keep ? isComplete(keep) : item.type === 'folder' || isAtHome(item))
-    return <Badge label={texts.kept} kept />
+    return <Badge label={texts.kept} />
   const percent = keep && keepPercent(keep)
-  return <Badge label={[texts.fetching, percent].join(' ').trim()} percent={percent} fetching />
+  return <Badge label={[texts.fetching, percent].join(' ').trim()} text={percent} fetching />
 }
 
 interface BadgeProps {
   label: string
-  kept?: boolean
   fetching?: boolean
-  percent?: string
+  text?: string
 }
 
-function Badge({ label, kept, fetching, percent }: BadgeProps) {
+function Badge({ label, fetching, text }: BadgeProps) {
   const Icon = fetching ? ArrowDownToLine : House
   return (
-    <span
-      role="img"
-      aria-label={label}
-      className={classes(styles.badge, styles.home, kept && styles.kept)}
-    >
+    <span role="img" aria-label={label} className={classes(styles.badge, styles.home)}>
       <Icon size={15} aria-hidden="true" />
-      {percent && <span>{percent}</span>}
+      {text && <span>{text}</span>}
     </span>
   )
 }
 
 /** What the card of a kept item says below its title: the time left, until it is complete. */
-export function KeptFacts({ item, row }: { item: Item; row?: boolean }) {
+export function KeptFacts({ item, facts }: { item: Item; facts: string[] }) {
   const keep = useKeepOf(item)
-  if (keep === undefined || isComplete(keep)) return factsOf(item, row).join(' · ')
-  return row ? keepProgress(keep) : keepState(keep)
+  return keep === undefined || isComplete(keep) ? facts.join(' · ') : keepState(keep)
 }
 
 function useKeepOf(item: Item): Keep | undefined {

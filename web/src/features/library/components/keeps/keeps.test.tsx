@@ -5,6 +5,7 @@ import { type Keep, keepProgress, keepsQuery } from '@/lib/keeps'
 import { aFile, aFolder, aKeep, aKeepList, aList, aUser } from '@/testing/fixtures'
 import { renderApp } from '@/testing/render-app'
 import { answer, failing, server } from '@/testing/server'
+import { connectionQuery } from '../../api/connection'
 
 // web/e2e/at-home.spec.ts keeps files with the real server. These tests have the states that pass quickly there.
 
@@ -63,10 +64,15 @@ test('a card follows its keep to the end, and then the other cards are read agai
   expect(await badgeOf('Films')).toBe('Kept at home')
 })
 
-test('a cached film has a badge, and a cached photo has none', async () => {
+test('a cached film has a badge only during an outage, and a cached photo never', async () => {
   const photo = aFile(2, { at_home: true, file_type: 'image', file_name: 'Beach.jpg' })
   server.use(answer('GET /api/files', aList([aFile(1, { at_home: true }), photo, aFile(3)])))
-  renderApp('/library')
+  const { client } = renderApp('/library')
+  await waitFor(() => expect(client.getQueryData(connectionQuery.queryKey)).toBeDefined())
+  expect(await badgeOf('Film 1')).toBeUndefined()
+  server.use(answer('GET /api/connection', { telegram: false }))
+  await act(() => client.refetchQueries(connectionQuery))
+  await screen.findByRole('img', { name: 'At home' })
   const badges = [await badgeOf('Film 1'), await badgeOf('Beach'), await badgeOf('Film 3')]
   expect(badges).toEqual(['At home', undefined, undefined])
 })

@@ -1,7 +1,7 @@
 import { House } from 'lucide-react'
 import { Menu } from '@/components/ui/menu'
 import type { MenuItem } from '@/components/ui/menu-panel'
-import { type Keepable, keepProgress } from '@/lib/keeps'
+import { type Keepable, keepState } from '@/lib/keeps'
 import { episodeTexts } from '@/lib/texts/episodes'
 import { keepTexts as texts } from '@/lib/texts/keeps'
 import { seriesTexts } from '@/lib/texts/library'
@@ -51,7 +51,7 @@ export function SeriesKeeps({ seriesKey }: { seriesKey: string }) {
     .map((keep) => (
       <div key={keep.id} className={styles.state}>
         {keep.season === null ? seriesTexts.open : episodeTexts.season(keep.season)}
-        {` · ${keepProgress(keep)}`}
+        {` · ${keepState(keep)}`}
         <KeepMeter keep={keep} />
       </div>
     ))

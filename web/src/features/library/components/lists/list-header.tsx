@@ -29,7 +29,8 @@ interface ListHeaderProps {
   usualSort: Sort
   /** More buttons, after those for the view. */
   children?: ReactNode
-  /** Given: the filters are always shown, with this one among them. */
+  /** The buttons for the order and the look appear only with the filters. */
+  plain?: boolean
   moreFilters?: ReactNode
   /** The filters that the screen itself sets. They are not offered. */
   fixed?: View
@@ -37,7 +38,7 @@ interface ListHeaderProps {
 
 /** The title of a list, with the buttons for its order, its filters and its look. */
 export function ListHeader(props: ListHeaderProps) {
-  const { title, above, below, usualSort, children, moreFilters, fixed } = props
+  const { title, above, below, usualSort, children, plain, moreFilters, fixed } = props
   const { view, changeView } = useView()
   const [opened, setOpened] = useState(false)
   const filtering = opened || isFiltered(view)
@@ -45,31 +46,33 @@ export function ListHeader(props: ListHeaderProps) {
   return (
     <>
       <PageHeader {...{ title, above, below }}>
-        <Menu
-          look="quiet"
-          label={texts.sort(texts.sorts[sort])}
-          items={choiceItems(texts.sorts, sort, (next) => changeView({ sort: next }))}
-        >
-          <ArrowDownUp size={16} aria-hidden="true" />
-          <span>{texts.sorts[sort]}</span>
-        </Menu>
-        {moreFilters === undefined && (
-          <Button
-            aria-label={texts.filter}
-            aria-expanded={filtering}
-            onClick={() => {
-              if (filtering) changeView(noFilters)
-              setOpened(!filtering)
-            }}
-          >
-            <ListFilter size={16} aria-hidden="true" />
-            <span className="not-on-phones">{texts.filter}</span>
-          </Button>
+        {(filtering || !plain) && (
+          <>
+            <Menu
+              look="quiet"
+              label={texts.sort(texts.sorts[sort])}
+              items={choiceItems(texts.sorts, sort, (next) => changeView({ sort: next }))}
+            >
+              <ArrowDownUp size={16} aria-hidden="true" />
+              <span>{texts.sorts[sort]}</span>
+            </Menu>
+            <LookMenu />
+          </>
         )}
-        <LookMenu />
+        <Button
+          aria-label={texts.filter}
+          aria-expanded={filtering}
+          onClick={() => {
+            if (filtering) changeView(noFilters)
+            setOpened(!filtering)
+          }}
+        >
+          <ListFilter size={16} aria-hidden="true" />
+          <span className="not-on-phones">{texts.filter}</span>
+        </Button>
         {children}
       </PageHeader>
-      {(filtering || moreFilters !== undefined) && (
+      {filtering && (
         <Filters fixed={fixed} onUse={() => setOpened(true)}>
           {moreFilters}
         </Filters>

@@ -8,6 +8,7 @@ import {
   useState,
 } from 'react'
 import { Page } from '@/components/ui/page'
+import { isCueSheet } from '@/lib/media-file'
 import { type FileQuery, shownList } from '@/lib/neighbours'
 import { listTexts } from '@/lib/texts/library'
 import { fold } from '@/lib/words'
@@ -32,7 +33,7 @@ interface ListPageProps extends Pick<ComponentProps<'main'>, 'onClickCapture'> {
   /** The cards before the files. Like `query`, it must stay the same object while it is unchanged. */
   leading: (Entry | undefined)[]
   query?: FileQuery
-  /** The works that the header shows. If the files fit into one page, theirs are left out. */
+  /** The works that the header shows. Their files are left out, and the list ends after its first page. */
   shownWorks?: number[]
   /** The folder whose content this is. */
   folder?: number
@@ -77,10 +78,16 @@ export function ListPage(props: ListPageProps) {
   }, [query])
 
   const ready = sources.every((source) => source.data !== undefined)
+  const grid = look.view === 'grid'
   const fresh = useMemo(
     () =>
-      ready && files.entries ? [...leading, ...without(shownWorks, files.entries)] : undefined,
-    [ready, leading, shownWorks, files.entries],
+      ready && files.entries
+        ? [
+            ...leading,
+            ...withoutWorks(shownWorks, grid ? withoutCueSheets(files.entries) : files.entries),
+          ]
+        : undefined,
+    [ready, leading, shownWorks, grid, files.entries],
   )
   // While another order or search is loading, the last list stays on the screen.
   const [last, setLast] = useState({ entries: fresh, queryKey })
@@ -109,12 +116,23 @@ export function ListPage(props: ListPageProps) {
   )
 }
 
-/** In a list of several pages, each file must keep the place that the server has given it. */
-function without(works: number[] | undefined, files: (Entry | undefined)[]) {
-  if (works === undefined || files.length > PAGE_SIZE) return files
-  return files.filter(
-    (one) => one?.item.type !== 'file' || !works.includes(one.item.file.work?.id ?? 0),
-  )
+const fileIn = (entry?: Entry) => (entry?.item.type === 'file' ? entry.item.file : undefined)
+
+function withoutWorks(works: number[] | undefined, entries: (Entry | undefined)[]) {
+  if (!works?.length) return entries
+  return entries
+    .slice(0, PAGE_SIZE)
+    .filter((one) => one && !works.includes(fileIn(one)?.work?.id ?? 0))
+}
+
+/** Leaves out the cue sheets beside audio files. In a list of several pages, each file must keep its place. */
+function withoutCueSheets(entries: (Entry | undefined)[]) {
+  if (entries.length > PAGE_SIZE) return entries
+  const songs = entries.map(fileIn).filter((file) => file?.file_type === 'audio')
+  return entries.filter((entry) => {
+    const file = fileIn(entry)
+    return !(file && isCueSheet(file) && songs.some((song) => song?.folder_id === file.folder_id))
+  })
 }
 
 interface ItemsProps extends Pick<

@@ -1,22 +1,23 @@
 import { Link } from '@tanstack/react-router'
-import { Ellipsis, ListEnd, ListPlus, Play, Shuffle } from 'lucide-react'
-import { Button, IconButton } from '@/components/ui/button'
+import { Play, Shuffle } from 'lucide-react'
+import { Button } from '@/components/ui/button'
 import { Meter } from '@/components/ui/meter'
 import { Buttons, Page } from '@/components/ui/page'
 import { SongRow } from '@/components/ui/song'
 import { paths } from '@/config/paths'
 import { type MediaFile, songsOf, titleOf } from '@/lib/media-file'
-import { cardTexts, commandTexts, musicTexts as texts } from '@/lib/texts/library'
+import { cardTexts, musicTexts as texts } from '@/lib/texts/library'
 import { workTexts } from '@/lib/texts/works'
 import { usePendingChanges } from '../../api/changes'
 import { filesAfter } from '../../core/change'
-import { fileEntry, workEntry } from '../../core/item'
-import { artistOf, lengthOf, titleOfWork, type WorkDetails } from '../../core/work'
+import { fileEntry } from '../../core/item'
+import { artistOf, lengthOf, resumeIndexOf, titleOfWork, type WorkDetails } from '../../core/work'
 import { RowTitle } from '../cards/card-row'
 import { Loaded, type Source } from '../lists/loaded'
+import { ActionsButton } from '../tools/actions-button'
 import { useTools } from '../tools/tools'
 import { PosterBanner } from '../works/banner'
-import { FavouriteButton } from '../works/work-menu'
+import { FavouriteButton, WorkMenu } from '../works/work-menu'
 import styles from '../works/works.module.css'
 
 interface AlbumPageProps {
@@ -35,12 +36,7 @@ export function AlbumPage({ album, source, playing }: AlbumPageProps) {
   // The songs that name no album are from discs of different albums.
   const discs = album.title === '' ? [] : [...new Set(files.map(discOf))]
   const { book, duration } = album
-  const at = book
-    ? Math.max(
-        0,
-        files.findIndex(({ id }) => id === album.play?.id),
-      )
-    : 0
+  const at = resumeIndexOf(album, files)
   const position = book ? (files[at]?.start_at ?? 0) : 0
   const begun = at > 0 || position > 0
   const heard = files.slice(0, at).reduce((sum, file) => sum + (file.duration ?? 0), position)
@@ -63,15 +59,7 @@ export function AlbumPage({ album, source, playing }: AlbumPageProps) {
           current={file.id === playing || (begun && playing === undefined && file === files[at])}
           onPlay={() => tools.music.playSongs(files, files.indexOf(file))}
         >
-          <IconButton
-            label={cardTexts.actions(titleOf(file))}
-            aria-haspopup="menu"
-            onClick={({ currentTarget: anchor }) =>
-              tools.menu.set({ situation: tools.situationAt(fileEntry(file)), anchor })
-            }
-          >
-            <Ellipsis size={20} />
-          </IconButton>
+          <ActionsButton entry={fileEntry(file, titleOf(file))} />
         </SongRow>
       ))}
     </ol>
@@ -107,20 +95,8 @@ export function AlbumPage({ album, source, playing }: AlbumPageProps) {
               <span>{texts.shuffle}</span>
             </Button>
           )}
-          <Button onClick={() => tools.queue(files.slice(at), 'last')}>
-            <ListEnd size={18} aria-hidden="true" />
-            <span>{commandTexts.addToQueue}</span>
-          </Button>
           <FavouriteButton work={album} />
-          <IconButton
-            label={commandTexts.addToList}
-            className={styles.round}
-            onClick={() =>
-              tools.ask({ ask: 'list', target: { items: [workEntry(album).item], unloaded: [] } })
-            }
-          >
-            <ListPlus size={20} aria-hidden="true" />
-          </IconButton>
+          <WorkMenu work={album} />
         </Buttons>
       </PosterBanner>
       <Loaded sources={[source]}>

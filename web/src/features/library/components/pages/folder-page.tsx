@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { ChevronRight, FolderPlus, Tv, Users } from 'lucide-react'
+import { ChevronRight, Clock, FolderPlus, Tv, Users } from 'lucide-react'
 import { useMemo } from 'react'
 import { Button, buttonClass } from '@/components/ui/button'
 import { paths, ROOT } from '@/config/paths'
@@ -12,7 +12,7 @@ import { cardTexts, commandTexts, emptyTexts, listTexts, seriesTexts } from '@/l
 import { usePendingChanges } from '../../api/changes'
 import { filmFoldersQuery, useFolders } from '../../api/folders'
 import { useKeepsOf } from '../../api/keeps'
-import { seriesListQuery } from '../../api/series'
+import { seriesListQuery, useWithFavourites } from '../../api/series'
 import { seriesAfter } from '../../core/change'
 import { folderOrFilmEntry, seriesEntry } from '../../core/item'
 import { findKeep } from '../../core/keeps'
@@ -34,6 +34,7 @@ export function FolderPage({ id }: { id: number }) {
   const { view, look } = useView()
   const { query: foldersQuery, folders } = useFolders()
   const series = useQuery(seriesListQuery(id))
+  const allSeries = useWithFavourites(series.data)
   const changes = usePendingChanges()
   const keep = findKeep(useKeepsOf(tools.me), { folder_id: id })
   const channels = useChannels().filter(({ folder_id }) => folder_id === id)
@@ -61,9 +62,9 @@ export function FolderPage({ id }: { id: number }) {
       ...(filtered ? [] : childrenOf(folders, id)).map((one) =>
         folderOrFilmEntry(one, films.get(one.id)),
       ),
-      ...(grouped ? seriesAfter(series.data ?? [], changes, id).map(seriesEntry) : []),
+      ...(grouped ? seriesAfter(allSeries, changes, id).map(seriesEntry) : []),
     ]
-  }, [filtered, folders, id, showsFilms, withFilm, grouped, series.data, changes])
+  }, [filtered, folders, id, showsFilms, withFilm, grouped, allSeries, changes])
 
   // A folder that was made a moment ago may not be in the list yet.
   if (foldersQuery.data && path === undefined && !foldersQuery.isFetching)
@@ -92,10 +93,16 @@ export function FolderPage({ id }: { id: number }) {
             below={[count, owner, keep && keepProgress(keep)].filter(Boolean).join(' · ')}
             usualSort={usualSort}
           >
+            {id === ROOT && (
+              <Link to={paths.recent} aria-label={screenNames.recent} className={buttonClass({})}>
+                <Clock size={18} aria-hidden="true" />
+                <span className="not-on-phones">{screenNames.recent}</span>
+              </Link>
+            )}
             {onlySeries && (
               <Link
-                to={paths.seriesByKey}
-                params={{ key: onlySeries.key }}
+                to={paths.show}
+                params={{ workId: String(onlySeries.work_id) }}
                 className={buttonClass({})}
               >
                 <Tv size={18} aria-hidden="true" />

@@ -2,18 +2,19 @@ import { useQuery } from '@tanstack/react-query'
 import { Page } from '@/components/ui/page'
 import { paths, ROOT } from '@/config/paths'
 import { isScanning, useChannels } from '@/lib/channels'
+import { isCueSheet } from '@/lib/media-file'
 import { screenNames } from '@/lib/texts/common'
 import { homeTexts as texts } from '@/lib/texts/library'
 import { usePendingChanges } from '../../api/changes'
 import { filesQuery } from '../../api/files'
 import { homeQuery } from '../../api/home'
-import { listRowQuery } from '../../api/lists'
+import { lacksListsQuery, listRowQuery } from '../../api/lists'
 import { storageQuery } from '../../api/storage'
 import { newWorksQuery } from '../../api/works'
 import { filesAfter, foldersAfter, offersAfter } from '../../core/change'
 import { fileEntries, offerEntries, ROW_LENGTH } from '../../core/home-rows'
 import { folderEntry, isReceived, workEntry } from '../../core/item'
-import { listEntries, WATCH_LATER } from '../../core/lists'
+import { FAVOURITES, listEntries, WATCH_LATER } from '../../core/lists'
 import { childrenOf } from '../../core/tree'
 import { queryOf } from '../../core/view'
 import { CardRow, ShortRows } from '../cards/card-row'
@@ -24,7 +25,7 @@ import { ChannelNotice } from './channel-notice'
 import { LostChannelNotice } from './lost-channel-notice'
 import { OfflineNotice } from './offline-notice'
 
-const favouritesQuery = filesQuery({
+const favouriteFilesQuery = filesQuery({
   ...queryOf({ favourite: true }, 'new'),
   folder_id: ROOT,
   recursive: '1',
@@ -34,7 +35,9 @@ const favouritesQuery = filesQuery({
 /** What to watch next, and what is new. */
 export function HomePage({ admin }: { admin: boolean }) {
   const home = useQuery(homeQuery)
-  const favourites = useQuery(favouritesQuery)
+  const favourites = useQuery(listRowQuery(FAVOURITES, { limit: ROW_LENGTH }))
+  const lacksLists = useQuery(lacksListsQuery).data === true
+  const favouriteFiles = useQuery({ ...favouriteFilesQuery, enabled: lacksLists })
   const later = useQuery(listRowQuery(WATCH_LATER, { limit: ROW_LENGTH }))
   const films = useQuery(newWorksQuery('film'))
   const series = useQuery(newWorksQuery('series'))
@@ -46,7 +49,7 @@ export function HomePage({ admin }: { admin: boolean }) {
 
   const started = offersAfter(home.data?.continue_watching ?? [], changes)
   const nextUp = offersAfter(home.data?.next_up ?? [], changes)
-  const liked = filesAfter(favourites.data?.files ?? [], changes)
+  const liked = filesAfter(favouriteFiles.data?.files ?? [], changes)
   const newest = filesAfter(home.data?.recent ?? [], changes)
   const pictured = [...(films.data ?? []), ...(series.data ?? [])].filter((one) => one.backdrop_url)
   const featured = pictured.find((one) => !one.watched) ?? pictured[0]
@@ -71,18 +74,15 @@ export function HomePage({ admin }: { admin: boolean }) {
     // The files of works are in the rows above.
     {
       title: texts.recent,
-      entries: fileEntries(newest.filter((one) => !one.work)),
+      entries: fileEntries(newest.filter((one) => !one.work && !isCueSheet(one))),
       all: paths.recent,
     },
     { title: texts.shared, entries: top.filter(({ item }) => isReceived(item)) },
     {
-      title: texts.folders,
-      entries: top.filter(({ item }) => !isReceived(item)),
-      all: paths.library,
-    },
-    {
       title: texts.favourites,
-      entries: fileEntries(liked.filter((one) => one.favorite)),
+      entries: lacksLists
+        ? fileEntries(liked.filter((one) => one.favorite))
+        : listEntries(favourites.data ?? []),
       all: paths.favourites,
     },
   ]

@@ -7,7 +7,7 @@ import { homeTexts as texts } from '@/lib/texts/library'
 import { usePendingChanges } from '../../api/changes'
 import { connectionQuery } from '../../api/connection'
 import { atHomeFilesQuery, PAGE_SIZE } from '../../api/files'
-import { atHomeSeriesQuery } from '../../api/series'
+import { atHomeSeriesQuery, useWithFavourites } from '../../api/series'
 import { filesAfter } from '../../core/change'
 import { atHomeEntries, ROW_LENGTH } from '../../core/home-rows'
 import { CardRow } from '../cards/card-row'
@@ -24,7 +24,9 @@ export function OfflineNotice({ channelLost = false }) {
     enabled: offline && files?.length === PAGE_SIZE,
     staleTime: 0,
   }).data?.files
-  const series = useQuery({ ...atHomeSeriesQuery, enabled: offline, staleTime: 0 }).data ?? []
+  const series = useWithFavourites(
+    useQuery({ ...atHomeSeriesQuery, enabled: offline, staleTime: 0 }).data,
+  )
   const changes = usePendingChanges()
   if (!offline) return null
   const entries = files

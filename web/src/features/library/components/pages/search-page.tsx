@@ -1,15 +1,17 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
 import { ChevronDown, History, Search, SearchX } from 'lucide-react'
 import { useMemo, useState } from 'react'
-import { Button } from '@/components/ui/button'
+import { Button, buttonClass } from '@/components/ui/button'
 import { Notice } from '@/components/ui/notice'
 import { Buttons, Page, PageHeader } from '@/components/ui/page'
-import { ROOT } from '@/config/paths'
+import { paths, ROOT } from '@/config/paths'
 import { prefer, preferences } from '@/lib/preferences'
 import { useStore } from '@/lib/store'
 import { screenNames } from '@/lib/texts/common'
 import { listTexts, searchTexts as texts } from '@/lib/texts/library'
 import { hasWords, wordsOf } from '@/lib/words'
+import { filesQuery, PAGE_SIZE } from '../../api/files'
 import { useFolders } from '../../api/folders'
 import { foundWorksQuery } from '../../api/works'
 import { folderEntry, isNamedAfter, workEntry } from '../../core/item'
@@ -65,7 +67,7 @@ function Start() {
 }
 
 function Results({ search }: { search: string }) {
-  const { view, look } = useView()
+  const { view } = useView()
   const { folders } = useFolders()
   const filtered = isFiltered(view)
   const words = useStable(wordsOf(search))
@@ -77,10 +79,13 @@ function Results({ search }: { search: string }) {
     placeholderData: keepPreviousData,
   })
   const works = onlyFiles ? NO_WORKS : (found.data ?? NO_WORKS)
-  // A grid does not repeat the files and folders of these works. A list has all, to sort them out.
+  // The files and folders of these works are not repeated, unless the person asks for a list here.
   const hidden = useMemo(
-    () => (look.view === 'grid' ? works.filter((work) => isCalled(work, words)) : []),
-    [look.view, works, words],
+    () =>
+      view.view === 'list'
+        ? []
+        : works.filter((work) => work.kind === 'film' || isCalled(work, words)),
+    [view.view, works, words],
   )
   const shownWorks = useMemo(() => hidden.map((work) => work.id), [hidden])
   const query = useStable<FileQuery>({
@@ -89,6 +94,7 @@ function Results({ search }: { search: string }) {
     folder_id: view.in ?? ROOT,
     recursive: '1',
   })
+  const total = useQuery(filesQuery(query)).data?.total ?? 0
   const leading = useMemo(() => {
     const matching = onlyFiles ? [] : folders.filter(({ name }) => hasWords(name, words))
     const others = matching.filter((folder) => !hidden.some((work) => isNamedAfter(folder, work)))
@@ -110,6 +116,16 @@ function Results({ search }: { search: string }) {
           </Notice>
         )
       }
+      footer={
+        hidden.length > 0 &&
+        total > PAGE_SIZE && (
+          <Buttons>
+            <Link to={paths.search} search={{ ...view, view: 'list' }} className={buttonClass({})}>
+              {texts.allFiles(total)}
+            </Link>
+          </Buttons>
+        )
+      }
       header={(count, length) => (
         <>
           <ListHeader
@@ -119,6 +135,7 @@ function Results({ search }: { search: string }) {
                 {works.length > 0 ? listTexts.count(works.length + length) : count}
               </span>
             }
+            plain
             usualSort="name"
             moreFilters={<FolderFilter />}
           />

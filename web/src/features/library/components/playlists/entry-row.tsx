@@ -60,6 +60,7 @@ export function EntryRow({ entry, place, playing, onPlay, held, children }: Entr
         type="button"
         className={styles.play}
         data-item
+        data-remember={`entry ${place}`}
         aria-disabled={missing}
         onClick={missing ? undefined : onPlay}
       >

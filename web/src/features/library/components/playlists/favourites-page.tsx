@@ -7,8 +7,8 @@ import { paths } from '@/config/paths'
 import type { Schemas } from '@/lib/api.gen'
 import { listTexts } from '@/lib/texts/library'
 import { playlistTexts as texts } from '@/lib/texts/playlists'
-import { listRowQuery } from '../../api/lists'
-import { addList, listsQuery, PAGE_SIZE } from '../../api/playlists'
+import { favouriteWorksQuery } from '../../api/lists'
+import { addList, listsQuery } from '../../api/playlists'
 import { FAVOURITES, listEntries } from '../../core/lists'
 import { isFiltered } from '../../core/view'
 import { CardRow, RowTitle } from '../cards/card-row'
@@ -21,7 +21,7 @@ import styles from './playlists.module.css'
 /** The lists of the profile, its favourite series and albums, and its favourite files. A filter leaves only the files. */
 export function FavouritesPage() {
   const lists = useQuery(listsQuery)
-  const first = useQuery(listRowQuery(FAVOURITES, { limit: PAGE_SIZE, series_and_albums: true }))
+  const first = useQuery(favouriteWorksQuery)
   const shown = !isFiltered(useView().view) && lists.data?.length !== 0
   const works = shown ? listEntries(first.data ?? []) : []
   return (
@@ -51,7 +51,12 @@ function Lists({ lists }: { lists: Schemas['List'][] }) {
       <ul className={styles.tiles}>
         {lists.map((list) => (
           <li key={list.id}>
-            <Link to={paths.list} params={{ listId: list.id }} className={styles.tile}>
+            <Link
+              to={paths.list}
+              params={{ listId: list.id }}
+              data-remember={`list ${list.id}`}
+              className={styles.tile}
+            >
               <div className={styles.picture}>
                 <Poster
                   src={list.picture_urls?.[0] ?? null}

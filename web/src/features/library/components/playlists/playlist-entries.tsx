@@ -1,19 +1,20 @@
 import { useQueryClient } from '@tanstack/react-query'
-import { Ellipsis, GripVertical } from 'lucide-react'
+import { ArrowDown, ArrowUp, GripVertical, ListX } from 'lucide-react'
 import { useState } from 'react'
 import { IconButton } from '@/components/ui/button'
-import { Menu } from '@/components/ui/menu'
 import type { MenuItem } from '@/components/ui/menu-panel'
 import { toast, toastError } from '@/components/ui/toast'
 import type { Schemas } from '@/lib/api.gen'
 import { isPlayable, type MediaFile } from '@/lib/media-file'
-import { cardTexts, commandTexts, dialogTexts, toastTexts } from '@/lib/texts/library'
+import { dialogTexts, toastTexts } from '@/lib/texts/library'
 import { playlistTexts as texts } from '@/lib/texts/playlists'
 import { addToList, changeLists, removeFromList } from '../../api/lists'
 import { moveInList } from '../../api/playlists'
 import { addressOf } from '../../core/item'
-import { type Listed, listedAs, listEntries } from '../../core/lists'
+import { type Listed, listEntries } from '../../core/lists'
+import { ActionsButton } from '../tools/actions-button'
 import toolStyles from '../tools/library-tools.module.css'
+import type { ScreenItems } from '../tools/menu-items'
 import { useTools } from '../tools/tools'
 import { EntryRow, titleOfEntry } from './entry-row'
 import { playFrom } from './play'
@@ -84,24 +85,18 @@ export function PlaylistEntries({ list, items, playing }: PlaylistEntriesProps) 
     else playFrom(tools, list.id, place, file ?? undefined).catch(toastError)
   }
 
-  function menuOf(entry: ListItem, place: number): MenuItem[] {
-    const item = listEntries([entry])[0]?.item
-    const menu: MenuItem[] = []
-    if (item) menu.push({ label: commandTexts.open, onSelect: () => tools.go(addressOf(item)) })
-    if (item && listedAs(item))
-      menu.push({
-        label: commandTexts.addToList,
-        onSelect: () => tools.ask({ ask: 'list', target: { items: [item], unloaded: [] } }),
-      })
-    if (!editable) return menu
+  function editsOf(entry: ListItem, place: number): ScreenItems {
+    const more: MenuItem[] = []
     const moveTo = (label: string, to: number) => ({
       label,
+      icon: to < place ? <ArrowUp size={18} /> : <ArrowDown size={18} />,
       onSelect: () => move(keyOf(entry), to),
     })
     const last = list.count - 1
-    if (place > 0) menu.push(moveTo(texts.moves.top, 0), moveTo(texts.moves.up, place - 1))
-    if (place < last) menu.push(moveTo(texts.moves.down, place + 1), moveTo(texts.moves.end, last))
-    return [...menu, { label: texts.remove, separated: true, onSelect: () => remove(entry, place) }]
+    if (place > 0) more.push(moveTo(texts.moves.top, 0), moveTo(texts.moves.up, place - 1))
+    if (place < last) more.push(moveTo(texts.moves.down, place + 1), moveTo(texts.moves.end, last))
+    const onSelect = () => remove(entry, place)
+    return { first: [{ label: texts.remove, icon: <ListX size={18} />, onSelect }], more }
   }
 
   const { held, gripOf } = useGrips(edited.length, move)
@@ -124,9 +119,13 @@ export function PlaylistEntries({ list, items, playing }: PlaylistEntriesProps) 
                 <GripVertical size={20} aria-hidden="true" />
               </IconButton>
             )}
-            <Menu label={cardTexts.actions(titleOfEntry(entry))} items={menuOf(entry, place)}>
-              <Ellipsis size={20} aria-hidden="true" />
-            </Menu>
+            {listEntries([entry]).map((card) => (
+              <ActionsButton
+                key={card.key}
+                entry={{ ...card, title: titleOfEntry(entry) }}
+                added={editable ? editsOf(entry, place) : undefined}
+              />
+            ))}
           </EntryRow>
         ))}
       </ol>

@@ -11,7 +11,7 @@ import { toastError } from '@/components/ui/toast'
 import { paths } from '@/config/paths'
 import type { Schemas } from '@/lib/api.gen'
 import { isNotFound } from '@/lib/api-error'
-import { keepProgress } from '@/lib/keeps'
+import { keepState } from '@/lib/keeps'
 import type { MediaFile } from '@/lib/media-file'
 import { keepTexts } from '@/lib/texts/keeps'
 import { cardTexts, dialogTexts, listTexts } from '@/lib/texts/library'
@@ -63,7 +63,7 @@ function Header({ list }: { list: Schemas['List'] }) {
   const tools = useTools()
   const keep = useKeepsOf(tools.me).find((one) => one.id === list.keep_id)
   const keepLabel = keep ? keepTexts.stop : keepTexts.keep
-  const facts = [listTexts.count(count), keep && keepProgress(keep), keep?.problem]
+  const facts = [listTexts.count(count), keep && keepState(keep), keep?.problem]
   const play = (shuffle: boolean) =>
     void readQueue(id, { shuffle }).then((files) => playFiles(tools, files), toastError)
   return (

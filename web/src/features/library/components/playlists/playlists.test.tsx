@@ -2,6 +2,7 @@ import { screen, waitFor, within } from '@testing-library/react'
 import { expect, test, vi } from 'vitest'
 import type { Schemas } from '@/lib/api.gen'
 import { aFile, aWork } from '@/testing/fixtures'
+import { chooseAction, chooseFromMenu } from '@/testing/menu'
 import { renderApp } from '@/testing/render-app'
 import { answer, failing, server } from '@/testing/server'
 import { listedAs } from '../../core/lists'
@@ -50,11 +51,6 @@ function serveList(more: Partial<Schemas['List']> = {}, perPage = 100) {
   return ids
 }
 
-async function choose({ user }: ReturnType<typeof renderApp>, title: string, name: string) {
-  await user.click(await button(`Actions for ${title}`))
-  await user.click(screen.getByRole('menuitem', { name }))
-}
-
 test('Escape cancels a move, and a refused move is taken back', async () => {
   serveList()
   server.use(failing('PATCH /api/lists/{id}/items', 400, 'invalid'))
@@ -73,7 +69,7 @@ test('Escape cancels a move, and a refused move is taken back', async () => {
 test('Undo puts a removed entry back at its place', async () => {
   serveList()
   const app = renderApp('/favourites/lists/5')
-  await choose(app, 'Work 2', 'Remove from this list')
+  await chooseAction(app.user, 'Work 2', 'Remove from this list')
   expect(order()).toBe('1,3')
   await app.user.click(await button('Undo'))
   await waitFor(() => expect(order()).toBe('1,2,3'))
@@ -89,7 +85,7 @@ test('an entry moves to the end of a page that is not loaded yet', async () => {
   )
   serveList({}, 2)
   const app = renderApp('/favourites/lists/5')
-  await choose(app, 'Work 1', 'Move to the end')
+  await chooseAction(app.user, 'Work 1', 'Move to the end')
   await waitFor(() => expect(order()).toBe('2,3'))
   await app.user.click(await button('Show more'))
   await waitFor(() => expect(order()).toBe('2,3,1'))
@@ -99,10 +95,9 @@ test('a collection cannot be edited', async () => {
   serveList({ id: -4, kind: 'collection' })
   const { user } = renderApp('/favourites/lists/-4')
   await user.click(await button('Actions for Work 2'))
-  expect(screen.getAllByRole('menuitem').map((one) => one.textContent)).toEqual([
-    'Open',
-    'Add to list…',
-  ])
+  expect(screen.getByRole('menu')).not.toHaveTextContent('Remove')
+  await user.click(screen.getByRole('menuitem', { name: 'More' }))
+  expect(screen.getByRole('menu')).not.toHaveTextContent('Move')
   expect(screen.queryByRole('button', { name: /^Move|Night/ })).toBeNull()
 })
 
@@ -114,9 +109,10 @@ test('a ticked list loses the entry, and Home shows that', async () => {
     })),
   )
   const app = renderApp('/')
-  await choose(app, 'Work 2', 'Add to list…')
+  const row = within(await screen.findByRole('region', { name: 'Watch later' }))
+  await app.user.click(row.getByRole('button', { name: 'Actions for Work 2' }))
+  await chooseFromMenu(app.user, 'Add to list…')
   await app.user.click(await button(/^Night/))
-  const row = within(screen.getByRole('region', { name: 'Watch later' }))
   await waitFor(() => expect(row.getAllByRole('listitem')).toHaveLength(2))
   expect(ids).toEqual([1, 3])
 })
@@ -129,6 +125,18 @@ test('Favourites works with a leader that has no lists', async () => {
   renderApp('/favourites')
   await screen.findByText('No favourites yet')
   expect(screen.queryByText('New list')).toBeNull()
+})
+
+test('with such a leader, a series has no heart and no lists', async () => {
+  server.use(
+    failing('GET /api/lists/{id}', 404, 'not_found'),
+    answer('GET /api/works/{id}', aWork(1, { kind: 'series' })),
+  )
+  const { user } = renderApp('/series/work/1')
+  const menu = await button('Actions for Work 1')
+  await waitFor(() => expect(screen.queryByRole('button', { name: 'Favourite' })).toBeNull())
+  await user.click(menu)
+  expect(screen.getByRole('menu')).not.toHaveTextContent(/favourites|list/)
 })
 
 test('the file of a film is listed as the film, an extra as itself, and a photo not at all', () => {

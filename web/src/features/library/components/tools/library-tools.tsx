@@ -6,8 +6,8 @@ import { useStore } from '@/lib/store'
 import { cardTexts, listTexts } from '@/lib/texts/library'
 import { useWatchOnly } from '@/lib/viewer'
 import { useKeepProgress } from '../../api/keeps'
+import { lacksListsQuery } from '../../api/lists'
 import { trashDaysQuery } from '../../api/trash'
-import { available } from '../../core/commands'
 import { nameOf } from '../../core/item'
 import { describe, onlyItem } from '../../core/target'
 import { OpenDialog } from '../dialogs/open-dialog'
@@ -32,7 +32,8 @@ export function LibraryTools({ me, music, children }: LibraryToolsProps) {
     () => new Tools(client, me, watchOnly, (address) => history.push(address), music),
     [client, me, watchOnly, history, music],
   )
-  // Commands read this from the cache.
+  // Commands read these from the cache.
+  useQuery({ ...lacksListsQuery, notifyOnChangeProps: [] })
   useQuery({ ...trashDaysQuery, enabled: !watchOnly, notifyOnChangeProps: [] })
 
   useEffect(() => {
@@ -67,7 +68,7 @@ function OpenMenu() {
   return (
     <MenuPanel
       label={cardTexts.actions(item ? nameOf(item) : describe(open.situation.target))}
-      items={menuItemsOf(available(open.situation).filter((one) => one.group === 'item'))}
+      items={menuItemsOf(open.situation, open.added)}
       anchor={open.anchor}
       onClose={() => menu.set(undefined)}
     />

@@ -1,16 +1,84 @@
+import { Ellipsis, Share2 } from 'lucide-react'
 import type { MenuItem } from '@/components/ui/menu-panel'
-import type { Available } from '../../core/commands'
+import { appTexts } from '@/lib/texts/common'
+import { commandTexts } from '@/lib/texts/library'
+import type { Situation } from '../../core/command'
+import { available, type Available } from '../../core/commands'
+import { plays } from '../../core/item'
+import { onlyItem } from '../../core/target'
 
+/** A menu has at most so many entries before More. */
+const MOST_ENTRIES = 8
+
+const SHARING = ['share', 'copy-link', 'public-link', 'stream-link']
+/** These commands stand before Share. */
+const FOR_WATCHING = [
+  'open',
+  'open-film',
+  'play',
+  'play-next',
+  'queue',
+  'open-folder',
+  'favourite',
+  'unfavourite',
+  'add-to-list',
+  'watched',
+  'unwatched',
+  'keep',
+  'stop-keeping',
+  'show-keeps',
+]
+/** These stand after Share in Continue watching and Next up. */
+const FOR_OFFERS = ['forget-position', 'dismiss-next']
+/** These stand after Share for a selection, and for an item that does not play. */
+const FOR_SORTING = ['download', 'rename', 'move', 'delete', 'leave']
 /** A line stands above these commands. */
-const SEPARATED = ['rename', 'copy-link', 'delete', 'leave']
+const SEPARATED = ['rename', 'delete', 'leave']
 
-export function menuItemsOf(commands: Available[]): MenuItem[] {
-  return commands.map(({ id, label, icon: Icon, danger, keys, run }, i) => ({
+/** The entries that a screen adds before More, and under it. */
+export interface ScreenItems {
+  first: MenuItem[]
+  more: MenuItem[]
+}
+
+/** Returns the menu of a card, a page or a selection. */
+export function menuItemsOf(situation: Situation, added?: ScreenItems): MenuItem[] {
+  const all = available(situation).filter(({ group }) => group === 'item')
+  const among = (ids: string[]) => all.filter(({ id }) => ids.includes(id)).map(itemOf)
+  const item = onlyItem(situation.target)
+  const offers = item?.type === 'file' && item.offer ? FOR_OFFERS : []
+  const last = item && plays(item) ? offers : FOR_SORTING
+  const sharing = among(SHARING)
+  const afterWatching = [
+    ...(sharing.length > 0
+      ? [{ label: commandTexts.sharing, icon: <Share2 size={18} />, items: sharing }]
+      : []),
+    ...among(last),
+    ...(added?.first ?? []),
+  ]
+  const watching = among(FOR_WATCHING)
+  const room = MOST_ENTRIES - afterWatching.length
+  const placed = [...FOR_WATCHING, ...SHARING, ...last]
+  const more = [
+    ...(added?.more ?? []),
+    ...watching.slice(room),
+    ...all.filter(({ id }) => !placed.includes(id)).map(itemOf),
+  ]
+  const first = [...watching.slice(0, room), ...afterWatching]
+  if (more.length === 0) return first
+  return [
+    ...first,
+    { label: appTexts.more, icon: <Ellipsis size={18} />, separated: true, items: more },
+  ]
+}
+
+function itemOf({ id, label, icon: Icon, danger, keys, run }: Available, i: number): MenuItem {
+  return {
     label,
     icon: Icon && <Icon size={18} />,
     danger,
     separated: i > 0 && SEPARATED.includes(id),
     shortcut: keys?.[0],
     onSelect: run,
-  }))
+  }
 }

@@ -20,19 +20,37 @@ import { applyChange } from '../../api/changes'
 import { downloadAll } from '../../api/download-all'
 import { foldersQuery } from '../../api/folders'
 import { removeKeep } from '../../api/keeps'
-import { markFavouriteWorks } from '../../api/lists'
+import { lacksListsQuery, markFavouriteWorks } from '../../api/lists'
 import { trashDaysQuery } from '../../api/trash'
 import { workQuery } from '../../api/works'
 import { sendFileAgain } from '../../api/storage'
 import type { Change } from '../../core/change'
 import type { Actions, List, Situation } from '../../core/command'
-import { type Entry, isReceived, type Item, keepEnding, type Offer } from '../../core/item'
+import {
+  type Entry,
+  fileOf,
+  isReceived,
+  type Item,
+  keepEnding,
+  type Offer,
+  workEntry,
+} from '../../core/item'
 import { keepableIn, keepName } from '../../core/keeps'
 import { seriesOrAlbumOf } from '../../core/lists'
+import { itemsToMove } from '../../core/move-works'
 import type { Question } from '../../core/question'
-import { describe, type Ids, idsOf, onlyFile, originOf, type Target } from '../../core/target'
+import {
+  describe,
+  type Ids,
+  idsOf,
+  onlyFile,
+  onlyItem,
+  originOf,
+  type Target,
+} from '../../core/target'
 import { folderById } from '../../core/tree'
-import { MAIN_ROLES, withRole } from '../../core/work'
+import { MAIN_ROLES, titleOfWork, withRole, type WorkDetails } from '../../core/work'
+import type { ScreenItems } from './menu-items'
 
 /** What the library needs of the player. */
 export interface MusicPlayer {
@@ -46,7 +64,9 @@ export interface MusicPlayer {
 /** Does what people ask for on any screen of the library, and knows which dialog or menu is open. */
 export class Tools implements Actions {
   readonly question = new Store<Question | undefined>(undefined)
-  readonly menu = new Store<{ situation: Situation; anchor: Anchor } | undefined>(undefined)
+  readonly menu = new Store<
+    { situation: Situation; anchor: Anchor; added?: ScreenItems } | undefined
+  >(undefined)
   readonly dragged = new Store<{ target: Target; byKeys: boolean } | undefined>(undefined)
   readonly list = new Store<List | undefined>(undefined)
   /** The entries of the cards that are on the screen. */
@@ -87,6 +107,7 @@ export class Tools implements Actions {
       actions: this,
       me: this.me,
       watchOnly: this.watchOnly,
+      lacksLists: this.client.getQueryData(lacksListsQuery.queryKey),
       keeps: keeps.filter((keep) => keep.user_id === this.me),
       entry,
       target: list?.selecting ? undefined : (list?.selection ?? (entry && this.targetOf(entry))),
@@ -128,6 +149,22 @@ export class Tools implements Actions {
     this.change({ do: 'rename', name, ...idsOf({ items: [item], unloaded: [] }) })
   }
 
+  askWhereTo(target: Target): void {
+    this.withWorks(target, async (works) => {
+      const folders = works.length > 0 ? await this.client.query(foldersQuery) : []
+      const items: Item[] = target.items.filter((item) => item.type !== 'work')
+      for (const work of works) {
+        const own = itemsToMove(work, folders)
+        if (own === undefined) {
+          toast({ text: toastTexts.inSeveralFolders(dialogTexts.quoted(titleOfWork(work))) })
+          return
+        }
+        items.push(...own)
+      }
+      this.ask({ ask: 'move', target: { ...target, items } })
+    })
+  }
+
   /** Moves the target. It asks first if the folder is another person's, because that is final. */
   move(target: Target, to: number, confirmed = false): void {
     const folder = folderById(this.folders, to)
@@ -149,7 +186,11 @@ export class Tools implements Actions {
     if (target.unloaded.length === 0 && target.items.every(isReceived))
       this.trash(target, toastTexts.left, true)
     else if (onlyFile(target) && days > 0) this.removeConfirmed(target, days)
-    else this.ask({ ask: 'delete', target })
+    else
+      this.withWorks(target, (works) => {
+        const files = works.flatMap((work) => work.files.map(({ id }) => id))
+        this.ask({ ask: 'delete', target: { ...target, files } })
+      })
   }
 
   removeConfirmed(target: Target, trashDays: number): void {
@@ -170,7 +211,9 @@ export class Tools implements Actions {
     this.list.get()?.selectNone()
     // A series or an album is a favourite itself, and its files are not.
     const { favorite } = marks
-    const items = target.items.filter((item) => favorite === undefined || !seriesOrAlbumOf(item))
+    const items = target.items
+      .filter((item) => favorite === undefined || !seriesOrAlbumOf(item))
+      .map((item) => (item.type === 'folder' && item.film ? workEntry(item.film).item : item))
     const works = target.items.flatMap((item) => seriesOrAlbumOf(item)?.id ?? [])
     if (favorite !== undefined && works.length > 0)
       markFavouriteWorks(this.client, works, favorite).catch(toastError)
@@ -182,15 +225,24 @@ export class Tools implements Actions {
 
   /** Calls `run` with the target, to which the files of its works are added. */
   private withFiles(target: Target, run: (target: Target) => void): void {
-    const works = target.items.flatMap((item) => (item.type === 'work' ? item.work : []))
-    if (works.length === 0) {
-      run(target)
-      return
-    }
-    Promise.all(works.map(({ id }) => this.client.query(workQuery(id)))).then((all) => {
-      const ids = all.flatMap(({ files }) => withRole(files, ...MAIN_ROLES).map(({ id }) => id))
+    this.withWorks(target, (works) => {
+      const ids = works.flatMap(({ files }) => withRole(files, ...MAIN_ROLES).map(({ id }) => id))
       run({ ...target, files: ids })
-    }, toastError)
+    })
+  }
+
+  /** Calls `run` with the works of the target once they are read; at once if it has none. */
+  private withWorks(target: Target, run: (works: WorkDetails[]) => unknown): void {
+    const ids = target.items.flatMap((item) => (item.type === 'work' ? item.work.id : []))
+    if (ids.length === 0) run([])
+    else
+      Promise.all(ids.map((id) => this.client.query(workQuery(id))))
+        .then(run)
+        .catch(toastError)
+  }
+
+  withWork(id: number, run: (work: WorkDetails) => void): void {
+    this.client.query(workQuery(id)).then(run, toastError)
   }
 
   dismiss({ id, label, last_pos }: MediaFile, offer: Offer): void {
@@ -207,7 +259,10 @@ export class Tools implements Actions {
   }
 
   download(target: Target): void {
-    const file = onlyFile(target)
+    const item = onlyItem(target)
+    const film = item?.type === 'work' ? fileOf(item) : undefined
+    // A film in several parts becomes an archive.
+    const file = film?.work?.role === 'version' ? film : onlyFile(target)
     if (file) download(file).catch(toastError)
     else this.withFiles(target, (all) => void downloadAll(all, this.folders).catch(toastError))
   }
@@ -242,6 +297,10 @@ export class Tools implements Actions {
         }),
       toastError,
     )
+  }
+
+  playSongs(songs: MediaFile[]): void {
+    this.music.playSongs(songs, 0)
   }
 
   queue(songs: MediaFile[], where: 'next' | 'last'): void {

@@ -5,7 +5,6 @@ import { Meter } from '@/components/ui/meter'
 import { Page } from '@/components/ui/page'
 import { paths } from '@/config/paths'
 import { titleInWork } from '@/lib/episodes'
-import { formatSize } from '@/lib/format'
 import { languageName } from '@/lib/language-name'
 import { type MediaFile, watchedPart } from '@/lib/media-file'
 import { cardTexts } from '@/lib/texts/library'
@@ -13,7 +12,7 @@ import { trackTexts } from '@/lib/texts/player'
 import { workTexts as texts } from '@/lib/texts/works'
 import { usePendingChanges } from '../../api/changes'
 import { filesAfter } from '../../core/change'
-import { fileEntries, watchEntries } from '../../core/home-rows'
+import { watchEntries } from '../../core/home-rows'
 import type { Item } from '../../core/item'
 import { withRole, type WorkDetails } from '../../core/work'
 import { leftOf } from '../cards/card-facts'
@@ -48,7 +47,7 @@ export function FilmPage({ work, source }: { work: WorkDetails; source: Source }
         {versions.length > 1 && (
           <CardRow
             title={withRole(versions, 'version').length > 0 ? texts.versions : texts.parts}
-            entries={fileEntries(versions, titleInWork)}
+            entries={watchEntries(versions, titleInWork)}
           />
         )}
         <CardRow
@@ -107,23 +106,20 @@ function FilmButtons({ work, file }: { work: WorkDetails; file: MediaFile }) {
 
 /** What is known about the file that Play starts. */
 function Tracks({ work, file }: { work: WorkDetails; file: MediaFile }) {
-  const { media, width, height } = file
+  const { media } = file
   const subtitles = withRole(work.files, 'subtitle').map(
     (one) => one.work?.label?.split('.')[0] ?? one.file_name,
   )
   const facts: [string, unknown[]][] = [
     [texts.facts.original, [work.original_title !== work.title && work.original_title]],
-    [
-      texts.facts.picture,
-      [media?.resolution, media?.hdr && 'HDR', width && height && `${width} × ${height}`],
-    ],
+    [texts.facts.picture, [media?.resolution, media?.hdr && 'HDR']],
     [
       texts.facts.sound,
       [media?.languages.map(languageName).join(', '), texts.channels(media?.channels ?? 0)],
     ],
     [texts.facts.subtitles, [[...new Set(subtitles.map(languageName))].join(', ')]],
-    [texts.facts.file, [file.file_name, formatSize(file.file_size)]],
   ]
+  if (!facts.some(([, values]) => values.some(Boolean))) return null
   return (
     <dl className={styles.tracks}>
       {facts.map(

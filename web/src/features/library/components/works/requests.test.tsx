@@ -3,6 +3,7 @@ import { afterEach, expect, test, vi } from 'vitest'
 import type { Schemas } from '@/lib/api.gen'
 import { FakeNews } from '@/testing/fake-news'
 import { aFile, aFolder, aList, aWork } from '@/testing/fixtures'
+import { chooseAction } from '@/testing/menu'
 import { renderApp } from '@/testing/render-app'
 import { answer, failing, hanging, server } from '@/testing/server'
 
@@ -43,7 +44,7 @@ test.each(['/', '/films', '/series', '/music', '/music?show=artists', '/music/wo
       /^\/api\/(folders|series|albums|files|works|tv\/browse)(\?|$)/.test(one),
     )
     // The total of a list of files counts all of them.
-    const bounded = /^\/api\/(works|tv\/browse).*limit=|favorite=1/
+    const bounded = /^\/api\/(works|tv\/browse).*limit=/
     expect(lists.filter((one) => !bounded.test(one))).toEqual([])
   },
 )
@@ -117,6 +118,18 @@ test('a search shows works first, and then what is not named like them', async (
   )
 })
 
+test('a search with several pages of files repeats no film either, and leads to all of them', async () => {
+  server.use(
+    answer('GET /api/works', listOf(aWork(1, { title: 'Salt Road' }))),
+    answer('GET /api/files', { ...aList([fileOf(11, 1), aFile(12)]), total: 300 }),
+  )
+  renderApp('/search?q=salz')
+  expect(await link('Show all 300 files')).toHaveAttribute('href', '/search?view=list&q=salz')
+  await link('Film 12')
+  expect(screen.queryByRole('link', { name: 'Film 11' })).toBeNull()
+  expect(screen.queryByRole('button', { name: /^(Sort|View|Type)/ })).toBeNull()
+})
+
 test('the server groups the artists, and each of them opens their albums', async () => {
   const of = (id: number, artist: string | null) => ({
     ...aWork(id, { kind: 'album', artist }),
@@ -160,8 +173,7 @@ test('"Move to" on Home offers no new folder before it knows the folders', async
     hanging('GET /api/folders'),
   )
   const { user } = renderApp('/')
-  await user.click(await button('Actions for Film 5.mp4'))
-  await user.click(screen.getByRole('menuitem', { name: 'Move to…' }))
+  await chooseAction(user, 'Film 5.mp4', 'Move to…')
   await user.type(screen.getByRole('textbox'), 'Films')
   expect(screen.queryByRole('button', { name: /“Films”/ })).toBeNull()
 })
@@ -177,4 +189,14 @@ test('the poster of a film has commands of its file', async () => {
   expect(screen.getByRole('menuitem', { name: 'Add to favourites' })).toBeInTheDocument()
   await user.click(screen.getByRole('menuitem', { name: 'Keep at home' }))
   await waitFor(() => expect(kept).toEqual({ file_id: 11 }))
+})
+
+test('the poster of a series keeps it by the key that the server gives it', async () => {
+  let kept: unknown
+  server.use(
+    answer('GET /api/works', listOf(aWork(9, { kind: 'series' }))),
+    answer('POST /api/keeps', ({ body }) => (kept = body) as never),
+  )
+  await chooseAction(renderApp('/series').user, 'Work 9', 'Keep at home')
+  await waitFor(() => expect(kept).toEqual({ series_key: 'Izk' }))
 })

@@ -1,4 +1,5 @@
 import { useQueryClient } from '@tanstack/react-query'
+import { ALargeSmall } from 'lucide-react'
 import { useMemo, useState } from 'react'
 import { Button } from '@/components/ui/button'
 import { wallTexts } from '@/lib/texts/works'
@@ -43,8 +44,9 @@ export function useWall(wanted: WorkQuery, entryOf: (work: Work) => Entry = work
     works,
     olderServer,
     jumpButton: long && (
-      <Button aria-haspopup="dialog" onClick={() => setChoosing(true)}>
-        {wallTexts.jump}
+      <Button aria-label={wallTexts.jump} aria-haspopup="dialog" onClick={() => setChoosing(true)}>
+        <ALargeSmall size={16} aria-hidden="true" />
+        <span className="not-on-phones">{wallTexts.jump}</span>
       </Button>
     ),
     list: {

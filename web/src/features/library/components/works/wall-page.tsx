@@ -52,6 +52,7 @@ export function WallPage({ kind, me }: { kind: Kind; me?: Schemas['User'] }) {
       }
       header={() => (
         <PageHeader
+          oneLine
           title={name}
           below={
             <>

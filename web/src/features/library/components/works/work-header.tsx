@@ -9,7 +9,7 @@ import { workTexts as texts } from '@/lib/texts/works'
 import type { WorkDetails } from '../../core/work'
 import { useTools } from '../tools/tools'
 import { PlayLink, PosterBanner, WorkFacts } from './banner'
-import { CorrectMenu, WorkMenu } from './work-menu'
+import { WorkMenu } from './work-menu'
 import { WorkSource } from './work-source'
 import styles from './works.module.css'
 
@@ -48,7 +48,6 @@ export function WorkHeader({ work, buttons, children }: WorkHeaderProps) {
         <Buttons>
           <PlayLink work={work} first />
           {buttons}
-          {canChange && <CorrectMenu work={work} />}
           <WorkMenu work={work} />
         </Buttons>
         <WorkSource work={work} />

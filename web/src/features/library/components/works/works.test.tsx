@@ -3,6 +3,7 @@ import { expect, test, vi } from 'vitest'
 import type { Schemas } from '@/lib/api.gen'
 import { titleInWork } from '@/lib/episodes'
 import { aFile, aFolder, aWork } from '@/testing/fixtures'
+import { chooseAction } from '@/testing/menu'
 import { renderApp } from '@/testing/render-app'
 import { answer, failing, server } from '@/testing/server'
 
@@ -91,10 +92,27 @@ test('marking a poster marks the versions of its film, but not the extras', asyn
     answer('POST /api/files/batch-mark', ({ body }) => marked(body) as never),
   )
   const { user } = renderApp('/films')
-  await user.click(await button('Actions for Work 1'))
-  expect(screen.queryByRole('menuitem', { name: 'Delete' })).toBeNull()
-  await user.click(screen.getByRole('menuitem', { name: 'Mark as watched' }))
+  await chooseAction(user, 'Work 1', 'Mark as watched')
   await waitFor(() => expect(marked).toHaveBeenCalledWith({ ids: [11, 12], watched: true }))
+})
+
+test('deleting a poster asks first, and takes all files of its film', async () => {
+  const deleted = vi.fn()
+  server.use(
+    answer('GET /api/works', listOf(film)),
+    answer('GET /api/works/{id}', film),
+    answer('POST /api/files/batch-delete', ({ body }) => {
+      deleted(body)
+      return { message: '', deleted: 0, missing: [], ids: [] }
+    }),
+  )
+  const { user } = renderApp('/films')
+  await chooseAction(user, 'Work 1', 'Delete')
+  await screen.findByText('4 files go to the trash for 30 days.')
+  await user.click(await button('Move to trash'))
+  await waitFor(() =>
+    expect(deleted).toHaveBeenCalledWith({ ids: [11, 12, 13, 14], with_subtitles: true }),
+  )
 })
 
 test('the page of a film has its plot as text, age, versions, tracks, extras and Resume', async () => {
@@ -109,6 +127,7 @@ test('the page of a film has its plot as text, age, versions, tracks, extras and
     within(screen.getByRole('region', { name }))
       .getAllByRole('link')
       .map((one) => one.textContent)
+  expect(screen.getByRole('main')).not.toHaveTextContent(/MB|mp4/)
   expect(cards('Versions')).toEqual(['4K', '1080p'])
   expect(cards('Extras')).toEqual(['Trailer'])
   await link('Work 2')
@@ -116,7 +135,7 @@ test('the page of a film has its plot as text, age, versions, tracks, extras and
 })
 
 test('a series opens at the season that is being watched, and a member cannot correct it', async () => {
-  const next = episode(2, 2, { plot: 'The ferry is late.' })
+  const next = episode(2, 2, { plot: 'The ferry is late.', user_id: 8 })
   const files = [
     episode(1, 1),
     next,
@@ -132,7 +151,8 @@ test('a series opens at the season that is being watched, and a member cannot co
   await link('Play S2 E2')
   await link('S2 E2 · Fog')
   expect(screen.getByText('The ferry is late.')).toBeInTheDocument()
-  expect(screen.queryByRole('button', { name: 'Correct' })).toBeNull()
+  await chooseAction(user, 'Work 1', 'More')
+  expect(screen.getByRole('menu')).not.toHaveTextContent(/Film or series|Minimum age|Delete/)
   await user.click(await button('Extras'))
   await link('Trailer')
 })
@@ -195,8 +215,8 @@ test('the owner corrects an age, and makes a video an episode of another series'
   )
   const { user } = renderApp('/films/1')
   const correct = async (name: string) => {
-    await user.click(await button('Correct'))
-    await user.click(screen.getByRole('menuitem', { name }))
+    await chooseAction(user, 'Work 1', name)
+    await screen.findByRole('dialog')
   }
   await correct('Minimum age…')
   await user.type(screen.getByRole('textbox', { name: 'Age in years' }), '1x6{Enter}')

@@ -1,0 +1,86 @@
+import { expect, test } from 'vitest'
+import type { MenuItem } from '@/components/ui/menu-panel'
+import type { Schemas } from '@/lib/api.gen'
+import { aFile, aFolder, aWork } from '@/testing/fixtures'
+import type { Actions, List, Situation } from '../../core/command'
+import { available } from '../../core/commands'
+import type { Item, Series } from '../../core/item'
+import { menuItemsOf } from './menu-items'
+
+const fileOf = (kind: string, role: string, more = {}) =>
+  aFile(1, { start_at: 60, work: { id: 9, kind, role } as Schemas['FileWork'], ...more })
+const version = fileOf('film', 'version')
+const episode = fileOf('series', 'episode')
+const song = fileOf('album', 'song', { file_type: 'audio' })
+const film = aWork(9, { play: version })
+const album = aWork(9, { kind: 'album', play: song })
+
+const items = {
+  film: { type: 'work', work: film },
+  fileOfFilm: { type: 'file', file: version },
+  startedFilm: { type: 'file', file: version, offer: 'started' },
+  folderOfFilm: { type: 'folder', folder: aFolder(2, 'Work 9'), film },
+  series: { type: 'work', work: aWork(9, { kind: 'series', play: episode }) },
+  seriesInFolder: {
+    type: 'series',
+    series: { work_id: 9, key: 'k', cover: episode, episodes: 2 } as Series,
+  },
+  nextEpisode: { type: 'file', file: episode, offer: 'next' },
+  album: { type: 'work', work: album },
+  book: { type: 'work', work: { ...album, book: true } },
+  artist: { type: 'work', work: album, artist: true },
+  startedSong: { type: 'file', file: song, offer: 'started' },
+  photo: { type: 'file', file: aFile(1, { file_type: 'image', kept: true, can_separate: true }) },
+  folder: { type: 'folder', folder: aFolder(2, 'Papers') },
+} satisfies Record<string, Item>
+
+function situationOf(item: Item, count = 1): Situation {
+  const target = { items: Array<Item>(count).fill(item), unloaded: [] }
+  const entry = { key: '', title: '', item }
+  return { actions: {} as Actions, me: 7, keeps: [], list: {} as List, entry, target }
+}
+const labelsOf = (menu: { label: string }[]) => menu.map(({ label }) => label)
+const flat = (menu: MenuItem[]) => labelsOf(menu.flatMap((one) => one.items ?? one)).sort()
+const menuOf = (item: Item) => menuItemsOf(situationOf(item))
+
+test.each(Object.entries(items))(
+  '%s: at most eight entries before More, and each command once',
+  (_, item) => {
+    for (const situation of [
+      situationOf(item),
+      situationOf(item, 2),
+      { ...situationOf(item), me: 8 },
+    ])
+      for (const first of [[], [{ label: 'Remove from this list' }]]) {
+        const menu = menuItemsOf(situation, { first, more: [] })
+        expect(menu.filter(({ label }) => label !== 'More').length).toBeLessThanOrEqual(8)
+        const commands = available(situation).filter(({ group }) => group === 'item')
+        expect(flat(menu)).toEqual([...new Set(labelsOf([...commands, ...first]))].sort())
+      }
+  },
+)
+
+test.each([
+  'film',
+  'fileOfFilm',
+  'startedFilm',
+  'folderOfFilm',
+  'series',
+  'seriesInFolder',
+] as const)('%s has the menu of a work', (name) => {
+  const ofPlace = ['Show its files', 'Remove from Continue watching']
+  expect(
+    labelsOf(menuOf(items[name]))
+      .filter((one) => !ofPlace.includes(one))
+      .join(', '),
+  ).toBe('Open, Play, Add to favourites, Add to list…, Mark as watched, Keep at home, Share, More')
+})
+
+test('the submenus are the same too, and Share has the three kinds of link', () => {
+  const all = (item: Item) => flat(menuOf(item)).filter((one) => !/^Show|with people/.test(one))
+  expect(all(items.fileOfFilm)).toEqual(all(items.film))
+  expect(all(items.folderOfFilm)).toEqual(all(items.film))
+  expect(all(items.seriesInFolder)).toEqual(all(items.series))
+  const share = menuOf(items.film).filter(({ label }) => label === 'Share')
+  expect(flat(share)).toEqual(['Copy link', 'Copy stream link', 'Public link…'])
+})

@@ -1,0 +1,224 @@
+import {
+  Baby,
+  Cast,
+  Clapperboard,
+  CloudUpload,
+  Download,
+  ExternalLink,
+  FolderInput,
+  FolderOpen,
+  Globe,
+  Info,
+  Link2,
+  PencilLine,
+  Split,
+  Trash2,
+  UserMinus,
+  Users,
+} from 'lucide-react'
+import { folderPath, ROOT } from '@/config/paths'
+import { isPlayable } from '@/lib/media-file'
+import { commandTexts as texts } from '@/lib/texts/library'
+import { externalTexts } from '@/lib/texts/player'
+import { sendAgainTexts } from '@/lib/texts/storage'
+import { correctionTexts } from '@/lib/texts/works'
+import { type InGroup, onFile, onItem, onTarget } from './command'
+import { addressOf, fileOf, firstFileOf, isOwn, isReceived, type Item, plays, workOf } from './item'
+import type { Question } from './question'
+import { onlyFilesOf, type Target } from './target'
+import { MAIN_ROLES, withRole, type WorkDetails } from './work'
+
+const allOwn = (target: Target, me: number) => target.items.every((item) => isOwn(item, me))
+const isArtist = (item: Item) => item.type === 'work' && item.artist === true
+
+/** Returns the one file or folder behind a card. A series and an album have none. */
+function fileOrFolderOf(item: Item): Item | undefined {
+  const file = fileOf(item)
+  return item.type === 'folder' ? item : file && { type: 'file', file }
+}
+
+const onOwnFileOrFolder = (ask: 'rename' | 'link') =>
+  onItem((card, { actions, me }) => {
+    const item = fileOrFolderOf(card)
+    return item !== undefined && isOwn(item, me) && (() => actions.ask({ ask, item }))
+  })
+
+const onOwnFilmOrSeries = (questionOf: (work: WorkDetails) => Question) =>
+  onItem((item, { actions, me }) => {
+    const work = workOf(item)
+    if (work === undefined || work.kind === 'album' || !isOwn(item, me)) return false
+    return () => actions.withWork(work.id, (read) => actions.ask(questionOf(read)))
+  })
+
+/** The commands that share, download and change the files of items, in the order of their menu. */
+export const fileCommands: InGroup[] = [
+  {
+    id: 'share',
+    changes: true,
+    label: texts.shareWithPeople,
+    icon: Users,
+    when: onItem(
+      (item, { actions, me }) =>
+        item.type === 'folder' &&
+        isOwn(item, me) &&
+        (() => actions.ask({ ask: 'share', folder: item.folder })),
+    ),
+  },
+  {
+    id: 'copy-link',
+    label: texts.copyLink,
+    icon: Link2,
+    when: onItem(
+      (item, { actions }) =>
+        () =>
+          actions.copyLink(addressOf(item)),
+    ),
+  },
+  {
+    id: 'public-link',
+    changes: true,
+    label: texts.publicLink,
+    icon: Globe,
+    when: onOwnFileOrFolder('link'),
+  },
+  {
+    id: 'stream-link',
+    label: externalTexts.copyLink,
+    icon: Cast,
+    when: onFile((file, { actions }) => isPlayable(file) && (() => actions.copyStreamLink(file))),
+  },
+  {
+    id: 'download',
+    label: texts.download,
+    icon: Download,
+    when: onTarget(
+      (target) => !target.items.some(isArtist),
+      (target, actions) => actions.download(target),
+    ),
+  },
+  {
+    id: 'vlc',
+    label: externalTexts.vlc,
+    icon: ExternalLink,
+    when: onItem((item, { actions }) => {
+      const stored = fileOrFolderOf(item)
+      return (
+        stored !== undefined &&
+        (stored.type === 'folder' || plays(stored)) &&
+        (() => actions.openInVLC(stored))
+      )
+    }),
+  },
+  {
+    id: 'show-folder',
+    label: texts.showFolder,
+    icon: FolderOpen,
+    when: onItem((item, { actions, list }) => {
+      const file = item.type === 'folder' ? undefined : firstFileOf(item)
+      return (
+        file !== undefined &&
+        list?.folder === undefined &&
+        (() => actions.go(folderPath(file.folder_id ?? ROOT)))
+      )
+    }),
+  },
+  {
+    id: 'details',
+    label: texts.details,
+    keys: ['i'],
+    icon: Info,
+    when: onFile(
+      (file, { actions }) =>
+        () =>
+          actions.ask({ ask: 'details', file }),
+    ),
+  },
+  {
+    id: 'rename',
+    changes: true,
+    label: texts.rename,
+    keys: ['F2'],
+    icon: PencilLine,
+    when: onOwnFileOrFolder('rename'),
+  },
+  {
+    id: 'move',
+    changes: true,
+    label: texts.move,
+    keys: ['m'],
+    icon: FolderInput,
+    when: onTarget(
+      (target, { me }) => allOwn(target, me),
+      (target, actions) => actions.askWhereTo(target),
+    ),
+  },
+  {
+    id: 'regroup',
+    changes: true,
+    label: correctionTexts.regroup,
+    icon: Clapperboard,
+    when: (situation) => {
+      const { target, actions, me, shown } = situation
+      const files = onlyFilesOf('video', target)
+      if (target && files && allOwn(target, me)) return () => actions.ask({ ask: 'regroup', files })
+      return onOwnFilmOrSeries((work) => ({
+        ask: 'regroup',
+        files: withRole(work.files, ...MAIN_ROLES, 'extra'),
+        shown,
+      }))(situation)
+    },
+  },
+  {
+    id: 'age',
+    changes: true,
+    label: correctionTexts.age,
+    icon: Baby,
+    when: onOwnFilmOrSeries((work) => ({ ask: 'age', work })),
+  },
+  {
+    id: 'send-again',
+    changes: true,
+    label: sendAgainTexts.command,
+    icon: CloudUpload,
+    when: onItem((item, { actions, me }) => {
+      const file = isOwn(item, me) ? fileOf(item) : undefined
+      return file?.missing === true && file.at_home && (() => actions.sendAgain(file))
+    }),
+  },
+  {
+    id: 'separate',
+    changes: true,
+    label: texts.separate,
+    icon: Split,
+    when: onFile(
+      (file, { actions }) =>
+        file.can_separate === true && (() => actions.ask({ ask: 'separate', file })),
+    ),
+  },
+  {
+    id: 'delete',
+    changes: true,
+    label: texts.delete,
+    keys: ['Delete'],
+    icon: Trash2,
+    danger: true,
+    when: onTarget(
+      ({ items, unloaded }, { me }) =>
+        items.every((item) => isOwn(item, me) || isReceived(item)) &&
+        (unloaded.length > 0 || !items.every(isReceived)),
+      (target, actions) => actions.remove(target),
+    ),
+  },
+  {
+    id: 'leave',
+    changes: true,
+    label: texts.leave,
+    keys: ['Delete'],
+    icon: UserMinus,
+    danger: true,
+    when: onTarget(
+      ({ items, unloaded }) => unloaded.length === 0 && items.every(isReceived),
+      (target, actions) => actions.remove(target),
+    ),
+  },
+]

@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest'
+import { aFile, aFolder, aWork } from '@/testing/fixtures'
+import { nameOf } from './item'
+import { itemsToMove } from './move-works'
+
+test.each([
+  ['its own folder', 'Pier (2019)', 2, [2, 3], ['Pier (2019)']],
+  ['no folder that has other files', 'Pier Collection', 3, [1, 1], ['Film 0.mp4', 'Film 1.mp4']],
+  ['no folder with another name', 'Series', 2, [1, 1], ['Film 0.mp4', 'Film 1.mp4']],
+  ['nothing if seasons would be mixed', 'Pier', 3, [2, 3], undefined],
+])('moving a work takes %s', (_, name, total_count, parents, moved) => {
+  const seasons = [2, 3].map((id) => aFolder(id, `Season ${id}`, { parent_id: 1, total_count: 1 }))
+  const files = parents.map((folder_id, id) => aFile(id, { folder_id }))
+  const folders = [aFolder(1, name, { total_count }), ...seasons]
+  expect(itemsToMove(aWork(1, { title: 'Pier', files }), folders)?.map(nameOf)).toEqual(moved)
+})
