@@ -7,6 +7,7 @@ import { LATIN, manyTitles, waysFrom } from '../src/testing/sections'
 import { button, card, choose, forgiveFailedRequests, household, press, test } from './app'
 import { check } from './axe'
 import { film } from './household'
+import { focusFault } from './television'
 
 const all = manyTitles(LATIN, 'M')
 let sections: Schemas['WorkSection'][] = []
@@ -70,14 +71,14 @@ for (const [title, width] of OPENED)
       return cells[index]
     }
 
-    // A television has large text, and so fewer columns.
-    if (title.startsWith('M'))
+    const tv = width === 1920
+    if (tv)
       await page.addInitScript(() =>
-        localStorage.setItem('teleplay-preferences', '{"textSize":"large"}'),
+        localStorage.setItem('teleplay-preferences', '{"layout":"tv"}'),
       )
     await home().owner.open(page, '/films')
     await expect(card(page, 'Aa 1')).toBeFocused()
-    await expect(page.getByRole('link', { name: 'Get posters' })).toBeVisible()
+    await expect(page.getByRole('link', { name: 'Get posters' })).toHaveCount(tv ? 0 : 1)
     await remote('ArrowUp')
     if (await page.locator('a:focus').count()) await remote('ArrowRight')
     await remote('Enter')
@@ -98,6 +99,12 @@ for (const [title, width] of OPENED)
     await page.goBack()
     await expect(card(page, title)).toBeFocused()
     await expect(card(page, title)).toBeInViewport()
+    if (!tv) return
+    for (let n = place % columns; n <= columns; n++) {
+      await expect.poll(() => page.evaluate(focusFault)).toBe('')
+      await press(page, 'ArrowRight')
+    }
+    await expect(page.getByRole('slider')).toBeFocused()
   })
 
 test('the bar follows a finger and the arrows, and the scroll bar covers all films @long', async ({

@@ -55,6 +55,8 @@ test('Chromium 77 with a remote control: log in, find a film and play it', async
   test.slow()
   await test.step('log in by the code on the screen, after a look at the keypad', async () => {
     await tv.goto(demo.ready.url)
+    await tv.chooseTvLayout()
+    await tv.goto(demo.ready.url)
     expect(await tv.evaluate(() => navigator.userAgent)).toContain('Chrome/77.')
     await shows('When the bot asks, tap')
     await picture('login')

@@ -118,6 +118,14 @@ export class OldBrowser {
     return result.value
   }
 
+  /** Gives the next pages the TV layout. This browser does not call itself a television. */
+  async chooseTvLayout(): Promise<void> {
+    await this.evaluate(() => {
+      const stored = JSON.parse(String(localStorage.getItem('teleplay-preferences'))) as object
+      localStorage.setItem('teleplay-preferences', JSON.stringify({ ...stored, layout: 'tv' }))
+    })
+  }
+
   /** Returns the visible text of the page. */
   text(): Promise<string> {
     return this.evaluate(() => document.body.innerText)

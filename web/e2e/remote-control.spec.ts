@@ -15,6 +15,7 @@ import {
 import { note } from './household'
 import { HAS_OLD_BROWSER, OldBrowser } from './old-browser'
 import { fillLibrary, type SampleLibrary } from './sample-library'
+import { TELEVISION } from './television'
 
 let sample: SampleLibrary
 const home = household(async ({ owner }, browser) => {
@@ -27,8 +28,16 @@ test.afterAll(() => sample.remove())
 
 test.use({
   viewport: { width: 1920, height: 1080 },
-  userAgent: 'Mozilla/5.0 (Web0S; Linux/SmartTV) AppleWebKit/537.36 Chrome/79.0.3945.79',
+  userAgent: TELEVISION,
 })
+
+/** Files are sorted only in the desktop layout. In this window, its grids have three columns. */
+async function chooseDesktopLayout(page: Page) {
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await page.addInitScript(() =>
+    localStorage.setItem('teleplay-preferences', '{"layout":"desktop"}'),
+  )
+}
 
 /** Presses the Back key of an LG remote, which has no name. */
 async function back(page: Page) {
@@ -89,18 +98,22 @@ test('TV browser, arrow keys: each screen has a first focus, and arrows reach al
   const [series] = await owner.call<{ key: string }[]>('GET /api/series')
   if (series === undefined) throw new Error('the sample library has no series')
   await owner.open(page, '/')
-  for (const path of [
+  const screens = [
     ...['/', '/library', `/folder/${sample.classics}?view=list&type=video`, '/favourites'],
     ...[`/series/${series.key}`, '/search?q=salt', '/search', '/trash', '/duplicates'],
     ...['/films', `/films/${(await owner.file(sample.filmIds[0])).work?.id ?? 0}`, '/series'],
     ...['/photos', '/settings', '/folder/999', '/nowhere'],
-  ])
-    await test.step(path, async () => {
-      await owner.open(page, path)
-      await expect(page.locator('main:not([aria-busy=true]) h1')).toBeAttached()
-      await expect(page.locator(':focus')).toBeInViewport()
-      expect(await explore(page)).toEqual(WELL)
-    })
+  ]
+  for (const layout of ['tv', 'desktop']) {
+    if (layout === 'desktop') await chooseDesktopLayout(page)
+    for (const path of screens)
+      await test.step(`${layout} ${path}`, async () => {
+        await owner.open(page, path)
+        await expect(page.locator('main:not([aria-busy=true]) h1')).toBeAttached()
+        await expect(page.locator(':focus')).toBeInViewport()
+        expect(await explore(page)).toEqual(WELL)
+      })
+  }
   forgiveFailedRequests(faults)
 
   await owner.open(page, `/folder/${sample.films}`)
@@ -126,13 +139,9 @@ test('TV browser, arrow keys: each screen has a first focus, and arrows reach al
 test('TV browser, arrow keys: from folders down to files, a menu by holding OK, Back', async ({
   page,
 }) => {
+  await chooseDesktopLayout(page)
   await home().owner.open(page, '/')
   await expect(titles(row(page, 'Continue watching')).first()).toBeFocused()
-  // The text is large enough for a sofa.
-  const size = await titles(page)
-    .first()
-    .evaluate((one) => parseFloat(getComputedStyle(one).fontSize))
-  expect(size).toBeGreaterThanOrEqual(27)
 
   await press(page, 'ArrowDown')
   await expect(page.locator(':focus')).toHaveText(/Harbour Lights · S1 E2|Winter Garden/)

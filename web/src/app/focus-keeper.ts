@@ -62,5 +62,8 @@ export function startFocusKeeper(entry: () => string): () => void {
 
 /** On a screen without buttons, the focus is in the navigation, or else in the search field. */
 function outsideScreen(): HTMLElement | null {
-  return document.querySelector('[data-region=rail] [aria-current], [role=search] input')
+  return (
+    document.querySelector('[data-region] [aria-current], [role=search] input') ??
+    document.querySelector('[data-region=bar] a')
+  )
 }

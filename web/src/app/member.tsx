@@ -7,7 +7,7 @@ import { meQuery } from '@/features/auth/api/me'
 import { LibrarySkeleton } from '@/features/library/components/lists/library-skeleton'
 import { ApiError, isSignedOut } from '@/lib/api-error'
 import type { Schemas } from '@/lib/api.gen'
-import { preferences } from '@/lib/preferences'
+import { preferences, useTvLayout } from '@/lib/preferences'
 import { choosing, profilesQuery } from '@/lib/profiles'
 import { useStore } from '@/lib/store'
 import { appTexts } from '@/lib/texts/common'
@@ -82,7 +82,8 @@ function Unanswered({ query }: { query: UseQueryResult }) {
 /** What will be there once it is known who asks. */
 function Waiting() {
   const watching = useMatchRoute()({ to: paths.watch })
-  if (watching) return <main data-cinema />
+  const tv = useTvLayout()
+  if (watching || tv) return <main data-cinema />
   return (
     <ShellFrame>
       <main className={styles.waiting} aria-busy>

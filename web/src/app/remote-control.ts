@@ -16,7 +16,7 @@ const BACK_CODES = [461, 10009]
  * default. The returned function stops it.
  *
  * Parts of the page that do not scroll with the content have `data-region`: "rail" for the
- * navigation, "overlay" for toasts and the bar of a selection, and "bar" for the top bar.
+ * navigation, "overlay" for toasts and the bar of a selection, and "bar" for the top bar or a television's tabs.
  *
  * The app has its own arrow navigation, grid and menus, because they must run in Chrome 76 and follow a remote control.
  */
@@ -99,16 +99,21 @@ function neighbour(direction: Direction): HTMLElement | undefined {
   if (direction === 'up' || direction === 'down') {
     if (region === 'rail' && railAtSide) return undefined
     if (region === 'overlay' && direction === 'up') return lastCard() ?? firstFocus()
-    if (region === 'bar' && direction === 'down') return among('content')[0]
-    if (region === 'content' && direction === 'up') return among('bar')[0]
+    if (region === 'bar') return direction === 'down' ? among('content')[0] : undefined
+    if (region === 'content' && direction === 'up') return currentOf(among('bar'))
     return nearestOf(among('content', 'overlay')) ?? (railAtSide ? undefined : nearestOf(rail))
   }
   // A long list is left sideways: to the navigation, or to a toast or the bar of a selection.
   const toRail = (direction === 'left') === (document.dir !== 'rtl')
   if (region === 'rail') return toRail ? undefined : (lastCard() ?? firstFocus() ?? among('bar')[0])
   if (region === 'overlay') return toRail ? (lastCard() ?? firstFocus()) : undefined
-  if (toRail) return rail.find((one) => one.hasAttribute('aria-current')) ?? rail[0]
-  return among('overlay')[0]
+  if (!toRail) return among('overlay')[0]
+  return currentOf(rail) ?? (region === 'content' ? currentOf(among('bar')) : undefined)
+}
+
+/** Returns the link to the present screen, or else the first element. */
+function currentOf(elements: HTMLElement[]): HTMLElement | undefined {
+  return elements.find((one) => one.hasAttribute('aria-current')) ?? elements[0]
 }
 
 function regionOf(element: Element): string {

@@ -16,6 +16,12 @@ test('what is valid is kept', () => {
   })
 })
 
+test('a television gets the TV layout, also with older preferences, until a person chooses', () => {
+  expect(defaults.layout).toBe('desktop')
+  expect(parsePreferences('{"textSize":"large"}', 'Tizen 6.0').layout).toBe('tv')
+  expect(parsePreferences('{"layout":"desktop"}', 'Tizen 6.0').layout).toBe('desktop')
+})
+
 test('a television starts with large text, unless a person has chosen otherwise', () => {
   const lg = 'Mozilla/5.0 (Web0S; Linux/SmartTV) AppleWebKit/537.36 Chrome/79.0.3945.79'
   expect(defaults.textSize).toBe('normal')

@@ -1,7 +1,9 @@
+import { useSyncExternalStore } from 'react'
 import { oneOf } from './one-of'
 import { Store } from './store'
 
 export const choices = {
+  layout: ['desktop', 'tv'],
   theme: ['system', 'dark', 'light'],
   textSize: ['normal', 'large'],
   singleKeys: ['on', 'off'],
@@ -61,6 +63,7 @@ export function parsePreferences(text: string | null, userAgent: string): Prefer
     // The defaults apply.
   }
   return {
+    layout: oneOf(choices.layout, stored.layout) ?? (isTelevision(userAgent) ? 'tv' : 'desktop'),
     theme: oneOf(choices.theme, stored.theme) ?? 'system',
     textSize:
       oneOf(choices.textSize, stored.textSize) ?? (isTelevision(userAgent) ? 'large' : 'normal'),
@@ -92,11 +95,18 @@ function parseOwn({ viewer, searcher, searches, tracks }: Record<string, unknown
 
 export const preferences = new Store(parsePreferences(null, ''))
 
-/** Reads the stored preferences, and keeps the page's theme and text size as they say. */
+const isTvLayout = () => preferences.get().layout === 'tv'
+
+/** True in the layout for televisions, which has only what a viewer needs. */
+export const useTvLayout = () => useSyncExternalStore(preferences.subscribe, isTvLayout)
+
+/** Reads the stored preferences, and keeps the page's layout, theme and text size as they say. */
 export function applyPreferences(): void {
   preferences.subscribe(() => {
-    const { theme, textSize } = preferences.get()
-    Object.assign(document.documentElement.dataset, { theme, textSize })
+    const { layout, theme, textSize } = preferences.get()
+    // The TV layout has its own colours and sizes.
+    const look = layout === 'tv' ? { theme: 'dark', textSize: 'normal' } : { theme, textSize }
+    Object.assign(document.documentElement.dataset, { layout, ...look })
   })
   // Another tab has changed them. A page that the browser has kept for Back gets no such event.
   window.addEventListener('storage', readPreferences)

@@ -23,5 +23,5 @@ export const isLocked = (user: User) => user.has_pin === true && user.profile?.c
 
 export const WatchOnly = createContext(false)
 
-/** True while the login can only watch. Screens then offer nothing that the server would refuse. */
+/** True if the login can only watch, and in the TV layout's library. Screens then offer no changes to it. */
 export const useWatchOnly = () => use(WatchOnly)

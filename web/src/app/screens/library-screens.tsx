@@ -1,5 +1,6 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { Navigate, Outlet, useMatchRoute, useParams } from '@tanstack/react-router'
+import { lazy, Suspense } from 'react'
 import { paths, ROOT } from '@/config/paths'
 import { meQuery } from '@/features/auth/api/me'
 import { AccountMenu } from '@/features/auth/components/account-menu'
@@ -25,18 +26,23 @@ import { DropZone } from '@/features/upload/components/drop-zone'
 import { UploadMenu } from '@/features/upload/components/upload-menu'
 import { UploadPanel } from '@/features/upload/components/upload-panel'
 import { botInfoQuery } from '@/lib/bot-info'
-import { isTelevision } from '@/lib/preferences'
+import { isTelevision, useTvLayout } from '@/lib/preferences'
 import { useStore } from '@/lib/store'
 import { screenNames } from '@/lib/texts/common'
-import { useWatchOnly } from '@/lib/viewer'
+import { useWatchOnly, WatchOnly } from '@/lib/viewer'
 import { NewBot } from '../new-bot'
 import { ShellFrame } from '../shell'
 import styles from '../shell.module.css'
+import { away } from './load'
 
 /** Only the screens on which files are sorted have the tree, because it needs all folders. */
 const WITH_TREE = ['library', 'folder', 'photos', 'recent', 'favourites', 'search'] as const
 
-/** The screens of the library, with the navigation beside them and the search above. */
+const TvFrame = lazy(async () => ({
+  default: (await import('../tv/tv-frame').catch(away)).TvFrame,
+}))
+
+/** The screens of the library, in the frame of the chosen layout. */
 export function Shell() {
   const me = useQuery(meQuery).data
   const bot = useQuery(botInfoQuery).data
@@ -45,7 +51,21 @@ export function Shell() {
   const matches = useMatchRoute()
   const sorting = WITH_TREE.some((screen) => matches({ to: paths[screen] }) !== false)
   const watchOnly = useWatchOnly()
+  const tv = useTvLayout()
   if (me === undefined) return null
+  if (tv)
+    return (
+      <WatchOnly value>
+        <LibraryTools me={me.id} music={player}>
+          <Suspense>
+            <TvFrame me={me}>
+              <Outlet />
+            </TvFrame>
+          </Suspense>
+          <MiniPlayer />
+        </LibraryTools>
+      </WatchOnly>
+    )
   const uploads = watchOnly ? undefined : uploadsOf(me.id)
   return (
     <LibraryTools me={me.id} music={player}>

@@ -132,21 +132,21 @@ export function MenuPanel({ label, items, header, anchor, onClose }: MenuPanelPr
   )
 }
 
-const MARGIN = 8
-
 /** Puts the panel below its anchor, or above it if there is no room, and inside the window. */
 function place(panel: HTMLElement, anchor: Anchor): void {
   const { offsetWidth: width, offsetHeight: height } = panel
-  const { clientWidth } = document.documentElement
+  const { clientWidth, dataset } = document.documentElement
+  // A television may cut off the edges of its picture.
+  const margin = dataset.layout === 'tv' ? innerHeight * 0.05 : 8
   const box =
     anchor instanceof HTMLElement
       ? anchor.getBoundingClientRect()
       : { left: anchor.x, right: anchor.x, top: anchor.y, bottom: anchor.y }
-  const left = box.left + width + MARGIN > clientWidth ? box.right - width : box.left
-  const below = box.bottom + height + MARGIN <= innerHeight
+  const left = box.left + width + margin > clientWidth ? box.right - width : box.left
+  const below = box.bottom + height + margin <= innerHeight
   const top = below ? box.bottom + 4 : box.top - height - 4
-  panel.style.left = `${Math.max(MARGIN, left)}px`
-  panel.style.top = `${Math.max(MARGIN, Math.min(top, innerHeight - height - MARGIN))}px`
+  panel.style.left = `${Math.max(margin, left)}px`
+  panel.style.top = `${Math.max(margin, Math.min(top, innerHeight - height - margin))}px`
 }
 
 function rowsOf(panel: HTMLElement): HTMLElement[] {

@@ -38,6 +38,7 @@ export const workTexts = {
   resume: 'Resume',
   restart: 'From the start',
   about: 'More info',
+  focused: 'About the focused item',
   featured: 'Featured',
   newest: { film: 'New film', series: 'New series', album: 'New album' },
   readMore: 'Read more',

@@ -58,7 +58,12 @@ function Bar({ loaded: { file, media, film } }: { loaded: Loaded }) {
 
   const link = { to: paths.watch, params: { fileId: file.id } }
   return (
-    <section className={styles.bar} aria-label={texts.nowPlaying} data-region="overlay">
+    <section
+      className={styles.bar}
+      aria-label={texts.nowPlaying}
+      data-region="overlay"
+      data-player-bar
+    >
       <div
         className={styles.played}
         style={{ width: `${duration > 0 ? (100 * time) / duration : 0}%` }}

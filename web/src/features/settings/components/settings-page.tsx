@@ -7,7 +7,7 @@ import type { Schemas } from '@/lib/api.gen'
 import { prefer, type Preferences, preferences } from '@/lib/preferences'
 import { useStore } from '@/lib/store'
 import { connectTexts, languageTexts, settingsTexts as texts } from '@/lib/texts/settings'
-import { useWatchOnly } from '@/lib/viewer'
+import { isWatchOnly, useWatchOnly } from '@/lib/viewer'
 import { Backup } from './backup'
 import { BotFolder } from './bot-folder'
 import { ConnectDevice } from './connect-device'
@@ -19,13 +19,17 @@ import { Opening } from './opening'
 import { Playback } from './playback'
 import styles from './settings-page.module.css'
 
+/** In pixels. On a phone the TV layout would be too small to read. */
+const NARROWEST_TV = 640
+
 /** The look of this browser, and an entry for each other subject. */
 export function SettingsPage({ me, onHelp }: { me: Schemas['User']; onHelp: () => void }) {
   const { admin } = me
   const watchOnly = useWatchOnly()
   const chosen = useStore(preferences)
+  const tv = chosen.layout === 'tv'
 
-  function setting<K extends 'theme' | 'textSize' | 'singleKeys'>(
+  function setting<K extends 'layout' | 'theme' | 'textSize' | 'singleKeys'>(
     key: K,
     names: Record<Preferences[K], string>,
     hint?: string,
@@ -49,11 +53,13 @@ export function SettingsPage({ me, onHelp }: { me: Schemas['User']; onHelp: () =
 
   return (
     <div className={styles.settings}>
-      {setting('theme', texts.themes)}
-      {setting('textSize', texts.textSizes)}
+      {(tv || innerWidth >= NARROWEST_TV) &&
+        setting('layout', texts.layouts, tv && !isWatchOnly(me) ? texts.layoutHint : undefined)}
+      {!tv && setting('theme', texts.themes)}
+      {!tv && setting('textSize', texts.textSizes)}
       <Opening me={me} />
       <Playback />
-      {(!watchOnly || me.profile) && (
+      {(!isWatchOnly(me) || me.profile) && (
         <Entry title={languageTexts.languages} hash="languages">
           <Languages />
         </Entry>
@@ -70,7 +76,7 @@ export function SettingsPage({ me, onHelp }: { me: Schemas['User']; onHelp: () =
           </div>
         </Entry>
       )}
-      {!me.profile?.child && (
+      {!tv && !me.profile?.child && (
         <Entry title={connectTexts.title} hash="devices">
           <ConnectDevice me={me} />
         </Entry>
@@ -84,12 +90,12 @@ export function SettingsPage({ me, onHelp }: { me: Schemas['User']; onHelp: () =
           </Button>
         </div>
       </Entry>
-      {admin && (
+      {!tv && admin && (
         <Entry title={texts.backup} hash="backup">
           <Backup />
         </Entry>
       )}
-      {!me.profile?.child && <NfoMarks />}
+      {!tv && !me.profile?.child && <NfoMarks />}
     </div>
   )
 }

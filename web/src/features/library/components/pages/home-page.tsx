@@ -3,6 +3,7 @@ import { Page } from '@/components/ui/page'
 import { paths, ROOT } from '@/config/paths'
 import { isScanning, useChannels } from '@/lib/channels'
 import { isCueSheet } from '@/lib/media-file'
+import { useTvLayout } from '@/lib/preferences'
 import { screenNames } from '@/lib/texts/common'
 import { homeTexts as texts } from '@/lib/texts/library'
 import { usePendingChanges } from '../../api/changes'
@@ -42,6 +43,7 @@ export function HomePage({ admin }: { admin: boolean }) {
   const films = useQuery(newWorksQuery('film'))
   const series = useQuery(newWorksQuery('series'))
   const albums = useQuery(newWorksQuery('album'))
+  const tv = useTvLayout()
   const changes = usePendingChanges()
   const scanning = useChannels().filter(isScanning)
   const lost = useQuery(storageQuery).data?.channel_lost
@@ -97,7 +99,7 @@ export function HomePage({ admin }: { admin: boolean }) {
         {lost && <LostChannelNotice admin={admin} />}
         <OfflineNotice channelLost={lost} />
         <ChannelNotice channels={scanning} />
-        {featured && <Featured work={featured} />}
+        {featured && !tv && <Featured work={featured} />}
         <ShortRows>{drawn.slice(0, 2)}</ShortRows>
         <ShortRows>{drawn.slice(2, 6)}</ShortRows>
         {drawn.slice(6)}

@@ -8,9 +8,11 @@ import { formatTime } from '@/lib/format'
 import type { MediaFile } from '@/lib/media-file'
 import { cardTexts } from '@/lib/texts/library'
 import { playlistTexts as texts } from '@/lib/texts/playlists'
+import { fileEntry, workEntry } from '../../core/item'
 import { lengthOf, titleOfWork, titleWithWork, type Work } from '../../core/work'
 import { factsOf, leftOf } from '../cards/card-facts'
 import { FilePoster } from '../cards/card-picture'
+import { useTools } from '../tools/tools'
 import styles from './playlists.module.css'
 
 /** An entry without a work and a file was not found. */
@@ -52,6 +54,9 @@ interface EntryRowProps {
 /** An entry of a list or of an .m3u file. A missing one takes the focus too, so that a remote control can scroll to it. */
 export function EntryRow({ entry, place, playing, onPlay, held, children }: EntryRowProps) {
   const { work, file } = entry
+  const { cards } = useTools()
+  // The TV layout shows its backdrop.
+  const subject = work ? workEntry(work) : file && fileEntry(file)
   const missing = !work && !file
   const current = playing && (work ? playing.work?.id === work.id : playing.id === file?.id)
   return (
@@ -65,7 +70,14 @@ export function EntryRow({ entry, place, playing, onPlay, held, children }: Entr
         onClick={missing ? undefined : onPlay}
       >
         <span className={styles.number}>{place + 1}</span>
-        <div className={styles.picture} data-poster={work ? work.kind !== 'album' : undefined}>
+        <div
+          ref={(element) => {
+            if (element && subject) cards.set(element, subject)
+          }}
+          data-entry-picture
+          className={styles.picture}
+          data-poster={work ? work.kind !== 'album' : undefined}
+        >
           {work && (
             <Poster
               src={work.poster_url ?? work.thumbnail_url}

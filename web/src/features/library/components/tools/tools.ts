@@ -4,6 +4,7 @@ import { copyAndSay } from '@/components/ui/copy'
 import { copyStreamLink, playInVLC } from '@/components/ui/external-player'
 import type { Anchor } from '@/components/ui/menu-panel'
 import { runToast, toast, toastError, toasts } from '@/components/ui/toast'
+import { paths } from '@/config/paths'
 import { ApiError } from '@/lib/api-error'
 import { download } from '@/lib/download'
 import { savePlaylist } from '@/lib/external-player'
@@ -125,6 +126,8 @@ export class Tools implements Actions {
 
   readonly focusSearch = (): void => {
     const field = document.querySelector<HTMLInputElement>('[role=search] input')
+    // In the TV layout only the search screen has the field.
+    if (field === null) this.go(paths.search)
     field?.focus()
     field?.select()
   }

@@ -6,10 +6,14 @@ import { Poster } from '@/components/ui/poster'
 import { paths } from '@/config/paths'
 import { classes } from '@/lib/classes'
 import { codeOf } from '@/lib/episodes'
+import { useTvLayout } from '@/lib/preferences'
 import { cardTexts, seriesTexts } from '@/lib/texts/library'
 import { workTexts as texts } from '@/lib/texts/works'
+import { workEntry } from '../../core/item'
 import { lengthOf, titleOfWork, type Work } from '../../core/work'
 import { WorkPoster } from '../cards/work-poster'
+import { useTools } from '../tools/tools'
+import tvStyles from './tv-banner.module.css'
 import styles from './works.module.css'
 
 /** A dark panel with the backdrop of a work. Without one, it has the colours of another picture. */
@@ -44,20 +48,44 @@ interface PosterBannerProps {
 /** The top of a work's page: the backdrop with the poster or the cover, and the title. */
 export function PosterBanner({ work, children }: PosterBannerProps) {
   const title = titleOfWork(work)
+  const { cards } = useTools()
+  const tv = useTvLayout()
+  const poster = (
+    <div className={styles.poster}>
+      <div>
+        <WorkPoster work={work} />
+      </div>
+    </div>
+  )
+  const about = (
+    <div className={styles.about}>
+      <h1 className={styles.title} data-long={title.length > 32 || undefined}>
+        <bdi>{title}</bdi>
+      </h1>
+      {children}
+    </div>
+  )
+  if (!tv)
+    return (
+      <Banner work={work} className={work.kind === 'album' ? styles.album : undefined}>
+        {poster}
+        {about}
+      </Banner>
+    )
+
+  // Spotlight finds this element, and draws its backdrop over the whole screen.
+  const withPoster = work.kind === 'album' || work.backdrop_url === null
   return (
-    <Banner work={work} className={work.kind === 'album' ? styles.album : undefined}>
-      <div className={styles.poster}>
-        <div>
-          <WorkPoster work={work} />
-        </div>
-      </div>
-      <div className={styles.about}>
-        <h1 className={styles.title} data-long={title.length > 32 || undefined}>
-          <bdi>{title}</bdi>
-        </h1>
-        {children}
-      </div>
-    </Banner>
+    <section
+      ref={(element) => {
+        if (element) cards.set(element, workEntry(work))
+      }}
+      className={classes(tvStyles.banner, withPoster && tvStyles.withPoster)}
+      data-work-banner={work.kind}
+    >
+      {withPoster && poster}
+      {about}
+    </section>
   )
 }
 

@@ -2,6 +2,7 @@ import { useMemo } from 'react'
 import { Choice } from '@/components/ui/choice'
 import { seasonOf, titleInWork } from '@/lib/episodes'
 import type { MediaFile } from '@/lib/media-file'
+import { useTvLayout } from '@/lib/preferences'
 import { episodeTexts as texts } from '@/lib/texts/episodes'
 import { workTexts } from '@/lib/texts/works'
 import { usePendingChanges } from '../../api/changes'
@@ -27,6 +28,7 @@ const partOf = (file: MediaFile) => (file.work?.role === 'extra' ? EXTRAS : seas
 /** A series with the episodes of one season; by default of the season that is being watched. */
 export function SeriesPage({ work, source }: { work: WorkDetails; source: Source }) {
   const { view, changeView } = useView()
+  const tv = useTvLayout()
   const changes = usePendingChanges()
   const files = useMemo(
     () => withRole(work.files, 'episode', 'special', 'part', 'version', 'extra'),
@@ -85,7 +87,7 @@ export function SeriesPage({ work, source }: { work: WorkDetails; source: Source
               value={part}
               onChange={(season) => changeView({ season })}
             />
-            <LookMenu />
+            {!tv && <LookMenu />}
           </div>
         </>
       )}

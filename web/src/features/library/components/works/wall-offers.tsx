@@ -7,11 +7,11 @@ import { paths } from '@/config/paths'
 import type { Schemas } from '@/lib/api.gen'
 import { lookupsQuery } from '@/lib/lookups'
 import { wallTexts } from '@/lib/texts/works'
-import { isWatchOnly } from '@/lib/viewer'
+import { useWatchOnly } from '@/lib/viewer'
 import { PAGE_SIZE } from '../../api/files'
 import { worksFromQuery } from '../../api/works'
 import { type Work, workAddress, type WorkQuery } from '../../core/work'
-import styles from './works.module.css'
+import styles from './wall.module.css'
 
 /** The places of a wall; undefined = not loaded. */
 type Works = (Work | undefined)[]
@@ -39,7 +39,7 @@ export function SurpriseButton({ query, works }: { query: WorkQuery; works: Work
 export function PosterOffer({ me, works }: { me: Schemas['User']; works: Works }) {
   const first = works.slice(0, PAGE_SIZE)
   const bare = first.filter((work) => work?.poster_url === null)
-  const needed = bare.length > first.length / 2 && !isWatchOnly(me)
+  const needed = !useWatchOnly() && bare.length > first.length / 2
   const lookups = useQuery({ ...lookupsQuery, enabled: needed }).data
   if (!needed || lookups === undefined) return null
   const hasChosen = lookups.releases || lookups.folder_ids.length > 0

@@ -17,7 +17,7 @@ import { ListPage } from '../lists/list-page'
 import { useView } from '../lists/use-view'
 import { useWall } from './use-wall'
 import { PosterOffer, SurpriseButton } from './wall-offers'
-import styles from './works.module.css'
+import styles from './wall.module.css'
 
 type Kind = 'film' | 'series'
 
