@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/fulltext"
 )
 
 // The results of the functions in this file are stored with each file. After a change of one of
@@ -51,11 +52,11 @@ var ofTotal = regexp.MustCompile(`(\d) ?(of|von|de|di|sur|van|av|из) ?\d+ `)
 
 // WithDigits returns the folded text with its numbers in digits, and without the number of parts.
 func WithDigits(s string) string {
-	return ofTotal.ReplaceAllString(numerals.Replace(" "+foldLetters(s)+" "), "$1 ")
+	return ofTotal.ReplaceAllString(numerals.Replace(" "+fulltext.FoldLetters(s)+" "), "$1 ")
 }
 
 func LettersOnly(s string) string {
-	return strings.ReplaceAll(strings.ReplaceAll(foldLetters(s), " ", ""), "-", "")
+	return strings.ReplaceAll(strings.ReplaceAll(fulltext.FoldLetters(s), " ", ""), "-", "")
 }
 
 // shortDate matches a date that does not say in which century or order it is, as "12.07.24" does.

@@ -8,11 +8,9 @@ import (
 
 	"github.com/bits-and-blooms/bitset"
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/fulltext"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 )
-
-// maxSearchWords is how many words of a search text are compared. Later ones are ignored.
-const maxSearchWords = 16
 
 // search finds the files of a part that meet the conditions of a request, and for which each search word
 // is in the name, the tags or the titles of the file, or in the name of a folder above it that the user
@@ -49,11 +47,10 @@ func (t *Tx) search(r FileRequest, p Part) (ids []int32, total int, err error) {
 	return ids, total, err
 }
 
-// find sets n.found to the files that search counts, without the entries in hidden. It ignores all words
-// after the first maxSearchWords. Without words it finds nothing.
+// find sets n.found to the files that search counts, without the entries in hidden. Without words it finds nothing.
 func (n *searchIndex) find(q FileRequest, p Part, hidden *bitset.BitSet) {
 	n.found = n.found[:0]
-	words := searchWords(q.Search)
+	words := fulltext.Words(q.Search)
 	if len(words) == 0 {
 		return
 	}
@@ -63,13 +60,9 @@ func (n *searchIndex) find(q FileRequest, p Part, hidden *bitset.BitSet) {
 	}
 	n.matches.ClearAll().InPlaceUnion(&n.current)
 	n.matches.InPlaceDifference(hidden)
-	for _, word := range words[:min(len(words), maxSearchWords)] {
-		n.words.find(word, n.filter.ClearAll())
-		n.findInFolders(func(text string) bool { return strings.Contains(text, word) }, visible, &n.filter)
-		if typed := typedWord(word); q.Forgiving && typed.mayBeWrong() {
-			n.words.findSimilar(typed, &n.filter)
-			n.findInFolders(typed.matcher(), visible, &n.filter)
-		}
+	for _, word := range words {
+		n.words.Find(word, q.Forgiving, n.filter.ClearAll())
+		n.findInFolders(fulltext.Matcher(word, q.Forgiving), visible, &n.filter)
 		n.matches.InPlaceIntersection(&n.filter)
 		if n.matches.None() {
 			return
@@ -154,7 +147,7 @@ func (d *DB) FindFolders(ctx context.Context, user int32, search string, most in
 			if err != nil {
 				return err
 			}
-			ids := n.findFolders(searchWords(search))
+			ids := n.findFolders(fulltext.Words(search))
 			n.Mu.Unlock()
 			if seen == nil {
 				own = ids

@@ -3,20 +3,18 @@ package store
 import (
 	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 	"sync"
-	"unicode"
-	"unicode/utf8"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/fulltext"
 	"golang.org/x/text/cases"
 	"golang.org/x/text/collate"
 	"golang.org/x/text/language"
 	"golang.org/x/text/unicode/norm"
 )
 
-// keysVersion is the version of the functions in this file and in episode_keys.go, and of
+// keysVersion is the version of the functions in this file and in episode_keys.go, of fulltext.Text and of
 // subtitleKeys, whose results are stored with each file and folder. After a change of one of them, or of
 // teleplay.ParseTitle or teleplay.KindByName, it must be raised. The next start then computes all stored keys again.
 const keysVersion = 4
@@ -44,7 +42,7 @@ func (k fileKeys) Values(id int32, more ...any) []any {
 
 func KeysOf(name string, kind teleplay.FileKind) (k fileKeys) {
 	title := teleplay.ParseTitle(name)
-	k.Text, k.Sort = indexText(name+" "+title.Label()), FileSortKey(name)
+	k.Text, k.Sort = fulltext.Text(name+" "+title.Label()), FileSortKey(name)
 	if title.Season > 0 { // people search for an episode in any of these forms
 		k.Text += fmt.Sprintf(" s%[1]de%[2]d s%02[1]de%02[2]d %[1]dx%02[2]d", title.Season, title.Episode)
 	}
@@ -95,114 +93,13 @@ func SortKey(name string) []byte {
 	return c.KeyFromString(&collate.Buffer{}, name)
 }
 
-// plainLetters has letters that Unicode does not split into a plain letter and an accent, although
-// people type them as plain letters.
-var plainLetters = map[rune]string{
-	'ß': "ss", 'æ': "ae", 'œ': "oe", 'ø': "o", 'ł': "l", 'đ': "d", 'ð': "d", 'þ': "th", 'ı': "i", 'ħ': "h", 'ŋ': "n", 'ς': "σ",
-	'ة': "ه", 'ى': "ي", 'ی': "ي", 'ک': "ك", 'ـ': "",
+// IndexTexts is fulltext.Texts.
+func IndexTexts(texts ...string) string { return fulltext.Texts(texts...) }
+
+// TextMatcher is fulltext.Matcher.
+func TextMatcher(search string, forgiving bool) func(string) bool {
+	return fulltext.Matcher(search, forgiving)
 }
 
-// umlauts has the spellings that people use on keyboards without these letters, as in "Mueller".
-var umlauts = strings.NewReplacer("ä", "ae", "ö", "oe", "ü", "ue", "Ä", "ae", "Ö", "oe", "Ü", "ue", "ø", "oe", "Ø", "oe", "å", "aa", "Å", "aa")
-
-// noUmlauts turns these spellings into the letters that foldLetters returns for ä, ö and ü.
-var noUmlauts = strings.NewReplacer("ae", "a", "oe", "o", "ue", "u")
-
-// indexText returns the words of a text in the form in which searches compare them: without
-// punctuation, accents, and differences of case and width. Each word occurs once. Some words occur in
-// several forms:
-//   - "Spider-Man" as "spider", "man" and "spiderman". The first two words of a text also occur as
-//     one word if they have no hyphen, as "ironman" does for "Iron Man 3".
-//   - Single letters, as in "M.A.S.H.", also as one word.
-//   - "Müller" and "Mueller" both as "muller" and as "mueller".
-func indexText(s string) string {
-	var b strings.Builder
-	words := map[string]bool{}
-	add := func(word string) {
-		if word == "" || words[word] {
-			return
-		}
-		words[word] = true
-		if b.Len() > 0 {
-			b.WriteByte(' ')
-		}
-		b.WriteString(word)
-	}
-	folded := foldLetters(s)
-	parts, initials := strings.Fields(folded), ""
-	for _, part := range parts {
-		pieces := strings.Split(part, "-")
-		for _, word := range pieces {
-			add(word)
-		}
-		if len(pieces) > 1 {
-			add(strings.Join(pieces, ""))
-		}
-		if utf8.RuneCountInString(part) == 1 {
-			initials += part
-			continue
-		}
-		add(initials)
-		initials = ""
-	}
-	add(initials)
-	if len(parts) > 1 {
-		add(strings.ReplaceAll(parts[0]+parts[1], "-", ""))
-	}
-	spellings := noUmlauts.Replace(folded)
-	if german := umlauts.Replace(norm.NFC.String(s)); german != s {
-		spellings += " " + foldLetters(german)
-	}
-	for _, word := range strings.Fields(strings.ReplaceAll(spellings, "-", " ")) {
-		add(word)
-	}
-	return b.String()
-}
-
-// searchWords returns the words that somebody searches for, in the form of indexText. An ampersand does not
-// count, so that "Romeo & Julia" also finds "Romeo und Julia".
-func searchWords(s string) []string {
-	return strings.Fields(strings.ReplaceAll(foldLetters(strings.ReplaceAll(s, "&", " ")), "-", " "))
-}
-
-// withoutApostrophes removes apostrophes and the accents that people type instead of them.
-var withoutApostrophes = strings.NewReplacer("'", "", "’", "", "‘", "", "ʼ", "", "´", "", "`", "")
-
-// foldLetters returns s in lower case, without accents and apostrophes, and with the digits of all
-// scripts as 0 to 9. It keeps hyphens and replaces all other punctuation by spaces.
-func foldLetters(s string) string {
-	b := make([]byte, 0, len(s)+8)
-	for _, r := range norm.NFKD.String(withoutApostrophes.Replace(s)) {
-		r = teleplay.PlainDigit(unicode.ToLower(r))
-		plain, special := plainLetters[r]
-		switch {
-		case special:
-			b = append(b, plain...)
-		case unicode.In(r, unicode.Cf, unicode.Variation_Selector): // invisible characters, such as marks of direction
-		case unicode.IsLetter(r), unicode.IsNumber(r), unicode.Is(unicode.So, r): // So has emoji
-			b = utf8.AppendRune(b, r)
-		case unicode.IsMark(r):
-			if norm.NFKD.PropertiesString(string(r)).CCC() == 0 { // a vowel sign, as in Hindi, and no accent
-				b = utf8.AppendRune(b, r)
-			}
-		case r == '-' || r == '·' || r == '‐':
-			b = append(b, '-')
-		case r == '&':
-			b = append(b, " and "...)
-		default:
-			b = append(b, ' ')
-		}
-	}
-	return norm.NFC.String(string(b))
-}
-
-// IndexTexts joins the results of indexText for several texts.
-func IndexTexts(texts ...string) string {
-	var all []string
-	for _, text := range slices.Compact(texts) {
-		if text != "" {
-			all = append(all, indexText(text))
-		}
-	}
-	return strings.Join(all, " ")
-}
+// MayHaveTypo is fulltext.MayHaveTypo.
+func MayHaveTypo(search string) bool { return fulltext.MayHaveTypo(search) }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/bits-and-blooms/bitset"
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/fulltext"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 )
 
@@ -23,7 +24,7 @@ const (
 )
 
 // searchIndex is the search index of one user. It has the words of the names and tags of the user's files
-// outside the trash, in the form that indexText returns, and the values by which files are filtered
+// outside the trash, in the form that fulltext.Text returns, and the values by which files are filtered
 // and sorted. It stays in memory while the user is active, and takes a few hundred bytes a file. Indexes of
 // the database cannot find a part of a word, and counting or sorting many search results would take
 // too long there.
@@ -32,9 +33,9 @@ const (
 // the transaction can see.
 type searchIndex struct {
 	Mu      sync.Mutex
-	rev     int64     // number of the newest event that the search index includes
-	changed int64     // the files and folders in the search index are the same since the event with this number
-	words   wordIndex // the words in the names of the files
+	rev     int64          // number of the newest event that the search index includes
+	changed int64          // the files and folders in the search index are the same since the event with this number
+	words   fulltext.Index // the words in the names of the files
 
 	// Each of these slices has one entry for each file. Everywhere else in the search index, a file is
 	// given as the index of its entry. When a file changes, it gets a new entry.
@@ -247,7 +248,7 @@ func (n *searchIndex) add(k nameRow) {
 	n.sizes, n.durations = append(n.sizes, float64(k.size)), append(n.durations, k.duration)
 	n.nameRanks, n.names = append(n.nameRanks, n.nameRank(k.name, k.id)), append(n.names, k.name)
 	n.hashes, n.subtitles = append(n.hashes, k.hash()), nil
-	n.words.add(k.searchText(), at)
+	n.words.Add(k.searchText(), at)
 	n.current.Set(uint(at))
 	if n.ofKind[k.kind] == nil {
 		n.ofKind[k.kind] = &bitset.BitSet{}

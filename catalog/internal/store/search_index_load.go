@@ -6,6 +6,7 @@ import (
 
 	"github.com/bits-and-blooms/bitset"
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/fulltext"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 )
 
@@ -22,7 +23,7 @@ type nameRow struct {
 	titles           string // of its work and its episode, if they do not come from the names of files
 }
 
-// searchText returns the words by which the file is found, in the form that indexText returns.
+// searchText returns the words by which the file is found, in the form that fulltext.Text returns.
 func (k nameRow) searchText() string {
 	if more := IndexTexts(k.tags.Title, k.tags.Artist, k.tags.AlbumArtist, k.tags.Album, k.titles); more != "" {
 		return k.text + " " + more
@@ -66,7 +67,7 @@ func (n *searchIndex) Load(user int32, perQuery int, read func(func(*Tx) error) 
 		return err
 	}
 	n.IDs, n.created, n.watched, n.inFolder, n.sizes, n.durations, n.nameRanks, n.names = []int32{}, nil, nil, nil, nil, nil, nil, nil
-	n.words, n.current, n.ofKind, n.byName, n.hashes = wordIndex{}, bitset.BitSet{}, map[teleplay.FileKind]*bitset.BitSet{}, nil, nil
+	n.words, n.current, n.ofKind, n.byName, n.hashes = fulltext.Index{}, bitset.BitSet{}, map[teleplay.FileKind]*bitset.BitSet{}, nil, nil
 	last := nameRow{created: time.UnixMilli(-1 << 40)}
 	for {
 		var rows []nameRow
@@ -104,7 +105,7 @@ func (n *searchIndex) loadFolders(t *Tx, user int32) error {
 	}
 	for _, f := range folders {
 		at, parent := n.folderIndex(f.ID), n.folderIndex(f.Parent)
-		n.folders[at] = searchFolder{parent, indexText(f.Name)}
+		n.folders[at] = searchFolder{parent, fulltext.Text(f.Name)}
 	}
 	return nil
 }

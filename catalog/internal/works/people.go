@@ -3,6 +3,7 @@ package works
 import (
 	"strings"
 
+	"github.com/teleplay/teleplay/catalog/internal/fulltext"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/works"
@@ -35,7 +36,7 @@ func readNames(t *store.Tx, ids []int32, byID map[int32]*indexedWork) error {
 		var isPerson bool
 		err = s.Scan(&id, &name, &isPerson)
 		if isPerson {
-			people[id] = append(people[id], beforePerson+" "+store.IndexTexts(name))
+			people[id] = append(people[id], beforePerson+" "+fulltext.Texts(name))
 		} else {
 			collections[id] = name
 		}
@@ -43,7 +44,7 @@ func readNames(t *store.Tx, ids []int32, byID map[int32]*indexedWork) error {
 	}, `SELECT work_id, name, true FROM work_people WHERE `+listed+`
 		UNION ALL SELECT work_id, collection, false FROM work_details WHERE collection <> '' AND `+listed, sqldb.JSONList(ids...))
 	for id, w := range byID {
-		if names := store.IndexTexts(append([]string{collections[id]}, w.genres...)...) + strings.Join(people[id], ""); names != "" {
+		if names := fulltext.Texts(append([]string{collections[id]}, w.genres...)...) + strings.Join(people[id], ""); names != "" {
 			w.names = " " + w.text + " " + names
 		}
 	}
@@ -53,7 +54,7 @@ func readNames(t *store.Tx, ids []int32, byID map[int32]*indexedWork) error {
 // nameMatcher returns a function that reports whether each word of a search begins a word of a work's titles, genres or
 // collection, or of one of its people. So "art" finds no Martin, and a first name is not combined with another person's last name.
 func nameMatcher(search string, forgiving bool) func(*indexedWork) bool {
-	matches := store.WordStartMatcher(search, forgiving)
+	matches := fulltext.WordStartMatcher(search, forgiving)
 	return func(w *indexedWork) bool {
 		if !matches(w.names) {
 			return false

@@ -1,4 +1,4 @@
-package store
+package fulltext
 
 import (
 	"bytes"
@@ -8,14 +8,14 @@ import (
 	"github.com/bits-and-blooms/bitset"
 )
 
-// wordIndex has each word of all file names once, with the files whose names have it. So a search
+// Index has each word of all file names once, with the files whose names have it. So a search
 // compares a common word once, and not once for each file. Most words belong to one file. All about
 // them lies side by side in a few slices, because following a pointer for each word made searches three
 // times slower.
 //
 // The letters between the digits of a word are words, too. So a search without digits need not compare
 // the many words with a number, such as those of episodes.
-type wordIndex struct {
+type Index struct {
 	text      []byte // all words without a gap, in the order of words
 	words     []indexedWord
 	others    [][]int32                    // for each word that several files have, these files except the first one
@@ -26,11 +26,11 @@ type wordIndex struct {
 	compared  bitset.BitSet                // the words that the last search compared; kept only to reuse its memory
 }
 
-// indexedWord is a word in a wordIndex.
+// indexedWord is a word in an Index.
 type indexedWord struct {
-	start, end int32 // where the word is in wordIndex.text
+	start, end int32 // where the word is in Index.text
 	first      int32 // the first file that has the word
-	others     int32 // index of the word's other files in wordIndex.others; -1 = there are none
+	others     int32 // index of the word's other files in Index.others; -1 = there are none
 }
 
 const pairGroups = 180
@@ -49,8 +49,8 @@ func pairGroup(s string) int {
 	return 119 + hash%(pairGroups-119)
 }
 
-// add adds the words of a file's name, in the form that indexText returns.
-func (x *wordIndex) add(text string, file int32) {
+// Add adds the words of a file's name, in the form that Text returns.
+func (x *Index) Add(text string, file int32) {
 	if x.at == nil {
 		x.at = map[string]int32{}
 	}
@@ -74,7 +74,7 @@ func (x *wordIndex) add(text string, file int32) {
 
 func isDigit(r rune) bool { return r >= '0' && r <= '9' }
 
-func (x *wordIndex) addWord(word string, file int32) {
+func (x *Index) addWord(word string, file int32) {
 	at, known := x.at[word]
 	switch {
 	case !known:
@@ -95,8 +95,12 @@ func (x *wordIndex) addWord(word string, file int32) {
 	}
 }
 
-// find adds to files those whose names have the search word, as a word or as a part of one.
-func (x *wordIndex) find(search string, files *bitset.BitSet) {
+// Find adds to files those whose names have the search word, as a word or as a part of one. If forgiving is true,
+// one letter may be wrong.
+func (x *Index) Find(search string, forgiving bool, files *bitset.BitSet) {
+	if typed := typedWord(search); forgiving && typed.mayBeWrong() {
+		x.findSimilar(typed, files)
+	}
 	if len(search) == 1 {
 		files.InPlaceUnion(&x.filesWith[search[0]])
 		return
@@ -110,7 +114,7 @@ func (x *wordIndex) find(search string, files *bitset.BitSet) {
 }
 
 // findSimilar adds to files those with a word that the search word may mean.
-func (x *wordIndex) findSimilar(search typedWord, files *bitset.BitSet) {
+func (x *Index) findSimilar(search typedWord, files *bitset.BitSet) {
 	for _, part := range search.intactParts() {
 		for at := range x.mayContain(part).EachSet() {
 			if word := &x.words[at]; search.mayMean(x.text[word.start:word.end]) {
@@ -121,7 +125,7 @@ func (x *wordIndex) findSimilar(search typedWord, files *bitset.BitSet) {
 }
 
 // mayContain returns the words that may have all pairs of bytes of a text. The result is valid until the next call.
-func (x *wordIndex) mayContain(text string) *bitset.BitSet {
+func (x *Index) mayContain(text string) *bitset.BitSet {
 	x.compared.ClearAll().InPlaceUnion(&x.wordsWith[pairGroup(text)])
 	for i := 1; i < len(text)-1; i++ {
 		x.compared.InPlaceIntersection(&x.wordsWith[pairGroup(text[i:])])
@@ -132,7 +136,7 @@ func (x *wordIndex) mayContain(text string) *bitset.BitSet {
 	return &x.compared
 }
 
-func (x *wordIndex) addFiles(word *indexedWord, files *bitset.BitSet) {
+func (x *Index) addFiles(word *indexedWord, files *bitset.BitSet) {
 	files.Set(uint(word.first))
 	if word.others >= 0 {
 		for _, file := range x.others[word.others] {

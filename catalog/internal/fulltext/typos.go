@@ -1,4 +1,4 @@
-package store
+package fulltext
 
 import (
 	"bytes"
@@ -29,7 +29,7 @@ func (w typedWord) intactParts() []string {
 	return []string{string(w[:half]), string(w[half:]), string(w[:half-1]) + string(w[half])}
 }
 
-// matcher returns a function that reports whether a text in the form of indexText has a word that w may mean.
+// matcher returns a function that reports whether a text in the form of Text has a word that w may mean.
 func (w typedWord) matcher() func(text string) bool {
 	parts := w.intactParts()
 	return func(text string) bool {
@@ -38,20 +38,19 @@ func (w typedWord) matcher() func(text string) bool {
 	}
 }
 
-// TextMatcher returns a function that reports whether a text in the form of indexText has all words of a search,
+// Matcher returns a function that reports whether a text in the form of Text has all words of a search,
 // of which there must be one.
-func TextMatcher(search string, forgiving bool) func(text string) bool {
+func Matcher(search string, forgiving bool) func(text string) bool {
 	return textMatcher(search, forgiving, "")
 }
 
-// WordStartMatcher does what TextMatcher does, but each word must follow a space in the text.
+// WordStartMatcher does what Matcher does, but each word must follow a space in the text.
 func WordStartMatcher(search string, forgiving bool) func(text string) bool {
 	return textMatcher(search, forgiving, " ")
 }
 
 func textMatcher(search string, forgiving bool, before string) func(text string) bool {
-	words := searchWords(search)
-	words = words[:min(len(words), maxSearchWords)]
+	words := Words(search)
 	similar := make([]func(string) bool, len(words))
 	for i, word := range words {
 		if typed := typedWord(word); forgiving && typed.mayBeWrong() {
@@ -71,7 +70,7 @@ func textMatcher(search string, forgiving bool, before string) func(text string)
 
 // MayHaveTypo reports whether a second, forgiving search for this text can find more than the first.
 func MayHaveTypo(search string) bool {
-	return slices.ContainsFunc(searchWords(search), func(word string) bool { return typedWord(word).mayBeWrong() })
+	return slices.ContainsFunc(Words(search), func(word string) bool { return typedWord(word).mayBeWrong() })
 }
 
 func (w typedWord) mayMean(word []byte) bool {
