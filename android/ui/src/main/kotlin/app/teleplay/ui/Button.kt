@@ -4,6 +4,7 @@ import androidx.compose.foundation.background
 import androidx.compose.foundation.layout.Arrangement
 import androidx.compose.foundation.layout.Box
 import androidx.compose.foundation.layout.Row
+import androidx.compose.foundation.layout.heightIn
 import androidx.compose.foundation.layout.padding
 import androidx.compose.foundation.layout.sizeIn
 import androidx.compose.foundation.shape.CircleShape
@@ -14,6 +15,7 @@ import androidx.compose.ui.graphics.Color
 import androidx.compose.ui.graphics.Shape
 import androidx.compose.ui.semantics.contentDescription
 import androidx.compose.ui.semantics.semantics
+import androidx.compose.ui.text.style.TextAlign
 import androidx.compose.ui.unit.dp
 import app.teleplay.core.state.RowStyle
 
@@ -45,6 +47,13 @@ internal fun KeyButton(control: Control, modifier: Modifier = Modifier, shape: S
         item.icon?.let { Symbol(it, color = color) } ?: Label(item.title, color = color, maxLines = 1)
     }
 }
+
+/** A letter, a year or a title to which a wall jumps. */
+@Composable
+internal fun PlaceButton(control: Control, modifier: Modifier = Modifier) =
+    Box(modifier.buttonFace(control, corners, Colors.glass).heightIn(48.dp).padding(horizontal = 8.dp), Alignment.Center) {
+        Label(control.item.title, size = LocalSizes.current.plot, color = contentColor(control, Colors.glass), maxLines = 2, align = TextAlign.Center)
+    }
 
 /** The button with the focus is white. */
 @Composable

@@ -27,6 +27,7 @@ import androidx.compose.ui.semantics.semantics
 import androidx.compose.ui.text.style.TextAlign
 import androidx.compose.ui.unit.dp
 import androidx.compose.ui.unit.sp
+import app.teleplay.core.api.Picture
 import app.teleplay.core.api.thumbnail
 import app.teleplay.core.screen.header
 import app.teleplay.core.state.CardShape
@@ -56,21 +57,21 @@ internal fun Card(control: Control, modifier: Modifier = Modifier, caption: Bool
     }
 }
 
-/** An episode in a list, with its plot. */
+/** An episode with its plot, or an entry of a list. */
 @Composable
 internal fun EpisodeLine(control: Control, modifier: Modifier = Modifier) {
     val sizes = LocalSizes.current
     val item = control.item
     Column(modifier.touchable(control), Arrangement.spacedBy(6.dp)) {
         Row(horizontalArrangement = Arrangement.spacedBy(12.dp), verticalAlignment = Alignment.CenterVertically) {
-            CardPicture(control, Modifier.width(140.dp).focusMark(control.focused, corners))
+            CardPicture(control, Modifier.width(if (control.row.shape == CardShape.Wide) 140.dp else 60.dp).focusMark(control.focused, corners))
             Column(Modifier.weight(1f)) {
                 Label(item.title, maxLines = 2)
                 item.detail?.let { Label(it, size = sizes.small, color = Colors.muted) }
             }
             MenuDots(control)
         }
-        item.file?.plot?.let { Label(it, size = sizes.small, color = Colors.muted, maxLines = 3) }
+        item.file?.plot?.takeIf { item.work == null }?.let { Label(it, size = sizes.small, color = Colors.muted, maxLines = 3) }
     }
 }
 
@@ -90,10 +91,12 @@ private fun CardPicture(control: Control, modifier: Modifier) {
     val item = control.item
     val shape = control.row.shape
     val badge = Modifier.padding(6.dp).background(Colors.shade, RoundedCornerShape(5.dp))
-    Thumbnail(item.picture, item.icon.takeIf { shape != CardShape.Poster }, modifier, shape, item.title) { loaded ->
-        if (shape == CardShape.Poster && !loaded) PlainPoster(item)
+    val isLargePoster = shape == CardShape.Poster && control.row.style != RowStyle.Episodes
+    Thumbnail(item.picture, item.icon.takeUnless { isLargePoster }, modifier, shape, item.title) { loaded ->
+        if (isLargePoster && !loaded) PlainPoster(item)
+        if (item.mosaic.isNotEmpty()) Mosaic(item.mosaic)
         if (shape == CardShape.Banner) item.work?.let { BannerText(it.header(), Modifier.align(Alignment.BottomStart)) }
-        val marks = item.marks.filter { it != item.icon || loaded }
+        val marks = item.marks.filter { it != item.icon || loaded || item.mosaic.isNotEmpty() }
         if (marks.isNotEmpty()) Row(badge.align(Alignment.TopStart).padding(3.dp), Arrangement.spacedBy(3.dp)) { marks.forEach { Symbol(it, size = 14.dp) } }
         if (item.badges.isNotEmpty()) {
             Label(item.badges.joinToString(" "), badge.align(Alignment.TopEnd).padding(5.dp, 2.dp), LocalSizes.current.badge, bold = true, maxLines = 1)
@@ -103,6 +106,16 @@ private fun CardPicture(control: Control, modifier: Modifier) {
             Box(Modifier.fillMaxSize().background(Colors.accent.copy(alpha = 0.75f)), Alignment.Center) {
                 Symbol(Icon.Check, color = Colors.onAccent, size = 40.dp)
             }
+        }
+    }
+}
+
+/** Three posters fill a wide card. */
+@Composable
+private fun Mosaic(pictures: List<Picture>) = Row(Modifier.fillMaxSize()) {
+    for (picture in pictures.take(3)) {
+        Box(Modifier.weight(1f)) {
+            loadPicture(picture, pixelsOf(CardShape.Poster))?.let { Image(it, null, Modifier.fillMaxSize(), contentScale = ContentScale.Crop) }
         }
     }
 }

@@ -116,7 +116,10 @@ private const val SCROLL_ATTEMPTS = 5
 private suspend fun LazyListState.scrollOnce(index: Int, pivot: Float) {
     val far = layoutInfo.visibleItemsInfo.none { it.index in index - 1..index + 1 }
     fun find() = layoutInfo.visibleItemsInfo.find { it.index == index }
-    if (far) scrollToItem(index)
+    if (far) {
+        withFrameNanos {} // a jump measures the list at once, which must not happen while Compose applies a change
+        scrollToItem(index)
+    }
     val length = layoutInfo.viewportEndOffset - layoutInfo.afterContentPadding
     val size = (find() ?: layoutInfo.visibleItemsInfo.lastOrNull())?.size ?: 0
     val offset = minOf((length * pivot).toInt(), length - size).coerceAtLeast(0)

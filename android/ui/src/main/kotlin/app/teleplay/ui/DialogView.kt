@@ -39,6 +39,7 @@ import androidx.compose.ui.semantics.semantics
 import androidx.compose.ui.unit.IntOffset
 import androidx.compose.ui.unit.dp
 import app.teleplay.core.state.AppEvent
+import app.teleplay.core.state.RowStyle
 
 /** A panel that slides in at the side of a television, or at the bottom of a phone. A tap beside it closes it. [id] is that of its entry. */
 @Composable
@@ -72,8 +73,10 @@ internal fun DialogView(view: PageView?, id: Int, positions: SaveableStateHolder
 @Composable
 private fun Panel(view: PageView) {
     val sizes = LocalSizes.current
+    val places = view.page.rows.find { it.style == RowStyle.Places }
+    val isWide = places?.items.orEmpty().any { it.title.length > 4 }
     Column(
-        Modifier.padding(sizes.margin, sizes.topMargin).widthIn(max = 440.dp).fillMaxWidth()
+        Modifier.padding(sizes.margin, sizes.topMargin).widthIn(max = if (isWide) 760.dp else 440.dp).fillMaxWidth()
             .background(Colors.surface, RoundedCornerShape(18.dp))
             .pointerInput(Unit) { detectTapGestures {} }
             .semantics { paneTitle = view.page.title.orEmpty() },
@@ -82,6 +85,6 @@ private fun Panel(view: PageView) {
             Label(view.page.title.orEmpty(), size = sizes.heading, bold = true, maxLines = 2)
             view.page.text?.let { Label(it, size = sizes.small, color = Colors.muted, maxLines = if (sizes.isTv) 16 else 10) }
         }
-        PageList(view, view.page.rows, margin = 8.dp, bottom = 10.dp)
+        PageList(view, view.page.rows, margin = if (places == null) 8.dp else 16.dp, bottom = 12.dp)
     }
 }

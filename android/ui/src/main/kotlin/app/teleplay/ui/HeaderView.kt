@@ -24,11 +24,14 @@ import androidx.compose.ui.Modifier
 import androidx.compose.ui.draw.drawWithCache
 import androidx.compose.ui.graphics.Brush
 import androidx.compose.ui.layout.ContentScale
+import androidx.compose.ui.semantics.clearAndSetSemantics
+import androidx.compose.ui.semantics.contentDescription
 import androidx.compose.ui.semantics.heading
 import androidx.compose.ui.semantics.semantics
 import androidx.compose.ui.unit.IntSize
 import androidx.compose.ui.unit.dp
 import app.teleplay.core.state.Header
+import app.teleplay.core.state.Icon
 
 /** The title, the facts and at most [plotLines] lines of the plot. */
 @Composable
@@ -38,6 +41,7 @@ internal fun HeaderText(header: Header, plotLines: Int, modifier: Modifier = Mod
         val size = if (header.title.length > LONG_TITLE) sizes.title else sizes.display
         Label(header.title, Modifier.semantics { heading() }, size, bold = true, maxLines = titleLines)
         header.subtitle?.let { Label(it, bold = true, maxLines = 1) }
+        header.tagline?.let { Label(it, size = sizes.plot, color = Colors.accent, maxLines = if (sizes.isTv) 1 else 3) }
         Facts(header)
         val lines = if (header.subtitle == null) plotLines else plotLines - 1
         if (lines > 0) header.plot?.let { Label(it, Modifier.padding(top = 2.dp).widthIn(max = 460.dp), sizes.plot, Colors.soft, maxLines = lines) }
@@ -50,6 +54,12 @@ private const val LONG_TITLE = 30
 internal fun Facts(header: Header) = Row(horizontalArrangement = Arrangement.spacedBy(8.dp), verticalAlignment = Alignment.CenterVertically) {
     val sizes = LocalSizes.current
     val chip = Modifier.background(Colors.glass, RoundedCornerShape(4.dp)).padding(6.dp, 2.dp)
+    header.rating?.let {
+        Row(Modifier.clearAndSetSemantics { contentDescription = "Rated $it of 10" }, Arrangement.spacedBy(3.dp), Alignment.CenterVertically) {
+            Symbol(Icon.Star, color = Colors.accent, size = 16.dp)
+            Label(it, size = sizes.small, bold = true, maxLines = 1)
+        }
+    }
     header.age?.let { Label(it, chip, sizes.badge, bold = true, maxLines = 1) }
     Label(header.facts.joinToString("  ·  "), Modifier.weight(1f, fill = false), sizes.small, Colors.soft, maxLines = 1)
     header.badges.forEach { Label(it, chip, sizes.badge, Colors.soft, bold = true, maxLines = 1) }

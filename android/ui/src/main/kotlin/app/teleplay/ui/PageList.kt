@@ -17,6 +17,7 @@ import androidx.compose.runtime.Composable
 import androidx.compose.runtime.LaunchedEffect
 import androidx.compose.runtime.getValue
 import androidx.compose.runtime.key
+import androidx.compose.runtime.rememberCoroutineScope
 import androidx.compose.runtime.rememberUpdatedState
 import androidx.compose.runtime.snapshotFlow
 import androidx.compose.ui.Alignment
@@ -31,13 +32,15 @@ import app.teleplay.core.screen.WorkScreen
 import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.PageRow
 import app.teleplay.core.state.RowStyle
+import kotlinx.coroutines.launch
 
 /** One item of the scrolling list: the [number]-th line of a row, or with -1 its title. */
 private class Line(val row: PageRow, val number: Int) {
     val indices: IntRange get() = number * row.columns until minOf(row.items.size, (number + 1) * row.columns)
 
-    /** The place of the line among the files of a folder. It is rounded, so that scrolling causes few events. */
-    val firstFile: Int get() = if (row.id == FolderScreen.FILES) indices.first / 20 * 20 else 0
+    /** The place of the line in a row that has pages. It is rounded, so that scrolling causes few events. */
+    val scrolled: AppEvent.Scrolled
+        get() = if (row.id == FolderScreen.FILES || row.id == FolderScreen.FOLDERS) AppEvent.Scrolled(indices.first / 20 * 20, row.id) else AppEvent.Scrolled(0)
 }
 
 /** The lines of all rows, without making an object for each of the thousands that a grid may have. */
@@ -75,22 +78,39 @@ internal fun PageList(
     // Below a header, the tools and notes above a row stay in sight with it.
     val first = focused?.let { line -> if (belowHeader) (line downTo 1).find { lines[it - 1].row.style != RowStyle.Tools } ?: 0 else line }
     val target = first?.plus(before) ?: 0.takeIf { view.shown }
-    LaunchedEffect(target, lines.size) { if (target != null) list.scrollToPivot(target, pivot = if (belowHeader) 0f else 0.3f) }
+    LaunchedEffect(target, lines.size) { if (target != null) list.scrollToPivot(target, pivot = if (belowHeader || !view.shown) 0f else 0.3f) }
     val current by rememberUpdatedState(lines)
     LaunchedEffect(list) {
-        snapshotFlow { current.getOrNull(list.firstVisibleItemIndex)?.firstFile }.collect { if (it != null) platform.send(AppEvent.Scrolled(it)) }
+        snapshotFlow { current.getOrNull(list.firstVisibleItemIndex)?.scrolled }.collect { if (it != null) platform.send(it) }
     }
-    LazyColumn(modifier, list, PaddingValues(top = if (top == null) 4.dp else 0.dp, bottom = bottom)) {
-        if (top != null) item { top() }
-        items(lines.size, contentType = { lines[it].row.style }) { key(lines[it].row.id) { PageLine(view, lines[it], margin, caption = !belowHeader) } }
+    val long = rows.find { it.id == FolderScreen.FILES && (it.sections.isNotEmpty() || it.items.size > LONG_ROW) }
+    // A television has room for the bar in its margin.
+    val besideBar = if (long?.sections.isNullOrEmpty() || LocalSizes.current.isTv) 0.dp else sectionBarWidth
+    val scope = rememberCoroutineScope()
+    Box(modifier, propagateMinConstraints = true) {
+        LazyColumn(Modifier, list, PaddingValues(top = if (top == null) 4.dp else 0.dp, bottom = bottom)) {
+            if (top != null) item { top() }
+            items(lines.size, contentType = { lines[it].row.style }) {
+                val line = lines[it]
+                key(line.row.id) { PageLine(view, line, margin, if (line.row === long) besideBar else 0.dp, caption = !belowHeader) }
+            }
+        }
+        if (long != null) {
+            val start = lines.lineOf(long, 0) + before
+            val place = { view.target(long)?.takeIf { view.shown } ?: ((list.firstVisibleItemIndex - start + 1) * long.columns - 1) }
+            SectionBar(long, place, Modifier.matchParentSize()) { scope.launch { list.scrollToItem(if (it == 0) 0 else start + it / long.columns) } }
+        }
     }
 }
 
+/** A row with more items has a scrollbar. */
+private const val LONG_ROW = 60
+
 @Composable
-private fun PageLine(view: PageView, line: Line, margin: Dp, caption: Boolean) {
+private fun PageLine(view: PageView, line: Line, margin: Dp, besideBar: Dp, caption: Boolean) {
     val sizes = LocalSizes.current
     val row = line.row
-    val inside = Modifier.padding(horizontal = margin)
+    val inside = Modifier.padding(start = margin, end = margin + besideBar)
     if (line.number < 0) return RowTitle(row, inside)
     when (row.style) {
         RowStyle.Strip -> Column {
@@ -98,10 +118,21 @@ private fun PageLine(view: PageView, line: Line, margin: Dp, caption: Boolean) {
             Sideways(view, row, margin, sizes.gap, if (sizes.isTv) 10.dp else 6.dp) { Card(it, Modifier.width(sizes.widthOf(row.shape)), caption) }
         }
 
-        RowStyle.Grid, RowStyle.Keys -> {
+        RowStyle.People -> Column {
+            RowTitle(row, inside)
+            Sideways(view, row, margin, 10.dp, 8.dp) { PersonCard(it) }
+        }
+
+        RowStyle.Grid, RowStyle.Keys, RowStyle.Places -> {
             val cards = row.style == RowStyle.Grid
             Row(inside.padding(vertical = if (cards) 10.dp else 3.dp), Arrangement.spacedBy(if (cards) sizes.gap else 6.dp)) {
-                line.indices.map { view.control(row, it) }.forEach { if (cards) Card(it, Modifier.weight(1f), caption) else KeyButton(it, Modifier.weight(1f)) }
+                for (control in line.indices.map { view.control(row, it) }) {
+                    when (row.style) {
+                        RowStyle.Grid -> Card(control, Modifier.weight(1f), caption)
+                        RowStyle.Places -> PlaceButton(control, Modifier.weight(1f))
+                        else -> KeyButton(control, Modifier.weight(1f))
+                    }
+                }
                 repeat(row.columns - line.indices.count()) { Spacer(Modifier.weight(1f)) }
             }
         }
@@ -113,6 +144,11 @@ private fun PageLine(view: PageView, line: Line, margin: Dp, caption: Boolean) {
         RowStyle.Message -> Box(inside.fillMaxWidth().padding(vertical = 48.dp), Alignment.Center) { Message(view, row) }
 
         RowStyle.Buttons if row.id == WorkScreen.COMMANDS -> Commands(view.controls(row), inside.padding(top = 8.dp, bottom = 12.dp))
+
+        RowStyle.Tools if row.title != null -> Row(Modifier.padding(start = margin), verticalAlignment = Alignment.CenterVertically) {
+            Label(row.title.orEmpty(), bold = true, maxLines = 1)
+            Box(Modifier.weight(1f).padding(end = margin)) { Sideways(view, row, 16.dp, 8.dp, 5.dp) { Button(it) } }
+        }
 
         RowStyle.Tabs, RowStyle.Tools, RowStyle.Buttons ->
             row.text?.let { Label(it, inside.padding(vertical = 4.dp), sizes.small, Colors.accent) } ?: Sideways(view, row, margin, 8.dp, 5.dp) { Button(it) }

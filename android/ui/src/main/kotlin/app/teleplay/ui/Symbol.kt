@@ -78,4 +78,11 @@ private fun outline(icon: Icon): String = when (icon) {
     Icon.Keyboard -> "M3 6H21V18H3ZM7 10H7.2M12 10H12.2M17 10H17.2M8 14H16"
     Icon.Server -> "M4 4H20V10H4ZM4 14H20V20H4ZM8 7H8.2M8 17H8.2"
     Icon.Add -> "M12 5V19M5 12H19"
+    Icon.Later -> circle(12.0, 12.0, 8.5) + "M12 7.5V12L15 14"
+    Icon.Playlist -> "M4 6H20M4 12H11M4 18H11M15.5 12L20.5 15.5L15.5 19Z"
+    Icon.Info -> circle(12.0, 12.0, 8.5) + "M12 11.5V16M12 8V8.1"
+    Icon.Edit -> "M4 20L5 15L16 4L20 8L9 19Z"
+    Icon.Delete -> "M4 7H20M9 7V4H15V7M6 7L7 20H17L18 7"
+    Icon.Up -> "M12 20V5M6 11L12 5L18 11"
+    Icon.Down -> "M12 4V19M6 13L12 19L18 13"
 }

@@ -36,7 +36,6 @@ import androidx.compose.ui.unit.dp
 import androidx.compose.ui.unit.sp
 import app.teleplay.core.screen.WorkScreen
 import app.teleplay.core.state.Header
-import app.teleplay.core.state.Icon
 
 /** A page with a backdrop and a header. On a television these stay, and the row with the focus scrolls up to them. */
 @Composable
@@ -130,9 +129,10 @@ private fun Plot(text: String) {
 internal fun Commands(controls: List<Control>, modifier: Modifier = Modifier) {
     if (LocalSizes.current.isTv) {
         return Row(modifier, Arrangement.spacedBy(10.dp)) {
-            controls.forEach { key(it.item.id) { Button(it, compact = it.index > 0 && it.item.icon != Icon.Kept) } }
+            controls.forEach { key(it.item.id) { Button(it, compact = it.index > 0) } }
         }
     }
+    val size = if (controls.size > 6) 10.sp else 12.sp
     Column(modifier.widthIn(max = 520.dp), Arrangement.spacedBy(10.dp)) {
         Button(controls.first(), Modifier.fillMaxWidth(), background = Colors.accent)
         Row {
@@ -141,7 +141,7 @@ internal fun Commands(controls: List<Control>, modifier: Modifier = Modifier) {
                 val face = Modifier.weight(1f).buttonFace(control, corners, Color.Transparent).padding(2.dp, 6.dp)
                 Column(face, Arrangement.spacedBy(4.dp), Alignment.CenterHorizontally) {
                     control.item.icon?.let { Symbol(it, color = color) }
-                    Label(control.item.title, size = 12.sp, color = color.copy(alpha = 0.8f), maxLines = 2, align = TextAlign.Center)
+                    Label(control.item.title, size = size, color = color.copy(alpha = 0.8f), maxLines = 3, align = TextAlign.Center)
                 }
             }
         }

@@ -111,7 +111,7 @@ class ScreensTest {
     }
 
     private fun content(query: Query) = when (query) {
-        Query.Home, Query.AllFolders -> sampleHome.copy(works = works.take(9) + seriesWork + albumWork)
+        Query.Home -> sampleHome.copy(works = works.take(9) + seriesWork + albumWork)
         is Query.Wall -> Content(total = works.size, works = works)
         is Query.Details -> Content(works = (works + seriesWork + albumWork + bookWork).filter { it.id == query.work }.map(::withTexts))
         is Query.Genres -> Content(genres = listOf("Drama"))
@@ -121,6 +121,7 @@ class ScreensTest {
         is Query.Episodes -> Content((1..5).map { episode(it).copy(completed = it == 1) } + (1..3).map { episode(it, 2) }, series = listOf(sampleSeries))
         is Query.Search -> Content(films.take(5) + song(70), folders = sampleHome.folders, works = works.take(5))
         is Query.Album -> Content((1..9).map(::photo))
+        else -> Content()
     }
 
     private val screens: Map<String, Driver.(Case) -> Driver> = mapOf(

@@ -34,6 +34,8 @@ sealed interface Change {
     data class KeepAtHome(val target: KeepTarget) : Change
 
     data class StopKeeping(val keep: Int) : Change
+
+    data object TakeOverNfoMarks : Change
 }
 
 internal fun Change.toCall(): Call {
@@ -74,6 +76,10 @@ internal fun Change.toCall(): Call {
         is Change.KeepAtHome -> Call("POST", "/api/keeps", body = json.encodeToJsonElement(target).jsonObject)
 
         is Change.StopKeeping -> Call("DELETE", "/api/keeps/$keep")
+
+        Change.TakeOverNfoMarks -> Call("POST", "/api/progress/from-nfo", timeoutMs = 35_000)
+
+        is ListChange -> toListCall()
     }
 }
 
@@ -88,5 +94,6 @@ fun Change.applyTo(query: Query, content: Content): Content = when (this) {
     is Change.RenameFolder -> content.copy(folders = content.folders.map { if (it.id == id) it.copy(name = name) else it })
     is Change.TrashFolder -> content.copy(folders = content.folders.filter { it.id != id })
     is Change.StopKeeping -> content.copy(keeps = content.keeps?.filter { it.id != keep })
-    is Change.Restore, is Change.AddFolder, is Change.KeepAtHome -> content
+    is ListChange -> applyToLists(query, content)
+    is Change.Restore, is Change.AddFolder, is Change.KeepAtHome, Change.TakeOverNfoMarks -> content
 }

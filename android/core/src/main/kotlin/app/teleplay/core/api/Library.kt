@@ -6,6 +6,8 @@ import kotlinx.coroutines.coroutineScope
 import kotlinx.coroutines.flow.Flow
 import kotlinx.coroutines.flow.channelFlow
 import kotlinx.coroutines.flow.conflate
+import kotlinx.coroutines.sync.Mutex
+import kotlinx.coroutines.sync.withLock
 import kotlinx.serialization.Serializable
 import kotlinx.serialization.json.buildJsonObject
 import kotlinx.serialization.json.encodeToJsonElement
@@ -32,41 +34,56 @@ private class FilmTracks(val chapters: List<FilmChapter>, val skips: List<Skippa
 @Serializable
 private class Deleted(val ids: Set<Int>)
 
+@Serializable
+private class Counted(val count: Int)
+
+/** The files come after the last subfolder. */
+@Serializable
+private class FolderView(val subfolders: List<Folder>, val files: List<MediaFile> = emptyList(), val nextCursor: String? = null)
+
 /** The library of one user. Each method fails with a [Problem]. */
 class Library(private val session: Session) {
     private val works = Works(session)
+    private val lists = Lists(session)
+    private val subfolders = CursorPages<Int>()
 
-    private suspend inline fun <reified T> get(path: String, query: Map<String, Any?> = emptyMap()): T = session.send(Call("GET", "/api/$path", query)).decode()
+    /** Changes reach the server in their order, because a position in a list depends on the changes before it. */
+    private val changing = Mutex()
 
-    private suspend fun files(query: Map<String, Any?>): Content = get("files", mapOf("per_page" to PAGE_SIZE, "hide_subtitles" to 1) + query)
+    private suspend fun files(query: Map<String, Any?>): Content = session.read("files", mapOf("per_page" to PAGE_SIZE, "hide_subtitles" to 1) + query)
 
     suspend fun load(query: Query): Content = coroutineScope {
         when (query) {
             Query.Home -> {
                 val favourites = async { files(mapOf("favorite" to 1, "per_page" to 30)) }
                 val newest = async { works.newest() }
-                get<Content>("tv/browse").copy(files = favourites.await().files, works = newest.await().orEmpty(), needsUpdate = newest.await() == null)
+                val later = async { lists.row(WATCH_LATER) }
+                val favouriteWorks = async { lists.row(FAVOURITES, onlySeriesAndAlbums = true) }
+                session.read<Content>("tv/browse", mapOf("folder_limit" to ROW_LENGTH)).copy(
+                    files = favourites.await().files,
+                    works = newest.await().orEmpty(),
+                    needsUpdate = newest.await() == null,
+                    watchLater = later.await(),
+                    entries = favouriteWorks.await().orEmpty(),
+                )
             }
 
-            is Query.Children -> {
-                val series = async { get<List<Series>>("series", mapOf("folder_id" to query.folder)) }
-                Content(folders = get("folders", mapOf("parent_id" to query.folder)), series = series.await())
-            }
+            is Query.Children -> children(query)
 
             is Query.Files -> files(inFolder(query.folder, query.order) + ("page" to query.page + 1))
 
-            is Query.Episodes -> get<Episodes>("series/${query.series}").let { Content(it.files, series = listOf(it.series)) }
+            is Query.Episodes -> session.read<Episodes>("series/${query.series}").let { Content(it.files, series = listOf(it.series)) }
 
             is Query.Search -> {
                 val text = query.text.take(MAX_SEARCH_LENGTH)
-                val folders = async { if (query.filter == Filter.All) get<Content>("tv/search", mapOf("q" to text)).folders else emptyList() }
+                val folders = async { if (query.filter == Filter.All) load(Query.FolderSearch(text)).folders else emptyList() }
                 val found = async { if (query.filter == Filter.All) works.search(text) else emptyList() }
                 files(query.filter.parameters + mapOf("search" to text, "hide_companions" to 1)).copy(folders = folders.await(), works = found.await())
             }
 
             is Query.Album -> album(query)
 
-            Query.AllFolders -> Content(folders = get("folders", mapOf("all" to 1)))
+            is Query.FolderSearch -> Content(folders = session.read<Content>("tv/search", mapOf("q" to query.text.take(MAX_SEARCH_LENGTH))).folders)
 
             is Query.Wall -> works.page(query)
 
@@ -75,8 +92,32 @@ class Library(private val session: Session) {
             is Query.Genres -> works.genres(query.kind)
 
             Query.Keeps -> Content(keeps = works.keeps())
+
+            is Query.Similar -> Content(works = works.similar(query.work))
+
+            is Query.AllLists -> lists.all(query.item)
+
+            is Query.Entries -> lists.page(query)
+
+            is Query.PlaylistFile -> lists.entriesOfFile(query.file)
+
+            Query.NfoMarks -> Content(total = session.read<Counted>("progress/from-nfo").count)
+
+            Query.LookupOffer -> Content(offersLookups = works.offersLookups())
         }
     }
+
+    /** The series of a folder have no pages. They are only asked for if the folder may have an episode. */
+    private suspend fun children(query: Query.Children): Content = subfolders.page(query.folder, query.page) { cursor ->
+        val view = unlessTooOld { session.read<FolderView>("folders/${query.folder}", mapOf("per_page" to PAGE_SIZE, "cursor" to cursor)) }
+        val folders: List<Folder> = view?.subfolders ?: session.read("folders", mapOf("parent_id" to query.folder))
+        val mayHaveEpisodes = view == null || view.nextCursor != null || view.files.any { it.series != null || it.work?.kind == WorkKind.Series }
+        val series: List<Series> = if (query.withSeries && mayHaveEpisodes) session.read("series", mapOf("folder_id" to query.folder)) else emptyList()
+        Content(total = folders.size, folders = folders, series = series) to view?.nextCursor?.takeIf { view.files.isEmpty() }
+    }
+
+    /** Returns the files that play for a list, beginning with the entry at [from]. */
+    suspend fun queue(list: Int, from: Int, shuffle: Boolean): List<MediaFile> = lists.queue(list, from, shuffle)
 
     private fun inFolder(folder: Int, order: Order) = mapOf("folder_id" to folder, "sort" to order.parameter, "hide_episodes" to 1, "hide_companions" to 1)
 
@@ -104,7 +145,7 @@ class Library(private val session: Session) {
         return low
     }
 
-    suspend fun file(id: Int): MediaFile = get("files/$id")
+    suspend fun file(id: Int): MediaFile = session.read("files/$id")
 
     /** Returns the next episode, or null. */
     suspend fun next(id: Int): MediaFile? = session.send(Call("GET", "/api/files/$id/next")).let { decodeOrNull(it.decodeToString()) }
@@ -124,19 +165,16 @@ class Library(private val session: Session) {
     }
 
     /** Returns null if the server is too old for plans. The server may have to read the film's head from Telegram first. */
-    suspend fun plan(id: Int, can: List<String>, wish: Wish): Plan? = try {
+    suspend fun plan(id: Int, can: List<String>, wish: Wish): Plan? = unlessTooOld {
         val query = mapOf("can" to can.joinToString(","), "audio" to wish.audio, "subtitle" to wish.subtitle, "quality" to wish.quality)
-        session.send(Call("GET", "/api/files/$id/playback-plan", query, timeoutMs = 35_000)).decode()
-    } catch (e: Problem) {
-        if (e.kind != Problem.Kind.Gone) throw e
-        null
+        session.send(Call("GET", "/api/files/$id/playback-plan", query, timeoutMs = 35_000)).decode<Plan>()
     }
 
     /** The skips are null if the server is too old for them. */
     suspend fun chaptersAndSkips(id: Int): Pair<List<Chapter>, List<Skippable>?> =
-        get<FilmTracks>("files/$id/tracks").run { chapters.map { Chapter((it.start * 1_000).toLong(), it.title) } to skips }
+        session.read<FilmTracks>("files/$id/tracks").run { chapters.map { Chapter((it.start * 1_000).toLong(), it.title) } to skips }
 
-    suspend fun playbackSettings(): PlaybackSettings = get("playback-settings")
+    suspend fun playbackSettings(): PlaybackSettings = session.read("playback-settings")
 
     /** Changes the settings that are not null, and returns all. */
     suspend fun changePlaybackSettings(autoplay: Boolean?, skipIntros: Boolean?): PlaybackSettings {
@@ -171,10 +209,11 @@ class Library(private val session: Session) {
     /** Returns the change that undoes a deletion, and null for other changes. */
     suspend fun change(change: Change): Change? {
         val response = try {
-            session.send(change.toCall())
+            changing.withLock { session.send(change.toCall()) }
         } catch (e: Problem) {
             if (change is Change.Dismiss && e.kind == Problem.Kind.Gone) dismissOnOldServer(file(change.file.id)) else throw e
         }
+        if (change is ListChange.Create && change.first != null) change(ListChange.Include(response.decode<MediaList>().id, change.first, true))
         return if (change is Change.Trash) Change.Restore(response.decode<Deleted>().ids) else null
     }
 
@@ -187,7 +226,7 @@ class Library(private val session: Session) {
     /** Only one node is asked at a time, because a second copy would slow down the first. */
     suspend fun bytes(path: String): ByteArray = session.send(Call("GET", path, repeatable = false, timeoutMs = 60_000))
 
-    suspend fun nodes(): List<String> = get<List<Node>>("cluster").map { it.url }
+    suspend fun nodes(): List<String> = session.read<List<Node>>("cluster").map { it.url }
 
     /** Emits when the connection is open, and after each change of the library. It ends when the connection ends. */
     fun changes(): Flow<Unit> = channelFlow {

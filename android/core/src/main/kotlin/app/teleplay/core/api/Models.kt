@@ -68,6 +68,7 @@ data class MediaFile(
 ) {
     val durationMs: Long get() = (duration * 1_000).toLong()
     val playable: Boolean get() = fileType == FileType.Video || fileType == FileType.Audio
+    val isPlaylist: Boolean get() = fileName.substringAfterLast('.', "").lowercase() in setOf("m3u", "m3u8")
     val isInBook: Boolean get() = fileType == FileType.Audio && work?.book == true
     val isEpisode: Boolean get() = work?.role == "episode" || work?.role == "special"
 }
@@ -120,6 +121,7 @@ data class User(
     val profile: Profile? = null,
     val hasPin: Boolean? = null,
     val scope: String = "all",
+    val admin: Boolean = false,
 )
 
 /** A profile has its own positions and favourites. A child's profile can only watch, and sees only a part of the library. */

@@ -4,6 +4,9 @@ import kotlinx.serialization.Serializable
 
 const val PAGE_SIZE = 100
 
+/** The number of cards in a row that scrolls sideways. */
+internal const val ROW_LENGTH = 20
+
 enum class Order(val title: String, val parameter: String) {
     Name("Name", "name"),
     Newest("Newest", "created_at"),
@@ -24,8 +27,8 @@ enum class Filter(val title: String, val parameters: Map<String, Any>) {
 sealed interface Query {
     data object Home : Query
 
-    /** The folders and series in a folder. */
-    data class Children(val folder: Int) : Query
+    /** One page of the folders in a folder. The first page is 0. An older server has all folders on it. */
+    data class Children(val folder: Int, val page: Int = 0, val withSeries: Boolean = page == 0) : Query
 
     /** One page of the other files in a folder. The first page is 0. */
     data class Files(val folder: Int, val order: Order, val page: Int) : Query
@@ -37,9 +40,9 @@ sealed interface Query {
     /** The files of one type in a folder, by name. */
     data class Album(val folder: Int, val type: FileType) : Query
 
-    data object AllFolders : Query
+    data class FolderSearch(val text: String) : Query
 
-    /** One page of films, series or albums. The first page is 0. */
+    /** One page of films, series or albums. The first page is 0; it has the total and the sections, unless the server is too old for them. */
     data class Wall(val filter: WorkFilter, val page: Int) : Query
 
     /** One work with its plot and its files. */
@@ -48,6 +51,22 @@ sealed interface Query {
     data class Genres(val kind: WorkKind) : Query
 
     data object Keeps : Query
+
+    data class Similar(val work: Int) : Query
+
+    /** The lists of the profile. Each says whether it contains [item]. */
+    data class AllLists(val item: Listed? = null) : Query
+
+    /** A list with one page of its entries. The first page is 0. */
+    data class Entries(val list: Int, val page: Int = 0) : Query
+
+    /** The entries of an .m3u file. */
+    data class PlaylistFile(val file: Int) : Query
+
+    /** Its total counts the watched marks that can be taken over from NFO files. */
+    data object NfoMarks : Query
+
+    data object LookupOffer : Query
 }
 
 /** The result of a [Query]. The lists that it does not ask for are empty. */
@@ -61,14 +80,23 @@ data class Content(
     val nextUp: List<MediaFile> = emptyList(),
     val recent: List<MediaFile> = emptyList(),
     val works: List<Work> = emptyList(),
-    /** Whether another page of works follows. */
+    /** Whether the server has more than this. */
     val more: Boolean = false,
     val genres: List<String> = emptyList(),
     val keeps: List<Keep>? = null,
     /** Whether the server is too old for works. */
     val needsUpdate: Boolean = false,
+    val sections: List<Section>? = null,
+    val lists: List<MediaList> = emptyList(),
+    /** Home has the favourite series and albums here. */
+    val entries: List<ListEntry> = emptyList(),
+    /** It is null if the server is too old for lists. */
+    val watchLater: List<ListEntry>? = null,
+    /** Whether look-ups are off, and this person can switch them on. */
+    val offersLookups: Boolean = false,
 ) {
-    val allFiles: List<MediaFile> get() = files + continueWatching + nextUp + recent + works.flatMap { it.files }
+    val allFiles: List<MediaFile>
+        get() = files + continueWatching + nextUp + recent + works.flatMap { it.files } + (entries + watchLater.orEmpty()).mapNotNull { it.file }
 
     /** Changes each file, and removes it if [change] returns null. */
     fun mapFiles(change: (MediaFile) -> MediaFile?): Content {
@@ -80,7 +108,12 @@ data class Content(
             continueWatching = continueWatching.mapNotNull(change),
             nextUp = nextUp.mapNotNull(change),
             recent = recent.mapNotNull(change),
-            works = works.map { it.copy(play = it.play?.let(change), files = it.files.mapNotNull(change)) },
         )
+            .mapWorks { it.copy(play = it.play?.let(change), files = it.files.mapNotNull(change)) }
+            .mapEntries { entry -> if (entry.file == null) entry else change(entry.file)?.let { entry.copy(file = it) } }
     }
+
+    fun mapWorks(change: (Work) -> Work) = copy(works = works.map(change)).mapEntries { it.copy(work = it.work?.let(change)) }
+
+    private fun mapEntries(change: (ListEntry) -> ListEntry?) = copy(entries = entries.mapNotNull(change), watchLater = watchLater?.mapNotNull(change))
 }

@@ -102,4 +102,6 @@ class Session(
     }
 }
 
+internal suspend inline fun <reified T> Session.read(path: String, query: Map<String, Any?> = emptyMap()): T = send(Call("GET", "/api/$path", query)).decode()
+
 private const val REFRESH_RETRIES = 3

@@ -16,7 +16,7 @@ enum class WorkKind(val plural: String) {
     Album("Music"),
 }
 
-/** A film, a series or an album. Lists have neither [plot], [source], [seriesKey] nor [files]. [play] is the file to start or to continue with. */
+/** A film, a series or an album. Only its details have texts, people, [seriesKey] and [files]. [play] is the file to start or to continue with. */
 @Serializable
 data class Work(
     val id: Int,
@@ -42,12 +42,30 @@ data class Work(
     val source: WorkSource? = null,
     /** Whether the album is an audiobook. */
     val book: Boolean = false,
+    /** Up to 10; 0 = unknown. */
+    val audienceRating: Double = 0.0,
+    val favorite: Boolean = false,
+    val watchLater: Boolean = false,
+    val tagline: String? = null,
+    val people: List<Person> = emptyList(),
+    val collection: MediaList? = null,
 ) {
     /** The files that are the work itself, in their order. */
     val mainFiles: List<MediaFile> get() = filesAs("version", "part", "episode", "special", "song")
 
     fun filesAs(vararg roles: String) = files.filter { it.work?.role in roles }
 }
+
+/** [job] is "director" or "actor". [role] is the character that an actor plays. */
+@Serializable
+data class Person(val name: String, val job: String = "actor", val role: String? = null)
+
+/** The works of a wall that share a letter, a year or the like. A long section has [parts], whose labels are their first titles. */
+@Serializable
+data class Section(val label: String, val offset: Int, val count: Int, val parts: List<Section> = emptyList())
+
+/** Returns the number of the section that has the work at [index]. */
+fun List<Section>.numberAt(index: Int) = indexOfLast { it.offset <= index }.coerceAtLeast(0)
 
 /** Where the texts of a work come from. [url] is the provider's page about the work. Only TMDB has a [logo]. */
 @Serializable
@@ -84,15 +102,21 @@ data class FileWork(
 @Serializable
 data class Song(val title: String? = null, val artist: String? = null)
 
-enum class WorkOrder(val title: String) { Title("Title"), Added("Newest"), Year("Year") }
+enum class WorkOrder(val title: String) { Title("Title"), Added("Newest"), Year("Year"), Rating("Rating"), Length("Length") }
 
-/** Which works a wall shows, and in which order. */
+/** Which works a wall shows, and in which order. Without a [kind], it shows all kinds. */
 @Serializable
-data class WorkFilter(val kind: WorkKind, val order: WorkOrder = WorkOrder.Title, val genre: String? = null, val unwatched: Boolean = false)
+data class WorkFilter(
+    val kind: WorkKind?,
+    val order: WorkOrder = WorkOrder.Title,
+    val genre: String? = null,
+    val unwatched: Boolean = false,
+    val person: String? = null,
+)
 
 /** What the server can keep on its disks. Exactly one field is set. */
 @Serializable
-data class KeepTarget(val fileId: Int? = null, val folderId: Int? = null, val seriesKey: String? = null)
+data class KeepTarget(val fileId: Int? = null, val folderId: Int? = null, val seriesKey: String? = null, val listId: Int? = null)
 
 /** Something that a person keeps at home. [stored] of its [size] bytes have arrived, and [problem] says why the rest does not. */
 @Serializable
@@ -106,8 +130,9 @@ data class Keep(
     val seriesKey: String? = null,
     val season: Int? = null,
     val problem: String? = null,
+    val listId: Int? = null,
 ) {
     val isComplete: Boolean get() = stored >= size
 
-    fun isOf(target: KeepTarget) = season == null && target == KeepTarget(fileId, folderId, seriesKey)
+    fun isOf(target: KeepTarget) = season == null && target == KeepTarget(fileId, folderId, seriesKey, listId)
 }

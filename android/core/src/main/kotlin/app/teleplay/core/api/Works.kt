@@ -3,36 +3,29 @@ package app.teleplay.core.api
 import kotlinx.coroutines.async
 import kotlinx.coroutines.awaitAll
 import kotlinx.coroutines.coroutineScope
-import kotlinx.coroutines.sync.Mutex
-import kotlinx.coroutines.sync.withLock
 import kotlinx.serialization.Serializable
 
 @Serializable
-private class WorkList(val works: List<Work>, val nextCursor: String? = null)
+private class WorkList(val works: List<Work>, val nextCursor: String? = null, val total: Int? = null, val sections: List<Section> = emptyList())
 
 @Serializable
 private class KeepList(val keeps: List<Keep>)
 
 @Serializable
-private class Lookups(val tmdbLogoUrl: String? = null)
+private class Lookups(val tmdbLogoUrl: String? = null, val enabled: Boolean = false, val releases: Boolean = false, val folderIds: List<Int> = emptyList())
 
 /** Reads the films, series and albums of one user. Each method fails with a [Problem]. */
 internal class Works(private val session: Session) {
-    /** The server continues a list only from a cursor. Pages are read one at a time, so that each one starts where the one before it ends now. */
-    private val cursors = HashMap<Query.Wall, String?>()
-    private val paging = Mutex()
+    private val pages = CursorPages<WorkFilter>()
+
+    /** An older server ignores offsets, and sends no total. It is null until a first page has been read. */
+    @Volatile private var knowsOffsets: Boolean? = null
 
     @Volatile private var lookups: Lookups? = null
 
-    private suspend inline fun <reified T> get(path: String, query: Map<String, Any?> = emptyMap()): T = session.send(Call("GET", "/api/$path", query)).decode()
-
     /** Returns null if the server is too old for works. */
-    private suspend fun list(query: Map<String, Any?>): List<Work>? = try {
-        get<WorkList>("works", query + ("limit" to ROW_LENGTH)).works
-    } catch (e: Problem) {
-        if (e.kind != Problem.Kind.Gone) throw e
-        null
-    }
+    private suspend fun list(query: Map<String, Any?>, limit: Int = ROW_LENGTH): List<Work>? =
+        unlessTooOld { session.read<WorkList>("works", query + ("limit" to limit)).works }
 
     /** Returns the newest works of each kind, or null if the server is too old for works. */
     suspend fun newest(): List<Work>? = coroutineScope {
@@ -40,24 +33,29 @@ internal class Works(private val session: Session) {
         if (null in lists) null else lists.filterNotNull().flatten()
     }
 
-    suspend fun search(text: String): List<Work> = list(mapOf("search" to text)).orEmpty()
+    suspend fun search(text: String): List<Work> = list(mapOf("search" to text), MAX_FOUND).orEmpty()
 
-    /** The total of the result counts the works up to its end, and one more if the list continues. */
-    suspend fun page(query: Query.Wall): Content = paging.withLock {
-        val known = (query.page downTo 1).find { query.copy(page = it) in cursors } ?: 0
-        (known..query.page).map { read(query.copy(page = it)) }.last()
-    }
+    suspend fun similar(id: Int): List<Work> = list(mapOf("like" to id)).orEmpty()
 
-    private suspend fun read(query: Query.Wall): Content {
-        val cursor = cursors[query]
-        val list = if (query.page > 0 && cursor == null) WorkList(emptyList()) else get<WorkList>("works", parameters(query.filter) + ("cursor" to cursor))
-        cursors[query.copy(page = query.page + 1)] = list.nextCursor
-        val more = list.nextCursor != null
-        return Content(total = query.page * PAGE_SIZE + list.works.size + if (more) 1 else 0, works = list.works, more = more)
+    suspend fun page(query: Query.Wall): Content {
+        val parameters = parameters(query.filter)
+        if (query.page > 0 && knowsOffsets == null) page(query.copy(page = 0))
+        if (query.page > 0 && knowsOffsets == true) {
+            return Content(works = session.read<WorkList>("works", parameters + ("offset" to query.page * PAGE_SIZE)).works)
+        }
+        var total: Int? = null
+        val page = pages.page(query.filter, query.page) { cursor ->
+            val list = session.read<WorkList>("works", parameters + if (cursor == null) "sections" to 1 else "cursor" to cursor)
+            total = list.total
+            if (cursor == null) knowsOffsets = list.total != null
+            Content(total = list.works.size, works = list.works, sections = list.sections.takeIf { list.total != null }) to list.nextCursor
+        }
+        return page.copy(total = total ?: page.total)
     }
 
     private fun parameters(filter: WorkFilter) = mapOf(
-        "kind" to filter.kind.name.lowercase(),
+        "kind" to filter.kind?.name?.lowercase(),
+        "person" to filter.person,
         "sort" to filter.order.name.lowercase(),
         "genre" to filter.genre,
         "unwatched" to 1.takeIf { filter.unwatched },
@@ -65,21 +63,26 @@ internal class Works(private val session: Session) {
     )
 
     suspend fun details(id: Int): Work {
-        val work = get<Work>("works/$id")
+        val work = session.read<Work>("works/$id")
         val source = work.source
         return if (source?.provider == WorkSource.TMDB) work.copy(source = source.copy(logo = tmdbLogo())) else work
     }
 
     /** Returns null if the server has no logo or does not send it. A work must open without it. */
     private suspend fun tmdbLogo(): Logo? = try {
-        (lookups ?: get<Lookups>("lookups").also { lookups = it }).tmdbLogoUrl?.let(::parseLogo)
+        (lookups ?: session.read<Lookups>("lookups").also { lookups = it }).tmdbLogoUrl?.let(::parseLogo)
     } catch (_: Problem) {
         null
     }
 
-    suspend fun genres(kind: WorkKind): Content = get("works/filters", mapOf("kind" to kind.name.lowercase()))
+    /** An administrator allows look-ups for the server. Then each person chooses which of their works are looked up. */
+    suspend fun offersLookups(): Boolean = session.read<Lookups>("lookups").run {
+        if (enabled) !releases && folderIds.isEmpty() else session.read<User>("auth/me").admin
+    }
 
-    suspend fun keeps(): List<Keep> = get<KeepList>("keeps").keeps
+    suspend fun genres(kind: WorkKind): Content = session.read("works/filters", mapOf("kind" to kind.name.lowercase()))
+
+    suspend fun keeps(): List<Keep> = session.read<KeepList>("keeps").keeps
 }
 
-private const val ROW_LENGTH = 20
+private const val MAX_FOUND = 50

@@ -1,5 +1,6 @@
 package app.teleplay.core.player
 
+import app.teleplay.core.api.FileType
 import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.Report
 import app.teleplay.core.api.Skippable
@@ -103,7 +104,7 @@ private fun status(state: AppState, before: Playback, status: PlayerEvent.Status
     val next = playback.following(1)
     val nearEnd = !playback.nearEnd && playback.durationMs > 0 && playback.positionMs > NEAR_END * playback.durationMs
     // The search for the next episode is repeated, because the first one may have failed.
-    val prepareNext = next?.let(ServerEffect::Warm) ?: ServerEffect.FindNext(playback.file).takeIf { playback.isVideo }
+    val prepareNext = next?.let(ServerEffect::Warm) ?: ServerEffect.FindNext(playback.file).takeIf { playback.queue == null }
     val updated = state.withPlayback(playback.copy(nearEnd = playback.nearEnd || nearEnd)).step(prepareNext?.takeIf { nearEnd })
     if (status.phase == Phase.Ended) {
         return if (before.phase == Phase.Ended) updated else updated.then { report(it, ended = true) }.then { ended(it, next) }
@@ -117,9 +118,10 @@ private fun status(state: AppState, before: Playback, status: PlayerEvent.Status
 
 private fun ended(state: AppState, next: MediaFile?): Step {
     val playback = state.playback ?: return state.step()
+    val filmWouldBeUnseen = !playback.isVideo && next?.fileType == FileType.Video && (!state.visible || playback.sleepTimer != null)
     return when {
-        next == null -> handle(state, PlayerEvent.Stop)
-        !playback.isVideo -> openInPlayer(state, next, 0, playback.queue).then(::sleepBetweenFiles)
+        next == null || filmWouldBeUnseen -> handle(state, PlayerEvent.Stop)
+        !playback.isVideo -> openInPlayer(state, next, playback.startOf(next), playback.queue).then(::sleepBetweenFiles)
         else -> state.withPlayback(playback.atEndOfEpisode(state)).withPrompt().step()
     }
 }

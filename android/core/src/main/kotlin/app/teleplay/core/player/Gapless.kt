@@ -1,5 +1,6 @@
 package app.teleplay.core.player
 
+import app.teleplay.core.api.FileType
 import app.teleplay.core.state.AppState
 import app.teleplay.core.state.Step
 import app.teleplay.core.state.handle
@@ -7,8 +8,8 @@ import app.teleplay.core.state.step
 
 /** Gives the engine the song that follows in the queue, and again whenever that changes. */
 internal fun queueNextSong(state: AppState): Step {
-    val playback = state.playback?.takeIf { it.queue != null && (it.phase == Phase.Buffering || it.phase == Phase.Ready) } ?: return state.step()
-    val next = playback.following(1)
+    val playback = state.playback?.takeIf { !it.isVideo && (it.phase == Phase.Buffering || it.phase == Phase.Ready) } ?: return state.step()
+    val next = playback.following(1)?.takeIf { it.fileType == FileType.Audio && playback.startOf(it) == 0L }
     return if (next?.id == playback.queuedId) state.step() else state.withPlayback(playback.copy(queuedId = next?.id)).step(LoadNext(next))
 }
 

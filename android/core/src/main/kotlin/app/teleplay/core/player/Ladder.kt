@@ -70,7 +70,7 @@ internal fun noteFor(failure: Failure, step: PlanStep?): String {
     val remedy = when (step?.kind) {
         "picture" -> "The server converts the picture."
         "sound" -> "The server converts the sound."
-        "container" -> "The server changes the container."
+        "container" -> "The server adapts the film to this device."
         else -> "The app tries the file as it is."
     }
     return "${causeOf(failure)} $remedy"

@@ -38,7 +38,7 @@ data class Playback(
     val subtitles: List<Subtitle> = emptyList(),
     val subtitleDelayMs: Int = 0,
     val recovery: Recovery = Recovery(),
-    /** The next episode. It starts by itself at [nextAt]. */
+    /** The next episode, or the file that follows a video in its list. It starts by itself at [nextAt]. */
     val next: MediaFile? = null,
     val nextAt: Long? = null,
     /** How many episodes have started by themselves since the last key or touch. */
@@ -48,7 +48,7 @@ data class Playback(
     val sleepTimer: SleepTimer? = null,
     /** Whether the position has come near the end, where the next file is prepared. */
     val nearEnd: Boolean = false,
-    /** Only music has a queue. */
+    /** Only music and lists have a queue. */
     val queue: Queue? = null,
     /** The id of the song that the engine plays after this one. */
     val queuedId: Int? = null,
@@ -94,7 +94,7 @@ data class Playback(
         chapters.getOrNull(chapters.indexOfLast { it.startMs <= positionMs } + by).takeUnless { isVideo || recovery.stopped }
 }
 
-/** The songs in the order in which they play. [unshuffled] has their earlier order while they are shuffled. */
+/** The songs, or the files of a list, in the order in which they play. [unshuffled] has their earlier order while they are shuffled. */
 data class Queue(val songs: List<MediaFile>, val unshuffled: List<MediaFile>? = null, val repeats: Boolean = false) {
     val shuffled: Boolean get() = unshuffled != null
 

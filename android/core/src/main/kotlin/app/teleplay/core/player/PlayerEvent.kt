@@ -13,6 +13,9 @@ data class Planned(val wish: Wish, val plan: Plan?, val failed: Boolean = false)
 sealed interface PlayerEvent : Event {
     data class Play(val file: MediaFile, val startMs: Long) : PlayerEvent
 
+    /** Plays the songs and videos of a list, one after the other. */
+    data class PlayAll(val files: List<MediaFile>) : PlayerEvent
+
     /** Another player has ended at this position. */
     data class PlayedElsewhere(val file: MediaFile, val positionMs: Long) : PlayerEvent
 

@@ -12,6 +12,7 @@ import app.teleplay.core.state.Key
 import app.teleplay.core.state.ServerEffect
 import app.teleplay.core.state.Step
 import app.teleplay.core.state.handle
+import app.teleplay.core.state.isOpen
 import app.teleplay.core.state.step
 import app.teleplay.core.store.TrackChoice
 import kotlin.random.Random
@@ -30,6 +31,7 @@ internal fun reducePlayer(state: AppState, event: PlayerEvent): Step = reduceEve
 private fun reduceEvent(state: AppState, event: PlayerEvent): Step {
     if (event is PlayerEvent.DisplayChanged) return displayChanged(state, event)
     if (event is PlayerEvent.Play) return play(state, event.file, event.startMs)
+    if (event is PlayerEvent.PlayAll) return playAll(state, event.files)
     if (event is PlayerEvent.PlayedElsewhere) {
         val closed = if (state.playback?.file?.id == event.file.id) state.closePlayer().copy(playback = null).step(EngineCommand.Stop) else state.step()
         return closed.then { saveProgress(it, event.file, event.positionMs, event.file.durationMs, ended = false) }
@@ -68,7 +70,7 @@ private fun reduceEvent(state: AppState, event: PlayerEvent): Step {
 
         is PlayerEvent.SetSleepTimer -> state.withPlayback(playback.copy(sleepTimer = event.timer?.started(state.now))).step()
 
-        is PlayerEvent.PlayFromQueue -> openInPlayer(state, event.song, 0, queue)
+        is PlayerEvent.PlayFromQueue -> openInPlayer(state, event.song, playback.startOf(event.song), queue)
 
         is PlayerEvent.Enqueue -> {
             val changed = playback.copy(queue = queue?.insertAfter(playback.file, event.song))
@@ -126,7 +128,7 @@ private fun skip(state: AppState, playback: Playback, by: Int): Step {
     return when {
         by < 0 && playback.positionMs - startMs > RESTART_MS -> handle(state, PlayerEvent.SeekTo(startMs))
         chapter != null -> handle(state, PlayerEvent.SeekTo(chapter.startMs))
-        file != null -> openInPlayer(state, file, if (file.isInBook) 0 else file.startAt * 1_000L, playback.queue)
+        file != null -> openInPlayer(state, file, if (file.isInBook) playback.startOf(file) else file.startAt * 1_000L, playback.queue)
         by < 0 -> handle(state, PlayerEvent.SeekTo(0))
         else -> state.step()
     }
@@ -156,19 +158,40 @@ private fun AppState.withChoice(change: (TrackChoice) -> TrackChoice) = copy(his
 
 private fun play(state: AppState, file: MediaFile, startMs: Long): Step {
     val queue = Queue(listOf(file)).takeIf { file.fileType == FileType.Audio }
-    val below = state.closePlayer().let { it.copy(stack = it.stack.dropLastWhile { entry -> entry.screen is Dialog }) }
-    return openInPlayer(below.push(PlayerScreen), file, startMs, queue).then { it.step(queue?.let { ServerEffect.FindAlbum(file) }) }
+    return openInPlayer(state.showPlayer(), file, startMs, queue).then { it.step(queue?.let { ServerEffect.FindAlbum(file) }) }
 }
+
+private fun AppState.showPlayer() = copy(stack = closePlayer().stack.dropLastWhile { it.screen is Dialog }).push(PlayerScreen)
+
+private fun playAll(state: AppState, files: List<MediaFile>): Step {
+    if (!state.isOpen) return state.step() // the server has answered after the app began to ask who is watching
+    val queue = Queue(files.filter { it.playable && !it.missing }.distinctBy { it.id })
+    val first = queue.songs.firstOrNull() ?: return state.notify("This list has nothing to play.").step()
+    return openInPlayer(state.showPlayer(), first, first.startAt * 1_000L, queue)
+}
+
+/** In a queue, a video or another book continues where it was left. */
+internal fun Playback.startOf(other: MediaFile): Long =
+    if (other.fileType == FileType.Video || (other.isInBook && other.work?.id != file.work?.id)) other.startAt * 1_000L else 0
 
 /** An episode that is left for another one in its credits counts as watched. */
 private fun reportLeaving(state: AppState) = report(state, ended = state.playback?.run { reachedCredits && phase != Phase.Ended } == true)
 
-/** Replaces the open file. The screens stay, so that music continues behind them. */
-internal fun openInPlayer(state: AppState, file: MediaFile, startMs: Long, queue: Queue?): Step = reportLeaving(state).then {
+/** Replaces the open file. The screens stay, so that music continues behind them. A video that follows such music brings the player back. */
+internal fun openInPlayer(state: AppState, file: MediaFile, startMs: Long, queue: Queue?): Step = when {
+    file.fileType != FileType.Video || state.stack.any { it.screen == PlayerScreen } -> replaceOpenFile(state, file, startMs, queue)
+    state.isOpen -> replaceOpenFile(state.showPlayer(), file, startMs, queue)
+    else -> handle(state, PlayerEvent.Stop)
+}
+
+private fun replaceOpenFile(state: AppState, file: MediaFile, startMs: Long, queue: Queue?): Step = reportLeaving(state).then {
+    val isVideo = file.fileType == FileType.Video
     val ladder = Ladder(quality = state.playback?.ladder?.quality)
-    val locked = state.playback?.locked == true && queue == null
-    val timer = state.playback?.sleepTimer?.takeUnless { timer -> queue == null || timer.isOver(state.now) }
-    val playback = Playback(file, startMs, ladder = ladder, queue = queue, locked = locked, zoom = state.playback?.zoom ?: Zoom.Fit, sleepTimer = timer)
+    val locked = state.playback?.locked == true && isVideo
+    val timer = state.playback?.sleepTimer?.takeUnless { timer -> isVideo || timer.isOver(state.now) }
+    val next = queue?.takeIf { isVideo }?.following(file, 1)
+    val zoom = state.playback?.zoom ?: Zoom.Fit
+    val playback = Playback(file, startMs, ladder = ladder, next = next, queue = queue, locked = locked, zoom = zoom, sleepTimer = timer)
     val pausePrevious = EngineCommand.SetPlaying(false).takeIf { state.playback?.let { old -> old.phase != Phase.Ended } == true }
     val findNext = ServerEffect.FindNext(file).takeIf { queue == null }
     val findTitle = file.work?.takeIf { file.isEpisode }?.let { work -> ServerEffect.FindEpisodeTitle(file.id, work.id) }

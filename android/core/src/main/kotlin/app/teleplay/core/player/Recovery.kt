@@ -98,7 +98,7 @@ data class Recovery(
         fun suggestOtherPlayer(cause: String) = stop("$cause Another player, such as VLC, may be able to." + advice?.let { " $it" }.orEmpty())
         val soon = if (retries == 0) 0 else backoffMs(retries)
         return when (failure) {
-            Failure.Network -> retry("No node of the server responds. The player continues as soon as one does.", backoffMs(retries))
+            Failure.Network -> retry("The server does not respond. The player continues as soon as it does.", backoffMs(retries))
             is Failure.Upstream -> retry("${failure.message.substringBefore(". ").removeSuffix(".")}. The player continues by itself.", backoffMs(retries))
             Failure.Interrupted -> retry("Loading the film again…", soon).copy(interruptions = interruptions + 1)
             Failure.FileChanged -> retry("The file has changed on the server. Loading it again…", soon)

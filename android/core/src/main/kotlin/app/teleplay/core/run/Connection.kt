@@ -3,8 +3,10 @@ package app.teleplay.core.run
 import app.teleplay.core.api.Change
 import app.teleplay.core.api.Content
 import app.teleplay.core.api.Library
+import app.teleplay.core.api.ListChange
 import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.Nodes
+import app.teleplay.core.api.PAGE_SIZE
 import app.teleplay.core.api.Problem
 import app.teleplay.core.api.Query
 import app.teleplay.core.api.Server
@@ -14,6 +16,7 @@ import app.teleplay.core.backoffMs
 import app.teleplay.core.player.PlayerEvent
 import app.teleplay.core.screen.FolderEvent
 import app.teleplay.core.screen.SettingsScreen
+import app.teleplay.core.screen.WallEvent
 import app.teleplay.core.screen.countOf
 import app.teleplay.core.state.AccountEvent
 import app.teleplay.core.state.Answer
@@ -124,7 +127,7 @@ internal class Connection(login: StoredLogin, private val services: Services) {
 
     /** Loads a query, and again after each change of the library. A load is never cancelled by a change, so that a busy library still appears. */
     private suspend fun keepCurrent(query: Query) {
-        if (query is Query.Search || query is Query.Details) delay(KEY_PAUSE_MS)
+        if (query is Query.Search || query is Query.Details || (query is Query.Wall && query.page > 0)) delay(KEY_PAUSE_MS)
         var failures = 0
         suspend fun outdated() = services.state.first { it.answers[query]?.version != it.version }
         while (true) {
@@ -143,7 +146,7 @@ internal class Connection(login: StoredLogin, private val services: Services) {
             dispatch(LibraryEvent.Answered(query, answer))
             val content = answer.content ?: continue
             onDisk { downloads.notePositions(content.allFiles) }
-            if (query is Query.Album) return // it takes up to 50 requests
+            if (query is Query.Album || query is Query.PlaylistFile) return // these have up to 5,000 files
             failures = 0
         }
     }
@@ -246,6 +249,12 @@ internal class Connection(login: StoredLogin, private val services: Services) {
 
             is ServerEffect.FindLetter -> request { FolderEvent.LetterFound(effect.folder, library.indexOfLetter(effect.folder, effect.letter)) }
 
+            is ServerEffect.FindWork -> request {
+                library.load(Query.Wall(effect.filter, effect.index / PAGE_SIZE)).works.getOrNull(effect.index % PAGE_SIZE)?.let(WallEvent::WorkFound)
+            }
+
+            is ServerEffect.PlayList -> request { PlayerEvent.PlayAll(library.queue(effect.list, effect.from, effect.shuffle).map(outbox::withPending)) }
+
             is ServerEffect.Play -> request { outbox.withPending(library.file(effect.fileId)).let { PlayerEvent.Play(it, it.startAt * 1_000L) } }
 
             is ServerEffect.OpenElsewhere -> request { AppEvent.Run(DeviceEffect.OpenElsewhere(effect.file, files.location(effect.file), effect.positionMs)) }
@@ -270,7 +279,12 @@ internal class Connection(login: StoredLogin, private val services: Services) {
         request {
             try {
                 val undo = library.change(change)?.let(LibraryEvent::Apply)
-                undo?.let { AppEvent.Notify("Moved to the trash.", it.takeUnless { services.state.value.usesKeys }) }
+                when (change) {
+                    is Change.Trash -> AppEvent.Notify("Moved to the trash.", undo.takeUnless { services.state.value.usesKeys })
+                    is ListChange.Create -> AppEvent.Notify("${change.name} is now among your lists.")
+                    Change.TakeOverNfoMarks -> AppEvent.Notify("The watched marks were taken over.")
+                    else -> null
+                }
             } catch (e: Problem) {
                 before.forEach { (query, answer) -> dispatch(LibraryEvent.Answered(query, answer)) }
                 throw e

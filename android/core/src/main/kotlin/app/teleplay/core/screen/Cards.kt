@@ -2,6 +2,7 @@ package app.teleplay.core.screen
 
 import app.teleplay.core.api.FileType
 import app.teleplay.core.api.Folder
+import app.teleplay.core.api.ListEntry
 import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.PAGE_SIZE
 import app.teleplay.core.api.Picture
@@ -58,12 +59,12 @@ internal fun AppState.fileCard(file: MediaFile, title: String = file.label) = It
     title = title,
     event = LibraryEvent.OpenFile(file),
     id = "file ${file.id}",
-    icon = file.fileType.icon,
+    icon = if (file.isPlaylist) Icon.Playlist else file.fileType.icon,
     detail = when {
         file.missing -> "Missing"
         file.playable && file.duration > 0 -> file.timeLeft ?: formatLength(file.durationMs)
-        file.fileType == FileType.Image -> null
-        else -> formatSize(file.fileSize)
+        file.isPlaylist -> "Playlist"
+        else -> null
     },
     picture = file.cover ?: file.work?.backdropUrl?.takeIf { file.playable }?.let(::Picture),
     file = file,
@@ -75,7 +76,7 @@ internal fun AppState.fileCard(file: MediaFile, title: String = file.label) = It
         Icon.Download.takeIf { downloads.any { it.file.id == file.id && it.state == DownloadState.Done } },
     ),
     badges = file.badges,
-    menu = FileMenu(file),
+    menu = menuOf(file),
 )
 
 /** A card that plays without a question. It has the best picture of the file. */
@@ -100,14 +101,28 @@ internal fun workCard(work: Work) = Item(
         work.kind == WorkKind.Series -> (work.watchedEpisodes.toFloat() / work.episodes).takeIf { work.watchedEpisodes > 0 && !work.watched }
         else -> work.play?.progress
     },
-    marks = listOfNotNull(Icon.Check.takeIf { work.watched && (work.book || work.kind != WorkKind.Album) }),
+    marks = listOfNotNull(Icon.Star.takeIf { work.favorite }, Icon.Check.takeIf { work.watched && (work.book || work.kind != WorkKind.Album) }),
     menu = WorkMenu(work),
 )
+
+/** The shape that fits all these entries. */
+internal val List<ListEntry>.cardShape: CardShape
+    get() = map { it.work?.kind?.shape ?: CardShape.Square.takeIf { _ -> it.file?.fileType == FileType.Audio } }.toSet().singleOrNull() ?: CardShape.Wide
+
+internal fun AppState.entryCard(entry: ListEntry, shape: CardShape): Item {
+    val (_, work, file) = entry
+    if (file != null) return playCard(file, file.song?.title ?: file.label).run { copy(detail = listOfNotNull(file.song?.artist, detail).joinToString(" · ")) }
+    if (work == null) return Item(entry.title, null, icon = Icon.Close, detail = "Not found")
+    val facts = listOfNotNull(work.artist) + (work.header().facts - work.genres.toSet())
+    val card = workCard(work).run { if (shape == CardShape.Wide) copy(detail = facts.take(2).joinToString(" · ")) else this }
+    val needsWidePicture = shape == CardShape.Wide && work.kind != WorkKind.Album
+    return if (needsWidePicture) card.copy(picture = work.backdropUrl?.let(::Picture) ?: work.thumbnail ?: card.picture) else card
+}
 
 /** Two versions of a film have the same label. Their cards show the file names instead. */
 internal fun AppState.fileCards(files: List<MediaFile>): List<Item> {
     val labels = files.groupingBy { it.label }.eachCount()
-    return files.map { fileCard(it, if (labels[it.label] == 1) it.label else it.fileName) }
+    return files.map { fileCard(it, if (labels[it.label] == 1) it.label else it.fileName.substringBeforeLast('.')) }
 }
 
 internal fun folderCard(folder: Folder) = Item(
@@ -143,6 +158,12 @@ internal fun AppState.grid(id: String, items: List<Item>, title: String? = null,
 
 /** The pages of a long list that must be loaded while the item at [index] is shown. */
 internal fun pagesAround(index: Int) = listOf(index - PAGE_SIZE / 2, index, index + PAGE_SIZE / 3).map { it.coerceAtLeast(0) / PAGE_SIZE }
+
+/** The length of a list that the server does not count. It ends with the first page that is the last one. Until that is loaded, it grows with each page. */
+internal fun AppState.knownLength(isPage: (Query) -> Boolean): Int {
+    val pages = answers.filterKeys(isPage).values.mapNotNull { it.content }
+    return pages.filter { !it.more }.minOfOrNull { it.total } ?: pages.maxOfOrNull { it.total } ?: 0
+}
 
 /** A list of [size] cards that makes those of a page when one of them is needed. */
 internal class PagedCards(override val size: Int, private val cardsOf: (page: Int) -> List<Item>) : AbstractList<Item>() {
@@ -186,6 +207,7 @@ internal fun AppState.tabs(current: Icon): PageRow {
     fun tab(title: String, icon: Icon, screen: Screen) = Item(title, AppEvent.OpenTab(screen), icon = icon, selected = icon == current)
     val walls = if (isTv) workKinds.map { tab(it.plural, it.icon, WallScreen(WorkFilter(it))) } else emptyList()
     val items = listOf(tab("Home", Icon.Home, HomeScreen)) + walls + listOfNotNull(
+        tab("Lists", Icon.Playlist, ListsScreen).takeIf { isTv && hasLists },
         tab("Library", Icon.Folder, FolderScreen(rootFolder)),
         tab("Search", Icon.Search, SearchScreen()),
         tab("Downloads", Icon.Download, DownloadsScreen).takeUnless { isTv },

@@ -8,15 +8,21 @@ import app.teleplay.core.state.Dialog
 import app.teleplay.core.state.Event
 import app.teleplay.core.state.Icon
 import app.teleplay.core.state.Item
+import app.teleplay.core.state.Key
 import app.teleplay.core.state.Page
 import app.teleplay.core.state.PageRow
 import app.teleplay.core.state.ProfileEvent
 import app.teleplay.core.state.RowStyle
+import app.teleplay.core.state.Step
+import app.teleplay.core.state.step
 
 internal fun menuPage(title: String, items: List<Item?>, text: String? = null): Page {
     val present = items.filterNotNull()
     return Page(title, listOf(PageRow("menu", RowStyle.Menu, present, start = present.indexOfFirst { it.selected }.coerceAtLeast(0))), text)
 }
+
+/** Lets Back lead from one step of a dialog to the [earlier] one. It returns null for other events. */
+internal fun AppState.backTo(earlier: Dialog, event: Event): Step? = if (event == AppEvent.Pressed(Key.Back)) pop().push(earlier).step() else null
 
 data class Choice(val title: String, val items: List<Item>) : Dialog {
     override fun page(state: AppState) = menuPage(title, items)

@@ -2,6 +2,7 @@ package app.teleplay.core.screen
 
 import app.teleplay.core.api.Access
 import app.teleplay.core.api.Change
+import app.teleplay.core.api.Content
 import app.teleplay.core.api.Folder
 import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.Order
@@ -37,13 +38,22 @@ sealed interface FolderEvent : Event {
     data object SelectNone : FolderEvent
 }
 
-/** A folder of any size. Only the pages around the focus and around [scrolledTo] are loaded. */
-data class FolderScreen(val folder: Folder, val order: Order = Order.Name, val scrolledTo: Int = 0, val selection: List<MediaFile> = emptyList()) : Screen {
+/** A folder of any size. Only the pages around the focus, [scrolledTo] and [scrolledToFolder] are loaded. */
+data class FolderScreen(
+    val folder: Folder,
+    val order: Order = Order.Name,
+    val scrolledTo: Int = 0,
+    val selection: List<MediaFile> = emptyList(),
+    val scrolledToFolder: Int = 0,
+) : Screen {
     private val children = Query.Children(folder.id)
 
     private fun files(page: Int) = Query.Files(folder.id, order, page)
 
-    override fun queries(focus: Focus) = (pagesAround(focus.memory[FILES] ?: 0) + pagesAround(scrolledTo)).distinct().map(::files) + children
+    override fun queries(focus: Focus): List<Query> {
+        fun pages(row: String, shown: Int) = (pagesAround(focus.memory[row] ?: 0) + pagesAround(shown)).distinct()
+        return pages(FILES, scrolledTo).map(::files) + children + pages(FOLDERS, scrolledToFolder).map { Query.Children(folder.id, it) }
+    }
 
     /** The newest page knows the number of files best. */
     private fun total(state: AppState) = state.answers.entries
@@ -66,7 +76,7 @@ data class FolderScreen(val folder: Folder, val order: Order = Order.Name, val s
             state.withScreen(copy(selection = if (others.size < selection.size) others else (others + event.file).take(MAX_SELECTION))).step()
         }
 
-        is AppEvent.Scrolled -> state.withScreen(copy(scrolledTo = event.index)).step()
+        is AppEvent.Scrolled -> state.withScreen(if (event.row == FOLDERS) copy(scrolledToFolder = event.index) else copy(scrolledTo = event.index)).step()
 
         else -> {
             val endsSelection = event == FolderEvent.SelectNone || event == AppEvent.Pressed(Key.Back)
@@ -82,14 +92,10 @@ data class FolderScreen(val folder: Folder, val order: Order = Order.Name, val s
     }
 
     override fun page(state: AppState): Page {
-        val content = state.content(children)
         val total = total(state)
         // Files appear together with the folders above them, so that the first focus does not jump.
         val ready = children in state.answers
-        val rows = listOf(
-            state.grid("folders", content?.folders.orEmpty().map(::folderCard) + content?.series.orEmpty().map(::seriesCard)),
-            state.grid(FILES, if (ready) PagedCards(total) { cards(state, it) } else emptyList()),
-        )
+        val rows = folderRows(state) + state.grid(FILES, if (ready) PagedCards(total) { cards(state, it) } else emptyList())
         val advice = "Send files to @${state.account?.server?.bot} in Telegram, or move some here."
         val empty = message("This folder is empty", advice.takeIf { state.canChange })
         val tools = PageRow("tools", RowStyle.Tools, if (selection.isEmpty()) tools(state) else selectionTools(state))
@@ -99,6 +105,15 @@ data class FolderScreen(val folder: Folder, val order: Order = Order.Name, val s
             listOf(state.tabs(Icon.Folder), tools) + state.rowsOrMessage(listOf(children, files(scrolledTo / PAGE_SIZE)), empty, rows),
             text,
         )
+    }
+
+    private fun folderRows(state: AppState): List<PageRow> {
+        val first = state.content(children) ?: Content()
+        val series = first.series.map(::seriesCard)
+        if (!first.more) return listOf(state.grid(FOLDERS, first.folders.map(::folderCard) + series))
+        val length = state.knownLength { it is Query.Children && it == Query.Children(folder.id, it.page) }
+        val folders = PagedCards(length) { state.content(Query.Children(folder.id, it))?.folders.orEmpty().map(::folderCard) }
+        return listOf(state.grid(FOLDERS, folders), state.grid("series", series))
     }
 
     private fun tools(state: AppState): List<Item> {
@@ -133,6 +148,7 @@ data class FolderScreen(val folder: Folder, val order: Order = Order.Name, val s
 
     companion object {
         const val FILES = "files"
+        const val FOLDERS = "folders"
         private const val MANY_FILES = 24
         private const val MAX_SELECTION = 1_000
     }

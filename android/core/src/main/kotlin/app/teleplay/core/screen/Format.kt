@@ -27,6 +27,6 @@ fun formatSize(bytes: Long): String = when {
     else -> "%.0f kB".format(Locale.ROOT, ceil(bytes / 1e3))
 }
 
-internal fun countOf(count: Int, noun: String) = if (count == 1) "1 $noun" else "%,d ${noun}s".format(Locale.ROOT, count)
+internal fun countOf(count: Int, noun: String, plural: String = noun + "s") = if (count == 1) "1 $noun" else "%,d $plural".format(Locale.ROOT, count)
 
 internal fun onOff(value: Boolean) = if (value) "On" else "Off"

@@ -14,6 +14,7 @@ import app.teleplay.core.state.Focus
 import app.teleplay.core.state.Header
 import app.teleplay.core.state.Item
 import app.teleplay.core.state.Page
+import java.util.Locale
 
 /** Only the songs that name no album have no title. */
 internal val Work.shownTitle: String get() = title.ifEmpty { "Other songs" }
@@ -84,6 +85,7 @@ fun Work.header(): Header {
         backdrop = backdropUrl?.let(::Picture) ?: thumbnail.takeIf { cover == null },
         cover = cover,
         credit = source?.credit(),
+        rating = audienceRating.takeIf { it > 0 }?.let { "%.1f".format(Locale.ROOT, it) },
     )
 }
 

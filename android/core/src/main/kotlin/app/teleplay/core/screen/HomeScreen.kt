@@ -26,16 +26,19 @@ data object HomeScreen : Screen {
         val works = home.works.map { it.id }.toSet()
         fun strip(title: String, cards: List<Item>, shape: CardShape = CardShape.Wide) = PageRow(title, RowStyle.Strip, cards, title, shape = shape)
         fun newest(title: String, kind: WorkKind) = strip(title, home.works.filter { it.kind == kind }.map(::workCard), kind.shape)
+        val later = home.watchLater.orEmpty()
+        val laterShape = later.cardShape
         val rows = listOf(
             strip("Continue watching", home.continueWatching.map { card(state, it) }),
             strip("Next up", home.nextUp.map { card(state, it) }),
+            strip("Watch later", later.map { state.entryCard(it, laterShape) }, laterShape),
             newest("New films", WorkKind.Film),
             newest("New series", WorkKind.Series),
             newest("New albums", WorkKind.Album),
             strip("Recently added", state.fileCards(home.recent.filter { it.work?.id !in works })),
             strip("Shared with you", shared.map(::folderCard)),
-            strip("Folders", own.map(::folderCard)),
-            strip("Favourites", state.fileCards(home.files)),
+            strip("Folders", if (works.isEmpty()) own.map(::folderCard) else emptyList()),
+            strip("Favourites", home.entries.map { state.entryCard(it, CardShape.Wide) } + state.fileCards(home.files)),
         )
         val advice = "Send a film to @${state.account?.server?.bot} in Telegram. It appears here within seconds."
         val empty = message("The library is empty", if (state.canChange) advice else "Nothing can be watched with this login yet.")
@@ -52,7 +55,8 @@ data object HomeScreen : Screen {
 
     /** A phone has no room for the walls among its tabs, and no focus that a header could describe. */
     private fun phoneRows(state: AppState, home: Content): List<PageRow> {
-        val walls = state.workKinds.map { Item(it.plural, AppEvent.Open(WallScreen(WorkFilter(it))), icon = it.icon) }
+        val walls = state.workKinds.map { Item(it.plural, AppEvent.Open(WallScreen(WorkFilter(it)))) } +
+            listOfNotNull(Item("Lists", AppEvent.Open(ListsScreen)).takeIf { state.hasLists })
         val banners = home.works.filter { !it.watched }.mapNotNull { work -> work.backdropUrl?.let { workCard(work).copy(picture = Picture(it)) } }
         return listOf(PageRow("walls", RowStyle.Tools, walls), PageRow("banners", RowStyle.Strip, banners.take(MAX_BANNERS), shape = CardShape.Banner))
             .filter { it.items.isNotEmpty() }

@@ -9,7 +9,7 @@ import app.teleplay.core.state.Icon
 import app.teleplay.core.state.Item
 
 /**
- * The command that keeps [target] at home, or the state of its keep. A file is [covered] if the keep of its folder or series includes it.
+ * The command that keeps [target] at home, or the state of its keep. A file is [covered] if the keep of its folder, series or list includes it.
  * There is none for a login that can only watch, and while the server has not listed the keeps.
  */
 internal fun AppState.keepItem(target: KeepTarget, name: String, covered: Boolean = false): Item? {
@@ -17,7 +17,7 @@ internal fun AppState.keepItem(target: KeepTarget, name: String, covered: Boolea
     // An administrator gets the keeps of everybody.
     val keep = keeps.find { it.userId == account?.userId && it.isOf(target) }
     if (keep == null) {
-        val event = if (covered) AppEvent.Notify("Its folder or its series is kept at home.") else change(Change.KeepAtHome(target))
+        val event = if (covered) AppEvent.Notify("Its folder, its series or one of its lists is kept at home.") else change(Change.KeepAtHome(target))
         return Item(if (covered) "Kept at home" else "Keep at home", event, "keep", Icon.Kept)
     }
     val percent = keep.stored * 100 / keep.size.coerceAtLeast(1)
@@ -26,7 +26,7 @@ internal fun AppState.keepItem(target: KeepTarget, name: String, covered: Boolea
         keep.problem != null -> "Waiting at $percent %"
         else -> "Fetching, $percent %"
     }
-    val text = listOfNotNull("The server has ${formatSize(keep.stored)} of ${formatSize(keep.size)}.", keep.problem, "It stays in the library.")
+    val text = listOfNotNull(keep.problem, "It stays in the library.")
     val question = Question("Stop keeping $name?", text.joinToString(" "), "Stop keeping", change(Change.StopKeeping(keep.id)))
     return Item(title, AppEvent.Open(question), "keep", Icon.Kept)
 }

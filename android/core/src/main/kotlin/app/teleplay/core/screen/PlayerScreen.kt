@@ -54,7 +54,7 @@ data object PlayerScreen : Screen {
         val part = playback.skippable ?: return emptyList()
         val skip = Item("Skip ${part.kind}", playback.seekPast(part))
         val seconds = playback.countdown(state.now)
-        val next = Item(if (seconds == null) "Next episode" else "Next in $seconds s", PlayerEvent.Skip(1), "next", Icon.Next)
+        val next = Item(seconds?.let { "Next in $it s" } ?: if (playback.queue == null) "Next episode" else "Next", PlayerEvent.Skip(1), "next", Icon.Next)
         return when {
             !playback.hasNextEpisode || !(playback.reachedCredits || playback.inLastCredits) -> listOf(skip)
             !playback.inLastCredits -> listOf(skip, next)
@@ -108,15 +108,15 @@ data object PlayerScreen : Screen {
 
     private fun controls(state: AppState, playback: Playback): List<Item> {
         if (playback.file.isInBook) return bookControls(state, playback)
-        val queue = playback.queue
+        val queue = playback.queue.takeUnless { playback.isVideo }
         return listOfNotNull(
             playback.playButton(),
             queue?.let { Item("Previous", PlayerEvent.Skip(-1), icon = Icon.Previous) },
             playback.nextButton(),
             queue?.let { Item("Shuffle", PlayerEvent.ToggleShuffle, icon = Icon.Shuffle, selected = it.shuffled) },
             queue?.let { Item("Repeat", PlayerEvent.ToggleRepeat, icon = Icon.Repeat, selected = it.repeats) },
-            queue?.let { opens("Queue", Icon.Chapters, QueueDialog) },
-            playback.file.work?.takeIf { playback.file.isEpisode }?.let { opens("Episodes", Icon.Series, EpisodesDialog(it.id)) },
+            playback.queue?.let { opens("Queue", Icon.Playlist, QueueDialog) },
+            playback.file.work?.takeIf { playback.file.isEpisode && playback.queue == null }?.let { opens("Episodes", Icon.Series, EpisodesDialog(it.id)) },
             opens("Subtitles", Icon.Subtitles, SubtitlesDialog).takeIf { playback.isVideo },
             opens("Sound", Icon.Sound, SoundDialog).takeIf { playback.audioTracks.size > 1 },
             opens("Chapters", Icon.Chapters, ChaptersDialog).takeIf { playback.chapters.isNotEmpty() },

@@ -72,7 +72,7 @@ data class SearchScreen(val text: String = "", val filter: Filter = Filter.All) 
             if (searches.isEmpty()) {
                 message(
                     "Search the library",
-                    "Type or say a title, or words from the name of a file.",
+                    if (state.hasLists) "Type or say a title, a person or a genre." else "Type or say a title, or words from the name of a file.",
                 )
             } else {
                 PageRow("recent", RowStyle.Menu, searches, "Recent searches")

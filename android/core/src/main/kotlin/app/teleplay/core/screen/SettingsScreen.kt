@@ -1,5 +1,7 @@
 package app.teleplay.core.screen
 
+import app.teleplay.core.api.Change
+import app.teleplay.core.api.Query
 import app.teleplay.core.state.AccountEvent
 import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.AppState
@@ -18,6 +20,8 @@ import app.teleplay.core.store.Preferences
 import app.teleplay.core.store.SubtitleStyle
 
 data object SettingsScreen : Screen {
+    override fun furtherQueries(state: AppState) = listOfNotNull(Query.NfoMarks.takeIf { state.hasLists && state.canChange })
+
     override fun page(state: AppState): Page {
         val now = state.preferences
         fun switch(title: String, value: Boolean, changed: Preferences) = Item(title, AppEvent.SetPreferences(changed), detail = onOff(value))
@@ -65,11 +69,18 @@ private fun accountItems(state: AppState): List<Item> {
         state.downloads.isNotEmpty() -> "This also deletes ${countOf(state.downloads.size, "download")} from this device."
         else -> null
     }
-    return listOf(
+    return listOfNotNull(
+        state.content(Query.NfoMarks)?.total?.takeIf { it > 0 }?.let(::nfoMarksItem),
         Item("Switch or add a person", AppEvent.Open(AccountsDialog)),
         Item("Log out", AppEvent.Open(Question("Log out?", lost, "Log out", ProfileEvent.WithPin(AccountEvent.LogOut)))),
         Item("About", AppEvent.Run(ShowAbout)),
     )
+}
+
+private fun nfoMarksItem(count: Int): Item {
+    val title = "Take over watched marks from NFO files"
+    val text = "NFO files from Kodi or Jellyfin mark ${countOf(count, "video")} as watched. Only you get these marks, and your progress in TelePlay stays."
+    return Item(title, AppEvent.Open(Question(title, text, "Take over ${countOf(count, "mark")}", change(Change.TakeOverNfoMarks))), detail = "$count")
 }
 
 private fun appAddress(account: Account) = "${account.server.origin}/app"

@@ -65,9 +65,14 @@ data class AppState(
     val queries: Set<Query>
         get() = when {
             account == null -> emptySet()
-            visible -> listOf(fullScreen, top).flatMap { it.screen.queries(it.focus) }.toSet() + setOfNotNull(page.describedItem(top.focus)?.detailsQuery)
+            visible -> listOf(fullScreen, top).flatMap(::queriesOf).toSet() + setOfNotNull(page.describedItem(top.focus)?.detailsQuery)
             else -> setOfNotNull(Query.Home.takeIf { isTv })
         }
+
+    internal fun queriesOf(entry: Entry) = entry.screen.queries(entry.focus) + entry.screen.furtherQueries(this)
+
+    /** Whether the server has lists. Such a server also knows people and ratings. */
+    val hasLists: Boolean get() = content(Query.Home)?.watchLater != null
 
     /** Whether the server lets this login change the library. Every login may change its own positions, marks and favourites. */
     val canChange: Boolean get() = account?.watchOnly != true

@@ -4,6 +4,7 @@ import app.teleplay.core.api.Change
 import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.Report
 import app.teleplay.core.api.Wish
+import app.teleplay.core.api.WorkFilter
 import app.teleplay.core.store.Account
 import app.teleplay.core.store.StoredLogin
 
@@ -58,6 +59,10 @@ sealed interface ServerEffect : Effect {
     data class FindAlbum(val file: MediaFile) : ServerEffect
 
     data class FindLetter(val folder: Int, val letter: Char) : ServerEffect
+
+    data class FindWork(val filter: WorkFilter, val index: Int) : ServerEffect
+
+    data class PlayList(val list: Int, val from: Int = 0, val shuffle: Boolean = false) : ServerEffect
 
     data class Play(val fileId: Int) : ServerEffect
 

@@ -7,6 +7,7 @@ import app.teleplay.core.api.PlaybackSettings
 import app.teleplay.core.api.Query
 import app.teleplay.core.api.ServerAddress
 import app.teleplay.core.download.Download
+import app.teleplay.core.screen.FolderScreen
 import app.teleplay.core.store.Account
 import app.teleplay.core.store.History
 import app.teleplay.core.store.Preferences
@@ -22,7 +23,7 @@ sealed interface AppEvent : Event {
     data class Touched(val row: String, val index: Int, val item: Item, val menu: Boolean = false) : AppEvent
 
     /** The list has scrolled to this item of a grid. */
-    data class Scrolled(val index: Int) : AppEvent
+    data class Scrolled(val index: Int, val row: String = FolderScreen.FILES) : AppEvent
 
     data class Open(val screen: Screen) : AppEvent
 

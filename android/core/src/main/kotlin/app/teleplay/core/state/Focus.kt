@@ -38,6 +38,7 @@ data class Focus(
         val column = index % row.columns
         val lastLine = row.items.lastIndex / row.columns
         val atRightEdge = column == row.columns - 1 || index == row.items.lastIndex
+        if (row.style == RowStyle.Places) return at(page, row, aroundEdges(row, key))
         return when (key) {
             Key.Left if column == 0 && row.beside -> rows.last { !it.beside }.let { at(page, it, memory[it.id] ?: it.start) }
             Key.Right if atRightEdge && !row.beside && row.style != RowStyle.Tabs && rows.last().beside -> at(page, rows.first { it.beside }, 0)
@@ -49,6 +50,14 @@ data class Focus(
             Key.Down -> rows.getOrNull(rowNumber + 1)?.takeIf { it.beside == row.beside }?.let { enter(page, it) }
             else -> null
         } ?: this
+    }
+
+    private fun aroundEdges(row: PageRow, key: Key): Int = when (key) {
+        Key.Left -> (index - 1).mod(row.items.size)
+        Key.Right -> (index + 1).mod(row.items.size)
+        Key.Up -> if (index >= row.columns) index - row.columns else index + (row.items.lastIndex - index) / row.columns * row.columns
+        Key.Down -> if (index + row.columns in row.items.indices) index + row.columns else index % row.columns
+        else -> index
     }
 
     /** The focus enters a row of several lines in the line that is nearest, and in the column where it was before. */

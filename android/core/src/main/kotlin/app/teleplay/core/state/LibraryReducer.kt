@@ -9,6 +9,7 @@ import app.teleplay.core.player.PlayerEvent
 import app.teleplay.core.screen.Choice
 import app.teleplay.core.screen.FileMenu
 import app.teleplay.core.screen.PhotoScreen
+import app.teleplay.core.screen.PlaylistFileScreen
 import app.teleplay.core.screen.formatTime
 
 private const val MAX_ANSWERS = 40
@@ -17,7 +18,7 @@ internal fun reduceLibrary(state: AppState, event: LibraryEvent): Step = when (e
     is LibraryEvent.Answered -> {
         val answer = event.answer.copy(content = event.answer.content ?: state.content(event.query))
         val answers = state.answers - event.query + (event.query to answer)
-        val needed = state.stack.flatMap { it.screen.queries(it.focus) }.toSet()
+        val needed = state.stack.flatMap(state::queriesOf).toSet()
         state.copy(answers = answers - (answers.keys - needed).toList().dropLast(MAX_ANSWERS).toSet()).step()
     }
 
@@ -33,6 +34,7 @@ internal fun AppState.mapContent(change: (Query, Content) -> Content) =
 
 private fun openFile(state: AppState, file: MediaFile): Step = when {
     file.fileType == FileType.Image -> state.push(PhotoScreen(file)).step()
+    file.isPlaylist && state.hasLists -> state.push(PlaylistFileScreen(file)).step()
     !file.playable -> state.push(FileMenu(file)).step()
     file.startAt > 0 -> state.push(resumeQuestion(file)).step()
     else -> handle(state, PlayerEvent.Play(file, 0))

@@ -4,6 +4,7 @@ import app.teleplay.core.api.Logo
 import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.Picture
 import app.teleplay.core.api.Query
+import app.teleplay.core.api.Section
 import app.teleplay.core.api.Work
 
 /** The state of a screen, with what it shows and how it changes. */
@@ -11,6 +12,9 @@ interface Screen {
     fun page(state: AppState): Page
 
     fun queries(focus: Focus): List<Query> = emptyList()
+
+    /** The queries that depend on the results of others. */
+    fun furtherQueries(state: AppState): List<Query> = emptyList()
 
     /** The top screen gets each event first. It returns null to leave the event to the app. */
     fun reduce(event: Event, state: AppState): Step? = null
@@ -45,6 +49,8 @@ data class Header(
     val backdrop: Picture? = null,
     val cover: Picture? = null,
     val credit: Credit? = null,
+    val rating: String? = null,
+    val tagline: String? = null,
 )
 
 /** What the terms of a provider ask the app to show with its texts and pictures. */
@@ -71,6 +77,12 @@ enum class RowStyle {
     Episodes,
     Keys,
 
+    /** Keys with the places of a wall. Each edge continues at the opposite one, which halves the longest way. */
+    Places,
+
+    /** One line of names with their roles. */
+    People,
+
     /** A title and a text in the place of content, with buttons. */
     Message,
     Buttons,
@@ -90,6 +102,8 @@ data class PageRow(
     val start: Int = 0,
     val shape: CardShape = CardShape.Wide,
     val beside: Boolean = false,
+    /** A grid with sections has a bar with their labels. */
+    val sections: List<Section> = emptyList(),
 )
 
 enum class Icon {
@@ -132,6 +146,13 @@ enum class Icon {
     Keyboard,
     Server,
     Add,
+    Later,
+    Playlist,
+    Info,
+    Edit,
+    Delete,
+    Up,
+    Down,
 }
 
 /** A card or a button. */
@@ -155,4 +176,6 @@ data class Item(
     val menu: Dialog? = null,
     /** Whether a dialog stays open after this item was chosen. */
     val keepsDialog: Boolean = false,
+    /** Pictures that stand side by side in the place of [picture]. */
+    val mosaic: List<Picture> = emptyList(),
 )

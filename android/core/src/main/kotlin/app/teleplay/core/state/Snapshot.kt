@@ -3,6 +3,7 @@ package app.teleplay.core.state
 import app.teleplay.core.api.Filter
 import app.teleplay.core.api.Folder
 import app.teleplay.core.api.MediaFile
+import app.teleplay.core.api.MediaList
 import app.teleplay.core.api.Order
 import app.teleplay.core.api.Work
 import app.teleplay.core.api.WorkFilter
@@ -12,8 +13,11 @@ import app.teleplay.core.player.PlayerEvent
 import app.teleplay.core.screen.DownloadsScreen
 import app.teleplay.core.screen.FolderScreen
 import app.teleplay.core.screen.HomeScreen
+import app.teleplay.core.screen.ListScreen
+import app.teleplay.core.screen.ListsScreen
 import app.teleplay.core.screen.PhotoScreen
 import app.teleplay.core.screen.PlayerScreen
+import app.teleplay.core.screen.PlaylistFileScreen
 import app.teleplay.core.screen.SearchScreen
 import app.teleplay.core.screen.SeriesScreen
 import app.teleplay.core.screen.SettingsScreen
@@ -65,6 +69,15 @@ internal sealed interface Place {
     data class InPlayer(val file: MediaFile, val positionMs: Long) : Place
 
     @Serializable
+    data class InList(val list: MediaList) : Place
+
+    @Serializable
+    data class InPlaylistFile(val file: MediaFile) : Place
+
+    @Serializable
+    data object InLists : Place
+
+    @Serializable
     data object InDownloads : Place
 
     @Serializable
@@ -77,11 +90,14 @@ fun AppState.snapshot(now: Long): Snapshot? = account?.takeIf { isOpen }?.let { 
 private fun AppState.placeOf(screen: Screen): Place? = when (screen) {
     is FolderScreen -> Place.InFolder(screen.folder.copy(previewFiles = emptyList()), screen.order)
     is SeriesScreen -> Place.InSeries(screen.key, screen.name)
-    is WorkScreen -> Place.InWork(screen.work.copy(files = emptyList()), screen.season)
+    is WorkScreen -> Place.InWork(screen.work.copy(files = emptyList(), people = emptyList()), screen.season)
     is WallScreen -> Place.InWall(screen.filter)
     is SearchScreen -> Place.InSearch(screen.text, screen.filter)
     is PhotoScreen -> Place.AtPhoto(screen.file)
     PlayerScreen -> playback?.let { Place.InPlayer(it.file, it.positionMs) }
+    is ListScreen -> Place.InList(screen.list)
+    is PlaylistFileScreen -> Place.InPlaylistFile(screen.file)
+    ListsScreen -> Place.InLists
     DownloadsScreen -> Place.InDownloads
     SettingsScreen -> Place.InSettings
     else -> null
@@ -109,6 +125,12 @@ private fun open(state: AppState, place: Place): Step = when (place) {
     is Place.InPlayer -> handle(state, PlayerEvent.Play(place.file, place.positionMs))
         .then { handle(it, PlayerEvent.SetPlaying(false)) }
         .then { it.copy(playback = it.playback?.copy(restored = true)).step() }
+
+    is Place.InList -> state.push(ListScreen(place.list)).step()
+
+    is Place.InPlaylistFile -> state.push(PlaylistFileScreen(place.file)).step()
+
+    Place.InLists -> state.push(ListsScreen).step()
 
     Place.InDownloads -> state.push(DownloadsScreen).step()
 

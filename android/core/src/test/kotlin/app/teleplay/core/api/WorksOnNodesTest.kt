@@ -1,5 +1,6 @@
 package app.teleplay.core.api
 
+import app.teleplay.core.screen.FolderScreen
 import app.teleplay.core.screen.titleInWork
 import app.teleplay.core.testing.Demo
 import app.teleplay.core.testing.Driver
@@ -81,6 +82,38 @@ class WorksOnNodesTest {
     }
 
     @Test
+    fun `a node that counts gives any page of a wall in one request`() = test {
+        FakeNode(ByteArray(0)).use { node ->
+            val asked = ConcurrentLinkedQueue<String>()
+            node.respond = {
+                asked += it.requestURI.query.substringAfterLast('&')
+                200 to """{"works":[],"next_cursor":"next","total":3000,"sections":[]}"""
+            }
+            val library = libraryOf(node)
+            assertEquals(3_000, library.load(Query.Wall(WorkFilter(WorkKind.Film), 0)).total)
+            library.load(Query.Wall(WorkFilter(WorkKind.Film), 17))
+            assertEquals(listOf("sections=1", "offset=1700"), asked.toList())
+        }
+    }
+
+    @Test
+    fun `a folder of 250 folders is read page by page as the focus moves`() = test {
+        FakeNode(ByteArray(0)).use { node ->
+            val asked = ConcurrentLinkedQueue<Int>()
+            node.respond = { exchange ->
+                val from = exchange.requestURI.query.substringAfter("cursor=", "0").toInt()
+                val folders = (from until minOf(from + PAGE_SIZE, 250)).joinToString { """{"id":$it,"name":"Folder $it"}""" }
+                val page = """{"subfolders":[$folders],"next_cursor":${if (from < 200) "\"${from + PAGE_SIZE}\"" else null}}"""
+                200 to if (exchange.requestURI.path == "/api/folders/9") page.also { asked += from } else "[]"
+            }
+            val library = libraryOf(node)
+            val driver = Driver { if (it is Query.Children) runBlocking { library.load(it) } else Content() }.open(FolderScreen(Folder(9, "Films")))
+            assertEquals(listOf(0), asked.toList())
+            assertEquals("Folder 248" to listOf(0, 100, 200), driver.press("Down ".repeat(70)).focused to asked.toList())
+        }
+    }
+
+    @Test
     fun `with a node from before works, the app offers folders and direct play, and says to update it`() = test {
         FakeNode(ByteArray(0)).use { node ->
             val file = """{"id":1,"file_name":"Dune.mkv","file_size":9,"file_type":"video","duration":6000}"""
@@ -96,9 +129,9 @@ class WorksOnNodesTest {
             val library = libraryOf(node)
             val driver = Driver { runBlocking { orNull { library.load(it) } } }
             assertTrue(driver.state.page.rows.any { it.text?.startsWith("Update TelePlay on your server") == true })
-            assertFalse("Films" in driver.titles)
-            assertFalse("Keep at home" in driver.tap("Cinema").tap("Dune.mkv", menu = true).titles)
-            assertEquals(1, driver.press("Back Ok").playback.file.id)
+            assertFalse("Films" in driver.titles || "Lists" in driver.titles)
+            assertFalse("Keep at home" in driver.tap("Cinema").tap("Dune.mkv", menu = true).tap("More").titles)
+            assertEquals(1, driver.press("Back Back Ok").playback.file.id)
             assertNull(library.plan(1, listOf("mp4"), Wish()))
             assertEquals(listOf(1), library.load(Query.Search("dune", Filter.All)).files.map { it.id })
         }

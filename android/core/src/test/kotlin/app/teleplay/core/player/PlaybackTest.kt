@@ -29,7 +29,8 @@ class PlaybackTest {
     fun `TV6 - resume, the second at which the engine starts`() = table(
         "Ok" to 1_500,
         "Play" to 1_500,
-        "Menu Ok" to 0,
+        "Menu Ok" to 1_500,
+        "Menu Down Ok" to 0,
         "Down Down Ok" to 0,
         "Ok Back" to null,
     ) { keys, second ->

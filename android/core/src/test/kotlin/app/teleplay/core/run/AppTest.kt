@@ -6,12 +6,14 @@ import app.teleplay.core.api.FileType
 import app.teleplay.core.api.Filter
 import app.teleplay.core.api.Folder
 import app.teleplay.core.api.Library
+import app.teleplay.core.api.ListChange
 import app.teleplay.core.api.Order
 import app.teleplay.core.api.Problem
 import app.teleplay.core.api.Query
 import app.teleplay.core.api.ROOT
 import app.teleplay.core.api.Wish
 import app.teleplay.core.download.DownloadState
+import app.teleplay.core.screen.ListsScreen
 import app.teleplay.core.screen.LoginScreen
 import app.teleplay.core.screen.Question
 import app.teleplay.core.state.AccountEvent
@@ -142,10 +144,21 @@ class AppTest {
     }
 
     @Test
+    fun `a playlist from another device appears by itself`() = test {
+        val other = Library(demo.logIn())
+        val tv = start(isTv = true).logIn(demo)
+        tv.send(AppEvent.Open(ListsScreen))
+        for (name in listOf("First", "Second")) {
+            other.change(ListChange.Create(name))
+            tv.await { state -> state.content(Query.AllLists())?.lists?.find { it.name == name } }
+        }
+    }
+
+    @Test
     fun `the server accepts each query and each change`() = test {
         val library = Library(demo.logIn())
         library.change(Change.AddFolder(ROOT, "Sorted"))
-        val folder = library.load(Query.AllFolders).folders.single { it.name == "Sorted" }.id
+        val folder = library.load(Query.Children(ROOT)).folders.single { it.name == "Sorted" }.id
         val names = listOf("10 Days.mp3", "Ärger.mp3", "Bell.mp3", "(Live).mp3", "Øst.mp3", "Zoo.mp3", "Show S01E01.mkv", "Show S01E02.mkv")
         val ids = names.map { name ->
             demo.sendFile(name, name.encodeToByteArray(), if (name.endsWith("mp3")) "audio" else "video", seconds = 1_000)

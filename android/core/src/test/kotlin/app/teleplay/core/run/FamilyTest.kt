@@ -85,7 +85,7 @@ class FamilyTest {
             library.find(name)
         }
         library.change(Change.AddFolder(ROOT, "Children"))
-        val folder = library.load(Query.AllFolders).folders.single { it.name == "Children" }.id
+        val folder = library.load(Query.FolderSearch("Children")).folders.single { it.name == "Children" }.id
         library.change(Change.Move(setOf(cartoon.id), folder))
         suspend fun call(method: String, path: String, body: String) = browser.send(Call(method, path, body = json.parseToJsonElement(body).jsonObject))
         val mia = call("POST", "/api/profiles", """{"name":"Mia","folder_ids":[$folder]}""").decode<Profile>().id
@@ -132,7 +132,7 @@ class FamilyTest {
             // The parent gives the child another folder.
             assertEquals(listOf("Cartoon.mkv"), awaitDownloads())
             library.change(Change.AddFolder(ROOT, "Older"))
-            val older = library.load(Query.AllFolders).folders.single { it.name == "Older" }.id
+            val older = library.load(Query.FolderSearch("Older")).folders.single { it.name == "Older" }.id
             library.change(Change.Move(setOf(horror.id), older))
             call("PATCH", "/api/profiles/$mia", """{"folder_ids":[$older]}""")
             send(AppEvent.Visible(false), AppEvent.Visible(true))

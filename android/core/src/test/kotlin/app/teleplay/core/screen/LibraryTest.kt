@@ -30,7 +30,13 @@ class LibraryTest {
     private val asked = HashSet<Int>()
 
     private fun folderOf(total: Int, isTv: Boolean = true) = Driver(isTv) { query ->
-        if (query == Query.AllFolders) return@Driver Content(folders = sampleHome.folders + Folder(3, "Old", parentId = 1))
+        if (query is Query.Children) {
+            return@Driver Content(
+                folders = (sampleHome.folders + Folder(3, "Old", parentId = 1)).filter {
+                    it.parentId == query.folder
+                },
+            )
+        }
         if (query !is Query.Files) return@Driver Content()
         asked += query.page
         Content((query.page * PAGE_SIZE until minOf(total, (query.page + 1) * PAGE_SIZE)).map { film(it + 1) }, total)
@@ -42,7 +48,7 @@ class LibraryTest {
         assertEquals(setOf(0), asked)
         repeat(30) { driver.press("Down") }
         assertEquals("Film 121" to setOf(0, 1), driver.focused to asked)
-        driver.press("Menu").tap("Jump to a letter").tap("M")
+        driver.press("Menu").tap("More").tap("Jump to a letter").tap("M")
         assertEquals(ServerEffect.FindLetter(9, 'M'), driver.effects.last())
         assertEquals("Film 5061" to setOf(0, 1, 50), driver.send(FolderEvent.LetterFound(9, 5_060)).focused to asked)
     }
@@ -58,24 +64,25 @@ class LibraryTest {
     @Test
     fun `P5 - files are selected by touch, and moved to a folder that may take them`() {
         val driver = folderOf(5, isTv = false).tap("Film 2", menu = true).tap("Select").tap("Film 3").tap("Film 4").tap("Film 3").tap("Move to…")
-        assertEquals(listOf("Find a folder", "Library", "Films", "Films / Old"), driver.titles)
-        assertEquals(ServerEffect.Apply(Change.Move(setOf(2, 4), 3)), driver.tap("Films / Old").effects.last())
+        assertEquals(listOf("Move here", "Find a folder", "Films", "Holidays"), driver.titles)
+        assertEquals(listOf("Find a folder"), driver.tap("Holidays").titles)
+        assertEquals(ServerEffect.Apply(Change.Move(setOf(2, 4), 3)), driver.press("Back").tap("Films").tap("Old").tap("Move here").effects.last())
         assertEquals(listOf("Film 1", "Film 3", "Film 5"), driver.titles.filter { it.startsWith("Film ") })
         assertEquals("3 files", driver.state.page.text)
     }
 
     @Test
     fun `P5 - a tap deletes one file at once, and a remote control is asked first`() {
-        assertEquals(1, folderOf(5, isTv = false).tap("Film 2", menu = true).tap("Delete").effectsOf<ServerEffect.Apply>().size)
-        val driver = folderOf(5).press("Right Menu").apply { repeat(12) { press("Down") } }.press("Ok")
+        assertEquals(1, folderOf(5, isTv = false).tap("Film 2", menu = true).tap("More").tap("Delete").effectsOf<ServerEffect.Apply>().size)
+        val driver = folderOf(5).press("Right Menu Down Down Down Ok Down Down Down Ok")
         assertEquals("Cancel" to emptyList<Effect>(), driver.focused to driver.effects)
         assertEquals("Film 3", driver.press("Up Ok").focused)
     }
 
     @Test
     fun `a member cannot rename, move or delete the files of a shared folder`() {
-        val titles = Driver().open(FileMenu(film(3).copy(userId = 2))).titles
-        assertEquals(listOf("Play from the beginning", "Add to favourites", "Mark as watched", "Open in another app"), titles)
+        val titles = Driver().open(FileMenu(film(3).copy(userId = 2))).run { titles + tap("More").titles }
+        assertEquals(listOf("Play", "Favourite", "Mark watched", "More", "Open in another app", "Details"), titles)
     }
 
     @Test
@@ -98,7 +105,7 @@ class LibraryTest {
     @Test
     fun `two versions of a film show their file names`() {
         val versions = listOf(film(1, "Dune").copy(fileName = "Dune.720p.mkv"), film(2, "Dune").copy(fileName = "Dune.2160p.mkv"), film(3))
-        assertEquals(listOf("Dune.720p.mkv", "Dune.2160p.mkv", "Film 3"), Driver().state.fileCards(versions).map { it.title })
+        assertEquals(listOf("Dune.720p", "Dune.2160p", "Film 3"), Driver().state.fileCards(versions).map { it.title })
     }
 
     @Test

@@ -118,7 +118,7 @@ class WorksTest {
     @Test
     fun `the page of a film resumes, and has versions, extras and marks`() {
         val driver = driver().press("Down Ok")
-        assertEquals(listOf("Resume", "From the start", "Versions", "Mark watched", "Favourite", "Keep at home"), driver.row(WorkScreen.COMMANDS))
+        assertEquals(listOf("Resume", "From the start", "Favourite", "Mark watched", "Versions", "More"), driver.row(WorkScreen.COMMANDS))
         assertEquals(listOf("Making of"), driver.row("extras"))
         assertEquals(1_500_000, driver.press("Ok").playback.positionMs)
         assertEquals(12, driver.send(PlayerEvent.Stop).tap("Versions").tap("Director's Cut").playback.file.id)
@@ -147,9 +147,9 @@ class WorksTest {
     fun `Keep at home shows how far the server is, and stops only the user's own keep`() {
         val keep = Keep(7, sampleAccount.userId, size = 200, stored = 85, seriesKey = "harbour")
         keeps = listOf(keep.copy(id = 5, userId = 2), keep.copy(id = 6, season = 1))
-        val driver = driver().open(WorkScreen(seriesWork)).tap("Keep at home")
+        val driver = driver().open(WorkScreen(seriesWork)).tap("More").tap("Keep at home").tap("More")
         val titles = listOf(keep, keep.copy(problem = "No room."), keep.copy(stored = 200)).map {
-            driver.answer(Query.Keeps, Content(keeps = keeps + it)).row(WorkScreen.COMMANDS)?.last()
+            driver.answer(Query.Keeps, Content(keeps = keeps + it)).state.page.rows.single().items.single { item -> item.id == "keep" }.title
         }
         assertEquals(listOf("Fetching, 42 %", "Waiting at 42 %", "Kept at home"), titles)
         assertEquals(
@@ -163,7 +163,7 @@ class WorksTest {
         val refused = setOf("Keep at home", "Rename", "Move to…", "Delete", "New folder")
         val screens = listOf(WorkScreen(dune), WorkMenu(dune), FileMenu(film(1)), FolderMenu(Folder(1, "Films")), FolderScreen(Folder(2, "All")))
         fun offered(account: Account) =
-            (screens + FolderScreen(Folder(2, "All"), selection = listOf(film(1)))).flatMap { driver(false, account).open(it).titles }
+            (screens + FolderScreen(Folder(2, "All"), selection = listOf(film(1)))).flatMap { driver(false, account).open(it).titlesWithMore() }
         assertEquals(refused, refused.intersect(offered(sampleAccount).toSet()))
         assertEquals(emptySet<String>(), refused.intersect(offered(sampleAccount.copy(watchOnly = true)).toSet()))
     }

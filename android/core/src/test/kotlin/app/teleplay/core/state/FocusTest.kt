@@ -40,7 +40,7 @@ class FocusTest {
         "Up" to "Home",
         "Up Up Right" to "Library",
         "Right Up Right Down" to "Film 2",
-        "Down Down Right Menu" to "Play from the beginning",
+        "Down Down Right Menu" to "Play",
         "Down Down Right Menu Down Back" to "Film 4",
         "Down Down Right Ok Back" to "Film 4",
         "Back" to "Leave",

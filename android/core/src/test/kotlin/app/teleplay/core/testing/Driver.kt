@@ -62,6 +62,9 @@ class Driver(
         return send(AppEvent.Touched(row.id, index, row.items[index], menu))
     }
 
+    /** The titles of the page, and those under its More. */
+    fun titlesWithMore(): List<String> = titles.let { if ("More" in it) it + tap("More").titles else it }
+
     fun wait(ms: Long) = apply {
         now += ms
         send(AppEvent.Tick)

@@ -1,0 +1,36 @@
+package app.teleplay.core.screen
+
+import app.teleplay.core.api.FAVOURITES
+import app.teleplay.core.api.Picture
+import app.teleplay.core.api.Query
+import app.teleplay.core.api.WATCH_LATER
+import app.teleplay.core.state.AppEvent
+import app.teleplay.core.state.AppState
+import app.teleplay.core.state.Focus
+import app.teleplay.core.state.Icon
+import app.teleplay.core.state.Item
+import app.teleplay.core.state.Page
+import app.teleplay.core.state.PageRow
+import app.teleplay.core.state.RowStyle
+import app.teleplay.core.state.Screen
+
+/** Watch later, the favourites and the playlists of the profile. */
+data object ListsScreen : Screen {
+    private val query = Query.AllLists()
+
+    override fun queries(focus: Focus) = listOf(query)
+
+    override fun page(state: AppState): Page {
+        val cards = state.content(query)?.lists.orEmpty().map {
+            val icon = mapOf(WATCH_LATER to Icon.Later, FAVOURITES to Icon.Star)[it.id] ?: Icon.Playlist
+            val open = AppEvent.Open(ListScreen(it))
+            Item(it.name, open, "list ${it.id}", icon, entryCount(it.count), marks = listOf(icon), menu = ListMenu(it), mosaic = it.pictureUrls.map(::Picture))
+        }
+        val rows = state.rowsOrMessage(listOf(query), message("No lists yet"), listOf(state.grid("lists", cards)))
+        return Page("Lists", listOf(state.listTabs(), PageRow("tools", RowStyle.Tools, listOf(newPlaylistItem(null)))) + rows)
+    }
+}
+
+internal fun AppState.listTabs() = tabs(if (isTv) Icon.Playlist else Icon.Home)
+
+internal fun entryCount(count: Int) = if (count == 0) "Empty" else countOf(count, "title")

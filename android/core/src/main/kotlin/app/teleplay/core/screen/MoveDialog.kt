@@ -1,0 +1,45 @@
+package app.teleplay.core.screen
+
+import app.teleplay.core.api.Access
+import app.teleplay.core.api.Change
+import app.teleplay.core.api.Folder
+import app.teleplay.core.api.Query
+import app.teleplay.core.state.AppEvent
+import app.teleplay.core.state.AppState
+import app.teleplay.core.state.Dialog
+import app.teleplay.core.state.Event
+import app.teleplay.core.state.Focus
+import app.teleplay.core.state.Icon
+import app.teleplay.core.state.Item
+import app.teleplay.core.state.Page
+import app.teleplay.core.state.step
+
+/** Leads through the folders to the one that gets the files. [path] has the folders that were opened. */
+data class MoveDialog(val ids: Set<Int>, val path: List<Folder> = emptyList(), val search: String = "", val pageNumber: Int = 0) : Dialog {
+    private data class Find(val text: String) : Event
+
+    private val folder = path.lastOrNull() ?: rootFolder
+    private val query = if (search.isEmpty()) Query.Children(folder.id, pageNumber, withSeries = false) else Query.FolderSearch(search)
+
+    override fun queries(focus: Focus) = listOf(query)
+
+    override fun reduce(event: Event, state: AppState) = when {
+        event is Find -> state.withScreen(MoveDialog(ids, search = event.text.trim())).step()
+        pageNumber > 0 -> state.backTo(copy(pageNumber = pageNumber - 1), event)
+        path.isNotEmpty() || search.isNotEmpty() -> state.backTo(MoveDialog(ids, path.dropLast(1)), event)
+        else -> null
+    }
+
+    override fun page(state: AppState): Page {
+        val answer = state.answers[query]
+        val here = Item("Move here", change(Change.Move(ids, folder.id)), icon = Icon.Check).takeIf { search.isEmpty() && folder.access != Access.View }
+        val find = Item("Find a folder", askText("Find a folder", search, ::Find), icon = Icon.Search, detail = search, keepsDialog = true)
+        val folders = answer?.content?.folders.orEmpty().map {
+            Item(it.name, AppEvent.Open(MoveDialog(ids, path + it)), "folder ${it.id}", Icon.Folder, it.ownerName?.let { name -> "From $name" })
+        }
+        val more = Item("More folders", AppEvent.Open(copy(pageNumber = pageNumber + 1)), icon = Icon.More).takeIf { answer?.content?.more == true }
+        val target = if (search.isEmpty()) " ${folder.name}" else ""
+        val note = if (answer == null) "Loading…" else answer.problem?.message
+        return menuPage("Move ${countOf(ids.size, "file")} to$target", listOf(here, find) + folders + more, note)
+    }
+}
