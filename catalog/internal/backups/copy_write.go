@@ -21,7 +21,9 @@ import (
 // So one way of restoring serves both databases and each later schema.
 
 // ownTables belong to one database. Neither a copy nor another database gets their rows.
-var ownTables = []string{"goose_db_version", "lease", "shelves", "kinds", "changed_folders", "work_changes", "large_units", "file_ties", "changed_files"}
+var ownTables = []string{
+	"goose_db_version", "lease", "shelves", "kinds", "changed_folders", "work_changes", "large_units", "file_ties", "changed_files", "library_changes",
+}
 
 // notInCopy lists the other tables that a copy leaves out. Logins are among them: a restored login could
 // be one that has been ended since.

@@ -150,7 +150,7 @@ func coveredBy(keeps []*activeKeep) athome.Covered {
 		for _, id := range k.ids {
 			c.Files[id] = true
 		}
-		for _, id := range k.folders.Folders {
+		for _, id := range k.folders.Folders() {
 			c.Folders[id] = true
 		}
 		if k.Kind == athome.Series {
@@ -221,10 +221,10 @@ func addKeptFolders(t *store.Tx, v *store.View, k *activeKeep) error {
 		owner = p.Owner
 	}
 	tree, err := t.Tree(owner)
-	if err != nil || tree.Folders[id] == nil {
+	if err != nil || tree.Folder(id) == nil {
 		return err
 	}
-	k.folders, k.inFolders, k.places = v.Part(owner, tree.Subtree(id)...), tree.Folders[id].Total, []teleplay.File{{User: owner, Folder: id}}
+	k.folders, k.inFolders, k.places = v.Part(owner, tree.Subtree(id)...), tree.Folder(id).Total, []teleplay.File{{User: owner, Folder: id}}
 	return t.Row(`SELECT name FROM folders WHERE id = $1`, id).Scan(&k.Name)
 }
 

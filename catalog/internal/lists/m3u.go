@@ -47,7 +47,7 @@ func (ls Lists) Find(ctx context.Context, user, playlist int32, entries []m3u.En
 // foldersAbove returns the folder of a file, and then each folder above it, as the user finds them.
 func (t userTx) foldersAbove(f teleplay.File) (all []store.FolderRef, err error) {
 	tr, err := t.view.Tree(t.Tx, f.User)
-	for id := f.Folder; err == nil && id != 0 && tr.Folders[id] != nil; id = t.view.ParentOf(tr, id) {
+	for id := f.Folder; err == nil && id != 0 && tr.Folder(id) != nil; id = t.view.ParentOf(tr, id) {
 		all = append(all, store.FolderRef{Owner: f.User, ID: id})
 	}
 	return append(all, store.FolderRef{Owner: t.view.Person}), err

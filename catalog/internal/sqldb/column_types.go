@@ -41,6 +41,20 @@ func (s *Time) Scan(v any) error {
 	return nil
 }
 
+// Millis reads a time as ms since 1970, and NULL as 0.
+type Millis int64
+
+func (m *Millis) Scan(v any) error {
+	at := Time(time.UnixMilli(0))
+	if v != nil {
+		if err := at.Scan(v); err != nil {
+			return err
+		}
+	}
+	*m = Millis(time.Time(at).UnixMilli())
+	return nil
+}
+
 // NullID is an id in a column that may be NULL. The id 0 is stored as NULL, because a foreign key
 // accepts NULL but not 0.
 type NullID int32

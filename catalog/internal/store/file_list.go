@@ -21,6 +21,8 @@ const (
 	// maxMergedSkip is how many files may come before a requested page if the list has files of several
 	// owners. The ids of that many files of each owner are read and merged. A cursor has no such limit.
 	maxMergedSkip = 100_000
+	// maxCountedRows is up to how many files the database counts a folder, so that its page never waits for View.FileTree.
+	maxCountedRows = 500
 )
 
 // sortColumns maps each sort order of a list of files to its SQL expression. Files with equal values
@@ -161,7 +163,8 @@ func (t *Tx) files(user int32, q teleplay.FileQuery, from *cursor) (l teleplay.F
 	if r.IDs, err = t.idFilter(v, parts, q); err != nil {
 		return l, err
 	}
-	if len(parts) > 1 && r.IDs.restricted && q.Search == "" { // the ids then stand for the long lists of shared folders
+	// The ids then stand for the long lists of shared folders, and for the condition of a child.
+	if everything := q.Folder == nil || *q.Folder == 0 && q.Recursive; everything && (len(parts) > 1 || v.Child != nil) && r.IDs.restricted && q.Search == "" {
 		if r.IDs.only, err = v.seenOf(t, r.IDs.only); err != nil {
 			return l, err
 		}
@@ -170,7 +173,7 @@ func (t *Tx) files(user int32, q teleplay.FileQuery, from *cursor) (l teleplay.F
 		}
 	}
 	var s Selection
-	if len(parts) == 1 && q.Search == "" {
+	if len(parts) == 1 && q.Search == "" && !r.usesTree(parts[0]) {
 		s = t.matching(r, parts[0], false)
 		l.Total, err = t.countFiles(r, parts[0])
 	} else {
@@ -216,8 +219,8 @@ func (t *Tx) candidates(r FileRequest, parts []Part) (ids []int32, total int, er
 			found, n, err = t.search(r, p)
 		} else if n, err = t.countFiles(r, p); err != nil {
 			return nil, 0, err
-		} else if p.tops != nil && r.Sort == "created_at" && !r.Asc && r.from == nil {
-			found, err = t.newestShared(r, p)
+		} else if r.usesTree(p) {
+			found, err = t.newestFiles(r, p)
 		} else {
 			found, err = t.listIDs(r, t.matching(r, p, false))
 		}
@@ -254,52 +257,40 @@ func (t *Tx) countFiles(r FileRequest, p Part) (n int, err error) {
 		hidden, err := t.countFiles(excepted, p)
 		return n - hidden, err
 	}
-	s := t.matching(r, p, false)
-	count, args := `SELECT count(*) FROM files f `+s.Where, s.Args
-	switch {
-	case r.hasFilters():
-	case p.child != nil:
-		return t.cachedCount(p, r.roles+string(r.Kind), s)
-	case r.roles == IsPhoto:
-		return t.cachedCount(p, r.roles+string(r.Kind), s)
-	case r.roles != "": // there are far fewer companions than other files
-		all, companions := r, r
-		all.roles, companions.roles = "", hiddenRoles(r.FileQuery)
-		if n, err = t.countFiles(all, p); err != nil {
-			return 0, err
-		}
-		s = t.matching(companions, p, false)
-		if len(p.Folders) != 1 {
-			s.Index = t.DB.Dialect.IndexedBy("files_companion_roles")
-		}
-		hidden, err := t.cachedCount(p, companions.roles+string(r.Kind), s)
-		return n - hidden, err
-	case r.Kind == "" && p.Folders == nil:
-		return t.countAllFiles(p.Owner)
-	case r.Kind == "":
-		count = `SELECT coalesce(sum(files), 0) FROM shelves
-			WHERE user_id = $1 AND ` + t.DB.Dialect.InList("folder_id", "$2")
-		args = []any{p.Owner, sqldb.JSONList(p.Folders...)}
-	case p.Folders != nil:
-		return t.cachedCount(p, string(r.Kind), s)
-	default:
-		count, args = `SELECT coalesce(sum(files), 0) FROM kinds WHERE user_id = $1 AND file_type = $2 AND NOT trashed`, []any{p.Owner, string(r.Kind)}
+	if r.hasFilters() {
+		return t.countRows(t.matching(r, p, false))
 	}
-	err = t.Row(count, args...).Scan(&n)
-	return n, err
+	switch {
+	case p.child != nil || p.tops != nil:
+	case len(p.folders) == 1:
+		err = t.Row(`SELECT coalesce(max(files), 0) FROM shelves WHERE user_id = $1 AND folder_id = $2`, p.Owner, p.folders[0]).Scan(&n)
+		if err != nil || r.Kind == "" && r.roles == "" {
+			return n, err
+		}
+		if n <= maxCountedRows {
+			s := t.matching(r, p, false)
+			s.Index = t.DB.Dialect.IndexedBy("files_shelf")
+			return t.countRows(s)
+		}
+	case p.folders == nil && r.roles == "":
+		err = t.Row(`SELECT coalesce(sum(files), 0) FROM kinds WHERE user_id = $1 AND $2 IN ('', file_type) AND NOT trashed`, p.Owner, string(r.Kind)).Scan(&n)
+		return n, err
+	}
+	tr, err := r.View.FileTree(t, p.Owner)
+	if err != nil {
+		return 0, err
+	}
+	return tr.Count(p.area(), r.treeFilter()), nil
 }
 
-// cachedCount returns the number of files in a selection from a part. The name must identify the selection.
-func (t *Tx) cachedCount(p Part, name string, s Selection) (int, error) {
-	return derived(t, p, "count "+name, func() (n int, err error) {
-		err = t.Row(`SELECT count(*) FROM files f `+s.Index+s.Where, s.Args...).Scan(&n)
-		return n, err
-	})
+func (t *Tx) countRows(s Selection) (n int, err error) {
+	err = t.Row(`SELECT count(*) FROM files f `+s.Index+s.Where, s.Args...).Scan(&n)
+	return n, err
 }
 
 // countAllFiles returns how many own files a user has outside the trash.
 func (t *Tx) countAllFiles(user int32) (n int, err error) {
-	err = t.Row(`SELECT coalesce(sum(files), 0) FROM shelves WHERE user_id = $1`, user).Scan(&n)
+	err = t.Row(`SELECT coalesce(sum(files), 0) FROM kinds WHERE user_id = $1 AND NOT trashed`, user).Scan(&n)
 	return n, err
 }
 

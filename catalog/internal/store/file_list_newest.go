@@ -1,45 +1,53 @@
 package store
 
 import (
-	"cmp"
-	"fmt"
-	"slices"
 	"time"
 
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/catalog/internal/tree"
 )
 
-// newestShared returns the ids of the first r.take files of a part from sharedParts, for a request that begins
-// with the newest. It reads only the folders with the newest files, and more of them if these have too few.
-func (t *Tx) newestShared(r FileRequest, p Part) ([]int32, error) {
-	type recentFolder struct {
-		id     int32
-		newest int64 // in ms since 1970
+// usesTree reports whether newestFiles serves a request. The database would have to read all newer files that are not in
+// the part, or all files of the part.
+func (r FileRequest) usesTree(p Part) bool {
+	return (p.tops != nil || p.child != nil) && (r.Sort == "created_at" || r.Sort == "taken_at") && !r.Asc && !r.IDs.restricted
+}
+
+// treeFilter selects the kinds and roles of a request.
+func (r FileRequest) treeFilter() tree.Filter {
+	filter := tree.OfKind(r.Kind)
+	switch {
+	case r.Photos:
+		return filter & tree.Photos
+	case r.HideCompanions:
+		return filter &^ tree.Companions
+	case r.HideSubtitles:
+		return filter &^ tree.Subtitles
 	}
-	tr, d := r.View.Trees[p.Owner], t.DB.Dialect
-	folders := fromTree(tr, "newest", p.tops, func() (all []recentFolder) {
-		for _, id := range p.Folders {
-			if f := tr.Folders[id]; f.files > 0 {
-				all = append(all, recentFolder{id, f.newest.UnixMilli()})
-			}
-		}
-		slices.SortFunc(all, func(a, b recentFolder) int { return cmp.Compare(b.newest, a.newest) })
-		return all
-	})
-	for n := 2 * r.take; ; n *= 8 {
-		var first []int32
-		for _, f := range folders[:min(n, len(folders))] {
-			first = append(first, f.id)
-		}
-		s := t.matching(r, r.View.Part(p.Owner), false)
-		if n < len(folders) {
-			s = s.And(`f.created_at > $%d`, sqldb.Time(time.UnixMilli(folders[n].newest))) // no other folder has such a file
-		}
-		ids, err := List(t, ScanID, `SELECT f.id FROM (SELECT CAST(CAST(j.value AS TEXT) AS INTEGER) AS id
-			FROM `+d.JSONRows(fmt.Sprint("$", len(s.Args)+1))+`) d `+
-			d.JoinNewest(r.take, s.Where)+t.orderBy(r.FileQuery)+Limit(0, r.take), append(s.Args, sqldb.JSONList(first...))...)
-		if err != nil || len(ids) == r.take || n >= len(folders) {
+	return filter
+}
+
+// newestFiles returns the ids of the files of a part that are on the page of a request.
+func (t *Tx) newestFiles(r FileRequest, p Part) ([]int32, error) {
+	tr, err := r.View.FileTree(t, p.Owner)
+	if err != nil {
+		return nil, err
+	}
+	page := tree.Page{Filter: r.treeFilter(), ByTaken: r.Sort == "taken_at", Size: r.skip + r.take}
+	if r.from != nil {
+		page.Before = &tree.Position{Time: time.Time(r.from.Num.(sqldb.Time)).UnixMilli(), ID: r.from.ID}
+	}
+	if !r.hasFilters() {
+		ids := tree.IDs(tr.Newest(p.area(), page))
+		return ids[min(r.skip, len(ids)):], nil
+	}
+	for page.Size *= 2; page.Size <= maxIDs; page.Size *= 8 { // the database applies the other filters
+		some := r
+		some.IDs.restricted, some.IDs.only = true, tree.IDs(tr.Newest(p.area(), page))
+		ids, err := t.listIDs(some, t.matching(some, Part{Owner: p.Owner}, true))
+		if err != nil || len(ids) == r.take || len(some.IDs.only) < page.Size {
 			return ids, err
 		}
 	}
+	return t.listIDs(r, t.matching(r, p, false))
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/progress"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/catalog/internal/tree"
 )
 
 // FileRequest is a valid FileQuery with what is needed to run it.
@@ -57,17 +58,16 @@ func roleCondition(q teleplay.FileQuery) string {
 	return ""
 }
 
-// filesWhere returns the ids of the files in some parts that meet a condition about their roles.
-func (t *Tx) filesWhere(user int32, parts []Part, roles string) (all []int32, err error) {
+// filesWhere returns the ids of the files in some parts that a filter selects.
+func (t *Tx) filesWhere(v *View, parts []Part, filter tree.Filter) (all []int32, err error) {
 	for _, p := range parts {
-		ids, err := derived(t, p, roles, func() ([]int32, error) {
-			s := t.FilesIn(user, p, false).And(roles)
-			return List(t, ScanID, `SELECT f.id FROM files f `+s.Where+` ORDER BY 1`, s.Args...)
-		})
+		tr, err := v.FileTree(t, p.Owner)
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, ids...)
+		for _, f := range tr.Files(p.area(), filter) {
+			all = append(all, f.ID)
+		}
 	}
 	slices.Sort(all)
 	return all, nil
@@ -93,7 +93,7 @@ func (v *View) SearchFilter(t *Tx, parts []Part, f IDFilter) (IDFilter, error) {
 	if v.Child == nil {
 		return f, nil
 	}
-	seen, err := t.filesWhere(v.User, parts, `true`)
+	seen, err := t.filesWhere(v, parts, tree.All)
 	f.only, f.restricted = slices.DeleteFunc(seen, func(id int32) bool { return !IDFilter{f.restricted, f.only, nil}.matches(id) }), true
 	return f, err
 }
@@ -136,13 +136,13 @@ func (t *Tx) idFilter(v *View, parts []Part, q teleplay.FileQuery) (f IDFilter, 
 	switch {
 	case q.Search == "":
 	case q.Photos:
-		photos, err := t.filesWhere(v.User, parts, IsPhoto)
+		photos, err := t.filesWhere(v, parts, tree.Photos)
 		if err != nil {
 			return f, err
 		}
 		f.only, f.restricted = slices.DeleteFunc(photos, func(id int32) bool { return !IDFilter{f.restricted, f.only, nil}.matches(id) }), true
 	case q.HideCompanions:
-		companions, err := t.filesWhere(v.User, parts, isCompanion)
+		companions, err := t.filesWhere(v, parts, tree.Companions)
 		if err != nil {
 			return f, err
 		}
@@ -196,15 +196,16 @@ func (t *Tx) FilesIn(user int32, p Part, byID bool) Selection {
 		s = s.And(owner+` = $%d AND f.user_id <> $1`, p.Owner) // PostgreSQL refuses a query that does not use $1
 	}
 	if p.child != nil {
-		s.Where += ` AND ` + p.child.condition
+		s.Where += ` AND ` + p.child.conditionFor(p)
 	}
-	switch len(p.Folders) {
+	folders := p.Folders()
+	switch len(folders) {
 	case 0:
 		return s
 	case 1:
-		return s.And(`coalesce(f.folder_id, 0) = $%d`, p.Folders[0])
+		return s.And(`coalesce(f.folder_id, 0) = $%d`, folders[0])
 	}
-	return s.And(t.DB.Dialect.InList("f.folder_id", "$%d"), sqldb.JSONList(p.Folders...))
+	return s.And(t.DB.Dialect.InList("f.folder_id", "$%d"), sqldb.JSONList(folders...))
 }
 
 // matching selects the files of a part that meet all conditions of a request, except its search.

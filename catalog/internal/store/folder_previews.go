@@ -1,13 +1,12 @@
 package store
 
 import (
-	"cmp"
 	"maps"
 	"slices"
-	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/catalog/internal/tree"
 )
 
 const (
@@ -19,16 +18,10 @@ const (
 	maxPreviewsTotal = 4000
 )
 
-// previewFile has the data of a file that is needed to choose the previews of a folder.
-type previewFile struct {
-	folder, id int32
-	created    time.Time
-}
-
-// fillFolders completes rows of folders that the user sees: it sets their numbers of files, their
+// FillFolders completes rows of folders that the user sees: it sets their numbers of files, their
 // previews and what the user may do there. It hides the parents that the user does not see, and fails
 // with ErrNotFound for a folder that a child does not see.
-func (t *Tx) fillFolders(v *View, folders []teleplay.Folder) error {
+func (t *Tx) FillFolders(v *View, folders []teleplay.Folder) error {
 	byOwner := map[int32][]*teleplay.Folder{}
 	for i := range folders {
 		f := &folders[i]
@@ -44,10 +37,10 @@ func (t *Tx) fillFolders(v *View, folders []teleplay.Folder) error {
 			return err
 		}
 		for _, f := range byOwner[owner] {
-			if tr.Folders[f.ID] == nil {
+			if tr.Folder(f.ID) == nil {
 				return teleplay.Fail(teleplay.ErrNotFound, "", noFolder)
 			}
-			f.OwnerName, f.Parent, f.Files, f.Total = name, v.ParentOf(tr, f.ID), tr.Folders[f.ID].files, tr.Folders[f.ID].Total
+			f.OwnerName, f.Parent, f.Files, f.Total = name, v.ParentOf(tr, f.ID), tr.Folder(f.ID).Count, tr.Folder(f.ID).Total
 			switch p, shared := v.Shared(f.ID); {
 			case v.Child != nil:
 				f.Access = teleplay.AccessView
@@ -73,68 +66,52 @@ func (t *Tx) fillFolders(v *View, folders []teleplay.Folder) error {
 
 // addPreviews sets the previews of folders in the tree tr. Each folder gets at most each previews.
 func (t *Tx) addPreviews(v *View, tr *FolderTree, folders []*teleplay.Folder, each int) error {
-	topOf := func(f *teleplay.Folder) []int32 {
-		top := tr.Folders[f.ID].top
-		return top[:min(len(top), each)]
+	var all, want []int32
+	top, shown := make([][]int32, len(folders)), make([][]int32, len(folders))
+	for i, f := range folders {
+		top[i] = tr.Folder(f.ID).NewestFolders(each)
+		all = append(all, top[i]...)
 	}
-	var top, want []int32
-	for _, f := range folders {
-		top = append(top, topOf(f)...)
-	}
-	newest, seen := map[int32][]previewFile{}, t.FilesIn(tr.user, v.Part(tr.user), false)
-	err := t.inBatches(top, func(in string, args []any) error {
-		found, err := List(t, func(s Scanner) (p previewFile, err error) {
-			err = s.Scan(&p.folder, &p.id, (*sqldb.Time)(&p.created))
-			return p, err
-		}, `SELECT d.id, f.id, f.created_at FROM (SELECT id FROM folders WHERE user_id = $1 AND id IN `+in+`
-			UNION ALL SELECT 0) d `+t.DB.Dialect.JoinNewest(each, seen.Where), args...)
-		batch := map[int32][]previewFile{}
-		for _, p := range found {
-			batch[p.folder] = append(batch[p.folder], p)
-		}
-		maps.Copy(newest, batch) // for each batch of folders, the query also returns the newest files of the root folder; Copy keeps them only once
-		return err
-	}, tr.user)
+	newest, err := t.newestIn(v, tr, union(all), each)
 	if err != nil {
 		return err
 	}
-	shown := make([][]previewFile, len(folders))
-	for i, f := range folders {
-		for _, folder := range topOf(f) {
-			shown[i] = append(shown[i], newest[folder]...)
+	for i := range folders {
+		var found []tree.Position
+		for _, folder := range top[i] {
+			found = append(found, newest[folder]...)
 		}
-		slices.SortFunc(shown[i], func(a, b previewFile) int {
-			return cmp.Or(b.created.Compare(a.created), cmp.Compare(b.id, a.id))
-		})
-		shown[i] = shown[i][:min(len(shown[i]), each)]
-		for _, p := range shown[i] {
-			want = append(want, p.id)
-		}
+		slices.SortFunc(found, func(a, b tree.Position) int { return b.Compare(a) })
+		shown[i] = tree.IDs(found[:min(len(found), each)])
+		want = append(want, shown[i]...)
 	}
 	files, err := v.FilesByID(t, want)
 	if err != nil {
 		return err
 	}
 	for i, f := range folders {
-		for _, p := range shown[i] {
-			f.Preview = append(f.Preview, files[p.id])
+		for _, id := range shown[i] {
+			f.Preview = append(f.Preview, files[id])
 		}
 	}
 	return nil
 }
 
-// insertNewest inserts a folder into top, a list of folders sorted by their newest files, newest
-// first. It keeps only the first maxPreviews folders of the list.
-func (tr *FolderTree) insertNewest(top []int32, folder int32) []int32 {
-	if len(top) == maxPreviews && tr.Folders[folder].newest.Before(tr.Folders[top[maxPreviews-1]].newest) {
-		return top // this is the usual case among thousands of folders
+// newestIn returns the n newest files directly in each of some folders.
+func (t *Tx) newestIn(v *View, tr *FolderTree, folders []int32, n int) (map[int32][]tree.Position, error) {
+	newest, d := map[int32][]tree.Position{}, t.DB.Dialect
+	if v.Child != nil || len(folders) == 0 {
+		for _, id := range folders {
+			newest[id] = tr.Newest(v.Part(tr.Owner, id).area(), tree.Page{Filter: tree.All, Size: n})
+		}
+		return newest, nil
 	}
-	at, _ := slices.BinarySearchFunc(top, folder, func(a, b int32) int {
-		return cmp.Or(tr.Folders[b].newest.Compare(tr.Folders[a].newest), cmp.Compare(b, a))
-	})
-	if at == maxPreviews {
-		return top
-	}
-	top = slices.Insert(top, at, folder)
-	return top[:min(len(top), maxPreviews)]
+	_, err := List(t, func(s Scanner) (folder int32, err error) {
+		var p tree.Position
+		err = s.Scan(&folder, &p.ID, (*sqldb.Millis)(&p.Time))
+		newest[folder] = append(newest[folder], p)
+		return folder, err
+	}, `SELECT d.id, f.id, f.created_at FROM (SELECT CAST(CAST(j.value AS TEXT) AS INTEGER) AS id FROM `+d.JSONRows("$2")+`) d
+		`+d.JoinNewest(n, `WHERE f.user_id = $1 AND f.deleted_at IS NULL`), tr.Owner, sqldb.JSONList(folders...))
+	return newest, err
 }

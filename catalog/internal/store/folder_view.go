@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 )
 
 const (
@@ -60,25 +59,20 @@ func (t *Tx) folderView(seen *View, id int32, from cursor, q teleplay.FolderQuer
 	if err != nil {
 		return v, err
 	}
-	v.Folders = len(tr.Folders[id].children) + len(inside.shared)
+	v.Folders = len(tr.Folder(id).Children) + len(inside.shared)
 	all, err := t.foldersTo(tr, p.Top, id)
 	if err != nil {
 		return v, err
 	}
 	self, most := len(all)-1, q.PerPage
 	if q.OnlyFolders {
-		first := func(where string) string {
-			return `SELECT id FROM (SELECT id FROM folders WHERE ` + where + ` ORDER BY name_sort, id LIMIT $3) d`
-		}
-		subfolders, err := List(t, ScanFolder, SelectFolder+`WHERE id IN (`+first(inside.ofOwner)+` UNION ALL `+first(t.DB.Dialect.InList("id", "$4"))+`)
-			ORDER BY name_sort, id`, tr.user, id, most, sqldb.JSONList(inside.shared...))
+		subfolders, err := inside.read(t, folderFilter{most: most})
 		if err != nil {
 			return v, err
 		}
 		all = append(all, subfolders...)
 	} else if from.Sort == sortFolders {
-		subfolders, err := List(t, ScanFolder, SelectFolder+inside.where()+` AND (name_sort, id) > ($3, $4)
-			ORDER BY name_sort, id LIMIT $5`, tr.user, id, from.key(), from.ID, most+1)
+		subfolders, err := inside.read(t, folderFilter{`(name_sort, id) > ($%d, $%d)`, []any{from.key(), from.ID}, most + 1})
 		if err != nil {
 			return v, err
 		}
@@ -89,15 +83,15 @@ func (t *Tx) folderView(seen *View, id int32, from cursor, q teleplay.FolderQuer
 		}
 		all, most, from = append(all, subfolders...), most-len(subfolders), cursor{Sort: "name", Asc: true}
 	}
-	if err := t.fillFolders(seen, all); err != nil {
+	if err := t.FillFolders(seen, all); err != nil {
 		return v, err
 	}
 	v.Path, v.Folder, v.Subfolders = all[:self:self], all[self], all[self+1:]
 	if v.NextCursor != "" || q.OnlyFolders {
 		return v, nil
 	}
-	s := t.FilesIn(seen.User, seen.Part(tr.user, id), false).And(`(f.name_sort, f.id) > ($%d, $%d)`, from.key(), from.ID)
-	v.Files, err = listSized(t, min(most, tr.Folders[id].files)+1, FileScan(), seen.selectFile()+s.Where+`
+	s := t.FilesIn(seen.User, seen.Part(tr.Owner, id), false).And(`(f.name_sort, f.id) > ($%d, $%d)`, from.key(), from.ID)
+	v.Files, err = listSized(t, min(most, tr.Folder(id).Count)+1, FileScan(), seen.selectFile()+s.Where+`
 		ORDER BY f.name_sort, f.id`+Limit(0, most+1), s.Args...)
 	if err == nil && len(v.Files) > most {
 		v.Files = v.Files[:most]
@@ -113,9 +107,9 @@ func (t *Tx) folderView(seen *View, id int32, from cursor, q teleplay.FolderQuer
 // last; top 0 = from the top level. For the root folder it returns a single folder without a name.
 func (t *Tx) foldersTo(tr *FolderTree, top, id int32) ([]teleplay.Folder, error) {
 	if id == 0 {
-		return []teleplay.Folder{{User: tr.user}}, nil
+		return []teleplay.Folder{{User: tr.Owner}}, nil
 	}
-	path := append(tr.parentsOf(id), id)
+	path := append(tr.ParentsOf(id), id)
 	path = path[max(0, slices.Index(path, top)):]
 	all := make([]teleplay.Folder, len(path))
 	err := t.inBatches(path, func(in string, args []any) error {
@@ -124,6 +118,6 @@ func (t *Tx) foldersTo(tr *FolderTree, top, id int32) ([]teleplay.Folder, error)
 			all[slices.Index(path, f.ID)] = f
 		}
 		return err
-	}, tr.user)
+	}, tr.Owner)
 	return all, err
 }

@@ -34,7 +34,7 @@ func (d *DB) Folders(ctx context.Context, user int32, parent *int32) (folders []
 		if err != nil {
 			return err
 		}
-		return t.fillFolders(v, folders)
+		return t.FillFolders(v, folders)
 	})
 	return folders, err
 }
@@ -63,7 +63,7 @@ func (v *View) foldersIn(t *Tx, parent int32) ([]teleplay.Folder, error) {
 	if err != nil {
 		return nil, err
 	}
-	return List(t, ScanFolder, SelectFolder+inside.where()+` ORDER BY name_sort, id`, p.Owner, parent)
+	return inside.read(t, folderFilter{})
 }
 
 func (d *DB) Folder(ctx context.Context, user, id int32) (f teleplay.Folder, err error) {
@@ -82,7 +82,7 @@ func (t *Tx) Folder(user, id int32) (f teleplay.Folder, err error) {
 	p, _ := v.Shared(id)
 	one := make([]teleplay.Folder, 1)
 	if one[0], err = t.folderRow(cmp.Or(p.Owner, v.Person), id); err == nil {
-		err = t.fillFolders(v, one)
+		err = t.FillFolders(v, one)
 	}
 	if err != nil {
 		return f, err
@@ -90,7 +90,7 @@ func (t *Tx) Folder(user, id int32) (f teleplay.Folder, err error) {
 	return one[0], nil
 }
 
-// folderRow returns a folder of its owner outside the trash, without what fillFolders adds.
+// folderRow returns a folder of its owner outside the trash, without what FillFolders adds.
 func (t *Tx) folderRow(owner, id int32) (teleplay.Folder, error) {
 	f, err := ScanFolder(t.Row(SelectFolder+`WHERE user_id = $1 AND id = $2 AND deleted_at IS NULL`, owner, id))
 	return f, sqldb.MapNoRows(err, noFolder)

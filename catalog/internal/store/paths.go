@@ -87,20 +87,18 @@ func (r folderReader) Folders(q paths.Query) ([]teleplay.Folder, error) {
 	if err != nil {
 		return nil, err
 	}
-	s, order := Selection{Where: inside.where(), Args: []any{r.folder.Owner, r.folder.ID}}, ""
+	var filter folderFilter
 	switch {
 	case q.ID != 0:
-		s = s.And(`id = $%d`, q.ID)
+		filter = folderFilter{condition: `id = $%d`, values: []any{q.ID}}
 	case q.Name != "":
-		s = s.And(`name_key = $%d`, NameKey(q.Name))
-	default:
-		order = ` ORDER BY name_sort, id`
+		filter = folderFilter{condition: `name_key = $%d`, values: []any{NameKey(q.Name)}}
 	}
-	return List(r.t, func(s Scanner) (teleplay.Folder, error) {
-		f, err := ScanFolder(s)
-		f.Shared = f.User != r.view.Person
-		return f, err
-	}, SelectFolder+s.Where+order, s.Args...)
+	folders, err := inside.read(r.t, filter)
+	for i, f := range folders {
+		folders[i].Shared = f.User != r.view.Person
+	}
+	return folders, err
 }
 
 func (r folderReader) Files(q paths.Query) ([]teleplay.File, error) {

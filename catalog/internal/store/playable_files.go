@@ -10,9 +10,11 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 )
 
+const isVideoEpisode = `f.file_type = 'video' AND ` + IsEpisode
+
 // EpisodesIn returns the episodes of the series that Sequences.Series lists, by their works.
 func (t *Tx) EpisodesIn(v *View, folder *int32) (map[int32][]Playable, error) {
-	episodes, err := t.PlayableIn(v, folder, `f.file_type = 'video' AND `+IsEpisode)
+	episodes, err := t.PlayableIn(v, folder, isVideoEpisode)
 	maps.DeleteFunc(episodes, func(_ int32, files []Playable) bool { return files[0].Order == files[len(files)-1].Order })
 	return episodes, err
 }
@@ -26,7 +28,11 @@ func (t *Tx) PlayableIn(v *View, folder *int32, condition string) (map[int32][]P
 	}
 	all := map[int32][]Playable{}
 	for _, p := range parts {
-		found, err := t.PlayableFiles(v, t.FilesIn(v.User, p, false).And(condition))
+		s := t.FilesIn(v.User, p, false).And(condition)
+		if condition == isVideoEpisode {
+			s.Index = t.DB.Dialect.IndexedBy("files_folder_episodes")
+		}
+		found, err := t.PlayableFiles(v, s)
 		if err != nil {
 			return nil, err
 		}

@@ -72,14 +72,14 @@ func (t *Tx) foldersInOrder(v *View, folder int32) (all []int32, err error) {
 	if err != nil {
 		return nil, err
 	}
-	children, files := map[int32][]int32{}, map[int32]int{0: own.Folders[0].files}
+	children, files := map[int32][]int32{}, map[int32]int{0: own.Folder(0).Count}
 	for _, f := range byName {
 		tr, err := v.Tree(t, f.User)
 		if err != nil {
 			return nil, err
 		}
 		parent := v.ParentOf(tr, f.ID)
-		children[parent], files[f.ID] = append(children[parent], f.ID), tr.Folders[f.ID].files
+		children[parent], files[f.ID] = append(children[parent], f.ID), tr.Folder(f.ID).Count
 	}
 	for next := []int32{folder}; len(next) > 0; {
 		id := next[len(next)-1]

@@ -8,7 +8,7 @@ import (
 // SQLite prepares frequent queries when the catalog is opened, so that it does not parse them each time.
 var (
 	// streamQueries may run for each request for a part of a film, or for each list.
-	streamQueries = []string{selectView, SelectUserFile}
+	streamQueries = []string{selectView, SelectUserFile, selectLastChange, selectLastWorkChange}
 	// UploadQueries are the longest queries that run for each new file.
 	UploadQueries = []string{selectPostOfOther, insertFileRow, SelectUserFile, raiseRevWithProfiles}
 )

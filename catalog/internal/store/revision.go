@@ -6,6 +6,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/catalog/internal/tree"
 )
 
 // Revision returns the current revision of the user's library. Its number Rev grows with every
@@ -31,27 +32,27 @@ func (d *DB) Revision(ctx context.Context, user int32) (r teleplay.Revision, err
 
 // addNewestTimes raises the times of a revision to those of the files and folders in a part.
 func (t *Tx) addNewestTimes(r *teleplay.Revision, v *View, p Part) error {
-	listed, err := v.Folders(t, p.Owner)
+	if v.Owns(p.Owner) { // this is the first part
+		newest := func(column, table string) string {
+			return `(SELECT ` + column + ` FROM ` + table + ` WHERE user_id = $1 AND deleted_at IS NULL ORDER BY ` + column + ` DESC LIMIT 1)`
+		}
+		return t.Row(`SELECT `+newest("created_at", "files")+`, `+newest("updated_at", "files")+`, `+newest("updated_at", "folders"), p.Owner).
+			Scan((*sqldb.Time)(&r.FilesCreated), (*sqldb.Time)(&r.FilesUpdated), (*sqldb.Time)(&r.FoldersUpdated))
+	}
+	tr, err := v.FileTree(t, p.Owner)
 	if err != nil {
 		return err
 	}
-	files := t.FilesIn(p.Owner, p, false)
-	folders := Selection{Where: `WHERE f.user_id = $1 AND f.deleted_at IS NULL`, Args: files.Args}
-	if listed != nil {
-		folders = folders.And(t.DB.Dialect.InList("f.id", "$%d"), sqldb.JSONList(listed...))
-	}
-	// newest returns a query for the newest time in a column; for own files it reads a single index entry.
-	newest := func(column, table string, s Selection) string {
-		return `(SELECT ` + column + ` FROM ` + table + ` f ` + s.Where + ` ORDER BY ` + column + ` DESC LIMIT 1)`
-	}
-	var found [3]sqldb.Time
-	err = t.Row(`SELECT `+newest("created_at", "files", files)+`, `+newest("updated_at", "files", files)+`,
-		`+newest("updated_at", "folders", folders), folders.Args...).
-		Scan(&found[0], &found[1], &found[2])
-	for i, at := range []*time.Time{&r.FilesCreated, &r.FilesUpdated, &r.FoldersUpdated} {
-		if time.Time(found[i]).After(*at) {
-			*at = time.Time(found[i])
+	raise := func(at *time.Time, ms int64) {
+		if ms != tree.Never && ms > at.UnixMilli() {
+			*at = time.UnixMilli(ms).UTC()
 		}
 	}
-	return err
+	for _, id := range p.area().Tops {
+		f := tr.Folder(id)
+		raise(&r.FilesCreated, f.LastAdded)
+		raise(&r.FilesUpdated, f.LastUpdated)
+		raise(&r.FoldersUpdated, f.LastFolderUpdated)
+	}
+	return nil
 }

@@ -71,8 +71,8 @@ func (n *searchIndex) find(q FileRequest, p Part, hidden *bitset.BitSet) {
 	if q.Kind != "" {
 		n.matches.InPlaceIntersection(cmp.Or(n.ofKind[q.Kind], &bitset.BitSet{}))
 	}
-	if p.Folders != nil {
-		n.addFilesIn(n.chosen(p.Folders), n.filter.ClearAll())
+	if folders := p.Folders(); folders != nil {
+		n.addFilesIn(n.chosen(folders), n.filter.ClearAll())
 		n.matches.InPlaceIntersection(&n.filter)
 	}
 	n.found = n.matches.AppendTo(n.found)
@@ -166,7 +166,7 @@ func (d *DB) FindFolders(ctx context.Context, user int32, search string, most in
 		if err != nil {
 			return err
 		}
-		return t.fillFolders(v, folders)
+		return t.FillFolders(v, folders)
 	})
 	return folders, err
 }

@@ -9,8 +9,7 @@ import (
 // userCache holds data of one user that is too slow to read for each request: the tree of folders,
 // the search index, the works and the keeps. The user's events show whether the data is out of date.
 type userCache struct {
-	lastUsed time.Time   // when the cached data was last used; guarded by DB.mu
-	tree     *FolderTree // the tree of the user's folders; never modified, only replaced; guarded by DB.mu
+	lastUsed time.Time // when the cached data was last used; guarded by DB.mu
 	Index    searchIndex
 	ofParts  sync.Map // see Cached
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/catalog/internal/tree"
 )
 
 // View says what a user may see: all own files and folders, and the folders that others share with
@@ -16,7 +17,7 @@ import (
 // user's root folder.
 //
 // A profile sees what its person sees. A child's profile sees of that only the files that meet childCondition,
-// and the folders in View.childTree.
+// and the folders in View.FileTree.
 //
 // SeesFile is the one condition of visibility. A part has the same condition in the form for queries.
 type View struct {
@@ -27,6 +28,7 @@ type View struct {
 	shares    map[int32]place       // for each folder that is shared with the person, what its own shares allow
 	Trees     map[int32]*FolderTree // the folders of each owner who shares something with the person
 	seenTrees map[int32]*FolderTree // the results of View.Tree
+	fileTrees map[int32]*FolderTree // the results of View.FileTree
 }
 
 // FileRef has what decides who sees a file.
@@ -40,7 +42,7 @@ func (v *View) forChild() string {
 	if v.Child == nil {
 		return `false`
 	}
-	return `coalesce(` + v.Child.condition + `, false)`
+	return `CASE WHEN ` + v.Child.condition + ` THEN true ELSE false END` // outside a condition, SQLite computes both sides of AND and OR
 }
 
 // SelectRefs selects the columns that ScanFileRef reads, and then further ones. The table files has the alias f.
@@ -82,7 +84,7 @@ func (t *Tx) View(user int32) (*View, error) {
 	if person != 0 {
 		return t.profileView(person, user)
 	}
-	v := &View{user, user, nil, map[int32]bool{}, map[int32]place{}, map[int32]*FolderTree{}, map[int32]*FolderTree{}}
+	v := &View{user, user, nil, map[int32]bool{}, map[int32]place{}, map[int32]*FolderTree{}, map[int32]*FolderTree{}, map[int32]*FolderTree{}}
 	for _, s := range shares {
 		if s.Share == 0 { // the only row of a person without shares
 			break
@@ -96,7 +98,7 @@ func (t *Tx) View(user int32) (*View, error) {
 				return nil, err
 			}
 		}
-		if v.Trees[s.Owner].Folders[s.Top] != nil { // a folder in the trash keeps its shares, but members do not see it
+		if v.Trees[s.Owner].Folder(s.Top) != nil { // a folder in the trash keeps its shares, but members do not see it
 			v.shares[s.Top] = v.shares[s.Top].with(s)
 		}
 	}
@@ -148,7 +150,7 @@ func (p place) with(s place) place {
 // or is its owner.
 func (v *View) Shared(folder int32) (p place, ok bool) {
 	for _, tr := range v.Trees {
-		for id := folder; id != 0 && tr.Folders[id] != nil; id = tr.Folders[id].parent {
+		for id := folder; id != 0 && tr.Folder(id) != nil; id = tr.Folder(id).Parent {
 			if s, has := v.shares[id]; has {
 				p = p.with(s)
 			}
@@ -158,7 +160,6 @@ func (v *View) Shared(folder int32) (p place, ok bool) {
 }
 
 // SeesFile reports whether the user may see a file that is not in the trash.
-// It does not use a child's cached counts and folders, so a new rating or limit counts at once.
 func (v *View) SeesFile(f FileRef) bool {
 	if v.Child != nil && !f.ForChild {
 		return false
@@ -166,7 +167,7 @@ func (v *View) SeesFile(f FileRef) bool {
 	if f.Owner == v.Person {
 		return true
 	}
-	for tr, id := v.Trees[f.Owner], f.Folder; tr != nil && id != 0 && tr.Folders[id] != nil; id = tr.Folders[id].parent {
+	for tr, id := v.Trees[f.Owner], f.Folder; tr != nil && id != 0 && tr.Folder(id) != nil; id = tr.Folder(id).Parent {
 		if _, shared := v.shares[id]; shared {
 			return true
 		}
@@ -229,39 +230,52 @@ func (v *View) Tops() (ids []int32) {
 // indexes of the database begin with the owner.
 type Part struct {
 	Owner   int32
-	Folders []int32 // nil = all folders of the owner, with the root folder
-	tops    []int32 // the shared folders below which all of folders are; nil = the part is not from sharedParts
-	child   *child  // nil = the user sees all files in these folders
+	folders []int32 // nil = those of tops, or else all folders of the owner with the root folder
+	tops    []int32 // the part has these folders, and all below them in tree
+	tree    *FolderTree
+	child   *child // nil = the user sees all files in these folders
+	whole   bool   // the part has all that the user sees of the owner
+}
+
+// Folders returns the folders of a part; nil = all folders of the owner, with the root folder.
+func (p Part) Folders() []int32 {
+	if p.tops != nil {
+		return p.tree.Subtree(p.tops...)
+	}
+	return p.folders
+}
+
+// area returns where the part is in View.FileTree.
+func (p Part) area() tree.Area {
+	switch {
+	case p.folders != nil:
+		return tree.Area{Tops: p.folders, Flat: true}
+	case p.tops == nil, p.whole && p.child != nil:
+		return tree.Area{Tops: []int32{0}}
+	}
+	return tree.Area{Tops: p.tops}
 }
 
 // Part returns the part that consists of some folders of one owner, which the user sees.
 func (v *View) Part(owner int32, folders ...int32) Part {
-	return Part{Owner: owner, Folders: folders, child: v.Child}
+	return Part{Owner: owner, folders: folders, child: v.Child}
 }
 
 // AllParts returns everything that the user sees.
 func (v *View) AllParts() []Part { return append([]Part{v.Part(v.Person)}, v.sharedParts()...) }
 
 // sharedParts returns all folders of other users that the person sees, with one part for each owner.
-// Callers must not change their lists of folders.
 func (v *View) sharedParts() (parts []Part) {
-	byOwner := map[int32][]int32{}
-	for _, top := range v.Tops() {
-		owner := v.shares[top].Owner
-		byOwner[owner] = append(byOwner[owner], top)
-	}
-	for _, owner := range slices.Sorted(maps.Keys(byOwner)) {
-		tr, tops := v.Trees[owner], byOwner[owner]
-		p := v.Part(owner, fromTree(tr, "folders", tops, func() (all []int32) {
-			for _, top := range tops {
-				all = append(all, tr.Subtree(top)...)
-			}
-			return slices.Clip(all)
-		})...)
-		p.tops = tops
-		parts = append(parts, p)
+	for _, owner := range slices.Sorted(maps.Keys(v.Trees)) {
+		if tops := v.topsOf(owner); len(tops) > 0 {
+			parts = append(parts, Part{Owner: owner, tops: tops, tree: v.Trees[owner], child: v.Child, whole: true})
+		}
 	}
 	return parts
+}
+
+func (v *View) topsOf(owner int32) []int32 {
+	return slices.DeleteFunc(v.Tops(), func(id int32) bool { return v.shares[id].Owner != owner })
 }
 
 // parts returns the parts that consist of a folder and, if recursive is true, all folders below it.
@@ -278,7 +292,7 @@ func (t *Tx) parts(v *View, folder *int32, recursive bool) ([]Part, error) {
 	if err != nil {
 		return nil, err
 	}
-	return []Part{v.Part(p.Owner, tr.Subtree(*folder)...)}, nil
+	return []Part{{Owner: p.Owner, tops: []int32{*folder}, tree: tr, child: v.Child}}, nil
 }
 
 // Place returns how the user sees a folder; 0 is the user's root folder. It fails with ErrNotFound if
@@ -289,7 +303,7 @@ func (t *Tx) Place(v *View, folder int32) (place, error) {
 	case v.Child != nil:
 		p = place{Owner: cmp.Or(p.Owner, v.Person), Access: teleplay.AccessView}
 		tr, err := v.Tree(t, p.Owner)
-		if err == nil && tr.Folders[folder] == nil {
+		if err == nil && tr.Folder(folder) == nil {
 			err = teleplay.Fail(teleplay.ErrNotFound, "", noFolder)
 		}
 		return p, err

@@ -14,8 +14,12 @@ import (
 // child has what narrows the view of a child's profile.
 type child struct {
 	chosen    []int32 // the chosen folders that the person sees, without those inside another one
-	condition string  // see childCondition
-	key       string  // stands for condition in the caches of a FolderTree
+	maxAge    *int
+	lookups   bool                  // a provider may be asked about works
+	lookedUp  []int32               // the folders in and below which their owners allow that
+	trees     map[int32]*FolderTree // all folders of each owner
+	dialect   sqldb.Dialect
+	condition string // see childCondition
 }
 
 // errUngrouped makes DB.Read group the changed files and try again. A child sees no file before it is grouped.
@@ -39,22 +43,40 @@ func newChild(t *Tx, v *View, p teleplay.Profile) (*child, error) {
 	for _, id := range p.Folders {
 		if at, shared := v.Shared(id); shared {
 			treeOf[id] = v.Trees[at.Owner]
-		} else if own.Folders[id] != nil {
+		} else if own.Folder(id) != nil {
 			treeOf[id] = own
 		}
 	}
-	c, folders := &child{}, []int32(nil)
+	c := &child{maxAge: p.MaxAge, trees: maps.Clone(v.Trees), dialect: t.DB.Dialect}
+	c.trees[v.Person] = own
 	for _, id := range slices.Sorted(maps.Keys(treeOf)) {
-		if !slices.ContainsFunc(treeOf[id].parentsOf(id), func(above int32) bool { return treeOf[above] != nil }) {
-			c.chosen, folders = append(c.chosen, id), append(folders, treeOf[id].Subtree(id)...)
+		if !slices.ContainsFunc(treeOf[id].ParentsOf(id), func(above int32) bool { return treeOf[above] != nil }) {
+			c.chosen = append(c.chosen, id)
 		}
 	}
-	var lookedUp []int32
 	if p.MaxAge != nil {
-		lookedUp, err = t.lookupFolders(append(slices.Collect(maps.Values(v.Trees)), own))
+		err = c.readLookups(t)
 	}
-	c.condition, c.key = childCondition(t.DB.Dialect, folders, p.MaxAge, lookedUp), childCondition(t.DB.Dialect, c.chosen, p.MaxAge, nil)
+	c.condition = c.childCondition(isWithin("f.folder_id", c.chosen), isWithin)
 	return c, err
+}
+
+// conditionFor returns childCondition for the files of a part. All files of a single folder have the same folders above them.
+func (c *child) conditionFor(p Part) string {
+	if tr := c.trees[p.Owner]; tr != nil && len(p.folders) == 1 {
+		return c.childCondition(fmt.Sprint(tr.IsWithin(p.folders[0], c.chosen)), isWithin)
+	}
+	return c.condition
+}
+
+// isWithin returns an SQL condition: the folder in a column is one of tops, or below one.
+func isWithin(column string, tops []int32) string {
+	if len(tops) == 0 {
+		return `false`
+	}
+	return fmt.Sprintf(`EXISTS (WITH RECURSIVE way (folder, height) AS (SELECT %s, 1
+		UNION ALL SELECT (SELECT step.parent_id FROM folders step WHERE step.id = way.folder), way.height + 1 FROM way WHERE NOT %s AND way.height < %d)
+		SELECT 1 FROM way WHERE %[2]s)`, column, isAmong("way.folder", tops), MaxDepth)
 }
 
 // isAmong returns an SQL condition: a column has one of these ids. The ids are in its text.
@@ -63,76 +85,6 @@ func isAmong(column string, ids []int32) string {
 		return `false`
 	}
 	return column + ` IN (` + strings.Trim(sqldb.JSONList(ids...), "[]") + `)`
-}
-
-// partOf returns all that the user sees of an owner's files. ok is false if that is nothing.
-func (v *View) partOf(owner int32) (_ Part, ok bool) {
-	for _, p := range v.AllParts() {
-		if p.Owner == owner {
-			return p, true
-		}
-	}
-	return Part{}, false
-}
-
-// ChildWorks returns the set of an owner's works that a child sees. Callers must not change it.
-func (v *View) ChildWorks(t *Tx, owner int32) (map[int32]bool, error) {
-	p, ok := v.partOf(owner)
-	if !ok {
-		return nil, nil
-	}
-	return derived(t, p, "works", func() (map[int32]bool, error) {
-		s, seen := t.FilesIn(v.User, p, false), map[int32]bool{}
-		ids, err := List(t, ScanID, `SELECT DISTINCT f.work_id FROM files f `+s.Where+` AND `+IsPlayable, s.Args...)
-		for _, id := range ids {
-			seen[id] = true
-		}
-		return seen, err
-	})
-}
-
-// childTree returns the folders of an owner as a child sees them, with the numbers of the files that it sees. The
-// tree has the chosen folders directly in the root folder. Any other folder is there only if the child sees a
-// file in it or below it.
-func (v *View) childTree(t *Tx, owner int32) (*FolderTree, error) {
-	empty := &FolderTree{user: owner, Folders: map[int32]*treeFolder{0: {}}}
-	p, ok := v.partOf(owner)
-	if !ok {
-		return empty, nil
-	}
-	return derived(t, p, "tree", func() (*FolderTree, error) {
-		whole, err := t.Tree(owner)
-		if err != nil {
-			return nil, err
-		}
-		s := t.FilesIn(v.User, p, false)
-		rows, err := List(t, func(s Scanner) (r treeRow, err error) {
-			err = s.Scan(&r.id, &r.files, (*sqldb.Time)(&r.newest))
-			return r, err
-		}, `SELECT coalesce(f.folder_id, 0), count(*), max(f.created_at) FROM files f `+s.Where+` GROUP BY 1`, s.Args...)
-		if err != nil {
-			return nil, err
-		}
-		listed, tops := map[int32]bool{0: true}, append(v.Tops(), v.Child.chosen...)
-		for _, r := range rows {
-			listed[r.id] = true
-		}
-		add := func(id int32) {
-			if !listed[id] && whole.Folders[id] != nil {
-				rows, listed[id] = append(rows, treeRow{id: id}), true
-			}
-		}
-		for _, id := range v.Child.chosen {
-			add(id)
-		}
-		for i := 0; i < len(rows); i++ {
-			if !slices.Contains(tops, rows[i].id) {
-				rows[i].parent = whole.Folders[rows[i].id].parent
-				add(rows[i].parent)
-			}
-		}
-		return empty.with(whole.rev, rows), nil
-	})
 }
 
 // hideEvents leaves only the number of each event whose file or folder a child does not see. complete is false if such an
@@ -150,8 +102,13 @@ func (v *View) hideEvents(t *Tx, events []teleplay.Event) (complete bool, err er
 		return false, err
 	}
 	seen["progress"] = seen["file"]
-	if slices.ContainsFunc(events, func(e teleplay.Event) bool { return e.Kind == "folder" }) {
-		if seen["folder"], err = v.listedFolders(t); err != nil {
+	for _, e := range events {
+		if e.Kind != "folder" || e.ID == 0 {
+			continue
+		}
+		if _, err := t.Place(v, e.ID); err == nil {
+			seen["folder"] = append(seen["folder"], e.ID)
+		} else if !errors.Is(err, teleplay.ErrNotFound) {
 			return false, err
 		}
 	}
@@ -169,12 +126,18 @@ func (v *View) hideEvents(t *Tx, events []teleplay.Event) (complete bool, err er
 // With an age limit, the age of a file must be within it (works_ages.go). Outside the folders, a rating or a person must
 // also have described this very file. A file is hidden while its age may be higher than the catalog knows: before it is
 // grouped, and in the cases of view_child_unrated.go.
-func childCondition(d sqldb.Dialect, folders []int32, maxAge *int, lookedUp []int32) string {
-	inFolders := isAmong("f.folder_id", folders)
-	if maxAge == nil {
+//
+// inFolders is the condition for the chosen folders, and within does what isWithin does. fileTreeUpdate.affectedFiles must
+// know each row that the result reads.
+func (c *child) childCondition(inFolders string, within func(column string, tops []int32) string) string {
+	if c.maxAge == nil {
 		return inFolders
+	}
+	awaitsAnswer := `false`
+	if c.lookups {
+		awaitsAnswer = awaitsLookup(within("g.folder_id", c.lookedUp))
 	}
 	return fmt.Sprintf(`(f.role <> '' AND (f.age_basis <> '' AND f.min_age <= %[1]d OR coalesce(f.min_age, 0) <= %[1]d AND %[2]s)
 		AND (f.age_basis = 'person' OR NOT %[3]s AND (f.min_age IS NOT NULL OR NOT %[4]s AND NOT %[5]s AND NOT %[6]s)))`,
-		*maxAge, inFolders, awaitsNFO(d), isDiscImage, awaitsVideo, awaitsLookup(lookedUp))
+		*c.maxAge, inFolders, awaitsNFO(c.dialect), isDiscImage, awaitsVideo, awaitsAnswer)
 }

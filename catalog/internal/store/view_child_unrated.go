@@ -1,24 +1,20 @@
 package store
 
-import (
-	"slices"
+import "github.com/teleplay/teleplay/catalog/internal/sqldb"
 
-	"github.com/teleplay/teleplay/catalog/internal/sqldb"
-)
-
-// lookupFolders returns the folders of some owners whose works may be looked up at a provider.
-func (t *Tx) lookupFolders(trees []*FolderTree) (all []int32, err error) {
+// readLookups reads whether works may be looked up at a provider, and in which folders.
+func (c *child) readLookups(t *Tx) error {
 	chosen, err := List(t, func(s Scanner) (f FolderRef, err error) {
-		err = s.Scan(&f.Owner, &f.ID)
+		err = s.Scan((*sqldb.NullID)(&f.Owner), (*sqldb.NullID)(&f.ID))
 		return f, err
-	}, `SELECT user_id, folder_id FROM lookup_folders ORDER BY 2`)
+	}, `SELECT l.user_id, l.folder_id FROM lookup_settings s LEFT JOIN lookup_folders l ON true WHERE s.enabled ORDER BY 2`)
+	c.lookups = len(chosen) > 0
 	for _, f := range chosen {
-		if i := slices.IndexFunc(trees, func(tr *FolderTree) bool { return tr.user == f.Owner && tr.Folders[f.ID] != nil }); i >= 0 {
-			all = append(all, trees[i].Subtree(f.ID)...)
+		if tr := c.trees[f.Owner]; tr != nil && tr.Folder(f.ID) != nil {
+			c.lookedUp = append(c.lookedUp, f.ID)
 		}
 	}
-	slices.Sort(all)
-	return all, err
+	return err
 }
 
 // These are parts of SQL conditions for the file f.
@@ -40,11 +36,11 @@ func awaitsNFO(d sqldb.Dialect) string {
 }
 
 // awaitsLookup returns an SQL condition: package details must still ask a provider about the work of the file f. The JSON
-// of details.Memo shows what it has got. lookedUp is the result of lookupFolders.
-func awaitsLookup(lookedUp []int32) string {
-	return `(EXISTS (SELECT 1 FROM lookup_settings WHERE enabled) AND EXISTS (SELECT 1 FROM works rated LEFT JOIN work_details got ON got.work_id = rated.id
+// of details.Memo shows what it has got. mayLookUp is the condition that the folder of a file g allows that.
+func awaitsLookup(mayLookUp string) string {
+	return `EXISTS (SELECT 1 FROM works rated LEFT JOIN work_details got ON got.work_id = rated.id
 		WHERE rated.id = ` + workOfAge + ` AND rated.kind <> 'album'
 		AND (rated.details_due > 0 OR got.due_at IS NOT NULL) AND coalesce(got.memo, '') NOT LIKE '%"Answer":{%'
-		AND (EXISTS (SELECT 1 FROM files g WHERE g.work_id = rated.id AND g.deleted_at IS NULL AND ` + isAmong("g.folder_id", lookedUp) + `)
-			OR rated.is_release AND EXISTS (SELECT 1 FROM lookup_releases WHERE user_id = rated.user_id))))`
+		AND (EXISTS (SELECT 1 FROM files g WHERE g.work_id = rated.id AND g.deleted_at IS NULL AND ` + mayLookUp + `)
+			OR rated.is_release AND EXISTS (SELECT 1 FROM lookup_releases WHERE user_id = rated.user_id)))`
 }

@@ -1,8 +1,13 @@
 package store
 
 import (
+	"bytes"
+	"cmp"
 	"maps"
 	"slices"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 )
 
 // Tree returns the folders of an owner, with the numbers of their files. For a child it has only what the
@@ -12,7 +17,7 @@ func (v *View) Tree(t *Tx, owner int32) (tr *FolderTree, err error) {
 	case v.seenTrees[owner] != nil:
 		return v.seenTrees[owner], nil
 	case v.Child != nil:
-		tr, err = v.childTree(t, owner)
+		tr, err = v.FileTree(t, owner)
 	default:
 		tr, err = t.Tree(owner)
 	}
@@ -25,7 +30,7 @@ func (v *View) ParentOf(tr *FolderTree, id int32) int32 {
 	if p, _ := v.Shared(id); p.Top == id {
 		return 0
 	}
-	return tr.Folders[id].parent
+	return tr.Folder(id).Parent
 }
 
 // Folders returns the folders of an owner that the user sees, without the root folder; nil = all of them.
@@ -42,7 +47,7 @@ func (v *View) Folders(t *Tx, owner int32) ([]int32, error) {
 	}
 	for _, p := range v.sharedParts() {
 		if p.Owner == owner {
-			return p.Folders, nil
+			return p.Folders(), nil
 		}
 	}
 	return []int32{}, nil
@@ -66,7 +71,7 @@ func (v *View) sharedInRoot(t *Tx) (ids []int32, files int, err error) {
 	if v.Child == nil {
 		ids = v.Tops()
 		for _, top := range ids {
-			files += v.Trees[v.shares[top].Owner].Folders[top].Total
+			files += v.Trees[v.shares[top].Owner].Folder(top).Total
 		}
 		return ids, files, nil
 	}
@@ -75,28 +80,32 @@ func (v *View) sharedInRoot(t *Tx) (ids []int32, files int, err error) {
 		if err != nil {
 			return nil, 0, err
 		}
-		ids, files = append(ids, tr.Folders[0].children...), files+tr.Folders[0].Total
+		for _, f := range tr.Folder(0).Children {
+			ids, files = append(ids, f.ID), files+f.Total
+		}
 	}
 	return ids, files, nil
 }
 
-// isSubfolder is an SQL condition: the folder is directly in the folder $2 of the owner $1.
-const isSubfolder = `user_id = $1 AND coalesce(parent_id, 0) = $2 AND deleted_at IS NULL`
-
 // subfolders has the folders that the user finds directly in a folder.
 type subfolders struct {
-	ofOwner string  // an SQL condition with the parameters of isSubfolder, for those that have the owner of the folder
-	shared  []int32 // the others
+	FolderRef
+	seen   *FolderTree // the tree of a child; nil = the user sees all that the owner has there
+	lifted []int32     // a child's chosen folders that the owner has elsewhere
+	shared []int32     // those of other owners
 }
 
 func (v *View) subfolders(t *Tx, owner, parent int32) (s subfolders, err error) {
-	s.ofOwner = isSubfolder
+	s.FolderRef = FolderRef{owner, parent}
 	if v.Child != nil {
-		tr, err := v.Tree(t, owner)
-		if err != nil {
+		if s.seen, err = v.Tree(t, owner); err != nil {
 			return s, err
 		}
-		s.ofOwner = `(` + isSubfolder + ` OR $2 = 0) AND ` + isAmong("id", tr.Folders[parent].children)
+		for _, id := range v.Child.chosen {
+			if f := s.seen.Folder(id); f != nil && parent == 0 && f.StoredParent != 0 {
+				s.lifted = append(s.lifted, id)
+			}
+		}
 	}
 	if parent == 0 {
 		s.shared, _, err = v.sharedInRoot(t)
@@ -104,10 +113,65 @@ func (v *View) subfolders(t *Tx, owner, parent int32) (s subfolders, err error) 
 	return s, err
 }
 
-// where selects all of them.
-func (s subfolders) where() string {
-	if len(s.shared) > 0 {
-		return `WHERE (` + s.ofOwner + ` OR ` + isAmong("id", s.shared) + `)`
+// folderFilter selects among subfolders. The zero value selects all.
+type folderFilter struct {
+	condition string // for Selection.And
+	values    []any
+	most      int // 0 = no limit
+}
+
+func (q folderFilter) read(t *Tx, where string, args ...any) ([]teleplay.Folder, error) {
+	s := Selection{Where: `WHERE ` + where, Args: args}.And(cmp.Or(q.condition, `true`), q.values...)
+	if q.most > 0 {
+		return List(t, ScanFolder, SelectFolder+s.Where+` ORDER BY name_sort, id`+Limit(0, q.most), s.Args...)
 	}
-	return `WHERE ` + s.ofOwner
+	if q.condition != "" { // with an order, SQLite would prefer its index to that of the condition
+		return List(t, ScanFolder, SelectFolder+s.Where, s.Args...)
+	}
+	return List(t, ScanFolder, SelectFolder+s.Where+` ORDER BY name_sort, id`, s.Args...)
+}
+
+// addTo adds folders to a list that is sorted by name.
+func (q folderFilter) addTo(t *Tx, list []teleplay.Folder, ids []int32) ([]teleplay.Folder, error) {
+	if len(ids) == 0 {
+		return list, nil
+	}
+	more, err := q.read(t, t.DB.Dialect.InList("id", "$1"), sqldb.JSONList(ids...))
+	for _, f := range more {
+		at, _ := slices.BinarySearchFunc(list, SortKey(f.Name), func(other teleplay.Folder, key []byte) int {
+			return cmp.Or(bytes.Compare(SortKey(other.Name), key), cmp.Compare(other.ID, f.ID))
+		})
+		list = slices.Insert(list, at, f)
+	}
+	return list, err
+}
+
+// read returns the first q.most folders of the owner and the first q.most shared ones, sorted by name.
+func (s subfolders) read(t *Tx, q folderFilter) ([]teleplay.Folder, error) {
+	list, err := s.stored(t, q)
+	if err == nil {
+		list, err = q.addTo(t, list, s.lifted)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if q.most > 0 {
+		list = list[:min(len(list), q.most)]
+	}
+	return q.addTo(t, list, s.shared)
+}
+
+// stored returns those that the owner has in this folder. For a child, it may return more than q.most.
+func (s subfolders) stored(t *Tx, q folderFilter) ([]teleplay.Folder, error) {
+	for wanted := q.most; ; q.most *= 4 {
+		list, err := q.read(t, `user_id = $1 AND coalesce(parent_id, 0) = $2 AND deleted_at IS NULL`, s.Owner, s.ID)
+		if err != nil || s.seen == nil {
+			return list, err
+		}
+		atEnd := len(list) < q.most
+		list = slices.DeleteFunc(list, func(f teleplay.Folder) bool { return s.seen.Folder(f.ID) == nil || s.seen.Folder(f.ID).Parent != s.ID })
+		if atEnd || len(list) >= wanted {
+			return list, nil
+		}
+	}
 }

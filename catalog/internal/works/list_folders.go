@@ -74,7 +74,7 @@ func (r workReader) onlyWorks(folders []teleplay.Folder) (map[int32]int32, error
 			}
 			trees[f.User] = tr
 		}
-		if trees[f.User].Folders[f.ID] == nil { // it was removed after it was listed
+		if trees[f.User].Folder(f.ID) == nil { // it was removed after it was listed
 			continue
 		}
 		files += f.Total

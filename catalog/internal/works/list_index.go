@@ -176,11 +176,11 @@ func fromSeenWorks[T any](
 		}), err
 	}
 	if r.view.Child != nil {
-		seen, err := r.view.ChildWorks(r.t, owner)
+		seen, err := r.view.FileTree(r.t, owner)
 		if err != nil {
 			return result, err
 		}
-		return seenWorks(func(w *indexedWork) bool { return seen[w.id] })
+		return seenWorks(func(w *indexedWork) bool { return seen.HasWork(w.id) })
 	}
 	type entry struct {
 		tree   *store.FolderTree // nil for the user's own works
