@@ -53,7 +53,7 @@ SOAKS := soak-contract soak-race soak-long soak-e2e soak-android
 
 PLATFORMS ?= linux/amd64 linux/arm64 linux/armv7 darwin/arm64 darwin/amd64 windows/amd64
 
-BENCHES := fake cold sustained cpu trouble storm memory cluster serve evening upload policy catalog screens go processes browser android
+BENCHES := fake cold sustained cpu trouble storm memory cluster serve evening small upload policy catalog screens go processes browser android
 
 help: ## prints this list
 	@grep -hE '^[a-z0-9-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:[^#]*## /\t/' | expand -t 14

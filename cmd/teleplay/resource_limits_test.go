@@ -2,7 +2,6 @@ package main
 
 import (
 	"bufio"
-	"errors"
 	"fmt"
 	"io"
 	"net"
@@ -15,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/testkit/cgroup"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
@@ -23,29 +23,16 @@ import (
 // needs root.
 func newMemoryCgroup(t *testing.T, limit int64) string {
 	t.Helper()
-	for _, file := range []string{"/sys/fs/cgroup/memory/%s/memory.limit_in_bytes", "/sys/fs/cgroup/%s/memory.max"} {
-		file = fmt.Sprintf(file, fmt.Sprintf("teleplay-test-%d", os.Getpid()))
-		dir := filepath.Dir(file)
-		if os.Mkdir(dir, 0o755) != nil {
-			continue
-		}
-		// The test removes the cgroup at its end, after the processes in the cgroup have ended.
-		t.Cleanup(func() {
-			if err := os.Remove(dir); err != nil {
-				t.Error(err)
-			}
-		})
-		// The kernel creates the file with the memory limit only in a directory of a cgroup file
-		// system. If the file is missing, this machine has the cgroup file system elsewhere.
-		if f, err := os.OpenFile(file, os.O_WRONLY, 0); err == nil {
-			_, err = fmt.Fprint(f, limit)
-			if err = errors.Join(err, f.Close()); err == nil {
-				return dir
-			}
-		}
+	dir, err := cgroup.New(limit)
+	if err != nil {
+		needs.MissingRight(t, "making a cgroup needs root")
 	}
-	needs.MissingRight(t, "making a cgroup needs root")
-	return ""
+	t.Cleanup(func() {
+		if err := os.Remove(dir); err != nil {
+			t.Error(err)
+		}
+	})
+	return dir
 }
 
 // memoryBytes returns a value from the file /proc/PID/status of the process, such as VmRSS, in

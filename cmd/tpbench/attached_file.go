@@ -4,37 +4,48 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"slices"
 	"time"
 )
 
 // attachNewFile posts a synthetic file to a new channel of the user, attaches the channel, and waits until the library has the file.
 func (r *nodeRun) attachNewFile(ctx context.Context, size int64) (*libraryFile, error) {
 	r.seed++
-	peer, err := r.telegram.addChannel(ctx, r.telegram.fileMessage(fmt.Sprintf("%d.bin", r.seed), r.seed, size))
+	id, err := r.attachChannel(ctx, r.telegram.fileMessage(fmt.Sprintf("%d.bin", r.seed), r.seed, size))
 	if err != nil {
 		return nil, err
 	}
-	var channel struct {
-		Folder int `json:"folder_id"`
-	}
-	if err := r.call(ctx, http.MethodPost, "/api/channels", jsonObject{"channel_id": peer}, &channel); err != nil {
-		return nil, err
-	}
 	var folder struct {
-		Files []struct {
+		Files [1]struct {
 			ID int `json:"id"`
 		} `json:"files"`
 	}
-	if err := poll(ctx, 100*time.Millisecond, waitTimeout, "the node did not find the file of the attached channel in time", func() bool {
-		return r.call(ctx, http.MethodGet, fmt.Sprint("/api/files?folder_id=", channel.Folder), nil, &folder) == nil && len(folder.Files) == 1
-	}); err != nil {
-		return nil, err
-	}
-	return &libraryFile{fmt.Sprint(folder.Files[0].ID), size, fileSeed(r.seed)}, nil
+	err = r.call(ctx, http.MethodGet, fmt.Sprint("/api/files?folder_id=", id), nil, &folder)
+	return &libraryFile{fmt.Sprint(folder.Files[0].ID), size, fileSeed(r.seed)}, err
 }
 
-// addChannel creates a channel with one post, adds all bots to it, and returns its id as the Bot API writes it.
-func (t *fakeTelegram) addChannel(ctx context.Context, post jsonObject) (int64, error) {
+// attachChannel attaches a new channel with some posts, waits until the library has their files, and returns the id of their folder.
+func (n *nodeProcess) attachChannel(ctx context.Context, posts ...jsonObject) (folder int, err error) {
+	peer, err := n.telegram.addChannel(ctx, posts)
+	if err != nil {
+		return 0, err
+	}
+	var channel struct {
+		ID     int `json:"id"`
+		Folder int `json:"folder_id"`
+		Files  int `json:"files"`
+	}
+	if err := n.call(ctx, http.MethodPost, "/api/channels", jsonObject{"channel_id": peer}, &channel); err != nil {
+		return 0, err
+	}
+	err = poll(ctx, 500*time.Millisecond, 10*waitTimeout, "the node did not find the files of the attached channel in time", func() bool {
+		return n.call(ctx, http.MethodGet, fmt.Sprint("/api/channels/", channel.ID), nil, &channel) == nil && channel.Files == len(posts)
+	})
+	return channel.Folder, err
+}
+
+// addChannel creates a channel with some posts, adds all bots to it, and returns its id as the Bot API writes it.
+func (t *fakeTelegram) addChannel(ctx context.Context, posts []jsonObject) (int64, error) {
 	var channel struct {
 		ID   int64 `json:"id"`
 		Peer int64 `json:"peer_id"`
@@ -48,5 +59,10 @@ func (t *fakeTelegram) addChannel(ctx context.Context, post jsonObject) (int64, 
 			return 0, err
 		}
 	}
-	return channel.Peer, t.call(ctx, http.MethodPost, path+"/messages", jsonObject{"items": []any{post}}, nil)
+	for items := range slices.Chunk(posts, 1000) {
+		if err := t.call(ctx, http.MethodPost, path+"/messages", jsonObject{"items": items}, nil); err != nil {
+			return 0, err
+		}
+	}
+	return channel.Peer, nil
 }

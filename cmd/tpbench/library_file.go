@@ -24,6 +24,14 @@ func (t *fakeTelegram) fileMessage(name string, seed uint32, size int64) jsonObj
 	}}
 }
 
+// videoMessage does what fileMessage does, for a film.
+func (t *fakeTelegram) videoMessage(name string, seed uint32, size int64, duration time.Duration) jsonObject {
+	return jsonObject{"media": jsonObject{
+		"kind": "video", "file_name": name, "mime_type": "video/x-matroska", "duration": int(duration.Seconds()), "width": 1920, "height": 1080,
+		"source": jsonObject{"seed": seed, "size": size}, "dc": t.HomeDC,
+	}}
+}
+
 // uploadFile sends a synthetic file to the bot, as a user would, and waits until the bot has added
 // the file to the library. The link in the bot's reply contains the file's id.
 func (n *nodeProcess) uploadFile(ctx context.Context, seed uint32, size int64) (*libraryFile, error) {

@@ -6,8 +6,7 @@ import (
 	"os"
 )
 
-// nodeBenchmark has the command-line flags of storm, memory, cluster, serve, evening and upload, the benchmarks that start
-// nodes.
+// nodeBenchmark has the command-line flags of the benchmarks that start nodes.
 type nodeBenchmark struct {
 	outputFlags
 	programFlag

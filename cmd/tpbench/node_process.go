@@ -12,6 +12,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -23,6 +24,7 @@ type nodeProcess struct {
 	telegram     *fakeTelegram
 	stderr       *gcTrace
 	program      string
+	launcher     []string // a command that runs the program; nil = none
 	dataDir      string
 	nodeSettings []string
 	address      string
@@ -126,7 +128,8 @@ func freeAddress() (string, error) {
 // start starts the node's process and waits until the node is ready. If an earlier process of the
 // node was killed, the new one continues with its data directory.
 func (n *nodeProcess) start(ctx context.Context) (err error) {
-	if n.process, err = startProcess(n.stderr, n.dataDir, n.nodeSettings, n.program, "serve", "--no-limits", "--until-eof"); err != nil {
+	command := slices.Concat(n.launcher, []string{n.program, "serve", "--no-limits", "--until-eof"})
+	if n.process, err = startProcess(n.stderr, n.dataDir, n.nodeSettings, command[0], command[1:]...); err != nil {
 		return err
 	}
 	// New bots first make their auth keys, which takes long on a slow machine.

@@ -133,10 +133,7 @@ func (s *site) addVideos(ctx context.Context, size int64, duration time.Duration
 	for i, name := range names {
 		s.seed++
 		videos[i] = video{&libraryFile{size: size, seed: fileSeed(s.seed)}, duration}
-		if err := s.telegram.call(ctx, http.MethodPost, chat, jsonObject{"media": jsonObject{
-			"kind": "video", "file_name": name, "mime_type": "video/x-matroska", "duration": int(duration.Seconds()), "width": 1920, "height": 1080,
-			"source": jsonObject{"seed": s.seed, "size": size}, "dc": s.telegram.HomeDC,
-		}}, nil); err != nil {
+		if err := s.telegram.call(ctx, http.MethodPost, chat, s.telegram.videoMessage(name, s.seed, size, duration), nil); err != nil {
 			return nil, err
 		}
 	}

@@ -37,7 +37,7 @@ var allowedImports = map[string][]string{
 	"upload":        {"", "internal/ingest/receiver"},
 	"web":           {},
 	"cmd/teleplay":  {"", "internal/move/refusal", "internal/move", "internal/attach", "internal/attach/follow", "atomicfile", "backup", "bot", "cache", "catalog", "internal/config/envfile", "cmd/teleplay/setup", "freeport", "internal/config", "internal/media/ffmpeg", "internal/server", "internal/uploader", "node", "node/api", "ring", "telegram", "telegram/fake", "web", "internal/move/homecopy"},
-	"cmd/tpbench":   {"", "cache", "cache/rival", "node", "telegram", "telegram/fake"},
+	"cmd/tpbench":   {"", "cache", "cache/rival", "internal/testkit/cgroup", "node", "telegram", "telegram/fake"},
 
 	"internal/access":             {"", "internal/access/limits", "internal/sealed"},
 	"internal/attach":             {""},
@@ -118,6 +118,7 @@ var allowedImports = map[string][]string{
 	"internal/testkit/needs":     {"privilege"},
 	"internal/testkit/runtests":  {"internal/testkit/needs"},
 	"internal/testkit/wait":      {},
+	"internal/testkit/cgroup":    {},
 	"privilege":                  {},
 	"deploy":                     {},
 	"catalog/pgtest":             {"internal/testkit/needs"},
