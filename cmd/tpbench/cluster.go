@@ -27,6 +27,10 @@ func (c *clusterCommand) Run(ctx context.Context) error {
 
 // sharedFilm measures how many bytes a cluster of 3 nodes fetches from Telegram when 1, 3 or 30
 // viewers read the same uncached film at the same time. The viewers are spread over the nodes.
+//
+// With 30 viewers the CPUs are overloaded, and the nodes sometimes fetch a chunk twice on purpose. If its owner does not answer
+// for 150 ms, its successor downloads it too (node/peer/late_response.go). And if the viewers drift far apart, the small cache
+// of this benchmark has dropped it before the last one comes. So the median film and the worst film have their own limits.
 func (c *clusterConfig) sharedFilm(r *nodeRun, ctx context.Context) error {
 	const size = 50_000_000
 	// Without simulated delays, Telegram would be faster than the other nodes, and a node would ask
@@ -37,7 +41,7 @@ func (c *clusterConfig) sharedFilm(r *nodeRun, ctx context.Context) error {
 		return err
 	}
 	return c.withNodes(ctx, r, 2, 3, func(nodes []*nodeProcess) error {
-		most := 0.0
+		usual, most := 0.0, 0.0
 		for _, viewers := range []int{1, 3, r.fullOrQuick(30, 4)} {
 			var fetched sample
 			for range r.fullOrQuick(3, 1) {
@@ -55,13 +59,14 @@ func (c *clusterConfig) sharedFilm(r *nodeRun, ctx context.Context) error {
 				}
 				fetched = append(fetched, float64(n)/size)
 			}
-			most = max(most, fetched.percentile(100))
+			usual, most = max(usual, fetched.median()), max(most, fetched.percentile(100))
 			r.addMeasurement("fetched for a film", fmt.Sprintf("3 nodes, uncached, viewers: %d", viewers),
 				"all viewers start at once, and each reads all 50 MB; the fake Telegram counts the bytes that the nodes fetch, and simulates the network "+
 					profileBench.description(),
 				"× the film", fetched)
 		}
-		r.checkLimit("cluster_one_film", most)
+		r.checkLimit("cluster_one_film", usual)
+		r.checkLimit("cluster_one_film_worst", most)
 		return r.telegram.setNetwork(ctx, profileNone)
 	})
 }

@@ -70,6 +70,7 @@ var limits = map[string]figureLimit{
 	"memory_stalled":               {limit: 1, unit: "MB"},
 	"cluster_wrong_bytes":          {limit: 0, unit: "B"},
 	"cluster_one_film":             {limit: 1, unit: "× the film"},
+	"cluster_one_film_worst":       {limit: 1.05, unit: "× the film"},
 	"cluster_second_node":          {limit: 2.9, unit: ofRelay},
 	"cluster_found":                {isMinimum: true, limit: 10, unit: "percentage points more"},
 	"serve_cached":                 {limit: 1.25, unit: ofSliceCache},
