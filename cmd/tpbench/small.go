@@ -32,6 +32,10 @@ type smallRun struct {
 }
 
 func (c *smallCommand) Run(ctx context.Context) error {
+	// Many systems have /tmp in memory. The disk cache would then count as the node's memory.
+	if err := os.Setenv("TMPDIR", "/var/tmp"); err != nil {
+		return err
+	}
 	return c.runAndReport(ctx, func(ctx context.Context) (*report, error) {
 		run, err := c.newRun("small", profileBench.description())
 		if err != nil {
