@@ -167,7 +167,8 @@ func (r *nodeRun) writeLocalFile(size int64) (path string, err error) {
 		_, err = f.Write(part)
 	}
 	old := time.Now().Add(-time.Hour) // the command waits for a file that has just changed
-	return f.Name(), errors.Join(err, f.Close(), os.Chtimes(f.Name(), old, old))
+	// Without Sync, the disk would write the file during the upload, and the node's commits would wait for that.
+	return f.Name(), errors.Join(err, f.Sync(), f.Close(), os.Chtimes(f.Name(), old, old))
 }
 
 // runUpload runs "teleplay upload" for one file. It fails unless Telegram has got at least the file's bytes.
