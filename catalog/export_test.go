@@ -141,7 +141,7 @@ func LoadSearchIndex(ctx context.Context, d *DB, user int32, between func()) err
 func (d *DB) SearchEntries(user int32) []int32 { return d.parts.CacheOf(user).Index.IDs }
 
 // DropCaches makes the catalog read everything from the tables again.
-func (d *DB) DropCaches() { d.parts.DropCaches(math.MinInt64) }
+func (d *DB) DropCaches() { d.parts.DropCaches(math.MinInt64, nil) }
 
 // SetPosts gives a file other posts.
 func SetPosts(ctx context.Context, d *DB, user, file int32, segments []teleplay.Segment) error {

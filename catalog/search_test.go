@@ -156,12 +156,12 @@ func testSearchAfterChangesWhileLoading(t *testing.T, tc *testCatalog) {
 	for i := range 5 {
 		files = append(files, tc.file(t, tc.a, fmt.Sprintf("film %d.mkv", i), 0).ID)
 	}
-	for moment := range 4 {
+	for moment := range 9 {
 		transactions, word := 0, "new"+strings.Repeat("x", moment+1)+"y"
 		ok(t, catalog.LoadSearchIndex(ctx, tc.DB, tc.a, func() {
 			if transactions++; transactions == moment+1 {
 				tc.file(t, tc.a, "film.mkv", tc.folder(t, tc.a, word, 0))
-				must(tc.ChangeFile(ctx, tc.a, files[moment], teleplay.FileChange{Name: ptr("film " + word)}))(t)
+				must(tc.ChangeFile(ctx, tc.a, files[moment%5], teleplay.FileChange{Name: ptr("film " + word)}))(t)
 			}
 		}))
 		equal(t, must(tc.Files(ctx, tc.a, teleplay.FileQuery{Search: word}))(t).Total, 2)

@@ -49,6 +49,7 @@ func (l *LeaderTasks) openCatalog(ctx context.Context) (err error) {
 		return err
 	}
 	l.database = l.DB.Name()
+	l.DB.Parts().ProcessMemory = config.MemoryLimit()
 	return nil
 }
 

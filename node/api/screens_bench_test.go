@@ -57,9 +57,10 @@ func BenchmarkScreens(b *testing.B) {
 	for _, database := range []string{"sqlite", "postgres"} {
 		b.Run(database, func(b *testing.B) {
 			libraries := openLibraries(b, database)
+			results.database = database
+			compareFirstRequests(b, results, libraries[1])
 			small, large := newScreenServer(b, libraries[0]), newScreenServer(b, libraries[1])
 			defer debug.SetGCPercent(debug.SetGCPercent(-1)) // see collectGarbage
-			results.database = database
 			for _, s := range slices.Concat(webScreens, androidScreens, jellyfinScreens, davScreens) {
 				compareScreen(b, results, s, small, large)
 			}
@@ -135,17 +136,21 @@ func (rs *screenResults) compare(b *testing.B, changes []string, visit screenVis
 	b.ReportMetric(0, "ns/op")
 	for _, change := range changes {
 		for _, r := range measureCell(b, change, visit, bases) {
-			b.ReportMetric(r.took, change+"-cpu-ms")
-			b.ReportMetric(r.ratio(), change+"-"+r.unit)
-			b.ReportMetric(r.max, r.unit+"-limit")
-			key := rs.database + " " + r.unit
-			if worst, found := rs.worst[key]; !found || r.ratio() > worst.ratio() {
-				rs.worst[key] = r
-			}
-			if r.ratio() > r.max {
-				rs.missed = append(rs.missed, r)
-			}
+			rs.report(b, change, r)
 		}
+	}
+}
+
+func (rs *screenResults) report(b *testing.B, change string, r screenResult) {
+	b.ReportMetric(r.took, change+"-cpu-ms")
+	b.ReportMetric(r.ratio(), change+"-"+r.unit)
+	b.ReportMetric(r.max, r.unit+"-limit")
+	key := rs.database + " " + r.unit
+	if worst, found := rs.worst[key]; !found || r.ratio() > worst.ratio() {
+		rs.worst[key] = r
+	}
+	if r.ratio() > r.max {
+		rs.missed = append(rs.missed, r)
 	}
 }
 

@@ -127,7 +127,7 @@ func (s *screenServer) logIn(b *testing.B, person string) *screenClient {
 	if person == "child" {
 		user, profile, films = s.Users["adult"], `,"profile_id":`+itoa(user), films*2/5
 	}
-	key := base64.RawURLEncoding.EncodeToString(fmt.Appendf(nil, "%32s", person))
+	key := base64.RawURLEncoding.EncodeToString(fmt.Appendf(nil, "%32s", person+strings.TrimPrefix(s.address, "http://127.0.0.1")))
 	sum := sha256.Sum256([]byte(key))
 	noError(b, s.db.AddKey(b.Context(), sum[:], user, time.Now().Add(time.Minute)))
 	c.token = decodeAnswer[login](b, c.send(b, "POST", "/api/auth/web-link", `{"key":"`+key+`"}`)).AccessToken

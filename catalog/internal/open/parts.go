@@ -1,9 +1,10 @@
-// Package open opens the catalog, connects its parts, and deletes what has expired in any of them.
+// Package open opens the catalog, connects its parts, preloads their indexes, and deletes what has expired in any of them.
 package open
 
 import (
 	"context"
 	"slices"
+	"sync/atomic"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/backups"
@@ -57,6 +58,10 @@ type Parts struct {
 	Unopened           tasks.Unopened
 	WorkDetails        works.Details
 	WorkLists          works.Lists
+
+	// ProcessMemory is how many bytes this process may use; 0 = 1 GiB. It limits preloading, and must be set before Run.
+	ProcessMemory int64
+	preloaded     atomic.Pointer[map[int32]bool] // the users whose cached data stays
 }
 
 func partsOf(db *store.DB) *Parts {

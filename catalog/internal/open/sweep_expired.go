@@ -17,15 +17,15 @@ import (
 // sweepEvery is how often Run deletes what has expired.
 const sweepEvery = time.Minute
 
-// Run deletes what has expired once a minute: login codes, login links, public links, and files and
-// folders in the trash. It also drops cached data of inactive users, and calls Keeps.RecordEpisodes. After
-// each change it groups the changed files into works. Run returns nil when ctx ends or when this process is no longer the leader.
+// Run calls Sweep once a minute, groups changed files into works, and preloads indexes. It returns nil when ctx ends or
+// when this process is no longer the leader.
 func (p *Parts) Run(ctx context.Context) error {
-	var grouping sync.WaitGroup
-	defer grouping.Wait()
+	var running sync.WaitGroup
+	defer running.Wait()
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	grouping.Go(func() { p.RunGrouping(ctx) })
+	running.Go(func() { p.RunGrouping(ctx) })
+	running.Go(func() { p.runPreloading(ctx) })
 	tick := time.NewTicker(sweepEvery)
 	defer tick.Stop()
 	for {
@@ -35,17 +35,23 @@ func (p *Parts) Run(ctx context.Context) error {
 		case <-p.Lost():
 			return nil
 		case <-tick.C:
-			p.DropCaches(userCacheIdle)
-			if err := p.Keeps.RecordEpisodes(ctx); err != nil && ctx.Err() == nil {
-				p.Log.Warn("recording new episodes of kept series failed, retrying in a minute", "err", err)
-			}
-			if err := p.SweepCodes(ctx); err != nil && ctx.Err() == nil {
-				p.Log.Warn("deleting expired login codes and links failed, retrying in a minute", "err", err)
-			}
-			if err := p.SweepTrash(ctx); err != nil && ctx.Err() == nil {
-				p.Log.Warn("deleting expired files from the trash failed, retrying in a minute", "err", err)
-			}
+			p.Sweep(ctx)
 		}
+	}
+}
+
+// Sweep deletes what has expired: login codes, login links, public links, and files and folders in the trash.
+// It also drops cached data of inactive users, and calls Keeps.RecordEpisodes. It logs its errors.
+func (p *Parts) Sweep(ctx context.Context) {
+	p.dropIdleCaches()
+	if err := p.Keeps.RecordEpisodes(ctx); err != nil && ctx.Err() == nil {
+		p.Log.Warn("recording new episodes of kept series failed, retrying in a minute", "err", err)
+	}
+	if err := p.SweepCodes(ctx); err != nil && ctx.Err() == nil {
+		p.Log.Warn("deleting expired login codes and links failed, retrying in a minute", "err", err)
+	}
+	if err := p.SweepTrash(ctx); err != nil && ctx.Err() == nil {
+		p.Log.Warn("deleting expired files from the trash failed, retrying in a minute", "err", err)
 	}
 }
 
@@ -139,6 +145,3 @@ func (p *Parts) purgeExpired(ctx context.Context, before time.Time) error {
 	}
 	return err
 }
-
-// userCacheIdle is how long the cached data of a user is kept after its last use.
-const userCacheIdle = 10 * time.Minute

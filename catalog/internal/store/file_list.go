@@ -157,10 +157,8 @@ func (t *Tx) files(user int32, q teleplay.FileQuery, from *cursor) (l teleplay.F
 	if r.unwatched = q.Watched != nil && !*q.Watched && q.Search == ""; r.unwatched {
 		q.Watched = nil // only a search needs the ids of all finished files
 	}
-	if q.Search == "" { // for a search, IDFilter has the roles
-		r.roles = roleCondition(q)
-	}
-	if r.IDs, err = t.idFilter(v, parts, q); err != nil {
+	r.roles = roleCondition(q)
+	if r.IDs, err = t.idFilter(v, q); err != nil {
 		return l, err
 	}
 	// The ids then stand for the long lists of shared folders, and for the condition of a child.
@@ -285,12 +283,6 @@ func (t *Tx) countFiles(r FileRequest, p Part) (n int, err error) {
 
 func (t *Tx) countRows(s Selection) (n int, err error) {
 	err = t.Row(`SELECT count(*) FROM files f `+s.Index+s.Where, s.Args...).Scan(&n)
-	return n, err
-}
-
-// countAllFiles returns how many own files a user has outside the trash.
-func (t *Tx) countAllFiles(user int32) (n int, err error) {
-	err = t.Row(`SELECT coalesce(sum(files), 0) FROM kinds WHERE user_id = $1 AND NOT trashed`, user).Scan(&n)
 	return n, err
 }
 

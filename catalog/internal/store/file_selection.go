@@ -7,7 +7,6 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/progress"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
-	"github.com/teleplay/teleplay/catalog/internal/tree"
 )
 
 // FileRequest is a valid FileQuery with what is needed to run it.
@@ -16,7 +15,6 @@ type FileRequest struct {
 	View       *View
 	IDs        IDFilter
 	roles      string  // see roleCondition
-	Named      []int32 // for a search in one part, the result of View.Folders: only the names of these folders count
 	unwatched  bool    // true = the database leaves out the files that the user has watched to the end
 	Forgiving  bool    // true = each search word may have one wrong letter
 	from       *cursor // the page begins after this file; nil = skip says where it begins
@@ -58,21 +56,6 @@ func roleCondition(q teleplay.FileQuery) string {
 	return ""
 }
 
-// filesWhere returns the ids of the files in some parts that a filter selects.
-func (t *Tx) filesWhere(v *View, parts []Part, filter tree.Filter) (all []int32, err error) {
-	for _, p := range parts {
-		tr, err := v.FileTree(t, p.Owner)
-		if err != nil {
-			return nil, err
-		}
-		for _, f := range tr.Files(p.area(), filter) {
-			all = append(all, f.ID)
-		}
-	}
-	slices.Sort(all)
-	return all, nil
-}
-
 // IDFilter has the filters of a FileQuery that do not depend on the row of the file alone. They are read
 // first, as ids, so that the database and the search index can use the same filter. Both lists are in
 // ascending order.
@@ -88,17 +71,7 @@ func (f IDFilter) matches(id int32) bool {
 	return (listed || !f.restricted) && !excepted
 }
 
-// SearchFilter returns f without the files that a child does not see. The search index does not know them.
-func (v *View) SearchFilter(t *Tx, parts []Part, f IDFilter) (IDFilter, error) {
-	if v.Child == nil {
-		return f, nil
-	}
-	seen, err := t.filesWhere(v, parts, tree.All)
-	f.only, f.restricted = slices.DeleteFunc(seen, func(id int32) bool { return !IDFilter{f.restricted, f.only, nil}.matches(id) }), true
-	return f, err
-}
-
-func (t *Tx) idFilter(v *View, parts []Part, q teleplay.FileQuery) (f IDFilter, err error) {
+func (t *Tx) idFilter(v *View, q teleplay.FileQuery) (f IDFilter, err error) {
 	if q.Posts != nil {
 		if f.only, err = t.MatchingPosts(v, q.Posts); err != nil {
 			return f, err
@@ -131,26 +104,6 @@ func (t *Tx) idFilter(v *View, parts []Part, q teleplay.FileQuery) (f IDFilter, 
 			f.only, f.restricted = slices.DeleteFunc(marked, func(id int32) bool { return !IDFilter{f.restricted, f.only, nil}.matches(id) }), true
 		default:
 			f.except = append(f.except, marked...)
-		}
-	}
-	switch {
-	case q.Search == "":
-	case q.Photos:
-		photos, err := t.filesWhere(v, parts, tree.Photos)
-		if err != nil {
-			return f, err
-		}
-		f.only, f.restricted = slices.DeleteFunc(photos, func(id int32) bool { return !IDFilter{f.restricted, f.only, nil}.matches(id) }), true
-	case q.HideCompanions:
-		companions, err := t.filesWhere(v, parts, tree.Companions)
-		if err != nil {
-			return f, err
-		}
-		f.except = append(f.except, companions...)
-	}
-	if q.Search != "" { // queries have the condition of a child in their parts
-		if f, err = v.SearchFilter(t, parts, f); err != nil {
-			return f, err
 		}
 	}
 	if q.HideEpisodes {

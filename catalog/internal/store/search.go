@@ -1,132 +1,131 @@
 package store
 
 import (
-	"cmp"
 	"context"
 	"slices"
-	"strings"
 
-	"github.com/bits-and-blooms/bitset"
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/fulltext"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/catalog/internal/tree"
 )
 
-// search finds the files of a part that meet the conditions of a request, and for which each search word
-// is in the name, the tags or the titles of the file, or in the name of a folder above it that the user
-// sees. It returns the ids of those on the page of the request, and the number of all. It uses the search
-// index of the owner.
-func (t *Tx) search(r FileRequest, p Part) (ids []int32, total int, err error) {
-	if r.Named, err = r.View.Folders(t, p.Owner); err != nil {
-		return nil, 0, err
-	}
-	n, rev, err := t.LockSearchIndex(p.Owner)
-	if err != nil {
-		return nil, 0, err
-	}
-	hidden := &bitset.BitSet{}
-	if r.HideSubtitles {
-		if hidden, err = n.subtitleEntries(t, p.Owner, rev); err != nil {
-			n.Mu.Unlock()
-			return nil, 0, err
+// searcher is the locked search index of an owner, with what the user sees of it.
+type searcher struct {
+	*searchIndex
+	part    Part
+	shared  folderSet   // nil = the user's person is the owner
+	child   *FolderTree // nil = the user is no child
+	isNewer bool        // the index has changes that the transaction does not see
+}
+
+// withSearcher runs f, which must not use the database. The transaction must be one of ReadWithIndex.
+func (t *Tx) withSearcher(v *View, p Part, f func(searcher)) (err error) {
+	s := searcher{part: p}
+	if v.Child != nil {
+		if s.child, err = v.FileTree(t, p.Owner); err != nil {
+			return err
 		}
 	}
-	n.find(r, p, hidden)
-	// The search index can choose the files of a page only if it has no changes that are newer than
-	// the transaction. It knows only when the owner has watched a file.
-	if n.changed <= rev && (r.Sort != "watched_at" || p.Owner == r.View.User) {
-		defer n.Mu.Unlock()
-		return n.page(r), len(n.found), nil
+	if s.searchIndex, s.isNewer, err = t.lockSearchIndex(p.Owner); err != nil {
+		return err
 	}
-	for _, at := range n.found {
-		ids = append(ids, n.IDs[at])
+	defer s.mu.Unlock()
+	if p.Owner != v.Person {
+		s.shared = s.folders.withAllBelow(s.folders.setOf(v.topsOf(p.Owner)))
 	}
-	n.Mu.Unlock()
-	total = len(ids)
-	ids, err = t.listIDs(r, t.matching(r, p, true).And(t.DB.Dialect.InList("f.id", "$%d"), sqldb.JSONList(ids...)))
+	f(s)
+	return nil
+}
+
+// search returns the ids of the files of a part that are on the page of a request with a search, and the number of all.
+func (t *Tx) search(r FileRequest, p Part) (ids []int32, total int, err error) {
+	var isPage bool
+	err = t.withSearcher(r.View, p, func(s searcher) {
+		found := s.find(r)
+		// The search index knows only when the owner has watched a file.
+		total, isPage = len(found), !s.isNewer && (r.Sort != "watched_at" || p.Owner == r.View.User)
+		if isPage {
+			ids = s.page(found, r)
+		} else {
+			ids = s.appendIDs(nil, found)
+		}
+	})
+	if err == nil && !isPage {
+		ids, err = t.listIDs(r, t.matching(r, p, true).And(t.DB.Dialect.InList("f.id", "$%d"), sqldb.JSONList(ids...)))
+	}
 	return ids, total, err
 }
 
-// find sets n.found to the files that search counts, without the entries in hidden. Without words it finds nothing.
-func (n *searchIndex) find(q FileRequest, p Part, hidden *bitset.BitSet) {
-	n.found = n.found[:0]
-	words := fulltext.Words(q.Search)
+// find returns the entries of the files that meet the conditions of a request, and for which each search word is in the name,
+// the tags or the titles of the file, or in the name of a folder above it that the user sees. Without words it finds
+// nothing. The next search overwrites the result.
+func (s searcher) find(r FileRequest) []uint {
+	words := fulltext.Words(r.Search)
 	if len(words) == 0 {
-		return
+		return nil
 	}
-	var visible []uint64
-	if !q.View.Owns(p.Owner) {
-		visible = n.chosen(q.Named)
-	}
-	n.matches.ClearAll().InPlaceUnion(&n.current)
-	n.matches.InPlaceDifference(hidden)
+	s.matches.ClearAll().InPlaceUnion(&s.current)
 	for _, word := range words {
-		n.words.Find(word, q.Forgiving, n.filter.ClearAll())
-		n.findInFolders(fulltext.Matcher(word, q.Forgiving), visible, &n.filter)
-		n.matches.InPlaceIntersection(&n.filter)
-		if n.matches.None() {
-			return
+		s.words.Find(word, r.Forgiving, s.withWord.ClearAll())
+		if named := s.foldersNamed(word, r.Forgiving); named != nil {
+			s.withWord.InPlaceUnion(s.folders.withAllBelow(named).filesOf(s.inFolder))
+		}
+		s.matches.InPlaceIntersection(&s.withWord)
+		if s.matches.None() {
+			return nil
 		}
 	}
-	if q.Kind != "" {
-		n.matches.InPlaceIntersection(cmp.Or(n.ofKind[q.Kind], &bitset.BitSet{}))
+	within := s.shared
+	if !s.part.whole {
+		if folders := s.part.Folders(); folders != nil {
+			within = s.folders.setOf(folders)
+		}
 	}
-	if folders := p.Folders(); folders != nil {
-		n.addFilesIn(n.chosen(folders), n.filter.ClearAll())
-		n.matches.InPlaceIntersection(&n.filter)
-	}
-	n.found = n.matches.AppendTo(n.found)
-	if q.hasFilters() {
-		n.found = slices.DeleteFunc(n.found, func(at uint) bool {
-			size := int64(n.sizes[at])
-			return size < q.MinSize || q.MaxSize != nil && size > *q.MaxSize || !q.IDs.matches(n.IDs[at])
-		})
-	}
+	classes, hasFilters := r.treeFilter(), r.hasFilters()
+	s.found = slices.DeleteFunc(s.matches.AppendTo(s.found[:0]), func(at uint) bool {
+		if !(tree.File{Class: s.classes[at]}).In(classes) || !within.has(s.inFolder[at]) || s.child != nil && !s.child.HasFile(s.IDs[at]) {
+			return true
+		}
+		return hasFilters && !r.accepts(s.IDs[at], int64(s.sizes[at]))
+	})
+	return s.found
 }
 
-// chosen returns, for each entry of n.folders, 1 if it is one of these folders and otherwise 0.
-func (n *searchIndex) chosen(folders []int32) []uint64 {
-	chosen := make([]uint64, len(n.folders))
-	for _, id := range folders {
-		if at, known := n.folderAt[id]; known {
-			chosen[at] = 1
-		}
-	}
-	return chosen
+func (r *FileRequest) accepts(id int32, size int64) bool {
+	return size >= r.MinSize && (r.MaxSize == nil || size <= *r.MaxSize) && r.IDs.matches(id)
 }
 
-// findInFolders adds to files those for which the name of their folder, or of a folder above it,
-// matches. If visible is not nil, only the names of the folders that have 1 there count.
-func (n *searchIndex) findInFolders(matches func(text string) bool, visible []uint64, files *bitset.BitSet) {
-	has := make([]uint64, len(n.folders))
-	for i, folder := range n.folders {
-		if (visible == nil || visible[i] == 1) && matches(folder.text) {
-			has[i] = 1
+// foldersNamed returns the folders that the user sees and whose own names have a search word, or nil if there is none.
+func (s searcher) foldersNamed(word string, forgiving bool) (named folderSet) {
+	for _, at := range s.folders.find(word, forgiving) {
+		if !s.shared.has(at) || s.child != nil && s.child.Folder(s.folders.ids[at]) == nil {
+			continue
 		}
-	}
-	if !slices.Contains(has, 1) {
-		return
-	}
-	for i := range n.folders {
-		for at, depth := n.folders[i].parent, 0; has[i] == 0 && at != 0 && depth < MaxDepth; at, depth = n.folders[at].parent, depth+1 {
-			has[i] = has[at]
+		if named == nil {
+			named = s.folders.setOf(nil)
 		}
+		named[at] = 1
 	}
-	n.addFilesIn(has, files)
+	return named
 }
 
-// addFilesIn adds the files that are directly in some folders to a set. chosen has 1 for each of these
-// folders, and 0 for the others. Computing 64 bits at a time is several times faster than setting each.
-func (n *searchIndex) addFilesIn(chosen []uint64, files *bitset.BitSet) {
-	n.bits = n.bits[:0]
-	for folders := range slices.Chunk(n.inFolder, 64) {
-		var bits uint64
-		for i, folder := range folders {
-			bits |= chosen[folder] << (i & 63)
-		}
-		n.bits = append(n.bits, bits)
+func (n *searchIndex) appendIDs(ids []int32, entries []uint) []int32 {
+	ids = slices.Grow(ids, len(entries))
+	for _, at := range entries {
+		ids = append(ids, n.IDs[at])
 	}
-	files.InPlaceUnion(bitset.From(n.bits))
+	return ids
+}
+
+// searchAllParts calls f for each owner of whom the user sees something.
+func (t *Tx) searchAllParts(v *View, f func(searcher)) error {
+	for _, p := range v.AllParts() {
+		if err := t.withSearcher(v, p, f); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // FindFolders returns the folders that the user sees and whose names contain all words of a search text,
@@ -134,31 +133,24 @@ func (n *searchIndex) addFilesIn(chosen []uint64, files *bitset.BitSet) {
 func (d *DB) FindFolders(ctx context.Context, user int32, search string, most int) (folders []teleplay.Folder, err error) {
 	err = d.ReadWithIndex(ctx, "find folders", user, func(t *Tx) error {
 		v, err := t.View(user)
-		if err != nil {
+		words, matches := fulltext.Words(search), fulltext.Matcher(search, false)
+		if err != nil || len(words) == 0 {
 			return err
 		}
 		var own, shared []int32
-		for _, p := range v.AllParts() {
-			seen, err := v.Folders(t, p.Owner)
-			if err != nil {
-				return err
-			}
-			n, _, err := t.LockSearchIndex(p.Owner)
-			if err != nil {
-				return err
-			}
-			ids := n.findFolders(fulltext.Words(search))
-			n.Mu.Unlock()
-			if seen == nil {
-				own = ids
-			} else {
-				slices.Sort(ids)
-				notFound := func(id int32) bool {
-					_, found := slices.BinarySearch(ids, id)
-					return !found
+		if err := t.searchAllParts(v, func(s searcher) {
+			for at, named := range s.foldersNamed(words[0], false) {
+				if named == 0 || !matches(s.folders.texts[s.folders.names[at]]) {
+					continue
 				}
-				shared = append(shared, slices.DeleteFunc(slices.Clone(seen), notFound)...)
+				if id := s.folders.ids[at]; s.shared == nil {
+					own = append(own, id)
+				} else if _, seen := v.Shared(id); seen { // the index also has folders that are gone
+					shared = append(shared, id)
+				}
 			}
+		}); err != nil {
+			return err
 		}
 		folders, err = List(t, ScanFolder, SelectFolder+`WHERE deleted_at IS NULL
 			AND `+d.Dialect.InList("id", "$2")+` AND (user_id = $1 OR `+d.Dialect.InList("id", "$3")+`)
@@ -171,28 +163,29 @@ func (d *DB) FindFolders(ctx context.Context, user int32, search string, most in
 	return folders, err
 }
 
-// findFolders returns the ids of the folders whose own names contain all words. Without words it finds
-// nothing.
-func (n *searchIndex) findFolders(words []string) (ids []int32) {
-	for id, at := range n.folderAt {
-		if len(words) > 0 && !slices.ContainsFunc(words, func(word string) bool { return !strings.Contains(n.folders[at].text, word) }) {
-			ids = append(ids, id)
-		}
-	}
-	return ids
+// SearchAll returns the ids of all files of a kind ("" = of all kinds) that the user finds, in any order.
+func (t *Tx) SearchAll(v *View, search string, kind teleplay.FileKind, forgiving bool) (ids []int32, err error) {
+	r := FileRequest{FileQuery: teleplay.FileQuery{Search: search, Kind: kind}, Forgiving: forgiving}
+	err = t.searchAllParts(v, func(s searcher) { ids = s.appendIDs(ids, s.find(r)) })
+	return ids, err
 }
 
-// maxSearchedContents is how many songs and episodes of one owner a search for works reads. If more files match,
-// it reads the newest ones.
+// maxSearchedContents is how many songs, and how many episodes, of one owner a search for works reads.
 const maxSearchedContents = 1000
 
-// NewestMedia returns the ids of the newest audio and video files that a search finds.
-func (n *searchIndex) NewestMedia(r FileRequest, p Part) (ids []int32) {
-	for _, r.Kind = range []teleplay.FileKind{teleplay.Audio, teleplay.Video} {
-		n.find(r, p, &bitset.BitSet{})
-		for _, at := range n.found[max(0, len(n.found)-maxSearchedContents):] {
-			ids = append(ids, n.IDs[at])
+// SearchContents returns the ids of the newest songs and episodes that the user finds.
+func (t *Tx) SearchContents(v *View, search string, forgiving bool) (ids []int32, err error) {
+	r := FileRequest{FileQuery: teleplay.FileQuery{Search: search, Sort: "created_at", HideCompanions: true}, Forgiving: forgiving, take: maxSearchedContents}
+	err = t.searchAllParts(v, func(s searcher) {
+		var songs, episodes []uint
+		for _, at := range s.find(r) {
+			if s.songs.Test(at) {
+				songs = append(songs, at)
+			} else if s.episodes.Test(at) {
+				episodes = append(episodes, at)
+			}
 		}
-	}
-	return ids
+		ids = slices.Concat(ids, s.page(songs, r), s.page(episodes, r))
+	})
+	return ids, err
 }

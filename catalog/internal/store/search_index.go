@@ -5,15 +5,16 @@ import (
 	"errors"
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"github.com/bits-and-blooms/bitset"
-	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/fulltext"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/catalog/internal/tree"
 )
 
 const (
-	// namesPerQuery is how many file names one query reads into the search index at most, so that
+	// namesPerQuery is how many names one query reads into the search index at most, so that
 	// the query ends within the time limit of the database.
 	namesPerQuery = 10_000
 	// spareEntries is how many outdated entries the search index may have, in addition to half of all
@@ -23,71 +24,87 @@ const (
 	maxIndexLoads = 3
 )
 
-// searchIndex is the search index of one user. It has the words of the names and tags of the user's files
-// outside the trash, in the form that fulltext.Text returns, and the values by which files are filtered
-// and sorted. It stays in memory while the user is active, and takes a few hundred bytes a file. Indexes of
-// the database cannot find a part of a word, and counting or sorting many search results would take
-// too long there.
+// searchIndex is the search index of one owner. It has the words of the names and tags of the owner's files outside the trash,
+// and the values by which files are filtered and sorted. Indexes of the database cannot find a part of a word, and
+// counting or sorting many search results would take too long there.
 //
-// Before each search the index is updated from the user's events, so it includes all changes that
-// the transaction can see.
+// Before each search it reads the files and folders that have changed, so it includes all that the transaction sees.
 type searchIndex struct {
-	Mu      sync.Mutex
-	rev     int64          // number of the newest event that the search index includes
-	changed int64          // the files and folders in the search index are the same since the event with this number
-	words   fulltext.Index // the words in the names of the files
+	mu     sync.Mutex
+	loaded atomic.Bool // a transaction waits for mu only if this is true, because loading may outlast it
+	searchData
+}
+
+type searchData struct {
+	version searchVersion // the newest that the index includes
+	changed searchVersion // the files and folders are the same since this one
+	words   fulltext.Index
+	folders searchFolders
 
 	// Each of these slices has one entry for each file. Everywhere else in the search index, a file is
-	// given as the index of its entry. When a file changes, it gets a new entry.
-	IDs       []int32   // the entries that load has read come first, oldest first
+	// given as the index of its entry. When the words of a file change, it gets a new entry.
+	IDs       []int32
 	created   []float64 // when the file was added, in ms since 1970
-	watched   []float64 // when the user last watched the file, in ms since 1970; 0 = never
-	inFolder  []int32   // the index of the file's folder in folders
+	watched   []float64 // when the owner last watched the file, in ms since 1970; 0 = never
+	inFolder  []int32   // the entry of the file's folder
+	classes   []tree.Class
 	sizes     []float64
 	durations []float64
 	nameRanks []float64 // see searchIndex.nameRank
 	names     []string  // the file's sort key
-	hashes    []uint64  // see nameRow.hash
+	hashes    []uint64  // of its words
 
-	current  bitset.BitSet                        // the newest entry of each file outside the trash
-	ofKind   map[teleplay.FileKind]*bitset.BitSet // the entries of each kind of files
-	byName   []int32                              // the entries that load has read, sorted by name
-	folders  []searchFolder                       // the user's folders, also some that were deleted since; the first one is the root folder
-	folderAt map[int32]int32                      // for the id of each folder, its index in folders
-
-	// subtitles has the entries of the subtitle files that belong to a video. It is nil until a search needs
-	// it, and again after an entry was added or became outdated.
-	subtitles    *bitset.BitSet
-	subtitlesRev int64 // the revision of the owner's works for which subtitles was read
+	ascending       int            // the ids of so many first entries ascend
+	later           map[int32]uint // by id, the newest entry of each file that has one after these
+	current         bitset.BitSet  // the newest entry of each file outside the trash
+	songs, episodes bitset.BitSet
+	byName          []int32 // the entries that Load has read, sorted by name
 
 	// These are kept from one search to the next only to reuse their memory.
-	filter  bitset.BitSet // the files that meet one condition of the search
-	matches bitset.BitSet // the files that meet all conditions
-	found   []uint        // matches as a list
-	bits    []uint64      // see addFilesIn
+	withWord, matches bitset.BitSet
+	found             []uint
 }
 
-// searchFolder is a folder in the search index. A file is also found by the names of its folders.
-type searchFolder struct {
-	parent int32  // index of the parent folder in searchIndex.folders
-	text   string // the indexed text of the folder's name
+// searchVersion has the numbers of an owner's newest event and newest change. Only events tell of titles and playback positions.
+type searchVersion struct{ rev, change int64 }
+
+func (v searchVersion) isAfter(o searchVersion) bool { return v.rev > o.rev || v.change > o.change }
+
+func (t *Tx) searchVersion(owner int32) (v searchVersion, err error) {
+	err = t.Row(`SELECT rev, (`+selectLastChange+`) FROM users WHERE id = $1`, owner).Scan(&v.rev, &v.change)
+	return v, sqldb.MapNoRows(err, "There is no such user.")
 }
 
-// outdatedIndex is the error which means that the search index of a user must read all file names again.
-type outdatedIndex struct{ user int32 }
+// outdatedIndex is the error which means that the search index of an owner must read all names again.
+type outdatedIndex struct{ owner int32 }
 
 func (outdatedIndex) Error() string { return "the search index is outdated" }
 
-// ReadWithIndex runs f as read does. f may call LockSearchIndex, for this user and for others. A search
+// ReadWithIndex runs f as Read does. f may search the files of this user and of others. A search
 // index is loaded before the transaction, because a million names take longer than one transaction may.
 // Loading continues if ctx ends, so that the next search finds the index.
 func (d *DB) ReadWithIndex(ctx context.Context, what string, user int32, f func(*Tx) error) error {
 	if d.outerTx(ctx) != nil {
 		return d.Read(ctx, what, f)
 	}
-	for loads := map[int32]int{}; loads[user] < maxIndexLoads; {
-		loads[user]++
-		if err := d.CacheOf(user).Index.loadIfMissing(user, func(f func(*Tx) error) error { return d.Read(context.WithoutCancel(ctx), what, f) }); err != nil {
+	return d.readWithIndex(ctx, context.WithoutCancel(ctx), what, user, f)
+}
+
+// PreloadSearch loads or updates the search indexes that a user needs. Unlike a search, it stops when ctx ends.
+func (d *DB) PreloadSearch(ctx context.Context, user int32) error {
+	return d.readWithIndex(ctx, ctx, "load the search index", user, func(t *Tx) error {
+		v, err := t.View(user)
+		if err != nil {
+			return err
+		}
+		return t.searchAllParts(v, func(searcher) {})
+	})
+}
+
+func (d *DB) readWithIndex(ctx, loading context.Context, what string, owner int32, f func(*Tx) error) error {
+	for loads := map[int32]int{}; loads[owner] < maxIndexLoads; {
+		loads[owner]++
+		if err := d.CacheOf(owner).Index.loadIfMissing(owner, func(f func(*Tx) error) error { return d.Read(loading, what, f) }); err != nil {
 			return err
 		}
 		var outdated outdatedIndex
@@ -97,161 +114,112 @@ func (d *DB) ReadWithIndex(ctx context.Context, what string, user int32, f func(
 			}
 			return nil
 		})
-		if user = outdated.user; user == 0 {
+		if owner = outdated.owner; owner == 0 {
 			return err
 		}
 	}
 	return sqldb.Unavailable("large changes of the library keep outdating the search index")
 }
 
-func (n *searchIndex) loadIfMissing(user int32, read func(func(*Tx) error) error) error {
-	n.Mu.Lock()
-	defer n.Mu.Unlock()
-	if n.IDs != nil {
+func (n *searchIndex) loadIfMissing(owner int32, read func(func(*Tx) error) error) error {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if n.loaded.Load() {
 		return nil
 	}
-	return n.Load(user, namesPerQuery, read)
+	return n.Load(owner, namesPerQuery, read)
 }
 
-// LockSearchIndex returns the user's search index, and the number of the newest event that the
-// transaction sees. The index includes this event. The caller must unlock its mu.
-func (t *Tx) LockSearchIndex(user int32) (n *searchIndex, rev int64, err error) {
-	if rev, err = t.Rev(user); err != nil {
-		return nil, 0, err
+// lockSearchIndex returns the owner's search index with all changes that the transaction sees, and reports whether it
+// has later ones. The caller must unlock it.
+func (t *Tx) lockSearchIndex(owner int32) (n *searchIndex, isNewer bool, err error) {
+	version, err := t.searchVersion(owner)
+	if err != nil {
+		return nil, false, err
 	}
-	n = &t.DB.CacheOf(user).Index
+	n = &t.DB.CacheOf(owner).Index
 	if t.Writes { // a write transaction may be undone, so its names must not get into the shared index
 		n = &searchIndex{}
-		if err := n.loadIfMissing(user, func(f func(*Tx) error) error { return f(t) }); err != nil {
-			return nil, 0, err
+		if err := n.loadIfMissing(owner, func(f func(*Tx) error) error { return f(t) }); err != nil {
+			return nil, false, err
 		}
 	}
-	n.Mu.Lock()
-	if n.IDs == nil || n.rev < rev {
-		if err := n.update(t, user, rev); err != nil {
-			n.IDs = nil // load the search index again next time, because this update may be incomplete
-			n.Mu.Unlock()
-			return nil, 0, err
-		}
+	if !n.loaded.Load() {
+		return nil, false, outdatedIndex{owner}
 	}
-	return n, rev, nil
+	n.mu.Lock()
+	if err := n.update(t, owner, version); err != nil {
+		n.mu.Unlock()
+		return nil, false, err
+	}
+	return n, n.changed.isAfter(version), nil
 }
 
-// update brings the search index up to date with the user's events up to number rev, the newest
-// event that the transaction sees. It fails with outdatedIndex if that is not possible.
-func (n *searchIndex) update(t *Tx, user int32, rev int64) error {
-	if outdated := len(n.IDs) - int(n.current.Count()); n.IDs == nil || rev-n.rev > MaxEvents || outdated > len(n.IDs)/2+spareEntries {
-		return outdatedIndex{user}
+// update brings the search index to the version of a transaction. It fails with outdatedIndex if that is not possible.
+// After any other error, the next update repeats this one. So a cancelled search does not cost the index.
+func (n *searchIndex) update(t *Tx, owner int32, to searchVersion) error {
+	if !n.loaded.Load() {
+		return outdatedIndex{owner}
 	}
-	changed, err := List(t, ScanID, `SELECT DISTINCT object_id FROM events WHERE user_id = $1 AND rev > $2 AND kind IN ('file', 'progress')`, user, n.rev)
+	if !to.isAfter(n.version) {
+		return nil
+	}
+	c, err := t.searchChanges(owner, n.version, to)
 	if err != nil {
 		return err
 	}
-	actions, err := List(t, ScanText, `SELECT DISTINCT action FROM events WHERE user_id = $1 AND rev > $2 AND kind = 'folder'`, user, n.rev)
-	if err != nil {
+	if outdated := len(n.IDs) - int(n.current.Count()); !c.Complete || outdated > len(n.IDs)/2+spareEntries {
+		n.loaded.Store(false)
+		return outdatedIndex{owner}
+	}
+	if len(c.Files)+len(c.Folders) > 0 && to.isAfter(n.changed) {
+		n.changed = to
+	}
+	if err := n.readAgain(t, owner, c); err != nil {
 		return err
 	}
-	if len(changed)+len(actions) > 0 {
-		n.changed = max(n.changed, rev)
+	n.version = to
+	return nil
+}
+
+// searchChanges returns what has changed between a version and that of the transaction.
+func (t *Tx) searchChanges(owner int32, from, to searchVersion) (Changes, error) {
+	c, err := t.changesBetween(owner, from.change, to.change)
+	if err != nil || to.rev-from.rev > MaxEvents {
+		return Changes{}, err
 	}
-	if len(actions) > 0 {
-		if err := n.loadFolders(t, user); err != nil {
+	files, err := List(t, ScanID, `SELECT object_id FROM events WHERE user_id = $1 AND rev > $2 AND kind IN ('file', 'progress')`, owner, from.rev)
+	c.Files = union(c.Files, files)
+	return c, err
+}
+
+func (n *searchIndex) readAgain(t *Tx, owner int32, c Changes) error {
+	where := withoutIndex(`user_id = $1 AND deleted_at IS NULL`) + ` AND ` + t.DB.Dialect.InList("id", "$2")
+	for ids := range slices.Chunk(c.Folders, BatchSize) {
+		if _, err := n.folders.read(t, where, owner, sqldb.JSONList(ids...)); err != nil {
 			return err
 		}
 	}
-	if err := n.updateFiles(t, user, changed); err != nil {
-		return err
-	}
-	n.rev = rev
-	// When a folder is moved to the trash or restored, a single event stands for all files in it.
-	// Then the number of files no longer matches, or, by chance, as many files were removed as
-	// added. So the search index is loaded again if the numbers differ, or if folders were both
-	// removed and added.
-	total, err := t.countAllFiles(user)
-	if err != nil {
-		return err
-	}
-	if total != int(n.current.Count()) || slices.Contains(actions, "removed") && slices.Contains(actions, "added") {
-		return outdatedIndex{user}
+	for ids := range slices.Chunk(c.Files, BatchSize) {
+		present, err := n.readFiles(t, where, owner, sqldb.JSONList(ids...))
+		if err != nil {
+			return err
+		}
+		for _, id := range Without(ids, union(present)) {
+			if at, known := n.entry(id); known {
+				n.current.Clear(at)
+			}
+		}
+		t.ResetTimeout()
 	}
 	return nil
 }
 
-// updateFiles reads these files again. A file keeps its entry if it has only got a mark, a playback
-// position or a thumbnail.
-func (n *searchIndex) updateFiles(t *Tx, user int32, ids []int32) error {
-	outdated := n.entriesOf(ids)
-	err := t.inBatches(ids, func(in string, args []any) error {
-		rows, err := List(t, scanNameRow, selectNameRow+`AND id IN `+in, args...)
-		for _, k := range rows {
-			if at, known := outdated[k.id]; known && n.hashes[at] == k.hash() {
-				n.watched[at] = float64(max(0, k.watched.UnixMilli()))
-				delete(outdated, k.id)
-			} else {
-				n.add(k)
-			}
-		}
-		return err
-	}, user)
-	for _, at := range outdated {
-		n.current.Clear(at)
-		n.subtitles = nil
+// entry returns the newest entry of a file.
+func (n *searchIndex) entry(id int32) (at uint, known bool) {
+	if at, known = n.later[id]; known {
+		return at, true
 	}
-	return err
-}
-
-// entriesOf returns, by id, the current entries of those of the files that have one. It looks through all
-// entries once, and skips most of them because of the last bits of their ids.
-func (n *searchIndex) entriesOf(ids []int32) map[int32]uint {
-	if len(ids) == 0 {
-		return nil
-	}
-	const lastBits = 1<<20 - 1
-	possible, wanted, entries := bitset.New(lastBits+1), make(map[int32]bool, len(ids)), map[int32]uint{}
-	for _, id := range ids {
-		possible.Set(uint(id & lastBits))
-		wanted[id] = true
-	}
-	for at, id := range n.IDs {
-		if possible.Test(uint(id&lastBits)) && wanted[id] && n.current.Test(uint(at)) {
-			entries[id] = uint(at)
-		}
-	}
-	return entries
-}
-
-// subtitleEntries returns the entries of the user's subtitle files that belong to a video. The parameter
-// rev is the number of the newest event that the transaction sees.
-func (n *searchIndex) subtitleEntries(t *Tx, user int32, rev int64) (*bitset.BitSet, error) {
-	grouped, err := t.worksRevision(user)
-	if err != nil || n.subtitles != nil && n.subtitlesRev == grouped {
-		return n.subtitles, err
-	}
-	ids, err := t.subtitlesIn(user, Part{Owner: user})
-	if err != nil {
-		return nil, err
-	}
-	entries := &bitset.BitSet{}
-	for _, at := range n.entriesOf(ids) {
-		entries.Set(at)
-	}
-	if n.changed <= rev { // the result of a transaction that is older than the index is not kept
-		n.subtitles, n.subtitlesRev = entries, grouped
-	}
-	return entries, nil
-}
-
-func (n *searchIndex) add(k nameRow) {
-	at := int32(len(n.IDs))
-	n.IDs, n.created = append(n.IDs, k.id), append(n.created, float64(k.created.UnixMilli()))
-	n.watched, n.inFolder = append(n.watched, float64(max(0, k.watched.UnixMilli()))), append(n.inFolder, n.folderIndex(k.folder))
-	n.sizes, n.durations = append(n.sizes, float64(k.size)), append(n.durations, k.duration)
-	n.nameRanks, n.names = append(n.nameRanks, n.nameRank(k.name, k.id)), append(n.names, k.name)
-	n.hashes, n.subtitles = append(n.hashes, k.hash()), nil
-	n.words.Add(k.searchText(), at)
-	n.current.Set(uint(at))
-	if n.ofKind[k.kind] == nil {
-		n.ofKind[k.kind] = &bitset.BitSet{}
-	}
-	n.ofKind[k.kind].Set(uint(at))
+	i, known := slices.BinarySearch(n.IDs[:n.ascending], id)
+	return uint(i), known
 }

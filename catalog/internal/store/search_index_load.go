@@ -2,120 +2,121 @@ package store
 
 import (
 	"hash/maphash"
-	"time"
 
-	"github.com/bits-and-blooms/bitset"
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/fulltext"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/catalog/internal/tree"
 )
 
-// nameRow has the columns of a file that the search index needs.
-type nameRow struct {
-	id, folder       int32
-	created, watched time.Time
-	size             int64
-	duration         float64
-	kind             teleplay.FileKind
-	text, name       string // the stored keys for searching and for sorting
-	fileName         string
-	tags             teleplay.Tags
-	titles           string // of its work and its episode, if they do not come from the names of files
-}
-
-// searchText returns the words by which the file is found, in the form that fulltext.Text returns.
-func (k nameRow) searchText() string {
-	if more := IndexTexts(k.tags.Title, k.tags.Artist, k.tags.AlbumArtist, k.tags.Album, k.titles); more != "" {
-		return k.text + " " + more
+// Load reads all names of an owner, perQuery at a time. It follows the order of the ids, in which SQLite stores the rows.
+// It calls read for each query, which may use another transaction each time. Each of them notes what has changed
+// since the previous one, and the last one reads that again. If too much has changed at once, the index stays missing.
+func (n *searchIndex) Load(owner int32, perQuery int, read func(func(*Tx) error) error) error {
+	n.loaded.Store(false)
+	n.searchData = searchData{later: map[int32]uint{}, folders: newSearchFolders()}
+	due, begun := Changes{Complete: true}, false
+	step := func(f func(*Tx) error) error {
+		return read(func(t *Tx) error {
+			version, err := t.searchVersion(owner)
+			if err != nil {
+				return err
+			}
+			if begun && version != n.version {
+				c, err := t.searchChanges(owner, n.version, version)
+				if err != nil {
+					return err
+				}
+				due = Changes{Complete: due.Complete && c.Complete, Files: union(due.Files, c.Files), Folders: union(due.Folders, c.Folders)}
+			}
+			n.version, n.changed, begun = version, version, true
+			return f(t)
+		})
 	}
-	return k.text
+	where := `user_id = $1 AND id > $2 AND ` + withoutIndex(`deleted_at IS NULL`) + ` ORDER BY id` + Limit(0, perQuery)
+	for _, readRows := range []func(*Tx, string, ...any) ([]int32, error){n.folders.read, n.readFiles} {
+		for after, more := int32(0), true; more && due.Complete; {
+			if err := step(func(t *Tx) error {
+				ids, err := readRows(t, where, owner, after)
+				if more = len(ids) == perQuery; more {
+					after = ids[perQuery-1]
+				}
+				return err
+			}); err != nil {
+				return err
+			}
+		}
+	}
+	if err := step(func(t *Tx) error { return n.readAgain(t, owner, due) }); err != nil {
+		return err
+	}
+	n.rankNames()
+	n.loaded.Store(due.Complete)
+	return nil
 }
 
-var hashSeed = maphash.MakeSeed()
-
-// hash returns a number that changes when a column changes, except for the times. The search index
-// does not keep all columns, so it compares this number.
-func (k nameRow) hash() uint64 {
-	k.created, k.watched = time.Time{}, time.Time{}
-	return maphash.Comparable(hashSeed, k)
-}
-
-const selectNameRow = `SELECT id, coalesce(folder_id, 0), created_at, name_key, name_sort, file_name, file_size, duration, file_type, tags,
+// selectNames selects the titles of a file's work and episode only if they do not come from the names of files.
+const selectNames = `SELECT id, folder_id, created_at, name_key, name_sort, file_size, duration, file_type, role, nullif(tags, '{}'),
 	coalesce(CASE WHEN role IN ('version', 'part', 'episode', 'special') THEN (
 		SELECT w.title || ' ' || coalesce(d.original_title, '') || ' ' ||
 			coalesce((SELECT e.title FROM work_episodes e WHERE e.file_id = files.id AND e.work_id = w.id), '')
 		FROM works w LEFT JOIN work_details d ON d.work_id = w.id
 		WHERE w.id = files.work_id AND (w.has_details OR d.provider <> '' OR files.correction IS NOT NULL)) END, ''),
 	(SELECT p.updated_at FROM watch_progress p WHERE p.user_id = files.user_id AND p.file_id = files.id)
-	FROM files WHERE user_id = $1 AND deleted_at IS NULL `
+	FROM files WHERE `
 
-func scanNameRow(s Scanner) (k nameRow, err error) {
-	err = s.Scan(&k.id, &k.folder, (*sqldb.Time)(&k.created), &k.text, &k.name, &k.fileName, &k.size,
-		&k.duration, &k.kind, sqldb.AsJSON(&k.tags), &k.titles, (*sqldb.Time)(&k.watched))
-	return k, err
+// readFiles adds or updates the files that a condition selects, and returns their ids.
+func (n *searchIndex) readFiles(t *Tx, where string, args ...any) ([]int32, error) {
+	var (
+		id, folder                     int32
+		created, watched, size         int64
+		duration                       float64
+		text, name, kind, role, titles string
+		tags                           teleplay.Tags
+	)
+	into := []any{(*sqldb.NullID)(&id), (*sqldb.NullID)(&folder), (*sqldb.Millis)(&created), &text, &name, &size, &duration,
+		&kind, &role, sqldb.AsJSON(&tags), &titles, (*sqldb.Millis)(&watched)}
+	return List(t, func(s Scanner) (int32, error) {
+		tags = teleplay.Tags{}
+		if err := s.Scan(into...); err != nil {
+			return 0, err
+		}
+		if more := fulltext.Texts(tags.Title, tags.Artist, tags.AlbumArtist, tags.Album, titles); more != "" {
+			text += " " + more
+		}
+		at, role := n.entryWith(id, name, text), teleplay.Role(role)
+		n.created[at], n.watched[at], n.sizes[at], n.durations[at] = float64(created), float64(max(0, watched)), float64(size), duration
+		n.inFolder[at], n.classes[at] = n.folders.entry(folder), tree.ClassOf(teleplay.FileKind(kind), role)
+		n.songs.SetTo(at, role == teleplay.RoleSong)
+		n.episodes.SetTo(at, role == teleplay.RoleEpisode || role == teleplay.RoleSpecial)
+		if !n.current.Test(at) {
+			n.nameRanks[at] = n.nameRank(name, id)
+			n.current.Set(at)
+		}
+		return id, nil
+	}, selectNames+where, args...)
 }
 
-// Load reads all names of a user, perQuery at a time. It calls read for each query, which may use another
-// transaction each time. The next update then repeats the changes from the time of loading.
-func (n *searchIndex) Load(user int32, perQuery int, read func(func(*Tx) error) error) error {
-	if err := read(func(t *Tx) (err error) {
-		if n.rev, err = t.Rev(user); err != nil {
-			return err
-		}
-		return n.loadFolders(t, user)
-	}); err != nil {
-		return err
-	}
-	n.IDs, n.created, n.watched, n.inFolder, n.sizes, n.durations, n.nameRanks, n.names = []int32{}, nil, nil, nil, nil, nil, nil, nil
-	n.words, n.current, n.ofKind, n.byName, n.hashes = fulltext.Index{}, bitset.BitSet{}, map[teleplay.FileKind]*bitset.BitSet{}, nil, nil
-	last := nameRow{created: time.UnixMilli(-1 << 40)}
-	for {
-		var rows []nameRow
-		if err := read(func(t *Tx) (err error) {
-			if n.changed, err = t.Rev(user); err != nil {
-				return err
-			}
-			rows, err = List(t, scanNameRow, selectNameRow+`AND (created_at, id) > ($2, $3)
-				ORDER BY created_at, id LIMIT $4`, user, sqldb.Time(last.created), last.id, perQuery)
-			return err
-		}); err != nil {
-			n.IDs = nil
-			return err
-		}
-		for _, k := range rows {
-			n.add(k)
-		}
-		if len(rows) < perQuery {
-			n.rankNames()
-			return nil
-		}
-		last = rows[len(rows)-1]
-	}
-}
+var hashSeed = maphash.MakeSeed()
 
-// loadFolders reads the names of the user's folders. A folder that is already in the search index
-// keeps its place in n.folders, because the files refer to it.
-func (n *searchIndex) loadFolders(t *Tx, user int32) error {
-	folders, err := List(t, ScanFolder, SelectFolder+`WHERE user_id = $1 AND deleted_at IS NULL`, user)
-	if err != nil {
-		return err
+// entryWith returns the entry of a file with this sort key and these words. It adds one if they have changed.
+func (n *searchIndex) entryWith(id int32, name, text string) uint {
+	at, hash := len(n.IDs), maphash.String(hashSeed, text)
+	if at == n.ascending && (at == 0 || id > n.IDs[at-1]) {
+		n.ascending++
+	} else {
+		if old, known := n.entry(id); known && n.hashes[old] == hash && n.names[old] == name {
+			return old
+		} else if known {
+			n.current.Clear(old)
+		}
+		n.later[id] = uint(at)
 	}
-	if n.folderAt == nil {
-		n.folderAt, n.folders = map[int32]int32{0: 0}, []searchFolder{{}}
+	n.words.Add(text, int32(at))
+	n.IDs, n.names, n.hashes = append(n.IDs, id), append(n.names, name), append(n.hashes, hash)
+	n.inFolder, n.classes = append(n.inFolder, 0), append(n.classes, 0)
+	for _, numbers := range []*[]float64{&n.created, &n.watched, &n.sizes, &n.durations, &n.nameRanks} {
+		*numbers = append(*numbers, 0)
 	}
-	for _, f := range folders {
-		at, parent := n.folderIndex(f.ID), n.folderIndex(f.Parent)
-		n.folders[at] = searchFolder{parent, fulltext.Text(f.Name)}
-	}
-	return nil
-}
-
-// folderIndex returns the index of a folder in n.folders. It adds a folder that is not there, without a
-// name.
-func (n *searchIndex) folderIndex(id int32) int32 {
-	if _, known := n.folderAt[id]; !known {
-		n.folderAt[id] = int32(len(n.folders))
-		n.folders = append(n.folders, searchFolder{})
-	}
-	return n.folderAt[id]
+	return uint(at)
 }

@@ -57,12 +57,13 @@ func (n *searchIndex) cursorKey(c cursor) resultKey {
 // rankNames sorts all files by name, and stores the rank of each. Searches then compare ranks, which is
 // several times faster than comparing names.
 func (n *searchIndex) rankNames() {
-	keys := make([]resultKey, len(n.IDs))
-	n.byName = make([]int32, len(n.IDs))
-	for at := range keys {
-		keys[at], n.byName[at] = resultKey{name: n.names[at], id: n.IDs[at]}, int32(at)
+	n.byName = make([]int32, 0, len(n.IDs))
+	for at := range n.current.EachSet() {
+		n.byName = append(n.byName, int32(at))
 	}
-	slices.SortFunc(n.byName, func(a, b int32) int { return keys[a].compare(keys[b]) })
+	slices.SortFunc(n.byName, func(a, b int32) int {
+		return cmp.Or(strings.Compare(n.names[a], n.names[b]), cmp.Compare(n.IDs[a], n.IDs[b]))
+	})
 	for rank, at := range n.byName {
 		n.nameRanks[at] = float64(rank)
 	}
@@ -81,12 +82,12 @@ func (n *searchIndex) nameRank(name string, id int32) float64 {
 }
 
 // page returns the ids of the search results on the page of a request.
-func (n *searchIndex) page(r FileRequest) (ids []int32) {
+func (n *searchIndex) page(found []uint, r FileRequest) (ids []int32) {
 	var last *resultKey
 	if r.from != nil {
 		last = new(n.cursorKey(*r.from))
 	}
-	first := n.firstResults(r.FileQuery, last, r.skip+r.take)
+	first := n.firstResults(found, r.FileQuery, last, r.skip+r.take)
 	for _, key := range first[min(r.skip, len(first)):] {
 		ids = append(ids, key.id)
 	}
@@ -96,22 +97,19 @@ func (n *searchIndex) page(r FileRequest) (ids []int32) {
 // firstResults returns the first search results in the order of q, at most count. If last is not
 // nil, they are those that follow it. It is faster than sorting all results: whenever it has collected
 // twice as many as needed, it drops the later half, and then skips all results that would be in that half.
-func (n *searchIndex) firstResults(q teleplay.FileQuery, last *resultKey, count int) (first []resultKey) {
+func (n *searchIndex) firstResults(found []uint, q teleplay.FileQuery, last *resultKey, count int) (first []resultKey) {
 	compare, sign := resultKey.compare, 1.0
 	if !q.Asc {
 		compare, sign = func(a, b resultKey) int { return b.compare(a) }, -1
 	}
-	numbers, byName, newestFirst := n.sortNumbers(q.Sort), q.Sort == "name", q.Sort == "created_at" && !q.Asc
+	numbers, byName := n.sortNumbers(q.Sort), q.Sort == "name"
 	dropped, limit := false, math.Inf(1) // limit is sign times the number of the last result that was not dropped
-	for i := range n.found {
-		if !q.Asc {
-			i = len(n.found) - 1 - i
+	for i := range found {
+		if !q.Asc { // results with equal numbers then come in the wanted order of their ids
+			i = len(found) - 1 - i
 		}
-		at := n.found[i]
+		at := found[i]
 		if sign*numbers[at] > limit { // most results are skipped here
-			if newestFirst && int(at) < len(n.byName) {
-				break // load has read the remaining results in the order of their age, so they are even older
-			}
 			continue
 		}
 		key := resultKey{number: numbers[at], id: n.IDs[at]}

@@ -287,13 +287,6 @@ func stem(name string) string {
 	return name
 }
 
-// subtitlesIn returns the ids of the subtitle files in a part that belong to a video.
-func (t *Tx) subtitlesIn(user int32, p Part) ([]int32, error) {
-	s := t.FilesIn(user, p, false)
-	return List(t, ScanID, `SELECT f.id FROM files f`+t.DB.Dialect.IndexedBy("files_subtitles")+s.Where+`
-		AND f.subtitle_key IS NOT NULL AND f.role = 'subtitle'`, s.Args...)
-}
-
 // Subtitles returns the subtitle files that belong to a file that the user sees, sorted by name.
 func (d *DB) Subtitles(ctx context.Context, user, id int32) ([]teleplay.File, error) {
 	files, err := d.TrackFiles(ctx, user, id)

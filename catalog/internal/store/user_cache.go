@@ -37,12 +37,12 @@ func (d *DB) CacheOf(user int32) *userCache {
 	return c
 }
 
-// DropCaches drops the cached data of each user that was not used for longer than idle.
-func (d *DB) DropCaches(idle time.Duration) {
+// DropCaches drops the cached data of each user that was not used for longer than idle, except for the users in kept.
+func (d *DB) DropCaches(idle time.Duration, kept map[int32]bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	for user, c := range d.userCaches {
-		if d.Now().Sub(c.lastUsed) > idle {
+		if !kept[user] && d.Now().Sub(c.lastUsed) > idle {
 			delete(d.userCaches, user)
 		}
 	}

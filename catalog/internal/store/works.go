@@ -41,11 +41,16 @@ type regroupState struct {
 	// behind is true from when changes had to wait until none is left. Apps may have read old roles in this
 	// time, so they get events. Otherwise the event of the change itself is enough.
 	behind atomic.Bool
+	// inBulk is true while Regroup works through many batches, as after a restore. A request would only wait for one more of them.
+	inBulk atomic.Bool
 }
 
 // CatchUp groups changed files, as many as one transaction may. If that fails, the caller reads the works
 // as they were, and RunGrouping tries again.
 func (d *DB) CatchUp(ctx context.Context) {
+	if d.regroup.inBulk.Load() {
+		return
+	}
 	var due backlog
 	err := d.Read(ctx, "look for files to group", func(t *Tx) (err error) {
 		if due, err = t.groupingBacklog(); d.Dialect.TableLocked(err) {
@@ -70,6 +75,7 @@ func (d *DB) Regroup(ctx context.Context) error {
 	case <-ctx.Done():
 		return ctx.Err()
 	}
+	defer d.regroup.inBulk.Store(false)
 	var done []FolderRef // a large unit is grouped only once, even if it keeps changing
 	for first := true; ; first = false {
 		var due backlog
@@ -79,6 +85,7 @@ func (d *DB) Regroup(ctx context.Context) error {
 		}); err != nil {
 			return err
 		}
+		d.regroup.inBulk.Store(due.more && !first)
 		if due.hasBatch() {
 			if err := d.Write(ctx, "group files", func(t *Tx) error { return t.CatchUp() }); err != nil {
 				return err
@@ -143,13 +150,7 @@ func (d *DB) markAllAfterUpgrade(ctx context.Context) error {
 	})
 }
 
-// worksRevision returns a number that grows with each change of the owner's works and of the roles of their files.
-// It is for caches, because most of these changes have no event of their own.
-func (t *Tx) worksRevision(owner int32) (n int64, err error) {
-	err = t.Row(`SELECT coalesce(max(rev), 0) FROM work_revisions WHERE user_id = $1`, owner).Scan(&n)
-	return n, err
-}
-
+// RaiseWorksRevision tells caches that the owner's works or the roles of their files have changed. Most of these changes have no event.
 func (t *Tx) RaiseWorksRevision(owner int32) error {
 	_, err := t.Exec(`INSERT INTO work_revisions AS r VALUES ($1, 1) ON CONFLICT (user_id) DO UPDATE SET rev = r.rev + 1`, owner)
 	return err

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/fulltext"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/works"
@@ -37,6 +38,8 @@ type sortedWorks struct {
 
 // indexedWork has the values by which lists select and sort a work.
 type indexedWork struct {
+	sketch fulltext.Sketch // of text and names
+
 	id, owner             int32
 	kind                  teleplay.WorkKind
 	title, artist         string

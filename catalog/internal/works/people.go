@@ -1,6 +1,7 @@
 package works
 
 import (
+	"cmp"
 	"strings"
 
 	"github.com/teleplay/teleplay/catalog/internal/fulltext"
@@ -47,6 +48,7 @@ func readNames(t *store.Tx, ids []int32, byID map[int32]*indexedWork) error {
 		if names := fulltext.Texts(append([]string{collections[id]}, w.genres...)...) + strings.Join(people[id], ""); names != "" {
 			w.names = " " + w.text + " " + names
 		}
+		w.sketch = fulltext.SketchOf(cmp.Or(w.names, w.text))
 	}
 	return err
 }
@@ -75,6 +77,6 @@ func (r workReader) wordMatcher(search string, forgiving bool) (func(*indexedWor
 	if err != nil || search == "" {
 		return hasTitle, err
 	}
-	hasName := nameMatcher(search, forgiving)
-	return func(w *indexedWork) bool { return hasTitle(w) || hasName(w) }, nil
+	hasName, sketch := nameMatcher(search, forgiving), fulltext.SearchSketch(search, forgiving)
+	return func(w *indexedWork) bool { return hasTitle(w) || w.sketch.Covers(sketch) && hasName(w) }, nil
 }

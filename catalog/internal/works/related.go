@@ -44,14 +44,14 @@ func (r workReader) titlesFirst(q works.Query, from workCursor, matches func(*in
 	}
 	start := from
 	start.Later = false
-	first, err := r.sortedAfter(q.Kind, start, func(w *indexedWork) bool { return !from.Later && inTitle(w.text) && matches(w) })
+	first, err := r.sortedAfter(q.Kind, start, func(w *indexedWork) bool { return !from.Later && matches(w) && inTitle(w.text) })
 	if err != nil {
 		return nil, nil, err
 	}
 	if !from.Later {
 		start.workPosition = workPosition{}
 	}
-	later, err := r.sortedAfter(q.Kind, start, func(w *indexedWork) bool { return !inTitle(w.text) && matches(w) })
+	later, err := r.sortedAfter(q.Kind, start, func(w *indexedWork) bool { return matches(w) && !inTitle(w.text) })
 	return func(yield func(*indexedWork) bool) {
 		for w := range first {
 			if !yield(w) {

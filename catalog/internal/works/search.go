@@ -7,15 +7,16 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/fulltext"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/works"
 )
 
-// workText has words by which a work is found, in the form that indexText returns.
+// workText has titles by which a work is found.
 type workText struct {
-	work int32
-	text string
+	work   int32
+	titles []string
 }
 
 // selectWorkTitles is an SQL expression: the titles and the artist of the work w, whose details are d.
@@ -36,7 +37,7 @@ func (l Lists) readWithIndex(ctx context.Context, what string, user int32, f fun
 // needsForgiving reports whether a search must be repeated with one wrong letter in each word. It must not if the user
 // sees a matching work that only a filter has left out.
 func (r workReader) needsForgiving(search string) (bool, error) {
-	if !store.MayHaveTypo(search) {
+	if !fulltext.MayHaveTypo(search) {
 		return false, nil
 	}
 	exact, err := r.page(works.Query{Search: search, Limit: 1}, workCursor{Sort: "title"})
@@ -50,39 +51,30 @@ func (r workReader) searchMatcher(search string, forgiving bool) (func(*indexedW
 	if search == "" {
 		return func(*indexedWork) bool { return true }, nil
 	}
-	matches, byContent := store.TextMatcher(search, forgiving), map[int32]bool{}
-	request := store.FileRequest{FileQuery: teleplay.FileQuery{Search: search}, View: r.view, Forgiving: forgiving}
+	files, err := r.t.SearchContents(r.view, search, forgiving)
+	if err != nil {
+		return nil, err
+	}
+	contents, err := r.contentTitles(files)
+	matches, sketch, byContent := fulltext.Matcher(search, forgiving), fulltext.SearchSketch(search, forgiving), map[int32]bool{}
+	for _, w := range contents {
+		byContent[w.work] = byContent[w.work] || matches(fulltext.Texts(w.titles...))
+	}
+	return func(w *indexedWork) bool {
+		return w.sketch.Covers(sketch) && matches(w.text) || len(byContent) > 0 && byContent[w.id]
+	}, err
+}
+
+// contentTitles returns the titles of each song and episode among some files. The search index also finds them by
+// extensions and folders such as "Music", which must not find their works.
+func (r workReader) contentTitles(files []int32) ([]workText, error) {
+	if len(files) == 0 {
+		return nil, nil
+	}
 	private, err := r.privateWorks()
 	if err != nil {
 		return nil, err
 	}
-	for _, p := range r.view.AllParts() {
-		if request.Named, err = r.view.Folders(r.t, p.Owner); err != nil {
-			return nil, err
-		}
-		if request.IDs, err = r.view.SearchFilter(r.t, []store.Part{p}, store.IDFilter{}); err != nil {
-			return nil, err
-		}
-		n, _, err := r.t.LockSearchIndex(p.Owner)
-		if err != nil {
-			return nil, err
-		}
-		files := n.NewestMedia(request, p)
-		n.Mu.Unlock()
-		contents, err := r.contentTitles(files, private)
-		if err != nil {
-			return nil, err
-		}
-		for _, w := range contents {
-			byContent[w.work] = byContent[w.work] || matches(w.text)
-		}
-	}
-	return func(w *indexedWork) bool { return byContent[w.id] || matches(w.text) }, nil
-}
-
-// contentTitles returns a text for each song and episode among some files. The search index also finds them by
-// extensions and folders such as "Music", which must not find their works.
-func (r workReader) contentTitles(files []int32, private map[int32]bool) ([]workText, error) {
 	return store.List(r.t, func(s store.Scanner) (w workText, err error) {
 		var name, episode string
 		var tags teleplay.Tags
@@ -95,7 +87,7 @@ func (r workReader) contentTitles(files []int32, private map[int32]bool) ([]work
 		if role == teleplay.RoleSong {
 			titles = append(titles, cmp.Or(tags.Title, strings.TrimSuffix(name, path.Ext(name))), tags.Artist)
 		}
-		w.text = store.IndexTexts(append(titles, episode)...)
+		w.titles = append(titles, episode)
 		return w, err
 	}, `SELECT w.id, `+selectWorkTitles+`, f.role, f.file_name, f.tags, coalesce(e.title || ' ', '') || `+store.ShownLabel+`
 		FROM files f JOIN works w ON w.id = f.work_id LEFT JOIN work_details d ON d.work_id = w.id

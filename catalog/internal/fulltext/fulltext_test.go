@@ -1,0 +1,43 @@
+package fulltext_test
+
+import (
+	"math/rand/v2"
+	"testing"
+
+	"github.com/teleplay/teleplay/catalog/internal/fulltext"
+)
+
+func randomText(random *rand.Rand, letters string, length int) (text string) {
+	runes := []rune(letters)
+	for range 1 + random.IntN(length) {
+		text += string(runes[random.IntN(len(runes))])
+	}
+	return text
+}
+
+func TestPlainTextsGetTheSameWordsAsOthers(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	for range 5000 {
+		text := randomText(random, "aeouAE1z  -.'`&^_", 12)
+		if got, want := fulltext.Text(text), fulltext.Text(text+"\u200e"); got != want { // the mark is invisible, and no ASCII
+			t.Fatalf("the words of %q are %q, want %q", text, got, want)
+		}
+	}
+}
+
+func TestSketchRulesOutOnlyWhatDoesNotMatch(t *testing.T) {
+	random, ruledOut := rand.New(rand.NewPCG(1, 2)), 0
+	for i := range 5000 {
+		text, search, forgiving := fulltext.Text(randomText(random, "abж1 ", 30)), randomText(random, "abж1 ", 6), i%2 == 0
+		if sketch := fulltext.SketchOf(text); sketch.Covers(fulltext.SearchSketch(search, forgiving)) {
+			continue
+		}
+		ruledOut++
+		if fulltext.Matcher(search, forgiving)(text) {
+			t.Fatalf("the sketch of %q rules out the search %q", text, search)
+		}
+	}
+	if ruledOut == 0 {
+		t.Error("the sketches rule out nothing")
+	}
+}
