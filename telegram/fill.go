@@ -43,18 +43,6 @@ type filler struct {
 	viewerAt     time.Time // when filling last noticed a viewer
 }
 
-// placeOf returns the place of a new download among the others, which is usually the end. Fills that are ordered
-// together arrive in any order, so one goes before those of the next chunks: a viewer can use no chunk after a gap.
-func placeOf(j *job, jobs []*job) int {
-	const near = 2 * teleplay.ExtentChunks
-	for i, o := range jobs {
-		if j.urgency == teleplay.Fill && o.urgency == teleplay.Fill && o.post.key == j.post.key && o.id.Index > j.id.Index && o.id.Index-j.id.Index < near {
-			return i
-		}
-	}
-	return len(jobs)
-}
-
 // request sends the next request for the wanted parts of j's chunk on one of the pool's candidates,
 // which must not be empty. It returns false if no request may be sent now.
 func (f *filler) request(j *job, wanted uint64, now time.Time) bool {

@@ -151,3 +151,15 @@ func (j *job) nextUrgency(wanted uint64) teleplay.Urgency {
 	}
 	return j.urgency
 }
+
+// placeOf returns the place of a new download among the others, which is usually the end. Chunks that are read ahead or
+// filled together arrive here in any order, so one goes before the next chunks: a viewer can use no chunk after a gap.
+func placeOf(j *job, jobs []*job) int {
+	const near = 2 * teleplay.ExtentChunks
+	for i, o := range jobs {
+		if j.urgency != teleplay.Urgent && o.urgency == j.urgency && o.post.key == j.post.key && o.id.Index > j.id.Index && o.id.Index-j.id.Index < near {
+			return i
+		}
+	}
+	return len(jobs)
+}
