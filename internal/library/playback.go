@@ -6,6 +6,7 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/playback"
@@ -73,4 +74,9 @@ func (l *Library) Plan(
 		}
 	}
 	return Playback{Plan: playback.NewPlan(f, client, w, converters), Facts: f, Wish: w, SubtitleFile: subtitleFile, Skips: l.skipsOf(ctx, film, f)}, nil
+}
+
+// HeadStart reads ahead of a player that is starting a file from FileToSend. The position is that of Prepare.
+func (l *Library) HeadStart(f teleplay.File, position *float64) {
+	l.o.HeadStart(f, *cmp.Or(position, new(resumePosition(f))))
 }

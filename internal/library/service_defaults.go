@@ -28,6 +28,9 @@ func (s *Services) setDefaults(catalog Catalog) {
 	if s.Prepare == nil {
 		s.Prepare = func(teleplay.File, int64) {}
 	}
+	if s.HeadStart == nil {
+		s.HeadStart = func(teleplay.File, float64) {}
+	}
 	if s.PrepareNext == nil {
 		s.PrepareNext = func([]int32) {}
 	}

@@ -21,6 +21,8 @@ type Services struct {
 	// Prepare loads the beginning and the index of a film into the cache, in the background. at is the byte
 	// at which the player will start; if it is above 0, Prepare also loads the chunks around it.
 	Prepare func(f teleplay.File, at int64)
+	// HeadStart is told that a player is starting a film at a second. It returns immediately.
+	HeadStart func(f teleplay.File, second float64)
 	// PrepareNext gets the storage messages of files that a user sees and may play next. It returns immediately.
 	PrepareNext func(messages []int32)
 	// Opened is told of each file that a viewer plays or downloads. Only then is an attached file read and prepared.

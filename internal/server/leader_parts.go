@@ -312,6 +312,7 @@ func (l *LeaderTasks) libraryServices() library.Services {
 	db := l.DB.Parts()
 	return library.Services{
 		Prepare:          filePreparer(l.DB, l.o.Engine),
+		HeadStart:        l.headStarts.Start,
 		PrepareNext:      l.o.Pool.PrefetchReferences,
 		Opened:           l.noteOpened,
 		Watched:          l.Watchers.Progress,

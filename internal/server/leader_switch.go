@@ -112,7 +112,7 @@ func (l *LeaderTasks) runUntilSwitch(ctx context.Context) (channelSwitch, error)
 // replace makes the successor of l, whose parts have stopped.
 func (l *LeaderTasks) replace(ctx context.Context) error {
 	next := &LeaderTasks{
-		o: l.o, term: l.term, DB: l.DB, database: l.database,
+		o: l.o, term: l.term, DB: l.DB, database: l.database, headStarts: l.headStarts,
 		Watchers: l.Watchers, Planner: l.Planner, keeper: l.keeper, contents: l.contents, lookups: l.lookups,
 	}
 	next.formerAccount, _ = l.botAccount()

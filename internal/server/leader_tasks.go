@@ -21,6 +21,7 @@ import (
 	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/keep/inventory"
 	"github.com/teleplay/teleplay/internal/media/convert"
+	"github.com/teleplay/teleplay/internal/media/headstart"
 	"github.com/teleplay/teleplay/internal/media/skips/finder"
 	"github.com/teleplay/teleplay/internal/move/mover"
 	"github.com/teleplay/teleplay/internal/move/refusal"
@@ -51,6 +52,7 @@ type LeaderTasks struct {
 	contents        ingest.Contents
 	ingest          func(context.Context)
 	skips           *finder.Finder
+	headStarts      *headstart.Reader
 	lookups         *lookup.Service
 	details         *details.Worker
 	posts           *postcheck.Checker
@@ -113,6 +115,7 @@ func OpenLeader(ctx context.Context, o LeaderOptions) (_ *LeaderTasks, err error
 	l.addIngest()
 	l.addWorkDetails()
 	l.addSkips()
+	l.addHeadStarts()
 	if err := l.addChannelParts(ctx); err != nil {
 		return nil, err
 	}
@@ -173,6 +176,7 @@ func (l *LeaderTasks) Run(ctx context.Context) error {
 	g.Go(func() error { l.ingest(ctx); return nil })
 	g.Go(func() error { l.details.Run(ctx); return nil })
 	g.Go(func() error { l.skips.Run(ctx); return nil })
+	g.Go(func() error { l.headStarts.Run(ctx); return nil })
 	g.Go(func() error { l.Planner.Run(ctx); return nil })
 	g.Go(func() error { return l.runStorageChannels(ctx) })
 	return g.Wait()

@@ -2,12 +2,15 @@ package server
 
 import (
 	"context"
+	"io"
 	"log/slog"
 	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/keep"
+	"github.com/teleplay/teleplay/internal/media/headstart"
+	"github.com/teleplay/teleplay/internal/media/seekable"
 	"github.com/teleplay/teleplay/node"
 	"github.com/teleplay/teleplay/telegram"
 )
@@ -28,6 +31,12 @@ func filePreparer(db *catalog.DB, engine *node.Engine) func(f teleplay.File, at 
 		}
 		engine.PrepareAndDetect(f, at, store)
 	}
+}
+
+func (l *LeaderTasks) addHeadStarts() {
+	l.headStarts = headstart.New(func(ctx context.Context, f teleplay.File) io.ReaderAt {
+		return seekable.Streamed(ctx, f, l.o.Engine.View)
+	})
 }
 
 // openTimeout is how long a player waits at most while the catalog records that an attached file was opened.

@@ -82,6 +82,11 @@ func (rt convertedRoutes) getPlan(ctx context.Context, q *request, id int32) err
 	if q.invalid != nil {
 		return q.invalid
 	}
+	film, err := q.library().FileToSend(ctx, q.viewer, id)
+	if err != nil {
+		return err
+	}
+	q.library().HeadStart(film, nil)
 	p, err := q.library().Plan(ctx, q.viewer, id, playback.ParseClient(can), choice, rt.converter.Converters(q.site()))
 	return q.respond(200, playbackPlan(p), err)
 }

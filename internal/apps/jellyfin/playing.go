@@ -68,7 +68,9 @@ func (p player) plan(ctx context.Context, id int32, first bool) (mediaSource, er
 		return mediaSource{}, err
 	}
 	if first {
-		q.Library().Prepare(f, new(q.seconds("starttimeticks")))
+		position := new(q.seconds("starttimeticks"))
+		q.Library().HeadStart(f, position)
+		q.Library().Prepare(f, position)
 	}
 	// A first plan for any client gives the tracks, because the client's words depend on them.
 	planned := library.Playback{Wish: playback.Wish{Audio: playback.None, Subtitle: playback.None}}
