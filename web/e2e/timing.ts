@@ -1,21 +1,32 @@
 import type { Page } from '@playwright/test'
 
-/** Returns the ms from a press to the first picture of the film. */
-export async function pressToPicture(page: Page, press: () => Promise<void>): Promise<number> {
-  const measured = await page.evaluateHandle(() => ({
-    ms: new Promise<number>((resolve) => {
-      let pressed = 0
-      addEventListener('pointerdown', ({ timeStamp }) => (pressed = timeStamp), true)
-      document.addEventListener(
-        'loadstart',
-        ({ target }) =>
-          (target as HTMLVideoElement).requestVideoFrameCallback(() =>
-            resolve(performance.now() - pressed),
-          ),
-        true,
-      )
+/** Returns the ms from a press to the first picture of the film. Pictures before the second `from` do not count. */
+export async function pressToPicture(
+  page: Page,
+  press: () => Promise<void>,
+  from = -Infinity,
+): Promise<number> {
+  const measured = await page.evaluateHandle(
+    (from) => ({
+      ms: new Promise<number>((resolve) => {
+        let pressed = 0
+        addEventListener('pointerdown', ({ timeStamp }) => (pressed = timeStamp), true)
+        document.addEventListener(
+          'loadstart',
+          ({ target }) => {
+            const film = target as HTMLVideoElement
+            const shown: VideoFrameRequestCallback = (_, { mediaTime }) => {
+              if (mediaTime >= from) resolve(performance.now() - pressed)
+              else film.requestVideoFrameCallback(shown)
+            }
+            film.requestVideoFrameCallback(shown)
+          },
+          true,
+        )
+      }),
     }),
-  }))
+    from,
+  )
   await press()
   return measured.evaluate(({ ms }) => ms)
 }
