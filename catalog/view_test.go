@@ -125,6 +125,10 @@ func (f family) readAll(t *testing.T, user int32) (answers []string) {
 		note("folder view", id)(v, err)
 		note("only folders", id)(f.FolderView(ctx, user, id, teleplay.FolderQuery{OnlyFolders: true}))
 		note("folder", id)(f.Folder(ctx, user, id))
+		note("page of folders", id)(f.Parts().FolderPages.In(ctx, user, id, "", 1, 2))
+		note("named folder", id)(f.Parts().FolderPages.In(ctx, user, f.ids[path.Dir(p)], path.Base(p), 0, 9))
+		note("folder with parents", id)(f.Parts().FolderPages.WithParents(ctx, user, []int32{id}))
+		note("page of series", id)(f.Parts().SeriesPages.SeriesIn(ctx, user, id, 0, 1))
 		note("found folders", id)(f.FindFolders(ctx, user, path.Base(p), 10))
 		note("films in folders", id)(f.WorkLists().FilmsIn(ctx, user, v.Subfolders))
 		note("playlist", id)(f.Playlist(ctx, user, id, true, 100))
@@ -138,6 +142,8 @@ func (f family) readAll(t *testing.T, user int32) (answers []string) {
 	for i, q := range []works.Query{{}, {Search: "night"}, {Search: "nightfall"}, {Search: "nigth"}, {Posts: cached}, {Sort: "added", Limit: 2}} {
 		note("works", i)(f.WorkLists().List(ctx, user, q))
 	}
+	note("highest folders")(f.Parts().FolderPages.Highest(ctx, user, 5))
+	note("cached series")(f.Parts().SeriesPages.SeriesWith(ctx, user, cached, 0, 9))
 	note("filters")(f.WorkLists().Filters(ctx, user, ""))
 	note("next up")(f.NextUp(ctx, user, 20))
 	note("albums")(f.Albums(ctx, user))

@@ -108,6 +108,8 @@ func (s *Services) setDefaults(catalog Catalog) {
 	s.Paths = cmp.Or[Paths](s.Paths, noPaths{})
 	s.BotFolders = cmp.Or[BotFolders](s.BotFolders, noBotFolders{})
 	s.Lists = cmp.Or[ListStore](s.Lists, noLists{})
+	s.FolderPages = cmp.Or[FolderPages](s.FolderPages, wholeLists{catalog})
+	s.SeriesPages = cmp.Or[SeriesPages](s.SeriesPages, wholeLists{catalog})
 	s.NFOMarks = cmp.Or[NFOMarks](s.NFOMarks, noNFOMarks{})
 	s.JoinRequests = cmp.Or[JoinRequests](s.JoinRequests, noJoinRequests{})
 	s.Channels = cmp.Or[Channels](s.Channels, noChannels{})

@@ -72,6 +72,8 @@ type Services struct {
 	WorkDetails  WorkDetails
 	Corrections  Corrections
 	Paths        Paths
+	FolderPages  FolderPages
+	SeriesPages  SeriesPages
 	NFOMarks     NFOMarks
 	BotFolders   BotFolders
 	JoinRequests JoinRequests

@@ -336,6 +336,8 @@ func (l *LeaderTasks) libraryServices() library.Services {
 		Lists:            db.Lists,
 		WorkDetails:      db.WorkDetails,
 		Corrections:      db.Corrections,
+		FolderPages:      db.FolderPages,
+		SeriesPages:      db.SeriesPages,
 		NFOMarks:         db.NFOMarks,
 		Paths:            db.Paths,
 		BotFolders:       db.BotFolders,

@@ -19,6 +19,7 @@ type Work struct {
 	MinAge   *int    // in years; nil = unknown
 	Duration float64 // in seconds: of the film, of all songs, or of one episode; 0 = unknown
 
+	SeriesKey      string  // "" = the work is no series
 	AudienceRating float64 // up to 10; 0 = unknown
 
 	Poster, Backdrop string // ETags of the pictures; "" = the work has none
@@ -86,7 +87,6 @@ type View struct {
 	Collection                  Collection
 	Source                      Source
 	Notes                       []string // problems with NFO files and artwork; only the owner gets them
-	SeriesKey                   string   // "" = the work is no series
 	Files                       []ViewFile
 }
 
@@ -107,7 +107,7 @@ type Listed struct {
 }
 
 // Outline is a work with its texts and pictures, and with the steps that a user sees, but without their files. It has
-// no Tagline, People, Collection, Source, Notes and SeriesKey.
+// no Tagline, People, Collection, Source and Notes.
 type Outline struct {
 	View
 	CoverETag string // of the thumbnail of the file Cover

@@ -114,16 +114,28 @@ type seriesViewJSON struct {
 }
 
 // listSeries handles GET /api/series: it lists the series in one folder, or in all that the user may see.
-func (rt browseRoutes) listSeries(ctx context.Context, q *request) error {
+func (rt browseRoutes) listSeries(ctx context.Context, q *request) (err error) {
 	folder, atHome := q.queryFolder("folder_id"), q.queryFlag("at_home")
+	offset, limit, paged := q.queryPart()
 	if q.invalid != nil {
 		return q.invalid
 	}
-	all, err := q.view().Series(ctx, folder)
+	c := rt.forViewer(ctx, q)
+	var list []teleplay.Series
+	switch {
+	case !paged:
+		list, err = q.view().Series(ctx, folder)
+	case folder != nil:
+		list, err = q.view().SeriesIn(ctx, *folder, offset, limit)
+	case atHome:
+		list, err = q.view().SeriesWith(ctx, c.Badges.Filter(), offset, limit)
+	default:
+		list, err = q.view().SeriesWith(ctx, nil, offset, limit)
+	}
 	if err != nil {
 		return err
 	}
-	out, err := rt.forViewer(ctx, q).Series(ctx, all...)
+	out, err := c.Series(ctx, list...)
 	return q.respond(200, slices.DeleteFunc(out, func(s shapes.Series) bool { return atHome && s.AtHomeEpisodes == 0 }), err)
 }
 

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"errors"
 
@@ -12,19 +13,30 @@ import (
 // folderRoutes list, change and share folders.
 type folderRoutes struct{ converter }
 
-// listFolders handles GET /api/folders: it lists all folders of the user, or those in one folder.
-func (rt folderRoutes) listFolders(ctx context.Context, q *request) error {
-	parent, all := q.queryFolder("parent_id"), q.queryFlag("all")
+// listFolders handles GET /api/folders: it lists folders from all levels, or those in one folder.
+func (rt folderRoutes) listFolders(ctx context.Context, q *request) (err error) {
+	parent, name := cmp.Or(q.queryFolder("parent_id"), new(int32)), q.queryText("name")
+	ids, search := q.queryIDs("ids", maxPartSize), q.querySearch("search")
+	all := q.queryFlag("all") || ids != nil || search != ""
+	offset, limit, paged := q.queryPart()
 	if q.invalid != nil {
 		return q.invalid
 	}
+	var list []teleplay.Folder
 	switch {
+	case ids != nil:
+		list, err = q.view().FoldersWithParents(ctx, ids)
+	case search != "":
+		list, err = q.view().FindFoldersWithParents(ctx, search, limit)
+	case all && paged:
+		list, err = q.view().HighestFolders(ctx, limit)
 	case all:
-		parent = nil
-	case parent == nil:
-		parent = new(int32) // old apps that name no parent folder expect the folders in the root folder
+		list, err = q.view().Folders(ctx, nil)
+	case paged || name != "":
+		list, err = q.view().FoldersIn(ctx, *parent, name, offset, limit)
+	default:
+		list, err = q.view().Folders(ctx, parent)
 	}
-	list, err := q.view().Folders(ctx, parent)
 	if errors.Is(err, teleplay.ErrNotFound) {
 		list, err = nil, nil // for a parent folder that does not exist, old apps expect an empty list of folders
 	}
@@ -109,7 +121,7 @@ func (rt folderRoutes) getFolder(ctx context.Context, q *request) error {
 	c := rt.forViewer(ctx, q)
 	subfolders, err := subfoldersJSON(ctx, q, c, v.Subfolders)
 	self := c.Folder(v.Folder)
-	return q.respond(200, folderViewJSON{self, self, subfolders, c.Files(v.Files), c.Folders(v.Path), shapes.NullIfEmpty(v.NextCursor)}, err)
+	return q.respond(200, folderViewJSON{self, self, subfolders, c.Files(v.Files), c.Folders(v.Path), shapes.NullIfEmpty(v.NextCursor), v.Folders}, err)
 }
 
 // folderQuery reads which page of a folder the client wants. If the client sends no per_page, a

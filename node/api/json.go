@@ -142,6 +142,7 @@ type folderViewJSON struct {
 	Files      []shapes.File   `json:"files"`
 	ParentPath []shapes.Folder `json:"parent_path"`
 	NextCursor *string         `json:"next_cursor"`
+	Folders    int             `json:"folder_count"`
 }
 
 // wholeSeconds returns a duration without the fraction of a second, or nil if the duration is

@@ -3,6 +3,7 @@ package api
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -81,6 +82,32 @@ func (q *request) folderID(name, text string) int32 {
 // queryPage returns the parameters page and per_page.
 func (q *request) queryPage() (page, perPage int) {
 	return q.queryInt("page", 1, 1, 1<<31-1), q.queryInt("per_page", 20, 1, 100)
+}
+
+const (
+	maxPartSize   = 100
+	maxPartOffset = 10_000_000
+)
+
+// queryPart returns the parameters offset and limit of a list that older apps read whole. paged is false if both are missing.
+func (q *request) queryPart() (offset, limit int, paged bool) {
+	paged = q.QueryArgs().Has("offset") || q.QueryArgs().Has("limit")
+	return q.queryInt("offset", 0, 0, maxPartOffset), q.queryInt("limit", maxPartSize, 1, maxPartSize), paged
+}
+
+// queryIDs returns the IDs in a parameter, or nil if the parameter is missing.
+func (q *request) queryIDs(name string, most int) (ids []int32) {
+	if !q.QueryArgs().Has(name) {
+		return nil
+	}
+	for text := range strings.SplitSeq(q.queryText(name), ",") {
+		id, ok := access.ParseID(text)
+		if ids = append(ids, id); !ok || id == 0 || len(ids) > most {
+			q.refuse(invalidField(name, fmt.Sprintf("%s must have 1 to %d IDs, separated by commas", name, most)))
+			return nil
+		}
+	}
+	return ids
 }
 
 // queryInt returns the integer from lo to hi in a parameter, or def if the parameter is missing.

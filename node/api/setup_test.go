@@ -131,6 +131,8 @@ func (srv *testServer) start(change []func(*options)) {
 	}
 	o.Parts.Services.Home = srv.db.Parts()
 	o.Parts.Services.ReadBack = readAtOnce
+	o.Parts.Services.FolderPages = srv.db.Parts().FolderPages
+	o.Parts.Services.SeriesPages = srv.db.Parts().SeriesPages
 	o.Parts.Services.NFOMarks = srv.db.Parts().NFOMarks
 	o.Parts.Services.TrackFiles = srv.db.Parts().TrackFiles
 	o.Parts.Services.Channels = srv.channels

@@ -40,6 +40,7 @@ type Parts struct {
 	BotFolders         chat.BotFolders
 	Channels           *channels.Channels
 	Dates              tasks.Dates
+	FolderPages        store.FolderPages
 	Frames             tasks.Frames
 	Keeps              keeps.Keeps
 	Languages          works.Languages
@@ -52,6 +53,7 @@ type Parts struct {
 	PlaybackSettings   logins.PlaybackSettings
 	Profiles           logins.Profiles
 	SegmentSets        chat.SegmentSets
+	SeriesPages        works.SeriesPages
 	Sounds             sounds.Sounds
 	Sources            uploads.Sources
 	Summaries          chat.Summaries
@@ -81,6 +83,7 @@ func partsOf(db *store.DB) *Parts {
 		BotFolders:         chat.BotFolders{DB: db},
 		Channels:           &channels.Channels{DB: db},
 		Dates:              tasks.Dates{DB: db},
+		FolderPages:        store.FolderPages{DB: db},
 		Frames:             tasks.Frames{DB: db},
 		Keeps:              keeps.Keeps{DB: db},
 		Languages:          works.Languages{DB: db},
@@ -93,6 +96,7 @@ func partsOf(db *store.DB) *Parts {
 		PlaybackSettings:   logins.PlaybackSettings{DB: db},
 		Profiles:           logins.Profiles{DB: db},
 		SegmentSets:        chat.SegmentSets{DB: db},
+		SeriesPages:        works.SeriesPages{DB: db},
 		Sounds:             sounds.Sounds{DB: db},
 		Sources:            uploads.Sources{DB: db},
 		Summaries:          chat.Summaries{DB: db},

@@ -113,6 +113,9 @@ func (r workReader) complete(rows []works.Work) ([]works.Work, error) {
 	}
 	for i := range all {
 		all[i].Play = files[all[i].Play.ID]
+		if all[i].Kind == teleplay.WorkSeries {
+			all[i].SeriesKey = store.WorkSeriesKey(all[i].ID)
+		}
 	}
 	if err := r.addListMarks(byID); err != nil {
 		return nil, err

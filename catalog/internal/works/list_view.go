@@ -31,9 +31,6 @@ func (l Lists) View(ctx context.Context, user, id int32) (w works.View, err erro
 			return err
 		}
 		w.Work = completed[0]
-		if w.Kind == teleplay.WorkSeries {
-			w.SeriesKey = store.WorkSeriesKey(id)
-		}
 		private, err := r.view.PrivateDetails(r.t, id)
 		if err != nil {
 			return err

@@ -16,7 +16,7 @@ import (
 type Sequences struct{ DB *store.DB }
 
 // Series returns the series with at least two episodes directly in a folder, sorted by name. If folder is
-// nil, it reads the episodes in all folders that the user sees. Lists.List has pages, and is faster.
+// nil, it reads the episodes in all folders that the user sees. SeriesPages has pages.
 func (sq Sequences) Series(ctx context.Context, user int32, folder *int32) (all []teleplay.Series, err error) {
 	err = Lists(sq).read(ctx, "list series", user, func(r workReader) error {
 		episodes, err := r.t.EpisodesIn(r.view, folder)
@@ -65,9 +65,11 @@ func (r workReader) rowsOf(files map[int32][]store.Playable, order string) ([]wo
 	return r.summarizeFrom(files, rows...)
 }
 
+const seriesOrder = `w.title_sort, w.year`
+
 // series describes the series that some episodes belong to, sorted by name.
 func (r workReader) series(episodes map[int32][]store.Playable) (all []teleplay.Series, err error) {
-	rows, err := r.rowsOf(episodes, `w.title_sort, w.year`)
+	rows, err := r.rowsOf(episodes, seriesOrder)
 	if err != nil {
 		return nil, err
 	}

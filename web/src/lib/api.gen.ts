@@ -174,6 +174,8 @@ export interface Schemas {
     parent_id: number | null
     created_at: string
     updated_at: string
+    /** Number of subfolders on all pages. An older leader lacks it. */
+    folder_count?: number
     /** Number of files directly in the folder. */
     file_count: number
     /** Number of files in the folder and its subfolders. */
@@ -376,7 +378,7 @@ export interface Schemas {
     name: string
     /** The entries that the user sees. */
     count: number
-    /** null = the list is not kept at home. */
+    /** null = the list is not kept at home. Otherwise adding and removing entries needs the scope all. */
     keep_id: number | null
     /** Only in Lists: posters or thumbnails of up to four of its first entries. */
     picture_urls?: Array<string>
@@ -393,7 +395,7 @@ export interface Schemas {
     name: string
     /** The entries that the user sees. */
     count: number
-    /** null = the list is not kept at home. */
+    /** null = the list is not kept at home. Otherwise adding and removing entries needs the scope all. */
     keep_id: number | null
     items: Array<Schemas['ListItem']>
     next_cursor: string | null
@@ -738,6 +740,8 @@ export interface Schemas {
     seasons: number
     episodes: number
     watched_episodes: number
+    /** Of a series, for /api/keeps. An older leader lacks it. */
+    series_key?: string | null
     songs: number
     /** Only with group=artist: how many matching albums the artist has. */
     artist_albums?: number
@@ -2392,7 +2396,7 @@ export interface Operations {
   /** List the series that the files directly in a folder form, or all files that the user may see. */
   'GET /api/series': {
     path: undefined
-    query: { folder_id?: number; at_home?: '0' | '1' }
+    query: { folder_id?: number; at_home?: '0' | '1'; limit?: number; offset?: number }
     body: undefined
     answer: Array<Schemas['Series']>
   }
@@ -2625,7 +2629,15 @@ export interface Operations {
   /** List folders by name: those in the root folder, those in parent_id, or all. */
   'GET /api/folders': {
     path: undefined
-    query: { parent_id?: number; all?: '0' | '1' }
+    query: {
+      parent_id?: number
+      all?: '0' | '1'
+      limit?: number
+      offset?: number
+      name?: string
+      search?: string
+      ids?: Array<number>
+    }
     body: undefined
     answer: Array<Schemas['Folder']>
   }

@@ -31,6 +31,7 @@ type Work struct {
 	Episodes        int               `json:"episodes"`
 	WatchedEpisodes int               `json:"watched_episodes"`
 	Songs           int               `json:"songs"`
+	SeriesKey       string            `json:"series_key,omitempty"`
 	ArtistAlbums    int               `json:"artist_albums,omitempty"`
 	Book            bool              `json:"book,omitempty"`
 	Play            File              `json:"play"`
@@ -56,6 +57,7 @@ func (m Maker) Work(w works.Work) Work {
 		Episodes:        w.Episodes,
 		WatchedEpisodes: w.WatchedEpisodes,
 		Songs:           w.Songs,
+		SeriesKey:       w.SeriesKey,
 		ArtistAlbums:    w.ArtistAlbums,
 		Book:            w.Play.Work != nil && w.Play.Work.Book,
 		Play:            m.File(w.Play),

@@ -1,0 +1,87 @@
+package library
+
+import (
+	"context"
+	"slices"
+
+	"github.com/teleplay/teleplay"
+)
+
+// FolderPages reads parts of the folders that a user sees; catalog/internal/store describes the methods.
+type FolderPages interface {
+	In(ctx context.Context, user, parent int32, name string, offset, limit int) ([]teleplay.Folder, error)
+	Highest(ctx context.Context, user int32, limit int) ([]teleplay.Folder, error)
+	WithParents(ctx context.Context, user int32, ids []int32) ([]teleplay.Folder, error)
+}
+
+// SeriesPages reads parts of the series that a user sees; catalog/internal/works describes the methods.
+type SeriesPages interface {
+	SeriesIn(ctx context.Context, user, folder int32, offset, limit int) ([]teleplay.Series, error)
+	SeriesWith(ctx context.Context, user int32, posts *teleplay.PostFilter, offset, limit int) ([]teleplay.Series, error)
+}
+
+func (v *View) FoldersIn(ctx context.Context, parent int32, name string, offset, limit int) ([]teleplay.Folder, error) {
+	return v.library.o.FolderPages.In(ctx, v.user, parent, name, offset, limit)
+}
+
+func (v *View) HighestFolders(ctx context.Context, limit int) ([]teleplay.Folder, error) {
+	return v.library.o.FolderPages.Highest(ctx, v.user, limit)
+}
+
+func (v *View) FoldersWithParents(ctx context.Context, ids []int32) ([]teleplay.Folder, error) {
+	return v.library.o.FolderPages.WithParents(ctx, v.user, ids)
+}
+
+// FindFoldersWithParents returns the result of FindFolders, followed by the other folders above them.
+func (v *View) FindFoldersWithParents(ctx context.Context, search string, limit int) ([]teleplay.Folder, error) {
+	found, err := v.FindFolders(ctx, search, limit)
+	if err != nil || len(found) == 0 {
+		return nil, err
+	}
+	var ids, parents []int32
+	for _, f := range found {
+		ids, parents = append(ids, f.ID), append(parents, f.Parent)
+	}
+	above, err := v.FoldersWithParents(ctx, parents)
+	return append(found, slices.DeleteFunc(above, func(f teleplay.Folder) bool { return slices.Contains(ids, f.ID) })...), err
+}
+
+func (v *View) SeriesIn(ctx context.Context, folder int32, offset, limit int) ([]teleplay.Series, error) {
+	return v.library.o.SeriesPages.SeriesIn(ctx, v.user, folder, offset, limit)
+}
+
+func (v *View) SeriesWith(ctx context.Context, posts *teleplay.PostFilter, offset, limit int) ([]teleplay.Series, error) {
+	return v.library.o.SeriesPages.SeriesWith(ctx, v.user, posts, offset, limit)
+}
+
+// wholeLists cuts the pages of a folder from whole lists. It ignores all filters, as an older leader does.
+type wholeLists struct{ catalog Catalog }
+
+func pageOf[T any](all []T, offset, limit int) []T {
+	return all[min(offset, len(all)):min(offset+limit, len(all))]
+}
+
+func (w wholeLists) In(ctx context.Context, user, parent int32, name string, offset, limit int) ([]teleplay.Folder, error) {
+	all, err := w.catalog.Folders(ctx, user, &parent)
+	if name != "" {
+		return all, err
+	}
+	return pageOf(all, offset, limit), err
+}
+
+func (w wholeLists) Highest(ctx context.Context, user int32, _ int) ([]teleplay.Folder, error) {
+	return w.catalog.Folders(ctx, user, nil)
+}
+
+func (w wholeLists) WithParents(ctx context.Context, user int32, _ []int32) ([]teleplay.Folder, error) {
+	return w.catalog.Folders(ctx, user, nil)
+}
+
+func (w wholeLists) SeriesIn(ctx context.Context, user, folder int32, offset, limit int) ([]teleplay.Series, error) {
+	all, err := w.catalog.Series(ctx, user, &folder)
+	return pageOf(all, offset, limit), err
+}
+
+func (w wholeLists) SeriesWith(ctx context.Context, user int32, _ *teleplay.PostFilter, _, _ int) ([]teleplay.Series, error) {
+	return w.catalog.Series(ctx, user, nil)
+}
