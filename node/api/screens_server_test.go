@@ -58,8 +58,11 @@ func (s *screenServer) serve(b *testing.B) {
 	go func() { done <- server.Run(ctx, ln) }()
 	db := s.db.Parts()
 	end, err := server.Lead(ctx, api.Leader{Parts: apiparts.Parts{
-		Catalog:  db,
-		Services: library.Services{WorkLists: db.WorkLists, WorkDetails: db.WorkDetails, Lists: db.Lists, Paths: db.Paths, Home: db},
+		Catalog: db,
+		Services: library.Services{
+			WorkLists: db.WorkLists, WorkDetails: db.WorkDetails, Lists: db.Lists, Paths: db.Paths, Home: db,
+			FolderPages: db.FolderPages, SeriesPages: db.SeriesPages,
+		},
 		Profiles: db.Profiles,
 		Apps:     db.Apps,
 		Keeper:   disks.keeper(),
@@ -143,7 +146,7 @@ func (s *screenServer) logIn(b *testing.B, person string) *screenClient {
 	c.values = []string{
 		"{film}", workOf(firstFilm), "{series}", workOf(firstEpisode), "{album}", workOf(firstSong), "{file}", itoa(s.fileID(0, firstFilm)),
 		"{films-folder}", itoa(s.IDs["Films"]), "{flat-folder}", itoa(s.IDs["Inbox"]), "{playlist}", itoa(s.Playlists[person]),
-		"{late-offset}", fmt.Sprint(films - 110),
+		"{late-offset}", fmt.Sprint(films - 110), "{later-folder}", fmt.Sprint(films*5/8 - 110),
 	}
 	return c
 }

@@ -1,9 +1,12 @@
 package api_test
 
 const (
-	webWall   = "/api/works?limit=100&sections=1&"
-	webFiles  = "/api/files?folder_id=0&recursive=1&hide_companions=1&page=1&"
-	webFolder = "/api/files?hide_companions=1&hide_episodes=1&page=1&"
+	webWall       = "/api/works?limit=100&sections=1&"
+	webFiles      = "/api/files?folder_id=0&recursive=1&hide_companions=1&page=1&"
+	webFolder     = "/api/files?hide_companions=1&hide_episodes=1&page=1&"
+	webSubfolders = "/api/folders?offset=0&limit=100&parent_id="
+	webPath       = "/api/folders?all=1&limit=100&ids="
+	webSeries     = "/api/series?offset=0&limit=100&folder_id="
 )
 
 // webScreens has the screens of the web app. Each one also needs the frame and its pictures. They are measured
@@ -16,7 +19,8 @@ var webScreens = []screen{
 		{"/api/works?kind=album&sort=added&limit=20", 20},
 		{"/api/works/{film}", 3},
 		{"/api/lists/1?limit=20", 20},
-		{webFiles + "sort=created_at&order=desc&per_page=20&favorite=1", 20},
+		{"/api/lists/2?limit=20", 20},
+		{"/api/lists/1?limit=1", 1},
 	}},
 	{name: "home", people: []string{memberOfFilms}, requests: []screenRequest{
 		{"/api/tv/browse?folder_limit=20", 40},
@@ -25,7 +29,8 @@ var webScreens = []screen{
 		{"/api/works?kind=album&sort=added&limit=20", 0},
 		{"/api/works/{film}", 3},
 		{"/api/lists/1?limit=20", 20},
-		{webFiles + "sort=created_at&order=desc&per_page=20&favorite=1", 20},
+		{"/api/lists/2?limit=20", 20},
+		{"/api/lists/1?limit=1", 1},
 	}},
 	{name: "films-by-title", requests: []screenRequest{{webWall + "kind=film&sort=title", 100}, {"/api/works/filters?kind=film", 20}}},
 	{name: "films-by-title", people: []string{memberOfFilms}, requests: []screenRequest{
@@ -51,32 +56,38 @@ var webScreens = []screen{
 	{name: "list", requests: []screenRequest{{"/api/lists/{playlist}?limit=100", 100}}},
 	{name: "favourites", requests: []screenRequest{
 		{webFiles + "sort=created_at&order=desc&per_page=100&favorite=1", 20},
-		{"/api/lists/2?series_and_albums=1", 0},
+		{"/api/lists/2?limit=100&series_and_albums=true", 0},
 	}},
-	// Each folder and the search also need all folders.
-	{name: "all-folders", unpaged: true, requests: []screenRequest{{"/api/folders?all=1", 100}}},
+	{name: "folder-dialog", requests: []screenRequest{{"/api/folders?all=1&limit=100", 100}}},
 	{name: "root-folder", requests: []screenRequest{
-		{"/api/folders", 5},
-		{"/api/series?folder_id=0", 0},
+		{webSubfolders + "0", 5},
+		{webSeries + "0", 0},
 		{webFolder + "folder_id=0&sort=created_at&order=desc&per_page=100", 0},
 	}},
-	{name: "films-folder", unpaged: true, requests: []screenRequest{
-		{"/api/folders?parent_id={films-folder}", 100},
-		{"/api/series?folder_id={films-folder}", 0},
+	{name: "films-folder", requests: []screenRequest{
+		{webPath + "{films-folder}", 1},
+		{webSubfolders + "{films-folder}", 100},
+		{"/api/folders/{films-folder}?per_page=1", 0},
+		{webSeries + "{films-folder}", 0},
 		{webFolder + "folder_id={films-folder}&sort=name&order=asc&per_page=100", 0},
 	}},
+	{name: "later-folders", requests: []screenRequest{{"/api/folders?limit=100&parent_id={films-folder}&offset={later-folder}", 100}}},
 	{name: "flat-folder", requests: []screenRequest{
-		{"/api/series?folder_id={flat-folder}", 0},
+		{webPath + "{flat-folder}", 1},
+		{webSubfolders + "{flat-folder}", 0},
+		{webSeries + "{flat-folder}", 0},
 		{webFolder + "folder_id={flat-folder}&sort=name&order=asc&per_page=100", 100},
 	}},
 	{name: "photos", requests: []screenRequest{{webFiles + "photos=1&sort=taken_at&order=desc&per_page=100", 100}}},
 	{name: "recent", requests: []screenRequest{{webFiles + "sort=created_at&order=desc&per_page=100", 100}}},
 	{name: "search-rare", requests: []screenRequest{
 		{"/api/works?search=zeppelin&limit=60", 5},
+		{"/api/folders?all=1&limit=68&search=zeppelin", 0},
 		{webFiles + "search=zeppelin&sort=name&order=asc&per_page=100", 5},
 	}},
 	{name: "search-common", requests: []screenRequest{
 		{"/api/works?search=voyage&limit=60", 60},
+		{"/api/folders?all=1&limit=68&search=voyage", 68},
 		{webFiles + "search=voyage&sort=name&order=asc&per_page=100", 100},
 	}},
 	{name: "frame", people: []string{"adult", "member"}, requests: []screenRequest{

@@ -4,7 +4,7 @@ import { lazy, Suspense } from 'react'
 import { paths, ROOT } from '@/config/paths'
 import { meQuery } from '@/features/auth/api/me'
 import { AccountMenu } from '@/features/auth/components/account-menu'
-import { foldersQuery } from '@/features/library/api/folders'
+import { knownFolders } from '@/features/library/api/folders'
 import { MusicPage } from '@/features/library/components/music/music-page'
 import { AllFilesPage } from '@/features/library/components/pages/all-files-page'
 import { DuplicatesPage } from '@/features/library/components/pages/duplicates-page'
@@ -35,7 +35,7 @@ import { ShellFrame } from '../shell'
 import styles from '../shell.module.css'
 import { away } from './load'
 
-/** Only the screens on which files are sorted have the tree, because it needs all folders. */
+/** Only the screens on which files are sorted have the tree. */
 const WITH_TREE = ['library', 'folder', 'photos', 'recent', 'favourites', 'search'] as const
 
 const TvFrame = lazy(async () => ({
@@ -89,10 +89,7 @@ export function Shell() {
         <DropZone
           uploads={uploads}
           folder={folderId}
-          nameOf={(id) =>
-            folderById(client.getQueryData(foldersQuery.queryKey) ?? [], id)?.name ??
-            screenNames.library
-          }
+          nameOf={(id) => folderById(knownFolders(client), id)?.name ?? screenNames.library}
         />
       )}
       <MiniPlayer />

@@ -185,7 +185,7 @@ export const dialogTexts = {
   findFolder: 'Find a folder',
   currentFolder: 'current folder',
   createNamed: (name: string) => `New folder “${name}”`,
-  moreFolders: (n: number) => count(n, { other: '# more. Type a name to find them.' }),
+  moreFolders: 'There are more folders. Type a name to find one.',
   giveTitle: (what: string, owner: string) => `Give ${what} to ${owner}?`,
   giveText: (folder: string, owner: string) =>
     `Everything in “${folder}” belongs to ${owner}. After the move, only ${owner} can rename, move or delete it.`,

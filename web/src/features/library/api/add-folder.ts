@@ -1,4 +1,5 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { foldersKey } from '@/lib/folders'
 import { call } from '@/lib/http'
 import { refreshLibrary } from '@/lib/library-key'
 
@@ -8,6 +9,8 @@ export function useAddFolder(parent: number) {
   return useMutation({
     mutationFn: async (name: string) => {
       const folder = await call('POST /api/folders', { body: { name, parent_id: parent } })
+      // It may be on no page that a screen reads, and files are moved into it next.
+      client.setQueryData([...foldersKey, 'added'], [folder])
       await refreshLibrary(client)
       return folder
     },

@@ -1,31 +1,61 @@
-import { queryOptions, useQuery } from '@tanstack/react-query'
+import { type QueryClient, queryOptions, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useMemo } from 'react'
-import { ROOT } from '@/config/paths'
+import { distinct, foldersKey, foldersQuery } from '@/lib/folders'
 import { call } from '@/lib/http'
-import { foldersAfter } from '../core/change'
-import { usePendingChanges } from './changes'
 import { libraryKey } from '@/lib/library-key'
+import type { Folder } from '@/lib/media-file'
+import { foldersAfter } from '../core/change'
+import { pathTo } from '../core/tree'
+import { usePendingChanges } from './changes'
+import { PAGE_SIZE } from './files'
 
-/** All folders, flat and by name: grid, tree, breadcrumb and "Move to" are made from this one list. */
-export const foldersQuery = queryOptions({
-  queryKey: [...libraryKey, 'folders'],
-  queryFn: ({ signal }) => call('GET /api/folders', { query: { all: '1' }, signal }),
-})
-
-/** The folders in a folder that have exactly one film. The list of all folders has no films. */
-export const filmFoldersQuery = (parent: number) =>
+/** The folders in a folder by name, from any place on. An older leader sends all of them. */
+export const subfoldersQuery = (parent_id: number, offset = 0, limit = PAGE_SIZE) =>
   queryOptions({
-    queryKey: [...libraryKey, 'film-folders', parent],
-    queryFn: async ({ signal }) => {
-      const query = { parent_id: parent === ROOT ? undefined : parent }
-      return (await call('GET /api/folders', { query, signal })).filter((folder) => folder.work)
-    },
+    queryKey: [...foldersKey, 'in', parent_id, offset, limit],
+    queryFn: async ({ signal }) => ({
+      offset,
+      items: await call('GET /api/folders', { query: { parent_id, offset, limit }, signal }),
+    }),
+    ...(offset > 0 && { gcTime: 5 * 60_000, meta: { stored: false } }),
   })
 
-/** All folders, with the changes that are on their way. */
-export function useFolders() {
-  const query = useQuery(foldersQuery)
+/** The first page of the folders in a folder, and the number of all. */
+export function useFirstSubfolders(id: number) {
+  const first = useQuery(subfoldersQuery(id))
+  const length = first.data?.items.length
+  const count = useQuery({
+    queryKey: [...libraryKey, 'folder-count', id],
+    queryFn: async ({ signal }) =>
+      (await call('GET /api/folders/{id}', { path: { id }, query: { per_page: 1 }, signal }))
+        .folder_count ?? PAGE_SIZE,
+    enabled: length === PAGE_SIZE,
+  })
+  return { first, total: length === PAGE_SIZE ? count : { data: length, error: null } }
+}
+
+/** The folders that screens and dialogs have read, each in its newest version. */
+export function knownFolders(client: QueryClient): Folder[] {
+  const read = client.getQueryCache().findAll({ queryKey: foldersKey })
+  return distinct(
+    read
+      .sort((a, b) => a.state.dataUpdatedAt - b.state.dataUpdatedAt)
+      .flatMap(({ state }) => {
+        const data = (state.data ?? []) as Folder[] | { items: Folder[] }
+        return Array.isArray(data) ? data : data.items
+      }),
+  )
+}
+
+/** The way down to a folder, with the changes that are on their way; undefined while it is not known. */
+export function usePath(id: number) {
+  const client = useQueryClient()
+  const query = useQuery(foldersQuery([id]))
   const changes = usePendingChanges()
-  const folders = useMemo(() => foldersAfter(query.data ?? [], changes), [query.data, changes])
-  return { query, folders }
+  const path = useMemo(
+    // The screen before usually had this folder.
+    () => pathTo(foldersAfter(query.data ?? knownFolders(client), changes), id),
+    [query.data, client, changes, id],
+  )
+  return { query, path }
 }

@@ -1,21 +1,35 @@
-import { queryOptions, useQuery } from '@tanstack/react-query'
+import { infiniteQueryOptions, queryOptions, useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import { call } from '@/lib/http'
 import { libraryKey } from '@/lib/library-key'
 import type { Series } from '../core/item'
+import { PAGE_SIZE } from './files'
 import { favouriteWorksQuery } from './lists'
 
 /** The series of the files directly in a folder. */
-export const seriesListQuery = (folder: number) =>
-  queryOptions({
-    queryKey: [...libraryKey, 'series-list', folder],
-    queryFn: ({ signal }) => call('GET /api/series', { query: { folder_id: folder }, signal }),
+export const seriesListQuery = (folder_id: number) =>
+  infiniteQueryOptions({
+    queryKey: [...libraryKey, 'series-list', folder_id],
+    queryFn: ({ pageParam: offset, signal }) =>
+      call('GET /api/series', { query: { folder_id, offset, limit: PAGE_SIZE }, signal }),
+    initialPageParam: 0,
+    // An older leader sends the whole list as each page.
+    getNextPageParam: (page, pages, offset) =>
+      page.length === PAGE_SIZE && page[0]?.key !== pages.at(-2)?.[0]?.key
+        ? offset + PAGE_SIZE
+        : null,
+    select: allOf,
   })
 
-/** The series with episodes that play without Telegram. */
+const allOf = ({ pages }: { pages: Series[][] }) => [
+  ...new Map(pages.flat().map((series) => [series.key, series])).values(),
+]
+
+/** The first series with episodes that play without Telegram. */
 export const atHomeSeriesQuery = queryOptions({
   queryKey: [...libraryKey, 'series-list', 'at-home'],
-  queryFn: ({ signal }) => call('GET /api/series', { query: { at_home: '1' }, signal }),
+  queryFn: ({ signal }) =>
+    call('GET /api/series', { query: { at_home: '1', limit: PAGE_SIZE }, signal }),
 })
 
 /** Adds to the series of these lists whether they are favourites. */

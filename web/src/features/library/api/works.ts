@@ -34,7 +34,7 @@ export const worksFromQuery = (query: WorkQuery, offset: number, limit = PAGE_SI
     queryKey: [...libraryKey, 'works', query, offset, limit],
     queryFn: async ({ signal }) => {
       const page = await call('GET /api/works', { query: { ...query, offset, limit }, signal })
-      return { offset, works: page.works }
+      return { offset, items: page.works }
     },
   })
 

@@ -1,18 +1,15 @@
 import type { Keep, Keepable } from '@/lib/keeps'
 import { keepTexts } from '@/lib/texts/keeps'
 import { episodeTexts } from '@/lib/texts/episodes'
-import { fileOf, type Item, workOf } from './item'
-
-/** Lists of works lack the key of a series. The server makes it the same way, in WorkSeriesKey. */
-const seriesKeyOf = (work: number) => btoa(`#${work}`).replace(/=+$/, '')
+import { fileOf, type Item } from './item'
 
 export function keepableOf(item: Item): Keepable | undefined {
-  const [file, work] = [fileOf(item), workOf(item)]
+  const file = fileOf(item)
   // The film of a folder may be kept without the folder.
   if (item.type === 'folder' && (item.folder.kept || !file?.kept))
     return { folder_id: item.folder.id }
   if (item.type === 'series') return { series_key: item.series.key }
-  if (work?.kind === 'series') return { series_key: seriesKeyOf(work.id) }
+  if (item.type === 'work' && item.work.series_key) return { series_key: item.work.series_key }
   return file && { file_id: file.id }
 }
 

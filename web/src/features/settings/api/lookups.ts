@@ -9,12 +9,6 @@ export const lookupSettingsQuery = queryOptions({
   gcTime: 0,
 })
 
-export const foldersToChooseQuery = queryOptions({
-  queryKey: ['settings', 'folders'],
-  queryFn: ({ signal }) => call('GET /api/folders', { query: { all: '1' }, signal }),
-  gcTime: 0,
-})
-
 export function useSetLookupSettings() {
   const client = useQueryClient()
   return useMutation({

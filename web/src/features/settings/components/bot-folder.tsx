@@ -8,7 +8,6 @@ import { errorLine } from '@/lib/error-words'
 import { commonTexts } from '@/lib/texts/common'
 import { botFolderTexts as texts } from '@/lib/texts/settings'
 import { botFolderQuery, useSetBotFolder } from '../api/bot-folder'
-import { foldersToChooseQuery } from '../api/lookups'
 import { FolderRows } from './folder-rows'
 import styles from './settings-page.module.css'
 
@@ -37,7 +36,6 @@ function whereFilesGo({ name, owner_name }: Schemas['BotFolder']): string {
 }
 
 function ChooseDialog({ onClose }: { onClose: () => void }) {
-  const folders = useQuery(foldersToChooseQuery)
   const save = useSetBotFolder()
   const choose = (id: number | null) => save.mutate(id, { onSuccess: onClose })
   return (
@@ -54,17 +52,13 @@ function ChooseDialog({ onClose }: { onClose: () => void }) {
     >
       <div className={styles.form}>
         <p>{texts.chooseText}</p>
-        <Answered query={folders}>
-          {(all) => (
-            <FolderRows folders={all.filter(({ access }) => access !== 'view')} chosen={[]}>
-              {(id, path) => (
-                <Button aria-label={texts.useNamed(path)} onClick={() => choose(id)}>
-                  {texts.use}
-                </Button>
-              )}
-            </FolderRows>
+        <FolderRows offers={({ access }) => access !== 'view'} chosen={[]}>
+          {(id, path) => (
+            <Button aria-label={texts.useNamed(path)} onClick={() => choose(id)}>
+              {texts.use}
+            </Button>
           )}
-        </Answered>
+        </FolderRows>
         {save.error && (
           <p role="alert" className={styles.problem}>
             {errorLine(save.error)}

@@ -4,15 +4,15 @@ import { lookupTexts as texts } from '@/lib/texts/lookups'
 import { FolderRows } from './folder-rows'
 
 interface FolderChoicesProps {
-  folders: Folder[]
+  offers?: (folder: Folder) => boolean
   chosen: number[]
   onChange: (chosen: number[]) => void
 }
 
 /** Lets a person choose several folders. */
-export function FolderChoices({ folders, chosen, onChange }: FolderChoicesProps) {
+export function FolderChoices({ offers, chosen, onChange }: FolderChoicesProps) {
   return (
-    <FolderRows folders={folders} chosen={chosen}>
+    <FolderRows offers={offers} chosen={chosen}>
       {(id, path) => (
         <YesOrNo
           label={path}

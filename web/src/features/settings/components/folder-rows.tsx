@@ -1,15 +1,20 @@
+import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { Folder as FolderIcon } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
+import { Answered } from '@/components/ui/answered'
 import { Field } from '@/components/ui/field'
 import { Row, Rows } from '@/components/ui/rows'
+import { distinct, foldersQuery, useFolderSearch } from '@/lib/folders'
 import type { Folder } from '@/lib/media-file'
 import { lookupTexts as texts } from '@/lib/texts/lookups'
+import { hasWords, wordsOf } from '@/lib/words'
 
 /** So many folders are listed, besides the chosen ones. */
 const MOST = 30
 
 interface FolderRowsProps {
-  folders: Folder[]
+  /** Reports whether a folder can be chosen; by default all can. */
+  offers?: (folder: Folder) => boolean
   /** These are listed whatever is searched. */
   chosen: number[]
   /** Returns the buttons of a folder's row. */
@@ -17,17 +22,23 @@ interface FolderRowsProps {
 }
 
 /** Lists the top folders for a choice, and finds the others by name. */
-export function FolderRows({ folders, chosen, children }: FolderRowsProps) {
+export function FolderRows({ offers = () => true, chosen, children }: FolderRowsProps) {
   const [atFirst] = useState(chosen)
   const [search, setSearch] = useState('')
+  const { query, folders: read, searching, more } = useFolderSearch(search)
+  const always = useQuery({
+    ...foldersQuery([...atFirst, ...chosen]),
+    placeholderData: keepPreviousData,
+  })
+  const folders = distinct([...read, ...(always.data ?? [])]).filter(offers)
   const byId = new Map(folders.map((folder) => [folder.id, folder]))
   const above = (folder: Folder): Folder[] => {
     const parent = byId.get(folder.parent_id ?? 0)
     return parent ? [...above(parent), parent] : []
   }
-  const words = search.trim().toLowerCase()
+  const words = wordsOf(search)
   const found = folders.filter((folder) =>
-    words === '' ? !byId.has(folder.parent_id ?? 0) : folder.name.toLowerCase().includes(words),
+    words.length === 0 ? !byId.has(folder.parent_id ?? 0) : hasWords(folder.name, words),
   )
   const listed = new Set([...atFirst, ...chosen, ...found.slice(0, MOST).map(({ id }) => id)])
   return (
@@ -52,8 +63,15 @@ export function FolderRows({ folders, chosen, children }: FolderRowsProps) {
             )
           })}
       </Rows>
-      {found.length === 0 && <p>{texts.noFolder}</p>}
-      {found.length > MOST && <p>{texts.moreFolders}</p>}
+      <Answered query={query}>
+        {() =>
+          more || found.length > MOST ? (
+            <p>{texts.moreFolders}</p>
+          ) : (
+            found.length === 0 && !searching && <p>{texts.noFolder}</p>
+          )
+        }
+      </Answered>
     </>
   )
 }

@@ -9,13 +9,13 @@ import { Group, Row, Rows } from '@/components/ui/rows'
 import { toast } from '@/components/ui/toast'
 import type { Schemas } from '@/lib/api.gen'
 import { errorLine } from '@/lib/error-words'
+import { useFolderSearch } from '@/lib/folders'
 import { call } from '@/lib/http'
 import type { Folder } from '@/lib/media-file'
 import { commonTexts } from '@/lib/texts/common'
 import { joinTexts as texts } from '@/lib/texts/settings'
 import { useChange } from '../api/account'
 import { joinRequestsQuery, useAnswerJoinRequest } from '../api/join-requests'
-import { foldersToChooseQuery } from '../api/lookups'
 import { FolderRows } from './folder-rows'
 import styles from './settings-page.module.css'
 
@@ -72,7 +72,7 @@ export function JoinRequests() {
 
 /** Offers the administrator's own folders, and allows the person with them. */
 function AllowDialog({ request, onClose }: { request: Request; onClose: () => void }) {
-  const folders = useQuery(foldersToChooseQuery)
+  const { query, more } = useFolderSearch('')
   const [rights, setRights] = useState(new Map<number, Right>())
   const answer = useAnswerJoinRequest(request.id, () => {
     onClose()
@@ -86,13 +86,13 @@ function AllowDialog({ request, onClose }: { request: Request; onClose: () => vo
       add_folder_ids: having('add'),
     })
 
-  function list(all: Folder[]) {
-    const own = all.filter(({ access }) => access === 'owner')
-    if (own.length === 0) return <p>{texts.noFolders}</p>
+  function list(first: Folder[]) {
+    const isOwn = ({ access }: Folder) => access === 'owner'
+    if (!more && !first.some(isOwn)) return <p>{texts.noFolders}</p>
     return (
       <>
         <p>{texts.allowText}</p>
-        <FolderRows folders={own} chosen={[...rights.keys()]}>
+        <FolderRows offers={isOwn} chosen={[...rights.keys()]}>
           {(id, path) => (
             <Choice
               label={path}
@@ -121,7 +121,7 @@ function AllowDialog({ request, onClose }: { request: Request; onClose: () => vo
       }
     >
       <div className={styles.form}>
-        <Answered query={folders}>{list}</Answered>
+        <Answered query={query}>{list}</Answered>
         {answer.error && (
           <p role="alert" className={styles.problem}>
             {errorLine(answer.error)}

@@ -1,7 +1,5 @@
-import { useQuery } from '@tanstack/react-query'
 import { Tag } from 'lucide-react'
 import { useState } from 'react'
-import { Answered } from '@/components/ui/answered'
 import { Button } from '@/components/ui/button'
 import { Dialog } from '@/components/ui/dialog'
 import { Row, Rows } from '@/components/ui/rows'
@@ -9,7 +7,7 @@ import type { Schemas } from '@/lib/api.gen'
 import { errorLine } from '@/lib/error-words'
 import { commonTexts } from '@/lib/texts/common'
 import { lookupTexts as texts } from '@/lib/texts/lookups'
-import { foldersToChooseQuery, useSetLookups } from '../api/lookups'
+import { useSetLookups } from '../api/lookups'
 import { FolderChoices, YesOrNo } from './folder-choices'
 import styles from './settings-page.module.css'
 
@@ -20,7 +18,6 @@ interface Props {
 
 /** Lets an owner choose the folders whose titles may be sent to a provider. */
 export function LookupFoldersDialog({ lookups, onClose }: Props) {
-  const folders = useQuery(foldersToChooseQuery)
   const [chosen, setChosen] = useState(lookups.folder_ids)
   const [releases, setReleases] = useState(lookups.releases)
   const save = useSetLookups()
@@ -44,15 +41,11 @@ export function LookupFoldersDialog({ lookups, onClose }: Props) {
     >
       <div className={styles.form}>
         <p>{texts.chooseText}</p>
-        <Answered query={folders}>
-          {(all) => (
-            <FolderChoices
-              folders={all.filter((folder) => folder.access === 'owner')}
-              chosen={chosen}
-              onChange={setChosen}
-            />
-          )}
-        </Answered>
+        <FolderChoices
+          offers={({ access }) => access === 'owner'}
+          chosen={chosen}
+          onChange={setChosen}
+        />
         <Rows>
           <Row icon={Tag} name={texts.releases} facts={[texts.releasesHint]}>
             <YesOrNo label={texts.releases} value={releases} onChange={setReleases} />

@@ -1,3 +1,4 @@
+import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { FolderX } from 'lucide-react'
 import { useState } from 'react'
 import { Button } from '@/components/ui/button'
@@ -6,6 +7,7 @@ import { Dialog } from '@/components/ui/dialog'
 import { Field } from '@/components/ui/field'
 import { Group, Row, Rows } from '@/components/ui/rows'
 import { errorLine } from '@/lib/error-words'
+import { foldersQuery } from '@/lib/folders'
 import { call } from '@/lib/http'
 import type { Folder } from '@/lib/media-file'
 import type { Profile } from '@/lib/profiles'
@@ -24,6 +26,7 @@ const OLDEST = 21
 interface Props {
   /** Missing: a profile is added. */
   profile?: Profile
+  /** Has the folders of the profile that are still available. */
   folders: Folder[]
   onClose: () => void
 }
@@ -34,6 +37,7 @@ export function ProfileDialog({ profile, folders, onClose }: Props) {
   const [child, setChild] = useState(profile?.child ?? true)
   const [age, setAge] = useState(String(profile?.max_age ?? ''))
   const [chosen, setChosen] = useState(profile?.folder_ids ?? [])
+  const named = useQuery({ ...foldersQuery(chosen), placeholderData: keepPreviousData })
   const [switched, setSwitched] = useState<boolean>()
   // Until somebody switches it, autoplay follows the kind of the profile. An older leader has none.
   const autoplay = switched ?? (child === profile?.child ? profile.autoplay : !child)
@@ -111,7 +115,7 @@ export function ProfileDialog({ profile, folders, onClose }: Props) {
             />
             <Group title={texts.folders}>
               <div className={styles.form}>
-                <FolderChoices folders={folders} chosen={chosen} onChange={setChosen} />
+                <FolderChoices chosen={chosen} onChange={setChosen} />
                 <Rows>
                   {lost.map((id) => (
                     <Row key={id} icon={FolderX} name={texts.lostFolder} facts={[]}>
@@ -130,7 +134,7 @@ export function ProfileDialog({ profile, folders, onClose }: Props) {
           </>
         )}
         <div role="status" className={styles.summary}>
-          {whatItSees({ ...body, child }, folders)}
+          {whatItSees({ ...body, child }, named.data ?? folders)}
         </div>
         {problem && (
           <p role="alert" className={styles.problem}>

@@ -1,4 +1,4 @@
-import { useQuery } from '@tanstack/react-query'
+import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { Lock, LockOpen, Plus, Trash2 } from 'lucide-react'
 import { useState } from 'react'
 import { Answered } from '@/components/ui/answered'
@@ -7,11 +7,11 @@ import { ConfirmDialog } from '@/components/ui/confirm-dialog'
 import { ProfilePicture } from '@/components/ui/profile-picture'
 import { Group, Row, Rows } from '@/components/ui/rows'
 import { toastError } from '@/components/ui/toast'
+import { foldersQuery } from '@/lib/folders'
 import { call } from '@/lib/http'
 import type { Folder } from '@/lib/media-file'
 import { type Profile, profilesQuery } from '@/lib/profiles'
 import { profileTexts as texts } from '@/lib/texts/profiles'
-import { foldersToChooseQuery } from '../api/lookups'
 import { useProfileChange } from '../api/profiles'
 import { whatItSees } from '../core/profile-words'
 import { PinDialog } from './pin-dialog'
@@ -20,7 +20,11 @@ import { ProfileDialog } from './profile-dialog'
 /** The person's profiles and the PIN. */
 export function Profiles({ hasPin }: { hasPin: boolean }) {
   const profiles = useQuery({ ...profilesQuery, staleTime: 0 })
-  const folders = useQuery(foldersToChooseQuery)
+  const folders = useQuery({
+    ...foldersQuery(profiles.data?.flatMap((profile) => profile.folder_ids) ?? []),
+    enabled: profiles.data !== undefined,
+    placeholderData: keepPreviousData,
+  })
   return (
     <>
       <Group title={texts.profiles} hint={texts.hint}>

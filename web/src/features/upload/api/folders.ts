@@ -22,8 +22,8 @@ export class FolderMaker {
 }
 
 async function findOrMake(parent_id: number, name: string): Promise<number> {
-  const there = await call('GET /api/folders', { query: { parent_id } })
-  // The root also lists the folders that others share.
+  const there = await call('GET /api/folders', { query: { parent_id, name, limit: 100 } })
+  // The list also has similar names, and in the root the folders that others share.
   const found = there.find(
     (folder) =>
       comparable(folder.name) === comparable(name) &&

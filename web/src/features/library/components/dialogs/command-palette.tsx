@@ -3,9 +3,9 @@ import { useState } from 'react'
 import { flushSync } from 'react-dom'
 import { Shortcut } from '@/components/ui/shortcut'
 import { folderPath } from '@/config/paths'
+import { useFolderSearch } from '@/lib/folders'
 import { commandTexts as texts } from '@/lib/texts/library'
 import { hasWords, wordsOf } from '@/lib/words'
-import { useFolders } from '../../api/folders'
 import type { Situation } from '../../core/command'
 import { available } from '../../core/commands'
 import { fullName } from '../../core/folder-name'
@@ -16,8 +16,8 @@ const MOST_FOLDERS = 20
 /** Finds a command, or a folder to go to, by its name. */
 export function CommandPalette(props: { situation: Situation; onClose: () => void }) {
   const { situation, onClose } = props
-  const { folders } = useFolders()
   const [typed, setTyped] = useState('')
+  const { folders, searching } = useFolderSearch(typed)
   const words = wordsOf(typed)
   // The dialog gives the focus back before the command may move it.
   const closeAnd = (run: () => void) => () => {
@@ -25,16 +25,17 @@ export function CommandPalette(props: { situation: Situation; onClose: () => voi
     run()
   }
 
+  const commands = available(situation).filter(
+    ({ id, label }) => id !== 'palette' && hasWords(label, words),
+  )
   const picks: Pick[] = [
-    ...available(situation)
-      .filter(({ id, label }) => id !== 'palette' && hasWords(label, words))
-      .map(({ id, label, icon: Icon = ArrowRight, keys, run }) => ({
-        key: id,
-        text: label,
-        icon: <Icon size={18} aria-hidden="true" />,
-        note: keys?.[0] !== undefined && <Shortcut keys={keys[0]} decorative />,
-        onPick: closeAnd(run),
-      })),
+    ...commands.map(({ id, label, icon: Icon = ArrowRight, keys, run }) => ({
+      key: id,
+      text: label,
+      icon: <Icon size={18} aria-hidden="true" />,
+      note: keys?.[0] !== undefined && <Shortcut keys={keys[0]} decorative />,
+      onPick: closeAnd(run),
+    })),
     ...folders
       .filter(({ name }) => words.length > 0 && hasWords(name, words))
       .slice(0, MOST_FOLDERS)
@@ -52,7 +53,8 @@ export function CommandPalette(props: { situation: Situation; onClose: () => voi
       typed={typed}
       onType={setTyped}
       picks={picks}
-      footnote={picks.length === 0 ? texts.noCommand : undefined}
+      searching={searching && commands.length === 0}
+      footnote={picks.length === 0 && !searching ? texts.noCommand : undefined}
       onClose={onClose}
     />
   )

@@ -5,16 +5,16 @@ import { formatDay, formatSize, formatTaken, formatTime } from '@/lib/format'
 import type { MediaFile } from '@/lib/media-file'
 import { commonTexts } from '@/lib/texts/common'
 import { dialogTexts } from '@/lib/texts/library'
-import { useFolders } from '../../api/folders'
+import { usePath } from '../../api/folders'
 import { fullName } from '../../core/folder-name'
 import styles from './dialogs.module.css'
 
 export function DetailsDialog({ file, onClose }: { file: MediaFile; onClose: () => void }) {
-  const { query, folders } = useFolders()
+  const { path } = usePath(file.folder_id ?? ROOT)
   const texts = dialogTexts.facts
   const facts = [
     [texts.name, file.file_name],
-    [texts.folder, query.data ? fullName(folders, file.folder_id ?? ROOT) : null],
+    [texts.folder, path ? fullName(path, file.folder_id ?? ROOT) : null],
     [texts.size, formatSize(file.file_size)],
     [texts.length, file.duration === null ? null : formatTime(file.duration)],
     [texts.picture, file.width && file.height ? `${file.width} × ${file.height}` : null],

@@ -2,18 +2,19 @@ import { Folder, FolderPlus, Library, Users } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import { ROOT } from '@/config/paths'
 import { errorLine } from '@/lib/error-words'
+import { useFolderSearch } from '@/lib/folders'
 import { dialogTexts as texts } from '@/lib/texts/library'
 import { fold, hasWords, wordsOf } from '@/lib/words'
-import { useFolders } from '../../api/folders'
 import { fullName } from '../../core/folder-name'
+import { mayMoveTo, type Target } from '../../core/target'
 import { flatTree } from '../../core/tree'
 import { type Pick, PickDialog } from './pick-dialog'
 
 interface FolderPickerProps {
   title: string
   rootName: string
-  /** Reports whether a folder can be chosen; by default all can. */
-  allowed?: (id: number) => boolean
+  /** Given: only the folders into which it may be moved can be chosen. */
+  moved?: Target
   current?: number
   error?: string
   actions?: ReactNode
@@ -27,9 +28,10 @@ const MOST = 100
 
 /** Chooses a folder from the tree, or by typing words of its name. */
 export function FolderPicker(props: FolderPickerProps) {
-  const { rootName, allowed = () => true, current, error, onPick, onCreate, ...rest } = props
-  const { query, folders } = useFolders()
+  const { rootName, moved, current, error, onPick, onCreate, ...rest } = props
   const [typed, setTyped] = useState('')
+  const { query, folders, searching, more } = useFolderSearch(typed)
+  const allowed = moved ? mayMoveTo(moved, folders) : () => true
   const name = typed.trim()
   const words = wordsOf(name)
 
@@ -59,7 +61,7 @@ export function FolderPicker(props: FolderPickerProps) {
       pickOf(ROOT, rootName, <Library size={18} aria-hidden="true" />),
     )
   // Until the folders are known, one with this name may exist.
-  if (onCreate && name !== '' && query.data)
+  if (onCreate && name !== '' && query.data && !searching)
     picks.push({
       key: 'new',
       text: texts.createNamed(name),
@@ -75,7 +77,8 @@ export function FolderPicker(props: FolderPickerProps) {
       typed={typed}
       onType={setTyped}
       picks={picks}
-      footnote={tree.length > MOST ? texts.moreFolders(tree.length - MOST) : undefined}
+      searching={searching}
+      footnote={more || tree.length > MOST ? texts.moreFolders : undefined}
     />
   )
 }

@@ -5,8 +5,7 @@ import { errorLine } from '@/lib/error-words'
 import { screenNames } from '@/lib/texts/common'
 import { commandTexts, dialogTexts as texts } from '@/lib/texts/library'
 import { useAddFolder } from '../../api/add-folder'
-import { useFolders } from '../../api/folders'
-import { describe, mayMoveTo, originOf, type Target } from '../../core/target'
+import { describe, originOf, type Target } from '../../core/target'
 import { useTools } from '../tools/tools'
 import { FolderPicker } from './folder-picker'
 import { NameDialog } from './name-dialog'
@@ -14,7 +13,6 @@ import { NameDialog } from './name-dialog'
 /** Moves the target into a folder that is chosen, or into a new one beside the target. */
 export function MoveDialog({ target, onClose }: { target: Target; onClose: () => void }) {
   const tools = useTools()
-  const { folders } = useFolders()
   const origin = originOf(target)
   const [naming, setNaming] = useState(false)
   const add = useAddFolder(origin ?? ROOT)
@@ -38,7 +36,7 @@ export function MoveDialog({ target, onClose }: { target: Target; onClose: () =>
     <FolderPicker
       title={texts.moveTitle(describe(target))}
       rootName={screenNames.library}
-      allowed={mayMoveTo(target, folders)}
+      moved={target}
       current={origin}
       error={add.error ? errorLine(add.error) : undefined}
       actions={<Button onClick={() => setNaming(true)}>{commandTexts.newFolder}</Button>}

@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react'
+import { type ReactNode, useEffect, useRef } from 'react'
 import { Button } from '@/components/ui/button'
 import { Dialog } from '@/components/ui/dialog'
 import { Field } from '@/components/ui/field'
@@ -23,6 +23,8 @@ interface PickDialogProps {
   typed: string
   onType: (text: string) => void
   picks: Pick[]
+  /** The rows for the typed text are still being read. Enter waits for them. */
+  searching?: boolean
   /** Stands below the rows. */
   footnote?: string
   error?: string
@@ -33,13 +35,24 @@ interface PickDialogProps {
 
 /** A search field above rows to choose from. After typing, Enter chooses the first row. */
 export function PickDialog(props: PickDialogProps) {
-  const { title, label, typed, onType, picks, footnote, error, actions, onClose } = props
+  const { title, label, typed, onType, picks, searching, footnote, error, actions, onClose } = props
   const first = typed.trim() === '' ? undefined : picks.find((pick) => pick.onPick)
+  const enteredRef = useRef<string>(undefined)
+  useEffect(() => {
+    if (searching) return
+    const entered = enteredRef.current === typed
+    enteredRef.current = undefined
+    // A row may close the dialog with flushSync, which an effect must not call.
+    if (entered && first?.onPick) queueMicrotask(first.onPick)
+  })
   return (
     <Dialog
       title={title}
       onClose={onClose}
-      onSubmit={() => first?.onPick?.()}
+      onSubmit={() => {
+        if (searching) enteredRef.current = typed
+        else first?.onPick?.()
+      }}
       actions={
         <>
           {actions}

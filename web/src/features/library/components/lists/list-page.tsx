@@ -47,6 +47,8 @@ interface ListPageProps extends Pick<ComponentProps<'main'>, 'onClickCapture'> {
   onPlaces?: (places: number[]) => void
   /** Returns the place of the first card of such a list whose folded title starts like this. */
   findUnloaded?: (start: string) => Promise<number | undefined>
+  /** Reads the cards at some places of such a list, for a selection. Each has its place in the result. */
+  readUnloaded?: (places: number[]) => Promise<(Entry | undefined)[]>
   bar?: Bar
   /** Stands in the place of a list without items. */
   empty: ReactNode
@@ -58,7 +60,7 @@ interface ListPageProps extends Pick<ComponentProps<'main'>, 'onClickCapture'> {
 export function ListPage(props: ListPageProps) {
   const { name, header, sources, leading, query, folder, part, words, empty, onClickCapture } =
     props
-  const { shape, shownWorks, onMore, onPlaces, findUnloaded, bar } = props
+  const { shape, shownWorks, onMore, onPlaces, findUnloaded, readUnloaded, bar } = props
   const chosen = useView().look
   const look: Look = { ...chosen, shape, view: isWall(shape) ? 'grid' : chosen.view }
   const queryKey = hashKey([query, part])
@@ -106,7 +108,7 @@ export function ListPage(props: ListPageProps) {
       <Loaded sources={all}>
         <Items
           key={last.queryKey}
-          {...{ query, folder, words, empty, look, onWanted, findUnloaded, bar }}
+          {...{ query, folder, words, empty, look, onWanted, findUnloaded, readUnloaded, bar }}
           entries={entries ?? leading}
           leading={leading.length}
         />
@@ -137,7 +139,7 @@ function withoutCueSheets(entries: (Entry | undefined)[]) {
 
 interface ItemsProps extends Pick<
   ListPageProps,
-  'query' | 'folder' | 'words' | 'empty' | 'findUnloaded' | 'bar'
+  'query' | 'folder' | 'words' | 'empty' | 'findUnloaded' | 'readUnloaded' | 'bar'
 > {
   entries: (Entry | undefined)[]
   leading: number
@@ -146,7 +148,19 @@ interface ItemsProps extends Pick<
 }
 
 function Items(props: ItemsProps) {
-  const { entries, leading, query, folder, words, empty, look, onWanted, findUnloaded, bar } = props
+  const {
+    entries,
+    leading,
+    query,
+    folder,
+    words,
+    empty,
+    look,
+    onWanted,
+    findUnloaded,
+    readUnloaded,
+    bar,
+  } = props
   const client = useQueryClient()
   const tools = useTools()
   const { changeView } = useView()
@@ -156,15 +170,21 @@ function Items(props: ItemsProps) {
     return [...Array<undefined>(leading).fill(undefined), ...ids]
   }
 
+  async function unloadedByPlace(places: number[]) {
+    const [ids, read] = await Promise.all([idsByPlace(), readUnloaded?.(places)])
+    return ids.map((id, place) => id ?? read?.[place])
+  }
+
   /** Looks in the pages from the first on, and then asks the server. */
   async function find(start: string): Promise<number | undefined> {
     const starts = (title: string) => fold(title).startsWith(start)
     const place = entries.findIndex((entry) => entry === undefined || starts(entry.title))
     if (place < 0) return undefined
     // A wall ignores articles, so "T" must not stop at "The Abyss" on its first page.
-    if (findUnloaded && entries.includes(undefined)) {
+    if (findUnloaded && entries.slice(0, leading).includes(undefined)) {
       const loaded = entries.findIndex((entry) => entry && starts(entry.title))
-      return (await findUnloaded(start)) ?? (loaded < 0 ? undefined : loaded)
+      const found = (await findUnloaded(start)) ?? (loaded < 0 ? undefined : loaded)
+      if (found !== undefined || query === undefined) return found
     }
     if (query === undefined || entries[place]) return place
     const search = [query.search, start].join(' ')
@@ -174,7 +194,7 @@ function Items(props: ItemsProps) {
     return found < 0 ? undefined : found
   }
 
-  const selection = useSelection(entries, idsByPlace, folder)
+  const selection = useSelection(entries, unloadedByPlace, folder)
   useEffect(() => {
     tools.list.set({
       folder,

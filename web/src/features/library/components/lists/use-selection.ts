@@ -11,10 +11,13 @@ const NOTHING: Selected = new Map()
 
 export type Selection = ReturnType<typeof useSelection>
 
-/** The selection in a list. `idsByPlace` reads the ids of the files that are not loaded. */
+/** For each place that is not loaded: its card, or the id of its file. */
+type Unloaded = (Entry | number | undefined)[]
+
+/** The selection in a list. */
 export function useSelection(
   entries: (Entry | undefined)[],
-  idsByPlace: () => Promise<(number | undefined)[]>,
+  readUnloaded: (places: number[]) => Promise<Unloaded>,
   folder: number | undefined,
 ) {
   const [chosen, setChosen] = useState(NOTHING)
@@ -39,12 +42,12 @@ export function useSelection(
 
   /** Selects these places in addition to `before`. */
   function choose(places: number[], before: Selected) {
-    const withIds = (ids: (number | undefined)[]) => {
+    const withIds = (ids: Unloaded) => {
       const next = new Map(before)
       for (const place of places) {
-        const [entry, id] = [entries[place], ids[place]]
-        if (entry) next.set(entry.key, entry.item)
-        else if (id !== undefined) next.set(fileKey(id), id)
+        const one = entries[place] ?? ids[place]
+        if (typeof one === 'number') next.set(fileKey(one), one)
+        else if (one) next.set(one.key, one.item)
       }
       return next
     }
@@ -54,12 +57,12 @@ export function useSelection(
     }
     const mine = ++turn.current
     setWaiting(true)
-    idsByPlace().then(
+    readUnloaded(places).then(
       (ids) => {
         if (turn.current !== mine) return
         set(withIds(ids))
         if (places.some((place) => place >= ids.length && !entries[place]))
-          toast({ text: listTexts.selectionLimit(ids.filter(Boolean).length) })
+          toast({ text: listTexts.selectionLimit(ids.filter(Number.isInteger).length) })
         else if (places.some((place) => !entries[place] && ids[place] === undefined))
           toast({ text: listTexts.onlyLoaded })
       },

@@ -1,4 +1,4 @@
-import { useQuery } from '@tanstack/react-query'
+import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { CopyCheck, File } from 'lucide-react'
 import { Button } from '@/components/ui/button'
 import { Notice } from '@/components/ui/notice'
@@ -6,13 +6,13 @@ import { Page, PageHeader } from '@/components/ui/page'
 import { Row, Rows } from '@/components/ui/rows'
 import styles from '@/components/ui/rows.module.css'
 import { ROOT } from '@/config/paths'
+import { foldersQuery } from '@/lib/folders'
 import { formatDay, formatSize } from '@/lib/format'
 import type { MediaFile } from '@/lib/media-file'
 import { screenNames } from '@/lib/texts/common'
 import { duplicateTexts as texts } from '@/lib/texts/library'
 import { usePendingChanges } from '../../api/changes'
 import { duplicatesQuery } from '../../api/duplicates'
-import { useFolders } from '../../api/folders'
 import { filesAfter } from '../../core/change'
 import { fullName } from '../../core/folder-name'
 import { isLoading, Loaded } from '../lists/loaded'
@@ -22,9 +22,14 @@ import { useTools } from '../tools/tools'
 export function DuplicatesPage() {
   const tools = useTools()
   const duplicates = useQuery(duplicatesQuery)
-  const { query: allFolders, folders } = useFolders()
+  const ids = duplicates.data?.flatMap(({ files }) => files.map((file) => file.folder_id))
+  const folders = useQuery({
+    ...foldersQuery(ids ?? []),
+    enabled: ids !== undefined,
+    placeholderData: keepPreviousData,
+  })
   const changes = usePendingChanges()
-  const sources = [duplicates, allFolders]
+  const sources = [duplicates, folders]
   const groups = (duplicates.data ?? [])
     .map(({ files }) => filesAfter(files, changes))
     .filter((files) => files.length > 1)
@@ -59,7 +64,7 @@ export function DuplicatesPage() {
             </h2>
             <Rows>
               {files.map((file) => {
-                const folder = fullName(folders, file.folder_id ?? ROOT)
+                const folder = fullName(folders.data ?? [], file.folder_id ?? ROOT)
                 return (
                   <Row
                     key={file.id}

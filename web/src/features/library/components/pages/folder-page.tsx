@@ -1,7 +1,7 @@
-import { useQuery } from '@tanstack/react-query'
+import { useInfiniteQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { ChevronRight, Clock, FolderPlus, Tv, Users } from 'lucide-react'
-import { useMemo } from 'react'
+import { useCallback, useMemo } from 'react'
 import { Button, buttonClass } from '@/components/ui/button'
 import { paths, ROOT } from '@/config/paths'
 import { useChannels } from '@/lib/channels'
@@ -10,13 +10,12 @@ import type { Folder } from '@/lib/media-file'
 import { screenNames } from '@/lib/texts/common'
 import { cardTexts, commandTexts, emptyTexts, listTexts, seriesTexts } from '@/lib/texts/library'
 import { usePendingChanges } from '../../api/changes'
-import { filmFoldersQuery, useFolders } from '../../api/folders'
+import { usePath } from '../../api/folders'
 import { useKeepsOf } from '../../api/keeps'
 import { seriesListQuery, useWithFavourites } from '../../api/series'
 import { seriesAfter } from '../../core/change'
-import { folderOrFilmEntry, seriesEntry } from '../../core/item'
+import { seriesEntry } from '../../core/item'
 import { findKeep } from '../../core/keeps'
-import { childrenOf, pathTo } from '../../core/tree'
 import type { FileQuery } from '@/lib/neighbours'
 import { isFiltered, queryOf } from '../../core/view'
 import { EmptyFolder, GonePage, NothingMatches } from '../lists/empty'
@@ -27,18 +26,19 @@ import { useView } from '../lists/use-view'
 import { useTools } from '../tools/tools'
 import { ChannelNotice } from './channel-notice'
 import styles from './folder-page.module.css'
+import { useSubfolders } from './use-subfolders'
 
 /** What a folder has: its folders, its series and its files. 0 = the root. */
 export function FolderPage({ id }: { id: number }) {
   const tools = useTools()
   const { view, look } = useView()
-  const { query: foldersQuery, folders } = useFolders()
-  const series = useQuery(seriesListQuery(id))
+  const { query: pathQuery, path } = usePath(id)
+  const folders = useSubfolders(id, look.view === 'grid')
+  const series = useInfiniteQuery(seriesListQuery(id))
   const allSeries = useWithFavourites(series.data)
   const changes = usePendingChanges()
   const keep = findKeep(useKeepsOf(tools.me), { folder_id: id })
   const channels = useChannels().filter(({ folder_id }) => folder_id === id)
-  const path = pathTo(folders, id)
   const folder = path?.at(-1)
   const filtered = isFiltered(view)
   // New files arrive in the root. A folder is usually in the order of its names.
@@ -54,20 +54,20 @@ export function FolderPage({ id }: { id: number }) {
     ...(look.view === 'list' && { hide_companions: undefined, hide_subtitles: '1' }),
     hide_episodes: grouped ? '1' : undefined,
   })
-  const showsFilms = look.view === 'grid' && childrenOf(folders, id).length > 0
-  const withFilm = useQuery({ ...filmFoldersQuery(id), enabled: showsFilms }).data
-  const leading = useMemo(() => {
-    const films = new Map(showsFilms ? withFilm?.map((one) => [one.id, one.work]) : [])
-    return [
-      ...(filtered ? [] : childrenOf(folders, id)).map((one) =>
-        folderOrFilmEntry(one, films.get(one.id)),
-      ),
+  const { fetchNextPage } = series
+  const readMore = useCallback(() => void fetchNextPage({ cancelRefetch: false }), [fetchNextPage])
+  const moreSeries = grouped && series.hasNextPage
+  const leading = useMemo(
+    () => [
+      ...(filtered ? [] : folders.entries),
       ...(grouped ? seriesAfter(allSeries, changes, id).map(seriesEntry) : []),
-    ]
-  }, [filtered, folders, id, showsFilms, withFilm, grouped, allSeries, changes])
+      ...(moreSeries ? [undefined] : []),
+    ],
+    [filtered, folders.entries, id, grouped, allSeries, moreSeries, changes],
+  )
 
-  // A folder that was made a moment ago may not be in the list yet.
-  if (foldersQuery.data && path === undefined && !foldersQuery.isFetching)
+  // A folder that was restored a moment ago may not be in the answer yet.
+  if (pathQuery.data && path === undefined && !pathQuery.isFetching)
     return <GonePage title={emptyTexts.folderGone} hint={emptyTexts.folderGoneHint} />
 
   const name = folder?.name ?? screenNames.library
@@ -77,7 +77,9 @@ export function FolderPage({ id }: { id: number }) {
     <ListPage
       {...{ name, leading, query }}
       folder={id}
-      sources={[foldersQuery, series]}
+      sources={[pathQuery, ...folders.sources, series]}
+      {...(!filtered && folders.paging)}
+      onMore={moreSeries && !series.isFetching && !series.isError ? readMore : undefined}
       empty={
         filtered ? (
           <NothingMatches />

@@ -6,17 +6,17 @@ import { Button, buttonClass } from '@/components/ui/button'
 import { Notice } from '@/components/ui/notice'
 import { Buttons, Page, PageHeader } from '@/components/ui/page'
 import { paths, ROOT } from '@/config/paths'
+import { foundFoldersQuery } from '@/lib/folders'
 import { prefer, preferences } from '@/lib/preferences'
 import { useStore } from '@/lib/store'
 import { screenNames } from '@/lib/texts/common'
 import { listTexts, searchTexts as texts } from '@/lib/texts/library'
 import { hasWords, wordsOf } from '@/lib/words'
 import { filesQuery, PAGE_SIZE } from '../../api/files'
-import { useFolders } from '../../api/folders'
+import { usePath } from '../../api/folders'
 import { foundWorksQuery } from '../../api/works'
 import { folderEntry, isNamedAfter, workEntry } from '../../core/item'
 import { rememberSearch } from '../../core/recent-searches'
-import { folderById } from '../../core/tree'
 import type { FileQuery } from '@/lib/neighbours'
 import { isFiltered, queryOf } from '../../core/view'
 import type { Work } from '../../core/work'
@@ -29,6 +29,8 @@ import { useView } from '../lists/use-view'
 
 /** So many folders stand before the files. */
 const MOST_FOLDERS = 8
+/** Each of the 60 found works may hide its folder. */
+const READ_FOLDERS = MOST_FOLDERS + 60
 
 const KINDS = ['film', 'series', 'album'] as const
 const NO_WORKS: Work[] = []
@@ -68,7 +70,6 @@ function Start() {
 
 function Results({ search }: { search: string }) {
   const { view } = useView()
-  const { folders } = useFolders()
   const filtered = isFiltered(view)
   const words = useStable(wordsOf(search))
   // The filters are about files.
@@ -78,6 +79,12 @@ function Results({ search }: { search: string }) {
     enabled: !onlyFiles,
     placeholderData: keepPreviousData,
   })
+  const foundFolders = useQuery({
+    ...foundFoldersQuery(search, READ_FOLDERS),
+    enabled: !onlyFiles,
+    placeholderData: keepPreviousData,
+  })
+  const folders = onlyFiles ? undefined : foundFolders.data
   const works = onlyFiles ? NO_WORKS : (found.data ?? NO_WORKS)
   // The files and folders of these works are not repeated, unless the person asks for a list here.
   const hidden = useMemo(
@@ -96,16 +103,16 @@ function Results({ search }: { search: string }) {
   })
   const total = useQuery(filesQuery(query)).data?.total ?? 0
   const leading = useMemo(() => {
-    const matching = onlyFiles ? [] : folders.filter(({ name }) => hasWords(name, words))
+    const matching = folders?.filter(({ name }) => hasWords(name, words)) ?? []
     const others = matching.filter((folder) => !hidden.some((work) => isNamedAfter(folder, work)))
     return others.slice(0, MOST_FOLDERS).map(folderEntry)
-  }, [onlyFiles, words, folders, hidden])
+  }, [words, folders, hidden])
 
   const name = search === '' ? screenNames.search : texts.resultsFor(search)
   return (
     <ListPage
       {...{ name, query, leading, words, shownWorks }}
-      sources={onlyFiles ? [] : [found]}
+      sources={onlyFiles ? [] : [found, foundFolders]}
       onClickCapture={({ target }) => {
         if (target instanceof Element && target.closest('[data-card]')) rememberSearch(search)
       }}
@@ -163,7 +170,7 @@ function isCalled({ title, artist, year }: Work, words: string[]): boolean {
 
 function FolderFilter() {
   const { view, changeView } = useView()
-  const folder = folderById(useFolders().folders, view.in)
+  const folder = usePath(view.in ?? ROOT).path?.at(-1)
   const [open, setOpen] = useState(false)
   return (
     <>

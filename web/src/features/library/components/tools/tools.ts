@@ -8,6 +8,7 @@ import { paths } from '@/config/paths'
 import { ApiError } from '@/lib/api-error'
 import { download } from '@/lib/download'
 import { savePlaylist } from '@/lib/external-player'
+import { foldersQuery } from '@/lib/folders'
 import { formatSize } from '@/lib/format'
 import { addKeep, type Keep, type Keepable, keepsQuery } from '@/lib/keeps'
 import type { Folder, MediaFile } from '@/lib/media-file'
@@ -19,7 +20,7 @@ import { externalTexts } from '@/lib/texts/player'
 import { sendAgainTexts } from '@/lib/texts/storage'
 import { applyChange } from '../../api/changes'
 import { downloadAll } from '../../api/download-all'
-import { foldersQuery } from '../../api/folders'
+import { knownFolders } from '../../api/folders'
 import { removeKeep } from '../../api/keeps'
 import { lacksListsQuery, markFavouriteWorks } from '../../api/lists'
 import { trashDaysQuery } from '../../api/trash'
@@ -83,9 +84,8 @@ export class Tools implements Actions {
     readonly music: MusicPlayer,
   ) {}
 
-  /** All folders, if a screen or a dialog has read them. */
   get folders(): Folder[] {
-    return this.client.getQueryData(foldersQuery.queryKey) ?? []
+    return knownFolders(this.client)
   }
 
   /** Returns the situation of a press on a card: it counts for the selection if the card is in it. */
@@ -154,7 +154,8 @@ export class Tools implements Actions {
 
   askWhereTo(target: Target): void {
     this.withWorks(target, async (works) => {
-      const folders = works.length > 0 ? await this.client.query(foldersQuery) : []
+      const ids = works.flatMap(({ files }) => files.map((file) => file.folder_id))
+      const folders = works.length > 0 ? await this.client.query(foldersQuery(ids)) : []
       const items: Item[] = target.items.filter((item) => item.type !== 'work')
       for (const work of works) {
         const own = itemsToMove(work, folders)

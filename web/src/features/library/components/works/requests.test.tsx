@@ -194,7 +194,7 @@ test('the poster of a film has commands of its file', async () => {
 test('the poster of a series keeps it by the key that the server gives it', async () => {
   let kept: unknown
   server.use(
-    answer('GET /api/works', listOf(aWork(9, { kind: 'series' }))),
+    answer('GET /api/works', listOf(aWork(9, { kind: 'series', series_key: 'Izk' }))),
     answer('POST /api/keeps', ({ body }) => (kept = body) as never),
   )
   await chooseAction(renderApp('/series').user, 'Work 9', 'Keep at home')

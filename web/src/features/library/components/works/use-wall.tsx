@@ -31,7 +31,7 @@ export function useWall(wanted: WorkQuery, entryOf: (work: Work) => Entry = work
     )
     const { offset } = before?.pop() ?? section
     const page = await client.query(worksFromQuery(wanted, offset))
-    const found = page.works.findIndex((work) =>
+    const found = page.items.findIndex((work) =>
       fold(entryOf(work).title)
         .replace(/^(the|an?) /, '')
         .startsWith(start),

@@ -24,7 +24,7 @@ export function SurpriseButton({ query, works }: { query: WorkQuery; works: Work
   const navigate = useNavigate()
   async function open() {
     const place = anyPlace(works)
-    const work = works[place] ?? (await client.query(worksFromQuery(query, place, 1))).works[0]
+    const work = works[place] ?? (await client.query(worksFromQuery(query, place, 1))).items[0]
     if (work) await navigate({ to: workAddress(work) })
   }
   return (
