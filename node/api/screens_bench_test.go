@@ -163,7 +163,11 @@ func measureCell(b *testing.B, change string, visit screenVisit, bases []screenB
 		took, counts := visit.load(b)
 		times, done = append(times, took), true
 		for i, base := range bases {
-			base.server.change(b, change, base.person)
+			if change == "move" && base.server == visit.server {
+				base.server.change(b, otherMove, base.person)
+			} else {
+				base.server.change(b, change, base.person)
+			}
 			took, baseCounts := base.load(b)
 			if base.screenLimit != ofAdult && !visit.unpaged && !slices.Equal(counts, baseCounts) {
 				b.Fatalf("%s, %s: the answers have %v and %v entries, want equally many", change, base.unit, counts, baseCounts)

@@ -177,7 +177,7 @@ func writeCollection(b *testing.B, d benchDatabase, user int32, count int) map[s
 	noError(b, err)
 	defer tx.Rollback()
 	addFolder, err := tx.Prepare(fmt.Sprintf(`INSERT INTO folders (id, user_id, parent_id, name, name_key, name_sort, created_at, updated_at)
-		VALUES ($1, $2, nullif($3, 0), $4, $4, '', %s, %[1]s)`, d.timeOf(0)))
+		VALUES ($1, $2, nullif($3, 0), $4, lower($4), '', %s, %[1]s)`, d.timeOf(0)))
 	noError(b, err)
 	ids := map[string]int32{".": 0}
 	nextID := func(name string) int32 {

@@ -31,7 +31,7 @@ type screenServer struct {
 	clients  map[string]*screenClient // by person
 	changes  int32
 	newFilms []int32 // their folders
-	moved    bool
+	moved    [2]bool // see move
 }
 
 func newScreenServer(b *testing.B, l screenLibrary) *screenServer {
@@ -90,14 +90,25 @@ func (s *screenServer) change(b *testing.B, change, person string) {
 			File: teleplay.File{User: owner, Folder: folder.ID, Message: message, Name: name + ".mkv", Kind: teleplay.Video, Duration: 6000}})
 		noError(b, errors.Join(err, s.db.Works().Regroup(ctx)))
 	case "move":
-		folder, parent := path.Dir(hundredFiles(7)[firstFilm].path), "Films"
-		if s.moved = !s.moved; s.moved {
-			parent = "Unshared"
-		}
-		noError(b, errors.Join(s.db.MoveFolders(ctx, owner, []int32{s.IDs[folder]}, s.IDs[parent]), s.db.Works().Regroup(ctx)))
+		s.move(b, 0)
+	case otherMove:
+		s.move(b, 1)
 	default:
 		b.Fatalf("-screen-changes has the unknown change %q", change)
 	}
+}
+
+// otherMove is the move before a second visit to the same server. The same move would undo the first one.
+const otherMove = "other-move"
+
+// move takes the folder of one of two films out of Films, or back.
+func (s *screenServer) move(b *testing.B, film int) {
+	folder, parent := path.Dir(hundredFiles(7 + film)[firstFilm].path), "Films"
+	if s.moved[film] = !s.moved[film]; s.moved[film] {
+		parent = []string{"Unshared", "Inbox"}[film]
+	}
+	noError(b, s.db.MoveFolders(b.Context(), s.Users["adult"], []int32{s.IDs[folder]}, s.IDs[parent]))
+	noError(b, s.db.Works().Regroup(b.Context()))
 }
 
 // undoChanges gives the next screen the same files.
@@ -105,8 +116,11 @@ func (s *screenServer) undoChanges(b *testing.B) {
 	for _, folder := range s.newFilms {
 		noError(b, s.db.PurgeFolder(b.Context(), s.Users["adult"], folder, nil))
 	}
-	if s.newFilms = nil; s.moved {
-		s.change(b, "move", "adult")
+	s.newFilms = nil
+	for film, moved := range s.moved {
+		if moved {
+			s.move(b, film)
+		}
 	}
 	noError(b, s.db.Works().Regroup(b.Context()))
 }
