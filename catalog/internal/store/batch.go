@@ -142,8 +142,10 @@ func (d *DB) MoveFolders(ctx context.Context, user int32, ids []int32, parent in
 		these := t.DB.Dialect.InList("id", "$2")
 		// The folders cannot move if the target folder would then have two subfolders with the same
 		// name.
-		taken, err := t.Exists(`SELECT 1 FROM folders WHERE user_id IN ($1, $4) AND deleted_at IS NULL AND (coalesce(parent_id, 0) = $3 OR `+these+`)
-			GROUP BY name_key HAVING count(*) > 1 LIMIT 1`, user, sqldb.JSONList(existing...), parent, owner)
+		taken, err := t.Exists(`WITH moved AS (SELECT id, name_key FROM folders WHERE `+these+`)
+			SELECT 1 FROM (SELECT id, name_key FROM moved UNION SELECT id, name_key FROM folders
+				WHERE user_id = $1 AND coalesce(parent_id, 0) = $3 AND deleted_at IS NULL AND name_key IN (SELECT name_key FROM moved)) together
+			GROUP BY name_key HAVING count(*) > 1 LIMIT 1`, owner, sqldb.JSONList(existing...), parent)
 		if err != nil {
 			return err
 		}

@@ -49,14 +49,6 @@ type Folder struct {
 	Sums
 }
 
-// Sums describe a folder together with all folders below it. A tree without files lacks LastUpdated.
-type Sums struct {
-	Total                                     int
-	LastAdded, LastUpdated, LastFolderUpdated int64
-	lastTaken                                 int64
-	counts                                    [classes]int32
-}
-
 // New returns a tree with an empty root folder. limits is nil unless the tree is for a child.
 func New(owner int32, limits *Limits) *Tree {
 	return (&Tree{Owner: owner, limits: limits}).With(map[int32]*Row{0: {}})
@@ -163,12 +155,10 @@ func (tr *Tree) replace(old *Tree, changed map[int32]*Folder) {
 		for _, child := range entered[f.ID] {
 			complete(child)
 		}
-		if before := old.Folder(f.ID); before != nil {
-			f.Children = before.Children
-		}
+		before := cmp.Or(old.Folder(f.ID), &Folder{Sums: Sums{Times: noTimes}})
 		shown := slices.DeleteFunc(entered[f.ID], func(child *Folder) bool { return child.hidden })
-		f.Children = exchanged(f.Children, left[f.ID], shown, newestFirst)
-		f.sum()
+		f.Children = exchanged(before.Children, left[f.ID], shown, newestFirst)
+		f.updateSums(before.Sums, before.sumWith(left[f.ID]), f.sumWith(shown))
 		f.hidden = tr.limits != nil && f.Total == 0 && f.ID != 0 && !slices.Contains(tr.limits.Chosen, f.ID)
 	}
 	if root := changed[0]; root != nil {
@@ -198,27 +188,4 @@ func exchanged[T any](list, removed, added []T, compare func(a, b T) int) []T {
 		}
 	}
 	return append(all, list...)
-}
-
-func (f *Folder) sum() {
-	s := Sums{Total: f.Count, LastAdded: Never, LastUpdated: Never, LastFolderUpdated: Never, lastTaken: Never}
-	if f.Count > 0 {
-		s.LastAdded = f.Newest
-	}
-	if f.ID != 0 {
-		s.LastFolderUpdated = f.Updated
-	}
-	for _, file := range f.files {
-		s.LastUpdated, s.lastTaken = max(s.LastUpdated, file.Updated), max(s.lastTaken, file.Taken)
-		s.counts[file.Class]++
-	}
-	for _, c := range f.Children {
-		s.Total += c.Total
-		s.LastAdded, s.LastUpdated, s.lastTaken = max(s.LastAdded, c.LastAdded), max(s.LastUpdated, c.LastUpdated), max(s.lastTaken, c.lastTaken)
-		s.LastFolderUpdated = max(s.LastFolderUpdated, c.LastFolderUpdated)
-		for class := range s.counts {
-			s.counts[class] += c.counts[class]
-		}
-	}
-	f.Sums = s
 }
