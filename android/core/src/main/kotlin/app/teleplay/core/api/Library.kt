@@ -39,13 +39,16 @@ private class Counted(val count: Int)
 
 /** The files come after the last subfolder. */
 @Serializable
-private class FolderView(val subfolders: List<Folder>, val files: List<MediaFile> = emptyList(), val nextCursor: String? = null)
+private class FolderView(val subfolders: List<Folder>, val files: List<MediaFile> = emptyList(), val nextCursor: String? = null, val folderCount: Int? = null)
 
 /** The library of one user. Each method fails with a [Problem]. */
 class Library(private val session: Session) {
     private val works = Works(session)
     private val lists = Lists(session)
-    private val subfolders = CursorPages<Int>()
+    private val subfolders = CursorPages<Query.Children>()
+
+    /** An older server sends all series of a folder as each page. Its folders have no count of subfolders. */
+    @Volatile private var seriesHavePages = false
 
     /** Changes reach the server in their order, because a position in a list depends on the changes before it. */
     private val changing = Mutex()
@@ -107,13 +110,31 @@ class Library(private val session: Session) {
         }
     }
 
-    /** The series of a folder have no pages. They are only asked for if the folder may have an episode. */
-    private suspend fun children(query: Query.Children): Content = subfolders.page(query.folder, query.page) { cursor ->
+    /** The series follow the last folder. They are only asked for if the folder may have an episode. */
+    private suspend fun children(query: Query.Children): Content = subfolders.page(query.copy(page = 0), query.page) { cursor ->
+        if (cursor != null && cursor.startsWith(SERIES_CURSOR)) {
+            return@page fillWithSeries(query.folder, emptyList(), cursor.removePrefix(SERIES_CURSOR).toInt())
+        }
         val view = unlessTooOld { session.read<FolderView>("folders/${query.folder}", mapOf("per_page" to PAGE_SIZE, "cursor" to cursor)) }
-        val folders: List<Folder> = view?.subfolders ?: session.read("folders", mapOf("parent_id" to query.folder))
+        val folders: List<Folder> = view?.subfolders ?: session.read("folders", mapOf("parent_id" to query.folder, "limit" to PAGE_SIZE))
         val mayHaveEpisodes = view == null || view.nextCursor != null || view.files.any { it.series != null || it.work?.kind == WorkKind.Series }
-        val series: List<Series> = if (query.withSeries && mayHaveEpisodes) session.read("series", mapOf("folder_id" to query.folder)) else emptyList()
-        Content(total = folders.size, folders = folders, series = series) to view?.nextCursor?.takeIf { view.files.isEmpty() }
+        val next = view?.nextCursor?.takeIf { view.files.isEmpty() }
+        seriesHavePages = view?.folderCount != null
+        if (next == null && query.withSeries && mayHaveEpisodes) {
+            fillWithSeries(query.folder, folders, 0)
+        } else {
+            Content(total = folders.size, folders = folders) to next
+        }
+    }
+
+    /** Returns a page of [folders] and the series from [offset] on, and the cursor of the next page. */
+    private suspend fun fillWithSeries(folder: Int, folders: List<Folder>, offset: Int): Pair<Content, String?> {
+        val sent = session.read<List<Series>>("series", mapOf("folder_id" to folder, "limit" to PAGE_SIZE, "offset" to offset))
+        val rest = if (seriesHavePages) sent else sent.drop(offset)
+        val series = if (folders.size > PAGE_SIZE) rest else rest.take(PAGE_SIZE - folders.size)
+        val total = folders.size + series.size
+        val next = if (total == PAGE_SIZE && rest.isNotEmpty()) SERIES_CURSOR + (offset + series.size) else null
+        return Content(total = total, folders = folders, series = series) to next
     }
 
     /** Returns the files that play for a list, beginning with the entry at [from]. */
@@ -244,6 +265,7 @@ class Library(private val session: Session) {
     }.conflate()
 }
 
+private const val SERIES_CURSOR = "series:"
 private const val MAX_SEARCH_LENGTH = 100
 private const val MAX_ALBUM_PAGES = 50
 

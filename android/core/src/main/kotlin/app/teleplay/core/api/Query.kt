@@ -27,8 +27,8 @@ enum class Filter(val title: String, val parameters: Map<String, Any>) {
 sealed interface Query {
     data object Home : Query
 
-    /** One page of the folders in a folder. The first page is 0. An older server has all folders on it. */
-    data class Children(val folder: Int, val page: Int = 0, val withSeries: Boolean = page == 0) : Query
+    /** One page of the folders in a folder, and then of its series. The first page is 0. An older server has all folders on it. */
+    data class Children(val folder: Int, val page: Int = 0, val withSeries: Boolean = true) : Query
 
     /** One page of the other files in a folder. The first page is 0. */
     data class Files(val folder: Int, val order: Order, val page: Int) : Query

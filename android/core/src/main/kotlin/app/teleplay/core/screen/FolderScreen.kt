@@ -95,7 +95,7 @@ data class FolderScreen(
         val total = total(state)
         // Files appear together with the folders above them, so that the first focus does not jump.
         val ready = children in state.answers
-        val rows = folderRows(state) + state.grid(FILES, if (ready) PagedCards(total) { cards(state, it) } else emptyList())
+        val rows = listOf(folderRow(state)) + state.grid(FILES, if (ready) PagedCards(total) { cards(state, it) } else emptyList())
         val advice = "Send files to @${state.account?.server?.bot} in Telegram, or move some here."
         val empty = message("This folder is empty", advice.takeIf { state.canChange })
         val tools = PageRow("tools", RowStyle.Tools, if (selection.isEmpty()) tools(state) else selectionTools(state))
@@ -107,13 +107,14 @@ data class FolderScreen(
         )
     }
 
-    private fun folderRows(state: AppState): List<PageRow> {
-        val first = state.content(children) ?: Content()
-        val series = first.series.map(::seriesCard)
-        if (!first.more) return listOf(state.grid(FOLDERS, first.folders.map(::folderCard) + series))
+    private fun folderRow(state: AppState): PageRow {
+        fun cardsOf(page: Int): List<Item> {
+            val content = state.content(Query.Children(folder.id, page)) ?: Content()
+            return content.folders.map(::folderCard) + content.series.map(::seriesCard)
+        }
+        if (state.content(children)?.more != true) return state.grid(FOLDERS, cardsOf(0))
         val length = state.knownLength { it is Query.Children && it == Query.Children(folder.id, it.page) }
-        val folders = PagedCards(length) { state.content(Query.Children(folder.id, it))?.folders.orEmpty().map(::folderCard) }
-        return listOf(state.grid(FOLDERS, folders), state.grid("series", series))
+        return state.grid(FOLDERS, PagedCards(length) { cardsOf(it) })
     }
 
     private fun tools(state: AppState): List<Item> {

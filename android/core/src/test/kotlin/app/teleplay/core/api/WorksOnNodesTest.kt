@@ -114,6 +114,26 @@ class WorksOnNodesTest {
     }
 
     @Test
+    fun `series fill the pages after the folders, also if a node sends all at once`() = test {
+        for (paged in listOf(true, false)) {
+            FakeNode(ByteArray(0)).use { node ->
+                val file = """{"id":1,"file_name":"Kite.mkv","file_size":9,"file_type":"video"}"""
+                val view = """{"subfolders":[{"id":2,"name":"A"}],"files":[$file],"next_cursor":"x","folder_count":${if (paged) 1 else null}}"""
+                val all = (1..150).map { """{"key":"$it","name":"Kite","episodes":2,"seasons":1,"watched":0,"cover":$file,"file_ids":[1]}""" }
+                node.respond = { exchange ->
+                    val offset = exchange.requestURI.query.substringAfter("offset=", "0").toInt()
+                    val series = if (paged) all.drop(offset).take(PAGE_SIZE) else all
+                    200 to if (exchange.requestURI.path == "/api/series") series.toString() else view
+                }
+                val library = libraryOf(node)
+                val pages = (0..1).map { library.load(Query.Children(9, it)) }
+                assertEquals(listOf(101, 151), pages.map { it.total })
+                assertEquals((1..150).toList(), pages.flatMap { it.series }.map { it.key.toInt() })
+            }
+        }
+    }
+
+    @Test
     fun `with a node from before works, the app offers folders and direct play, and says to update it`() = test {
         FakeNode(ByteArray(0)).use { node ->
             val file = """{"id":1,"file_name":"Dune.mkv","file_size":9,"file_type":"video","duration":6000}"""
