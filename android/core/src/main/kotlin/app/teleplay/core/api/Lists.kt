@@ -3,15 +3,13 @@ package app.teleplay.core.api
 import kotlinx.serialization.Serializable
 
 @Serializable
-private class ListView(val id: Int, val name: String, val count: Int, val items: List<ListEntry>, val nextCursor: String? = null)
+private class ListView(val id: Int, val name: String, val count: Int, val items: List<ListEntry>)
 
 @Serializable
 private class PlaylistEntries(val entries: List<ListEntry>, val truncated: Boolean = false)
 
 /** Reads the lists of one profile. Each method fails with a [Problem]. */
 internal class Lists(private val session: Session) {
-    private val pages = CursorPages<Int>()
-
     suspend fun all(item: Listed?): Content = session.read("lists", listOfNotNull(item?.parameter).toMap())
 
     /** Returns the first entries of a list, or null if the server is too old for lists. */
@@ -19,9 +17,10 @@ internal class Lists(private val session: Session) {
         session.read<ListView>("lists/$list", mapOf("limit" to ROW_LENGTH, "series_and_albums" to true.takeIf { onlySeriesAndAlbums })).items
     }
 
-    suspend fun page(query: Query.Entries): Content = pages.page(query.list, query.page) { cursor ->
-        val view = session.read<ListView>("lists/${query.list}", mapOf("limit" to PAGE_SIZE, "cursor" to cursor))
-        Content(total = view.items.size, lists = listOf(MediaList(view.id, view.name, view.count)), entries = view.items) to view.nextCursor
+    /** The cursor of a list is a position, so any page takes one request. */
+    suspend fun page(query: Query.Entries): Content {
+        val view = session.read<ListView>("lists/${query.list}", mapOf("limit" to PAGE_SIZE, "cursor" to query.page * PAGE_SIZE))
+        return Content(lists = listOf(MediaList(view.id, view.name, view.count)), entries = view.items)
     }
 
     suspend fun queue(list: Int, from: Int, shuffle: Boolean): List<MediaFile> =

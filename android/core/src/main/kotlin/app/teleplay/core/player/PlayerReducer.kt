@@ -128,6 +128,7 @@ private fun skip(state: AppState, playback: Playback, by: Int): Step {
     return when {
         by < 0 && playback.positionMs - startMs > RESTART_MS -> handle(state, PlayerEvent.SeekTo(startMs))
         chapter != null -> handle(state, PlayerEvent.SeekTo(chapter.startMs))
+        file?.fileType == FileType.Video && !playback.isVideo && !state.visible -> handle(state, PlayerEvent.Stop)
         file != null -> openInPlayer(state, file, if (file.isInBook) playback.startOf(file) else file.startAt * 1_000L, playback.queue)
         by < 0 -> handle(state, PlayerEvent.SeekTo(0))
         else -> state.step()

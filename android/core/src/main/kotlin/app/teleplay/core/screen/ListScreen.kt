@@ -53,7 +53,8 @@ data class ListScreen(val list: MediaList, val scrolledTo: Int = 0) : Screen {
         val command = mapOf(WATCH_LATER to "Watch later", FAVOURITES to "Favourite")[list.id] ?: "Add to a playlist"
         val empty = message("This list is empty", "Choose $command in the menu of a film, a series or an album.")
         val buttons = PageRow("buttons", RowStyle.Buttons, if (content.lists.isEmpty()) emptyList() else buttons(state, shown))
-        val rows = listOf(state.listTabs(), buttons) + state.rowsOrMessage(listOf(first), empty, listOf(entries))
+        val pages = listOf(first, Query.Entries(list.id, scrolledTo / PAGE_SIZE))
+        val rows = listOf(state.listTabs(), buttons) + state.rowsOrMessage(pages, empty, listOf(entries))
         return Page(shown.name, rows, entryCount(shown.count).takeIf { shown.count > 0 })
     }
 

@@ -82,6 +82,22 @@ class WorksOnNodesTest {
     }
 
     @Test
+    fun `any page of a list takes one request, also after the list has grown`() = test {
+        FakeNode(ByteArray(0)).use { node ->
+            val library = libraryOf(node)
+            node.respond = { 200 to """{"id":3,"name":"Mix","count":0,"items":[]}""" }
+            library.load(Query.Entries(3))
+            val asked = ConcurrentLinkedQueue<String>()
+            node.respond = {
+                asked += it.requestURI.query.substringAfterLast('&')
+                200 to """{"id":3,"name":"Mix","count":9901,"items":[{"title":"Last"}]}"""
+            }
+            assertEquals(listOf(ListEntry("Last")), library.load(Query.Entries(3, 99)).entries)
+            assertEquals(listOf("cursor=9900"), asked.toList())
+        }
+    }
+
+    @Test
     fun `a node that counts gives any page of a wall in one request`() = test {
         FakeNode(ByteArray(0)).use { node ->
             val asked = ConcurrentLinkedQueue<String>()

@@ -1,9 +1,12 @@
 package app.teleplay.core.screen
 
 import app.teleplay.core.api.Change
+import app.teleplay.core.api.Content
 import app.teleplay.core.api.Folder
 import app.teleplay.core.api.ListChange
 import app.teleplay.core.api.Listed
+import app.teleplay.core.api.Problem
+import app.teleplay.core.api.Query
 import app.teleplay.core.api.Work
 import app.teleplay.core.api.WorkFilter
 import app.teleplay.core.api.WorkKind
@@ -12,6 +15,7 @@ import app.teleplay.core.api.json
 import app.teleplay.core.player.LoadNext
 import app.teleplay.core.player.Phase
 import app.teleplay.core.player.PlayerEvent
+import app.teleplay.core.state.Answer
 import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.DeviceEffect
 import app.teleplay.core.state.Header
@@ -125,6 +129,21 @@ class ListsTest {
     @Test
     fun `no film starts after a song while the app is hidden`() =
         assertNull(library.driver().send(PlayerEvent.PlayAll(listOf(song(1), film(3))), AppEvent.Visible(false)).finish().state.playback)
+
+    @Test
+    fun `Next leads from a song to a film, but not on the lock screen`() {
+        fun next(visible: Boolean) = library.driver(isTv = false).send(PlayerEvent.PlayAll(listOf(song(1), film(3)))).load()
+            .send(AppEvent.Visible(visible), PlayerEvent.Skip(1)).state.playback?.file?.id
+        assertEquals(3 to null, next(true) to next(false))
+    }
+
+    @Test
+    fun `a long list says why a later page stays empty`() {
+        val list = library.playlist.copy(count = 500)
+        val driver = Driver().open(ListScreen(list)).answer(Query.Entries(list.id), Content(lists = listOf(list))).send(AppEvent.Scrolled(300))
+        driver.send(LibraryEvent.Answered(Query.Entries(list.id, 3), Answer(null, Problem.unreachable(), driver.state.version)))
+        assertTrue(driver.state.page.rows.any { Problem.unreachable().message in it.text.orEmpty() })
+    }
 
     @Test
     fun `an m3u file plays what was found, and becomes a list only on request`() {

@@ -1,6 +1,7 @@
 package app.teleplay.core.screen
 
 import app.teleplay.core.api.Content
+import app.teleplay.core.api.Query
 import app.teleplay.core.api.Section
 import app.teleplay.core.api.WorkFilter
 import app.teleplay.core.api.WorkKind
@@ -80,6 +81,15 @@ class WallTest {
         assertEquals("M", driver.press("Right").focused)
         assertEquals("N", driver.press("Right Ok Back").focused)
         assertEquals(1_399, driver.press("Back").state.top.focus.index)
+    }
+
+    @Test
+    fun `a jump beyond a wall that has shrunk ends on its last film or on a message`() {
+        val library = LargeLibrary()
+        fun jumpAfterShrinking(count: Int) = library.driver().tap("Films").send(WallEvent.JumpTo(2_999)).press("Right Ok")
+            .answer(Query.Wall(WorkFilter(WorkKind.Film), 0), Content(total = count, works = library.films.take(count))).press("Ok")
+        assertEquals(library.films[2].title, jumpAfterShrinking(3).focused)
+        assertEquals("Nothing was found", jumpAfterShrinking(0).state.page.row("message")?.title)
     }
 
     @Test
