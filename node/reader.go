@@ -129,7 +129,9 @@ func (r *Reader) WriteTo(w io.Writer) (int64, error) {
 		} else if err != nil {
 			return written, err
 		}
-		runtime.Gosched() // a fast client never makes this goroutine wait, so it would keep the CPU for 10 ms
+		if r.pos < r.span.End() {
+			runtime.Gosched() // a fast client never makes this goroutine wait, so it would keep the CPU for 10 ms
+		}
 	}
 }
 

@@ -10,7 +10,7 @@ import (
 // WithDeadlines returns the connection c with the write timeout of the API: a write fails if the
 // client accepts no byte for the time stall.
 func WithDeadlines(c net.Conn, stall time.Duration) net.Conn {
-	w := &Conn{Conn: c}
+	w := &Conn{Conn: c, turns: new(turns)}
 	w.SetStallTimeout(stall)
 	return w
 }
@@ -19,7 +19,7 @@ func WithDeadlines(c net.Conn, stall time.Duration) net.Conn {
 // implements node.Pauser, unless c uses TLS.
 func StreamWriter(c net.Conn, pause, stall time.Duration) io.Writer {
 	if _, above := c.(*tls.Conn); !above {
-		setSocketOptions(c)
+		setSocketOptions(c, "")
 		c = WithDeadlines(c, stall)
 	}
 	return NewStreamWriter(c, pause)

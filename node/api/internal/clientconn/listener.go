@@ -19,7 +19,9 @@ const acceptRetry = 100 * time.Millisecond
 // listener accepts connections and wraps each one in a Conn.
 type listener struct {
 	net.Listener
-	log *slog.Logger
+	log       *slog.Logger
+	turns     *turns
+	postponed string // see postponeBBR
 }
 
 // Accept returns the next connection. While the system has no file descriptor or memory for a new
@@ -28,8 +30,8 @@ func (l listener) Accept() (net.Conn, error) {
 	for full := false; ; full = true {
 		c, err := l.Listener.Accept()
 		if err == nil {
-			setSocketOptions(c)
-			w := &Conn{Conn: c}
+			setSocketOptions(c, l.postponed)
+			w := &Conn{Conn: c, turns: l.turns}
 			w.SetStallTimeout(ResponseStall)
 			return w, nil
 		}

@@ -32,24 +32,16 @@ func rawSocket(c net.Conn) syscall.RawConn {
 	}
 }
 
-// localCongestion is the TCP congestion control for connections from this machine, for example from
-// a proxy. The usual setting of the system may be BBR, which needs more CPU time for a fast stream
-// on such a connection. Every Linux kernel has "reno", and every user may choose it.
-const localCongestion = "reno"
-
-// setSocketOptions sets unsentLimit and localCongestion for a connection from a client. It ignores
+// setSocketOptions sets unsentLimit and the congestion control for a connection from a client. It ignores
 // errors: without these options, the node only needs more memory or CPU time.
-func setSocketOptions(c net.Conn) {
+func setSocketOptions(c net.Conn, postponed string) {
 	r := rawSocket(c)
 	if r == nil {
 		return
 	}
-	from, _ := c.RemoteAddr().(*net.TCPAddr)
 	_ = r.Control(func(fd uintptr) {
 		_ = unix.SetsockoptInt(int(fd), unix.IPPROTO_TCP, unix.TCP_NOTSENT_LOWAT, unsentLimit)
-		if from != nil && from.IP.IsLoopback() {
-			_ = unix.SetsockoptString(int(fd), unix.IPPROTO_TCP, unix.TCP_CONGESTION, localCongestion)
-		}
+		chooseCongestion(int(fd), c.RemoteAddr(), postponed)
 	})
 }
 

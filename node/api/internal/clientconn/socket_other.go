@@ -9,7 +9,9 @@ import (
 )
 
 // setSocketOptions does nothing, because its options exist only on Linux.
-func setSocketOptions(net.Conn) {}
+func setSocketOptions(net.Conn, string) {}
+
+func postponeBBR(net.Listener) string { return "" }
 
 // HasDisconnected always returns false, because this check exists only for Linux. On other systems,
 // the next write fails after a client has disconnected.

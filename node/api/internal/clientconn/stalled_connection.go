@@ -37,6 +37,9 @@ type Conn struct {
 	bodyFollows atomic.Bool // true = the next Write has headers, and the first bytes of their body are ready
 	gathers     atomic.Bool // true = more TLS records follow at once; see gatheringWriter
 	gathered    *[]byte     // the TLS records that are not sent yet; nil = none
+
+	turns *turns // those of all connections of the listener
+	turn  turn
 }
 
 // SetStallTimeout sets how long the client may accept no data until a write fails.
@@ -46,6 +49,7 @@ func (c *Conn) SetStallTimeout(d time.Duration) { c.stallTimeout.Store(int64(d))
 func (c *Conn) StallTimeout() time.Duration { return time.Duration(c.stallTimeout.Load()) }
 
 // SetBodyFollows says whether the next Write has headers that may wait for the first bytes of their body.
+// That Write also waits for the client's turn.
 func (c *Conn) SetBodyFollows(follows bool) { c.bodyFollows.Store(follows) }
 
 // Linger tells Close that the client may still be sending a body that the node has refused.
@@ -76,6 +80,7 @@ func (c *Conn) Write(p []byte) (int, error) {
 	}
 	n := 0
 	if c.bodyFollows.Swap(false) { // headers in a packet of their own would wake the client once more
+		c.turns.wait(&c.turn)
 		if n = writeBeforeMore(c.Conn, p); n == len(p) {
 			return n, nil
 		}

@@ -21,7 +21,7 @@ type Tracker struct {
 
 // NewTracker returns the listener for fasthttp. If config is nil, its connections use no TLS.
 func NewTracker(ln net.Listener, config *tls.Config, log *slog.Logger) *Tracker {
-	ln = listener{ln, log}
+	ln = listener{ln, log, new(turns), postponeBBR(ln)}
 	if config != nil { // Conn must be below TLS, because a TLS write cannot be continued after a timeout
 		ln = tls.NewListener(ln, config)
 	}
