@@ -42,12 +42,15 @@ func runIsolated(ctx context.Context, flag string) error {
 	return nil
 }
 
-// useCubic makes all connections in the new network namespace of this process use cubic as their congestion
-// control. With BBR, which is the default of some systems, nginx would need several times the CPU time.
-func useCubic() error {
-	const script = `PATH=$PATH:/usr/sbin:/sbin; ip link set lo up && for to in 127.0.0.1 127.0.0.0/8; do
-		ip route replace table local local $to dev lo src 127.0.0.1 congctl lock cubic || exit; done`
-	if out, err := exec.Command("sh", "-c", script).CombinedOutput(); err != nil {
+// setRoutes sets the congestion control towards cubicSource and renoSource, in the new network namespace of this process.
+// With BBR, which is the default of some systems, nginx would need several times the CPU time.
+func setRoutes() error {
+	return errors.Join(setRoute(cubicSource, "cubic"), setRoute(renoSource, "reno"))
+}
+
+func setRoute(viewer, control string) error {
+	const script = `PATH=$PATH:/usr/sbin:/sbin; ip link set lo up && ip route replace table local local $0 dev lo src 127.0.0.1 congctl lock $1`
+	if out, err := exec.Command("sh", "-c", script, viewer, control).CombinedOutput(); err != nil {
 		return fmt.Errorf("choose the congestion control with the program ip: %w: %s", err, out)
 	}
 	ln, err := net.ListenTCP("tcp", &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)})
@@ -55,7 +58,8 @@ func useCubic() error {
 		return err
 	}
 	defer ln.Close()
-	client, err := net.Dial("tcp", ln.Addr().String())
+	dialer := net.Dialer{LocalAddr: &net.TCPAddr{IP: net.ParseIP(viewer)}}
+	client, err := dialer.Dial("tcp", ln.Addr().String())
 	if err != nil {
 		return err
 	}
@@ -71,8 +75,8 @@ func useCubic() error {
 	}
 	var name string
 	err = raw.Control(func(fd uintptr) { name, _ = unix.GetsockoptString(int(fd), unix.IPPROTO_TCP, unix.TCP_CONGESTION) })
-	if err == nil && name != "cubic" {
-		err = fmt.Errorf("connections use the congestion control %q instead of cubic", name)
+	if err == nil && name != control {
+		err = fmt.Errorf("connections use the congestion control %q instead of %s", name, control)
 	}
 	return err
 }

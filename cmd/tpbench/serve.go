@@ -32,10 +32,10 @@ func (c *serveCommand) Run(ctx context.Context) error {
 		return runIsolated(ctx, "--server-cpu")
 	}
 	return c.runAndReport(ctx, func(ctx context.Context) (*report, error) {
-		if err := useCubic(); err != nil {
+		if err := setRoutes(); err != nil {
 			return nil, err
 		}
-		run, err := c.newRun("serve", "loopback with cubic")
+		run, err := c.newRun("serve", "loopback with cubic, or reno where a row says so")
 		if err != nil {
 			return nil, err
 		}

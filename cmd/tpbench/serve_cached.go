@@ -15,8 +15,13 @@ import (
 type loads []load
 
 var (
-	plainLoads = loads{{"whole file × 64", filmSize, 64}, {"1 MiB × 8", teleplay.ChunkSize, 8}, {"1 MiB × 64", teleplay.ChunkSize, 64}}
-	tlsLoads   = loads{{"10 MB × 64", filmSize / 10, 64}, plainLoads[1], plainLoads[2]} // whole files would take too long
+	plainLoads = loads{{"whole file × 64", filmSize, 64, false}, {"1 MiB × 8", teleplay.ChunkSize, 8, false}, {"1 MiB × 64", teleplay.ChunkSize, 64, false}}
+	fastLoads  = loads{
+		{"whole file × 64, reno", filmSize, 64, true},
+		{"1 MiB × 8, reno", teleplay.ChunkSize, 8, true},
+		{"1 MiB × 64, reno", teleplay.ChunkSize, 64, true},
+	}
+	tlsLoads = loads{{"10 MB × 64", filmSize / 10, 64, false}, plainLoads[1], plainLoads[2]} // whole files would take too long
 )
 
 // cachedServer is a server that has a film in its cache, with its figures for each load.
@@ -31,19 +36,18 @@ type cachedServer struct {
 func (r *serveRun) cachedPlain(ctx context.Context) error {
 	return r.withCachedFilm(ctx, "TelePlay", nil, nil, func(node *cachedServer) error {
 		return r.withCachedFilm(ctx, "TelePlay without a disk", []string{"CACHE_DISK_SIZE=0"}, nil, func(diskless *cachedServer) error {
-			forms := []nginxForm{sliceCache, sliceCacheNoPush, staticFile}
-			return withNginx(ctx, nil, forms, func(nginx []*cachedServer) error {
+			return withNginx(ctx, nil, []nginxForm{sliceCache, sliceCacheNoPush}, func(nginx []*cachedServer) error {
+				if err := r.measureInTurn(ctx, fastLoads, append([]*cachedServer{node}, nginx...)); err != nil {
+					return err
+				}
+				r.compareCosts("serve_cached_reno", fastLoads, node, nginx)
+				r.compareFirstBytes("serve_first_byte_p99_reno", fastLoads, node, nginx)
 				if err := r.measureInTurn(ctx, plainLoads, append([]*cachedServer{node, diskless}, nginx...)); err != nil {
 					return err
 				}
-				caches := nginx[:2]
-				r.compareCosts("serve_cached", plainLoads, node, caches)
-				r.compareCosts("serve_without_disk", plainLoads, diskless, caches)
-				last := len(plainLoads) - 1
-				best := lowest(caches, func(s *cachedServer) sample { return s.firstByte[last] })
-				ratio := ratios(node.firstByte[last], best.firstByte[last])
-				r.addMeasurement(node.name+": first byte, p99", plainLoads[last].name, "relative to "+best.name, "×", ratio)
-				r.checkLimit("serve_first_byte_p99", ratio.median())
+				r.compareCosts("serve_cached", plainLoads, node, nginx)
+				r.compareCosts("serve_without_disk", plainLoads, diskless, nginx)
+				r.compareFirstBytes("serve_first_byte_p99", plainLoads, node, nginx)
 				return nil
 			})
 		})
@@ -98,11 +102,14 @@ func (r *serveRun) measureInTurn(ctx context.Context, loads loads, servers []*ca
 		}
 		return nil
 	}
-	if err := compare(6); err != nil { // this also fills the caches, and a node checks its files
+	if err := compare(4); err != nil { // the first read fills the caches
 		return err
 	}
 	for i, l := range loads {
-		rounds := r.pairs()
+		for _, s := range servers {
+			s.cost[i], s.firstByte[i] = nil, nil
+		}
+		rounds := r.fullOrQuick(5, 1)
 		if l.length == teleplay.ChunkSize { // the speed of a machine changes within seconds, so many short runs are better than a few long ones
 			rounds *= 3
 		}
@@ -124,15 +131,15 @@ func (r *serveRun) measureInTurn(ctx context.Context, loads loads, servers []*ca
 func (r *serveRun) measureLoad(ctx context.Context, l load, s *cachedServer) (cost float64, firstBytes sample, err error) {
 	ctx, closeAll := context.WithCancel(ctx)
 	defer closeAll()
-	conns, err := l.connect(ctx, s.target)
+	run, err := l.connect(ctx, s.target)
 	if err == nil && l.length == teleplay.ChunkSize { // otherwise TCP's slow start would be a large part of such a short run
-		_, err = l.run(conns, 100*time.Millisecond, r.seed+1)
+		_, err = run(100*time.Millisecond, r.seed+1)
 	}
 	if err != nil {
 		return 0, nil, err
 	}
 	cost, err = r.costOf(ctx, func() (int64, error) {
-		firstBytes, err = l.run(conns, 250*time.Millisecond, r.seed)
+		firstBytes, err = run(250*time.Millisecond, r.seed)
 		return int64(len(firstBytes)) * l.length, err
 	}, s.process)
 	return cost, firstBytes, err
@@ -150,6 +157,15 @@ func (r *serveRun) compareCosts(limit string, loads loads, node *cachedServer, b
 		product *= ratio.median()
 	}
 	r.checkLimit(limit, math.Pow(product, 1/float64(len(loads))))
+}
+
+// compareFirstBytes does what compareCosts does, for the time until the first byte under the last load.
+func (r *serveRun) compareFirstBytes(limit string, loads loads, node *cachedServer, baselines []*cachedServer) {
+	last := len(loads) - 1
+	best := lowest(baselines, func(s *cachedServer) sample { return s.firstByte[last] })
+	ratio := ratios(node.firstByte[last], best.firstByte[last])
+	r.addMeasurement(node.name+": first byte, p99", loads[last].name, "relative to "+best.name, "×", ratio)
+	r.checkLimit(limit, ratio.median())
 }
 
 // lowest returns the server whose figures have the lowest median.

@@ -15,16 +15,29 @@ import (
 	"golang.org/x/sync/errgroup"
 )
 
+// The address of a viewer chooses the congestion control with which a server sends to it.
+const (
+	cubicSource   = "127.0.0.1"
+	renoSource    = "127.0.0.2"
+	defaultSource = "127.0.0.3" // that of the system, unless the server chooses another
+)
+
 // target is a synthetic file on an HTTP server.
 type target struct {
 	address             string
 	tls                 *tls.Config // nil = plain HTTP
 	path, authorization string      // of its requests; authorization may be ""
+	renoSource          string      // the address of viewers to which the server sends with reno
 	*libraryFile
 }
 
 func (n *nodeProcess) target(f *libraryFile) target {
-	return target{n.address, n.tls, "/api/stream/" + f.id, "Bearer " + n.accessToken, f}
+	return target{n.address, n.tls, "/api/stream/" + f.id, "Bearer " + n.accessToken, defaultSource, f} // a node chooses reno itself
+}
+
+func (t target) appendRequest(b []byte, offset, length int64) []byte {
+	return fmt.Appendf(b, "GET %s HTTP/1.1\r\nHost: %s\r\nAuthorization: %s\r\nRange: bytes=%d-%d\r\n\r\n",
+		t.path, t.address, t.authorization, offset, offset+length-1)
 }
 
 // rangeConn is a connection over which a viewer requests one range after the other.
@@ -57,8 +70,7 @@ func (t target) dial(ctx context.Context) (*rangeConn, error) {
 
 // request requests a range of the file, and waits for its first byte.
 func (c *rangeConn) request(offset, length int64) error {
-	if _, err := fmt.Fprintf(c, "GET %s HTTP/1.1\r\nHost: %s\r\nAuthorization: %s\r\nRange: bytes=%d-%d\r\n\r\n",
-		c.path, c.address, c.authorization, offset, offset+length-1); err != nil {
+	if _, err := c.Write(c.appendRequest(nil, offset, length)); err != nil {
 		return err
 	}
 	resp, err := http.ReadResponse(c.buffer, nil)
@@ -105,15 +117,22 @@ type load struct {
 	name    string
 	length  int64
 	viewers int
+	fast    bool // true = fastViewers with reno; false = a goroutine for each viewer, with cubic
 }
 
+// runLoad does what load.run does, with open connections.
+type runLoad func(duration time.Duration, seed uint32) (firstBytes sample, err error)
+
 // connect opens the connections of the viewers, which stay open until ctx ends.
-func (l load) connect(ctx context.Context, t target) (conns []*rangeConn, err error) {
-	conns = make([]*rangeConn, l.viewers)
+func (l load) connect(ctx context.Context, t target) (_ runLoad, err error) {
+	if l.fast {
+		return l.connectFast(ctx, t)
+	}
+	conns := make([]*rangeConn, l.viewers)
 	for i := 0; i < len(conns) && err == nil; i++ {
 		conns[i], err = t.dial(ctx)
 	}
-	return conns, err
+	return func(duration time.Duration, seed uint32) (sample, error) { return l.run(conns, duration, seed) }, err
 }
 
 // run lets the viewers request ranges for some time, and read each range to its end: otherwise a server would also
