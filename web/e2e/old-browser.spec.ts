@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { expect, test } from '@playwright/test'
 import { Demo, Films } from './demo'
+import { note } from './household'
 import { HAS_OLD_BROWSER, OldBrowser } from './old-browser'
 
 test.skip(!HAS_OLD_BROWSER, 'Chromium 77 needs Linux on x86-64')
@@ -11,6 +12,7 @@ const films = new Films()
 
 test.beforeAll(async () => {
   demo = await Demo.start()
+  await demo.send({ media: note('Timetable.txt') }) // a second card for Home, below the album
   tv = await OldBrowser.start()
 })
 

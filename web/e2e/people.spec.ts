@@ -19,6 +19,8 @@ test('a film of the demo leads to its collection and to the works of its people 
   await expect(titles(row(page, 'Night Stories'))).toHaveCount(3)
   await expect(titles(row(page, 'More like this')).first()).toHaveText('Slow Orbit')
   await check(page, 'film with people')
+  await titles(row(page, 'Night Stories')).first().press('ArrowUp')
+  await expect(row(page, 'Night Stories').getByText('See all')).toBeFocused()
 
   await page.getByRole('link', { name: 'Play', exact: true }).focus()
   await page.keyboard.press('ArrowDown')

@@ -181,6 +181,8 @@ test('from an empty folder to a playing film, with a mistake at each step', asyn
   })
 
   await test.step('the film that was in the channel before plays', async () => {
+    await page.getByRole('link', { name: 'Salt Meadow' }).waitFor()
+    await page.goto(`${address}/library`)
     await page.getByRole('link', { name: '<b>Our films</b>' }).click()
     await at('<b>Our films</b>')
     await page.getByRole('link', { name: 'Salt Meadow' }).click()

@@ -115,14 +115,27 @@ test('Home describes the focused work, its tabs give way, and the desktop layout
     await expect.poll(() => page.evaluate(focusFault)).toBe('')
   })
 
-  await test.step('the last entry of a menu is in sight', async () => {
+  await test.step('a held OK opens a menu without administration, and its submenus stay in its place', async () => {
     for (let n = 0; n < 3; n++) await page.keyboard.down('Enter')
     await page.keyboard.up('Enter')
-    await expect(page.getByRole('menu')).toBeVisible()
-    await press(page, 'ArrowUp')
-    await expect.poll(() => page.evaluate(focusFault)).toBe('')
+    const menu = page.getByRole('menu')
+    const changes = /Delete|Rename|Move|Keep|Public|Minimum|Film or series/
+    await expect(menu).not.toContainText(changes)
+    const top = (await menu.boundingBox())?.y
+    for (const name of ['More', 'Share']) {
+      await press(page, 'ArrowUp')
+      await expect.poll(() => page.evaluate(focusFault)).toBe('')
+      await press(page, 'Enter')
+      await expect(menu).toHaveAccessibleName(name)
+      await expect(menu).not.toContainText(changes)
+      if (name === 'Share') expect((await menu.boundingBox())?.y).toBe(top)
+      await press(page, 'Escape')
+    }
     await press(page, 'Escape')
   })
+
+  await visit(page, '/favourites')
+  await expect(row(page, 'Lists').getByRole('link').first()).toBeFocused()
 
   await tab('Search').press('Enter')
   await expect(page.getByRole('searchbox')).toBeFocused()

@@ -46,6 +46,7 @@ interface MenuPanelProps {
  */
 export function MenuPanel({ label, items, header, anchor, onClose }: MenuPanelProps) {
   const panel = useRef<HTMLDivElement>(null)
+  const menuSize = useRef({ width: 0, height: 0 })
   const [giveBack] = useState(keepFocus)
   /** The submenu that is open, or that was left last. */
   const [submenu, setSubmenu] = useState<{ at: number; open: boolean }>()
@@ -65,7 +66,11 @@ export function MenuPanel({ label, items, header, anchor, onClose }: MenuPanelPr
   useLayoutEffect(() => {
     const element = panel.current
     if (element === null) return
-    const follow = () => place(element, anchor)
+    const follow = () => {
+      if (!submenu?.open)
+        menuSize.current = { width: element.offsetWidth, height: element.offsetHeight }
+      place(element, anchor, menuSize.current)
+    }
     follow()
     const checked = element.querySelector<HTMLElement>('[aria-checked=true]')
     const all = rowsOf(element)
@@ -132,9 +137,9 @@ export function MenuPanel({ label, items, header, anchor, onClose }: MenuPanelPr
   )
 }
 
-/** Puts the panel below its anchor, or above it if there is no room, and inside the window. */
-function place(panel: HTMLElement, anchor: Anchor): void {
-  const { offsetWidth: width, offsetHeight: height } = panel
+/** Puts a menu of this size below its anchor, or above it if there is no room, and inside the window. A submenu starts at the same corner. */
+function place(panel: HTMLElement, anchor: Anchor, size: { width: number; height: number }): void {
+  const { width, height } = size
   const { clientWidth, dataset } = document.documentElement
   // A television may cut off the edges of its picture.
   const margin = dataset.layout === 'tv' ? innerHeight * 0.05 : 8
@@ -145,8 +150,8 @@ function place(panel: HTMLElement, anchor: Anchor): void {
   const left = box.left + width + margin > clientWidth ? box.right - width : box.left
   const below = box.bottom + height + margin <= innerHeight
   const top = below ? box.bottom + 4 : box.top - height - 4
-  panel.style.left = `${Math.max(margin, left)}px`
-  panel.style.top = `${Math.max(margin, Math.min(top, innerHeight - height - margin))}px`
+  panel.style.left = `${Math.max(margin, Math.min(left, clientWidth - panel.offsetWidth - margin))}px`
+  panel.style.top = `${Math.max(margin, Math.min(top, innerHeight - panel.offsetHeight - margin))}px`
 }
 
 function rowsOf(panel: HTMLElement): HTMLElement[] {

@@ -141,6 +141,8 @@ export const commandTexts = {
   dismissNext: 'Remove from Next up',
   rename: 'Rename',
   move: 'Move to…',
+  moveToFolder: 'Move to a folder…',
+  deleteFromLibrary: 'Delete from the library',
   share: 'Share…',
   sharing: 'Share',
   shareWithPeople: 'Share with people…',
@@ -195,6 +197,7 @@ export const dialogTexts = {
     'This file was joined from pieces that were sent to the bot. Each piece becomes a file again. This cannot be undone.',
   separate: 'Separate',
   deleteTitle: (what: string) => `Delete ${what}?`,
+  wholeWorks: 'This deletes every version, episode, song and extra, in all folders.',
   toTrash: 'Move to trash',
   forGood: 'Delete for good',
   goesToTrash: (n: number, days: number) =>
@@ -230,8 +233,8 @@ export const toastTexts = {
   deleted: (what: string) => `Deleted ${what} for good.`,
   left: (what: string) => `Removed ${what} from your library.`,
   moved: (what: string, folder: string) => `Moved ${what} to ${folder}.`,
-  inSeveralFolders: (what: string) =>
-    `The files of ${what} are in several folders. Move these folders in Library.`,
+  needsItsFolders: (what: string) =>
+    `The files of ${what} need their folders to stay together. Move the folders in Library.`,
   separated: (what: string) => `Separated ${what} into its pieces.`,
   restored: (what: string) => `Restored ${what}.`,
   positionForgotten: (what: string) => `Removed ${what} from Continue watching.`,

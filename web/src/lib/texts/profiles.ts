@@ -6,7 +6,8 @@ export const chooserTexts = {
   child: (age: number | null) => (age === null ? 'Child' : `Up to age ${age}`),
   needsPin: 'Needs the PIN',
   ownDevice: 'Only I use this device. Don’t ask again.',
-  setPin: 'Anybody can choose any profile. To prevent that, set a PIN in Settings, under Profiles.',
+  setPin:
+    'Anybody can choose any profile. To prevent that, set a PIN on a phone or computer, in Settings, Profiles.',
   enterPin: 'Enter the PIN',
   toWatchAs: (name: string) => `To watch as ${name}`,
   toLogOut: 'To log out',

@@ -1,7 +1,7 @@
 import { folderPath, paths, ROOT } from '@/config/paths'
 import type { Schemas } from '@/lib/api.gen'
 import { type Folder, isPlayable, isPlaylistFile, type MediaFile } from '@/lib/media-file'
-import { hasWords, wordsOf } from '@/lib/words'
+import { wordsOf } from '@/lib/words'
 import { ENDINGS } from './endings.gen'
 import { artistAddress, artistOf, titleOfWork, type Work, workAddress } from './work'
 
@@ -45,9 +45,11 @@ export function folderOrFilmEntry(folder: Folder, film?: Work): Entry {
   return named ? { ...entry, item: { type: 'folder', folder, film } } : entry
 }
 
-export function isNamedAfter(folder: Folder, work: Work): boolean {
+/** Only whole words count, because "Uploads" is not the folder of the film "Up". */
+export function isNamedAfter({ name }: { name: string }, work: Work): boolean {
+  const words = wordsOf(name)
   const titles = [work.title, work.play?.title ?? ''].map(wordsOf)
-  return titles.some((title) => title.length > 0 && hasWords(folder.name, title))
+  return titles.some((title) => title.length > 0 && title.every((word) => words.includes(word)))
 }
 
 export function seriesEntry(series: Series): Entry {

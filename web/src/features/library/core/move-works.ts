@@ -5,8 +5,8 @@ import { pathTo } from './tree'
 import type { WorkDetails } from './work'
 
 /**
- * Returns what moves when a work is moved: its own folder, or else its files. It returns undefined if these are in several
- * folders, because the names of the folders may decide their seasons or discs.
+ * Returns what moves when a work is moved: its own folder, or else its files. It returns undefined if these need their
+ * folders: a folder may name a season or a disc, and ties "01.mkv" or "movie.nfo" to the work.
  */
 export function itemsToMove(work: WorkDetails, folders: Folder[]): Item[] | undefined {
   const parents = new Set(work.files.map((file) => file.folder_id ?? ROOT))
@@ -18,5 +18,10 @@ export function itemsToMove(work: WorkDetails, folders: Folder[]): Item[] | unde
       paths.every((path) => path.includes(one)),
   )
   if (folder) return [{ type: 'folder', folder }]
-  return parents.size === 1 ? work.files.map((file) => ({ type: 'file', file })) : undefined
+  const needsFolder =
+    paths[0]?.some((one) => isNamedAfter(one, work)) &&
+    work.files.some((file) => !isNamedAfter({ name: file.file_name }, work))
+  return parents.size === 1 && !needsFolder
+    ? work.files.map((file) => ({ type: 'file', file }))
+    : undefined
 }

@@ -28,11 +28,13 @@ test('a usual film has no badge, and many languages are counted', () => {
   expect(trackFactsOf(aFilm({ channels: 8, languages }))).toEqual(['7.1', 'PT/EN/JA +2'])
 })
 
-test('only the list view shows sizes and cue sheets', async () => {
-  const cue = aFile(2, { file_type: 'document', file_name: 'Tracks.CUE' })
+test('only the list view shows sizes, and a grid has cue sheets only in a folder', async () => {
+  const cue = aFile(2, { file_type: 'document', file_name: 'Tracks.CUE', label: 'Tracks' })
   server.use(answer('GET /api/files', aList([aFile(1, { file_type: 'audio' }), cue])))
-  const { router } = renderApp('/library')
+  const { router } = renderApp('/recent')
   expect(await screen.findByRole('list', { name: 'Items' })).not.toHaveTextContent(/MB|Tracks/)
+  router.history.push('/library')
+  await screen.findByRole('link', { name: /^Tracks/ })
   router.history.push('/library?view=list')
   expect((await screen.findByText('Tracks.CUE')).closest('li')).toHaveTextContent('700 MB')
 })

@@ -29,6 +29,7 @@ export function CardRow({ title, entries, all, listId, view, words }: CardRowPro
   const [active, setActive] = useState(0)
   if (entries.length === 0) return null
   const hasWorks = entries.some(({ item }) => item.type === 'work')
+  const isCollection = listId !== undefined && listId < 0
   const toAll = {
     'aria-label': homeTexts.allOf(title),
     'data-remember': homeTexts.allOf(title),
@@ -40,11 +41,11 @@ export function CardRow({ title, entries, all, listId, view, words }: CardRowPro
 
   return (
     <section aria-labelledby={id}>
-      {/* Up and Down lead from row to row. The navigation leads to the same screens. */}
-      <div className={styles.header} data-no-arrows>
+      {/* Up and Down lead from row to row. The navigation leads to the same screens, but to no collection. */}
+      <div className={styles.header} data-no-arrows={!isCollection || undefined}>
         <RowTitle id={id}>{title}</RowTitle>
         {entries.length > 4 && (
-          <span className={styles.scrollers} dir="ltr">
+          <span className={styles.scrollers} dir="ltr" data-no-arrows>
             <IconButton label={homeTexts.scrollLeft} tabIndex={-1} onClick={() => scroll(-1)}>
               <ChevronLeft size={20} aria-hidden="true" />
             </IconButton>

@@ -20,10 +20,11 @@ export function DeleteDialog({ target, onClose }: { target: Target; onClose: () 
   )
   const note = useChannels().length > 0 ? ` ${channelTexts.postsStay}` : ''
   const fate = days === 0 ? texts.goesForGood(files) + note : texts.goesToTrash(files, days ?? 0)
+  const extent = (target.files?.length ?? 0) > 1 ? `${texts.wholeWorks} ` : ''
   return (
     <ConfirmDialog
       title={texts.deleteTitle(describe(target))}
-      text={days !== undefined ? fate : error ? errorLine(error) : ''}
+      text={days !== undefined ? extent + fate : error ? errorLine(error) : ''}
       confirm={days === 0 ? texts.forGood : texts.toTrash}
       danger
       onClose={onClose}

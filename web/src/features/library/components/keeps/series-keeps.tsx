@@ -39,7 +39,7 @@ export function SeriesKeepMenu({ seriesKey: series_key, name, season = 1 }: Seri
   return (
     <Menu look="quiet" label={texts.keep} items={items}>
       <House size={18} aria-hidden="true" />
-      <span className="not-on-phones">{texts.keep}</span>
+      <span>{texts.keep}</span>
     </Menu>
   )
 }

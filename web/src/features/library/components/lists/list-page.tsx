@@ -80,16 +80,21 @@ export function ListPage(props: ListPageProps) {
   }, [query])
 
   const ready = sources.every((source) => source.data !== undefined)
-  const grid = look.view === 'grid'
+  // A cue sheet does not follow its audio file, so a person who sorts a folder must see it.
+  const { watchOnly } = useTools()
+  const hidesCues = look.view === 'grid' && (watchOnly || folder === undefined)
   const fresh = useMemo(
     () =>
       ready && files.entries
         ? [
             ...leading,
-            ...withoutWorks(shownWorks, grid ? withoutCueSheets(files.entries) : files.entries),
+            ...withoutWorks(
+              shownWorks,
+              hidesCues ? withoutCueSheets(files.entries) : files.entries,
+            ),
           ]
         : undefined,
-    [ready, leading, shownWorks, grid, files.entries],
+    [ready, leading, shownWorks, hidesCues, files.entries],
   )
   // While another order or search is loading, the last list stays on the screen.
   const [last, setLast] = useState({ entries: fresh, queryKey })

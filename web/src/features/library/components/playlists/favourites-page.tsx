@@ -54,6 +54,7 @@ function Lists({ lists }: { lists: Schemas['List'][] }) {
             <Link
               to={paths.list}
               params={{ listId: list.id }}
+              data-first-focus
               data-remember={`list ${list.id}`}
               className={styles.tile}
             >

@@ -55,7 +55,8 @@ test.each(Object.entries(items))(
         const menu = menuItemsOf(situation, { first, more: [] })
         expect(menu.filter(({ label }) => label !== 'More').length).toBeLessThanOrEqual(8)
         const commands = available(situation).filter(({ group }) => group === 'item')
-        expect(flat(menu)).toEqual([...new Set(labelsOf([...commands, ...first]))].sort())
+        const labels = flat(menu).map((one) => one.replace(/ from the library| a folder/, ''))
+        expect(labels).toEqual([...new Set(labelsOf([...commands, ...first]))].sort())
       }
   },
 )
@@ -83,4 +84,17 @@ test('the submenus are the same too, and Share has the three kinds of link', () 
   expect(all(items.seriesInFolder)).toEqual(all(items.series))
   const share = menuOf(items.film).filter(({ label }) => label === 'Share')
   expect(flat(share)).toEqual(['Copy link', 'Copy stream link', 'Public link…'])
+})
+
+test('the entry of a list says that Delete and Move change the library, and shows no keys', () => {
+  const menu = menuItemsOf(
+    { ...situationOf(items.film), entry: undefined },
+    { first: [], more: [] },
+  )
+  expect(flat(menu).filter((one) => /^(Delete|Move)/.test(one))).toEqual([
+    'Delete from the library',
+    'Move to a folder…',
+  ])
+  expect(menu.some((one) => one.shortcut)).toBe(false)
+  expect(menuOf(items.film).some((one) => one.shortcut)).toBe(true)
 })

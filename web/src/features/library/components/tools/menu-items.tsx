@@ -35,6 +35,12 @@ const FOR_SORTING = ['download', 'rename', 'move', 'delete', 'leave']
 /** A line stands above these commands. */
 const SEPARATED = ['rename', 'delete', 'leave']
 
+/** In a list, the short names would seem to mean only its entry. */
+const LABELS_IN_LIST: Partial<Record<string, string>> = {
+  move: commandTexts.moveToFolder,
+  delete: commandTexts.deleteFromLibrary,
+}
+
 /** The entries that a screen adds before More, and under it. */
 export interface ScreenItems {
   first: MenuItem[]
@@ -43,7 +49,15 @@ export interface ScreenItems {
 
 /** Returns the menu of a card, a page or a selection. */
 export function menuItemsOf(situation: Situation, added?: ScreenItems): MenuItem[] {
-  const all = available(situation).filter(({ group }) => group === 'item')
+  // Keys act only on a card or a selection.
+  const hasKeys = situation.entry ?? situation.list?.selection
+  const all = available(situation)
+    .filter(({ group }) => group === 'item')
+    .map((one) => ({
+      ...one,
+      label: (added && LABELS_IN_LIST[one.id]) ?? one.label,
+      keys: hasKeys && one.keys,
+    }))
   const among = (ids: string[]) => all.filter(({ id }) => ids.includes(id)).map(itemOf)
   const item = onlyItem(situation.target)
   const offers = item?.type === 'file' && item.offer ? FOR_OFFERS : []

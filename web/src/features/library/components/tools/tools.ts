@@ -160,7 +160,7 @@ export class Tools implements Actions {
       for (const work of works) {
         const own = itemsToMove(work, folders)
         if (own === undefined) {
-          toast({ text: toastTexts.inSeveralFolders(dialogTexts.quoted(titleOfWork(work))) })
+          toast({ text: toastTexts.needsItsFolders(dialogTexts.quoted(titleOfWork(work))) })
           return
         }
         items.push(...own)
