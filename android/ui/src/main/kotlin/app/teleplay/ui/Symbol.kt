@@ -20,7 +20,7 @@ import app.teleplay.core.state.Icon
 internal fun Symbol(icon: Icon, modifier: Modifier = Modifier, color: Color = Colors.text, size: Dp = 22.dp) {
     val image = remember(icon) {
         val paint = SolidColor(Color.Black)
-        val fill = paint.takeIf { icon in setOf(Icon.Play, Icon.Pause, Icon.Next, Icon.Previous, Icon.Star) }
+        val fill = paint.takeIf { icon in setOf(Icon.Play, Icon.Pause, Icon.Next, Icon.Previous, Icon.Star, Icon.Heart) }
         ImageVector.Builder(defaultWidth = 24.dp, defaultHeight = 24.dp, viewportWidth = 24f, viewportHeight = 24f)
             .addPath(
                 addPathNodes(outline(icon)),
@@ -69,6 +69,7 @@ private fun outline(icon: Icon): String = when (icon) {
     Icon.More -> circle(12.0, 5.0, 0.8) + circle(12.0, 12.0, 0.8) + circle(12.0, 19.0, 0.8)
     Icon.Check -> "M5 13L10 18L19 7"
     Icon.Star -> "M12 4L14.3 9.5L20 10L15.6 13.8L17 19.5L12 16.4L7 19.5L8.4 13.8L4 10L9.7 9.5Z"
+    Icon.Heart -> "M12 19L5.5 12.5A4 4 0 0 1 12 7.8A4 4 0 0 1 18.5 12.5Z"
     Icon.Space -> "M4 11V16H20V11"
     Icon.Backspace -> "M9 5H21V19H9L3 12ZM12 9.5L17 14.5M17 9.5L12 14.5"
     Icon.Kept -> "M4 11L12 4L20 11V20H4ZM12 10V16M9.5 13.5L12 16L14.5 13.5"

@@ -104,7 +104,7 @@ private fun PhoneWork(view: PageView, header: Header, modifier: Modifier) = BoxW
     }
     Box(Modifier.fillMaxWidth().windowInsetsTopHeight(WindowInsets.safeDrawing).background(Colors.background.copy(alpha = 0.5f)))
     back?.let {
-        KeyButton(view.control(it, 0), Modifier.windowInsetsPadding(WindowInsets.safeDrawing).padding(12.dp), CircleShape, Colors.shade.copy(alpha = 0.5f))
+        KeyButton(view.control(it, 0), Modifier.windowInsetsPadding(WindowInsets.safeDrawing).padding(12.dp), CircleShape, Colors.raised)
     }
 }
 

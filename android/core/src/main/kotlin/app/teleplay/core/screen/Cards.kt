@@ -70,7 +70,7 @@ internal fun AppState.fileCard(file: MediaFile, title: String = file.label) = It
     file = file,
     progress = file.progress,
     marks = listOfNotNull(
-        Icon.Star.takeIf { file.favorite },
+        Icon.Heart.takeIf { file.favorite },
         Icon.Check.takeIf { file.completed && file.fileType == FileType.Video },
         Icon.Kept.takeIf { file.kept && file.atHome },
         Icon.Download.takeIf { downloads.any { it.file.id == file.id && it.state == DownloadState.Done } },
@@ -101,7 +101,7 @@ internal fun workCard(work: Work) = Item(
         work.kind == WorkKind.Series -> (work.watchedEpisodes.toFloat() / work.episodes).takeIf { work.watchedEpisodes > 0 && !work.watched }
         else -> work.play?.progress
     },
-    marks = listOfNotNull(Icon.Star.takeIf { work.favorite }, Icon.Check.takeIf { work.watched && (work.book || work.kind != WorkKind.Album) }),
+    marks = listOfNotNull(Icon.Heart.takeIf { work.favorite }, Icon.Check.takeIf { work.watched && (work.book || work.kind != WorkKind.Album) }),
     menu = WorkMenu(work),
 )
 

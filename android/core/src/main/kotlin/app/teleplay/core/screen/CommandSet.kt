@@ -119,7 +119,7 @@ private fun AppState.laterItem(item: Listed, isIn: Boolean): Item? {
 private fun AppState.playlistItem(item: Listed) = Item("Add to a playlist", AppEvent.Open(PlaylistsDialog(item)), icon = Icon.Playlist).takeIf { hasLists }
 
 private fun favouriteItem(isIn: Boolean, toggle: Change) =
-    Item(if (isIn) "Remove favourite" else "Favourite", change(toggle), listCommandId(FAVOURITES), Icon.Star, selected = isIn)
+    Item(if (isIn) "Remove favourite" else "Favourite", change(toggle), listCommandId(FAVOURITES), Icon.Heart, selected = isIn)
 
 /** On a server without lists, only files are favourites. */
 private fun AppState.favouriteItem(work: Work, file: MediaFile): Item? {

@@ -22,7 +22,7 @@ data object ListsScreen : Screen {
 
     override fun page(state: AppState): Page {
         val cards = state.content(query)?.lists.orEmpty().map {
-            val icon = mapOf(WATCH_LATER to Icon.Later, FAVOURITES to Icon.Star)[it.id] ?: Icon.Playlist
+            val icon = mapOf(WATCH_LATER to Icon.Later, FAVOURITES to Icon.Heart)[it.id] ?: Icon.Playlist
             val open = AppEvent.Open(ListScreen(it))
             Item(it.name, open, "list ${it.id}", icon, entryCount(it.count), marks = listOf(icon), menu = ListMenu(it), mosaic = it.pictureUrls.map(::Picture))
         }

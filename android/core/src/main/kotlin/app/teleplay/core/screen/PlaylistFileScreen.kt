@@ -47,7 +47,7 @@ data class PlaylistFileScreen(val file: MediaFile) : Screen {
         val buttons = listOf(
             Item("Play", PlayFrom(0), icon = Icon.Play),
             Item("Shuffle", PlayFrom(0, shuffle = true), icon = Icon.Shuffle),
-            Item("Save as a playlist", askListName("Save as a playlist", name) { ListChange.Create(it, fromFile = file.id) }, icon = Icon.Add),
+            Item("Save as list", askListName("Save as list", name) { ListChange.Create(it, fromFile = file.id) }, icon = Icon.Add),
         )
         val count = (if (content.more) "The first " else "") + entryCount(entries.size) + if (missing.isEmpty()) "" else ", ${missing.size} not found"
         val rows = listOf(PageRow("buttons", RowStyle.Buttons, buttons.filter { found.isNotEmpty() }), cards)

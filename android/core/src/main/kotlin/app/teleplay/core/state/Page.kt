@@ -137,6 +137,7 @@ enum class Icon {
     More,
     Check,
     Star,
+    Heart,
     Sort,
     Space,
     Backspace,

@@ -151,7 +151,7 @@ class ListsTest {
         assertEquals("4 titles, 1 not found", driver.state.page.text)
         assertNull(driver.tap("Lost song").state.playback)
         assertEquals(listOf(1, 2), driver.tap("Play").playback.queue?.songs?.map { it.id })
-        assertEquals(listOf(ListChange.Create("Trip", fromFile = 90)), driver.press("Back").tap("Save as a playlist").type("Trip").changes())
+        assertEquals(listOf(ListChange.Create("Trip", fromFile = 90)), driver.press("Back").tap("Save as list").type("Trip").changes())
     }
 
     @Test
