@@ -55,6 +55,8 @@ var suite = map[string]func(*testing.T, *testCatalog){
 	"segments":                  testSegments, "segments belong to one file": testPostsHaveOneFile, "missing segments": testMissingSegments, "duplicate segments": testDuplicateSegments, "segment sent again": testSegmentSentAgain,
 	"kept series of a folder": testKeptSeriesOfFolder, "next in works": testNextInWorks, "list works": testListWorks, "visible works": testVisibleWorks, "outlines": testOutlines, "work summaries": testWorkSummaries, "photos and companions": testPhotosAndCompanions,
 
+	"lists follow changes": testListsFollowChanges,
+
 	"invalid text":   testInvalidText,
 	"lookup consent": testLookupConsent, "lookup after the length": testLookupAfterLength, "lookup joins works": testLookupJoinsWorks, "chosen match": testChosenMatch,
 	"summaries":   testSummaries,

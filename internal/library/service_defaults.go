@@ -17,6 +17,7 @@ import (
 	"github.com/teleplay/teleplay/internal/move"
 	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/works"
+	"github.com/teleplay/teleplay/internal/works/items"
 	"github.com/teleplay/teleplay/internal/works/lists"
 	"github.com/teleplay/teleplay/internal/works/m3u"
 	"github.com/teleplay/teleplay/node/media"
@@ -103,6 +104,7 @@ func (s *Services) setDefaults(catalog Catalog) {
 	s.Languages = cmp.Or[LanguageStore](s.Languages, noLanguages{})
 	s.PlaybackSettings = cmp.Or[PlaybackSettingsStore](s.PlaybackSettings, noPlaybackSettings{})
 	s.WorkLists = cmp.Or[WorkLists](s.WorkLists, noWorks{})
+	s.ItemLists = cmp.Or[ItemLists](s.ItemLists, noWorks{})
 	s.WorkDetails = cmp.Or[WorkDetails](s.WorkDetails, noWorks{})
 	s.Corrections = cmp.Or[Corrections](s.Corrections, noWorks{})
 	s.Paths = cmp.Or[Paths](s.Paths, noPaths{})
@@ -166,6 +168,18 @@ func (noWorks) Outlines(context.Context, int32, []int32) (map[int32]works.Outlin
 }
 
 func (noWorks) Files(context.Context, int32, []int32) (map[int32]works.ViewFile, error) {
+	return nil, teleplay.ErrNotFound
+}
+
+func (noWorks) Items(context.Context, int32, items.Source, items.Query) (items.Page, error) {
+	return items.Page{}, teleplay.ErrNotFound
+}
+
+func (noWorks) Details(context.Context, int32, []int32, []int32) (items.Details, error) {
+	return items.Details{}, teleplay.ErrNotFound
+}
+
+func (noWorks) FoldersByID(context.Context, int32, []int32) ([]teleplay.Folder, error) {
 	return nil, teleplay.ErrNotFound
 }
 

@@ -69,6 +69,7 @@ type Services struct {
 
 	Languages    LanguageStore
 	WorkLists    WorkLists
+	ItemLists    ItemLists
 	WorkDetails  WorkDetails
 	Corrections  Corrections
 	Paths        Paths

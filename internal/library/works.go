@@ -58,17 +58,7 @@ func (v WorkView) FilmsIn(ctx context.Context, folders []teleplay.Folder) (map[i
 	return v.lists.FilmsIn(ctx, v.user, folders)
 }
 
-// All returns the works of a kind, by title. If search is not "", they must have its words.
-func (v WorkView) All(ctx context.Context, kind teleplay.WorkKind, search string) ([]works.Listed, error) {
-	return v.lists.All(ctx, v.user, kind, search)
-}
-
 // Outlines returns those of the works that the viewer sees, by their ids.
 func (v WorkView) Outlines(ctx context.Context, ids ...int32) (map[int32]works.Outline, error) {
 	return v.lists.Outlines(ctx, v.user, ids)
-}
-
-// Files returns those of the files that the viewer sees, by their ids. They need not belong to a work.
-func (v WorkView) Files(ctx context.Context, ids ...int32) (map[int32]works.ViewFile, error) {
-	return v.lists.Files(ctx, v.user, ids)
 }

@@ -332,6 +332,7 @@ func (l *LeaderTasks) libraryServices() library.Services {
 		Storage:          db.Storage,
 		Languages:        db.Languages,
 		PlaybackSettings: db.PlaybackSettings,
+		ItemLists:        db.WorkLists,
 		WorkLists:        db.WorkLists,
 		Lists:            db.Lists,
 		WorkDetails:      db.WorkDetails,

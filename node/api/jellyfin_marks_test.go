@@ -13,7 +13,7 @@ import (
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/playback"
-	"github.com/teleplay/teleplay/internal/works"
+	"github.com/teleplay/teleplay/internal/works/items"
 )
 
 func TestJellyfinMarksOfGroupsAndVersions(t *testing.T) {
@@ -44,21 +44,21 @@ func TestJellyfinMarksOfGroupsAndVersions(t *testing.T) {
 
 // countedOutlines counts the works whose outlines are read, and fails on demand.
 type countedOutlines struct {
-	library.WorkLists
+	library.ItemLists
 	read  atomic.Int32
 	fails atomic.Bool
 }
 
-func (c *countedOutlines) Outlines(ctx context.Context, user int32, ids []int32) (map[int32]works.Outline, error) {
-	if c.read.Add(int32(len(ids))); c.fails.Load() {
-		return nil, teleplay.ErrUnavailable
+func (c *countedOutlines) Details(ctx context.Context, user int32, files, works []int32) (items.Details, error) {
+	if c.read.Add(int32(len(files) + len(works))); c.fails.Load() {
+		return items.Details{}, teleplay.ErrUnavailable
 	}
-	return c.WorkLists.Outlines(ctx, user, ids)
+	return c.ItemLists.Details(ctx, user, files, works)
 }
 
 func TestJellyfinPagesReadLittle(t *testing.T) {
 	lists := &countedOutlines{}
-	srv := newTestServer(t, withJellyfin, func(o *options) { lists.WorkLists, o.WorkLists = o.WorkLists, lists })
+	srv := newTestServer(t, withJellyfin, func(o *options) { lists.ItemLists, o.Parts.Services.ItemLists = o.Parts.Services.ItemLists, lists })
 	const films = 100
 	for i := range films {
 		srv.add(srv.ada, teleplay.File{Name: fmt.Sprintf("Tide (%d).mkv", 1920+i), Duration: 6000})
@@ -75,10 +75,10 @@ func TestJellyfinPagesReadLittle(t *testing.T) {
 	}
 	first := wantRead("", 5)[0]
 	wantRead("&IsFavorite=true", 0)
-	wantRead("&IsPlayed=false", films+5)
+	wantRead("&IsPlayed=false", 5)
 	wantRead("&IsPlayed=false&StartIndex=5", 5)
 	app.wantRaw(200, app.request("POST", "/UserPlayedItems/"+first.ID, nil))
-	if lists.read.Store(0); wantRead("&IsPlayed=false", films+5)[0].ID == first.ID {
+	if lists.read.Store(0); wantRead("&IsPlayed=false", 5)[0].ID == first.ID {
 		t.Error("the list of unplayed films still has the played one")
 	}
 	lists.fails.Store(true)

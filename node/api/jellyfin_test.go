@@ -184,6 +184,10 @@ func TestJellyfinLists(t *testing.T) {
 	if len(latest) != 2 || latest[0].Name != "Kite" || latest[1].Name != "Zone 10" {
 		t.Errorf("the latest items are %v, want the series and the last film", latest)
 	}
+	latest = decodeRaw[[]jellyfinItem](app.testServer, app.request("GET", "/Items/Latest?IncludeItemTypes=Episode&ParentId="+ids["Kite"], nil))
+	if len(latest) != 4 || latest[0].Name != "Bonus" {
+		t.Errorf("the latest items of the series are %v, want its episodes", latest)
+	}
 	if film := app.item(ids["Tide"]); len(film.MediaSources) != 2 || film.MediaSources[0].ID != film.ID || app.item(film.MediaSources[1].ID).Name != "Tide" {
 		t.Errorf("the film is %+v, want two sources whose ids are item ids", film)
 	}

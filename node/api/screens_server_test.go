@@ -61,7 +61,7 @@ func (s *screenServer) serve(b *testing.B) {
 		Catalog: db,
 		Services: library.Services{
 			WorkLists: db.WorkLists, WorkDetails: db.WorkDetails, Lists: db.Lists, Paths: db.Paths, Home: db,
-			FolderPages: db.FolderPages, SeriesPages: db.SeriesPages,
+			FolderPages: db.FolderPages, SeriesPages: db.SeriesPages, ItemLists: db.WorkLists,
 		},
 		Profiles: db.Profiles,
 		Apps:     db.Apps,

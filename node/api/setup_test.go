@@ -136,6 +136,7 @@ func (srv *testServer) start(change []func(*options)) {
 	o.Parts.Services.NFOMarks = srv.db.Parts().NFOMarks
 	o.Parts.Services.TrackFiles = srv.db.Parts().TrackFiles
 	o.Parts.Services.Channels = srv.channels
+	o.Parts.Services.ItemLists = srv.db.Parts().WorkLists
 	o.Parts.Services.Lists = srv.db.Parts().Lists
 	o.Parts.Services.PlaybackSettings = srv.db.Parts().PlaybackSettings
 	o.Parts.Services.Mover, o.Parts.Services.Safety = &memoryMover{}, fixedSafety

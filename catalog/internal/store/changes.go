@@ -18,6 +18,9 @@ type Changes struct {
 	places, works  []int32 // the folders and works in which these files are or were
 }
 
+// Works returns the works in which the changed files are or were.
+func (c Changes) Works() []int32 { return c.works }
+
 const (
 	selectLastChange     = `SELECT coalesce(max(number), 0) FROM library_changes WHERE user_id = $1`
 	selectLastWorkChange = `SELECT coalesce(max(number), 0) FROM work_changes WHERE user_id = $1`

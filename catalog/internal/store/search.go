@@ -163,10 +163,21 @@ func (d *DB) FindFolders(ctx context.Context, user int32, search string, most in
 	return folders, err
 }
 
-// SearchAll returns the ids of all files of a kind ("" = of all kinds) that the user finds, in any order.
-func (t *Tx) SearchAll(v *View, search string, kind teleplay.FileKind, forgiving bool) (ids []int32, err error) {
-	r := FileRequest{FileQuery: teleplay.FileQuery{Search: search, Kind: kind}, Forgiving: forgiving}
-	err = t.searchAllParts(v, func(s searcher) { ids = s.appendIDs(ids, s.find(r)) })
+// SearchAll returns the ids of all files of some kinds that the user finds, by kind and in any order.
+func (t *Tx) SearchAll(v *View, search string, forgiving bool, kinds ...teleplay.FileKind) (map[teleplay.FileKind][]int32, error) {
+	ids := map[teleplay.FileKind][]int32{}
+	err := t.searchAllParts(v, func(s searcher) {
+		found := s.find(FileRequest{FileQuery: teleplay.FileQuery{Search: search}, Forgiving: forgiving})
+		for _, kind := range kinds {
+			filter, ofKind := tree.OfKind(kind), slices.Grow(ids[kind], len(found)/len(kinds))
+			for _, at := range found {
+				if (tree.File{Class: s.classes[at]}).In(filter) {
+					ofKind = append(ofKind, s.IDs[at])
+				}
+			}
+			ids[kind] = ofKind
+		}
+	})
 	return ids, err
 }
 

@@ -37,6 +37,12 @@ func (d *DB) CacheOf(user int32) *userCache {
 	return c
 }
 
+// Shrinker is a value of Cached that is too large to stay whole, also for a user whose data is kept.
+type Shrinker interface {
+	// DropIdle drops data that was last used before a time. It must not wait.
+	DropIdle(before time.Time)
+}
+
 // DropCaches drops the cached data of each user that was not used for longer than idle, except for the users in kept.
 func (d *DB) DropCaches(idle time.Duration, kept map[int32]bool) {
 	d.mu.Lock()
@@ -44,6 +50,11 @@ func (d *DB) DropCaches(idle time.Duration, kept map[int32]bool) {
 	for user, c := range d.userCaches {
 		if !kept[user] && d.Now().Sub(c.lastUsed) > idle {
 			delete(d.userCaches, user)
+		}
+		for _, value := range c.ofParts.Range {
+			if s, ok := value.(Shrinker); ok {
+				s.DropIdle(d.Now().Add(-idle))
+			}
 		}
 	}
 }

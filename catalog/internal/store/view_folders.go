@@ -87,6 +87,20 @@ func (v *View) sharedInRoot(t *Tx) (ids []int32, files int, err error) {
 	return ids, files, nil
 }
 
+// SubfolderIDs returns the folders that the user finds directly in a folder of an owner. The user must see that folder.
+func (v *View) SubfolderIDs(t *Tx, owner, parent int32) (ids []int32, err error) {
+	tr, err := v.Tree(t, owner)
+	if err != nil {
+		return nil, err
+	} else if parent == 0 {
+		ids, _, err = v.sharedInRoot(t)
+	}
+	for _, f := range tr.Folder(parent).Children {
+		ids = append(ids, f.ID)
+	}
+	return ids, err
+}
+
 // subfolders has the folders that the user finds directly in a folder.
 type subfolders struct {
 	FolderRef

@@ -212,9 +212,19 @@ func (r workReader) sortedAfter(kind teleplay.WorkKind, from workCursor, matches
 		if from.ID != 0 {
 			list = list[sort.Search(len(list), func(i int) bool { return order(list[i]).compare(from.workPosition) > 0 }):]
 		}
-		lists = append(lists, list)
+		if len(list) > 0 {
+			lists = append(lists, list)
+		}
 	}
 	return func(yield func(*indexedWork) bool) {
+		if len(lists) == 1 {
+			for _, w := range lists[0] {
+				if matches(w) && !yield(w) {
+					break
+				}
+			}
+			return
+		}
 		for {
 			first := -1
 			for i, list := range lists {

@@ -3,12 +3,11 @@ package works
 import (
 	"bytes"
 	"cmp"
-	"fmt"
-	"iter"
 	"regexp"
 	"slices"
 	"sync"
 	"time"
+	"unique"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/fulltext"
@@ -20,20 +19,13 @@ import (
 // worksPerQuery is how many works one query reads into a workIndex.
 const worksPerQuery = 1000
 
-// workIndex has the works of one owner that have a playable file, in the usual orders. It stays in memory
+// workIndex has the works of one owner that have a playable file. It stays in memory
 // while the owner's library is used, because no index of the database knows which works are below a shared
 // folder. Before each use it reads the works that have changed. Triggers note them in the table work_changes.
 type workIndex struct {
 	mu     sync.Mutex
 	byID   map[int32]*indexedWork
-	sorted *sortedWorks
-}
-
-// sortedWorks has the same works in each of indexedOrders. It is never modified, only replaced.
-type sortedWorks struct {
-	byOrder map[string][]*indexedWork
-	change  int64    // number of the newest change that they include
-	derived sync.Map // see fromSeenWorks
+	change int64 // see changedWorks
 }
 
 // indexedWork has the values by which lists select and sort a work.
@@ -83,16 +75,16 @@ func (p workPosition) compare(q workPosition) int {
 		}
 		return -1
 	}
-	return cmp.Or(bytes.Compare(p.Artist, q.Artist), cmp.Compare(p.Num, q.Num), bytes.Compare(p.Title, q.Title), cmp.Compare(p.ID, q.ID))
+	if c := cmp.Or(bytes.Compare(p.Artist, q.Artist), cmp.Compare(p.Num, q.Num)); c != 0 {
+		return c
+	}
+	return cmp.Or(bytes.Compare(p.Title, q.Title), cmp.Compare(p.ID, q.ID))
 }
 
 // workOrder returns the position of a work in one order.
 type workOrder func(*indexedWork) workPosition
 
 func (order workOrder) compare(a, b *indexedWork) int { return order(a).compare(order(b)) }
-
-// indexedOrders are the orders that are the same for all users.
-var indexedOrders = []string{"title", "year", "added", "artist"}
 
 var workOrders = map[string]workOrder{
 	"title": func(w *indexedWork) workPosition { return workPosition{Title: w.titleSort, ID: w.id} },
@@ -117,112 +109,54 @@ var workOrders = map[string]workOrder{
 	},
 }
 
-// indexedWorks returns the works of an owner. They include all changes that the transaction sees, and maybe
-// later ones.
-func indexedWorks(t *store.Tx, owner int32) (*sortedWorks, error) {
+// changedWorks returns the works of an owner that have changed after the change with a number, and the number of the newest
+// change that the transaction sees. After the number 0, these are all works.
+func changedWorks(t *store.Tx, owner int32, after int64) (ids []int32, newest int64, err error) {
+	err = t.Row(`SELECT coalesce(max(number), 0) FROM work_changes WHERE user_id = $1`, owner).Scan(&newest)
+	if err == nil && newest > after {
+		ids, err = store.List(t, store.ScanID, `SELECT work_id FROM work_changes WHERE user_id = $1 AND number > $2 ORDER BY number`, owner, after)
+	}
+	return ids, newest, err
+}
+
+// indexedWorks returns some works of an owner. They include all changes that the transaction sees, and maybe later ones.
+func indexedWorks(t *store.Tx, owner int32, ids []int32) (map[int32]*indexedWork, error) {
 	index := store.Cached[workIndex](t.DB, owner)
 	if t.Writes { // a write transaction may be undone, so its works must not get into the shared index
 		index = &workIndex{}
 	}
 	index.mu.Lock()
 	defer index.mu.Unlock()
-	if index.sorted == nil {
-		index.byID, index.sorted = map[int32]*indexedWork{}, &sortedWorks{}
+	changed, newest, err := changedWorks(t, owner, index.change)
+	if err != nil {
+		return nil, err
 	}
-	newest := index.sorted.change
-	changed, err := store.List(t, func(s store.Scanner) (id int32, err error) {
-		err = s.Scan(&id, &newest)
-		return id, err
-	}, `SELECT work_id, number FROM work_changes WHERE user_id = $1 AND number > $2 ORDER BY number`, owner, index.sorted.change)
-	if err != nil || len(changed) == 0 {
-		return index.sorted, err
-	}
-	var outdated, current []*indexedWork
-	for ids := range slices.Chunk(changed, worksPerQuery) {
-		read, err := readIndexedWorks(t, owner, ids)
+	var current []*indexedWork
+	for some := range slices.Chunk(changed, worksPerQuery) {
+		read, err := readIndexedWorks(t, owner, some)
 		if err != nil {
 			return nil, err
 		}
 		current = append(current, read...)
 		t.ResetTimeout()
 	}
+	if index.byID == nil {
+		index.byID = make(map[int32]*indexedWork, len(current))
+	}
 	for _, id := range changed {
-		if w := index.byID[id]; w != nil {
-			outdated = append(outdated, w)
-			delete(index.byID, id)
-		}
+		delete(index.byID, id)
 	}
 	for _, w := range current {
 		index.byID[w.id] = w
 	}
-	index.sorted = index.sorted.replaced(outdated, current, newest)
-	return index.sorted, nil
-}
-
-// fromSeenWorks returns what compute makes of an owner's works that the user sees, of one kind ("" = of all kinds) and
-// in one order. It keeps the result, under a name, until the works or the shared folders change.
-func fromSeenWorks[T any](
-	r workReader, name string, owner int32, kind teleplay.WorkKind, order string, compute func(iter.Seq[*indexedWork]) T,
-) (result T, err error) {
-	sorted, err := indexedWorks(r.t, owner)
-	if err != nil {
-		return result, err
-	}
-	seenWorks := func(sees func(*indexedWork) bool) (T, error) {
-		all, err := r.withoutPrivateDetails(owner, sorted.byOrder[order], order)
-		return compute(func(yield func(*indexedWork) bool) {
-			for _, w := range all {
-				if (kind == "" || w.kind == kind) && sees(w) && !yield(w) {
-					return
-				}
-			}
-		}), err
-	}
-	if r.view.Child != nil {
-		seen, err := r.view.FileTree(r.t, owner)
-		if err != nil {
-			return result, err
+	index.change = max(index.change, newest)
+	found := make(map[int32]*indexedWork, len(ids))
+	for _, id := range ids {
+		if w := index.byID[id]; w != nil {
+			found[id] = w
 		}
-		return seenWorks(func(w *indexedWork) bool { return seen.HasWork(w.id) })
 	}
-	type entry struct {
-		tree   *store.FolderTree // nil for the user's own works
-		result T
-	}
-	key, tree := fmt.Sprint(name, kind, order, r.view.Person, r.view.Tops()), r.view.Trees[owner]
-	if known, ok := sorted.derived.Load(key); ok && known.(entry).tree == tree {
-		return known.(entry).result, nil
-	}
-	if result, err = seenWorks(func(w *indexedWork) bool { return r.view.SeesAny(w.files) }); err != nil {
-		return result, err
-	}
-	// A transaction that is older than the index may not know all private works.
-	current, err := r.t.Exists(`SELECT 1 FROM work_changes WHERE user_id = $1 AND number >= $2 LIMIT 1`, owner, sorted.change)
-	if current {
-		sorted.derived.Store(key, entry{tree, result})
-	}
-	return result, err
-}
-
-// replaced returns the works without the outdated ones, and with the added ones.
-func (old *sortedWorks) replaced(outdated, added []*indexedWork, change int64) *sortedWorks {
-	next := &sortedWorks{byOrder: map[string][]*indexedWork{}, change: change}
-	for _, name := range indexedOrders {
-		order, kept := workOrders[name], slices.Clone(old.byOrder[name])
-		for _, w := range outdated {
-			at, _ := slices.BinarySearchFunc(old.byOrder[name], w, order.compare)
-			kept[at] = nil
-		}
-		kept = slices.DeleteFunc(kept, func(w *indexedWork) bool { return w == nil })
-		all := make([]*indexedWork, 0, len(kept)+len(added))
-		slices.SortFunc(added, order.compare)
-		for _, w := range added {
-			at, _ := slices.BinarySearchFunc(kept, w, order.compare)
-			all, kept = append(append(all, kept[:at]...), w), kept[at:]
-		}
-		next.byOrder[name] = append(all, kept...)
-	}
-	return next
+	return found, nil
 }
 
 // leadingArticle matches what the order of titles ignores, as Jellyfin, Plex and Kodi do.
@@ -251,7 +185,7 @@ func readIndexedWorks(t *store.Tx, owner int32, ids []int32) ([]*indexedWork, er
 		var genre string
 		err = s.Scan(&id, &genre)
 		if byID[id] != nil {
-			byID[id].genres = append(byID[id].genres, genre)
+			byID[id].genres = append(byID[id].genres, unique.Make(genre).Value())
 		}
 		return id, err
 	}, `SELECT work_id, genre FROM work_genres WHERE `+d.InList("work_id", "$1"), sqldb.JSONList(ids...)); err != nil {

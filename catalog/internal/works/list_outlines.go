@@ -10,10 +10,11 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/works"
+	"github.com/teleplay/teleplay/internal/works/items"
 )
 
-// The reads in this file are for protocols whose clients choose any order and any offset. The caller selects and
-// sorts short descriptions, and then reads the details of one page.
+// outlinesPerRead is so small that no transaction reaches its time limit, also for long series.
+const outlinesPerRead = 250
 
 // All returns the works of a kind that the user sees, by title. If search is not "", they must have its words.
 func (l Lists) All(ctx context.Context, user int32, kind teleplay.WorkKind, search string) (all []works.Listed, err error) {
@@ -43,17 +44,58 @@ func (l Lists) All(ctx context.Context, user int32, kind teleplay.WorkKind, sear
 
 // Outlines returns those of the works that the user sees, by their ids.
 func (l Lists) Outlines(ctx context.Context, user int32, ids []int32) (map[int32]works.Outline, error) {
-	const perRead = 250 // so that no transaction reaches its time limit, also for long series
 	all := map[int32]works.Outline{}
-	for some := range slices.Chunk(ids, perRead) {
-		if err := l.read(ctx, "read outlines of works", user, func(r workReader) error { return r.addOutlines(all, some) }); err != nil {
+	for some := range slices.Chunk(ids, outlinesPerRead) {
+		if err := l.read(ctx, "read outlines of works", user, func(r workReader) error {
+			private, err := r.view.PrivateDetails(r.t, some...)
+			if err != nil {
+				return err
+			}
+			return r.addOutlines(all, some, private, true)
+		}); err != nil {
 			return nil, err
 		}
 	}
 	return all, nil
 }
 
-func (r workReader) addOutlines(all map[int32]works.Outline, ids []int32) error {
+// Details returns what the user sees of some files and works.
+func (l Lists) Details(ctx context.Context, user int32, files, workIDs []int32) (d items.Details, err error) {
+	if len(files)+len(workIDs) == 0 {
+		return d, nil
+	}
+	err = l.read(ctx, "read details of items", user, func(r workReader) error {
+		ids, err := r.idsOfFiles("work_id", "id", files)
+		if err != nil {
+			return err
+		}
+		ids = slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(append(ids, workIDs...)))), func(id int32) bool { return id == 0 })
+		private, err := r.view.PrivateDetails(r.t, ids...)
+		if err != nil {
+			return err
+		}
+		d.Outlines = map[int32]works.Outline{}
+		for some := range slices.Chunk(ids, outlinesPerRead) {
+			if err := r.addOutlines(d.Outlines, some, private, false); err != nil {
+				return err
+			}
+			r.t.ResetTimeout()
+		}
+		all, isWanted := slices.Clone(files), func(id int32) bool { return slices.Contains(files, id) }
+		for _, w := range d.Outlines {
+			for i, s := range w.Steps {
+				if w.Kind == teleplay.WorkFilm && i == 0 || len(s.Files) > 1 && slices.ContainsFunc(s.Files, isWanted) {
+					all = append(all, s.Files...)
+				}
+			}
+		}
+		d.Files, err = r.filesWithPlots(all, private)
+		return err
+	})
+	return d, err
+}
+
+func (r workReader) addOutlines(all map[int32]works.Outline, ids []int32, private map[int32]bool, withPlay bool) error {
 	files, err := r.filesOf(ids...)
 	if err != nil {
 		return err
@@ -78,10 +120,9 @@ func (r workReader) addOutlines(all map[int32]works.Outline, ids []int32) error 
 	if rows, err = r.summarizeFrom(files, rows...); err != nil {
 		return err
 	}
-	if rows, err = r.complete(rows); err != nil {
-		return err
+	if err = r.addDetails(rows, private); err == nil && withPlay {
+		err = r.addPlay(rows)
 	}
-	private, err := r.view.PrivateDetails(r.t, ids...)
 	if err != nil {
 		return err
 	}
@@ -91,10 +132,8 @@ func (r workReader) addOutlines(all map[int32]works.Outline, ids []int32) error 
 			w = works.View{Work: w.Work}
 		}
 		outline := works.Outline{View: w, CoverETag: details[w.Cover].thumb}
-		for _, role := range []teleplay.Role{teleplay.RoleVersion, teleplay.RolePart, teleplay.RoleEpisode, teleplay.RoleSpecial, teleplay.RoleSong} {
-			for _, s := range stepsOf(role, files[w.ID]) {
-				outline.Steps = append(outline.Steps, s.outline(details))
-			}
+		for _, s := range allSteps(files[w.ID]) {
+			outline.Steps = append(outline.Steps, s.outline(details))
 		}
 		all[w.ID] = outline
 	}
@@ -138,32 +177,41 @@ func (s step) outline(details map[int32]stepDetail) works.Step {
 // Files returns those of the files that the user sees, by their ids.
 func (l Lists) Files(ctx context.Context, user int32, ids []int32) (all map[int32]works.ViewFile, err error) {
 	err = l.read(ctx, "read files with their texts", user, func(r workReader) error {
-		files, err := r.t.VisibleFiles(user, ids)
+		ofFiles, err := r.idsOfFiles("work_id", "id", ids)
 		if err != nil {
 			return err
-		}
-		all = make(map[int32]works.ViewFile, len(files))
-		var ofFiles []int32
-		for _, f := range files {
-			all[f.ID] = works.ViewFile{File: f}
-			if f.Work != nil {
-				ofFiles = append(ofFiles, f.Work.ID)
-			}
 		}
 		private, err := r.view.PrivateDetails(r.t, ofFiles...)
-		if err != nil {
-			return err
+		if err == nil {
+			all, err = r.filesWithPlots(ids, private)
 		}
-		_, err = store.List(r.t, func(s store.Scanner) (id int32, err error) {
-			var plot string
-			err = s.Scan(&id, &plot)
-			if f, seen := all[id]; seen && f.Work != nil && !private[f.Work.ID] {
-				all[id] = works.ViewFile{File: f.File, Plot: plot}
-			}
-			return id, err
-		}, `SELECT e.file_id, e.plot FROM files f JOIN work_episodes e ON e.file_id = f.id AND e.work_id = f.work_id
-			WHERE `+r.t.DB.Dialect.InList("f.id", "$1"), sqldb.JSONList(ids...))
 		return err
 	})
+	return all, err
+}
+
+func (r workReader) filesWithPlots(ids []int32, private map[int32]bool) (map[int32]works.ViewFile, error) {
+	all := make(map[int32]works.ViewFile, len(ids))
+	if len(ids) == 0 {
+		return all, nil
+	}
+	files, err := r.t.VisibleFiles(r.view.User, ids)
+	var videos []int32
+	for _, f := range files {
+		all[f.ID] = works.ViewFile{File: f}
+		if f.Work != nil && f.Work.Kind != teleplay.WorkAlbum && !private[f.Work.ID] {
+			videos = append(videos, f.ID)
+		}
+	}
+	if err != nil || videos == nil {
+		return all, err
+	}
+	_, err = store.List(r.t, func(s store.Scanner) (id int32, err error) {
+		var plot string
+		err = s.Scan(&id, &plot)
+		all[id] = works.ViewFile{File: all[id].File, Plot: plot}
+		return id, err
+	}, `SELECT e.file_id, e.plot FROM files f JOIN work_episodes e ON e.file_id = f.id AND e.work_id = f.work_id
+		WHERE `+r.t.DB.Dialect.InList("f.id", "$1"), sqldb.JSONList(videos...))
 	return all, err
 }

@@ -22,16 +22,16 @@ func (r workReader) privateWorks() (map[int32]bool, error) {
 	return r.view.PrivateDetails(r.t, ids...)
 }
 
-// withoutPrivateDetails returns an owner's works, which are in this order, with a bare copy in the place of each private one.
+// hidePrivateDetails puts a bare copy in the place of each private one among some works of an owner.
 // So no filter, order or search depends on details that the user must not get.
-func (r workReader) withoutPrivateDetails(owner int32, all []*indexedWork, order string) ([]*indexedWork, error) {
-	if owner == r.view.Person {
-		return all, nil
+func (r workReader) hidePrivateDetails(owner int32, all map[int32]*indexedWork) error {
+	if owner == r.view.Person || len(all) == 0 {
+		return nil
 	}
 	private, err := r.privateWorks()
-	maps.DeleteFunc(private, func(_ int32, isPrivate bool) bool { return !isPrivate })
+	maps.DeleteFunc(private, func(id int32, isPrivate bool) bool { return !isPrivate || all[id] == nil })
 	if err != nil || len(private) == 0 {
-		return all, err
+		return err
 	}
 	ids, names := slices.Sorted(maps.Keys(private)), map[int32]string{}
 	if _, err := store.List(r.t, func(s store.Scanner) (id int32, err error) {
@@ -40,17 +40,13 @@ func (r workReader) withoutPrivateDetails(owner int32, all []*indexedWork, order
 		names[id] = name
 		return id, err
 	}, `SELECT id, name FROM works WHERE `+r.t.DB.Dialect.InList("id", "$1"), sqldb.JSONList(ids...)); err != nil {
-		return nil, err
+		return err
 	}
 	files, err := r.filesOf(ids...)
-	all = slices.Clone(all)
-	for i, w := range all {
-		if private[w.id] {
-			all[i] = w.bare(names[w.id], files[w.id])
-		}
+	for _, id := range ids {
+		all[id] = all[id].bare(names[id], files[id])
 	}
-	slices.SortFunc(all, workOrders[order].compare)
-	return all, err
+	return err
 }
 
 // bare returns a copy without details, and with the date of the seen files. name is the title in the names of the files.

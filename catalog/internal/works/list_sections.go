@@ -4,6 +4,7 @@ import (
 	"iter"
 	"math"
 	"slices"
+	"sort"
 	"strconv"
 
 	"github.com/teleplay/teleplay/catalog/internal/store"
@@ -41,12 +42,22 @@ func stepLabel(value, step float64) string {
 // sectionsOf divides a whole list, which is in this order.
 func sectionsOf(all []workGroup, order string) (sections []works.Section) {
 	labels, used := sectionLabels[order], map[string]bool{}
-	for i, group := range all {
-		// In a few scripts, the titles with one first letter do not all stand together. The later ones start no section.
-		if label := labels.section(group.first); !used[label] {
-			sections, used[label] = append(sections, works.Section{Label: label, Offset: i}), true
+	for at := 0; at < len(all); {
+		label, count := labels.section(all[at].first), 1
+		differs := func(i int) bool { return labels.section(all[at+i].first) != label }
+		if order == "title" || order == "artist" {
+			// In a few scripts, the titles with one first letter do not all stand together. The later ones start no section.
+			for at+count < len(all) && !differs(count) {
+				count++
+			}
+		} else {
+			count = sort.Search(len(all)-at, differs)
 		}
-		sections[len(sections)-1].Count++
+		if !used[label] {
+			sections, used[label] = append(sections, works.Section{Label: label, Offset: at}), true
+		}
+		sections[len(sections)-1].Count += count
+		at += count
 	}
 	for i, s := range sections {
 		parts := min(s.Count/minPartSize, maxParts)
@@ -79,16 +90,6 @@ func (r workReader) wholeList(groups iter.Seq[workGroup], unwatched bool) ([]wor
 			candidates = append(candidates, group.first.work())
 		}
 	}
-	watched := map[int32]bool{}
-	for some := range slices.Chunk(candidates, store.MaxPageSize) {
-		summarized, err := r.summarize(some)
-		if err != nil {
-			return nil, err
-		}
-		for _, w := range summarized {
-			watched[w.ID] = w.Watched
-		}
-		r.t.ResetTimeout()
-	}
-	return slices.DeleteFunc(all, func(group workGroup) bool { return watched[group.first.id] }), nil
+	summaries, err := r.summariesByID(candidates)
+	return slices.DeleteFunc(all, func(group workGroup) bool { return summaries[group.first.id].Watched }), err
 }

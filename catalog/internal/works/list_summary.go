@@ -43,6 +43,22 @@ func (r workReader) summarize(rows []works.Work) ([]works.Work, error) {
 	return r.summarizeFrom(files, rows...)
 }
 
+// summariesByID does what summarize does, for any number of works.
+func (r workReader) summariesByID(rows []works.Work) (map[int32]works.Work, error) {
+	all := map[int32]works.Work{}
+	for some := range slices.Chunk(rows, store.MaxPageSize) {
+		summarized, err := r.summarize(some)
+		if err != nil {
+			return nil, err
+		}
+		for _, w := range summarized {
+			all[w.ID] = w
+		}
+		r.t.ResetTimeout()
+	}
+	return all, nil
+}
+
 // summarizeFrom does what summarize does, from only these files.
 func (r workReader) summarizeFrom(files map[int32][]store.Playable, rows ...works.Work) (seen []works.Work, err error) {
 	latest, err := r.t.Plays().Latest(r.view.User, workIDs(rows)...)
@@ -102,27 +118,41 @@ func summarizeFiles(w *works.Work, files []store.Playable, last progress.Play) {
 
 // complete adds the files to play, the genres, the audience ratings and the pictures to summarized works.
 func (r workReader) complete(rows []works.Work) ([]works.Work, error) {
-	all, byID := make([]works.Work, len(rows)), map[int32]*works.Work{}
-	var play []int32
-	for i, w := range rows {
-		all[i], byID[w.ID], play = w, &all[i], append(play, w.Play.ID)
-	}
-	files, err := r.view.FilesByID(r.t, play)
-	if err != nil {
-		return nil, err
-	}
-	for i := range all {
-		all[i].Play = files[all[i].Play.ID]
-		if all[i].Kind == teleplay.WorkSeries {
-			all[i].SeriesKey = store.WorkSeriesKey(all[i].ID)
-		}
-	}
-	if err := r.addListMarks(byID); err != nil {
-		return nil, err
-	}
 	private, err := r.view.PrivateDetails(r.t, workIDs(rows)...)
 	if err != nil {
 		return nil, err
+	}
+	all := append([]works.Work{}, rows...)
+	if err := r.addPlay(all); err != nil {
+		return nil, err
+	}
+	return all, r.addDetails(all, private)
+}
+
+func (r workReader) addPlay(rows []works.Work) error {
+	var play []int32
+	for _, w := range rows {
+		play = append(play, w.Play.ID)
+	}
+	files, err := r.view.FilesByID(r.t, play)
+	for i := range rows {
+		rows[i].Play = files[rows[i].Play.ID]
+	}
+	return err
+}
+
+// addDetails does the rest of complete. private is the result of View.PrivateDetails.
+func (r workReader) addDetails(rows []works.Work, private map[int32]bool) error {
+	byID := map[int32]*works.Work{}
+	for i, w := range rows {
+		byID[w.ID] = &rows[i]
+		if w.Kind == teleplay.WorkSeries {
+			rows[i].SeriesKey = store.WorkSeriesKey(w.ID)
+		}
+	}
+	err := r.addListMarks(byID)
+	if err != nil {
+		return err
 	}
 	listed := r.t.DB.Dialect.InList("work_id", "$1")
 	_, err = store.List(r.t, func(s store.Scanner) (id int32, err error) {
@@ -144,5 +174,5 @@ func (r workReader) complete(rows []works.Work) ([]works.Work, error) {
 		UNION ALL SELECT id, 'rating', '', audience_rating FROM works WHERE audience_rating > 0 AND `+r.t.DB.Dialect.InList("id", "$1")+`
 		UNION ALL SELECT work_id, name, etag, 0 FROM work_pictures WHERE `+listed+` AND name IN ('poster', 'backdrop') ORDER BY 4`,
 		sqldb.JSONList(workIDs(rows)...))
-	return all, err
+	return err
 }

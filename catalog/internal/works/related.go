@@ -3,6 +3,7 @@ package works
 import (
 	"cmp"
 	"iter"
+	"maps"
 	"math"
 	"slices"
 
@@ -25,8 +26,7 @@ func (r workReader) selected(q works.Query, from workCursor, matches func(*index
 		list = slices.DeleteFunc(list, func(w *indexedWork) bool {
 			return q.Kind != "" && w.kind != q.Kind || !matches(w) || from.ID != 0 && order(w).compare(from.workPosition) <= 0
 		})
-		slices.SortFunc(list, order.compare)
-		return slices.Values(list), order, err
+		return lazilySorted(list, order), order, err
 	case q.Search != "" && from.Ranked:
 		return r.titlesFirst(q, from, matches)
 	}
@@ -60,6 +60,29 @@ func (r workReader) titlesFirst(q works.Query, from workCursor, matches func(*in
 		}
 		later(yield)
 	}, order, err
+}
+
+// lazilySorted sorts works only as far as they are read: thousands can be similar to one.
+func lazilySorted(list []*indexedWork, order workOrder) iter.Seq[*indexedWork] {
+	return func(yield func(*indexedWork) bool) {
+		byNumber := map[int64][]*indexedWork{}
+		for _, w := range list {
+			p := order(w)
+			if p.NoArtist || p.Artist != nil { // the number does not come first in this order
+				byNumber = map[int64][]*indexedWork{0: list}
+				break
+			}
+			byNumber[p.Num] = append(byNumber[p.Num], w)
+		}
+		for _, n := range slices.Sorted(maps.Keys(byNumber)) {
+			slices.SortFunc(byNumber[n], order.compare)
+			for _, w := range byNumber[n] {
+				if !yield(w) {
+					return
+				}
+			}
+		}
+	}
 }
 
 // related returns the works that meet Person, Collection and Like of a query, unsorted, and the order for them.
@@ -139,18 +162,22 @@ func (r workReader) similar(id int32, kind teleplay.WorkKind) (list []*indexedWo
 	if err != nil {
 		return nil, nil, err
 	}
-	for w := range others {
+	pointsOf := func(w *indexedWork) int {
+		sum := points[w.id]
 		for _, genre := range w.genres {
 			if slices.Contains(model.genres, genre) {
-				points[w.id] += genrePoints
+				sum += genrePoints
 			}
 		}
-		if points[w.id] > 0 {
+		return sum
+	}
+	for w := range others {
+		if pointsOf(w) > 0 {
 			list = append(list, w)
 		}
 	}
 	return list, func(w *indexedWork) workPosition {
 		years := max(w.year-model.year, model.year-w.year)
-		return workPosition{Num: int64(years) - int64(points[w.id])<<16, Title: w.titleSort, ID: w.id}
+		return workPosition{Num: int64(years) - int64(pointsOf(w))<<16, Title: w.titleSort, ID: w.id}
 	}, nil
 }

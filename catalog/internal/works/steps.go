@@ -57,6 +57,14 @@ func stepsOf(role teleplay.Role, files []store.Playable) (all steps) {
 	return all
 }
 
+// allSteps returns the steps of a work in the order of works.Outline.
+func allSteps(files []store.Playable) (all steps) {
+	for _, role := range []teleplay.Role{teleplay.RoleVersion, teleplay.RolePart, teleplay.RoleEpisode, teleplay.RoleSpecial, teleplay.RoleSong} {
+		all = append(all, stepsOf(role, files)...)
+	}
+	return all
+}
+
 func areVersions(a, b store.Playable) bool {
 	return a.Role == b.Role && a.Role != teleplay.RoleSong && a.Order == b.Order && a.Part == b.Part
 }

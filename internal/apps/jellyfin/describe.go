@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"maps"
+	"math"
 	"slices"
-	"strconv"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/works"
+	"github.com/teleplay/teleplay/internal/works/items"
 )
 
 // describer has what the library knows about some items.
@@ -18,17 +18,17 @@ type describer struct {
 	reader
 	files    map[int32]works.ViewFile
 	outlines map[int32]works.Outline
-	albums   map[access.Item][]int32 // by their artist
-	genres   map[access.Item]string
+	named    map[access.Item]*items.Entry // artists and genres
+	folders  []teleplay.Folder
 }
 
 // describe returns those of the items that the viewer sees, in the same order. It never reads from Telegram.
-func (r reader) describe(ctx context.Context, sources bool, items ...access.Item) ([]item, error) {
+func (r reader) describe(ctx context.Context, sources bool, wanted ...access.Item) ([]item, error) {
 	d, all := describer{reader: r}, []item{}
-	if err := d.load(ctx, items); err != nil {
+	if err := d.load(ctx, wanted); err != nil {
 		return nil, err
 	}
-	for _, it := range items {
+	for _, it := range wanted {
 		described, err := d.describeOne(ctx, it, sources)
 		if err == nil {
 			all = append(all, described)
@@ -40,47 +40,27 @@ func (r reader) describe(ctx context.Context, sources bool, items ...access.Item
 }
 
 // load reads the files and works of the items, and the other versions of the files.
-func (d *describer) load(ctx context.Context, items []access.Item) (err error) {
+func (d *describer) load(ctx context.Context, wanted []access.Item) (err error) {
 	objects := map[access.ItemKind][]int32{}
-	for _, it := range items {
+	for _, it := range wanted {
 		objects[it.Kind] = append(objects[it.Kind], it.Object)
 	}
 	if err := d.loadNames(ctx, objects[kindArtist] != nil, objects[kindGenre] != nil); err != nil {
 		return err
 	}
-	if d.files, err = d.view.Works().Files(ctx, objects[access.ItemFile]...); err != nil {
-		return err
+	if ids := objects[kindFolder]; ids != nil {
+		if d.folders, err = d.view.FoldersByID(ctx, ids); err != nil {
+			return err
+		}
 	}
 	ids := append(objects[kindWork], objects[kindSeason]...)
-	for _, f := range d.files {
-		if f.Work != nil {
-			ids = append(ids, f.Work.ID)
+	for _, it := range wanted {
+		if e := d.named[it]; e != nil && e.Type == items.Artist {
+			ids = append(ids, e.ID)
 		}
 	}
-	for _, it := range items {
-		if albums := d.albums[it]; albums != nil {
-			ids = append(ids, albums[0])
-		}
-	}
-	if d.outlines, err = d.view.Works().Outlines(ctx, slices.Compact(slices.Sorted(slices.Values(ids)))...); err != nil {
-		return err
-	}
-	var versions []int32
-	for _, f := range d.files {
-		if _, step := d.stepOf(f.File); len(step.Files) > 1 {
-			versions = append(versions, step.Files...)
-		}
-	}
-	for _, id := range objects[kindWork] {
-		if w := d.outlines[id]; w.Kind == teleplay.WorkFilm {
-			versions = append(versions, w.Steps[0].Files...)
-		}
-	}
-	if versions != nil {
-		var others map[int32]works.ViewFile
-		others, err = d.view.Works().Files(ctx, versions...)
-		maps.Copy(d.files, others)
-	}
+	details, err := d.view.ItemDetails(ctx, objects[access.ItemFile], ids)
+	d.files, d.outlines = details.Files, details.Outlines
 	return err
 }
 
@@ -88,16 +68,17 @@ func (d *describer) loadNames(ctx context.Context, artists, genres bool) error {
 	if !artists && !genres {
 		return nil
 	}
-	listed, err := d.view.Works().All(ctx, "", "")
-	d.albums, d.genres = map[access.Item][]int32{}, map[access.Item]string{}
-	for _, w := range listed {
-		if w.Kind == teleplay.WorkAlbum {
-			artist := namedItem(kindArtist, w.Artist)
-			d.albums[artist] = append(d.albums[artist], w.ID)
-		}
-		for _, name := range w.Genres {
-			d.genres[namedItem(kindGenre, name)] = name
-		}
+	q := items.Query{Limit: math.MaxInt32}
+	if artists {
+		q.Types |= items.Artist
+	}
+	if genres {
+		q.Types |= items.Genre
+	}
+	all, err := d.view.Items(ctx, items.Source{}, q)
+	d.named = map[access.Item]*items.Entry{}
+	for _, e := range all.Entries {
+		d.named[itemOf(e)] = e
 	}
 	return err
 }
@@ -121,17 +102,18 @@ func (d *describer) describeOne(ctx context.Context, it access.Item, sources boo
 		out.CollectionType = c.collectionType
 		return out, nil
 	case kindFolder:
-		f, err := d.view.Folder(ctx, it.Object)
-		return d.folder(f), err
+		if i := slices.IndexFunc(d.folders, func(f teleplay.Folder) bool { return f.ID == it.Object }); i >= 0 {
+			return d.folder(d.folders[i]), nil
+		}
 	case kindGenre:
-		if name, seen := d.genres[it]; seen {
-			return d.newItem(entry{item: it, kind: typeGenre, name: name}), nil
+		if genre := d.named[it]; genre != nil {
+			return d.newItem(entry{item: it, kind: typeGenre, name: genre.Name.Text}), nil
 		}
 	case kindArtist:
-		if albums := d.albums[it]; albums != nil {
-			first := d.outlines[albums[0]]
+		if artist := d.named[it]; artist != nil {
+			first := d.outlines[artist.ID]
 			out := d.newItem(entry{item: it, kind: typeArtist, name: first.Artist})
-			out.ParentID, out.ChildCount = d.id(collectionItem(teleplay.WorkAlbum)), len(albums)
+			out.ParentID, out.ChildCount = d.id(collectionItem(teleplay.WorkAlbum)), int(artist.Albums)
 			out.setPictures(posterOf(first), picture{})
 			return out, nil
 		}
@@ -204,7 +186,7 @@ func (d *describer) group(it access.Item, w works.Outline) (out item) {
 		d.addSeries(&out, w)
 		out.setPictures(posterOf(w), picture{})
 	} else {
-		out = d.newItem(workEntry(&w.Work, w))
+		out = d.newItem(workEntry(w))
 		d.addWork(&out, w)
 	}
 	out.watched, out.favorite, out.ChildCount, out.RecursiveItemCount = filesOf(steps), steps[0].Files, len(steps), len(steps)
@@ -276,13 +258,14 @@ func (d *describer) file(ctx context.Context, f works.ViewFile, sources bool) (i
 		d.addFilm(&out, w, step)
 	case e.kind == typeEpisode:
 		season := seasonItem(w.ID, step)
-		out.ParentID, out.SeasonID, out.SeasonName, out.Overview = d.id(season), d.id(season), seasonName(season), f.Plot
+		out.ParentID, out.SeasonID, out.SeasonName, out.Overview = d.id(season), d.id(season), items.SeasonName(season.Part), f.Plot
 		out.ParentIndexNumber, out.IndexNumber = new(e.season), positive(e.number)
 		out.IndexNumberEnd = positive(f.Work.LastEpisode)
 		d.addSeries(&out, w)
 		out.setPictures(cmp.Or(ownPicture(f.File), backdropOf(w), posterOf(w)), picture{})
 	case e.kind == typeAudio:
-		out.ParentID, out.AlbumID, out.Album, out.AlbumPrimaryImageTag = d.id(workItem(w.ID)), d.id(workItem(w.ID)), workName(w.Work), posterOf(w).tag
+		out.ParentID, out.AlbumID = d.id(workItem(w.ID)), d.id(workItem(w.ID))
+		out.Album, out.AlbumPrimaryImageTag = items.WorkName(w.Title), posterOf(w).tag
 		out.ParentIndexNumber, out.IndexNumber, out.ProductionYear = positive(e.season), positive(e.number), w.Year
 		out.setPictures(cmp.Or(ownPicture(f.File), posterOf(w)), picture{})
 	}
@@ -338,20 +321,4 @@ func positive(n int) *int {
 		return nil
 	}
 	return &n
-}
-
-func numbered(word string, n int) string { return word + " " + strconv.Itoa(n) }
-
-func seasonName(season access.Item) string {
-	if season.Part == 0 {
-		return "Specials"
-	}
-	return numbered("Season", int(season.Part))
-}
-
-func partSuffix(part int) string {
-	if part == 0 {
-		return ""
-	}
-	return numbered(", part", part)
 }

@@ -3,7 +3,6 @@ package jellyfin
 import (
 	"cmp"
 	"context"
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -11,10 +10,10 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/works"
-	"github.com/teleplay/teleplay/internal/works/lists"
+	"github.com/teleplay/teleplay/internal/works/items"
 )
 
-// entry has the values by which a list selects and sorts an item.
+// entry has the values that items of all types have.
 type entry struct {
 	item   access.Item
 	kind   itemType
@@ -31,129 +30,16 @@ type entry struct {
 
 func (e entry) isFolder() bool { return e.kind.mediaType() == unknownMedia }
 
-// selection says which entries a list needs. It may get more.
-type selection struct {
-	parent    *access.Item // nil = the whole library
-	recursive bool
-	types     []itemType // nil = those that the parent has
-	search    string
-	marks     bool // the entries of works must have their files, duration, played, favorite and watched
-	favorites bool // only favourites are needed
-}
-
-func (s selection) wants(types ...itemType) bool {
-	return s.types == nil || slices.ContainsFunc(types, func(t itemType) bool { return slices.Contains(s.types, t) })
-}
-
-// entries returns the entries of a selection in their natural order: works by title, episodes and songs as they play.
-func (r reader) entries(ctx context.Context, s selection) (all []entry, err error) {
-	add := func(some []entry, failed error) { all, err = append(all, some...), cmp.Or(err, failed) }
-	switch p := s.parent; {
-	case p == nil:
-		for _, c := range collections[:len(collections)-1] {
-			add(r.workEntries(ctx, c.kind, s))
-		}
-		if s.types != nil && s.wants(typeVideo, typePhoto) {
-			add(r.foundEntries(ctx, s.fileQuery(true)))
-		}
-	case *p == collectionItem(""):
-		add(r.folderEntries(ctx, 0, s))
-	case p.Kind == kindFolder:
-		add(r.folderEntries(ctx, p.Object, s))
-	case p.Kind == kindCollection:
-		add(r.workEntries(ctx, collections[p.Object].kind, s))
-	case p.Kind == kindArtist:
-		add(r.workEntries(ctx, teleplay.WorkAlbum, s))
-		all = slices.DeleteFunc(all, func(e entry) bool { return e.work == nil || namedItem(kindArtist, e.work.Artist) != *p })
-	case p.Kind == kindGenre:
-		s.parent = nil
-		add(r.entries(ctx, s))
-		all = slices.DeleteFunc(all, func(e entry) bool { return !e.hasGenre(*p) })
-	case p.Kind == kindWork, p.Kind == kindSeason:
-		add(r.childEntries(ctx, *p, s))
+// listed returns the entry in the form in which lists select and sort it.
+func (e entry) listed() *items.Entry {
+	out := &items.Entry{
+		Type: libraryTypes[e.kind], ID: e.item.Object, Name: items.NameOf(e.name), Files: e.files, Season: int32(e.season), Number: int32(e.number),
+		Duration: e.duration, Added: max(e.added.UnixMilli(), 0), Played: max(e.played.UnixMilli(), 0), Favorite: e.favorite, Watched: e.watched,
 	}
-	return all, err
-}
-
-func (e entry) hasGenre(genre access.Item) bool {
-	return e.work != nil && slices.ContainsFunc(e.work.Genres, func(name string) bool { return namedItem(kindGenre, name) == genre })
-}
-
-// workEntries returns the works of a kind, and what the selection wants of their artists, genres, seasons and steps.
-func (r reader) workEntries(ctx context.Context, kind teleplay.WorkKind, s selection) (all []entry, err error) {
-	types := workTypes[kind]
-	if s.types == nil && !s.recursive {
-		s.types = []itemType{types.work}
-	} else if s.types == nil {
-		s.types = []itemType{types.work, typeSeason, types.step}
+	if e.work != nil {
+		out.Work = items.WorkOf(e.work)
 	}
-	steps, seasons := kind != teleplay.WorkFilm && s.wants(types.step), kind == teleplay.WorkSeries && s.wants(typeSeason) && s.search == ""
-	artists := kind == teleplay.WorkAlbum && s.wants(typeArtist)
-	if steps && s.search != "" {
-		steps = false
-		if all, err = r.foundSteps(ctx, types.step, s.search); err != nil {
-			return nil, err
-		}
-	}
-	if !steps && !seasons && !artists && !s.wants(types.work, typeGenre) {
-		return all, nil
-	}
-	listed, err := r.view.Works().All(ctx, kind, s.search)
-	if err == nil && s.favorites {
-		listed, err = r.withFavorites(ctx, listed)
-	}
-	var outlines map[int32]works.Outline
-	if err == nil && (steps || seasons || s.wants(types.work) && s.marks) {
-		outlines, err = r.cache.outlines(ctx, r, mapped(listed, func(w works.Listed) int32 { return w.ID }))
-	}
-	if err != nil {
-		return nil, err
-	}
-	found := all
-	all = nil
-	for _, w := range listed {
-		outline, seen := outlines[w.ID]
-		if outlines != nil && !seen {
-			continue
-		}
-		if s.wants(types.work) {
-			e := workEntry(&w.Work, outline)
-			e.added = w.Added
-			all = append(all, e)
-		}
-		if seasons {
-			all = append(all, seasonEntries(&w.Work, outline.Steps)...)
-		}
-		if steps {
-			all = append(all, stepEntries(&w.Work, outline.Steps)...)
-		}
-	}
-	if artists {
-		all = append(all, namedEntries(kindArtist, typeArtist, listed, s.search, func(w works.Listed) []string { return []string{w.Artist} })...)
-	}
-	if s.wants(typeGenre) {
-		all = append(all, namedEntries(kindGenre, typeGenre, listed, s.search, func(w works.Listed) []string { return w.Genres })...)
-	}
-	return append(all, found...), nil
-}
-
-// withFavorites returns those of the works that are favourites or have a favourite file. Roku asks for favourites on each home screen.
-func (r reader) withFavorites(ctx context.Context, listed []works.Listed) ([]works.Listed, error) {
-	favorites, err := r.foundEntries(ctx, teleplay.FileQuery{Marks: teleplay.Marks{Favorite: new(true)}})
-	has := map[int32]bool{}
-	for _, e := range favorites {
-		if e.work != nil {
-			has[e.work.ID] = true
-		}
-	}
-	if err == nil {
-		var refs []lists.Ref
-		refs, err = r.view.Lists().Refs(ctx, lists.Favorites)
-		for _, ref := range refs {
-			has[ref.Work] = true
-		}
-	}
-	return slices.DeleteFunc(listed, func(w works.Listed) bool { return !has[w.ID] }), err
+	return out
 }
 
 func mapped[T, U any](list []T, f func(T) U) []U {
@@ -164,19 +50,13 @@ func mapped[T, U any](list []T, f func(T) U) []U {
 	return out
 }
 
-// workEntry returns the entry of a work, whose outline may be zero. A film then has the item of its work, which
-// describe replaces by that of its file.
-func workEntry(w *works.Work, outline works.Outline) entry {
-	e := entry{item: workItem(w.ID), kind: workTypes[w.Kind].work, name: workName(*w), work: w}.withMarksOf(outline.Steps)
-	e.duration, e.favorite = outline.Duration, e.favorite || outline.Favorite
-	e.watched = outline.Watched || w.Kind == teleplay.WorkAlbum && e.watched
-	if outline.Kind == teleplay.WorkFilm {
-		e.item, e.files = fileItem(outline.Steps[0].Files[0]), filesOf(outline.Steps)
-	}
+// workEntry returns the entry of a series or an album.
+func workEntry(w works.Outline) entry {
+	e := entry{item: workItem(w.ID), kind: workTypes[w.Kind].work, name: items.WorkName(w.Title), work: &w.Work}.withMarksOf(w.Steps)
+	e.duration, e.favorite = w.Duration, e.favorite || w.Favorite
+	e.watched = w.Watched || w.Kind == teleplay.WorkAlbum && e.watched
 	return e
 }
-
-func workName(w works.Work) string { return cmp.Or(w.Title, "Other songs") }
 
 func filesOf(steps []works.Step) (files []int32) {
 	for _, s := range steps {
@@ -231,23 +111,41 @@ func stepsIn(it access.Item, steps []works.Step) []works.Step {
 func seasonEntries(w *works.Work, steps []works.Step) (all []entry) {
 	for _, s := range steps {
 		if it := seasonItem(w.ID, s); !slices.ContainsFunc(all, func(e entry) bool { return e.item == it }) {
-			all = append(all, entry{item: it, kind: typeSeason, name: seasonName(it), work: w, number: int(it.Part)}.withMarksOf(stepsIn(it, steps)))
+			season := entry{item: it, kind: typeSeason, name: items.SeasonName(it.Part), work: w, number: int(it.Part)}
+			all = append(all, season.withMarksOf(stepsIn(it, steps)))
 		}
 	}
 	return all
 }
 
-// namedEntries returns the artists or genres of some works whose names contain a text.
-func namedEntries(kind access.ItemKind, t itemType, listed []works.Listed, search string, names func(works.Listed) []string) []entry {
-	byItem := map[access.Item]entry{}
-	for _, w := range listed {
-		for _, name := range names(w) {
-			if name != "" && strings.Contains(works.Key(name), works.Key(search)) {
-				byItem[namedItem(kind, name)] = entry{item: namedItem(kind, name), kind: t, name: name}
+// fileEntries leaves out the files that apps cannot show.
+func fileEntries(files []teleplay.File) (all []entry) {
+	for _, f := range files {
+		e := entry{
+			item:     fileItem(f.ID),
+			kind:     fileType(f),
+			name:     items.FileName(f),
+			files:    []int32{f.ID},
+			duration: f.Duration,
+			added:    f.Created,
+			favorite: f.Favorite,
+		}
+		if p := f.Progress; p != nil {
+			e.watched, e.played = p.Completed, p.Updated
+		}
+		if w := f.Work; w != nil {
+			e.work, e.season, e.number = &works.Work{ID: w.ID, Kind: w.Kind, Title: w.Title, Year: w.Year}, w.Part, w.Episode
+			if w.IsEpisode() {
+				e.season = int(items.SeasonOf(w.Role, w.Season))
+			} else if w.Kind == teleplay.WorkAlbum {
+				e.work.Artist = f.Tags.AlbumArtist
 			}
 		}
+		if e.kind != "" {
+			all = append(all, e)
+		}
 	}
-	return slices.SortedFunc(maps.Values(byItem), func(a, b entry) int { return strings.Compare(strings.ToLower(a.name), strings.ToLower(b.name)) })
+	return all
 }
 
 // outline returns a series or an album by its item or that of a season.
@@ -270,7 +168,7 @@ func (r reader) childEntries(ctx context.Context, parent access.Item, s selectio
 	if hasSeasons {
 		all = seasonEntries(&w.Work, w.Steps)
 	}
-	if !hasSeasons || s.recursive || s.types != nil {
+	if !hasSeasons || s.recursive || s.namesTypes {
 		all = append(all, stepEntries(&w.Work, stepsIn(parent, w.Steps))...)
 	}
 	return slices.DeleteFunc(all, func(e entry) bool { return !strings.Contains(works.Key(e.name), works.Key(s.search)) }), err

@@ -9,6 +9,7 @@ import (
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/works"
+	"github.com/teleplay/teleplay/internal/works/items"
 )
 
 // The kinds of items besides access.ItemFile. Apps store ids, so these numbers must stay.
@@ -38,6 +39,12 @@ const (
 	typePhoto      itemType = "Photo"
 	typeGenre      itemType = "Genre"
 )
+
+var libraryTypes = map[itemType]items.Type{
+	typeCollection: items.Library, typeFolder: items.Folder, typeMovie: items.Film, typeSeries: items.Series, typeSeason: items.Season,
+	typeEpisode: items.Episode, typeArtist: items.Artist, typeAlbum: items.Album, typeAudio: items.Song, typeVideo: items.Video,
+	typePhoto: items.Photo, typeGenre: items.Genre,
+}
 
 const unknownMedia = "Unknown"
 
@@ -90,11 +97,7 @@ func folderItem(id int32) access.Item {
 
 // seasonItem returns the season of an episode. Episodes without a season are in the first.
 func seasonItem(series int32, s works.Step) access.Item {
-	it := access.Item{Kind: kindSeason, Object: series}
-	if s.Role != teleplay.RoleSpecial {
-		it.Part = uint16(min(max(s.Season, 1), 1<<16-1))
-	}
-	return it
+	return access.Item{Kind: kindSeason, Object: series, Part: items.SeasonOf(s.Role, s.Season)}
 }
 
 // namedItem returns the item of an artist or a genre.
@@ -105,19 +108,32 @@ func namedItem(kind access.ItemKind, name string) access.Item {
 
 // fileType returns "" for a file that apps cannot show.
 func fileType(f teleplay.File) itemType {
-	var role teleplay.Role
-	if f.Work != nil {
-		role = f.Work.Role
+	own := items.TypeOf(f)
+	for name, t := range libraryTypes {
+		if t == own {
+			return name
+		}
 	}
+	return ""
+}
+
+// itemOf returns the item of an entry of the library. A film may get that of its work, which describe replaces by that of its file.
+func itemOf(e *items.Entry) access.Item {
 	switch {
-	case role == teleplay.RoleVersion, role == teleplay.RolePart:
-		return typeMovie
-	case role == teleplay.RoleEpisode, role == teleplay.RoleSpecial:
-		return typeEpisode
-	case role == teleplay.RoleArtwork:
-		return ""
+	case e.Type == items.Library:
+		return access.Item{Kind: kindCollection, Object: e.ID}
+	case e.Type == items.Folder:
+		return folderItem(e.ID)
+	case e.Type == items.Artist:
+		return namedItem(kindArtist, e.Name.Text)
+	case e.Type == items.Genre:
+		return namedItem(kindGenre, e.Name.Text)
+	case e.Type == items.Season:
+		return access.Item{Kind: kindSeason, Object: e.Work.ID, Part: uint16(e.Number)}
+	case e.ID == 0, e.Type.Has(items.Groups):
+		return workItem(e.Work.ID)
 	}
-	return map[teleplay.FileKind]itemType{teleplay.Video: typeVideo, teleplay.Audio: typeAudio, teleplay.Image: typePhoto}[f.Kind]
+	return fileItem(e.ID)
 }
 
 // reader reads the library for one viewer. It stays valid after the handler has returned.
@@ -127,7 +143,6 @@ type reader struct {
 	viewer  access.Viewer
 	keys    access.Keyring
 	server  string // its id
-	cache   *outlineCache
 }
 
 // id returns the id of an item for the viewer's device.

@@ -27,12 +27,11 @@ const (
 type server struct {
 	id    string
 	saved savedPositions
-	cache *outlineCache
 }
 
 // Protocol returns the routes for the library in this storage channel.
 func Protocol(channel int64) api.Protocol {
-	s := &server{id: serverID(channel), cache: newOutlineCache()}
+	s := &server{id: serverID(channel)}
 	return api.Protocol{Prefix: prefix, Mounts: s.routes(), IgnoresCase: true, AnyOrigin: true, Token: tokenOf}
 }
 

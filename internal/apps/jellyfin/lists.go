@@ -6,11 +6,13 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"math"
 	"slices"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/works"
+	"github.com/teleplay/teleplay/internal/works/items"
 )
 
 // page is a part of a list of items.
@@ -23,26 +25,26 @@ type page struct {
 // itemsAtOnce is how many items are described together. A longer page is sent in pieces, so that it needs no more memory.
 const itemsAtOnce = 250
 
-// page returns the entries that StartIndex and Limit select.
-func (q *request) page(ctx context.Context, all []entry) (any, error) {
-	start := q.count("startindex", 0)
-	rest := all[min(start, len(all)):]
-	rest = rest[:min(q.count("limit", len(rest)), len(rest))]
-	r, sources := q.reader, q.wantsSources()
-	if len(rest) <= itemsAtOnce || q.invalid != nil {
-		items, err := r.describe(ctx, sources, itemsOf(rest[:min(len(rest), itemsAtOnce)])...)
-		return page{len(all), start, items}, err
+// send describes the entries of a page.
+func (q *request) send(ctx context.Context, found items.Page, err error) (any, error) {
+	if err != nil {
+		return nil, err
 	}
-	unsent, separator := itemsOf(rest), ""
-	head := fmt.Appendf(nil, `{"TotalRecordCount":%d,"StartIndex":%d,"Items":[`, len(all), start)
+	r, sources, start := q.reader, q.wantsSources(), q.count("startindex", 0)
+	unsent, separator := mapped(found.Entries, itemOf), ""
+	if len(unsent) <= itemsAtOnce || q.invalid != nil {
+		described, err := r.describe(ctx, sources, unsent[:min(len(unsent), itemsAtOnce)]...)
+		return page{found.Total, start, described}, err
+	}
+	head := fmt.Appendf(nil, `{"TotalRecordCount":%d,"StartIndex":%d,"Items":[`, found.Total, start)
 	return sent{}, q.SendPieces(jsonType, func(ctx context.Context) (piece []byte, err error) {
 		if len(unsent) == 0 {
 			return []byte("]}"), io.EOF
 		}
 		n := min(len(unsent), itemsAtOnce)
-		items, err := r.describe(ctx, sources, unsent[:n]...)
+		described, err := r.describe(ctx, sources, unsent[:n]...)
 		piece, head, unsent = head, nil, unsent[n:]
-		for _, it := range items {
+		for _, it := range described {
 			b, failed := json.Marshal(it)
 			piece, separator, err = append(append(piece, separator...), b...), ",", cmp.Or(err, failed)
 		}
@@ -50,8 +52,13 @@ func (q *request) page(ctx context.Context, all []entry) (any, error) {
 	})
 }
 
-func itemsOf(entries []entry) []access.Item {
-	return mapped(entries, func(e entry) access.Item { return e.item })
+// page returns the entries that StartIndex and Limit select.
+func (q *request) page(ctx context.Context, all []entry) (any, error) {
+	return q.send(ctx, pageOf(all, q.unfiltered()), nil)
+}
+
+func entriesOf(described []item) []entry {
+	return mapped(described, func(it item) entry { return it.entry })
 }
 
 func (q *request) wantsSources() bool {
@@ -60,13 +67,11 @@ func (q *request) wantsSources() bool {
 
 // list filters and sorts entries, and returns their page.
 func (q *request) list(ctx context.Context, all []entry, err error) (any, error) {
-	if err == nil {
-		all, err = q.filter(ctx, all)
-	}
 	if err != nil {
 		return nil, err
 	}
-	return q.page(ctx, sortEntries(all, q.words("sortby"), q.words("sortorder")))
+	query, err := q.query(ctx)
+	return q.send(ctx, pageOf(all, query), err)
 }
 
 // collectionEntries returns the collections in which the viewer sees something, and always that of the folders.
@@ -107,44 +112,52 @@ func virtualFolders(ctx context.Context, q *request) (any, error) {
 
 func listItems(ctx context.Context, q *request) (any, error) {
 	s, err := q.selection()
-	var all []entry
 	switch {
 	case err != nil:
+		return nil, err
 	case q.has("ids"):
-		var items []item
-		items, err = q.reader.describe(ctx, false, q.reader.parseAll(q.words("ids"))...)
-		all = mapped(items, func(it item) entry { return it.entry })
-	case s.parent == nil && s.types == nil && s.search == "" && !s.recursive:
-		all, err = q.reader.collectionEntries(ctx)
-	default:
-		all, err = q.reader.entries(ctx, s)
+		described, err := q.reader.describe(ctx, false, q.reader.parseAll(q.words("ids"))...)
+		return q.list(ctx, entriesOf(described), err)
+	case s.parent == nil && !s.namesTypes && s.search == "" && !s.recursive:
+		all, err := q.reader.collectionEntries(ctx)
+		return q.list(ctx, all, err)
 	}
-	return q.list(ctx, all, err)
+	query, err := q.query(ctx)
+	if err != nil {
+		return nil, err
+	}
+	found, err := q.reader.find(ctx, s, query)
+	return q.send(ctx, found, err)
 }
 
 // listOfType lists the artists or the genres.
 func listOfType(t itemType) handler {
 	return func(ctx context.Context, q *request) (any, error) {
-		all, err := q.allOfType(ctx, t)
-		return q.list(ctx, all, err)
+		delete(q.values, "includeitemtypes") // here it is about the items that have the artist or the genre
+		query, err := q.query(ctx)
+		if err != nil {
+			return nil, err
+		}
+		found, err := q.findNamed(ctx, libraryTypes[t], query)
+		return q.send(ctx, found, err)
 	}
 }
 
-func (q *request) allOfType(ctx context.Context, t itemType) ([]entry, error) {
-	delete(q.values, "includeitemtypes") // here it is about the items that have the artist or the genre
+// findNamed finds artists or genres. Their names decide where the query has no other order.
+func (q *request) findNamed(ctx context.Context, t items.Type, query items.Query) (items.Page, error) {
 	s, err := q.selection()
 	if err != nil {
-		return nil, err
+		return items.Page{}, err
 	}
-	s.types = []itemType{t}
-	all, err := q.reader.entries(ctx, s)
-	all = slices.DeleteFunc(all, func(e entry) bool { return e.kind != t })
-	return slices.CompactFunc(sortEntries(all, []string{"name"}, nil), func(a, b entry) bool { return a.item == b.item }), err
+	s.namesTypes, s.types = true, t
+	query.Orders = append(query.Orders, items.Order{Key: items.ByName, Descending: query.Orders != nil && query.Orders[0].Descending})
+	return q.reader.find(ctx, s, query)
 }
 
 func listGenreFilters(ctx context.Context, q *request) (any, error) {
-	genres, err := q.allOfType(ctx, typeGenre)
-	return object{"Genres": mapped(genres, func(e entry) namedID { return namedID{e.name, q.reader.id(e.item)} }), "Tags": []any{}}, err
+	found, err := q.findNamed(ctx, items.Genre, items.Query{Types: items.Genre, Limit: math.MaxInt32})
+	genres := mapped(found.Entries, func(e *items.Entry) namedID { return namedID{e.Name.Text, q.reader.id(itemOf(e))} })
+	return object{"Genres": genres, "Tags": []any{}}, err
 }
 
 func listFilters(ctx context.Context, q *request) (any, error) {
@@ -167,55 +180,64 @@ func listLatest(ctx context.Context, q *request) (any, error) {
 		return []item{}, err
 	}
 	s.recursive = false
-	if s.types != nil && q.flag("groupitems", true) {
+	hasWorks := s.parent == nil || !slices.Contains([]access.ItemKind{kindWork, kindSeason, kindFolder}, s.parent.Kind)
+	if hasWorks && s.namesTypes && q.flag("groupitems", true) {
 		for _, types := range workTypes {
-			if i := slices.Index(s.types, types.step); i >= 0 {
-				s.types[i] = types.work
+			if step := libraryTypes[types.step]; s.types.Has(step) {
+				s.types = s.types&^step | libraryTypes[types.work]
 			}
 		}
 		delete(q.values, "includeitemtypes")
 	}
-	all, err := q.reader.entries(ctx, s)
-	if err == nil {
-		all, err = q.filter(ctx, all)
-	}
+	query, err := q.query(ctx)
 	if err != nil {
 		return nil, err
 	}
-	all = sortEntries(all, []string{"datecreated"}, []string{"descending"})
-	return q.reader.describe(ctx, q.wantsSources(), itemsOf(all[:min(len(all), q.count("limit", 20), itemsAtOnce)])...)
+	query.Orders, query.Offset, query.Limit = []items.Order{{Key: items.ByAdded, Descending: true}}, 0, min(q.count("limit", 20), itemsAtOnce)
+	found, err := q.reader.find(ctx, s, query)
+	if err != nil {
+		return nil, err
+	}
+	return q.reader.describe(ctx, q.wantsSources(), mapped(found.Entries, itemOf)...)
 }
 
 // maxContinued is how many files the lists of started files and of next episodes have.
 const maxContinued = 100
 
 // started returns what the viewer can resume, each in the version that was played last.
-func (r reader) started(ctx context.Context) (all []entry, err error) {
+func (r reader) started(ctx context.Context) (all []item, err error) {
 	files, err := r.view.Started(ctx, maxContinued)
 	if err != nil {
 		return nil, err
 	}
-	items, err := r.describe(ctx, false, itemsOf(fileEntries(files))...)
-	for _, it := range items {
-		if it.UserData.PlaybackPositionTicks > 0 && !slices.ContainsFunc(all, func(e entry) bool { return slices.Contains(e.files, it.entry.item.Object) }) {
-			all = append(all, it.entry)
+	described, err := r.describe(ctx, false, mapped(files, func(f teleplay.File) access.Item { return fileItem(f.ID) })...)
+	for _, it := range described {
+		isVersion := func(other item) bool { return slices.Contains(other.entry.files, it.entry.item.Object) }
+		if it.UserData.PlaybackPositionTicks > 0 && !slices.ContainsFunc(all, isVersion) {
+			all = append(all, it)
 		}
 	}
 	return all, err
 }
 
 func listResume(ctx context.Context, q *request) (any, error) {
-	all, err := q.reader.started(ctx)
-	if err == nil {
-		all, err = q.below(all)
-	}
-	if err == nil {
-		all, err = q.filter(ctx, all)
-	}
+	started, err := q.reader.started(ctx)
 	if err != nil {
 		return nil, err
 	}
-	return q.page(ctx, all)
+	all, err := q.below(entriesOf(started))
+	if err != nil {
+		return nil, err
+	}
+	query, err := q.query(ctx)
+	query.Orders = nil
+	found := pageOf(all, query)
+	if q.wantsSources() {
+		return q.send(ctx, found, err)
+	}
+	return page{found.Total, query.Offset, mapped(found.Entries, func(e *items.Entry) item {
+		return started[slices.IndexFunc(started, func(it item) bool { return it.entry.item == itemOf(e) })]
+	})}, err
 }
 
 // below removes the entries of files that are not in the collection, the work or the season of the parameter ParentId.
@@ -305,7 +327,7 @@ func listParts(ctx context.Context, q *request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return q.page(ctx, mapped(it.laterParts, func(file int32) entry { return entry{item: fileItem(file)} }))
+	return q.page(ctx, mapped(it.laterParts, func(file int32) entry { return entry{item: fileItem(file), kind: typeMovie} }))
 }
 
 // describeItem returns the item whose id is in the path.
@@ -314,11 +336,11 @@ func (q *request) describeItem(ctx context.Context, sources bool) (item, error) 
 	if err != nil {
 		return item{}, err
 	}
-	items, err := q.reader.describe(ctx, sources, it)
-	if len(items) == 0 {
+	described, err := q.reader.describe(ctx, sources, it)
+	if len(described) == 0 {
 		return item{}, cmp.Or(err, teleplay.ErrNotFound)
 	}
-	return items[0], err
+	return described[0], err
 }
 
 // getItem also lets the device fetch the item's files without its token.

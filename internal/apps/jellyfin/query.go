@@ -1,30 +1,32 @@
 package jellyfin
 
 import (
-	"bytes"
-	"cmp"
 	"context"
-	"math/rand/v2"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
 
-	"golang.org/x/text/collate"
-	"golang.org/x/text/language"
-
+	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/works"
+	"github.com/teleplay/teleplay/internal/works/items"
 )
-
-// listedTypes are the types that a request can name.
-var listedTypes = []itemType{typeFolder, typeMovie, typeSeries, typeSeason, typeEpisode, typeArtist, typeAlbum, typeAudio, typeVideo, typePhoto, typeGenre}
 
 // maxSearch is the length of the longest search text, in bytes.
 const maxSearch = 200
 
-// selection returns what the parameters of a list select. An unknown type selects nothing.
+// selection says where a list looks for its items.
+type selection struct {
+	parent     *access.Item // nil = the whole library
+	recursive  bool
+	namesTypes bool // false = the list has the types that its parent has
+	types      items.Type
+	search     string
+}
+
 func (q *request) selection() (s selection, err error) {
-	s = selection{recursive: q.flag("recursive", false), search: strings.TrimSpace(q.text("searchterm"))}
+	s = selection{recursive: q.flag("recursive", false), types: q.types(), search: strings.TrimSpace(q.text("searchterm"))}
 	if len(s.search) > maxSearch {
 		return s, badRequest("A search may have at most %d bytes.", maxSearch)
 	}
@@ -35,33 +37,78 @@ func (q *request) selection() (s selection, err error) {
 		}
 		s.parent = &parent
 	}
-	if q.has("includeitemtypes") || q.has("mediatypes") && s.recursive {
-		s.types = slices.DeleteFunc(slices.Clone(listedTypes), func(t itemType) bool { return !q.takes(t) })
-	}
-	s.favorites = q.flag("isfavorite", q.lists("filters", "isfavorite"))
-	isMarkKey := func(key string) bool {
-		return slices.Contains([]string{
-			"dateplayed", "seriesdateplayed", "playcount", "runtime", "isfavoriteorliked", "isplayed", "isunplayed",
-		}, key)
-	}
-	s.marks = q.has("filters") || q.has("excludeitemids") || q.has("isfavorite") || q.has("isplayed") ||
-		slices.ContainsFunc(q.words("sortby"), isMarkKey)
+	s.namesTypes = q.has("includeitemtypes") || q.has("mediatypes") && s.recursive
 	return s, nil
 }
 
-// takes reports whether the parameters about types allow a type.
-func (q *request) takes(t itemType) bool {
-	return (!q.has("includeitemtypes") || q.lists("includeitemtypes", string(t))) && !q.lists("excludeitemtypes", string(t)) &&
-		(!q.has("mediatypes") || q.lists("mediatypes", t.mediaType()))
+// types returns the types that the parameters allow. An unknown type allows nothing.
+func (q *request) types() (all items.Type) {
+	for name, t := range libraryTypes {
+		if (!q.has("includeitemtypes") || q.lists("includeitemtypes", string(name))) && !q.lists("excludeitemtypes", string(name)) &&
+			(!q.has("mediatypes") || q.lists("mediatypes", name.mediaType())) {
+			all |= t
+		}
+	}
+	return all
 }
 
-// filter removes the entries that the parameters of a list leave out.
-func (q *request) filter(ctx context.Context, all []entry) ([]entry, error) {
-	conditions, err := q.markConditions(ctx)
-	types := slices.DeleteFunc(append(slices.Clone(listedTypes), typeCollection), func(t itemType) bool { return !q.takes(t) })
-	conditions = append(append(conditions, q.workConditions()...), func(e entry) bool { return slices.Contains(types, e.kind) })
+// find returns the page of a query among the items of a selection.
+func (r reader) find(ctx context.Context, s selection, q items.Query) (items.Page, error) {
+	from := items.Source{Search: s.search}
+	q.Types &= s.types
+	switch p := s.parent; {
+	case p == nil:
+	case *p == collectionItem(""):
+		from.Folder = new(int32)
+	case p.Kind == kindFolder:
+		from.Folder = &p.Object
+	case p.Kind == kindCollection:
+		from.Kind = collections[p.Object].kind
+	case p.Kind == kindArtist:
+		from.Kind, q.WorkConditions = teleplay.WorkAlbum, append(q.WorkConditions, hasArtist(*p))
+	case p.Kind == kindGenre:
+		q.WorkConditions = append(q.WorkConditions, hasGenre(*p))
+	case p.Kind == kindWork, p.Kind == kindSeason:
+		children, err := r.childEntries(ctx, *p, s)
+		return pageOf(children, q), err
+	default:
+		return items.Page{}, nil
+	}
+	switch {
+	case from.Folder != nil:
+		from.Recursive = s.search != "" || s.recursive && !(s.namesTypes && s.types.Has(items.Folder))
+		from.Photos = s.namesTypes && !s.types.Has(items.Film|items.Episode|items.Song)
+	case s.namesTypes:
+	case s.recursive:
+		q.Types &= items.Film | items.Series | items.Season | items.Episode | items.Album | items.Song
+	default:
+		q.Types &= items.Film | items.Series | items.Album
+	}
+	return r.view.Items(ctx, from, q)
+}
+
+// pageOf applies a query to a short list.
+func pageOf(all []entry, q items.Query) items.Page {
+	s := items.NewSelector(q)
+	for _, e := range all {
+		s.Add(e.listed())
+	}
+	return s.Page()
+}
+
+// unfiltered returns the query for StartIndex and Limit alone.
+func (q *request) unfiltered() items.Query {
+	return items.Query{Types: ^items.Type(0), Offset: q.count("startindex", 0), Limit: q.count("limit", math.MaxInt32)}
+}
+
+// query translates the parameters that filter, sort and page a list.
+func (q *request) query(ctx context.Context) (items.Query, error) {
+	out := q.unfiltered()
+	out.Types, out.WorkConditions, out.Orders = q.types(), q.workConditions(), q.orders()
+	q.addMarks(&out)
 	if excluded := q.reader.parseAll(q.words("excludeitemids")); excluded != nil {
-		conditions = append(conditions, func(e entry) bool { return !slices.Contains(excluded, e.item) })
+		out.Files = mapped(excluded, func(it access.Item) int32 { return it.Object })
+		out.Conditions = append(out.Conditions, func(e *items.Entry) bool { return !slices.Contains(excluded, itemOf(e)) })
 	}
 	for name, matches := range map[string]func(key, letters string) bool{
 		"namestartswith":          strings.HasPrefix,
@@ -70,164 +117,122 @@ func (q *request) filter(ctx context.Context, all []entry) ([]entry, error) {
 	} {
 		if q.has(name) {
 			letters := works.Key(q.text(name))
-			conditions = append(conditions, func(e entry) bool { return matches(works.Key(e.name), letters) })
+			out.Conditions = append(out.Conditions, func(e *items.Entry) bool { return matches(works.Key(e.Name.Text), letters) })
 		}
 	}
-	return slices.DeleteFunc(all, func(e entry) bool {
-		return slices.ContainsFunc(conditions, func(holds condition) bool { return !holds(e) })
-	}), err
+	if !q.lists("filters", "isresumable") {
+		return out, nil
+	}
+	started, err := q.reader.started(ctx)
+	files := mapped(started, func(it item) int32 { return it.entry.item.Object })
+	out.Files = append(out.Files, files...)
+	out.Conditions = append(out.Conditions, func(e *items.Entry) bool {
+		return slices.ContainsFunc(e.Files, func(id int32) bool { return slices.Contains(files, id) })
+	})
+	return out, err
 }
 
-type condition func(entry) bool
-
-func (q *request) markConditions(ctx context.Context) (all []condition, err error) {
-	for _, mark := range []struct {
-		name, opposite string
-		has            condition
-	}{
-		{"isfavorite", "", func(e entry) bool { return e.favorite }},
-		{"isplayed", "isunplayed", func(e entry) bool { return e.watched }},
-		{"isfolder", "isnotfolder", entry.isFolder},
-		{"ismissing", "", func(entry) bool { return false }},
-	} {
-		if wanted := q.flag(mark.name, !q.lists("filters", mark.opposite)); q.has(mark.name) || q.lists("filters", mark.name) || !wanted {
-			all = append(all, func(e entry) bool { return mark.has(e) == wanted })
-		}
+func (q *request) addMarks(out *items.Query) {
+	out.Favorite, out.Watched = q.wantedMark("isfavorite", ""), q.wantedMark("isplayed", "isunplayed")
+	if folder := q.wantedMark("isfolder", "isnotfolder"); folder != nil && *folder {
+		out.Types &= items.Groups
+	} else if folder != nil {
+		out.Types &^= items.Groups
+	}
+	if missing := q.wantedMark("ismissing", ""); missing != nil && *missing {
+		out.Types = 0
 	}
 	if q.lists("filters", "isfavoriteorlikes") || q.lists("filters", "likes") {
-		all = append(all, func(e entry) bool { return e.favorite })
+		if out.Favorite != nil && !*out.Favorite {
+			out.Types = 0
+		}
+		out.Favorite = new(true)
 	}
-	if q.lists("filters", "isresumable") {
-		var started []entry
-		started, err = q.reader.started(ctx)
-		all = append(all, func(e entry) bool {
-			return slices.ContainsFunc(started, func(s entry) bool { return slices.Contains(e.files, s.item.Object) })
-		})
-	}
-	return all, err
 }
 
-// workConditions are about the work to which an entry belongs.
-func (q *request) workConditions() (all []condition) {
-	add := func(names string, matches func(e entry, it access.Item) bool) {
+// wantedMark returns the value that a parameter or one of two filters asks for, or nil.
+func (q *request) wantedMark(name, opposite string) *bool {
+	if wanted := q.flag(name, !q.lists("filters", opposite)); q.has(name) || q.lists("filters", name) || !wanted {
+		return &wanted
+	}
+	return nil
+}
+
+type workCondition = func(*items.Work) bool
+
+func (q *request) workConditions() (all []workCondition) {
+	add := func(names string, condition func(...access.Item) workCondition) {
 		for name := range strings.FieldsSeq(names) {
 			if q.has(name) {
-				items := q.reader.parseAll(q.words(name))
-				all = append(all, func(e entry) bool {
-					return e.work != nil && slices.ContainsFunc(items, func(it access.Item) bool { return matches(e, it) })
-				})
+				all = append(all, condition(q.reader.parseAll(q.words(name))...))
 			}
 		}
 	}
-	add("albumids", func(e entry, it access.Item) bool { return workItem(e.work.ID) == it })
-	add("artistids albumartistids", func(e entry, it access.Item) bool { return namedItem(kindArtist, e.work.Artist) == it })
-	add("genreids", entry.hasGenre)
-	add("contributingartistids personids person studioids studios tags", func(entry, access.Item) bool { return false }) // TelePlay knows none of them
+	add("albumids", isWork)
+	add("artistids albumartistids", hasArtist)
+	add("genreids", hasGenre)
+	add("contributingartistids personids person studioids studios tags", func(...access.Item) workCondition { return isWork() }) // no item has them
 	if genres := q.words("genres"); genres != nil {
-		all = append(all, func(e entry) bool {
-			return e.work != nil && slices.ContainsFunc(e.work.Genres, func(name string) bool { return slices.Contains(genres, strings.ToLower(name)) })
-		})
+		isWanted := remembered(func(name string) bool { return slices.Contains(genres, strings.ToLower(name)) })
+		all = append(all, func(w *items.Work) bool { return slices.ContainsFunc(w.Genres, isWanted) })
 	}
 	if years := q.words("years"); years != nil {
-		all = append(all, func(e entry) bool { return e.work != nil && slices.Contains(years, strconv.Itoa(e.work.Year)) })
+		all = append(all, func(w *items.Work) bool { return slices.Contains(years, strconv.Itoa(w.Year)) })
 	}
 	return all
 }
 
-// sortValue is the value of an entry for one sort key: a number or a text.
-type sortValue struct {
-	number int64
-	text   string
+func isWork(wanted ...access.Item) workCondition {
+	return func(w *items.Work) bool { return slices.Contains(wanted, workItem(w.ID)) }
 }
 
-func flagValue(set bool) sortValue {
-	if set {
-		return sortValue{number: 1}
-	}
-	return sortValue{}
+func hasArtist(wanted ...access.Item) workCondition {
+	isWanted := remembered(func(name string) bool { return slices.Contains(wanted, namedItem(kindArtist, name)) })
+	return func(w *items.Work) bool { return isWanted(w.Artist.Text) }
 }
 
-// sortValueOf returns the same value for all entries if the key is unknown.
-func sortValueOf(key string, e entry) sortValue {
-	w := cmp.Or(e.work, &works.Work{})
-	switch key {
-	case "sortname":
-		if e.work != nil && (e.kind == typeSeason || e.kind == typeEpisode || e.kind == typeAudio) { // they keep their order in their work
-			return sortValue{text: w.Title}
+func hasGenre(wanted ...access.Item) workCondition {
+	isWanted := remembered(func(name string) bool { return slices.Contains(wanted, namedItem(kindGenre, name)) })
+	return func(w *items.Work) bool { return slices.ContainsFunc(w.Genres, isWanted) }
+}
+
+// remembered returns a function that calls test only once for each name.
+func remembered(test func(string) bool) func(string) bool {
+	results := map[string]bool{}
+	return func(name string) bool {
+		result, known := results[name]
+		if !known {
+			result = test(name)
+			results[name] = result
 		}
-		return sortValue{text: e.name}
-	case "name":
-		return sortValue{text: e.name}
-	case "album", "seriessortname":
-		return sortValue{text: w.Title}
-	case "artist", "albumartist":
-		return sortValue{text: w.Artist}
-	case "datecreated", "datelastcontentadded":
-		return sortValue{number: e.added.UnixMilli()}
-	case "dateplayed", "seriesdateplayed":
-		return sortValue{number: e.played.UnixMilli()}
-	case "premieredate", "productionyear":
-		return sortValue{number: int64(w.Year)}
-	case "runtime":
-		return sortValue{number: ticks(e.duration)}
-	case "parentindexnumber":
-		return sortValue{number: int64(e.season)}
-	case "indexnumber":
-		return sortValue{number: int64(e.number)}
-	case "playcount", "isplayed":
-		return flagValue(e.watched)
-	case "isunplayed":
-		return flagValue(!e.watched)
-	case "isfolder":
-		return flagValue(!e.isFolder())
-	case "isfavoriteorliked":
-		return flagValue(!e.favorite)
-	case "random":
-		return sortValue{number: rand.Int64()}
+		return result
 	}
-	return sortValue{}
+}
+
+var sortKeys = map[string]items.Key{
+	"sortname": items.ByNameOrWork, "name": items.ByName,
+	"album": items.ByWork, "seriessortname": items.ByWork,
+	"artist": items.ByArtist, "albumartist": items.ByArtist,
+	"datecreated": items.ByAdded, "datelastcontentadded": items.ByAdded,
+	"dateplayed": items.ByPlayed, "seriesdateplayed": items.ByPlayed,
+	"premieredate": items.ByYear, "productionyear": items.ByYear,
+	"parentindexnumber": items.BySeason, "indexnumber": items.ByNumber,
+	"playcount": items.UnwatchedFirst, "isplayed": items.UnwatchedFirst, "isunplayed": items.WatchedFirst,
+	"isfolder": items.GroupsFirst, "isfavoriteorliked": items.FavoritesFirst,
+	"runtime": items.ByDuration, "random": items.AtRandom,
 }
 
 // maxSortKeys is how many keys count; apps send up to four.
 const maxSortKeys = 6
 
-// sortEntries sorts by keys, each with its order or else with the first one. Equal entries keep their order, or
-// reverse it if the first key descends.
-func sortEntries(all []entry, keys, orders []string) []entry {
-	if len(keys) == 0 {
-		return all
-	}
-	descends := func(key int) bool {
-		if key >= len(orders) {
-			key = 0
+// orders gives each key its own direction, or else the first one. All items are equal by an unknown key.
+func (q *request) orders() (all []items.Order) {
+	keys, directions := q.words("sortby"), q.words("sortorder")
+	for i, key := range keys[:min(len(keys), maxSortKeys)] {
+		if i >= len(directions) {
+			i = 0
 		}
-		return len(orders) > 0 && orders[key] == "descending"
+		all = append(all, items.Order{Key: sortKeys[key], Descending: len(directions) > 0 && directions[i] == "descending"})
 	}
-	if descends(0) {
-		slices.Reverse(all)
-	}
-	type row struct {
-		at     int
-		number int64
-		text   []byte
-	}
-	collator, buffer := collate.New(language.Und, collate.Loose, collate.Numeric), new(collate.Buffer)
-	rows := make([]row, len(all))
-	for i := range rows {
-		rows[i].at = i
-	}
-	for k, key := range slices.Backward(keys[:min(len(keys), maxSortKeys)]) {
-		buffer.Reset()
-		for i, r := range rows {
-			value := sortValueOf(key, all[r.at])
-			rows[i] = row{r.at, value.number, collator.KeyFromString(buffer, value.text)}
-		}
-		slices.SortStableFunc(rows, func(a, b row) int {
-			if descends(k) {
-				a, b = b, a
-			}
-			return cmp.Or(cmp.Compare(a.number, b.number), bytes.Compare(a.text, b.text))
-		})
-	}
-	return mapped(rows, func(r row) entry { return all[r.at] })
+	return all
 }

@@ -36,7 +36,7 @@ func (s *server) handle(h handler) func(context.Context, api.Call) error {
 		if err != nil {
 			return err
 		}
-		result, err := h(ctx, &request{c, p, reader{c.View, c.Library(), c.Viewer, c.Access().Keys(), s.id, s.cache}})
+		result, err := h(ctx, &request{c, p, reader{c.View, c.Library(), c.Viewer, c.Access().Keys(), s.id}})
 		switch _, responded := result.(sent); {
 		case p.invalid != nil || err != nil:
 			return cmp.Or(p.invalid, err)

@@ -7,37 +7,21 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/store"
 )
 
-// The index lacks the orders by length and by rating, because they differ between users: a member may see only some
-// files of a work, or none of its details.
-
 // fileLengths sums up the known lengths of some files, in seconds.
 type fileLengths struct {
 	part, count  int
 	longest, sum float64
 }
 
-// seenInOrder returns an owner's works of a kind that the user sees. Callers must not change the list.
-func (r workReader) seenInOrder(owner int32, kind teleplay.WorkKind, order string) ([]*indexedWork, error) {
-	if slices.Contains(indexedOrders, order) {
-		return fromSeenWorks(r, "list", owner, kind, order, slices.Collect)
-	}
-	byTitle, err := r.seenInOrder(owner, kind, "title")
-	if err != nil {
-		return nil, err
-	}
-	list, err := r.asSeen(byTitle, order)
-	slices.SortFunc(list, workOrders[order].compare)
-	return list, err
-}
-
-// asSeen returns copies of works, with their lengths if the order needs them.
+// asSeen returns the works or, for the order by length, copies with the lengths of the files that the user sees.
 func (r workReader) asSeen(all []*indexedWork, order string) (list []*indexedWork, err error) {
+	if order != "length" {
+		return all, nil
+	}
 	for some := range slices.Chunk(all, store.MaxPageSize) {
-		var lengths map[int32][]fileLengths
-		if order == "length" {
-			if lengths, err = r.seenLengths(some); err != nil {
-				return nil, err
-			}
+		lengths, err := r.seenLengths(some)
+		if err != nil {
+			return nil, err
 		}
 		for _, w := range some {
 			seen := *w

@@ -1,0 +1,106 @@
+package catalog_test
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/works"
+	"github.com/teleplay/teleplay/internal/works/items"
+)
+
+// After each random change, the lists that were updated in memory equal those that are read again.
+func testListsFollowChanges(t *testing.T, tc *testCatalog) {
+	ctx, random := t.Context(), rand.New(rand.NewPCG(1, 2))
+	n := &childLibrary{testCatalog: tc, t: t, files: map[string]teleplay.File{}, texts: map[int32]string{}}
+	dirs := []string{"Shared", "Private", "Shared/Kids", "Shared/Box", "Private/Bag"}
+	var folders []int32
+	for _, dir := range dirs {
+		folders = append(folders, n.folderAt(tc.a, dir))
+	}
+	ok(t, tc.SetShares(ctx, tc.a, folders[0], []teleplay.Share{{Member: tc.b}}))
+	child := must(tc.Parts().Profiles.Add(ctx, teleplay.Profile{User: tc.a, Name: "Child", MaxAge: new(8), Folders: folders[2:3]}))(t).ID
+	name := func(i int) string {
+		patterns := []string{"Tide %d (2001) %d0p.mkv", "Kite S01E0%d %d0p.mkv", "0%d Title %d.mp3", "IMG_%d%d.jpg"}
+		return fmt.Sprintf(patterns[i%4], 1+random.IntN(3), 72+36*random.IntN(2))
+	}
+	for i := range 20 {
+		n.addFrom(tc.a, tc.a, dirs[i%5]+"/"+name(i))
+	}
+	users, steps := []int32{tc.a, tc.b, child}, 20
+	if needs.LongVariant() {
+		steps = 400
+	}
+	n.allLists(users, folders)
+	for step := range steps {
+		f := n.files[slices.Sorted(maps.Keys(n.files))[random.IntN(len(n.files))]]
+		f, err := tc.File(ctx, tc.a, f.ID)
+		box, target := folders[3+random.IntN(2)], folders[random.IntN(3)]
+		switch step % 10 {
+		case 0:
+			n.addFrom(tc.a, tc.a, dirs[random.IntN(3)]+"/"+name(random.IntN(4)))
+		case 1:
+			_, err = tc.MoveFiles(ctx, tc.a, []int32{f.ID}, target, false)
+		case 2, 3:
+			err = tc.MoveFolders(ctx, tc.a, []int32{box}, target)
+		case 4:
+			_, err = tc.ChangeFile(ctx, tc.a, f.ID, teleplay.FileChange{Name: new(name(random.IntN(2)))})
+		case 5:
+			_, err = tc.ChangeFolder(ctx, tc.a, box, teleplay.FolderChange{Name: new(fmt.Sprint("Box ", step))})
+		case 6:
+			err = tc.PurgeFile(ctx, tc.a, f.ID)
+		case 7:
+			err = tc.TrashFolder(ctx, tc.a, box, nil)
+		case 8:
+			_, _, err = tc.Restore(ctx, tc.a, nil, folders[3:])
+		case 9:
+			films := must(tc.WorkLists().List(ctx, tc.a, works.Query{}))(t).Works
+			films = slices.DeleteFunc(films, func(w works.Work) bool { return w.Kind == teleplay.WorkAlbum })
+			err = tc.Works().Details().SetAge(ctx, tc.a, films[random.IntN(len(films))].ID, new(6+10*(step/10%2)))
+		}
+		if !errors.Is(err, teleplay.ErrNotFound) {
+			ok(t, err)
+		}
+		ok(t, tc.Works().Regroup(ctx))
+		updated := n.allLists(users, folders)
+		tc.DropCaches()
+		if equal(t, updated, n.allLists(users, folders)); t.Failed() {
+			t.Fatalf("the lists differ after step %d", step)
+		}
+	}
+}
+
+// allLists describes the lists of works and items of some users. It also checks that these can open each listed file.
+func (n *childLibrary) allLists(users, folders []int32) (lines []string) {
+	ctx, lists := n.t.Context(), n.Parts().WorkLists
+	sources := []items.Source{{}, {Search: "i"}, {Folder: new(int32)}, {Folder: new(int32), Recursive: true}, {Folder: &folders[0]}}
+	for _, user := range users {
+		for _, q := range []works.Query{{Sort: "length", Sections: true}, {Kind: teleplay.WorkFilm, Sort: "added", Sections: true}} {
+			page := must(lists.List(ctx, user, q))(n.t)
+			lines = append(lines, fmt.Sprintln(user, page.Total, page.Sections))
+			for _, w := range page.Works {
+				lines = append(lines, w.Title)
+			}
+		}
+		files := map[int32]bool{}
+		for i, from := range sources {
+			page, err := lists.Items(ctx, user, from, items.Query{Types: ^items.Type(0), Limit: 1000})
+			if !errors.Is(err, teleplay.ErrNotFound) {
+				ok(n.t, err)
+			}
+			for _, e := range page.Entries {
+				lines = append(lines, fmt.Sprintln(user, i, e.Type, e.ID, e.Name.Text, e.Files, e.Season, e.Number, e.Added, e.Work))
+				for _, id := range e.Files {
+					files[id] = true
+				}
+			}
+		}
+		equal(n.t, len(must(lists.Files(ctx, user, slices.Collect(maps.Keys(files))))(n.t)), len(files))
+	}
+	return lines
+}

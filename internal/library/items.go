@@ -1,0 +1,35 @@
+package library
+
+import (
+	"context"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/works/items"
+)
+
+// ItemLists reads lists that mix the works, files and folders which a user sees.
+type ItemLists interface {
+	Items(ctx context.Context, user int32, from items.Source, q items.Query) (items.Page, error)
+	Details(ctx context.Context, user int32, files, works []int32) (items.Details, error)
+	FoldersByID(ctx context.Context, user int32, ids []int32) ([]teleplay.Folder, error)
+}
+
+// Items returns one page of the items in a source. The first request for a source reads all of it, so it counts as a listing.
+func (v *View) Items(ctx context.Context, from items.Source, q items.Query) (items.Page, error) {
+	release, err := v.library.listings.Wait(ctx)
+	if err != nil {
+		return items.Page{}, err
+	}
+	defer release()
+	return v.library.o.ItemLists.Items(ctx, v.user, from, q)
+}
+
+// ItemDetails returns what the viewer sees of some files and works.
+func (v *View) ItemDetails(ctx context.Context, files, works []int32) (items.Details, error) {
+	return v.library.o.ItemLists.Details(ctx, v.user, files, works)
+}
+
+// FoldersByID returns those of the folders that the viewer sees.
+func (v *View) FoldersByID(ctx context.Context, ids []int32) ([]teleplay.Folder, error) {
+	return v.library.o.ItemLists.FoldersByID(ctx, v.user, ids)
+}

@@ -1,0 +1,202 @@
+package items
+
+import (
+	"cmp"
+	"hash/maphash"
+	"math/rand/v2"
+	"slices"
+	"strings"
+)
+
+// Selector counts the entries that match a query, and finds those of its page. It sorts only the page, so most
+// entries cost one comparison.
+type Selector struct {
+	q     Query
+	seed  maphash.Seed
+	total int
+	run   int32
+	rows  []row // the candidates for the page and for those before it
+	bound row   // entries after it cannot be on the page; zero = not known yet
+
+	work        *Work // the last one that Takes has checked
+	workMatches bool
+}
+
+// SourceOrder is the order of the entries in one run.
+type SourceOrder uint8
+
+const (
+	ByPlace     SourceOrder = iota // by Place, and then by ID
+	NewestFirst                    // by Added, and then by ID
+)
+
+type row struct {
+	*Entry
+	run   int32
+	order SourceOrder
+}
+
+// minSurplus is how many needless candidates a Selector collects at least before it drops them.
+const minSurplus = 64
+
+// NewSelector returns a selector without entries.
+func NewSelector(q Query) *Selector { return &Selector{q: q, seed: maphash.MakeSeed()} }
+
+// Add offers the next entry of the source.
+func (s *Selector) Add(e *Entry) {
+	s.run++
+	s.add(row{Entry: e, run: s.run})
+}
+
+// NextRun returns a function that offers the next entries of the source. It takes them in any order.
+func (s *Selector) NextRun(order SourceOrder) func(*Entry) {
+	s.run++
+	run := s.run
+	return func(e *Entry) { s.add(row{e, run, order}) }
+}
+
+// Takes reports whether a work meets the WorkConditions.
+func (s *Selector) Takes(w *Work) bool {
+	if len(s.q.WorkConditions) == 0 {
+		return true
+	}
+	if w != s.work {
+		s.work = w
+		s.workMatches = w != nil && !slices.ContainsFunc(s.q.WorkConditions, func(holds func(*Work) bool) bool { return !holds(w) })
+	}
+	return s.workMatches
+}
+
+func (s *Selector) add(r row) {
+	q := &s.q
+	if !q.Types.Has(r.Type) || q.Favorite != nil && *q.Favorite != r.Favorite || q.Watched != nil && *q.Watched != r.Watched || !s.Takes(r.Work) {
+		return
+	}
+	for _, holds := range q.Conditions {
+		if !holds(r.Entry) {
+			return
+		}
+	}
+	s.total++
+	if s.bound.Entry != nil && s.compare(r, s.bound) > 0 {
+		return
+	}
+	s.rows = append(s.rows, r)
+	if (len(s.rows)-minSurplus)/2-q.Limit > q.Offset { // Offset + Limit may overflow
+		end := q.Offset + q.Limit
+		s.partition(s.rows, end)
+		s.rows, s.bound = s.rows[:end], s.rows[end]
+	}
+}
+
+// Page returns the result for the offered entries.
+func (s *Selector) Page() Page {
+	s.partition(s.rows, s.q.Offset)
+	rows := s.rows[min(s.q.Offset, len(s.rows)):]
+	s.partition(rows, s.q.Limit)
+	rows = rows[:min(s.q.Limit, len(rows))]
+	slices.SortFunc(rows, s.compare)
+	page := Page{make([]*Entry, len(rows)), s.total}
+	for i, r := range rows {
+		page.Entries[i] = r.Entry
+	}
+	return page
+}
+
+// partition puts the row of rank n in its place, and all earlier rows before it. The algorithm is quickselect.
+func (s *Selector) partition(rows []row, n int) {
+	for n >= 0 && n < len(rows) {
+		pivot, last, at := rand.IntN(len(rows)), len(rows)-1, 0
+		rows[pivot], rows[last] = rows[last], rows[pivot]
+		for i, r := range rows {
+			if i == last || s.compare(r, rows[last]) < 0 {
+				rows[i], rows[at] = rows[at], r
+				at++
+			}
+		}
+		if n < at-1 {
+			rows = rows[:at-1]
+		} else {
+			rows, n = rows[at:], n-at
+		}
+	}
+}
+
+func (s *Selector) compare(a, b row) int {
+	for _, o := range s.q.Orders {
+		if c := s.compareBy(o.Key, a.Entry, b.Entry); c != 0 && o.Descending {
+			return -c
+		} else if c != 0 {
+			return c
+		}
+	}
+	if len(s.q.Orders) > 0 && s.q.Orders[0].Descending {
+		a, b = b, a
+	}
+	switch {
+	case a.run != b.run:
+		return cmp.Compare(a.run, b.run)
+	case a.order == NewestFirst:
+		return cmp.Or(cmp.Compare(b.Added, a.Added), cmp.Compare(b.ID, a.ID))
+	}
+	return cmp.Or(strings.Compare(a.Place, b.Place), cmp.Compare(a.ID, b.ID))
+}
+
+func (s *Selector) compareBy(key Key, a, b *Entry) int {
+	switch key {
+	case ByName, ByNameOrWork, ByWork, ByArtist:
+		return strings.Compare(a.text(key), b.text(key))
+	case ByAdded:
+		return cmp.Compare(a.Added, b.Added)
+	case ByPlayed:
+		return cmp.Compare(a.Played, b.Played)
+	case ByYear:
+		return cmp.Compare(a.year(), b.year())
+	case ByDuration:
+		return cmp.Compare(a.Duration, b.Duration)
+	case BySeason:
+		return cmp.Compare(a.Season, b.Season)
+	case ByNumber:
+		return cmp.Compare(a.Number, b.Number)
+	case UnwatchedFirst:
+		return trueFirst(!a.Watched, !b.Watched)
+	case WatchedFirst:
+		return trueFirst(a.Watched, b.Watched)
+	case GroupsFirst:
+		return trueFirst(Groups.Has(a.Type), Groups.Has(b.Type))
+	case FavoritesFirst:
+		return trueFirst(a.Favorite, b.Favorite)
+	case AtRandom:
+		return cmp.Compare(maphash.Comparable(s.seed, a), maphash.Comparable(s.seed, b))
+	}
+	return 0
+}
+
+func (e *Entry) text(key Key) string {
+	switch {
+	case key == ByName, key == ByNameOrWork && (e.Work == nil || !e.Type.Has(Season|Episode|Song)):
+		return e.Name.key
+	case e.Work == nil:
+		return ""
+	case key == ByArtist:
+		return e.Work.Artist.key
+	}
+	return e.Work.Title.key
+}
+
+func (e *Entry) year() int {
+	if e.Work == nil {
+		return 0
+	}
+	return e.Work.Year
+}
+
+func trueFirst(a, b bool) int {
+	switch {
+	case a == b:
+		return 0
+	case a:
+		return -1
+	}
+	return 1
+}

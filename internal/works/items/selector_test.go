@@ -1,0 +1,38 @@
+package items_test
+
+import (
+	"cmp"
+	"math"
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"github.com/teleplay/teleplay/internal/works/items"
+)
+
+func TestPageIsPartOfTheSortedList(t *testing.T) {
+	for seed := range uint64(300) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		q := items.Query{
+			Types:  items.Song,
+			Orders: []items.Order{{Key: items.ByAdded, Descending: seed%2 == 0}},
+			Offset: []int{0, 1, random.IntN(500), math.MaxInt32}[random.IntN(4)],
+			Limit:  []int{0, 1, random.IntN(100), math.MaxInt32}[random.IntN(4)],
+		}
+		s, want := items.NewSelector(q), []*items.Entry(nil)
+		for range random.IntN(2000) {
+			e := &items.Entry{Type: items.Song << random.IntN(2), Added: random.Int64N(50)}
+			if s.Add(e); e.Type == items.Song {
+				want = append(want, e)
+			}
+		}
+		slices.SortStableFunc(want, func(a, b *items.Entry) int { return cmp.Compare(a.Added, b.Added) })
+		if q.Orders[0].Descending {
+			slices.Reverse(want)
+		}
+		got, rest := s.Page(), want[min(q.Offset, len(want)):]
+		if got.Total != len(want) || !slices.Equal(got.Entries, rest[:min(q.Limit, len(rest))]) {
+			t.Fatalf("seed %d: %+v selects the wrong %d of %d entries; %d match", seed, q, len(got.Entries), got.Total, len(want))
+		}
+	}
+}
