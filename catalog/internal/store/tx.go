@@ -80,7 +80,7 @@ func (d *DB) Read(ctx context.Context, what string, f func(*Tx) error) error {
 	}
 	err := d.runTx(ctx, ctx, d.Reader, f)
 	if errors.Is(err, errUngrouped) {
-		d.CatchUp(ctx)
+		d.groupBatch(ctx) // also during bulk work: a new NFO file hides its film only when it is grouped
 		err = d.runTx(ctx, ctx, d.Reader, func(t *Tx) error {
 			t.caughtUp = true
 			return f(t)

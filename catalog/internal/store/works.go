@@ -48,9 +48,12 @@ type regroupState struct {
 // CatchUp groups changed files, as many as one transaction may. If that fails, the caller reads the works
 // as they were, and RunGrouping tries again.
 func (d *DB) CatchUp(ctx context.Context) {
-	if d.regroup.inBulk.Load() {
-		return
+	if !d.regroup.inBulk.Load() {
+		d.groupBatch(ctx)
 	}
+}
+
+func (d *DB) groupBatch(ctx context.Context) {
 	var due backlog
 	err := d.Read(ctx, "look for files to group", func(t *Tx) (err error) {
 		if due, err = t.groupingBacklog(); d.Dialect.TableLocked(err) {
@@ -95,6 +98,7 @@ func (d *DB) Regroup(ctx context.Context) error {
 		}
 		large := slices.DeleteFunc(due.large, func(u unit) bool { return slices.Contains(done, u.top) })
 		for _, u := range large {
+			d.regroup.inBulk.Store(false) // only requests group small units meanwhile
 			if err := d.regroupLarge(ctx, u.top); err != nil {
 				return err
 			}
