@@ -41,16 +41,6 @@ func (v *View) FileTree(t *Tx, owner int32) (_ *FolderTree, err error) {
 	return v.fileTrees[owner], err
 }
 
-// SeenFilter returns a function that reports whether the user sees a file of an owner. The file must not be in the trash.
-func (v *View) SeenFilter(t *Tx, owner int32) (func(file, folder int32) bool, error) {
-	if v.Child != nil {
-		tr, err := v.FileTree(t, owner)
-		return func(file, _ int32) bool { return tr.HasFile(file) }, err
-	}
-	tr, tops := v.Trees[owner], v.topsOf(owner)
-	return func(_, folder int32) bool { return owner == v.Person || tr != nil && tr.IsWithin(folder, tops) }, nil
-}
-
 // fileTreeUpdate computes one version of a tree with files.
 type fileTreeUpdate struct {
 	treeVersion

@@ -14,8 +14,10 @@ func (r workReader) privateWorks() (map[int32]bool, error) {
 	if len(r.view.Trees) == 0 {
 		return nil, nil
 	}
+	// With "=", PostgreSQL reads all files if most of them come from one chat. It expects a range to be small.
+	const chat = `(SELECT telegram_id FROM users WHERE id = $1)`
 	ids, err := store.List(r.t, store.ScanID, `SELECT DISTINCT work_id + 0 FROM files
-		WHERE source_chat = (SELECT telegram_id FROM users WHERE id = $1) AND user_id + 0 <> $1 AND work_id + 0 > 0`, r.view.Person)
+		WHERE source_chat BETWEEN `+chat+` AND `+chat+` AND user_id + 0 <> $1 AND work_id + 0 > 0`, r.view.Person)
 	if err != nil {
 		return nil, err
 	}
