@@ -20,7 +20,7 @@ const items = {
   fileOfFilm: { type: 'file', file: version },
   startedFilm: { type: 'file', file: version, offer: 'started' },
   folderOfFilm: { type: 'folder', folder: aFolder(2, 'Work 9'), film },
-  series: { type: 'work', work: aWork(9, { kind: 'series', play: episode }) },
+  series: { type: 'work', work: aWork(9, { kind: 'series', series_key: 'k', play: episode }) },
   seriesInFolder: {
     type: 'series',
     series: { work_id: 9, key: 'k', cover: episode, episodes: 2 } as Series,
