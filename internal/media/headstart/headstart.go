@@ -82,6 +82,7 @@ func (r *Reader) Run(ctx context.Context) {
 func (r *Reader) read(ctx context.Context, film teleplay.File, second float64) {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
+	defer func() { _ = recover() }() // parsers may panic on damaged files
 	load := func(from, to int64) {
 		from -= from % blockSize
 		_, _ = r.open(ctx, film).ReadAt(make([]byte, to-from), from)

@@ -120,3 +120,19 @@ func TestRoundTripsOfAStart(t *testing.T) {
 		})
 	}
 }
+
+type panickingFile struct{ reads *int }
+
+func (f panickingFile) ReadAt([]byte, int64) (int, error) {
+	*f.reads++
+	panic("a damaged film")
+}
+
+func TestPanicEndsOnlyTheHeadStart(t *testing.T) {
+	reads := 0
+	r := New(func(context.Context, teleplay.File) io.ReaderAt { return panickingFile{&reads} })
+	r.read(t.Context(), teleplay.File{Size: 8 * teleplay.ChunkSize}, 0)
+	if reads != 1 {
+		t.Errorf("the film was read %d times, want once", reads)
+	}
+}
