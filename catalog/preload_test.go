@@ -11,8 +11,13 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/works"
 )
+
+type extraCache struct{ filled bool }
+
+func (c *extraCache) DropIdle(_ time.Time, hasRoom bool) { c.filled = c.filled && hasRoom }
 
 func TestRunPreloadsTheLibrariesThatFit(t *testing.T) {
 	database := sqlite(t, false)
@@ -22,7 +27,7 @@ func TestRunPreloadsTheLibrariesThatFit(t *testing.T) {
 		for i := range 30 {
 			tc.file(t, tc.b, fmt.Sprintf("Tide (%d).mkv", 1970+i), 0)
 		}
-		tc.Parts().ProcessMemory = 60_000 // enough for a few films
+		tc.Parts().ProcessMemory = 16_000 // enough for one film with extra caches, or for two without
 		ctx, stop := context.WithCancel(t.Context())
 		done := make(chan error)
 		go func() { done <- tc.Run(ctx) }()
@@ -40,7 +45,10 @@ func TestRunPreloadsTheLibrariesThatFit(t *testing.T) {
 		equal(t, indexedAfter(10*time.Second), [2]int{1, 0})
 		equal(t, tc.found(t, tc.b, "1971"), "Tide (1971).mkv")
 		equal(t, indexedAfter(5*time.Minute), [2]int{1, 30})
+		extra := func() *extraCache { return store.Cached[extraCache](tc.Parts().DB, tc.a) }
+		extra().filled = true
 		equal(t, indexedAfter(time.Hour), [2]int{1, 0})
+		equal(t, extra().filled, true)
 
 		// A few changes wait for the next search, and many do not.
 		tc.file(t, tc.a, "Ran (1985).mkv", 0)
@@ -48,6 +56,8 @@ func TestRunPreloadsTheLibrariesThatFit(t *testing.T) {
 		execute(t, tc.openRaw(t), "BEGIN;"+strings.Repeat(fmt.Sprintf("UPDATE files SET width = width + 1 WHERE id = %d;", small.ID), 200)+"COMMIT")
 		tc.Parts().SignalChange()
 		equal(t, indexedAfter(10*time.Second), [2]int{2, 0})
+		equal(t, indexedAfter(11*time.Minute), [2]int{2, 0})
+		equal(t, extra().filled, false)
 	})
 }
 

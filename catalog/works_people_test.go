@@ -108,6 +108,7 @@ func testPeopleOfHiddenWorks(t *testing.T, tc *testCatalog) {
 	equal(t, fmt.Sprint(w.People, w.AudienceRating, w.Collection), "[] 0 {0 }")
 	wantHidden(tc.b, "Oak, Night, Ash")
 	tc.wantTitlesOf(t, tc.b, works.Query{Search: "ebb"}, "Ebb")
+	equal(t, []string{tc.found(t, tc.a, "reflux"), tc.found(t, tc.b, "reflux")}, []string{"Ebb (2010).mkv", ""})
 	tc.wantTitlesOf(t, tc.a, works.Query{Genre: "Horror", Search: "reflux"}, "Ebb")
 	tc.wantTitlesOf(t, tc.b, works.Query{Sort: "added", YearFrom: 2005}, "Ebb, Oak")
 	equal(t, must(tc.WorkLists().All(t.Context(), tc.b, teleplay.WorkFilm, "ebb"))(t)[0].Added.Equal(own.Created), true)

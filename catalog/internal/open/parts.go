@@ -63,7 +63,7 @@ type Parts struct {
 
 	// ProcessMemory is how many bytes this process may use; 0 = 1 GiB. It limits preloading, and must be set before Run.
 	ProcessMemory int64
-	preloaded     atomic.Pointer[map[int32]bool] // the users whose cached data stays
+	preloaded     atomic.Pointer[map[int32]store.Retention] // by user
 }
 
 func partsOf(db *store.DB) *Parts {

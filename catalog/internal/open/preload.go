@@ -37,6 +37,7 @@ const (
 	bytesPerFile, bytesPerFolder, bytesPerWork = 260, 700, 900
 	userBytesPerWork                           = 60
 	childBytesPerFile, childBytesPerFolder     = 60, 300
+	extraBytesPerFile                          = 160 // for what a store.Shrinker keeps if there is room
 )
 
 // preloadedUser is a person or a profile whose indexes stay in memory.
@@ -45,6 +46,7 @@ type preloadedUser struct {
 	isChild    bool
 	owners     []int32
 	state      preloadState
+	retention  store.Retention
 }
 
 // preloadState shows when a user's indexes must be updated.
@@ -89,11 +91,12 @@ func (l *preloader) round(ctx context.Context) error {
 	}); err != nil {
 		return err
 	}
-	kept, earlier := map[int32]bool{}, l.loaded
+	kept, earlier := map[int32]store.Retention{}, l.loaded
 	for _, u := range users {
-		for _, id := range append(u.owners, u.id) {
-			kept[id] = true
+		for _, id := range u.owners {
+			kept[id] = max(kept[id], store.RetainUsual)
 		}
+		kept[u.id] = u.retention
 	}
 	l.preloaded.Store(&kept)
 	l.loaded = map[int32]preloadState{}
@@ -130,6 +133,7 @@ func (l *preloader) load(ctx context.Context, user int32) error {
 }
 
 // choose returns the users who were active last. It skips each one whose indexes do not fit into the remaining memory.
+// What is left then goes to the lists of their other apps.
 func (l *preloader) choose(t *store.Tx) (chosen []preloadedUser, err error) {
 	users, err := recentUsers(t)
 	if err == nil {
@@ -155,6 +159,15 @@ func (l *preloader) choose(t *store.Tx) (chosen []preloadedUser, err error) {
 		free, chosen = free-needs, append(chosen, u)
 		for _, owner := range u.owners {
 			counted[owner] = true
+		}
+	}
+	for i, u := range chosen {
+		for _, owner := range u.owners {
+			free -= l.sizes[owner].files * extraBytesPerFile
+		}
+		chosen[i].retention = store.RetainAll
+		if free < 0 {
+			chosen[i].retention = store.RetainUsual
 		}
 	}
 	return chosen, err
@@ -224,5 +237,5 @@ func (l *preloader) updateSizes(t *store.Tx, users []preloadedUser) error {
 
 // dropIdleCaches drops the cached data that is neither preloaded nor in use.
 func (p *Parts) dropIdleCaches() {
-	p.DropCaches(userCacheIdle, *cmp.Or(p.preloaded.Load(), new(map[int32]bool)))
+	p.DropCaches(userCacheIdle, *cmp.Or(p.preloaded.Load(), new(map[int32]store.Retention)))
 }

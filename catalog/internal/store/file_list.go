@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/fulltext"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 )
 
@@ -177,7 +178,7 @@ func (t *Tx) files(user int32, q teleplay.FileQuery, from *cursor) (l teleplay.F
 	} else {
 		var ids []int32
 		ids, l.Total, err = t.candidates(r, parts)
-		if r.Forgiving = err == nil && l.Total == 0 && MayHaveTypo(q.Search); r.Forgiving {
+		if r.Forgiving = err == nil && l.Total == 0 && fulltext.MayHaveTypo(q.Search); r.Forgiving {
 			ids, l.Total, err = t.candidates(r, parts)
 		}
 		s = Selection{Where: `WHERE f.deleted_at IS NULL`, Args: []any{user}, ByID: true}.And(t.DB.Dialect.InList("f.id", "$%d"), sqldb.JSONList(ids...))

@@ -133,28 +133,22 @@ func (t *Tx) searchAllParts(v *View, f func(searcher)) error {
 func (d *DB) FindFolders(ctx context.Context, user int32, search string, most int) (folders []teleplay.Folder, err error) {
 	err = d.ReadWithIndex(ctx, "find folders", user, func(t *Tx) error {
 		v, err := t.View(user)
-		words, matches := fulltext.Words(search), fulltext.Matcher(search, false)
-		if err != nil || len(words) == 0 {
+		if err != nil {
 			return err
 		}
-		var own, shared []int32
-		if err := t.searchAllParts(v, func(s searcher) {
-			for at, named := range s.foldersNamed(words[0], false) {
-				if named == 0 || !matches(s.folders.texts[s.folders.names[at]]) {
-					continue
-				}
-				if id := s.folders.ids[at]; s.shared == nil {
-					own = append(own, id)
-				} else if _, seen := v.Shared(id); seen { // the index also has folders that are gone
-					shared = append(shared, id)
-				}
+		var ids []int32
+		for _, p := range v.AllParts() {
+			tr, err := v.Tree(t, p.Owner)
+			if err != nil {
+				return err
 			}
-		}); err != nil {
-			return err
+			// The index also has folders that are gone, and may be newer than the transaction.
+			isSeen := func(id int32) bool { return tr.Folder(id) != nil && (p.tops == nil || p.tree.IsWithin(id, p.tops)) }
+			if err := t.withSearcher(v, p, func(s searcher) { ids = append(ids, s.folders.firstByName(search, isSeen, most)...) }); err != nil {
+				return err
+			}
 		}
-		folders, err = List(t, ScanFolder, SelectFolder+`WHERE deleted_at IS NULL
-			AND `+d.Dialect.InList("id", "$2")+` AND (user_id = $1 OR `+d.Dialect.InList("id", "$3")+`)
-			ORDER BY name_sort, id LIMIT $4`, v.Person, sqldb.JSONList(append(own, shared...)...), sqldb.JSONList(shared...), most)
+		folders, err = List(t, ScanFolder, SelectFolder+`WHERE `+d.Dialect.InList("id", "$1")+` ORDER BY name_sort, id LIMIT $2`, sqldb.JSONList(ids...), most)
 		if err != nil {
 			return err
 		}

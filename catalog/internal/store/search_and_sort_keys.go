@@ -92,14 +92,3 @@ func SortKey(name string) []byte {
 	name = wholeNumber.ReplaceAllString(strings.Map(teleplay.PlainDigit, name), "1$1$2")
 	return c.KeyFromString(&collate.Buffer{}, name)
 }
-
-// IndexTexts is fulltext.Texts.
-func IndexTexts(texts ...string) string { return fulltext.Texts(texts...) }
-
-// TextMatcher is fulltext.Matcher.
-func TextMatcher(search string, forgiving bool) func(string) bool {
-	return fulltext.Matcher(search, forgiving)
-}
-
-// MayHaveTypo is fulltext.MayHaveTypo.
-func MayHaveTypo(search string) bool { return fulltext.MayHaveTypo(search) }

@@ -1,7 +1,9 @@
 package store
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/bits-and-blooms/bitset"
 	"github.com/teleplay/teleplay/catalog/internal/fulltext"
@@ -10,10 +12,11 @@ import (
 // searchFolders has the folders of a search index, also some that were deleted since. Each keeps its entry, because
 // the files refer to it. Entry 0 is the root folder.
 type searchFolders struct {
-	ids     []int32
-	parents []int32 // as entries
-	names   []int32 // the number of the current name
-	entries map[int32]int32
+	ids      []int32
+	parents  []int32 // as entries
+	names    []int32 // the number of the current name
+	sortKeys []string
+	entries  map[int32]int32
 
 	// Each name that a folder has had has a number. Name 0 is empty.
 	texts []string // in the form that fulltext.Text returns
@@ -32,7 +35,8 @@ func (x *searchFolders) entry(id int32) int32 {
 	at, known := x.entries[id]
 	if !known {
 		at = int32(len(x.ids))
-		x.entries[id], x.ids, x.parents, x.names = at, append(x.ids, id), append(x.parents, 0), append(x.names, 0)
+		x.entries[id], x.ids, x.parents = at, append(x.ids, id), append(x.parents, 0)
+		x.names, x.sortKeys = append(x.names, 0), append(x.sortKeys, "")
 	}
 	return at
 }
@@ -41,18 +45,18 @@ func (x *searchFolders) entry(id int32) int32 {
 func (x *searchFolders) read(t *Tx, where string, args ...any) ([]int32, error) {
 	return List(t, func(s Scanner) (id int32, err error) {
 		var parent int32
-		var name string
-		if err := s.Scan(&id, &parent, &name); err != nil {
+		var name, sortKey string
+		if err := s.Scan(&id, &parent, &name, &sortKey); err != nil {
 			return 0, err
 		}
 		at, above, text := x.entry(id), x.entry(parent), fulltext.Text(name)
-		x.parents[at] = above
+		x.parents[at], x.sortKeys[at] = above, sortKey
 		if text != x.texts[x.names[at]] {
 			x.names[at], x.texts, x.named = int32(len(x.texts)), append(x.texts, text), append(x.named, at)
 			x.words.Add(text, x.names[at])
 		}
 		return id, nil
-	}, `SELECT id, coalesce(parent_id, 0), name FROM folders WHERE `+where, args...)
+	}, `SELECT id, coalesce(parent_id, 0), name, name_sort FROM folders WHERE `+where, args...)
 }
 
 // find returns the entries of the folders whose names have a search word.
@@ -65,6 +69,29 @@ func (x *searchFolders) find(word string, forgiving bool) (entries []int32) {
 		}
 	}
 	return entries
+}
+
+// firstByName returns the ids of the first seen folders whose names have all words of a search, at most count.
+func (x *searchFolders) firstByName(search string, isSeen func(id int32) bool, count int) (ids []int32) {
+	words, matches := fulltext.Words(search), fulltext.Matcher(search, false)
+	if len(words) == 0 || count < 1 {
+		return nil
+	}
+	byName := func(a, b int32) int {
+		return cmp.Or(strings.Compare(x.sortKeys[a], x.sortKeys[b]), cmp.Compare(x.ids[a], x.ids[b]))
+	}
+	var first []int32
+	for _, at := range x.find(words[0], false) {
+		if len(first) == count && byName(at, first[count-1]) > 0 || !matches(x.texts[x.names[at]]) || !isSeen(x.ids[at]) {
+			continue
+		}
+		place, _ := slices.BinarySearchFunc(first, at, byName)
+		first = slices.Insert(first[:min(len(first), count-1)], place, at)
+	}
+	for _, at := range first {
+		ids = append(ids, x.ids[at])
+	}
+	return ids
 }
 
 // folderSet has 1 or 0 for each entry of searchFolders.

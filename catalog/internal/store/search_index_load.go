@@ -55,10 +55,13 @@ func (n *searchIndex) Load(owner int32, perQuery int, read func(func(*Tx) error)
 	return nil
 }
 
-// selectNames selects the titles of a file's work and episode only if they do not come from the names of files.
+// selectNames selects the titles of a file's work and episode only if they do not come from the names of files. A file that a member
+// has added lacks the original title, which may be private; see View.PrivateDetails.
 const selectNames = `SELECT id, folder_id, created_at, name_key, name_sort, file_size, duration, file_type, role, nullif(tags, '{}'),
 	coalesce(CASE WHEN role IN ('version', 'part', 'episode', 'special') THEN (
-		SELECT w.title || ' ' || coalesce(d.original_title, '') || ' ' ||
+		SELECT w.title || ' ' || CASE WHEN d.original_title <> ''
+			AND NOT EXISTS (SELECT 1 FROM users u WHERE u.telegram_id = files.source_chat AND u.id <> files.user_id)
+			THEN d.original_title ELSE '' END || ' ' ||
 			coalesce((SELECT e.title FROM work_episodes e WHERE e.file_id = files.id AND e.work_id = w.id), '')
 		FROM works w LEFT JOIN work_details d ON d.work_id = w.id
 		WHERE w.id = files.work_id AND (w.has_details OR d.provider <> '' OR files.correction IS NOT NULL)) END, ''),

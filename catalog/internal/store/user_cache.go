@@ -39,21 +39,30 @@ func (d *DB) CacheOf(user int32) *userCache {
 
 // Shrinker is a value of Cached that is too large to stay whole, also for a user whose data is kept.
 type Shrinker interface {
-	// DropIdle drops data that was last used before a time. It must not wait.
-	DropIdle(before time.Time)
+	// DropIdle drops data that was last used before a time, and all of it unless hasRoom is true. It must not wait.
+	DropIdle(before time.Time, hasRoom bool)
 }
 
+// Retention says what stays of the cached data of an idle user.
+type Retention int
+
+const (
+	RetainNothing Retention = iota
+	RetainUsual             // all but the data of each Shrinker
+	RetainAll
+)
+
 // DropCaches drops the cached data of each user that was not used for longer than idle, except for the users in kept.
-func (d *DB) DropCaches(idle time.Duration, kept map[int32]bool) {
+func (d *DB) DropCaches(idle time.Duration, kept map[int32]Retention) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	for user, c := range d.userCaches {
-		if !kept[user] && d.Now().Sub(c.lastUsed) > idle {
+		if kept[user] == RetainNothing && d.Now().Sub(c.lastUsed) > idle {
 			delete(d.userCaches, user)
 		}
 		for _, value := range c.ofParts.Range {
 			if s, ok := value.(Shrinker); ok {
-				s.DropIdle(d.Now().Add(-idle))
+				s.DropIdle(d.Now().Add(-idle), kept[user] == RetainAll)
 			}
 		}
 	}

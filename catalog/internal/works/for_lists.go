@@ -16,7 +16,7 @@ func Seen(t *store.Tx, v *store.View, ids []int32) ([]works.Work, error) {
 	if len(ids) == 0 {
 		return nil, nil
 	}
-	r := workReader{t, v}
+	r := workReader{t: t, view: v}
 	rows, err := store.List(t, scanListedWork, `SELECT `+workColumns+` FROM works w WHERE `+t.DB.Dialect.InList("w.id", "$1"), sqldb.JSONList(ids...))
 	if err != nil {
 		return nil, err
@@ -50,7 +50,7 @@ type Run []int32
 // Runs returns what plays for each of the works, in the version that Play starts. With resume, it leaves out what is
 // before the user's place in a work.
 func Runs(t *store.Tx, v *store.View, ids []int32, resume bool) (map[int32][]Run, error) {
-	byWork, err := workReader{t, v}.filesOf(ids...)
+	byWork, err := workReader{t: t, view: v}.filesOf(ids...)
 	if err != nil {
 		return nil, err
 	}
@@ -83,7 +83,7 @@ func Runs(t *store.Tx, v *store.View, ids []int32, resume bool) (map[int32][]Run
 
 // Collection returns the name of a collection and those of its works that a user sees, the oldest first.
 func Collection(t *store.Tx, v *store.View, id int32) (name string, ids []int32, err error) {
-	list, order, err := workReader{t, v}.related(works.Query{Collection: id}, workCursor{Ranked: true})
+	list, order, err := workReader{t: t, view: v}.related(works.Query{Collection: id}, workCursor{Ranked: true})
 	if err != nil || len(list) == 0 {
 		return "", nil, err
 	}

@@ -25,14 +25,17 @@ type itemIndex struct {
 	sets    map[fileSet][]*fileItem // each is complete, and in no order
 }
 
-// DropIdle implements store.Shrinker. It keeps the entries of works, which the first screens of an app need.
-func (n *itemIndex) DropIdle(before time.Time) {
+// DropIdle implements store.Shrinker. If there is room, it keeps the entries of works, which the first screens of an app need.
+func (n *itemIndex) DropIdle(before time.Time, hasRoom bool) {
 	if !n.mu.TryLock() {
 		return
 	}
 	defer n.mu.Unlock()
 	if n.used.Before(before) {
 		n.dropFiles()
+		if !hasRoom {
+			n.works = map[int32]*workItems{}
+		}
 	}
 }
 

@@ -26,8 +26,9 @@ type Lists struct{ DB *store.DB }
 
 // workReader reads works for one user.
 type workReader struct {
-	t    *store.Tx
-	view *store.View
+	t     *store.Tx
+	view  *store.View
+	sieve workSieve // of the search that this reader serves; sortedAfter applies it
 }
 
 // read groups the latest changes, so that callers see their own, and then runs f in a read transaction.
@@ -38,7 +39,7 @@ func (l Lists) read(ctx context.Context, what string, user int32, f func(workRea
 		if err != nil {
 			return err
 		}
-		return f(workReader{t, v})
+		return f(workReader{t: t, view: v})
 	})
 }
 
@@ -172,7 +173,7 @@ func (r workReader) page(q works.Query, from workCursor) (page works.Page, err e
 }
 
 // matcher returns a function that reports whether a work meets all conditions of a query except Kind, Unwatched and those of isRelated.
-func (r workReader) matcher(q works.Query, forgiving bool) (func(*indexedWork) bool, error) {
+func (r *workReader) matcher(q works.Query, forgiving bool) (func(*indexedWork) bool, error) {
 	var withPosts []int32
 	if q.Posts != nil {
 		files, err := r.t.MatchingPosts(r.view, q.Posts)
@@ -212,7 +213,7 @@ func (r workReader) sortedAfter(kind teleplay.WorkKind, from workCursor, matches
 		if from.ID != 0 {
 			list = list[sort.Search(len(list), func(i int) bool { return order(list[i]).compare(from.workPosition) > 0 }):]
 		}
-		if len(list) > 0 {
+		if list = r.sieve.sift(list); len(list) > 0 {
 			lists = append(lists, list)
 		}
 	}

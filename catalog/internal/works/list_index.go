@@ -39,7 +39,7 @@ type indexedWork struct {
 	rating                float64 // of the audience
 	minAge                *int
 	genres                []string
-	text                  string // its titles and its artist, in the form that indexText returns
+	text                  string // its titles and its artist, in the form that fulltext.Text returns
 	names                 string // see readNames
 	titleSort, artistSort []byte
 	added                 time.Time
@@ -132,6 +132,7 @@ func indexedWorks(t *store.Tx, owner int32, ids []int32) (map[int32]*indexedWork
 		return nil, err
 	}
 	var current []*indexedWork
+	slices.Sort(changed) // each query then reads neighbouring rows
 	for some := range slices.Chunk(changed, worksPerQuery) {
 		read, err := readIndexedWorks(t, owner, some)
 		if err != nil {
@@ -169,7 +170,7 @@ func readIndexedWorks(t *store.Tx, owner int32, ids []int32) ([]*indexedWork, er
 		w, name, original := &indexedWork{owner: owner}, "", ""
 		err := s.Scan(&w.id, &w.kind, &w.title, &name, &original, &w.artist, &w.year, &w.minAge, &w.rating,
 			&w.titleSort, &w.artistSort, (*sqldb.Time)(&w.added))
-		w.text, byID[w.id] = store.IndexTexts(w.title, name, original, w.artist), w
+		w.text, byID[w.id] = fulltext.Texts(w.title, name, original, w.artist), w
 		title := w.sortedTitle()
 		if title != w.title {
 			w.titleSort = store.TextSortKey(title)

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/teleplay/teleplay/catalog/internal/fulltext"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 )
@@ -54,7 +55,7 @@ func (r workReader) hidePrivateDetails(owner int32, all map[int32]*indexedWork) 
 // bare returns a copy without details, and with the date of the seen files. name is the title in the names of the files.
 func (w *indexedWork) bare(name string, seen []store.Playable) *indexedWork {
 	b := *w
-	b.rating, b.genres, b.names, b.text = 0, nil, "", store.IndexTexts(w.title, name, w.artist)
+	b.rating, b.genres, b.names, b.text = 0, nil, "", fulltext.Texts(w.title, name, w.artist)
 	for i, f := range seen {
 		if i == 0 || f.Added.After(b.added) {
 			b.added = f.Added

@@ -72,11 +72,11 @@ func nameMatcher(search string, forgiving bool) func(*indexedWork) bool {
 }
 
 // wordMatcher does what searchMatcher does, and also finds works by their people, genres and collection.
-func (r workReader) wordMatcher(search string, forgiving bool) (func(*indexedWork) bool, error) {
+func (r *workReader) wordMatcher(search string, forgiving bool) (func(*indexedWork) bool, error) {
 	hasTitle, err := r.searchMatcher(search, forgiving)
 	if err != nil || search == "" {
 		return hasTitle, err
 	}
-	hasName, sketch := nameMatcher(search, forgiving), fulltext.SearchSketch(search, forgiving)
-	return func(w *indexedWork) bool { return hasTitle(w) || w.sketch.Covers(sketch) && hasName(w) }, nil
+	hasName := nameMatcher(search, forgiving)
+	return func(w *indexedWork) bool { return hasTitle(w) || hasName(w) }, nil
 }

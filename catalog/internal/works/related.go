@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/catalog/internal/fulltext"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/works"
 )
@@ -36,7 +37,7 @@ func (r workReader) selected(q works.Query, from workCursor, matches func(*index
 
 // titlesFirst lists the works that a search finds by their titles before the others, so that a genre does not bury the film "War".
 func (r workReader) titlesFirst(q works.Query, from workCursor, matches func(*indexedWork) bool) (iter.Seq[*indexedWork], workOrder, error) {
-	inTitle := store.TextMatcher(q.Search, from.Forgiving)
+	inTitle := fulltext.Matcher(q.Search, from.Forgiving)
 	order := func(w *indexedWork) workPosition {
 		p := workOrders[from.Sort](w)
 		p.Later = !inTitle(w.text)

@@ -30,7 +30,7 @@ func (l Lists) readWithIndex(ctx context.Context, what string, user int32, f fun
 		if err != nil {
 			return err
 		}
-		return f(workReader{t, v})
+		return f(workReader{t: t, view: v})
 	})
 }
 
@@ -44,10 +44,30 @@ func (r workReader) needsForgiving(search string) (bool, error) {
 	return err == nil && len(exact.Works) == 0, err
 }
 
+// workSieve rules out most works that a search cannot find. Its loop is several times faster than a call for each work,
+// because the processor fetches many works from memory at once.
+type workSieve struct {
+	sketch    *fulltext.Sketch
+	byContent map[int32]bool // the works that the search finds by a song or an episode
+}
+
+// sift returns the works that may match, in the same order. The zero value keeps all.
+func (s workSieve) sift(all []*indexedWork) (left []*indexedWork) {
+	if s.sketch == nil {
+		return all
+	}
+	for _, w := range all {
+		if w.sketch.Covers(s.sketch) || len(s.byContent) > 0 && s.byContent[w.id] {
+			left = append(left, w)
+		}
+	}
+	return left
+}
+
 // searchMatcher returns a function that reports whether a work has all words of a search in its titles and artist, or
 // in these and the title or artist of one song or episode that the user sees. Unless the search is "", the transaction
-// must be one of ReadWithIndex.
-func (r workReader) searchMatcher(search string, forgiving bool) (func(*indexedWork) bool, error) {
+// must be one of ReadWithIndex. It also sets r.sieve.
+func (r *workReader) searchMatcher(search string, forgiving bool) (func(*indexedWork) bool, error) {
 	if search == "" {
 		return func(*indexedWork) bool { return true }, nil
 	}
@@ -56,13 +76,12 @@ func (r workReader) searchMatcher(search string, forgiving bool) (func(*indexedW
 		return nil, err
 	}
 	contents, err := r.contentTitles(files)
-	matches, sketch, byContent := fulltext.Matcher(search, forgiving), fulltext.SearchSketch(search, forgiving), map[int32]bool{}
+	matches, byContent := fulltext.Matcher(search, forgiving), map[int32]bool{}
 	for _, w := range contents {
 		byContent[w.work] = byContent[w.work] || matches(fulltext.Texts(w.titles...))
 	}
-	return func(w *indexedWork) bool {
-		return w.sketch.Covers(sketch) && matches(w.text) || len(byContent) > 0 && byContent[w.id]
-	}, err
+	r.sieve = workSieve{fulltext.SearchSketch(search, forgiving), byContent}
+	return func(w *indexedWork) bool { return matches(w.text) || byContent[w.id] }, err
 }
 
 // contentTitles returns the titles of each song and episode among some files. The search index also finds them by
