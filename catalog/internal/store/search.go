@@ -157,16 +157,19 @@ func (d *DB) FindFolders(ctx context.Context, user int32, search string, most in
 	return folders, err
 }
 
-// SearchAll returns the ids of all files of some kinds that the user finds, by kind and in any order.
-func (t *Tx) SearchAll(v *View, search string, forgiving bool, kinds ...teleplay.FileKind) (map[teleplay.FileKind][]int32, error) {
-	ids := map[teleplay.FileKind][]int32{}
+// Hit is a file that a search has found, with its place in the search index of its owner.
+type Hit struct{ ID, Place int32 }
+
+// SearchAll returns all files of some kinds that the user finds, by kind and in any order.
+func (t *Tx) SearchAll(v *View, search string, forgiving bool, kinds ...teleplay.FileKind) (map[teleplay.FileKind][]Hit, error) {
+	ids := map[teleplay.FileKind][]Hit{}
 	err := t.searchAllParts(v, func(s searcher) {
 		found := s.find(FileRequest{FileQuery: teleplay.FileQuery{Search: search}, Forgiving: forgiving})
 		for _, kind := range kinds {
 			filter, ofKind := tree.OfKind(kind), slices.Grow(ids[kind], len(found)/len(kinds))
 			for _, at := range found {
 				if (tree.File{Class: s.classes[at]}).In(filter) {
-					ofKind = append(ofKind, s.IDs[at])
+					ofKind = append(ofKind, Hit{s.IDs[at], int32(at)})
 				}
 			}
 			ids[kind] = ofKind

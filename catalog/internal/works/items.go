@@ -40,7 +40,9 @@ func (l Lists) Items(ctx context.Context, user int32, from items.Source, q items
 	err = read(ctx, "list items", user, func(wr workReader) error {
 		r := &itemReader{workReader: wr, index: cachedFor[itemIndex](wr), source: from, query: q, page: items.NewSelector(q)}
 		r.found = map[bool]map[teleplay.FileKind][]*fileItem{}
-		r.index.mu.Lock()
+		if err := r.index.mu.Lock(r.t); err != nil {
+			return err
+		}
 		defer r.index.mu.Unlock()
 		if err := r.updateIndex(); err != nil {
 			return err

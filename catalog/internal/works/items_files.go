@@ -179,13 +179,35 @@ func (r *itemReader) foundFiles(forgiving bool) (map[teleplay.FileKind][]*fileIt
 		return files, nil
 	}
 	kinds := slices.DeleteFunc(slices.Collect(maps.Keys(typesOfKinds)), func(kind teleplay.FileKind) bool { return !r.query.Types.Has(typesOfKinds[kind]) })
-	ids, err := r.t.SearchAll(r.view, r.source.Search, forgiving, kinds...)
+	hits, err := r.t.SearchAll(r.view, r.source.Search, forgiving, kinds...)
 	files := map[teleplay.FileKind][]*fileItem{}
 	for i := 0; i < len(kinds) && err == nil; i++ {
-		files[kinds[i]], err = r.fileItems(ids[kinds[i]])
+		files[kinds[i]], err = r.itemsOfHits(hits[kinds[i]])
 	}
 	r.found[forgiving] = files
 	return files, err
+}
+
+// itemsOfHits does what fileItems does. One letter finds most files, and a list is several times faster for them than a map.
+func (r *itemReader) itemsOfHits(hits []store.Hit) ([]*fileItem, error) {
+	n, all, unread := r.index, make([]*fileItem, 0, len(hits)), []int32(nil)
+	for _, hit := range hits {
+		for int(hit.Place) >= len(n.byPlace) {
+			n.byPlace = append(n.byPlace, nil)
+		}
+		f := n.byPlace[hit.Place]
+		if f == nil || f.ID != hit.ID || f.outdated {
+			f = n.files[hit.ID]
+			n.byPlace[hit.Place] = f
+		}
+		if f != nil {
+			all = append(all, f)
+		} else {
+			unread = append(unread, hit.ID)
+		}
+	}
+	read, err := r.fileItems(unread)
+	return append(all, read...), err
 }
 
 // allFiles returns all files that the user sees, or only the photos and clips.
@@ -215,6 +237,7 @@ func (r *itemReader) photosOf(owner int32) ([]*fileItem, error) {
 		return nil, err
 	}
 	files, err := r.fileItems(ids)
+	files = slices.DeleteFunc(files, func(f *fileItem) bool { return !f.isPhoto || f.set.owner != owner }) // as in filesIn
 	if err == nil {
 		r.index.sets[set] = files
 	}
@@ -239,6 +262,12 @@ func (r *itemReader) filesIn(owner int32, folders []int32) (all []*fileItem, err
 	if err != nil {
 		return nil, err
 	}
+	// A later transaction may have read a file in its next folder.
+	slices.Sort(unread)
+	files = slices.DeleteFunc(files, func(f *fileItem) bool {
+		_, isInside := slices.BinarySearch(unread, f.set.folder)
+		return !isInside || f.set.owner != owner
+	})
 	for _, id := range unread {
 		r.index.sets[fileSet{owner, id}] = nil
 	}

@@ -3,7 +3,6 @@ package works
 import (
 	"math"
 	"slices"
-	"sync"
 	"time"
 
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
@@ -15,13 +14,14 @@ import (
 // the database has their names, or knows which version of an episode the user sees. The entries have no marks, so a
 // saved position changes nothing here.
 type itemIndex struct {
-	mu      sync.Mutex
+	mu      store.TxLock
 	used    time.Time
 	tops    []int32 // see View.Tops
 	stamps  map[int32]libraryStamp
 	works   map[int32]*workItems
 	folders map[int32]*items.Entry
 	files   map[int32]*fileItem     // nil = the user does not see the file
+	byPlace []*fileItem             // the file that a search has found last at each store.Hit.Place
 	sets    map[fileSet][]*fileItem // each is complete, and in no order
 }
 
@@ -41,6 +41,7 @@ func (n *itemIndex) DropIdle(before time.Time, hasRoom bool) {
 
 func (n *itemIndex) dropFiles() {
 	n.folders, n.files, n.sets = map[int32]*items.Entry{}, map[int32]*fileItem{}, map[fileSet][]*fileItem{}
+	n.byPlace = nil
 }
 
 // libraryStamp is a state of one owner's library.

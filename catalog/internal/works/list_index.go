@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
-	"sync"
 	"time"
 	"unique"
 
@@ -23,7 +22,7 @@ const worksPerQuery = 1000
 // while the owner's library is used, because no index of the database knows which works are below a shared
 // folder. Before each use it reads the works that have changed. Triggers note them in the table work_changes.
 type workIndex struct {
-	mu     sync.Mutex
+	mu     store.TxLock
 	byID   map[int32]*indexedWork
 	change int64 // see changedWorks
 }
@@ -125,7 +124,9 @@ func indexedWorks(t *store.Tx, owner int32, ids []int32) (map[int32]*indexedWork
 	if t.Writes { // a write transaction may be undone, so its works must not get into the shared index
 		index = &workIndex{}
 	}
-	index.mu.Lock()
+	if err := index.mu.Lock(t); err != nil {
+		return nil, err
+	}
 	defer index.mu.Unlock()
 	changed, newest, err := changedWorks(t, owner, index.change)
 	if err != nil {

@@ -3,7 +3,6 @@ package works
 import (
 	"maps"
 	"slices"
-	"sync"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/store"
@@ -22,7 +21,7 @@ func cachedFor[T any](r workReader) *T {
 
 // seenIndex has the works that one user sees. After a change it checks only the changed works again.
 type seenIndex struct {
-	mu      sync.Mutex
+	mu      store.TxLock
 	tops    []int32 // see View.Tops
 	byOwner map[int32]*seenWorks
 }
@@ -53,7 +52,9 @@ func (r workReader) seenInOrder(owner int32, kind teleplay.WorkKind, order strin
 	if r.t.Writes { // it may be undone
 		index = &seenIndex{}
 	}
-	index.mu.Lock()
+	if err := index.mu.Lock(r.t); err != nil {
+		return nil, err
+	}
 	defer index.mu.Unlock()
 	if tops := r.view.Tops(); index.byOwner == nil || !slices.Equal(tops, index.tops) {
 		index.tops, index.byOwner = tops, map[int32]*seenWorks{}

@@ -4,7 +4,9 @@ package items
 
 import (
 	"cmp"
+	"encoding/binary"
 	"strconv"
+	"strings"
 	"sync"
 
 	"golang.org/x/text/collate"
@@ -70,7 +72,17 @@ func WorkOf(w *works.Work) *Work {
 }
 
 // Name is a text with the key by which it is sorted.
-type Name struct{ key, Text string }
+type Name struct {
+	head      uint64 // the first bytes of key; they decide most comparisons
+	key, Text string
+}
+
+func (a *Name) compare(b *Name) int {
+	if a.head != b.head {
+		return cmp.Compare(a.head, b.head)
+	}
+	return strings.Compare(a.key, b.key)
+}
 
 type collator struct {
 	*collate.Collator
@@ -84,7 +96,9 @@ func NameOf(text string) Name {
 	c := collators.Get().(*collator)
 	defer collators.Put(c)
 	c.buffer.Reset()
-	return Name{string(c.KeyFromString(&c.buffer, text)), text}
+	key, head := c.KeyFromString(&c.buffer, text), [8]byte{}
+	copy(head[:], key)
+	return Name{binary.BigEndian.Uint64(head[:]), string(key), text}
 }
 
 // TypeOf returns 0 for a file that apps cannot show.

@@ -145,7 +145,7 @@ func (s *Selector) compare(a, b row) int {
 func (s *Selector) compareBy(key Key, a, b *Entry) int {
 	switch key {
 	case ByName, ByNameOrWork, ByWork, ByArtist:
-		return strings.Compare(a.text(key), b.text(key))
+		return a.name(key).compare(b.name(key))
 	case ByAdded:
 		return cmp.Compare(a.Added, b.Added)
 	case ByPlayed:
@@ -172,16 +172,18 @@ func (s *Selector) compareBy(key Key, a, b *Entry) int {
 	return 0
 }
 
-func (e *Entry) text(key Key) string {
+var noName = Name{}
+
+func (e *Entry) name(key Key) *Name {
 	switch {
 	case key == ByName, key == ByNameOrWork && (e.Work == nil || !e.Type.Has(Season|Episode|Song)):
-		return e.Name.key
+		return &e.Name
 	case e.Work == nil:
-		return ""
+		return &noName
 	case key == ByArtist:
-		return e.Work.Artist.key
+		return &e.Work.Artist
 	}
-	return e.Work.Title.key
+	return &e.Work.Title
 }
 
 func (e *Entry) year() int {
