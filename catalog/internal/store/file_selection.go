@@ -146,7 +146,7 @@ func (t *Tx) FilesIn(user int32, p Part, byID bool) Selection {
 	if p.Owner == user {
 		s = s.And(owner + ` = $1`)
 	} else {
-		s = s.And(owner+` = $%d AND f.user_id <> $1`, p.Owner) // PostgreSQL refuses a query that does not use $1
+		s = s.And(owner+` = $%d AND CAST($1 AS INTEGER) IS NOT NULL`, p.Owner) // PostgreSQL refuses a query that does not use $1
 	}
 	if p.child != nil {
 		s.Where += ` AND ` + p.child.conditionFor(p)
