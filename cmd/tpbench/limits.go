@@ -33,6 +33,8 @@ const (
 // as a ratio to a baseline, so that the limit does not depend on the machine's speed.
 // Set a new limit about a third above the measured ratio.
 //
+// cpu_of_stock, serve_uncached and serve_without_disk depend on the processor. Their limits are for a Xeon without SHA instructions.
+//
 // The limits that end in _filled show that the site was filling while the other viewer was measured.
 var limits = map[string]figureLimit{
 	"cold_2x4_first_byte_p50":      {limit: 1.1, unit: ofConnections},
@@ -46,7 +48,7 @@ var limits = map[string]figureLimit{
 	"sustained_2x4":                {isMinimum: true, limit: 95, unit: ofLanes},
 	"sustained_4x1":                {isMinimum: true, limit: 95, unit: ofLanes},
 	"sustained_main_and_3x1":       {isMinimum: true, limit: 95, unit: ofLanes},
-	"cpu_of_stock":                 {limit: 0.70, unit: ofGotd},
+	"cpu_of_stock":                 {limit: 0.95, unit: ofGotd},
 	"cpu_allocated":                {limit: 2.1, unit: "B/B"},
 	"cpu_fake":                     {limit: 0.95, unit: ofGotd},
 	"trouble_wrong_bytes":          {limit: 0, unit: "B"},
@@ -75,11 +77,11 @@ var limits = map[string]figureLimit{
 	"cluster_found":                {isMinimum: true, limit: 10, unit: "percentage points more"},
 	"serve_cached":                 {limit: 1.15, unit: ofSliceCache},
 	"serve_cached_reno":            {limit: 1.15, unit: ofSliceCache},
-	"serve_without_disk":           {limit: 2.2, unit: ofSliceCache},
+	"serve_without_disk":           {limit: 2.7, unit: ofSliceCache},
 	"serve_first_byte_p99":         {limit: 1.25, unit: ofSliceCache},
 	"serve_first_byte_p99_reno":    {limit: 1.25, unit: ofSliceCache},
 	"serve_tls":                    {limit: 0.8, unit: "× nginx"},
-	"serve_uncached":               {limit: 0.6, unit: ofRelease},
+	"serve_uncached":               {limit: 1.05, unit: ofRelease},
 	"serve_first_from_disk":        {limit: 0.7, unit: ofRelease},
 	"serve_webdav":                 {limit: 1.1, unit: ofAPIStream},
 	"serve_jellyfin_token":         {limit: 1.1, unit: ofAPIStream},
