@@ -62,7 +62,8 @@ func startNginx(ctx context.Context, dir string, c *certificate, form nginxForm)
 	}
 	origin, err1 := freeAddress()
 	address, err2 := freeAddress()
-	s := &cachedServer{name: form.name, target: target{address: address, path: "/api/stream/1", renoSource: renoSource, libraryFile: &libraryFile{size: filmSize}}}
+	s := &cachedServer{name: form.name}
+	s.target = target{address: address, path: "/api/stream/1", renoSource: renoSource, libraryFile: &libraryFile{size: filmSize}}
 	listen, secure := address, ""
 	if c != nil {
 		s.name, s.tls = s.name+", TLS", c.client
