@@ -45,7 +45,9 @@ export function useSelection(
     const withIds = (ids: Unloaded) => {
       const next = new Map(before)
       for (const place of places) {
-        const one = entries[place] ?? ids[place]
+        const read = ids[place]
+        // A page out of sight may be out of date, so a card that was just read comes first.
+        const one = typeof read === 'object' ? read : (entries[place] ?? read)
         if (typeof one === 'number') next.set(fileKey(one), one)
         else if (one) next.set(one.key, one.item)
       }

@@ -12,9 +12,11 @@ import { useStore } from '@/lib/store'
 import { screenNames } from '@/lib/texts/common'
 import { listTexts, searchTexts as texts } from '@/lib/texts/library'
 import { hasWords, wordsOf } from '@/lib/words'
+import { usePendingChanges } from '../../api/changes'
 import { filesQuery, PAGE_SIZE } from '../../api/files'
 import { usePath } from '../../api/folders'
 import { foundWorksQuery } from '../../api/works'
+import { foldersAfter } from '../../core/change'
 import { folderEntry, isNamedAfter, workEntry } from '../../core/item'
 import { rememberSearch } from '../../core/recent-searches'
 import type { FileQuery } from '@/lib/neighbours'
@@ -102,11 +104,14 @@ function Results({ search }: { search: string }) {
     recursive: '1',
   })
   const total = useQuery(filesQuery(query)).data?.total ?? 0
+  const changes = usePendingChanges()
   const leading = useMemo(() => {
-    const matching = folders?.filter(({ name }) => hasWords(name, words)) ?? []
+    const matching = foldersAfter(folders ?? [], changes).filter(({ name }) =>
+      hasWords(name, words),
+    )
     const others = matching.filter((folder) => !hidden.some((work) => isNamedAfter(folder, work)))
     return others.slice(0, MOST_FOLDERS).map(folderEntry)
-  }, [words, folders, hidden])
+  }, [words, folders, changes, hidden])
 
   const name = search === '' ? screenNames.search : texts.resultsFor(search)
   return (

@@ -5,13 +5,25 @@ import type { Folder } from '@/lib/media-file'
 import { fold } from '@/lib/words'
 import { usePendingChanges } from '../../api/changes'
 import { subfoldersQuery, useFirstSubfolders } from '../../api/folders'
-import { foldersAfter } from '../../core/change'
+import { type Change, foldersAfter } from '../../core/change'
 import { type Entry, folderOrFilmEntry } from '../../core/item'
 import { pagesWith } from '../lists/use-file-entries'
 import { offsetsOf, usePlaces } from '../lists/use-places'
 
-const entryOf = (folder: Folder, asFilm: boolean) =>
-  folderOrFilmEntry(folder, asFilm ? folder.work : undefined)
+/** Returns the cards of the folders that stay in `parent` after the changes. */
+const entriesOf = (
+  items: (Folder | undefined)[],
+  changes: Change[],
+  parent: number,
+  asFilms: boolean,
+) =>
+  items.flatMap<Entry | undefined>(
+    (stored) =>
+      stored &&
+      foldersAfter([stored], changes)
+        .filter((folder) => (folder.parent_id ?? ROOT) === parent)
+        .map((folder) => folderOrFilmEntry(folder, asFilms ? folder.work : undefined)),
+  )
 
 /** Has a place for each folder in a folder, and reads the pages in sight. */
 export function useSubfolders(id: number, asFilms: boolean) {
@@ -26,23 +38,18 @@ export function useSubfolders(id: number, asFilms: boolean) {
     pageAt,
   )
   const entries = useMemo(
-    () =>
-      items.flatMap<Entry | undefined>(
-        (stored) =>
-          stored &&
-          foldersAfter([stored], changes)
-            .filter((folder) => (folder.parent_id ?? ROOT) === id)
-            .map((folder) => entryOf(folder, asFilms)),
-      ),
+    () => entriesOf(items, changes, id, asFilms),
     [items, changes, id, asFilms],
   )
 
   async function readUnloaded(places: number[]) {
-    const read: Entry[] = []
+    const read = [...items]
+    // An older leader has sent all folders, and ignores an offset.
+    if (!read.includes(undefined)) return entries
     for (const offset of offsetsOf(pagesWith(places.filter((place) => place < items.length))))
       for (const [i, folder] of (await client.query(pageAt(offset))).items.entries())
-        read[offset + i] = entryOf(folder, asFilms)
-    return read
+        read[offset + i] = folder
+    return entriesOf(read.slice(0, items.length), changes, id, asFilms)
   }
 
   /** Halves the list: it takes 13 small requests for 5,000 folders. */
