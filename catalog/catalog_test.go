@@ -68,6 +68,7 @@ var suite = map[string]func(*testing.T, *testCatalog){
 	"profiles": testProfiles, "profiles are no people": testProfilesAreNoPeople, "marks of profiles": testMarksOfProfiles, "profiles in a copy": testProfilesInCopy,
 	"adult's profile": testAdultsProfile, "child's view": testChildsView, "child's folders": testChildsFolders, "child after changes": testChildAfterChanges, "child's events": testChildsEvents,
 	"child waits for an NFO": testChildWaitsForNFO, "child waits for a look-up": testChildWaitsForLookup, "length from a profile": testLengthFromProfile,
+	"child waits for an NFO during an import": testChildWaitsForNFODuringImport, "child searches folder names": testChildSearchesFolderNames,
 
 	"safety": testSafety,
 	"keeps":  testKeeps, "keeps and the trash": testKeepsAndTrash, "keeps of members": testKeepsOfMembers, "keeps of removed people": testKeepsOfRemovedPeople,

@@ -45,3 +45,40 @@ func testChildWaitsForLookup(t *testing.T, tc *testCatalog) {
 	lookUp(t, tc.DB, &lookuptest.Fake{TMDB: []lookuptest.Entry{{ID: 1, Title: "Tide", Year: 2001, Ratings: map[string]string{"US": "PG-13"}}, {ID: 2, Title: "Fog", Year: 2018}}})
 	equal(t, tc.listed(t, child, teleplay.FileQuery{}), []string{"Elm.2006.1080p.BluRay.mkv", "Fog (2018).mkv", "Oak (2005).mkv"})
 }
+
+func testChildWaitsForNFODuringImport(t *testing.T, tc *testCatalog) {
+	ids := tc.addPaths(t, tc.a, "Kids/Night (1979).mkv", "Kids/Oak (2005).mkv")
+	child, raw := tc.profile(t, tc.a, new(6), ids["Kids"]), tc.openRaw(t)
+	nfo := tc.upload(tc.a, "Night (1979).nfo")
+	nfo.File.Folder, nfo.File.Kind, nfo.File.MIME, nfo.File.Duration = ids["Kids"], teleplay.Document, "", 0
+	// Two full batches of folders make Regroup work in bulk.
+	must(raw.ExecContext(t.Context(), `WITH RECURSIVE n (id) AS (SELECT 1 UNION ALL SELECT id + 1 FROM n WHERE id < 400)
+		INSERT INTO changed_folders (user_id, folder_id) SELECT u.id, n.id FROM n, users u WHERE u.id = $1`, tc.b))(t)
+
+	var seen []string
+	db := tc.Parts().WorkLists.DB
+	db.Now = func() time.Time { // each transaction reads the clock when it begins
+		var left int
+		ok(t, raw.QueryRowContext(t.Context(), `SELECT count(*) FROM changed_folders`).Scan(&left))
+		if left == 0 {
+			db.Now = tc.clock.Now
+			must(tc.AddFile(t.Context(), nfo))(t)
+			seen = tc.listed(t, child, teleplay.FileQuery{})
+		}
+		return tc.clock.Now()
+	}
+	ok(t, tc.Works().Regroup(t.Context()))
+	equal(t, seen, []string{"Oak (2005).mkv"})
+}
+
+func testChildSearchesFolderNames(t *testing.T, tc *testCatalog) {
+	ids := tc.addPaths(t, tc.a, "Secret/Kids/Trees/Oak.mkv", "Secret/Kids/Tide.mkv", "Secret/Trees/Elm.mkv")
+	child := tc.profile(t, tc.a, nil, ids["Secret/Kids"])
+	equal(t, tc.listed(t, child, teleplay.FileQuery{Search: "trees"}), []string{"Oak.mkv"})
+	equal(t, tc.listed(t, child, teleplay.FileQuery{Search: "kids"}), []string{"Oak.mkv", "Tide.mkv"})
+	equal(t, len(tc.listed(t, child, teleplay.FileQuery{Search: "secret"})), 0)
+
+	tc.changeProfile(t, tc.a, child, teleplay.ProfileChange{Folders: &[]int32{ids["Secret/Trees"]}})
+	equal(t, tc.listed(t, child, teleplay.FileQuery{Search: "trees"}), []string{"Elm.mkv"})
+	equal(t, tc.listed(t, tc.profile(t, tc.a, nil, ids["Secret/Kids"]), teleplay.FileQuery{Search: "trees"}), []string{"Oak.mkv"})
+}

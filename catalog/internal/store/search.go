@@ -3,7 +3,9 @@ package store
 import (
 	"context"
 	"slices"
+	"weak"
 
+	"github.com/bits-and-blooms/bitset"
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/fulltext"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
@@ -13,6 +15,7 @@ import (
 // searcher is the locked search index of an owner, with what the user sees of it.
 type searcher struct {
 	*searchIndex
+	user    int32
 	part    Part
 	shared  folderSet   // nil = the user's person is the owner
 	child   *FolderTree // nil = the user is no child
@@ -21,7 +24,7 @@ type searcher struct {
 
 // withSearcher runs f, which must not use the database. The transaction must be one of ReadWithIndex.
 func (t *Tx) withSearcher(v *View, p Part, f func(searcher)) (err error) {
-	s := searcher{part: p}
+	s := searcher{user: v.User, part: p}
 	if v.Child != nil {
 		if s.child, err = v.FileTree(t, p.Owner); err != nil {
 			return err
@@ -83,8 +86,11 @@ func (s searcher) find(r FileRequest) []uint {
 		}
 	}
 	classes, hasFilters := r.treeFilter(), r.hasFilters()
+	if s.child != nil {
+		s.dropHiddenMatches()
+	}
 	s.found = slices.DeleteFunc(s.matches.AppendTo(s.found[:0]), func(at uint) bool {
-		if !(tree.File{Class: s.classes[at]}).In(classes) || !within.has(s.inFolder[at]) || s.child != nil && !s.child.HasFile(s.IDs[at]) {
+		if !(tree.File{Class: s.classes[at]}).In(classes) || !within.has(s.inFolder[at]) {
 			return true
 		}
 		return hasFilters && !r.accepts(s.IDs[at], int64(s.sizes[at]))
@@ -92,14 +98,50 @@ func (s searcher) find(r FileRequest) []uint {
 	return s.found
 }
 
+// childEntries remembers which entries of a search index a child sees. One letter finds most files, and asking the
+// child's tree for each of them is slow.
+type childEntries struct {
+	user          int32
+	tree          weak.Pointer[FolderTree]
+	checked, seen bitset.BitSet // seen is valid only for checked entries
+}
+
+// dropHiddenMatches removes the files that the child does not see from s.matches.
+func (s searcher) dropHiddenMatches() {
+	c := &s.lastChild
+	if old := c.tree.Value(); old == nil || c.user != s.user {
+		c.checked.ClearAll()
+	} else if old != s.child {
+		for f := range s.child.ChangedFiles(old) {
+			if at, known := s.entry(f.ID); known {
+				c.checked.Clear(at)
+			}
+		}
+	}
+	c.user, c.tree = s.user, weak.Make(s.child)
+	for at := range s.matches.Difference(&c.checked).EachSet() {
+		c.checked.Set(at)
+		c.seen.SetTo(at, s.child.HasFile(s.IDs[at]))
+	}
+	s.matches.InPlaceIntersection(&c.seen)
+}
+
 func (r *FileRequest) accepts(id int32, size int64) bool {
 	return size >= r.MinSize && (r.MaxSize == nil || size <= *r.MaxSize) && r.IDs.matches(id)
 }
 
 // foldersNamed returns the folders that the user sees and whose own names have a search word, or nil if there is none.
+// For a child it may add hidden folders without subfolders. Checking them is slow, and find drops their files anyway.
 func (s searcher) foldersNamed(word string, forgiving bool) (named folderSet) {
+	var checked folderSet             // nil = all
+	if s.child != nil && !s.isNewer { // in a newer index, a file that the child sees may be in a hidden folder
+		checked = s.folders.setOf(nil)
+		for _, parent := range s.folders.parents {
+			checked[parent] = 1
+		}
+	}
 	for _, at := range s.folders.find(word, forgiving) {
-		if !s.shared.has(at) || s.child != nil && s.child.Folder(s.folders.ids[at]) == nil {
+		if !s.shared.has(at) || s.child != nil && checked.has(at) && s.child.Folder(s.folders.ids[at]) == nil {
 			continue
 		}
 		if named == nil {
