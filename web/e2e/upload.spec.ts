@@ -15,7 +15,6 @@ import {
   rail,
   row,
   test,
-  tile,
   titles,
 } from './app'
 import { check } from './axe'
@@ -132,7 +131,8 @@ test('W8, drop a folder: its files and folders arrive; a second drop sends only 
   await expect(panel(page)).toContainText('2 of 4 files uploaded')
   await card(page.getByRole('main'), 'Holidays').click()
   await expect(titles(page)).toHaveText(['Día 1', 'Plan', 'Tickets'])
-  await expect(tile(page, 'Plan')).toContainText('13 bytes')
+  await command(page, card(page, 'Plan'), 'Details')
+  await expect(page.getByRole('dialog')).toContainText('13 bytes')
 
   media.write('Holidays/Plan.txt', 'Sw')
   await node.owner.open(page, '/library')
