@@ -61,7 +61,7 @@ func TestBlockedChatDelaysNoOtherChat(t *testing.T) {
 			block(nil)
 			time.Sleep(10 * time.Minute)
 			h.waitIdle()
-			if texts := h.telegram.texts(ann); len(texts) != 2 || !strings.Contains(texts[0], "Hello") || !strings.Contains(texts[1], "/newfolder") {
+			if texts := h.telegram.texts(ann); len(texts) != 2 || !strings.Contains(texts[0], "Hello") || !strings.Contains(texts[1], "/myfiles") {
 				t.Errorf("Ann got the answers %q after the wait, want both in order", texts)
 			}
 		})
