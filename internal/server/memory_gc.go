@@ -13,8 +13,8 @@ import (
 const (
 	// If more than minGarbage bytes of memory are in use, Go collects garbage only after the
 	// program has allocated at least about minGarbage further bytes. Collections should not be more
-	// frequent, because each one takes some milliseconds, even with a small heap. On one core, all clients wait for it.
-	minGarbage = 32 << 20
+	// frequent, because each one takes CPU time, even with a small heap.
+	minGarbage = 16 << 20
 	// minGCPercent is the lowest value of GOGC that a node uses: how much a large heap may grow
 	// before Go collects garbage, in percent of the memory in use. With Go's default of 100 %, a
 	// full memory cache whose chunks are replaced could take twice the memory of its chunks. Chunks
