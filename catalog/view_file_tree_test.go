@@ -29,7 +29,7 @@ func TestFileTrees(t *testing.T) {
 }
 
 // testTreesFollowChanges changes a library at random. For its owner, a member and their children, the answers from the trees
-// must be those of the database, and those of trees that are read anew.
+// must be those of the database, and those of trees that are read again.
 func testTreesFollowChanges(t *testing.T, tc *testCatalog, seed uint64) {
 	ctx, random := t.Context(), rand.New(rand.NewPCG(seed, 1))
 	n := &childLibrary{testCatalog: tc, t: t, files: map[string]teleplay.File{}, texts: map[int32]string{}, fake: &lookuptest.Fake{}}

@@ -160,7 +160,7 @@ func (n *searchIndex) appendIDs(ids []int32, entries []uint) []int32 {
 	return ids
 }
 
-// searchAllParts calls f for each owner of whom the user sees something.
+// searchAllParts calls f for each owner whose files the user may see.
 func (t *Tx) searchAllParts(v *View, f func(searcher)) error {
 	for _, p := range v.AllParts() {
 		if err := t.withSearcher(v, p, f); err != nil {

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// library is what a database has.
+// library stands in for the database.
 type library struct {
 	rows     map[int32]Row
 	files    map[int32]File
