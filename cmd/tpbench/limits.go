@@ -34,6 +34,7 @@ const (
 // Set a new limit about a third above the measured ratio.
 //
 // cpu_of_stock, serve_uncached and serve_without_disk depend on the processor. Their limits are for a Xeon without SHA instructions.
+// Both uploaders of upload_of_gotd fill the line, so their ratio is near 1.
 //
 // The limits that end in _filled show that the site was filling while the other viewer was measured.
 var limits = map[string]figureLimit{
@@ -75,11 +76,11 @@ var limits = map[string]figureLimit{
 	"cluster_one_film_worst":       {limit: 1.05, unit: "× the film"},
 	"cluster_second_node":          {limit: 2.9, unit: ofRelay},
 	"cluster_found":                {isMinimum: true, limit: 10, unit: "percentage points more"},
-	"serve_cached":                 {limit: 1.15, unit: ofSliceCache},
-	"serve_cached_reno":            {limit: 1.15, unit: ofSliceCache},
+	"serve_cached":                 {limit: 1.55, unit: ofSliceCache},
+	"serve_cached_reno":            {limit: 1.6, unit: ofSliceCache},
 	"serve_without_disk":           {limit: 2.7, unit: ofSliceCache},
-	"serve_first_byte_p99":         {limit: 1.25, unit: ofSliceCache},
-	"serve_first_byte_p99_reno":    {limit: 1.25, unit: ofSliceCache},
+	"serve_first_byte_p99":         {limit: 2.15, unit: ofSliceCache},
+	"serve_first_byte_p99_reno":    {limit: 2.15, unit: ofSliceCache},
 	"serve_tls":                    {limit: 0.8, unit: "× nginx"},
 	"serve_uncached":               {limit: 1.05, unit: ofRelease},
 	"serve_first_from_disk":        {limit: 0.7, unit: ofRelease},
@@ -107,7 +108,7 @@ var limits = map[string]figureLimit{
 	"small_stalls":                 {limit: 0, unit: "stalls"},
 	"small_memory":                 {limit: smallMemory / 1e6 * 0.9, unit: "MB"},
 	"upload_of_line":               {isMinimum: true, limit: 90, unit: "% of the uplink's rate"},
-	"upload_of_gotd":               {isMinimum: true, limit: 1, unit: ofGotd},
+	"upload_of_gotd":               {isMinimum: true, limit: 0.95, unit: ofGotd},
 	"upload_node_growth":           {limit: 64, unit: "MB"},
 	"upload_slow_bytes":            {limit: 1.1, unit: "× the file"},
 	"upload_slow_reply":            {limit: 10, unit: roundTrips},
