@@ -13,6 +13,8 @@ type Facts struct {
 	Start     float64 `json:"start,omitempty"`    // the file's own clock at film time 0, in seconds
 	Bitrate   int64   `json:"bitrate,omitempty"`  // the average of the whole file, in bits a second; 0 = unknown
 	Indexed   bool    `json:"indexed,omitempty"`  // whether Keyframes finds the keyframes
+	// Streams is the number of all tracks as ffprobe counts them: also data, covers and attached fonts. It is 0 in Outdated facts.
+	Streams int `json:"streams,omitempty"`
 
 	// The number of a track is its index in its list, and equals n in ffmpeg's 0:V:n, 0:a:n and 0:s:n.
 	Video     []Track `json:"video,omitempty"` // without cover art
@@ -23,6 +25,11 @@ type Facts struct {
 
 	// Tags are the names and values that ffprobe has found in a file without a picture. They are not cleaned.
 	Tags map[string]string `json:"-"`
+}
+
+// Outdated reports whether an earlier release has read the facts. Their tracks then lack Position and the fields after it.
+func (f Facts) Outdated() bool {
+	return f.Streams == 0 && len(f.Video)+len(f.Audio)+len(f.Subtitles) > 0
 }
 
 // Track is the picture, a sound or a subtitle track of a film. What is unknown is zero.
@@ -58,6 +65,20 @@ type Track struct {
 	PixelAspect float64 `json:"pixel_aspect,omitempty"` // the width of a shown pixel divided by its height; 1 = square
 	Interlaced  bool    `json:"interlaced,omitempty"`
 	HDR         string  `json:"hdr,omitempty"` // HDR10, HLG or DolbyVision
+
+	Position int    `json:"position,omitempty"` // among the Streams of its file, from 0: ffprobe's index
+	Tag      string `json:"tag,omitempty"`      // the container's four letters for the picture's codec, such as hvc1 or hev1
+	// Profile is ffprobe's name, such as "Constrained Baseline", "High", "Main 10", "Profile 0", "LC", "HE-AAC" or "HE-AACv2".
+	Profile string `json:"profile,omitempty"`
+	// Level is ffprobe's number. Level 4.1 is 41 in H.264, 123 in HEVC and 9 in AV1, whose lowest level is 0.
+	Level      int   `json:"level,omitempty"`
+	RefFrames  int   `json:"ref_frames,omitempty"`  // how many pictures a decoder of H.264 must keep
+	Bitrate    int64 `json:"bitrate,omitempty"`     // the average, in bits a second, if the file states it
+	SampleBits int   `json:"sample_bits,omitempty"` // of lossless sound
+	// DolbyProfile is the profile of Dolby Vision, such as 5, 7 or 8; 0 = it has none. DolbyBase says what other
+	// players show: 0 = wrong colours, 1 and 6 = HDR10, 2 = no HDR, 4 = HLG.
+	DolbyProfile int `json:"dolby_profile,omitempty"`
+	DolbyBase    int `json:"dolby_base,omitempty"`
 }
 
 // The values of Track.HDR. Dolby Vision that other players show as HDR10, HLG or without HDR counts as that.
