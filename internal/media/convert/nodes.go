@@ -113,7 +113,7 @@ func (s *Service) Converters(site string) (c playback.Converters) {
 		if n.Draining {
 			continue
 		}
-		c.Sound = true
+		c.Sound, c.MP3 = true, s.o.Start != nil && s.o.Abilities().MP3
 		if n.Picture { // this node gets the pictures while it has room
 			c.Picture, c.ToneMap, c.MaxHeight = true, n.ToneMap, maxHeight(n.Speed)
 			break

@@ -14,6 +14,7 @@ type Abilities struct {
 	Device  string  `json:"device,omitempty"` // the graphics card of h264_vaapi
 	ToneMap bool    `json:"tone_map"`         // ffmpeg has the filters in ToneMapFilter
 	Speed   float64 `json:"speed"`            // seconds of 1080p at 25 frames a second that it encodes in a second, by the trial; 0 = not measured yet
+	MP3     bool    `json:"-"`                // ffmpeg has libmp3lame
 	// CardProblem says why the machine's graphics card has failed the trial; "" = it has none, or Encoder uses one.
 	CardProblem string `json:"-"`
 }

@@ -74,15 +74,21 @@ func (f *Film) delaysInit() bool {
 	return f.hasSound() && (f.version.Sound == playback.Copy || f.version.Sound == playback.Dolby)
 }
 
+// isExperimental reports whether ffmpeg must be allowed experimental features. It needs them in MP4 for the box of
+// Dolby Vision and for MP3 below 16 kHz, and its older versions also for FLAC and Opus.
+func (f *Film) isExperimental() bool {
+	return f.copiesPicture() && f.facts.Video[0].HDR == facts.DolbyVision ||
+		f.hasSound() && !f.convertsSound() && slices.Contains([]string{"flac", "opus", "mp3"}, f.facts.Audio[f.version.Audio].Codec)
+}
+
 func (f *Film) outputArgs() []string {
 	flags := "frag_keyframe+empty_moov+default_base_moof+frag_discont+skip_trailer"
 	if f.delaysInit() {
 		flags += "+delay_moov"
 	}
 	strict := "normal"
-	if f.copiesPicture() && f.facts.Video[0].HDR == facts.DolbyVision ||
-		f.hasSound() && !f.convertsSound() && slices.Contains([]string{"flac", "opus", "mp3"}, f.facts.Audio[f.version.Audio].Codec) {
-		strict = "experimental" // ffmpeg writes MP3 below 16 kHz into MP4 only then, and its older versions the others
+	if f.isExperimental() {
+		strict = "experimental"
 	}
 	return strings.Fields(fmt.Sprintf("-map_metadata -1 -map_chapters -1 -avoid_negative_ts disabled -output_ts_offset %v -video_track_timescale 90000 "+
 		"-use_editlist 0 -fflags +bitexact -strict %s -movflags %s -f mp4 pipe:1", timeOffset, strict, flags))

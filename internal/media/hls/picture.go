@@ -87,16 +87,24 @@ func (p picture) firstFrame(fragment int) int {
 	return fragment*p.framesPerFragment() - p.leadFrames(fragment)
 }
 
+// copiedTag returns the tag that a copied picture has in MP4. Apple's players refuse hev1 and dvhe.
+func copiedTag(t facts.Track) string {
+	switch {
+	case t.Codec == "hevc" && t.HDR == facts.DolbyVision:
+		return "dvh1"
+	case t.Codec == "hevc":
+		return "hvc1"
+	}
+	return cmp.Or(t.Tag, map[string]string{"h264": "avc1", "av1": "av01", "vp9": "vp09"}[t.Codec])
+}
+
 // pictureArgs returns the arguments that copy or convert the picture.
 func (f *Film) pictureArgs(a attempt) (before, after []string) {
 	t := f.facts.Video[0]
 	if f.copiesPicture() {
 		after = []string{"-map", "0:V:0", "-c:v", "copy"}
-		switch {
-		case t.Codec == "hevc" && t.HDR == facts.DolbyVision:
-			after = append(after, "-tag:v", "dvh1")
-		case t.Codec == "hevc": // Safari refuses hev1
-			after = append(after, "-tag:v", "hvc1")
+		if t.Codec == "hevc" {
+			after = append(after, "-tag:v", copiedTag(t))
 		}
 		return nil, after
 	}

@@ -5,22 +5,35 @@ import (
 	"math"
 	"strings"
 
+	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/playback"
 )
 
-const sampleRate = 48000
+const (
+	sampleRate = 48000
+	// StereoBitrate is that of converted sound with two channels, in bits a second.
+	StereoBitrate = 160_000
+	dolbyBitrate  = 640_000
+)
 
 // soundFormat describes a converted sound.
 type soundFormat struct {
 	layout  string // browsers refuse AAC in the layout 5.1(side)
 	frame   int    // samples
 	encoder string
+	track   facts.Track
 }
 
 var soundFormats = map[playback.Sound]soundFormat{
-	playback.Stereo:   {"stereo", 1024, "-c:a aac -aac_coder fast -b:a 160k"},
-	playback.Surround: {"5.1", 1024, "-c:a aac -aac_coder fast -b:a 384k"},
-	playback.Dolby:    {"5.1(side)", 1536, "-c:a ac3 -b:a 640k"},
+	playback.Stereo:   {"stereo", 1024, "aac -aac_coder fast", facts.Track{Codec: "aac", Profile: "LC", Channels: 2, Bitrate: StereoBitrate}},
+	playback.Surround: {"5.1", 1024, "aac -aac_coder fast", facts.Track{Codec: "aac", Profile: "LC", Channels: 6, Bitrate: 384_000}},
+	playback.Dolby:    {"5.1(side)", 1536, "ac3", facts.Track{Codec: "ac3", Channels: 6, Bitrate: dolbyBitrate}},
+	// With the reservoir, a frame would need bytes of earlier frames, which another run may have made.
+	playback.MP3: {"stereo", 1152, "libmp3lame -reservoir 0", facts.Track{Codec: "mp3", Channels: 2, Bitrate: StereoBitrate}},
+}
+
+func (s soundFormat) args() []string {
+	return strings.Fields(fmt.Sprintf("-c:a %s -b:a %dk", s.encoder, s.track.Bitrate/1000))
 }
 
 func (f *Film) hasSound() bool      { return f.version.Audio != playback.None }
@@ -57,7 +70,7 @@ func (f *Film) soundArgs(a attempt) []string {
 		// If the picture has ended, ffmpeg writes nothing until the silence ends.
 		end := min(f.Start(f.end(a)+1)+longestSilence, f.duration)
 		source := fmt.Sprintf("anullsrc=r=%d:cl=%s,asetpts=N+%d,atrim=end=%.6f[sound]", sampleRate, format.layout, first, end)
-		return append([]string{"-filter_complex", source, "-map", "[sound]"}, strings.Fields(format.encoder)...)
+		return append([]string{"-filter_complex", source, "-map", "[sound]"}, format.args()...)
 	}
 	// The second aresample fills gaps and drops overlaps above 40 ms; times on a DVD can be wrong by a frame of 32 ms.
 	// It has the final rate, because first_pts counts samples of its input.
@@ -72,5 +85,5 @@ func (f *Film) soundArgs(a attempt) []string {
 	} else if a.padEnd {
 		filters += fmt.Sprintf(",apad=pad_dur=%v,atrim=end=%.6f", longestPadding, f.duration)
 	}
-	return append([]string{"-map", track, "-af", filters}, strings.Fields(format.encoder)...)
+	return append([]string{"-map", track, "-af", filters}, format.args()...)
 }

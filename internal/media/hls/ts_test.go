@@ -58,6 +58,7 @@ func TestFragmentsAsMPEGTS(t *testing.T) {
 		"AAC with its own layout":    {h264 + side + aac, "copy-copy0", false},
 		"MP3":                        {h264 + "-ar 44100 -c:a libmp3lame -compression_level 9", "copy-copy0", false},
 		"converted picture and AC-3": {"-c:v mpeg4 -g 20 -c:a ac3", "360-dolby0", false},
+		"converted MP3":              {h264 + "-c:a ac3", "copy-lame0", false},
 		"no sound":                   {h264 + "-an", "copy", false},
 		"delimiters in the film":     {h264 + "-x264-params aud=1:repeat-headers=1 -ar 44100 " + aac, "copy-copy0", true},
 		"MP3 of a low rate":          {h264 + "-ar 22050 -c:a libmp3lame", "copy-copy0", true},

@@ -5,6 +5,7 @@ type Converters struct {
 	Sound   bool // a node has ffmpeg, so it can change the container and convert the sound
 	Picture bool // a node can encode H.264
 	ToneMap bool // a node that encodes can also map HDR to ordinary colours
+	MP3     bool // this node can encode MP3; other nodes do not announce that
 	// MaxHeight is the largest picture that a node encodes faster than it plays; 0 = 1080.
 	MaxHeight int
 }

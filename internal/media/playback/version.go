@@ -22,9 +22,10 @@ const (
 	Stereo                // AAC with two channels
 	Surround              // AAC 5.1
 	Dolby                 // AC-3 5.1, for devices that pass it on to an amplifier
+	MP3                   // two channels, for devices that list no AAC; it needs Converters.MP3
 )
 
-var soundNames = []string{Copy: "copy", Stereo: "stereo", Surround: "surround", Dolby: "dolby"}
+var soundNames = []string{Copy: "copy", Stereo: "stereo", Surround: "surround", Dolby: "dolby", MP3: "lame"}
 
 // Version says what a converter makes of a film. Versions of a file that differ at most in TS share one job.
 type Version struct {
@@ -90,7 +91,7 @@ func (v Version) String() string {
 const trackPattern = `(\d{1,2})(?:of(\d{1,10}))?`
 
 var (
-	versionPattern = regexp.MustCompile(`^(copy|\d{3,4})(?:-(copy|stereo|surround|dolby)` + trackPattern + `)?(?:-burn` + trackPattern + `)?(-ts)?$`)
+	versionPattern = regexp.MustCompile(`^(copy|\d{3,4})(?:-(copy|stereo|surround|dolby|lame)` + trackPattern + `)?(?:-burn` + trackPattern + `)?(-ts)?$`)
 	errNoVersion   = teleplay.Fail(teleplay.ErrNotFound, "not_found", "This is no version of a film. Take the version from the playback plan.")
 )
 
