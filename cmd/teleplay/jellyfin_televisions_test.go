@@ -262,7 +262,7 @@ func testRoku(f *fixture) {
 
 	source, session = open(episodes[1], false, "S1E2", "S2E1")
 	a.wantTracks(source, tracksExternal)
-	a.wantCodecs(a.playConverted(source.TranscodingURL), "mpegts h264 aac")
+	a.wantCodecs(a.playConverted(source.TranscodingURL), "mpegts h264 mp3")
 	for track, text := range map[int]string{0: "Beside the film", 3: "Inside the film"} {
 		path, _, _ := strings.Cut(source.MediaStreams[track].DeliveryURL, ".vtt") // the app cuts off the query
 		a.wantSubtitles(path+".vtt", "WEBVTT", text)

@@ -137,4 +137,12 @@ type mediaStream struct {
 	ChannelLayout                   string  `json:",omitempty"`
 	DeliveryMethod, Path            string  `json:",omitempty"`
 	DeliveryURL                     string  `json:"DeliveryUrl,omitempty"`
+
+	Profile, CodecTag          string  `json:",omitempty"`
+	BitRate                    int32   `json:",omitempty"`
+	Level, RefFrames, Rotation int     `json:",omitempty"`
+	ReferenceFrameRate         float64 `json:",omitempty"`
+	IsAnamorphic               bool    `json:",omitempty"`
+	DvProfile                  int     `json:",omitempty"`
+	DvBlSignalCompatibilityID  int     `json:"DvBlSignalCompatibilityId,omitempty"`
 }

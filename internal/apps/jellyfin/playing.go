@@ -3,15 +3,13 @@ package jellyfin
 import (
 	"cmp"
 	"context"
-	"fmt"
-	"net/url"
+	"math"
 	"slices"
-	"strconv"
+	"strings"
 
 	"github.com/teleplay/teleplay"
-	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/apps/jellyfin/device"
 	"github.com/teleplay/teleplay/internal/library"
-	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/playback"
 	"github.com/teleplay/teleplay/node/api"
 )
@@ -19,7 +17,7 @@ import (
 // playbackInfo tells an app how to play each version of an item, or the one that it names. It lets the device fetch
 // these files without its token.
 func playbackInfo(ctx context.Context, q *request) (any, error) {
-	device, err := parseProfile(q.text("deviceprofile"))
+	profile, err := device.Parse(q.text("deviceprofile"))
 	if err != nil {
 		return nil, err
 	}
@@ -32,7 +30,7 @@ func playbackInfo(ctx context.Context, q *request) (any, error) {
 	if err != nil || len(files) == 0 {
 		return nil, cmp.Or(err, teleplay.ErrNotFound)
 	}
-	p := player{q, device, randomID()}
+	p := player{q, profile, randomID()}
 	var sources []mediaSource
 	for i, id := range files {
 		if s, err := p.plan(ctx, id, i == 0); err == nil {
@@ -47,7 +45,7 @@ func playbackInfo(ctx context.Context, q *request) (any, error) {
 // player is a device that is about to play an item.
 type player struct {
 	q       *request
-	device  *deviceProfile
+	device  *device.Profile
 	session string // names the player for the converter
 }
 
@@ -63,111 +61,116 @@ func (p player) plan(ctx context.Context, id int32, first bool) (mediaSource, er
 		stored, _, err := q.reader.storedSource(ctx, f)
 		return stored, err
 	}
-	f, err := q.Library().FileToSend(ctx, q.Viewer, id)
+	c, err := p.decide(ctx, id, first)
 	if err != nil {
 		return mediaSource{}, err
 	}
+	out := c.describe(p.device, c.Version)
+	if strings.Contains(strings.ToLower(authorizationOf(q.Call).client), "swiftfin") {
+		c.adaptToSwiftfin(out.MediaStreams, c.Version == nil)
+	}
+	if c.wish.Audio != playback.None {
+		audio, _ := c.indexes()
+		out.chooseAudio(audio[c.wish.Audio])
+	}
+	out.DefaultSubtitleStreamIndex = &c.subtitles
+	if c.Version != nil {
+		err = p.setAddress(&out, c, first)
+	}
+	return out, err
+}
+
+// course says which tracks of a source a device gets, and in which way.
+type course struct {
+	source
+	device.Decision
+	wish      playback.Wish
+	subtitles int // the index of their stream; -1 = none
+}
+
+// decide returns the course for a file. With first, the request's tracks and start are for this file.
+func (p player) decide(ctx context.Context, id int32, first bool) (c course, err error) {
+	q := p.q
+	f, err := q.Library().FileToSend(ctx, q.Viewer, id)
+	if err != nil {
+		return c, err
+	}
+	outdated := first && q.Library().StoredFacts(ctx, q.Viewer, f).Outdated() // the plan completes them
 	if first {
 		position := new(q.seconds("starttimeticks"))
 		q.Library().HeadStart(f, position)
 		q.Library().Prepare(f, position)
 	}
-	// A first plan for any client gives the tracks, because the client's words depend on them.
+	// A plan for any client gives the tracks, and those that the viewer prefers.
 	planned := library.Playback{Wish: playback.Wish{Audio: playback.None, Subtitle: playback.None}}
 	if f.Kind == teleplay.Video {
 		choice := library.Choice{Audio: library.Preferred, Subtitle: library.Preferred}
 		if planned, err = q.Library().Plan(ctx, q.Viewer, id, playback.Client{"hls"}, choice, q.Converters()); err != nil {
-			return mediaSource{}, err
+			return c, err
 		}
 	}
-	s, err := q.reader.source(ctx, f, planned.Facts)
-	if err != nil {
-		return mediaSource{}, err
+	if c.source, err = q.reader.source(ctx, f, planned.Facts); err != nil {
+		return c, err
 	}
-	wish, subtitles := p.choose(s, planned, first)
-	version := p.version(s.facts, wish)
-	out := s.describe(p.device, version == nil)
-	if wish.Audio != playback.None {
-		if version == nil && s.facts.Audio[wish.Audio].File != 0 { // the app has refused converting
-			wish.Audio = 0
-		}
-		audio, _ := s.indexes()
-		out.chooseAudio(audio[wish.Audio])
+	c.wish, c.subtitles = planned.Wish, slices.IndexFunc(c.beside, func(file library.Subtitle) bool { return file.ID == planned.SubtitleFile })
+	if first {
+		c.chooseNamedTracks(q.parameters, outdated)
 	}
-	out.DefaultSubtitleStreamIndex = &subtitles
-	if version == nil {
-		return out, nil
+	if c.wish.Subtitle != playback.None {
+		_, indexes := c.indexes()
+		c.subtitles = indexes[c.wish.Subtitle]
 	}
-	ticket, _, err := q.Access().NewTicket(q.Viewer, f, access.PlayingTime(f))
-	query := url.Values{"ticket": {ticket}, "viewer": {p.session}, "PlaySessionId": {p.session}} // Samsung's app reads the last one from this URL
-	if start := q.seconds("starttimeticks"); first && start > 0 && start < s.facts.Duration {
-		query.Set("start", strconv.FormatFloat(start, 'f', 3, 64))
+	c.Decision = p.device.Decide(p.deviceRequest(c))
+	if c.PlaysFirstSound() {
+		c.wish.Audio = 0
 	}
-	out.TranscodingURL, out.TranscodingSubProtocol = fmt.Sprintf("/Converted/%d/%s/index.m3u8?%s", f.ID, version, query.Encode()), "hls"
-	out.TranscodingContainer = "mp4"
-	if version.TS {
-		out.TranscodingContainer = "ts"
-	}
-	return out, err
+	return c, nil
 }
 
-// choose returns the tracks that the request names, or else those that the viewer prefers, and the index of the
-// stream with the subtitles; -1 = none.
-func (p player) choose(s source, preferred library.Playback, named bool) (w playback.Wish, subtitles int) {
-	w, subtitles = preferred.Wish, slices.IndexFunc(s.beside, func(file library.Subtitle) bool { return file.ID == preferred.SubtitleFile })
-	ofAudio, ofSubtitles := s.indexes()
-	if w.Subtitle != playback.None {
-		subtitles = ofSubtitles[w.Subtitle]
+// chooseNamedTracks takes the tracks that a request names, if the source has them. outdated is that of source.find.
+func (c *course) chooseNamedTracks(q *parameters, outdated bool) {
+	if n := c.find(audioKind, q.number("audiostreamindex", -1), outdated); n != playback.None {
+		c.wish.Audio = n
 	}
-	if !named {
-		return w, subtitles
+	index := q.number("subtitlestreamindex", math.MaxInt32)
+	if index < int64(len(c.beside)) {
+		c.wish.Subtitle, c.subtitles = playback.None, int(max(index, -1))
+	} else if n := c.find(subtitleKind, index, outdated); n != playback.None {
+		c.wish.Subtitle = n
 	}
-	if n := slices.Index(ofAudio, int(p.q.number("audiostreamindex", -1))); n >= 0 {
-		w.Audio = n
-	}
-	switch index := p.q.number("subtitlestreamindex", int64(subtitles)); {
-	case index < int64(len(s.beside)):
-		w.Subtitle, subtitles = playback.None, int(max(index, -1))
-	case slices.Contains(ofSubtitles, int(index)):
-		w.Subtitle, subtitles = slices.Index(ofSubtitles, int(index)), int(index)
-	}
-	return w, subtitles
 }
 
-// version returns what the planner converts a film to; nil = the device plays the file itself.
-func (p player) version(f facts.Facts, w playback.Wish) *playback.Version {
+func (p player) deviceRequest(c course) device.Request {
 	q := p.q
-	shown, _ := playback.WithoutCovers(f)
-	if len(shown.Video) == 0 || !q.flag("enabletranscoding", true) {
-		return nil
+	r := device.Request{
+		Film: c.facts, Audio: c.wish.Audio, Burn: playback.None,
+		MaxBitrate:  q.number("maxstreamingbitrate", int64(p.device.MaxStreamingBitrate.Number())),
+		MaxChannels: q.count("maxaudiochannels", 0),
+		NoDirect:    !q.flag("enabledirectplay", true),
+		NoSoundCopy: !q.flag("allowaudiostreamcopy", true),
 	}
-	var audio facts.Track
-	if w.Audio != playback.None {
-		audio = f.Audio[w.Audio]
+	r.NoPictureCopy = !q.flag("allowvideostreamcopy", true) || r.NoDirect && !q.flag("enabledirectstream", true)
+	if q.flag("enabletranscoding", true) {
+		r.Converters = q.Converters()
 	}
-	client := p.device.client(f.Container, shown.Video[0], audio)
-	// Apps turn these off one after the other when a film fails.
-	if !q.flag("enabledirectplay", true) {
-		client = append(client, "no-direct")
+	notDirect, burn := c.subtitleNeeds(c.subtitles, p.device)
+	r.SubtitlesNeedVersion = notDirect
+	if burn {
+		r.Burn = c.wish.Subtitle
 	}
-	if !q.flag("allowvideostreamcopy", true) || !q.flag("enabledirectplay", true) && !q.flag("enabledirectstream", true) {
-		client = slices.DeleteFunc(client, func(word string) bool { return word == "hls-"+shown.Video[0].Codec })
-	}
-	if limit := q.number("maxstreamingbitrate", int64(p.device.MaxStreamingBitrate.number())); limit > 0 && limit < f.Bitrate {
-		w.Quality = qualityWithin(limit)
-	}
-	return playback.NewPlan(f, client, w, p.device.limit(q.Converters())).Steps[0].Version
+	return r
 }
 
-// qualityWithin returns the height of the largest quality that needs at most a bitrate, or else of the smallest one.
-func qualityWithin(bitrate int64) (height int) {
-	for _, q := range playback.Qualities {
-		height = q.Height
-		if q.Bitrate <= bitrate {
-			break
+// addressSuffix returns the parameters that apps read from the address of a converted film. Roku splits the reasons at
+// plain commas. Jellyfin's web app tries a failed film again until the address forbids both kinds of copying.
+func (p player) addressSuffix(c course) string {
+	suffix := "&TranscodeReasons=" + strings.Join(c.Reasons, ",")
+	for _, name := range []string{"allowVideoStreamCopy", "allowAudioStreamCopy"} {
+		if !p.q.flag(strings.ToLower(name), true) {
+			suffix += "&" + name + "=false"
 		}
 	}
-	return height
+	return suffix
 }
 
 // sendFile sends a file as it is, whatever format the request names.

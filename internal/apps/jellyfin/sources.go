@@ -3,7 +3,6 @@ package jellyfin
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"math"
 	"path"
 	"slices"
@@ -13,6 +12,7 @@ import (
 	"golang.org/x/text/language"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/apps/jellyfin/device"
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/playback"
@@ -21,9 +21,7 @@ import (
 
 const videoFile = "VideoFile"
 
-// source is a file with its tracks and the subtitle files beside it. Apps number all of them together, and find
-// a track in their player only if the subtitle files come first. The tracks follow in the order that nearly all
-// films have: pictures, sounds, subtitles. Tracks that a node adds from other files come last, because only a plan has them.
+// source is a file with its tracks and the subtitle files beside it.
 type source struct {
 	id     string
 	file   teleplay.File
@@ -39,27 +37,6 @@ func (r reader) source(ctx context.Context, f teleplay.File, known facts.Facts) 
 	return s, err
 }
 
-func (s source) firstAudio() int { return len(s.beside) + len(s.facts.Video) }
-
-// indexes returns the index of the stream of each audio and subtitle track.
-func (s source) indexes() (audio, subtitles []int) {
-	add := func(to *[]int, tracks []facts.Track, external bool) {
-		for range tracksWhere(tracks, external) {
-			*to = append(*to, s.firstAudio()+len(audio)+len(subtitles))
-		}
-	}
-	for _, external := range []bool{false, true} {
-		add(&audio, s.facts.Audio, external)
-		add(&subtitles, s.facts.Subtitles, external)
-	}
-	return audio, subtitles
-}
-
-// tracksWhere returns the tracks in other files, or those in the film.
-func tracksWhere(tracks []facts.Track, external bool) []facts.Track {
-	return slices.DeleteFunc(slices.Clone(tracks), func(t facts.Track) bool { return (t.File != 0) != external })
-}
-
 // storedSource describes a file for an app that plays everything, without reading from Telegram. Roku asks for the
 // default sound of this description, so it must be the one that the viewer prefers.
 func (r reader) storedSource(ctx context.Context, f teleplay.File) (mediaSource, []facts.Chapter, error) {
@@ -68,9 +45,10 @@ func (r reader) storedSource(ctx context.Context, f teleplay.File) (mediaSource,
 	if err == nil && len(s.facts.Audio) > 1 {
 		languages, err = r.library.LanguagesFor(ctx, r.viewer, f)
 	}
-	out := s.describe(nil, true)
+	out := s.describe(nil, nil)
 	if audio, _ := playback.ChooseTracks(s.facts, languages); audio != playback.None {
-		out.chooseAudio(s.firstAudio() + audio)
+		indexes, _ := s.indexes()
+		out.chooseAudio(indexes[audio])
 	}
 	return out, s.facts.Chapters, err
 }
@@ -90,9 +68,9 @@ func (r reader) addSources(ctx context.Context, out *item, versions []teleplay.F
 	return nil
 }
 
-// describe returns the source for a device that plays the file itself, or a converted version.
-func (s source) describe(device *deviceProfile, direct bool) mediaSource {
-	f := s.file
+// describe returns the source for a device that plays a version, or with nil the file itself. A device without a profile plays everything.
+func (s source) describe(p *device.Profile, v *playback.Version) mediaSource {
+	f, direct := s.file, v == nil
 	out := mediaSource{
 		ID: s.id, Name: title.WithoutExtension(f.Name), Path: "/" + f.Name, Protocol: "File", Type: "Default", Container: containerOf(f, s.facts.Container),
 		Size: f.Size, Bitrate: 1, RunTimeTicks: ticks(cmp.Or(s.facts.Duration, f.Duration)), // mpv-shim fails without a bitrate
@@ -110,33 +88,20 @@ func (s source) describe(device *deviceProfile, direct bool) mediaSource {
 	}
 	add := func(stream mediaStream) {
 		stream.Index = len(out.MediaStreams)
-		if stream.DeliveryMethod == deliverExternal {
-			format := device.subtitleFormat()
-			stream.DeliveryURL = fmt.Sprintf("/Videos/%s/%s/Subtitles/%d/0/Stream.%s", s.id, s.id, stream.Index, format)
-			if stream.IsExternal {
-				stream.Codec = codecName(subtitleFormats[format].codec)
-				stream.Path = fmt.Sprintf("/%s.%d.%s", title.WithoutExtension(f.Name), stream.Index, format)
-			}
-		}
 		out.MediaStreams = append(out.MediaStreams, stream)
 	}
-	for _, file := range s.beside {
-		stream := newStream("Subtitle", facts.Track{Language: file.Language, Forced: file.Forced})
-		stream.DisplayTitle, stream.DeliveryMethod = file.Label, deliverExternal
-		stream.IsExternal, stream.IsTextSubtitleStream, stream.SupportsExternalStream = true, true, true
-		add(stream)
-	}
-	for _, t := range s.facts.Video {
-		add(videoStream(t))
-	}
-	for _, external := range []bool{false, true} {
-		for _, t := range tracksWhere(s.facts.Audio, external) {
-			stream := audioStream(t)
-			stream.IsExternal = external
-			add(stream)
-		}
-		for _, t := range tracksWhere(s.facts.Subtitles, external) {
-			add(subtitleStream(t, playback.SubtitleKind(s.facts, t), direct && !external && device.embeds(t.Codec)))
+	for index, at := range s.streams() {
+		switch at.kind {
+		case subtitleFileKind:
+			add(s.subtitleFileStream(at.number, p, v))
+		case videoKind:
+			add(videoStream(device.WithBitrate(s.facts.Video[at.number], s.facts)))
+		case audioKind:
+			add(audioStream(s.facts.Audio[at.number]))
+		case subtitleKind:
+			add(s.subtitleTrackStream(at.number, index, p, v))
+		default:
+			add(dataStream())
 		}
 	}
 	switch { // apps need one stream also if the tracks are unknown
@@ -160,7 +125,8 @@ func (m *mediaSource) chooseAudio(index int) {
 }
 
 func newStream(kind string, t facts.Track, details ...string) mediaStream {
-	out := mediaStream{Type: kind, Codec: codecName(t.Codec), Title: t.Title, IsDefault: t.Default, IsForced: t.Forced}
+	out := mediaStream{Type: kind, Codec: device.Name(t.Codec), Title: t.Title, IsDefault: t.Default, IsForced: t.Forced}
+	out.Profile, out.CodecTag, out.BitRate = t.Profile, t.Tag, int32(min(t.Bitrate, math.MaxInt32))
 	if code := playback.LanguageCode(t.Language); code != "" {
 		base, _ := language.Make(code).Base()
 		out.Language = base.ISO3()
@@ -174,58 +140,31 @@ func videoStream(t facts.Track) mediaStream {
 	out := newStream("Video", t)
 	out.Width, out.Height = t.Width, t.Height
 	out.BitDepth, out.IsInterlaced = t.BitDepth, t.Interlaced
-	out.RealFrameRate, out.AverageFrameRate = t.FrameRate, t.FrameRate
-	out.VideoRange, out.VideoRangeType = "HDR", rangeTypes[t.HDR]
+	out.RealFrameRate, out.AverageFrameRate, out.ReferenceFrameRate = t.FrameRate, t.FrameRate, t.FrameRate
+	out.Level, out.RefFrames = t.Level, t.RefFrames
+	out.IsAnamorphic, out.Rotation = device.IsAnamorphic(t), device.Rotation(t)
+	out.DvProfile, out.DvBlSignalCompatibilityID = t.DolbyProfile, t.DolbyBase
+	out.VideoRange, out.VideoRangeType = "HDR", device.RangeType(t)
 	if t.HDR == "" {
 		out.VideoRange = "SDR"
 	}
 	return out
 }
 
-var rangeTypes = map[string]string{"": "SDR", facts.HDR10: "HDR10", facts.HLG: "HLG", facts.DolbyVision: "DOVI"}
+// dataStream takes the place of a track that apps do not play.
+func dataStream() mediaStream { return mediaStream{Type: "Data", Codec: "bin_data"} }
 
 func audioStream(t facts.Track) mediaStream {
 	layout := map[int]string{1: "mono", 2: "stereo", 6: "5.1", 8: "7.1"}[t.Channels]
 	out := newStream("Audio", t, layout)
 	out.Channels, out.SampleRate, out.ChannelLayout = t.Channels, t.SampleRate, layout
+	out.BitDepth, out.IsExternal = t.SampleBits, t.File != 0
 	return out
 }
-
-// The ways in which subtitles reach a device.
-const deliverExternal, deliverEmbedded, deliverInPicture = "External", "Embed", "Encode"
-
-func subtitleStream(t facts.Track, kind string, embedded bool) mediaStream {
-	out := newStream("Subtitle", t)
-	if t.Forced {
-		out.DisplayTitle += " - Forced"
-	}
-	out.IsTextSubtitleStream, out.SupportsExternalStream = kind == playback.TextSubtitle, kind == playback.TextSubtitle
-	switch {
-	case embedded:
-		out.DeliveryMethod = deliverEmbedded
-	case kind == playback.TextSubtitle:
-		out.DeliveryMethod = deliverExternal
-	case kind == "":
-		out.DeliveryMethod = "Drop"
-	default:
-		out.DeliveryMethod = deliverInPicture
-	}
-	return out
-}
-
-// otherNames has the names that apps use for a container or a codec of package facts, the usual one first.
-var otherNames = map[string]string{
-	"mp4": "mp4 m4v mov", "mkv": "mkv matroska", "webm": "webm mkv", "ts": "ts mpegts m2ts", "ps": "mpg mpeg vob", "asf": "asf wmv", "ogg": "ogg ogv",
-	"hevc": "hevc h265", "mpeg2": "mpeg2video mpeg2", "mpeg1": "mpeg1video mpeg1 mpeg", "dts": "dts dca", "pcm": "pcm_s16le pcm lpcm",
-	"srt": "subrip srt", "ass": "ass ssa", "webvtt": "webvtt vtt", "pgs": "pgssub pgs", "vobsub": "dvdsub vobsub",
-}
-
-func namesOf(word string) []string { return strings.Split(cmp.Or(otherNames[word], word), " ") }
-func codecName(word string) string { return namesOf(word)[0] }
 
 // containerOf returns one word that an app can put into a URL: the known container, or else the extension.
 func containerOf(f teleplay.File, known string) string {
-	word := codecName(cmp.Or(known, strings.ToLower(strings.TrimPrefix(path.Ext(f.Name), "."))))
+	word := device.Name(cmp.Or(known, strings.ToLower(strings.TrimPrefix(path.Ext(f.Name), "."))))
 	if f.Kind == teleplay.Audio && known != "" { // apps know m4a and opus as containers of songs
 		return containerOf(f, "")
 	}

@@ -68,7 +68,7 @@ var allowedImports = map[string][]string{
 	"internal/media/hls":          {"", "internal/media/rawsound", "internal/media/container", "internal/media/facts", "internal/media/ffmpeg", "internal/media/playback"},
 	"internal/ingest":             {"", "internal/ingest/photodate", "internal/ingest/reading", "internal/ingest/words", "internal/media/facts", "internal/media/playback", "internal/ingest/pieces", "internal/media/seekable", "node/media", "thumbnail", "internal/media/length", "internal/media/container"},
 	"internal/keep/inventory":     {"", "atomicfile", "cache"},
-	"internal/apps/jellyfin":      {"", "internal/works/items", "internal/access", "internal/works/details", "internal/media/facts", "internal/library", "internal/media/playback", "internal/works", "node/api", "internal/media/skips", "internal/works/lists"},
+	"internal/apps/jellyfin":      {"", "internal/apps/jellyfin/device", "internal/works/items", "internal/access", "internal/works/details", "internal/media/facts", "internal/library", "internal/media/playback", "internal/works", "node/api", "internal/media/skips", "internal/works/lists"},
 	"internal/keep":               {"", "internal/attach", "atomicfile", "cache", "internal/keep/inventory"},
 	"internal/library":            {"", "internal/works/items", "internal/media/chapters", "internal/media/vobsub", "internal/move", "internal/attach", "internal/access", "internal/apps/paths", "internal/keep/athome", "internal/media/ass", "internal/media/charset", "internal/media/embedded", "internal/media/facts", "internal/keep", "internal/access/limits", "internal/media/playback", "internal/ingest/readback", "internal/ingest/receiver", "internal/media/seekable", "internal/ingest/sources", "node/media", "subtitle", "internal/works", "internal/media/skips", "internal/works/lists", "internal/works/m3u"},
 	"internal/access/limits":      {""},
@@ -99,6 +99,8 @@ var allowedImports = map[string][]string{
 	"internal/works/m3u":          {"internal/media/charset"},
 	"internal/works/title":        {},
 	"internal/works":              {"", "subtitle"},
+
+	"internal/apps/jellyfin/device": {"", "internal/media/facts", "internal/media/hls", "internal/media/playback"},
 
 	// The upload command needs nothing of a node, so that it compiles for Windows.
 	"cmd/teleplay-upload":         {"internal/uploader"},
