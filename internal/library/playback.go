@@ -43,6 +43,13 @@ func (l *Library) Plan(
 	if err != nil {
 		return Playback{}, err
 	}
+	if film.Kind == teleplay.Audio {
+		w := playback.Wish{Audio: playback.None, Subtitle: playback.None}
+		if len(f.Audio) > 0 {
+			w.Audio = 0
+		}
+		return Playback{Plan: playback.SongPlan(f, client, converters), Facts: f, Wish: w}, nil
+	}
 	languages, err := l.LanguagesFor(ctx, v, film)
 	if err != nil {
 		return Playback{}, err

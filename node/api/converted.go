@@ -112,12 +112,13 @@ func (rt convertedRoutes) serveConverted(ctx context.Context, q *request, f tele
 	if version.TS {
 		extension, contentType = ".ts", "video/mp2t"
 	}
-	switch part, _ := q.UserValue("part").(string); {
+	part, _ := q.UserValue("part").(string)
+	switch container, isStream := strings.CutPrefix(part, "stream."); {
 	case part == "index.m3u8":
 		r.Kind, r.Query = convert.Playlist, playlistQuery(q)
 		return rt.sendPlaylist(ctx, q, r)
-	case part == "stream.mp4" && !version.TS:
-		return rt.sendStream(ctx, q, r)
+	case !version.TS && (part == "stream.mp4" || isStream && version.Song.FitsInto(container, false)):
+		return rt.sendStream(ctx, q, r, container)
 	case part == "init.mp4" && !version.TS:
 		r.Kind = convert.Init
 	default:

@@ -10,8 +10,9 @@ import (
 	"github.com/teleplay/teleplay/node/api/internal/httpbody"
 )
 
-// sendStream responds with one fragmented MP4, from the fragment that contains r.Time to the end of the film.
-func (rt convertedRoutes) sendStream(ctx context.Context, q *request, r convert.Request) (err error) {
+// sendStream responds with one fragmented MP4, from the fragment that contains r.Time to the end of the film. A song
+// begins exactly at r.Time, and may have another container.
+func (rt convertedRoutes) sendStream(ctx context.Context, q *request, r convert.Request, container string) (err error) {
 	s := &singleStream{converter: rt.converter}
 	r.Kind = convert.Init
 	if q.queryText("viewer") == "" {
@@ -29,13 +30,17 @@ func (rt convertedRoutes) sendStream(ctx context.Context, q *request, r convert.
 	c := s.conversion
 	s.next = c.request
 	s.next.Kind, s.next.Number, s.next.Output = convert.Fragment, c.Number, c.Output
-	c.setHeaders(q, "video/mp4")
-	q.Response.Header.Set(headerStreamStart, strconv.FormatFloat(c.Start, 'f', 3, 64))
+	body, contentType, start := hls.Stream(s, c.Start), "video/mp4", c.Start
+	if r.Version.IsSong() {
+		body, contentType, start = hls.SongStream(s, r.Version.Song, container, r.Time), hls.SongTypes[container], r.Time
+	}
+	c.setHeaders(q, contentType)
+	q.Response.Header.Set(headerStreamStart, strconv.FormatFloat(start, 'f', 3, 64))
 	q.Response.Header.Set("Accept-Ranges", "none")
 	httpbody.SetEndless(q.RequestCtx, struct {
 		io.Reader
 		io.Closer
-	}{hls.Stream(s, c.Start), s})
+	}{body, s})
 	return nil
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/convert"
+	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/playback"
 )
 
@@ -24,6 +25,7 @@ var errGuestHeight = teleplay.Fail(teleplay.ErrDenied, "forbidden",
 // plan with a link, and for a later start with a form. The zero value plays the file as it is.
 type linkPlayer struct {
 	Converted string // the URL of the converted film; "" = the browser plays the file
+	Song      string // the URL of the converted song, which the browser takes if it cannot play the file
 	Audio     int    // the audio track, if the browser plays the file
 	Problem   string // what is wrong with the film
 	Step      int    // the number of the step in the plan
@@ -38,21 +40,28 @@ type linkPlayer struct {
 func (rt convertedRoutes) planLinkPlayer(ctx context.Context, q *request, page filePage) (linkPlayer, error) {
 	number, minute := q.queryInt("step", 0, 0, 99), q.queryInt("minute", 0, 0, maxFilmTime/60)
 	converters := rt.converter.Converters(q.site())
-	if q.invalid != nil || page.Kind != teleplay.Video || !converters.Sound {
+	if q.invalid != nil || page.Kind != teleplay.Video && page.Kind != teleplay.Audio || !converters.Sound {
 		return linkPlayer{}, q.invalid
-	}
-	ctx, cancel := context.WithTimeout(ctx, linkPlanTimeout)
-	defer cancel()
-	browser := playback.Browser(string(q.UserAgent()))
-	plan, err := q.library().Plan(ctx, q.viewer, page.ID, browser, library.Choice{Audio: library.Preferred, Subtitle: library.Preferred}, converters)
-	if err != nil {
-		return linkPlayer{}, nil // the guest can still try the file, or download it
 	}
 	link := func(path string, query url.Values) string {
 		if page.Proof != "" {
 			query.Set("ticket", page.Proof)
 		}
 		return path + "?" + query.Encode()
+	}
+	browser := playback.Browser(string(q.UserAgent()))
+	if page.Kind == teleplay.Audio {
+		part := "/stream.mp4"
+		if slices.Contains(browser, "hls") {
+			part = "/index.m3u8"
+		}
+		return linkPlayer{Song: link(page.URL+"/converted/"+playback.CommonSong(facts.Track{}).String()+part, url.Values{})}, nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, linkPlanTimeout)
+	defer cancel()
+	plan, err := q.library().Plan(ctx, q.viewer, page.ID, browser, library.Choice{Audio: library.Preferred, Subtitle: library.Preferred}, converters)
+	if err != nil {
+		return linkPlayer{}, nil // the guest can still try the file, or download it
 	}
 	last := len(plan.Steps) - 2 // the page always offers an external player
 	p := linkPlayer{Audio: max(plan.Wish.Audio, 0), Step: min(number, last)}

@@ -31,7 +31,7 @@ var (
 	errNoReader = reworded(ErrNoConverter,
 		"The nodes that could convert this file have an earlier version of TelePlay, which cannot read it. Upgrade them.")
 	errOlderNode = reworded(ErrNoConverter,
-		"The nodes that convert films have an older version of TelePlay, which lacks MPEG-TS or tracks in separate files. Update them.")
+		"The nodes that convert films have an older version of TelePlay, which lacks songs, MPEG-TS or tracks in separate files. Update them.")
 	errPersonBusy = reworded(ErrBusy,
 		"You are playing as many converted films as one person may. Stop one of them.")
 	errGuestsBusy = reworded(ErrBusy,

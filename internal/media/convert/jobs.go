@@ -66,7 +66,9 @@ func fromJob(ctx context.Context, s *source, r Request) (_ Response, err error) 
 		return Response{}, errLongQuery
 	}
 	response, err := all.serve(ctx, &waiter{source: s, fragment: n}, f, output)
-	if HasCode(err, ErrBusy) && r.Kind != Fragment && all.waitForOwnRun(ctx, r.person()) {
+	if err == errSongsBusy {
+		response, err = all.serveSong(ctx, s, n, f, output)
+	} else if HasCode(err, ErrBusy) && r.Kind != Fragment && all.waitForOwnRun(ctx, r.person()) {
 		response, err = all.serve(ctx, &waiter{source: s, fragment: n}, f, output)
 	}
 	if err == nil && r.Kind == Playlist {

@@ -6,7 +6,8 @@ import (
 	"time"
 )
 
-// These limits count the runs on one node. Options.Pictures limits those that convert a picture.
+// These limits count the runs on one node. Options.Pictures limits those that convert a picture. Songs have as many
+// places as copied pictures, and take none from films.
 const (
 	maxCopies    = 12 // runs that copy the picture; each needs a few percent of a core
 	maxPerPerson = 4
@@ -51,6 +52,7 @@ func (all *jobs) makeRoom(v *viewer) error {
 	if v.job.convertsPicture() {
 		places = all.pictures()
 	}
+	song := v.job.key.version.IsSong()
 	alike := func(r *run) bool { return r.job.convertsPicture() == v.job.convertsPicture() }
 	own := func(r *run) bool { return r.onlyFor(func(other *viewer) bool { return other.person == v.person }) }
 	ofGuests := func(r *run) bool { return alike(r) && r.onlyFor(func(other *viewer) bool { return other.guest }) }
@@ -64,7 +66,7 @@ func (all *jobs) makeRoom(v *viewer) error {
 		limits = []limit{{maxPerGuests, own, errGuestsBusy}, {(places + 1) / 2, ofGuests, errGuestsBusy}}
 	}
 	for _, l := range append(limits, limit{places, alike, ErrBusy}) {
-		runs := slices.DeleteFunc(all.runs(), func(r *run) bool { return !l.counts(r) })
+		runs := slices.DeleteFunc(all.runs(), func(r *run) bool { return r.job.key.version.IsSong() != song || !l.counts(r) })
 		if len(runs) < l.most {
 			continue
 		}
@@ -72,7 +74,9 @@ func (all *jobs) makeRoom(v *viewer) error {
 		if i < 0 && !v.guest {
 			i = slices.IndexFunc(runs, ofGuests)
 		}
-		if i < 0 {
+		if i < 0 && song {
+			return errSongsBusy
+		} else if i < 0 {
 			all.counts.Refused++
 			return l.err
 		}
@@ -99,7 +103,10 @@ func (all *jobs) waitForOwnRun(ctx context.Context, p person) bool {
 	return slices.ContainsFunc(own, func(r *run) bool { return r.ctx.Err() != nil })
 }
 
-func (v *viewer) isQuiet() bool { return len(v.waiting) == 0 && time.Since(v.seen) >= quietTime }
+func (v *viewer) isQuiet() bool {
+	quiet := time.Since(v.seen)
+	return len(v.waiting) == 0 && (quiet >= quietTime || quiet >= songQuietTime && v.job.key.version.IsSong())
+}
 
 // limitViewers makes room for the viewer of a request: it removes the same person's viewer whose last request is
 // the oldest. The caller holds jobs.mu.

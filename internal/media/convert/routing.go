@@ -36,7 +36,7 @@ func (s *Service) Get(ctx context.Context, r Request) (_ Response, failure error
 			return Response{}, reworded(ErrBusy, errAbandoned.Detail).After(time.Second)
 		case !isNodesFault(err):
 			return response, err
-		case (r.Version.TS || r.Version.NeedsFiles()) && HasCode(err, ErrNoConverter): // an older node does not know the version's name
+		case (r.Version.TS || r.Version.NeedsFiles() || r.Version.IsSong()) && HasCode(err, ErrNoConverter): // an older node does not know the version's name
 			failure = cmp.Or[error](failure, errOlderNode)
 		case failure == nil || failure == errSilent || failure == errOlderNode || HasCode(err, ErrOutputChanged): // the player can cure this one
 			failure = err

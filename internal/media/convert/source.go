@@ -54,6 +54,9 @@ func (s *source) reader(ctx context.Context) *seekable.File {
 func (s *source) input(f facts.Facts) ffmpeg.Input {
 	o, r, file := &s.service.o, s.request, s.request.File
 	file.Kind, file.Duration = teleplay.Video, f.Duration // the file of a ticket lacks them
+	if r.Version.IsSong() {
+		file.Kind = teleplay.Audio
+	}
 	open := func(ctx context.Context, span teleplay.Range) (io.ReadCloser, error) {
 		if r.Background || r.Kind == Preview {
 			return io.NopCloser(io.NewSectionReader(s.reader(ctx), span.Start, span.Length)), nil
@@ -199,6 +202,10 @@ func (s *source) newFilm(ctx context.Context) (film, error) {
 	f, keyframes, err := s.facts(ctx)
 	if err != nil {
 		return nil, err
+	}
+	if v := s.request.Version; v.IsSong() {
+		song, err := hls.NewSong(f, v.Song, s.service.o.Abilities())
+		return hlsSong{song, f}, err
 	}
 	beside, err := s.readBeside(ctx)
 	if err != nil {

@@ -13,6 +13,8 @@
 //     runs ffmpeg again with arguments that repair this (attempt.go).
 //  4. For players that need MPEG-TS, Film.TS puts the frames of a finished fragment into that container (ts.go).
 //
+// A Song has the same kind of fragments without a picture (song.go).
+//
 // All times are film times in seconds. Inside the fragments they are 10 seconds later.
 package hls
 
@@ -61,12 +63,11 @@ func (e filmError) Unwrap() error { return e.kind }
 
 // Film is one version of a film with its cuts. It never changes, so goroutines can share it.
 type Film struct {
+	timeline
 	facts     facts.Facts
 	track     int // the number that facts.Video[0] has in the file
 	version   playback.Version
 	abilities ffmpeg.Abilities
-	duration  float64
-	cuts      []float64 // the start of each fragment; the first is 0
 	keyframes []float64 // the known keyframes of the output
 	picture   picture   // zero if the picture is copied
 }
@@ -78,7 +79,7 @@ func NewFilm(f facts.Facts, keyframes []facts.Keyframe, v playback.Version, a ff
 	if track > 0 {
 		keyframes = nil // they are those of a cover
 	}
-	film := &Film{facts: f, track: track, version: v, abilities: a, duration: f.Duration, cuts: []float64{0}}
+	film := &Film{facts: f, track: track, version: v, abilities: a, timeline: timeline{f.Duration, []float64{0}}}
 	if len(keyframes) > 0 { // the stated duration may be too short
 		film.duration = max(f.Duration, keyframes[len(keyframes)-1].Time+0.1)
 	}
@@ -137,11 +138,17 @@ func (f *Film) cutOnGrid() {
 	f.keyframes = f.cuts
 }
 
+// timeline has the fragments of a film or a song.
+type timeline struct {
+	duration float64
+	cuts     []float64 // the start of each fragment; the first is 0
+}
+
 // Fragments returns the number of fragments, which is at least 1.
-func (f *Film) Fragments() int { return len(f.cuts) }
+func (f *timeline) Fragments() int { return len(f.cuts) }
 
 // Start returns the time at which fragment n begins. Start(Fragments()) is the end of the film.
-func (f *Film) Start(n int) float64 {
+func (f *timeline) Start(n int) float64 {
 	if n >= len(f.cuts) {
 		return f.duration
 	}
@@ -149,7 +156,7 @@ func (f *Film) Start(n int) float64 {
 }
 
 // FragmentAt returns the fragment that contains a time, or else the first or the last fragment.
-func (f *Film) FragmentAt(seconds float64) int { return lastUpTo(f.cuts, seconds) }
+func (f *timeline) FragmentAt(seconds float64) int { return lastUpTo(f.cuts, seconds) }
 
 // lastUpTo returns the index of the last of the sorted times that is not after t, or 0.
 func lastUpTo(times []float64, t float64) int {
@@ -158,7 +165,7 @@ func lastUpTo(times []float64, t float64) int {
 
 // Playlist returns the complete HLS playlist. Its URIs are init.mp4 and <n>.m4s, or with ts only <n>.ts. They have the
 // query, which must be encoded.
-func (f *Film) Playlist(query string, ts bool) []byte {
+func (f *timeline) Playlist(query string, ts bool) []byte {
 	if query != "" {
 		query = "?" + query
 	}

@@ -27,7 +27,7 @@ const (
 // A player can begin with any fragment: each has the tables first, and then a keyframe with its parameter sets. The
 // continuity counters also fit across fragments, whichever run made them: each track has a multiple of 16 packets in a
 // fragment, and the tables have one packet each, which counts the fragments.
-func (*Film) TS(n int, init []byte, fragment *io.SectionReader) (_ io.Reader, size int64, err error) {
+func (*timeline) TS(n int, init []byte, fragment *io.SectionReader) (_ io.Reader, size int64, err error) {
 	_, t, err := readInit(bytes.NewReader(init))
 	if err != nil {
 		return nil, 0, err
@@ -63,7 +63,7 @@ type tsReader struct {
 
 func newTSReader(n int, t tracks, codecs []codec, fragment *io.SectionReader) *tsReader {
 	r := &tsReader{fragment: fragment, tracks: t, codecs: codecs}
-	program := []byte{0xe0 | picturePID>>8, picturePID & 0xff, 0xf0, 0} // the picture's packets have the clock
+	program := []byte{0xe0 | picturePID>>8, picturePID & 0xff, 0xf0, 0} // the first track's packets have the clock
 	for i, c := range codecs {
 		r.streams = append(r.streams, packetStream{pid: picturePID + i})
 		program = append(program, c.streamType, 0xe0|picturePID>>8, byte(picturePID+i), 0xf0, byte(len(c.descriptor)))
@@ -134,11 +134,13 @@ func (r *tsReader) nextSample() error {
 	header, key := len(r.pes), s.key || stream.packets == 0
 	r.pes = c.appendFrame(r.pes, r.raw, key)
 	var field []byte
+	if s.track == 0 {
+		field = clockField(max(decoded-clockLead, 0), key)
+	}
 	switch length := len(r.pes) - 6; {
 	case len(r.pes) == header:
 		return nil
-	case s.track == 0: // a picture's packet needs no length
-		field = clockField(max(decoded-clockLead, 0), key)
+	case c.streamID == pictureStream: // its packet needs no length
 	case length > math.MaxUint16:
 		return nil
 	default:
@@ -193,14 +195,19 @@ func (s *packetStream) writePES(out *bytes.Buffer, field, pes []byte, header int
 // writeTable writes a table of program 1 as one packet.
 func (s *packetStream) writeTable(out *bytes.Buffer, id byte, content []byte) {
 	table := append([]byte{id, 0xb0, byte(len(content) + 9), 0, 1, 0xc1, 0, 0}, content...)
-	crc := uint32(math.MaxUint32) // package crc32 has only the other order of bits
-	for _, b := range table {
+	crc := checksum(math.MaxUint32, table)
+	s.write(out, true, nil, slices.Concat([]byte{0}, binary.BigEndian.AppendUint32(table, crc), stuffing)[:packetRoom])
+}
+
+// checksum continues the CRC of MPEG-TS and Ogg. Package crc32 has only the other order of bits.
+func checksum(crc uint32, data []byte) uint32 {
+	for _, b := range data {
 		crc ^= uint32(b) << 24
 		for range 8 {
 			crc = crc<<1 ^ crc>>31*0x04c11db7
 		}
 	}
-	s.write(out, true, nil, slices.Concat([]byte{0}, binary.BigEndian.AppendUint32(table, crc), stuffing)[:packetRoom])
+	return crc
 }
 
 // write writes one packet. Its adaptation field fills the room that data leaves.

@@ -1,5 +1,5 @@
 // Package length finds out how long a film or a song is. It also finds the type of a file, which says where its
-// header has the length.
+// header has the length, and the track of a song, which the same header describes.
 package length
 
 import (

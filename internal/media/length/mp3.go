@@ -17,6 +17,7 @@ var (
 // mp3Frame is the beginning of a frame of an MP3 file.
 type mp3Frame struct {
 	head               [64]byte
+	sampleRate         int
 	seconds, perSecond float64 // its length, and how many bytes a second takes; 0 = this is no frame
 }
 
@@ -32,6 +33,7 @@ func (s *scanner) mp3Frame(at int64) (f mp3Frame) {
 			sampleRate /= 2
 		}
 	}
+	f.sampleRate = int(sampleRate)
 	f.seconds, f.perSecond = quotient(samples, sampleRate), bitRates[b[2]>>4]*1000/8
 	return f
 }

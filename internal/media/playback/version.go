@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/teleplay/teleplay"
 )
@@ -39,6 +40,8 @@ type Version struct {
 	// AudioFile and BurnFile are the ids of the files beside the film in which Audio and Burn count; 0 = the film itself.
 	// Older nodes refuse the name of such a version.
 	AudioFile, BurnFile int32
+	// Song is zero for a film. Otherwise only TS counts beside it. Older nodes refuse its name too.
+	Song Song
 }
 
 // NeedsFiles reports whether the version takes a track from a file beside the film.
@@ -65,6 +68,9 @@ func (v Version) Bitrate() int64 {
 
 // String returns the version as one element of a path, for example "copy-stereo0", "copy-stereo0of17" or "720-copy1-burn2-ts".
 func (v Version) String() string {
+	if v.IsSong() {
+		return v.songName()
+	}
 	of := func(file int32) string {
 		if file == 0 {
 			return ""
@@ -97,6 +103,9 @@ var (
 
 // ParseVersion accepts only what String returns for a valid version, so each version has one name.
 func ParseVersion(s string) (Version, error) {
+	if strings.HasPrefix(s, songPrefix) {
+		return parseSong(s)
+	}
 	m := versionPattern.FindStringSubmatch(s)
 	if m == nil {
 		return Version{}, errNoVersion
