@@ -19,7 +19,7 @@ func TestLists(t *testing.T) {
 	onBothDatabases(t, map[string]func(*testing.T, *testCatalog){
 		"order": testListOrder, "works": testListsFollowWorks, "hidden": testHiddenEntries, "favourites": testFavoritesList,
 		"playing": testPlayingLists, "keeps": testKeptLists, "m3u": testPlaylistPaths, "full": testFullList, "collection": testCollectionAsList,
-		"deleted profile": testLastCopiesOfADeletedProfile, "upgrade": testFavoritesOfJellyfinApps,
+		"deleted profile": testLastCopiesOfADeletedProfile, "upgrade": testFavoritesOfJellyfinApps, "flat": testFlatLists,
 	})
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
+	"github.com/teleplay/teleplay/internal/works/items"
 )
 
 func TestPeople(t *testing.T) {
@@ -27,7 +28,7 @@ func (tc *testCatalog) addCreditedFilms(t *testing.T) map[string]works.View {
 		"Open/Ash (1980)":       drama + "<mpaa>G</mpaa>",
 		"Open/Night (2002)":     drama + "<mpaa>R</mpaa>",
 		"Open/Zoo Drama (2003)": "<mpaa>G</mpaa>",
-		"Closed/Ebb (2010)":     seas + "<actor><name>Secret Three</name></actor><rating>9</rating><mpaa>R</mpaa><genre>Horror</genre><originaltitle>Reflux</originaltitle>",
+		"Closed/Ebb (2010)":     seas + "<actor><name>Secret Three</name></actor><rating>9</rating><mpaa>R</mpaa><genre>Horror</genre><tagline>Hide.</tagline><tmdbid>5</tmdbid><originaltitle>Reflux</originaltitle>",
 	} {
 		files = append(files, tc.addAt(t, tc.a, name+".mkv"))
 		tc.addAt(t, tc.a, name+".nfo")
@@ -91,6 +92,7 @@ func testPeopleOfHiddenWorks(t *testing.T, tc *testCatalog) {
 			equal(t, slices.Contains(w.Genres, "Horror"), false)
 		}
 		tc.wantList(t, user, tide.Collection.ID, "Tide")
+		tc.wantNoItemsOf(t, user, ebb, tide)
 		tc.wantTitlesOf(t, user, works.Query{Collection: tide.Collection.ID}, "Tide")
 		tc.wantTitlesOf(t, user, works.Query{Search: "seas"}, "Tide")
 		tc.wantTitlesOf(t, user, works.Query{Like: tide.ID}, similar)
@@ -123,4 +125,17 @@ func testPeopleOfHiddenWorks(t *testing.T, tc *testCatalog) {
 	tc.wantTitlesOf(t, tc.b, works.Query{Genre: "Horror"}, "Ebb")
 	must(tc.MoveFiles(t.Context(), tc.a, nfo, ebb.Play.Folder, false))(t)
 	wantHidden(tc.b, "Oak, Night, Ash")
+}
+
+// wantNoItemsOf checks that a user's items have the details of only one of two works of a collection.
+func (tc *testCatalog) wantNoItemsOf(t *testing.T, user int32, hidden, seen works.View) {
+	t.Helper()
+	ctx, l := t.Context(), tc.Parts().WorkLists
+	equal(t, must(l.Collections(ctx, user))(t)[seen.Collection.ID].Works, []int32{seen.ID})
+	equal(t, must(l.Items(ctx, user, items.Source{}, items.Query{Types: items.Person}))(t).Total, len(seen.People))
+	equal(t, len(must(l.People(ctx, user, []items.PersonID{items.PersonNamed(hidden.People[0].Name)}))(t)), 0)
+	all := must(l.Details(ctx, user, nil, []int32{hidden.ID, seen.ID}, items.AllFields))(t).Outlines
+	w := all[hidden.ID]
+	equal(t, []any{len(w.People), w.Tagline, w.IDs, all[seen.ID].People}, []any{0, "", teleplay.ProviderIDs{}, seen.People})
+	equal(t, must(l.Details(ctx, tc.a, nil, []int32{hidden.ID}, items.AllFields))(t).Outlines[hidden.ID].IDs.TMDB, 5)
 }

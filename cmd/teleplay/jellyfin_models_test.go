@@ -33,7 +33,7 @@ var jellyfinModels = map[string]string{
 	"DisplayPreferencesDto":      "GET:/displaypreferences/{name}",
 	"[]VirtualFolderInfo":        "/library/virtualfolders",
 	"OutboundWebSocketMessage":   "/socket",
-	"BaseItemDto":                "/items/{id} /users/{user}/items/{id}",
+	"BaseItemDto":                "GET:/items/{id} /users/{user}/items/{id} /items/root /users/{user}/items/root /persons/{name}",
 	"QueryFiltersLegacy":         "/items/filters",
 	"QueryFilters":               "/items/filters2",
 	"[]ImageInfo":                "/items/{id}/images",
@@ -43,6 +43,9 @@ var jellyfinModels = map[string]string{
 	"[]RecommendationDto":        "/movies/recommendations",
 	"[]CultureDto":               "/localization/cultures",
 	"[]SpecialViewOptionDto":     "/userviews/groupingoptions /users/{user}/groupingoptions",
+	"PlaylistCreationResult":     "/playlists",
+	"PlaylistDto":                "GET:/playlists/{id}",
+	"PlaylistUserPermissions":    "/playlists/{id}/users/{user}",
 	"[]PluginInfo":               "/plugins",
 	"UserItemDataDto": `/userplayeditems/{id} /users/{user}/playeditems/{id} /userfavoriteitems/{id} /users/{user}/favoriteitems/{id}
 		/useritems/{id}/userdata /users/{user}/items/{id}/userdata`,
@@ -51,10 +54,11 @@ var jellyfinModels = map[string]string{
 	"BaseItemDtoQueryResult": `/userviews /users/{user}/views /library/mediafolders /items /users/{user}/items /useritems/resume /users/{user}/items/resume
 		/shows/nextup /shows/{id}/seasons /shows/{id}/episodes /shows/upcoming /artists /artists/albumartists /genres /musicgenres /persons /studios /years
 		/videos/{id}/additionalparts /items/{id}/intros /users/{user}/items/{id}/intros /items/{id}/instantmix /items/suggestions /users/{user}/suggestions
-		/items/{id}/similar /movies/{id}/similar /shows/{id}/similar /albums/{id}/similar /artists/{id}/similar
+		/items/{id}/similar /movies/{id}/similar /shows/{id}/similar /albums/{id}/similar /artists/{id}/similar GET:/playlists/{id}/items
 		/livetv/programs/recommended /livetv/programs /livetv/channels /livetv/recordings`,
 	noBody: `POST:/displaypreferences/{name} /sessions/capabilities /sessions/capabilities/full /sessions/logout /videos/activeencodings
-		/sessions/playing /sessions/playing/progress /sessions/playing/stopped /sessions/playing/ping`,
+		/sessions/playing /sessions/playing/progress /sessions/playing/stopped /sessions/playing/ping
+		POST:/playlists/{id} POST:/playlists/{id}/items DELETE:/playlists/{id}/items /playlists/{id}/items/{source}/move/{number} DELETE:/items/{id}`,
 	notJSON: `/ /playback/bitratetest /items/{id}/images/{type} /items/{id}/images/{type}/{number} /items/{id}/file /items/{id}/download
 		/videos/{id}/stream /videos/{id}/stream.{format} /audio/{id}/stream /audio/{id}/stream.{format} /audio/{id}/universal /converted/{id}/{version}/{part}
 		/videos/{id}/{source}/subtitles/{number}/stream.{format} /videos/{id}/{source}/subtitles/{number}/{ticks}/stream.{format}`,
@@ -89,7 +93,8 @@ func testKotlinModels(f *fixture) {
 		"POST /quickconnect/initiate": {begun}, "GET /quickconnect/connect": {approved}, "POST /users/authenticatewithquickconnect": {login},
 		"GET /socket": {first, reply},
 	}
-	all := c.list("/Items?recursive=true&includeItemTypes=Movie,Series,Season,Episode,MusicArtist,MusicAlbum,Audio,Photo,Genre")
+	playlist := c.addPlaylist()
+	all := c.list("/Items?recursive=true&includeItemTypes=Person,BoxSet,Playlist,Movie,Series,Season,Episode,MusicArtist,MusicAlbum,Audio,Photo,Genre")
 	id := func(label string) string {
 		i := slices.IndexFunc(all, func(it jellyfinItem) bool { return it.label() == label })
 		if i < 0 {
@@ -123,6 +128,10 @@ func testKotlinModels(f *fixture) {
 			item = song
 		case strings.HasPrefix(path, "/sessions/playing"):
 			body = report
+		case path == "/persons/{name}":
+			route = "GET /persons/Lead"
+		case strings.HasPrefix(path, "/playlists"), route == "DELETE /items/{id}":
+			item, query, route = playlist, "?name=Mix&ids="+song, strings.ReplaceAll(route, "{source}", song)
 		case path == "/users/authenticatebyname":
 			body, app = fmt.Sprintf(`{"Username": "me", "Pw": %q}`, f.watchPassword()), newJellyfinApp(f, f.url, "Kotlin with a password", quotedHeader)
 		case strings.HasPrefix(path, "/converted/"):
@@ -134,6 +143,16 @@ func testKotlinModels(f *fixture) {
 		c.check(app, request+query, body, model)
 	}
 	c.check(c.jellyfinApp, logOut, "", noBody)
+	for route, want := range map[string]string{
+		"/localtrailers": `"Trailer"`, "/specialfeatures": `"Interview"`, "/thememedia": `"ThemeVideo"`, "/ancestors": `"UserRootFolder"`,
+		"/persons": `"Maker"`, "/playlists/": `"PlaylistItemId"`, "/items/" + film: `"Keeper"`,
+	} {
+		if !slices.ContainsFunc(c.responses, func(r modelResponse) bool {
+			return strings.Contains(r.request, route) && strings.Contains(r.body, want)
+		}) {
+			f.t.Errorf("no response for %s has %s", route, want)
+		}
+	}
 
 	const valid = `"Id": "0123456789abcdef0123456789abcdef", "Type": "Movie"`
 	for _, broken := range []struct{ model, body, refusal string }{
@@ -148,6 +167,13 @@ func testKotlinModels(f *fixture) {
 	}
 	c.decode()
 	f.t.Logf("%d routes, %d responses", len(routes), len(c.responses))
+}
+
+// addPlaylist returns the id of a new playlist with a film.
+func (c *modelCheck) addPlaylist() string {
+	var made struct{ ID string }
+	c.ask("POST /Playlists?name=Mix&ids="+c.list("/Items?includeItemTypes=Movie")[0].ID, "", &made)
+	return made.ID
 }
 
 // findroidProfile names no format. The app always plays the file itself.
@@ -175,7 +201,7 @@ func (c *modelCheck) checkItems(all []jellyfinItem) {
 	if !slices.ContainsFunc(c.responses, func(r modelResponse) bool { return strings.Contains(r.body, `"Name":"Dawn"`) }) {
 		c.t.Error("the test has seen no chapter")
 	}
-	if len(types) != 11 {
+	if len(types) != 14 {
 		c.t.Errorf("the test has seen only these types of items: %v", types)
 	}
 	c.check(c.jellyfinApp, "/Items?recursive=true&searchTerm="+url.QueryEscape("no such film"), "", "BaseItemDtoQueryResult")

@@ -129,6 +129,8 @@ func jellyfinLibrary(t *testing.T) fstest.MapFS {
 	}
 	mp4 := film("film.mp4", "-c:a aac -aac_coder fast -b:a 8k -movflags +faststart")
 	mkv := film("film.mkv", "-i inside.srt -i chapters.txt -c:a eac3 -ar 32000 -b:a 32k -c:s srt -metadata:s:s language=fre")
+	const credits = `<set>Seas</set><tagline>Home.</tagline><rating>7.3</rating><tmdbid>5</tmdbid>
+		<director>Maker</director><actor><name>Lead</name><role>Keeper</role></actor>`
 	const album, series = "Music/The Oscillators/Small Steps (2024)/", "Series/Coast (2022)/"
 	sample := func(name string) *fstest.MapFile { return read(sampleFiles, path.Join("sample", name)) }
 	poster, backdrop := sample("Films/Salt Road (2019)/poster.jpg"), sample("Films/Salt Road (2019)/fanart.jpg")
@@ -139,7 +141,11 @@ func jellyfinLibrary(t *testing.T) fstest.MapFS {
 		"Films/Harbour (2019)/Harbour (2019).en.srt": cue("Beside the film"),
 		"Films/Harbour (2019)/poster.jpg":            poster,
 		"Films/Harbour (2019)/fanart.jpg":            backdrop,
-		"Films/Harbour (2019)/movie.nfo":             text("<movie><title>Harbour</title><plot>A ship comes home.</plot><genre>Drama</genre><mpaa>G</mpaa></movie>"),
+		"Films/Harbour (2019)/movie.nfo":             text("<movie><title>Harbour</title><plot>A ship comes home.</plot><genre>Drama</genre><mpaa>G</mpaa>" + credits + "</movie>"),
+
+		"Films/Harbour (2019)/Trailers/Cinema.mp4": mp4,
+		"Films/Harbour (2019)/Interviews/Crew.mp4": mp4,
+		"Films/Harbour (2019)/Backdrops/Waves.mp4": mp4,
 
 		series + "tvshow.nfo":                       text("<tvshow><title>Coast</title><plot>A boat sails north.</plot><genre>Adventure</genre></tvshow>"),
 		series + "poster.jpg":                       poster,

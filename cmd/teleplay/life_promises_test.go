@@ -13,6 +13,7 @@ var lifePromises = []func(*household){
 	adultsOpenTheirOwnAndSharedFiles,
 	childOpensWhatItsLimitsAllow,
 	noEntryIsLost,
+	flatListsShowNothingHidden,
 	peoplesPostsStayUntouched,
 	eachPostIsOneFile,
 	leftChannelsStayUntouched,

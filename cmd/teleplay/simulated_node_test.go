@@ -46,7 +46,7 @@ func newSimulatedNode(t *testing.T) *simulatedNode {
 // start starts the node in n.data, with further settings.
 func (n *simulatedNode) start(env ...string) {
 	s := n.settings(append([]string{"SERVER_HOST=127.0.0.1", "WEB_BASE_URL=http://" + simulatedAddress, "JWT_EXPIRY_MINUTES=600",
-		"CACHE_MEMORY=64MiB", "CACHE_DISK_SIZE=64MiB", "KEEP_SIZE=64MiB", "UPLOAD_SEGMENT_SIZE=512KiB"}, env...)...)
+		"CACHE_MEMORY=64MiB", "CACHE_DISK_SIZE=64MiB", "KEEP_SIZE=64MiB", "UPLOAD_SEGMENT_SIZE=512KiB", "JELLYFIN_APPS=on"}, env...)...)
 	s.PublicKey, s.MetricsBind = n.connection(&s, n.data).PublicKeys, ""
 	n.must(s.DC.UnmarshalText([]byte("2=" + n.fake.Addr(2))))
 	network, address := ringtest.New(0), netip.MustParseAddrPort(simulatedAddress)

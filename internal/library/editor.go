@@ -138,7 +138,7 @@ func (e *Editor) checkFavorite(ctx context.Context, mark *bool) error {
 	if mark == nil {
 		return nil
 	}
-	return e.library.View(e.viewer).Lists().checkKeep(ctx, lists.Favorites)
+	return e.library.View(e.viewer).Lists().CheckKeep(ctx, lists.Favorites)
 }
 
 func (e *Editor) AddThumb(ctx context.Context, file int32, t teleplay.Thumb) (teleplay.File, error) {

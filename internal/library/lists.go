@@ -15,6 +15,8 @@ type ListStore interface {
 	All(ctx context.Context, user int32, ref lists.Ref) ([]lists.List, error)
 	Page(ctx context.Context, user, id int32, q lists.Query) (lists.List, error)
 	Refs(ctx context.Context, user, id int32) ([]lists.Ref, error)
+	PlaylistIDs(ctx context.Context, user int32) ([]int32, error)
+	Flat(ctx context.Context, user int32, ids []int32) ([]lists.Flat, error)
 	IsKept(ctx context.Context, user, id int32) (bool, error)
 	Queue(ctx context.Context, user, id int32, o lists.Order) ([]teleplay.File, error)
 	Find(ctx context.Context, user, playlist int32, entries []m3u.Entry) ([]*teleplay.File, error)
@@ -25,9 +27,10 @@ type ListStore interface {
 	Add(ctx context.Context, user, id int32, refs ...lists.Ref) error
 	Remove(ctx context.Context, user, id int32, ref lists.Ref) error
 	Move(ctx context.Context, user, id int32, ref lists.Ref, to int) error
+	Arrange(ctx context.Context, user, id int32, change func(files []int32) []int32) error
 }
 
-// Lists are the lists of a viewer's current profile. Everybody who may watch may change them, but see checkKeep.
+// Lists are the lists of a viewer's current profile. Everybody who may watch may change them, but see CheckKeep.
 type Lists struct {
 	store ListStore
 	view  *View
@@ -36,8 +39,8 @@ type Lists struct {
 // Lists returns the viewer's lists.
 func (v *View) Lists() *Lists { return &Lists{v.library.o.Lists, v} }
 
-// checkKeep fails if a list is kept at home and the viewer may not change keeps. Its entries decide what the disks store.
-func (l *Lists) checkKeep(ctx context.Context, id int32) error {
+// CheckKeep fails if a list is kept at home and the viewer may not change keeps. Its entries decide what the disks store.
+func (l *Lists) CheckKeep(ctx context.Context, id int32) error {
 	if l.view.viewer.Has(access.Change) {
 		return nil
 	}
@@ -63,6 +66,19 @@ func (l *Lists) Refs(ctx context.Context, id int32) ([]lists.Ref, error) {
 	return l.store.Refs(ctx, l.view.user, id)
 }
 
+// PlaylistIDs returns the ids of the playlists. Watch later is the first, unless it is empty.
+func (l *Lists) PlaylistIDs(ctx context.Context) ([]int32, error) {
+	return l.store.PlaylistIDs(ctx, l.view.user)
+}
+
+// Flat returns those of the lists that the viewer has, each as a list of files.
+func (l *Lists) Flat(ctx context.Context, ids ...int32) ([]lists.Flat, error) {
+	if len(ids) == 0 {
+		return nil, nil
+	}
+	return l.store.Flat(ctx, l.view.user, ids)
+}
+
 // Queue returns the files that play for a list.
 func (l *Lists) Queue(ctx context.Context, id int32, o lists.Order) ([]teleplay.File, error) {
 	files, err := l.store.Queue(ctx, l.view.user, id, o)
@@ -82,7 +98,7 @@ func (l *Lists) Rename(ctx context.Context, id int32, name string) (lists.List, 
 
 // Delete deletes a playlist, and ends its keep.
 func (l *Lists) Delete(ctx context.Context, id int32) error {
-	if err := l.checkKeep(ctx, id); err != nil {
+	if err := l.CheckKeep(ctx, id); err != nil {
 		return err
 	}
 	return l.store.Delete(ctx, l.view.user, id)
@@ -90,7 +106,7 @@ func (l *Lists) Delete(ctx context.Context, id int32) error {
 
 // Add adds works and files at the end of a list, except those that it has.
 func (l *Lists) Add(ctx context.Context, id int32, refs ...lists.Ref) error {
-	if err := l.checkKeep(ctx, id); err != nil {
+	if err := l.CheckKeep(ctx, id); err != nil {
 		return err
 	}
 	return l.store.Add(ctx, l.view.user, id, refs...)
@@ -98,7 +114,7 @@ func (l *Lists) Add(ctx context.Context, id int32, refs ...lists.Ref) error {
 
 // Remove takes a work or a file out of a list.
 func (l *Lists) Remove(ctx context.Context, id int32, ref lists.Ref) error {
-	if err := l.checkKeep(ctx, id); err != nil {
+	if err := l.CheckKeep(ctx, id); err != nil {
 		return err
 	}
 	return l.store.Remove(ctx, l.view.user, id, ref)
@@ -107,6 +123,14 @@ func (l *Lists) Remove(ctx context.Context, id int32, ref lists.Ref) error {
 // Move gives an entry another position.
 func (l *Lists) Move(ctx context.Context, id int32, ref lists.Ref, to int) error {
 	return l.store.Move(ctx, l.view.user, id, ref, to)
+}
+
+// Arrange gives a playlist the files that change makes of those which Flat returns. It may call change several times.
+func (l *Lists) Arrange(ctx context.Context, id int32, change func(files []int32) []int32) error {
+	if err := l.CheckKeep(ctx, id); err != nil {
+		return err
+	}
+	return l.store.Arrange(ctx, l.view.user, id, change)
 }
 
 // PlaylistEntry is an entry of an .m3u file.

@@ -175,8 +175,16 @@ func (noWorks) Items(context.Context, int32, items.Source, items.Query) (items.P
 	return items.Page{}, teleplay.ErrNotFound
 }
 
-func (noWorks) Details(context.Context, int32, []int32, []int32) (items.Details, error) {
+func (noWorks) Details(context.Context, int32, []int32, []int32, items.Fields) (items.Details, error) {
 	return items.Details{}, teleplay.ErrNotFound
+}
+
+func (noWorks) People(context.Context, int32, []items.PersonID) (map[items.PersonID]items.Credited, error) {
+	return nil, nil
+}
+
+func (noWorks) Collections(context.Context, int32) (map[int32]*items.Collected, error) {
+	return nil, nil
 }
 
 func (noWorks) FoldersByID(context.Context, int32, []int32) ([]teleplay.Folder, error) {
@@ -210,6 +218,18 @@ func (noLists) Page(context.Context, int32, int32, lists.Query) (lists.List, err
 
 func (noLists) Refs(context.Context, int32, int32) ([]lists.Ref, error) {
 	return nil, errNoLists
+}
+
+func (noLists) PlaylistIDs(context.Context, int32) ([]int32, error) {
+	return nil, nil
+}
+
+func (noLists) Flat(context.Context, int32, []int32) ([]lists.Flat, error) {
+	return nil, nil
+}
+
+func (noLists) Arrange(context.Context, int32, int32, func([]int32) []int32) error {
+	return errNoLists
 }
 
 func (noLists) IsKept(context.Context, int32, int32) (bool, error) {

@@ -107,9 +107,10 @@ type Listed struct {
 }
 
 // Outline is a work with its texts and pictures, and with the steps that a user sees, but without their files. It has
-// no Tagline, People, Collection, Source and Notes.
+// no Collection, Source and Notes, and its Tagline, People and IDs only on request.
 type Outline struct {
 	View
+	IDs       teleplay.ProviderIDs
 	CoverETag string // of the thumbnail of the file Cover
 	Steps     []Step // in the order in which they play; specials and the parts of a film come last
 }

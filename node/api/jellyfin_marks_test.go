@@ -49,11 +49,11 @@ type countedOutlines struct {
 	fails atomic.Bool
 }
 
-func (c *countedOutlines) Details(ctx context.Context, user int32, files, works []int32) (items.Details, error) {
+func (c *countedOutlines) Details(ctx context.Context, user int32, files, works []int32, fields items.Fields) (items.Details, error) {
 	if c.read.Add(int32(len(files) + len(works))); c.fails.Load() {
 		return items.Details{}, teleplay.ErrUnavailable
 	}
-	return c.ItemLists.Details(ctx, user, files, works)
+	return c.ItemLists.Details(ctx, user, files, works, fields)
 }
 
 func TestJellyfinPagesReadLittle(t *testing.T) {

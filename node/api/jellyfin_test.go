@@ -294,7 +294,7 @@ func TestJellyfinRefusesBadRequests(t *testing.T) {
 		{404, "GET", "/Videos/{Kite}/stream", ""},
 		{404, "GET", "/Videos/{Tide}/{Tide}/Subtitles/-1/Stream.vtt", ""},
 		{404, "GET", "/Videos/{Tide}/{Tide}/Subtitles/0/Stream.exe", ""},
-		{404, "DELETE", "/Items/{Tide}", ""},
+		{403, "DELETE", "/Items/{Tide}", ""},
 		{404, "POST", "/Items/{Kite}/PlaybackInfo", ""},
 		{400, "POST", "/Items/{Tide}/PlaybackInfo", `{"DeviceProfile":{"CodecProfiles":7}}`},
 		{400, "POST", "/Items/{Tide}/PlaybackInfo", `{"DeviceProfile":` + strings.Repeat("[", 100_000)},

@@ -13,6 +13,7 @@ import (
 	"github.com/teleplay/teleplay/catalog/sqlitetest"
 	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/internal/works/details"
 )
 
@@ -97,6 +98,8 @@ func (h *household) film(owner teleplay.User, name string, folder int32, age int
 	h.giveTrack(f)
 	must(h.t, h.db.SetThumb(h.t.Context(), f.ID, teleplay.Thumb{ETag: "a", Bytes: []byte("x")}))
 	r := details.Result{Details: details.Details{Genres: []string{strings.Fields(name)[0] + " genre"}}, Pictures: []details.Picture{{Name: details.Poster, Origin: "test", JPEG: []byte("jpeg")}}}
+	title := strings.Join(strings.Fields(name)[:2], " ")
+	r.Collection, r.People = title+" set", []works.Person{{Name: "Busy director", Job: works.Director}, {Name: title + " actor", Job: works.Actor}}
 	if age != 0 {
 		r.Details.MinAge, r.Ages.Described = &age, []int32{f.ID}
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
@@ -12,7 +13,7 @@ import (
 	"github.com/teleplay/teleplay/internal/works/lists"
 )
 
-// contents has the visible part of a list. It is never modified. It stays in memory, so that a page and the count of a long
+// contents has the visible part of a list. Only flat is set later. It stays in memory, so that a page and the count of a long
 // list cost no more than those of a short one.
 type contents struct {
 	stamp  Stamp
@@ -20,6 +21,7 @@ type contents struct {
 	refs   []lists.Ref
 	groups []lists.Ref // the series and albums among them
 	rows   []row       // in their order
+	flat   atomic.Pointer[flatContents]
 }
 
 // row is a stored entry.
@@ -171,9 +173,10 @@ func (t userTx) findShown(rows []row, list int32) error {
 // seenFile is a file that the user sees.
 type seenFile struct {
 	store.FileRef
-	work int32
-	role teleplay.Role
-	kind teleplay.FileKind
+	work     int32
+	role     teleplay.Role
+	kind     teleplay.FileKind
+	duration float64
 }
 
 func (f seenFile) isFilm() bool {
@@ -189,9 +192,9 @@ func (t userTx) seen(refs []lists.Ref) (map[lists.Ref]seenFile, error) {
 			return nil
 		}
 		files, err := store.List(t.Tx, func(s store.Scanner) (f seenFile, err error) {
-			err = s.Scan(&f.ID, &f.Owner, (*sqldb.NullID)(&f.Folder), &f.ForChild, (*sqldb.NullID)(&f.work), &f.role, &f.kind)
+			err = s.Scan(&f.ID, &f.Owner, (*sqldb.NullID)(&f.Folder), &f.ForChild, (*sqldb.NullID)(&f.work), &f.role, &f.kind, &f.duration)
 			return f, err
-		}, t.view.SelectRefs("f.work_id", "f.role", "f.file_type")+condition+` AND f.deleted_at IS NULL ORDER BY f.part, f.work_order, f.id`,
+		}, t.view.SelectRefs("f.work_id", "f.role", "f.file_type", "f.duration")+condition+` AND f.deleted_at IS NULL ORDER BY f.part, f.work_order, f.id`,
 			sqldb.JSONList(ids...))
 		for _, f := range slices.Backward(files) {
 			if t.view.SeesFile(f.FileRef) {

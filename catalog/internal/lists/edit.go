@@ -3,7 +3,6 @@ package lists
 import (
 	"cmp"
 	"context"
-	"slices"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/catalog/internal/entries"
@@ -109,12 +108,8 @@ func (t userTx) makeRoom(id int32, n int) error {
 	if err != nil {
 		return err
 	}
-	// Without the range, PostgreSQL may compare each entry with each position.
-	remove := `DELETE FROM list_entries WHERE user_id = $1 AND list_id = $2 AND position BETWEEN $4 AND $5 AND ` + t.DB.Dialect.InList("position", "$3")
-	for hidden := range slices.Chunk(c.positions(lists.Ref{}), store.BatchSize) {
-		if _, err := t.Exec(remove, t.view.User, id, sqldb.JSONList(hidden...), slices.Min(hidden), slices.Max(hidden)); err != nil {
-			return err
-		}
+	if err := t.deleteRows(id, c.positions(lists.Ref{})); err != nil {
+		return err
 	}
 	refusal, err = t.refusal(id, n)
 	return cmp.Or(err, refusal)

@@ -81,6 +81,23 @@ func Runs(t *store.Tx, v *store.View, ids []int32, resume bool) (map[int32][]Run
 	return all, err
 }
 
+// FirstVersions returns for each of the works the first file of the film, or of each episode or song that plays.
+func FirstVersions(t *store.Tx, v *store.View, ids []int32) (map[int32][]store.Playable, error) {
+	byWork, err := workReader{t: t, view: v}.filesOf(ids...)
+	all := map[int32][]store.Playable{}
+	for id, files := range byWork {
+		first := allSteps(files)[0][0]
+		if first.Role == teleplay.RoleVersion || first.Role == teleplay.RolePart {
+			all[id] = []store.Playable{first}
+			continue
+		}
+		for _, s := range stepsFor(first.Role, files) {
+			all[id] = append(all[id], s[0])
+		}
+	}
+	return all, err
+}
+
 // Collection returns the name of a collection and those of its works that a user sees, the oldest first.
 func Collection(t *store.Tx, v *store.View, id int32) (name string, ids []int32, err error) {
 	list, order, err := workReader{t: t, view: v}.related(works.Query{Collection: id}, workCursor{Ranked: true})

@@ -53,12 +53,25 @@ func (l Lists) Items(ctx context.Context, user int32, from items.Source, q items
 		add := r.addLibrary
 		if from.Folder != nil {
 			add = r.addFolder
+		} else if from.Files != nil {
+			add = r.addGivenFiles
 		}
 		err := add()
 		page = r.page.Page()
 		return err
 	})
 	return page, err
+}
+
+// addGivenFiles offers Source.Files.
+func (r *itemReader) addGivenFiles() error {
+	_, err := r.fileItems(r.source.Files)
+	for _, id := range r.source.Files {
+		if f := r.index.files[id]; f != nil {
+			r.page.Add(r.withMarks(&f.Entry))
+		}
+	}
+	return err
 }
 
 // FoldersByID returns those of the folders that the user sees.

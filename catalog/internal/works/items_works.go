@@ -45,6 +45,13 @@ func (r *itemReader) addLibrary() (err error) {
 		}
 	}
 	r.addNamed(genres)
+	add := r.page.NextRun(items.ByPlace)
+	for _, e := range r.source.Others {
+		add(e)
+	}
+	if err := r.addPeople(); err != nil {
+		return err
+	}
 	if r.source.Kind != "" || !r.query.Types.Has(items.Video|items.Photo) {
 		return nil
 	}
@@ -237,7 +244,7 @@ func (r *itemReader) workWithMarks(plain *workItems) *workItems {
 	for i := range w.steps {
 		s := r.withMarks(&plain.steps[i])
 		w.steps[i], e.Played = *s, max(e.Played, s.Played)
-		e.Favorite = e.Favorite || s.Favorite && (i == 0 || e.Type == items.Film)
+		e.Favorite = e.Favorite || s.Favorite && e.Type == items.Film
 		if e.Type == items.Film {
 			e.ID, e.Files = w.steps[0].ID, append(e.Files, s.Files...)
 		}

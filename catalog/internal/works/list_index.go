@@ -40,6 +40,7 @@ type indexedWork struct {
 	genres                []string
 	text                  string // its titles and its artist, in the form that fulltext.Text returns
 	names                 string // see readNames
+	collection            string
 	titleSort, artistSort []byte
 	added                 time.Time
 	files                 []store.FileRef // one playable file from each folder that has some, for each part

@@ -60,7 +60,7 @@ func (l Lists) Outlines(ctx context.Context, user int32, ids []int32) (map[int32
 }
 
 // Details returns what the user sees of some files and works.
-func (l Lists) Details(ctx context.Context, user int32, files, workIDs []int32) (d items.Details, err error) {
+func (l Lists) Details(ctx context.Context, user int32, files, workIDs []int32, fields items.Fields) (d items.Details, err error) {
 	if len(files)+len(workIDs) == 0 {
 		return d, nil
 	}
@@ -89,8 +89,10 @@ func (l Lists) Details(ctx context.Context, user int32, files, workIDs []int32) 
 				}
 			}
 		}
-		d.Files, err = r.filesWithPlots(all, private)
-		return err
+		if d.Files, err = r.filesWithPlots(all, private); err != nil {
+			return err
+		}
+		return r.addFields(&d, fields, private)
 	})
 	return d, err
 }

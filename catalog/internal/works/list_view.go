@@ -75,9 +75,11 @@ func (r workReader) addTexts(w *works.View) error {
 	}
 	if errors.Is(err, sql.ErrNoRows) {
 		return nil
-	} else if err == nil {
-		w.People, err = peopleOf(r.t, w.ID)
+	} else if err != nil {
+		return err
 	}
+	people, err := peopleOf(r.t, w.ID)
+	w.People = people[w.ID]
 	return err
 }
 

@@ -21,11 +21,15 @@ func insertPeople(t *store.Tx, work int32, people []works.Person) error {
 	return t.InsertRows(`INSERT INTO work_people (work_id, position, name, name_key, job, role) VALUES `, rows, "")
 }
 
-func peopleOf(t *store.Tx, work int32) ([]works.Person, error) {
-	return store.List(t, func(s store.Scanner) (p works.Person, err error) {
-		err = s.Scan(&p.Name, &p.Job, &p.Role)
-		return p, err
-	}, `SELECT name, job, role FROM work_people WHERE work_id = $1 ORDER BY position`, work)
+func peopleOf(t *store.Tx, ids ...int32) (map[int32][]works.Person, error) {
+	all := map[int32][]works.Person{}
+	_, err := store.List(t, func(s store.Scanner) (work int32, err error) {
+		var p works.Person
+		err = s.Scan(&work, &p.Name, &p.Job, &p.Role)
+		all[work] = append(all[work], p)
+		return work, err
+	}, `SELECT work_id, name, job, role FROM work_people WHERE `+t.DB.Dialect.InList("work_id", "$1")+` ORDER BY work_id, position`, sqldb.JSONList(ids...))
+	return all, err
 }
 
 // readNames sets the field names of works that have their text and genres: these two and the collection, and then each person.
@@ -48,7 +52,7 @@ func readNames(t *store.Tx, ids []int32, byID map[int32]*indexedWork) error {
 		if names := fulltext.Texts(append([]string{collections[id]}, w.genres...)...) + strings.Join(people[id], ""); names != "" {
 			w.names = " " + w.text + " " + names
 		}
-		w.sketch = fulltext.SketchOf(cmp.Or(w.names, w.text))
+		w.sketch, w.collection = fulltext.SketchOf(cmp.Or(w.names, w.text)), collections[id]
 	}
 	return err
 }

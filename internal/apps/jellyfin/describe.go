@@ -11,6 +11,7 @@ import (
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/internal/works/items"
+	"github.com/teleplay/teleplay/internal/works/lists"
 )
 
 // describer has what the library knows about some items.
@@ -20,6 +21,11 @@ type describer struct {
 	outlines map[int32]works.Outline
 	named    map[access.Item]*items.Entry // artists and genres
 	folders  []teleplay.Folder
+
+	extras    map[int32][]items.Extra
+	people    map[items.PersonID]items.Credited
+	boxSets   map[int32]*items.Collected
+	playlists []lists.Flat
 }
 
 // describe returns those of the items that the viewer sees, in the same order. It never reads from Telegram.
@@ -31,6 +37,7 @@ func (r reader) describe(ctx context.Context, sources bool, wanted ...access.Ite
 	for _, it := range wanted {
 		described, err := d.describeOne(ctx, it, sources)
 		if err == nil {
+			described.ETag = described.digest()
 			all = append(all, described)
 		} else if !errors.Is(err, teleplay.ErrNotFound) {
 			return nil, err
@@ -53,14 +60,20 @@ func (d *describer) load(ctx context.Context, wanted []access.Item) (err error) 
 			return err
 		}
 	}
+	if d.people, err = d.peopleAmong(ctx, wanted...); err != nil {
+		return err
+	}
+	if err := d.loadSets(ctx, objects); err != nil {
+		return err
+	}
 	ids := append(objects[kindWork], objects[kindSeason]...)
 	for _, it := range wanted {
 		if e := d.named[it]; e != nil && e.Type == items.Artist {
 			ids = append(ids, e.ID)
 		}
 	}
-	details, err := d.view.ItemDetails(ctx, objects[access.ItemFile], ids)
-	d.files, d.outlines = details.Files, details.Outlines
+	details, err := d.view.ItemDetails(ctx, objects[access.ItemFile], ids, d.fields)
+	d.files, d.outlines, d.extras = details.Files, details.Outlines, details.Extras
 	return err
 }
 
@@ -99,8 +112,22 @@ func (d *describer) describeOne(ctx context.Context, it access.Item, sources boo
 	case kindCollection:
 		c := collections[it.Object]
 		out := d.newItem(entry{item: it, kind: typeCollection, name: c.name})
-		out.CollectionType = c.collectionType
+		out.CollectionType, out.ParentID = c.collectionType, d.id(rootItem)
 		return out, nil
+	case kindRoot:
+		return d.newItem(entry{item: it, kind: typeRoot, name: serverName}), nil
+	case kindPerson:
+		if p, seen := d.people[personID(it)]; seen {
+			return d.person(it, p), nil
+		}
+	case kindBoxSet:
+		if c := d.boxSets[it.Object]; c != nil {
+			return d.boxSet(c), nil
+		}
+	case kindPlaylist:
+		if i := slices.IndexFunc(d.playlists, func(l lists.Flat) bool { return l.ID == it.Object }); i >= 0 {
+			return d.playlist(ctx, d.playlists[i])
+		}
 	case kindFolder:
 		if i := slices.IndexFunc(d.folders, func(f teleplay.Folder) bool { return f.ID == it.Object }); i >= 0 {
 			return d.folder(d.folders[i]), nil
@@ -147,6 +174,8 @@ func (d *describer) newItem(e entry) item {
 		RunTimeTicks: ticks(e.duration),
 		Genres:       []string{},
 		GenreItems:   []namedID{},
+		People:       []credit{},
+		Taglines:     []string{},
 		ImageTags:    map[string]string{},
 		UserData: userData{
 			Key:            id,
@@ -161,6 +190,9 @@ func (d *describer) newItem(e entry) item {
 	}
 	if e.watched {
 		out.UserData.PlayCount = 1
+	}
+	if d.inPlaylist { // a playlist has each item only once
+		out.PlaylistItemID = id
 	}
 	if out.IsFolder {
 		out.DisplayPreferencesID = id
@@ -208,7 +240,8 @@ func (d *describer) group(it access.Item, w works.Outline) (out item) {
 func (d *describer) addWork(out *item, w works.Outline) {
 	out.ParentID = d.id(collectionItem(w.Kind))
 	out.OriginalTitle, out.Overview = w.OriginalTitle, w.Plot
-	out.OfficialRating, out.ProductionYear = w.Rating, w.Year
+	out.OfficialRating, out.CommunityRating, out.ProductionYear = w.Rating, w.AudienceRating, w.Year
+	d.addCostlyFields(out, w)
 	for _, name := range w.Genres {
 		out.Genres, out.GenreItems = append(out.Genres, name), append(out.GenreItems, namedID{name, d.id(namedItem(kindGenre, name))})
 	}
@@ -254,6 +287,7 @@ func (d *describer) file(ctx context.Context, f works.ViewFile, sources bool) (i
 	out.setPictures(thumbnailOf(f.File), picture{})
 	switch {
 	case w.ID == 0:
+		d.addExtraType(&out, f.File)
 	case e.kind == typeMovie:
 		d.addFilm(&out, w, step)
 	case e.kind == typeEpisode:

@@ -28,7 +28,7 @@ type entry struct {
 	favorite, watched bool
 }
 
-func (e entry) isFolder() bool { return e.kind.mediaType() == unknownMedia }
+func (e entry) isFolder() bool { return e.kind.mediaType() == unknownMedia && e.kind != typePerson }
 
 // listed returns the entry in the form in which lists select and sort it.
 func (e entry) listed() *items.Entry {
@@ -53,7 +53,7 @@ func mapped[T, U any](list []T, f func(T) U) []U {
 // workEntry returns the entry of a series or an album.
 func workEntry(w works.Outline) entry {
 	e := entry{item: workItem(w.ID), kind: workTypes[w.Kind].work, name: items.WorkName(w.Title), work: &w.Work}.withMarksOf(w.Steps)
-	e.duration, e.favorite = w.Duration, e.favorite || w.Favorite
+	e.duration, e.favorite = w.Duration, w.Favorite
 	e.watched = w.Watched || w.Kind == teleplay.WorkAlbum && e.watched
 	return e
 }
@@ -65,8 +65,7 @@ func filesOf(steps []works.Step) (files []int32) {
 	return files
 }
 
-// withMarksOf returns the entry of a group of steps. A group is a favourite if its first step is. Seasons are
-// marked so, and earlier versions have marked series and albums so.
+// withMarksOf returns the entry of a group of steps. It is a favourite if its first step is, because a season has no mark of its own.
 func (e entry) withMarksOf(steps []works.Step) entry {
 	e.watched, e.favorite = len(steps) > 0, len(steps) > 0 && steps[0].Favorite
 	for _, s := range steps {

@@ -1,5 +1,7 @@
 package jellyfin
 
+import "github.com/teleplay/teleplay/internal/works/items"
+
 // item is Jellyfin's BaseItemDto.
 type item struct {
 	ID                   string `json:"Id"`
@@ -16,6 +18,7 @@ type item struct {
 	CanDownload          bool
 
 	Name, SortName string
+	ETag           string `json:"Etag"`
 	OriginalTitle  string `json:",omitempty"`
 	Overview       string `json:",omitempty"`
 	OfficialRating string `json:",omitempty"`
@@ -25,8 +28,16 @@ type item struct {
 	Genres         []string
 	GenreItems     []namedID
 	// Apps read these without a check.
-	People, Studios, Taglines, Tags [0]struct{}
-	ProviderIDs                     struct{} `json:"ProviderIds"`
+	People        []credit
+	Taglines      []string
+	ProviderIDs   providerIDs `json:"ProviderIds"`
+	Studios, Tags [0]struct{} // the library does not know them
+
+	CommunityRating                        float64 `json:",omitempty"`
+	LocalTrailerCount, SpecialFeatureCount int     `json:",omitempty"`
+	MovieCount, SeriesCount                int     `json:",omitempty"`
+	ExtraType                              string  `json:",omitempty"`
+	PlaylistItemID                         string  `json:"PlaylistItemId,omitempty"`
 
 	IndexNumber        *int   `json:",omitempty"`
 	IndexNumberEnd     *int   `json:",omitempty"`
@@ -68,6 +79,7 @@ type item struct {
 	entry             entry
 	primary, backdrop picture
 	watched, favorite []int32 // the files that get these marks of the item
+	extras            []items.Extra
 	laterParts        []int32
 }
 

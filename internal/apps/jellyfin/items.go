@@ -20,6 +20,10 @@ const (
 	kindSeason     access.ItemKind = 5 // the object is the series, and the part is the number; 0 = the specials
 	kindArtist     access.ItemKind = 6 // the object and the part are a hash of the name
 	kindGenre      access.ItemKind = 7 // likewise
+	kindPerson     access.ItemKind = 8 // the object and the part are an items.PersonID
+	kindBoxSet     access.ItemKind = 9
+	kindPlaylist   access.ItemKind = 10
+	kindRoot       access.ItemKind = 11
 )
 
 // itemType is Jellyfin's name for the kind of an item.
@@ -38,12 +42,16 @@ const (
 	typeVideo      itemType = "Video"
 	typePhoto      itemType = "Photo"
 	typeGenre      itemType = "Genre"
+	typePerson     itemType = "Person"
+	typeBoxSet     itemType = "BoxSet"
+	typePlaylist   itemType = "Playlist"
+	typeRoot       itemType = "UserRootFolder"
 )
 
 var libraryTypes = map[itemType]items.Type{
 	typeCollection: items.Library, typeFolder: items.Folder, typeMovie: items.Film, typeSeries: items.Series, typeSeason: items.Season,
 	typeEpisode: items.Episode, typeArtist: items.Artist, typeAlbum: items.Album, typeAudio: items.Song, typeVideo: items.Video,
-	typePhoto: items.Photo, typeGenre: items.Genre,
+	typePhoto: items.Photo, typeGenre: items.Genre, typePerson: items.Person, typeBoxSet: items.Collection, typePlaylist: items.Playlist,
 }
 
 const unknownMedia = "Unknown"
@@ -62,7 +70,7 @@ func (t itemType) mediaType() string {
 // collection is one of the libraries that an app shows. Jellyfin calls it a user view.
 type collection struct {
 	name, collectionType string
-	kind                 teleplay.WorkKind // "" = it has the folders
+	kind                 teleplay.WorkKind // "" = it has no works
 }
 
 var collections = []collection{
@@ -70,7 +78,11 @@ var collections = []collection{
 	{"Series", "tvshows", teleplay.WorkSeries},
 	{"Music", "music", teleplay.WorkAlbum},
 	{"Folders", "homevideos", ""},
+	{"Collections", "boxsets", ""},
+	{"Playlists", "playlists", ""},
 }
+
+var boxSetsView, playlistsView = access.Item{Kind: kindCollection, Object: 4}, access.Item{Kind: kindCollection, Object: 5}
 
 // workTypes has the types of a work and of its steps.
 var workTypes = map[teleplay.WorkKind]struct{ work, step itemType }{
@@ -128,6 +140,12 @@ func itemOf(e *items.Entry) access.Item {
 		return namedItem(kindArtist, e.Name.Text)
 	case e.Type == items.Genre:
 		return namedItem(kindGenre, e.Name.Text)
+	case e.Type == items.Person:
+		return personItem(e.Name.Text)
+	case e.Type == items.Collection:
+		return boxSetItem(e.ID)
+	case e.Type.Has(items.Playlist):
+		return playlistItem(e.ID)
 	case e.Type == items.Season:
 		return access.Item{Kind: kindSeason, Object: e.Work.ID, Part: uint16(e.Number)}
 	case e.ID == 0, e.Type.Has(items.Groups):
@@ -143,6 +161,9 @@ type reader struct {
 	viewer  access.Viewer
 	keys    access.Keyring
 	server  string // its id
+
+	fields     items.Fields // the costly fields that its items get
+	inPlaylist bool         // true = its items are the entries of a playlist
 }
 
 // id returns the id of an item for the viewer's device.

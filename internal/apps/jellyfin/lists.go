@@ -76,7 +76,7 @@ func (q *request) list(ctx context.Context, all []entry, err error) (any, error)
 
 // collectionEntries returns the collections in which the viewer sees something, and always that of the folders.
 func (r reader) collectionEntries(ctx context.Context) (all []entry, err error) {
-	for _, c := range collections {
+	for _, c := range collections[:boxSetsView.Object] {
 		if c.kind != "" {
 			first, err := r.view.Works().List(ctx, works.Query{Kind: c.kind, Limit: 1})
 			if err != nil {
@@ -87,7 +87,8 @@ func (r reader) collectionEntries(ctx context.Context) (all []entry, err error) 
 		}
 		all = append(all, entry{item: collectionItem(c.kind), kind: typeCollection, name: c.name})
 	}
-	return all, nil
+	ofSets, err := r.setViews(ctx)
+	return append(all, ofSets...), err
 }
 
 func listCollections(ctx context.Context, q *request) (any, error) {
@@ -100,6 +101,7 @@ func listCollections(ctx context.Context, q *request) (any, error) {
 
 func virtualFolders(ctx context.Context, q *request) (any, error) {
 	all, err := q.reader.collectionEntries(ctx)
+	all = slices.DeleteFunc(all, func(e entry) bool { return e.item == playlistsView }) // the model has no such type
 	return mapped(all, func(e entry) object {
 		return object{
 			"Name":           e.name,
@@ -345,6 +347,7 @@ func (q *request) describeItem(ctx context.Context, sources bool) (item, error) 
 
 // getItem also lets the device fetch the item's files without its token.
 func getItem(ctx context.Context, q *request) (any, error) {
+	q.reader.fields = items.AllFields
 	it, err := q.describeItem(ctx, true)
 	if err == nil {
 		err = q.Accounts().Apps.NoteOpened(ctx, q.Viewer, it.entry.files...)

@@ -93,16 +93,14 @@ func (q *request) mark(ctx context.Context, m teleplay.Marks) (any, error) {
 	return getUserData(ctx, q)
 }
 
-// setFavorite marks a series or an album itself, and otherwise the first file of an item. It takes the mark from all of them.
+// setFavorite marks a work itself, and otherwise the first file of an item. It takes the mark from all its files.
 func (q *request) setFavorite(ctx context.Context, it item, favorite bool) error {
-	if it.Type == typeSeries || it.Type == typeAlbum {
+	if it.Type == typeMovie || it.Type == typeSeries || it.Type == typeAlbum {
 		own, ref := q.reader.view.Lists(), lists.Ref{Work: it.entry.work.ID}
 		if favorite {
 			return own.Add(ctx, lists.Favorites, ref)
 		}
-		if err := own.Remove(ctx, lists.Favorites, ref); err != nil {
-			return err
-		}
+		return own.Remove(ctx, lists.Favorites, ref)
 	}
 	files := it.favorite
 	if favorite {

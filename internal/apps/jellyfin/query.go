@@ -35,7 +35,9 @@ func (q *request) selection() (s selection, err error) {
 		if err != nil {
 			return s, err
 		}
-		s.parent = &parent
+		if parent != rootItem {
+			s.parent = &parent
+		}
 	}
 	s.namesTypes = q.has("includeitemtypes") || q.has("mediatypes") && s.recursive
 	return s, nil
@@ -49,7 +51,7 @@ func (q *request) types() (all items.Type) {
 			all |= t
 		}
 	}
-	return all
+	return all | q.playlistTypes()
 }
 
 // find returns the page of a query among the items of a selection.
@@ -60,6 +62,20 @@ func (r reader) find(ctx context.Context, s selection, q items.Query) (items.Pag
 	case p == nil:
 	case *p == collectionItem(""):
 		from.Folder = new(int32)
+	case *p == boxSetsView:
+		q.Types, s.namesTypes = q.Types&items.Collection, true
+	case *p == playlistsView:
+		q.Types, s.namesTypes = q.Types&items.Playlist, true
+	case p.Kind == kindPlaylist:
+		return r.findInPlaylist(ctx, s, q)
+	case p.Kind == kindBoxSet:
+		if err := r.requireBoxSet(ctx, &q, p.Object); err != nil {
+			return items.Page{}, err
+		}
+	case p.Kind == kindPerson:
+		if err := r.requirePeople(ctx, &q, *p); err != nil {
+			return items.Page{}, err
+		}
 	case p.Kind == kindFolder:
 		from.Folder = &p.Object
 	case p.Kind == kindCollection:
@@ -84,7 +100,7 @@ func (r reader) find(ctx context.Context, s selection, q items.Query) (items.Pag
 	default:
 		q.Types &= items.Film | items.Series | items.Album
 	}
-	return r.view.Items(ctx, from, q)
+	return r.findWithSets(ctx, from, q)
 }
 
 // pageOf applies a query to a short list.
@@ -106,6 +122,9 @@ func (q *request) query(ctx context.Context) (items.Query, error) {
 	out := q.unfiltered()
 	out.Types, out.WorkConditions, out.Orders = q.types(), q.workConditions(), q.orders()
 	q.addMarks(&out)
+	if err := q.addPeople(ctx, &out); err != nil {
+		return out, err
+	}
 	if excluded := q.reader.parseAll(q.words("excludeitemids")); excluded != nil {
 		out.Files = mapped(excluded, func(it access.Item) int32 { return it.Object })
 		out.Conditions = append(out.Conditions, func(e *items.Entry) bool { return !slices.Contains(excluded, itemOf(e)) })
@@ -171,7 +190,7 @@ func (q *request) workConditions() (all []workCondition) {
 	add("albumids", isWork)
 	add("artistids albumartistids", hasArtist)
 	add("genreids", hasGenre)
-	add("contributingartistids personids person studioids studios tags", func(...access.Item) workCondition { return isWork() }) // no item has them
+	add("contributingartistids studioids studios tags", func(...access.Item) workCondition { return isWork() }) // no item has them
 	if genres := q.words("genres"); genres != nil {
 		isWanted := remembered(func(name string) bool { return slices.Contains(genres, strings.ToLower(name)) })
 		all = append(all, func(w *items.Work) bool { return slices.ContainsFunc(w.Genres, isWanted) })

@@ -36,7 +36,8 @@ func (s *server) handle(h handler) func(context.Context, api.Call) error {
 		if err != nil {
 			return err
 		}
-		result, err := h(ctx, &request{c, p, reader{c.View, c.Library(), c.Viewer, c.Access().Keys(), s.id}})
+		r := reader{view: c.View, library: c.Library(), viewer: c.Viewer, keys: c.Access().Keys(), server: s.id, fields: p.costlyFields()}
+		result, err := h(ctx, &request{c, p, r})
 		switch _, responded := result.(sent); {
 		case p.invalid != nil || err != nil:
 			return cmp.Or(p.invalid, err)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"strings"
 
+	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/node/api"
 )
 
@@ -68,8 +69,25 @@ func (s *server) routes() (all []api.Mount) {
 	read("GET", "/items/filters", listFilters)
 	read("GET", "/items/filters2", listGenreFilters)
 	read("GET", "/videos/{id}/additionalparts", listParts)
+	read("GET", "/items/root /users/{user}/items/root", getRoot)
+	read("GET", "/items/{id}/ancestors", listAncestors)
+	read("GET", "/items/{id}/specialfeatures /users/{user}/items/{id}/specialfeatures", listExtras(specialFeature))
+	read("GET", "/items/{id}/localtrailers /users/{user}/items/{id}/localtrailers", listExtras(works.Trailer))
+	read("GET", "/items/{id}/thememedia", themeMedia)
+	read("GET", "/persons", listPeople)
+	read("GET", "/persons/{name}", getPerson)
 	read("GET", "/items/{id}/images", listPictures)
 	route(api.ByPictureID, api.Reads)("GET HEAD", "/items/{id}/images/{type} /items/{id}/images/{type}/{number}", sendPicture)
+
+	read("GET", "/playlists/{id}", withPlaylist(getPlaylist))
+	read("GET", "/playlists/{id}/items", withPlaylist(listPlaylistItems))
+	read("GET", "/playlists/{id}/users/{user}", withPlaylist(getPlaylistRights))
+	write("POST", "/playlists", createPlaylist)
+	write("POST", "/playlists/{id}", withPlaylist(updatePlaylist))
+	write("POST", "/playlists/{id}/items", withPlaylist(addToPlaylist))
+	write("POST", "/playlists/{id}/items/{source}/move/{number}", withPlaylist(moveInPlaylist))
+	write("DELETE", "/playlists/{id}/items", withPlaylist(removeFromPlaylist))
+	write("DELETE", "/items/{id}", deleteItem)
 
 	read("GET POST", "/items/{id}/playbackinfo", playbackInfo)
 	read("GET", "/mediasegments/{id}", listSegments)
@@ -93,15 +111,11 @@ func (s *server) routes() (all []api.Mount) {
 
 	// TelePlay has none of these things.
 	read("GET", `/items/{id}/intros /users/{user}/items/{id}/intros /items/{id}/similar /movies/{id}/similar /shows/{id}/similar /albums/{id}/similar
-		/artists/{id}/similar /items/{id}/instantmix /items/suggestions /users/{user}/suggestions /shows/upcoming /persons /studios
+		/artists/{id}/similar /items/{id}/instantmix /items/suggestions /users/{user}/suggestions /shows/upcoming /studios
 		/musicgenres /years /livetv/programs/recommended /livetv/programs /livetv/channels /livetv/recordings`, constant(page{Items: []item{}}))
-	// The library has extras and trailers, but they are not passed on to the apps: these lists are always empty.
-	read("GET", `/items/{id}/specialfeatures /users/{user}/items/{id}/specialfeatures
-		/items/{id}/localtrailers /users/{user}/items/{id}/localtrailers`, constant([]any{}))
 	// Apps get nothing from these routes either.
-	read("GET", `/items/{id}/ancestors /movies/recommendations /localization/cultures
+	read("GET", `/movies/recommendations /localization/cultures
 		/userviews/groupingoptions /users/{user}/groupingoptions /plugins`, constant([]any{}))
-	read("GET", "/items/{id}/thememedia", themeMedia)
 	return all
 }
 

@@ -75,12 +75,6 @@ func bitrateTest(_ context.Context, q *request) (any, error) {
 	return sent{}, nil
 }
 
-func themeMedia(ctx context.Context, q *request) (any, error) {
-	it, err := q.describeItem(ctx, false)
-	none := object{"Items": []any{}, "TotalRecordCount": 0, "StartIndex": 0, "OwnerId": it.ID}
-	return object{"ThemeSongsResult": none, "ThemeVideosResult": none, "SoundtrackSongsResult": none}, err
-}
-
 // serveSocket keeps a WebSocket open, because some apps hang without one. It has no messages about the library.
 func serveSocket(_ context.Context, c api.Call) error {
 	const timeout = 60 // seconds; apps send KeepAlive twice in this time

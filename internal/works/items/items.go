@@ -18,7 +18,7 @@ import (
 )
 
 // Type is the type of an item, or a set of types.
-type Type uint16
+type Type uint32
 
 const (
 	Library Type = 1 << iota // such as Films or Music
@@ -33,9 +33,14 @@ const (
 	Video
 	Photo
 	Genre
+	Person
+	Collection
+	SongPlaylist
+	VideoPlaylist
 
+	Playlist = SongPlaylist | VideoPlaylist
 	// Groups are the types that contain other items.
-	Groups = Library | Folder | Series | Season | Artist | Album | Genre
+	Groups = Library | Folder | Series | Season | Artist | Album | Genre | Collection | Playlist
 )
 
 // Has reports whether two sets have a type in common.

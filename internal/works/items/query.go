@@ -14,6 +14,9 @@ type Source struct {
 	Recursive bool              // with Folder: the files in and below it, without companions and folders
 	Photos    bool              // with Recursive: only photos and clips
 	Search    string            // with Folder, it needs Recursive
+
+	Files  []int32  // these files in their order, instead of all else
+	Others []*Entry // the caller's own entries; they follow the works, in the order ByPlace
 }
 
 // Query selects one page of a list.
@@ -22,6 +25,7 @@ type Query struct {
 	Favorite, Watched *bool              // nil = with and without the mark
 	WorkConditions    []func(*Work) bool // an entry without a work meets none of them
 	Conditions        []func(*Entry) bool
+	Credit            func(Credit) bool // a person needs one such credit; nil = any
 	// Files has the files that Conditions look for. The entry of a film without any of them may lack its ID and Files.
 	Files []int32
 	// Orders has the most important order first. Equal entries keep the order of their source, or reverse it if the
@@ -73,4 +77,5 @@ type Page struct {
 type Details struct {
 	Files    map[int32]works.ViewFile // also their other versions, and the first step of each film
 	Outlines map[int32]works.Outline  // also those of the files' works; their Play has only its id
+	Extras   map[int32][]Extra        // of all works for WithExtras, and always of a work with an extra among Files
 }
