@@ -87,7 +87,8 @@ func (t *Track) addPictureHeader(config []byte, firstFrame func() []byte) {
 		_, extension, found := bytes.Cut(slices.Concat(config, firstFrame()), []byte("\x00\x00\x01\xb5"))
 		r.Data = extension
 		if found && r.Bits(4) == 1 { // the sequence extension
-			r.Skip(8)
+			t.setProfile(r.Bits(4) & 7)
+			t.Level = r.Bits(4)
 			t.Interlaced, t.Chroma = !r.Flag(), chromas[r.Bits(2)]
 		}
 	case "vp8", "mpeg4", "mpeg1", "vc1", "wmv3", "h263", "msmpeg4v3":
@@ -106,6 +107,10 @@ func (t *Track) addTransfer(n int) {
 // addDolbyVision adds what the base layer of a Dolby Vision track is compatible with. Older films say 0
 // for all profiles.
 func (t *Track) addDolbyVision(profile, compatibility int) {
+	if profile == 0 {
+		return
+	}
+	t.DolbyProfile, t.DolbyBase = profile, compatibility
 	if profile == 5 || profile == 10 && compatibility == 0 {
 		t.HDR = DolbyVision
 	} else {
@@ -128,6 +133,8 @@ func (t *Track) addAV1(config []byte) {
 	t.BitDepth = [4]int{8, 8, 10, 12}[r.Bits(2)]
 	t.Chroma = [8]string{"444", "440", "422", "420", "400", "400", "400", "400"}[r.Bits(3)]
 	t.CodecString = fmt.Sprintf("av01.%d.%02d%c.%02d", profile, level, tier, t.BitDepth)
+	t.setProfile(profile)
+	t.Level = level
 
 	r.At = 32
 	if r.Bits(8) != 0x0a || r.Bits(8) > 127 || r.Bits(5)&3 != 0 || r.Flag() {
@@ -177,6 +184,7 @@ func (t *Track) addVP9(frame []byte) {
 		return
 	}
 	t.BitDepth, t.Chroma = 8, "420"
+	t.setProfile(profile)
 	if profile >= 2 {
 		t.BitDepth = 10 + 2*r.Bits(1)
 	}

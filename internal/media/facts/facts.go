@@ -13,7 +13,8 @@ type Facts struct {
 	Start     float64 `json:"start,omitempty"`    // the file's own clock at film time 0, in seconds
 	Bitrate   int64   `json:"bitrate,omitempty"`  // the average of the whole file, in bits a second; 0 = unknown
 	Indexed   bool    `json:"indexed,omitempty"`  // whether Keyframes finds the keyframes
-	// Streams is the number of all tracks as ffprobe counts them: also data, covers and attached fonts. It is 0 in Outdated facts.
+	// Streams is the number of all tracks, also of data and covers; 0 in Outdated facts. The files that are attached
+	// to a Matroska film do not count: they follow all tracks, and each would cost a download.
 	Streams int `json:"streams,omitempty"`
 
 	// The number of a track is its index in its list, and equals n in ffmpeg's 0:V:n, 0:a:n and 0:s:n.
@@ -71,10 +72,11 @@ type Track struct {
 	// Profile is ffprobe's name, such as "Constrained Baseline", "High", "Main 10", "Profile 0", "LC", "HE-AAC" or "HE-AACv2".
 	Profile string `json:"profile,omitempty"`
 	// Level is ffprobe's number. Level 4.1 is 41 in H.264, 123 in HEVC and 9 in AV1, whose lowest level is 0.
-	Level      int   `json:"level,omitempty"`
-	RefFrames  int   `json:"ref_frames,omitempty"`  // how many pictures a decoder of H.264 must keep
-	Bitrate    int64 `json:"bitrate,omitempty"`     // the average, in bits a second, if the file states it
-	SampleBits int   `json:"sample_bits,omitempty"` // of lossless sound
+	Level      int    `json:"level,omitempty"`
+	RefFrames  int    `json:"ref_frames,omitempty"`  // how many pictures a decoder of H.264 must keep
+	Bitrate    int64  `json:"bitrate,omitempty"`     // the average, in bits a second, if the file states it
+	SampleBits int    `json:"sample_bits,omitempty"` // of lossless sound
+	PCM        string `json:"pcm,omitempty"`         // ffprobe's exact name if Codec is pcm, such as pcm_s16le or pcm_bluray
 	// DolbyProfile is the profile of Dolby Vision, such as 5, 7 or 8; 0 = it has none. DolbyBase says what other
 	// players show: 0 = wrong colours, 1 and 6 = HDR10, 2 = no HDR, 4 = HLG.
 	DolbyProfile int `json:"dolby_profile,omitempty"`

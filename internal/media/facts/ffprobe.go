@@ -50,8 +50,18 @@ type ffprobeStream struct {
 	PixelFormat   string `json:"pix_fmt"`
 	FieldOrder    string `json:"field_order"`
 	Transfer      string `json:"color_transfer"`
-	Tags          struct{ Language, Title string }
-	Disposition   struct {
+	Tag           string `json:"codec_tag_string"`
+	Profile       string
+	Level, Refs   int
+	Bitrate       number `json:"bit_rate"`
+	CodedBits     int    `json:"bits_per_sample"`
+	RawBits       number `json:"bits_per_raw_sample"`
+	Tags          struct {
+		Language, Title string
+		BPS             number // the bit rate, as mkvmerge notes it
+		OldBPS          number `json:"BPS-eng"`
+	}
+	Disposition struct {
 		Default, Forced int
 		Cover           int `json:"attached_pic"`
 	}
@@ -85,8 +95,12 @@ func FromFFprobe(output []byte) (Facts, error) {
 	if (f.Container == "mkv" || f.Container == "flv") && f.Start >= lateStart && f.Duration > f.Start {
 		f.Duration -= f.Start // ffprobe gives the time of their end
 	}
-	for _, s := range answer.Streams {
+	for i, s := range answer.Streams {
+		if f.Container == "mkv" && (s.Type == "attachment" || s.Disposition.Cover != 0) {
+			continue
+		}
 		t := s.track()
+		t.Position, f.Streams = i, i+1
 		switch {
 		case s.Type == "video" && s.Disposition.Cover == 0:
 			if s.Start != "" {
@@ -95,6 +109,7 @@ func FromFFprobe(output []byte) (Facts, error) {
 			f.Video = append(f.Video, s.picture(t))
 		case s.Type == "audio":
 			t.Channels, t.SampleRate = s.Channels, int(s.SampleRate.value())
+			t.SampleBits = cmp.Or(int(s.RawBits.value()), s.CodedBits)
 			t.NoDecoder = s.SampleFormat == ""
 			f.Audio = append(f.Audio, t)
 		case s.Type == "subtitle":
@@ -118,8 +133,11 @@ func (s ffprobeStream) track() Track {
 		Default:  s.Disposition.Default != 0,
 		Forced:   s.Disposition.Forced != 0,
 	}
+	if s.Type != "subtitle" {
+		t.Profile, t.Bitrate = s.Profile, int64(cmp.Or(s.Bitrate, s.Tags.BPS, s.Tags.OldBPS).value())
+	}
 	if strings.HasPrefix(t.Codec, "pcm_") {
-		t.Codec = "pcm"
+		t.Codec, t.PCM = "pcm", t.Codec
 	}
 	return t
 }
@@ -127,6 +145,13 @@ func (s ffprobeStream) track() Track {
 func (s ffprobeStream) picture(t Track) Track {
 	t.Width, t.Height, t.PixelAspect = s.Width, s.Height, s.PixelAspect.value()
 	t.FrameRate = cmp.Or(s.AverageRate.value(), s.BaseRate.value())
+	t.Level = s.Level
+	if !strings.Contains(s.Tag, "[") { // ffprobe writes other bytes than letters like [27]
+		t.Tag = s.Tag
+	}
+	if t.Codec == "h264" && s.Refs > 1 { // it also says 1 if it has decoded no picture
+		t.RefFrames = s.Refs
+	}
 	t.Interlaced = slices.Contains([]string{"tt", "bb", "tb", "bt"}, s.FieldOrder)
 	t.HDR = map[string]string{"smpte2084": HDR10, "arib-std-b67": HLG}[s.Transfer]
 	if s.PixelFormat != "" { // such as yuv420p, yuvj422p, yuv420p10le, gray or gbrp12le

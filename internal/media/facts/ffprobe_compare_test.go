@@ -31,9 +31,10 @@ func run(t testing.TB, program string, args ...string) []byte {
 }
 
 // ffprobe returns the facts of a file as ffprobe sees them, and the times of its keyframes in the file's own clock.
+// It decodes the film, because ffprobe knows the reference frames only then.
 func ffprobe(t *testing.T, path string) (f facts.Facts, keyframes []float64) {
 	t.Helper()
-	out := run(t, "ffprobe", append(slices.Clone(facts.FFprobeArgs), "-show_entries", "packet=stream_index,codec_type,pts_time,flags", path)...)
+	out := run(t, "ffprobe", append(slices.Clone(facts.FFprobeArgs), "-count_frames", "-show_entries", "packet=stream_index,codec_type,pts_time,flags", path)...)
 	f, err := facts.FromFFprobe(out)
 	if err != nil {
 		t.Fatal(err)
@@ -81,6 +82,19 @@ func read(t *testing.T, file []byte) (facts.Facts, []facts.Keyframe) {
 	return f, keyframes
 }
 
+// allowForHeaders removes the differences that arise because our readers neither decode nor count packets.
+func allowForHeaders(ours facts.Track, probed *facts.Track) {
+	if !slices.Contains([]string{"h264", "hevc", "av1", "vp9", "mpeg2", "aac"}, ours.Codec) { // devices have limits only for these
+		probed.Profile, probed.Level = "", 0
+	}
+	if ours.Bitrate == 0 || math.Abs(float64(ours.Bitrate)/float64(probed.Bitrate)-1) < 0.1 {
+		probed.Bitrate = ours.Bitrate
+	}
+	if ours.RefFrames == 1 && probed.RefFrames == 0 {
+		probed.RefFrames = 1
+	}
+}
+
 // compareWithFFprobe checks that our readers find the same tracks, chapters and keyframes as ffprobe.
 func compareWithFFprobe(t *testing.T, path string) facts.Facts {
 	t.Helper()
@@ -104,8 +118,12 @@ func compareWithFFprobe(t *testing.T, path string) facts.Facts {
 	}
 	ours := got
 	ours.Video = slices.Clone(got.Video)
+	for i := range min(len(got.Audio), len(want.Audio)) {
+		allowForHeaders(got.Audio[i], &want.Audio[i])
+	}
 	for i := range min(len(got.Video), len(want.Video)) {
 		g, w := &ours.Video[i], &want.Video[i]
+		allowForHeaders(*g, w)
 		w.Start += want.Start - got.Start
 		if g.BitDepth == 0 && slices.Contains([]string{"mjpeg", "prores", "dvvideo", "theora"}, g.Codec) { // no player takes them as they are
 			w.BitDepth, w.Chroma = 0, ""

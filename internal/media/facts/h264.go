@@ -41,8 +41,9 @@ func (t *Track) addH264(config []byte, firstFrame func() []byte) {
 	t.CodecString = fmt.Sprintf("avc1.%x", config[1:4])
 	units, _ := cutUnits(nil, config[6:], int64(config[5]&31), 2)
 	r := sequenceParameters(units, int(config[4]&3)+1, firstFrame, func(first byte) bool { return first&31 == 7 })
-	profile, chroma, depth := r.Bits(16)&0xff, 1, 8
-	r.Skip(16)
+	t.setH264Profile(int(config[1]), int(config[2]), int(config[3]))
+	profile, constraints, level := r.Bits(16)&0xff, r.Bits(8), r.Bits(8)
+	chroma, depth := 1, 8
 	r.Golomb()
 	if profile != 66 && profile != 77 && profile != 88 { // Baseline, Main and Extended
 		if chroma = r.Golomb() & 3; chroma == 3 {
@@ -64,7 +65,7 @@ func (t *Track) addH264(config []byte, firstFrame func() []byte) {
 		r.SkipGolombs(2)
 		r.SkipGolombs(r.Golomb())
 	}
-	r.Golomb()
+	references := r.Golomb()
 	r.Skip(1)
 	r.SkipGolombs(2)
 	hasFields := !r.Flag()
@@ -76,7 +77,8 @@ func (t *Track) addH264(config []byte, firstFrame func() []byte) {
 		r.SkipGolombs(4)
 	}
 	if !r.Failed() {
-		t.Chroma, t.BitDepth, t.Interlaced = chromas[chroma], depth, hasFields
+		t.Chroma, t.BitDepth, t.Interlaced, t.RefFrames = chromas[chroma], depth, hasFields, references
+		t.setH264Profile(profile, constraints, level) // decoders follow the SPS if the two differ
 		t.addUsability(r)
 	}
 }

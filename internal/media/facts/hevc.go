@@ -20,6 +20,8 @@ func (t *Track) addHEVC(config []byte, firstFrame func() []byte) {
 		t.CodecString += fmt.Sprintf(".%X", constraint)
 	}
 	t.Chroma, t.BitDepth = chromas[config[16]&3], 8+int(config[17]&7)
+	t.setProfile(int(config[1] & 31))
+	t.Level = int(config[12])
 
 	var units [][]byte
 	for rest := config[23:]; len(rest) >= 3; {
@@ -28,8 +30,10 @@ func (t *Track) addHEVC(config []byte, firstFrame func() []byte) {
 	r := sequenceParameters(units, int(config[21]&3)+1, firstFrame, func(first byte) bool { return first>>1 == 33 })
 	r.Skip(20)
 	layers := r.Bits(3)
-	r.Skip(1 + 96) // profile, tier and level, and then those of the layers
-	if layers > 0 {
+	profile := r.Bits(1+8) & 31
+	r.Skip(80)
+	level := r.Bits(8)
+	if layers > 0 { // their profiles and levels
 		present := uint(r.Bits(16))
 		r.Skip(88*bits.OnesCount(present&0xaaaa) + 8*bits.OnesCount(present&0x5555))
 	}
@@ -66,7 +70,8 @@ func (t *Track) addHEVC(config []byte, firstFrame func() []byte) {
 	if r.Failed() {
 		return
 	}
-	t.Chroma, t.BitDepth = chromas[chroma], depth
+	t.Chroma, t.BitDepth, t.Level = chromas[chroma], depth, level
+	t.setProfile(profile)
 	if t.addUsability(r) {
 		if r.Flag() {
 			r.SkipGolombs(2)

@@ -13,6 +13,9 @@ const (
 
 	idEdition, idEditionDefault, idChapter, idChapterStart = 0x45B9, 0x45DB, 0xB6, 0x91
 	idChapterHidden, idChapterDisplay, idChapterTitle      = 0x98, 0x80, 0x85
+
+	idTags, idTargets, idTargetTrack, idTrackUID = 0x1254C367, 0x63C0, 0x63C5, 0x73C5
+	idSimpleTag, idTagName, idTagText            = 0x67C8, 0x45A3, 0x4487
 )
 
 // matroska is a Matroska or WebM file.
@@ -22,6 +25,7 @@ type matroska struct {
 	unit float64 // of its times, in nanoseconds
 
 	video, audio, subtitles []container.Element // the descriptions of its tracks
+	streams                 []container.Element // these and the tracks of data, in the order of the file
 	start                   float64
 }
 
@@ -33,13 +37,18 @@ func openMatroska(s *container.Scanner) *matroska {
 		codec := m.text(e, idCodec)
 		switch kind := s.Uint(s.Child(e, idTrackType)); {
 		case e.ID != idTrackEntry:
+			continue
 		case kind == 1 && strings.HasPrefix(codec, "V"):
 			m.video = append(m.video, e)
 		case kind == 2 && strings.HasPrefix(codec, "A"):
 			m.audio = append(m.audio, e)
 		case kind == 17 && strings.IndexAny(codec, "SD") == 0:
 			m.subtitles = append(m.subtitles, e)
+		case kind == 33 && strings.IndexAny(codec, "SD") == 0: // data
+		default:
+			continue
 		}
+		m.streams = append(m.streams, e)
 	}
 	for block := range m.firstBlocks() {
 		m.start = inRange(m.seconds(block.Time), lateStart, 1e10)
@@ -69,7 +78,7 @@ func (m *matroska) firstBlocks() iter.Seq[container.Block] {
 }
 
 func (m *matroska) facts() (Facts, bool) {
-	f := Facts{Container: "mkv", Start: m.start, Chapters: m.chapters()}
+	f := Facts{Container: "mkv", Start: m.start, Streams: len(m.streams), Chapters: m.chapters()}
 	if m.text(m.s.Element(0), idDocType) == "webm" {
 		f.Container = "webm"
 	}
@@ -84,7 +93,28 @@ func (m *matroska) facts() (Facts, bool) {
 	}
 	keyframes, duration := m.index()
 	f.Indexed, f.Duration = len(keyframes) > 0, duration
-	return f, m.body.Find(container.IDTracks).End != 0
+	intact := m.body.Find(container.IDTracks).End != 0
+	bitrates := m.bitrates() // last, because many tags can use up the reads
+	for _, tracks := range [][]Track{f.Video, f.Audio} {
+		for i, t := range tracks {
+			tracks[i].Bitrate = bitrates[m.s.Uint(m.s.Child(m.streams[t.Position], idTrackUID))]
+		}
+	}
+	return f, intact
+}
+
+// bitrates returns those that mkvmerge notes in the tags, by the UIDs of the tracks.
+func (m *matroska) bitrates() map[uint64]int64 {
+	s, found := m.s, map[uint64]int64{}
+	for tag := range s.Children(m.body.Find(idTags)) {
+		uid := s.Uint(s.Child(s.Child(tag, idTargets), idTargetTrack))
+		for e := range s.Children(tag) {
+			if name := m.text(e, idTagName); uid != 0 && e.ID == idSimpleTag && (name == "BPS" || name == "BPS-eng") {
+				found[uid] = int64(number(m.text(e, idTagText)).value())
+			}
+		}
+	}
+	return found
 }
 
 func (m *matroska) keyframes() []Keyframe {

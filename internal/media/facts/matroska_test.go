@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"github.com/teleplay/teleplay/internal/media/container"
 	"github.com/teleplay/teleplay/internal/media/facts"
@@ -145,7 +146,8 @@ func TestMatroskaPictures(t *testing.T) {
 		c.film.seconds = 10
 		f, _ := read(t, c.film.bytes())
 		want := []facts.Track{{Codec: "hevc", CodecString: "hvc1.2.4.L30.90", Language: "eng", Default: true, BitDepth: 10, Chroma: "420", FrameRate: 1, PixelAspect: 1, HDR: c.hdr, Rotation: c.rotation}}
-		if diff := cmp.Diff(want, f.Video); diff != "" {
+		want[0].Position, want[0].Profile, want[0].Level = 1, "Main 10", 30
+		if diff := cmp.Diff(want, f.Video, cmpopts.IgnoreFields(facts.Track{}, "DolbyProfile", "DolbyBase")); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}
 	}
@@ -178,5 +180,30 @@ func TestCuesAreBounded(t *testing.T) {
 	file := element(0x1A45DFA3) + element(0x18538067, element(idCues, element(0xBB, strings.Repeat("\xb7\x80", 1<<20+1))))
 	if n := len(container.NewScanner(strings.NewReader(file), int64(len(file)), 10).Body().Cues(0)); n != 1<<20 {
 		t.Errorf("got %d entries, want 2^20", n)
+	}
+}
+
+// Debian's ffmpeg cannot make HE-AAC.
+func TestProfilesOfAAC(t *testing.T) {
+	for name, c := range map[string]struct {
+		codec, config string
+		statedRate    float32
+		profile       string
+		rate          int
+	}{
+		"plain":                     {"A_AAC", "\x13\x10", 24000, "LC", 24000},
+		"an extension that says no": {"A_AAC", "\x13\x10\x56\xe5\x00", 24000, "LC", 24000},
+		"its own object type":       {"A_AAC", "\x2b\x11\x88\x00", 24000, "HE-AAC", 48000},
+		"an extension":              {"A_AAC", "\x13\x10\x56\xe5\x98", 24000, "HE-AAC", 48000},
+		"two extensions":            {"A_AAC", "\x13\x08\x56\xe5\x9d\x48\x80", 24000, "HE-AACv2", 48000},
+		"only the doubled rate":     {"A_AAC", "\x13\x10", 48000, "HE-AAC", 48000},
+		"an old name":               {"A_AAC/MPEG4/LC/SBR", "", 48000, "HE-AAC", 48000},
+	} {
+		data := element(0xAE, number(0x83, 33), element(0x86, "D_METADATA"))
+		sound := element(0xAE, number(0x83, 2), element(0x86, c.codec), element(0x63A2, c.config), element(0xE1, number(0xB5, int(math.Float32bits(c.statedRate)))))
+		f, _ := read(t, mkv{tracks: data + sound}.bytes())
+		if got := f.Audio[1]; got.Profile != c.profile || got.SampleRate != c.rate || got.Position != 3 {
+			t.Errorf("%s: the sound is %+v, want %s with %d Hz at position 3", name, got, c.profile, c.rate)
+		}
 	}
 }

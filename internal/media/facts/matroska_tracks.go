@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"compress/zlib"
 	"io"
+	"path"
 	"slices"
 	"strings"
 
@@ -19,7 +20,7 @@ const (
 	idVideo, idWidth, idHeight, idShownWidth, idShownHeight, idShownUnit = 0xE0, 0xB0, 0xBA, 0x54B0, 0x54BA, 0x54B2
 	idCropBottom, idCropTop, idCropLeft, idCropRight                     = 0x54AA, 0x54BB, 0x54CC, 0x54DD
 	idInterlaced, idColour, idTransfer, idProjection, idRoll             = 0x9A, 0x55B0, 0x55BA, 0x7670, 0x7675
-	idAudio, idChannels, idSampleRate, idOutputRate                      = 0xE1, 0x9F, 0xB5, 0x78B5
+	idAudio, idChannels, idSampleRate, idOutputRate, idSampleBits        = 0xE1, 0x9F, 0xB5, 0x78B5, 0x6264
 
 	idEncodings, idEncoding, idEncodingScope, idCompression, idAlgorithm, idStripped = 0x6D80, 0x6240, 0x5032, 0x5034, 0x4254, 0x4255
 	// The bits of an encoding's scope say what is encoded.
@@ -33,10 +34,14 @@ const (
 // waveFormats has the codecs of sound by their numbers in Video for Windows.
 var waveFormats = map[int64]string{1: "pcm", 3: "pcm", 0x50: "mp2", 0x55: "mp3", 0xff: "aac", 0x161: "wmav2", 0x162: "wmapro", 0x2000: "ac3", 0x2001: "dts"}
 
+// oldAACObjects has the object types by the ends of codec names such as A_AAC/MPEG4/LC/SBR. Such tracks have no configuration.
+var oldAACObjects = map[string]int{"MAIN": 1, "LC": aacLC, "SSR": 3, "LTP": 4, "SBR": aacHE}
+
 // track returns what the descriptions of all kinds of tracks have.
 func (m *matroska) track(entry container.Element) Track {
 	s := m.s
 	t := Track{Codec: codecName(m.text(entry, idCodec)), Title: m.text(entry, idName), Forced: s.Uint(s.Child(entry, idForced)) != 0}
+	t.Position = slices.Index(m.streams, entry)
 	flag := s.Child(entry, idDefault)
 	t.Default = flag.ID == 0 || s.Uint(flag) != 0
 	t.Language = cmp.Or(m.text(entry, idLanguageBCP47), m.text(entry, idLanguage), "eng") // the format says so
@@ -47,10 +52,15 @@ func (m *matroska) sound(entry container.Element) Track {
 	s, t, audio := m.s, m.track(entry), m.s.Child(entry, idAudio)
 	t.Channels = int(cmp.Or(s.Uint(s.Child(audio, idChannels)), 1))
 	t.SampleRate = int(inRange(cmp.Or(s.Float(s.Child(audio, idOutputRate)), s.Float(s.Child(audio, idSampleRate)), 8000), 1, 1<<23))
+	t.SampleBits = int(s.Uint(s.Child(audio, idSampleBits)))
 	config := m.config(entry)
 	switch t.Codec {
 	case "aac":
+		t.setProfile(oldAACObjects[path.Base(m.text(entry, idCodec))])
 		t.addAAC(config)
+	case "pcm":
+		name := m.text(entry, idCodec)
+		t.setPCM(name == "A_PCM/FLOAT/IEEE", name == "A_PCM/INT/BIG")
 	case "opus":
 		t.SampleRate = 48000
 	case "A_MS/ACM":
@@ -63,7 +73,8 @@ func (m *matroska) picture(entry container.Element) Track {
 	s, t, video, config := m.s, m.track(entry), m.s.Child(entry, idVideo), m.config(entry)
 	number := func(id uint64) int { return int(s.Uint(s.Child(video, id))) }
 	if t.Codec == "V_MS/VFW/FOURCC" && len(config) >= 40 { // a BITMAPINFOHEADER comes first
-		t.Codec, config = codecName(strings.ToUpper(string(config[16:20]))), config[40:]
+		t.Tag = string(config[16:20])
+		t.Codec, config = codecName(strings.ToUpper(t.Tag)), config[40:]
 	}
 	t.Width, t.Height = number(idWidth), number(idHeight)
 	t.FrameRate = 1e9 / float64(s.Uint(s.Child(entry, idFrameDuration)))

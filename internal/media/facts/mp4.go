@@ -18,6 +18,7 @@ type mp4 struct {
 
 	video, audio, subtitles []*mp4Track
 	chapterTrack            *mp4Track // or nil
+	streams                 int       // how many tracks and covers it has
 	start                   float64
 	end                     float64 // of the last moof, in the clock of the file; 0 = not yet searched
 }
@@ -27,6 +28,7 @@ type mp4Track struct {
 	trak, mdia, stbl container.Span
 	description      container.Span // the first entry of stsd
 	id               int64
+	position         int
 	codec            string  // the type of the description
 	rate             float64 // of its times, in units a second
 	edit             edit
@@ -73,10 +75,12 @@ func (m *mp4) findTracks() {
 	var tracks []*mp4Track
 	chapters := map[int64]bool{} // the ids of tracks with the titles or the pictures of chapters
 	for kind, trak := range s.Boxes(m.moov) {
+		m.streams += m.covers(kind, trak)
 		if kind != "trak" || len(tracks) == 3*maxTracks {
 			continue
 		}
-		t := &mp4Track{trak: trak, mdia: s.Find(trak, "mdia"), edit: m.editOf(trak)}
+		t := &mp4Track{trak: trak, mdia: s.Find(trak, "mdia"), edit: m.editOf(trak), position: m.streams}
+		m.streams++
 		t.stbl, t.id = s.Find(t.mdia, "minf", "stbl"), container.Field(s.Content(s.Find(trak, "tkhd"), 24), 12, 20, 4)
 		t.rate = container.ClockRate(s.Content(s.Find(t.mdia, "mdhd"), 24))
 		if stsd := s.Find(t.stbl, "stsd"); stsd.End != 0 {
@@ -103,6 +107,29 @@ func (m *mp4) findTracks() {
 			m.subtitles = append(m.subtitles, t)
 		}
 	}
+}
+
+// covers returns the number of pictures in a box of moov. ffmpeg counts each as a track.
+func (m *mp4) covers(kind string, box container.Span) (n int) {
+	if kind == "udta" {
+		box = m.s.Find(box, "meta")
+	} else if kind != "meta" {
+		return 0
+	}
+	if bigEndian(m.s.Content(box, 4), 0, 4) == 0 { // the version, which QuickTime lacks
+		box.Data += 4
+	}
+	for kind, tag := range m.s.Boxes(m.s.Find(box, "ilst")) {
+		if kind != "covr" {
+			continue
+		}
+		for kind := range m.s.Boxes(tag) {
+			if kind == "data" {
+				n++
+			}
+		}
+	}
+	return n
 }
 
 func (m *mp4) editOf(trak container.Span) (e edit) {
@@ -145,7 +172,7 @@ func (m *mp4) facts() (Facts, bool) {
 	if m.moov.End == 0 || m.s.Find(m.moov, "cmov").End != 0 { // ffprobe reads the compressed moov of old QuickTime films
 		return Facts{}, m.moov.End != 0 || m.isImage
 	}
-	f := Facts{Container: "mp4", Start: m.start, Chapters: m.chapters()}
+	f := Facts{Container: "mp4", Start: m.start, Streams: m.streams, Chapters: m.chapters()}
 	f.Duration = m.statedDuration()
 	for _, t := range m.video {
 		f.Video = append(f.Video, m.picture(t))
@@ -159,6 +186,11 @@ func (m *mp4) facts() (Facts, bool) {
 	if m.firstMoof.End != 0 {
 		f.Duration = m.fragmentedDuration()
 		f.Indexed = len(m.keyframes()) > 0
+		for _, tracks := range [][]Track{f.Video, f.Audio} {
+			for i := range tracks {
+				tracks[i].Bitrate = 0 // the header was written before the film
+			}
+		}
 	} else if len(m.video) > 0 { // its tables are large, and it is certain that they list all keyframes
 		t := m.video[0]
 		f.Indexed = t.edit.pieces <= 1 && t.rate > 0 && m.sampleCount(t) > 0 && t.stbl.End-t.stbl.At <= container.MaxTables

@@ -3,6 +3,8 @@ package facts_test
 import (
 	"bytes"
 	"math"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -121,5 +123,32 @@ func TestDurationWithALargeLastMoof(t *testing.T) {
 func TestDurationOfMoofsWithoutTimes(t *testing.T) {
 	if f, _ := read(t, run(t, "ffmpeg", strings.Fields("-f lavfi -i color=s=32x32:r=2:d=6 -c:v mpeg4 -g 4 -f ismv -")...)); f.Duration != 4 {
 		t.Errorf("the film has %v s, want the 4 s before its last fragment", f.Duration)
+	}
+}
+
+func TestTheKindOfDolbyVision(t *testing.T) {
+	f, _ := read(t, mp4{details: box("dvvC", dolbyVision(8, 4))}.bytes())
+	if v := f.Video[0]; v.Tag != "dvh1" || v.DolbyProfile != 8 || v.DolbyBase != 4 {
+		t.Errorf("the picture is %+v, want profile 8.4 with the tag dvh1", v)
+	}
+}
+
+// Some taggers put the covers before the tracks.
+func TestCoversMoveTheTracksAfterThem(t *testing.T) {
+	const input = "-f lavfi -i color=s=32x32:r=2:d=2 "
+	path := filepath.Join(t.TempDir(), "a.mp4")
+	run(t, "ffmpeg", append(strings.Fields(input+"-c:v mpeg4"), path)...)
+	cover := box("data", numbers(13, 0), string(run(t, "ffmpeg", strings.Fields(input+"-frames:v 1 -f mjpeg -")...)))
+	tags := box("udta", box("meta", zeros(4), box("hdlr", zeros(8), "mdir", zeros(13)), box("ilst", box("covr", cover, cover))))
+	film, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	moov := bytes.LastIndex(film, []byte("moov")) - 4 // it is the last box
+	if err := os.WriteFile(path, append(film[:moov], box("moov", tags, string(film[moov+8:]))...), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if f := compareWithFFprobe(t, path); f.Video[0].Position != 2 {
+		t.Errorf("the picture is %+v, want the position 2", f.Video[0])
 	}
 }

@@ -21,6 +21,7 @@ func (m *mp4) track(t *mp4Track) Track {
 	s := m.s
 	name := s.Find(t.trak, "udta", "name")
 	track := Track{Codec: codecName(t.codec), Title: s.Text(name.Data, name.End), Default: s.Content(s.Find(t.trak, "tkhd"), 4)[3]&1 == 1}
+	track.Position = t.position
 	if header := s.Find(t.mdia, "mdhd"); header.End != 0 {
 		if n := container.Field(s.Content(header, 36), 20, 32, 4) >> 16 & 0x7fff; n < int64(len(macLanguages)) {
 			track.Language = macLanguages[n]
@@ -65,8 +66,8 @@ func (m *mp4) picture(t *mp4Track) Track {
 	fixed, boxes := s.Content(t.description, 78), m.details(t, 78)
 	track.Width, track.Height = int(bigEndian(fixed, 24, 2)), int(bigEndian(fixed, 26, 2))
 	track.Start = m.trackStart(t) - m.start
-	codec, config := decoderConfig(boxes["esds"])
-	track.Codec = cmp.Or(codec, track.Codec)
+	codec, config, bitrate := decoderConfig(boxes["esds"])
+	track.Codec, track.Tag, track.Bitrate = cmp.Or(codec, track.Codec), t.codec, cmp.Or(bigEndian(boxes["btrt"], 8, 4), bitrate)
 	if colour := boxes["colr"]; bytes.HasPrefix(colour, []byte("ncl")) {
 		track.addTransfer(int(bigEndian(colour, 6, 2)))
 	}
@@ -115,6 +116,9 @@ func (m *mp4) sound(t *mp4Track) Track {
 	boxes := m.details(t, length)
 	for _, kind := range slices.Sorted(maps.Keys(boxes)) {
 		track.addSoundBox(kind, boxes[kind], m.firstFrame(t))
+	}
+	if track.Codec == "pcm" {
+		track.addMP4PCM(t.codec, fixed, boxes)
 	}
 	if track.Codec == "amr_nb" || track.Codec == "amr_wb" {
 		track.Channels = 1

@@ -160,6 +160,14 @@ func (f Facts) cleaned(size int64) Facts {
 			t.Width, t.Height, t.BitDepth = inRange(t.Width, 1, 1<<16), inRange(t.Height, 1, 1<<16), inRange(t.BitDepth, 1, 32)
 			t.FrameRate = inRange(t.FrameRate, 0.001, 500) // larger ones are the rate of the film's clock
 			t.Start = inRange(t.Start, 0, maxSeconds)
+			t.Tag, t.Profile, t.PCM = container.CleanText(t.Tag), container.CleanText(t.Profile), container.CleanText(t.PCM)
+			t.Level, t.RefFrames, t.SampleBits = inRange(t.Level, 1, 255), inRange(t.RefFrames, 1, 16), inRange(t.SampleBits, 1, 64)
+			if !slices.Contains([]string{"pcm", "flac", "alac", "ape", "wavpack", "tta", "wmalossless"}, t.Codec) {
+				t.SampleBits = 0
+			}
+			if t.Bitrate < 0 || (f.Container == "mkv" || f.Container == "webm") && t.Bitrate > f.Bitrate { // ffmpeg keeps the old tags of a film that it makes smaller
+				t.Bitrate = 0
+			}
 			if list == &f.Video {
 				t.PixelAspect = cmp.Or(inRange(t.PixelAspect, 0.1, 10), 1)
 			}

@@ -37,11 +37,17 @@ func (t *Track) addAAC(config []byte) {
 	t.CodecString = fmt.Sprintf("mp4a.40.%d", object)
 	sampleRate, layout := rate(), r.Bits(4)
 	channels := aacChannels[layout]
-	if object == 5 || object == 29 { // HE-AAC doubles the rate, and its version 2 makes stereo of one channel
+	if object == aacHE || object == aacHEv2 { // HE-AAC doubles the rate, and its version 2 makes stereo of one channel
 		sampleRate = rate()
 		r.Skip(5)
 	}
-	if object == 29 {
+	if object == aacLC && layout != 0 && r.Bits(3+11) == 0x2b7 && r.Bits(5) == aacHE && r.Flag() { // an extension, which old decoders skip
+		object, sampleRate = aacHE, rate()
+		if r.Bits(11) == 0x548 && r.Flag() {
+			object = aacHEv2
+		}
+	}
+	if object == aacHEv2 {
 		channels = 2
 	}
 	if layout == 0 { // a program config element lists the channels
@@ -59,9 +65,12 @@ func (t *Track) addAAC(config []byte) {
 		}
 	}
 	t.Channels = cmp.Or(channels, t.Channels)
-	if t.SampleRate != 2*sampleRate { // only the container says that such a track is HE-AAC
+	if t.SampleRate != 2*sampleRate {
 		t.SampleRate = cmp.Or(sampleRate, t.SampleRate)
+	} else if object == aacLC { // only the container says that such a track is HE-AAC
+		object = aacHE
 	}
+	t.setProfile(object)
 }
 
 // addSoundBox adds what a box in the description of an MP4 sound track says. The description itself
@@ -70,7 +79,8 @@ func (t *Track) addSoundBox(kind string, content []byte, firstFrame func() []byt
 	r := &container.BitReader{Data: content}
 	switch kind {
 	case "esds":
-		codec, config := decoderConfig(content)
+		codec, config, bitrate := decoderConfig(content)
+		t.Bitrate = cmp.Or(bitrate, t.Bitrate)
 		switch t.Codec = cmp.Or(codec, t.Codec); t.Codec {
 		case "aac":
 			t.addAAC(config)
@@ -93,6 +103,8 @@ func (t *Track) addSoundBox(kind string, content []byte, firstFrame func() []byt
 			_, header, _ := bytes.Cut(config, []byte("\x01vorbis"))
 			t.Channels = cmp.Or(int(bigEndian(header, 4, 1)), t.Channels)
 		}
+	case "btrt":
+		t.Bitrate = bigEndian(content, 8, 4)
 	case "dac3":
 		r.Skip(10)
 		t.Channels = dolbyChannels[r.Bits(3)] + r.Bits(1)
@@ -108,9 +120,10 @@ func (t *Track) addSoundBox(kind string, content []byte, firstFrame func() []byt
 		t.Channels, t.SampleRate = int(bigEndian(content, 1, 1)), 48000
 	case "dfLa":
 		r.Skip(18 * 8)
-		t.SampleRate, t.Channels = r.Bits(20), r.Bits(3)+1
+		t.SampleRate, t.Channels, t.SampleBits = r.Bits(20), r.Bits(3)+1, r.Bits(5)+1
 	case "alac":
 		t.Channels, t.SampleRate = int(bigEndian(content, 13, 1)), int(bigEndian(content, 24, 4))
+		t.SampleBits = int(bigEndian(content, 9, 1))
 	}
 }
 
@@ -122,8 +135,8 @@ var objectTypes = map[int64]string{
 	0xa3: "vc1", 0x69: "mp3", 0x6b: "mp3", 0xa5: "ac3", 0xa6: "eac3", 0xa9: "dts", 0xad: "opus", 0xdd: "vorbis",
 }
 
-// decoderConfig returns the codec that the content of a box esds names, if it is not AAC, and its configuration.
-func decoderConfig(esds []byte) (codec string, config []byte) {
+// decoderConfig returns the codec that the content of a box esds names, if it is not AAC, its configuration and its average bit rate.
+func decoderConfig(esds []byte) (codec string, config []byte, bitrate int64) {
 	// content returns what follows the tag and the length of a descriptor.
 	content := func(b []byte, tag int64) []byte {
 		if bigEndian(b, 0, 1) != tag {
@@ -141,5 +154,5 @@ func decoderConfig(esds []byte) (codec string, config []byte) {
 	stream := content(after(esds, 4), 3)
 	flags := int(bigEndian(stream, 2, 1))
 	decoder := content(after(stream, 3+flags>>7*2+flags>>5&1*2), 4)
-	return objectTypes[bigEndian(decoder, 0, 1)], content(after(decoder, 13), 5)
+	return objectTypes[bigEndian(decoder, 0, 1)], content(after(decoder, 13), 5), bigEndian(decoder, 9, 4)
 }
