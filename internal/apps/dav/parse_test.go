@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"golang.org/x/text/encoding/unicode"
+
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/apps/paths"
 )
@@ -41,6 +43,21 @@ func TestValidBodies(t *testing.T) {
 	}
 }
 
+func TestBodiesInUTF16(t *testing.T) {
+	const declaration, request = `<?xml version="1.0" encoding="UTF-16"?>`, `<propfind xmlns="DAV:"><prop><größe/></prop></propfind>`
+	for _, order := range []unicode.Endianness{unicode.BigEndian, unicode.LittleEndian} {
+		for _, start := range []string{"", "\uFEFF", declaration, "\uFEFF" + declaration + "\r\n"} {
+			body, _ := unicode.UTF16(order, unicode.IgnoreBOM).NewEncoder().Bytes([]byte(start + request))
+			if w, err := parsePropfind(body); err != nil || !slices.Equal(w.named, []xml.Name{{Space: "DAV:", Local: "größe"}}) {
+				t.Errorf("%q asks for %+v, %v", body, w, err)
+			}
+			for end := range body {
+				checkBody(t, body[:end])
+			}
+		}
+	}
+}
+
 func TestInvalidBodies(t *testing.T) {
 	in := func(s string) string { return `<propfind xmlns="DAV:">` + s + `</propfind>` }
 	var many strings.Builder
@@ -51,7 +68,7 @@ func TestInvalidBodies(t *testing.T) {
 		"text": errBadXML, "<": errBadXML, in(""): errBadXML, in("<prop>"): errBadXML, in("<prop/><allprop/>"): errBadXML, in("<prop/>") + in(""): errBadXML,
 		`<propfind><prop/></propfind>`: errBadXML, in("<prop>&e;</prop>"): errBadXML, in("<prop><a:1/></prop>"): errBadXML, in("<prop>\xff</prop>"): errBadXML,
 		`<!DOCTYPE p [<!ENTITY e "ee">]>` + in("<prop/>"):         errBadXML,
-		`<?xml version="1.0" encoding="utf-16"?>` + in("<prop/>"): errBadXML,
+		`<?xml version="1.0" encoding="koi8-r"?>` + in("<prop/>"): errBadXML,
 		in("<prop>" + strings.Repeat("<a>", 5000)):                errBadXML,
 		in("<prop>" + many.String() + "</prop>"):                  errLargeBody,
 		in("<prop><" + strings.Repeat("a", 5000) + "/></prop>"):   errLargeBody,

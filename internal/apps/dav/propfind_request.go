@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"golang.org/x/text/encoding/unicode"
+
 	"github.com/teleplay/teleplay"
 )
 
@@ -21,7 +23,7 @@ const (
 
 var (
 	errLargeBody = teleplay.Fail(teleplay.ErrInvalid, "too_large", "The request is too large. It can have 16 KiB and ask for 64 properties.")
-	errBadXML    = teleplay.Fail(teleplay.ErrInvalid, "bad_request", "The body must be empty, or a propfind element in UTF-8 without a DOCTYPE.")
+	errBadXML    = teleplay.Fail(teleplay.ErrInvalid, "bad_request", "The body must be empty, or a propfind element in UTF-8 or UTF-16 without a DOCTYPE.")
 )
 
 // wanted lists the properties that a PROPFIND request asks for.
@@ -36,12 +38,19 @@ func parsePropfind(body []byte) (w wanted, err error) {
 	if len(body) > maxBody {
 		return w, errLargeBody
 	}
-	if body = bytes.TrimSpace(bytes.TrimPrefix(body, []byte("\uFEFF"))); len(body) == 0 {
+	if body = bytes.TrimSpace(bytes.TrimPrefix(asUTF8(body), []byte("\uFEFF"))); len(body) == 0 {
 		return wanted{all: true}, nil
 	}
 	var open []xml.Name
 	roots, kinds, nameBytes := 0, 0, 0
-	for d := xml.NewDecoder(bytes.NewReader(body)); ; {
+	d := xml.NewDecoder(bytes.NewReader(body))
+	d.CharsetReader = func(declared string, r io.Reader) (io.Reader, error) {
+		if !strings.HasPrefix(strings.ToLower(declared), "utf-16") {
+			return nil, errBadXML
+		}
+		return r, nil
+	}
+	for {
 		token, err := d.Token()
 		if errors.Is(err, io.EOF) && roots == 1 && kinds == 1 {
 			return w, nil
@@ -72,6 +81,21 @@ func parsePropfind(body []byte) (w wanted, err error) {
 			}
 		}
 	}
+}
+
+// asUTF8 converts a body in UTF-16, which RFC 4918 §19 allows. It begins with a byte order mark or an ASCII character.
+func asUTF8(body []byte) []byte {
+	order := unicode.LittleEndian
+	switch {
+	case len(body) < 2:
+		return body
+	case body[0] == 0, string(body[:2]) == "\xfe\xff":
+		order = unicode.BigEndian
+	case body[1] != 0 && string(body[:2]) != "\xff\xfe":
+		return body
+	}
+	body, _ = unicode.UTF16(order, unicode.IgnoreBOM).NewDecoder().Bytes(body) // it replaces what it cannot read
+	return body
 }
 
 func isDAV(name xml.Name, locals ...string) bool {
