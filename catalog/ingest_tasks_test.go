@@ -134,6 +134,9 @@ func testRestoredTasks(t *testing.T, tc *testCatalog) {
 		equal(t, tc.finishTasks(t, "thumbnail", 1, false), []string{"film", "photo"})
 		equal(t, slices.Sorted(slices.Values(tc.finishTasks(t, "tags", 1, false))), []string{"photo", "song"})
 	}
+	ok(t, tc.Parts().ReplaceTaskResult(ctx, "job", tc.a, film.ID, "film", "completed"))
+	ok(t, tc.Parts().ReplaceTaskResult(ctx, "job", tc.a, film.ID, "film", "too late"))
+	equal(t, must(tc.TaskResult(ctx, "job", tc.a, film.ID))(t), "completed")
 	restore("film")
 	ok(t, catalog.MakeCopyOlder(ctx, path, 16))
 	restore("")

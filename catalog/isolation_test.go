@@ -55,6 +55,9 @@ func testIsolation(t *testing.T, tc *testCatalog) {
 		"Dismiss":        {{"file", func(id int32) error { return tc.Parts().Dismiss(ctx, tc.b, id) }}},
 		"ChosenVersion":  {{"file", func(id int32) error { _, err := tc.Parts().ChosenVersion(ctx, tc.b, id); return err }}},
 		"ForgetProgress": {{"file", func(id int32) error { return tc.ForgetProgress(ctx, tc.b, id) }}},
+		"ReplaceTaskResult": {{"file", func(id int32) error {
+			return tc.Parts().ReplaceTaskResult(ctx, "tags", tc.b, id, "", "new")
+		}}},
 		"SaveProgress": {{"file", func(id int32) error {
 			_, err := tc.SaveProgress(ctx, tc.b, id, teleplay.ProgressUpdate{Position: 99})
 			return err

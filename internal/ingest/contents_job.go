@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"io"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -31,6 +32,7 @@ type Contents struct {
 	Catalog interface {
 		AddDetected(ctx context.Context, f teleplay.File, found teleplay.Detected) error
 		TaskResult(ctx context.Context, job string, user, file int32) (string, error)
+		ReplaceTaskResult(ctx context.Context, job string, user, file int32, old, result string) error
 	}
 	Prober facts.Prober // nil = only MP4 and Matroska get facts
 }
@@ -87,6 +89,24 @@ func (c Contents) StoredFacts(ctx context.Context, user int32, f teleplay.File) 
 		return facts.Facts{}, err
 	}
 	return result.Facts, nil
+}
+
+// CompleteFacts reads the facts of a film again from its bytes r, while the user waits. It replaces the stored ones
+// only if it finds tracks. A higher version of the job would read all films instead.
+func (c Contents) CompleteFacts(ctx context.Context, user int32, f teleplay.File, r io.ReaderAt) error {
+	old, err := c.Catalog.TaskResult(ctx, contentsJob, user, f.ID)
+	if err != nil {
+		return err
+	}
+	found, err := facts.ReadOrProbe(ctx, r, f, c.Prober, false)
+	if err != nil || found.Streams == 0 {
+		return err
+	}
+	result, err := json.Marshal(contentsResult{found, f.Size})
+	if err != nil {
+		return err
+	}
+	return c.Catalog.ReplaceTaskResult(ctx, contentsJob, user, f.ID, old, string(result))
 }
 
 // Stored returns the tracks and chapters of a film that the user sees, if the job has read them.

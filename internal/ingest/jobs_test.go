@@ -3,6 +3,7 @@ package ingest_test
 import (
 	"context"
 	"encoding/binary"
+	"fmt"
 	"io"
 	"slices"
 	"strings"
@@ -51,7 +52,7 @@ func (l *library) Skim(_ context.Context, f teleplay.File, _ int) *seekable.File
 
 func TestContents(t *testing.T) {
 	withLibrary(t, func(t *testing.T, l *library) {
-		size, contents := int64(len(mp4)), ingest.Contents{Files: l, Catalog: l}
+		size, contents := int64(len(mp4)), ingest.Contents{Files: l, Catalog: l.Parts()}
 		old := l.add("old", teleplay.Media{Kind: teleplay.MediaVideo, Size: size})
 		l.add("photo", teleplay.Media{Kind: teleplay.MediaPhoto, Size: size})
 		if _, found, err := contents.Stored(t.Context(), l.user, old.ID); found || err != nil {
@@ -112,7 +113,7 @@ func (p *prober) runs() string {
 func TestFilmsAreProbedWhenFFprobeAppears(t *testing.T) {
 	withLibrary(t, func(t *testing.T, l *library) {
 		p := &prober{library: l}
-		contents, video := ingest.Contents{Files: l, Catalog: l, Prober: p}, teleplay.Media{Kind: teleplay.MediaVideo, Size: int64(len(mp4))}
+		contents, video := ingest.Contents{Files: l, Catalog: l.Parts(), Prober: p}, teleplay.Media{Kind: teleplay.MediaVideo, Size: int64(len(mp4))}
 		want := func(when, runs string) {
 			t.Helper()
 			if got := p.runs(); got != runs {
@@ -155,7 +156,7 @@ func TestFilmsAreProbedWhenFFprobeAppears(t *testing.T) {
 // Upgraded libraries and old backups have the results of version 1.
 func TestOldContentsServeUntilTheFilmIsReadAgain(t *testing.T) {
 	withLibrary(t, func(t *testing.T, l *library) {
-		contents := ingest.Contents{Files: l, Catalog: l}
+		contents := ingest.Contents{Files: l, Catalog: l.Parts()}
 		stop := l.lead(ingest.Job{Name: "contents", Version: 1, Kinds: []teleplay.FileKind{teleplay.Video}, Run: func(context.Context, teleplay.File) (string, error) {
 			return `{"Tracks":[{"Kind":"video","Codec":"old","Language":"","Title":""}],"Chapters":[{"Start":2,"Title":"Intro"}]}`, nil
 		}})
@@ -174,6 +175,36 @@ func TestOldContentsServeUntilTheFilmIsReadAgain(t *testing.T) {
 		stop()
 		defer l.lead(contents.Job())()
 		want("h264", 0, "mp4")
+	})
+}
+
+func TestFactsOfTheReleaseAreCompletedWithoutAScan(t *testing.T) {
+	withLibrary(t, func(t *testing.T, l *library) {
+		const released = `{"facts":{"container":"mp4","duration":90,"bitrate":43,"video":[{"codec":"h264","width":3840,"height":1600,"pixel_aspect":1}]},"size":%d}`
+		stop := l.lead(ingest.Job{Name: "contents", Version: 3, Kinds: []teleplay.FileKind{teleplay.Video}, Run: func(_ context.Context, f teleplay.File) (string, error) {
+			return fmt.Sprintf(released, f.Size), nil
+		}})
+		film := l.add("film", teleplay.Media{Kind: teleplay.MediaVideo, Size: int64(len(mp4))})
+		l.want(time.Hour)
+		stop()
+		contents := ingest.Contents{Files: l, Catalog: l.Parts()}
+		defer l.lead(contents.Job())()
+		l.want(24 * time.Hour)
+		for _, c := range []struct {
+			name, bytes, tag string
+			fails            bool
+		}{
+			{"a failed read", "", "", true},
+			{"a film that needs ffprobe", string(make([]byte, len(mp4))), "", false},
+			{"a readable film", string(mp4), "avc1", false},
+		} {
+			failure := contents.CompleteFacts(t.Context(), l.user, film, strings.NewReader(c.bytes))
+			f, err := contents.StoredFacts(t.Context(), l.user, film)
+			check(t, err)
+			if (failure != nil) != c.fails || f.Outdated() != (c.tag == "") || len(f.Video) != 1 || f.Video[0].Tag != c.tag {
+				t.Errorf("%s gives the error %v and the stored facts %+v", c.name, failure, f)
+			}
+		}
 	})
 }
 

@@ -2,11 +2,16 @@ package library
 
 import (
 	"context"
+	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/media/seekable"
 )
+
+// completionWait is how long a plan waits for a film whose facts are outdated. A wait of probeWait can follow.
+const completionWait = 5 * time.Second
 
 // Facts returns what a film that the viewer may open contains. It reads them from the film if the ingest
 // job has not stored them yet. Their Container is empty if only ffprobe could tell them, and no node has
@@ -16,10 +21,32 @@ func (l *Library) Facts(ctx context.Context, v access.Viewer, id int32) (facts.F
 	if err != nil {
 		return facts.Facts{}, err
 	}
-	if f := l.StoredFacts(ctx, v, file); f.Container != "" {
+	if f := l.StoredFacts(ctx, v, file); f.Outdated() {
+		return l.completed(ctx, v, file, f), nil
+	} else if f.Container != "" {
 		return f, nil
 	}
 	return facts.ReadOrProbe(ctx, l.o.Streams.Seekable(ctx, file), file, l.o.Prober, false)
+}
+
+// completed reads a film whose stored facts are outdated. If that fails, they serve for probeLife, so that a player
+// waits only once, and the positions of the tracks do not change while it plays.
+func (l *Library) completed(ctx context.Context, v access.Viewer, file teleplay.File, old facts.Facts) facts.Facts {
+	streams, key := l.o.Streams, seekable.KeyOf(file)
+	if _, failed := streams.uncompleted.get(key, probeLife); failed {
+		return old
+	}
+	reading, cancel := context.WithTimeout(ctx, completionWait)
+	defer cancel()
+	if !streams.CutOff(file) && l.o.CompleteFacts(reading, v.Watcher(), file, streams.Seekable(reading, file)) == nil {
+		if f := l.StoredFacts(ctx, v, file); f.Streams > 0 {
+			return f
+		}
+	}
+	if ctx.Err() == nil {
+		streams.uncompleted.put(key, struct{}{})
+	}
+	return old
 }
 
 // StoredFacts is like Facts, but never reads the film. The Container is empty if no facts are available.

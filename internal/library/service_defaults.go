@@ -3,6 +3,7 @@ package library
 import (
 	"cmp"
 	"context"
+	"io"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -65,6 +66,9 @@ func (s *Services) setDefaults(catalog Catalog) {
 		s.StoredFacts = func(context.Context, int32, teleplay.File) (facts.Facts, error) {
 			return facts.Facts{}, nil
 		}
+	}
+	if s.CompleteFacts == nil {
+		s.CompleteFacts = func(context.Context, int32, teleplay.File, io.ReaderAt) error { return nil }
 	}
 	if s.FoundSkips == nil {
 		s.FoundSkips = func(context.Context, teleplay.File) ([]skips.Skip, error) {

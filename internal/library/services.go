@@ -2,6 +2,7 @@ package library
 
 import (
 	"context"
+	"io"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -41,6 +42,8 @@ type Services struct {
 	StoredContents func(ctx context.Context, user, file int32) (c media.Contents, found bool, err error)
 	// StoredFacts returns the facts of a film that a user sees. Their Container is empty if none are stored.
 	StoredFacts func(ctx context.Context, user int32, f teleplay.File) (facts.Facts, error)
+	// CompleteFacts replaces the stored facts of a film that a user sees by those in its bytes r.
+	CompleteFacts func(ctx context.Context, user int32, f teleplay.File, r io.ReaderAt) error
 	// FoundSkips returns the intro and the credits that were found in the sound of an episode.
 	FoundSkips func(ctx context.Context, f teleplay.File) ([]skips.Skip, error)
 	// TrackFiles returns the subtitle and sound files that a user sees beside a film.

@@ -44,6 +44,7 @@ type Streams struct {
 	chapters                  limits.Slots // the audio files whose chapters are being read
 	tracks                    openTracks
 	probed                    recent[seekable.Key, facts.Facts] // see Library.probed
+	uncompleted               recent[seekable.Key, struct{}]    // see Library.completed
 	beside                    recent[BesideQuestion, playback.Beside]
 }
 

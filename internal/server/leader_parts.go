@@ -323,6 +323,7 @@ func (l *LeaderTasks) libraryServices() library.Services {
 		SeparateFile:     db.SegmentSets.Separate,
 		StoredContents:   l.contents.Stored,
 		StoredFacts:      l.contents.StoredFacts,
+		CompleteFacts:    l.contents.CompleteFacts,
 		TrackFiles:       db.TrackFiles,
 		FoundSkips:       l.skips.Skips,
 		Prober:           l.o.Converter,

@@ -113,3 +113,14 @@ func (ts Tasks) TaskResult(ctx context.Context, job string, user, file int32) (r
 	})
 	return result, err
 }
+
+// ReplaceTaskResult replaces a result of TaskResult. It does nothing if the job has stored another one meanwhile.
+func (ts Tasks) ReplaceTaskResult(ctx context.Context, job string, user, file int32, old, result string) error {
+	return ts.DB.Write(ctx, "replace the result of an ingest task", func(t *store.Tx) error {
+		if _, err := t.File(user, file); err != nil {
+			return err
+		}
+		_, err := t.Exec(`UPDATE ingest_tasks SET result = $4 WHERE job = $1 AND file_id = $2 AND result = $3`, job, file, old, result)
+		return err
+	})
+}

@@ -1,0 +1,55 @@
+package library_test
+
+import (
+	"context"
+	"io"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/internal/media/facts"
+)
+
+func TestOutdatedFactsServeUntilTheyAreCompleted(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		stored, viewer := facts.Facts{Container: "ts", Video: []facts.Track{{Codec: "h264"}}}, access.Viewer{Session: 1}
+		reads, state := 0, ""
+		streams := library.NewStreams(nil, nil, nil)
+		streams.CutOff = func(teleplay.File) bool { return state == "outage" }
+		lib := library.New(library.Options{Catalog: ownersCatalog{}, Streams: streams, Services: library.Services{
+			StoredFacts: func(context.Context, int32, teleplay.File) (facts.Facts, error) { return stored, nil },
+			CompleteFacts: func(ctx context.Context, _ int32, _ teleplay.File, _ io.ReaderAt) error {
+				reads++
+				switch state {
+				case "no answer":
+					<-ctx.Done()
+				case "damaged":
+					return facts.ErrDamaged
+				case "readable":
+					stored.Streams = 1
+				}
+				return ctx.Err()
+			},
+		}})
+		for _, c := range []struct {
+			state    string
+			reads    int
+			outdated bool
+		}{{"outage", 0, true}, {"no answer", 1, true}, {"damaged", 1, true}, {"no ffprobe", 1, true}, {"readable", 1, false}, {"readable", 0, false}} {
+			reads, state = 0, c.state
+			start := time.Now()
+			for range 3 {
+				if f, err := lib.Facts(t.Context(), viewer, 1); err != nil || len(f.Video) != 1 || f.Outdated() != c.outdated {
+					t.Errorf("%s: the facts are %+v (%v)", state, f, err)
+				}
+			}
+			if took := time.Since(start); reads != c.reads || took > 5*time.Second {
+				t.Errorf("%s: %d reads in %v, want %d in at most 5 s", state, reads, took, c.reads)
+			}
+			time.Sleep(24 * time.Hour)
+		}
+	})
+}
