@@ -2,7 +2,10 @@ package fulltext_test
 
 import (
 	"math/rand/v2"
+	"strings"
 	"testing"
+
+	"github.com/bits-and-blooms/bitset"
 
 	"github.com/teleplay/teleplay/catalog/internal/fulltext"
 )
@@ -39,5 +42,23 @@ func TestSketchRulesOutOnlyWhatDoesNotMatch(t *testing.T) {
 	}
 	if ruledOut == 0 {
 		t.Error("the sketches rule out nothing")
+	}
+}
+
+func TestIndexFindsExactlyTheNamesWithAWord(t *testing.T) {
+	random, names := rand.New(rand.NewPCG(1, 2)), make([]string, 300)
+	var index fulltext.Index
+	for i := range names {
+		names[i] = fulltext.Text(randomText(random, "abж019 ", 30))
+		index.Add(names[i], int32(i))
+	}
+	for range 1000 {
+		search, found := randomText(random, "abж019", 4), new(bitset.BitSet)
+		index.Find(search, false, found)
+		for i, name := range names {
+			if got := found.Test(uint(i)); got != strings.Contains(name, search) {
+				t.Fatalf("the search %q finds %q: %v", search, name, got)
+			}
+		}
 	}
 }

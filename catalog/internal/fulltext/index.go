@@ -23,6 +23,7 @@ type Index struct {
 	wordsWith [pairGroups]bitset.BitSet    // for each value of pairGroup, the words that have such a pair of bytes
 	withDigit bitset.BitSet                // the words that have a digit
 	filesWith [utf8.RuneSelf]bitset.BitSet // for each ASCII character, the files whose names have it
+	numbered  [digitPairs]bitset.BitSet    // for each pair of digits, the files whose names have it
 	compared  bitset.BitSet                // the words that the last search compared; kept only to reuse its memory
 }
 
@@ -33,7 +34,7 @@ type indexedWord struct {
 	others     int32 // index of the word's other files in Index.others; -1 = there are none
 }
 
-const pairGroups = 180
+const pairGroups, digitPairs = 180, 100
 
 // pairGroup returns a number below pairGroups for the first two bytes of s. Most words that belong to
 // one file contain a number. So each pair of digits has a group of its own, and no pair with a digit
@@ -44,7 +45,7 @@ func pairGroup(s string) int {
 	case first < 10 && second < 10:
 		return int(10*first + second)
 	case first < 10 || second < 10:
-		return 100 + hash%19
+		return digitPairs + hash%19
 	}
 	return 119 + hash%(pairGroups-119)
 }
@@ -65,9 +66,12 @@ func (x *Index) Add(text string, file int32) {
 			}
 		}
 	}
-	for _, r := range text {
+	for i, r := range text {
 		if r < utf8.RuneSelf {
 			x.filesWith[r].Set(uint(file))
+		}
+		if isDigit(r) && i > 0 && isDigit(rune(text[i-1])) {
+			x.numbered[pairGroup(text[i-1:])].Set(uint(file))
 		}
 	}
 }
@@ -105,6 +109,10 @@ func (x *Index) Find(search string, forgiving bool, files *bitset.BitSet) {
 		files.InPlaceUnion(&x.filesWith[search[0]])
 		return
 	}
+	if len(search) == 2 && pairGroup(search) < digitPairs {
+		files.InPlaceUnion(&x.numbered[pairGroup(search)])
+		return
+	}
 	part := []byte(search)
 	for at := range x.mayContain(search).EachSet() {
 		if word := &x.words[at]; bytes.Contains(x.text[word.start:word.end], part) {
@@ -127,11 +135,14 @@ func (x *Index) findSimilar(search typedWord, files *bitset.BitSet) {
 // mayContain returns the words that may have all pairs of bytes of a text. The result is valid until the next call.
 func (x *Index) mayContain(text string) *bitset.BitSet {
 	x.compared.ClearAll().InPlaceUnion(&x.wordsWith[pairGroup(text)])
-	for i := 1; i < len(text)-1; i++ {
-		x.compared.InPlaceIntersection(&x.wordsWith[pairGroup(text[i:])])
-	}
 	if !strings.ContainsFunc(text, isDigit) {
 		x.compared.InPlaceDifference(&x.withDigit)
+	}
+	blocks := x.compared.Words()
+	for at := range blocks { // most blocks of 64 words are empty by now
+		for i := 1; blocks[at] != 0 && i < len(text)-1; i++ {
+			blocks[at] &= x.wordsWith[pairGroup(text[i:])].GetWord64AtBit(uint(64 * at))
+		}
 	}
 	return &x.compared
 }

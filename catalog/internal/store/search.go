@@ -89,13 +89,16 @@ func (s searcher) find(r FileRequest) []uint {
 	if s.child != nil {
 		s.dropHiddenMatches()
 	}
-	s.found = slices.DeleteFunc(s.matches.AppendTo(s.found[:0]), func(at uint) bool {
+	s.found = s.matches.AppendTo(s.found[:0])
+	if classes == tree.All && within == nil && !hasFilters {
+		return s.found
+	}
+	return slices.DeleteFunc(s.found, func(at uint) bool {
 		if !(tree.File{Class: s.classes[at]}).In(classes) || !within.has(s.inFolder[at]) {
 			return true
 		}
 		return hasFilters && !r.accepts(s.IDs[at], int64(s.sizes[at]))
 	})
-	return s.found
 }
 
 // childEntries remembers which entries of a search index a child sees. One letter finds most files, and asking the
