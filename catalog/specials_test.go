@@ -1,9 +1,14 @@
 package catalog_test
 
-import "testing"
+import (
+	"fmt"
+	"testing"
+
+	"github.com/teleplay/teleplay"
+)
 
 func TestSpecialsBetweenEpisodes(t *testing.T) {
-	onBothDatabases(t, map[string]func(*testing.T, *testCatalog){"order": testSpecialsBetweenEpisodes})
+	onBothDatabases(t, map[string]func(*testing.T, *testCatalog){"order": testSpecialsBetweenEpisodes, "after hidden episodes": testSpecialAfterHiddenEpisodes})
 }
 
 func testSpecialsBetweenEpisodes(t *testing.T, tc *testCatalog) {
@@ -30,4 +35,18 @@ func testSpecialsBetweenEpisodes(t *testing.T, tc *testCatalog) {
 		name = next
 	}
 	equal(t, tc.nextName(t, ids[name]), "")
+}
+
+func testSpecialAfterHiddenEpisodes(t *testing.T, tc *testCatalog) {
+	const first, last, nfo = "Old/Kite S01E01.mkv", "Old/Kite S01E40.mkv", "Kite S00E01.nfo"
+	paths := []string{first, last, "Old/Kite S00E01.mkv", "Old/" + nfo}
+	for n := 2; n < 40; n++ {
+		paths = append(paths, fmt.Sprintf("New/Kite S01E%02d.mkv", n))
+	}
+	ids := tc.addPaths(t, tc.a, paths...)
+	tc.describe(t, map[string]string{nfo: "<episodedetails><airsafter_season>1</airsafter_season></episodedetails>"})
+	tc.share(t, tc.a, ids["Old"], teleplay.Share{})
+	equal(t, tc.nextName(t, ids[first]), "Kite S01E02.mkv")
+	equal(t, must(tc.Next(t.Context(), tc.b, ids[first]))(t).Name, "Kite S01E40.mkv")
+	equal(t, must(tc.Next(t.Context(), tc.b, ids[last]))(t).Name, "Kite S00E01.mkv")
 }
