@@ -237,7 +237,7 @@ func newBenchLibrary(b *testing.B, p testDatabase, files int) benchLibrary {
 			}
 			return err
 		}},
-		{"next-up", 2.5, func() error { _, err := db.NextUp(ctx, u, 20); return err }},
+		{"next-up", 16, func() error { _, err := db.NextUp(ctx, u, 20); return err }}, // looks for episodes among 5,000 plays instead of 50
 		{"playlist", 4.1, func() error { // the call reads a playlist of 500 videos from five of the user's folders
 			_, files, err := db.Playlist(ctx, u, 0, true, 500)
 			if err == nil && len(files) != 500 {
