@@ -125,7 +125,7 @@ func (m *mediaSource) chooseAudio(index int) {
 }
 
 func newStream(kind string, t facts.Track, details ...string) mediaStream {
-	out := mediaStream{Type: kind, Codec: device.Name(t.Codec), Title: t.Title, IsDefault: t.Default, IsForced: t.Forced}
+	out := mediaStream{Type: kind, Codec: device.Name(cmp.Or(t.PCM, t.Codec)), Title: t.Title, IsDefault: t.Default, IsForced: t.Forced}
 	out.Profile, out.CodecTag, out.BitRate = t.Profile, t.Tag, int32(min(t.Bitrate, math.MaxInt32))
 	if code := playback.LanguageCode(t.Language); code != "" {
 		base, _ := language.Make(code).Base()

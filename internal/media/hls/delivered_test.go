@@ -16,8 +16,9 @@ import (
 func TestDeliveredAgreesWithFFprobe(t *testing.T) {
 	needs.Program(t, "ffmpeg")
 	t.Parallel()
-	rows := [][3]string{{"854x480", "25", "480-stereo0"}, {"854x480", "30", "480-lame0"}}
+	rows := [][3]string{{"854x480", "30", "480-lame0"}}
 	if needs.LongVariant() {
+		rows = append(rows, [3]string{"854x480", "25", "480-stereo0"})
 		rows = append(rows, [][3]string{{"1280x720", "60", "720-dolby0"}, {"1000x1000", "60", "1080-surround0"}, {"1920x1080", "30", "1080-stereo0"}}...)
 	}
 	for _, row := range rows {

@@ -207,6 +207,11 @@ func TestConditionsOnTheSound(t *testing.T) {
 	wantDecision(t, limits("VideoAudio", "", "AudioSampleRate Equals 48000"), "copy-stereo0 AudioSampleRate")
 	wantDecision(t, limits("VideoAudio", "", "AudioChannels LessThanEqual 6"), "copy-dolby0 AudioChannels", withSound("eac3", 8))
 	wantDecision(t, limits("VideoAudio", "", "AudioBitrate LessThanEqual 400000"), "copy-surround0 AudioBitrate", withSound("dts", 6))
+	for kind, want := range map[string]string{"pcm_s24le": "direct", "pcm_bluray": "copy-stereo0 AudioCodec"} {
+		wantDecision(t, `"DirectPlayProfiles":[{"Type":"Video","AudioCodec":"pcm_s16le,pcm_s24le"}]`, want, func(r *Request) {
+			r.Film.Audio[0] = facts.Track{Codec: "pcm", PCM: kind}
+		})
+	}
 
 	songs := limits("Audio", "", "AudioBitDepth LessThanEqual 16")
 	wantDecision(t, songs, "direct")
@@ -294,6 +299,9 @@ func checkProfile(t *testing.T, text string) {
 }
 
 func TestDamagedProfiles(t *testing.T) {
+	if _, err := Parse(`{"CodecProfiles":[` + strings.Repeat("{},", maxSize/3) + "{}]}"); err == nil {
+		t.Error("a profile above the size limit was accepted")
+	}
 	random := rand.New(rand.NewPCG(3, 4))
 	for range 2000 {
 		text := []byte(stereoBox)

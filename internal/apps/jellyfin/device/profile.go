@@ -40,8 +40,14 @@ type Limits struct {
 // SubtitleProfile is one way in which a device takes subtitles.
 type SubtitleProfile struct{ Format, Method, Container, Language Value }
 
+// maxSize limits the conditions that are checked for each version. It is several times the size of an app's profile.
+const maxSize = 128 << 10
+
 // Parse returns nil for an empty text and for null.
 func Parse(text string) (p *Profile, err error) {
+	if len(text) > maxSize {
+		return nil, teleplay.Fail(teleplay.ErrInvalid, "bad_request", "The DeviceProfile may have at most 128 KiB.")
+	}
 	if text != "" && json.Unmarshal([]byte(text), &p) != nil {
 		return nil, teleplay.Fail(teleplay.ErrInvalid, "bad_request", "The DeviceProfile is not valid.")
 	}
@@ -87,6 +93,7 @@ func (v Value) number() (float64, bool) {
 var otherNames = map[string]string{
 	"mp4": "mp4 m4v mov", "mkv": "mkv matroska", "webm": "webm mkv", "ts": "ts mpegts m2ts", "ps": "mpg mpeg vob", "asf": "asf wmv", "ogg": "ogg ogv",
 	"hevc": "hevc h265", "mpeg2": "mpeg2video mpeg2", "mpeg1": "mpeg1video mpeg1 mpeg", "dts": "dts dca", "pcm": "pcm_s16le pcm lpcm",
+	"pcm_s16le": "pcm_s16le pcm lpcm", "pcm_s24le": "pcm_s24le pcm lpcm",
 	"srt": "subrip srt", "ass": "ass ssa", "webvtt": "webvtt vtt", "pgs": "pgssub pgs", "vobsub": "dvdsub vobsub",
 }
 

@@ -123,7 +123,7 @@ func countInside(tracks []facts.Track) (n int) {
 }
 
 func soundOf(kind Value, container string, t facts.Track, secondary bool) track {
-	return track{kind: kind, codec: t.Codec, container: container, values: map[Value]Value{
+	return track{kind: kind, codec: cmp.Or(t.PCM, t.Codec), container: container, values: map[Value]Value{
 		"audiobitdepth":    ifPositive(t.SampleBits),
 		"audiobitrate":     ifPositive(t.Bitrate),
 		"audiochannels":    ifPositive(t.Channels),
