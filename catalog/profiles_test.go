@@ -149,6 +149,7 @@ func testProfilesInCopy(t *testing.T, tc *testCatalog) {
 	f := newFamily(t, tc)
 	episode := f.ids["Home/Kids/Kite S01E01.mkv"]
 	tc.markEpisode(t, f.child, episode, 7200, "de")
+	ok(t, tc.Parts().AppSettings.Set(ctx, f.child, "app", "theme", "dark"))
 	profiles, marks := must(tc.Profiles().List(ctx, tc.a))(t), tc.marksOf(t, f.child, episode)
 	ok(t, tc.Profiles().SetPIN(ctx, tc.a, "hash"))
 	path := filepath.Join(t.TempDir(), "copy")
@@ -165,6 +166,7 @@ func testProfilesInCopy(t *testing.T, tc *testCatalog) {
 	wantErr(t, err, teleplay.ErrNotFound, "")
 	equal(t, must(tc.Profiles().List(ctx, tc.a))(t), profiles)
 	equal(t, tc.marksOf(t, f.child, episode), marks)
+	equal(t, must(tc.Parts().AppSettings.Of(ctx, f.child, "app", "theme"))(t), "dark")
 	equal(t, tc.listed(t, f.child, teleplay.FileQuery{}), baseNames(seenByChild))
 	equal(t, len(must(tc.OtherUsers(ctx, tc.a))(t)), 1)
 	equal(t, must(tc.User(ctx, tc.a))(t).HasPIN, true)

@@ -31,6 +31,7 @@ var jellyfinModels = map[string]string{
 	"[]UserDto":                  "/users/public",
 	"[]SessionInfoDto":           "/sessions",
 	"DisplayPreferencesDto":      "GET:/displaypreferences/{name}",
+	"DeviceOptionsDto":           "GET:/devices/options",
 	"[]VirtualFolderInfo":        "/library/virtualfolders",
 	"OutboundWebSocketMessage":   "/socket",
 	"BaseItemDto":                "GET:/items/{id} /users/{user}/items/{id} /items/root /users/{user}/items/root /persons/{name}",
@@ -57,6 +58,7 @@ var jellyfinModels = map[string]string{
 		/items/{id}/similar /movies/{id}/similar /shows/{id}/similar /albums/{id}/similar /artists/{id}/similar GET:/playlists/{id}/items
 		/livetv/programs/recommended /livetv/programs /livetv/channels /livetv/recordings`,
 	noBody: `POST:/displaypreferences/{name} /sessions/capabilities /sessions/capabilities/full /sessions/logout /videos/activeencodings
+		/users/configuration /users/{user}/configuration POST:/devices/options
 		/sessions/playing /sessions/playing/progress /sessions/playing/stopped /sessions/playing/ping
 		POST:/playlists/{id} POST:/playlists/{id}/items DELETE:/playlists/{id}/items /playlists/{id}/items/{source}/move/{number} DELETE:/items/{id}`,
 	notJSON: `/ /playback/bitratetest /items/{id}/images/{type} /items/{id}/images/{type}/{number} /items/{id}/file /items/{id}/download
@@ -105,6 +107,9 @@ func testKotlinModels(f *fixture) {
 	film, series, song := id("Movie Harbour"), id("Series Coast"), id("Audio Home Again")
 	report := fmt.Sprintf(`{"ItemId": %q, "PositionTicks": %d}`, id("Movie Storm"), 30*ticksPerSecond)
 	c.ask("POST /Sessions/Playing/Progress", report, nil) // for the list of started films
+	c.ask("POST /Devices/Options", `{"CustomName": "Kitchen"}`, nil)
+	c.ask("POST /DisplayPreferences/usersettings", `{"ViewType": "Poster", "CustomPrefs": {"skipBackLength": 5000}}`, nil)
+	c.ask("POST /Users/Configuration", fmt.Sprintf(`{"CastReceiverId": "none", "OrderedViews": [%q]}`, c.list("/UserViews")[0].ID), nil)
 	c.checkItems(all)
 
 	routes, logOut := jellyfin.Protocol(0).Mounts, "POST /sessions/logout"

@@ -107,6 +107,7 @@ func (s *Services) setDefaults(catalog Catalog) {
 	}
 	s.Languages = cmp.Or[LanguageStore](s.Languages, noLanguages{})
 	s.PlaybackSettings = cmp.Or[PlaybackSettingsStore](s.PlaybackSettings, noPlaybackSettings{})
+	s.AppSettings = cmp.Or[AppSettingsStore](s.AppSettings, noAppSettings{})
 	s.WorkLists = cmp.Or[WorkLists](s.WorkLists, noWorks{})
 	s.ItemLists = cmp.Or[ItemLists](s.ItemLists, noWorks{})
 	s.WorkDetails = cmp.Or[WorkDetails](s.WorkDetails, noWorks{})

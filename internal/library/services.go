@@ -69,6 +69,8 @@ type Services struct {
 	Safety func(ctx context.Context, user int32) (move.Safety, error)
 
 	PlaybackSettings PlaybackSettingsStore
+	// AppSettings stores the settings of other projects' apps.
+	AppSettings AppSettingsStore
 
 	Languages    LanguageStore
 	WorkLists    WorkLists

@@ -333,6 +333,7 @@ func (l *LeaderTasks) libraryServices() library.Services {
 		Storage:          db.Storage,
 		Languages:        db.Languages,
 		PlaybackSettings: db.PlaybackSettings,
+		AppSettings:      db.AppSettings,
 		ItemLists:        db.WorkLists,
 		WorkLists:        db.WorkLists,
 		Lists:            db.Lists,

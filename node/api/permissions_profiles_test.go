@@ -131,7 +131,7 @@ func (h *household) rows(except int32) (all []string) {
 	for _, table := range read(`SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT IN ('lease', 'given_ids')`) {
 		query := "SELECT * FROM " + table
 		switch table {
-		case "plays", "watch_progress", "favorites", "playlists", "list_entries", "languages", "series_choices", "playback_settings", "events":
+		case "plays", "watch_progress", "favorites", "playlists", "list_entries", "languages", "series_choices", "playback_settings", "app_settings", "events":
 			query += fmt.Sprint(" WHERE user_id <> ", except)
 		case "users": // the other columns count events
 			query = "SELECT id, telegram_id, first_name, auth_version, pin_hash FROM users"

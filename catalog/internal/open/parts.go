@@ -51,6 +51,7 @@ type Parts struct {
 	Paths              store.Paths
 	PostChecks         tasks.PostChecks
 	PlaybackSettings   logins.PlaybackSettings
+	AppSettings        logins.AppSettings
 	Profiles           logins.Profiles
 	SegmentSets        chat.SegmentSets
 	SeriesPages        works.SeriesPages
@@ -94,6 +95,7 @@ func partsOf(db *store.DB) *Parts {
 		Paths:              store.Paths{DB: db},
 		PostChecks:         tasks.PostChecks{DB: db},
 		PlaybackSettings:   logins.PlaybackSettings{DB: db},
+		AppSettings:        logins.AppSettings{DB: db},
 		Profiles:           logins.Profiles{DB: db},
 		SegmentSets:        chat.SegmentSets{DB: db},
 		SeriesPages:        works.SeriesPages{DB: db},

@@ -13,21 +13,37 @@ func (s *server) reportProgress(ctx context.Context, q *request) (any, error) {
 	return nil, s.savePosition(ctx, q, q.flag("ispaused", false))
 }
 
+// reportStop marks a file as played if the report has no position, as Jellyfin does for players that cannot tell theirs.
 func (s *server) reportStop(ctx context.Context, q *request) (any, error) {
 	_, _ = stopConverting(ctx, q)
 	if q.flag("failed", false) {
 		return nil, nil
 	}
-	return nil, s.savePosition(ctx, q, true)
+	if q.has("positionticks") {
+		return nil, s.savePosition(ctx, q, true)
+	}
+	file, err := q.reportedFile()
+	if err = cmp.Or(q.invalid, err); err != nil {
+		return nil, err
+	}
+	if _, err := q.View.File(ctx, file); err != nil {
+		return nil, err
+	}
+	return nil, q.Editor.MarkFiles(ctx, []int32{file}, teleplay.Marks{Watched: new(true)})
+}
+
+// reportedFile returns the file that a player's report is about.
+func (q *request) reportedFile() (int32, error) {
+	if file, err := parseFile(q.reader.keys, q.text("mediasourceid")); err == nil {
+		return file, nil
+	}
+	return parseFile(q.reader.keys, q.text("itemid"))
 }
 
 // savePosition saves the position in a player's report. It does not save position 0, which apps report while a film
 // loads, nor the same position of a paused player again, which would undo what the person does on another device.
 func (s *server) savePosition(ctx context.Context, q *request, paused bool) error {
-	file, err := parseFile(q.reader.keys, q.text("mediasourceid"))
-	if err != nil {
-		file, err = parseFile(q.reader.keys, q.text("itemid"))
-	}
+	file, err := q.reportedFile()
 	update := teleplay.ProgressUpdate{Position: q.seconds("positionticks")}
 	if err = cmp.Or(q.invalid, err); err != nil {
 		return err

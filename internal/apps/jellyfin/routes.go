@@ -50,16 +50,22 @@ func (s *server) routes() (all []api.Mount) {
 	read("GET", "/system/configuration/encoding", constant(object{"EnableFallbackFont": false}))
 	read("GET", "/users/me /users/{user}", currentUser)
 	read("GET", "/sessions", listSessions)
-	read("GET", "/displaypreferences/{name}", displayPreferences)
-	read("POST", "/displaypreferences/{name} /sessions/capabilities /sessions/capabilities/full /sessions/playing/ping", constant(nil))
+	read("GET", "/displaypreferences/{name}", getPreferences)
+	write("POST", "/displaypreferences/{name}", savePreferences)
+	write("POST", "/users/configuration /users/{user}/configuration", saveConfiguration)
+	read("GET", "/localization/cultures", listCultures)
+	read("GET", "/devices/options", getDeviceOptions)
+	write("POST", "/devices/options", saveDeviceOptions)
+	read("POST", "/sessions/capabilities /sessions/capabilities/full /sessions/playing/ping", constant(nil))
 	read("GET", "/library/virtualfolders", virtualFolders)
 	add(api.Mount{Login: api.ByAppToken, Effect: api.Streams, OnFollowers: true, Handle: serveSocket}, "GET", "/socket")
 	add(api.Mount{Login: api.ByAppToken, Effect: api.Streams, OnFollowers: true, Handle: s.handle(bitrateTest)}, "GET", "/playback/bitratetest")
 
-	read("GET", "/userviews /users/{user}/views /library/mediafolders", listCollections)
+	read("GET", "/userviews /users/{user}/views", listChosenViews)
+	read("GET", "/library/mediafolders", listCollections)
 	read("GET", "/items /users/{user}/items", listItems)
 	read("GET", "/items/{id} /users/{user}/items/{id}", getItem)
-	read("GET", "/items/latest /users/{user}/items/latest", listLatest)
+	read("GET", "/items/latest /users/{user}/items/latest", listChosenLatest)
 	read("GET", "/useritems/resume /users/{user}/items/resume", listResume)
 	read("GET", "/shows/nextup", listNextUp)
 	read("GET", "/shows/{id}/seasons", listSeasons)
@@ -114,7 +120,7 @@ func (s *server) routes() (all []api.Mount) {
 		/artists/{id}/similar /items/{id}/instantmix /items/suggestions /users/{user}/suggestions /shows/upcoming /studios
 		/musicgenres /years /livetv/programs/recommended /livetv/programs /livetv/channels /livetv/recordings`, constant(page{Items: []item{}}))
 	// Apps get nothing from these routes either.
-	read("GET", `/movies/recommendations /localization/cultures
+	read("GET", `/movies/recommendations
 		/userviews/groupingoptions /users/{user}/groupingoptions /plugins`, constant([]any{}))
 	return all
 }

@@ -32,6 +32,7 @@ func (s *server) info(_ context.Context, q *request) (any, error) {
 	info := s.identity()
 	info["LocalAddress"], info["WebSocketPortNumber"] = q.Origin()+prefix, 0
 	info["HasPendingRestart"], info["IsShuttingDown"], info["SupportsLibraryMonitor"] = false, false, false
+	info["CastReceiverApplications"] = []any{} // the settings of Samsung's app hang without this list
 	return info, nil
 }
 
@@ -43,24 +44,6 @@ func endpoint(_ context.Context, q *request) (any, error) {
 func isLocal(a netip.Addr) bool {
 	a = a.Unmap()
 	return a.IsPrivate() || a.IsLoopback() || a.IsLinkLocalUnicast()
-}
-
-// displayPreferences returns the defaults, because the server stores none.
-func displayPreferences(_ context.Context, q *request) (any, error) {
-	return object{
-		"Id":                 q.Param("name"),
-		"Client":             q.text("client"),
-		"SortBy":             "SortName",
-		"SortOrder":          "Ascending",
-		"ScrollDirection":    "Horizontal",
-		"CustomPrefs":        object{},
-		"RememberIndexing":   false,
-		"RememberSorting":    false,
-		"ShowBackdrop":       true,
-		"ShowSidebar":        false,
-		"PrimaryImageHeight": 250,
-		"PrimaryImageWidth":  250,
-	}, nil
 }
 
 // bitrateTest sends bytes that no proxy can compress. Apps measure how fast they arrive.

@@ -3,7 +3,6 @@ package jellyfin
 import (
 	"cmp"
 	"context"
-	"maps"
 	"time"
 
 	"github.com/teleplay/teleplay"
@@ -75,20 +74,13 @@ func userJSON(ctx context.Context, q *request, v access.Viewer) (object, error) 
 	if profile != nil {
 		name = profile.Name
 	}
-	settings, err := q.Library().PlaybackSettings(ctx, v)
-	configuration := maps.Clone(userConfiguration)
-	configuration["EnableNextEpisodeAutoPlay"] = settings.Autoplay
+	r := q.reader
+	r.viewer = v // a request that logs in has none
+	configuration, _, err := r.configuration(ctx)
 	return object{
 		"Id": userID(q, v), "Name": name, "ServerId": q.reader.server, "Configuration": configuration, "Policy": userPolicy,
 		"HasPassword": true, "HasConfiguredPassword": true, "HasConfiguredEasyPassword": false,
 	}, err
-}
-
-var userConfiguration = object{
-	"PlayDefaultAudioTrack": true, "RememberAudioSelections": true, "RememberSubtitleSelections": true,
-	"DisplayMissingEpisodes": false, "DisplayCollectionsView": false, "EnableLocalPassword": false, "HidePlayedInLatest": false,
-	"SubtitleMode": "Default", "SubtitleLanguagePreference": "", "AudioLanguagePreference": "",
-	"GroupedFolders": []any{}, "OrderedViews": []any{}, "LatestItemsExcludes": []any{}, "MyMediaExcludes": []any{},
 }
 
 // userPolicy only tells apps which buttons to show.
@@ -134,5 +126,6 @@ func sessionJSON(q *request, v access.Viewer) object {
 		"Client": a.client, "ApplicationVersion": a.version, "DeviceName": a.device, "DeviceId": cmp.Or(a.deviceID, q.text("deviceid")),
 		"LastActivityDate": now, "LastPlaybackCheckIn": now, "PlayableMediaTypes": []string{"Audio", "Video"}, "SupportedCommands": []any{},
 		"IsActive": true, "SupportsMediaControl": false, "SupportsRemoteControl": false, "HasCustomDeviceName": false,
+		"AdditionalUsers": []any{}, // Jellyfin for Kodi reads this list without a check
 	}
 }

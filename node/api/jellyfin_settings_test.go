@@ -1,0 +1,145 @@
+package api_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/testkit/needs"
+)
+
+func (a jellyfinApp) saveSettings(status int, path, body string) {
+	a.t.Helper()
+	a.wantRaw(status, a.request("POST", path, json.RawMessage(body)))
+}
+
+// wantSettings checks that a response has each piece of JSON.
+func (a jellyfinApp) wantSettings(path string, pieces ...string) {
+	a.t.Helper()
+	body := string(a.wantRaw(200, a.request("GET", path, nil)))
+	for _, piece := range pieces {
+		if !strings.Contains(body, piece) {
+			a.t.Errorf("%s lacks %s: %.900s", path, piece, body)
+		}
+	}
+}
+
+func TestJellyfinSavesTheProfilesLanguages(t *testing.T) {
+	srv := newTestServer(t, withJellyfin)
+	app, stored := srv.quickConnect(srv.ada, 0, "tv"), srv.db.Parts().Languages
+	want := func(want string) {
+		t.Helper()
+		if l, err := stored.Of(t.Context(), srv.ada.ID); err != nil || fmt.Sprintf("%v %v %s", l.Audio, l.Subtitles, l.Mode) != want {
+			t.Errorf("the languages are %v (%v), want %s", l, err, want)
+		}
+	}
+	saveUnchanged := func() {
+		user := decodeRaw[struct{ Configuration json.RawMessage }](srv, app.request("GET", "/Users/Me", nil))
+		app.saveSettings(204, "/Users/Configuration", string(user.Configuration))
+		app.wantSettings("/Users/Me", string(user.Configuration))
+	}
+	app.wantSettings("/System/Info", `"CastReceiverApplications":[]`)
+	app.wantSettings("/Localization/Cultures", `"DisplayName":"German","TwoLetterISOLanguageName":"de","ThreeLetterISOLanguageName":"deu"`)
+	saveUnchanged()
+	must(t, stored.Set(t.Context(), srv.ada.ID, playback.Languages{Audio: []string{"pt-BR", "ja"}, Subtitles: []string{"en", "fr"}, Mode: playback.Always}))
+	app.wantSettings("/Users/Me", `"AudioLanguagePreference":"por"`, `"SubtitleLanguagePreference":"eng"`, `"PlayDefaultAudioTrack":false`)
+	saveUnchanged()
+	want("[pt-BR ja] [en fr] always")
+
+	changes := []string{`"AudioLanguagePreference":"deu"`, `"SubtitleLanguagePreference":"fra"`, `"EnableNextEpisodeAutoPlay":false`,
+		`"PlayDefaultAudioTrack":true`, `"RememberAudioSelections":false`}
+	app.saveSettings(204, "/Users/any/Configuration", "{"+strings.Join(changes, ",")+"}")
+	for _, mode := range [][2]string{{"Default", ""}, {"None", "forced"}, {"OnlyForced", "forced"}, {"Always", "always"}, {"Smart", "foreign"}} {
+		app.saveSettings(204, "/Users/Configuration", `{"AudioLanguagePreference":null,"subtitleMode":"`+mode[0]+`"}`)
+		app.wantSettings("/Users/Me", `"SubtitleMode":"`+mode[0]+`"`)
+		want("[de pt-BR ja] [fr en] " + mode[1])
+	}
+	for _, wrong := range []string{`"SubtitleLanguagePreference":"nonsense"`, `"SubtitleMode":"Often"`, `"OrderedViews":7`} {
+		app.saveSettings(400, "/Users/Configuration", `{"AudioLanguagePreference":"ita","RememberAudioSelections":true,`+wrong+`}`)
+	}
+	app.wantSettings("/Users/Me", changes...)
+}
+
+func TestJellyfinHomeFollowsTheSavedSettings(t *testing.T) {
+	tv, ids, _ := newJellyfinLibrary(t)
+	tv.wantRaw(200, tv.request("POST", "/UserPlayedItems/"+ids["Zone 10"], nil))
+	newest := func() string {
+		return decodeRaw[[]jellyfinItem](tv.testServer, tv.request("GET", "/Items/Latest?ParentId="+ids["Films"], nil))[0].Name
+	}
+	before := newest()
+	tv.saveSettings(204, "/Users/Configuration",
+		fillIDs(`{"OrderedViews":["{Music}","gone","{Series}"],"MyMediaExcludes":["{Series}"],"LatestItemsExcludes":["{Music}"],"HidePlayedInLatest":true}`, ids))
+	if after := newest(); before != "Zone 10" || after != "Zone 9" {
+		t.Errorf("the newest film is %s, and %s without the played ones", before, after)
+	}
+	phone := tv.quickConnect(tv.ada, 0, "phone")
+	phone.wantLists(nil, map[string]string{"/UserViews": "Music|Films|Folders", "/UserViews?IncludeHidden=true": "Music|Series|Films|Folders"})
+	phone.wantSettings("/Users/Me", fillIDs(`"LatestItemsExcludes":["{Music}"]`, phone.ids()))
+}
+
+func TestJellyfinDisplayPreferencesReachOtherDevices(t *testing.T) {
+	tv, ids, _ := newJellyfinLibrary(t)
+	const ofApp, ofFilms = "/DisplayPreferences/usersettings?client=emby", "/DisplayPreferences/{Films}?client=emby"
+	tv.saveSettings(204, ofApp, `{"CustomPrefs":{"removed":"later"}}`)
+	tv.saveSettings(204, ofApp, fillIDs(`{"Client":"other","CustomPrefs":{"landing-{Films}":"génres\u0000","length":30000000,"none":null}}`, ids))
+	tv.saveSettings(204, fillIDs(ofFilms, ids), `{"SortOrder":"Descending"}`)
+	for _, wrong := range []string{`{"SortOrder":"Up"}`, `{"ScrollDirection":""}`, `{"CustomPrefs":[]}`, `{"PrimaryImageWidth":3000000000}`} {
+		tv.saveSettings(400, ofApp, wrong)
+	}
+	phone := tv.quickConnect(tv.ada, 0, "phone")
+	ids = phone.ids()
+	phone.wantSettings(ofApp, `"Id":"usersettings"`, fillIDs(`"CustomPrefs":{"landing-{Films}":"génres\u0000","length":"30000000"}`, ids))
+	phone.wantSettings(fillIDs(ofFilms, ids), `"SortOrder":"Descending"`, `"CustomPrefs":{}`)
+	phone.wantSettings("/DisplayPreferences/usersettings?client=other", `"CustomPrefs":{}`)
+
+	tv.saveSettings(204, "/Devices/Options?id=tv", `{"Id":0,"CustomName":"Kitchen"}`)
+	tv.saveSettings(400, "/Devices/Options?id=tv", `{"CustomName":"`+strings.Repeat("x", 201)+`"}`)
+	phone.wantSettings("/Devices/Options?id=tv", `"CustomName":"Kitchen"`, `"DeviceId":"tv"`)
+	phone.wantSettings("/Devices/Options?id=phone", `"CustomName":null`)
+}
+
+func TestPermissionsOfJellyfinSettings(t *testing.T) {
+	needs.NoRaceDetector(t)
+	h := newHousehold(t)
+	nodes := h.jellyfinNodes()
+	parent, child, bob := nodes[0].quickConnect(h.ada, 0, "tv"), nodes[1].quickConnect(h.ada, h.child, "tv"), h.anotherNode(withJellyfin).quickConnect(h.bob, 0, "tv")
+	ada := decodeRaw[jellyfinItem](parent.testServer, parent.request("GET", "/Users/Me", nil)).ID
+	preferences, device := "/DisplayPreferences/usersettings?client=emby&userId="+ada, "/Devices/Options?id=tv"
+	apps := map[string]jellyfinApp{"deu": parent, "fra": child, "ita": bob}
+	for own, app := range apps {
+		app.saveSettings(204, "/Users/"+ada+"/Configuration", `{"EnableNextEpisodeAutoPlay":true,"AudioLanguagePreference":"`+own+`"}`)
+		app.saveSettings(204, "/Users/Configuration?userId="+ada, `{"CastReceiverId":"`+own+`"}`)
+		app.saveSettings(204, preferences, `{"SortBy":"`+own+`"}`)
+		app.saveSettings(204, device, `{"CustomName":"`+own+`"}`)
+	}
+	for own, app := range apps {
+		app.wantSettings("/Users/"+ada, `"AudioLanguagePreference":"`+own, `"CastReceiverId":"`+own, fmt.Sprint(`"EnableNextEpisodeAutoPlay":`, app != child))
+		app.wantSettings(preferences, `"SortBy":"`+own)
+		app.wantSettings(device, `"CustomName":"`+own)
+	}
+	hidden := "/Sessions/Playing/Stopped?ItemId=" + parent.ids()["Secret Horror"]
+	child.wantRaw(404, child.request("POST", hidden, nil))
+	bob.wantRaw(404, bob.request("POST", hidden, nil))
+}
+
+func TestJellyfinStopWithoutAPositionMarksAsPlayed(t *testing.T) {
+	app, ids, _ := newJellyfinLibrary(t)
+	for _, c := range []struct {
+		report string
+		played bool
+		ticks  int64
+	}{
+		{"Progress?PositionTicks=9000000000", false, 9e9},
+		{"Progress?IsPaused=true", false, 9e9},
+		{"Stopped?PositionTicks=0", false, 9e9},
+		{"Stopped?Failed=true", false, 9e9},
+		{"Stopped?Failed=false", true, 0},
+	} {
+		app.wantRaw(204, app.request("POST", "/Sessions/Playing/"+c.report+"&ItemId="+ids["Tide"], nil))
+		if got := app.item(ids["Tide"]).UserData; got.Played != c.played || got.PlaybackPositionTicks != c.ticks {
+			t.Errorf("after %s the film has %+v", c.report, got)
+		}
+	}
+}
