@@ -63,7 +63,8 @@ var jellyfinModels = map[string]string{
 		POST:/playlists/{id} POST:/playlists/{id}/items DELETE:/playlists/{id}/items /playlists/{id}/items/{source}/move/{number} DELETE:/items/{id}`,
 	notJSON: `/ /playback/bitratetest /items/{id}/images/{type} /items/{id}/images/{type}/{number} /items/{id}/file /items/{id}/download
 		/videos/{id}/stream /videos/{id}/stream.{format} /audio/{id}/stream /audio/{id}/stream.{format} /audio/{id}/universal /converted/{id}/{version}/{part}
-		/videos/{id}/{source}/subtitles/{number}/stream.{format} /videos/{id}/{source}/subtitles/{number}/{ticks}/stream.{format}`,
+		/videos/{id}/{source}/subtitles/{number}/stream.{format} /videos/{id}/{source}/subtitles/{number}/{ticks}/stream.{format}
+		/videos/{id}/{source}/subtitles/{number}/subtitles.m3u8 /videos/{id}/master.m3u8 /converted/{id}/{version}/master.m3u8`,
 }
 
 func modelOf(method, path string) string {
@@ -143,6 +144,9 @@ func testKotlinModels(f *fixture) {
 			var info jellyfinPlayback
 			c.ask("POST /Items/"+id("Movie Storm")+"/PlaybackInfo", `{"DeviceProfile": `+rokuProfile+`}`, &info)
 			route = m.Method + " " + info.MediaSources[0].TranscodingURL
+			if strings.HasSuffix(path, "/master.m3u8") {
+				route = strings.Replace(route, "index.m3u8", "master.m3u8", 1)
+			}
 		}
 		request := strings.NewReplacer("{id}", item, "{source}", item, "{user}", c.owner, "{name}", "usersettings", "{type}", "Primary", "{number}", "0", "{ticks}", "0", "{format}", "vtt").Replace(route)
 		c.check(app, request+query, body, model)

@@ -2,6 +2,7 @@ package library
 
 import (
 	"context"
+	"io"
 	"slices"
 	"sync"
 
@@ -27,6 +28,24 @@ type SubtitleWindow struct {
 // SubtitleWindow reads the subtitle track with this number between two seconds of film time. The window may end earlier.
 // With styled, a track that has styles comes as ASS instead of WebVTT.
 func (s *Streams) SubtitleWindow(ctx context.Context, f teleplay.File, number int, from, to float64, styled bool) (SubtitleWindow, error) {
+	return s.readTrack(ctx, f, number, func(t *embedded.Track, film io.ReaderAt) ([]byte, float64, error) {
+		if styled {
+			return t.StyledWindow(film, from, to)
+		}
+		return t.Window(film, from, to)
+	})
+}
+
+// NextSubtitleWindow continues a window whose End is from. No subtitle is in both.
+func (s *Streams) NextSubtitleWindow(ctx context.Context, f teleplay.File, number int, from, to float64, styled bool) (SubtitleWindow, error) {
+	return s.readTrack(ctx, f, number, func(t *embedded.Track, film io.ReaderAt) ([]byte, float64, error) {
+		return t.NextWindow(film, from, to, styled)
+	})
+}
+
+func (s *Streams) readTrack(
+	ctx context.Context, f teleplay.File, number int, read func(*embedded.Track, io.ReaderAt) (body []byte, end float64, err error),
+) (SubtitleWindow, error) {
 	release, err := s.windows.Wait(ctx)
 	if err != nil {
 		return SubtitleWindow{}, err
@@ -40,11 +59,7 @@ func (s *Streams) SubtitleWindow(ctx context.Context, f teleplay.File, number in
 		}
 	}
 	s.tracks.use(key, track)
-	read := track.Window
-	if styled {
-		read = track.StyledWindow
-	}
-	body, end, err := read(film, from, to)
+	body, end, err := read(track, film)
 	return SubtitleWindow{body, track.IsPGS(), end}, err
 }
 

@@ -27,6 +27,7 @@ type Subtitle struct {
 	ID              int32
 	Label, Language string
 	Forced          bool
+	Styled          bool // its name says that it is ASS or SSA
 }
 
 // Subtitles returns the subtitles that can be converted to WebVTT, for a film from File. No two have the same label.
@@ -45,7 +46,7 @@ func (l *Library) Subtitles(ctx context.Context, v access.Viewer, film teleplay.
 		if count[label]++; count[label] > 1 {
 			label += " " + strconv.Itoa(count[label])
 		}
-		list = append(list, Subtitle{f.ID, label, d.Language, d.Forced})
+		list = append(list, Subtitle{f.ID, label, d.Language, d.Forced, extensionOf(f) == "ass" || extensionOf(f) == "ssa"})
 	}
 	slices.SortFunc(list, func(a, b Subtitle) int { return cmp.Compare(a.Label, b.Label) })
 	return list, err

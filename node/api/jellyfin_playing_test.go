@@ -34,7 +34,7 @@ func TestJellyfinPlaysAsTheProfileSays(t *testing.T) {
 	}
 	ask := func(query, sound, embedded string) info {
 		return decodeRaw[info](srv, app.request("POST", "/Items/"+id+"/PlaybackInfo?"+query, fmt.Sprintf(`{"DeviceProfile":{
-			"DirectPlayProfiles":[{"Type":"Video","Container":"mkv","AudioCodec":%q}],"SubtitleProfiles":[{"Format":%q,"Method":"Embed"}],
+			"DirectPlayProfiles":[{"Type":"Video","Container":"mkv","AudioCodec":%q}],"SubtitleProfiles":[{"Format":%q,"Method":"Embed"},{"Format":"vtt","Method":"External"}],
 			"TranscodingProfiles":[{"Type":"Video","Protocol":"hls","Container":"ts","VideoCodec":"h264","AudioCodec":"aac"}]}}`, sound, embedded)))
 	}
 	// The streams are the subtitle file, the picture, the sound, two text tracks, PGS and VobSub.
@@ -46,7 +46,7 @@ func TestJellyfinPlaysAsTheProfileSays(t *testing.T) {
 		{"SubtitleStreamIndex=0&AudioStreamIndex=1", "aac", "srt", "copy-stereo0-ts", "External   External External Encode Encode"},
 		{"EnableDirectPlay=false", "flac", "srt", "copy-stereo0-ts", "External   External External Encode Encode"},
 		{"EnableDirectPlay=false&EnableDirectStream=false", "flac", "srt", "360-stereo0-ts", "External   External External Encode Encode"},
-		{"EnableTranscoding=false", "aac", "srt", "", "External   Embed Embed Encode Encode"},
+		{"EnableTranscoding=false", "aac", "srt", "", "External   Embed Embed  "},
 	} {
 		source := ask(row.query, row.sound, row.embedded).MediaSources[0]
 		var methods []string

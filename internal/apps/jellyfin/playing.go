@@ -66,6 +66,7 @@ func (p player) plan(ctx context.Context, id int32, first bool) (mediaSource, er
 		return mediaSource{}, err
 	}
 	out := c.describe(p.device, c.Version)
+	c.hideUnusableSubtitles(out.MediaStreams, p.device, p.deviceRequest(c))
 	if strings.Contains(strings.ToLower(authorizationOf(q.Call).client), "swiftfin") {
 		c.adaptToSwiftfin(out.MediaStreams, c.Version == nil)
 	}
@@ -183,8 +184,6 @@ func sendFile(download bool) func(context.Context, api.Call) error {
 		return c.ServeFile(ctx, file, download)
 	}
 }
-
-func sendConverted(ctx context.Context, c api.Call) error { return c.ServeConverted(ctx) }
 
 func stopConverting(_ context.Context, q *request) (any, error) {
 	if session := q.text("playsessionid"); len(session) == len(randomID()) {

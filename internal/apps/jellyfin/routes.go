@@ -47,7 +47,7 @@ func (s *server) routes() (all []api.Mount) {
 
 	read("GET", "/system/info", s.info)
 	read("GET", "/system/endpoint", endpoint)
-	read("GET", "/system/configuration/encoding", constant(object{"EnableFallbackFont": false}))
+	read("GET", "/system/configuration/encoding", constant(object{"EnableFallbackFont": false, "EnableSubtitleExtraction": true}))
 	read("GET", "/users/me /users/{user}", currentUser)
 	read("GET", "/sessions", listSessions)
 	read("GET", "/displaypreferences/{name}", getPreferences)
@@ -106,6 +106,9 @@ func (s *server) routes() (all []api.Mount) {
 	route(api.ByFileID, api.Reads)("GET", `/videos/{id}/{source}/subtitles/{number}/stream.{format}
 		/videos/{id}/{source}/subtitles/{number}/{ticks}/stream.{format}`, sendSubtitles)
 	add(api.Mount{Login: api.ByTicket, Effect: api.Streams, OnFollowers: true, Handle: sendConverted}, "GET HEAD", "/converted/{id}/{version}/{part}")
+	route(api.ByTicket, api.Reads)("GET HEAD", "/converted/{id}/{version}/master.m3u8", playByTicket)
+	read("GET HEAD", "/videos/{id}/master.m3u8", playByQuery)
+	route(api.ByFileID, api.Reads)("GET", "/videos/{id}/{source}/subtitles/{number}/subtitles.m3u8", sendSubtitlePlaylist)
 	read("DELETE", "/videos/activeencodings", stopConverting)
 
 	write("POST", "/sessions/playing /sessions/playing/progress", s.reportProgress)

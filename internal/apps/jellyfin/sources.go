@@ -93,7 +93,7 @@ func (s source) describe(p *device.Profile, v *playback.Version) mediaSource {
 	for index, at := range s.streams() {
 		switch at.kind {
 		case subtitleFileKind:
-			add(s.subtitleFileStream(at.number, p, v))
+			add(s.subtitleFileStream(at.number, p))
 		case videoKind:
 			add(videoStream(device.WithBitrate(s.facts.Video[at.number], s.facts)))
 		case audioKind:

@@ -3,150 +3,165 @@ package jellyfin
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
-	"html"
 	"io"
-	"iter"
+	"math"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/media/hls"
 	"github.com/teleplay/teleplay/internal/media/playback"
 )
 
-// cue is one subtitle in the WebVTT that package subtitle writes.
-type cue struct {
-	start, end time.Duration
-	settings   string // what follows the times, with its space
-	text       string
-}
+const (
+	tick = time.Second / ticksPerSecond
+	// subtitleSegment is the length of an entry in a playlist of subtitles, in seconds. A player waits for the first
+	// one, for which the node reads all over this part of the film.
+	subtitleSegment = 10
+)
 
-// cuesOf returns the cues of WebVTT from package subtitle, which has no other blocks and no empty lines in a cue.
-func cuesOf(vtt []byte) iter.Seq[cue] {
-	return func(yield func(cue) bool) {
-		for block := range strings.SplitSeq(string(vtt), "\n\n") {
-			times, text, _ := strings.Cut(block, "\n")
-			start, rest, isCue := strings.Cut(times, " --> ")
-			end, _, _ := strings.Cut(rest, " ")
-			if isCue && !yield(cue{parseTime(start), parseTime(end), rest[len(end):], strings.TrimSuffix(text, "\n")}) {
-				return
-			}
-		}
+// subtitlesInPath returns the film and the index of the stream that a path names. For a subtitle file, the source has no facts.
+func subtitlesInPath(ctx context.Context, q *request) (s source, index int, err error) {
+	index, err = strconv.Atoi(q.Param("number"))
+	if err != nil || index < 0 {
+		return s, 0, teleplay.ErrNotFound
 	}
-}
-
-// parseTime reads a time such as 01:02:03.450.
-func parseTime(s string) time.Duration {
-	d, _ := time.ParseDuration(strings.Replace(strings.Replace(s, ":", "h", 1), ":", "m", 1) + "s")
-	return d
-}
-
-func formatTime(d time.Duration, point string) string {
-	ms := d.Milliseconds()
-	return fmt.Sprintf("%02d:%02d:%02d%s%03d", ms/3_600_000, ms/60_000%60, ms/1000%60, point, ms%1000)
-}
-
-// subtitleFormat writes cues, which are counted from 1, between a head and a tail.
-type subtitleFormat struct {
-	codec, contentType, head, tail string
-	cue                            func(n int, c cue) string
-}
-
-// subtitleFormats has the formats by their extension. Jellyfin's web app, as in Samsung's televisions, asks for js.
-var subtitleFormats = map[string]subtitleFormat{
-	"vtt": {"webvtt", "text/vtt; charset=utf-8", "WEBVTT\n", "", func(_ int, c cue) string {
-		return fmt.Sprintf("\n%s --> %s%s\n%s\n", formatTime(c.start, "."), formatTime(c.end, "."), c.settings, c.text)
-	}},
-	"srt": {"srt", "application/x-subrip; charset=utf-8", "", "", func(n int, c cue) string {
-		return fmt.Sprintf("%d\n%s --> %s\n%s\n\n", n, formatTime(c.start, ","), formatTime(c.end, ","), html.UnescapeString(c.text))
-	}},
-	"js": {"", jsonType, `{"TrackEvents":[`, "]}", func(n int, c cue) string {
-		b, _ := json.Marshal(object{
-			"Id":                 strconv.Itoa(n),
-			"Text":               c.text,
-			"StartPositionTicks": ticks(c.start.Seconds()),
-			"EndPositionTicks":   ticks(c.end.Seconds()),
-		})
-		return ","[:min(n-1, 1)] + string(b)
-	}},
-}
-
-// subtitleWriter writes the cues of one response, for a player whose time 0 is at start in the film.
-type subtitleWriter struct {
-	format  subtitleFormat
-	start   time.Duration
-	written int
-}
-
-// write appends those cues that do not begin before from.
-func (w *subtitleWriter) write(out, vtt []byte, from time.Duration) []byte {
-	for c := range cuesOf(vtt) {
-		if c.start >= from && c.end > w.start {
-			c.start, c.end, w.written = max(c.start-w.start, 0), c.end-w.start, w.written+1
-			out = append(out, w.format.cue(w.written, c)...)
-		}
+	id, err := parseFile(q.reader.keys, itemIDs(q.Call)...)
+	if err != nil {
+		return s, 0, err
 	}
-	return out
+	film, err := q.Library().FileToSend(ctx, q.Viewer, id)
+	if err != nil {
+		return s, 0, err
+	}
+	if s, err = q.reader.source(ctx, film, facts.Facts{}); err == nil && index >= len(s.beside) {
+		s.facts, err = q.Library().Facts(ctx, q.Viewer, id)
+	}
+	return s, index, err
+}
+
+// subtitleAt returns the number of the track that a stream is, or playback.None, and its playback.SubtitleKind.
+func (s source) subtitleAt(index int) (track int, kind string) {
+	if index >= 0 && index < len(s.beside) {
+		return playback.None, playback.TextSubtitle
+	}
+	_, indexes := s.indexes()
+	if track = slices.Index(indexes, index); track < 0 {
+		return playback.None, ""
+	}
+	return track, playback.SubtitleKind(s.facts, s.facts.Subtitles[track])
+}
+
+// newSubtitleWriter returns the writer for the format and the times in a request.
+func newSubtitleWriter(q *request) (*subtitleWriter, error) {
+	format, known := subtitleFormats[cmp.Or(usualExtensions[q.Param("format")], q.Param("format"))]
+	start, err := strconv.ParseUint(cmp.Or(q.Param("ticks"), "0"), 10, 50)
+	if !known || err != nil {
+		return nil, teleplay.ErrNotFound
+	}
+	timeIn := func(name string, otherwise uint64) time.Duration {
+		return time.Duration(min(max(q.number(name, int64(otherwise)), 0), 1<<50)) * tick
+	}
+	w := &subtitleWriter{format: format, from: timeIn("startpositionticks", start), to: timeIn("endpositionticks", 0)}
+	if !q.flag("copytimestamps", false) {
+		w.zero = w.from
+	}
+	if q.flag("addvtttimemap", false) && format.codec == "webvtt" { // RFC 8216, section 3.5; the unit is 90 kHz for MP4 too
+		w.format.head += fmt.Sprintf("X-TIMESTAMP-MAP=MPEGTS:%.0f,LOCAL:00:00:00.000\n", (hls.TimeOffset+w.zero.Seconds())*90_000)
+	}
+	switch {
+	case w.to != 0 && w.to <= w.from:
+		return nil, badRequest("The parameter EndPositionTicks must be after the start.")
+	case w.zero != 0 && format.codec == "pgs":
+		return nil, badRequest("Subtitles that are pictures keep the times of the film. Add CopyTimestamps=true.")
+	}
+	return w, q.invalid
 }
 
 // sendSubtitles sends the subtitles of a stream that source.describe has numbered.
 func sendSubtitles(ctx context.Context, q *request) (any, error) {
-	format, known := subtitleFormats[strings.NewReplacer("subrip", "srt", "webvtt", "vtt").Replace(q.Param("format"))]
-	index, err := strconv.Atoi(q.Param("number"))
-	start, badStart := strconv.ParseUint(cmp.Or(q.Param("ticks"), "0"), 10, 50)
-	if !known || err != nil || index < 0 || badStart != nil {
+	w, err := newSubtitleWriter(q)
+	if err != nil {
+		return nil, err
+	}
+	s, index, err := subtitlesInPath(ctx, q)
+	if err != nil {
+		return nil, err
+	}
+	wanted := playback.TextSubtitle
+	if w.format.codec == "pgs" {
+		wanted = playback.PGSSubtitle
+	}
+	switch track, kind := s.subtitleAt(index); {
+	case kind != wanted:
 		return nil, teleplay.ErrNotFound
+	case track != playback.None:
+		return sent{}, sendTrack(q, s, track, w)
 	}
-	w := &subtitleWriter{format: format, start: time.Duration(start) * (time.Second / ticksPerSecond)}
-	id, err := parseFile(q.reader.keys, itemIDs(q.Call)...)
+	return sent{}, sendSubtitleFile(ctx, q, s.beside[index].ID, w)
+}
+
+func sendSubtitleFile(ctx context.Context, q *request, id int32, w *subtitleWriter) error {
+	file, err := q.Library().SubtitleFile(ctx, q.Viewer, id)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	film, err := q.Library().FileToSend(ctx, q.Viewer, id)
-	if err != nil {
-		return nil, err
+	var text []byte
+	if w.format.codec == "ass" {
+		text, err = q.Streams().StyledSubtitles(ctx, file)
+	} else {
+		text, err = q.Streams().WebVTT(ctx, file, 0)
 	}
-	s, err := q.reader.source(ctx, film, facts.Facts{})
-	switch {
-	case err != nil:
-		return nil, err
-	case index >= len(s.beside):
-		return sent{}, sendTrack(ctx, q, s, index, w)
-	}
-	file, err := q.Library().SubtitleFile(ctx, q.Viewer, s.beside[index].ID)
-	if err != nil {
-		return nil, err
-	}
-	vtt, err := q.Streams().WebVTT(ctx, file, 0)
 	if err == nil {
-		q.SendSubtitles(format.contentType, append(w.write([]byte(format.head), vtt, 0), format.tail...))
+		q.SendSubtitles(w.format.contentType, append(w.write(text), w.format.tail...))
 	}
-	return sent{}, err
+	return err
 }
 
 // sendTrack sends a subtitle track from inside a film. Its cues lie all over the file, so they are sent as they are read.
-func sendTrack(ctx context.Context, q *request, s source, index int, w *subtitleWriter) (err error) {
-	if s.facts, err = q.Library().Facts(ctx, q.Viewer, s.file.ID); err != nil {
-		return err
+func sendTrack(q *request, s source, track int, w *subtitleWriter) error {
+	from := w.from.Seconds()
+	to := max(min(s.facts.Duration, hls.LongestFilm), from) + 1
+	if w.to != 0 {
+		to = min(to, w.to.Seconds())
 	}
-	_, indexes := s.indexes()
-	number := slices.Index(indexes, index)
-	if number < 0 || playback.SubtitleKind(s.facts, s.facts.Subtitles[number]) != playback.TextSubtitle {
-		return teleplay.ErrNotFound
-	}
-	streams, head, from, skipped := q.Streams(), []byte(w.format.head), w.start.Seconds(), time.Duration(0)
-	return q.SendPieces(w.format.contentType, func(ctx context.Context) (piece []byte, err error) {
-		window, err := streams.SubtitleWindow(ctx, s.file, number, from, s.facts.Duration+1, false)
-		piece, head = w.write(head, window.Body, skipped), nil
-		from = window.End
-		skipped = time.Duration(window.End * float64(time.Second)).Round(time.Millisecond)
-		if err == nil && from >= s.facts.Duration {
-			return append(piece, w.format.tail...), io.EOF
+	read, readNext := q.Streams().SubtitleWindow, q.Streams().NextSubtitleWindow
+	return q.SendPieces(w.format.contentType, func(ctx context.Context) ([]byte, error) {
+		window, err := read(ctx, s.file, track, from, to, w.format.codec == "ass")
+		if err != nil {
+			return nil, err
 		}
-		return piece, err
+		read, from = readNext, window.End
+		if from < to {
+			return w.write(window.Body), nil
+		}
+		return append(w.write(window.Body), w.format.tail...), io.EOF
 	}, s.file)
+}
+
+// sendSubtitlePlaylist sends the media playlist of a subtitle rendition. Its URIs need no token, like its own address.
+func sendSubtitlePlaylist(ctx context.Context, q *request) (any, error) {
+	s, index, err := subtitlesInPath(ctx, q)
+	if err == nil && index < len(s.beside) {
+		s.facts, err = q.Library().Facts(ctx, q.Viewer, s.file.ID)
+	}
+	length := min(s.facts.Duration, hls.LongestFilm)
+	if _, kind := s.subtitleAt(index); err != nil || kind != playback.TextSubtitle || length <= 0 {
+		return nil, cmp.Or(err, teleplay.ErrNotFound)
+	}
+	q.SendSubtitles(playlistType, subtitlePlaylist(length))
+	return sent{}, nil
+}
+
+func subtitlePlaylist(length float64) []byte {
+	length = math.Ceil(length*1000) / 1000
+	out := fmt.Appendf(nil, "#EXTM3U\n#EXT-X-VERSION:3\n#EXT-X-TARGETDURATION:%d\n#EXT-X-MEDIA-SEQUENCE:0\n#EXT-X-PLAYLIST-TYPE:VOD\n", subtitleSegment)
+	for from := 0.0; from < length; from += subtitleSegment {
+		to := min(from+subtitleSegment, length)
+		out = fmt.Appendf(out, "#EXTINF:%.3f,\n%d/Stream.vtt?EndPositionTicks=%d&CopyTimestamps=true&AddVttTimeMap=true\n", to-from, ticks(from), ticks(to))
+	}
+	return append(out, "#EXT-X-ENDLIST\n"...)
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/media/ass"
 	"github.com/teleplay/teleplay/subtitle"
 )
 
@@ -14,7 +15,7 @@ import (
 func checkCues(t *testing.T, file string) {
 	vtt := subtitle.ToVTT("a.srt", []byte(file))
 	w := subtitleWriter{format: subtitleFormats["vtt"]}
-	if got := w.write([]byte(w.format.head), vtt, 0); string(got) != string(vtt) {
+	if got := w.write(vtt); string(got) != string(vtt) {
 		t.Fatalf("%q has become %q", vtt, got)
 	}
 }
@@ -39,11 +40,36 @@ func FuzzCues(f *testing.F) {
 	f.Fuzz(checkCues)
 }
 
-func TestCueInTwoWindowsIsWrittenOnce(t *testing.T) {
-	const long = "WEBVTT\n\n00:00:58.000 --> 00:01:02.000\nlong\n"
-	w := subtitleWriter{format: subtitleFormats["srt"]}
-	got := w.write(w.write(nil, []byte(long), 0), []byte(long+"\n00:01:00.000 --> 00:01:01.000\nnext\n"), time.Minute)
-	if want := "1\n00:00:58,000 --> 00:01:02,000\nlong\n\n2\n00:01:00,000 --> 00:01:01,000\nnext\n\n"; string(got) != want {
+// checkScript checks the same for what package ass makes of a file.
+func checkScript(t *testing.T, file string) {
+	script := ass.Parse(plainScript + file).Bytes()
+	w := subtitleWriter{format: subtitleFormats["ass"]}
+	if got := w.write(script); string(got) != string(script) {
+		t.Fatalf("%q has become %q", script, got)
+	}
+}
+
+func TestScriptsSurviveReading(t *testing.T) {
+	random, words := rand.New(rand.NewPCG(7, 8)), []string{"a", ",", "\n", dialogue, `{\pos(1,2)}`}
+	for range 200 {
+		start := time.Duration(random.Int64N(int64(20 * time.Hour)))
+		line := fmt.Sprintf("Dialogue: 1,%s,%s,Default,,0,0,0,,", formatTime(start, "."), formatTime(start+time.Second, "."))
+		for range 4 {
+			line += words[random.IntN(len(words))]
+		}
+		checkScript(t, line)
+	}
+}
+
+func FuzzScript(f *testing.F) {
+	f.Add("Dialogue: 0,0:00:01.00,0:00:02.00,Default,,0,0,0,,a, b\n")
+	f.Fuzz(checkScript)
+}
+
+func TestPlainTextAsScript(t *testing.T) {
+	w := subtitleWriter{format: subtitleFormats["ass"]}
+	got := w.write(subtitle.ToVTT("a.srt", []byte("1\n00:00:01,996 --> 10:00:02,500\n{\\an8}<i>a</i> & {b}\n&lt;i&gt;\n")))
+	if want := plainScript + `Dialogue: 0,0:00:02.00,10:00:02.50,Default,,0,0,0,,{\an8}{\i1}a{\i0} & \{b}\N<i>` + "\n"; string(got) != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -139,15 +139,20 @@ func (t *Track) IsPGS() bool { return t.codec == "pgs" }
 // Window returns all subtitles that are shown at some moment between two seconds of film time. It may
 // end before the second to, so that it reads only a bounded part of the film, but always after from.
 func (t *Track) Window(r io.ReaderAt, from, to float64) (body []byte, end float64, err error) {
-	return t.window(r, from, to, false)
+	return t.window(r, from, to, false, false)
 }
 
 // StyledWindow does what Window does, but returns a whole ASS script if the track has styles.
 func (t *Track) StyledWindow(r io.ReaderAt, from, to float64) (body []byte, end float64, err error) {
-	return t.window(r, from, to, true)
+	return t.window(r, from, to, true, false)
 }
 
-func (t *Track) window(r io.ReaderAt, from, to float64, styled bool) (body []byte, end float64, err error) {
+// NextWindow continues a window that has ended at the second from. It leaves out the subtitles that began earlier.
+func (t *Track) NextWindow(r io.ReaderAt, from, to float64, styled bool) (body []byte, end float64, err error) {
+	return t.window(r, from, to, styled, true)
+}
+
+func (t *Track) window(r io.ReaderAt, from, to float64, styled, continues bool) (body []byte, end float64, err error) {
 	m := &meter{r: r, size: t.size, chunks: map[int64]bool{}}
 	found, end := t.lookUp(m, from, min(to, from+MaxWindow))
 	if t.search != nil {
@@ -158,7 +163,7 @@ func (t *Track) window(r io.ReaderAt, from, to float64, styled bool) (body []byt
 	if m.err != nil {
 		return nil, 0, m.err
 	}
-	list := slices.DeleteFunc(found.list, func(p packet) bool { return p.start >= end })
+	list := slices.DeleteFunc(found.list, func(p packet) bool { return p.start >= end || continues && p.start < from })
 	slices.SortFunc(list, func(a, b packet) int { return cmp.Or(cmp.Compare(a.start, b.start), cmp.Compare(a.at, b.at)) })
 	if t.IsPGS() {
 		return writePGS(list, from), end, nil

@@ -180,3 +180,22 @@ func TestBlocksWithTheSameTimeKeepTheirOrder(t *testing.T) {
 		t.Errorf("got %q, %v", got, err)
 	}
 }
+
+func TestNextWindowsHaveEachSubtitleOnce(t *testing.T) {
+	lines := []line{{0, 25_000, "long"}, {9_999, 11_000, "before the cut"}, {10_000, 12_000, "at the cut"}, {29_000, 30_000, "last"}}
+	for _, index := range []index{everything, onlyPictures, noIndex} {
+		f := recipe{seconds: 30, bitrate: 1e5, index: index, lines: lines}.make()
+		track := open(t, f, 0)
+		got, from := window(t, f, track, 0, 10)
+		for from < 30 {
+			body, end, err := track.NextWindow(f, from, from+10, false)
+			if err != nil {
+				t.Fatal(err)
+			}
+			got, from = append(got, strings.Split(strings.TrimSpace(string(body)), "\n\n")[1:]...), end
+		}
+		if fmt.Sprint(got) != fmt.Sprint(lines) {
+			t.Errorf("%s: got %q", index, got)
+		}
+	}
+}

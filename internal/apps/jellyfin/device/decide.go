@@ -102,7 +102,7 @@ func (p *Profile) streamFormats() (list []Formats) {
 	for _, f := range p.TranscodingProfiles {
 		switch {
 		case f.Type != pictureType || cmp.Or(f.Context, "streaming") != "streaming":
-		case f.Protocol == "hls" || f.Container == "m3u8": // Jellyfin for Kodi names the playlist as the container
+		case f.isHLS():
 			list = append(list, f)
 		case f.Container == "mp4":
 			single = append(single, f)
@@ -116,6 +116,12 @@ func (p *Profile) streamFormats() (list []Formats) {
 	}
 	return list[:min(len(list), maxFormats)]
 }
+
+// TakesHLS reports whether the device gets a version as a playlist, and not as a single stream.
+func (p *Profile) TakesHLS() bool { return slices.ContainsFunc(p.streamFormats(), Formats.isHLS) }
+
+// isHLS is also true for Jellyfin for Kodi, which names the playlist as the container.
+func (f Formats) isHLS() bool { return f.Protocol == "hls" || f.Container == "m3u8" }
 
 func (f Formats) takesTS() bool { return f.Container.Allows("ts") || f.Container == "m3u8" }
 

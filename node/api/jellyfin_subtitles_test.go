@@ -1,0 +1,161 @@
+package api_test
+
+import (
+	"fmt"
+	"net/url"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/teleplay/teleplay"
+)
+
+const (
+	anyFile       = `"DirectPlayProfiles":[{"Type":"Video"}],`
+	hlsWithMP4    = `"TranscodingProfiles":[{"Type":"Video","Protocol":"hls","Container":"mp4","VideoCodec":"h264","AudioCodec":"aac"}]`
+	onlyRendition = anyFile + hlsWithMP4 + `,"SubtitleProfiles":[{"Format":"vtt","Method":"Hls"}]`
+)
+
+// sharedSubtitles is a film that Ada shares with Bob, whose app asks a follower. Its streams are an ASS file, the
+// picture, the sound, SRT, ASS, PGS and VobSub.
+type sharedSubtitles struct {
+	jellyfinApp
+	leader *testServer
+	id     string
+	film   teleplay.File
+}
+
+func TestJellyfinSubtitlesAndAddresses(t *testing.T) {
+	change := func(o *options) { withJellyfin(o); new(memoryConverter).use(o) }
+	s := sharedSubtitles{leader: newTestServer(t, change)}
+	srv, folder := s.leader.followerOverNetwork(change), s.leader.shareWithBob()
+	add := func(name string, kind teleplay.FileKind, content []byte) teleplay.File {
+		f := srv.add(srv.ada, teleplay.File{Name: name, Kind: kind, Folder: folder, Size: int64(len(content))})
+		srv.posts.given.Store(f.Message, content)
+		return f
+	}
+	s.film = add("Tide (2001).mkv", teleplay.Video, subtitledFilm(t, "ass"))
+	add("Tide (2001).de.ASS", teleplay.Document, []byte("[V4+ Styles]\r\nStyle: Sign,Serif,40\r\n[Events]\r\nDialogue: 1,0:00:09.00,0:00:11.00,Sign,,0,0,0,,{\\pos(5,6)}Gr\xfc\xdfe, Ebbe\r\n"))
+	s.jellyfinApp = srv.quickConnect(srv.bob, 0, "tv")
+	s.id = s.ids()["Tide"]
+	s.checkFormats()
+	s.checkRenditions()
+	s.checkBuiltAddresses()
+	s.checkDownloads()
+	s.checkAccess()
+}
+
+func (s sharedSubtitles) source(query, profile string) jellyfinItem {
+	s.t.Helper()
+	return decodeRaw[jellyfinItem](s.testServer, s.request("POST", "/Items/"+s.id+"/PlaybackInfo?"+query, `{"DeviceProfile":{`+profile+`}}`)).MediaSources[0]
+}
+
+// load asks without a token. The response must have each text exactly once.
+func (s sharedSubtitles) load(path string, texts ...string) string {
+	s.t.Helper()
+	body := string(s.wantRaw(200, withoutToken(path)))
+	for _, text := range texts {
+		if strings.Count(body, text) != 1 {
+			s.t.Errorf("%.100s does not have %q once:\n%.2000s", path, text, body)
+		}
+	}
+	return body
+}
+
+// uris loads a playlist, and returns its addresses below the prefix.
+func (s sharedSubtitles) uris(path string, texts ...string) (all []string) {
+	s.t.Helper()
+	base, err := url.Parse("/jellyfin" + path)
+	must(s.t, err)
+	for _, m := range regexp.MustCompile(`(?m)URI="(.*)"|^([^#\n].*)`).FindAllStringSubmatch(s.load(path, texts...), -1) {
+		to, err := base.Parse(m[1] + m[2])
+		must(s.t, err)
+		below, ok := strings.CutPrefix(to.String(), "/jellyfin")
+		if all = append(all, below); !ok || strings.Contains(below, s.token) {
+			s.t.Errorf("%s leaves the prefix or has the token", to)
+		}
+	}
+	return all
+}
+
+func (s sharedSubtitles) checkFormats() {
+	streams := s.source("", anyFile+`"SubtitleProfiles":[{"Format":"ass,pgssub","Method":"External"}]`).MediaStreams
+	s.load(streams[0].DeliveryURL, "Style: Sign,Serif,40,", `Dialogue: 1,0:00:09.00,0:00:11.00,Sign,,0,0,0,,{\pos(5,6)}Grüße, Ebbe`)
+	s.load(streams[3].DeliveryURL, "[Events]", `0:00:01.00,0:00:12.00,Default,,0,0,0,,Long {\b1}&{\b0}`)
+	s.load(streams[4].DeliveryURL, "[Events]", "Style: Default,Arial,16,", `Long {\b1}&{\b0}`, "Late")
+	s.load(strings.Replace(streams[4].DeliveryURL, "/0/Stream.ass", "/140000000/Stream.ssa", 1), "Dialogue", "0:00:01.00,0:00:02.00")
+	own := s.wantRaw(200, call{method: "GET", path: fmt.Sprintf("/api/files/%d/subtitles/2?to=60", s.film.ID), token: s.leader.login(s.bob).AccessToken})
+	if got := s.load(streams[5].DeliveryURL); !strings.HasPrefix(got, "PG") || got != string(own) {
+		s.t.Errorf("the PGS track has %d bytes, want %d", len(got), len(own))
+	}
+	for rest, status := range map[string]int{
+		"3/Stream.pgssub": 404, "6/Stream.pgssub": 404, "1/Stream.ass": 404, "5/subtitles.m3u8": 404,
+		"3/Stream.vtt?EndPositionTicks=x": 400, "3/9/Stream.vtt?EndPositionTicks=8": 400, "5/9/Stream.pgssub": 400,
+	} {
+		s.wantRaw(status, withoutToken("/Videos/"+s.id+"/"+s.id+"/Subtitles/"+rest))
+	}
+}
+
+func (s sharedSubtitles) checkRenditions() {
+	if address := s.source("SubtitleStreamIndex=-1", onlyRendition).TranscodingURL; address != "" {
+		s.t.Errorf("without subtitles, the film is converted: %s", address)
+	}
+	s.load(s.source("SubtitleStreamIndex=6", onlyRendition).TranscodingURL, "/360-stereo0-burn3/", "/0/subtitles.m3u8")
+	s.load(s.source("SubtitleStreamIndex=3", onlyRendition).TranscodingURL, `SRT",LANGUAGE="en",DEFAULT=YES`, "DEFAULT")
+	uris := s.uris(s.source("SubtitleStreamIndex=0", onlyRendition).TranscodingURL, `LANGUAGE="de",DEFAULT=YES`, "DEFAULT", "/copy-stereo0/index.m3u8")
+	s.load(s.uris(uris[3])[0], "segment 1")
+	const head, both, long = "WEBVTT\nX-TIMESTAMP-MAP=MPEGTS:900000,LOCAL:00:00:00.000\n\n", "00:00:09.000 --> 00:00:11.000\nGrüße, Ebbe\n", "00:00:01.000 --> 00:00:12.000\nLong <b>&amp;</b>\n"
+	for i, segments := range [][]string{{both, both}, {long, long + "\n00:00:15.000 --> 00:00:16.000\nLate\n"}} {
+		for n, want := range segments {
+			if got := s.load(s.uris(uris[i], "#EXT-X-ENDLIST")[n]); got != head+want {
+				s.t.Errorf("segment %d of rendition %d is %q", n, i, got)
+			}
+		}
+	}
+}
+
+func (s sharedSubtitles) builtAddress(token string) string {
+	return "/Videos/" + s.id + "/master.m3u8?VideoCodec=h264&AudioCodec=aac&ApiKey=" + token
+}
+
+func (s sharedSubtitles) checkBuiltAddresses() {
+	given := s.source("", `"Name":"Kodi","TranscodingProfiles":[{"Type":"Video","Container":"m3u8","AudioCodec":"aac"}]`).TranscodingURL
+	for _, address := range []string{s.builtAddress(s.token), given} {
+		for added, version := range map[string]string{
+			"": "copy-stereo0-ts",
+			"&AudioStreamIndex=2&SubtitleStreamIndex=&SubtitleMethod=Encode":  "copy-stereo0-ts",
+			"&AudioStreamIndex=2&SubtitleStreamIndex=5&SubtitleMethod=Encode": "360-stereo0-burn2-ts",
+		} {
+			s.load(s.uris(address+added, "/"+version+"/index.m3u8")[0], "#EXTM3U")
+		}
+		s.wantRaw(400, withoutToken(address+"&AudioStreamIndex=x"))
+	}
+	s.load(s.builtAddress(s.token)+"&SegmentContainer=mp4&SubtitleMethod=Hls", "/copy-stereo0/", "/3/subtitles.m3u8")
+	s.wantRaw(404, withoutToken(strings.Replace(given, "stereo0", "copy9", 1)))
+	s.wantRaw(404, withoutToken(given+"&SubtitleMethod=Hls&MediaSourceId=x"))
+}
+
+func (s sharedSubtitles) checkDownloads() {
+	playlist := s.source("", strings.Replace(hlsWithMP4, "mp4", "ts", 1)).TranscodingURL
+	for _, address := range []string{
+		strings.Replace(playlist, "master.m3u8", "stream", 1),
+		strings.Replace(playlist, "master.m3u8", "stream.mp4", 1),
+		strings.Replace(s.source("SubtitleStreamIndex=0", onlyRendition).TranscodingURL, "master.m3u8", "stream", 1),
+		s.source("", strings.Replace(hlsWithMP4, "hls", "http", 1)).TranscodingURL,
+	} {
+		s.load(address, "moov", "segment 0", "segment 1", "segment 2")
+	}
+}
+
+func (s sharedSubtitles) checkAccess() {
+	given := s.source("SubtitleStreamIndex=0", onlyRendition).TranscodingURL
+	rendition := s.uris(given)[0]
+	segment := s.uris(rendition)[0]
+	s.wantRaw(401, withoutToken(s.builtAddress("")))
+	private := s.add(s.ada, teleplay.File{Name: "Private.mkv", Size: 9})
+	s.wantRaw(401, withoutToken(strings.Replace(given, fmt.Sprint("/Converted/", s.film.ID), fmt.Sprint("/Converted/", private.ID), 1)))
+	must(s.t, s.db.SetShares(s.t.Context(), s.ada.ID, s.film.Folder, nil))
+	for _, address := range []string{given, rendition, segment, s.builtAddress(s.token)} {
+		s.wantRaw(404, withoutToken(address))
+	}
+}
