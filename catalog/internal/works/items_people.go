@@ -18,7 +18,8 @@ type peopleIndex struct {
 	mu     store.TxLock
 	used   time.Time
 	source videoWorks
-	ofWork map[*indexedWork][]*indexedPerson // a changed work has another pointer
+	stamps map[int32]int64 // by owner; see changedWorks
+	ofWork map[*indexedWork][]*indexedPerson
 	byID   map[items.PersonID]*indexedPerson
 }
 
@@ -102,10 +103,22 @@ func (n *peopleIndex) update(r workReader, source videoWorks) error {
 	if n.byID == nil {
 		n.ofWork, n.byID = map[*indexedWork][]*indexedPerson{}, map[items.PersonID]*indexedPerson{}
 	}
+	// The source can be newer than the transaction that has read its people, so a pointer does not show each change.
+	changed, stamps := map[int32]bool{}, map[int32]int64{}
+	for _, owner := range r.view.Owners() {
+		ids, newest, err := changedWorks(r.t, owner, n.stamps[owner])
+		if err != nil {
+			return err
+		}
+		stamps[owner] = newest
+		for _, id := range ids {
+			changed[id] = true
+		}
+	}
 	n.source = nil // until the index is complete
 	gone, unread := maps.Clone(n.ofWork), map[int32]*indexedWork{}
 	for _, w := range slices.Concat(source...) {
-		if _, known := gone[w]; known {
+		if _, known := gone[w]; known && !changed[w.id] {
 			delete(gone, w)
 		} else if strings.Contains(w.names, beforePerson) { // a work with private details has no names
 			unread[w.id] = w
@@ -124,7 +137,7 @@ func (n *peopleIndex) update(r workReader, source videoWorks) error {
 		}
 		r.t.ResetTimeout()
 	}
-	n.source = source
+	n.source, n.stamps = source, stamps
 	return nil
 }
 
