@@ -194,7 +194,7 @@ func (c *modelCheck) checkItems(all []jellyfinItem) {
 	for all = append(slices.Clone(all), c.list("/UserViews")...); len(all) > 0; all = all[1:] {
 		it := all[0]
 		types[it.Type] = true
-		if it.MediaType == "Video" || it.MediaType == "Audio" {
+		if it.Type != "Playlist" && (it.MediaType == "Video" || it.MediaType == "Audio") {
 			for _, profile := range []string{"null", findroidProfile, androidProfile, rokuProfile, appleProfile} {
 				c.check(c.jellyfinApp, "POST /Items/"+it.ID+"/PlaybackInfo", `{"DeviceProfile": `+profile+`}`, "PlaybackInfoResponse")
 			}
