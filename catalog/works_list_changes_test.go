@@ -32,6 +32,10 @@ func testListsFollowChanges(t *testing.T, tc *testCatalog) {
 	for i := range 20 {
 		n.addFrom(tc.a, tc.a, dirs[i%5]+"/"+name(i))
 	}
+	for i, dir := range dirs {
+		n.addFrom(tc.a, tc.a, fmt.Sprintf("%s/Tide %d (2001) 480p.mkv", dir, 1+i%3))
+		n.addFrom(tc.a, tc.a, fmt.Sprintf("%s/Tide %d (2001) 480p.srt", dir, 1+i%3))
+	}
 	users, steps := []int32{tc.a, tc.b, child}, 20
 	if needs.LongVariant() {
 		steps = 400
@@ -99,6 +103,12 @@ func (n *childLibrary) allLists(users, folders []int32) (lines []string) {
 					files[id] = true
 				}
 			}
+			hasAny := func(f items.Features) bool { return f != 0 }
+			page, err = lists.Items(ctx, user, from, items.Query{Types: ^items.Type(0), Features: []func(items.Features) bool{hasAny}, Tally: true})
+			if !errors.Is(err, teleplay.ErrNotFound) {
+				ok(n.t, err)
+			}
+			lines = append(lines, fmt.Sprintln(user, i, page.Total, page.Tally.Years()))
 		}
 		equal(n.t, len(must(lists.Files(ctx, user, slices.Collect(maps.Keys(files))))(n.t)), len(files))
 	}

@@ -37,6 +37,8 @@ var jellyfinModels = map[string]string{
 	"BaseItemDto":                "GET:/items/{id} /users/{user}/items/{id} /items/root /users/{user}/items/root /persons/{name}",
 	"QueryFiltersLegacy":         "/items/filters",
 	"QueryFilters":               "/items/filters2",
+	"ItemCounts":                 "/items/counts",
+	"SearchHintResult":           "/search/hints",
 	"[]ImageInfo":                "/items/{id}/images",
 	"PlaybackInfoResponse":       "/items/{id}/playbackinfo",
 	"MediaSegmentDtoQueryResult": "/mediasegments/{id}",
@@ -132,6 +134,8 @@ func testKotlinModels(f *fixture) {
 			item, query = series, "?seriesId="+series+"&fields=MediaSources"
 		case strings.HasPrefix(path, "/audio/"):
 			item = song
+		case path == "/search/hints":
+			query = "?searchTerm=o"
 		case strings.HasPrefix(path, "/sessions/playing"):
 			body = report
 		case path == "/persons/{name}":

@@ -27,6 +27,8 @@ var addedNames = map[string]string{
 	"teleplay.Tags.Genre":           "tells a book from music",
 	"teleplay.FileWork.LastEpisode": "the label of a file with several episodes names them all",
 
+	"node/api.Call.LogUnsupported": "a protocol reaches the log only through its calls",
+
 	"teleplay.FileWork.Book":  "players and the rules of progress treat a book differently",
 	"teleplay.FileWork.Cover": "a song shows the cover of its album",
 

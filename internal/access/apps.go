@@ -198,7 +198,7 @@ func (a *Apps) viewer(ctx context.Context, s teleplay.Session) (Viewer, error) {
 }
 
 func appViewer(user teleplay.User, s teleplay.Session) Viewer {
-	return Viewer{User: user, Session: s.ID, Scope: teleplay.ScopeWatch, Profile: s.Profile, Child: s.Child, Device: s.Device, token: s.TokenID}
+	return Viewer{User: user, Session: s.ID, Scope: teleplay.ScopeWatch, Profile: s.Profile, Child: s.Child, Device: s.Device, App: s.Client, token: s.TokenID}
 }
 
 func (a *Apps) noteUse(s teleplay.Session, now time.Time) {

@@ -143,6 +143,7 @@ type Viewer struct {
 	Profile int32          // the profile that the login session or app password uses, or used when it got the ticket; 0 = the user themself
 	Child   bool           // true = Profile is a child's, so the login can only watch
 	Device  int32          // the device of another project's app, for Keyring.ItemID; 0 = another kind of login
+	App     string         // the name with which that app has logged in
 	// Ticket is the only file that the viewer may open. The viewer has a ticket for it, or the leader has
 	// sent one to this node. nil = no ticket was used.
 	Ticket *teleplay.File

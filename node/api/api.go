@@ -56,6 +56,7 @@ type API struct {
 	csp         string
 	handle      fasthttp.RequestHandler
 	responses   responseCounter
+	unsupported gapLog
 
 	// These have the values of the constants with such names here and in package clientconn, or others in tests.
 	leaderWait, refreshWait, responseStall, heartbeatInterval time.Duration

@@ -5,9 +5,7 @@ import (
 	"context"
 	"log/slog"
 	"path"
-	"regexp"
 	"strings"
-	"sync"
 
 	"github.com/fasthttp/router"
 	"github.com/teleplay/teleplay"
@@ -104,10 +102,11 @@ func (a *API) protocolHandler(p *Protocol, next fasthttp.RequestHandler) fasthtt
 	for _, m := range p.Mounts {
 		routes.Handle(m.Method, m.Path, a.responses.count(m.Method, p.Prefix+m.Path, a.handleRequest(a.mountRoute(p, m))))
 	}
-	log := unknownRoutes{log: a.o.Log, seen: map[string]bool{}}
+	var missing gapLog
 	unknown := a.responses.count("", "", a.handleRequest(a.mountRoute(p, Mount{Effect: Reads, Login: AnyNode, Handle: func(_ context.Context, c Call) error {
 		if p.Unknown == nil {
-			log.add(string(c.Method()), string(c.URI().PathOriginal()))
+			route := withoutSecrets(string(c.Method()) + " " + string(c.URI().PathOriginal()))
+			missing.add(a.o.Log, "an app has asked for a route that TelePlay does not have", slog.String("route", route))
 		}
 		return cmp.Or[error](p.Unknown, errNotFound)
 	}})))
@@ -128,29 +127,5 @@ func (a *API) protocolHandler(p *Protocol, next fasthttp.RequestHandler) fasthtt
 		} else {
 			unknown(rc)
 		}
-	}
-}
-
-// unknownRoutes logs each route that apps ask for in vain, once. Anybody can ask, so it logs only the first ones.
-type unknownRoutes struct {
-	log *slog.Logger
-
-	mu   sync.Mutex
-	seen map[string]bool
-}
-
-const maxUnknownRoutes, maxLoggedPath = 100, 120
-
-// pathID matches the elements of a path that may be ids or secrets.
-var pathID = regexp.MustCompile(`[^/]*\d[^/]*\d[^/]*|[^/]{30,}`)
-
-func (u *unknownRoutes) add(method, path string) {
-	name := method + " " + pathID.ReplaceAllString(path, "{id}")
-	name = name[:min(len(name), maxLoggedPath)]
-	u.mu.Lock()
-	defer u.mu.Unlock()
-	if !u.seen[name] && len(u.seen) < maxUnknownRoutes {
-		u.seen[name] = true
-		u.log.Info("an app has asked for a route that TelePlay does not have", slog.String("route", name))
 	}
 }

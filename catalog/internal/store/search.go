@@ -205,11 +205,14 @@ func (d *DB) FindFolders(ctx context.Context, user int32, search string, most in
 // Hit is a file that a search has found, with its place in the search index of its owner.
 type Hit struct{ ID, Place int32 }
 
-// SearchAll returns all files of some kinds that the user finds, by kind and in any order.
-func (t *Tx) SearchAll(v *View, search string, forgiving bool, kinds ...teleplay.FileKind) (map[teleplay.FileKind][]Hit, error) {
-	ids := map[teleplay.FileKind][]Hit{}
+// SearchAll returns all files of some kinds that the user finds, by kind and in any order. It can also return the result of SearchContents.
+func (t *Tx) SearchAll(v *View, search string, forgiving, withContents bool, kinds ...teleplay.FileKind) (map[teleplay.FileKind][]Hit, []int32, error) {
+	ids, contents := map[teleplay.FileKind][]Hit{}, []int32(nil)
 	err := t.searchAllParts(v, func(s searcher) {
 		found := s.find(FileRequest{FileQuery: teleplay.FileQuery{Search: search}, Forgiving: forgiving})
+		if withContents {
+			contents = append(contents, s.newestContents(found)...)
+		}
 		for _, kind := range kinds {
 			filter, ofKind := tree.OfKind(kind), slices.Grow(ids[kind], len(found)/len(kinds))
 			for _, at := range found {
@@ -220,7 +223,7 @@ func (t *Tx) SearchAll(v *View, search string, forgiving bool, kinds ...teleplay
 			ids[kind] = ofKind
 		}
 	})
-	return ids, err
+	return ids, contents, err
 }
 
 // maxSearchedContents is how many songs, and how many episodes, of one owner a search for works reads.
@@ -228,17 +231,19 @@ const maxSearchedContents = 1000
 
 // SearchContents returns the ids of the newest songs and episodes that the user finds.
 func (t *Tx) SearchContents(v *View, search string, forgiving bool) (ids []int32, err error) {
-	r := FileRequest{FileQuery: teleplay.FileQuery{Search: search, Sort: "created_at", HideCompanions: true}, Forgiving: forgiving, take: maxSearchedContents}
-	err = t.searchAllParts(v, func(s searcher) {
-		var songs, episodes []uint
-		for _, at := range s.find(r) {
-			if s.songs.Test(at) {
-				songs = append(songs, at)
-			} else if s.episodes.Test(at) {
-				episodes = append(episodes, at)
-			}
-		}
-		ids = slices.Concat(ids, s.page(songs, r), s.page(episodes, r))
-	})
+	_, ids, err = t.SearchAll(v, search, forgiving, true)
 	return ids, err
+}
+
+func (s searcher) newestContents(found []uint) []int32 {
+	var songs, episodes []uint
+	for _, at := range found {
+		if s.songs.Test(at) {
+			songs = append(songs, at)
+		} else if s.episodes.Test(at) {
+			episodes = append(episodes, at)
+		}
+	}
+	r := FileRequest{FileQuery: teleplay.FileQuery{Sort: "created_at"}, take: maxSearchedContents}
+	return append(s.page(songs, r), s.page(episodes, r)...)
 }

@@ -99,6 +99,28 @@ func (t *Tx) TrackFilesOf(videos []int32) (ids []int32, err error) {
 	return slices.Compact(ids), err
 }
 
+// WithSubtitleFiles reports which of these videos have a subtitle file that the user sees.
+func (t *Tx) WithSubtitleFiles(v *View, videos []int32) (map[int32]bool, error) {
+	all, err := t.companionsOf(videos)
+	served := map[int32][]int32{}
+	for _, c := range all {
+		if c.role == teleplay.RoleSubtitle {
+			served[c.id] = append(served[c.id], c.video)
+		}
+	}
+	if err != nil || len(served) == 0 {
+		return nil, err
+	}
+	seen, err := v.seenOf(t, slices.Collect(maps.Keys(served)))
+	has := map[int32]bool{}
+	for _, id := range seen {
+		for _, video := range served[id] {
+			has[video] = true
+		}
+	}
+	return has, err
+}
+
 // followingCompanions returns the companions that are moved, renamed or deleted with these files, by their ids. It
 // leaves out those that another video still needs, as when "Film.mp4" is deleted and "Film.mkv" stays, and
 // pictures that may be photos. It needs a write transaction.

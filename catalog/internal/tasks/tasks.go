@@ -99,8 +99,25 @@ func (ts Tasks) FinishTask(ctx context.Context, job string, file int32, version 
 	return ts.DB.Write(ctx, "finish ingest task", func(t *store.Tx) error {
 		_, err := t.Exec(`UPDATE ingest_tasks SET version = $3, result = coalesce(nullif($4, ''), result), due_at = NULL, tries = 0
 			WHERE job = $1 AND file_id = $2 AND tries > 0`, job, file, version, result)
-		return err
+		if err != nil || result == "" {
+			return err
+		}
+		return noteResult(t, job, file)
 	})
+}
+
+// factsJob is the job whose result has the facts of a film.
+const factsJob = "contents"
+
+// HasSubtitleTrack is an SQL condition: the stored facts of the file f have subtitles. No title can match, because JSON escapes its quotes.
+const HasSubtitleTrack = `EXISTS (SELECT 1 FROM ingest_tasks WHERE file_id = f.id AND job = '` + factsJob + `' AND result LIKE '%"subtitles":[{%')`
+
+// noteResult lets the triggers note a film whose facts have changed, because lists keep HasSubtitleTrack in memory.
+func noteResult(t *store.Tx, job string, file int32) (err error) {
+	if job == factsJob {
+		_, err = t.Exec(`UPDATE files SET summary = summary WHERE id = $1`, file)
+	}
+	return err
 }
 
 // TaskResult returns what a job has stored for a file that the user sees, or "".

@@ -19,7 +19,9 @@ type itemReader struct {
 	source items.Source
 	query  items.Query
 	page   *items.Selector
-	found  map[bool]map[teleplay.FileKind][]*fileItem // the results of foundFiles
+	found  map[bool]map[teleplay.FileKind][]*fileItem // the results of search, by forgiving
+
+	seenWorks map[int32]*indexedWork // see readSeenWorks
 
 	fileMarks map[int32]itemMarks
 	// markedWorks has the works that have a mark, a file with a mark, or one of Query.Files; true = the work itself is a favourite.
@@ -38,7 +40,7 @@ func (l Lists) Items(ctx context.Context, user int32, from items.Source, q items
 		read = l.readWithIndex
 	}
 	err = read(ctx, "list items", user, func(wr workReader) error {
-		r := &itemReader{workReader: wr, index: cachedFor[itemIndex](wr), source: from, query: q, page: items.NewSelector(q)}
+		r := &itemReader{workReader: wr, index: cachedFor[itemIndex](wr), source: from, query: q}
 		r.found = map[bool]map[teleplay.FileKind][]*fileItem{}
 		if err := r.index.mu.Lock(r.t); err != nil {
 			return err
@@ -50,17 +52,29 @@ func (l Lists) Items(ctx context.Context, user int32, from items.Source, q items
 		if err := r.readMarks(); err != nil {
 			return err
 		}
-		add := r.addLibrary
-		if from.Folder != nil {
-			add = r.addFolder
-		} else if from.Files != nil {
-			add = r.addGivenFiles
+		if err := r.readSeenWorks(); err != nil {
+			return err
 		}
-		err := add()
-		page = r.page.Page()
+		page, err = r.selectPage()
 		return err
 	})
 	return page, err
+}
+
+// addSource offers the entries of the source.
+func (r *itemReader) addSource() error {
+	switch {
+	case r.source.Only != nil:
+		for _, e := range r.source.Only {
+			r.page.Add(r.withWork(e))
+		}
+		return nil
+	case r.source.Folder != nil:
+		return r.addFolder()
+	case r.source.Files != nil:
+		return r.addGivenFiles()
+	}
+	return r.addLibrary()
 }
 
 // addGivenFiles offers Source.Files.
@@ -68,7 +82,7 @@ func (r *itemReader) addGivenFiles() error {
 	_, err := r.fileItems(r.source.Files)
 	for _, id := range r.source.Files {
 		if f := r.index.files[id]; f != nil {
-			r.page.Add(r.withMarks(&f.Entry))
+			r.page.Add(r.withWork(r.withMarks(&f.Entry)))
 		}
 	}
 	return err

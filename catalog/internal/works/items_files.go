@@ -48,7 +48,7 @@ func (r *itemReader) addFolder() error {
 	files, err := r.filesIn(place.Owner, []int32{id})
 	add := r.page.NextRun(items.ByPlace)
 	for _, f := range files {
-		add(r.withMarks(&f.Entry))
+		add(r.withWork(r.withMarks(&f.Entry)))
 	}
 	return err
 }
@@ -100,7 +100,7 @@ func (r *itemReader) addFilesBelow(owner, folder int32, photos bool) (err error)
 	offer := func(f *fileItem) bool {
 		takes := !f.isCompanion && (f.isPhoto || !photos) && (folder == 0 || below[f.set.folder])
 		if takes {
-			add(r.withMarks(&f.Entry))
+			add(r.withWork(r.withMarks(&f.Entry)))
 		}
 		return takes
 	}
@@ -135,12 +135,12 @@ func (r *itemReader) addFoundSteps(t items.Type) error {
 				firsts[episode] = f
 			}
 		default:
-			add(r.withMarks(&f.Entry))
+			add(r.withWork(r.withMarks(&f.Entry)))
 		}
 		return true
 	})
 	for _, f := range firsts {
-		add(r.withMarks(&f.Entry))
+		add(r.withWork(r.withMarks(&f.Entry)))
 	}
 	return err
 }
@@ -153,12 +153,13 @@ var typesOfKinds = map[teleplay.FileKind]items.Type{
 // of them, it searches again with one wrong letter in each word.
 func (r *itemReader) searchFiles(types items.Type, offer func(*fileItem) bool) error {
 	for _, forgiving := range []bool{false, true} {
-		byKind, err := r.foundFiles(forgiving)
-		if err != nil {
-			return err
+		if r.found[forgiving] == nil {
+			if _, err := r.search(forgiving, false); err != nil {
+				return err
+			}
 		}
 		taken := false
-		for kind, files := range byKind {
+		for kind, files := range r.found[forgiving] {
 			if !types.Has(typesOfKinds[kind]) {
 				continue
 			}
@@ -173,19 +174,16 @@ func (r *itemReader) searchFiles(types items.Type, offer func(*fileItem) bool) e
 	return nil
 }
 
-// foundFiles searches once for all kinds of files that the query takes.
-func (r *itemReader) foundFiles(forgiving bool) (map[teleplay.FileKind][]*fileItem, error) {
-	if files, known := r.found[forgiving]; known {
-		return files, nil
-	}
+// search fills r.found with all kinds of files that the query takes. For contents, see SearchAll.
+func (r *itemReader) search(forgiving, withContents bool) (contents []int32, err error) {
 	kinds := slices.DeleteFunc(slices.Collect(maps.Keys(typesOfKinds)), func(kind teleplay.FileKind) bool { return !r.query.Types.Has(typesOfKinds[kind]) })
-	hits, err := r.t.SearchAll(r.view, r.source.Search, forgiving, kinds...)
+	hits, contents, err := r.t.SearchAll(r.view, r.source.Search, forgiving, withContents, kinds...)
 	files := map[teleplay.FileKind][]*fileItem{}
 	for i := 0; i < len(kinds) && err == nil; i++ {
 		files[kinds[i]], err = r.itemsOfHits(hits[kinds[i]])
 	}
 	r.found[forgiving] = files
-	return files, err
+	return contents, err
 }
 
 // itemsOfHits does what fileItems does. One letter finds most files, and a list is several times faster for them than a map.

@@ -23,6 +23,9 @@ type itemIndex struct {
 	files   map[int32]*fileItem     // nil = the user does not see the file
 	byPlace []*fileItem             // the file that a search has found last at each store.Hit.Place
 	sets    map[fileSet][]*fileItem // each is complete, and in no order
+
+	workFeatures map[int32]workFeatures
+	clipFeatures map[int32]items.Features // of the videos without a work
 }
 
 // DropIdle implements store.Shrinker. If there is room, it keeps the entries of works, which the first screens of an app need.
@@ -34,14 +37,18 @@ func (n *itemIndex) DropIdle(before time.Time, hasRoom bool) {
 	if n.used.Before(before) {
 		n.dropFiles()
 		if !hasRoom {
-			n.works = map[int32]*workItems{}
+			n.dropWorks()
 		}
 	}
 }
 
+func (n *itemIndex) dropWorks() {
+	n.works, n.workFeatures = map[int32]*workItems{}, map[int32]workFeatures{}
+}
+
 func (n *itemIndex) dropFiles() {
 	n.folders, n.files, n.sets = map[int32]*items.Entry{}, map[int32]*fileItem{}, map[fileSet][]*fileItem{}
-	n.byPlace = nil
+	n.byPlace, n.clipFeatures = nil, map[int32]items.Features{}
 }
 
 // libraryStamp is a state of one owner's library.
@@ -67,7 +74,7 @@ func (r *itemReader) updateIndex() (err error) {
 		}
 	}
 	if changes.tooMany {
-		n.works = map[int32]*workItems{}
+		n.dropWorks()
 		n.dropFiles()
 	} else if err = r.applyChanges(changes); err != nil {
 		stamps = nil // the sets may be incomplete
@@ -122,6 +129,10 @@ func (r *itemReader) applyChanges(c libraryChanges) error {
 	c.works = append(c.works, ofFiles...)
 	for _, id := range c.works {
 		delete(n.works, id)
+		delete(n.workFeatures, id)
+	}
+	if len(c.files) > 0 { // one of them may have been the subtitle file of any clip
+		clear(n.clipFeatures)
 	}
 	if err != nil || len(n.files)+len(n.sets) == 0 {
 		return err

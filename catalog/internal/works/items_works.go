@@ -14,9 +14,9 @@ import (
 
 // itemTypes has the types of a work, of its steps, and of all items that works of its kind form.
 var itemTypes = map[teleplay.WorkKind]struct{ work, step, all items.Type }{
-	teleplay.WorkFilm:   {items.Film, 0, items.Film | items.Genre},
-	teleplay.WorkSeries: {items.Series, items.Episode, items.Series | items.Season | items.Episode | items.Genre},
-	teleplay.WorkAlbum:  {items.Album, items.Song, items.Album | items.Artist | items.Song | items.Genre},
+	teleplay.WorkFilm:   {items.Film, 0, items.Film},
+	teleplay.WorkSeries: {items.Series, items.Episode, items.Series | items.Season | items.Episode},
+	teleplay.WorkAlbum:  {items.Album, items.Song, items.Album | items.Artist | items.Song},
 }
 
 // workItems has the entries of a work. The fields after entry are set when a list needs the work's files.
@@ -31,20 +31,21 @@ type workItems struct {
 // addLibrary offers the works by kind and title, each with its seasons and steps as they play.
 func (r *itemReader) addLibrary() (err error) {
 	var matches func(*indexedWork) bool
-	if r.source.Search == "" || r.query.Types.Has(items.Film|items.Series|items.Album|items.Artist|items.Genre) {
-		if matches, err = r.searchMatcher(r.source.Search, false); err != nil {
+	if r.source.Search == "" || r.query.Types.Has(items.Film|items.Series|items.Album|items.Artist) {
+		if matches, err = r.workMatcher(); err != nil {
 			return err
 		}
 	}
-	genres := namedItems{}
 	for _, kind := range []teleplay.WorkKind{teleplay.WorkFilm, teleplay.WorkSeries, teleplay.WorkAlbum} {
 		if cmp.Or(r.source.Kind, kind) == kind {
-			if err := r.addKind(kind, matches, genres); err != nil {
+			if err := r.addKind(kind, matches); err != nil {
 				return err
 			}
 		}
 	}
-	r.addNamed(genres)
+	if err := r.addGenres(); err != nil {
+		return err
+	}
 	add := r.page.NextRun(items.ByPlace)
 	for _, e := range r.source.Others {
 		add(e)
@@ -58,7 +59,19 @@ func (r *itemReader) addLibrary() (err error) {
 	return r.addFilesBelow(r.view.Person, 0, true)
 }
 
-func (r *itemReader) addKind(kind teleplay.WorkKind, matches func(*indexedWork) bool, genres namedItems) error {
+// workMatcher does what searchMatcher does. If the list also has the found files, one search serves both.
+func (r *itemReader) workMatcher() (func(*indexedWork) bool, error) {
+	if r.source.Search == "" || r.source.Kind != "" || !r.query.Types.Has(items.Episode|items.Song|items.Video|items.Photo) {
+		return r.searchMatcher(r.source.Search, false)
+	}
+	contents, err := r.search(false, true)
+	if err != nil {
+		return nil, err
+	}
+	return r.contentMatcher(r.source.Search, false, contents)
+}
+
+func (r *itemReader) addKind(kind teleplay.WorkKind, matches func(*indexedWork) bool) error {
 	wanted, searched := r.query.Types&itemTypes[kind].all, items.Type(0)
 	if r.source.Search != "" { // a search finds episodes and songs by their own words, and no seasons
 		searched = wanted & itemTypes[kind].step
@@ -76,11 +89,6 @@ func (r *itemReader) addKind(kind teleplay.WorkKind, matches func(*indexedWork) 
 		for _, w := range all {
 			if wanted.Has(items.Artist) {
 				artists.add(items.Artist, w.entry.Work.Artist, w.entry.Work.ID)
-			}
-			for i := 0; wanted.Has(items.Genre) && i < len(w.entry.Work.Genres); i++ {
-				if name := w.entry.Work.Genres[i]; genres[name] == nil {
-					genres.add(items.Genre, items.NameOf(name), 0)
-				}
 			}
 		}
 		r.addNamed(artists)
@@ -102,20 +110,63 @@ func (r *itemReader) matchingWorks(kind teleplay.WorkKind, matches func(*indexed
 		if onlyMarked && !r.isMarked(w.id) {
 			continue
 		}
-		known := r.index.works[w.id]
-		if known == nil || known.of != w {
-			work := &items.Work{ID: w.id, Title: items.NameOf(w.title), Artist: items.NameOf(w.artist), Year: w.year, Genres: w.genres}
-			known = &workItems{of: w, entry: items.Entry{Type: itemTypes[kind].work, Work: work, Name: work.Title, Added: w.added.UnixMilli()}}
-			if w.title == "" {
-				known.entry.Name = items.NameOf(items.WorkName(w.title))
-			}
-			r.index.works[w.id] = known
-		}
+		known := r.itemsOf(w)
 		if len(r.query.WorkConditions) == 0 || r.page.Takes(known.entry.Work) {
 			all = append(all, known)
 		}
 	}
 	return all, nil
+}
+
+// itemsOf returns the entries of a work that the user sees.
+func (r *itemReader) itemsOf(w *indexedWork) *workItems {
+	known := r.index.works[w.id]
+	if known != nil && known.of == w {
+		return known
+	}
+	work := &items.Work{
+		ID: w.id, Title: items.NameOf(w.title), Artist: items.NameOf(w.artist), Year: w.year, Genres: w.genres,
+		Kind: w.kind, Rating: w.ageRating, AudienceRating: w.rating,
+	}
+	if w.minAge != nil {
+		work.MinAge, work.HasMinAge = *w.minAge, true
+	}
+	known = &workItems{of: w, entry: items.Entry{Type: itemTypes[w.kind].work, Work: work, Name: work.Title, Added: w.added.UnixMilli()}}
+	if w.title == "" {
+		known.entry.Name = items.NameOf(items.WorkName(w.title))
+	}
+	r.index.works[w.id] = known
+	return known
+}
+
+// readSeenWorks prepares withWork, if the source has entries that lack the details of their works.
+func (r *itemReader) readSeenWorks() error {
+	if from := r.source; !r.query.NeedsWorks() || from.Folder == nil && from.Search == "" && from.Only == nil && from.Files == nil {
+		return nil
+	}
+	r.seenWorks = map[int32]*indexedWork{}
+	for _, owner := range r.view.Owners() {
+		for kind := range itemTypes {
+			all, err := r.seenInOrder(owner, kind, "title")
+			if err != nil {
+				return err
+			}
+			for _, w := range all {
+				r.seenWorks[w.id] = w
+			}
+		}
+	}
+	return nil
+}
+
+// withWork returns a copy of an entry with the details of its work, or the entry itself if the query does not need them.
+func (r *itemReader) withWork(e *items.Entry) *items.Entry {
+	if r.seenWorks == nil || e.Work == nil || r.seenWorks[e.Work.ID] == nil {
+		return e
+	}
+	whole := *e
+	whole.Work = r.itemsOf(r.seenWorks[e.Work.ID]).entry.Work
+	return &whole
 }
 
 func (r *itemReader) isMarked(work int32) bool {
@@ -269,6 +320,25 @@ func (all namedItems) add(t items.Type, name items.Name, album int32) {
 		all[name.Text], all[lower] = e, e
 	}
 	e.Albums++
+}
+
+// addGenres offers the genres of the matching works. A search is for the names of the genres, not for those of their works.
+func (r *itemReader) addGenres() error {
+	if !r.query.Types.Has(items.Genre) {
+		return nil
+	}
+	r.sieve = workSieve{}
+	all, err := r.matchingWorks(r.source.Kind, func(w *indexedWork) bool { return len(w.genres) > 0 })
+	genres := namedItems{}
+	for _, w := range all {
+		for _, name := range w.entry.Work.Genres {
+			if genres[name] == nil {
+				genres.add(items.Genre, items.NameOf(name), 0)
+			}
+		}
+	}
+	r.addNamed(genres)
+	return err
 }
 
 // addNamed offers the artists or genres whose names contain the search text.

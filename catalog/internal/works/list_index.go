@@ -36,6 +36,7 @@ type indexedWork struct {
 	title, artist         string
 	year                  int
 	rating                float64 // of the audience
+	ageRating             string
 	minAge                *int
 	genres                []string
 	text                  string // its titles and its artist, in the form that fulltext.Text returns
@@ -170,7 +171,7 @@ func readIndexedWorks(t *store.Tx, owner int32, ids []int32) ([]*indexedWork, er
 	d, byID := t.DB.Dialect, map[int32]*indexedWork{}
 	all, err := store.List(t, func(s store.Scanner) (*indexedWork, error) {
 		w, name, original := &indexedWork{owner: owner}, "", ""
-		err := s.Scan(&w.id, &w.kind, &w.title, &name, &original, &w.artist, &w.year, &w.minAge, &w.rating,
+		err := s.Scan(&w.id, &w.kind, &w.title, &name, &original, &w.artist, &w.year, &w.minAge, &w.rating, &w.ageRating,
 			&w.titleSort, &w.artistSort, (*sqldb.Time)(&w.added))
 		w.text, byID[w.id] = fulltext.Texts(w.title, name, original, w.artist), w
 		title := w.sortedTitle()
@@ -179,7 +180,7 @@ func readIndexedWorks(t *store.Tx, owner int32, ids []int32) ([]*indexedWork, er
 		}
 		w.titleLetter, w.artistLetter = indexLetter(title, w.titleSort), indexLetter(w.artist, w.artistSort)
 		return w, err
-	}, `SELECT w.id, w.kind, `+selectWorkTitles+`, w.year, w.min_age, w.audience_rating, w.title_sort, w.artist_sort, w.added_at
+	}, `SELECT w.id, w.kind, `+selectWorkTitles+`, w.year, w.min_age, w.audience_rating, coalesce(d.rating, ''), w.title_sort, w.artist_sort, w.added_at
 		FROM works w LEFT JOIN work_details d ON d.work_id = w.id WHERE w.user_id + 0 = $1 AND `+d.InList("w.id", "$2"), owner, sqldb.JSONList(ids...))
 	if err != nil {
 		return nil, err

@@ -56,7 +56,7 @@ func (r workReader) hidePrivateDetails(owner int32, all map[int32]*indexedWork) 
 func (w *indexedWork) bare(name string, seen []store.Playable) *indexedWork {
 	b := *w
 	b.rating, b.genres, b.names, b.text = 0, nil, "", fulltext.Texts(w.title, name, w.artist)
-	b.collection = ""
+	b.collection, b.ageRating = "", ""
 	for i, f := range seen {
 		if i == 0 || f.Added.After(b.added) {
 			b.added = f.Added

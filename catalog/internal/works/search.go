@@ -75,6 +75,11 @@ func (r *workReader) searchMatcher(search string, forgiving bool) (func(*indexed
 	if err != nil {
 		return nil, err
 	}
+	return r.contentMatcher(search, forgiving, files)
+}
+
+// contentMatcher is searchMatcher for a caller that has the result of SearchContents.
+func (r *workReader) contentMatcher(search string, forgiving bool, files []int32) (func(*indexedWork) bool, error) {
 	contents, err := r.contentTitles(files)
 	matches, byContent := fulltext.Matcher(search, forgiving), map[int32]bool{}
 	for _, w := range contents {

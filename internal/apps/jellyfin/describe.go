@@ -136,6 +136,8 @@ func (d *describer) describeOne(ctx context.Context, it access.Item, sources boo
 		if genre := d.named[it]; genre != nil {
 			return d.newItem(entry{item: it, kind: typeGenre, name: genre.Name.Text}), nil
 		}
+	case kindYear:
+		return d.newItem(yearEntry(int(it.Object))), nil
 	case kindArtist:
 		if artist := d.named[it]; artist != nil {
 			first := d.outlines[artist.ID]

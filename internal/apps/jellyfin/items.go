@@ -24,6 +24,7 @@ const (
 	kindBoxSet     access.ItemKind = 9
 	kindPlaylist   access.ItemKind = 10
 	kindRoot       access.ItemKind = 11
+	kindYear       access.ItemKind = 12
 )
 
 // itemType is Jellyfin's name for the kind of an item.
@@ -46,12 +47,14 @@ const (
 	typeBoxSet     itemType = "BoxSet"
 	typePlaylist   itemType = "Playlist"
 	typeRoot       itemType = "UserRootFolder"
+	typeYear       itemType = "Year"
 )
 
 var libraryTypes = map[itemType]items.Type{
 	typeCollection: items.Library, typeFolder: items.Folder, typeMovie: items.Film, typeSeries: items.Series, typeSeason: items.Season,
 	typeEpisode: items.Episode, typeArtist: items.Artist, typeAlbum: items.Album, typeAudio: items.Song, typeVideo: items.Video,
 	typePhoto: items.Photo, typeGenre: items.Genre, typePerson: items.Person, typeBoxSet: items.Collection, typePlaylist: items.Playlist,
+	typeYear: items.Year,
 }
 
 const unknownMedia = "Unknown"
@@ -134,6 +137,8 @@ func itemOf(e *items.Entry) access.Item {
 	switch {
 	case e.Type == items.Library:
 		return access.Item{Kind: kindCollection, Object: e.ID}
+	case e.Type == items.Year:
+		return yearEntry(int(e.ID)).item
 	case e.Type == items.Folder:
 		return folderItem(e.ID)
 	case e.Type == items.Artist:

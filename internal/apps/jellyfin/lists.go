@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"math"
 	"slices"
 
 	"github.com/teleplay/teleplay"
@@ -71,7 +70,11 @@ func (q *request) list(ctx context.Context, all []entry, err error) (any, error)
 		return nil, err
 	}
 	query, err := q.query(ctx)
-	return q.send(ctx, pageOf(all, query), err)
+	if err != nil {
+		return nil, err
+	}
+	found, err := q.reader.findAmong(ctx, all, query)
+	return q.send(ctx, found, err)
 }
 
 // collectionEntries returns the collections in which the viewer sees something, and always that of the folders.
@@ -113,13 +116,13 @@ func virtualFolders(ctx context.Context, q *request) (any, error) {
 }
 
 func listItems(ctx context.Context, q *request) (any, error) {
+	if q.has("ids") {
+		return listByIDs(ctx, q)
+	}
 	s, err := q.selection()
 	switch {
 	case err != nil:
 		return nil, err
-	case q.has("ids"):
-		described, err := q.reader.describe(ctx, false, q.reader.parseAll(q.words("ids"))...)
-		return q.list(ctx, entriesOf(described), err)
 	case s.parent == nil && !s.namesTypes && s.search == "" && !s.recursive:
 		all, err := q.reader.collectionEntries(ctx)
 		return q.list(ctx, all, err)
@@ -132,13 +135,26 @@ func listItems(ctx context.Context, q *request) (any, error) {
 	return q.send(ctx, found, err)
 }
 
+// listByIDs also applies ParentId, with which Kodi's add-on finds the library of an item.
+func listByIDs(ctx context.Context, q *request) (any, error) {
+	described, err := q.reader.describe(ctx, false, q.reader.parseAll(q.words("ids"))...)
+	if err != nil {
+		return nil, err
+	}
+	all, err := q.below(entriesOf(described))
+	return q.list(ctx, all, err)
+}
+
 // listOfType lists the artists or the genres.
 func listOfType(t itemType) handler {
 	return func(ctx context.Context, q *request) (any, error) {
-		delete(q.values, "includeitemtypes") // here it is about the items that have the artist or the genre
+		kinds := q.takeKinds() // of the works that have the artist or the genre
 		query, err := q.query(ctx)
 		if err != nil {
 			return nil, err
+		}
+		if kinds != nil {
+			query.WorkConditions = append(query.WorkConditions, func(w *items.Work) bool { return slices.Contains(kinds, w.Kind) })
 		}
 		found, err := q.findNamed(ctx, libraryTypes[t], query)
 		return q.send(ctx, found, err)
@@ -156,30 +172,27 @@ func (q *request) findNamed(ctx context.Context, t items.Type, query items.Query
 	return q.reader.find(ctx, s, query)
 }
 
-func listGenreFilters(ctx context.Context, q *request) (any, error) {
-	found, err := q.findNamed(ctx, items.Genre, items.Query{Types: items.Genre, Limit: math.MaxInt32})
-	genres := mapped(found.Entries, func(e *items.Entry) namedID { return namedID{e.Name.Text, q.reader.id(itemOf(e))} })
-	return object{"Genres": genres, "Tags": []any{}}, err
+// takeKinds removes the parameter IncludeItemTypes, and returns the kinds of the works that have such items.
+func (q *request) takeKinds() (kinds []teleplay.WorkKind) {
+	for kind, types := range workTypes {
+		if q.lists("includeitemtypes", string(types.work)) || q.lists("includeitemtypes", string(types.step)) {
+			kinds = append(kinds, kind)
+		}
+	}
+	delete(q.values, "includeitemtypes")
+	return kinds
 }
 
-func listFilters(ctx context.Context, q *request) (any, error) {
-	s, err := q.selection()
-	if err != nil {
-		return nil, err
-	}
-	var kind teleplay.WorkKind
-	if s.parent != nil && s.parent.Kind == kindCollection {
-		kind = collections[s.parent.Object].kind
-	}
-	f, err := q.View.Works().Filters(ctx, kind)
-	return object{"Genres": append([]string{}, f.Genres...), "Years": append([]int{}, f.Years...), "Tags": []any{}, "OfficialRatings": []any{}}, err
+func listMusicGenres(ctx context.Context, q *request) (any, error) {
+	q.values["includeitemtypes"] = []string{string(typeAlbum)}
+	return listOfType(typeGenre)(ctx, q)
 }
 
 // listLatest returns the newest works. A series stands for its new episodes, and an album for its songs.
 func listLatest(ctx context.Context, q *request) (any, error) {
 	s, err := q.selection()
 	if err != nil || s.parent != nil && s.parent.Kind == kindCollection && collections[s.parent.Object].kind == "" {
-		return []item{}, err
+		return []any{}, err
 	}
 	s.recursive = false
 	hasWorks := s.parent == nil || !slices.Contains([]access.ItemKind{kindWork, kindSeason, kindFolder}, s.parent.Kind)
@@ -191,7 +204,7 @@ func listLatest(ctx context.Context, q *request) (any, error) {
 		}
 		delete(q.values, "includeitemtypes")
 	}
-	query, err := q.query(ctx)
+	query, err := q.filter(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -231,9 +244,11 @@ func listResume(ctx context.Context, q *request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	query, err := q.query(ctx)
-	query.Orders = nil
-	found := pageOf(all, query)
+	query, err := q.filter(ctx)
+	if err != nil {
+		return nil, err
+	}
+	found, err := q.reader.findAmong(ctx, all, query)
 	if q.wantsSources() {
 		return q.send(ctx, found, err)
 	}
@@ -242,18 +257,22 @@ func listResume(ctx context.Context, q *request) (any, error) {
 	})}, err
 }
 
-// below removes the entries of files that are not in the collection, the work or the season of the parameter ParentId.
+// below removes the entries that are not in the collection, the work or the season of the parameter ParentId.
 func (q *request) below(all []entry) ([]entry, error) {
-	s, err := q.selection()
-	if err != nil || s.parent == nil || *s.parent == collectionItem("") {
+	parent, err := q.parent()
+	if err != nil || parent == nil || *parent == collectionItem("") {
 		return all, err
+	}
+	if !slices.Contains([]access.ItemKind{kindCollection, kindWork, kindSeason}, parent.Kind) {
+		q.noteUnsupported("parentid")
+		return all, nil
 	}
 	return slices.DeleteFunc(all, func(e entry) bool {
 		if e.work == nil {
-			return true
+			return e.kind != typeArtist || *parent != collectionItem(teleplay.WorkAlbum)
 		}
 		season := access.Item{Kind: kindSeason, Object: e.work.ID, Part: uint16(e.season)}
-		return !slices.Contains([]access.Item{collectionItem(e.work.Kind), workItem(e.work.ID), season}, *s.parent)
+		return !slices.Contains([]access.Item{collectionItem(e.work.Kind), workItem(e.work.ID), season}, *parent)
 	}), nil
 }
 

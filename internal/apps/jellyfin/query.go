@@ -30,24 +30,28 @@ func (q *request) selection() (s selection, err error) {
 	if len(s.search) > maxSearch {
 		return s, badRequest("A search may have at most %d bytes.", maxSearch)
 	}
-	if q.has("parentid") {
-		parent, err := q.reader.parse(q.text("parentid"))
-		if err != nil {
-			return s, err
-		}
-		if parent != rootItem {
-			s.parent = &parent
-		}
-	}
 	s.namesTypes = q.has("includeitemtypes") || q.has("mediatypes") && s.recursive
-	return s, nil
+	s.parent, err = q.parent()
+	return s, err
+}
+
+// parent returns the item of the parameter ParentId, or nil.
+func (q *request) parent() (*access.Item, error) {
+	if !q.has("parentid") {
+		return nil, nil
+	}
+	parent, err := q.reader.parse(q.text("parentid"))
+	if err != nil || parent == rootItem {
+		return nil, err
+	}
+	return &parent, nil
 }
 
 // types returns the types that the parameters allow. An unknown type allows nothing.
 func (q *request) types() (all items.Type) {
+	included, excluded, media := q.names("includeitemtypes"), q.names("excludeitemtypes"), q.names("mediatypes")
 	for name, t := range libraryTypes {
-		if (!q.has("includeitemtypes") || q.lists("includeitemtypes", string(name))) && !q.lists("excludeitemtypes", string(name)) &&
-			(!q.has("mediatypes") || q.lists("mediatypes", name.mediaType())) {
+		if (included == nil || included(string(name))) && (excluded == nil || !excluded(string(name))) && (media == nil || media(name.mediaType())) {
 			all |= t
 		}
 	}
@@ -84,9 +88,14 @@ func (r reader) find(ctx context.Context, s selection, q items.Query) (items.Pag
 		from.Kind, q.WorkConditions = teleplay.WorkAlbum, append(q.WorkConditions, hasArtist(*p))
 	case p.Kind == kindGenre:
 		q.WorkConditions = append(q.WorkConditions, hasGenre(*p))
+	case p.Kind == kindYear:
+		q.WorkConditions = append(q.WorkConditions, func(w *items.Work) bool { return w.Year == int(p.Object) })
 	case p.Kind == kindWork, p.Kind == kindSeason:
 		children, err := r.childEntries(ctx, *p, s)
-		return pageOf(children, q), err
+		if err != nil {
+			return items.Page{}, err
+		}
+		return r.findAmong(ctx, children, q)
 	default:
 		return items.Page{}, nil
 	}
@@ -103,7 +112,15 @@ func (r reader) find(ctx context.Context, s selection, q items.Query) (items.Pag
 	return r.findWithSets(ctx, from, q)
 }
 
-// pageOf applies a query to a short list.
+// findAmong applies a query to a short list.
+func (r reader) findAmong(ctx context.Context, all []entry, q items.Query) (items.Page, error) {
+	if !q.NeedsWorks() && q.Features == nil {
+		return pageOf(all, q), nil
+	}
+	return r.view.Items(ctx, items.Source{Only: mapped(all, entry.listed)}, q)
+}
+
+// pageOf is findAmong for a query that depends only on the entries themselves.
 func pageOf(all []entry, q items.Query) items.Page {
 	s := items.NewSelector(q)
 	for _, e := range all {
@@ -114,13 +131,25 @@ func pageOf(all []entry, q items.Query) items.Page {
 
 // unfiltered returns the query for StartIndex and Limit alone.
 func (q *request) unfiltered() items.Query {
+	q.isList = true
 	return items.Query{Types: ^items.Type(0), Offset: q.count("startindex", 0), Limit: q.count("limit", math.MaxInt32)}
 }
 
 // query translates the parameters that filter, sort and page a list.
 func (q *request) query(ctx context.Context) (items.Query, error) {
+	out, err := q.filter(ctx)
+	out.Orders = q.orders()
+	return out, err
+}
+
+// filter is query for a list that has an order of its own.
+func (q *request) filter(ctx context.Context) (items.Query, error) {
 	out := q.unfiltered()
-	out.Types, out.WorkConditions, out.Orders = q.types(), q.workConditions(), q.orders()
+	out.Types, out.WorkConditions = q.types(), q.workConditions()
+	q.noteUnknownWords()
+	q.addRatings(&out)
+	q.addFeatures(&out)
+	q.addNumbers(&out)
 	q.addMarks(&out)
 	if err := q.addPeople(ctx, &out); err != nil {
 		return out, err
@@ -158,7 +187,7 @@ func (q *request) addMarks(out *items.Query) {
 	} else if folder != nil {
 		out.Types &^= items.Groups
 	}
-	if missing := q.wantedMark("ismissing", ""); missing != nil && *missing {
+	if missing := q.wantedMark("ismissing", ""); q.wantsNoFiles() || missing != nil && *missing {
 		out.Types = 0
 	}
 	if q.lists("filters", "isfavoriteorlikes") || q.lists("filters", "likes") {
@@ -190,9 +219,23 @@ func (q *request) workConditions() (all []workCondition) {
 	add("albumids", isWork)
 	add("artistids albumartistids", hasArtist)
 	add("genreids", hasGenre)
-	add("contributingartistids studioids studios tags", func(...access.Item) workCondition { return isWork() }) // no item has them
-	if genres := q.words("genres"); genres != nil {
-		isWanted := remembered(func(name string) bool { return slices.Contains(genres, strings.ToLower(name)) })
+	add("excludeartistids", func(excluded ...access.Item) workCondition {
+		isExcluded := hasArtist(excluded...)
+		return func(w *items.Work) bool { return !isExcluded(w) }
+	})
+	for name := range strings.FieldsSeq("contributingartistids studioids studios tags") { // no item has them
+		if q.has(name) {
+			all = append(all, isWork())
+			q.noteUnsupported(name)
+		}
+	}
+	if isWanted := q.names("artists"); isWanted != nil {
+		all = append(all, func(w *items.Work) bool { return isWanted(w.Artist.Text) })
+	}
+	if isWanted := q.names("albums"); isWanted != nil {
+		all = append(all, func(w *items.Work) bool { return w.Kind == teleplay.WorkAlbum && isWanted(w.Title.Text) })
+	}
+	if isWanted := q.names("genres"); isWanted != nil {
 		all = append(all, func(w *items.Work) bool { return slices.ContainsFunc(w.Genres, isWanted) })
 	}
 	if years := q.words("years"); years != nil {
@@ -239,6 +282,8 @@ var sortKeys = map[string]items.Key{
 	"playcount": items.UnwatchedFirst, "isplayed": items.UnwatchedFirst, "isunplayed": items.WatchedFirst,
 	"isfolder": items.GroupsFirst, "isfavoriteorliked": items.FavoritesFirst,
 	"runtime": items.ByDuration, "random": items.AtRandom,
+	"officialrating": items.ByMinAge, "communityrating": items.ByAudienceRating,
+	"default": items.NoKey, "airedepisodeorder": items.NoKey, // the library lists episodes as they play
 }
 
 // maxSortKeys is how many keys count; apps send up to four.
@@ -247,11 +292,19 @@ const maxSortKeys = 6
 // orders gives each key its own direction, or else the first one. All items are equal by an unknown key.
 func (q *request) orders() (all []items.Order) {
 	keys, directions := q.words("sortby"), q.words("sortorder")
-	for i, key := range keys[:min(len(keys), maxSortKeys)] {
+	for _, word := range directions {
+		if word != "ascending" && word != "descending" {
+			q.noteUnsupported("sortorder=" + word)
+		}
+	}
+	for i, key := range keys {
+		if _, known := sortKeys[key]; !known || i >= maxSortKeys {
+			q.noteUnsupported("sortby=" + key)
+		}
 		if i >= len(directions) {
 			i = 0
 		}
 		all = append(all, items.Order{Key: sortKeys[key], Descending: len(directions) > 0 && directions[i] == "descending"})
 	}
-	return all
+	return all[:min(len(all), maxSortKeys)]
 }

@@ -37,7 +37,11 @@ func (s *server) handle(h handler) func(context.Context, api.Call) error {
 			return err
 		}
 		r := reader{view: c.View, library: c.Library(), viewer: c.Viewer, keys: c.Access().Keys(), server: s.id, fields: p.costlyFields()}
-		result, err := h(ctx, &request{c, p, r})
+		q := &request{c, p, r}
+		result, err := h(ctx, q)
+		if err == nil && p.invalid == nil {
+			q.logUnsupported(result)
+		}
 		switch _, responded := result.(sent); {
 		case p.invalid != nil || err != nil:
 			return cmp.Or(p.invalid, err)
@@ -63,6 +67,11 @@ func (q *request) item() (access.Item, error) { return q.reader.parse(q.Param("i
 type parameters struct {
 	values  map[string][]string
 	invalid error
+
+	// See logUnsupported.
+	isList      bool
+	read        map[string]bool
+	unsupported []string
 }
 
 // maxValues is how many values one list may have.
@@ -73,7 +82,7 @@ func badRequest(format string, args ...any) error {
 }
 
 func readParameters(c api.Call) (*parameters, error) {
-	p := &parameters{values: map[string][]string{}}
+	p := &parameters{values: map[string][]string{}, read: map[string]bool{}}
 	if body := bytes.TrimSpace(c.PostBody()); bytes.HasPrefix(body, []byte("{")) || bytes.Contains(c.Request.Header.ContentType(), []byte("json")) {
 		if err := p.addJSON(body); err != nil {
 			return nil, err
@@ -109,7 +118,23 @@ func (p *parameters) addJSON(body []byte) error {
 	return nil
 }
 
-func (p *parameters) has(name string) bool { return len(p.values[name]) > 0 }
+// all returns the values of a parameter, and notes that the handler has read it.
+func (p *parameters) all(name string) []string {
+	values := p.values[name]
+	if values != nil {
+		p.read[name] = true
+	}
+	return values
+}
+
+func (p *parameters) has(name string) bool { return len(p.all(name)) > 0 }
+
+// rename is for a route that has its own name for a usual parameter.
+func (p *parameters) rename(own, usual string) {
+	if p.has(own) {
+		p.values[usual] = p.values[own]
+	}
+}
 
 func (p *parameters) text(name string) string {
 	if !p.has(name) {
@@ -121,10 +146,10 @@ func (p *parameters) text(name string) string {
 // words returns the values of a parameter that is repeated or has separators, in lower case.
 func (p *parameters) words(name string) (list []string) {
 	separator := ","
-	if name == "genres" { // a genre may have a comma
+	if slices.Contains([]string{"genres", "officialratings", "artists", "albums"}, name) { // their names may have a comma
 		separator = "|"
 	}
-	for _, value := range p.values[name] {
+	for _, value := range p.all(name) {
 		for word := range strings.SplitSeq(strings.ReplaceAll(value, "|", separator), separator) {
 			word = strings.TrimSpace(word)
 			if len(list) == maxValues {

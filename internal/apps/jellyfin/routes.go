@@ -74,6 +74,13 @@ func (s *server) routes() (all []api.Mount) {
 	read("GET", "/genres", listOfType(typeGenre))
 	read("GET", "/items/filters", listFilters)
 	read("GET", "/items/filters2", listGenreFilters)
+	read("GET", "/musicgenres", listMusicGenres)
+	read("GET", "/years", listYears)
+	read("GET", "/items/counts", countItems)
+	read("GET", "/search/hints", listSearchHints)
+	read("GET", "/items/{id}/similar /movies/{id}/similar /shows/{id}/similar /albums/{id}/similar /artists/{id}/similar", listSimilar)
+	read("GET", "/items/suggestions /users/{user}/suggestions", listSuggestions)
+	read("GET", "/movies/recommendations", listRecommendations)
 	read("GET", "/videos/{id}/additionalparts", listParts)
 	read("GET", "/items/root /users/{user}/items/root", getRoot)
 	read("GET", "/items/{id}/ancestors", listAncestors)
@@ -118,13 +125,11 @@ func (s *server) routes() (all []api.Mount) {
 	read("GET", "/useritems/{id}/userdata /users/{user}/items/{id}/userdata", getUserData)
 	write("POST", "/useritems/{id}/userdata /users/{user}/items/{id}/userdata", setUserData)
 
-	// TelePlay has none of these things.
-	read("GET", `/items/{id}/intros /users/{user}/items/{id}/intros /items/{id}/similar /movies/{id}/similar /shows/{id}/similar /albums/{id}/similar
-		/artists/{id}/similar /items/{id}/instantmix /items/suggestions /users/{user}/suggestions /shows/upcoming /studios
-		/musicgenres /years /livetv/programs/recommended /livetv/programs /livetv/channels /livetv/recordings`, constant(page{Items: []item{}}))
-	// Apps get nothing from these routes either.
-	read("GET", `/movies/recommendations
-		/userviews/groupingoptions /users/{user}/groupingoptions /plugins`, constant([]any{}))
+	// docs/DEVICES.md has the reason for each route whose result is always empty.
+	read("GET", `/items/{id}/intros /users/{user}/items/{id}/intros /items/{id}/instantmix /shows/upcoming /studios
+		/livetv/programs/recommended /livetv/programs /livetv/channels /livetv/recordings`,
+		constant(object{"Items": []any{}, "TotalRecordCount": 0, "StartIndex": 0}))
+	read("GET", "/userviews/groupingoptions /users/{user}/groupingoptions /plugins", constant([]any{}))
 	return all
 }
 

@@ -37,10 +37,11 @@ const (
 	Collection
 	SongPlaylist
 	VideoPlaylist
+	Year
 
 	Playlist = SongPlaylist | VideoPlaylist
 	// Groups are the types that contain other items.
-	Groups = Library | Folder | Series | Season | Artist | Album | Genre | Collection | Playlist
+	Groups = Library | Folder | Series | Season | Artist | Album | Genre | Collection | Playlist | Year
 )
 
 // Has reports whether two sets have a type in common.
@@ -69,11 +70,18 @@ type Work struct {
 	Title, Artist Name
 	Year          int
 	Genres        []string
+
+	// The entries of files have these, and the genres, only for a query that NeedsWorks.
+	Kind           teleplay.WorkKind
+	Rating         string // the age rating, such as "PG-13"
+	MinAge         int
+	HasMinAge      bool
+	AudienceRating float64
 }
 
 // WorkOf computes the sort keys of a work.
 func WorkOf(w *works.Work) *Work {
-	return &Work{w.ID, NameOf(w.Title), NameOf(w.Artist), w.Year, w.Genres}
+	return &Work{ID: w.ID, Title: NameOf(w.Title), Artist: NameOf(w.Artist), Year: w.Year, Genres: w.Genres}
 }
 
 // Name is a text with the key by which it is sorted.

@@ -17,21 +17,29 @@ type Source struct {
 
 	Files  []int32  // these files in their order, instead of all else
 	Others []*Entry // the caller's own entries; they follow the works, in the order ByPlace
+	Only   []*Entry // the caller's own entries, with their marks, instead of all else
 }
 
 // Query selects one page of a list.
 type Query struct {
 	Types             Type
 	Favorite, Watched *bool              // nil = with and without the mark
-	WorkConditions    []func(*Work) bool // an entry without a work meets none of them
+	WorkConditions    []func(*Work) bool // an artist or a genre meets them by one of its works; other entries without a work meet none
 	Conditions        []func(*Entry) bool
-	Credit            func(Credit) bool // a person needs one such credit; nil = any
+	Credit            func(Credit) bool     // a person needs one such credit; nil = any
+	Features          []func(Features) bool // the catalog applies these conditions, and a Selector does not
 	// Files has the files that Conditions look for. The entry of a film without any of them may lack its ID and Files.
 	Files []int32
 	// Orders has the most important order first. Equal entries keep the order of their source, or reverse it if the
 	// first order descends.
 	Orders        []Order
 	Offset, Limit int
+	Tally         bool // true = fill Page.Tally
+}
+
+// NeedsWorks reports whether the result depends on details of the entries' works.
+func (q Query) NeedsWorks() bool {
+	return len(q.WorkConditions) > 0 || q.Tally || q.SortsBy(ByMinAge, ByAudienceRating)
 }
 
 // Order is one criterion for sorting.
@@ -52,6 +60,8 @@ const (
 	ByAdded
 	ByPlayed
 	ByYear
+	ByMinAge // an unknown age comes first
+	ByAudienceRating
 	ByDuration
 	BySeason
 	ByNumber
@@ -71,6 +81,7 @@ func (q Query) SortsBy(keys ...Key) bool {
 type Page struct {
 	Entries []*Entry
 	Total   int // of all pages
+	Tally   Tally
 }
 
 // Details has what describes the items of a page, by the ids of files and works.

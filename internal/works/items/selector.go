@@ -14,6 +14,7 @@ type Selector struct {
 	q     Query
 	seed  maphash.Seed
 	total int
+	tally Tally
 	run   int32
 	rows  []row // the candidates for the page and for those before it
 	bound row   // entries after it cannot be on the page; zero = not known yet
@@ -69,7 +70,10 @@ func (s *Selector) Takes(w *Work) bool {
 
 func (s *Selector) add(r row) {
 	q := &s.q
-	if !q.Types.Has(r.Type) || q.Favorite != nil && *q.Favorite != r.Favorite || q.Watched != nil && *q.Watched != r.Watched || !s.Takes(r.Work) {
+	if !q.Types.Has(r.Type) || q.Favorite != nil && *q.Favorite != r.Favorite || q.Watched != nil && *q.Watched != r.Watched {
+		return
+	}
+	if !s.Takes(r.Work) && !r.Type.Has(Artist|Genre) {
 		return
 	}
 	for _, holds := range q.Conditions {
@@ -78,7 +82,10 @@ func (s *Selector) add(r row) {
 		}
 	}
 	s.total++
-	if s.bound.Entry != nil && s.compare(r, s.bound) > 0 {
+	if q.Tally {
+		s.tally.add(r.Entry)
+	}
+	if q.Limit == 0 || s.bound.Entry != nil && s.compare(r, s.bound) > 0 {
 		return
 	}
 	s.rows = append(s.rows, r)
@@ -96,7 +103,7 @@ func (s *Selector) Page() Page {
 	s.partition(rows, s.q.Limit)
 	rows = rows[:min(s.q.Limit, len(rows))]
 	slices.SortFunc(rows, s.compare)
-	page := Page{make([]*Entry, len(rows)), s.total}
+	page := Page{make([]*Entry, len(rows)), s.total, s.tally}
 	for i, r := range rows {
 		page.Entries[i] = r.Entry
 	}
@@ -151,7 +158,11 @@ func (s *Selector) compareBy(key Key, a, b *Entry) int {
 	case ByPlayed:
 		return cmp.Compare(a.Played, b.Played)
 	case ByYear:
-		return cmp.Compare(a.year(), b.year())
+		return cmp.Compare(a.work().Year, b.work().Year)
+	case ByMinAge:
+		return cmp.Or(trueFirst(!a.work().HasMinAge, !b.work().HasMinAge), cmp.Compare(a.work().MinAge, b.work().MinAge))
+	case ByAudienceRating:
+		return cmp.Compare(a.work().AudienceRating, b.work().AudienceRating)
 	case ByDuration:
 		return cmp.Compare(a.Duration, b.Duration)
 	case BySeason:
@@ -186,11 +197,13 @@ func (e *Entry) name(key Key) *Name {
 	return &e.Work.Title
 }
 
-func (e *Entry) year() int {
+var noWork = Work{}
+
+func (e *Entry) work() *Work {
 	if e.Work == nil {
-		return 0
+		return &noWork
 	}
-	return e.Work.Year
+	return e.Work
 }
 
 func trueFirst(a, b bool) int {
