@@ -138,6 +138,9 @@ func (ts Tasks) ReplaceTaskResult(ctx context.Context, job string, user, file in
 			return err
 		}
 		_, err := t.Exec(`UPDATE ingest_tasks SET result = $4 WHERE job = $1 AND file_id = $2 AND result = $3`, job, file, old, result)
-		return err
+		if err != nil {
+			return err
+		}
+		return noteResult(t, job, file)
 	})
 }

@@ -70,7 +70,7 @@ type parameters struct {
 
 	// See logUnsupported.
 	isList      bool
-	read        map[string]bool
+	read        []string
 	unsupported []string
 }
 
@@ -82,7 +82,7 @@ func badRequest(format string, args ...any) error {
 }
 
 func readParameters(c api.Call) (*parameters, error) {
-	p := &parameters{values: map[string][]string{}, read: map[string]bool{}}
+	p := &parameters{values: map[string][]string{}}
 	if body := bytes.TrimSpace(c.PostBody()); bytes.HasPrefix(body, []byte("{")) || bytes.Contains(c.Request.Header.ContentType(), []byte("json")) {
 		if err := p.addJSON(body); err != nil {
 			return nil, err
@@ -121,8 +121,8 @@ func (p *parameters) addJSON(body []byte) error {
 // all returns the values of a parameter, and notes that the handler has read it.
 func (p *parameters) all(name string) []string {
 	values := p.values[name]
-	if values != nil {
-		p.read[name] = true
+	if values != nil && !slices.Contains(p.read, name) {
+		p.read = append(p.read, name)
 	}
 	return values
 }

@@ -30,7 +30,8 @@ func (q *request) logUnsupported(result any) {
 	}
 	all := q.unsupported
 	for name, values := range q.values {
-		if !q.read[name] && !slices.Contains(neutralParameters, name) && !slices.Contains(neutralParameters, name+"="+strings.ToLower(values[0])) {
+		isNeutral := slices.Contains(neutralParameters, name) || slices.Contains(neutralParameters, name+"="+strings.ToLower(values[0]))
+		if !isNeutral && !slices.Contains(q.read, name) {
 			all = append(all, name)
 		}
 	}
