@@ -59,8 +59,12 @@ func (f *Film) waitArgs(a attempt) []string {
 	}
 	wait := longestSilence + soundLead
 	if !f.copiesPicture() {
-		return strings.Fields(fmt.Sprintf("-max_interleave_delta %.0f -max_muxing_queue_size:v %.0f -muxing_queue_data_threshold:v 0",
+		args := strings.Fields(fmt.Sprintf("-max_interleave_delta %.0f -max_muxing_queue_size:v %.0f -muxing_queue_data_threshold:v 0",
 			(wait+2)*1e6, wait*f.picture.rate.perSecond()))
+		if f.convertsSound() { // the last moof of a picture that ends early must not wait for all the remaining sound
+			args = append(args, "-frag_duration", fmt.Sprintf("%.0f", 1.5*convertedLength*1e6))
+		}
+		return args
 	}
 	// A copied picture begins with an earlier keyframe. ffmpeg's own limit of 50 MB must be reached, too: since
 	// version 7, it copies hundreds of frames while the encoder of the sound starts.

@@ -12,6 +12,8 @@ const (
 	// longestPadding is the time in seconds for which a track that ends too early is continued. It is also the
 	// time for which a film may be longer than it says.
 	longestPadding = 60
+	// firstSpan is the first attempt.span. Each further one is twice as long, and is made while the one before plays.
+	firstSpan = 3
 )
 
 // attempt is one run of ffmpeg. The first attempt for a fragment suits most films and reads least. Each
@@ -25,6 +27,9 @@ type attempt struct {
 	silent       bool    // silence replaces the sound; the run ends after longestSilence
 	soundLasts   bool    // the sound continues long after the picture; see waitArgs
 	black        bool    // black frames replace the picture, which has ended long before
+	// span is the number of fragments after which the run ends; 0 = all. After the end of the picture, ffmpeg
+	// encodes all the sound of a run before it writes anything.
+	span int
 }
 
 // fault says what is wrong with a fragment.
@@ -60,7 +65,22 @@ func (f *Film) end(a attempt) int {
 	if a.silent { // the attempt before has only shown that so much sound is missing
 		return max(a.fragment+1, f.FragmentAt(f.Start(a.fragment)+longestSilence-1))
 	}
+	if a.span > 0 {
+		return min(a.fragment+a.span, f.Fragments())
+	}
 	return f.Fragments()
+}
+
+// paddedEnd returns the time at which the padded tracks of an attempt are cut off.
+func (f *Film) paddedEnd(a attempt) float64 { return f.Start(f.end(a) + 1) }
+
+// after returns the attempt that follows one without a fault.
+func (f *Film) after(a attempt) attempt {
+	if a.span == 0 || a.silent {
+		return f.firstAttempt(f.end(a))
+	}
+	a.fragment, a.span, a.padStart = f.end(a), 2*a.span, false
+	return a
 }
 
 // repair returns the attempt that follows a fault in a fragment, or an error if no attempt is left.
@@ -99,6 +119,9 @@ func (f *Film) repair(failed attempt, fragment int, fault fault) (attempt, error
 		a.padEnd, a.silent = true, a.padEnd
 	case soundRepeats:
 		a.soundChanges = true
+	}
+	if !f.copiesPicture() && f.convertsSound() && (fault == pictureEnds || fault == noPicture) {
+		a.soundLasts, a.span = true, firstSpan
 	}
 	if a == before && !f.copiesPicture() && f.hasSound() && (fault == pictureEnds || fault == noPicture) {
 		if a.soundLasts {

@@ -2,6 +2,7 @@ package hls_test
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -14,10 +15,13 @@ import (
 	"testing"
 	"testing/iotest"
 
+	"github.com/teleplay/teleplay"
 	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/media/ffmpeg"
 	"github.com/teleplay/teleplay/internal/media/hls"
 	"github.com/teleplay/teleplay/internal/testkit/clips"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
+	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
 const h264 = "-c:v libx264 -preset ultrafast -bf 2 -g 40 -c:a ac3 -b:a 64k "
@@ -133,6 +137,43 @@ func TestTheSoundMayLastMuchLongerThanThePicture(t *testing.T) {
 			p.checkBeeps(t, p.checkFrames(t, 20, 0, 199, 0.05), 1, 9)
 		})
 	}
+}
+
+func TestTheEndOfThePictureDoesNotWaitForAllTheSound(t *testing.T) {
+	t.Parallel()
+	s := open(t, plain("a.mp4", 120, "-vf trim=end=5 -max_interleave_delta 0 -movflags +faststart").Make(t))
+	f := s.film(t, "360-stereo0")
+	ctx, cancel := context.WithTimeout(t.Context(), wait.Limit)
+	defer cancel()
+	half := s.input // its second half never arrives
+	half.Open = func(ctx context.Context, r teleplay.Range) (io.ReadCloser, error) {
+		all, err := s.input.Open(ctx, r)
+		rest, _ := io.Pipe()
+		context.AfterFunc(ctx, func() { rest.Close() })
+		return io.NopCloser(io.MultiReader(io.LimitReader(all, half.Size/2-r.Start), rest)), err
+	}
+	out, inputs := &output{end: 8}, []ffmpeg.Input{half, s.input, s.input}
+	err := f.Run(0, func(before, after []string, _ float64) (io.ReadCloser, error) {
+		if s.processes++; s.processes > len(inputs) {
+			return nil, errors.New("too many processes")
+		}
+		process, err := must(installed())(t).Start(ctx, ffmpeg.Command{Input: inputs[s.processes-1], Before: before, After: after})
+		if err != nil || s.processes != 2 {
+			return process, err
+		}
+		defer process.Close()
+		repaired := must(io.ReadAll(process))(t)
+		if seconds := len(play(t, repaired, 0, true).beeps); seconds > 10 {
+			t.Errorf("the repair encodes %d s of sound", seconds)
+		}
+		return io.NopCloser(bytes.NewReader(repaired)), nil
+	}, out)
+	if err != errEnough {
+		t.Fatal(err)
+	}
+	p := play(t, out.bytes(), 0, true)
+	p.checkBeeps(t, p.checkFrames(t, 20, 0, 99, 0.05), 1, 15)
+	p.checkSound(t, 0, 16, 0.00002)
 }
 
 func TestASeekFarAfterTheEndOfThePicturePlaysTheSound(t *testing.T) {

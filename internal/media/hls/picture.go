@@ -139,7 +139,7 @@ func (f *Film) pictureFilters(a attempt) string {
 		} else {
 			add("tpad=stop_mode=clone:stop_duration=%v", longestPadding)
 		}
-		add("trim=end=%.6f", f.duration)
+		add("trim=end=%.6f", f.paddedEnd(a))
 	}
 	add("trim=start_pts=%d,scale=%d:%d:out_range=tv,setsar=1", first, p.width, p.height)
 	if t.HDR != "" && f.abilities.ToneMap {

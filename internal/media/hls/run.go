@@ -58,7 +58,7 @@ func (f *Film) Run(n int, start Starter, out Sink) error {
 		if fault, ok := errors.AsType[fault](err); ok {
 			a, err = f.repair(a, r.fragment, fault)
 		} else {
-			a = f.firstAttempt(r.fragment)
+			a = f.after(a)
 		}
 		if err != nil {
 			return err
@@ -191,7 +191,7 @@ func (r *run) check() error {
 		case picture.lastShown > f.Start(r.fragment+1)-tolerance:
 			return fmt.Errorf("the encoder %s made no keyframe at %.3f s", f.abilities.Encoder, f.Start(r.fragment+1))
 		case sound.samples > 0 && sound.decodeEnd > picture.decodeEnd+sound.longest+tolerance:
-			return pictureEnds // the last moof of a run has all the remaining sound
+			return pictureEnds // the sound continues without it
 		}
 	}
 	// ffmpeg sorts the packets by their decode times. So the sound of a moof begins and ends with its picture,

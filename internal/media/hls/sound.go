@@ -81,9 +81,9 @@ func (f *Film) soundArgs(a attempt) []string {
 		filters += fmt.Sprintf(":first_pts=%d", first)
 	}
 	if f.version.AudioFile != 0 { // such a file can be much shorter or longer than the film
-		filters += fmt.Sprintf(",apad,atrim=end=%.6f", f.duration)
+		filters += fmt.Sprintf(",apad,atrim=end=%.6f", f.paddedEnd(a))
 	} else if a.padEnd {
-		filters += fmt.Sprintf(",apad=pad_dur=%v,atrim=end=%.6f", longestPadding, f.duration)
+		filters += fmt.Sprintf(",apad=pad_dur=%v,atrim=end=%.6f", longestPadding, f.paddedEnd(a))
 	}
 	return append([]string{"-map", track, "-af", filters}, format.args()...)
 }
