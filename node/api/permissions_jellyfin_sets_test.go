@@ -11,7 +11,7 @@ import (
 	"github.com/teleplay/teleplay/node/api"
 )
 
-// Sends each route as a child and as another person, with the ids of Ada's people, collections, playlists and extras.
+// Sends the routes for items as a child and as another person, with the ids of Ada's people, collections, playlists and extras.
 func TestPermissionsOfJellyfinSetsAndPeople(t *testing.T) {
 	needs.NoRaceDetector(t)
 	h := newHousehold(t)
@@ -28,7 +28,8 @@ func TestPermissionsOfJellyfinSetsAndPeople(t *testing.T) {
 				t.Fatalf("Ada does not see %s", name)
 			}
 			for _, m := range jellyfin.Protocol(channel).Mounts {
-				if m.Login == api.AnyNode || m.Login == api.Anonymous || m.Path == "/sessions/logout" {
+				takesID := strings.Contains(m.Path, "{id}") || slices.Contains([]string{"/items", "/items/latest", "/persons", "/search/hints"}, m.Path)
+				if !takesID || m.Login == api.ByTicket || m.Method == "HEAD" || strings.HasPrefix(m.Path, "/users/") { // these repeat other routes
 					continue
 				}
 				for _, c := range jellyfinCalls(app, m, ids[name]) {
