@@ -57,6 +57,8 @@ var jellyfinModels = map[string]string{
 	"BaseItemDtoQueryResult": `/userviews /users/{user}/views /library/mediafolders /items /users/{user}/items /useritems/resume /users/{user}/items/resume
 		/shows/nextup /shows/{id}/seasons /shows/{id}/episodes /shows/upcoming /artists /artists/albumartists /genres /musicgenres /persons /studios /years
 		/videos/{id}/additionalparts /items/{id}/intros /users/{user}/items/{id}/intros /items/{id}/instantmix /items/suggestions /users/{user}/suggestions
+		/songs/{id}/instantmix /albums/{id}/instantmix /artists/{id}/instantmix /playlists/{id}/instantmix
+		/artists/instantmix /musicgenres/instantmix /musicgenres/{name}/instantmix
 		/items/{id}/similar /movies/{id}/similar /shows/{id}/similar /albums/{id}/similar /artists/{id}/similar GET:/playlists/{id}/items
 		/livetv/programs/recommended /livetv/programs /livetv/channels /livetv/recordings`,
 	noBody: `POST:/displaypreferences/{name} /sessions/capabilities /sessions/capabilities/full /sessions/logout /videos/activeencodings
@@ -64,6 +66,7 @@ var jellyfinModels = map[string]string{
 		/sessions/playing /sessions/playing/progress /sessions/playing/stopped /sessions/playing/ping
 		POST:/playlists/{id} POST:/playlists/{id}/items DELETE:/playlists/{id}/items /playlists/{id}/items/{source}/move/{number} DELETE:/items/{id}`,
 	notJSON: `/ /playback/bitratetest /items/{id}/images/{type} /items/{id}/images/{type}/{number} /items/{id}/file /items/{id}/download
+		/audio/{id}/main.m3u8 /audio/{id}/master.m3u8
 		/videos/{id}/stream /videos/{id}/stream.{format} /audio/{id}/stream /audio/{id}/stream.{format} /audio/{id}/universal /converted/{id}/{version}/{part}
 		/videos/{id}/{source}/subtitles/{number}/stream.{format} /videos/{id}/{source}/subtitles/{number}/{ticks}/stream.{format}
 		/videos/{id}/{source}/subtitles/{number}/subtitles.m3u8 /videos/{id}/master.m3u8 /converted/{id}/{version}/master.m3u8`,
@@ -130,6 +133,8 @@ func testKotlinModels(f *fixture) {
 		}
 		item, query, body, app := film, "", "", c.jellyfinApp
 		switch path := m.Path; {
+		case strings.HasSuffix(path, "/instantmix"):
+			item, query, route = song, "?fields=MediaSources&id="+song, strings.Replace(route, "{name}", song, 1)
 		case strings.HasPrefix(path, "/shows/"):
 			item, query = series, "?seriesId="+series+"&fields=MediaSources"
 		case strings.HasPrefix(path, "/audio/"):

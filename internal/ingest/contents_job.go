@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/media/chapters"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/filetype"
 	"github.com/teleplay/teleplay/internal/media/length"
@@ -23,7 +24,7 @@ const (
 	newFor = 10 * time.Minute
 )
 
-// Contents finds the type and the length of a file whose length is unknown, and the facts of a film.
+// Contents finds the type and the length of a file whose length is unknown, and the facts of a film or a song.
 type Contents struct {
 	Files interface { // node.Engine
 		Background(ctx context.Context, f teleplay.File) *seekable.File
@@ -62,14 +63,18 @@ func (c Contents) run(ctx context.Context, f teleplay.File) (string, error) {
 	} else if old || f.Kind == teleplay.Image {
 		r = c.Files.Skim(ctx, f, facts.MaxBytes)
 	}
-	found, err := length.Find(r, f, func() (facts.Facts, error) { return facts.ReadOrProbe(ctx, r, f, c.Prober, true) })
+	found, err := length.Find(r, f, func() (facts.Facts, error) { return c.readFacts(ctx, r, f, true) })
 	if err != nil {
 		return "", err
 	}
-	if f.Kind != teleplay.Video {
+	switch f.Kind {
+	case teleplay.Video:
+		found.Summary = summarize(found.Facts)
+	case teleplay.Audio:
+		found.Facts, found.FactsErr = c.readFacts(ctx, r, f, true)
+	default:
 		return "", c.Catalog.AddDetected(ctx, f, found.Detected) // if the file turns out to be a film, it gets a new task
 	}
-	found.Summary = summarize(found.Facts)
 	switch err := cmp.Or(c.Catalog.AddDetected(ctx, f, found.Detected), found.FactsErr); {
 	case errors.Is(err, facts.ErrDamaged): // a viewer's request reads the file again, and gets the reason
 		return "", nil
@@ -80,6 +85,17 @@ func (c Contents) run(ctx context.Context, f teleplay.File) (string, error) {
 	}
 	result, err := json.Marshal(contentsResult{found.Facts, f.Size})
 	return string(result), err
+}
+
+func (c Contents) readFacts(ctx context.Context, r io.ReaderAt, f teleplay.File, background bool) (facts.Facts, error) {
+	if f.Kind != teleplay.Audio {
+		return facts.ReadOrProbe(ctx, r, f, c.Prober, background)
+	}
+	found, err := length.ReadSong(ctx, r, f, c.Prober, background)
+	if found.Container == "mp3" && found.Duration >= chapters.LongAudio {
+		found.Chapters = chapters.FromID3(r)
+	}
+	return found, err
 }
 
 // StoredFacts returns the facts of a film that the user sees. Their Container is empty if the job has found none.
@@ -98,7 +114,7 @@ func (c Contents) CompleteFacts(ctx context.Context, user int32, f teleplay.File
 	if err != nil {
 		return err
 	}
-	found, err := facts.ReadOrProbe(ctx, r, f, c.Prober, false)
+	found, err := c.readFacts(ctx, r, f, false)
 	if err != nil || found.Streams == 0 {
 		return err
 	}

@@ -64,6 +64,7 @@ func TestContents(t *testing.T) {
 			t.Errorf("want that only the old film is read, past the cache: %q", runs)
 		}
 		l.add("song", teleplay.Media{Kind: teleplay.MediaVoice, Size: size, Duration: 3})
+		l.want(0, "cached song 2h0m0s")
 		unknown := l.add("unknown", teleplay.Media{Kind: teleplay.MediaDocument, Size: size})
 		l.want(0, "cached unknown 2h0m0s", "cached unknown 2h0m0s") // as a document, and then as a film
 		for _, f := range []teleplay.File{old, unknown} {

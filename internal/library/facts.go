@@ -21,6 +21,9 @@ func (l *Library) Facts(ctx context.Context, v access.Viewer, id int32) (facts.F
 	if err != nil {
 		return facts.Facts{}, err
 	}
+	if file.Kind == teleplay.Audio {
+		return l.SongFacts(ctx, v, file)
+	}
 	if f := l.StoredFacts(ctx, v, file); f.Outdated() {
 		return l.completed(ctx, v, file, f), nil
 	} else if f.Container != "" {

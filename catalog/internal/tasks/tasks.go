@@ -137,7 +137,7 @@ func (ts Tasks) ReplaceTaskResult(ctx context.Context, job string, user, file in
 		if _, err := t.File(user, file); err != nil {
 			return err
 		}
-		_, err := t.Exec(`UPDATE ingest_tasks SET result = $4 WHERE job = $1 AND file_id = $2 AND result = $3`, job, file, old, result)
+		_, err := t.Exec(`UPDATE ingest_tasks SET result = $4 WHERE job = $1 AND file_id = $2 AND coalesce(result, '') = $3`, job, file, old, result)
 		if err != nil {
 			return err
 		}

@@ -249,7 +249,7 @@ func (w *workItems) setSteps(kind teleplay.WorkKind, files []store.Playable, det
 		f := s[0]
 		w.steps[i] = items.Entry{
 			Type: itemTypes[kind].step, ID: f.ID, Work: w.entry.Work, Name: items.NameOf(details[f.ID].title), Files: store.PlayableIDs(s),
-			Added: f.Added.UnixMilli(), Season: int32(f.Part), Number: int32(f.Episode), Duration: f.Duration,
+			Added: f.Added.UnixMilli(), Season: int32(f.Part), Number: int32(f.Episode), Duration: f.Duration, Book: f.Book,
 		}
 		if kind == teleplay.WorkSeries {
 			w.steps[i].Season = int32(items.SeasonOf(f.Role, f.Season))

@@ -208,5 +208,8 @@ func readIndexedWorks(t *store.Tx, owner int32, ids []int32) ([]*indexedWork, er
 	}, `SELECT f.work_id, f.folder_id, f.part, min(f.id), count(nullif(f.duration, 0)), max(f.duration), sum(f.duration)
 		FROM files f`+d.IndexedBy("files_work_roles")+`WHERE `+d.InList("f.work_id", "$1")+`
 		AND f.deleted_at IS NULL AND `+store.IsPlayable+` GROUP BY 1, 2, 3`, sqldb.JSONList(ids...))
+	if err == nil {
+		err = readAlbumGenres(t, all)
+	}
 	return slices.DeleteFunc(all, func(w *indexedWork) bool { return len(w.files) == 0 }), err
 }

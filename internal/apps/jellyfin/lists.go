@@ -368,6 +368,9 @@ func (q *request) describeItem(ctx context.Context, sources bool) (item, error) 
 func getItem(ctx context.Context, q *request) (any, error) {
 	q.reader.fields = items.AllFields
 	it, err := q.describeItem(ctx, true)
+	if err == nil && it.Type == typeAudio {
+		err = q.reader.addSongDetails(ctx, &it)
+	}
 	if err == nil {
 		err = q.Accounts().Apps.NoteOpened(ctx, q.Viewer, it.entry.files...)
 	}

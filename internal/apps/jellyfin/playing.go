@@ -31,9 +31,13 @@ func playbackInfo(ctx context.Context, q *request) (any, error) {
 		return nil, cmp.Or(err, teleplay.ErrNotFound)
 	}
 	p := player{q, profile, randomID()}
+	plan := p.plan
+	if it.Type == typeAudio && profile != nil {
+		plan = p.planSong
+	}
 	var sources []mediaSource
 	for i, id := range files {
-		if s, err := p.plan(ctx, id, i == 0); err == nil {
+		if s, err := plan(ctx, id, i == 0); err == nil {
 			sources = append(sources, s)
 		} else if i == 0 { // a further version that cannot be read must not stop the first
 			return nil, err

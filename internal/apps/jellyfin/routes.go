@@ -89,6 +89,8 @@ func (s *server) routes() (all []api.Mount) {
 	read("GET", "/items/{id}/thememedia", themeMedia)
 	read("GET", "/persons", listPeople)
 	read("GET", "/persons/{name}", getPerson)
+	read("GET", `/items/{id}/instantmix /songs/{id}/instantmix /albums/{id}/instantmix /artists/{id}/instantmix /playlists/{id}/instantmix
+		/artists/instantmix /musicgenres/instantmix /musicgenres/{name}/instantmix`, listMix)
 	read("GET", "/items/{id}/images", listPictures)
 	route(api.ByPictureID, api.Reads)("GET HEAD", "/items/{id}/images/{type} /items/{id}/images/{type}/{number}", sendPicture)
 
@@ -107,8 +109,11 @@ func (s *server) routes() (all []api.Mount) {
 	file := func(download bool) api.Mount {
 		return api.Mount{Login: api.ByFileID, Effect: api.Streams, IDs: itemIDs, Handle: sendFile(download)}
 	}
-	add(file(false), "GET HEAD", `/videos/{id}/stream /videos/{id}/stream.{format}
-		/audio/{id}/stream /audio/{id}/stream.{format} /audio/{id}/universal /items/{id}/file`)
+	add(file(false), "GET HEAD", "/videos/{id}/stream /videos/{id}/stream.{format} /items/{id}/file")
+	song := route(api.ByFileID, api.Streams)
+	song("GET HEAD", "/audio/{id}/universal", sendUniversalSong)
+	song("GET HEAD", "/audio/{id}/stream /audio/{id}/stream.{format}", sendSongStream)
+	song("GET HEAD", "/audio/{id}/main.m3u8 /audio/{id}/master.m3u8", sendSongPlaylist)
 	add(file(true), "GET HEAD", "/items/{id}/download")
 	route(api.ByFileID, api.Reads)("GET", `/videos/{id}/{source}/subtitles/{number}/stream.{format}
 		/videos/{id}/{source}/subtitles/{number}/{ticks}/stream.{format}`, sendSubtitles)
@@ -126,7 +131,7 @@ func (s *server) routes() (all []api.Mount) {
 	write("POST", "/useritems/{id}/userdata /users/{user}/items/{id}/userdata", setUserData)
 
 	// docs/DEVICES.md has the reason for each route whose result is always empty.
-	read("GET", `/items/{id}/intros /users/{user}/items/{id}/intros /items/{id}/instantmix /shows/upcoming /studios
+	read("GET", `/items/{id}/intros /users/{user}/items/{id}/intros /shows/upcoming /studios
 		/livetv/programs/recommended /livetv/programs /livetv/channels /livetv/recordings`,
 		constant(object{"Items": []any{}, "TotalRecordCount": 0, "StartIndex": 0}))
 	read("GET", "/userviews/groupingoptions /users/{user}/groupingoptions /plugins", constant([]any{}))

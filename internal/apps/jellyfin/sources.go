@@ -46,7 +46,7 @@ func (r reader) storedSource(ctx context.Context, f teleplay.File) (mediaSource,
 		languages, err = r.library.LanguagesFor(ctx, r.viewer, f)
 	}
 	out := s.describe(nil, nil)
-	if audio, _ := playback.ChooseTracks(s.facts, languages); audio != playback.None {
+	if audio, _ := playback.ChooseTracks(s.facts, languages); audio != playback.None && f.Kind != teleplay.Audio {
 		indexes, _ := s.indexes()
 		out.chooseAudio(indexes[audio])
 	}
@@ -61,11 +61,15 @@ func (r reader) addSources(ctx context.Context, out *item, versions []teleplay.F
 		}
 		out.MediaSources = append(out.MediaSources, s)
 		if i == 0 {
-			out.MediaStreams, out.Container = s.MediaStreams, s.Container
-			out.Chapters = mapped(chapters, func(c facts.Chapter) chapter { return chapter{c.Title, ticks(c.Start), date(time.Unix(0, 0))} })
+			out.setFirstSource(s, chapters)
 		}
 	}
 	return nil
+}
+
+func (it *item) setFirstSource(s mediaSource, chapters []facts.Chapter) {
+	it.MediaStreams, it.Container = s.MediaStreams, s.Container
+	it.Chapters = mapped(chapters, func(c facts.Chapter) chapter { return chapter{c.Title, ticks(c.Start), date(time.Unix(0, 0))} })
 }
 
 // describe returns the source for a device that plays a version, or with nil the file itself. A device without a profile plays everything.
@@ -78,6 +82,10 @@ func (s source) describe(p *device.Profile, v *playback.Version) mediaSource {
 	}
 	if out.RunTimeTicks > 0 {
 		out.Bitrate = int32(max(1, min(float64(f.Size)*8*ticksPerSecond/float64(out.RunTimeTicks), math.MaxInt32)))
+	}
+	if f.Kind == teleplay.Audio {
+		s.describeSong(&out)
+		return out
 	}
 	if f.Kind == teleplay.Video {
 		out.VideoType = videoFile
@@ -104,11 +112,7 @@ func (s source) describe(p *device.Profile, v *playback.Version) mediaSource {
 			add(dataStream())
 		}
 	}
-	switch { // apps need one stream also if the tracks are unknown
-	case len(out.MediaStreams) > len(s.beside):
-	case f.Kind == teleplay.Audio:
-		add(audioStream(facts.Track{Codec: out.Container}))
-	default:
+	if len(out.MediaStreams) <= len(s.beside) { // apps need one stream also if the tracks are unknown
 		add(videoStream(facts.Track{Codec: "unknown", Width: f.Width, Height: f.Height}))
 	}
 	return out

@@ -20,3 +20,6 @@ func cleaned(list []facts.Chapter) []facts.Chapter {
 	slices.SortStableFunc(list, func(a, b facts.Chapter) int { return cmp.Compare(a.Start, b.Start) })
 	return slices.CompactFunc(list, func(a, b facts.Chapter) bool { return a.Start == b.Start })
 }
+
+// LongAudio is the length in seconds from which an audio file is searched for chapters before it is played.
+const LongAudio = 10 * 60

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/binary"
+	"fmt"
 	"io"
 
 	"github.com/teleplay/teleplay"
@@ -12,7 +13,7 @@ import (
 )
 
 // ReadSong is facts.ReadOrProbe for an audio file. The headers that have the length of MP3, FLAC, WAV, Opus and Vorbis also
-// describe the track, so these need no ffprobe. The result has no pictures, which are covers.
+// describe the track, so these need no ffprobe.
 func ReadSong(ctx context.Context, r io.ReaderAt, file teleplay.File, p facts.Prober, background bool) (facts.Facts, error) {
 	s := newScanner(r, file.Size)
 	container, seconds, t := s.song()
@@ -22,9 +23,7 @@ func ReadSong(ctx context.Context, r io.ReaderAt, file teleplay.File, p facts.Pr
 	if t.Codec != "" && seconds >= 0.001 && t.Channels > 0 && t.Channels <= 64 && t.SampleRate > 0 && t.SampleRate <= 1<<23 && t.SampleBits <= 64 {
 		return facts.Facts{Container: container, Duration: seconds, Bitrate: bitrate(file.Size, seconds), Streams: 1, Audio: []facts.Track{t}}, nil
 	}
-	f, err := facts.ReadOrProbe(ctx, r, file, p, background)
-	f.Video, f.Subtitles = nil, nil
-	return f, err
+	return facts.ReadOrProbe(ctx, r, file, p, background)
 }
 
 func bitrate(size int64, seconds float64) int64 {
@@ -108,6 +107,9 @@ func (s *scanner) wavTrack() (t facts.Track) {
 	}
 	if format == integers || format == floats {
 		t = facts.Track{Codec: "pcm", Channels: int(le.Uint16(b[10:])), SampleRate: int(le.Uint32(b[12:])), SampleBits: int(bits)}
+		if t.PCM = fmt.Sprintf("pcm_%s%dle", map[uint16]string{integers: "s", floats: "f"}[format], le.Uint16(b[22:])); bits == 8 {
+			t.PCM = "pcm_u8"
+		}
 		t.Bitrate = 8 * int64(le.Uint32(b[16:]))
 	}
 	return t

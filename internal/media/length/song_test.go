@@ -2,6 +2,7 @@ package length_test
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"math"
 	"math/rand/v2"
@@ -34,8 +35,8 @@ func TestReadSongWithoutFFprobe(t *testing.T) {
 		{"a.mp3", "-ar 44100 -ac 2 -b:a 192k", "mp3 mp3 44100 2 0", 192_000},
 		{"a.mp3", "-ar 22050 -q:a 5", "mp3 mp3 22050 1 0", 0},
 		{"a.flac", "-ar 96000 -ac 6 -sample_fmt s32", "flac flac 96000 6 24", 0},
-		{"a.wav", "-ar 8000", "wav pcm 8000 1 16", 128_000},
-		{"a.wav", "-ar 48000 -ac 2 -c:a pcm_s24le", "wav pcm 48000 2 24", 2_304_000},
+		{"a.wav", "-ar 8000", "wav pcm_s16le 8000 1 16", 128_000},
+		{"a.wav", "-ar 48000 -ac 2 -c:a pcm_s24le", "wav pcm_s24le 48000 2 24", 2_304_000},
 		{"a.opus", "-ac 2", "ogg opus 48000 2 0", 0},
 		{"a.ogg", "-ar 32000", "ogg vorbis 32000 1 0", 0},
 		{"a.oga", "-ar 44100 -sample_fmt s16", "ogg flac 44100 1 16", 0},
@@ -46,7 +47,7 @@ func TestReadSongWithoutFFprobe(t *testing.T) {
 			t.Fatalf("%s has the facts %+v (%v)", c.want, f, err)
 		}
 		a := f.Audio[0]
-		got := fmt.Sprintf("%s %s %d %d %d", f.Container, a.Codec, a.SampleRate, a.Channels, a.SampleBits)
+		got := fmt.Sprintf("%s %s %d %d %d", f.Container, cmp.Or(a.PCM, a.Codec), a.SampleRate, a.Channels, a.SampleBits)
 		if got != c.want || math.Abs(f.Duration-2) > 0.1 || c.bitrate != 0 && a.Bitrate != c.bitrate || a.Bitrate > f.Bitrate {
 			t.Errorf("%s has the facts %+v", c.want, f)
 		}

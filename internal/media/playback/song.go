@@ -28,6 +28,13 @@ func (l SongLimits) Allow(t facts.Track) bool {
 		t.SampleBits == upTo(t.SampleBits, l.SampleBits) && t.Channels == upTo(t.Channels, l.Channels)
 }
 
+// And returns the lower of each two limits.
+func (l SongLimits) And(o SongLimits) SongLimits {
+	return SongLimits{lower(l.Bitrate, o.Bitrate), lower(l.SampleRate, o.SampleRate), lower(l.SampleBits, o.SampleBits), lower(l.Channels, o.Channels)}
+}
+
+func lower[N int | int64](a, b N) N { return upTo(upTo(max(a, b), a), b) }
+
 func upTo[N int | int64](n, limit N) N {
 	if limit <= 0 {
 		return n

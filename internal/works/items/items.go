@@ -51,6 +51,7 @@ func (t Type) Has(other Type) bool { return t&other != 0 }
 type Entry struct {
 	Type              Type
 	Favorite, Watched bool
+	Book              bool  // true = a song of the whole library is part of an audiobook
 	ID                int32 // of a file, a folder, or the first album of an artist; 0 = Work or Name identifies the item
 	Work              *Work // nil = it belongs to none
 	Added             int64 // in milliseconds since 1970; 0 = unknown

@@ -1,0 +1,26 @@
+package library_test
+
+import (
+	"io"
+	"testing"
+
+	"github.com/teleplay/teleplay"
+	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/library"
+)
+
+func TestPageOfASongReadsNoAttachedFile(t *testing.T) {
+	for _, attached := range []bool{false, true} {
+		read := false
+		streams := library.NewStreams(func(string, teleplay.File, teleplay.Range) library.Stream {
+			read = true
+			return failingStream{err: io.ErrClosedPipe}
+		}, nil, nil)
+		song := teleplay.File{ID: 1, Kind: teleplay.Audio, Size: 1000, Duration: 7200}
+		song.Address.Attached = attached
+		library.New(library.Options{Catalog: ownersCatalog{}, Streams: streams}).SongDetails(t.Context(), access.Viewer{Session: 1}, song)
+		if read == attached {
+			t.Errorf("attached: %v, read: %v", attached, read)
+		}
+	}
+}
