@@ -15,7 +15,11 @@ export interface Wish {
   quality?: number
 }
 
-export function readPlan(file: MediaFile, wish: Wish, signal: AbortSignal): Promise<Plan> {
+export function readPlan(
+  file: Pick<MediaFile, 'id'> & Partial<MediaFile>,
+  wish: Wish,
+  signal: AbortSignal,
+): Promise<Plan> {
   const can = abilities((file.media?.channels ?? Infinity) > 2)
   const input = { path: { id: file.id }, query: { can, ...wish }, signal }
   return call('GET /api/files/{id}/playback-plan', input)

@@ -20,6 +20,7 @@ import { hasAirPlay } from './elements'
 import type { Film } from './film'
 import { Judge } from './judge'
 import { readingOf } from './reading'
+import { SongFallback } from './song'
 
 export interface Engine {
   /** As it is now; a screen may be one drawing behind. */
@@ -74,10 +75,11 @@ export function playNative(
   const converted = new Converted(file.id, (failure) =>
     failure === undefined ? send({ type: 'bytes' }) : passFailure(),
   )
+  const song = film ? undefined : new SongFallback(file, signal)
   const filePath = () =>
     file.stream_url + search({ ticket: converted.ticket, audio: film?.audioNumber })
   const wanted = (): Source => {
-    const version = film?.store.get().step?.version ?? null
+    const version = film?.store.get().step?.version ?? song?.version ?? null
     return { version, audio: version === null ? film?.audioNumber : undefined }
   }
 
@@ -98,6 +100,8 @@ export function playNative(
     const cause = causeOfChange(state, next)
     // The next step is loaded at once, so the failure is never shown.
     if (cause && film?.ladder.descend(cause)) return
+    const fails = cause !== undefined || event.type === 'verdict'
+    if (fails && song?.ask((found) => send(found ? { type: 'reload' } : event))) return
     if (next !== state) show((state = next))
     if (state.step !== 'lost') question?.abort()
     acts.forEach(act)
