@@ -53,7 +53,8 @@ internal fun reduceResult(state: AppState, playback: Playback, event: PlayerEven
 
     is PlayerEvent.Failed -> {
         // While the next step is prepared, a failure belongs to the step before it.
-        val loadsAgain = playback.released || playback.loadAt != null || (playback.phase == Phase.Preparing && playback.ladder.plan != null)
+        val hasSteps = playback.ladder.plan != null || playback.ladder.failed.isNotEmpty()
+        val loadsAgain = playback.released || playback.loadAt != null || (playback.phase == Phase.Preparing && hasSteps)
         if (loadsAgain) state.step() else fail(state, playback, event.failure)
     }
 }
@@ -171,7 +172,10 @@ private fun fail(state: AppState, playback: Playback, failure: Failure): Step {
     val mayPass = playback.recovery.mayPass(failure, playback.positionMs)
     // Sound that the receiver refuses twice is first decoded here. The new plan converts it if the device has no decoder.
     val decodesSoundNow = !mayPass && failure == Failure.SoundOutput && !playback.recovery.decodesSound
-    val next = playback.ladder.takeUnless { mayPass || decodesSoundNow }?.after(failure)
+    val steps = playback.ladder.takeUnless { mayPass || decodesSoundNow }
+    val forSong = steps?.takeUnless { playback.isVideo || state.isDownloaded(playback.file.id) }?.afterSong(failure)
+    if (forSong != null) return planAgain(state, playback.copy(seek = null), forSong)
+    val next = steps?.after(failure)
     if (next != null) return planAgain(state.notify(noteFor(failure, next.step)), playback.copy(seek = null), next)
     val ladder = playback.ladder.run { if (failure == Failure.FileChanged) Ladder(quality = quality) else copy(outdated = outdated || decodesSoundNow) }
     val advice = ladder.plan?.advice ?: state.updateAdvice(playback)

@@ -46,6 +46,9 @@ data class Ladder(
     /** Returns the ladder on its first step. A picture that the device has failed on is not tried again. */
     fun restarted() = copy(failed = emptySet())
 
+    /** A song gets a plan only when the file itself has failed. Returns the ladder that asks for it, or null. */
+    fun afterSong(failure: Failure): Ladder? = copy(failed = setOf(null), outdated = true).takeIf { failed.isEmpty() && causeOf(failure) != null }
+
     /** Returns the ladder on the next step, or null if no other step can help. */
     fun after(failure: Failure): Ladder? {
         if (step == null || causeOf(failure) == null) return null

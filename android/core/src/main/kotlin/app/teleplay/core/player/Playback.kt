@@ -71,7 +71,9 @@ data class Playback(
 ) {
     val isVideo: Boolean get() = file.fileType == FileType.Video
 
-    internal val plannedTracks: PlannedTracks? get() = ladder.plan?.takeIf { it.knowsTracks }?.let { PlannedTracks(this, it) }
+    internal val usesPlan: Boolean get() = isVideo || ladder.plan != null || ladder.failed.isNotEmpty()
+
+    internal val plannedTracks: PlannedTracks? get() = ladder.plan?.takeIf { isVideo && it.knowsTracks }?.let { PlannedTracks(this, it) }
 
     /** The tracks among which the user chooses. */
     val audioTracks: List<Track> get() = plannedTracks?.audio ?: tracks.audio

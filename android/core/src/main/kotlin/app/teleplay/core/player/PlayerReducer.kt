@@ -209,7 +209,7 @@ internal fun planAgain(state: AppState, playback: Playback, ladder: Ladder = pla
     reload(state, playback.copy(ladder = ladder.copy(outdated = true))).then { it.step(EngineCommand.SetPlaying(false)) }
 
 internal fun AppState.prepare(playback: Playback, reload: Boolean) =
-    ServerEffect.Prepare(playback.file, reload, playback.ladder.wish.takeIf { playback.isVideo && playback.ladder.outdated }, passesSound(playback))
+    ServerEffect.Prepare(playback.file, reload, playback.ladder.wish.takeIf { playback.usesPlan && playback.ladder.outdated }, passesSound(playback))
 
 private fun chooseAudio(state: AppState, playback: Playback, track: Track): Step {
     val ladder = playback.ladder.copy(audio = track.number)
