@@ -129,8 +129,9 @@ func (l *Library) Contents(ctx context.Context, v access.Viewer, id int32) (medi
 	if err != nil {
 		return media.Contents{}, err
 	}
-	if c, found, err := l.o.StoredContents(ctx, v.Watcher(), id); found && err == nil && len(c.Tracks) > 0 && (f.Kind != teleplay.Audio || len(c.Chapters) > 1) {
-		return c, nil
+	stored, found, err := l.o.StoredContents(ctx, v.Watcher(), id)
+	if found && err == nil && len(stored.Tracks) > 0 && (f.Kind != teleplay.Audio || len(stored.Chapters) > 1) {
+		return stored, nil
 	}
 	c, err := media.ReadContents(l.o.Streams.Seekable(ctx, f), f.Size)
 	if err != nil || f.Kind != teleplay.Audio || len(c.Chapters) > 1 {

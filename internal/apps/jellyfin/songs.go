@@ -66,7 +66,8 @@ func (p player) planSong(ctx context.Context, id int32, _ bool) (mediaSource, er
 		d = p.device.DecideSong(r)
 	}
 	out := source{id: q.reader.id(fileItem(id)), file: f, facts: r.Song}.describe(p.device, d.Version)
-	if out.SupportsTranscoding = converts; d.Version == nil {
+	out.SupportsTranscoding = converts
+	if d.Version == nil {
 		return out, nil
 	}
 	if d.HLS {
@@ -199,7 +200,8 @@ func (q *request) sendSong(ctx context.Context, p *device.Profile, r device.Song
 		return nil, err
 	}
 	q.Response.Header.Set("Cache-Control", "no-store")
-	if t := d.Version.Song.Track(); d.HLS {
+	t := d.Version.Song.Track()
+	if d.HLS {
 		q.SetContentType("application/vnd.apple.mpegurl")
 		q.SetBodyString(fmt.Sprintf("#EXTM3U\n#EXT-X-STREAM-INF:BANDWIDTH=%d,CODECS=%q\n../..%s\n", t.Bitrate+packetOverhead, t.CodecString, address))
 	} else {

@@ -107,7 +107,8 @@ func (s *scanner) wavTrack() (t facts.Track) {
 	}
 	if format == integers || format == floats {
 		t = facts.Track{Codec: "pcm", Channels: int(le.Uint16(b[10:])), SampleRate: int(le.Uint32(b[12:])), SampleBits: int(bits)}
-		if t.PCM = fmt.Sprintf("pcm_%s%dle", map[uint16]string{integers: "s", floats: "f"}[format], le.Uint16(b[22:])); bits == 8 {
+		t.PCM = fmt.Sprintf("pcm_%s%dle", map[uint16]string{integers: "s", floats: "f"}[format], le.Uint16(b[22:]))
+		if bits == 8 {
 			t.PCM = "pcm_u8"
 		}
 		t.Bitrate = 8 * int64(le.Uint32(b[16:]))

@@ -70,7 +70,8 @@ func NewSong(codec string, t facts.Track, l SongLimits) Song {
 	if codec == "mp3" && s.Quality < 32 { // only MPEG-2 has these bit rates
 		rate = min(rate, 24000)
 	}
-	if s.SampleRate = roundDown(songRates, upTo(rate, l.SampleRate)); codec == "opus" {
+	s.SampleRate = roundDown(songRates, upTo(rate, l.SampleRate))
+	if codec == "opus" {
 		s.SampleRate = 48000
 	}
 	return s
@@ -144,7 +145,8 @@ func SongPlan(f facts.Facts, c Client, converters Converters) Plan {
 		version := CommonSong(f.Audio[0])
 		version.TS = c.takesTS()
 		converted := Step{Kind: ConvertedSound, Reason: "The file did not play as it is, so the server converts the sound.", Version: &version}
-		if plan.Steps = slices.Insert(plan.Steps, 1, converted); c.can("no-direct") {
+		plan.Steps = slices.Insert(plan.Steps, 1, converted)
+		if c.can("no-direct") {
 			plan.Steps = plan.Steps[1:]
 		}
 	}
