@@ -35,6 +35,9 @@ func TestJellyfin(t *testing.T) {
 		{"mpv-shim", testMpvShim},
 		{"Android TV", testAndroidTV},
 		{"Swiftfin", testSwiftfin},
+		{"Jellyfin for Kodi", testJellyfinForKodi},
+		{"JellyCon", testJellyCon},
+		{"converted times", testConvertedTimes},
 		{"Roku through a follower", testRoku},
 	} {
 		t.Run(part.name, func(t *testing.T) { part.test(shared.in(t)) })
