@@ -154,6 +154,13 @@ func (s sharedSubtitles) checkAccess() {
 	s.wantRaw(401, withoutToken(s.builtAddress("")))
 	private := s.add(s.ada, teleplay.File{Name: "Private.mkv", Size: 9})
 	s.wantRaw(401, withoutToken(strings.Replace(given, fmt.Sprint("/Converted/", s.film.ID), fmt.Sprint("/Converted/", private.ID), 1)))
+	child := s.leader.addProfile(s.leader.login(s.ada).AccessToken, map[string]any{"name": "Mia", "max_age": 6})
+	for profile, status := range map[int32]int{0: 200, child: 404} { // the film has no rating
+		token := s.quickConnect(s.ada, profile, fmt.Sprint("box", profile)).token
+		for _, address := range []string{s.builtAddress(token), rendition + "?ApiKey=" + token, segment + "&ApiKey=" + token} {
+			s.wantRaw(status, withoutToken(address))
+		}
+	}
 	must(s.t, s.db.SetShares(s.t.Context(), s.ada.ID, s.film.Folder, nil))
 	for _, address := range []string{given, rendition, segment, s.builtAddress(s.token)} {
 		s.wantRaw(404, withoutToken(address))
