@@ -71,12 +71,13 @@ func playByTicket(ctx context.Context, q *request) (any, error) {
 		return nil, errNotConverted
 	}
 	c.chooseNamedTracks(q.parameters, false)
-	burn := playback.None
-	if _, indexes := c.indexes(); c.wish.Subtitle != playback.None {
+	if c.wish.Subtitle != playback.None {
+		_, indexes := c.indexes()
 		c.subtitles = indexes[c.wish.Subtitle]
 	}
-	if track, kind := c.subtitleAt(c.subtitles); kind == playback.PGSSubtitle || kind == playback.PictureSubtitle {
-		burn = track
+	burn, kind := c.subtitleAt(c.subtitles)
+	if kind != playback.PGSSubtitle && kind != playback.PictureSubtitle {
+		burn = playback.None
 	}
 	film, _ := playback.WithoutCovers(c.facts)
 	c.Version = closestVersion(film, planned, playback.Possible(film, c.wish.Audio, burn, q.Converters()), q.number("videobitrate", 0))
